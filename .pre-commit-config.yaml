@@ -34,7 +34,7 @@ repos:
         name: generated syntax highlighting
         entry: python editors/grammar.py
         language: system
-        files: ^(checker/spectrace/(language|core/typed/operators)/|editors/grammar.py)
+        files: ^(checker/spectrace/spec/(language|typed/operators)/|editors/grammar.py)
         pass_filenames: false
       - id: generated-kernels
         name: generated kernels

@@ -22,8 +22,8 @@ from typing import Any
 from measuring import measure
 
 import spectrace
-from spectrace.core.typed.values import Id, Rec
 from spectrace.engines.python.compiled import CompiledInstance
+from spectrace.spec.typed.values import Id, Rec
 
 HANDOFF = Path(__file__).parent.parent / "tests/driving/handoff.spec"
 HANDOFF_BINDING = """

@@ -10,11 +10,11 @@ import json
 from pathlib import Path
 from typing import Any
 
-from spectrace.core.typed.operators import CALLS
-from spectrace.language.instances import COUNTS, FAULTS, VERDICTS
-from spectrace.language.lalr import parser
-from spectrace.language.resolve import BUILT_IN, NETWORKS
-from spectrace.language.syntax import DECLARATIONS, MEMBERS, MODALS, RESERVED
+from spectrace.spec.language.instances import COUNTS, FAULTS, VERDICTS
+from spectrace.spec.language.parsing.lalr import parser
+from spectrace.spec.language.resolve import BUILT_IN, NETWORKS
+from spectrace.spec.language.syntax import DECLARATIONS, MEMBERS, MODALS, RESERVED
+from spectrace.spec.typed.operators import CALLS
 
 FILE = Path(__file__).parent / "vscode" / "syntaxes" / "spectrace.tmLanguage.json"
 CONSTANTS = {"true", "false", "none"}

@@ -14,7 +14,7 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 
 from spectrace import check
-from spectrace.core.typed.operators import TABLE
+from spectrace.spec.typed.operators import TABLE
 
 DOCS = Path(__file__).parent.parent / "docs"
 DIAGRAM = DOCS / "images" / "commit.svg"

@@ -9,9 +9,9 @@ import re
 
 from spectrace import load
 from spectrace.base.spec_files import shipped_specs
-from spectrace.core.instantiate.local import find_obstacles
-from spectrace.core.typed.model import Model
 from spectrace.proving.shipped import shipped_proofs
+from spectrace.spec.instantiate.local import find_obstacles
+from spectrace.spec.typed.model import Model
 from spectrace_impl.runtime.protocol import protocol_of
 
 # A spec belongs to the first topic whose pattern matches its whole name, or else to "Others".

@@ -14,8 +14,8 @@ from code_blocks import read_blocks, read_prose
 from spectrace.base.exits import Exit
 from spectrace.base.source import Source
 from spectrace.cli import COMMANDS, app
-from spectrace.core.instantiate.bind import bind
-from spectrace.language.load import load_model
+from spectrace.spec.instantiate.bind import bind
+from spectrace.spec.language.load import load_model
 from spectrace.tools.manual import read
 
 ROOT = Path(__file__).parent.parent
@@ -107,7 +107,7 @@ def test_links_lead_somewhere(page: Path) -> None:
 
 @pytest.mark.parametrize("page", PAGES, ids=lambda p: str(p.relative_to(ROOT)))
 def test_named_files_and_folders_exist(page: Path) -> None:
-    """Checks each repository path in backticks, such as `checker/spectrace/core/`."""
+    """Checks each repository path in backticks, such as `checker/spectrace/spec/`."""
     folders = "|".join(p.name for p in ROOT.iterdir() if p.is_dir() and not p.name.startswith("."))
     for name in re.findall(rf"`((?:{folders})/[\w./-]*)`", page.read_text(encoding="utf-8")):
         assert (ROOT / name).exists(), name

@@ -56,17 +56,17 @@ if TYPE_CHECKING:  # for type checkers and editors; a test compares this with _E
     from spectrace.conformance.logs.event_log import EventLog as EventLog
     from spectrace.conformance.watching.rejection import Rejection as Rejection
     from spectrace.conformance.watching.watcher import Watcher as Watcher
-    from spectrace.core.typed.instance import Instance as Instance
-    from spectrace.core.typed.model import Model as Model
     from spectrace.engines.results import Limits as Limits
     from spectrace.engines.results import Progress as Progress
     from spectrace.engines.results import Result as Result
     from spectrace.engines.results import Step as Step
     from spectrace.engines.results import Trace as Trace
     from spectrace.engines.results import Verdict as Verdict
-    from spectrace.loading.api import bind as bind
-    from spectrace.loading.api import load as load
+    from spectrace.models.loading.api import bind as bind
+    from spectrace.models.loading.api import load as load
     from spectrace.proving.api import prove as prove
+    from spectrace.spec.typed.instance import Instance as Instance
+    from spectrace.spec.typed.model import Model as Model
     from spectrace.testing.api import drive as drive
     from spectrace.tools.catalog import shipped as shipped
     from spectrace.tools.explorer.api import explorer as explorer
@@ -116,10 +116,10 @@ _EXPORTS = {  # the public names of each module, which is imported when one is f
     "spectrace.conformance.logs.event_log": ["EventLog"],
     "spectrace.conformance.watching.rejection": ["Rejection"],
     "spectrace.conformance.watching.watcher": ["Watcher"],
-    "spectrace.core.typed.instance": ["Instance"],
-    "spectrace.core.typed.model": ["Model"],
+    "spectrace.spec.typed.instance": ["Instance"],
+    "spectrace.spec.typed.model": ["Model"],
     "spectrace.engines.results": ["Limits", "Progress", "Result", "Step", "Trace", "Verdict"],
-    "spectrace.loading.api": ["bind", "load"],
+    "spectrace.models.loading.api": ["bind", "load"],
     "spectrace.proving.api": ["prove"],
     "spectrace.testing.api": ["drive"],
     "spectrace.tools.catalog": ["shipped"],

@@ -11,8 +11,8 @@ from dataclasses import replace
 from functools import cache
 
 import spectrace
-from spectrace.core.typed.values import Bag, Id, Map, Rec
 from spectrace.engines.python.node import LocalStep
+from spectrace.spec.typed.values import Bag, Id, Map, Rec
 from spectrace.testing import Driver
 from spectrace_impl.runtime.plan import plan_for
 from spectrace_impl.runtime.protocol import Protocol

@@ -12,7 +12,7 @@ from spectrace.base.arguments import suggest_name
 from spectrace.base.deadline import enforce_limits, memory_limit
 from spectrace.base.errors import UsageError
 from spectrace.base.exits import Exit
-from spectrace.core.typed.model import Model
+from spectrace.spec.typed.model import Model
 from spectrace.tools.sweeps.costs import message_figures
 from spectrace.tools.sweeps.kind import (
     Figure,

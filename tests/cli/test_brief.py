@@ -8,11 +8,11 @@ from pathlib import Path
 from called import REPO, Command
 
 from spectrace.base.command_result import BRIEF_LINES, fit_to_page
-from spectrace.core.typed.operators import CALLS
-from spectrace.language.instances import COUNTS, FAULTS, VERDICTS
-from spectrace.language.lalr import parser
-from spectrace.language.resolve import NETWORKS
 from spectrace.report.document import TextDocument
+from spectrace.spec.language.instances import COUNTS, FAULTS, VERDICTS
+from spectrace.spec.language.parsing.lalr import parser
+from spectrace.spec.language.resolve import NETWORKS
+from spectrace.spec.typed.operators import CALLS
 
 
 def test_a_brief_answer(cli: Command) -> None:

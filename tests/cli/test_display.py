@@ -5,11 +5,11 @@ from __future__ import annotations
 import pytest
 
 import spectrace
-from spectrace.core.semantics.initial import initial_states
-from spectrace.core.semantics.interpreter import successors
-from spectrace.core.typed.values import Bag, Id, Map, Rec
 from spectrace.engines.python.explore import as_step, state_key
 from spectrace.report.display import Display, natural_sort_key
+from spectrace.spec.semantics.initial import initial_states
+from spectrace.spec.semantics.interpreter import successors
+from spectrace.spec.typed.values import Bag, Id, Map, Rec
 
 
 @pytest.fixture

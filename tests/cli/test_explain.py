@@ -6,9 +6,9 @@ import pytest
 
 import spectrace
 from spectrace.engines.results import Trace
-from spectrace.report.explain import Explainer
+from spectrace.report.explanations.explain import Explainer
+from spectrace.report.explanations.stuck import StuckStateExplainer
 from spectrace.report.named_values import strip_names
-from spectrace.report.stuck import StuckStateExplainer
 
 BUSY = (
     "busy(a)",
@@ -51,8 +51,8 @@ def why(cli):
     """The instance, and a trace of two steps."""
     instance = spectrace.bind("why.spec")
     trace = strip_names(spectrace.simulate(instance, traces=1, depth=0, deadlock=False).traces[0])
-    from spectrace.core.semantics.interpreter import successors
     from spectrace.engines.python.explore import as_step
+    from spectrace.spec.semantics.interpreter import successors
 
     turn = instance.actions[0]
     steps = []

@@ -173,8 +173,8 @@ def test_help_imports_nothing_heavy():
     loaded = set(done.stderr.split())
     assert "typer" in loaded and "check" in done.stdout
     assert not loaded & {"numba", "numpy", "llvmlite", "z3", "lark"}
-    of_language = {name for name in loaded if name.startswith("spectrace.language.")}
-    assert of_language <= {"spectrace.language.settings"}  # it parses the values of flags
+    of_language = {name for name in loaded if name.startswith("spectrace.spec.language.")}
+    assert of_language <= {"spectrace.spec.language.settings"}  # it parses the values of flags
 
 
 def test_show_imports_no_engine():
@@ -217,8 +217,8 @@ def test_a_cached_check_imports_no_compiler():
         "lark",
         "pydantic",
         "rich.console",
-        "spectrace.core.instantiate.binder",
-        "spectrace.core.lower.lowering",
+        "spectrace.spec.instantiate.binder",
+        "spectrace.spec.lower.lowering",
         "spectrace.engines.native.codegen.compile",
     }
 

@@ -10,7 +10,7 @@ import pytest
 
 from spectrace.base import spec_files
 from spectrace.base.errors import UsageError
-from spectrace.language.settings import parse_duration, parse_memory
+from spectrace.spec.language.settings import parse_duration, parse_memory
 
 
 @pytest.mark.parametrize(

@@ -15,12 +15,12 @@ from called import HERE, REPO, Command
 from code_blocks import read_blocks
 
 import spectrace
-from spectrace.auditing.search import SearchAudit
-from spectrace.core.semantics.meter import Meter
-from spectrace.engines.native.ids.run import IdExploration
-from spectrace.engines.native.ids.search import IdSearch
-from spectrace.loading.tla import OpenModel
-from spectrace.loading.tla_options import TlaOptions
+from spectrace.base.meter import Meter
+from spectrace.checking.auditing.search import SearchAudit
+from spectrace.engines.native.tla.run import IdExploration
+from spectrace.engines.native.tla.search import IdSearch
+from spectrace.models.loading.tla import OpenModel
+from spectrace.models.loading.tla_options import TlaOptions
 from spectrace.testing import Driver, action
 from spectrace.testing.tla_shapes import stands_for
 from spectrace.testing.values import ConversionError
@@ -536,7 +536,7 @@ def test_a_trace_spec_accepts_only_a_possible_log(engine: str, test: str, code: 
 
 @pytest.mark.parametrize(("bound", "exit_code"), [(9, 0), (2, 75)])
 def test_a_set_that_only_machine_code_can_build_is_no_disagreement(monkeypatch, bound, exit_code):
-    monkeypatch.setattr("spectrace.core.untyped.values.MAX_SET_SIZE", 20)
+    monkeypatch.setattr("spectrace.tla.semantics.values.MAX_SET_SIZE", 20)
     Path("Large.tla").write_text(
         "---- MODULE Large ----\nEXTENDS Naturals\nVARIABLES n, s\nInit == n = 4 /\\ s = {}\n"
         "Next == n' = 5 /\\ s' = SUBSET (1..n)\n"

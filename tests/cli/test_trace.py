@@ -9,7 +9,8 @@ import pytest
 
 import spectrace
 from spectrace.base.errors import UsageError
-from spectrace.core.typed.types import (
+from spectrace.report.trace import ItfCodec, itf_text, read_frames, states_from_itf, to_itf
+from spectrace.spec.typed.types import (
     BagOf,
     Bool,
     Enum,
@@ -24,7 +25,6 @@ from spectrace.core.typed.types import (
     Union,
     values,
 )
-from spectrace.report.trace import ItfCodec, itf_text, read_frames, states_from_itf, to_itf
 
 NODE = Sort("Node", 2)
 COLOUR = Enum("Colour", ("red", "green"))

@@ -13,13 +13,13 @@ import spectrace
 from spectrace.base.source import Source
 from spectrace.checking.mutants.changes import KINDS, generate_mutants
 from spectrace.checking.mutants.trials import MutantRunner
-from spectrace.core.instantiate.bind import bind
-from spectrace.core.instantiate.sizes import find_declaration
-from spectrace.core.typed.instance import Instance
 from spectrace.engines.python.explore import ReferenceSearch
 from spectrace.engines.results import Limits, Result
-from spectrace.language.load import load_model
 from spectrace.sizing.widening import has_overflowed
+from spectrace.spec.instantiate.bind import bind
+from spectrace.spec.instantiate.sizes import find_declaration
+from spectrace.spec.language.load import load_model
+from spectrace.spec.typed.instance import Instance
 
 ROOT = Path(__file__).parents[2]
 GATE = """protocol gate

@@ -4,7 +4,7 @@ import pytest
 
 import spectrace
 from spectrace.base.source import Source
-from spectrace.language.load import load_model
+from spectrace.spec.language.load import load_model
 
 PUMP = """protocol pump
 var level: 0..2 = 0

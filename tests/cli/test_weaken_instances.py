@@ -14,7 +14,7 @@ from spectrace.checking.mutants.changes import generate_mutants, survives_crash
 from spectrace.checking.testing import run_case
 from spectrace.cli import run
 from spectrace.engines.results import Limits
-from spectrace.language.load import load_model
+from spectrace.spec.language.load import load_model
 
 AUCTION = """protocol auction
 param bids: int

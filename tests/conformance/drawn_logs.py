@@ -12,12 +12,12 @@ from random import Random
 from typing import Any
 
 from spectrace.base.source import Source
-from spectrace.core.instantiate.bind import bind
-from spectrace.core.semantics.initial import initial_states
-from spectrace.core.semantics.interpreter import ActionOutcome, State, successors
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.values import Id, Rec
-from spectrace.language.load import load_model
+from spectrace.spec.instantiate.bind import bind
+from spectrace.spec.language.load import load_model
+from spectrace.spec.semantics.initial import initial_states
+from spectrace.spec.semantics.interpreter import ActionOutcome, State, successors
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.values import Id, Rec
 
 Line = dict[str, Any]
 ACTIONS = ["A", "B", "C", "D"]

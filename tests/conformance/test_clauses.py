@@ -15,11 +15,11 @@ from shipped import load
 from spectrace.conformance.monitor.clauses import common_prefix_length, is_cheap, split_into_clauses
 from spectrace.conformance.monitor.properties import PropertyChecker
 from spectrace.conformance.monitor.steps import Valuations
-from spectrace.core.instantiate.bind import bind
-from spectrace.core.semantics.initial import initial_states
-from spectrace.core.semantics.interpreter import EvaluationError, EvaluationScope, State, evaluate
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.values import Id, Map
+from spectrace.spec.instantiate.bind import bind
+from spectrace.spec.semantics.initial import initial_states
+from spectrace.spec.semantics.interpreter import EvaluationError, EvaluationScope, State, evaluate
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.values import Id, Map
 
 SPEC = """
 protocol logs

@@ -19,7 +19,7 @@ from spectrace.conformance.events import order
 from spectrace.conformance.events.binding import parse_binding
 from spectrace.conformance.logs import lines as log_lines
 from spectrace.conformance.validation.validate import Validation
-from spectrace.language.load import load_model
+from spectrace.spec.language.load import load_model
 
 SPEC = """protocol desks
 sort Desk

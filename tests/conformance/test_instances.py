@@ -11,8 +11,8 @@ import spectrace
 from spectrace.base.source import Source
 from spectrace.conformance.logs.lines import Log
 from spectrace.conformance.validation.itf import ItfValidation
-from spectrace.core.instantiate.bind import bind
-from spectrace.language.load import load_model
+from spectrace.spec.instantiate.bind import bind
+from spectrace.spec.language.load import load_model
 
 LARGE_MESSAGE = """protocol large
 {network}

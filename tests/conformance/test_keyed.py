@@ -9,8 +9,8 @@ import spectrace
 from spectrace.conformance.monitor import clauses, keyed
 from spectrace.conformance.monitor.properties import PropertyChecker
 from spectrace.conformance.monitor.steps import Valuations
-from spectrace.core.semantics.initial import initial_states
-from spectrace.core.semantics.interpreter import (
+from spectrace.spec.semantics.initial import initial_states
+from spectrace.spec.semantics.interpreter import (
     EvaluationError,
     EvaluationScope,
     evaluate,

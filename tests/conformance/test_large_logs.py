@@ -13,7 +13,7 @@ from spectrace.conformance.events.event import LogEvent
 from spectrace.conformance.events.expressions import MISSING
 from spectrace.conformance.logs.lines import LogLine
 from spectrace.conformance.monitor.layered import MIN_LAYERED_KEYS, LayeredMap, layer_large_maps
-from spectrace.core.typed.values import Map
+from spectrace.spec.typed.values import Map
 
 
 def test_layered_maps_are_maps() -> None:

@@ -17,7 +17,7 @@ from spectrace.conformance.events.binding import parse_binding
 from spectrace.conformance.logs.lines import Log
 from spectrace.conformance.validation.search import LogSearch
 from spectrace.conformance.validation.validate import Validation
-from spectrace.language.load import load_model
+from spectrace.spec.language.load import load_model
 
 SPEC = """protocol steps
 sort Node

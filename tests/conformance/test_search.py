@@ -14,10 +14,10 @@ import spectrace
 from spectrace.conformance.events.binding import parse_binding
 from spectrace.conformance.logs.lines import Log
 from spectrace.conformance.validation.validate import Validation
-from spectrace.core.semantics.initial import initial_states
-from spectrace.core.semantics.interpreter import successors
-from spectrace.core.typed.instance import Instance
 from spectrace.report.trace import JsonEncoder
+from spectrace.spec.semantics.initial import initial_states
+from spectrace.spec.semantics.interpreter import successors
+from spectrace.spec.typed.instance import Instance
 
 from .walks import Lines, walk, write
 
@@ -101,7 +101,7 @@ def naive(case: str, instance: Instance, lines: Lines) -> tuple[int, set[Any]]:
                     yield a.name, dict(outcome.choices), outcome.state
 
     def holds(state: Any) -> bool:
-        from spectrace.core.semantics.interpreter import EvaluationScope, evaluate
+        from spectrace.spec.semantics.interpreter import EvaluationScope, evaluate
 
         kinds = ("invariant", "lemma")
         return all(

@@ -12,7 +12,7 @@ import pytest
 
 from spectrace.conformance.monitor.clauses import common_prefix_length
 from spectrace.conformance.monitor.shared import SharedSequence, new_root
-from spectrace.core.typed.sequences import _common
+from spectrace.spec.typed.sequences import _common
 
 
 def grown(rng: random.Random, n: int) -> list[tuple[Any, tuple[Any, ...]]]:

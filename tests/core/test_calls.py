@@ -9,11 +9,11 @@ import pytest
 
 from spectrace.base.errors import BindError
 from spectrace.base.source import Source
-from spectrace.core.instantiate.bind import bind
-from spectrace.core.instantiate.binder import Binder
-from spectrace.core.typed import ir, types
-from spectrace.core.typed.capacities import Capacity, has_capacities
-from spectrace.language.load import load_model
+from spectrace.spec.instantiate.bind import bind
+from spectrace.spec.instantiate.binder import Binder
+from spectrace.spec.language.load import load_model
+from spectrace.spec.typed import ir, types
+from spectrace.spec.typed.capacities import Capacity, has_capacities
 
 
 def test_each_call_has_the_types_of_its_arguments() -> None:

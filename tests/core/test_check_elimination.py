@@ -10,15 +10,15 @@ from random import Random
 import pytest
 
 from spectrace.base.source import Source
-from spectrace.core.instantiate.bind import bind
-from spectrace.core.lower.check_elimination import KnownFacts
-from spectrace.core.lower.lowering import lower
-from spectrace.core.semantics.interpreter import evaluate
-from spectrace.core.typed.ir import Apply, Check, Const, Expr, If, Let, Local, Quant, SetOf
-from spectrace.core.typed.operators.table import apply
-from spectrace.core.typed.traversal import statements
-from spectrace.core.typed.types import BOOL, Int, Set
-from spectrace.language.load import load_model
+from spectrace.spec.instantiate.bind import bind
+from spectrace.spec.language.load import load_model
+from spectrace.spec.lower.check_elimination import KnownFacts
+from spectrace.spec.lower.lowering import lower
+from spectrace.spec.semantics.interpreter import evaluate
+from spectrace.spec.typed.ir import Apply, Check, Const, Expr, If, Let, Local, Quant, SetOf
+from spectrace.spec.typed.operators.table import apply
+from spectrace.spec.typed.traversal import statements
+from spectrace.spec.typed.types import BOOL, Int, Set
 
 RANGES = {"a": Int(0, 3), "b": Int(-1, 2), "c": Int(2, 2), "d": Int(0, 2)}
 

@@ -24,7 +24,7 @@ from spectrace.base.deadline import (
     memory_in_use,
     suspend_limits,
 )
-from spectrace.core.typed.types import Int, values
+from spectrace.spec.typed.types import Int, values
 
 
 def expire_in(seconds: float) -> None:

@@ -5,12 +5,12 @@ from __future__ import annotations
 import pytest
 
 from spectrace.base.source import Source
-from spectrace.core.instantiate.bind import bind
-from spectrace.core.semantics.interpreter import render
 from spectrace.engines.native.run import explore as native
 from spectrace.engines.python.explore import ReferenceSearch
 from spectrace.engines.results import Limits
-from spectrace.language.load import load_model
+from spectrace.spec.instantiate.bind import bind
+from spectrace.spec.language.load import load_model
+from spectrace.spec.semantics.interpreter import render
 
 SPEC = """
 protocol terms

@@ -12,19 +12,19 @@ import pytest
 import spectrace
 from spectrace.base.errors import BindError
 from spectrace.base.source import Source
-from spectrace.core.instantiate.bind import bind, bind_expression
-from spectrace.core.semantics.initial import initial_states
-from spectrace.core.semantics.interpreter import (
+from spectrace.spec.instantiate.bind import bind, bind_expression
+from spectrace.spec.language.load import load_model
+from spectrace.spec.semantics.initial import initial_states
+from spectrace.spec.semantics.interpreter import (
     EvaluationError,
     EvaluationScope,
     State,
     evaluate,
     successors,
 )
-from spectrace.core.typed import ir
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.types import BOOL
-from spectrace.language.load import load_model
+from spectrace.spec.typed import ir
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.types import BOOL
 
 sys.path.append(str(Path(__file__).resolve().parents[1] / "engines"))
 from models import Dice, Impossible, write

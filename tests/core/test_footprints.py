@@ -12,15 +12,15 @@ from worlds import formulas, integer_formulas, lower_formula, states
 
 import spectrace
 from spectrace.base.source import Source
-from spectrace.core.instantiate.bind import bind
-from spectrace.core.lower.footprints import footprint, split_disjunction
-from spectrace.core.lower.lowering import lower
-from spectrace.core.lower.packing import state_layout
-from spectrace.core.semantics.interpreter import EvaluationScope, evaluate
-from spectrace.core.typed.ir import Let
-from spectrace.core.typed.miniscope import miniscope
-from spectrace.core.typed.traversal import reads, rewrite, subst
-from spectrace.language.load import load_model
+from spectrace.spec.instantiate.bind import bind
+from spectrace.spec.language.load import load_model
+from spectrace.spec.lower.footprints import footprint, split_disjunction
+from spectrace.spec.lower.lowering import lower
+from spectrace.spec.lower.packing import state_layout
+from spectrace.spec.semantics.interpreter import EvaluationScope, evaluate
+from spectrace.spec.typed.ir import Let
+from spectrace.spec.typed.miniscope import miniscope
+from spectrace.spec.typed.traversal import reads, rewrite, subst
 
 
 @pytest.mark.slow

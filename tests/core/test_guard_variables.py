@@ -5,9 +5,9 @@ from __future__ import annotations
 import pytest
 
 from spectrace.base.source import Source
-from spectrace.core.instantiate.bind import bind
-from spectrace.core.typed.traversal import guard_variables
-from spectrace.language.load import load_model
+from spectrace.spec.instantiate.bind import bind
+from spectrace.spec.language.load import load_model
+from spectrace.spec.typed.traversal import guard_variables
 
 SPEC = """
 protocol flags

@@ -5,7 +5,7 @@ import pytest
 import spectrace
 from spectrace.base.source import Source
 from spectrace.engines.native.run import Exploration
-from spectrace.language.load import load_model
+from spectrace.spec.language.load import load_model
 
 SPEC = """protocol turns
 sort Node

@@ -5,10 +5,10 @@ from __future__ import annotations
 import pytest
 
 from spectrace.base.source import Source
-from spectrace.core.instantiate.bind import bind
 from spectrace.engines.native.run import explore as native
 from spectrace.engines.python.explore import explore as oracle
-from spectrace.language.load import load_model
+from spectrace.spec.instantiate.bind import bind
+from spectrace.spec.language.load import load_model
 
 SPEC = """
 protocol chatter

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import spectrace
 from spectrace.base.source import Source
-from spectrace.core.instantiate.bind import bind
-from spectrace.core.semantics.initial import initial_states
-from spectrace.language.load import load_model
+from spectrace.spec.instantiate.bind import bind
+from spectrace.spec.language.load import load_model
+from spectrace.spec.semantics.initial import initial_states
 
 MANY_INITIAL_STATES = (
     "protocol many\n"

@@ -16,14 +16,14 @@ from written import check_both, write
 
 import spectrace
 from spectrace.base.source import Source
-from spectrace.core.instantiate import quorums
-from spectrace.core.instantiate.bind import bind
-from spectrace.core.lower.lowering import lower
-from spectrace.core.semantics.initial import initial_states
-from spectrace.core.semantics.interpreter import EvaluationScope, evaluate, successors
-from spectrace.core.typed import ir
 from spectrace.engines.python.compiled import CompiledInstance
-from spectrace.language.load import load_model
+from spectrace.spec.instantiate import quorums
+from spectrace.spec.instantiate.bind import bind
+from spectrace.spec.language.load import load_model
+from spectrace.spec.lower.lowering import lower
+from spectrace.spec.semantics.initial import initial_states
+from spectrace.spec.semantics.interpreter import EvaluationScope, evaluate, successors
+from spectrace.spec.typed import ir
 
 DECLARATIONS = """
 var x: 0..1 in {0, 1}
@@ -183,7 +183,7 @@ instance i: N = 3
 
 
 def test_a_long_literal_is_one_constant(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("spectrace.core.instantiate.binder.FOLD_LIMIT", 2)
+    monkeypatch.setattr("spectrace.spec.instantiate.binder.FOLD_LIMIT", 2)
     text = "protocol p\nvar x: 0..9 = 0\ninvariant I: x in {0, 3, 6, 9}\n"
     (invariant,) = bind(load_model(Source("p.spec", text))).properties
     assert invariant.expr.args[1].value == {0, 3, 6, 9}

@@ -6,10 +6,10 @@ import pytest
 from hypothesis import given, settings
 from worlds import formulas, lower_formula, states
 
-from spectrace.core.semantics.interpreter import EvaluationScope, evaluate
-from spectrace.core.typed.ir import Expr, Quant
-from spectrace.core.typed.miniscope import miniscope
-from spectrace.core.typed.traversal import parts
+from spectrace.spec.semantics.interpreter import EvaluationScope, evaluate
+from spectrace.spec.typed.ir import Expr, Quant
+from spectrace.spec.typed.miniscope import miniscope
+from spectrace.spec.typed.traversal import parts
 
 
 @pytest.mark.parametrize("examples", [50, pytest.param(500, marks=pytest.mark.slow)])

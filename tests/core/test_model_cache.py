@@ -16,12 +16,12 @@ from shipped import NAMES
 import spectrace
 from spectrace.base.source import unpack_source
 from spectrace.base.spec_files import read
-from spectrace.core.typed import cache_keys
-from spectrace.core.typed.model import Model
-from spectrace.core.typed.recent import RecentCache
 from spectrace.engines.native import run
 from spectrace.engines.native.codegen import compile
-from spectrace.language import model_cache
+from spectrace.spec.language import model_cache
+from spectrace.spec.typed import cache_keys
+from spectrace.spec.typed.model import Model
+from spectrace.spec.typed.recent import RecentCache
 
 SPEC = "protocol p\nvar n: 0..{most} = 0\naction Add\n    n := n + 1\ninstance one:\n"
 
@@ -45,7 +45,7 @@ def test_a_cached_model_equals_a_fresh_one(monkeypatch: pytest.MonkeyPatch) -> N
     def again(*_: Any) -> Any:
         raise AssertionError("read again")
 
-    monkeypatch.setattr("spectrace.language.load.load_model", again)
+    monkeypatch.setattr("spectrace.spec.language.load.load_model", again)
     for name, model in zip(specs, first, strict=True):
         kept = load(name)
         assert kept == model and repr(kept.actions) == repr(model.actions)
@@ -177,7 +177,7 @@ def test_a_stored_text_is_read_once_for_each_text_of_its_modules(
         (tmp_path / "top.spec").write_text(f"type Top = 0..{most}\n")
         stored.append(unpack_source("p.spec", load(tmp_path / "p.spec").source.packed))
     first = [model_cache.model_of(source, refined=False) for source in stored]
-    monkeypatch.delattr("spectrace.language.load.load_model")
+    monkeypatch.delattr("spectrace.spec.language.load.load_model")
     assert [model_cache.model_of(source, refined=False) for source in stored] == first
     assert [
         f"hi={most}" in repr(model.vars["n"].type)
@@ -198,7 +198,7 @@ def test_fresh_names_differ_from_those_of_a_cached_instance(tmp_path, monkeypatc
 
     A repeated name could capture a binder of the cached instance.
     """
-    from spectrace.core.typed.operators import table
+    from spectrace.spec.typed.operators import table
 
     monkeypatch.setenv("SPECTRACE_CACHE_DIR", str(tmp_path))
     spectrace.bind("raft")

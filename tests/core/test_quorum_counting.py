@@ -8,13 +8,13 @@ import pytest
 
 import spectrace
 from spectrace.base.source import Source
-from spectrace.core.instantiate import quorums
-from spectrace.core.instantiate.bind import bind
-from spectrace.core.instantiate.local import bind_local
-from spectrace.core.typed import types
-from spectrace.core.typed.traversal import parts
 from spectrace.engines.python.node import CompiledProcesses, LocalStep
-from spectrace.language.load import load_model
+from spectrace.spec.instantiate import quorums
+from spectrace.spec.instantiate.bind import bind
+from spectrace.spec.instantiate.local import bind_local
+from spectrace.spec.language.load import load_model
+from spectrace.spec.typed import types
+from spectrace.spec.typed.traversal import parts
 
 JURY = """
 protocol jury

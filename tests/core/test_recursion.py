@@ -14,14 +14,14 @@ import pytest
 import spectrace
 from spectrace.base.errors import BindError
 from spectrace.base.source import Source
-from spectrace.core.instantiate.bind import bind
-from spectrace.core.semantics.interpreter import EvaluationError, EvaluationScope, evaluate
-from spectrace.core.typed import types
-from spectrace.core.typed.capacities import UNLIMITED_CAPACITIES
-from spectrace.core.typed.depth import limit_call_depth
-from spectrace.core.typed.values import Id
-from spectrace.language.load import load_model
 from spectrace.sizing import trial
+from spectrace.spec.instantiate.bind import bind
+from spectrace.spec.language.load import load_model
+from spectrace.spec.semantics.interpreter import EvaluationError, EvaluationScope, evaluate
+from spectrace.spec.typed import types
+from spectrace.spec.typed.capacities import UNLIMITED_CAPACITIES
+from spectrace.spec.typed.depth import limit_call_depth
+from spectrace.spec.typed.values import Id
 from spectrace.tools import export
 
 SPEC = """protocol t

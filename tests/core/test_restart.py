@@ -8,9 +8,9 @@ import pytest
 from written import check_both, write
 
 import spectrace
-from spectrace.core.instantiate.local import bind_local
-from spectrace.core.semantics.initial import initial_states
-from spectrace.core.semantics.interpreter import successors
+from spectrace.spec.instantiate.local import bind_local
+from spectrace.spec.semantics.initial import initial_states
+from spectrace.spec.semantics.interpreter import successors
 
 NODES = """
 sort Node

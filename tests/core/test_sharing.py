@@ -6,9 +6,9 @@ import pytest
 
 import spectrace
 from spectrace.base.source import Source
-from spectrace.core.instantiate.recursion import find_calls
-from spectrace.core.instantiate.sharing import share_calls
-from spectrace.language.load import load_model
+from spectrace.spec.instantiate.recursion import find_calls
+from spectrace.spec.instantiate.sharing import share_calls
+from spectrace.spec.language.load import load_model
 
 SPEC = """var q: seq[0..2] = []
 action Put(x: 0..2)

@@ -18,17 +18,17 @@ from shipped import load
 
 from spectrace import bind
 from spectrace.conformance.records.values import NotAValue, PlainReader
-from spectrace.core.semantics.initial import initial_states
-from spectrace.core.semantics.interpreter import evaluate, successors
-from spectrace.core.typed import types
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.ir import Const, Local
-from spectrace.core.typed.ir import Mapping as IrMapping
-from spectrace.core.typed.types import Int, MapOf, Option, is_member
-from spectrace.core.typed.values import Map, Rec, Sparse, Value
 from spectrace.engines.python.compiled import CompiledInstance
 from spectrace.report.display import Display
 from spectrace.report.trace import ItfCodec, JsonEncoder
+from spectrace.spec.semantics.initial import initial_states
+from spectrace.spec.semantics.interpreter import evaluate, successors
+from spectrace.spec.typed import types
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.ir import Const, Local
+from spectrace.spec.typed.ir import Mapping as IrMapping
+from spectrace.spec.typed.types import Int, MapOf, Option, is_member
+from spectrace.spec.typed.values import Map, Rec, Sparse, Value
 from spectrace_impl.runtime.node.disk import Disk, WriteBatch
 from spectrace_impl.runtime.records.encode import Encode, Encoders
 from spectrace_impl.runtime.wire import pack, unpack

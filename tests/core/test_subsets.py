@@ -8,9 +8,9 @@ import pytest
 
 import spectrace
 from spectrace.base.source import Source
-from spectrace.core.instantiate.bind import bind
-from spectrace.core.typed.ir import Apply, Choose, Const
-from spectrace.language.load import load_model
+from spectrace.spec.instantiate.bind import bind
+from spectrace.spec.language.load import load_model
+from spectrace.spec.typed.ir import Apply, Choose, Const
 
 PAIRS = """protocol pairs
 type K = 0..39

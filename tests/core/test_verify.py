@@ -9,13 +9,13 @@ import pytest
 from verify import Malformed, verify
 
 from spectrace.base.source import Source
-from spectrace.core.instantiate.bind import bind
-from spectrace.core.lower.lowering import lower
-from spectrace.core.lower.program import Program, ProgramAction
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.ir import Apply, Assign, Const, Expr, Local, Param, Read, Require, Send
-from spectrace.core.typed.types import BOOL, Int, Set
-from spectrace.language.load import load_model
+from spectrace.spec.instantiate.bind import bind
+from spectrace.spec.language.load import load_model
+from spectrace.spec.lower.lowering import lower
+from spectrace.spec.lower.program import Program, ProgramAction
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.ir import Apply, Assign, Const, Expr, Local, Param, Read, Require, Send
+from spectrace.spec.typed.types import BOOL, Int, Set
 
 SPEC = """
 protocol counters

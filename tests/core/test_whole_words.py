@@ -2,10 +2,10 @@
 
 import pytest
 
-from spectrace.core.lower.layout import layout
-from spectrace.core.lower.whole_words import round_capacities
-from spectrace.core.typed import types
-from spectrace.core.typed.capacities import Capacity, enlarge_capacities
+from spectrace.spec.lower.layout import layout
+from spectrace.spec.lower.whole_words import round_capacities
+from spectrace.spec.typed import types
+from spectrace.spec.typed.capacities import Capacity, enlarge_capacities
 
 
 def list_type(bits, capacity):

@@ -7,13 +7,13 @@ from random import Random
 from hypothesis import strategies as st
 
 from spectrace.base.source import Source
-from spectrace.core.instantiate.bind import bind
-from spectrace.core.lower.lowering import lower
-from spectrace.core.semantics.interpreter import State
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.ir import Expr
-from spectrace.core.typed.types import values
-from spectrace.language.load import load_model
+from spectrace.spec.instantiate.bind import bind
+from spectrace.spec.language.load import load_model
+from spectrace.spec.lower.lowering import lower
+from spectrace.spec.semantics.interpreter import State
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.ir import Expr
+from spectrace.spec.typed.types import values
 
 WORLD = """protocol world
 sort A

@@ -9,13 +9,13 @@ import threading
 from collections import Counter, deque
 from concurrent.futures import ThreadPoolExecutor
 
-from spectrace.core.semantics.bounds import is_within_bound
-from spectrace.core.semantics.initial import initial_states
-from spectrace.core.typed.ir import base_name
-from spectrace.core.typed.values import Bag, Id, Map, Rec, Sparse
 from spectrace.engines.replay import as_step, outcomes
 from spectrace.report.display import Display
 from spectrace.sizing.widening import with_unlimited_capacities
+from spectrace.spec.semantics.bounds import is_within_bound
+from spectrace.spec.semantics.initial import initial_states
+from spectrace.spec.typed.ir import base_name
+from spectrace.spec.typed.values import Bag, Id, Map, Rec, Sparse
 from spectrace.testing import Driver
 from spectrace.testing.typed_spec import list_signatures
 

@@ -9,8 +9,8 @@ from dataclasses import dataclass
 import pytest
 
 import spectrace
-from spectrace.core.typed import types
 from spectrace.report.display import Display
+from spectrace.spec.typed import types
 from spectrace.testing.shapes import TypedShape
 from spectrace.testing.values import ConversionError, snapshot, to_json
 

@@ -13,9 +13,9 @@ from reference_code import BACKGROUND_FAULTS, Reference, freeze, make_blind_driv
 from rotation import chunks
 
 import spectrace
-from spectrace.core.semantics.initial import NoInitialValue
-from spectrace.core.semantics.interpreter import EvaluationError
 from spectrace.sizing.transitions import TransitionSystem
+from spectrace.spec.semantics.initial import NoInitialValue
+from spectrace.spec.semantics.interpreter import EvaluationError
 from spectrace.testing import DriverError
 
 MAX_TRANSITIONS = 600

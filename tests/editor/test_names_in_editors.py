@@ -12,11 +12,11 @@ import pytest
 from spectrace.base import spec_files
 from spectrace.base.errors import UsageError
 from spectrace.base.source import Source
-from spectrace.language.instances import COUNTS, FAULTS, VERDICTS
-from spectrace.language.lalr import parser
-from spectrace.language.load import load_model
-from spectrace.language.recover import code
-from spectrace.language.resolve import BUILT_IN, NETWORKS
+from spectrace.spec.language.instances import COUNTS, FAULTS, VERDICTS
+from spectrace.spec.language.load import load_model
+from spectrace.spec.language.parsing.lalr import parser
+from spectrace.spec.language.parsing.recover import code
+from spectrace.spec.language.resolve import BUILT_IN, NETWORKS
 from spectrace.tools.lsp.document import Document
 from spectrace.tools.lsp.renaming import apply_edits, rename
 from spectrace.tools.lsp.specs import Specs

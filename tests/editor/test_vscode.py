@@ -14,9 +14,9 @@ import pytest
 from called import REPO, command, environment
 
 from spectrace.base.spec_files import shipped_specs
-from spectrace.language.instances import COUNTS, FAULTS, VERDICTS
-from spectrace.language.lalr import parser
-from spectrace.language.resolve import NETWORKS
+from spectrace.spec.language.instances import COUNTS, FAULTS, VERDICTS
+from spectrace.spec.language.parsing.lalr import parser
+from spectrace.spec.language.resolve import NETWORKS
 
 FOLDER = REPO / "editors" / "vscode"
 # names to the parser, but highlighted as keywords by context

@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from spectrace.core.semantics.initial import initial_states
-from spectrace.core.semantics.interpreter import EvaluationError, EvaluationScope, State, evaluate
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.reduction import Reduction
 from spectrace.engines.replay import is_deadlock, outcomes
+from spectrace.spec.semantics.initial import initial_states
+from spectrace.spec.semantics.interpreter import EvaluationError, EvaluationScope, State, evaluate
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.reduction import Reduction
 
 MAX_STATES = 400
 MAX_STEPS = 4000

@@ -16,36 +16,36 @@ from itertools import islice
 import z3
 
 from spectrace.base.errors import BindError
-from spectrace.core.instantiate.bind import bind
-from spectrace.core.semantics.bounds import BEYOND
-from spectrace.core.semantics.initial import initial_states
-from spectrace.core.semantics.interpreter import (
-    EvaluationError,
-    EvaluationScope,
-    State,
-    evaluate,
-    successors,
-)
-from spectrace.core.typed.instance import Instance, Transition
-from spectrace.core.typed.ir import ErrorKind, Expr
-from spectrace.core.typed.model import Model
-from spectrace.core.typed.subtyping import TypeMismatch
-from spectrace.core.typed.types import (
-    Infinite,
-)
 from spectrace.engines.python.explore import state_key
 from spectrace.engines.smt.plan import FAULT, Query
 from spectrace.engines.smt.unbounded.concrete import Concrete
-from spectrace.engines.smt.unbounded.formula import (
+from spectrace.engines.smt.unbounded.induction import Unbounded
+from spectrace.engines.smt.unbounded.solving.grounding import is_unsatisfiable
+from spectrace.engines.smt.unbounded.solving.hints import SHALLOW, Attempt
+from spectrace.engines.smt.unbounded.terms.formula import (
     TRUE,
     Formula,
     negation,
     same,
     skolem,
 )
-from spectrace.engines.smt.unbounded.grounding import is_unsatisfiable
-from spectrace.engines.smt.unbounded.hints import SHALLOW, Attempt
-from spectrace.engines.smt.unbounded.induction import Unbounded
+from spectrace.spec.instantiate.bind import bind
+from spectrace.spec.semantics.bounds import BEYOND
+from spectrace.spec.semantics.initial import initial_states
+from spectrace.spec.semantics.interpreter import (
+    EvaluationError,
+    EvaluationScope,
+    State,
+    evaluate,
+    successors,
+)
+from spectrace.spec.typed.instance import Instance, Transition
+from spectrace.spec.typed.ir import ErrorKind, Expr
+from spectrace.spec.typed.model import Model
+from spectrace.spec.typed.subtyping import TypeMismatch
+from spectrace.spec.typed.types import (
+    Infinite,
+)
 
 # most states and steps that are visited in an instance
 MAX_STATES = 40

@@ -11,30 +11,23 @@ from typing import Any
 
 import z3
 
-from spectrace.core.typed.ir import Sent
-from spectrace.core.typed.types import Int, Type
 from spectrace.engines.smt import always
 from spectrace.engines.smt.cells import Row
-from spectrace.engines.smt.unbounded import (
-    arithmetic,
-    clauses,
-    comparisons,
-    grounding,
-    induction,
-    names,
-    paths,
-    values,
-)
-from spectrace.engines.smt.unbounded.counting import CountedSets
+from spectrace.engines.smt.unbounded import induction, paths
 from spectrace.engines.smt.unbounded.expr import Theory, UnboundedExpressions
 from spectrace.engines.smt.unbounded.footprints import Footprints
-from spectrace.engines.smt.unbounded.formula import TRUE, both, same
 from spectrace.engines.smt.unbounded.paths import steps
-from spectrace.engines.smt.unbounded.quorums import Quorums
-from spectrace.engines.smt.unbounded.shapes import Term
+from spectrace.engines.smt.unbounded.solving import clauses, grounding
 from spectrace.engines.smt.unbounded.steps import SymbolicExecutor
-from spectrace.engines.smt.unbounded.sums import Sums
-from spectrace.engines.smt.unbounded.values import ValueOperations
+from spectrace.engines.smt.unbounded.terms import arithmetic, comparisons, names, values
+from spectrace.engines.smt.unbounded.terms.formula import TRUE, both, same
+from spectrace.engines.smt.unbounded.terms.shapes import Term
+from spectrace.engines.smt.unbounded.terms.values import ValueOperations
+from spectrace.engines.smt.unbounded.theories.counting import CountedSets
+from spectrace.engines.smt.unbounded.theories.quorums import Quorums
+from spectrace.engines.smt.unbounded.theories.sums import Sums
+from spectrace.spec.typed.ir import Sent
+from spectrace.spec.typed.types import Int, Type
 
 
 @dataclass(frozen=True)

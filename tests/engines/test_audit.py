@@ -10,9 +10,9 @@ import numpy as np
 import pytest
 
 import spectrace
-from spectrace.auditing import spec_engine
-from spectrace.auditing.budget import Budget, parse_budget
-from spectrace.auditing.search import SearchAudit
+from spectrace.checking.auditing import spec_engine
+from spectrace.checking.auditing.budget import Budget, parse_budget
+from spectrace.checking.auditing.search import SearchAudit
 from spectrace.cli import run as run_command
 from spectrace.engines.native import run
 from spectrace.engines.native.codegen import compile as compiler

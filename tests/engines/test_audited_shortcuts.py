@@ -5,7 +5,8 @@ import pytest
 import spectrace
 from spectrace.engines.native import run
 from spectrace.engines.native.codegen import compile as compiler
-from spectrace.engines.native.codegen import counting, expressions, moves, repeats, sorting
+from spectrace.engines.native.codegen import counting, expressions, repeats
+from spectrace.engines.native.codegen.canonical import moves, sorting
 
 SPEC = """
 sort Node

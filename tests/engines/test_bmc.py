@@ -13,14 +13,14 @@ from rotation import chunks
 
 import spectrace
 from spectrace.base.errors import BindError
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.values import Id
 from spectrace.engines.python.explore import ReferenceSearch
 from spectrace.engines.results import Limits, Result, Verdict
 from spectrace.engines.smt.bmc import check
 from spectrace.engines.smt.order import demand
 from spectrace.engines.smt.terms import TooLarge
 from spectrace.sizing.trial import with_trial_capacities
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.values import Id
 
 COMMON = settings(deadline=None, database=None, suppress_health_check=list(HealthCheck))
 DEPTH = 3

@@ -11,13 +11,13 @@ import pytest
 from agreement import instance_of
 
 from spectrace.base.errors import BindError
-from spectrace.core.semantics.initial import initial_states
-from spectrace.core.semantics.interpreter import successors
-from spectrace.core.typed.instance import Instance
 from spectrace.engines.python.explore import as_step, explore
 from spectrace.engines.results import Step
 from spectrace.report.display import Display
-from spectrace.report.stuck import StuckStateExplainer
+from spectrace.report.explanations.stuck import StuckStateExplainer
+from spectrace.spec.semantics.initial import initial_states
+from spectrace.spec.semantics.interpreter import successors
+from spectrace.spec.typed.instance import Instance
 
 SPEC = """
 protocol gossip

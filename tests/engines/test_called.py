@@ -7,13 +7,13 @@ from dataclasses import replace
 import pytest
 
 from spectrace.base.source import Source
-from spectrace.core.instantiate.bind import bind
-from spectrace.core.semantics import functions
-from spectrace.core.semantics.interpreter import successors
-from spectrace.core.typed.capacities import UNLIMITED_CAPACITIES
 from spectrace.engines.python import recursion
 from spectrace.engines.python.compiled import CompiledInstance
-from spectrace.language.load import load_model
+from spectrace.spec.instantiate.bind import bind
+from spectrace.spec.language.load import load_model
+from spectrace.spec.semantics import functions
+from spectrace.spec.semantics.interpreter import successors
+from spectrace.spec.typed.capacities import UNLIMITED_CAPACITIES
 
 SPEC = """
 sort Node

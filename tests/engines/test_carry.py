@@ -12,11 +12,11 @@ import pytest
 
 import spectrace
 from spectrace.base.source import Source
-from spectrace.core.instantiate.bind import bind
 from spectrace.engines.native import carry
 from spectrace.engines.native.searching import finished, search
 from spectrace.engines.results import Limits, Result
-from spectrace.language.load import load_model
+from spectrace.spec.instantiate.bind import bind
+from spectrace.spec.language.load import load_model
 
 
 @pytest.fixture
@@ -25,8 +25,8 @@ def carried(monkeypatch: pytest.MonkeyPatch) -> list[int]:
 
     Makes the first capacities tiny, and small searches act like large ones.
     """
-    monkeypatch.setattr("spectrace.core.typed.capacities.FIRST_ELEMENTS", 1)
-    monkeypatch.setattr("spectrace.core.typed.capacities.FIRST_MAGNITUDE", 2)
+    monkeypatch.setattr("spectrace.spec.typed.capacities.FIRST_ELEMENTS", 1)
+    monkeypatch.setattr("spectrace.spec.typed.capacities.FIRST_MAGNITUDE", 2)
     monkeypatch.setattr(carry, "MIN_TRANSITIONS", 0)
     monkeypatch.setattr(search, "PARALLEL_LEVEL", 8)
     monkeypatch.setattr(finished, "PIECE_BYTES", 400)

@@ -17,14 +17,14 @@ import spectrace
 from spectrace.base.errors import SpecErrors
 from spectrace.base.source import Source
 from spectrace.base.spec_files import shipped_specs
-from spectrace.core.typed.capacities import UNLIMITED_CAPACITIES
 from spectrace.engines.smt import plan
 from spectrace.engines.smt.unbounded.induction import encode
-from spectrace.engines.smt.unbounded.shapes import NotEncodable
-from spectrace.language.load import load_model
-from spectrace.loading.api import load_for_proof
+from spectrace.engines.smt.unbounded.terms.shapes import NotEncodable
+from spectrace.models.loading.api import load_for_proof
 from spectrace.proving.any_size import prepare
 from spectrace.proving.proof import Settings
+from spectrace.spec.language.load import load_model
+from spectrace.spec.typed.capacities import UNLIMITED_CAPACITIES
 
 SPEC = """protocol stream
 sort Node

@@ -7,9 +7,9 @@ import math
 import pytest
 
 from spectrace.base.source import Source
-from spectrace.core.instantiate.bind import bind
 from spectrace.engines.native.run import Exploration
-from spectrace.language.load import load_model
+from spectrace.spec.instantiate.bind import bind
+from spectrace.spec.language.load import load_model
 
 WIDE = """protocol wide
 sort Node

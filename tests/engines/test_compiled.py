@@ -21,20 +21,6 @@ from spectrace.base.errors import BindError
 from spectrace.base.source import Source
 from spectrace.base.spec_files import shipped_specs
 from spectrace.conformance.monitor.follower import MessageLog
-from spectrace.core.instantiate.local import NotRunnable, bind_local, find_obstacles
-from spectrace.core.semantics.interpreter import (
-    ActionOutcome,
-    EvaluationError,
-    EvaluationScope,
-    State,
-    evaluate,
-    successors,
-)
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.ir import Assign, base_name
-from spectrace.core.typed.traversal import statements
-from spectrace.core.typed.types import values
-from spectrace.core.typed.values import Map, Rec
 from spectrace.engines.python.compiled import CompiledInstance
 from spectrace.engines.python.node import (
     BlockedStep,
@@ -44,7 +30,21 @@ from spectrace.engines.python.node import (
     SentMessage,
 )
 from spectrace.engines.results import Limits
-from spectrace.language.load import load_model
+from spectrace.spec.instantiate.local import NotRunnable, bind_local, find_obstacles
+from spectrace.spec.language.load import load_model
+from spectrace.spec.semantics.interpreter import (
+    ActionOutcome,
+    EvaluationError,
+    EvaluationScope,
+    State,
+    evaluate,
+    successors,
+)
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.ir import Assign, base_name
+from spectrace.spec.typed.traversal import statements
+from spectrace.spec.typed.types import values
+from spectrace.spec.typed.values import Map, Rec
 
 STEPS = 2_000  # most steps in a random spec
 COMMON = settings(deadline=None, database=None, suppress_health_check=list(HealthCheck))

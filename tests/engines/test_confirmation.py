@@ -9,10 +9,10 @@ import pytest
 
 import spectrace
 from spectrace.engines.native import refinement, run
-from spectrace.engines.native.ids.machine import Machine
 from spectrace.engines.native.liveness import abstract_fairness, properties
-from spectrace.loading.tla import OpenModel
-from spectrace.loading.tla_options import TlaOptions
+from spectrace.engines.native.tla.machine import Machine
+from spectrace.models.loading.tla import OpenModel
+from spectrace.models.loading.tla_options import TlaOptions
 
 GRID = """protocol grid
 var x: 0..40 = 0

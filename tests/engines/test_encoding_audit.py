@@ -15,23 +15,24 @@ from rotation import rotating
 import spectrace
 from spectrace.base.errors import AuditError
 from spectrace.base.source import Source
-from spectrace.core.instantiate.bind import bind
-from spectrace.core.semantics.initial import initial_states
-from spectrace.core.semantics.interpreter import EvaluationScope, evaluate, successors
 from spectrace.engines.smt.induction import Induction
 from spectrace.engines.smt.plan import PRESERVED, Query
-from spectrace.engines.smt.unbounded import arranging, consistency, recursion
+from spectrace.engines.smt.unbounded import consistency, recursion
 from spectrace.engines.smt.unbounded.consistency import Excluded
-from spectrace.engines.smt.unbounded.formula import unknown
-from spectrace.engines.smt.unbounded.shapes import NotEncodable, Parts, Term
-from spectrace.engines.smt.unbounded.sorts import Sorts
-from spectrace.engines.smt.unbounded.state import Symbols
-from spectrace.language.load import load_model
+from spectrace.engines.smt.unbounded.terms.formula import unknown
+from spectrace.engines.smt.unbounded.terms.shapes import NotEncodable, Parts, Term
+from spectrace.engines.smt.unbounded.terms.sorts import Sorts
+from spectrace.engines.smt.unbounded.terms.state import Symbols
+from spectrace.engines.smt.unbounded.theories import arranging
 from spectrace.proving.any_size import prepare
 from spectrace.proving.encoding_audit import EncodingAuditor
 from spectrace.proving.proof import Settings
 from spectrace.sizing.trial import with_trial_capacities
 from spectrace.sizing.widening import with_unlimited_capacities
+from spectrace.spec.instantiate.bind import bind
+from spectrace.spec.language.load import load_model
+from spectrace.spec.semantics.initial import initial_states
+from spectrace.spec.semantics.interpreter import EvaluationScope, evaluate, successors
 
 Patches = tuple[tuple[Any, str, Any], ...]
 

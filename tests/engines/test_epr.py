@@ -6,11 +6,11 @@ import pytest
 from agreement import instance_of
 
 import spectrace
-from spectrace.core.typed.instance import Instance
 from spectrace.engines.smt.unbounded.epr import cycles
 from spectrace.proving.any_size import prepare
 from spectrace.proving.induction import Settings
 from spectrace.report.epr import EprReport, build_epr_report
+from spectrace.spec.typed.instance import Instance
 
 
 def graph(instance: Instance) -> EprReport:

@@ -21,22 +21,22 @@ from sized_specs import TOPICS, write_sized
 from spectrace.base.errors import BindError, SpecErrors, UnsupportedError
 from spectrace.base.source import Source
 from spectrace.checking.api import explore
-from spectrace.core.instantiate.bind import bind
-from spectrace.core.typed.capacities import UNLIMITED_CAPACITIES
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.ir import ErrorKind
-from spectrace.core.typed.model import Model
 from spectrace.engines.python.explore import ReferenceSearch
 from spectrace.engines.replay import Disagreement
 from spectrace.engines.results import Limits, Result, Verdict
 from spectrace.engines.smt.bmc import check as bmc
 from spectrace.engines.smt.terms import TooLarge
-from spectrace.engines.smt.unbounded.defaults import assume_default_thresholds
 from spectrace.engines.smt.unbounded.induction import encode
-from spectrace.engines.smt.unbounded.shapes import NotEncodable
-from spectrace.language.load import load_model
+from spectrace.engines.smt.unbounded.terms.shapes import NotEncodable
+from spectrace.engines.smt.unbounded.theories.defaults import assume_default_thresholds
 from spectrace.proving.induction import Attempt, Settings
 from spectrace.sizing.widening import with_unlimited_capacities
+from spectrace.spec.instantiate.bind import bind
+from spectrace.spec.language.load import load_model
+from spectrace.spec.typed.capacities import UNLIMITED_CAPACITIES
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.ir import ErrorKind
+from spectrace.spec.typed.model import Model
 
 MAX_EVENTS = 3  # events that are checked in an instance
 MAX_STATES = 60  # most states that are searched for a violation

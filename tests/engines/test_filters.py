@@ -16,8 +16,8 @@ from hypothesis import HealthCheck, Phase, given, settings
 from hypothesis import strategies as st
 from machine import compile_search
 
-from spectrace.core.lower.lowering import lower
 from spectrace.engines.native.codegen.filters import find_redundant_filters, is_filter
+from spectrace.spec.lower.lowering import lower
 
 COMMON = settings(
     deadline=None,

@@ -20,12 +20,6 @@ from rotation import chunks
 
 import spectrace
 from spectrace.base.errors import BindError
-from spectrace.core.semantics.initial import initial_states
-from spectrace.core.semantics.interpreter import EvaluationScope, evaluate, successors
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.ir import Assign, Send
-from spectrace.core.typed.traversal import statements
-from spectrace.core.typed.types import card, values
 from spectrace.engines.replay import evaluate_property
 from spectrace.engines.results import Verdict
 from spectrace.engines.smt import plan as p
@@ -36,6 +30,12 @@ from spectrace.engines.smt.plan import Answered, Query, distinct
 from spectrace.engines.smt.solve import answers
 from spectrace.engines.smt.terms import TooLarge
 from spectrace.proving.induction import Proof, Settings, ask_all, prove
+from spectrace.spec.semantics.initial import initial_states
+from spectrace.spec.semantics.interpreter import EvaluationScope, evaluate, successors
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.ir import Assign, Send
+from spectrace.spec.typed.traversal import statements
+from spectrace.spec.typed.types import card, values
 
 COMMON = settings(deadline=None, database=None, suppress_health_check=list(HealthCheck))
 MAX_STATES = 1200  # most states of a tiny model
@@ -394,7 +394,7 @@ def test_the_base_case_widens_an_inferred_capacity(
     least: int, verdict: str, tmp_path: Any, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """In a large instance, the search that infers capacities may stop before they suffice."""
-    monkeypatch.setattr("spectrace.core.typed.capacities.FIRST_ELEMENTS", 1)
+    monkeypatch.setattr("spectrace.spec.typed.capacities.FIRST_ELEMENTS", 1)
     monkeypatch.setattr("spectrace.proving.api.with_trial_capacities", lambda x: (x, False))
     path = tmp_path / "two_sends.spec"
     path.write_text(TWO_SENDS.format(least=least))

@@ -11,8 +11,8 @@ from endless import is_counterexample
 from spectrace import Verdict, explore
 from spectrace.base.source import Source
 from spectrace.base.spec_files import read
-from spectrace.core.instantiate.bind import bind
-from spectrace.language.load import load_model
+from spectrace.spec.instantiate.bind import bind
+from spectrace.spec.language.load import load_model
 
 LOCK = """protocol lock
 sort Client

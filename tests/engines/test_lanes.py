@@ -16,13 +16,13 @@ from hypothesis import HealthCheck, Phase, given, settings
 from hypothesis import strategies as st
 from machine import compile_search
 
-from spectrace.core.lower.packing import unrank
-from spectrace.core.semantics.interpreter import EvaluationScope, evaluate
-from spectrace.core.typed.types import MapOf, Set, Type, card
-from spectrace.core.typed.values import Map, Value
 from spectrace.engines.native.codegen import expressions
 from spectrace.engines.native.evaluator import NativeEvaluator
 from spectrace.engines.native.run import Exploration
+from spectrace.spec.lower.packing import unrank
+from spectrace.spec.semantics.interpreter import EvaluationScope, evaluate
+from spectrace.spec.typed.types import MapOf, Set, Type, card
+from spectrace.spec.typed.values import Map, Value
 
 COMMON = settings(
     deadline=None,

@@ -6,12 +6,12 @@ import numpy as np
 import pytest
 
 from spectrace.base.source import Source
-from spectrace.core.instantiate.bind import bind
 from spectrace.engines.native.kernels import graph_fields as g
 from spectrace.engines.native.liveness.edges import LivenessGraph
 from spectrace.engines.native.liveness.lassos import LassoFinder
 from spectrace.engines.native.run import Exploration
-from spectrace.language.load import load_model
+from spectrace.spec.instantiate.bind import bind
+from spectrace.spec.language.load import load_model
 
 CLOCK = """protocol clock
 var hour: 0..3 = 0

@@ -15,12 +15,8 @@ import pytest
 
 from spectrace.base.source import Source
 from spectrace.base.spec_files import read
-from spectrace.core.instantiate.bind import bind
-from spectrace.core.semantics.initial import initial_states
-from spectrace.core.semantics.interpreter import successors
 from spectrace.engines.replay import evaluate_property
 from spectrace.engines.smt.induction import Induction
-from spectrace.language.load import load_model
 from spectrace.proving.lemmas import derived
 from spectrace.proving.lemmas.atoms import load_with_lines
 from spectrace.proving.lemmas.backward import Statistics
@@ -31,6 +27,10 @@ from spectrace.proving.lemmas.search import ClauseSearch
 from spectrace.proving.lemmas.sizes import SizeChooser
 from spectrace.proving.lemmas.vocabulary import Vocabulary
 from spectrace.proving.lemmas.writing import write_clause
+from spectrace.spec.instantiate.bind import bind
+from spectrace.spec.language.load import load_model
+from spectrace.spec.semantics.initial import initial_states
+from spectrace.spec.semantics.interpreter import successors
 
 VOTING = """
 protocol voting

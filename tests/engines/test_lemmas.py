@@ -9,16 +9,16 @@ import pytest
 import spectrace
 from spectrace.base.source import Source
 from spectrace.base.spec_files import read
-from spectrace.core.instantiate.bind import bind
-from spectrace.core.typed.instance import Instance
 from spectrace.engines.results import Verdict
-from spectrace.language.load import load_model
-from spectrace.language.parse import parse
-from spectrace.language.syntax import PropertyDecl
 from spectrace.proving.any_size import prove_any
 from spectrace.proving.induction import Settings, prove
 from spectrace.proving.lemmas.families import find_thresholds
 from spectrace.proving.lemmas.find import Finder, FoundLemmas
+from spectrace.spec.instantiate.bind import bind
+from spectrace.spec.language.load import load_model
+from spectrace.spec.language.parsing.parse import parse
+from spectrace.spec.language.syntax import PropertyDecl
+from spectrace.spec.typed.instance import Instance
 
 
 def without_lemmas(spec: str) -> Source:

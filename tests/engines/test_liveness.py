@@ -18,20 +18,20 @@ from phrases import Dice, Impossible
 from spectrace import Limits, Verdict
 from spectrace.base.errors import BindError
 from spectrace.base.source import Source
-from spectrace.core.instantiate.bind import bind
-from spectrace.core.semantics.liveness import (
-    build_graph,
-    find_unrecoverable_states,
-    find_violation,
-    quantifier_cases,
-)
-from spectrace.core.typed.instance import Instance
 from spectrace.engines.native.liveness import edge_collector, edges, lassos, properties
 from spectrace.engines.native.liveness.properties import LivenessChecker
 from spectrace.engines.native.run import Exploration
 from spectrace.engines.native.searching import search
 from spectrace.engines.python.explore import ReferenceSearch
-from spectrace.language.load import load_model
+from spectrace.spec.instantiate.bind import bind
+from spectrace.spec.language.load import load_model
+from spectrace.spec.semantics.liveness import (
+    build_graph,
+    find_unrecoverable_states,
+    find_violation,
+    quantifier_cases,
+)
+from spectrace.spec.typed.instance import Instance
 
 
 @pytest.fixture(autouse=True)

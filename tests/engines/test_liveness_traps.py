@@ -11,7 +11,7 @@ from endless import is_counterexample
 
 from spectrace import Limits, Result, Verdict, bind, explore
 from spectrace.base.source import Source
-from spectrace.language.load import load_model
+from spectrace.spec.language.load import load_model
 
 CLIMB = (
     "var x: 0..9 = 0\n{}action Up\n    require x < 9\n    x += 1\nliveness L: eventually x == 9\n"

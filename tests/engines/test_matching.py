@@ -12,12 +12,12 @@ from rotation import chunks
 import spectrace
 from spectrace.base.source import Source
 from spectrace.engines.smt import plan
-from spectrace.engines.smt.unbounded.clauses import clauses_of, with_triggers
-from spectrace.engines.smt.unbounded.formula import unknown
-from spectrace.engines.smt.unbounded.hints import Hints
-from spectrace.language.load import load_model
+from spectrace.engines.smt.unbounded.solving.clauses import clauses_of, with_triggers
+from spectrace.engines.smt.unbounded.solving.hints import Hints
+from spectrace.engines.smt.unbounded.terms.formula import unknown
 from spectrace.proving.any_size import prepare
 from spectrace.proving.proof import Settings
+from spectrace.spec.language.load import load_model
 
 RANGE = range(3)
 TABLE = z3.Function("table", z3.IntSort(), z3.IntSort())

@@ -18,7 +18,6 @@ from rotation import chunks, rotating
 from test_filters import COMMON, discards, in_a_row, specs
 
 from spectrace.base.errors import BindError
-from spectrace.core.instantiate.bind import bind
 from spectrace.engines.native.codegen import (
     actions,
     compile,
@@ -29,6 +28,7 @@ from spectrace.engines.native.codegen import (
 )
 from spectrace.engines.native.jit import objects
 from spectrace.engines.native.run import Exploration
+from spectrace.spec.instantiate.bind import bind
 
 EAGER = {
     "MIN_COST": 0,

@@ -14,9 +14,6 @@ from test_liveness import circling_text, passing_text, small
 
 import spectrace
 from spectrace.base.source import Source
-from spectrace.core.instantiate.bind import bind
-from spectrace.core.semantics.formulas import written_formula
-from spectrace.core.typed.instance import Instance
 from spectrace.engines.liveness import report_liveness_violation
 from spectrace.engines.native.liveness import product
 from spectrace.engines.native.liveness.edges import TooManyPermutations
@@ -25,9 +22,12 @@ from spectrace.engines.native.run import Exploration
 from spectrace.engines.python.liveness import check_liveness
 from spectrace.engines.replay import Disagreement
 from spectrace.engines.results import Result, Verdict
-from spectrace.language.format import format_text
-from spectrace.language.load import load_model
-from spectrace.language.parse import parse, parse_all
+from spectrace.spec.instantiate.bind import bind
+from spectrace.spec.language.format import format_text
+from spectrace.spec.language.load import load_model
+from spectrace.spec.language.parsing.parse import parse, parse_all
+from spectrace.spec.semantics.formulas import written_formula
+from spectrace.spec.typed.instance import Instance
 
 LOCK = """protocol lock
 sort Client

@@ -9,9 +9,9 @@ import sys
 import pytest
 
 import spectrace
-from spectrace.core.lower.lowering import lower
 from spectrace.engines.native.codegen import compile
 from spectrace.engines.native.kernels import kernel_code
+from spectrace.spec.lower.lowering import lower
 
 pytestmark = pytest.mark.slow
 

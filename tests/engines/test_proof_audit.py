@@ -16,10 +16,10 @@ from spectrace.base.source import Source
 from spectrace.engines.smt import bmc, initial, order
 from spectrace.engines.smt.template import Template
 from spectrace.engines.smt.unbounded import induction, steps
-from spectrace.engines.smt.unbounded.formula import TRUE, all_of
+from spectrace.engines.smt.unbounded.terms.formula import TRUE, all_of
 from spectrace.engines.smt.unbounded.writing import Writer
-from spectrace.language.load import load_model
 from spectrace.proving.lemmas import find
+from spectrace.spec.language.load import load_model
 
 Patch = Callable[[pytest.MonkeyPatch], None]
 

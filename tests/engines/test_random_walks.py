@@ -16,12 +16,12 @@ from rotation import rotating
 
 import spectrace
 from spectrace.base.errors import BindError
-from spectrace.core.semantics.interpreter import successors
-from spectrace.core.typed.ir import ErrorKind
 from spectrace.engines.native.jit import compiled
 from spectrace.engines.python.explore import ReferenceSearch, state_key
 from spectrace.engines.results import Limits, Verdict
 from spectrace.report.named_values import strip_names
+from spectrace.spec.semantics.interpreter import successors
+from spectrace.spec.typed.ir import ErrorKind
 
 COMMON = settings(
     deadline=None, database=None, suppress_health_check=list(HealthCheck), phases=[Phase.generate]

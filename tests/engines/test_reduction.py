@@ -21,17 +21,17 @@ import spectrace
 from spectrace.base.errors import BindError, SpecErrors
 from spectrace.base.source import Source
 from spectrace.checking.testing import run_case
-from spectrace.core.instantiate.bind import bind
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.reduction import Reduction
-from spectrace.core.typed.types import Set
-from spectrace.core.typed.values import Id, Sparse
 from spectrace.engines.native.run import Exploration
 from spectrace.engines.reduction.build import build_reduction
 from spectrace.engines.reduction.explore import explore_reduced
 from spectrace.engines.reduction.renaming import exchange
 from spectrace.engines.results import Limits
-from spectrace.language.load import load_model
+from spectrace.spec.instantiate.bind import bind
+from spectrace.spec.language.load import load_model
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.reduction import Reduction
+from spectrace.spec.typed.types import Set
+from spectrace.spec.typed.values import Id, Sparse
 
 SEED = int(os.environ.get("SPECTRACE_SEED", "0")) * 1_000_000
 SPECS = int(os.environ.get("SPECTRACE_SPECS", "8"))  # random specs in each chunk of the slow run

@@ -5,10 +5,10 @@ import random
 import pytest
 from agreement import agree, instance_of
 
-from spectrace.core.lower.lowering import lower
 from spectrace.engines.native.codegen import expressions, repeats
 from spectrace.engines.native.run import explore
 from spectrace.engines.results import Limits
+from spectrace.spec.lower.lowering import lower
 
 GRAPH = """# deadlock: off
 type Node = 1..3

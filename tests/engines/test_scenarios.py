@@ -11,14 +11,14 @@ import pytest
 
 import spectrace
 from spectrace.base.source import Source
-from spectrace.core.semantics.initial import initial_states
-from spectrace.core.typed.instance import Instance
 from spectrace.engines.python.explore import state_key
 from spectrace.engines.replay import as_step, outcomes
 from spectrace.engines.results import State
-from spectrace.language.load import load_model
 from spectrace.models import spec_scenarios as scenarios
 from spectrace.report.display import Display
+from spectrace.spec.language.load import load_model
+from spectrace.spec.semantics.initial import initial_states
+from spectrace.spec.typed.instance import Instance
 
 SPEC = """
 protocol t

@@ -13,12 +13,12 @@ from models import Dice, Impossible, write
 from rotation import chunks
 
 from spectrace.base.errors import BindError
-from spectrace.core.lower.lowering import lower
-from spectrace.core.typed.instance import Instance
 from spectrace.engines.native.codegen.compile import ProgramCompiler
-from spectrace.engines.native.codegen.shortcuts import ALL, Shortcuts
+from spectrace.engines.native.codegen.llvm.shortcuts import ALL, Shortcuts
 from spectrace.engines.native.run import Exploration
 from spectrace.engines.results import Limits
+from spectrace.spec.lower.lowering import lower
+from spectrace.spec.typed.instance import Instance
 
 WITHOUT = {f.name: replace(ALL, **{f.name: False}) for f in fields(Shortcuts)}
 NONE = Shortcuts(*(False for _ in fields(Shortcuts)))

@@ -11,9 +11,9 @@ from test_liveness import circling_text, passing_text, small
 
 import spectrace
 from spectrace.base.source import Source
-from spectrace.core.instantiate.bind import bind
-from spectrace.core.semantics.liveness import build_graph
-from spectrace.language.load import load_model
+from spectrace.spec.instantiate.bind import bind
+from spectrace.spec.language.load import load_model
+from spectrace.spec.semantics.liveness import build_graph
 
 CLAIMS = [
     "eventually {p}",

@@ -10,11 +10,11 @@ import pytest
 from agreement import instance_of, renamed, renamings
 
 import spectrace
-from spectrace.core.lower.lowering import lower
-from spectrace.core.typed import types
-from spectrace.core.typed.values import Bag, Id, Map, Rec
 from spectrace.engines.native.codegen.compile import compile_program
 from spectrace.engines.native.searching.plan import CanonicalPlan
+from spectrace.spec.lower.lowering import lower
+from spectrace.spec.typed import types
+from spectrace.spec.typed.values import Bag, Id, Map, Rec
 
 SPEC = """
 sort A, B, One

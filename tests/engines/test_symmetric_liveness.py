@@ -11,11 +11,11 @@ import pytest
 
 from spectrace import Verdict, explore
 from spectrace.base.source import Source
-from spectrace.core.instantiate.bind import bind
-from spectrace.core.typed.instance import Instance
 from spectrace.engines.native.liveness.properties import LivenessChecker
 from spectrace.engines.native.run import Exploration
-from spectrace.language.load import load_model
+from spectrace.spec.instantiate.bind import bind
+from spectrace.spec.language.load import load_model
+from spectrace.spec.typed.instance import Instance
 
 # The holder of the token can stop, but may pass it on instead: no process has Stop enabled all the
 # time.

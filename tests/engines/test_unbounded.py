@@ -17,18 +17,18 @@ from rotation import chunks
 import spectrace
 from spectrace.base.errors import BindError
 from spectrace.base.source import Source
-from spectrace.core.instantiate.bind import bind
-from spectrace.core.typed.instance import Instance
 from spectrace.engines.results import Verdict
 from spectrace.engines.smt import plan as p
 from spectrace.engines.smt.induction import Induction
 from spectrace.engines.smt.terms import TooLarge
 from spectrace.engines.smt.unbounded.induction import Unbounded, encode
-from spectrace.engines.smt.unbounded.shapes import NotEncodable
-from spectrace.language.load import load_model
+from spectrace.engines.smt.unbounded.terms.shapes import NotEncodable
 from spectrace.proving.any_size import prove_any
 from spectrace.proving.api import Inductive, ProveArguments
 from spectrace.proving.induction import Proof, Settings
+from spectrace.spec.instantiate.bind import bind
+from spectrace.spec.language.load import load_model
+from spectrace.spec.typed.instance import Instance
 
 
 def encode_instance(instance: Instance) -> Unbounded:

@@ -14,15 +14,15 @@ import pytest
 from rotation import chunks, rotating
 
 from spectrace.base.source import Source
-from spectrace.core.instantiate.bind import bind
-from spectrace.core.typed.instance import Instance
 from spectrace.engines.python.explore import ReferenceSearch
 from spectrace.engines.results import Limits
 from spectrace.engines.smt import plan
-from spectrace.language.load import load_model
-from spectrace.loading.api import load_with_lemmas
+from spectrace.models.loading.api import load_with_lemmas
 from spectrace.proving.any_size import prepare
 from spectrace.proving.proof import Settings
+from spectrace.spec.instantiate.bind import bind
+from spectrace.spec.language.load import load_model
+from spectrace.spec.typed.instance import Instance
 
 TIMEOUT = 20  # seconds of CPU for an attempt at one query
 

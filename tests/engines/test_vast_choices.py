@@ -9,8 +9,8 @@ import pytest
 import spectrace
 from spectrace.base.errors import BindError
 from spectrace.base.source import Source
-from spectrace.core.instantiate.bind import bind
-from spectrace.language.load import load_model
+from spectrace.spec.instantiate.bind import bind
+from spectrace.spec.language.load import load_model
 
 
 def instance(text: str, **sizes: int) -> spectrace.Instance:

@@ -15,13 +15,13 @@ from rotation import rotating
 import spectrace
 from spectrace.base.errors import BindError, SpecErrors, UsageError
 from spectrace.base.source import Source
-from spectrace.core.instantiate.bind import bind
-from spectrace.core.typed import ir
 from spectrace.engines.native import carry, viewed
 from spectrace.engines.native.jit import compiled
 from spectrace.engines.replay import outcomes
 from spectrace.engines.results import Limits, Result
-from spectrace.language.load import load_model
+from spectrace.spec.instantiate.bind import bind
+from spectrace.spec.language.load import load_model
+from spectrace.spec.typed import ir
 
 CLOCKS = (Path(__file__).parents[1] / "exports" / "features" / "view.spec").read_text(
     encoding="utf-8"
@@ -56,7 +56,7 @@ def test_the_same_with_optimised_code_and_levels_that_are_carried_over(
     monkeypatch.setattr(compiled, "SECONDS_PER_LINE", 0.0)
     monkeypatch.setattr(viewed, "IMPROVED_AFTER", 0.0)
     monkeypatch.setattr(carry, "MIN_TRANSITIONS", 0)
-    monkeypatch.setattr("spectrace.core.typed.capacities.FIRST_MAGNITUDE", 2)
+    monkeypatch.setattr("spectrace.spec.typed.capacities.FIRST_MAGNITUDE", 2)
     text = (
         "sort N\nvar c: map N -> int = {n: 0 for n in N}\nvar all: int = 0\naction Up(n: N)\n"
         "    all += 1\n    c[n] += 1\n"

@@ -13,13 +13,13 @@ import pytest
 import spectrace
 from spectrace.base.errors import BindError, SpecErrors
 from spectrace.base.source import Source
-from spectrace.core.instantiate.bind import bind
-from spectrace.core.typed.instance import Instance
 from spectrace.engines.native.run import Exploration
 from spectrace.engines.results import Limits, Result
-from spectrace.language.load import load_model
 from spectrace.sizing import trial, widening
 from spectrace.sizing.exploring import explore_with
+from spectrace.spec.instantiate.bind import bind
+from spectrace.spec.language.load import load_model
+from spectrace.spec.typed.instance import Instance
 
 OPEN = """
 protocol everything
@@ -70,8 +70,8 @@ def with_sizes(text: str) -> str:
 @pytest.fixture
 def narrow(monkeypatch: pytest.MonkeyPatch) -> None:
     """Begins with such small capacities that every size has to grow."""
-    monkeypatch.setattr("spectrace.core.typed.capacities.FIRST_ELEMENTS", 1)
-    monkeypatch.setattr("spectrace.core.typed.capacities.FIRST_MAGNITUDE", 1)
+    monkeypatch.setattr("spectrace.spec.typed.capacities.FIRST_ELEMENTS", 1)
+    monkeypatch.setattr("spectrace.spec.typed.capacities.FIRST_MAGNITUDE", 1)
 
 
 def counts(r: Result) -> tuple[object, ...]:

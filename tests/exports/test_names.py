@@ -14,13 +14,13 @@ from test_tla import agree, native_result, run_tlc, top_level_names
 from tlc import jar
 
 from spectrace.base.source import Source
-from spectrace.core.instantiate.bind import bind
-from spectrace.core.typed.instance import Instance
-from spectrace.language.load import load_model
-from spectrace.report.tla import export, identifier
-from spectrace.report.tla.helpers import NAMES
-from spectrace.report.tla.names import module_name
-from spectrace.report.tla.words import BUILT_IN, CONFIGURATION, MODULES, OPERATORS, OWN, SANY
+from spectrace.report.export import export, identifier
+from spectrace.report.export.helpers import NAMES
+from spectrace.report.export.names import module_name
+from spectrace.report.export.words import BUILT_IN, CONFIGURATION, MODULES, OPERATORS, OWN, SANY
+from spectrace.spec.instantiate.bind import bind
+from spectrace.spec.language.load import load_model
+from spectrace.spec.typed.instance import Instance
 
 SIMILAR = """
     WF SF WF_ SF_ WF_x SF_vars xWF_x W S a_1 b_ x_1 _1 _1x __ _a STATE_ State TLC Bags Sequences

@@ -11,8 +11,8 @@ from tlc import JAVA, SHORT, jar, printed
 
 import spectrace
 from spectrace.base.source import Source
-from spectrace.core.instantiate.bind import bind
-from spectrace.language.load import load_model
+from spectrace.spec.instantiate.bind import bind
+from spectrace.spec.language.load import load_model
 
 PETERSON = (
     """

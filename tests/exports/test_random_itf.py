@@ -18,9 +18,9 @@ from hypothesis.errors import UnsatisfiedAssumption
 import spectrace
 from spectrace.base.errors import BindError
 from spectrace.base.source import Source
-from spectrace.core.instantiate.bind import bind
-from spectrace.language.load import load_model
 from spectrace.report.trace import read_frames, states_from_itf, to_itf
+from spectrace.spec.instantiate.bind import bind
+from spectrace.spec.language.load import load_model
 
 sys.path.append(str(Path(__file__).resolve().parents[1] / "engines"))
 from models import attempted

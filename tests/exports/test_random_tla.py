@@ -19,12 +19,12 @@ from tlc import jar
 
 from spectrace.base.errors import BindError
 from spectrace.base.source import Source
-from spectrace.core.instantiate.bind import bind
-from spectrace.core.typed.instance import Instance
 from spectrace.engines.native.run import Exploration
 from spectrace.engines.results import Limits, Result
-from spectrace.language.load import load_model
-from spectrace.report.tla import Exporter, ExportError
+from spectrace.report.export import Exporter, ExportError
+from spectrace.spec.instantiate.bind import bind
+from spectrace.spec.language.load import load_model
+from spectrace.spec.typed.instance import Instance
 
 sys.path.append(str(Path(__file__).resolve().parents[1] / "engines"))
 from models import attempted

@@ -33,13 +33,13 @@ from spectrace.base.source import Source
 from spectrace.base.spec_files import shipped_specs
 from spectrace.conformance.logs.lines import Log
 from spectrace.conformance.validation.itf import ItfValidation
-from spectrace.core.instantiate.bind import bind
-from spectrace.core.typed.instance import Instance
 from spectrace.engines.native.run import Exploration
 from spectrace.engines.results import Limits, Result, Verdict
-from spectrace.language.load import load_model
-from spectrace.report.tla import Exporter, export
+from spectrace.report.export import Exporter, export
 from spectrace.sizing.exploring import explore_with
+from spectrace.spec.instantiate.bind import bind
+from spectrace.spec.language.load import load_model
+from spectrace.spec.typed.instance import Instance
 
 HERE = Path(__file__).parent
 # the most states or orbits that TLC counts

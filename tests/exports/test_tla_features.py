@@ -18,13 +18,13 @@ from tlc import jar
 
 import spectrace
 from spectrace.base.source import Source
-from spectrace.core.instantiate.bind import bind
-from spectrace.core.typed import ir
-from spectrace.core.typed.operators import TABLE
-from spectrace.language import syntax as s
-from spectrace.language.load import load_model
-from spectrace.language.parse import parse
-from spectrace.report.tla import export
+from spectrace.report.export import export
+from spectrace.spec.instantiate.bind import bind
+from spectrace.spec.language import syntax as s
+from spectrace.spec.language.load import load_model
+from spectrace.spec.language.parsing.parse import parse
+from spectrace.spec.typed import ir
+from spectrace.spec.typed.operators import TABLE
 
 sys.path.append(str(Path(__file__).resolve().parents[1] / "engines"))
 from test_constructs import SPECS

@@ -18,11 +18,11 @@ from rotation import chunks
 from tla_actions import CASES
 from tla_text import evaluator_for, file_name
 
-from spectrace.core.untyped.errors import EvaluationError
-from spectrace.core.untyped.evaluator import Evaluator
-from spectrace.core.untyped.printing import show
-from spectrace.engines.python.untyped import UntypedSearchOptions, search
-from spectrace.language.tla.load import load
+from spectrace.engines.python.tla import TlaSearchOptions, search
+from spectrace.tla.language.load import load
+from spectrace.tla.semantics.errors import EvaluationError
+from spectrace.tla.semantics.evaluator import Evaluator
+from spectrace.tla.semantics.printing import show
 
 CURRENT_JAR = os.environ.get("SPECTRACE_TLC_JAR")
 CLAIMS = Path(__file__).parent.parent / "tla" / "claims"
@@ -130,7 +130,7 @@ def test_random_specs_have_tlcs_verdicts_and_counts(seed: int, tmp_path: Path) -
     compared = 0
     for _ in range(SPECS_PER_SEED):
         module, config = generator.spec()
-        result = search(evaluator_for(module, config), UntypedSearchOptions(max_states=MOST_STATES))
+        result = search(evaluator_for(module, config), TlaSearchOptions(max_states=MOST_STATES))
         if result.outcome == "limit":
             continue
         output = run_tlc(tmp_path, module, config)

@@ -5,9 +5,9 @@ from __future__ import annotations
 import pytest
 
 from spectrace.base.source import Source
-from spectrace.core.instantiate.bind import bind
-from spectrace.language.load import load_model
-from spectrace.report.tla import Exporter, ExportError, export
+from spectrace.report.export import Exporter, ExportError, export
+from spectrace.spec.instantiate.bind import bind
+from spectrace.spec.language.load import load_model
 
 SPEC = """protocol sizes
 param most: 0..10000000000 = 3

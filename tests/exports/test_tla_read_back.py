@@ -17,9 +17,9 @@ from shipped import load
 
 import spectrace
 from spectrace.base.spec_files import shipped_specs
-from spectrace.core.typed.instance import Instance
 from spectrace.engines.results import Limits, Result
-from spectrace.report.tla import Exporter
+from spectrace.report.export import Exporter
+from spectrace.spec.typed.instance import Instance
 
 MAX_STATES = int(os.environ.get("SPECTRACE_READ_BACK", "10000"))
 SECONDS = 60  # then the test is skipped

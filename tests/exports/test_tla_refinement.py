@@ -14,7 +14,7 @@ from rotation import chunks
 from test_tla import run_tlc
 from tlc import jar
 
-from spectrace.core.semantics.refinement import find_fairness_violation, find_violation
+from spectrace.spec.semantics.refinement import find_fairness_violation, find_violation
 
 sys.path.append(str(Path(__file__).resolve().parents[1] / "engines"))
 from test_refinement import load, pair

@@ -13,10 +13,10 @@ from functools import cache
 
 from lark import Lark, Token
 
-from spectrace.core.typed import ir
-from spectrace.language.lalr import GRAMMAR
-from spectrace.language.layout import IndentationLayout
-from spectrace.language.syntax import MODALS
+from spectrace.spec.language.parsing.lalr import GRAMMAR
+from spectrace.spec.language.parsing.layout import IndentationLayout
+from spectrace.spec.language.syntax import MODALS
+from spectrace.spec.typed import ir
 
 # Rules of the grammar, its keywords and signs in quotes, and its other terminals.
 SYNTAX = """

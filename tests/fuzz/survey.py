@@ -10,17 +10,17 @@ from typing import NamedTuple
 from engines.agreement import renamed, renamings
 
 import spectrace
-from spectrace.core.semantics.initial import initial_states
-from spectrace.core.semantics.interpreter import (
+from spectrace.engines.python.explore import as_step, state_key
+from spectrace.models.loading.instances import with_faults
+from spectrace.report.display import Display
+from spectrace.sizing.widening import with_unlimited_capacities
+from spectrace.spec.semantics.initial import initial_states
+from spectrace.spec.semantics.interpreter import (
     EvaluationError,
     EvaluationScope,
     evaluate,
     successors,
 )
-from spectrace.engines.python.explore import as_step, state_key
-from spectrace.loading.instances import with_faults
-from spectrace.report.display import Display
-from spectrace.sizing.widening import with_unlimited_capacities
 
 MAX_STATES = 400
 MAX_STEPS = 4000

@@ -5,7 +5,7 @@ import pytest
 from fuzz import constructs, pairs, thresholds
 from fuzz.trials import MODES
 from spectrace.commands import check, prove
-from spectrace.core.typed.operators import TABLE
+from spectrace.spec.typed.operators import TABLE
 
 
 def test_every_construct_of_the_grammar_is_drawn_or_excused():

@@ -17,7 +17,7 @@ import pytest
 
 from spectrace.base.errors import NoReplyError, UsageError
 from spectrace.conformance.records.clients import began
-from spectrace.loading.api import load
+from spectrace.models.loading.api import load
 from spectrace_impl.runtime.folder import ClusterConfig
 from spectrace_impl.runtime.node.clients import ClientHandler
 from spectrace_impl.runtime.plan import make_plan

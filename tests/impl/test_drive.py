@@ -12,7 +12,7 @@ from shipped import load
 
 from spectrace.base.source import Source
 from spectrace.base.spec_files import shipped_specs
-from spectrace.language.load import load_model
+from spectrace.spec.language.load import load_model
 from spectrace_impl.runtime.core import Core
 from spectrace_impl.runtime.plan import plan_for
 from spectrace_impl.runtime.protocol import Protocol

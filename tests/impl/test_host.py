@@ -29,7 +29,8 @@ from spectrace.base.source import Source
 from spectrace.conformance.logs.lines import Log
 from spectrace.conformance.records.clients import began
 from spectrace.conformance.records.record import validate_record
-from spectrace.core.typed.types import (
+from spectrace.spec.language.load import load_model
+from spectrace.spec.typed.types import (
     BagOf,
     Enum,
     Int,
@@ -43,8 +44,7 @@ from spectrace.core.typed.types import (
     Type,
     values,
 )
-from spectrace.core.typed.values import Map
-from spectrace.language.load import load_model
+from spectrace.spec.typed.values import Map
 from spectrace_impl.runtime.cluster import spawn_node, stop_node
 from spectrace_impl.runtime.folder import ClusterConfig, find_free_ports, prepare_folder
 from spectrace_impl.runtime.node.disk import Disk, DiskError, WriteBatch

@@ -14,7 +14,7 @@ from spectrace.base.source import Source
 from spectrace.cli import run
 from spectrace.conformance.logs.lines import Log
 from spectrace.conformance.records.record import validate_record
-from spectrace.language.load import load_model
+from spectrace.spec.language.load import load_model
 
 # `flying` counts the messages in the network by hand.
 TEXT = """

@@ -19,7 +19,7 @@ from spectrace.base.spec_files import shipped_specs
 from spectrace.conformance.api.validate import RecordAnswer, validate
 from spectrace.conformance.logs.lines import Log
 from spectrace.conformance.records.record import is_record, validate_record
-from spectrace.language.load import load_model
+from spectrace.spec.language.load import load_model
 from spectrace_impl.runtime.cluster import ClusterOptions, run_cluster
 from spectrace_impl.runtime.plan import make_plan
 from spectrace_impl.runtime.protocol import protocol_of

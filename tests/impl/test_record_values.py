@@ -10,10 +10,10 @@ import msgspec
 
 from spectrace.base.source import Source
 from spectrace.conformance.records.values import PlainReader
-from spectrace.core.instantiate.bind import bind
-from spectrace.core.typed.types import card, values
-from spectrace.language.load import load_model
 from spectrace.report.trace import JsonEncoder
+from spectrace.spec.instantiate.bind import bind
+from spectrace.spec.language.load import load_model
+from spectrace.spec.typed.types import card, values
 from spectrace_impl.runtime.records.encode import Encoders
 from spectrace_impl.runtime.wire import pack, packed_type, unpack
 

@@ -14,8 +14,8 @@ import pytest
 from shipped import load
 
 from spectrace.base.spec_files import shipped_specs
-from spectrace.core.instantiate.local import find_obstacles
-from spectrace.core.typed.values import Rec, Sparse
+from spectrace.spec.instantiate.local import find_obstacles
+from spectrace.spec.typed.values import Rec, Sparse
 from spectrace_impl.runtime.plan import Envelope, make_plan
 from spectrace_impl.runtime.simulation.faults import parse_faults
 from spectrace_impl.runtime.simulation.simulator import SimulatedNode, Simulator

@@ -13,8 +13,8 @@ from tried import tried
 
 from spectrace.base.errors import SpecErrors
 from spectrace.base.source import Source
-from spectrace.language.format import format_text, format_tree
-from spectrace.language.load import load_model
+from spectrace.spec.language.format import format_text, format_tree
+from spectrace.spec.language.load import load_model
 
 from . import trees
 

@@ -16,12 +16,12 @@ import pytest
 
 from spectrace.base.errors import SpecErrors
 from spectrace.base.source import Source
-from spectrace.core.instantiate.bind import bind
-from spectrace.core.semantics import interpreter
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.types import BagOf, MapOf, Set, Type, values
-from spectrace.core.typed.values import Bag, Map
-from spectrace.language.load import load_model
+from spectrace.spec.instantiate.bind import bind
+from spectrace.spec.language.load import load_model
+from spectrace.spec.semantics import interpreter
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.types import BagOf, MapOf, Set, Type, values
+from spectrace.spec.typed.values import Bag, Map
 
 HEAD = """protocol loops
 sort Node

@@ -15,7 +15,7 @@ import pytest
 
 from spectrace.base.errors import CODES, SpecErrors
 from spectrace.base.source import Source
-from spectrace.language.load import load_model
+from spectrace.spec.language.load import load_model
 
 SPECS = sorted((Path(__file__).parent / "diagnostics").glob("*.spec"))
 

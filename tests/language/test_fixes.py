@@ -7,8 +7,8 @@ import pytest
 
 from spectrace.base.errors import SpecErrors
 from spectrace.base.source import Source
-from spectrace.language.fixes import apply_replacement, suggest_fixes
-from spectrace.language.load import load_model
+from spectrace.spec.language.fixes import apply_replacement, suggest_fixes
+from spectrace.spec.language.load import load_model
 
 SPEC = """protocol counter
 

@@ -9,10 +9,10 @@ from hypothesis import strategies as st
 from tried import tried
 
 from spectrace.base.source import Source
-from spectrace.language import syntax as s
-from spectrace.language.format import format_text, format_tree
-from spectrace.language.parse import parse, parse_all
-from spectrace.language.printing.pretty import WIDTH
+from spectrace.spec.language import syntax as s
+from spectrace.spec.language.format import format_text, format_tree
+from spectrace.spec.language.parsing.parse import parse, parse_all
+from spectrace.spec.language.printing.pretty import WIDTH
 
 from . import trees
 

@@ -5,9 +5,9 @@ from itertools import product
 import pytest
 
 from spectrace.base.source import Source
-from spectrace.core.instantiate.bind import bind
-from spectrace.core.semantics.interpreter import EvaluationScope, evaluate
-from spectrace.language.load import load_model
+from spectrace.spec.instantiate.bind import bind
+from spectrace.spec.language.load import load_model
+from spectrace.spec.semantics.interpreter import EvaluationScope, evaluate
 
 
 @pytest.mark.parametrize(

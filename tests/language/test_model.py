@@ -8,10 +8,12 @@ import pytest
 
 from spectrace.base.errors import SpecErrors
 from spectrace.base.source import Source
-from spectrace.core.typed import ir
-from spectrace.core.typed.model import Model, Receive
-from spectrace.core.typed.operators import CALLS
-from spectrace.core.typed.types import (
+from spectrace.spec.language.load import load_model, parse_expr_in
+from spectrace.spec.language.resolve import RESERVED
+from spectrace.spec.typed import ir
+from spectrace.spec.typed.model import Model, Receive
+from spectrace.spec.typed.operators import CALLS
+from spectrace.spec.typed.types import (
     BOOL,
     INT,
     BagOf,
@@ -24,9 +26,7 @@ from spectrace.core.typed.types import (
     Set,
     Sort,
 )
-from spectrace.core.typed.values import Bag
-from spectrace.language.load import load_model, parse_expr_in
-from spectrace.language.resolve import RESERVED
+from spectrace.spec.typed.values import Bag
 
 NODE = Sort("Node")
 SELF = ir.Local(Sort("Node"), "self")

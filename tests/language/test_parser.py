@@ -14,11 +14,11 @@ from lark.exceptions import UnexpectedInput
 from spectrace.base.errors import SpecErrors
 from spectrace.base.source import Source
 from spectrace.base.spec_files import shipped_specs
-from spectrace.language import syntax as s
-from spectrace.language.building import Builder
-from spectrace.language.lalr import build_parser, parser, read_grammar
-from spectrace.language.layout import BadIndent
-from spectrace.language.load import load_model
+from spectrace.spec.language import syntax as s
+from spectrace.spec.language.building import Builder
+from spectrace.spec.language.load import load_model
+from spectrace.spec.language.parsing.lalr import build_parser, parser, read_grammar
+from spectrace.spec.language.parsing.layout import BadIndent
 
 TEXTS = [
     "assume a inb orc\n",  # where no name is expected, a keyword may be the start of a word

@@ -10,9 +10,9 @@ import pytest
 
 from spectrace.base.source import Source
 from spectrace.base.spec_files import shipped_specs
-from spectrace.language.parse import Parsed, parse_all
-from spectrace.language.parts import parse_parts
-from spectrace.language.syntax import Node
+from spectrace.spec.language.parsing.parse import Parsed, parse_all
+from spectrace.spec.language.parsing.parts import parse_parts
+from spectrace.spec.language.syntax import Node
 
 INVALID_SPECS = sorted(Path(__file__).parent.glob("diagnostics/*.spec"))
 LARGE = [shipped_specs()[name] for name in ("raft", "transaction", "zookeeper")]

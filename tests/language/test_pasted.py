@@ -9,9 +9,9 @@ import pytest
 
 from spectrace.base.errors import SpecErrors
 from spectrace.base.source import Source, decode_text
-from spectrace.core.typed.model import Model
-from spectrace.language.format import format_text
-from spectrace.language.load import load_model
+from spectrace.spec.language.format import format_text
+from spectrace.spec.language.load import load_model
+from spectrace.spec.typed.model import Model
 
 TYPED = """protocol pump
     "A pump - with \\"words\\" in no quotes."

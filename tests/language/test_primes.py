@@ -9,9 +9,9 @@ from written import check_both, write
 
 import spectrace
 from spectrace.base.source import Source
-from spectrace.core.instantiate.bind import bind
-from spectrace.language.format import format_text
-from spectrace.language.load import load_model
+from spectrace.spec.instantiate.bind import bind
+from spectrace.spec.language.format import format_text
+from spectrace.spec.language.load import load_model
 
 SPEC = """protocol primes
 sort A

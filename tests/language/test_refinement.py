@@ -11,12 +11,12 @@ import pytest
 
 from spectrace.base.errors import SpecErrors
 from spectrace.base.source import Source
-from spectrace.core.instantiate.bind import bind
-from spectrace.core.semantics.initial import initial_states
-from spectrace.core.semantics.refinement import map_state
-from spectrace.core.typed import types
-from spectrace.core.typed.instance import BoundRefinement
-from spectrace.language.load import load_model
+from spectrace.spec.instantiate.bind import bind
+from spectrace.spec.language.load import load_model
+from spectrace.spec.semantics.initial import initial_states
+from spectrace.spec.semantics.refinement import map_state
+from spectrace.spec.typed import types
+from spectrace.spec.typed.instance import BoundRefinement
 
 SEAT = """
 protocol seat

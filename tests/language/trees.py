@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from hypothesis import strategies as st
 
-from spectrace.language import syntax as s
+from spectrace.spec.language import syntax as s
 
 # Ordinary names, and words that are keywords only in some positions.
 NAMES = [

@@ -6,6 +6,7 @@ import signal
 import sys
 import time
 from concurrent.futures import ThreadPoolExecutor
+from functools import partial
 from pathlib import Path
 
 import pytest
@@ -74,11 +75,13 @@ def test_a_spec_that_is_too_deep(tmp_path: Path) -> None:
 
 
 def test_an_unknown_python_gets_the_limit_of_the_process(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, request: pytest.FixtureRequest
 ) -> None:
     monkeypatch.setattr(thread_stack, "LATEST_KNOWN", (3, 0))
     monkeypatch.setattr(thread_stack, "_counter_offset", thread_stack._counter_offset.__wrapped__)
-    limit = sys.getrecursionlimit()
+    limit = 1000  # the default, which other libraries may have raised in this process
+    request.addfinalizer(partial(sys.setrecursionlimit, sys.getrecursionlimit()))
+    sys.setrecursionlimit(limit)
 
     def use() -> None:
         with thread_stack.limit_call_depth(3000):

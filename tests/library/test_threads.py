@@ -16,10 +16,10 @@ import pytest
 import spectrace
 from spectrace.base.files import replace
 from spectrace.base.source import Source
-from spectrace.core.typed.operators.table import advance_name_counter, fresh_name
-from spectrace.core.typed.sequences import common_prefix_length, record_prefix
 from spectrace.engines.python.helpers import elements
-from spectrace.language.parse import parse
+from spectrace.spec.language.parsing.parse import parse
+from spectrace.spec.typed.operators.table import advance_name_counter, fresh_name
+from spectrace.spec.typed.sequences import common_prefix_length, record_prefix
 
 COUNTER = """protocol counter
 var x: 0..{top} = 0

@@ -13,11 +13,11 @@ from itertools import islice, pairwise, product
 from random import Random
 from typing import Any
 
-from spectrace.core.typed.build import build, elem_type, fit
-from spectrace.core.typed.ir import Const, Expr, Read
-from spectrace.core.typed.operators import TABLE, OperatorRow
-from spectrace.core.typed.subtyping import TypeMismatch
-from spectrace.core.typed.types import (
+from spectrace.spec.typed.build import build, elem_type, fit
+from spectrace.spec.typed.ir import Const, Expr, Read
+from spectrace.spec.typed.operators import TABLE, OperatorRow
+from spectrace.spec.typed.subtyping import TypeMismatch
+from spectrace.spec.typed.types import (
     BOOL,
     BagOf,
     Infinite,

@@ -15,7 +15,10 @@ from typing import Any
 
 import z3
 
-from spectrace.core.typed.types import (
+from spectrace.engines.smt import direct
+from spectrace.engines.smt.bits import Bit
+from spectrace.engines.smt.terms import Mask, is_flat, plain
+from spectrace.spec.typed.types import (
     BagOf,
     Bool,
     MapOf,
@@ -29,10 +32,7 @@ from spectrace.core.typed.types import (
     card,
     children,
 )
-from spectrace.core.typed.values import Bag, Value
-from spectrace.engines.smt import direct
-from spectrace.engines.smt.bits import Bit
-from spectrace.engines.smt.terms import Mask, is_flat, plain
+from spectrace.spec.typed.values import Bag, Value
 
 from .domains import pool
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 from rotation import chunks
 
-from spectrace.core.typed.ir import Node
+from spectrace.spec.typed.ir import Node
 
 from .cases import MORE, Case
 from .expressions import STATE, expression

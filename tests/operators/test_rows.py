@@ -14,14 +14,14 @@ from typing import Any
 
 import pytest
 
-from spectrace.core.lower.lowering import Lowering
-from spectrace.core.lower.packing import pack
-from spectrace.core.semantics.interpreter import EvaluationError, EvaluationScope, evaluate
-from spectrace.core.typed.ir import Apply, Expr, If
-from spectrace.core.typed.operators import TABLE
-from spectrace.core.typed.operators.table import FALSE, TRUE
-from spectrace.core.typed.types import Type, is_member, show
 from spectrace.engines.smt.expr import FiniteExpressions
+from spectrace.spec.lower.lowering import Lowering
+from spectrace.spec.lower.packing import pack
+from spectrace.spec.semantics.interpreter import EvaluationError, EvaluationScope, evaluate
+from spectrace.spec.typed.ir import Apply, Expr, If
+from spectrace.spec.typed.operators import TABLE
+from spectrace.spec.typed.operators.table import FALSE, TRUE
+from spectrace.spec.typed.types import Type, is_member, show
 
 from .cases import MORE, ROWS, Case, cases
 from .native import Batch, Rows

@@ -7,8 +7,8 @@ from random import Random
 import pytest
 import z3
 
-from spectrace.core.typed.types import BOOL, Type, card, show, values
 from spectrace.engines.smt.values import SymbolicOperations
+from spectrace.spec.typed.types import BOOL, Type, card, show, values
 
 from .domains import TYPES, pool
 from .symbolic import Columns, unknowns

@@ -74,10 +74,10 @@ def test_the_contents_of_the_wheel(python: Path) -> None:
     assert not [name for name in names if name.endswith(".pyc")]
     for name in (
         "py.typed",
-        "core/semantics/interpreter.py",
+        "spec/semantics/interpreter.py",
         "specs/raft/raft.spec",
         "traces/etcd_raft/binding.toml",
-        "language/grammar/expressions.lark",
+        "spec/language/parsing/grammar/expressions.lark",
         "docs/how-to/prove.md",
     ):
         assert f"spectrace/{name}" in names

@@ -10,7 +10,7 @@ from rotation import rotating
 from shipped import NAMES, load
 
 import spectrace
-from spectrace.loading.released import load_released
+from spectrace.models.loading.released import load_released
 
 WALKS = 20_000
 # spec: why it fails with one more of everything, and without a bound

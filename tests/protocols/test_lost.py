@@ -14,7 +14,7 @@ import spectrace
 from spectrace.base.source import Source
 from spectrace.base.spec_files import shipped_specs
 from spectrace.engines.results import Verdict
-from spectrace.language.load import load_model
+from spectrace.spec.language.load import load_model
 
 MENTIONS_COMMITMENT = re.compile(
     r"^[^#\n]*\b(acknowledged|agreed|chosen|committed|decided|decision|delivered)\b", re.M

@@ -13,19 +13,22 @@ from rotation import rotating, rotating_marks
 import spectrace
 from spectrace.base.deadline import TimeLimitExceeded, enforce_deadline
 from spectrace.base.spec_files import lemma_file, shipped_specs
-from spectrace.core.instantiate.bind import bind
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.ir import Param
-from spectrace.core.typed.types import Int
-from spectrace.core.typed.uses import walk_with_definitions
 from spectrace.engines.smt.plan import POSSIBLE, Query
-from spectrace.engines.smt.unbounded.defaults import assume_default_thresholds, tied_parameters
-from spectrace.engines.smt.unbounded.shapes import NotEncodable
-from spectrace.loading.api import load_for_proof, load_with_lemmas
-from spectrace.loading.instances import with_faults
+from spectrace.engines.smt.unbounded.terms.shapes import NotEncodable
+from spectrace.engines.smt.unbounded.theories.defaults import (
+    assume_default_thresholds,
+    tied_parameters,
+)
+from spectrace.models.loading.api import load_for_proof, load_with_lemmas
+from spectrace.models.loading.instances import with_faults
 from spectrace.proving.any_size import prepare
 from spectrace.proving.proof import Settings
 from spectrace.proving.shipped import ShippedProof, shipped_proofs
+from spectrace.spec.instantiate.bind import bind
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.ir import Param
+from spectrace.spec.typed.types import Int
+from spectrace.spec.typed.uses import walk_with_definitions
 from spectrace.tools.export import export_smt2
 
 PROOFS = shipped_proofs()

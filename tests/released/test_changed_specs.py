@@ -8,11 +8,11 @@ import pytest
 from archives import unpack
 
 import spectrace
-from spectrace.core.semantics.initial import initial_states
-from spectrace.core.semantics.interpreter import successors
-from spectrace.core.typed.values import Rec
 from spectrace.engines.native.searching.checksums import CheckpointError
-from spectrace.loading.released import RELEASES, load_released, released_texts
+from spectrace.models.loading.released import RELEASES, load_released, released_texts
+from spectrace.spec.semantics.initial import initial_states
+from spectrace.spec.semantics.interpreter import successors
+from spectrace.spec.typed.values import Rec
 
 SPECS = Path(__file__).parent / "specs"
 SWITCH = (False, True)

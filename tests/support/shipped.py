@@ -7,7 +7,7 @@ from functools import cache
 import spectrace
 from spectrace.base.cache import lock_entry
 from spectrace.base.spec_files import shipped_specs
-from spectrace.core.typed.model import Model
+from spectrace.spec.typed.model import Model
 
 NAMES = frozenset(shipped_specs())
 

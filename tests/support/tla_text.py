@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import re
 
-from spectrace.core.untyped.evaluator import Evaluator, EvaluatorOptions
-from spectrace.core.untyped.values import Value
-from spectrace.language.tla.load import load
+from spectrace.tla.language.load import load
+from spectrace.tla.semantics.evaluator import Evaluator, EvaluatorOptions
+from spectrace.tla.semantics.values import Value
 
 STANDARD = "Integers, Sequences, FiniteSets, TLC"
 

@@ -11,8 +11,8 @@ import pytest
 from random_tla import RandomTla
 
 import spectrace
-from spectrace.engines.native.ids.graph import IdGraph
 from spectrace.engines.native.liveness.formula_search import FormulaSearch
+from spectrace.engines.native.tla.graph import IdGraph
 
 ENGINES = ["python", pytest.param("compiled", marks=pytest.mark.slow)]
 

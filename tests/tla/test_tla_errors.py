@@ -10,7 +10,7 @@ import pytest
 from tla_text import module_text
 
 from spectrace.base.errors import CODES, SpecErrors, UsageError
-from spectrace.language.tla.load import load, load_model
+from spectrace.tla.language.load import load, load_model
 
 MODULES = Path(__file__).parent / "modules"
 BEHAVIOR = "VARIABLE x\nInit == x = 0\nNext == x' = x\n"

@@ -9,15 +9,15 @@ import pytest
 from tla_actions import CASES, COUNT, KEEP, Case
 from tla_text import evaluator_for, value_of
 
-from spectrace.core.semantics.meter import Meter, WorkLimitExceeded
-from spectrace.core.untyped import builtins
-from spectrace.core.untyped.errors import AssertionFailed, EvaluationError
-from spectrace.core.untyped.evaluator import Evaluator, EvaluatorOptions
-from spectrace.core.untyped.library import find_implementation
-from spectrace.core.untyped.printing import show
-from spectrace.core.untyped.terms import Kind, walk
-from spectrace.engines.python.untyped import UntypedSearchOptions, search
-from spectrace.language.tla.load import load_model
+from spectrace.base.meter import Meter, WorkLimitExceeded
+from spectrace.engines.python.tla import TlaSearchOptions, search
+from spectrace.tla.language.load import load_model
+from spectrace.tla.semantics import builtins
+from spectrace.tla.semantics.errors import AssertionFailed, EvaluationError
+from spectrace.tla.semantics.evaluator import Evaluator, EvaluatorOptions
+from spectrace.tla.semantics.library import find_implementation
+from spectrace.tla.semantics.printing import show
+from spectrace.tla.semantics.terms import Kind, walk
 
 CLAIMS = sorted((Path(__file__).parent / "claims").glob("*.tla"))
 NEED_MORE_THAN_A_CLAIM = {"Reals", "Toolbox", "Statistics", "CSV", "GraphViz"}
@@ -29,7 +29,7 @@ def load_claims(path: Path):
 
 
 def run(case: Case, **options):
-    return search(evaluator_for(*case.texts), UntypedSearchOptions(**options))
+    return search(evaluator_for(*case.texts), TlaSearchOptions(**options))
 
 
 @pytest.mark.parametrize("path", CLAIMS, ids=lambda path: path.stem)

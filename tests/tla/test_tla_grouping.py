@@ -10,10 +10,10 @@ from exports import tlc
 from tla_text import module_text
 
 from spectrace.base.errors import SpecErrors
-from spectrace.core.untyped.evaluator import Evaluator
-from spectrace.core.untyped.printing import show
-from spectrace.core.untyped.terms import Kind, Term
-from spectrace.language.tla.load import load
+from spectrace.tla.language.load import load
+from spectrace.tla.semantics.evaluator import Evaluator
+from spectrace.tla.semantics.printing import show
+from spectrace.tla.semantics.terms import Kind, Term
 
 SYMBOLS = r"""+ - * / ^ % ++ -- ** // ^^ %% & && | || $ $$ ?? ## @@ :> <: .. ... < > := |- \div \o
     \oplus \ominus \odot \otimes \oslash \uplus \sqcap \sqcup \wr \star \bullet \prec \sim""".split()  # noqa: SIM905

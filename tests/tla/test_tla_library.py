@@ -8,9 +8,9 @@ import pytest
 from tla_text import value_of
 
 from spectrace.base.exits import Error
-from spectrace.core.untyped.errors import EvaluationError, UnsupportedOperator
-from spectrace.core.untyped.evaluator import EvaluatorOptions
-from spectrace.core.untyped.printing import show
+from spectrace.tla.semantics.errors import EvaluationError, UnsupportedOperator
+from spectrace.tla.semantics.evaluator import EvaluatorOptions
+from spectrace.tla.semantics.printing import show
 
 MODULES = "Integers, Json, CSV, IOUtils, SVG, GraphViz, TLCExt"
 TEXT = '[format |-> "TXT", charset |-> "UTF-8", openOptions |-> <<"CREATE", "APPEND">>]'

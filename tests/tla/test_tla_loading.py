@@ -10,10 +10,10 @@ import pytest
 from exports import tlc
 from tla_text import evaluator_for, module_text, value_of
 
-from spectrace.core.untyped.evaluator import Evaluator
-from spectrace.core.untyped.terms import Kind, Level, location_stripper, walk
-from spectrace.engines.python.untyped import UntypedSearchOptions, search
-from spectrace.language.tla.load import load, load_model
+from spectrace.engines.python.tla import TlaSearchOptions, search
+from spectrace.tla.language.load import load, load_model
+from spectrace.tla.semantics.evaluator import Evaluator
+from spectrace.tla.semantics.terms import Kind, Level, location_stripper, walk
 
 MODULES = Path(__file__).parent / "modules"
 # generated and distinct states
@@ -33,7 +33,7 @@ def model_of(body: str, config: str):
 
 
 def explore(body: str, config: str):
-    return search(evaluator_for(module_text(body), config), UntypedSearchOptions())
+    return search(evaluator_for(module_text(body), config), TlaSearchOptions())
 
 
 @pytest.mark.parametrize("name", COUNTS)
@@ -44,7 +44,7 @@ def test_module(name: str) -> None:
     assert len(model.assumptions) == path.read_text().count("\nASSUME")
     assert [str(c.location) for c in model.assumptions if not evaluator.holds(c.term)] == []
     if model.init is not None:
-        result = search(evaluator, UntypedSearchOptions(deadlock=False))
+        result = search(evaluator, TlaSearchOptions(deadlock=False))
         assert (result.outcome, result.generated, result.distinct) == ("complete", *COUNTS[name])
 
 
@@ -220,7 +220,7 @@ def test_random_constants_and_arguments_are_drawn_once() -> None:
 def test_possible_is_a_postcondition() -> None:
     body = COUNTER + "Two == x = 2\nBack == x' < x\nThree == x = 3"
     evaluator = evaluator_for(module_text(body), INIT_NEXT + "_POSSIBLE Two Back Three")
-    assert search(evaluator, UntypedSearchOptions()).distinct == 3
+    assert search(evaluator, TlaSearchOptions()).distinct == 3
     results = {p.name: evaluator.holds(p.term) for p in evaluator.model.postconditions}
     assert results == {"Two": True, "Back": True, "Three": False}
     assert evaluator.context.registers == {"s:_possible": {"Two": 1, "Back": 1}}

@@ -14,13 +14,13 @@ from tla_actions import CASES
 from tla_text import evaluator_for, module_text
 
 from spectrace.base.limits import Limits
-from spectrace.core.untyped.errors import EvaluationError
-from spectrace.core.untyped.printing import show
-from spectrace.engines.native.ids.linker import RULES
-from spectrace.engines.native.ids.machine import Tuning
-from spectrace.engines.native.ids.run import IdExploration, IdOutcome, NotCompilable
-from spectrace.engines.python.untyped import UntypedSearchOptions, search
-from spectrace.engines.untyped_replay import Inspector
+from spectrace.engines.native.tla.linker import RULES
+from spectrace.engines.native.tla.machine import Tuning
+from spectrace.engines.native.tla.run import IdExploration, IdOutcome, NotCompilable
+from spectrace.engines.python.tla import TlaSearchOptions, search
+from spectrace.tla.replay import Inspector
+from spectrace.tla.semantics.errors import EvaluationError
+from spectrace.tla.semantics.printing import show
 
 LIBRARY = "Integers, Sequences, FiniteSets, TLC, TLCExt, Bags, BagsExt, FiniteSetsExt, SequencesExt"
 OPERATORS = sorted({*RULES.values, *RULES.tests}, key=str)
@@ -41,7 +41,7 @@ def explore(
 
 def compare(module: str, config: str, tuning: Tuning | None = None) -> IdExploration | None:
     """Both searches store the same states in the same order, or find the same failure."""
-    expected = search(evaluator_for(module, config), UntypedSearchOptions(max_states=MAX_STATES))
+    expected = search(evaluator_for(module, config), TlaSearchOptions(max_states=MAX_STATES))
     if expected.outcome == "limit":
         return None
     with explore(module, config, tuning) as (exploration, outcome):

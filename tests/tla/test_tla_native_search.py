@@ -17,14 +17,14 @@ from spectrace.base.errors import UsageError
 from spectrace.base.limits import Limits
 from spectrace.checking.tla import native
 from spectrace.checking.tla.search import ModelSearch
-from spectrace.core.untyped.errors import EvaluationError
-from spectrace.core.untyped.evaluator import Evaluator
-from spectrace.engines.native.ids.run import IdExploration, IdOutcome
 from spectrace.engines.native.searching import search as searching
 from spectrace.engines.native.searching.checkpoint import CheckpointError, SearchFolder
 from spectrace.engines.native.searching.external import DiskSearch
-from spectrace.engines.python.untyped import UntypedSearchOptions, search
-from spectrace.language.tla.load import load
+from spectrace.engines.native.tla.run import IdExploration, IdOutcome
+from spectrace.engines.python.tla import TlaSearchOptions, search
+from spectrace.tla.language.load import load
+from spectrace.tla.semantics.errors import EvaluationError
+from spectrace.tla.semantics.evaluator import Evaluator
 
 # Every subset of the items is reached. Values of each kind arise on the way.
 SUBSETS = module_text(r"""
@@ -189,7 +189,7 @@ def test_the_graph_and_its_atoms(threads: int) -> None:
     loaded = load("Test.tla", text=SUBSETS, config_text=configure(4))
     can_take, grows, fails = map(loaded.definition, ("CanTake", "Grows", "Fails"))
     evaluator = Evaluator(loaded.model)
-    expected = search(evaluator, UntypedSearchOptions(keep_graph=True))
+    expected = search(evaluator, TlaSearchOptions(keep_graph=True))
     exploration = IdExploration(loaded.model, evaluator)
     exploration.run(threads=threads)
     graph = exploration.build_graph([can_take, fails], [grows])

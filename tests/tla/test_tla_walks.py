@@ -17,7 +17,7 @@ from spectrace.checking.tla import native_walks
 from spectrace.engines.native.kernels import heap_fields
 from spectrace.engines.native.swarm import hunt
 from spectrace.engines.native.swarm.walker import Walker
-from spectrace.engines.python.untyped import UntypedSearchOptions, search
+from spectrace.engines.python.tla import TlaSearchOptions, search
 
 
 @pytest.fixture(autouse=True)
@@ -36,7 +36,7 @@ def write(folder: Path, module: str, config: str) -> Path:
 def compare(folder: Path, module: str, config: str, swarm: bool) -> None:
     if "VIEW" in config or "SYMMETRY" in config:  # walks ignore them
         return
-    whole = search(evaluator_for(module, config), UntypedSearchOptions(max_states=200))
+    whole = search(evaluator_for(module, config), TlaSearchOptions(max_states=200))
     if whole.outcome == "limit":
         return
     path = write(folder, module, config)

@@ -12,15 +12,15 @@ import pytest
 
 import spectrace
 from spectrace.conformance.watching.dependence import SharedStateError
-from spectrace.core.semantics.initial import initial_states
-from spectrace.core.semantics.interpreter import (
+from spectrace.spec.semantics.initial import initial_states
+from spectrace.spec.semantics.interpreter import (
     EvaluationError,
     EvaluationScope,
     State,
     evaluate,
     successors,
 )
-from spectrace.core.typed.values import Id, Map, Rec
+from spectrace.spec.typed.values import Id, Map, Rec
 
 from . import keyed_specs
 from .keyed_specs import JOBS, ORDERS, draw_spec, load

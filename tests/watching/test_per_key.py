@@ -14,9 +14,9 @@ import spectrace
 from spectrace.cli import run
 from spectrace.conformance.events.binding import parse_binding
 from spectrace.conformance.watching.dependence import SharedStateError
-from spectrace.core.semantics.initial import initial_states
-from spectrace.core.semantics.interpreter import ActionOutcome, successors
-from spectrace.core.typed.values import Id
+from spectrace.spec.semantics.initial import initial_states
+from spectrace.spec.semantics.interpreter import ActionOutcome, successors
+from spectrace.spec.typed.values import Id
 
 from .keyed_specs import DRAWN_ACTIONS, ORDERS_BINDING, draw_spec, load
 

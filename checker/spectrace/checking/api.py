@@ -12,7 +12,6 @@ from dataclasses import replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Literal
 
-from spectrace.auditing.budget import parse_budget
 from spectrace.base import arguments
 from spectrace.base.cores import choose_threads
 from spectrace.base.deadline import (
@@ -25,18 +24,19 @@ from spectrace.base.deadline import (
 from spectrace.base.errors import AuditError, UsageError
 from spectrace.base.fast_dataclass import dataclass
 from spectrace.base.limits import Limits
+from spectrace.checking.auditing.budget import parse_budget
 from spectrace.checking.options import SearchOptions
-from spectrace.loading.api import bind_within, model_of
-from spectrace.loading.tla_options import find_tla_options
+from spectrace.models.loading.api import bind_within, model_of
+from spectrace.models.loading.tla_options import find_tla_options
 
 if TYPE_CHECKING:
     from spectrace.base.command_result import CommandResult
     from spectrace.checking.state_space import StateGraphWithEdges
-    from spectrace.core.typed.instance import Instance
-    from spectrace.core.typed.model import Model
     from spectrace.engines.results import Progress, Result
     from spectrace.report.crosscheck import CrossCheck
     from spectrace.report.watch import WatchedExpressions
+    from spectrace.spec.typed.instance import Instance
+    from spectrace.spec.typed.model import Model
 
 
 @arguments.validate_arguments
@@ -186,14 +186,14 @@ def check(
         if every:
             result.others = tuple(_find_further_violations(result, reporter, options, end))
     except AuditError as error:
-        from spectrace.auditing.disagreement import add_reproducer, instance_flags
+        from spectrace.checking.auditing.disagreement import add_reproducer, instance_flags
 
         flags = [*options.flags(), "--all"] if every else options.flags()
         add_reproducer(error, ["check", *instance_flags(bound, sizes, faults), *flags])
         raise
     bound = reporter.instance  # the search may have widened it
     if crosscheck:
-        from spectrace.auditing.crosscheck import crosscheck as compare
+        from spectrace.checking.auditing.crosscheck import crosscheck as compare
 
         result.reporter = replace(reporter, cross=compare(bound))
     if sizes:
@@ -209,13 +209,13 @@ def check(
 
 def _find_released_spec(spec: str | Path | Model, folder: str | Path) -> Model | None:
     from spectrace.checking.saving import find_saved_model
-    from spectrace.core.typed.instance import Instance
+    from spectrace.spec.typed.instance import Instance
 
     return None if isinstance(spec, Instance) else find_saved_model(model_of(spec), folder)
 
 
 def _warn_about_removed_sizes(model: Model, names: Iterable[str]) -> list[str]:
-    from spectrace.core.typed.removed_params import removed_sizes
+    from spectrace.spec.typed.removed_params import removed_sizes
 
     return [
         f"{model.name} has no `{name}` any more: capacities grow as needed"
@@ -372,10 +372,10 @@ class _Reporter:
     watched: WatchedExpressions | None = None
 
     def __call__(self, result: Result) -> CommandResult:
-        from spectrace.report.check import CheckReport
+        from spectrace.report.spec import SpecReport
 
         settings = {name: getattr(self, name) for name in self.__dataclass_fields__}
-        return CheckReport(result=result, **settings)
+        return SpecReport(result=result, **settings)
 
 
 @dataclass(frozen=True)

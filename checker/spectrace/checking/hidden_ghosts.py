@@ -12,10 +12,10 @@ from dataclasses import replace
 from spectrace.base.deadline import TimeLimitExceeded, seconds_left
 from spectrace.checking.options import SearchOptions
 from spectrace.checking.search import run_search, search_with_walks
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.model import Model
-from spectrace.core.typed.traversal import assigned_variables
 from spectrace.engines.results import Result, Verdict
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.model import Model
+from spectrace.spec.typed.traversal import assigned_variables
 
 # A hidden ghost may have no bound, so the search with it needs a limit.
 MIN_STATE_LIMIT = 200_000
@@ -38,7 +38,7 @@ def search_and_confirm(
         return searched, result
 
     # The binder is imported only here, since a cached check does not need it.
-    from spectrace.core.instantiate.hiding import with_dependencies, with_toggle
+    from spectrace.spec.instantiate.hiding import with_dependencies, with_toggle
 
     options = replace(
         options, witnesses=(), deepest=False, save=None, resume=None, disk=False, reduce=False
@@ -96,7 +96,7 @@ def _check_fair_behaviours(
     end: float | None,
 ) -> tuple[Instance, Result]:
     """Checks the liveness properties and refinements of an instance on another model."""
-    from spectrace.core.instantiate.bind import bind
+    from spectrace.spec.instantiate.bind import bind
 
     try:
         seconds = None if end is None else seconds_left(end)

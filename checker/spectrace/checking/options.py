@@ -7,9 +7,9 @@ from dataclasses import field
 from pathlib import Path
 from typing import Literal
 
-from spectrace.auditing.budget import Budget
 from spectrace.base.fast_dataclass import dataclass
 from spectrace.base.limits import Limits, Progress
+from spectrace.checking.auditing.budget import Budget
 
 
 @dataclass(frozen=True)

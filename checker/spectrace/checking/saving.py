@@ -13,9 +13,9 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from spectrace.base.errors import UsageError
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.model import Model
 from spectrace.report import text as report
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.model import Model
 
 if TYPE_CHECKING:
     from spectrace.checking.options import SearchOptions
@@ -30,7 +30,7 @@ def find_saved_model(model: Model, folder: str | Path) -> Model | None:
     States are only valid for the text that reached them, so the search must go on with that text.
     """
     from spectrace.engines.native.searching.checkpoint import read_input_hashes
-    from spectrace.loading.released import RELEASES, find_released_text, load_released
+    from spectrace.models.loading.released import RELEASES, find_released_text, load_released
 
     saved = read_input_hashes(Path(folder)).get(SPEC_HASH)
     if saved == _hash_text(model.source.whole):

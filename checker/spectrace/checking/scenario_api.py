@@ -16,18 +16,18 @@ from spectrace.base.command_result import CommandResult, to_lines
 from spectrace.base.errors import UsageError
 from spectrace.base.exits import Exit
 from spectrace.base.spec_files import is_tla
-from spectrace.core.instantiate.hiding import hide_ghosts
-from spectrace.core.typed.model import Model, Scenario
 from spectrace.engines.results import Limits, Trace
-from spectrace.language.settings import Size
-from spectrace.loading.api import bind_within, model_of
-from spectrace.loading.instances import locating_errors
+from spectrace.models.loading.api import bind_within, model_of
+from spectrace.models.loading.instances import locating_errors
 from spectrace.models.machine import StateMachine
 from spectrace.models.opening import open_machine
 from spectrace.models.outcomes import ScenarioOutcome
 from spectrace.models.spec import SpecMachine
 from spectrace.models.spec_scenarios import follow_scenario
 from spectrace.report import text as report
+from spectrace.spec.instantiate.hiding import hide_ghosts
+from spectrace.spec.language.settings import Size
+from spectrace.spec.typed.model import Model, Scenario
 
 # a step of a printed trace; its changes are on the lines below
 NUMBERED = re.compile(r"\s*\d+  +(?=[^\W\d])(.*)")

@@ -17,17 +17,17 @@ from spectrace.base.deadline import MemoryLimitExceeded, TimeLimitExceeded
 from spectrace.base.errors import AuditError, UsageError
 from spectrace.checking.background_walks import BackgroundWalks, Discovery
 from spectrace.engines.results import Limits, Result, Verdict
-from spectrace.language.model_cache import pickle_spec, unpickle_spec
 from spectrace.sizing import widening
 from spectrace.sizing.exploring import reporting_unsupported
+from spectrace.spec.language.model_cache import pickle_spec, unpickle_spec
 
 if TYPE_CHECKING:
     from spectrace.checking.distributed.cluster import RayCluster
     from spectrace.checking.options import SearchOptions
-    from spectrace.core.typed.instance import Instance
     from spectrace.engines.native.carry import PreviousSearch
     from spectrace.engines.native.run import Exploration
     from spectrace.engines.native.searching.checkpoint import SearchFolder
+    from spectrace.spec.typed.instance import Instance
 
 ADVICE_AFTER_SECONDS = 10.0  # after a longer search, check whether `reduce` would help
 
@@ -283,7 +283,7 @@ class NativeSearch:
         result = check_graph(exploration, result, limits)
         is_unreached = result.verdict is Verdict.VIOLATED and result.trace is None
         if options.audit and (result.verdict is Verdict.HOLDS or is_unreached):
-            from spectrace.auditing.spec_engine import audit_instance
+            from spectrace.checking.auditing.spec_engine import audit_instance
 
             result = audit_instance(instance, exploration, result, options.audit, limits)
         if options.profile and not widening.has_overflowed(result):

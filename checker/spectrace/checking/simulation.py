@@ -28,16 +28,16 @@ from spectrace.checking.walk_options import (
     WalkOptions,
 )
 from spectrace.checking.weights import validate_weights
-from spectrace.core.semantics.interpreter import State
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.model import Model
 from spectrace.engines.results import Limits, Result, Trace, Verdict
-from spectrace.loading.api import bind_within
-from spectrace.loading.tla_options import find_tla_options
-from spectrace.report.check import CheckReport
+from spectrace.models.loading.api import bind_within
+from spectrace.models.loading.tla_options import find_tla_options
 from spectrace.report.names import TraceNamer
+from spectrace.report.spec import SpecReport
 from spectrace.sizing.exploring import reporting_unsupported
 from spectrace.sizing.widening import explore_with_widening, has_overflowed
+from spectrace.spec.semantics.interpreter import State
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.model import Model
 
 
 @arguments.validate_arguments
@@ -135,7 +135,7 @@ def simulate(
         result.message = "there is no initial state to begin a walk in"
     walks = Walks(len(last_batch.traces), lambda n: namer.trace(last_batch.traces[n]))
     simulation = partial(
-        Simulation, options.seed, traces=walks, report=CheckReport(bound, result, deadlock)
+        Simulation, options.seed, traces=walks, report=SpecReport(bound, result, deadlock)
     )
     return simulation(result.with_(reporter=simulation))
 

@@ -12,16 +12,16 @@ from typing import Any, NamedTuple, overload
 from spectrace.base import arguments
 from spectrace.base.errors import UsageError
 from spectrace.base.thread_stack import deepen_methods
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.model import Model
-from spectrace.core.typed.types import is_member
 from spectrace.engines.results import Limits, State, Step
-from spectrace.loading.api import bind_within
 from spectrace.models.graph import StateGraph
+from spectrace.models.loading.api import bind_within
 from spectrace.models.spec import SpecMachine
 from spectrace.report.named_values import TraceCopier
 from spectrace.report.names import TraceNamer
 from spectrace.sizing.transitions import MESSAGE_FAULTS, Key, TransitionSystem
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.model import Model
+from spectrace.spec.typed.types import is_member
 
 MAX_COPIES = 100_000  # named values that are kept for reuse
 

@@ -13,10 +13,6 @@ from spectrace.base.deadline import (
     memory_limit,
 )
 from spectrace.checking.walk_options import INITIAL_SAMPLE, WalkOptions
-from spectrace.core.semantics.initial import InitialOverflowError
-from spectrace.core.semantics.interpreter import State
-from spectrace.core.typed.capacities import LOWER_PREFIX, UPPER_PREFIX, enlarge_capacities
-from spectrace.core.typed.instance import Instance
 from spectrace.engines.native.kernels import swarm_fields as f
 from spectrace.engines.native.random_walks import NativeWalker, WalkingExploration
 from spectrace.engines.native.swarm.bits import BitSpace
@@ -28,6 +24,10 @@ from spectrace.engines.python.walk import ReferenceWalker
 from spectrace.engines.results import Result, Trace, Verdict
 from spectrace.sizing import widening
 from spectrace.sizing.exploring import reporting_unsupported
+from spectrace.spec.semantics.initial import InitialOverflowError
+from spectrace.spec.semantics.interpreter import State
+from spectrace.spec.typed.capacities import LOWER_PREFIX, UPPER_PREFIX, enlarge_capacities
+from spectrace.spec.typed.instance import Instance
 
 # A walk may fill a collection without end. These limit how often and how far capacities grow.
 MAX_WIDENINGS = 12

@@ -22,15 +22,15 @@ from spectrace.base.deadline import (
 from spectrace.base.errors import AuditError, Diagnostic, SpecErrors, UsageError
 from spectrace.base.thread_stack import with_deep_stack
 from spectrace.checking.api import explore
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.model import Expect, InstanceDecl, Model
 from spectrace.engines.results import Limits, Progress, Result, Verdict
-from spectrace.loading.api import bind, load
+from spectrace.models.loading.api import bind, load
 from spectrace.report import text as report
-from spectrace.report.check import CheckReport
 from spectrace.report.expectations import find_mismatches, verdict_of
 from spectrace.report.failures import failure_from
 from spectrace.report.search import SearchReport
+from spectrace.report.spec import SpecReport
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.model import Expect, InstanceDecl, Model
 
 if TYPE_CHECKING:
     from spectrace.checking.distributed.calls import CallFailure
@@ -261,7 +261,7 @@ def run_case(
         for symmetry in symmetry_settings(expect, instance):
             remaining = limits if end is None else replace(limits, time_limit=seconds_left(end))
             result = _explore_for_test(instance, expect, remaining, symmetry, threads, progress)
-            record_result(case, expect, CheckReport(instance, result))
+            record_result(case, expect, SpecReport(instance, result))
             if case.interrupted or case.status == "unknown":
                 break
     except (TimeLimitExceeded, MemoryLimitExceeded) as error:

@@ -21,9 +21,9 @@ from spectrace.checking.testing import (
     record_error,
     record_result,
 )
-from spectrace.core.typed.model import Expect
 from spectrace.engines.results import Limits, Result
 from spectrace.report.search import SearchReport
+from spectrace.spec.typed.model import Expect
 
 EXPECT_LINE = re.compile(r"^\s*\\\*\s*expect\s+(holds|deadlock|fault|violates\s+\S+)\s*$", re.M)
 SLOW_LINE = re.compile(r"^\s*\\\*\s*slow\s*$", re.M)
@@ -52,10 +52,10 @@ def read_expectation(config: Path) -> Expect:
 
 def find_expectation(result: Result) -> Expect | None:
     """What the configuration of a check expects; None if a limit was hit before it was read."""
-    from spectrace.report.untyped.check import UntypedReport
+    from spectrace.report.tla.check import TlaReport
 
     report = result.reporter and result.reporter(result)
-    if not isinstance(report, UntypedReport):
+    if not isinstance(report, TlaReport):
         return None
     return read_expectation(Path(report.display.config_file))
 

@@ -17,14 +17,20 @@ from spectrace.base.command_result import CommandResult
 from spectrace.base.errors import UnsupportedError
 from spectrace.base.limits import Limits
 from spectrace.base.source import Span
-from spectrace.core.instantiate.bind import bind
-from spectrace.core.instantiate.switches import find_disabled_actions
-from spectrace.core.lower.packing import read
-from spectrace.core.typed import ir
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.model import Model
-from spectrace.core.typed.traversal import free_names, reads, statements
-from spectrace.core.typed.types import (
+from spectrace.engines.native.run import Exploration
+from spectrace.engines.reduction.build import analyse
+from spectrace.engines.reduction.local import expressions, subexpressions
+from spectrace.models.loading.api import model_of
+from spectrace.models.loading.instances import locating_errors
+from spectrace.sizing.exploring import explore_with
+from spectrace.spec.instantiate.bind import bind
+from spectrace.spec.instantiate.switches import find_disabled_actions
+from spectrace.spec.lower.packing import read
+from spectrace.spec.typed import ir
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.model import Model
+from spectrace.spec.typed.traversal import free_names, reads, statements
+from spectrace.spec.typed.types import (
     BagOf,
     Enum,
     MapOf,
@@ -38,13 +44,7 @@ from spectrace.core.typed.types import (
     children,
     show,
 )
-from spectrace.core.typed.values import Value
-from spectrace.engines.native.run import Exploration
-from spectrace.engines.reduction.build import analyse
-from spectrace.engines.reduction.local import expressions, subexpressions
-from spectrace.loading.api import model_of
-from spectrace.loading.instances import locating_errors
-from spectrace.sizing.exploring import explore_with
+from spectrace.spec.typed.values import Value
 
 MAX_STATES = 100_000
 SECONDS = 60.0

@@ -20,10 +20,10 @@ from spectrace.checking.background_walks import ALLOWANCE, Message
 from spectrace.checking.walk_options import WalkOptions
 from spectrace.engines.native.swarm.crew import Pace
 from spectrace.engines.results import Result
-from spectrace.loading.tla_options import TlaOptions
+from spectrace.models.loading.tla_options import TlaOptions
 
 if TYPE_CHECKING:
-    from spectrace.core.untyped.model import Formula
+    from spectrace.tla.semantics.model import Formula
 
 
 class Connection:
@@ -78,7 +78,7 @@ def main() -> None:
 
 def _walk_instance(data: bytes, options: WalkOptions, pace: Pace, connection: Connection) -> None:
     from spectrace.checking.swarm import InstanceSwarm
-    from spectrace.language.model_cache import pickle_spec, unpickle_spec
+    from spectrace.spec.language.model_cache import pickle_spec, unpickle_spec
 
     # The limit on memory is for states, and compiling is not counted in the search either.
     options = replace(options, limits=replace(options.limits, max_memory=None))
@@ -99,8 +99,8 @@ def _walk_module(
     connection: Connection,
 ) -> None:
     from spectrace.checking.tla.native_walks import ModelWalks
-    from spectrace.engines.untyped_replay import silence
-    from spectrace.loading.tla import OpenModel
+    from spectrace.models.loading.tla import OpenModel
+    from spectrace.tla.replay import silence
 
     tla, names = spec
     opened = OpenModel(tla, symmetry=False, deadlock=options.deadlock)

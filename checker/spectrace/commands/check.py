@@ -10,7 +10,7 @@ from typer import Option
 from spectrace.base.arguments import MAX_THREADS
 from spectrace.checking.api import check
 from spectrace.commands import options
-from spectrace.language.settings import parse_definitions
+from spectrace.spec.language.settings import parse_definitions
 
 
 def command(

@@ -10,8 +10,8 @@ from typing import Annotated
 from typer import Argument, Option
 
 from spectrace.commands import options
-from spectrace.language.settings import parse_definitions, parse_duration
 from spectrace.report.output import is_stdout
+from spectrace.spec.language.settings import parse_definitions, parse_duration
 from spectrace.testing.api import drive
 
 

@@ -17,8 +17,8 @@ from spectrace.base.errors import UsageError
 from spectrace.checking.api import check
 from spectrace.commands import options
 from spectrace.engines.results import Result, Trace
-from spectrace.language.settings import parse_definitions
 from spectrace.report.output import print_json, print_lines
+from spectrace.spec.language.settings import parse_definitions
 from spectrace.tools.explorer.api import explorer
 
 

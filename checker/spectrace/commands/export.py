@@ -8,8 +8,8 @@ from typing import Annotated
 from typer import Option
 
 from spectrace.commands import options
-from spectrace.language.settings import parse_definitions, parse_duration
 from spectrace.report.document import print_document
+from spectrace.spec.language.settings import parse_definitions, parse_duration
 from spectrace.tools.export import export
 
 

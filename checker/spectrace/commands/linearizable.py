@@ -14,8 +14,8 @@ from spectrace.conformance.api.history_result import MAX_STATES
 from spectrace.conformance.api.linearizable import linearizable
 from spectrace.conformance.events.expressions import MISSING
 from spectrace.conformance.objects.json_values import canonical
-from spectrace.language.settings import parse_duration
 from spectrace.report.output import is_stdout
+from spectrace.spec.language.settings import parse_duration
 
 
 def parse_initial_values(texts: Iterable[str]) -> dict[object, object]:

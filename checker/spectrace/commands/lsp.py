@@ -7,7 +7,7 @@ from typing import Annotated
 from typer import Option
 
 from spectrace.base.errors import UsageError
-from spectrace.language.settings import parse_duration
+from spectrace.spec.language.settings import parse_duration
 
 
 def command(

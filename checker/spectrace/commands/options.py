@@ -10,7 +10,6 @@ from typer import Argument, Option
 
 from spectrace.base.arguments import MAX_THREADS
 from spectrace.base.command_result import CommandResult, StyledLine
-from spectrace.language.settings import parse_duration, parse_memory
 from spectrace.report.output import (
     is_stdout,
     print_json,
@@ -19,6 +18,7 @@ from spectrace.report.output import (
     write_output,
 )
 from spectrace.report.text import ProgressLine
+from spectrace.spec.language.settings import parse_duration, parse_memory
 
 Spec = Annotated[
     str, Argument(metavar="SPEC", help="A path, `-`, or the name of a shipped protocol.")

@@ -7,9 +7,9 @@ from typing import Annotated
 from typer import Option
 
 from spectrace.commands import options
-from spectrace.language.settings import parse_definitions, parse_duration
 from spectrace.proving.api import prove
 from spectrace.proving.options import DEFAULT_DEPTH, DEFAULT_K
+from spectrace.spec.language.settings import parse_definitions, parse_duration
 
 
 def command(

@@ -9,7 +9,7 @@ from typer import Argument
 
 from spectrace.checking.scenario_api import scenario
 from spectrace.commands import options
-from spectrace.language.settings import parse_definitions
+from spectrace.spec.language.settings import parse_definitions
 
 
 def command(

@@ -11,8 +11,8 @@ from spectrace.base.arguments import MAX_THREADS
 from spectrace.checking.simulation import simulate
 from spectrace.checking.weights import parse_weights
 from spectrace.commands import options
-from spectrace.language.settings import parse_definitions
 from spectrace.report.output import is_stdout
+from spectrace.spec.language.settings import parse_definitions
 
 
 def command(

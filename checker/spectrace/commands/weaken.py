@@ -9,7 +9,7 @@ from typer import Option
 from spectrace.checking.mutants.api import MAX_STATES, weaken
 from spectrace.checking.mutants.changes import KINDS
 from spectrace.commands import options
-from spectrace.language.settings import parse_definitions
+from spectrace.spec.language.settings import parse_definitions
 
 
 def command(

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
-from spectrace.core.typed.values import Rec, Value
+from spectrace.spec.typed.values import Rec, Value
 
 
 class StepLabel(NamedTuple):

@@ -7,16 +7,16 @@ from collections.abc import Callable, Iterable
 from contextlib import suppress
 from dataclasses import replace
 
-from spectrace.core.semantics.bounds import is_within_bound
-from spectrace.core.semantics.formulas import is_fair_cycle, is_violated_on_lasso
-from spectrace.core.semantics.interpreter import EvaluationScope, State, evaluate
-from spectrace.core.semantics.lasso import Lasso
-from spectrace.core.semantics.liveness import FairnessCondition, conditions_met
-from spectrace.core.semantics.meter import Meter, WorkLimitExceeded
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.model import Temporal
+from spectrace.base.meter import Meter, WorkLimitExceeded
 from spectrace.engines.replay import Disagreement, as_step, confirm_trace, format_state, outcomes
 from spectrace.engines.results import Limits, Result, Step, Trace, Verdict
+from spectrace.spec.semantics.bounds import is_within_bound
+from spectrace.spec.semantics.formulas import is_fair_cycle, is_violated_on_lasso
+from spectrace.spec.semantics.interpreter import EvaluationScope, State, evaluate
+from spectrace.spec.semantics.lasso import Lasso
+from spectrace.spec.semantics.liveness import FairnessCondition, conditions_met
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.model import Temporal
 
 MIN_TIME_LIMIT = 0.001  # seconds
 RECOVERY_UNITS = 50_000  # of work, in which the interpreter looks for a way back: about 50 ms

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
-from spectrace.core.typed.instance import Instance
 from spectrace.engines.results import Result, Verdict
+from spectrace.spec.typed.instance import Instance
 
 Check = Callable[[Result], Result]
 

@@ -5,14 +5,14 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable
 
 from spectrace.base.deadline import MemoryLimitExceeded, TimeLimitExceeded
-from spectrace.core.semantics.bounds import is_within_bound
-from spectrace.core.semantics.refinement import find_broken_fairness, is_abstract_step, map_state
-from spectrace.core.typed.capacities import OVERFLOW_TEXT, CapacityExceeded
-from spectrace.core.typed.instance import BoundRefinement, Instance
-from spectrace.core.typed.ir import ErrorKind
 from spectrace.engines.liveness import confirm_fair_lasso, mark_unfinished
 from spectrace.engines.replay import Disagreement, as_step, confirm_trace, outcomes
 from spectrace.engines.results import Result, Trace, Verdict
+from spectrace.spec.semantics.bounds import is_within_bound
+from spectrace.spec.semantics.refinement import find_broken_fairness, is_abstract_step, map_state
+from spectrace.spec.typed.capacities import OVERFLOW_TEXT, CapacityExceeded
+from spectrace.spec.typed.instance import BoundRefinement, Instance
+from spectrace.spec.typed.ir import ErrorKind
 
 
 def refinements_to_check(instance: Instance, result: Result) -> tuple[BoundRefinement, ...]:

@@ -8,9 +8,10 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from spectrace.base.errors import Disagreement
-from spectrace.core.semantics.bounds import is_within_bound, restore_oversized
-from spectrace.core.semantics.initial import initial_states, is_initial_state
-from spectrace.core.semantics.interpreter import (
+from spectrace.engines.results import LocatedError, State, Step, Trace
+from spectrace.spec.semantics.bounds import is_within_bound, restore_oversized
+from spectrace.spec.semantics.initial import initial_states, is_initial_state
+from spectrace.spec.semantics.interpreter import (
     ActionOutcome,
     EvaluationError,
     EvaluationScope,
@@ -18,9 +19,8 @@ from spectrace.core.semantics.interpreter import (
     render,
     successors,
 )
-from spectrace.core.typed.instance import Instance, Transition
-from spectrace.core.typed.model import Property
-from spectrace.engines.results import LocatedError, State, Step, Trace
+from spectrace.spec.typed.instance import Instance, Transition
+from spectrace.spec.typed.model import Property
 
 MAX_INITIAL = 10_000  # the most initial states that the reference interpreter enumerates
 
@@ -83,7 +83,7 @@ def replay_steps(
 
 def can_list_initial_values(instance: Instance) -> bool:
     """Can the reference interpreter list the initial values of each variable in a moment?"""
-    from spectrace.core.instantiate.binder import estimate_work  # a cached `holds` needs no binder
+    from spectrace.spec.instantiate.binder import estimate_work  # a cached `holds` needs no binder
 
     return sum(estimate_work(variable.init) for variable in instance.vars.values()) < MAX_INITIAL
 

@@ -12,10 +12,10 @@ from spectrace.base.arguments import InvalidArgumentError
 from spectrace.base.command_result import CommandResult, embed_page
 from spectrace.base.exits import VERDICTS
 from spectrace.base.limits import Limits, Progress
-from spectrace.core.semantics.liveness import FairnessCondition
-from spectrace.core.typed.ir import ErrorKind, base_name
-from spectrace.core.typed.values import Rec, Value
 from spectrace.engines.profiles import Profile
+from spectrace.spec.semantics.liveness import FairnessCondition
+from spectrace.spec.typed.ir import ErrorKind, base_name
+from spectrace.spec.typed.values import Rec, Value
 
 State = dict[str, Value]
 

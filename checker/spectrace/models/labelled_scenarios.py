@@ -20,11 +20,11 @@ from spectrace.base.deadline import (
     memory_limit,
 )
 from spectrace.base.errors import UsageError
-from spectrace.core.typed.model import Scenario
 from spectrace.engines.results import Limits, State, Step, Trace
 from spectrace.models.machine import Property, StateMachine, Successor
 from spectrace.models.outcomes import ScenarioOutcome, Violation
 from spectrace.report.units import format_count
+from spectrace.spec.typed.model import Scenario
 
 MAX_NAMED_STEPS = 5  # of those that are enabled where a line is not
 

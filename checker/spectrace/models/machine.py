@@ -17,8 +17,8 @@ from spectrace.base.limits import Limits
 from spectrace.engines.results import State, Step, Trace
 from spectrace.models.outcomes import ScenarioOutcome
 from spectrace.report.display import StateChange
-from spectrace.report.explain import Reason
-from spectrace.report.stuck import BlockedAction
+from spectrace.report.explanations.explain import Reason
+from spectrace.report.explanations.stuck import BlockedAction
 from spectrace.report.text import Lines
 
 if TYPE_CHECKING:

@@ -7,13 +7,13 @@ from pathlib import Path
 from typing import Any
 
 from spectrace.base.limits import Limits
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.model import Model
-from spectrace.loading.api import bind_within, model_of
-from spectrace.loading.tla_options import find_tla_options
+from spectrace.models.loading.api import bind_within, model_of
+from spectrace.models.loading.tla_options import find_tla_options
 from spectrace.models.machine import StateMachine
 from spectrace.models.spec import SpecMachine
 from spectrace.report.outline import Outline
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.model import Model
 
 
 def open_machine(

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from spectrace.core.typed.model import Scenario
 from spectrace.engines.results import Trace
+from spectrace.spec.typed.model import Scenario
 
 
 @dataclass(frozen=True)

@@ -9,34 +9,34 @@ from functools import cached_property, partial
 from typing import TYPE_CHECKING, Any
 
 from spectrace.base.errors import UnsupportedError
-from spectrace.core.semantics.bounds import is_within_bound
-from spectrace.core.semantics.initial import initial_states
-from spectrace.core.semantics.interpreter import (
-    EvaluationError,
-    EvaluationScope,
-    evaluate,
-    successors,
-)
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.ir import Expr, Sent
-from spectrace.core.typed.operators.table import TRUE
-from spectrace.core.typed.traversal import parts, reads
 from spectrace.engines.replay import as_step
 from spectrace.engines.results import Limits, State, Step, Trace
-from spectrace.language.load import parse_steps
-from spectrace.loading.instances import locating_errors
+from spectrace.models.loading.instances import locating_errors
 from spectrace.models.machine import ModelError, Property, StateMachine, Successor
 from spectrace.models.outcomes import ScenarioOutcome
 from spectrace.models.spec_scenarios import follow_scenario
 from spectrace.report import text
 from spectrace.report.display import Display, StateChange
-from spectrace.report.explain import Explainer, Reason
+from spectrace.report.explanations.explain import Explainer, Reason
+from spectrace.report.explanations.stuck import BlockedAction, StuckStateExplainer
 from spectrace.report.named_values import strip_names
 from spectrace.report.names import TraceNamer
-from spectrace.report.stuck import BlockedAction, StuckStateExplainer
 from spectrace.report.trace import JsonEncoder, states_from_itf, to_itf
 from spectrace.sizing.exploring import reporting_unsupported
 from spectrace.sizing.widening import with_unlimited_capacities
+from spectrace.spec.language.load import parse_steps
+from spectrace.spec.semantics.bounds import is_within_bound
+from spectrace.spec.semantics.initial import initial_states
+from spectrace.spec.semantics.interpreter import (
+    EvaluationError,
+    EvaluationScope,
+    evaluate,
+    successors,
+)
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.ir import Expr, Sent
+from spectrace.spec.typed.operators.table import TRUE
+from spectrace.spec.typed.traversal import parts, reads
 
 if TYPE_CHECKING:
     from spectrace.report.diagrams.diagram import Diagram

@@ -14,22 +14,12 @@ from itertools import islice
 from typing import Any
 
 from spectrace.base.deadline import TimeLimitExceeded, enforce_deadline
-from spectrace.core.instantiate.scenario import (
-    LINES,
-    ScenarioLine,
-    bind_lines,
-    build_scenario_instance,
-)
-from spectrace.core.semantics.interpreter import EvaluationError
-from spectrace.core.typed.capacities import UNLIMITED_CAPACITIES
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.model import Scenario
 from spectrace.engines.python.explore import ReferenceSearch
 from spectrace.engines.results import Limits, Result, State, Step, Trace, Verdict
 from spectrace.models.outcomes import ScenarioOutcome
 from spectrace.models.spec_violations import find_violations
-from spectrace.report.explain import snippet
-from spectrace.report.scenario_diagnosis import ScenarioDiagnosis, StepObstacle
+from spectrace.report.explanations.explain import snippet
+from spectrace.report.explanations.scenario_diagnosis import ScenarioDiagnosis, StepObstacle
 from spectrace.report.units import format_count
 from spectrace.sizing.exploring import explore_with
 from spectrace.sizing.widening import (
@@ -40,6 +30,16 @@ from spectrace.sizing.widening import (
     with_finite_capacities,
     with_unlimited_capacities,
 )
+from spectrace.spec.instantiate.scenario import (
+    LINES,
+    ScenarioLine,
+    bind_lines,
+    build_scenario_instance,
+)
+from spectrace.spec.semantics.interpreter import EvaluationError
+from spectrace.spec.typed.capacities import UNLIMITED_CAPACITIES
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.model import Scenario
 
 COMPILED_FROM = 300  # the Python engine explores this many states before compiling pays off
 MAX_DIAGNOSED_STATES = 20_000  # examined to explain why a line cannot be followed

@@ -4,14 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from spectrace.core.semantics.bounds import describes_cut
-from spectrace.core.semantics.interpreter import EvaluationError, State, evaluate
-from spectrace.core.semantics.refinement import is_abstract_step, map_state
-from spectrace.core.typed.instance import BoundRefinement, Instance
-from spectrace.core.typed.model import Property
 from spectrace.engines.replay import evaluate_property
 from spectrace.engines.results import Trace
 from spectrace.models.outcomes import Violation
+from spectrace.spec.semantics.bounds import describes_cut
+from spectrace.spec.semantics.interpreter import EvaluationError, State, evaluate
+from spectrace.spec.semantics.refinement import is_abstract_step, map_state
+from spectrace.spec.typed.instance import BoundRefinement, Instance
+from spectrace.spec.typed.model import Property
 
 
 def find_violations(instance: Instance, trace: Trace) -> tuple[Violation, ...]:

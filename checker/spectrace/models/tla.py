@@ -7,26 +7,26 @@ from contextlib import contextmanager
 from dataclasses import dataclass, field
 from typing import Any
 
-from spectrace.core.untyped import evaluator, values
-from spectrace.core.untyped.errors import EvaluationError
-from spectrace.core.untyped.model import Formula
-from spectrace.core.untyped.terms import Level, Variable, walk
 from spectrace.engines.results import Limits, Result, State, Step, Trace, Verdict
-from spectrace.engines.untyped_replay import Behaviour, Inspector
-from spectrace.loading.tla import OpenModel
-from spectrace.loading.tla_options import TlaOptions
 from spectrace.models.labelled_scenarios import follow_labels
+from spectrace.models.loading.tla import OpenModel
+from spectrace.models.loading.tla_options import TlaOptions
 from spectrace.models.machine import ModelError, Property, StateMachine, Successor
 from spectrace.models.outcomes import ScenarioOutcome
 from spectrace.report.display import StateChange
-from spectrace.report.explain import Reason
-from spectrace.report.stuck import BlockedAction
-from spectrace.report.untyped.calls import name_step
-from spectrace.report.untyped.check import UntypedReport
-from spectrace.report.untyped.errors import format_place, locate_error
-from spectrace.report.untyped.explain import Scope, UntypedExplainer
-from spectrace.report.untyped.traces import ShownBehaviour
-from spectrace.report.untyped.values import states_from_itf, to_json, to_python
+from spectrace.report.explanations.explain import Reason
+from spectrace.report.explanations.stuck import BlockedAction
+from spectrace.report.tla.calls import name_step
+from spectrace.report.tla.check import TlaReport
+from spectrace.report.tla.errors import format_place, locate_error
+from spectrace.report.tla.explain import Scope, TlaExplainer
+from spectrace.report.tla.traces import ShownBehaviour
+from spectrace.report.tla.values import states_from_itf, to_json, to_python
+from spectrace.tla.replay import Behaviour, Inspector
+from spectrace.tla.semantics import evaluator, values
+from spectrace.tla.semantics.errors import EvaluationError
+from spectrace.tla.semantics.model import Formula
+from spectrace.tla.semantics.terms import Level, Variable, walk
 
 
 class TlaState(dict[str, Any]):
@@ -50,8 +50,8 @@ class TlaMachine(StateMachine):
         self._model = model = opened.model
         self._evaluator = opened.evaluator
         self._inspector = Inspector(model, self._evaluator)
-        self._explainer = UntypedExplainer(model, self._evaluator)
-        self._report = UntypedReport(model, self._evaluator, Result(Verdict.UNKNOWN))
+        self._explainer = TlaExplainer(model, self._evaluator)
+        self._report = TlaReport(model, self._evaluator, Result(Verdict.UNKNOWN))
         self._display = self._report.display
         self.names = self._report.names
         self.file = model.sources[0].name

@@ -17,14 +17,6 @@ from itertools import islice, product
 
 from spectrace.base.deadline import cap_timeout
 from spectrace.base.errors import BindError
-from spectrace.core.instantiate.bind import bind
-from spectrace.core.lower.lowering import lower
-from spectrace.core.semantics.initial import NoInitialValue
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.ir import ErrorKind
-from spectrace.core.typed.model import InstanceDecl
-from spectrace.core.typed.subtyping import TypeMismatch
-from spectrace.core.typed.types import Infinite, Int
 from spectrace.engines.smt.cti import find
 from spectrace.engines.smt.induction import Induction
 from spectrace.engines.smt.plan import (
@@ -37,9 +29,9 @@ from spectrace.engines.smt.plan import (
     distinct,
 )
 from spectrace.engines.smt.terms import TooLarge
-from spectrace.engines.smt.unbounded.defaults import assume_default_thresholds
 from spectrace.engines.smt.unbounded.induction import Unbounded, encode, initial_value_name
 from spectrace.engines.smt.unbounded.small import Small
+from spectrace.engines.smt.unbounded.theories.defaults import assume_default_thresholds
 from spectrace.proving.induction import (
     Attempt,
     ask_all,
@@ -50,6 +42,14 @@ from spectrace.proving.induction import (
 from spectrace.proving.proof import Proof, Settings
 from spectrace.proving.reachability import examine_counterexample, search_counterexample
 from spectrace.proving.sizes import name_sizes, open_sizes, small_instances
+from spectrace.spec.instantiate.bind import bind
+from spectrace.spec.lower.lowering import lower
+from spectrace.spec.semantics.initial import NoInitialValue
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.ir import ErrorKind
+from spectrace.spec.typed.model import InstanceDecl
+from spectrace.spec.typed.subtyping import TypeMismatch
+from spectrace.spec.typed.types import Infinite, Int
 
 TIMEOUT = 10.0  # seconds for one attempt at a query
 SMALL_SECONDS = 30.0  # for the whole search for counterexamples at small sizes

@@ -12,7 +12,6 @@ from dataclasses import replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Literal, TypeVar
 
-from spectrace.auditing.budget import Budget, parse_budget
 from spectrace.base import arguments
 from spectrace.base.deadline import (
     TimeLimitExceeded,
@@ -23,13 +22,11 @@ from spectrace.base.deadline import (
     memory_limit,
 )
 from spectrace.base.errors import AuditError, BindError, UnsupportedError
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.model import Model
-from spectrace.core.typed.types import Int
+from spectrace.checking.auditing.budget import Budget, parse_budget
 from spectrace.engines.results import Limits, Progress, Result, Verdict
 from spectrace.engines.smt.lock import using_z3
-from spectrace.loading.api import bind, load_for_proof, model_of
-from spectrace.loading.instances import with_faults
+from spectrace.models.loading.api import bind, load_for_proof, model_of
+from spectrace.models.loading.instances import with_faults
 from spectrace.proving.options import (
     DEFAULT_DEPTH,
     DEFAULT_K,
@@ -38,10 +35,13 @@ from spectrace.proving.options import (
     validate_options,
 )
 from spectrace.proving.result import Bounded, Inductive
-from spectrace.report.check import CheckReport
 from spectrace.report.needed_sizes import describe_needed_sizes
+from spectrace.report.spec import SpecReport
 from spectrace.sizing.trial import with_trial_capacities
 from spectrace.sizing.widening import capacities_of, explore_with_widening
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.model import Model
+from spectrace.spec.typed.types import Int
 
 if TYPE_CHECKING:
     from spectrace.proving.audit import Claim, ProofAudit
@@ -241,7 +241,7 @@ def _check_bounded(
         return check(widened, options.depth, options.deadlock, limits.time_limit, progress)
 
     instance, result = explore_with_widening(instance, Limits(time_limit=seconds), run)
-    return Bounded(options, CheckReport(instance, result, options.deadlock).explain())
+    return Bounded(options, SpecReport(instance, result, options.deadlock).explain())
 
 
 def _prove_instance(options: ProveArguments, instance: Instance) -> Inductive:
@@ -308,7 +308,7 @@ def _build_quantifier_graph(options: ProveArguments, instance: Instance) -> EprR
 
 def reporting_refusals(instance: Instance, work: Callable[[], T]) -> T:
     """Calls `work`. Raises UnsupportedError if the spec cannot be encoded for any size."""
-    from spectrace.engines.smt.unbounded.shapes import NotEncodable
+    from spectrace.engines.smt.unbounded.terms.shapes import NotEncodable
 
     try:
         return work()
@@ -342,7 +342,7 @@ def _audit(
     result: Inductive | Bounded, requested: Instance, budget: Budget, faults: str | Sequence[str]
 ) -> ProofAudit | None:
     """Audits the claim of a result, if it makes one. Raises AuditError."""
-    from spectrace.auditing.disagreement import add_reproducer, instance_flags
+    from spectrace.checking.auditing.disagreement import add_reproducer, instance_flags
     from spectrace.proving.audit import audit_claim
 
     options = result.options

@@ -12,22 +12,18 @@ from dataclasses import dataclass, field, replace
 from itertools import islice
 from random import Random
 
-from spectrace.auditing.budget import Budget, deadline
-from spectrace.auditing.disagreement import disagreement
-from spectrace.auditing.interface import Refuted
-from spectrace.auditing.reference import ReferenceSearch
-from spectrace.auditing.spec import SpecReference
 from spectrace.base.deadline import (
     MemoryLimitExceeded,
     TimeLimitExceeded,
     enforce_limits,
     memory_limit,
 )
-from spectrace.core.semantics.initial import NoInitialValue
-from spectrace.core.semantics.meter import Meter, WorkLimitExceeded
-from spectrace.core.typed.capacities import UNLIMITED_CAPACITIES
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.model import Model
+from spectrace.base.meter import Meter, WorkLimitExceeded
+from spectrace.checking.auditing.budget import Budget, deadline
+from spectrace.checking.auditing.disagreement import disagreement
+from spectrace.checking.auditing.interface import Refuted
+from spectrace.checking.auditing.reference import ReferenceSearch
+from spectrace.checking.auditing.spec import SpecReference
 from spectrace.engines.results import AuditSummary
 from spectrace.engines.smt.lock import using_z3
 from spectrace.engines.smt.plan import STEP_BOUND
@@ -37,6 +33,10 @@ from spectrace.proving.proof import Proof
 from spectrace.proving.sizes import LEVELS, Sizes, open_sizes, small_instances
 from spectrace.report.text import format_count
 from spectrace.sizing.widening import with_unlimited_capacities
+from spectrace.spec.semantics.initial import NoInitialValue
+from spectrace.spec.typed.capacities import UNLIMITED_CAPACITIES
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.model import Model
 
 # The duration of a proof is estimated from its counts, so that the audit is the same in every run.
 SECONDS_PER_QUERY = 0.01
@@ -233,7 +233,7 @@ def _plan_searches(claim: Claim, units: float) -> Iterator[ClaimSearch]:
 
 def _claimed_model(claim: Claim) -> Model:
     """The model without guessed capacities, and without what a proof for any size leaves out."""
-    from spectrace.engines.smt.unbounded.defaults import assume_default_thresholds
+    from spectrace.engines.smt.unbounded.theories.defaults import assume_default_thresholds
 
     model = assume_default_thresholds(claim.instance).model
     instances = dict(model.instances)

@@ -8,15 +8,16 @@ from typing import Any
 
 from rich.text import Text
 
-from spectrace.core.typed.instance import Instance
 from spectrace.engines.results import Result, Verdict
-from spectrace.report import liveness, text
-from spectrace.report.check import CheckReport
+from spectrace.report import text
+from spectrace.report.explanations import liveness
+from spectrace.report.spec import SpecReport
 from spectrace.report.trace import JsonEncoder
+from spectrace.spec.typed.instance import Instance
 
 
 def format_report(
-    report: CheckReport, total: float, audit_lines: Sequence[str], warnings: Sequence[str]
+    report: SpecReport, total: float, audit_lines: Sequence[str], warnings: Sequence[str]
 ) -> text.Lines:
     """The report as text. `total` is the duration of the request in seconds."""
     result = report.result
@@ -39,7 +40,7 @@ def format_report(
     return lines + report.why() + report.format_footer()
 
 
-def format_claim(report: CheckReport) -> str:
+def format_claim(report: SpecReport) -> str:
     """The text after the verdict."""
     instance = report.instance
     result = report.result
@@ -85,7 +86,7 @@ def _format_coverage(instance: Instance, result: Result) -> str:
     return f"{scope}: apart from stuttering, they have at most {steps}"
 
 
-def _format_caveats(report: CheckReport) -> list[str]:
+def _format_caveats(report: SpecReport) -> list[str]:
     """What the verdict does not cover."""
     instance = report.instance
     result = report.result
@@ -100,7 +101,7 @@ def _format_caveats(report: CheckReport) -> list[str]:
     return caveats + liveness.skipped_lines(instance)
 
 
-def to_json(report: CheckReport, total: float) -> dict[str, Any]:
+def to_json(report: SpecReport, total: float) -> dict[str, Any]:
     """The report as JSON."""
     result = report.result
     return {

@@ -12,10 +12,7 @@ from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from itertools import islice
 
-from spectrace.core.semantics.initial import NoInitialValue
-from spectrace.core.semantics.meter import Meter, WorkLimitExceeded
-from spectrace.core.typed.capacities import UNLIMITED_CAPACITIES
-from spectrace.core.typed.instance import Instance
+from spectrace.base.meter import Meter, WorkLimitExceeded
 from spectrace.engines.results import Trace
 from spectrace.engines.smt.terms import TooLarge
 from spectrace.engines.smt.unbounded.consistency import InstanceChecker, ProofAxioms
@@ -23,6 +20,9 @@ from spectrace.proving.proof import Proof
 from spectrace.proving.sampling import leaves, sample_traces
 from spectrace.proving.sizes import LEVELS, small_instances
 from spectrace.report.text import format_count
+from spectrace.spec.semantics.initial import NoInitialValue
+from spectrace.spec.typed.capacities import UNLIMITED_CAPACITIES
+from spectrace.spec.typed.instance import Instance
 
 SAMPLING_SHARE = 0.1  # of the budget, for each instance
 UNITS_PER_INSTANCE = 10_000  # for binding it

@@ -21,9 +21,6 @@ from spectrace.base.deadline import (
 )
 from spectrace.base.errors import UnsupportedError
 from spectrace.base.limits import Limits
-from spectrace.core.lower.lowering import lower
-from spectrace.core.semantics.initial import InitialOverflowError
-from spectrace.core.typed.instance import Instance
 from spectrace.engines.results import Result, Verdict
 from spectrace.engines.smt import plan as p
 from spectrace.engines.smt.bmc import check as bmc
@@ -35,8 +32,11 @@ from spectrace.engines.smt.solve import Ask, answers
 from spectrace.engines.smt.timeouts import MAX_FACTOR
 from spectrace.proving.proof import Proof, Settings
 from spectrace.proving.reachability import examine_counterexample
-from spectrace.report.check import CheckReport
+from spectrace.report.spec import SpecReport
 from spectrace.sizing.widening import explore_with_widening, widen
+from spectrace.spec.lower.lowering import lower
+from spectrace.spec.semantics.initial import InitialOverflowError
+from spectrace.spec.typed.instance import Instance
 
 __all__ = [
     "Attempt",
@@ -321,7 +321,7 @@ def _find_counterexample(proof: Proof, induction: Induction) -> None:
     if settings.k > 1:
         instance, base = _check_base_case(proof.instance, settings)
         if base.trace is not None:
-            proof.counterexample = CheckReport(instance, base, settings.deadlock).explain()
+            proof.counterexample = SpecReport(instance, base, settings.deadlock).explain()
             return
         if base.verdict is Verdict.UNKNOWN and base.stopped_by not in ("depth", None):
             proof.answered.append(Answered(Query(p.INITIALLY), "unknown", base.seconds["total"]))

@@ -9,8 +9,8 @@ from pathlib import Path
 
 from spectrace.base import arguments
 from spectrace.base.errors import UsageError
-from spectrace.core.typed.model import Model
-from spectrace.language.settings import Size
+from spectrace.spec.language.settings import Size
+from spectrace.spec.typed.model import Model
 
 DEFAULT_DEPTH = 20
 DEFAULT_K = 2

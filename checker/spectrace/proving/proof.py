@@ -6,14 +6,14 @@ from dataclasses import dataclass, field
 from operator import attrgetter
 from typing import Any
 
-from spectrace.core.instantiate.switches import find_disabled_actions
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.types import Bool, Enum
 from spectrace.engines.results import Verdict
 from spectrace.engines.smt import plan as p
 from spectrace.engines.smt.cti import Cti
 from spectrace.engines.smt.plan import Answered, ProofPlan, Query
-from spectrace.report.check import CheckReport
+from spectrace.report.spec import SpecReport
+from spectrace.spec.instantiate.switches import find_disabled_actions
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.types import Bool, Enum
 
 
 @dataclass(frozen=True)
@@ -69,9 +69,9 @@ class Proof:
     """The counterexample to induction."""
     reachability: Reachability | None = None
     """Whether its first state is reachable."""
-    counterexample: CheckReport | None = None
+    counterexample: SpecReport | None = None
     """A real counterexample, which starts in an initial state."""
-    cti_report: CheckReport | None = None
+    cti_report: SpecReport | None = None
     """The counterexample to induction, with its explanation."""
     scope: tuple[str, ...] | None = None
     """What a proof for any size covers, in words; None for a proof of one instance."""

@@ -14,16 +14,16 @@ from spectrace.base.deadline import (
     suspend_limits,
 )
 from spectrace.base.errors import UnsupportedError
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.ir import ErrorKind
 from spectrace.engines.replay import evaluate_property
 from spectrace.engines.results import Limits, LocatedError, Result, Trace, Verdict
 from spectrace.engines.smt import plan as p
 from spectrace.engines.smt.cti import Cti, find_property
 from spectrace.engines.smt.solve import ends_with
 from spectrace.proving.proof import Proof, Reachability, Settings
-from spectrace.report.check import CheckReport
+from spectrace.report.spec import SpecReport
 from spectrace.sizing.exploring import explore_with
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.ir import ErrorKind
 
 KILLABLE_FROM = 20.0  # with fewer seconds left, compilation runs in a process that can be killed
 
@@ -71,8 +71,8 @@ def _to_result(instance: Instance, cti: Cti) -> Result:
     return Result(Verdict.SPEC_FAULT, engine="smt").with_error(error, cti.trace)
 
 
-def explain_result(proof: Proof, result: Result) -> CheckReport:
-    return CheckReport(proof.cti_instance, result, proof.settings.deadlock).explain()
+def explain_result(proof: Proof, result: Result) -> SpecReport:
+    return SpecReport(proof.cti_instance, result, proof.settings.deadlock).explain()
 
 
 def precompile(instance: Instance, settings: Settings) -> None:
@@ -113,14 +113,14 @@ def _compile(instance: Instance, deadlock: bool, parent: int) -> None:
         pass
 
 
-def search_counterexample(instance: Instance, settings: Settings) -> CheckReport | None:
+def search_counterexample(instance: Instance, settings: Settings) -> SpecReport | None:
     """A counterexample in an instance, by native search."""
     try:
         precompile(instance, settings)
         with explore_with(instance, _limits(settings), settings.deadlock) as (_, result):
             if result.trace is None:
                 return None
-            return CheckReport(instance, result, settings.deadlock).explain()
+            return SpecReport(instance, result, settings.deadlock).explain()
     except UnsupportedError:
         return None
 

@@ -10,15 +10,16 @@ from typing import Any
 
 from rich.text import Text
 
-from spectrace.core.semantics.interpreter import EvaluationScope, messages_in_network
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.values import Bag
 from spectrace.engines.results import State, Verdict
 from spectrace.engines.smt import plan as p
 from spectrace.engines.smt.plan import Answered
 from spectrace.proving.proof import Proof, Reachability
-from spectrace.report import liveness, text
+from spectrace.report import text
+from spectrace.report.explanations import liveness
 from spectrace.report.trace import JsonEncoder
+from spectrace.spec.semantics.interpreter import EvaluationScope, messages_in_network
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.values import Bag
 
 COPIES_HINT = (
     "a message is in the network more than once, and a lemma cannot count copies (only "

@@ -7,14 +7,14 @@ from operator import attrgetter
 from typing import TYPE_CHECKING, Any
 
 from spectrace.base.command_result import CommandResult, to_lines
-from spectrace.core.typed.instance import Instance
 from spectrace.engines.results import Trace, Verdict
 from spectrace.proving import bmc_report
 from spectrace.proving.options import ProveArguments
-from spectrace.report.check import CheckReport
 from spectrace.report.names import TraceNamer
+from spectrace.report.spec import SpecReport
 from spectrace.report.text import format_bound, format_faults
 from spectrace.report.trace import JsonEncoder
+from spectrace.spec.typed.instance import Instance
 
 if TYPE_CHECKING:
     from spectrace.proving.audit import ProofAudit
@@ -28,7 +28,7 @@ class Bounded(CommandResult):
 
     options: ProveArguments
     """The request."""
-    report: CheckReport
+    report: SpecReport
     """The verdict and the counterexample, in the form that `check` uses."""
     audit: ProofAudit | None = None
     """What the reference interpreter has confirmed."""
@@ -143,7 +143,7 @@ def _audit_lines(audit: ProofAudit | None) -> list[str]:
 
 
 def _draw(
-    result: CommandResult, report: CheckReport | None, form: str, begin: str = "initially"
+    result: CommandResult, report: SpecReport | None, form: str, begin: str = "initially"
 ) -> str:
     """Draws the counterexample of `report`, or only the verdict if there is none."""
     from spectrace.report.diagrams.diagram import Diagram, diagram_from_trace

@@ -8,14 +8,14 @@ from contextlib import suppress
 from itertools import chain, islice, zip_longest
 from random import Random
 
-from spectrace.core.semantics.bounds import BEYOND
-from spectrace.core.semantics.initial import initial_states
-from spectrace.core.semantics.interpreter import State, successors
-from spectrace.core.semantics.meter import Meter, WorkLimitExceeded
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.values import Bag, Id, Rec, Value
+from spectrace.base.meter import Meter, WorkLimitExceeded
 from spectrace.engines.replay import as_step
 from spectrace.engines.results import Step, Trace
+from spectrace.spec.semantics.bounds import BEYOND
+from spectrace.spec.semantics.initial import initial_states
+from spectrace.spec.semantics.interpreter import State, successors
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.values import Bag, Id, Rec, Value
 
 SEED = 0
 UNITS_PER_ACTION = 5  # the work of trying one, beside that of its statements

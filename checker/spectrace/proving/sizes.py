@@ -7,17 +7,17 @@ from collections.abc import Iterator
 from itertools import islice
 
 from spectrace.base.errors import BindError
-from spectrace.core.instantiate.bind import bind
-from spectrace.core.instantiate.binder import Binder
-from spectrace.core.instantiate.sizes import used_sizes
-from spectrace.core.semantics.initial import NoInitialValue
-from spectrace.core.typed import ir
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.model import Model
-from spectrace.core.typed.subtyping import TypeMismatch
-from spectrace.core.typed.types import Infinite, Int
-from spectrace.core.typed.uses import walk_with_definitions
-from spectrace.core.typed.values import Value
+from spectrace.spec.instantiate.bind import bind
+from spectrace.spec.instantiate.binder import Binder
+from spectrace.spec.instantiate.sizes import used_sizes
+from spectrace.spec.semantics.initial import NoInitialValue
+from spectrace.spec.typed import ir
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.model import Model
+from spectrace.spec.typed.subtyping import TypeMismatch
+from spectrace.spec.typed.types import Infinite, Int
+from spectrace.spec.typed.uses import walk_with_definitions
+from spectrace.spec.typed.values import Value
 
 Sizes = dict[str, Value]
 Ranks = tuple[int, ...]  # for each size, an index into its candidates

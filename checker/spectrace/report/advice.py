@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from spectrace.base.spec_files import as_argument
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.ir import ErrorKind
 from spectrace.engines.results import Result, Verdict
 from spectrace.report.needed_sizes import unbounded_growth_hint
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.ir import ErrorKind
 
 LIMITS = ("states", "depth", "memory", "time")
 

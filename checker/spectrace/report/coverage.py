@@ -17,13 +17,13 @@ from functools import cached_property
 from typing import Any
 
 from spectrace.base.source import Source, Span, line_name
-from spectrace.core.instantiate.switches import find_disabled_actions
-from spectrace.core.semantics.interpreter import State
-from spectrace.core.typed import ir
-from spectrace.core.typed.instance import Instance, Transition
-from spectrace.core.typed.values import Rec, Value
 from spectrace.engines.python.branches import WRITTEN_KINDS, number_branches
 from spectrace.engines.python.compiled import CompiledInstance
+from spectrace.spec.instantiate.switches import find_disabled_actions
+from spectrace.spec.semantics.interpreter import State
+from spectrace.spec.typed import ir
+from spectrace.spec.typed.instance import Instance, Transition
+from spectrace.spec.typed.values import Rec, Value
 
 ActionKey = tuple[str, str | None, Span | None]  # several handlers can have one name
 

@@ -8,10 +8,10 @@ from typing import TYPE_CHECKING, Any
 from rich.text import Text
 
 from spectrace.base.fast_dataclass import dataclass
-from spectrace.core.typed.instance import Instance
 from spectrace.engines.results import State
 from spectrace.report.display import Display
 from spectrace.report.text import BAD, DOUBT, Lines, format_state
+from spectrace.spec.typed.instance import Instance
 
 if TYPE_CHECKING:
     from spectrace.report.trace import JsonEncoder

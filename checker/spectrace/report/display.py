@@ -12,14 +12,14 @@ from collections.abc import Collection, Iterable, Iterator
 from itertools import islice
 
 from spectrace.base.fast_dataclass import dataclass
-from spectrace.core.semantics.interpreter import EvaluationScope, messages_in_network
-from spectrace.core.typed import types
-from spectrace.core.typed.instance import Instance, Transition, Var
-from spectrace.core.typed.ir import Choose, Send, base_name
-from spectrace.core.typed.traversal import statements
-from spectrace.core.typed.types import Int, MapOf, Option, Record, Tuple, Type
-from spectrace.core.typed.values import Bag, Id, Map, Rec, Sparse, Value
 from spectrace.engines.results import State, Step
+from spectrace.spec.semantics.interpreter import EvaluationScope, messages_in_network
+from spectrace.spec.typed import types
+from spectrace.spec.typed.instance import Instance, Transition, Var
+from spectrace.spec.typed.ir import Choose, Send, base_name
+from spectrace.spec.typed.traversal import statements
+from spectrace.spec.typed.types import Int, MapOf, Option, Record, Tuple, Type
+from spectrace.spec.typed.values import Bag, Id, Map, Rec, Sparse, Value
 
 MAX_PROCESSES = 1_000  # of one kind that are listed
 MAX_POSITIONAL_FIELDS = 2  # a message with more fields shows their names

@@ -9,10 +9,10 @@ from typing import Any
 from rich.text import Text
 
 from spectrace.base.command_result import CommandResult, to_lines
-from spectrace.core.typed.instance import Instance
 from spectrace.engines.smt.unbounded.epr import CHANGES, Edge, cycles, edges
 from spectrace.engines.smt.unbounded.induction import Unbounded
 from spectrace.report.text import BOLD, DOUBT, GOOD, Lines
+from spectrace.spec.typed.instance import Instance
 
 MAX_CAUSES = 4  # that are printed for one edge
 

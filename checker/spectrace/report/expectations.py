@@ -8,8 +8,8 @@ from __future__ import annotations
 
 from typing import Any
 
-from spectrace.core.typed.model import Expect
 from spectrace.engines.results import Result, Verdict
+from spectrace.spec.typed.model import Expect
 
 KEYWORDS = {  # as `expect` writes the verdicts
     Verdict.HOLDS: "holds",

@@ -148,7 +148,7 @@ def _diagnostics_data(diagnostics: list[Diagnostic]) -> list[dict[str, Any]]:
     """Diagnostics as JSON. `fix` is the replacement text that corrects one, if there is any."""
     if not diagnostics:
         return []
-    from spectrace.language.fixes import suggest_fixes  # other errors do not need the parser
+    from spectrace.spec.language.fixes import suggest_fixes  # other errors do not need the parser
 
     return [
         {

@@ -11,8 +11,8 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Any
 
-from spectrace.core.typed.values import Bag, Id, Map, Rec, Sparse, Value
 from spectrace.engines.results import State, Step, Trace
+from spectrace.spec.typed.values import Bag, Id, Map, Rec, Sparse, Value
 
 
 class NamedId(Id):

@@ -10,9 +10,6 @@ from functools import cached_property
 from typing import overload
 
 from spectrace.base.fast_dataclass import dataclass
-from spectrace.core.typed import types
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.values import Id, Rec, Value
 from spectrace.engines.results import Step, Trace
 from spectrace.report.display import Display
 from spectrace.report.named_values import (
@@ -23,6 +20,9 @@ from spectrace.report.named_values import (
     NamedSet,
     TraceCopier,
 )
+from spectrace.spec.typed import types
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.values import Id, Rec, Value
 
 
 @dataclass(frozen=True)

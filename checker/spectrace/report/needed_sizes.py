@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 
 from spectrace.base.fast_dataclass import dataclass
-from spectrace.core.typed import types
-from spectrace.core.typed.capacities import LOWER_PREFIX, Capacity
-from spectrace.core.typed.instance import Instance, Var
+from spectrace.spec.typed import types
+from spectrace.spec.typed.capacities import LOWER_PREFIX, Capacity
+from spectrace.spec.typed.instance import Instance, Var
 
 MAX_SHOWN = 6
 IN_FLIGHT = "in_flight"  # how a spec writes the number of messages in the network

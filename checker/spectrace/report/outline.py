@@ -6,12 +6,12 @@ from collections.abc import Iterator
 from dataclasses import replace
 from typing import Any
 
-from spectrace.core.typed.ir import Expr, Send, base_name
-from spectrace.core.typed.model import Action, FaultDecl, InstanceDecl, Model, VarDecl
-from spectrace.core.typed.traversal import statements
-from spectrace.core.typed.types import Enum, Int, Record, Type, rebuild, show
 from spectrace.report.expectations import expectation_data
-from spectrace.report.explain import snippet
+from spectrace.report.explanations.explain import snippet
+from spectrace.spec.typed.ir import Expr, Send, base_name
+from spectrace.spec.typed.model import Action, FaultDecl, InstanceDecl, Model, VarDecl
+from spectrace.spec.typed.traversal import statements
+from spectrace.spec.typed.types import Enum, Int, Record, Type, rebuild, show
 
 Json = dict[str, Any]
 EMPTY_OUTLINE: Json = {

@@ -19,9 +19,9 @@ from spectrace.base.source import LINES_PER_MODULE
 from spectrace.engines.results import Limits, Result, Trace, Verdict
 from spectrace.report import text
 from spectrace.report.audit import format_audit
-from spectrace.report.explain import Reason
+from spectrace.report.explanations.explain import Reason
+from spectrace.report.explanations.stuck import BlockedAction
 from spectrace.report.forecast import forecast
-from spectrace.report.stuck import BlockedAction
 from spectrace.report.text import verdicts
 from spectrace.report.text.swarm import origin_data
 

@@ -5,12 +5,12 @@ from __future__ import annotations
 from collections.abc import Iterable
 
 from spectrace.base.fast_dataclass import dataclass
-from spectrace.core.semantics.interpreter import EvaluationError, EvaluationScope, evaluate
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.ir import Expr
 from spectrace.engines.results import State
 from spectrace.report.display import Display, StateChange
 from spectrace.sizing.widening import with_unlimited_capacities
+from spectrace.spec.semantics.interpreter import EvaluationError, EvaluationScope, evaluate
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.ir import Expr
 
 
 @dataclass(frozen=True)
@@ -40,8 +40,8 @@ class WatchedExpressions:
 
 def parse_watched(instance: Instance, texts: Iterable[str]) -> WatchedExpressions | None:
     """Parses expressions in the scope of a property; None if there are none. Raises SpecErrors."""
-    from spectrace.core.instantiate.bind import bind_expression
-    from spectrace.language.load import Phrases
+    from spectrace.spec.instantiate.bind import bind_expression
+    from spectrace.spec.language.load import Phrases
 
     texts = [texts] if isinstance(texts, str) else list(texts)
     if not texts:

@@ -7,9 +7,9 @@ from contextlib import ExitStack, contextmanager
 from typing import TYPE_CHECKING
 
 from spectrace.base.errors import UnsupportedError
-from spectrace.core.typed.instance import Instance
 from spectrace.engines.results import Limits, Result
 from spectrace.sizing import widening
+from spectrace.spec.typed.instance import Instance
 
 if TYPE_CHECKING:
     from spectrace.engines.native.run import Exploration

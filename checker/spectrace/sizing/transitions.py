@@ -13,19 +13,19 @@ from typing import TYPE_CHECKING, Any
 from spectrace.base.errors import Error, UnsupportedError
 from spectrace.base.exits import Exit
 from spectrace.base.thread_stack import with_deep_stack
-from spectrace.core.lower.layout import TooWide
-from spectrace.core.semantics.bounds import is_within_bound
-from spectrace.core.semantics.initial import initial_states
-from spectrace.core.semantics.interpreter import EvaluationError, successors
-from spectrace.core.typed import ir
-from spectrace.core.typed.instance import Instance, Transition
-from spectrace.core.typed.traversal import assigned_variables, statements
-from spectrace.core.typed.types import Infinite
-from spectrace.core.typed.values import Rec, Value
 from spectrace.engines.labels import StepLabel
 from spectrace.engines.replay import Disagreement, as_step, format_state
 from spectrace.engines.results import State, Step
 from spectrace.sizing.widening import with_finite_capacities, with_unlimited_capacities
+from spectrace.spec.lower.layout import TooWide
+from spectrace.spec.semantics.bounds import is_within_bound
+from spectrace.spec.semantics.initial import initial_states
+from spectrace.spec.semantics.interpreter import EvaluationError, successors
+from spectrace.spec.typed import ir
+from spectrace.spec.typed.instance import Instance, Transition
+from spectrace.spec.typed.traversal import assigned_variables, statements
+from spectrace.spec.typed.types import Infinite
+from spectrace.spec.typed.values import Rec, Value
 
 if TYPE_CHECKING:
     from spectrace.engines.native.successors import NativeSuccessors

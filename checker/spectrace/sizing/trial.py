@@ -7,14 +7,14 @@ from contextlib import suppress
 from typing import TYPE_CHECKING
 
 from spectrace.base.errors import UnsupportedError
-from spectrace.core.typed.capacities import LOWER_PREFIX, Capacity
-from spectrace.core.typed.types import Set, Type, card, children
 from spectrace.engines.results import Limits
 from spectrace.sizing.exploring import explore_with
 from spectrace.sizing.widening import Capacities, capacities_of, measure_usage, rebind
+from spectrace.spec.typed.capacities import LOWER_PREFIX, Capacity
+from spectrace.spec.typed.types import Set, Type, card, children
 
 if TYPE_CHECKING:
-    from spectrace.core.typed.instance import Instance
+    from spectrace.spec.typed.instance import Instance
 
 MAX_MASK_BITS = 4096  # up to this many possible elements, the solver encodes a set as one bit each
 SIZING_LIMITS = Limits(max_states=20_000, time_limit=3.0)

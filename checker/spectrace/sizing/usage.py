@@ -1,6 +1,6 @@
-"""Measures how much of each capacity (core/typed/capacities.py) the stored states use.
+"""Measures how much of each capacity (spec/typed/capacities.py) the stored states use.
 
-Reads the packed rows of a search (core/lower/layout.py) with vectorized operations on columns. It
+Reads the packed rows of a search (spec/lower/layout.py) with vectorized operations on columns. It
 descends into a part of a value only for the rows in which that part is present.
 """
 
@@ -11,10 +11,10 @@ from collections.abc import Iterable, Sequence
 import numpy as np
 from numpy.typing import NDArray
 
-from spectrace.core.lower.layout import WORD, Slot, is_number, layout
-from spectrace.core.lower.packing import StateLayout, unrank
-from spectrace.core.typed import types
-from spectrace.core.typed.capacities import Capacity, capacities_in, record_needs
+from spectrace.spec.lower.layout import WORD, Slot, is_number, layout
+from spectrace.spec.lower.packing import StateLayout, unrank
+from spectrace.spec.typed import types
+from spectrace.spec.typed.capacities import Capacity, capacities_in, record_needs
 
 Rows = NDArray[np.uint64]
 MAX_ROWS = 1 << 22  # with more rows, only the last ones and a sample of the others are read

@@ -26,10 +26,12 @@ from typing import TYPE_CHECKING, Any
 
 from spectrace.base import cache
 from spectrace.base.fast_dataclass import dataclass
-from spectrace.core.semantics.initial import InitialOverflowError
-from spectrace.core.semantics.interpreter import EvaluationError, EvaluationScope, evaluate
-from spectrace.core.typed.cache_keys import code_version, get_cache_key
-from spectrace.core.typed.capacities import (
+from spectrace.engines.results import Limits, Result, State, Verdict
+from spectrace.spec.language import model_cache
+from spectrace.spec.semantics.initial import InitialOverflowError
+from spectrace.spec.semantics.interpreter import EvaluationError, EvaluationScope, evaluate
+from spectrace.spec.typed.cache_keys import code_version, get_cache_key
+from spectrace.spec.typed.capacities import (
     DEFAULT_KEY,
     LOWER_PREFIX,
     OVERFLOW_TEXT,
@@ -40,15 +42,13 @@ from spectrace.core.typed.capacities import (
     has_capacities,
     record_needs,
 )
-from spectrace.core.typed.ir import ErrorKind
-from spectrace.engines.results import Limits, Result, State, Verdict
-from spectrace.language import model_cache
+from spectrace.spec.typed.ir import ErrorKind
 
 if TYPE_CHECKING:
     from spectrace.base.source import Source
-    from spectrace.core.typed.instance import Instance
-    from spectrace.core.typed.model import Model
     from spectrace.engines.native.run import Exploration
+    from spectrace.spec.typed.instance import Instance
+    from spectrace.spec.typed.model import Model
 
 Capacities = Mapping[str, int]
 
@@ -166,7 +166,7 @@ def widen(instance: Instance, needed: Capacities, times: float = 1.5) -> Instanc
 def _with_larger_capacities(
     instance: Instance, capacities: Capacities, needed: Capacities, times: float = 1.5
 ) -> Instance:
-    from spectrace.core.lower.whole_words import round_capacities
+    from spectrace.spec.lower.whole_words import round_capacities
 
     enlarged = enlarge_capacities(capacities, needed, times)
     types = (v.type for v in instance.vars.values())
@@ -189,7 +189,7 @@ def with_unlimited_capacities(instance: Instance) -> Instance:
     if instance.model.capacities == UNLIMITED_CAPACITIES:
         return instance
     if not _has_open_sizes(instance):
-        from spectrace.core.instantiate.recursion import find_recursive_definitions
+        from spectrace.spec.instantiate.recursion import find_recursive_definitions
 
         # A scenario may call a recursive definition that nothing else calls.
         if not find_recursive_definitions(instance.model.defs):
@@ -219,7 +219,7 @@ def with_finite_capacities(instance: Instance, state: State | None = None) -> In
 
 def rebind(instance: Instance, capacities: Capacities) -> Instance:
     """The same instance with these capacities."""
-    from spectrace.core.instantiate.bind import bind
+    from spectrace.spec.instantiate.bind import bind
 
     rebound = bind(replace(instance.model, capacities=capacities), instance.name, instance.sizes)
     kept: dict[str, Any] = {}  # the caller may have dropped some properties

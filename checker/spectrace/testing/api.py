@@ -13,8 +13,8 @@ from typing import TYPE_CHECKING, Any
 from spectrace.base import arguments
 from spectrace.base.command_result import CommandResult
 from spectrace.engines.results import Limits, Trace
-from spectrace.loading.api import bind_within
-from spectrace.loading.tla_options import find_tla_options
+from spectrace.models.loading.api import bind_within
+from spectrace.models.loading.tla_options import find_tla_options
 from spectrace.testing.aio.runtime import Runtime
 from spectrace.testing.driver import Driver
 from spectrace.testing.errors import DriverError

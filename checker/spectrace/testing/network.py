@@ -7,7 +7,7 @@ from typing import Any, NamedTuple
 
 from spectrace.base.arguments import suggest_name
 from spectrace.conformance.plain.reader import TYPE, convert_fields, split_tagged
-from spectrace.core.typed.values import Rec, Value
+from spectrace.spec.typed.values import Rec, Value
 from spectrace.testing.errors import DriverError, Mismatch
 from spectrace.testing.specs import DrivenSpec, MessageKind, Move
 from spectrace.testing.values import ConversionError, Record, show_plain, snapshot

@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from spectrace.base.arguments import suggest_name
-from spectrace.core.typed.values import Value
+from spectrace.spec.typed.values import Value
 from spectrace.testing.errors import DriverError, Mismatch
 from spectrace.testing.specs import DrivenSpec, Key, Variable
 from spectrace.testing.values import ConversionError, fingerprint, is_plain, show_plain

@@ -7,10 +7,10 @@ import os
 from collections.abc import Iterable, Iterator, Mapping
 from pathlib import Path
 
-from spectrace.core.typed import types
-from spectrace.core.typed.instance import Instance
-from spectrace.loading.api import bind
-from spectrace.loading.tla_options import TlaOptions, find_tla_options
+from spectrace.models.loading.api import bind
+from spectrace.models.loading.tla_options import TlaOptions, find_tla_options
+from spectrace.spec.typed import types
+from spectrace.spec.typed.instance import Instance
 from spectrace.testing.driver import Driver
 from spectrace.testing.methods import format_definition, python_name
 from spectrace.testing.specs import Signature

@@ -9,7 +9,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from spectrace.base.errors import Error
-from spectrace.core.typed.values import Rec
+from spectrace.spec.typed.values import Rec
 from spectrace.testing.aio.loop import INCARNATION
 from spectrace.testing.aio.runtime import Runtime
 from spectrace.testing.calls import Calls, WaitingCall

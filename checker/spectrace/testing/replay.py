@@ -9,12 +9,12 @@ from typing import Any
 
 from spectrace.base.errors import UsageError
 from spectrace.base.spec_files import load_bytes
-from spectrace.core.semantics.bounds import describes_cut
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.ir import base_name
 from spectrace.engines.replay import evaluate_property
 from spectrace.engines.results import Result, State, Step, Trace
 from spectrace.report.named_values import strip_names
+from spectrace.spec.semantics.bounds import describes_cut
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.ir import base_name
 from spectrace.testing.graph import TURN, Situation, Stimulus
 from spectrace.testing.player import Behaviour, Player
 from spectrace.testing.specs import Key, Path
@@ -83,8 +83,8 @@ def _find_trace(instance: Instance, source: Any) -> Trace:
 def _follow_scenario(instance: Instance, steps: str | Sequence[str]) -> Trace:
     from spectrace.checking.scenario_api import join_steps
     from spectrace.engines.results import Limits
-    from spectrace.language.load import parse_steps
     from spectrace.models.spec_scenarios import follow_scenario
+    from spectrace.spec.language.load import parse_steps
 
     text = join_steps(steps)
     declared = {scenario.name: scenario for scenario in instance.model.scenarios}

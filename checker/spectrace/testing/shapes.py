@@ -9,9 +9,9 @@ from typing import Any
 
 from spectrace.conformance.plain.reader import TYPE, Converter, PlainReader
 from spectrace.conformance.plain.scalars import ConversionError, find_name
-from spectrace.core.typed import types
-from spectrace.core.typed.values import Id, Map, Sparse, Value
 from spectrace.report.display import Display
+from spectrace.spec.typed import types
+from spectrace.spec.typed.values import Id, Map, Sparse, Value
 from spectrace.testing.values import SCALARS, Record
 
 

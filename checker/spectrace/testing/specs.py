@@ -6,8 +6,8 @@ from collections.abc import Callable, Hashable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any, NamedTuple, Protocol
 
-from spectrace.core.typed.values import Rec, Value
 from spectrace.engines.results import Trace
+from spectrace.spec.typed.values import Rec, Value
 
 Key = Hashable  # a state; equal states have equal keys
 Path = tuple[Key, Sequence[tuple[int, Key]]]  # a first state, then labels and targets

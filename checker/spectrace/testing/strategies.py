@@ -15,7 +15,7 @@ from collections.abc import Callable, Hashable, Iterator, Sequence, Sized
 from functools import lru_cache
 from typing import Any
 
-from spectrace.core.typed.values import Value
+from spectrace.spec.typed.values import Value
 from spectrace.testing.graph import TURN, Plan, Situation, Stimulus
 from spectrace.testing.player import Behaviour, Player
 from spectrace.testing.specs import Move, Signature

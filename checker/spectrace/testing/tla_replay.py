@@ -9,9 +9,9 @@ from spectrace.base.errors import UsageError
 from spectrace.base.exits import Exit
 from spectrace.base.spec_files import load_bytes
 from spectrace.engines.results import Result, Trace
+from spectrace.report.tla.traces import ShownBehaviour
+from spectrace.report.tla.values import states_from_itf
 from spectrace.report.trace import read_itf
-from spectrace.report.untyped.traces import ShownBehaviour
-from spectrace.report.untyped.values import states_from_itf
 from spectrace.testing.replay import Script
 from spectrace.testing.tla_spec import TlaSpec
 

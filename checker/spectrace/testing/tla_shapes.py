@@ -15,10 +15,10 @@ from typing import Any
 
 from spectrace.conformance.plain.reader import is_collection, is_sequence
 from spectrace.conformance.plain.scalars import find_name, is_bool, read_integer, read_whole_number
-from spectrace.core.untyped.values import Boolean, Function, ModelValue, Value, is_record
-from spectrace.report.untyped.display import UntypedDisplay
-from spectrace.report.untyped.values import expand, to_python
+from spectrace.report.tla.display import TlaDisplay
+from spectrace.report.tla.values import expand, to_python
 from spectrace.testing.values import Record, show_plain
+from spectrace.tla.semantics.values import Boolean, Function, ModelValue, Value, is_record
 
 STRING = re.compile(r'"([^"\n]*)"')
 
@@ -32,10 +32,10 @@ class Different:
     text: str
 
 
-class UntypedShape:
+class TlaShape:
     """Implements `Shape` for every value of one model."""
 
-    def __init__(self, display: UntypedDisplay) -> None:
+    def __init__(self, display: TlaDisplay) -> None:
         self._display = display
         model = display.model
         literals = (text for source in model.sources for text in STRING.findall(source.text))

@@ -11,22 +11,22 @@ from typing import Any, NamedTuple, cast
 
 from spectrace.base.command_result import to_lines
 from spectrace.base.errors import UsageError
-from spectrace.core.typed.values import Rec
-from spectrace.core.untyped.errors import EvaluationError
-from spectrace.core.untyped.evaluator import Step
-from spectrace.core.untyped.model import Action
-from spectrace.core.untyped.values import State
 from spectrace.engines.results import Result, Trace, Verdict
-from spectrace.engines.untyped_replay import Behaviour, Inspector
-from spectrace.loading.tla import OpenModel
-from spectrace.loading.tla_options import TlaOptions
-from spectrace.report.untyped.check import UntypedReport
-from spectrace.report.untyped.errors import format_place, locate_error
-from spectrace.report.untyped.explain import UntypedExplainer
-from spectrace.report.untyped.traces import ShownBehaviour
-from spectrace.report.untyped.values import to_python
+from spectrace.models.loading.tla import OpenModel
+from spectrace.models.loading.tla_options import TlaOptions
+from spectrace.report.tla.check import TlaReport
+from spectrace.report.tla.errors import format_place, locate_error
+from spectrace.report.tla.explain import TlaExplainer
+from spectrace.report.tla.traces import ShownBehaviour
+from spectrace.report.tla.values import to_python
+from spectrace.spec.typed.values import Rec
 from spectrace.testing.specs import Argument, Key, MessageKind, Move, Path, Signature, Variable
-from spectrace.testing.tla_shapes import UntypedShape
+from spectrace.testing.tla_shapes import TlaShape
+from spectrace.tla.replay import Behaviour, Inspector
+from spectrace.tla.semantics.errors import EvaluationError
+from spectrace.tla.semantics.evaluator import Step
+from spectrace.tla.semantics.model import Action
+from spectrace.tla.semantics.values import State
 
 
 class Label(NamedTuple):
@@ -50,9 +50,9 @@ class TlaSpec:
         self._model = model = opened.model
         self._evaluator = opened.evaluator
         self._inspector = Inspector(model, self._evaluator)
-        report = UntypedReport(model, self._evaluator, Result(Verdict.UNKNOWN))
+        report = TlaReport(model, self._evaluator, Result(Verdict.UNKNOWN))
         self._display = report.display
-        self._shape = shape = UntypedShape(self._display)
+        self._shape = shape = TlaShape(self._display)
         self._signatures: dict[str, Signature] = {}
         for action in model.actions:
             signature = Signature("action", action.name, parameters=action.parameters)
@@ -132,7 +132,7 @@ class TlaSpec:
         return message.name
 
     def explain_disabled(self, key: Any, signature: Signature, actor: Any) -> str | None:
-        rows = UntypedExplainer(self._model, self._evaluator).list_blocked(key)
+        rows = TlaExplainer(self._model, self._evaluator).list_blocked(key)
         own = [row for row in rows if row.action.partition("(")[0] == signature.name]
         return "; ".join(f"{row.action}: {row.why}" for row in own) or None
 

@@ -9,16 +9,16 @@ from itertools import islice
 from typing import TYPE_CHECKING, Any
 
 from spectrace.base.command_result import to_lines
-from spectrace.core.instantiate.switches import find_disabled_actions
-from spectrace.core.semantics.bounds import BEYOND, describes_cut
-from spectrace.core.typed import ir, types
-from spectrace.core.typed.instance import Instance, MessageType, Transition
-from spectrace.core.typed.traversal import statements
-from spectrace.core.typed.values import Id, Rec, Value
 from spectrace.engines.labels import StepLabel
 from spectrace.engines.results import Trace
 from spectrace.report.display import Display
 from spectrace.sizing.transitions import MESSAGE_FAULTS, TransitionSystem
+from spectrace.spec.instantiate.switches import find_disabled_actions
+from spectrace.spec.semantics.bounds import BEYOND, describes_cut
+from spectrace.spec.typed import ir, types
+from spectrace.spec.typed.instance import Instance, MessageType, Transition
+from spectrace.spec.typed.traversal import statements
+from spectrace.spec.typed.values import Id, Rec, Value
 from spectrace.testing.shapes import SingleProcessShape, TypedShape
 from spectrace.testing.specs import (
     Argument,
@@ -246,8 +246,8 @@ class TypedSpec:
         return self.display.message(message) if with_sender else self.display.sent(message)
 
     def explain_disabled(self, key: Any, signature: Signature, given: Any) -> str | None:
-        from spectrace.report.explain import Explainer
-        from spectrace.report.stuck import obstacle, run_action
+        from spectrace.report.explanations.explain import Explainer
+        from spectrace.report.explanations.stuck import obstacle, run_action
 
         state = self.system.state(key)
         actions = zip(self.instance.actions, self._signatures)

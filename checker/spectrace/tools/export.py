@@ -15,14 +15,11 @@ from spectrace.base import arguments, spec_files
 from spectrace.base.arguments import suggest_name
 from spectrace.base.errors import UsageError
 from spectrace.checking.api import check, explore
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.model import Model
 from spectrace.engines.results import Limits, Result
 from spectrace.engines.smt.lock import using_z3
-from spectrace.language.settings import Size
-from spectrace.loading.api import bind, load_for_proof
-from spectrace.loading.tla_options import find_tla_options
 from spectrace.models.graph import StateGraph
+from spectrace.models.loading.api import bind, load_for_proof
+from spectrace.models.loading.tla_options import find_tla_options
 from spectrace.models.opening import open_machine
 from spectrace.proving.api import (
     ProveArguments,
@@ -34,6 +31,9 @@ from spectrace.proving.api import (
 from spectrace.report.document import TextDocument, file_of
 from spectrace.report.search import SearchReport
 from spectrace.sizing.exploring import explore_with
+from spectrace.spec.language.settings import Size
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.model import Model
 
 if TYPE_CHECKING:
     from spectrace.engines.smt.plan import Query
@@ -68,7 +68,7 @@ def export_tla(instance: Instance, warnings: list[str] | None = None) -> Files:
     Appends the reasons why TLC may fail to `warnings`.
     Raises UsageError if TLC cannot represent the instance.
     """
-    from spectrace.report.tla import Exporter
+    from spectrace.report.export import Exporter
 
     warnings = [] if warnings is None else warnings
     if instance.depths:

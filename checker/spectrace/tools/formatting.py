@@ -45,7 +45,7 @@ def fmt(
 
     Raises UsageError, and SpecErrors at the first spec that cannot be parsed.
     """
-    from spectrace.language.format import format_text
+    from spectrace.spec.language.format import format_text
 
     names = arguments.validate_paths(specs=specs)
     file = file_of(output)

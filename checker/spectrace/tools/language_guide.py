@@ -15,7 +15,7 @@ def guide() -> TextDocument:
         print(spectrace.guide())
 
     Its `text` is Markdown."""
-    from spectrace.core.typed.operators import TABLE
+    from spectrace.spec.typed.operators import TABLE
 
     calls = [row for row in TABLE.values() if "(" in row.call]
     builtin_calls = ", ".join(f"`{row.call}`" for row in calls if hasattr(builtins, row.called))
@@ -24,6 +24,6 @@ def guide() -> TextDocument:
         for row in calls
         if not hasattr(builtins, row.called)
     )
-    text = (spec_files.PACKAGE / "language" / "guide.md").read_text(encoding="utf-8")
+    text = (spec_files.PACKAGE / "spec/language" / "guide.md").read_text(encoding="utf-8")
     text = text.replace("AS IN PYTHON", builtin_calls).replace("OPERATORS", others)
     return TextDocument(text, {"text": text})

@@ -8,12 +8,12 @@ from typing import TYPE_CHECKING
 from spectrace.base import arguments, spec_files
 from spectrace.base.command_result import to_lines
 from spectrace.base.errors import UsageError
-from spectrace.core.typed.model import Model
 from spectrace.models.opening import load_outline
 from spectrace.report import text as report
 from spectrace.report import trace
 from spectrace.report.document import TextDocument, document_from_lines, file_of
 from spectrace.report.outline import format_outline
+from spectrace.spec.typed.model import Model
 
 if TYPE_CHECKING:
     from spectrace.report.diagrams.diagram import Diagram
@@ -78,8 +78,12 @@ def show(
 def _is_trace(path: Path) -> bool:
     if path.suffix == ".json":
         return True
-    is_spec = spec_files.is_named_spec(path) or spec_files.is_tla(path)
-    return not is_spec and trace.is_trace(spec_files.load_bytes(path))
+    if spec_files.is_named_spec(path):
+        return False
+    data = spec_files.load_bytes(path)
+    # TLC also writes traces into .tla files, which then declare no variables.
+    is_model = spec_files.is_tla(path) and b"VARIABLE" in data
+    return not is_model and trace.is_trace(data)
 
 
 def _list_unused(spec: str | Path | Model) -> TextDocument:

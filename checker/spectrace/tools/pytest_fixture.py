@@ -43,9 +43,9 @@ class Checker:
         import spectrace
         from spectrace.base.spec_files import is_tla
         from spectrace.checking.tla_testing import find_expectation
-        from spectrace.core.instantiate.sizes import find_declaration
-        from spectrace.core.typed.model import Expect
         from spectrace.report.expectations import find_mismatches
+        from spectrace.spec.instantiate.sizes import find_declaration
+        from spectrace.spec.typed.model import Expect
 
         __tracebackhide__ = True
         declared: Expect | None

@@ -21,8 +21,8 @@ from spectrace.tools.pytest_fixture import spectrace as spectrace
 
 if TYPE_CHECKING:
     from spectrace.checking.testing import Case
-    from spectrace.core.typed.model import InstanceDecl, Model
     from spectrace.engines.results import Limits
+    from spectrace.spec.typed.model import InstanceDecl, Model
 
 WHOLE = "(the spec)"  # name of the single test for a spec with errors
 
@@ -44,7 +44,7 @@ def pytest_configure(config: pytest.Config) -> None:
 def _limits(config: pytest.Config) -> Limits:
     from spectrace.base.errors import UsageError
     from spectrace.engines.results import Limits
-    from spectrace.language.settings import parse_duration, parse_memory
+    from spectrace.spec.language.settings import parse_duration, parse_memory
 
     seconds, size = (config.getoption(f"spectrace_{name}") for name in ("time_limit", "max_memory"))
     try:

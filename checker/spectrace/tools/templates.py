@@ -15,7 +15,7 @@ from spectrace.base.spec_files import ENDINGS, is_named_spec
 from spectrace.report.document import TextDocument, file_of
 
 if TYPE_CHECKING:
-    from spectrace.core.typed.model import Model
+    from spectrace.spec.typed.model import Model
 
 TEXT = """protocol NAME
     "A server hands one lock to one client at a time."
@@ -151,7 +151,7 @@ def _create_spec(name: str, write: bool) -> Created:
 
 def _create_binding(log: str, spec: str | Path | Model | None, file: Path | None) -> Created:
     from spectrace.conformance.api.new_binding import guess_binding
-    from spectrace.loading.api import model_of
+    from spectrace.models.loading.api import model_of
     from spectrace.report.diagrams.text import escape_invisible
 
     guess = guess_binding(log, model_of(spec) if spec else None, str(file or "binding.toml"))

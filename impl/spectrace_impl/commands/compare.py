@@ -8,8 +8,8 @@ from typing import Annotated
 from typer import Argument, Option
 
 from spectrace.commands import options
-from spectrace.language.settings import parse_definitions
 from spectrace.report.output import is_stdout
+from spectrace.spec.language.settings import parse_definitions
 from spectrace.tools.sweeps.interactive import run_and_save
 from spectrace_impl.compare.api import SEEDS, plan_comparison, run_comparison
 from spectrace_impl.compare.cluster import CONDITIONS

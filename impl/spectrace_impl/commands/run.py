@@ -10,9 +10,9 @@ from typer import Option
 
 from spectrace.base.errors import UsageError
 from spectrace.commands import options
-from spectrace.language.settings import parse_definitions, parse_duration, parse_memory
-from spectrace.loading.api import model_of
+from spectrace.models.loading.api import model_of
 from spectrace.report.output import print_json, print_lines
+from spectrace.spec.language.settings import parse_definitions, parse_duration, parse_memory
 from spectrace_impl.runtime.simulation.api import plan_cluster, run
 
 

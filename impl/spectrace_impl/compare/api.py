@@ -11,9 +11,9 @@ from typing import TYPE_CHECKING, Any
 
 from spectrace.base import arguments
 from spectrace.base.errors import UsageError
-from spectrace.core.typed.model import Model
-from spectrace.language.settings import Size, validate_sizes
-from spectrace.loading.api import model_of
+from spectrace.models.loading.api import model_of
+from spectrace.spec.language.settings import Size, validate_sizes
+from spectrace.spec.typed.model import Model
 from spectrace.tools.sweeps.api import run_plan
 from spectrace.tools.sweeps.kind import SweepRun
 from spectrace.tools.sweeps.plan import SweepPlan, read_plan

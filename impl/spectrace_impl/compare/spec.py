@@ -20,12 +20,12 @@ import msgspec
 
 from spectrace.base.errors import Error
 from spectrace.checking.api import explore
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.model import Model
-from spectrace.core.typed.types import card
 from spectrace.engines.results import Limits, Result
-from spectrace.loading.api import bind
-from spectrace.loading.instances import with_faults
+from spectrace.models.loading.api import bind
+from spectrace.models.loading.instances import with_faults
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.model import Model
+from spectrace.spec.typed.types import card
 from spectrace.tools.sweeps.kind import format_value
 
 EXPLORE_SECONDS = 30.0  # seconds for one exploration

@@ -8,7 +8,7 @@ from random import Random
 from typing import Any
 
 from spectrace.conformance.records.clients import Entries
-from spectrace.core.typed.values import Id
+from spectrace.spec.typed.values import Id
 from spectrace_impl.runtime.protocol import COMMANDS, UNBOUNDED, Protocol, Service, Snapshot, Timer
 
 MAX_RESENT = 64  # open proposals that a leader repeats at once

@@ -20,11 +20,11 @@ from typing import Any
 
 from spectrace.base.fast_dataclass import dataclass
 from spectrace.conformance.monitor.start import no_initial_state
-from spectrace.core.semantics.interpreter import EvaluationError
-from spectrace.core.typed.traversal import guard_variables
-from spectrace.core.typed.types import Sort, Type
-from spectrace.core.typed.values import Bag, Id, Map, Rec, Value
 from spectrace.engines.python.node import BlockedStep, LocalAction, LocalStep, State
+from spectrace.spec.semantics.interpreter import EvaluationError
+from spectrace.spec.typed.traversal import guard_variables
+from spectrace.spec.typed.types import Sort, Type
+from spectrace.spec.typed.values import Bag, Id, Map, Rec, Value
 from spectrace_impl.runtime.plan import Address, ClusterPlan, Envelope
 from spectrace_impl.runtime.protocol import Timer
 

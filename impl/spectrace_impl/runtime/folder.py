@@ -30,9 +30,9 @@ from spectrace.conformance.records.versions import (
     sizes_to_json,
     text_of,
 )
-from spectrace.core.typed.model import Model
-from spectrace.language.settings import parse_sizes
-from spectrace.loading.api import load
+from spectrace.models.loading.api import load
+from spectrace.spec.language.settings import parse_sizes
+from spectrace.spec.typed.model import Model
 from spectrace_impl.runtime.plan import ClusterPlan, make_plan, plan_for
 from spectrace_impl.runtime.records.journal import RECORD_BYTES
 from spectrace_impl.runtime.run_file import protocol_for

@@ -13,14 +13,14 @@ from typing import Any
 from spectrace.base.arguments import MAX_NODES
 from spectrace.base.errors import UsageError
 from spectrace.base.fast_dataclass import Same, dataclass
-from spectrace.core.instantiate.local import bind_local
-from spectrace.core.instantiate.sizes import used_sizes
-from spectrace.core.semantics.interpreter import render
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.model import Model
-from spectrace.core.typed.types import Int, Sort
-from spectrace.core.typed.values import Id, Rec, Value
 from spectrace.engines.python.node import CompiledProcess, CompiledProcesses
+from spectrace.spec.instantiate.local import bind_local
+from spectrace.spec.instantiate.sizes import used_sizes
+from spectrace.spec.semantics.interpreter import render
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.model import Model
+from spectrace.spec.typed.types import Int, Sort
+from spectrace.spec.typed.values import Id, Rec, Value
 from spectrace_impl.runtime.protocol import Protocol
 from spectrace_impl.runtime.run_file import protocol_for, read_run_file
 

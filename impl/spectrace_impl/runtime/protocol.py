@@ -15,8 +15,8 @@ from spectrace.base.fast_dataclass import dataclass
 from spectrace.conformance.records.clients import Entries
 
 if TYPE_CHECKING:
-    from spectrace.core.typed.values import Value
     from spectrace.engines.python.node import CompiledProcess, CompiledProcesses
+    from spectrace.spec.typed.values import Value
 
 UNBOUNDED = 1 << 40  # a size that no run reaches
 COMMAND_BYTES = 1000  # the longest command of a client

@@ -19,11 +19,11 @@ from spectrace.base.arguments import suggest_name
 from spectrace.base.errors import Error, UsageError
 from spectrace.base.spec_files import RUN_FILE, run_file
 from spectrace.conformance.events.toml_file import TomlFile, read_toml
-from spectrace.core.typed.model import Action, Def, Model
-from spectrace.core.typed.types import Bool, Option, Record, Seq, Sort, Type
-from spectrace.core.typed.values import Value
 from spectrace.engines.python.node import CompiledProcesses
-from spectrace.language.settings import parse_duration, validate_sizes
+from spectrace.spec.language.settings import parse_duration, validate_sizes
+from spectrace.spec.typed.model import Action, Def, Model
+from spectrace.spec.typed.types import Bool, Option, Record, Seq, Sort, Type
+from spectrace.spec.typed.values import Value
 from spectrace_impl.runtime.protocol import (
     COMMANDS,
     EAGER,

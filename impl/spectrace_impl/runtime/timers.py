@@ -7,7 +7,7 @@ from dataclasses import replace
 
 from spectrace.base.arguments import MAX_SECONDS, MIN_INTERVAL, suggest_name
 from spectrace.base.errors import UsageError
-from spectrace.language.settings import parse_duration
+from spectrace.spec.language.settings import parse_duration
 from spectrace_impl.runtime.plan import ClusterPlan
 
 Bounds = tuple[float, float]  # the least and the greatest delay, in seconds

@@ -12,8 +12,8 @@ from typing import Any
 
 import msgspec
 
-from spectrace.core.typed import types
-from spectrace.core.typed.values import Bag, Id, Map, Rec, Sparse, Value
+from spectrace.spec.typed import types
+from spectrace.spec.typed.values import Bag, Id, Map, Rec, Sparse, Value
 
 ENCODER = msgspec.msgpack.Encoder()
 DECODER = msgspec.msgpack.Decoder()

@@ -7,7 +7,7 @@ misses it. If its line changes, plant the same mistake in the new line.
 from typing import NamedTuple
 
 SPEC = "engines.native.codegen"
-TLA = "engines.native.ids"
+TLA = "engines.native.tla"
 
 
 class Bug(NamedTuple):
@@ -18,27 +18,31 @@ class Bug(NamedTuple):
 
 SYMMETRY = {
     "an optional value is not renamed": Bug(
-        f"{SPEC}.symmetry",
+        f"{SPEC}.canonical.symmetry",
         "rename(get_payload_or_zero(gen, value))",
         "get_payload_or_zero(gen, value)",
     ),
     "the keys of a map are not renamed": Bug(
-        f"{SPEC}.symmetry", "to_rank(gen, rename(from_rank(gen, i, t.key)))", "i"
+        f"{SPEC}.canonical.symmetry", "to_rank(gen, rename(from_rank(gen, i, t.key)))", "i"
     ),
     "a list of messages is not renamed": Bug(
-        f"{SPEC}.symmetry", "encode(gen, rename(element))", "encode(gen, element)"
+        f"{SPEC}.canonical.symmetry", "encode(gen, rename(element))", "encode(gen, element)"
     ),
     "all sorts are renamed like the first": Bug(
-        f"{SPEC}.symmetry", "identities.offsets[sort.name] + index", "index"
+        f"{SPEC}.canonical.symmetry", "identities.offsets[sort.name] + index", "index"
     ),
-    "old bits remain in renamed fields": Bug(f"{SPEC}.symmetry", "changed |= ", "changed = "),
+    "old bits remain in renamed fields": Bug(
+        f"{SPEC}.canonical.symmetry", "changed |= ", "changed = "
+    ),
     "a signature depends on a name": Bug(
-        f"{SPEC}.signatures",
+        f"{SPEC}.canonical.signatures",
         'fn.load("%colours", self.identities.get_number(gen, value))',
         "self.identities.get_number(gen, value)",
     ),
     "a signature depends on the order in a set": Bug(
-        f"{SPEC}.signatures", "fn.add(so_far, self._mix(", "fn.add(self._mix(so_far), self._mix("
+        f"{SPEC}.canonical.signatures",
+        "fn.add(so_far, self._mix(",
+        "fn.add(self._mix(so_far), self._mix(",
     ),
     "the group lacks a permutation": Bug(
         f"{TLA}.machine", "[{}, *self._group]", "[{}, *self._group[:-1]]"
@@ -47,16 +51,18 @@ SYMMETRY = {
         f"{TLA}.machine", "= len(self._variable_order)", "= len(self._variable_order) - 1"
     ),
     "a set of optional identities is moved from none on": Bug(
-        f"{SPEC}.moves", "first = radix - types.card(sort)", "first = 0"
+        f"{SPEC}.canonical.moves", "first = radix - types.card(sort)", "first = 0"
     ),
     "only the first entry of a map is renamed": Bug(
-        f"{SPEC}.moves", "for i in range(types.card(key)):", "for i in range(1):"
+        f"{SPEC}.canonical.moves", "for i in range(types.card(key)):", "for i in range(1):"
     ),
     "masks with the same stride replace each other": Bug(
-        f"{SPEC}.moves", "self.masks.get((sort, stride), 0) | mask", "mask"
+        f"{SPEC}.canonical.moves", "self.masks.get((sort, stride), 0) | mask", "mask"
     ),
     "roles are remembered by the first word": Bug(
-        f"{SPEC}.role_memos", "i) for i in range(shape.words)]", "0) for i in range(shape.words)]"
+        f"{SPEC}.canonical.role_memos",
+        "i) for i in range(shape.words)]",
+        "0) for i in range(shape.words)]",
     ),
 }
 
@@ -91,15 +97,15 @@ REDUCTION = {
 
 PACKING = {
     "a number lacks a bit": Bug(
-        "core.lower.layout", "(n - 1).bit_length()", "(n - 2).bit_length()"
+        "spec.lower.layout", "(n - 1).bit_length()", "(n - 2).bit_length()"
     ),
     "a length lacks a bit": Bug(
-        "core.lower.layout", "count = cap.bit_length()", "count = (cap - 1).bit_length()"
+        "spec.lower.layout", "count = cap.bit_length()", "count = (cap - 1).bit_length()"
     ),
-    "a word has 65 bits": Bug("core.lower.layout", "u + bits <= WORD)", "u + bits <= WORD + 1)"),
-    "fields overlap by a bit": Bug("core.lower.layout", "at += b\n", "at += b - (b > 2)\n"),
+    "a word has 65 bits": Bug("spec.lower.layout", "u + bits <= WORD)", "u + bits <= WORD + 1)"),
+    "fields overlap by a bit": Bug("spec.lower.layout", "at += b\n", "at += b - (b > 2)\n"),
     "a slice keeps the bits behind it": Bug(
-        f"{SPEC}.operators", "fn.and_(elements, mask)", "elements"
+        f"{SPEC}.values.operators", "fn.and_(elements, mask)", "elements"
     ),
     "a word of the key is not compared": Bug(
         f"{TLA}.layout", "key_words, key_words)", "key_words, max(0, key_words - 1))"
@@ -113,10 +119,12 @@ PACKING = {
         '"make_subset", *_push_images(code, term)',
     ),
     "a shortened list keeps its last element": Bug(
-        f"{SPEC}.updates", "fn.loop(fn.sub(old_length, new_length))", "fn.loop(0)"
+        f"{SPEC}.values.updates", "fn.loop(fn.sub(old_length, new_length))", "fn.loop(0)"
     ),
     "a loop leaves each word one slot early": Bug(
-        f"{SPEC}.elements", "(array.per - 1) * array.bits)", "max(0, array.per - 2) * array.bits)"
+        f"{SPEC}.values.elements",
+        "(array.per - 1) * array.bits)",
+        "max(0, array.per - 2) * array.bits)",
     ),
     "a function's values are in the order of its keys in Python": Bug(
         f"{TLA}.heap", "[by_key[key] for key in self.items(domain)]", "list(by_key.values())"
@@ -133,10 +141,10 @@ MEMOS = {
     "footprints share their slots": Bug(f"{SPEC}.memos", "SCREEN_WORDS, i))", "SCREEN_WORDS))"),
     "a group keeps its first footprint": Bug(f"{SPEC}.memos", "masks = union", "masks = group"),
     "a footprint has the first entry of a map": Bug(
-        "core.lower.footprints", "array.at(rank(t.key, key.value))", "array.at(0)"
+        "spec.lower.footprints", "array.at(rank(t.key, key.value))", "array.at(0)"
     ),
     "a footprint has one element of a set": Bug(
-        "core.lower.footprints", "for i in _ranks(t.elem, x):", "for i in [min(_ranks(t.elem, x))]:"
+        "spec.lower.footprints", "for i in _ranks(t.elem, x):", "for i in [min(_ranks(t.elem, x))]:"
     ),
     "one reader of the same variables is woken": Bug(
         f"{SPEC}.predicates", "readers.get(masks, 0) | 1 << k", "1 << k"
@@ -170,23 +178,27 @@ MEMOS = {
 }
 
 CODE = {
-    "< of numbers is <=": Bug(f"{SPEC}.comparisons", '(gen, "slt", a, b)', '(gen, "sle", a, b)'),
+    "< of numbers is <=": Bug(
+        f"{SPEC}.values.comparisons", '(gen, "slt", a, b)', '(gen, "sle", a, b)'
+    ),
     "none is the greatest": Bug(
-        f"{SPEC}.comparisons",
+        f"{SPEC}.values.comparisons",
         'is_number(a.type):\n            return fn.icmp("ult", as_word(gen, a), ',
         'is_number(a.type):\n            return fn.icmp("ult", fn.sub(as_word(gen, a), 1), ',
     ),
     "tuples are ordered by their first part": Bug(
-        f"{SPEC}.comparisons", "fn.and1(are_equal(gen, x, y), result)", "False"
+        f"{SPEC}.values.comparisons", "fn.and1(are_equal(gen, x, y), result)", "False"
     ),
     "a union of sets is exclusive": Bug(
-        f"{SPEC}.operators", "else fn.bin(op, x, y)", 'else fn.bin(op.replace("or", "xor"), x, y)'
+        f"{SPEC}.values.operators",
+        "else fn.bin(op, x, y)",
+        'else fn.bin(op.replace("or", "xor"), x, y)',
     ),
     "a sequence is appended at the wrong place": Bug(
-        f"{SPEC}.operators", "fn.mul(a_length, shape", "fn.mul(b_length, shape"
+        f"{SPEC}.values.operators", "fn.mul(a_length, shape", "fn.mul(b_length, shape"
     ),
     "a split quantifier skips the last value": Bug(
-        "core.lower.footprints", "in values(q.domain.attr):", "in list(values(q.domain.attr))[:-1]:"
+        "spec.lower.footprints", "in values(q.domain.attr):", "in list(values(q.domain.attr))[:-1]:"
     ),
     "< in TLA+ is <=": Bug(
         f"{TLA}.expressions",
@@ -221,10 +233,10 @@ CODE = {
         "any_of([partial(code.test, operand) for operand in term.operands[:2]])",
     ),
     "a wide mask is read with 32 bits to a word": Bug(
-        f"{SPEC}.elements", "fn.and_(position, 63), 1))", "fn.and_(position, 31), 1))"
+        f"{SPEC}.values.elements", "fn.and_(position, 63), 1))", "fn.and_(position, 31), 1))"
     ),
     "setting a bit flips it": Bug(
-        f"{SPEC}.updates", "fn.or_(old, bit) if on", "fn.xor(old, bit) if on"
+        f"{SPEC}.values.updates", "fn.or_(old, bit) if on", "fn.xor(old, bit) if on"
     ),
     "<= in TLA+ is <": Bug(
         f"{TLA}.expressions",

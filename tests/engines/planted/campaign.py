@@ -21,12 +21,12 @@ from types import CodeType, FunctionType
 from bugs import AREAS, TLA
 
 import spectrace
-from spectrace.auditing import search as audit
 from spectrace.base import cache as disk_cache
 from spectrace.base.errors import Disagreement
 from spectrace.base.thread_stack import with_deep_stack
+from spectrace.checking.auditing import search as audit
 from spectrace.engines.native import run
-from spectrace.engines.native.ids import heap, machine
+from spectrace.engines.native.tla import heap, machine
 
 HERE = Path(__file__).parent
 WRONG = HERE / "wrong.json"
@@ -164,7 +164,7 @@ def classify(model, area, bug):
 
 def main(tries_all):
     for module in ("spec_engine", "tla_engine"):  # imported once, and not in each child
-        importlib.import_module(f"spectrace.auditing.{module}")
+        importlib.import_module(f"spectrace.checking.auditing.{module}")
     for module in ("checking.api", "checking.tla.api", "engines.native.codegen.compile"):
         importlib.import_module(f"spectrace.{module}")
     listed = {} if tries_all else json.loads(WRONG.read_text())

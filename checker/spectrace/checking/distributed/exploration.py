@@ -15,14 +15,14 @@ from spectrace.checking.distributed.cluster import RayCluster
 from spectrace.checking.distributed.copies import remove_stale_copies
 from spectrace.checking.distributed.search import DistributedSearch, ShareLost
 from spectrace.checking.distributed.worker import StatesLost, Workers, WorkerTask
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.ir import Expr
 from spectrace.engines.native.run import Exploration
 from spectrace.engines.native.searching.checkpoint import SHARED, SearchFolder
 from spectrace.engines.native.searching.external import SearchClock
 from spectrace.engines.native.searching.findings import SearchCounters
 from spectrace.engines.native.searching.search import MemorySearch, SearchOutcome
 from spectrace.engines.results import Result, Verdict
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.ir import Expr
 
 LOCAL_STATES = 1 << 20  # states found locally before the workers take over
 

@@ -11,7 +11,7 @@ def installed_version() -> tuple[str, str]:
     from importlib import import_module
 
     try:
-        cache_keys = import_module("spectrace.core.typed.cache_keys")
+        cache_keys = import_module("spectrace.spec.typed.cache_keys")
         return import_module("spectrace").__version__, cache_keys.code_version()
     except ImportError:
         return "", ""

@@ -6,7 +6,7 @@ from dataclasses import replace
 from functools import lru_cache
 from typing import Any
 
-from spectrace.language.model_cache import pickle_spec, unpickle_spec
+from spectrace.spec.language.model_cache import pickle_spec, unpickle_spec
 
 
 def serialize(model_or_instance: Any) -> bytes:

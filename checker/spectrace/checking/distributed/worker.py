@@ -20,13 +20,13 @@ from spectrace.checking.distributed.copies import ShareCopy, repartition
 from spectrace.checking.distributed.search import ShareLost
 from spectrace.checking.distributed.serialization import deserialize, serialize
 from spectrace.checking.distributed.share import Packet, Send, Share, reopen_levels
-from spectrace.core.typed.instance import Instance
 from spectrace.engines.native.run import Exploration
 from spectrace.engines.native.searching.checkpoint import CheckpointError, SearchFolder
 from spectrace.engines.native.searching.levels import DiskLevels
 from spectrace.engines.native.searching.memory import available_memory
 from spectrace.engines.native.searching.partition import Rows
 from spectrace.engines.native.searching.temporary import make_temporary_folder
+from spectrace.spec.typed.instance import Instance
 
 # the fraction of a machine's available memory that its workers use, if no limit is given
 MEMORY_SHARE = 0.85

@@ -23,14 +23,14 @@ from spectrace.base.deadline import (
 from spectrace.base.errors import UsageError
 from spectrace.base.exits import Exit
 from spectrace.checking.mutants.changes import KINDS, SpecMutant, generate_mutants
-from spectrace.core.instantiate.sizes import find_declaration
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.model import Model
 from spectrace.engines.results import Limits
-from spectrace.language.settings import Size
-from spectrace.loading.api import bind, bind_within, model_of
+from spectrace.models.loading.api import bind, bind_within, model_of
 from spectrace.report import text as report
 from spectrace.sizing.exploring import reporting_unsupported
+from spectrace.spec.instantiate.sizes import find_declaration
+from spectrace.spec.language.settings import Size
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.model import Model
 
 if TYPE_CHECKING:
     from spectrace.checking.mutants.trials import MutantOutcome

@@ -13,13 +13,13 @@ from typing import Literal
 
 from spectrace.base.source import LINES_PER_MODULE
 from spectrace.checking.mutants.edits import Block, Edit, EditEnumerator, map_expressions
-from spectrace.core.instantiate.enabling import actions_named
-from spectrace.core.typed import ir, types
-from spectrace.core.typed.build import build
-from spectrace.core.typed.model import Action, Def, InstanceDecl, Model, VarDecl
-from spectrace.core.typed.operators.table import apply, fresh_name
-from spectrace.core.typed.traversal import parts, rewrite
-from spectrace.core.typed.uses import walk_with_definitions
+from spectrace.spec.instantiate.enabling import actions_named
+from spectrace.spec.typed import ir, types
+from spectrace.spec.typed.build import build
+from spectrace.spec.typed.model import Action, Def, InstanceDecl, Model, VarDecl
+from spectrace.spec.typed.operators.table import apply, fresh_name
+from spectrace.spec.typed.traversal import parts, rewrite
+from spectrace.spec.typed.uses import walk_with_definitions
 
 KINDS = {  # the important ones first
     "quorum": "quorums lack a member",

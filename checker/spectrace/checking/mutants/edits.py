@@ -8,10 +8,10 @@ from itertools import count
 from typing import Any
 
 from spectrace.base.source import Source, Span
-from spectrace.core.typed import ir, types
-from spectrace.core.typed.operators.table import FALSE, TRUE, apply, number
-from spectrace.core.typed.traversal import map_parts, parts, rewrite
-from spectrace.report.explain import snippet
+from spectrace.report.explanations.explain import snippet
+from spectrace.spec.typed import ir, types
+from spectrace.spec.typed.operators.table import FALSE, TRUE, apply, number
+from spectrace.spec.typed.traversal import map_parts, parts, rewrite
 
 OTHER_COMPARISONS = {"lt": ("le",), "le": ("lt",), "gt": ("ge",), "ge": ("gt",), "eq": ("le", "ge")}
 REVERSED = {"lt": "gt", "le": "ge", "gt": "lt", "ge": "le"}

@@ -13,8 +13,8 @@ from spectrace.checking.mutants.verdicts import (
     JudgeOptions,
     TooManyStates,
 )
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.model import InstanceDecl, Model
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.model import InstanceDecl, Model
 
 UNKNOWN_SIZE = 20_000  # the number of states to assume if an instance declares none
 

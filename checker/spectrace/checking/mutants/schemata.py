@@ -13,11 +13,11 @@ from typing import Any
 
 from spectrace.checking.mutants.changes import SpecMutant, redefine_for_actions, with_body
 from spectrace.checking.mutants.edits import Block, map_expressions
-from spectrace.core.typed import ir, types
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.model import InstanceDecl, Model, VarDecl
-from spectrace.core.typed.operators.table import FALSE, TRUE, apply, number
-from spectrace.core.typed.traversal import parts, reads
+from spectrace.spec.typed import ir, types
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.model import InstanceDecl, Model, VarDecl
+from spectrace.spec.typed.operators.table import FALSE, TRUE, apply, number
+from spectrace.spec.typed.traversal import parts, reads
 
 SELECTOR = "the active change"  # not an identifier, so no spec has such a variable
 

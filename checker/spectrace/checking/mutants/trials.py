@@ -9,16 +9,16 @@ from spectrace.base.deadline import seconds_left
 from spectrace.base.errors import AssumptionFails, BindError, UsageError
 from spectrace.checking.api import explore
 from spectrace.checking.mutants.changes import SpecMutant
-from spectrace.core.instantiate.bind import bind
-from spectrace.core.instantiate.binder import Binder
-from spectrace.core.instantiate.sizes import check_assumptions
-from spectrace.core.typed.instance import Instance
 from spectrace.engines.native.variants import Variant, VariantFindings, Variants
 from spectrace.engines.results import Limits, Result, Verdict
-from spectrace.language.settings import Size
 from spectrace.models.spec_scenarios import follow_scenario
 from spectrace.report.display import Display
 from spectrace.sizing.exploring import explore_with
+from spectrace.spec.instantiate.bind import bind
+from spectrace.spec.instantiate.binder import Binder
+from spectrace.spec.instantiate.sizes import check_assumptions
+from spectrace.spec.language.settings import Size
+from spectrace.spec.typed.instance import Instance
 
 
 @dataclass

@@ -20,15 +20,15 @@ from spectrace.checking.mutants.schemata import (
 )
 from spectrace.checking.mutants.trials import MutantOutcome, failure_name
 from spectrace.checking.testing import symmetry_settings
-from spectrace.core.instantiate.bind import bind
-from spectrace.core.instantiate.binder import Binder
-from spectrace.core.instantiate.sizes import check_assumptions
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.model import Expect, Model
 from spectrace.engines.native.schemata import OVERFLOW, Effect, Observation, Schema, has_other_rows
 from spectrace.engines.results import Limits, Result, Verdict
 from spectrace.report.expectations import find_mismatches
 from spectrace.sizing.exploring import explore_with
+from spectrace.spec.instantiate.bind import bind
+from spectrace.spec.instantiate.binder import Binder
+from spectrace.spec.instantiate.sizes import check_assumptions
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.model import Expect, Model
 
 # Stands for a result that only `InstanceJudge.check` can give.
 POSTPONED = "postponed"

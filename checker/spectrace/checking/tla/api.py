@@ -12,12 +12,12 @@ from spectrace.checking.background_walks import was_interrupted
 from spectrace.checking.options import SearchOptions
 from spectrace.checking.tla.conclusion import Conclusion
 from spectrace.checking.tla.search import ModelSearch
-from spectrace.core.untyped.model import Formula, Model
-from spectrace.core.untyped.terms import Term
 from spectrace.engines.results import Result, Verdict
-from spectrace.engines.untyped_replay import Failure
-from spectrace.loading.tla import OpenModel
-from spectrace.loading.tla_options import TlaOptions
+from spectrace.models.loading.tla import OpenModel
+from spectrace.models.loading.tla_options import TlaOptions
+from spectrace.tla.replay import Failure
+from spectrace.tla.semantics.model import Formula, Model
+from spectrace.tla.semantics.terms import Term
 
 
 def check_module(
@@ -45,7 +45,7 @@ def check_module(
             opened.evaluator = pristine
             result.others = tuple(_find_further_failures(opened, conclusion, options, end, watched))
     except AuditError as error:
-        from spectrace.auditing.disagreement import add_reproducer
+        from spectrace.checking.auditing.disagreement import add_reproducer
 
         add_reproducer(error, ["check", *tla.flags(), "--engine", "compiled", *options.flags()])
         raise

@@ -11,13 +11,13 @@ from spectrace.base.deadline import (
     MemoryLimitExceeded,
     TimeLimitExceeded,
 )
-from spectrace.core.untyped.terms import Term
 from spectrace.engines.results import Limits, Result, Verdict
-from spectrace.engines.untyped_replay import Failure, silence
-from spectrace.loading.tla import OpenModel, reject_unsupported
-from spectrace.report.untyped.check import UntypedReport
-from spectrace.report.untyped.errors import format_place, locate_error
-from spectrace.report.untyped.traces import ShownBehaviour
+from spectrace.models.loading.tla import OpenModel, reject_unsupported
+from spectrace.report.tla.check import TlaReport
+from spectrace.report.tla.errors import format_place, locate_error
+from spectrace.report.tla.traces import ShownBehaviour
+from spectrace.tla.replay import Failure, silence
+from spectrace.tla.semantics.terms import Term
 
 
 @dataclass
@@ -56,7 +56,7 @@ class Conclusion:
         model = opened.model
         evaluator = silence(opened.evaluator)
         reporter = partial(
-            UntypedReport,
+            TlaReport,
             model,
             evaluator,
             failure=self.failure,

@@ -6,12 +6,12 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from spectrace.checking.background_walks import Discovery
-from spectrace.core.untyped.evaluator import Evaluator
-from spectrace.core.untyped.model import Model
-from spectrace.core.untyped.values import State
-from spectrace.engines.untyped_replay import Failure, Inspector, ReplayError, rehearse
-from spectrace.loading.tla import OpenModel
-from spectrace.loading.tla_options import TlaOptions
+from spectrace.models.loading.tla import OpenModel
+from spectrace.models.loading.tla_options import TlaOptions
+from spectrace.tla.replay import Failure, Inspector, ReplayError, rehearse
+from spectrace.tla.semantics.evaluator import Evaluator
+from spectrace.tla.semantics.model import Model
+from spectrace.tla.semantics.values import State
 
 
 def describe_for_walks(opened: OpenModel) -> tuple[TlaOptions, frozenset[str]] | None:

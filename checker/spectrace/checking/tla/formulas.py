@@ -1,18 +1,18 @@
-"""Translates the temporal terms of a TLA+ model to formulas over atoms (core/temporal/)."""
+"""Translates the temporal terms of a TLA+ model to formulas over atoms (base/temporal/)."""
 
 from __future__ import annotations
 
 from functools import partial, reduce
 
 from spectrace.base.errors import BindError
-from spectrace.core.temporal import formulas
-from spectrace.core.temporal.formulas import Always, And, Atom, Eventually, Fair, Formula, Not, Or
-from spectrace.core.untyped import terms
-from spectrace.core.untyped.evaluator import Evaluator
-from spectrace.core.untyped.operands import expand
-from spectrace.core.untyped.printing import show
-from spectrace.core.untyped.terms import Kind, Level, Location, Term, make
-from spectrace.core.untyped.values import TRUE, Boolean, Function, ModelValue, Value
+from spectrace.base.temporal import formulas
+from spectrace.base.temporal.formulas import Always, And, Atom, Eventually, Fair, Formula, Not, Or
+from spectrace.tla.semantics import terms
+from spectrace.tla.semantics.evaluator import Evaluator
+from spectrace.tla.semantics.operands import expand
+from spectrace.tla.semantics.printing import show
+from spectrace.tla.semantics.terms import Kind, Level, Location, Term, make
+from spectrace.tla.semantics.values import TRUE, Boolean, Function, ModelValue, Value
 
 ACTION_HINT = "write `[][A]_v` or `<><<A>>_v`"
 

@@ -11,16 +11,16 @@ from typing import TYPE_CHECKING, Protocol
 
 import numpy as np
 
+from spectrace.base.temporal.formulas import Always, And, Atom, Eventually, Formula, Not, Or
 from spectrace.checking.tla.formulas import Translator
-from spectrace.core.semantics.lasso import shortest_paths
-from spectrace.core.temporal.formulas import Always, And, Atom, Eventually, Formula, Not, Or
-from spectrace.core.untyped.errors import EvaluationError
-from spectrace.core.untyped.values import State
 from spectrace.engines.native.liveness.graph import Array, StateGraph
-from spectrace.engines.python.untyped import UntypedSearchResult
+from spectrace.engines.python.tla import TlaSearchResult
+from spectrace.spec.semantics.lasso import shortest_paths
+from spectrace.tla.semantics.errors import EvaluationError
+from spectrace.tla.semantics.values import State
 
 if TYPE_CHECKING:
-    from spectrace.engines.native.ids.graph import IdGraph
+    from spectrace.engines.native.tla.graph import IdGraph
 
 
 class ModelGraph(StateGraph, Protocol):
@@ -31,7 +31,7 @@ class ModelGraph(StateGraph, Protocol):
 class EvaluatedGraph(ABC):
     """A graph whose atoms the reference evaluator gives, with the `TLCGet` of TLC's search.
 
-    parents, levels: as in `UntypedSearchResult`.
+    parents, levels: as in `TlaSearchResult`.
     """
 
     ends: Array
@@ -75,7 +75,7 @@ class EvaluatedGraph(ABC):
 class ReferenceGraph(EvaluatedGraph):
     """The graph of a reference search with `keep_graph`."""
 
-    def __init__(self, searched: UntypedSearchResult, translator: Translator) -> None:
+    def __init__(self, searched: TlaSearchResult, translator: Translator) -> None:
         super().__init__(translator, searched.parents, searched.levels)
         self._states = searched.states
         edges = [

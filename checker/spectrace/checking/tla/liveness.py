@@ -7,9 +7,6 @@ from contextlib import suppress
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
-from spectrace.auditing.budget import FINISHING_FACTOR, deadline
-from spectrace.auditing.disagreement import report_bug
-from spectrace.auditing.interface import Refuted
 from spectrace.base.deadline import (
     MemoryLimitExceeded,
     TimeLimitExceeded,
@@ -17,21 +14,24 @@ from spectrace.base.deadline import (
     memory_limit,
 )
 from spectrace.base.errors import Disagreement
+from spectrace.base.meter import Meter, WorkLimitExceeded
+from spectrace.checking.auditing.budget import FINISHING_FACTOR, deadline
+from spectrace.checking.auditing.disagreement import report_bug
+from spectrace.checking.auditing.interface import Refuted
 from spectrace.checking.options import SearchOptions
 from spectrace.checking.tla.conclusion import Conclusion
-from spectrace.core.semantics.meter import Meter, WorkLimitExceeded
-from spectrace.core.untyped.evaluator import Evaluator
 from spectrace.engines.results import AuditSummary
-from spectrace.engines.untyped_replay import Inspector, ReplayError, rehearse
+from spectrace.tla.replay import Inspector, ReplayError, rehearse
+from spectrace.tla.semantics.evaluator import Evaluator
 
 if TYPE_CHECKING:
-    from spectrace.engines.native.ids.run import IdExploration
-    from spectrace.engines.python.untyped import UntypedSearchResult
+    from spectrace.engines.native.tla.run import IdExploration
+    from spectrace.engines.python.tla import TlaSearchResult
 
 
 def check_liveness(
     evaluator: Evaluator,
-    searched: IdExploration | UntypedSearchResult,
+    searched: IdExploration | TlaSearchResult,
     conclusion: Conclusion,
     options: SearchOptions,
     end: float | None,
@@ -58,7 +58,7 @@ def check_liveness(
         conclusion.result.message = "while checking temporal properties"
 
 
-def confirm_liveness(evaluator: Evaluator, searched: UntypedSearchResult | None = None) -> bool:
+def confirm_liveness(evaluator: Evaluator, searched: TlaSearchResult | None = None) -> bool:
     """Whether plain Python finds that the temporal properties hold. Raises Refuted.
 
     A VIEW changes their meaning, so they are not compared then.
@@ -72,7 +72,7 @@ def confirm_liveness(evaluator: Evaluator, searched: UntypedSearchResult | None 
 
 def audit_liveness(
     evaluator: Evaluator,
-    searched: UntypedSearchResult,
+    searched: TlaSearchResult,
     conclusion: Conclusion,
     options: SearchOptions,
     end: float | None,

@@ -8,20 +8,20 @@ from contextlib import suppress
 from dataclasses import replace
 from functools import partial
 
-from spectrace.auditing.tla import TlaReference
-from spectrace.auditing.tla_engine import audit_model
 from spectrace.base.deadline import MemoryLimitExceeded, TimeLimitExceeded, seconds_left
 from spectrace.base.errors import Disagreement, UsageError
+from spectrace.checking.auditing.tla import TlaReference
+from spectrace.checking.auditing.tla_engine import audit_model
 from spectrace.checking.options import SearchOptions
 from spectrace.checking.tla.conclusion import Conclusion
 from spectrace.checking.tla.liveness import check_liveness, confirm_liveness
-from spectrace.core.untyped.errors import EvaluationError
-from spectrace.engines.native.ids.run import IdExploration, IdOutcome
-from spectrace.engines.native.ids.run import NotCompilable as NotCompilable
 from spectrace.engines.native.searching.checkpoint import SearchFolder
 from spectrace.engines.native.searching.memory import UNLIMITED, address_space_left
+from spectrace.engines.native.tla.run import IdExploration, IdOutcome
+from spectrace.engines.native.tla.run import NotCompilable as NotCompilable
 from spectrace.engines.results import Result, Verdict
-from spectrace.engines.untyped_replay import Failure, Inspector, ReplayError, rehearse
+from spectrace.tla.replay import Failure, Inspector, ReplayError, rehearse
+from spectrace.tla.semantics.errors import EvaluationError
 
 MAX_REPEATED_STATES = 10_000_000  # a larger search keeps the counterexample of its threads
 ORDER_WARNING = "one thread was used: with a VIEW, output or registers, the order of states matters"

@@ -8,18 +8,18 @@ from dataclasses import replace
 from spectrace.base.deadline import MemoryLimitExceeded, enforce_deadline
 from spectrace.base.thread_stack import with_deep_stack
 from spectrace.checking.walk_options import WalkOptions
-from spectrace.core.untyped.evaluator import Evaluator
-from spectrace.core.untyped.model import Model
-from spectrace.core.untyped.values import State
-from spectrace.engines.native.ids.heap import NotCompilable as NotCompilable
 from spectrace.engines.native.searching.memory import available_memory
 from spectrace.engines.native.swarm.crew import Pace
 from spectrace.engines.native.swarm.hunt import Hunt
-from spectrace.engines.native.swarm.ids import IdSpace
 from spectrace.engines.native.swarm.shortening import FailingPath
+from spectrace.engines.native.swarm.tla import IdSpace
 from spectrace.engines.native.swarm.walker import Walker, WalkSettings
+from spectrace.engines.native.tla.heap import NotCompilable as NotCompilable
 from spectrace.engines.results import Result, Verdict
-from spectrace.engines.untyped_replay import rehearse
+from spectrace.tla.replay import rehearse
+from spectrace.tla.semantics.evaluator import Evaluator
+from spectrace.tla.semantics.model import Model
+from spectrace.tla.semantics.values import State
 
 HEAP_BYTES = 1 << 29  # for each thread; when the values fill them, the walks go on with new ones
 CUT_REMARK = "some walks were left out because their values did not fit into the memory"

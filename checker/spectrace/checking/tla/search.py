@@ -12,19 +12,19 @@ from typing import cast
 
 from spectrace.base.deadline import enforce_limits, memory_limit
 from spectrace.base.errors import UsageError
+from spectrace.base.meter import Meter, WorkLimitExceeded
 from spectrace.checking.background_walks import BackgroundWalks
 from spectrace.checking.options import SearchOptions
 from spectrace.checking.saving import join_settings, open_folders
 from spectrace.checking.tla.conclusion import Conclusion
 from spectrace.checking.tla.discoveries import confirm_walk, describe_for_walks
 from spectrace.checking.tla.liveness import audit_liveness, check_liveness
-from spectrace.core.semantics.meter import Meter, WorkLimitExceeded
-from spectrace.core.untyped.context import Statistics
-from spectrace.core.untyped.errors import EvaluationError
-from spectrace.engines.python import untyped as reference
+from spectrace.engines.python import tla as reference
 from spectrace.engines.results import Result, Verdict
-from spectrace.engines.untyped_replay import Behaviour, Failure, FailureKind, Inspector, rehearse
-from spectrace.loading.tla import OpenModel
+from spectrace.models.loading.tla import OpenModel
+from spectrace.tla.replay import Behaviour, Failure, FailureKind, Inspector, rehearse
+from spectrace.tla.semantics.context import Statistics
+from spectrace.tla.semantics.errors import EvaluationError
 
 TRIAL_SECONDS = 0.25  # of CPU time for the reference search: about what compiling costs at least
 TRIAL_STATES = 5  # after which its speed is known
@@ -165,7 +165,7 @@ class ModelSearch:
     def _search_with_reference(self, end: float | None, meter: Meter | None = None) -> Conclusion:
         """`end` and `meter` limit only the search, and not the check of temporal properties."""
         limits = self.options.limits
-        settings = reference.UntypedSearchOptions(
+        settings = reference.TlaSearchOptions(
             max_states=limits.max_states,
             max_depth=limits.max_depth,
             progress=self.options.progress,
@@ -185,7 +185,7 @@ class ModelSearch:
         conclusion.result.cpu_seconds = time.process_time() - cpu_started
         return conclusion
 
-    def _record(self, conclusion: Conclusion, found: reference.UntypedSearchResult) -> None:
+    def _record(self, conclusion: Conclusion, found: reference.TlaSearchResult) -> None:
         conclusion.result = conclusion.result.with_(
             verdict=Verdict.HOLDS if found.outcome == "complete" else Verdict.UNKNOWN,
             distinct_states=found.distinct,
@@ -207,7 +207,7 @@ class ModelSearch:
         conclusion.failure = Failure(kind, behaviour, found.violated, found.error)
         conclusion.result.stopped_by = "event"
 
-    def _count_excluded(self, found: reference.UntypedSearchResult) -> int:
+    def _count_excluded(self, found: reference.TlaSearchResult) -> int:
         """The number of initial states outside the constraints."""
         if found.initial_generated == len(found.initial):
             return 0

@@ -14,8 +14,6 @@ from contextlib import AbstractContextManager, ExitStack, suppress
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
-from spectrace.auditing.interface import Refuted
-from spectrace.auditing.temporal import BehaviourSearch, Edge
 from spectrace.base.deadline import (
     MemoryLimitExceeded,
     TimeLimitExceeded,
@@ -24,6 +22,12 @@ from spectrace.base.deadline import (
     seconds_left,
 )
 from spectrace.base.limits import Limits
+from spectrace.base.meter import active_meter
+from spectrace.base.temporal.evaluation import holds_on_lasso
+from spectrace.base.temporal.formulas import And, Atom, Fair, Formula, operands_of
+from spectrace.base.temporal.tableau import FormulaTooLarge, name_formula
+from spectrace.checking.auditing.interface import Refuted
+from spectrace.checking.auditing.temporal import BehaviourSearch, Edge
 from spectrace.checking.tla.formulas import Translator
 from spectrace.checking.tla.graphs import (
     MixedGraph,
@@ -32,22 +36,18 @@ from spectrace.checking.tla.graphs import (
     ReferenceGraph,
     UndefinedAtom,
 )
-from spectrace.core.semantics.lasso import Lasso
-from spectrace.core.semantics.meter import active_meter
-from spectrace.core.temporal.evaluation import holds_on_lasso
-from spectrace.core.temporal.formulas import And, Atom, Fair, Formula, operands_of
-from spectrace.core.temporal.tableau import FormulaTooLarge, name_formula
-from spectrace.core.untyped import model as untyped
-from spectrace.core.untyped.errors import EvaluationError
-from spectrace.core.untyped.evaluator import Evaluator, Step
-from spectrace.core.untyped.symmetry import Canonicalizer
-from spectrace.core.untyped.values import State
 from spectrace.engines.native.liveness.formula_search import FormulaSearch
-from spectrace.engines.python.untyped import UntypedSearchOptions, UntypedSearchResult, search
-from spectrace.engines.untyped_replay import Behaviour, Failure, Inspector, ReplayError
+from spectrace.engines.python.tla import TlaSearchOptions, TlaSearchResult, search
+from spectrace.spec.semantics.lasso import Lasso
+from spectrace.tla.replay import Behaviour, Failure, Inspector, ReplayError
+from spectrace.tla.semantics import model as untyped
+from spectrace.tla.semantics.errors import EvaluationError
+from spectrace.tla.semantics.evaluator import Evaluator, Step
+from spectrace.tla.semantics.symmetry import Canonicalizer
+from spectrace.tla.semantics.values import State
 
 if TYPE_CHECKING:
-    from spectrace.engines.native.ids.run import IdExploration
+    from spectrace.engines.native.tla.run import IdExploration
 
 MAX_REFERENCE_STATES = 2_000  # for more, compiling the second search pays
 MAX_REPLAYS = 200  # of a lasso, if several steps lead to the same VIEW
@@ -85,7 +85,7 @@ class TemporalOutcome:
 
 def check_temporal(
     evaluator: Evaluator,
-    searched: UntypedSearchResult | IdExploration,
+    searched: TlaSearchResult | IdExploration,
     limits: Limits,
     threads: int = 1,
     may_compile: bool = True,
@@ -113,7 +113,7 @@ def check_temporal(
     return replace(outcome, caveats=(*check.caveats, *outcome.caveats))
 
 
-def confirm_temporal(evaluator: Evaluator, searched: UntypedSearchResult | None) -> bool:
+def confirm_temporal(evaluator: Evaluator, searched: TlaSearchResult | None) -> bool:
     """Checks the temporal properties again without machine code, on the active meter.
 
     Returns whether they were decided. Raises Refuted if one is violated.
@@ -172,25 +172,23 @@ class _TemporalCheck:
         self.caveats: list[str] = []
         self.current: untyped.Formula | None = None  # the property that is being checked
 
-    def run(
-        self, searched: UntypedSearchResult | IdExploration, may_compile: bool
-    ) -> TemporalOutcome:
+    def run(self, searched: TlaSearchResult | IdExploration, may_compile: bool) -> TemporalOutcome:
         fairness, properties = self._translate_all()
         is_native = True
-        if isinstance(searched, UntypedSearchResult):
+        if isinstance(searched, TlaSearchResult):
             most_states = searched.distinct * self.max_orbit
             is_native = may_compile and self.has_symmetry and most_states > MAX_REFERENCE_STATES
         if is_native:
-            from spectrace.engines.native.ids.heap import NotCompilable
+            from spectrace.engines.native.tla.heap import NotCompilable
 
             with suppress(NotCompilable):
                 return self._check_all(self._build_native_graph(searched), fairness, properties)
         return self._check_all(self._build_reference_graph(searched), fairness, properties)
 
-    def confirm(self, searched: UntypedSearchResult | None) -> bool:
+    def confirm(self, searched: TlaSearchResult | None) -> bool:
         fairness, properties = self._translate_all()
         if searched is None or self.has_symmetry:
-            searched = search(self.evaluator, UntypedSearchOptions(keep_graph=True))
+            searched = search(self.evaluator, TlaSearchOptions(keep_graph=True))
         if searched.stopped_by == "interrupt":
             raise KeyboardInterrupt
         if searched.outcome != "complete":
@@ -279,13 +277,13 @@ class _TemporalCheck:
 
     # ── the graph ──
 
-    def _build_native_graph(self, searched: UntypedSearchResult | IdExploration) -> ModelGraph:
+    def _build_native_graph(self, searched: TlaSearchResult | IdExploration) -> ModelGraph:
         translator = self.translator
         # What `TLCGet` gives depends on TLC's order of states, which is that of a single thread.
         has_effects = any(
             term.has_effects for term in (*translator.state_terms, *translator.action_terms)
         )
-        if self.has_symmetry or isinstance(searched, UntypedSearchResult):
+        if self.has_symmetry or isinstance(searched, TlaSearchResult):
             searched = self._explore_natively(1 if has_effects else self.threads)
         elif has_effects and searched.search and len(searched.search.partitions) > 1:
             searched = self._explore_natively(1)
@@ -294,7 +292,7 @@ class _TemporalCheck:
         return MixedGraph(graph, translator, searched.search.level_sizes) if has_effects else graph
 
     def _explore_natively(self, threads: int) -> IdExploration:
-        from spectrace.engines.native.ids.run import IdExploration
+        from spectrace.engines.native.tla.run import IdExploration
 
         exploration = IdExploration(self.model, self.evaluator, deadlock=False)
         self.resources.callback(exploration.close)
@@ -307,15 +305,11 @@ class _TemporalCheck:
             raise _SearchStopped(TemporalOutcome(stopped_by=outcome.search.stopped_by))
         return exploration
 
-    def _build_reference_graph(self, searched: UntypedSearchResult | IdExploration) -> ModelGraph:
+    def _build_reference_graph(self, searched: TlaSearchResult | IdExploration) -> ModelGraph:
         with self._within_limits():
-            if (
-                isinstance(searched, UntypedSearchResult)
-                and searched.edges
-                and not self.has_symmetry
-            ):
+            if isinstance(searched, TlaSearchResult) and searched.edges and not self.has_symmetry:
                 return ReferenceGraph(searched, self.translator)
-            options = UntypedSearchOptions(max_states=self.limits.max_states, keep_graph=True)
+            options = TlaSearchOptions(max_states=self.limits.max_states, keep_graph=True)
             searched = search(self.evaluator, options)
             if searched.error:
                 raise searched.error

@@ -18,12 +18,12 @@ from spectrace.checking.simulation_result import Simulation, Walks
 from spectrace.checking.tla.conclusion import Conclusion
 from spectrace.checking.walk_options import WalkOptions
 from spectrace.checking.weights import validate_weights
-from spectrace.core.untyped.errors import EvaluationError
-from spectrace.core.untyped.evaluator import Step
-from spectrace.core.untyped.terms import Kind
-from spectrace.core.untyped.values import State
 from spectrace.engines.results import Result, Trace, Verdict
-from spectrace.engines.untyped_replay import (
+from spectrace.models.loading.tla import OpenModel
+from spectrace.models.loading.tla_options import TlaOptions
+from spectrace.report.tla.check import TlaReport
+from spectrace.report.tla.traces import ShownBehaviour
+from spectrace.tla.replay import (
     Behaviour,
     Failure,
     Inspector,
@@ -31,10 +31,10 @@ from spectrace.engines.untyped_replay import (
     rehearse,
     silence,
 )
-from spectrace.loading.tla import OpenModel
-from spectrace.loading.tla_options import TlaOptions
-from spectrace.report.untyped.check import UntypedReport
-from spectrace.report.untyped.traces import ShownBehaviour
+from spectrace.tla.semantics.errors import EvaluationError
+from spectrace.tla.semantics.evaluator import Step
+from spectrace.tla.semantics.terms import Kind
+from spectrace.tla.semantics.values import State
 
 HARMLESS_EFFECTS = ("!Print", "!PrintT", "!AssertEq", "!TLCGet")
 SWARM_FACTORS = (0, 1, 1, 16, 16, 16, 16, 256, 256)  # of which each walk draws one for each action
@@ -62,7 +62,7 @@ def simulate_module(tla: TlaOptions, options: WalkOptions) -> Simulation:
     conclusion, shown, get_walk = walked or _walk_with_reference(inspector, options, end)
     conclusion.result = options.forgive_time_limit(conclusion.result)
     result = conclusion.report(opened, limits, {})
-    report = UntypedReport(model, opened.evaluator, result, conclusion.failure)
+    report = TlaReport(model, opened.evaluator, result, conclusion.failure)
 
     def build_trace(number: int) -> Trace:
         return ShownBehaviour(model, report.evaluator, get_walk(number)).trace()

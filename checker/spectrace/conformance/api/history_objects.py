@@ -27,9 +27,9 @@ from spectrace.conformance.objects.spec_object import (
 from spectrace.conformance.objects.store import NAME, StoreObject, components
 from spectrace.conformance.objects.transactions import kind
 from spectrace.conformance.plain.scalars import normalize
-from spectrace.core.typed.model import Model
-from spectrace.loading.api import load, model_of
-from spectrace.loading.instances import locating_errors
+from spectrace.models.loading.api import load, model_of
+from spectrace.models.loading.instances import locating_errors
+from spectrace.spec.typed.model import Model
 
 READ_TYPES = {"counter": int, "element_set": list}  # the type that a read of these objects returns
 QUEUE = "fifo_queue"

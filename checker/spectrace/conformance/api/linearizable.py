@@ -19,7 +19,7 @@ from spectrace.conformance.objects.clock import length_of
 from spectrace.conformance.objects.histories import read_history
 from spectrace.conformance.objects.initial_values import InitialValues, Json
 from spectrace.conformance.objects.linearize import LinearizationResult, Subhistory
-from spectrace.core.typed.model import Model
+from spectrace.spec.typed.model import Model
 
 # configurations in the first search of each key, and the factor for each retry
 FIRST_SEARCH_STATES = 5_000

@@ -27,9 +27,9 @@ from spectrace.conformance.records.record import (
 )
 from spectrace.conformance.validation.itf import is_itf
 from spectrace.conformance.validation.validate import Validation, find_binding
-from spectrace.core.typed.model import Model
-from spectrace.loading.api import model_of
-from spectrace.loading.instances import locating_errors
+from spectrace.models.loading.api import model_of
+from spectrace.models.loading.instances import locating_errors
+from spectrace.spec.typed.model import Model
 
 
 @dataclass(frozen=True)

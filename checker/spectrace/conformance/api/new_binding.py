@@ -16,7 +16,7 @@ from spectrace.conformance.validation.coverage import Coverage
 from spectrace.conformance.validation.diagnose import diagnose
 from spectrace.conformance.validation.template import make_template
 from spectrace.conformance.validation.validate import Validation
-from spectrace.core.typed.model import Model
+from spectrace.spec.typed.model import Model
 
 TRIAL_LINES = 10_000
 TRIAL_SECONDS = 10.0

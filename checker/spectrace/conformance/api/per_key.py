@@ -19,7 +19,7 @@ from spectrace.conformance.validation.validate import LogResult, StopPoint
 from spectrace.conformance.watching.automaton import count_actions
 from spectrace.conformance.watching.keyed_binding import validation_of_one_key
 from spectrace.conformance.watching.keyed_search import KeyedSearch, Stop
-from spectrace.core.typed.model import Model
+from spectrace.spec.typed.model import Model
 
 MAX_OVERLAPPING = 5  # spans that a diagnosis names
 

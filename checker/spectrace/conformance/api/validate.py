@@ -40,9 +40,9 @@ from spectrace.conformance.validation.validate import LogResult, Validation, fin
 from spectrace.conformance.watching.independence import check_sort
 from spectrace.conformance.watching.keyed_binding import validation_of_one_key
 from spectrace.conformance.watching.keyed_search import KeyedSearch
-from spectrace.core.typed.model import Model
-from spectrace.loading.api import model_of
-from spectrace.loading.instances import locating_errors as binding_errors
+from spectrace.models.loading.api import model_of
+from spectrace.models.loading.instances import locating_errors as binding_errors
+from spectrace.spec.typed.model import Model
 
 
 def _validate_record(model: Model, traces: list[str], logs: list[Log]) -> RecordAnswer:

@@ -14,11 +14,11 @@ from spectrace.conformance.plain.reader import UnreadableValue
 from spectrace.conformance.validation.instance import without_capacity
 from spectrace.conformance.watching import independence, options
 from spectrace.conformance.watching.watcher import Watcher
-from spectrace.core.instantiate.sizes import find_declaration
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.model import Model
-from spectrace.language.settings import validate_instance_name
-from spectrace.loading.api import bind, model_of
+from spectrace.models.loading.api import bind, model_of
+from spectrace.spec.instantiate.sizes import find_declaration
+from spectrace.spec.language.settings import validate_instance_name
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.model import Model
 
 
 @arguments.validate_arguments

@@ -8,10 +8,10 @@ from typing import Any
 from spectrace.base.errors import UsageError
 from spectrace.conformance.plain.reader import Converter, PlainReader, UnreadableValue
 from spectrace.conformance.plain.scalars import ConversionError, find_name, name_of
-from spectrace.core.typed import types
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.values import Id, Value
 from spectrace.report.display import Display
+from spectrace.spec.typed import types
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.values import Id, Value
 
 MAX_CACHED = 1000  # values for each field
 

@@ -21,13 +21,13 @@ from typing import Any
 from spectrace.base.fast_dataclass import dataclass
 from spectrace.conformance.monitor.shared import SharedSequence
 from spectrace.conformance.monitor.shared import common_prefix as shared_prefix
-from spectrace.core.typed import ir
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.model import Property
-from spectrace.core.typed.sequences import common_prefix_length as compare_items
-from spectrace.core.typed.traversal import free_names, parts
-from spectrace.core.typed.types import Int, Option, Seq, Set, Sort, Tuple, Type, card, values
-from spectrace.core.typed.values import Value
+from spectrace.spec.typed import ir
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.model import Property
+from spectrace.spec.typed.sequences import common_prefix_length as compare_items
+from spectrace.spec.typed.traversal import free_names, parts
+from spectrace.spec.typed.types import Int, Option, Seq, Set, Sort, Tuple, Type, card, values
+from spectrace.spec.typed.values import Value
 
 # These cannot collide with a spec's own names, which are numbered.
 FIRST = "first"

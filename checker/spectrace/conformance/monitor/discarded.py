@@ -1,7 +1,7 @@
 """Tracks which messages have left a set network because their receivers discard them.
 
 Properties see only the other messages. Exploration removes a message in the step that makes it
-useless (`core/instantiate/discard.py`), and it stays useless.
+useless (`spec/instantiate/discard.py`), and it stays useless.
 
 Invariant: `alive` holds the messages that a receiver may still use, of the kinds that properties
 read and receivers can discard.
@@ -11,12 +11,12 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from spectrace.core.instantiate.local import find_discards
-from spectrace.core.semantics.interpreter import EvaluationScope, State, evaluate
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.ir import Local
-from spectrace.core.typed.traversal import reads
-from spectrace.core.typed.values import Rec
+from spectrace.spec.instantiate.local import find_discards
+from spectrace.spec.semantics.interpreter import EvaluationScope, State, evaluate
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.ir import Local
+from spectrace.spec.typed.traversal import reads
+from spectrace.spec.typed.values import Rec
 
 
 class DiscardedMessages:

@@ -24,12 +24,6 @@ from spectrace.conformance.monitor.properties import PropertyChecker
 from spectrace.conformance.monitor.shared import new_root
 from spectrace.conformance.monitor.start import start_states
 from spectrace.conformance.monitor.steps import Valuations
-from spectrace.core.instantiate.local import IN_FLIGHT
-from spectrace.core.semantics.interpreter import EvaluationError, State
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.model import Property
-from spectrace.core.typed.types import MapOf, Seq
-from spectrace.core.typed.values import Bag, Map, Rec, Value
 from spectrace.engines.python.choices import Disabled, unwrap_choice
 from spectrace.engines.python.compiled import (
     CompiledAction,
@@ -37,6 +31,12 @@ from spectrace.engines.python.compiled import (
     CompiledProperty,
 )
 from spectrace.engines.python.module import DomainTooLarge
+from spectrace.spec.instantiate.local import IN_FLIGHT
+from spectrace.spec.semantics.interpreter import EvaluationError, State
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.model import Property
+from spectrace.spec.typed.types import MapOf, Seq
+from spectrace.spec.typed.values import Bag, Map, Rec, Value
 
 # the first 200 relevant steps are all checked, then every 2nd of the next 200, then every 3rd, …
 STEPS_PER_RATE = 200

@@ -12,11 +12,11 @@ from itertools import product
 
 from spectrace.conformance.monitor.clauses import Cells, PropertyClause, find_cells
 from spectrace.conformance.monitor.steps import Valuations
-from spectrace.core.semantics.interpreter import EvaluationError, State
-from spectrace.core.typed import ir
-from spectrace.core.typed.traversal import free_names
-from spectrace.core.typed.types import MapOf, Sort, values
-from spectrace.core.typed.values import Map, Sparse, Value
+from spectrace.spec.semantics.interpreter import EvaluationError, State
+from spectrace.spec.typed import ir
+from spectrace.spec.typed.traversal import free_names
+from spectrace.spec.typed.types import MapOf, Sort, values
+from spectrace.spec.typed.values import Map, Sparse, Value
 
 Row = dict[str, Value]
 

@@ -11,8 +11,8 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 from weakref import ref
 
-from spectrace.core.semantics.interpreter import State
-from spectrace.core.typed.values import Map, Sparse, Value
+from spectrace.spec.semantics.interpreter import State
+from spectrace.spec.typed.values import Map, Sparse, Value
 
 MIN_LAYERED_KEYS = 256  # maps with at least this many keys are layered
 MAX_PREDECESSORS = 7  # how many a map remembers, besides the direct one

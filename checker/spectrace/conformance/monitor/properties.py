@@ -19,12 +19,12 @@ from spectrace.conformance.monitor.clauses import (
 )
 from spectrace.conformance.monitor.keyed import KeyedClause
 from spectrace.conformance.monitor.steps import Valuation, Valuations, is_overflow
-from spectrace.core.semantics.interpreter import EvaluationError, State
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.ir import Expr, base_name
-from spectrace.core.typed.model import Property
-from spectrace.core.typed.types import Type
-from spectrace.core.typed.values import Map, Value
+from spectrace.spec.semantics.interpreter import EvaluationError, State
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.ir import Expr, base_name
+from spectrace.spec.typed.model import Property
+from spectrace.spec.typed.types import Type
+from spectrace.spec.typed.values import Map, Value
 
 Rows = list[dict[str, Value]]
 Changed = tuple[tuple[str, tuple[Value, ...] | None], ...]

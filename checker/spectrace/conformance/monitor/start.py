@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from spectrace.base.errors import UsageError
-from spectrace.core.semantics.initial import initial_states
-from spectrace.core.semantics.interpreter import State
-from spectrace.core.typed.instance import Instance, Var
-from spectrace.core.typed.ir import Node
-from spectrace.core.typed.values import Value
+from spectrace.spec.semantics.initial import initial_states
+from spectrace.spec.semantics.interpreter import State
+from spectrace.spec.typed.instance import Instance, Var
+from spectrace.spec.typed.ir import Node
+from spectrace.spec.typed.values import Value
 
 
 def start_states(instance: Instance) -> Iterator[State]:

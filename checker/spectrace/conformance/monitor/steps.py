@@ -17,17 +17,17 @@ from spectrace.base.errors import UsageError
 from spectrace.base.fast_dataclass import Same, dataclass
 from spectrace.base.source import line_name
 from spectrace.conformance.monitor.layered import MIN_LAYERED_KEYS, layer_large_maps
-from spectrace.core.semantics.interpreter import ActionOutcome, Env, EvaluationError, State
-from spectrace.core.typed.capacities import with_capacities_of
-from spectrace.core.typed.instance import Instance, MessageType, Transition
-from spectrace.core.typed.ir import Expr, Fit, Require, base_name
-from spectrace.core.typed.subtyping import is_subtype
-from spectrace.core.typed.traversal import free_names
-from spectrace.core.typed.types import MapOf, card, values
-from spectrace.core.typed.values import Rec, Value
 from spectrace.engines.python.compiled import CompiledInstance
 from spectrace.engines.python.module import INDENT, DomainTooLarge, GeneratedModule
 from spectrace.engines.python.source import StatementWriter
+from spectrace.spec.semantics.interpreter import ActionOutcome, Env, EvaluationError, State
+from spectrace.spec.typed.capacities import with_capacities_of
+from spectrace.spec.typed.instance import Instance, MessageType, Transition
+from spectrace.spec.typed.ir import Expr, Fit, Require, base_name
+from spectrace.spec.typed.subtyping import is_subtype
+from spectrace.spec.typed.traversal import free_names
+from spectrace.spec.typed.types import MapOf, card, values
+from spectrace.spec.typed.values import Rec, Value
 
 MAX_VALUES = 4096  # the most values to try for parameters that an event does not give
 

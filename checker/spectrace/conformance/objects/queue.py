@@ -12,7 +12,7 @@ from typing import Any
 
 from spectrace.conformance.events.expressions import MISSING
 from spectrace.conformance.objects.histories import ClientOperation
-from spectrace.core.typed.values import Value
+from spectrace.spec.typed.values import Value
 
 NEVER = 1 << 60  # a level that is not reached
 Items = tuple[Value, ...]

@@ -39,14 +39,16 @@ from spectrace.conformance.objects.queue import Queue
 from spectrace.conformance.objects.single_value import OTHER, NamedValues, Overwriting, SingleValue
 from spectrace.conformance.plain.reader import Converter, UnreadableValue
 from spectrace.conformance.plain.scalars import ConversionError
-from spectrace.core.instantiate.bind import bind
-from spectrace.core.semantics.interpreter import EvaluationError, State
-from spectrace.core.typed.capacities import UNLIMITED_CAPACITIES
-from spectrace.core.typed.instance import Instance, Transition
-from spectrace.core.typed.ir import Assign, Choose, Node, Require, base_name
-from spectrace.core.typed.model import InstanceDecl, Model
-from spectrace.core.typed.symmetry import with_free_parameters
-from spectrace.core.typed.types import (
+from spectrace.engines.python.compiled import CompiledInstance
+from spectrace.report.trace import JsonEncoder
+from spectrace.spec.instantiate.bind import bind
+from spectrace.spec.semantics.interpreter import EvaluationError, State
+from spectrace.spec.typed.capacities import UNLIMITED_CAPACITIES
+from spectrace.spec.typed.instance import Instance, Transition
+from spectrace.spec.typed.ir import Assign, Choose, Node, Require, base_name
+from spectrace.spec.typed.model import InstanceDecl, Model
+from spectrace.spec.typed.symmetry import with_free_parameters
+from spectrace.spec.typed.types import (
     Bool,
     Int,
     MapOf,
@@ -57,9 +59,7 @@ from spectrace.core.typed.types import (
     Type,
     card,
 )
-from spectrace.core.typed.values import Id, Value
-from spectrace.engines.python.compiled import CompiledInstance
-from spectrace.report.trace import JsonEncoder
+from spectrace.spec.typed.values import Id, Value
 
 # in the order in which they are tried
 OBJECTS = ("register", "mutex", "append_register", "counter", "element_set", "fifo_queue")

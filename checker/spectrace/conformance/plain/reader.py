@@ -24,9 +24,9 @@ from spectrace.conformance.plain.scalars import (
     read_whole_number,
     show_plain,
 )
-from spectrace.core.typed import types
-from spectrace.core.typed.values import REST, Bag, Id, Map, Rec, Sparse, Value
 from spectrace.report.display import Display
+from spectrace.spec.typed import types
+from spectrace.spec.typed.values import REST, Bag, Id, Map, Rec, Sparse, Value
 
 TYPE = "type"  # the key for the name of a message or record; no field can have this name
 MAX_LISTED = 8  # names in a message

@@ -18,12 +18,12 @@ from spectrace.conformance.records.merge import number_of
 from spectrace.conformance.records.partial import EarlierMessages
 from spectrace.conformance.records.sent_messages import SentMessage, SentMessages
 from spectrace.conformance.records.values import READ_ERRORS, NotAValue, PlainReader
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.types import MapOf, Seq
-from spectrace.core.typed.values import Map, Rec, Value
 from spectrace.engines.python.compiled import CompiledAction
 from spectrace.report.display import Display
 from spectrace.report.trace.plain import field_key
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.types import MapOf, Seq
+from spectrace.spec.typed.values import Map, Rec, Value
 
 UNKNOWN_KEY = object()
 

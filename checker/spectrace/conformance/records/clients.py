@@ -24,7 +24,7 @@ import msgspec
 
 from spectrace.base.fast_dataclass import dataclass
 from spectrace.conformance.objects.transactions import execute
-from spectrace.core.typed.values import Id, Value
+from spectrace.spec.typed.values import Id, Value
 
 DECODER = msgspec.msgpack.Decoder()
 MAX_REQUESTS = 1000  # requests of a client that are remembered

@@ -18,10 +18,10 @@ from spectrace.conformance.records.checks import RecordedNode
 from spectrace.conformance.records.clients import Clients
 from spectrace.conformance.records.values import NotAValue, PlainReader
 from spectrace.conformance.records.versions import check_format, model_as_recorded, sizes_from_json
-from spectrace.core.instantiate.local import bind_local
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.model import Model
-from spectrace.core.typed.types import Int, Record, Seq
+from spectrace.spec.instantiate.local import bind_local
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.model import Model
+from spectrace.spec.typed.types import Int, Record, Seq
 
 
 class HeaderFields(msgspec.Struct):

@@ -13,10 +13,10 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field, replace
 
-from spectrace.core.instantiate.local import IN_FLIGHT
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.ir import Assign, Expr, ForAll, IfStmt, LetStmt, Sent, Stmt
-from spectrace.core.typed.traversal import parts, reads
+from spectrace.spec.instantiate.local import IN_FLIGHT
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.ir import Assign, Expr, ForAll, IfStmt, LetStmt, Sent, Stmt
+from spectrace.spec.typed.traversal import parts, reads
 
 
 def without_history(instance: Instance) -> tuple[Instance, list[str]]:

@@ -18,9 +18,9 @@ from spectrace.conformance.records.lines import record_lines
 from spectrace.conformance.records.merge import merge_lines
 from spectrace.conformance.records.replay import Replay, is_header
 from spectrace.conformance.records.versions import is_shipped
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.model import Model
 from spectrace.report.coverage import SpecCoverage
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.model import Model
 
 
 def is_record(log: Log) -> bool:

@@ -35,16 +35,16 @@ from spectrace.conformance.records.header import clients_of, instance_of, nodes_
 from spectrace.conformance.records.partial import EarlierMessages, without_history
 from spectrace.conformance.records.sent_messages import SentMessage, SentMessages
 from spectrace.conformance.records.values import PlainReader
-from spectrace.core.semantics.interpreter import EvaluationError, EvaluationScope, State
-from spectrace.core.typed.ir import base_name
-from spectrace.core.typed.model import Model
-from spectrace.core.typed.values import Rec, Value
 from spectrace.engines.python.compiled import CompiledAction
 from spectrace.engines.python.module import DomainTooLarge
 from spectrace.report.display import Display
-from spectrace.report.explain import Explainer
-from spectrace.report.stuck import obstacle, run
+from spectrace.report.explanations.explain import Explainer
+from spectrace.report.explanations.stuck import obstacle, run
 from spectrace.report.trace.plain import field_key
+from spectrace.spec.semantics.interpreter import EvaluationError, EvaluationScope, State
+from spectrace.spec.typed.ir import base_name
+from spectrace.spec.typed.model import Model
+from spectrace.spec.typed.values import Rec, Value
 
 # The fields of events that are not steps of a node, besides `n`, `at` and `event`.
 ENVIRONMENT_EVENTS = {

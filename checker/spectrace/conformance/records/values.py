@@ -10,10 +10,10 @@ from collections.abc import Callable
 from functools import lru_cache, partial
 from typing import Any
 
-from spectrace.core.typed import types
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.values import REST, Bag, Id, Map, Rec, Sparse, Value
 from spectrace.report.display import Display
+from spectrace.spec.typed import types
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.values import REST, Bag, Id, Map, Rec, Sparse, Value
 
 # raised where JSON is not a value of the type
 READ_ERRORS = TypeError, ValueError, KeyError, AttributeError

@@ -15,10 +15,10 @@ from typing import Any
 from spectrace.base.errors import UsageError
 from spectrace.base.source import unpack_source
 from spectrace.base.spec_files import shipped_specs
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.model import Model
-from spectrace.core.typed.types import Bool, Enum
-from spectrace.core.typed.values import Value
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.model import Model
+from spectrace.spec.typed.types import Bool, Enum
+from spectrace.spec.typed.values import Value
 
 FORMAT = 1  # the version that is written
 ARCHIVE = Path(__file__).with_name("format0.tar.xz")
@@ -85,7 +85,7 @@ def model_as_recorded(model: Model, data: dict[str, Any], of: str) -> Model:
 
 def load_stored_model(name: str, text: str, of: str) -> Model:
     """The model for a text in stored data."""
-    from spectrace.language.model_cache import model_of
+    from spectrace.spec.language.model_cache import model_of
 
     return model_of(unpack_source(f"{name}.spec of {of}", text), refined=False)
 

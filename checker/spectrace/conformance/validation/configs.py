@@ -11,8 +11,8 @@ from spectrace.conformance.validation.footprints import Footprint
 from spectrace.conformance.validation.in_flight import MessagesInFlight
 from spectrace.conformance.validation.plans import ActionCall
 from spectrace.conformance.validation.rules import DecodedEvent
-from spectrace.core.semantics.interpreter import State
-from spectrace.core.typed.values import Rec
+from spectrace.spec.semantics.interpreter import State
+from spectrace.spec.typed.values import Rec
 
 
 @dataclass(eq=False, slots=True)

@@ -10,8 +10,8 @@ from typing import Any
 
 from spectrace.conformance.validation.rules import ActionCall, StateComparison
 from spectrace.conformance.validation.validate import LogResult
-from spectrace.core.typed.ir import Require, base_name
 from spectrace.report.coverage import SpecCoverage
+from spectrace.spec.typed.ir import Require, base_name
 
 
 class Coverage:

@@ -29,9 +29,9 @@ from spectrace.conformance.validation.messages import (
 )
 from spectrace.conformance.validation.plans import ActionCall
 from spectrace.conformance.validation.rules import BindingRules, DecodedEvent, calls_in
-from spectrace.core.semantics.interpreter import State, sort_elements
-from spectrace.core.typed.instance import MessageType
-from spectrace.core.typed.values import Rec, Value
+from spectrace.spec.semantics.interpreter import State, sort_elements
+from spectrace.spec.typed.instance import MessageType
+from spectrace.spec.typed.values import Rec, Value
 
 
 class Delivery:

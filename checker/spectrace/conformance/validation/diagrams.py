@@ -15,10 +15,10 @@ from spectrace.conformance.validation.configs import Config
 from spectrace.conformance.validation.messages import MessagePattern
 from spectrace.conformance.validation.rules import EventRule
 from spectrace.conformance.validation.validate import LogResult
-from spectrace.core.semantics.interpreter import EvaluationScope, messages_in_network
-from spectrace.core.typed.values import Rec
 from spectrace.report.diagrams.diagram import Diagram, DrawnStep, TakenMessage, TraceEvent
 from spectrace.report.display import Display, StateChange
+from spectrace.spec.semantics.interpreter import EvaluationScope, messages_in_network
+from spectrace.spec.typed.values import Rec
 
 
 class RejectionDiagram:

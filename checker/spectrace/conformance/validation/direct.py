@@ -21,10 +21,10 @@ from spectrace.conformance.validation.in_flight import MessagesById, MessagesInF
 from spectrace.conformance.validation.messages import AddressedMessage, SentLine, fits_any
 from spectrace.conformance.validation.plans import ActionCall
 from spectrace.conformance.validation.rules import DecodedEvent, EventRule, StateComparison
-from spectrace.core.semantics.interpreter import EvaluationError, State
-from spectrace.core.typed.ir import base_name
-from spectrace.core.typed.types import Type, is_member
-from spectrace.core.typed.values import Rec, Value
+from spectrace.spec.semantics.interpreter import EvaluationError, State
+from spectrace.spec.typed.ir import base_name
+from spectrace.spec.typed.types import Type, is_member
+from spectrace.spec.typed.values import Rec, Value
 
 MAX_MATCHED = 8  # more messages of one step are left to the general matching
 

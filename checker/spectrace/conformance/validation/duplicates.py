@@ -15,11 +15,11 @@ from spectrace.conformance.monitor.steps import StepRunner
 from spectrace.conformance.validation.configs import Config, EventProgress
 from spectrace.conformance.validation.in_flight import Delivered, MessagesById
 from spectrace.conformance.validation.messages import MessagePattern
-from spectrace.core.semantics.interpreter import State, sort_elements
-from spectrace.core.typed.instance import MessageType, Transition
-from spectrace.core.typed.traversal import assigned_variables
-from spectrace.core.typed.types import is_member
-from spectrace.core.typed.values import Rec
+from spectrace.spec.semantics.interpreter import State, sort_elements
+from spectrace.spec.typed.instance import MessageType, Transition
+from spectrace.spec.typed.traversal import assigned_variables
+from spectrace.spec.typed.types import is_member
+from spectrace.spec.typed.values import Rec
 
 
 class Duplicates:

@@ -18,10 +18,10 @@ from spectrace.conformance.events.expressions import MISSING
 from spectrace.conformance.validation.messages import ReceivedLine
 from spectrace.conformance.validation.plans import ActionCall, PlanItem
 from spectrace.conformance.validation.rules import BindingRules, DecodedEvent, calls_in
-from spectrace.core.typed import ir
-from spectrace.core.typed.instance import Instance, Transition
-from spectrace.core.typed.traversal import BINDERS, expressions_of, parts, statements
-from spectrace.core.typed.values import Value
+from spectrace.spec.typed import ir
+from spectrace.spec.typed.instance import Instance, Transition
+from spectrace.spec.typed.traversal import BINDERS, expressions_of, parts, statements
+from spectrace.spec.typed.values import Value
 
 ANY = object()  # the key of an access to a whole variable, or to an unknown cell
 OTHER_PROCESS = object()

@@ -14,7 +14,7 @@ from math import isqrt
 from typing import Any
 
 from spectrace.base.fast_dataclass import dataclass
-from spectrace.core.typed.values import Rec
+from spectrace.spec.typed.values import Rec
 
 MessagesById = dict[Any, Rec]
 MIN_OVERLAY = 32  # a smaller overlay is never merged

@@ -19,14 +19,14 @@ from spectrace.conformance.events.binding import Binding
 from spectrace.conformance.events.expressions import MISSING, FieldCompiler, key_of
 from spectrace.conformance.logs.lines import Log
 from spectrace.conformance.plain.scalars import name_of, read_whole_number
-from spectrace.core.instantiate.bind import bind
-from spectrace.core.typed import ir
-from spectrace.core.typed.capacities import UNLIMITED_CAPACITIES
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.model import FaultDecl, InstanceDecl, Model
-from spectrace.core.typed.recent import RecentCache
-from spectrace.core.typed.removed_params import removed_sizes
-from spectrace.core.typed.types import INT
+from spectrace.spec.instantiate.bind import bind
+from spectrace.spec.typed import ir
+from spectrace.spec.typed.capacities import UNLIMITED_CAPACITIES
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.model import FaultDecl, InstanceDecl, Model
+from spectrace.spec.typed.recent import RecentCache
+from spectrace.spec.typed.removed_params import removed_sizes
+from spectrace.spec.typed.types import INT
 
 UNLIMITED = 1 << 30  # larger than any capacity that is needed
 INSTANCE_CACHE = RecentCache[Instance]()

@@ -31,11 +31,7 @@ from spectrace.conformance.validation.rules import (
 )
 from spectrace.conformance.validation.search import LogSearch
 from spectrace.conformance.validation.validate import LogResult, Validation
-from spectrace.core.typed.instance import Instance, Var
-from spectrace.core.typed.ir import Read, base_name
-from spectrace.core.typed.model import Model
 from spectrace.engines.results import State
-from spectrace.language.load import Phrases
 from spectrace.report.trace import (
     begins_log,
     is_trace,
@@ -44,6 +40,10 @@ from spectrace.report.trace import (
     read_itf,
     states_from_itf,
 )
+from spectrace.spec.language.load import Phrases
+from spectrace.spec.typed.instance import Instance, Var
+from spectrace.spec.typed.ir import Read, base_name
+from spectrace.spec.typed.model import Model
 
 MAX_FIRST_LINE = 1 << 20  # bytes of the first line to inspect
 
@@ -157,7 +157,7 @@ def _with_variables_of_file(model: Model, data: dict[str, Any]) -> Model:
     """
     if model.network.kind != "set" or model.network.capacity is None:
         return model
-    from spectrace.report.tla.names import identifier
+    from spectrace.report.export.names import identifier
 
     in_file = {name for state in data["states"] for name in state}
     messages = dict(model.messages)

@@ -8,7 +8,7 @@ from typing import Any
 from spectrace.conformance.events.expressions import MISSING
 from spectrace.conformance.validation.in_flight import MessagesById
 from spectrace.conformance.validation.messages import SentLine
-from spectrace.core.typed.values import Rec
+from spectrace.spec.typed.values import Rec
 
 
 def find_matchings(

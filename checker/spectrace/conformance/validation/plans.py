@@ -21,10 +21,10 @@ from spectrace.conformance.events.compiler import parse_expression
 from spectrace.conformance.events.expressions import FieldCompiler, Getter
 from spectrace.conformance.validation.messages import MessageReader
 from spectrace.conformance.validation.state_expressions import StateExpressionReader, overlap
-from spectrace.core.typed.instance import Instance, Transition
-from spectrace.core.typed.ir import Choose, base_name
-from spectrace.core.typed.traversal import statements
-from spectrace.core.typed.types import Type
+from spectrace.spec.typed.instance import Instance, Transition
+from spectrace.spec.typed.ir import Choose, base_name
+from spectrace.spec.typed.traversal import statements
+from spectrace.spec.typed.types import Type
 
 
 @dataclass(frozen=True, eq=False)

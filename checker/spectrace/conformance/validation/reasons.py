@@ -22,8 +22,12 @@ from spectrace.conformance.validation.rules import EventRule, StateComparison
 from spectrace.conformance.validation.search import LogSearch
 from spectrace.conformance.validation.state_expressions import overlap
 from spectrace.conformance.validation.validate import StopPoint
-from spectrace.core.instantiate.bind import bind
-from spectrace.core.semantics.interpreter import (
+from spectrace.engines.results import Step
+from spectrace.report.display import Display
+from spectrace.report.explanations.explain import Explainer
+from spectrace.report.explanations.stuck import obstacle, run
+from spectrace.spec.instantiate.bind import bind
+from spectrace.spec.semantics.interpreter import (
     EvaluationError,
     EvaluationScope,
     State,
@@ -31,15 +35,11 @@ from spectrace.core.semantics.interpreter import (
     messages_in_network,
     sort_elements,
 )
-from spectrace.core.typed import model as m
-from spectrace.core.typed.instance import Instance, MessageType, Transition
-from spectrace.core.typed.ir import Const, base_name
-from spectrace.core.typed.types import INT, Type, is_member, values
-from spectrace.core.typed.values import Rec, Value
-from spectrace.engines.results import Step
-from spectrace.report.display import Display
-from spectrace.report.explain import Explainer
-from spectrace.report.stuck import obstacle, run
+from spectrace.spec.typed import model as m
+from spectrace.spec.typed.instance import Instance, MessageType, Transition
+from spectrace.spec.typed.ir import Const, base_name
+from spectrace.spec.typed.types import INT, Type, is_member, values
+from spectrace.spec.typed.values import Rec, Value
 
 # The kinds of notes, in the order in which their reasons are shown.
 RANK = (

@@ -28,12 +28,12 @@ from spectrace.conformance.monitor.steps import Valuation
 from spectrace.conformance.validation.messages import MessageReader, ReceivedLine, SentLine
 from spectrace.conformance.validation.plans import ActionCall, PlanItem, PlanParser
 from spectrace.conformance.validation.state_expressions import StateExpressionReader, StatePath
-from spectrace.core.semantics.interpreter import State
-from spectrace.core.typed.instance import Instance, Transition
-from spectrace.core.typed.ir import Expr
-from spectrace.core.typed.types import Type
-from spectrace.core.typed.values import Rec, Value
-from spectrace.language.load import Phrases
+from spectrace.spec.language.load import Phrases
+from spectrace.spec.semantics.interpreter import State
+from spectrace.spec.typed.instance import Instance, Transition
+from spectrace.spec.typed.ir import Expr
+from spectrace.spec.typed.types import Type
+from spectrace.spec.typed.values import Rec, Value
 
 
 @dataclass

@@ -54,9 +54,9 @@ from spectrace.conformance.validation.unlogged import (
     with_last_step,
     with_restart,
 )
-from spectrace.core.semantics.interpreter import ActionOutcome, EvaluationError, State
-from spectrace.core.typed.types import card
-from spectrace.core.typed.values import Rec, Value
+from spectrace.spec.semantics.interpreter import ActionOutcome, EvaluationError, State
+from spectrace.spec.typed.types import card
+from spectrace.spec.typed.values import Rec, Value
 
 MAX_KEPT = 16  # candidates kept for a diagnosis when none explains the event
 

@@ -16,12 +16,13 @@ from spectrace.conformance.events.binding import Binding
 from spectrace.conformance.events.event import LogEvent
 from spectrace.conformance.events.expressions import MISSING, FieldCompiler, Getter
 from spectrace.conformance.events.values import Decoder, FieldReader, ForeignValue
-from spectrace.core.instantiate.binder import Binder
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.ir import Apply, Expr, Fit, Read
-from spectrace.core.typed.subtyping import TypeMismatch
-from spectrace.core.typed.traversal import free_names
-from spectrace.core.typed.types import (
+from spectrace.spec.instantiate.binder import Binder
+from spectrace.spec.language.load import Phrases
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.ir import Apply, Expr, Fit, Read
+from spectrace.spec.typed.subtyping import TypeMismatch
+from spectrace.spec.typed.traversal import free_names
+from spectrace.spec.typed.types import (
     BOOL,
     INT,
     Enum,
@@ -35,8 +36,7 @@ from spectrace.core.typed.types import (
     is_member,
     show,
 )
-from spectrace.core.typed.values import Map, Rec, Value
-from spectrace.language.load import Phrases
+from spectrace.spec.typed.values import Map, Rec, Value
 
 
 @dataclass(frozen=True)

@@ -29,9 +29,9 @@ from spectrace.conformance.validation.field_statistics import (
     similar_field,
     value_at,
 )
-from spectrace.core.typed import types
-from spectrace.core.typed.ir import base_name
-from spectrace.core.typed.model import Model
+from spectrace.spec.typed import types
+from spectrace.spec.typed.ir import base_name
+from spectrace.spec.typed.model import Model
 
 RESTART_EVENT = re.compile(r"restart|recover|reboot", re.I)
 DEFAULT_NUMBER = 100  # a value for parameters that the log does not give

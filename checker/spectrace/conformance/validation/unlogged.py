@@ -24,8 +24,8 @@ from spectrace.conformance.validation.configs import Config, EventProgress, Kill
 from spectrace.conformance.validation.in_flight import MessagesInFlight
 from spectrace.conformance.validation.plans import PlanItem
 from spectrace.conformance.validation.rules import DecodedEvent, UnloggedRule
-from spectrace.core.semantics.interpreter import State
-from spectrace.core.typed.values import Rec
+from spectrace.spec.semantics.interpreter import State
+from spectrace.spec.typed.values import Rec
 
 Steps = Callable[[Config, list[PlanItem], DecodedEvent], Iterator[EventProgress]]
 Explain = Callable[[Config, DecodedEvent], Iterator[Config]]

@@ -37,10 +37,10 @@ from spectrace.conformance.validation.instance import instance_for
 from spectrace.conformance.validation.lookahead import Lookahead
 from spectrace.conformance.validation.rules import BindingRules, EventRule
 from spectrace.conformance.validation.search import LogSearch
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.model import Model
-from spectrace.core.typed.symmetry import with_free_parameters
-from spectrace.language.load import Phrases
+from spectrace.spec.language.load import Phrases
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.model import Model
+from spectrace.spec.typed.symmetry import with_free_parameters
 
 DIAGNOSIS_EVENTS = 48  # events kept for a diagnosis
 READ_AHEAD = 24  # events read ahead for a diagnosis

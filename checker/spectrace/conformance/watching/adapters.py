@@ -13,7 +13,7 @@ from spectrace.conformance.plain.reader import UnreadableValue
 from spectrace.conformance.watching.key_types import is_key
 from spectrace.conformance.watching.monitor import Monitor
 from spectrace.conformance.watching.timeline import Interval
-from spectrace.core.typed import types
+from spectrace.spec.typed import types
 
 # Fields that the libraries write themselves, so that they are no variables of the same name.
 LOGGING_FIELDS = frozenset((*vars(logging.makeLogRecord({})), "message", "asctime"))

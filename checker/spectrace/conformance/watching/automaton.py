@@ -12,7 +12,7 @@ from typing import Any
 from weakref import WeakValueDictionary
 
 from spectrace.conformance.monitor.steps import StepRunner
-from spectrace.core.typed.instance import Transition
+from spectrace.spec.typed.instance import Transition
 
 MAX_CACHED_STATES = 50_000  # in the edges that are remembered
 

@@ -15,11 +15,11 @@ from enum import Enum, auto
 
 from spectrace.base.errors import UsageError
 from spectrace.conformance.watching import key_types
-from spectrace.core.typed import ir, types
-from spectrace.core.typed.model import Model
-from spectrace.core.typed.operators import TABLE
-from spectrace.core.typed.operators.table import FALSE, TRUE
-from spectrace.core.typed.traversal import parts
+from spectrace.spec.typed import ir, types
+from spectrace.spec.typed.model import Model
+from spectrace.spec.typed.operators import TABLE
+from spectrace.spec.typed.operators.table import FALSE, TRUE
+from spectrace.spec.typed.traversal import parts
 
 
 class Dependence(Enum):

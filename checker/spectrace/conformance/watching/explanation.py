@@ -15,18 +15,18 @@ from spectrace.conformance.watching.keys import KeyRecord
 from spectrace.conformance.watching.rejection import Rejection, UnreadableReport
 from spectrace.conformance.watching.reports import Observation, Step
 from spectrace.conformance.watching.stepper import ANY_STEPS, LimitReached, Stepper, look_up
-from spectrace.core.semantics.interpreter import (
+from spectrace.report.display import Display
+from spectrace.report.explanations.explain import Explainer
+from spectrace.report.explanations.stuck import obstacle, run
+from spectrace.spec.semantics.interpreter import (
     ActionOutcome,
     EvaluationScope,
     State,
     consume_message,
 )
-from spectrace.core.typed import ir, types
-from spectrace.core.typed.instance import Transition
-from spectrace.core.typed.values import Value
-from spectrace.report.display import Display
-from spectrace.report.explain import Explainer
-from spectrace.report.stuck import obstacle, run
+from spectrace.spec.typed import ir, types
+from spectrace.spec.typed.instance import Transition
+from spectrace.spec.typed.values import Value
 
 MAX_CANDIDATES = 4  # states that are explained
 MAX_ATTEMPTS = 50  # combinations of arguments that are tried in each

@@ -27,8 +27,8 @@ from spectrace.conformance.watching.dependence import (
     Scope,
     SharedStateError,
 )
-from spectrace.core.typed import ir, types
-from spectrace.core.typed.model import (
+from spectrace.spec.typed import ir, types
+from spectrace.spec.typed.model import (
     Action,
     FaultDecl,
     InstanceDecl,
@@ -37,8 +37,8 @@ from spectrace.core.typed.model import (
     Property,
     VarDecl,
 )
-from spectrace.core.typed.operators.table import TRUE
-from spectrace.core.typed.traversal import assigned_variables, statements
+from spectrace.spec.typed.operators.table import TRUE
+from spectrace.spec.typed.traversal import assigned_variables, statements
 
 MAX_SNIPPET = 60  # characters of an expression in a message
 WHOLE_HINT = "without `per`, all keys are checked together in one instance"

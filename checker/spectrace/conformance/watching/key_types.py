@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from spectrace.core.typed import ir, types
-from spectrace.core.typed.capacities import OpenSize
-from spectrace.core.typed.traversal import parts
-from spectrace.core.typed.types import Type
+from spectrace.spec.typed import ir, types
+from spectrace.spec.typed.capacities import OpenSize
+from spectrace.spec.typed.traversal import parts
+from spectrace.spec.typed.types import Type
 
 
 def is_key(t: Type | None, sort: str) -> bool:

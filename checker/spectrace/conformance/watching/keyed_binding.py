@@ -25,8 +25,8 @@ from spectrace.conformance.watching.dependence import (
     Scope,
     SharedStateError,
 )
-from spectrace.core.typed import ir, types
-from spectrace.core.typed.model import Model
+from spectrace.spec.typed import ir, types
+from spectrace.spec.typed.model import Model
 
 PLACEHOLDER = "\0"  # the name of the key in the instance; no log has it
 MAX_READINGS = 20_000  # that are remembered

@@ -19,7 +19,7 @@ from spectrace.conformance.watching.reports import Form, ReportReader, Step
 from spectrace.conformance.watching.stepper import ANY_STEPS, Stepper
 from spectrace.conformance.watching.tally import Seen
 from spectrace.conformance.watching.timeline import Interval, Timeline, TooManyOrders
-from spectrace.core.typed.instance import Instance
+from spectrace.spec.typed.instance import Instance
 
 UNDO = 8  # settled spans of a key before which a late one can still be placed
 MAX_WAITING = 100_000  # spans that wait for others, in all keys

@@ -11,12 +11,12 @@ from spectrace.base.arguments import suggest_name
 from spectrace.conformance.plain.reader import PlainReader, UnreadableValue
 from spectrace.conformance.plain.scalars import is_bool, name_of
 from spectrace.conformance.watching.key_types import is_key
-from spectrace.core.typed import ir, types
-from spectrace.core.typed.instance import Instance, Transition, Var
-from spectrace.core.typed.traversal import statements
-from spectrace.core.typed.types import Type
-from spectrace.core.typed.values import Id, Value
 from spectrace.report.display import Display
+from spectrace.spec.typed import ir, types
+from spectrace.spec.typed.instance import Instance, Transition, Var
+from spectrace.spec.typed.traversal import statements
+from spectrace.spec.typed.types import Type
+from spectrace.spec.typed.values import Id, Value
 
 MAX_FORMS = 1_000  # ways to call `did` that are remembered
 MAX_STEPS = 10_000  # readings of plain values that are remembered

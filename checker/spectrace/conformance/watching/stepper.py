@@ -28,11 +28,11 @@ from spectrace.conformance.watching.stuttering import (
     explore,
     identify,
 )
-from spectrace.core.semantics.interpreter import ActionOutcome, EvaluationError, State
-from spectrace.core.typed.instance import Instance, Transition
-from spectrace.core.typed.operators.table import TRUE
-from spectrace.core.typed.symmetry import with_free_parameters
-from spectrace.core.typed.values import Value
+from spectrace.spec.semantics.interpreter import ActionOutcome, EvaluationError, State
+from spectrace.spec.typed.instance import Instance, Transition
+from spectrace.spec.typed.operators.table import TRUE
+from spectrace.spec.typed.symmetry import with_free_parameters
+from spectrace.spec.typed.values import Value
 
 ANY_STEPS = Step("")  # stands for an event that could not be read
 LOST_TRACK = "the state of a key is unknown, as it was forgotten or a step of it was rejected"

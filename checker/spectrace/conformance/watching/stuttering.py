@@ -10,7 +10,7 @@ from collections.abc import Collection, Hashable, Iterable, Iterator
 
 from spectrace.conformance.monitor.steps import StepRunner, TooManyOpenValues, is_overflow
 from spectrace.conformance.watching.independence import WHOLE_HINT, shared_state_error
-from spectrace.core.semantics.interpreter import EvaluationError, State
+from spectrace.spec.semantics.interpreter import EvaluationError, State
 
 MAX_STATES = 1_000  # that are explored
 MAX_TRANSITIONS = 10_000

@@ -20,7 +20,7 @@ from spectrace.conformance.watching.options import WatchOptions
 from spectrace.conformance.watching.rejection import Rejection
 from spectrace.conformance.watching.tally import Seen
 from spectrace.conformance.watching.timeline import Interval
-from spectrace.core.typed.instance import Instance
+from spectrace.spec.typed.instance import Instance
 
 LOGGER = standard_logging.getLogger("spectrace.watch")
 LATENESS = 5.0  # seconds that a span with given times waits for others

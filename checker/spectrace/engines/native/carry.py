@@ -1,19 +1,19 @@
 """Carries the finished levels of a search over to an instance with larger capacities.
 
 No value has outgrown its capacity in a step that led to these levels, or in a property of their
-states. So the instance with larger capacities has the same first levels (core/typed/capacities.py).
+states. So the instance with larger capacities has the same first levels (spec/typed/capacities.py).
 """
 
 from __future__ import annotations
 
 from dataclasses import dataclass, replace
 
-from spectrace.core.lower.packing import StateLayout
-from spectrace.core.lower.program import Program
 from spectrace.engines.native.codegen.property_bits import merge_properties
 from spectrace.engines.native.codegen.relayout import generate_relayout_ir
 from spectrace.engines.native.jit.objects import load_module
 from spectrace.engines.native.searching.finished import CarriedLevels, FinishedLevels
+from spectrace.spec.lower.packing import StateLayout
+from spectrace.spec.lower.program import Program
 
 MIN_TRANSITIONS = 1 << 18  # a search with fewer is repeated faster than the conversion is compiled
 OPTIMISE_FROM_STATES = 1 << 21  # from this many states on, it pays to optimise the conversion

@@ -11,11 +11,11 @@ from dataclasses import dataclass, replace
 
 import numpy as np
 
-from spectrace.core.lower.lowering import lower
 from spectrace.engines.native.codegen.compile import compile_program
 from spectrace.engines.native.codegen.property_bits import has_shared_bits
 from spectrace.engines.native.run import Exploration
 from spectrace.engines.results import State
+from spectrace.spec.lower.lowering import lower
 
 FIRST_CAPACITY = 64  # initial capacity of the successor buffer
 

@@ -16,11 +16,11 @@ from collections import Counter
 from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, field, replace
 
-from spectrace.core.typed import ir, types
-from spectrace.core.typed.instance import Instance, Transition, Var, hidden_var
-from spectrace.core.typed.operators.table import TRUE
-from spectrace.core.typed.values import Bag, Map, Rec, Value
 from spectrace.engines.labels import StepLabel
+from spectrace.spec.typed import ir, types
+from spectrace.spec.typed.instance import Instance, Transition, Var, hidden_var
+from spectrace.spec.typed.operators.table import TRUE
+from spectrace.spec.typed.values import Bag, Map, Rec, Value
 
 PREFIX = "label "  # of the extra variables and messages; no name in a spec has a space
 ACTION = f"{PREFIX}action"

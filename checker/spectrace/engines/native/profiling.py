@@ -13,7 +13,6 @@ from collections.abc import Iterator
 
 import numpy as np
 
-from spectrace.core.semantics.bounds import describes_cut
 from spectrace.engines.native.codegen.timing import TimingCompiler
 from spectrace.engines.native.jit.objects import load_module
 from spectrace.engines.native.kernels.event_fields import EVENT_WORDS
@@ -26,6 +25,7 @@ from spectrace.engines.native.searching.plan import CanonicalPlan
 from spectrace.engines.native.searching.projections import count_projections
 from spectrace.engines.profiles import Profile, TimeShare, VariableShare
 from spectrace.engines.results import Result
+from spectrace.spec.semantics.bounds import describes_cut
 
 SAMPLE = 2048  # the most states on which the parts are timed
 STEPS_PER_STATE = 4  # the most successors of each that are used for properties and symmetry

@@ -22,9 +22,6 @@ from spectrace.base.deadline import (
     enforce_limits,
     memory_in_use,
 )
-from spectrace.core.semantics.interpreter import State
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.ir import ErrorKind
 from spectrace.engines.native.codegen.property_bits import (
     has_shared_bits,
     predicate_bits,
@@ -39,6 +36,9 @@ from spectrace.engines.native.searching.halt import HaltFlag
 from spectrace.engines.native.searching.memory import address_of
 from spectrace.engines.native.searching.search import MemorySearch, SearchEvent
 from spectrace.engines.results import Limits, Result, Trace, Verdict
+from spectrace.spec.semantics.interpreter import State
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.ir import ErrorKind
 
 KERNELS = get_kernels("random_steps")
 EVENTS = {k.PREDICATE: "predicate", k.FAULT: "fault", k.STEP: "step", k.DEADLOCKED: "deadlock"}

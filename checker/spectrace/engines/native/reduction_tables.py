@@ -7,15 +7,15 @@ from collections.abc import Iterable, Iterator
 import numpy as np
 from numpy.typing import NDArray
 
-from spectrace.core.lower.layout import WORD, Slot, is_mask, layout
-from spectrace.core.lower.packing import StateLayout, pack, rank, write
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.reduction import ProcessReduction, Reduction
-from spectrace.core.typed.types import MapOf, Set, Type
-from spectrace.core.typed.values import Rec, Value
 from spectrace.engines.native.kernels.forget_fields import MULTIPLIER
 from spectrace.engines.native.searching.memory import address_of
 from spectrace.engines.native.searching.plan import LIST_MASK_WORDS
+from spectrace.spec.lower.layout import WORD, Slot, is_mask, layout
+from spectrace.spec.lower.packing import StateLayout, pack, rank, write
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.reduction import ProcessReduction, Reduction
+from spectrace.spec.typed.types import MapOf, Set, Type
+from spectrace.spec.typed.values import Rec, Value
 
 _ALL = (1 << WORD) - 1
 

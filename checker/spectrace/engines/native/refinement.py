@@ -19,16 +19,6 @@ from typing import Any
 import numpy as np
 
 from spectrace.base.deadline import enforce_deadline
-from spectrace.core.lower.layout import Slot
-from spectrace.core.lower.lowering import lower
-from spectrace.core.lower.packing import StateLayout, state_layout
-from spectrace.core.lower.program import Program, ProgramAction
-from spectrace.core.lower.total import TotalExpressions
-from spectrace.core.semantics.interpreter import EvaluationError
-from spectrace.core.semantics.refinement import is_abstract_step
-from spectrace.core.typed import ir
-from spectrace.core.typed.instance import BoundRefinement
-from spectrace.core.typed.traversal import reads
 from spectrace.engines.liveness import remaining_limits
 from spectrace.engines.native.codegen.compile import compile_program
 from spectrace.engines.native.kernels import refinement_fields as k
@@ -47,6 +37,16 @@ from spectrace.engines.refinement import (
 )
 from spectrace.engines.replay import Disagreement
 from spectrace.engines.results import Limits, Result, Trace, Verdict
+from spectrace.spec.lower.layout import Slot
+from spectrace.spec.lower.lowering import lower
+from spectrace.spec.lower.packing import StateLayout, state_layout
+from spectrace.spec.lower.program import Program, ProgramAction
+from spectrace.spec.lower.total import TotalExpressions
+from spectrace.spec.semantics.interpreter import EvaluationError
+from spectrace.spec.semantics.refinement import is_abstract_step
+from spectrace.spec.typed import ir
+from spectrace.spec.typed.instance import BoundRefinement
+from spectrace.spec.typed.traversal import reads
 
 KERNELS = get_kernels("refinement")
 FIRST_CAP = 1 << 8  # the initial capacity for the successors of one state

@@ -27,18 +27,8 @@ from spectrace.base.deadline import (
     memory_in_use,
     seconds_left,
 )
-from spectrace.core.lower.layout import TooWide
-from spectrace.core.lower.packing import StateLayout, state_layout
-from spectrace.core.lower.program import Program, StepCheck
-from spectrace.core.semantics.bounds import describes_overflow, undo_restore
-from spectrace.core.semantics.interpreter import State
-from spectrace.core.typed.instance import ADDRESS_SUFFIX, Instance
-from spectrace.core.typed.ir import Expr, If, Read
-from spectrace.core.typed.operators.table import TRUE, apply
-from spectrace.core.typed.reduction import Reduction
-from spectrace.core.typed.traversal import rewrite
-from spectrace.core.typed.types import BOOL, sorts_in
 from spectrace.engines.native import vacuous
+from spectrace.engines.native.codegen.llvm.shortcuts import ALL, Shortcuts
 from spectrace.engines.native.codegen.property_bits import (
     has_shared_bits,
     merge_properties,
@@ -46,7 +36,6 @@ from spectrace.engines.native.codegen.property_bits import (
     split_into_words,
     step_bits,
 )
-from spectrace.engines.native.codegen.shortcuts import ALL, Shortcuts
 from spectrace.engines.native.jit import program_cache
 from spectrace.engines.native.jit.background import BackgroundOptimiser
 from spectrace.engines.native.jit.compiled import (
@@ -72,6 +61,17 @@ from spectrace.engines.native.searching.states import Upgrade
 from spectrace.engines.native.traces import replay_rows, unpack_row
 from spectrace.engines.native.verdicts import EventReporter, format_location
 from spectrace.engines.results import Limits, Progress, Result, Trace, Verdict
+from spectrace.spec.lower.layout import TooWide
+from spectrace.spec.lower.packing import StateLayout, state_layout
+from spectrace.spec.lower.program import Program, StepCheck
+from spectrace.spec.semantics.bounds import describes_overflow, undo_restore
+from spectrace.spec.semantics.interpreter import State
+from spectrace.spec.typed.instance import ADDRESS_SUFFIX, Instance
+from spectrace.spec.typed.ir import Expr, If, Read
+from spectrace.spec.typed.operators.table import TRUE, apply
+from spectrace.spec.typed.reduction import Reduction
+from spectrace.spec.typed.traversal import rewrite
+from spectrace.spec.typed.types import BOOL, sorts_in
 
 if TYPE_CHECKING:
     from spectrace.engines.native.carry import PreviousSearch
@@ -441,7 +441,7 @@ class Exploration(SearchRunner):
         """Warns about actions that never happened and invariants that hold vacuously."""
         unused = [name for name, count in result.fired.items() if count == 0]
         if unused:
-            from spectrace.core.instantiate.switches import find_disabled_actions
+            from spectrace.spec.instantiate.switches import find_disabled_actions
 
             result.switched_off = find_disabled_actions(self.instance, unused)
         dead = [name for name in unused if name not in result.switched_off]
@@ -539,7 +539,7 @@ class Exploration(SearchRunner):
 
 def lower(instance: Instance, eliminate_checks: bool) -> Program:
     """Lowers an instance. The passes are imported here, since a cached program needs none."""
-    from spectrace.core.lower import lowering
+    from spectrace.spec.lower import lowering
 
     return lowering.lower(instance, eliminate_checks)
 

@@ -15,13 +15,13 @@ import numpy as np
 from numpy.typing import NDArray
 
 from spectrace.base.deadline import raise_if_stopped
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.ir import ErrorKind
 from spectrace.engines.native.jit.objects import load_module
 from spectrace.engines.native.searching.partition import Rows, first_cap
 from spectrace.engines.native.searching.search import MemorySearch, SearchEvent
 from spectrace.engines.native.variants import Variants
 from spectrace.engines.results import Limits
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.ir import ErrorKind
 
 OVERFLOW = "overflow"  # not a failure of the spec: a capacity that was guessed is too small
 FIRST_BATCH = 256  # states that are compared first; each later batch is four times as large

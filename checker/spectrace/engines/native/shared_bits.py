@@ -13,8 +13,6 @@ from functools import cached_property
 
 import numpy as np
 
-from spectrace.core.lower.packing import StateLayout
-from spectrace.core.lower.program import Program
 from spectrace.engines.native.codegen.compile import compile_program
 from spectrace.engines.native.codegen.property_bits import (
     predicate_bits,
@@ -28,6 +26,8 @@ from spectrace.engines.native.searching.partition import Kernel, Rows
 from spectrace.engines.native.searching.search import MemorySearch, SearchOutcome
 from spectrace.engines.native.searching.states import StateStore
 from spectrace.engines.replay import Disagreement, evaluate_property, outcomes
+from spectrace.spec.lower.packing import StateLayout
+from spectrace.spec.lower.program import Program
 
 CHECK = ctypes.CFUNCTYPE(ctypes.c_int64, ctypes.c_void_p, ctypes.c_void_p, ctypes.c_int64)
 

@@ -12,21 +12,21 @@ from collections.abc import Callable
 from dataclasses import replace
 from functools import cached_property
 
-from spectrace.core.lower import packing
-from spectrace.core.lower.layout import WORD, Slot, layout
-from spectrace.core.lower.lowering import lower
-from spectrace.core.lower.packing import StateLayout, state_layout
-from spectrace.core.lower.program import Program
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.ir import Expr
-from spectrace.core.typed.types import MapOf, Type, is_member
-from spectrace.core.typed.types import values as values_of
-from spectrace.core.typed.values import Map, Value
 from spectrace.engines.labels import StepLabel
 from spectrace.engines.native.kernels.event_fields import ERROR_SITE, EVENT_WORDS
 from spectrace.engines.native.labelling import LabelledInstance
 from spectrace.engines.native.run import Exploration
 from spectrace.engines.results import State
+from spectrace.spec.lower import packing
+from spectrace.spec.lower.layout import WORD, Slot, layout
+from spectrace.spec.lower.lowering import lower
+from spectrace.spec.lower.packing import StateLayout, state_layout
+from spectrace.spec.lower.program import Program
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.ir import Expr
+from spectrace.spec.typed.types import MapOf, Type, is_member
+from spectrace.spec.typed.types import values as values_of
+from spectrace.spec.typed.values import Map, Value
 
 WORD_BYTES = 8
 FIRST_CAPACITY = 64  # of the buffer, in successors

@@ -13,13 +13,6 @@ from itertools import islice
 import numpy as np
 from numpy.typing import NDArray
 
-from spectrace.core.lower.packing import StateLayout
-from spectrace.core.semantics.initial import initial_states
-from spectrace.core.semantics.interpreter import State
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.renaming import rename_identities
-from spectrace.core.typed.symmetry import display_names
-from spectrace.core.typed.types import MapOf, Type, children, is_sparse
 from spectrace.engines.replay import (
     MAX_INITIAL,
     Disagreement,
@@ -29,6 +22,13 @@ from spectrace.engines.replay import (
     outcomes,
 )
 from spectrace.engines.results import Step, Trace
+from spectrace.spec.lower.packing import StateLayout
+from spectrace.spec.semantics.initial import initial_states
+from spectrace.spec.semantics.interpreter import State
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.renaming import rename_identities
+from spectrace.spec.typed.symmetry import display_names
+from spectrace.spec.typed.types import MapOf, Type, children, is_sparse
 
 Pack = Callable[[State], bytes]  # returns the row under which the search stores a state
 

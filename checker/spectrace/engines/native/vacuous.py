@@ -13,16 +13,16 @@ from dataclasses import replace
 
 from spectrace.base.fast_dataclass import dataclass
 from spectrace.base.source import line_name
-from spectrace.core.lower.packing import StateLayout
-from spectrace.core.lower.program import Program
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.ir import Expr, If, Let, Quant, Require
-from spectrace.core.typed.operators.table import TRUE, apply
-from spectrace.core.typed.traversal import free_names
-from spectrace.core.typed.types import BOOL
 from spectrace.engines.native.jit.compiled import MAX_PREDICATES
 from spectrace.engines.native.searching.states import StateStore
 from spectrace.engines.results import Result
+from spectrace.spec.lower.packing import StateLayout
+from spectrace.spec.lower.program import Program
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.ir import Expr, If, Let, Quant, Require
+from spectrace.spec.typed.operators.table import TRUE, apply
+from spectrace.spec.typed.traversal import free_names
+from spectrace.spec.typed.types import BOOL
 
 # Returns those of up to MAX_PREDICATES conditions that are true in some stored state.
 Sweep = Callable[[list[Expr]], set[Expr]]
@@ -42,7 +42,7 @@ def find_antecedents(instance: Instance) -> Iterator[tuple[str, Expr]]:
 
     An A that is constant, or whose evaluation can fail, is left out.
     """
-    from spectrace.core.lower.lowering import Lowering
+    from spectrace.spec.lower.lowering import Lowering
 
     lowering = Lowering(instance)
     for prop in instance.properties:
@@ -122,7 +122,7 @@ def _find_false_guards(
 
 def _list_guards(instance: Instance, name: str) -> Iterator[ActionGuard]:
     """The leading guards of an action that depend only on the state and on its parameters."""
-    from spectrace.core.lower.lowering import Lowering
+    from spectrace.spec.lower.lowering import Lowering
 
     action = next(a for a in instance.actions if a.name == name)
     if action.receive is not None:

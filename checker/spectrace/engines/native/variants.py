@@ -18,12 +18,6 @@ from typing import Any
 import numpy as np
 
 from spectrace.base.deadline import TimeLimitExceeded
-from spectrace.core.lower.lowering import Lowering, lower
-from spectrace.core.lower.packing import StateLayout
-from spectrace.core.lower.program import ErrorSite, Program
-from spectrace.core.semantics.interpreter import EvaluationError, EvaluationScope, evaluate
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.ir import ErrorKind
 from spectrace.engines.native.codegen.compile import ProgramCompiler
 from spectrace.engines.native.jit.compiled import MachineCode
 from spectrace.engines.native.jit.machine import compile_ir, create_engine
@@ -34,6 +28,12 @@ from spectrace.engines.native.searching.search import MemorySearch, SearchEvent
 from spectrace.engines.native.traces import unpack_row
 from spectrace.engines.replay import find_errors
 from spectrace.engines.results import Limits
+from spectrace.spec.lower.lowering import Lowering, lower
+from spectrace.spec.lower.packing import StateLayout
+from spectrace.spec.lower.program import ErrorSite, Program
+from spectrace.spec.semantics.interpreter import EvaluationError, EvaluationScope, evaluate
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.ir import ErrorKind
 
 ACTION = re.compile(r"call i64 @act(\d+)\(")
 # functions that all variants have in common

@@ -17,16 +17,6 @@ from numpy.typing import NDArray
 
 from spectrace.base.errors import BindError
 from spectrace.base.source import Span
-from spectrace.core.lower.program import ErrorSite, Program
-from spectrace.core.semantics.initial import (
-    InitialOverflowError,
-    initial_states,
-    initial_value_error,
-)
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.ir import ErrorKind
-from spectrace.core.typed.model import Property
-from spectrace.core.typed.ranks import BOUND_RANK, STEP_RANK
 from spectrace.engines.native.jit.compiled import MachineCode
 from spectrace.engines.native.searching.search import SearchEvent
 from spectrace.engines.native.traces import unpack_row
@@ -43,6 +33,16 @@ from spectrace.engines.replay import (
     outcomes,
 )
 from spectrace.engines.results import Finding, LocatedError, Result, Trace, Verdict
+from spectrace.spec.lower.program import ErrorSite, Program
+from spectrace.spec.semantics.initial import (
+    InitialOverflowError,
+    initial_states,
+    initial_value_error,
+)
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.ir import ErrorKind
+from spectrace.spec.typed.model import Property
+from spectrace.spec.typed.ranks import BOUND_RANK, STEP_RANK
 
 RANKS = Finding.RANKS
 

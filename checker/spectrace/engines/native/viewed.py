@@ -1,4 +1,4 @@
-"""A native exploration of an instance with a view (core/typed/view.py).
+"""A native exploration of an instance with a view (spec/typed/view.py).
 
 The first words of a row hold the value of the view, and only they tell rows apart. The rest is the
 first state that had this value. With symmetry the first words are made canonical and the state is
@@ -16,14 +16,6 @@ from typing import Any
 
 import numpy as np
 
-from spectrace.core.lower.layout import Slot
-from spectrace.core.lower.lowering import Lowering
-from spectrace.core.lower.packing import StateLayout, state_layout
-from spectrace.core.typed import view
-from spectrace.core.typed.cache_keys import get_cache_key, set_cache_key
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.operators.table import TRUE
-from spectrace.core.typed.types import BOOL
 from spectrace.engines.native.codegen.compile import compile_program
 from spectrace.engines.native.codegen.views import generate_view_ir
 from spectrace.engines.native.jit.compiled import MachineCode, Recipe
@@ -37,6 +29,14 @@ from spectrace.engines.native.searching.partition import Kernel, Rows
 from spectrace.engines.native.searching.plan import CanonicalPlan
 from spectrace.engines.native.searching.search import MemorySearch
 from spectrace.engines.native.searching.states import Upgrade
+from spectrace.spec.lower.layout import Slot
+from spectrace.spec.lower.lowering import Lowering
+from spectrace.spec.lower.packing import StateLayout, state_layout
+from spectrace.spec.typed import view
+from spectrace.spec.typed.cache_keys import get_cache_key, set_cache_key
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.operators.table import TRUE
+from spectrace.spec.typed.types import BOOL
 
 DEFINED = "defined"  # an extra part of the view: false if evaluating the view faults
 IMPROVED_AFTER = 2.0  # seconds of a search, at most, after which the code for the view is optimised

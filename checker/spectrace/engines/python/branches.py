@@ -7,9 +7,9 @@ definition is one condition, however many actions call it.
 from __future__ import annotations
 
 from spectrace.base.source import Span
-from spectrace.core.typed import ir
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.traversal import statements
+from spectrace.spec.typed import ir
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.traversal import statements
 
 WRITTEN_KINDS = ("action", "handler")  # the other transitions are faults
 

@@ -9,10 +9,10 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from typing import Any
 
-from spectrace.core.semantics.interpreter import EvaluationError
-from spectrace.core.typed import ir
-from spectrace.core.typed.traversal import statements
-from spectrace.core.typed.values import Value
+from spectrace.spec.semantics.interpreter import EvaluationError
+from spectrace.spec.typed import ir
+from spectrace.spec.typed.traversal import statements
+from spectrace.spec.typed.values import Value
 
 OptionFilter = Callable[[Iterable[Value]], Iterator[Value]]
 Pick = Callable[[int, Iterable[Value], OptionFilter | None], Value]

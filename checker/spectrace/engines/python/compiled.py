@@ -16,20 +16,6 @@ from math import prod
 from typing import Any
 
 from spectrace.base.fast_dataclass import dataclass
-from spectrace.core.semantics.initial import initial_states
-from spectrace.core.semantics.interpreter import (
-    ActionOutcome,
-    EvaluationError,
-    EvaluationScope,
-    State,
-    consume_message,
-    deliverable_messages,
-    render,
-)
-from spectrace.core.typed import ir, types
-from spectrace.core.typed.instance import Instance, MessageType, Transition
-from spectrace.core.typed.model import Property
-from spectrace.core.typed.values import Rec, Value
 from spectrace.engines.python.choices import (
     ChoiceEnumerator,
     Pick,
@@ -40,6 +26,20 @@ from spectrace.engines.python.choices import (
 from spectrace.engines.python.expressions import ExpressionWriter
 from spectrace.engines.python.module import DomainTooLarge, GeneratedModule
 from spectrace.engines.python.source import write_action, write_property
+from spectrace.spec.semantics.initial import initial_states
+from spectrace.spec.semantics.interpreter import (
+    ActionOutcome,
+    EvaluationError,
+    EvaluationScope,
+    State,
+    consume_message,
+    deliverable_messages,
+    render,
+)
+from spectrace.spec.typed import ir, types
+from spectrace.spec.typed.instance import Instance, MessageType, Transition
+from spectrace.spec.typed.model import Property
+from spectrace.spec.typed.values import Rec, Value
 
 NamedValues = tuple[tuple[str, Value], ...]
 Assignment = tuple[tuple[Value, ...], NamedValues, Value]  # parameters, the same by name, `self`

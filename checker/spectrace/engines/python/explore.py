@@ -17,9 +17,11 @@ from spectrace.base.deadline import (
     enforce_limits,
     memory_limit,
 )
-from spectrace.core.semantics.bounds import is_within_bound
-from spectrace.core.semantics.initial import initial_states
-from spectrace.core.semantics.interpreter import (
+from spectrace.engines.replay import as_step
+from spectrace.engines.results import Finding, Limits, LocatedError, Result, Step, Trace, Verdict
+from spectrace.spec.semantics.bounds import is_within_bound
+from spectrace.spec.semantics.initial import initial_states
+from spectrace.spec.semantics.interpreter import (
     ActionOutcome,
     EvaluationError,
     EvaluationScope,
@@ -27,11 +29,9 @@ from spectrace.core.semantics.interpreter import (
     evaluate,
     successors,
 )
-from spectrace.core.typed import view
-from spectrace.core.typed.instance import Instance, Transition
-from spectrace.core.typed.ranks import STEP_RANK
-from spectrace.engines.replay import as_step
-from spectrace.engines.results import Finding, Limits, LocatedError, Result, Step, Trace, Verdict
+from spectrace.spec.typed import view
+from spectrace.spec.typed.instance import Instance, Transition
+from spectrace.spec.typed.ranks import STEP_RANK
 
 Key = frozenset[tuple[str, Any]]
 

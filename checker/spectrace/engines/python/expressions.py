@@ -6,12 +6,6 @@ The text itself cannot raise an error: lines before it check partial operators a
 from __future__ import annotations
 
 from spectrace.base.fast_dataclass import dataclass
-from spectrace.core.semantics.functions import LazyFunction
-from spectrace.core.typed import ir, types
-from spectrace.core.typed.build import can_fail
-from spectrace.core.typed.operators.table import FALSE, TRUE
-from spectrace.core.typed.subtyping import is_subtype
-from spectrace.core.typed.traversal import LEAVES, free_names
 from spectrace.engines.python.hoisting import LoopNest, is_costly
 from spectrace.engines.python.lines import FunctionWriter, format_tuple, indent
 from spectrace.engines.python.loops import DomainWriter, check_size, to_half_open
@@ -19,6 +13,12 @@ from spectrace.engines.python.message_fields import find_source_fields
 from spectrace.engines.python.module import DomainTooLarge, GeneratedModule, NotLocal
 from spectrace.engines.python.operators import OperatorWriter, format_record, format_type_test
 from spectrace.engines.python.recursion import CompiledFunction
+from spectrace.spec.semantics.functions import LazyFunction
+from spectrace.spec.typed import ir, types
+from spectrace.spec.typed.build import can_fail
+from spectrace.spec.typed.operators.table import FALSE, TRUE
+from spectrace.spec.typed.subtyping import is_subtype
+from spectrace.spec.typed.traversal import LEAVES, free_names
 
 
 @dataclass

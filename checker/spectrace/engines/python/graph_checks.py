@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from functools import partial
 
-from spectrace.core.typed.instance import Instance
 from spectrace.engines.order import check_state_graph
 from spectrace.engines.python import liveness, refinement
 from spectrace.engines.results import Limits, Result
+from spectrace.spec.typed.instance import Instance
 
 
 def check_graph(instance: Instance, result: Result, limits: Limits | None = None) -> Result:

@@ -7,12 +7,12 @@ from collections.abc import Iterator
 from itertools import combinations
 from typing import Any
 
-from spectrace.core.semantics.interpreter import EvaluationError, fit, render, sort_elements
-from spectrace.core.typed import ir, types
-from spectrace.core.typed.operators import TABLE, Undefined
-from spectrace.core.typed.operators.logic import compare, sort_key
-from spectrace.core.typed.sequences import record_prefix
-from spectrace.core.typed.values import Bag, Map, Rec, Sparse
+from spectrace.spec.semantics.interpreter import EvaluationError, fit, render, sort_elements
+from spectrace.spec.typed import ir, types
+from spectrace.spec.typed.operators import TABLE, Undefined
+from spectrace.spec.typed.operators.logic import compare, sort_key
+from spectrace.spec.typed.sequences import record_prefix
+from spectrace.spec.typed.values import Bag, Map, Rec, Sparse
 
 
 def apply_operator(node: ir.Apply, *args: Any) -> Any:

@@ -11,10 +11,10 @@ from dataclasses import field
 from typing import Any, TypeVar
 
 from spectrace.base.fast_dataclass import dataclass
-from spectrace.core.typed import ir
-from spectrace.core.typed.traversal import free_names, parts
-from spectrace.core.typed.tree import memoized_in_tree
 from spectrace.engines.python.lines import FunctionWriter
+from spectrace.spec.typed import ir
+from spectrace.spec.typed.traversal import free_names, parts
+from spectrace.spec.typed.tree import memoized_in_tree
 
 CHEAP_OPERATORS = frozenset(
     {"not", "eq", "ne", "lt", "le", "gt", "ge"}

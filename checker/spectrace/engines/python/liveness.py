@@ -11,19 +11,7 @@ from spectrace.base.deadline import (
     enforce_limits,
     memory_limit,
 )
-from spectrace.core.semantics import formulas, liveness
-from spectrace.core.semantics.lasso import (
-    Conditions,
-    CycleSearch,
-    Lasso,
-    find_shortest_lasso,
-    find_stems,
-    keep_shorter,
-    shortest_paths,
-)
-from spectrace.core.temporal.tableau import name_formula
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.model import Temporal
+from spectrace.base.temporal.tableau import name_formula
 from spectrace.engines.liveness import (
     conclude_liveness,
     mark_unfinished,
@@ -33,6 +21,18 @@ from spectrace.engines.liveness import (
 )
 from spectrace.engines.replay import replay_trace
 from spectrace.engines.results import Limits, Result, Trace
+from spectrace.spec.semantics import formulas, liveness
+from spectrace.spec.semantics.lasso import (
+    Conditions,
+    CycleSearch,
+    Lasso,
+    find_shortest_lasso,
+    find_stems,
+    keep_shorter,
+    shortest_paths,
+)
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.model import Temporal
 
 
 def check_liveness(instance: Instance, result: Result, limits: Limits | None = None) -> Result:

@@ -9,15 +9,15 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
-from spectrace.core.semantics.interpreter import sort_elements
-from spectrace.core.typed import ir, types
-from spectrace.core.typed.operators.table import FALSE, apply, number
-from spectrace.core.typed.traversal import free_names
 from spectrace.engines.python.hoisting import LoopNest
 from spectrace.engines.python.lines import FunctionWriter
 from spectrace.engines.python.message_fields import SourceField, Sources
 from spectrace.engines.python.module import DomainTooLarge
 from spectrace.engines.python.operators import format_type_test
+from spectrace.spec.semantics.interpreter import sort_elements
+from spectrace.spec.typed import ir, types
+from spectrace.spec.typed.operators.table import FALSE, apply, number
+from spectrace.spec.typed.traversal import free_names
 
 MAX_TRIED = 8  # for types with more values, properties over a log try only values from messages
 MAX_LISTED = types.MAX_DENSE_KEYS  # the most values of a type that a loop enumerates

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
-from spectrace.core.typed import ir
+from spectrace.spec.typed import ir
 
 
 class SourceField(NamedTuple):

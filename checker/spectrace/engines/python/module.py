@@ -7,10 +7,10 @@ from types import CodeType
 from typing import Any
 
 from spectrace.base.python_code import without_syntax_warnings
-from spectrace.core.typed import ir, types
-from spectrace.core.typed.instance import Instance
 from spectrace.engines.python.branches import number_branches
 from spectrace.engines.python.helpers import HELPERS
+from spectrace.spec.typed import ir, types
+from spectrace.spec.typed.instance import Instance
 
 INDENT = "    "
 

@@ -19,13 +19,6 @@ from itertools import islice, product, starmap
 from typing import Any
 
 from spectrace.base.fast_dataclass import dataclass
-from spectrace.core.instantiate.bind import bind_expression
-from spectrace.core.instantiate.binder import Binder
-from spectrace.core.semantics.interpreter import EvaluationError
-from spectrace.core.typed import ir, types
-from spectrace.core.typed.instance import Instance, MessageType, Transition, Var
-from spectrace.core.typed.model import Def
-from spectrace.core.typed.values import Value
 from spectrace.engines.python.choices import (
     ChoiceEnumerator,
     Pick,
@@ -36,6 +29,13 @@ from spectrace.engines.python.choices import (
 from spectrace.engines.python.expressions import ExpressionWriter
 from spectrace.engines.python.module import GeneratedModule, NotLocal
 from spectrace.engines.python.source import write_action
+from spectrace.spec.instantiate.bind import bind_expression
+from spectrace.spec.instantiate.binder import Binder
+from spectrace.spec.semantics.interpreter import EvaluationError
+from spectrace.spec.typed import ir, types
+from spectrace.spec.typed.instance import Instance, MessageType, Transition, Var
+from spectrace.spec.typed.model import Def
+from spectrace.spec.typed.values import Value
 
 State = dict[str, Value]
 

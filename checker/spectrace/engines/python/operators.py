@@ -8,11 +8,11 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from spectrace.core.typed import ir, types
-from spectrace.core.typed.subtyping import is_subtype, join
-from spectrace.core.typed.values import Value
 from spectrace.engines.python.lines import FunctionWriter, format_tuple
 from spectrace.engines.python.module import DomainTooLarge, GeneratedModule
+from spectrace.spec.typed import ir, types
+from spectrace.spec.typed.subtyping import is_subtype, join
+from spectrace.spec.typed.values import Value
 
 TEMPLATES = {
     "not": "(not {})",

@@ -1,6 +1,6 @@
 """Recursive definitions with compiled bodies.
 
-The results are those of core/semantics/functions.py. The latest ones are cached.
+The results are those of spec/semantics/functions.py. The latest ones are cached.
 """
 
 from __future__ import annotations
@@ -9,10 +9,10 @@ import threading
 from collections.abc import Callable
 from typing import Any
 
-from spectrace.core.semantics.functions import MAX_NESTED, Arguments, LazyFunction, PendingCall
-from spectrace.core.semantics.interpreter import EvaluationError, State
-from spectrace.core.typed.operators import TABLE
-from spectrace.core.typed.values import Map, Value
+from spectrace.spec.semantics.functions import MAX_NESTED, Arguments, LazyFunction, PendingCall
+from spectrace.spec.semantics.interpreter import EvaluationError, State
+from spectrace.spec.typed.operators import TABLE
+from spectrace.spec.typed.values import Map, Value
 
 MAX_DIRECT_DEPTH = 40  # the recursion depth on Python's stack; deeper calls use an explicit stack
 CACHED_CALLS = 32  # cached outermost calls: a step often repeats one, or extends it by one element

@@ -6,14 +6,6 @@ import time
 from collections.abc import Callable
 
 from spectrace.base.deadline import enforce_limits, memory_limit
-from spectrace.core.semantics.lasso import CycleSearch, Lasso, find_shortest_lasso, shortest_paths
-from spectrace.core.semantics.liveness import FairnessCondition
-from spectrace.core.semantics.refinement import (
-    FairnessViolation,
-    find_fairness_violation,
-    find_violation,
-)
-from spectrace.core.typed.instance import Instance
 from spectrace.engines import liveness, replay
 from spectrace.engines.liveness import conclude_liveness, remaining_limits
 from spectrace.engines.refinement import (
@@ -23,6 +15,14 @@ from spectrace.engines.refinement import (
     run_refinement_check,
 )
 from spectrace.engines.results import Limits, Result
+from spectrace.spec.semantics.lasso import CycleSearch, Lasso, find_shortest_lasso, shortest_paths
+from spectrace.spec.semantics.liveness import FairnessCondition
+from spectrace.spec.semantics.refinement import (
+    FairnessViolation,
+    find_fairness_violation,
+    find_violation,
+)
+from spectrace.spec.typed.instance import Instance
 
 
 def check_refinement(instance: Instance, result: Result, limits: Limits | None = None) -> Result:

@@ -1,6 +1,6 @@
 """Statements as Python source, which is compiled once and executed often.
 
-States and values are those of the reference interpreter (core/typed/values.py); nothing is packed
+States and values are those of the reference interpreter (spec/typed/values.py); nothing is packed
 or converted. Partial operators raise the same errors as there. An action becomes straight-line code
 that calls `pick` at each `choose`, so its caller decides how to choose.
 """
@@ -9,18 +9,18 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from spectrace.core.instantiate.quorums import MAX_LISTED_IDENTITIES
-from spectrace.core.instantiate.subsets import MAX_LISTED, allowed_sizes
-from spectrace.core.semantics.interpreter import capacity_node
-from spectrace.core.typed import ir, types
-from spectrace.core.typed.instance import MessageType, Transition
-from spectrace.core.typed.operators.table import TRUE
-from spectrace.core.typed.subtyping import max_elements
 from spectrace.engines.python.expressions import ExpressionWriter
 from spectrace.engines.python.hoisting import is_costly
 from spectrace.engines.python.lines import NAME, format_tuple, indent
 from spectrace.engines.python.module import GeneratedModule, NotLocal
 from spectrace.engines.python.operators import format_record, format_with_field
+from spectrace.spec.instantiate.quorums import MAX_LISTED_IDENTITIES
+from spectrace.spec.instantiate.subsets import MAX_LISTED, allowed_sizes
+from spectrace.spec.semantics.interpreter import capacity_node
+from spectrace.spec.typed import ir, types
+from spectrace.spec.typed.instance import MessageType, Transition
+from spectrace.spec.typed.operators.table import TRUE
+from spectrace.spec.typed.subtyping import max_elements
 
 
 class StatementWriter(ExpressionWriter):
@@ -140,7 +140,7 @@ class StatementWriter(ExpressionWriter):
         self.out.append(f"{name} = {updated}")
 
     def _record_prefix(self, e: ir.Expr, new: str) -> None:
-        """Records the prefix that a sequence shares with its source (core/typed/sequences.py)."""
+        """Records the prefix that a sequence shares with its source (spec/typed/sequences.py)."""
         while isinstance(e, ir.Fit) or (isinstance(e, ir.Apply) and e.op == "concat"):
             e = e.value if isinstance(e, ir.Fit) else e.args[0]
         match e:

@@ -11,9 +11,11 @@ import random
 from collections.abc import Iterator, Mapping
 from itertools import islice
 
-from spectrace.core.semantics.bounds import is_within_bound
-from spectrace.core.semantics.initial import initial_states
-from spectrace.core.semantics.interpreter import (
+from spectrace.engines.python.explore import as_step
+from spectrace.engines.results import Result, Step, Trace, Verdict
+from spectrace.spec.semantics.bounds import is_within_bound
+from spectrace.spec.semantics.initial import initial_states
+from spectrace.spec.semantics.interpreter import (
     ActionOutcome,
     EvaluationError,
     EvaluationScope,
@@ -21,10 +23,8 @@ from spectrace.core.semantics.interpreter import (
     evaluate,
     successors,
 )
-from spectrace.core.typed.instance import Instance, Transition, Var
-from spectrace.core.typed.values import Value
-from spectrace.engines.python.explore import as_step
-from spectrace.engines.results import Result, Step, Trace, Verdict
+from spectrace.spec.typed.instance import Instance, Transition, Var
+from spectrace.spec.typed.values import Value
 
 Move = tuple[Transition, ActionOutcome]
 MAX_LISTED = 10_000  # with more initial states, each walk builds one from random choices

@@ -5,11 +5,6 @@ from __future__ import annotations
 from collections.abc import Collection, Hashable, Iterator
 from dataclasses import dataclass
 
-from spectrace.core.typed import ir
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.reduction import Local, ProcessReduction, Reduction
-from spectrace.core.typed.traversal import assigned_variables, statements
-from spectrace.core.typed.values import Rec
 from spectrace.engines.reduction.classes import BisimulationClasses
 from spectrace.engines.reduction.graph import TooManyLocalStates, explore_processes
 from spectrace.engines.reduction.local import (
@@ -22,6 +17,11 @@ from spectrace.engines.reduction.local import (
 )
 from spectrace.engines.reduction.renaming import exchange
 from spectrace.engines.reduction.representatives import choose_representatives
+from spectrace.spec.typed import ir
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.reduction import Local, ProcessReduction, Reduction
+from spectrace.spec.typed.traversal import assigned_variables, statements
+from spectrace.spec.typed.values import Rec
 
 
 @dataclass(frozen=True)

@@ -9,12 +9,12 @@ from __future__ import annotations
 
 from collections.abc import Hashable, Iterable, Iterator
 
-from spectrace.core.typed import ir
-from spectrace.core.typed.traversal import reads
-from spectrace.core.typed.values import Rec, Value
 from spectrace.engines.reduction.graph import LocalGraph, LocalStep
 from spectrace.engines.reduction.renaming import exchange
 from spectrace.engines.reduction.residue import residue, roles, wholly_read
+from spectrace.spec.typed import ir
+from spectrace.spec.typed.traversal import reads
+from spectrace.spec.typed.values import Rec, Value
 
 Messages = int  # a set of messages of one graph: bit i stands for message i
 # index of its label, messages received and sent, next state (-1: a spec fault)

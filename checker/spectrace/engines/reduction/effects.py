@@ -9,8 +9,8 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Hashable, Sequence
 
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.values import Rec, Value
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.values import Rec, Value
 
 
 def effect(instance: Instance, sent: Sequence[Rec]) -> Hashable:

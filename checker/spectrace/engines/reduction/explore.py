@@ -14,11 +14,11 @@ from spectrace.base.deadline import (
     seconds_left,
 )
 from spectrace.base.limits import Limits, Progress
-from spectrace.core.typed.instance import Instance
 from spectrace.engines.native.run import Exploration
 from spectrace.engines.native.searching.checkpoint import SearchFolder
 from spectrace.engines.reduction.build import build_reduction
 from spectrace.engines.results import Result, Verdict
+from spectrace.spec.typed.instance import Instance
 
 ADVICE_SECONDS = 3.0
 SAMPLE = 100_000  # states merged to estimate the gain

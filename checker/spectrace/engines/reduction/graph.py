@@ -12,19 +12,19 @@ from dataclasses import dataclass, field, replace
 from itertools import islice, product
 from typing import Any
 
-from spectrace.core.semantics.initial import initial_states
-from spectrace.core.semantics.interpreter import EvaluationError, State
-from spectrace.core.typed.capacities import Capacity
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.reduction import Local
-from spectrace.core.typed.symmetry import with_free_parameters
-from spectrace.core.typed.traversal import reads
-from spectrace.core.typed.types import Sort, Type, card, children, values
-from spectrace.core.typed.values import Bag, Map, Rec, Sparse, Value
 from spectrace.engines.python.compiled import CompiledAction, CompiledInstance
 from spectrace.engines.reduction.effects import effect
 from spectrace.engines.reduction.local import IsolatedProcess
 from spectrace.engines.reduction.renaming import exchange
+from spectrace.spec.semantics.initial import initial_states
+from spectrace.spec.semantics.interpreter import EvaluationError, State
+from spectrace.spec.typed.capacities import Capacity
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.reduction import Local
+from spectrace.spec.typed.symmetry import with_free_parameters
+from spectrace.spec.typed.traversal import reads
+from spectrace.spec.typed.types import Sort, Type, card, children, values
+from spectrace.spec.typed.values import Bag, Map, Rec, Sparse, Value
 
 # the action and its choices, the received message, the sent ones, the next state (None: a fault)
 RawStep = tuple[tuple[Any, ...], Rec | None, Sequence[Rec], State | None]

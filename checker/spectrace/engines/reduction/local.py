@@ -11,14 +11,14 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
 
-from spectrace.core.instantiate.bind import bind_expression
-from spectrace.core.lower.total import TotalExpressions
-from spectrace.core.typed import ir, types
-from spectrace.core.typed.instance import Instance, MessageType, Transition, Var
-from spectrace.core.typed.operators.table import FALSE, TRUE, apply, fresh_name
-from spectrace.core.typed.traversal import assigned_variables, free_names, parts, reads, statements
-from spectrace.core.typed.types import BOOL
 from spectrace.engines.reduction.residue import inline_lets
+from spectrace.spec.instantiate.bind import bind_expression
+from spectrace.spec.lower.total import TotalExpressions
+from spectrace.spec.typed import ir, types
+from spectrace.spec.typed.instance import Instance, MessageType, Transition, Var
+from spectrace.spec.typed.operators.table import FALSE, TRUE, apply, fresh_name
+from spectrace.spec.typed.traversal import assigned_variables, free_names, parts, reads, statements
+from spectrace.spec.typed.types import BOOL
 
 OWN_KINDS = ("action", "handler", "crash")
 
@@ -157,7 +157,7 @@ def surroundings(instance: Instance, forged: bool) -> Surroundings:
 def discard_condition(instance: Instance, action: Transition) -> ir.Expr | None:
     """The condition under which messages are removed because this handler discards them.
 
-    See core/instantiate/discard.py.
+    See spec/instantiate/discard.py.
     """
     if not action.receive or action.receive.discard is None:
         return None

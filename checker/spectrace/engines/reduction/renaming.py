@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from itertools import chain, combinations, permutations, product
 
-from spectrace.core.typed.renaming import rename_identities
-from spectrace.core.typed.values import Id, Value
+from spectrace.spec.typed.renaming import rename_identities
+from spectrace.spec.typed.values import Id, Value
 
 Permutation = dict[Id, Id]
 

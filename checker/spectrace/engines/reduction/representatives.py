@@ -9,9 +9,9 @@ from __future__ import annotations
 
 from math import factorial, prod
 
-from spectrace.core.typed.reduction import Local
-from spectrace.core.typed.values import Value
 from spectrace.engines.reduction.renaming import all_renamings, transpositions
+from spectrace.spec.typed.reduction import Local
+from spectrace.spec.typed.values import Value
 
 MAX_RENAMED = 200_000  # above this many renamed states, only transpositions are tried
 

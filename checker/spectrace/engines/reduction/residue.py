@@ -10,10 +10,10 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from spectrace.core.semantics.interpreter import EvaluationError, evaluate
-from spectrace.core.typed import ir
-from spectrace.core.typed.traversal import free_names, parts, rewrite, subst
-from spectrace.core.typed.values import Value
+from spectrace.spec.semantics.interpreter import EvaluationError, evaluate
+from spectrace.spec.typed import ir
+from spectrace.spec.typed.traversal import free_names, parts, rewrite, subst
+from spectrace.spec.typed.values import Value
 
 BINDERS = (ir.Quant, ir.SetOf, ir.Fold, ir.Mapping)
 

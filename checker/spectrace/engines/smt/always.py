@@ -9,12 +9,6 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from spectrace.core.instantiate.binder import Binder
-from spectrace.core.lower.program import Program
-from spectrace.core.typed.instance import Instance, sort_by_dependency
-from spectrace.core.typed.ir import Assign, Check, Choose, Require, Send
-from spectrace.core.typed.traversal import free_names, reads, statements
-from spectrace.core.typed.types import MapOf
 from spectrace.engines.smt.bits import Bit, both, either, negation
 from spectrace.engines.smt.rules import initial
 from spectrace.engines.smt.terms import (
@@ -28,6 +22,12 @@ from spectrace.engines.smt.terms import (
     equal,
     is_value,
 )
+from spectrace.spec.instantiate.binder import Binder
+from spectrace.spec.lower.program import Program
+from spectrace.spec.typed.instance import Instance, sort_by_dependency
+from spectrace.spec.typed.ir import Assign, Check, Choose, Require, Send
+from spectrace.spec.typed.traversal import free_names, reads, statements
+from spectrace.spec.typed.types import MapOf
 
 
 def always(program: Program, state: dict[str, Sym]) -> Iterator[Bit]:

@@ -20,8 +20,6 @@ from spectrace.base.deadline import (
     seconds_left,
 )
 from spectrace.base.fast_dataclass import dataclass
-from spectrace.core.lower.lowering import lower
-from spectrace.core.typed.instance import Instance
 from spectrace.engines.replay import (
     Disagreement,
     evaluate_property,
@@ -36,6 +34,8 @@ from spectrace.engines.smt.initial import check_initial_values
 from spectrace.engines.smt.order import Order
 from spectrace.engines.smt.plan import NO_START
 from spectrace.engines.smt.template import Bad, Template, term
+from spectrace.spec.lower.lowering import lower
+from spectrace.spec.typed.instance import Instance
 
 INDUCTIVE_AT = 2  # the path length at which inductive properties are dropped
 MAX_CONFLICTS = 5000  # the solver's budget for finding the inductive properties

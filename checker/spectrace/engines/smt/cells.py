@@ -15,8 +15,6 @@ from typing import Any
 
 import z3
 
-from spectrace.core.typed import types
-from spectrace.core.typed.values import Value
 from spectrace.engines.smt.bits import Bit, any_of, both, either, exactly_one, negation
 from spectrace.engines.smt.direct import variable
 from spectrace.engines.smt.terms import (
@@ -34,6 +32,8 @@ from spectrace.engines.smt.terms import (
     equal,
     is_flat,
 )
+from spectrace.spec.typed import types
+from spectrace.spec.typed.values import Value
 
 MAX_CASES = 512  # the most values of a type that is encoded one-hot: a number, an enum or a sort
 MAX_BITS = 1 << 14  # the most bits of a state
@@ -259,7 +259,7 @@ def _case_names(keys: list[Any]) -> Iterator[tuple[str, str]]:
 
 
 def _text(v: Value) -> str:
-    from spectrace.core.semantics.interpreter import render
+    from spectrace.spec.semantics.interpreter import render
 
     return render(v)
 

@@ -14,9 +14,6 @@ import time
 import z3
 
 from spectrace.base.fast_dataclass import dataclass, replace
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.ir import Let
-from spectrace.core.typed.model import Property
 from spectrace.engines.replay import (
     Disagreement,
     evaluate_property,
@@ -29,6 +26,9 @@ from spectrace.engines.smt import plan as p
 from spectrace.engines.smt.cells import FACT, NEGATIVE
 from spectrace.engines.smt.induction import Induction
 from spectrace.engines.smt.plan import Query
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.ir import Let
+from spectrace.spec.typed.model import Property
 
 
 @dataclass(frozen=True)

@@ -6,14 +6,14 @@ import z3
 
 from spectrace.base.deadline import TimeLimitExceeded, enforce_deadline, seconds_left
 from spectrace.base.fast_dataclass import dataclass
-from spectrace.core.lower.lowering import lower
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.ir import Const
 from spectrace.engines.results import State
 from spectrace.engines.smt.bits import Bit, any_of
 from spectrace.engines.smt.direct import variable
 from spectrace.engines.smt.expr import FiniteExpressions
 from spectrace.engines.smt.template import Template, term
+from spectrace.spec.lower.lowering import lower
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.ir import Const
 
 
 @dataclass(frozen=True)

@@ -2,19 +2,19 @@
 
 Quantifiers are expanded over the possible elements of their domain, and constants are folded. The
 rules of operators are in the operator table. Where an expression is undefined, its value is
-arbitrary: core/lower/lowering.py has put a Check before it.
+arbitrary: spec/lower/lowering.py has put a Check before it.
 """
 
 from __future__ import annotations
 
 from typing import Any
 
-from spectrace.core.typed import ir
-from spectrace.core.typed.operators import TABLE
-from spectrace.core.typed.types import MapOf, Seq, Type, values
 from spectrace.engines.smt.bits import Bit, all_of, any_of, both, either, negation
 from spectrace.engines.smt.terms import FiniteMap, OneHot, Sym, arbitrary, constant_value
 from spectrace.engines.smt.values import SymbolicOperations
+from spectrace.spec.typed import ir
+from spectrace.spec.typed.operators import TABLE
+from spectrace.spec.typed.types import MapOf, Seq, Type, values
 
 Env = dict[str, Sym]
 

@@ -15,9 +15,6 @@ from itertools import combinations
 
 import z3
 
-from spectrace.core.lower.lowering import lower
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.ir import ErrorKind
 from spectrace.engines.smt import direct
 from spectrace.engines.smt import plan as p
 from spectrace.engines.smt.bits import Bit, all_of, any_of, both, negation, same
@@ -26,6 +23,9 @@ from spectrace.engines.smt.plan import Answered, ProofPlan, Query
 from spectrace.engines.smt.rules import initial_faults
 from spectrace.engines.smt.template import FaultRule, Template, term
 from spectrace.engines.smt.timeouts import check, status_of
+from spectrace.spec.lower.lowering import lower
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.ir import ErrorKind
 
 
 class Induction:

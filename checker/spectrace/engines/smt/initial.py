@@ -7,16 +7,16 @@ from __future__ import annotations
 
 import z3
 
-from spectrace.core.lower.program import Program
-from spectrace.core.semantics.initial import initial_states
-from spectrace.core.typed.instance import Var
-from spectrace.core.typed.values import Value
 from spectrace.engines.replay import Disagreement
 from spectrace.engines.smt.bits import Bit, any_of
 from spectrace.engines.smt.rules import ExecutionPath, initial_faults
 from spectrace.engines.smt.template import term
 from spectrace.engines.smt.terms import plain
 from spectrace.engines.smt.timeouts import check
+from spectrace.spec.lower.program import Program
+from spectrace.spec.semantics.initial import initial_states
+from spectrace.spec.typed.instance import Var
+from spectrace.spec.typed.values import Value
 
 
 def check_initial_values(program: Program, timeout: float | None) -> bool:

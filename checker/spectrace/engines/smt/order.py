@@ -3,7 +3,7 @@
 Permuting the identities of a sort gives a path of the same length with the same violations. So it
 suffices to examine paths in which the identities of each sort are first chosen in ascending order.
 Identities inside chosen sets and maps do not count, as they have no order. The identities of
-parameters cannot be permuted (core/typed/symmetry.py), so they are in use from the start.
+parameters cannot be permuted (spec/typed/symmetry.py), so they are in use from the start.
 """
 
 from __future__ import annotations
@@ -12,10 +12,10 @@ from functools import cached_property
 
 import z3
 
-from spectrace.core.typed.symmetry import fixed_identities
-from spectrace.core.typed.values import Id
 from spectrace.engines.smt.bits import Bit, all_of, any_of, either, negation
 from spectrace.engines.smt.template import SymbolRenaming, Template, term
+from spectrace.spec.typed.symmetry import fixed_identities
+from spectrace.spec.typed.values import Id
 
 
 def demand(xs: list[Id]) -> tuple[int, int]:

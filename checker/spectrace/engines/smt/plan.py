@@ -11,8 +11,8 @@ from collections.abc import Sequence
 from typing import Protocol
 
 from spectrace.base.fast_dataclass import dataclass
-from spectrace.core.lower.program import Program
-from spectrace.core.typed.ir import Check
+from spectrace.spec.lower.program import Program
+from spectrace.spec.typed.ir import Check
 
 # The kinds of queries. Each asks whether something can happen.
 START = "start"  # an initial value has an evaluation error

@@ -1,7 +1,7 @@
 """Translates actions into rules by symbolic execution.
 
 Each combination of choices (parameters, the message, `choose`) gives a rule: a guard, and new
-values for the variables that it writes. The program must be total (core/lower/lowering.py): a
+values for the variables that it writes. The program must be total (spec/lower/lowering.py): a
 failing Check gives a fault, with the condition under which it is reached.
 """
 
@@ -11,20 +11,6 @@ from collections.abc import Iterator, Sequence
 from dataclasses import field, replace
 
 from spectrace.base.fast_dataclass import dataclass
-from spectrace.core.lower.program import ErrorSite, Program
-from spectrace.core.typed.ir import (
-    Assign,
-    Check,
-    Choose,
-    Expr,
-    ForAll,
-    IfStmt,
-    LetStmt,
-    Require,
-    Stmt,
-)
-from spectrace.core.typed.types import MapOf, Record, Seq, Type
-from spectrace.core.typed.values import Id, Rec, Value
 from spectrace.engines.smt.bits import Bit, all_of, both, either, negation
 from spectrace.engines.smt.expr import Env, FiniteExpressions
 from spectrace.engines.smt.terms import (
@@ -36,6 +22,20 @@ from spectrace.engines.smt.terms import (
     is_flat,
     merge,
 )
+from spectrace.spec.lower.program import ErrorSite, Program
+from spectrace.spec.typed.ir import (
+    Assign,
+    Check,
+    Choose,
+    Expr,
+    ForAll,
+    IfStmt,
+    LetStmt,
+    Require,
+    Stmt,
+)
+from spectrace.spec.typed.types import MapOf, Record, Seq, Type
+from spectrace.spec.typed.values import Id, Rec, Value
 
 MAX_RULES = 1 << 13
 

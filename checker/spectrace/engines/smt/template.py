@@ -15,8 +15,6 @@ import z3
 from z3.z3core import Z3_substitute
 
 from spectrace.base.fast_dataclass import dataclass
-from spectrace.core.lower.program import ErrorSite, Program, StateCheck, StepCheck
-from spectrace.core.typed.ranks import STEP_RANK
 from spectrace.engines.results import State
 from spectrace.engines.smt.always import always
 from spectrace.engines.smt.bits import Bit, all_of, any_of, both, either, negation, same
@@ -25,6 +23,8 @@ from spectrace.engines.smt.direct import CONTEXT, variable
 from spectrace.engines.smt.expr import FiniteExpressions
 from spectrace.engines.smt.rules import FaultRule, Rule, initial, rules
 from spectrace.engines.smt.terms import plain
+from spectrace.spec.lower.program import ErrorSite, Program, StateCheck, StepCheck
+from spectrace.spec.typed.ranks import STEP_RANK
 
 
 def term(b: Bit) -> z3.BoolRef:

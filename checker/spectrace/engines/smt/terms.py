@@ -11,8 +11,6 @@ from collections.abc import Callable, Iterable, Iterator
 from typing import Any
 
 from spectrace.base.fast_dataclass import dataclass
-from spectrace.core.typed import types
-from spectrace.core.typed.values import Bag, Map, Rec, Value
 from spectrace.engines.smt.bits import (
     Bit,
     all_of,
@@ -23,6 +21,8 @@ from spectrace.engines.smt.bits import (
     negation,
     same,
 )
+from spectrace.spec.typed import types
+from spectrace.spec.typed.values import Bag, Map, Rec, Value
 
 MAX_CASES = 1 << 16  # the most cases of a value, and the most pairs of cases in an operation
 MASK_DOMAIN = 256  # sets over a domain up to this size have a bit for each possible element

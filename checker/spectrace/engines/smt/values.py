@@ -13,9 +13,6 @@ from typing import Any
 
 import z3
 
-from spectrace.core.typed import types
-from spectrace.core.typed.subtyping import variants
-from spectrace.core.typed.values import Value
 from spectrace.engines.smt.bits import Bit, all_of, any_of, both, either, exactly_one, negation
 from spectrace.engines.smt.direct import variable
 from spectrace.engines.smt.terms import (
@@ -43,6 +40,9 @@ from spectrace.engines.smt.terms import (
     pick,
     plain,
 )
+from spectrace.spec.typed import types
+from spectrace.spec.typed.subtyping import variants
+from spectrace.spec.typed.values import Value
 
 ARITH: dict[str, Callable[[int, int], int]] = {
     "add": lambda a, b: a + b,

@@ -6,14 +6,14 @@ from collections.abc import Container, Sequence
 from dataclasses import dataclass, replace
 
 from spectrace.base.errors import SpecErrors
-from spectrace.core.typed.build import elem
-from spectrace.core.typed.ir import Expr, Quant
-from spectrace.core.typed.model import Model
-from spectrace.core.typed.types import Type
 from spectrace.engines.native.kernels.cover_fields import MAX_SLOTS
-from spectrace.language.load import load_model
 from spectrace.proving.lemmas.phrases import NAME, find_phrases, relax_limits
 from spectrace.proving.lemmas.vocabulary import ANY_INT, Pattern, Vocabulary
+from spectrace.spec.language.load import load_model
+from spectrace.spec.typed.build import elem
+from spectrace.spec.typed.ir import Expr, Quant
+from spectrace.spec.typed.model import Model
+from spectrace.spec.typed.types import Type
 
 STAND_IN = "-999983..999983"  # is read in place of `int`, over which a spec cannot quantify
 

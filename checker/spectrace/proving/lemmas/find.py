@@ -17,11 +17,6 @@ from itertools import chain, count
 from operator import attrgetter
 
 from spectrace.base.deadline import MemoryLimitExceeded, TimeLimitExceeded, enforce_deadline
-from spectrace.core.instantiate.bind import bind
-from spectrace.core.typed import types
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.ir import ErrorKind
-from spectrace.core.typed.model import Model
 from spectrace.engines.results import Verdict
 from spectrace.engines.smt import plan as p
 from spectrace.engines.smt.induction import Induction
@@ -42,8 +37,13 @@ from spectrace.proving.lemmas.writing import write_clause
 from spectrace.proving.proof import Proof, Settings
 from spectrace.proving.reachability import search_counterexample
 from spectrace.proving.sizes import open_sizes, sizes_text
-from spectrace.report.check import CheckReport
+from spectrace.report.spec import SpecReport
 from spectrace.sizing.widening import capacities_of
+from spectrace.spec.instantiate.bind import bind
+from spectrace.spec.typed import types
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.ir import ErrorKind
+from spectrace.spec.typed.model import Model
 
 SECONDS = 120.0  # for everything, by default
 FIRST_PROOF_SHARE = 0.4  # of the time, at most, for a proof without new lemmas
@@ -77,7 +77,7 @@ class FoundLemmas:
     """Variables and messages whose values in the counterexample no sampled state has together."""
     gaps: list[str] = field(default_factory=list)
     """What the lemmas that were searched for cannot express about the spec."""
-    violation: CheckReport | None = None
+    violation: SpecReport | None = None
     """A counterexample from an initial state, in one of the small instances."""
     written_to: str | None = None
     """The file to which the lemmas were added."""
@@ -273,7 +273,7 @@ class Finder:
                 if not search.enlarge_language():
                     raise
 
-    def _explore(self, instance: Instance) -> CheckReport | None:
+    def _explore(self, instance: Instance) -> SpecReport | None:
         """A counterexample to what is to be proved, by the search of `check`."""
         if not self.unbounded and instance is not self.instance:
             return None

@@ -7,11 +7,6 @@ from itertools import combinations
 
 import numpy as np
 
-from spectrace.core.typed import ir, types
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.model import Model
-from spectrace.core.typed.traversal import statements
-from spectrace.core.typed.uses import walk_with_definitions
 from spectrace.engines.results import State
 from spectrace.engines.smt.expr import FiniteExpressions
 from spectrace.engines.smt.induction import Induction
@@ -19,6 +14,11 @@ from spectrace.proving.lemmas.instances import SmallInstance
 from spectrace.proving.lemmas.queries import InstanceQueries
 from spectrace.proving.lemmas.search import LANGUAGES, MAX_STATES
 from spectrace.proving.lemmas.vocabulary import Vocabulary, walk_type
+from spectrace.spec.typed import ir, types
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.model import Model
+from spectrace.spec.typed.traversal import statements
+from spectrace.spec.typed.uses import walk_with_definitions
 
 MAX_SUSPECTS = 3
 GENERAL_GAP = (

@@ -13,16 +13,6 @@ import numpy as np
 
 from spectrace.base.deadline import seconds_left
 from spectrace.base.errors import BindError
-from spectrace.core.instantiate.bind import bind_expression
-from spectrace.core.instantiate.binder import Binder
-from spectrace.core.lower.lowering import Lowering
-from spectrace.core.semantics.interpreter import EvaluationError, evaluate
-from spectrace.core.typed import ir, types
-from spectrace.core.typed.capacities import CapacityExceeded, has_capacities
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.subtyping import TypeMismatch
-from spectrace.core.typed.traversal import free_names
-from spectrace.core.typed.values import Value
 from spectrace.engines.smt import plan as p
 from spectrace.engines.smt.bits import Bit, all_of, any_of, negation
 from spectrace.engines.smt.expr import Env, FiniteExpressions
@@ -34,6 +24,16 @@ from spectrace.proving.lemmas.circuit import Circuit, Flags, Sliced, slice_state
 from spectrace.proving.lemmas.clauses import Clause
 from spectrace.proving.lemmas.vocabulary import ANY_INT, walk_type
 from spectrace.proving.lemmas.walks import Numbers, Walker
+from spectrace.spec.instantiate.bind import bind_expression
+from spectrace.spec.instantiate.binder import Binder
+from spectrace.spec.lower.lowering import Lowering
+from spectrace.spec.semantics.interpreter import EvaluationError, evaluate
+from spectrace.spec.typed import ir, types
+from spectrace.spec.typed.capacities import CapacityExceeded, has_capacities
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.subtyping import TypeMismatch
+from spectrace.spec.typed.traversal import free_names
+from spectrace.spec.typed.values import Value
 
 MAX_ASSIGNMENTS = 4096  # of the slots of an atom, or the variables of a clause
 UNBINDABLE = (BindError, TypeMismatch, CapacityExceeded, types.Infinite)

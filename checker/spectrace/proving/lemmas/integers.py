@@ -11,12 +11,12 @@ import re
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
-from spectrace.core.typed import ir, types
-from spectrace.core.typed.capacities import LOWER_PREFIX, UPPER_PREFIX, ListedSize
-from spectrace.core.typed.traversal import rewrite
 from spectrace.proving.lemmas.atoms import STAND_IN, Atom, Expression, Literal
 from spectrace.proving.lemmas.clauses import Clause
 from spectrace.proving.lemmas.vocabulary import ANY_INT
+from spectrace.spec.typed import ir, types
+from spectrace.spec.typed.capacities import LOWER_PREFIX, UPPER_PREFIX, ListedSize
+from spectrace.spec.typed.traversal import rewrite
 
 SLOT = r"\$(?P<slot>\d)"
 TERM = r"(?P<term>[^ ]+)"

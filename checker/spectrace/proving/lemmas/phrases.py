@@ -10,10 +10,10 @@ import re
 from collections.abc import Iterator
 
 from spectrace.base.source import Span
-from spectrace.core.typed import ir, types
-from spectrace.core.typed.model import Model
-from spectrace.core.typed.traversal import parts, statements
 from spectrace.proving.lemmas.vocabulary import Pattern, type_text
+from spectrace.spec.typed import ir, types
+from spectrace.spec.typed.model import Model
+from spectrace.spec.typed.traversal import parts, statements
 
 MAX_PHRASES = 60
 MAX_SLOTS = 4

@@ -13,9 +13,9 @@ from typing import Any
 import z3
 
 from spectrace.engines.smt.unbounded.expr import Env
-from spectrace.engines.smt.unbounded.formula import Formula, unknown
 from spectrace.engines.smt.unbounded.induction import Unbounded
-from spectrace.engines.smt.unbounded.shapes import NeedsIntegers, NotEncodable
+from spectrace.engines.smt.unbounded.terms.formula import Formula, unknown
+from spectrace.engines.smt.unbounded.terms.shapes import NeedsIntegers, NotEncodable
 from spectrace.proving.lemmas.atoms import Atom, Expression
 
 

@@ -7,10 +7,6 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from enum import Enum, auto
 
-from spectrace.core.typed import ir, types
-from spectrace.core.typed.model import Model
-from spectrace.core.typed.traversal import free_names, statements
-from spectrace.core.typed.uses import walk_with_definitions
 from spectrace.proving.lemmas.phrases import find_operands, to_pattern
 from spectrace.proving.lemmas.vocabulary import (
     ANY_INT,
@@ -21,6 +17,10 @@ from spectrace.proving.lemmas.vocabulary import (
     fresh_name,
     type_text,
 )
+from spectrace.spec.typed import ir, types
+from spectrace.spec.typed.model import Model
+from spectrace.spec.typed.traversal import free_names, statements
+from spectrace.spec.typed.uses import walk_with_definitions
 
 MAX_SLOTS = 2
 ENUM_COUNT = re.compile(r"(.*len\(\{\w+ for [^{]* if [^ ]+) == (\w+)\}\)")

@@ -9,7 +9,7 @@ from pathlib import Path
 from spectrace.base import spec_files
 from spectrace.base.errors import UsageError
 from spectrace.base.source import Source, decode_text
-from spectrace.language.format import format_text
+from spectrace.spec.language.format import format_text
 
 COMMENT = "# Found by `spectrace prove --find-lemmas`."
 ENCODINGS = ("utf-8", "utf-16-le", "utf-16-be", "utf-32-le", "utf-32-be")

@@ -9,8 +9,6 @@ from dataclasses import replace
 import numpy as np
 
 from spectrace.base.deadline import TimeLimitExceeded, enforce_deadline, seconds_left
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.types import Sort, Type
 from spectrace.engines.smt.induction import Induction
 from spectrace.engines.smt.terms import TooLarge
 from spectrace.proving.lemmas import derived
@@ -26,6 +24,8 @@ from spectrace.proving.lemmas.queries import InstanceQueries, TooHard
 from spectrace.proving.lemmas.relations import AGGREGATE_COST, EQUATION_COST, find_relations
 from spectrace.proving.lemmas.vocabulary import Pattern, Vocabulary
 from spectrace.proving.lemmas.walks import Sample
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.types import Sort, Type
 
 MAX_STATES = 30_000  # sampled from each instance
 # The instances after the first only make a proof for any size likelier, so they get limited effort.

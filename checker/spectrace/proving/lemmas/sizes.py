@@ -8,17 +8,17 @@ from dataclasses import replace
 from itertools import combinations_with_replacement, islice
 
 from spectrace.base.errors import BindError
-from spectrace.core.instantiate.bind import bind
-from spectrace.core.typed import ir, types
-from spectrace.core.typed.capacities import LOWER_PREFIX, UPPER_PREFIX, Capacity
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.model import Model
-from spectrace.core.typed.subtyping import TypeMismatch
-from spectrace.core.typed.traversal import parts
 from spectrace.proving.lemmas.families import find_thresholds, list_declared
 from spectrace.proving.lemmas.quantities import list_literals
 from spectrace.proving.lemmas.vocabulary import ANY_INT, Vocabulary
 from spectrace.proving.sizes import Sizes, open_sizes
+from spectrace.spec.instantiate.bind import bind
+from spectrace.spec.typed import ir, types
+from spectrace.spec.typed.capacities import LOWER_PREFIX, UPPER_PREFIX, Capacity
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.model import Model
+from spectrace.spec.typed.subtyping import TypeMismatch
+from spectrace.spec.typed.traversal import parts
 
 LEAST_SIZE = 2  # of a sort or the bound of a range, in the main instance
 MOST_SIZE = 3

@@ -13,13 +13,13 @@ from dataclasses import dataclass, replace
 from itertools import chain, count, product
 from string import ascii_letters
 
-from spectrace.core.typed import ir, types
-from spectrace.core.typed.capacities import OpenSize
-from spectrace.core.typed.model import Model
-from spectrace.core.typed.traversal import expressions_of, free_names, statements
-from spectrace.core.typed.tree import Tree
-from spectrace.core.typed.uses import walk_with_definitions
-from spectrace.language.syntax import RESERVED
+from spectrace.spec.language.syntax import RESERVED
+from spectrace.spec.typed import ir, types
+from spectrace.spec.typed.capacities import OpenSize
+from spectrace.spec.typed.model import Model
+from spectrace.spec.typed.traversal import expressions_of, free_names, statements
+from spectrace.spec.typed.tree import Tree
+from spectrace.spec.typed.uses import walk_with_definitions
 
 ANY_INT = "int"  # the type of a slot for positions and for numbers without bounds
 MAX_ATOMS = 400

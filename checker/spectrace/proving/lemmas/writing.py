@@ -5,12 +5,12 @@ from __future__ import annotations
 import re
 from collections.abc import Sequence
 
-from spectrace.core.typed.model import Model
 from spectrace.proving.lemmas.atoms import Atom, Expression, Literal, Quantified
 from spectrace.proving.lemmas.clauses import Clause
 from spectrace.proving.lemmas.integers import find_domains
 from spectrace.proving.lemmas.phrases import NAME
 from spectrace.proving.lemmas.vocabulary import ANY_INT, Pattern, declared_names, fresh_name
+from spectrace.spec.typed.model import Model
 
 OPPOSITES = {"==": "!=", "!=": "==", "<": ">=", ">=": "<", ">": "<=", "<=": ">"}
 OPPOSITES |= {"in": "not in", "not in": "in"}

@@ -12,7 +12,6 @@ from typing import Any
 
 import msgspec
 
-from spectrace.core.typed.instance import Instance
 from spectrace.engines.results import Trace
 from spectrace.report.display import REMOVED, STUTTERING, Display, StateChange, natural_sort_key
 from spectrace.report.named_values import strip_names
@@ -26,6 +25,7 @@ from spectrace.report.trace.events import (
 )
 from spectrace.report.trace.frames import Frame, read_frames
 from spectrace.report.trace.states import loop_of
+from spectrace.spec.typed.instance import Instance
 
 MAX_IDLE_LANES = 8  # with more actors than this, only those that take part get a lane
 

@@ -7,13 +7,13 @@ from collections.abc import Iterator
 from rich.text import Text
 
 from spectrace.base.source import Source, Span, line_name
-from spectrace.core.typed.instance import Instance
 from spectrace.report.display import Display
-from spectrace.report.explain import Reason, format_pairs
-from spectrace.report.refinement import RefinementMismatch
-from spectrace.report.stuck import BlockedAction, FaultReport
+from spectrace.report.explanations.explain import Reason, format_pairs
+from spectrace.report.explanations.refinement import RefinementMismatch
+from spectrace.report.explanations.stuck import BlockedAction, FaultReport
 from spectrace.report.text.styles import BAD, BOLD, DIM, GOOD, Lines
 from spectrace.report.text.traces import INDENT, format_changes, format_state
+from spectrace.spec.typed.instance import Instance
 
 
 def format_source_span(source: Source, span: Span) -> Lines:

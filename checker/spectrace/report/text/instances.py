@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from rich.text import Text
 
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.ir import Const
-from spectrace.core.typed.model import FaultDecl, InstanceDecl
 from spectrace.report.display import Display
-from spectrace.report.explain import snippet
+from spectrace.report.explanations.explain import snippet
 from spectrace.report.text.styles import BOLD
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.ir import Const
+from spectrace.spec.typed.model import FaultDecl, InstanceDecl
 
 
 def format_title(instance: Instance) -> Text:

@@ -7,11 +7,11 @@ from typing import TYPE_CHECKING
 
 from rich.text import Text
 
-from spectrace.core.typed.instance import Instance
 from spectrace.engines.results import State, Step, Trace
 from spectrace.report.display import LOOP_HEADING, REMOVED, STUTTERING, Display, StateChange
 from spectrace.report.named_values import strip_names
 from spectrace.report.text.styles import BOLD, DIM, NEW_VALUE, WATCHED, Lines
+from spectrace.spec.typed.instance import Instance
 
 if TYPE_CHECKING:
     from spectrace.report.trace import Frame

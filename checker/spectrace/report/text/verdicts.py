@@ -10,12 +10,13 @@ from collections.abc import Iterable, Iterator
 
 from rich.text import Text
 
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.model import Expect
-from spectrace.core.typed.view import ignored_variables
 from spectrace.engines.results import Result, Verdict
 from spectrace.report.display import Display
-from spectrace.report.liveness import describe_lasso, skipped_lines, temporal_property_names
+from spectrace.report.explanations.liveness import (
+    describe_lasso,
+    skipped_lines,
+    temporal_property_names,
+)
 from spectrace.report.needed_sizes import describe_needed_sizes
 from spectrace.report.text.instances import (
     format_conditions,
@@ -25,6 +26,9 @@ from spectrace.report.text.instances import (
 from spectrace.report.text.styles import BAD, COLOURS, COLUMNS, DOUBT, Lines
 from spectrace.report.text.swarm import describe_origin, name_counterexample
 from spectrace.report.units import format_bytes, format_count, format_large_number, format_seconds
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.model import Expect
+from spectrace.spec.typed.view import ignored_variables
 
 SAMPLED_FROM = 1 << 22  # with more states, the engine measures sizes on a sample of them
 DEADLOCK = "no action is enabled"

@@ -8,12 +8,12 @@ from __future__ import annotations
 
 from itertools import islice
 
-from spectrace.core.typed.ir import base_name
-from spectrace.core.typed.model import Model
-from spectrace.core.typed.types import Enum, Int, MapOf, Sort, Type, values
-from spectrace.core.typed.values import Value
 from spectrace.engines.results import Step
 from spectrace.report.display import MAX_PROCESSES, Display
+from spectrace.spec.typed.ir import base_name
+from spectrace.spec.typed.model import Model
+from spectrace.spec.typed.types import Enum, Int, MapOf, Sort, Type, values
+from spectrace.spec.typed.values import Value
 
 # Nothing but its name tells a type of data from a type of actors.
 DATA_TYPE_NAMES = frozenset(

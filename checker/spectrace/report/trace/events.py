@@ -5,12 +5,12 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from spectrace.base.fast_dataclass import dataclass
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.ir import base_name
-from spectrace.core.typed.values import Rec
 from spectrace.engines.results import State, Step, Trace
 from spectrace.report.display import Display
 from spectrace.report.trace.actors import Actors
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.ir import base_name
+from spectrace.spec.typed.values import Rec
 
 NETWORK_FAULTS = ("loss", "duplication")  # the kinds of steps that the network takes
 

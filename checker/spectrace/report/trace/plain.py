@@ -5,12 +5,12 @@ from __future__ import annotations
 from collections.abc import Container
 from typing import Any
 
-from spectrace.core.semantics.bounds import describes_cut
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.values import REST, Bag, Id, Map, Rec, Sparse, Value
 from spectrace.engines.results import State, Step, Trace
 from spectrace.report.display import Display
 from spectrace.report.named_values import strip_names
+from spectrace.spec.semantics.bounds import describes_cut
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.values import REST, Bag, Id, Map, Rec, Sparse, Value
 
 ENVELOPE_FIELDS = ("id", "to", "from", "message")  # in a record, beside a message's own fields
 

@@ -6,12 +6,12 @@ from typing import Any
 
 from spectrace.base.arguments import suggest_name
 from spectrace.base.errors import UsageError
-from spectrace.core.semantics.bounds import BEYOND, describes_cut
-from spectrace.core.semantics.interpreter import evaluate
-from spectrace.core.typed.instance import Instance, Var
-from spectrace.core.typed.types import Set, Sort
 from spectrace.engines.results import State
 from spectrace.report.trace.values import ItfCodec
+from spectrace.spec.semantics.bounds import BEYOND, describes_cut
+from spectrace.spec.semantics.interpreter import evaluate
+from spectrace.spec.typed.instance import Instance, Var
+from spectrace.spec.typed.types import Set, Sort
 
 HINT = "select another instance with --instance"
 TOOL_PREFIXES = ("mbt::", "q::", "__")  # prefixes of variables that Quint and Apalache add
@@ -132,8 +132,8 @@ def _exported_names(instance: Instance, names: list[str]) -> dict[str, str]:
 
     Variables that only the export has are mapped to "".
     """
-    from spectrace.report.tla.names import Naming, identifier
-    from spectrace.report.tla.words import OWN_VARS
+    from spectrace.report.export.names import Naming, identifier
+    from spectrace.report.export.words import OWN_VARS
 
     variable_of = {exported: variable for variable, exported in Naming(instance).vars.items()}
     if not variable_of.keys() <= set(names):

@@ -14,12 +14,12 @@ from typing import Any
 import msgspec
 
 from spectrace.base.errors import UsageError
-from spectrace.core.typed import types
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.values import Bag, Id, Map, Rec, Sparse, Value
 from spectrace.report.display import Display
 from spectrace.report.trace.tla import parse_tla_value
 from spectrace.report.units import format_count
+from spectrace.spec.typed import types
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.values import Bag, Id, Map, Rec, Sparse, Value
 
 UNIT = "U_OF_UNIT"  # Apalache's empty value: its records and tuples have at least one field
 ITF_NONE = {"tag": "None", "value": UNIT}
@@ -166,7 +166,7 @@ class ItfCodec:
     def _decode_identity(self, t: types.Sort, name: str) -> Id:
         """Accepts the names of the spec and of its TLA+ export, also with Apalache's suffix."""
         if t.name not in self.identities:
-            from spectrace.report.tla.names import Naming
+            from spectrace.report.export.names import Naming
 
             members = [Id(t.name, i) for i in range(t.size or 0)]
             exported_names = Naming(self.instance).identities

@@ -8,9 +8,14 @@ from typing import Any
 
 import msgspec
 
-from spectrace.core.semantics.bounds import describes_cut
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.types import (
+from spectrace.engines.results import Trace
+from spectrace.report.named_values import strip_names
+from spectrace.report.trace.actors import Actors
+from spectrace.report.trace.events import trace_events
+from spectrace.report.trace.values import ELSE, KEYS, ItfCodec
+from spectrace.spec.semantics.bounds import describes_cut
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.types import (
     BagOf,
     Bool,
     Int,
@@ -24,11 +29,6 @@ from spectrace.core.typed.types import (
     Union,
     is_sparse,
 )
-from spectrace.engines.results import Trace
-from spectrace.report.named_values import strip_names
-from spectrace.report.trace.actors import Actors
-from spectrace.report.trace.events import trace_events
-from spectrace.report.trace.values import ELSE, KEYS, ItfCodec
 
 
 def type_text(t: Type) -> str:

@@ -9,14 +9,14 @@ from typing import TYPE_CHECKING
 from spectrace.base import arguments
 from spectrace.base.errors import UsageError
 from spectrace.base.spec_files import load_bytes
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.model import Model
 from spectrace.engines.results import Trace
-from spectrace.language.settings import Size
-from spectrace.loading.instances import locating_errors
+from spectrace.models.loading.instances import locating_errors
 from spectrace.models.opening import open_machine
 from spectrace.models.spec import SpecMachine
 from spectrace.report.trace import read_itf
+from spectrace.spec.language.settings import Size
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.model import Model
 from spectrace.tools.explorer.session import Explorer
 
 if TYPE_CHECKING:

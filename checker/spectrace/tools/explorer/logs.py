@@ -15,15 +15,15 @@ from spectrace.conformance.records.replay import Replay
 from spectrace.conformance.records.versions import sizes_from_json
 from spectrace.conformance.validation.instance import without_capacity
 from spectrace.conformance.validation.validate import Validation, find_binding
-from spectrace.core.instantiate.bind import bind
-from spectrace.core.semantics.initial import initial_states
-from spectrace.core.typed import types
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.model import Model
-from spectrace.core.typed.subtyping import TypeMismatch
-from spectrace.core.typed.values import Bag, Map, Rec, Value
 from spectrace.engines.results import State
 from spectrace.models.spec import SpecMachine
+from spectrace.spec.instantiate.bind import bind
+from spectrace.spec.semantics.initial import initial_states
+from spectrace.spec.typed import types
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.model import Model
+from spectrace.spec.typed.subtyping import TypeMismatch
+from spectrace.spec.typed.values import Bag, Map, Rec, Value
 from spectrace.tools.explorer.session import Explorer
 
 MAX_PARAMETER = 64  # a larger parameter value is taken to mean "no limit"

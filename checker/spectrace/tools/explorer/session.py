@@ -23,13 +23,13 @@ from spectrace.base.deadline import (
 )
 from spectrace.base.errors import Error, SpecErrors, UsageError
 from spectrace.base.thread_stack import deepen_methods
-from spectrace.core.typed.instance import Instance
 from spectrace.engines.results import Limits, State, Step, Trace
 from spectrace.models.machine import ModelError, Property, ShownTrace, StateMachine, Successor
 from spectrace.models.spec import SpecMachine
 from spectrace.report.display import StateChange
-from spectrace.report.stuck import BlockedAction
+from spectrace.report.explanations.stuck import BlockedAction
 from spectrace.report.text import format_count, format_reason
+from spectrace.spec.typed.instance import Instance
 
 if TYPE_CHECKING:
     from spectrace.report.diagrams.diagram import Diagram

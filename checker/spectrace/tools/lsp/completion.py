@@ -13,21 +13,21 @@ from dataclasses import dataclass, replace
 from spectrace.base import spec_files
 from spectrace.base.errors import SpecErrors
 from spectrace.base.source import LINES_PER_MODULE, Source
-from spectrace.core.typed import ir
-from spectrace.core.typed.operators import CALLS
-from spectrace.core.typed.types import Record, Set, Type, Unknown
-from spectrace.language import syntax as s
-from spectrace.language.infer import Infer
-from spectrace.language.instances import COUNTS, FAULTS, VERDICTS
-from spectrace.language.names import Names, Process, Report
-from spectrace.language.parse import parse_expression
-from spectrace.language.raw_lines import code
-from spectrace.language.resolve import BUILT_IN, NETWORKS
-from spectrace.language.rules.comprehensions import BOUND_NAME
-from spectrace.language.scope import LocalName, Scope, element
-from spectrace.language.typenames import TypeReader
-from spectrace.language.uses import NOWHERE, Uses
-from spectrace.language.wording import KIND, describe
+from spectrace.spec.language import syntax as s
+from spectrace.spec.language.infer import Infer
+from spectrace.spec.language.instances import COUNTS, FAULTS, VERDICTS
+from spectrace.spec.language.names import Names, Process, Report
+from spectrace.spec.language.parsing.parse import parse_expression
+from spectrace.spec.language.parsing.raw_lines import code
+from spectrace.spec.language.resolve import BUILT_IN, NETWORKS
+from spectrace.spec.language.rules.comprehensions import BOUND_NAME
+from spectrace.spec.language.scope import LocalName, Scope, element
+from spectrace.spec.language.typenames import TypeReader
+from spectrace.spec.language.uses import NOWHERE, Uses
+from spectrace.spec.language.wording import KIND, describe
+from spectrace.spec.typed import ir
+from spectrace.spec.typed.operators import CALLS
+from spectrace.spec.typed.types import Record, Set, Type, Unknown
 from spectrace.tools.lsp.document import Document, indent_of
 from spectrace.tools.lsp.positions import Place
 from spectrace.tools.lsp.words import word

@@ -10,8 +10,8 @@ from lsprotocol import types as lsp
 
 from spectrace.base.errors import Diagnostic, SpecErrors
 from spectrace.base.source import Source, Span
-from spectrace.language.fixes import suggest_fixes
-from spectrace.language.format import format_text
+from spectrace.spec.language.fixes import suggest_fixes
+from spectrace.spec.language.format import format_text
 from spectrace.tools.lsp.completion import Item, Signature
 from spectrace.tools.lsp.document import Declared, Document
 from spectrace.tools.lsp.positions import Place

@@ -10,13 +10,13 @@ from functools import cached_property
 
 from spectrace.base.errors import Diagnostic, SpecErrors
 from spectrace.base.source import Source, Span
-from spectrace.core.typed.model import Model
-from spectrace.language import syntax as s
-from spectrace.language.imports import Read, read_file
-from spectrace.language.load import Reading, load_file, read_text
-from spectrace.language.parts import parse_parts
-from spectrace.language.refinement import Load
-from spectrace.language.uses import ExternalDecl
+from spectrace.spec.language import syntax as s
+from spectrace.spec.language.composition.imports import Read, read_file
+from spectrace.spec.language.load import Reading, load_file, read_text
+from spectrace.spec.language.parsing.parts import parse_parts
+from spectrace.spec.language.refinement import Load
+from spectrace.spec.language.uses import ExternalDecl
+from spectrace.spec.typed.model import Model
 from spectrace.tools.lsp.positions import Place, PositionConverter
 
 

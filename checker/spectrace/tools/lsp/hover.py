@@ -6,11 +6,11 @@ import re
 from textwrap import dedent
 
 from spectrace.base.source import Span
-from spectrace.core.typed.operators import TABLE, OperatorRow
-from spectrace.core.typed.types import Type
-from spectrace.language import syntax as s
-from spectrace.language.infer import COMPARE, resolve_overload
-from spectrace.language.wording import describe
+from spectrace.spec.language import syntax as s
+from spectrace.spec.language.infer import COMPARE, resolve_overload
+from spectrace.spec.language.wording import describe
+from spectrace.spec.typed.operators import TABLE, OperatorRow
+from spectrace.spec.typed.types import Type
 from spectrace.tools.lsp.document import Document, nodes
 from spectrace.tools.lsp.positions import Place
 from spectrace.tools.lsp.specs import Specs

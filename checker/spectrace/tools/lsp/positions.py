@@ -1,8 +1,8 @@
 """Converts between editor positions and parser positions.
 
 An editor counts lines from 0, and characters in code units: in UTF-16, the default, an emoji is
-two. The parser reads a text in which pasted characters are replaced (language/pasted.py) and tabs
-are expanded.
+two. The parser reads a text in which pasted characters are replaced
+(spec/language/parsing/pasted.py) and tabs are expanded.
 """
 
 from __future__ import annotations
@@ -13,7 +13,7 @@ from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
 from spectrace.base.source import Span
-from spectrace.language.pasted import LINE_ENDS, PASTED, replacement
+from spectrace.spec.language.parsing.pasted import LINE_ENDS, PASTED, replacement
 
 EDITOR_LINE_ENDS = re.compile(r"\r\n?|\n")  # the ends of lines for an editor
 TAB_WIDTH = 4

@@ -13,7 +13,7 @@ from pathlib import Path
 from spectrace.base import spec_files
 from spectrace.base.errors import Diagnostic, UsageError
 from spectrace.base.source import Span
-from spectrace.language.syntax import RESERVED
+from spectrace.spec.language.syntax import RESERVED
 from spectrace.tools.lsp.document import Document
 from spectrace.tools.lsp.specs import Specs, implicit_mappings
 

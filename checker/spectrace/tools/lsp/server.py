@@ -20,7 +20,7 @@ from pygls.uris import from_fs_path, to_fs_path
 
 from spectrace.base.errors import UsageError
 from spectrace.base.source import Span
-from spectrace.language import syntax as s
+from spectrace.spec.language import syntax as s
 from spectrace.tools.lsp import completion, hover, renaming
 from spectrace.tools.lsp.conversions import (
     find_format_edits,

@@ -14,10 +14,10 @@ from pathlib import Path
 from spectrace.base import spec_files
 from spectrace.base.errors import SpecErrors, UsageError
 from spectrace.base.source import Source, Span
-from spectrace.core.typed.model import Model
-from spectrace.language import syntax as s
-from spectrace.language.load import read_text
-from spectrace.language.uses import ExternalDecl
+from spectrace.spec.language import syntax as s
+from spectrace.spec.language.load import read_text
+from spectrace.spec.language.uses import ExternalDecl
+from spectrace.spec.typed.model import Model
 from spectrace.tools.lsp.document import Document
 
 REFINES = re.compile(r'^ *(?:refines|import)\s+(?:"([^"\n]+)"|(\w+))', re.M)

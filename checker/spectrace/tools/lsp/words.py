@@ -6,7 +6,7 @@ import re
 from functools import cache
 
 from spectrace.base import spec_files
-from spectrace.core.typed.operators import TABLE
+from spectrace.spec.typed.operators import TABLE
 
 LINK = re.compile(r"\[([^\]]+)\]\([^)]+\)")
 CELL_BORDER = re.compile(r"(?<!\\)\|")

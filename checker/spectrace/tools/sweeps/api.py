@@ -11,7 +11,7 @@ from dataclasses import replace
 from pathlib import Path
 
 from spectrace.base import arguments
-from spectrace.loading.released import RELEASES
+from spectrace.models.loading.released import RELEASES
 from spectrace.tools.sweeps.kind import Row, SweepRun, format_value
 from spectrace.tools.sweeps.plan import SweepPlan, hash_spec, key_of, kind_of, read_plan
 from spectrace.tools.sweeps.result import Sweep, rows_of

@@ -8,8 +8,8 @@ from typing import Any
 
 from spectrace.base.arguments import suggest_name
 from spectrace.base.errors import UsageError
-from spectrace.core.typed.model import Model
-from spectrace.language.settings import parse_duration, parse_memory
+from spectrace.spec.language.settings import parse_duration, parse_memory
+from spectrace.spec.typed.model import Model
 
 FAILED = ("error", "crashed")  # verdicts of runs that have no result
 Row = dict[str, Any]

@@ -11,12 +11,12 @@ from spectrace.base.arguments import MAX_THREADS, suggest_name
 from spectrace.base.errors import UsageError
 from spectrace.base.spec_files import is_tla
 from spectrace.checking.api import check
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.model import Model
 from spectrace.engines.results import Result
-from spectrace.loading.instances import with_faults
+from spectrace.models.loading.instances import with_faults
 from spectrace.report.search import SearchReport
 from spectrace.report.trace import JsonEncoder
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.model import Model
 from spectrace.tools.sweeps.costs import measure_costs, measure_walk_costs
 from spectrace.tools.sweeps.kind import (
     Figure,

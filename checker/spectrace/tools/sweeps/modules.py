@@ -7,8 +7,8 @@ from typing import Any
 from spectrace.base.arguments import suggest_name
 from spectrace.base.errors import UsageError
 from spectrace.base.spec_files import find, find_configs
-from spectrace.core.typed.model import Model
-from spectrace.loading.tla_options import find_tla_options
+from spectrace.models.loading.tla_options import find_tla_options
+from spectrace.spec.typed.model import Model
 from spectrace.tools.sweeps.kind import quote_value
 
 
@@ -18,7 +18,7 @@ class SweptModule:
     sorts = messages = ()
 
     def __init__(self, spec: str) -> None:
-        from spectrace.loading.tla import OpenModel  # slow to import
+        from spectrace.models.loading.tla import OpenModel  # slow to import
 
         self.path = find(spec)
         configs = find_configs(self.path) or [self.path.with_suffix(".cfg")]

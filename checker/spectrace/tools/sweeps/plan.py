@@ -19,10 +19,10 @@ from spectrace.base.arguments import suggest_name
 from spectrace.base.errors import Error, UsageError
 from spectrace.base.spec_files import is_tla, run_file
 from spectrace.conformance.events.toml_file import TomlFile, read_toml
-from spectrace.core.typed.model import Model
-from spectrace.language.settings import validate_instance_name, validate_sizes
-from spectrace.loading.api import load
-from spectrace.loading.released import find_released_text
+from spectrace.models.loading.api import load
+from spectrace.models.loading.released import find_released_text
+from spectrace.spec.language.settings import validate_instance_name, validate_sizes
+from spectrace.spec.typed.model import Model
 from spectrace.tools.sweeps.file_errors import ErrorCollector, KeyPath
 from spectrace.tools.sweeps.kind import (
     LEADING_COLUMNS,

@@ -24,9 +24,9 @@ from spectrace.base.errors import AssumptionFails
 from spectrace.base.source import Source
 from spectrace.base.spec_files import is_tla
 from spectrace.base.thread_stack import with_deep_stack
-from spectrace.core.typed.model import Model
-from spectrace.language.model_cache import model_of
 from spectrace.report.failures import failure_from
+from spectrace.spec.language.model_cache import model_of
+from spectrace.spec.typed.model import Model
 from spectrace.tools.sweeps.kind import Row, SweepRun
 from spectrace.tools.sweeps.plan import kind_of
 

@@ -44,9 +44,9 @@ from collections.abc import Callable
 from typing import Any, NamedTuple
 
 from spectrace.conformance.records.versions import FORMAT, sizes_to_json
-from spectrace.core.typed.ir import base_name
-from spectrace.core.typed.types import MapOf
 from spectrace.report.trace import JsonEncoder
+from spectrace.spec.typed.ir import base_name
+from spectrace.spec.typed.types import MapOf
 from spectrace_impl.runtime.core import Ready
 from spectrace_impl.runtime.plan import ClusterPlan, Envelope
 from spectrace_impl.runtime.records.encode import COMMA, Encoders, to_json

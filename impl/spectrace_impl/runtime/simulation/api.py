@@ -13,14 +13,14 @@ import msgspec
 from spectrace.base import arguments
 from spectrace.base.errors import BindError, UsageError
 from spectrace.base.files import open_replacement
-from spectrace.core.typed.model import Model
-from spectrace.language.settings import (
+from spectrace.models.loading.api import model_of
+from spectrace.models.loading.instances import locating_errors
+from spectrace.spec.language.settings import (
     Size,
     validate_instance_name,
     validate_sizes,
 )
-from spectrace.loading.api import model_of
-from spectrace.loading.instances import locating_errors
+from spectrace.spec.typed.model import Model
 
 if TYPE_CHECKING:
     from spectrace_impl.runtime.plan import ClusterPlan

@@ -15,8 +15,8 @@ from typing import Any
 
 from spectrace.base.arguments import suggest_name
 from spectrace.base.errors import UsageError
-from spectrace.core.typed.ir import Require
 from spectrace.engines.python.node import CompiledProcesses, LocalStep
+from spectrace.spec.typed.ir import Require
 from spectrace_impl.runtime.core import Core, Ready, SpecFault
 from spectrace_impl.runtime.plan import Envelope
 from spectrace_impl.runtime.simulation.clients import LEASE_TIME, SimulatedClient

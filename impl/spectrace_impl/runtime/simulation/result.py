@@ -9,8 +9,8 @@ from rich.text import Text
 
 from spectrace.base.command_result import CommandResult, to_lines
 from spectrace.engines.results import Trace
-from spectrace.report import liveness
 from spectrace.report import text as report
+from spectrace.report.explanations import liveness
 from spectrace.report.names import TraceNamer
 from spectrace.report.trace import JsonEncoder
 from spectrace_impl.runtime.plan import ClusterPlan

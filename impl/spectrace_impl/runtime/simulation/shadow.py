@@ -9,10 +9,10 @@ from __future__ import annotations
 from collections import deque
 
 from spectrace.conformance.monitor.follower import Follower, NotEnabled, PropertyFinding
-from spectrace.core.semantics.interpreter import EvaluationError, State
-from spectrace.core.typed.values import Rec, Value
 from spectrace.engines.results import Step, Trace
 from spectrace.report.display import Display
+from spectrace.spec.semantics.interpreter import EvaluationError, State
+from spectrace.spec.typed.values import Rec, Value
 from spectrace_impl.runtime.core import Ready
 from spectrace_impl.runtime.plan import ClusterPlan
 

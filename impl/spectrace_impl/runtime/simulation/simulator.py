@@ -17,7 +17,7 @@ from collections.abc import Callable
 from dataclasses import dataclass, field
 from typing import Any
 
-from spectrace.core.semantics.interpreter import EvaluationError
+from spectrace.spec.semantics.interpreter import EvaluationError
 from spectrace_impl.runtime.core import Core, Ready, SpecFault
 from spectrace_impl.runtime.plan import Address, ClusterPlan, Envelope
 from spectrace_impl.runtime.protocol import Snapshot

@@ -26,8 +26,8 @@ import msgspec
 
 from spectrace.base.fast_dataclass import dataclass
 from spectrace.conformance.records.clients import began
-from spectrace.core.typed.values import Id, Value
 from spectrace.engines.python.node import CompiledProcess
+from spectrace.spec.typed.values import Id, Value
 from spectrace_impl.runtime.core import Core, Ready
 from spectrace_impl.runtime.protocol import COMMAND_BYTES, SESSIONS, Service
 from spectrace_impl.runtime.wire import DECODER, ENCODER

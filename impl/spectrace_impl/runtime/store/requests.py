@@ -7,7 +7,7 @@ from collections.abc import Callable
 from typing import Any
 
 from spectrace.base.errors import UsageError
-from spectrace.language.settings import parse_duration
+from spectrace.spec.language.settings import parse_duration
 from spectrace_impl.runtime.store.client import Session
 from spectrace_impl.runtime.store.locks import acquire, fencing_condition, release, renew_token
 

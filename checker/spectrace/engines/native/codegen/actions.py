@@ -10,20 +10,13 @@ from collections.abc import Callable, Iterable
 from functools import cached_property
 
 from spectrace.base.fast_dataclass import dataclass
-from spectrace.core.lower.layout import layout
-from spectrace.core.lower.program import StepCheck
-from spectrace.core.typed import ir, types
-from spectrace.core.typed.operators.table import apply
-from spectrace.core.typed.traversal import assigned_variables, reads, statements
 from spectrace.engines.native.codegen import repeats
-from spectrace.engines.native.codegen.compounds import get_part
 from spectrace.engines.native.codegen.costs import (
     ACTION_BUDGET,
     STEP_BUDGET,
     estimate_step_property_cost,
 )
 from spectrace.engines.native.codegen.differences import StateDiff
-from spectrace.engines.native.codegen.emit import UNROLLED_WORDS, Bit, Num, signed
 from spectrace.engines.native.codegen.events import (
     STEP_COUNT,
     SiteNumbers,
@@ -32,14 +25,21 @@ from spectrace.engines.native.codegen.events import (
 )
 from spectrace.engines.native.codegen.expressions import Env, ExpressionEmitter
 from spectrace.engines.native.codegen.filters import get_filter_function, is_filter
+from spectrace.engines.native.codegen.llvm.emit import UNROLLED_WORDS, Bit, Num, signed
 from spectrace.engines.native.codegen.memos import memoise_guard
-from spectrace.engines.native.codegen.operands import Val, element_type, locate_variable
-from spectrace.engines.native.codegen.packed import as_word, load_if_small, snapshot, store
-from spectrace.engines.native.codegen.ranks import get_entry
 from spectrace.engines.native.codegen.unaffected import is_unaffected
-from spectrace.engines.native.codegen.updates import insert_element, remove_element
+from spectrace.engines.native.codegen.values.compounds import get_part
+from spectrace.engines.native.codegen.values.operands import Val, element_type, locate_variable
+from spectrace.engines.native.codegen.values.packed import as_word, load_if_small, snapshot, store
+from spectrace.engines.native.codegen.values.ranks import get_entry
+from spectrace.engines.native.codegen.values.updates import insert_element, remove_element
 from spectrace.engines.native.kernels.event_fields import CUT
 from spectrace.engines.native.kernels.fields import NARROW_WORDS
+from spectrace.spec.lower.layout import layout
+from spectrace.spec.lower.program import StepCheck
+from spectrace.spec.typed import ir, types
+from spectrace.spec.typed.operators.table import apply
+from spectrace.spec.typed.traversal import assigned_variables, reads, statements
 
 Block = tuple[ir.Stmt, ...]
 Continuation = Callable[[Env], None]  # emits the code that follows a block

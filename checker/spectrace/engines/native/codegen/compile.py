@@ -11,43 +11,43 @@ from contextlib import contextmanager
 from itertools import pairwise
 
 from spectrace.base.fast_dataclass import dataclass
-from spectrace.core.lower.packing import StateLayout, state_layout
-from spectrace.core.lower.program import ErrorSite, Program
-from spectrace.core.typed import ir
-from spectrace.core.typed.traversal import statements
 from spectrace.engines.native.codegen.actions import ActionEmitter, ActionOptions, Block
+from spectrace.engines.native.codegen.canonical.signatures import emit_refine
+from spectrace.engines.native.codegen.canonical.symmetry import (
+    Identities,
+    emit_key,
+    emit_permute,
+    has_exact_keys,
+)
 from spectrace.engines.native.codegen.costs import (
     PREDICATE_BUDGET,
     STEP_BUDGET,
     CostModel,
     estimate_step_property_cost,
 )
-from spectrace.engines.native.codegen.emit import FunctionBuilder, Num, format_num
 from spectrace.engines.native.codegen.events import STEP_COUNT, emit_step_checks, merge_into_result
 from spectrace.engines.native.codegen.expressions import ExpressionEmitter
 from spectrace.engines.native.codegen.filters import find_redundant_filters
+from spectrace.engines.native.codegen.llvm.emit import FunctionBuilder, Num, format_num
+from spectrace.engines.native.codegen.llvm.module import Emitter, ModuleBuilder
+from spectrace.engines.native.codegen.llvm.shortcuts import ALL, Shortcuts
 from spectrace.engines.native.codegen.memos import (
     emit_screen,
     emit_suspects,
     group_by_footprint,
     is_worth_screening,
 )
-from spectrace.engines.native.codegen.module import Emitter, ModuleBuilder
 from spectrace.engines.native.codegen.predicates import emit_check, emit_touched
 from spectrace.engines.native.codegen.property_bits import merge_properties
-from spectrace.engines.native.codegen.shortcuts import ALL, Shortcuts
-from spectrace.engines.native.codegen.signatures import emit_refine
-from spectrace.engines.native.codegen.symmetry import (
-    Identities,
-    emit_key,
-    emit_permute,
-    has_exact_keys,
-)
 from spectrace.engines.native.codegen.unaffected import find_affected
 from spectrace.engines.native.jit.compiled import REPLACEABLE_FUNCTIONS, MachineCode, Recipe
 from spectrace.engines.native.jit.machine import Effort, has_fast_bmi2
 from spectrace.engines.native.jit.objects import build_module, hash_module
 from spectrace.engines.native.kernels.event_fields import CUT, EVENT_WORDS, NO_DEADLOCK
+from spectrace.spec.lower.packing import StateLayout, state_layout
+from spectrace.spec.lower.program import ErrorSite, Program
+from spectrace.spec.typed import ir
+from spectrace.spec.typed.traversal import statements
 
 READ_ONLY = "ptr noalias nocapture readonly"
 SRC = (READ_ONLY, "src")

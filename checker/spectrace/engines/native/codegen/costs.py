@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from spectrace.core.lower.layout import MASK_BITS, is_mask, layout
-from spectrace.core.lower.program import StepCheck
-from spectrace.core.typed import ir, types
-from spectrace.engines.native.codegen.operands import element_type
+from spectrace.engines.native.codegen.values.operands import element_type
+from spectrace.spec.lower.layout import MASK_BITS, is_mask, layout
+from spectrace.spec.lower.program import StepCheck
+from spectrace.spec.typed import ir, types
 
 # The most nodes after unrolling, for each:
 EXPR_BUDGET = 300  # quantifier in an action, whose code is repeated for each path of the action

@@ -11,8 +11,10 @@ from collections.abc import Iterator
 from math import comb
 
 from spectrace.base.fast_dataclass import replace
-from spectrace.core.typed import ir, types
-from spectrace.core.typed.operators.table import (
+from spectrace.engines.native.codegen.domains import is_set_filter
+from spectrace.engines.native.codegen.values.operands import element_type
+from spectrace.spec.typed import ir, types
+from spectrace.spec.typed.operators.table import (
     FALSE,
     TRUE,
     apply,
@@ -21,9 +23,7 @@ from spectrace.core.typed.operators.table import (
     fresh_name,
     number,
 )
-from spectrace.core.typed.traversal import binds, free_names, rewrite, subst
-from spectrace.engines.native.codegen.domains import is_set_filter
-from spectrace.engines.native.codegen.operands import element_type
+from spectrace.spec.typed.traversal import binds, free_names, rewrite, subst
 
 MIN_SUBSETS = 33  # fewer are tried faster, all at once (lanes.py)
 MAX_ELEMENTS = 1 << 10

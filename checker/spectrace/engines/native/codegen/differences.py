@@ -5,7 +5,7 @@ from __future__ import annotations
 from functools import partial
 from itertools import groupby
 
-from spectrace.engines.native.codegen.emit import UNROLLED_WORDS, FunctionBuilder, Num, signed
+from spectrace.engines.native.codegen.llvm.emit import UNROLLED_WORDS, FunctionBuilder, Num, signed
 
 
 class StateDiff:

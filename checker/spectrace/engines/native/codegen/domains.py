@@ -7,12 +7,12 @@ from __future__ import annotations
 
 from typing import TypeGuard
 
-from spectrace.core.lower.layout import WORD
-from spectrace.core.typed import ir, types
-from spectrace.core.typed.operators.table import apply
-from spectrace.core.typed.subtyping import max_elements
-from spectrace.core.typed.traversal import free_names
-from spectrace.engines.native.codegen.operands import element_type
+from spectrace.engines.native.codegen.values.operands import element_type
+from spectrace.spec.lower.layout import WORD
+from spectrace.spec.typed import ir, types
+from spectrace.spec.typed.operators.table import apply
+from spectrace.spec.typed.subtyping import max_elements
+from spectrace.spec.typed.traversal import free_names
 
 MAX_BUILT_SET = 1 << 12  # a filtered set is built only up to this many possible elements
 

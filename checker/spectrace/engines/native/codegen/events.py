@@ -8,11 +8,11 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from spectrace.core.lower.program import ErrorSite, StepCheck
-from spectrace.core.typed import ir
-from spectrace.engines.native.codegen.emit import FunctionBuilder
 from spectrace.engines.native.codegen.expressions import Env, ExpressionEmitter
+from spectrace.engines.native.codegen.llvm.emit import FunctionBuilder
 from spectrace.engines.native.kernels.event_fields import CUT, ERROR_SITE, NO_DEADLOCK, VIOLATED
+from spectrace.spec.lower.program import ErrorSite, StepCheck
+from spectrace.spec.typed import ir
 
 # In `%event`, the word NO_DEADLOCK counts the steps instead, including dropped self-loops.
 STEP_COUNT = NO_DEADLOCK

@@ -9,15 +9,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 
-from spectrace.core.lower.layout import WORD, TooWide, is_mask, is_number, is_rankable
-from spectrace.core.lower.packing import StateLayout
-from spectrace.core.typed import ir, types
-from spectrace.core.typed.operators import TABLE
-from spectrace.core.typed.operators.table import TRUE, apply, number
 from spectrace.engines.native.codegen import repeats
-from spectrace.engines.native.codegen.comparisons import is_less
-from spectrace.engines.native.codegen.compounds import make_array, set_element
-from spectrace.engines.native.codegen.conversions import convert
 from spectrace.engines.native.codegen.costs import QUORUM_BUDGET, CostModel
 from spectrace.engines.native.codegen.counting import count_subsets
 from spectrace.engines.native.codegen.domains import (
@@ -26,9 +18,6 @@ from spectrace.engines.native.codegen.domains import (
     match_subsets,
     simplify_full_set,
 )
-from spectrace.engines.native.codegen.elements import each_element
-from spectrace.engines.native.codegen.emit import Bit, FunctionBuilder
-from spectrace.engines.native.codegen.iteration_bounds import INTERRUPTIBLE
 from spectrace.engines.native.codegen.lanes import (
     MAX_LINES,
     LaneBindings,
@@ -37,6 +26,9 @@ from spectrace.engines.native.codegen.lanes import (
     ranges_over_sets,
     sort_by_bits,
 )
+from spectrace.engines.native.codegen.llvm.emit import Bit, FunctionBuilder
+from spectrace.engines.native.codegen.llvm.iteration_bounds import INTERRUPTIBLE
+from spectrace.engines.native.codegen.llvm.module import Emitter, ModuleBuilder
 from spectrace.engines.native.codegen.loops import (
     MAX_ITERATIONS,
     LoopBody,
@@ -45,8 +37,11 @@ from spectrace.engines.native.codegen.loops import (
     unroll_constants,
     unroll_mask,
 )
-from spectrace.engines.native.codegen.module import Emitter, ModuleBuilder
-from spectrace.engines.native.codegen.operands import (
+from spectrace.engines.native.codegen.values.comparisons import is_less
+from spectrace.engines.native.codegen.values.compounds import make_array, set_element
+from spectrace.engines.native.codegen.values.conversions import convert
+from spectrace.engines.native.codegen.values.elements import each_element
+from spectrace.engines.native.codegen.values.operands import (
     Mem,
     Val,
     element_type,
@@ -54,8 +49,8 @@ from spectrace.engines.native.codegen.operands import (
     needs_memory,
     register_bits,
 )
-from spectrace.engines.native.codegen.operators import NativeOperators
-from spectrace.engines.native.codegen.packed import (
+from spectrace.engines.native.codegen.values.operators import NativeOperators
+from spectrace.engines.native.codegen.values.packed import (
     allocate,
     as_bit,
     as_number,
@@ -64,8 +59,13 @@ from spectrace.engines.native.codegen.packed import (
     snapshot,
     store_temporary,
 )
-from spectrace.engines.native.codegen.ranks import from_rank
-from spectrace.engines.native.codegen.updates import append_element, insert_element
+from spectrace.engines.native.codegen.values.ranks import from_rank
+from spectrace.engines.native.codegen.values.updates import append_element, insert_element
+from spectrace.spec.lower.layout import WORD, TooWide, is_mask, is_number, is_rankable
+from spectrace.spec.lower.packing import StateLayout
+from spectrace.spec.typed import ir, types
+from spectrace.spec.typed.operators import TABLE
+from spectrace.spec.typed.operators.table import TRUE, apply, number
 
 Env = dict[str, Val]  # the values of the bound variables
 

@@ -13,27 +13,27 @@ from collections.abc import Callable, Iterator
 from functools import partial, reduce
 
 from spectrace.base.fast_dataclass import dataclass
-from spectrace.core.lower.layout import WORD, Array, layout
-from spectrace.core.typed import ir, types
-from spectrace.core.typed.traversal import parts
-from spectrace.engines.native.codegen.compounds import get_part
-from spectrace.engines.native.codegen.elements import lowest_bits
-from spectrace.engines.native.codegen.emit import Bit, FunctionBuilder, Num, format_num, ones
+from spectrace.engines.native.codegen.canonical.symmetry import mask_of_parts
 from spectrace.engines.native.codegen.expressions import ExpressionEmitter
-from spectrace.engines.native.codegen.module import Emitter
-from spectrace.engines.native.codegen.operands import Val, element_type
-from spectrace.engines.native.codegen.packed import as_word, decode, get_address, store
-from spectrace.engines.native.codegen.ranks import from_rank, look_up_rank, to_rank
+from spectrace.engines.native.codegen.llvm.emit import Bit, FunctionBuilder, Num, format_num, ones
+from spectrace.engines.native.codegen.llvm.module import Emitter
 from spectrace.engines.native.codegen.receivers import (
     Receivers,
     find_divisions,
     find_receiver_quantifier,
     get_field_name,
 )
-from spectrace.engines.native.codegen.symmetry import mask_of_parts
-from spectrace.engines.native.codegen.updates import set_bit
+from spectrace.engines.native.codegen.values.compounds import get_part
+from spectrace.engines.native.codegen.values.elements import lowest_bits
+from spectrace.engines.native.codegen.values.operands import Val, element_type
+from spectrace.engines.native.codegen.values.packed import as_word, decode, get_address, store
+from spectrace.engines.native.codegen.values.ranks import from_rank, look_up_rank, to_rank
+from spectrace.engines.native.codegen.values.updates import set_bit
 from spectrace.engines.native.kernels.fields import FILTER_MEMO_BYTES, MEMO_WORDS
 from spectrace.engines.native.searching.memory import CACHE_LINE
+from spectrace.spec.lower.layout import WORD, Array, layout
+from spectrace.spec.typed import ir, types
+from spectrace.spec.typed.traversal import parts
 
 FILTER_PARAMETERS = [("ptr noalias", "row"), ("ptr noalias", "memo")]
 MAX_TABLE_BYTES = FILTER_MEMO_BYTES // 2  # for the tables of one filter

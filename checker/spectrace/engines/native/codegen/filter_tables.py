@@ -6,22 +6,22 @@ The truth table is a 64-bit mask, computed in lanes (lanes.py). Each element loo
 from __future__ import annotations
 
 from spectrace.base.fast_dataclass import dataclass
-from spectrace.core.lower.layout import WORD, Array, layout
-from spectrace.core.lower.packing import pack
-from spectrace.core.typed import ir, types
-from spectrace.core.typed.traversal import binds, free_names, rewrite
-from spectrace.engines.native.codegen.emit import FunctionBuilder, Num, ones
 from spectrace.engines.native.codegen.expressions import ExpressionEmitter
 from spectrace.engines.native.codegen.filter_memos import memoise_union
 from spectrace.engines.native.codegen.gather import make_mask
 from spectrace.engines.native.codegen.lanes import LANES, LaneBindings, NotInLanes
-from spectrace.engines.native.codegen.operands import element_type
+from spectrace.engines.native.codegen.llvm.emit import FunctionBuilder, Num, ones
 from spectrace.engines.native.codegen.receivers import (
     Receivers,
     find_divisions,
     find_receiver_quantifier,
     get_field_name,
 )
+from spectrace.engines.native.codegen.values.operands import element_type
+from spectrace.spec.lower.layout import WORD, Array, layout
+from spectrace.spec.lower.packing import pack
+from spectrace.spec.typed import ir, types
+from spectrace.spec.typed.traversal import binds, free_names, rewrite
 
 MIN_LINES = 30  # the least lines of code for a truth table that are worth a look-up in the memo
 

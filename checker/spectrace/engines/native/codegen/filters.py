@@ -15,18 +15,6 @@ from dataclasses import replace
 from typing import TypeGuard
 
 from spectrace.base.fast_dataclass import dataclass
-from spectrace.core.lower.layout import WORD, Array, is_mask, layout
-from spectrace.core.lower.program import Program
-from spectrace.core.typed import ir
-from spectrace.core.typed.traversal import assigned_variables, free_names, reads
-from spectrace.engines.native.codegen.compounds import (
-    get_element,
-    get_length,
-    set_element,
-    set_length,
-)
-from spectrace.engines.native.codegen.elements import lowest_bits
-from spectrace.engines.native.codegen.emit import FunctionBuilder, Num, format_num, ones
 from spectrace.engines.native.codegen.expressions import Env, ExpressionEmitter
 from spectrace.engines.native.codegen.filter_memos import (
     FILTER_PARAMETERS,
@@ -41,16 +29,28 @@ from spectrace.engines.native.codegen.filter_tables import (
     look_up_word,
     tabulate,
 )
-from spectrace.engines.native.codegen.operands import Val, locate_variable
-from spectrace.engines.native.codegen.packed import (
+from spectrace.engines.native.codegen.llvm.emit import FunctionBuilder, Num, format_num, ones
+from spectrace.engines.native.codegen.values.compounds import (
+    get_element,
+    get_length,
+    set_element,
+    set_length,
+)
+from spectrace.engines.native.codegen.values.elements import lowest_bits
+from spectrace.engines.native.codegen.values.operands import Val, locate_variable
+from spectrace.engines.native.codegen.values.packed import (
     as_word,
     copy_to_stack,
     decode,
     get_address,
     store,
 )
-from spectrace.engines.native.codegen.ranks import look_up_rank
-from spectrace.engines.native.codegen.updates import set_bit, truncate
+from spectrace.engines.native.codegen.values.ranks import look_up_rank
+from spectrace.engines.native.codegen.values.updates import set_bit, truncate
+from spectrace.spec.lower.layout import WORD, Array, is_mask, layout
+from spectrace.spec.lower.program import Program
+from spectrace.spec.typed import ir
+from spectrace.spec.typed.traversal import assigned_variables, free_names, reads
 
 STRAIGHT_LINES = 80  # the most code for a condition that is evaluated without branches
 MAX_SCALAR_SLOTS = 2  # up to this many slots per word, vector code does not pay off
@@ -75,7 +75,7 @@ def find_redundant_filters(program: Program) -> frozenset[ir.Assign]:
     """The filters that remove nothing from any state of the search.
 
     Their sets are initially empty, and every action that may change a variable that they read ends
-    with them (see core/instantiate/discard.py).
+    with them (see spec/instantiate/discard.py).
     """
     filters = {s for action in program.actions for s in action.body if is_filter(s)}
     clearing = [

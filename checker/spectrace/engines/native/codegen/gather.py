@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 
-from spectrace.engines.native.codegen.emit import Num, ones, signed
-from spectrace.engines.native.codegen.module import Emitter
+from spectrace.engines.native.codegen.llvm.emit import Num, ones, signed
+from spectrace.engines.native.codegen.llvm.module import Emitter
 
 StateBit = tuple[bool, int, int]  # (in the next state?, word, bit in the word)
 BitSource = StateBit | bool  # a bit of the state, or a constant

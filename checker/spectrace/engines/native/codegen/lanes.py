@@ -19,19 +19,19 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import suppress
 
-from spectrace.core.instantiate.binder import FOLD_LIMIT, largest_listed_set
-from spectrace.core.lower.layout import WORD, is_mask, is_number, layout
-from spectrace.core.lower.packing import StateLayout, pack, rank
-from spectrace.core.semantics.interpreter import EvaluationError, evaluate
-from spectrace.core.typed import ir, types
-from spectrace.core.typed.operators.table import FALSE, TRUE
-from spectrace.core.typed.traversal import free_names, parts, rewrite, subst
-from spectrace.core.typed.values import Value
-from spectrace.engines.native.codegen.elements import is_mask_set
-from spectrace.engines.native.codegen.emit import Bit, Num, ones, signed
 from spectrace.engines.native.codegen.gather import BitGatherer, BitSource, StateBit, make_mask
-from spectrace.engines.native.codegen.module import Emitter
-from spectrace.engines.native.codegen.operands import element_type
+from spectrace.engines.native.codegen.llvm.emit import Bit, Num, ones, signed
+from spectrace.engines.native.codegen.llvm.module import Emitter
+from spectrace.engines.native.codegen.values.elements import is_mask_set
+from spectrace.engines.native.codegen.values.operands import element_type
+from spectrace.spec.instantiate.binder import FOLD_LIMIT, largest_listed_set
+from spectrace.spec.lower.layout import WORD, is_mask, is_number, layout
+from spectrace.spec.lower.packing import StateLayout, pack, rank
+from spectrace.spec.semantics.interpreter import EvaluationError, evaluate
+from spectrace.spec.typed import ir, types
+from spectrace.spec.typed.operators.table import FALSE, TRUE
+from spectrace.spec.typed.traversal import free_names, parts, rewrite, subst
+from spectrace.spec.typed.values import Value
 
 LANES = 64
 MAX_LINES = 300  # the most lines of code for one quantifier

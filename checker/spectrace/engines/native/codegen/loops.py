@@ -7,24 +7,24 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable
 
-from spectrace.core.lower.layout import is_mask, layout
-from spectrace.core.lower.packing import unrank
-from spectrace.core.typed import types
-from spectrace.core.typed.values import Value
-from spectrace.engines.native.codegen.comparisons import are_equal
-from spectrace.engines.native.codegen.compounds import get_element, get_length
-from spectrace.engines.native.codegen.conversions import convert
-from spectrace.engines.native.codegen.elements import each_element, is_bit_set
-from spectrace.engines.native.codegen.module import Emitter
-from spectrace.engines.native.codegen.operands import Val
-from spectrace.engines.native.codegen.packed import (
+from spectrace.engines.native.codegen.llvm.module import Emitter
+from spectrace.engines.native.codegen.values.comparisons import are_equal
+from spectrace.engines.native.codegen.values.compounds import get_element, get_length
+from spectrace.engines.native.codegen.values.conversions import convert
+from spectrace.engines.native.codegen.values.elements import each_element, is_bit_set
+from spectrace.engines.native.codegen.values.operands import Val
+from spectrace.engines.native.codegen.values.packed import (
     allocate,
     as_word,
     load_if_small,
     make_constant,
     snapshot,
 )
-from spectrace.engines.native.codegen.updates import insert_element
+from spectrace.engines.native.codegen.values.updates import insert_element
+from spectrace.spec.lower.layout import is_mask, layout
+from spectrace.spec.lower.packing import unrank
+from spectrace.spec.typed import types
+from spectrace.spec.typed.values import Value
 
 MAX_ITERATIONS = 1 << 62
 

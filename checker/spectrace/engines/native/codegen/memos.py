@@ -17,16 +17,16 @@ from math import prod
 from operator import or_
 
 from spectrace.base.fast_dataclass import dataclass
-from spectrace.core.lower.footprints import footprint, split_disjunction
-from spectrace.core.lower.layout import WORD
-from spectrace.core.lower.packing import StateLayout, unrank
-from spectrace.core.typed import ir, types
-from spectrace.core.typed.traversal import free_names, subst
-from spectrace.engines.native.codegen.emit import Bit, FunctionBuilder, Num
 from spectrace.engines.native.codegen.expressions import Env, ExpressionEmitter
-from spectrace.engines.native.codegen.module import Emitter
-from spectrace.engines.native.codegen.ranks import to_rank
+from spectrace.engines.native.codegen.llvm.emit import Bit, FunctionBuilder, Num
+from spectrace.engines.native.codegen.llvm.module import Emitter
+from spectrace.engines.native.codegen.values.ranks import to_rank
 from spectrace.engines.native.kernels.fields import MEMO_WORDS
+from spectrace.spec.lower.footprints import footprint, split_disjunction
+from spectrace.spec.lower.layout import WORD
+from spectrace.spec.lower.packing import StateLayout, unrank
+from spectrace.spec.typed import ir, types
+from spectrace.spec.typed.traversal import free_names, subst
 
 TABLE_WORDS = 1 << 12  # the size of the table for a guard
 SCREEN_WORDS = 1 << 17  # the size of the table for properties, at the end of the memo

@@ -6,15 +6,21 @@ property is reached. Only the parts that the last step may have changed are eval
 
 from __future__ import annotations
 
-from spectrace.core.lower.footprints import footprint, split_disjunction
-from spectrace.core.lower.packing import StateLayout
-from spectrace.core.typed import ir
-from spectrace.core.typed.miniscope import miniscope
-from spectrace.core.typed.operators.table import FALSE, apply
-from spectrace.core.typed.traversal import reads
 from spectrace.engines.native.codegen.differences import StateDiff
-from spectrace.engines.native.codegen.emit import Bit, FunctionBuilder, Num, format_bit, format_num
 from spectrace.engines.native.codegen.expressions import ExpressionEmitter
+from spectrace.engines.native.codegen.llvm.emit import (
+    Bit,
+    FunctionBuilder,
+    Num,
+    format_bit,
+    format_num,
+)
+from spectrace.spec.lower.footprints import footprint, split_disjunction
+from spectrace.spec.lower.packing import StateLayout
+from spectrace.spec.typed import ir
+from spectrace.spec.typed.miniscope import miniscope
+from spectrace.spec.typed.operators.table import FALSE, apply
+from spectrace.spec.typed.traversal import reads
 
 ALWAYS_LINES = 80  # predicates up to this size are evaluated even if they are not wanted
 STRAIGHT_LINES = 300  # predicates up to this size are evaluated without branches

@@ -12,10 +12,10 @@ from collections.abc import Callable, Sequence
 from dataclasses import replace
 from typing import TypeVar
 
-from spectrace.core.lower.program import Program, StateCheck, StepCheck
-from spectrace.core.typed.ir import Expr
-from spectrace.core.typed.operators.table import both, either
 from spectrace.engines.native.jit.compiled import MAX_PREDICATES
+from spectrace.spec.lower.program import Program, StateCheck, StepCheck
+from spectrace.spec.typed.ir import Expr
+from spectrace.spec.typed.operators.table import both, either
 
 T = TypeVar("T")
 

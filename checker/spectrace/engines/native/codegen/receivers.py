@@ -10,12 +10,12 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from spectrace.base.fast_dataclass import dataclass
-from spectrace.core.lower.footprints import footprint
-from spectrace.core.lower.packing import StateLayout
-from spectrace.core.typed import ir, types
-from spectrace.core.typed.traversal import binds, rewrite, subst
 from spectrace.engines.native.codegen.memos import Footprint, count_bits
-from spectrace.engines.native.codegen.operands import element_type
+from spectrace.engines.native.codegen.values.operands import element_type
+from spectrace.spec.lower.footprints import footprint
+from spectrace.spec.lower.packing import StateLayout
+from spectrace.spec.typed import ir, types
+from spectrace.spec.typed.traversal import binds, rewrite, subst
 
 MAX_RECEIVERS = 9
 UNDIVIDED_BITS = 12  # a condition that reads at most this many bits is not divided

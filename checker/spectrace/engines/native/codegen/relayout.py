@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from spectrace.core.lower.packing import StateLayout
-from spectrace.engines.native.codegen.conversions import convert, fits_type
-from spectrace.engines.native.codegen.emit import Bit, FunctionBuilder
-from spectrace.engines.native.codegen.module import Emitter, ModuleBuilder
-from spectrace.engines.native.codegen.operands import locate_variable
-from spectrace.engines.native.codegen.packed import store
+from spectrace.engines.native.codegen.llvm.emit import Bit, FunctionBuilder
+from spectrace.engines.native.codegen.llvm.module import Emitter, ModuleBuilder
+from spectrace.engines.native.codegen.values.conversions import convert, fits_type
+from spectrace.engines.native.codegen.values.operands import locate_variable
+from spectrace.engines.native.codegen.values.packed import store
 from spectrace.engines.native.jit.machine import has_fast_bmi2
+from spectrace.spec.lower.packing import StateLayout
 
 PARAMETERS = [
     ("ptr", "rows"),

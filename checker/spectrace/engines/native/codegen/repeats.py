@@ -16,13 +16,13 @@ from collections.abc import Callable
 from math import prod
 
 from spectrace.base.fast_dataclass import dataclass
-from spectrace.core.lower.layout import WORD, TooWide, layout
-from spectrace.core.typed import ir, types
-from spectrace.core.typed.traversal import BINDERS, LEAVES, expressions_of, free_names, parts
-from spectrace.engines.native.codegen.emit import Bit, Num
-from spectrace.engines.native.codegen.module import Emitter
-from spectrace.engines.native.codegen.operands import Mem, Val, element_type
-from spectrace.engines.native.codegen.packed import encode, load_if_small, store_temporary
+from spectrace.engines.native.codegen.llvm.emit import Bit, Num
+from spectrace.engines.native.codegen.llvm.module import Emitter
+from spectrace.engines.native.codegen.values.operands import Mem, Val, element_type
+from spectrace.engines.native.codegen.values.packed import encode, load_if_small, store_temporary
+from spectrace.spec.lower.layout import WORD, TooWide, layout
+from spectrace.spec.typed import ir, types
+from spectrace.spec.typed.traversal import BINDERS, LEAVES, expressions_of, free_names, parts
 
 MIN_ITERATIONS = 16  # a scope whose loops have fewer iterations in all gets no tables
 MIN_WORK = 300  # the least nodes, counted in every iteration, that are worth a look-up

@@ -10,15 +10,15 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import replace
 
-from spectrace.core.lower.packing import StateLayout
-from spectrace.core.lower.program import Program, StepCheck
-from spectrace.core.typed import ir
-from spectrace.core.typed.traversal import reads
 from spectrace.engines.native.codegen.compile import ProgramCompiler
 from spectrace.engines.native.codegen.differences import StateDiff
-from spectrace.engines.native.codegen.emit import FunctionBuilder
 from spectrace.engines.native.codegen.events import emit_step_checks
+from spectrace.engines.native.codegen.llvm.emit import FunctionBuilder
 from spectrace.engines.native.kernels.event_fields import EVENT_WORDS
+from spectrace.spec.lower.packing import StateLayout
+from spectrace.spec.lower.program import Program, StepCheck
+from spectrace.spec.typed import ir
+from spectrace.spec.typed.traversal import reads
 
 LOOP = [("ptr", "rows"), ("ptr", "olds"), ("i64", "n"), ("ptr", "out")]
 STEP = [("ptr", "src"), ("ptr", "row"), ("ptr", "event")]

@@ -9,10 +9,10 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from spectrace.core.lower.program import StepCheck
-from spectrace.core.typed.ir import Apply, Const, Expr, If, Let, Local, Quant, Read, Stmt
-from spectrace.core.typed.operators.table import FALSE, TRUE
-from spectrace.core.typed.traversal import assigned_variables, rewrite, subst
+from spectrace.spec.lower.program import StepCheck
+from spectrace.spec.typed.ir import Apply, Const, Expr, If, Let, Local, Quant, Read, Stmt
+from spectrace.spec.typed.operators.table import FALSE, TRUE
+from spectrace.spec.typed.traversal import assigned_variables, rewrite, subst
 
 MAX_NODES = 2000  # budget for rewriting; a larger property is checked after every step
 

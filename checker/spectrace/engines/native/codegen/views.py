@@ -4,15 +4,15 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from spectrace.core.lower.packing import StateLayout
-from spectrace.core.typed import ir
 from spectrace.engines.native.codegen.costs import CostModel
-from spectrace.engines.native.codegen.emit import FunctionBuilder
 from spectrace.engines.native.codegen.expressions import ExpressionEmitter
-from spectrace.engines.native.codegen.module import ModuleBuilder
-from spectrace.engines.native.codegen.operands import locate_variable
-from spectrace.engines.native.codegen.packed import store
+from spectrace.engines.native.codegen.llvm.emit import FunctionBuilder
+from spectrace.engines.native.codegen.llvm.module import ModuleBuilder
+from spectrace.engines.native.codegen.values.operands import locate_variable
+from spectrace.engines.native.codegen.values.packed import store
 from spectrace.engines.native.jit.machine import has_fast_bmi2
+from spectrace.spec.lower.packing import StateLayout
+from spectrace.spec.typed import ir
 
 
 def generate_view_ir(

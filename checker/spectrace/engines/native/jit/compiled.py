@@ -11,10 +11,10 @@ from dataclasses import field
 from typing import Any
 
 from spectrace.base.fast_dataclass import dataclass
-from spectrace.core.lower.packing import StateLayout
-from spectrace.core.lower.program import ErrorSite
 from spectrace.engines.native.jit.machine import Effort
 from spectrace.engines.native.jit.objects import Loaded, build_module, load_cached_module
+from spectrace.spec.lower.packing import StateLayout
+from spectrace.spec.lower.program import ErrorSite
 
 MAX_PREDICATES = 62  # the kernels report predicates as the bits of one word
 

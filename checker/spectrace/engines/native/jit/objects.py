@@ -9,9 +9,9 @@ import hashlib
 from typing import Any
 
 from spectrace.base import cache
-from spectrace.core.typed.cache_keys import code_version
 from spectrace.engines.native.jit.child_process import compile_in_subprocess
 from spectrace.engines.native.jit.machine import Effort, create_engine, machine_key
+from spectrace.spec.typed.cache_keys import code_version
 
 Loaded = tuple[Any, Effort]  # an engine that owns machine code, and the effort that went into it
 

@@ -13,14 +13,14 @@ from typing import Any
 
 from spectrace.base import cache
 from spectrace.base.fast_dataclass import dataclass
-from spectrace.core.lower.program import Program
-from spectrace.core.typed.cache_keys import code_version, get_cache_key
-from spectrace.core.typed.depth import READ_DEPTH, limit_call_depth
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.ir import Expr
-from spectrace.core.typed.operators.table import advance_name_counter
 from spectrace.engines.native.jit.compiled import Recipe
 from spectrace.engines.native.jit.machine import machine_key
+from spectrace.spec.lower.program import Program
+from spectrace.spec.typed.cache_keys import code_version, get_cache_key
+from spectrace.spec.typed.depth import READ_DEPTH, limit_call_depth
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.ir import Expr
+from spectrace.spec.typed.operators.table import advance_name_counter
 
 
 @dataclass

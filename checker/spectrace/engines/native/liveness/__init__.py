@@ -4,7 +4,7 @@ The search stores no edges, so edges.py recomputes them. properties.py and abstr
 the states for each property, lassos.py looks for a fair cycle through the marks, and walk.py turns
 it into a trace.
 
-Any other temporal formula goes through its tableau (core/temporal/), and product.py finds the stems
+Any other temporal formula goes through its tableau (base/temporal/), and product.py finds the stems
 of its lassos. For a spec, nested.py then finds the cycles with lassos.py. For any `StateGraph`
 (graph.py), such as that of a TLA+ model, formula_search.py finds them with endings.py.
 

@@ -12,10 +12,6 @@ from typing import Any
 import numpy as np
 
 from spectrace.base.deadline import enforce_deadline
-from spectrace.core.semantics.liveness import FairnessCondition
-from spectrace.core.semantics.refinement import AbstractFairness
-from spectrace.core.typed.instance import BoundRefinement, Instance
-from spectrace.core.typed.symmetry import skip_symmetric
 from spectrace.engines.liveness import conclude_liveness, mark_unfinished, remaining_limits
 from spectrace.engines.native.kernels import graph_fields as g
 from spectrace.engines.native.liveness.edges import LivenessGraph
@@ -24,6 +20,10 @@ from spectrace.engines.native.refinement import RefinementChecker, RefinementFun
 from spectrace.engines.native.run import Exploration
 from spectrace.engines.refinement import report_refinement_violation, run_refinement_check
 from spectrace.engines.results import Limits, Result, Trace
+from spectrace.spec.semantics.liveness import FairnessCondition
+from spectrace.spec.semantics.refinement import AbstractFairness
+from spectrace.spec.typed.instance import BoundRefinement, Instance
+from spectrace.spec.typed.symmetry import skip_symmetric
 
 
 def check_abstract_fairness(

@@ -10,10 +10,10 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 
-from spectrace.core.lower.packing import StateLayout
 from spectrace.engines.native.kernels import graph_fields as g
 from spectrace.engines.native.kernels.kernel_code import get_kernels
 from spectrace.engines.native.searching.memory import Region, address_of
+from spectrace.spec.lower.packing import StateLayout
 
 GRAPH_KERNELS = get_kernels("graph")
 CYCLE_KERNELS = get_kernels("cycles")

@@ -17,16 +17,6 @@ from itertools import accumulate
 import numpy as np
 
 from spectrace.base.deadline import MemoryLimitExceeded
-from spectrace.core.lower.layout import Slot, layout
-from spectrace.core.lower.lowering import Program, ProgramAction
-from spectrace.core.lower.packing import StateLayout, read, state_layout
-from spectrace.core.semantics.interpreter import State
-from spectrace.core.semantics.liveness import FairnessCondition
-from spectrace.core.typed import ir, types
-from spectrace.core.typed.model import Fairness
-from spectrace.core.typed.operators.table import FALSE, apply
-from spectrace.core.typed.renaming import close_under_renamings
-from spectrace.core.typed.values import Id, Rec
 from spectrace.engines.native.codegen.compile import compile_program
 from spectrace.engines.native.kernels import fields as k
 from spectrace.engines.native.liveness.edge_collector import (
@@ -39,6 +29,16 @@ from spectrace.engines.native.liveness.edge_collector import (
 )
 from spectrace.engines.native.run import Exploration
 from spectrace.engines.native.traces import unpack_row
+from spectrace.spec.lower.layout import Slot, layout
+from spectrace.spec.lower.lowering import Program, ProgramAction
+from spectrace.spec.lower.packing import StateLayout, read, state_layout
+from spectrace.spec.semantics.interpreter import State
+from spectrace.spec.semantics.liveness import FairnessCondition
+from spectrace.spec.typed import ir, types
+from spectrace.spec.typed.model import Fairness
+from spectrace.spec.typed.operators.table import FALSE, apply
+from spectrace.spec.typed.renaming import close_under_renamings
+from spectrace.spec.typed.values import Id, Rec
 
 DEGREE = types.Int(0, 2)
 MAX_ELEMENTS = 255  # identities that can be tracked from state to state

@@ -10,13 +10,13 @@ from itertools import compress
 
 import numpy as np
 
-from spectrace.core.semantics.lasso import Conditions, CycleSearch
-from spectrace.core.semantics.liveness import FairnessCondition
-from spectrace.core.temporal.formulas import And, Formula, Not, has_action
-from spectrace.core.temporal.tableau import Ending
+from spectrace.base.temporal.formulas import And, Formula, Not, has_action
+from spectrace.base.temporal.tableau import Ending
 from spectrace.engines.native.kernels.cycle_structures import Components, Graph, Stack
 from spectrace.engines.native.kernels.kernel_code import get_kernels
 from spectrace.engines.native.liveness.graph import NO_MOVES, NO_TURNS, Array, Truths
+from spectrace.spec.semantics.lasso import Conditions, CycleSearch
+from spectrace.spec.semantics.liveness import FairnessCondition
 
 CYCLE_KERNELS = get_kernels("cycles")
 

@@ -6,13 +6,13 @@ from collections.abc import Iterator
 
 import numpy as np
 
-from spectrace.core.semantics.lasso import Lasso, keep_shorter
-from spectrace.core.temporal.formulas import TRUE, Atom, Formula
-from spectrace.core.temporal.normal_form import conjoin, normalize, split_violations
-from spectrace.core.temporal.tableau import Tableau
+from spectrace.base.temporal.formulas import TRUE, Atom, Formula
+from spectrace.base.temporal.normal_form import conjoin, normalize, split_violations
+from spectrace.base.temporal.tableau import Tableau
 from spectrace.engines.native.liveness.endings import EndingCycles
 from spectrace.engines.native.liveness.graph import NO_MOVES, NO_TURNS, Array, StateGraph, Truths
 from spectrace.engines.native.liveness.product import Edges, Letters, Product, collect_letters
+from spectrace.spec.semantics.lasso import Lasso, keep_shorter
 
 
 class FormulaSearch:

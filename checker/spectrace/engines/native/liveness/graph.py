@@ -9,7 +9,7 @@ from typing import Any, Protocol
 import numpy as np
 from numpy.typing import NDArray
 
-from spectrace.core.temporal.formulas import And, Atom, Formula, Not, Or
+from spectrace.base.temporal.formulas import And, Atom, Formula, Not, Or
 
 Array = NDArray[Any]
 

@@ -8,13 +8,6 @@ from itertools import pairwise
 
 import numpy as np
 
-from spectrace.core.semantics.lasso import (
-    MAX_EXHAUSTIVE_STEPS,
-    CycleSearch,
-    Lasso,
-    find_shortest_lasso,
-)
-from spectrace.core.typed.renaming import find_orbits
 from spectrace.engines.native.kernels import graph_fields as g
 from spectrace.engines.native.kernels.cycle_structures import (
     Classes,
@@ -29,6 +22,13 @@ from spectrace.engines.native.liveness.edges import LivenessGraph
 from spectrace.engines.native.liveness.graph import NO_MOVES
 from spectrace.engines.native.liveness.walk import GraphWalk
 from spectrace.engines.native.searching.memory import Region
+from spectrace.spec.semantics.lasso import (
+    MAX_EXHAUSTIVE_STEPS,
+    CycleSearch,
+    Lasso,
+    find_shortest_lasso,
+)
+from spectrace.spec.typed.renaming import find_orbits
 
 NODE_BYTES = 40  # approximate memory per node
 

@@ -11,17 +11,17 @@ from functools import partial
 
 import numpy as np
 
-from spectrace.core.semantics.formulas import require_visits, without_visits
-from spectrace.core.semantics.lasso import CycleSearch, Lasso, keep_shorter
-from spectrace.core.temporal.formulas import Atom, Formula
-from spectrace.core.temporal.normal_form import split_violations
-from spectrace.core.temporal.tableau import Ending, Tableau
+from spectrace.base.temporal.formulas import Atom, Formula
+from spectrace.base.temporal.normal_form import split_violations
+from spectrace.base.temporal.tableau import Ending, Tableau
 from spectrace.engines.native.kernels import graph_fields as g
 from spectrace.engines.native.kernels.fields import NO_PARENT
 from spectrace.engines.native.liveness.graph import Array, evaluate_in_bulk
 from spectrace.engines.native.liveness.lassos import LassoFinder
 from spectrace.engines.native.liveness.product import Edges, Product, collect_letters
 from spectrace.engines.native.liveness.walk import GraphWalk
+from spectrace.spec.semantics.formulas import require_visits, without_visits
+from spectrace.spec.semantics.lasso import CycleSearch, Lasso, keep_shorter
 
 
 class NestedSearch:

@@ -8,8 +8,8 @@ from typing import NamedTuple
 import numpy as np
 
 from spectrace.base.deadline import MemoryLimitExceeded
-from spectrace.core.temporal.formulas import Atom
-from spectrace.core.temporal.tableau import Letter, Tableau
+from spectrace.base.temporal.formulas import Atom
+from spectrace.base.temporal.tableau import Letter, Tableau
 from spectrace.engines.native.kernels.kernel_code import get_kernels
 from spectrace.engines.native.liveness.graph import Array
 

@@ -9,22 +9,8 @@ from functools import cache, cached_property
 import numpy as np
 
 from spectrace.base.deadline import MemoryLimitExceeded, TimeLimitExceeded, enforce_deadline
-from spectrace.core.lower.layout import Slot, layout
-from spectrace.core.lower.lowering import Lowering
-from spectrace.core.lower.packing import StateLayout, pack, state_layout
-from spectrace.core.semantics.formulas import ExpandedProperty
-from spectrace.core.semantics.lasso import Lasso
-from spectrace.core.semantics.liveness import SHAPES, Env, quantifier_cases
-from spectrace.core.temporal.formulas import Atom
-from spectrace.core.temporal.tableau import name_formula
-from spectrace.core.typed import ir
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.model import Temporal
-from spectrace.core.typed.operators.table import FALSE
-from spectrace.core.typed.renaming import close_under_renamings, find_orbits, identities_in
-from spectrace.core.typed.symmetry import skip_symmetric
-from spectrace.core.typed.temporal import TemporalQuant, list_parts
-from spectrace.core.typed.traversal import subst
+from spectrace.base.temporal.formulas import Atom
+from spectrace.base.temporal.tableau import name_formula
 from spectrace.engines.liveness import (
     conclude_liveness,
     mark_unfinished,
@@ -44,6 +30,20 @@ from spectrace.engines.native.liveness.walk import GraphWalk
 from spectrace.engines.native.run import Exploration
 from spectrace.engines.native.searching.memory import address_of
 from spectrace.engines.results import Result, Trace
+from spectrace.spec.lower.layout import Slot, layout
+from spectrace.spec.lower.lowering import Lowering
+from spectrace.spec.lower.packing import StateLayout, pack, state_layout
+from spectrace.spec.semantics.formulas import ExpandedProperty
+from spectrace.spec.semantics.lasso import Lasso
+from spectrace.spec.semantics.liveness import SHAPES, Env, quantifier_cases
+from spectrace.spec.typed import ir
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.model import Temporal
+from spectrace.spec.typed.operators.table import FALSE
+from spectrace.spec.typed.renaming import close_under_renamings, find_orbits, identities_in
+from spectrace.spec.typed.symmetry import skip_symmetric
+from spectrace.spec.typed.temporal import TemporalQuant, list_parts
+from spectrace.spec.typed.traversal import subst
 
 
 def check_liveness(exploration: Exploration, result: Result) -> Result:

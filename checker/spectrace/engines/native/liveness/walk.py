@@ -11,16 +11,16 @@ from dataclasses import replace
 
 import numpy as np
 
-from spectrace.core.semantics.interpreter import State
-from spectrace.core.semantics.lasso import Lasso
-from spectrace.core.semantics.liveness import FairnessCondition
-from spectrace.core.typed.renaming import identities_in, rename_identities
-from spectrace.core.typed.symmetry import display_names
-from spectrace.core.typed.values import Id, Rec
 from spectrace.engines.liveness import replay_lasso
 from spectrace.engines.native.liveness.edge_collector import Array
 from spectrace.engines.native.liveness.edges import LivenessGraph
 from spectrace.engines.results import Trace
+from spectrace.spec.semantics.interpreter import State
+from spectrace.spec.semantics.lasso import Lasso
+from spectrace.spec.semantics.liveness import FairnessCondition
+from spectrace.spec.typed.renaming import identities_in, rename_identities
+from spectrace.spec.typed.symmetry import display_names
+from spectrace.spec.typed.values import Id, Rec
 
 # (state, the walk's name for each identity in it, case of the property)
 Position = tuple[int, tuple[int, ...], int]

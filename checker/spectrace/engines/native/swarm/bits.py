@@ -8,10 +8,6 @@ from itertools import accumulate
 
 import numpy as np
 
-from spectrace.core.lower.layout import WORD, Slot, layout
-from spectrace.core.typed.ir import ErrorKind
-from spectrace.core.typed.traversal import reads
-from spectrace.core.typed.types import MapOf, Record, Tuple, Type
 from spectrace.engines.native.codegen.property_bits import has_shared_bits, predicate_bits
 from spectrace.engines.native.jit.background import BackgroundOptimiser
 from spectrace.engines.native.kernels import swarm_fields as f
@@ -29,6 +25,10 @@ from spectrace.engines.native.swarm.space import (
 )
 from spectrace.engines.native.verdicts import EventReporter
 from spectrace.engines.results import Result
+from spectrace.spec.lower.layout import WORD, Slot, layout
+from spectrace.spec.typed.ir import ErrorKind
+from spectrace.spec.typed.traversal import reads
+from spectrace.spec.typed.types import MapOf, Record, Tuple, Type
 
 KERNELS = get_kernels("swarm_bits")
 KINDS = {

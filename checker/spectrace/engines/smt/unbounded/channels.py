@@ -1,6 +1,7 @@
 """Receiving in order, for a model whose lemma file has the channel ghosts.
 
-Invariant: the ghosts are used only where they mirror the channels (language/channel_ghosts.py).
+Invariant: the ghosts are used only where they mirror the channels
+(spec/language/composition/channel_ghosts.py).
 """
 
 from __future__ import annotations
@@ -9,15 +10,15 @@ from dataclasses import replace
 
 import z3
 
-from spectrace.core.typed import ir
-from spectrace.core.typed.model import CHANNEL_HEAD, CHANNEL_LOG, InstanceDecl, Model, Receive
-from spectrace.core.typed.uses import walk_with_definitions
-from spectrace.engines.smt.unbounded import sequences
-from spectrace.engines.smt.unbounded.formula import both, same, unknown
 from spectrace.engines.smt.unbounded.paths import ActionPath
 from spectrace.engines.smt.unbounded.removal import MessageKind
-from spectrace.engines.smt.unbounded.shapes import case_of
-from spectrace.engines.smt.unbounded.theory import Theory
+from spectrace.engines.smt.unbounded.terms import sequences
+from spectrace.engines.smt.unbounded.terms.formula import both, same, unknown
+from spectrace.engines.smt.unbounded.terms.shapes import case_of
+from spectrace.engines.smt.unbounded.theories.theory import Theory
+from spectrace.spec.typed import ir
+from spectrace.spec.typed.model import CHANNEL_HEAD, CHANNEL_LOG, InstanceDecl, Model, Receive
+from spectrace.spec.typed.uses import walk_with_definitions
 
 ORDER_PRESERVING = ("crash", "stop")  # the faults that leave the channels alone
 

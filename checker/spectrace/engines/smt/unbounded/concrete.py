@@ -11,21 +11,11 @@ from typing import Any
 import z3
 
 from spectrace.base.errors import BindError
-from spectrace.core.instantiate.binder import Binder
-from spectrace.core.semantics.interpreter import (
-    EvaluationScope,
-    State,
-    messages_in_network,
-    sort_elements,
-)
-from spectrace.core.typed import ir, types
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.values import Rec, Sparse
 from spectrace.engines.smt.terms import TooLarge
-from spectrace.engines.smt.unbounded import names, sequences
-from spectrace.engines.smt.unbounded.counting import CountedSets, add_up
-from spectrace.engines.smt.unbounded.expansion import Domain
-from spectrace.engines.smt.unbounded.formula import (
+from spectrace.engines.smt.unbounded.removal import MessageKind
+from spectrace.engines.smt.unbounded.solving.expansion import Domain
+from spectrace.engines.smt.unbounded.terms import names, sequences
+from spectrace.engines.smt.unbounded.terms.formula import (
     FALSE,
     TRUE,
     Formula,
@@ -34,10 +24,8 @@ from spectrace.engines.smt.unbounded.formula import (
     negation,
     unknown,
 )
-from spectrace.engines.smt.unbounded.network import Net
-from spectrace.engines.smt.unbounded.quorums import Family
-from spectrace.engines.smt.unbounded.removal import MessageKind
-from spectrace.engines.smt.unbounded.shapes import (
+from spectrace.engines.smt.unbounded.terms.network import Net
+from spectrace.engines.smt.unbounded.terms.shapes import (
     Members,
     Numeral,
     Opt,
@@ -46,7 +34,19 @@ from spectrace.engines.smt.unbounded.shapes import (
     Term,
     Value,
 )
-from spectrace.engines.smt.unbounded.theory import Theory
+from spectrace.engines.smt.unbounded.theories.counting import CountedSets, add_up
+from spectrace.engines.smt.unbounded.theories.quorums import Family
+from spectrace.engines.smt.unbounded.theories.theory import Theory
+from spectrace.spec.instantiate.binder import Binder
+from spectrace.spec.semantics.interpreter import (
+    EvaluationScope,
+    State,
+    messages_in_network,
+    sort_elements,
+)
+from spectrace.spec.typed import ir, types
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.values import Rec, Sparse
 
 MAX_ELEMENTS = 12  # of a sort or an ordered type that get a constant
 MAX_KEYS = 64  # of a map

@@ -15,18 +15,18 @@ from typing import Any
 import z3
 
 from spectrace.base.deadline import cap_timeout
-from spectrace.core.semantics.interpreter import State
-from spectrace.core.semantics.meter import Meter
-from spectrace.core.typed.instance import Instance
+from spectrace.base.meter import Meter
 from spectrace.engines.results import Step, Trace
 from spectrace.engines.smt.direct import assume
 from spectrace.engines.smt.timeouts import check
 from spectrace.engines.smt.unbounded.concrete import Concrete
-from spectrace.engines.smt.unbounded.expansion import MAX_INSTANCES, Domain, Expander
-from spectrace.engines.smt.unbounded.formula import Formula, symbols
 from spectrace.engines.smt.unbounded.induction import Unbounded
 from spectrace.engines.smt.unbounded.matching import message_axioms
 from spectrace.engines.smt.unbounded.paths import ActionPath
+from spectrace.engines.smt.unbounded.solving.expansion import MAX_INSTANCES, Domain, Expander
+from spectrace.engines.smt.unbounded.terms.formula import Formula, symbols
+from spectrace.spec.semantics.interpreter import State
+from spectrace.spec.typed.instance import Instance
 
 # The solver's work is limited instead of its time, so that every run checks the same steps.
 RESOURCES = 1_000_000  # for one question

@@ -4,15 +4,15 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from spectrace.core.instantiate.enabling import EnablingTranslator, actions_named
-from spectrace.core.instantiate.recursion import find_recursive_definitions, inline_call
-from spectrace.core.typed import ir, types
-from spectrace.core.typed.model import Action, Model, Receive
-from spectrace.core.typed.operators.table import FALSE, both, either, fresh_name
-from spectrace.core.typed.traversal import assigned_variables, map_parts
-from spectrace.core.typed.uses import walk_with_definitions
-from spectrace.engines.smt.unbounded.shapes import NotEncodable
-from spectrace.engines.smt.unbounded.theory import Theory
+from spectrace.engines.smt.unbounded.terms.shapes import NotEncodable
+from spectrace.engines.smt.unbounded.theories.theory import Theory
+from spectrace.spec.instantiate.enabling import EnablingTranslator, actions_named
+from spectrace.spec.instantiate.recursion import find_recursive_definitions, inline_call
+from spectrace.spec.typed import ir, types
+from spectrace.spec.typed.model import Action, Model, Receive
+from spectrace.spec.typed.operators.table import FALSE, both, either, fresh_name
+from spectrace.spec.typed.traversal import assigned_variables, map_parts
+from spectrace.spec.typed.uses import walk_with_definitions
 
 HINT = "put the guard in a `def` and use it in both the action and the property"
 

@@ -15,11 +15,11 @@ from typing import Any
 import z3
 
 from spectrace.base.fast_dataclass import dataclass
-from spectrace.core.typed.ir import Node
 from spectrace.engines.smt import plan as p
-from spectrace.engines.smt.unbounded import names
 from spectrace.engines.smt.unbounded.induction import Unbounded
-from spectrace.engines.smt.unbounded.network import WILDCARD
+from spectrace.engines.smt.unbounded.terms import names
+from spectrace.engines.smt.unbounded.terms.network import WILDCARD
+from spectrace.spec.typed.ir import Node
 
 # The kinds of edges.
 EXISTS = "exists"  # an existential quantifier below a universal one

@@ -13,15 +13,12 @@ from typing import Any, Self
 import z3
 
 from spectrace.base.fast_dataclass import dataclass
-from spectrace.core.instantiate.recursion import find_recursive_definitions
-from spectrace.core.typed import ir, types
-from spectrace.core.typed.operators import TABLE
-from spectrace.core.typed.subtyping import variants
-from spectrace.core.typed.values import Bag
-from spectrace.engines.smt.unbounded import arranging, names, sequences
-from spectrace.engines.smt.unbounded.arithmetic import apply, multiply
 from spectrace.engines.smt.unbounded.enabling import enabled
-from spectrace.engines.smt.unbounded.formula import (
+from spectrace.engines.smt.unbounded.operators import UnboundedOperators, element_type
+from spectrace.engines.smt.unbounded.recursion import encode_call
+from spectrace.engines.smt.unbounded.terms import names, sequences
+from spectrace.engines.smt.unbounded.terms.arithmetic import apply, multiply
+from spectrace.engines.smt.unbounded.terms.formula import (
     FALSE,
     TRUE,
     Formula,
@@ -35,12 +32,8 @@ from spectrace.engines.smt.unbounded.formula import (
     some,
     unknown,
 )
-from spectrace.engines.smt.unbounded.intervals import count_positions
-from spectrace.engines.smt.unbounded.network import WILDCARD, Net, Pattern
-from spectrace.engines.smt.unbounded.operators import UnboundedOperators, element_type
-from spectrace.engines.smt.unbounded.ranges import is_always_valid
-from spectrace.engines.smt.unbounded.recursion import encode_call
-from spectrace.engines.smt.unbounded.shapes import (
+from spectrace.engines.smt.unbounded.terms.network import WILDCARD, Net, Pattern
+from spectrace.engines.smt.unbounded.terms.shapes import (
     Cut,
     Members,
     NeedsIntegers,
@@ -55,7 +48,15 @@ from spectrace.engines.smt.unbounded.shapes import (
     case_of,
     is_numeral,
 )
-from spectrace.engines.smt.unbounded.thresholds import compare_size
+from spectrace.engines.smt.unbounded.theories import arranging
+from spectrace.engines.smt.unbounded.theories.intervals import count_positions
+from spectrace.engines.smt.unbounded.theories.ranges import is_always_valid
+from spectrace.engines.smt.unbounded.theories.thresholds import compare_size
+from spectrace.spec.instantiate.recursion import find_recursive_definitions
+from spectrace.spec.typed import ir, types
+from spectrace.spec.typed.operators import TABLE
+from spectrace.spec.typed.subtyping import variants
+from spectrace.spec.typed.values import Bag
 
 Env = dict[str, Value]
 

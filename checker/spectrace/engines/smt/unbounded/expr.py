@@ -7,13 +7,11 @@ from __future__ import annotations
 
 from functools import partial
 
-from spectrace.core.instantiate.recursion import find_recursive_definitions
-from spectrace.core.typed import ir, types
-from spectrace.core.typed.operators import TABLE
-from spectrace.engines.smt.unbounded import sequences
 from spectrace.engines.smt.unbounded.enabling import enabled
 from spectrace.engines.smt.unbounded.evaluate import Env, Evaluator
-from spectrace.engines.smt.unbounded.formula import (
+from spectrace.engines.smt.unbounded.recursion import encode_call
+from spectrace.engines.smt.unbounded.terms import sequences
+from spectrace.engines.smt.unbounded.terms.formula import (
     TRUE,
     Formula,
     all_of,
@@ -23,8 +21,7 @@ from spectrace.engines.smt.unbounded.formula import (
     is_true,
     negation,
 )
-from spectrace.engines.smt.unbounded.recursion import encode_call
-from spectrace.engines.smt.unbounded.shapes import (
+from spectrace.engines.smt.unbounded.terms.shapes import (
     Numeral,
     Opt,
     SymbolicSequence,
@@ -32,7 +29,10 @@ from spectrace.engines.smt.unbounded.shapes import (
     as_option,
     case_of,
 )
-from spectrace.engines.smt.unbounded.theory import Theory
+from spectrace.engines.smt.unbounded.theories.theory import Theory
+from spectrace.spec.instantiate.recursion import find_recursive_definitions
+from spectrace.spec.typed import ir, types
+from spectrace.spec.typed.operators import TABLE
 
 
 class UnboundedExpressions(Evaluator):

@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-from spectrace.core.typed import ir
-from spectrace.core.typed.model import Model, Property
-from spectrace.core.typed.traversal import statements
-from spectrace.core.typed.uses import walk_with_definitions
-from spectrace.engines.smt.unbounded.network import Net
 from spectrace.engines.smt.unbounded.paths import ActionPath, SymbolicStep
 from spectrace.engines.smt.unbounded.removal import Discarded
-from spectrace.engines.smt.unbounded.shapes import Value
+from spectrace.engines.smt.unbounded.terms.network import Net
+from spectrace.engines.smt.unbounded.terms.shapes import Value
+from spectrace.spec.typed import ir
+from spectrace.spec.typed.model import Model, Property
+from spectrace.spec.typed.traversal import statements
+from spectrace.spec.typed.uses import walk_with_definitions
 
 
 class Footprints:

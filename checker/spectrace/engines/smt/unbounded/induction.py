@@ -20,19 +20,23 @@ from typing import Any
 import z3
 
 from spectrace.base.deadline import TimeLimitExceeded, cap_timeout
-from spectrace.core.typed.ir import Assign, Expr, Let, Quant
-from spectrace.core.typed.model import InstanceDecl, Model, Property, Temporal, VarDecl
-from spectrace.core.typed.traversal import statements
-from spectrace.core.typed.types import BOOL, MapOf
 from spectrace.engines.smt import plan as p
 from spectrace.engines.smt.direct import assume
 from spectrace.engines.smt.plan import STEP_BOUND, Answered, ProofPlan, Query
 from spectrace.engines.smt.timeouts import check, status_of
-from spectrace.engines.smt.unbounded import grounding, names
 from spectrace.engines.smt.unbounded.channels import keeps_order
 from spectrace.engines.smt.unbounded.expr import Env, Theory, UnboundedExpressions
 from spectrace.engines.smt.unbounded.footprints import Footprints
-from spectrace.engines.smt.unbounded.formula import (
+from spectrace.engines.smt.unbounded.initial import has_initial_value
+from spectrace.engines.smt.unbounded.matching import CaseMatcher
+from spectrace.engines.smt.unbounded.naming import NamingExecutor
+from spectrace.engines.smt.unbounded.paths import ActionPath, StepPaths, SymbolicStep, steps
+from spectrace.engines.smt.unbounded.small import Small
+from spectrace.engines.smt.unbounded.solving import grounding
+from spectrace.engines.smt.unbounded.solving.hints import Attempt, Hints
+from spectrace.engines.smt.unbounded.steps import SymbolicExecutor
+from spectrace.engines.smt.unbounded.terms import names
+from spectrace.engines.smt.unbounded.terms.formula import (
     TRUE,
     Formula,
     all_of,
@@ -46,17 +50,19 @@ from spectrace.engines.smt.unbounded.formula import (
     skolem,
     unknown,
 )
-from spectrace.engines.smt.unbounded.hints import Attempt, Hints
-from spectrace.engines.smt.unbounded.initial import has_initial_value
-from spectrace.engines.smt.unbounded.matching import CaseMatcher
-from spectrace.engines.smt.unbounded.naming import NamingExecutor
-from spectrace.engines.smt.unbounded.network import empty_network, symbolic_network
-from spectrace.engines.smt.unbounded.paths import ActionPath, StepPaths, SymbolicStep, steps
-from spectrace.engines.smt.unbounded.ranges import ordered_pairs
-from spectrace.engines.smt.unbounded.shapes import NeedsIntegers, NotEncodable, SymbolicMap, Value
-from spectrace.engines.smt.unbounded.small import Small
-from spectrace.engines.smt.unbounded.state import Symbols
-from spectrace.engines.smt.unbounded.steps import SymbolicExecutor
+from spectrace.engines.smt.unbounded.terms.network import empty_network, symbolic_network
+from spectrace.engines.smt.unbounded.terms.shapes import (
+    NeedsIntegers,
+    NotEncodable,
+    SymbolicMap,
+    Value,
+)
+from spectrace.engines.smt.unbounded.terms.state import Symbols
+from spectrace.engines.smt.unbounded.theories.ranges import ordered_pairs
+from spectrace.spec.typed.ir import Assign, Expr, Let, Quant
+from spectrace.spec.typed.model import InstanceDecl, Model, Property, Temporal, VarDecl
+from spectrace.spec.typed.traversal import statements
+from spectrace.spec.typed.types import BOOL, MapOf
 
 FIRST_TIMEOUT = 0.3  # seconds for the first attempt at a case
 SEEDS = 4  # the number of random seeds to try

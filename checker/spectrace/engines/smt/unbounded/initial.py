@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from spectrace.core.typed import ir, types
-from spectrace.core.typed.model import VarDecl
 from spectrace.engines.smt.unbounded.expr import Env, UnboundedExpressions
-from spectrace.engines.smt.unbounded.formula import Formula, all_of, both, implies
-from spectrace.engines.smt.unbounded.shapes import Value
+from spectrace.engines.smt.unbounded.terms.formula import Formula, all_of, both, implies
+from spectrace.engines.smt.unbounded.terms.shapes import Value
+from spectrace.spec.typed import ir, types
+from spectrace.spec.typed.model import VarDecl
 
 
 def has_initial_value(

@@ -12,12 +12,10 @@ from functools import partial
 from typing import Any
 
 from spectrace.base.fast_dataclass import dataclass
-from spectrace.core.typed import ir
-from spectrace.core.typed.traversal import statements
-from spectrace.core.typed.types import MapOf, Record, Seq, Type
-from spectrace.core.typed.uses import walk_with_definitions
 from spectrace.engines.smt.unbounded.expr import Env, Theory
-from spectrace.engines.smt.unbounded.formula import (
+from spectrace.engines.smt.unbounded.operators import element_type
+from spectrace.engines.smt.unbounded.paths import ActionPath
+from spectrace.engines.smt.unbounded.terms.formula import (
     TRUE,
     Formula,
     all_of,
@@ -25,10 +23,8 @@ from spectrace.engines.smt.unbounded.formula import (
     either,
     negation,
 )
-from spectrace.engines.smt.unbounded.network import Pattern, empty_network
-from spectrace.engines.smt.unbounded.operators import element_type
-from spectrace.engines.smt.unbounded.paths import ActionPath
-from spectrace.engines.smt.unbounded.shapes import (
+from spectrace.engines.smt.unbounded.terms.network import Pattern, empty_network
+from spectrace.engines.smt.unbounded.terms.shapes import (
     Members,
     NotEncodable,
     Parts,
@@ -38,6 +34,10 @@ from spectrace.engines.smt.unbounded.shapes import (
     Value,
 )
 from spectrace.engines.smt.unbounded.writing import Writer, type_at
+from spectrace.spec.typed import ir
+from spectrace.spec.typed.traversal import statements
+from spectrace.spec.typed.types import MapOf, Record, Seq, Type
+from spectrace.spec.typed.uses import walk_with_definitions
 
 Keys = list[tuple[ir.Expr, Value]]  # the indices in the path of an assignment, each with a value
 

@@ -15,20 +15,20 @@ import z3
 from spectrace.base.deadline import cap_timeout
 from spectrace.engines.smt.direct import assume
 from spectrace.engines.smt.timeouts import check
-from spectrace.engines.smt.unbounded.clauses import (
+from spectrace.engines.smt.unbounded.paths import ActionPath
+from spectrace.engines.smt.unbounded.removal import Discarded, MessageKind
+from spectrace.engines.smt.unbounded.solving.clauses import (
     Clause,
     clauses_of,
     field_links,
     is_ground,
     with_triggers,
 )
-from spectrace.engines.smt.unbounded.formula import Formula, all_of, negation
-from spectrace.engines.smt.unbounded.hints import QUICK, Attempt, Effort
-from spectrace.engines.smt.unbounded.network import Net
-from spectrace.engines.smt.unbounded.paths import ActionPath
-from spectrace.engines.smt.unbounded.removal import Discarded, MessageKind
-from spectrace.engines.smt.unbounded.shapes import Value
-from spectrace.engines.smt.unbounded.theory import Theory
+from spectrace.engines.smt.unbounded.solving.hints import QUICK, Attempt, Effort
+from spectrace.engines.smt.unbounded.terms.formula import Formula, all_of, negation
+from spectrace.engines.smt.unbounded.terms.network import Net
+from spectrace.engines.smt.unbounded.terms.shapes import Value
+from spectrace.engines.smt.unbounded.theories.theory import Theory
 
 
 class CaseMatcher:

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from spectrace.core.typed import ir
-from spectrace.engines.smt.unbounded.formula import unknown
 from spectrace.engines.smt.unbounded.paths import ActionPath
-from spectrace.engines.smt.unbounded.shapes import Cut, Term
 from spectrace.engines.smt.unbounded.steps import SymbolicExecutor
+from spectrace.engines.smt.unbounded.terms.formula import unknown
+from spectrace.engines.smt.unbounded.terms.shapes import Cut, Term
+from spectrace.spec.typed import ir
 
 
 class NamingExecutor(SymbolicExecutor):

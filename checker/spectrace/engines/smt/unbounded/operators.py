@@ -7,17 +7,15 @@ from functools import cached_property, partial
 from typing import Any
 
 from spectrace.base.fast_dataclass import dataclass
-from spectrace.core.typed import ir, types
-from spectrace.core.typed.subtyping import join, variants
-from spectrace.engines.smt.unbounded import arithmetic, arranging, sequences
-from spectrace.engines.smt.unbounded.formula import (
+from spectrace.engines.smt.unbounded.terms import arithmetic, sequences
+from spectrace.engines.smt.unbounded.terms.formula import (
     Formula,
     any_of,
     both,
     either,
     negation,
 )
-from spectrace.engines.smt.unbounded.shapes import (
+from spectrace.engines.smt.unbounded.terms.shapes import (
     Cut,
     LazyCases,
     Members,
@@ -37,7 +35,10 @@ from spectrace.engines.smt.unbounded.shapes import (
     case_of,
     cases_of,
 )
-from spectrace.engines.smt.unbounded.theory import Theory
+from spectrace.engines.smt.unbounded.theories import arranging
+from spectrace.engines.smt.unbounded.theories.theory import Theory
+from spectrace.spec.typed import ir, types
+from spectrace.spec.typed.subtyping import join, variants
 
 
 def element_type(collection: ir.Expr) -> types.Type:

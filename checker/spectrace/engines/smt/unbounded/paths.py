@@ -7,13 +7,13 @@ from dataclasses import replace
 from typing import Any, NamedTuple
 
 from spectrace.base.fast_dataclass import dataclass
-from spectrace.core.typed import ir
-from spectrace.core.typed.model import Action, InstanceDecl, Model
-from spectrace.engines.smt.unbounded.byzantine import forgeries
 from spectrace.engines.smt.unbounded.expr import Env
-from spectrace.engines.smt.unbounded.formula import Formula, is_true
-from spectrace.engines.smt.unbounded.network import Net
-from spectrace.engines.smt.unbounded.shapes import Value
+from spectrace.engines.smt.unbounded.terms.formula import Formula, is_true
+from spectrace.engines.smt.unbounded.terms.network import Net
+from spectrace.engines.smt.unbounded.terms.shapes import Value
+from spectrace.engines.smt.unbounded.theories.byzantine import forgeries
+from spectrace.spec.typed import ir
+from spectrace.spec.typed.model import Action, InstanceDecl, Model
 
 
 @dataclass(frozen=True)
@@ -63,7 +63,7 @@ class SymbolicStep(ir.Node):
 
 
 def steps(model: Model, decl: InstanceDecl) -> list[SymbolicStep]:
-    """All steps, with the names that they have in an instance (core/instantiate/bind.py).
+    """All steps, with the names that they have in an instance (spec/instantiate/bind.py).
 
     A process that stops changes no variable, but `step` properties are checked there, too.
     """

@@ -11,11 +11,8 @@ from collections.abc import Callable, Iterator
 from itertools import product
 from typing import TYPE_CHECKING, Any
 
-from spectrace.core.typed import ir, types
-from spectrace.core.typed.model import Def
-from spectrace.core.typed.uses import walk_with_definitions
-from spectrace.engines.smt.unbounded.boxes import without_limits
-from spectrace.engines.smt.unbounded.formula import (
+from spectrace.engines.smt.unbounded.terms.boxes import without_limits
+from spectrace.engines.smt.unbounded.terms.formula import (
     Formula,
     all_of,
     both,
@@ -25,13 +22,16 @@ from spectrace.engines.smt.unbounded.formula import (
     negation,
     unknown,
 )
-from spectrace.engines.smt.unbounded.ranges import is_always_valid
-from spectrace.engines.smt.unbounded.shapes import NotEncodable, Parts, Value
-from spectrace.engines.smt.unbounded.sorts import Alternative
-from spectrace.engines.smt.unbounded.state import Symbols
+from spectrace.engines.smt.unbounded.terms.shapes import NotEncodable, Parts, Value
+from spectrace.engines.smt.unbounded.terms.sorts import Alternative
+from spectrace.engines.smt.unbounded.terms.state import Symbols
+from spectrace.engines.smt.unbounded.theories.ranges import is_always_valid
+from spectrace.spec.typed import ir, types
+from spectrace.spec.typed.model import Def
+from spectrace.spec.typed.uses import walk_with_definitions
 
 if TYPE_CHECKING:
-    from spectrace.engines.smt.unbounded.theory import Theory
+    from spectrace.engines.smt.unbounded.theories.theory import Theory
 
 Result = Callable[[list[Any]], Parts]  # argument terms → (is the call defined?, its result)
 

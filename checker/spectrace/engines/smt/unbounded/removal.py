@@ -4,7 +4,7 @@ The network is modelled as a set: the number and order of copies matter only to 
 receive from a bag or channel may or may not remove the last copy. After a step, a message remains
 if it was there or was sent, and some possible receiver does not discard it.
 
-Invariant: a step removes the same messages as in an instance (core/instantiate/discard.py).
+Invariant: a step removes the same messages as in an instance (spec/instantiate/discard.py).
 """
 
 from __future__ import annotations
@@ -12,12 +12,9 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator
 from typing import Any
 
-from spectrace.core.typed.ir import Assign, Read, Send, Sent
-from spectrace.core.typed.model import Action, Model
-from spectrace.core.typed.traversal import statements
-from spectrace.core.typed.uses import walk_with_definitions
 from spectrace.engines.smt.unbounded.expr import Env, Theory, UnboundedExpressions
-from spectrace.engines.smt.unbounded.formula import (
+from spectrace.engines.smt.unbounded.paths import SymbolicStep
+from spectrace.engines.smt.unbounded.terms.formula import (
     Formula,
     all_of,
     any_of,
@@ -29,9 +26,12 @@ from spectrace.engines.smt.unbounded.formula import (
     some,
     unknown,
 )
-from spectrace.engines.smt.unbounded.network import WILDCARD, Net, Pattern, is_finer
-from spectrace.engines.smt.unbounded.paths import SymbolicStep
-from spectrace.engines.smt.unbounded.shapes import NotEncodable, Value
+from spectrace.engines.smt.unbounded.terms.network import WILDCARD, Net, Pattern, is_finer
+from spectrace.engines.smt.unbounded.terms.shapes import NotEncodable, Value
+from spectrace.spec.typed.ir import Assign, Read, Send, Sent
+from spectrace.spec.typed.model import Action, Model
+from spectrace.spec.typed.traversal import statements
+from spectrace.spec.typed.uses import walk_with_definitions
 
 
 class MessageKind:

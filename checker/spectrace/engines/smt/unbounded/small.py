@@ -14,15 +14,15 @@ import z3
 
 from spectrace.base.deadline import cap_timeout
 from spectrace.base.errors import BindError
-from spectrace.core.instantiate.bind import bind
-from spectrace.core.typed.instance import Instance
-from spectrace.core.typed.subtyping import TypeMismatch
-from spectrace.core.typed.types import Infinite, Int
 from spectrace.engines.smt import plan as p
 from spectrace.engines.smt.induction import Induction
 from spectrace.engines.smt.plan import Query
 from spectrace.engines.smt.terms import TooLarge
-from spectrace.engines.smt.unbounded.defaults import tied_parameters
+from spectrace.engines.smt.unbounded.theories.defaults import tied_parameters
+from spectrace.spec.instantiate.bind import bind
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.subtyping import TypeMismatch
+from spectrace.spec.typed.types import Infinite, Int
 
 # largest sizes of sorts and of other parameters
 MAX_SORT_SIZE = 3

@@ -11,13 +11,12 @@ from collections.abc import Iterator
 from dataclasses import replace
 from functools import partial
 
-from spectrace.core.instantiate.restart import restart_of
-from spectrace.core.typed import ir
-from spectrace.core.typed.model import Action, Receive, VarDecl
-from spectrace.core.typed.types import Type
-from spectrace.engines.smt.unbounded.byzantine import is_byzantine
 from spectrace.engines.smt.unbounded.channels import keeps_order, receive_next
-from spectrace.engines.smt.unbounded.formula import (
+from spectrace.engines.smt.unbounded.initial import has_initial_value
+from spectrace.engines.smt.unbounded.loops import SymbolicLoops
+from spectrace.engines.smt.unbounded.paths import ActionPath, SymbolicStep
+from spectrace.engines.smt.unbounded.removal import DiscardCondition, Discarded, MessageKind
+from spectrace.engines.smt.unbounded.terms.formula import (
     Formula,
     all_of,
     both,
@@ -25,12 +24,13 @@ from spectrace.engines.smt.unbounded.formula import (
     negation,
     unknown,
 )
-from spectrace.engines.smt.unbounded.initial import has_initial_value
-from spectrace.engines.smt.unbounded.loops import SymbolicLoops
-from spectrace.engines.smt.unbounded.network import WILDCARD
-from spectrace.engines.smt.unbounded.paths import ActionPath, SymbolicStep
-from spectrace.engines.smt.unbounded.removal import DiscardCondition, Discarded, MessageKind
-from spectrace.engines.smt.unbounded.shapes import NotEncodable, Value
+from spectrace.engines.smt.unbounded.terms.network import WILDCARD
+from spectrace.engines.smt.unbounded.terms.shapes import NotEncodable, Value
+from spectrace.engines.smt.unbounded.theories.byzantine import is_byzantine
+from spectrace.spec.instantiate.restart import restart_of
+from spectrace.spec.typed import ir
+from spectrace.spec.typed.model import Action, Receive, VarDecl
+from spectrace.spec.typed.types import Type
 
 
 class SymbolicExecutor(SymbolicLoops):

@@ -8,12 +8,10 @@ from typing import Any
 
 import z3
 
-from spectrace.core.typed import ir
-from spectrace.core.typed.model import InstanceDecl, Model
-from spectrace.core.typed.types import MapOf, Record, Seq, Type
-from spectrace.engines.smt.unbounded import sequences
 from spectrace.engines.smt.unbounded.expr import Env, Theory, UnboundedExpressions
-from spectrace.engines.smt.unbounded.formula import (
+from spectrace.engines.smt.unbounded.paths import ActionPath
+from spectrace.engines.smt.unbounded.terms import sequences
+from spectrace.engines.smt.unbounded.terms.formula import (
     FALSE,
     TRUE,
     Formula,
@@ -24,9 +22,11 @@ from spectrace.engines.smt.unbounded.formula import (
     negation,
     same,
 )
-from spectrace.engines.smt.unbounded.network import WILDCARD, Net, Pattern
-from spectrace.engines.smt.unbounded.paths import ActionPath
-from spectrace.engines.smt.unbounded.shapes import Parts, SymbolicMap, Term, Value
+from spectrace.engines.smt.unbounded.terms.network import WILDCARD, Net, Pattern
+from spectrace.engines.smt.unbounded.terms.shapes import Parts, SymbolicMap, Term, Value
+from spectrace.spec.typed import ir
+from spectrace.spec.typed.model import InstanceDecl, Model
+from spectrace.spec.typed.types import MapOf, Record, Seq, Type
 
 
 @dataclass

@@ -1,0 +1,1 @@
+"""Builds the text of LLVM functions and modules."""

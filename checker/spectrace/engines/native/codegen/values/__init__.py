@@ -1,0 +1,1 @@
+"""Values in registers and in memory, and the operations on them."""

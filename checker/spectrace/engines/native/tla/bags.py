@@ -1,0 +1,136 @@
+"""The code for the operators on bags: functions from elements to their numbers of copies."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from functools import partial
+
+from spectrace.engines.native.tla.emitter import Emitter, Rule
+from spectrace.engines.native.tla.expressions import strict
+from spectrace.engines.native.tla.library import (
+    ONE,
+    ZERO,
+    apply_operator,
+    build_function,
+    list_values,
+)
+from spectrace.engines.native.tla.writer import Operand
+from spectrace.tla.semantics.terms import Kind, Term
+
+
+def _read_bag(code: Emitter, term: Term) -> Operand:
+    return list_values(code, term)[0]
+
+
+def _count(code: Emitter, bag: Operand, element: Operand) -> Operand:
+    return code.call("add", code.call("count_copies", bag, element), ZERO)
+
+
+def _copies_in(code: Emitter, term: Term) -> Operand:
+    return _count(code, _read_bag(code, term.operands[1]), code.value(term.operands[0]))
+
+
+def _test_in(code: Emitter, term: Term) -> Operand:
+    return code.check("less", ZERO, _copies_in(code, term))
+
+
+def _from_set(code: Emitter, term: Term) -> Operand:
+    return build_function(code, code.value(term.operands[0]), lambda _: ONE)
+
+
+def _combine(code: Emitter, kernel: str, left: Operand, right: Operand, key: Operand) -> Operand:
+    return code.call(kernel, _count(code, left, key), _count(code, right, key))
+
+
+def _add(code: Emitter, term: Term) -> Operand:
+    left, right = (_read_bag(code, operand) for operand in term.operands)
+    keys = code.call("union", code.call("domain", left), code.call("domain", right))
+    return build_function(code, keys, partial(_combine, code, "add", left, right))
+
+
+def _filter_keys(code: Emitter, bag: Operand, test: Callable[[Operand], Operand]) -> Operand:
+    keys = code.call("domain", bag)
+    first = code.mark()
+
+    def visit(index: str) -> None:
+        key = code.call("item", keys, index)
+        with code.when(test(key)):
+            code.call("push", key)
+
+    code.loop(code.call("count_elements", keys), visit)
+    return code.call("make_subset", first, keys)
+
+
+def _subtract(code: Emitter, term: Term) -> Operand:
+    left = _read_bag(code, term.operands[0])
+    right, size = list_values(code, term.operands[1])
+    # every count must be a number
+    code.loop(
+        size, lambda index: code.negate(code.check("add", code.call("item", right, index), ZERO))
+    )
+    remaining = partial(_combine, code, "subtract", left, right)
+    keys = _filter_keys(code, left, lambda key: code.check("less", ZERO, remaining(key)))
+    return build_function(code, keys, remaining)
+
+
+def _add_one(code: Emitter, term: Term) -> Operand:
+    bag = _read_bag(code, term.operands[0])
+    element = code.value(term.operands[1])
+    copies = code.call("add", _count(code, bag, element), ONE)
+    return code.call("override", code.call("singleton", element, copies), bag)
+
+
+def _remove_one(code: Emitter, term: Term) -> Operand:
+    bag = _read_bag(code, term.operands[0])
+    element = code.value(term.operands[1])
+    copies = code.call("peek", bag, element)
+
+    def drop() -> Operand:
+        _count(code, bag, element)  # it may be incomparable
+        keys = _filter_keys(code, bag, partial(code.compare, "ne", element))
+        return build_function(code, keys, partial(code.call, "apply", bag))
+
+    def decrease() -> Operand:
+        fewer = code.call("singleton", element, code.call("subtract", copies, ONE))
+        return code.call("override", fewer, bag)
+
+    is_last = code.compute(
+        f"or i1 {code.compare('eq', copies, ONE)}, {code.compare('eq', copies, 0)}"
+    )
+    return code.choose(is_last, drop, decrease)
+
+
+def _fold(code: Emitter, term: Term) -> Operand:
+    operator, base, collection = term.operands
+    bag, size = list_values(code, collection)
+    keys = code.call("domain", bag)
+    result = code.cell(code.value(base))
+
+    def visit(index: str) -> None:
+        element = code.call("item", keys, index)
+        copies = code.call("item", bag, index)
+
+        def combine(_: str) -> None:
+            code.store(result, apply_operator(code, operator, code.load(result), element))
+
+        def repeat() -> Operand:
+            return code.loop(code.compute(f"lshr i64 {copies}, 1"), combine)
+
+        code.choose(code.check("less", ZERO, copies), repeat, partial(code.call, "doubt"))
+
+    code.loop(size, visit)
+    return code.load(result)
+
+
+TESTS: dict[Kind | str, Rule] = {"Bags!BagIn": _test_in}
+
+VALUES: dict[Kind | str, Rule] = {
+    "Bags!BagToSet": strict("domain"),
+    "Bags!SetToBag": _from_set,
+    "Bags!CopiesIn": _copies_in,
+    "Bags!(+)": _add,
+    "Bags!(-)": _subtract,
+    "BagsExt!BagAdd": _add_one,
+    "BagsExt!BagRemove": _remove_one,
+    "BagsExt!FoldBag": _fold,
+}

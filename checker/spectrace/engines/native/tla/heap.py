@@ -1,0 +1,259 @@
+"""The heap of interned values, the context of a thread, and conversions between values and ids."""
+
+from __future__ import annotations
+
+import ctypes
+import mmap
+import time
+from array import array
+from collections.abc import Callable, Sequence
+from functools import cache
+
+import numpy as np
+
+from spectrace.base.deadline import MemoryLimitExceeded
+from spectrace.base.exits import Error, Exit
+from spectrace.engines.native.kernels import heap_fields as h
+from spectrace.engines.native.kernels.kernel_code import get_kernels
+from spectrace.engines.native.searching.memory import Region, address_of
+from spectrace.tla.semantics.order import Order
+from spectrace.tla.semantics.values import (
+    FALSE,
+    MAX_SET_SIZE,
+    TRUE,
+    Function,
+    LazyFunction,
+    LazySet,
+    ModelValue,
+    Value,
+)
+
+ACCESS = get_kernels("heap_access")
+OPERATORS = get_kernels("heap_operators")
+STEPS = get_kernels("heap_steps")
+
+MIN_HEAP_BYTES = 1 << 20
+SLACK_BYTES = 1 << 20  # kernels read a little beyond the last object
+MAX_RANK = (1 << 32 - h.RANK_SHIFT) - 1
+STACK_BYTES = 1 << 26  # from here on no unit starts; a running one may need several times as much
+STACK_SLACK_BYTES = 32 * h.MAX_ITEMS
+CONTEXT_BYTES = h.MEMOS + STACK_BYTES + STACK_SLACK_BYTES  # its address space without memos
+MAX_CONVERTED = 1 << 17  # entries in each cache of conversions
+
+
+class NotCompilable(Error):
+    """The machine code cannot explore this model, but the reference evaluator can."""
+
+    exit = Exit.SPEC
+
+
+class Unrepresentable(Exception):
+    """A value has no id, because it is infinite or huge."""
+
+
+@cache
+def _operator(name: str) -> Callable[..., int]:
+    """A kernel with three arguments. It keeps the GIL, which is faster for short calls."""
+    return ctypes.PYFUNCTYPE(*[ctypes.c_int64] * 4)(OPERATORS.address(name))
+
+
+def _find_c_function(name: str) -> int:
+    return ctypes.cast(getattr(ctypes.CDLL(None), name), ctypes.c_void_p).value or 0
+
+
+def reserve(size: int) -> Region:
+    """Zeroed memory that never moves, and costs nothing until it is used."""
+    region = Region(size, scattered=True)
+    if not region.fixed:
+        raise MemoryLimitExceeded
+    return region
+
+
+class Context:
+    """What one thread needs to run machine code: its stack, memos and buffers."""
+
+    def __init__(self, heap: Heap, state_words: int, actions: int, memo_bytes: int) -> None:
+        # Replaced tables are not reused, but they have only a third of the size of the others.
+        end = h.MEMOS + 2 * memo_bytes
+        self._memory = reserve(end)
+        self._stack = reserve(STACK_BYTES + STACK_SLACK_BYTES)
+        self._states = np.zeros((3, state_words + 1), np.uint64)
+        self._fired = np.zeros(actions + 1, np.int64)
+        self.address = self._memory.address
+        self.words = self._memory.view(np.int64, h.UNITS // 8).data
+        """The fields of heap_fields.py, and the bound names."""
+        records = self._memory.view(np.int64, h.CACHE // 8)[h.UNITS // 8 :]
+        self.records = records.reshape(h.MAX_UNITS, -1)
+        """The record of each unit."""
+        self.failures = 0
+        """How many units in a row the reference evaluator has failed to evaluate."""
+        fields = {
+            h.HEAP: heap.address,
+            h.STACK: self._stack.address,
+            h.STACK_START: self._stack.address,
+            h.STACK_END: self._stack.address + STACK_BYTES,
+            h.RUN: STEPS.address("run"),
+            h.REMEMBER: STEPS.address("remember"),
+            h.SEARCH: OPERATORS.address("search"),
+            h.CHECK_PAIR: OPERATORS.address("check_pair"),
+            h.CHECK_ABSENT: OPERATORS.address("check_absent"),
+            h.MEMO_TOP: h.MEMOS,
+            h.MEMO_END: end,
+            h.SUCCESSOR: address_of(self._states[0]),
+            h.SPARE: address_of(self._states[1]),
+            h.RENAMED: address_of(self._states[2]),
+            h.FIRED: address_of(self._fired),
+        }
+        for field, value in fields.items():
+            self.words[field] = value
+
+    def read_ids(self, field: int, count: int) -> Sequence[int]:
+        """The ids at the address that a field holds."""
+        return memoryview(ctypes.string_at(self.words[field], 4 * count)).cast("I")
+
+    def write_ids(self, field: int, ids: Sequence[int]) -> None:
+        ctypes.memmove(self.words[field], array("I", ids).tobytes(), 4 * len(ids))
+
+    def intern(self, operator: str, ids: Sequence[int], argument: int = 0) -> int:
+        """Calls a kernel that builds a value from these ids. Raises MemoryLimitExceeded."""
+        words = self.words
+        first = words[h.STACK]
+        self.write_ids(h.STACK, ids)
+        words[h.STACK] = first + 4 * len(ids)
+        words[h.STATUS] = 0
+        value = _operator(operator)(self.address, first, argument)
+        if words[h.STATUS]:
+            raise MemoryLimitExceeded
+        return value
+
+
+class Heap:
+    """The values of one search. Only one thread at a time may convert values.
+
+    memory: the bytes that the objects and their table may take.
+    """
+
+    def __init__(self, order: Order, memory: int) -> None:
+        self._order = order
+        limit = max(MIN_HEAP_BYTES, min(memory, h.MAX_HEAP_BYTES - SLACK_BYTES))
+        self._tables = Region(2 * limit + SLACK_BYTES, scattered=True)
+        while not self._tables.fixed and limit > MIN_HEAP_BYTES:
+            limit //= 2
+            self._tables = Region(2 * limit + SLACK_BYTES, scattered=True)
+        self._objects = reserve(limit + SLACK_BYTES)
+        self._big_numbers = reserve(8 * (MAX_RANK + 1))
+        self.address = self._objects.address
+        self.bytes = self._objects.view(np.uint8, limit)
+        self.words = self._objects.view(np.int64, h.FIRST_OBJECT // 8).data
+        """The shared fields of heap_fields.py."""
+        self._ids = self._objects.view(np.uint32, limit // 4).data
+        self._unused_flag = np.zeros(1, np.int64)
+        self.words[h.SEARCH_HALT] = address_of(self._unused_flag)
+        self.words[h.TABLES] = self._tables.address
+        self.words[h.TABLE_BITS] = h.FIRST_TABLE_BITS
+        self.words[h.RELEASE] = _find_c_function("madvise")
+        self.words[h.RELEASE_ADVICE] = mmap.MADV_DONTNEED
+        self.words[h.CLOCK] = _find_c_function("clock_gettime")
+        self.words[h.CLOCK_ID] = time.CLOCK_MONOTONIC
+        self.words[h.BIG_NUMBERS] = self._big_numbers.address
+        self.words[h.TOP] = h.FIRST_OBJECT
+        self.words[h.LIMIT] = limit
+        self.atoms: dict[int, Value] = {h.FALSE: FALSE, h.TRUE: TRUE}
+        """The value of each atom, in the order in which they were first seen."""
+        self._atom_ids: dict[Value, int] = {FALSE: h.FALSE, TRUE: h.TRUE}
+        self._classes = {"": h.MODEL_VALUE}  # of each type of model values
+        self._big_count = 0
+        self._encoded: dict[Value, int] = {}
+        self._decoded: dict[int, Value] = {}
+
+    @property
+    def used_bytes(self) -> int:
+        return self.words[h.TOP] + (8 << self.words[h.TABLE_BITS])
+
+    def items(self, value: int) -> Sequence[int]:
+        """The ids of the elements of a set, or of the values of a function."""
+        start = (2 * value + h.ITEMS) // 4
+        return self._ids[start : start + (self._ids[value // 2] >> h.LENGTH_SHIFT)]
+
+    def encode(self, value: Value, context: Context) -> int:
+        """The id of a value. Raises Unrepresentable, EvaluationError, MemoryLimitExceeded."""
+        kind = type(value)
+        if kind is int and h.MIN_NUMBER <= value <= h.MAX_NUMBER:
+            return encode_number(value)
+        if kind is LazyFunction or isinstance(value, LazySet):
+            return self.encode(_expand(value), context)
+        if kind is not frozenset and kind is not tuple and kind is not Function:
+            return self.encode_atom(value)
+        encoded = self._encoded.get(value)
+        if encoded is None:
+            if len(self._encoded) > MAX_CONVERTED:
+                self._encoded.clear()
+            encoded = self._encoded[value] = self._encode_object(value, context)
+        return encoded
+
+    def _encode_object(self, value: Value, context: Context) -> int:
+        if type(value) is Function:
+            by_key = {self.encode(key, context): self.encode(value[key], context) for key in value}
+            domain = context.intern("make_set", list(by_key), True)
+            values = [by_key[key] for key in self.items(domain)]
+            return context.intern("make_function", values, domain)
+        items = [self.encode(item, context) for item in value]
+        return context.intern("make_sequence" if type(value) is tuple else "make_set", items, True)
+
+    def encode_atom(self, value: Value) -> int:
+        """The id of a Boolean, a string, a model value or a big number."""
+        atom = self._atom_ids.get(value)
+        if atom is not None:
+            return atom
+        if type(value) is str:
+            rank = self._order.rank(value)
+            atom_class = h.STRING
+        elif type(value) is ModelValue:
+            rank = self._order.rank(value.name)
+            unused_class = h.MODEL_VALUE + 4 * len(self._classes)
+            atom_class = self._classes.setdefault(value.type, unused_class)
+        else:
+            rank = self._big_count
+            atom_class = h.BIG_NUMBER
+        if rank > MAX_RANK or atom_class >= h.MIXED:
+            raise NotCompilable("the model has too many strings, model values or big numbers")
+        if atom_class == h.BIG_NUMBER:
+            self._big_numbers.view(np.int64, rank + 1)[rank] = value
+            self._big_count += 1
+        atom = self._atom_ids[value] = rank << h.RANK_SHIFT | atom_class
+        self.atoms[atom] = value
+        return atom
+
+    def decode(self, value: int) -> Value:
+        if value & 1:
+            return ((value ^ 1 << 31) - (1 << 31)) >> 1
+        if value & 2:
+            return self.atoms[value]
+        decoded = self._decoded.get(value)
+        if decoded is None:
+            if len(self._decoded) > MAX_CONVERTED:
+                self._decoded.clear()
+            decoded = self._decoded[value] = self._decode_object(value)
+        return decoded
+
+    def _decode_object(self, value: int) -> Value:
+        assert value, "the id 0 is no value"
+        items = [self.decode(item) for item in self.items(value)]
+        if not value & h.FUNCTION:
+            return frozenset(items)
+        if self._ids[value // 2] & h.SEQUENCE:
+            return tuple(items)
+        keys = [self.decode(key) for key in self.items(self._ids[value // 2 + 1])]
+        return Function(zip(keys, items, strict=True))
+
+
+def encode_number(number: int) -> int:
+    """The id of a number between MIN_NUMBER and MAX_NUMBER."""
+    return (number << 1 | 1) & h.ID_MASK
+
+
+def _expand(value: LazySet | LazyFunction) -> Value:
+    keys = value.domain if isinstance(value, LazyFunction) else value
+    if isinstance(keys, LazySet) and (not keys.is_finite() or keys.max_size() > MAX_SET_SIZE):
+        raise Unrepresentable
+    return value.expand()

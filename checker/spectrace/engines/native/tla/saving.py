@@ -1,0 +1,96 @@
+"""Saves the heap beside the states of a search, whose rows mean nothing without it.
+
+The file `values` has the objects of the heap and is append-only. Its valid length, its checksum and
+the atoms are a part of checkpoint.json.
+"""
+
+from __future__ import annotations
+
+import zlib
+from dataclasses import dataclass, field, fields
+from typing import Any
+
+from spectrace.base.files import flush
+from spectrace.engines.native.kernels import heap_fields as h
+from spectrace.engines.native.searching.checkpoint import SearchFolder
+from spectrace.engines.native.searching.checksums import CheckpointError, damage_error, verify_file
+from spectrace.engines.native.tla.heap import OPERATORS
+from spectrace.engines.native.tla.machine import Machine
+from spectrace.tla.semantics.values import Boolean, ModelValue, Value
+
+FILE = "values"
+
+
+class HeapFile:
+    """The saved part of a machine's heap."""
+
+    def __init__(self, machine: Machine) -> None:
+        self._machine = machine
+        self._size = 0
+        self._checksum = 0
+
+    def save(self, folder: SearchFolder) -> dict[str, Any]:
+        """Appends the new objects while the search goes on. Returns what `load` needs."""
+        heap = self._machine.heap
+        new = heap.bytes[h.FIRST_OBJECT + self._size : heap.words[h.TOP]]
+        with (folder.path / FILE).open("r+b" if self._size else "wb") as file:
+            file.seek(self._size)
+            file.write(new.data)
+            file.flush()
+            flush(file.fileno())
+        self._size += len(new)
+        self._checksum = zlib.crc32(new.data, self._checksum)
+        atoms = [
+            [atom, value.name if type(value) is ModelValue else value]
+            for atom, value in heap.atoms.copy().items()
+            if type(value) is not Boolean
+        ]
+        return {"bytes": self._size, "checksum": self._checksum, "atoms": atoms}
+
+    def load(self, folder: SearchFolder, saved: dict[str, Any]) -> None:
+        """Fills an empty heap. Raises CheckpointError, OSError."""
+        heap = self._machine.heap
+        path = folder.path / FILE
+        self._size = saved["bytes"]
+        self._checksum = verify_file(path, self._size, saved["checksum"])
+        end = h.FIRST_OBJECT + self._size
+        if end > heap.words[h.LIMIT]:
+            raise CheckpointError(
+                f"the values in {path} do not fit into memory", "raise --max-memory"
+            )
+        for atom, written in saved["atoms"]:
+            if heap.encode_atom(_read_atom(atom, written)) != atom:
+                raise CheckpointError(
+                    f"the order of the model's strings has changed since {folder.path} was saved",
+                    "start the search again in a new folder",
+                )
+        with path.open("rb") as file:
+            file.readinto(heap.bytes[h.FIRST_OBJECT : end].data)
+        with self._machine.borrow() as context:
+            if not OPERATORS.index_objects(context.address, end):
+                raise damage_error(path, "it does not hold values")
+
+
+def _read_atom(atom: int, written: Any) -> Value:
+    return ModelValue(written) if atom & h.CLASS_MASK >= h.MODEL_VALUE else written
+
+
+@dataclass(frozen=True)
+class FolderWithHeap(SearchFolder):
+    """A folder whose checkpoints include the heap."""
+
+    heap_file: HeapFile = field(kw_only=True)
+
+    @classmethod
+    def of(cls, folder: SearchFolder, machine: Machine) -> FolderWithHeap:
+        copied = {entry.name: getattr(folder, entry.name) for entry in fields(SearchFolder)}
+        return cls(**copied, heap_file=HeapFile(machine))
+
+    def read(self, layout_hash: str) -> tuple[int, dict[str, Any]] | None:
+        saved = super().read(layout_hash)
+        if saved:
+            self.heap_file.load(self, saved[1].pop(FILE))
+        return saved
+
+    def write(self, version: int, layout_hash: str, search: dict[str, Any]) -> None:
+        super().write(version, layout_hash, {**search, FILE: self.heap_file.save(self)})

@@ -1,0 +1,52 @@
+"""The search in memory over rows of ids, whose heap shares its memory."""
+
+from __future__ import annotations
+
+from bisect import bisect_right
+from operator import itemgetter
+from typing import Any
+
+import numpy as np
+
+from spectrace.engines.native.kernels import fields as k
+from spectrace.engines.native.kernels import heap_fields as h
+from spectrace.engines.native.searching.partition import Rows
+from spectrace.engines.native.searching.search import MemorySearch
+from spectrace.engines.native.tla.machine import Machine
+
+
+class IdSearch(MemorySearch):
+    """settings: as for `MemorySearch`."""
+
+    def __init__(self, machine: Machine, *settings: Any) -> None:
+        super().__init__(*settings)
+        self._machine = machine
+
+    def _halt_reason(self) -> str | None:
+        machine = self._machine
+        if machine.fallback.error:
+            return "interrupt"
+        if machine.heap.words[h.FULL] or self.used_bytes + machine.used_bytes > self.memory:
+            return super()._halt_reason() or "memory"
+        return super()._halt_reason()
+
+    def parent(self, state_id: int) -> int | None:
+        local, owner = divmod(state_id, len(self._parts))
+        parent = int(self._parts[owner].parent_ids()[local])
+        return None if parent == k.NO_PARENT else parent
+
+    def depth_of(self, state_id: int) -> int:
+        local, owner = divmod(state_id, len(self._parts))
+        return bisect_right(self._ends_by_partition, local, key=itemgetter(owner))
+
+    def path(self, state_id: int) -> Rows:
+        """Follows the parents. The order of rows would not make the path unique, as ids vary."""
+        ids = [state_id]
+        while (parent := self.parent(ids[-1])) is not None:
+            ids.append(parent)
+        return np.array([self.row(state) for state in reversed(ids)])
+
+    @property
+    def initial_counts(self) -> list[int]:
+        """The number of initial states in each partition."""
+        return self._ends_by_partition[0] if self._ends else [0] * len(self._parts)

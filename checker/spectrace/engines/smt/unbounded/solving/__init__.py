@@ -1,0 +1,1 @@
+"""Ways to instantiate quantifiers where the solver does not succeed alone."""

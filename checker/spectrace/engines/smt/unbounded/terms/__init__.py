@@ -1,0 +1,1 @@
+"""Symbolic values and states over sorts without a size."""

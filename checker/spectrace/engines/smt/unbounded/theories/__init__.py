@@ -1,0 +1,1 @@
+"""What is known of sizes, quorums, sums and sorted sequences, as axioms."""

@@ -1,0 +1,50 @@
+"""Inequalities between parameters that hold in every instance, because binding enforces them."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from spectrace.spec.typed import ir, types
+from spectrace.spec.typed.model import Model
+
+
+def ordered_pairs(model: Model) -> list[tuple[types.Bound, types.Bound]]:
+    """Pairs (a, b) with a <= b in every instance.
+
+    No declared range is empty, no capacity is negative, and parameters lie in their ranges."""
+    pairs = [pair for declared in _declared_types(model) for pair in _pairs_in(declared)]
+    for name, param in model.params.items():
+        match param.type:
+            case types.Int(int(low), int(high)):
+                value = ir.Param(param.type, name)
+                pairs += [(low, value), (value, high)]
+    return list(dict.fromkeys(pairs))
+
+
+def is_always_valid(model: Model, t: types.Type) -> bool:
+    """Is it known that no instance has an empty range or a negative capacity in this type?
+
+    Otherwise, to assume that a value has the type would exclude values of the parameters.
+    """
+    known = ordered_pairs(model)
+    return all(
+        pair in known or None in pair or not any(isinstance(bound, ir.Expr) for bound in pair)
+        for pair in _pairs_in(t)
+    )
+
+
+def _declared_types(model: Model) -> Iterator[types.Type]:
+    """The types that are bound in every instance. A type within an expression may not be."""
+    yield from model.types.values()
+    yield from (var.type for var in model.vars.values())
+    yield from (message.payload for message in model.messages.values())
+    yield from (t for action in model.actions for _, t in action.params)
+
+
+def _pairs_in(t: types.Type) -> Iterator[tuple[types.Bound, types.Bound]]:
+    if isinstance(t, types.Int):
+        yield t.lo, t.hi
+    if isinstance(t, types.Seq | types.Set | types.BagOf):
+        yield 0, t.cap
+    for part in types.children(t):
+        yield from _pairs_in(part)

@@ -1,0 +1,104 @@
+"""Loads a TLA+ model, and checks its assumptions."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from spectrace.base.errors import AssumptionFails, BindError, UndefinedAssumption
+from spectrace.models.loading.tla_options import TlaOptions
+from spectrace.report.explanations.explain import format_pairs
+from spectrace.report.tla.errors import locate_error
+from spectrace.report.tla.explain import Scope, TlaExplainer
+from spectrace.tla.language.load import load
+from spectrace.tla.replay import silence
+from spectrace.tla.semantics.errors import EvaluationError, UnsupportedOperator
+from spectrace.tla.semantics.evaluator import Evaluator, EvaluatorOptions
+from spectrace.tla.semantics.model import Formula, Model
+from spectrace.tla.semantics.printing import show_briefly
+from spectrace.tla.semantics.terms import Location, Term
+from spectrace.tla.semantics.values import TRUE
+
+MAX_PRINTED = 1_000  # lines of output that a result keeps
+
+
+class OpenModel:
+    """A model with its evaluator. Creating it raises UsageError and SpecErrors.
+
+    symmetry, deadlock: False overrides the configuration.
+    """
+
+    def __init__(
+        self, options: TlaOptions, *, symmetry: bool = True, deadlock: bool = True, seed: int = 0
+    ) -> None:
+        self.options = options
+        self._module = load(
+            options.module, options.config, options.library, constants=options.constants
+        )
+        model = self._module.model
+        self.model = replace(
+            model,
+            symmetry=model.symmetry if symmetry else None,
+            check_deadlock=model.check_deadlock and deadlock,
+        )
+        self.printed: list[str] = []  # the first lines of output
+        settings = EvaluatorOptions(self.print_line, options.allow_writes, seed)
+        self.evaluator = Evaluator(self.model, settings)
+
+    def print_line(self, line: str) -> None:
+        if len(self.printed) < MAX_PRINTED:
+            self.printed.append(line)
+        if self.options.on_print:
+            self.options.on_print(line)
+
+    def parse(self, expression: str) -> Term:
+        """An expression in the scope of the root module. Raises SpecErrors."""
+        return self._module.expression(expression)
+
+    def check_assumptions(self) -> None:
+        """Raises AssumptionFails."""
+        for assumption in self.model.assumptions:
+            _check_assumption(self.model, self.evaluator, assumption)
+
+    def check_constant_conditions(self) -> None:
+        """Raises BindError for a false one, with which a search finds no violation or no state."""
+        for condition in self.model.constant_conditions:
+            try:
+                value = self.evaluator.evaluate(condition.term)
+            except EvaluationError:
+                continue  # as in TLC, it is an error only where a state needs it
+            if value is not TRUE:
+                message = f"{condition.name} is {show_briefly(value)}, whatever the state"
+                hint = "check the values of the constants"
+                raise _locate(BindError(message, hint=hint), condition.location)
+
+
+def _check_assumption(model: Model, evaluator: Evaluator, assumption: Formula) -> None:
+    name = f"the assumption {assumption.name}" if assumption.name else "an assumption"
+    try:
+        if evaluator.holds(assumption.term):
+            return
+    except EvaluationError as error:
+        reject_unsupported(error)
+        failure = UndefinedAssumption(f"{name} cannot be evaluated: {error.text}", hint=error.hint)
+        raise _locate(failure, [*locate_error(error), assumption.location][0]) from None
+    explainer = TlaExplainer(model, silence(evaluator))
+    reason = explainer.explain(replace(assumption, name=""), Scope())
+    *_, leaf = reason.leaves()
+    hint = leaf.claim
+    if values := reason.leaf_values():
+        hint += f", as {format_pairs(values)}"
+    raise _locate(AssumptionFails(f"{name} is false", hint=hint), assumption.location)
+
+
+def reject_unsupported(error: EvaluationError) -> None:
+    """Raises BindError if an error is no fault of the spec, but something that is not supported."""
+    if isinstance(error, UnsupportedOperator):
+        failure = BindError(error.text, hint=error.hint)
+        locations = locate_error(error)
+        raise _locate(failure, locations[0]) if locations else failure from None
+
+
+def _locate(error: BindError, location: Location) -> BindError:
+    error.source = location.source
+    error.span = location.span
+    return error

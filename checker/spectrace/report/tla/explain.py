@@ -1,0 +1,301 @@
+"""Explains why a TLA+ formula is false, and why an action is disabled."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, field, replace
+from itertools import accumulate, islice
+
+from spectrace.report.diagrams.text import truncate
+from spectrace.report.explanations.explain import MAX_SNIPPET_LENGTH, Pair, Reason, format_pairs
+from spectrace.report.explanations.stuck import BlockedAction
+from spectrace.report.tla.display import TlaDisplay
+from spectrace.tla.semantics import sets
+from spectrace.tla.semantics.errors import EvaluationError
+from spectrace.tla.semantics.evaluator import Evaluator
+from spectrace.tla.semantics.model import Action, Formula, Model
+from spectrace.tla.semantics.terms import LITERALS, NAMES, Kind, Level, Location, Term, make
+from spectrace.tla.semantics.values import Function, State, Value
+
+MAX_VALUE_LENGTH = 200
+MAX_PARTS = 12  # of a disjunction, of which all are false
+MAX_BRANCHINGS = 2  # nested disjunctions whose parts are all explained
+MAX_INSTANCES = 200  # of one action, among which the guards are compared
+MAX_NAMED_INSTANCES = 4
+COMMENT = re.compile(r'("(?:[^"\\\n]|\\.)*")|\\\*[^\n]*|\(\*.*?\*\)', re.S)
+CONNECTIVES = (Kind.AND, Kind.OR, Kind.IMPLIES, Kind.FORALL, Kind.EXISTS, Kind.IF, Kind.NOT)
+
+
+def quote(location: Location) -> str:
+    """The text at a location, on one line and without comments."""
+    span = location.span
+    lines = [location.source.line(number) for number in range(span.line, span.end_line + 1)]
+    lines[-1] = lines[-1][: span.end_column - 1]
+    lines[0] = lines[0][span.column - 1 :]
+    text = COMMENT.sub(lambda match: match[1] or "", "\n".join(lines))
+    # The location of a formula can begin or end inside the parentheses of an operand.
+    depths = [0, *accumulate({"(": 1, ")": -1}.get(c, 0) for c in COMMENT.sub("", text))]
+    text = "(" * -min(depths) + text + ")" * (depths[-1] - min(depths))
+    return truncate(" ".join(text.split()), MAX_SNIPPET_LENGTH)
+
+
+@dataclass(frozen=True)
+class Scope:
+    """Where a term is evaluated."""
+
+    state: State | None = None
+    next_state: State | None = None
+    bound: Mapping[Term, Value] = field(default_factory=dict)
+    branchings: int = 0
+    """The number of enclosing disjunctions that are explained part by part."""
+
+    def bind(self, name: Term, value: Value) -> Scope:
+        return replace(self, bound={**self.bound, name: value})
+
+
+class TlaExplainer:
+    """Evaluates parts of formulas again, in the order in which TLC does."""
+
+    def __init__(self, model: Model, evaluator: Evaluator) -> None:
+        self.model = model
+        self.evaluator = evaluator
+        self.display = TlaDisplay(model, evaluator.order)
+
+    def _evaluate(self, term: Term, scope: Scope) -> Value:
+        return self.evaluator.evaluate(term, scope.state, scope.next_state, scope.bound)
+
+    def _bindings(self, name: Term, domain: Term, scope: Scope) -> Iterator[Scope]:
+        for value in self.evaluator.elements(self._evaluate(domain, scope)):
+            yield scope.bind(name, value)
+
+    def _show(self, value: Value) -> str:
+        return truncate(self.display.value(value), MAX_VALUE_LENGTH)
+
+    # ── formulas ──
+
+    def explain(self, formula: Formula, scope: Scope) -> Reason:
+        """Why a formula is false."""
+        reason = self._start(formula.term.location or formula.location, formula.term, False)
+        with suppress(EvaluationError):  # the search may have stopped before this error
+            reason = self._explain(formula.term, False, scope, None)
+        if not formula.name or reason.text == formula.name:
+            return reason
+        if reason.parts:
+            return replace(reason, text=formula.name)
+        return Reason(formula.name, False, reason.line, parts=[reason], file=reason.file)
+
+    def _start(self, location: Location | None, term: Term, truth: bool) -> Reason:
+        if location is None:
+            return Reason(self._name(term), truth)
+        file = self.display.file_of(location)
+        return Reason(quote(location), truth, location.span.line, file=file)
+
+    def _explain(self, term: Term, truth: bool, scope: Scope, written: Location | None) -> Reason:
+        """`written`: where the term is used, if it may be the body of a definition."""
+        reason = self._start(term.location, term, truth)
+        self._fill(reason, term, scope)
+        outer = self._start(written, term, truth)
+        if written is None or outer.text == reason.text:
+            return reason
+        if reason.parts:
+            return replace(outer, parts=reason.parts, bindings=reason.bindings)
+        return replace(outer, parts=[reason])
+
+    def _explain_body(self, term: Term, truth: bool, scope: Scope) -> Reason:
+        """Of a false conjunction, only the conjunct is quoted."""
+        reason = self._explain(term, truth, scope, None)
+        return reason.parts[0] if term.kind is Kind.AND and reason.parts else reason
+
+    def _fill(self, reason: Reason, term: Term, scope: Scope) -> None:
+        """Adds the parts or the values that decide a term."""
+        truth = reason.truth
+        operands = term.operands
+        match term.kind:
+            case Kind.AND | Kind.OR if truth == (term.kind is Kind.OR):
+                deciding = (i for i, x in enumerate(operands) if self._holds(x, scope) == truth)
+                reason.parts = [
+                    self._explain_part(term, i, truth, scope) for i in islice(deciding, 1)
+                ]
+            case Kind.OR if scope.branchings < MAX_BRANCHINGS:
+                inner = replace(scope, branchings=scope.branchings + 1)
+                numbers = range(min(len(operands), MAX_PARTS))
+                reason.parts = [self._explain_part(term, i, truth, inner) for i in numbers]
+            case Kind.IMPLIES if not truth:
+                premise = self._start(operands[0].location, operands[0], True)
+                if operands[0].kind not in CONNECTIVES:
+                    self._fill(premise, operands[0], scope)
+                reason.parts = [premise, self._explain_body(operands[1], False, scope)]
+            case Kind.FORALL | Kind.EXISTS if truth == (term.kind is Kind.EXISTS):
+                self._fill_witness(reason, term, scope)
+            case Kind.IF:
+                branch = operands[1] if self._holds(operands[0], scope) else operands[2]
+                reason.parts = [self._explain_body(branch, truth, scope)]
+            case Kind.NOT if operands[0].kind in CONNECTIVES:
+                reason.parts = [self._explain(operands[0], not truth, scope, None)]
+            case Kind.NOT:
+                reason.values = tuple(self._list_values(operands[0], scope))
+            case Kind.ACTION:
+                self._fill(reason, operands[0], scope)
+            case _:
+                pairs = self._list_values(term, scope)
+                reason.values = tuple(x for x in pairs if format_pairs([x]) != reason.text)
+
+    def _holds(self, term: Term, scope: Scope) -> bool:
+        return bool(self._evaluate(term, scope))
+
+    def _explain_part(self, term: Term, index: int, truth: bool, scope: Scope) -> Reason:
+        return self._explain(term.operands[index], truth, scope, _locate_part(term, index))
+
+    def _fill_witness(self, reason: Reason, quantifier: Term, scope: Scope) -> None:
+        domain, body = quantifier.operands
+        for inner in self._bindings(quantifier.data, domain, scope):
+            if self._holds(body, inner) == reason.truth:
+                value = inner.bound[quantifier.data]
+                reason.bindings.append((self._name(quantifier.data), self._show(value)))
+                if body.kind is quantifier.kind:
+                    self._fill_witness(reason, body, inner)
+                else:
+                    reason.parts = [self._explain_body(body, reason.truth, inner)]
+                return
+
+    # ── values ──
+
+    def _name(self, term: Term) -> str:
+        if term.location is not None:
+            return quote(term.location)
+        return repr(term) if term.kind in NAMES else self._show(self._evaluate(term, Scope()))
+
+    def _list_values(self, term: Term, scope: Scope) -> Iterator[Pair]:
+        """The values of those operands of a false or true relation that are not constants."""
+        if term.kind in (Kind.AND, Kind.OR, Kind.IMPLIES, Kind.ENABLED, Kind.COMPOSE):
+            return
+        if term.kind is Kind.IN and (outsider := self._find_outsider(term, scope)):
+            yield outsider
+            return
+        yield from self._list_constants(term)
+        for operand in dict.fromkeys(term.operands):
+            if operand.kind in LITERALS or operand.kind is Kind.LAMBDA:
+                continue
+            is_closed = all(x in scope.bound for x in operand.free if x.kind is Kind.BOUND)
+            if is_closed and (operand.free or operand.has_effects or scope.state is None):
+                with suppress(EvaluationError):
+                    yield self._name(operand), self._show(self._evaluate(operand, scope))
+
+    def _list_constants(self, term: Term) -> Iterator[Pair]:
+        """The numbers of the configuration that the text of a term names."""
+        words = re.findall(r"\w+", quote(term.location)) if term.location else []
+        for constant in self.model.constants:
+            if constant.name in words and constant.term.kind is Kind.NUMBER:
+                yield constant.name, str(constant.term.data)
+
+    def _find_outsider(self, membership: Term, scope: Scope) -> Pair | None:
+        """The innermost part of a function or record that is not in its set."""
+        element, container = membership.operands
+        path = self._name(element)
+        value = whole = self._evaluate(element, scope)
+        while found := next(self._find_entries_outside(value, container, scope), None):
+            key, value, container = found
+            path = self.display.path(path, key)
+        return None if value is whole else (path, self._show(value))
+
+    def _find_entries_outside(
+        self, value: Value, container: Term, scope: Scope
+    ) -> Iterator[tuple[Value, Value, Term]]:
+        if type(value) not in (tuple, Function):
+            return
+        for key, item in self.evaluator.order.items(value):
+            if container.kind is Kind.FUNCTION_SET:
+                part = container.operands[1]
+            elif container.kind is Kind.RECORD_SET and key in container.data:
+                part = container.operands[container.data.index(key)]
+            else:
+                continue
+            if not sets.member(item, self._evaluate(part, scope)):
+                yield key, item, part
+
+    # ── actions ──
+
+    def find_failing_action(self, state: State) -> str | None:
+        """The first action, with its arguments, whose steps cannot be evaluated."""
+        with suppress(EvaluationError):
+            for action in self.model.actions:
+                for scope in self._list_instances(action.binders, Scope(state)):
+                    try:
+                        self.evaluator.solve(action.term, state, scope.bound)
+                    except EvaluationError:
+                        return self._label(action, scope)
+        return None
+
+    def _label(self, action: Action, scope: Scope) -> str:
+        values: list[Value] = [None] * len(action.arguments)
+        for index, argument in enumerate(action.arguments):
+            with suppress(EvaluationError):  # it may be primed
+                values[index] = self._evaluate(argument, scope)
+        return truncate(action.name + self.display.arguments(values), MAX_VALUE_LENGTH)
+
+    def list_blocked(self, state: State) -> list[BlockedAction]:
+        """For each instance of an action that is disabled, the first conjunct that is false."""
+        rows: list[BlockedAction] = []
+        for action in self.model.actions:
+            with suppress(EvaluationError):
+                rows += self._explain_action(action, Scope(state))
+        return rows
+
+    def _explain_action(self, action: Action, scope: Scope) -> Iterator[BlockedAction]:
+        instances: dict[tuple[str, int | None], list[tuple[str, Reason]]] = {}
+        scopes = list(islice(self._list_instances(action.binders, scope), MAX_INSTANCES))
+        if not scopes:
+            sets = " or ".join(f"`{self._name(domain)}`" for _, domain in action.binders)
+            yield BlockedAction([], action.name, f"{sets} is empty")
+        for inner in scopes:
+            if not self._is_enabled(action.term.operands[0], inner):
+                guard = self._find_guard(action.term.operands[0], inner)
+                label = self._label(action, inner)
+                instances.setdefault((guard.text, guard.line), []).append((label, guard))
+        for group in instances.values():
+            labels = [label for label, _ in group[:MAX_NAMED_INSTANCES]]
+            if len(group) > MAX_NAMED_INSTANCES:
+                labels.append("…")
+            guard = group[0][1]
+            why = guard.claim
+            if guard.values and all(other.values == guard.values for _, other in group):
+                why += f", as {format_pairs(guard.values)}"
+            yield BlockedAction([], ", ".join(labels), why)
+
+    def _list_instances(
+        self, binders: Sequence[tuple[Term, Term]], scope: Scope
+    ) -> Iterator[Scope]:
+        if not binders:
+            yield scope
+            return
+        for inner in self._bindings(*binders[0], scope):
+            yield from self._list_instances(binders[1:], inner)
+
+    def _is_enabled(self, formula: Term, scope: Scope) -> bool:
+        assert scope.state is not None
+        return self.evaluator.enabled(formula, scope.state, scope.bound)
+
+    def _find_guard(self, formula: Term, scope: Scope, written: Location | None = None) -> Reason:
+        """The first conjunct of a disabled action with which it cannot go on."""
+        if formula.kind is Kind.AND:
+            for index, part in enumerate(formula.operands):
+                if self._is_enabled(make(Kind.AND, *formula.operands[: index + 1]), scope):
+                    continue
+                written = _locate_part(formula, index)
+                is_first_with_primes = all(x.level < Level.ACTION for x in formula.operands[:index])
+                if part.level < Level.ACTION or is_first_with_primes:
+                    return self._find_guard(part, scope, written)
+                return self._start(written or part.location, part, False)
+        if formula.level < Level.ACTION and formula.kind not in CONNECTIVES[:-1]:
+            guard = self._start(formula.location or written, formula, False)
+            relation = formula.operands[0] if formula.kind is Kind.NOT else formula
+            return replace(guard, values=tuple(self._list_values(relation, scope)))
+        return self._start(written or formula.location, formula, False)
+
+
+def _locate_part(term: Term, index: int) -> Location | None:
+    """Where an operand of a conjunction or disjunction is written."""
+    parts = term.location.parts if term.location else ()
+    return parts[index] if len(parts) == len(term.operands) else None

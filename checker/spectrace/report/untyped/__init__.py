@@ -1,1 +1,0 @@
-"""Results for TLA+ models, in the names and the syntax of the user."""

@@ -1,0 +1,1 @@
+"""The `.spec` language: its front end (language/), and its typed core and semantics."""

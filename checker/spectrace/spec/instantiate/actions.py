@@ -1,0 +1,153 @@
+"""Binds the actions of an instance, adding the statements that depend on the acting process."""
+
+from __future__ import annotations
+
+from spectrace.spec.instantiate.binder import Binder
+from spectrace.spec.instantiate.discard import DiscardRule
+from spectrace.spec.instantiate.network import limit_messages
+from spectrace.spec.instantiate.restart import restart_of
+from spectrace.spec.typed import ir, types
+from spectrace.spec.typed.instance import Transition, Var, check_finite, sort_by_dependency
+from spectrace.spec.typed.model import Action, Fairness, InstanceDecl
+from spectrace.spec.typed.operators.table import apply
+
+
+class ActionBinder:
+    """Makes actions from their declarations.
+
+    `variables`: those of the instance. `decl`: its declaration.
+    """
+
+    def __init__(self, binder: Binder, variables: dict[str, Var], decl: InstanceDecl) -> None:
+        self.binder = binder
+        self.model = binder.model
+        self.variables = variables
+        self.decl = decl
+
+    def action(self, action: Action) -> Transition:
+        """The action, with the conditions under which its process can take steps."""
+        params: list[tuple[str, types.Type]] = []
+        env: dict[str, types.Type] = {}
+        head: list[ir.Stmt] = []
+        if action.process:
+            own, me = self.process_identity(action.process)
+            params += own
+            head = self.running_guards(action.process, me)
+        params += [(n, self.binder.type(t)) for n, t in action.params]
+        for _, t in params:
+            self.binder.check_enumerable(t, action)
+        env.update(params)
+        if action.receive:
+            message = self.binder.messages[action.receive.message]
+            env.update(
+                zip(action.receive.fields, (t for _, t in message.payload.fields), strict=True)
+            )
+            if action.receive.sender:
+                assert message.sender
+                env[action.receive.sender] = message.sender
+        for _, t in params:
+            check_finite(t, ir.Node(span=action.span))
+        kind = "handler" if action.receive else "action"
+        body = (*head, *self._bind_block(action.body, env))
+        return Transition(
+            action.name,
+            tuple(params),
+            body,
+            action.process,
+            action.receive,
+            kind,
+            self._fair(action),
+            action.drawn,
+            span=action.span,
+        )
+
+    def _bind_block(
+        self, body: tuple[ir.Stmt, ...], env: dict[str, types.Type]
+    ) -> tuple[ir.Stmt, ...]:
+        return limit_messages(self.binder, self.binder.block(body, env))
+
+    def _fair(self, action: Action) -> tuple[Fairness, ...]:
+        """The fairness of an action: as the instance declares it, else as the action does.
+
+        Where items conflict, the more specific one wins, whatever their order.
+        """
+        own = ("on", action.receive.message) if action.receive else ("action", action.name)
+        conditions: list[Fairness] | None = None
+        for selector in (("process", action.process), ("steps", action.steps), own):
+            items = [fair for kind, name, fair in self.decl.fair if (kind, name) == selector]
+            if items:
+                kept = [f for f in conditions or () if not any(_overrides(x, f) for x in items)]
+                conditions = [*kept, *filter(None, items)]
+        return action.fair if conditions is None else tuple(conditions)
+
+    def process_identity(self, process: str) -> tuple[tuple[tuple[str, types.Type], ...], ir.Expr]:
+        """The parameter `self` of a process (none without identities), and its value."""
+        ident = self.model.processes[process].ident
+        if ident is None:
+            t: types.Type = types.Enum(process, (process,))
+            return (), ir.Const(t, process)
+        t = self.binder.type(ident)
+        return (("self", t),), ir.Local(t, "self")
+
+    def running_guards(self, process: str, me: ir.Expr) -> list[ir.Stmt]:
+        """The conditions that the process is neither stopped nor Byzantine."""
+        guards: list[ir.Stmt] = []
+        for fault in ("stopped", "byzantine"):
+            if faulty := self.variables.get(f"{fault} {process}"):
+                is_faulty = apply("in_set", me, ir.Read(faulty.type, faulty.name))
+                guards.append(ir.Require(apply("not", is_faulty)))
+        return guards
+
+    def begin(self, process: str, me: ir.Expr) -> list[ir.Stmt]:
+        """The statements that initialize the variables of the process `me`."""
+        own = {v.name for v in self.variables.values() if v.process == process}
+        return self._initialize(own, me)
+
+    def restart(self, process: str) -> tuple[ir.Stmt, ...]:
+        """The statements that reset the volatile variables of a process and run `on restart`."""
+        params, me = self.process_identity(process)
+        restart = restart_of(self.model, self.decl, process)
+        reset = {v.name for v in restart.reset}
+        return (*self._initialize(reset, me), *self._bind_block(restart.body, dict(params)))
+
+    def _initialize(self, names: set[str], me: ir.Expr) -> list[ir.Stmt]:
+        own = [v for v in self.variables.values() if v.name in names]
+        return [
+            s
+            for v in sort_by_dependency(own)
+            for s in v.begin(me if v.keyed else None, f"{v.name}#reset")
+        ]
+
+    def discards(self) -> list[DiscardRule]:
+        """The `discard` conditions. Only a message with a single handler can be discarded."""
+        rules = []
+        for handler in self.model.actions:
+            receive = handler.receive
+            if not receive or receive.discard is None or not handler.process:
+                continue
+            if len(self.model.handlers[receive.message]) != 1:
+                continue
+            message = self.binder.messages[receive.message]
+            params, me = self.process_identity(handler.process)
+            env = dict(params)
+            names = {}
+            for local, (field, t) in zip(receive.fields, message.payload.fields, strict=True):
+                env[local] = t
+                names[local] = field
+            if receive.sender:
+                assert message.sender
+                env[receive.sender] = message.sender
+                names[receive.sender] = message.field("from")
+            if message.to and params:
+                names["self"] = message.field("to")
+            useless = self.binder.expr(receive.discard, env)
+            network = ir.Read(self.variables[message.var].type, message.var)
+            rules.append(DiscardRule(message.name, message.full, network, names, me, useless))
+        return rules
+
+
+def _overrides(specific: Fairness | None, general: Fairness) -> bool:
+    """Would the specific item have no effect beside the general one? None is `unfair`."""
+    if specific is None:
+        return True
+    return general.strong >= specific.strong and general.joint <= specific.joint

@@ -1,0 +1,458 @@
+"""A scenario as an instance of its own, which any engine can explore.
+
+A hidden variable counts the lines that the behaviour has followed. A step that matches the next
+line increments it; any other step is allowed only at a `...`. The scenario is possible if some
+reachable state has followed all lines.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+
+from spectrace.base.errors import BindError
+from spectrace.base.fast_dataclass import dataclass, replace
+from spectrace.spec.instantiate.bind import bind_expression
+from spectrace.spec.semantics.interpreter import State
+from spectrace.spec.typed import ir, types
+from spectrace.spec.typed.build import build
+from spectrace.spec.typed.instance import Instance, Transition, hidden_var
+from spectrace.spec.typed.model import Property, Scenario, ScenarioEvent
+from spectrace.spec.typed.operators.table import FALSE, TRUE, apply, both, either, number
+from spectrace.spec.typed.subtyping import TypeMismatch
+from spectrace.spec.typed.symmetry import with_free_parameters
+from spectrace.spec.typed.traversal import parts, statements
+from spectrace.spec.typed.values import Id, Value
+
+LINES = "lines followed"  # the hidden variable
+FOLLOWS = "follows#scenario"  # the name of the choice whether a step counts as the next line
+GOAL = "goal"
+# before a name: how many of the line's values for it a step has chosen
+MATCHED = f"{LINES} choices "
+MAX_LINES = 60  # the most lines of a scenario
+COUNTER = types.Int(0, 255)  # the type of the MATCHED variables
+
+# pairs of a case and the conditions on choices that apply in it
+Cases = list[tuple[ir.Expr, tuple[tuple[str, ir.Expr], ...]]]
+
+
+@dataclass(frozen=True)
+class ScenarioLine:
+    """A line of a scenario for one instance. loose: other steps may come before it."""
+
+    event: ScenarioEvent
+    loose: bool
+
+
+@dataclass(frozen=True)
+class Candidate:
+    """A transition that can match a line."""
+
+    action: Transition
+    conds: tuple[ir.Expr, ...]
+    """The conditions on its parameters and its message."""
+    where: tuple[tuple[str, ir.Expr], ...] = ()
+    """The conditions on its choices, each with the name of the choice."""
+    wanted: tuple[tuple[str, tuple[ir.Expr, ...]], ...] = ()
+    """For each name that a step need not choose exactly once, the values to choose, in order."""
+
+    @property
+    def counters(self) -> State:
+        """The variables that `alone` needs beside those of the instance, with their values."""
+        return {MATCHED + name: 0 for name, _ in self.wanted}
+
+    def alone(self) -> Transition:
+        """The transition restricted to the steps that match the line.
+
+        The added conditions have no source span.
+        """
+        head = [ir.Require(c) for c in self.conds]
+        body = _restrict_choices(self.action.body, [(TRUE, self.where)])
+        return replace(self.action, body=(*head, *_require_choices(body, TRUE, self)))
+
+
+def bind_lines(instance: Instance, scenario: Scenario) -> tuple[ScenarioLine, ...]:
+    """The lines without `...`, with values for this instance. Raises BindError."""
+    lines = list[ScenarioLine]()
+    loose = False
+    for event in scenario.events:
+        if event.kind == "anything":
+            loose = True
+            continue
+        lines.append(ScenarioLine(_bind_event(instance, event), loose))
+        loose = False
+    if len(lines) > MAX_LINES:
+        raise BindError(
+            f"{scenario.name} has {len(lines)} steps, but the limit is {MAX_LINES}", scenario.span
+        )
+    return tuple(lines)
+
+
+def build_scenario_instance(
+    instance: Instance, lines: tuple[ScenarioLine, ...], start: State | None = None
+) -> Instance:
+    """The instance whose invariant GOAL is false where all lines have been followed.
+
+    start: the state that it begins in; None for the initial states.
+    """
+    n = len(lines)
+    count = ir.Read(types.Int(0, n), LINES)
+    loose = [k for k, line in enumerate(lines) if line.loose]
+    candidates = [
+        (k, candidate)
+        for k, line in enumerate(lines)
+        for candidate in find_candidates(instance, line.event)
+    ]
+    actions = [
+        t
+        for i, a in enumerate(instance.actions)
+        if (t := _restrict_action(i, a, candidates, loose, count))
+    ]
+    for k, line in enumerate(lines):
+        if line.event.cond is not None:
+            body = (
+                ir.Require(apply("eq", count, number(k))),
+                ir.Require(line.event.cond),
+                _set_counter(count, number(k + 1)),
+            )
+            actions.append(Transition("expect", (), body, kind="expect"))
+    # A line may give any name to the identity of a parameter.
+    variables = dict(with_free_parameters(instance).vars)
+    if start is not None:
+        for name, v in instance.vars.items():
+            variables[name] = replace(
+                v, init=ir.Const(v.type, start[name]), choice=False, keyed=False
+            )
+    variables[LINES] = hidden_var(LINES, count.type, 0, "scenario")
+    for _, (_, candidate) in candidates:
+        variables |= {name: hidden_var(name, COUNTER, 0, "scenario") for name in candidate.counters}
+    # Canonical forms rename all sorts or none.
+    is_symmetric = start is None and not any(_named_sorts(line.event) for line in lines)
+    watched = [Property("reachable", str(k), apply("eq", count, number(k))) for k in range(1, n)]
+    return replace(
+        instance,
+        model=replace(instance.model, sorts=instance.model.sorts if is_symmetric else ()),
+        vars=variables,
+        actions=tuple(actions),
+        properties=(Property("invariant", GOAL, apply("ne", count, number(n))), *watched),
+        terminal=TRUE,
+        expect=None,
+        temporal=(),
+        refinements=(),
+        scenarios=(),
+    )
+
+
+def _set_counter(count: ir.Read, value: ir.Expr) -> ir.Assign:
+    return ir.Assign(LINES, (), ir.Fit(count.type, value) if value.type != count.type else value)
+
+
+def _restrict_action(
+    index: int,
+    action: Transition,
+    candidates: list[tuple[int, tuple[int, Candidate]]],
+    loose: list[int],
+    count: ir.Read,
+) -> Transition | None:
+    """Restricts a transition to steps that match the next line or occur at a `...`, if any."""
+    own = [(k, option) for k, (i, option) in candidates if i == index]
+    if not own and not loose:
+        return None
+    here = {k: apply("eq", count, number(k)) for k in (*loose, *(k for k, _ in own))}
+    at_dots = _any(here[k] for k in loose)
+    if not own:
+        return replace(action, body=(ir.Require(at_dots), *action.body), fair=(), drawn=0)
+    follows: ir.Expr = ir.Local(types.BOOL, FOLLOWS) if loose else TRUE
+    head: list[ir.Stmt] = []
+    if loose:
+        head.append(ir.Choose(FOLLOWS, types.BOOL, apply("all", attr=types.BOOL), TRUE))
+    taken = _any(_all([here[k], *option.conds]) for k, option in own)
+    head.append(ir.Require(ir.If(types.BOOL, follows, taken, at_dots) if loose else taken))
+    body = _restrict_choices(
+        action.body, [(_all([follows, here[k]]), option.where) for k, option in own]
+    )
+    for k, candidate in own:
+        body = _require_choices(body, _all([follows, here[k]]), candidate)
+    incremented = ir.Fit(count.type, apply("add", count, number(1)))
+    end = _set_counter(
+        count, ir.If(count.type, follows, incremented, count) if loose else incremented
+    )
+    receive = max((option.action.receive for _, option in own), key=lambda r: bool(r and r.sender))
+    return replace(action, body=(*head, *body, end), receive=receive, fair=(), drawn=0)
+
+
+def _any(conds: Iterable[ir.Expr]) -> ir.Expr:
+    result: ir.Expr = FALSE
+    for cond in conds:
+        result = cond if result == FALSE else either(result, cond)
+    return result
+
+
+def _all(conds: Iterable[ir.Expr]) -> ir.Expr:
+    result: ir.Expr = TRUE
+    for cond in conds:
+        if result == TRUE:
+            result = cond
+        elif cond != TRUE:
+            result = both(result, cond)
+    return result
+
+
+def _restrict_choices(body: tuple[ir.Stmt, ...], cases: Cases) -> tuple[ir.Stmt, ...]:
+    """The statements with each choice restricted by the conditions of the cases that apply."""
+    if not any(where for _, where in cases):
+        return body
+    out: list[ir.Stmt] = []
+    for s in body:
+        match s:
+            case ir.Choose():
+                wanted = [
+                    (case, cond) for case, where in cases for name, cond in where if name == s.name
+                ]
+                more = (
+                    cond if case == TRUE else ir.If(types.BOOL, case, cond, TRUE)
+                    for case, cond in wanted
+                )
+                out.append(replace(s, where=_all([s.where, *more])))
+            case ir.IfStmt():
+                then = _restrict_choices(s.then, cases)
+                orelse = _restrict_choices(s.orelse, cases)
+                out.append(replace(s, then=then, orelse=orelse))
+            case _:
+                out.append(s)
+    return tuple(out)
+
+
+def _require_choices(
+    body: tuple[ir.Stmt, ...], case: ir.Expr, candidate: Candidate
+) -> tuple[ir.Stmt, ...]:
+    """The statements, which in this case yield only the steps that choose the wanted values."""
+    for name, values in candidate.wanted:
+        counter = ir.Read(COUNTER, MATCHED + name)
+        has_all = ir.If(types.BOOL, case, apply("eq", counter, number(len(values))), TRUE)
+        reset = ir.Assign(counter.var, (), ir.Const(COUNTER, 0))
+        # Other lines for this action share the counter, and are tested after this one.
+        body = (
+            *_count_choices(body, case, name, values),
+            ir.Require(has_all),
+            ir.IfStmt(case, (reset,), ()),
+        )
+    return body
+
+
+def _count_choices(
+    body: tuple[ir.Stmt, ...], case: ir.Expr, name: str, values: tuple[ir.Expr, ...]
+) -> tuple[ir.Stmt, ...]:
+    """The statements, where a choice of the next wanted value advances the counter of its name."""
+    counter = ir.Read(COUNTER, MATCHED + name)
+    counting: list[ir.Stmt] = []
+    for s in body:
+        if isinstance(s, ir.IfStmt):
+            then = _count_choices(s.then, case, name, values)
+            orelse = _count_choices(s.orelse, case, name, values)
+            counting.append(replace(s, then=then, orelse=orelse))
+            continue
+        counting.append(s)
+        if isinstance(s, ir.Choose) and ir.base_name(s.name) == name:
+            # backwards, so that it advances once
+            for i, value in reversed(list(enumerate(values))):
+                is_next = [
+                    case,
+                    apply("eq", counter, number(i)),
+                    equal(ir.Local(s.type, s.name), value),
+                ]
+                advance = ir.Assign(counter.var, (), ir.Const(COUNTER, i + 1))
+                counting.append(ir.IfStmt(_all(is_next), (advance,), ()))
+    return tuple(counting)
+
+
+def equal(a: ir.Expr, b: ir.Expr) -> ir.Expr:
+    """Are they the same value? Values of different types never are."""
+    try:
+        return build("eq", (a, b))
+    except TypeMismatch:
+        return FALSE
+
+
+# which transitions a line describes
+
+
+def find_candidates(instance: Instance, e: ScenarioEvent) -> Iterator[tuple[int, Candidate]]:
+    """The transitions that a line can mean, each with its index in `instance.actions`."""
+    for i, a in enumerate(instance.actions):
+        if e.process not in (None, a.process):
+            continue
+        candidate: Candidate | None = None
+        match e.kind:
+            case "action" if a.kind == "action" and ir.base_name(a.name) == e.name:
+                params = [ir.Local(t, n) for n, t in a.params if n != "self"]
+                given = [equal(params[at], value) for at, value in e.given]
+                candidate = _candidate(e, a, (*_identity_conditions(e, a), *given))
+            case "handler" if (
+                not e.forged and a.kind == "handler" and a.receive and a.receive.message == e.name
+            ):
+                candidate = _handler_candidate(instance, e, a)
+            case "handler" | "byzantine" if (
+                e.forged and a.kind == "byzantine" and a.name.split()[2] == e.name
+            ):
+                candidate = _forged_candidate(instance, e, a)
+            case "crash" | "stop" if a.kind == e.kind:
+                candidate = _candidate(e, a, _identity_conditions(e, a))
+            case "loss" | "duplication" if a.kind == e.kind:
+                candidate = _network_fault(instance, e, a)
+        if candidate:
+            yield i, candidate
+
+
+def _candidate(e: ScenarioEvent, a: Transition, conds: tuple[ir.Expr, ...]) -> Candidate:
+    """The transition with these conditions, and with those that the line puts on its choices."""
+    where = []
+    wanted = []
+    for name in dict.fromkeys(name for name, _ in e.chosen):
+        values = tuple(value for other, value in e.chosen if other == name)
+        if not types.is_member(len(values), COUNTER):
+            raise BindError(
+                f"this gives {len(values)} values for `{name}`, but the limit is {COUNTER.hi}",
+                e.span,
+            )
+        choices = [
+            s
+            for s in statements(a.body)
+            if isinstance(s, ir.Choose) and ir.base_name(s.name) == name
+        ]
+        is_single = len(choices) == len(values) == 1
+        if is_single:
+            choice = choices[0]
+            where.append((choice.name, equal(ir.Local(choice.type, choice.name), values[0])))
+        if not is_single or choices[0] not in a.body:
+            wanted.append((name, values))
+    return Candidate(a, conds, tuple(where), tuple(wanted))
+
+
+def _identity_conditions(e: ScenarioEvent, a: Transition) -> tuple[ir.Expr, ...]:
+    own = dict(a.params).get("self")
+    if e.identity is not None and own is not None:
+        return (equal(ir.Local(own, "self"), e.identity),)
+    return ()
+
+
+def _handler_candidate(instance: Instance, e: ScenarioEvent, a: Transition) -> Candidate:
+    assert a.receive
+    m = instance.messages[e.name]
+    receive = a.receive
+    fields = [ir.Local(t, n) for n, (_, t) in zip(receive.fields, m.payload.fields, strict=True)]
+    conds = [*_identity_conditions(e, a), *(equal(fields[at], v) for at, v in e.given)]
+    if e.sender is not None and m.sender is not None:
+        receive = receive if receive.sender else replace(receive, sender="from#scenario")
+        conds.append(equal(ir.Local(m.sender, str(receive.sender)), e.sender))
+    return _candidate(e, replace(a, receive=receive), tuple(conds))
+
+
+def _forged_candidate(instance: Instance, e: ScenarioEvent, a: Transition) -> Candidate:
+    """A message of a Byzantine process.
+
+    Its fields are the last parameters (spec/instantiate/faults.py).
+    """
+    m = instance.messages[e.name]
+    params = [ir.Local(t, n) for n, t in a.params]
+    first = len(params) - len(m.payload.fields)
+    conds = [*_identity_conditions(e, a), *(equal(params[first + at], v) for at, v in e.given)]
+    for end in (e.to, e.sender):
+        if end is not None and first > 0 and params[first - 1].name != "self":
+            conds.append(equal(params[first - 1], end))
+    return _candidate(e, a, tuple(conds))
+
+
+def _network_fault(instance: Instance, e: ScenarioEvent, a: Transition) -> Candidate | None:
+    """A message that the network loses or duplicates."""
+    m = instance.messages[e.name]
+    chosen = {ir.base_name(s.name): s for s in statements(a.body) if isinstance(s, ir.Choose)}
+    net = next((s.var for s in a.body if isinstance(s, ir.Assign) and s.var == m.var), None)
+    if net is None:
+        return None
+    if "message" in chosen:
+        s = chosen["message"]
+        x: ir.Expr = ir.Local(s.type, s.name)
+    else:
+        s = chosen["at"]
+        x = ir.Read(instance.vars[net].type, net)
+        for name in ("sender", "receiver", "at"):
+            x = apply("index", x, ir.Local(chosen[name].type, chosen[name].name))
+    message = x if isinstance(x.type, types.Record) else apply("project", x, attr=m.name)
+    fields = [apply("field", message, attr=name) for name, _ in m.full.fields]
+    wanted = [(fields[at], v) for at, v in e.given]
+    names = [name for name, _ in m.full.fields]
+    wanted += [
+        (fields[names.index(end)], v)
+        for end, v in ((m.field("to"), e.to), (m.field("from"), e.sender))
+        if v is not None and end in names
+    ]
+    same = _all(equal(f, v) for f, v in wanted)
+    same = both(apply("is", x, attr=m.name), same) if isinstance(x.type, types.Union) else same
+    return Candidate(a, (), ((s.name, same),))
+
+
+# values
+
+
+def _bind_event(instance: Instance, e: ScenarioEvent) -> ScenarioEvent:
+    """The line with values of this instance."""
+    if e.sender is not None and not e.forged and instance.messages[e.name].sender is None:
+        is_single = isinstance(e.sender, ir.Const) and e.sender.value in instance.model.processes
+        if not is_single:
+            raise BindError(
+                f"the network of {instance.name} does not record the sender of `{e.name}`", e.span
+            )
+
+    def value(x: ir.Expr | None) -> ir.Expr | None:
+        if x is None:
+            return None
+        bound = bind_expression(instance, x, {})
+        for c in _constants(bound):
+            if missing := next(
+                (i for i in _ids(c.value) if i.index >= instance.sizes.get(i.sort, 0)), None
+            ):
+                n = instance.sizes.get(missing.sort, 0)
+                text = f"there is no {missing!r} in {instance.name}, where {missing.sort} = {n}"
+                raise BindError(text, x.span or e.span)
+        return bound
+
+    def with_values(pairs: tuple[tuple[Value, ir.Expr], ...]) -> tuple[tuple[Value, ir.Expr], ...]:
+        return tuple((at, bound) for at, x in pairs if (bound := value(x)) is not None)
+
+    return replace(
+        e,
+        identity=value(e.identity),
+        given=with_values(e.given),
+        to=value(e.to),
+        sender=value(e.sender),
+        chosen=with_values(e.chosen),
+        cond=value(e.cond),
+    )
+
+
+def _constants(e: ir.Expr) -> Iterator[ir.Const]:
+    if isinstance(e, ir.Const):
+        yield e
+    for p in parts(e):
+        yield from _constants(p)
+
+
+def _ids(v: Value) -> Iterator[Value]:
+    """The identities in a value."""
+    if isinstance(v, Id):
+        yield v
+    elif isinstance(v, tuple | frozenset):
+        for x in v:
+            yield from _ids(x)
+
+
+def _named_sorts(e: ScenarioEvent) -> set[str]:
+    """The sorts of which a line names an identity."""
+    values = [e.identity, e.to, e.sender, e.cond, *(v for _, v in (*e.given, *e.chosen))]
+    return {
+        s.name
+        for v in values
+        if v is not None
+        for c in _constants(v)
+        for s in types.sorts_in(c.type)
+    }

@@ -1,0 +1,1 @@
+"""Translates and checks the bodies of actions."""

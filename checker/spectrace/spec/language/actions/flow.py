@@ -1,0 +1,185 @@
+"""Data flow within an action: finds variables that are assigned twice with no read in between.
+
+Works on the typed core, where all reads are explicit. A call reads what its definition reads.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from spectrace.base.source import Span
+from spectrace.spec.language import syntax as s
+from spectrace.spec.language.names import Names, Procedure
+from spectrace.spec.typed import ir
+from spectrace.spec.typed.types import Unknown
+
+
+def children(e: ir.Expr) -> Iterator[ir.Expr]:
+    """The direct subexpressions."""
+    match e:
+        case ir.Apply() | ir.Call():
+            yield from e.args
+        case ir.If():
+            yield from (e.cond, e.then, e.orelse)
+        case ir.Quant():
+            yield from (e.domain, e.body)
+        case ir.Fold() | ir.SetOf():
+            yield from (e.domain, e.where, e.body)
+        case ir.Mapping():
+            yield e.body
+        case ir.Let():
+            yield from (e.value, e.body)
+        case ir.Fit():
+            yield e.value
+        case ir.Sent():
+            yield from (x for x in (*e.args, e.to, e.sender) if x is not None)
+
+
+def expressions(st: ir.Stmt) -> Iterator[ir.Expr]:
+    """The expressions of a statement, but not of the statements in it."""
+    match st:
+        case ir.Require():
+            yield st.cond
+        case ir.Assign():
+            yield from (p for p in st.path if not isinstance(p, str))
+            yield st.value
+        case ir.LetStmt():
+            yield st.value
+        case ir.Choose():
+            yield from (st.domain, st.where)
+        case ir.IfStmt():
+            yield st.cond
+        case ir.ForAll():
+            yield st.domain
+        case ir.Send():
+            yield from (*st.args, *([st.to] if st.to else []))
+
+
+def statements(body: tuple[ir.Stmt, ...]) -> Iterator[ir.Stmt]:
+    """All statements, including nested ones."""
+    for st in body:
+        yield st
+        if isinstance(st, ir.IfStmt):
+            yield from statements(st.then)
+            yield from statements(st.orelse)
+        elif isinstance(st, ir.ForAll):
+            yield from statements(st.body)
+
+
+def lines(p: Procedure) -> range:
+    """The lines of a definition with a block."""
+    return range(p.decl.span.line, max((x.span.end_line for x in each(p.decl.body)), default=0) + 1)
+
+
+def each(body: list[s.Stmt]) -> Iterator[s.Stmt]:
+    """All statements of the syntax tree, including nested ones."""
+    for x in body:
+        yield x
+        if isinstance(x, s.If):
+            for inner in [*(inner for _, inner in x.arms), x.orelse or []]:
+                yield from each(inner)
+        elif isinstance(x, s.For):
+            yield from each(x.body)
+
+
+class Flow:
+    """The checks of one action."""
+
+    def __init__(self, names: Names) -> None:
+        self.report = names.report
+        self.user_name = {v.key: v.name for v in names.all_vars()}
+        self.procedure_at_line = {line: p for p in names.all_procedures() for line in lines(p)}
+        self.inside: Procedure | None = None
+        self.definition_reads = {d.key: frozenset(d.footprint.reads) for d in names.all_defs()}
+
+    def check(self, body: tuple[ir.Stmt, ...], inside: Procedure | None = None) -> None:
+        """Reports values that are overwritten before they are read.
+
+        Both assignments must be in this body: it may overwrite what a called definition assigned.
+        `inside` is the definition whose body this is, or None for an action.
+        """
+        self.inside = inside
+        self._find_overwrites(body, {}, set())
+
+    def reads(self, e: ir.Expr) -> frozenset[str]:
+        """The variables that `e` reads."""
+        match e:
+            case ir.Local() | ir.Const():
+                return frozenset()
+            case ir.Read():
+                return frozenset((e.var,))
+            case ir.Call():
+                return self.definition_reads.get(e.name, frozenset()).union(
+                    *map(self.reads, e.args)
+                )
+        return frozenset().union(*map(self.reads, children(e)))
+
+    # ── assigned twice ──
+
+    def _find_overwrites(
+        self, body: tuple[ir.Stmt, ...], pending: dict[str, Span], seen: set[str]
+    ) -> dict[str, Span]:
+        """Returns the assignments that are still unread after `body`.
+
+        pending: the span of each whole-variable assignment that is unread before it.
+        seen: receives the variables that `body` reads.
+        """
+        pending = dict(pending)
+        for st in body:
+            read_here = {name for e in expressions(st) for name in self.reads(e)}
+            seen |= read_here
+            for name in read_here:
+                pending.pop(name, None)
+            match st:
+                case ir.Assign() if (
+                    self._assigns_whole(st) and st.span and not isinstance(st.value.type, Unknown)
+                ):
+                    if st.var in pending:
+                        self._report_overwrite(st.var, pending[st.var], st.span)
+                    pending[st.var] = st.span
+                case ir.IfStmt():
+                    pending = self._after_branches(st, pending, seen)
+                case ir.ForAll():
+                    pending = {
+                        k: v
+                        for k, v in self._find_overwrites(st.body, pending, seen).items()
+                        if k in pending
+                    }
+        return pending
+
+    def _after_branches(
+        self, st: ir.IfStmt, pending: dict[str, Span], outer: set[str]
+    ) -> dict[str, Span]:
+        """What is pending on every path after an `if`.
+
+        A default that one branch overrides is fine; one that both do is not.
+        """
+        seen: set[str] = set()
+        then = self._find_overwrites(st.then, {}, seen)
+        orelse = self._find_overwrites(st.orelse, {}, seen)
+        outer |= seen
+        before = {k: v for k, v in pending.items() if k not in seen}
+        for name in before.keys() & then.keys() & orelse.keys():
+            self._report_overwrite(name, before[name], then[name])
+        left = {**before, **then}
+        right = {**before, **orelse}
+        return {k: left[k] for k in left.keys() & right.keys()}
+
+    def _report_overwrite(self, var: str, first: Span, at: Span) -> None:
+        owners = {self.procedure_at_line.get(span.line) for span in (first, at)}
+        if owners != {self.inside}:
+            return
+        self.report.error(
+            "E406",
+            f"`{self.user_name[var]}` is assigned again, but the value from line "
+            f"{first.line} was never read",
+            at,
+            "one assignment on each path",
+            f"remove the assignment in line {first.line}",
+        )
+
+    def _assigns_whole(self, st: ir.Assign) -> bool:
+        """Is the whole variable assigned (in a process: the whole entry for `self`)?"""
+        return not st.path or (
+            len(st.path) == 1 and isinstance(st.path[0], ir.Local) and st.path[0].name == "self"
+        )

@@ -1,0 +1,1 @@
+"""Joins the files of a spec: imported modules, and the lemma file."""

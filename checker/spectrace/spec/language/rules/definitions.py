@@ -1,0 +1,144 @@
+"""Typing rules for definitions and their calls.
+
+A definition is checked at its first call, or by load.py if it is never called. Its reads are
+checked at each call, in the scope of the caller.
+"""
+
+from __future__ import annotations
+
+from spectrace.spec.language import syntax as s
+from spectrace.spec.language.names import Definition
+from spectrace.spec.language.rules.access import check_reads
+from spectrace.spec.language.rules.checker import TypeChecker
+from spectrace.spec.language.scope import Scope
+from spectrace.spec.language.wording import (
+    describe,
+    pluralize,
+)
+from spectrace.spec.typed import ir
+from spectrace.spec.typed.build import keep_errors
+
+
+def call_definition(checker: TypeChecker, d: Definition, args: list[s.Expr], e: s.Expr) -> ir.Expr:
+    d.used = True
+    at = e.name.span if isinstance(e, s.Call | s.Member) else e.place
+    checker.names.uses.refer(at, d.decl.name.span)
+    check_definition(checker, d)
+    inside = checker.scope.process is d.process
+    params = list(d.params)
+    # Outside its process, a definition takes the identity as its first argument.
+    if d.process and d.process.ident is not None and not inside:
+        params.insert(0, (s.Ident(e.span, "self"), d.process.ident))
+    if not check_arity(
+        checker, e, d.name, [f"{n.written}: {describe(t)}" for n, t in params], args
+    ):
+        return checker.placeholder(e.span)
+    typed_args = [
+        checker.expr_as(a, t, f"the argument `{n.written}` of `{d.name}`")
+        for a, (n, t) in zip(args, params, strict=True)
+    ]
+    omitted = []
+    if d.process and d.process.ident is not None:
+        if inside and d.footprint.uses_self:
+            typed_args.insert(0, ir.Local(d.process.ident, "self", span=e.span))
+        elif not inside and not d.footprint.uses_self:
+            omitted.append(typed_args.pop(0))
+    check_reads(checker, d, e.span)
+    return keep_errors(ir.Call(d.type, d.key, tuple(typed_args), span=e.span), *omitted)
+
+
+def check_arity(
+    checker: TypeChecker, e: s.Expr, name: str, params: list[str], args: list[s.Expr]
+) -> bool:
+    """Reports an error and returns False unless there is one argument per parameter."""
+    keyword = next((a for a in args if isinstance(a, s.Keyword)), None)
+    if keyword:
+        checker.report.error(
+            "E209",
+            f"`{name}` takes its arguments by position",
+            keyword.span,
+            f"`{checker.text(keyword.value)}`",
+        )
+        return False
+    if len(params) == len(args):
+        return True
+    if isinstance(e, s.Name):
+        checker.report.error(
+            "E210", f"`{name}` needs arguments", e.span, f"`{name}({', '.join(params)})`"
+        )
+        return False
+    for a in args:
+        # `_` is checked only once the number of arguments is right
+        if not (isinstance(a, s.Name) and a.name == "_"):
+            checker.expr(a)
+    count = pluralize(len(params), "argument")
+    checker.report.error(
+        "E209",
+        f"`{name}` takes {count}, not {len(args)}",
+        e.span,
+        f"`{name}({', '.join(params)})`",
+    )
+    return False
+
+
+def check_definition(checker: TypeChecker, d: Definition) -> None:
+    """Types the body of a definition, once."""
+    if d.state == "busy":
+        _record_recursion(checker, d)
+    if d.state != "new":
+        return
+    d.state = "busy"
+    checker.names.busy.append(d)
+    ident = d.process.ident if d.process else None
+    scope = Scope("def", d.process, self_type=ident, footprint=d.footprint)
+    inner = type(checker)(checker.names, checker.types, scope)
+    params = [inner.declare(n, t, "the parameter") for n, t in d.params]
+    if d.result:
+        d.body = inner.expr_as(d.decl.body, d.result, f"the result of `{d.name}`")
+    else:
+        d.body = inner.expr(d.decl.body)
+    own = [("self", ident)] if ident is not None and d.footprint.uses_self else []
+    checker.names.busy.pop()
+    d.locals = (*own, *((n.name, n.type) for n in params))
+    d.state = "done"
+    for other in _find_cycle(d):  # mutually recursive definitions share one footprint
+        other.footprint.add(d.footprint, other.decl.name.span)
+
+
+def _record_recursion(checker: TypeChecker, d: Definition) -> None:
+    """Records a recursive call.
+
+    A recursive definition needs parameters and a declared result type.
+    """
+    cycle = checker.names.busy[checker.names.busy.index(d) :]
+    others = [f"`{x.name}`" for x in cycle[1:]]
+    through = f", through {', '.join(others)}" if others else ""
+    what = f"the definition `{d.name}` calls itself{through}"
+    if not d.params:
+        hint = (
+            "the recursion must terminate, as in `def f(n: 0..9): "
+            "int = 0 if n == 0 else n + f(n - 1)`"
+        )
+        checker.report.error(
+            "E212",
+            f"{what}, always with the same result",
+            d.decl.name.span,
+            "a definition with parameters",
+            hint,
+        )
+    elif d.result is None:
+        params = ", ".join(f"{n.written}: {describe(t)}" for n, t in d.params)
+        expected = f"the type of its result: `def {d.name}({params}): T = …`"
+        checker.report.error("E212", what, d.decl.name.span, expected)
+    d.cycle += cycle
+    for member in cycle:
+        if member.process is not None and member.process.ident is not None:
+            member.footprint.uses_self = True
+
+
+def _find_cycle(d: Definition) -> list[Definition]:
+    """The definitions that are mutually recursive with `d`."""
+    cycle = list(d.cycle)
+    for x in cycle:  # a worklist: it grows during the loop
+        cycle += [y for y in x.cycle if y not in cycle]
+    return cycle

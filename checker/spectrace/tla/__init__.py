@@ -1,0 +1,1 @@
+"""TLA+: its front end (language/), its reference evaluator (semantics/), and replays of traces."""

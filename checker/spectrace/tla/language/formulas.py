@@ -1,0 +1,165 @@
+"""Takes specifications and properties apart as TLC does. All terms still have their primes."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator
+from dataclasses import field, replace
+
+from spectrace.base.fast_dataclass import dataclass
+from spectrace.tla.language import errors
+from spectrace.tla.semantics.model import Action, Formula
+from spectrace.tla.semantics.terms import (
+    TRUE,
+    Kind,
+    Level,
+    Location,
+    Term,
+    make,
+    string,
+    with_operands,
+)
+
+
+@dataclass
+class Behavior:
+    """The parts of a specification."""
+
+    init: list[Formula] = field(default_factory=list)
+    next: Formula | None = None
+    subscript: Formula | None = None
+    fairness: list[Formula] = field(default_factory=list)
+
+
+@dataclass
+class Properties:
+    """The parts of properties."""
+
+    initial: list[Formula] = field(default_factory=list)
+    invariants: list[Formula] = field(default_factory=list)
+    actions: list[Formula] = field(default_factory=list)
+    temporal: list[Formula] = field(default_factory=list)
+
+
+def _unlabel(term: Term) -> Term:
+    while term.kind is Kind.ACTION:
+        term = term.operands[0]
+    return term
+
+
+def _conjuncts(term: Term, location: Location) -> Iterator[tuple[Term, Location]]:
+    """Splits a formula down to its state predicates, actions and other temporal formulas."""
+    if term.kind is not Kind.AND or term.level is not Level.TEMPORAL:
+        yield term, term.location or location
+        return
+    parts = term.location.parts if term.location else ()
+    for index, operand in enumerate(term.operands):
+        yield from _conjuncts(operand, parts[index] if parts else location)
+
+
+def _boxed_step(term: Term) -> Term | None:
+    """`[A]_v`, if the term is `[][A]_v`."""
+    if term.kind is not Kind.ALWAYS:
+        return None
+    step = _unlabel(term.operands[0])
+    return step if step.kind is Kind.STEP_OR_STUTTER else None
+
+
+def split_specification(specification: Formula) -> Behavior:
+    """Raises SpecErrors."""
+    behavior = Behavior()
+    name = specification.name
+    for term, location in _conjuncts(specification.term, specification.location):
+        if term.level <= Level.STATE:
+            behavior.init.append(Formula(name, term, location))
+        elif term.level is Level.ACTION:
+            message = f"this conjunct of `{name}` is an action"
+            hint = "a specification has the form `Init /\\ [][Next]_vars /\\ Fairness`"
+            raise errors.error(errors.LEVEL, message, location, hint)
+        elif step := _boxed_step(term):
+            if behavior.next:
+                message = f"`{name}` has a second conjunct of the form `[][A]_v`"
+                hint = "combine the actions, or name this one as an ACTION_CONSTRAINT"
+                raise errors.error(errors.UNSUPPORTED, message, location, hint)
+            behavior.next = Formula(name, step.operands[0], location)
+            behavior.subscript = Formula(name, step.operands[1], location)
+        elif term.kind is Kind.ALWAYS and term.operands[0].level <= Level.STATE:
+            message = "a specification with a conjunct `[]P` is not supported, as in TLC"
+            hint = "add P to the initial predicate and P' to the action, or make P a CONSTRAINT"
+            raise errors.error(errors.UNSUPPORTED, message, location, hint)
+        else:
+            behavior.fairness.append(Formula(name, term, location))
+    return behavior
+
+
+def split_property(formula: Formula, properties: Properties) -> None:
+    """Adds the conjuncts of a property, also those below a constant `\\A`. Raises SpecErrors."""
+
+    def add(parts: list[Formula], term: Term, location: Location, outer: list[Term]) -> None:
+        for quantifier in reversed(outer):
+            term = with_operands(quantifier, [quantifier.operands[0], term])
+        parts.append(Formula(formula.name, term, location))
+
+    def split(whole: Term, start: Location, outer: list[Term]) -> None:
+        for term, location in _conjuncts(whole, start):
+            if term.level <= Level.STATE:
+                add(properties.initial, term, location, outer)
+            elif term.level is Level.ACTION:
+                message = f"the property `{formula.name}` is an action"
+                hint = "for every step, write `[][A]_vars`; for some step, `<><<A>>_vars`"
+                raise errors.error(errors.LEVEL, message, location, hint)
+            elif term.kind is Kind.FORALL and term.operands[0].level is Level.CONSTANT:
+                split(term.operands[1], location, [*outer, term])
+            elif step := _boxed_step(term):
+                add(properties.actions, step, location, outer)
+            elif term.kind is Kind.ALWAYS and term.operands[0].level <= Level.STATE:
+                add(properties.invariants, term.operands[0], location, outer)
+            else:
+                add(properties.temporal, term, location, outer)
+
+    split(formula.term, formula.location, [])
+
+
+def track_possibility(predicate: Formula) -> tuple[Formula, Formula]:
+    """For `_POSSIBLE`: a true constraint that counts the predicate, and the postcondition."""
+    name = string(predicate.name)
+    location = predicate.location
+    note = make(Kind.EFFECT, TRUE, name, data="_Possible!_Track", location=location)
+    tracker = make(Kind.IMPLIES, predicate.term, note, location=location)
+    seen = make(Kind.EFFECT, name, data="_Possible!_CheckName", location=location)
+    marked = replace(predicate, is_possibility=True)
+    return replace(marked, term=tracker), replace(marked, term=seen)
+
+
+def _names_an_action(term: Term) -> bool:
+    if term.kind is Kind.OR:
+        return any(map(_names_an_action, term.operands))
+    if term.kind is Kind.EXISTS:
+        return _names_an_action(term.operands[1])
+    return term.kind is Kind.ACTION
+
+
+def split_actions(relation: Formula, finish: Callable[[Term], Term]) -> tuple[Term, list[Action]]:
+    """The finished next-state relation and its actions.
+
+    An action is named by the last definition on a path of disjunctions and `\\E`.
+    """
+    actions = []
+
+    def split(term: Term, label: Term, binders: tuple[tuple[Term, Term], ...]) -> Term:
+        if term.kind is Kind.ACTION:
+            return split(term.operands[0], term, binders)
+        if _names_an_action(term):
+            if term.kind is Kind.OR:
+                return with_operands(term, [split(part, label, binders) for part in term.operands])
+            domain = finish(term.operands[0])
+            body = split(term.operands[1], label, (*binders, (term.data, domain)))
+            return with_operands(term, [domain, body])
+        name, parameters = label.data
+        arguments = tuple(map(finish, label.operands[1:]))
+        location = term.location or relation.location
+        leaf = make(Kind.ACTION, finish(term), *arguments, data=name, location=location)
+        actions.append(Action(name, binders, parameters, arguments, leaf, location))
+        return leaf
+
+    outermost = make(Kind.ACTION, relation.term, data=(relation.name, ()))
+    return split(relation.term, outermost, ()), actions

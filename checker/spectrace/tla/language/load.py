@@ -1,0 +1,373 @@
+"""Loads a TLA+ module with its configuration."""
+
+from __future__ import annotations
+
+import os
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import contextmanager
+from pathlib import Path
+
+from spectrace.base.arguments import suggest_name
+from spectrace.base.errors import SpecErrors, UsageError
+from spectrace.base.source import Source
+from spectrace.base.thread_stack import with_deep_stack
+from spectrace.tla.language import errors, formulas, syntax
+from spectrace.tla.language.config import (
+    Config,
+    Word,
+    find_embedded_config,
+    override_constant,
+    parse_config,
+)
+from spectrace.tla.language.constants import ConstantFolder
+from spectrace.tla.language.expand import Expander
+from spectrace.tla.language.functions import FunctionCloser
+from spectrace.tla.language.levels import DESCRIPTIONS
+from spectrace.tla.language.modules import ModuleLoader
+from spectrace.tla.language.overrides import collect_overrides, find_symbol
+from spectrace.tla.language.parse import parse_expression
+from spectrace.tla.language.primes import StateView
+from spectrace.tla.language.resolve import Resolver
+from spectrace.tla.language.text import locate_offset, make_source, read_source
+from spectrace.tla.language.tlc_order import order_strings, order_variables
+from spectrace.tla.semantics.model import Action, Formula, Model
+from spectrace.tla.semantics.terms import Kind, Level, Location, Term, Variable, make, walk
+
+PathName = str | os.PathLike[str]
+
+
+def load_model(
+    path: PathName,
+    config: PathName | None = None,
+    library: Sequence[PathName] = (),
+    *,
+    constants: Mapping[str, str] | None = None,
+    text: str | None = None,
+    config_text: str | None = None,
+) -> Model:
+    """The model of `load`."""
+    return load(
+        path, config, library, constants=constants, text=text, config_text=config_text
+    ).model
+
+
+@with_deep_stack
+def load(
+    path: PathName,
+    config: PathName | None = None,
+    library: Sequence[PathName] = (),
+    *,
+    constants: Mapping[str, str] | None = None,
+    text: str | None = None,
+    config_text: str | None = None,
+) -> LoadedSpec:
+    """Reads a module and its configuration. Raises SpecErrors or UsageError.
+
+    Args:
+        path: the file of the root module.
+        config: the configuration; by default the `.cfg` file with the same name.
+        library: folders with modules that are not beside the root module.
+        constants: values that replace those of the configuration, in its syntax.
+        text: the content of `path`, instead of reading it.
+        config_text: the content of `config`, instead of reading it.
+    """
+    path = Path(path)
+    source = read_source(path) if text is None else make_source(str(path), text)
+    for folder in library:
+        if not os.path.isdir(folder):
+            raise UsageError(f"the library {folder} is not a folder")
+    loader = ModuleLoader(source, [path.parent, *map(Path, library)])
+    with _limit_nesting(source), _notice_untranslated(loader):
+        root = loader.load_root()
+        if config_text is None:
+            parsed = _read_config(path, source, Path(config) if config else None)
+        else:
+            parsed = parse_config(make_source(str(config or path.with_suffix(".cfg")), config_text))
+        for name, value in (constants or {}).items():
+            if name not in root.symbols:
+                known = [d.name for d in root.declarations if not d.is_variable]
+                hint = suggest_name(name, known) or f"it has: {', '.join(known) or 'none'}"
+                raise UsageError(f"the module {root.name} has no constant `{name}`", hint)
+            override_constant(parsed, name, value)
+        return LoadedSpec(root, parsed, loader)
+
+
+def _read_config(spec: Path, source: Source, path: Path | None) -> Config:
+    if path is None:
+        path = spec.with_suffix(".cfg")
+        if not os.path.exists(path):
+            if part := find_embedded_config(source, spec.stem):
+                return parse_config(source, part)
+            others = ", ".join(sorted(other.name for other in spec.parent.glob("*.cfg")))
+            hint = "write one, such as `SPECIFICATION Spec` and `INVARIANT TypeOK`"
+            if others:
+                hint = f"choose one with --config: {others}"
+            raise UsageError(f"there is no configuration {path}", hint)
+    if not path.suffix and not os.path.exists(path):
+        path = path.with_name(f"{path.name}.cfg")
+    if not os.path.exists(path) and os.path.exists(spec.parent / path):
+        path = spec.parent / path
+    config = read_source(path)
+    if path.suffix != ".tla":
+        return parse_config(config)
+    if part := find_embedded_config(config, path.stem):
+        return parse_config(config, part)
+    raise UsageError(f"{path} has no section `---- CONFIG {path.stem} ----`")
+
+
+@contextmanager
+def _limit_nesting(source: Source) -> Iterator[None]:
+    try:
+        yield
+    except RecursionError:
+        message = "expressions or definitions are nested too deeply"
+        location = locate_offset(source, 0, 1)
+        raise errors.error(errors.TOO_DEEP, message, location, "simplify the spec") from None
+
+
+@contextmanager
+def _notice_untranslated(loader: ModuleLoader) -> Iterator[None]:
+    """Explains a missing definition by a PlusCal algorithm that has not been translated."""
+    try:
+        yield
+    except SpecErrors as error:
+        if error.diagnostics[0].code not in (errors.UNKNOWN_NAME, errors.CONFIGURATION):
+            raise
+        for source in loader.sources:
+            algorithm = re.search(r"--(fair\s+)?algorithm\b", source.text)
+            if algorithm and not re.search(r"^\s*vars\s*(==|≜)", source.text, re.MULTILINE):
+                location = locate_offset(source, algorithm.start(), algorithm.start() + 2)
+                message = "this PlusCal algorithm has no translation in the file"
+                hint = "translate it with `pcal.trans`, or in the TLA+ extension of your editor"
+                missing = errors.error(errors.UNSUPPORTED, message, location, hint)
+                raise SpecErrors(error.diagnostics + missing.diagnostics) from None
+        raise
+
+
+class LoadedSpec:
+    """A model, and the means to make further terms in the scope of its root module."""
+
+    def __init__(self, root: syntax.Module, config: Config, loader: ModuleLoader) -> None:
+        self._root = root
+        self._config = config
+        self._loader = loader
+        declared = [declaration for declaration in root.declarations if declaration.is_variable]
+        self._variables = tuple(
+            Variable(declaration.name, index, declaration.location)
+            for index, declaration in enumerate(declared)
+        )
+        values = {
+            declaration: make(Kind.VARIABLE, data=variable)
+            for declaration, variable in zip(declared, self._variables, strict=True)
+        }
+        self._strings = order_strings(config, root, loader.modules)
+        declarations = Model(root.name, tuple(loader.sources), self._variables, self._strings)
+        folder = ConstantFolder(declarations, self._finish)
+        self._expander = Expander(values, collect_overrides(config, root, loader), folder.fold)
+        self._view = StateView.of_step(self._variables)
+        self._closer = FunctionCloser()
+        self.model = self._build_model()
+
+    @with_deep_stack
+    def expression(self, text: str) -> Term:
+        """The term of an expression. Raises SpecErrors."""
+        source = make_source("<expression>", text)
+        with _limit_nesting(source):
+            expression = parse_expression(source)
+            Resolver(self._root, self._loader.find, []).resolve(expression)
+            self._loader.levels.estimate(expression)
+            return self._finish(self._expander.expand_root(expression))
+
+    def definition(self, name: str) -> Term:
+        """The term of a definition without parameters. Raises SpecErrors."""
+        return self.expression(name)
+
+    def _finish(self, term: Term) -> Term:
+        return self._closer.close(self._view.translate(term))
+
+    def _finish_all(self, parts: Sequence[Formula]) -> tuple[Formula, ...]:
+        return tuple(Formula(part.name, self._finish(part.term), part.location) for part in parts)
+
+    def _expand_symbol(self, symbol: syntax.Symbol, location: Location) -> Formula:
+        reference = syntax.Reference(location, symbol.name, [])
+        reference.symbol = symbol
+        term = self._expander.expand_root(reference)
+        original = syntax.original_of(symbol)
+        if isinstance(original, syntax.Definition):
+            location = original.body.location
+        return Formula(symbol.name, term, location)
+
+    def _expand_name(self, keyword: str, word: Word, highest: Level) -> Formula:
+        symbol = find_symbol(self._root, word)
+        if symbol.arities:
+            message = f"the {keyword} `{word.text}` must not have parameters"
+            hint = "define an operator that gives it arguments, and name that"
+            raise errors.error(errors.CONFIGURATION, message, word.location, hint)
+        formula = self._expand_symbol(symbol, word.location)
+        if highest < Level.TEMPORAL:
+            level = _level_without_effects(self._finish(formula.term))
+            if level > highest:
+                message = f"the {keyword} `{word.text}` is {DESCRIPTIONS[level]}"
+                hint = _LEVEL_HINTS.get((keyword, level), f"it must be {DESCRIPTIONS[highest]}")
+                raise errors.error(errors.LEVEL, message, word.location, hint)
+        return formula
+
+    def _expand_section(self, keyword: str, highest: Level) -> list[Formula]:
+        return [self._expand_name(keyword, word, highest) for word in self._config.names(keyword)]
+
+    def _section(self, keyword: str, highest: Level) -> tuple[Formula, ...]:
+        return self._finish_all(self._expand_section(keyword, highest))
+
+    def _single(self, keyword: str, highest: Level) -> Formula | None:
+        return next(iter(self._section(keyword, highest)), None)
+
+    def _read_constants(self) -> tuple[Formula, ...]:
+        constants = []
+        for declaration in self._root.declarations:
+            if declaration.is_variable or declaration.arities:
+                continue
+            assert declaration.location is not None
+            (constant,) = self._finish_all([self._expand_symbol(declaration, declaration.location)])
+            if _level_without_effects(constant.term) > Level.CONSTANT or _reads_search(constant):
+                message = f"the configuration replaces `{constant.name}` by a non-constant"
+                hint = "the replacement of a constant must not depend on variables or the search"
+                raise errors.error(errors.CONFIGURATION, message, constant.location, hint)
+            constants.append(constant)
+        return tuple(constants)
+
+    def _read_behavior(self) -> formulas.Behavior:
+        specifications = self._expand_section("SPECIFICATION", Level.TEMPORAL)
+        if not specifications:
+            relations = self._expand_section("NEXT", Level.ACTION)
+            init = self._expand_section("INIT", Level.STATE)
+            return formulas.Behavior(init, relations[0] if relations else None)
+        for word in self._config.names("INIT") + self._config.names("NEXT"):
+            message = "a configuration has either SPECIFICATION, or INIT and NEXT"
+            raise errors.error(errors.CONFIGURATION, message, word.location, "remove one of them")
+        behavior = formulas.split_specification(specifications[0])
+        if behavior.subscript:
+            reads = self._finish(behavior.subscript.term).free
+            omitted = [v.name for v in self._variables if make(Kind.VARIABLE, data=v) not in reads]
+            if omitted:
+                self._loader.warnings.append(
+                    f"{behavior.subscript.location}: the subscript omits {', '.join(omitted)}; "
+                    "as in TLC, only steps of the action are explored"
+                )
+        return behavior
+
+    def _check_behavior(self, behavior: formulas.Behavior) -> None:
+        config = self._config
+        has_properties = config.names("INVARIANT") or config.names("PROPERTY")
+        if behavior.init and behavior.next:
+            return
+        if not (self._variables or has_properties):
+            return
+        missing = "next-state action" if behavior.init else "initial predicate"
+        for word in config.names("SPECIFICATION"):
+            hint = "a specification has the form `Init /\\ [][Next]_vars /\\ Fairness`"
+            message = f"`{word.text}` has no {missing}"
+            raise errors.error(errors.CONFIGURATION, message, word.location, hint)
+        hint = "add `SPECIFICATION Spec`, or `INIT Init` and `NEXT Next`"
+        location = locate_offset(config.source, 0, 1)
+        message = f"the configuration names no {missing}"
+        raise errors.error(errors.CONFIGURATION, message, location, hint)
+
+    def _build_model(self) -> Model:
+        config = self._config
+        constants = self._read_constants()
+        assumptions = [self._expand_symbol(a, a.body.location) for a in self._root.assumptions]
+        invariants = self._section("INVARIANT", Level.STATE)
+        behavior = self._read_behavior()
+        properties = formulas.Properties()
+        for formula in self._expand_section("PROPERTY", Level.TEMPORAL):
+            formulas.split_property(formula, properties)
+            if formula.term.level is Level.STATE:
+                self._loader.warnings.append(
+                    f"{formula.location}: the PROPERTY {formula.name} has no temporal operator, "
+                    "so it is checked in the initial states only; did you mean INVARIANT?"
+                )
+        self._check_behavior(behavior)
+        initial_properties = self._finish_all(properties.initial)
+        possible = map(formulas.track_possibility, self._section("_POSSIBLE", Level.ACTION))
+        constraints = self._section("CONSTRAINT", Level.STATE)
+        action_constraints = self._section("ACTION_CONSTRAINT", Level.ACTION)
+        postconditions = self._section("POSTCONDITION", Level.STATE)
+        for tracker, was_seen in possible:
+            if tracker.term.level is Level.ACTION:
+                action_constraints += (tracker,)
+            else:
+                constraints += (tracker,)
+            postconditions += (was_seen,)
+        init = None
+        relation = None
+        actions: list[Action] = []
+        if behavior.init and behavior.next:
+            init = _conjoin(self._finish_all(behavior.init))
+            relation, actions = formulas.split_actions(behavior.next, self._finish)
+        required = [*invariants, *initial_properties, *constraints, *action_constraints]
+        required += self._finish_all(behavior.init)
+        required += self._section("NEXT", Level.ACTION)
+        modules = self._loader.sources
+        positions = {variable.name: variable.index for variable in self._variables}
+        order = order_variables(self._root, self._loader.modules)
+        model_values = [atom.data for atom in config.atoms if atom.kind is Kind.MODEL_VALUE]
+        return Model(
+            name=self._root.name,
+            sources=tuple(dict.fromkeys([modules[0], config.source, *modules])),
+            variables=self._variables,
+            strings=self._strings,
+            comparison_order=tuple(positions[name] for name in order),
+            model_values=tuple(dict.fromkeys(model_values)),
+            constants=constants,
+            assumptions=self._finish_all(assumptions),
+            constant_conditions=tuple(f for f in required if f.term.level is Level.CONSTANT),
+            init=init,
+            next=relation,
+            actions=tuple(actions),
+            fairness=self._finish_all(behavior.fairness),
+            invariants=invariants + self._finish_all(properties.invariants),
+            initial_properties=initial_properties,
+            action_properties=self._finish_all(properties.actions),
+            temporal_properties=self._finish_all(properties.temporal),
+            constraints=constraints,
+            action_constraints=action_constraints,
+            view=self._single("VIEW", Level.STATE),
+            symmetry=self._single("SYMMETRY", Level.CONSTANT),
+            alias=self._single("ALIAS", Level.ACTION),
+            postconditions=postconditions,
+            check_deadlock=all(word.text == "TRUE" for word in config.names("CHECK_DEADLOCK")),
+            warnings=tuple(self._loader.warnings),
+        )
+
+
+_LEVEL_HINTS = {
+    ("INVARIANT", Level.ACTION): "for every step, name `[][A]_vars` as a PROPERTY",
+    ("INVARIANT", Level.TEMPORAL): "name it as a PROPERTY",
+    ("CONSTRAINT", Level.ACTION): "name it as an ACTION_CONSTRAINT",
+    ("INIT", Level.TEMPORAL): "name it as the SPECIFICATION",
+    ("NEXT", Level.TEMPORAL): "name it as the SPECIFICATION",
+}
+
+
+def _level_without_effects(term: Term) -> Level:
+    """Effects such as Print have the level STATE only so that they are not computed early."""
+    if term.level is Level.STATE and not term.free:
+        return Level.CONSTANT
+    return term.level
+
+
+def _reads_search(formula: Formula) -> bool:
+    """Does it ask TLCGet for something that has no value before the search?"""
+    effects = walk([formula.term]) if formula.term.has_effects else ()
+    keys = {term.operands[0].data for term in effects if term.data == "TLC!TLCGet"}
+    return not keys.isdisjoint({"diameter", "distinct", "generated", "queue"})
+
+
+def _conjoin(parts: Sequence[Formula]) -> Term:
+    if len(parts) == 1:
+        return parts[0].term
+    first = parts[0].location
+    location = Location(first.source, first.span, first.definition)
+    location.parts = tuple(part.location for part in parts)
+    return make(Kind.AND, *(part.term for part in parts), location=location)

@@ -1,0 +1,289 @@
+"""Checks single states and steps of a TLA+ model with the reference evaluator.
+
+Replay, the audit, random walks and the explorer all judge by these rules, which are TLC's. A
+`level` is what `TLCGet("level")` gives: 1 for an initial state.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+from contextlib import contextmanager
+from dataclasses import dataclass, replace
+from itertools import pairwise
+from typing import Literal
+
+from spectrace.tla.semantics.errors import EvaluationError, SetTooLarge
+from spectrace.tla.semantics.evaluator import Evaluator, Step
+from spectrace.tla.semantics.model import Formula, Model
+from spectrace.tla.semantics.terms import Kind, Term, string, walk
+from spectrace.tla.semantics.values import State
+
+OUTPUT_OPERATORS = ("Print", "PrintT", "AssertEq", "TLCSet", "_Track")
+
+FailureKind = Literal[
+    "invariant",
+    "initial_property",
+    "action_property",
+    "temporal_property",
+    "postcondition",
+    "deadlock",
+    "error",
+]
+
+
+@dataclass(frozen=True)
+class Behaviour:
+    """An initial state and steps from it."""
+
+    initial: State
+    steps: tuple[Step, ...] = ()
+    loop: int | None = None
+    """For a lasso, the number of steps before the cycle; all of them if it ends by stuttering."""
+
+    @property
+    def states(self) -> list[State]:
+        return [self.initial, *(step.state for step in self.steps)]
+
+    @property
+    def last(self) -> State:
+        return self.steps[-1].state if self.steps else self.initial
+
+    @property
+    def level(self) -> int:
+        """The level of the last state."""
+        return len(self.steps) + 1
+
+    def then(self, step: Step) -> Behaviour:
+        return Behaviour(self.initial, (*self.steps, step))
+
+
+@dataclass(frozen=True)
+class Failure:
+    """What is wrong at the end of a behaviour."""
+
+    kind: FailureKind
+    behaviour: Behaviour | None = None
+    """None for a postcondition, and for an error in the initial predicate."""
+    formula: Formula | None = None
+    """What is false, or could not be evaluated."""
+    error: EvaluationError | None = None
+
+
+@dataclass(frozen=True)
+class Expansion:
+    """The steps from one state."""
+
+    steps: Sequence[Step] = ()
+    """Those that the constraints allow, with duplicates."""
+    cut: Sequence[Step] = ()
+    """The others."""
+    failure: Failure | None = None
+
+
+class ReplayError(Exception):
+    """The reference evaluator does not confirm what an engine found."""
+
+
+def _reads_history(effect: Term) -> bool:
+    name = effect.data.partition("!")[2]
+    if name == "TLCGet":
+        return effect.operands[0] is not string("level")
+    return not (name in OUTPUT_OPERATORS or "Serialize" in name or "Write" in name)
+
+
+@contextmanager
+def rehearse(evaluator: Evaluator) -> Iterator[None]:
+    """Evaluates in a block without output, and then restores the registers of `TLCSet`."""
+    context = evaluator.context
+    options = context.options
+    registers = dict(context.registers)
+    context.options = replace(options, quiet=True)
+    try:
+        with evaluator.session():
+            yield
+    finally:
+        context.options = options
+        context.registers = registers
+
+
+def silence(evaluator: Evaluator) -> Evaluator:
+    """Ends the output of an evaluator, which from now on only repeats what it has evaluated."""
+    evaluator.context.options = replace(evaluator.context.options, quiet=True)
+    return evaluator
+
+
+class Inspector:
+    """Evaluates the properties and constraints of a model along behaviours."""
+
+    def __init__(self, model: Model, evaluator: Evaluator) -> None:
+        self.model = model
+        self.evaluator = evaluator
+
+    def walk_terms(self) -> Iterator[Term]:
+        """The terms that a search evaluates."""
+        model = self.model
+        formulas = (
+            *model.invariants,
+            *model.initial_properties,
+            *model.action_properties,
+            *model.constraints,
+            *model.action_constraints,
+            model.view,
+        )
+        roots = [model.init, model.next, *(formula.term for formula in formulas if formula)]
+        return walk(filter(None, roots))
+
+    def is_repeatable(self) -> bool:
+        """Do a state and its level decide everything, and neither chance nor registers?"""
+        effects = (term for term in self.walk_terms() if term.kind is Kind.EFFECT)
+        return not any(map(_reads_history, effects))
+
+    def list_initial(self) -> list[State]:
+        """All initial states, also those outside the constraints. Raises EvaluationError."""
+        return list(dict.fromkeys(self.evaluator.initial_states()))
+
+    def list_steps(self, state: State, level: int) -> list[Step]:
+        """All steps, also those that a constraint cuts. Raises EvaluationError."""
+        self.evaluator.level = level
+        return self.evaluator.successors(state)
+
+    def allows_state(self, state: State, level: int) -> bool:
+        """Does a state satisfy the constraints? Raises EvaluationError."""
+        self.evaluator.level = level
+        return all(self.evaluator.holds(each.term, state) for each in self.model.constraints)
+
+    def allows_step(self, before: State, after: State, level: int) -> bool:
+        """Does a step from this level satisfy all constraints? Raises EvaluationError."""
+        if not self.allows_state(after, level + 1):
+            return False
+        self.evaluator.level = level
+        constraints = self.model.action_constraints
+        return all(self.evaluator.holds(each.term, before, after) for each in constraints)
+
+    def check_state(self, behaviour: Behaviour, level: int | None = None) -> Failure | None:
+        """Checks the last state. `level` is its level, if the behaviour is not a whole one."""
+        level = level or behaviour.level
+        self.evaluator.level = level
+        failure = self._check("invariant", self.model.invariants, behaviour.last)
+        if failure is None and level == 1:
+            failure = self._check("initial_property", self.model.initial_properties, behaviour.last)
+        return failure and replace(failure, behaviour=behaviour)
+
+    def expand(self, behaviour: Behaviour, level: int | None = None) -> Expansion:
+        """Checks the steps from the last state, and the invariants in states that are cut."""
+        level = level or behaviour.level
+        state = behaviour.last
+        allowed: list[Step] = []
+        cut: list[Step] = []
+        try:
+            for step in self._iterate_steps(state, level):
+                is_allowed = self.allows_step(state, step.state, level)
+                (allowed if is_allowed else cut).append(step)
+                if failure := self._check_step(state, step.state, level, is_allowed):
+                    return Expansion(failure=replace(failure, behaviour=behaviour.then(step)))
+        except EvaluationError as error:
+            return Expansion(failure=Failure("error", behaviour, error=error))
+        if self.model.check_deadlock and not allowed and not cut:
+            return Expansion(failure=Failure("deadlock", behaviour))
+        return Expansion(allowed, cut)
+
+    def _iterate_steps(self, state: State, level: int) -> Iterator[Step]:
+        """The steps before an error come first, since a search checks them before it gets there."""
+        steps: list[Step] = []
+        self.evaluator.level = level
+        try:
+            self.evaluator.visit_successors(state, steps.append)
+        except EvaluationError:
+            yield from steps
+            raise
+        yield from steps
+
+    def _check_step(
+        self, before: State, after: State, level: int, is_allowed: bool
+    ) -> Failure | None:
+        if not is_allowed:
+            self.evaluator.level = level + 1
+            if failure := self._check("invariant", self.model.invariants, after):
+                return failure
+        self.evaluator.level = level
+        return self._check("action_property", self.model.action_properties, before, after)
+
+    def _check(
+        self,
+        kind: FailureKind,
+        formulas: Iterable[Formula],
+        state: State,
+        after: State | None = None,
+    ) -> Failure | None:
+        for formula in formulas:
+            try:
+                if not self.evaluator.holds(formula.term, state, after):
+                    return Failure(kind, formula=formula)
+            except EvaluationError as error:
+                return Failure("error", formula=formula, error=error)
+        return None
+
+    # ── replay ──
+
+    def replay(self, states: Sequence[State]) -> Behaviour:
+        """The behaviour with these states. Raises ReplayError and EvaluationError."""
+        if states[0] not in self.evaluator.iterate_initial_states():
+            raise ReplayError("its first state is not initial")
+        steps: list[Step] = []
+        for level, (before, after) in enumerate(pairwise(states), 1):
+            matches = [step for step in self.list_steps(before, level) if step.state == after]
+            if matches:
+                steps.append(matches[0])
+            elif before != after:
+                raise ReplayError(f"no action takes its step {level}")
+        return Behaviour(states[0], tuple(steps))
+
+    def replay_lasso(self, states: Sequence[State], loop: int) -> Behaviour:
+        """The behaviour in which `states[loop]` follows the last state. Raises as `replay` does."""
+        stem = self.replay(states[: loop + 1])
+        if all(state == stem.last for state in states[loop:]):
+            return replace(stem, loop=len(stem.steps))
+        return replace(self.replay([*states, states[loop]]), loop=len(stem.steps))
+
+    def find_failure(self, states: Sequence[State]) -> Failure:
+        """What is wrong at the end of these states; without any, in the initial predicate.
+
+        Raises ReplayError if nothing is.
+        """
+        try:
+            failure = self._check_end(states) if states else self._check_start()
+        except SetTooLarge as error:
+            return Failure("error", error=error)
+        except EvaluationError as error:
+            raise ReplayError(f"one of its steps fails: {error.text}") from None
+        if failure is None:
+            raise ReplayError("nothing is wrong at its end")
+        return failure
+
+    def _check_end(self, states: Sequence[State]) -> Failure | None:
+        behaviour = self.replay(states)
+        cut = self._find_cut(states)
+        if cut is not None and cut < len(states) - 1:
+            raise ReplayError(f"a constraint excludes its state {cut + 1}")
+        # A state outside the constraints must satisfy the invariants, but it has no steps.
+        failure = self.check_state(behaviour)
+        return failure or (self.expand(behaviour).failure if cut is None else None)
+
+    def _find_cut(self, states: Sequence[State]) -> int | None:
+        """The position of the first state that the constraints exclude."""
+        if not (self.model.bounds and self.is_repeatable()):
+            return None
+        if not self.allows_state(states[0], 1):
+            return 0
+        steps = enumerate(pairwise(states), 1)
+        return next((level for level, step in steps if not self.allows_step(*step, level)), None)
+
+    def _check_start(self) -> Failure | None:
+        try:
+            for state in self.evaluator.iterate_initial_states():
+                self.allows_state(state, 1)
+                if failure := self.check_state(Behaviour(state)):
+                    return failure
+        except EvaluationError as error:
+            return Failure("error", error=error)
+        return None

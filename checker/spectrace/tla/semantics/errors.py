@@ -1,0 +1,58 @@
+"""The errors of evaluating TLA+."""
+
+from __future__ import annotations
+
+from spectrace.base.exits import Error, Exit
+from spectrace.tla.semantics.terms import Location, Term
+
+_MOST_TERMS = 200
+
+
+class EvaluationError(Error):
+    """An expression has no value, or none that can be computed."""
+
+    exit = Exit.FAULT
+    kind = "evaluation"
+
+    def __init__(self, text: str, hint: str | None = None) -> None:
+        super().__init__(text, hint)
+        self.terms: list[Term] = []
+        """The terms that were being evaluated, innermost first. Each has a location."""
+
+    def add_term(self, term: Term) -> None:
+        if term.location and len(self.terms) < _MOST_TERMS and term not in self.terms[-1:]:
+            self.terms.append(term)
+
+    @property
+    def location(self) -> Location | None:
+        return self.terms[0].location if self.terms else None
+
+    @property
+    def place(self) -> str | None:
+        location = self.location
+        return f"{location.source.name}:{location.span.line}" if location else None
+
+
+class MissingValue(EvaluationError):
+    """A variable or a parameter is read that has no value."""
+
+    def __init__(self, text: str, hint: str | None, name: Term) -> None:
+        super().__init__(text, hint)
+        self.name = name
+
+
+class SetTooLarge(EvaluationError):
+    """A set has more elements than the reference evaluator builds. Machine code builds more."""
+
+
+class AssertionFailed(EvaluationError):
+    """The condition of an `Assert` is false."""
+
+    kind = "assertion"
+
+
+class UnsupportedOperator(EvaluationError):
+    """An operator that TLC evaluates and spectrace does not, such as `IOExec`."""
+
+    exit = Exit.SPEC
+    kind = "unsupported"

@@ -1,0 +1,236 @@
+"""The reference evaluator of TLA+, which has TLC's behaviour and judges the engines."""
+
+from __future__ import annotations
+
+import copy
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from contextlib import contextmanager
+from dataclasses import dataclass, replace
+from typing import Any, TypeVar
+
+from spectrace.base.meter import active_meter
+from spectrace.base.thread_stack import limit_call_depth
+from spectrace.tla.semantics.actions import ACTION, TARGETS, Actions, incomplete_state
+from spectrace.tla.semantics.closures import FAILURES, Environment, Test, locate
+from spectrace.tla.semantics.context import Context, Statistics
+from spectrace.tla.semantics.context import EvaluatorOptions as EvaluatorOptions
+from spectrace.tla.semantics.errors import EvaluationError
+from spectrace.tla.semantics.expressions import Expressions
+from spectrace.tla.semantics.model import Model
+from spectrace.tla.semantics.operands import settle
+from spectrace.tla.semantics.order import Order
+from spectrace.tla.semantics.terms import Kind, Term, make
+from spectrace.tla.semantics.values import State, Value
+
+T = TypeVar("T")
+Bindings = Mapping[Term, Value] | None
+"""Values for BOUND terms, or for single VARIABLE and NEXT terms."""
+
+_CALL_DEPTH = 40_000
+"""Python calls; a level of recursion in a spec takes about five."""
+
+
+@dataclass(frozen=True, slots=True)
+class Step:
+    """A state, and how it was reached."""
+
+    state: State
+    action: str | None = None
+    """None for an initial state."""
+    arguments: tuple[Value, ...] = ()
+    """The arguments of the action; None for one that has no value."""
+    term: Term | None = None
+    """The ACTION term."""
+
+
+class Evaluator:
+    """Evaluates the terms of one model. It is not safe to share it between threads.
+
+    Its methods raise `EvaluationError`, and count their work on the active meter.
+    """
+
+    def __init__(
+        self, model: Model, options: EvaluatorOptions | None = None, order: Order | None = None
+    ) -> None:
+        self.model = model
+        self.order = order or Order(model.strings)
+        self.context = Context(model, options or EvaluatorOptions(), self.order)
+        self._expressions = Expressions(self.context, self._search_test)
+        self._initial = Actions(self._expressions, Kind.VARIABLE)
+        self._actions = Actions(self._expressions, Kind.NEXT)
+        self._current = [make(Kind.VARIABLE, data=variable) for variable in model.variables]
+        self._next = [make(Kind.NEXT, data=variable) for variable in model.variables]
+        self._next_targets = frozenset(self._next)
+        self._in_session = False
+
+    def _search_test(self, term: Term) -> Test:
+        return self._actions.search_test(term)
+
+    @property
+    def level(self) -> int:
+        """What `TLCGet("level")` gives: the caller sets it, to 1 for an initial state."""
+        return self.context.level
+
+    @level.setter
+    def level(self, level: int) -> None:
+        self.context.level = level
+
+    @property
+    def statistics(self) -> Statistics:
+        return self.context.statistics
+
+    def copy(self, quiet: bool = False) -> Evaluator:
+        """An evaluator with copies of the registers and the random state. `quiet` stops output."""
+        options = self.context.options
+        other = Evaluator(self.model, replace(options, quiet=quiet or options.quiet), self.order)
+        other.context.registers = dict(self.context.registers)
+        other.context.random.setstate(self.context.random.getstate())
+        other.context.statistics = copy.copy(self.statistics)
+        other.level = self.level
+        return other
+
+    @contextmanager
+    def session(self) -> Iterator[None]:
+        """Makes many calls in a block cheaper, by preparing the stack once."""
+        outer = self._in_session
+        self._in_session = True
+        try:
+            with limit_call_depth(_CALL_DEPTH), self.order.activate():
+                yield
+        finally:
+            self._in_session = outer
+
+    def evaluate(
+        self,
+        term: Term,
+        state: State | None = None,
+        next_state: State | None = None,
+        bound: Bindings = None,
+    ) -> Value:
+        """The value of a term. In a partial state, None stands for a missing value."""
+        env = self._environment(state, next_state, bound)
+        return self._run(term, lambda: settle(self._expressions.value(term)(env)))
+
+    def holds(
+        self,
+        term: Term,
+        state: State | None = None,
+        next_state: State | None = None,
+        bound: Bindings = None,
+    ) -> bool:
+        env = self._environment(state, next_state, bound)
+        return self._run(term, lambda: self._expressions.test(term)(env))
+
+    def elements(self, collection: Value) -> Iterable[Value]:
+        """The elements of a set, least first."""
+        return self.context.elements(collection)
+
+    def initial_states(self) -> list[State]:
+        """In TLC's order, with duplicates."""
+        return list(self.iterate_initial_states())
+
+    def iterate_initial_states(self) -> Iterator[State]:
+        init = self.model.init
+        if init is None:
+            return
+        env: Environment = {TARGETS: frozenset(self._current)}
+        ways = self._run(init, lambda: self._start(self._initial, init, env))
+
+        def advance() -> State | None:
+            self.level = 0
+            solved = next(ways, None)
+            return None if solved is None else _read_state(self._current, solved)
+
+        while (state := self._run(init, advance)) is not None:
+            yield state
+
+    def successors(self, state: State) -> list[Step]:
+        """In TLC's order, with duplicates."""
+        steps: list[Step] = []
+        self.visit_successors(state, steps.append)
+        return steps
+
+    def visit_successors(self, state: State, visit: Callable[[Step], object]) -> None:
+        """Calls `visit` with each step as soon as it is found, and so before any later error."""
+        action = self.model.next
+        if action is None:
+            return
+        env = self._environment(state, None, None)
+        env[TARGETS] = self._next_targets
+
+        def run() -> None:
+            for solved in self._actions.solver(action)(env):
+                visit(self._read_step(solved))
+
+        self._run(None, run)
+
+    def solve(self, action: Term, state: State, bound: Bindings = None) -> list[State]:
+        """The next states of any action, in TLC's order, with duplicates."""
+        env = self._environment(state, None, bound)
+        env[TARGETS] = self._next_targets
+
+        def run() -> list[State]:
+            return [_read_state(self._next, way) for way in self._actions.solver(action)(env)]
+
+        return self._run(action, run)
+
+    def enabled(self, action: Term, state: State, bound: Bindings = None) -> bool:
+        env = self._environment(state, None, bound)
+        return self._run(action, lambda: self._actions.enabled_test(action, ())(env))
+
+    def _start(self, actions: Actions, term: Term, env: Environment) -> Iterator[Environment]:
+        self.level = 0
+        return iter(actions.solver(term)(env))
+
+    def _environment(
+        self, state: State | None, next_state: State | None, bound: Bindings
+    ) -> Environment:
+        env: Environment = {}
+        for names, values in ((self._current, state), (self._next, next_state)):
+            if values is not None:
+                for name, value in zip(names, values, strict=True):
+                    if value is not None:
+                        env[name] = value
+        if bound:
+            env.update(bound)
+        return env
+
+    def _read_step(self, env: Environment) -> Step:
+        state = _read_state(self._next, env)
+        term = env.get(ACTION)
+        if term is None:
+            return Step(state, "Next")
+        arguments = tuple([self._read_argument(argument, env) for argument in term.operands[1:]])
+        return Step(state, term.data, arguments, term)
+
+    def _read_argument(self, argument: Term, env: Environment) -> Value:
+        if argument.has_effects:
+            return None
+        try:
+            return self._expressions.item(argument)(env)
+        except FAILURES:
+            return None
+
+    def _run(self, term: Term | None, function: Callable[[], T]) -> T:
+        if not self._in_session:
+            with self.session():
+                return self._run(term, function)
+        meter = self.context.meter = active_meter()
+        if meter is not None:
+            meter.spend(1)
+        try:
+            return function()
+        except FAILURES as error:
+            raise locate(error, term) from None
+        except RecursionError:
+            too_deep = EvaluationError(
+                "the recursion is too deep", "check that each recursive call gets nearer to an end"
+            )
+            raise locate(too_deep, term or self.model.next) from None
+
+
+def _read_state(names: list[Term], env: dict[Any, Value]) -> State:
+    try:
+        return tuple([env[name] for name in names])
+    except KeyError:
+        raise incomplete_state(names, env) from None

@@ -1,0 +1,93 @@
+"""A TLA+ module together with its configuration: everything that a check needs, as terms."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from spectrace.base.source import Source
+from spectrace.tla.semantics.terms import Location, Term, Variable
+
+
+@dataclass(frozen=True)
+class Formula:
+    """A term with the name that the user knows it by."""
+
+    name: str
+    """The name in the configuration. The parts of one PROPERTY have the same name."""
+    term: Term
+    location: Location
+    """Where the formula, or this part of it, is written."""
+    is_possibility: bool = False
+    """Is it a constraint or a postcondition that only serves a predicate of `_POSSIBLE`?"""
+
+
+@dataclass(frozen=True)
+class Action:
+    """One ACTION term of the next-state relation, with the quantifiers around it."""
+
+    name: str
+    binders: tuple[tuple[Term, Term], ...]
+    """The BOUND term and the set of each quantifier, outermost first."""
+    parameters: tuple[str, ...]
+    """The name of each argument."""
+    arguments: tuple[Term, ...]
+    term: Term
+    """The ACTION term. Its first operand is the formula."""
+    location: Location
+
+
+@dataclass(frozen=True)
+class Model:
+    """What to explore and what to check."""
+
+    name: str
+    """The name of the root module."""
+    sources: tuple[Source, ...]
+    """Every file that was read: the root module, the configuration, then other modules."""
+    variables: tuple[Variable, ...]
+    """In the order of their declarations."""
+    strings: tuple[str, ...]
+    """Strings, fields and names of model values, in TLC's order. It may contain unused ones."""
+    comparison_order: tuple[int, ...] = ()
+    """The indices of the variables, in the order in which TLC compares permuted states."""
+    model_values: tuple[str, ...] = ()
+    """In the order of the configuration."""
+    constants: tuple[Formula, ...] = ()
+    """The values of the declared constants that have no parameters."""
+    assumptions: tuple[Formula, ...] = ()
+    """The name of an unnamed one is empty."""
+    constant_conditions: tuple[Formula, ...] = ()
+    """What the configuration requires that does not depend on a state. TLC refuses a false one."""
+    init: Term | None = None
+    """None if the configuration names no behaviour, so that only assumptions are checked."""
+    next: Term | None = None
+    """A tree of OR and EXISTS whose leaves are ACTION terms."""
+    actions: tuple[Action, ...] = ()
+    """The leaves of `next`, from left to right."""
+    fairness: tuple[Formula, ...] = ()
+    """The temporal conjuncts of the specification, other than `[][Next]_v`."""
+    invariants: tuple[Formula, ...] = ()
+    """Each INVARIANT, and P for each conjunct `[]P` of a PROPERTY."""
+    initial_properties: tuple[Formula, ...] = ()
+    """The conjuncts of a PROPERTY that are state predicates: true in each initial state."""
+    action_properties: tuple[Formula, ...] = ()
+    """`A \\/ UNCHANGED v` for each conjunct `[][A]_v` of a PROPERTY: true of each step."""
+    temporal_properties: tuple[Formula, ...] = ()
+    """The remaining conjuncts of a PROPERTY."""
+    constraints: tuple[Formula, ...] = ()
+    action_constraints: tuple[Formula, ...] = ()
+    view: Formula | None = None
+    symmetry: Formula | None = None
+    """A constant set of permutations of model values."""
+    alias: Formula | None = None
+    """A record to show in place of each state. It may read the next state."""
+    postconditions: tuple[Formula, ...] = ()
+    check_deadlock: bool = True
+    warnings: tuple[str, ...] = ()
+    """What the user should know about the files, each with its location."""
+
+    @property
+    def bounds(self) -> tuple[Formula, ...]:
+        """The constraints and action constraints that can cut something."""
+        formulas = (*self.constraints, *self.action_constraints)
+        return tuple(formula for formula in formulas if not formula.is_possibility)
