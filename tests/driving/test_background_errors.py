@@ -15,6 +15,9 @@ from spectrace.testing.aio import background
 pytestmark = pytest.mark.filterwarnings("error")  # so nothing may reach the hooks of pytest
 
 
+KEPT = []  # what is here is never freed, so asyncio does not report it
+
+
 def fail(*args):
     raise LookupError("in the background")
 
@@ -96,6 +99,7 @@ FAULTS = {
     ),
     "task": lambda driver: driver.spawn(fail_async()),
     "bare task": lambda driver: asyncio.Task(fail_async()),
+    "kept bare task": lambda driver: KEPT.append(asyncio.Task(fail_async())),
     "kept gather": lambda driver: setattr(driver, "all", asyncio.gather(fail_async())),
     "callback": lambda driver: asyncio.get_running_loop().call_soon(fail),
     "finalizer": lambda driver: Finalized(),

@@ -178,6 +178,9 @@ class VirtualLoop(asyncio.BaseEventLoop):
             raise
         except BaseException as error:
             self.on_error({"exception": error})
+        task = getattr(handle.function, "__self__", None)
+        if isinstance(task, asyncio.Task) and task.done() and task not in self.tasks:
+            self.tasks.append(task)  # made by `asyncio.Task(...)`, which bypasses `create_task`
 
     def start_at_once(self, coroutine: Any) -> asyncio.Task[Any]:
         """Creates a task and runs it up to its first wait, without running anything else."""
