@@ -241,13 +241,6 @@ FORMATS: dict[str, Callable[[list[Call]], str]] = {
 }
 
 
-def is_ambiguous_in_table(calls: list[Call]) -> bool:
-    """Is a string that looks like a number both a bare cell and inside a JSON cell?"""
-    bare = [x for c in calls for x in (c.argument, c.result)]
-    nested = [x for c in calls if c.op == "cas" for x in c.argument]
-    return any(text in bare and text in nested for text in ("2.1", str(10**20)))
-
-
 @pytest.mark.mostly_slow(every=3)
 @pytest.mark.parametrize("count", [8, pytest.param(80, marks=pytest.mark.slow)])
 @pytest.mark.parametrize("domain", DOMAINS)
@@ -264,10 +257,6 @@ def test_every_format_agrees_with_brute_force(tmp_path: Path, domain: str, count
         for name, write in FORMATS.items():
             text = write(calls)
             file.write_bytes(text.encode())
-            if name not in ("ndjson", "porcupine", "edn") and is_ambiguous_in_table(calls):
-                with pytest.raises(UsageError, match=r"history:\d+: `\w+` is ambiguous"):
-                    spectrace.linearizable(file)
-                continue
             assert spectrace.linearizable(file).verdict == expected, f"{name}:\n{text}"
     assert verdicts >= {"accept", "reject"}
 

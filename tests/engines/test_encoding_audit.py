@@ -260,4 +260,4 @@ def test_the_random_specs_find_fresh_undefined_values(monkeypatch: pytest.Monkey
     """If the generator changes, search from 0 for the first seed that detects the bug."""
     plant(monkeypatch, FRESH_UNDEFINED_VALUES)
     with pytest.raises(Excluded, match=CONTRADICTION):
-        wrong_proof(8)
+        wrong_proof(3)
