@@ -6,7 +6,7 @@ from collections.abc import Callable, Collection, Sequence
 from typing import Any, NamedTuple
 
 from spectrace.base.arguments import suggest_name
-from spectrace.conformance.plain.reader import TYPE, convert_fields, split_tagged
+from spectrace.models.plain.reader import TYPE, convert_fields, split_tagged
 from spectrace.spec.typed.values import Rec, Value
 from spectrace.testing.errors import DriverError, Mismatch
 from spectrace.testing.specs import DrivenSpec, MessageKind, Move

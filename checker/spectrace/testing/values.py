@@ -10,7 +10,7 @@ from collections.abc import Collection, Mapping
 from enum import Enum
 from typing import Any
 
-from spectrace.conformance.plain.scalars import ConversionError, show_plain
+from spectrace.models.plain.scalars import ConversionError, show_plain
 
 __all__ = [
     "SCALARS",

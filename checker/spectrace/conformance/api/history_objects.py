@@ -26,9 +26,9 @@ from spectrace.conformance.objects.spec_object import (
 )
 from spectrace.conformance.objects.store import NAME, StoreObject, components
 from spectrace.conformance.objects.transactions import kind
-from spectrace.conformance.plain.scalars import normalize
 from spectrace.models.loading.api import load, model_of
 from spectrace.models.loading.instances import locating_errors
+from spectrace.models.plain.scalars import normalize
 from spectrace.spec.typed.model import Model
 
 READ_TYPES = {"counter": int, "element_set": list}  # the type that a read of these objects returns

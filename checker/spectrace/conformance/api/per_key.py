@@ -12,13 +12,13 @@ from spectrace.base.errors import UsageError
 from spectrace.conformance.api.text import count_of
 from spectrace.conformance.api.validation_results import LogReport
 from spectrace.conformance.events.binding import Binding
-from spectrace.conformance.plain.look_alikes import warn_of_look_alikes
 from spectrace.conformance.validation.coverage import Coverage
 from spectrace.conformance.validation.diagnose import Diagnosis, diagnose
 from spectrace.conformance.validation.validate import LogResult, StopPoint
 from spectrace.conformance.watching.automaton import count_actions
 from spectrace.conformance.watching.keyed_binding import validation_of_one_key
 from spectrace.conformance.watching.keyed_search import KeyedSearch, Stop
+from spectrace.models.plain.look_alikes import warn_of_look_alikes
 from spectrace.spec.typed.model import Model
 
 MAX_OVERLAPPING = 5  # spans that a diagnosis names

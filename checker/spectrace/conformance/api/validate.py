@@ -32,7 +32,6 @@ from spectrace.conformance.events.regex import limit_search_time
 from spectrace.conformance.logs import otlp
 from spectrace.conformance.logs.following import FollowedLog, is_stdin_ndjson
 from spectrace.conformance.logs.lines import Log
-from spectrace.conformance.plain.look_alikes import warn_of_look_alikes
 from spectrace.conformance.records.record import is_record, validate_record
 from spectrace.conformance.validation.diagnose import diagnose
 from spectrace.conformance.validation.itf import ItfValidation, is_itf
@@ -42,6 +41,7 @@ from spectrace.conformance.watching.keyed_binding import validation_of_one_key
 from spectrace.conformance.watching.keyed_search import KeyedSearch
 from spectrace.models.loading.api import model_of
 from spectrace.models.loading.instances import locating_errors as binding_errors
+from spectrace.models.plain.look_alikes import warn_of_look_alikes
 from spectrace.spec.typed.model import Model
 
 

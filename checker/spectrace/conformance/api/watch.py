@@ -10,11 +10,11 @@ from pathlib import Path
 from spectrace.base import arguments
 from spectrace.base.arguments import InvalidArgumentError, suggest_name
 from spectrace.base.pytest_session import offer_fixture
-from spectrace.conformance.plain.reader import UnreadableValue
 from spectrace.conformance.validation.instance import without_capacity
 from spectrace.conformance.watching import independence, options
 from spectrace.conformance.watching.watcher import Watcher
 from spectrace.models.loading.api import bind, model_of
+from spectrace.models.plain.reader import UnreadableValue
 from spectrace.spec.instantiate.sizes import find_declaration
 from spectrace.spec.language.settings import validate_instance_name
 from spectrace.spec.typed.instance import Instance

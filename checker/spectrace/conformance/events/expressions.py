@@ -27,7 +27,7 @@ from spectrace.conformance.events.compiler import (
 from spectrace.conformance.events.functions import MISSING, ExpressionBudget
 from spectrace.conformance.events.regex import TooCostly, shorten
 from spectrace.conformance.events.toml_file import TomlFile
-from spectrace.conformance.plain.scalars import ConversionError, name_of
+from spectrace.models.plain.scalars import ConversionError, name_of
 
 Fields = dict[str, Any]
 Getter = Callable[[Fields], Any]

@@ -19,7 +19,7 @@ from spectrace.conformance.events.event import Grouping, LogEvent, make_hashable
 from spectrace.conformance.events.expressions import MISSING, FieldCompiler, Fields, Getter, key_of
 from spectrace.conformance.logs.lines import Log, LogLine
 from spectrace.conformance.logs.times import TimeReader
-from spectrace.conformance.plain.scalars import is_same
+from spectrace.models.plain.scalars import is_same
 
 DECIMAL = re.compile(r"-?\d+(\.\d+)?", re.ASCII)
 INTEGERS = frozenset([int, bool])

@@ -6,8 +6,8 @@ from collections.abc import Callable, Mapping
 from typing import Any
 
 from spectrace.base.errors import UsageError
-from spectrace.conformance.plain.reader import Converter, PlainReader, UnreadableValue
-from spectrace.conformance.plain.scalars import ConversionError, find_name, name_of
+from spectrace.models.plain.reader import Converter, PlainReader, UnreadableValue
+from spectrace.models.plain.scalars import ConversionError, find_name, name_of
 from spectrace.report.display import Display
 from spectrace.spec.typed import types
 from spectrace.spec.typed.instance import Instance

@@ -11,7 +11,7 @@ from spectrace.conformance.objects.json_values import identity_name, value_text
 from spectrace.conformance.objects.replies import list_written, read_transaction, resolve_outer_keys
 from spectrace.conformance.objects.results import place_of
 from spectrace.conformance.objects.transactions import kind
-from spectrace.conformance.plain.scalars import normalize
+from spectrace.models.plain.scalars import normalize
 
 MAX_SHOWN_ITEMS = 6  # of a list that was read
 

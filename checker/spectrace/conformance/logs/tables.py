@@ -19,7 +19,7 @@ import msgspec
 
 from spectrace.base.errors import UsageError
 from spectrace.conformance.logs.layouts import Row, parse_literal
-from spectrace.conformance.plain.scalars import ROUNDED
+from spectrace.models.plain.scalars import ROUNDED
 
 SEPARATORS = ",;\t"
 SEPARATOR_LINE = re.compile(r'"?sep=([^\r\n"])"?[,;\t]*(?=[\r\n])')  # a first line for Excel

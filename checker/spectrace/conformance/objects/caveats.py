@@ -9,7 +9,7 @@ from spectrace.conformance.objects.fields import KEYS, first_name, possible_acti
 from spectrace.conformance.objects.histories import ClientOperation, History
 from spectrace.conformance.objects.json_values import NestedKey, objects_in, value_text
 from spectrace.conformance.objects.unread import list_unread_fields
-from spectrace.conformance.plain.look_alikes import find_look_alikes
+from spectrace.models.plain.look_alikes import find_look_alikes
 
 
 def why_vacuous(history: History) -> str | None:

@@ -24,7 +24,7 @@ from spectrace.conformance.objects.json_values import (
     strings_in,
     value_text,
 )
-from spectrace.conformance.plain.scalars import ROUNDED
+from spectrace.models.plain.scalars import ROUNDED
 
 VALUES = {*fields.ARGUMENTS, *fields.ANSWERS, *fields.OLD, *fields.NEW}
 TIMES = {*fields.FIRST, *fields.LAST, *fields.LENGTHS, *fields.STAMPS} - VALUES

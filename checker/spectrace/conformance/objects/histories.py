@@ -75,7 +75,7 @@ from spectrace.conformance.objects.fields import (
 )
 from spectrace.conformance.objects.json_values import canonical, is_nan, value_text
 from spectrace.conformance.objects.transactions import from_micro_operations, kind, transaction
-from spectrace.conformance.plain.scalars import is_same
+from spectrace.models.plain.scalars import is_same
 
 CODES = ("get", "put", "append")  # the numbers of operations in Porcupine's key-value store
 CHANGING = {"write", "append", "cas", "enqueue", "add", "remove", "acquire", "release"}

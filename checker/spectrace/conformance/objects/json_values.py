@@ -10,7 +10,7 @@ from typing import Any
 import msgspec
 
 from spectrace.conformance.events.expressions import MISSING
-from spectrace.conformance.plain.scalars import normalize
+from spectrace.models.plain.scalars import normalize
 
 
 class NestedKey(list[Any]):

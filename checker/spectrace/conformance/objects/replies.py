@@ -14,7 +14,7 @@ from spectrace.conformance.objects.histories import ClientOperation
 from spectrace.conformance.objects.json_values import NestedKey, identity_name
 from spectrace.conformance.objects.key_text import format_value
 from spectrace.conformance.objects.transactions import Txn, from_micro_operations, kind, transaction
-from spectrace.conformance.plain.scalars import is_same
+from spectrace.models.plain.scalars import is_same
 
 FORMS_HINT = (
     'a transaction is [["r", key, null], ["w", key, value], ["append", key, item], …]; '

@@ -16,7 +16,7 @@ from spectrace.conformance.objects.fields import (
 )
 from spectrace.conformance.objects.histories import ClientOperation
 from spectrace.conformance.objects.json_values import identity_name, value_text
-from spectrace.conformance.plain.scalars import is_same
+from spectrace.models.plain.scalars import is_same
 
 DONE = ("ok", "done", "success", "committed")  # results that only acknowledge
 FAILURE = re.compile(

@@ -37,9 +37,9 @@ from spectrace.conformance.objects.json_values import (
 )
 from spectrace.conformance.objects.queue import Queue
 from spectrace.conformance.objects.single_value import OTHER, NamedValues, Overwriting, SingleValue
-from spectrace.conformance.plain.reader import Converter, UnreadableValue
-from spectrace.conformance.plain.scalars import ConversionError
 from spectrace.engines.python.compiled import CompiledInstance
+from spectrace.models.plain.reader import Converter, UnreadableValue
+from spectrace.models.plain.scalars import ConversionError
 from spectrace.report.trace import JsonEncoder
 from spectrace.spec.instantiate.bind import bind
 from spectrace.spec.semantics.interpreter import EvaluationError, State

@@ -11,7 +11,7 @@ from spectrace.conformance.objects import fields, results
 from spectrace.conformance.objects.histories import ClientOperation, History
 from spectrace.conformance.objects.json_values import identity_name, value_text
 from spectrace.conformance.objects.transactions import from_micro_operations, kind, transaction
-from spectrace.conformance.plain.scalars import is_same
+from spectrace.models.plain.scalars import is_same
 
 REPLY = re.compile(r"(res|resp|results|ret|retval|returns?|rv|out|got|reads?|observed)$")
 STATUS = re.compile(r"(^|_)(status|code)$")

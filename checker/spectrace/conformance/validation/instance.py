@@ -18,7 +18,7 @@ from spectrace.base.errors import BindError
 from spectrace.conformance.events.binding import Binding
 from spectrace.conformance.events.expressions import MISSING, FieldCompiler, key_of
 from spectrace.conformance.logs.lines import Log
-from spectrace.conformance.plain.scalars import name_of, read_whole_number
+from spectrace.models.plain.scalars import name_of, read_whole_number
 from spectrace.spec.instantiate.bind import bind
 from spectrace.spec.typed import ir
 from spectrace.spec.typed.capacities import UNLIMITED_CAPACITIES

@@ -9,10 +9,10 @@ from collections.abc import Callable, Collection, Mapping, Sequence
 from typing import Any
 
 from spectrace.base.arguments import InvalidArgumentError, suggest_name
-from spectrace.conformance.plain.reader import UnreadableValue
 from spectrace.conformance.watching.key_types import is_key
 from spectrace.conformance.watching.monitor import Monitor
 from spectrace.conformance.watching.timeline import Interval
+from spectrace.models.plain.reader import UnreadableValue
 from spectrace.spec.typed import types
 
 # Fields that the libraries write themselves, so that they are no variables of the same name.

@@ -13,7 +13,6 @@ from spectrace.conformance.events.event import LogEvent
 from spectrace.conformance.events.expressions import MISSING, Fields, Getter
 from spectrace.conformance.events.values import ForeignValue
 from spectrace.conformance.logs.lines import Log
-from spectrace.conformance.plain.scalars import name_of
 from spectrace.conformance.validation.instance import UNLIMITED
 from spectrace.conformance.validation.rules import BindingRules, DecodedEvent, EventRule, calls_in
 from spectrace.conformance.validation.validate import Validation
@@ -25,6 +24,7 @@ from spectrace.conformance.watching.dependence import (
     Scope,
     SharedStateError,
 )
+from spectrace.models.plain.scalars import name_of
 from spectrace.spec.typed import ir, types
 from spectrace.spec.typed.model import Model
 

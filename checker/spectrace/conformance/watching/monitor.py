@@ -8,8 +8,6 @@ from collections.abc import Sequence
 from typing import Any, Protocol
 
 from spectrace.base.errors import Error, UnsupportedError
-from spectrace.conformance.plain.reader import UnreadableValue
-from spectrace.conformance.plain.scalars import ConversionError
 from spectrace.conformance.watching.automaton import Edge, Node
 from spectrace.conformance.watching.explanation import Explanation
 from spectrace.conformance.watching.keys import KeyRecord, KeyTable
@@ -19,6 +17,8 @@ from spectrace.conformance.watching.reports import Form, ReportReader, Step
 from spectrace.conformance.watching.stepper import ANY_STEPS, Stepper
 from spectrace.conformance.watching.tally import Seen
 from spectrace.conformance.watching.timeline import Interval, Timeline, TooManyOrders
+from spectrace.models.plain.reader import UnreadableValue
+from spectrace.models.plain.scalars import ConversionError
 from spectrace.spec.typed.instance import Instance
 
 UNDO = 8  # settled spans of a key before which a late one can still be placed

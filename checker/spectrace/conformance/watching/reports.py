@@ -8,9 +8,9 @@ from enum import EnumType
 from typing import Any, NamedTuple
 
 from spectrace.base.arguments import suggest_name
-from spectrace.conformance.plain.reader import PlainReader, UnreadableValue
-from spectrace.conformance.plain.scalars import is_bool, name_of
 from spectrace.conformance.watching.key_types import is_key
+from spectrace.models.plain.reader import PlainReader, UnreadableValue
+from spectrace.models.plain.scalars import is_bool, name_of
 from spectrace.report.display import Display
 from spectrace.spec.typed import ir, types
 from spectrace.spec.typed.instance import Instance, Transition, Var

@@ -16,11 +16,11 @@ from contextlib import suppress
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
-from spectrace.conformance.plain.scalars import name_of
 from spectrace.conformance.watching.adapters import Report, Translator
 from spectrace.conformance.watching.monitor import Monitor
 from spectrace.conformance.watching.tally import Seen
 from spectrace.conformance.watching.timeline import Interval
+from spectrace.models.plain.scalars import name_of
 
 if TYPE_CHECKING:
     SpanProcessor = object

@@ -13,13 +13,13 @@ from math import inf
 from typing import Any
 
 from spectrace.base.arguments import validate_arguments, validate_seconds
-from spectrace.conformance.plain.scalars import name_of
 from spectrace.conformance.watching import adapters
 from spectrace.conformance.watching.monitor import SWEEP_SECONDS, Finding, Monitor, describe_value
 from spectrace.conformance.watching.options import WatchOptions
 from spectrace.conformance.watching.rejection import Rejection
 from spectrace.conformance.watching.tally import Seen
 from spectrace.conformance.watching.timeline import Interval
+from spectrace.models.plain.scalars import name_of
 from spectrace.spec.typed.instance import Instance
 
 LOGGER = standard_logging.getLogger("spectrace.watch")

@@ -16,7 +16,7 @@ from numbers import Number
 from typing import Any
 
 from spectrace.base.arguments import suggest_name
-from spectrace.conformance.plain.scalars import (
+from spectrace.models.plain.scalars import (
     ConversionError,
     find_name,
     is_bool,
