@@ -17,8 +17,8 @@ from code_blocks import read_blocks
 import spectrace
 from spectrace.base.meter import Meter
 from spectrace.checking.auditing.search import SearchAudit
-from spectrace.engines.native.tla.run import IdExploration
-from spectrace.engines.native.tla.search import IdSearch
+from spectrace.engines.native.tla.run import TlaExploration
+from spectrace.engines.native.tla.search import TlaMemorySearch
 from spectrace.models.loading.tla import OpenModel
 from spectrace.models.loading.tla_options import TlaOptions
 from spectrace.testing import Driver, action
@@ -290,7 +290,7 @@ def test_a_native_holds_is_audited() -> None:
 
 
 def test_the_audit_notices_a_missing_state(cli: Command, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(IdSearch, "contains", lambda self, rows: np.arange(len(rows)) < 2)
+    monkeypatch.setattr(TlaMemorySearch, "contains", lambda self, rows: np.arange(len(rows)) < 2)
     outcome = cli("check", "Lock.tla", "--engine", "compiled")
     assert outcome.code == 71
     assert "has not explored" in outcome.err and "spectrace check Lock.tla" in outcome.err
@@ -300,12 +300,12 @@ def test_the_audit_notices_a_missing_state(cli: Command, monkeypatch: pytest.Mon
 def test_the_audit_notices_a_missed_violation(
     cli: Command, monkeypatch: pytest.MonkeyPatch, sampled: bool
 ) -> None:
-    start = IdExploration.__init__
+    start = TlaExploration.__init__
 
     def start_without_invariants(self, model, *others):
         start(self, replace(model, invariants=()), *others)
 
-    monkeypatch.setattr(IdExploration, "__init__", start_without_invariants)
+    monkeypatch.setattr(TlaExploration, "__init__", start_without_invariants)
     if sampled:
         monkeypatch.setattr(SearchAudit, "_search_breadth_first", lambda self: None)
     outcome = cli("check", "LockCareless.cfg", "--engine", "compiled")
@@ -334,13 +334,13 @@ Both == Permutations(P)
 
 
 def test_a_false_counterexample_is_not_shown(cli: Command, monkeypatch: pytest.MonkeyPatch) -> None:
-    describe = IdExploration._describe
+    describe = TlaExploration._describe
 
     def skip_a_state(self, event):
         kind, states = describe(self, event)
         return kind, states[::2]
 
-    monkeypatch.setattr(IdExploration, "_describe", skip_a_state)
+    monkeypatch.setattr(TlaExploration, "_describe", skip_a_state)
     assert cli("check", "LockCareless.cfg", "--engine", "compiled").code == 71
 
 

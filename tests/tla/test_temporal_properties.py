@@ -12,7 +12,7 @@ from random_tla import RandomTla
 
 import spectrace
 from spectrace.engines.native.liveness.formula_search import FormulaSearch
-from spectrace.engines.native.tla.graph import IdGraph
+from spectrace.engines.native.tla.graph import TlaGraph
 
 ENGINES = ["python", pytest.param("compiled", marks=pytest.mark.slow)]
 
@@ -214,7 +214,7 @@ def test_the_audit_notices_a_missed_cycle(tmp_path, monkeypatch, engine, symmetr
 
 
 def test_the_audit_notices_a_wrong_atom(tmp_path, monkeypatch):
-    monkeypatch.setattr(IdGraph, "state_truth", lambda _, __, states: np.ones(len(states), bool))
+    monkeypatch.setattr(TlaGraph, "state_truth", lambda _, __, states: np.ones(len(states), bool))
     with pytest.raises(spectrace.AuditError, match="Claim is violated"):
         check(tmp_path, counter(), "WF_vars(Next)", "[]<>(x = 7)", engine="compiled")
 

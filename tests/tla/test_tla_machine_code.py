@@ -16,7 +16,7 @@ from tla_text import evaluator_for, module_text
 from spectrace.base.limits import Limits
 from spectrace.engines.native.tla.linker import RULES
 from spectrace.engines.native.tla.machine import Tuning
-from spectrace.engines.native.tla.run import IdExploration, IdOutcome, NotCompilable
+from spectrace.engines.native.tla.run import NotCompilable, TlaExploration, TlaOutcome
 from spectrace.engines.python.tla import TlaSearchOptions, search
 from spectrace.tla.replay import Inspector
 from spectrace.tla.semantics.errors import EvaluationError
@@ -30,16 +30,16 @@ MAX_STATES = 3000
 @contextmanager
 def explore(
     module: str, config: str, tuning: Tuning | None = None, limits: Limits | None = None
-) -> Iterator[tuple[IdExploration, IdOutcome]]:
+) -> Iterator[tuple[TlaExploration, TlaOutcome]]:
     evaluator = evaluator_for(module, config)
-    exploration = IdExploration(evaluator.model, evaluator, evaluator.model.check_deadlock, tuning)
+    exploration = TlaExploration(evaluator.model, evaluator, evaluator.model.check_deadlock, tuning)
     try:
         yield exploration, exploration.run(limits)
     finally:
         exploration.close()
 
 
-def compare(module: str, config: str, tuning: Tuning | None = None) -> IdExploration | None:
+def compare(module: str, config: str, tuning: Tuning | None = None) -> TlaExploration | None:
     """Both searches store the same states in the same order, or find the same failure."""
     expected = search(evaluator_for(module, config), TlaSearchOptions(max_states=MAX_STATES))
     if expected.outcome == "limit":

@@ -20,7 +20,7 @@ from spectrace.checking.tla.search import ModelSearch
 from spectrace.engines.native.searching import search as searching
 from spectrace.engines.native.searching.checkpoint import CheckpointError, SearchFolder
 from spectrace.engines.native.searching.external import DiskSearch
-from spectrace.engines.native.tla.run import IdExploration, IdOutcome
+from spectrace.engines.native.tla.run import TlaExploration, TlaOutcome
 from spectrace.engines.python.tla import TlaSearchOptions, search
 from spectrace.tla.language.load import load
 from spectrace.tla.semantics.errors import EvaluationError
@@ -54,7 +54,7 @@ Next == \/ a' = <<(a[1] + 1) % N>> /\ UNCHANGED <<b, c>>
 Inv == a[1] + c < 2 * N - 2 \/ b # {N - 1}
 """)
 
-Run = Callable[..., tuple[IdExploration, IdOutcome]]
+Run = Callable[..., tuple[TlaExploration, TlaOutcome]]
 
 
 def configure(size: int, more: str = "") -> str:
@@ -63,13 +63,13 @@ def configure(size: int, more: str = "") -> str:
 
 @pytest.fixture
 def run() -> Iterator[Run]:
-    explorations: list[IdExploration] = []
+    explorations: list[TlaExploration] = []
 
-    def run_model(module: str, config: str, **settings: Any) -> tuple[IdExploration, IdOutcome]:
+    def run_model(module: str, config: str, **settings: Any) -> tuple[TlaExploration, TlaOutcome]:
         for earlier in explorations:  # it may hold a folder
             earlier.close()
         evaluator = evaluator_for(module, config)
-        explorations.append(IdExploration(evaluator.model, evaluator))
+        explorations.append(TlaExploration(evaluator.model, evaluator))
         return explorations[-1], explorations[-1].run(**settings)
 
     yield run_model
@@ -83,7 +83,7 @@ def early_threads(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(searching, "ROUND_TRANSITIONS", 256)
 
 
-def counts(outcome: IdOutcome) -> tuple[Any, ...]:
+def counts(outcome: TlaOutcome) -> tuple[Any, ...]:
     return outcome.kind, outcome.search.stopped_by, outcome.levels, outcome.generated, outcome.fired
 
 
@@ -190,7 +190,7 @@ def test_the_graph_and_its_atoms(threads: int) -> None:
     can_take, grows, fails = map(loaded.definition, ("CanTake", "Grows", "Fails"))
     evaluator = Evaluator(loaded.model)
     expected = search(evaluator, TlaSearchOptions(keep_graph=True))
-    exploration = IdExploration(loaded.model, evaluator)
+    exploration = TlaExploration(loaded.model, evaluator)
     exploration.run(threads=threads)
     graph = exploration.build_graph([can_take, fails], [grows])
     numbers = np.arange(len(graph.ends) - 1)

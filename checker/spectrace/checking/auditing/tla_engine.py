@@ -18,7 +18,7 @@ from spectrace.engines.native.kernels import heap_fields as h
 from spectrace.engines.native.searching.memory import address_of
 from spectrace.engines.native.searching.partition import Rows
 from spectrace.engines.native.tla.heap import STEPS
-from spectrace.engines.native.tla.search import IdSearch
+from spectrace.engines.native.tla.search import TlaMemorySearch
 from spectrace.engines.results import Limits, Result
 from spectrace.tla.replay import Inspector, rehearse
 from spectrace.tla.semantics.errors import EvaluationError
@@ -27,7 +27,7 @@ from spectrace.tla.semantics.terms import Kind
 from spectrace.tla.semantics.values import Function, State, Value
 
 if TYPE_CHECKING:
-    from spectrace.engines.native.tla.run import IdExploration
+    from spectrace.engines.native.tla.run import TlaExploration
 
 # The duration of the search is estimated, so that each run audits the same states. This is a
 # quarter of the usual one, since a unit of work takes this evaluator four times as long as planned.
@@ -37,7 +37,7 @@ UNITS_PER_FALLBACK = 30  # for each time that the machine code calls the referen
 
 def audit_model(
     reference: TlaReference,
-    exploration: IdExploration,
+    exploration: TlaExploration,
     result: Result,
     budget: Budget,
     limits: Limits,
@@ -52,7 +52,7 @@ def audit_model(
 class TlaEngine:
     """An `Engine` (interface.py). Its only flag says that some invariant is not true."""
 
-    def __init__(self, exploration: IdExploration, inspector: Inspector, meter: Meter) -> None:
+    def __init__(self, exploration: TlaExploration, inspector: Inspector, meter: Meter) -> None:
         assert exploration.search
         self.search = exploration.search
         self._exploration = exploration
@@ -84,7 +84,7 @@ class TlaEngine:
 
     def decode(self, row: Rows) -> Path:
         search = self.search
-        depth = search.depth_of(search.find(row) or 0) if isinstance(search, IdSearch) else 0
+        depth = search.depth_of(search.find(row) or 0) if isinstance(search, TlaMemorySearch) else 0
         return Path(self._machine.decode_row(row), depth=depth, from_start=False)
 
     def expand(self, row: Rows) -> Rows | None:

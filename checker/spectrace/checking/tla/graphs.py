@@ -20,7 +20,7 @@ from spectrace.tla.semantics.errors import EvaluationError
 from spectrace.tla.semantics.values import State
 
 if TYPE_CHECKING:
-    from spectrace.engines.native.tla.graph import IdGraph
+    from spectrace.engines.native.tla.graph import TlaGraph
 
 
 class ModelGraph(StateGraph, Protocol):
@@ -97,7 +97,7 @@ class ReferenceGraph(EvaluatedGraph):
 class MixedGraph(EvaluatedGraph):
     """The graph of a native search with one thread. Only atoms with effects are not compiled."""
 
-    def __init__(self, native: IdGraph, translator: Translator, levels: list[int]) -> None:
+    def __init__(self, native: TlaGraph, translator: Translator, levels: list[int]) -> None:
         super().__init__(translator, native.list_parents(), levels)
         self._native = native
         self.ends = native.ends

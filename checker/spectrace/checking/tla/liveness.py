@@ -25,13 +25,13 @@ from spectrace.tla.replay import Inspector, ReplayError, rehearse
 from spectrace.tla.semantics.evaluator import Evaluator
 
 if TYPE_CHECKING:
-    from spectrace.engines.native.tla.run import IdExploration
+    from spectrace.engines.native.tla.run import TlaExploration
     from spectrace.engines.python.tla import TlaSearchResult
 
 
 def check_liveness(
     evaluator: Evaluator,
-    searched: IdExploration | TlaSearchResult,
+    searched: TlaExploration | TlaSearchResult,
     conclusion: Conclusion,
     options: SearchOptions,
     end: float | None,

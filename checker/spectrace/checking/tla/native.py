@@ -17,8 +17,8 @@ from spectrace.checking.tla.conclusion import Conclusion
 from spectrace.checking.tla.liveness import check_liveness, confirm_liveness
 from spectrace.engines.native.searching.checkpoint import SearchFolder
 from spectrace.engines.native.searching.memory import UNLIMITED, address_space_left
-from spectrace.engines.native.tla.run import IdExploration, IdOutcome
 from spectrace.engines.native.tla.run import NotCompilable as NotCompilable
+from spectrace.engines.native.tla.run import TlaExploration, TlaOutcome
 from spectrace.engines.results import Result, Verdict
 from spectrace.tla.replay import Failure, Inspector, ReplayError, rehearse
 from spectrace.tla.semantics.errors import EvaluationError
@@ -68,7 +68,7 @@ class NativeModelSearch:
             raise UsageError(
                 f"--disk does not work with {obstacle}", "it needs all states in memory"
             )
-        exploration = IdExploration(self.model, self.evaluator, self.model.check_deadlock)
+        exploration = TlaExploration(self.model, self.evaluator, self.model.check_deadlock)
         conclusion = Conclusion(Result(Verdict.UNKNOWN, generated_states=0))
         try:
             limits = options.limits
@@ -92,7 +92,7 @@ class NativeModelSearch:
             return "VIEW" if model.view else "SYMMETRY"
         return "a temporal property" if model.temporal_properties else None
 
-    def _record(self, outcome: IdOutcome) -> Conclusion:
+    def _record(self, outcome: TlaOutcome) -> Conclusion:
         search = outcome.search
         fired: Counter[str] = Counter()
         for action, times in zip(self.model.actions, outcome.fired, strict=True):
@@ -131,7 +131,7 @@ class NativeModelSearch:
         return Conclusion(result, threads=threads)
 
     def _confirm(
-        self, exploration: IdExploration, outcome: IdOutcome, conclusion: Conclusion
+        self, exploration: TlaExploration, outcome: TlaOutcome, conclusion: Conclusion
     ) -> None:
         """Replays a counterexample; or else checks the temporal properties, and audits `holds`."""
         if outcome.kind:
@@ -147,7 +147,7 @@ class NativeModelSearch:
                     reference, exploration, conclusion.result, budget, self.options.limits
                 )
 
-    def _replay(self, outcome: IdOutcome) -> Failure:
+    def _replay(self, outcome: TlaOutcome) -> Failure:
         try:
             with rehearse(self.evaluator):
                 return self.inspector.find_failure(outcome.states)

@@ -47,7 +47,7 @@ from spectrace.tla.semantics.symmetry import Canonicalizer
 from spectrace.tla.semantics.values import State
 
 if TYPE_CHECKING:
-    from spectrace.engines.native.tla.run import IdExploration
+    from spectrace.engines.native.tla.run import TlaExploration
 
 MAX_REFERENCE_STATES = 2_000  # for more, compiling the second search pays
 MAX_REPLAYS = 200  # of a lasso, if several steps lead to the same VIEW
@@ -85,7 +85,7 @@ class TemporalOutcome:
 
 def check_temporal(
     evaluator: Evaluator,
-    searched: TlaSearchResult | IdExploration,
+    searched: TlaSearchResult | TlaExploration,
     limits: Limits,
     threads: int = 1,
     may_compile: bool = True,
@@ -172,7 +172,7 @@ class _TemporalCheck:
         self.caveats: list[str] = []
         self.current: untyped.Formula | None = None  # the property that is being checked
 
-    def run(self, searched: TlaSearchResult | IdExploration, may_compile: bool) -> TemporalOutcome:
+    def run(self, searched: TlaSearchResult | TlaExploration, may_compile: bool) -> TemporalOutcome:
         fairness, properties = self._translate_all()
         is_native = True
         if isinstance(searched, TlaSearchResult):
@@ -277,7 +277,7 @@ class _TemporalCheck:
 
     # ── the graph ──
 
-    def _build_native_graph(self, searched: TlaSearchResult | IdExploration) -> ModelGraph:
+    def _build_native_graph(self, searched: TlaSearchResult | TlaExploration) -> ModelGraph:
         translator = self.translator
         # What `TLCGet` gives depends on TLC's order of states, which is that of a single thread.
         has_effects = any(
@@ -291,10 +291,10 @@ class _TemporalCheck:
         graph = searched.build_graph(translator.state_terms, translator.action_terms)
         return MixedGraph(graph, translator, searched.search.level_sizes) if has_effects else graph
 
-    def _explore_natively(self, threads: int) -> IdExploration:
-        from spectrace.engines.native.tla.run import IdExploration
+    def _explore_natively(self, threads: int) -> TlaExploration:
+        from spectrace.engines.native.tla.run import TlaExploration
 
-        exploration = IdExploration(self.model, self.evaluator, deadlock=False)
+        exploration = TlaExploration(self.model, self.evaluator, deadlock=False)
         self.resources.callback(exploration.close)
         seconds = None if self.end is None else seconds_left(self.end)
         outcome = exploration.run(replace(self.limits, time_limit=seconds), threads)
@@ -305,7 +305,7 @@ class _TemporalCheck:
             raise _SearchStopped(TemporalOutcome(stopped_by=outcome.search.stopped_by))
         return exploration
 
-    def _build_reference_graph(self, searched: TlaSearchResult | IdExploration) -> ModelGraph:
+    def _build_reference_graph(self, searched: TlaSearchResult | TlaExploration) -> ModelGraph:
         with self._within_limits():
             if isinstance(searched, TlaSearchResult) and searched.edges and not self.has_symmetry:
                 return ReferenceGraph(searched, self.translator)

@@ -1,4 +1,4 @@
-"""The front end for TLA+: from modules and a configuration to an untyped `Model`.
+"""The front end for TLA+: from modules and a configuration to a `Model`.
 
 The grammar of tree-sitter accepts more than SANY does. The passes are:
 

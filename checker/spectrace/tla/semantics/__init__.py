@@ -1,1 +1,1 @@
-"""The untyped core: the terms, values and meaning of TLA+ models."""
+"""What a TLA+ model means: its terms, its values, and the reference evaluator."""

@@ -12,7 +12,7 @@ from spectrace.engines.native.searching.memory import address_of
 from spectrace.engines.native.searching.partition import Rows
 from spectrace.engines.native.tla.heap import STEPS, NotCompilable, reserve
 from spectrace.engines.native.tla.machine import Machine
-from spectrace.engines.native.tla.search import IdSearch
+from spectrace.engines.native.tla.search import TlaMemorySearch
 from spectrace.tla.semantics.terms import Term
 from spectrace.tla.semantics.values import State
 
@@ -24,7 +24,7 @@ Edges = NDArray[np.int64]
 NO_EDGES: Edges = np.zeros(0, np.int64)
 
 
-class IdGraph:
+class TlaGraph:
     """A `StateGraph` (../liveness/graph.py). States are numbered partition by partition.
 
     state_atoms, action_atoms: formulas without free bound names, each list numbered from 0. Those
@@ -37,7 +37,7 @@ class IdGraph:
     def __init__(
         self,
         machine: Machine,
-        search: IdSearch,
+        search: TlaMemorySearch,
         state_atoms: Sequence[Term],
         action_atoms: Sequence[Term],
         max_edges: int,

@@ -24,12 +24,12 @@ from spectrace.engines.native.searching.findings import SearchEvent
 from spectrace.engines.native.searching.memory import address_of
 from spectrace.engines.native.searching.partition import Kernel, Rows
 from spectrace.engines.native.searching.search import MemorySearch, SearchOutcome, memory_budget
-from spectrace.engines.native.tla.graph import IdGraph
+from spectrace.engines.native.tla.graph import TlaGraph
 from spectrace.engines.native.tla.heap import STEPS, Context
 from spectrace.engines.native.tla.heap import NotCompilable as NotCompilable
 from spectrace.engines.native.tla.machine import Machine, Tuning, limit_threads
 from spectrace.engines.native.tla.saving import FolderWithHeap
-from spectrace.engines.native.tla.search import IdSearch
+from spectrace.engines.native.tla.search import TlaMemorySearch
 from spectrace.tla.semantics.evaluator import Evaluator
 from spectrace.tla.semantics.model import Model
 from spectrace.tla.semantics.terms import Term
@@ -40,7 +40,7 @@ _KINDS = {"predicate": "invariant", "step": "step", "fault": "error", "deadlock"
 
 
 @dataclass
-class IdOutcome:
+class TlaOutcome:
     """The result of an exploration."""
 
     search: SearchOutcome
@@ -68,7 +68,7 @@ class IdOutcome:
     """A shortest behaviour that leads there."""
 
 
-class IdExploration(SearchRunner):
+class TlaExploration(SearchRunner):
     """Call `run`, read the states, then `close`.
 
     evaluator: evaluates what the machine code leaves open.
@@ -97,7 +97,7 @@ class IdExploration(SearchRunner):
         progress: Callable[[Progress], None] | None = None,
         folder: SearchFolder | None = None,
         disk: Callable[[], SearchFolder] | None = None,
-    ) -> IdOutcome:
+    ) -> TlaOutcome:
         """Checks the safety properties.
 
         folder: where finished levels are saved, or resumed from.
@@ -167,7 +167,7 @@ class IdExploration(SearchRunner):
     def _make_search(self, *settings: Any) -> MemorySearch:
         kernel, limits, *others = settings
         limits = replace(limits, max_memory=self._memory, time_limit=seconds_until(self.end))
-        return IdSearch(self.machine, kernel, limits, *others)
+        return TlaMemorySearch(self.machine, kernel, limits, *others)
 
     def _prepare_spill(self, search: MemorySearch) -> bool:
         """The heap stays in memory, and gets the space to double."""
@@ -182,7 +182,7 @@ class IdExploration(SearchRunner):
 
     # the outcome
 
-    def _conclude(self, searched: SearchOutcome, threads: int) -> IdOutcome:
+    def _conclude(self, searched: SearchOutcome, threads: int) -> TlaOutcome:
         machine = self.machine
         assert self.search
         if machine.fallback.error:
@@ -191,10 +191,10 @@ class IdExploration(SearchRunner):
             searched = replace(searched, stopped_by="memory", exhausted=False)
         machine.heap.words[h.HALT] = 0
         if machine.initial_generated is None and searched.distinct:  # it was resumed from disk
-            IdSearch(machine, self._make_kernel(), Limits()).initial_states()
+            TlaMemorySearch(machine, self._make_kernel(), Limits()).initial_states()
         initial = machine.initial_generated or 0
         self._transitions = searched.transitions
-        outcome = IdOutcome(
+        outcome = TlaOutcome(
             replace(searched, peak_memory_bytes=searched.peak_memory_bytes + machine.used_bytes),
             generated=initial + searched.transitions + int(searched.stats[0]),
             initial_generated=initial,
@@ -215,7 +215,7 @@ class IdExploration(SearchRunner):
         is_predicate = event.kind == "predicate"
         if event.state_id < 0:
             return -1, 1
-        if not isinstance(search, IdSearch) or len(search.partitions) > 1:
+        if not isinstance(search, TlaMemorySearch) or len(search.partitions) > 1:
             return event.depth - is_predicate, list(_KINDS).index(event.kind)
         source = search.parent(event.state_id) if is_predicate else event.state_id
         return (-1 if source is None else source), int(not is_predicate)
@@ -267,7 +267,7 @@ class IdExploration(SearchRunner):
         return None if count < 0 else out[:count].copy()
 
     @with_deep_stack
-    def build_graph(self, state_atoms: Sequence[Term], action_atoms: Sequence[Term]) -> IdGraph:
+    def build_graph(self, state_atoms: Sequence[Term], action_atoms: Sequence[Term]) -> TlaGraph:
         """The graph of a search that has explored all states in memory."""
-        assert isinstance(self.search, IdSearch)
-        return IdGraph(self.machine, self.search, state_atoms, action_atoms, self._transitions)
+        assert isinstance(self.search, TlaMemorySearch)
+        return TlaGraph(self.machine, self.search, state_atoms, action_atoms, self._transitions)

@@ -15,7 +15,7 @@ from spectrace.engines.native.searching.search import MemorySearch
 from spectrace.engines.native.tla.machine import Machine
 
 
-class IdSearch(MemorySearch):
+class TlaMemorySearch(MemorySearch):
     """settings: as for `MemorySearch`."""
 
     def __init__(self, machine: Machine, *settings: Any) -> None:
