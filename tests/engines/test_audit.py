@@ -10,9 +10,9 @@ import numpy as np
 import pytest
 
 import spectrace
-from spectrace.checking.auditing import spec_engine
 from spectrace.checking.auditing.budget import Budget, parse_budget
 from spectrace.checking.auditing.search import SearchAudit
+from spectrace.checking.spec import audit as spec_audit
 from spectrace.cli import run as run_command
 from spectrace.engines.native import run
 from spectrace.engines.native.codegen import compile as compiler
@@ -103,7 +103,7 @@ def test_the_budget_can_be_raised_or_switched_off():
 
 def test_a_long_search_gets_a_longer_audit(monkeypatch):
     short = spectrace.check("two_phase_commit", sizes={"RM": 5}).audit
-    monkeypatch.setattr(spec_engine, "SECONDS_PER_TRANSITION", 2e-3)
+    monkeypatch.setattr(spec_audit, "SECONDS_PER_TRANSITION", 2e-3)
     assert spectrace.check("two_phase_commit", sizes={"RM": 5}).audit.states > 2 * short.states
 
 

@@ -19,7 +19,7 @@ from typer.testing import CliRunner
 import spectrace
 from spectrace.base.deadline import TimeLimitExceeded
 from spectrace.base.errors import BindError
-from spectrace.checking.auditing.crosscheck import crosscheck
+from spectrace.checking.spec.crosscheck import crosscheck
 from spectrace.cli import app
 from spectrace.engines.smt.bits import negation
 from spectrace.engines.smt.template import Template
@@ -107,7 +107,7 @@ def test_skipped_parts_are_reported(monkeypatch: pytest.MonkeyPatch) -> None:
     assert (result.states, result.chosen) == (20, 80) and "in 20 of 80 reachable states" in str(
         result.lines(instance)[0]
     )
-    monkeypatch.setattr("spectrace.checking.auditing.crosscheck.SECONDS", 0.0)
+    monkeypatch.setattr("spectrace.checking.spec.crosscheck.SECONDS", 0.0)
     assert "not cross-checked: " in str(crosscheck(instance).lines(instance)[0])
 
 

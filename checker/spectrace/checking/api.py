@@ -31,7 +31,7 @@ from spectrace.models.loading.tla_options import find_tla_options
 
 if TYPE_CHECKING:
     from spectrace.base.command_result import CommandResult
-    from spectrace.checking.state_space import StateGraphWithEdges
+    from spectrace.checking.spec.state_space import StateGraphWithEdges
     from spectrace.engines.results import Progress, Result
     from spectrace.report.crosscheck import CrossCheck
     from spectrace.report.watch import WatchedExpressions
@@ -186,14 +186,15 @@ def check(
         if every:
             result.others = tuple(_find_further_violations(result, reporter, options, end))
     except AuditError as error:
-        from spectrace.checking.auditing.disagreement import add_reproducer, instance_flags
+        from spectrace.checking.auditing.disagreement import add_reproducer
+        from spectrace.checking.spec.audit_reference import instance_flags
 
         flags = [*options.flags(), "--all"] if every else options.flags()
         add_reproducer(error, ["check", *instance_flags(bound, sizes, faults), *flags])
         raise
     bound = reporter.instance  # the search may have widened it
     if crosscheck:
-        from spectrace.checking.auditing.crosscheck import crosscheck as compare
+        from spectrace.checking.spec.crosscheck import crosscheck as compare
 
         result.reporter = replace(reporter, cross=compare(bound))
     if sizes:
@@ -265,7 +266,7 @@ def graph(
     properties are merged. Raises what `bind` does, and UsageError if there are too many states to
     draw.
     """
-    from spectrace.checking.state_space import StateGraphWithEdges
+    from spectrace.checking.spec.state_space import StateGraphWithEdges
 
     return StateGraphWithEdges(bind_within(spec, instance, sizes, Limits())[0], every)
 
@@ -317,7 +318,7 @@ def explore(
 
 def _explore(instance: Instance, options: SearchOptions) -> Result:
     """Searches, checks the scenarios, and prepares the report."""
-    from spectrace.checking.hidden_ghosts import search_and_confirm
+    from spectrace.checking.spec.hidden_ghosts import search_and_confirm
     from spectrace.engines.order import nothing_failed
     from spectrace.engines.results import Verdict
     from spectrace.report.names import TraceNamer

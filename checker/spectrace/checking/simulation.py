@@ -159,7 +159,7 @@ class WalkBatch:
 
 def _run_swarm(instance: Instance, options: WalkOptions) -> tuple[Instance, WalkBatch]:
     """Its only trace is the counterexample, or else a long one among the walks."""
-    from spectrace.checking.swarm import InstanceSwarm
+    from spectrace.checking.spec.swarm import InstanceSwarm
     from spectrace.engines.native.swarm.crew import Pace
 
     swarm = InstanceSwarm(instance, options, Pace(options.threads, options.find_end()))
@@ -184,7 +184,7 @@ def _run_plain_walks(instance: Instance, options: WalkOptions) -> tuple[Instance
 
 def _walk_batch(instance: Instance, options: WalkOptions) -> WalkBatch:
     """Walks with the given engine, or in Python if the native one cannot represent the instance."""
-    from spectrace.engines.python.walk import ReferenceWalker, run_walks
+    from spectrace.checking.spec.reference_walks import ReferenceWalker, run_walks
 
     assert options.traces is not None
     seed = options.seed
@@ -202,7 +202,7 @@ def _walk_batch(instance: Instance, options: WalkOptions) -> WalkBatch:
             )
             result, walked = native.explore(options.traces, options.limits)
             if result.trace and not native.is_shortest and not has_overflowed(result):
-                from spectrace.checking.swarm import minimise
+                from spectrace.checking.spec.swarm import minimise
 
                 result = minimise(native, result, end)
             return WalkBatch(result, Walks(walked, native.walk))

@@ -77,7 +77,7 @@ def main() -> None:
 
 
 def _walk_instance(data: bytes, options: WalkOptions, pace: Pace, connection: Connection) -> None:
-    from spectrace.checking.swarm import InstanceSwarm
+    from spectrace.checking.spec.swarm import InstanceSwarm
     from spectrace.spec.language.model_cache import pickle_spec, unpickle_spec
 
     # The limit on memory is for states, and compiling is not counted in the search either.

@@ -342,7 +342,8 @@ def _audit(
     result: Inductive | Bounded, requested: Instance, budget: Budget, faults: str | Sequence[str]
 ) -> ProofAudit | None:
     """Audits the claim of a result, if it makes one. Raises AuditError."""
-    from spectrace.checking.auditing.disagreement import add_reproducer, instance_flags
+    from spectrace.checking.auditing.disagreement import add_reproducer
+    from spectrace.checking.spec.audit_reference import instance_flags
     from spectrace.proving.audit import audit_claim
 
     options = result.options

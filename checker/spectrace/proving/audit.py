@@ -20,10 +20,9 @@ from spectrace.base.deadline import (
 )
 from spectrace.base.meter import Meter, WorkLimitExceeded
 from spectrace.checking.auditing.budget import Budget, deadline
-from spectrace.checking.auditing.disagreement import disagreement
 from spectrace.checking.auditing.interface import Refuted
 from spectrace.checking.auditing.reference import ReferenceSearch
-from spectrace.checking.auditing.spec import SpecReference
+from spectrace.checking.spec.audit_reference import SpecReference, disagreement
 from spectrace.engines.results import AuditSummary
 from spectrace.engines.smt.lock import using_z3
 from spectrace.engines.smt.plan import STEP_BOUND

@@ -87,7 +87,7 @@ def _is_trace(path: Path) -> bool:
 
 
 def _list_unused(spec: str | Path | Model) -> TextDocument:
-    from spectrace.checking.unused import unused
+    from spectrace.checking.spec.unused import unused
 
     result = unused(spec)
     return document_from_lines(result.lines(), result.data())

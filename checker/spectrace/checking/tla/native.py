@@ -10,9 +10,9 @@ from functools import partial
 
 from spectrace.base.deadline import MemoryLimitExceeded, TimeLimitExceeded, seconds_left
 from spectrace.base.errors import Disagreement, UsageError
-from spectrace.checking.auditing.tla import TlaReference
-from spectrace.checking.auditing.tla_engine import audit_model
 from spectrace.checking.options import SearchOptions
+from spectrace.checking.tla.audit import audit_model
+from spectrace.checking.tla.audit_reference import TlaReference
 from spectrace.checking.tla.conclusion import Conclusion
 from spectrace.checking.tla.liveness import check_liveness, confirm_liveness
 from spectrace.engines.native.searching.checkpoint import SearchFolder

@@ -5,7 +5,7 @@ protocol.
 
 Fairness is the exception: a step that changes only a hidden ghost counts as taken in the full
 protocol, and is stuttering here. So a counterexample to liveness is one of the full protocol, but
-`holds` has to be confirmed (checking/hidden_ghosts.py).
+`holds` has to be confirmed (checking/spec/hidden_ghosts.py).
 """
 
 from __future__ import annotations

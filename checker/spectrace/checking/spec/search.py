@@ -283,7 +283,7 @@ class NativeSearch:
         result = check_graph(exploration, result, limits)
         is_unreached = result.verdict is Verdict.VIOLATED and result.trace is None
         if options.audit and (result.verdict is Verdict.HOLDS or is_unreached):
-            from spectrace.checking.auditing.spec_engine import audit_instance
+            from spectrace.checking.spec.audit import audit_instance
 
             result = audit_instance(instance, exploration, result, options.audit, limits)
         if options.profile and not widening.has_overflowed(result):

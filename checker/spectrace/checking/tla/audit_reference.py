@@ -18,7 +18,7 @@ from spectrace.tla.semantics.values import State
 
 
 class TlaReference:
-    """A `Reference` (interface.py), by TLC's rules. The level of a path is its depth plus 1."""
+    """A `Reference` of the audit, by TLC's rules. The level of a path is its depth plus 1."""
 
     def __init__(self, inspector: Inspector, check_temporal: Callable[[], bool]) -> None:
         self.inspector = inspector

@@ -11,7 +11,7 @@ from dataclasses import replace
 
 from spectrace.base.deadline import TimeLimitExceeded, seconds_left
 from spectrace.checking.options import SearchOptions
-from spectrace.checking.search import run_search, search_with_walks
+from spectrace.checking.spec.search import run_search, search_with_walks
 from spectrace.engines.results import Result, Verdict
 from spectrace.spec.typed.instance import Instance
 from spectrace.spec.typed.model import Model

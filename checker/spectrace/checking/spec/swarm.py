@@ -12,6 +12,7 @@ from spectrace.base.deadline import (
     enforce_limits,
     memory_limit,
 )
+from spectrace.checking.spec.reference_walks import ReferenceWalker
 from spectrace.checking.walk_options import INITIAL_SAMPLE, WalkOptions
 from spectrace.engines.native.kernels import swarm_fields as f
 from spectrace.engines.native.random_walks import NativeWalker, WalkingExploration
@@ -20,7 +21,6 @@ from spectrace.engines.native.swarm.crew import Pace
 from spectrace.engines.native.swarm.hunt import Hunt
 from spectrace.engines.native.swarm.shortening import FailingPath
 from spectrace.engines.native.swarm.walker import WalkSettings
-from spectrace.engines.python.walk import ReferenceWalker
 from spectrace.engines.results import Result, Trace, Verdict
 from spectrace.sizing import widening
 from spectrace.sizing.exploring import reporting_unsupported

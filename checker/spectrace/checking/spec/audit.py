@@ -15,7 +15,7 @@ from spectrace.base.meter import Meter
 from spectrace.checking.auditing.budget import Budget
 from spectrace.checking.auditing.interface import Path
 from spectrace.checking.auditing.search import SearchAudit
-from spectrace.checking.auditing.spec import SpecReference
+from spectrace.checking.spec.audit_reference import SpecReference
 from spectrace.engines.native.codegen.property_bits import predicate_bits
 from spectrace.engines.native.kernels import event_fields as e
 from spectrace.engines.native.searching.memory import address_of
@@ -61,7 +61,7 @@ def audit_instance(
 
 
 class SpecEngine:
-    """An `Engine` (interface.py)."""
+    """An `Engine` of the audit."""
 
     def __init__(self, exploration: Exploration, meter: Meter) -> None:
         assert exploration.search and exploration.outcome

@@ -13,7 +13,7 @@ from spectrace.base.meter import Meter
 from spectrace.checking.auditing.budget import Budget
 from spectrace.checking.auditing.interface import Path
 from spectrace.checking.auditing.search import SearchAudit
-from spectrace.checking.auditing.tla import TlaReference
+from spectrace.checking.tla.audit_reference import TlaReference
 from spectrace.engines.native.kernels import heap_fields as h
 from spectrace.engines.native.searching.memory import address_of
 from spectrace.engines.native.searching.partition import Rows
@@ -50,7 +50,7 @@ def audit_model(
 
 
 class TlaEngine:
-    """An `Engine` (interface.py). Its only flag says that some invariant is not true."""
+    """An `Engine` of the audit. Its only flag says that some invariant is not true."""
 
     def __init__(self, exploration: TlaExploration, inspector: Inspector, meter: Meter) -> None:
         assert exploration.search

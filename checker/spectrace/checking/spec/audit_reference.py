@@ -2,15 +2,17 @@
 
 from __future__ import annotations
 
-from collections.abc import Hashable, Iterator
+from collections.abc import Hashable, Iterator, Mapping, Sequence
 from random import Random
 
 from spectrace.base.deadline import MemoryLimitExceeded, TimeLimitExceeded
 from spectrace.base.errors import AuditError, BindError
 from spectrace.base.meter import Meter
-from spectrace.checking.auditing.disagreement import disagreement
+from spectrace.checking.auditing.disagreement import report_bug
 from spectrace.checking.auditing.interface import Path, Refuted
-from spectrace.engines.results import Result, Verdict
+from spectrace.engines.replay import as_step
+from spectrace.engines.results import Result, Trace, Verdict
+from spectrace.report import text as report
 from spectrace.spec.semantics import refinement
 from spectrace.spec.semantics.initial import initial_states
 from spectrace.spec.semantics.interpreter import (
@@ -29,7 +31,7 @@ LIMITS = {"time": TimeLimitExceeded, "memory": MemoryLimitExceeded, "interrupt":
 
 
 class SpecReference:
-    """A `Reference` (interface.py). The step of a path is an action with its outcome.
+    """A `Reference` of the audit. The step of a path is an action with its outcome.
 
     deadlock: is a deadlock a failure?
     ignores_full_network: is it none if a message exceeds the declared capacity of the network?
@@ -134,3 +136,28 @@ class SpecReference:
             return evaluate(expr, {}, scope or EvaluationScope(self.instance, path.state))
         except EvaluationError as error:
             raise path.refute(f"{name} has a spec fault: {error.text}") from None
+
+
+def disagreement(instance: Instance, refuted: Refuted, engine: str) -> AuditError:
+    """`report_bug` for an instance of a `.spec` file."""
+    trace = refuted.trace
+    head = None
+    if isinstance(trace, Path):
+        head = None if trace.from_start else "from this stored state"
+        first, steps = trace.unwind()
+        trace = Trace(first, tuple(as_step(*step) for step in steps))
+    lines = [] if trace is None else report.format_trace(instance, trace, head)
+    return report_bug(report.format_title(instance).plain, engine, refuted.finding, lines)
+
+
+def instance_flags(
+    instance: Instance, sizes: Mapping[str, int | bool | str] | None, faults: str | Sequence[str]
+) -> list[str]:
+    """The words of a command line that select an instance."""
+    words = [instance.model.source.name, "-i", instance.name]
+    for name, value in (sizes or {}).items():
+        text = str(value).lower() if isinstance(value, bool) else value
+        words += ["-D", f"{name}={text}"]
+    if faults:
+        words += ["--faults", faults if isinstance(faults, str) else ",".join(faults)]
+    return words

@@ -1,0 +1,1 @@
+"""What only `.spec` files need: their search with widening, their walks and their audit."""
