@@ -19,28 +19,7 @@ from spectrace.engines.native.kernels.kernel_code import (
 )
 from spectrace.engines.native.kernels.kernel_compiler import versions
 
-NAMES = (
-    "bfs",
-    "blocks",
-    "canon",
-    "circuits",
-    "covers",
-    "cycles",
-    "forget",
-    "graph",
-    "heap_access",
-    "heap_operators",
-    "heap_steps",
-    "product",
-    "random_steps",
-    "refinement",
-    "swarm_bits",
-    "swarm_ids",
-    "swarm_shorten",
-    "swarm_walks",
-    "table",
-)
-SOURCES = [HERE / f"{name}.py" for name in NAMES]
+SOURCES = sorted(path for path in HERE.rglob("*.py") if "\n@kernel(" in path.read_text())
 SOURCES.append(Path(__file__).parent / "support" / "systems.py")
 
 

@@ -17,11 +17,9 @@ WRITER = runpy.run_path(str(Path(__file__).parent.parent / "generate_kernels.py"
 SOURCES: list[Path] = WRITER["SOURCES"]
 
 
-def test_every_file_with_kernels_is_listed() -> None:
-    actual = {
-        path.name for path in kernel_code.HERE.glob("*.py") if "\n@kernel(" in path.read_text()
-    }
-    assert actual == {source.name for source in SOURCES if source.parent == kernel_code.HERE}
+def test_the_generated_files_are_those_of_the_sources() -> None:
+    expected = {generated_file(s) for s in SOURCES if s.is_relative_to(kernel_code.HERE)}
+    assert expected and set(kernel_code.HERE.rglob("*.ll")) == expected
 
 
 @pytest.mark.parametrize("source", SOURCES, ids=lambda source: source.stem)
@@ -39,6 +37,20 @@ def test_a_change_of_what_kernels_use_is_noticed(line: str, tmp_path: Path) -> N
     for value in (1, 2):
         (tmp_path / "numbers.py").write_text(f"ONE = {value}\n")
         hashes.add(hash_sources(tmp_path / "loops.py"))
+    assert len(hashes) == 2
+
+
+@pytest.mark.parametrize(
+    "line", ["from ..shared.numbers import ONE", "from ..shared import numbers"]
+)
+def test_a_change_in_another_folder_is_noticed(line: str, tmp_path: Path) -> None:
+    for folder in ("job", "shared"):
+        (tmp_path / folder).mkdir()
+    (tmp_path / "job" / "loops.py").write_text(f"{line}\n")
+    hashes = set()
+    for value in (1, 2):
+        (tmp_path / "shared" / "numbers.py").write_text(f"ONE = {value}\n")
+        hashes.add(hash_sources(tmp_path / "job" / "loops.py"))
     assert len(hashes) == 2
 
 

@@ -6,7 +6,7 @@ import numpy as np
 import pytest
 
 from spectrace.base.source import Source
-from spectrace.engines.native.kernels import graph_fields as g
+from spectrace.engines.native.kernels.liveness import graph_fields as g
 from spectrace.engines.native.liveness.edges import LivenessGraph
 from spectrace.engines.native.liveness.lassos import LassoFinder
 from spectrace.engines.native.run import Exploration

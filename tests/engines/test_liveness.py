@@ -42,9 +42,9 @@ def strict_kernels(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(edge_collector, "FIRST_CAP", 1)
     monkeypatch.setattr(edge_collector, "FIRST_TABLE_ROWS", 1)
     for module in (edge_collector, edges, properties):
-        monkeypatch.setattr(module, "GRAPH_KERNELS", TypedKernels("graph"))
+        monkeypatch.setattr(module, "GRAPH_KERNELS", TypedKernels("liveness/graph"))
     for module in (properties, lassos):
-        monkeypatch.setattr(module, "CYCLE_KERNELS", TypedKernels("cycles"))
+        monkeypatch.setattr(module, "CYCLE_KERNELS", TypedKernels("liveness/cycles"))
     monkeypatch.setattr(search, "PARALLEL_LEVEL", 2)  # so that threads share small levels, too
 
 

@@ -52,7 +52,7 @@ FREED = "(always eventually holder == none)"
 
 @pytest.fixture(autouse=True)
 def strict_kernels(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(product, "PRODUCT_KERNELS", TypedKernels("product"))
+    monkeypatch.setattr(product, "PRODUCT_KERNELS", TypedKernels("liveness/product"))
 
 
 def draw_formula(rng: random.Random, conditions: list[str], depth: int, bound: str = "") -> str:

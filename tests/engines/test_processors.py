@@ -29,7 +29,7 @@ for file in sys.argv[2:]:
 @pytest.mark.parametrize("triple", ["arm64-apple-darwin", "aarch64-unknown-linux-gnu"])
 def test_the_search_of_raft(triple, tmp_path, monkeypatch):
     monkeypatch.setattr(compile, "has_fast_bmi2", lambda: False)
-    files = sorted((kernel_code.HERE / "generated").glob("*.ll"))
+    files = sorted(kernel_code.HERE.rglob("*.ll"))
     assert files
     for i, module in enumerate(
         compile.generate_ir(lower(spectrace.bind("raft", "four_terms")), symmetry=True)[1]

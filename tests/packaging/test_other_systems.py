@@ -50,7 +50,7 @@ def test_kernels_with_crlf_need_no_numba(tmp_path: Path, monkeypatch: pytest.Mon
     for path in copy.rglob("*.*"):
         path.write_bytes(path.read_bytes().replace(b"\n", b"\r\n"))
     monkeypatch.setattr(kernel_code, "HERE", copy)
-    sources = [copy / f"{path.stem}.py" for path in copy.glob("generated/*.ll")]
+    sources = [path.parents[1] / f"{path.stem}.py" for path in copy.rglob("*.ll")]
     assert sources and all(
         kernel_code.read_generated_ir(s, kernel_code.hash_sources(s)) for s in sources
     )

@@ -68,5 +68,5 @@ class TypedKernels:
 
 def compile_search() -> None:
     """Compiles the kernels of the search; call it before a test switches to an empty cache."""
-    for name in ("table", "bfs", "canon"):
+    for name in ("table", "search/bfs", "search/canon"):
         get_kernels(name).load()

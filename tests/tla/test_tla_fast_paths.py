@@ -14,7 +14,7 @@ from rotation import chunks
 from test_tla_machine_code import compare, explore
 from tla_text import module_text
 
-from spectrace.engines.native.kernels import heap_fields as h
+from spectrace.engines.native.kernels.heap import heap_fields as h
 from spectrace.engines.native.tla.machine import Tuning
 
 # `<name>` is replaced by one of the forms of that name. The node `n` is bound everywhere.

@@ -14,7 +14,7 @@ from tla_text import evaluator_for, file_name, module_text
 
 import spectrace
 from spectrace.checking.tla import native_walks
-from spectrace.engines.native.kernels import heap_fields
+from spectrace.engines.native.kernels.heap import heap_fields
 from spectrace.engines.native.swarm import hunt
 from spectrace.engines.native.swarm.walker import Walker
 from spectrace.engines.python.tla import TlaSearchOptions, search

@@ -14,7 +14,7 @@ from spectrace.base.deadline import (
 )
 from spectrace.checking.spec.reference_walks import ReferenceWalker
 from spectrace.checking.walk_options import INITIAL_SAMPLE, WalkOptions
-from spectrace.engines.native.kernels import swarm_fields as f
+from spectrace.engines.native.kernels.walks import swarm_fields as f
 from spectrace.engines.native.random_walks import NativeWalker, WalkingExploration
 from spectrace.engines.native.swarm.bits import BitSpace
 from spectrace.engines.native.swarm.crew import Pace

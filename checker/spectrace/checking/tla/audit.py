@@ -14,7 +14,7 @@ from spectrace.checking.auditing.budget import Budget
 from spectrace.checking.auditing.interface import Path
 from spectrace.checking.auditing.search import SearchAudit
 from spectrace.checking.tla.audit_reference import TlaReference
-from spectrace.engines.native.kernels import heap_fields as h
+from spectrace.engines.native.kernels.heap import heap_fields as h
 from spectrace.engines.native.searching.memory import address_of
 from spectrace.engines.native.searching.partition import Rows
 from spectrace.engines.native.tla.heap import STEPS

@@ -99,7 +99,7 @@ class _Timer:
         if self.sorts:
             functions = map(self._engine.get_function_address, ("refine", "permute", "key"))
             plan = CanonicalPlan(self.words, self.sorts, *functions)
-            addresses = np.array([get_kernels("canon").address("canonical"), plan.address])
+            addresses = np.array([get_kernels("search/canon").address("canonical"), plan.address])
             yield "symmetry", "symmetry", moves * self._time("time_symmetry", successors, addresses)
             successors = np.array([plan(row) for row in successors], np.uint64)
         if not len(successors):  # any rows that differ in all variables

@@ -1,4 +1,4 @@
-"""Random walks in machine code (kernels/random_steps.py), for instances too large to explore.
+"""Random walks in machine code (kernels/walks/random_steps.py), for instances too large to explore.
 
 Only a walk's number is kept. To show a walk, it is run again and replayed by the reference
 interpreter.
@@ -29,8 +29,8 @@ from spectrace.engines.native.codegen.property_bits import (
     split_into_words,
 )
 from spectrace.engines.native.jit.compiled import MachineCode
-from spectrace.engines.native.kernels import random_fields as k
 from spectrace.engines.native.kernels.kernel_code import get_kernels
+from spectrace.engines.native.kernels.walks import random_fields as k
 from spectrace.engines.native.run import Exploration
 from spectrace.engines.native.searching.halt import HaltFlag
 from spectrace.engines.native.searching.memory import address_of
@@ -40,7 +40,7 @@ from spectrace.spec.semantics.interpreter import State
 from spectrace.spec.typed.instance import Instance
 from spectrace.spec.typed.ir import ErrorKind
 
-KERNELS = get_kernels("random_steps")
+KERNELS = get_kernels("walks/random_steps")
 EVENTS = {k.PREDICATE: "predicate", k.FAULT: "fault", k.STEP: "step", k.DEADLOCKED: "deadlock"}
 RESULT_FIELDS = (k.TAKEN, k.STATS_UNION, k.LEAST_STEPS)  # the buffers with results
 FIRST_CAP = 1 << 8  # initial capacity for the successors of one state

@@ -1,4 +1,4 @@
-"""Builds the tables with which kernels/forget.py maps a row to its representative (`--reduce`)."""
+"""Builds tables with which the kernel `forget` maps a row to its representative (`--reduce`)."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from collections.abc import Iterable, Iterator
 import numpy as np
 from numpy.typing import NDArray
 
-from spectrace.engines.native.kernels.forget_fields import MULTIPLIER
+from spectrace.engines.native.kernels.search.forget_fields import MULTIPLIER
 from spectrace.engines.native.searching.memory import address_of
 from spectrace.engines.native.searching.plan import LIST_MASK_WORDS
 from spectrace.spec.lower.layout import WORD, Slot, is_mask, layout
@@ -78,7 +78,7 @@ class ReductionTables:
         return words
 
     def _list_record(self, name: str, reduction: Reduction) -> tuple[int, ...] | None:
-        """The record (kernels/forget_fields.py) of a network that is stored as a list.
+        """The record (kernels/search/forget_fields.py) of a network that is stored as a list.
 
         None if it is not a list, if some kind of its messages may not be removed, or if the masks
         have no space for a bit per message.
@@ -178,7 +178,7 @@ def _insert(table: NDArray[np.uint64], number: int, key: list[int], *rest: int) 
 
 
 def _hash(key: list[int]) -> int:
-    """The hash that kernels/forget.py computes."""
+    """The hash that kernels/search/forget.py computes."""
     mixed = MULTIPLIER
     for word in key:
         mixed = (mixed ^ word) * MULTIPLIER & _ALL

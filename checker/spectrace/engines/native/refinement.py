@@ -1,4 +1,4 @@
-"""Checks refinements over the states that a search has found (see kernels/refinement.py).
+"""Checks refinements over the states that a search has found (see kernels/liveness/refinement.py).
 
 The refinement mapping is compiled to a function that appends the abstract state to a concrete one.
 Abstract steps are computed only from the abstract states that occur. With symmetry, the steps from
@@ -21,9 +21,9 @@ import numpy as np
 from spectrace.base.deadline import enforce_deadline
 from spectrace.engines.liveness import remaining_limits
 from spectrace.engines.native.codegen.compile import compile_program
-from spectrace.engines.native.kernels import refinement_fields as k
 from spectrace.engines.native.kernels.fields import NO_PARENT
 from spectrace.engines.native.kernels.kernel_code import get_kernels
+from spectrace.engines.native.kernels.liveness import refinement_fields as k
 from spectrace.engines.native.run import Exploration
 from spectrace.engines.native.searching.memory import address_of
 from spectrace.engines.native.searching.partition import Partition
@@ -48,7 +48,7 @@ from spectrace.spec.typed import ir
 from spectrace.spec.typed.instance import BoundRefinement
 from spectrace.spec.typed.traversal import reads
 
-KERNELS = get_kernels("refinement")
+KERNELS = get_kernels("liveness/refinement")
 FIRST_CAP = 1 << 8  # the initial capacity for the successors of one state
 FIRST_STEPS = 1 << 10  # the initial capacity of the table of abstract steps
 

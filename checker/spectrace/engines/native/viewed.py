@@ -123,7 +123,10 @@ class ViewExploration(Exploration):
             self._plan = CanonicalPlan(
                 self._view.words, self._renaming.sorts, at["refine"], at["permute"], at["key"]
             )
-            self._canonisation[:] = get_kernels("canon").address("canonical"), self._plan.address
+            self._canonisation[:] = (
+                get_kernels("search/canon").address("canonical"),
+                self._plan.address,
+            )
         # the rest may be optimised already
         if self._is_unoptimised or (self.symmetry and self._renaming.break_even_seconds < math.inf):
             code.break_even_seconds = min(code.break_even_seconds, IMPROVED_AFTER)

@@ -6,7 +6,7 @@ from collections.abc import Container, Sequence
 from dataclasses import dataclass, replace
 
 from spectrace.base.errors import SpecErrors
-from spectrace.engines.native.kernels.cover_fields import MAX_SLOTS
+from spectrace.engines.native.kernels.lemmas.cover_fields import MAX_SLOTS
 from spectrace.proving.lemmas.phrases import NAME, find_phrases, relax_limits
 from spectrace.proving.lemmas.vocabulary import ANY_INT, Pattern, Vocabulary
 from spectrace.spec.language.load import load_model

@@ -17,7 +17,7 @@ from spectrace.engines.smt import direct
 from spectrace.engines.smt.bits import Bit
 from spectrace.engines.smt.direct import CONTEXT_ADDRESS
 
-KERNELS = get_kernels("circuits")
+KERNELS = get_kernels("lemmas/circuits")
 BLOCK_WORDS = 16  # evaluated at once, so that the values of all gates stay small
 
 Sliced = NDArray[np.int64]  # [bit, word]
@@ -38,7 +38,7 @@ def unslice_states(sliced: Sliced) -> Flags:
 
 
 class Circuit:
-    """Some terms over the bits of a state, as the gates that kernels/circuits.py evaluates."""
+    """Some terms over the bits of a state, as gates for kernels/lemmas/circuits.py."""
 
     def __init__(self, inputs: Sequence[z3.BoolRef], outputs: Sequence[Bit]) -> None:
         self._inputs = len(inputs)

@@ -1,9 +1,9 @@
 """The clauses that hold in all sampled states, searched for those that exclude a given state.
 
-There are far too many to list. For each list of variable types, kernels/covers.py looks for the
-cheapest ones that are false in the given state. It takes only distinct values for the variables,
-which loses nothing: where two are equal, the clause with one variable for both is false as well.
-Such a clause is then made as general as the samples allow.
+There are far too many to list. For each list of variable types, kernels/lemmas/covers.py looks for
+the cheapest ones that are false in the given state. It takes only distinct values for the
+variables, which loses nothing: where two are equal, the clause with one variable for both is false
+as well. Such a clause is then made as general as the samples allow.
 """
 
 from __future__ import annotations
@@ -16,14 +16,14 @@ from itertools import chain, combinations, combinations_with_replacement, produc
 import numpy as np
 
 from spectrace.base.deadline import seconds_left
-from spectrace.engines.native.kernels import cover_fields as k
 from spectrace.engines.native.kernels.kernel_code import get_kernels
+from spectrace.engines.native.kernels.lemmas import cover_fields as k
 from spectrace.proving.lemmas.atoms import Atom, Expression, Literal, Quantified
 from spectrace.proving.lemmas.clauses import Clause
 from spectrace.proving.lemmas.instances import MAX_ASSIGNMENTS, SmallInstance, Table
 from spectrace.proving.lemmas.walks import Numbers
 
-KERNELS = get_kernels("covers")
+KERNELS = get_kernels("lemmas/covers")
 MAX_FOUND = 24  # clauses for one bad row
 MAX_COMPARED = 48  # clauses of one cost, after which no more are looked for
 MAX_GENERALISED = 4  # the best of these are made more general

@@ -3,13 +3,9 @@
 Numba compiles them in advance, to the LLVM IR in `generated`, so users need no Numba. After any
 change of their sources, run `python tests/generate_kernels.py`.
 
-- bfs.py, insertion.py, table.py: the search and its hash table.
-- canon.py, forget.py: canonical forms under symmetry, and representatives for `--reduce`.
-- blocks.py: sorting and compression for the search from disk.
-- graph.py, cycles.py, product.py, refinement.py: liveness and refinement.
-- random_steps.py: simulation.
-- swarm_*.py: swarm walks, and the minimisation of counterexamples.
-- heap_*.py: the interned values of TLA+ models, their operators, and the steps over them.
+A kernel takes its many arguments as one array of words. The `*fields.py` modules name the indices;
+they and kernel_code.py are all that the rest of spectrace imports, because the others need Numba.
 
-A kernel takes its many arguments as one array of words. The `*fields.py` modules name the indices.
+Each folder has the kernels of one job. They share the hash table of rows (table.py) and access to
+raw memory (instructions.py).
 """

@@ -14,7 +14,7 @@ import os
 import re
 import subprocess
 import threading
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
@@ -27,10 +27,9 @@ from spectrace.base.python_process import python_command
 from spectrace.engines.native.jit.machine import create_engine, emit_object_code, machine_key
 
 HERE = Path(__file__).parent
-IMPORT = re.compile(
-    rb"^from (?:\. import |\.|spectrace\.engines\.native\.kernels\.)?(\w+)", re.MULTILINE
-)
-NOT_COMPILED = {b"kernel_code"}  # imported files that do not affect the compiled code
+# the dots, the module and the first name of a `from` import
+IMPORT = re.compile(r"^from (\.*)([\w.]*) import (\w*)", re.MULTILINE)
+NOT_COMPILED = "kernel_code"  # an imported file that does not affect the compiled code
 # starts the first line of a generated file; a hash of the sources follows
 MADE_FROM = "; made from "
 
@@ -139,17 +138,27 @@ class KernelModule:
 
 def hash_sources(source: Path) -> str:
     """A hash of a file with kernels, and of all files whose functions and constants they use."""
-    texts: dict[Path, bytes] = {}
+    texts: dict[Path, str] = {}
     todo = [source]
     for path in todo:
-        if path in texts:
-            continue
-        texts[path] = path.read_bytes().replace(b"\r\n", b"\n")  # a checkout may have either
-        for name in IMPORT.findall(texts[path]):
-            if name not in NOT_COMPILED:
-                candidates = [folder / f"{name.decode()}.py" for folder in (path.parent, HERE)]
-                todo += filter(Path.exists, candidates)
-    return hashlib.sha256(b"\0".join(texts.values())).hexdigest()
+        if path not in texts:
+            texts[path] = path.read_text(encoding="utf-8")  # which reads CRLF as LF
+            todo += _find_imports(path, texts[path])
+    return hashlib.sha256("\0".join(texts.values()).encode()).hexdigest()
+
+
+def _find_imports(source: Path, text: str) -> Iterator[Path]:
+    """The files that a source imports from this package or from its own folder."""
+    for dots, module, name in IMPORT.findall(text):
+        folder = source.parents[len(dots) - 1] if dots else source.parent
+        if module.startswith(f"{__package__}."):
+            folder, module = HERE, module.removeprefix(f"{__package__}.")
+        imported = folder.joinpath(*module.split("."))
+        if imported.is_dir():
+            imported /= name
+        file = imported.with_suffix(".py")
+        if file.stem != NOT_COMPILED and file.exists():
+            yield file
 
 
 def generated_file(source: Path) -> Path:
@@ -181,7 +190,7 @@ _KERNELS: dict[str, KernelModule] = {}
 
 
 def get_kernels(module: str) -> KernelModule:
-    """The compiled kernels of a file of this package, by its name."""
+    """The compiled kernels of a file of this package, by its path without the suffix."""
     if module not in _KERNELS:  # threads that race here all get the same object
         _KERNELS.setdefault(module, KernelModule(HERE / f"{module}.py"))
     return _KERNELS[module]

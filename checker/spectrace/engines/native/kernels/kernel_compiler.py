@@ -85,8 +85,9 @@ def _parse_signature(text: str, members: dict[str, Any]) -> Any:
 
 
 def _import_source(source: Path) -> Any:
-    if source.parent == HERE:
-        return import_module(f"{__package__}.{source.stem}")
+    if source.is_relative_to(HERE):
+        parts = source.relative_to(HERE).with_suffix("").parts
+        return import_module("." + ".".join(parts), __package__)
     sys.path.insert(0, str(source.parent))
     return import_module(source.stem)
 

@@ -13,7 +13,7 @@ import numpy as np
 
 from spectrace.base.deadline import enforce_deadline
 from spectrace.engines.liveness import conclude_liveness, mark_unfinished, remaining_limits
-from spectrace.engines.native.kernels import graph_fields as g
+from spectrace.engines.native.kernels.liveness import graph_fields as g
 from spectrace.engines.native.liveness.edges import LivenessGraph
 from spectrace.engines.native.liveness.lassos import LassoFinder
 from spectrace.engines.native.refinement import RefinementChecker, RefinementFunctions

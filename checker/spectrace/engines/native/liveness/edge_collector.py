@@ -1,4 +1,4 @@
-"""Recomputes the outgoing edges of the states of one partition (kernels/graph.py).
+"""Recomputes the outgoing edges of the states of one partition (kernels/liveness/graph.py).
 
 Each partition can have its own thread.
 """
@@ -10,13 +10,13 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 
-from spectrace.engines.native.kernels import graph_fields as g
 from spectrace.engines.native.kernels.kernel_code import get_kernels
+from spectrace.engines.native.kernels.liveness import graph_fields as g
 from spectrace.engines.native.searching.memory import Region, address_of
 from spectrace.spec.lower.packing import StateLayout
 
-GRAPH_KERNELS = get_kernels("graph")
-CYCLE_KERNELS = get_kernels("cycles")
+GRAPH_KERNELS = get_kernels("liveness/graph")
+CYCLE_KERNELS = get_kernels("liveness/cycles")
 
 # variables of a labelled program (see edges.py)
 FAIR = "fair#"

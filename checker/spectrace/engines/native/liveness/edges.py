@@ -1,4 +1,4 @@
-"""The state graph for liveness checking, rebuilt from the stored states (kernels/graph.py).
+"""The state graph for liveness checking, rebuilt from the stored states (kernels/liveness/).
 
 Fairness refers to a "way" of an action: the action with the values of its parameters. So the
 actions are compiled again as a labelled program, which writes the way into extra variables after
@@ -105,7 +105,7 @@ def bare_program(
 class LivenessGraph:
     """The graph of the states that a search has found.
 
-    See kernels/graph.py for what the arrays mean.
+    See kernels/liveness/graph.py for what the arrays mean.
     """
 
     def __init__(self, exploration: Exploration, without_faults: bool = False) -> None:

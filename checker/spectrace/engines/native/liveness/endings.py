@@ -12,13 +12,13 @@ import numpy as np
 
 from spectrace.base.temporal.formulas import And, Formula, Not, has_action
 from spectrace.base.temporal.tableau import Ending
-from spectrace.engines.native.kernels.cycle_structures import Components, Graph, Stack
 from spectrace.engines.native.kernels.kernel_code import get_kernels
+from spectrace.engines.native.kernels.liveness.graph_fields import Components, Graph, Stack
 from spectrace.engines.native.liveness.graph import NO_MOVES, NO_TURNS, Array, Truths
 from spectrace.spec.semantics.lasso import Conditions, CycleSearch
 from spectrace.spec.semantics.liveness import FairnessCondition
 
-CYCLE_KERNELS = get_kernels("cycles")
+CYCLE_KERNELS = get_kernels("liveness/cycles")
 
 NO_COMPONENT = -1
 # A witness in a large component is usually found in a sample, which saves evaluating the rest.

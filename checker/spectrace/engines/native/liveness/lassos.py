@@ -8,15 +8,15 @@ from itertools import pairwise
 
 import numpy as np
 
-from spectrace.engines.native.kernels import graph_fields as g
-from spectrace.engines.native.kernels.cycle_structures import (
+from spectrace.engines.native.kernels.fields import NO_PARENT
+from spectrace.engines.native.kernels.liveness import graph_fields as g
+from spectrace.engines.native.kernels.liveness.graph_fields import (
     Classes,
     Components,
     Graph,
     Stack,
     Steps,
 )
-from spectrace.engines.native.kernels.fields import NO_PARENT
 from spectrace.engines.native.liveness.edge_collector import CYCLE_KERNELS, Array
 from spectrace.engines.native.liveness.edges import LivenessGraph
 from spectrace.engines.native.liveness.graph import NO_MOVES
@@ -53,7 +53,7 @@ class LassoFinder:
         marked VISITS infinitely often.
 
         marks: one for each node; modified in place.
-        moves: see kernels/cycles.py.
+        moves: see kernels/liveness/cycles.py.
         left_out: for each edge, whether the lasso must avoid it once it has begun. Such an edge
             still counts as enabled for fairness.
         may_begin_in_cycle: see `Shape`.

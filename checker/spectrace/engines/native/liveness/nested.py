@@ -14,8 +14,8 @@ import numpy as np
 from spectrace.base.temporal.formulas import Atom, Formula
 from spectrace.base.temporal.normal_form import split_violations
 from spectrace.base.temporal.tableau import Ending, Tableau
-from spectrace.engines.native.kernels import graph_fields as g
 from spectrace.engines.native.kernels.fields import NO_PARENT
+from spectrace.engines.native.kernels.liveness import graph_fields as g
 from spectrace.engines.native.liveness.graph import Array, evaluate_in_bulk
 from spectrace.engines.native.liveness.lassos import LassoFinder
 from spectrace.engines.native.liveness.product import Edges, Product, collect_letters

@@ -13,14 +13,14 @@ from spectrace.base.temporal.tableau import Letter, Tableau
 from spectrace.engines.native.kernels.kernel_code import get_kernels
 from spectrace.engines.native.liveness.graph import Array
 
-PRODUCT_KERNELS = get_kernels("product")
+PRODUCT_KERNELS = get_kernels("liveness/product")
 
 MAX_PAIRS = 2**31 - 1  # pairs are numbered with 32 bits
 PAIR_BYTES = 8
 
 
 class Edges(NamedTuple):
-    """A graph as kernels/cycles.py describes it."""
+    """A graph as kernels/liveness/cycles.py describes it."""
 
     ends: Array
     targets: Array

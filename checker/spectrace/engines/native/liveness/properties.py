@@ -19,8 +19,8 @@ from spectrace.engines.liveness import (
 )
 from spectrace.engines.native.codegen.property_bits import split_into_words
 from spectrace.engines.native.jit.compiled import MAX_PREDICATES
-from spectrace.engines.native.kernels import graph_fields as g
 from spectrace.engines.native.kernels.fields import NO_PARENT
+from spectrace.engines.native.kernels.liveness import graph_fields as g
 from spectrace.engines.native.liveness.edge_collector import CYCLE_KERNELS, GRAPH_KERNELS, Array
 from spectrace.engines.native.liveness.edges import LivenessGraph, TooManyPermutations, bare_program
 from spectrace.engines.native.liveness.graph import NO_MOVES
@@ -167,7 +167,7 @@ class LivenessChecker:
         return truth
 
     def marks(self, prop: Temporal, envs: list[Env]) -> Array:
-        """The marks (kernels/graph_fields.py) of each state in each of these cases."""
+        """The marks (kernels/liveness/graph_fields.py) of each state in each of these cases."""
         truth = self._evaluate_pair(prop, 0, envs)
         if prop.kind == "recoverable":
             return np.where(truth & 1, g.STAYS | g.VISITS, g.STAYS).astype(np.uint8)

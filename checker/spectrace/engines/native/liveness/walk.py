@@ -30,7 +30,7 @@ class GraphWalk:
     """Follows edges from one `Position` to the next.
 
     Positions are numbered in the order visited, and the methods take and return these numbers.
-    For `targets` and `moves` see kernels/graph.py and kernels/cycles.py.
+    For `targets` and `moves` see kernels/liveness/graph.py and kernels/liveness/cycles.py.
     """
 
     def __init__(self, edges: LivenessGraph, targets: Array, moves: Array) -> None:

@@ -1,4 +1,4 @@
-"""Append-only files of sorted rows, in blocks that can be read independently (kernels/blocks.py).
+"""Append-only files of sorted rows, in blocks that can be read independently.
 
 An index that `put` returned stays valid. Several threads may read and add at the same time. The
 index has a checksum of each block, which is verified whenever the block is read.
@@ -17,13 +17,13 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 
-from spectrace.engines.native.kernels import block_fields as b
 from spectrace.engines.native.kernels.kernel_code import get_kernels
+from spectrace.engines.native.kernels.search import block_fields as b
 from spectrace.engines.native.searching.checksums import damage_error
 from spectrace.engines.native.searching.memory import address_of
 from spectrace.engines.native.searching.partition import Rows
 
-BLOCK_KERNELS = get_kernels("blocks")
+BLOCK_KERNELS = get_kernels("search/blocks")
 
 BLOCK_ROWS = 1 << 11  # rows of a block; fewer if they are wide
 BLOCK_BYTES = 1 << 20  # upper limit on the unpacked size of a block

@@ -15,7 +15,7 @@ from typing import Any
 import numpy as np
 
 from spectrace.base.files import flush
-from spectrace.engines.native.kernels import block_fields as b
+from spectrace.engines.native.kernels.search import block_fields as b
 from spectrace.engines.native.searching.blockfile import (
     BlockFile,
     Index,

@@ -17,9 +17,9 @@ from spectrace.engines.native.kernels.kernel_code import get_kernels
 from spectrace.engines.native.searching.memory import Region, address_of
 from spectrace.engines.native.searching.plan import CanonicalPlan
 
-KERNELS = get_kernels("bfs")
+KERNELS = get_kernels("search/bfs")
 TABLE_KERNELS = get_kernels("table")
-FORGET_KERNELS = get_kernels("forget")
+FORGET_KERNELS = get_kernels("search/forget")
 
 Rows = NDArray[np.uint64]
 Cells = NDArray[np.int64]
@@ -62,11 +62,11 @@ class Kernel:
     sorts: tuple[int, ...] = ()
     """The sizes of the symmetric sorts; empty without symmetry."""
     refine: int = 0
-    """With `permute` and `key`, the functions that kernels/canon.py needs."""
+    """With `permute` and `key`, the functions that kernels/search/canon.py needs."""
     permute: int = 0
     key: int = 0
     forget: int = 0
-    """The address of the tables for kernels/forget.py."""
+    """The address of the tables for kernels/search/forget.py."""
     touched: int = 0
     """The function that returns the predicates that may differ between two rows."""
     check_deadlock: bool = True
@@ -155,7 +155,7 @@ class Partition:
             self.plan = CanonicalPlan(
                 kernel.words, kernel.sorts, kernel.refine, kernel.permute, kernel.key, kernel.forget
             )
-            self.put(CANON=get_kernels("canon").address("canonical"), PLAN=self.plan.address)
+            self.put(CANON=get_kernels("search/canon").address("canonical"), PLAN=self.plan.address)
         self.recent = np.zeros((2, recent_rows(self.words), self.words), np.uint64)
         self.put(
             RECENT=address_of(self.recent[0]),

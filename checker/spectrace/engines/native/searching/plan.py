@@ -1,4 +1,4 @@
-"""The input of kernels/canon.py: the functions of a spec, its sorts, and scratch memory."""
+"""The input of kernels/search/canon.py: the functions of a spec, its sorts, and scratch memory."""
 
 from collections.abc import Sequence
 
@@ -6,7 +6,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from spectrace.engines.native.kernels.kernel_code import get_kernels
-from spectrace.engines.native.kernels.plan_fields import (
+from spectrace.engines.native.kernels.search.plan_fields import (
     FIELDS,
     KEY,
     LEAVES,
@@ -25,7 +25,7 @@ class CanonicalPlan:
     """The data that the kernel `canonical` needs.
 
     refine, permute, key: the addresses of the spec's functions; 0 if absent.
-    forget: the address of the tables for kernels/forget.py.
+    forget: the address of the tables for kernels/search/forget.py.
 
     Raises ValueError if the sorts cannot be canonicalised with the functions given.
     """
@@ -43,7 +43,7 @@ class CanonicalPlan:
             raise ValueError("symmetry needs permute, and key or refine")
         n = sum(sorts)
         rows = sum(sorts) + 1
-        # the words of each array, in the order of kernels/plan_fields.py
+        # the words of each array, in the order of kernels/search/plan_fields.py
         sizes = [0] * OFFSETS + [len(sorts) + 1, n + 1, n, n, words, n]
         sizes += [
             LEAVES * words,
@@ -64,7 +64,7 @@ class CanonicalPlan:
         self._cells = self._memory.view(np.int64, int(ends[-1]))
         self.address = address_of(self._cells)
         self._cells[:FIELDS] = self.address + 8 * ends[:-1]
-        forgets = get_kernels("forget").address("forget") if forget else 0
+        forgets = get_kernels("search/forget").address("forget") if forget else 0
         self._cells[:OFFSETS] = words, len(sorts), n, 0, 0, 0, forgets, forget
         self.use(refine, permute, key)
         self._cells[ends[OFFSETS] : ends[OFFSETS + 1]] = np.cumsum([0, *sorts])
@@ -81,4 +81,4 @@ class CanonicalPlan:
 
     def apply_at(self, address: int) -> None:
         """Replaces the row at an address by its canonical form."""
-        get_kernels("canon").canonical(address, address, self.address)
+        get_kernels("search/canon").canonical(address, address, self.address)

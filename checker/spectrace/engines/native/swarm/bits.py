@@ -10,9 +10,9 @@ import numpy as np
 
 from spectrace.engines.native.codegen.property_bits import has_shared_bits, predicate_bits
 from spectrace.engines.native.jit.background import BackgroundOptimiser
-from spectrace.engines.native.kernels import swarm_fields as f
 from spectrace.engines.native.kernels.event_fields import EVENT_WORDS
 from spectrace.engines.native.kernels.kernel_code import get_kernels
+from spectrace.engines.native.kernels.walks import swarm_fields as f
 from spectrace.engines.native.random_walks import WalkingExploration
 from spectrace.engines.native.searching.search import SearchEvent
 from spectrace.engines.native.swarm.shortening import FailingPath
@@ -30,7 +30,7 @@ from spectrace.spec.typed.ir import ErrorKind
 from spectrace.spec.typed.traversal import reads
 from spectrace.spec.typed.types import MapOf, Record, Tuple, Type
 
-KERNELS = get_kernels("swarm_bits")
+KERNELS = get_kernels("walks/swarm_bits")
 KINDS = {
     f.OVERFLOWING_STEP: "fault",
     f.OVERFLOWING_PREDICATE: "predicate",

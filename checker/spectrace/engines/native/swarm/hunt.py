@@ -12,7 +12,7 @@ from dataclasses import dataclass, replace
 from functools import partial
 from itertools import count, islice
 
-from spectrace.engines.native.kernels import swarm_fields as f
+from spectrace.engines.native.kernels.walks import swarm_fields as f
 from spectrace.engines.native.swarm.crew import Crew, Pace
 from spectrace.engines.native.swarm.shortening import FailingPath, shorten, shorten_thoroughly
 from spectrace.engines.native.swarm.space import Rows, StateSpace

@@ -1,4 +1,4 @@
-"""Minimises the path to a failure (kernels/swarm_shorten.py).
+"""Minimises the path to a failure (kernels/walks/swarm_shorten.py).
 
 Budgets are counted in steps and not in seconds, so the result depends only on the seed, unless the
 crew runs out of time.
@@ -11,14 +11,14 @@ from dataclasses import dataclass
 
 import numpy as np
 
-from spectrace.engines.native.kernels import swarm_fields as f
 from spectrace.engines.native.kernels.kernel_code import get_kernels
+from spectrace.engines.native.kernels.walks import swarm_fields as f
 from spectrace.engines.native.searching.memory import address_of
 from spectrace.engines.native.swarm.crew import Crew
 from spectrace.engines.native.swarm.space import Rows
 from spectrace.engines.native.swarm.walker import Walker
 
-KERNELS = get_kernels("swarm_shorten")
+KERNELS = get_kernels("walks/swarm_shorten")
 ATTEMPTS = 2  # independent local searches in each round
 MAX_ROUNDS = 4
 # An attempt ends after this many steps without a gain, times the squared length.

@@ -11,7 +11,7 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 
-from spectrace.engines.native.kernels import swarm_fields as f
+from spectrace.engines.native.kernels.walks import swarm_fields as f
 
 Rows = NDArray[np.uint64]
 Cells = NDArray[np.int64]

@@ -8,9 +8,9 @@ from dataclasses import replace
 
 import numpy as np
 
-from spectrace.engines.native.kernels import heap_fields as h
-from spectrace.engines.native.kernels import swarm_fields as f
+from spectrace.engines.native.kernels.heap import heap_fields as h
 from spectrace.engines.native.kernels.kernel_code import get_kernels
+from spectrace.engines.native.kernels.walks import swarm_fields as f
 from spectrace.engines.native.searching.memory import address_of
 from spectrace.engines.native.searching.partition import first_cap
 from spectrace.engines.native.swarm.space import (
@@ -28,7 +28,7 @@ from spectrace.tla.semantics.model import Model
 from spectrace.tla.semantics.terms import Kind
 from spectrace.tla.semantics.values import State
 
-KERNELS = get_kernels("swarm_ids")
+KERNELS = get_kernels("walks/swarm_ids")
 MAX_INITIAL = 1 << 20  # walks begin in the first so many initial states
 MAX_PATH = f.PART_WORDS - 2  # items on the path of a part, between its variable and END
 

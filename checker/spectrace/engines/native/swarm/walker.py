@@ -11,15 +11,15 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 
-from spectrace.engines.native.kernels import swarm_fields as f
 from spectrace.engines.native.kernels.kernel_code import get_kernels
+from spectrace.engines.native.kernels.walks import swarm_fields as f
 from spectrace.engines.native.searching.memory import address_of
 from spectrace.engines.native.searching.partition import first_cap
 from spectrace.engines.native.swarm.space import Cells, Fields, Rows, StateSpace
 from spectrace.engines.replay import Disagreement
 from spectrace.engines.results import Result, SwarmSummary
 
-KERNELS = get_kernels("swarm_walks")
+KERNELS = get_kernels("walks/swarm_walks")
 MAX_WEIGHT = 1 << 20  # the weights of the actions are scaled to this maximum
 CHECKPOINT_BYTES = 1 << 25  # of one thread
 

@@ -1,7 +1,7 @@
 """Machine code for TLA+ models, over values that are stored once.
 
-Equal values have the same 32-bit id (../kernels/heap_fields.py), and a state is a row of ids for
-the search in ../searching/. The machine code handles the usual cases only. Whatever it cannot
+Equal values have the same 32-bit id (../kernels/heap/heap_fields.py), and a state is a row of ids
+for the search in ../searching/. The machine code handles the usual cases only. Whatever it cannot
 compile, and whatever looks like an error, it leaves to the reference evaluator.
 
 - heap.py: the heap, the context of a thread, and the conversion between values and ids.

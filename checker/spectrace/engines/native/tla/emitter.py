@@ -11,7 +11,7 @@ from contextlib import contextmanager
 from dataclasses import dataclass
 from functools import partial
 
-from spectrace.engines.native.kernels import heap_fields as h
+from spectrace.engines.native.kernels.heap import heap_fields as h
 from spectrace.engines.native.tla.analysis import SELECTION, is_constant, operator_of
 from spectrace.engines.native.tla.units import Mode, Unit, Units, is_in_state
 from spectrace.engines.native.tla.writer import Operand, Writer

@@ -9,7 +9,7 @@ from contextlib import nullcontext, suppress
 from functools import partial
 
 from spectrace.base.meter import Meter, WorkLimitExceeded
-from spectrace.engines.native.kernels import heap_fields as h
+from spectrace.engines.native.kernels.heap import heap_fields as h
 from spectrace.engines.native.tla.heap import STEPS, Context, Heap, NotCompilable, Unrepresentable
 from spectrace.engines.native.tla.units import Mode, Unit, Units, is_in_state
 from spectrace.tla.semantics.errors import EvaluationError

@@ -13,7 +13,7 @@ import numpy as np
 
 from spectrace.base.deadline import MemoryLimitExceeded
 from spectrace.base.exits import Error, Exit
-from spectrace.engines.native.kernels import heap_fields as h
+from spectrace.engines.native.kernels.heap import heap_fields as h
 from spectrace.engines.native.kernels.kernel_code import get_kernels
 from spectrace.engines.native.searching.memory import Region, address_of
 from spectrace.tla.semantics.order import Order
@@ -28,9 +28,9 @@ from spectrace.tla.semantics.values import (
     Value,
 )
 
-ACCESS = get_kernels("heap_access")
-OPERATORS = get_kernels("heap_operators")
-STEPS = get_kernels("heap_steps")
+ACCESS = get_kernels("heap/access")
+OPERATORS = get_kernels("heap/operators")
+STEPS = get_kernels("heap/steps")
 
 MIN_HEAP_BYTES = 1 << 20
 SLACK_BYTES = 1 << 20  # kernels read a little beyond the last object

@@ -12,7 +12,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from spectrace.engines.native.jit.machine import create_engine, create_target_machine
-from spectrace.engines.native.kernels import heap_fields as h
+from spectrace.engines.native.kernels.heap import heap_fields as h
 from spectrace.engines.native.tla import bags, expressions, library, membership, steps
 from spectrace.engines.native.tla.analysis import is_constant
 from spectrace.engines.native.tla.emitter import Emitter, Rules

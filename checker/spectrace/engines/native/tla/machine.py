@@ -13,7 +13,7 @@ from typing import Any
 import numpy as np
 
 from spectrace.base.deadline import MemoryLimitExceeded
-from spectrace.engines.native.kernels import heap_fields as h
+from spectrace.engines.native.kernels.heap import heap_fields as h
 from spectrace.engines.native.searching.memory import UNLIMITED, address_of, address_space_left
 from spectrace.engines.native.searching.partition import Kernel, Partition, Rows
 from spectrace.engines.native.tla.analysis import Analysis, operator_of

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from functools import partial
 
-from spectrace.engines.native.kernels import heap_fields as h
+from spectrace.engines.native.kernels.heap import heap_fields as h
 from spectrace.engines.native.tla.analysis import INTERVAL, operator_of
 from spectrace.engines.native.tla.emitter import Emitter, Rule
 from spectrace.engines.native.tla.expressions import keys_of, list_set

@@ -17,7 +17,7 @@ from spectrace.base.deadline import enforce_deadline
 from spectrace.base.errors import UsageError
 from spectrace.base.limits import Limits, Progress
 from spectrace.base.thread_stack import with_deep_stack
-from spectrace.engines.native.kernels import heap_fields as h
+from spectrace.engines.native.kernels.heap import heap_fields as h
 from spectrace.engines.native.search_runner import SearchRunner, seconds_until
 from spectrace.engines.native.searching.checkpoint import SearchFolder
 from spectrace.engines.native.searching.findings import SearchEvent

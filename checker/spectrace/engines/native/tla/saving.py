@@ -11,7 +11,7 @@ from dataclasses import dataclass, field, fields
 from typing import Any
 
 from spectrace.base.files import flush
-from spectrace.engines.native.kernels import heap_fields as h
+from spectrace.engines.native.kernels.heap import heap_fields as h
 from spectrace.engines.native.searching.checkpoint import SearchFolder
 from spectrace.engines.native.searching.checksums import CheckpointError, damage_error, verify_file
 from spectrace.engines.native.tla.heap import OPERATORS

@@ -9,7 +9,7 @@ from typing import Any
 import numpy as np
 
 from spectrace.engines.native.kernels import fields as k
-from spectrace.engines.native.kernels import heap_fields as h
+from spectrace.engines.native.kernels.heap import heap_fields as h
 from spectrace.engines.native.searching.partition import Rows
 from spectrace.engines.native.searching.search import MemorySearch
 from spectrace.engines.native.tla.machine import Machine

@@ -9,7 +9,7 @@ from __future__ import annotations
 from dataclasses import replace
 from functools import partial
 
-from spectrace.engines.native.kernels import heap_fields as h
+from spectrace.engines.native.kernels.heap import heap_fields as h
 from spectrace.engines.native.tla.analysis import in_order, is_constant, is_tail_recursive
 from spectrace.engines.native.tla.composition import BEGIN, END
 from spectrace.engines.native.tla.emitter import MEMO_COST, Emitter, Rule

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from enum import Enum, auto
 from functools import cache, partial
 
-from spectrace.engines.native.kernels import heap_fields as h
+from spectrace.engines.native.kernels.heap import heap_fields as h
 from spectrace.engines.native.tla.analysis import Analysis
 from spectrace.engines.native.tla.composition import expand_composition
 from spectrace.engines.native.tla.heap import NotCompilable

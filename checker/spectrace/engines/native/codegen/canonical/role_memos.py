@@ -16,7 +16,7 @@ from spectrace.engines.native.codegen.llvm.module import Emitter
 from spectrace.engines.native.codegen.memos import MULTIPLIER, MemoEntry
 from spectrace.engines.native.codegen.values.operands import Val
 from spectrace.engines.native.codegen.values.packed import encode, get_address
-from spectrace.engines.native.kernels.plan_fields import ROLE_TABLE_WORDS, ROLE_TABLES
+from spectrace.engines.native.kernels.search.plan_fields import ROLE_TABLE_WORDS, ROLE_TABLES
 from spectrace.spec.lower.layout import WORD, layout
 from spectrace.spec.typed import types
 

@@ -1,8 +1,8 @@
 """Compiles `refine`, which adds a hash of each identity's role in the state to its signature.
 
-../kernels/canon.py uses it for colour refinement. It reads the cheap variables first, and returns
-as soon as all signatures differ. In most states the variables of the processes suffice, so the
-messages are not read.
+../kernels/search/canon.py uses it for colour refinement. It reads the cheap variables first, and
+returns as soon as all signatures differ. In most states the variables of the processes suffice, so
+the messages are not read.
 
 Invariant: renaming the state and its colours renames the signatures. Optimised and unoptimised code
 compute the same signatures. If you change them, increase `CANONICAL_VERSION` in ../jit/compiled.py.

@@ -1,4 +1,4 @@
-"""Compiles `permute` and `key`, from which ../kernels/canon.py computes canonical forms.
+"""Compiles `permute` and `key`, from which ../kernels/search/canon.py computes canonical forms.
 
 The identities of all sorts are numbered consecutively, and `permute` renames them. If no fact in a
 state mentions two identities, `key` gives the exact local state of each; otherwise `refine` is

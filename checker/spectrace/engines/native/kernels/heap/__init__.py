@@ -1,0 +1,1 @@
+"""Kernels for TLA+: the heap of interned values, their operators, and the steps over them."""

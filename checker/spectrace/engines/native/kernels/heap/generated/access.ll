@@ -1,0 +1,1804 @@
+; made from 35ab092808cd74fc42bab8f29daf353724ea387f975684ccf07e5f2e55117380
+; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
+define i64 @truth(i64 %0, i64 %1) nounwind {
+  %3 = and i64 %1, -257
+  %4 = icmp eq i64 %3, 2
+  br i1 %4, label %10, label %5
+5:
+  %6 = add i64 %0, 40
+  %7 = inttoptr i64 %6 to ptr
+  %8 = load i64, ptr %7, align 8
+  %9 = or i64 %8, 1
+  store i64 %9, ptr %7, align 8
+  br label %12
+10:
+  %11 = lshr i64 %1, 8
+  br label %12
+12:
+  %13 = phi i64 [ %11, %10 ], [ 0, %5 ]
+  ret i64 %13
+}
+define i64 @equal(i64 %0, i64 %1, i64 %2) nounwind {
+  %4 = and i64 %1, 1
+  %5 = icmp eq i64 %4, 0
+  %6 = and i64 %1, 2
+  %7 = icmp eq i64 %6, 0
+  %8 = select i1 %7, i64 4, i64 255
+  %9 = and i64 %8, %1
+  %10 = select i1 %5, i64 %9, i64 1
+  %11 = and i64 %2, 1
+  %12 = icmp eq i64 %11, 0
+  %13 = and i64 %2, 2
+  %14 = icmp eq i64 %13, 0
+  %15 = select i1 %14, i64 4, i64 255
+  %16 = and i64 %15, %2
+  %17 = select i1 %12, i64 %16, i64 1
+  %18 = icmp eq i64 %10, %17
+  %19 = icmp eq i64 %10, 14
+  %20 = or i1 %19, %18
+  %21 = icmp eq i64 %17, 14
+  %22 = or i1 %21, %20
+  br i1 %22, label %28, label %23
+23:
+  %24 = add i64 %0, 40
+  %25 = inttoptr i64 %24 to ptr
+  %26 = load i64, ptr %25, align 8
+  %27 = or i64 %26, 1
+  store i64 %27, ptr %25, align 8
+  br label %146
+28:
+  %29 = icmp eq i64 %1, %2
+  br i1 %29, label %146, label %30
+30:
+  %31 = or i64 %2, %1
+  %32 = and i64 %31, 3
+  %33 = icmp eq i64 %32, 0
+  br i1 %33, label %34, label %146
+34:
+  %35 = add i64 %0, 32
+  %36 = inttoptr i64 %35 to ptr
+  %37 = load i64, ptr %36, align 8
+  %38 = shl nsw i64 %1, 1
+  %39 = add nsw i64 %37, %38
+  %40 = inttoptr i64 %39 to ptr
+  %41 = load i32, ptr %40, align 4
+  %42 = shl nsw i64 %2, 1
+  %43 = add nsw i64 %37, %42
+  %44 = inttoptr i64 %43 to ptr
+  %45 = load i32, ptr %44, align 4
+  %46 = xor i32 %45, %41
+  %47 = icmp ult i32 %46, 2
+  br i1 %47, label %140, label %48
+48:
+  %49 = and i64 %1, 7
+  %50 = icmp eq i64 %49, 4
+  br i1 %50, label %51, label %146
+51:
+  %52 = add i64 %43, 4
+  %53 = inttoptr i64 %52 to ptr
+  %54 = load i32, ptr %53, align 4
+  %55 = zext i32 %54 to i64
+  %56 = shl nuw nsw i64 %55, 1
+  %57 = add nsw i64 %56, %37
+  %58 = inttoptr i64 %57 to ptr
+  %59 = load i32, ptr %58, align 4
+  %60 = icmp ult i32 %59, 2
+  br i1 %60, label %97, label %61
+61:
+  %62 = and i32 %41, 1
+  %63 = icmp eq i32 %62, 0
+  br i1 %63, label %73, label %64
+64:
+  %65 = xor i32 %59, %41
+  %66 = icmp ult i32 %65, 2
+  br i1 %66, label %67, label %97
+67:
+  %68 = add nsw i64 %57, 8
+  %69 = inttoptr i64 %68 to ptr
+  %70 = load i32, ptr %69, align 4
+  %71 = and i32 %70, 1
+  %72 = icmp eq i32 %71, 0
+  br i1 %72, label %140, label %97
+73:
+  %74 = add i64 %39, 4
+  %75 = inttoptr i64 %74 to ptr
+  %76 = load i32, ptr %75, align 4
+  %77 = zext i32 %76 to i64
+  %78 = shl nuw nsw i64 %77, 1
+  %79 = add i64 %37, 8
+  %80 = add i64 %79, %78
+  %81 = inttoptr i64 %80 to ptr
+  %82 = load i32, ptr %81, align 4
+  %83 = zext i32 %82 to i64
+  %84 = and i64 %83, 1
+  %85 = icmp eq i64 %84, 0
+  br i1 %85, label %86, label %97
+86:
+  %87 = and i64 %83, 2
+  %88 = icmp eq i64 %87, 0
+  %89 = select i1 %88, i64 4, i64 254
+  %90 = and i64 %89, %83
+  %91 = icmp eq i64 %90, 6
+  br i1 %91, label %92, label %97
+92:
+  %93 = add i64 %57, 4
+  %94 = inttoptr i64 %93 to ptr
+  %95 = load i32, ptr %94, align 4
+  %96 = icmp eq i32 %95, 6
+  br i1 %96, label %97, label %140
+97:
+  %98 = add i64 %39, 4
+  %99 = inttoptr i64 %98 to ptr
+  %100 = load i32, ptr %99, align 4
+  %101 = zext i32 %100 to i64
+  %102 = shl nuw nsw i64 %101, 1
+  %103 = add nsw i64 %102, %37
+  %104 = inttoptr i64 %103 to ptr
+  %105 = load i32, ptr %104, align 4
+  %106 = icmp ult i32 %105, 2
+  br i1 %106, label %146, label %107
+107:
+  %108 = and i64 %2, 7
+  %109 = icmp ne i64 %108, 4
+  %110 = and i32 %45, 1
+  %111 = icmp eq i32 %110, 0
+  %112 = or i1 %109, %111
+  br i1 %112, label %122, label %113
+113:
+  %114 = xor i32 %105, %45
+  %115 = icmp ult i32 %114, 2
+  br i1 %115, label %116, label %146
+116:
+  %117 = add nsw i64 %103, 8
+  %118 = inttoptr i64 %117 to ptr
+  %119 = load i32, ptr %118, align 4
+  %120 = and i32 %119, 1
+  %121 = icmp eq i32 %120, 0
+  br i1 %121, label %140, label %146
+122:
+  %123 = add nsw i64 %57, 8
+  %124 = inttoptr i64 %123 to ptr
+  %125 = load i32, ptr %124, align 4
+  %126 = zext i32 %125 to i64
+  %127 = and i64 %126, 1
+  %128 = icmp eq i64 %127, 0
+  br i1 %128, label %129, label %146
+129:
+  %130 = and i64 %126, 2
+  %131 = icmp eq i64 %130, 0
+  %132 = select i1 %131, i64 4, i64 254
+  %133 = and i64 %132, %126
+  %134 = icmp eq i64 %133, 6
+  br i1 %134, label %135, label %146
+135:
+  %136 = add i64 %103, 4
+  %137 = inttoptr i64 %136 to ptr
+  %138 = load i32, ptr %137, align 4
+  %139 = icmp eq i32 %138, 6
+  br i1 %139, label %146, label %140
+140:
+  %141 = add i64 %0, 288
+  %142 = inttoptr i64 %141 to ptr
+  %143 = load i64, ptr %142, align 8
+  %144 = inttoptr i64 %143 to ptr
+  %145 = tail call i64 %144(i64 %0, i64 %1, i64 %2)
+  br label %146
+146:
+  %147 = phi i64 [ 0, %23 ], [ 1, %28 ], [ %145, %140 ], [ 0, %116 ], [ 0, %122 ], [ 0, %129 ], [ 0, %97 ], [ 0, %113 ], [ 0, %48 ], [ 0, %135 ], [ 0, %30 ]
+  ret i64 %147
+}
+define i64 @equal_atom(i64 %0, i64 %1, i64 %2) nounwind {
+  %4 = and i64 %2, 255
+  %5 = icmp eq i64 %4, 14
+  br i1 %5, label %18, label %6
+6:
+  %7 = xor i64 %2, %1
+  %8 = and i64 %7, 255
+  %9 = icmp eq i64 %8, 0
+  %10 = and i64 %1, 255
+  %11 = icmp eq i64 %10, 14
+  %12 = select i1 %9, i1 true, i1 %11
+  br i1 %12, label %18, label %13
+13:
+  %14 = add i64 %0, 40
+  %15 = inttoptr i64 %14 to ptr
+  %16 = load i64, ptr %15, align 8
+  %17 = or i64 %16, 1
+  store i64 %17, ptr %15, align 8
+  br label %21
+18:
+  %19 = icmp eq i64 %1, %2
+  %20 = zext i1 %19 to i64
+  br label %21
+21:
+  %22 = phi i64 [ %20, %18 ], [ 0, %13 ]
+  ret i64 %22
+}
+define i64 @has_class(i64 %0, i64 %1, i64 %2) nounwind {
+  %4 = and i64 %1, 1
+  %5 = icmp eq i64 %4, 0
+  %6 = and i64 %1, 2
+  %7 = icmp eq i64 %6, 0
+  %8 = select i1 %7, i64 4, i64 255
+  %9 = and i64 %8, %1
+  %10 = select i1 %5, i64 %9, i64 1
+  %11 = icmp eq i64 %10, %2
+  br i1 %11, label %20, label %12
+12:
+  %13 = and i64 %1, 255
+  %14 = icmp eq i64 %13, 14
+  br i1 %14, label %20, label %15
+15:
+  %16 = add i64 %0, 40
+  %17 = inttoptr i64 %16 to ptr
+  %18 = load i64, ptr %17, align 8
+  %19 = or i64 %18, 1
+  store i64 %19, ptr %17, align 8
+  br label %20
+20:
+  %21 = phi i64 [ 1, %3 ], [ 0, %12 ], [ 0, %15 ]
+  ret i64 %21
+}
+define i64 @is_any_sequence(i64 %0, i64 %1) nounwind {
+  %3 = and i64 %1, 7
+  %4 = icmp eq i64 %3, 4
+  br i1 %4, label %5, label %15
+5:
+  %6 = add i64 %0, 32
+  %7 = inttoptr i64 %6 to ptr
+  %8 = load i64, ptr %7, align 8
+  %9 = shl nsw i64 %1, 1
+  %10 = add nsw i64 %8, %9
+  %11 = inttoptr i64 %10 to ptr
+  %12 = load i32, ptr %11, align 4
+  %13 = and i32 %12, 1
+  %14 = icmp eq i32 %13, 0
+  br i1 %14, label %15, label %23
+15:
+  %16 = and i64 %1, 255
+  %17 = icmp eq i64 %16, 14
+  br i1 %17, label %23, label %18
+18:
+  %19 = add i64 %0, 40
+  %20 = inttoptr i64 %19 to ptr
+  %21 = load i64, ptr %20, align 8
+  %22 = or i64 %21, 1
+  store i64 %22, ptr %20, align 8
+  br label %23
+23:
+  %24 = phi i64 [ 1, %5 ], [ 0, %15 ], [ 0, %18 ]
+  ret i64 %24
+}
+define i64 @has_domain(i64 %0, i64 %1, i64 %2) nounwind {
+  %4 = and i64 %2, 7
+  %5 = icmp eq i64 %4, 0
+  br i1 %5, label %11, label %6
+6:
+  %7 = add i64 %0, 40
+  %8 = inttoptr i64 %7 to ptr
+  %9 = load i64, ptr %8, align 8
+  %10 = or i64 %9, 1
+  store i64 %10, ptr %8, align 8
+  br label %39
+11:
+  %12 = and i64 %1, 7
+  %13 = icmp eq i64 %12, 4
+  br i1 %13, label %22, label %14
+14:
+  %15 = and i64 %1, 255
+  %16 = icmp eq i64 %15, 14
+  br i1 %16, label %39, label %17
+17:
+  %18 = add i64 %0, 40
+  %19 = inttoptr i64 %18 to ptr
+  %20 = load i64, ptr %19, align 8
+  %21 = or i64 %20, 1
+  store i64 %21, ptr %19, align 8
+  br label %39
+22:
+  %23 = add i64 %0, 32
+  %24 = inttoptr i64 %23 to ptr
+  %25 = load i64, ptr %24, align 8
+  %26 = shl nsw i64 %1, 1
+  %27 = or disjoint i64 %26, 4
+  %28 = add i64 %27, %25
+  %29 = inttoptr i64 %28 to ptr
+  %30 = load i32, ptr %29, align 4
+  %31 = zext i32 %30 to i64
+  %32 = icmp eq i64 %2, %31
+  br i1 %32, label %39, label %33
+33:
+  %34 = add i64 %0, 288
+  %35 = inttoptr i64 %34 to ptr
+  %36 = load i64, ptr %35, align 8
+  %37 = inttoptr i64 %36 to ptr
+  %38 = tail call i64 %37(i64 %0, i64 %31, i64 %2)
+  br label %39
+39:
+  %40 = phi i64 [ 0, %6 ], [ %38, %33 ], [ 0, %17 ], [ 0, %14 ], [ 1, %22 ]
+  ret i64 %40
+}
+declare i64 @llvm.cttz.i64(i64, i1 immarg)
+define i64 @count_common_fields(i64 %0, i64 %1, i64 %2) nounwind {
+  %4 = and i64 %1, 7
+  %5 = icmp eq i64 %4, 4
+  br i1 %5, label %14, label %6
+6:
+  %7 = and i64 %1, 255
+  %8 = icmp eq i64 %7, 14
+  br i1 %8, label %72, label %9
+9:
+  %10 = add i64 %0, 40
+  %11 = inttoptr i64 %10 to ptr
+  %12 = load i64, ptr %11, align 8
+  %13 = or i64 %12, 1
+  store i64 %13, ptr %11, align 8
+  br label %72
+14:
+  %15 = add i64 %0, 32
+  %16 = inttoptr i64 %15 to ptr
+  %17 = load i64, ptr %16, align 8
+  %18 = shl nsw i64 %1, 1
+  %19 = or disjoint i64 %18, 4
+  %20 = add i64 %19, %17
+  %21 = inttoptr i64 %20 to ptr
+  %22 = load i32, ptr %21, align 4
+  %23 = zext i32 %22 to i64
+  %24 = shl nuw nsw i64 %23, 1
+  %25 = add nsw i64 %24, %17
+  %26 = inttoptr i64 %25 to ptr
+  %27 = load i32, ptr %26, align 4
+  %28 = lshr i32 %27, 1
+  %29 = zext nneg i32 %28 to i64
+  %30 = icmp eq i64 %2, %23
+  br i1 %30, label %72, label %31
+31:
+  %32 = icmp eq i32 %28, 0
+  br i1 %32, label %38, label %48
+33:
+  %34 = add i64 %0, 40
+  %35 = inttoptr i64 %34 to ptr
+  %36 = load i64, ptr %35, align 8
+  %37 = or i64 %36, 1
+  store i64 %37, ptr %35, align 8
+  br label %72
+38:
+  %39 = shl nsw i64 %2, 1
+  %40 = add nsw i64 %17, %39
+  %41 = inttoptr i64 %40 to ptr
+  %42 = load i32, ptr %41, align 4
+  %43 = lshr i32 %42, 1
+  %44 = icmp eq i32 %28, %43
+  br i1 %44, label %45, label %72
+45:
+  %46 = add nsw i64 %25, 8
+  %47 = add nsw i64 %40, 8
+  br label %53
+48:
+  %49 = add i64 %25, 4
+  %50 = inttoptr i64 %49 to ptr
+  %51 = load i32, ptr %50, align 4
+  %52 = icmp eq i32 %51, 6
+  br i1 %52, label %38, label %33
+53:
+  %54 = phi i64 [ 0, %45 ], [ %70, %69 ]
+  %55 = shl nsw i64 %54, 2
+  %56 = add nsw i64 %46, %55
+  %57 = add nsw i64 %47, %55
+  %58 = inttoptr i64 %56 to ptr
+  %59 = load <8 x i32>, ptr %58, align 4
+  %60 = inttoptr i64 %57 to ptr
+  %61 = load <8 x i32>, ptr %60, align 4
+  %62 = icmp ne <8 x i32> %59, %61
+  %63 = bitcast <8 x i1> %62 to i8
+  %64 = icmp eq i8 %63, 0
+  br i1 %64, label %69, label %65
+65:
+  %66 = tail call i8 @llvm.cttz.i8(i8 %63, i1 true)
+  %67 = zext nneg i8 %66 to i64
+  %68 = or disjoint i64 %54, %67
+  br label %72
+69:
+  %70 = add nuw nsw i64 %54, 8
+  %71 = icmp samesign ult i64 %70, %29
+  br i1 %71, label %53, label %72
+72:
+  %73 = phi i64 [ 0, %38 ], [ 0, %33 ], [ %29, %14 ], [ 0, %9 ], [ 0, %6 ], [ %68, %65 ], [ %70, %69 ]
+  ret i64 %73
+}
+define i64 @add(i64 %0, i64 %1, i64 %2) nounwind {
+  %4 = shl i64 %1, 32
+  %5 = ashr i64 %4, 33
+  %6 = shl i64 %2, 32
+  %7 = ashr i64 %6, 33
+  %8 = add nsw i64 %7, %5
+  %9 = and i64 %1, 1
+  %10 = and i64 %9, %2
+  %11 = icmp eq i64 %10, 0
+  %12 = add nsw i64 %8, -1073741824
+  %13 = icmp ult i64 %12, -2147483648
+  %14 = select i1 %11, i1 true, i1 %13
+  br i1 %14, label %15, label %20
+15:
+  %16 = add i64 %0, 40
+  %17 = inttoptr i64 %16 to ptr
+  %18 = load i64, ptr %17, align 8
+  %19 = or i64 %18, 1
+  store i64 %19, ptr %17, align 8
+  br label %24
+20:
+  %21 = shl nsw i64 %8, 1
+  %22 = and i64 %21, 4294967294
+  %23 = or disjoint i64 %22, 1
+  br label %24
+24:
+  %25 = phi i64 [ 0, %15 ], [ %23, %20 ]
+  ret i64 %25
+}
+define i64 @subtract(i64 %0, i64 %1, i64 %2) nounwind {
+  %4 = shl i64 %1, 32
+  %5 = ashr i64 %4, 33
+  %6 = shl i64 %2, 32
+  %7 = ashr i64 %6, 33
+  %8 = sub nsw i64 %5, %7
+  %9 = and i64 %1, 1
+  %10 = and i64 %9, %2
+  %11 = icmp eq i64 %10, 0
+  %12 = add nsw i64 %8, -1073741824
+  %13 = icmp ult i64 %12, -2147483648
+  %14 = select i1 %11, i1 true, i1 %13
+  br i1 %14, label %15, label %20
+15:
+  %16 = add i64 %0, 40
+  %17 = inttoptr i64 %16 to ptr
+  %18 = load i64, ptr %17, align 8
+  %19 = or i64 %18, 1
+  store i64 %19, ptr %17, align 8
+  br label %24
+20:
+  %21 = shl nsw i64 %8, 1
+  %22 = and i64 %21, 4294967294
+  %23 = or disjoint i64 %22, 1
+  br label %24
+24:
+  %25 = phi i64 [ 0, %15 ], [ %23, %20 ]
+  ret i64 %25
+}
+define i64 @multiply(i64 %0, i64 %1, i64 %2) nounwind {
+  %4 = shl i64 %1, 32
+  %5 = ashr i64 %4, 33
+  %6 = shl i64 %2, 32
+  %7 = ashr i64 %6, 33
+  %8 = mul nsw i64 %7, %5
+  %9 = and i64 %1, 1
+  %10 = and i64 %9, %2
+  %11 = icmp eq i64 %10, 0
+  %12 = add nsw i64 %8, -1073741824
+  %13 = icmp ult i64 %12, -2147483648
+  %14 = select i1 %11, i1 true, i1 %13
+  br i1 %14, label %15, label %20
+15:
+  %16 = add i64 %0, 40
+  %17 = inttoptr i64 %16 to ptr
+  %18 = load i64, ptr %17, align 8
+  %19 = or i64 %18, 1
+  store i64 %19, ptr %17, align 8
+  br label %24
+20:
+  %21 = shl nsw i64 %8, 1
+  %22 = and i64 %21, 4294967294
+  %23 = or disjoint i64 %22, 1
+  br label %24
+24:
+  %25 = phi i64 [ 0, %15 ], [ %23, %20 ]
+  ret i64 %25
+}
+define i64 @divide(i64 %0, i64 %1, i64 %2) nounwind {
+  %4 = shl i64 %2, 32
+  %5 = ashr i64 %4, 33
+  %6 = icmp slt i64 %5, 1
+  br i1 %6, label %7, label %12
+7:
+  %8 = add i64 %0, 40
+  %9 = inttoptr i64 %8 to ptr
+  %10 = load i64, ptr %9, align 8
+  %11 = or i64 %10, 1
+  store i64 %11, ptr %9, align 8
+  br label %37
+12:
+  %13 = shl i64 %1, 32
+  %14 = ashr i64 %13, 33
+  %15 = trunc nsw i64 %14 to i32
+  %16 = trunc nuw nsw i64 %5 to i32
+  %17 = sdiv i32 %15, %16
+  %18 = sext i32 %17 to i64
+  %19 = srem i32 %15, %16
+  %20 = ashr i32 %19, 31
+  %21 = sext i32 %20 to i64
+  %22 = add nsw i64 %21, %18
+  %23 = and i64 %1, 1
+  %24 = and i64 %23, %2
+  %25 = icmp eq i64 %24, 0
+  %26 = icmp slt i64 %22, -1073741824
+  %27 = select i1 %25, i1 true, i1 %26
+  br i1 %27, label %28, label %33
+28:
+  %29 = add i64 %0, 40
+  %30 = inttoptr i64 %29 to ptr
+  %31 = load i64, ptr %30, align 8
+  %32 = or i64 %31, 1
+  store i64 %32, ptr %30, align 8
+  br label %37
+33:
+  %34 = shl nsw i64 %22, 1
+  %35 = and i64 %34, 4294967294
+  %36 = or disjoint i64 %35, 1
+  br label %37
+37:
+  %38 = phi i64 [ 0, %7 ], [ 0, %28 ], [ %36, %33 ]
+  ret i64 %38
+}
+define i64 @modulo(i64 %0, i64 %1, i64 %2) nounwind {
+  %4 = shl i64 %2, 32
+  %5 = ashr i64 %4, 33
+  %6 = icmp slt i64 %5, 1
+  br i1 %6, label %7, label %12
+7:
+  %8 = add i64 %0, 40
+  %9 = inttoptr i64 %8 to ptr
+  %10 = load i64, ptr %9, align 8
+  %11 = or i64 %10, 1
+  store i64 %11, ptr %9, align 8
+  br label %37
+12:
+  %13 = shl i64 %1, 32
+  %14 = ashr i64 %13, 33
+  %15 = trunc nsw i64 %14 to i32
+  %16 = trunc nuw nsw i64 %5 to i32
+  %17 = srem i32 %15, %16
+  %18 = sext i32 %17 to i64
+  %19 = xor i64 %5, %18
+  %20 = icmp slt i64 %19, 0
+  %21 = select i1 %20, i64 %5, i64 0
+  %22 = add nsw i64 %21, %18
+  %23 = and i64 %1, 1
+  %24 = and i64 %23, %2
+  %25 = icmp eq i64 %24, 0
+  %26 = icmp sgt i64 %22, 1073741823
+  %27 = select i1 %25, i1 true, i1 %26
+  br i1 %27, label %28, label %33
+28:
+  %29 = add i64 %0, 40
+  %30 = inttoptr i64 %29 to ptr
+  %31 = load i64, ptr %30, align 8
+  %32 = or i64 %31, 1
+  store i64 %32, ptr %30, align 8
+  br label %37
+33:
+  %34 = shl nsw i64 %22, 1
+  %35 = and i64 %34, 4294967294
+  %36 = or disjoint i64 %35, 1
+  br label %37
+37:
+  %38 = phi i64 [ 0, %7 ], [ 0, %28 ], [ %36, %33 ]
+  ret i64 %38
+}
+define i64 @power(i64 %0, i64 %1, i64 %2) nounwind {
+  %4 = shl i64 %2, 32
+  %5 = ashr i64 %4, 33
+  %6 = icmp ugt i64 %5, 30
+  br i1 %6, label %14, label %7
+7:
+  %8 = icmp eq i64 %2, 1
+  %9 = icmp eq i64 %1, 1
+  %10 = and i1 %9, %8
+  br i1 %10, label %14, label %11
+11:
+  %12 = shl i64 %1, 32
+  %13 = ashr i64 %12, 33
+  br label %19
+14:
+  %15 = add i64 %0, 40
+  %16 = inttoptr i64 %15 to ptr
+  %17 = load i64, ptr %16, align 8
+  %18 = or i64 %17, 1
+  store i64 %18, ptr %16, align 8
+  br label %49
+19:
+  %20 = phi i64 [ %45, %44 ], [ %5, %11 ]
+  %21 = phi i64 [ %46, %44 ], [ 1, %11 ]
+  %22 = icmp sgt i64 %20, 0
+  br i1 %22, label %44, label %28
+23:
+  %24 = add i64 %0, 40
+  %25 = inttoptr i64 %24 to ptr
+  %26 = load i64, ptr %25, align 8
+  %27 = or i64 %26, 1
+  store i64 %27, ptr %25, align 8
+  br label %49
+28:
+  %29 = and i64 %1, 1
+  %30 = and i64 %29, %2
+  %31 = icmp eq i64 %30, 0
+  %32 = add i64 %21, -1073741824
+  %33 = icmp ult i64 %32, -2147483648
+  %34 = or i1 %31, %33
+  br i1 %34, label %35, label %40
+35:
+  %36 = add i64 %0, 40
+  %37 = inttoptr i64 %36 to ptr
+  %38 = load i64, ptr %37, align 8
+  %39 = or i64 %38, 1
+  store i64 %39, ptr %37, align 8
+  br label %49
+40:
+  %41 = shl nsw i64 %21, 1
+  %42 = and i64 %41, 4294967294
+  %43 = or disjoint i64 %42, 1
+  br label %49
+44:
+  %45 = add nsw i64 %20, -1
+  %46 = mul nsw i64 %21, %13
+  %47 = tail call i64 @llvm.abs.i64(i64 %46, i1 false)
+  %48 = icmp sgt i64 %47, 1073741823
+  br i1 %48, label %23, label %19
+49:
+  %50 = phi i64 [ 0, %14 ], [ 0, %23 ], [ 0, %35 ], [ %43, %40 ]
+  ret i64 %50
+}
+define i64 @less(i64 %0, i64 %1, i64 %2) nounwind {
+  %4 = and i64 %1, 1
+  %5 = and i64 %4, %2
+  %6 = icmp eq i64 %5, 0
+  br i1 %6, label %7, label %12
+7:
+  %8 = add i64 %0, 40
+  %9 = inttoptr i64 %8 to ptr
+  %10 = load i64, ptr %9, align 8
+  %11 = or i64 %10, 1
+  store i64 %11, ptr %9, align 8
+  br label %17
+12:
+  %13 = trunc i64 %1 to i32
+  %14 = trunc i64 %2 to i32
+  %15 = icmp slt i32 %13, %14
+  %16 = zext i1 %15 to i64
+  br label %17
+17:
+  %18 = phi i64 [ %16, %12 ], [ 0, %7 ]
+  ret i64 %18
+}
+define i64 @at_most(i64 %0, i64 %1, i64 %2) nounwind {
+  %4 = and i64 %1, 1
+  %5 = and i64 %4, %2
+  %6 = icmp eq i64 %5, 0
+  br i1 %6, label %7, label %12
+7:
+  %8 = add i64 %0, 40
+  %9 = inttoptr i64 %8 to ptr
+  %10 = load i64, ptr %9, align 8
+  %11 = or i64 %10, 1
+  store i64 %11, ptr %9, align 8
+  br label %17
+12:
+  %13 = trunc i64 %1 to i32
+  %14 = trunc i64 %2 to i32
+  %15 = icmp sle i32 %13, %14
+  %16 = zext i1 %15 to i64
+  br label %17
+17:
+  %18 = phi i64 [ %16, %12 ], [ 0, %7 ]
+  ret i64 %18
+}
+define i64 @is_between(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
+  %5 = and i64 %2, 1
+  %6 = and i64 %3, %5
+  %7 = and i64 %6, %1
+  %8 = icmp eq i64 %7, 0
+  br i1 %8, label %9, label %19
+9:
+  %10 = icmp ne i64 %6, 0
+  %11 = and i64 %1, 255
+  %12 = icmp eq i64 %11, 14
+  %13 = and i1 %12, %10
+  br i1 %13, label %27, label %14
+14:
+  %15 = add i64 %0, 40
+  %16 = inttoptr i64 %15 to ptr
+  %17 = load i64, ptr %16, align 8
+  %18 = or i64 %17, 1
+  store i64 %18, ptr %16, align 8
+  br label %27
+19:
+  %20 = trunc i64 %2 to i32
+  %21 = trunc i64 %1 to i32
+  %22 = icmp sle i32 %20, %21
+  %23 = trunc i64 %3 to i32
+  %24 = icmp sle i32 %21, %23
+  %25 = and i1 %22, %24
+  %26 = zext i1 %25 to i64
+  br label %27
+27:
+  %28 = phi i64 [ %26, %19 ], [ 0, %9 ], [ 0, %14 ]
+  ret i64 %28
+}
+define i64 @peek(i64 %0, i64 %1, i64 %2) nounwind {
+  %4 = and i64 %1, 7
+  %5 = icmp eq i64 %4, 4
+  br i1 %5, label %6, label %71
+6:
+  %7 = add i64 %0, 32
+  %8 = inttoptr i64 %7 to ptr
+  %9 = load i64, ptr %8, align 8
+  %10 = shl nsw i64 %1, 1
+  %11 = add nsw i64 %9, %10
+  %12 = inttoptr i64 %11 to ptr
+  %13 = load i32, ptr %12, align 4
+  %14 = zext i32 %13 to i64
+  %15 = and i64 %2, 1
+  %16 = icmp eq i64 %15, 0
+  %17 = and i64 %14, 1
+  %18 = icmp eq i64 %17, 0
+  %19 = select i1 %16, i1 true, i1 %18
+  br i1 %19, label %25, label %20
+20:
+  %21 = ashr i64 %2, 1
+  %22 = lshr i64 %14, 1
+  %23 = icmp sgt i64 %21, %22
+  %24 = add nsw i64 %21, -1
+  br i1 %23, label %71, label %56
+25:
+  %26 = add i64 %11, 4
+  %27 = inttoptr i64 %26 to ptr
+  %28 = load i32, ptr %27, align 4
+  %29 = zext i32 %28 to i64
+  %30 = shl nuw nsw i64 %29, 1
+  %31 = add nsw i64 %30, %9
+  %32 = inttoptr i64 %31 to ptr
+  %33 = load i32, ptr %32, align 4
+  %34 = icmp ugt i32 %33, 17
+  br i1 %34, label %35, label %41
+35:
+  %36 = add i64 %0, 104
+  %37 = inttoptr i64 %36 to ptr
+  %38 = load i64, ptr %37, align 8
+  %39 = inttoptr i64 %38 to ptr
+  %40 = tail call i64 %39(i64 %0, i64 %29, i64 %2)
+  br label %56
+41:
+  %42 = lshr i32 %33, 1
+  %43 = zext nneg i32 %42 to i64
+  %44 = add nsw i64 %31, 8
+  %45 = trunc i64 %2 to i32
+  %46 = insertelement <8 x i32> poison, i32 %45, i64 0
+  %47 = shufflevector <8 x i32> %46, <8 x i32> poison, <8 x i32> zeroinitializer
+  %48 = inttoptr i64 %44 to ptr
+  %49 = load <8 x i32>, ptr %48, align 4
+  %50 = icmp eq <8 x i32> %49, %47
+  %51 = bitcast <8 x i1> %50 to i8
+  %52 = zext i8 %51 to i64
+  %53 = or disjoint i64 %52, 256
+  %54 = tail call i64 @llvm.cttz.i64(i64 %53, i1 true)
+  %55 = icmp samesign ult i64 %54, %43
+  br i1 %55, label %61, label %71
+56:
+  %57 = phi i64 [ %24, %20 ], [ %40, %35 ]
+  %58 = icmp sgt i64 %57, -1
+  br i1 %58, label %59, label %71
+59:
+  %60 = load i64, ptr %8, align 8
+  br label %61
+61:
+  %62 = phi i64 [ %60, %59 ], [ %9, %41 ]
+  %63 = phi i64 [ %57, %59 ], [ %54, %41 ]
+  %64 = shl i64 %63, 2
+  %65 = add i64 %10, 8
+  %66 = add i64 %65, %62
+  %67 = add i64 %66, %64
+  %68 = inttoptr i64 %67 to ptr
+  %69 = load i32, ptr %68, align 4
+  %70 = zext i32 %69 to i64
+  br label %71
+71:
+  %72 = phi i64 [ 0, %3 ], [ %70, %61 ], [ 0, %56 ], [ 0, %41 ], [ 0, %20 ]
+  ret i64 %72
+}
+define i64 @peek_domain(i64 %0, i64 %1) nounwind {
+  %3 = and i64 %1, 7
+  %4 = icmp eq i64 %3, 4
+  br i1 %4, label %5, label %15
+5:
+  %6 = add i64 %0, 32
+  %7 = inttoptr i64 %6 to ptr
+  %8 = load i64, ptr %7, align 8
+  %9 = shl nsw i64 %1, 1
+  %10 = or disjoint i64 %9, 4
+  %11 = add i64 %10, %8
+  %12 = inttoptr i64 %11 to ptr
+  %13 = load i32, ptr %12, align 4
+  %14 = zext i32 %13 to i64
+  br label %15
+15:
+  %16 = phi i64 [ %14, %5 ], [ 0, %2 ]
+  ret i64 %16
+}
+define i64 @apply(i64 %0, i64 %1, i64 %2) nounwind {
+  %4 = and i64 %1, 7
+  %5 = icmp eq i64 %4, 4
+  br i1 %5, label %6, label %56
+6:
+  %7 = add i64 %0, 32
+  %8 = inttoptr i64 %7 to ptr
+  %9 = load i64, ptr %8, align 8
+  %10 = shl nsw i64 %1, 1
+  %11 = add nsw i64 %9, %10
+  %12 = inttoptr i64 %11 to ptr
+  %13 = load i32, ptr %12, align 4
+  %14 = zext i32 %13 to i64
+  %15 = and i64 %2, 1
+  %16 = icmp eq i64 %15, 0
+  %17 = and i64 %14, 1
+  %18 = icmp eq i64 %17, 0
+  %19 = select i1 %16, i1 true, i1 %18
+  br i1 %19, label %25, label %20
+20:
+  %21 = ashr i64 %2, 1
+  %22 = lshr i64 %14, 1
+  %23 = icmp sgt i64 %21, %22
+  %24 = add nsw i64 %21, -1
+  br i1 %23, label %56, label %61
+25:
+  %26 = add i64 %11, 4
+  %27 = inttoptr i64 %26 to ptr
+  %28 = load i32, ptr %27, align 4
+  %29 = zext i32 %28 to i64
+  %30 = shl nuw nsw i64 %29, 1
+  %31 = add nsw i64 %30, %9
+  %32 = inttoptr i64 %31 to ptr
+  %33 = load i32, ptr %32, align 4
+  %34 = icmp ugt i32 %33, 17
+  br i1 %34, label %35, label %41
+35:
+  %36 = add i64 %0, 104
+  %37 = inttoptr i64 %36 to ptr
+  %38 = load i64, ptr %37, align 8
+  %39 = inttoptr i64 %38 to ptr
+  %40 = tail call i64 %39(i64 %0, i64 %29, i64 %2)
+  br label %61
+41:
+  %42 = lshr i32 %33, 1
+  %43 = zext nneg i32 %42 to i64
+  %44 = add nsw i64 %31, 8
+  %45 = trunc i64 %2 to i32
+  %46 = insertelement <8 x i32> poison, i32 %45, i64 0
+  %47 = shufflevector <8 x i32> %46, <8 x i32> poison, <8 x i32> zeroinitializer
+  %48 = inttoptr i64 %44 to ptr
+  %49 = load <8 x i32>, ptr %48, align 4
+  %50 = icmp eq <8 x i32> %49, %47
+  %51 = bitcast <8 x i1> %50 to i8
+  %52 = zext i8 %51 to i64
+  %53 = or disjoint i64 %52, 256
+  %54 = tail call i64 @llvm.cttz.i64(i64 %53, i1 true)
+  %55 = icmp samesign ult i64 %54, %43
+  br i1 %55, label %66, label %56
+56:
+  %57 = add i64 %0, 40
+  %58 = inttoptr i64 %57 to ptr
+  %59 = load i64, ptr %58, align 8
+  %60 = or i64 %59, 1
+  store i64 %60, ptr %58, align 8
+  br label %76
+61:
+  %62 = phi i64 [ %24, %20 ], [ %40, %35 ]
+  %63 = icmp sgt i64 %62, -1
+  br i1 %63, label %64, label %56
+64:
+  %65 = load i64, ptr %8, align 8
+  br label %66
+66:
+  %67 = phi i64 [ %65, %64 ], [ %9, %41 ]
+  %68 = phi i64 [ %62, %64 ], [ %54, %41 ]
+  %69 = shl i64 %68, 2
+  %70 = add i64 %10, 8
+  %71 = add i64 %70, %67
+  %72 = add i64 %71, %69
+  %73 = inttoptr i64 %72 to ptr
+  %74 = load i32, ptr %73, align 4
+  %75 = zext i32 %74 to i64
+  br label %76
+76:
+  %77 = phi i64 [ 0, %56 ], [ %75, %66 ]
+  ret i64 %77
+}
+define i64 @locate(i64 %0, i64 %1, i64 %2) nounwind {
+  %4 = and i64 %1, 7
+  %5 = icmp eq i64 %4, 4
+  br i1 %5, label %6, label %19
+6:
+  %7 = and i64 %2, 1
+  %8 = icmp eq i64 %7, 0
+  %9 = add i64 %0, 32
+  %10 = inttoptr i64 %9 to ptr
+  br i1 %8, label %11, label %24
+11:
+  %12 = load i64, ptr %10, align 8
+  %13 = shl nsw i64 %1, 1
+  %14 = add nsw i64 %12, %13
+  %15 = inttoptr i64 %14 to ptr
+  %16 = load i32, ptr %15, align 4
+  %17 = and i32 %16, 1
+  %18 = icmp eq i32 %17, 0
+  br i1 %18, label %38, label %19
+19:
+  %20 = add i64 %0, 40
+  %21 = inttoptr i64 %20 to ptr
+  %22 = load i64, ptr %21, align 8
+  %23 = or i64 %22, 1
+  store i64 %23, ptr %21, align 8
+  br label %141
+24:
+  %25 = shl nsw i64 %1, 1
+  %26 = load i64, ptr %10, align 8
+  %27 = add nsw i64 %26, %25
+  %28 = inttoptr i64 %27 to ptr
+  %29 = load i32, ptr %28, align 4
+  %30 = zext i32 %29 to i64
+  %31 = and i64 %30, 1
+  %32 = icmp eq i64 %31, 0
+  br i1 %32, label %38, label %33
+33:
+  %34 = ashr i64 %2, 1
+  %35 = lshr i64 %30, 1
+  %36 = icmp sgt i64 %34, %35
+  %37 = add nsw i64 %34, -1
+  br i1 %36, label %72, label %135
+38:
+  %39 = phi i64 [ %27, %24 ], [ %14, %11 ]
+  %40 = phi i64 [ %26, %24 ], [ %12, %11 ]
+  %41 = phi i64 [ %25, %24 ], [ %13, %11 ]
+  %42 = add i64 %39, 4
+  %43 = inttoptr i64 %42 to ptr
+  %44 = load i32, ptr %43, align 4
+  %45 = zext i32 %44 to i64
+  %46 = shl nuw nsw i64 %45, 1
+  %47 = add nsw i64 %46, %40
+  %48 = inttoptr i64 %47 to ptr
+  %49 = load i32, ptr %48, align 4
+  %50 = icmp ugt i32 %49, 17
+  br i1 %50, label %51, label %57
+51:
+  %52 = add i64 %0, 104
+  %53 = inttoptr i64 %52 to ptr
+  %54 = load i64, ptr %53, align 8
+  %55 = inttoptr i64 %54 to ptr
+  %56 = tail call i64 %55(i64 %0, i64 %45, i64 %2)
+  br label %135
+57:
+  %58 = lshr i32 %49, 1
+  %59 = zext nneg i32 %58 to i64
+  %60 = add nsw i64 %47, 8
+  %61 = trunc i64 %2 to i32
+  %62 = insertelement <8 x i32> poison, i32 %61, i64 0
+  %63 = shufflevector <8 x i32> %62, <8 x i32> poison, <8 x i32> zeroinitializer
+  %64 = inttoptr i64 %60 to ptr
+  %65 = load <8 x i32>, ptr %64, align 4
+  %66 = icmp eq <8 x i32> %65, %63
+  %67 = bitcast <8 x i1> %66 to i8
+  %68 = zext i8 %67 to i64
+  %69 = or disjoint i64 %68, 256
+  %70 = tail call i64 @llvm.cttz.i64(i64 %69, i1 true)
+  %71 = icmp samesign ult i64 %70, %59
+  br i1 %71, label %141, label %72
+72:
+  %73 = phi i64 [ %136, %139 ], [ %41, %57 ], [ %25, %33 ]
+  %74 = phi i64 [ %140, %139 ], [ %40, %57 ], [ %26, %33 ]
+  %75 = phi i64 [ %137, %139 ], [ -1, %57 ], [ -1, %33 ]
+  %76 = add nuw nsw i64 %73, 4
+  %77 = add i64 %76, %74
+  %78 = inttoptr i64 %77 to ptr
+  %79 = load i32, ptr %78, align 4
+  %80 = zext i32 %79 to i64
+  %81 = shl nuw nsw i64 %80, 1
+  %82 = add nuw nsw i64 %81, 4
+  %83 = add i64 %82, %74
+  %84 = inttoptr i64 %83 to ptr
+  %85 = load i32, ptr %84, align 4
+  %86 = icmp eq i32 %85, 6
+  br i1 %86, label %87, label %100
+87:
+  br i1 %8, label %88, label %94
+88:
+  %89 = and i64 %2, 2
+  %90 = icmp eq i64 %89, 0
+  %91 = select i1 %90, i64 4, i64 254
+  %92 = and i64 %91, %2
+  %93 = icmp eq i64 %92, 6
+  br i1 %93, label %100, label %94
+94:
+  %95 = add i64 %0, 40
+  %96 = inttoptr i64 %95 to ptr
+  %97 = load i64, ptr %96, align 8
+  %98 = or i64 %97, 1
+  store i64 %98, ptr %96, align 8
+  %99 = load i64, ptr %10, align 8
+  br label %100
+100:
+  %101 = phi i64 [ %99, %94 ], [ %74, %88 ], [ %74, %72 ]
+  %102 = and i64 %2, 3
+  %103 = icmp eq i64 %102, 0
+  br i1 %103, label %104, label %115
+104:
+  %105 = add nsw i64 %101, %81
+  %106 = inttoptr i64 %105 to ptr
+  %107 = load i32, ptr %106, align 4
+  %108 = icmp ult i32 %107, 2
+  br i1 %108, label %115, label %109
+109:
+  %110 = add i64 %0, 296
+  %111 = inttoptr i64 %110 to ptr
+  %112 = load i64, ptr %111, align 8
+  %113 = inttoptr i64 %112 to ptr
+  %114 = tail call i64 %113(i64 %0, i64 %80, i64 %2)
+  br label %141
+115:
+  %116 = add i64 %82, %101
+  %117 = inttoptr i64 %116 to ptr
+  %118 = load i32, ptr %117, align 4
+  %119 = zext i32 %118 to i64
+  %120 = and i64 %2, 2
+  %121 = icmp eq i64 %120, 0
+  %122 = select i1 %121, i64 4, i64 255
+  %123 = and i64 %122, %2
+  %124 = select i1 %8, i64 %123, i64 1
+  %125 = icmp eq i64 %124, %119
+  %126 = icmp eq i32 %118, 14
+  %127 = or i1 %126, %125
+  %128 = icmp eq i64 %124, 14
+  %129 = or i1 %128, %127
+  br i1 %129, label %141, label %130
+130:
+  %131 = add i64 %0, 40
+  %132 = inttoptr i64 %131 to ptr
+  %133 = load i64, ptr %132, align 8
+  %134 = or i64 %133, 1
+  store i64 %134, ptr %132, align 8
+  br label %141
+135:
+  %136 = phi i64 [ %25, %33 ], [ %41, %51 ]
+  %137 = phi i64 [ %37, %33 ], [ %56, %51 ]
+  %138 = icmp slt i64 %137, 0
+  br i1 %138, label %139, label %141
+139:
+  %140 = load i64, ptr %10, align 8
+  br label %72
+141:
+  %142 = phi i64 [ -1, %19 ], [ %137, %135 ], [ %75, %109 ], [ %75, %115 ], [ %75, %130 ], [ %70, %57 ]
+  ret i64 %142
+}
+define i64 @count_copies(i64 %0, i64 %1, i64 %2) nounwind {
+  %4 = and i64 %1, 7
+  %5 = icmp eq i64 %4, 4
+  br i1 %5, label %11, label %6
+6:
+  %7 = add i64 %0, 40
+  %8 = inttoptr i64 %7 to ptr
+  %9 = load i64, ptr %8, align 8
+  %10 = or i64 %9, 1
+  store i64 %10, ptr %8, align 8
+  br label %117
+11:
+  %12 = add i64 %0, 32
+  %13 = inttoptr i64 %12 to ptr
+  %14 = load i64, ptr %13, align 8
+  %15 = shl nsw i64 %1, 1
+  %16 = add nsw i64 %14, %15
+  %17 = inttoptr i64 %16 to ptr
+  %18 = load i32, ptr %17, align 4
+  %19 = zext i32 %18 to i64
+  %20 = and i64 %2, 1
+  %21 = icmp eq i64 %20, 0
+  %22 = and i64 %19, 1
+  %23 = icmp eq i64 %22, 0
+  %24 = select i1 %21, i1 true, i1 %23
+  br i1 %24, label %30, label %25
+25:
+  %26 = ashr i64 %2, 1
+  %27 = lshr i64 %19, 1
+  %28 = icmp sgt i64 %26, %27
+  %29 = add nsw i64 %26, -1
+  br i1 %28, label %62, label %73
+30:
+  %31 = add i64 %16, 4
+  %32 = inttoptr i64 %31 to ptr
+  %33 = load i32, ptr %32, align 4
+  %34 = zext i32 %33 to i64
+  %35 = shl nuw nsw i64 %34, 1
+  %36 = add nsw i64 %35, %14
+  %37 = inttoptr i64 %36 to ptr
+  %38 = load i32, ptr %37, align 4
+  %39 = icmp ugt i32 %38, 17
+  br i1 %39, label %40, label %47
+40:
+  %41 = add i64 %0, 104
+  %42 = inttoptr i64 %41 to ptr
+  %43 = load i64, ptr %42, align 8
+  %44 = inttoptr i64 %43 to ptr
+  %45 = tail call i64 %44(i64 %0, i64 %34, i64 %2)
+  %46 = load i64, ptr %13, align 8
+  br label %73
+47:
+  %48 = lshr i32 %38, 1
+  %49 = zext nneg i32 %48 to i64
+  %50 = add nsw i64 %36, 8
+  %51 = trunc i64 %2 to i32
+  %52 = insertelement <8 x i32> poison, i32 %51, i64 0
+  %53 = shufflevector <8 x i32> %52, <8 x i32> poison, <8 x i32> zeroinitializer
+  %54 = inttoptr i64 %50 to ptr
+  %55 = load <8 x i32>, ptr %54, align 4
+  %56 = icmp eq <8 x i32> %55, %53
+  %57 = bitcast <8 x i1> %56 to i8
+  %58 = zext i8 %57 to i64
+  %59 = or disjoint i64 %58, 256
+  %60 = tail call i64 @llvm.cttz.i64(i64 %59, i1 true)
+  %61 = icmp samesign ult i64 %60, %49
+  br i1 %61, label %77, label %62
+62:
+  %63 = phi i64 [ %14, %47 ], [ %14, %25 ], [ %74, %73 ]
+  %64 = or disjoint i64 %15, 4
+  %65 = add i64 %64, %63
+  %66 = inttoptr i64 %65 to ptr
+  %67 = load i32, ptr %66, align 4
+  %68 = zext i32 %67 to i64
+  %69 = and i64 %2, 3
+  %70 = icmp eq i64 %69, 0
+  %71 = shl nuw nsw i64 %68, 1
+  %72 = add i64 %71, %63
+  br i1 %70, label %87, label %97
+73:
+  %74 = phi i64 [ %14, %25 ], [ %46, %40 ]
+  %75 = phi i64 [ %29, %25 ], [ %45, %40 ]
+  %76 = icmp sgt i64 %75, -1
+  br i1 %76, label %77, label %62
+77:
+  %78 = phi i64 [ %74, %73 ], [ %14, %47 ]
+  %79 = phi i64 [ %75, %73 ], [ %60, %47 ]
+  %80 = shl i64 %79, 2
+  %81 = add i64 %15, 8
+  %82 = add i64 %81, %78
+  %83 = add i64 %82, %80
+  %84 = inttoptr i64 %83 to ptr
+  %85 = load i32, ptr %84, align 4
+  %86 = zext i32 %85 to i64
+  br label %117
+87:
+  %88 = inttoptr i64 %72 to ptr
+  %89 = load i32, ptr %88, align 4
+  %90 = icmp ult i32 %89, 2
+  br i1 %90, label %97, label %91
+91:
+  %92 = add i64 %0, 296
+  %93 = inttoptr i64 %92 to ptr
+  %94 = load i64, ptr %93, align 8
+  %95 = inttoptr i64 %94 to ptr
+  %96 = tail call i64 %95(i64 %0, i64 %68, i64 %2)
+  br label %117
+97:
+  %98 = add i64 %72, 4
+  %99 = inttoptr i64 %98 to ptr
+  %100 = load i32, ptr %99, align 4
+  %101 = zext i32 %100 to i64
+  %102 = and i64 %2, 2
+  %103 = icmp eq i64 %102, 0
+  %104 = select i1 %103, i64 4, i64 255
+  %105 = and i64 %104, %2
+  %106 = select i1 %21, i64 %105, i64 1
+  %107 = icmp eq i64 %106, %101
+  %108 = icmp eq i32 %100, 14
+  %109 = or i1 %108, %107
+  %110 = icmp eq i64 %106, 14
+  %111 = or i1 %110, %109
+  br i1 %111, label %117, label %112
+112:
+  %113 = add i64 %0, 40
+  %114 = inttoptr i64 %113 to ptr
+  %115 = load i64, ptr %114, align 8
+  %116 = or i64 %115, 1
+  store i64 %116, ptr %114, align 8
+  br label %117
+117:
+  %118 = phi i64 [ 0, %6 ], [ %86, %77 ], [ 1, %112 ], [ 1, %97 ], [ 1, %91 ]
+  ret i64 %118
+}
+define i64 @extreme(i64 %0, i64 %1, i64 %2) nounwind {
+  %4 = and i64 %1, 7
+  %5 = icmp eq i64 %4, 0
+  br i1 %5, label %6, label %16
+6:
+  %7 = add i64 %0, 32
+  %8 = inttoptr i64 %7 to ptr
+  %9 = shl nsw i64 %1, 1
+  %10 = load i64, ptr %8, align 8
+  %11 = add nsw i64 %10, %9
+  %12 = add i64 %11, 4
+  %13 = inttoptr i64 %12 to ptr
+  %14 = load i32, ptr %13, align 4
+  %15 = icmp eq i32 %14, 1
+  br i1 %15, label %38, label %16
+16:
+  %17 = add i64 %0, 40
+  %18 = inttoptr i64 %17 to ptr
+  %19 = load i64, ptr %18, align 8
+  %20 = or i64 %19, 1
+  store i64 %20, ptr %18, align 8
+  br label %45
+21:
+  %22 = add i64 %0, 40
+  %23 = inttoptr i64 %22 to ptr
+  %24 = load i64, ptr %23, align 8
+  %25 = or i64 %24, 1
+  store i64 %25, ptr %23, align 8
+  br label %45
+26:
+  %27 = icmp eq i64 %2, 0
+  br i1 %27, label %45, label %28
+28:
+  %29 = inttoptr i64 %11 to ptr
+  %30 = load i32, ptr %29, align 4
+  %31 = lshr i32 %30, 1
+  %32 = zext nneg i32 %31 to i64
+  %33 = shl nuw nsw i64 %32, 2
+  %34 = add i64 %33, %12
+  %35 = inttoptr i64 %34 to ptr
+  %36 = load i32, ptr %35, align 4
+  %37 = zext i32 %36 to i64
+  br label %45
+38:
+  %39 = add nsw i64 %11, 8
+  %40 = inttoptr i64 %39 to ptr
+  %41 = load i32, ptr %40, align 4
+  %42 = zext i32 %41 to i64
+  %43 = and i64 %42, 1
+  %44 = icmp eq i64 %43, 0
+  br i1 %44, label %21, label %26
+45:
+  %46 = phi i64 [ 0, %21 ], [ 0, %16 ], [ %37, %28 ], [ %42, %26 ]
+  ret i64 %46
+}
+define i64 @contains(i64 %0, i64 %1, i64 %2) nounwind {
+  %4 = and i64 %1, 7
+  %5 = icmp eq i64 %4, 0
+  br i1 %5, label %11, label %6
+6:
+  %7 = add i64 %0, 40
+  %8 = inttoptr i64 %7 to ptr
+  %9 = load i64, ptr %8, align 8
+  %10 = or i64 %9, 1
+  store i64 %10, ptr %8, align 8
+  br label %82
+11:
+  %12 = add i64 %0, 32
+  %13 = inttoptr i64 %12 to ptr
+  %14 = load i64, ptr %13, align 8
+  %15 = shl nsw i64 %1, 1
+  %16 = add nsw i64 %14, %15
+  %17 = inttoptr i64 %16 to ptr
+  %18 = load i32, ptr %17, align 4
+  %19 = icmp ugt i32 %18, 17
+  br i1 %19, label %73, label %20
+20:
+  %21 = lshr i32 %18, 1
+  %22 = zext nneg i32 %21 to i64
+  %23 = add nsw i64 %16, 8
+  %24 = trunc i64 %2 to i32
+  %25 = insertelement <8 x i32> poison, i32 %24, i64 0
+  %26 = shufflevector <8 x i32> %25, <8 x i32> poison, <8 x i32> zeroinitializer
+  %27 = inttoptr i64 %23 to ptr
+  %28 = load <8 x i32>, ptr %27, align 4
+  %29 = icmp eq <8 x i32> %28, %26
+  %30 = bitcast <8 x i1> %29 to i8
+  %31 = zext i8 %30 to i64
+  %32 = or disjoint i64 %31, 256
+  %33 = tail call i64 @llvm.cttz.i64(i64 %32, i1 true)
+  %34 = icmp samesign ult i64 %33, %22
+  br i1 %34, label %82, label %35
+35:
+  %36 = phi i64 [ %81, %80 ], [ %14, %20 ]
+  %37 = and i64 %2, 3
+  %38 = icmp eq i64 %37, 0
+  br i1 %38, label %39, label %50
+39:
+  %40 = add nsw i64 %36, %15
+  %41 = inttoptr i64 %40 to ptr
+  %42 = load i32, ptr %41, align 4
+  %43 = icmp ult i32 %42, 2
+  br i1 %43, label %50, label %44
+44:
+  %45 = add i64 %0, 296
+  %46 = inttoptr i64 %45 to ptr
+  %47 = load i64, ptr %46, align 8
+  %48 = inttoptr i64 %47 to ptr
+  %49 = tail call i64 %48(i64 %0, i64 %1, i64 %2)
+  br label %82
+50:
+  %51 = or disjoint i64 %15, 4
+  %52 = add i64 %51, %36
+  %53 = inttoptr i64 %52 to ptr
+  %54 = load i32, ptr %53, align 4
+  %55 = zext i32 %54 to i64
+  %56 = and i64 %2, 1
+  %57 = icmp eq i64 %56, 0
+  %58 = and i64 %2, 2
+  %59 = icmp eq i64 %58, 0
+  %60 = select i1 %59, i64 4, i64 255
+  %61 = and i64 %60, %2
+  %62 = select i1 %57, i64 %61, i64 1
+  %63 = icmp eq i64 %62, %55
+  %64 = icmp eq i32 %54, 14
+  %65 = or i1 %64, %63
+  %66 = icmp eq i64 %62, 14
+  %67 = or i1 %66, %65
+  br i1 %67, label %82, label %68
+68:
+  %69 = add i64 %0, 40
+  %70 = inttoptr i64 %69 to ptr
+  %71 = load i64, ptr %70, align 8
+  %72 = or i64 %71, 1
+  store i64 %72, ptr %70, align 8
+  br label %82
+73:
+  %74 = add i64 %0, 104
+  %75 = inttoptr i64 %74 to ptr
+  %76 = load i64, ptr %75, align 8
+  %77 = inttoptr i64 %76 to ptr
+  %78 = tail call i64 %77(i64 %0, i64 %1, i64 %2)
+  %79 = icmp sgt i64 %78, -1
+  br i1 %79, label %82, label %80
+80:
+  %81 = load i64, ptr %13, align 8
+  br label %35
+82:
+  %83 = phi i64 [ 1, %73 ], [ 0, %6 ], [ 1, %20 ], [ %49, %44 ], [ 0, %50 ], [ 0, %68 ]
+  ret i64 %83
+}
+define i64 @domain(i64 %0, i64 %1) nounwind {
+  %3 = and i64 %1, 7
+  %4 = icmp eq i64 %3, 4
+  br i1 %4, label %10, label %5
+5:
+  %6 = add i64 %0, 40
+  %7 = inttoptr i64 %6 to ptr
+  %8 = load i64, ptr %7, align 8
+  %9 = or i64 %8, 1
+  store i64 %9, ptr %7, align 8
+  br label %20
+10:
+  %11 = add i64 %0, 32
+  %12 = inttoptr i64 %11 to ptr
+  %13 = load i64, ptr %12, align 8
+  %14 = shl nsw i64 %1, 1
+  %15 = or disjoint i64 %14, 4
+  %16 = add i64 %15, %13
+  %17 = inttoptr i64 %16 to ptr
+  %18 = load i32, ptr %17, align 4
+  %19 = zext i32 %18 to i64
+  br label %20
+20:
+  %21 = phi i64 [ %19, %10 ], [ 0, %5 ]
+  ret i64 %21
+}
+define i64 @count_elements(i64 %0, i64 %1) nounwind {
+  %3 = and i64 %1, 7
+  %4 = icmp eq i64 %3, 0
+  br i1 %4, label %10, label %5
+5:
+  %6 = add i64 %0, 40
+  %7 = inttoptr i64 %6 to ptr
+  %8 = load i64, ptr %7, align 8
+  %9 = or i64 %8, 1
+  store i64 %9, ptr %7, align 8
+  br label %20
+10:
+  %11 = add i64 %0, 32
+  %12 = inttoptr i64 %11 to ptr
+  %13 = load i64, ptr %12, align 8
+  %14 = shl nsw i64 %1, 1
+  %15 = add nsw i64 %13, %14
+  %16 = inttoptr i64 %15 to ptr
+  %17 = load i32, ptr %16, align 4
+  %18 = lshr i32 %17, 1
+  %19 = zext nneg i32 %18 to i64
+  br label %20
+20:
+  %21 = phi i64 [ %19, %10 ], [ 0, %5 ]
+  ret i64 %21
+}
+define i64 @count_values(i64 %0, i64 %1) nounwind {
+  %3 = and i64 %1, 7
+  %4 = icmp eq i64 %3, 4
+  br i1 %4, label %10, label %5
+5:
+  %6 = add i64 %0, 40
+  %7 = inttoptr i64 %6 to ptr
+  %8 = load i64, ptr %7, align 8
+  %9 = or i64 %8, 1
+  store i64 %9, ptr %7, align 8
+  br label %20
+10:
+  %11 = add i64 %0, 32
+  %12 = inttoptr i64 %11 to ptr
+  %13 = load i64, ptr %12, align 8
+  %14 = shl nsw i64 %1, 1
+  %15 = add nsw i64 %13, %14
+  %16 = inttoptr i64 %15 to ptr
+  %17 = load i32, ptr %16, align 4
+  %18 = lshr i32 %17, 1
+  %19 = zext nneg i32 %18 to i64
+  br label %20
+20:
+  %21 = phi i64 [ %19, %10 ], [ 0, %5 ]
+  ret i64 %21
+}
+define i64 @count_entries(i64 %0, i64 %1) nounwind {
+  %3 = and i64 %1, 7
+  %4 = icmp eq i64 %3, 4
+  br i1 %4, label %5, label %15
+5:
+  %6 = add i64 %0, 32
+  %7 = inttoptr i64 %6 to ptr
+  %8 = load i64, ptr %7, align 8
+  %9 = shl nsw i64 %1, 1
+  %10 = add nsw i64 %8, %9
+  %11 = inttoptr i64 %10 to ptr
+  %12 = load i32, ptr %11, align 4
+  %13 = and i32 %12, 1
+  %14 = icmp eq i32 %13, 0
+  br i1 %14, label %15, label %20
+15:
+  %16 = add i64 %0, 40
+  %17 = inttoptr i64 %16 to ptr
+  %18 = load i64, ptr %17, align 8
+  %19 = or i64 %18, 1
+  store i64 %19, ptr %17, align 8
+  br label %23
+20:
+  %21 = lshr i32 %12, 1
+  %22 = zext nneg i32 %21 to i64
+  br label %23
+23:
+  %24 = phi i64 [ %22, %20 ], [ 0, %15 ]
+  ret i64 %24
+}
+define i64 @item(i64 %0, i64 %1, i64 %2) nounwind {
+  %4 = add i64 %0, 32
+  %5 = inttoptr i64 %4 to ptr
+  %6 = load i64, ptr %5, align 8
+  %7 = shl nsw i64 %1, 1
+  %8 = shl i64 %2, 2
+  %9 = add i64 %7, 8
+  %10 = add i64 %9, %8
+  %11 = add i64 %10, %6
+  %12 = inttoptr i64 %11 to ptr
+  %13 = load i32, ptr %12, align 4
+  %14 = zext i32 %13 to i64
+  ret i64 %14
+}
+define noundef i64 @push(i64 %0, i64 %1) nounwind {
+  %3 = add i64 %0, 48
+  %4 = inttoptr i64 %3 to ptr
+  %5 = load i64, ptr %4, align 8
+  %6 = trunc i64 %1 to i32
+  %7 = inttoptr i64 %5 to ptr
+  store i32 %6, ptr %7, align 4
+  %8 = add nsw i64 %5, 4
+  store i64 %8, ptr %4, align 8
+  ret i64 0
+}
+define i64 @get_pushed(i64 %0, i64 %1, i64 %2) nounwind {
+  %4 = shl i64 %2, 2
+  %5 = add i64 %4, %1
+  %6 = inttoptr i64 %5 to ptr
+  %7 = load i32, ptr %6, align 4
+  %8 = zext i32 %7 to i64
+  ret i64 %8
+}
+define noundef i64 @set_pushed(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
+  %5 = icmp sgt i64 %2, -1
+  br i1 %5, label %6, label %11
+6:
+  %7 = trunc i64 %3 to i32
+  %8 = shl i64 %2, 2
+  %9 = add i64 %8, %1
+  %10 = inttoptr i64 %9 to ptr
+  store i32 %7, ptr %10, align 4
+  br label %11
+11:
+  ret i64 0
+}
+define noundef i64 @doubt(i64 %0) nounwind {
+  %2 = add i64 %0, 40
+  %3 = inttoptr i64 %2 to ptr
+  %4 = load i64, ptr %3, align 8
+  %5 = or i64 %4, 1
+  store i64 %5, ptr %3, align 8
+  ret i64 0
+}
+define noundef i64 @stop(i64 %0) nounwind {
+  %2 = add i64 %0, 40
+  %3 = inttoptr i64 %2 to ptr
+  %4 = load i64, ptr %3, align 8
+  %5 = icmp eq i64 %4, 0
+  br i1 %5, label %6, label %7
+6:
+  store i64 4, ptr %3, align 8
+  br label %7
+7:
+  ret i64 0
+}
+define i64 @resume(i64 %0) nounwind {
+  %2 = add i64 %0, 40
+  %3 = inttoptr i64 %2 to ptr
+  %4 = load i64, ptr %3, align 8
+  %5 = and i64 %4, 4
+  %6 = icmp eq i64 %5, 0
+  br i1 %6, label %8, label %7
+7:
+  store i64 0, ptr %3, align 8
+  br label %8
+8:
+  %9 = phi i64 [ 258, %7 ], [ 2, %1 ]
+  ret i64 %9
+}
+define i64 @has_stopped(i64 %0) nounwind {
+  %2 = add i64 %0, 32
+  %3 = inttoptr i64 %2 to ptr
+  %4 = load i64, ptr %3, align 8
+  %5 = add i64 %4, 64
+  %6 = inttoptr i64 %5 to ptr
+  %7 = load i64, ptr %6, align 8
+  %8 = icmp eq i64 %7, 0
+  %9 = add i64 %0, 40
+  %10 = inttoptr i64 %9 to ptr
+  br i1 %8, label %11, label %13
+11:
+  %12 = load i64, ptr %10, align 8
+  br label %14
+13:
+  store i64 2, ptr %10, align 8
+  br label %14
+14:
+  %15 = phi i64 [ %12, %11 ], [ 2, %13 ]
+  ret i64 %15
+}
+define i64 @call(i64 %0, i64 %1) nounwind {
+  %3 = add i64 %0, 88
+  %4 = inttoptr i64 %3 to ptr
+  %5 = load i64, ptr %4, align 8
+  %6 = inttoptr i64 %5 to ptr
+  %7 = tail call i64 %6(i64 %0, i64 %1)
+  ret i64 %7
+}
+define noundef i64 @enter(i64 %0, i64 %1) nounwind {
+  %3 = add i64 %0, 40
+  %4 = inttoptr i64 %3 to ptr
+  %5 = load i64, ptr %4, align 8
+  %6 = icmp eq i64 %5, 0
+  br i1 %6, label %7, label %26
+7:
+  %8 = shl nsw i64 %1, 7
+  %9 = add i64 %0, 2097688
+  %10 = add i64 %9, %8
+  %11 = inttoptr i64 %10 to ptr
+  %12 = load i64, ptr %11, align 8
+  %13 = add nsw i64 %12, 1
+  store i64 %13, ptr %11, align 8
+  %14 = add i64 %0, 32
+  %15 = inttoptr i64 %14 to ptr
+  %16 = load i64, ptr %15, align 8
+  %17 = add i64 %16, 136
+  %18 = inttoptr i64 %17 to ptr
+  %19 = load i64, ptr %18, align 8
+  %20 = shl i64 %1, 3
+  %21 = add i64 %19, %20
+  %22 = inttoptr i64 %21 to ptr
+  %23 = load i64, ptr %22, align 8
+  %24 = inttoptr i64 %23 to ptr
+  %25 = tail call i64 %24(i64 %0)
+  br label %26
+26:
+  ret i64 0
+}
+define i64 @recall0(i64 %0, i64 %1) nounwind {
+  %3 = add nsw i64 %0, 2097664
+  %4 = shl nsw i64 %1, 7
+  %5 = add nsw i64 %3, %4
+  %6 = inttoptr i64 %5 to ptr
+  %7 = load i64, ptr %6, align 8
+  %8 = icmp eq i64 %7, 0
+  br i1 %8, label %9, label %15
+9:
+  %10 = add i64 %0, 96
+  %11 = inttoptr i64 %10 to ptr
+  %12 = load i64, ptr %11, align 8
+  %13 = inttoptr i64 %12 to ptr
+  %14 = tail call i64 %13(i64 %0, i64 %1, i64 0, i64 0, i64 0, i64 0, i64 0)
+  br label %15
+15:
+  %16 = phi i64 [ %14, %9 ], [ %7, %2 ]
+  ret i64 %16
+}
+define i64 @recall1(i64 %0, i64 %1, i64 %2) nounwind {
+  %4 = add nsw i64 %0, 2097664
+  %5 = shl nsw i64 %1, 7
+  %6 = add nsw i64 %4, %5
+  %7 = inttoptr i64 %6 to ptr
+  %8 = load i64, ptr %7, align 8
+  %9 = add nsw i64 %8, %0
+  %10 = add i64 %6, 8
+  %11 = inttoptr i64 %10 to ptr
+  %12 = load i64, ptr %11, align 8
+  %13 = xor i64 %2, -7046029254386353131
+  %14 = zext i64 %13 to i128
+  %15 = mul nuw i128 %14, 15485907386658061715
+  %16 = lshr i128 %15, 64
+  %17 = xor i128 %16, %15
+  %18 = trunc i128 %17 to i64
+  %19 = and i64 %12, %18
+  %20 = add nsw i64 %9, %19
+  %21 = inttoptr i64 %20 to ptr
+  %22 = load i64, ptr %21, align 8
+  %23 = and i64 %22, 4294967295
+  %24 = icmp eq i64 %23, %2
+  br i1 %24, label %25, label %33
+25:
+  %26 = lshr i64 %22, 32
+  %27 = icmp eq i64 %26, 0
+  br i1 %27, label %33, label %28
+28:
+  %29 = add i64 %6, 16
+  %30 = inttoptr i64 %29 to ptr
+  %31 = load i64, ptr %30, align 8
+  %32 = add nsw i64 %31, 1
+  store i64 %32, ptr %30, align 8
+  br label %39
+33:
+  %34 = add i64 %0, 96
+  %35 = inttoptr i64 %34 to ptr
+  %36 = load i64, ptr %35, align 8
+  %37 = inttoptr i64 %36 to ptr
+  %38 = tail call i64 %37(i64 %0, i64 %1, i64 1, i64 %2, i64 0, i64 0, i64 0)
+  br label %39
+39:
+  %40 = phi i64 [ %38, %33 ], [ %26, %28 ]
+  ret i64 %40
+}
+define i64 @recall3(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
+  %6 = add nsw i64 %0, 2097664
+  %7 = shl nsw i64 %1, 7
+  %8 = add nsw i64 %6, %7
+  %9 = shl i64 %3, 32
+  %10 = or i64 %9, %2
+  %11 = inttoptr i64 %8 to ptr
+  %12 = load i64, ptr %11, align 8
+  %13 = add nsw i64 %12, %0
+  %14 = add i64 %8, 8
+  %15 = inttoptr i64 %14 to ptr
+  %16 = load i64, ptr %15, align 8
+  %17 = xor i64 %10, -7046029254386353131
+  %18 = zext i64 %17 to i128
+  %19 = xor i64 %4, -2960836687051489901
+  %20 = zext i64 %19 to i128
+  %21 = mul nuw i128 %18, %20
+  %22 = lshr i128 %21, 64
+  %23 = xor i128 %22, %21
+  %24 = trunc i128 %23 to i64
+  %25 = and i64 %16, %24
+  %26 = add nsw i64 %13, %25
+  %27 = add i64 %26, 8
+  %28 = inttoptr i64 %27 to ptr
+  %29 = load i64, ptr %28, align 8
+  %30 = inttoptr i64 %26 to ptr
+  %31 = load i64, ptr %30, align 8
+  %32 = and i64 %29, 4294967295
+  %33 = icmp eq i64 %31, %10
+  %34 = icmp eq i64 %32, %4
+  %35 = and i1 %33, %34
+  br i1 %35, label %36, label %44
+36:
+  %37 = lshr i64 %29, 32
+  %38 = icmp eq i64 %37, 0
+  br i1 %38, label %44, label %39
+39:
+  %40 = add i64 %8, 16
+  %41 = inttoptr i64 %40 to ptr
+  %42 = load i64, ptr %41, align 8
+  %43 = add nsw i64 %42, 1
+  store i64 %43, ptr %41, align 8
+  br label %50
+44:
+  %45 = add i64 %0, 96
+  %46 = inttoptr i64 %45 to ptr
+  %47 = load i64, ptr %46, align 8
+  %48 = inttoptr i64 %47 to ptr
+  %49 = tail call i64 %48(i64 %0, i64 %1, i64 2, i64 %10, i64 %4, i64 0, i64 0)
+  br label %50
+50:
+  %51 = phi i64 [ %49, %44 ], [ %37, %39 ]
+  ret i64 %51
+}
+define i64 @recall7(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6, i64 %7, i64 %8) nounwind {
+  %10 = add nsw i64 %0, 2097664
+  %11 = shl nsw i64 %1, 7
+  %12 = add nsw i64 %10, %11
+  %13 = shl i64 %3, 32
+  %14 = or i64 %13, %2
+  %15 = shl i64 %5, 32
+  %16 = or i64 %15, %4
+  %17 = shl i64 %7, 32
+  %18 = or i64 %17, %6
+  %19 = inttoptr i64 %12 to ptr
+  %20 = load i64, ptr %19, align 8
+  %21 = add nsw i64 %20, %0
+  %22 = add i64 %12, 8
+  %23 = inttoptr i64 %22 to ptr
+  %24 = load i64, ptr %23, align 8
+  %25 = xor i64 %18, -6884282663029611473
+  %26 = zext i64 %25 to i128
+  %27 = xor i64 %8, -7046029254386353131
+  %28 = zext i64 %27 to i128
+  %29 = mul nuw i128 %26, %28
+  %30 = xor i64 %14, -7046029254386353131
+  %31 = zext i64 %30 to i128
+  %32 = xor i64 %16, -2960836687051489901
+  %33 = zext i64 %32 to i128
+  %34 = mul nuw i128 %33, %31
+  %35 = xor i128 %29, %34
+  %36 = lshr i128 %35, 64
+  %37 = xor i128 %34, %36
+  %38 = xor i128 %37, %29
+  %39 = trunc i128 %38 to i64
+  %40 = and i64 %24, %39
+  %41 = add nsw i64 %21, %40
+  %42 = add i64 %41, 24
+  %43 = inttoptr i64 %42 to ptr
+  %44 = load i64, ptr %43, align 8
+  %45 = inttoptr i64 %41 to ptr
+  %46 = load i64, ptr %45, align 8
+  %47 = add i64 %41, 8
+  %48 = inttoptr i64 %47 to ptr
+  %49 = load i64, ptr %48, align 8
+  %50 = add i64 %41, 16
+  %51 = inttoptr i64 %50 to ptr
+  %52 = load i64, ptr %51, align 8
+  %53 = and i64 %44, 4294967295
+  %54 = icmp eq i64 %46, %14
+  %55 = icmp eq i64 %49, %16
+  %56 = and i1 %54, %55
+  %57 = icmp eq i64 %52, %18
+  %58 = and i1 %56, %57
+  %59 = icmp eq i64 %53, %8
+  %60 = and i1 %59, %58
+  br i1 %60, label %61, label %69
+61:
+  %62 = lshr i64 %44, 32
+  %63 = icmp eq i64 %62, 0
+  br i1 %63, label %69, label %64
+64:
+  %65 = add i64 %12, 16
+  %66 = inttoptr i64 %65 to ptr
+  %67 = load i64, ptr %66, align 8
+  %68 = add nsw i64 %67, 1
+  store i64 %68, ptr %66, align 8
+  br label %75
+69:
+  %70 = add i64 %0, 96
+  %71 = inttoptr i64 %70 to ptr
+  %72 = load i64, ptr %71, align 8
+  %73 = inttoptr i64 %72 to ptr
+  %74 = tail call i64 %73(i64 %0, i64 %1, i64 4, i64 %14, i64 %16, i64 %18, i64 %8)
+  br label %75
+75:
+  %76 = phi i64 [ %74, %69 ], [ %62, %64 ]
+  ret i64 %76
+}
+declare i8 @llvm.cttz.i8(i8, i1 immarg)
+declare i64 @llvm.abs.i64(i64, i1 immarg)

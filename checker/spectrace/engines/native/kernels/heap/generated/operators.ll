@@ -1,0 +1,6918 @@
+; made from 7e51b7dd0bbdfe65163635dfbb9aafb008251abaac136bf5b1009c721e9f2114
+; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
+define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
+  %5 = alloca i64, align 8
+  %6 = add i64 %1, 32
+  %7 = inttoptr i64 %6 to ptr
+  %8 = load i64, ptr %7, align 8
+  %9 = shl nsw i64 %2, 1
+  %10 = add nsw i64 %8, %9
+  %11 = add nsw i64 %10, 8
+  %12 = inttoptr i64 %10 to ptr
+  %13 = load i32, ptr %12, align 4
+  %14 = lshr i32 %13, 1
+  %15 = zext nneg i32 %14 to i64
+  %16 = icmp ult i32 %13, 258
+  br i1 %16, label %17, label %39
+17:
+  %18 = trunc i64 %3 to i32
+  %19 = insertelement <8 x i32> poison, i32 %18, i64 0
+  %20 = shufflevector <8 x i32> %19, <8 x i32> poison, <8 x i32> zeroinitializer
+  br label %21
+21:
+  %22 = phi i64 [ %35, %34 ], [ 0, %17 ]
+  %23 = shl nsw i64 %22, 2
+  %24 = add nsw i64 %23, %11
+  %25 = inttoptr i64 %24 to ptr
+  %26 = load <8 x i32>, ptr %25, align 4
+  %27 = icmp eq <8 x i32> %26, %20
+  %28 = bitcast <8 x i1> %27 to i8
+  %29 = icmp eq i8 %28, 0
+  br i1 %29, label %34, label %30
+30:
+  %31 = tail call i8 @llvm.cttz.i8(i8 %28, i1 true)
+  %32 = zext nneg i8 %31 to i64
+  %33 = or disjoint i64 %22, %32
+  br label %71
+34:
+  %35 = add nuw nsw i64 %22, 8
+  %36 = icmp samesign ult i64 %35, %15
+  br i1 %36, label %21, label %71
+37:
+  %38 = phi i64 [ %74, %71 ], [ -1, %70 ], [ %61, %63 ]
+  store i64 %38, ptr %0, align 8
+  ret void
+39:
+  %40 = add i64 %1, 40
+  %41 = inttoptr i64 %40 to ptr
+  %42 = load i64, ptr %41, align 8
+  %43 = icmp eq i32 %14, 0
+  br i1 %43, label %60, label %44
+44:
+  %45 = phi i64 [ %58, %44 ], [ 0, %39 ]
+  %46 = phi i64 [ %57, %44 ], [ %15, %39 ]
+  %47 = add nsw i64 %46, %45
+  %48 = ashr i64 %47, 1
+  %49 = shl i64 %48, 2
+  %50 = add i64 %49, %11
+  %51 = inttoptr i64 %50 to ptr
+  %52 = load i32, ptr %51, align 4
+  %53 = zext i32 %52 to i64
+  store i64 0, ptr %5, align 8
+  call fastcc void @2(ptr %5, i64 %1, i64 %53, i64 %3)
+  %54 = load i64, ptr %5, align 8
+  %55 = icmp slt i64 %54, 0
+  %56 = add nsw i64 %48, 1
+  %57 = select i1 %55, i64 %46, i64 %48
+  %58 = select i1 %55, i64 %56, i64 %45
+  %59 = icmp slt i64 %58, %57
+  br i1 %59, label %44, label %60
+60:
+  %61 = phi i64 [ 0, %39 ], [ %58, %44 ]
+  store i64 %42, ptr %41, align 8
+  %62 = icmp slt i64 %61, %15
+  br i1 %62, label %63, label %70
+63:
+  %64 = shl i64 %61, 2
+  %65 = add i64 %64, %11
+  %66 = inttoptr i64 %65 to ptr
+  %67 = load i32, ptr %66, align 4
+  %68 = zext i32 %67 to i64
+  %69 = icmp eq i64 %3, %68
+  br i1 %69, label %37, label %70
+70:
+  br label %37
+71:
+  %72 = phi i64 [ %33, %30 ], [ %35, %34 ]
+  %73 = icmp slt i64 %72, %15
+  %74 = select i1 %73, i64 %72, i64 -1
+  br label %37
+}
+declare i64 @llvm.cttz.i64(i64, i1 immarg)
+define internal fastcc void @1(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
+  %6 = alloca i64, align 8
+  %7 = icmp eq i64 %3, 0
+  br i1 %7, label %24, label %8
+8:
+  %9 = phi i64 [ %22, %8 ], [ 0, %5 ]
+  %10 = phi i64 [ %21, %8 ], [ %3, %5 ]
+  %11 = add nsw i64 %10, %9
+  %12 = ashr i64 %11, 1
+  %13 = shl i64 %12, 2
+  %14 = add i64 %13, %2
+  %15 = inttoptr i64 %14 to ptr
+  %16 = load i32, ptr %15, align 4
+  %17 = zext i32 %16 to i64
+  store i64 0, ptr %6, align 8
+  call fastcc void @2(ptr %6, i64 %1, i64 %17, i64 %4)
+  %18 = load i64, ptr %6, align 8
+  %19 = icmp slt i64 %18, 0
+  %20 = add nsw i64 %12, 1
+  %21 = select i1 %19, i64 %10, i64 %12
+  %22 = select i1 %19, i64 %20, i64 %9
+  %23 = icmp slt i64 %22, %21
+  br i1 %23, label %8, label %24
+24:
+  %25 = phi i64 [ 0, %5 ], [ %22, %8 ]
+  store i64 %25, ptr %0, align 8
+  ret void
+}
+define internal fastcc void @2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
+  %5 = icmp eq i64 %2, %3
+  br i1 %5, label %80, label %6
+6:
+  %7 = add i64 %1, 40
+  %8 = inttoptr i64 %7 to ptr
+  %9 = add i64 %1, 32
+  %10 = inttoptr i64 %9 to ptr
+  br label %11
+11:
+  %12 = phi i64 [ %2, %6 ], [ %310, %306 ]
+  %13 = phi i64 [ %3, %6 ], [ %309, %306 ]
+  %14 = and i64 %12, 1
+  %15 = and i64 %14, %13
+  %16 = icmp eq i64 %15, 0
+  br i1 %16, label %23, label %17
+17:
+  %18 = shl i64 %12, 32
+  %19 = ashr i64 %18, 33
+  %20 = shl i64 %13, 32
+  %21 = ashr i64 %20, 33
+  %22 = sub nsw i64 %19, %21
+  br label %80
+23:
+  %24 = icmp eq i64 %14, 0
+  %25 = and i64 %12, 2
+  %26 = icmp eq i64 %25, 0
+  %27 = select i1 %26, i64 4, i64 255
+  %28 = and i64 %27, %12
+  %29 = select i1 %24, i64 %28, i64 1
+  %30 = and i64 %13, 1
+  %31 = icmp eq i64 %30, 0
+  %32 = and i64 %13, 2
+  %33 = icmp eq i64 %32, 0
+  %34 = select i1 %33, i64 4, i64 255
+  %35 = and i64 %34, %13
+  %36 = select i1 %31, i64 %35, i64 1
+  %37 = icmp ne i64 %29, %36
+  %38 = icmp eq i64 %29, 10
+  %39 = or i1 %38, %37
+  br i1 %39, label %40, label %79
+40:
+  %41 = icmp eq i64 %29, %36
+  %42 = icmp eq i64 %29, 14
+  %43 = or i1 %42, %41
+  %44 = icmp eq i64 %36, 14
+  %45 = or i1 %44, %43
+  br i1 %45, label %49, label %46
+46:
+  %47 = load i64, ptr %8, align 8
+  %48 = or i64 %47, 1
+  store i64 %48, ptr %8, align 8
+  br label %49
+49:
+  %50 = trunc nuw i64 %29 to i8
+  switch i8 %50, label %54 [
+    i8 10, label %231
+    i8 1, label %231
+    i8 6, label %51
+    i8 2, label %52
+    i8 4, label %53
+    i8 0, label %55
+  ]
+51:
+  br label %231
+52:
+  br label %231
+53:
+  br label %231
+54:
+  br label %55
+55:
+  %56 = phi i64 [ 0, %54 ], [ 5, %49 ]
+  br label %231
+57:
+  switch i8 %50, label %61 [
+    i8 10, label %243
+    i8 1, label %243
+    i8 6, label %58
+    i8 2, label %59
+    i8 4, label %60
+    i8 0, label %62
+  ]
+58:
+  br label %243
+59:
+  br label %243
+60:
+  br label %243
+61:
+  br label %62
+62:
+  %63 = phi i64 [ 0, %61 ], [ 5, %57 ]
+  br label %243
+64:
+  switch i8 %50, label %79 [
+    i8 10, label %65
+    i8 1, label %65
+  ]
+65:
+  br i1 %24, label %69, label %66
+66:
+  %67 = shl i64 %12, 32
+  %68 = ashr i64 %67, 33
+  br label %254
+69:
+  %70 = load i64, ptr %10, align 8
+  %71 = add i64 %70, 128
+  %72 = inttoptr i64 %71 to ptr
+  %73 = load i64, ptr %72, align 8
+  %74 = ashr i64 %12, 5
+  %75 = and i64 %74, -8
+  %76 = add i64 %73, %75
+  %77 = inttoptr i64 %76 to ptr
+  %78 = load i64, ptr %77, align 8
+  br label %254
+79:
+  br i1 %26, label %84, label %82
+80:
+  %81 = phi i64 [ %274, %272 ], [ %271, %269 ], [ %253, %251 ], [ %22, %17 ], [ %83, %82 ], [ %230, %229 ], [ 0, %4 ], [ 0, %297 ], [ 0, %218 ]
+  store i64 %81, ptr %0, align 8
+  ret void
+82:
+  %83 = sub nsw i64 %12, %13
+  br label %80
+84:
+  %85 = icmp eq i64 %29, 4
+  %86 = load i64, ptr %10, align 8
+  %87 = shl nsw i64 %12, 1
+  br i1 %85, label %90, label %88
+88:
+  %89 = shl nsw i64 %13, 1
+  br label %203
+90:
+  %91 = add i64 %86, 4
+  %92 = add i64 %91, %87
+  %93 = inttoptr i64 %92 to ptr
+  %94 = load i32, ptr %93, align 4
+  %95 = shl nsw i64 %13, 1
+  %96 = add i64 %91, %95
+  %97 = inttoptr i64 %96 to ptr
+  %98 = load i32, ptr %97, align 4
+  %99 = icmp ne i32 %94, %98
+  %100 = and i64 %12, 5
+  %101 = icmp eq i64 %100, 4
+  %102 = and i1 %101, %99
+  br i1 %102, label %103, label %203
+103:
+  %104 = add nsw i64 %86, %95
+  %105 = add i64 %104, 4
+  %106 = inttoptr i64 %105 to ptr
+  %107 = load i32, ptr %106, align 4
+  %108 = zext i32 %107 to i64
+  %109 = shl nuw nsw i64 %108, 1
+  %110 = add nsw i64 %109, %86
+  %111 = inttoptr i64 %110 to ptr
+  %112 = load i32, ptr %111, align 4
+  %113 = icmp ult i32 %112, 2
+  br i1 %113, label %153, label %114
+114:
+  %115 = add nsw i64 %86, %87
+  %116 = inttoptr i64 %115 to ptr
+  %117 = load i32, ptr %116, align 4
+  %118 = and i32 %117, 1
+  %119 = icmp eq i32 %118, 0
+  br i1 %119, label %129, label %120
+120:
+  %121 = xor i32 %117, %112
+  %122 = icmp ult i32 %121, 2
+  br i1 %122, label %123, label %153
+123:
+  %124 = add nsw i64 %110, 8
+  %125 = inttoptr i64 %124 to ptr
+  %126 = load i32, ptr %125, align 4
+  %127 = and i32 %126, 1
+  %128 = icmp eq i32 %127, 0
+  br i1 %128, label %199, label %153
+129:
+  %130 = add i64 %115, 4
+  %131 = inttoptr i64 %130 to ptr
+  %132 = load i32, ptr %131, align 4
+  %133 = zext i32 %132 to i64
+  %134 = shl nuw nsw i64 %133, 1
+  %135 = add i64 %86, 8
+  %136 = add i64 %135, %134
+  %137 = inttoptr i64 %136 to ptr
+  %138 = load i32, ptr %137, align 4
+  %139 = zext i32 %138 to i64
+  %140 = and i64 %139, 1
+  %141 = icmp eq i64 %140, 0
+  br i1 %141, label %142, label %153
+142:
+  %143 = and i64 %139, 2
+  %144 = icmp eq i64 %143, 0
+  %145 = select i1 %144, i64 4, i64 254
+  %146 = and i64 %145, %139
+  %147 = icmp eq i64 %146, 6
+  br i1 %147, label %148, label %153
+148:
+  %149 = add i64 %110, 4
+  %150 = inttoptr i64 %149 to ptr
+  %151 = load i32, ptr %150, align 4
+  %152 = icmp eq i32 %151, 6
+  br i1 %152, label %153, label %199
+153:
+  %154 = or disjoint i64 %87, 4
+  %155 = add i64 %154, %86
+  %156 = inttoptr i64 %155 to ptr
+  %157 = load i32, ptr %156, align 4
+  %158 = zext i32 %157 to i64
+  %159 = shl nuw nsw i64 %158, 1
+  %160 = add nsw i64 %159, %86
+  %161 = inttoptr i64 %160 to ptr
+  %162 = load i32, ptr %161, align 4
+  %163 = icmp ult i32 %162, 2
+  br i1 %163, label %203, label %164
+164:
+  %165 = and i64 %13, 7
+  %166 = icmp eq i64 %165, 4
+  br i1 %166, label %167, label %181
+167:
+  %168 = inttoptr i64 %104 to ptr
+  %169 = load i32, ptr %168, align 4
+  %170 = and i32 %169, 1
+  %171 = icmp eq i32 %170, 0
+  br i1 %171, label %181, label %172
+172:
+  %173 = xor i32 %169, %162
+  %174 = icmp ult i32 %173, 2
+  br i1 %174, label %175, label %203
+175:
+  %176 = add nsw i64 %160, 8
+  %177 = inttoptr i64 %176 to ptr
+  %178 = load i32, ptr %177, align 4
+  %179 = and i32 %178, 1
+  %180 = icmp eq i32 %179, 0
+  br i1 %180, label %199, label %203
+181:
+  %182 = add nsw i64 %110, 8
+  %183 = inttoptr i64 %182 to ptr
+  %184 = load i32, ptr %183, align 4
+  %185 = zext i32 %184 to i64
+  %186 = and i64 %185, 1
+  %187 = icmp eq i64 %186, 0
+  br i1 %187, label %188, label %203
+188:
+  %189 = and i64 %185, 2
+  %190 = icmp eq i64 %189, 0
+  %191 = select i1 %190, i64 4, i64 254
+  %192 = and i64 %191, %185
+  %193 = icmp eq i64 %192, 6
+  br i1 %193, label %194, label %203
+194:
+  %195 = add i64 %160, 4
+  %196 = inttoptr i64 %195 to ptr
+  %197 = load i32, ptr %196, align 4
+  %198 = icmp eq i32 %197, 6
+  br i1 %198, label %203, label %199
+199:
+  %200 = load i64, ptr %8, align 8
+  %201 = or i64 %200, 1
+  store i64 %201, ptr %8, align 8
+  %202 = load i64, ptr %10, align 8
+  br label %203
+203:
+  %204 = phi i64 [ %89, %88 ], [ %95, %181 ], [ %95, %188 ], [ %95, %153 ], [ %95, %172 ], [ %95, %199 ], [ %95, %194 ], [ %95, %90 ], [ %95, %175 ]
+  %205 = phi i64 [ %86, %88 ], [ %86, %181 ], [ %86, %188 ], [ %86, %153 ], [ %86, %172 ], [ %202, %199 ], [ %86, %194 ], [ %86, %90 ], [ %86, %175 ]
+  %206 = phi i1 [ false, %88 ], [ true, %181 ], [ true, %188 ], [ true, %153 ], [ true, %172 ], [ true, %199 ], [ true, %194 ], [ %99, %90 ], [ true, %175 ]
+  %207 = add nsw i64 %205, %87
+  %208 = inttoptr i64 %207 to ptr
+  %209 = load i32, ptr %208, align 4
+  %210 = lshr i32 %209, 1
+  %211 = zext nneg i32 %210 to i64
+  %212 = add nsw i64 %205, %204
+  %213 = inttoptr i64 %212 to ptr
+  %214 = load i32, ptr %213, align 4
+  %215 = lshr i32 %214, 1
+  %216 = icmp eq i32 %210, %215
+  br i1 %216, label %217, label %272
+217:
+  br i1 %206, label %218, label %226
+218:
+  %219 = add i64 %207, 4
+  %220 = inttoptr i64 %219 to ptr
+  %221 = load i32, ptr %220, align 4
+  %222 = add i64 %212, 4
+  %223 = inttoptr i64 %222 to ptr
+  %224 = load i32, ptr %223, align 4
+  %225 = icmp eq i32 %221, %224
+  br i1 %225, label %80, label %306
+226:
+  %227 = add nsw i64 %207, 8
+  %228 = add nsw i64 %212, 8
+  br label %275
+229:
+  %230 = sub nsw i64 %12, %13
+  br label %80
+231:
+  %232 = phi i64 [ %56, %55 ], [ 3, %51 ], [ 1, %52 ], [ 4, %53 ], [ 2, %49 ], [ 2, %49 ]
+  %233 = trunc nuw i64 %36 to i8
+  switch i8 %233, label %237 [
+    i8 10, label %240
+    i8 1, label %240
+    i8 6, label %234
+    i8 2, label %235
+    i8 4, label %236
+    i8 0, label %238
+  ]
+234:
+  br label %240
+235:
+  br label %240
+236:
+  br label %240
+237:
+  br label %238
+238:
+  %239 = phi i64 [ 0, %237 ], [ 5, %231 ]
+  br label %240
+240:
+  %241 = phi i64 [ %239, %238 ], [ 3, %234 ], [ 1, %235 ], [ 4, %236 ], [ 2, %231 ], [ 2, %231 ]
+  %242 = icmp eq i64 %232, %241
+  br i1 %242, label %64, label %57
+243:
+  %244 = phi i64 [ %63, %62 ], [ 3, %58 ], [ 1, %59 ], [ 4, %60 ], [ 2, %57 ], [ 2, %57 ]
+  switch i8 %233, label %248 [
+    i8 10, label %251
+    i8 1, label %251
+    i8 6, label %245
+    i8 2, label %246
+    i8 4, label %247
+    i8 0, label %249
+  ]
+245:
+  br label %251
+246:
+  br label %251
+247:
+  br label %251
+248:
+  br label %249
+249:
+  %250 = phi i64 [ 0, %248 ], [ -5, %243 ]
+  br label %251
+251:
+  %252 = phi i64 [ %250, %249 ], [ -3, %245 ], [ -1, %246 ], [ -4, %247 ], [ -2, %243 ], [ -2, %243 ]
+  %253 = add nsw i64 %252, %244
+  br label %80
+254:
+  %255 = phi i64 [ %68, %66 ], [ %78, %69 ]
+  br i1 %31, label %259, label %256
+256:
+  %257 = shl i64 %13, 32
+  %258 = ashr i64 %257, 33
+  br label %269
+259:
+  %260 = load i64, ptr %10, align 8
+  %261 = add i64 %260, 128
+  %262 = inttoptr i64 %261 to ptr
+  %263 = load i64, ptr %262, align 8
+  %264 = ashr i64 %13, 5
+  %265 = and i64 %264, -8
+  %266 = add i64 %263, %265
+  %267 = inttoptr i64 %266 to ptr
+  %268 = load i64, ptr %267, align 8
+  br label %269
+269:
+  %270 = phi i64 [ %258, %256 ], [ %268, %259 ]
+  %271 = sub nsw i64 %255, %270
+  br label %80
+272:
+  %273 = zext nneg i32 %215 to i64
+  %274 = sub nsw i64 %211, %273
+  br label %80
+275:
+  %276 = phi i64 [ 0, %226 ], [ %292, %291 ]
+  %277 = shl nsw i64 %276, 2
+  %278 = add nsw i64 %277, %227
+  %279 = add nsw i64 %277, %228
+  %280 = inttoptr i64 %278 to ptr
+  %281 = load <8 x i32>, ptr %280, align 4
+  %282 = inttoptr i64 %279 to ptr
+  %283 = load <8 x i32>, ptr %282, align 4
+  %284 = icmp ne <8 x i32> %281, %283
+  %285 = bitcast <8 x i1> %284 to i8
+  %286 = icmp eq i8 %285, 0
+  br i1 %286, label %291, label %287
+287:
+  %288 = tail call i8 @llvm.cttz.i8(i8 %285, i1 true)
+  %289 = zext nneg i8 %288 to i64
+  %290 = or disjoint i64 %276, %289
+  br label %294
+291:
+  %292 = add nuw nsw i64 %276, 8
+  %293 = icmp samesign ult i64 %292, %211
+  br i1 %293, label %275, label %294
+294:
+  %295 = phi i64 [ %290, %287 ], [ %292, %291 ]
+  %296 = icmp slt i64 %295, %211
+  br i1 %296, label %297, label %229
+297:
+  %298 = shl i64 %295, 2
+  %299 = add i64 %298, %227
+  %300 = inttoptr i64 %299 to ptr
+  %301 = load i32, ptr %300, align 4
+  %302 = add i64 %298, %228
+  %303 = inttoptr i64 %302 to ptr
+  %304 = load i32, ptr %303, align 4
+  %305 = icmp eq i32 %301, %304
+  br i1 %305, label %80, label %306
+306:
+  %307 = phi i32 [ %301, %297 ], [ %221, %218 ]
+  %308 = phi i32 [ %304, %297 ], [ %224, %218 ]
+  %309 = zext i32 %308 to i64
+  %310 = zext i32 %307 to i64
+  br label %11
+}
+define i64 @search(i64 %0, i64 %1, i64 %2) nounwind {
+  %4 = alloca i64, align 8
+  store i64 0, ptr %4, align 8
+  call fastcc void @0(ptr %4, i64 %0, i64 %1, i64 %2)
+  %5 = load i64, ptr %4, align 8
+  ret i64 %5
+}
+define noundef i64 @check_pair(i64 %0, i64 %1, i64 %2) nounwind {
+  %4 = alloca i64, align 8
+  call fastcc void @2(ptr %4, i64 %0, i64 %1, i64 %2)
+  ret i64 0
+}
+define noundef i64 @check_absent(i64 %0, i64 %1, i64 %2) nounwind {
+  %4 = alloca i64, align 8
+  %5 = shl i64 %2, 32
+  %6 = or i64 %5, %1
+  %7 = add nsw i64 %0, 35914240
+  %8 = xor i64 %6, -7046029254386353131
+  %9 = zext i64 %8 to i128
+  %10 = mul nuw i128 %9, 15485907386658061781
+  %11 = lshr i128 %10, 64
+  %12 = xor i128 %11, %10
+  %13 = trunc i128 %12 to i64
+  %14 = and i64 %13, 32752
+  %15 = add nsw i64 %7, %14
+  %16 = add i64 %15, 8
+  %17 = inttoptr i64 %16 to ptr
+  %18 = load i64, ptr %17, align 8
+  %19 = inttoptr i64 %15 to ptr
+  %20 = load i64, ptr %19, align 8
+  %21 = and i64 %18, 4294967295
+  %22 = icmp ne i64 %20, %6
+  %23 = icmp ne i64 %21, 70
+  %24 = or i1 %22, %23
+  %25 = icmp ult i64 %18, 4294967296
+  %26 = or i1 %25, %24
+  br i1 %26, label %27, label %88
+27:
+  %28 = add i64 %0, 32
+  %29 = inttoptr i64 %28 to ptr
+  %30 = load i64, ptr %29, align 8
+  %31 = shl nsw i64 %1, 1
+  %32 = add nsw i64 %30, %31
+  %33 = add i64 %32, 4
+  %34 = inttoptr i64 %33 to ptr
+  %35 = load i32, ptr %34, align 4
+  %36 = zext i32 %35 to i64
+  %37 = and i64 %2, 1
+  %38 = icmp eq i64 %37, 0
+  %39 = and i64 %2, 2
+  %40 = icmp eq i64 %39, 0
+  %41 = select i1 %40, i64 4, i64 255
+  %42 = and i64 %41, %2
+  %43 = select i1 %38, i64 %42, i64 1
+  %44 = icmp eq i64 %43, %36
+  %45 = icmp eq i32 %35, 14
+  %46 = or i1 %45, %44
+  %47 = icmp eq i64 %43, 14
+  %48 = or i1 %47, %46
+  br i1 %48, label %54, label %49
+49:
+  %50 = add i64 %0, 40
+  %51 = inttoptr i64 %50 to ptr
+  %52 = load i64, ptr %51, align 8
+  %53 = or i64 %52, 1
+  store i64 %53, ptr %51, align 8
+  br label %82
+54:
+  %55 = and i64 %2, 3
+  %56 = icmp eq i64 %55, 0
+  br i1 %56, label %57, label %82
+57:
+  %58 = add nsw i64 %32, 8
+  %59 = inttoptr i64 %32 to ptr
+  %60 = load i32, ptr %59, align 4
+  %61 = lshr i32 %60, 1
+  %62 = icmp eq i32 %61, 0
+  br i1 %62, label %81, label %63
+63:
+  %64 = zext nneg i32 %61 to i64
+  br label %65
+65:
+  %66 = phi i64 [ %79, %65 ], [ 0, %63 ]
+  %67 = phi i64 [ %78, %65 ], [ %64, %63 ]
+  %68 = add nsw i64 %67, %66
+  %69 = ashr i64 %68, 1
+  %70 = shl i64 %69, 2
+  %71 = add i64 %58, %70
+  %72 = inttoptr i64 %71 to ptr
+  %73 = load i32, ptr %72, align 4
+  %74 = zext i32 %73 to i64
+  store i64 0, ptr %4, align 8
+  call fastcc void @2(ptr %4, i64 %0, i64 %74, i64 %2)
+  %75 = load i64, ptr %4, align 8
+  %76 = icmp slt i64 %75, 0
+  %77 = add nsw i64 %69, 1
+  %78 = select i1 %76, i64 %67, i64 %69
+  %79 = select i1 %76, i64 %77, i64 %66
+  %80 = icmp slt i64 %79, %78
+  br i1 %80, label %65, label %81
+81:
+  br label %82
+82:
+  %83 = add i64 %0, 40
+  %84 = inttoptr i64 %83 to ptr
+  %85 = load i64, ptr %84, align 8
+  %86 = icmp eq i64 %85, 0
+  br i1 %86, label %87, label %88
+87:
+  store i64 %6, ptr %19, align 8
+  store i64 1108101562438, ptr %17, align 8
+  br label %88
+88:
+  ret i64 0
+}
+define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
+  %5 = add i64 %1, 32
+  %6 = inttoptr i64 %5 to ptr
+  %7 = load i64, ptr %6, align 8
+  %8 = add i64 %1, 48
+  %9 = inttoptr i64 %8 to ptr
+  %10 = load i64, ptr %9, align 8
+  %11 = sub nsw i64 %10, %2
+  %12 = ashr i64 %11, 2
+  store i64 %2, ptr %9, align 8
+  %13 = shl i64 %12, 32
+  %14 = or i64 %13, %3
+  %15 = xor i64 %14, -7046029254386353131
+  %16 = icmp sgt i64 %12, 3
+  br i1 %16, label %17, label %40
+17:
+  %18 = add i64 %2, 8
+  %19 = add nsw i64 %12, -8
+  br label %20
+20:
+  %21 = phi i64 [ %37, %20 ], [ %15, %17 ]
+  %22 = phi i64 [ %38, %20 ], [ 0, %17 ]
+  %23 = shl i64 %22, 2
+  %24 = add i64 %23, %2
+  %25 = inttoptr i64 %24 to ptr
+  %26 = load i64, ptr %25, align 4
+  %27 = xor i64 %26, -6884282663029611473
+  %28 = add i64 %18, %23
+  %29 = inttoptr i64 %28 to ptr
+  %30 = load i64, ptr %29, align 4
+  %31 = xor i64 %30, %21
+  %32 = zext i64 %27 to i128
+  %33 = zext i64 %31 to i128
+  %34 = mul nuw i128 %33, %32
+  %35 = lshr i128 %34, 64
+  %36 = xor i128 %35, %34
+  %37 = trunc i128 %36 to i64
+  %38 = add nuw nsw i64 %22, 4
+  %39 = icmp sgt i64 %22, %19
+  br i1 %39, label %40, label %20
+40:
+  %41 = phi i64 [ %15, %4 ], [ %37, %20 ]
+  %42 = phi i64 [ 0, %4 ], [ %38, %20 ]
+  %43 = icmp slt i64 %42, %12
+  br i1 %43, label %44, label %60
+44:
+  %45 = phi i64 [ %57, %44 ], [ %41, %40 ]
+  %46 = phi i64 [ %58, %44 ], [ %42, %40 ]
+  %47 = shl i64 %46, 2
+  %48 = add i64 %47, %2
+  %49 = inttoptr i64 %48 to ptr
+  %50 = load i32, ptr %49, align 4
+  %51 = zext i32 %50 to i64
+  %52 = xor i64 %45, %51
+  %53 = zext i64 %52 to i128
+  %54 = mul nuw i128 %53, 15485907386658061715
+  %55 = lshr i128 %54, 64
+  %56 = xor i128 %55, %54
+  %57 = trunc i128 %56 to i64
+  %58 = add nuw nsw i64 %46, 1
+  %59 = icmp eq i64 %58, %12
+  br i1 %59, label %60, label %44
+60:
+  %61 = phi i64 [ %41, %40 ], [ %57, %44 ]
+  %62 = zext i64 %61 to i128
+  %63 = mul nuw i128 %62, 15485907386658061715
+  %64 = lshr i128 %63, 64
+  %65 = xor i128 %64, %63
+  %66 = trunc i128 %65 to i64
+  %67 = and i64 %66, 4294967295
+  %68 = add i64 %7, 88
+  %69 = inttoptr i64 %68 to ptr
+  %70 = load atomic i64, ptr %69 acquire, align 8
+  %71 = add i64 %7, 80
+  %72 = inttoptr i64 %71 to ptr
+  %73 = load i64, ptr %72, align 8
+  %74 = shl i64 8, %70
+  %75 = add nsw i64 %73, %74
+  %76 = shl nsw i64 -1, %70
+  %77 = xor i64 %76, -1
+  %78 = and i64 %67, %77
+  %79 = shl nuw nsw i64 %78, 3
+  %80 = add i64 %75, %79
+  %81 = inttoptr i64 %80 to ptr
+  %82 = load atomic i64, ptr %81 acquire, align 8
+  %83 = icmp eq i64 %82, 0
+  br i1 %83, label %84, label %399
+84:
+  %85 = add i64 %1, 40
+  %86 = inttoptr i64 %85 to ptr
+  %87 = load i64, ptr %86, align 8
+  %88 = icmp eq i64 %87, 0
+  br i1 %88, label %89, label %397
+89:
+  %90 = load i64, ptr %6, align 8
+  %91 = add i64 %90, 320
+  %92 = inttoptr i64 %91 to ptr
+  %93 = load i64, ptr %92, align 8
+  %94 = icmp eq i64 %93, 0
+  br i1 %94, label %95, label %98
+95:
+  %96 = add i64 %90, 88
+  %97 = inttoptr i64 %96 to ptr
+  br label %187
+98:
+  %99 = add i64 %90, 512
+  %100 = inttoptr i64 %99 to ptr
+  %101 = atomicrmw xchg ptr %100, i64 1 acquire, align 8
+  %102 = icmp eq i64 %101, 0
+  br i1 %102, label %112, label %103
+103:
+  %104 = load atomic i64, ptr %100 acquire, align 8
+  %105 = icmp eq i64 %104, 0
+  br i1 %105, label %109, label %106
+106:
+  %107 = load atomic i64, ptr %100 acquire, align 8
+  %108 = icmp eq i64 %107, 0
+  br i1 %108, label %109, label %106
+109:
+  %110 = atomicrmw xchg ptr %100, i64 1 acquire, align 8
+  %111 = icmp eq i64 %110, 0
+  br i1 %111, label %112, label %103
+112:
+  %113 = add i64 %90, 88
+  %114 = inttoptr i64 %113 to ptr
+  %115 = load atomic i64, ptr %114 acquire, align 8
+  %116 = add i64 %90, 80
+  %117 = inttoptr i64 %116 to ptr
+  %118 = load i64, ptr %117, align 8
+  %119 = shl i64 8, %115
+  %120 = add nsw i64 %118, %119
+  %121 = shl nsw i64 -1, %115
+  %122 = xor i64 %121, -1
+  %123 = and i64 %67, %122
+  %124 = shl nuw nsw i64 %123, 3
+  %125 = add i64 %124, %120
+  %126 = inttoptr i64 %125 to ptr
+  %127 = load atomic i64, ptr %126 acquire, align 8
+  %128 = icmp eq i64 %127, 0
+  br i1 %128, label %187, label %129
+129:
+  %130 = phi i64 [ %182, %176 ], [ %127, %112 ]
+  %131 = phi i64 [ %178, %176 ], [ %123, %112 ]
+  %132 = lshr i64 %130, 32
+  %133 = icmp eq i64 %132, %67
+  br i1 %133, label %134, label %176
+134:
+  %135 = and i64 %130, 4294967295
+  %136 = shl nuw nsw i64 %135, 1
+  %137 = add nsw i64 %136, %90
+  %138 = inttoptr i64 %137 to ptr
+  %139 = load i32, ptr %138, align 4
+  %140 = lshr i32 %139, 1
+  %141 = zext nneg i32 %140 to i64
+  %142 = icmp eq i64 %12, %141
+  br i1 %142, label %143, label %176
+143:
+  %144 = and i64 %130, 7
+  %145 = icmp eq i64 %144, 4
+  br i1 %145, label %146, label %151
+146:
+  %147 = add i64 %137, 4
+  %148 = inttoptr i64 %147 to ptr
+  %149 = load i32, ptr %148, align 4
+  %150 = zext i32 %149 to i64
+  br label %151
+151:
+  %152 = phi i64 [ %150, %146 ], [ 0, %143 ]
+  %153 = icmp eq i64 %152, %3
+  br i1 %153, label %154, label %176
+154:
+  %155 = add nsw i64 %137, 8
+  br label %156
+156:
+  %157 = phi i64 [ 0, %154 ], [ %174, %173 ]
+  %158 = shl nsw i64 %157, 2
+  %159 = add nsw i64 %155, %158
+  %160 = add nsw i64 %158, %2
+  %161 = inttoptr i64 %159 to ptr
+  %162 = load <8 x i32>, ptr %161, align 4
+  %163 = inttoptr i64 %160 to ptr
+  %164 = load <8 x i32>, ptr %163, align 4
+  %165 = icmp ne <8 x i32> %162, %164
+  %166 = bitcast <8 x i1> %165 to i8
+  %167 = icmp eq i8 %166, 0
+  br i1 %167, label %173, label %168
+168:
+  %169 = tail call i8 @llvm.cttz.i8(i8 %166, i1 true)
+  %170 = zext nneg i8 %169 to i64
+  %171 = or disjoint i64 %157, %170
+  %172 = icmp slt i64 %171, %12
+  br i1 %172, label %176, label %184
+173:
+  %174 = add nuw nsw i64 %157, 8
+  %175 = icmp slt i64 %174, %12
+  br i1 %175, label %156, label %184
+176:
+  %177 = add nuw nsw i64 %131, 1
+  %178 = and i64 %177, %122
+  %179 = shl i64 %178, 3
+  %180 = add i64 %179, %120
+  %181 = inttoptr i64 %180 to ptr
+  %182 = load atomic i64, ptr %181 acquire, align 8
+  %183 = icmp eq i64 %182, 0
+  br i1 %183, label %187, label %129
+184:
+  %185 = icmp eq i64 %135, 0
+  br i1 %185, label %187, label %186
+186:
+  store atomic i64 0, ptr %100 release, align 8
+  br label %397
+187:
+  %188 = phi ptr [ %97, %95 ], [ %114, %184 ], [ %114, %112 ], [ %114, %176 ]
+  %189 = add i64 %90, 520
+  %190 = inttoptr i64 %189 to ptr
+  %191 = load i64, ptr %190, align 8
+  %192 = icmp eq i64 %3, 0
+  %193 = select i1 %192, i64 0, i64 8
+  %194 = and i64 %191, 8
+  %195 = xor i64 %194, %193
+  %196 = add nsw i64 %195, %191
+  %197 = and i64 %11, -4
+  %198 = add nsw i64 %197, 7
+  %199 = and i64 %198, -8
+  %200 = add i64 %199, 8
+  %201 = add i64 %200, %196
+  %202 = load i64, ptr %188, align 8
+  %203 = shl i64 8, %202
+  %204 = add nsw i64 %201, %203
+  %205 = add i64 %90, 536
+  %206 = inttoptr i64 %205 to ptr
+  %207 = load i64, ptr %206, align 8
+  %208 = icmp sgt i64 %204, %207
+  br i1 %208, label %209, label %212
+209:
+  %210 = add i64 %90, 512
+  %211 = inttoptr i64 %210 to ptr
+  store atomic i64 0, ptr %211 release, align 8
+  br label %388
+212:
+  %213 = add nsw i64 %196, %90
+  br i1 %192, label %221, label %214
+214:
+  %215 = shl nsw i64 %3, 1
+  %216 = add nsw i64 %90, %215
+  %217 = inttoptr i64 %216 to ptr
+  %218 = load i32, ptr %217, align 4
+  %219 = and i32 %218, 1
+  %220 = zext nneg i32 %219 to i64
+  br label %272
+221:
+  %222 = icmp slt i64 %12, 1
+  br i1 %222, label %223, label %249
+223:
+  %224 = icmp eq i64 %12, 0
+  br i1 %224, label %225, label %229
+225:
+  %226 = inttoptr i64 %213 to ptr
+  store i32 1, ptr %226, align 4
+  %227 = add i64 %213, 4
+  %228 = inttoptr i64 %227 to ptr
+  store i32 14, ptr %228, align 4
+  br label %285
+229:
+  %230 = phi i64 [ 14, %223 ], [ %270, %249 ]
+  %231 = inttoptr i64 %2 to ptr
+  %232 = load i32, ptr %231, align 4
+  %233 = icmp eq i32 %232, 3
+  br i1 %233, label %234, label %244
+234:
+  %235 = add i64 %2, -4
+  %236 = add i64 %235, %197
+  %237 = inttoptr i64 %236 to ptr
+  %238 = load i32, ptr %237, align 4
+  %239 = zext i32 %238 to i64
+  %240 = shl nsw i64 %12, 1
+  %241 = and i64 %240, 4294967294
+  %242 = or disjoint i64 %241, 1
+  %243 = icmp eq i64 %242, %239
+  br label %244
+244:
+  %245 = phi i1 [ %243, %234 ], [ false, %229 ]
+  %246 = icmp eq i64 %230, 1
+  %247 = select i1 %245, i1 %246, i1 false
+  %248 = zext i1 %247 to i64
+  br label %272
+249:
+  %250 = phi i64 [ %270, %249 ], [ 14, %221 ]
+  %251 = phi i64 [ %252, %249 ], [ 0, %221 ]
+  %252 = add nuw nsw i64 %251, 1
+  %253 = shl i64 %251, 2
+  %254 = add i64 %253, %2
+  %255 = inttoptr i64 %254 to ptr
+  %256 = load i32, ptr %255, align 4
+  %257 = zext i32 %256 to i64
+  %258 = and i64 %257, 1
+  %259 = icmp eq i64 %258, 0
+  %260 = and i64 %257, 2
+  %261 = icmp eq i64 %260, 0
+  %262 = select i1 %261, i64 4, i64 255
+  %263 = and i64 %262, %257
+  %264 = select i1 %259, i64 %263, i64 1
+  %265 = icmp eq i64 %264, %250
+  %266 = icmp eq i64 %264, 14
+  %267 = or i1 %265, %266
+  %268 = icmp eq i64 %250, 14
+  %269 = select i1 %268, i64 %264, i64 255
+  %270 = select i1 %267, i64 %250, i64 %269
+  %271 = icmp eq i64 %12, %252
+  br i1 %271, label %229, label %249
+272:
+  %273 = phi i64 [ %220, %214 ], [ %248, %244 ]
+  %274 = phi i64 [ %3, %214 ], [ %230, %244 ]
+  %275 = shl nsw i64 %12, 1
+  %276 = or i64 %273, %275
+  %277 = trunc i64 %276 to i32
+  %278 = inttoptr i64 %213 to ptr
+  store i32 %277, ptr %278, align 4
+  %279 = trunc i64 %274 to i32
+  %280 = add i64 %213, 4
+  %281 = inttoptr i64 %280 to ptr
+  store i32 %279, ptr %281, align 4
+  %282 = icmp slt i64 %12, 1
+  br i1 %282, label %285, label %283
+283:
+  %284 = add nsw i64 %213, 8
+  br label %374
+285:
+  %286 = add nsw i64 %213, 256
+  %287 = inttoptr i64 %286 to ptr
+  tail call void @llvm.prefetch.p0(ptr %287, i32 0, i32 3, i32 1)
+  store atomic i64 %201, ptr %190 release, align 8
+  %288 = ashr i64 %196, 1
+  %289 = load i64, ptr %188, align 8
+  %290 = add i64 %90, 80
+  %291 = inttoptr i64 %290 to ptr
+  %292 = load i64, ptr %291, align 8
+  %293 = shl i64 8, %289
+  %294 = add nsw i64 %292, %293
+  %295 = shl nuw i64 %67, 32
+  %296 = or i64 %288, %295
+  %297 = shl nuw i64 1, %289
+  %298 = add nsw i64 %297, -1
+  %299 = lshr i64 %296, 32
+  %300 = and i64 %298, %299
+  %301 = shl nuw nsw i64 %300, 3
+  %302 = add i64 %301, %294
+  %303 = inttoptr i64 %302 to ptr
+  %304 = load i64, ptr %303, align 8
+  %305 = icmp eq i64 %304, 0
+  br i1 %305, label %347, label %338
+306:
+  %307 = icmp eq i64 %289, 63
+  %308 = select i1 %307, i64 0, i64 %297
+  %309 = icmp sgt i64 %308, 0
+  %310 = add nsw i64 %289, 1
+  br i1 %309, label %311, label %327
+311:
+  %312 = shl i64 8, %310
+  %313 = shl nsw i64 -1, %310
+  %314 = xor i64 %313, -1
+  br label %355
+315:
+  %316 = load i64, ptr %291, align 8
+  %317 = add nsw i64 %316, %312
+  %318 = lshr i64 %361, 32
+  %319 = and i64 %318, %314
+  %320 = shl nuw nsw i64 %319, 3
+  %321 = add i64 %317, %320
+  %322 = inttoptr i64 %321 to ptr
+  %323 = load i64, ptr %322, align 8
+  %324 = icmp eq i64 %323, 0
+  br i1 %324, label %372, label %363
+325:
+  %326 = icmp eq i64 %357, %308
+  br i1 %326, label %327, label %355
+327:
+  store atomic i64 %310, ptr %188 release, align 8
+  %328 = icmp sgt i64 %289, 12
+  br i1 %328, label %329, label %384
+329:
+  %330 = add i64 %90, 96
+  %331 = inttoptr i64 %330 to ptr
+  %332 = load i64, ptr %331, align 8
+  %333 = add i64 %90, 104
+  %334 = inttoptr i64 %333 to ptr
+  %335 = load i64, ptr %334, align 8
+  %336 = inttoptr i64 %332 to ptr
+  %337 = tail call i64 %336(i64 %294, i64 %293, i64 %335)
+  br label %384
+338:
+  %339 = phi i64 [ %341, %338 ], [ %300, %285 ]
+  %340 = add nsw i64 %339, 1
+  %341 = and i64 %340, %298
+  %342 = shl i64 %341, 3
+  %343 = add i64 %342, %294
+  %344 = inttoptr i64 %343 to ptr
+  %345 = load i64, ptr %344, align 8
+  %346 = icmp eq i64 %345, 0
+  br i1 %346, label %347, label %338
+347:
+  %348 = phi ptr [ %303, %285 ], [ %344, %338 ]
+  store atomic i64 %296, ptr %348 release, align 8
+  %349 = add i64 %90, 528
+  %350 = inttoptr i64 %349 to ptr
+  %351 = load i64, ptr %350, align 8
+  %352 = add nsw i64 %351, 1
+  store i64 %352, ptr %350, align 8
+  %353 = shl nsw i64 %352, 1
+  %354 = icmp sgt i64 %353, %297
+  br i1 %354, label %306, label %384
+355:
+  %356 = phi i64 [ 0, %311 ], [ %357, %325 ]
+  %357 = add nuw nsw i64 %356, 1
+  %358 = shl i64 %356, 3
+  %359 = add i64 %358, %294
+  %360 = inttoptr i64 %359 to ptr
+  %361 = load i64, ptr %360, align 8
+  %362 = icmp eq i64 %361, 0
+  br i1 %362, label %325, label %315
+363:
+  %364 = phi i64 [ %366, %363 ], [ %319, %315 ]
+  %365 = add nuw nsw i64 %364, 1
+  %366 = and i64 %365, %314
+  %367 = shl i64 %366, 3
+  %368 = add i64 %367, %317
+  %369 = inttoptr i64 %368 to ptr
+  %370 = load i64, ptr %369, align 8
+  %371 = icmp eq i64 %370, 0
+  br i1 %371, label %372, label %363
+372:
+  %373 = phi ptr [ %322, %315 ], [ %369, %363 ]
+  store atomic i64 %361, ptr %373 release, align 8
+  br label %325
+374:
+  %375 = phi i64 [ 0, %283 ], [ %376, %374 ]
+  %376 = add nuw nsw i64 %375, 1
+  %377 = shl i64 %375, 2
+  %378 = add i64 %377, %2
+  %379 = inttoptr i64 %378 to ptr
+  %380 = load i32, ptr %379, align 4
+  %381 = add i64 %284, %377
+  %382 = inttoptr i64 %381 to ptr
+  store i32 %380, ptr %382, align 4
+  %383 = icmp eq i64 %376, %12
+  br i1 %383, label %285, label %374
+384:
+  %385 = add i64 %90, 512
+  %386 = inttoptr i64 %385 to ptr
+  store atomic i64 0, ptr %386 release, align 8
+  %387 = icmp eq i64 %288, 0
+  br i1 %387, label %388, label %397
+388:
+  %389 = add i64 %90, 544
+  %390 = inttoptr i64 %389 to ptr
+  store i64 1, ptr %390, align 8
+  %391 = add i64 %90, 64
+  %392 = inttoptr i64 %391 to ptr
+  store i64 1, ptr %392, align 8
+  %393 = add i64 %90, 72
+  %394 = inttoptr i64 %393 to ptr
+  %395 = load i64, ptr %394, align 8
+  %396 = inttoptr i64 %395 to ptr
+  store i64 1, ptr %396, align 8
+  store i64 2, ptr %86, align 8
+  br label %397
+397:
+  %398 = phi i64 [ %405, %454 ], [ 0, %84 ], [ 0, %388 ], [ %288, %384 ], [ %135, %186 ]
+  store i64 %398, ptr %0, align 8
+  ret void
+399:
+  %400 = phi i64 [ %452, %446 ], [ %82, %60 ]
+  %401 = phi i64 [ %448, %446 ], [ %78, %60 ]
+  %402 = lshr i64 %400, 32
+  %403 = icmp eq i64 %402, %67
+  br i1 %403, label %404, label %446
+404:
+  %405 = and i64 %400, 4294967295
+  %406 = shl nuw nsw i64 %405, 1
+  %407 = add nsw i64 %406, %7
+  %408 = inttoptr i64 %407 to ptr
+  %409 = load i32, ptr %408, align 4
+  %410 = lshr i32 %409, 1
+  %411 = zext nneg i32 %410 to i64
+  %412 = icmp eq i64 %12, %411
+  br i1 %412, label %413, label %446
+413:
+  %414 = and i64 %400, 7
+  %415 = icmp eq i64 %414, 4
+  br i1 %415, label %416, label %421
+416:
+  %417 = add i64 %407, 4
+  %418 = inttoptr i64 %417 to ptr
+  %419 = load i32, ptr %418, align 4
+  %420 = zext i32 %419 to i64
+  br label %421
+421:
+  %422 = phi i64 [ %420, %416 ], [ 0, %413 ]
+  %423 = icmp eq i64 %422, %3
+  br i1 %423, label %424, label %446
+424:
+  %425 = add nsw i64 %407, 8
+  br label %426
+426:
+  %427 = phi i64 [ 0, %424 ], [ %444, %443 ]
+  %428 = shl nsw i64 %427, 2
+  %429 = add nsw i64 %425, %428
+  %430 = add nsw i64 %428, %2
+  %431 = inttoptr i64 %429 to ptr
+  %432 = load <8 x i32>, ptr %431, align 4
+  %433 = inttoptr i64 %430 to ptr
+  %434 = load <8 x i32>, ptr %433, align 4
+  %435 = icmp ne <8 x i32> %432, %434
+  %436 = bitcast <8 x i1> %435 to i8
+  %437 = icmp eq i8 %436, 0
+  br i1 %437, label %443, label %438
+438:
+  %439 = tail call i8 @llvm.cttz.i8(i8 %436, i1 true)
+  %440 = zext nneg i8 %439 to i64
+  %441 = or disjoint i64 %427, %440
+  %442 = icmp slt i64 %441, %12
+  br i1 %442, label %446, label %454
+443:
+  %444 = add nuw nsw i64 %427, 8
+  %445 = icmp slt i64 %444, %12
+  br i1 %445, label %426, label %454
+446:
+  %447 = add nuw nsw i64 %401, 1
+  %448 = and i64 %447, %77
+  %449 = shl i64 %448, 3
+  %450 = add i64 %75, %449
+  %451 = inttoptr i64 %450 to ptr
+  %452 = load atomic i64, ptr %451 acquire, align 8
+  %453 = icmp eq i64 %452, 0
+  br i1 %453, label %84, label %399
+454:
+  %455 = icmp eq i64 %405, 0
+  br i1 %455, label %84, label %397
+}
+define internal fastcc void @4(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
+  %5 = alloca i64, align 8
+  %6 = alloca i64, align 8
+  %7 = alloca i64, align 8
+  %8 = alloca i64, align 8
+  %9 = alloca i64, align 8
+  %10 = alloca i64, align 8
+  %11 = alloca i64, align 8
+  %12 = add i64 %1, 40
+  %13 = inttoptr i64 %12 to ptr
+  %14 = load i64, ptr %13, align 8
+  %15 = icmp eq i64 %14, 0
+  br i1 %15, label %18, label %16
+16:
+  %17 = phi i64 [ %280, %460 ], [ 0, %4 ], [ 0, %279 ]
+  store i64 %17, ptr %0, align 8
+  ret void
+18:
+  %19 = add i64 %1, 48
+  %20 = inttoptr i64 %19 to ptr
+  %21 = load i64, ptr %20, align 8
+  %22 = add i64 %1, 32
+  %23 = inttoptr i64 %22 to ptr
+  %24 = load i64, ptr %23, align 8
+  %25 = shl nuw nsw i64 %2, 1
+  %26 = add nsw i64 %24, %25
+  %27 = add nsw i64 %26, 8
+  %28 = inttoptr i64 %26 to ptr
+  %29 = load i32, ptr %28, align 4
+  %30 = lshr i32 %29, 1
+  %31 = zext nneg i32 %30 to i64
+  %32 = and i64 %2, 7
+  %33 = icmp eq i64 %32, 0
+  br i1 %33, label %34, label %140
+34:
+  %35 = icmp eq i32 %30, 0
+  br i1 %35, label %117, label %36
+36:
+  %37 = shl nuw nsw i64 %3, 1
+  %38 = add nsw i64 %1, 35947008
+  %39 = xor i64 %3, -2960836687051489901
+  %40 = zext i64 %39 to i128
+  %41 = shl nuw i64 %3, 32
+  br label %283
+42:
+  %43 = and i64 %291, 1
+  %44 = icmp ne i64 %43, 0
+  %45 = and i64 %291, 254
+  %46 = icmp samesign ult i64 %45, 14
+  %47 = select i1 %44, i1 true, i1 %46
+  br i1 %47, label %110, label %48
+48:
+  %49 = load i64, ptr %23, align 8
+  %50 = add nsw i64 %49, %37
+  %51 = add i64 %50, 4
+  %52 = inttoptr i64 %51 to ptr
+  %53 = load i32, ptr %52, align 4
+  %54 = zext i32 %53 to i64
+  %55 = shl nuw nsw i64 %54, 1
+  %56 = add nsw i64 %55, %49
+  %57 = add nsw i64 %56, 8
+  %58 = inttoptr i64 %56 to ptr
+  %59 = load i32, ptr %58, align 4
+  %60 = lshr i32 %59, 1
+  %61 = zext nneg i32 %60 to i64
+  %62 = insertelement <8 x i32> poison, i32 %290, i64 0
+  %63 = shufflevector <8 x i32> %62, <8 x i32> poison, <8 x i32> zeroinitializer
+  br label %88
+64:
+  %65 = add nsw i64 %50, 8
+  %66 = shl i64 %105, 2
+  %67 = add i64 %65, %66
+  %68 = inttoptr i64 %67 to ptr
+  %69 = load i32, ptr %68, align 4
+  %70 = zext i32 %69 to i64
+  br label %294
+71:
+  %72 = xor i64 %291, -7046029254386353131
+  %73 = zext i64 %72 to i128
+  %74 = mul nuw i128 %73, %40
+  %75 = lshr i128 %74, 64
+  %76 = xor i128 %75, %74
+  %77 = trunc i128 %76 to i64
+  %78 = and i64 %77, 1048560
+  %79 = add nsw i64 %38, %78
+  %80 = inttoptr i64 %79 to ptr
+  %81 = load i64, ptr %80, align 8
+  %82 = or disjoint i64 %41, %291
+  %83 = icmp eq i64 %81, %82
+  br i1 %83, label %84, label %107
+84:
+  %85 = add i64 %79, 8
+  %86 = inttoptr i64 %85 to ptr
+  %87 = load i64, ptr %86, align 8
+  br label %294
+88:
+  %89 = phi i64 [ 0, %48 ], [ %102, %101 ]
+  %90 = shl nsw i64 %89, 2
+  %91 = add nsw i64 %57, %90
+  %92 = inttoptr i64 %91 to ptr
+  %93 = load <8 x i32>, ptr %92, align 4
+  %94 = icmp eq <8 x i32> %93, %63
+  %95 = bitcast <8 x i1> %94 to i8
+  %96 = icmp eq i8 %95, 0
+  br i1 %96, label %101, label %97
+97:
+  %98 = tail call i8 @llvm.cttz.i8(i8 %95, i1 true)
+  %99 = zext nneg i8 %98 to i64
+  %100 = or disjoint i64 %89, %99
+  br label %104
+101:
+  %102 = add nuw nsw i64 %89, 8
+  %103 = icmp samesign ult i64 %102, %61
+  br i1 %103, label %88, label %104
+104:
+  %105 = phi i64 [ %100, %97 ], [ %102, %101 ]
+  %106 = icmp slt i64 %105, %61
+  br i1 %106, label %64, label %294
+107:
+  store i64 0, ptr %5, align 8
+  call fastcc void @4(ptr %5, i64 %1, i64 %291, i64 %3)
+  %108 = load i64, ptr %5, align 8
+  %109 = load i64, ptr %20, align 8
+  br label %110
+110:
+  %111 = phi i64 [ %284, %294 ], [ %109, %107 ], [ %284, %42 ]
+  %112 = phi i64 [ %295, %294 ], [ %108, %107 ], [ %291, %42 ]
+  %113 = trunc i64 %112 to i32
+  %114 = inttoptr i64 %111 to ptr
+  store i32 %113, ptr %114, align 4
+  %115 = add nsw i64 %111, 4
+  store i64 %115, ptr %20, align 8
+  %116 = icmp eq i64 %286, %31
+  br i1 %116, label %117, label %283
+117:
+  br label %118
+118:
+  %119 = phi i64 [ %136, %135 ], [ 0, %117 ]
+  %120 = shl nsw i64 %119, 2
+  %121 = add nsw i64 %120, %21
+  %122 = add nsw i64 %120, %27
+  %123 = inttoptr i64 %121 to ptr
+  %124 = load <8 x i32>, ptr %123, align 4
+  %125 = inttoptr i64 %122 to ptr
+  %126 = load <8 x i32>, ptr %125, align 4
+  %127 = icmp ne <8 x i32> %124, %126
+  %128 = bitcast <8 x i1> %127 to i8
+  %129 = icmp eq i8 %128, 0
+  br i1 %129, label %135, label %130
+130:
+  %131 = tail call i8 @llvm.cttz.i8(i8 %128, i1 true)
+  %132 = zext nneg i8 %131 to i64
+  %133 = or disjoint i64 %119, %132
+  %134 = icmp samesign ult i64 %133, %31
+  br i1 %134, label %138, label %279
+135:
+  %136 = add nuw nsw i64 %119, 8
+  %137 = icmp samesign ult i64 %136, %31
+  br i1 %137, label %118, label %279
+138:
+  store i64 0, ptr %6, align 8
+  call fastcc void @5(ptr %6, i64 %1, i64 %21, i64 1)
+  %139 = load i64, ptr %6, align 8
+  br label %279
+140:
+  %141 = add i64 %26, 4
+  %142 = inttoptr i64 %141 to ptr
+  %143 = load i32, ptr %142, align 4
+  %144 = zext i32 %143 to i64
+  %145 = and i64 %144, 3
+  %146 = icmp eq i64 %145, 0
+  br i1 %146, label %326, label %297
+147:
+  store i64 0, ptr %7, align 8
+  call fastcc void @4(ptr %7, i64 %1, i64 %144, i64 %3)
+  %148 = load i64, ptr %7, align 8
+  br label %149
+149:
+  %150 = phi i64 [ %367, %366 ], [ %148, %147 ], [ %144, %297 ]
+  %151 = shl nuw nsw i64 %31, 2
+  %152 = add nsw i64 %151, %21
+  store i64 %152, ptr %20, align 8
+  %153 = icmp eq i32 %30, 0
+  br i1 %153, label %252, label %154
+154:
+  %155 = shl nuw nsw i64 %144, 1
+  %156 = add nuw nsw i64 %155, 8
+  %157 = shl nuw nsw i64 %3, 1
+  %158 = add nsw i64 %1, 35947008
+  %159 = xor i64 %3, -2960836687051489901
+  %160 = zext i64 %159 to i128
+  %161 = shl nuw i64 %3, 32
+  %162 = shl nsw i64 %150, 1
+  %163 = add i64 %162, 8
+  br label %369
+164:
+  store i64 0, ptr %8, align 8
+  call fastcc void @4(ptr %8, i64 %1, i64 %378, i64 %3)
+  %165 = load i64, ptr %8, align 8
+  %166 = load i64, ptr %23, align 8
+  br label %448
+167:
+  store i64 0, ptr %9, align 8
+  call fastcc void @0(ptr %9, i64 %1, i64 %150, i64 %450)
+  %168 = load i64, ptr %9, align 8
+  %169 = tail call i64 @llvm.smax.i64(i64 %168, i64 0)
+  br label %170
+170:
+  %171 = phi i64 [ %169, %167 ], [ %370, %448 ]
+  %172 = add i64 %373, %27
+  %173 = inttoptr i64 %172 to ptr
+  %174 = load i32, ptr %173, align 4
+  %175 = zext i32 %174 to i64
+  %176 = and i64 %175, 3
+  %177 = icmp eq i64 %176, 0
+  br i1 %177, label %207, label %178
+178:
+  %179 = and i64 %175, 1
+  %180 = icmp ne i64 %179, 0
+  %181 = and i64 %175, 254
+  %182 = icmp samesign ult i64 %181, 14
+  %183 = select i1 %180, i1 true, i1 %182
+  br i1 %183, label %245, label %184
+184:
+  %185 = load i64, ptr %23, align 8
+  %186 = add nsw i64 %185, %157
+  %187 = add i64 %186, 4
+  %188 = inttoptr i64 %187 to ptr
+  %189 = load i32, ptr %188, align 4
+  %190 = zext i32 %189 to i64
+  %191 = shl nuw nsw i64 %190, 1
+  %192 = add nsw i64 %191, %185
+  %193 = add nsw i64 %192, 8
+  %194 = inttoptr i64 %192 to ptr
+  %195 = load i32, ptr %194, align 4
+  %196 = lshr i32 %195, 1
+  %197 = zext nneg i32 %196 to i64
+  %198 = insertelement <8 x i32> poison, i32 %174, i64 0
+  %199 = shufflevector <8 x i32> %198, <8 x i32> poison, <8 x i32> zeroinitializer
+  br label %224
+200:
+  %201 = add nsw i64 %186, 8
+  %202 = shl i64 %241, 2
+  %203 = add i64 %201, %202
+  %204 = inttoptr i64 %203 to ptr
+  %205 = load i32, ptr %204, align 4
+  %206 = zext i32 %205 to i64
+  br label %457
+207:
+  %208 = xor i64 %175, -7046029254386353131
+  %209 = zext i64 %208 to i128
+  %210 = mul nuw i128 %209, %160
+  %211 = lshr i128 %210, 64
+  %212 = xor i128 %211, %210
+  %213 = trunc i128 %212 to i64
+  %214 = and i64 %213, 1048560
+  %215 = add nsw i64 %158, %214
+  %216 = inttoptr i64 %215 to ptr
+  %217 = load i64, ptr %216, align 8
+  %218 = or disjoint i64 %161, %175
+  %219 = icmp eq i64 %217, %218
+  br i1 %219, label %220, label %243
+220:
+  %221 = add i64 %215, 8
+  %222 = inttoptr i64 %221 to ptr
+  %223 = load i64, ptr %222, align 8
+  br label %457
+224:
+  %225 = phi i64 [ 0, %184 ], [ %238, %237 ]
+  %226 = shl nsw i64 %225, 2
+  %227 = add nsw i64 %193, %226
+  %228 = inttoptr i64 %227 to ptr
+  %229 = load <8 x i32>, ptr %228, align 4
+  %230 = icmp eq <8 x i32> %229, %199
+  %231 = bitcast <8 x i1> %230 to i8
+  %232 = icmp eq i8 %231, 0
+  br i1 %232, label %237, label %233
+233:
+  %234 = tail call i8 @llvm.cttz.i8(i8 %231, i1 true)
+  %235 = zext nneg i8 %234 to i64
+  %236 = or disjoint i64 %225, %235
+  br label %240
+237:
+  %238 = add nuw nsw i64 %225, 8
+  %239 = icmp samesign ult i64 %238, %197
+  br i1 %239, label %224, label %240
+240:
+  %241 = phi i64 [ %236, %233 ], [ %238, %237 ]
+  %242 = icmp slt i64 %241, %197
+  br i1 %242, label %200, label %457
+243:
+  store i64 0, ptr %10, align 8
+  call fastcc void @4(ptr %10, i64 %1, i64 %175, i64 %3)
+  %244 = load i64, ptr %10, align 8
+  br label %245
+245:
+  %246 = phi i64 [ %458, %457 ], [ %244, %243 ], [ %175, %178 ]
+  %247 = trunc i64 %246 to i32
+  %248 = shl i64 %171, 2
+  %249 = add i64 %248, %21
+  %250 = inttoptr i64 %249 to ptr
+  store i32 %247, ptr %250, align 4
+  %251 = icmp eq i64 %371, %31
+  br i1 %251, label %252, label %369
+252:
+  %253 = icmp eq i64 %150, %144
+  br i1 %253, label %254, label %274
+254:
+  %255 = phi i64 [ %272, %271 ], [ 0, %252 ]
+  %256 = shl nsw i64 %255, 2
+  %257 = add nsw i64 %256, %21
+  %258 = add nsw i64 %256, %27
+  %259 = inttoptr i64 %257 to ptr
+  %260 = load <8 x i32>, ptr %259, align 4
+  %261 = inttoptr i64 %258 to ptr
+  %262 = load <8 x i32>, ptr %261, align 4
+  %263 = icmp ne <8 x i32> %260, %262
+  %264 = bitcast <8 x i1> %263 to i8
+  %265 = icmp eq i8 %264, 0
+  br i1 %265, label %271, label %266
+266:
+  %267 = tail call i8 @llvm.cttz.i8(i8 %264, i1 true)
+  %268 = zext nneg i8 %267 to i64
+  %269 = or disjoint i64 %255, %268
+  %270 = icmp samesign ult i64 %269, %31
+  br i1 %270, label %274, label %279
+271:
+  %272 = add nuw nsw i64 %255, 8
+  %273 = icmp samesign ult i64 %272, %31
+  br i1 %273, label %254, label %279
+274:
+  %275 = load i64, ptr %13, align 8
+  %276 = icmp eq i64 %275, 0
+  br i1 %276, label %277, label %279
+277:
+  store i64 0, ptr %11, align 8
+  call fastcc void @3(ptr %11, i64 %1, i64 %21, i64 %150)
+  %278 = load i64, ptr %11, align 8
+  br label %279
+279:
+  %280 = phi i64 [ %2, %130 ], [ %139, %138 ], [ %278, %277 ], [ %2, %274 ], [ %2, %266 ], [ %2, %135 ], [ %2, %271 ]
+  store i64 %21, ptr %20, align 8
+  %281 = load i64, ptr %13, align 8
+  %282 = icmp eq i64 %281, 0
+  br i1 %282, label %460, label %16
+283:
+  %284 = phi i64 [ %21, %36 ], [ %115, %110 ]
+  %285 = phi i64 [ 0, %36 ], [ %286, %110 ]
+  %286 = add nuw nsw i64 %285, 1
+  %287 = shl i64 %285, 2
+  %288 = add i64 %287, %27
+  %289 = inttoptr i64 %288 to ptr
+  %290 = load i32, ptr %289, align 4
+  %291 = zext i32 %290 to i64
+  %292 = and i64 %291, 3
+  %293 = icmp eq i64 %292, 0
+  br i1 %293, label %71, label %42
+294:
+  %295 = phi i64 [ %291, %104 ], [ %87, %84 ], [ %70, %64 ]
+  %296 = icmp eq i64 %295, 0
+  br i1 %296, label %107, label %110
+297:
+  %298 = and i64 %144, 1
+  %299 = icmp ne i64 %298, 0
+  %300 = and i64 %144, 254
+  %301 = icmp samesign ult i64 %300, 14
+  %302 = select i1 %299, i1 true, i1 %301
+  br i1 %302, label %149, label %303
+303:
+  %304 = shl nuw nsw i64 %3, 1
+  %305 = add nsw i64 %24, %304
+  %306 = add i64 %305, 4
+  %307 = inttoptr i64 %306 to ptr
+  %308 = load i32, ptr %307, align 4
+  %309 = zext i32 %308 to i64
+  %310 = shl nuw nsw i64 %309, 1
+  %311 = add nsw i64 %310, %24
+  %312 = add nsw i64 %311, 8
+  %313 = inttoptr i64 %311 to ptr
+  %314 = load i32, ptr %313, align 4
+  %315 = lshr i32 %314, 1
+  %316 = zext nneg i32 %315 to i64
+  %317 = insertelement <8 x i32> poison, i32 %143, i64 0
+  %318 = shufflevector <8 x i32> %317, <8 x i32> poison, <8 x i32> zeroinitializer
+  br label %347
+319:
+  %320 = add nsw i64 %305, 8
+  %321 = shl i64 %364, 2
+  %322 = add i64 %320, %321
+  %323 = inttoptr i64 %322 to ptr
+  %324 = load i32, ptr %323, align 4
+  %325 = zext i32 %324 to i64
+  br label %366
+326:
+  %327 = add nsw i64 %1, 35947008
+  %328 = xor i64 %144, -7046029254386353131
+  %329 = xor i64 %3, -2960836687051489901
+  %330 = zext i64 %328 to i128
+  %331 = zext i64 %329 to i128
+  %332 = mul nuw i128 %330, %331
+  %333 = lshr i128 %332, 64
+  %334 = xor i128 %333, %332
+  %335 = trunc i128 %334 to i64
+  %336 = and i64 %335, 1048560
+  %337 = add nsw i64 %327, %336
+  %338 = inttoptr i64 %337 to ptr
+  %339 = load i64, ptr %338, align 8
+  %340 = shl nuw i64 %3, 32
+  %341 = or disjoint i64 %340, %144
+  %342 = icmp eq i64 %339, %341
+  br i1 %342, label %343, label %147
+343:
+  %344 = add i64 %337, 8
+  %345 = inttoptr i64 %344 to ptr
+  %346 = load i64, ptr %345, align 8
+  br label %366
+347:
+  %348 = phi i64 [ 0, %303 ], [ %361, %360 ]
+  %349 = shl nsw i64 %348, 2
+  %350 = add nsw i64 %312, %349
+  %351 = inttoptr i64 %350 to ptr
+  %352 = load <8 x i32>, ptr %351, align 4
+  %353 = icmp eq <8 x i32> %352, %318
+  %354 = bitcast <8 x i1> %353 to i8
+  %355 = icmp eq i8 %354, 0
+  br i1 %355, label %360, label %356
+356:
+  %357 = tail call i8 @llvm.cttz.i8(i8 %354, i1 true)
+  %358 = zext nneg i8 %357 to i64
+  %359 = or disjoint i64 %348, %358
+  br label %363
+360:
+  %361 = add nuw nsw i64 %348, 8
+  %362 = icmp samesign ult i64 %361, %316
+  br i1 %362, label %347, label %363
+363:
+  %364 = phi i64 [ %359, %356 ], [ %361, %360 ]
+  %365 = icmp slt i64 %364, %316
+  br i1 %365, label %319, label %366
+366:
+  %367 = phi i64 [ %144, %363 ], [ %346, %343 ], [ %325, %319 ]
+  %368 = icmp eq i64 %367, 0
+  br i1 %368, label %147, label %149
+369:
+  %370 = phi i64 [ 0, %154 ], [ %371, %245 ]
+  %371 = add nuw nsw i64 %370, 1
+  %372 = load i64, ptr %23, align 8
+  %373 = shl i64 %370, 2
+  %374 = add nuw nsw i64 %373, %156
+  %375 = add i64 %374, %372
+  %376 = inttoptr i64 %375 to ptr
+  %377 = load i32, ptr %376, align 4
+  %378 = zext i32 %377 to i64
+  %379 = and i64 %378, 3
+  %380 = icmp eq i64 %379, 0
+  br i1 %380, label %409, label %381
+381:
+  %382 = and i64 %378, 1
+  %383 = icmp ne i64 %382, 0
+  %384 = and i64 %378, 254
+  %385 = icmp samesign ult i64 %384, 14
+  %386 = select i1 %383, i1 true, i1 %385
+  br i1 %386, label %448, label %387
+387:
+  %388 = add nsw i64 %372, %157
+  %389 = add i64 %388, 4
+  %390 = inttoptr i64 %389 to ptr
+  %391 = load i32, ptr %390, align 4
+  %392 = zext i32 %391 to i64
+  %393 = shl nuw nsw i64 %392, 1
+  %394 = add nsw i64 %393, %372
+  %395 = add nsw i64 %394, 8
+  %396 = inttoptr i64 %394 to ptr
+  %397 = load i32, ptr %396, align 4
+  %398 = lshr i32 %397, 1
+  %399 = zext nneg i32 %398 to i64
+  %400 = insertelement <8 x i32> poison, i32 %377, i64 0
+  %401 = shufflevector <8 x i32> %400, <8 x i32> poison, <8 x i32> zeroinitializer
+  br label %426
+402:
+  %403 = add nsw i64 %388, 8
+  %404 = shl i64 %443, 2
+  %405 = add i64 %403, %404
+  %406 = inttoptr i64 %405 to ptr
+  %407 = load i32, ptr %406, align 4
+  %408 = zext i32 %407 to i64
+  br label %445
+409:
+  %410 = xor i64 %378, -7046029254386353131
+  %411 = zext i64 %410 to i128
+  %412 = mul nuw i128 %411, %160
+  %413 = lshr i128 %412, 64
+  %414 = xor i128 %413, %412
+  %415 = trunc i128 %414 to i64
+  %416 = and i64 %415, 1048560
+  %417 = add nsw i64 %158, %416
+  %418 = inttoptr i64 %417 to ptr
+  %419 = load i64, ptr %418, align 8
+  %420 = or disjoint i64 %161, %378
+  %421 = icmp eq i64 %419, %420
+  br i1 %421, label %422, label %164
+422:
+  %423 = add i64 %417, 8
+  %424 = inttoptr i64 %423 to ptr
+  %425 = load i64, ptr %424, align 8
+  br label %445
+426:
+  %427 = phi i64 [ 0, %387 ], [ %440, %439 ]
+  %428 = shl nsw i64 %427, 2
+  %429 = add nsw i64 %395, %428
+  %430 = inttoptr i64 %429 to ptr
+  %431 = load <8 x i32>, ptr %430, align 4
+  %432 = icmp eq <8 x i32> %431, %401
+  %433 = bitcast <8 x i1> %432 to i8
+  %434 = icmp eq i8 %433, 0
+  br i1 %434, label %439, label %435
+435:
+  %436 = tail call i8 @llvm.cttz.i8(i8 %433, i1 true)
+  %437 = zext nneg i8 %436 to i64
+  %438 = or disjoint i64 %427, %437
+  br label %442
+439:
+  %440 = add nuw nsw i64 %427, 8
+  %441 = icmp samesign ult i64 %440, %399
+  br i1 %441, label %426, label %442
+442:
+  %443 = phi i64 [ %438, %435 ], [ %440, %439 ]
+  %444 = icmp slt i64 %443, %399
+  br i1 %444, label %402, label %445
+445:
+  %446 = phi i64 [ %378, %442 ], [ %425, %422 ], [ %408, %402 ]
+  %447 = icmp eq i64 %446, 0
+  br i1 %447, label %164, label %448
+448:
+  %449 = phi i64 [ %372, %445 ], [ %166, %164 ], [ %372, %381 ]
+  %450 = phi i64 [ %446, %445 ], [ %165, %164 ], [ %378, %381 ]
+  %451 = add i64 %163, %373
+  %452 = add i64 %451, %449
+  %453 = inttoptr i64 %452 to ptr
+  %454 = load i32, ptr %453, align 4
+  %455 = zext i32 %454 to i64
+  %456 = icmp eq i64 %450, %455
+  br i1 %456, label %170, label %167
+457:
+  %458 = phi i64 [ %175, %240 ], [ %223, %220 ], [ %206, %200 ]
+  %459 = icmp eq i64 %458, 0
+  br i1 %459, label %243, label %245
+460:
+  %461 = add nsw i64 %1, 35947008
+  %462 = xor i64 %2, -7046029254386353131
+  %463 = zext i64 %462 to i128
+  %464 = xor i64 %3, -2960836687051489901
+  %465 = zext i64 %464 to i128
+  %466 = mul nuw i128 %465, %463
+  %467 = lshr i128 %466, 64
+  %468 = xor i128 %467, %466
+  %469 = trunc i128 %468 to i64
+  %470 = and i64 %469, 1048560
+  %471 = add nsw i64 %461, %470
+  %472 = shl nuw i64 %3, 32
+  %473 = or disjoint i64 %472, %2
+  %474 = inttoptr i64 %471 to ptr
+  store i64 %473, ptr %474, align 8
+  %475 = add i64 %471, 8
+  %476 = inttoptr i64 %475 to ptr
+  store i64 %280, ptr %476, align 8
+  br label %16
+}
+define internal fastcc void @5(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
+  %5 = alloca i64, align 8
+  %6 = alloca i64, align 8
+  %7 = alloca i64, align 8
+  %8 = alloca i64, align 8
+  %9 = add i64 %1, 48
+  %10 = inttoptr i64 %9 to ptr
+  %11 = load i64, ptr %10, align 8
+  %12 = sub nsw i64 %11, %2
+  %13 = ashr i64 %12, 2
+  %14 = add i64 %1, 40
+  %15 = inttoptr i64 %14 to ptr
+  %16 = load i64, ptr %15, align 8
+  %17 = icmp slt i64 %13, 1
+  br i1 %17, label %136, label %18
+18:
+  %19 = add i64 %2, -4
+  %20 = add i64 %2, -8
+  br label %67
+21:
+  %22 = add i64 %19, %70
+  %23 = inttoptr i64 %22 to ptr
+  %24 = load i32, ptr %23, align 4
+  %25 = zext i32 %24 to i64
+  store i64 0, ptr %7, align 8
+  call fastcc void @2(ptr %7, i64 %1, i64 %25, i64 %74)
+  %26 = load i64, ptr %7, align 8
+  %27 = icmp sgt i64 %26, 0
+  br i1 %27, label %28, label %46
+28:
+  %29 = phi i64 [ %30, %39 ], [ %68, %21 ]
+  %30 = add nsw i64 %29, -1
+  %31 = shl i64 %30, 2
+  %32 = add i64 %31, %2
+  %33 = inttoptr i64 %32 to ptr
+  %34 = load i32, ptr %33, align 4
+  %35 = shl i64 %29, 2
+  %36 = add i64 %35, %2
+  %37 = inttoptr i64 %36 to ptr
+  store i32 %34, ptr %37, align 4
+  %38 = icmp sgt i64 %30, %76
+  br i1 %38, label %39, label %46
+39:
+  %40 = add i64 %20, %35
+  %41 = inttoptr i64 %40 to ptr
+  %42 = load i32, ptr %41, align 4
+  %43 = zext i32 %42 to i64
+  store i64 0, ptr %8, align 8
+  call fastcc void @2(ptr %8, i64 %1, i64 %43, i64 %74)
+  %44 = load i64, ptr %8, align 8
+  %45 = icmp sgt i64 %44, 0
+  br i1 %45, label %28, label %46
+46:
+  %47 = phi ptr [ %72, %67 ], [ %72, %21 ], [ %33, %28 ], [ %33, %39 ]
+  store i32 %73, ptr %47, align 4
+  %48 = icmp eq i64 %69, %13
+  br i1 %48, label %49, label %67
+49:
+  %50 = icmp sgt i64 %13, 12
+  br i1 %50, label %51, label %136
+51:
+  %52 = and i64 %12, -4
+  %53 = add nsw i64 %52, %2
+  br label %54
+54:
+  %55 = phi i64 [ %58, %65 ], [ 12, %51 ]
+  %56 = phi i64 [ %57, %65 ], [ %2, %51 ]
+  %57 = phi i64 [ %56, %65 ], [ %53, %51 ]
+  %58 = shl nsw i64 %55, 1
+  %59 = srem i64 %13, %58
+  %60 = icmp sgt i64 %59, 0
+  %61 = sdiv i64 %13, %58
+  %62 = zext i1 %60 to i64
+  %63 = add nsw i64 %61, %62
+  %64 = icmp sgt i64 %63, 0
+  br i1 %64, label %78, label %65
+65:
+  %66 = icmp slt i64 %58, %13
+  br i1 %66, label %54, label %136
+67:
+  %68 = phi i64 [ 0, %18 ], [ %69, %46 ]
+  %69 = add nuw nsw i64 %68, 1
+  %70 = shl i64 %68, 2
+  %71 = add i64 %70, %2
+  %72 = inttoptr i64 %71 to ptr
+  %73 = load i32, ptr %72, align 4
+  %74 = zext i32 %73 to i64
+  %75 = urem i64 %68, 12
+  %76 = sub nuw nsw i64 %68, %75
+  %77 = icmp eq i64 %75, 0
+  br i1 %77, label %46, label %21
+78:
+  %79 = phi i64 [ %82, %134 ], [ 0, %54 ]
+  %80 = phi i64 [ %81, %134 ], [ %63, %54 ]
+  %81 = add nsw i64 %80, -1
+  %82 = add i64 %79, %58
+  %83 = add nsw i64 %79, %55
+  %84 = tail call i64 @llvm.smin.i64(i64 %13, i64 %83)
+  %85 = tail call i64 @llvm.smin.i64(i64 %13, i64 %82)
+  %86 = shl nsw i64 %84, 2
+  %87 = add nsw i64 %86, %56
+  %88 = shl nsw i64 %85, 2
+  %89 = add nsw i64 %88, %56
+  %90 = shl nsw i64 %79, 2
+  %91 = icmp slt i64 %90, %86
+  %92 = icmp slt i64 %86, %88
+  %93 = select i1 %91, i1 true, i1 %92
+  br i1 %93, label %94, label %134
+94:
+  %95 = add nsw i64 %90, %57
+  %96 = add nsw i64 %90, %56
+  br label %97
+97:
+  %98 = phi i64 [ %129, %127 ], [ %96, %94 ]
+  %99 = phi i64 [ %128, %127 ], [ %87, %94 ]
+  %100 = phi i64 [ %130, %127 ], [ %95, %94 ]
+  %101 = icmp eq i64 %99, %89
+  br i1 %101, label %102, label %104
+102:
+  %103 = inttoptr i64 %98 to ptr
+  br label %117
+104:
+  %105 = icmp slt i64 %98, %87
+  br i1 %105, label %108, label %106
+106:
+  %107 = inttoptr i64 %99 to ptr
+  br label %122
+108:
+  %109 = inttoptr i64 %98 to ptr
+  %110 = load i32, ptr %109, align 4
+  %111 = zext i32 %110 to i64
+  %112 = inttoptr i64 %99 to ptr
+  %113 = load i32, ptr %112, align 4
+  %114 = zext i32 %113 to i64
+  store i64 0, ptr %6, align 8
+  call fastcc void @2(ptr %6, i64 %1, i64 %111, i64 %114)
+  %115 = load i64, ptr %6, align 8
+  %116 = icmp slt i64 %115, 1
+  br i1 %116, label %117, label %122
+117:
+  %118 = phi ptr [ %103, %102 ], [ %109, %108 ]
+  %119 = load i32, ptr %118, align 4
+  %120 = inttoptr i64 %100 to ptr
+  store i32 %119, ptr %120, align 4
+  %121 = add nsw i64 %98, 4
+  br label %127
+122:
+  %123 = phi ptr [ %107, %106 ], [ %112, %108 ]
+  %124 = load i32, ptr %123, align 4
+  %125 = inttoptr i64 %100 to ptr
+  store i32 %124, ptr %125, align 4
+  %126 = add nsw i64 %99, 4
+  br label %127
+127:
+  %128 = phi i64 [ %99, %117 ], [ %126, %122 ]
+  %129 = phi i64 [ %121, %117 ], [ %98, %122 ]
+  %130 = add nsw i64 %100, 4
+  %131 = icmp slt i64 %129, %87
+  %132 = icmp slt i64 %128, %89
+  %133 = select i1 %131, i1 true, i1 %132
+  br i1 %133, label %97, label %134
+134:
+  %135 = icmp sgt i64 %80, 1
+  br i1 %135, label %78, label %65
+136:
+  %137 = phi i64 [ %2, %49 ], [ %2, %4 ], [ %57, %65 ]
+  %138 = icmp eq i64 %3, 0
+  br i1 %138, label %140, label %139
+139:
+  store i64 %16, ptr %15, align 8
+  br label %140
+140:
+  br i1 %17, label %168, label %141
+141:
+  %142 = add i64 %2, -4
+  br label %159
+143:
+  %144 = shl i64 %160, 2
+  %145 = add i64 %142, %144
+  %146 = inttoptr i64 %145 to ptr
+  %147 = load i32, ptr %146, align 4
+  %148 = icmp eq i32 %147, %166
+  br i1 %148, label %154, label %149
+149:
+  %150 = phi i64 [ %144, %143 ], [ 0, %159 ]
+  %151 = add i64 %150, %2
+  %152 = inttoptr i64 %151 to ptr
+  store i32 %166, ptr %152, align 4
+  %153 = add nsw i64 %160, 1
+  br label %154
+154:
+  %155 = phi i64 [ %153, %149 ], [ %160, %143 ]
+  %156 = icmp eq i64 %162, %13
+  br i1 %156, label %157, label %159
+157:
+  %158 = shl nsw i64 %155, 2
+  br label %168
+159:
+  %160 = phi i64 [ 0, %141 ], [ %155, %154 ]
+  %161 = phi i64 [ 0, %141 ], [ %162, %154 ]
+  %162 = add nuw nsw i64 %161, 1
+  %163 = shl i64 %161, 2
+  %164 = add i64 %163, %137
+  %165 = inttoptr i64 %164 to ptr
+  %166 = load i32, ptr %165, align 4
+  %167 = icmp eq i64 %160, 0
+  br i1 %167, label %149, label %143
+168:
+  %169 = phi i64 [ 0, %140 ], [ %158, %157 ]
+  %170 = add nsw i64 %169, %2
+  store i64 %170, ptr %10, align 8
+  store i64 0, ptr %5, align 8
+  call fastcc void @3(ptr %5, i64 %1, i64 %2, i64 0)
+  %171 = load i64, ptr %5, align 8
+  store i64 %171, ptr %0, align 8
+  ret void
+}
+define internal fastcc void @6(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
+  %6 = alloca i64, align 8
+  %7 = icmp slt i64 %4, 1
+  br i1 %7, label %26, label %8
+8:
+  %9 = add i64 %2, -4
+  br label %32
+10:
+  %11 = shl i64 %33, 2
+  %12 = add i64 %9, %11
+  %13 = inttoptr i64 %12 to ptr
+  %14 = load i32, ptr %13, align 4
+  %15 = icmp eq i32 %14, %39
+  br i1 %15, label %21, label %16
+16:
+  %17 = phi i64 [ %11, %10 ], [ 0, %32 ]
+  %18 = add i64 %17, %2
+  %19 = inttoptr i64 %18 to ptr
+  store i32 %39, ptr %19, align 4
+  %20 = add nsw i64 %33, 1
+  br label %21
+21:
+  %22 = phi i64 [ %20, %16 ], [ %33, %10 ]
+  %23 = icmp eq i64 %35, %4
+  br i1 %23, label %24, label %32
+24:
+  %25 = shl nsw i64 %22, 2
+  br label %26
+26:
+  %27 = phi i64 [ 0, %5 ], [ %25, %24 ]
+  %28 = add nsw i64 %27, %2
+  %29 = add i64 %1, 48
+  %30 = inttoptr i64 %29 to ptr
+  store i64 %28, ptr %30, align 8
+  store i64 0, ptr %6, align 8
+  call fastcc void @3(ptr %6, i64 %1, i64 %2, i64 0)
+  %31 = load i64, ptr %6, align 8
+  store i64 %31, ptr %0, align 8
+  ret void
+32:
+  %33 = phi i64 [ 0, %8 ], [ %22, %21 ]
+  %34 = phi i64 [ 0, %8 ], [ %35, %21 ]
+  %35 = add nuw nsw i64 %34, 1
+  %36 = shl i64 %34, 2
+  %37 = add i64 %36, %3
+  %38 = inttoptr i64 %37 to ptr
+  %39 = load i32, ptr %38, align 4
+  %40 = icmp eq i64 %33, 0
+  br i1 %40, label %16, label %10
+}
+define internal fastcc void @7(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nounwind {
+  %8 = alloca i64, align 8
+  %9 = icmp slt i64 %2, %3
+  %10 = icmp slt i64 %4, %5
+  %11 = select i1 %9, i1 true, i1 %10
+  br i1 %11, label %12, label %49
+12:
+  %13 = phi i64 [ %44, %42 ], [ %2, %7 ]
+  %14 = phi i64 [ %43, %42 ], [ %4, %7 ]
+  %15 = phi i64 [ %45, %42 ], [ %6, %7 ]
+  %16 = icmp eq i64 %14, %5
+  br i1 %16, label %17, label %19
+17:
+  %18 = inttoptr i64 %13 to ptr
+  br label %32
+19:
+  %20 = icmp slt i64 %13, %3
+  br i1 %20, label %23, label %21
+21:
+  %22 = inttoptr i64 %14 to ptr
+  br label %37
+23:
+  %24 = inttoptr i64 %13 to ptr
+  %25 = load i32, ptr %24, align 4
+  %26 = zext i32 %25 to i64
+  %27 = inttoptr i64 %14 to ptr
+  %28 = load i32, ptr %27, align 4
+  %29 = zext i32 %28 to i64
+  store i64 0, ptr %8, align 8
+  call fastcc void @2(ptr %8, i64 %1, i64 %26, i64 %29)
+  %30 = load i64, ptr %8, align 8
+  %31 = icmp slt i64 %30, 1
+  br i1 %31, label %32, label %37
+32:
+  %33 = phi ptr [ %18, %17 ], [ %24, %23 ]
+  %34 = load i32, ptr %33, align 4
+  %35 = inttoptr i64 %15 to ptr
+  store i32 %34, ptr %35, align 4
+  %36 = add nsw i64 %13, 4
+  br label %42
+37:
+  %38 = phi ptr [ %22, %21 ], [ %27, %23 ]
+  %39 = load i32, ptr %38, align 4
+  %40 = inttoptr i64 %15 to ptr
+  store i32 %39, ptr %40, align 4
+  %41 = add nsw i64 %14, 4
+  br label %42
+42:
+  %43 = phi i64 [ %14, %32 ], [ %41, %37 ]
+  %44 = phi i64 [ %36, %32 ], [ %13, %37 ]
+  %45 = add nsw i64 %15, 4
+  %46 = icmp slt i64 %44, %3
+  %47 = icmp slt i64 %43, %5
+  %48 = select i1 %46, i1 true, i1 %47
+  br i1 %48, label %12, label %49
+49:
+  %50 = phi i64 [ %6, %7 ], [ %45, %42 ]
+  store i64 %50, ptr %0, align 8
+  ret void
+}
+declare void @llvm.prefetch.p0(ptr readonly, i32 immarg, i32 immarg, i32 immarg)
+define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
+  %5 = alloca i64, align 8
+  %6 = alloca i64, align 8
+  %7 = alloca i64, align 8
+  %8 = alloca i64, align 8
+  %9 = alloca i64, align 8
+  %10 = alloca i64, align 8
+  %11 = alloca i64, align 8
+  %12 = alloca i64, align 8
+  %13 = alloca i64, align 8
+  %14 = alloca i64, align 8
+  %15 = alloca i64, align 8
+  %16 = alloca i64, align 8
+  %17 = alloca i64, align 8
+  %18 = alloca i64, align 8
+  %19 = alloca i64, align 8
+  %20 = alloca i64, align 8
+  %21 = alloca i64, align 8
+  %22 = alloca i64, align 8
+  %23 = add i64 %0, 32
+  %24 = inttoptr i64 %23 to ptr
+  %25 = load i64, ptr %24, align 8
+  %26 = add i64 %25, 272
+  %27 = inttoptr i64 %26 to ptr
+  %28 = load i64, ptr %27, align 8
+  %29 = add i64 %0, 48
+  %30 = inttoptr i64 %29 to ptr
+  %31 = load i64, ptr %30, align 8
+  %32 = add i64 %25, 296
+  %33 = inttoptr i64 %32 to ptr
+  %34 = load i64, ptr %33, align 8
+  %35 = icmp slt i64 %34, 1
+  br i1 %35, label %586, label %36
+36:
+  %37 = add i64 %25, 288
+  %38 = inttoptr i64 %37 to ptr
+  %39 = icmp eq i64 %3, 0
+  %40 = add nsw i64 %0, 36995584
+  %41 = add nsw i64 %0, 35947008
+  %42 = add i64 %0, 40
+  %43 = inttoptr i64 %42 to ptr
+  br label %1120
+44:
+  %45 = shl i64 %1128, 2
+  %46 = and i64 %45, 17179869180
+  %47 = add i64 %46, %1
+  %48 = inttoptr i64 %47 to ptr
+  %49 = load i32, ptr %48, align 4
+  %50 = zext i32 %49 to i64
+  %51 = and i64 %50, 3
+  %52 = icmp eq i64 %51, 0
+  %53 = select i1 %39, i1 %52, i1 false
+  br i1 %53, label %54, label %65
+54:
+  %55 = shl nuw nsw i64 %50, 1
+  %56 = add nsw i64 %55, %1131
+  %57 = inttoptr i64 %56 to ptr
+  %58 = load i32, ptr %57, align 4
+  %59 = icmp ult i32 %58, 10
+  br i1 %59, label %65, label %60
+60:
+  %61 = load i64, ptr %30, align 8
+  %62 = trunc i64 %1128 to i32
+  %63 = inttoptr i64 %61 to ptr
+  store i32 %62, ptr %63, align 4
+  %64 = add nsw i64 %61, 4
+  store i64 %64, ptr %30, align 8
+  br label %1117
+65:
+  %66 = shl nsw i64 %1121, 1
+  %67 = add nsw i64 %1131, %66
+  %68 = inttoptr i64 %67 to ptr
+  %69 = load i32, ptr %68, align 4
+  %70 = and i32 %69, -2
+  %71 = icmp eq i32 %70, 2
+  br i1 %71, label %72, label %81
+72:
+  %73 = add nsw i64 %67, 8
+  %74 = inttoptr i64 %73 to ptr
+  %75 = load i32, ptr %74, align 4
+  %76 = zext i32 %75 to i64
+  store i64 0, ptr %22, align 8
+  %77 = add i64 %1131, 280
+  %78 = inttoptr i64 %77 to ptr
+  %79 = load i64, ptr %78, align 8
+  %80 = icmp eq i64 %79, %76
+  br i1 %80, label %577, label %503
+81:
+  %82 = or i64 %1121, 1
+  %83 = xor i64 %50, -7046029254386353131
+  %84 = xor i64 %82, -2960836687051489901
+  %85 = zext i64 %83 to i128
+  %86 = zext i64 %84 to i128
+  %87 = mul nuw i128 %85, %86
+  %88 = lshr i128 %87, 64
+  %89 = xor i128 %88, %87
+  %90 = trunc i128 %89 to i64
+  %91 = and i64 %90, 262128
+  %92 = add nsw i64 %91, %40
+  %93 = inttoptr i64 %92 to ptr
+  %94 = load i64, ptr %93, align 8
+  %95 = shl i64 %82, 32
+  %96 = or disjoint i64 %95, %50
+  %97 = icmp eq i64 %94, %96
+  br i1 %97, label %98, label %102
+98:
+  %99 = add i64 %92, 8
+  %100 = inttoptr i64 %99 to ptr
+  %101 = load i64, ptr %100, align 8
+  br label %1139
+102:
+  br i1 %52, label %103, label %362
+103:
+  %104 = shl nuw nsw i64 %50, 1
+  %105 = add nsw i64 %104, %1131
+  %106 = inttoptr i64 %105 to ptr
+  %107 = load i32, ptr %106, align 4
+  %108 = icmp ult i32 %107, 10
+  br i1 %108, label %362, label %109
+109:
+  %110 = and i64 %50, 4
+  %111 = icmp eq i64 %110, 0
+  br i1 %111, label %124, label %112
+112:
+  %113 = and i32 %107, 1
+  %114 = icmp eq i32 %113, 0
+  br i1 %114, label %115, label %362
+115:
+  %116 = add i64 %105, 4
+  %117 = inttoptr i64 %116 to ptr
+  %118 = load i32, ptr %117, align 4
+  %119 = zext i32 %118 to i64
+  %120 = shl nuw nsw i64 %119, 1
+  %121 = add nsw i64 %120, %1131
+  %122 = inttoptr i64 %121 to ptr
+  %123 = load i32, ptr %122, align 4
+  br label %124
+124:
+  %125 = phi i32 [ %107, %109 ], [ %123, %115 ]
+  %126 = phi i64 [ %104, %109 ], [ %120, %115 ]
+  %127 = load i64, ptr %30, align 8
+  %128 = lshr i32 %125, 1
+  %129 = icmp eq i32 %128, 0
+  br i1 %129, label %339, label %130
+130:
+  %131 = zext nneg i32 %128 to i64
+  %132 = add nuw nsw i64 %126, 8
+  %133 = xor i64 %1121, -2960836687051489901
+  %134 = zext i64 %133 to i128
+  %135 = shl i64 %1121, 32
+  %136 = add i64 %66, 8
+  br label %137
+137:
+  %138 = phi i64 [ 0, %130 ], [ %337, %336 ]
+  %139 = phi i64 [ 0, %130 ], [ %140, %336 ]
+  %140 = add nuw nsw i64 %139, 1
+  %141 = load i64, ptr %24, align 8
+  %142 = shl i64 %139, 2
+  %143 = add nuw nsw i64 %132, %142
+  %144 = add i64 %143, %141
+  %145 = inttoptr i64 %144 to ptr
+  %146 = load i32, ptr %145, align 4
+  %147 = zext i32 %146 to i64
+  %148 = xor i64 %147, -7046029254386353131
+  %149 = zext i64 %148 to i128
+  %150 = mul nuw i128 %149, %134
+  %151 = lshr i128 %150, 64
+  %152 = xor i128 %151, %150
+  %153 = trunc i128 %152 to i64
+  %154 = and i64 %153, 262128
+  %155 = add nsw i64 %154, %40
+  %156 = add i64 %155, 8
+  %157 = inttoptr i64 %156 to ptr
+  %158 = load i64, ptr %157, align 8
+  %159 = inttoptr i64 %155 to ptr
+  %160 = load i64, ptr %159, align 8
+  %161 = or disjoint i64 %135, %147
+  %162 = icmp eq i64 %160, %161
+  br i1 %162, label %305, label %163
+163:
+  store i64 0, ptr %20, align 8
+  %164 = load i64, ptr %30, align 8
+  %165 = add nsw i64 %141, %66
+  %166 = inttoptr i64 %165 to ptr
+  %167 = load i32, ptr %166, align 4
+  %168 = lshr i32 %167, 1
+  %169 = icmp eq i32 %168, 0
+  br i1 %169, label %207, label %170
+170:
+  %171 = zext nneg i32 %168 to i64
+  %172 = and i64 %147, 3
+  %173 = icmp eq i64 %172, 0
+  %174 = and i64 %147, 1
+  %175 = icmp ne i64 %174, 0
+  %176 = and i64 %147, 254
+  %177 = icmp samesign ult i64 %176, 14
+  %178 = select i1 %175, i1 true, i1 %177
+  %179 = insertelement <8 x i32> poison, i32 %146, i64 0
+  %180 = shufflevector <8 x i32> %179, <8 x i32> poison, <8 x i32> zeroinitializer
+  br label %217
+181:
+  store i64 0, ptr %18, align 8
+  br i1 %39, label %182, label %184
+182:
+  %183 = icmp slt i64 %298, %218
+  br i1 %183, label %188, label %189
+184:
+  %185 = load i64, ptr %43, align 8
+  call fastcc void @2(ptr %18, i64 %0, i64 %298, i64 %218)
+  %186 = load i64, ptr %18, align 8
+  store i64 %185, ptr %43, align 8
+  %187 = icmp sgt i64 %186, -1
+  br i1 %187, label %189, label %188
+188:
+  store i64 %164, ptr %30, align 8
+  br label %189
+189:
+  %190 = phi i64 [ %298, %188 ], [ %218, %184 ], [ %218, %182 ]
+  %191 = icmp eq i64 %298, %190
+  br i1 %191, label %192, label %196
+192:
+  %193 = load i64, ptr %30, align 8
+  %194 = inttoptr i64 %193 to ptr
+  store i32 %226, ptr %194, align 4
+  %195 = add nsw i64 %193, 4
+  store i64 %195, ptr %30, align 8
+  br label %196
+196:
+  %197 = icmp eq i64 %220, %171
+  br i1 %197, label %198, label %217
+198:
+  %199 = load i64, ptr %30, align 8
+  %200 = load i64, ptr %24, align 8
+  %201 = add nsw i64 %200, %66
+  %202 = inttoptr i64 %201 to ptr
+  %203 = load i32, ptr %202, align 4
+  %204 = lshr i32 %203, 1
+  %205 = zext nneg i32 %204 to i64
+  %206 = shl nuw nsw i64 %205, 2
+  br label %207
+207:
+  %208 = phi i64 [ %206, %198 ], [ 0, %163 ]
+  %209 = phi i64 [ %199, %198 ], [ %164, %163 ]
+  %210 = phi i64 [ %190, %198 ], [ 0, %163 ]
+  %211 = sub nsw i64 %209, %164
+  %212 = icmp eq i64 %211, %208
+  br i1 %212, label %213, label %214
+213:
+  store i64 %164, ptr %30, align 8
+  br label %300
+214:
+  store i64 0, ptr %20, align 8
+  call fastcc void @3(ptr %20, i64 %0, i64 %164, i64 0)
+  %215 = load i64, ptr %20, align 8
+  %216 = shl i64 %215, 32
+  br label %300
+217:
+  %218 = phi i64 [ 0, %170 ], [ %190, %196 ]
+  %219 = phi i64 [ 0, %170 ], [ %220, %196 ]
+  %220 = add nuw nsw i64 %219, 1
+  %221 = load i64, ptr %24, align 8
+  %222 = shl i64 %219, 2
+  %223 = add i64 %136, %222
+  %224 = add i64 %223, %221
+  %225 = inttoptr i64 %224 to ptr
+  %226 = load i32, ptr %225, align 4
+  %227 = zext i32 %226 to i64
+  store i64 0, ptr %19, align 8
+  %228 = add i64 %221, 280
+  %229 = inttoptr i64 %228 to ptr
+  %230 = load i64, ptr %229, align 8
+  %231 = icmp eq i64 %230, %227
+  br i1 %231, label %297, label %232
+232:
+  br i1 %173, label %255, label %233
+233:
+  br i1 %178, label %297, label %234
+234:
+  %235 = shl nuw nsw i64 %227, 1
+  %236 = add nsw i64 %235, %221
+  %237 = add i64 %236, 4
+  %238 = inttoptr i64 %237 to ptr
+  %239 = load i32, ptr %238, align 4
+  %240 = zext i32 %239 to i64
+  %241 = shl nuw nsw i64 %240, 1
+  %242 = add nsw i64 %241, %221
+  %243 = add nsw i64 %242, 8
+  %244 = inttoptr i64 %242 to ptr
+  %245 = load i32, ptr %244, align 4
+  %246 = lshr i32 %245, 1
+  %247 = zext nneg i32 %246 to i64
+  br label %273
+248:
+  %249 = add nsw i64 %236, 8
+  %250 = shl i64 %290, 2
+  %251 = add i64 %249, %250
+  %252 = inttoptr i64 %251 to ptr
+  %253 = load i32, ptr %252, align 4
+  %254 = zext i32 %253 to i64
+  br label %292
+255:
+  %256 = xor i64 %227, -2960836687051489901
+  %257 = zext i64 %256 to i128
+  %258 = mul nuw i128 %257, %149
+  %259 = lshr i128 %258, 64
+  %260 = xor i128 %259, %258
+  %261 = trunc i128 %260 to i64
+  %262 = and i64 %261, 1048560
+  %263 = add nsw i64 %262, %41
+  %264 = inttoptr i64 %263 to ptr
+  %265 = load i64, ptr %264, align 8
+  %266 = shl nuw i64 %227, 32
+  %267 = or disjoint i64 %266, %147
+  %268 = icmp eq i64 %265, %267
+  br i1 %268, label %269, label %295
+269:
+  %270 = add i64 %263, 8
+  %271 = inttoptr i64 %270 to ptr
+  %272 = load i64, ptr %271, align 8
+  br label %292
+273:
+  %274 = phi i64 [ 0, %234 ], [ %287, %286 ]
+  %275 = shl nsw i64 %274, 2
+  %276 = add nsw i64 %243, %275
+  %277 = inttoptr i64 %276 to ptr
+  %278 = load <8 x i32>, ptr %277, align 4
+  %279 = icmp eq <8 x i32> %278, %180
+  %280 = bitcast <8 x i1> %279 to i8
+  %281 = icmp eq i8 %280, 0
+  br i1 %281, label %286, label %282
+282:
+  %283 = tail call i8 @llvm.cttz.i8(i8 %280, i1 true)
+  %284 = zext nneg i8 %283 to i64
+  %285 = or disjoint i64 %274, %284
+  br label %289
+286:
+  %287 = add nuw nsw i64 %274, 8
+  %288 = icmp samesign ult i64 %287, %247
+  br i1 %288, label %273, label %289
+289:
+  %290 = phi i64 [ %285, %282 ], [ %287, %286 ]
+  %291 = icmp slt i64 %290, %247
+  br i1 %291, label %248, label %292
+292:
+  %293 = phi i64 [ %147, %289 ], [ %272, %269 ], [ %254, %248 ]
+  %294 = icmp eq i64 %293, 0
+  br i1 %294, label %295, label %297
+295:
+  call fastcc void @4(ptr %19, i64 %0, i64 %147, i64 %227)
+  %296 = load i64, ptr %19, align 8
+  br label %297
+297:
+  %298 = phi i64 [ %147, %217 ], [ %293, %292 ], [ %296, %295 ], [ %147, %233 ]
+  %299 = icmp eq i64 %219, 0
+  br i1 %299, label %188, label %181
+300:
+  %301 = phi i64 [ %216, %214 ], [ %135, %213 ]
+  %302 = or i64 %301, %210
+  %303 = load i64, ptr %43, align 8
+  %304 = icmp eq i64 %303, 0
+  br i1 %304, label %346, label %305
+305:
+  %306 = phi i64 [ %158, %137 ], [ %302, %346 ], [ %302, %300 ]
+  %307 = and i64 %306, 4294967295
+  %308 = icmp eq i64 %139, 0
+  br i1 %308, label %316, label %309
+309:
+  store i64 0, ptr %17, align 8
+  br i1 %39, label %310, label %312
+310:
+  %311 = icmp samesign ult i64 %307, %138
+  br i1 %311, label %316, label %317
+312:
+  %313 = load i64, ptr %43, align 8
+  call fastcc void @2(ptr %17, i64 %0, i64 %307, i64 %138)
+  %314 = load i64, ptr %17, align 8
+  store i64 %313, ptr %43, align 8
+  %315 = icmp sgt i64 %314, -1
+  br i1 %315, label %317, label %316
+316:
+  store i64 %127, ptr %30, align 8
+  br label %321
+317:
+  %318 = icmp eq i64 %307, %138
+  br i1 %318, label %319, label %336
+319:
+  %320 = load i64, ptr %30, align 8
+  br label %321
+321:
+  %322 = phi i64 [ %127, %316 ], [ %320, %319 ]
+  %323 = phi i64 [ %307, %316 ], [ %138, %319 ]
+  %324 = load i64, ptr %24, align 8
+  %325 = lshr i64 %306, 31
+  %326 = and i64 %325, 8589934590
+  %327 = add nsw i64 %324, %326
+  %328 = add nsw i64 %327, 8
+  %329 = inttoptr i64 %327 to ptr
+  %330 = load i32, ptr %329, align 4
+  %331 = lshr i32 %330, 1
+  %332 = zext nneg i32 %331 to i64
+  %333 = add nuw nsw i64 %332, 7
+  %334 = lshr i64 %333, 3
+  %335 = icmp eq i64 %334, 0
+  br i1 %335, label %347, label %350
+336:
+  %337 = phi i64 [ %323, %347 ], [ %138, %317 ]
+  %338 = icmp eq i64 %140, %131
+  br i1 %338, label %339, label %137
+339:
+  store i64 0, ptr %21, align 8
+  call fastcc void @5(ptr %21, i64 %0, i64 %127, i64 1)
+  %340 = load i64, ptr %21, align 8
+  %341 = load i64, ptr %24, align 8
+  %342 = shl nsw i64 %340, 1
+  %343 = add nsw i64 %341, %342
+  %344 = inttoptr i64 %343 to ptr
+  %345 = load i32, ptr %344, align 4
+  br label %362
+346:
+  store i64 %161, ptr %159, align 8
+  store i64 %302, ptr %157, align 8
+  br label %305
+347:
+  %348 = shl nuw nsw i64 %332, 2
+  %349 = add nsw i64 %348, %322
+  store i64 %349, ptr %30, align 8
+  br label %336
+350:
+  %351 = phi i64 [ %353, %350 ], [ %334, %321 ]
+  %352 = phi i64 [ %354, %350 ], [ 0, %321 ]
+  %353 = add nsw i64 %351, -1
+  %354 = add nuw nsw i64 %352, 8
+  %355 = shl nsw i64 %352, 2
+  %356 = add nsw i64 %328, %355
+  %357 = add nsw i64 %355, %322
+  %358 = inttoptr i64 %357 to ptr
+  %359 = inttoptr i64 %356 to ptr
+  %360 = load <8 x i32>, ptr %359, align 4
+  store <8 x i32> %360, ptr %358, align 4
+  %361 = icmp samesign ugt i64 %351, 1
+  br i1 %361, label %350, label %347
+362:
+  %363 = phi i32 [ %69, %102 ], [ %345, %339 ], [ %69, %112 ], [ %69, %103 ]
+  %364 = phi i64 [ %66, %102 ], [ %342, %339 ], [ %66, %112 ], [ %66, %103 ]
+  %365 = phi i64 [ %1121, %102 ], [ %340, %339 ], [ %1121, %112 ], [ %1121, %103 ]
+  store i64 0, ptr %16, align 8
+  %366 = load i64, ptr %30, align 8
+  %367 = lshr i32 %363, 1
+  %368 = icmp eq i32 %367, 0
+  br i1 %368, label %405, label %369
+369:
+  %370 = zext nneg i32 %367 to i64
+  %371 = add i64 %364, 8
+  %372 = and i64 %50, 1
+  %373 = icmp ne i64 %372, 0
+  %374 = and i64 %50, 254
+  %375 = icmp samesign ult i64 %374, 14
+  %376 = select i1 %373, i1 true, i1 %375
+  %377 = insertelement <8 x i32> poison, i32 %49, i64 0
+  %378 = shufflevector <8 x i32> %377, <8 x i32> poison, <8 x i32> zeroinitializer
+  br label %414
+379:
+  store i64 0, ptr %14, align 8
+  br i1 %39, label %380, label %382
+380:
+  %381 = icmp slt i64 %495, %415
+  br i1 %381, label %386, label %387
+382:
+  %383 = load i64, ptr %43, align 8
+  call fastcc void @2(ptr %14, i64 %0, i64 %495, i64 %415)
+  %384 = load i64, ptr %14, align 8
+  store i64 %383, ptr %43, align 8
+  %385 = icmp sgt i64 %384, -1
+  br i1 %385, label %387, label %386
+386:
+  store i64 %366, ptr %30, align 8
+  br label %387
+387:
+  %388 = phi i64 [ %495, %386 ], [ %415, %382 ], [ %415, %380 ]
+  %389 = icmp eq i64 %495, %388
+  br i1 %389, label %390, label %394
+390:
+  %391 = load i64, ptr %30, align 8
+  %392 = inttoptr i64 %391 to ptr
+  store i32 %423, ptr %392, align 4
+  %393 = add nsw i64 %391, 4
+  store i64 %393, ptr %30, align 8
+  br label %394
+394:
+  %395 = icmp eq i64 %417, %370
+  br i1 %395, label %396, label %414
+396:
+  %397 = load i64, ptr %30, align 8
+  %398 = load i64, ptr %24, align 8
+  %399 = add nsw i64 %398, %364
+  %400 = inttoptr i64 %399 to ptr
+  %401 = load i32, ptr %400, align 4
+  %402 = lshr i32 %401, 1
+  %403 = zext nneg i32 %402 to i64
+  %404 = shl nuw nsw i64 %403, 2
+  br label %405
+405:
+  %406 = phi i64 [ %404, %396 ], [ 0, %362 ]
+  %407 = phi i64 [ %397, %396 ], [ %366, %362 ]
+  %408 = phi i64 [ %388, %396 ], [ 0, %362 ]
+  %409 = sub nsw i64 %407, %366
+  %410 = icmp eq i64 %409, %406
+  br i1 %410, label %411, label %412
+411:
+  store i64 %366, ptr %30, align 8
+  br label %497
+412:
+  store i64 0, ptr %16, align 8
+  call fastcc void @3(ptr %16, i64 %0, i64 %366, i64 0)
+  %413 = load i64, ptr %16, align 8
+  br label %497
+414:
+  %415 = phi i64 [ 0, %369 ], [ %388, %394 ]
+  %416 = phi i64 [ 0, %369 ], [ %417, %394 ]
+  %417 = add nuw nsw i64 %416, 1
+  %418 = load i64, ptr %24, align 8
+  %419 = shl i64 %416, 2
+  %420 = add i64 %371, %419
+  %421 = add i64 %420, %418
+  %422 = inttoptr i64 %421 to ptr
+  %423 = load i32, ptr %422, align 4
+  %424 = zext i32 %423 to i64
+  store i64 0, ptr %15, align 8
+  %425 = add i64 %418, 280
+  %426 = inttoptr i64 %425 to ptr
+  %427 = load i64, ptr %426, align 8
+  %428 = icmp eq i64 %427, %424
+  br i1 %428, label %494, label %429
+429:
+  br i1 %52, label %452, label %430
+430:
+  br i1 %376, label %494, label %431
+431:
+  %432 = shl nuw nsw i64 %424, 1
+  %433 = add nsw i64 %432, %418
+  %434 = add i64 %433, 4
+  %435 = inttoptr i64 %434 to ptr
+  %436 = load i32, ptr %435, align 4
+  %437 = zext i32 %436 to i64
+  %438 = shl nuw nsw i64 %437, 1
+  %439 = add nsw i64 %438, %418
+  %440 = add nsw i64 %439, 8
+  %441 = inttoptr i64 %439 to ptr
+  %442 = load i32, ptr %441, align 4
+  %443 = lshr i32 %442, 1
+  %444 = zext nneg i32 %443 to i64
+  br label %470
+445:
+  %446 = add nsw i64 %433, 8
+  %447 = shl i64 %487, 2
+  %448 = add i64 %446, %447
+  %449 = inttoptr i64 %448 to ptr
+  %450 = load i32, ptr %449, align 4
+  %451 = zext i32 %450 to i64
+  br label %489
+452:
+  %453 = xor i64 %424, -2960836687051489901
+  %454 = zext i64 %453 to i128
+  %455 = mul nuw i128 %454, %85
+  %456 = lshr i128 %455, 64
+  %457 = xor i128 %456, %455
+  %458 = trunc i128 %457 to i64
+  %459 = and i64 %458, 1048560
+  %460 = add nsw i64 %459, %41
+  %461 = inttoptr i64 %460 to ptr
+  %462 = load i64, ptr %461, align 8
+  %463 = shl nuw i64 %424, 32
+  %464 = or disjoint i64 %463, %50
+  %465 = icmp eq i64 %462, %464
+  br i1 %465, label %466, label %492
+466:
+  %467 = add i64 %460, 8
+  %468 = inttoptr i64 %467 to ptr
+  %469 = load i64, ptr %468, align 8
+  br label %489
+470:
+  %471 = phi i64 [ 0, %431 ], [ %484, %483 ]
+  %472 = shl nsw i64 %471, 2
+  %473 = add nsw i64 %440, %472
+  %474 = inttoptr i64 %473 to ptr
+  %475 = load <8 x i32>, ptr %474, align 4
+  %476 = icmp eq <8 x i32> %475, %378
+  %477 = bitcast <8 x i1> %476 to i8
+  %478 = icmp eq i8 %477, 0
+  br i1 %478, label %483, label %479
+479:
+  %480 = tail call i8 @llvm.cttz.i8(i8 %477, i1 true)
+  %481 = zext nneg i8 %480 to i64
+  %482 = or disjoint i64 %471, %481
+  br label %486
+483:
+  %484 = add nuw nsw i64 %471, 8
+  %485 = icmp samesign ult i64 %484, %444
+  br i1 %485, label %470, label %486
+486:
+  %487 = phi i64 [ %482, %479 ], [ %484, %483 ]
+  %488 = icmp slt i64 %487, %444
+  br i1 %488, label %445, label %489
+489:
+  %490 = phi i64 [ %50, %486 ], [ %469, %466 ], [ %451, %445 ]
+  %491 = icmp eq i64 %490, 0
+  br i1 %491, label %492, label %494
+492:
+  call fastcc void @4(ptr %15, i64 %0, i64 %50, i64 %424)
+  %493 = load i64, ptr %15, align 8
+  br label %494
+494:
+  %495 = phi i64 [ %50, %414 ], [ %490, %489 ], [ %493, %492 ], [ %50, %430 ]
+  %496 = icmp eq i64 %416, 0
+  br i1 %496, label %386, label %379
+497:
+  %498 = phi i64 [ %413, %412 ], [ %365, %411 ]
+  %499 = shl i64 %498, 32
+  %500 = or i64 %499, %408
+  %501 = load i64, ptr %43, align 8
+  %502 = icmp eq i64 %501, 0
+  br i1 %502, label %581, label %1139
+503:
+  br i1 %52, label %533, label %504
+504:
+  %505 = and i64 %50, 1
+  %506 = icmp ne i64 %505, 0
+  %507 = and i64 %50, 254
+  %508 = icmp samesign ult i64 %507, 14
+  %509 = select i1 %506, i1 true, i1 %508
+  br i1 %509, label %577, label %510
+510:
+  %511 = shl nuw nsw i64 %76, 1
+  %512 = add nsw i64 %511, %1131
+  %513 = add i64 %512, 4
+  %514 = inttoptr i64 %513 to ptr
+  %515 = load i32, ptr %514, align 4
+  %516 = zext i32 %515 to i64
+  %517 = shl nuw nsw i64 %516, 1
+  %518 = add nsw i64 %517, %1131
+  %519 = add nsw i64 %518, 8
+  %520 = inttoptr i64 %518 to ptr
+  %521 = load i32, ptr %520, align 4
+  %522 = lshr i32 %521, 1
+  %523 = zext nneg i32 %522 to i64
+  %524 = insertelement <8 x i32> poison, i32 %49, i64 0
+  %525 = shufflevector <8 x i32> %524, <8 x i32> poison, <8 x i32> zeroinitializer
+  br label %553
+526:
+  %527 = add nsw i64 %512, 8
+  %528 = shl i64 %570, 2
+  %529 = add i64 %527, %528
+  %530 = inttoptr i64 %529 to ptr
+  %531 = load i32, ptr %530, align 4
+  %532 = zext i32 %531 to i64
+  br label %572
+533:
+  %534 = xor i64 %50, -7046029254386353131
+  %535 = xor i64 %76, -2960836687051489901
+  %536 = zext i64 %534 to i128
+  %537 = zext i64 %535 to i128
+  %538 = mul nuw i128 %537, %536
+  %539 = lshr i128 %538, 64
+  %540 = xor i128 %539, %538
+  %541 = trunc i128 %540 to i64
+  %542 = and i64 %541, 1048560
+  %543 = add nsw i64 %542, %41
+  %544 = inttoptr i64 %543 to ptr
+  %545 = load i64, ptr %544, align 8
+  %546 = shl nuw i64 %76, 32
+  %547 = or disjoint i64 %546, %50
+  %548 = icmp eq i64 %545, %547
+  br i1 %548, label %549, label %575
+549:
+  %550 = add i64 %543, 8
+  %551 = inttoptr i64 %550 to ptr
+  %552 = load i64, ptr %551, align 8
+  br label %572
+553:
+  %554 = phi i64 [ 0, %510 ], [ %567, %566 ]
+  %555 = shl nsw i64 %554, 2
+  %556 = add nsw i64 %519, %555
+  %557 = inttoptr i64 %556 to ptr
+  %558 = load <8 x i32>, ptr %557, align 4
+  %559 = icmp eq <8 x i32> %558, %525
+  %560 = bitcast <8 x i1> %559 to i8
+  %561 = icmp eq i8 %560, 0
+  br i1 %561, label %566, label %562
+562:
+  %563 = tail call i8 @llvm.cttz.i8(i8 %560, i1 true)
+  %564 = zext nneg i8 %563 to i64
+  %565 = or disjoint i64 %554, %564
+  br label %569
+566:
+  %567 = add nuw nsw i64 %554, 8
+  %568 = icmp samesign ult i64 %567, %523
+  br i1 %568, label %553, label %569
+569:
+  %570 = phi i64 [ %565, %562 ], [ %567, %566 ]
+  %571 = icmp slt i64 %570, %523
+  br i1 %571, label %526, label %572
+572:
+  %573 = phi i64 [ %50, %569 ], [ %552, %549 ], [ %532, %526 ]
+  %574 = icmp eq i64 %573, 0
+  br i1 %574, label %575, label %577
+575:
+  call fastcc void @4(ptr %22, i64 %0, i64 %50, i64 %76)
+  %576 = load i64, ptr %22, align 8
+  br label %577
+577:
+  %578 = phi i64 [ %50, %72 ], [ %573, %572 ], [ %576, %575 ], [ %50, %504 ]
+  %579 = shl i64 %1121, 32
+  %580 = or i64 %578, %579
+  br label %1139
+581:
+  store i64 %96, ptr %93, align 8
+  %582 = add i64 %92, 8
+  %583 = inttoptr i64 %582 to ptr
+  store i64 %500, ptr %583, align 8
+  br label %1139
+584:
+  %585 = load i64, ptr %30, align 8
+  br label %586
+586:
+  %587 = phi i64 [ %31, %4 ], [ %585, %584 ]
+  %588 = phi i64 [ %28, %4 ], [ %1118, %584 ]
+  %589 = sub i64 %587, %31
+  %590 = add nuw i64 %589, 3
+  %591 = lshr i64 %590, 2
+  %592 = icmp slt i64 %589, 1
+  %593 = icmp eq i64 %591, 0
+  %594 = select i1 %592, i1 true, i1 %593
+  br i1 %594, label %1173, label %595
+595:
+  %596 = add nsw i64 %0, 36995584
+  %597 = add nsw i64 %0, 35947008
+  %598 = icmp eq i64 %3, 0
+  %599 = add i64 %0, 40
+  %600 = inttoptr i64 %599 to ptr
+  br label %1145
+601:
+  %602 = add nsw i64 %1161, 8
+  %603 = inttoptr i64 %602 to ptr
+  %604 = load i32, ptr %603, align 4
+  %605 = zext i32 %604 to i64
+  store i64 0, ptr %13, align 8
+  %606 = add i64 %1159, 280
+  %607 = inttoptr i64 %606 to ptr
+  %608 = load i64, ptr %607, align 8
+  %609 = icmp eq i64 %608, %605
+  br i1 %609, label %1110, label %1034
+610:
+  %611 = or i64 %1146, 1
+  %612 = xor i64 %1158, -7046029254386353131
+  %613 = xor i64 %611, -2960836687051489901
+  %614 = zext i64 %612 to i128
+  %615 = zext i64 %613 to i128
+  %616 = mul nuw i128 %614, %615
+  %617 = lshr i128 %616, 64
+  %618 = xor i128 %617, %616
+  %619 = trunc i128 %618 to i64
+  %620 = and i64 %619, 262128
+  %621 = add nsw i64 %620, %596
+  %622 = inttoptr i64 %621 to ptr
+  %623 = load i64, ptr %622, align 8
+  %624 = shl i64 %611, 32
+  %625 = or disjoint i64 %624, %1158
+  %626 = icmp eq i64 %623, %625
+  br i1 %626, label %627, label %631
+627:
+  %628 = add i64 %621, 8
+  %629 = inttoptr i64 %628 to ptr
+  %630 = load i64, ptr %629, align 8
+  br label %1166
+631:
+  %632 = and i64 %1158, 3
+  %633 = icmp eq i64 %632, 0
+  br i1 %633, label %634, label %893
+634:
+  %635 = shl nuw nsw i64 %1158, 1
+  %636 = add nsw i64 %635, %1159
+  %637 = inttoptr i64 %636 to ptr
+  %638 = load i32, ptr %637, align 4
+  %639 = icmp ult i32 %638, 10
+  br i1 %639, label %893, label %640
+640:
+  %641 = and i64 %1158, 4
+  %642 = icmp eq i64 %641, 0
+  br i1 %642, label %655, label %643
+643:
+  %644 = and i32 %638, 1
+  %645 = icmp eq i32 %644, 0
+  br i1 %645, label %646, label %893
+646:
+  %647 = add i64 %636, 4
+  %648 = inttoptr i64 %647 to ptr
+  %649 = load i32, ptr %648, align 4
+  %650 = zext i32 %649 to i64
+  %651 = shl nuw nsw i64 %650, 1
+  %652 = add nsw i64 %651, %1159
+  %653 = inttoptr i64 %652 to ptr
+  %654 = load i32, ptr %653, align 4
+  br label %655
+655:
+  %656 = phi i32 [ %638, %640 ], [ %654, %646 ]
+  %657 = phi i64 [ %635, %640 ], [ %651, %646 ]
+  %658 = load i64, ptr %30, align 8
+  %659 = lshr i32 %656, 1
+  %660 = icmp eq i32 %659, 0
+  br i1 %660, label %870, label %661
+661:
+  %662 = zext nneg i32 %659 to i64
+  %663 = add nuw nsw i64 %657, 8
+  %664 = xor i64 %1146, -2960836687051489901
+  %665 = zext i64 %664 to i128
+  %666 = shl i64 %1146, 32
+  %667 = add i64 %1160, 8
+  br label %668
+668:
+  %669 = phi i64 [ 0, %661 ], [ %868, %867 ]
+  %670 = phi i64 [ 0, %661 ], [ %671, %867 ]
+  %671 = add nuw nsw i64 %670, 1
+  %672 = load i64, ptr %24, align 8
+  %673 = shl i64 %670, 2
+  %674 = add nuw nsw i64 %663, %673
+  %675 = add i64 %674, %672
+  %676 = inttoptr i64 %675 to ptr
+  %677 = load i32, ptr %676, align 4
+  %678 = zext i32 %677 to i64
+  %679 = xor i64 %678, -7046029254386353131
+  %680 = zext i64 %679 to i128
+  %681 = mul nuw i128 %680, %665
+  %682 = lshr i128 %681, 64
+  %683 = xor i128 %682, %681
+  %684 = trunc i128 %683 to i64
+  %685 = and i64 %684, 262128
+  %686 = add nsw i64 %685, %596
+  %687 = add i64 %686, 8
+  %688 = inttoptr i64 %687 to ptr
+  %689 = load i64, ptr %688, align 8
+  %690 = inttoptr i64 %686 to ptr
+  %691 = load i64, ptr %690, align 8
+  %692 = or disjoint i64 %666, %678
+  %693 = icmp eq i64 %691, %692
+  br i1 %693, label %836, label %694
+694:
+  %695 = load i64, ptr %30, align 8
+  %696 = add nsw i64 %672, %1160
+  %697 = inttoptr i64 %696 to ptr
+  %698 = load i32, ptr %697, align 4
+  %699 = lshr i32 %698, 1
+  %700 = icmp eq i32 %699, 0
+  br i1 %700, label %738, label %701
+701:
+  %702 = zext nneg i32 %699 to i64
+  %703 = and i64 %678, 3
+  %704 = icmp eq i64 %703, 0
+  %705 = and i64 %678, 1
+  %706 = icmp ne i64 %705, 0
+  %707 = and i64 %678, 254
+  %708 = icmp samesign ult i64 %707, 14
+  %709 = select i1 %706, i1 true, i1 %708
+  %710 = insertelement <8 x i32> poison, i32 %677, i64 0
+  %711 = shufflevector <8 x i32> %710, <8 x i32> poison, <8 x i32> zeroinitializer
+  br label %748
+712:
+  store i64 0, ptr %9, align 8
+  br i1 %598, label %713, label %715
+713:
+  %714 = icmp slt i64 %829, %749
+  br i1 %714, label %719, label %720
+715:
+  %716 = load i64, ptr %600, align 8
+  call fastcc void @2(ptr %9, i64 %0, i64 %829, i64 %749)
+  %717 = load i64, ptr %9, align 8
+  store i64 %716, ptr %600, align 8
+  %718 = icmp sgt i64 %717, -1
+  br i1 %718, label %720, label %719
+719:
+  store i64 %695, ptr %30, align 8
+  br label %720
+720:
+  %721 = phi i64 [ %829, %719 ], [ %749, %715 ], [ %749, %713 ]
+  %722 = icmp eq i64 %829, %721
+  br i1 %722, label %723, label %727
+723:
+  %724 = load i64, ptr %30, align 8
+  %725 = inttoptr i64 %724 to ptr
+  store i32 %757, ptr %725, align 4
+  %726 = add nsw i64 %724, 4
+  store i64 %726, ptr %30, align 8
+  br label %727
+727:
+  %728 = icmp eq i64 %751, %702
+  br i1 %728, label %729, label %748
+729:
+  %730 = load i64, ptr %30, align 8
+  %731 = load i64, ptr %24, align 8
+  %732 = add nsw i64 %731, %1160
+  %733 = inttoptr i64 %732 to ptr
+  %734 = load i32, ptr %733, align 4
+  %735 = lshr i32 %734, 1
+  %736 = zext nneg i32 %735 to i64
+  %737 = shl nuw nsw i64 %736, 2
+  br label %738
+738:
+  %739 = phi i64 [ %737, %729 ], [ 0, %694 ]
+  %740 = phi i64 [ %730, %729 ], [ %695, %694 ]
+  %741 = phi i64 [ %721, %729 ], [ 0, %694 ]
+  %742 = sub nsw i64 %740, %695
+  %743 = icmp eq i64 %742, %739
+  br i1 %743, label %744, label %745
+744:
+  store i64 %695, ptr %30, align 8
+  br label %831
+745:
+  store i64 0, ptr %11, align 8
+  call fastcc void @3(ptr %11, i64 %0, i64 %695, i64 0)
+  %746 = load i64, ptr %11, align 8
+  %747 = shl i64 %746, 32
+  br label %831
+748:
+  %749 = phi i64 [ 0, %701 ], [ %721, %727 ]
+  %750 = phi i64 [ 0, %701 ], [ %751, %727 ]
+  %751 = add nuw nsw i64 %750, 1
+  %752 = load i64, ptr %24, align 8
+  %753 = shl i64 %750, 2
+  %754 = add i64 %667, %753
+  %755 = add i64 %754, %752
+  %756 = inttoptr i64 %755 to ptr
+  %757 = load i32, ptr %756, align 4
+  %758 = zext i32 %757 to i64
+  store i64 0, ptr %10, align 8
+  %759 = add i64 %752, 280
+  %760 = inttoptr i64 %759 to ptr
+  %761 = load i64, ptr %760, align 8
+  %762 = icmp eq i64 %761, %758
+  br i1 %762, label %828, label %763
+763:
+  br i1 %704, label %786, label %764
+764:
+  br i1 %709, label %828, label %765
+765:
+  %766 = shl nuw nsw i64 %758, 1
+  %767 = add nsw i64 %766, %752
+  %768 = add i64 %767, 4
+  %769 = inttoptr i64 %768 to ptr
+  %770 = load i32, ptr %769, align 4
+  %771 = zext i32 %770 to i64
+  %772 = shl nuw nsw i64 %771, 1
+  %773 = add nsw i64 %772, %752
+  %774 = add nsw i64 %773, 8
+  %775 = inttoptr i64 %773 to ptr
+  %776 = load i32, ptr %775, align 4
+  %777 = lshr i32 %776, 1
+  %778 = zext nneg i32 %777 to i64
+  br label %804
+779:
+  %780 = add nsw i64 %767, 8
+  %781 = shl i64 %821, 2
+  %782 = add i64 %780, %781
+  %783 = inttoptr i64 %782 to ptr
+  %784 = load i32, ptr %783, align 4
+  %785 = zext i32 %784 to i64
+  br label %823
+786:
+  %787 = xor i64 %758, -2960836687051489901
+  %788 = zext i64 %787 to i128
+  %789 = mul nuw i128 %788, %680
+  %790 = lshr i128 %789, 64
+  %791 = xor i128 %790, %789
+  %792 = trunc i128 %791 to i64
+  %793 = and i64 %792, 1048560
+  %794 = add nsw i64 %793, %597
+  %795 = inttoptr i64 %794 to ptr
+  %796 = load i64, ptr %795, align 8
+  %797 = shl nuw i64 %758, 32
+  %798 = or disjoint i64 %797, %678
+  %799 = icmp eq i64 %796, %798
+  br i1 %799, label %800, label %826
+800:
+  %801 = add i64 %794, 8
+  %802 = inttoptr i64 %801 to ptr
+  %803 = load i64, ptr %802, align 8
+  br label %823
+804:
+  %805 = phi i64 [ 0, %765 ], [ %818, %817 ]
+  %806 = shl nsw i64 %805, 2
+  %807 = add nsw i64 %774, %806
+  %808 = inttoptr i64 %807 to ptr
+  %809 = load <8 x i32>, ptr %808, align 4
+  %810 = icmp eq <8 x i32> %809, %711
+  %811 = bitcast <8 x i1> %810 to i8
+  %812 = icmp eq i8 %811, 0
+  br i1 %812, label %817, label %813
+813:
+  %814 = tail call i8 @llvm.cttz.i8(i8 %811, i1 true)
+  %815 = zext nneg i8 %814 to i64
+  %816 = or disjoint i64 %805, %815
+  br label %820
+817:
+  %818 = add nuw nsw i64 %805, 8
+  %819 = icmp samesign ult i64 %818, %778
+  br i1 %819, label %804, label %820
+820:
+  %821 = phi i64 [ %816, %813 ], [ %818, %817 ]
+  %822 = icmp slt i64 %821, %778
+  br i1 %822, label %779, label %823
+823:
+  %824 = phi i64 [ %678, %820 ], [ %803, %800 ], [ %785, %779 ]
+  %825 = icmp eq i64 %824, 0
+  br i1 %825, label %826, label %828
+826:
+  call fastcc void @4(ptr %10, i64 %0, i64 %678, i64 %758)
+  %827 = load i64, ptr %10, align 8
+  br label %828
+828:
+  %829 = phi i64 [ %678, %748 ], [ %824, %823 ], [ %827, %826 ], [ %678, %764 ]
+  %830 = icmp eq i64 %750, 0
+  br i1 %830, label %719, label %712
+831:
+  %832 = phi i64 [ %747, %745 ], [ %666, %744 ]
+  %833 = or i64 %832, %741
+  %834 = load i64, ptr %600, align 8
+  %835 = icmp eq i64 %834, 0
+  br i1 %835, label %877, label %836
+836:
+  %837 = phi i64 [ %689, %668 ], [ %833, %877 ], [ %833, %831 ]
+  %838 = and i64 %837, 4294967295
+  %839 = icmp eq i64 %670, 0
+  br i1 %839, label %847, label %840
+840:
+  store i64 0, ptr %8, align 8
+  br i1 %598, label %841, label %843
+841:
+  %842 = icmp samesign ult i64 %838, %669
+  br i1 %842, label %847, label %848
+843:
+  %844 = load i64, ptr %600, align 8
+  call fastcc void @2(ptr %8, i64 %0, i64 %838, i64 %669)
+  %845 = load i64, ptr %8, align 8
+  store i64 %844, ptr %600, align 8
+  %846 = icmp sgt i64 %845, -1
+  br i1 %846, label %848, label %847
+847:
+  store i64 %658, ptr %30, align 8
+  br label %852
+848:
+  %849 = icmp eq i64 %838, %669
+  br i1 %849, label %850, label %867
+850:
+  %851 = load i64, ptr %30, align 8
+  br label %852
+852:
+  %853 = phi i64 [ %658, %847 ], [ %851, %850 ]
+  %854 = phi i64 [ %838, %847 ], [ %669, %850 ]
+  %855 = load i64, ptr %24, align 8
+  %856 = lshr i64 %837, 31
+  %857 = and i64 %856, 8589934590
+  %858 = add nsw i64 %855, %857
+  %859 = add nsw i64 %858, 8
+  %860 = inttoptr i64 %858 to ptr
+  %861 = load i32, ptr %860, align 4
+  %862 = lshr i32 %861, 1
+  %863 = zext nneg i32 %862 to i64
+  %864 = add nuw nsw i64 %863, 7
+  %865 = lshr i64 %864, 3
+  %866 = icmp eq i64 %865, 0
+  br i1 %866, label %878, label %881
+867:
+  %868 = phi i64 [ %854, %878 ], [ %669, %848 ]
+  %869 = icmp eq i64 %671, %662
+  br i1 %869, label %870, label %668
+870:
+  store i64 0, ptr %12, align 8
+  call fastcc void @5(ptr %12, i64 %0, i64 %658, i64 1)
+  %871 = load i64, ptr %12, align 8
+  %872 = load i64, ptr %24, align 8
+  %873 = shl nsw i64 %871, 1
+  %874 = add nsw i64 %872, %873
+  %875 = inttoptr i64 %874 to ptr
+  %876 = load i32, ptr %875, align 4
+  br label %893
+877:
+  store i64 %692, ptr %690, align 8
+  store i64 %833, ptr %688, align 8
+  br label %836
+878:
+  %879 = shl nuw nsw i64 %863, 2
+  %880 = add nsw i64 %879, %853
+  store i64 %880, ptr %30, align 8
+  br label %867
+881:
+  %882 = phi i64 [ %884, %881 ], [ %865, %852 ]
+  %883 = phi i64 [ %885, %881 ], [ 0, %852 ]
+  %884 = add nsw i64 %882, -1
+  %885 = add nuw nsw i64 %883, 8
+  %886 = shl nsw i64 %883, 2
+  %887 = add nsw i64 %859, %886
+  %888 = add nsw i64 %886, %853
+  %889 = inttoptr i64 %888 to ptr
+  %890 = inttoptr i64 %887 to ptr
+  %891 = load <8 x i32>, ptr %890, align 4
+  store <8 x i32> %891, ptr %889, align 4
+  %892 = icmp samesign ugt i64 %882, 1
+  br i1 %892, label %881, label %878
+893:
+  %894 = phi i32 [ %1163, %631 ], [ %876, %870 ], [ %1163, %643 ], [ %1163, %634 ]
+  %895 = phi i64 [ %1160, %631 ], [ %873, %870 ], [ %1160, %643 ], [ %1160, %634 ]
+  %896 = phi i64 [ %1146, %631 ], [ %871, %870 ], [ %1146, %643 ], [ %1146, %634 ]
+  %897 = load i64, ptr %30, align 8
+  %898 = lshr i32 %894, 1
+  %899 = icmp eq i32 %898, 0
+  br i1 %899, label %936, label %900
+900:
+  %901 = zext nneg i32 %898 to i64
+  %902 = add i64 %895, 8
+  %903 = and i64 %1158, 1
+  %904 = icmp ne i64 %903, 0
+  %905 = and i64 %1158, 254
+  %906 = icmp samesign ult i64 %905, 14
+  %907 = select i1 %904, i1 true, i1 %906
+  %908 = insertelement <8 x i32> poison, i32 %1157, i64 0
+  %909 = shufflevector <8 x i32> %908, <8 x i32> poison, <8 x i32> zeroinitializer
+  br label %945
+910:
+  store i64 0, ptr %5, align 8
+  br i1 %598, label %911, label %913
+911:
+  %912 = icmp slt i64 %1026, %946
+  br i1 %912, label %917, label %918
+913:
+  %914 = load i64, ptr %600, align 8
+  call fastcc void @2(ptr %5, i64 %0, i64 %1026, i64 %946)
+  %915 = load i64, ptr %5, align 8
+  store i64 %914, ptr %600, align 8
+  %916 = icmp sgt i64 %915, -1
+  br i1 %916, label %918, label %917
+917:
+  store i64 %897, ptr %30, align 8
+  br label %918
+918:
+  %919 = phi i64 [ %1026, %917 ], [ %946, %913 ], [ %946, %911 ]
+  %920 = icmp eq i64 %1026, %919
+  br i1 %920, label %921, label %925
+921:
+  %922 = load i64, ptr %30, align 8
+  %923 = inttoptr i64 %922 to ptr
+  store i32 %954, ptr %923, align 4
+  %924 = add nsw i64 %922, 4
+  store i64 %924, ptr %30, align 8
+  br label %925
+925:
+  %926 = icmp eq i64 %948, %901
+  br i1 %926, label %927, label %945
+927:
+  %928 = load i64, ptr %30, align 8
+  %929 = load i64, ptr %24, align 8
+  %930 = add nsw i64 %929, %895
+  %931 = inttoptr i64 %930 to ptr
+  %932 = load i32, ptr %931, align 4
+  %933 = lshr i32 %932, 1
+  %934 = zext nneg i32 %933 to i64
+  %935 = shl nuw nsw i64 %934, 2
+  br label %936
+936:
+  %937 = phi i64 [ %935, %927 ], [ 0, %893 ]
+  %938 = phi i64 [ %928, %927 ], [ %897, %893 ]
+  %939 = phi i64 [ %919, %927 ], [ 0, %893 ]
+  %940 = sub nsw i64 %938, %897
+  %941 = icmp eq i64 %940, %937
+  br i1 %941, label %942, label %943
+942:
+  store i64 %897, ptr %30, align 8
+  br label %1028
+943:
+  store i64 0, ptr %7, align 8
+  call fastcc void @3(ptr %7, i64 %0, i64 %897, i64 0)
+  %944 = load i64, ptr %7, align 8
+  br label %1028
+945:
+  %946 = phi i64 [ 0, %900 ], [ %919, %925 ]
+  %947 = phi i64 [ 0, %900 ], [ %948, %925 ]
+  %948 = add nuw nsw i64 %947, 1
+  %949 = load i64, ptr %24, align 8
+  %950 = shl i64 %947, 2
+  %951 = add i64 %902, %950
+  %952 = add i64 %951, %949
+  %953 = inttoptr i64 %952 to ptr
+  %954 = load i32, ptr %953, align 4
+  %955 = zext i32 %954 to i64
+  store i64 0, ptr %6, align 8
+  %956 = add i64 %949, 280
+  %957 = inttoptr i64 %956 to ptr
+  %958 = load i64, ptr %957, align 8
+  %959 = icmp eq i64 %958, %955
+  br i1 %959, label %1025, label %960
+960:
+  br i1 %633, label %983, label %961
+961:
+  br i1 %907, label %1025, label %962
+962:
+  %963 = shl nuw nsw i64 %955, 1
+  %964 = add nsw i64 %963, %949
+  %965 = add i64 %964, 4
+  %966 = inttoptr i64 %965 to ptr
+  %967 = load i32, ptr %966, align 4
+  %968 = zext i32 %967 to i64
+  %969 = shl nuw nsw i64 %968, 1
+  %970 = add nsw i64 %969, %949
+  %971 = add nsw i64 %970, 8
+  %972 = inttoptr i64 %970 to ptr
+  %973 = load i32, ptr %972, align 4
+  %974 = lshr i32 %973, 1
+  %975 = zext nneg i32 %974 to i64
+  br label %1001
+976:
+  %977 = add nsw i64 %964, 8
+  %978 = shl i64 %1018, 2
+  %979 = add i64 %977, %978
+  %980 = inttoptr i64 %979 to ptr
+  %981 = load i32, ptr %980, align 4
+  %982 = zext i32 %981 to i64
+  br label %1020
+983:
+  %984 = xor i64 %955, -2960836687051489901
+  %985 = zext i64 %984 to i128
+  %986 = mul nuw i128 %985, %614
+  %987 = lshr i128 %986, 64
+  %988 = xor i128 %987, %986
+  %989 = trunc i128 %988 to i64
+  %990 = and i64 %989, 1048560
+  %991 = add nsw i64 %990, %597
+  %992 = inttoptr i64 %991 to ptr
+  %993 = load i64, ptr %992, align 8
+  %994 = shl nuw i64 %955, 32
+  %995 = or disjoint i64 %994, %1158
+  %996 = icmp eq i64 %993, %995
+  br i1 %996, label %997, label %1023
+997:
+  %998 = add i64 %991, 8
+  %999 = inttoptr i64 %998 to ptr
+  %1000 = load i64, ptr %999, align 8
+  br label %1020
+1001:
+  %1002 = phi i64 [ 0, %962 ], [ %1015, %1014 ]
+  %1003 = shl nsw i64 %1002, 2
+  %1004 = add nsw i64 %971, %1003
+  %1005 = inttoptr i64 %1004 to ptr
+  %1006 = load <8 x i32>, ptr %1005, align 4
+  %1007 = icmp eq <8 x i32> %1006, %909
+  %1008 = bitcast <8 x i1> %1007 to i8
+  %1009 = icmp eq i8 %1008, 0
+  br i1 %1009, label %1014, label %1010
+1010:
+  %1011 = tail call i8 @llvm.cttz.i8(i8 %1008, i1 true)
+  %1012 = zext nneg i8 %1011 to i64
+  %1013 = or disjoint i64 %1002, %1012
+  br label %1017
+1014:
+  %1015 = add nuw nsw i64 %1002, 8
+  %1016 = icmp samesign ult i64 %1015, %975
+  br i1 %1016, label %1001, label %1017
+1017:
+  %1018 = phi i64 [ %1013, %1010 ], [ %1015, %1014 ]
+  %1019 = icmp slt i64 %1018, %975
+  br i1 %1019, label %976, label %1020
+1020:
+  %1021 = phi i64 [ %1158, %1017 ], [ %1000, %997 ], [ %982, %976 ]
+  %1022 = icmp eq i64 %1021, 0
+  br i1 %1022, label %1023, label %1025
+1023:
+  call fastcc void @4(ptr %6, i64 %0, i64 %1158, i64 %955)
+  %1024 = load i64, ptr %6, align 8
+  br label %1025
+1025:
+  %1026 = phi i64 [ %1158, %945 ], [ %1021, %1020 ], [ %1024, %1023 ], [ %1158, %961 ]
+  %1027 = icmp eq i64 %947, 0
+  br i1 %1027, label %917, label %910
+1028:
+  %1029 = phi i64 [ %944, %943 ], [ %896, %942 ]
+  %1030 = shl i64 %1029, 32
+  %1031 = or i64 %1030, %939
+  %1032 = load i64, ptr %600, align 8
+  %1033 = icmp eq i64 %1032, 0
+  br i1 %1033, label %1114, label %1166
+1034:
+  %1035 = and i64 %1158, 3
+  %1036 = icmp eq i64 %1035, 0
+  br i1 %1036, label %1066, label %1037
+1037:
+  %1038 = and i64 %1158, 1
+  %1039 = icmp ne i64 %1038, 0
+  %1040 = and i64 %1158, 254
+  %1041 = icmp samesign ult i64 %1040, 14
+  %1042 = select i1 %1039, i1 true, i1 %1041
+  br i1 %1042, label %1110, label %1043
+1043:
+  %1044 = shl nuw nsw i64 %605, 1
+  %1045 = add nsw i64 %1044, %1159
+  %1046 = add i64 %1045, 4
+  %1047 = inttoptr i64 %1046 to ptr
+  %1048 = load i32, ptr %1047, align 4
+  %1049 = zext i32 %1048 to i64
+  %1050 = shl nuw nsw i64 %1049, 1
+  %1051 = add nsw i64 %1050, %1159
+  %1052 = add nsw i64 %1051, 8
+  %1053 = inttoptr i64 %1051 to ptr
+  %1054 = load i32, ptr %1053, align 4
+  %1055 = lshr i32 %1054, 1
+  %1056 = zext nneg i32 %1055 to i64
+  %1057 = insertelement <8 x i32> poison, i32 %1157, i64 0
+  %1058 = shufflevector <8 x i32> %1057, <8 x i32> poison, <8 x i32> zeroinitializer
+  br label %1086
+1059:
+  %1060 = add nsw i64 %1045, 8
+  %1061 = shl i64 %1103, 2
+  %1062 = add i64 %1060, %1061
+  %1063 = inttoptr i64 %1062 to ptr
+  %1064 = load i32, ptr %1063, align 4
+  %1065 = zext i32 %1064 to i64
+  br label %1105
+1066:
+  %1067 = xor i64 %1158, -7046029254386353131
+  %1068 = xor i64 %605, -2960836687051489901
+  %1069 = zext i64 %1067 to i128
+  %1070 = zext i64 %1068 to i128
+  %1071 = mul nuw i128 %1070, %1069
+  %1072 = lshr i128 %1071, 64
+  %1073 = xor i128 %1072, %1071
+  %1074 = trunc i128 %1073 to i64
+  %1075 = and i64 %1074, 1048560
+  %1076 = add nsw i64 %1075, %597
+  %1077 = inttoptr i64 %1076 to ptr
+  %1078 = load i64, ptr %1077, align 8
+  %1079 = shl nuw i64 %605, 32
+  %1080 = or disjoint i64 %1079, %1158
+  %1081 = icmp eq i64 %1078, %1080
+  br i1 %1081, label %1082, label %1108
+1082:
+  %1083 = add i64 %1076, 8
+  %1084 = inttoptr i64 %1083 to ptr
+  %1085 = load i64, ptr %1084, align 8
+  br label %1105
+1086:
+  %1087 = phi i64 [ 0, %1043 ], [ %1100, %1099 ]
+  %1088 = shl nsw i64 %1087, 2
+  %1089 = add nsw i64 %1052, %1088
+  %1090 = inttoptr i64 %1089 to ptr
+  %1091 = load <8 x i32>, ptr %1090, align 4
+  %1092 = icmp eq <8 x i32> %1091, %1058
+  %1093 = bitcast <8 x i1> %1092 to i8
+  %1094 = icmp eq i8 %1093, 0
+  br i1 %1094, label %1099, label %1095
+1095:
+  %1096 = tail call i8 @llvm.cttz.i8(i8 %1093, i1 true)
+  %1097 = zext nneg i8 %1096 to i64
+  %1098 = or disjoint i64 %1087, %1097
+  br label %1102
+1099:
+  %1100 = add nuw nsw i64 %1087, 8
+  %1101 = icmp samesign ult i64 %1100, %1056
+  br i1 %1101, label %1086, label %1102
+1102:
+  %1103 = phi i64 [ %1098, %1095 ], [ %1100, %1099 ]
+  %1104 = icmp slt i64 %1103, %1056
+  br i1 %1104, label %1059, label %1105
+1105:
+  %1106 = phi i64 [ %1158, %1102 ], [ %1085, %1082 ], [ %1065, %1059 ]
+  %1107 = icmp eq i64 %1106, 0
+  br i1 %1107, label %1108, label %1110
+1108:
+  call fastcc void @4(ptr %13, i64 %0, i64 %1158, i64 %605)
+  %1109 = load i64, ptr %13, align 8
+  br label %1110
+1110:
+  %1111 = phi i64 [ %1158, %601 ], [ %1106, %1105 ], [ %1109, %1108 ], [ %1158, %1037 ]
+  %1112 = shl i64 %1146, 32
+  %1113 = or i64 %1111, %1112
+  br label %1166
+1114:
+  store i64 %625, ptr %622, align 8
+  %1115 = add i64 %621, 8
+  %1116 = inttoptr i64 %1115 to ptr
+  store i64 %1031, ptr %1116, align 8
+  br label %1166
+1117:
+  %1118 = phi i64 [ %1121, %60 ], [ %1144, %1139 ], [ %1121, %1132 ]
+  %1119 = icmp eq i64 %1123, %34
+  br i1 %1119, label %584, label %1120
+1120:
+  %1121 = phi i64 [ %28, %36 ], [ %1118, %1117 ]
+  %1122 = phi i64 [ 0, %36 ], [ %1123, %1117 ]
+  %1123 = add nuw nsw i64 %1122, 1
+  %1124 = shl i64 %1122, 3
+  %1125 = load i64, ptr %38, align 8
+  %1126 = add i64 %1125, %1124
+  %1127 = inttoptr i64 %1126 to ptr
+  %1128 = load i64, ptr %1127, align 8
+  %1129 = and i64 %1128, 4294967296
+  %1130 = icmp eq i64 %1129, 0
+  %1131 = load i64, ptr %24, align 8
+  br i1 %1130, label %44, label %1132
+1132:
+  %1133 = shl nsw i64 %1121, 1
+  %1134 = add nsw i64 %1131, %1133
+  %1135 = inttoptr i64 %1134 to ptr
+  %1136 = load i32, ptr %1135, align 4
+  %1137 = and i32 %1136, -2
+  %1138 = icmp eq i32 %1137, 2
+  br i1 %1138, label %1117, label %44
+1139:
+  %1140 = phi i64 [ %101, %98 ], [ %580, %577 ], [ %500, %581 ], [ %500, %497 ]
+  %1141 = trunc i64 %1140 to i32
+  %1142 = add i64 %46, %2
+  %1143 = inttoptr i64 %1142 to ptr
+  store i32 %1141, ptr %1143, align 4
+  %1144 = lshr i64 %1140, 32
+  br label %1117
+1145:
+  %1146 = phi i64 [ %588, %595 ], [ %1171, %1166 ]
+  %1147 = phi i64 [ %591, %595 ], [ %1149, %1166 ]
+  %1148 = phi i64 [ %31, %595 ], [ %1150, %1166 ]
+  %1149 = add nsw i64 %1147, -1
+  %1150 = add i64 %1148, 4
+  %1151 = inttoptr i64 %1148 to ptr
+  %1152 = load i32, ptr %1151, align 4
+  %1153 = zext i32 %1152 to i64
+  %1154 = shl nuw nsw i64 %1153, 2
+  %1155 = add i64 %1154, %1
+  %1156 = inttoptr i64 %1155 to ptr
+  %1157 = load i32, ptr %1156, align 4
+  %1158 = zext i32 %1157 to i64
+  %1159 = load i64, ptr %24, align 8
+  %1160 = shl nsw i64 %1146, 1
+  %1161 = add nsw i64 %1159, %1160
+  %1162 = inttoptr i64 %1161 to ptr
+  %1163 = load i32, ptr %1162, align 4
+  %1164 = and i32 %1163, -2
+  %1165 = icmp eq i32 %1164, 2
+  br i1 %1165, label %601, label %610
+1166:
+  %1167 = phi i64 [ %630, %627 ], [ %1113, %1110 ], [ %1031, %1114 ], [ %1031, %1028 ]
+  %1168 = trunc i64 %1167 to i32
+  %1169 = add i64 %1154, %2
+  %1170 = inttoptr i64 %1169 to ptr
+  store i32 %1168, ptr %1170, align 4
+  %1171 = lshr i64 %1167, 32
+  %1172 = icmp sgt i64 %1147, 1
+  br i1 %1172, label %1145, label %1173
+1173:
+  store i64 %31, ptr %30, align 8
+  ret i64 0
+}
+define i64 @index_objects(i64 %0, i64 %1) nounwind {
+  %3 = add i64 %0, 32
+  %4 = inttoptr i64 %3 to ptr
+  %5 = load i64, ptr %4, align 8
+  %6 = add i64 %5, 520
+  %7 = inttoptr i64 %6 to ptr
+  %8 = load i64, ptr %7, align 8
+  %9 = icmp slt i64 %8, %1
+  br i1 %9, label %10, label %105
+10:
+  %11 = add i64 %5, 88
+  %12 = inttoptr i64 %11 to ptr
+  %13 = add i64 %5, 80
+  %14 = inttoptr i64 %13 to ptr
+  %15 = add i64 %5, 528
+  %16 = inttoptr i64 %15 to ptr
+  %17 = add i64 %5, 96
+  %18 = inttoptr i64 %17 to ptr
+  %19 = add i64 %5, 104
+  %20 = inttoptr i64 %19 to ptr
+  br label %21
+21:
+  %22 = phi i64 [ %8, %10 ], [ %220, %219 ]
+  %23 = add nsw i64 %22, %5
+  %24 = inttoptr i64 %23 to ptr
+  %25 = load i32, ptr %24, align 4
+  %26 = icmp eq i32 %25, 0
+  br i1 %26, label %27, label %30
+27:
+  %28 = add nsw i64 %22, 8
+  %29 = icmp slt i64 %28, %1
+  br i1 %29, label %219, label %105
+30:
+  %31 = ashr i64 %22, 1
+  %32 = load i64, ptr %4, align 8
+  %33 = and i64 %22, -2
+  %34 = add nsw i64 %32, %33
+  %35 = inttoptr i64 %34 to ptr
+  %36 = load i32, ptr %35, align 4
+  %37 = lshr i32 %36, 1
+  %38 = zext nneg i32 %37 to i64
+  %39 = and i64 %22, 14
+  %40 = icmp eq i64 %39, 8
+  br i1 %40, label %106, label %41
+41:
+  %42 = phi i64 [ %110, %106 ], [ 0, %30 ]
+  %43 = add i64 %22, 8
+  %44 = shl nuw nsw i64 %38, 2
+  %45 = add nsw i64 %44, %43
+  %46 = icmp sle i64 %45, %1
+  %47 = icmp slt i64 %42, %31
+  %48 = and i64 %42, 7
+  %49 = icmp eq i64 %48, 0
+  %50 = and i1 %47, %49
+  %51 = select i1 %46, i1 %50, i1 false
+  br i1 %51, label %111, label %221
+52:
+  %53 = add nsw i64 %23, 8
+  br label %54
+54:
+  %55 = phi i64 [ 0, %52 ], [ %120, %119 ]
+  %56 = icmp eq i64 %55, %38
+  br i1 %56, label %57, label %119
+57:
+  %58 = shl nuw nsw i64 %38, 32
+  %59 = or disjoint i64 %42, %58
+  %60 = xor i64 %59, -7046029254386353131
+  %61 = icmp ugt i32 %36, 7
+  br i1 %61, label %62, label %85
+62:
+  %63 = add i64 %23, 16
+  br label %64
+64:
+  %65 = phi i64 [ %81, %64 ], [ %60, %62 ]
+  %66 = phi i64 [ %82, %64 ], [ 0, %62 ]
+  %67 = shl i64 %66, 2
+  %68 = add i64 %67, %53
+  %69 = inttoptr i64 %68 to ptr
+  %70 = load i64, ptr %69, align 4
+  %71 = xor i64 %70, -6884282663029611473
+  %72 = add i64 %63, %67
+  %73 = inttoptr i64 %72 to ptr
+  %74 = load i64, ptr %73, align 4
+  %75 = xor i64 %74, %65
+  %76 = zext i64 %71 to i128
+  %77 = zext i64 %75 to i128
+  %78 = mul nuw i128 %77, %76
+  %79 = lshr i128 %78, 64
+  %80 = xor i128 %79, %78
+  %81 = trunc i128 %80 to i64
+  %82 = add nuw nsw i64 %66, 4
+  %83 = add nuw nsw i64 %66, 8
+  %84 = icmp samesign ugt i64 %83, %38
+  br i1 %84, label %85, label %64
+85:
+  %86 = phi i64 [ %60, %57 ], [ %81, %64 ]
+  %87 = phi i64 [ 0, %57 ], [ %82, %64 ]
+  %88 = icmp slt i64 %87, %38
+  br i1 %88, label %89, label %130
+89:
+  %90 = phi i64 [ %102, %89 ], [ %86, %85 ]
+  %91 = phi i64 [ %103, %89 ], [ %87, %85 ]
+  %92 = shl i64 %91, 2
+  %93 = add i64 %92, %53
+  %94 = inttoptr i64 %93 to ptr
+  %95 = load i32, ptr %94, align 4
+  %96 = zext i32 %95 to i64
+  %97 = xor i64 %90, %96
+  %98 = zext i64 %97 to i128
+  %99 = mul nuw i128 %98, 15485907386658061715
+  %100 = lshr i128 %99, 64
+  %101 = xor i128 %100, %99
+  %102 = trunc i128 %101 to i64
+  %103 = add nuw nsw i64 %91, 1
+  %104 = icmp eq i64 %103, %38
+  br i1 %104, label %130, label %89
+105:
+  store i64 %1, ptr %7, align 8
+  br label %221
+106:
+  %107 = add i64 %34, 4
+  %108 = inttoptr i64 %107 to ptr
+  %109 = load i32, ptr %108, align 4
+  %110 = zext i32 %109 to i64
+  br label %41
+111:
+  br i1 %40, label %112, label %52
+112:
+  %113 = shl nuw nsw i64 %42, 1
+  %114 = add nsw i64 %113, %32
+  %115 = inttoptr i64 %114 to ptr
+  %116 = load i32, ptr %115, align 4
+  %117 = lshr i32 %116, 1
+  %118 = icmp eq i32 %117, %37
+  br i1 %118, label %52, label %221
+119:
+  %120 = add nuw nsw i64 %55, 1
+  %121 = shl i64 %55, 2
+  %122 = add i64 %121, %53
+  %123 = inttoptr i64 %122 to ptr
+  %124 = load i32, ptr %123, align 4
+  %125 = zext i32 %124 to i64
+  %126 = and i64 %125, 3
+  %127 = icmp ne i64 %126, 0
+  %128 = icmp sgt i64 %31, %125
+  %129 = or i1 %128, %127
+  br i1 %129, label %54, label %221
+130:
+  %131 = phi i64 [ %86, %85 ], [ %102, %89 ]
+  %132 = zext i64 %131 to i128
+  %133 = mul nuw i128 %132, 15485907386658061715
+  %134 = lshr i128 %133, 64
+  %135 = xor i128 %134, %133
+  %136 = trunc i128 %135 to i64
+  %137 = load i64, ptr %12, align 8
+  %138 = load i64, ptr %14, align 8
+  %139 = shl i64 8, %137
+  %140 = add nsw i64 %138, %139
+  %141 = shl i64 %136, 32
+  %142 = or i64 %141, %31
+  %143 = shl nuw i64 1, %137
+  %144 = add nsw i64 %143, -1
+  %145 = lshr i64 %142, 32
+  %146 = and i64 %145, %144
+  %147 = shl nuw nsw i64 %146, 3
+  %148 = add i64 %147, %140
+  %149 = inttoptr i64 %148 to ptr
+  %150 = load i64, ptr %149, align 8
+  %151 = icmp eq i64 %150, 0
+  br i1 %151, label %189, label %180
+152:
+  %153 = icmp eq i64 %137, 63
+  %154 = select i1 %153, i64 0, i64 %143
+  %155 = icmp sgt i64 %154, 0
+  %156 = add nsw i64 %137, 1
+  br i1 %155, label %157, label %173
+157:
+  %158 = shl i64 8, %156
+  %159 = shl nsw i64 -1, %156
+  %160 = xor i64 %159, -1
+  br label %195
+161:
+  %162 = load i64, ptr %14, align 8
+  %163 = add nsw i64 %162, %158
+  %164 = lshr i64 %201, 32
+  %165 = and i64 %164, %160
+  %166 = shl nuw nsw i64 %165, 3
+  %167 = add i64 %163, %166
+  %168 = inttoptr i64 %167 to ptr
+  %169 = load i64, ptr %168, align 8
+  %170 = icmp eq i64 %169, 0
+  br i1 %170, label %212, label %203
+171:
+  %172 = icmp eq i64 %197, %154
+  br i1 %172, label %173, label %195
+173:
+  store atomic i64 %156, ptr %12 release, align 8
+  %174 = icmp sgt i64 %137, 12
+  br i1 %174, label %175, label %214
+175:
+  %176 = load i64, ptr %18, align 8
+  %177 = load i64, ptr %20, align 8
+  %178 = inttoptr i64 %176 to ptr
+  %179 = tail call i64 %178(i64 %140, i64 %139, i64 %177)
+  br label %214
+180:
+  %181 = phi i64 [ %183, %180 ], [ %146, %130 ]
+  %182 = add nsw i64 %181, 1
+  %183 = and i64 %182, %144
+  %184 = shl i64 %183, 3
+  %185 = add i64 %184, %140
+  %186 = inttoptr i64 %185 to ptr
+  %187 = load i64, ptr %186, align 8
+  %188 = icmp eq i64 %187, 0
+  br i1 %188, label %189, label %180
+189:
+  %190 = phi ptr [ %149, %130 ], [ %186, %180 ]
+  store atomic i64 %142, ptr %190 release, align 8
+  %191 = load i64, ptr %16, align 8
+  %192 = add nsw i64 %191, 1
+  store i64 %192, ptr %16, align 8
+  %193 = shl nsw i64 %192, 1
+  %194 = icmp sgt i64 %193, %143
+  br i1 %194, label %152, label %214
+195:
+  %196 = phi i64 [ 0, %157 ], [ %197, %171 ]
+  %197 = add nuw nsw i64 %196, 1
+  %198 = shl i64 %196, 3
+  %199 = add i64 %198, %140
+  %200 = inttoptr i64 %199 to ptr
+  %201 = load i64, ptr %200, align 8
+  %202 = icmp eq i64 %201, 0
+  br i1 %202, label %171, label %161
+203:
+  %204 = phi i64 [ %206, %203 ], [ %165, %161 ]
+  %205 = add nuw nsw i64 %204, 1
+  %206 = and i64 %205, %160
+  %207 = shl i64 %206, 3
+  %208 = add i64 %207, %163
+  %209 = inttoptr i64 %208 to ptr
+  %210 = load i64, ptr %209, align 8
+  %211 = icmp eq i64 %210, 0
+  br i1 %211, label %212, label %203
+212:
+  %213 = phi ptr [ %168, %161 ], [ %209, %203 ]
+  store atomic i64 %201, ptr %213 release, align 8
+  br label %171
+214:
+  %215 = add nuw nsw i64 %44, 7
+  %216 = and i64 %215, 17179869176
+  %217 = add i64 %216, %43
+  %218 = icmp slt i64 %217, %1
+  br i1 %218, label %219, label %105
+219:
+  %220 = phi i64 [ %217, %214 ], [ %28, %27 ]
+  br label %21
+221:
+  %222 = phi i64 [ 1, %105 ], [ 0, %119 ], [ 0, %112 ], [ 0, %41 ]
+  ret i64 %222
+}
+define i64 @make_set(i64 %0, i64 %1, i64 %2) nounwind {
+  %4 = alloca i64, align 8
+  store i64 0, ptr %4, align 8
+  call fastcc void @5(ptr %4, i64 %0, i64 %1, i64 %2)
+  %5 = load i64, ptr %4, align 8
+  ret i64 %5
+}
+define i64 @make_subset(i64 %0, i64 %1, i64 %2) nounwind {
+  %4 = alloca i64, align 8
+  %5 = and i64 %2, 7
+  %6 = icmp eq i64 %5, 0
+  br i1 %6, label %7, label %24
+7:
+  %8 = add i64 %0, 48
+  %9 = inttoptr i64 %8 to ptr
+  %10 = add i64 %0, 32
+  %11 = inttoptr i64 %10 to ptr
+  %12 = load i64, ptr %11, align 8
+  %13 = shl nsw i64 %2, 1
+  %14 = add nsw i64 %12, %13
+  %15 = inttoptr i64 %14 to ptr
+  %16 = load i32, ptr %15, align 4
+  %17 = lshr i32 %16, 1
+  %18 = zext nneg i32 %17 to i64
+  %19 = load i64, ptr %9, align 8
+  %20 = sub nsw i64 %19, %1
+  %21 = shl nuw nsw i64 %18, 2
+  %22 = icmp eq i64 %20, %21
+  br i1 %22, label %23, label %24
+23:
+  store i64 %1, ptr %9, align 8
+  br label %26
+24:
+  store i64 0, ptr %4, align 8
+  call fastcc void @3(ptr %4, i64 %0, i64 %1, i64 0)
+  %25 = load i64, ptr %4, align 8
+  br label %26
+26:
+  %27 = phi i64 [ %25, %24 ], [ %2, %23 ]
+  ret i64 %27
+}
+define internal fastcc void @8(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
+  %5 = alloca i64, align 8
+  %6 = shl i64 %3, 32
+  %7 = or i64 %6, %2
+  %8 = add nsw i64 %1, 35914240
+  %9 = xor i64 %7, -7046029254386353131
+  %10 = zext i64 %9 to i128
+  %11 = mul nuw i128 %10, 15485907386658061697
+  %12 = lshr i128 %11, 64
+  %13 = xor i128 %12, %11
+  %14 = trunc i128 %13 to i64
+  %15 = and i64 %14, 32752
+  %16 = add nsw i64 %8, %15
+  %17 = add i64 %16, 8
+  %18 = inttoptr i64 %17 to ptr
+  %19 = load i64, ptr %18, align 8
+  %20 = inttoptr i64 %16 to ptr
+  %21 = load i64, ptr %20, align 8
+  %22 = and i64 %19, 4294967295
+  %23 = icmp ne i64 %21, %7
+  %24 = icmp ne i64 %22, 18
+  %25 = or i1 %23, %24
+  %26 = lshr i64 %19, 32
+  %27 = icmp eq i64 %26, 0
+  %28 = or i1 %27, %25
+  br i1 %28, label %31, label %29
+29:
+  %30 = phi i64 [ %26, %4 ], [ 0, %41 ], [ %54, %53 ], [ %54, %71 ]
+  store i64 %30, ptr %0, align 8
+  ret void
+31:
+  %32 = and i64 %2, 1
+  %33 = and i64 %32, %3
+  %34 = icmp eq i64 %33, 0
+  br i1 %34, label %41, label %35
+35:
+  %36 = ashr i64 %6, 33
+  %37 = shl i64 %2, 32
+  %38 = ashr i64 %37, 33
+  %39 = sub nsw i64 %36, %38
+  %40 = icmp sgt i64 %39, 16777216
+  br i1 %40, label %41, label %46
+41:
+  %42 = add i64 %1, 40
+  %43 = inttoptr i64 %42 to ptr
+  %44 = load i64, ptr %43, align 8
+  %45 = or i64 %44, 1
+  store i64 %45, ptr %43, align 8
+  br label %29
+46:
+  %47 = add i64 %1, 48
+  %48 = inttoptr i64 %47 to ptr
+  %49 = load i64, ptr %48, align 8
+  %50 = icmp sgt i64 %39, -1
+  br i1 %50, label %51, label %53
+51:
+  %52 = add nuw nsw i64 %39, 1
+  br label %59
+53:
+  store i64 0, ptr %5, align 8
+  call fastcc void @3(ptr %5, i64 %1, i64 %49, i64 0)
+  %54 = load i64, ptr %5, align 8
+  %55 = add i64 %1, 40
+  %56 = inttoptr i64 %55 to ptr
+  %57 = load i64, ptr %56, align 8
+  %58 = icmp eq i64 %57, 0
+  br i1 %58, label %71, label %29
+59:
+  %60 = phi i64 [ %69, %59 ], [ %49, %51 ]
+  %61 = phi i64 [ %63, %59 ], [ %52, %51 ]
+  %62 = phi i64 [ %64, %59 ], [ %38, %51 ]
+  %63 = add nsw i64 %61, -1
+  %64 = add nsw i64 %62, 1
+  %65 = trunc i64 %62 to i32
+  %66 = shl i32 %65, 1
+  %67 = or disjoint i32 %66, 1
+  %68 = inttoptr i64 %60 to ptr
+  store i32 %67, ptr %68, align 4
+  %69 = add nsw i64 %60, 4
+  store i64 %69, ptr %48, align 8
+  %70 = icmp samesign ugt i64 %61, 1
+  br i1 %70, label %59, label %53
+71:
+  store i64 %7, ptr %20, align 8
+  %72 = shl i64 %54, 32
+  %73 = or disjoint i64 %72, 18
+  store i64 %73, ptr %18, align 8
+  br label %29
+}
+define i64 @interval(i64 %0, i64 %1, i64 %2) nounwind {
+  %4 = alloca i64, align 8
+  store i64 0, ptr %4, align 8
+  call fastcc void @8(ptr %4, i64 %0, i64 %1, i64 %2)
+  %5 = load i64, ptr %4, align 8
+  ret i64 %5
+}
+define internal fastcc void @9(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
+  %5 = alloca i64, align 8
+  %6 = alloca i64, align 8
+  %7 = alloca i64, align 8
+  store i64 0, ptr %7, align 8
+  %8 = and i64 %2, 7
+  %9 = icmp eq i64 %8, 0
+  br i1 %9, label %15, label %10
+10:
+  %11 = add i64 %1, 40
+  %12 = inttoptr i64 %11 to ptr
+  %13 = load i64, ptr %12, align 8
+  %14 = or i64 %13, 1
+  store i64 %14, ptr %12, align 8
+  br label %18
+15:
+  store i64 0, ptr %6, align 8
+  call fastcc void @0(ptr %6, i64 %1, i64 %2, i64 %3)
+  %16 = load i64, ptr %6, align 8
+  %17 = icmp sgt i64 %16, -1
+  br i1 %17, label %18, label %20
+18:
+  %19 = phi i64 [ %41, %20 ], [ 0, %10 ], [ %2, %15 ], [ %119, %116 ], [ %119, %136 ]
+  store i64 %19, ptr %0, align 8
+  ret void
+20:
+  %21 = shl i64 %3, 32
+  %22 = or i64 %21, %2
+  %23 = add nsw i64 %1, 35914240
+  %24 = xor i64 %22, -7046029254386353131
+  %25 = zext i64 %24 to i128
+  %26 = mul nuw i128 %25, 15485907386658061701
+  %27 = lshr i128 %26, 64
+  %28 = xor i128 %27, %26
+  %29 = trunc i128 %28 to i64
+  %30 = and i64 %29, 32752
+  %31 = add nsw i64 %23, %30
+  %32 = add i64 %31, 8
+  %33 = inttoptr i64 %32 to ptr
+  %34 = load i64, ptr %33, align 8
+  %35 = inttoptr i64 %31 to ptr
+  %36 = load i64, ptr %35, align 8
+  %37 = and i64 %34, 4294967295
+  %38 = icmp ne i64 %36, %22
+  %39 = icmp ne i64 %37, 22
+  %40 = or i1 %38, %39
+  %41 = lshr i64 %34, 32
+  %42 = icmp eq i64 %41, 0
+  %43 = or i1 %42, %40
+  br i1 %43, label %44, label %18
+44:
+  %45 = add i64 %1, 32
+  %46 = inttoptr i64 %45 to ptr
+  %47 = load i64, ptr %46, align 8
+  %48 = shl nsw i64 %2, 1
+  %49 = add nsw i64 %47, %48
+  %50 = add nsw i64 %49, 8
+  %51 = inttoptr i64 %49 to ptr
+  %52 = load i32, ptr %51, align 4
+  %53 = lshr i32 %52, 1
+  %54 = zext nneg i32 %53 to i64
+  %55 = icmp eq i32 %53, 0
+  br i1 %55, label %56, label %57
+56:
+  br label %76
+57:
+  %58 = phi i64 [ %72, %57 ], [ 0, %44 ]
+  %59 = phi i64 [ %70, %57 ], [ %54, %44 ]
+  %60 = add nsw i64 %59, %58
+  %61 = ashr i64 %60, 1
+  %62 = shl i64 %61, 2
+  %63 = add i64 %62, %50
+  %64 = inttoptr i64 %63 to ptr
+  %65 = load i32, ptr %64, align 4
+  %66 = zext i32 %65 to i64
+  store i64 0, ptr %5, align 8
+  call fastcc void @2(ptr %5, i64 %1, i64 %66, i64 %3)
+  %67 = load i64, ptr %5, align 8
+  %68 = icmp slt i64 %67, 0
+  %69 = add nsw i64 %61, 1
+  %70 = select i1 %68, i64 %59, i64 %61
+  %71 = select i1 %68, i64 %69, i64 %58
+  %72 = freeze i64 %71
+  %73 = icmp slt i64 %72, %70
+  br i1 %73, label %57, label %74
+74:
+  %75 = icmp sgt i64 %72, 0
+  br i1 %75, label %81, label %76
+76:
+  %77 = phi i64 [ 0, %56 ], [ %72, %74 ]
+  %78 = add i64 %1, 48
+  %79 = inttoptr i64 %78 to ptr
+  %80 = load i64, ptr %79, align 8
+  br label %88
+81:
+  %82 = add nuw i64 %72, 7
+  %83 = lshr i64 %82, 3
+  %84 = add i64 %1, 48
+  %85 = inttoptr i64 %84 to ptr
+  %86 = load i64, ptr %85, align 8
+  %87 = icmp eq i64 %83, 0
+  br i1 %87, label %88, label %104
+88:
+  %89 = phi i64 [ %80, %76 ], [ %86, %81 ], [ %86, %104 ]
+  %90 = phi ptr [ %79, %76 ], [ %85, %81 ], [ %85, %104 ]
+  %91 = phi i64 [ %77, %76 ], [ %72, %81 ], [ %72, %104 ]
+  %92 = shl nsw i64 %91, 2
+  %93 = add nsw i64 %89, %92
+  %94 = trunc i64 %3 to i32
+  %95 = inttoptr i64 %93 to ptr
+  store i32 %94, ptr %95, align 4
+  %96 = add nsw i64 %93, 4
+  store i64 %96, ptr %90, align 8
+  %97 = add nsw i64 %92, %50
+  %98 = sub nsw i64 %54, %91
+  %99 = add nuw nsw i64 %98, 7
+  %100 = lshr i64 %99, 3
+  %101 = icmp slt i64 %98, 1
+  %102 = icmp eq i64 %100, 0
+  %103 = select i1 %101, i1 true, i1 %102
+  br i1 %103, label %116, label %124
+104:
+  %105 = phi i64 [ %107, %104 ], [ %83, %81 ]
+  %106 = phi i64 [ %108, %104 ], [ 0, %81 ]
+  %107 = add nsw i64 %105, -1
+  %108 = add nuw i64 %106, 8
+  %109 = shl nsw i64 %106, 2
+  %110 = add nsw i64 %109, %50
+  %111 = add nsw i64 %109, %86
+  %112 = inttoptr i64 %111 to ptr
+  %113 = inttoptr i64 %110 to ptr
+  %114 = load <8 x i32>, ptr %113, align 4
+  store <8 x i32> %114, ptr %112, align 4
+  %115 = icmp samesign ugt i64 %105, 1
+  br i1 %115, label %104, label %88
+116:
+  %117 = shl nsw i64 %98, 2
+  %118 = add nsw i64 %96, %117
+  store i64 %118, ptr %90, align 8
+  store i64 0, ptr %7, align 8
+  call fastcc void @3(ptr %7, i64 %1, i64 %89, i64 0)
+  %119 = load i64, ptr %7, align 8
+  %120 = add i64 %1, 40
+  %121 = inttoptr i64 %120 to ptr
+  %122 = load i64, ptr %121, align 8
+  %123 = icmp eq i64 %122, 0
+  br i1 %123, label %136, label %18
+124:
+  %125 = phi i64 [ %128, %124 ], [ 0, %88 ]
+  %126 = phi i64 [ %127, %124 ], [ %100, %88 ]
+  %127 = add nsw i64 %126, -1
+  %128 = add nuw i64 %125, 8
+  %129 = shl nsw i64 %125, 2
+  %130 = add nsw i64 %97, %129
+  %131 = add nsw i64 %129, %96
+  %132 = inttoptr i64 %131 to ptr
+  %133 = inttoptr i64 %130 to ptr
+  %134 = load <8 x i32>, ptr %133, align 4
+  store <8 x i32> %134, ptr %132, align 4
+  %135 = icmp samesign ugt i64 %126, 1
+  br i1 %135, label %124, label %116
+136:
+  store i64 %22, ptr %35, align 8
+  %137 = shl i64 %119, 32
+  %138 = or disjoint i64 %137, 22
+  store i64 %138, ptr %33, align 8
+  br label %18
+}
+define i64 @insert(i64 %0, i64 %1, i64 %2) nounwind {
+  %4 = alloca i64, align 8
+  store i64 0, ptr %4, align 8
+  call fastcc void @9(ptr %4, i64 %0, i64 %1, i64 %2)
+  %5 = load i64, ptr %4, align 8
+  ret i64 %5
+}
+define i64 @remove(i64 %0, i64 %1, i64 %2) nounwind {
+  %4 = alloca i64, align 8
+  %5 = alloca i64, align 8
+  %6 = alloca i64, align 8
+  %7 = shl i64 %2, 32
+  %8 = or i64 %7, %1
+  %9 = add nsw i64 %0, 35914240
+  %10 = xor i64 %8, -7046029254386353131
+  %11 = zext i64 %10 to i128
+  %12 = mul nuw i128 %11, 15485907386658061705
+  %13 = lshr i128 %12, 64
+  %14 = xor i128 %13, %12
+  %15 = trunc i128 %14 to i64
+  %16 = and i64 %15, 32752
+  %17 = add nsw i64 %9, %16
+  %18 = add i64 %17, 8
+  %19 = inttoptr i64 %18 to ptr
+  %20 = load i64, ptr %19, align 8
+  %21 = inttoptr i64 %17 to ptr
+  %22 = load i64, ptr %21, align 8
+  %23 = and i64 %20, 4294967295
+  %24 = icmp ne i64 %22, %8
+  %25 = icmp ne i64 %23, 26
+  %26 = or i1 %24, %25
+  %27 = lshr i64 %20, 32
+  %28 = icmp eq i64 %27, 0
+  %29 = or i1 %28, %26
+  br i1 %29, label %30, label %147
+30:
+  %31 = and i64 %1, 7
+  %32 = icmp eq i64 %31, 0
+  br i1 %32, label %38, label %33
+33:
+  %34 = add i64 %0, 40
+  %35 = inttoptr i64 %34 to ptr
+  %36 = load i64, ptr %35, align 8
+  %37 = or i64 %36, 1
+  store i64 %37, ptr %35, align 8
+  br label %147
+38:
+  store i64 0, ptr %5, align 8
+  call fastcc void @0(ptr %5, i64 %0, i64 %1, i64 %2)
+  %39 = load i64, ptr %5, align 8
+  %40 = icmp slt i64 %39, 0
+  %41 = add i64 %0, 32
+  %42 = inttoptr i64 %41 to ptr
+  %43 = load i64, ptr %42, align 8
+  %44 = shl nsw i64 %1, 1
+  br i1 %40, label %45, label %77
+45:
+  %46 = add nsw i64 %43, %44
+  %47 = add i64 %46, 4
+  %48 = inttoptr i64 %47 to ptr
+  %49 = load i32, ptr %48, align 4
+  %50 = zext i32 %49 to i64
+  %51 = and i64 %2, 1
+  %52 = icmp eq i64 %51, 0
+  %53 = and i64 %2, 2
+  %54 = icmp eq i64 %53, 0
+  %55 = select i1 %54, i64 4, i64 255
+  %56 = and i64 %55, %2
+  %57 = select i1 %52, i64 %56, i64 1
+  %58 = icmp eq i64 %57, %50
+  %59 = icmp eq i32 %49, 14
+  %60 = or i1 %59, %58
+  %61 = icmp eq i64 %57, 14
+  %62 = or i1 %61, %60
+  br i1 %62, label %68, label %63
+63:
+  %64 = add i64 %0, 40
+  %65 = inttoptr i64 %64 to ptr
+  %66 = load i64, ptr %65, align 8
+  %67 = or i64 %66, 1
+  store i64 %67, ptr %65, align 8
+  br label %86
+68:
+  %69 = and i64 %2, 3
+  %70 = icmp eq i64 %69, 0
+  br i1 %70, label %71, label %86
+71:
+  %72 = add nsw i64 %46, 8
+  %73 = inttoptr i64 %46 to ptr
+  %74 = load i32, ptr %73, align 4
+  %75 = lshr i32 %74, 1
+  %76 = zext nneg i32 %75 to i64
+  call fastcc void @1(ptr %4, i64 %0, i64 %72, i64 %76, i64 %2)
+  br label %86
+77:
+  %78 = or disjoint i64 %44, 8
+  %79 = add i64 %43, %78
+  %80 = add i64 %0, 48
+  %81 = inttoptr i64 %80 to ptr
+  %82 = load i64, ptr %81, align 8
+  %83 = add nuw i64 %39, 7
+  %84 = lshr i64 %83, 3
+  %85 = icmp eq i64 %84, 0
+  br i1 %85, label %94, label %112
+86:
+  %87 = add i64 %0, 40
+  %88 = inttoptr i64 %87 to ptr
+  %89 = load i64, ptr %88, align 8
+  %90 = icmp eq i64 %89, 0
+  br i1 %90, label %91, label %147
+91:
+  store i64 %8, ptr %21, align 8
+  %92 = shl i64 %1, 32
+  %93 = or disjoint i64 %92, 26
+  store i64 %93, ptr %19, align 8
+  br label %147
+94:
+  %95 = shl i64 %39, 2
+  %96 = add nsw i64 %82, %95
+  store i64 %96, ptr %81, align 8
+  %97 = add i64 %95, 4
+  %98 = add nsw i64 %97, %79
+  %99 = load i64, ptr %42, align 8
+  %100 = add nsw i64 %99, %44
+  %101 = inttoptr i64 %100 to ptr
+  %102 = load i32, ptr %101, align 4
+  %103 = lshr i32 %102, 1
+  %104 = zext nneg i32 %103 to i64
+  %105 = xor i64 %39, -1
+  %106 = add nsw i64 %104, %105
+  %107 = add nuw nsw i64 %106, 7
+  %108 = lshr i64 %107, 3
+  %109 = icmp slt i64 %106, 1
+  %110 = icmp eq i64 %108, 0
+  %111 = select i1 %109, i1 true, i1 %110
+  br i1 %111, label %124, label %132
+112:
+  %113 = phi i64 [ %115, %112 ], [ %84, %77 ]
+  %114 = phi i64 [ %116, %112 ], [ 0, %77 ]
+  %115 = add nsw i64 %113, -1
+  %116 = add nuw i64 %114, 8
+  %117 = shl nsw i64 %114, 2
+  %118 = add nsw i64 %117, %79
+  %119 = add nsw i64 %117, %82
+  %120 = inttoptr i64 %119 to ptr
+  %121 = inttoptr i64 %118 to ptr
+  %122 = load <8 x i32>, ptr %121, align 4
+  store <8 x i32> %122, ptr %120, align 4
+  %123 = icmp samesign ugt i64 %113, 1
+  br i1 %123, label %112, label %94
+124:
+  %125 = shl nsw i64 %106, 2
+  %126 = add nsw i64 %125, %96
+  store i64 %126, ptr %81, align 8
+  store i64 0, ptr %6, align 8
+  call fastcc void @3(ptr %6, i64 %0, i64 %82, i64 0)
+  %127 = load i64, ptr %6, align 8
+  %128 = add i64 %0, 40
+  %129 = inttoptr i64 %128 to ptr
+  %130 = load i64, ptr %129, align 8
+  %131 = icmp eq i64 %130, 0
+  br i1 %131, label %144, label %147
+132:
+  %133 = phi i64 [ %135, %132 ], [ %108, %94 ]
+  %134 = phi i64 [ %136, %132 ], [ 0, %94 ]
+  %135 = add nsw i64 %133, -1
+  %136 = add nuw i64 %134, 8
+  %137 = shl nsw i64 %134, 2
+  %138 = add nsw i64 %98, %137
+  %139 = add nsw i64 %137, %96
+  %140 = inttoptr i64 %139 to ptr
+  %141 = inttoptr i64 %138 to ptr
+  %142 = load <8 x i32>, ptr %141, align 4
+  store <8 x i32> %142, ptr %140, align 4
+  %143 = icmp samesign ugt i64 %133, 1
+  br i1 %143, label %132, label %124
+144:
+  store i64 %8, ptr %21, align 8
+  %145 = shl i64 %127, 32
+  %146 = or disjoint i64 %145, 26
+  store i64 %146, ptr %19, align 8
+  br label %147
+147:
+  %148 = phi i64 [ %1, %91 ], [ %27, %3 ], [ 0, %33 ], [ %1, %86 ], [ %127, %124 ], [ %127, %144 ]
+  ret i64 %148
+}
+define internal fastcc void @10(ptr noalias nonnull writeonly initializes((0, 8)) %0, i64 %1, i64 %2, i64 %3) nounwind {
+  %5 = alloca i64, align 8
+  %6 = alloca i64, align 8
+  %7 = alloca i64, align 8
+  %8 = or i64 %3, %2
+  %9 = and i64 %8, 7
+  %10 = icmp eq i64 %9, 0
+  br i1 %10, label %16, label %11
+11:
+  %12 = add i64 %1, 40
+  %13 = inttoptr i64 %12 to ptr
+  %14 = load i64, ptr %13, align 8
+  %15 = or i64 %14, 1
+  store i64 %15, ptr %13, align 8
+  br label %40
+16:
+  %17 = add i64 %1, 32
+  %18 = inttoptr i64 %17 to ptr
+  %19 = load i64, ptr %18, align 8
+  %20 = shl nsw i64 %2, 1
+  %21 = add nsw i64 %19, %20
+  %22 = inttoptr i64 %21 to ptr
+  %23 = load i32, ptr %22, align 4
+  %24 = lshr i32 %23, 1
+  %25 = shl nsw i64 %3, 1
+  %26 = add nsw i64 %19, %25
+  %27 = inttoptr i64 %26 to ptr
+  %28 = load i32, ptr %27, align 4
+  %29 = lshr i32 %28, 1
+  %30 = icmp samesign ult i32 %24, %29
+  %31 = select i1 %30, i64 %2, i64 %3
+  %32 = select i1 %30, i64 %3, i64 %2
+  %33 = icmp eq i64 %3, %2
+  br i1 %33, label %40, label %34
+34:
+  %35 = shl nsw i64 %31, 1
+  %36 = add nsw i64 %35, %19
+  %37 = inttoptr i64 %36 to ptr
+  %38 = load i32, ptr %37, align 4
+  %39 = icmp ult i32 %38, 2
+  br i1 %39, label %40, label %99
+40:
+  %41 = phi i64 [ %63, %42 ], [ 0, %72 ], [ %106, %101 ], [ 0, %11 ], [ %32, %16 ], [ %32, %34 ], [ %94, %77 ], [ %94, %107 ]
+  store i64 %41, ptr %0, align 8
+  ret void
+42:
+  %43 = shl i64 %31, 32
+  %44 = or i64 %43, %32
+  %45 = add nsw i64 %1, 35652096
+  %46 = xor i64 %44, -7046029254386353131
+  %47 = zext i64 %46 to i128
+  %48 = mul nuw i128 %47, 15485907386658061709
+  %49 = lshr i128 %48, 64
+  %50 = xor i128 %49, %48
+  %51 = trunc i128 %50 to i64
+  %52 = and i64 %51, 262128
+  %53 = add nsw i64 %45, %52
+  %54 = add i64 %53, 8
+  %55 = inttoptr i64 %54 to ptr
+  %56 = load i64, ptr %55, align 8
+  %57 = inttoptr i64 %53 to ptr
+  %58 = load i64, ptr %57, align 8
+  %59 = and i64 %56, 4294967295
+  %60 = icmp ne i64 %58, %44
+  %61 = icmp ne i64 %59, 30
+  %62 = or i1 %60, %61
+  %63 = lshr i64 %56, 32
+  %64 = icmp eq i64 %63, 0
+  %65 = or i1 %64, %62
+  br i1 %65, label %66, label %40
+66:
+  %67 = shl nsw i64 %32, 1
+  %68 = add nsw i64 %67, %19
+  %69 = inttoptr i64 %68 to ptr
+  %70 = load i32, ptr %69, align 4
+  %71 = icmp ugt i32 %70, 33554433
+  br i1 %71, label %72, label %77
+72:
+  %73 = add i64 %1, 40
+  %74 = inttoptr i64 %73 to ptr
+  %75 = load i64, ptr %74, align 8
+  %76 = or i64 %75, 1
+  store i64 %76, ptr %74, align 8
+  br label %40
+77:
+  %78 = add i64 %1, 48
+  %79 = inttoptr i64 %78 to ptr
+  %80 = load i64, ptr %79, align 8
+  %81 = add nsw i64 %68, 8
+  %82 = shl nuw nsw i32 %70, 1
+  %83 = and i32 %82, 134217724
+  %84 = zext nneg i32 %83 to i64
+  %85 = add nsw i64 %81, %84
+  %86 = add nsw i64 %36, 8
+  %87 = lshr i32 %38, 1
+  %88 = zext nneg i32 %87 to i64
+  %89 = shl nuw nsw i64 %88, 2
+  %90 = add nsw i64 %89, %86
+  store i64 0, ptr %6, align 8
+  call fastcc void @7(ptr %6, i64 %1, i64 %81, i64 %85, i64 %86, i64 %90, i64 %80)
+  %91 = load i64, ptr %6, align 8
+  %92 = sub nsw i64 %91, %80
+  %93 = ashr i64 %92, 2
+  store i64 0, ptr %7, align 8
+  call fastcc void @6(ptr %7, i64 %1, i64 %80, i64 %80, i64 %93)
+  %94 = load i64, ptr %7, align 8
+  %95 = add i64 %1, 40
+  %96 = inttoptr i64 %95 to ptr
+  %97 = load i64, ptr %96, align 8
+  %98 = icmp eq i64 %97, 0
+  br i1 %98, label %107, label %40
+99:
+  %100 = icmp ult i32 %38, 4
+  br i1 %100, label %101, label %42
+101:
+  %102 = add nsw i64 %36, 8
+  %103 = inttoptr i64 %102 to ptr
+  %104 = load i32, ptr %103, align 4
+  %105 = zext i32 %104 to i64
+  store i64 0, ptr %5, align 8
+  call fastcc void @9(ptr %5, i64 %1, i64 %32, i64 %105)
+  %106 = load i64, ptr %5, align 8
+  br label %40
+107:
+  store i64 %44, ptr %57, align 8
+  %108 = shl i64 %94, 32
+  %109 = or disjoint i64 %108, 30
+  store i64 %109, ptr %55, align 8
+  br label %40
+}
+define i64 @union(i64 %0, i64 %1, i64 %2) nounwind {
+  %4 = alloca i64, align 8
+  call fastcc void @10(ptr %4, i64 %0, i64 %1, i64 %2)
+  %5 = load i64, ptr %4, align 8
+  ret i64 %5
+}
+define internal fastcc void @11(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
+  %6 = alloca i64, align 8
+  %7 = alloca i64, align 8
+  %8 = alloca i64, align 8
+  %9 = shl i64 %3, 32
+  %10 = or i64 %9, %2
+  %11 = add nsw i64 %1, 35652096
+  %12 = xor i64 %10, -7046029254386353131
+  %13 = zext i64 %12 to i128
+  %14 = xor i64 %4, -2960836687051489901
+  %15 = zext i64 %14 to i128
+  %16 = mul nuw i128 %13, %15
+  %17 = lshr i128 %16, 64
+  %18 = xor i128 %17, %16
+  %19 = trunc i128 %18 to i64
+  %20 = and i64 %19, 262128
+  %21 = add nsw i64 %11, %20
+  %22 = add i64 %21, 8
+  %23 = inttoptr i64 %22 to ptr
+  %24 = load i64, ptr %23, align 8
+  %25 = inttoptr i64 %21 to ptr
+  %26 = load i64, ptr %25, align 8
+  %27 = and i64 %24, 4294967295
+  %28 = icmp ne i64 %26, %10
+  %29 = icmp ne i64 %27, %4
+  %30 = or i1 %28, %29
+  %31 = lshr i64 %24, 32
+  %32 = icmp eq i64 %31, 0
+  %33 = or i1 %32, %30
+  br i1 %33, label %36, label %34
+34:
+  %35 = phi i64 [ %31, %5 ], [ 0, %40 ], [ %128, %126 ], [ %128, %143 ]
+  store i64 %35, ptr %0, align 8
+  ret void
+36:
+  %37 = or i64 %3, %2
+  %38 = and i64 %37, 7
+  %39 = icmp eq i64 %38, 0
+  br i1 %39, label %45, label %40
+40:
+  %41 = add i64 %1, 40
+  %42 = inttoptr i64 %41 to ptr
+  %43 = load i64, ptr %42, align 8
+  %44 = or i64 %43, 1
+  store i64 %44, ptr %42, align 8
+  br label %34
+45:
+  %46 = add i64 %1, 48
+  %47 = inttoptr i64 %46 to ptr
+  %48 = load i64, ptr %47, align 8
+  %49 = add i64 %1, 32
+  %50 = inttoptr i64 %49 to ptr
+  %51 = shl nsw i64 %2, 1
+  %52 = load i64, ptr %50, align 8
+  %53 = add nsw i64 %52, %51
+  %54 = inttoptr i64 %53 to ptr
+  %55 = load i32, ptr %54, align 4
+  %56 = lshr i32 %55, 1
+  %57 = icmp eq i32 %56, 0
+  br i1 %57, label %58, label %61
+58:
+  %59 = add i64 %1, 40
+  %60 = inttoptr i64 %59 to ptr
+  br label %126
+61:
+  %62 = zext nneg i32 %56 to i64
+  %63 = add i64 %51, 8
+  %64 = shl nsw i64 %3, 1
+  %65 = add i64 %1, 40
+  %66 = inttoptr i64 %65 to ptr
+  %67 = icmp ne i64 %4, 34
+  br label %131
+68:
+  %69 = load i64, ptr %50, align 8
+  %70 = add nsw i64 %69, %64
+  %71 = add i64 %70, 4
+  %72 = inttoptr i64 %71 to ptr
+  %73 = load i32, ptr %72, align 4
+  %74 = zext i32 %73 to i64
+  %75 = and i64 %140, 1
+  %76 = icmp eq i64 %75, 0
+  %77 = and i64 %140, 2
+  %78 = icmp eq i64 %77, 0
+  %79 = select i1 %78, i64 4, i64 255
+  %80 = and i64 %79, %140
+  %81 = select i1 %76, i64 %80, i64 1
+  %82 = icmp eq i64 %81, %74
+  %83 = icmp eq i32 %73, 14
+  %84 = or i1 %83, %82
+  %85 = icmp eq i64 %81, 14
+  %86 = or i1 %85, %84
+  br i1 %86, label %90, label %87
+87:
+  %88 = load i64, ptr %66, align 8
+  %89 = or i64 %88, 1
+  store i64 %89, ptr %66, align 8
+  br label %118
+90:
+  %91 = and i64 %140, 3
+  %92 = icmp eq i64 %91, 0
+  br i1 %92, label %93, label %118
+93:
+  %94 = add nsw i64 %70, 8
+  %95 = inttoptr i64 %70 to ptr
+  %96 = load i32, ptr %95, align 4
+  %97 = lshr i32 %96, 1
+  %98 = icmp eq i32 %97, 0
+  br i1 %98, label %117, label %99
+99:
+  %100 = zext nneg i32 %97 to i64
+  br label %101
+101:
+  %102 = phi i64 [ %115, %101 ], [ 0, %99 ]
+  %103 = phi i64 [ %114, %101 ], [ %100, %99 ]
+  %104 = add nsw i64 %103, %102
+  %105 = ashr i64 %104, 1
+  %106 = shl i64 %105, 2
+  %107 = add i64 %94, %106
+  %108 = inttoptr i64 %107 to ptr
+  %109 = load i32, ptr %108, align 4
+  %110 = zext i32 %109 to i64
+  store i64 0, ptr %6, align 8
+  call fastcc void @2(ptr %6, i64 %1, i64 %110, i64 %140)
+  %111 = load i64, ptr %6, align 8
+  %112 = icmp slt i64 %111, 0
+  %113 = add nsw i64 %105, 1
+  %114 = select i1 %112, i64 %103, i64 %105
+  %115 = select i1 %112, i64 %113, i64 %102
+  %116 = icmp slt i64 %115, %114
+  br i1 %116, label %101, label %117
+117:
+  br label %118
+118:
+  %119 = xor i1 %67, %142
+  br i1 %119, label %120, label %124
+120:
+  %121 = load i64, ptr %47, align 8
+  %122 = inttoptr i64 %121 to ptr
+  store i32 %139, ptr %122, align 4
+  %123 = add nsw i64 %121, 4
+  store i64 %123, ptr %47, align 8
+  br label %124
+124:
+  %125 = icmp eq i64 %133, %62
+  br i1 %125, label %126, label %131
+126:
+  %127 = phi ptr [ %60, %58 ], [ %66, %124 ]
+  store i64 0, ptr %8, align 8
+  call fastcc void @3(ptr %8, i64 %1, i64 %48, i64 0)
+  %128 = load i64, ptr %8, align 8
+  %129 = load i64, ptr %127, align 8
+  %130 = icmp eq i64 %129, 0
+  br i1 %130, label %143, label %34
+131:
+  %132 = phi i64 [ 0, %61 ], [ %133, %124 ]
+  %133 = add nuw nsw i64 %132, 1
+  %134 = shl i64 %132, 2
+  %135 = load i64, ptr %50, align 8
+  %136 = add i64 %63, %134
+  %137 = add i64 %136, %135
+  %138 = inttoptr i64 %137 to ptr
+  %139 = load i32, ptr %138, align 4
+  %140 = zext i32 %139 to i64
+  store i64 0, ptr %7, align 8
+  call fastcc void @0(ptr %7, i64 %1, i64 %3, i64 %140)
+  %141 = load i64, ptr %7, align 8
+  %142 = icmp sgt i64 %141, -1
+  br i1 %142, label %118, label %68
+143:
+  store i64 %10, ptr %25, align 8
+  %144 = shl i64 %128, 32
+  %145 = or disjoint i64 %144, %4
+  store i64 %145, ptr %23, align 8
+  br label %34
+}
+define i64 @intersection(i64 %0, i64 %1, i64 %2) nounwind {
+  %4 = alloca i64, align 8
+  store i64 0, ptr %4, align 8
+  call fastcc void @11(ptr %4, i64 %0, i64 %1, i64 %2, i64 34)
+  %5 = load i64, ptr %4, align 8
+  ret i64 %5
+}
+define i64 @difference(i64 %0, i64 %1, i64 %2) nounwind {
+  %4 = alloca i64, align 8
+  store i64 0, ptr %4, align 8
+  call fastcc void @11(ptr %4, i64 %0, i64 %1, i64 %2, i64 38)
+  %5 = load i64, ptr %4, align 8
+  ret i64 %5
+}
+define i64 @is_subset(i64 %0, i64 %1, i64 %2) nounwind {
+  %4 = alloca i64, align 8
+  %5 = alloca i64, align 8
+  %6 = or i64 %2, %1
+  %7 = and i64 %6, 7
+  %8 = icmp eq i64 %7, 0
+  br i1 %8, label %14, label %9
+9:
+  %10 = add i64 %0, 40
+  %11 = inttoptr i64 %10 to ptr
+  %12 = load i64, ptr %11, align 8
+  %13 = or i64 %12, 1
+  store i64 %13, ptr %11, align 8
+  br label %92
+14:
+  %15 = add i64 %0, 32
+  %16 = inttoptr i64 %15 to ptr
+  %17 = shl nsw i64 %1, 1
+  %18 = load i64, ptr %16, align 8
+  %19 = add nsw i64 %18, %17
+  %20 = inttoptr i64 %19 to ptr
+  %21 = load i32, ptr %20, align 4
+  %22 = lshr i32 %21, 1
+  %23 = zext nneg i32 %22 to i64
+  %24 = add i64 %17, 8
+  br label %25
+25:
+  %26 = phi i64 [ 0, %14 ], [ %82, %81 ]
+  %27 = icmp eq i64 %26, %23
+  br i1 %27, label %92, label %81
+28:
+  %29 = load i64, ptr %16, align 8
+  %30 = shl nsw i64 %2, 1
+  %31 = add nsw i64 %29, %30
+  %32 = add i64 %31, 4
+  %33 = inttoptr i64 %32 to ptr
+  %34 = load i32, ptr %33, align 4
+  %35 = zext i32 %34 to i64
+  %36 = and i64 %89, 1
+  %37 = icmp eq i64 %36, 0
+  %38 = and i64 %89, 2
+  %39 = icmp eq i64 %38, 0
+  %40 = select i1 %39, i64 4, i64 255
+  %41 = and i64 %40, %89
+  %42 = select i1 %37, i64 %41, i64 1
+  %43 = icmp eq i64 %42, %35
+  %44 = icmp eq i32 %34, 14
+  %45 = or i1 %44, %43
+  %46 = icmp eq i64 %42, 14
+  %47 = or i1 %46, %45
+  br i1 %47, label %53, label %48
+48:
+  %49 = add i64 %0, 40
+  %50 = inttoptr i64 %49 to ptr
+  %51 = load i64, ptr %50, align 8
+  %52 = or i64 %51, 1
+  store i64 %52, ptr %50, align 8
+  br label %92
+53:
+  %54 = and i64 %89, 3
+  %55 = icmp eq i64 %54, 0
+  br i1 %55, label %56, label %92
+56:
+  %57 = add nsw i64 %31, 8
+  %58 = inttoptr i64 %31 to ptr
+  %59 = load i32, ptr %58, align 4
+  %60 = lshr i32 %59, 1
+  %61 = icmp eq i32 %60, 0
+  br i1 %61, label %80, label %62
+62:
+  %63 = zext nneg i32 %60 to i64
+  br label %64
+64:
+  %65 = phi i64 [ %78, %64 ], [ 0, %62 ]
+  %66 = phi i64 [ %77, %64 ], [ %63, %62 ]
+  %67 = add nsw i64 %66, %65
+  %68 = ashr i64 %67, 1
+  %69 = shl i64 %68, 2
+  %70 = add i64 %57, %69
+  %71 = inttoptr i64 %70 to ptr
+  %72 = load i32, ptr %71, align 4
+  %73 = zext i32 %72 to i64
+  store i64 0, ptr %4, align 8
+  call fastcc void @2(ptr %4, i64 %0, i64 %73, i64 %89)
+  %74 = load i64, ptr %4, align 8
+  %75 = icmp slt i64 %74, 0
+  %76 = add nsw i64 %68, 1
+  %77 = select i1 %75, i64 %66, i64 %68
+  %78 = select i1 %75, i64 %76, i64 %65
+  %79 = icmp slt i64 %78, %77
+  br i1 %79, label %64, label %80
+80:
+  br label %92
+81:
+  %82 = add nuw nsw i64 %26, 1
+  %83 = shl i64 %26, 2
+  %84 = load i64, ptr %16, align 8
+  %85 = add i64 %24, %83
+  %86 = add i64 %85, %84
+  %87 = inttoptr i64 %86 to ptr
+  %88 = load i32, ptr %87, align 4
+  %89 = zext i32 %88 to i64
+  store i64 0, ptr %5, align 8
+  call fastcc void @0(ptr %5, i64 %0, i64 %2, i64 %89)
+  %90 = load i64, ptr %5, align 8
+  %91 = icmp slt i64 %90, 0
+  br i1 %91, label %28, label %25
+92:
+  %93 = phi i64 [ 0, %53 ], [ 0, %9 ], [ 0, %48 ], [ 0, %80 ], [ 1, %25 ]
+  ret i64 %93
+}
+define i64 @select(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
+  %6 = alloca i64, align 8
+  %7 = alloca i64, align 8
+  %8 = and i64 %1, 7
+  %9 = icmp ne i64 %8, 0
+  %10 = icmp eq i64 %1, 0
+  %11 = or i1 %10, %9
+  br i1 %11, label %12, label %17
+12:
+  %13 = icmp ne i64 %8, 1
+  %14 = icmp eq i64 %4, 0
+  %15 = select i1 %13, i1 true, i1 %14
+  %16 = select i1 %15, i64 0, i64 %1
+  br label %193
+17:
+  %18 = shl i64 %3, 32
+  %19 = or i64 %18, %1
+  %20 = add nsw i64 %0, 35652096
+  %21 = xor i64 %19, -7046029254386353131
+  %22 = zext i64 %21 to i128
+  %23 = xor i64 %2, -2960836687051489901
+  %24 = zext i64 %23 to i128
+  %25 = mul nuw i128 %22, %24
+  %26 = lshr i128 %25, 64
+  %27 = xor i128 %26, %25
+  %28 = trunc i128 %27 to i64
+  %29 = and i64 %28, 262128
+  %30 = add nsw i64 %20, %29
+  %31 = add i64 %30, 8
+  %32 = inttoptr i64 %31 to ptr
+  %33 = load i64, ptr %32, align 8
+  %34 = inttoptr i64 %30 to ptr
+  %35 = load i64, ptr %34, align 8
+  %36 = and i64 %33, 4294967295
+  %37 = icmp ne i64 %35, %19
+  %38 = icmp ne i64 %36, %2
+  %39 = or i1 %37, %38
+  %40 = lshr i64 %33, 32
+  %41 = icmp eq i64 %40, 0
+  %42 = or i1 %41, %39
+  br i1 %42, label %43, label %193
+43:
+  %44 = add i64 %0, 48
+  %45 = inttoptr i64 %44 to ptr
+  %46 = load i64, ptr %45, align 8
+  %47 = and i64 %3, 1
+  %48 = icmp eq i64 %47, 0
+  %49 = and i64 %3, 2
+  %50 = icmp eq i64 %49, 0
+  %51 = select i1 %50, i64 4, i64 255
+  %52 = and i64 %51, %3
+  %53 = select i1 %48, i64 %52, i64 1
+  %54 = add i64 %0, 32
+  %55 = inttoptr i64 %54 to ptr
+  %56 = load i64, ptr %55, align 8
+  %57 = shl nsw i64 %1, 1
+  %58 = add nsw i64 %56, %57
+  %59 = add nsw i64 %58, 8
+  %60 = inttoptr i64 %58 to ptr
+  %61 = load i32, ptr %60, align 4
+  %62 = lshr i32 %61, 1
+  %63 = zext nneg i32 %62 to i64
+  %64 = icmp eq i32 %62, 0
+  br i1 %64, label %156, label %65
+65:
+  %66 = trunc i64 %2 to i32
+  %67 = insertelement <8 x i32> poison, i32 %66, i64 0
+  %68 = shufflevector <8 x i32> %67, <8 x i32> poison, <8 x i32> zeroinitializer
+  %69 = icmp eq i64 %3, 0
+  %70 = icmp eq i64 %53, 14
+  %71 = and i64 %3, 3
+  %72 = icmp eq i64 %71, 0
+  %73 = add i64 %0, 40
+  %74 = inttoptr i64 %73 to ptr
+  br label %175
+75:
+  %76 = add i64 %187, 4
+  %77 = inttoptr i64 %76 to ptr
+  %78 = load i32, ptr %77, align 4
+  %79 = zext i32 %78 to i64
+  %80 = icmp eq i64 %178, %79
+  br i1 %80, label %109, label %81
+81:
+  %82 = load i64, ptr %55, align 8
+  %83 = shl nuw nsw i64 %79, 1
+  %84 = add nsw i64 %82, %83
+  %85 = add nsw i64 %84, 8
+  %86 = inttoptr i64 %84 to ptr
+  %87 = load i32, ptr %86, align 4
+  %88 = lshr i32 %87, 1
+  %89 = zext nneg i32 %88 to i64
+  br label %90
+90:
+  %91 = phi i64 [ 0, %81 ], [ %104, %103 ]
+  %92 = shl nsw i64 %91, 2
+  %93 = add nsw i64 %85, %92
+  %94 = inttoptr i64 %93 to ptr
+  %95 = load <8 x i32>, ptr %94, align 4
+  %96 = icmp eq <8 x i32> %95, %68
+  %97 = bitcast <8 x i1> %96 to i8
+  %98 = icmp eq i8 %97, 0
+  br i1 %98, label %103, label %99
+99:
+  %100 = tail call i8 @llvm.cttz.i8(i8 %97, i1 true)
+  %101 = zext nneg i8 %100 to i64
+  %102 = or disjoint i64 %91, %101
+  br label %106
+103:
+  %104 = add nuw nsw i64 %91, 8
+  %105 = icmp samesign ult i64 %104, %89
+  br i1 %105, label %90, label %106
+106:
+  %107 = phi i64 [ %102, %99 ], [ %104, %103 ]
+  %108 = icmp slt i64 %107, %89
+  br i1 %108, label %109, label %139
+109:
+  %110 = phi i64 [ %178, %75 ], [ %79, %106 ]
+  %111 = phi i64 [ %177, %75 ], [ %107, %106 ]
+  %112 = icmp sgt i64 %111, -1
+  br i1 %112, label %113, label %139
+113:
+  %114 = add nsw i64 %187, 8
+  %115 = shl i64 %111, 2
+  %116 = add i64 %114, %115
+  %117 = inttoptr i64 %116 to ptr
+  %118 = load i32, ptr %117, align 4
+  %119 = zext i32 %118 to i64
+  %120 = icmp eq i32 %118, 0
+  %121 = select i1 %120, i1 true, i1 %69
+  br i1 %121, label %139, label %122
+122:
+  %123 = and i64 %119, 1
+  %124 = icmp eq i64 %123, 0
+  %125 = and i64 %119, 2
+  %126 = icmp eq i64 %125, 0
+  %127 = select i1 %126, i64 4, i64 255
+  %128 = and i64 %127, %119
+  %129 = select i1 %124, i64 %128, i64 1
+  %130 = icmp eq i64 %129, %53
+  %131 = icmp eq i64 %129, 14
+  %132 = or i1 %130, %131
+  %133 = or i1 %70, %132
+  br i1 %133, label %134, label %139
+134:
+  br i1 %72, label %135, label %148
+135:
+  %136 = load i64, ptr %74, align 8
+  store i64 0, ptr %74, align 8
+  call fastcc void @2(ptr %6, i64 %0, i64 %119, i64 %3)
+  %137 = load i64, ptr %74, align 8
+  %138 = icmp eq i64 %137, 0
+  store i64 %136, ptr %74, align 8
+  br i1 %138, label %148, label %141
+139:
+  %140 = load i64, ptr %74, align 8
+  br label %141
+141:
+  %142 = phi i64 [ %140, %139 ], [ %136, %135 ]
+  %143 = or disjoint i64 %1, 1
+  %144 = icmp eq i64 %142, 0
+  br i1 %144, label %145, label %193
+145:
+  store i64 %19, ptr %34, align 8
+  %146 = shl i64 %143, 32
+  %147 = or i64 %146, %2
+  store i64 %147, ptr %32, align 8
+  br label %193
+148:
+  %149 = shl i64 %176, 2
+  %150 = add i64 %149, %46
+  %151 = inttoptr i64 %150 to ptr
+  store i32 %184, ptr %151, align 4
+  %152 = icmp eq i64 %3, %119
+  %153 = zext i1 %152 to i64
+  %154 = add nuw nsw i64 %176, %153
+  %155 = icmp eq i64 %180, %63
+  br i1 %155, label %156, label %175
+156:
+  %157 = phi i64 [ 0, %43 ], [ %154, %148 ]
+  %158 = icmp eq i64 %157, %63
+  br i1 %158, label %159, label %167
+159:
+  %160 = add i64 %0, 40
+  %161 = inttoptr i64 %160 to ptr
+  %162 = load i64, ptr %161, align 8
+  %163 = icmp eq i64 %162, 0
+  br i1 %163, label %164, label %193
+164:
+  store i64 %19, ptr %34, align 8
+  %165 = shl i64 %1, 32
+  %166 = or i64 %2, %165
+  store i64 %166, ptr %32, align 8
+  br label %193
+167:
+  %168 = shl nsw i64 %157, 2
+  %169 = add nsw i64 %168, %46
+  store i64 %169, ptr %45, align 8
+  store i64 0, ptr %7, align 8
+  call fastcc void @3(ptr %7, i64 %0, i64 %46, i64 0)
+  %170 = load i64, ptr %7, align 8
+  %171 = add i64 %0, 40
+  %172 = inttoptr i64 %171 to ptr
+  %173 = load i64, ptr %172, align 8
+  %174 = icmp eq i64 %173, 0
+  br i1 %174, label %190, label %193
+175:
+  %176 = phi i64 [ 0, %65 ], [ %154, %148 ]
+  %177 = phi i64 [ -1, %65 ], [ %111, %148 ]
+  %178 = phi i64 [ 0, %65 ], [ %110, %148 ]
+  %179 = phi i64 [ 0, %65 ], [ %180, %148 ]
+  %180 = add nuw nsw i64 %179, 1
+  %181 = shl i64 %179, 2
+  %182 = add i64 %59, %181
+  %183 = inttoptr i64 %182 to ptr
+  %184 = load i32, ptr %183, align 4
+  %185 = zext i32 %184 to i64
+  %186 = shl nuw nsw i64 %185, 1
+  %187 = add nsw i64 %186, %56
+  %188 = and i64 %185, 7
+  %189 = icmp eq i64 %188, 4
+  br i1 %189, label %75, label %139
+190:
+  store i64 %19, ptr %34, align 8
+  %191 = shl i64 %170, 32
+  %192 = or i64 %191, %2
+  store i64 %192, ptr %32, align 8
+  br label %193
+193:
+  %194 = phi i64 [ %1, %164 ], [ %143, %145 ], [ %40, %17 ], [ %16, %12 ], [ %143, %141 ], [ %1, %159 ], [ %170, %167 ], [ %170, %190 ]
+  ret i64 %194
+}
+define i64 @flatten(i64 %0, i64 %1) nounwind {
+  %3 = alloca i64, align 8
+  %4 = and i64 %1, 7
+  %5 = icmp eq i64 %4, 0
+  br i1 %5, label %11, label %6
+6:
+  %7 = add i64 %0, 40
+  %8 = inttoptr i64 %7 to ptr
+  %9 = load i64, ptr %8, align 8
+  %10 = or i64 %9, 1
+  store i64 %10, ptr %8, align 8
+  br label %77
+11:
+  %12 = add i64 %0, 48
+  %13 = inttoptr i64 %12 to ptr
+  %14 = load i64, ptr %13, align 8
+  %15 = add i64 %0, 32
+  %16 = inttoptr i64 %15 to ptr
+  %17 = shl nsw i64 %1, 1
+  %18 = load i64, ptr %16, align 8
+  %19 = add nsw i64 %18, %17
+  %20 = inttoptr i64 %19 to ptr
+  %21 = load i32, ptr %20, align 4
+  %22 = lshr i32 %21, 1
+  %23 = icmp eq i32 %22, 0
+  br i1 %23, label %43, label %24
+24:
+  %25 = zext nneg i32 %22 to i64
+  %26 = or disjoint i64 %17, 8
+  br label %45
+27:
+  store i64 %14, ptr %13, align 8
+  %28 = add i64 %0, 40
+  %29 = inttoptr i64 %28 to ptr
+  %30 = load i64, ptr %29, align 8
+  %31 = or i64 %30, 1
+  store i64 %31, ptr %29, align 8
+  br label %77
+32:
+  %33 = shl nuw nsw i64 %55, 1
+  %34 = add nsw i64 %33, %50
+  %35 = add nsw i64 %34, 8
+  %36 = inttoptr i64 %34 to ptr
+  %37 = load i32, ptr %36, align 4
+  %38 = lshr i32 %37, 1
+  %39 = zext nneg i32 %38 to i64
+  %40 = add nuw nsw i64 %39, 7
+  %41 = lshr i64 %40, 3
+  %42 = icmp eq i64 %41, 0
+  br i1 %42, label %61, label %65
+43:
+  store i64 0, ptr %3, align 8
+  call fastcc void @5(ptr %3, i64 %0, i64 %14, i64 0)
+  %44 = load i64, ptr %3, align 8
+  br label %77
+45:
+  %46 = phi i64 [ %14, %24 ], [ %63, %61 ]
+  %47 = phi i64 [ 0, %24 ], [ %48, %61 ]
+  %48 = add nuw nsw i64 %47, 1
+  %49 = shl i64 %47, 2
+  %50 = load i64, ptr %16, align 8
+  %51 = add i64 %26, %49
+  %52 = add i64 %51, %50
+  %53 = inttoptr i64 %52 to ptr
+  %54 = load i32, ptr %53, align 4
+  %55 = zext i32 %54 to i64
+  %56 = and i64 %55, 7
+  %57 = icmp ne i64 %56, 0
+  %58 = sub nsw i64 %46, %14
+  %59 = icmp sgt i64 %58, 67108864
+  %60 = select i1 %57, i1 true, i1 %59
+  br i1 %60, label %27, label %32
+61:
+  %62 = shl nuw nsw i64 %39, 2
+  %63 = add nsw i64 %62, %46
+  store i64 %63, ptr %13, align 8
+  %64 = icmp eq i64 %48, %25
+  br i1 %64, label %43, label %45
+65:
+  %66 = phi i64 [ %68, %65 ], [ %41, %32 ]
+  %67 = phi i64 [ %69, %65 ], [ 0, %32 ]
+  %68 = add nsw i64 %66, -1
+  %69 = add nuw nsw i64 %67, 8
+  %70 = shl nsw i64 %67, 2
+  %71 = add nsw i64 %35, %70
+  %72 = add nsw i64 %70, %46
+  %73 = inttoptr i64 %72 to ptr
+  %74 = inttoptr i64 %71 to ptr
+  %75 = load <8 x i32>, ptr %74, align 4
+  store <8 x i32> %75, ptr %73, align 4
+  %76 = icmp samesign ugt i64 %66, 1
+  br i1 %76, label %65, label %61
+77:
+  %78 = phi i64 [ %44, %43 ], [ 0, %27 ], [ 0, %6 ]
+  ret i64 %78
+}
+define internal fastcc void @12(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
+  %5 = alloca i64, align 8
+  %6 = add i64 %1, 32
+  %7 = inttoptr i64 %6 to ptr
+  %8 = load i64, ptr %7, align 8
+  %9 = shl nsw i64 %2, 1
+  %10 = add nsw i64 %8, %9
+  %11 = inttoptr i64 %10 to ptr
+  %12 = load i32, ptr %11, align 4
+  %13 = lshr i32 %12, 1
+  %14 = zext nneg i32 %13 to i64
+  %15 = sub nsw i64 %14, %3
+  %16 = shl nsw i64 -1, %15
+  %17 = xor i64 %16, -1
+  %18 = shl nuw i64 1, %14
+  %19 = icmp sgt i64 %18, %17
+  br i1 %19, label %20, label %39
+20:
+  %21 = add i64 %1, 48
+  %22 = inttoptr i64 %21 to ptr
+  %23 = icmp eq i32 %13, 0
+  %24 = add i64 %9, 8
+  %25 = load i64, ptr %22, align 8
+  br label %26
+26:
+  %27 = phi i64 [ %37, %63 ], [ %25, %20 ]
+  %28 = phi i64 [ %64, %63 ], [ %17, %20 ]
+  br i1 %23, label %32, label %45
+29:
+  %30 = phi i64 [ %62, %54 ], [ %46, %45 ]
+  %31 = icmp eq i64 %48, %14
+  br i1 %31, label %32, label %45
+32:
+  store i64 0, ptr %5, align 8
+  call fastcc void @3(ptr %5, i64 %1, i64 %27, i64 0)
+  %33 = load i64, ptr %5, align 8
+  %34 = load i64, ptr %22, align 8
+  %35 = trunc i64 %33 to i32
+  %36 = inttoptr i64 %34 to ptr
+  store i32 %35, ptr %36, align 4
+  %37 = add nsw i64 %34, 4
+  store i64 %37, ptr %22, align 8
+  %38 = icmp eq i64 %28, 0
+  br i1 %38, label %39, label %40
+39:
+  store ptr null, ptr %0, align 8
+  ret void
+40:
+  %41 = sub nsw i64 0, %28
+  %42 = and i64 %28, %41
+  %43 = add nuw nsw i64 %42, %28
+  %44 = icmp eq i64 %42, 0
+  br i1 %44, label %63, label %66
+45:
+  %46 = phi i64 [ %30, %29 ], [ %27, %26 ]
+  %47 = phi i64 [ %48, %29 ], [ 0, %26 ]
+  %48 = add nuw nsw i64 %47, 1
+  %49 = xor i64 %47, -1
+  %50 = add nsw i64 %49, %14
+  %51 = shl nuw i64 1, %50
+  %52 = and i64 %51, %28
+  %53 = icmp eq i64 %52, 0
+  br i1 %53, label %54, label %29
+54:
+  %55 = load i64, ptr %7, align 8
+  %56 = shl i64 %47, 2
+  %57 = add i64 %24, %56
+  %58 = add i64 %57, %55
+  %59 = inttoptr i64 %58 to ptr
+  %60 = load i32, ptr %59, align 4
+  %61 = inttoptr i64 %46 to ptr
+  store i32 %60, ptr %61, align 4
+  %62 = add nsw i64 %46, 4
+  store i64 %62, ptr %22, align 8
+  br label %29
+63:
+  %64 = phi i64 [ %71, %66 ], [ %43, %40 ]
+  %65 = icmp slt i64 %64, %18
+  br i1 %65, label %26, label %39
+66:
+  %67 = xor i64 %43, %28
+  %68 = lshr i64 %67, 2
+  %69 = tail call i64 @llvm.cttz.i64(i64 %28, i1 true)
+  %70 = lshr i64 %68, %69
+  %71 = or i64 %70, %43
+  br label %63
+}
+define i64 @powerset(i64 %0, i64 %1) nounwind {
+  %3 = alloca ptr, align 8
+  %4 = alloca i64, align 8
+  %5 = add nsw i64 %0, 35652096
+  %6 = xor i64 %1, -7046029254386353131
+  %7 = zext i64 %6 to i128
+  %8 = mul nuw i128 %7, 15485907386658061737
+  %9 = lshr i128 %8, 64
+  %10 = xor i128 %9, %8
+  %11 = trunc i128 %10 to i64
+  %12 = and i64 %11, 262128
+  %13 = add nsw i64 %5, %12
+  %14 = add i64 %13, 8
+  %15 = inttoptr i64 %14 to ptr
+  %16 = load i64, ptr %15, align 8
+  %17 = inttoptr i64 %13 to ptr
+  %18 = load i64, ptr %17, align 8
+  %19 = and i64 %16, 4294967295
+  %20 = icmp ne i64 %18, %1
+  %21 = icmp ne i64 %19, 58
+  %22 = or i1 %20, %21
+  %23 = lshr i64 %16, 32
+  %24 = icmp eq i64 %23, 0
+  %25 = or i1 %24, %22
+  br i1 %25, label %26, label %68
+26:
+  %27 = and i64 %1, 7
+  %28 = icmp eq i64 %27, 0
+  br i1 %28, label %34, label %29
+29:
+  %30 = add i64 %0, 40
+  %31 = inttoptr i64 %30 to ptr
+  %32 = load i64, ptr %31, align 8
+  %33 = or i64 %32, 1
+  store i64 %33, ptr %31, align 8
+  br label %68
+34:
+  %35 = add i64 %0, 32
+  %36 = inttoptr i64 %35 to ptr
+  %37 = load i64, ptr %36, align 8
+  %38 = shl nsw i64 %1, 1
+  %39 = add nsw i64 %37, %38
+  %40 = inttoptr i64 %39 to ptr
+  %41 = load i32, ptr %40, align 4
+  %42 = icmp ugt i32 %41, 49
+  br i1 %42, label %43, label %48
+43:
+  %44 = add i64 %0, 40
+  %45 = inttoptr i64 %44 to ptr
+  %46 = load i64, ptr %45, align 8
+  %47 = or i64 %46, 1
+  store i64 %47, ptr %45, align 8
+  br label %68
+48:
+  %49 = lshr i32 %41, 1
+  %50 = add i64 %0, 48
+  %51 = inttoptr i64 %50 to ptr
+  %52 = load i64, ptr %51, align 8
+  %53 = add nuw nsw i32 %49, 1
+  %54 = zext nneg i32 %53 to i64
+  br label %61
+55:
+  store i64 0, ptr %4, align 8
+  call fastcc void @3(ptr %4, i64 %0, i64 %52, i64 0)
+  %56 = load i64, ptr %4, align 8
+  %57 = add i64 %0, 40
+  %58 = inttoptr i64 %57 to ptr
+  %59 = load i64, ptr %58, align 8
+  %60 = icmp eq i64 %59, 0
+  br i1 %60, label %65, label %68
+61:
+  %62 = phi i64 [ 0, %48 ], [ %63, %61 ]
+  %63 = add nuw nsw i64 %62, 1
+  call fastcc void @12(ptr %3, i64 %0, i64 %1, i64 %62)
+  %64 = icmp eq i64 %63, %54
+  br i1 %64, label %55, label %61
+65:
+  store i64 %1, ptr %17, align 8
+  %66 = shl i64 %56, 32
+  %67 = or disjoint i64 %66, 58
+  store i64 %67, ptr %15, align 8
+  br label %68
+68:
+  %69 = phi i64 [ %23, %2 ], [ 0, %43 ], [ 0, %29 ], [ %56, %55 ], [ %56, %65 ]
+  ret i64 %69
+}
+define i64 @subsets_of_size(i64 %0, i64 %1, i64 %2) nounwind {
+  %4 = alloca ptr, align 8
+  %5 = alloca i64, align 8
+  %6 = and i64 %1, 1
+  %7 = icmp ne i64 %6, 0
+  %8 = and i64 %2, 7
+  %9 = icmp eq i64 %8, 0
+  %10 = select i1 %7, i1 %9, i1 false
+  br i1 %10, label %11, label %20
+11:
+  %12 = add i64 %0, 32
+  %13 = inttoptr i64 %12 to ptr
+  %14 = shl nsw i64 %2, 1
+  %15 = load i64, ptr %13, align 8
+  %16 = add nsw i64 %15, %14
+  %17 = inttoptr i64 %16 to ptr
+  %18 = load i32, ptr %17, align 4
+  %19 = icmp ugt i32 %18, 123
+  br i1 %19, label %20, label %25
+20:
+  %21 = add i64 %0, 40
+  %22 = inttoptr i64 %21 to ptr
+  %23 = load i64, ptr %22, align 8
+  %24 = or i64 %23, 1
+  store i64 %24, ptr %22, align 8
+  br label %62
+25:
+  %26 = lshr i32 %18, 1
+  %27 = zext nneg i32 %26 to i64
+  %28 = add i64 %0, 48
+  %29 = inttoptr i64 %28 to ptr
+  %30 = load i64, ptr %29, align 8
+  %31 = shl i64 %1, 32
+  %32 = ashr i64 %31, 33
+  %33 = icmp slt i64 %32, 0
+  %34 = icmp sgt i64 %32, %27
+  %35 = select i1 %33, i1 true, i1 %34
+  br i1 %35, label %46, label %48
+36:
+  %37 = phi i64 [ 0, %48 ], [ %53, %51 ]
+  %38 = phi i64 [ %50, %48 ], [ %52, %51 ]
+  %39 = phi i64 [ 1, %48 ], [ %59, %51 ]
+  %40 = icmp sgt i64 %38, 0
+  br i1 %40, label %51, label %61
+41:
+  %42 = add i64 %0, 40
+  %43 = inttoptr i64 %42 to ptr
+  %44 = load i64, ptr %43, align 8
+  %45 = or i64 %44, 1
+  store i64 %45, ptr %43, align 8
+  br label %62
+46:
+  store i64 0, ptr %5, align 8
+  call fastcc void @3(ptr %5, i64 %0, i64 %30, i64 0)
+  %47 = load i64, ptr %5, align 8
+  br label %62
+48:
+  %49 = sub nsw i64 %27, %32
+  %50 = tail call i64 @llvm.smin.i64(i64 %49, i64 %32)
+  br label %36
+51:
+  %52 = add nsw i64 %38, -1
+  %53 = add nuw nsw i64 %37, 1
+  %54 = sub nsw i64 %27, %37
+  %55 = mul nsw i64 %39, %54
+  %56 = sdiv i64 %55, %53
+  %57 = srem i64 %55, %53
+  %58 = ashr i64 %57, 63
+  %59 = add i64 %58, %56
+  %60 = icmp sgt i64 %59, 16777216
+  br i1 %60, label %41, label %36
+61:
+  call fastcc void @12(ptr %4, i64 %0, i64 %2, i64 %32)
+  br label %46
+62:
+  %63 = phi i64 [ %47, %46 ], [ 0, %41 ], [ 0, %20 ]
+  ret i64 %63
+}
+define internal fastcc void @13(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
+  %5 = alloca i64, align 8
+  %6 = alloca i64, align 8
+  %7 = add i64 %1, 48
+  %8 = inttoptr i64 %7 to ptr
+  %9 = load i64, ptr %8, align 8
+  %10 = sub nsw i64 %9, %2
+  %11 = ashr i64 %10, 2
+  %12 = icmp slt i64 %11, 1
+  br i1 %12, label %29, label %13
+13:
+  %14 = add i64 %1, 32
+  %15 = inttoptr i64 %14 to ptr
+  br label %63
+16:
+  %17 = add i64 %1, 40
+  %18 = inttoptr i64 %17 to ptr
+  %19 = load i64, ptr %18, align 8
+  %20 = or i64 %19, 1
+  store i64 %20, ptr %18, align 8
+  br label %21
+21:
+  %22 = phi i64 [ %64, %16 ], [ %83, %73 ]
+  %23 = icmp sgt i64 %22, 16777216
+  %24 = add i64 %1, 40
+  %25 = inttoptr i64 %24 to ptr
+  br i1 %23, label %36, label %26
+26:
+  %27 = load i64, ptr %25, align 8
+  %28 = icmp eq i64 %27, 0
+  br i1 %28, label %40, label %36
+29:
+  %30 = add i64 %1, 40
+  %31 = inttoptr i64 %30 to ptr
+  %32 = load i64, ptr %31, align 8
+  %33 = icmp eq i64 %32, 0
+  br i1 %33, label %34, label %36
+34:
+  %35 = load i64, ptr %8, align 8
+  br label %43
+36:
+  %37 = phi ptr [ %31, %29 ], [ %25, %26 ], [ %25, %21 ]
+  store i64 %2, ptr %8, align 8
+  %38 = load i64, ptr %37, align 8
+  %39 = or i64 %38, 1
+  store i64 %39, ptr %37, align 8
+  br label %61
+40:
+  %41 = load i64, ptr %8, align 8
+  %42 = icmp slt i64 %22, 1
+  br i1 %42, label %58, label %43
+43:
+  %44 = phi i64 [ %35, %34 ], [ %41, %40 ]
+  %45 = phi i64 [ 1, %34 ], [ %22, %40 ]
+  %46 = tail call i64 @llvm.smax.i64(i64 %11, i64 0)
+  %47 = add i64 %1, 32
+  %48 = inttoptr i64 %47 to ptr
+  %49 = and i64 %10, -4
+  br label %85
+50:
+  %51 = add nsw i64 %86, %49
+  store i64 %51, ptr %8, align 8
+  store i64 0, ptr %5, align 8
+  call fastcc void @3(ptr %5, i64 %1, i64 %86, i64 %3)
+  %52 = load i64, ptr %5, align 8
+  %53 = load i64, ptr %8, align 8
+  %54 = trunc i64 %52 to i32
+  %55 = inttoptr i64 %53 to ptr
+  store i32 %54, ptr %55, align 4
+  %56 = add nsw i64 %53, 4
+  store i64 %56, ptr %8, align 8
+  %57 = icmp eq i64 %88, %45
+  br i1 %57, label %58, label %85
+58:
+  %59 = phi i64 [ %41, %40 ], [ %44, %50 ]
+  store i64 0, ptr %6, align 8
+  call fastcc void @3(ptr %6, i64 %1, i64 %59, i64 0)
+  %60 = load i64, ptr %6, align 8
+  store i64 %2, ptr %8, align 8
+  br label %61
+61:
+  %62 = phi i64 [ %60, %58 ], [ 0, %36 ]
+  store i64 %62, ptr %0, align 8
+  ret void
+63:
+  %64 = phi i64 [ 1, %13 ], [ %83, %73 ]
+  %65 = phi i64 [ 0, %13 ], [ %74, %73 ]
+  %66 = shl i64 %65, 2
+  %67 = add i64 %66, %2
+  %68 = inttoptr i64 %67 to ptr
+  %69 = load i32, ptr %68, align 4
+  %70 = zext i32 %69 to i64
+  %71 = and i64 %70, 7
+  %72 = icmp eq i64 %71, 0
+  br i1 %72, label %73, label %16
+73:
+  %74 = add nuw nsw i64 %65, 1
+  %75 = load i64, ptr %15, align 8
+  %76 = shl nuw nsw i64 %70, 1
+  %77 = add nsw i64 %75, %76
+  %78 = inttoptr i64 %77 to ptr
+  %79 = load i32, ptr %78, align 4
+  %80 = lshr i32 %79, 1
+  %81 = zext nneg i32 %80 to i64
+  %82 = mul nuw nsw i64 %64, %81
+  %83 = tail call i64 @llvm.smin.i64(i64 %82, i64 16777217)
+  %84 = icmp eq i64 %74, %11
+  br i1 %84, label %21, label %63
+85:
+  %86 = phi i64 [ %44, %43 ], [ %56, %50 ]
+  %87 = phi i64 [ 0, %43 ], [ %88, %50 ]
+  %88 = add nuw nsw i64 %87, 1
+  br i1 %12, label %50, label %89
+89:
+  %90 = phi i64 [ %93, %125 ], [ %11, %85 ]
+  %91 = phi i64 [ %126, %125 ], [ %87, %85 ]
+  %92 = phi i64 [ %94, %125 ], [ %46, %85 ]
+  %93 = add nsw i64 %90, -1
+  %94 = add nsw i64 %92, -1
+  %95 = shl i64 %93, 2
+  %96 = add i64 %95, %2
+  %97 = inttoptr i64 %96 to ptr
+  %98 = load i32, ptr %97, align 4
+  %99 = zext i32 %98 to i64
+  %100 = shl nuw nsw i64 %99, 1
+  %101 = load i64, ptr %48, align 8
+  %102 = add nsw i64 %100, %101
+  %103 = add nsw i64 %102, 8
+  %104 = inttoptr i64 %102 to ptr
+  %105 = load i32, ptr %104, align 4
+  %106 = lshr i32 %105, 1
+  %107 = icmp eq i32 %106, 0
+  br i1 %107, label %120, label %108
+108:
+  %109 = trunc i64 %91 to i32
+  %110 = urem i32 %109, %106
+  %111 = zext nneg i32 %110 to i64
+  %112 = shl nuw nsw i64 %111, 2
+  %113 = add i64 %112, %103
+  %114 = inttoptr i64 %113 to ptr
+  %115 = load i32, ptr %114, align 4
+  %116 = add i64 %95, %86
+  %117 = inttoptr i64 %116 to ptr
+  store i32 %115, ptr %117, align 4
+  %118 = udiv i32 %109, %106
+  %119 = zext i32 %118 to i64
+  br label %125
+120:
+  %121 = inttoptr i64 %103 to ptr
+  %122 = load i32, ptr %121, align 4
+  %123 = add i64 %95, %86
+  %124 = inttoptr i64 %123 to ptr
+  store i32 %122, ptr %124, align 4
+  br label %125
+125:
+  %126 = phi i64 [ %119, %108 ], [ 0, %120 ]
+  %127 = icmp sgt i64 %92, 1
+  br i1 %127, label %89, label %50
+}
+define i64 @product(i64 %0, i64 %1, i64 %2) nounwind {
+  %4 = alloca i64, align 8
+  store i64 0, ptr %4, align 8
+  call fastcc void @13(ptr %4, i64 %0, i64 %1, i64 %2)
+  %5 = load i64, ptr %4, align 8
+  ret i64 %5
+}
+define i64 @function_set(i64 %0, i64 %1, i64 %2) nounwind {
+  %4 = alloca i64, align 8
+  %5 = shl i64 %2, 32
+  %6 = or i64 %5, %1
+  %7 = add nsw i64 %0, 35652096
+  %8 = xor i64 %6, -7046029254386353131
+  %9 = zext i64 %8 to i128
+  %10 = mul nuw i128 %9, 15485907386658061741
+  %11 = lshr i128 %10, 64
+  %12 = xor i128 %11, %10
+  %13 = trunc i128 %12 to i64
+  %14 = and i64 %13, 262128
+  %15 = add nsw i64 %7, %14
+  %16 = add i64 %15, 8
+  %17 = inttoptr i64 %16 to ptr
+  %18 = load i64, ptr %17, align 8
+  %19 = inttoptr i64 %15 to ptr
+  %20 = load i64, ptr %19, align 8
+  %21 = and i64 %18, 4294967295
+  %22 = icmp ne i64 %20, %6
+  %23 = icmp ne i64 %21, 62
+  %24 = or i1 %22, %23
+  %25 = lshr i64 %18, 32
+  %26 = icmp eq i64 %25, 0
+  %27 = or i1 %26, %24
+  br i1 %27, label %28, label %69
+28:
+  %29 = or i64 %2, %1
+  %30 = and i64 %29, 7
+  %31 = icmp eq i64 %30, 0
+  br i1 %31, label %37, label %32
+32:
+  %33 = add i64 %0, 40
+  %34 = inttoptr i64 %33 to ptr
+  %35 = load i64, ptr %34, align 8
+  %36 = or i64 %35, 1
+  store i64 %36, ptr %34, align 8
+  br label %69
+37:
+  %38 = add i64 %0, 48
+  %39 = inttoptr i64 %38 to ptr
+  %40 = load i64, ptr %39, align 8
+  %41 = add i64 %0, 32
+  %42 = inttoptr i64 %41 to ptr
+  %43 = load i64, ptr %42, align 8
+  %44 = shl nsw i64 %1, 1
+  %45 = add nsw i64 %43, %44
+  %46 = inttoptr i64 %45 to ptr
+  %47 = load i32, ptr %46, align 4
+  %48 = lshr i32 %47, 1
+  %49 = icmp eq i32 %48, 0
+  br i1 %49, label %53, label %50
+50:
+  %51 = zext nneg i32 %48 to i64
+  %52 = trunc i64 %2 to i32
+  br label %59
+53:
+  store i64 0, ptr %4, align 8
+  call fastcc void @13(ptr %4, i64 %0, i64 %40, i64 %1)
+  %54 = load i64, ptr %4, align 8
+  %55 = add i64 %0, 40
+  %56 = inttoptr i64 %55 to ptr
+  %57 = load i64, ptr %56, align 8
+  %58 = icmp eq i64 %57, 0
+  br i1 %58, label %66, label %69
+59:
+  %60 = phi i64 [ %40, %50 ], [ %64, %59 ]
+  %61 = phi i64 [ %51, %50 ], [ %62, %59 ]
+  %62 = add nsw i64 %61, -1
+  %63 = inttoptr i64 %60 to ptr
+  store i32 %52, ptr %63, align 4
+  %64 = add nsw i64 %60, 4
+  store i64 %64, ptr %39, align 8
+  %65 = icmp samesign ugt i64 %61, 1
+  br i1 %65, label %59, label %53
+66:
+  store i64 %6, ptr %19, align 8
+  %67 = shl i64 %54, 32
+  %68 = or disjoint i64 %67, 62
+  store i64 %68, ptr %17, align 8
+  br label %69
+69:
+  %70 = phi i64 [ %25, %3 ], [ 0, %32 ], [ %54, %53 ], [ %54, %66 ]
+  ret i64 %70
+}
+define i64 @make_function(i64 %0, i64 %1, i64 %2) nounwind {
+  %4 = alloca i64, align 8
+  %5 = add i64 %0, 40
+  %6 = inttoptr i64 %5 to ptr
+  %7 = load i64, ptr %6, align 8
+  %8 = icmp eq i64 %7, 0
+  br i1 %8, label %12, label %9
+9:
+  %10 = add i64 %0, 48
+  %11 = inttoptr i64 %10 to ptr
+  store i64 %1, ptr %11, align 8
+  br label %14
+12:
+  store i64 0, ptr %4, align 8
+  call fastcc void @3(ptr %4, i64 %0, i64 %1, i64 %2)
+  %13 = load i64, ptr %4, align 8
+  br label %14
+14:
+  %15 = phi i64 [ 0, %9 ], [ %13, %12 ]
+  ret i64 %15
+}
+define i64 @make_sequence(i64 %0, i64 %1) nounwind {
+  %3 = alloca i64, align 8
+  %4 = alloca i64, align 8
+  %5 = add i64 %0, 48
+  %6 = inttoptr i64 %5 to ptr
+  %7 = load i64, ptr %6, align 8
+  %8 = sub nsw i64 %7, %1
+  %9 = lshr i64 %8, 1
+  %10 = and i64 %9, 4294967294
+  %11 = or disjoint i64 %10, 1
+  store i64 0, ptr %4, align 8
+  call fastcc void @8(ptr %4, i64 %0, i64 3, i64 %11)
+  %12 = add i64 %0, 40
+  %13 = inttoptr i64 %12 to ptr
+  %14 = load i64, ptr %13, align 8
+  %15 = icmp eq i64 %14, 0
+  br i1 %15, label %17, label %16
+16:
+  store i64 %1, ptr %6, align 8
+  br label %20
+17:
+  %18 = load i64, ptr %4, align 8
+  store i64 0, ptr %3, align 8
+  call fastcc void @3(ptr %3, i64 %0, i64 %1, i64 %18)
+  %19 = load i64, ptr %3, align 8
+  br label %20
+20:
+  %21 = phi i64 [ 0, %16 ], [ %19, %17 ]
+  ret i64 %21
+}
+define i64 @pair(i64 %0, i64 %1, i64 %2) nounwind {
+  %4 = alloca i64, align 8
+  %5 = alloca i64, align 8
+  %6 = shl i64 %2, 32
+  %7 = or i64 %6, %1
+  %8 = add nsw i64 %0, 35914240
+  %9 = xor i64 %7, -7046029254386353131
+  %10 = zext i64 %9 to i128
+  %11 = mul nuw i128 %10, 15485907386658061777
+  %12 = lshr i128 %11, 64
+  %13 = xor i128 %12, %11
+  %14 = trunc i128 %13 to i64
+  %15 = and i64 %14, 32752
+  %16 = add nsw i64 %8, %15
+  %17 = add i64 %16, 8
+  %18 = inttoptr i64 %17 to ptr
+  %19 = load i64, ptr %18, align 8
+  %20 = inttoptr i64 %16 to ptr
+  %21 = load i64, ptr %20, align 8
+  %22 = and i64 %19, 4294967295
+  %23 = icmp ne i64 %21, %7
+  %24 = icmp ne i64 %22, 66
+  %25 = or i1 %23, %24
+  %26 = lshr i64 %19, 32
+  %27 = icmp eq i64 %26, 0
+  %28 = or i1 %27, %25
+  br i1 %28, label %29, label %93
+29:
+  %30 = add i64 %0, 48
+  %31 = inttoptr i64 %30 to ptr
+  %32 = load i64, ptr %31, align 8
+  %33 = trunc i64 %1 to i32
+  %34 = inttoptr i64 %32 to ptr
+  store i32 %33, ptr %34, align 4
+  %35 = add nsw i64 %32, 4
+  %36 = trunc i64 %2 to i32
+  %37 = inttoptr i64 %35 to ptr
+  store i32 %36, ptr %37, align 4
+  %38 = add nsw i64 %32, 8
+  store i64 %38, ptr %31, align 8
+  %39 = add nsw i64 %0, 35920480
+  %40 = add i64 %0, 35920488
+  %41 = inttoptr i64 %40 to ptr
+  %42 = load i64, ptr %41, align 8
+  %43 = inttoptr i64 %39 to ptr
+  %44 = load i64, ptr %43, align 8
+  %45 = and i64 %42, 4294967295
+  %46 = icmp ne i64 %44, 21474836483
+  %47 = icmp ne i64 %45, 18
+  %48 = or i1 %46, %47
+  %49 = lshr i64 %42, 32
+  %50 = icmp eq i64 %49, 0
+  %51 = or i1 %50, %48
+  br i1 %51, label %61, label %52
+52:
+  %53 = add i64 %0, 40
+  %54 = inttoptr i64 %53 to ptr
+  br label %76
+55:
+  store i64 0, ptr %4, align 8
+  call fastcc void @3(ptr %4, i64 %0, i64 %38, i64 0)
+  %56 = add i64 %0, 40
+  %57 = inttoptr i64 %56 to ptr
+  %58 = load i64, ptr %57, align 8
+  %59 = icmp eq i64 %58, 0
+  br i1 %59, label %72, label %60
+60:
+  br label %81
+61:
+  %62 = phi i64 [ %70, %61 ], [ %38, %29 ]
+  %63 = phi i64 [ %65, %61 ], [ 2, %29 ]
+  %64 = phi i32 [ %66, %61 ], [ 1, %29 ]
+  %65 = add nsw i64 %63, -1
+  %66 = add nuw nsw i32 %64, 1
+  %67 = shl nuw i32 %64, 1
+  %68 = or disjoint i32 %67, 1
+  %69 = inttoptr i64 %62 to ptr
+  store i32 %68, ptr %69, align 4
+  %70 = add nsw i64 %62, 4
+  store i64 %70, ptr %31, align 8
+  %71 = icmp samesign ugt i64 %63, 1
+  br i1 %71, label %61, label %55
+72:
+  %73 = load i64, ptr %4, align 8
+  store i64 21474836483, ptr %43, align 8
+  %74 = shl i64 %73, 32
+  %75 = or disjoint i64 %74, 18
+  store i64 %75, ptr %41, align 8
+  br label %76
+76:
+  %77 = phi ptr [ %57, %72 ], [ %54, %52 ]
+  %78 = phi i64 [ %73, %72 ], [ %49, %52 ]
+  %79 = load i64, ptr %77, align 8
+  %80 = icmp eq i64 %79, 0
+  br i1 %80, label %83, label %81
+81:
+  %82 = phi ptr [ %57, %60 ], [ %77, %76 ]
+  store i64 %32, ptr %31, align 8
+  br label %85
+83:
+  store i64 0, ptr %5, align 8
+  call fastcc void @3(ptr %5, i64 %0, i64 %32, i64 %78)
+  %84 = load i64, ptr %5, align 8
+  br label %85
+85:
+  %86 = phi ptr [ %82, %81 ], [ %77, %83 ]
+  %87 = phi i64 [ 0, %81 ], [ %84, %83 ]
+  %88 = load i64, ptr %86, align 8
+  %89 = icmp eq i64 %88, 0
+  br i1 %89, label %90, label %93
+90:
+  store i64 %7, ptr %20, align 8
+  %91 = shl i64 %87, 32
+  %92 = or disjoint i64 %91, 66
+  store i64 %92, ptr %18, align 8
+  br label %93
+93:
+  %94 = phi i64 [ %26, %3 ], [ %87, %85 ], [ %87, %90 ]
+  ret i64 %94
+}
+define i64 @replace(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
+  %5 = alloca i64, align 8
+  %6 = add i64 %0, 32
+  %7 = inttoptr i64 %6 to ptr
+  %8 = load i64, ptr %7, align 8
+  %9 = shl nsw i64 %1, 1
+  %10 = add nsw i64 %8, %9
+  %11 = add nsw i64 %10, 8
+  %12 = shl i64 %2, 2
+  %13 = add i64 %11, %12
+  %14 = inttoptr i64 %13 to ptr
+  %15 = load i32, ptr %14, align 4
+  %16 = zext i32 %15 to i64
+  %17 = icmp eq i64 %3, %16
+  br i1 %17, label %93, label %18
+18:
+  %19 = shl i64 %3, 32
+  %20 = or i64 %19, %1
+  %21 = add nsw i64 %0, 35914240
+  %22 = xor i64 %20, -7046029254386353131
+  %23 = zext i64 %22 to i128
+  %24 = xor i64 %12, -2960836687051489901
+  %25 = zext i64 %24 to i128
+  %26 = mul nuw i128 %23, %25
+  %27 = lshr i128 %26, 64
+  %28 = xor i128 %27, %26
+  %29 = trunc i128 %28 to i64
+  %30 = and i64 %29, 32752
+  %31 = add nsw i64 %21, %30
+  %32 = add i64 %31, 8
+  %33 = inttoptr i64 %32 to ptr
+  %34 = load i64, ptr %33, align 8
+  %35 = inttoptr i64 %31 to ptr
+  %36 = load i64, ptr %35, align 8
+  %37 = and i64 %34, 4294967295
+  %38 = icmp ne i64 %36, %20
+  %39 = icmp ne i64 %37, %12
+  %40 = or i1 %38, %39
+  %41 = lshr i64 %34, 32
+  %42 = icmp eq i64 %41, 0
+  %43 = or i1 %42, %40
+  br i1 %43, label %44, label %93
+44:
+  %45 = add i64 %0, 48
+  %46 = inttoptr i64 %45 to ptr
+  %47 = load i64, ptr %46, align 8
+  %48 = inttoptr i64 %10 to ptr
+  %49 = load i32, ptr %48, align 4
+  %50 = lshr i32 %49, 1
+  %51 = zext nneg i32 %50 to i64
+  %52 = add nuw nsw i64 %51, 7
+  %53 = lshr i64 %52, 3
+  %54 = icmp eq i64 %53, 0
+  br i1 %54, label %55, label %65
+55:
+  %56 = shl nuw nsw i64 %51, 2
+  %57 = add nsw i64 %56, %47
+  store i64 %57, ptr %46, align 8
+  %58 = trunc i64 %3 to i32
+  %59 = add i64 %47, %12
+  %60 = inttoptr i64 %59 to ptr
+  store i32 %58, ptr %60, align 4
+  %61 = add i64 %0, 40
+  %62 = inttoptr i64 %61 to ptr
+  %63 = load i64, ptr %62, align 8
+  %64 = icmp eq i64 %63, 0
+  br i1 %64, label %78, label %77
+65:
+  %66 = phi i64 [ %68, %65 ], [ %53, %44 ]
+  %67 = phi i64 [ %69, %65 ], [ 0, %44 ]
+  %68 = add nsw i64 %66, -1
+  %69 = add nuw nsw i64 %67, 8
+  %70 = shl nsw i64 %67, 2
+  %71 = add nsw i64 %70, %11
+  %72 = add nsw i64 %70, %47
+  %73 = inttoptr i64 %72 to ptr
+  %74 = inttoptr i64 %71 to ptr
+  %75 = load <8 x i32>, ptr %74, align 4
+  store <8 x i32> %75, ptr %73, align 4
+  %76 = icmp samesign ugt i64 %66, 1
+  br i1 %76, label %65, label %55
+77:
+  store i64 %47, ptr %46, align 8
+  br label %86
+78:
+  %79 = add i64 %9, 4
+  %80 = load i64, ptr %7, align 8
+  %81 = add i64 %79, %80
+  %82 = inttoptr i64 %81 to ptr
+  %83 = load i32, ptr %82, align 4
+  %84 = zext i32 %83 to i64
+  store i64 0, ptr %5, align 8
+  call fastcc void @3(ptr %5, i64 %0, i64 %47, i64 %84)
+  %85 = load i64, ptr %5, align 8
+  br label %86
+86:
+  %87 = phi i64 [ 0, %77 ], [ %85, %78 ]
+  %88 = load i64, ptr %62, align 8
+  %89 = icmp eq i64 %88, 0
+  br i1 %89, label %90, label %93
+90:
+  store i64 %20, ptr %35, align 8
+  %91 = shl i64 %87, 32
+  %92 = or i64 %91, %12
+  store i64 %92, ptr %33, align 8
+  br label %93
+93:
+  %94 = phi i64 [ %41, %18 ], [ %1, %4 ], [ %87, %86 ], [ %87, %90 ]
+  ret i64 %94
+}
+define noundef i64 @push_values(i64 %0, i64 %1) nounwind {
+  %3 = and i64 %1, 7
+  %4 = icmp eq i64 %3, 4
+  br i1 %4, label %10, label %5
+5:
+  %6 = add i64 %0, 40
+  %7 = inttoptr i64 %6 to ptr
+  %8 = load i64, ptr %7, align 8
+  %9 = or i64 %8, 1
+  store i64 %9, ptr %7, align 8
+  br label %42
+10:
+  %11 = add i64 %0, 32
+  %12 = inttoptr i64 %11 to ptr
+  %13 = load i64, ptr %12, align 8
+  %14 = shl nsw i64 %1, 1
+  %15 = add nsw i64 %13, %14
+  %16 = add nsw i64 %15, 8
+  %17 = inttoptr i64 %15 to ptr
+  %18 = load i32, ptr %17, align 4
+  %19 = lshr i32 %18, 1
+  %20 = zext nneg i32 %19 to i64
+  %21 = add i64 %0, 48
+  %22 = inttoptr i64 %21 to ptr
+  %23 = load i64, ptr %22, align 8
+  %24 = add nuw nsw i64 %20, 7
+  %25 = lshr i64 %24, 3
+  %26 = icmp eq i64 %25, 0
+  br i1 %26, label %27, label %30
+27:
+  %28 = shl nuw nsw i64 %20, 2
+  %29 = add nsw i64 %28, %23
+  store i64 %29, ptr %22, align 8
+  br label %42
+30:
+  %31 = phi i64 [ %33, %30 ], [ %25, %10 ]
+  %32 = phi i64 [ %34, %30 ], [ 0, %10 ]
+  %33 = add nsw i64 %31, -1
+  %34 = add nuw nsw i64 %32, 8
+  %35 = shl nsw i64 %32, 2
+  %36 = add nsw i64 %16, %35
+  %37 = add nsw i64 %35, %23
+  %38 = inttoptr i64 %37 to ptr
+  %39 = inttoptr i64 %36 to ptr
+  %40 = load <8 x i32>, ptr %39, align 4
+  store <8 x i32> %40, ptr %38, align 4
+  %41 = icmp samesign ugt i64 %31, 1
+  br i1 %41, label %30, label %27
+42:
+  ret i64 0
+}
+define i64 @singleton(i64 %0, i64 %1, i64 %2) nounwind {
+  %4 = alloca i64, align 8
+  %5 = alloca i64, align 8
+  %6 = shl i64 %2, 32
+  %7 = or i64 %6, %1
+  %8 = add nsw i64 %0, 35914240
+  %9 = xor i64 %7, -7046029254386353131
+  %10 = zext i64 %9 to i128
+  %11 = mul nuw i128 %10, 15485907386658061729
+  %12 = lshr i128 %11, 64
+  %13 = xor i128 %12, %11
+  %14 = trunc i128 %13 to i64
+  %15 = and i64 %14, 32752
+  %16 = add nsw i64 %8, %15
+  %17 = add i64 %16, 8
+  %18 = inttoptr i64 %17 to ptr
+  %19 = load i64, ptr %18, align 8
+  %20 = inttoptr i64 %16 to ptr
+  %21 = load i64, ptr %20, align 8
+  %22 = and i64 %19, 4294967295
+  %23 = icmp ne i64 %21, %7
+  %24 = icmp ne i64 %22, 50
+  %25 = or i1 %23, %24
+  %26 = lshr i64 %19, 32
+  %27 = icmp eq i64 %26, 0
+  %28 = or i1 %27, %25
+  br i1 %28, label %29, label %55
+29:
+  %30 = add i64 %0, 48
+  %31 = inttoptr i64 %30 to ptr
+  %32 = load i64, ptr %31, align 8
+  %33 = trunc i64 %1 to i32
+  %34 = inttoptr i64 %32 to ptr
+  store i32 %33, ptr %34, align 4
+  %35 = add nsw i64 %32, 4
+  store i64 %35, ptr %31, align 8
+  store i64 0, ptr %5, align 8
+  call fastcc void @3(ptr %5, i64 %0, i64 %32, i64 0)
+  %36 = load i64, ptr %5, align 8
+  %37 = load i64, ptr %31, align 8
+  %38 = trunc i64 %2 to i32
+  %39 = inttoptr i64 %37 to ptr
+  store i32 %38, ptr %39, align 4
+  %40 = add nsw i64 %37, 4
+  store i64 %40, ptr %31, align 8
+  %41 = add i64 %0, 40
+  %42 = inttoptr i64 %41 to ptr
+  %43 = load i64, ptr %42, align 8
+  %44 = icmp eq i64 %43, 0
+  br i1 %44, label %46, label %45
+45:
+  store i64 %32, ptr %31, align 8
+  br label %48
+46:
+  store i64 0, ptr %4, align 8
+  call fastcc void @3(ptr %4, i64 %0, i64 %32, i64 %36)
+  %47 = load i64, ptr %4, align 8
+  br label %48
+48:
+  %49 = phi i64 [ 0, %45 ], [ %47, %46 ]
+  %50 = load i64, ptr %42, align 8
+  %51 = icmp eq i64 %50, 0
+  br i1 %51, label %52, label %55
+52:
+  store i64 %7, ptr %20, align 8
+  %53 = shl i64 %49, 32
+  %54 = or disjoint i64 %53, 50
+  store i64 %54, ptr %18, align 8
+  br label %55
+55:
+  %56 = phi i64 [ %26, %3 ], [ %49, %48 ], [ %49, %52 ]
+  ret i64 %56
+}
+define i64 @override(i64 %0, i64 %1, i64 %2) nounwind {
+  %4 = alloca i64, align 8
+  %5 = alloca i64, align 8
+  %6 = alloca i64, align 8
+  %7 = alloca i64, align 8
+  %8 = shl i64 %2, 32
+  %9 = or i64 %8, %1
+  %10 = add nsw i64 %0, 35914240
+  %11 = xor i64 %9, -7046029254386353131
+  %12 = zext i64 %11 to i128
+  %13 = mul nuw i128 %12, 15485907386658061733
+  %14 = lshr i128 %13, 64
+  %15 = xor i128 %14, %13
+  %16 = trunc i128 %15 to i64
+  %17 = and i64 %16, 32752
+  %18 = add nsw i64 %10, %17
+  %19 = add i64 %18, 8
+  %20 = inttoptr i64 %19 to ptr
+  %21 = load i64, ptr %20, align 8
+  %22 = inttoptr i64 %18 to ptr
+  %23 = load i64, ptr %22, align 8
+  %24 = and i64 %21, 4294967295
+  %25 = icmp ne i64 %23, %9
+  %26 = icmp ne i64 %24, 54
+  %27 = or i1 %25, %26
+  %28 = lshr i64 %21, 32
+  %29 = icmp eq i64 %28, 0
+  %30 = or i1 %29, %27
+  br i1 %30, label %31, label %324
+31:
+  %32 = and i64 %1, 7
+  %33 = icmp eq i64 %32, 4
+  %34 = and i64 %2, 7
+  %35 = icmp eq i64 %34, 4
+  %36 = and i1 %33, %35
+  br i1 %36, label %42, label %37
+37:
+  %38 = add i64 %0, 40
+  %39 = inttoptr i64 %38 to ptr
+  %40 = load i64, ptr %39, align 8
+  %41 = or i64 %40, 1
+  store i64 %41, ptr %39, align 8
+  br label %324
+42:
+  %43 = add i64 %0, 32
+  %44 = inttoptr i64 %43 to ptr
+  %45 = load i64, ptr %44, align 8
+  %46 = shl nsw i64 %1, 1
+  %47 = or disjoint i64 %46, 4
+  %48 = add i64 %47, %45
+  %49 = inttoptr i64 %48 to ptr
+  %50 = load i32, ptr %49, align 4
+  %51 = zext i32 %50 to i64
+  %52 = shl nsw i64 %2, 1
+  %53 = or disjoint i64 %52, 4
+  %54 = add i64 %45, %53
+  %55 = inttoptr i64 %54 to ptr
+  %56 = load i32, ptr %55, align 4
+  %57 = zext i32 %56 to i64
+  call fastcc void @10(ptr %6, i64 %0, i64 %51, i64 %57)
+  %58 = load i64, ptr %6, align 8
+  %59 = add i64 %0, 40
+  %60 = inttoptr i64 %59 to ptr
+  %61 = load i64, ptr %60, align 8
+  %62 = icmp eq i64 %61, 0
+  br i1 %62, label %63, label %324
+63:
+  %64 = add i64 %0, 48
+  %65 = inttoptr i64 %64 to ptr
+  %66 = load i64, ptr %65, align 8
+  %67 = load i64, ptr %44, align 8
+  %68 = add nsw i64 %67, %46
+  %69 = inttoptr i64 %68 to ptr
+  %70 = load i32, ptr %69, align 4
+  %71 = and i32 %70, -2
+  %72 = icmp eq i32 %71, 2
+  br i1 %72, label %303, label %309
+73:
+  %74 = add i64 %68, 4
+  %75 = inttoptr i64 %74 to ptr
+  %76 = load i32, ptr %75, align 4
+  %77 = zext i32 %76 to i64
+  %78 = shl nuw nsw i64 %77, 1
+  %79 = add i64 %67, 8
+  %80 = add i64 %79, %78
+  %81 = inttoptr i64 %80 to ptr
+  %82 = load i32, ptr %81, align 4
+  %83 = zext i32 %82 to i64
+  store i64 0, ptr %5, align 8
+  call fastcc void @0(ptr %5, i64 %0, i64 %58, i64 %83)
+  %84 = load i64, ptr %5, align 8
+  %85 = load i64, ptr %65, align 8
+  %86 = add nuw i64 %84, 7
+  %87 = lshr i64 %86, 3
+  %88 = icmp slt i64 %84, 1
+  %89 = icmp eq i64 %87, 0
+  %90 = select i1 %88, i1 true, i1 %89
+  br i1 %90, label %95, label %91
+91:
+  %92 = load i64, ptr %44, align 8
+  %93 = add i64 %52, 8
+  %94 = add i64 %93, %92
+  br label %120
+95:
+  %96 = shl nsw i64 %84, 2
+  %97 = add nsw i64 %85, %96
+  store i64 %97, ptr %65, align 8
+  %98 = load i64, ptr %44, align 8
+  %99 = add i64 %46, 8
+  %100 = add i64 %99, %98
+  %101 = inttoptr i64 %100 to ptr
+  %102 = load i32, ptr %101, align 4
+  %103 = inttoptr i64 %97 to ptr
+  store i32 %102, ptr %103, align 4
+  %104 = add nsw i64 %97, 4
+  store i64 %104, ptr %65, align 8
+  %105 = load i64, ptr %44, align 8
+  %106 = add nsw i64 %105, %52
+  %107 = inttoptr i64 %106 to ptr
+  %108 = load i32, ptr %107, align 4
+  %109 = lshr i32 %108, 1
+  %110 = zext nneg i32 %109 to i64
+  %111 = sub nsw i64 %110, %84
+  %112 = add nuw i64 %111, 7
+  %113 = lshr i64 %112, 3
+  %114 = icmp slt i64 %111, 1
+  %115 = icmp eq i64 %113, 0
+  %116 = select i1 %114, i1 true, i1 %115
+  br i1 %116, label %294, label %117
+117:
+  %118 = add i64 %96, 8
+  %119 = add i64 %118, %106
+  br label %132
+120:
+  %121 = phi i64 [ %87, %91 ], [ %123, %120 ]
+  %122 = phi i64 [ 0, %91 ], [ %124, %120 ]
+  %123 = add nsw i64 %121, -1
+  %124 = add nuw i64 %122, 8
+  %125 = shl nsw i64 %122, 2
+  %126 = add nsw i64 %94, %125
+  %127 = add nsw i64 %125, %85
+  %128 = inttoptr i64 %127 to ptr
+  %129 = inttoptr i64 %126 to ptr
+  %130 = load <8 x i32>, ptr %129, align 4
+  store <8 x i32> %130, ptr %128, align 4
+  %131 = icmp samesign ugt i64 %121, 1
+  br i1 %131, label %120, label %95
+132:
+  %133 = phi i64 [ %113, %117 ], [ %135, %132 ]
+  %134 = phi i64 [ 0, %117 ], [ %136, %132 ]
+  %135 = add nsw i64 %133, -1
+  %136 = add nuw i64 %134, 8
+  %137 = shl nsw i64 %134, 2
+  %138 = add nsw i64 %119, %137
+  %139 = add nsw i64 %137, %104
+  %140 = inttoptr i64 %139 to ptr
+  %141 = inttoptr i64 %138 to ptr
+  %142 = load <8 x i32>, ptr %141, align 4
+  store <8 x i32> %142, ptr %140, align 4
+  %143 = icmp samesign ugt i64 %133, 1
+  br i1 %143, label %132, label %294
+144:
+  %145 = add i64 %310, 4
+  %146 = inttoptr i64 %145 to ptr
+  %147 = load i32, ptr %146, align 4
+  %148 = zext i32 %147 to i64
+  %149 = shl nuw nsw i64 %148, 1
+  %150 = add i64 %67, 8
+  %151 = add i64 %150, %149
+  %152 = inttoptr i64 %151 to ptr
+  %153 = load i32, ptr %152, align 4
+  %154 = zext i32 %153 to i64
+  store i64 0, ptr %4, align 8
+  call fastcc void @0(ptr %4, i64 %0, i64 %58, i64 %154)
+  %155 = load i64, ptr %4, align 8
+  %156 = load i64, ptr %65, align 8
+  %157 = add nuw i64 %155, 7
+  %158 = lshr i64 %157, 3
+  %159 = icmp slt i64 %155, 1
+  %160 = icmp eq i64 %158, 0
+  %161 = select i1 %159, i1 true, i1 %160
+  br i1 %161, label %166, label %162
+162:
+  %163 = load i64, ptr %44, align 8
+  %164 = add i64 %46, 8
+  %165 = add i64 %164, %163
+  br label %191
+166:
+  %167 = shl nsw i64 %155, 2
+  %168 = add nsw i64 %156, %167
+  store i64 %168, ptr %65, align 8
+  %169 = load i64, ptr %44, align 8
+  %170 = add i64 %52, 8
+  %171 = add i64 %170, %169
+  %172 = inttoptr i64 %171 to ptr
+  %173 = load i32, ptr %172, align 4
+  %174 = inttoptr i64 %168 to ptr
+  store i32 %173, ptr %174, align 4
+  %175 = add nsw i64 %168, 4
+  store i64 %175, ptr %65, align 8
+  %176 = load i64, ptr %44, align 8
+  %177 = add nsw i64 %176, %46
+  %178 = inttoptr i64 %177 to ptr
+  %179 = load i32, ptr %178, align 4
+  %180 = lshr i32 %179, 1
+  %181 = zext nneg i32 %180 to i64
+  %182 = sub nsw i64 %181, %155
+  %183 = add nuw i64 %182, 7
+  %184 = lshr i64 %183, 3
+  %185 = icmp slt i64 %182, 1
+  %186 = icmp eq i64 %184, 0
+  %187 = select i1 %185, i1 true, i1 %186
+  br i1 %187, label %294, label %188
+188:
+  %189 = add i64 %167, 8
+  %190 = add i64 %189, %177
+  br label %203
+191:
+  %192 = phi i64 [ %158, %162 ], [ %194, %191 ]
+  %193 = phi i64 [ 0, %162 ], [ %195, %191 ]
+  %194 = add nsw i64 %192, -1
+  %195 = add nuw i64 %193, 8
+  %196 = shl nsw i64 %193, 2
+  %197 = add nsw i64 %165, %196
+  %198 = add nsw i64 %196, %156
+  %199 = inttoptr i64 %198 to ptr
+  %200 = inttoptr i64 %197 to ptr
+  %201 = load <8 x i32>, ptr %200, align 4
+  store <8 x i32> %201, ptr %199, align 4
+  %202 = icmp samesign ugt i64 %192, 1
+  br i1 %202, label %191, label %166
+203:
+  %204 = phi i64 [ %184, %188 ], [ %206, %203 ]
+  %205 = phi i64 [ 0, %188 ], [ %207, %203 ]
+  %206 = add nsw i64 %204, -1
+  %207 = add nuw i64 %205, 8
+  %208 = shl nsw i64 %205, 2
+  %209 = add nsw i64 %190, %208
+  %210 = add nsw i64 %208, %175
+  %211 = inttoptr i64 %210 to ptr
+  %212 = inttoptr i64 %209 to ptr
+  %213 = load <8 x i32>, ptr %212, align 4
+  store <8 x i32> %213, ptr %211, align 4
+  %214 = icmp samesign ugt i64 %204, 1
+  br i1 %214, label %203, label %294
+215:
+  %216 = shl nsw i64 %58, 1
+  %217 = add nsw i64 %67, %216
+  %218 = inttoptr i64 %217 to ptr
+  %219 = load i32, ptr %218, align 4
+  %220 = lshr i32 %219, 1
+  %221 = icmp eq i32 %220, 0
+  br i1 %221, label %299, label %222
+222:
+  %223 = zext nneg i32 %220 to i64
+  %224 = add i64 %216, 8
+  br label %263
+225:
+  %226 = add i64 %275, %288
+  %227 = inttoptr i64 %226 to ptr
+  %228 = load i32, ptr %227, align 4
+  %229 = add nsw i64 %266, 1
+  br label %230
+230:
+  %231 = phi i32 [ %228, %225 ], [ 0, %281 ], [ 0, %263 ]
+  %232 = phi i64 [ %229, %225 ], [ %266, %281 ], [ %266, %263 ]
+  %233 = add nsw i64 %270, %46
+  %234 = inttoptr i64 %233 to ptr
+  %235 = load i32, ptr %234, align 4
+  %236 = lshr i32 %235, 1
+  %237 = zext nneg i32 %236 to i64
+  %238 = icmp slt i64 %265, %237
+  br i1 %238, label %239, label %257
+239:
+  %240 = add i64 %233, 4
+  %241 = inttoptr i64 %240 to ptr
+  %242 = load i32, ptr %241, align 4
+  %243 = zext i32 %242 to i64
+  %244 = shl nuw nsw i64 %243, 1
+  %245 = shl i64 %265, 2
+  %246 = add i64 %245, 8
+  %247 = add i64 %270, %246
+  %248 = add i64 %247, %244
+  %249 = inttoptr i64 %248 to ptr
+  %250 = load i32, ptr %249, align 4
+  %251 = icmp eq i32 %250, %274
+  br i1 %251, label %252, label %257
+252:
+  %253 = add i64 %233, %246
+  %254 = inttoptr i64 %253 to ptr
+  %255 = load i32, ptr %254, align 4
+  %256 = add nsw i64 %265, 1
+  br label %257
+257:
+  %258 = phi i32 [ %255, %252 ], [ %231, %239 ], [ %231, %230 ]
+  %259 = phi i64 [ %256, %252 ], [ %265, %239 ], [ %265, %230 ]
+  %260 = inttoptr i64 %264 to ptr
+  store i32 %258, ptr %260, align 4
+  %261 = add nsw i64 %264, 4
+  store i64 %261, ptr %65, align 8
+  %262 = icmp eq i64 %268, %223
+  br i1 %262, label %299, label %263
+263:
+  %264 = phi i64 [ %66, %222 ], [ %261, %257 ]
+  %265 = phi i64 [ 0, %222 ], [ %259, %257 ]
+  %266 = phi i64 [ 0, %222 ], [ %232, %257 ]
+  %267 = phi i64 [ 0, %222 ], [ %268, %257 ]
+  %268 = add nuw nsw i64 %267, 1
+  %269 = shl i64 %267, 2
+  %270 = load i64, ptr %44, align 8
+  %271 = add i64 %224, %269
+  %272 = add i64 %271, %270
+  %273 = inttoptr i64 %272 to ptr
+  %274 = load i32, ptr %273, align 4
+  %275 = add nsw i64 %270, %52
+  %276 = inttoptr i64 %275 to ptr
+  %277 = load i32, ptr %276, align 4
+  %278 = lshr i32 %277, 1
+  %279 = zext nneg i32 %278 to i64
+  %280 = icmp slt i64 %266, %279
+  br i1 %280, label %281, label %230
+281:
+  %282 = add i64 %275, 4
+  %283 = inttoptr i64 %282 to ptr
+  %284 = load i32, ptr %283, align 4
+  %285 = zext i32 %284 to i64
+  %286 = shl nuw nsw i64 %285, 1
+  %287 = shl i64 %266, 2
+  %288 = add i64 %287, 8
+  %289 = add i64 %288, %270
+  %290 = add i64 %289, %286
+  %291 = inttoptr i64 %290 to ptr
+  %292 = load i32, ptr %291, align 4
+  %293 = icmp eq i32 %292, %274
+  br i1 %293, label %225, label %230
+294:
+  %295 = phi i64 [ %111, %95 ], [ %182, %203 ], [ %182, %166 ], [ %111, %132 ]
+  %296 = phi i64 [ %104, %95 ], [ %175, %203 ], [ %175, %166 ], [ %104, %132 ]
+  %297 = shl nsw i64 %295, 2
+  %298 = add nsw i64 %297, %296
+  store i64 %298, ptr %65, align 8
+  br label %299
+299:
+  store i64 0, ptr %7, align 8
+  call fastcc void @3(ptr %7, i64 %0, i64 %66, i64 %58)
+  %300 = load i64, ptr %7, align 8
+  %301 = load i64, ptr %60, align 8
+  %302 = icmp eq i64 %301, 0
+  br i1 %302, label %321, label %324
+303:
+  %304 = add i64 %67, %53
+  %305 = inttoptr i64 %304 to ptr
+  %306 = load i32, ptr %305, align 4
+  %307 = zext i32 %306 to i64
+  %308 = icmp eq i64 %58, %307
+  br i1 %308, label %309, label %73
+309:
+  %310 = add nsw i64 %67, %52
+  %311 = inttoptr i64 %310 to ptr
+  %312 = load i32, ptr %311, align 4
+  %313 = and i32 %312, -2
+  %314 = icmp eq i32 %313, 2
+  br i1 %314, label %315, label %215
+315:
+  %316 = add i64 %68, 4
+  %317 = inttoptr i64 %316 to ptr
+  %318 = load i32, ptr %317, align 4
+  %319 = zext i32 %318 to i64
+  %320 = icmp eq i64 %58, %319
+  br i1 %320, label %215, label %144
+321:
+  store i64 %9, ptr %22, align 8
+  %322 = shl i64 %300, 32
+  %323 = or disjoint i64 %322, 54
+  store i64 %323, ptr %20, align 8
+  br label %324
+324:
+  %325 = phi i64 [ 0, %42 ], [ 0, %37 ], [ %28, %3 ], [ %300, %299 ], [ %300, %321 ]
+  ret i64 %325
+}
+define i64 @image(i64 %0, i64 %1) nounwind {
+  %3 = alloca i64, align 8
+  %4 = and i64 %1, 7
+  %5 = icmp eq i64 %4, 4
+  br i1 %5, label %11, label %6
+6:
+  %7 = add i64 %0, 40
+  %8 = inttoptr i64 %7 to ptr
+  %9 = load i64, ptr %8, align 8
+  %10 = or i64 %9, 1
+  store i64 %10, ptr %8, align 8
+  br label %44
+11:
+  %12 = add i64 %0, 48
+  %13 = inttoptr i64 %12 to ptr
+  %14 = load i64, ptr %13, align 8
+  %15 = add i64 %0, 32
+  %16 = inttoptr i64 %15 to ptr
+  %17 = load i64, ptr %16, align 8
+  %18 = shl nsw i64 %1, 1
+  %19 = add nsw i64 %17, %18
+  %20 = add nsw i64 %19, 8
+  %21 = inttoptr i64 %19 to ptr
+  %22 = load i32, ptr %21, align 4
+  %23 = lshr i32 %22, 1
+  %24 = zext nneg i32 %23 to i64
+  %25 = add nuw nsw i64 %24, 7
+  %26 = lshr i64 %25, 3
+  %27 = icmp eq i64 %26, 0
+  br i1 %27, label %28, label %32
+28:
+  %29 = shl nuw nsw i64 %24, 2
+  %30 = add nsw i64 %29, %14
+  store i64 %30, ptr %13, align 8
+  store i64 0, ptr %3, align 8
+  call fastcc void @5(ptr %3, i64 %0, i64 %14, i64 0)
+  %31 = load i64, ptr %3, align 8
+  br label %44
+32:
+  %33 = phi i64 [ %35, %32 ], [ %26, %11 ]
+  %34 = phi i64 [ %36, %32 ], [ 0, %11 ]
+  %35 = add nsw i64 %33, -1
+  %36 = add nuw nsw i64 %34, 8
+  %37 = shl nsw i64 %34, 2
+  %38 = add nsw i64 %20, %37
+  %39 = add nsw i64 %37, %14
+  %40 = inttoptr i64 %39 to ptr
+  %41 = inttoptr i64 %38 to ptr
+  %42 = load <8 x i32>, ptr %41, align 4
+  store <8 x i32> %42, ptr %40, align 4
+  %43 = icmp samesign ugt i64 %33, 1
+  br i1 %43, label %32, label %28
+44:
+  %45 = phi i64 [ 0, %6 ], [ %31, %28 ]
+  ret i64 %45
+}
+define i64 @append(i64 %0, i64 %1, i64 %2) nounwind {
+  %4 = alloca i64, align 8
+  %5 = alloca i64, align 8
+  %6 = shl i64 %2, 32
+  %7 = or i64 %6, %1
+  %8 = add nsw i64 %0, 35914240
+  %9 = xor i64 %7, -7046029254386353131
+  %10 = zext i64 %9 to i128
+  %11 = mul nuw i128 %10, 15485907386658061753
+  %12 = lshr i128 %11, 64
+  %13 = xor i128 %12, %11
+  %14 = trunc i128 %13 to i64
+  %15 = and i64 %14, 32752
+  %16 = add nsw i64 %8, %15
+  %17 = add i64 %16, 8
+  %18 = inttoptr i64 %17 to ptr
+  %19 = load i64, ptr %18, align 8
+  %20 = inttoptr i64 %16 to ptr
+  %21 = load i64, ptr %20, align 8
+  %22 = and i64 %19, 4294967295
+  %23 = icmp ne i64 %21, %7
+  %24 = icmp ne i64 %22, 42
+  %25 = or i1 %23, %24
+  %26 = lshr i64 %19, 32
+  %27 = icmp eq i64 %26, 0
+  %28 = or i1 %27, %25
+  br i1 %28, label %29, label %94
+29:
+  %30 = and i64 %1, 7
+  %31 = icmp eq i64 %30, 4
+  br i1 %31, label %32, label %42
+32:
+  %33 = add i64 %0, 32
+  %34 = inttoptr i64 %33 to ptr
+  %35 = load i64, ptr %34, align 8
+  %36 = shl nsw i64 %1, 1
+  %37 = add nsw i64 %35, %36
+  %38 = inttoptr i64 %37 to ptr
+  %39 = load i32, ptr %38, align 4
+  %40 = and i32 %39, 1
+  %41 = icmp eq i32 %40, 0
+  br i1 %41, label %42, label %47
+42:
+  %43 = add i64 %0, 40
+  %44 = inttoptr i64 %43 to ptr
+  %45 = load i64, ptr %44, align 8
+  %46 = or i64 %45, 1
+  store i64 %46, ptr %44, align 8
+  br label %94
+47:
+  %48 = add i64 %0, 48
+  %49 = inttoptr i64 %48 to ptr
+  %50 = load i64, ptr %49, align 8
+  %51 = add nsw i64 %37, 8
+  %52 = lshr i32 %39, 1
+  %53 = zext nneg i32 %52 to i64
+  %54 = add nuw nsw i64 %53, 7
+  %55 = lshr i64 %54, 3
+  %56 = icmp eq i64 %55, 0
+  br i1 %56, label %57, label %79
+57:
+  %58 = shl nuw nsw i64 %53, 2
+  %59 = add nsw i64 %50, %58
+  %60 = trunc i64 %2 to i32
+  %61 = inttoptr i64 %59 to ptr
+  store i32 %60, ptr %61, align 4
+  %62 = add nsw i64 %59, 4
+  store i64 %62, ptr %49, align 8
+  %63 = sub nsw i64 %62, %50
+  %64 = lshr i64 %63, 1
+  %65 = and i64 %64, 4294967294
+  %66 = or disjoint i64 %65, 1
+  store i64 0, ptr %5, align 8
+  call fastcc void @8(ptr %5, i64 %0, i64 3, i64 %66)
+  %67 = add i64 %0, 40
+  %68 = inttoptr i64 %67 to ptr
+  %69 = load i64, ptr %68, align 8
+  %70 = icmp eq i64 %69, 0
+  br i1 %70, label %72, label %71
+71:
+  store i64 %50, ptr %49, align 8
+  br label %75
+72:
+  %73 = load i64, ptr %5, align 8
+  store i64 0, ptr %4, align 8
+  call fastcc void @3(ptr %4, i64 %0, i64 %50, i64 %73)
+  %74 = load i64, ptr %4, align 8
+  br label %75
+75:
+  %76 = phi i64 [ 0, %71 ], [ %74, %72 ]
+  %77 = load i64, ptr %68, align 8
+  %78 = icmp eq i64 %77, 0
+  br i1 %78, label %91, label %94
+79:
+  %80 = phi i64 [ %83, %79 ], [ 0, %47 ]
+  %81 = phi i64 [ %82, %79 ], [ %55, %47 ]
+  %82 = add nsw i64 %81, -1
+  %83 = add nuw nsw i64 %80, 8
+  %84 = shl nsw i64 %80, 2
+  %85 = add nsw i64 %51, %84
+  %86 = add nsw i64 %84, %50
+  %87 = inttoptr i64 %86 to ptr
+  %88 = inttoptr i64 %85 to ptr
+  %89 = load <8 x i32>, ptr %88, align 4
+  store <8 x i32> %89, ptr %87, align 4
+  %90 = icmp samesign ugt i64 %81, 1
+  br i1 %90, label %79, label %57
+91:
+  store i64 %7, ptr %20, align 8
+  %92 = shl i64 %76, 32
+  %93 = or disjoint i64 %92, 42
+  store i64 %93, ptr %18, align 8
+  br label %94
+94:
+  %95 = phi i64 [ %26, %3 ], [ 0, %42 ], [ %76, %75 ], [ %76, %91 ]
+  ret i64 %95
+}
+define i64 @concatenate(i64 %0, i64 %1, i64 %2) nounwind {
+  %4 = alloca i64, align 8
+  %5 = alloca i64, align 8
+  %6 = shl i64 %2, 32
+  %7 = or i64 %6, %1
+  %8 = add nsw i64 %0, 35652096
+  %9 = xor i64 %7, -7046029254386353131
+  %10 = zext i64 %9 to i128
+  %11 = mul nuw i128 %10, 15485907386658061757
+  %12 = lshr i128 %11, 64
+  %13 = xor i128 %12, %11
+  %14 = trunc i128 %13 to i64
+  %15 = and i64 %14, 262128
+  %16 = add nsw i64 %8, %15
+  %17 = add i64 %16, 8
+  %18 = inttoptr i64 %17 to ptr
+  %19 = load i64, ptr %18, align 8
+  %20 = inttoptr i64 %16 to ptr
+  %21 = load i64, ptr %20, align 8
+  %22 = and i64 %19, 4294967295
+  %23 = icmp ne i64 %21, %7
+  %24 = icmp ne i64 %22, 46
+  %25 = or i1 %23, %24
+  %26 = lshr i64 %19, 32
+  %27 = icmp eq i64 %26, 0
+  %28 = or i1 %27, %25
+  br i1 %28, label %29, label %135
+29:
+  %30 = and i64 %1, 7
+  %31 = icmp eq i64 %30, 4
+  br i1 %31, label %32, label %52
+32:
+  %33 = add i64 %0, 32
+  %34 = inttoptr i64 %33 to ptr
+  %35 = load i64, ptr %34, align 8
+  %36 = shl nsw i64 %1, 1
+  %37 = add nsw i64 %35, %36
+  %38 = inttoptr i64 %37 to ptr
+  %39 = load i32, ptr %38, align 4
+  %40 = and i32 %39, 1
+  %41 = icmp ne i32 %40, 0
+  %42 = and i64 %2, 7
+  %43 = icmp eq i64 %42, 4
+  %44 = and i1 %43, %41
+  br i1 %44, label %45, label %52
+45:
+  %46 = shl nsw i64 %2, 1
+  %47 = add nsw i64 %35, %46
+  %48 = inttoptr i64 %47 to ptr
+  %49 = load i32, ptr %48, align 4
+  %50 = and i32 %49, 1
+  %51 = icmp eq i32 %50, 0
+  br i1 %51, label %52, label %57
+52:
+  %53 = add i64 %0, 40
+  %54 = inttoptr i64 %53 to ptr
+  %55 = load i64, ptr %54, align 8
+  %56 = or i64 %55, 1
+  store i64 %56, ptr %54, align 8
+  br label %135
+57:
+  %58 = lshr i32 %39, 1
+  %59 = lshr i32 %49, 1
+  %60 = add nuw i32 %59, %58
+  %61 = icmp ugt i32 %60, 16777216
+  br i1 %61, label %62, label %67
+62:
+  %63 = add i64 %0, 40
+  %64 = inttoptr i64 %63 to ptr
+  %65 = load i64, ptr %64, align 8
+  %66 = or i64 %65, 1
+  store i64 %66, ptr %64, align 8
+  br label %135
+67:
+  %68 = add i64 %0, 48
+  %69 = inttoptr i64 %68 to ptr
+  %70 = load i64, ptr %69, align 8
+  %71 = add nsw i64 %37, 8
+  %72 = zext nneg i32 %58 to i64
+  %73 = add nuw nsw i64 %72, 7
+  %74 = lshr i64 %73, 3
+  %75 = icmp eq i64 %74, 0
+  br i1 %75, label %76, label %89
+76:
+  %77 = shl nuw nsw i64 %72, 2
+  %78 = add nsw i64 %70, %77
+  store i64 %78, ptr %69, align 8
+  %79 = load i64, ptr %34, align 8
+  %80 = add nsw i64 %79, %46
+  %81 = add nsw i64 %80, 8
+  %82 = inttoptr i64 %80 to ptr
+  %83 = load i32, ptr %82, align 4
+  %84 = lshr i32 %83, 1
+  %85 = zext nneg i32 %84 to i64
+  %86 = add nuw nsw i64 %85, 7
+  %87 = lshr i64 %86, 3
+  %88 = icmp eq i64 %87, 0
+  br i1 %88, label %101, label %120
+89:
+  %90 = phi i64 [ %92, %89 ], [ %74, %67 ]
+  %91 = phi i64 [ %93, %89 ], [ 0, %67 ]
+  %92 = add nsw i64 %90, -1
+  %93 = add nuw nsw i64 %91, 8
+  %94 = shl nsw i64 %91, 2
+  %95 = add nsw i64 %71, %94
+  %96 = add nsw i64 %94, %70
+  %97 = inttoptr i64 %96 to ptr
+  %98 = inttoptr i64 %95 to ptr
+  %99 = load <8 x i32>, ptr %98, align 4
+  store <8 x i32> %99, ptr %97, align 4
+  %100 = icmp samesign ugt i64 %90, 1
+  br i1 %100, label %89, label %76
+101:
+  %102 = add nuw nsw i64 %85, %72
+  %103 = shl nuw nsw i64 %102, 2
+  %104 = add i64 %103, %70
+  store i64 %104, ptr %69, align 8
+  %105 = shl nuw nsw i64 %102, 1
+  %106 = and i64 %105, 4294967294
+  %107 = or disjoint i64 %106, 1
+  store i64 0, ptr %5, align 8
+  call fastcc void @8(ptr %5, i64 %0, i64 3, i64 %107)
+  %108 = add i64 %0, 40
+  %109 = inttoptr i64 %108 to ptr
+  %110 = load i64, ptr %109, align 8
+  %111 = icmp eq i64 %110, 0
+  br i1 %111, label %113, label %112
+112:
+  store i64 %70, ptr %69, align 8
+  br label %116
+113:
+  %114 = load i64, ptr %5, align 8
+  store i64 0, ptr %4, align 8
+  call fastcc void @3(ptr %4, i64 %0, i64 %70, i64 %114)
+  %115 = load i64, ptr %4, align 8
+  br label %116
+116:
+  %117 = phi i64 [ 0, %112 ], [ %115, %113 ]
+  %118 = load i64, ptr %109, align 8
+  %119 = icmp eq i64 %118, 0
+  br i1 %119, label %132, label %135
+120:
+  %121 = phi i64 [ %124, %120 ], [ 0, %76 ]
+  %122 = phi i64 [ %123, %120 ], [ %87, %76 ]
+  %123 = add nsw i64 %122, -1
+  %124 = add nuw nsw i64 %121, 8
+  %125 = shl nsw i64 %121, 2
+  %126 = add nsw i64 %81, %125
+  %127 = add nsw i64 %125, %78
+  %128 = inttoptr i64 %127 to ptr
+  %129 = inttoptr i64 %126 to ptr
+  %130 = load <8 x i32>, ptr %129, align 4
+  store <8 x i32> %130, ptr %128, align 4
+  %131 = icmp samesign ugt i64 %122, 1
+  br i1 %131, label %120, label %101
+132:
+  store i64 %7, ptr %20, align 8
+  %133 = shl i64 %117, 32
+  %134 = or disjoint i64 %133, 46
+  store i64 %134, ptr %18, align 8
+  br label %135
+135:
+  %136 = phi i64 [ %26, %3 ], [ 0, %62 ], [ 0, %52 ], [ %117, %116 ], [ %117, %132 ]
+  ret i64 %136
+}
+define i64 @subsequence(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
+  %5 = alloca i64, align 8
+  %6 = alloca i64, align 8
+  %7 = and i64 %2, 1
+  %8 = and i64 %7, %3
+  %9 = icmp ne i64 %8, 0
+  %10 = and i64 %1, 7
+  %11 = icmp eq i64 %10, 4
+  %12 = select i1 %9, i1 %11, i1 false
+  br i1 %12, label %18, label %13
+13:
+  %14 = add i64 %0, 40
+  %15 = inttoptr i64 %14 to ptr
+  %16 = load i64, ptr %15, align 8
+  %17 = or i64 %16, 1
+  store i64 %17, ptr %15, align 8
+  br label %122
+18:
+  %19 = shl i64 %2, 32
+  %20 = or i64 %19, %1
+  %21 = add nsw i64 %0, 35914240
+  %22 = xor i64 %20, -7046029254386353131
+  %23 = zext i64 %22 to i128
+  %24 = xor i64 %3, -2960836687051489901
+  %25 = zext i64 %24 to i128
+  %26 = mul nuw i128 %23, %25
+  %27 = lshr i128 %26, 64
+  %28 = xor i128 %27, %26
+  %29 = trunc i128 %28 to i64
+  %30 = and i64 %29, 32752
+  %31 = add nsw i64 %21, %30
+  %32 = add i64 %31, 8
+  %33 = inttoptr i64 %32 to ptr
+  %34 = load i64, ptr %33, align 8
+  %35 = inttoptr i64 %31 to ptr
+  %36 = load i64, ptr %35, align 8
+  %37 = and i64 %34, 4294967295
+  %38 = icmp ne i64 %36, %20
+  %39 = icmp ne i64 %37, %3
+  %40 = or i1 %38, %39
+  %41 = lshr i64 %34, 32
+  %42 = icmp eq i64 %41, 0
+  %43 = or i1 %42, %40
+  br i1 %43, label %44, label %122
+44:
+  %45 = add i64 %0, 32
+  %46 = inttoptr i64 %45 to ptr
+  %47 = load i64, ptr %46, align 8
+  %48 = shl nsw i64 %1, 1
+  %49 = add nsw i64 %47, %48
+  %50 = inttoptr i64 %49 to ptr
+  %51 = load i32, ptr %50, align 4
+  %52 = and i32 %51, 1
+  %53 = icmp eq i32 %52, 0
+  br i1 %53, label %54, label %59
+54:
+  %55 = add i64 %0, 40
+  %56 = inttoptr i64 %55 to ptr
+  %57 = load i64, ptr %56, align 8
+  %58 = or i64 %57, 1
+  store i64 %58, ptr %56, align 8
+  br label %122
+59:
+  %60 = add i64 %0, 48
+  %61 = inttoptr i64 %60 to ptr
+  %62 = load i64, ptr %61, align 8
+  %63 = shl i64 %3, 32
+  %64 = ashr i64 %63, 33
+  %65 = ashr i64 %19, 33
+  %66 = sub nsw i64 %64, %65
+  %67 = icmp sgt i64 %66, -1
+  br i1 %67, label %97, label %79
+68:
+  %69 = add i64 %0, 40
+  %70 = inttoptr i64 %69 to ptr
+  %71 = load i64, ptr %70, align 8
+  %72 = or i64 %71, 1
+  store i64 %72, ptr %70, align 8
+  br label %122
+73:
+  %74 = add nuw nsw i64 %66, 8
+  %75 = lshr i64 %74, 3
+  %76 = shl nuw nsw i64 %65, 2
+  %77 = add nuw nsw i64 %76, 4
+  %78 = add i64 %77, %49
+  br label %107
+79:
+  %80 = phi i64 [ %106, %103 ], [ %62, %59 ]
+  %81 = sub nsw i64 %80, %62
+  %82 = lshr i64 %81, 1
+  %83 = and i64 %82, 4294967294
+  %84 = or disjoint i64 %83, 1
+  store i64 0, ptr %6, align 8
+  call fastcc void @8(ptr %6, i64 %0, i64 3, i64 %84)
+  %85 = add i64 %0, 40
+  %86 = inttoptr i64 %85 to ptr
+  %87 = load i64, ptr %86, align 8
+  %88 = icmp eq i64 %87, 0
+  br i1 %88, label %90, label %89
+89:
+  store i64 %62, ptr %61, align 8
+  br label %93
+90:
+  %91 = load i64, ptr %6, align 8
+  store i64 0, ptr %5, align 8
+  call fastcc void @3(ptr %5, i64 %0, i64 %62, i64 %91)
+  %92 = load i64, ptr %5, align 8
+  br label %93
+93:
+  %94 = phi i64 [ 0, %89 ], [ %92, %90 ]
+  %95 = load i64, ptr %86, align 8
+  %96 = icmp eq i64 %95, 0
+  br i1 %96, label %119, label %122
+97:
+  %98 = icmp slt i64 %65, 1
+  %99 = lshr i32 %51, 1
+  %100 = zext nneg i32 %99 to i64
+  %101 = icmp sgt i64 %64, %100
+  %102 = select i1 %98, i1 true, i1 %101
+  br i1 %102, label %68, label %73
+103:
+  %104 = shl nuw nsw i64 %66, 2
+  %105 = add nuw nsw i64 %104, 4
+  %106 = add nsw i64 %105, %62
+  store i64 %106, ptr %61, align 8
+  br label %79
+107:
+  %108 = phi i64 [ 0, %73 ], [ %111, %107 ]
+  %109 = phi i64 [ %75, %73 ], [ %110, %107 ]
+  %110 = add nsw i64 %109, -1
+  %111 = add nuw i64 %108, 8
+  %112 = shl nsw i64 %108, 2
+  %113 = add nsw i64 %78, %112
+  %114 = add nsw i64 %112, %62
+  %115 = inttoptr i64 %114 to ptr
+  %116 = inttoptr i64 %113 to ptr
+  %117 = load <8 x i32>, ptr %116, align 4
+  store <8 x i32> %117, ptr %115, align 4
+  %118 = icmp samesign ugt i64 %109, 1
+  br i1 %118, label %107, label %103
+119:
+  store i64 %20, ptr %35, align 8
+  %120 = shl i64 %94, 32
+  %121 = or i64 %120, %3
+  store i64 %121, ptr %33, align 8
+  br label %122
+122:
+  %123 = phi i64 [ %41, %18 ], [ 0, %68 ], [ 0, %54 ], [ 0, %13 ], [ %94, %93 ], [ %94, %119 ]
+  ret i64 %123
+}
+define i64 @is_prefix(i64 %0, i64 %1, i64 %2) nounwind {
+  %4 = alloca i64, align 8
+  %5 = and i64 %1, 7
+  %6 = icmp eq i64 %5, 4
+  br i1 %6, label %7, label %27
+7:
+  %8 = add i64 %0, 32
+  %9 = inttoptr i64 %8 to ptr
+  %10 = load i64, ptr %9, align 8
+  %11 = shl nsw i64 %1, 1
+  %12 = add nsw i64 %10, %11
+  %13 = inttoptr i64 %12 to ptr
+  %14 = load i32, ptr %13, align 4
+  %15 = and i32 %14, 1
+  %16 = icmp ne i32 %15, 0
+  %17 = and i64 %2, 7
+  %18 = icmp eq i64 %17, 4
+  %19 = select i1 %16, i1 %18, i1 false
+  br i1 %19, label %20, label %27
+20:
+  %21 = shl nsw i64 %2, 1
+  %22 = add nsw i64 %10, %21
+  %23 = inttoptr i64 %22 to ptr
+  %24 = load i32, ptr %23, align 4
+  %25 = and i32 %24, 1
+  %26 = icmp eq i32 %25, 0
+  br i1 %26, label %27, label %32
+27:
+  %28 = add i64 %0, 40
+  %29 = inttoptr i64 %28 to ptr
+  %30 = load i64, ptr %29, align 8
+  %31 = or i64 %30, 1
+  store i64 %31, ptr %29, align 8
+  br label %72
+32:
+  %33 = lshr i32 %14, 1
+  %34 = zext nneg i32 %33 to i64
+  %35 = lshr i32 %24, 1
+  %36 = icmp samesign ugt i32 %33, %35
+  br i1 %36, label %72, label %37
+37:
+  %38 = add nsw i64 %12, 8
+  %39 = add nsw i64 %22, 8
+  br label %40
+40:
+  %41 = phi i64 [ 0, %37 ], [ %57, %56 ]
+  %42 = shl nsw i64 %41, 2
+  %43 = add nsw i64 %42, %38
+  %44 = add nsw i64 %42, %39
+  %45 = inttoptr i64 %43 to ptr
+  %46 = load <8 x i32>, ptr %45, align 4
+  %47 = inttoptr i64 %44 to ptr
+  %48 = load <8 x i32>, ptr %47, align 4
+  %49 = icmp ne <8 x i32> %46, %48
+  %50 = bitcast <8 x i1> %49 to i8
+  %51 = icmp eq i8 %50, 0
+  br i1 %51, label %56, label %52
+52:
+  %53 = tail call i8 @llvm.cttz.i8(i8 %50, i1 true)
+  %54 = zext nneg i8 %53 to i64
+  %55 = or disjoint i64 %41, %54
+  br label %59
+56:
+  %57 = add nuw nsw i64 %41, 8
+  %58 = icmp samesign ult i64 %57, %34
+  br i1 %58, label %40, label %59
+59:
+  %60 = phi i64 [ %55, %52 ], [ %57, %56 ]
+  %61 = icmp slt i64 %60, %34
+  br i1 %61, label %62, label %72
+62:
+  %63 = shl i64 %60, 2
+  %64 = add i64 %63, %38
+  %65 = inttoptr i64 %64 to ptr
+  %66 = load i32, ptr %65, align 4
+  %67 = zext i32 %66 to i64
+  %68 = add i64 %63, %39
+  %69 = inttoptr i64 %68 to ptr
+  %70 = load i32, ptr %69, align 4
+  %71 = zext i32 %70 to i64
+  call fastcc void @2(ptr %4, i64 %0, i64 %67, i64 %71)
+  br label %72
+72:
+  %73 = phi i64 [ 0, %62 ], [ 0, %27 ], [ 0, %32 ], [ 1, %59 ]
+  ret i64 %73
+}
+declare i8 @llvm.cttz.i8(i8, i1 immarg)
+declare i64 @llvm.smin.i64(i64, i64)
+declare i64 @llvm.smax.i64(i64, i64)

@@ -1,0 +1,178 @@
+"""Constants of the heap of interned values, shared by its kernels and by ../../ids/.
+
+A value is an id of 32 bits, and equal values have equal ids:
+
+| low bits | value | upper bits |
+|---|---|---|
+| `1` | a number | the number, signed |
+| `10` | an atom | its class in the lowest byte; above that, its rank |
+| `000` | a set | half its offset in the heap |
+| `100` | a function | the same |
+
+The id 0 is no value; it reads like an empty set. An object in the heap consists of 32-bit words: a
+header, the domain of a function or the class of a set's elements, and the items. The items of a set
+are in TLC's order, and those of a function are its values in the order of its domain.
+"""
+
+from itertools import count
+
+# Classes. Values of two classes are incomparable, unless one is an untyped model value.
+NUMBER = 1
+SET = 0
+FUNCTION = 4
+BOOLEAN = 2
+STRING = 6
+BIG_NUMBER = 10  # a number that needs all 32 bits; its rank is its index in BIG_NUMBERS
+MODEL_VALUE = 14  # the classes of typed model values follow, 4 apart
+MIXED = 255  # the class of elements that have several
+CLASS_MASK = 255
+RANK_SHIFT = 8
+
+FALSE = BOOLEAN
+TRUE = BOOLEAN | 1 << RANK_SHIFT
+MIN_NUMBER = -(1 << 30)
+MAX_NUMBER = (1 << 30) - 1
+ID_MASK = (1 << 32) - 1
+
+# the header of an object
+SEQUENCE = 1  # the set, or the domain of the function, is 1..n
+LENGTH_SHIFT = 1
+ITEMS = 8  # the offset of the items in bytes
+MAX_ITEMS = 1 << 24  # larger sets are left to the reference evaluator
+MAX_HEAP_BYTES = 1 << 33
+
+# The first words of the heap, which all threads share.
+_shared = count(8)
+HALT = next(_shared)  # 1 if all work must stop at once
+SEARCH_HALT = next(_shared)  # the address of the search's own flag
+TABLES = next(_shared)  # of the hash tables of the objects: 2**n entries are at the offset 8 << n
+TABLE_BITS = next(_shared)  # the n that is in use
+RELEASE = next(_shared)  # the address of madvise
+RELEASE_ADVICE = next(_shared)
+CLOCK = next(_shared)  # the address of clock_gettime
+CLOCK_ID = next(_shared)
+BIG_NUMBERS = next(_shared)  # the address of their values
+FUNCTIONS = next(_shared)  # of the machine code of each unit; 0 if it has none
+CONSTANTS = next(_shared)  # of the value of each constant unit; 0 until it is known
+EVALUATE = next(_shared)  # of the reference evaluator's function (context, unit)
+EXPAND = next(_shared)  # of its function (context) that emits all steps
+
+# The units of a model; 0 if one is absent.
+INIT = next(_shared)
+STEPS = next(_shared)
+INVARIANT = next(_shared)
+INITIAL_PROPERTY = next(_shared)
+STEP_PROPERTY = next(_shared)
+CONSTRAINT = next(_shared)
+STEP_CONSTRAINT = next(_shared)
+VIEW = next(_shared)  # pushes the parts of the view
+
+# A row is a key, if there is one, and then a state.
+VARIABLES = next(_shared)  # their number
+STATE_WORDS = next(_shared)
+KEY_WORDS = next(_shared)
+HAS_LEVEL = next(_shared)  # does the level follow the variables of a state?
+CANONICAL = next(_shared)  # the address of the kernel `canonical`
+GROUP = next(_shared)  # the id of the set of all permutations; 0 without symmetry
+IDENTITY = next(_shared)  # the id of the permutation that moves nothing
+VARIABLE_ORDER = next(_shared)  # the address of the indices by which permuted states are compared
+RANKED_VARIABLES = next(_shared)  # their number; later variables do not matter for the view
+ACTIONS = next(_shared)  # their number
+SKIPS_STUTTERING = next(_shared)  # is there nothing to evaluate for a stuttering step?
+IS_SHARED = next(_shared)  # may several threads add objects?
+
+HIDDEN = 1 << 32  # marks an index in VARIABLE_ORDER whose variable the view does not read
+
+# These are written often, so they have their own cache line.
+_written = count(64)
+LOCK = next(_written)  # held while an object is added
+TOP = next(_written)  # the bytes in use
+OBJECTS = next(_written)  # their number
+LIMIT = next(_written)  # the bytes that objects and their table may take
+FULL = next(_written)  # was that limit reached?
+
+FIRST_OBJECT = 1024  # its offset
+FIRST_TABLE_BITS = 12
+
+# The context of a thread. Its first words stay 0: they are the table of every unused memo.
+_context = count(4)
+HEAP = next(_context)  # its address
+STATUS = next(_context)  # 0, or some of DOUBT, FAILED and STOPPED
+STACK = next(_context)  # the address of the top of a stack of ids
+CURRENT = next(_context)  # of the ids of the current state
+NEXT = next(_context)  # of those of the next state
+WEIGHT = next(_context)  # how many times TLC generates the step that is being built
+ACTION = next(_context)  # the number of its action
+RUN = next(_context)  # the addresses of the kernels that inlined code calls in rare cases
+REMEMBER = next(_context)
+SEARCH = next(_context)
+STACK_START = next(_context)
+STACK_END = next(_context)
+FRAME_LIMIT = next(_context)  # the lowest address that recursion may use on the processor's stack
+MEMO_TOP = next(_context)  # the offset of the unused space for the tables of memos
+MEMO_END = next(_context)
+MEMO_BYTES = next(_context)  # the size of the tables in use
+SECONDS = next(_context)  # with the next word, the result of the clock
+NANOSECONDS = next(_context)
+
+# buffers of one state each
+SUCCESSOR = next(_context)
+SPARE = next(_context)  # the next state while a state predicate is evaluated, for ENABLED
+RENAMED = next(_context)
+
+# one expansion
+SOURCE = next(_context)  # the address of its state; 0 for the initial states
+OUT = next(_context)  # of the buffer for rows
+CAP = next(_context)  # the rows that fit there
+LABELS = next(_context)  # the address of the ACTION of each of these rows; 0 if it is not wanted
+ROWS = next(_context)  # the rows so far, also those that did not fit
+GENERATED = next(_context)  # the steps so far, as TLC counts them
+CUT = next(_context)  # those of them that a constraint excludes
+VIOLATED = next(_context)  # is there a violation among them?
+FIRED = next(_context)  # the address of the steps of each action
+UNCHECKED = next(_context)  # 1 if properties are not evaluated
+REPORTED = next(_context)  # the events that were reported: each kind only once, as TLC finds it
+
+# more addresses of kernels, for values that may be incomparable
+CHECK_PAIR = next(_context)
+CHECK_ABSENT = next(_context)
+
+BOUND_NAMES = 64  # the word of the first bound name
+MAX_BOUND_NAMES = 1 << 18
+UNITS = 8 * (BOUND_NAMES + MAX_BOUND_NAMES)  # the offset of a record for each unit
+MAX_UNITS = 1 << 18
+UNIT_BYTES = 128
+CACHE = UNITS + UNIT_BYTES * MAX_UNITS  # the offset of the cache of operators
+# The caches are small: reading an entry from main memory takes longer than most operators.
+CACHE_BYTES = 1 << 18
+QUICK_CACHE = CACHE + CACHE_BYTES  # of the cache of quick operators
+QUICK_CACHE_BYTES = 1 << 15
+RENAME_CACHE = QUICK_CACHE + QUICK_CACHE_BYTES  # of the cache of permuted values
+RENAME_CACHE_BYTES = 1 << 20
+LEAST_CACHE = RENAME_CACHE + RENAME_CACHE_BYTES  # of the cache of least permutations
+LEAST_CACHE_BYTES = 1 << 18
+MEMOS = LEAST_CACHE + LEAST_CACHE_BYTES  # the offset of the tables of memos
+
+# the record of a unit
+TABLE = 0  # the offset of its memo in the context; for a constant, its value
+MASK = 1  # of the offsets in that table
+HITS = 2
+RUNS = 3  # how often its code was run
+MISSES = 4  # since the size of the table was last considered
+REPEATED = 5  # the sampled ones among them that a larger table would have avoided
+DURATION = 6  # the nanoseconds that the timed ones among them took
+RESTING_MASK = 7  # while the memo uses only its first entry, the mask of its table; else 0
+EARLIER_HITS = 8  # HITS when the size was last considered
+
+# STATUS. While it is not 0, values are meaningless, and no unit runs.
+DOUBT = 1  # the reference evaluator has to evaluate the current unit
+FAILED = 2  # it has found an error, or the search was halted
+STOPPED = 4  # no more steps are needed
+
+# REPORTED
+INVARIANT_EVENT = 1
+STEP_EVENT = 2
+ERROR_EVENT = 4
+DEADLOCK_EVENT = 8
+
+MEMO_CONTEXT = 1  # the word of the search's memo that holds the address of the context

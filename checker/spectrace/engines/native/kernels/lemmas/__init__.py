@@ -1,0 +1,1 @@
+"""Kernels that evaluate candidate lemmas in sampled states, for `prove`."""

@@ -1,0 +1,490 @@
+"""Kernels that find fair cycles in the state graph (graph.py), and paths to them.
+
+A property of the form `forall x` is checked for all its cases at once. A node is a state with one
+case, and has the number state * cases + case. It has one successor for each edge of its state:
+moves[perm, case] is the case after an edge with that permutation.
+
+E. A. Emerson and A. P. Sistla, Utilizing symmetry when model checking under fairness assumptions,
+1995.
+"""
+
+import numpy as np
+from numba import njit
+
+from ..fields import HALT, WORDS
+from ..instructions import load
+from ..kernel_code import kernel
+from ..table import CALLED, INLINED, differ
+from . import graph_fields as g
+from .graph import expand, intern_row
+from .graph_fields import Classes, Components, Graph, Stack, Steps  # noqa: F401  # signatures
+
+MAX_PACKED = 16  # a permutation of up to this many elements fits in a word
+
+
+@njit(**INLINED)
+def node_after(targets, edge_perms, moves, edge, case):
+    """The node to which an edge leads; -1 if it leaves the graph."""
+    target = np.int64(targets[edge])
+    if moves.shape[1] == 1 or target < 0:
+        return target
+    return target * moves.shape[1] + moves[edge_perms[edge], case]
+
+
+# components
+
+
+@njit(**CALLED)
+def has_self_loop(ends, targets, edge_perms, moves, node):
+    """Does an edge lead from a node to itself?"""
+    state = node // moves.shape[1]
+    case = node % moves.shape[1]
+    has_loop = False
+    for edge in range(ends[state], ends[state + 1]):
+        has_loop |= node_after(targets, edge_perms, moves, edge, case) == node
+    return has_loop
+
+
+@kernel("int64(Graph, Components, Stack, int32, int32[::1])")
+def components(graph, found, stack, own_zone, todo):
+    """Finds the strongly connected components that have an edge, and returns their number.
+
+    The algorithm is from D. J. Pearce, A space-efficient algorithm for finding strongly connected
+    components, 2016.
+
+    todo: the nodes to consider, which must be exactly those with zone[node] == own_zone.
+    """
+    ends, targets, edge_perms, moves = graph
+    zone, low, members, bounds = found
+    pending, path, indices, next_edges = stack
+    depth = 0
+    waiting = 0
+    count = 0
+    filled = 0
+    index = 1
+    number = len(zone)
+    cases = moves.shape[1]
+    for node in todo:
+        low[node] = 0
+    bounds[0] = 0
+    for start in todo:
+        if low[start]:
+            continue
+        path[0] = start
+        indices[0] = index
+        next_edges[0] = ends[start // cases]
+        depth = 1
+        low[start] = index
+        index += 1
+        while depth:
+            node = np.int64(path[depth - 1])
+            edge = next_edges[depth - 1]
+            deeper = False
+            state, case = (node, np.int64(0)) if cases == 1 else (node // cases, node % cases)
+            while edge < ends[state + 1] and not deeper:
+                target = node_after(targets, edge_perms, moves, edge, case)
+                if target >= 0 and zone[target] == own_zone:
+                    if low[target] == 0:  # this edge is visited again after the target
+                        next_edges[depth - 1] = edge
+                        path[depth] = target
+                        indices[depth] = index
+                        next_edges[depth] = ends[target // cases]
+                        low[target] = index
+                        index += 1
+                        depth += 1
+                        deeper = True
+                    elif low[target] < low[node]:
+                        low[node] = low[target]
+                edge += 1
+            if deeper:
+                continue
+            depth -= 1
+            if low[node] != indices[depth]:
+                pending[waiting] = node
+                waiting += 1
+                continue
+            first = filled
+            root_index = low[node]
+            members[filled] = node
+            filled += 1
+            while waiting and root_index <= low[pending[waiting - 1]]:
+                waiting -= 1
+                members[filled] = pending[waiting]
+                filled += 1
+            for i in range(first, filled):
+                low[members[i]] = number
+            index -= filled - first
+            number -= 1
+            if filled - first == 1 and not (
+                len(edge_perms) and has_self_loop(ends, targets, edge_perms, moves, node)
+            ):
+                filled = first
+            else:
+                count += 1
+                bounds[count] = filled
+    return count
+
+
+# fairness
+#
+# A label is an action with the values of its parameters. With symmetry, each edge renames the
+# identities in it. `frames` maps the identities of each node of a component to those of its first
+# node. A cycle may rename one label to another. Such labels form a class, and fairness treats them
+# alike.
+
+
+@njit(**INLINED)
+def reset(facts, label, component):
+    """Resets the facts about a label for a new component."""
+    facts[label, g.COMPONENT] = component
+    facts[label, g.CLASS] = label
+    facts[label, g.SEEN] = -1
+    facts[label, g.SIZE] = 1
+    facts[label, g.ENABLED] = 0
+    facts[label, g.TAKEN] = 0
+
+
+@njit(**INLINED)
+def find_class(facts, label):
+    """The root of a label's class, with path halving."""
+    while facts[label, g.CLASS] != label:
+        facts[label, g.CLASS] = facts[facts[label, g.CLASS], g.CLASS]
+        label = facts[label, g.CLASS]
+    return label
+
+
+@njit(**CALLED)
+def to_swaps(names, scratch, swaps):
+    """Writes a permutation to `swaps` as adjacent transpositions; returns their number."""
+    n = len(names)
+    count = 0
+    for i in range(n):
+        scratch[i] = names[i]
+    for i in range(1, n):
+        j = i
+        while j and scratch[j - 1] > scratch[j]:
+            scratch[j - 1], scratch[j] = scratch[j], scratch[j - 1]
+            j -= 1
+            swaps[count] = j
+            count += 1
+    return count
+
+
+@njit(**INLINED)
+def rename(exchanged, label, swaps, count):
+    """The image of a label or case under the first `count` transpositions of `swaps`."""
+    for i in range(count):
+        label = exchanged[label, swaps[i]]
+    return label
+
+
+@njit(**CALLED)
+def merge_classes(facts, exchanged, swaps, count):
+    """Merges the classes that a permutation maps to each other; returns the number of merges."""
+    merges = 0
+    for label in range(len(facts)):
+        a = find_class(facts, label)
+        b = find_class(facts, rename(exchanged, label, swaps, count))
+        if a != b:
+            facts[max(a, b), g.CLASS] = min(a, b)
+            merges += 1
+    return merges
+
+
+@njit(**CALLED)
+def was_merged(names, merged, component):
+    """Was `merge_classes` already called for this permutation in this component?
+
+    Adds it to the cache `merged`.
+    """
+    if len(names) > MAX_PACKED:
+        return False
+    packed = np.uint64(0)
+    for x in names:
+        packed = packed << np.uint64(4) | np.uint64(x)
+    slot = np.int64((packed * np.uint64(0x9E3779B97F4A7C15)) >> np.uint64(40)) & (len(merged) - 1)
+    is_cached = merged[slot, 0] == component and merged[slot, 1] == np.int64(packed)
+    merged[slot, 0] = component
+    merged[slot, 1] = np.int64(packed)
+    return is_cached
+
+
+@njit(**CALLED)
+def find_classes(graph, found, label_classes, nodes, component):
+    """Computes the frames of a component's nodes, and its classes of labels."""
+    ends, targets, edge_perms, moves = graph
+    zone, low, _, _ = found
+    facts, permutations, exchanged, orbit_count, frames, merged, queue, scratch = label_classes
+    n = permutations.shape[1]
+    cases = moves.shape[1]
+    classes = len(facts)
+    names = scratch[0, :n]
+    sorting = scratch[1]
+    swaps = scratch[2]
+    for label in range(classes):
+        reset(facts, label, component)
+    for node in nodes:
+        frames[node, n] = 0
+    for x in range(n):
+        frames[nodes[0], x] = x
+    frames[nodes[0], n] = 1
+    queue[0] = nodes[0]
+    head = 0
+    tail = 1
+    while head < tail:
+        node = np.int64(queue[head])
+        head += 1
+        for edge in range(ends[node // cases], ends[node // cases + 1]):
+            target = node_after(targets, edge_perms, moves, edge, node % cases)
+            if target < 0 or zone[target] != zone[node] or low[target] != low[node]:
+                continue
+            perm = edge_perms[edge]
+            if not frames[target, n]:
+                for x in range(n):
+                    frames[target, permutations[perm, x]] = frames[node, x]
+                frames[target, n] = 1
+                queue[tail] = target
+                tail += 1
+            elif classes > orbit_count:
+                for x in range(n):
+                    names[frames[node, x]] = frames[target, permutations[perm, x]]
+                if not was_merged(names, merged, component):
+                    classes -= merge_classes(
+                        facts, exchanged, swaps, to_swaps(names, sorting, swaps)
+                    )
+    for label in range(len(facts)):
+        facts[label, g.SIZE] = 0
+    for label in range(len(facts)):
+        facts[find_class(facts, label), g.SIZE] += 1
+
+
+@njit(**CALLED)
+def count_enabled(graph, found, steps, classes, nodes, progress):
+    """Counts where each class of labels is enabled in a component, and notes whether it is taken.
+
+    Without strong fairness, it stops as soon as every class is taken, or disabled somewhere.
+    Returns a status.
+    """
+    ends, targets, edge_perms, moves = graph
+    zone, low, _, _ = found
+    parts, firsts, q, labels, slots, strong = steps
+    facts, _, exchanged, _, frames, _, _, scratch = classes
+    cases = moves.shape[1]
+    words = parts[0, WORDS]
+    component = progress[g.EXAMINED]
+    missed = 0
+    has_symmetry = frames.shape[1] > 1
+    sorting = scratch[1]
+    swaps = scratch[2]
+    count = 0
+    progress[g.CLASSES] = 0
+    for i in range(len(nodes)):
+        node = np.int64(nodes[i])
+        k = 0
+        state = node // cases
+        case = node % cases
+        while state >= firsts[k + 1]:
+            k += 1
+        p = parts[k]
+        if load(p[HALT], 0):
+            return g.HALTED
+        n = expand(p, q, state - firsts[k], 0)
+        if n > q[g.CAP]:
+            progress[g.NEED] = n
+            return g.BUFFER_FULL
+        if has_symmetry:
+            count = to_swaps(frames[node, : frames.shape[1] - 1], sorting, swaps)
+        edge = ends[state] - 1
+        for row in range(q[g.OUT], q[g.OUT] + 8 * q[g.WIDTH] * n, 8 * q[g.WIDTH]):
+            if not differ(row, q[g.ROW], words):
+                continue
+            edge += 1
+            fair = load(row, q[g.FAIR])
+            if not fair:
+                continue
+            label = rename(
+                exchanged,
+                intern_row(row + 8 * q[g.LABEL], q[g.LABEL_WORDS], labels, slots, len(labels)),
+                swaps,
+                count,
+            )
+            if facts[label, g.COMPONENT] != component:
+                reset(facts, label, component)
+            root = find_class(facts, label)
+            if facts[root, g.TAKEN] or (
+                fair == g.WEAK and facts[root, g.ENABLED] < facts[root, g.SIZE] * i
+            ):
+                continue
+            if facts[root, g.ENABLED] == 0:
+                facts[root, g.FAIRNESS] = fair
+                facts[progress[g.CLASSES], g.FOUND] = root
+                progress[g.CLASSES] += 1
+            if facts[label, g.SEEN] != node:
+                facts[label, g.SEEN] = node
+                facts[root, g.ENABLED] += 1
+            target = node_after(targets, edge_perms, moves, edge, case)
+            facts[root, g.TAKEN] = (
+                target >= 0 and zone[target] == zone[node] and low[target] == low[node]
+            )
+        kept = 0
+        for j in range(progress[g.CLASSES] if i == 0 else missed):
+            root = facts[j, g.FOUND] if i == 0 else facts[j, g.LISTED]
+            if facts[root, g.ENABLED] == facts[root, g.SIZE] * (i + 1) and not facts[root, g.TAKEN]:
+                facts[kept, g.LISTED] = root
+                kept += 1
+        missed = kept
+        if not missed and not strong:
+            break
+    progress[g.MISSED] = missed
+    return g.DONE
+
+
+@njit(**CALLED)
+def remove_unfair(cases, zone, steps, classes, nodes, next_zone, remaining, progress):
+    """Removes the nodes that enable a strongly fair class that is never taken.
+
+    The other nodes of the component are listed in `remaining`.
+    """
+    parts, firsts, q, labels, slots, _ = steps
+    facts, _, exchanged, _, frames, _, _, scratch = classes
+    words = parts[0, WORDS]
+    has_symmetry = frames.shape[1] > 1
+    sorting = scratch[1]
+    swaps = scratch[2]
+    count = 0
+    for i in range(len(nodes)):
+        node = np.int64(nodes[i])
+        k = 0
+        is_unfair = False
+        state = node // cases
+        while state >= firsts[k + 1]:
+            k += 1
+        n = expand(parts[k], q, state - firsts[k], 0)
+        if has_symmetry:
+            count = to_swaps(frames[node, : frames.shape[1] - 1], sorting, swaps)
+        for row in range(q[g.OUT], q[g.OUT] + 8 * q[g.WIDTH] * n, 8 * q[g.WIDTH]):
+            if load(row, q[g.FAIR]) == g.STRONG and differ(row, q[g.ROW], words):
+                label = intern_row(
+                    row + 8 * q[g.LABEL], q[g.LABEL_WORDS], labels, slots, len(labels)
+                )
+                is_unfair |= (
+                    facts[find_class(facts, rename(exchanged, label, swaps, count)), g.TAKEN] == 0
+                )
+        zone[node] = -1 if is_unfair else next_zone
+        if not is_unfair:
+            remaining[progress[g.REMAINING]] = node
+            progress[g.REMAINING] += 1
+
+
+@kernel(
+    "int64(Graph, Components, Steps, Classes, uint8[::1], int64, int32, int32[::1], int64[::1])"
+)
+def mark_fair(graph, found, steps, classes, marks, count, next_zone, remaining, progress):
+    """Finds the components that have a node marked VISITS and in which a fair behaviour can stay.
+
+    Their nodes get the mark RECURRENT and a negative zone. If only strong fairness rules a
+    component out, a part of it may still be fair: its nodes are listed in `remaining`, with the
+    zone `next_zone`.
+    """
+    zone, _, members, bounds = found
+    facts = classes.facts
+    for number in range(progress[g.AT], count):
+        progress[g.AT] = number
+        nodes = members[bounds[number] : bounds[number + 1]]
+        visited = False
+        for node in nodes:
+            visited |= marks[node] & g.VISITS != 0
+        if not visited:
+            continue
+        progress[g.EXAMINED] += 1
+        if classes.frames.shape[1] > 1:
+            find_classes(graph, found, classes, nodes, progress[g.EXAMINED])
+        status = count_enabled(graph, found, steps, classes, nodes, progress)
+        if status != g.DONE:
+            return status
+        if progress[g.MISSED]:
+            continue
+        is_unfair = False
+        for i in range(progress[g.CLASSES]):
+            is_unfair |= (
+                facts[facts[i, g.FOUND], g.FAIRNESS] == g.STRONG
+                and not facts[facts[i, g.FOUND], g.TAKEN]
+            )
+        if is_unfair:
+            cases = graph.moves.shape[1]
+            remove_unfair(cases, zone, steps, classes, nodes, next_zone, remaining, progress)
+            continue
+        progress[g.MARKED] += 1
+        for node in nodes:
+            marks[node] |= g.RECURRENT
+            zone[node] = -1 - progress[g.MARKED]
+    return g.DONE
+
+
+# names
+
+
+@kernel("int64(int32[:, ::1], int32[:, ::1], int32[:, ::1], int32[:, ::1])")
+def rename_all(permutations, exchanged, scratch, moves):
+    """Sets moves[perm, x] to the image of case x under each permutation.
+
+    exchanged[x, i] is the image of x when the elements i and i + 1 are swapped.
+    """
+    for perm in range(len(permutations)):
+        count = to_swaps(permutations[perm], scratch[1], scratch[2])
+        for x in range(len(exchanged)):
+            moves[perm, x] = rename(exchanged, x, scratch[2], count)
+    return 0
+
+
+# paths to components
+
+
+@kernel(
+    "int64(int64[::1], int32[::1], int32[::1], int32[:, ::1], uint8[::1], int32[::1], "
+    "int64[::1], int32[::1], int32[::1],"
+    " int64[::1])"
+)
+def nearest(
+    ends, targets, edge_perms, moves, marks, order, levels, predecessors, queue, nearest_nodes
+):
+    """Finds the nearest nodes marked STOPS or RECURRENT, by paths from BEGINS within STAYS.
+
+    Returns their number.
+
+    order: the states, sorted by depth.
+    levels: where each depth ends in `order`.
+    predecessors: gets the predecessor + 1 of each node, or -1 at the start of a path.
+    """
+    head = 0
+    tail = 0
+    first = np.int64(0)
+    level = 0
+    count = 0
+    cases = moves.shape[1]
+    while level < len(levels) or head < tail:
+        if level < len(levels):
+            for i in range(first * cases, levels[level] * cases):
+                node = order[i // cases] * cases + i % cases
+                if marks[node] & g.BEGINS and marks[node] & g.STAYS and not predecessors[node]:
+                    predecessors[node] = -1
+                    queue[tail] = node
+                    tail += 1
+            first = levels[level]
+        end = tail
+        while head < end:
+            node = np.int64(queue[head])
+            head += 1
+            if marks[node] & (g.STOPS | g.RECURRENT):
+                nearest_nodes[count] = node
+                count += 1
+                if count == len(nearest_nodes):
+                    return count
+            for edge in range(ends[node // cases], ends[node // cases + 1]):
+                target = node_after(targets, edge_perms, moves, edge, node % cases)
+                if target >= 0 and marks[target] & g.STAYS and not predecessors[target]:
+                    predecessors[target] = node + 1
+                    queue[tail] = target
+                    tail += 1
+        level += 1
+    return count

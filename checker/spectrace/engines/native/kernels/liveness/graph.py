@@ -1,0 +1,339 @@
+"""Kernels that build the state graph for liveness checking.
+
+The search keeps only states, so successors are computed again. `q` describes the labelled program
+(../../liveness/edges.py). After each successor, that program writes the label of the step (the
+action with its parameter values) and its fairness. Every step that changes a state is an edge. The
+edges of state n are targets[ends[n]:ends[n + 1]], in the order of the successors; the target -1 is
+outside the graph.
+
+With symmetry, a state stands for its orbit. edge_perms[edge] is the number of the permutation that
+made the target canonical: the identity x of the source is permutations[perm, x] in the target.
+"""
+
+import numpy as np
+from numba import njit
+
+from ..event_fields import ERROR_SITE
+from ..fields import ARENA, BITS, CANON, HALT, NO_PARENT, PLAN, TABLE, WORDS
+from ..instructions import call3, call5, get, load, lowest_bit, match_tag, prefetch, put, store
+from ..kernel_code import kernel
+from ..search.canon import last_permutation
+from ..table import CALLED, INLINED, LOW, copy, differ, find_owner, hash_row, home_group, seek
+from . import graph_fields as g
+
+# what is true in the states
+
+
+@kernel("int64(int64[::1], int64, int64, int64, int64, int64[:, ::1], uint8[:, ::1])")
+def evaluate_cases(p, check, bit, row, case_word, cases, results):
+    """Evaluates the predicates `bit` and `bit + 1` of `check` for each state and case.
+
+    The state is copied to the address `row`, and the case is written into that copy at `case_word`.
+    Returns the number of states done.
+    """
+    for state in range(len(results)):
+        if load(p[HALT], 0):
+            return state
+        copy(p[ARENA] + 8 * p[WORDS] * state, row, p[WORDS])
+        for case in range(len(cases)):
+            for i in range(cases.shape[1]):
+                store(row, case_word + i, cases[case, i])
+            results[state, case] = call3(check, row, 0, np.int64(3) << bit) >> bit
+    return len(results)
+
+
+# edges
+
+
+@njit(**CALLED)
+def expand(p, q, state, filled):
+    """Writes the successors of a state to OUT, after `filled` rows, and returns their number."""
+    copy(p[ARENA] + 8 * p[WORDS] * state, q[g.ROW], p[WORDS])
+    store(q[g.EVENT], ERROR_SITE, 0)
+    return call5(
+        q[g.EXPAND],
+        q[g.ROW],
+        q[g.OUT] + 8 * q[g.WIDTH] * filled,
+        q[g.CAP] - filled,
+        q[g.STATS],
+        q[g.EVENT],
+    )
+
+
+@kernel("int64(int64[::1], int64[::1], int64)")
+def successors(p, q, state):
+    """`expand` as a kernel that Python can call."""
+    return expand(p, q, state, 0)
+
+
+@njit(**INLINED)
+def mix(hashed, word):
+    hashed = (hashed ^ np.uint64(word)) * np.uint64(0x9E3779B97F4A7C15)
+    return hashed ^ (hashed >> np.uint64(29))
+
+
+@njit(**CALLED)
+def home_slot(rows, number, slots):
+    """The slot at which `intern_row` starts probing for a row."""
+    hashed = np.uint64(0)
+    for i in range(rows.shape[1]):
+        hashed = mix(hashed, rows[number, i])
+    return np.int64(hashed & np.uint64(len(slots) - 1))
+
+
+@njit(**CALLED)
+def intern_row(key, words, rows, slots, count):
+    """The number of a key in a table of `count` rows. A new key is added; -1 if it is full."""
+    hashed = np.uint64(0)
+    for i in range(words):
+        hashed = mix(hashed, load(key, i))
+    slot = np.int64(hashed & np.uint64(len(slots) - 1))
+    while slots[slot]:
+        number = slots[slot] - 1
+        matches = True
+        for i in range(words):
+            matches &= rows[number, i] == load(key, i)
+        if matches:
+            return number
+        slot = (slot + 1) & (len(slots) - 1)
+    if count == len(rows):
+        return -1
+    for i in range(words):
+        rows[count, i] = load(key, i)
+    slots[slot] = count + 1
+    return count
+
+
+@kernel("int64(int64[:, ::1], int64[:, ::1], int64[::1])")
+def rehash(old, rows, slots):
+    """Copies the rows of a full table into a larger one."""
+    for number in range(len(old)):
+        for i in range(old.shape[1]):
+            rows[number, i] = old[number, i]
+        slot = home_slot(rows, number, slots)
+        while slots[slot]:
+            slot = (slot + 1) & (len(slots) - 1)
+        slots[slot] = number + 1
+    return len(old)
+
+
+@kernel("int64(int64, int64[:, ::1], int64[::1], int64, int32[::1])")
+def merge(first, rows, slots, count, numbers):
+    """Adds the rows at the address `first` to a table, and writes their `numbers`.
+
+    Returns the new size of the table.
+    """
+    for i in range(len(numbers)):
+        numbers[i] = intern_row(first + 8 * rows.shape[1] * i, rows.shape[1], rows, slots, count)
+        count = max(count, numbers[i] + 1)
+    return count
+
+
+@njit(**CALLED)
+def canonise(p, q, row, edge, slot, edge_perms, permutations, perm_slots, progress):
+    """The address of the canonical form of a successor.
+
+    Returns 0 if an earlier edge has the same successor; ROWS then refers to that edge. Returns -1
+    if the table of permutations is full.
+    """
+    words = p[WORDS]
+    recent = q[g.RECENT] + (np.int64(hash_row(row, words)) & q[g.RECENT_MASK]) * 8 * (words + 1)
+    earlier = load(recent, words) - 1
+    if 0 <= earlier < edge and not differ(row, recent, words):
+        store(q[g.ROWS], slot, -1 - earlier)
+        return 0
+    form = q[g.FORMS] + 8 * words * slot
+    call3(p[CANON], row, form, p[PLAN])
+    perm = intern_row(
+        last_permutation(p[PLAN]),
+        permutations.shape[1],
+        permutations,
+        perm_slots,
+        progress[g.PERMUTATIONS],
+    )
+    if perm < 0:
+        return -1
+    progress[g.PERMUTATIONS] = max(progress[g.PERMUTATIONS], perm + 1)
+    edge_perms[edge] = perm
+    copy(row, recent, words)
+    store(recent, words, edge + 1)
+    return form
+
+
+@njit(**CALLED)
+def find_targets(parts, firsts, q, first, last, targets, edge_perms):
+    """Looks up the targets of the edges first..last-1, whose hashes and rows are in the buffers."""
+    words = parts[0, WORDS]
+    for slot in range(last - first):  # their groups were prefetched
+        hashed = get(q[g.HASHES], slot)
+        k = find_owner(hashed, len(parts))
+        group = parts[k, TABLE] + home_group(hashed, parts[k, BITS])
+        entry = get(group, lowest_bit(match_tag(group, hashed)) & 7)
+        prefetch(parts[k, ARENA] + (np.int64(entry & LOW) - 1) * 8 * words)
+    for slot in range(last - first):
+        edge = first + slot
+        row = load(q[g.ROWS], slot)
+        if row < 0:
+            targets[edge] = targets[-1 - row]
+            edge_perms[edge] = edge_perms[-1 - row]
+            continue
+        hashed = get(q[g.HASHES], slot)
+        k = find_owner(hashed, len(parts))
+        state = seek(parts[k, TABLE], parts[k, BITS], parts[k, ARENA], words, words, row, hashed)
+        targets[edge] = -1 if state < 0 else firsts[k] + state
+
+
+@kernel(
+    "int64(int64[:, ::1], int64[::1], int64[::1], int64, int64[::1], int32[::1], int32[::1], "
+    "uint8[::1], int64[:, ::1],"
+    " int64[::1], int64[:, ::1], int64[::1], int64[::1])"
+)
+def find_edges(
+    parts,
+    firsts,
+    q,
+    k,
+    ends,
+    targets,
+    edge_perms,
+    idle,
+    labels,
+    label_slots,
+    permutations,
+    perm_slots,
+    progress,
+):
+    """Computes the edges from the states of partition k, and returns a status.
+
+    It also marks in `idle` the states without a fair step, and collects the labels of fair steps.
+    """
+    p = parts[k]
+    begin = firsts[k]
+    words = p[WORDS]
+    width = 8 * q[g.WIDTH]
+    symmetric = p[CANON] != 0
+    state = progress[g.AT]
+    while state < firsts[k + 1]:
+        progress[g.AT] = state
+        first = ends[state]
+        edge = ends[state]
+        filled = 0
+        while state < firsts[k + 1] and filled < g.BATCH:
+            if load(p[HALT], 0):
+                return g.HALTED
+            n = expand(p, q, state - begin, filled)
+            is_idle = True
+            if n > q[g.CAP] - filled:
+                if filled:
+                    break
+                progress[g.NEED] = n
+                return g.BUFFER_FULL
+            for row in range(q[g.OUT] + width * filled, q[g.OUT] + width * (filled + n), width):
+                if not differ(row, q[g.ROW], words):
+                    continue
+                if load(row, q[g.FAIR]):
+                    is_idle = False
+                    label = intern_row(
+                        row + 8 * q[g.LABEL],
+                        q[g.LABEL_WORDS],
+                        labels,
+                        label_slots,
+                        progress[g.LABELS],
+                    )
+                    if label < 0:
+                        return g.LABELS_FULL
+                    progress[g.LABELS] = max(progress[g.LABELS], label + 1)
+                form = row
+                if symmetric:
+                    form = canonise(
+                        p,
+                        q,
+                        row,
+                        edge,
+                        edge - first,
+                        edge_perms,
+                        permutations,
+                        perm_slots,
+                        progress,
+                    )
+                    if form < 0:
+                        return g.PERMUTATIONS_FULL
+                if form:
+                    hashed = hash_row(form, words)
+                    put(q[g.HASHES], edge - first, hashed)
+                    store(q[g.ROWS], edge - first, form)
+                    home = find_owner(hashed, len(parts))
+                    prefetch(parts[home, TABLE] + home_group(hashed, parts[home, BITS]))
+                edge += 1
+            idle[state] = is_idle
+            filled += n
+            state += 1
+            ends[state] = edge
+        find_targets(parts, firsts, q, first, edge, targets, edge_perms)
+    progress[g.AT] = state
+    return g.DONE
+
+
+# paths
+
+
+@kernel("int64(int64[::1], int64[::1], int64[::1], int32[::1])")
+def find_depths(parents, firsts, heads, depth):
+    """Computes the depth of all states.
+
+    The states of each partition are sorted by depth, and `heads` has the next one of each.
+    """
+    left = len(depth)
+    while left:
+        for k in range(len(heads)):
+            while heads[k] < firsts[k + 1]:
+                parent = parents[heads[k]]
+                home = 0
+                if parent != NO_PARENT:
+                    while parent >= firsts[home + 1]:
+                        home += 1
+                    if parent >= heads[home]:
+                        break
+                    depth[heads[k]] = depth[parent] + 1
+                heads[k] += 1
+                left -= 1
+    return 0
+
+
+@kernel("int64(int64[::1], int32[::1], uint8[::1], int64[::1], int32[::1], int32[::1])")
+def mark_reaching(ends, targets, marks, starts, sources, queue):
+    """Marks as RECURRENT each state that can reach one marked VISITS, and returns their number.
+
+    The reversed edges are built in `starts` and `sources`.
+    """
+    n = len(marks)
+    for edge in range(ends[n]):
+        if targets[edge] >= 0:
+            starts[targets[edge] + 1] += 1
+    for state in range(n):
+        starts[state + 1] += starts[state]
+    for state in range(n - 1, -1, -1):
+        for edge in range(ends[state], ends[state + 1]):
+            target = targets[edge]
+            if target >= 0:
+                sources[starts[target]] = state
+                starts[target] += 1
+    for state in range(n, 0, -1):
+        starts[state] = starts[state - 1]
+    starts[0] = 0
+    head = tail = 0
+    for state in range(n):
+        if marks[state] & g.VISITS:
+            marks[state] |= g.RECURRENT
+            queue[tail] = state
+            tail += 1
+    while head < tail:
+        state = queue[head]
+        head += 1
+        for edge in range(starts[state], starts[state + 1]):
+            source = sources[edge]
+            if not marks[source] & g.RECURRENT:
+                marks[source] |= g.RECURRENT
+                queue[tail] = source
+                tail += 1
+    return tail

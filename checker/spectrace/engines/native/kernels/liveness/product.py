@@ -1,0 +1,48 @@
+"""The kernel that explores the product of a state graph and a tableau (core/temporal/tableau.py).
+
+The nodes of the graph are those of cycles.py. With `count` of them, the pair of a node and a node
+of the tableau has the number tableau_node * count + node. The product's edges are not stored.
+"""
+
+import numpy as np
+
+from ..kernel_code import kernel
+from .cycles import node_after
+
+
+@kernel(
+    "int64(int64[::1], int32[::1], int32[::1], int32[:, ::1], int32[::1], int64, int64[:, ::1], "
+    "int32[::1], int32[::1], int32[::1], int64)"
+)
+def explore_product(
+    ends, targets, edge_perms, moves, letters, by_edge, rows, successors, before, queue, tail
+):
+    """Searches breadth first from the pairs in queue[:tail]; returns the number of pairs reached.
+
+    letters: the letter of each node or, if `by_edge`, of each edge.
+    rows: the successors of a tableau node t for a letter are
+        successors[rows[t, letter]:rows[t, letter + 1]].
+    before: gets the predecessor + 1 of each pair. It must be -1 for the first ones, and else 0.
+    """
+    cases = moves.shape[1]
+    count = (len(ends) - 1) * cases
+    head = 0
+    while head < tail:
+        pair = np.int64(queue[head])
+        head += 1
+        tableau_node = pair // count
+        node = pair - tableau_node * count
+        state = node // cases
+        case = node - state * cases
+        for edge in range(ends[state], ends[state + 1]):
+            target = node_after(targets, edge_perms, moves, edge, case)
+            if target < 0:
+                continue
+            letter = letters[edge] if by_edge else letters[node]
+            for i in range(rows[tableau_node, letter], rows[tableau_node, letter + 1]):
+                following = successors[i] * count + target
+                if not before[following]:
+                    before[following] = pair + 1
+                    queue[tail] = following
+                    tail += 1
+    return tail

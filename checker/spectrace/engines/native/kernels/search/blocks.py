@@ -1,0 +1,375 @@
+"""Sorted rows, and their blocks on disk: the inner loops of ../../searching/external.py.
+
+Rows are sorted lexicographically by words. A block stores each word as its XOR with the same word
+of the previous row, without leading zero bytes: first all lengths, in half a byte each, then the
+bytes. For each block, the index has its first and last row, its offset in the file, its size in
+bytes, and its number of rows.
+"""
+
+import numpy as np
+from numba import njit
+
+from ..instructions import get, load, put, store
+from ..kernel_code import kernel
+from ..table import CALLED, INLINED, copy, differ, is_less
+from .block_fields import (
+    BYTES,
+    CHECKSUM_SHIFT,
+    DIGITS,
+    OFFSET,
+    ROWS,
+    SHORT_RUN,
+    SIZE_MASK,
+    TRAILER_BYTES,
+)
+from .unaligned import count_bytes, get_byte, get_word, put_byte, put_word
+
+ONE = np.uint64(1)
+ZERO = np.uint64(0)
+MULTIPLIER = np.uint64(0x9E3779B97F4A7C15)
+# up to this ratio of new rows to stored ones, both lists are merged; above it, each stored row is
+# searched
+MERGE_RATIO = 16
+
+
+# order
+
+
+@njit(**INLINED)
+def get_digit(row, digit):
+    """Byte number `digit` of a row, from the most significant one on."""
+    return np.int64(get(row, digit >> 3) >> np.uint64(56 - 8 * (digit & 7)) & np.uint64(255))
+
+
+@njit(**INLINED)
+def swap_rows(a, b, words):
+    for i in range(words):
+        word = get(a, i)
+        put(a, i, get(b, i))
+        put(b, i, word)
+
+
+@njit(**CALLED)
+def insertion_sort(rows, n, words, spare):
+    """Sorts a few rows."""
+    width = 8 * words
+    for i in range(1, n):
+        if is_less(rows + i * width, rows + (i - 1) * width, words):
+            copy(rows + i * width, spare, words)
+            j = i
+            while j > 0 and is_less(spare, rows + (j - 1) * width, words):
+                copy(rows + (j - 1) * width, rows + j * width, words)
+                j -= 1
+            copy(spare, rows + j * width, words)
+
+
+@njit(**CALLED)
+def group_by_digit(rows, n, words, digit, ends, cursors):
+    """Groups rows in place by one byte, and writes the ends of the groups to `ends`.
+
+    False if all rows agree in it.
+    """
+    width = 8 * words
+    for d in range(DIGITS):
+        ends[d] = 0
+    for i in range(n):
+        ends[get_digit(rows + i * width, digit)] += 1
+    if ends[get_digit(rows, digit)] == n:
+        return False
+    total = 0
+    for d in range(DIGITS):
+        cursors[d] = total
+        total += ends[d]
+        ends[d] = total
+    for d in range(DIGITS):
+        while cursors[d] < ends[d]:
+            row = rows + cursors[d] * width
+            other = get_digit(row, digit)
+            if other != d:
+                swap_rows(row, rows + cursors[other] * width, words)
+            cursors[other] += 1
+    return True
+
+
+@kernel("int64(int64, int64, int64, int64, int64[:, ::1], int64[:, ::1])")
+def sort(rows, n, words, spare, groups, todo):
+    """Sorts rows in place (MSD radix sort).
+
+    spare: scratch for one row.
+    groups: scratch with 2 rows of DIGITS numbers.
+    todo: scratch for n // SHORT_RUN + 1 unsorted groups.
+    """
+    width = 8 * words
+    pending = 1
+    todo[0, 0] = 0
+    todo[0, 1] = n
+    todo[0, 2] = 0
+    while pending:
+        pending -= 1
+        first = todo[pending, 0]
+        size = todo[pending, 1]
+        digit = todo[pending, 2]
+        start = rows + first * width
+        if size <= SHORT_RUN:
+            insertion_sort(start, size, words, spare)
+            continue
+        while digit < width and not group_by_digit(start, size, words, digit, groups[0], groups[1]):
+            digit += 1
+        if digit == width:
+            continue
+        begin = 0
+        for d in range(DIGITS):
+            end = groups[0, d]
+            if end - begin > SHORT_RUN:
+                todo[pending, 0] = first + begin
+                todo[pending, 1] = end - begin
+                todo[pending, 2] = digit + 1
+                pending += 1
+            elif end - begin > 1:
+                insertion_sort(start + begin * width, end - begin, words, spare)
+            begin = end
+    return 0
+
+
+@njit(**CALLED)
+def lower_bound(rows, first, last, words, row):
+    """The first of the sorted rows first..last-1 that is not less than `row`, or else `last`."""
+    while first < last:
+        middle = (first + last) >> 1
+        if is_less(rows + 8 * words * middle, row, words):
+            first = middle + 1
+        else:
+            last = middle
+    return first
+
+
+@kernel("int64(int64, int64, int64, int64)")
+def count_less(rows, n, words, row):
+    """`lower_bound` as a kernel that Python can call."""
+    return lower_bound(rows, 0, n, words, row)
+
+
+@kernel("int64(int64, int64, int64, int64, int64, int64)")
+def merge(a, n, b, m, words, out):
+    """Writes the rows of two sorted lists to `out`, each once, and returns their number."""
+    i = 0
+    j = 0
+    k = 0
+    width = 8 * words
+    if words == 1:
+        while i < n and j < m:
+            x = get(a, i)
+            y = get(b, j)
+            put(out, k, x if x < y else y)
+            i += np.int64(x <= y)
+            j += np.int64(y <= x)
+            k += 1
+    else:
+        while i < n and j < m:
+            x = a + i * width
+            y = b + j * width
+            if is_less(x, y, words):
+                copy(x, out + k * width, words)
+                i += 1
+            else:
+                copy(y, out + k * width, words)
+                i += np.int64(not is_less(y, x, words))
+                j += 1
+            k += 1
+    for rest in range(i, n):
+        copy(a + rest * width, out + k * width, words)
+        k += 1
+    for rest in range(j, m):
+        copy(b + rest * width, out + k * width, words)
+        k += 1
+    return k
+
+
+# blocks
+
+
+@njit(**CALLED)
+def pack_block(rows, n, words, out):
+    """Writes a block, and returns its end. Up to 8 bytes after that are overwritten."""
+    cursor = out + (n * words + 1) // 2
+    for k in range(n * words):
+        word = get(rows, k) ^ (get(rows, k - words) if k >= words else ZERO)
+        size = count_bytes(word)
+        if k & 1:
+            put_byte(out + (k >> 1), get_byte(out + (k >> 1)) | size << 4)
+        else:
+            put_byte(out + (k >> 1), size)
+        put_word(cursor, word)
+        cursor += size
+    return cursor
+
+
+@njit(**INLINED)
+def unpack_word(sizes, k, cursor):
+    """Word number k of a block, and how many bytes it has."""
+    size = get_byte(sizes + (k >> 1)) >> (k & 1) * 4 & 15
+    half = np.uint64(4 * size)
+    return get_word(cursor) & ((ONE << half << half) - ONE), size
+
+
+@njit(**CALLED)
+def unpack_block(block, n, words, out):
+    """Writes the rows of a block to `out`. Up to 8 bytes after the block are read."""
+    cursor = block + (n * words + 1) // 2
+    if words == 1:
+        before = ZERO
+        for k in range(n):
+            word, size = unpack_word(block, k, cursor)
+            before ^= word
+            put(out, k, before)
+            cursor += size
+        return
+    for k in range(n * words):
+        word, size = unpack_word(block, k, cursor)
+        put(out, k, word ^ (get(out, k - words) if k >= words else ZERO))
+        cursor += size
+
+
+@kernel("int64(int64, int64, int64, int64, int64, int64)")
+def pack(rows, n, words, block_rows, out, index):
+    """Writes rows as blocks, with their index, and returns the number of bytes.
+
+    The offsets in the index count from `out` on.
+    """
+    cursor = out
+    width = 8 * words
+    for first in range(0, n, block_rows):
+        size = block_rows if n - first > block_rows else n - first
+        end = pack_block(rows + first * width, size, words, cursor)
+        copy(rows + first * width, index, words)
+        copy(rows + (first + size - 1) * width, index + width, words)
+        store(index + 2 * width, OFFSET, cursor - out)
+        store(index + 2 * width, BYTES, end - cursor)
+        store(index + 2 * width, ROWS, size)
+        cursor = end
+        index = index + 2 * width + TRAILER_BYTES
+    return cursor - out
+
+
+@kernel("int64(int64, int64, int64, int64, int64, int64)")
+def unpack(data, start, index, blocks, words, out):
+    """Writes the rows of some blocks to `out`, and returns their number.
+
+    `data` is the content of the file from offset `start` on.
+    """
+    n = 0
+    width = 8 * words
+    for _ in range(blocks):
+        size = load(index + 2 * width, ROWS)
+        unpack_block(data + load(index + 2 * width, OFFSET) - start, size, words, out + n * width)
+        n = n + size
+        index = index + 2 * width + TRAILER_BYTES
+    return n
+
+
+@njit(**INLINED)
+def mix(checksum, word):
+    product = (checksum ^ word) * MULTIPLIER
+    return product ^ product >> np.uint64(32)
+
+
+@njit(**CALLED)
+def compute_checksum(block, size):
+    checksum = np.uint64(size)
+    for word in range(size // 8):
+        checksum = mix(checksum, get_word(block + 8 * word))
+    for byte in range(size // 8 * 8, size):
+        checksum = mix(checksum, np.uint64(get_byte(block + byte)))
+    return np.int64(mix(checksum, ONE) >> np.uint64(CHECKSUM_SHIFT))
+
+
+@kernel("int64(int64, int64, int64, int64, int64, int64)")
+def checksums(data, start, index, blocks, words, update):
+    """Counts the blocks that differ from their checksums. With `update`, it stores the new ones.
+
+    `data` and `start` are as for `unpack`.
+    """
+    different = 0
+    for block in range(blocks):
+        entry = index + block * (16 * words + TRAILER_BYTES) + 16 * words
+        size = load(entry, BYTES) & SIZE_MASK
+        expected = (
+            size | compute_checksum(data + load(entry, OFFSET) - start, size) << CHECKSUM_SHIFT
+        )
+        different += np.int64(load(entry, BYTES) != expected)
+        if update:
+            store(entry, BYTES, expected)
+    return different
+
+
+@kernel("int64(int64, int64, int64, int64, int64, int64)")
+def candidate_blocks(index, blocks, words, rows, n, out):
+    """Lists in `out` the blocks that can contain some of these sorted rows; returns how many."""
+    count = 0
+    width = 8 * words
+    for block in range(blocks):
+        first = index + block * (2 * width + TRAILER_BYTES)
+        if is_less(first + width, rows, words) or is_less(rows + (n - 1) * width, first, words):
+            continue
+        position = lower_bound(rows, 0, n, words, first)
+        if position < n and not is_less(first + width, rows + position * width, words):
+            store(out, count, block)
+            count += 1
+    return count
+
+
+@njit(**CALLED)
+def mark(rows, i, last, words, stored, n, marks):
+    """Marks those of the sorted rows i..last-1 that are among the `n` sorted rows at `stored`."""
+    width = 8 * words
+    j = 0
+    if last - i > MERGE_RATIO * n:
+        for j in range(n):
+            i = lower_bound(rows, i, last, words, stored + j * width)
+            if i < last and not differ(rows + i * width, stored + j * width, words):
+                marks[i] = 1
+    elif words == 1:
+        while i < last and j < n:
+            x = get(rows, i)
+            y = get(stored, j)
+            marks[i] |= np.uint8(x == y)
+            i += np.int64(x <= y)
+            j += np.int64(y <= x)
+    else:
+        while i < last and j < n:
+            if is_less(rows + i * width, stored + j * width, words):
+                i += 1
+            elif is_less(stored + j * width, rows + i * width, words):
+                j += 1
+            else:
+                marks[i] = 1
+                i = i + 1
+                j = j + 1
+
+
+@kernel("int64(int64, int64, int64, int64, int64, int64, int64, uint8[::1], int64)")
+def mark_known(data, start, index, blocks, words, rows, n, marks, scratch):
+    """Marks those of `n` sorted rows that occur in some blocks.
+
+    `data` and `start` are as for `unpack`, and `scratch` holds the rows of one block.
+    """
+    width = 8 * words
+    for _ in range(blocks):
+        size = load(index + 2 * width, ROWS)
+        unpack_block(data + load(index + 2 * width, OFFSET) - start, size, words, scratch)
+        first = lower_bound(rows, 0, n, words, index)
+        last = lower_bound(rows, 0, n, words, index + width)
+        mark(rows, first, last + 1 if last < n else n, words, scratch, size, marks)
+        index += 2 * width + TRAILER_BYTES
+    return 0
+
+
+@kernel("int64(int64, int64, int64, uint8[::1])")
+def drop(rows, n, words, marks):
+    """Removes the marked rows, and returns how many are left."""
+    kept = 0
+    width = 8 * words
+    for i in range(n):
+        copy(rows + i * width, rows + kept * width, words)
+        kept += 1 - np.int64(marks[i])
+    return kept

@@ -1,0 +1,266 @@
+"""Inserts a batch of rows into a partition, and evaluates the properties in the new ones.
+
+The kernels in bfs.py call these functions; `p` holds the fields of the partition (fields.py).
+"""
+
+import numpy as np
+from numba import njit
+
+from .. import fields as f
+from ..event_fields import ERROR_SITE, NO_DEADLOCK, VIOLATED
+from ..instructions import (
+    BLOCK_WORDS,
+    call2,
+    call4,
+    differ_block,
+    get,
+    get32,
+    load,
+    lowest_bit,
+    match_tag,
+    match_tag_or_vacant,
+    match_vacant,
+    prefetch,
+    put,
+    put32,
+    store,
+)
+from ..table import CALLED, HIGH, INLINED, LOW, copy, differ, hash_row, home_group, is_less
+
+# Common row sizes, for which the innermost loop is specialised. Typed, or Numba would compile a
+# function for each literal.
+W1, W2, W3, W4 = (np.int64(n) for n in (1, 2, 3, 4))
+
+MASK_ROWS = 60  # rows of a batch that are handled together, with one bit each in a mask
+
+
+# events
+
+
+@njit(**INLINED)
+def record_event(p, index, state):
+    """Records an event in a state.
+
+    The least row of a level represents it, so the result does not depend on the order of the
+    search.
+    """
+    words = p[f.WORDS]
+    arena = p[f.ARENA]
+    representatives = p[f.EVENT_STATES]
+    previous = load(representatives, index) - 1
+    if previous < 0 or is_less(arena + 8 * words * state, arena + 8 * words * previous, words):
+        store(representatives, index, state + 1)
+    p[f.HAS_EVENT] = 1
+
+
+@njit(**INLINED)
+def record_events(p, index, bits, state):
+    """Records event `index + i` for each bit i that is set."""
+    while bits:
+        if bits & 1:
+            record_event(p, index, state)
+        bits >>= 1
+        index += 1
+
+
+@njit(**CALLED)
+def record_expansion(p, source, successors, cut):
+    """Records the events of one expansion: violated step properties, an error, or a deadlock."""
+    event = p[f.EVENT]
+    error_site = load(event, ERROR_SITE)
+    record_events(p, f.STEPS, load(event, VIOLATED), source)
+    if error_site:
+        record_event(
+            p,
+            f.FAULTS + (error_site - 1 if error_site <= f.MAX_FAULTS else f.MAX_FAULTS - 1),
+            source,
+        )
+    elif successors == 0 and cut == 0 and load(event, NO_DEADLOCK) == 0 and p[f.DEADLOCK]:
+        record_event(p, f.DEADLOCKS, source)
+
+
+# new states
+
+
+@njit(**INLINED)
+def parent_row(p, parent):
+    """The address of a parent's row; 0 if there is none, or if no predicate can be skipped.
+
+    No wanted predicate is true in the parent, or the search would have ended there.
+    """
+    if p[f.TOUCHED] == 0 or parent == f.NO_PARENT:
+        return np.int64(0)
+    if p[f.PARTS] == 1:  # without a division
+        return p[f.ARENA] + np.int64(parent) * 8 * p[f.WORDS]
+    arena = load(p[f.ARENAS], np.int64(parent) % p[f.PARTS])
+    return arena + np.int64(parent) // p[f.PARTS] * 8 * p[f.WORDS] if arena else np.int64(0)
+
+
+@njit(**INLINED)
+def hash_all(p, rows, n, words, compared):
+    """Puts the hashes of `n` rows into HASHES, and prefetches their groups."""
+    hashes = p[f.HASHES]
+    table = p[f.TABLE]
+    bits = p[f.BITS]
+    # here LLVM removes the branches and loops of `hash_row`
+    if f.NARROW_WORDS < compared <= BLOCK_WORDS:
+        for j in range(n):
+            put(hashes, j, hash_row(rows + j * 8 * words, compared))
+    else:
+        for j in range(n):
+            put(hashes, j, hash_row(rows + j * 8 * words, compared))
+    for j in range(n):
+        prefetch(table + home_group(get(hashes, j), bits))
+
+
+@njit(**CALLED)
+def prefetch_rows(p, n):
+    """Finds and prefetches the stored row that each of the `n` hashes in HASHES probably matches.
+
+    SLOTS gets the first slot of the hash's group that has its tag or is vacant. PLACES gets the
+    address of that slot's row, or of the arena if the slot is vacant.
+
+    The caller has prefetched the groups. Prefetches belong in short loops: each waits for the
+    translation of its address, and the processor translates several at once only if they follow
+    each other closely.
+    """
+    arena = p[f.ARENA]
+    table = p[f.TABLE]
+    hashes = p[f.HASHES]
+    bits = p[f.BITS]
+    width = 8 * p[f.WORDS]
+    places = p[f.PLACES]
+    slots = p[f.SLOTS]
+    for j in range(n):
+        hashed = get(hashes, j)
+        group = table + home_group(hashed, bits)
+        position = lowest_bit(match_tag_or_vacant(group, hashed) | 1 << f.GROUP)
+        prefetch(group + 8 * position)  # in the next group, if this one has overflowed
+        slot = group + 8 * (position & f.GROUP - 1)
+        number = np.int64(get(slot, 0) & LOW)
+        store(slots, j, slot)
+        row = arena + (number - np.int64(number != 0)) * width
+        store(places, j, row)
+        prefetch(row)  # a row may span several cache lines
+        prefetch(row + (width >> 1))
+        prefetch(row + width - 8)
+
+
+@njit(**CALLED)
+def find_free_slot(p, row, hashed):
+    """The address of the slot for a new row; 0 if the table has the row."""
+    table = p[f.TABLE]
+    width = 8 * p[f.WORDS]
+    mask = (f.GROUP_BYTES << p[f.BITS]) - 1
+    offset = home_group(hashed, p[f.BITS])
+    distance = 0
+    while True:
+        matches = match_tag(table + offset, hashed)
+        while matches:
+            if not differ(
+                p[f.ARENA] + (np.int64(get(table + offset, lowest_bit(matches)) & LOW) - 1) * width,
+                row,
+                p[f.COMPARED],
+            ):
+                return np.int64(0)
+            matches &= matches - 1
+        free = match_vacant(table + offset)
+        if free:
+            p[f.MAX_PROBE] = distance if distance > p[f.MAX_PROBE] else p[f.MAX_PROBE]
+            return table + offset + 8 * lowest_bit(free)
+        offset = (offset + f.GROUP_BYTES) & mask
+        distance += 1
+
+
+@njit(**INLINED)
+def insert(p, rows, parents, n, words, compared):
+    """Inserts the `n` rows whose hashes are in HASHES, after `prefetch_rows`.
+
+    Known rows are filtered out first, without branches, which would be mispredicted. Groups fill
+    from the front, so if the slot of a row is still vacant, its group has not changed and the row
+    is new.
+    """
+    arena = p[f.ARENA]
+    count = p[f.COUNT]
+    quota = p[f.QUOTA]
+    width = 8 * words
+    hashes = p[f.HASHES]
+    places = p[f.PLACES]
+    slots = p[f.SLOTS]
+    stored_parents = p[f.PARENTS]
+    for start in range(0, n, MASK_ROWS):
+        new = 0
+        last = (start + MASK_ROWS if start + MASK_ROWS < n else n) - 1
+        if f.NARROW_WORDS < compared <= BLOCK_WORDS:  # the same, without the branches of `differ`
+            for j in range(last, start - 1, -1):
+                new += new + (
+                    np.int64(load(places, j) == arena)
+                    | differ_block(load(places, j), rows + j * width, compared)
+                )
+        else:
+            for j in range(start, last + 1):
+                candidate = load(places, j)
+                new |= np.int64(
+                    (candidate == arena) | (differ(candidate, rows + j * width, compared) != 0)
+                ) << (j - start)
+        while new:
+            j = start + lowest_bit(new)
+            new &= new - 1
+            hashed = get(hashes, j)
+            row = rows + j * width
+            slot = load(slots, j)
+            if load(slot, 0):
+                slot = find_free_slot(p, row, hashed)
+                if slot == 0:
+                    continue
+            if count == quota:
+                p[f.FULL] = 1
+                continue
+            copy(row, arena + count * width, words)
+            put32(stored_parents, count, get32(parents, j))
+            count += 1
+            put(slot, 0, (hashed & HIGH) | np.uint64(count))
+    p[f.COUNT] = count
+
+
+@njit(**INLINED)
+def evaluate(p, first):
+    """Evaluates the wanted predicates in the states from `first` on.
+
+    A SCREEN other than CHECK calls TOUCHED itself.
+    """
+    width = 8 * p[f.WORDS]
+    for start in range(first, p[f.COUNT], MASK_ROWS):
+        n = MASK_ROWS if start + MASK_ROWS < p[f.COUNT] else p[f.COUNT] - start
+        if p[f.SUSPECTS]:
+            suspects = call4(p[f.SUSPECTS], p[f.ARENA] + start * width, n, p[f.WANT], p[f.MEMO])
+        else:
+            suspects = (1 << n) - 1
+        while suspects:
+            state = start + lowest_bit(suspects)
+            suspects &= suspects - 1
+            row = p[f.ARENA] + state * width
+            old = parent_row(p, get32(p[f.PARENTS], state))
+            want = p[f.WANT]
+            if old and p[f.SCREEN] == p[f.CHECK]:
+                want &= call2(p[f.TOUCHED], row, old)
+            hits = call4(p[f.SCREEN], row, old, want, p[f.MEMO]) if want else 0
+            if hits:
+                record_events(p, f.PREDICATES, hits, state)
+
+
+@njit(**CALLED)
+def insert_batch(p, rows, parents, n):
+    """Inserts a batch of rows, and evaluates the predicates in those that were new."""
+    first = p[f.COUNT]
+    prefetch_rows(p, n)
+    if p[f.WORDS] > 3 or p[f.COMPARED] < p[f.WORDS]:
+        insert(p, rows, parents, n, p[f.WORDS], p[f.COMPARED])
+    elif p[f.WORDS] == 1:
+        insert(p, rows, parents, n, W1, W1)
+    elif p[f.WORDS] == 2:
+        insert(p, rows, parents, n, W2, W2)
+    else:
+        insert(p, rows, parents, n, W3, W3)
+    if p[f.WANT]:
+        evaluate(p, first)

@@ -1,0 +1,46 @@
+"""The fields of a plan (../../searching/plan.py): the data and scratch space of canon.py."""
+
+from itertools import count
+
+_index = count()
+WORDS = next(_index)  # the words of a row
+SORTS = next(_index)  # the number of sorts
+ELEMENTS = next(_index)  # the number of elements of all sorts
+
+# The addresses of functions; 0 if one is absent.
+REFINE = next(_index)
+PERMUTE = next(_index)
+KEY = next(_index)
+FORGET = next(_index)
+TABLES = next(_index)  # the address of the tables for FORGET
+
+# From here on, each field is the address of an array.
+OFFSETS = next(_index)  # the number of each sort's first element, and finally ELEMENTS
+# The output of REFINE, which adds to it; 0 between its calls. One more word follows: ROLE_MEMO in
+# the first round, whose colours are the same for all states, and 0 in the others.
+SIGNATURES = next(_index)
+PERM = next(_index)  # a permutation: the new number of each element within its sort
+INVERSE = next(_index)  # scratch for the inverse of a permutation
+IMAGE = next(_index)  # the state permuted by PERM
+TWIN = next(_index)  # for each element, the first one that it can be swapped with
+LEAF_IMAGE = next(_index)  # the IMAGE of each stored leaf
+LEAF_PERM = next(_index)  # the PERM of each stored leaf
+
+# For each depth of the search tree, an entry for each element.
+COLOURS = next(_index)
+ORDER = next(_index)  # the elements, sorted by colour
+ORBIT = next(_index)  # a union-find forest of the elements that are known to be equivalent
+
+# One entry for each depth.
+CHOSEN = next(_index)  # the individualised element
+FIRST = next(_index)  # the start of the target cell
+LAST = next(_index)  # its end
+NEXT = next(_index)  # the position in it to try next
+
+REDUCED = next(_index)  # the output of FORGET
+ROLE_MEMO = next(_index)  # the tables of ../../codegen/role_memos.py
+FIELDS = next(_index)  # the number of fields
+
+ROLE_TABLES = 32
+ROLE_TABLE_WORDS = 1 << 13
+LEAVES = 2  # stored leaves of the search tree: the first, to find automorphisms, and the least
