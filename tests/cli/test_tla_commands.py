@@ -19,11 +19,11 @@ from spectrace.base.meter import Meter
 from spectrace.checking.auditing.search import SearchAudit
 from spectrace.engines.native.tla.run import TlaExploration
 from spectrace.engines.native.tla.search import TlaMemorySearch
+from spectrace.models.driving.tla_shapes import stands_for
 from spectrace.models.loading.tla import OpenModel
 from spectrace.models.loading.tla_options import TlaOptions
+from spectrace.models.plain.scalars import ConversionError
 from spectrace.testing import Driver, action
-from spectrace.testing.tla_shapes import stands_for
-from spectrace.testing.values import ConversionError
 
 ENGINES = ["python", "compiled"]
 COUNTER = """
@@ -477,6 +477,10 @@ def test_a_counterexample_is_replayed_in_the_code() -> None:
     found = spectrace.check("LockCareless.cfg")
     result = spectrace.drive(make_driver(), replay=found, saved=False)
     assert result.reproduced and result.violation == "Exclusive"
+    for source in (found.trace, result.report.labels):
+        again = spectrace.drive(make_driver(), "LockCareless.cfg", replay=source, saved=False)
+        assert again.reproduced and again.violation == "Exclusive"
+        assert again.inputs == result.inputs
 
 
 @pytest.mark.parametrize(

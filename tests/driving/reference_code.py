@@ -10,6 +10,7 @@ from collections import Counter, deque
 from concurrent.futures import ThreadPoolExecutor
 
 from spectrace.engines.replay import as_step, outcomes
+from spectrace.models.driving.spec import list_signatures
 from spectrace.report.display import Display
 from spectrace.sizing.widening import with_unlimited_capacities
 from spectrace.spec.semantics.bounds import is_within_bound
@@ -17,7 +18,6 @@ from spectrace.spec.semantics.initial import initial_states
 from spectrace.spec.typed.ir import base_name
 from spectrace.spec.typed.values import Bag, Id, Map, Rec, Sparse
 from spectrace.testing import Driver
-from spectrace.testing.typed_spec import list_signatures
 
 
 def freeze(state):

@@ -9,8 +9,8 @@ from pathlib import Path
 import pytest
 
 import spectrace
+from spectrace.models.driving.spec import DrivenSpec
 from spectrace.testing.methods import DriverMethods
-from spectrace.testing.typed_spec import TypedSpec
 
 GUIDE = Path(__file__).parents[2] / "docs" / "how-to" / "drive.md"
 
@@ -91,7 +91,7 @@ def test_the_outline_fits_its_spec_and_fails_until_it_is_filled_in(name):
     names = {"__name__": "outline"}
     exec(spectrace.new(driver=name).text, names)
     (driver,) = (x for n, x in names.items() if n.endswith("Driver") and n != "Driver")
-    DriverMethods(driver, TypedSpec(spectrace.bind(name)))
+    DriverMethods(driver, DrivenSpec(spectrace.bind(name)))
     assert "NotImplementedError" in spectrace.drive(driver, saved=False).failure.text
 
 

@@ -9,10 +9,11 @@ from dataclasses import dataclass
 import pytest
 
 import spectrace
+from spectrace.models.driving.spec_shapes import TypedShape
+from spectrace.models.plain.scalars import ConversionError
 from spectrace.report.display import Display
 from spectrace.spec.typed import types
-from spectrace.testing.shapes import TypedShape
-from spectrace.testing.values import ConversionError, snapshot, to_json
+from spectrace.testing.values import snapshot, to_json
 
 SPEC = """protocol shapes
 sort Node

@@ -51,7 +51,7 @@ def command(
     ] = 250_000,
     replay: Annotated[
         Path | None,
-        Option("--replay", metavar="FILE", help="Take only the steps of this trace or scenario."),
+        Option("--replay", metavar="FILE", help="Take only the steps of this trace."),
     ] = None,
     no_shrink: Annotated[bool, Option("--no-shrink", help="Do not shorten a failure.")] = False,
     no_saved: Annotated[

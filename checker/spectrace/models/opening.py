@@ -15,9 +15,11 @@ from spectrace.report.outline import Outline
 from spectrace.spec.typed.instance import Instance
 from spectrace.spec.typed.model import Model
 
+AnySpec = str | Path | Model | Instance
+
 
 def open_machine(
-    spec: str | Path | Model | Instance,
+    spec: AnySpec,
     instance: str | None = None,
     sizes: Mapping[str, int | bool | str] | None = None,
     limits: Limits | None = None,

@@ -86,7 +86,7 @@ class TlaMachine(StateMachine):
         try:
             self._evaluator.visit_successors(row, steps.append)
         except EvaluationError as error:
-            failed.append(Successor("Next", error=_convert(error)))
+            failed.append(Successor("Next", error=convert_error(error)))
         for step in dict.fromkeys(steps):
             yield self._describe(row, step, level)
         yield from failed
@@ -97,7 +97,7 @@ class TlaMachine(StateMachine):
         try:
             is_allowed = self._inspector.allows_step(before, step.state, level)
         except EvaluationError as error:
-            return Successor(call.label, error=_convert(error))
+            return Successor(call.label, error=convert_error(error))
         state = self._wrap(step.state)
         taken = TlaStep(call.action, "action", None, (), None, (), state, origin=step)
         return Successor(call.label, taken, beyond=not is_allowed)
@@ -229,7 +229,7 @@ def _unwrap(state: State) -> values.State:
     return state.row
 
 
-def _convert(error: EvaluationError) -> ModelError:
+def convert_error(error: EvaluationError) -> ModelError:
     return ModelError(error.text, next(map(format_place, locate_error(error)), None))
 
 
@@ -238,4 +238,4 @@ def _converting_errors() -> Iterator[None]:
     try:
         yield
     except EvaluationError as error:
-        raise _convert(error) from None
+        raise convert_error(error) from None

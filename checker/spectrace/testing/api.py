@@ -8,30 +8,25 @@ import time
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from spectrace.base import arguments
 from spectrace.base.command_result import CommandResult
-from spectrace.engines.results import Limits, Trace
-from spectrace.models.loading.api import bind_within
-from spectrace.models.loading.tla_options import find_tla_options
+from spectrace.engines.results import Trace
+from spectrace.models.driving.machine import DrivenMachine
+from spectrace.models.driving.opening import open_driven, open_origin
+from spectrace.models.driving.shapes import SCALARS
 from spectrace.testing.aio.runtime import Runtime
 from spectrace.testing.driver import Driver
 from spectrace.testing.errors import DriverError
 from spectrace.testing.graph import StimulusGraph
 from spectrace.testing.methods import VARIADIC, DriverMethods
-from spectrace.testing.options import DriveOptions
 from spectrace.testing.player import Player
 from spectrace.testing.process.opening import open_driver
-from spectrace.testing.replay import Script, find_instance, read_script
+from spectrace.testing.replay import read_script
 from spectrace.testing.result import DriveResult
-from spectrace.testing.runner import Runner
+from spectrace.testing.runner import DriveOptions, Runner
 from spectrace.testing.saved import DEFAULT_FOLDER, FailureStore
-from spectrace.testing.typed_spec import TypedSpec
-from spectrace.testing.values import SCALARS
-
-if TYPE_CHECKING:
-    from spectrace.testing.tla_spec import TlaSpec
 
 
 @arguments.validate_arguments
@@ -105,7 +100,7 @@ def drive(
         check_driver(driver)
         spec = _load_spec(driver, instance, sizes, faults, replay)
         graph = StimulusGraph(spec, DriverMethods(driver, spec))
-        script = None if replay is None else _read_script(spec, replay)
+        script = None if replay is None else read_script(spec, replay)
         fixtures = _select_fixtures(driver, fixtures or {})
         store = None
         if saved is not False:
@@ -139,27 +134,13 @@ def _load_spec(
     sizes: Mapping[str, int | bool | str] | None,
     faults: str | Sequence[str],
     replay: object,
-) -> TypedSpec | TlaSpec:
+) -> DrivenMachine:
     target = driver._target
-    if not (instance or sizes or faults) and (own := find_instance(replay)):
-        return TypedSpec(own)
+    if not (instance or sizes or faults) and (origin := open_origin(replay)):
+        return origin
     every_fault = [x if isinstance(x, str) else ",".join(x) for x in (target.faults, faults) if x]
     every_size = {**(target.sizes or {}), **(sizes or {})}
-    name = instance or target.instance
-    if tla := find_tla_options(target.spec, name, every_size, faults=every_fault):
-        from spectrace.testing.tla_spec import TlaSpec
-
-        return TlaSpec(tla)
-    bound, _ = bind_within(target.spec, name, every_size, Limits(), every_fault)
-    return TypedSpec(bound)
-
-
-def _read_script(spec: TypedSpec | TlaSpec, replay: object) -> Script:
-    if isinstance(spec, TypedSpec):
-        return read_script(spec, replay)
-    from spectrace.testing.tla_replay import read_tla_script
-
-    return read_tla_script(spec, replay)
+    return open_driven(target.spec, instance or target.instance, every_size, every_fault)
 
 
 def _list_parameters(method: Callable[..., Any]) -> list[inspect.Parameter]:

@@ -16,8 +16,8 @@ from spectrace.testing.errors import DriverError
 from spectrace.testing.values import snapshot
 
 if TYPE_CHECKING:
+    from spectrace.models.driving.machine import DrivenMachine, Key
     from spectrace.testing.network import Mailbox, Network
-    from spectrace.testing.specs import DrivenSpec, Key
 
 F = TypeVar("F", bound=Callable[..., Any])
 
@@ -94,7 +94,7 @@ class Target:
 class Session:
     """The connection between a driver and the runner, for one behaviour."""
 
-    spec: DrivenSpec
+    spec: DrivenMachine
     start: Key
     """The initial state that the test wants."""
     mailbox: Mailbox
@@ -223,7 +223,7 @@ class Driver(AsyncControls):
     # what a subclass uses
 
     @cached_property
-    def spec(self) -> DrivenSpec:
+    def spec(self) -> DrivenMachine:
         """The names in the spec: `actions`, `variables`, `messages`, `sorts` and `params`."""
         return self._session.spec
 

@@ -10,10 +10,10 @@ from contextlib import suppress
 from types import CodeType, FunctionType
 from typing import Any
 
+from spectrace.models.driving.machine import Key
+from spectrace.models.driving.shapes import SCALARS
 from spectrace.testing.driver import Driver
 from spectrace.testing.observing import Observer
-from spectrace.testing.specs import Key
-from spectrace.testing.values import SCALARS
 
 # The usual names of functions that fail a test, as `assertEqual`, `pytest.raises` or `check_order`.
 CHECKING_NAME = re.compile(r"_*(assert|(check|verify|expect|validate)(_|$))|raises$")

@@ -13,8 +13,8 @@ from itertools import islice
 from typing import Any
 
 from spectrace.base.errors import UnsupportedError, UsageError
+from spectrace.models.driving.machine import DrivenMachine, Key, Move, Signature
 from spectrace.testing.methods import DriverMethods
-from spectrace.testing.specs import DrivenSpec, Key, Move, Signature
 
 MAX_INITIAL_STATES = 100_000
 TURN_TEXT = "a turn of the event loop"
@@ -97,7 +97,7 @@ class Situation:
 class StimulusGraph:
     """The nodes and situations so far."""
 
-    def __init__(self, spec: DrivenSpec, methods: DriverMethods) -> None:
+    def __init__(self, spec: DrivenMachine, methods: DriverMethods) -> None:
         self.spec = spec
         self.methods = methods
         self.starts = list(dict.fromkeys(islice(spec.initial(), MAX_INITIAL_STATES + 1)))

@@ -11,10 +11,10 @@ from keyword import iskeyword
 from typing import Any
 
 from spectrace.base.arguments import suggest_name
+from spectrace.models.driving.machine import DrivenMachine, Signature
+from spectrace.models.driving.shapes import SCALARS
 from spectrace.testing.driver import MARKS, Driver, Input
 from spectrace.testing.errors import DriverError
-from spectrace.testing.specs import DrivenSpec, Signature
-from spectrace.testing.values import SCALARS
 
 WRITTEN = ("action", "handler")
 FAULTS = ("crash", "stop", "loss", "duplication", "byzantine")
@@ -37,7 +37,7 @@ class _Binding:
 class DriverMethods:
     """The roles of a spec's steps for one class of driver. Raises DriverError."""
 
-    def __init__(self, driver: type[Driver], spec: DrivenSpec) -> None:
+    def __init__(self, driver: type[Driver], spec: DrivenMachine) -> None:
         self.driver = driver
         self.spec = spec
         self.outputs = self._select("outputs", [s for s in spec.actions if s.kind in WRITTEN])

@@ -6,11 +6,12 @@ from collections.abc import Callable, Collection, Sequence
 from typing import Any, NamedTuple
 
 from spectrace.base.arguments import suggest_name
+from spectrace.models.driving.machine import DrivenMachine, Message, MessageKind, Move
+from spectrace.models.driving.shapes import Record, Value
 from spectrace.models.plain.reader import TYPE, convert_fields, split_tagged
-from spectrace.spec.typed.values import Rec, Value
+from spectrace.models.plain.scalars import ConversionError, show_plain
 from spectrace.testing.errors import DriverError, Mismatch
-from spectrace.testing.specs import DrivenSpec, MessageKind, Move
-from spectrace.testing.values import ConversionError, Record, show_plain, snapshot
+from spectrace.testing.values import snapshot
 
 EVERYONE = object()  # the receiver of a broadcast
 
@@ -53,7 +54,7 @@ class Mailbox:
     """
 
     def __init__(
-        self, spec: DrivenSpec, translate: Callable[[Any], Any], ignored: Collection[str]
+        self, spec: DrivenMachine, translate: Callable[[Any], Any], ignored: Collection[str]
     ) -> None:
         self.spec = spec
         self.translate = translate
@@ -61,7 +62,7 @@ class Mailbox:
         self.outbox: list[_Sent] = []
         # Errors wait for the end of the step, since the code might catch them.
         self.error: Exception | None = None
-        self._in_transit: dict[Rec, list[Any]] = {}
+        self._in_transit: dict[Message, list[Any]] = {}
 
     def post(self, to: Any, message: Any, sender: Any) -> None:
         try:
@@ -127,7 +128,7 @@ class Mailbox:
 
     # comparison
 
-    def match(self, expected: Sequence[Rec]) -> list[tuple[Rec, Any]] | None:
+    def match(self, expected: Sequence[Message]) -> list[tuple[Message, Any]] | None:
         """The spec's message for each one in the outbox; None if the two differ."""
         is_set = self.spec.network == "set"
         remaining = self._compared(expected)
@@ -151,20 +152,20 @@ class Mailbox:
             pairs.append((message, sent.original))
         return None if remaining else pairs
 
-    def _compared(self, messages: Sequence[Rec]) -> list[Rec]:
+    def _compared(self, messages: Sequence[Message]) -> list[Message]:
         return [message for message in messages if message.name not in self.ignored]
 
-    def _is_next(self, message: Rec, remaining: Sequence[Rec]) -> bool:
+    def _is_next(self, message: Message, remaining: Sequence[Message]) -> bool:
         """Does no earlier message of its fifo channel remain to be sent?"""
         if self.spec.network != "fifo":
             return True
         channel = self._channel(message)
         return next(m for m in remaining if self._channel(m) == channel) == message
 
-    def _channel(self, message: Rec) -> object:
+    def _channel(self, message: Message) -> object:
         return self.spec.messages[message.name].channel, message.values[-2:]
 
-    def describe_difference(self, expected: Sequence[Rec]) -> Mismatch:
+    def describe_difference(self, expected: Sequence[Message]) -> Mismatch:
         spec = self.spec
         actual = []
         has_senders = False
@@ -172,7 +173,7 @@ class Mailbox:
             kind = spec.messages[sent.name]
             has_sender = len(sent.values) > len(kind.fields) + bool(kind.receiver)
             has_senders |= has_sender
-            actual.append(spec.describe_message(Rec(sent.name, sent.values), has_sender))
+            actual.append(spec.describe_message(Message(sent.name, sent.values), has_sender))
         wanted = [spec.describe_message(m, has_senders) for m in self._compared(expected)]
         text = "the code sends other messages than the spec"
         if sorted(wanted) == sorted(actual):
@@ -184,7 +185,7 @@ class Mailbox:
 
     # delivery
 
-    def accept(self, pairs: list[tuple[Rec, Any]]) -> None:
+    def accept(self, pairs: list[tuple[Message, Any]]) -> None:
         """Empties the outbox into the network."""
         for message, original in pairs:
             self._in_transit.setdefault(message, []).append(original)
@@ -204,11 +205,11 @@ class Mailbox:
         return snapshot(originals.pop(0))
 
 
-def make_message(spec: DrivenSpec, message: Rec) -> Record:
+def make_message(spec: DrivenMachine, message: Message) -> Record:
     """A message of the spec as a plain value."""
     fields = zip(spec.messages[message.name].fields.items(), message.values)
     return Record({TYPE: message.name, **{n: shape.to_plain(x) for (n, shape), x in fields}})
 
 
-def _is_same(sent: _Sent, message: Rec) -> bool:
+def _is_same(sent: _Sent, message: Message) -> bool:
     return sent.name == message.name and sent.values == message.values[: len(sent.values)]

@@ -6,10 +6,11 @@ from collections.abc import Mapping
 from typing import Any
 
 from spectrace.base.arguments import suggest_name
-from spectrace.spec.typed.values import Value
+from spectrace.models.driving.machine import DrivenMachine, Key, Variable
+from spectrace.models.driving.shapes import Value
+from spectrace.models.plain.scalars import ConversionError, show_plain
 from spectrace.testing.errors import DriverError, Mismatch
-from spectrace.testing.specs import DrivenSpec, Key, Variable
-from spectrace.testing.values import ConversionError, fingerprint, is_plain, show_plain
+from spectrace.testing.values import fingerprint, is_plain
 
 MAX_REMEMBERED = 100_000  # values of each variable
 _NEW = object()
@@ -18,7 +19,7 @@ _NEW = object()
 class Observer:
     """Most values recur, so it remembers for each how the code had it, and converts none twice."""
 
-    def __init__(self, spec: DrivenSpec) -> None:
+    def __init__(self, spec: DrivenMachine) -> None:
         self.spec = spec
         self.observed: dict[str, tuple[Variable, dict[Value, Any]]] = {}
         """For each variable that was observed, a fingerprint of each value that was right."""

@@ -4,57 +4,34 @@ from __future__ import annotations
 
 import json
 import os
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterator
 from pathlib import Path
 
-from spectrace.models.loading.api import bind
-from spectrace.models.loading.tla_options import TlaOptions, find_tla_options
-from spectrace.spec.typed import types
-from spectrace.spec.typed.instance import Instance
+from spectrace.models.driving.machine import DrivenMachine, Signature
+from spectrace.models.driving.opening import open_driven
 from spectrace.testing.driver import Driver
 from spectrace.testing.methods import format_definition, python_name
-from spectrace.testing.specs import Signature
-from spectrace.testing.typed_spec import list_signatures
 
 UNWRITTEN = "    raise NotImplementedError"
 
 
-def write_outline(spec: str | Path, instance_name: str | None, folder: Path) -> str:
+def write_outline(file: str | Path, instance: str | None, folder: Path) -> str:
     """The text of a test file in `folder`. Raises what `bind` does."""
-    path = os.path.relpath(spec, folder) if os.path.isfile(spec) else str(spec)
-    keywords = f"spec={_quote(path)}"
-    if tla := find_tla_options(spec, instance_name):
-        return _write_for_tla(tla, keywords, folder)
-    instance = bind(spec, instance_name)
-    if instance.name in instance.model.instances:
-        keywords += f", instance={_quote(instance.name)}"
-    signatures = [s for s in dict.fromkeys(list_signatures(instance)) if not s.is_switched_off]
-    visible = [var for var in instance.vars.values() if not (var.hidden or var.ghost)]
+    spec = open_driven(file, instance, native=False)
+    keywords = []
+    for keyword, value in {"spec": str(file), **spec.selection}.items():
+        is_file = keyword != "instance" and os.path.isfile(value)
+        keywords.append(f"{keyword}={_quote(os.path.relpath(value, folder) if is_file else value)}")
+    signatures = [signature for signature in spec.actions if not signature.is_switched_off]
     methods = [
-        _write_setup(instance.sorts, _explain_setup(instance)),
+        _write_setup(spec),
         *(_write_action(s) for s in signatures if s.kind == "action"),
-        *_write_handlers(instance, signatures),
-        *_write_restart(instance, signatures),
-        _write_observe({var.name: f"  # {types.show(var.type)}" for var in visible}),
+        *_write_handlers(spec, signatures),
+        *_write_restart(signatures),
+        _write_observe(spec),
     ]
     has_handlers = any(signature.kind == "handler" for signature in signatures)
-    return _write_file(instance.model.name, keywords, methods, has_handlers)
-
-
-def _write_for_tla(options: TlaOptions, keywords: str, folder: Path) -> str:
-    from spectrace.testing.tla_spec import TlaSpec
-
-    spec = TlaSpec(options)
-    if options.config:
-        config = options.config
-        path = os.path.relpath(config, folder) if os.path.isfile(config) else str(config)
-        keywords += f", config={_quote(path)}"
-    methods = [
-        _write_setup(spec.sorts, []),
-        *map(_write_action, spec.actions),
-        _write_observe(dict.fromkeys(spec.variables, "")),
-    ]
-    return _write_file(spec.name, keywords, methods, has_handlers=False)
+    return _write_file(spec.name, ", ".join(keywords), methods, has_handlers)
 
 
 def _write_file(spec: str, keywords: str, methods: list[list[str]], has_handlers: bool) -> str:
@@ -76,19 +53,15 @@ def _quote(text: str) -> str:
     return json.dumps(text, ensure_ascii=False) if text.isprintable() else ascii(text)
 
 
-def _write_setup(sorts: Iterable[str], hints: Iterable[str]) -> list[str]:
+def _write_setup(spec: DrivenMachine) -> list[str]:
     lines = ["def setup(self):", "    # Make new objects here, for each behaviour."]
-    lines += [f"    # self.sort({_quote(sort)}) lists the identities." for sort in sorts]
-    lines += [f"    # {hint}" for hint in hints]
+    lines += [f"    # self.sort({_quote(sort)}) lists the identities." for sort in spec.sorts]
+    for name, variable in spec.variables.items():
+        if variable.is_chosen and not variable.is_hidden:
+            lines.append(f"    # self.initial[{_quote(name)}] is the value to start with.")
+    if spec.messages:
+        lines.append("    # The code sends with self.network.send(to, message).")
     return [*lines, UNWRITTEN]
-
-
-def _explain_setup(instance: Instance) -> Iterator[str]:
-    for var in instance.vars.values():
-        if var.choice and not var.hidden:
-            yield f"self.initial[{_quote(var.name)}] is the value to start with."
-    if instance.messages:
-        yield "The code sends with self.network.send(to, message)."
 
 
 def _write_action(signature: Signature) -> list[str]:
@@ -103,29 +76,32 @@ def _write_action(signature: Signature) -> list[str]:
     return [*lines, UNWRITTEN]
 
 
-def _write_handlers(instance: Instance, signatures: list[Signature]) -> Iterator[list[str]]:
+def _write_handlers(spec: DrivenMachine, signatures: list[Signature]) -> Iterator[list[str]]:
     names = list(dict.fromkeys(s.name for s in signatures if s.kind == "handler"))
     if not names:
         return
     lines = [f"@on({', '.join(map(_quote, names))})", "def deliver(self, to, message):"]
     lines.append("    # `message` is the object that the code has sent, such as:")
     for name in names:
-        fields = "".join(f", {_quote(n)}: ..." for n, _ in instance.messages[name].payload.fields)
+        fields = "".join(f", {_quote(n)}: ..." for n in spec.messages[name].fields)
         lines.append(f'    #     {{"type": {_quote(name)}{fields}}}')
     yield [*lines, UNWRITTEN]
 
 
-def _write_restart(instance: Instance, signatures: list[Signature]) -> Iterator[list[str]]:
+def _write_restart(signatures: list[Signature]) -> Iterator[list[str]]:
     if any(signature.kind == "crash" for signature in signatures):
         comment = "    # The process has crashed. Make it anew from what it has stored."
         yield ["def restart(self, process):", comment, UNWRITTEN]
 
 
-def _write_observe(comments: Mapping[str, str]) -> list[str]:
+def _write_observe(spec: DrivenMachine) -> list[str]:
     lines = [
         "def observe(self):",
         "    # Any of the variables, as the code has them.",
         "    return {",
     ]
-    lines += [f"        # {_quote(name)}: ...,{comment}" for name, comment in comments.items()]
+    for name, variable in spec.variables.items():
+        if not (variable.is_hidden or variable.is_ghost):
+            comment = f"  # {variable.type}" if variable.type else ""
+            lines.append(f"        # {_quote(name)}: ...,{comment}")
     return [*lines, "    }"]

@@ -7,10 +7,10 @@ from dataclasses import dataclass
 from typing import Any
 
 from spectrace.base.arguments import suggest_name
+from spectrace.models.driving.machine import Move, Signature
+from spectrace.models.plain.scalars import ConversionError, show_plain
 from spectrace.testing.errors import DriverError
 from spectrace.testing.methods import find_signatures
-from spectrace.testing.specs import Move, Signature
-from spectrace.testing.values import ConversionError, show_plain
 
 
 @dataclass(frozen=True)

@@ -9,7 +9,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from spectrace.base.errors import Error
-from spectrace.spec.typed.values import Rec
+from spectrace.models.driving.machine import Key, Message, Move, Path
 from spectrace.testing.aio.loop import INCARNATION
 from spectrace.testing.aio.runtime import Runtime
 from spectrace.testing.calls import Calls, WaitingCall
@@ -20,7 +20,6 @@ from spectrace.testing.graph import TURN, Node, Plan, Situation, Stimulus, Stimu
 from spectrace.testing.network import Mailbox
 from spectrace.testing.observing import Observer
 from spectrace.testing.outputs import ReportedStep, read_report
-from spectrace.testing.specs import Key, Move, Path
 
 MAX_CANDIDATES = 1_000  # states in which the code may be after a step
 MAX_TIMERS = 1_000  # that may fire before a due output counts as lost
@@ -37,7 +36,7 @@ class Link:
     node: Node
     move: Move | None
     previous: Link | None
-    sent: tuple[Rec, ...]
+    sent: tuple[Message, ...]
     """What the spec has sent in this step of the code: for a stimulus and the outputs so far."""
 
     def path(self) -> Path:
@@ -391,7 +390,7 @@ class _Run:
     def _follow_output(self, reported: ReportedStep) -> None:
         self._stop_if_beyond(only_unknown=False)
         graph = self.graph
-        followed: dict[tuple[Node, tuple[Rec, ...]], Link] = {}
+        followed: dict[tuple[Node, tuple[Message, ...]], Link] = {}
         for link in self.links:
             self._guard(graph.expand, link.node)
             for move, target in link.node.outputs:

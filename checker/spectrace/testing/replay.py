@@ -2,23 +2,22 @@
 
 from __future__ import annotations
 
+import os
 from collections.abc import Sequence
+from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path as FilePath
 from typing import Any
 
 from spectrace.base.errors import UsageError
+from spectrace.base.exits import Exit
 from spectrace.base.spec_files import load_bytes
-from spectrace.engines.replay import evaluate_property
-from spectrace.engines.results import Result, State, Step, Trace
-from spectrace.report.named_values import strip_names
-from spectrace.spec.semantics.bounds import describes_cut
-from spectrace.spec.typed.instance import Instance
-from spectrace.spec.typed.ir import base_name
+from spectrace.engines.results import Limits, Result, State, Step, Trace
+from spectrace.models.driving.machine import DrivenMachine, Key, Path
+from spectrace.models.machine import ModelError
+from spectrace.report.trace import read_itf
 from spectrace.testing.graph import TURN, Situation, Stimulus
 from spectrace.testing.player import Behaviour, Player
-from spectrace.testing.specs import Key, Path
-from spectrace.testing.typed_spec import TypedSpec
 
 MAX_TURNS = 10_000  # of the event loop, in one replay
 
@@ -28,48 +27,38 @@ class Script:
     """A path to take, and what is wrong with it."""
 
     path: Path
-    violation: str | None = None
+    violation: str | None
     """The property that it violates, or "deadlock"."""
-    exit: int = 0
+    exit: int
     """The exit code of `check` for that."""
 
 
-def find_instance(source: object) -> Instance | None:
-    """The instance that a result or trace comes from, if it is known."""
-    trace = getattr(source, "trace", source)
-    instance = getattr(getattr(trace, "drawer", None), "instance", None)
-    return instance if isinstance(instance, Instance) else None
-
-
-def read_script(spec: TypedSpec, source: Any) -> Script:
-    """The path of a result, a trace, an ITF file or the lines of a scenario. Raises UsageError."""
-    steps: Sequence[Step | None]
-    if isinstance(source, FilePath) or (isinstance(source, str) and source.endswith(".json")):
-        states = _read_itf(spec.instance, FilePath(source))
-        steps = [None] * (len(states) - 1)
+def read_script(spec: DrivenMachine, source: Any) -> Script:
+    """The path of a result, a trace, a file or the lines of a scenario. Raises UsageError."""
+    if _names_file(source):
+        states = spec.read_states(read_itf(load_bytes(FilePath(source)), str(source)))
+        if not states:
+            raise UsageError(f"{source} has no states")
+        path = _find_path(spec, states, [None] * (len(states) - 1))
     else:
-        trace = strip_names(_find_trace(spec.instance, source))
-        states = trace.states
-        steps = trace.steps
-    path = _find_path(spec, states, steps)
+        trace = _find_trace(spec, source)
+        path = _find_path(spec, spec.read_trace(trace).states, trace.steps)
     if isinstance(source, Result) and source.verdict in ("violated", "deadlock"):
         return Script(path, source.property or "deadlock", source.exit)
-    violation = _find_violation(spec, path)
-    return Script(path, violation, 12 if violation else 0)
+    violation = _find_violation(spec, [spec.make_state(key) for key in _list_keys(path)])
+    return Script(path, violation, Exit.VIOLATED if violation else Exit.OK)
 
 
-def _read_itf(instance: Instance, file: FilePath) -> list[State]:
-    from spectrace.report.trace import read_itf, states_from_itf
-
-    states = states_from_itf(instance, read_itf(load_bytes(file), str(file)))
-    if not states:
-        raise UsageError(f"{file} has no states")
-    return states
+def _names_file(source: object) -> bool:
+    if isinstance(source, str):
+        return source.endswith(".json") or os.path.isfile(source)
+    return isinstance(source, FilePath)
 
 
-def _find_trace(instance: Instance, source: Any) -> Trace:
+def _find_trace(spec: DrivenMachine, source: Any) -> Trace:
+    """A trace as the library returns it."""
     if isinstance(source, str | list | tuple):
-        return _follow_scenario(instance, source)
+        return _follow_scenario(spec, source)
     trace = getattr(source, "trace", source)
     if isinstance(trace, Trace):
         return trace
@@ -80,68 +69,64 @@ def _find_trace(instance: Instance, source: Any) -> Trace:
     )
 
 
-def _follow_scenario(instance: Instance, steps: str | Sequence[str]) -> Trace:
+def _follow_scenario(spec: DrivenMachine, steps: str | Sequence[str]) -> Trace:
     from spectrace.checking.scenario_api import join_steps
-    from spectrace.engines.results import Limits
-    from spectrace.models.spec_scenarios import follow_scenario
-    from spectrace.spec.language.load import parse_steps
 
-    text = join_steps(steps)
-    declared = {scenario.name: scenario for scenario in instance.model.scenarios}
-    if text.strip() in declared:
-        scenario = declared[text.strip()]
-    else:
-        lines = [line for line in text.splitlines() if not line.lstrip().startswith("scenario ")]
-        _, scenario = parse_steps(instance.model, "\n".join(map(str.strip, lines)), instance.names)
-    outcome = follow_scenario(instance, scenario, Limits())
+    lines = map(str.strip, join_steps(steps).splitlines())
+    text = "\n".join(line for line in lines if not line.startswith("scenario "))
+    outcome = spec.follow(text, Limits())
     if outcome.status != "possible" or outcome.trace is None:
         hint = "`spectrace scenario` says why"
-        raise UsageError(f"these steps are not possible in the instance {instance.name}", hint)
-    return outcome.trace
+        raise UsageError(f"these steps are not possible in the instance {spec.instance_name}", hint)
+    return spec.show(outcome.trace).trace()
 
 
-def _find_path(spec: TypedSpec, states: Sequence[State], steps: Sequence[Step | None]) -> Path:
-    system = spec.system
-
-    def is_at(key: Any, state: State) -> bool:
-        names = [name for name in state if name in system.readers and not describes_cut(name)]
-        return all(system.readers[name](key) == state[name] for name in names)
-
+def _find_path(spec: DrivenMachine, states: Sequence[State], steps: Sequence[Step | None]) -> Path:
+    """The path through these states, by these steps if possible."""
     hint = "is it from another spec or instance?"
-    first = next((key for key in system.initial() if is_at(key, states[0])), None)
-    if first is None or not states[0].keys() & system.readers.keys():
+    first = next((key for key in spec.initial() if spec.has_values(key, states[0])), None)
+    if first is None or not states[0].keys() & spec.make_state(first).keys():
         raise UsageError(f"the trace does not begin in an initial state of {spec.title}", hint)
     edges: list[tuple[int, Key]] = []
     key = first
     for step, state in zip(steps, states[1:], strict=True):
-        found = [edge for edge in system.expand(key) if is_at(edge[1], state)]
+        found = [edge for edge in spec.expand(key) if spec.has_values(edge[1], state)]
         if not found:
             raise UsageError(f"step {len(edges) + 1} is not possible in {spec.title}", hint)
-        label, key = next((edge for edge in found if _has_label(spec, edge[0], step)), found[0])
-        edges.append((label, key))
+        if step and len(found) > 1:
+            found = [edge for edge in found if _is_step(spec, (key, [edge]), step)] or found
+        edges.append(found[0])
+        key = found[0][1]
     return first, edges
 
 
-def _has_label(spec: TypedSpec, number: int, step: Step | None) -> bool:
-    own = spec.system.make_step(number, {})
-    if step is None or base_name(own.action) != base_name(step.action):
-        return False
-    return (own.process, own.choices, own.received) == (step.process, step.choices, step.received)
+def _is_step(spec: DrivenMachine, path: Path, step: Step) -> bool:
+    """Is this the one step of the path?"""
+    (own,) = spec.show(spec.make_trace(path)).trace().steps
+    return _identify(own) == _identify(step)
 
 
-def _find_violation(spec: TypedSpec, path: Path) -> str | None:
-    """The first invariant or step property that is false on a path."""
-    keys: list[Any] = [path[0], *(key for _, key in path[1])]
-    states = [spec.system.state(key) for key in keys]
-    for i, state in enumerate(states):
-        for prop in spec.instance.properties:
-            value = None
-            if prop.kind in ("invariant", "lemma"):
-                value = evaluate_property(spec.instance, prop, state)
-            elif prop.kind == "step" and i:
-                value = evaluate_property(spec.instance, prop, states[i - 1], state)
-            if value is False:
-                return prop.name
+def _identify(step: Step) -> tuple[object, ...]:
+    action = step.action.partition("#")[0]  # the suffix that makes it unique may differ
+    return action, step.process, step.choices, step.received
+
+
+def _list_keys(path: Path) -> list[Key]:
+    first, edges = path
+    return [first, *(key for _, key in edges)]
+
+
+def _find_violation(spec: DrivenMachine, states: Sequence[State]) -> str | None:
+    """The first property that is false in one of these states, or on a step between them."""
+    for level, state in enumerate(states, 1):
+        kinds = ("invariant", "lemma", "initial" if level == 1 else "step")
+        for prop in spec.properties:
+            if prop.kind not in kinds:
+                continue
+            before = states[level - 2] if prop.kind == "step" else None
+            with suppress(ModelError):
+                if not spec.holds(prop, state, level, before):
+                    return prop.name
     return None
 
 
@@ -166,8 +151,7 @@ def play_script(player: Player, script: Script) -> tuple[Behaviour, bool]:
         return remaining.pop() if remaining and remaining[-1] in situation.stimuli else None
 
     behaviour = player.play(graph.starts.index(first), 0, choose)
-    last = edges[-1][1] if edges else first
+    last = _list_keys(script.path)[-1]
     # The code may have gone on by itself, and what it does then is not part of the trace.
-    paths = [link.path() for link in behaviour.links]
-    has_arrived = any(last in (start, *(key for _, key in taken)) for start, taken in paths)
+    has_arrived = any(last in _list_keys(link.path()) for link in behaviour.links)
     return behaviour, has_arrived and not remaining and behaviour.error is None

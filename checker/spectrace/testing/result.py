@@ -6,16 +6,18 @@ import os
 import traceback
 from collections.abc import Iterator
 from dataclasses import dataclass, field
+from functools import cached_property
 from pathlib import Path
 from typing import Any
 
-from spectrace.base.command_result import CommandResult
+from spectrace.base.command_result import CommandResult, to_lines
 from spectrace.base.errors import UsageError
 from spectrace.base.exits import VERDICTS, Exit
 from spectrace.engines.results import Trace
+from spectrace.models.driving.machine import Coverage
+from spectrace.models.machine import ShownTrace
 from spectrace.report.units import format_count, format_seconds
 from spectrace.testing.errors import Mismatch, describe_exception
-from spectrace.testing.specs import Coverage, TraceReport
 
 OWN_FOLDER = os.path.dirname(__file__) + os.sep
 ASYNCIO_FOLDER = os.path.join(os.path.dirname(traceback.__file__), "asyncio", "")
@@ -127,7 +129,9 @@ class DriveResult(CommandResult):
     warnings: list[str] = field(default_factory=list)
     seconds: dict[str, float] = field(default_factory=dict)
     """For "start" (until the first step), "search" and "shrink"."""
-    report: TraceReport | None = None
+    report: ShownTrace | None = None
+    scenario: str | None = None
+    """The trace as a `scenario` block for the spec."""
 
     def __repr__(self) -> str:
         return f"<DriveResult of {self.driver}: {self.verdict}>"
@@ -136,15 +140,10 @@ class DriveResult(CommandResult):
     def exit(self) -> int:
         return self.violation_exit if self.verdict == "violated" else VERDICTS[self.verdict]
 
-    @property
+    @cached_property
     def trace(self) -> Trace | None:
         """The shortest failure that was found, with the values that the spec expects."""
-        return self.report.trace if self.report else None
-
-    @property
-    def scenario(self) -> str | None:
-        """The trace as a `scenario` block for the spec."""
-        return self.report.scenario() if self.report else None
+        return self.report.trace() if self.report else None
 
     @property
     def never_taken(self) -> list[str]:
@@ -216,7 +215,7 @@ class DriveResult(CommandResult):
     def lines(self) -> list[str]:
         lines = [self.title, self._claim(), *(f"  {line}" for line in self._describe_search())]
         if self.report:
-            lines += ["", *self.report.lines()]
+            lines += ["", *to_lines(self.report.lines())]
         elif self.steps:
             lines += self.coverage.lines()
         if self.failure:
@@ -259,6 +258,8 @@ class DriveResult(CommandResult):
 
     def draw(self, form: str = "html") -> str:
         """A diagram of the trace. Without one, the page shows the coverage in the spec's source."""
+        from spectrace.report.diagrams.formats import render_diagram
+
         if self.report is None:
             if form != "html":
                 raise UsageError("there is no trace to draw", "the HTML page shows the coverage")
@@ -268,4 +269,7 @@ class DriveResult(CommandResult):
             why += self.failure.traceback.splitlines()
         if self.verdict == "violated":
             why = [self._claim()]
-        return self.report.draw(form, self._claim(), why)
+        diagram = self.report.diagram(
+            title=self.title, claim=self._claim(), why=why, wrong=bool(why)
+        )
+        return render_diagram(diagram, form)

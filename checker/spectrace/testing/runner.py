@@ -5,11 +5,11 @@ from __future__ import annotations
 import math
 import time
 from collections.abc import Iterator
+from dataclasses import dataclass
 
 from spectrace.testing.errors import DriverError, describe_exception
 from spectrace.testing.graph import Plan
 from spectrace.testing.judging import Judge, add_evidence
-from spectrace.testing.options import DriveOptions
 from spectrace.testing.player import Behaviour, Player
 from spectrace.testing.replay import Script, play_script
 from spectrace.testing.result import DriveResult, Failure
@@ -19,6 +19,22 @@ from spectrace.testing.strategies import Strategies
 
 GUIDED_FACTOR = 4  # the guided walks take this many times the steps of the random ones
 SHRINK_SECONDS = 20.0
+
+
+@dataclass(frozen=True)
+class DriveOptions:
+    seed: int
+    steps: int
+    """The length of all random walks together."""
+    depth: int
+    """The length of the longest one."""
+    tour: bool
+    """Take every transition after the walks, or in a large graph walk towards what is new."""
+    max_transitions: int
+    """A graph with more transitions is too large for a tour."""
+    time_limit: float | None
+    """For the search, in seconds. Shrinking takes at most as long again."""
+    shrink: bool
 
 
 class Runner:
@@ -164,7 +180,10 @@ class Runner:
     def _report(self, behaviour: Behaviour) -> None:
         result = self.result
         result.inputs = [stimulus.text for stimulus in behaviour.plan.stimuli]
-        result.report = self.graph.spec.make_report(behaviour.links[0].path())
+        spec = self.graph.spec
+        trace = spec.make_trace(behaviour.links[0].path())
+        result.report = spec.show(trace)
+        result.scenario = spec.format_scenario(trace)
         if behaviour.error is not None:
             result.verdict = "reject"
             result.failure = Failure.of(behaviour.error)

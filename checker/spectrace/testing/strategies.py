@@ -15,10 +15,10 @@ from collections.abc import Callable, Hashable, Iterator, Sequence, Sized
 from functools import lru_cache
 from typing import Any
 
-from spectrace.spec.typed.values import Value
+from spectrace.models.driving.machine import Move, Signature
+from spectrace.models.driving.shapes import Value
 from spectrace.testing.graph import TURN, Plan, Situation, Stimulus
 from spectrace.testing.player import Behaviour, Player
-from spectrace.testing.specs import Move, Signature
 
 MIN_COST = 10  # a shorter behaviour counts as this many steps, for its setup
 DEPTH_DIVISORS = (16, 8, 8, 4, 4, 2, 1)  # most walks are short

@@ -1,4 +1,4 @@
-"""Plain Python values, as a driver gets and gives them."""
+"""Copies, fingerprints and JSON forms of the plain values that a driver gets and gives."""
 
 from __future__ import annotations
 
@@ -10,35 +10,7 @@ from collections.abc import Collection, Mapping
 from enum import Enum
 from typing import Any
 
-from spectrace.models.plain.scalars import ConversionError, show_plain
-
-__all__ = [
-    "SCALARS",
-    "ConversionError",
-    "Record",
-    "fingerprint",
-    "is_plain",
-    "show_plain",
-    "snapshot",
-    "to_json",
-]
-
-SCALARS = frozenset({bool, int, str, float, bytes, type(None), type(...)})
-
-
-class Record(dict[str, Any]):
-    """A record or message: a dict whose fields are attributes, too."""
-
-    __slots__ = ()
-
-    def __getattr__(self, name: str) -> Any:
-        try:
-            return self[name]
-        except KeyError:
-            raise AttributeError(f"{self!r} has no field `{name}`") from None
-
-    def __hash__(self) -> int:  # type: ignore[override]
-        return hash(frozenset(self.items()))
+from spectrace.models.driving.shapes import SCALARS
 
 
 def fingerprint(value: Any) -> object:

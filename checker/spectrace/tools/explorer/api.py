@@ -11,12 +11,9 @@ from spectrace.base.errors import UsageError
 from spectrace.base.spec_files import load_bytes
 from spectrace.engines.results import Trace
 from spectrace.models.loading.instances import locating_errors
-from spectrace.models.opening import open_machine
+from spectrace.models.opening import AnySpec, open_machine
 from spectrace.models.spec import SpecMachine
 from spectrace.report.trace import read_itf
-from spectrace.spec.language.settings import Size
-from spectrace.spec.typed.instance import Instance
-from spectrace.spec.typed.model import Model
 from spectrace.tools.explorer.session import Explorer
 
 if TYPE_CHECKING:
@@ -25,9 +22,9 @@ if TYPE_CHECKING:
 
 @arguments.validate_arguments
 def explorer(
-    spec: str | Path | Model | Instance,
+    spec: AnySpec,
     instance: str | None = None,
-    sizes: Mapping[str, Size] | None = None,
+    sizes: Mapping[str, int | bool | str] | None = None,
     *,
     start: Trace | str | Path | None = None,
     step: int | None = None,
@@ -70,11 +67,11 @@ def explorer(
 
     if not isinstance(machine, SpecMachine) or (binding is None and is_itf(Log(str(start)))):
         return _follow_file(Explorer(machine), start, step)
-    from spectrace.tools.explorer.logs import explore_from_log
+    from spectrace.conformance.api.resuming import resume_log
 
     model = machine.bound.model
     with locating_errors(model, given=True):
-        return explore_from_log(model, str(start), step, binding, instance)
+        return Explorer(*resume_log(model, str(start), step, binding, instance))
 
 
 def _follow_trace(run: Explorer, trace: Trace, step: int | None) -> Explorer:

@@ -29,7 +29,6 @@ from spectrace.models.spec import SpecMachine
 from spectrace.report.display import StateChange
 from spectrace.report.explanations.stuck import BlockedAction
 from spectrace.report.text import format_count, format_reason
-from spectrace.spec.typed.instance import Instance
 
 if TYPE_CHECKING:
     from spectrace.report.diagrams.diagram import Diagram
@@ -134,8 +133,8 @@ class Explorer:
         return self.machine.names
 
     @property
-    def instance(self) -> Instance:
-        """The instance, for a `.spec` file."""
+    def instance(self) -> Any:
+        """What `spectrace.bind` returns, for a `.spec` file."""
         return cast(SpecMachine, self.machine).instance
 
     @property

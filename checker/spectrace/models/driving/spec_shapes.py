@@ -7,12 +7,12 @@ from collections.abc import Iterable
 from functools import partial
 from typing import Any
 
+from spectrace.models.driving.shapes import SCALARS, Record
 from spectrace.models.plain.reader import TYPE, Converter, PlainReader
 from spectrace.models.plain.scalars import ConversionError, find_name
 from spectrace.report.display import Display
 from spectrace.spec.typed import types
 from spectrace.spec.typed.values import Id, Map, Sparse, Value
-from spectrace.testing.values import SCALARS, Record
 
 
 class _Unknown:

@@ -13,11 +13,17 @@ from dataclasses import dataclass
 from functools import lru_cache, partial
 from typing import Any
 
+from spectrace.models.driving.shapes import Record
 from spectrace.models.plain.reader import is_collection, is_sequence
-from spectrace.models.plain.scalars import find_name, is_bool, read_integer, read_whole_number
+from spectrace.models.plain.scalars import (
+    find_name,
+    is_bool,
+    read_integer,
+    read_whole_number,
+    show_plain,
+)
 from spectrace.report.tla.display import TlaDisplay
 from spectrace.report.tla.values import expand, to_python
-from spectrace.testing.values import Record, show_plain
 from spectrace.tla.semantics.values import Boolean, Function, ModelValue, Value, is_record
 
 STRING = re.compile(r'"([^"\n]*)"')

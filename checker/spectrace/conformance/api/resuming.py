@@ -1,10 +1,11 @@
-"""Starts an explorer in the state of a spec after a line of a log."""
+"""Finds the states of a spec after a line of a log, from which `spectrace explore` resumes."""
 
 from __future__ import annotations
 
 from collections import Counter
 from contextlib import suppress
 from pathlib import Path
+from typing import NamedTuple
 
 from spectrace.base.errors import BindError, UsageError
 from spectrace.conformance.events.binding import Binding, load_binding
@@ -24,25 +25,29 @@ from spectrace.spec.typed.instance import Instance
 from spectrace.spec.typed.model import Model
 from spectrace.spec.typed.subtyping import TypeMismatch
 from spectrace.spec.typed.values import Bag, Map, Rec, Value
-from spectrace.tools.explorer.session import Explorer
 
 MAX_PARAMETER = 64  # a larger parameter value is taken to mean "no limit"
 
 
-def explore_from_log(
+class Resumption(NamedTuple):
+    machine: SpecMachine
+    states: list[State]
+    """All that match the log so far."""
+    position: str
+    """Where in the log that is, in words."""
+
+
+def resume_log(
     model: Model,
     file: str,
     line: int | None,
     binding: str | Path | Binding | None,
     instance: str | None,
-) -> Explorer:
-    """Starts after a line of a log, by default the last that the spec accepts. Raises UsageError.
-
-    Every state that matches the log up to there is an initial state of the explorer.
-    """
+) -> Resumption:
+    """Follows a log to a line, by default the last that the spec accepts. Raises UsageError."""
     log = Log(file)
     if binding is None and is_record(log):
-        return _explore_from_record(model, log, line)
+        return _resume_record(model, log, line)
     if not isinstance(binding, Binding):
         binding = load_binding(binding or find_binding(model.source.name, [file]))
     validation = Validation(model, binding, [log], instance)
@@ -57,7 +62,7 @@ def explore_from_log(
     rejected = result.stopped is not None
     states = [dict(config.state) for config in result.search.frontier]
     distinct = list({frozenset(state.items()): state for state in states}.values())
-    return Explorer(
+    return Resumption(
         SpecMachine(validation.instance), distinct, _describe_start(log, last_line, rejected)
     )
 
@@ -68,8 +73,8 @@ def _describe_start(log: Log, last_line: int, rejected: bool) -> str:
     return f"{text}, the last one that the spec accepts" if rejected else text
 
 
-def _explore_from_record(model: Model, log: Log, line: int | None) -> Explorer:
-    """`explore_from_log` for a record of `spectrace run`."""
+def _resume_record(model: Model, log: Log, line: int | None) -> Resumption:
+    """`resume_log` for a record of `spectrace run`."""
     header, events = read_in_order([log])
     replay = Replay(model, header)
     replay.follower.keep_messages()
@@ -94,7 +99,7 @@ def _explore_from_record(model: Model, log: Log, line: int | None) -> Explorer:
         name = None
     sizes = sizes_from_json(model, header.data["sizes"])
     instance, state = _shrink_instance(model, name, sizes, replay)
-    return Explorer(SpecMachine(instance), [state], _describe_start(log, last_line, rejected))
+    return Resumption(SpecMachine(instance), [state], _describe_start(log, last_line, rejected))
 
 
 def _shrink_instance(

@@ -1,4 +1,4 @@
-"""An instance of a spec in spectrace's own language, as the runner sees it."""
+"""An instance of a `.spec` file as a `DrivenMachine`."""
 
 from __future__ import annotations
 
@@ -8,29 +8,32 @@ from functools import cached_property
 from itertools import islice
 from typing import TYPE_CHECKING, Any
 
-from spectrace.base.command_result import to_lines
 from spectrace.engines.labels import StepLabel
-from spectrace.engines.results import Trace
-from spectrace.report.display import Display
-from spectrace.sizing.transitions import MESSAGE_FAULTS, TransitionSystem
+from spectrace.engines.results import Limits, State, Step, Trace
+from spectrace.models.driving.machine import (
+    Argument,
+    DrivenMachine,
+    Key,
+    MessageKind,
+    Move,
+    Signature,
+    Variable,
+)
+from spectrace.models.driving.shapes import Shape
+from spectrace.models.driving.spec_shapes import SingleProcessShape, TypedShape
+from spectrace.models.outcomes import ScenarioOutcome
+from spectrace.models.plain.scalars import ConversionError
+from spectrace.models.spec import SpecMachine
+from spectrace.models.spec_scenarios import follow_scenario
+from spectrace.report.explanations.explain import Explainer
+from spectrace.report.explanations.stuck import obstacle, run_action
+from spectrace.sizing.transitions import MESSAGE_FAULTS, SpecFaultError, TransitionSystem
 from spectrace.spec.instantiate.switches import find_disabled_actions
 from spectrace.spec.semantics.bounds import BEYOND, describes_cut
 from spectrace.spec.typed import ir, types
 from spectrace.spec.typed.instance import Instance, MessageType, Transition
 from spectrace.spec.typed.traversal import statements
 from spectrace.spec.typed.values import Id, Rec, Value
-from spectrace.testing.shapes import SingleProcessShape, TypedShape
-from spectrace.testing.specs import (
-    Argument,
-    Key,
-    MessageKind,
-    Move,
-    Path,
-    Shape,
-    Signature,
-    Variable,
-)
-from spectrace.testing.values import ConversionError
 
 if TYPE_CHECKING:
     from spectrace.report.coverage import SpecCoverage
@@ -67,17 +70,18 @@ def _identify(instance: Instance, action: Transition) -> tuple[str, str, str | N
     return action.kind, name, action.process
 
 
-class TypedSpec:
-    """Implements `DrivenSpec`."""
+class DrivenSpec(SpecMachine, DrivenMachine):
+    """native: expand states with machine code, where it can represent them."""
 
-    def __init__(self, instance: Instance) -> None:
-        self.system = TransitionSystem(instance)
-        self.instance = instance = self.system.instance
-        self.display = Display(instance)
-        self.name = instance.model.name
-        self.instance_name = instance.name
+    evaluation_error = SpecFaultError
+
+    def __init__(self, bound: Instance, native: bool = True) -> None:
+        self.system = TransitionSystem(bound, native)
+        super().__init__(self.system.instance)
+        instance = self.instance
         self.network = instance.network
-        self.expand = self.system.expand
+        is_declared = instance.name in instance.model.instances
+        self.selection = {"instance": instance.name} if is_declared else {}
         self._shapes: dict[types.Type, TypedShape] = {}
         self._signatures = list_signatures(instance)
         self._recorded: set[int] = set()
@@ -87,25 +91,26 @@ class TypedSpec:
         self.sorts = self._list_identities()
         self.messages = {name: self._message_kind(m) for name, m in instance.messages.items()}
         self.variables = {
-            name: Variable(self.system.readers[name], self._shape(var.type), bool(var.hidden))
+            name: Variable(
+                self.system.readers[name],
+                self._shape(var.type),
+                is_hidden=bool(var.hidden),
+                is_ghost=bool(var.ghost),
+                is_chosen=bool(var.choice),
+                type=types.show(var.type),
+            )
             for name, var in instance.vars.items()
             if var.hidden != "network" and not describes_cut(name)
         }
 
-    @property
-    def title(self) -> str:
-        from spectrace.report.text import format_title
-
-        return format_title(self.instance).plain
-
     def _shape(self, t: types.Type) -> TypedShape:
         if t not in self._shapes:
-            self._shapes[t] = TypedShape(t, self.display)
+            self._shapes[t] = TypedShape(t, self._display)
         return self._shapes[t]
 
     def _list_identities(self) -> dict[str, list[Any]]:
         identities: dict[str, list[Any]] = {
-            sort: [self.display.identity(Id(sort, i)) for i in range(size)]
+            sort: [self._display.identity(Id(sort, i)) for i in range(size)]
             for sort, size in self.instance.sorts.items()
         }
         for action in self.instance.actions:
@@ -116,7 +121,7 @@ class TypedSpec:
         return identities
 
     def _plain(self, identity: Value) -> Any:
-        return self.display.identity(identity) if isinstance(identity, Id) else identity
+        return self._display.identity(identity) if isinstance(identity, Id) else identity
 
     def _message_kind(self, message: MessageType) -> MessageKind:
         return MessageKind(
@@ -137,12 +142,26 @@ class TypedSpec:
             return SingleProcessShape(t.name, others)
         return self._shape(t)
 
-    # states and steps
+    # ── keys and labels ──
 
-    def initial(self) -> Iterator[Key]:
-        return self.system.initial()
+    def key(self, state: State) -> Key:
+        return self.system.key(state)
 
-    def is_known(self, key: Any) -> bool:
+    def expand(self, key: Key) -> Sequence[tuple[int, Key]]:
+        return self.system.expand(key)
+
+    def has_values(self, key: Key, values: State) -> bool:
+        readers = self.system.readers
+        names = [name for name in values if name in readers and not describes_cut(name)]
+        return all(readers[name](key) == values[name] for name in names)
+
+    def make_state(self, key: Key) -> State:
+        return self.system.state(key)
+
+    def make_step(self, before: State, label: int, after: State) -> Step:
+        return self.system.confirm_step(before, label, after)
+
+    def is_known(self, key: Key) -> bool:
         return BEYOND not in self.system.readers or not self.system.readers[BEYOND](key)
 
     def make_move(self, label: int) -> Move:
@@ -203,7 +222,7 @@ class TypedSpec:
             fields = zip(kind.fields.items(), message.values)
             move.values = {**move.values, **{n: Argument(x, shape) for (n, shape), x in fields}}
 
-    # coverage
+    # ── coverage ──
 
     @property
     def coverage(self) -> SpecCoverage:
@@ -218,7 +237,7 @@ class TypedSpec:
 
         return SpecCoverage(self.instance)
 
-    def record(self, source: Any, label: int) -> None:
+    def record(self, source: Key, label: int) -> None:
         found = self.system.labels[label]
         action = self.instance.actions[found.action]
         if label in self._recorded:
@@ -229,26 +248,23 @@ class TypedSpec:
         received = found.message if action.receive else None
         self._coverage.record(action, self.system.state(source), dict(found.choices), received)
 
-    # text
+    # ── text ──
 
     def describe(self, move: Move, choices: Sequence[str]) -> str:
         label = self.system.labels[move.label]
         step = self.system.make_step(move.label, {})
         if step.kind in MESSAGE_FAULTS:
-            text = self.display.label(replace(step, choices=(("message", label.message),)))
+            text = self._display.label(replace(step, choices=(("message", label.message),)))
             position = step.chosen.get("at")
             return f"{text} (at position {position})" if position else text
         count = len(self.instance.actions[label.action].params)
         chosen = [pair for pair in label.choices[count:] if ir.base_name(pair[0]) in choices]
-        return self.display.label(replace(step, choices=(*label.choices[:count], *chosen)))
+        return self._display.label(replace(step, choices=(*label.choices[:count], *chosen)))
 
     def describe_message(self, message: Rec, with_sender: bool) -> str:
-        return self.display.message(message) if with_sender else self.display.sent(message)
+        return self._display.message(message) if with_sender else self._display.sent(message)
 
-    def explain_disabled(self, key: Any, signature: Signature, given: Any) -> str | None:
-        from spectrace.report.explanations.explain import Explainer
-        from spectrace.report.explanations.stuck import obstacle, run_action
-
+    def explain_disabled(self, key: Key, signature: Signature, given: Any) -> str | None:
         state = self.system.state(key)
         actions = zip(self.instance.actions, self._signatures)
         for action in (action for action, own in actions if own is signature):
@@ -268,75 +284,33 @@ class TypedSpec:
         except ConversionError:
             return False
 
-    def make_report(self, path: Path) -> TypedTraceReport:
-        first, edges = path
-        key: Any = first
-        initial = before = self.system.state(key)
-        steps = []
-        for label, key in edges:
-            after = self.system.state(key)
-            steps.append(self.system.confirm_step(before, label, after))
-            before = after
-        has_other_starts = len(list(islice(self.initial(), 2))) > 1
-        return TypedTraceReport(self.display, Trace(initial, tuple(steps)), has_other_starts)
+    # ── scenarios ──
 
+    def follow(
+        self, text: str, limits: Limits, start: State | None = None, level: int = 1
+    ) -> ScenarioOutcome:
+        """Also takes the name of a scenario in the spec."""
+        for scenario in self.instance.model.scenarios:
+            if scenario.name == text:
+                return follow_scenario(self.instance, scenario, limits, start)
+        return super().follow(text, limits, start, level)
 
-class TypedTraceReport:
-    """Implements `TraceReport`."""
-
-    def __init__(self, display: Display, trace: Trace, has_other_starts: bool) -> None:
-        self._display = display
-        self._instance = display.instance
-        self._trace = trace
-        self._has_other_starts = has_other_starts
-
-    @cached_property
-    def trace(self) -> Trace:
-        from spectrace.report.names import TraceNamer
-
-        return TraceNamer(self._instance).trace(self._trace)
-
-    @property
-    def labels(self) -> list[str]:
-        return list(map(self._display.label, self._trace.steps, self._trace.states))
-
-    def lines(self) -> list[str]:
-        from spectrace.report.text.traces import format_trace
-
-        return to_lines(format_trace(self._instance, self._trace))
-
-    def data(self) -> Any:
-        from spectrace.report.trace import JsonEncoder
-
-        return JsonEncoder(self._instance).trace(self._trace)
-
-    def scenario(self) -> str | None:
-        lines = [*self._describe_start(), *self.labels] or ["expect true"]
-        is_declared = self._instance.name in self._instance.model.instances
-        head = f"scenario found in {self._instance.name}" if is_declared else "scenario found"
+    def format_scenario(self, trace: Trace) -> str | None:
+        lines = [*self._describe_start(trace.initial), *self.show(trace).labels] or ["expect true"]
+        head = f"scenario found in {self.instance.name}" if self.selection else "scenario found"
         return "\n".join([head, *(f"    {line}" for line in lines)])
 
-    def _describe_start(self) -> Iterator[str]:
+    def _describe_start(self, initial: State) -> Iterator[str]:
         """An `expect` for each location whose initial value is chosen."""
-        if not self._has_other_starts:
+        if len(list(islice(self.initial(), 2))) == 1:
             return
-        for var in self._instance.vars.values():
+        for var in self.instance.vars.values():
             if var.hidden or not var.choice:
                 continue
-            value = self._trace.initial[var.name]
+            value = initial[var.name]
             if isinstance(var.type, types.MapOf):
                 for key, entry in value.items():
                     location = f"{var.name}[{self._display.value(key, var.type.key)}]"
                     yield f"expect {location} == {self._display.value(entry, var.type.val)}"
             else:
                 yield f"expect {var.name} == {self._display.value(value, var.type)}"
-
-    def draw(self, form: str, claim: str, why: Sequence[str]) -> str:
-        from spectrace.report.diagrams.diagram import diagram_from_trace
-        from spectrace.report.diagrams.formats import render_diagram
-
-        title = f"{self._instance.model.name} · {self._instance.name}"
-        diagram = diagram_from_trace(
-            self._instance, self._trace, title=title, claim=claim, why=why, wrong=bool(why)
-        )
-        return render_diagram(diagram, form)
