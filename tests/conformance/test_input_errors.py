@@ -118,3 +118,14 @@ def test_binding(name: str, tmp_path: Path) -> None:
 def test_no_such_file() -> None:
     with pytest.raises(UsageError, match="no such file"):
         validate(spectrace.load("two_phase_commit"), ["nowhere.ndjson"], parse_binding(GOOD))
+
+
+def test_a_property_over_a_huge_type_is_refused(tmp_path: Path) -> None:
+    spec = tmp_path / "huge.spec"
+    spec.write_text(
+        "protocol huge\nvar n: 0..3 = 3\naction Down\n    n := 0\n"
+        "invariant Defined: forall v: 0..10000000. 10 // (n + v) < 100\n"
+    )
+    (tmp_path / "log").write_text("{}\n")
+    with pytest.raises(UsageError, match=r"huge\.spec:5: this goes through 10,000,001 values"):
+        validate(spec, tmp_path / "log", parse_binding('[[event]]\ndo = "Down"'))

@@ -417,3 +417,42 @@ def test_properties_over_an_indexed_message_log(name: str, monkeypatch: pytest.M
                 assert value(p.holds, state, state, log) == expected, p.property.name
                 says.add((p.property.kind, expected))
     assert {("invariant", True), ("invariant", False)} <= says
+
+
+FAULTS_OUTSIDE_MESSAGES = """
+protocol notes
+type Big = 0..20
+message Note(v: Big)
+single process Node
+    var n: 0..2 = 2
+    action Down
+        require n > 0
+        n := n - 1
+        send Note(1)
+    on Note(v)
+        n := n
+def inverse(v: Big) = 10 // (n + v)
+def noted(v: 0..10) = sent Note(v)
+invariant Guard: forall v: Big. inverse(v) < 100 implies not sent Note(v) or v == 1
+invariant Witness: not exists v: Big. inverse(v) < 100 and sent Note(v) and v != 1
+invariant Argument: forall v: Big. noted(v) implies v == 1
+invariant Domain: forall v: Big, k in 0..inverse(v). sent Note(v) implies v == 1
+invariant Defined: forall v: Big. sent Note(v) implies inverse(v) > 0
+instance one: expect holds
+"""
+
+
+def test_a_value_that_no_message_carries_can_still_fault() -> None:
+    instance = bind(load_model(Source("notes", FAULTS_OUTSIDE_MESSAGES)))
+    compiled = CompiledInstance(instance, log=True)
+    assert compiled.module.source.count("LOG.having(") == 1
+    (first,) = compiled.initial()
+    faulty = set()
+    for n in range(3):
+        state = {**first, "n": n}
+        for p in compiled.predicates:
+            expected = value(evaluate, p.property.expr, {}, EvaluationScope(instance, state))
+            assert value(p.holds, state, state, MessageLog()) == expected, p.property.name
+            if expected == "fault":
+                faulty.add(p.property.name)
+    assert faulty == {"Guard", "Witness", "Argument", "Domain"}

@@ -9,6 +9,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator
+from contextlib import contextmanager
 from dataclasses import replace
 from functools import lru_cache
 from math import prod
@@ -74,6 +75,16 @@ def fault_text(instance: Instance, fault: EvaluationError) -> str:
     return f"{what}: {fault.text} ({instance.model.place(fault.node)})"
 
 
+@contextmanager
+def refusing_large_domains(instance: Instance) -> Iterator[None]:
+    """Raises UsageError if the block compiles a loop over a huge type."""
+    try:
+        yield
+    except DomainTooLarge as why:
+        hint = "make it smaller in [sizes]: `{ max = FIELD }` gives the smallest size for a log"
+        raise UsageError(f"{instance.model.place(why.node)}: {why}", hint) from None
+
+
 class Valuations:
     """Expressions over the states of an instance, each compiled once."""
 
@@ -86,10 +97,11 @@ class Valuations:
         return self.function(e)(state, after, env)
 
     def function(self, e: Expr) -> Valuation:
-        """The compiled expression."""
+        """The compiled expression. Raises UsageError."""
         cached = self.valuations.get(id(e))
         if cached is None:
-            cached = self.valuations[id(e)] = e, self.valuation(e)
+            with refusing_large_domains(self.instance):
+                cached = self.valuations[id(e)] = e, self.valuation(e)
         return cached[1]
 
     def valuation(self, e: Expr) -> Valuation:
@@ -128,14 +140,8 @@ class StepRunner(Valuations):
     def __init__(self, instance: Instance, network_outside: bool) -> None:
         super().__init__(instance)
         self.network_outside = network_outside
-        try:
+        with refusing_large_domains(instance):
             self.compiled = _compile_actions(Same(instance), network_outside)
-        except DomainTooLarge as why:
-            place = instance.model.place(why.node)
-            raise UsageError(
-                f"{place}: {why}",
-                "make it smaller in [sizes]: `{ max = FIELD }` gives the smallest size for a log",
-            ) from None
         self.steps = {id(s.action): s for s in self.compiled.steps}
         # action → its parameters with their numbers of values, if there are too many in all
         self.large_params: dict[int, list[tuple[str, int]]] = {}
