@@ -14,7 +14,8 @@ import pytest
 from spectrace.base.errors import UsageError
 from spectrace.cli import run
 from spectrace.conformance.events import regex
-from spectrace.conformance.events.extract import extract_events, read_rules
+from spectrace.conformance.events.extract import extract_events
+from spectrace.conformance.events.extract_rules import read_rules
 
 ROOT = Path(__file__).parents[2]
 RULES = r"""

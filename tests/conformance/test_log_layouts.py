@@ -13,7 +13,8 @@ import pytest
 
 from spectrace.base.errors import UsageError
 from spectrace.conformance.api.linearizable import linearizable
-from spectrace.conformance.events.extract import extract_events, read_rules
+from spectrace.conformance.events.extract import extract_events
+from spectrace.conformance.events.extract_rules import read_rules
 
 EVENT = """
 [[event]]

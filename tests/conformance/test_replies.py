@@ -83,7 +83,6 @@ def test_an_acknowledged_write_needs_no_warning(tmp_path, result, level):
         ),
         *(([{**WRITE, "result": x}, READ], "this `txn` counts as done") for x in (7, [0], ["no"])),
         ([{**PUT, "http_status": 500}, GET], "`http_status` is 500"),
-        ([{**WRITE, "key": "a"}, {**READ, "key": "b"}], "a store of its own"),
         ([{**WRITE, "result": 409}, READ], "`result` is 409"),
         ([PUT, {"op": "get", "result": None}], "without a key"),
         ([{**GET, "result": None, "args": x} for x in "ab"], "arguments of reads"),
@@ -128,19 +127,38 @@ def test_the_response_of_an_event(tmp_path, level):
         spectrace.linearizable(log, isolation=level)
 
 
+def in_store(key, call):
+    return call if key is None else {**call, "value": [key, call["value"]]}
+
+
 @BOTH
 @pytest.mark.parametrize(("outer", "verdict"), [("1", "accept"), (2, "reject")])
 def test_outer_keys_separate_stores(tmp_path, outer, verdict, level):
-    log = write_calls(tmp_path, {**WRITE, "key": 1}, {**READ, "key": outer})
+    log = write_calls(tmp_path, in_store(1, WRITE), in_store(outer, READ))
     assert spectrace.linearizable(log, isolation=level).verdict == verdict
     assert spectrace.linearizable(log, isolation=level, initial={"x": 1}).verdict == "accept"
     values = [[1, WRITE["value"]]] * 2 + [[outer, READ["value"]], [outer, READ["result"]]]
     for names in (["txn"] * 4, ["write", "write", "read", "read"]):
         log = write_events(tmp_path, *({"f": f, "value": x} for f, x in zip(names, values)))
         assert spectrace.linearizable(log, isolation=level).verdict == verdict
-    log = write_calls(tmp_path, {**WRITE, "key": 1}, {**WRITE, "key": 2}, GET)
+    read = {"op": "get", "value": ["x", None], "result": 1}
+    log = write_calls(tmp_path, in_store(1, WRITE), in_store(2, WRITE), read)
     with pytest.raises(spectrace.UsageError, match="which store"):
         spectrace.linearizable(log, isolation=level)
+
+
+@BOTH
+def test_a_field_of_a_transaction_is_not_guessed_to_be_a_store(tmp_path, level):
+    def transaction(key, read, written):
+        steps = [["r", read, None], ["w", written, 1]]
+        return {"op": "txn", "key": key, "value": steps, "result": steps}
+
+    write_skew = write_calls(tmp_path, transaction("a", "x", "y"), transaction("b", "y", "x"))
+    with pytest.raises(spectrace.UsageError, match=r"log:2: .* the same store"):
+        spectrace.linearizable(write_skew, isolation=level)
+    assert spectrace.linearizable(write_skew, isolation=level, whole=True).verdict == "reject"
+    shards = write_calls(tmp_path, transaction("a", "x", "x"), transaction("b", "y", "y"))
+    assert spectrace.linearizable(shards, isolation=level).verdict == "accept"
 
 
 def draw_serial_calls(rng):
@@ -181,7 +199,9 @@ def draw_serial_calls(rng):
             call = {"op": op, "key": key, "result" if op == "r" else "value": value}
         else:
             asked = [[op, key, None if op == "r" else value] for op, key, value in steps]
-            call = {"op": "txn", "key": spell(outer), "value": spell(asked), "result": spell(steps)}
+            call = in_store(
+                spell(outer), {"op": "txn", "value": spell(asked), "result": spell(steps)}
+            )
         calls.append({**call, "status": status})
     return calls, initial
 

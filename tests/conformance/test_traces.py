@@ -16,7 +16,8 @@ import pytest
 
 import spectrace
 from spectrace.base.command_result import CommandResult
-from spectrace.conformance.api.validate import RecordAnswer, validate
+from spectrace.conformance.api.validate import validate
+from spectrace.conformance.api.validation_results import RecordAnswer
 from spectrace.conformance.events.binding import load_binding
 from spectrace.conformance.logs.lines import Log
 from spectrace.conformance.records.record import is_record

@@ -18,7 +18,8 @@ import spectrace
 from spectrace.base.command_result import CommandResult
 from spectrace.conformance.api.validate import validate
 from spectrace.conformance.events.binding import load_binding
-from spectrace.conformance.events.extract import encode_events, extract_events, read_rules
+from spectrace.conformance.events.extract import encode_events, extract_events
+from spectrace.conformance.events.extract_rules import read_rules
 
 ROOT = Path(__file__).parents[2]
 FOLDER = ROOT / "traces/zookeeper"

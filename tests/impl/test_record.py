@@ -16,7 +16,8 @@ from shipped import load
 from spectrace.base.errors import UsageError
 from spectrace.base.source import Source
 from spectrace.base.spec_files import shipped_specs
-from spectrace.conformance.api.validate import RecordAnswer, validate
+from spectrace.conformance.api.validate import validate
+from spectrace.conformance.api.validation_results import RecordAnswer
 from spectrace.conformance.logs.lines import Log
 from spectrace.conformance.records.record import is_record, validate_record
 from spectrace.spec.language.load import load_model

@@ -14,7 +14,7 @@ from called import REPO
 import spectrace
 from spectrace.checking.test_results import Tests
 from spectrace.cli import COMMANDS, _command
-from spectrace.conformance.api.validate import Validated
+from spectrace.conformance.api.validation_results import Validated
 from spectrace.tools.explorer.session import Explorer
 from spectrace.tools.sweeps.result import Sweep
 

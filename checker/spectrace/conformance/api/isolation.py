@@ -235,10 +235,15 @@ class IsolationResult(CommandResult):
 
 
 def check_isolation(
-    history: History, level: str, initial: InitialValues, started: float, deadline: float | None
+    history: History,
+    level: str,
+    whole: bool,
+    initial: InitialValues,
+    started: float,
+    deadline: float | None,
 ) -> IsolationResult:
     """Checks a history that has been read. Raises UsageError."""
-    transactions = read_transactions(history)
+    transactions = read_transactions(history, whole)
     result = IsolationResult(history, transactions, level)
     try:
         with enforce_deadline(deadline):

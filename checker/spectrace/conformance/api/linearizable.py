@@ -3,9 +3,8 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Iterable
-from contextlib import suppress
-from dataclasses import dataclass
+from collections.abc import Iterable, Iterator
+from contextlib import contextmanager, suppress
 from pathlib import Path
 
 from spectrace.base import arguments
@@ -24,22 +23,6 @@ from spectrace.spec.typed.model import Model
 # configurations in the first search of each key, and the factor for each retry
 FIRST_SEARCH_STATES = 5_000
 RETRY_FACTOR = 10
-TOO_LATE = "time limit reached before the search started"
-
-
-@dataclass(frozen=True)
-class LinearizableOptions:
-    """What `linearizable` is asked to check."""
-
-    histories: list[str]  # file names; "-" is standard input
-    object: str | Path | Model | None  # the sequential spec; None: a shipped one
-    instance: str | None  # the name of an instance of that spec
-    whole: bool  # all keys are one object
-    max_states: int | None  # configurations for each key
-    initial: InitialValues
-    uncertainty: float  # the maximum clock skew, in seconds
-    time_limit: float | None  # in seconds
-    isolation: str | None = None  # a weaker level than strict serializability
 
 
 @arguments.validate_arguments
@@ -65,7 +48,7 @@ def linearizable(
             Several files need timestamps.
         object: the sequential spec of the object (default: a shipped one with these operations).
         instance: the name of an instance of that spec.
-        whole: treat all keys as one object.
+        whole: treat all keys as one object, and all transactions as those of one store.
         max_states: the maximum number of configurations for each key.
         initial: the initial value, or a dict of values by key (None: every other key).
         any_initial: keys without an initial value may hold anything.
@@ -78,52 +61,44 @@ def linearizable(
     if the time limit is reached before the search starts.
     """
     arguments.check_numbers(1, max_states=max_states)
-    options = LinearizableOptions(
-        time_limit=arguments.validate_seconds(time_limit=time_limit),
-        histories=arguments.validate_paths(history=history),
-        object=object,
-        instance=instance,
-        whole=whole,
-        max_states=max_states,
-        initial=InitialValues.of_json(initial, any_initial),
-        uncertainty=_parse_uncertainty(uncertainty),
-        isolation=parse_level(isolation),
-    )
-    if options.isolation and (object or instance or whole):
-        raise UsageError("--isolation takes neither --object, --instance nor --whole")
-    return _check_history(options)
+    seconds = arguments.validate_seconds(time_limit=time_limit)
+    names = arguments.validate_paths(history=history)
+    first_values = InitialValues.of_json(initial, any_initial)
+    skew = _parse_uncertainty(uncertainty)
+    level = parse_level(isolation)
+    if level and (object or instance):
+        raise UsageError("--isolation takes neither --object nor --instance")
 
-
-def _check_history(options: LinearizableOptions) -> HistoryResult | IsolationResult:
     started = time.perf_counter()
-    deadline = None if options.time_limit is None else started + options.time_limit
-    initial = options.initial
+    deadline = None if seconds is None else started + seconds
+    with _before_search(deadline):
+        recorded = read_history([Log(name) for name in names], whole, skew, first_values.values)
+    if level:
+        return check_isolation(recorded, level, whole, first_values, started, deadline)
+
     parts: dict[str, Subhistory] = {}
-    try:
-        with enforce_deadline(deadline):
-            logs = [Log(name) for name in options.histories]
-            history = read_history(logs, options.whole, options.uncertainty, initial.values)
-    except TimeLimitExceeded:
-        raise NoReplyError(TOO_LATE) from None
-    if options.isolation:
-        return check_isolation(history, options.isolation, initial, started, deadline)
-    try:
-        with enforce_deadline(deadline):
-            objects = choose_objects(
-                history.operations, options.object, options.instance, options.whole, initial
-            )
-            for obj, groups in objects:
-                parts |= make_subhistories(obj, groups, initial)
-    except TimeLimitExceeded:
-        raise NoReplyError(TOO_LATE) from None
+    with _before_search(deadline):
+        objects = choose_objects(recorded.operations, object, instance, whole, first_values)
+        for obj, groups in objects:
+            parts |= make_subhistories(obj, groups, first_values)
     results = {key: LinearizationResult("inconclusive", 0) for key in parts}
     with suppress(TimeLimitExceeded), enforce_deadline(deadline):
-        _search(parts, options.max_states or arguments.MAX_COUNT, results)
-    timed_out = deadline is not None and time.perf_counter() >= deadline
-    state_limit = None if timed_out else options.max_states
-    seconds = time.perf_counter() - started
+        _search(parts, max_states or arguments.MAX_COUNT, results)
+
+    now = time.perf_counter()
+    limit = None if deadline is not None and now >= deadline else max_states
     first_object, _ = objects[0]
-    return HistoryResult(history, first_object, parts, results, seconds, state_limit, initial)
+    return HistoryResult(recorded, first_object, parts, results, now - started, limit, first_values)
+
+
+@contextmanager
+def _before_search(deadline: float | None) -> Iterator[None]:
+    """Raises NoReplyError at the deadline, as there is no result to return yet."""
+    try:
+        with enforce_deadline(deadline):
+            yield
+    except TimeLimitExceeded:
+        raise NoReplyError("time limit reached before the search started") from None
 
 
 def _search(

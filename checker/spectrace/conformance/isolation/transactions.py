@@ -69,13 +69,13 @@ def abbreviate(value: Any) -> str:
     return value_text(value)
 
 
-def read_transactions(history: History) -> list[Transaction]:
+def read_transactions(history: History, whole: bool) -> list[Transaction]:
     """All transactions, the aborted ones last. Raises UsageError."""
     operations = [*history.operations, *history.aborted]
     if any(kind(op.f) != "txn" for op in operations) and are_transactions(operations):
         for operation in operations:
             operation.f = "txn"
-    resolve_outer_keys(operations, whole=False)
+    resolve_outer_keys(operations, whole)
     written = list_written(history.operations)
     return [_read(number, operation, written) for number, operation in enumerate(operations)]
 

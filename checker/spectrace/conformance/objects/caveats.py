@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from typing import Any
 
-from spectrace.conformance.objects.fields import KEYS, first_name, possible_actions
+from spectrace.conformance.objects.fields import possible_actions
 from spectrace.conformance.objects.histories import ClientOperation, History
-from spectrace.conformance.objects.json_values import NestedKey, objects_in, value_text
+from spectrace.conformance.objects.json_values import objects_in, value_text
 from spectrace.conformance.objects.unread import list_unread_fields
 from spectrace.models.plain.look_alikes import find_look_alikes
 
@@ -31,12 +31,7 @@ def reading_warnings(history: History, verdict: str, keys: Iterable[Any]) -> Ite
     """The warnings about how a history with these keys was read."""
     yield from history.warnings
     yield from list_unread_fields(history, verdict)
-    keys = list(keys)
-    if any(isinstance(key, NestedKey) for key in keys):
-        # Unlike Jepsen's [key, steps], a field may also be a shard or an id of the transaction.
-        names = (first_name(operation.at.data, KEYS) for operation in history.operations)
-        if name := next(filter(None, names), None):
-            yield f"each `{name}` of a transaction is taken for a store of its own"
+
     keys = dict.fromkeys(key for key in keys if type(key) in (str, int, float))
     if pair := _find_look_alikes(keys):
         yield f"{pair} are different keys"

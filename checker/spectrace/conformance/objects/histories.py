@@ -103,6 +103,7 @@ class ClientOperation:
     failed: bool = False  # it certainly had no effect
     changed: Any = MISSING  # whether it changed anything, if a separate field says so
     envelope: dict[str, Any] | None = None  # the object from which `answer` was taken
+    has_paired_key: bool = False  # its key is from Jepsen's [key, value], and not from a field
     parameters: tuple[str, ...] = ()  # of its action in a spec, with `result` if it is checked
 
     @property
@@ -704,6 +705,7 @@ def _split_keys(operations: list[ClientOperation], aborted: list[ClientOperation
         return  # [old, new], and not [key, [old, new]]
     for operation in [*operations, *(op for op in aborted if _is_pair(op.given))]:
         operation.key, operation.given = operation.given
+        operation.has_paired_key = True
         if not _is_pair(operation.answer):
             continue
         if is_same(operation.answer[0], operation.key):

@@ -23,20 +23,42 @@ FORMS_HINT = (
 
 
 def resolve_outer_keys(operations: Sequence[ClientOperation], whole: bool) -> None:
-    """Removes the keys of whole transactions unless they separate stores. Raises UsageError."""
-    keyed = [op for op in operations if op.key is not None and kind(op.f) == "txn"]
-    stores = {identity_name(op.key) for op in operations if kind(op.f) == "txn"}
-    is_one_store = whole or len(stores) < 2
-    if is_one_store or all(is_same(k, op.key) for op in keyed for k in _parse(op).keys):
-        for operation in keyed:
-            operation.key = None
-    elif len(keyed) < len(operations):
-        other = next(op for op in operations if op.key is None or kind(op.f) != "txn")
-        raise UsageError(
-            f"{other.at.place}: `{other.f}` does not say which store it is for, "
-            f"but the transaction at {keyed[0].at.place} has the key {format_value(keyed[0].key)}",
-            "write every operation as a transaction with a key, or give no transaction one",
-        )
+    """Removes the keys of whole transactions unless they separate stores. Raises UsageError.
+
+    Jepsen's [key, steps] names a store. A field may also be a shard, or the id of a transaction.
+    """
+    transactions = [op for op in operations if kind(op.f) == "txn"]
+    keyed = [op for op in transactions if op.key is not None]
+    has_pairs = any(op.has_paired_key for op in keyed)
+    if has_pairs and len({identity_name(op.key) for op in transactions}) > 1:
+        if other := next((op for op in operations if op.key is None or kind(op.f) != "txn"), None):
+            raise UsageError(
+                f"{other.at.place}: `{other.f}` does not say which store it is for, but the "
+                f"transaction at {keyed[0].at.place} has the key {format_value(keyed[0].key)}",
+                "write every operation as a transaction with a key, or give no transaction one",
+            )
+        return
+    if not whole:
+        _check_no_shared_keys(keyed)
+    for operation in keyed:
+        operation.key = None
+
+
+def _check_no_shared_keys(transactions: Sequence[ClientOperation]) -> None:
+    """Raises UsageError if it matters whether the keys of whole transactions separate stores."""
+    first_users: dict[str, ClientOperation] = {}
+    for operation in transactions:
+        for key in _parse(operation).keys:
+            first = first_users.setdefault(identity_name(key), operation)
+            if not is_same(first.key, operation.key):
+                raise UsageError(
+                    f"{operation.at.place}: this transaction has the key "
+                    f"{format_value(operation.key)} and that at {first.at.place} has "
+                    f"{format_value(first.key)}, but both use {format_value(key)}: "
+                    "are they on the same store?",
+                    "if so, pass --whole; if the key names a store, "
+                    "write the argument as [key, micro-operations] instead",
+                )
 
 
 def list_written(operations: Sequence[ClientOperation]) -> set[str]:

@@ -8,7 +8,8 @@ import re
 from functools import cached_property
 from typing import Any
 
-from spectrace.conformance.validation.rules import ActionCall, StateComparison
+from spectrace.conformance.validation.plans import ActionCall
+from spectrace.conformance.validation.rules import StateComparison
 from spectrace.conformance.validation.validate import LogResult
 from spectrace.report.coverage import SpecCoverage
 from spectrace.spec.typed.ir import Require, base_name
