@@ -2,13 +2,15 @@
 
 Each subpackage imports only those listed before it:
 
-plain       plain values, read as those of a spec
 logs        log files: encodings, layouts, lines
 events      lines as events in one order, as a binding or a file of rules describes them
 monitor     a spec that runs along with given steps, and its properties
 objects     histories of clients against a sequential object: linearizability
+isolation   histories of transactions against an isolation level
 validation  logs against a spec, by a binding
 records     records of `spectrace run` against a spec, without a binding
+diagnosis   why a log is rejected
+guessing    a first binding for a log
 mutation    small changes of a log: how many are rejected
 watching    steps of running code, and logs, in one small instance for each key
 api         the library functions and their results

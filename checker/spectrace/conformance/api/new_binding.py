@@ -10,11 +10,11 @@ from itertools import islice
 from spectrace.base.deadline import TimeLimitExceeded, enforce_limits
 from spectrace.base.errors import Error
 from spectrace.conformance.api.text import count_of
+from spectrace.conformance.diagnosis.diagnose import diagnose
 from spectrace.conformance.events.binding import parse_binding
+from spectrace.conformance.guessing.template import make_template
 from spectrace.conformance.logs.lines import Log, MemoryLog
 from spectrace.conformance.validation.coverage import Coverage
-from spectrace.conformance.validation.diagnose import diagnose
-from spectrace.conformance.validation.template import make_template
 from spectrace.conformance.validation.validate import Validation
 from spectrace.spec.typed.model import Model
 

@@ -11,9 +11,9 @@ from typing import Any
 from spectrace.base.errors import UsageError
 from spectrace.conformance.api.text import count_of
 from spectrace.conformance.api.validation_results import LogReport
+from spectrace.conformance.diagnosis.diagnose import Diagnosis, diagnose
 from spectrace.conformance.events.binding import Binding
 from spectrace.conformance.validation.coverage import Coverage
-from spectrace.conformance.validation.diagnose import Diagnosis, diagnose
 from spectrace.conformance.validation.validate import LogResult, StopPoint
 from spectrace.conformance.watching.automaton import count_actions
 from spectrace.conformance.watching.keyed_binding import validation_of_one_key

@@ -26,6 +26,7 @@ from spectrace.conformance.api.validation_results import (
     Unfinished,
     Validated,
 )
+from spectrace.conformance.diagnosis.diagnose import diagnose
 from spectrace.conformance.events.binding import Binding, OrderSection, load_binding
 from spectrace.conformance.events.expressions import ExpressionTooCostly
 from spectrace.conformance.events.regex import limit_search_time
@@ -33,7 +34,6 @@ from spectrace.conformance.logs import otlp
 from spectrace.conformance.logs.following import FollowedLog, is_stdin_ndjson
 from spectrace.conformance.logs.lines import Log
 from spectrace.conformance.records.record import is_record, validate_record
-from spectrace.conformance.validation.diagnose import diagnose
 from spectrace.conformance.validation.itf import ItfValidation, is_itf
 from spectrace.conformance.validation.validate import LogResult, Validation, find_binding
 from spectrace.conformance.watching.independence import check_sort

@@ -11,10 +11,10 @@ from spectrace.base.command_result import CommandResult
 from spectrace.base.errors import UsageError
 from spectrace.base.exits import Exit
 from spectrace.conformance.api.text import all_of, count_of, indent, section, truncate
+from spectrace.conformance.diagnosis.diagnose import Diagnosis
 from spectrace.conformance.logs.lines import Log
 from spectrace.conformance.records import record
 from spectrace.conformance.validation.coverage import Coverage
-from spectrace.conformance.validation.diagnose import Diagnosis
 from spectrace.conformance.validation.validate import LogResult
 
 if TYPE_CHECKING:
@@ -119,7 +119,7 @@ class LogReport(Validated):
         return self.diagnosis is not None
 
     def picture(self) -> Diagram:
-        from spectrace.conformance.validation.diagrams import draw_rejected_log
+        from spectrace.conformance.diagnosis.diagrams import draw_rejected_log
 
         if self.result.stopped is None or self.diagnosis is None:
             return super().picture()

@@ -14,11 +14,11 @@ from itertools import chain, islice
 from typing import Any
 
 from spectrace.base.errors import UsageError
+from spectrace.conformance.diagnosis.message_history import message_history
+from spectrace.conformance.diagnosis.reasons import Reasons
 from spectrace.conformance.events.event import LogEvent
 from spectrace.conformance.logs.lines import Log
 from spectrace.conformance.validation.configs import Config, RejectionNote
-from spectrace.conformance.validation.history import message_history
-from spectrace.conformance.validation.reasons import Reasons
 from spectrace.conformance.validation.rules import DecodedEvent, EventRule, calls_in, without_names
 from spectrace.conformance.validation.search import LogSearch
 from spectrace.conformance.validation.validate import LogResult, StopPoint

@@ -10,12 +10,12 @@ from typing import Any
 from spectrace.base.errors import BindError, UsageError
 from spectrace.base.fast_dataclass import Same
 from spectrace.base.source import line_name
+from spectrace.conformance.diagnosis.message_history import MessageHistory
 from spectrace.conformance.events.event import LogEvent
 from spectrace.conformance.events.expressions import MISSING
 from spectrace.conformance.monitor.steps import StepRunner, TooManyOpenValues, fault_text
 from spectrace.conformance.validation.configs import Config, EventProgress, RejectionNote
 from spectrace.conformance.validation.delivery import matches
-from spectrace.conformance.validation.history import MessageHistory
 from spectrace.conformance.validation.messages import MessagePattern
 from spectrace.conformance.validation.plans import ActionCall
 from spectrace.conformance.validation.rules import EventRule, StateComparison

@@ -12,8 +12,7 @@ from collections.abc import Collection
 from difflib import get_close_matches
 from typing import Any
 
-from spectrace.conformance.logs.lines import Log
-from spectrace.conformance.validation.field_statistics import (
+from spectrace.conformance.guessing.field_statistics import (
     CLOCKS,
     HEADER,
     KINDS,
@@ -29,6 +28,7 @@ from spectrace.conformance.validation.field_statistics import (
     similar_field,
     value_at,
 )
+from spectrace.conformance.logs.lines import Log
 from spectrace.spec.typed import types
 from spectrace.spec.typed.ir import base_name
 from spectrace.spec.typed.model import Model

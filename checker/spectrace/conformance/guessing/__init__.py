@@ -1,0 +1,1 @@
+"""Guesses a first binding for a log from the names and values of its fields."""
