@@ -40,11 +40,11 @@ if TYPE_CHECKING:  # for type checkers and editors; a test compares this with _E
     from spectrace.base.errors import UsageError as UsageError
     from spectrace.checking.api import check as check
     from spectrace.checking.api import explore as explore
-    from spectrace.checking.api import graph as graph
     from spectrace.checking.mutants.api import weaken as weaken
     from spectrace.checking.scenario_api import scenario as scenario
     from spectrace.checking.simulation import Simulation as Simulation
     from spectrace.checking.simulation import simulate as simulate
+    from spectrace.checking.spec.state_space import graph as graph
     from spectrace.checking.spec.state_space import state_space as state_space
     from spectrace.checking.spec.unused import unused as unused
     from spectrace.checking.test_results import test as test
@@ -101,11 +101,11 @@ _EXPORTS = {  # the public names of each module, which is imported when one is f
         "UnsupportedError",
         "UsageError",
     ],
-    "spectrace.checking.api": ["check", "explore", "graph"],
+    "spectrace.checking.api": ["check", "explore"],
     "spectrace.checking.mutants.api": ["weaken"],
     "spectrace.checking.scenario_api": ["scenario"],
     "spectrace.checking.simulation": ["Simulation", "simulate"],
-    "spectrace.checking.spec.state_space": ["state_space"],
+    "spectrace.checking.spec.state_space": ["graph", "state_space"],
     "spectrace.checking.test_results": ["test"],
     "spectrace.checking.spec.unused": ["unused"],
     "spectrace.conformance.api.extract": ["extract"],

@@ -11,6 +11,7 @@ import spectrace
 from spectrace.base.errors import UsageError
 from spectrace.base.source import Source
 from spectrace.checking.mutants.changes import generate_mutants, survives_crash
+from spectrace.checking.spec.loader import make_test
 from spectrace.checking.testing import run_case
 from spectrace.cli import run
 from spectrace.engines.results import Limits
@@ -123,7 +124,7 @@ def fails_test(model, mutant):
         original = model.instances[declaration.name]
         if site.kind == "variable" and not survives_crash(model.vars[site.key], original):
             continue
-        case = run_case(mutant.model, declaration, False, 1, None, Limits(max_states=200_000))
+        case = run_case(make_test(mutant.model, declaration), limits=Limits(max_states=200_000))
         if case.status == "FAIL":
             return True
         statuses.add(case.status)

@@ -183,7 +183,7 @@ def test_a_search_goes_on_if_their_process_dies(
 def test_ctrl_c_ends_the_wait_for_a_shorter_counterexample(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(background_walks, "HOPELESS_SECONDS", 300.0)
     monkeypatch.setattr(background_walks, "START_SECONDS", math.inf)
-    walks = background_walks.BackgroundWalks(SearchOptions(), None, pytest.fail, pytest.fail)
+    walks = background_walks.BackgroundWalks(Mock(spec=[]), SearchOptions(), None)
     walks.discovery = background_walks.Discovery(None, "Closed is violated", 50)
 
     def press_ctrl_c(timeout: float | None) -> None:
@@ -198,7 +198,7 @@ def test_ctrl_c_ends_the_wait_for_a_shorter_counterexample(monkeypatch: pytest.M
 @pytest.mark.parametrize(("width", "expected"), [(2, False), (1000, True)])
 def test_a_narrow_search_has_no_walks(width: int, expected: bool) -> None:
     describe = Mock(return_value=None)
-    walks = background_walks.BackgroundWalks(SearchOptions(), None, describe, pytest.fail)
+    walks = background_walks.BackgroundWalks(Mock(spec=[], pack=describe), SearchOptions(), None)
     walks.watch(at_level([width] * 50))
     assert describe.called == expected
 

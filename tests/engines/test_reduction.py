@@ -20,6 +20,7 @@ from small_protocols import protocol
 import spectrace
 from spectrace.base.errors import BindError, SpecErrors
 from spectrace.base.source import Source
+from spectrace.checking.spec.loader import make_test
 from spectrace.checking.testing import run_case
 from spectrace.engines.native.run import Exploration
 from spectrace.engines.reduction.build import build_reduction
@@ -341,6 +342,6 @@ def test_large_instances_are_merged_if_no_counts_are_expected(
 ) -> None:
     monkeypatch.setattr("spectrace.checking.testing.MIN_STATES_TO_REDUCE", 100)
     model = load("paxos")
-    found = {d: run_case(model, replace(model.instances[d], expect=None)) for d in ("small",)}
-    assert (found["small"].status, found["small"].orbits) == ("ok", None)
-    assert run_case(model, model.instances["small"]).orbits == 1582
+    found = run_case(make_test(model, replace(model.instances["small"], expect=None)))
+    assert (found.status, found.orbits) == ("ok", None)
+    assert run_case(make_test(model, model.instances["small"])).orbits == 1582

@@ -16,7 +16,7 @@ from spectrace.base.deadline import TimeLimitExceeded
 from spectrace.base.errors import UsageError
 from spectrace.base.limits import Limits
 from spectrace.checking.tla import native
-from spectrace.checking.tla.search import ModelSearch
+from spectrace.checking.tla.model import TlaModel
 from spectrace.engines.native.searching import search as searching
 from spectrace.engines.native.searching.checkpoint import CheckpointError, SearchFolder
 from spectrace.engines.native.searching.external import DiskSearch
@@ -254,12 +254,10 @@ def test_a_time_limit_that_passes_right_after_the_search(tmp_path, monkeypatch, 
     text = "VARIABLE x\nInit == x = 0\nNext == x' = x\nDone == TRUE"
     (tmp_path / "Late.tla").write_text(f"---- MODULE Late ----\n{text}\n====")
     (tmp_path / "Late.cfg").write_text(f"INIT Init NEXT Next {more}")
-    run_search = ModelSearch._search
+    complete = TlaModel.complete
 
-    def use_up_the_time(model_search):
-        conclusion = run_search(model_search)
-        model_search.end = 0.0
-        return conclusion
+    def use_up_the_time(model, conclusion, options, _end):
+        return complete(model, conclusion, options, 0.0)
 
-    monkeypatch.setattr(ModelSearch, "_search", use_up_the_time)
+    monkeypatch.setattr(TlaModel, "complete", use_up_the_time)
     assert spectrace.check(tmp_path / "Late.tla").verdict == verdict

@@ -1,13 +1,13 @@
-"""The library functions that explore an instance, from their arguments to their results.
+"""The library functions that explore a model, from their arguments to their results.
 
-A `check` passes through these modules, each of which calls the next:
+A `check` passes through the same modules in both languages:
 
-1. api.py binds the instance, and collects the options (options.py).
-2. hidden_ghosts.py repeats the search if hidden ghosts could affect a liveness verdict.
-3. search.py chooses the engine and the folders (saving.py), and repeats the search while a capacity
-   overflows (../sizing/). Then it has liveness and refinement checked, and `holds` audited.
+1. api.py collects the options (options.py).
+2. loading.py chooses the language, whose loader gives a `CheckedModel` (interface.py).
+3. search.py has the model searched, with random walks beside it (background_walks.py). The search
+   may be saved (saving.py), and its `holds` is audited (auditing/).
 
-The other functions build on that: `test` (test_results.py, testing.py, ci_reports.py), `scenario`
-(scenario_api.py, scenarios.py), `simulate` (simulation.py), `unused` and `weaken` (mutants/).
-distributed/ runs searches and tests on several machines.
+`simulate` (simulation.py), `test` (testing.py, test_results.py) and `scenario` (scenario_api.py)
+load and use a model in the same way. spec/ and tla/ implement the interface. Only `.spec` files
+have `weaken` (mutants/), and searches on several machines (distributed/).
 """

@@ -12,22 +12,20 @@ import signal
 import struct
 import threading
 import time
-from collections.abc import Callable
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from queue import Empty, SimpleQueue
-from typing import TYPE_CHECKING, Any, Generic, Self, TypeVar
+from typing import TYPE_CHECKING, Any, Self
 
 from spectrace.base.limits import Limits, Progress
 from spectrace.base.signals import handle_signal
+from spectrace.checking.interface import CheckedModel, Discovery
 from spectrace.checking.options import SearchOptions
 from spectrace.checking.reach import MIN_LEVELS, estimate_seconds_to_depth, estimate_seconds_to_end
 from spectrace.engines.results import Result, SwarmSummary
 
 if TYPE_CHECKING:
     import subprocess
-
-T = TypeVar("T")
 
 SWITCH_VARIABLE = "SPECTRACE_SWARM"  # "off" acts like --no-swarm
 START_SECONDS = 2.0  # of both CPU time and real time
@@ -69,40 +67,14 @@ class Message:
     """A failure, or the allowance that is used up."""
 
 
-@dataclass(frozen=True)
-class Discovery(Generic[T]):
-    """A failure that the reference interpreter has confirmed."""
+class BackgroundWalks:
+    """A context manager around one search, which must use `search_options`."""
 
-    failure: T
-    claim: str
-    """What is wrong, in a few words."""
-    steps: int
-
-
-def was_interrupted(result: Result) -> bool:
-    """Has Ctrl-C made a counterexample of the walks the result?"""
-    return result.swarm is not None and result.swarm.search_stopped_by == "interrupt"
-
-
-class BackgroundWalks(Generic[T]):
-    """A context manager around one search, which must use `search_options`.
-
-    describe: returns what the process needs to load the spec, or None if it cannot be walked.
-    confirm: turns a failure from the process into a discovery; None if it is not valid here.
-    """
-
-    def __init__(
-        self,
-        options: SearchOptions,
-        end: float | None,
-        describe: Callable[[], object | None],
-        confirm: Callable[[Any], Discovery[T] | None],
-    ) -> None:
+    def __init__(self, model: CheckedModel[Any], options: SearchOptions, end: float | None) -> None:
+        self.model = model
         self.options = options
         self.end = end
-        self.describe = describe
-        self.confirm = confirm
-        self.discovery: Discovery[T] | None = None
+        self.discovery: Discovery | None = None
         self._summary: SwarmSummary | None = None
         self._process: subprocess.Popen[bytes] | None = None
         self._messages: SimpleQueue[Message] = SimpleQueue()
@@ -190,7 +162,7 @@ class BackgroundWalks(Generic[T]):
             self._used_up = message.content
             return
         self._has_ended |= message.kind != "found"
-        if message.kind == "ended" or not (discovery := self.confirm(message.content)):
+        if message.kind == "ended" or not (discovery := self.model.confirm_walk(message.content)):
             return
         self.discovery = discovery
         self._summary = message.summary
@@ -214,7 +186,7 @@ class BackgroundWalks(Generic[T]):
         from spectrace.base.python_process import python_command
         from spectrace.checking.walk_options import WalkOptions
 
-        spec = self.describe()
+        load = self.model.pack()
         options = self.options
         walks = WalkOptions(
             options.seed,
@@ -222,7 +194,7 @@ class BackgroundWalks(Generic[T]):
             limits=Limits(max_memory=options.limits.max_memory),
             threads=min(options.threads, max(2, options.threads // 4)),
         )
-        if spec is not None:
+        if load is not None:
             with suppress(OSError):  # the search needs no walks
                 self._process = subprocess.Popen(
                     python_command(CHILD_SCRIPT),
@@ -234,7 +206,7 @@ class BackgroundWalks(Generic[T]):
         if self._process is None:
             self._has_ended = True
             return
-        job = pickle.dumps((spec, walks))
+        job = pickle.dumps((load, walks))
         self._listener = threading.Thread(target=self._listen, args=[job], daemon=True)
         self._listener.start()
 
@@ -253,12 +225,9 @@ class BackgroundWalks(Generic[T]):
 
     # after the search
 
-    def conclude(self, result: Result, has_failed: bool) -> T | None:
-        """The failure that replaces the search's result, whose other fields are then adapted.
-
-        has_failed: the search has a counterexample to a safety property, which is a shortest one.
-        """
-        if has_failed or self._process is None:
+    def conclude(self, result: Result) -> Discovery | None:
+        """The failure that replaces the search's result, whose other fields are then adapted."""
+        if self._process is None:
             return None
         if result.stopped_by in LIMITS:
             self._wait()
@@ -276,7 +245,7 @@ class BackgroundWalks(Generic[T]):
         result.audit = None
         result.message = ""
         result.advice = ""
-        return self.discovery.failure
+        return self.discovery
 
     def _wait(self) -> None:
         """Lets the walks use their least time, and minimise what they have found."""

@@ -1,12 +1,15 @@
-"""The options of one search."""
+"""The options of a search, and its time limit."""
 
 from __future__ import annotations
 
-from collections.abc import Callable
-from dataclasses import field
+import time
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from dataclasses import field, replace
 from pathlib import Path
 from typing import Literal
 
+from spectrace.base.deadline import enforce_limits, memory_limit, seconds_left
 from spectrace.base.fast_dataclass import dataclass
 from spectrace.base.limits import Limits, Progress
 from spectrace.checking.auditing.budget import Budget
@@ -29,6 +32,14 @@ class SearchOptions:
 
     witnesses: tuple[str, ...] = ()
     """The `reachable` properties whose traces are wanted."""
+
+    watch: tuple[str, ...] = ()
+    """Expressions whose values are shown along traces."""
+
+    every: bool = False
+    """Continue after the first violation."""
+
+    crosscheck: bool = False
 
     deepest: bool = False
     """Without a counterexample, return a trace to one of the farthest states."""
@@ -62,6 +73,7 @@ class SearchOptions:
             "--no-symmetry": not self.symmetry,
             "--reduce": self.reduce,
             "--no-deadlock": not self.deadlock,
+            "--all": self.every,
         }
         values = {
             "--threads": self.threads if self.threads > 1 else None,
@@ -75,3 +87,21 @@ class SearchOptions:
             if value is not None:
                 words += [flag, str(value)]
         return words
+
+
+def find_end(limits: Limits) -> float | None:
+    """The time limit as a time of `time.perf_counter`, counted from now."""
+    return None if limits.time_limit is None else time.perf_counter() + limits.time_limit
+
+
+def shorten_limits(limits: Limits, end: float | None) -> Limits:
+    """The limits with the time that is left."""
+    return limits if end is None else replace(limits, time_limit=max(0, end - time.perf_counter()))
+
+
+@contextmanager
+def loading_within(limits: Limits, end: float | None) -> Iterator[None]:
+    """Raises the error of a limit that is hit in a block, or if no time is left after it."""
+    with enforce_limits(end, memory_limit(limits.max_memory)):
+        yield
+    seconds_left(end)

@@ -5,9 +5,8 @@ from __future__ import annotations
 import re
 import time
 from collections.abc import Mapping, Sequence
-from dataclasses import replace
 from pathlib import Path
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from rich.text import Text
 
@@ -15,19 +14,15 @@ from spectrace.base import arguments
 from spectrace.base.command_result import CommandResult, to_lines
 from spectrace.base.errors import UsageError
 from spectrace.base.exits import Exit
-from spectrace.base.spec_files import is_tla
+from spectrace.checking.loading import choose_loader
+from spectrace.checking.options import find_end, loading_within, shorten_limits
 from spectrace.engines.results import Limits, Trace
-from spectrace.models.loading.api import bind_within, model_of
-from spectrace.models.loading.instances import locating_errors
 from spectrace.models.machine import StateMachine
-from spectrace.models.opening import open_machine
 from spectrace.models.outcomes import ScenarioOutcome
-from spectrace.models.spec import SpecMachine
-from spectrace.models.spec_scenarios import follow_scenario
 from spectrace.report import text as report
-from spectrace.spec.instantiate.hiding import hide_ghosts
-from spectrace.spec.language.settings import Size
-from spectrace.spec.typed.model import Model, Scenario
+
+if TYPE_CHECKING:
+    from spectrace.spec.typed.model import Model
 
 # a step of a printed trace; its changes are on the lines below
 NUMBERED = re.compile(r"\s*\d+  +(?=[^\W\d])(.*)")
@@ -167,7 +162,7 @@ def scenario(
     spec: str | Path | Model,
     steps: str | Sequence[str] = (),
     instance: str | None = None,
-    sizes: Mapping[str, Size] | None = None,
+    sizes: Mapping[str, int | bool | str] | None = None,
     *,
     faults: str | Sequence[str] = "",
     max_states: int | None = None,
@@ -191,40 +186,18 @@ def scenario(
     arguments.check_numbers(1, max_states=max_states, max_memory=max_memory)
     limits = Limits(max_states, None, max_memory, time_limit)
     text = join_steps(steps)
-    model = None if is_tla(spec) else model_of(spec)
-    declared = {s.name: s for s in model.scenarios} if model else {}
-    if not text and not declared:
+    loader = choose_loader(spec, instance, sizes, faults=faults, config=config, library=library)
+    results = loader.follow_declared(text.strip(), limits)
+    if not results and not text:
         hint = 'for example: spectrace scenario SPEC "A1: Act" ... "B2: Other"'
-        raise UsageError(
-            f"{model.name if model else spec} has no scenario, and no steps are given", hint
-        )
-    if model is None or config or library or (text and text.strip() not in declared):
-        machine, remaining = open_machine(
-            model or spec, instance, sizes, limits, config=config, library=library, faults=faults
-        )
-        outcome = machine.follow(text, remaining)
-        return Scenarios([(machine, outcome)], time.perf_counter() - started)
-    chosen = [declared[text.strip()]] if text else list(declared.values())
-    outcomes = []
-    for declaration in chosen:
-        names = [instance] if instance or not declaration.instances else declaration.instances
-        for name in names:
-            bound, remaining = bind_within(
-                _with_ghosts_of(declaration, model, name), name, sizes, limits, faults
-            )
-            with locating_errors(model, bool(sizes or instance)):
-                outcomes.append(
-                    (SpecMachine(bound), follow_scenario(bound, declaration, remaining))
-                )
-    return Scenarios(outcomes, time.perf_counter() - started)
-
-
-def _with_ghosts_of(scenario: Scenario, model: Model, instance: str | None) -> Model:
-    """The model, in which the instance hides nothing if the scenario reads what it hides."""
-    decl = model.instances.get(instance or next(iter(model.instances), ""))
-    if decl is None or any(s is scenario for s in hide_ghosts(model, decl.hidden).scenarios):
-        return model
-    return replace(model, instances={**model.instances, decl.name: replace(decl, hidden=())})
+        name = spec if isinstance(spec, str | Path) else spec.name
+        raise UsageError(f"{name} has no scenario, and no steps are given", hint)
+    if not results:
+        end = find_end(limits)
+        with loading_within(limits, end):
+            machine = loader.open_machine()
+        results = [(machine, machine.follow(text, shorten_limits(limits, end)))]
+    return Scenarios(results, time.perf_counter() - started)
 
 
 def join_steps(steps: str | Sequence[str]) -> str:

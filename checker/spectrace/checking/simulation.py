@@ -2,42 +2,34 @@
 
 from __future__ import annotations
 
+import time
 from collections.abc import Callable, Mapping, Sequence
-from contextlib import suppress
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from functools import partial
 from pathlib import Path
-from typing import Literal
+from typing import TYPE_CHECKING, Literal
 
 from spectrace.base import arguments
 from spectrace.base.cores import count_cores
-from spectrace.base.deadline import (
-    MemoryLimitExceeded,
-    TimeLimitExceeded,
-    enforce_limits,
-    memory_limit,
-)
-from spectrace.base.errors import UnsupportedError, UsageError
+from spectrace.base.errors import UsageError
+from spectrace.checking.interface import C, CheckedModel
+from spectrace.checking.loading import choose_loader
+from spectrace.checking.options import SearchOptions, find_end, loading_within
+from spectrace.checking.search import make_report
 from spectrace.checking.simulation_result import Simulation as Simulation
-from spectrace.checking.simulation_result import Walks
 from spectrace.checking.walk_options import (
-    INITIAL_SAMPLE,
     PLAIN_DEPTH,
     PLAIN_TRACES,
     SWARM_DEPTH,
+    SWARM_SECONDS,
     WalkOptions,
 )
 from spectrace.checking.weights import validate_weights
-from spectrace.engines.results import Limits, Result, Trace, Verdict
-from spectrace.models.loading.api import bind_within
-from spectrace.models.loading.tla_options import find_tla_options
-from spectrace.report.names import TraceNamer
-from spectrace.report.spec import SpecReport
-from spectrace.sizing.exploring import reporting_unsupported
-from spectrace.sizing.widening import explore_with_widening, has_overflowed
-from spectrace.spec.semantics.interpreter import State
-from spectrace.spec.typed.instance import Instance
-from spectrace.spec.typed.model import Model
+from spectrace.engines.results import Limits
+
+if TYPE_CHECKING:
+    from spectrace.spec.typed.instance import Instance
+    from spectrace.spec.typed.model import Model
 
 
 @arguments.validate_arguments
@@ -89,7 +81,7 @@ def simulate(
     Raises what `bind` does, and TimeLimitExceeded or MemoryLimitExceeded if a limit is hit before
     the first step.
     """
-    tla = find_tla_options(
+    loader = choose_loader(
         spec,
         instance,
         sizes,
@@ -115,28 +107,31 @@ def simulate(
         weights=weights or {},
         swarm=swarm,
         threads=_choose_threads(threads, swarm),
-        engine=engine,
         until_saturated=swarm and traces is None and limits.time_limit is None,
     )
     if swarm and engine == "python":
         raise UsageError("a swarm needs the native engine")
-    if tla:
-        from spectrace.checking.tla.walks import simulate_module
+    end = find_end(limits)
+    with loading_within(limits, end):
+        model = loader.load_for_walks(options)
+    validate_weights(model.name, model.actions, options.weights)
+    if options.until_saturated:
+        end = time.perf_counter() + SWARM_SECONDS
+    return _walk(model, options, engine == "native", end)
 
-        return simulate_module(tla, options)
-    bound, remaining = bind_within(spec, instance, sizes, limits, faults)
-    validate_weights(bound.model.name, {action.name for action in bound.actions}, options.weights)
-    options = replace(options, limits=remaining)
-    bound, last_batch = _run_swarm(bound, options) if swarm else _run_plain_walks(bound, options)
-    namer = TraceNamer(bound)
-    result = last_batch.result.with_(trace=namer.trace(last_batch.result.trace), exhaustive=False)
-    could_not_start = options.traces != 0 and not swarm and not last_batch.traces
-    if could_not_start and result.verdict is Verdict.UNKNOWN and not result.stopped_by:
-        result.message = "there is no initial state to begin a walk in"
-    walks = Walks(len(last_batch.traces), lambda n: namer.trace(last_batch.traces[n]))
-    simulation = partial(
-        Simulation, options.seed, traces=walks, report=SpecReport(bound, result, deadlock)
-    )
+
+def _walk(
+    model: CheckedModel[C], options: WalkOptions, is_native: bool, end: float | None
+) -> Simulation:
+    walked = model.walk_natively(options, end) if is_native else None
+    conclusion, traces = walked or model.walk_with_reference(options, end)
+    result = model.report(conclusion, SearchOptions(options.limits, deadlock=options.deadlock))
+    result.exhaustive = False
+    if options.traces is None and result.stopped_by == "time" and result.transitions:
+        result.stopped_by = None  # without a number of walks, the time limit is their planned end
+    if result.swarm and result.trace is not None:
+        traces = [result.trace]
+    simulation = partial(Simulation, options.seed, traces=traces, report=make_report(result))
     return simulation(result.with_(reporter=simulation))
 
 
@@ -147,73 +142,3 @@ def _choose_threads(threads: int | None, swarm: bool) -> int:
     if threads > 1 and not swarm:
         raise UsageError("--threads is only for --swarm", "plain walks use one thread")
     return threads
-
-
-@dataclass
-class WalkBatch:
-    """The result and the traces of a batch of walks."""
-
-    result: Result
-    traces: Sequence[Trace]
-
-
-def _run_swarm(instance: Instance, options: WalkOptions) -> tuple[Instance, WalkBatch]:
-    """Its only trace is the counterexample, or else a long one among the walks."""
-    from spectrace.checking.spec.swarm import InstanceSwarm
-    from spectrace.engines.native.swarm.crew import Pace
-
-    swarm = InstanceSwarm(instance, options, Pace(options.threads, options.find_end()))
-    result = options.forgive_time_limit(swarm.run())
-    if result.trace is not None:
-        return swarm.instance, WalkBatch(result, [result.trace])
-    samples = Walks(int(swarm.hunt.deepest is not None), lambda _: swarm.build_sample())
-    return swarm.instance, WalkBatch(result, samples)
-
-
-def _run_plain_walks(instance: Instance, options: WalkOptions) -> tuple[Instance, WalkBatch]:
-    """The instance with the capacities that were needed, and the walks through it."""
-    batches: list[WalkBatch] = []
-
-    def walk(instance: Instance, remaining: Limits, _: bool) -> Result:
-        batches.append(_walk_batch(instance, replace(options, limits=remaining)))
-        return batches[-1].result
-
-    instance, _ = explore_with_widening(instance, options.limits, walk)
-    return instance, batches[-1]
-
-
-def _walk_batch(instance: Instance, options: WalkOptions) -> WalkBatch:
-    """Walks with the given engine, or in Python if the native one cannot represent the instance."""
-    from spectrace.checking.spec.reference_walks import ReferenceWalker, run_walks
-
-    assert options.traces is not None
-    seed = options.seed
-    deadlock = options.deadlock
-    end = options.find_end()
-    if options.engine == "native":
-        from spectrace.engines.native.random_walks import NativeWalker
-
-        def sample_initial() -> list[State]:
-            return ReferenceWalker(instance, seed, deadlock).some_initial(INITIAL_SAMPLE)
-
-        with suppress(UnsupportedError), reporting_unsupported():
-            native = NativeWalker(
-                instance, seed, options.depth, deadlock, options.weights, sample_initial
-            )
-            result, walked = native.explore(options.traces, options.limits)
-            if result.trace and not native.is_shortest and not has_overflowed(result):
-                from spectrace.checking.spec.swarm import minimise
-
-                result = minimise(native, result, end)
-            return WalkBatch(result, Walks(walked, native.walk))
-    result = Result(Verdict.UNKNOWN, engine="python")
-    walk_traces: list[Trace] = []
-    try:
-        with enforce_limits(end, memory_limit(options.limits.max_memory)):
-            walker = ReferenceWalker(instance, seed, deadlock, options.weights)
-            walk_traces = run_walks(walker, options.traces, options.depth, result)
-    except KeyboardInterrupt:
-        result.stopped_by = "interrupt"
-    except (TimeLimitExceeded, MemoryLimitExceeded) as limit:
-        result.stopped_by = limit.kind
-    return WalkBatch(result, walk_traces)

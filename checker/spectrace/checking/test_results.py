@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Sequence
 from pathlib import Path
 from typing import Any
 
@@ -11,11 +11,9 @@ from rich.text import Text
 
 from spectrace.base import arguments, spec_files
 from spectrace.base.command_result import CommandResult, to_lines
-from spectrace.base.errors import UsageError
 from spectrace.base.exits import Exit
 from spectrace.checking import ci_reports
 from spectrace.checking.testing import Case, run_cases
-from spectrace.checking.tla_testing import run_models
 from spectrace.engines.results import Limits, Progress
 from spectrace.report.text import format_count
 
@@ -145,30 +143,12 @@ def run_tests(
     """Runs `test` with validated arguments, and calls `on_case` as each instance finishes."""
     selection = spec_files.specs_to_test(list(specs))
     cases = []
-    for case in _run_all(selection.specs, slow, threads, limits, ray, progress):
+    for case in run_cases(selection.specs, slow, threads, progress, limits, ray):
         cases.append(case)
         on_case(case)
         if case.interrupted:
             break
     return Tests(cases, selection.others)
-
-
-def _run_all(
-    specs: Sequence[str],
-    slow: bool,
-    threads: int,
-    limits: Limits,
-    ray: str | None,
-    progress: Callable[[Progress], None] | None,
-) -> Iterator[Case]:
-    """Checks the specs in our language, and then the TLA+ models."""
-    modules = [spec for spec in specs if spec_files.is_tla(spec)]
-    if modules and ray is not None:
-        raise UsageError(f"--ray does not work for TLA+, such as {modules[0]}")
-    others = [spec for spec in specs if spec not in modules]
-    yield from run_cases(others, slow, threads, progress, limits, ray)
-    for module in modules:
-        yield from run_models(Path(module), slow, threads, progress, limits)
 
 
 setattr(test, "__test__", False)  # else pytest runs it in files that import it

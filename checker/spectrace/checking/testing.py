@@ -7,6 +7,7 @@ limit neither passes nor fails: it is unknown.
 
 from __future__ import annotations
 
+import math
 import time
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, field, replace
@@ -15,28 +16,28 @@ from typing import TYPE_CHECKING, Any
 from spectrace.base.deadline import (
     MemoryLimitExceeded,
     TimeLimitExceeded,
-    enforce_limits,
-    memory_limit,
     seconds_left,
 )
 from spectrace.base.errors import AuditError, Diagnostic, SpecErrors, UsageError
 from spectrace.base.thread_stack import with_deep_stack
-from spectrace.checking.api import explore
+from spectrace.checking.auditing.budget import Budget
+from spectrace.checking.interface import CheckedModel, ModelTest
+from spectrace.checking.loading import choose_loader
+from spectrace.checking.options import SearchOptions, find_end, loading_within
+from spectrace.checking.search import check_model, make_report
 from spectrace.engines.results import Limits, Progress, Result, Verdict
-from spectrace.models.loading.api import bind, load
 from spectrace.report import text as report
 from spectrace.report.expectations import find_mismatches, verdict_of
 from spectrace.report.failures import failure_from
 from spectrace.report.search import SearchReport
-from spectrace.report.spec import SpecReport
-from spectrace.spec.typed.instance import Instance
-from spectrace.spec.typed.model import Expect, InstanceDecl, Model
 
 if TYPE_CHECKING:
     from spectrace.checking.distributed.calls import CallFailure
+    from spectrace.spec.typed.model import Expect
 
 ProgressCallback = Callable[[Progress], None]
 MIN_STATES_TO_REDUCE = 1 << 18  # from this many states on, `reduce` pays off
+LIMIT_ERRORS = (TimeLimitExceeded, MemoryLimitExceeded)
 NOT_IN_JSON = ("interrupted", "refuted", "diagnostics", "steps")  # fields of a Case
 
 
@@ -97,224 +98,146 @@ class Case:
 
 def run_cases(
     specs: Iterable[str],
-    slow: bool = False,
-    threads: int = 1,
-    progress: ProgressCallback | None = None,
-    limits: Limits | None = None,
-    ray: str | None = None,
+    slow: bool,
+    threads: int,
+    progress: ProgressCallback | None,
+    limits: Limits,
+    ray: str | None,
 ) -> Iterator[Case]:
     """Checks every instance of the specs, in order. A spec with errors is one failing case.
 
     ray: the address of a cluster that checks several instances at a time.
     """
-    limits = limits or Limits()
+    loaded = (load_tests(spec, limits, ray) for spec in specs)
     if ray is not None:
-        yield from _run_remotely(list(_load_instances(specs, limits)), slow, threads, limits, ray)
+        yield from _run_remotely(list(loaded), slow, threads, limits, ray)
         return
-    for item in _load_instances(specs, limits):
-        if isinstance(item, Case):
-            yield item
+    for tests in loaded:
+        if isinstance(tests, Case):
+            yield tests
         else:
-            yield run_case(*item, slow, threads, progress, limits)
+            yield from (run_case(test, slow, threads, progress, limits) for test in tests)
 
 
-def _load_instances(
-    specs: Iterable[str], limits: Limits
-) -> Iterator[Case | tuple[Model, InstanceDecl]]:
-    """All instances, and cases for specs that cannot be read."""
-    for spec in specs:
-        model = load_for_test(spec, limits)
-        if isinstance(model, Case):
-            yield model
-        else:
-            yield from ((model, decl) for decl in model.instances.values())
+def load_tests(spec: str, limits: Limits, ray: str | None = None) -> list[ModelTest] | Case:
+    """The instances of a spec, or a case that says why it has none. Raises UsageError for `ray`."""
+    loader = choose_loader(spec, ray=ray)
+    case = Case(spec, "", "FAIL", file="" if spec == "-" else spec)
+    try:
+        with loading_within(limits, find_end(limits)):
+            tests = loader.list_tests()
+    except UsageError as error:
+        case.problems = [error.text]
+    except Exception as error:  # the other specs are still tested
+        _record_error(case, error)
+    else:
+        return tests or replace(case, problems=["it has no instance to check"], line=1)
+    return case
 
 
 def _run_remotely(
-    items: list[Case | tuple[Model, InstanceDecl]],
-    slow: bool,
-    threads: int,
-    limits: Limits,
-    ray: str,
+    loaded: list[list[ModelTest] | Case], slow: bool, threads: int, limits: Limits, ray: str
 ) -> Iterator[Case]:
     from spectrace.checking.distributed.calls import CallFailure, CallPool, RemoteCall
     from spectrace.checking.distributed.cluster import connect
     from spectrace.checking.distributed.serialization import serialize
 
     with connect(ray, threads) as cluster:
-        finished: dict[int, Case] = {}
-        uploaded: dict[int, Any] = {}  # the reference to each model, by its id
+        items: list[ModelTest | Case] = []  # each test becomes a case when it is finished
         calls = []
-        for index, item in enumerate(items):
-            if isinstance(item, Case):
-                finished[index] = item
+        for tests in loaded:
+            if isinstance(tests, Case):
+                items.append(tests)
                 continue
-            model, decl = item
-            if id(model) not in uploaded:
-                uploaded[id(model)] = cluster.ray.put(serialize(model))
-            args = (uploaded[id(model)], decl.name, slow, threads, limits)
-            calls.append(RemoteCall(index, _run_serialized, args, limits.time_limit))
+            uploaded = cluster.ray.put(serialize(tests))
+            for number, test in enumerate(tests):
+                args = (uploaded, number, slow, threads, limits)
+                calls.append(RemoteCall(len(items), _run_serialized, args, limits.time_limit))
+                items.append(test)
         results = CallPool(cluster, max(1, cluster.threads // threads)).results(calls)
-        for next_index in range(len(items)):
-            while next_index not in finished:
-                index, result = next(results)
-                if isinstance(result, CallFailure):
-                    result = _failed_case(items[index], result)
-                finished[index] = result
-            yield finished.pop(next_index)
+        for position in range(len(items)):
+            while not isinstance(case := items[position], Case):
+                index, reply = next(results)
+                has_failed = isinstance(reply, CallFailure)
+                items[index] = _describe_call_failure(items[index], reply) if has_failed else reply
+            yield case
 
 
-@with_deep_stack
-def _run_serialized(model: bytes, instance: str, slow: bool, threads: int, limits: Limits) -> Case:
+def _run_serialized(tests: bytes, number: int, slow: bool, threads: int, limits: Limits) -> Case:
     from spectrace.checking.distributed.serialization import deserialize
 
-    loaded: Model = deserialize(model)
-    return run_case(loaded, loaded.instances[instance], slow, threads, None, limits)
+    return run_case(with_deep_stack(deserialize)(tests)[number], slow, threads, None, limits)
 
 
-def _failed_case(item: Any, failure: CallFailure) -> Case:
+def _describe_call_failure(test: ModelTest | Case, failure: CallFailure) -> Case:
     """The case for a remote check that timed out or failed."""
-    model, decl = item
     return Case(
-        model.name,
-        decl.name,
+        test.spec,
+        test.instance,
         "unknown" if failure.late else "FAIL",
         found="unknown" if failure.late else "",
         problems=[failure.why],
         seconds=failure.seconds,
-        file=model.source.name,
+        file=test.file,
     )
 
 
-def load_for_test(spec: str, limits: Limits) -> Model | Case:
-    """The model of a spec.
-
-    If it has errors or no instances, or a limit is reached, a case that reports this.
-    """
-    file = "" if spec == "-" else spec
-    try:
-        with enforce_limits(_deadline(limits), memory_limit(limits.max_memory)):
-            model = load(spec)
-    except (TimeLimitExceeded, MemoryLimitExceeded) as error:
-        return Case(
-            spec, "", "unknown", found="unknown", problems=[failure_from(error).message], file=file
-        )
-    except SpecErrors as error:
-        diagnostics = error.diagnostics
-        first = error.diagnostics[0]
-        problems = [f"{d.source.name}:{d.span.line}: {d.message}" for d in diagnostics]
-        return Case(
-            spec,
-            "",
-            "FAIL",
-            problems=problems,
-            file=first.source.name,
-            line=first.span.line,
-            diagnostics=diagnostics,
-        )
-    except UsageError as error:
-        return Case(spec, "", "FAIL", problems=[error.text], file=file)
-    except Exception as error:  # the other specs are still tested
-        return Case(spec, "", "FAIL", problems=[failure_from(error).message], file=file)
-    if not model.instances:
-        return Case(
-            model.name,
-            "",
-            "FAIL",
-            problems=["it has no instance to check"],
-            file=model.source.name,
-            line=1,
-        )
-    return model
-
-
+@with_deep_stack
 def run_case(
-    model: Model,
-    decl: InstanceDecl,
+    test: ModelTest,
     slow: bool = False,
     threads: int = 1,
     progress: ProgressCallback | None = None,
     limits: Limits | None = None,
 ) -> Case:
     """Checks one instance. slow: also if it is marked slow."""
-    expect = decl.expect or Expect("holds")
-    span = (decl.expect.span if decl.expect else None) or decl.span
+    expect = test.expect
     case = Case(
-        model.name,
-        decl.name,
-        expected=format_expectation(expect),
-        file=model.source.name,
-        line=span.line if span else None,
+        test.spec,
+        test.instance,
+        expected=f"{expect.verdict} {expect.property}" if expect.property else expect.verdict,
+        file=test.file,
+        line=expect.span.line if expect.span else test.line,
     )
-    if decl.slow and not slow:
+    if test.is_slow and not slow:
         case.status = "skipped"
         return case
-    limits = limits or Limits()
     started = time.perf_counter()
-    end = _deadline(limits)
+    # There are no walks beside the search: a test must not depend on the speed of the machine.
+    options = SearchOptions(limits or Limits(), threads=threads, audit=Budget(), progress=progress)
+    end = find_end(options.limits)
     try:
-        with enforce_limits(end, memory_limit(limits.max_memory)):
-            instance = bind(model, decl.name)
-        case.faults = report.format_faults(instance)
-        case.bound = report.format_bound(instance)
-        case.view = report.format_view(instance)
-        for symmetry in symmetry_settings(expect, instance):
-            remaining = limits if end is None else replace(limits, time_limit=seconds_left(end))
-            result = _explore_for_test(instance, expect, remaining, symmetry, threads, progress)
-            record_result(case, expect, SpecReport(instance, result))
+        with loading_within(options.limits, end):
+            model = test.loader.load_for_search(options)
+        case.faults = list(model.faults)
+        for symmetry in symmetry_settings(expect):
+            seconds_left(end)
+            result = _search_for_test(model, expect, replace(options, symmetry=symmetry), end)
+            _record_result(case, expect, make_report(result))
             if case.interrupted or case.status == "unknown":
                 break
-    except (TimeLimitExceeded, MemoryLimitExceeded) as error:
-        if case.status != "FAIL":
-            case.status = "unknown"
-            case.found = "unknown"
-            case.problems = [failure_from(error).message]
     except Exception as error:  # the other instances are still tested
-        record_error(case, error)
+        if not (case.problems and isinstance(error, LIMIT_ERRORS)):
+            _record_error(case, error)
     case.seconds = time.perf_counter() - started
     return case
 
 
-def _explore_for_test(
-    instance: Instance,
-    expect: Expect,
-    limits: Limits,
-    symmetry: bool,
-    threads: int,
-    progress: ProgressCallback | None,
+def _search_for_test(
+    model: CheckedModel[Any], expect: Expect, options: SearchOptions, end: float | None
 ) -> Result:
-    """Explores an instance. A large search restarts with `reduce`, unless its counts matter."""
-    end = _deadline(limits)
-    if (
-        instance.view
-        or expect.counts.keys() - {"length"}
-        or (limits.max_states or MIN_STATES_TO_REDUCE) < MIN_STATES_TO_REDUCE
-    ):
-        return explore(instance, limits, symmetry=symmetry, threads=threads, progress=progress)
-    first_try = explore(
-        instance,
-        replace(limits, max_states=MIN_STATES_TO_REDUCE),
-        symmetry=symmetry,
-        threads=threads,
-        progress=progress,
-    )
-    if first_try.stopped_by != "states" or limits.max_states == MIN_STATES_TO_REDUCE:
-        return first_try
-    remaining = limits if end is None else replace(limits, time_limit=seconds_left(end))
-    return explore(
-        instance, remaining, symmetry=symmetry, reduce=True, threads=threads, progress=progress
-    )
+    """A large search restarts with `reduce`, unless its counts matter."""
+    is_small = (options.limits.max_states or math.inf) <= MIN_STATES_TO_REDUCE
+    if is_small or not model.is_reducible or expect.counts.keys() - {"length"}:
+        return check_model(model, options, end)
+    trial_limits = replace(options.limits, max_states=MIN_STATES_TO_REDUCE)
+    result = check_model(model, replace(options, limits=trial_limits), end)
+    if result.stopped_by != "states":
+        return result
+    return check_model(model, replace(options, reduce=True), end)
 
 
-def format_expectation(expect: Expect) -> str:
-    return f"{expect.verdict} {expect.property}" if expect.property else expect.verdict
-
-
-def _deadline(limits: Limits) -> float | None:
-    return None if limits.time_limit is None else time.perf_counter() + limits.time_limit
-
-
-def symmetry_settings(expect: Expect, instance: Instance) -> list[bool]:
+def symmetry_settings(expect: Expect) -> list[bool]:
     """One item for each exploration that the expected counts need: whether it uses symmetry."""
     needs_plain_counts = bool(expect.counts.keys() & {"states", "transitions"})
     if not needs_plain_counts:
@@ -322,11 +245,13 @@ def symmetry_settings(expect: Expect, instance: Instance) -> list[bool]:
     return [False, True] if "orbits" in expect.counts else [False]
 
 
-def record_result(case: Case, expect: Expect, checked: SearchReport) -> None:
+def _record_result(case: Case, expect: Expect, checked: SearchReport) -> None:
     """Compares the result of a search with what is expected."""
     result = checked.result
     case.found = verdict_of(result)
     case.cut = result.cut
+    case.bound = checked.bound
+    case.view = checked.view
     if result.reduced:
         case.orbits = None
     elif result.symmetry:
@@ -364,18 +289,17 @@ def _explain(case: Case, checked: SearchReport) -> None:
         case.steps = checked.list_steps()
 
 
-def record_error(case: Case, error: Exception) -> None:
-    """Records an error that has prevented a result."""
+def _record_error(case: Case, error: Exception) -> None:
+    """Records an error or a limit that has prevented a result."""
     failure = failure_from(error)
     case.status = "FAIL"
     case.refuted = isinstance(error, AuditError)
     summary, *case.counterexample = failure.message.splitlines()
     case.problems = [f"{failure.place}: {summary}" if failure.place else summary]
+    if isinstance(error, LIMIT_ERRORS):
+        case.status = case.found = "unknown"
     if isinstance(error, SpecErrors):
         case.diagnostics = error.diagnostics
         case.problems = [f"{d.source.name}:{d.span.line}: {d.message}" for d in error.diagnostics]
         case.file = error.diagnostics[0].source.name
         case.line = error.diagnostics[0].span.line
-
-
-__all__ = ["Case", "load_for_test", "run_case", "run_cases", "symmetry_settings"]

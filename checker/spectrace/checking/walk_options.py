@@ -2,18 +2,21 @@
 
 from __future__ import annotations
 
-import time
 from collections.abc import Mapping
 from dataclasses import dataclass, field
+from typing import TYPE_CHECKING
 
 from spectrace.base.limits import Limits
-from spectrace.engines.results import Result
 
-INITIAL_SAMPLE = 1_000  # random initial states, where there are too many to list
+if TYPE_CHECKING:
+    from spectrace.engines.native.swarm.crew import Pace
+    from spectrace.engines.native.swarm.hunt import Hunt
+
 PLAIN_TRACES = 100
 PLAIN_DEPTH = 50
 SWARM_DEPTH = 10_000
 SWARM_SECONDS = 30.0  # if neither the walks nor the time are limited
+NO_START = "there is no initial state to begin a walk in"
 
 
 @dataclass(frozen=True)
@@ -29,18 +32,13 @@ class WalkOptions:
     weights: Mapping[str, float] = field(default_factory=dict)
     swarm: bool = True
     threads: int = 1
-    engine: str = "native"
     until_saturated: bool = False
     """End when the walks find no new states."""
 
-    def find_end(self) -> float | None:
-        """The time limit as a time of `time.perf_counter`, counted from now."""
-        seconds = self.limits.time_limit
-        if seconds is None and self.until_saturated:
-            seconds = SWARM_SECONDS
-        return None if seconds is None else time.perf_counter() + seconds
+    def make_hunt(self, pace: Pace) -> Hunt:
+        """Prepares the walks by machine code."""
+        from spectrace.engines.native.swarm.hunt import Hunt
+        from spectrace.engines.native.swarm.walker import WalkSettings
 
-    def forgive_time_limit(self, result: Result) -> Result:
-        """Without a number of walks, the time limit is their planned end."""
-        is_planned = self.traces is None and result.stopped_by == "time" and result.transitions
-        return result.with_(stopped_by=None) if is_planned else result
+        settings = WalkSettings(self.seed, self.depth, self.weights, self.swarm)
+        return Hunt(settings, pace, self.traces, self.until_saturated)

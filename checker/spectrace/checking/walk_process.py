@@ -12,18 +12,12 @@ import pickle
 import signal
 import sys
 import threading
-from dataclasses import replace
-from typing import TYPE_CHECKING
+from typing import Any
 
 from spectrace.base.thread_stack import with_deep_stack
 from spectrace.checking.background_walks import ALLOWANCE, Message
-from spectrace.checking.walk_options import WalkOptions
+from spectrace.checking.interface import CheckedModel
 from spectrace.engines.native.swarm.crew import Pace
-from spectrace.engines.results import Result
-from spectrace.models.loading.tla_options import TlaOptions
-
-if TYPE_CHECKING:
-    from spectrace.tla.semantics.model import Formula
 
 
 class Connection:
@@ -63,61 +57,16 @@ class Connection:
 @with_deep_stack
 def main() -> None:
     connection = Connection()
-    spec, options = pickle.load(sys.stdin.buffer)
+    load, options = pickle.load(sys.stdin.buffer)
     threading.Thread(target=connection.listen, daemon=True).start()
     pace = Pace(options.threads, pause=connection.pause)
     try:
-        if isinstance(spec, bytes):
-            _walk_instance(spec, options, pace, connection)
-        else:
-            _walk_module(spec, options, pace, connection)
+        model: CheckedModel[Any] = load()
+        failure = model.run_swarm(
+            options, pace, lambda draft: connection.send(Message("found", *draft))
+        )
+        if failure:
+            connection.send(Message("minimised", *failure))
     finally:
         connection.send(Message("ended"))
     os._exit(0)  # a thread is reading stdin
-
-
-def _walk_instance(data: bytes, options: WalkOptions, pace: Pace, connection: Connection) -> None:
-    from spectrace.checking.spec.swarm import InstanceSwarm
-    from spectrace.spec.language.model_cache import pickle_spec, unpickle_spec
-
-    # The limit on memory is for states, and compiling is not counted in the search either.
-    options = replace(options, limits=replace(options.limits, max_memory=None))
-    swarm = InstanceSwarm(unpickle_spec(data), options, pace)
-
-    def send(kind: str, result: Result) -> None:
-        if result.trace is not None:
-            content = pickle_spec((replace(swarm.instance), result))
-            connection.send(Message(kind, result.swarm, content))
-
-    send("minimised", swarm.run(lambda result: send("found", result)))
-
-
-def _walk_module(
-    spec: tuple[TlaOptions, frozenset[str]],
-    options: WalkOptions,
-    pace: Pace,
-    connection: Connection,
-) -> None:
-    from spectrace.checking.tla.native_walks import ModelWalks
-    from spectrace.models.loading.tla import OpenModel
-    from spectrace.tla.replay import silence
-
-    tla, names = spec
-    opened = OpenModel(tla, symmetry=False, deadlock=options.deadlock)
-
-    def keep_checked(formulas: tuple[Formula, ...]) -> tuple[Formula, ...]:
-        return tuple(formula for formula in formulas if formula.name in names)
-
-    model = replace(  # with --all, the search has dropped the properties that are known to fail
-        opened.model,
-        invariants=keep_checked(opened.model.invariants),
-        initial_properties=keep_checked(opened.model.initial_properties),
-        action_properties=keep_checked(opened.model.action_properties),
-    )
-    walks = ModelWalks(model, silence(opened.evaluator), options, pace)
-
-    def send(kind: str, states: object) -> None:
-        if states:
-            connection.send(Message(kind, walks.result.swarm, states))
-
-    send("minimised", walks.run(lambda states: send("found", states)))

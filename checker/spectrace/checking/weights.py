@@ -3,16 +3,14 @@
 from __future__ import annotations
 
 import sys
-from collections.abc import Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping
 
 from spectrace.base.arguments import suggest_name
 from spectrace.base.errors import UsageError
 
 
-def validate_weights(
-    spec: str, actions: set[str], weights: Mapping[str, float]
-) -> dict[str, float]:
-    """Validates the weights of actions. Raises UsageError."""
+def validate_weights(spec: str, actions: Collection[str], weights: Mapping[str, float]) -> None:
+    """Raises UsageError for an unknown action, or a weight that is negative or infinite."""
     for name, weight in weights.items():
         if name not in actions:
             raise UsageError(
@@ -24,7 +22,6 @@ def validate_weights(
                 f"the weight of {name} is {weight!r}",
                 "it must be 0 or more; the default is 1",
             )
-    return dict(weights)
 
 
 def parse_weights(items: Iterable[str]) -> dict[str, float]:

@@ -15,12 +15,12 @@ from spectrace.base import arguments, spec_files
 from spectrace.base.arguments import suggest_name
 from spectrace.base.errors import UsageError
 from spectrace.checking.api import check, explore
+from spectrace.checking.loading import choose_loader
 from spectrace.engines.results import Limits, Result
 from spectrace.engines.smt.lock import using_z3
 from spectrace.models.graph import StateGraph
 from spectrace.models.loading.api import bind, load_for_proof
 from spectrace.models.loading.tla_options import find_tla_options
-from spectrace.models.opening import open_machine
 from spectrace.proving.api import (
     ProveArguments,
     instance_of,
@@ -277,9 +277,8 @@ def export(
         )
     warnings: list[str] = []
     if to in GRAPHS:
-        machine, _ = open_machine(
-            spec, instance, sizes, config=config, library=library, compiled=True
-        )
+        loader = choose_loader(spec, instance, sizes, config=config, library=library)
+        machine = loader.open_machine(compiled=True)
         files = {f"{machine.names[0]}.{to}": StateGraph(machine, every_state).draw(to)}
     elif find_tla_options(spec, config=config, library=library, witnesses=witness):
         if to != "itf":

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from spectrace.base import arguments, spec_files
 from spectrace.base.command_result import to_lines
 from spectrace.base.errors import UsageError
-from spectrace.models.opening import load_outline
+from spectrace.checking.loading import choose_loader
 from spectrace.report import text as report
 from spectrace.report import trace
 from spectrace.report.document import TextDocument, document_from_lines, file_of
@@ -71,7 +71,7 @@ def show(
             f"--as draws a trace, and {spec} is not one",
             "`spectrace check SPEC --html FILE` draws what it finds",
         )
-    outline = load_outline(spec, config)
+    outline = choose_loader(spec, config=config).load_outline()
     return document_from_lines(format_outline(outline), outline)
 
 

@@ -41,22 +41,16 @@ class Checker:
         `sizes` are given, or the instance has no `expect`, the verdict must be `holds`.
         """
         import spectrace
-        from spectrace.base.spec_files import is_tla
-        from spectrace.checking.tla_testing import find_expectation
+        from spectrace.checking.loading import choose_loader
         from spectrace.report.expectations import find_mismatches
-        from spectrace.spec.instantiate.sizes import find_declaration
         from spectrace.spec.typed.model import Expect
 
         __tracebackhide__ = True
-        declared: Expect | None
-        if is_tla(spec):
-            result = spectrace.check(self._found(spec), instance, sizes, **options)
-            declared = find_expectation(result)
-        else:
-            model = spectrace.load(self._found(spec))
-            result = spectrace.check(model, instance, sizes, **options)
-            declared = find_declaration(model, instance).expect
-        expect = (None if sizes else declared) or Expect("holds")
+        spec = self._found(spec)
+        result = spectrace.check(spec, instance, sizes, **options)
+        files = {name: options[name] for name in ("config", "library") if name in options}
+        declared = None if sizes else choose_loader(spec, instance, **files).read_expectation()
+        expect = declared or Expect("holds")
         if wrong := find_mismatches(expect, result):
             pytest.fail("\n".join([*wrong, *result.lines()]))
         return result

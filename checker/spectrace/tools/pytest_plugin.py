@@ -14,15 +14,14 @@ from typing import TYPE_CHECKING, Any
 
 import pytest
 
-from spectrace.base.thread_stack import with_deep_stack
 from spectrace.tools.pytest_fixture import Checker as Checker
 from spectrace.tools.pytest_fixture import pytest_runtest_teardown as pytest_runtest_teardown
 from spectrace.tools.pytest_fixture import spectrace as spectrace
 
 if TYPE_CHECKING:
+    from spectrace.checking.interface import ModelTest
     from spectrace.checking.testing import Case
     from spectrace.engines.results import Limits
-    from spectrace.spec.typed.model import InstanceDecl, Model
 
 WHOLE = "(the spec)"  # name of the single test for a spec with errors
 
@@ -64,37 +63,24 @@ def _limits(config: pytest.Config) -> Limits:
 def pytest_collect_file(file_path: Path, parent: pytest.Collector) -> pytest.File | None:
     from spectrace.base import spec_files
 
-    if spec_files.is_named_spec(file_path) and spec_files.is_spec(file_path):
+    is_spec = spec_files.is_named_spec(file_path) and spec_files.is_spec(file_path)
+    if is_spec or spec_files.is_tla_model(file_path):
         return SpecFile.from_parent(parent, path=file_path)
-    if spec_files.is_tla_model(file_path):
-        return ModuleFile.from_parent(parent, path=file_path)
     return None
 
 
-class ModuleFile(pytest.File):
-    """A TLA+ module with configurations."""
-
-    def collect(self) -> Iterator[pytest.Item]:
-        from spectrace.base.spec_files import find_configs
-
-        for file in find_configs(self.path):
-            yield ModelTest.from_parent(self, name=file.name)
-
-
 class SpecFile(pytest.File):
-    """A spec."""
+    """A spec, or a TLA+ module with configurations."""
 
     def collect(self) -> Iterator[pytest.Item]:
         from spectrace.checking import testing
 
-        loaded = testing.load_for_test(str(self.path), _limits(self.config))
+        loaded = testing.load_tests(str(self.path), _limits(self.config))
         if isinstance(loaded, testing.Case):
             yield BrokenSpec.from_parent(self, name=WHOLE, case=loaded)
         else:
-            for declared in loaded.instances.values():
-                yield InstanceTest.from_parent(
-                    self, name=declared.name, model=loaded, declared=declared
-                )
+            for test in loaded:
+                yield InstanceTest.from_parent(self, name=test.instance, test=test)
 
 
 class UnexpectedResult(Exception):
@@ -152,37 +138,14 @@ class BrokenSpec(SpecTest):
 class InstanceTest(SpecTest):
     """An instance of a spec, with what it expects."""
 
-    def __init__(self, *, model: Model, declared: InstanceDecl, **given: Any) -> None:
+    def __init__(self, *, test: ModelTest, **given: Any) -> None:
         super().__init__(**given)
-        self.model = model
-        self.declared = declared
-        self.line = declared.span.line if declared.span else None
-        if declared.slow and not self.config.getoption("spectrace_slow"):
+        self.test = test
+        self.line = test.line
+        if test.is_slow and not self.config.getoption("spectrace_slow"):
             self.add_marker(pytest.mark.skip(reason="slow: --spectrace-slow runs it"))
 
-    @with_deep_stack
     def runtest(self) -> None:
-        from spectrace.checking import testing
+        from spectrace.checking.testing import run_case
 
-        self.check(
-            testing.run_case(self.model, self.declared, slow=True, limits=_limits(self.config))
-        )
-
-
-class ModelTest(SpecTest):
-    """A TLA+ module with the configuration whose file has the name of this test."""
-
-    def __init__(self, **given: Any) -> None:
-        from spectrace.checking.tla_testing import is_slow
-
-        super().__init__(**given)
-        self.file = self.path.with_name(self.name)
-        self.line = 1
-        if is_slow(self.file) and not self.config.getoption("spectrace_slow"):
-            self.add_marker(pytest.mark.skip(reason="slow: --spectrace-slow runs it"))
-
-    @with_deep_stack
-    def runtest(self) -> None:
-        from spectrace.checking.tla_testing import run_model
-
-        self.check(run_model(self.path, self.file, slow=True, limits=_limits(self.config)))
+        self.check(run_case(self.test, slow=True, limits=_limits(self.config)))

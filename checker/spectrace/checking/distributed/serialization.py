@@ -2,16 +2,17 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
+from dataclasses import is_dataclass, replace
 from functools import lru_cache
 from typing import Any
 
 from spectrace.spec.language.model_cache import pickle_spec, unpickle_spec
 
 
-def serialize(model_or_instance: Any) -> bytes:
-    """Pickles a model or an instance: only its dataclass fields, without cached attributes."""
-    return pickle_spec(replace(model_or_instance))
+def serialize(value: Any) -> bytes:
+    """Pickles a value. Of a model or an instance it takes the fields, without cached attributes."""
+    is_instance = is_dataclass(value) and not isinstance(value, type)
+    return pickle_spec(replace(value) if is_instance else value)
 
 
 @lru_cache(maxsize=16)

@@ -302,7 +302,7 @@ class InstanceJudge:
 
     def _test(self, instance: Instance) -> tuple[str, str]:
         """The verdict on a change, and what noticed it."""
-        for symmetry in symmetry_settings(self.expect, instance):
+        for symmetry in symmetry_settings(self.expect):
             counted = "orbits" if symmetry else "states"
             declared = self.counts.get(counted)
             result = self._explore(instance, symmetry, declared)

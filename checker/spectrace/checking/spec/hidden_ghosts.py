@@ -9,9 +9,9 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from spectrace.base.deadline import TimeLimitExceeded, seconds_left
-from spectrace.checking.options import SearchOptions
-from spectrace.checking.spec.search import run_search, search_with_walks
+from spectrace.checking.options import SearchOptions, shorten_limits
+from spectrace.checking.spec.conclusion import SpecConclusion
+from spectrace.checking.spec.search import run_search
 from spectrace.engines.results import Result, Verdict
 from spectrace.spec.typed.instance import Instance
 from spectrace.spec.typed.model import Model
@@ -22,20 +22,18 @@ MIN_STATE_LIMIT = 200_000
 STATE_LIMIT_FACTOR = 100  # times the states without the ghost
 
 
-def search_and_confirm(
-    instance: Instance, options: SearchOptions, end: float | None
-) -> tuple[Instance, Result]:
-    """As `run_search`.
-
-    A counterexample that needs hidden ghosts comes with an instance that has them.
-    """
-    searched, result = search_with_walks(instance, options, end)
+def confirm_with_ghosts(
+    instance: Instance, conclusion: SpecConclusion, options: SearchOptions
+) -> SpecConclusion:
+    """The conclusion of a search of the instance, unless its hidden ghosts contradict it."""
+    result = conclusion.result
+    end = conclusion.end
     whole = instance.unhidden
     if whole is None or result.verdict is not Verdict.HOLDS:
-        return searched, result
+        return conclusion
     written = _ghosts_of_fair_actions(instance, whole)
     if not written:
-        return searched, result
+        return conclusion
 
     # The binder is imported only here, since a cached check does not need it.
     from spectrace.spec.instantiate.hiding import with_dependencies, with_toggle
@@ -43,10 +41,10 @@ def search_and_confirm(
     options = replace(
         options, witnesses=(), deepest=False, save=None, resume=None, disk=False, reduce=False
     )
-    toggled = with_toggle(searched.model, written.keys())
+    toggled = with_toggle(conclusion.instance.model, written.keys())
     _, optimistic = _check_fair_behaviours(instance, toggled, options, None, end)
     if optimistic.verdict is Verdict.HOLDS:
-        return searched, result
+        return conclusion
 
     ghosts = set[str]().union(*written.values())
     max_states = options.limits.max_states or max(
@@ -55,17 +53,18 @@ def search_and_confirm(
     shown = _with_ghosts(whole, instance.name, with_dependencies(whole, ghosts))
     full, exact = _check_fair_behaviours(instance, shown, options, max_states, end)
     if exact.verdict is Verdict.HOLDS:
-        return searched, result
+        return conclusion
     if exact.verdict is Verdict.UNKNOWN:
         names = ", ".join(f"`{name}`" for name in sorted(ghosts))
         message = (
             f"in a second search with the hidden {names}: a step that changes only a ghost counts "
             "for fairness"
         )
-        return searched, result.with_(
+        undecided = result.with_(
             verdict=Verdict.UNKNOWN, exhaustive=False, stopped_by=exact.stopped_by, message=message
         )
-    return replace(full, expect=instance.expect), exact
+        return replace(conclusion, result=undecided)
+    return replace(conclusion, result=exact, shown=replace(full, expect=instance.expect))
 
 
 def _ghosts_of_fair_actions(instance: Instance, whole: Model) -> dict[int, set[str]]:
@@ -98,9 +97,7 @@ def _check_fair_behaviours(
     """Checks the liveness properties and refinements of an instance on another model."""
     from spectrace.spec.instantiate.bind import bind
 
-    try:
-        seconds = None if end is None else seconds_left(end)
-    except TimeLimitExceeded:
+    if shorten_limits(options.limits, end).time_limit == 0:
         return instance, Result(Verdict.UNKNOWN, exhaustive=False, stopped_by="time")
     other = bind(model, instance.name, instance.sizes)
     names = {t.name for t in instance.temporal} | {r.name for r in instance.refinements}
@@ -111,8 +108,5 @@ def _check_fair_behaviours(
         refinements=tuple(r for r in other.refinements if r.name in names),
         scenarios=(),
     )
-    limits = replace(options.limits, max_states=max_states, max_depth=None, time_limit=seconds)
+    limits = replace(options.limits, max_states=max_states, max_depth=None)
     return run_search(other, replace(options, limits=limits), end)
-
-
-__all__ = ["search_and_confirm"]

@@ -1,36 +1,40 @@
-"""Random walks with the reference interpreter, for instances that are too large to explore.
-
-A walk checks all properties on its way. It can find violations, but never prove that there are
-none. First an action is chosen, by weight, among those that can change the state; then one of its
-steps. The same seed gives the same walks.
-"""
+"""What random walks by the reference interpreter (../reference_walks.py) need of an instance."""
 
 from __future__ import annotations
 
-import random
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Sequence
+from functools import cached_property
 from itertools import islice
+from random import Random
 
-from spectrace.engines.python.explore import as_step
+from spectrace.checking.reference_walks import Move, ReferenceWalker
+from spectrace.checking.walk_options import WalkOptions
+from spectrace.engines.replay import as_step
 from spectrace.engines.results import Result, Step, Trace, Verdict
 from spectrace.spec.semantics.bounds import is_within_bound
 from spectrace.spec.semantics.initial import initial_states
 from spectrace.spec.semantics.interpreter import (
-    ActionOutcome,
     EvaluationError,
     EvaluationScope,
     State,
     evaluate,
     successors,
 )
-from spectrace.spec.typed.instance import Instance, Transition, Var
+from spectrace.spec.typed.instance import Instance
 from spectrace.spec.typed.values import Value
 
-Move = tuple[Transition, ActionOutcome]
 MAX_LISTED = 10_000  # with more initial states, each walk builds one from random choices
+SAMPLE_SIZE = 1_000  # the initial states for machine code, where there are too many to list
 
 
-def _list_initial_states(instance: Instance) -> list[State] | None:
+def sample_initial(instance: Instance, seed: int) -> list[State]:
+    """Some initial states: the first ones if all can be listed, else random ones."""
+    listed = _list_initial(instance)
+    states = _draw_initial(instance, Random(seed)) if listed is None else listed
+    return list(islice(states, SAMPLE_SIZE))
+
+
+def _list_initial(instance: Instance) -> list[State] | None:
     """The initial states within the bound; None if there are too many to list them."""
     states = list(islice(initial_states(instance), MAX_LISTED + 1))
     if len(states) <= MAX_LISTED:
@@ -40,155 +44,97 @@ def _list_initial_states(instance: Instance) -> list[State] | None:
     return []  # drawing states at random would never find one
 
 
-class ReferenceWalker:
-    """Random walks through one instance."""
+def _draw_initial(instance: Instance, random: Random) -> Iterator[State]:
+    """Generates random initial states within the bound."""
 
-    def __init__(
-        self,
-        instance: Instance,
-        seed: int,
-        deadlock: bool,
-        weights: Mapping[str, float] | None = None,
-    ) -> None:
+    def pick_one(_variable: object, _process: object, values: list[Value]) -> list[Value]:
+        return [random.choice(values)] if values else []
+
+    while True:
+        yield from (s for s in initial_states(instance, pick_one) if is_within_bound(instance, s))
+
+
+class SpecWalker(ReferenceWalker[Trace, Result]):
+    """A failure is a result that has only the verdict and the counterexample."""
+
+    def __init__(self, instance: Instance, options: WalkOptions) -> None:
+        super().__init__((action.name for action in instance.actions), options)
         self.instance = instance
-        self.deadlock = deadlock
-        self.weights = weights or {}
-        self.random = random.Random(seed)
-        self.initial = _list_initial_states(instance)
-        self.asked = [p for p, _ in instance.asked()]
-        self.fired = {a.name: 0 for a in instance.actions}
-        self._taken = dict(self.fired)  # without stuttering steps
-        self.witnesses: dict[str, int] = {}
+        self._state_properties = [prop for prop, _ in instance.asked()]
+        self._step_properties = [prop for prop in instance.properties if prop.kind == "step"]
 
-    def walk(self, depth: int) -> tuple[Trace, Result | None]:
-        """A walk of at most `depth` steps, and the violation at its end, if any."""
-        if self.initial:
-            start = self.random.choice(self.initial)
-        else:
-            start = next(self._random_initial_states())
-        state = start
-        steps = list[Step]()
-        violation = self._check_state(state, 0)
-        while not violation and len(steps) < depth:
-            moves = self._list_moves(state)
-            if isinstance(moves, Result):
-                violation = moves
-                break
-            if untaken := self._check_untaken(state, moves):
-                step, violation = untaken
-                steps.append(step)
-                break
-            moves = [move for move in moves if self._may_take(state, move)]
-            if not moves:
-                break
-            action, outcome = self._choose_move(moves)
-            assert outcome.state is not None
-            self._taken[action.name] += 1
-            self.fired[action.name] = self._taken[action.name]
-            steps.append(as_step(action, outcome))
-            violation = self._check_step(state, outcome.state)
-            state = outcome.state
-            violation = violation or self._check_state(state, len(steps))
-        trace = Trace(start, tuple(steps))
-        return trace, violation.with_(trace=remove_cycles(trace)) if violation else None
+    @cached_property
+    def _initial(self) -> list[State] | None:
+        return _list_initial(self.instance)
 
-    def _choose_move(self, moves: list[Move]) -> Move:
-        weights = {a.name: self.weights.get(a.name, 1.0) for a, _ in moves}
-        (name,) = self.random.choices(list(weights), list(weights.values()))
-        return self.random.choice([move for move in moves if move[0].name == name])
+    def draw_start(self) -> Trace | None:
+        if self._initial is None:
+            return Trace(next(_draw_initial(self.instance, self.random)))
+        return Trace(self.random.choice(self._initial)) if self._initial else None
 
-    def some_initial(self, number: int) -> list[State]:
-        """Up to `number` initial states: the first ones if all are listed, else random ones."""
-        if self.initial is not None:
-            return self.initial[:number]
-        return list(islice(self._random_initial_states(), number))
+    def extend(self, walk: Trace, step: Step) -> Trace:
+        return Trace(walk.initial, (*walk.steps, step))
 
-    def _random_initial_states(self) -> Iterator[State]:
-        """Generates random initial states within the bound."""
+    def check_end(self, walk: Trace) -> Result | None:
+        return (self._check_step(walk) if walk else None) or self._check_state(walk)
 
-        def pick(v: Var, me: Value, options: list[Value]) -> list[Value]:
-            return [self.random.choice(options)] if options else []
+    def expand(self, walk: Trace) -> tuple[Sequence[Move], Result | None]:
+        instance = self.instance
+        state = walk.states[-1]
+        steps = []
+        for action in instance.actions:
+            for outcome in successors(instance, action, state):
+                if outcome.fault:
+                    return (), self._report_error(walk, outcome.fault)
+                steps.append(as_step(action, outcome))
+        is_stuck = not steps and self.options.deadlock
+        if is_stuck and not evaluate(instance.terminal, {}, EvaluationScope(instance, state)):
+            return (), Result(Verdict.DEADLOCK, trace=_remove_cycles(walk))
+        moves = []
+        for step in steps:
+            is_within = is_within_bound(instance, step.state)
+            if is_within:
+                moves.append(Move(step.action, step, step.state == state))
+            may_be_taken = is_within and step.state != state and self.weights.get(step.action, 1.0)
+            if not may_be_taken and (failure := self._check_step(self.extend(walk, step))):
+                return moves, failure
+        return moves, None
 
-        while True:
-            yield from (
-                s for s in initial_states(self.instance, pick) if is_within_bound(self.instance, s)
-            )
-
-    def _list_moves(self, state: State) -> list[Move] | Result:
-        """All steps from a state; a Result instead for an evaluation error or a deadlock."""
-        moves = [
-            (a, outcome)
-            for a in self.instance.actions
-            for outcome in successors(self.instance, a, state)
-        ]
-        for a in {a.name for a, outcome in moves if outcome.state == state}:
-            # a stuttering step counts as fired, but is never chosen
-            self.fired[a] = self.fired[a] or 1
-        error = next((outcome.fault for _, outcome in moves if outcome.fault), None)
-        if error:
-            return self._report_error(error)
-        if (
-            not moves
-            and self.deadlock
-            and not evaluate(self.instance.terminal, {}, EvaluationScope(self.instance, state))
-        ):
-            return Result(Verdict.DEADLOCK)
-        return moves
-
-    def _may_take(self, state: State, move: Move) -> bool:
-        """Does the step change the state, stay within the bound, and have a weight above 0?"""
-        action, outcome = move
-        assert outcome.state is not None
-        if outcome.state == state or not self.weights.get(action.name, 1.0):
-            return False
-        return is_within_bound(self.instance, outcome.state)
-
-    def _check_untaken(self, state: State, moves: list[Move]) -> tuple[Step, Result] | None:
-        """A violation of a step property by a step that no walk takes, such as a cut one."""
-        if not any(p.kind == "step" for p in self.instance.properties):
-            return None
-        for action, outcome in moves:
-            assert outcome.state is not None
-            if self._may_take(state, (action, outcome)):
-                continue
-            if violation := self._check_step(state, outcome.state):
-                return as_step(action, outcome), violation
-        return None
-
-    def _check_state(self, state: State, steps: int) -> Result | None:
-        """The violation in a state, if any. Also records witnesses of reachable properties."""
-        scope = EvaluationScope(self.instance, state)
-        for p in self.asked:
+    def _check_state(self, walk: Trace) -> Result | None:
+        """It also records the witnesses of `reachable` properties."""
+        scope = EvaluationScope(self.instance, walk.states[-1])
+        witnesses = self.result.witnesses
+        for prop in self._state_properties:
             try:
-                holds = bool(evaluate(p.expr, {}, scope))
+                holds = evaluate(prop.expr, {}, scope)
             except EvaluationError as error:
-                return self._report_error(error, f"{p.name}: ")
-            if p.kind == "reachable" and holds:
-                self.witnesses[p.name] = min(steps, self.witnesses.get(p.name, steps))
-            elif p.kind in ("invariant", "lemma") and not holds:
-                return Result(Verdict.VIOLATED, p.name)
+                return self._report_error(walk, error, f"{prop.name}: ")
+            if prop.kind == "reachable" and holds:
+                witnesses[prop.name] = min(len(walk), witnesses.get(prop.name, len(walk)))
+            elif prop.kind in ("invariant", "lemma") and not holds:
+                return Result(Verdict.VIOLATED, prop.name, trace=_remove_cycles(walk))
         return None
 
-    def _check_step(self, before: State, after: State) -> Result | None:
-        scope = EvaluationScope(self.instance, before, after)
-        for p in self.instance.properties:
+    def _check_step(self, walk: Trace) -> Result | None:
+        for prop in self._step_properties:
             try:
-                if p.kind == "step" and not evaluate(p.expr, {}, scope):
-                    return Result(Verdict.VIOLATED, p.name)
+                if not evaluate(prop.expr, {}, EvaluationScope(self.instance, *walk.states[-2:])):
+                    return Result(Verdict.VIOLATED, prop.name, trace=_remove_cycles(walk))
             except EvaluationError as error:
-                return self._report_error(error, f"{p.name}: ")
+                return self._report_error(walk, error, f"{prop.name}: ")
         return None
 
-    def _report_error(self, error: EvaluationError, prefix: str = "") -> Result:
+    def _report_error(self, walk: Trace, error: EvaluationError, prefix: str = "") -> Result:
         return Result(
             Verdict.SPEC_FAULT,
             message=prefix + error.text,
             place=self.instance.model.place(error.node),
             error_kind=error.kind,
+            trace=_remove_cycles(walk),
         )
 
 
-def remove_cycles(trace: Trace) -> Trace:
+def _remove_cycles(trace: Trace) -> Trace:
     """The trace without the cycles before its last step."""
     steps: list[Step] = []
     for step in trace.steps[:-1]:
@@ -196,25 +142,3 @@ def remove_cycles(trace: Trace) -> Trace:
         seen = [trace.initial, *(s.state for s in steps)]
         del steps[seen.index(step.state) :]
     return Trace(trace.initial, (*steps, *trace.steps[-1:]))
-
-
-def run_walks(walker: ReferenceWalker, number: int, depth: int, result: Result) -> list[Trace]:
-    """Runs `number` walks, and stops at the first violation.
-
-    `result` is updated after each walk, so it is valid after an interrupt.
-    """
-    traces: list[Trace] = []
-    result.fired = walker.fired
-    result.witnesses = walker.witnesses
-    while walker.initial != [] and len(traces) < number and result.verdict is Verdict.UNKNOWN:
-        trace, violation = walker.walk(depth)
-        traces.append(trace)
-        result.transitions += len(trace)
-        result.depth = max(result.depth, len(trace))
-        if violation:
-            for name in ("verdict", "property", "message", "place", "error_kind", "trace"):
-                setattr(result, name, getattr(violation, name))
-    return traces
-
-
-__all__ = ["ReferenceWalker", "run_walks"]

@@ -6,67 +6,49 @@ the native engine belongs in `NativeSearch._conclude`, after which they are free
 
 from __future__ import annotations
 
-import time
 from collections.abc import Callable
 from contextlib import AbstractContextManager, nullcontext
 from dataclasses import replace
+from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING
 
 from spectrace.base.deadline import MemoryLimitExceeded, TimeLimitExceeded
-from spectrace.base.errors import AuditError, UsageError
-from spectrace.checking.background_walks import BackgroundWalks, Discovery
+from spectrace.base.errors import UsageError
+from spectrace.checking.options import SearchOptions, shorten_limits
+from spectrace.checking.saving import SPEC_HASH, hash_text, join_settings, open_folders
 from spectrace.engines.results import Limits, Result, Verdict
+from spectrace.report.text import format_faults
 from spectrace.sizing import widening
 from spectrace.sizing.exploring import reporting_unsupported
-from spectrace.spec.language.model_cache import pickle_spec, unpickle_spec
 
 if TYPE_CHECKING:
     from spectrace.checking.distributed.cluster import RayCluster
-    from spectrace.checking.options import SearchOptions
     from spectrace.engines.native.carry import PreviousSearch
     from spectrace.engines.native.run import Exploration
     from spectrace.engines.native.searching.checkpoint import SearchFolder
     from spectrace.spec.typed.instance import Instance
+    from spectrace.spec.typed.model import Model
 
 ADVICE_AFTER_SECONDS = 10.0  # after a longer search, check whether `reduce` would help
 
 
-def search_with_walks(
-    instance: Instance, options: SearchOptions, end: float | None
-) -> tuple[Instance, Result]:
-    """As `run_search`, but the counterexample may come from swarm walks beside the search."""
-    if not options.swarm:
-        return run_search(instance, options, end)
+def find_saved_model(model: Model, folder: str | Path) -> Model | None:
+    """The released version of a shipped spec, if the search in this folder was saved with it.
 
-    def describe() -> bytes:
-        return pickle_spec(replace(instance))
+    States are only valid for the text that reached them, so the search must go on with that text.
+    """
+    from spectrace.engines.native.searching.checkpoint import read_input_hashes
+    from spectrace.models.loading.released import RELEASES, find_released_text, load_released
 
-    with BackgroundWalks(options, end, describe, _read_discovery) as walks:
-        searched, result = run_search(instance, walks.search_options, end)
-        is_safety_failure = result.trace is not None and result.trace.loop is None
-        walked = walks.conclude(result, is_safety_failure)
-    if walked is None:
-        return searched, result
-    widened, failure = walked
-    assert result.swarm
-    if result.swarm.search_stopped_by is None and not result.viewed:
-        from spectrace.report.text.verdicts import claim_failure
-
-        raise AuditError(
-            f"the search has missed what a random walk found: {claim_failure(failure)}; "
-            f"this is a bug in spectrace, and `simulate --swarm --seed {options.seed}` shows it"
-        )
-    names = ("verdict", "property", "message", "place", "error_kind", "trace")
-    return widened, result.with_(growing={}, **{name: getattr(failure, name) for name in names})
-
-
-def _read_discovery(data: bytes) -> Discovery[tuple[Instance, Result]]:
-    """The process of the walks has replayed the counterexample in the reference interpreter."""
-    from spectrace.report.text.verdicts import claim_failure
-
-    instance, result = unpickle_spec(data)
-    return Discovery((instance, result), claim_failure(result), len(result.trace))
+    saved = read_input_hashes(Path(folder)).get(SPEC_HASH)
+    if saved == hash_text(model.source.whole):
+        return None
+    for release in RELEASES:
+        text = find_released_text(model, release)
+        if text is not None and saved == hash_text(text):
+            return load_released(model, release)
+    return None
 
 
 def run_search(
@@ -92,14 +74,12 @@ def run_search(
             )
     checkpoints = spill = None
     if options.save is not None or options.resume is not None or options.disk is not False:
-        from spectrace.checking.saving import prepare_folders
-
-        checkpoints, spill = prepare_folders(instance, options)
+        model = instance.model
+        describe = partial(_describe_settings, instance, options)
+        checkpoints, spill = open_folders(model.name, model.source.whole, describe, options)
 
     with _connect(options) as cluster:
-        limits = options.limits
-        if cluster and end is not None:  # connecting may have taken a while
-            limits = replace(limits, time_limit=max(0.001, end - time.perf_counter()))
+        limits = shorten_limits(options.limits, end)  # connecting may have taken a while
         attempt: widening.Explore
         if options.engine == "python":
             instance = widening.with_unlimited_capacities(instance)
@@ -113,10 +93,19 @@ def run_search(
     return instance, result
 
 
+def _describe_settings(instance: Instance, options: SearchOptions) -> dict[str, object]:
+    from spectrace.report.trace import JsonEncoder  # slow to import, and rarely needed
+
+    encoder = JsonEncoder(instance)
+    sizes = {name: encoder.value(value) for name, value in instance.sizes.items()}
+    names = {"spec": instance.model.name, "instance": instance.name}
+    return join_settings(names, sizes, options, faults=", ".join(format_faults(instance)) or "none")
+
+
 def _reject_conflicts(instance: Instance, options: SearchOptions) -> None:
     """Raises UsageError for options that cannot be combined."""
     names_disk = not isinstance(options.disk, bool)
-    if options.ray is not None and (options.engine != "native" or options.reduce or names_disk):
+    if options.ray is not None and (options.engine == "python" or options.reduce or names_disk):
         raise UsageError("--ray cannot be combined with --reduce, --disk or --engine python")
     if options.profile and options.engine == "python":
         raise UsageError("--profile cannot be combined with --engine python")

@@ -1,4 +1,4 @@
-"""`spectrace.state_space`: the initial states of a spec, their successors, and its graph."""
+"""`spectrace.state_space` and `spectrace.graph`: the states of an instance, and their steps."""
 
 from __future__ import annotations
 
@@ -225,3 +225,22 @@ def state_space(
     Raises what `bind` does.
     """
     return StateSpace(bind_within(spec, instance, sizes, Limits(), faults)[0])
+
+
+@arguments.validate_arguments
+def graph(
+    spec: str | Path | Model | Instance,
+    instance: str | None = None,
+    sizes: Mapping[str, int | bool | str] | None = None,
+    *,
+    every: bool = False,
+) -> StateGraphWithEdges:
+    """The state graph of a small instance, which a notebook shows. It has `nodes` and `edges`.
+
+        page = spectrace.graph("die_hard").html()
+
+    every: each state is a node; by default, those of a large graph that look alike to the
+    properties are merged. Raises what `bind` does, and UsageError if there are too many states to
+    draw.
+    """
+    return StateGraphWithEdges(bind_within(spec, instance, sizes, Limits())[0], every)

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from contextlib import closing
 from dataclasses import replace
+from functools import partial
 
 from spectrace.base.deadline import (
     MemoryLimitExceeded,
@@ -12,8 +13,8 @@ from spectrace.base.deadline import (
     enforce_limits,
     memory_limit,
 )
-from spectrace.checking.spec.reference_walks import ReferenceWalker
-from spectrace.checking.walk_options import INITIAL_SAMPLE, WalkOptions
+from spectrace.checking.spec.reference_walks import sample_initial
+from spectrace.checking.walk_options import NO_START, WalkOptions
 from spectrace.engines.native.kernels.walks import swarm_fields as f
 from spectrace.engines.native.random_walks import NativeWalker, WalkingExploration
 from spectrace.engines.native.swarm.bits import BitSpace
@@ -25,7 +26,6 @@ from spectrace.engines.results import Result, Trace, Verdict
 from spectrace.sizing import widening
 from spectrace.sizing.exploring import reporting_unsupported
 from spectrace.spec.semantics.initial import InitialOverflowError
-from spectrace.spec.semantics.interpreter import State
 from spectrace.spec.typed.capacities import LOWER_PREFIX, UPPER_PREFIX, enlarge_capacities
 from spectrace.spec.typed.instance import Instance
 
@@ -41,8 +41,7 @@ class InstanceSwarm:
     def __init__(self, instance: Instance, options: WalkOptions, pace: Pace) -> None:
         self.instance = instance
         self.options = options
-        settings = WalkSettings(options.seed, options.depth, options.weights)
-        self.hunt = Hunt(settings, pace, options.traces, options.until_saturated)
+        self.hunt = options.make_hunt(pace)
         self.space: BitSpace | None = None
         self._result = Result(Verdict.UNKNOWN, exhaustive=False)
         self._widenings = 0
@@ -90,23 +89,16 @@ class InstanceSwarm:
                 hunt.finished_runs += 1
             else:
                 hunt.settings = replace(hunt.settings, skips_overflows=True)
-        return self._result.with_(message="there is no initial state to begin a walk in")
+        return self._result.with_(message=NO_START)
 
     def _compile(self) -> BitSpace:
         options = self.options
-
-        def sample_initial() -> list[State]:
-            walker = ReferenceWalker(self.instance, options.seed, options.deadlock)
-            return walker.some_initial(INITIAL_SAMPLE)
-
         max_memory = memory_limit(options.limits.max_memory)
         with enforce_limits(self.hunt.pace.end, max_memory), reporting_unsupported():
             while True:
                 try:
-                    exploration = WalkingExploration(
-                        self.instance, options.deadlock, sample_initial
-                    )
-                    return BitSpace(exploration)
+                    sample = partial(sample_initial, self.instance, options.seed)
+                    return BitSpace(WalkingExploration(self.instance, options.deadlock, sample))
                 except InitialOverflowError as overflow:
                     self._enlarge(overflow.needs)
 

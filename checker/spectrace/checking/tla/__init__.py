@@ -1,1 +1,1 @@
-"""`check` and `simulate` for TLA+ modules with their configurations."""
+"""What only TLA+ needs: its search and temporal properties, its walks and its audit."""

@@ -2,9 +2,7 @@
 
 from __future__ import annotations
 
-import time
 from contextlib import suppress
-from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from spectrace.base.deadline import (
@@ -18,8 +16,8 @@ from spectrace.base.meter import Meter, WorkLimitExceeded
 from spectrace.checking.auditing.budget import FINISHING_FACTOR, deadline
 from spectrace.checking.auditing.disagreement import report_bug
 from spectrace.checking.auditing.interface import Refuted
-from spectrace.checking.options import SearchOptions
-from spectrace.checking.tla.conclusion import Conclusion
+from spectrace.checking.options import SearchOptions, shorten_limits
+from spectrace.checking.tla.conclusion import TlaConclusion
 from spectrace.engines.results import AuditSummary
 from spectrace.tla.replay import Inspector, ReplayError, rehearse
 from spectrace.tla.semantics.evaluator import Evaluator
@@ -32,7 +30,7 @@ if TYPE_CHECKING:
 def check_liveness(
     evaluator: Evaluator,
     searched: TlaExploration | TlaSearchResult,
-    conclusion: Conclusion,
+    conclusion: TlaConclusion,
     options: SearchOptions,
     end: float | None,
 ) -> None:
@@ -41,9 +39,7 @@ def check_liveness(
         return
     from spectrace.checking.tla.temporal import check_temporal
 
-    limits = options.limits
-    if end is not None:
-        limits = replace(limits, time_limit=max(0.001, end - time.perf_counter()))
+    limits = shorten_limits(options.limits, end)
     try:
         with rehearse(evaluator):
             may_compile = options.engine != "python"
@@ -73,7 +69,7 @@ def confirm_liveness(evaluator: Evaluator, searched: TlaSearchResult | None = No
 def audit_liveness(
     evaluator: Evaluator,
     searched: TlaSearchResult,
-    conclusion: Conclusion,
+    conclusion: TlaConclusion,
     options: SearchOptions,
     end: float | None,
 ) -> None:

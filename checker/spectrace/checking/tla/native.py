@@ -13,7 +13,7 @@ from spectrace.base.errors import Disagreement, UsageError
 from spectrace.checking.options import SearchOptions
 from spectrace.checking.tla.audit import audit_model
 from spectrace.checking.tla.audit_reference import TlaReference
-from spectrace.checking.tla.conclusion import Conclusion
+from spectrace.checking.tla.conclusion import TlaConclusion
 from spectrace.checking.tla.liveness import check_liveness, confirm_liveness
 from spectrace.engines.native.searching.checkpoint import SearchFolder
 from spectrace.engines.native.searching.memory import UNLIMITED, address_space_left
@@ -40,14 +40,14 @@ class NativeModelSearch:
 
     def run(
         self, checkpoints: SearchFolder | None, spill: Callable[[], SearchFolder] | None
-    ) -> Conclusion:
+    ) -> TlaConclusion:
         """Raises UsageError, AuditError, and NotCompilable if it needs the reference search."""
         conclusion = self._search(checkpoints, spill)
         if conclusion.failure and conclusion.result.threads > 1:
             self._choose_first_failure(conclusion)
         return conclusion
 
-    def _choose_first_failure(self, conclusion: Conclusion) -> None:
+    def _choose_first_failure(self, conclusion: TlaConclusion) -> None:
         """Replaces a counterexample by that of one thread, which is the same in every run."""
         result = conclusion.result
         if result.distinct_states <= MAX_REPEATED_STATES:
@@ -62,14 +62,14 @@ class NativeModelSearch:
 
     def _search(
         self, checkpoints: SearchFolder | None, spill: Callable[[], SearchFolder] | None
-    ) -> Conclusion:
+    ) -> TlaConclusion:
         options = self.options
         if not isinstance(options.disk, bool) and (obstacle := self._find_disk_obstacle()):
             raise UsageError(
                 f"--disk does not work with {obstacle}", "it needs all states in memory"
             )
         exploration = TlaExploration(self.model, self.evaluator, self.model.check_deadlock)
-        conclusion = Conclusion(Result(Verdict.UNKNOWN, generated_states=0))
+        conclusion = TlaConclusion(Result(Verdict.UNKNOWN, generated_states=0))
         try:
             limits = options.limits
             if self.end is not None:
@@ -92,7 +92,7 @@ class NativeModelSearch:
             return "VIEW" if model.view else "SYMMETRY"
         return "a temporal property" if model.temporal_properties else None
 
-    def _record(self, outcome: TlaOutcome) -> Conclusion:
+    def _record(self, outcome: TlaOutcome) -> TlaConclusion:
         search = outcome.search
         fired: Counter[str] = Counter()
         for action, times in zip(self.model.actions, outcome.fired, strict=True):
@@ -128,10 +128,10 @@ class NativeModelSearch:
         statistics.diameter = search.depth + 1 if search.distinct else 0
         statistics.queue = 0
         threads = search.threads if self.options.all_cores else outcome.threads
-        return Conclusion(result, threads=threads)
+        return TlaConclusion(result, threads=threads)
 
     def _confirm(
-        self, exploration: TlaExploration, outcome: TlaOutcome, conclusion: Conclusion
+        self, exploration: TlaExploration, outcome: TlaOutcome, conclusion: TlaConclusion
     ) -> None:
         """Replays a counterexample; or else checks the temporal properties, and audits `holds`."""
         if outcome.kind:

@@ -7,13 +7,12 @@ from dataclasses import replace
 
 from spectrace.base.deadline import MemoryLimitExceeded, enforce_deadline
 from spectrace.base.thread_stack import with_deep_stack
-from spectrace.checking.walk_options import WalkOptions
+from spectrace.checking.walk_options import NO_START, WalkOptions
 from spectrace.engines.native.searching.memory import available_memory
 from spectrace.engines.native.swarm.crew import Pace
-from spectrace.engines.native.swarm.hunt import Hunt
 from spectrace.engines.native.swarm.shortening import FailingPath
 from spectrace.engines.native.swarm.tla import IdSpace
-from spectrace.engines.native.swarm.walker import Walker, WalkSettings
+from spectrace.engines.native.swarm.walker import Walker
 from spectrace.engines.native.tla.heap import NotCompilable as NotCompilable
 from spectrace.engines.results import Result, Verdict
 from spectrace.tla.replay import rehearse
@@ -37,8 +36,7 @@ class ModelWalks:
         self.model = model
         self.evaluator = evaluator
         self.options = options
-        settings = WalkSettings(options.seed, options.depth, options.weights, options.swarm)
-        self.hunt = Hunt(settings, pace, options.traces, options.until_saturated)
+        self.hunt = options.make_hunt(pace)
         self.result = Result(Verdict.UNKNOWN, exhaustive=False)
         """The statistics."""
         self._remark = ""
@@ -61,7 +59,7 @@ class ModelWalks:
             if self._space.has_initial_failure:
                 return []
             if not len(self._space.initial):
-                self.result.message = "there is no initial state to begin a walk in"
+                self.result.message = NO_START
                 return None
             path = self._search()
             if path is None:

@@ -1,4 +1,8 @@
-"""Searches a TLA+ model: chooses the engine, and then checks what needs the whole search."""
+"""Searches a TLA+ model: chooses the engine, and then checks what needs the whole search.
+
+The reference evaluator searches first, for a moment, which ends small models before anything is
+compiled. Then machine code starts again. A model that cannot be compiled returns to the reference.
+"""
 
 from __future__ import annotations
 
@@ -7,27 +11,25 @@ import time
 from collections.abc import Iterator
 from contextlib import nullcontext
 from dataclasses import replace
-from functools import partial
 from typing import cast
 
 from spectrace.base.deadline import enforce_limits, memory_limit
 from spectrace.base.errors import UsageError
 from spectrace.base.meter import Meter, WorkLimitExceeded
-from spectrace.checking.background_walks import BackgroundWalks
 from spectrace.checking.options import SearchOptions
 from spectrace.checking.saving import join_settings, open_folders
-from spectrace.checking.tla.conclusion import Conclusion
-from spectrace.checking.tla.discoveries import confirm_walk, describe_for_walks
+from spectrace.checking.tla.conclusion import TlaConclusion
 from spectrace.checking.tla.liveness import audit_liveness, check_liveness
 from spectrace.engines.python import tla as reference
-from spectrace.engines.results import Result, Verdict
+from spectrace.engines.results import Limits, Result, Verdict
 from spectrace.models.loading.tla import OpenModel
 from spectrace.tla.replay import Behaviour, Failure, FailureKind, Inspector, rehearse
 from spectrace.tla.semantics.context import Statistics
 from spectrace.tla.semantics.errors import EvaluationError
+from spectrace.tla.semantics.evaluator import Evaluator
 
 TRIAL_SECONDS = 0.25  # of CPU time for the reference search: about what compiling costs at least
-TRIAL_STATES = 5  # after which its speed is known
+TRIAL_STATES = 5  # with fewer expanded states, its speed is not extrapolated
 TRIAL_OVERRUN = 2  # the clock ends it after this many times as long
 
 
@@ -66,40 +68,10 @@ class ModelSearch:
             self.options = replace(options, threads=1)
         self.end = end
 
-    def run(self) -> Conclusion:
+    def run(self) -> TlaConclusion:
         """Raises UsageError, AuditError."""
         if self.model.init is None:
-            return Conclusion(Result(Verdict.HOLDS, generated_states=0, engine="python"))
-        conclusion = self._search_with_walks()
-        result = conclusion.result
-        is_whole = result.stopped_by is None
-        result.symmetry = self.model.symmetry is not None
-        result.viewed = self.model.view is not None
-        result.exhaustive = is_whole and not (result.cut or result.excluded or result.viewed)
-        has_passed = conclusion.failure is None and result.stopped_by in (None, "exit")
-        if has_passed and self.model.postconditions:
-            memory = memory_limit(self.options.limits.max_memory)
-            with conclusion.catch_limits(), enforce_limits(self.end, memory):
-                self._check_postconditions(conclusion)
-        if is_whole:
-            result.warnings += self._warn(result)
-        return conclusion
-
-    def _search_with_walks(self) -> Conclusion:
-        """The counterexample may come from swarm walks beside the search."""
-        options = replace(self.options, deadlock=self.model.check_deadlock)
-        describe = partial(describe_for_walks, self.opened)
-        confirm = partial(confirm_walk, self.opened.model)
-        with BackgroundWalks(options, self.end, describe, confirm) as walks:
-            self.options = replace(self.options, progress=walks.search_options.progress)
-            conclusion = self._search()
-            failure = conclusion.failure
-            is_safety_failure = failure is not None and failure.kind != "temporal_property"
-            if walked := walks.conclude(conclusion.result, is_safety_failure):
-                conclusion = Conclusion(conclusion.result, walked, conclusion.threads)
-        return conclusion
-
-    def _search(self) -> Conclusion:
+            return TlaConclusion(Result(Verdict.HOLDS, generated_states=0, engine="python"))
         options = self.options
         if self._may_try_reference() and (conclusion := self._try_reference()):
             return conclusion
@@ -127,9 +99,7 @@ class ModelSearch:
         return self.options.save is not None or self.options.resume is not None
 
     def _describe(self) -> dict[str, object]:
-        """The settings that must be the same to resume a search."""
-        flags = {"symmetry": self.options.symmetry, "deadlocks": self.options.deadlock}
-        return join_settings({"spec": self.model.name}, self.opened.options.constants, flags)
+        return join_settings({"spec": self.model.name}, self.opened.options.constants, self.options)
 
     # ── the reference search ──
 
@@ -140,7 +110,7 @@ class ModelSearch:
         has_folder = self._is_saved or not isinstance(self.options.disk, bool)
         return self.options.engine == "native" and not has_folder and not may_write
 
-    def _try_reference(self) -> Conclusion | None:
+    def _try_reference(self) -> TlaConclusion | None:
         """The conclusion of the reference search, unless that takes longer than compiling."""
         context = self.evaluator.context
         settings = context.options
@@ -162,7 +132,9 @@ class ModelSearch:
             self.opened.print_line(line)
         return conclusion
 
-    def _search_with_reference(self, end: float | None, meter: Meter | None = None) -> Conclusion:
+    def _search_with_reference(
+        self, end: float | None, meter: Meter | None = None
+    ) -> TlaConclusion:
         """`end` and `meter` limit only the search, and not the check of temporal properties."""
         limits = self.options.limits
         settings = reference.TlaSearchOptions(
@@ -171,7 +143,7 @@ class ModelSearch:
             progress=self.options.progress,
             keep_graph=bool(self.model.temporal_properties),
         )
-        conclusion = Conclusion(Result(Verdict.UNKNOWN, generated_states=0, engine="python"))
+        conclusion = TlaConclusion(Result(Verdict.UNKNOWN, generated_states=0, engine="python"))
         started = time.perf_counter()
         cpu_started = time.process_time()
         with conclusion.catch_limits(), enforce_limits(end, memory_limit(limits.max_memory)):
@@ -185,7 +157,7 @@ class ModelSearch:
         conclusion.result.cpu_seconds = time.process_time() - cpu_started
         return conclusion
 
-    def _record(self, conclusion: Conclusion, found: reference.TlaSearchResult) -> None:
+    def _record(self, conclusion: TlaConclusion, found: reference.TlaSearchResult) -> None:
         conclusion.result = conclusion.result.with_(
             verdict=Verdict.HOLDS if found.outcome == "complete" else Verdict.UNKNOWN,
             distinct_states=found.distinct,
@@ -215,20 +187,37 @@ class ModelSearch:
         with rehearse(self.evaluator):
             return sum(not inspector.allows_state(state, 1) for state in inspector.list_initial())
 
-    # ── after the search ──
 
-    def _check_postconditions(self, conclusion: Conclusion) -> None:
-        for formula in self.model.postconditions:
-            try:
-                if not self.evaluator.holds(formula.term):
-                    conclusion.failure = Failure("postcondition", formula=formula)
-                    return
-            except EvaluationError as error:
-                conclusion.failure = Failure("postcondition", formula=formula, error=error)
-                return
+def complete_search(
+    evaluator: Evaluator, conclusion: TlaConclusion, limits: Limits, end: float | None
+) -> None:
+    """Adds the scope of the verdict, the postconditions and the warnings."""
+    model = evaluator.model
+    result = conclusion.result
+    is_whole = result.stopped_by is None
+    result.symmetry = model.symmetry is not None
+    result.viewed = model.view is not None
+    result.exhaustive = is_whole and not (result.cut or result.excluded or result.viewed)
+    if is_whole:
+        result.warnings += _warn(result)
+    has_passed = conclusion.failure is None and result.stopped_by in (None, "exit")
+    if has_passed and model.postconditions:
+        with conclusion.catch_limits(), enforce_limits(end, memory_limit(limits.max_memory)):
+            conclusion.failure = _check_postconditions(evaluator)
 
-    def _warn(self, result: Result) -> Iterator[str]:
-        if not result.distinct_states:
-            yield "there is no initial state within the constraints, so nothing was explored"
-        elif unused := [name for name, times in result.fired.items() if not times]:
-            yield f"never enabled: {', '.join(unused)}"
+
+def _check_postconditions(evaluator: Evaluator) -> Failure | None:
+    for formula in evaluator.model.postconditions:
+        try:
+            if not evaluator.holds(formula.term):
+                return Failure("postcondition", formula=formula)
+        except EvaluationError as error:
+            return Failure("postcondition", formula=formula, error=error)
+    return None
+
+
+def _warn(result: Result) -> Iterator[str]:
+    if not result.distinct_states:
+        yield "there is no initial state within the constraints, so nothing was explored"
+    elif unused := [name for name, times in result.fired.items() if not times]:
+        yield f"never enabled: {', '.join(unused)}"

@@ -9,9 +9,9 @@ from typing import TYPE_CHECKING
 from spectrace.base import arguments
 from spectrace.base.errors import UsageError
 from spectrace.base.spec_files import load_bytes
+from spectrace.checking.loading import AnySpec, choose_loader
 from spectrace.engines.results import Trace
 from spectrace.models.loading.instances import locating_errors
-from spectrace.models.opening import AnySpec, open_machine
 from spectrace.models.spec import SpecMachine
 from spectrace.report.trace import read_itf
 from spectrace.tools.explorer.session import Explorer
@@ -55,9 +55,9 @@ def explorer(
     """
     if step is not None and (start is None or step < 0):
         raise UsageError(f"step={step!r}: it must be the number of a step or line of `start`")
-    machine, _ = open_machine(
+    machine = choose_loader(
         spec, instance, sizes, config=config, library=library, faults=faults, binding=binding
-    )
+    ).open_machine()
     if start is None:
         return Explorer(machine)
     if isinstance(start, Trace):

@@ -11,6 +11,7 @@ from typing import Any
 
 from spectrace.base.thread_stack import with_deep_stack
 from spectrace.checking.api import check
+from spectrace.checking.spec.loader import make_test
 from spectrace.checking.testing import run_case
 from spectrace.engines.results import Limits
 from spectrace.tools.lsp.specs import Specs
@@ -43,7 +44,8 @@ def handle_request(request: dict[str, Any]) -> dict[str, Any]:
         )
         return {"page": result.html()}
     limits = Limits(None, None, MAX_MEMORY, request["seconds"])
-    return run_case(model, model.instances[request["instance"]], slow=True, limits=limits).data()
+    test = make_test(model, model.instances[request["instance"]])
+    return run_case(test, slow=True, limits=limits).data()
 
 
 __all__ = ["handle_request", "main"]

@@ -1,0 +1,176 @@
+"""An instance of a `.spec` file as a `CheckedModel`.
+
+What a plain check does not need is imported on demand, to keep start-up fast.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import replace
+from functools import partial
+from typing import TYPE_CHECKING
+
+from spectrace.base.deadline import (
+    MemoryLimitExceeded,
+    TimeLimitExceeded,
+    enforce_limits,
+    memory_limit,
+)
+from spectrace.base.errors import AuditError
+from spectrace.checking.interface import (
+    CheckedModel,
+    Discovery,
+    SwarmFailure,
+)
+from spectrace.checking.options import SearchOptions, shorten_limits
+from spectrace.checking.spec.conclusion import SpecConclusion, SpecReporter, copy_failure
+from spectrace.checking.spec.hidden_ghosts import confirm_with_ghosts
+from spectrace.checking.spec.search import run_search
+from spectrace.engines.order import nothing_failed
+from spectrace.engines.results import Limits, Result, Trace, Verdict
+from spectrace.report.names import TraceNamer
+from spectrace.report.text import format_faults
+from spectrace.report.text.verdicts import claim_failure
+from spectrace.spec.language.model_cache import pickle_spec, unpickle_spec
+from spectrace.spec.typed.instance import Instance
+
+if TYPE_CHECKING:
+    from spectrace.checking.walk_options import WalkOptions
+    from spectrace.engines.native.swarm.crew import Pace
+    from spectrace.report.watch import WatchedExpressions
+
+
+class SpecModel(CheckedModel[SpecConclusion]):
+    """sizes, faults: those that the user has given beside the instance's own."""
+
+    def __init__(
+        self,
+        instance: Instance,
+        sizes: Mapping[str, int | bool | str] | None = None,
+        faults: str | Sequence[str] = "",
+    ) -> None:
+        self.instance = instance
+        self._given = sizes, faults
+        self.name = instance.model.name
+        self.actions = {action.name for action in instance.actions}
+        self.faults = format_faults(instance)
+        self.is_reducible = not instance.view
+        self.watched: WatchedExpressions | None = None
+        self.warnings: list[str] = []
+
+    def flags(self) -> list[str]:
+        from spectrace.checking.spec.audit_reference import instance_flags
+
+        return instance_flags(self.instance, *self._given)
+
+    # ── search ──
+
+    def search(self, options: SearchOptions, end: float | None) -> SpecConclusion:
+        instance, result = run_search(self.instance, options, end)
+        return SpecConclusion(result, instance, end=end)
+
+    def complete(
+        self, conclusion: SpecConclusion, options: SearchOptions, end: float | None
+    ) -> SpecConclusion:
+        conclusion = confirm_with_ghosts(self.instance, conclusion, options)
+        result = conclusion.result
+        if conclusion.instance.scenarios and nothing_failed(result):
+            from spectrace.models.spec_scenarios import check_scenarios
+
+            limits = shorten_limits(options.limits, end)
+            try:
+                with enforce_limits(end, memory_limit(limits.max_memory)):
+                    result = check_scenarios(conclusion.instance, result, limits)
+            except (TimeLimitExceeded, MemoryLimitExceeded) as limit:
+                result = result.with_(verdict=Verdict.UNKNOWN, stopped_by=limit.kind)
+        if result.stopped_by:
+            result.audit = None  # it says nothing about a failed scenario
+        return replace(conclusion, result=result)
+
+    def drop_failure(self, conclusion: SpecConclusion) -> SpecModel:
+        name = conclusion.result.property or ""  # a deadlock has none
+        model = SpecModel(conclusion.instance.without(name))
+        model.watched = self.watched
+        return model
+
+    def report(self, conclusion: SpecConclusion, options: SearchOptions) -> Result:
+        instance = conclusion.shown or conclusion.instance
+        result = conclusion.result
+        cross = None
+        if options.crosscheck:
+            from spectrace.checking.spec.crosscheck import crosscheck
+
+            cross = crosscheck(instance)
+        reporter = SpecReporter(
+            instance,
+            options.deadlock,
+            result.threads if instance.view or options.all_cores else options.threads,
+            options.limits,
+            options.witnesses,
+            conclusion.end,
+            cross,
+            self.watched,
+        )
+        namer = TraceNamer(instance)
+        return result.with_(
+            trace=namer.trace(result.trace),
+            witness_traces={name: namer.trace(t) for name, t in result.witness_traces.items()},
+            warnings=[*result.warnings, *self.warnings],
+            reporter=reporter,
+        )
+
+    # ── random walks ──
+
+    def walk_natively(
+        self, options: WalkOptions, end: float | None
+    ) -> tuple[SpecConclusion, Sequence[Trace]] | None:
+        from spectrace.checking.spec.walks import walk_natively
+
+        return walk_natively(self.instance, options, end)
+
+    def walk_with_reference(
+        self, options: WalkOptions, end: float | None
+    ) -> tuple[SpecConclusion, Sequence[Trace]]:
+        from spectrace.checking.spec.walks import walk_with_reference
+
+        return walk_with_reference(self.instance, options, end)
+
+    # ── the walks beside a search ──
+
+    def pack(self) -> Callable[[], SpecModel]:
+        return partial(_unpack, pickle_spec(replace(self.instance)))
+
+    def run_swarm(
+        self, options: WalkOptions, pace: Pace, on_draft: Callable[[SwarmFailure], None]
+    ) -> SwarmFailure | None:
+        from spectrace.checking.spec.swarm import InstanceSwarm
+
+        # The limit on memory is for states, and compiling is not counted in the search either.
+        swarm = InstanceSwarm(self.instance, replace(options, limits=Limits()), pace)
+
+        def pack_failure(result: Result) -> SwarmFailure:
+            return SwarmFailure(result.swarm, pickle_spec((replace(swarm.instance), result)))
+
+        result = swarm.run(lambda draft: on_draft(pack_failure(draft)))
+        return None if result.trace is None else pack_failure(result)
+
+    def confirm_walk(self, content: bytes) -> Discovery:
+        """The process of the walks has replayed it in the reference interpreter."""
+        instance, result = unpickle_spec(content)
+        return Discovery((instance, result), claim_failure(result), len(result.trace))
+
+    def adopt_walk(self, conclusion: SpecConclusion, discovery: Discovery) -> SpecConclusion:
+        result = conclusion.result
+        assert result.swarm
+        if result.swarm.search_stopped_by is None and not result.viewed:
+            raise AuditError(
+                f"the search has missed what a random walk found: {discovery.claim}; this is a bug "
+                f"in spectrace, and `simulate --swarm --seed {result.swarm.seed}` shows it"
+            )
+        widened, failure = discovery.failure
+        result = copy_failure(result, failure).with_(growing={})
+        return replace(conclusion, result=result, shown=widened)
+
+
+def _unpack(data: bytes) -> SpecModel:
+    return SpecModel(unpickle_spec(data))

@@ -1,0 +1,98 @@
+"""Random walks through an instance, which are repeated with larger capacities after an overflow."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from contextlib import suppress
+from functools import partial
+
+from spectrace.base.deadline import enforce_limits, memory_limit
+from spectrace.base.errors import UnsupportedError
+from spectrace.checking.options import shorten_limits
+from spectrace.checking.simulation_result import Walks
+from spectrace.checking.spec.conclusion import SpecConclusion, copy_failure
+from spectrace.checking.spec.reference_walks import SpecWalker, sample_initial
+from spectrace.checking.walk_options import NO_START, WalkOptions
+from spectrace.engines.results import Limits, Result, Trace
+from spectrace.report.names import TraceNamer
+from spectrace.sizing.exploring import reporting_unsupported
+from spectrace.sizing.widening import explore_with_widening, has_overflowed
+from spectrace.spec.typed.instance import Instance
+
+Walked = tuple[SpecConclusion, Sequence[Trace]]
+Attempt = Callable[[Instance, WalkOptions, float | None], tuple[Result, Sequence[Trace]]]
+
+
+def walk_natively(instance: Instance, options: WalkOptions, end: float | None) -> Walked | None:
+    """Raises UnsupportedError for a swarm that machine code cannot represent."""
+    if options.swarm:
+        return _run_swarm(instance, options, end)
+    with suppress(UnsupportedError):
+        return _repeat_with_widening(_attempt_natively, instance, options, end)
+    return None
+
+
+def walk_with_reference(instance: Instance, options: WalkOptions, end: float | None) -> Walked:
+    return _repeat_with_widening(_attempt_with_reference, instance, options, end)
+
+
+def _run_swarm(instance: Instance, options: WalkOptions, end: float | None) -> Walked:
+    """Its only trace is a long one among the walks."""
+    from spectrace.checking.spec.swarm import InstanceSwarm
+    from spectrace.engines.native.swarm.crew import Pace
+
+    swarm = InstanceSwarm(instance, options, Pace(options.threads, end))
+    result = swarm.run()
+    samples = Walks(int(swarm.hunt.deepest is not None), lambda _: swarm.build_sample())
+    return _conclude(swarm.instance, result, samples)
+
+
+def _repeat_with_widening(
+    attempt: Attempt, instance: Instance, options: WalkOptions, end: float | None
+) -> Walked:
+    traces: Sequence[Trace] = ()
+
+    def walk(instance: Instance, _limits: Limits, _restarted: bool) -> Result:
+        nonlocal traces
+        result, traces = attempt(instance, options, end)
+        return result
+
+    instance, result = explore_with_widening(instance, shorten_limits(options.limits, end), walk)
+    return _conclude(instance, result, traces)
+
+
+def _conclude(instance: Instance, result: Result, traces: Sequence[Trace]) -> Walked:
+    namer = TraceNamer(instance)
+    return SpecConclusion(result, instance), Walks(len(traces), lambda n: namer.trace(traces[n]))
+
+
+def _attempt_natively(
+    instance: Instance, options: WalkOptions, end: float | None
+) -> tuple[Result, Sequence[Trace]]:
+    from spectrace.engines.native.random_walks import NativeWalker
+
+    assert options.traces is not None
+    with reporting_unsupported():
+        sample = partial(sample_initial, instance, options.seed)
+        walker = NativeWalker(
+            instance, options.seed, options.depth, options.deadlock, options.weights, sample
+        )
+        result, count = walker.explore(options.traces, shorten_limits(options.limits, end))
+        if not len(walker.initial):
+            result.message = NO_START
+        if result.trace and not walker.is_shortest and not has_overflowed(result):
+            from spectrace.checking.spec.swarm import minimise
+
+            result = minimise(walker, result, end)
+    return result, Walks(count, walker.walk)
+
+
+def _attempt_with_reference(
+    instance: Instance, options: WalkOptions, end: float | None
+) -> tuple[Result, Sequence[Trace]]:
+    walker = SpecWalker(instance, options)
+    conclusion = SpecConclusion(walker.result, instance)
+    with conclusion.catch_limits(), enforce_limits(end, memory_limit(options.limits.max_memory)):
+        if failure := walker.run():
+            conclusion.result = copy_failure(walker.result, failure)
+    return conclusion.result, walker.walks

@@ -1,0 +1,97 @@
+"""The `ModelLoader` of TLA+.
+
+A model should hold, unless a comment in its configuration expects something else.
+"""
+
+from __future__ import annotations
+
+import re
+from dataclasses import replace
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+from spectrace.base import arguments
+from spectrace.base.errors import UsageError
+from spectrace.base.source import decode_text
+from spectrace.base.spec_files import find_configs, load_bytes
+from spectrace.checking.interface import ModelLoader, ModelTest
+from spectrace.checking.options import SearchOptions
+from spectrace.checking.tla.model import TlaModel
+from spectrace.checking.walk_options import WalkOptions
+from spectrace.models.loading.tla import OpenModel
+from spectrace.models.loading.tla_options import TlaOptions
+from spectrace.report.tla.display import TlaDisplay
+from spectrace.spec.typed.model import Expect
+from spectrace.tla.replay import silence
+
+if TYPE_CHECKING:
+    from spectrace.models.tla import TlaMachine
+
+EXPECT_LINE = re.compile(r"^\s*\\\*\s*expect\s+(holds|deadlock|fault|violates\s+\S+)\s*$", re.M)
+SLOW_LINE = re.compile(r"^\s*\\\*\s*slow\s*$", re.M)
+
+
+class TlaLoader(ModelLoader):
+    def __init__(self, options: TlaOptions) -> None:
+        self.options = options
+
+    def load_for_search(self, options: SearchOptions) -> TlaModel:
+        arguments.check_numbers(1, arguments.MAX_THREADS, threads=options.threads)
+        opened = OpenModel(self.options, symmetry=options.symmetry, deadlock=options.deadlock)
+        watched = {text: opened.parse(text) for text in options.watch}
+        opened.check_assumptions()
+        return TlaModel(opened, watched)
+
+    def load_for_walks(self, options: WalkOptions) -> TlaModel:
+        opened = OpenModel(
+            self.options, symmetry=False, deadlock=options.deadlock, seed=options.seed
+        )
+        opened.evaluator.statistics.mode = "simulate"
+        opened.check_assumptions()
+        if options.swarm:  # its steps are too many, and are repeated
+            silence(opened.evaluator)
+        return TlaModel(opened, {})
+
+    def open_machine(self, compiled: bool = False) -> TlaMachine:
+        from spectrace.models.tla import TlaMachine  # a check does not need it
+
+        return TlaMachine(self.options)
+
+    def load_outline(self) -> dict[str, Any]:
+        return self.open_machine().outline()
+
+    def read_expectation(self) -> Expect:
+        opened = OpenModel(self.options)  # only loading finds the file of the configuration
+        config = TlaDisplay(opened.model, opened.evaluator.order).config_file
+        return _parse_expectation(_read_config(Path(config)))
+
+    def list_tests(self) -> list[ModelTest]:
+        module = self.options.module
+        configs = [self.options.config] if self.options.config else find_configs(module)
+        return [self._make_test(config) for config in configs or [module.with_suffix(".cfg")]]
+
+    def _make_test(self, config: Path) -> ModelTest:
+        text = _read_config(config)
+        return ModelTest(
+            TlaLoader(replace(self.options, config=config)),
+            self.options.module.stem,
+            config.name,
+            _parse_expectation(text),
+            is_slow=SLOW_LINE.search(text) is not None,
+            file=str(config),
+            line=1,
+        )
+
+
+def _read_config(config: Path) -> str:
+    try:
+        return decode_text(load_bytes(config), errors="replace")
+    except UsageError:
+        return ""  # the check reports it
+
+
+def _parse_expectation(config: str) -> Expect:
+    """What a comment such as `\\* expect violates Safe` says; by default `holds`."""
+    comment = EXPECT_LINE.search(config)
+    verdict, *names = comment[1].split() if comment else ["holds"]
+    return Expect(verdict, names[0] if names else None)
