@@ -152,3 +152,8 @@ def test_a_node_chooses_among_the_listed_quorums(
 def test_a_node_chooses_a_quorum_of_a_large_sort() -> None:
     panels = seat(FAMILIES[0], SEATING[0], 31, [15, 16, 31])
     assert [len(p) for p in panels] == [0, 1, 20]
+
+
+def test_the_predicate_of_a_large_quorum_may_call_a_definition() -> None:
+    family = "(p) of Juror where most(p)\ndef most(s: set[Juror]) = 2 * len(s) > len(Juror)"
+    assert [len(p) for p in seat(family, SEATING[0], 11, [5, 6])] == [0, 1]

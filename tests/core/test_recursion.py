@@ -243,3 +243,17 @@ def test_an_export_is_as_deep_as_the_states_need_on_a_slow_machine(monkeypatch) 
     monkeypatch.setattr(trial, "SIZING_LIMITS", replace(trial.SIZING_LIMITS, time_limit=1e-9))
     warnings = []
     assert export.export_tla(instance, warnings)["t.tla"].count("SubSeq") >= 9 and not warnings
+
+
+def test_a_definition_reads_all_that_its_recursion_reads() -> None:
+    """`c` joins the recursion through `b`, before the read of `g` has been seen."""
+    text = """
+ghost g: 0..1 = 0
+def a(n: 0..2): int = 0 if n == 0 else b(n) + c(n) + g
+def b(n: 0..2): int = 0 if n == 0 else a(n - 1)
+def c(n: 0..2): int = b(n)
+action Go
+    require c(2) == 0
+"""
+    with pytest.raises(spectrace.SpecErrors, match="`c` reads `g`, which is a ghost"):
+        load_model(Source("t.spec", text))

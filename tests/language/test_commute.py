@@ -236,3 +236,20 @@ def test_any_order(monkeypatch: pytest.MonkeyPatch) -> None:
 @pytest.mark.slow
 def test_any_order_of_many(monkeypatch: pytest.MonkeyPatch) -> None:
     assert check_loops(range(100, 1100), monkeypatch) > 140
+
+
+def test_a_hoisted_sum_does_not_change_the_domain_of_its_loop() -> None:
+    text = """
+var x: 0..9 = 3
+var y: 0..9 = 5
+var seen: set[0..9] = {}
+action Go
+    for i in range(0, x)
+        x += i - 2
+        y += i - 2
+        seen += {i}
+"""
+    instance = bind(load_model(Source("t.spec", text)))
+    before = {"x": 3, "y": 5, "seen": frozenset()}
+    (outcome,) = interpreter.successors(instance, instance.actions[0], before)
+    assert outcome.state == {"x": 0, "y": 2, "seen": {0, 1, 2}}

@@ -248,9 +248,7 @@ def redefine_for_actions(model: Model, bodies: dict[str, ir.Expr]) -> Model:
     """
 
     def call(e: ir.Expr) -> ir.Expr:
-        if not isinstance(e, ir.Call):
-            return e
-        return replace(e, name=f"{e.name}#changed", args=tuple(rewrite(a, call) for a in e.args))
+        return replace(e, name=f"{e.name}#changed") if isinstance(e, ir.Call) else e
 
     def call_copies(block: Block) -> Block:
         return map_expressions(block, lambda e: rewrite(e, call))
@@ -275,7 +273,7 @@ def _called_definitions(body: Block, defs: dict[str, Def]) -> set[str]:
         if isinstance(e, ir.Call) and e.name not in names:
             names.add(e.name)
             visit(defs[e.name].body)
-        for part in parts(e) if not isinstance(e, ir.Call) else e.args:
+        for part in parts(e):
             visit(part)
         return e
 

@@ -102,6 +102,7 @@ class EditEnumerator:
         yield from self._swap_extreme(e)
         if isinstance(e, ir.Call):
             yield from ((replace(e, args=args), edit) for args, edit in self._arguments(e.args))
+            return
         for i, part in enumerate(parts(e)):
             changes = self._inside if _is_and(e) and _is_and(part) else self.expression
             yield from ((_with_part(e, i, new), edit) for new, edit in changes(part))

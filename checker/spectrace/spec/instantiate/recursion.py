@@ -33,7 +33,7 @@ from spectrace.spec.typed.capacities import (
 )
 from spectrace.spec.typed.model import Def
 from spectrace.spec.typed.operators.table import apply, fresh_name, number
-from spectrace.spec.typed.traversal import free_names, map_parts, parts, reads
+from spectrace.spec.typed.traversal import free_names, parts, reads, rename_locals
 from spectrace.spec.typed.uses import walk_with_definitions
 from spectrace.spec.typed.values import Value
 
@@ -45,7 +45,7 @@ def find_calls(e: ir.Expr) -> Iterator[ir.Call]:
     """The calls in an expression, those in arguments too."""
     if isinstance(e, ir.Call):
         yield e
-    for part in e.args if isinstance(e, ir.Call) else parts(e):
+    for part in parts(e):
         yield from find_calls(part)
 
 
@@ -198,7 +198,8 @@ class Unfolding:
         for new, a, (n, t) in zip(names, args, d.params, strict=True):
             value = _known_value(a)
             replacements[n] = new if value is None else ir.Const(t, value)
-        renamed = _rename_locals(share_calls(d.body, self.names), replacements)
+        # Binders get fresh names, because one unfolded call may be nested in another.
+        renamed = rename_locals(share_calls(d.body, self.names), replacements, fresh_name)
         env = {new: a.type for new, a in zip(names, args, strict=True)}
         body = self.binder.expr(renamed, env)
         return _with_lets(body, list(zip(names, args, strict=True)), d)
@@ -331,23 +332,6 @@ def _smallest_type(t: types.Type, v: Value) -> types.Type:
 
     t = types.rebuild(t, make_finite)
     return replace(t, cap=0) if isinstance(t, types.Seq | types.BagOf) and t.cap is None else t
-
-
-def _rename_locals(e: ir.Expr, replacements: dict[str, str | ir.Const]) -> ir.Expr:
-    """An expression of the model with its locals renamed or replaced by constants.
-
-    Binders get fresh names, because one unfolded call may be nested in another.
-    """
-    if isinstance(e, ir.Local):
-        new = replacements.get(e.name, e.name)
-        return replace(e, name=new) if isinstance(new, str) else replace(new, span=e.span)
-    if isinstance(e, ir.Call):
-        return replace(e, args=tuple(_rename_locals(a, replacements) for a in e.args))
-    if isinstance(e, ir.Quant | ir.Fold | ir.SetOf | ir.Mapping | ir.Let):
-        name = fresh_name(ir.base_name(e.name))
-        inner = {**replacements, e.name: name}
-        return replace(map_parts(e, lambda x: _rename_locals(x, inner)), name=name)  # type: ignore[call-arg]
-    return map_parts(e, lambda x: _rename_locals(x, replacements))
 
 
 __all__ = ["Unfolding", "find_recursive_definitions", "inline_call"]

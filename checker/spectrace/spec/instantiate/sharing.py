@@ -6,9 +6,8 @@ double with each level.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Iterator
+from collections.abc import Collection, Iterator
 
-from spectrace.base.fast_dataclass import replace
 from spectrace.spec.typed import ir
 from spectrace.spec.typed.operators.table import fresh_name
 from spectrace.spec.typed.traversal import map_parts, parts
@@ -21,7 +20,7 @@ def share_calls(e: ir.Expr, names: Collection[str]) -> ir.Expr:
             result = ir.Local(call.type, fresh_name("result"), span=call.span)
             body = share_calls(_with_call_replaced(e, call, result), names)
             return ir.Let(e.type, result.name, call, body, span=e.span)
-    return _map_parts(e, lambda x: share_calls(x, names))
+    return map_parts(e, lambda x: share_calls(x, names))
 
 
 def _unconditional_calls(e: ir.Expr) -> Iterator[ir.Call]:
@@ -39,17 +38,11 @@ def _unconditional_calls(e: ir.Expr) -> Iterator[ir.Call]:
 def _count(e: ir.Expr, call: ir.Call) -> int:
     if e == call:
         return 1
-    return sum(_count(x, call) for x in (e.args if isinstance(e, ir.Call) else parts(e)))
+    return sum(_count(x, call) for x in parts(e))
 
 
 def _with_call_replaced(e: ir.Expr, call: ir.Call, result: ir.Local) -> ir.Expr:
-    return result if e == call else _map_parts(e, lambda x: _with_call_replaced(x, call, result))
-
-
-def _map_parts(e: ir.Expr, change: Callable[[ir.Expr], ir.Expr]) -> ir.Expr:
-    if isinstance(e, ir.Call):
-        return replace(e, args=tuple(map(change, e.args)))
-    return map_parts(e, change)
+    return result if e == call else map_parts(e, lambda x: _with_call_replaced(x, call, result))
 
 
 __all__ = ["share_calls"]

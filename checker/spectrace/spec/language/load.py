@@ -570,10 +570,7 @@ class Loader:
             loops.check_loops(block)
         for body in [*(a.body for a in self.actions), *self.restarts.values()]:
             flow.check(body)
-        self.actions = [
-            a if (b := loops.check_loops(a.body)) is a.body else replace(a, body=b)
-            for a in self.actions
-        ]
+        self.actions = [replace(a, body=loops.check_loops(a.body)) for a in self.actions]
         self.actions = [protect_counter(self.names, a) for a in self.actions]
         self.restarts = {name: loops.check_loops(body) for name, body in self.restarts.items()}
 

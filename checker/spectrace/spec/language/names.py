@@ -19,6 +19,7 @@ from spectrace.spec.language import syntax as s
 from spectrace.spec.language.hints import FixableDiagnostic, did_you_mean
 from spectrace.spec.language.uses import Uses
 from spectrace.spec.typed import ir
+from spectrace.spec.typed.traversal import parts
 from spectrace.spec.typed.types import Enum, Type, Unknown
 
 if TYPE_CHECKING:
@@ -182,8 +183,7 @@ class Definition:
     locals: tuple[tuple[str, Type], ...] = ()
     body: ir.Expr | None = None
     used: bool = False
-    # the definitions through which it calls itself
-    cycle: list[Definition] = field(default_factory=list)
+    callers: list[Definition] = field(default_factory=list)
 
     @property
     def type(self) -> Type:
@@ -292,6 +292,18 @@ class Names:
     def by_key(self) -> dict[str, Variable]:
         """Every variable by its name in the model, once all are declared."""
         return {v.key: v for v in self.all_vars()}
+
+    @cached_property
+    def defs_by_key(self) -> dict[str, Definition]:
+        """Every definition by its name in the model, once all are declared."""
+        return {d.key: d for d in self.all_defs()}
+
+    def reads(self, e: ir.Expr) -> set[str]:
+        """The variables that `e` reads, also through the definitions that it calls."""
+        if isinstance(e, ir.Read):
+            return {e.var}
+        called = self.defs_by_key.get(e.name) if isinstance(e, ir.Call) else None
+        return set(called.footprint.reads if called else ()).union(*map(self.reads, parts(e)))
 
     def all_vars(self) -> list[Variable]:
         return [*self.vars.values(), *(v for p in self.processes.values() for v in p.vars.values())]

@@ -28,7 +28,7 @@ def sink(q: Quant, e: Expr) -> Expr:
             return e if is_inhabited(q) else unmoved
         case Apply(op="not", args=(inner,)):
             return apply("not", sink(replace(q, kind=DUAL[q.kind]), inner))
-        case Let() if q.name not in free_names(e.value):
+        case Let() if q.name not in free_names(e.value) and e.name not in free_names(q.domain):
             return replace(e, body=sink(q, e.body))
         case Quant() if e.kind == q.kind and q.name not in free_names(e.domain):
             inner = sink(q, e.body)

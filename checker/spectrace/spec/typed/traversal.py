@@ -9,15 +9,17 @@ from typing import Any
 
 from spectrace.base.fast_dataclass import replace
 from spectrace.spec.typed import ir
+from spectrace.spec.typed.operators.table import FALSE
 
 Env = dict[str, ir.Expr]
+Block = tuple[ir.Stmt, ...]
 BINDERS = ir.Quant, ir.Fold, ir.SetOf, ir.Mapping, ir.Let
 NO_NAMES = frozenset[str]()
 # the most common nodes, tested first because `match` is slow
 LEAVES = frozenset((ir.Const, ir.Local, ir.Read))
 
 
-def statements(body: tuple[ir.Stmt, ...]) -> Iterator[ir.Stmt]:
+def statements(body: Block) -> Iterator[ir.Stmt]:
     """All statements of a block, also nested ones."""
     for s in body:
         yield s
@@ -40,7 +42,7 @@ def assigned_variables(body: Iterable[ir.Stmt]) -> set[str]:
     return {s.var for s in statements(tuple(body)) if isinstance(s, ir.Assign)}
 
 
-def guard_variables(body: tuple[ir.Stmt, ...]) -> frozenset[str]:
+def guard_variables(body: Block) -> frozenset[str]:
     """The variables that may decide whether a block is enabled.
 
     These are all that it mentions up to its last `require` or `choose`.
@@ -50,37 +52,44 @@ def guard_variables(body: tuple[ir.Stmt, ...]) -> frozenset[str]:
     for top in body:
         nested = list(statements((top,)))
         names |= assigned_variables((top,))
-        for s in nested:
-            for field in s.__dataclass_fields__:
-                value = getattr(s, field)
-                for part in value if isinstance(value, tuple) else (value,):
-                    if isinstance(part, ir.Expr):
-                        names |= reads(part)
+        names.update(*(reads(e) for s in nested for e in expressions_of(s)))
         if any(isinstance(s, ir.Require | ir.Choose) for s in nested):
             guards = frozenset(names)
     return guards
 
 
-def without_assignments(body: Iterable[ir.Stmt], variables: set[str]) -> tuple[ir.Stmt, ...]:
-    """The statements without the assignments to these variables."""
-    kept: list[ir.Stmt] = []
+def rewrite_statements(body: Iterable[ir.Stmt], f: Callable[[ir.Stmt], Iterable[ir.Stmt]]) -> Block:
+    """Replaces each simple statement, also in nested blocks, by the statements that `f` gives."""
+    out: list[ir.Stmt] = []
     for s in body:
         match s:
-            case ir.Assign() if s.var in variables:
-                continue
             case ir.IfStmt():
-                then = without_assignments(s.then, variables)
-                orelse = without_assignments(s.orelse, variables)
-                kept.append(replace(s, then=then, orelse=orelse))
+                then = rewrite_statements(s.then, f)
+                out.append(replace(s, then=then, orelse=rewrite_statements(s.orelse, f)))
             case ir.ForAll():
-                kept.append(replace(s, body=without_assignments(s.body, variables)))
+                out.append(replace(s, body=rewrite_statements(s.body, f)))
             case _:
-                kept.append(s)
-    return tuple(kept)
+                out += f(s)
+    return tuple(out)
+
+
+def without_assignments(body: Iterable[ir.Stmt], variables: set[str]) -> Block:
+    """The statements without the assignments to these variables."""
+    return rewrite_statements(
+        body, lambda s: [] if isinstance(s, ir.Assign) and s.var in variables else [s]
+    )
+
+
+def conjuncts(e: ir.Expr) -> Iterator[ir.Expr]:
+    """The operands of nested `and`s, in the order of evaluation."""
+    while isinstance(e, ir.If) and e.orelse == FALSE:
+        yield from conjuncts(e.cond)
+        e = e.then
+    yield e
 
 
 def parts(e: ir.Expr) -> tuple[ir.Expr, ...]:
-    """The direct sub-expressions of an expression. The arguments of a Call are not included."""
+    """The direct sub-expressions of an expression. Those of a Call are its arguments."""
     if type(e) is ir.Apply:
         return e.args
     if type(e) in LEAVES:
@@ -98,6 +107,8 @@ def parts(e: ir.Expr) -> tuple[ir.Expr, ...]:
             return e.value, e.body
         case ir.Fit():
             return (e.value,)
+        case ir.Call():
+            return e.args
         case ir.Sent():
             return tuple(a for a in (*e.args, e.to, e.sender) if a is not None)
         case ir.Enabled():
@@ -117,7 +128,7 @@ def _compute_free_names(e: ir.Expr) -> frozenset[str]:
     if type(e) is ir.Local:
         return frozenset((e.name,))
     inner = NO_NAMES
-    for part in e.args if type(e) is ir.Call else parts(e):
+    for part in parts(e):
         names = free_names(part)
         if not names <= inner:  # most nodes share the set of a part
             inner = inner | names if inner else names
@@ -166,6 +177,20 @@ def _substitute(env: Env, e: ir.Expr) -> ir.Expr:
     return _map_fields(_map_fields(e, change, *outside), partial(_substitute, rest), *inside)
 
 
+def rename_locals(
+    e: ir.Expr, names: dict[str, str | ir.Const], fresh: Callable[[str], str]
+) -> ir.Expr:
+    """A copy whose binders get `fresh` names, with its free locals renamed or made constants."""
+    if isinstance(e, ir.Local):
+        new = names.get(e.name, e.name)
+        return replace(e, name=new) if isinstance(new, str) else replace(new, span=e.span)
+    if isinstance(e, BINDERS):
+        name = fresh(ir.base_name(e.name))
+        names = {**names, e.name: name}
+        e = replace(e, name=name)
+    return map_parts(e, lambda part: rename_locals(part, names, fresh))
+
+
 def binds(e: ir.Expr, name: str) -> bool:
     """Is this name bound somewhere in the expression?"""
     if isinstance(e, BINDERS) and e.name == name:
@@ -207,6 +232,8 @@ def map_parts(e: ir.Expr, change: Callable[[ir.Expr], ir.Expr]) -> ir.Expr:
             return _map_fields(e, change, "value", "body")
         case ir.Fit():
             return _map_fields(e, change, "value")
+        case ir.Call():
+            return replace(e, args=tuple(map(change, e.args)))
         case ir.Sent():
 
             def change_optional(x: ir.Expr | None) -> ir.Expr | None:

@@ -12,17 +12,24 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from spectrace.spec.language.actions.flow import children, expressions, statements
+from spectrace.base.fast_dataclass import replace
 from spectrace.spec.language.actions.sums import (
     CannotHoist,
     Sums,
     accumulation_kind,
     added_term,
+    is_part_at,
     without_fit,
 )
 from spectrace.spec.language.names import Names
 from spectrace.spec.typed import ir
-from spectrace.spec.typed.traversal import without_assignments
+from spectrace.spec.typed.traversal import (
+    Block,
+    expressions_of,
+    parts,
+    statements,
+    without_assignments,
+)
 from spectrace.spec.typed.types import Int, MapOf, Set
 
 AccessPath = tuple[ir.Expr | str, ...]
@@ -33,50 +40,38 @@ class Commute:
     """The checks of the loops of one protocol."""
 
     def __init__(self, names: Names) -> None:
+        self.names = names
         self.report = names.report
         self.fifo = "fifo" in names.networks
-        self.user_name = {v.key: v.name for v in names.all_vars()}
-        self.types = {v.key: v.cell if v.keyed else v.type for v in names.all_vars()}
-        self.defs = {d.key: d for d in names.all_defs()}
-        self.definition_reads = {key: frozenset(d.footprint.reads) for key, d in self.defs.items()}
-        self.sums = Sums(names, self.reads)
+        self.defs = names.defs_by_key
+        self.sums = Sums(names)
 
-    def check_loops(self, body: tuple[ir.Stmt, ...]) -> tuple[ir.Stmt, ...]:
+    def check_loops(self, body: Block) -> Block:
         """Checks each loop in `body`, and hoists the sums that could overflow midway."""
         out: list[ir.Stmt] = []
         for st in body:
             match st:
                 case ir.IfStmt():
-                    out.append(_if(st, self.check_loops(st.then), self.check_loops(st.orelse)))
+                    then = self.check_loops(st.then)
+                    out.append(replace(st, then=then, orelse=self.check_loops(st.orelse)))
                 case ir.ForAll():
-                    sums = self._check_loop(st)
-                    inner = self.check_loops(
-                        without_assignments(st.body, set(sums)) if sums else st.body
-                    )
-                    out += [x for before in sums.values() for x in before]
-                    out.append(
-                        st
-                        if inner is st.body
-                        else ir.ForAll(st.name, st.domain, inner, span=st.span)
-                    )
+                    out += self._rewrite_loop(st)
                 case _:
                     out.append(st)
-        return (
-            body
-            if all(a is b for a, b in zip(out, body, strict=False)) and len(out) == len(body)
-            else tuple(out)
-        )
+        return tuple(out)
 
-    def reads(self, e: ir.Expr) -> frozenset[str]:
-        """The variables that `e` reads."""
-        match e:
-            case ir.Read():
-                return frozenset((e.var,))
-            case ir.Call():
-                return self.definition_reads.get(e.name, frozenset()).union(
-                    *map(self.reads, e.args)
-                )
-        return frozenset().union(*map(self.reads, children(e)))
+    def _rewrite_loop(self, loop: ir.ForAll) -> Iterator[ir.Stmt]:
+        """Checks a loop. Yields its hoisted sums, and then the loop without them."""
+        sums = self._check_loop(loop)
+        if self.names.reads(loop.domain) & sums.keys():
+            # The domain is evaluated once, before a sum changes what it reads.
+            domain = ir.Local(loop.domain.type, self.names.fresh("domain"))
+            yield ir.LetStmt(domain.name, loop.domain, span=loop.span)
+            loop = replace(loop, domain=domain)
+            sums = self._check_loop(loop)
+        for hoisted in sums.values():
+            yield from hoisted
+        yield replace(loop, body=self.check_loops(without_assignments(loop.body, set(sums))))
 
     def _check_loop(self, loop: ir.ForAll) -> dict[str, list[ir.Stmt]]:
         """Reports order dependences.
@@ -127,7 +122,7 @@ class Commute:
             at = _loop_variable_positions((*s.args, s.to), loop_names)
             loop_positions[s.message] = loop_positions.get(s.message, at) & at
         for st in inside:
-            for e in expressions(st):
+            for e in expressions_of(st):
                 for read, at in self._network_reads(e, loop_names):
                     if isinstance(read, ir.InFlight):
                         what = "`in_flight` is read here, and other iterations send"
@@ -160,7 +155,7 @@ class Commute:
                 )
                 if d.body is not None and e.name not in seen:
                     yield from self._network_reads(d.body, inner, seen | {e.name})
-        for c in children(e):
+        for c in parts(e):
             yield from self._network_reads(c, loop_names, seen)
 
     # variables
@@ -173,7 +168,7 @@ class Commute:
         The variable must be indexed by the loop variable, or be a sum that the loop does not read.
         """
         name = ir.base_name(loop.name)
-        user = self.user_name[var]
+        user = self.names.by_key[var].name
         depths = {_loop_index_position(w, loop.name) for w in writes}
         if len(depths) == 1 and None not in depths:
             (depth,) = depths
@@ -181,7 +176,7 @@ class Commute:
             prefix = writes[0].path[: depth + 1]
             if all(_same(w.path[: depth + 1], prefix) for w in writes):
                 for st in inside:
-                    for e in expressions(st):
+                    for e in expressions_of(st):
                         self._report_foreign_reads(e, var, prefix, user, name)
                 return []
         first = accumulation_kind(writes[0])
@@ -196,17 +191,11 @@ class Commute:
             self._error(blamed, what, self._alternative(var, name))
             return []
         for st in inside:
-            for e in expressions(st):
-                if var in self.reads(
-                    added_term(e)
-                    if isinstance(st, ir.Assign) and st.var == var and e is st.value
-                    else e
-                ):
-                    self._error(
-                        st,
-                        f"`{user}` is read here, and other iterations change it",
-                        f"an expression that does not depend on `{user}`",
-                    )
+            for e in expressions_of(st):
+                is_update = isinstance(st, ir.Assign) and st.var == var and e is st.value
+                if var in self.names.reads(added_term(e) if is_update else e):
+                    what = f"`{user}` is read here, and other iterations change it"
+                    self._error(st, what, f"an expression that does not depend on `{user}`")
                     return []
         if first != "add" or self.sums.is_monotonic(loop, writes):
             return []
@@ -221,41 +210,35 @@ class Commute:
             return []
 
     def _alternative(self, var: str, loop: str) -> str:
-        match self.types[var]:
+        """What a loop may write instead, for the error message."""
+        variable = self.names.by_key[var]
+        match variable.cell:
             case MapOf():
-                return f"`{self.user_name[var]}[{loop}] := …`"
+                return f"`{variable.name}[{loop}] := …`"
             case Set() | Int():
-                return f"`{self.user_name[var]} += …` only"
+                return f"`{variable.name} += …` only"
         return "a variable with an entry for each iteration"
 
     def _report_foreign_reads(
         self, e: ir.Expr, var: str, prefix: AccessPath, user: str, name: str
     ) -> None:
         """Reports every read of `var` outside this iteration's own location, `prefix`."""
-        if _is_part_at(e, var, prefix):
+        if is_part_at(e, var, prefix):
             return
         if isinstance(e, ir.Read) and e.var == var:
             self._error(
                 e, f"`{user}` is read here, and other iterations change it", f"`{user}[{name}]`"
             )
             return
-        if isinstance(e, ir.Call) and var in self.definition_reads.get(e.name, ()):
+        if isinstance(e, ir.Call) and var in self.names.reads(replace(e, args=())):
             what = f"`{ir.base_name(e.name)}` reads `{user}`, and other iterations change it"
             self._error(e, what, f"an expression that does not depend on `{user}`")
-        for c in children(e):
+        for c in parts(e):
             self._report_foreign_reads(c, var, prefix, user, name)
 
     def _error(self, node: ir.Node, message: str, expected: str) -> None:
         assert node.span is not None
         self.report.error("E410", message, node.span, expected, HINT)
-
-
-def _if(st: ir.IfStmt, then: tuple[ir.Stmt, ...], orelse: tuple[ir.Stmt, ...]) -> ir.IfStmt:
-    return (
-        st
-        if then is st.then and orelse is st.orelse
-        else ir.IfStmt(st.cond, then, orelse, span=st.span)
-    )
 
 
 def _is_local(e: ir.Expr | str | None, names: frozenset[str]) -> bool:
@@ -276,13 +259,3 @@ def _loop_index_position(w: ir.Assign, loop: str) -> int | None:
 
 def _same(a: AccessPath, b: AccessPath) -> bool:
     return list(map(without_fit, a)) == list(map(without_fit, b))
-
-
-def _is_part_at(e: ir.Expr, var: str, prefix: AccessPath) -> bool:
-    """Is `e` the part of `var` at this path?"""
-    if not prefix:
-        return isinstance(e, ir.Read) and e.var == var
-    if not isinstance(e, ir.Apply) or e.op not in ("index", "field"):
-        return False
-    step = e.attr if e.op == "field" else e.args[1]
-    return without_fit(step) == without_fit(prefix[-1]) and _is_part_at(e.args[0], var, prefix[:-1])

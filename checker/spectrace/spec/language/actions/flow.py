@@ -5,81 +5,19 @@ Works on the typed core, where all reads are explicit. A call reads what its def
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-
 from spectrace.base.source import Span
-from spectrace.spec.language import syntax as s
 from spectrace.spec.language.names import Names, Procedure
+from spectrace.spec.language.syntax.trees import statements_in
 from spectrace.spec.typed import ir
+from spectrace.spec.typed.traversal import expressions_of
 from spectrace.spec.typed.types import Unknown
 
 
-def children(e: ir.Expr) -> Iterator[ir.Expr]:
-    """The direct subexpressions."""
-    match e:
-        case ir.Apply() | ir.Call():
-            yield from e.args
-        case ir.If():
-            yield from (e.cond, e.then, e.orelse)
-        case ir.Quant():
-            yield from (e.domain, e.body)
-        case ir.Fold() | ir.SetOf():
-            yield from (e.domain, e.where, e.body)
-        case ir.Mapping():
-            yield e.body
-        case ir.Let():
-            yield from (e.value, e.body)
-        case ir.Fit():
-            yield e.value
-        case ir.Sent():
-            yield from (x for x in (*e.args, e.to, e.sender) if x is not None)
-
-
-def expressions(st: ir.Stmt) -> Iterator[ir.Expr]:
-    """The expressions of a statement, but not of the statements in it."""
-    match st:
-        case ir.Require():
-            yield st.cond
-        case ir.Assign():
-            yield from (p for p in st.path if not isinstance(p, str))
-            yield st.value
-        case ir.LetStmt():
-            yield st.value
-        case ir.Choose():
-            yield from (st.domain, st.where)
-        case ir.IfStmt():
-            yield st.cond
-        case ir.ForAll():
-            yield st.domain
-        case ir.Send():
-            yield from (*st.args, *([st.to] if st.to else []))
-
-
-def statements(body: tuple[ir.Stmt, ...]) -> Iterator[ir.Stmt]:
-    """All statements, including nested ones."""
-    for st in body:
-        yield st
-        if isinstance(st, ir.IfStmt):
-            yield from statements(st.then)
-            yield from statements(st.orelse)
-        elif isinstance(st, ir.ForAll):
-            yield from statements(st.body)
-
-
-def lines(p: Procedure) -> range:
+def _lines(p: Procedure) -> range:
     """The lines of a definition with a block."""
-    return range(p.decl.span.line, max((x.span.end_line for x in each(p.decl.body)), default=0) + 1)
-
-
-def each(body: list[s.Stmt]) -> Iterator[s.Stmt]:
-    """All statements of the syntax tree, including nested ones."""
-    for x in body:
-        yield x
-        if isinstance(x, s.If):
-            for inner in [*(inner for _, inner in x.arms), x.orelse or []]:
-                yield from each(inner)
-        elif isinstance(x, s.For):
-            yield from each(x.body)
+    return range(
+        p.decl.span.line, max((x.span.end_line for x in statements_in(p.decl.body)), default=0) + 1
+    )
 
 
 class Flow:
@@ -88,9 +26,9 @@ class Flow:
     def __init__(self, names: Names) -> None:
         self.report = names.report
         self.user_name = {v.key: v.name for v in names.all_vars()}
-        self.procedure_at_line = {line: p for p in names.all_procedures() for line in lines(p)}
+        self.procedure_at_line = {line: p for p in names.all_procedures() for line in _lines(p)}
         self.inside: Procedure | None = None
-        self.definition_reads = {d.key: frozenset(d.footprint.reads) for d in names.all_defs()}
+        self.reads = names.reads
 
     def check(self, body: tuple[ir.Stmt, ...], inside: Procedure | None = None) -> None:
         """Reports values that are overwritten before they are read.
@@ -100,19 +38,6 @@ class Flow:
         """
         self.inside = inside
         self._find_overwrites(body, {}, set())
-
-    def reads(self, e: ir.Expr) -> frozenset[str]:
-        """The variables that `e` reads."""
-        match e:
-            case ir.Local() | ir.Const():
-                return frozenset()
-            case ir.Read():
-                return frozenset((e.var,))
-            case ir.Call():
-                return self.definition_reads.get(e.name, frozenset()).union(
-                    *map(self.reads, e.args)
-                )
-        return frozenset().union(*map(self.reads, children(e)))
 
     # ── assigned twice ──
 
@@ -126,7 +51,7 @@ class Flow:
         """
         pending = dict(pending)
         for st in body:
-            read_here = {name for e in expressions(st) for name in self.reads(e)}
+            read_here = {name for e in expressions_of(st) for name in self.reads(e)}
             seen |= read_here
             for name in read_here:
                 pending.pop(name, None)

@@ -8,20 +8,24 @@ whole loop.
 
 from __future__ import annotations
 
-from collections.abc import Callable
 from typing import Any
 
 from spectrace.base.fast_dataclass import replace
-from spectrace.spec.language.actions.flow import children, statements
 from spectrace.spec.language.names import Names
 from spectrace.spec.typed import ir
 from spectrace.spec.typed.operators.table import TRUE
-from spectrace.spec.typed.traversal import map_parts
+from spectrace.spec.typed.traversal import (
+    assigned_variables,
+    parts,
+    rename_locals,
+    statements,
+)
 from spectrace.spec.typed.tree import Tree
 from spectrace.spec.typed.types import BOOL, INT, Int, MapOf, Set, Type
 
 Bounds = tuple[int | None, int | None]
 ACCUMULATIONS = {"add": "add", "sub": "add", "union": "union", "diff": "diff"}
+ZERO = ir.Const(INT, 0)
 NETWORK = ""  # a pseudo-variable for the sent messages
 
 
@@ -43,7 +47,7 @@ def accumulation_kind(w: ir.Assign) -> str | None:
     if (
         isinstance(value, ir.Apply)
         and value.op in ACCUMULATIONS
-        and _is_place(value.args[0], w.var, w.path)
+        and is_part_at(value.args[0], w.var, w.path)
     ):
         return ACCUMULATIONS[value.op]
     return None
@@ -55,24 +59,23 @@ def added_term(e: ir.Expr) -> ir.Expr:
     return term
 
 
-def _is_place(e: ir.Expr, var: str, path: tuple[ir.Expr | str, ...]) -> bool:
+def is_part_at(e: ir.Expr, var: str, path: tuple[ir.Expr | str, ...]) -> bool:
+    """Is `e` the part of `var` at this path?"""
     if not path:
         return isinstance(e, ir.Read) and e.var == var
     if not isinstance(e, ir.Apply) or e.op not in ("index", "field"):
         return False
     step = e.attr if e.op == "field" else e.args[1]
-    return bool(without_fit(step) == without_fit(path[-1])) and _is_place(e.args[0], var, path[:-1])
+    return bool(without_fit(step) == without_fit(path[-1])) and is_part_at(
+        e.args[0], var, path[:-1]
+    )
 
 
 class Sums:
-    """Hoists sums out of the loops of one protocol.
+    """Hoists sums out of the loops of one protocol."""
 
-    `reads` gives the variables that an expression reads.
-    """
-
-    def __init__(self, names: Names, reads: Callable[[ir.Expr], frozenset[str]]) -> None:
+    def __init__(self, names: Names) -> None:
         self.names = names
-        self._reads = reads
         self.network_defs = {d.key for d in names.all_defs() if d.footprint.sent}
 
     def is_monotonic(self, loop: ir.ForAll, writes: list[ir.Assign]) -> bool:
@@ -82,14 +85,10 @@ class Sums:
             hi is not None and hi <= 0 for _, hi in changes
         )
 
-    # the sign of what is added
-
     def _change(self, w: ir.Assign, loop: ir.ForAll) -> Bounds:
         value = without_fit(w.value)
         term = bounds(value.args[1], _local_bounds(loop))
         return term if value.op == "add" else _minus(term)
-
-    # the sum as a whole
 
     def hoist(self, loop: ir.ForAll, writes: list[ir.Assign]) -> list[ir.Stmt]:
         """The statements to put before the loop. Raises CannotHoist.
@@ -225,7 +224,7 @@ class Sums:
             return None
         st = body[0]
         term = None
-        after = changed | {x.var for x in statements((st,)) if isinstance(x, ir.Assign)}
+        after = changed | assigned_variables((st,))
         if any(isinstance(x, ir.Send) for x in statements((st,))):
             after |= {NETWORK}
         rest = self._sum(body[1:], writes, key, after)
@@ -263,7 +262,7 @@ class Sums:
 
     def _before_loop(self, e: ir.Expr, changed: frozenset[str]) -> ir.Expr:
         """`e`, if it has the same value before the loop. Otherwise raises CannotHoist."""
-        if self._reads(e) & changed or (NETWORK in changed and self._reads_network(e)):
+        if self.names.reads(e) & changed or (NETWORK in changed and self._reads_network(e)):
             raise CannotHoist
         return e
 
@@ -271,31 +270,12 @@ class Sums:
         return (
             isinstance(e, ir.Sent | ir.InFlight)
             or (isinstance(e, ir.Call) and e.name in self.network_defs)
-            or any(map(self._reads_network, children(e)))
+            or any(map(self._reads_network, parts(e)))
         )
 
-    def _rename_binders(self, e: ir.Expr, env: dict[str, str]) -> ir.Expr:
+    def _rename_binders(self, e: ir.Expr, names: dict[str, str | ir.Const]) -> ir.Expr:
         """A copy with fresh bound names, because the original stays in the same action."""
-        if isinstance(e, ir.Local):
-            return replace(e, name=env.get(e.name, e.name))
-        name = (
-            getattr(e, "name", None)
-            if isinstance(e, ir.Quant | ir.Fold | ir.SetOf | ir.Mapping | ir.Let)
-            else None
-        )
-        if name is None:
-            return _map_children(e, lambda x: self._rename_binders(x, env))
-        new = self.names.fresh(ir.base_name(name))
-        return replace(
-            _map_children(e, lambda x: self._rename_binders(x, {**env, name: new})), name=new
-        )  # type: ignore[call-arg]
-
-
-ZERO = ir.Const(INT, 0)
-
-
-def _map_children(e: ir.Expr, go: Callable[[ir.Expr], ir.Expr]) -> ir.Expr:
-    return replace(e, args=tuple(map(go, e.args))) if isinstance(e, ir.Call) else map_parts(e, go)
+        return rename_locals(e, names, self.names.fresh)
 
 
 def _refit(value: ir.Expr, old: ir.Expr, total: ir.Expr) -> ir.Expr:
@@ -306,7 +286,7 @@ def _refit(value: ir.Expr, old: ir.Expr, total: ir.Expr) -> ir.Expr:
 
 def _locals(e: ir.Expr) -> set[str]:
     """The local names in an expression, including those it binds."""
-    return {e.name} if isinstance(e, ir.Local) else {n for c in children(e) for n in _locals(c)}
+    return {e.name} if isinstance(e, ir.Local) else {n for c in parts(e) for n in _locals(c)}
 
 
 # ── interval analysis, before sizes are bound ──

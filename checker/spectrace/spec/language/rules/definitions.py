@@ -6,6 +6,7 @@ checked at each call, in the scope of the caller.
 
 from __future__ import annotations
 
+from spectrace.base.fast_dataclass import replace
 from spectrace.spec.language import syntax as s
 from spectrace.spec.language.names import Definition
 from spectrace.spec.language.rules.access import check_reads
@@ -23,6 +24,7 @@ def call_definition(checker: TypeChecker, d: Definition, args: list[s.Expr], e: 
     d.used = True
     at = e.name.span if isinstance(e, s.Call | s.Member) else e.place
     checker.names.uses.refer(at, d.decl.name.span)
+    d.callers += checker.names.busy[-1:]
     check_definition(checker, d)
     inside = checker.scope.process is d.process
     params = list(d.params)
@@ -101,8 +103,9 @@ def check_definition(checker: TypeChecker, d: Definition) -> None:
     checker.names.busy.pop()
     d.locals = (*own, *((n.name, n.type) for n in params))
     d.state = "done"
-    for other in _find_cycle(d):  # mutually recursive definitions share one footprint
-        other.footprint.add(d.footprint, other.decl.name.span)
+    # In a recursion, some callers were finished before all the reads of `d` were known.
+    for caller in _find_finished_callers(d)[1:]:
+        caller.footprint.add(replace(d.footprint, uses_self=False), caller.decl.name.span)
 
 
 def _record_recursion(checker: TypeChecker, d: Definition) -> None:
@@ -130,15 +133,14 @@ def _record_recursion(checker: TypeChecker, d: Definition) -> None:
         params = ", ".join(f"{n.written}: {describe(t)}" for n, t in d.params)
         expected = f"the type of its result: `def {d.name}({params}): T = …`"
         checker.report.error("E212", what, d.decl.name.span, expected)
-    d.cycle += cycle
     for member in cycle:
         if member.process is not None and member.process.ident is not None:
             member.footprint.uses_self = True
 
 
-def _find_cycle(d: Definition) -> list[Definition]:
-    """The definitions that are mutually recursive with `d`."""
-    cycle = list(d.cycle)
-    for x in cycle:  # a worklist: it grows during the loop
-        cycle += [y for y in x.cycle if y not in cycle]
-    return cycle
+def _find_finished_callers(d: Definition) -> list[Definition]:
+    """`d`, and the definitions with a typed body that call it, perhaps through others."""
+    found = [d]
+    for x in found:  # a worklist: it grows during the loop
+        found += [y for y in dict.fromkeys(x.callers) if y.state == "done" and y not in found]
+    return found

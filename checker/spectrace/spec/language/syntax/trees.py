@@ -46,6 +46,17 @@ def nodes(x: Any) -> Iterator[s.Node]:
             yield from nodes(part)
 
 
+def statements_in(body: list[s.Stmt]) -> Iterator[s.Stmt]:
+    """All statements of a block, including nested ones."""
+    for x in body:
+        yield x
+        if isinstance(x, s.If):
+            for inner in [*(inner for _, inner in x.arms), x.orelse or []]:
+                yield from statements_in(inner)
+        elif isinstance(x, s.For):
+            yield from statements_in(x.body)
+
+
 class Copy:
     """Copies a tree. Subclasses override `node` to rewrite nodes."""
 
