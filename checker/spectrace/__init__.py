@@ -18,6 +18,7 @@ import os
 import sys
 
 from spectrace import compat
+from spectrace.base.version import __version__ as __version__
 
 if "types" not in sys.modules:  # a `types.py` beside the user's program would hide it
     sys.path.insert(0, os.path.dirname(os.__file__))
@@ -85,8 +86,6 @@ if TYPE_CHECKING:  # for type checkers and editors; a test compares this with _E
     Mistake = UsageError
     Unable = UnsupportedError
     Unanswered = NoReplyError
-
-__version__ = "0.4.0"
 
 _EXPORTS = {  # the public names of each module, which is imported when one is first used
     "spectrace.base.command_result": ["CommandResult"],

@@ -19,10 +19,10 @@ from typing import Annotated, Any, NoReturn, get_args, get_origin, get_type_hint
 import typer
 from typer.core import TyperGroup
 
-from spectrace import __version__
 from spectrace.base.errors import UsageError
 from spectrace.base.exits import Exit
 from spectrace.base.thread_stack import with_deep_stack
+from spectrace.base.version import __version__
 from spectrace.commands.help import GroupedCommand
 from spectrace.report.output import (
     StdoutError,
@@ -231,15 +231,23 @@ def _top() -> Any:
     return _with_fast_conversion(typer.main.get_command(app), top)
 
 
-def _refuse_repeated_faults(argv: list[str]) -> None:
-    """Only the last value of a flag counts, and a lost fault would give a wrong `holds`."""
+def _check_repeated_flags(argv: list[str]) -> None:
+    """Warns of a flag that is given twice though only its last value counts."""
+    if not argv or argv[0] not in COMMANDS:
+        return
     own = argv[: argv.index("--")] if "--" in argv else argv
-    if sum(word.partition("=")[0] == "--faults" for word in own) > 1:
-        raise UsageError("--faults is given twice", "list all faults in one, with commas")
+    names = [word.partition("=")[0] for word in own if word.startswith("-")]
+    for param in _command(argv[0]).params:
+        if sum(map(names.count, param.opts)) < 2 or param.multiple or param.is_flag:
+            continue
+        flag = max(param.opts, key=len)
+        if flag == "--faults":  # a lost fault would give a wrong `holds`
+            raise UsageError("--faults is given twice", "list all faults in one, with commas")
+        sys.stderr.write(f"warning: {flag} is given twice, and only the last value counts\n")
 
 
 def _dispatch(argv: list[str]) -> int:
-    _refuse_repeated_faults(argv)
+    _check_repeated_flags(argv)
     try:
         command = _top()
         # `app()` would end at Ctrl-C without a message

@@ -390,3 +390,11 @@ def test_a_sequence_with_an_item_that_is_no_state(tmp_path: Path) -> None:
     (tmp_path / "trace.tla").write_text("<<[x |-> 0], 3>>")
     with pytest.raises(spectrace.UsageError, match="is not a trace of TLC"):
         spectrace.show(tmp_path / "trace.tla")
+
+
+def test_odd_metadata_and_huge_numbers_are_no_crash(tmp_path: Path) -> None:
+    (tmp_path / "a.json").write_text('{"states": [{"x": 1}, {"#meta": {"sent": 3}, "x": 2}]}')
+    assert spectrace.show(tmp_path / "a.json").data()["states"][1]["sent"] == []
+    (tmp_path / "b.txt").write_text("State 1: <Init>\n/\\ x = " + "9" * 5000)
+    with pytest.raises(spectrace.UsageError, match="too many digits"):
+        spectrace.show(tmp_path / "b.txt")

@@ -165,3 +165,12 @@ def test_new_never_overwrites(here, tmp_path):
     outcome = here("new", "lock")
     assert outcome.code == 1 and "lock.spec is there already" in outcome.err
     assert "careless" in (tmp_path / "lock.spec").read_text()
+
+
+def test_a_flag_that_is_given_twice(cli) -> None:
+    outcome = cli("check", "two_phase_commit", "-i", "hasty", "--instance=three", "--json")
+    assert outcome.json["instance"] == "three"
+    assert "--instance is given twice" in outcome.err
+    outcome = cli("check", "two_phase_commit", "--faults", "stop(TM)", "--faults", "loss")
+    assert (outcome.code, outcome.out) == (1, "")
+    assert cli("show", "lock.spec", "--json", "--json").err == ""

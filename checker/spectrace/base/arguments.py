@@ -54,9 +54,8 @@ def suggest_name(name: str, known: Iterable[str]) -> str | None:
     from difflib import get_close_matches
 
     names = list(known)
-    close = get_close_matches(name, names, 1, 0.6) or [
-        k for k in names if k.lower() == name.lower()
-    ]
+    other_case = [known for known in names if known.lower() == name.lower()]
+    close = get_close_matches(name, names, 1, 0.6) or other_case
     return f"did you mean `{close[0]}`?" if close else None
 
 

@@ -19,6 +19,8 @@ import sys
 from collections.abc import Iterator
 from pathlib import Path
 
+from spectrace.base.exits import describe_error
+
 MAX_FILES = 4096  # per folder; above this, the least recently used eighth is deleted
 WRITABLE_BY_OTHERS = stat.S_IWGRP | stat.S_IWOTH
 DIGEST_BYTES = 32  # each file begins with a SHA-256 checksum
@@ -43,7 +45,7 @@ def write(name: str, data: bytes) -> None:
         try:
             _write(folder / _file_name(name), _digest(name, data) + data)
         except OSError as error:
-            problems.append(f"{folder}: {(error.strerror or str(error)).lower()}")
+            problems.append(f"{folder}: {describe_error(error)}")
             continue
         _written.append(name)
         if problems:
@@ -200,6 +202,3 @@ def _evict(folder: Path) -> None:
             by_age = sorted(folder.iterdir(), key=lambda path: path.stat().st_mtime)
             for path in by_age[: len(by_age) - MAX_FILES + MAX_FILES // 8]:
                 path.unlink(missing_ok=True)
-
-
-__all__ = ["count_writes", "is_new", "lock_entry", "read", "user_folder", "write"]

@@ -91,11 +91,16 @@ def system_error(
     """
     file = f"{cause.filename}: " if cause.filename else ""
     builtin = next(base for base in type(cause).__mro__ if base.__module__ == "builtins")
-    error = _system_class(builtin)(text or f"{file}{(cause.strerror or str(cause)).lower()}", hint)
+    error = _system_class(builtin)(text or f"{file}{describe_error(cause)}", hint)
     error.errno = cause.errno
     error.strerror = cause.strerror
     error.filename = cause.filename
     return error
+
+
+def describe_error(error: BaseException) -> str:
+    """`no space left on device`: the reason for an error, without its number and file name."""
+    return (getattr(error, "strerror", None) or str(error)).lower()
 
 
 def not_a_file(path: str) -> OSError:

@@ -55,6 +55,3 @@ class Progress:
     """Bytes on disk, once the states no longer fit into memory."""
     found: str = ""
     """What the random walks beside the search have found, such as "Safe is violated"."""
-
-
-__all__ = ["Limits", "Progress"]

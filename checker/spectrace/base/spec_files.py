@@ -20,7 +20,7 @@ from pathlib import Path
 
 from spectrace.base.arguments import suggest_name
 from spectrace.base.errors import UsageError
-from spectrace.base.exits import not_a_file, system_error
+from spectrace.base.exits import describe_error, not_a_file, system_error
 from spectrace.base.fast_dataclass import dataclass
 from spectrace.base.files import replace
 from spectrace.base.source import LEMMAS_ENDING, Source, decode_text
@@ -151,10 +151,7 @@ def find_abstract_spec(of: str, name: str) -> Path | None:
 
     The name is a path relative to its folder, a spec in that folder, or a shipped spec or module.
     """
-    local = _find_beside(of, name)
-    if local or is_named_spec(Path(name)):
-        return local
-    return shipped_specs().get(name) or shipped_modules().get(name)
+    return _find_beside(of, name) or shipped_specs().get(name) or shipped_modules().get(name)
 
 
 def shipped_modules() -> dict[str, Path]:
@@ -168,10 +165,7 @@ def find_module(of: str, name: str) -> Path | None:
 
     The name is a path relative to its folder, a spec in that folder, or a shipped module.
     """
-    local = _find_beside(of, name)
-    if local or is_named_spec(Path(name)):
-        return local
-    return shipped_modules().get(name)
+    return _find_beside(of, name) or shipped_modules().get(name)
 
 
 def _find_beside(spec: str, name: str) -> Path | None:
@@ -343,7 +337,7 @@ def load_bytes(path: Path) -> bytes:
     try:
         return path.read_bytes()
     except OSError as error:
-        raise UsageError(f"cannot read {path}: {(error.strerror or str(error)).lower()}") from None
+        raise UsageError(f"cannot read {path}: {describe_error(error)}") from None
 
 
 def _decode_spec(data: bytes, name: str, may_be_empty: bool = False) -> str:
@@ -366,7 +360,7 @@ def write(path: Path, text: str | bytes) -> None:
         replace(path, text)
     except OSError as error:
         name = "to standard output" if str(path) == "-" else path
-        raise UsageError(f"cannot write {name}: {(error.strerror or str(error)).lower()}") from None
+        raise UsageError(f"cannot write {name}: {describe_error(error)}") from None
 
 
 def write_all(files: dict[str, str], output: Path) -> list[str]:
@@ -380,8 +374,7 @@ def write_all(files: dict[str, str], output: Path) -> list[str]:
     try:
         output.mkdir(parents=True, exist_ok=True)
     except OSError as error:
-        reason = (error.strerror or str(error)).lower()
-        raise UsageError(f"cannot write into {output}: {reason}") from None
+        raise UsageError(f"cannot write into {output}: {describe_error(error)}") from None
     for name, text in files.items():
         write(output / name, text)
     return [str(output / name) for name in files]

@@ -138,6 +138,3 @@ def _counter_offset() -> int | None:
         if shallow[i] - deep[i] == 3 and shallow[i + 1] == deep[i + 1] == sys.getrecursionlimit():
             return i * ctypes.sizeof(ctypes.c_int)
     return None
-
-
-__all__ = ["PASS_DEPTH", "deepen_methods", "limit_call_depth", "with_deep_stack"]

@@ -8,11 +8,11 @@ from __future__ import annotations
 import hashlib
 from collections.abc import Callable, Mapping
 from dataclasses import replace
-from importlib import import_module
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from spectrace.base.errors import UsageError
+from spectrace.base.version import __version__
 
 if TYPE_CHECKING:
     from spectrace.checking.options import SearchOptions
@@ -58,21 +58,20 @@ def open_folders(
     if not native or (saved_in is None and disk is False):
         return None, None
     must_match = {SPEC_HASH: hash_text(text)}
-    version = import_module("spectrace").__version__
     if saved_in is not None:
         folder = SearchFolder(
             Path(saved_in),
             resume is not None,
             describe(),
             must_match,
-            version,
+            __version__,
             shared=options.ray is not None,
         )
         return folder, (lambda: folder) if disk else None
     if isinstance(disk, bool):
 
         def make_folder() -> SearchFolder:
-            folder = make_temporary_folder(name, describe(), must_match, version)
+            folder = make_temporary_folder(name, describe(), must_match, __version__)
             return replace(folder, resumable=not options.reduce)
 
         return None, make_folder
@@ -81,7 +80,7 @@ def open_folders(
         False,
         describe(),
         must_match,
-        version,
+        __version__,
         temporary=True,
         owns_folder=not Path(disk).exists(),
         resumable=not options.reduce,

@@ -3,10 +3,8 @@
 from __future__ import annotations
 
 import os
-import re
 from ctypes import ArgumentError
 from dataclasses import dataclass, field
-from textwrap import wrap
 from typing import Any
 
 from spectrace.base.command_result import CommandResult, fit_to_page
@@ -15,8 +13,6 @@ from spectrace.base.exits import Exit, system_error
 
 MAX_BRIEF_DIAGNOSTICS = 10  # in the JSON of `--brief`
 LIMIT_KINDS = ("time", "memory")  # these failures have the verdict `unknown`
-MIN_WRAP_COLUMNS = 40
-QUOTED_SOURCE = re.compile(r" *\d* \|")  # a line of a spec, or the carets below it
 
 
 @dataclass
@@ -88,20 +84,11 @@ class CommandFailure(CommandResult):
 
 def wrap_for_terminal(text: str, columns: int) -> str:
     """Wraps a text to the width of a terminal, except for quoted source lines."""
-    lines = []
-    for line in text.split("\n"):
-        if len(line) < columns or columns < MIN_WRAP_COLUMNS or QUOTED_SOURCE.match(line):
-            lines.append(line)
-            continue
-        indent = " " * (len(line) - len(line.lstrip()) + 4)
-        lines += wrap(
-            line,
-            columns - 1,
-            subsequent_indent=indent,
-            break_long_words=False,
-            break_on_hyphens=False,
-        )
-    return "\n".join(lines)
+    from rich.text import Text
+
+    from spectrace.report.text.terminal import wrap_lines
+
+    return "\n".join(map(str, wrap_lines(map(Text, text.split("\n")), columns - 1)))
 
 
 def failure_from(error: BaseException) -> CommandFailure:

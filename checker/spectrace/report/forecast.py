@@ -12,6 +12,7 @@ from collections.abc import Sequence
 from math import exp, log
 
 from spectrace.base.fast_dataclass import dataclass
+from spectrace.report.units import format_bytes
 
 MIN_LEVEL = 1_000  # the growth of smaller levels is ignored
 FITTED_LEVELS = 7  # levels used for the fit
@@ -37,7 +38,7 @@ class Forecast:
         else:
             text = f"levels are shrinking: about {self.left:,} states remain, or fewer"
         if self.left and self.bytes_per_state:
-            text += f"; they would take {format_size(self.left * self.bytes_per_state)}"
+            text += f"; they would take {format_bytes(self.left * self.bytes_per_state)}"
         return text
 
     @property
@@ -48,7 +49,7 @@ class Forecast:
         qualifier = "about" if self.growth >= 1 else "<"
         text = f"{qualifier} {round_estimate(self.left):,} to come"
         if self.bytes_per_state:
-            text += f" ({format_size(self.left * self.bytes_per_state)})"
+            text += f" ({format_bytes(self.left * self.bytes_per_state)})"
         return text
 
 
@@ -91,11 +92,3 @@ def round_estimate(n: float) -> int:
     """Rounds to two significant digits, since more would look exact."""
     digits = max(0, len(str(int(n))) - 2)
     return int(round(n, -digits))
-
-
-def format_size(n: float) -> str:
-    """`310 MB`, `4.2 GB`"""
-    return f"{n / 1e9:.1f} GB" if n >= 1e9 else f"{max(1, round(n / 1e6))} MB"
-
-
-__all__ = ["Forecast", "forecast"]

@@ -41,10 +41,8 @@ class NamedRec(Rec):
     """A record or message whose fields can be read by name: `m.term` or `m["term"]`."""
 
     def __repr__(self) -> str:
-        fields = [f"{field}={value!r}" for field, value in vars(self).items()] or map(
-            repr, self.values
-        )
-        return f"{self.name}({', '.join(fields)})"
+        fields = [f"{field}={value!r}" for field, value in vars(self).items()]
+        return f"{self.name}({', '.join(fields or map(repr, self.values))})"
 
     def __getitem__(self, key: Any) -> Any:
         return vars(self)[key] if isinstance(key, str) else super().__getitem__(key)

@@ -83,6 +83,3 @@ class TraceNamer(TraceCopier):
 
 def _has_names(t: types.Type) -> bool:
     return isinstance(t, types.Sort | types.Record) or any(map(_has_names, types.children(t)))
-
-
-__all__ = ["TraceNamer"]

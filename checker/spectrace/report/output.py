@@ -15,7 +15,7 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
-from spectrace.base.exits import Exit
+from spectrace.base.exits import Exit, describe_error
 
 STARTED = time.time()
 ASCII_FORMS = str.maketrans(
@@ -78,7 +78,7 @@ class StdoutError(Exception):
     """Writing to stdout has failed. `closed` says that the reader of a pipe has gone."""
 
     def __init__(self, error: OSError) -> None:
-        super().__init__((error.strerror or str(error)).lower())
+        super().__init__(describe_error(error))
         self.closed = isinstance(error, BrokenPipeError)
 
 
@@ -168,16 +168,3 @@ def write_output(output: Path | None, text: str) -> None:
             raise StdoutError(error) from None
     else:
         write(output, text)
-
-
-__all__ = [
-    "StdoutError",
-    "is_stdout",
-    "prepare_streams",
-    "print_json",
-    "print_lines",
-    "process_seconds",
-    "run_and_flush",
-    "write_output",
-    "write_stdout",
-]

@@ -310,10 +310,4 @@ def reason_data(reason: Reason) -> dict[str, Any]:
 
 
 def limits_data(limits: Limits) -> dict[str, Any]:
-    values = {
-        "max_states": limits.max_states,
-        "max_depth": limits.max_depth,
-        "max_memory": limits.max_memory,
-        "time_limit": limits.time_limit,
-    }
-    return {name: value for name, value in values.items() if value is not None}
+    return {name: value for name, value in asdict(limits).items() if value is not None}

@@ -50,6 +50,3 @@ def parse_watched(instance: Instance, texts: Iterable[str]) -> WatchedExpression
     parsed = [phrases.read(text, "property", "--watch") for text in texts]
     bound = [bind_expression(with_unlimited_capacities(instance), e, {}) for e in parsed]
     return WatchedExpressions(instance, tuple(zip(texts, bound, strict=True)))
-
-
-__all__ = ["WatchedExpressions", "parse_watched"]

@@ -32,11 +32,9 @@ def find_candidates(words: list[str], commands: Iterable[str], command: Any) -> 
     if not before:
         return _starting_with(word, [*commands, "--help", "--version"])
     subcommand = command(before[0])
-    return (
-        _starting_with(word, _CommandLine(subcommand, before[1:]).candidates(word))
-        if subcommand
-        else []
-    )
+    if subcommand is None:
+        return []
+    return _starting_with(word, _CommandLine(subcommand, before[1:]).candidates(word))
 
 
 def _starting_with(word: str, names: Iterable[str]) -> list[str]:
@@ -106,5 +104,5 @@ def _list_specs(word: str) -> Iterator[str]:
                 continue
             if entry.is_dir():
                 yield os.path.join(folder, entry.name, "")
-            elif entry.name.lower().endswith(spec_files.ENDINGS):
+            elif entry.name.lower().endswith((*spec_files.ENDINGS, ".tla")):
                 yield os.path.join(folder, entry.name)

@@ -48,7 +48,7 @@ QUERY_SECONDS = 10.0  # seconds for Z3 to answer one query
 DEPTH_SEARCH_LIMITS = Limits(max_states=1_000_000)
 
 
-def _deep_enough(instance: Instance) -> tuple[Instance, bool]:
+def _find_depths(instance: Instance) -> tuple[Instance, bool]:
     """The instance with the recursion depths that a bounded search needs.
 
     Also returns whether that search was complete.
@@ -72,7 +72,7 @@ def export_tla(instance: Instance, warnings: list[str] | None = None) -> Files:
 
     warnings = [] if warnings is None else warnings
     if instance.depths:
-        instance, complete = _deep_enough(instance)
+        instance, complete = _find_depths(instance)
         if not complete:
             warnings += [
                 f"the {name} is limited to {n} calls; TLC reports a fault where more are needed"
@@ -115,7 +115,7 @@ def export_itf(result: Result, witness: str | None = None) -> Files:
     return {f"{spec}.itf.json": text}
 
 
-def export_queries(request: ProveArguments) -> dict[str, str]:
+def export_queries(request: ProveArguments) -> Files:
     """The proof obligations of an induction as SMT-LIB scripts, by file name.
 
     Each records the answer that Z3 gave within the limits. Raises the same errors as `prove`.

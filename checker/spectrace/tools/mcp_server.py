@@ -7,7 +7,6 @@ from __future__ import annotations
 
 import json
 import subprocess
-from importlib import import_module
 from typing import Any, cast
 
 from anyio import run_process
@@ -15,6 +14,7 @@ from mcp.server.mcpserver import MCPServer
 
 from spectrace.base.exits import VERDICTS, Exit
 from spectrace.base.python_process import python_command
+from spectrace.base.version import __version__
 from spectrace.tools import language_guide
 from spectrace.tools.mcp_strict import StrictServer, error_result
 
@@ -37,7 +37,7 @@ def create_server(time_limit: str = "60s") -> MCPServer[Any]:
     server = StrictServer(
         "spectrace",
         instructions=INSTRUCTIONS,
-        version=import_module("spectrace").__version__,
+        version=__version__,
         log_level="WARNING",
     )
     limit = ["--time-limit", time_limit]

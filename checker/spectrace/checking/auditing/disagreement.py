@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import shlex
 from collections.abc import Iterable
-from importlib import import_module
 from typing import TYPE_CHECKING
 
 from spectrace.base.errors import AuditError
+from spectrace.base.version import __version__
 
 if TYPE_CHECKING:
     from spectrace.report.text import Lines
@@ -15,9 +15,8 @@ if TYPE_CHECKING:
 
 def report_bug(title: str, engine: str, finding: str, trace: Lines) -> AuditError:
     """The error for a refutation. `engine` names what gave the verdict, such as "the search"."""
-    version = import_module("spectrace").__version__
     lines = [
-        f"the audit refutes the verdict, which is a bug in spectrace {version}",
+        f"the audit refutes the verdict, which is a bug in spectrace {__version__}",
         f"  {title}",
         f"  {engine} did not find it, but for the reference interpreter {finding}",
     ]

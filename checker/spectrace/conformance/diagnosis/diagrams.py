@@ -15,8 +15,9 @@ from spectrace.conformance.validation.configs import Config
 from spectrace.conformance.validation.messages import MessagePattern
 from spectrace.conformance.validation.rules import EventRule
 from spectrace.conformance.validation.validate import LogResult
-from spectrace.report.diagrams.diagram import Diagram, DrawnStep, TakenMessage, TraceEvent
+from spectrace.report.diagrams.diagram import Diagram, DrawnStep
 from spectrace.report.display import Display, StateChange
+from spectrace.report.trace.events import TakenMessage, TraceEvent
 from spectrace.spec.semantics.interpreter import EvaluationScope, messages_in_network
 from spectrace.spec.typed.values import Rec
 

@@ -50,10 +50,8 @@ class DrawnStep:
     def caption(self) -> tuple[str, str]:
         """The name and the arguments that are written at the step's mark in its lane."""
         event = self.event
-        if event.kind == "crash":
-            return "crash", ""
-        if event.kind == "stop":
-            return "stop", ""
+        if event.kind in ("crash", "stop"):
+            return event.kind, ""
         if event.message and not event.arguments:
             return event.name, split_call(event.message.text)[1]
         return event.name, event.arguments
@@ -148,12 +146,16 @@ class Diagram:
             return STUTTERING
         return f"back to step {self.loop + 1}, forever"
 
-    def first_by_variable(self) -> dict[str, list[tuple[str, str]]]:
-        """The locations and values of the first state, grouped by variable."""
+    def summarise_first(self) -> Iterator[tuple[str, str]]:
+        """The first state. Equal entries of a map are one location: `phase[…]`."""
         groups: dict[str, list[tuple[str, str]]] = {}
         for path, value in self.first:
             groups.setdefault(path.partition("[")[0], []).append((path, value))
-        return groups
+        for variable, locations in groups.items():
+            if len(locations) > 1 and len({value for _, value in locations}) == 1:
+                yield f"{variable}[…]", locations[0][1]
+            else:
+                yield from locations
 
 
 def _find_arrows(events: list[TraceEvent]) -> Iterator[Arrow]:
@@ -276,14 +278,3 @@ def as_list(value: Any) -> list[Any]:
 
 def _strings_in(value: Any) -> list[str]:
     return [item for item in as_list(value) if isinstance(item, str)]
-
-
-__all__ = [
-    "Arrow",
-    "Diagram",
-    "DrawnStep",
-    "TakenMessage",
-    "TraceEvent",
-    "diagram_from_itf",
-    "diagram_from_trace",
-]

@@ -216,14 +216,11 @@ def _fill_lines(parts: list[str], columns: int) -> list[str]:
 
 
 def _first_state_text(diagram: Diagram, columns: int) -> list[Line]:
-    """The details of the first state. Equal entries of a map share a line: `phase[…]: idle`."""
+    """The details of the first state."""
     paragraphs = [wrap_pieces([("b", diagram.begin)], columns)]
-    for variable, locations in diagram.first_by_variable().items():
-        if len(locations) > 1 and len({value for _, value in locations}) == 1:
-            locations = [(f"{variable}[…]", locations[0][1])]
-        for path, value in locations:
-            pieces = [("", path), ("d", ": "), ("", truncate(value, MAX_LINES * columns))]
-            paragraphs.append(wrap_pieces(pieces, columns, indent=2))
+    for path, value in diagram.summarise_first():
+        pieces = [("", path), ("d", ": "), ("", truncate(value, MAX_LINES * columns))]
+        paragraphs.append(wrap_pieces(pieces, columns, indent=2))
     return _limit_lines(paragraphs)
 
 

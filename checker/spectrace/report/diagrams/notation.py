@@ -4,8 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from spectrace.report.diagrams.diagram import Diagram, DrawnStep, TakenMessage
+from spectrace.report.diagrams.diagram import Diagram, DrawnStep
 from spectrace.report.display import StateChange
+from spectrace.report.trace.events import TakenMessage
 
 MAX_LINE_COLUMNS = 120
 MAX_NAME_COLUMNS = 40
@@ -37,11 +38,9 @@ def initial_lines(diagram: Diagram) -> Iterator[str]:
     """The verdict and the first state. Equal entries of a map share a line."""
     if diagram.claim:
         yield diagram.claim
-    for variable, locations in diagram.first_by_variable().items():
-        if len(locations) > 1 and len({value for _, value in locations}) == 1:
-            yield f"{variable}: {locations[0][1]} (for each)"
-        else:
-            yield from (f"{path}: {value}" for path, value in locations)
+    for path, value in diagram.summarise_first():
+        variable = path.removesuffix("[…]")
+        yield f"{path}: {value}" if variable == path else f"{variable}: {value} (for each)"
 
 
 def format_change(change: StateChange) -> str:

@@ -162,6 +162,3 @@ def _explore_around(instance: Instance, trace: Trace) -> ReferenceGraph:
     return ReferenceGraph(
         graph.states[:expanded], [n for n in graph.initial if n < expanded], steps
     )
-
-
-__all__ = ["ActionName", "can_be_fairer", "helpful_actions"]

@@ -41,7 +41,8 @@ def _read_frame(index: int, state: dict[str, Any]) -> Frame:
     for variable, value in state.items():
         if variable != "#meta":
             values.update(_flatten(variable, value))
-    return Frame(label, tuple(map(str, meta.get("sent") or ())), values)
+    sent = meta.get("sent")
+    return Frame(label, tuple(map(str, sent)) if isinstance(sent, list) else (), values)
 
 
 def _flatten(path: str, value: Any) -> Iterator[tuple[str, str]]:

@@ -41,6 +41,8 @@ def from_text(text: str, name: str) -> dict[str, Any]:
         value = TlaReader(text, name).value()
     except RecursionError:
         raise UsageError(f"{name} is nested too deeply") from None
+    except ValueError:
+        raise UsageError(f"{name} has a number with too many digits") from None
     try:
         return _make_itf([_as_record(state) for state in _as_items(value)])
     except DECODING_ERRORS:

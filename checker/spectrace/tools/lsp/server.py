@@ -9,7 +9,6 @@ import sys
 import tempfile
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
-from importlib import import_module
 from pathlib import Path
 from typing import Any
 
@@ -20,6 +19,7 @@ from pygls.uris import from_fs_path, to_fs_path
 
 from spectrace.base.errors import UsageError
 from spectrace.base.source import Span
+from spectrace.base.version import __version__
 from spectrace.spec.language import syntax as s
 from spectrace.tools.lsp import completion, hover, renaming
 from spectrace.tools.lsp.conversions import (
@@ -45,9 +45,8 @@ class SpecServer(LanguageServer):
 
     def __init__(self, seconds: float) -> None:
         # An import statement would break the contract that the checker does not import impl.
-        version = import_module("spectrace").__version__
         super().__init__(
-            "spectrace", version, text_document_sync_kind=lsp.TextDocumentSyncKind.Full
+            "spectrace", __version__, text_document_sync_kind=lsp.TextDocumentSyncKind.Full
         )
         self.specs = Specs()
         self.verdicts = Verdicts(self.specs, seconds, self.show_verdicts)

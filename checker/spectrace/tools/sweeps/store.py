@@ -11,11 +11,11 @@ import sqlite3
 import threading
 import time
 from collections.abc import Iterable, Iterator
-from importlib import import_module
 from importlib.metadata import PackageNotFoundError, version
 from pathlib import Path
 
 from spectrace.base.errors import UsageError
+from spectrace.base.version import __version__
 from spectrace.tools.sweeps.kind import FAILED, Row, SweepRun
 
 FORMAT = 1
@@ -235,8 +235,7 @@ def _try_lock(lock: Path, cleanup: contextlib.ExitStack) -> bool:
 def get_versions() -> str:
     """The versions of spectrace, Python, llvmlite and Z3."""
     # No import statement: the checker may not depend on the cluster, which the package imports.
-    own = import_module("spectrace").__version__
-    versions = [f"spectrace {own}", f"Python {platform.python_version()}"]
+    versions = [f"spectrace {__version__}", f"Python {platform.python_version()}"]
     for name in ("llvmlite", "z3-solver"):
         with contextlib.suppress(PackageNotFoundError):
             versions.append(f"{name} {version(name)}")
