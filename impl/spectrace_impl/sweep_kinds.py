@@ -31,13 +31,12 @@ from spectrace.tools.sweeps.measured import sizes_of
 from spectrace_impl.compare.cluster import CONDITIONS
 from spectrace_impl.compare.families import measure_protocol
 from spectrace_impl.compare.figures import FIGURES, SPEC
-from spectrace_impl.compare.spec import measure
-from spectrace_impl.runtime.plan import ClusterPlan
+from spectrace_impl.compare.spec import measure_spec
 from spectrace_impl.runtime.simulation.api import plan_cluster
 from spectrace_impl.runtime.simulation.api import run as run_cluster
 from spectrace_impl.runtime.simulation.bugs import simulator_class
 from spectrace_impl.runtime.simulation.clients import WORKLOADS
-from spectrace_impl.runtime.simulation.faults import make_fault_rates, parse_rates
+from spectrace_impl.runtime.simulation.faults import parse_faults, parse_rates
 from spectrace_impl.runtime.simulation.result import result_of
 from spectrace_impl.runtime.timers import parse_timers
 
@@ -63,7 +62,7 @@ STATISTICS = {
 
 def _read_faults(value: Any) -> str:
     """Validates a value of --faults."""
-    make_fault_rates(parse_rates(read_name(value) if value != "" else ""))
+    parse_faults(read_text(value))
     return str(value)
 
 
@@ -91,11 +90,10 @@ def _read_bug(value: Any) -> str:
 
 def _measure_run(model: Model, run: SweepRun) -> Row:
     settings = {
-        "duration": 60.0,
         **run.settings,
         "faults": parse_rates(run.settings.get("faults", "")),
+        "timers": parse_timers(run.settings.get("timers", "")),
     }
-    settings["timers"] = parse_timers(run.settings.get("timers", ""))
     started = time.perf_counter()
     end = None if run.time_limit is None else started + run.time_limit
     with enforce_limits(end, memory_limit(run.max_memory)):
@@ -173,20 +171,6 @@ RUN = RunKind(
 # ── compare ──
 
 
-# cache: compiling a plan takes a quarter of a run's time
-PLANS: dict[tuple[str, ...], ClusterPlan] = {}
-MAX_PLANS = 16
-
-
-def _get_plan(model: Model, run: SweepRun, nodes: int | None) -> ClusterPlan:
-    key = run.source or model.source.text, str(run.instance), str(nodes), repr(run.sizes)
-    if key not in PLANS:
-        if len(PLANS) >= MAX_PLANS:
-            PLANS.clear()
-        PLANS[key] = plan_cluster(model, run.instance, nodes, run.sizes)
-    return PLANS[key]
-
-
 def _measure_comparison(model: Model, run: SweepRun) -> Row:
     """Measures one run under a condition; for the condition SPEC, the spec itself."""
     settings = {"nodes": None, "seed": 0, "condition": "normal", **run.settings}
@@ -195,12 +179,11 @@ def _measure_comparison(model: Model, run: SweepRun) -> Row:
             "verdict": "nothing_found",
             "exit": 0,
             "sizes": run.sizes,
-            **measure(model, run.instance),
+            **measure_spec(model, run.instance),
         }
-    plan = _get_plan(model, run, settings["nodes"])
+    plan = plan_cluster(model, run.instance, settings["nodes"], run.sizes)
     figures, cluster = measure_protocol(plan, settings["seed"], settings["condition"])
-    outcome = cluster.outcome
-    result = result_of(plan, outcome, None, None, None)
+    result = result_of(plan, cluster.outcome, None, None, None)
     # No answer at all, not even during warm-up
     silent = set(figures) == {"family", "answers"} and result.verdict == "nothing_found"
     return {
@@ -224,5 +207,3 @@ COMPARE = RunKind(
     _measure_comparison,
     has_limits=False,
 )
-
-__all__ = ["COMPARE", "RUN"]

@@ -46,6 +46,14 @@ def test_a_violation_exits_12(capsys: Any, tmp_path: Path) -> None:
 def test_a_spec_fault_exits_75_with_its_location(capsys: Any) -> None:
     code, out, _ = spectrace(capsys, "run", "ricart_agrawala", "-D", "max_clock=4", "--simulate")
     assert code == 75 and "does not fit `number` (" in out and "ricart_agrawala.spec:42)" in out
+    assert out.endswith("ricart_agrawala.spec:42: spec fault\n")
+
+
+def test_a_violation_ends_with_the_line_of_its_property(capsys: Any) -> None:
+    argv = ["two_phase_commit", "-i", "forgetful", "--simulate", "--faults", "crash=0.2"]
+    _, out, _ = spectrace(capsys, "run", *argv)
+    file, line, verdict, name = out.splitlines()[-1].split(":")
+    assert verdict == " violated" and name in Path(file).read_text().splitlines()[int(line) - 1]
 
 
 @pytest.mark.parametrize(

@@ -17,7 +17,7 @@ from spectrace.tools.sweeps import pool
 from spectrace.tools.sweeps.kind import SweepRun
 from spectrace.tools.sweeps.worker import measure_run
 from spectrace_impl.compare.differences import find_significant, format_ranking
-from spectrace_impl.compare.spec import count_spec_lines, decode_tolerances, measure
+from spectrace_impl.compare.spec import count_spec_lines, decode_tolerances, measure_spec
 
 VOTES = """\
 protocol votes
@@ -99,7 +99,7 @@ def test_format_ranking() -> None:
 def test_what_a_spec_tolerates() -> None:
     """Two-phase commit stays consistent, but blocks if any process stops."""
     model = load("two_phase_commit")
-    metrics = measure(model)
+    metrics = measure_spec(model)
     assert (metrics["proof"], metrics["orbits"]) == ("yes", 80) and count_spec_lines(
         model
     ) == metrics["lines"] < 60

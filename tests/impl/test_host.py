@@ -45,7 +45,7 @@ from spectrace.spec.typed.types import (
     values,
 )
 from spectrace.spec.typed.values import Map
-from spectrace_impl.runtime.cluster import spawn_node, stop_node
+from spectrace_impl.runtime.cluster import spawn_node
 from spectrace_impl.runtime.folder import ClusterConfig, find_free_ports, prepare_folder
 from spectrace_impl.runtime.node.disk import Disk, DiskError, WriteBatch
 from spectrace_impl.runtime.node.host import Host
@@ -170,7 +170,9 @@ def test_a_killed_node_continues_from_its_disk(tmp_path: Path) -> None:
     before = len(begun())
     node = spawn_node(tmp_path, "Proposer-0")
     wait(before + 1)
-    assert stop_node(node)["fault"] is None
+    node.terminate()
+    out, _ = node.communicate(timeout=TIMEOUT)
+    assert json.loads(out.splitlines()[-1])["fault"] is None
     ballots = begun()
     assert ballots == sorted(set(ballots))
 
@@ -344,9 +346,9 @@ def test_unpacked_values_are_the_packed_ones(data: Any) -> None:
 
 def test_a_variable_at_the_limit_of_a_size_is_reported() -> None:
     plan = make_plan(load("multi_paxos"), None, 3, {"slots": 2})
-    assert plan.exhausted("Proposer", "Propose", {"next": 1, "entries": {}}) is None
+    assert plan.describe_limit("Proposer", "Propose", {"next": 1, "entries": {}}) is None
     assert (
-        plan.exhausted("Proposer", "Propose", {"next": 2, "entries": {}})
+        plan.describe_limit("Proposer", "Propose", {"next": 2, "entries": {}})
         == "next has reached its limit, 2; raise it with -D slots=..."
     )
 

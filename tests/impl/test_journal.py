@@ -29,13 +29,13 @@ def test_the_record_has_all_committed_lines_after_any_crash(
     n = 0
     for _ in range(data.draw(st.integers(1, 3))):
         assert journal.open(last) is (last is not None)
-        last = journal.lines(b"")
+        last = journal.make_chunk(b"")
         for _ in range(data.draw(st.integers(1, 4))):
             text = b"".join(
                 line(n := n + 1, piece=journal.piece) for _ in range(data.draw(st.integers(2, 4)))
             )
             committed = last.offset == 0 or data.draw(st.booleans())
-            last = journal.lines(text) if committed else last
+            last = journal.make_chunk(text) if committed else last
             journal.write(text)
         journal.close()
         whole = path.read_bytes()
@@ -73,7 +73,7 @@ def test_a_full_file_is_rotated(tmp_path: Path) -> None:
     for n in range(200):
         journal.write(line(n))
         if journal.full:
-            journal.next()
+            journal.begin_piece()
             journal.write(line(0, piece=journal.piece))
         assert sum(p.stat().st_size for p in (path, older_path(path)) if p.exists()) < 1100
     assert list_pieces(path) == [older_path(path), path]

@@ -2,6 +2,7 @@
 
 import random
 import shutil
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
@@ -13,6 +14,9 @@ from spectrace.models.loading.released import RELEASES, load_released, released_
 from spectrace.spec.semantics.initial import initial_states
 from spectrace.spec.semantics.interpreter import successors
 from spectrace.spec.typed.values import Rec
+from spectrace.tools.sweeps.plan import hash_spec, key_of
+from spectrace.tools.sweeps.store import RunStore
+from spectrace_impl.compare.api import plan_comparison
 
 SPECS = Path(__file__).parent / "specs"
 SWITCH = (False, True)
@@ -168,3 +172,14 @@ def test_a_sweep_finds_the_runs_of_the_released_text(tmp_path):
     assert result.ran == 0
     assert [row["orbits"] for row in result] == [123, 256]
     assert "2 of them with an earlier release's text" in result.lines()[-1]
+
+
+def test_a_comparison_finds_the_runs_of_the_released_text(tmp_path):
+    plan = plan_comparison(["pacifica"], None, None, 1, ["normal"], {})
+    (run,) = plan.runs.values()
+    released = replace(run, source=hash_spec(plan.models[run.source], "0.2.0"))
+    with RunStore(tmp_path / "runs.sqlite") as store:
+        store.add(key_of(released), released, "pacifica", {"verdict": "nothing_found"}, "")
+    result = spectrace.compare("pacifica", seed=1, condition="normal", store=store.path)
+    assert (result.ran, result.protocols) == (0, ["pacifica"])
+    assert "1 of them with an earlier release's text" in result.lines()[-1]

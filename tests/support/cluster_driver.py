@@ -9,12 +9,12 @@ from __future__ import annotations
 
 import random
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from typing import Any
 
 from covering import CoverStep, CoverTrace
 
-from spectrace.engines.python.node import LocalAction
+from spectrace.engines.python.node import LocalAction, LocalStep
 from spectrace.spec.instantiate.bind import bind
 from spectrace.spec.semantics.interpreter import EvaluationScope, State, messages_in_network
 from spectrace.spec.typed.instance import Instance
@@ -36,6 +36,22 @@ def make_instance_and_plan(
     """An instance of the whole spec, and a cluster with the same sizes."""
     instance = bind(model, name, sizes)
     return instance, plan_for(model, Protocol(), instance.name, dict(instance.sizes))
+
+
+def take(
+    core: Core,
+    action: LocalAction,
+    state: State | None,
+    params: tuple[Value, ...],
+    envelope: Envelope | None,
+    wanted: Callable[[LocalStep], bool],
+) -> Ready | None:
+    """Takes the first outcome of an action for which `wanted` is true; None if there is none."""
+    fields, sender = (envelope.fields, envelope.sender) if envelope else ((), None)
+    for outcome in action.outcomes(state, core.address.identity, params, fields, sender):
+        if isinstance(outcome, LocalStep) and wanted(outcome):
+            return core._apply(action, outcome, params, envelope)
+    return None
 
 
 class Driver:
@@ -90,7 +106,7 @@ class Driver:
         core = Core(self.plan, address, random.Random(0))
         core.boots = self.boots
         action = core.process.start if stored is None else core.process.restart
-        ready = core.take(action, stored, (), None, lambda outcome: outcome.state == node_state)
+        ready = take(core, action, stored, (), None, lambda outcome: outcome.state == node_state)
         if ready is None:
             raise DeviationError(f"{address.name} does not start with {node_state}")
         self.cores[address.name] = core
@@ -106,7 +122,8 @@ class Driver:
         params = [value for name, value in move.choices if name != "self"][:param_count]
         chosen = tuple((base_name(n), x) for n, x in move.choices[len(move.action.params) :])
         for action in self._actions(core, move):
-            ready = core.take(
+            ready = take(
+                core,
                 action,
                 core.state,
                 tuple(params),

@@ -14,8 +14,7 @@ from spectrace.base.errors import UsageError
 from spectrace.models.loading.api import model_of
 from spectrace.spec.language.settings import Size, validate_sizes
 from spectrace.spec.typed.model import Model
-from spectrace.tools.sweeps.api import run_plan
-from spectrace.tools.sweeps.kind import SweepRun
+from spectrace.tools.sweeps.api import ProgressCallback, run_plan
 from spectrace.tools.sweeps.plan import SweepPlan, read_plan
 from spectrace_impl.compare.cluster import CONDITIONS
 from spectrace_impl.compare.families import family_of
@@ -176,10 +175,7 @@ def _make_run_table(
 
 
 def run_comparison(
-    plan: SweepPlan,
-    jobs: int | None,
-    store: Path | None,
-    progress: Callable[[int, int, str], None] | None,
+    plan: SweepPlan, jobs: int | None, store: Path | None, progress: ProgressCallback | None
 ) -> Comparison:
     """Executes the sweep that `plan_comparison` has made."""
     from spectrace_impl.compare.result import Comparison
@@ -187,19 +183,18 @@ def run_comparison(
     started = time.perf_counter()
     sweep = run_plan(plan, jobs, store, False, progress)
     names = _name_columns(plan)
-    rows = [{**row, "spec": names[_column_key(plan.runs[row["key"]])]} for row in sweep.rows]
-    comparison = Comparison(rows, plan, sweep.ran)
+    rows = [
+        {**row, "spec": names[run.source, run.instance]}
+        for run, row in zip(plan.runs.values(), sweep.rows, strict=True)
+    ]
+    comparison = Comparison(rows, plan, sweep.ran, sweep.released)
     comparison.total = time.perf_counter() - started
     return comparison
 
 
-def _column_key(run: SweepRun) -> tuple[str, str | None]:
-    return run.source, run.instance
-
-
 def _name_columns(plan: SweepPlan) -> dict[tuple[str, str | None], str]:
     """Names each column after its protocol, or its path or instance if that is ambiguous."""
-    given = {_column_key(run): run.spec for run in plan.runs.values()}
+    given = {(run.source, run.instance): run.spec for run in plan.runs.values()}
     names = Counter(plan.models[source].name for source in {source for source, _ in given})
     specs = {}
     for source, model in plan.models.items():

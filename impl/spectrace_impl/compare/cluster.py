@@ -28,7 +28,6 @@ CONDITIONS = {  # name: label
     "full_load": "full load",
     "stops": "machines stop one by one",
 }
-DIGITS = 6  # figures are rounded to hide floating-point noise
 DELAY = 0.005  # one network delay in seconds; all times below are in delays
 INTERVAL = 2.5  # mean time between two requests
 FIXED_DELAY_SHARE = 0.8  # the constant fraction of a delay; the rest is exponentially distributed
@@ -91,10 +90,10 @@ class MeasuredCluster(Simulator):
 
     def delay(self, envelope: Envelope | None = None) -> float:
         if envelope is None:
-            return self.trip()
-        return self.trip(self.machine[envelope.source], self.machine[envelope.target])
+            return self.draw_delay()
+        return self.draw_delay(self.machine[envelope.source], self.machine[envelope.target])
 
-    def trip(self, *machines: str) -> float:
+    def draw_delay(self, *machines: str) -> float:
         """Seconds that a message between these machines takes."""
         if self.equal_delays:
             return DELAY
@@ -147,7 +146,7 @@ class MeasuredCluster(Simulator):
 
     # ── faults ──
 
-    def leader(self) -> str:
+    def find_leader(self) -> str:
         """The machine that leads. If several or none do: the one that answered last."""
         leaders = {self.machine[n.address.name] for n in self.nodes.values() if self.leads(n)}
         if len(leaders) == 1:
@@ -159,7 +158,7 @@ class MeasuredCluster(Simulator):
 
         Machines whose failure the spec can report are preferred.
         """
-        leader = self.leader()
+        leader = self.find_leader()
         followers = [m for m in self.machines if m != leader] or [leader]
         reporting = [m for m in followers if any(map(self._reports_failure, self.machines[m]))]
         return self.rng.choice(reporting or followers)
@@ -204,9 +203,9 @@ class MeasuredCluster(Simulator):
             case "node_stops":
                 self.halt(self.choose_victim())
             case "leader_stops":
-                self.halt(self.leader())
+                self.halt(self.find_leader())
             case "partition":
-                leader = self.leader()
+                leader = self.find_leader()
                 self.sides = {
                     name: int(machine == leader) for name, machine in self.machine.items()
                 }
@@ -230,6 +229,3 @@ def quantile(values: list[float], fraction: float) -> float:
     """The quantile at `fraction` (from 0 to 1) of the values, without interpolation."""
     ordered = sorted(values)
     return ordered[min(len(ordered) - 1, int(fraction * len(ordered)))]
-
-
-__all__ = ["CONDITIONS", "DELAY", "MeasuredCluster", "quantile"]

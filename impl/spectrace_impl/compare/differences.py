@@ -86,6 +86,3 @@ def format_ranking(names: Iterable[str], below: set[tuple[str, str]]) -> str:
         for a in group
     }
     return "; ".join(f"{a} < {', '.join(bs)}" for a, bs in higher.items() if bs)
-
-
-__all__ = ["find_significant", "format_ranking", "p_value"]

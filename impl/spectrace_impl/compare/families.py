@@ -6,10 +6,12 @@ from dataclasses import dataclass
 from typing import Any
 
 from spectrace.base.errors import UsageError
-from spectrace_impl.compare.cluster import CONDITIONS, MeasuredCluster
+from spectrace_impl.compare.cluster import MeasuredCluster
 from spectrace_impl.compare.operations import OperationCluster, measure_transactions
 from spectrace_impl.compare.requests import StoreCluster
 from spectrace_impl.runtime.plan import ClusterPlan
+
+DIGITS = 6  # figures are rounded to hide floating-point noise
 
 
 @dataclass(frozen=True)
@@ -22,10 +24,6 @@ class ProtocolFamily:
     without: tuple[str, ...] = ()
     # Whether a run has several operations, so that the longest gap between replies is defined.
     silence: bool = True
-
-    @property
-    def conditions(self) -> list[str]:
-        return [name for name in CONDITIONS if name not in self.without]
 
 
 REQUESTS = ProtocolFamily("requests")
@@ -60,11 +58,10 @@ def measure_protocol(
             f"{family.name}"
         )
     if family.name in ("transactions", "decisions"):
-        figures, last_run = measure_transactions(plan, seed, condition)
-        return {"family": family.name, **figures}, last_run
-    make_cluster = StoreCluster if plan.protocol.service else OperationCluster
-    cluster = make_cluster(plan, seed, condition)
-    return {"family": family.name, **cluster.measure()}, cluster
-
-
-__all__ = ["ProtocolFamily", "family_of", "measure_protocol"]
+        figures, cluster = measure_transactions(plan, seed, condition)
+    else:
+        make_cluster = StoreCluster if plan.protocol.service else OperationCluster
+        cluster = make_cluster(plan, seed, condition)
+        figures = cluster.measure()
+    rounded = {name: round(value, DIGITS) for name, value in figures.items()}
+    return {"family": family.name, **rounded}, cluster

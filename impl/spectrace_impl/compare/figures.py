@@ -67,5 +67,3 @@ TABLES: tuple[tuple[str, tuple[Cell, ...]], ...] = (
     ("Fraction of unanswered requests", _by_condition("unanswered")),
     ("Fraction of transactions that commit", _by_condition("committed")),
 )
-
-__all__ = ["FIGURES", "LABELS", "NOTE", "OMITTED_IF_ZERO", "SIGNIFICANCE", "SPEC", "TABLES"]

@@ -7,17 +7,12 @@ every protocol. A transaction is a run of its own.
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import replace
 from statistics import median
 from typing import Any
 
-from spectrace_impl.compare.cluster import (
-    DELAY,
-    DIGITS,
-    INTERVAL,
-    MeasuredCluster,
-    quantile,
-)
+from spectrace_impl.compare.cluster import DELAY, INTERVAL, MeasuredCluster, quantile
 from spectrace_impl.runtime.core import Ready
 from spectrace_impl.runtime.plan import ClusterPlan
 from spectrace_impl.runtime.protocol import Timer
@@ -82,13 +77,13 @@ class OperationCluster(MeasuredCluster):
     def _take(self, node: SimulatedNode, ready: Ready, work: bool = True) -> None:
         for name, operation in self.operations.items():
             begins = ready.name in operation.begins and node.address.process == operation.process
-            if begins and (self.begun is None or self.accepts()):
+            if begins and (self.begun is None or self.is_measuring()):
                 self.pending.setdefault((node.address.name, name), self.now)
                 if self.first is None:
                     self.first = self.now
         super()._take(node, ready, work)
 
-    def accepts(self) -> bool:
+    def is_measuring(self) -> bool:
         """Is an operation that begins now counted?"""
         return self.begun is not None and self.now <= self.begun + LENGTH * DELAY
 
@@ -113,7 +108,7 @@ class OperationCluster(MeasuredCluster):
             self.results.append(result)
 
     def _expire(self, node: SimulatedNode, name: str, number: int) -> None:
-        if name not in self.request_actions or self.begun is None or self.accepts():
+        if name not in self.request_actions or self.begun is None or self.is_measuring():
             super()._expire(node, name, number)
 
     def inject_fault(self) -> None:
@@ -168,10 +163,12 @@ class OperationCluster(MeasuredCluster):
         latencies = [w for samples in self.latencies.values() for w in samples]
         if self.condition != "full_load" and latencies:
             figures["silence"] = self.silence / DELAY
-        return _round_figures({**latency_figures(latencies, len(unfinished), [self]), **figures})
+        return latency_figures(latencies, len(unfinished), [self]) | figures
 
 
-def latency_figures(latencies: list[float], unfinished: int, runs: list[Any]) -> dict[str, Any]:
+def latency_figures(
+    latencies: list[float], unfinished: int, runs: Sequence[MeasuredCluster]
+) -> dict[str, Any]:
     """The figures for these latencies, of which `unfinished` belong to pending operations."""
     done = len(latencies) - unfinished
     figures: dict[str, Any] = {"answers": done, "unanswered": unfinished / max(1, len(latencies))}
@@ -215,7 +212,7 @@ class TransactionCluster(OperationCluster):
         elif node.core and (ready := node.core.attempt(action)):
             self._take(node, ready)
 
-    def accepts(self) -> bool:
+    def is_measuring(self) -> bool:
         return True
 
     def _complete(self, node: SimulatedNode, ready: Ready, send: bool = True) -> None:
@@ -258,11 +255,4 @@ def measure_transactions(
     if "commit" in plan.protocol.operations:
         committed = sum(run.duration is not None and "committed" in run.results for run in runs)
         figures["committed"] = committed / len(runs)
-    return _round_figures(figures), runs[-1]
-
-
-def _round_figures(figures: dict[str, Any]) -> dict[str, Any]:
-    return {name: round(value, DIGITS) for name, value in figures.items()}
-
-
-__all__ = ["OperationCluster", "measure_transactions"]
+    return figures, runs[-1]

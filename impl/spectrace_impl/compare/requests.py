@@ -17,7 +17,6 @@ from typing import Any
 
 from spectrace_impl.compare.cluster import (
     DELAY,
-    DIGITS,
     DRAIN_TIME,
     INTERVAL,
     MAX_START,
@@ -57,7 +56,7 @@ class LoadClient:
         self.history: list[ClientOperation] = []
 
     def begin(self) -> None:
-        self.cluster.free(self)
+        self.cluster.give_request(self)
 
     def ask(self, arrived: float, op: str, args: tuple[Any, ...]) -> None:
         """Begins an operation. `arrived`: when the request arrived."""
@@ -74,14 +73,16 @@ class LoadClient:
         tries = self.tries
         command = Command(self.name, self.number, self.current.op, self.current.args)
         for role, machine in enumerate(self.machines):
-            answer = partial(self._after_trip, machine, self._on_reply, command.number, machine)
-            refuse = partial(self._after_trip, machine, self._retry, tries, role)
-            cluster.after(cluster.trip(machine), cluster.serve, machine, command, answer, refuse)
+            answer = partial(self._after_delay, machine, self._on_reply, command.number, machine)
+            refuse = partial(self._after_delay, machine, self._retry, tries, role)
+            cluster.after(
+                cluster.draw_delay(machine), cluster.serve, machine, command, answer, refuse
+            )
         cluster.after(RETRY * DELAY, self._retry, tries, None)
 
-    def _after_trip(self, machine: str, act: Callable[..., None], *args: Any) -> None:
+    def _after_delay(self, machine: str, act: Callable[..., None], *args: Any) -> None:
         """Calls `act` after the network delay from a machine."""
-        self.cluster.after(self.cluster.trip(machine), act, *args)
+        self.cluster.after(self.cluster.draw_delay(machine), act, *args)
 
     def _retry(self, tries: int, role: int | None) -> None:
         """Resends the command to another machine in this role (None: in every role).
@@ -125,7 +126,7 @@ class StoreCluster(MeasuredCluster):
         # they are others.
         self.roles = [accept] if set(execute) <= set(accept) else [accept, execute]
         self.queues: dict[str, deque[Callable[[], None]]] = {name: deque() for name in self.nodes}
-        self.closed_loop = condition in CLIENTS  # closed loop: a client asks again at once
+        self.closed_loop = condition in CLIENTS
         self.length = ARRIVAL_TIMES.get(condition, ARRIVAL_TIME) * DELAY
         self.idle: deque[LoadClient] = deque()
         # arrival times of the requests that wait for a free client
@@ -155,9 +156,6 @@ class StoreCluster(MeasuredCluster):
     def measure(self) -> dict[str, Any]:
         """Runs, and returns the figures."""
         self.run(MAX_START * DELAY)
-        return {name: round(value, DIGITS) for name, value in self._compute_figures().items()}
-
-    def _compute_figures(self) -> dict[str, float]:
         if self.begun is None:
             return {"answers": 0}
         if self.condition == "stops":
@@ -202,7 +200,7 @@ class StoreCluster(MeasuredCluster):
         """How long requests have been waiting without any answer."""
         return self.now - max(self.last_answer, min(self._waiting()))
 
-    def free(self, client: LoadClient) -> None:
+    def give_request(self, client: LoadClient) -> None:
         """Gives a client without a request its next one, or makes it idle.
 
         Ends the run after the last answer.
@@ -264,12 +262,12 @@ class StoreCluster(MeasuredCluster):
         self.survived += 1
         self.served_since = False
         self.stopped = self.now
-        leader = self.leader()
+        leader = self.find_leader()
         self.halt(leader if leader in up else self.rng.choice(up))
         self.after(STOP_INTERVAL * DELAY, self._stop_next)
 
     def record_answer(self, client: LoadClient, operation: ClientOperation, machine: str) -> None:
-        """Records the answer that a client got, and frees the client."""
+        """Records the answer that a client got, and gives it its next request."""
         if self.last_server is None:
             self.after(WARM_UP * DELAY, self._end_warm_up)
         self.last_server = machine
@@ -283,7 +281,7 @@ class StoreCluster(MeasuredCluster):
             since = max(self.last_answer, min([client.arrived, *self._waiting()]))
             self.silence = max(self.silence, self.now - since)
             self.last_answer = self.now
-        self.free(client)
+        self.give_request(client)
 
     # ── machines ──
 
@@ -334,6 +332,3 @@ class StoreCluster(MeasuredCluster):
     def stop(self, node: SimulatedNode) -> None:
         super().stop(node)
         self.queues[node.address.name].clear()
-
-
-__all__ = ["StoreCluster"]

@@ -10,15 +10,14 @@ from typing import Any
 
 import msgspec
 
-from spectrace.tools.sweeps.result import Sweep
+from spectrace.report.text import COLUMNS
+from spectrace.tools.sweeps.result import Sweep, find_distinct_failures
 from spectrace.tools.sweeps.table import align_table, compute_mean, format_number, format_quantity
 from spectrace_impl.compare.differences import find_significant, format_ranking
 from spectrace_impl.compare.figures import LABELS, NOTE, OMITTED_IF_ZERO, SPEC, TABLES
 from spectrace_impl.compare.spec import Tolerance, decode_tolerances
 
 DIFFERENCES = "differences"  # heading of the column of differences
-MAX_COLUMNS = 120  # characters
-MAX_REASONS = 5  # messages shown for runs that failed or found a violation
 MAX_NAMES = 2  # names shown of properties with the same tolerance
 Row = tuple[str, str, str]  # a row of a table: family, condition and figure
 
@@ -75,7 +74,7 @@ class Comparison(Sweep):
             name: fmean(samples) for name, samples in self._family_values(*row).items() if samples
         }
         below = {(low, high) for of, low, high in self.supported if of == row}
-        return format_ranking(sorted(values, key=lambda name: values[name]), below)
+        return format_ranking(sorted(values, key=values.__getitem__), below)
 
     # ── tables ──
 
@@ -144,18 +143,15 @@ class Comparison(Sweep):
         lines += ["", *(NOTE if several else NOTE[:1])]
         if several and not self.supported:
             lines.append("No difference is significant; more seeds may reveal some.")
-        failures = {
-            row["message"] or row["verdict"]: row
-            for row in reversed(self.rows)
-            if row["verdict"] != "nothing_found"
-        }
-        for text, row in list(reversed(failures.items()))[:MAX_REASONS]:
-            lines += [
-                "",
-                f"{row['spec']}: {row['verdict'].replace('_', ' ')}: {text}",
-                f"  {row['repeated_by']}",
-            ]
-        return [*lines, "", self._format_totals()]
+        failed = (row for row in self.rows if row["verdict"] != "nothing_found")
+        for row in find_distinct_failures(failed):
+            verdict = row["verdict"].replace("_", " ")
+            text = row["message"] or row["verdict"]
+            lines += ["", f"{row['spec']}: {verdict}: {text}", f"  {row['repeated_by']}"]
+        totals = self._format_totals()
+        if self.released:
+            totals += f", {self.released:,} of them with an earlier release's text of the spec"
+        return [*lines, "", totals]
 
     def data(self) -> dict[str, Any]:
         compared = [self._row_data(*row) for row in self._rows()]
@@ -187,7 +183,7 @@ class Comparison(Sweep):
 def _format_table(cells: list[list[str]]) -> list[str]:
     """The lines of a table. If it is too wide, the differences go below their rows."""
     lines = align_table(cells)
-    if cells[0][-1] != DIFFERENCES or max(map(len, lines)) <= MAX_COLUMNS:
+    if cells[0][-1] != DIFFERENCES or max(map(len, lines)) <= COLUMNS:
         return lines
     values = align_table([row[:-1] for row in cells])
     claims = ["", *(row[-1] for row in cells[1:])]
@@ -216,6 +212,3 @@ def _format_tolerance(tolerance: Tolerance) -> str:
     if tolerance.breaks:
         return ", ".join(f"{n - 1} {process}" for process, n in tolerance.breaks.items())
     return "all" if tolerance.fault == "stop" else f"{max(tolerance.most.values())} of each"
-
-
-__all__ = ["Comparison"]

@@ -94,7 +94,7 @@ class ToleranceSearch:
             refinements=(),
         )
 
-    def tolerances(self) -> Iterator[Tolerance]:
+    def run(self) -> Iterator[Tolerance]:
         model = self.model
         on_request = {name for d in model.instances.values() for name in d.asks}
         instance_for = {
@@ -198,7 +198,7 @@ def proof_status(model: Model) -> str:
     return {"holds": "yes", "unknown": "unknown"}.get(str(proof.verdict), "no")
 
 
-def measure(model: Model, instance: str | None = None) -> dict[str, Any]:
+def measure_spec(model: Model, instance: str | None = None) -> dict[str, Any]:
     """The figures of a spec."""
     deadline = time.perf_counter() + TOTAL_SECONDS
     figures: dict[str, Any] = {"lines": count_spec_lines(model), "proof": proof_status(model)}
@@ -208,13 +208,10 @@ def measure(model: Model, instance: str | None = None) -> dict[str, Any]:
     )
     if first.verdict == "holds":
         figures["orbits"] = first.distinct_states
-    tolerances = list(ToleranceSearch(model, deadline, instance).tolerances())
+    tolerances = list(ToleranceSearch(model, deadline, instance).run())
     return {**figures, "tolerates": msgspec.json.encode(tolerances).decode()}
 
 
 def decode_tolerances(text: str) -> list[Tolerance]:
     """Decodes the value of the figure `tolerates`."""
     return msgspec.json.decode(text, type=list[Tolerance])
-
-
-__all__ = ["Tolerance", "decode_tolerances", "measure"]

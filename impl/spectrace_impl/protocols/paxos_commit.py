@@ -5,12 +5,8 @@ The spec leaves open when a resource manager decides, and when another leader ta
 
 from typing import Any
 
+from spectrace_impl.protocols.two_phase_commit import outcome
 from spectrace_impl.runtime.protocol import Operation, Protocol, Snapshot, Timer
-
-
-def outcome(state: dict[str, Any]) -> str | None:
-    """What a resource manager knows of the outcome."""
-    return state["rm_state"] if state["rm_state"] in ("committed", "aborted") else None
 
 
 def is_decided(now: Snapshot, me: Any, before: Snapshot | None) -> bool:

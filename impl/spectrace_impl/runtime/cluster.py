@@ -23,6 +23,7 @@ from spectrace.base.errors import UsageError
 from spectrace.base.exits import Exit
 from spectrace.base.files import open_replacement
 from spectrace.base.python_process import python_command
+from spectrace.base.signals import handle_signal
 from spectrace_impl.runtime.folder import (
     ClusterConfig,
     load_cluster_model,
@@ -30,7 +31,6 @@ from spectrace_impl.runtime.folder import (
     lock_folder,
     prepare_folder,
     read_config,
-    runs_current_spec,
 )
 from spectrace_impl.runtime.plan import ClusterPlan
 from spectrace_impl.runtime.records.journal import RECORD_BYTES
@@ -63,31 +63,18 @@ def spawn_node(folder: Path, name: str) -> subprocess.Popen[bytes]:
 
 
 @contextlib.contextmanager
-def interruptible() -> Iterator[None]:
+def _end_on_signal() -> Iterator[None]:
     """Makes Ctrl-C, SIGTERM and SIGHUP end only this block, not the process."""
 
     def end(*_: Any) -> None:
         raise KeyboardInterrupt
 
-    is_main_thread = threading.current_thread() is threading.main_thread()
-    signals = (signal.SIGTERM, signal.SIGHUP) if is_main_thread else ()
-    old_handlers = {number: signal.signal(number, end) for number in signals}
-    with contextlib.suppress(KeyboardInterrupt):
+    with (
+        handle_signal(signal.SIGTERM, end),
+        handle_signal(signal.SIGHUP, end),
+        contextlib.suppress(KeyboardInterrupt),
+    ):
         yield
-    for number, handler in old_handlers.items():
-        signal.signal(number, handler)
-
-
-def stop_node(process: subprocess.Popen[bytes]) -> dict[str, Any]:
-    """Stops a node and returns its last report ({} if none)."""
-    with contextlib.suppress(ProcessLookupError):
-        process.send_signal(signal.SIGTERM)
-    try:
-        out, _ = process.communicate(timeout=STOP_TIMEOUT)
-    except subprocess.TimeoutExpired:
-        process.kill()
-        out, _ = process.communicate()
-    return _parse_report((out.splitlines() or [b""])[-1])
 
 
 def _parse_report(line: bytes) -> dict[str, Any]:
@@ -266,7 +253,7 @@ class ClusterSummary:
 
     # The name of the protocol.
     spec: str
-    # "ran", "interrupted" (old_handlers every node was up) or "spec_fault".
+    # "ran", "interrupted" (before every node was up) or "spec_fault".
     verdict: str
     # What went wrong, if anything.
     message: str | None
@@ -310,16 +297,16 @@ def run_cluster(
         folder = options.data
         if folder is None:
             folder = Path(stack.enter_context(tempfile.TemporaryDirectory(prefix="spectrace-")))
-        read_config(folder)  # refuses a folder of a later version old_handlers anything is written
+        read_config(folder)  # refuses a folder of a later version before anything is written
         stack.enter_context(lock_folder(folder))
         config = prepare_folder(plan, folder, options.to_config())
-        if not runs_current_spec(config, plan.nodes.instance.model):
+        if config.text != plan.nodes.instance.model.source.packed:
             plan = load_cluster_plan(config)
             protocol = plan.nodes.instance.model.name
             report(f"{folder} continues with {protocol} as it was when the folder was made")
         load_cluster_model(config)  # warms the cache, so that no node has to parse the spec
         cluster = Supervisor(folder, plan, report)
-        with interruptible():
+        with _end_on_signal():
             cluster.start()
             cluster.watch(options.seconds)
         reports = cluster.stop()
@@ -358,7 +345,7 @@ def _summarize(
         message = None
         code = Exit.OK
     else:
-        message = "interrupted old_handlers every node was up"
+        message = "interrupted before every node was up"
         code = Exit.INTERRUPTED
     return ClusterSummary(
         spec=cluster.plan.nodes.instance.model.name,
@@ -373,7 +360,7 @@ def _summarize(
 
 
 def check_writable(path: Path) -> None:
-    """Finds out old_handlers a long run whether a file can be written. Raises UsageError."""
+    """Finds out before a long run whether a file can be written. Raises UsageError."""
     if str(path) == "-" or (path.exists() and not path.is_file()):
         return
     try:
@@ -381,13 +368,3 @@ def check_writable(path: Path) -> None:
             raise KeyError  # aborts the replacement
     except OSError as why:
         raise UsageError(f"cannot write {path}: {(why.strerror or str(why)).lower()}") from None
-
-
-__all__ = [
-    "ClusterOptions",
-    "ClusterSummary",
-    "Supervisor",
-    "run_cluster",
-    "spawn_node",
-    "stop_node",
-]

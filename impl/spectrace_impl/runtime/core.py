@@ -26,7 +26,7 @@ from spectrace.spec.typed.traversal import guard_variables
 from spectrace.spec.typed.types import Sort, Type
 from spectrace.spec.typed.values import Bag, Id, Map, Rec, Value
 from spectrace_impl.runtime.plan import Address, ClusterPlan, Envelope
-from spectrace_impl.runtime.protocol import Timer
+from spectrace_impl.runtime.protocol import Snapshot
 
 # Limits on the inbox in a set network:
 ALWAYS_KEPT = 16  # this many of the newest unhandled messages are never dropped
@@ -99,6 +99,12 @@ class Core:
         self.next_drop = 0  # value of `changes` at which old messages are dropped again
         # message id → value of `changes` when it was first left in the inbox
         self.waiting_since: dict[str, int] = {}
+        self.eager = [
+            name
+            for name in self.process.spontaneous
+            if plan.protocol.timer(name).eager and not plan.protocol.needs_client(name)
+        ]
+        self.snapshots: dict[str, Snapshot] = {}  # action → when its timer last expired
 
     def boot(self, stored: State | None, boots: int, clock: dict[str, int] | None = None) -> Ready:
         """Starts with the initial values, or with the stored ones after a crash. `boots` counts
@@ -191,8 +197,25 @@ class Core:
                 return ready
         return None
 
-    def attempts(self, name: str, timer: Timer) -> list[dict[str, Value]]:
-        """The parameters to pass to `attempt`, one dict for each call, when a timer fires."""
+    def attempt_eager(self) -> Ready | None:
+        """Takes the first enabled action of those that have no delay."""
+        for name in self.eager:
+            if ready := self.attempt(name):
+                return ready
+        return None
+
+    def skips(self, name: str, pulses: Callable[[], dict[Any, Any]]) -> bool:
+        """Asks the failure detector of an action whose timer has expired, if it has one."""
+        unless = self.plan.protocol.timer(name).unless
+        if unless is None:
+            return False
+        before = self.snapshots.get(name)
+        now = self.snapshots[name] = Snapshot(self.state, pulses())
+        return unless(now, self.address.identity, before)
+
+    def list_attempts(self, name: str) -> list[dict[str, Value]]:
+        """The parameters to pass to `attempt`, one dict for each call, when a timer expires."""
+        timer = self.plan.protocol.timer(name)
         if timer.given:
             params = timer.given(self.state, self.process.identities, self.rng)
             return params if isinstance(params, list) else [params]
@@ -204,24 +227,6 @@ class Core:
             dict(zip(names, p, strict=True))
             for p in action.assignments(self.rng, {}, self._candidates)
         ]
-
-    def take(
-        self,
-        action: LocalAction,
-        state: State | None,
-        params: tuple[Value, ...],
-        e: Envelope | None,
-        wanted: Callable[[LocalStep], bool],
-    ) -> Ready | None:
-        """Takes the first outcome of an action for which `wanted` is true; None if there is none.
-
-        Raises EvaluationError.
-        """
-        fields, sender = (e.fields, e.sender) if e else ((), None)
-        for way in action.outcomes(state, self.address.identity, params, fields, sender):
-            if isinstance(way, LocalStep) and wanted(way):
-                return self._ready(action, way, params, e)
-        return None
 
     def _handle(self, e: Envelope) -> Ready | None:
         for handler in self.process.handlers.get(e.message, ()):
@@ -235,8 +240,9 @@ class Core:
         handlers = self.process.handlers.get(e.message, ())
         if len(handlers) != 1 or handlers[0].discards is None:
             return False
-        way = next(handlers[0].outcomes(self.state, self.address.identity, (), e.fields, e.sender))
-        return isinstance(way, BlockedStep) and way.node is handlers[0].discards
+        (handler,) = handlers
+        outcome = next(handler.outcomes(self.state, self.address.identity, (), e.fields, e.sender))
+        return isinstance(outcome, BlockedStep) and outcome.node is handler.discards
 
     def _run(
         self,
@@ -250,19 +256,18 @@ class Core:
         try:
             if not action.chooses:
                 outcome = action.only(state, self.address.identity, params, fields, sender)
-                return self._ready(action, outcome, params, e) if outcome else None
+                return self._apply(action, outcome, params, e) if outcome else None
             every = action.outcomes(state, self.address.identity, params, fields, sender)
             outcomes = list(islice((w for w in every if isinstance(w, LocalStep)), MAX_CHOICES))
         except EvaluationError as fault:
             raise SpecFault(self.address.name, action.action.name, fault) from None
         if not outcomes:
             return None
-        return self._ready(
-            action, outcomes[0] if len(outcomes) == 1 else self.rng.choice(outcomes), params, e
-        )
+        chosen = outcomes[0] if len(outcomes) == 1 else self.rng.choice(outcomes)
+        return self._apply(action, chosen, params, e)
 
-    def _ready(
-        self, action: LocalAction, way: LocalStep, params: tuple[Value, ...], e: Envelope | None
+    def _apply(
+        self, action: LocalAction, outcome: LocalStep, params: tuple[Value, ...], e: Envelope | None
     ) -> Ready:
         """Applies an outcome to the node's state and vector clock, and returns it as a step."""
         me = self.address.name
@@ -273,10 +278,10 @@ class Core:
                 clock[node] = n
         clock[me] = clock.get(me, 0) + 1
         self.clock = clock
-        self.state = way.state
+        self.state = outcome.state
         changed = {
             v: x
-            for v, x in way.state.items()
+            for v, x in outcome.state.items()
             if v not in before or (x is not before[v] and differ(before[v], x))
         }
         self.changes += bool(changed)
@@ -285,17 +290,17 @@ class Core:
             me,
             action,
             params,
-            way.choices,
+            outcome.choices,
             e,
-            way.state,
+            outcome.state,
             changed,
             persist,
-            tuple(self._envelopes(way)),
+            tuple(self._make_envelopes(outcome)),
             clock,
         )
 
-    def _envelopes(self, way: LocalStep) -> Iterator[Envelope]:
-        for s in way.sent:
+    def _make_envelopes(self, outcome: LocalStep) -> Iterator[Envelope]:
+        for s in outcome.sent:
             for to in self.plan.receivers(s.message, s.to):
                 self.sent += 1
                 number = f"{self.address.name}.{self.boots}.{self.sent}"

@@ -35,8 +35,7 @@ from spectrace.spec.language.settings import parse_sizes
 from spectrace.spec.typed.model import Model
 from spectrace_impl.runtime.plan import ClusterPlan, make_plan, plan_for
 from spectrace_impl.runtime.records.journal import RECORD_BYTES
-from spectrace_impl.runtime.run_file import protocol_for
-from spectrace_impl.runtime.run_file import read_run_file as beside
+from spectrace_impl.runtime.run_file import protocol_for, read_run_file
 
 Endpoint = tuple[str, int]
 HINT = "give an empty folder with --data"
@@ -114,7 +113,7 @@ def prepare_folder(plan: ClusterPlan, folder: Path, cluster: ClusterConfig) -> C
     cluster = replace(
         cluster, format=FORMAT, text=model.source.packed, sizes=sizes_to_json(plan.nodes.instance)
     )
-    cluster.run_file = beside(model)
+    cluster.run_file = read_run_file(model)
     if old:
         if any(
             getattr(old, n) != getattr(cluster, n) for n in ("spec", "instance", "define", "nodes")
@@ -144,11 +143,6 @@ def prepare_folder(plan: ClusterPlan, folder: Path, cluster: ClusterConfig) -> C
     return cluster
 
 
-def runs_current_spec(cluster: ClusterConfig, model: Model) -> bool:
-    """Does the cluster run the current text of this spec?"""
-    return cluster.text == model.source.packed
-
-
 def find_free_ports(n: int) -> list[int]:
     """Local ports that are free now."""
     with contextlib.ExitStack() as stack:
@@ -176,16 +170,3 @@ def lock_folder(folder: Path) -> Iterator[None]:
                 f"the cluster of {folder} is already running", "give another folder with --data"
             ) from None
         yield
-
-
-__all__ = [
-    "ClusterConfig",
-    "Endpoint",
-    "find_free_ports",
-    "load_cluster_model",
-    "load_cluster_plan",
-    "lock_folder",
-    "prepare_folder",
-    "read_config",
-    "runs_current_spec",
-]

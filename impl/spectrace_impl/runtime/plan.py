@@ -108,7 +108,7 @@ class ClusterPlan:
             e.message, (*e.fields, *([receiver] if m.to else []), *([sender] if m.sender else []))
         )
 
-    def exhausted(self, process: str, action: str, state: Mapping[str, Value]) -> str | None:
+    def describe_limit(self, process: str, action: str, state: Mapping[str, Value]) -> str | None:
         """Describes a variable that the action writes and that is at its size limit, if any."""
         p = self.nodes.processes[process]
         declared = self.nodes.instance.model.vars
@@ -204,7 +204,7 @@ def plan_for(
     compiled = _compile_processes(Same(bind_local(model, instance, sizes)))
     protocol = protocol.complete(protocol, compiled) if protocol.complete else protocol
     addresses = [
-        Address(_name(p.name, i), p.name, i)
+        Address(_name_node(p.name, i), p.name, i)
         for p in compiled.processes.values()
         for i in p.identities
     ]
@@ -222,12 +222,9 @@ def _compile_processes(instance: Same[Instance]) -> CompiledProcesses:
     return CompiledProcesses(instance.value)
 
 
-def _name(process: str, identity: Value) -> str:
+def _name_node(process: str, identity: Value) -> str:
     if identity is None:
         return process
     if isinstance(identity, Id):
         return f"{process}{identity.index + 1}"
     return f"{process}-{render(identity)}"
-
-
-__all__ = ["Address", "ClusterPlan", "Envelope", "make_plan", "plan_for"]

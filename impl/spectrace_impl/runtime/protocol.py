@@ -13,6 +13,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 
 from spectrace.base.fast_dataclass import dataclass
 from spectrace.conformance.records.clients import Entries
+from spectrace.spec.language.settings import parse_duration
 
 if TYPE_CHECKING:
     from spectrace.engines.python.node import CompiledProcess, CompiledProcesses
@@ -84,7 +85,7 @@ class Service:
         """Do nodes of this process execute commands and answer clients?"""
         return process.name == self.replica if self.replica else self.accepts(process)
 
-    def described(self, processes: Iterable[CompiledProcess]) -> dict[str, Any] | None:
+    def describe(self, processes: Iterable[CompiledProcess]) -> dict[str, Any] | None:
         """The service as data for a record; None if `committed` is not an `Entries`."""
         entries = self.committed
         if not isinstance(entries, Entries):
@@ -164,6 +165,16 @@ class Protocol:
     def needs_client(self, action: str) -> bool:
         """Does this action run only when a client sends a command?"""
         return self.service is not None and action == self.service.action
+
+    def is_timed(self, action: str) -> bool:
+        """Does a node try this action after a delay?"""
+        return not self.timer(action).eager and not self.needs_client(action)
+
+
+def parse_interval(text: str) -> tuple[float, float]:
+    """The bounds of `50ms` or `50ms..100ms` in seconds. Raises UsageError."""
+    low, dots, high = text.partition("..")
+    return parse_duration(low), parse_duration(high if dots else low)
 
 
 def protocol_of(name: str) -> Protocol:

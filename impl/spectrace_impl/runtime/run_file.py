@@ -10,8 +10,8 @@ what its clients wait for:
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
-from dataclasses import dataclass, field, replace
+from collections.abc import Callable, Collection, Iterable, Mapping
+from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
@@ -20,7 +20,7 @@ from spectrace.base.errors import Error, UsageError
 from spectrace.base.spec_files import RUN_FILE, run_file
 from spectrace.conformance.events.toml_file import TomlFile, read_toml
 from spectrace.engines.python.node import CompiledProcesses
-from spectrace.spec.language.settings import parse_duration, validate_sizes
+from spectrace.spec.language.settings import validate_sizes
 from spectrace.spec.typed.model import Action, Def, Model
 from spectrace.spec.typed.types import Bool, Option, Record, Seq, Sort, Type
 from spectrace.spec.typed.values import Value
@@ -31,6 +31,7 @@ from spectrace_impl.runtime.protocol import (
     Protocol,
     Service,
     Timer,
+    parse_interval,
     protocol_of,
 )
 
@@ -55,7 +56,7 @@ def protocol_for(model: Model, text: str | None = None) -> Protocol:
     settings = None
     if text is not None:
         settings = RunFile(model, text, protocol)
-        protocol = settings.protocol()
+        protocol = settings.apply()
     decided = find_definition(model, DECIDED)
     if protocol.service or protocol.operations or decided is None:
         return protocol
@@ -184,29 +185,24 @@ def _compile_leads(nodes: CompiledProcesses) -> Callable[[dict[str, Any], Any], 
 # ── the run file ──
 
 
-@dataclass
 class RunFile:
     """The content of NAME.run.toml.
 
     `base`: the settings of the protocol's module, which the file overrides.
     """
 
-    model: Model
-    text: str
-    base: Protocol = field(default_factory=Protocol)
-
-    def __post_init__(self) -> None:
-        self.file = TomlFile(str(Path(self.model.source.name).with_suffix(RUN_FILE)), self.text)
+    def __init__(self, model: Model, text: str, base: Protocol) -> None:
+        self.model = model
+        self.base = base
+        # the actions that timers trigger
+        self.actions = [action.name for action in model.actions if action.receive is None]
+        self.file = TomlFile(str(Path(model.source.name).with_suffix(RUN_FILE)), text)
         self.data = self.file.data()
         self._check_names(self.data, KEYS, "key")
-        self.accepts = next(iter(self._read_names("accepts", self.actions())), None)
+        self.accepts = next(iter(self._read_names("accepts", self.actions)), None)
         self.begins = self._read_names("begins", [a.name for a in self.model.actions])
 
-    def actions(self) -> list[str]:
-        """The actions that timers trigger."""
-        return [a.name for a in self.model.actions if a.receive is None]
-
-    def protocol(self) -> Protocol:
+    def apply(self) -> Protocol:
         """`base` with the settings of the file. Raises UsageError."""
         timers = self.data.get("timers", {})
         if not isinstance(timers, Mapping) or not isinstance(self.data.get("sizes", {}), Mapping):
@@ -215,13 +211,13 @@ class RunFile:
                 None,
                 'for example [timers] and Timeout = "150ms..300ms"',
             )
-        self._check_names(timers, self.actions(), "action")
+        self._check_names(timers, self.actions, "action")
         try:
             sizes = validate_sizes(self.model, self.data.get("sizes", {}))
         except Error as why:
             raise self.file.error(why.text.removeprefix("-D "), "sizes", why.hint) from None
         own_timers = {name: self._read_timer(name, given) for name, given in timers.items()}
-        replaces_leader = self._read_names("replaces_leader", self.actions())
+        replaces_leader = self._read_names("replaces_leader", self.actions)
         one_machine = self._read_names("one_machine", self.model.processes)
         return replace(
             self.base,
@@ -240,27 +236,29 @@ class RunFile:
         all_actions = [a.name for a in self.model.actions]
         if after == "eager":
             return EAGER
-        interval = _parse_interval(str(after))
-        if interval is None or not isinstance(each, bool) or not isinstance(resets, list):
-            hint = (
-                f'for example {name} = "50ms", "50ms..100ms", "eager" or '
-                f'{{ after = "150ms..300ms", resets = ["{all_actions[-1]}"] }}'
-            )
-            raise self.file.error(f"{name}: this is not a timer", name, hint)
-        self._check_names(dict.fromkeys(map(str, resets)), all_actions, "action")
-        return Timer(*interval, tuple(resets), each=each)
+        hint = (
+            f'for example {name} = "50ms", "50ms..100ms", "eager" or '
+            f'{{ after = "150ms..300ms", resets = ["{all_actions[-1]}"] }}'
+        )
+        invalid = self.file.error(f"{name}: this is not a timer", name, hint)
+        try:
+            low, high = parse_interval(str(after))
+        except UsageError:
+            raise invalid from None
+        if low > high or not isinstance(each, bool) or not isinstance(resets, list):
+            raise invalid
+        self._check_names(map(str, resets), all_actions, "action")
+        return Timer(low, high, tuple(resets), each=each)
 
-    def _read_names(self, key: str, allowed: Any) -> tuple[str, ...]:
+    def _read_names(self, key: str, allowed: Collection[str]) -> tuple[str, ...]:
         given = self.data.get(key, [])
         names = [given] if isinstance(given, str) else given
         if not isinstance(names, list) or not all(isinstance(n, str) for n in names):
             raise self.file.error(f"{key}: this is neither a name nor a list of names", key)
-        self._check_names(
-            dict.fromkeys(names), allowed, "action" if key != "one_machine" else "process"
-        )
+        self._check_names(names, allowed, "process" if key == "one_machine" else "action")
         return tuple(names)
 
-    def _check_names(self, given: Mapping[str, Any], allowed: Any, what: str) -> None:
+    def _check_names(self, given: Iterable[str], allowed: Collection[str], what: str) -> None:
         for name in given:
             if name not in allowed:
                 raise self.file.error(
@@ -268,17 +266,3 @@ class RunFile:
                     name,
                     suggest_name(name, allowed) or f"there are {', '.join(allowed)}",
                 )
-
-
-def _parse_interval(text: str) -> tuple[float, float] | None:
-    """The bounds of `50ms` or `50ms..100ms` in seconds; None if the text is invalid."""
-    first, dots, second = text.partition("..")
-    try:
-        low = parse_duration(first)
-        high = parse_duration(second) if dots else low
-    except UsageError:
-        return None
-    return (low, high) if low <= high else None
-
-
-__all__ = ["protocol_for", "read_run_file"]

@@ -1,4 +1,4 @@
-"""Overrides the timers of a protocol's package: `--timers Timeout=150ms..300ms,Heartbeat=50ms`."""
+"""Overrides the timers of a protocol: `--timers Timeout=150ms..300ms,Heartbeat=50ms`."""
 
 from __future__ import annotations
 
@@ -7,8 +7,8 @@ from dataclasses import replace
 
 from spectrace.base.arguments import MAX_SECONDS, MIN_INTERVAL, suggest_name
 from spectrace.base.errors import UsageError
-from spectrace.spec.language.settings import parse_duration
 from spectrace_impl.runtime.plan import ClusterPlan
+from spectrace_impl.runtime.protocol import parse_interval
 
 Bounds = tuple[float, float]  # the least and the greatest delay, in seconds
 EXAMPLE = "for example Timeout=150ms..300ms"
@@ -26,10 +26,9 @@ def parse_timers(text: str) -> dict[str, Bounds]:
         if name in timers:
             raise UsageError(f"--timers {item}: `{name}` is given twice")
         try:
-            low, high = (parse_duration(part) for part in (times.split("..", 1) * 2)[:2])
+            timers[name] = parse_interval(times)
         except UsageError as why:
             raise UsageError(f"--timers {item}: {why.text}", EXAMPLE) from None
-        timers[name] = low, high
     return timers
 
 
@@ -40,7 +39,8 @@ def with_timers(plan: ClusterPlan, given: Mapping[str, Bounds | float]) -> Clust
             f"timers={given!r}: it takes a dict", "for example timers={'Timeout': (0.15, 0.3)}"
         )
     timers = dict(plan.protocol.timers)
-    timed = _timed_actions(plan)
+    actions = dict.fromkeys(name for p in plan.nodes.processes.values() for name in p.spontaneous)
+    timed = list(filter(plan.protocol.is_timed, actions))
     for name, times in given.items():
         if name not in timed:
             hint = suggest_name(str(name), timed) or f"there are {', '.join(timed)}"
@@ -50,15 +50,6 @@ def with_timers(plan: ClusterPlan, given: Mapping[str, Bounds | float]) -> Clust
         low, high = _validate_bounds(name, times)
         timers[name] = replace(plan.protocol.timer(name), low=low, high=high)
     return replace(plan, protocol=replace(plan.protocol, timers=timers))
-
-
-def _timed_actions(plan: ClusterPlan) -> list[str]:
-    """The actions that nodes try after a delay."""
-    protocol = plan.protocol
-    names = dict.fromkeys(name for p in plan.nodes.processes.values() for name in p.spontaneous)
-    return [
-        name for name in names if not protocol.timer(name).eager and not protocol.needs_client(name)
-    ]
 
 
 def _validate_bounds(name: str, times: Bounds | float) -> Bounds:
@@ -79,6 +70,3 @@ def _validate_bounds(name: str, times: Bounds | float) -> Bounds:
             f"--timers {name}: {high:g} seconds", "a timer takes at least a microsecond"
         )
     return float(low), float(high)
-
-
-__all__ = ["Bounds", "parse_timers", "with_timers"]

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import os
 import shlex
 import time
 from collections.abc import Callable, Iterable, Iterator, Mapping
@@ -11,10 +10,13 @@ from dataclasses import replace
 from pathlib import Path
 
 from spectrace.base import arguments
+from spectrace.base.cores import count_cores
 from spectrace.models.loading.released import RELEASES
 from spectrace.tools.sweeps.kind import Row, SweepRun, format_value
-from spectrace.tools.sweeps.plan import SweepPlan, hash_spec, key_of, kind_of, read_plan
-from spectrace.tools.sweeps.result import Sweep, rows_of
+from spectrace.tools.sweeps.plan import SweepPlan, hash_spec, key_of, read_plan
+from spectrace.tools.sweeps.registry import kind_of
+from spectrace.tools.sweeps.result import Sweep
+from spectrace.tools.sweeps.table import flatten_row
 
 ProgressCallback = Callable[[int, int, str], None]  # finished runs, all runs, title of the last one
 
@@ -65,7 +67,7 @@ def run_plan(
     progress: ProgressCallback | None,
     ray: str | None = None,
 ) -> Sweep:
-    """Executes the runs that are not in the store yet."""
+    """Executes the runs that are not in the store yet. The rows are in the order of the plan."""
     from spectrace.tools.sweeps.store import RunStore, is_done
 
     started = time.perf_counter()
@@ -91,7 +93,7 @@ def run_plan(
                 store.add(key, run, names[run.source], measured, shlex.join(command_line_of(run)))
                 report(done, count, describe_run(run))
         stored = store.rows(row_keys)
-    result = Sweep(rows_of([stored[key] for key in row_keys]), plan, len(missing))
+    result = Sweep([flatten_row(stored[key]) for key in row_keys], plan, len(missing))
     result.released = sum(key not in plan.runs for key in row_keys)
     result.total = time.perf_counter() - started
     return result
@@ -127,11 +129,6 @@ def _execute(
         yield results
 
 
-def count_cores() -> int:
-    """The processors that this process may use."""
-    return len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else os.cpu_count() or 1
-
-
 def describe_run(run: SweepRun) -> str:
     """The title of a run in the progress bar."""
     given = (*run.sizes.items(), *run.settings.items())
@@ -148,7 +145,7 @@ def command_line_of(run: SweepRun) -> list[str]:
     for name, value in run.sizes.items():
         argv += ["-D", f"{name}={format_value(value)}"]
     for name, value in run.settings.items():
-        argv += kind.keys[name].words(value)
+        argv += kind.keys[name].to_arguments(value)
     if kind.has_limits and run.time_limit:
         argv += ["--time-limit", format_value(run.time_limit)]
     if kind.has_limits and run.max_memory:

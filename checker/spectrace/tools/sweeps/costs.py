@@ -65,6 +65,3 @@ def measure_walk_costs(traces: Iterable[Trace]) -> dict[str, float]:
     costs = {name: fmean(row.get(name, 0) for row in rows) for name in names}
     costs["most_messages"] = max(row["messages"] for row in rows)
     return costs
-
-
-__all__ = ["measure_costs", "measure_walk_costs", "message_figures"]

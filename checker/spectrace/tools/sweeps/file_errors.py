@@ -98,6 +98,3 @@ def _format_path(path: KeyPath) -> str:
         words = [f"{words[0]} {number + 1}", ".".join(words[1:])]
         return ", ".join(filter(None, words)) + ": "
     return ".".join(words) + ": " if words else ""
-
-
-__all__ = ["ErrorCollector", "KeyPath"]

@@ -57,7 +57,7 @@ class SweepSetting:
     # Raises UsageError if the value is invalid for the spec.
     fits: Callable[[Model, Any], object] | None = None
 
-    def words(self, value: Any) -> list[str]:
+    def to_arguments(self, value: Any) -> list[str]:
         """The command-line arguments that give the setting this value."""
         if self.flag is None:
             return []
@@ -211,27 +211,3 @@ def quote_value(value: Any) -> str:
     """An invalid value, quoted and shortened for an error message."""
     text = f'"{value}"' if isinstance(value, str) else format_value(value)
     return text if len(text) <= 60 else text[:57] + "..."
-
-
-__all__ = [
-    "FAILED",
-    "LEADING_COLUMNS",
-    "TRAILING_COLUMNS",
-    "Figure",
-    "Row",
-    "RunKind",
-    "SweepRun",
-    "SweepSetting",
-    "choice_reader",
-    "find_figure",
-    "format_label",
-    "format_value",
-    "integer_reader",
-    "quote_value",
-    "read_bool",
-    "read_name",
-    "read_seconds",
-    "read_size",
-    "read_text",
-    "split_commas",
-]

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
@@ -57,15 +56,6 @@ def _list_sizes(report: SearchReport, run: SweepRun) -> Row:
 def _limit_hit(result: Result) -> str | None:
     """The limit that stopped a search; None if it finished or found a violation."""
     return None if result.stopped_by == "event" else result.stopped_by
-
-
-def choose_default(key: str, value: int) -> Callable[[dict[str, list[Any]], set[str]], None]:
-    """A `RunKind.choose` that gives the setting a default value."""
-
-    def choose(settings: dict[str, list[Any]], measured: set[str]) -> None:
-        settings.setdefault(key, [value])
-
-    return choose
 
 
 # ── check ──
@@ -189,7 +179,7 @@ def _measure_prove(model: Model, run: SweepRun) -> Row:
         }
     assert isinstance(outcome, Inductive)
     proof = outcome.proof
-    refuted = outcome.proof.status("refuted")
+    refuted = proof.status("refuted")
     violated = proof.counterexample.result.property if proof.counterexample else None
     return {
         **common,
@@ -200,6 +190,11 @@ def _measure_prove(model: Model, run: SweepRun) -> Row:
         "open_queries": len(proof.status("unknown")),
         "solver_seconds": sum(x.seconds for x in proof.answered),
     }
+
+
+def _choose_one_job(settings: dict[str, list[Any]], measured: set[str]) -> None:
+    """Several runs already execute in parallel."""
+    settings.setdefault("jobs", [1])
 
 
 PROVE = RunKind(
@@ -225,7 +220,7 @@ PROVE = RunKind(
         Figure("solver_seconds", "time of the solver", "s"),
     ),
     _measure_prove,
-    choose_default("jobs", 1),  # several runs already execute in parallel
+    _choose_one_job,
 )
 
 
@@ -305,5 +300,3 @@ SIMULATE = RunKind(
     _measure_simulate,
     _choose_for_walks,
 )
-
-__all__ = ["CHECK", "PROVE", "SIMULATE", "sizes_of"]

@@ -93,6 +93,3 @@ def _render_image(title: str, svg: bytes) -> str:
     That way it cannot inject markup, and its ids cannot clash with those of other plots.
     """
     return f'<img alt="{escape(title)}" src="data:image/svg+xml;base64,{b64encode(svg).decode()}">'
-
-
-__all__ = ["render_page", "render_results"]

@@ -7,7 +7,6 @@ import re
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field, replace
 from functools import partial
-from importlib import import_module
 from itertools import product
 from math import prod
 from pathlib import Path
@@ -26,8 +25,6 @@ from spectrace.spec.typed.model import Model
 from spectrace.tools.sweeps.file_errors import ErrorCollector, KeyPath
 from spectrace.tools.sweeps.kind import (
     LEADING_COLUMNS,
-    Figure,
-    RunKind,
     SweepRun,
     choice_reader,
     find_figure,
@@ -38,7 +35,7 @@ from spectrace.tools.sweeps.kind import (
     read_size,
 )
 from spectrace.tools.sweeps.modules import SweptModule, SweptSpec
-from spectrace.tools.sweeps.registry import MEASURED
+from spectrace.tools.sweeps.registry import MEASURED, figures_of_commands, kind_of
 
 MAX_RUNS = 100_000
 MAX_INVALID = 10  # invalid values reported for one key
@@ -85,22 +82,8 @@ class SweepPlan:
     measure: tuple[str, ...] = ()
     runs: dict[str, SweepRun] = field(default_factory=dict)
     plots: list[Plot] = field(default_factory=list)
+    # By `hash_spec`.
     models: dict[str, SweptSpec] = field(default_factory=dict)
-    """Keyed by a hash of the spec's text and the texts it depends on (see `_collect_texts`)."""
-
-
-def kind_of(command: str) -> RunKind:
-    """The RunKind of a command, imported on demand."""
-    module, name = MEASURED[command].split(":")
-    run_kind = getattr(import_module(module), name)
-    assert isinstance(run_kind, RunKind)
-    return run_kind
-
-
-def figures_of_commands(commands: Iterable[str]) -> dict[str, Figure]:
-    """The figures that these commands can measure, by name."""
-    kinds = map(kind_of, dict.fromkeys(commands))
-    return {figure.name: figure for kind in kinds for figure in kind.figures}
 
 
 def key_of(run: SweepRun) -> str:
@@ -530,14 +513,3 @@ def _read_file_name(value: Any) -> str:
             f"{quote_value(value)} cannot be part of a file name", "use letters, digits, - and _"
         )
     return str(value)
-
-
-__all__ = [
-    "Plot",
-    "SweepPlan",
-    "figures_of_commands",
-    "hash_spec",
-    "key_of",
-    "kind_of",
-    "read_plan",
-]

@@ -16,7 +16,8 @@ from typing import Any
 
 from spectrace.base.errors import UsageError
 from spectrace.tools.sweeps.kind import Figure, Row, format_label
-from spectrace.tools.sweeps.plan import Plot, figures_of_commands
+from spectrace.tools.sweeps.plan import Plot
+from spectrace.tools.sweeps.registry import figures_of_commands
 from spectrace.tools.sweeps.table import (
     Mean,
     axes_of,
@@ -400,6 +401,3 @@ def _choose_colour(index: int, count: int) -> Any:
 def _draw_placeholder(axes: Any) -> None:
     axes.set_axis_off()
     axes.text(0.5, 0.5, "there are no runs to show", ha="center", va="center")
-
-
-__all__ = ["check_installed", "collect_series", "draw", "is_installed"]

@@ -48,13 +48,11 @@ class WorkerProcess:
     data: bytes = b""
 
     def send(self, message: Any) -> None:
-        """Sends a message; raises BrokenPipeError if the process is dead.
-
-        The caller may ignore that error: the next read sees end of file.
-        """
+        """Sends a message. If the process is dead, the next read finds that out."""
         assert self.process.stdin
-        self.process.stdin.write(msgspec.json.encode(message) + b"\n")
-        self.process.stdin.flush()
+        with contextlib.suppress(BrokenPipeError):
+            self.process.stdin.write(msgspec.json.encode(message) + b"\n")
+            self.process.stdin.flush()
 
     def kill(self) -> None:
         """Kills the process and its children."""
@@ -116,14 +114,11 @@ class WorkerPool:
         worker.task = task
         worker.since = time.monotonic()
         run = task[1]
-        try:
-            if run.source not in worker.sent_specs:
-                source = self.models[run.source].source
-                worker.send({"source": run.source, "name": source.name, "text": source.text})
-                worker.sent_specs.add(run.source)
-            worker.send(replace(run, max_memory=run.max_memory or self.memory))
-        except BrokenPipeError:
-            pass
+        if run.source not in worker.sent_specs:
+            source = self.models[run.source].source
+            worker.send({"source": run.source, "name": source.name, "text": source.text})
+            worker.sent_specs.add(run.source)
+        worker.send(replace(run, max_memory=run.max_memory or self.memory))
 
     def _read(self, worker: WorkerProcess) -> Iterator[FinishedRun]:
         """Reads from a worker, and yields the result if its run has finished."""
@@ -188,6 +183,3 @@ def _describe_exit(worker: WorkerProcess) -> str:
     if code == -signal.SIGKILL:
         return "killed, perhaps because it ran out of memory"
     return signal.Signals(-code).name if code < 0 else f"exit code {code}"
-
-
-__all__ = ["MEMORY_SHARE", "Task", "WorkerPool", "make_failure_row"]

@@ -46,6 +46,3 @@ class ProgressBar:
     def __call__(self, done: int, total: int, run: str) -> None:
         self.done = done
         self.progress.update(self.task, completed=done, total=total, run=escape(run))
-
-
-__all__ = ["ProgressBar"]

@@ -55,6 +55,3 @@ def _measure_remotely(model: bytes, run: SweepRun) -> Row:
         **measure_run(deserialize(model), replace(run, max_memory=memory)),
         "machine": describe_machine(),
     }
-
-
-__all__ = ["RemotePool"]

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
@@ -64,11 +64,8 @@ class Sweep(CommandResult):
             lines += [f"  {line}" for line in table.align_table(shown)]
             if rest > 0:
                 lines.append(f"  … and {rest:,} more lines; -o FILE.csv writes all")
-        failed = [row for row in self.rows if row["verdict"] in FAILED]
-        # the first run with each message
-        reasons = {row["message"]: row for row in reversed(failed)}
-        for text, row in list(reversed(reasons.items()))[:MAX_REASONS]:
-            lines += ["", f"{row['verdict']}: {text}", f"  {row['repeated_by']}"]
+        for row in find_distinct_failures(row for row in self.rows if row["verdict"] in FAILED):
+            lines += ["", f"{row['verdict']}: {row['message']}", f"  {row['repeated_by']}"]
         totals = self._format_totals()
         if stored := len(self.rows) - self.ran:
             totals += f", {stored:,} of them from the store"
@@ -135,6 +132,14 @@ class Sweep(CommandResult):
         return [str(path)]
 
 
+def find_distinct_failures(failed: Iterable[Row]) -> list[Row]:
+    """The first run with each message, for the first few messages."""
+    by_message: dict[str, Row] = {}
+    for row in failed:
+        by_message.setdefault(row["message"] or row["verdict"], row)
+    return list(by_message.values())[:MAX_REASONS]
+
+
 def validate_output(output: str | Path, plan: SweepPlan) -> Path:
     """Checks that this output can be written for the plan, and returns its path.
 
@@ -157,10 +162,3 @@ def validate_output(output: str | Path, plan: SweepPlan) -> Path:
 
         check_installed()
     return path
-
-
-def rows_of(stored: Sequence[Row]) -> list[Row]:
-    return [table.flatten_row(row) for row in stored]
-
-
-__all__ = ["Sweep", "rows_of", "validate_output"]

@@ -251,6 +251,3 @@ def describe_machine() -> str:
             line.split(":", 1)[1].strip() for line in lines if line.startswith("model name")
         )
     return f"{os.cpu_count()} × {processor}, {platform.system()} {platform.release()}"
-
-
-__all__ = ["RunStore", "describe_machine", "is_done"]

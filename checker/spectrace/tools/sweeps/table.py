@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import csv
 import io
+from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from statistics import fmean, stdev
@@ -19,7 +20,8 @@ from spectrace.tools.sweeps.kind import (
     format_label,
     format_value,
 )
-from spectrace.tools.sweeps.plan import SweepPlan, figures_of_commands, kind_of
+from spectrace.tools.sweeps.plan import SweepPlan
+from spectrace.tools.sweeps.registry import figures_of_commands, kind_of
 
 REPEATED = ("seed", "repetition")  # runs that differ only in these are repetitions
 # a spreadsheet reads a cell that starts with one of these as a formula
@@ -200,11 +202,11 @@ def _build_table(
 
 def _format_verdicts(rows: list[Row]) -> str:
     """The verdicts of repetitions: `holds`, `violated Agreement 3 of 10`"""
-    counts: dict[str, int] = {}
+    counts = Counter[str]()
     for row in rows:
         why = row.get("property") or row.get("stopped_by")
         text = str(row["verdict"]).replace("_", " ") + (f" {why}" if why else "")
-        counts[text] = counts.get(text, 0) + 1
+        counts[text] += 1
     if len(counts) == 1:
         return next(iter(counts))
     return ", ".join(f"{text} {n} of {len(rows)}" for text, n in counts.items())
@@ -278,21 +280,3 @@ def _unify_types(values: list[Any]) -> list[Any]:
         return values
     # Mixed types, or integers beyond 64 bits, become text.
     return [None if value is None else format_value(value) for value in values]
-
-
-__all__ = [
-    "Mean",
-    "align_table",
-    "axes_of",
-    "build_tables",
-    "choose_scale",
-    "compute_mean",
-    "figures_of",
-    "flatten_row",
-    "format_number",
-    "format_quantity",
-    "select_figures",
-    "to_columns",
-    "to_csv",
-    "to_parquet",
-]

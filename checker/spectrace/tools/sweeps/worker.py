@@ -15,7 +15,6 @@ import sys
 import threading
 import time
 from pathlib import Path
-from typing import Any
 
 import msgspec
 
@@ -28,7 +27,7 @@ from spectrace.report.failures import failure_from
 from spectrace.spec.language.model_cache import model_of
 from spectrace.spec.typed.model import Model
 from spectrace.tools.sweeps.kind import Row, SweepRun
-from spectrace.tools.sweeps.plan import kind_of
+from spectrace.tools.sweeps.registry import kind_of
 
 
 def main() -> None:
@@ -76,25 +75,16 @@ def measure_run(model: Model | Path, run: SweepRun) -> Row:
     return {**figures, "seconds": time.perf_counter() - started, "started": when}
 
 
-def _row_for_error(error: Exception) -> dict[str, Any]:
+def _row_for_error(error: Exception) -> Row:
     failure = failure_from(error)
-    kind = None
-    if isinstance(error, TimeLimitExceeded | MemoryLimitExceeded):
-        kind = error.kind
-    elif isinstance(error, MemoryError):
-        kind = "memory"
-    if kind:
+    verdict = "impossible" if isinstance(error, AssumptionFails) else "error"
+    limit = None
+    if isinstance(error, TimeLimitExceeded | MemoryLimitExceeded | MemoryError):
         verdict = "unknown"
-    elif isinstance(error, AssumptionFails):
-        verdict = "impossible"
-    else:
-        verdict = "error"
+        limit = "time" if isinstance(error, TimeLimitExceeded) else "memory"
     return {
         "verdict": verdict,
         "message": failure.message,
-        "stopped_by": kind,
+        "stopped_by": limit,
         "exit": int(failure.exit),
     }
-
-
-__all__ = ["main", "measure_run"]

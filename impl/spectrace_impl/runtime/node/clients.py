@@ -88,7 +88,7 @@ class ClientHandler:
         if isinstance(accepted, Ready):
             self.take(accepted)
         if not accepted:
-            send(False, self._refusal(replica))
+            send(False, self._explain_refusal(replica))
         elif not replica.executes:
             send(False, True)
 
@@ -98,7 +98,7 @@ class ClientHandler:
             time.time(), self.core.address.name, event, client=c.session, number=c.number, **more
         )
 
-    def _refusal(self, replica: Replica) -> str | None:
+    def _explain_refusal(self, replica: Replica) -> str | None:
         """Why a ready node refused a command; None if the client should ask another node.
 
         Also reports the reason to the user, once.
@@ -106,7 +106,7 @@ class ClientHandler:
         me = self.core.address
         if not replica.ready(self.core):
             return None
-        why = self.core.plan.exhausted(me.process, replica.service.action, self.core.state)
+        why = self.core.plan.describe_limit(me.process, replica.service.action, self.core.state)
         if why and not self.exhausted:
             self.exhausted = why
             self.tell({"full": why})
@@ -121,6 +121,3 @@ class ClientHandler:
         if leads != self.leads:
             self.leads = leads
             self.tell({"leads": leads, "executed": self.replica.applied})
-
-
-__all__ = ["ClientHandler"]

@@ -54,7 +54,7 @@ class GroupCommit:
         batch = self.batch
         self.batch = WriteBatch()
         self.scheduled = False
-        lines = self.recording.lines(batch)
+        lines = self.recording.encode(batch)
         if (
             batch.persist
             or batch.inbox
@@ -69,6 +69,3 @@ class GroupCommit:
         self.recording.write(lines)  # before any message of these steps leaves
         for act in batch.then:
             act()
-
-
-__all__ = ["GroupCommit"]

@@ -252,6 +252,3 @@ class Disk:
         self.db.executemany("insert or replace into items values (?, ?, ?)", items)
         self.sequences[name] = v
         return ENCODER.encode(len(v))
-
-
-__all__ = ["Disk", "DiskError", "WriteBatch"]

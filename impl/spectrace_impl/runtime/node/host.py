@@ -1,8 +1,8 @@
 """Runs a `Core` with real connections, disk and clock.
 
-A step is persisted and synced before its messages leave. In a reliable network (`Plan.reliable`) a
-message is delivered exactly once, in the order in which its sender sent it, across broken
-connections and restarts.
+A step is persisted and synced before its messages leave. In a reliable network a message is
+delivered exactly once, in the order in which its sender sent it, across broken connections and
+restarts.
 """
 
 from __future__ import annotations
@@ -134,7 +134,7 @@ class Host:
     def _work(self) -> None:
         """Takes all possible steps, yielding to the event loop after every MAX_STEPS."""
         for _ in range(MAX_STEPS):
-            ready = self.core.poll() or self._attempt_eager()
+            ready = self.core.poll() or self.core.attempt_eager()
             self._forget_dropped()
             if ready is None:
                 return
@@ -149,16 +149,9 @@ class Host:
             if handled := self.stored.pop(e.id, None):
                 self.commits.batch.handle(*handled)
 
-    def _attempt_eager(self) -> Ready | None:
-        for name in self.timers.eager():
-            ready = self.core.attempt(name)
-            if ready is not None:
-                return ready
-        return None
-
     def _fire(self, name: str) -> None:
         """Tries an action whose timer has expired."""
-        for params in self.core.attempts(name, self.plan.protocol.timer(name)):
+        for params in self.core.list_attempts(name):
             ready = self.core.attempt(name, params)
             if ready is not None:
                 self._take(ready)
@@ -249,6 +242,3 @@ class Host:
 def _acknowledge(connection: asyncio.StreamWriter, number: int) -> None:
     if not connection.is_closing():
         connection.write(encode_frame(number))
-
-
-__all__ = ["Host"]

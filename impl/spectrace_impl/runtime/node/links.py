@@ -134,6 +134,3 @@ class ReliableLink(PeerLink):
 
     def on_acknowledgement(self, number: int) -> None:
         self.commits.batch.acknowledged[self.target] = number
-
-
-__all__ = ["LossyLink", "PeerLink", "ReliableLink"]

@@ -47,6 +47,3 @@ class Codec:
             self.plan.addresses[source].party,
             clock,
         )
-
-
-__all__ = ["Codec"]

@@ -40,7 +40,7 @@ class Recording:
     def boot(self, disk: Disk) -> tuple[int, State | None]:
         """Opens the record. Returns the number of starts, and the variables on disk."""
         complete = self.journal is None or self.journal.open(disk.last_lines())
-        boots = disk.boot(self.journal.lines(b"") if self.journal else NO_LINES)
+        boots = disk.boot(self.journal.make_chunk(b"") if self.journal else NO_LINES)
         stored = disk.state()
         if self.recorder:
             durable = {v: x for v, x in (stored or {}).items() if v in self.core.process.durable}
@@ -87,7 +87,7 @@ class Recording:
         self.last_recorded = self.core.clock, self.core.sent
         return ready, True
 
-    def lines(self, batch: WriteBatch) -> bytes:
+    def encode(self, batch: WriteBatch) -> bytes:
         """The lines of a batch, which are also added to its transaction."""
         if not self.recorder:
             return b""
@@ -95,7 +95,7 @@ class Recording:
         self.recorder.pending += [(now, ready) for ready in batch.steps]
         text = self.recorder.drain()
         if self.journal and text:
-            batch.lines = self.journal.lines(text)
+            batch.lines = self.journal.make_chunk(text)
         return text
 
     def write(self, text: bytes) -> None:
@@ -103,10 +103,7 @@ class Recording:
         if self.recorder and text:
             self.recorder.write(text)
             if self.journal and self.journal.full:
-                self.journal.next()
+                self.journal.begin_piece()
                 self.recorder.n = 0
                 self._begin(self.core.state, self.core.clock, (self.core.boots, self.core.sent))
                 self.recorder.flush()
-
-
-__all__ = ["Recording"]

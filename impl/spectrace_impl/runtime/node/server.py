@@ -124,6 +124,3 @@ class NodeServer:
             self.tell({"odd": f"closed a connection from {who}: {why}{more}"})
             self.invalid = 0
             self.next_report = time.monotonic() + REPORT_INTERVAL
-
-
-__all__ = ["NodeError", "NodeServer"]

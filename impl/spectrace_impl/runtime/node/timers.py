@@ -4,14 +4,13 @@ from __future__ import annotations
 
 import asyncio
 import time
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Mapping
 from typing import Any
 
 import msgspec
 
 from spectrace_impl.runtime.core import Core
 from spectrace_impl.runtime.node.links import PeerLink
-from spectrace_impl.runtime.protocol import Snapshot
 from spectrace_impl.runtime.wire import DECODER, ENCODER, BadFrame, encode_frame
 
 PULSE_INTERVAL = 0.1  # seconds
@@ -64,7 +63,6 @@ class Timers:
         self.fire = fire
         self.protocol = core.plan.protocol
         self.handles: dict[str, asyncio.TimerHandle] = {}
-        self.previous: dict[str, Snapshot] = {}  # action → snapshot when it was last due
 
     def start(self) -> None:
         for name in self.core.process.spontaneous:
@@ -80,17 +78,10 @@ class Timers:
             if done in self.protocol.timer(name).resets:
                 self._arm(name)
 
-    def eager(self) -> Iterator[str]:
-        """The actions without a timer, which are tried after every step."""
-        names = self.core.process.spontaneous
-        return (
-            n for n in names if self.protocol.timer(n).eager and not self.protocol.needs_client(n)
-        )
-
     def _arm(self, name: str) -> None:
-        timer = self.protocol.timer(name)
-        if timer.eager or self.protocol.needs_client(name):
+        if not self.protocol.is_timed(name):
             return
+        timer = self.protocol.timer(name)
         if name in self.handles:
             self.handles[name].cancel()
         delay = self.core.rng.uniform(timer.low, timer.high)
@@ -98,13 +89,5 @@ class Timers:
 
     def _expire(self, name: str) -> None:
         self._arm(name)
-        if unless := self.protocol.timer(name).unless:
-            before = self.previous.get(name)
-            now = Snapshot(self.core.state, self.pulses.latest())
-            self.previous[name] = now
-            if unless(now, self.core.address.identity, before):
-                return
-        self.fire(name)
-
-
-__all__ = ["PULSE", "Pulses", "Timers"]
+        if not self.core.skips(name, self.pulses.latest):
+            self.fire(name)

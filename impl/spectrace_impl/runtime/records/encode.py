@@ -229,6 +229,3 @@ class Encoders:
     def _name(self, letter: str) -> str:
         self.names += 1
         return f"{letter}{self.names}"
-
-
-__all__ = ["COMMA", "Encode", "Encoders", "to_json"]

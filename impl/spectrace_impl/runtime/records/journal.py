@@ -58,7 +58,7 @@ class Journal:
             return True
         # skip a number, to show that the pieces are not contiguous
         self.piece = max(self.piece, last.piece if last else 0) + 1
-        self.next()
+        self.begin_piece()
         return False
 
     def _complete(self, last: JournalChunk) -> bool:
@@ -76,7 +76,7 @@ class Journal:
             file.seek(0)
             return len(file.readline()) < self.size  # the second line has the state of the node
 
-    def next(self) -> None:
+    def begin_piece(self) -> None:
         """Begins a new piece."""
         self.close()
         if self.path.exists() and self.path.stat().st_size:
@@ -89,7 +89,7 @@ class Journal:
     def full(self) -> bool:
         return self.size > self.limit // 2
 
-    def lines(self, text: bytes) -> JournalChunk:
+    def make_chunk(self, text: bytes) -> JournalChunk:
         """Lines that will be written next, for the transaction."""
         return JournalChunk(self.piece, self.size, text)
 
@@ -144,6 +144,3 @@ def _cut_partial_line(file: BinaryIO) -> int:
     if at < end:
         file.truncate(at)
     return at
-
-
-__all__ = ["NO_LINES", "RECORD_BYTES", "Journal", "JournalChunk", "list_pieces", "older_path"]

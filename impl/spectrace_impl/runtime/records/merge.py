@@ -45,6 +45,3 @@ def _read_events(path: Path) -> Iterator[LogLine]:
         if event != "run" and not (event == "resume" and begun):
             begun = True
             yield line
-
-
-__all__ = ["merge_records"]

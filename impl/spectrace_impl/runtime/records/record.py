@@ -49,7 +49,7 @@ from spectrace.spec.typed.ir import base_name
 from spectrace.spec.typed.types import MapOf
 from spectrace_impl.runtime.core import Ready
 from spectrace_impl.runtime.plan import ClusterPlan, Envelope
-from spectrace_impl.runtime.records.encode import COMMA, Encoders, to_json
+from spectrace_impl.runtime.records.encode import COMMA, Encode, Encoders, to_json
 
 CACHED_MESSAGES = 256  # encoded contents of messages
 BATCH = 32  # steps encoded at a time, while their values are still in the CPU caches
@@ -60,7 +60,7 @@ class ConstantParts(NamedTuple):
     """The parts of an action's lines that are constant for a node and its persisted variables."""
 
     head: str
-    # `_varying` is needed: there are parameters or choices, or all variables are written in full
+    # There are parameters or choices, or all variables are written in full
     varies: bool
     spontaneous: bool
     persisted: str
@@ -88,9 +88,7 @@ class Recorder:
             m.name: self.encoders.message(m.name, m.payload.fields)
             for m in plan.nodes.instance.messages.values()
         }
-        self.params = {
-            id(a): self.encoders.fields(a.params) for a in plan.nodes.actions if a.params
-        }
+        self.params: dict[int, Encode] = {}  # by the id of the action
         own = plan.nodes.instance.vars.items()
         types = {n: v.type.val if v.keyed and isinstance(v.type, MapOf) else v.type for n, v in own}
         self.variables = {n: self.encoders.variable(n, t) for n, t in types.items()}
@@ -102,7 +100,7 @@ class Recorder:
 
     def begin(self, at: float, **more: Any) -> None:
         """Writes the line about the run."""
-        i = self.plan.nodes.instance
+        instance = self.plan.nodes.instance
         service = self.plan.protocol.service
         nodes = {
             a.name: [a.process, self.encoders.plain.value(a.identity)]
@@ -110,13 +108,15 @@ class Recorder:
         }
         about = {
             "format": FORMAT,
-            "spec": i.model.name,
-            "text": i.model.source.packed,
-            "instance": i.name,
-            "sizes": sizes_to_json(i),
+            "spec": instance.model.name,
+            "text": instance.model.source.packed,
+            "instance": instance.name,
+            "sizes": sizes_to_json(instance),
+            "names": instance.names,
+            "network": instance.network,
+            "nodes": nodes,
         }
-        about |= {"names": i.names, "network": i.network, "nodes": nodes}
-        served = service.described(self.plan.nodes.processes.values()) if service else None
+        served = service.describe(self.plan.nodes.processes.values()) if service else None
         self.line(
             at,
             None,
@@ -176,20 +176,20 @@ class Recorder:
             if isinstance(what, str):
                 lines.append(f'{{"n":{n},"at":{self.at},{what}}}\n')
             else:
-                lines.append(self._step(n, what))
+                lines.append(self._encode_step(n, what))
         self.n += len(lines)
         self.pending.clear()
         return "".join(lines).encode()
 
-    def _step(self, n: int, r: Ready) -> str:
+    def _encode_step(self, n: int, r: Ready) -> str:
         key = r.node, id(r.action), *r.persist
-        parts = self.constant_parts.get(key) or self._constant_parts(key, r)
+        parts = self.constant_parts.get(key) or self._encode_constant_parts(key, r)
         head, varies, spontaneous, persisted, last = parts
         if varies:
-            head += self._varying(r, last)
+            head += self._encode_varying(r, last)
         if e := r.received:
             cached = self.contents.get(id(e.fields))
-            content = cached[1] if cached and cached[0] == e.message else self._content(e)
+            content = cached[1] if cached and cached[0] == e.message else self._encode_content(e)
             head = f'{head}"received":{{"id":"{e.id}","from":"{e.source}",{content}}},'
         elif spontaneous:
             head = f'{head}"cause":{to_json(r.request) if r.request else TIMER},'
@@ -202,7 +202,7 @@ class Recorder:
                 fields = e.fields
                 message = e.message
                 cached = self.contents.get(id(fields))
-                content = cached[1] if cached and cached[0] == message else self._content(e)
+                content = cached[1] if cached and cached[0] == message else self._encode_content(e)
             sent.append(f'{{"id":"{e.id}","to":"{e.target}",{content}}}')
         state = ""
         variables = self.variables
@@ -213,7 +213,7 @@ class Recorder:
             f'"clock":{to_json(r.clock)},"state":{{{state}}}}}\n'
         )
 
-    def _constant_parts(self, key: tuple[Any, ...], r: Ready) -> ConstantParts:
+    def _encode_constant_parts(self, key: tuple[Any, ...], r: Ready) -> ConstantParts:
         a = r.action.action
         event = a.kind if a.kind in ("start", "restart") else "step"
         head = to_json({"node": r.node, "event": event, "action": a.name})[1:-1] + ","
@@ -229,7 +229,7 @@ class Recorder:
         self.constant_parts[key] = parts
         return parts
 
-    def _varying(self, r: Ready, last: dict[str, Any]) -> str:
+    def _encode_varying(self, r: Ready, last: dict[str, Any]) -> str:
         """The text of parameters and choices.
 
         At a start or restart, and with `whole`, also clears `last`, so that variables are written
@@ -245,13 +245,10 @@ class Recorder:
         )
         return f'"params":{{{params}}},"choices":{choices},'
 
-    def _content(self, e: Envelope) -> str:
+    def _encode_content(self, e: Envelope) -> str:
         """The name of a message and its fields."""
         text = self.messages[e.message](e.fields)
         if len(self.contents) >= CACHED_MESSAGES:
             self.contents.clear()
         self.contents[id(e.fields)] = e.message, text, e.fields
         return text
-
-
-__all__ = ["Recorder"]

@@ -15,16 +15,16 @@ from spectrace.base.errors import BindError, UsageError
 from spectrace.base.files import open_replacement
 from spectrace.models.loading.api import model_of
 from spectrace.models.loading.instances import locating_errors
-from spectrace.spec.language.settings import (
-    Size,
-    validate_instance_name,
-    validate_sizes,
-)
+from spectrace.spec.language.settings import Size, validate_instance_name, validate_sizes
 from spectrace.spec.typed.model import Model
 
 if TYPE_CHECKING:
     from spectrace_impl.runtime.plan import ClusterPlan
     from spectrace_impl.runtime.simulation.result import Run
+
+OWN_STORE_HINT = (
+    "to serve one from your own spec, add `def decided() = …`: see `spectrace docs compare`"
+)
 
 
 def plan_cluster(
@@ -115,14 +115,9 @@ def run(
     if plan.clients:
         clients = 0  # the clients are nodes of the cluster
     elif clients and not plan.protocol.service:
-        what = (
-            f"--clients {clients}: {plan.nodes.instance.model.name} does not serve a key-value "
-            "store"
-        )
-        own = (
-            "to serve one from your own spec, add `def decided() = …`: see `spectrace docs compare`"
-        )
-        raise UsageError(what, plan.protocol.instead or own)
+        name = plan.nodes.instance.model.name
+        text = f"--clients {clients}: {name} does not serve a key-value store"
+        raise UsageError(text, plan.protocol.instead or OWN_STORE_HINT)
     path = None if record is None else Path(record)
     shadow = Shadow(plan) if check else None
     states = StateCollector(plan) if path and path.name.endswith(".json") else None

@@ -11,6 +11,7 @@ from __future__ import annotations
 import re
 from collections import deque
 from dataclasses import replace
+from functools import cached_property
 from typing import Any
 
 from spectrace.base.arguments import suggest_name
@@ -85,11 +86,14 @@ class TornWrite(Simulator):
 class OldSnapshot(Simulator):
     """A node restarts from an old copy of its disk."""
 
+    @cached_property
+    def copies(self) -> dict[str, deque[dict[str, Any] | None]]:
+        return {name: deque(maxlen=4) for name in self.nodes}
+
     def _complete(self, node: SimulatedNode, ready: Ready, send: bool = True) -> None:
-        self.copies = getattr(self, "copies", {})
         super()._complete(node, ready, send)
         if ready.persist:
-            self.copies.setdefault(node.address.name, deque(maxlen=4)).append(node.disk)
+            self.copies[node.address.name].append(node.disk)
 
     def start(self, node: SimulatedNode) -> None:
         if node.disk is not None:
@@ -100,16 +104,17 @@ class OldSnapshot(Simulator):
 class KeptAcrossCrash(Simulator):
     """Volatile variables survive a crash."""
 
+    @cached_property
+    def memory(self) -> dict[str, dict[str, Any]]:
+        return {}
+
     def crash(self, node: SimulatedNode) -> None:
-        self.memory = {
-            **getattr(self, "memory", {}),
-            node.address.name: node.core.state if node.core else {},
-        }
+        self.memory[node.address.name] = node.core.state if node.core else {}
         super().crash(node)
 
     def start(self, node: SimulatedNode) -> None:
         super().start(node)
-        old = getattr(self, "memory", {}).get(node.address.name, {})
+        old = self.memory.get(node.address.name, {})
         if node.core and old:
             durable = node.core.process.durable
             node.core.state = {v: x if v in durable else old[v] for v, x in node.core.state.items()}
@@ -209,11 +214,13 @@ class Interleaved(Core):
 class HalfAStep(Core):
     """A handler stops early: it has sent its messages, but one variable is not assigned."""
 
-    def _ready(self, action: Any, way: LocalStep, params: Any, e: Envelope | None) -> Ready:
-        changed = [v for v, x in way.state.items() if self.state.get(v, x) != x]
+    def _apply(self, action: Any, outcome: LocalStep, params: Any, e: Envelope | None) -> Ready:
+        changed = [v for v, x in outcome.state.items() if self.state.get(v, x) != x]
         if e is not None and len(changed) > 1 and self.rng.random() < HIGH_PROBABILITY:
-            way = replace(way, state={**way.state, changed[-1]: self.state[changed[-1]]})
-        return super()._ready(action, way, params, e)
+            outcome = replace(
+                outcome, state={**outcome.state, changed[-1]: self.state[changed[-1]]}
+            )
+        return super()._apply(action, outcome, params, e)
 
 
 class FalseGuard(Simulator):
@@ -224,7 +231,7 @@ class FalseGuard(Simulator):
         if core is None or node.writing or self.rng.random() > HIGH_PROBABILITY:
             super()._expire(node, name, number)
             return
-        action = self._unguarded(core, name)
+        action = self.unguarded.processes[core.process.name].spontaneous[name]
         try:
             params = next(iter(action.assignments(self.rng, {}, core._candidates)))
             ready = core._run(action, core.state, params, None)
@@ -234,15 +241,14 @@ class FalseGuard(Simulator):
             self._take(node, replace(ready, action=core.process.spontaneous[name]))
         self._arm(node, name)
 
-    def _unguarded(self, core: Core, name: str) -> Any:
-        if not hasattr(self, "unguarded"):
-            instance = self.plan.nodes.instance
-            actions = [
-                replace(a, body=tuple(s for s in a.body if not isinstance(s, Require)))
-                for a in instance.actions
-            ]
-            self.unguarded = CompiledProcesses(replace(instance, actions=tuple(actions)))
-        return self.unguarded.processes[core.process.name].spontaneous[name]
+    @cached_property
+    def unguarded(self) -> CompiledProcesses:
+        instance = self.plan.nodes.instance
+        actions = [
+            replace(a, body=tuple(s for s in a.body if not isinstance(s, Require)))
+            for a in instance.actions
+        ]
+        return CompiledProcesses(replace(instance, actions=tuple(actions)))
 
 
 # the store

@@ -274,14 +274,3 @@ class LockMonitor:
 
     def _holders(self) -> Iterator[SimulatedClient]:
         return (c for c in self.clients if c.lease and c.lease.valid(c.clock()))
-
-
-__all__ = [
-    "LEASE_TIME",
-    "WORKLOADS",
-    "ClientOperation",
-    "LockMonitor",
-    "SimulatedClient",
-    "lock_workload",
-    "store_workload",
-]

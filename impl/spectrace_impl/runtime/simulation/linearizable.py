@@ -109,6 +109,3 @@ def _to_history_operation(o: ClientOperation, place: dict[float, int]) -> histor
     return histories.ClientOperation(
         o.op, None, o.args, o.client, place[o.invoked], LogLine("", 0, {}), o.result, True, ret
     )
-
-
-__all__ = ["find_nonlinearizable"]

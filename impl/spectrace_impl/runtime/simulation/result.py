@@ -59,6 +59,8 @@ class Run(CommandResult):
     plan: ClusterPlan = field(repr=False)
     outcome: RunOutcome = field(repr=False)
 
+    is_prose = True
+
     def lines(self) -> list[str]:
         outcome = self.outcome
         instance = self.plan.nodes.instance
@@ -68,7 +70,8 @@ class Run(CommandResult):
                 counts.append(report.format_count(outcome.counts[event], *names))
         bug = f"; with the bug {self.bug}" if self.bug else ""
         lines: list[str | Text] = [
-            f"{instance.model.name} · {instance.name}: {', '.join(self.plan.addresses)}",
+            report.make_title(instance.model.name, instance.name, "")
+            + f": {', '.join(self.plan.addresses)}",
             self._format_verdict(),
             f"  {', '.join(counts)}; seed {outcome.seed}{bug}",
         ]
@@ -81,20 +84,38 @@ class Run(CommandResult):
         lines += [f"  {line}" for line in liveness.skipped_lines(instance)]
         if self.recorded:
             lines.append(f"  recorded in {self.recorded}")
-        return to_lines([*lines, *self._format_last_steps()])
+        return to_lines([*lines, *self._format_last_steps(), *self._format_footer()])
 
-    def _format_verdict(self) -> str:
+    def _format_verdict(self) -> Text:
         seconds = f"{round(self.outcome.seconds, 6):g} simulated seconds"
         match self.verdict:
             case "nothing_found":
-                return f"nothing wrong seen in {seconds}, which proves nothing"
+                scope = f" in {seconds}, which proves nothing"
+                return Text.assemble(("nothing wrong seen", report.DOUBT), scope)
             case "violated":
-                detail = f": {self.message}" if self.message else ""
-                return f"{self.property} is violated after {seconds}{detail}"
+                verdict = f"{self.property} is violated"
+                detail = f" after {seconds}" + (f": {self.message}" if self.message else "")
             case "diverged":
-                return f"a node diverges from the spec, after {seconds}: {self.message}"
-        location = f" ({self.place})" if self.place else ""
-        return f"spec fault: {self.message}{location}"
+                verdict = "a node diverges from the spec"
+                detail = f", after {seconds}: {self.message}"
+            case _:
+                verdict = "spec fault:"
+                detail = f" {self.message}" + (f" ({self.place})" if self.place else "")
+        return Text.assemble((verdict, report.BAD), detail)
+
+    def _format_footer(self) -> report.Lines:
+        """`commit.spec:16: violated: Unanimous`, as `check` ends; nothing without such a line."""
+        model = self.plan.nodes.instance.model
+        for declaration in model.properties:
+            if declaration.name == self.property:
+                place = model.place(declaration)
+                return [
+                    Text(),
+                    Text.assemble(f"{place}: ", ("violated:", report.BAD), f" {self.property}"),
+                ]
+        if self.place:
+            return [Text(), Text.assemble(f"{self.place}: ", ("spec fault", report.BAD))]
+        return []
 
     def _format_last_steps(self) -> list[Text]:
         """The last steps, as `check` shows a trace."""
@@ -104,7 +125,7 @@ class Run(CommandResult):
         taken = self.outcome.steps - len(self.plan.addresses)  # without the starts of the nodes
         if taken > len(self.trace):
             first = Text(f"the last {len(self.trace)} steps, of {taken:,}; before them")
-        return [first, *map(_shorten, steps)]
+        return [Text(), first, *map(_shorten, steps)]
 
     def pictured(self) -> bool:
         return bool(self.trace)
@@ -192,6 +213,3 @@ def result_of(
 def _shorten(line: Text) -> Text:
     """A long line without its middle."""
     return line if len(line) <= MAX_LINE else line[: MAX_LINE - 50] + " … " + line[-40:]
-
-
-__all__ = ["Run", "result_of"]

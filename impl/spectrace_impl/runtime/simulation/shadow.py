@@ -117,6 +117,3 @@ class Shadow(Follower):
         return bool(
             self.plan.receivers(m.name, m.values[len(decl.payload.fields)] if decl.to else None)
         )
-
-
-__all__ = ["Divergence", "PropertyFinding", "Shadow"]

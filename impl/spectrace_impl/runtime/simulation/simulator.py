@@ -15,18 +15,19 @@ import random
 from collections import Counter, deque
 from collections.abc import Callable
 from dataclasses import dataclass, field
+from functools import partial
 from typing import Any
 
+from spectrace.conformance.monitor.follower import PropertyFinding
 from spectrace.spec.semantics.interpreter import EvaluationError
 from spectrace_impl.runtime.core import Core, Ready, SpecFault
 from spectrace_impl.runtime.plan import Address, ClusterPlan, Envelope
-from spectrace_impl.runtime.protocol import Snapshot
 from spectrace_impl.runtime.records.record import Recorder
 from spectrace_impl.runtime.records.states import StateCollector
 from spectrace_impl.runtime.simulation.clients import LockMonitor, SimulatedClient, store_workload
 from spectrace_impl.runtime.simulation.faults import FaultRates
 from spectrace_impl.runtime.simulation.linearizable import find_nonlinearizable
-from spectrace_impl.runtime.simulation.shadow import Divergence, PropertyFinding, Shadow
+from spectrace_impl.runtime.simulation.shadow import Divergence, Shadow
 from spectrace_impl.runtime.store.kv import Command, Replica
 from spectrace_impl.runtime.store.locks import Script
 
@@ -52,8 +53,6 @@ class SimulatedNode:
     undelivered: list[Envelope] = field(default_factory=list)  # messages for the next start
     replica: Replica | None = None
     timers: dict[str, int] = field(default_factory=dict)  # action → number of its current timer
-    # action → snapshot when it was last due
-    previous: dict[str, Snapshot] = field(default_factory=dict)
 
 
 @dataclass
@@ -116,10 +115,6 @@ class Simulator:
         timed = {
             p.name: [(n, plan.protocol.timer(n)) for n in p.spontaneous]
             for p in plan.nodes.processes.values()
-        }
-        self.eager = {
-            p: [n for n, timer in timers if timer.eager and not plan.protocol.needs_client(n)]
-            for p, timers in timed.items()
         }
         self.resets = {
             (p, by): [n for n, t in timers if by in t.resets]
@@ -236,18 +231,11 @@ class Simulator:
             core = node.core
             if core is None or node.writing or self.outcome.finding:
                 return
-            ready = core.poll() or self._attempt_eager(core)
+            ready = core.poll() or core.attempt_eager()
             if ready is None:
                 return
             self._take(node, ready, work=False)
         self.after(RETRY_DELAY, self.work, node)
-
-    def _attempt_eager(self, core: Core) -> Ready | None:
-        for name in self.eager[core.process.name]:
-            ready = core.attempt(name)
-            if ready is not None:
-                return ready
-        return None
 
     def _take(self, node: SimulatedNode, ready: Ready, work: bool = True) -> None:
         """Persists a step, then completes it.
@@ -323,9 +311,9 @@ class Simulator:
     # timers
 
     def _arm(self, node: SimulatedNode, name: str) -> None:
-        timer = self.plan.protocol.timer(name)
-        if timer.eager or self.plan.protocol.needs_client(name):
+        if not self.plan.protocol.is_timed(name):
             return
+        timer = self.plan.protocol.timer(name)
         self.number += 1
         node.timers[name] = self.number
         delay = self.rng.uniform(timer.low, timer.high) * node.clock_rate
@@ -335,13 +323,9 @@ class Simulator:
         if node.core is None or node.timers.get(name) != number:
             return
         self._arm(node, name)
-        if unless := self.plan.protocol.timer(name).unless:
-            before = node.previous.get(name)
-            now = Snapshot(node.core.state, self._pulses(node))
-            node.previous[name] = now
-            if unless(now, node.address.identity, before):
-                return
-        attempts = node.core.attempts(name, self.plan.protocol.timer(name))
+        if node.core.skips(name, partial(self._pulses, node)):
+            return
+        attempts = node.core.list_attempts(name)
         if not node.writing:
             self._attempt(node, name, attempts)
 
@@ -470,7 +454,6 @@ class Simulator:
         writing = node.writing
         assert core is not None
         node.core = node.writing = node.replica = None
-        node.previous.clear()
         inbox = core.inbox if self.plan.reliable else []
         if writing and self.rng.random() < self.faults.torn:
             # a reliable network's outbox is in the same transaction

@@ -62,7 +62,6 @@ def client(
 
     Raises UsageError if the request was not executed, and NoReplyError if that is unknown.
     """
-    from spectrace_impl.runtime.store.client import Session
     from spectrace_impl.runtime.store.requests import NONE, perform
 
     if not request:
@@ -72,16 +71,5 @@ def client(
     words = [NONE if word is None else str(word) for word in request]
     lease = arguments.validate_seconds(ttl=ttl)
     timeout = arguments.validate_seconds(wait=wait)
-    sessions: list[Session] = []
-
-    def connect() -> Session:
-        sessions.append(Session(Path(data)))
-        return sessions[-1]
-
-    try:
-        return Reply(words, *perform(connect, words, f"{lease:.9f}", f"{timeout:.9f}"))
-    finally:
-        for session in sessions:
-            session.close()
-            if session.leader:
-                session.leader.close()
+    assert lease and timeout
+    return Reply(words, *perform(Path(data), words, lease, timeout))

@@ -96,7 +96,7 @@ class Session:
         except RefusedByNode as why:
             raise UsageError(str(why)) from None
         if not self.leader:  # a node that executes commands need not accept them
-            self.close()
+            self._drop_executor()
             self.nodes = cycle(self.endpoints)
 
     def _ask_until_answered(self, request: list[Any]) -> Any:
@@ -123,7 +123,7 @@ class Session:
                     raise NoReplyError(
                         f"{refused}, and the request may have been executed before"
                     ) from None
-            self.close()
+            self._drop_executor()
             if not self.connected and time.monotonic() - begun > CONNECT_TIMEOUT:
                 raise UsageError(
                     f"no node of {self.folder} can be reached",
@@ -140,7 +140,12 @@ class Session:
         raise UsageError(f"no node takes the request in {self.limit:g} seconds", hint)
 
     def close(self) -> None:
-        """Closes the connection to the node that answered last."""
+        self._drop_executor()
+        if self.leader:
+            self.leader.close()
+        self.leader = None
+
+    def _drop_executor(self) -> None:
         if self.executor:
             self.executor.close()
         self.executor = None
@@ -219,6 +224,3 @@ def _receive_exactly(node: socket.socket, n: int) -> bytes:
             raise EOFError
         data += more
     return data
-
-
-__all__ = ["Session"]

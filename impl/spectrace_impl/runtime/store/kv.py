@@ -224,15 +224,3 @@ class Replica:
                 answer = self.waiting.pop((c.session, c.number), None)
                 if answer:
                     answer(result)
-
-
-__all__ = [
-    "EXPIRED",
-    "Command",
-    "Refusal",
-    "Replica",
-    "StateMachine",
-    "decode_command",
-    "encode_command",
-    "session_name",
-]

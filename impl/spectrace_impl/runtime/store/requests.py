@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Callable
+from collections.abc import Sequence
+from contextlib import closing
+from pathlib import Path
 from typing import Any
 
 from spectrace.base.errors import UsageError
-from spectrace.spec.language.settings import parse_duration
 from spectrace_impl.runtime.store.client import Session
 from spectrace_impl.runtime.store.locks import acquire, fencing_condition, release, renew_token
 
@@ -24,8 +25,8 @@ NONE = "none"  # the value of an absent key, on the command line
 Answer = tuple[Any, str]
 
 
-def perform(session: Callable[[], Session], words: list[str], ttl: str, wait: str) -> Answer:
-    """Executes a request.
+def perform(folder: Path, words: list[str], ttl: float, wait: float) -> Answer:
+    """Executes a request at the cluster of a folder.
 
     Returns the answer (False if the store refused it) and its text. Raises UsageError.
     """
@@ -37,28 +38,22 @@ def perform(session: Callable[[], Session], words: list[str], ttl: str, wait: st
     count, usage = USAGE[op]
     if count not in (None, len(args)):
         raise UsageError(f"`{' '.join(words)}` is not a request", usage)
-    match op:
-        case "txn":
-            conditions, operations = parse_transaction(args)
-            return _with_text(session().ask("txn", conditions, operations))
-        case "lock":
-            return _lock(session(), args[0], parse_duration(ttl), parse_duration(wait))
-        case "renew" | "unlock":
-            name = args[0]
-            number = parse_token(args[1])
-            script = (
-                release(name, number)
-                if op == "unlock"
-                else renew_token(name, number, time.monotonic)
-            )
-            done = session().do(script)
-            return bool(done), "ok" if done else "another token"
-    return _with_text(session().ask(op, *map(parse_value, args)))
-
-
-def _lock(session: Session, name: str, ttl: float, wait: float) -> Answer:
-    lease = session.do(acquire(name, session.name, ttl, time.monotonic, wait))
-    return (lease.token, str(lease.token)) if lease else (False, "held by another")
+    if op in ("renew", "unlock"):
+        parsed: Sequence[Any] = args[0], parse_token(args[1])
+    else:
+        parsed = parse_transaction(args) if op == "txn" else [*map(parse_value, args)]
+    with closing(Session(folder)) as session:
+        match op:
+            case "lock":
+                lease = session.do(acquire(args[0], session.name, ttl, time.monotonic, wait))
+                return (lease.token, str(lease.token)) if lease else (False, "held by another")
+            case "renew":
+                done = session.do(renew_token(parsed[0], parsed[1], time.monotonic))
+            case "unlock":
+                done = session.do(release(*parsed))
+            case _:
+                return _with_text(session.ask(op, *parsed))
+    return bool(done), "ok" if done else "another token"
 
 
 def _with_text(answer: Any) -> Answer:
@@ -102,6 +97,3 @@ def parse_transaction(words: list[str]) -> tuple[list[Any], list[Any]]:
     except StopIteration:
         raise UsageError(f"`txn {' '.join(words)}` is cut off", USAGE["txn"][1]) from None
     return conditions, operations
-
-
-__all__ = ["perform"]
