@@ -40,16 +40,19 @@ def wide_reports(monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 def pytest_configure(config: pytest.Config) -> None:
-    from rotation import Rotation
-
-    config.pluginmanager.register(Rotation())
-    config.addinivalue_line(
-        "markers", "mostly_slow(every): one in so many cases runs by default; the others are slow"
-    )
+    if config.option.collectonly:  # then no snapshot is used
+        config.option.warn_unused_snapshots = True
 
 
 @pytest.hookimpl(tryfirst=True)  # before `-m` selects
-def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
+def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
+    mark_mostly_slow(items)
+    if "long" not in config.option.markexpr:
+        config.hook.pytest_deselected(items=[x for x in items if x.get_closest_marker("long")])
+        items[:] = [x for x in items if not x.get_closest_marker("long")]
+
+
+def mark_mostly_slow(items: list[pytest.Item]) -> None:
     """Marks the cases of `mostly_slow` tests as slow, except for a regular sample."""
     cases: Counter[str] = Counter()
     for item in items:

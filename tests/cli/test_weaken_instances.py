@@ -5,7 +5,7 @@ import random
 from dataclasses import replace
 
 import pytest
-from rotation import rotating
+from tiers import long
 
 import spectrace
 from spectrace.base.errors import UsageError
@@ -136,7 +136,7 @@ def fails_test(model, mutant):
     "name",
     [
         pytest.param("lock_server", marks=pytest.mark.slow),
-        *(rotating(name, seconds=20) for name in ("alternating_bit", "peterson", "article_paxos")),
+        *map(long, ("alternating_bit", "peterson", "article_paxos")),
     ],
 )
 def test_each_change_is_judged_as_test_judges_it(name):

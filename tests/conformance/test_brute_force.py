@@ -289,8 +289,7 @@ def test_validate_agrees_with_brute_force_on_more_specs(tmp_path: Path) -> None:
         compare(seed, tmp_path, Counter())
 
 
-@pytest.mark.slow
-@pytest.mark.rotating(seconds=65)
+@pytest.mark.long
 def test_validate_agrees_with_brute_force_on_every_pair_of_features(tmp_path: Path) -> None:
     first, last = map(int, os.environ.get("SPECTRACE_LOG_SEEDS", "10:120").split(":"))
     seen: Counter[Any] = Counter()

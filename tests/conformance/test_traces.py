@@ -8,7 +8,6 @@ from __future__ import annotations
 import gzip
 import json
 import re
-from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
@@ -67,17 +66,8 @@ def test_accepted(path: Path) -> None:
     assert header(path)["header"]
 
 
-def rejected_logs() -> Iterator[object]:
-    """The rejected logs.  In folders with more than ten, two of three are marked as slow."""
-    for folder in sorted({p.parent for p in shipped_logs("rejected")}):
-        logs = [p for p in shipped_logs("rejected") if p.parent == folder]
-        for i, path in enumerate(logs):
-            marks = [pytest.mark.slow] if len(logs) > 10 and i % 3 != 1 else []
-            yield pytest.param(path, id=f"{folder.parent.name}-{path.name}", marks=marks)
-
-
-@pytest.mark.mostly_slow(every=4)
-@pytest.mark.parametrize("path", list(rejected_logs()))
+@pytest.mark.slow
+@pytest.mark.parametrize("path", shipped_logs("rejected"), ids=lambda p: f"{p.parts[-3]}-{p.name}")
 def test_rejected(path: Path, snapshot: Any) -> None:
     result = answer(path)
     assert result.exit == 14

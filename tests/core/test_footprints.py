@@ -7,7 +7,7 @@ from __future__ import annotations
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
-from rotation import rotating
+from tiers import long
 from worlds import formulas, integer_formulas, lower_formula, states
 
 import spectrace
@@ -24,7 +24,7 @@ from spectrace.spec.typed.traversal import reads, rewrite, subst
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("examples", [40, rotating(150, seconds=30)])
+@pytest.mark.parametrize("examples", [40, long(150)])
 def test_a_piece_changes_only_with_its_footprint(examples: int) -> None:
     random = st.booleans().flatmap(lambda yes: integer_formulas() if yes else formulas())
     settings(deadline=None, database=None, max_examples=examples, derandomize=True)(

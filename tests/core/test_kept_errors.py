@@ -11,7 +11,7 @@ from pathlib import Path
 from random import Random
 
 import pytest
-from rotation import chunks
+from tiers import chunks
 from written import check_both, write
 
 import spectrace
@@ -98,7 +98,7 @@ def describe(steps: list) -> str:
     return "false" if not steps else "error" if steps[0].fault else "true"
 
 
-@pytest.mark.parametrize("chunk", chunks(10, seconds=3))
+@pytest.mark.parametrize("chunk", chunks(10))
 def test_constants_give_what_variables_give(chunk: int) -> None:
     rng = Random(chunk)
     errors = 0

@@ -10,7 +10,7 @@ from fuzz.focus import draw_focus
 from fuzz.generator import generate
 from fuzz.product import Workspace
 from reference_code import BACKGROUND_FAULTS, Reference, freeze, make_blind_driver, make_driver
-from rotation import chunks
+from tiers import chunks
 
 import spectrace
 from spectrace.sizing.transitions import TransitionSystem
@@ -153,7 +153,7 @@ def list_seeds(chunk):
 
 
 @pytest.mark.slow(drafts=True)
-@pytest.mark.parametrize("chunk", chunks(12, seconds=10))
+@pytest.mark.parametrize("chunk", chunks(12))
 def test_random_specs(chunk, tmp_path):
     checked = 0
     for seed in list_seeds(chunk):

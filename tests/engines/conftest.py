@@ -1,6 +1,6 @@
 """Small specs run as unoptimised drafts.
 
-The code is optimised in tests of the compiler, and in slow tests unless they are marked
+The code is optimised in tests of the compiler, and in slow and long tests unless they are marked
 `slow(drafts=True)`.
 """
 
@@ -22,7 +22,8 @@ def optimised_code(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPat
     module = request.module.__name__
     if module in OPTIMISED | {"test_lanes", "test_filters"}:
         monkeypatch.setattr(lanes, "UNOPTIMISED_SPLITS", lanes.MAX_NODES)
-    is_slow = any(not marker.kwargs.get("drafts") for marker in request.node.iter_markers("slow"))
+    markers = (marker for marker in request.node.iter_markers() if marker.name in ("slow", "long"))
+    is_slow = any(not marker.kwargs.get("drafts") for marker in markers)
     if module in OPTIMISED or (is_slow and module not in DRAFTS):
         monkeypatch.setattr(compiled, "SECONDS_PER_LINE", 0.0)
 

@@ -10,7 +10,6 @@ from unittest.mock import Mock
 
 import pytest
 from deep_bugs import write_lock
-from rotation import rotating
 
 import spectrace
 from spectrace.base.limits import Progress
@@ -21,8 +20,8 @@ from spectrace.cli import run
 from spectrace.engines.native.searching import search
 from spectrace.engines.native.searching.halt import HaltFlag
 
-LANGUAGES = pytest.mark.parametrize("language", ["spec", rotating("tla", seconds=4)])
 SLOW = pytest.mark.slow(drafts=True)
+LANGUAGES = pytest.mark.parametrize("language", ["spec", pytest.param("tla", marks=SLOW)])
 SHORT = {"turns": 12}
 
 
@@ -120,7 +119,7 @@ def test_ctrl_c_shows_it_and_ends_all_searches(tmp_path: Path, language: str) ->
     ("language", "more"),
     [
         ("spec", "invariant Early: stage < turns - 1\n"),
-        rotating("tla", "INVARIANT Early\n", seconds=8),
+        pytest.param("tla", "INVARIANT Early\n", marks=SLOW),
     ],
 )
 def test_all_violations(
@@ -145,7 +144,7 @@ def test_all_violations(
 @pytest.mark.usefixtures("patient_search")
 @pytest.mark.parametrize(
     ("language", "more"),
-    [("spec", "    view scratches\n"), rotating("tla", "VIEW OnlyScratches\n", seconds=4)],
+    [("spec", "    view scratches\n"), pytest.param("tla", "VIEW OnlyScratches\n", marks=SLOW)],
 )
 def test_what_a_view_hides_is_a_violation(tmp_path: Path, language: str, more: str) -> None:
     lock = write_lock(tmp_path, language, more)

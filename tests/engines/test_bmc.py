@@ -9,7 +9,7 @@ import pytest
 from agreement import Oracle, assert_behaviour, faults, holds, instance_of, last
 from hypothesis import HealthCheck, Phase, event, given, reject, seed, settings
 from models import specs
-from rotation import chunks
+from tiers import chunks
 
 import spectrace
 from spectrace.base.errors import BindError
@@ -92,7 +92,7 @@ def test_random_specs(text: str) -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("chunk", chunks(2, seconds=15))
+@pytest.mark.parametrize("chunk", chunks(2))
 def test_many_random_specs(chunk: int) -> None:
     @seed(chunk)
     @settings(COMMON, max_examples=50, phases=[Phase.generate])

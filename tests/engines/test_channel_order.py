@@ -10,8 +10,8 @@ from itertools import count
 import pytest
 from broken import events, excluded, instances
 from open_specs import write
-from rotation import chunks, rotating_marks
 from sized_specs import write_sized
+from tiers import chunks
 
 import spectrace
 from spectrace.base.errors import SpecErrors
@@ -174,7 +174,7 @@ def draw_model(seeds, rng):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("chunk", chunks(6, seconds=10))
+@pytest.mark.parametrize("chunk", chunks(6))
 def test_the_encoding_allows_the_receptions_of_random_specs(monkeypatch, chunk):
     monkeypatch.setattr("broken.QUERY_SECONDS", 0.1)
     rng = random.Random(chunk)
@@ -206,9 +206,8 @@ ZAB_BUGS = {
 }
 
 
-@pytest.mark.parametrize(
-    "instance", [pytest.param(name, marks=rotating_marks(20)) for name in ZAB_BUGS]
-)
+@pytest.mark.long
+@pytest.mark.parametrize("instance", ZAB_BUGS)
 def test_the_lemmas_of_zab_do_not_prove_its_bugs(monkeypatch, instance):
     """Without its assumptions about these bugs, the lemma file applies to the variants, too."""
     lemmas = shipped_specs()["zab"].with_suffix(".lemmas").read_text()

@@ -13,8 +13,8 @@ import pytest
 from agreement import Oracle, TooLarge
 from hypothesis import HealthCheck, Phase, given, reject, settings
 from models import specs
-from rotation import chunks
 from shipped import load
+from tiers import chunks
 
 from spectrace import bind
 from spectrace.base.errors import BindError
@@ -204,7 +204,7 @@ def test_random_specs(text: str) -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("chunk", chunks(4, seconds=8))  # the test's id is its seed
+@pytest.mark.parametrize("chunk", chunks(4))  # the test's id is its seed
 @settings(COMMON, max_examples=20, phases=[Phase.generate])
 @given(specs())
 def test_many_random_specs(chunk: int, text: str) -> None:
@@ -250,7 +250,7 @@ def test_nodes_of_random_specs(text: str) -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("chunk", chunks(4, seconds=15))
+@pytest.mark.parametrize("chunk", chunks(4))
 @settings(COMMON, max_examples=20, phases=[Phase.generate])
 @given(specs())
 def test_nodes_of_many_random_specs(chunk: int, text: str) -> None:

@@ -4,7 +4,7 @@ import random
 
 import pytest
 from agreement import agree, instance_of
-from rotation import chunks
+from tiers import chunks
 
 from spectrace.engines.native.codegen import counting, expressions
 from spectrace.engines.native.run import explore
@@ -70,7 +70,7 @@ def test_counts_have_the_values_of_their_quantifiers(monkeypatch):
 
 
 @pytest.mark.slow(drafts=True)
-@pytest.mark.parametrize("chunk", chunks(2, seconds=4))
+@pytest.mark.parametrize("chunk", chunks(2))
 def test_more_counts_have_the_values_of_their_quantifiers(chunk, monkeypatch):
     compare(range(2 + 12 * chunk, 14 + 12 * chunk), monkeypatch)
 

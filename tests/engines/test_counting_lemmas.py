@@ -45,7 +45,7 @@ def with_tiers(names):
     def marks(name):
         if name in QUICK:
             return []
-        return [SLOW] if name in ALWAYS else [SLOW, pytest.mark.rotating(seconds=12)]
+        return [SLOW] if name in ALWAYS else [SLOW, pytest.mark.long]
 
     return [pytest.param(name, marks=marks(name)) for name in names]
 

@@ -13,7 +13,7 @@ import pytest
 from agreement import instance_of
 from hypothesis import HealthCheck, Phase, event, given, reject, seed, settings
 from models import specs
-from rotation import rotating
+from tiers import long
 from typer.testing import CliRunner
 
 import spectrace
@@ -67,7 +67,7 @@ def test_random_specs(text: str) -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("examples", [25, rotating(80, seconds=25)])
+@pytest.mark.parametrize("examples", [25, long(80)])
 def test_many_random_specs(examples: int) -> None:
     @seed(0)
     @settings(COMMON, max_examples=examples, phases=[Phase.generate])

@@ -10,7 +10,7 @@ import pytest
 import z3
 from defects import SIZED
 from partial_specs import DEPTH, write_partial
-from rotation import rotating
+from tiers import long
 
 import spectrace
 from spectrace.base.errors import AuditError
@@ -237,7 +237,7 @@ def wrong_proof(seed: int) -> bool:
     [
         range(2),
         pytest.param(range(2, 22), marks=pytest.mark.slow),
-        rotating(range(22, 50), seconds=25),
+        long(range(22, 50)),
     ],
     ids=["few", "many", "more"],
 )

@@ -15,8 +15,8 @@ from broken import Event, events, excluded, instances
 from defects import ANY_SIZE, ONE_SIZE, SIZED
 from open_specs import write
 from rich_specs import write_rich
-from rotation import chunks, rotating
 from sized_specs import TOPICS, write_sized
+from tiers import chunks, long
 
 from spectrace.base.errors import BindError, SpecErrors, UnsupportedError
 from spectrace.base.source import Source
@@ -195,7 +195,7 @@ def test_each_injected_encoding_bug_is_found(monkeypatch: pytest.MonkeyPatch, pr
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("chunk", chunks(5, seconds=15))
+@pytest.mark.parametrize("chunk", chunks(5))
 def test_many_false_specs(chunk: int) -> None:
     seeds = range(80 * chunk + 100, 80 * chunk + 180)
     assert [x for seed in seeds for x in (excluded_event(seed), false_proof(seed)) if x] == []
@@ -208,7 +208,7 @@ def test_many_false_specs(chunk: int) -> None:
     [
         range(3),
         pytest.param(range(3, 15), marks=pytest.mark.slow),
-        rotating(range(15, 40), seconds=15),
+        long(range(15, 40)),
     ],
     ids=["few", "many", "more"],
 )
@@ -217,7 +217,7 @@ def test_specs_with_the_whole_language(find_problem, seeds) -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("chunk", chunks(12, seconds=20))
+@pytest.mark.parametrize("chunk", chunks(12))
 def test_specs_that_count(monkeypatch: pytest.MonkeyPatch, chunk: int) -> None:
     # Models of the axioms of sizes are hard to find, and a contradiction shows at once.
     monkeypatch.setattr("broken.QUERY_SECONDS", 0.1)

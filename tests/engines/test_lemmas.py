@@ -5,6 +5,7 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
+from tiers import long
 
 import spectrace
 from spectrace.base.source import Source
@@ -313,25 +314,20 @@ def test_write_needs_a_search_and_a_file_of_the_user() -> None:
 
 BENCHMARKS = Path(__file__).parents[2] / "benchmarks" / "lemmas"
 ALWAYS = ("consensus_epr", "paxos_epr", "voting_by_len", "byzantine_echo", "fast_round")
-ROTATING = pytest.mark.rotating(seconds=10)
+LONG = (
+    "sharded_kv_resend",
+    "client_server_db",
+    "chain_replication",
+    "distributed_lock",
+    "ticket_plus",
+    "election_with_terms",
+    "paxos_with_max_votes",
+    "paxos_with_records",
+)
 
 
 @pytest.mark.slow(drafts=True)
-@pytest.mark.parametrize(
-    "name",
-    [
-        *ALWAYS,
-        pytest.param("sharded_kv_resend", marks=ROTATING),
-        *(
-            pytest.param(name, marks=ROTATING)
-            for name in ("client_server_db", "chain_replication", "distributed_lock", "ticket_plus")
-        ),
-        *(
-            pytest.param(name, marks=pytest.mark.rotating(seconds=30))
-            for name in ("election_with_terms", "paxos_with_max_votes", "paxos_with_records")
-        ),
-    ],
-)
+@pytest.mark.parametrize("name", [*ALWAYS, *map(long, LONG)])
 def test_benchmarks_are_proved_with_few_lemmas(name: str) -> None:
     _, search = find_lemmas(read(str(BENCHMARKS / f"{name}.spec")), None, True, 600)
     assert search.proof is not None, search.failure

@@ -7,7 +7,7 @@ from dataclasses import replace
 
 import pytest
 import z3
-from rotation import chunks
+from tiers import chunks
 
 import spectrace
 from spectrace.base.source import Source
@@ -65,7 +65,7 @@ def draw_formula(rng, variables, depth):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("chunk", chunks(8, seconds=3))
+@pytest.mark.parametrize("chunk", chunks(8))
 def test_clauses_refute_no_formula_that_is_true(chunk):
     rng = random.Random(chunk)
     false = refuted = 0

@@ -14,8 +14,8 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 from machine import compile_search
 from models import Dice, Impossible, write
-from rotation import chunks, rotating
 from test_filters import COMMON, discards, in_a_row, specs
+from tiers import chunks, long
 
 from spectrace.base.errors import BindError
 from spectrace.engines.native.codegen import (
@@ -267,9 +267,7 @@ def test_filters_whose_tables_do_not_fit(small_tables, shape, monkeypatch):
 
 
 @pytest.mark.slow(drafts=True)
-@pytest.mark.parametrize(
-    "examples", [2, pytest.param(10, marks=pytest.mark.slow), rotating(40, seconds=35)]
-)
+@pytest.mark.parametrize("examples", [2, pytest.param(10, marks=pytest.mark.slow), long(40)])
 def test_random_filters(eager, examples):
     @settings(COMMON, max_examples=examples)
     @given(st.one_of(specs(), discards(), in_a_row()))
@@ -281,7 +279,7 @@ def test_random_filters(eager, examples):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("seed", chunks(30, seconds=2, always=12))
+@pytest.mark.parametrize("seed", chunks(30, always=12))
 def test_random_specs(eager, seed):
     with suppress(TooLarge, BindError, Impossible):
         agree(write(Dice(random.Random(seed).randint)))

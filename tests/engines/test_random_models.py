@@ -15,7 +15,7 @@ from agreement import TooLarge, agree
 from hypothesis import HealthCheck, Phase, event, given, reject, seed, settings
 from machine import compile_search
 from models import shrinking_specs, specs
-from rotation import chunks
+from tiers import chunks
 
 from spectrace.base.errors import BindError
 from spectrace.engines.native.jit import compiled
@@ -87,7 +87,7 @@ CHUNK = 20
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("chunk", chunks(5, seconds=25, always=2))
+@pytest.mark.parametrize("chunk", chunks(5, always=2))
 def test_many_random_specs(chunk: int) -> None:
     @seed(SEED * 1000 + chunk)
     @settings(COMMON, max_examples=CHUNK, phases=[Phase.generate])
@@ -99,7 +99,7 @@ def test_many_random_specs(chunk: int) -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("chunk", chunks(2, seconds=15))
+@pytest.mark.parametrize("chunk", chunks(2))
 def test_many_random_specs_that_shrink(chunk: int) -> None:
     @seed(SEED * 1000 + 500 + chunk)
     @settings(COMMON, max_examples=CHUNK, phases=[Phase.generate, Phase.shrink])

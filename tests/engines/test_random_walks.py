@@ -12,7 +12,7 @@ import pytest
 from agreement import instance_of
 from hypothesis import HealthCheck, Phase, given, reject, seed, settings
 from models import specs
-from rotation import rotating
+from tiers import long
 
 import spectrace
 from spectrace.base.errors import BindError
@@ -74,7 +74,7 @@ def test_random_specs() -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("examples", [SPECS // 4, rotating(SPECS, seconds=30)])
+@pytest.mark.parametrize("examples", [SPECS // 4, long(SPECS)])
 def test_many_random_specs(examples: int) -> None:
     settings(COMMON, max_examples=examples)(seed(1000 + SEED)(given(specs())(compare)))()
 

@@ -13,9 +13,9 @@ from agreement import instance_of
 from bisimilar import TooLarge, check
 from models import Writer
 from phrases import Dice, Impossible, Place
-from rotation import chunks, rotating
 from shipped import NAMES, load
 from small_protocols import protocol
+from tiers import chunks, long
 
 import spectrace
 from spectrace.base.errors import BindError, SpecErrors
@@ -103,14 +103,14 @@ def test_random_specs() -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("chunk", chunks(4, seconds=8))
+@pytest.mark.parametrize("chunk", chunks(4))
 def test_many_random_specs(chunk: int) -> None:
     first = SEED + 1000 + SPECS * chunk
     check_reductions(range(first, first + SPECS))
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("chunk", chunks(20, seconds=5, always=5))
+@pytest.mark.parametrize("chunk", chunks(20, always=5))
 def test_thousands_of_small_protocols(chunk: int) -> None:
     merged = 0
     for seed in range(SEED + 100 * chunk, SEED + 100 * (chunk + 1)):
@@ -208,9 +208,7 @@ def compiles_slowly(name: str) -> bool:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(
-    "name", [rotating(n, seconds=30) if compiles_slowly(n) else n for n in sorted(NAMES)]
-)
+@pytest.mark.parametrize("name", [long(n) if compiles_slowly(n) else n for n in sorted(NAMES)])
 def test_shipped_specs(name: str) -> None:
     """Three instances: the first, which holds, and then preferably failing ones.
 

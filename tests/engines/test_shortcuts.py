@@ -10,7 +10,7 @@ from dataclasses import fields, replace
 import pytest
 from agreement import instance_of, numbers
 from models import Dice, Impossible, write
-from rotation import chunks
+from tiers import chunks
 
 from spectrace.base.errors import BindError
 from spectrace.engines.native.codegen.compile import ProgramCompiler
@@ -103,7 +103,7 @@ def test_random_specs_without_shortcuts() -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("chunk", chunks(4, seconds=10))
+@pytest.mark.parametrize("chunk", chunks(4))
 def test_many_random_specs_without_each_shortcut(chunk: int) -> None:
     start = 100 + 1000 * int(os.environ.get("SPECTRACE_SEED", "0")) + 5 * chunk
     compare_random(range(start, start + 5), each_alone=True)

@@ -10,7 +10,7 @@ from agreement import instance_of
 from deep_bugs import SPEC, write_lock
 from hypothesis import HealthCheck, Phase, given, reject, seed, settings
 from models import specs
-from rotation import rotating
+from tiers import long
 
 import spectrace
 from spectrace.base.errors import BindError, UsageError
@@ -171,7 +171,7 @@ def test_random_specs() -> None:
 
 
 @pytest.mark.slow(drafts=True)
-@pytest.mark.parametrize("examples", [12, rotating(50, seconds=30)])
+@pytest.mark.parametrize("examples", [12, long(50)])
 def test_many_random_specs(examples: int) -> None:
     settings(COMMON, max_examples=examples)(seed(2000)(given(specs())(compare)))()
 

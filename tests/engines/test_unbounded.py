@@ -12,7 +12,7 @@ import z3
 from agreement import instance_of
 from hypothesis import HealthCheck, Phase, event, given, seed, settings
 from models import specs
-from rotation import chunks
+from tiers import chunks
 
 import spectrace
 from spectrace.base.errors import BindError
@@ -397,7 +397,7 @@ def test_random_specs(text: str) -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("chunk", chunks(5, seconds=45))
+@pytest.mark.parametrize("chunk", chunks(5))
 def test_many_random_specs(chunk: int) -> None:
     @seed(chunk + 1)
     @settings(COMMON, max_examples=100, phases=[Phase.generate])

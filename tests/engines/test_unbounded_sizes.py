@@ -11,7 +11,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 import pytest
-from rotation import chunks, rotating
+from tiers import chunks
 
 from spectrace.base.source import Source
 from spectrace.engines.python.explore import ReferenceSearch
@@ -249,7 +249,8 @@ def test_the_spec_is_proved(name: str) -> None:
     assert is_proved(instance_of(CASES[name]), TIMEOUT)
 
 
-@pytest.mark.parametrize("name", [rotating(name, seconds=5) for name in CASES])
+@pytest.mark.slow(drafts=True)
+@pytest.mark.parametrize("name", CASES)
 def test_the_broken_spec_is_not_proved(name: str) -> None:
     instance = instance_of(CASES[name], is_broken=True)
     assert (
@@ -288,7 +289,7 @@ def can_be_disjoint(conditions: list[str]) -> bool:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("seed", chunks(24, seconds=4, always=6))
+@pytest.mark.parametrize("seed", chunks(24, always=6))
 def test_quorums_overlap_only_as_their_sizes_imply(seed: int) -> None:
     conditions = random.Random(seed).choices(THRESHOLDS, k=3)
     lines = ["param f: int", "assume f >= 0 and len(Node) > 3 * f"]

@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 from rich_specs import write_rich
-from rotation import rotating
+from tiers import long
 
 import spectrace
 from spectrace.base.errors import BindError, SpecErrors, UsageError
@@ -164,7 +164,7 @@ def test_view_can_be_an_identifier() -> None:
     [
         range(2),
         pytest.param(range(2, 15), marks=pytest.mark.slow),
-        rotating(range(15, 40), seconds=15),
+        long(range(15, 40)),
     ],
     ids=["few", "many", "more"],
 )

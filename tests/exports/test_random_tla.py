@@ -13,8 +13,8 @@ from pathlib import Path
 import pytest
 from hypothesis import HealthCheck, Phase, given, reject, seed, settings
 from hypothesis import strategies as st
-from rotation import chunks
 from test_tla import agree, is_in_same_level, read_back, run_tlc
+from tiers import chunks
 from tlc import jar
 
 from spectrace.base.errors import BindError
@@ -73,7 +73,7 @@ def compare(text: str, symmetry: bool, folder: Path) -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("chunk", chunks(4, seconds=15, always=2))
+@pytest.mark.parametrize("chunk", chunks(4, always=2))
 def test_tlc_agrees_on_random_specs(chunk: int, tmp_path: Path) -> None:
     jar()
 

@@ -14,7 +14,7 @@ from pathlib import Path
 import pytest
 import tlc
 from random_tla import CONSTANTS, HEADER, RandomTla
-from rotation import chunks
+from tiers import chunks
 from tla_actions import CASES
 from tla_text import evaluator_for, file_name
 
@@ -41,7 +41,7 @@ TLC_OUTCOMES = {
 def seeds() -> list[object]:
     if "SPECTRACE_TLA_SEEDS" in os.environ:
         return list(range(*map(int, os.environ["SPECTRACE_TLA_SEEDS"].split(":"))))
-    return chunks(8, seconds=10)
+    return chunks(8)
 
 
 @pytest.fixture(autouse=True)

@@ -13,8 +13,8 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
-from rotation import chunks
 from test_tla import run_tlc
+from tiers import chunks
 from tlc import jar
 
 from spectrace.base.source import Source
@@ -34,7 +34,7 @@ CHUNKS = 4
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("chunk", chunks(CHUNKS, seconds=10, always=2))
+@pytest.mark.parametrize("chunk", chunks(CHUNKS, always=2))
 def test_tlc_agrees_on_fairness(chunk: int, tmp_path: Path) -> None:
     jar()
     for number in range(SEED * SPECS + chunk, (SEED + 1) * SPECS, CHUNKS):

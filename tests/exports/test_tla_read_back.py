@@ -2,7 +2,7 @@
 
 The two searches share neither the front end, nor the values, nor the code generator. A large
 instance is compared on its first levels. The instances of two specs are slow tests, and
-all other instances rotate (tests/support/rotation.py).
+all others are long.
 """
 
 from __future__ import annotations
@@ -12,8 +12,8 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
-from rotation import rotating
 from shipped import load
+from tiers import long
 
 import spectrace
 from spectrace.base.spec_files import shipped_specs
@@ -31,7 +31,7 @@ def list_cases() -> list[object]:
     for spec in shipped_specs():
         for name, declaration in load(spec).instances.items():
             is_quick = spec in ALWAYS_COMPARED and not declaration.slow
-            cases.append((spec, name) if is_quick else rotating(spec, name, seconds=10))
+            cases.append((spec, name) if is_quick else long(spec, name))
     return cases
 
 

@@ -10,8 +10,8 @@ import sys
 from pathlib import Path
 
 import pytest
-from rotation import chunks
 from test_tla import run_tlc
+from tiers import chunks
 from tlc import jar
 
 from spectrace.spec.semantics.refinement import find_fairness_violation, find_violation
@@ -28,7 +28,7 @@ CHUNKS = 4
 
 @pytest.mark.slow
 @pytest.mark.parametrize("fair", [False, True])
-@pytest.mark.parametrize("chunk", chunks(CHUNKS, seconds=8, always=2))
+@pytest.mark.parametrize("chunk", chunks(CHUNKS, always=2))
 def test_tlc_agrees_on_refinements(chunk: int, fair: bool, tmp_path: Path) -> None:
     jar()
     for number in range(SEED * SPECS + chunk, (SEED + 1) * SPECS, CHUNKS):

@@ -147,8 +147,7 @@ def test_without_a_bug_nothing_is_found(scenario: Scenario, tmp_path: Path) -> N
     assert checks_that_find(None, scenario, {"record", "anything"}, range(1), tmp_path) == set()
 
 
-@pytest.mark.slow
-@pytest.mark.rotating(seconds=30)
+@pytest.mark.long
 @pytest.mark.parametrize("first_seed", range(100, 400, 30))
 @pytest.mark.parametrize("scenario", [RAFT, ZAB, LOCK, LOSSY], ids=["raft", "zab", "lock", "lossy"])
 def test_without_a_bug_nothing_is_ever_found(

@@ -86,8 +86,7 @@ LARGE = [
 ]
 
 
-@pytest.mark.slow
-@pytest.mark.rotating(seconds=45)
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("name", "instance", "sizes"), [x for x in LARGE if x[0] in shipped_specs()]
 )

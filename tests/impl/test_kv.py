@@ -12,8 +12,8 @@ from typing import Any
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
-from rotation import rotating
 from shipped import load
+from tiers import long
 
 from spectrace.base.spec_files import shipped_specs
 from spectrace.conformance.records.clients import Clients, began
@@ -308,7 +308,7 @@ def test_transfers_conserve_money(name: str) -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("name", [ORDERED[0], *(rotating(n, seconds=10) for n in ORDERED[1:])])
+@pytest.mark.parametrize("name", [ORDERED[0], *map(long, ORDERED[1:])])
 def test_transfers_always_conserve_money(name: str) -> None:
     assert (
         sum(

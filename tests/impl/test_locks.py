@@ -6,8 +6,8 @@ from collections.abc import Iterator
 from typing import Any
 
 import pytest
-from rotation import rotating
 from shipped import load
+from tiers import long
 
 from spectrace.base.spec_files import shipped_specs
 from spectrace_impl.runtime.plan import make_plan
@@ -148,6 +148,6 @@ def test_a_lock_has_one_holder(name: str) -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("name", [ORDERED[0], *(rotating(n, seconds=10) for n in ORDERED[1:])])
+@pytest.mark.parametrize("name", [ORDERED[0], *map(long, ORDERED[1:])])
 def test_a_lock_always_has_one_holder(name: str) -> None:
     assert sum(grants(name, seed, 6, follow_spec=seed < 110) for seed in range(100, 140)) > 24

@@ -10,8 +10,8 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from rotation import chunks
 from shipped import load
+from tiers import chunks
 
 from spectrace.base.errors import UsageError
 from spectrace.base.source import Source
@@ -72,7 +72,7 @@ def test_records_are_accepted(simulate: Any, tmp_path: Path, name: str) -> None:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", PROTOCOLS)
-@pytest.mark.parametrize("chunk", chunks(4, seconds=5))
+@pytest.mark.parametrize("chunk", chunks(4))
 def test_records_are_always_accepted(simulate: Any, tmp_path: Path, name: str, chunk: int) -> None:
     end = 120 if name == "multi_paxos" else 140
     assert_records_are_accepted(simulate, tmp_path, name, range(100 + chunk, end, 4))
@@ -444,8 +444,7 @@ def test_real_nodes_do_what_the_spec_says(tmp_path: Path) -> None:
     assert_real_run_is_accepted("paxos", tmp_path, 1)
 
 
-@pytest.mark.slow
-@pytest.mark.rotating(seconds=20)
+@pytest.mark.long
 @pytest.mark.parametrize("name", PROTOCOLS)
 def test_real_nodes_always_do_what_the_spec_says(tmp_path: Path, name: str) -> None:
     assert_real_run_is_accepted(name, tmp_path, 5)

@@ -6,7 +6,6 @@ One more of everything gives even numbers of servers, and lets crashes meet reco
 from dataclasses import replace
 
 import pytest
-from rotation import rotating
 from shipped import NAMES, load
 
 import spectrace
@@ -50,9 +49,8 @@ def choose_instances(model):
     return [first, *crashing[:1]]
 
 
-@pytest.mark.parametrize(
-    "name", [rotating(name, seconds=10) for name in sorted(NAMES - SIZE_DEPENDENT.keys())]
-)
+@pytest.mark.long
+@pytest.mark.parametrize("name", sorted(NAMES - SIZE_DEPENDENT.keys()))
 def test_a_protocol_holds_with_one_more_of_everything(name):
     for instance in choose_instances(load(name)):
         result = walk_larger(load(name), instance)

@@ -1,6 +1,6 @@
 """The instances of a shipped spec notice each change of `weaken`, or its README lists the change.
 
-Only the rotating tests try the listed changes. They are expensive, as they go through all instances.
+A listed change is expensive to try, as it goes through all instances. CI tries those of small specs.
 """
 
 from __future__ import annotations
@@ -10,8 +10,8 @@ from functools import cache, partial
 from itertools import product
 
 import pytest
-from rotation import rotating
 from shipped import load
+from tiers import long
 
 import spectrace
 from spectrace.base.spec_files import shipped_specs
@@ -21,7 +21,7 @@ from spectrace.checking.mutants.instances import InstanceTrials
 from spectrace.checking.mutants.verdicts import JudgeOptions
 
 HEADING = "## Harmless changes"
-# The slow tests try the changes that invert a rule on these. All other cases rotate.
+# The slow tests try the changes that invert a rule on these.
 CONSENSUS_AND_COMMIT = (
     "flexible_paxos",
     "lamport_paxos",
@@ -37,6 +37,7 @@ CONSENSUS_AND_COMMIT = (
 )
 INVERTING_KINDS = ("quorum", "reversal", "extremum")
 NAMES = list(shipped_specs())
+SMALL = ("alternating_bit", "peterson", "ring_election", "two_phase_commit")
 
 
 def read_rows(name: str) -> list[tuple[list[str], list[str], str]]:
@@ -100,12 +101,8 @@ def test_an_inverted_rule_is_noticed(name: str) -> None:
     assert find_wrongly_listed(name, [m for m in inverted if id(m) not in listed]) == []
 
 
-def estimate_seconds(name: str) -> float:
-    """Capped, so that the longest specs fit at the start of CI's share."""
-    return min(2 + (len(load(name).source.text) / 2500) ** 2, 150)
-
-
-@pytest.mark.parametrize("name", [rotating(name, seconds=estimate_seconds(name)) for name in NAMES])
+@pytest.mark.slow
+@pytest.mark.parametrize("name", [name if name in SMALL else long(name) for name in NAMES])
 def test_exactly_the_listed_changes_survive(name: str) -> None:
     assert find_wrongly_listed(name, all_changes(name)) == []
 

@@ -2,16 +2,13 @@
 
 from __future__ import annotations
 
-import os
-import time
 from contextlib import suppress
 
 import pytest
 from other_solver import cvc5_confirms
-from rotation import rotating, rotating_marks
+from tiers import long
 
 import spectrace
-from spectrace.base.deadline import TimeLimitExceeded, enforce_deadline
 from spectrace.base.spec_files import lemma_file, shipped_specs
 from spectrace.engines.smt.plan import POSSIBLE, Query
 from spectrace.engines.smt.unbounded.terms.shapes import NotEncodable
@@ -34,15 +31,17 @@ from spectrace.tools.export import export_smt2
 PROOFS = shipped_proofs()
 TIMEOUT = 60  # seconds of CPU for an attempt at one query
 SHORT = 0.1  # the same, for queries of which one must fail
-MANY_SECONDS = 15  # of a longer proof, or of a spec without one, CI tries one failing variant
-UNPROVED_SECONDS = 20  # for a variant of a spec without a proof
-VARIANT_SECONDS = 30  # after which CI gives up on a variant
 
 
-def rotate(proofs: list[ShippedProof], times: int) -> list[object]:
+def with_tiers(proofs: list[ShippedProof], max_seconds: float) -> list[object]:
+    """Proofs that take up to `max_seconds` are slow tests, and the others are long."""
     return [
-        pytest.param(p, id=f"{p.spec}-{p.instance}", marks=rotating_marks(times * p.seconds))
-        for p in proofs
+        pytest.param(
+            proof,
+            id=f"{proof.spec}-{proof.instance}",
+            marks=pytest.mark.slow if proof.seconds <= max_seconds else pytest.mark.long,
+        )
+        for proof in proofs
     ]
 
 
@@ -66,7 +65,7 @@ def test_every_shipped_lemma_file_is_in_the_record():
     assert with_lemmas <= {proof.spec for proof in PROOFS}
 
 
-@pytest.mark.parametrize("proof", rotate(PROOFS, 1))
+@pytest.mark.parametrize("proof", with_tiers(PROOFS, max_seconds=10))
 def test_the_proof_goes_through(proof):
     result = spectrace.prove(
         proof.spec,
@@ -80,7 +79,7 @@ def test_the_proof_goes_through(proof):
     assert result.verdict == "holds"
 
 
-@pytest.mark.parametrize("proof", rotate([proof for proof in PROOFS if proof.cvc5], 3))
+@pytest.mark.parametrize("proof", with_tiers([x for x in PROOFS if x.cvc5], max_seconds=1))
 def test_cvc5_confirms_the_proof(proof):
     model = load_with_lemmas(proof.spec)
     if proof.faults:
@@ -124,23 +123,13 @@ def is_proved(instance: Instance, correct: Instance) -> bool:
     return all(encoded.ask(query, SHORT).status == "proved" for query in queries)
 
 
-def with_variants() -> list[object]:
-    """The shipped specs, each with the seconds that its failing variants take."""
-    seconds = {proof.spec: 3 * proof.seconds for proof in PROOFS}
-    return [rotating(spec, seconds=seconds.get(spec, UNPROVED_SECONDS)) for spec in shipped_specs()]
+QUICKLY_PROVED = {proof.spec for proof in PROOFS if proof.seconds <= 1}
 
 
-@pytest.mark.parametrize("spec", with_variants())
+@pytest.mark.slow
+@pytest.mark.parametrize("spec", [x if x in QUICKLY_PROVED else long(x) for x in shipped_specs()])
 def test_no_failing_variant_is_proved(spec):
-    names = failing_variants(spec)
-    is_quick = any(proof.spec == spec and proof.seconds <= MANY_SECONDS for proof in PROOFS)
-    if not is_quick and "SPECTRACE_LONG" not in os.environ:
-        names = names[:1]
-    for name in names:
+    for name in failing_variants(spec):
         model, _ = load_for_proof(spec, name, None, unbounded=True)
-        end = None if "SPECTRACE_LONG" in os.environ else time.perf_counter() + VARIANT_SECONDS
-        try:
-            with suppress(NotEncodable), enforce_deadline(end):
-                assert not is_proved(bind(model, name), bind(model)), name
-        except TimeLimitExceeded:
-            pytest.skip(f"{name} takes too long")
+        with suppress(NotEncodable):
+            assert not is_proved(bind(model, name), bind(model)), name

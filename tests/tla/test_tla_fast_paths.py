@@ -10,8 +10,8 @@ import random
 import re
 
 import pytest
-from rotation import chunks
 from test_tla_machine_code import compare, explore
+from tiers import chunks
 from tla_text import module_text
 
 from spectrace.engines.native.kernels.heap import heap_fields as h
@@ -133,7 +133,7 @@ def test_some_random_protocols() -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("chunk", chunks(3, seconds=6))
+@pytest.mark.parametrize("chunk", chunks(3))
 def test_random_protocols(chunk: int) -> None:
     compare_random_specs(range(30 * chunk + 3, 30 * chunk + 33))
 

@@ -9,7 +9,7 @@ from contextlib import contextmanager
 
 import pytest
 from random_tla import RandomTla
-from rotation import chunks
+from tiers import chunks
 from tla_actions import CASES
 from tla_text import evaluator_for, module_text
 
@@ -85,13 +85,13 @@ def test_some_random_specs() -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("chunk", chunks(12, seconds=7))
+@pytest.mark.parametrize("chunk", chunks(12))
 def test_random_specs(chunk: int) -> None:
     compare_random_specs(range(50 * chunk + 5, 50 * chunk + 55))
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("chunk", chunks(4, seconds=7))
+@pytest.mark.parametrize("chunk", chunks(4))
 def test_ill_typed_random_specs(chunk: int) -> None:
     compare_random_specs(range(60 * chunk, 60 * chunk + 60), mistakes=0.05)
 

@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 from deep_bugs import write_lock
 from random_tla import RandomTla
-from rotation import chunks
+from tiers import chunks
 from tla_actions import CASES
 from tla_text import evaluator_for, file_name, module_text
 
@@ -61,7 +61,7 @@ def test_the_rules_of_finding_states(tmp_path: Path, name: str) -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("chunk", chunks(3, seconds=5))
+@pytest.mark.parametrize("chunk", chunks(3))
 def test_random_specs(tmp_path: Path, chunk: int) -> None:
     for seed in range(20 * chunk, 20 * chunk + 20):
         module, config = RandomTla(random.Random(seed)).spec()
