@@ -142,8 +142,8 @@ def test_a_node_that_persists_nothing_is_detected(monkeypatch: Any) -> None:
     whole, plan = make_instance_and_plan(
         load("paxos"), "acceptor_crash", {"Value": 1, "Acceptor": 2}
     )
-    taken = Core._ready
-    monkeypatch.setattr(Core, "_ready", lambda *args: replace(taken(*args), persist={}))
+    taken = Core._apply
+    monkeypatch.setattr(Core, "_apply", lambda *args: replace(taken(*args), persist={}))
     with pytest.raises(DeviationError, match="does not start"):
         for b in find_cover(whole).behaviours:
             Driver(whole, plan).run(b)

@@ -112,12 +112,12 @@ def test_a_run_shows_its_counterexample(capsys: Any) -> None:
     assert run(argv) == 12
     lines = capsys.readouterr().out.splitlines()
     assert "initially" in lines and "PreparedWaits is violated" in lines[1]
-    assert "crashes and restarts" in lines[-2] and re.fullmatch(
-        r" +rm_state\[RM\d\]: \w+ → working", lines[-1]
+    assert "crashes and restarts" in lines[-4] and re.fullmatch(
+        r" +rm_state\[RM\d\]: \w+ → working", lines[-3]
     )
     assert run([*argv, "--json"]) == 12
     trace = json.loads(capsys.readouterr().out)["trace"]
     assert (
         trace[0]["state"].keys() == {"tm", "ready", "rm_state"}
-        and trace[-1]["label"] == lines[-2].split("  ", 1)[1]
+        and trace[-1]["label"] == lines[-4].split("  ", 1)[1]
     )
