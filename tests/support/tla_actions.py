@@ -43,6 +43,39 @@ CASES = {
         r"y' = y /\ (x = 0 => x' = 1) /\ (x = 1 => x' = 0)", "complete", 2, 3
     ),
     "read before assigned": Case(r"y' = x' /\ x' = 1", "error"),
+    "the message of an assertion that holds": Case(
+        rf'Assert(x < 9, <<"at", ToString(1 \div (2 - x))>>) /\ x < 4 /\ {COUNT}', "error"
+    ),
+    "an action property on a stuttering step": Case(
+        rf"(x < 2 /\ {COUNT}) \/ {KEEP}",
+        "error",
+        definitions=r"Grows == [][1 \div (x' - x) = 1]_x",
+        config="PROPERTY Grows",
+    ),
+    "no short circuit in ENABLED": Case(
+        rf"~ENABLED ((y = 0 \/ 1 \div (2 - x) = 1) /\ x > 9 /\ {KEEP}) /\ x < 4 /\ {COUNT}", "error"
+    ),
+    "all parts of a written tuple": Case(
+        rf"[n \in Nat |-> <<n, 1 \div (2 - n)>>[1]][x] < 4 /\ {COUNT}", "error"
+    ),
+    **{
+        f"a part of a set that {test} does not need": Case(
+            rf"x < 4 /\ {test} /\ {COUNT}", "error", definitions=r"Part == {1 \div (2 - x)}"
+        )
+        for test in (
+            r"<<>> \in Seq(Part)",
+            r"[a |-> x] \notin [b : Part]",
+            r"x \in Nat \cup (IF x > 0 THEN SUBSET Part ELSE {})",
+            r"{} \subseteq 1..Cardinality(Part)",
+            r"{} \cap Seq(Part) = {}",
+        )
+    },
+    "an error in a view": Case(
+        rf"x < 4 /\ {COUNT}", "error", definitions=r"View == 1 \div (2 - x)", config="VIEW View"
+    ),
+    "an error in the first view": Case(
+        KEEP, "error", definitions=r"View == 1 \div x", config="VIEW View"
+    ),
     "not assigned": Case("x' = 1", "error"),
     "not initialised": Case(KEEP, "error", init="x = 0"),
     "duplicate initial states": Case(

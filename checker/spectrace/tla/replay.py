@@ -15,6 +15,7 @@ from typing import Literal
 from spectrace.tla.semantics.errors import EvaluationError, SetTooLarge
 from spectrace.tla.semantics.evaluator import Evaluator, Step
 from spectrace.tla.semantics.model import Formula, Model
+from spectrace.tla.semantics.symmetry import Canonicalizer
 from spectrace.tla.semantics.terms import Kind, Term, string, walk
 from spectrace.tla.semantics.values import State
 
@@ -267,7 +268,23 @@ class Inspector:
             raise ReplayError(f"a constraint excludes its state {cut + 1}")
         # A state outside the constraints must satisfy the invariants, but it has no steps.
         failure = self.check_state(behaviour)
-        return failure or (self.expand(behaviour).failure if cut is None else None)
+        if failure or cut is not None:
+            return failure
+        expansion = self.expand(behaviour)
+        return expansion.failure or self._check_views(map(behaviour.then, expansion.steps))
+
+    def _check_views(self, behaviours: Iterable[Behaviour]) -> Failure | None:
+        """The first error in the VIEW of a last state. Only a search evaluates the VIEW."""
+        if self.model.view is None:
+            return None
+        canonicalizer = Canonicalizer(self.evaluator)
+        for behaviour in behaviours:
+            self.evaluator.level = behaviour.level
+            try:
+                canonicalizer.key(behaviour.last)
+            except EvaluationError as error:
+                return Failure("error", behaviour, error=error)
+        return None
 
     def _find_cut(self, states: Sequence[State]) -> int | None:
         """The position of the first state that the constraints exclude."""
@@ -281,8 +298,9 @@ class Inspector:
     def _check_start(self) -> Failure | None:
         try:
             for state in self.evaluator.iterate_initial_states():
-                self.allows_state(state, 1)
-                if failure := self.check_state(Behaviour(state)):
+                start = Behaviour(state)
+                stored = [start] if self.allows_state(state, 1) else []
+                if failure := self._check_views(stored) or self.check_state(start):
                     return failure
         except EvaluationError as error:
             return Failure("error", error=error)

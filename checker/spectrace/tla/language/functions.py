@@ -120,7 +120,8 @@ def _put_argument(term: Term, name: Term, argument: Term, done: dict[Term, Term]
 
 
 def _component(term: Term, operands: list[Term]) -> Term | None:
-    if term.kind is not Kind.APPLY:
+    """The part of the argument that an application selects; None if it is another term."""
+    if term.kind is not Kind.APPLY or term.operands[0].kind is Kind.TUPLE:
         return None
     sequence, index = operands
     if sequence.kind is not Kind.TUPLE or index.kind is not Kind.NUMBER:

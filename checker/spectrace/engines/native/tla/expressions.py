@@ -50,10 +50,16 @@ def _test_equal(code: Emitter, term: Term) -> Operand:
     left, right = term.operands
     if are_parallel_tuples(left, right):
         return code.all_of(_compare_parts(code, left, right))
-    if left.kind in _ATOMS:
+    if _choose_equality(left) != "equal":
         left, right = right, left
-    kernel = "equal_atom" if right.kind in _ATOMS else "equal"
-    return code.check(kernel, code.value(left), code.value(right))
+    return code.check(_choose_equality(right), code.value(left), code.value(right))
+
+
+def _choose_equality(term: Term) -> str:
+    """The kernel that compares a value with this term."""
+    if term.kind in (Kind.SET, Kind.TUPLE) and not term.operands:
+        return "equal_empty"
+    return "equal_atom" if term.kind in _ATOMS else "equal"
 
 
 def _compare_parts(code: Emitter, left: Term, right: Term) -> list[Code]:

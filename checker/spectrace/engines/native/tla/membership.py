@@ -6,7 +6,7 @@ from collections.abc import Callable
 from functools import partial
 
 from spectrace.engines.native.kernels.heap import heap_fields as h
-from spectrace.engines.native.tla.analysis import INTERVAL, operator_of
+from spectrace.engines.native.tla.analysis import INTERVAL, is_constant, operator_of
 from spectrace.engines.native.tla.emitter import Emitter, Rule
 from spectrace.engines.native.tla.expressions import keys_of, list_set
 from spectrace.engines.native.tla.heap import encode_number
@@ -28,6 +28,7 @@ def _test_in(code: Emitter, term: Term) -> Operand:
         value = code.value(element)
         return code.check("contains", code.value(elements), value)
     value = code.value(element)  # also if the form does not need it, since it may fail
+    _evaluate_parts(code, elements)
     if code.analysis.is_path(element):
         return _FORMS[operator_of(elements)](code, element, elements)
     name = code.units.name_for(elements)
@@ -38,8 +39,36 @@ def _test_in(code: Emitter, term: Term) -> Operand:
 def _test_subseteq(code: Emitter, term: Term) -> Operand:
     left, right = term.operands
     if code.analysis.is_lazy(right) or operator_of(right) == INTERVAL:
+        _evaluate_parts(code, right)
         return _test_items(code, *list_set(code, left), right)
     return code.check("is_subset", code.value(left), code.value(right))
+
+
+def _evaluate_parts(code: Emitter, elements: Term) -> None:
+    """Evaluates what a lazy set is made of. That may fail, even if no test gets as far."""
+    if elements.has_effects or (is_constant(elements) and code.units.encode_constant(elements)):
+        return
+    operator = operator_of(elements)
+    parts = elements.operands
+    if operator in (INTERVAL, Kind.SET):
+        for part in parts:
+            code.value(part)
+    elif not code.analysis.is_lazy(elements):
+        list_set(code, elements)
+    elif operator is Kind.IF:
+        with code.when(code.test(parts[0])):
+            _evaluate_parts(code, parts[1])
+        with code.when(code.negate(code.test(parts[0]))):
+            _evaluate_parts(code, parts[2])
+    elif operator is Kind.UNION and parts[0].kind is Kind.MAP:
+        list_set(code, parts[0].operands[0])
+    else:
+        if operator is Kind.UNION:
+            parts = parts[0].operands
+        elif elements.kind in (Kind.FILTER, Kind.BUILTIN):  # the other operand is no set
+            parts = parts[:1]
+        for part in parts:
+            _evaluate_parts(code, part)
 
 
 def _member(code: Emitter, element: Term, elements: Term) -> Code:

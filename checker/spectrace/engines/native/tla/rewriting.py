@@ -11,7 +11,7 @@ from collections.abc import Iterator
 from functools import cache
 from itertools import count
 
-from spectrace.engines.native.tla.analysis import Analysis, list_updates
+from spectrace.engines.native.tla.analysis import Analysis, list_updates, operator_of
 from spectrace.engines.native.tla.heap import NotCompilable
 from spectrace.tla.semantics.terms import (
     BINDERS,
@@ -101,7 +101,7 @@ class Rewriter:
         if term.data in _IDENTITIES and not operands[0].has_effects:
             return operands[0]
         if term.data == "TLC!Assert":
-            return make(Kind.IF, operands[0], TRUE, make(kind, FALSE, operands[1], data=term.data))
+            return _simplify_assertion(*operands)
         return term
 
     def _filter_finite_side(self, term: Term) -> Term:
@@ -116,7 +116,11 @@ class Rewriter:
         condition = make(Kind.IN, name, right)
         if term.kind is Kind.DIFFERENCE:
             condition = make(Kind.NOT, condition)
-        return make(Kind.FILTER, left, condition, data=name)
+        filtered = make(Kind.FILTER, left, condition, data=name)
+        if not right.free:
+            return filtered
+        # This is true, but it evaluates `right`, which may fail even if `left` is empty.
+        return make(Kind.IF, make(Kind.SUBSETEQ, make(Kind.SET), right), filtered, left)
 
     def _simplify_effect(self, term: Term) -> Term:
         if term.data in _SEARCH_OPERATORS:
@@ -141,6 +145,26 @@ class Rewriter:
 def _as_formula(term: Term) -> Term:
     """The same formula, in a form that fails if its value is no Boolean."""
     return term if term.kind is Kind.AND else make(Kind.AND, term)
+
+
+def _simplify_assertion(condition: Term, message: Term) -> Term:
+    """TLC evaluates the message of an assertion that holds, too. Only what may fail is kept."""
+    tests = [make(Kind.EQUAL, part, part) for part in _list_fallible_parts(message)]
+    success = make(Kind.IF, make(Kind.AND, *tests), TRUE, TRUE)
+    failure = make(Kind.BUILTIN, FALSE, message, data="TLC!Assert")
+    return make(Kind.IF, condition, success, failure)
+
+
+def _list_fallible_parts(message: Term) -> list[Term]:
+    if message.kind in (Kind.TUPLE, Kind.RECORD) or _is_string(message):
+        return [part for operand in message.operands for part in _list_fallible_parts(operand)]
+    return [] if message.kind in LITERALS else [message]
+
+
+def _is_string(term: Term) -> bool:
+    if operator_of(term) == "Sequences!\\o":
+        return all(map(_is_string, term.operands))
+    return operator_of(term) in (Kind.STRING, "TLC!ToString")
 
 
 def _merge_updates(term: Term) -> Term:

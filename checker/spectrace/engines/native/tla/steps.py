@@ -130,6 +130,10 @@ def _solve_guard(code: Emitter, guard: Term, rest: Conjuncts, goal: Goal, guards
         elif condition != 0:
             with code.when(condition):
                 solve(code, rest, goal, guards + 1)
+        if goal.is_test and code.analysis.has_ways(guard) and not guard.has_effects:
+            # Until it has found a step, TLC tries the guard's other ways, which may fail.
+            with code.when(code.negate(code.check("has_stopped"))):
+                count_ways(code, guard)
         return
     ways = count_ways(code, guard)
     with code.when(code.compare("ugt", ways, NO_WAY)):

@@ -22,7 +22,6 @@ from .values import (
     from_number,
     hash_four_words,
     hash_words,
-    have_clashing_domains,
     is_function,
     is_sequence,
     is_set,
@@ -53,15 +52,19 @@ def truth(c, value):
 
 @kernel(BINARY)
 def equal(c, left, right):
-    if not are_comparable(class_of(left), class_of(right)):
-        return raise_doubt(c)
     if left == right:
         return 1
-    if (left | right) & 3 == 0 and (
-        length_of(c, left) == length_of(c, right) or have_clashing_domains(c, left, right)
-    ):
+    if (left | right) & 3 == 0:  # sets or functions, whose parts may be incomparable
         return call3(load(c, h.CHECK_PAIR), c, left, right)
-    return 0
+    return 0 if are_comparable(class_of(left), class_of(right)) else raise_doubt(c)
+
+
+@kernel(BINARY)
+def equal_empty(c, value, empty):
+    """`equal` with the empty set or sequence, which has no parts to compare."""
+    if (value ^ empty) & 7 and value & h.CLASS_MASK != h.MODEL_VALUE:
+        return raise_doubt(c)
+    return np.int64(value == empty)
 
 
 @kernel(BINARY)

@@ -129,6 +129,7 @@ ROWS = next(_context)  # the rows so far, also those that did not fit
 GENERATED = next(_context)  # the steps so far, as TLC counts them
 CUT = next(_context)  # those of them that a constraint excludes
 VIOLATED = next(_context)  # is there a violation among them?
+STUTTERED = next(_context)  # 1 once the step property has been evaluated for a stuttering step
 FIRED = next(_context)  # the address of the steps of each action
 UNCHECKED = next(_context)  # 1 if properties are not evaluated
 REPORTED = next(_context)  # the events that were reported: each kind only once, as TLC finds it

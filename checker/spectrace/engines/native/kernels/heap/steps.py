@@ -197,6 +197,9 @@ def emit(c):
     store(fired, load(c, h.ACTION), load(fired, load(c, h.ACTION)) + weight)
     may_skip = source != 0 and load(heap, h.SKIPS_STUTTERING) != 0
     if may_skip and not differ(source, state, load(heap, h.STATE_WORDS)):
+        if load(c, h.STUTTERED) | load(c, h.UNCHECKED) | load(c, h.VIOLATED) == 0:
+            store(c, h.STUTTERED, 1)
+            holds(c, load(heap, h.STEP_PROPERTY))  # it cannot be false, but it can fail
         return 0
     use_states(c, state, spare)
     is_inside = holds(c, load(heap, h.CONSTRAINT))
@@ -245,6 +248,7 @@ def restart(c):
     store(c, h.GENERATED, 0)
     store(c, h.CUT, 0)
     store(c, h.VIOLATED, 0)
+    store(c, h.STUTTERED, 0)
     for action in range(load(heap, h.ACTIONS)):
         store(load(c, h.FIRED), action, 0)
 

@@ -1,4 +1,4 @@
-; made from 35ab092808cd74fc42bab8f29daf353724ea387f975684ccf07e5f2e55117380
+; made from 1042861fdb795c50312a78a69ee8feedf1c7f714a987a857bcb00e5176b37ee9
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @truth(i64 %0, i64 %1) nounwind {
   %3 = and i64 %1, -257
@@ -19,173 +19,74 @@ define i64 @truth(i64 %0, i64 %1) nounwind {
   ret i64 %13
 }
 define i64 @equal(i64 %0, i64 %1, i64 %2) nounwind {
-  %4 = and i64 %1, 1
-  %5 = icmp eq i64 %4, 0
-  %6 = and i64 %1, 2
-  %7 = icmp eq i64 %6, 0
-  %8 = select i1 %7, i64 4, i64 255
-  %9 = and i64 %8, %1
-  %10 = select i1 %5, i64 %9, i64 1
-  %11 = and i64 %2, 1
-  %12 = icmp eq i64 %11, 0
-  %13 = and i64 %2, 2
-  %14 = icmp eq i64 %13, 0
-  %15 = select i1 %14, i64 4, i64 255
-  %16 = and i64 %15, %2
-  %17 = select i1 %12, i64 %16, i64 1
-  %18 = icmp eq i64 %10, %17
-  %19 = icmp eq i64 %10, 14
-  %20 = or i1 %19, %18
-  %21 = icmp eq i64 %17, 14
-  %22 = or i1 %21, %20
-  br i1 %22, label %28, label %23
-23:
-  %24 = add i64 %0, 40
-  %25 = inttoptr i64 %24 to ptr
-  %26 = load i64, ptr %25, align 8
-  %27 = or i64 %26, 1
-  store i64 %27, ptr %25, align 8
-  br label %146
-28:
-  %29 = icmp eq i64 %1, %2
-  br i1 %29, label %146, label %30
-30:
-  %31 = or i64 %2, %1
-  %32 = and i64 %31, 3
-  %33 = icmp eq i64 %32, 0
-  br i1 %33, label %34, label %146
-34:
-  %35 = add i64 %0, 32
-  %36 = inttoptr i64 %35 to ptr
-  %37 = load i64, ptr %36, align 8
-  %38 = shl nsw i64 %1, 1
-  %39 = add nsw i64 %37, %38
-  %40 = inttoptr i64 %39 to ptr
-  %41 = load i32, ptr %40, align 4
-  %42 = shl nsw i64 %2, 1
-  %43 = add nsw i64 %37, %42
-  %44 = inttoptr i64 %43 to ptr
-  %45 = load i32, ptr %44, align 4
-  %46 = xor i32 %45, %41
-  %47 = icmp ult i32 %46, 2
-  br i1 %47, label %140, label %48
-48:
-  %49 = and i64 %1, 7
-  %50 = icmp eq i64 %49, 4
-  br i1 %50, label %51, label %146
-51:
-  %52 = add i64 %43, 4
-  %53 = inttoptr i64 %52 to ptr
-  %54 = load i32, ptr %53, align 4
-  %55 = zext i32 %54 to i64
-  %56 = shl nuw nsw i64 %55, 1
-  %57 = add nsw i64 %56, %37
-  %58 = inttoptr i64 %57 to ptr
-  %59 = load i32, ptr %58, align 4
-  %60 = icmp ult i32 %59, 2
-  br i1 %60, label %97, label %61
-61:
-  %62 = and i32 %41, 1
-  %63 = icmp eq i32 %62, 0
-  br i1 %63, label %73, label %64
-64:
-  %65 = xor i32 %59, %41
-  %66 = icmp ult i32 %65, 2
-  br i1 %66, label %67, label %97
-67:
-  %68 = add nsw i64 %57, 8
-  %69 = inttoptr i64 %68 to ptr
-  %70 = load i32, ptr %69, align 4
-  %71 = and i32 %70, 1
-  %72 = icmp eq i32 %71, 0
-  br i1 %72, label %140, label %97
-73:
-  %74 = add i64 %39, 4
-  %75 = inttoptr i64 %74 to ptr
-  %76 = load i32, ptr %75, align 4
-  %77 = zext i32 %76 to i64
-  %78 = shl nuw nsw i64 %77, 1
-  %79 = add i64 %37, 8
-  %80 = add i64 %79, %78
-  %81 = inttoptr i64 %80 to ptr
-  %82 = load i32, ptr %81, align 4
-  %83 = zext i32 %82 to i64
-  %84 = and i64 %83, 1
-  %85 = icmp eq i64 %84, 0
-  br i1 %85, label %86, label %97
-86:
-  %87 = and i64 %83, 2
-  %88 = icmp eq i64 %87, 0
-  %89 = select i1 %88, i64 4, i64 254
-  %90 = and i64 %89, %83
-  %91 = icmp eq i64 %90, 6
-  br i1 %91, label %92, label %97
-92:
-  %93 = add i64 %57, 4
-  %94 = inttoptr i64 %93 to ptr
-  %95 = load i32, ptr %94, align 4
-  %96 = icmp eq i32 %95, 6
-  br i1 %96, label %97, label %140
-97:
-  %98 = add i64 %39, 4
-  %99 = inttoptr i64 %98 to ptr
-  %100 = load i32, ptr %99, align 4
-  %101 = zext i32 %100 to i64
-  %102 = shl nuw nsw i64 %101, 1
-  %103 = add nsw i64 %102, %37
-  %104 = inttoptr i64 %103 to ptr
-  %105 = load i32, ptr %104, align 4
-  %106 = icmp ult i32 %105, 2
-  br i1 %106, label %146, label %107
-107:
-  %108 = and i64 %2, 7
-  %109 = icmp ne i64 %108, 4
-  %110 = and i32 %45, 1
-  %111 = icmp eq i32 %110, 0
-  %112 = or i1 %109, %111
-  br i1 %112, label %122, label %113
-113:
-  %114 = xor i32 %105, %45
-  %115 = icmp ult i32 %114, 2
-  br i1 %115, label %116, label %146
-116:
-  %117 = add nsw i64 %103, 8
-  %118 = inttoptr i64 %117 to ptr
-  %119 = load i32, ptr %118, align 4
-  %120 = and i32 %119, 1
-  %121 = icmp eq i32 %120, 0
-  br i1 %121, label %140, label %146
-122:
-  %123 = add nsw i64 %57, 8
-  %124 = inttoptr i64 %123 to ptr
-  %125 = load i32, ptr %124, align 4
-  %126 = zext i32 %125 to i64
-  %127 = and i64 %126, 1
-  %128 = icmp eq i64 %127, 0
-  br i1 %128, label %129, label %146
-129:
-  %130 = and i64 %126, 2
-  %131 = icmp eq i64 %130, 0
-  %132 = select i1 %131, i64 4, i64 254
-  %133 = and i64 %132, %126
-  %134 = icmp eq i64 %133, 6
-  br i1 %134, label %135, label %146
-135:
-  %136 = add i64 %103, 4
-  %137 = inttoptr i64 %136 to ptr
-  %138 = load i32, ptr %137, align 4
-  %139 = icmp eq i32 %138, 6
-  br i1 %139, label %146, label %140
-140:
-  %141 = add i64 %0, 288
-  %142 = inttoptr i64 %141 to ptr
-  %143 = load i64, ptr %142, align 8
-  %144 = inttoptr i64 %143 to ptr
-  %145 = tail call i64 %144(i64 %0, i64 %1, i64 %2)
-  br label %146
-146:
-  %147 = phi i64 [ 0, %23 ], [ 1, %28 ], [ %145, %140 ], [ 0, %116 ], [ 0, %122 ], [ 0, %129 ], [ 0, %97 ], [ 0, %113 ], [ 0, %48 ], [ 0, %135 ], [ 0, %30 ]
-  ret i64 %147
+  %4 = icmp eq i64 %1, %2
+  br i1 %4, label %40, label %5
+5:
+  %6 = or i64 %2, %1
+  %7 = and i64 %6, 3
+  %8 = icmp eq i64 %7, 0
+  br i1 %8, label %9, label %15
+9:
+  %10 = add i64 %0, 296
+  %11 = inttoptr i64 %10 to ptr
+  %12 = load i64, ptr %11, align 8
+  %13 = inttoptr i64 %12 to ptr
+  %14 = tail call i64 %13(i64 %0, i64 %1, i64 %2)
+  br label %40
+15:
+  %16 = and i64 %1, 1
+  %17 = icmp eq i64 %16, 0
+  %18 = and i64 %1, 2
+  %19 = icmp eq i64 %18, 0
+  %20 = select i1 %19, i64 4, i64 255
+  %21 = and i64 %20, %1
+  %22 = select i1 %17, i64 %21, i64 1
+  %23 = and i64 %2, 1
+  %24 = icmp eq i64 %23, 0
+  %25 = and i64 %2, 2
+  %26 = icmp eq i64 %25, 0
+  %27 = select i1 %26, i64 4, i64 255
+  %28 = and i64 %27, %2
+  %29 = select i1 %24, i64 %28, i64 1
+  %30 = icmp eq i64 %22, %29
+  %31 = icmp eq i64 %22, 14
+  %32 = or i1 %31, %30
+  %33 = icmp eq i64 %29, 14
+  %34 = or i1 %33, %32
+  br i1 %34, label %40, label %35
+35:
+  %36 = add i64 %0, 40
+  %37 = inttoptr i64 %36 to ptr
+  %38 = load i64, ptr %37, align 8
+  %39 = or i64 %38, 1
+  store i64 %39, ptr %37, align 8
+  br label %40
+40:
+  %41 = phi i64 [ 1, %3 ], [ %14, %9 ], [ 0, %15 ], [ 0, %35 ]
+  ret i64 %41
+}
+define i64 @equal_empty(i64 %0, i64 %1, i64 %2) nounwind {
+  %4 = xor i64 %2, %1
+  %5 = and i64 %4, 7
+  %6 = icmp eq i64 %5, 0
+  %7 = and i64 %1, 255
+  %8 = icmp eq i64 %7, 14
+  %9 = or i1 %8, %6
+  br i1 %9, label %15, label %10
+10:
+  %11 = add i64 %0, 40
+  %12 = inttoptr i64 %11 to ptr
+  %13 = load i64, ptr %12, align 8
+  %14 = or i64 %13, 1
+  store i64 %14, ptr %12, align 8
+  br label %18
+15:
+  %16 = icmp eq i64 %1, %2
+  %17 = zext i1 %16 to i64
+  br label %18
+18:
+  %19 = phi i64 [ %17, %15 ], [ 0, %10 ]
+  ret i64 %19
 }
 define i64 @equal_atom(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = and i64 %2, 255
@@ -308,7 +209,7 @@ define i64 @has_domain(i64 %0, i64 %1, i64 %2) nounwind {
   %32 = icmp eq i64 %2, %31
   br i1 %32, label %39, label %33
 33:
-  %34 = add i64 %0, 288
+  %34 = add i64 %0, 296
   %35 = inttoptr i64 %34 to ptr
   %36 = load i64, ptr %35, align 8
   %37 = inttoptr i64 %36 to ptr
@@ -1034,7 +935,7 @@ define i64 @locate(i64 %0, i64 %1, i64 %2) nounwind {
   %108 = icmp ult i32 %107, 2
   br i1 %108, label %115, label %109
 109:
-  %110 = add i64 %0, 296
+  %110 = add i64 %0, 304
   %111 = inttoptr i64 %110 to ptr
   %112 = load i64, ptr %111, align 8
   %113 = inttoptr i64 %112 to ptr
@@ -1176,7 +1077,7 @@ define i64 @count_copies(i64 %0, i64 %1, i64 %2) nounwind {
   %90 = icmp ult i32 %89, 2
   br i1 %90, label %97, label %91
 91:
-  %92 = add i64 %0, 296
+  %92 = add i64 %0, 304
   %93 = inttoptr i64 %92 to ptr
   %94 = load i64, ptr %93, align 8
   %95 = inttoptr i64 %94 to ptr
@@ -1313,7 +1214,7 @@ define i64 @contains(i64 %0, i64 %1, i64 %2) nounwind {
   %43 = icmp ult i32 %42, 2
   br i1 %43, label %50, label %44
 44:
-  %45 = add i64 %0, 296
+  %45 = add i64 %0, 304
   %46 = inttoptr i64 %45 to ptr
   %47 = load i64, ptr %46, align 8
   %48 = inttoptr i64 %47 to ptr

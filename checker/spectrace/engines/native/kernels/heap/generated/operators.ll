@@ -1,4 +1,4 @@
-; made from 7e51b7dd0bbdfe65163635dfbb9aafb008251abaac136bf5b1009c721e9f2114
+; made from 8470bb909981985a41bce7a7e164c85e2ed25eeeb9de19364879a864534346fc
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8

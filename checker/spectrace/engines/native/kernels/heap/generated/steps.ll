@@ -1,4 +1,4 @@
-; made from 101adc924fbb44a4f93a8cb3681b7484845c87256bd4b3dcb79acb5bf41cb508
+; made from bc8f656b16bece5cd716b9ebbc3273a8bc36c87143935fe7176da24236e30446
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 declare ptr @llvm.frameaddress.p0(i32 immarg)
 define i64 @run(i64 %0, i64 %1) nounwind {
@@ -584,7 +584,7 @@ define noundef i64 @emit(i64 %0) nounwind {
   %3 = inttoptr i64 %2 to ptr
   %4 = load i64, ptr %3, align 8
   %5 = icmp eq i64 %4, 0
-  br i1 %5, label %6, label %408
+  br i1 %5, label %6, label %435
 6:
   %7 = add i64 %0, 32
   %8 = inttoptr i64 %7 to ptr
@@ -601,7 +601,7 @@ define noundef i64 @emit(i64 %0) nounwind {
   %19 = add i64 %0, 72
   %20 = inttoptr i64 %19 to ptr
   %21 = load i64, ptr %20, align 8
-  %22 = add i64 %0, 264
+  %22 = add i64 %0, 272
   %23 = inttoptr i64 %22 to ptr
   %24 = load i64, ptr %23, align 8
   %25 = add i64 %0, 240
@@ -619,13 +619,13 @@ define noundef i64 @emit(i64 %0) nounwind {
   %36 = add nsw i64 %35, %21
   store i64 %36, ptr %34, align 8
   %37 = icmp eq i64 %12, 0
-  br i1 %37, label %145, label %38
+  br i1 %37, label %172, label %38
 38:
   %39 = add i64 %9, 312
   %40 = inttoptr i64 %39 to ptr
   %41 = load i64, ptr %40, align 8
   %42 = icmp eq i64 %41, 0
-  br i1 %42, label %145, label %43
+  br i1 %42, label %172, label %43
 43:
   %44 = add i64 %9, 240
   %45 = inttoptr i64 %44 to ptr
@@ -705,7 +705,7 @@ define noundef i64 @emit(i64 %0) nounwind {
   %116 = icmp ne i4 %115, 0
   %117 = zext i1 %116 to i64
   %118 = or i64 %85, %117
-  br label %380
+  br label %407
 119:
   %120 = and i64 %46, 2
   %121 = icmp eq i64 %120, 0
@@ -724,7 +724,7 @@ define noundef i64 @emit(i64 %0) nounwind {
   %132 = phi i64 [ 16, %122 ], [ 0, %119 ]
   %133 = and i64 %46, 1
   %134 = icmp eq i64 %133, 0
-  br i1 %134, label %380, label %135
+  br i1 %134, label %407, label %135
 135:
   %136 = add i64 %132, %12
   %137 = inttoptr i64 %136 to ptr
@@ -735,353 +735,386 @@ define noundef i64 @emit(i64 %0) nounwind {
   %142 = icmp ne i64 %138, %141
   %143 = zext i1 %142 to i64
   %144 = or i64 %131, %143
-  br label %380
+  br label %407
 145:
-  %146 = add i64 %0, 56
+  %146 = add i64 %0, 264
   %147 = inttoptr i64 %146 to ptr
-  store i64 %15, ptr %147, align 8
-  %148 = add i64 %0, 64
-  %149 = inttoptr i64 %148 to ptr
-  store i64 %18, ptr %149, align 8
-  %150 = add i64 %9, 208
-  %151 = inttoptr i64 %150 to ptr
-  %152 = load i64, ptr %151, align 8
-  %153 = icmp eq i64 %152, 0
-  br i1 %153, label %394, label %383
-154:
-  store i64 %12, ptr %147, align 8
-  store i64 %15, ptr %149, align 8
-  %155 = add i64 %9, 216
-  %156 = inttoptr i64 %155 to ptr
-  %157 = load i64, ptr %156, align 8
-  %158 = icmp eq i64 %157, 0
-  br i1 %158, label %162, label %397
-159:
-  %160 = xor i1 %395, true
-  %161 = and i1 %37, %160
-  br i1 %161, label %162, label %303
-162:
-  %163 = load i64, ptr %8, align 8
-  %164 = add i64 %0, 232
+  %148 = load i64, ptr %147, align 8
+  %149 = add i64 %0, 280
+  %150 = inttoptr i64 %149 to ptr
+  %151 = load i64, ptr %150, align 8
+  %152 = or i64 %151, %148
+  %153 = add i64 %0, 256
+  %154 = inttoptr i64 %153 to ptr
+  %155 = load i64, ptr %154, align 8
+  %156 = or i64 %152, %155
+  %157 = icmp eq i64 %156, 0
+  br i1 %157, label %158, label %435
+158:
+  store i64 1, ptr %147, align 8
+  %159 = add i64 %9, 200
+  %160 = inttoptr i64 %159 to ptr
+  %161 = load i64, ptr %160, align 8
+  %162 = icmp eq i64 %161, 0
+  br i1 %162, label %435, label %163
+163:
+  %164 = add i64 %0, 88
   %165 = inttoptr i64 %164 to ptr
   %166 = load i64, ptr %165, align 8
-  %167 = add nsw i64 %166, 1
-  store i64 %167, ptr %165, align 8
-  %168 = add i64 %0, 216
-  %169 = inttoptr i64 %168 to ptr
-  %170 = load i64, ptr %169, align 8
-  %171 = icmp slt i64 %166, %170
-  br i1 %171, label %172, label %308
+  %167 = inttoptr i64 %166 to ptr
+  %168 = tail call i64 %167(i64 %0, i64 %161)
+  %169 = and i64 %168, -257
+  %170 = icmp eq i64 %169, 2
+  br i1 %170, label %435, label %171
+171:
+  store i64 2, ptr %3, align 8
+  br label %435
 172:
-  %173 = add i64 %163, 248
+  %173 = add i64 %0, 56
   %174 = inttoptr i64 %173 to ptr
-  %175 = load i64, ptr %174, align 8
-  %176 = add i64 %163, 240
-  %177 = inttoptr i64 %176 to ptr
-  %178 = load i64, ptr %177, align 8
-  %179 = add i64 %0, 208
-  %180 = inttoptr i64 %179 to ptr
-  %181 = load i64, ptr %180, align 8
-  %182 = shl i64 %166, 3
-  %183 = add nsw i64 %178, %175
-  %184 = mul nsw i64 %183, %182
-  %185 = add nsw i64 %184, %181
-  %186 = shl nsw i64 %175, 3
-  %187 = add nsw i64 %185, %186
-  %188 = icmp sgt i64 %178, 3
-  br i1 %188, label %189, label %200
+  store i64 %15, ptr %174, align 8
+  %175 = add i64 %0, 64
+  %176 = inttoptr i64 %175 to ptr
+  store i64 %18, ptr %176, align 8
+  %177 = add i64 %9, 208
+  %178 = inttoptr i64 %177 to ptr
+  %179 = load i64, ptr %178, align 8
+  %180 = icmp eq i64 %179, 0
+  br i1 %180, label %421, label %410
+181:
+  store i64 %12, ptr %174, align 8
+  store i64 %15, ptr %176, align 8
+  %182 = add i64 %9, 216
+  %183 = inttoptr i64 %182 to ptr
+  %184 = load i64, ptr %183, align 8
+  %185 = icmp eq i64 %184, 0
+  br i1 %185, label %189, label %424
+186:
+  %187 = xor i1 %422, true
+  %188 = and i1 %37, %187
+  br i1 %188, label %189, label %330
 189:
-  %190 = phi i64 [ %197, %189 ], [ 0, %172 ]
-  %191 = shl nsw i64 %190, 3
-  %192 = add nsw i64 %191, %15
-  %193 = add nsw i64 %191, %187
-  %194 = inttoptr i64 %193 to ptr
-  %195 = inttoptr i64 %192 to ptr
-  %196 = load <4 x i64>, ptr %195, align 8
-  store <4 x i64> %196, ptr %194, align 8
-  %197 = add nuw nsw i64 %190, 4
-  %198 = add nuw nsw i64 %190, 8
-  %199 = icmp sgt i64 %198, %178
-  br i1 %199, label %200, label %189
-200:
-  %201 = phi i64 [ 0, %172 ], [ %197, %189 ]
-  %202 = and i64 %178, 2
-  %203 = icmp eq i64 %202, 0
-  br i1 %203, label %212, label %204
-204:
-  %205 = shl nsw i64 %201, 3
-  %206 = add nsw i64 %205, %15
-  %207 = add nsw i64 %205, %187
-  %208 = inttoptr i64 %207 to ptr
-  %209 = inttoptr i64 %206 to ptr
-  %210 = load <2 x i64>, ptr %209, align 8
-  store <2 x i64> %210, ptr %208, align 8
-  %211 = add nsw i64 %201, 2
-  br label %212
-212:
-  %213 = phi i64 [ %211, %204 ], [ %201, %200 ]
-  %214 = and i64 %178, 1
-  %215 = icmp eq i64 %214, 0
-  br i1 %215, label %223, label %216
+  %190 = load i64, ptr %8, align 8
+  %191 = add i64 %0, 232
+  %192 = inttoptr i64 %191 to ptr
+  %193 = load i64, ptr %192, align 8
+  %194 = add nsw i64 %193, 1
+  store i64 %194, ptr %192, align 8
+  %195 = add i64 %0, 216
+  %196 = inttoptr i64 %195 to ptr
+  %197 = load i64, ptr %196, align 8
+  %198 = icmp slt i64 %193, %197
+  br i1 %198, label %199, label %335
+199:
+  %200 = add i64 %190, 248
+  %201 = inttoptr i64 %200 to ptr
+  %202 = load i64, ptr %201, align 8
+  %203 = add i64 %190, 240
+  %204 = inttoptr i64 %203 to ptr
+  %205 = load i64, ptr %204, align 8
+  %206 = add i64 %0, 208
+  %207 = inttoptr i64 %206 to ptr
+  %208 = load i64, ptr %207, align 8
+  %209 = shl i64 %193, 3
+  %210 = add nsw i64 %205, %202
+  %211 = mul nsw i64 %210, %209
+  %212 = add nsw i64 %211, %208
+  %213 = shl nsw i64 %202, 3
+  %214 = add nsw i64 %212, %213
+  %215 = icmp sgt i64 %205, 3
+  br i1 %215, label %216, label %227
 216:
-  %217 = shl i64 %213, 3
-  %218 = add i64 %217, %15
-  %219 = inttoptr i64 %218 to ptr
-  %220 = load i64, ptr %219, align 8
-  %221 = add i64 %217, %187
-  %222 = inttoptr i64 %221 to ptr
-  store i64 %220, ptr %222, align 8
-  br label %223
-223:
-  %224 = add i64 %0, 224
-  %225 = inttoptr i64 %224 to ptr
-  %226 = load i64, ptr %225, align 8
-  %227 = icmp eq i64 %226, 0
-  br i1 %227, label %232, label %228
-228:
-  %229 = load i64, ptr %30, align 8
-  %230 = add i64 %226, %182
-  %231 = inttoptr i64 %230 to ptr
-  store i64 %229, ptr %231, align 8
-  br label %232
-232:
-  %233 = icmp eq i64 %175, 0
-  br i1 %233, label %308, label %234
-234:
-  %235 = load i64, ptr %8, align 8
-  %236 = add i64 %235, 232
-  %237 = inttoptr i64 %236 to ptr
-  %238 = load i64, ptr %237, align 8
-  %239 = add i64 %235, 224
-  %240 = inttoptr i64 %239 to ptr
-  %241 = load i64, ptr %240, align 8
-  %242 = add i64 %235, 272
-  %243 = inttoptr i64 %242 to ptr
-  %244 = load i64, ptr %243, align 8
-  %245 = icmp eq i64 %244, 0
-  br i1 %245, label %261, label %246
-246:
-  %247 = add i64 %0, 192
-  %248 = inttoptr i64 %247 to ptr
-  %249 = load i64, ptr %248, align 8
-  %250 = shl i64 %238, 2
-  %251 = add i64 %250, %15
+  %217 = phi i64 [ %224, %216 ], [ 0, %199 ]
+  %218 = shl nsw i64 %217, 3
+  %219 = add nsw i64 %218, %15
+  %220 = add nsw i64 %218, %214
+  %221 = inttoptr i64 %220 to ptr
+  %222 = inttoptr i64 %219 to ptr
+  %223 = load <4 x i64>, ptr %222, align 8
+  store <4 x i64> %223, ptr %221, align 8
+  %224 = add nuw nsw i64 %217, 4
+  %225 = add nuw nsw i64 %217, 8
+  %226 = icmp sgt i64 %225, %205
+  br i1 %226, label %227, label %216
+227:
+  %228 = phi i64 [ 0, %199 ], [ %224, %216 ]
+  %229 = and i64 %205, 2
+  %230 = icmp eq i64 %229, 0
+  br i1 %230, label %239, label %231
+231:
+  %232 = shl nsw i64 %228, 3
+  %233 = add nsw i64 %232, %15
+  %234 = add nsw i64 %232, %214
+  %235 = inttoptr i64 %234 to ptr
+  %236 = inttoptr i64 %233 to ptr
+  %237 = load <2 x i64>, ptr %236, align 8
+  store <2 x i64> %237, ptr %235, align 8
+  %238 = add nsw i64 %228, 2
+  br label %239
+239:
+  %240 = phi i64 [ %238, %231 ], [ %228, %227 ]
+  %241 = and i64 %205, 1
+  %242 = icmp eq i64 %241, 0
+  br i1 %242, label %250, label %243
+243:
+  %244 = shl i64 %240, 3
+  %245 = add i64 %244, %15
+  %246 = inttoptr i64 %245 to ptr
+  %247 = load i64, ptr %246, align 8
+  %248 = add i64 %244, %214
+  %249 = inttoptr i64 %248 to ptr
+  store i64 %247, ptr %249, align 8
+  br label %250
+250:
+  %251 = add i64 %0, 224
   %252 = inttoptr i64 %251 to ptr
-  %253 = load i32, ptr %252, align 4
-  %254 = add i64 %249, %250
-  %255 = inttoptr i64 %254 to ptr
-  store i32 %253, ptr %255, align 4
-  %256 = add i64 %235, 264
-  %257 = inttoptr i64 %256 to ptr
-  %258 = load i64, ptr %257, align 8
-  %259 = inttoptr i64 %258 to ptr
-  %260 = tail call i64 %259(i64 %0, i64 %15, i64 %249, i64 %241)
-  br label %261
+  %253 = load i64, ptr %252, align 8
+  %254 = icmp eq i64 %253, 0
+  br i1 %254, label %259, label %255
+255:
+  %256 = load i64, ptr %30, align 8
+  %257 = add i64 %253, %209
+  %258 = inttoptr i64 %257 to ptr
+  store i64 %256, ptr %258, align 8
+  br label %259
+259:
+  %260 = icmp eq i64 %202, 0
+  br i1 %260, label %335, label %261
 261:
-  %262 = phi i64 [ %249, %246 ], [ %15, %234 ]
-  %263 = icmp eq i64 %241, 0
-  br i1 %263, label %282, label %264
-264:
-  %265 = load i64, ptr %17, align 8
-  store i64 %262, ptr %147, align 8
-  store i64 %265, ptr %149, align 8
-  %266 = add i64 %0, 48
+  %262 = load i64, ptr %8, align 8
+  %263 = add i64 %262, 232
+  %264 = inttoptr i64 %263 to ptr
+  %265 = load i64, ptr %264, align 8
+  %266 = add i64 %262, 224
   %267 = inttoptr i64 %266 to ptr
   %268 = load i64, ptr %267, align 8
-  %269 = add i64 %0, 88
+  %269 = add i64 %262, 272
   %270 = inttoptr i64 %269 to ptr
   %271 = load i64, ptr %270, align 8
-  %272 = inttoptr i64 %271 to ptr
-  %273 = tail call i64 %272(i64 %0, i64 %241)
-  %274 = load i64, ptr %3, align 8
-  %275 = icmp eq i64 %274, 0
-  br i1 %275, label %276, label %280
-276:
-  %277 = load i64, ptr %267, align 8
-  %278 = sub nsw i64 %277, %268
-  %279 = ashr i64 %278, 2
-  br label %280
-280:
-  %281 = phi i64 [ %279, %276 ], [ 0, %264 ]
-  store i64 %268, ptr %267, align 8
-  br label %282
-282:
-  %283 = phi i64 [ %281, %280 ], [ %238, %261 ]
-  %284 = phi i64 [ %268, %280 ], [ %262, %261 ]
-  %285 = add i64 %235, 248
+  %272 = icmp eq i64 %271, 0
+  br i1 %272, label %288, label %273
+273:
+  %274 = add i64 %0, 192
+  %275 = inttoptr i64 %274 to ptr
+  %276 = load i64, ptr %275, align 8
+  %277 = shl i64 %265, 2
+  %278 = add i64 %277, %15
+  %279 = inttoptr i64 %278 to ptr
+  %280 = load i32, ptr %279, align 4
+  %281 = add i64 %276, %277
+  %282 = inttoptr i64 %281 to ptr
+  store i32 %280, ptr %282, align 4
+  %283 = add i64 %262, 264
+  %284 = inttoptr i64 %283 to ptr
+  %285 = load i64, ptr %284, align 8
   %286 = inttoptr i64 %285 to ptr
-  %287 = load i64, ptr %286, align 8
-  %288 = shl i64 %287, 3
-  %289 = add i64 %185, -8
-  %290 = add i64 %289, %288
-  %291 = inttoptr i64 %290 to ptr
-  store i64 0, ptr %291, align 8
-  %292 = icmp slt i64 %283, 1
-  br i1 %292, label %308, label %293
-293:
-  %294 = phi i64 [ %295, %293 ], [ 0, %282 ]
-  %295 = add nuw nsw i64 %294, 1
-  %296 = shl i64 %294, 2
-  %297 = add i64 %296, %284
-  %298 = inttoptr i64 %297 to ptr
-  %299 = load i32, ptr %298, align 4
-  %300 = add i64 %296, %185
-  %301 = inttoptr i64 %300 to ptr
-  store i32 %299, ptr %301, align 4
-  %302 = icmp eq i64 %283, %295
-  br i1 %302, label %308, label %293
+  %287 = tail call i64 %286(i64 %0, i64 %15, i64 %276, i64 %268)
+  br label %288
+288:
+  %289 = phi i64 [ %276, %273 ], [ %15, %261 ]
+  %290 = icmp eq i64 %268, 0
+  br i1 %290, label %309, label %291
+291:
+  %292 = load i64, ptr %17, align 8
+  store i64 %289, ptr %174, align 8
+  store i64 %292, ptr %176, align 8
+  %293 = add i64 %0, 48
+  %294 = inttoptr i64 %293 to ptr
+  %295 = load i64, ptr %294, align 8
+  %296 = add i64 %0, 88
+  %297 = inttoptr i64 %296 to ptr
+  %298 = load i64, ptr %297, align 8
+  %299 = inttoptr i64 %298 to ptr
+  %300 = tail call i64 %299(i64 %0, i64 %268)
+  %301 = load i64, ptr %3, align 8
+  %302 = icmp eq i64 %301, 0
+  br i1 %302, label %303, label %307
 303:
-  %304 = add i64 %0, 248
-  %305 = inttoptr i64 %304 to ptr
-  %306 = load i64, ptr %305, align 8
-  %307 = add nsw i64 %306, %21
-  store i64 %307, ptr %305, align 8
-  br label %308
-308:
-  %309 = phi i1 [ false, %303 ], [ true, %162 ], [ true, %232 ], [ true, %282 ], [ true, %293 ]
-  %310 = add i64 %0, 272
-  %311 = inttoptr i64 %310 to ptr
-  %312 = load i64, ptr %311, align 8
-  %313 = icmp eq i64 %312, 0
-  br i1 %313, label %314, label %361
-314:
-  %315 = add i64 %0, 256
-  %316 = inttoptr i64 %315 to ptr
-  %317 = load i64, ptr %316, align 8
-  %318 = icmp eq i64 %317, 0
-  br i1 %318, label %319, label %361
-319:
-  store i64 %15, ptr %147, align 8
-  store i64 %18, ptr %149, align 8
-  br i1 %309, label %336, label %320
+  %304 = load i64, ptr %294, align 8
+  %305 = sub nsw i64 %304, %295
+  %306 = ashr i64 %305, 2
+  br label %307
+307:
+  %308 = phi i64 [ %306, %303 ], [ 0, %291 ]
+  store i64 %295, ptr %294, align 8
+  br label %309
+309:
+  %310 = phi i64 [ %308, %307 ], [ %265, %288 ]
+  %311 = phi i64 [ %295, %307 ], [ %289, %288 ]
+  %312 = add i64 %262, 248
+  %313 = inttoptr i64 %312 to ptr
+  %314 = load i64, ptr %313, align 8
+  %315 = shl i64 %314, 3
+  %316 = add i64 %212, -8
+  %317 = add i64 %316, %315
+  %318 = inttoptr i64 %317 to ptr
+  store i64 0, ptr %318, align 8
+  %319 = icmp slt i64 %310, 1
+  br i1 %319, label %335, label %320
 320:
-  %321 = add i64 %9, 184
-  %322 = inttoptr i64 %321 to ptr
-  %323 = load i64, ptr %322, align 8
-  %324 = icmp eq i64 %323, 0
-  br i1 %324, label %336, label %325
-325:
-  %326 = add i64 %0, 88
-  %327 = inttoptr i64 %326 to ptr
-  %328 = load i64, ptr %327, align 8
-  %329 = inttoptr i64 %328 to ptr
-  %330 = tail call i64 %329(i64 %0, i64 %323)
-  %331 = and i64 %330, -257
-  %332 = icmp eq i64 %331, 2
-  br i1 %332, label %334, label %333
-333:
-  store i64 2, ptr %3, align 8
-  br label %334
-334:
-  %335 = icmp eq i64 %330, 258
-  br label %336
-336:
-  %337 = phi i1 [ true, %319 ], [ %335, %334 ], [ true, %320 ]
-  br i1 %37, label %339, label %338
-338:
-  store i64 %12, ptr %147, align 8
-  store i64 %15, ptr %149, align 8
-  br label %339
-339:
-  br i1 %337, label %340, label %357
-340:
-  %341 = select i1 %37, i64 192, i64 200
-  %342 = add i64 %341, %9
+  %321 = phi i64 [ %322, %320 ], [ 0, %309 ]
+  %322 = add nuw nsw i64 %321, 1
+  %323 = shl i64 %321, 2
+  %324 = add i64 %323, %311
+  %325 = inttoptr i64 %324 to ptr
+  %326 = load i32, ptr %325, align 4
+  %327 = add i64 %323, %212
+  %328 = inttoptr i64 %327 to ptr
+  store i32 %326, ptr %328, align 4
+  %329 = icmp eq i64 %310, %322
+  br i1 %329, label %335, label %320
+330:
+  %331 = add i64 %0, 248
+  %332 = inttoptr i64 %331 to ptr
+  %333 = load i64, ptr %332, align 8
+  %334 = add nsw i64 %333, %21
+  store i64 %334, ptr %332, align 8
+  br label %335
+335:
+  %336 = phi i1 [ false, %330 ], [ true, %189 ], [ true, %259 ], [ true, %309 ], [ true, %320 ]
+  %337 = add i64 %0, 280
+  %338 = inttoptr i64 %337 to ptr
+  %339 = load i64, ptr %338, align 8
+  %340 = icmp eq i64 %339, 0
+  br i1 %340, label %341, label %388
+341:
+  %342 = add i64 %0, 256
   %343 = inttoptr i64 %342 to ptr
   %344 = load i64, ptr %343, align 8
   %345 = icmp eq i64 %344, 0
-  br i1 %345, label %361, label %346
+  br i1 %345, label %346, label %388
 346:
-  %347 = add i64 %0, 88
-  %348 = inttoptr i64 %347 to ptr
-  %349 = load i64, ptr %348, align 8
-  %350 = inttoptr i64 %349 to ptr
-  %351 = tail call i64 %350(i64 %0, i64 %344)
-  %352 = and i64 %351, -257
-  %353 = icmp eq i64 %352, 2
-  br i1 %353, label %355, label %354
-354:
-  store i64 2, ptr %3, align 8
-  br label %355
-355:
-  %356 = icmp eq i64 %351, 258
-  br i1 %356, label %361, label %357
-357:
-  %358 = load i64, ptr %3, align 8
-  %359 = icmp eq i64 %358, 0
-  br i1 %359, label %360, label %361
+  store i64 %15, ptr %174, align 8
+  store i64 %18, ptr %176, align 8
+  br i1 %336, label %363, label %347
+347:
+  %348 = add i64 %9, 184
+  %349 = inttoptr i64 %348 to ptr
+  %350 = load i64, ptr %349, align 8
+  %351 = icmp eq i64 %350, 0
+  br i1 %351, label %363, label %352
+352:
+  %353 = add i64 %0, 88
+  %354 = inttoptr i64 %353 to ptr
+  %355 = load i64, ptr %354, align 8
+  %356 = inttoptr i64 %355 to ptr
+  %357 = tail call i64 %356(i64 %0, i64 %350)
+  %358 = and i64 %357, -257
+  %359 = icmp eq i64 %358, 2
+  br i1 %359, label %361, label %360
 360:
-  store i64 1, ptr %316, align 8
+  store i64 2, ptr %3, align 8
   br label %361
 361:
-  br i1 %37, label %363, label %362
-362:
-  store i64 %12, ptr %147, align 8
-  store i64 %15, ptr %149, align 8
-  br label %408
+  %362 = icmp eq i64 %357, 258
+  br label %363
 363:
-  store i64 %15, ptr %147, align 8
-  store i64 %18, ptr %149, align 8
-  %364 = load i64, ptr %3, align 8
-  %365 = icmp eq i64 %364, 0
-  br i1 %365, label %366, label %408
+  %364 = phi i1 [ true, %346 ], [ %362, %361 ], [ true, %347 ]
+  br i1 %37, label %366, label %365
+365:
+  store i64 %12, ptr %174, align 8
+  store i64 %15, ptr %176, align 8
+  br label %366
 366:
-  %367 = add i64 %0, 256
-  %368 = inttoptr i64 %367 to ptr
-  %369 = load i64, ptr %368, align 8
-  %370 = icmp eq i64 %369, 0
-  br i1 %370, label %371, label %379
-371:
-  %372 = add i64 %0, 232
-  %373 = inttoptr i64 %372 to ptr
-  %374 = load i64, ptr %373, align 8
-  %375 = add i64 %0, 216
-  %376 = inttoptr i64 %375 to ptr
-  %377 = load i64, ptr %376, align 8
-  %378 = icmp sgt i64 %374, %377
-  br i1 %378, label %379, label %408
-379:
-  store i64 4, ptr %3, align 8
-  br label %408
-380:
-  %381 = phi i64 [ %118, %84 ], [ %144, %135 ], [ %131, %130 ]
-  %382 = icmp eq i64 %381, 0
-  br i1 %382, label %408, label %145
-383:
-  %384 = add i64 %0, 88
-  %385 = inttoptr i64 %384 to ptr
-  %386 = load i64, ptr %385, align 8
-  %387 = inttoptr i64 %386 to ptr
-  %388 = tail call i64 %387(i64 %0, i64 %152)
-  %389 = and i64 %388, -257
-  %390 = icmp eq i64 %389, 2
-  br i1 %390, label %392, label %391
-391:
+  br i1 %364, label %367, label %384
+367:
+  %368 = select i1 %37, i64 192, i64 200
+  %369 = add i64 %368, %9
+  %370 = inttoptr i64 %369 to ptr
+  %371 = load i64, ptr %370, align 8
+  %372 = icmp eq i64 %371, 0
+  br i1 %372, label %388, label %373
+373:
+  %374 = add i64 %0, 88
+  %375 = inttoptr i64 %374 to ptr
+  %376 = load i64, ptr %375, align 8
+  %377 = inttoptr i64 %376 to ptr
+  %378 = tail call i64 %377(i64 %0, i64 %371)
+  %379 = and i64 %378, -257
+  %380 = icmp eq i64 %379, 2
+  br i1 %380, label %382, label %381
+381:
   store i64 2, ptr %3, align 8
-  br label %392
-392:
-  %393 = icmp ne i64 %388, 258
-  br label %394
-394:
-  %395 = phi i1 [ %393, %392 ], [ false, %145 ]
-  %396 = or i1 %37, %395
-  br i1 %396, label %159, label %154
-397:
-  %398 = add i64 %0, 88
-  %399 = inttoptr i64 %398 to ptr
-  %400 = load i64, ptr %399, align 8
-  %401 = inttoptr i64 %400 to ptr
-  %402 = tail call i64 %401(i64 %0, i64 %157)
-  %403 = and i64 %402, -257
-  %404 = icmp eq i64 %403, 2
-  br i1 %404, label %406, label %405
-405:
-  store i64 2, ptr %3, align 8
-  br label %406
+  br label %382
+382:
+  %383 = icmp eq i64 %378, 258
+  br i1 %383, label %388, label %384
+384:
+  %385 = load i64, ptr %3, align 8
+  %386 = icmp eq i64 %385, 0
+  br i1 %386, label %387, label %388
+387:
+  store i64 1, ptr %343, align 8
+  br label %388
+388:
+  br i1 %37, label %390, label %389
+389:
+  store i64 %12, ptr %174, align 8
+  store i64 %15, ptr %176, align 8
+  br label %435
+390:
+  store i64 %15, ptr %174, align 8
+  store i64 %18, ptr %176, align 8
+  %391 = load i64, ptr %3, align 8
+  %392 = icmp eq i64 %391, 0
+  br i1 %392, label %393, label %435
+393:
+  %394 = add i64 %0, 256
+  %395 = inttoptr i64 %394 to ptr
+  %396 = load i64, ptr %395, align 8
+  %397 = icmp eq i64 %396, 0
+  br i1 %397, label %398, label %406
+398:
+  %399 = add i64 %0, 232
+  %400 = inttoptr i64 %399 to ptr
+  %401 = load i64, ptr %400, align 8
+  %402 = add i64 %0, 216
+  %403 = inttoptr i64 %402 to ptr
+  %404 = load i64, ptr %403, align 8
+  %405 = icmp sgt i64 %401, %404
+  br i1 %405, label %406, label %435
 406:
-  %407 = icmp eq i64 %402, 258
-  br i1 %407, label %162, label %303
-408:
+  store i64 4, ptr %3, align 8
+  br label %435
+407:
+  %408 = phi i64 [ %118, %84 ], [ %144, %135 ], [ %131, %130 ]
+  %409 = icmp eq i64 %408, 0
+  br i1 %409, label %145, label %172
+410:
+  %411 = add i64 %0, 88
+  %412 = inttoptr i64 %411 to ptr
+  %413 = load i64, ptr %412, align 8
+  %414 = inttoptr i64 %413 to ptr
+  %415 = tail call i64 %414(i64 %0, i64 %179)
+  %416 = and i64 %415, -257
+  %417 = icmp eq i64 %416, 2
+  br i1 %417, label %419, label %418
+418:
+  store i64 2, ptr %3, align 8
+  br label %419
+419:
+  %420 = icmp ne i64 %415, 258
+  br label %421
+421:
+  %422 = phi i1 [ %420, %419 ], [ false, %172 ]
+  %423 = or i1 %37, %422
+  br i1 %423, label %186, label %181
+424:
+  %425 = add i64 %0, 88
+  %426 = inttoptr i64 %425 to ptr
+  %427 = load i64, ptr %426, align 8
+  %428 = inttoptr i64 %427 to ptr
+  %429 = tail call i64 %428(i64 %0, i64 %184)
+  %430 = and i64 %429, -257
+  %431 = icmp eq i64 %430, 2
+  br i1 %431, label %433, label %432
+432:
+  store i64 2, ptr %3, align 8
+  br label %433
+433:
+  %434 = icmp eq i64 %429, 258
+  br i1 %434, label %189, label %330
+435:
   ret i64 0
 }
 define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
@@ -1199,156 +1232,160 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %93 = add i64 %1, 256
   %94 = inttoptr i64 %93 to ptr
   store i64 0, ptr %94, align 8
-  %95 = add i64 %36, 304
+  %95 = add i64 %1, 264
   %96 = inttoptr i64 %95 to ptr
-  %97 = load i64, ptr %96, align 8
-  %98 = icmp slt i64 %97, 1
-  br i1 %98, label %185, label %99
-99:
-  %100 = add i64 %1, 264
-  %101 = inttoptr i64 %100 to ptr
-  br label %102
-102:
-  %103 = phi i64 [ 0, %99 ], [ %104, %102 ]
-  %104 = add nuw nsw i64 %103, 1
-  %105 = shl i64 %103, 3
-  %106 = load i64, ptr %101, align 8
-  %107 = add i64 %106, %105
-  %108 = inttoptr i64 %107 to ptr
-  store i64 0, ptr %108, align 8
-  %109 = icmp eq i64 %104, %97
-  br i1 %109, label %185, label %102
-110:
-  %111 = phi i8 [ %209, %200 ], [ 1, %185 ], [ 0, %117 ], [ 0, %112 ]
-  store i8 %111, ptr %0, align 1
-  ret void
+  store i64 0, ptr %96, align 8
+  %97 = add i64 %36, 304
+  %98 = inttoptr i64 %97 to ptr
+  %99 = load i64, ptr %98, align 8
+  %100 = icmp slt i64 %99, 1
+  br i1 %100, label %187, label %101
+101:
+  %102 = add i64 %1, 272
+  %103 = inttoptr i64 %102 to ptr
+  br label %104
+104:
+  %105 = phi i64 [ 0, %101 ], [ %106, %104 ]
+  %106 = add nuw nsw i64 %105, 1
+  %107 = shl i64 %105, 3
+  %108 = load i64, ptr %103, align 8
+  %109 = add i64 %108, %107
+  %110 = inttoptr i64 %109 to ptr
+  store i64 0, ptr %110, align 8
+  %111 = icmp eq i64 %106, %99
+  br i1 %111, label %187, label %104
 112:
-  %113 = add i64 %8, 64
-  %114 = inttoptr i64 %113 to ptr
-  %115 = load i64, ptr %114, align 8
-  %116 = icmp eq i64 %115, 0
-  br i1 %116, label %117, label %110
-117:
-  %118 = add i64 %1, 280
-  %119 = inttoptr i64 %118 to ptr
-  %120 = load i64, ptr %119, align 8
-  %121 = and i64 %120, 4
-  %122 = icmp eq i64 %121, 0
-  br i1 %122, label %123, label %110
-123:
+  %113 = phi i8 [ %211, %202 ], [ 1, %187 ], [ 0, %119 ], [ 0, %114 ]
+  store i8 %113, ptr %0, align 1
+  ret void
+114:
+  %115 = add i64 %8, 64
+  %116 = inttoptr i64 %115 to ptr
+  %117 = load i64, ptr %116, align 8
+  %118 = icmp eq i64 %117, 0
+  br i1 %118, label %119, label %112
+119:
+  %120 = add i64 %1, 288
+  %121 = inttoptr i64 %120 to ptr
+  %122 = load i64, ptr %121, align 8
+  %123 = and i64 %122, 4
+  %124 = icmp eq i64 %123, 0
+  br i1 %124, label %125, label %112
+125:
   store i64 0, ptr %25, align 8
-  %124 = load i64, ptr %27, align 8
-  store i64 %124, ptr %30, align 8
+  %126 = load i64, ptr %27, align 8
+  store i64 %126, ptr %30, align 8
   store i64 %33, ptr %35, align 8
-  %125 = load i64, ptr %7, align 8
-  %126 = load i64, ptr %19, align 8
-  %127 = load i64, ptr %39, align 8
-  %128 = icmp eq i64 %126, 0
-  br i1 %128, label %129, label %141
-129:
-  %130 = add i64 %1, 184
-  %131 = inttoptr i64 %130 to ptr
-  %132 = load i64, ptr %131, align 8
-  %133 = add i64 %1, 56
-  %134 = inttoptr i64 %133 to ptr
-  store i64 %127, ptr %134, align 8
-  %135 = add i64 %1, 64
+  %127 = load i64, ptr %7, align 8
+  %128 = load i64, ptr %19, align 8
+  %129 = load i64, ptr %39, align 8
+  %130 = icmp eq i64 %128, 0
+  br i1 %130, label %131, label %143
+131:
+  %132 = add i64 %1, 184
+  %133 = inttoptr i64 %132 to ptr
+  %134 = load i64, ptr %133, align 8
+  %135 = add i64 %1, 56
   %136 = inttoptr i64 %135 to ptr
-  store i64 %132, ptr %136, align 8
-  %137 = add i64 %125, 256
+  store i64 %129, ptr %136, align 8
+  %137 = add i64 %1, 64
   %138 = inttoptr i64 %137 to ptr
-  %139 = load i64, ptr %138, align 8
-  %140 = icmp eq i64 %139, 0
-  br i1 %140, label %169, label %150
-141:
-  %142 = add i64 %1, 56
-  %143 = inttoptr i64 %142 to ptr
-  store i64 %126, ptr %143, align 8
-  %144 = add i64 %1, 64
+  store i64 %134, ptr %138, align 8
+  %139 = add i64 %127, 256
+  %140 = inttoptr i64 %139 to ptr
+  %141 = load i64, ptr %140, align 8
+  %142 = icmp eq i64 %141, 0
+  br i1 %142, label %171, label %152
+143:
+  %144 = add i64 %1, 56
   %145 = inttoptr i64 %144 to ptr
-  store i64 %127, ptr %145, align 8
-  %146 = add i64 %125, 256
+  store i64 %128, ptr %145, align 8
+  %146 = add i64 %1, 64
   %147 = inttoptr i64 %146 to ptr
-  %148 = load i64, ptr %147, align 8
-  %149 = icmp eq i64 %148, 0
-  br i1 %149, label %169, label %155
-150:
-  %151 = add i64 %125, 232
-  %152 = inttoptr i64 %151 to ptr
-  %153 = load i64, ptr %152, align 8
-  %154 = shl i64 %153, 2
-  br label %164
-155:
-  %156 = add i64 %125, 232
-  %157 = inttoptr i64 %156 to ptr
-  %158 = load i64, ptr %157, align 8
-  %159 = shl i64 %158, 2
-  %160 = add i64 %159, %126
-  %161 = inttoptr i64 %160 to ptr
-  %162 = load i32, ptr %161, align 4
-  %163 = add i32 %162, 2
-  br label %164
-164:
-  %165 = phi i64 [ %154, %150 ], [ %159, %155 ]
-  %166 = phi i32 [ 3, %150 ], [ %163, %155 ]
-  %167 = add i64 %165, %127
-  %168 = inttoptr i64 %167 to ptr
-  store i32 %166, ptr %168, align 4
-  br label %169
-169:
+  store i64 %129, ptr %147, align 8
+  %148 = add i64 %127, 256
+  %149 = inttoptr i64 %148 to ptr
+  %150 = load i64, ptr %149, align 8
+  %151 = icmp eq i64 %150, 0
+  br i1 %151, label %171, label %157
+152:
+  %153 = add i64 %127, 232
+  %154 = inttoptr i64 %153 to ptr
+  %155 = load i64, ptr %154, align 8
+  %156 = shl i64 %155, 2
+  br label %166
+157:
+  %158 = add i64 %127, 232
+  %159 = inttoptr i64 %158 to ptr
+  %160 = load i64, ptr %159, align 8
+  %161 = shl i64 %160, 2
+  %162 = add i64 %161, %128
+  %163 = inttoptr i64 %162 to ptr
+  %164 = load i32, ptr %163, align 4
+  %165 = add i32 %164, 2
+  br label %166
+166:
+  %167 = phi i64 [ %156, %152 ], [ %161, %157 ]
+  %168 = phi i32 [ 3, %152 ], [ %165, %157 ]
+  %169 = add i64 %167, %129
+  %170 = inttoptr i64 %169 to ptr
+  store i32 %168, ptr %170, align 4
+  br label %171
+171:
   store i64 1, ptr %84, align 8
   store i64 0, ptr %86, align 8
   store i64 0, ptr %88, align 8
   store i64 0, ptr %90, align 8
   store i64 0, ptr %92, align 8
   store i64 0, ptr %94, align 8
-  %170 = add i64 %125, 304
-  %171 = inttoptr i64 %170 to ptr
-  %172 = load i64, ptr %171, align 8
-  %173 = icmp slt i64 %172, 1
-  br i1 %173, label %200, label %174
-174:
-  %175 = add i64 %1, 264
-  %176 = inttoptr i64 %175 to ptr
-  br label %177
-177:
-  %178 = phi i64 [ 0, %174 ], [ %179, %177 ]
-  %179 = add nuw nsw i64 %178, 1
-  %180 = shl i64 %178, 3
-  %181 = load i64, ptr %176, align 8
-  %182 = add i64 %181, %180
-  %183 = inttoptr i64 %182 to ptr
-  store i64 0, ptr %183, align 8
-  %184 = icmp eq i64 %179, %172
-  br i1 %184, label %200, label %177
-185:
-  %186 = select i1 %9, i64 168, i64 176
-  %187 = add i64 %8, %186
-  %188 = inttoptr i64 %187 to ptr
-  %189 = load i64, ptr %188, align 8
-  %190 = add i64 %1, 88
-  %191 = inttoptr i64 %190 to ptr
-  %192 = load i64, ptr %191, align 8
+  store i64 0, ptr %96, align 8
+  %172 = add i64 %127, 304
+  %173 = inttoptr i64 %172 to ptr
+  %174 = load i64, ptr %173, align 8
+  %175 = icmp slt i64 %174, 1
+  br i1 %175, label %202, label %176
+176:
+  %177 = add i64 %1, 272
+  %178 = inttoptr i64 %177 to ptr
+  br label %179
+179:
+  %180 = phi i64 [ 0, %176 ], [ %181, %179 ]
+  %181 = add nuw nsw i64 %180, 1
+  %182 = shl i64 %180, 3
+  %183 = load i64, ptr %178, align 8
+  %184 = add i64 %183, %182
+  %185 = inttoptr i64 %184 to ptr
+  store i64 0, ptr %185, align 8
+  %186 = icmp eq i64 %181, %174
+  br i1 %186, label %202, label %179
+187:
+  %188 = select i1 %9, i64 168, i64 176
+  %189 = add i64 %8, %188
+  %190 = inttoptr i64 %189 to ptr
+  %191 = load i64, ptr %190, align 8
+  %192 = add i64 %1, 88
   %193 = inttoptr i64 %192 to ptr
-  %194 = tail call i64 %193(i64 %1, i64 %189)
-  %195 = load i64, ptr %25, align 8
-  %196 = icmp ne i64 %195, 0
-  %197 = and i64 %195, 4
-  %198 = icmp eq i64 %197, 0
-  %199 = and i1 %196, %198
-  br i1 %199, label %112, label %110
-200:
+  %194 = load i64, ptr %193, align 8
+  %195 = inttoptr i64 %194 to ptr
+  %196 = tail call i64 %195(i64 %1, i64 %191)
+  %197 = load i64, ptr %25, align 8
+  %198 = icmp ne i64 %197, 0
+  %199 = and i64 %197, 4
+  %200 = icmp eq i64 %199, 0
+  %201 = and i1 %198, %200
+  br i1 %201, label %114, label %112
+202:
   store i64 2, ptr %25, align 8
-  %201 = add i64 %8, 160
-  %202 = inttoptr i64 %201 to ptr
-  %203 = load i64, ptr %202, align 8
+  %203 = add i64 %8, 160
   %204 = inttoptr i64 %203 to ptr
-  %205 = tail call i64 %204(i64 %1)
-  %206 = load i64, ptr %25, align 8
-  %207 = and i64 %206, 3
-  %208 = icmp eq i64 %207, 0
-  %209 = zext i1 %208 to i8
-  br label %110
+  %205 = load i64, ptr %204, align 8
+  %206 = inttoptr i64 %205 to ptr
+  %207 = tail call i64 %206(i64 %1)
+  %208 = load i64, ptr %25, align 8
+  %209 = and i64 %208, 3
+  %210 = icmp eq i64 %209, 0
+  %211 = zext i1 %210 to i8
+  br label %112
 }
 define i64 @list_steps(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i8, align 1
@@ -1421,7 +1458,7 @@ define i64 @successors(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind 
   %51 = add i64 %4, 24
   %52 = inttoptr i64 %51 to ptr
   store i64 1, ptr %52, align 8
-  %53 = add i64 %10, 280
+  %53 = add i64 %10, 288
   %54 = inttoptr i64 %53 to ptr
   %55 = load i64, ptr %54, align 8
   %56 = or i64 %55, 4
@@ -1466,7 +1503,7 @@ define i64 @successors(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind 
   %88 = icmp slt i64 %87, 1
   br i1 %88, label %92, label %89
 89:
-  %90 = add i64 %10, 264
+  %90 = add i64 %10, 272
   %91 = inttoptr i64 %90 to ptr
   br label %120
 92:
@@ -1476,7 +1513,7 @@ define i64 @successors(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind 
   %96 = icmp eq i64 %95, 0
   br i1 %96, label %107, label %97
 97:
-  %98 = add i64 %10, 280
+  %98 = add i64 %10, 288
   %99 = inttoptr i64 %98 to ptr
   %100 = load i64, ptr %99, align 8
   %101 = or i64 %100, 2
@@ -1494,7 +1531,7 @@ define i64 @successors(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind 
   %109 = icmp eq i64 %108, 0
   br i1 %109, label %110, label %133
 110:
-  %111 = add i64 %10, 280
+  %111 = add i64 %10, 288
   %112 = inttoptr i64 %111 to ptr
   %113 = load i64, ptr %112, align 8
   %114 = or i64 %113, 8
@@ -1531,7 +1568,7 @@ define i64 @screen(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = add i64 %3, 8
   %6 = inttoptr i64 %5 to ptr
   %7 = load i64, ptr %6, align 8
-  %8 = add i64 %7, 280
+  %8 = add i64 %7, 288
   %9 = inttoptr i64 %8 to ptr
   %10 = load i64, ptr %9, align 8
   %11 = and i64 %10, 1

@@ -1,12 +1,12 @@
-; made from 67c644d94309d2a51de1d059cf61134f34b0b52e37282ce0cf9b99e8ebc27e68
+; made from cd930ca6007609d4914c61ab2b07ee5e00a6ac59fb7055f2651305dbacec8149
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @expand_ids(ptr %0, i64 %1, i64 %2) nounwind {
   %4 = getelementptr i8, ptr %0, i64 192
   %5 = load i64, ptr %4, align 8
-  %6 = add i64 %5, 280
+  %6 = add i64 %5, 288
   %7 = inttoptr i64 %6 to ptr
   store i64 0, ptr %7, align 8
-  %8 = add i64 %5, 272
+  %8 = add i64 %5, 280
   %9 = inttoptr i64 %8 to ptr
   store i64 0, ptr %9, align 8
   %10 = getelementptr i8, ptr %0, i64 224
@@ -242,7 +242,7 @@ define i64 @expand_ids(ptr %0, i64 %1, i64 %2) nounwind {
   %210 = icmp eq i64 %256, %21
   br i1 %210, label %211, label %254
 211:
-  %212 = add i64 %56, 264
+  %212 = add i64 %56, 272
   %213 = inttoptr i64 %212 to ptr
   %214 = load i64, ptr %213, align 8
   %215 = add nsw i64 %214, 8
@@ -522,7 +522,7 @@ define i64 @judge_ids(ptr initializes((376, 384)) %0, i64 %1, i64 %2, i64 %3) no
   store i64 %160, ptr %162, align 8
   br label %199
 163:
-  %164 = add i64 %6, 280
+  %164 = add i64 %6, 288
   %165 = inttoptr i64 %164 to ptr
   store i64 0, ptr %165, align 8
   %166 = getelementptr i8, ptr %0, i64 208
