@@ -99,6 +99,8 @@ class Engine(Protocol):
     """The names of the `reachable` properties."""
     witnesses: list[Rows]
     """The states in which the search found them to be true."""
+    min_flag_units: float
+    """The least work that is charged when the machine code evaluates the flags of a state."""
     keeps_first: bool
     """Is only the first of several states explored, although their futures may differ?"""
     hider: str | None

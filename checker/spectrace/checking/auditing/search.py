@@ -47,7 +47,6 @@ UNITS_PER_STATE = 30  # converting a state to a row or back, and looking it up
 UNITS_PER_VARIABLE = 4  # likewise, for each variable
 UNITS_PER_ROW = 6  # handling a successor that the machine code has written
 NATIVE_SPEED = 500  # machine code evaluates a property about this many times as fast
-MIN_UNITS_PER_FLAGS = 0.02  # but no faster than this
 
 # The machine code expands at most one in this many states again: that may be the slow part.
 STATES_PER_EXPANSION = 16
@@ -244,7 +243,7 @@ class SearchAudit(ReferenceSearch):
         path = self._decode(self._sample[0])
         before = meter.spent
         self.engine.predict(path)
-        units = max(MIN_UNITS_PER_FLAGS, (meter.spent - before) / NATIVE_SPEED)
+        units = max(self.engine.min_flag_units, (meter.spent - before) / NATIVE_SPEED)
         stored = self.result.distinct_states
         stride = math.ceil(stored * units / max(until - meter.spent, FIRST_CHUNK * units))
         # Should the machine code call the interpreter, it may spend as much again.

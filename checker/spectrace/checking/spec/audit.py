@@ -87,6 +87,7 @@ class SpecEngine:
         self.goals = [prop.name for prop in instance.properties if prop.kind == "reachable"]
         witnesses = exploration.outcome.witnesses.values()
         self.witnesses = [exploration.last_row(state_id) for state_id, _ in witnesses]
+        self.min_flag_units = 0.02
         self.keeps_first = bool(instance.view)
         self.hider = "the view" if instance.view else None
 

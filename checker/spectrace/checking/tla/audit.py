@@ -67,6 +67,7 @@ class TlaEngine:
 
         self.flag_names = ["an invariant"]
         self.error_flags = 0
+        self.min_flag_units = 0.2  # the code runs without its memos
         self.goals: list[str] = []
         self.witnesses: list[Rows] = []
         # Unless the spec is truly symmetric, it matters which state of an orbit comes first.

@@ -12,7 +12,7 @@ from ..kernel_code import kernel
 from ..table import INLINED
 from . import heap_fields as h
 from .intrinsics import SCAN_IDS, call1, call7, match_id
-from .store import first_difference
+from .store import first_difference, quick_entry, read_cache
 from .values import (
     address_of,
     are_comparable,
@@ -222,6 +222,8 @@ def find_key(c, function, key):
 def check_absent_value(c, elements, value):
     """Raises a doubt if a value that a set does not have cannot be compared with its elements."""
     if value & 3 == 0 and length_of(c, elements):
+        if read_cache(quick_entry(c, elements, value, h.ABSENT), elements, value, h.ABSENT):
+            return 0
         return call3(load(c, h.CHECK_ABSENT), c, elements, value)
     return 0 if are_comparable(element_class(c, elements), class_of(value)) else raise_doubt(c)
 

@@ -148,6 +148,7 @@ CACHE = UNITS + UNIT_BYTES * MAX_UNITS  # the offset of the cache of operators
 CACHE_BYTES = 1 << 18
 QUICK_CACHE = CACHE + CACHE_BYTES  # of the cache of quick operators
 QUICK_CACHE_BYTES = 1 << 15
+ABSENT = 70  # its tag for a value that can be compared with a set; operators.py has the lower ones
 RENAME_CACHE = QUICK_CACHE + QUICK_CACHE_BYTES  # of the cache of permuted values
 RENAME_CACHE_BYTES = 1 << 20
 LEAST_CACHE = RENAME_CACHE + RENAME_CACHE_BYTES  # of the cache of least permutations

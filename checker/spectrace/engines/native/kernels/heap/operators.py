@@ -52,9 +52,9 @@ TERNARY = "int64(int64, int64, int64, int64)"
 
 # Tags in the cache end with the bits 10. `replace` uses those that end with 00, `subsequence` the
 # odd ones. `select` uses a string or, with a set, a number.
-TAGS = [np.int64(4 * number + 2) for number in range(4, 18)]
+TAGS = [np.int64(4 * number + 2) for number in range(4, 17)]
 INTERVAL, INSERT, REMOVE, UNION, INTERSECTION, DIFFERENCE, APPEND = TAGS[:7]
-CONCATENATE, SINGLETON, OVERRIDE, POWERSET, FUNCTIONS, PAIR, ABSENT = TAGS[7:]
+CONCATENATE, SINGLETON, OVERRIDE, POWERSET, FUNCTIONS, PAIR = TAGS[7:]
 STRICT = np.int64(0)
 MAX_MASK_BITS = 61
 
@@ -74,10 +74,8 @@ def check_pair(c, left, right):
 @kernel(BINARY)
 def check_absent(c, elements, value):
     """The same for a value and the elements of a set that does not have it."""
-    entry = quick_entry(c, elements, value, ABSENT)
-    if read_cache(entry, elements, value, ABSENT) == 0:
-        check_comparable(c, elements, value)
-        write_cache(c, entry, elements, value, ABSENT, h.TRUE)
+    check_comparable(c, elements, value)
+    write_cache(c, quick_entry(c, elements, value, h.ABSENT), elements, value, h.ABSENT, h.TRUE)
     return 0
 
 

@@ -1,4 +1,4 @@
-; made from 1042861fdb795c50312a78a69ee8feedf1c7f714a987a857bcb00e5176b37ee9
+; made from ec49e5537e3f7fb152ddbfa1401b3376c098b3ed24a250f9c83f470597a76f32
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @truth(i64 %0, i64 %1) nounwind {
   %3 = and i64 %1, -257
@@ -836,7 +836,7 @@ define i64 @locate(i64 %0, i64 %1, i64 %2) nounwind {
   %22 = load i64, ptr %21, align 8
   %23 = or i64 %22, 1
   store i64 %23, ptr %21, align 8
-  br label %141
+  br label %164
 24:
   %25 = shl nsw i64 %1, 1
   %26 = load i64, ptr %10, align 8
@@ -852,7 +852,7 @@ define i64 @locate(i64 %0, i64 %1, i64 %2) nounwind {
   %35 = lshr i64 %30, 1
   %36 = icmp sgt i64 %34, %35
   %37 = add nsw i64 %34, -1
-  br i1 %36, label %72, label %135
+  br i1 %36, label %72, label %158
 38:
   %39 = phi i64 [ %27, %24 ], [ %14, %11 ]
   %40 = phi i64 [ %26, %24 ], [ %12, %11 ]
@@ -873,7 +873,7 @@ define i64 @locate(i64 %0, i64 %1, i64 %2) nounwind {
   %54 = load i64, ptr %53, align 8
   %55 = inttoptr i64 %54 to ptr
   %56 = tail call i64 %55(i64 %0, i64 %45, i64 %2)
-  br label %135
+  br label %158
 57:
   %58 = lshr i32 %49, 1
   %59 = zext nneg i32 %58 to i64
@@ -889,11 +889,11 @@ define i64 @locate(i64 %0, i64 %1, i64 %2) nounwind {
   %69 = or disjoint i64 %68, 256
   %70 = tail call i64 @llvm.cttz.i64(i64 %69, i1 true)
   %71 = icmp samesign ult i64 %70, %59
-  br i1 %71, label %141, label %72
+  br i1 %71, label %164, label %72
 72:
-  %73 = phi i64 [ %136, %139 ], [ %41, %57 ], [ %25, %33 ]
-  %74 = phi i64 [ %140, %139 ], [ %40, %57 ], [ %26, %33 ]
-  %75 = phi i64 [ %137, %139 ], [ -1, %57 ], [ -1, %33 ]
+  %73 = phi i64 [ %159, %162 ], [ %41, %57 ], [ %25, %33 ]
+  %74 = phi i64 [ %163, %162 ], [ %40, %57 ], [ %26, %33 ]
+  %75 = phi i64 [ %160, %162 ], [ -1, %57 ], [ -1, %33 ]
   %76 = add nuw nsw i64 %73, 4
   %77 = add i64 %76, %74
   %78 = inttoptr i64 %77 to ptr
@@ -927,54 +927,78 @@ define i64 @locate(i64 %0, i64 %1, i64 %2) nounwind {
   %101 = phi i64 [ %99, %94 ], [ %74, %88 ], [ %74, %72 ]
   %102 = and i64 %2, 3
   %103 = icmp eq i64 %102, 0
-  br i1 %103, label %104, label %115
+  br i1 %103, label %104, label %138
 104:
   %105 = add nsw i64 %101, %81
   %106 = inttoptr i64 %105 to ptr
   %107 = load i32, ptr %106, align 4
   %108 = icmp ult i32 %107, 2
-  br i1 %108, label %115, label %109
+  br i1 %108, label %138, label %109
 109:
-  %110 = add i64 %0, 304
-  %111 = inttoptr i64 %110 to ptr
-  %112 = load i64, ptr %111, align 8
-  %113 = inttoptr i64 %112 to ptr
-  %114 = tail call i64 %113(i64 %0, i64 %80, i64 %2)
-  br label %141
-115:
-  %116 = add i64 %82, %101
-  %117 = inttoptr i64 %116 to ptr
-  %118 = load i32, ptr %117, align 4
-  %119 = zext i32 %118 to i64
-  %120 = and i64 %2, 2
-  %121 = icmp eq i64 %120, 0
-  %122 = select i1 %121, i64 4, i64 255
-  %123 = and i64 %122, %2
-  %124 = select i1 %8, i64 %123, i64 1
-  %125 = icmp eq i64 %124, %119
-  %126 = icmp eq i32 %118, 14
-  %127 = or i1 %126, %125
-  %128 = icmp eq i64 %124, 14
-  %129 = or i1 %128, %127
-  br i1 %129, label %141, label %130
-130:
-  %131 = add i64 %0, 40
-  %132 = inttoptr i64 %131 to ptr
-  %133 = load i64, ptr %132, align 8
-  %134 = or i64 %133, 1
-  store i64 %134, ptr %132, align 8
-  br label %141
-135:
-  %136 = phi i64 [ %25, %33 ], [ %41, %51 ]
-  %137 = phi i64 [ %37, %33 ], [ %56, %51 ]
-  %138 = icmp slt i64 %137, 0
-  br i1 %138, label %139, label %141
-139:
-  %140 = load i64, ptr %10, align 8
+  %110 = add nsw i64 %0, 35914240
+  %111 = shl i64 %2, 32
+  %112 = or disjoint i64 %111, %80
+  %113 = xor i64 %112, -7046029254386353131
+  %114 = zext i64 %113 to i128
+  %115 = mul nuw i128 %114, 15485907386658061781
+  %116 = lshr i128 %115, 64
+  %117 = xor i128 %116, %115
+  %118 = trunc i128 %117 to i64
+  %119 = and i64 %118, 32752
+  %120 = add nsw i64 %110, %119
+  %121 = add i64 %120, 8
+  %122 = inttoptr i64 %121 to ptr
+  %123 = load i64, ptr %122, align 8
+  %124 = inttoptr i64 %120 to ptr
+  %125 = load i64, ptr %124, align 8
+  %126 = and i64 %123, 4294967295
+  %127 = icmp ne i64 %125, %112
+  %128 = icmp ne i64 %126, 70
+  %129 = or i1 %127, %128
+  %130 = icmp ult i64 %123, 4294967296
+  %131 = or i1 %130, %129
+  br i1 %131, label %132, label %164
+132:
+  %133 = add i64 %0, 304
+  %134 = inttoptr i64 %133 to ptr
+  %135 = load i64, ptr %134, align 8
+  %136 = inttoptr i64 %135 to ptr
+  %137 = tail call i64 %136(i64 %0, i64 %80, i64 %2)
+  br label %164
+138:
+  %139 = add i64 %82, %101
+  %140 = inttoptr i64 %139 to ptr
+  %141 = load i32, ptr %140, align 4
+  %142 = zext i32 %141 to i64
+  %143 = and i64 %2, 2
+  %144 = icmp eq i64 %143, 0
+  %145 = select i1 %144, i64 4, i64 255
+  %146 = and i64 %145, %2
+  %147 = select i1 %8, i64 %146, i64 1
+  %148 = icmp eq i64 %147, %142
+  %149 = icmp eq i32 %141, 14
+  %150 = or i1 %149, %148
+  %151 = icmp eq i64 %147, 14
+  %152 = or i1 %151, %150
+  br i1 %152, label %164, label %153
+153:
+  %154 = add i64 %0, 40
+  %155 = inttoptr i64 %154 to ptr
+  %156 = load i64, ptr %155, align 8
+  %157 = or i64 %156, 1
+  store i64 %157, ptr %155, align 8
+  br label %164
+158:
+  %159 = phi i64 [ %25, %33 ], [ %41, %51 ]
+  %160 = phi i64 [ %37, %33 ], [ %56, %51 ]
+  %161 = icmp slt i64 %160, 0
+  br i1 %161, label %162, label %164
+162:
+  %163 = load i64, ptr %10, align 8
   br label %72
-141:
-  %142 = phi i64 [ -1, %19 ], [ %137, %135 ], [ %75, %109 ], [ %75, %115 ], [ %75, %130 ], [ %70, %57 ]
-  ret i64 %142
+164:
+  %165 = phi i64 [ -1, %19 ], [ %160, %158 ], [ %75, %132 ], [ %75, %109 ], [ %75, %138 ], [ %75, %153 ], [ %70, %57 ]
+  ret i64 %165
 }
 define i64 @count_copies(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = and i64 %1, 7
@@ -986,7 +1010,7 @@ define i64 @count_copies(i64 %0, i64 %1, i64 %2) nounwind {
   %9 = load i64, ptr %8, align 8
   %10 = or i64 %9, 1
   store i64 %10, ptr %8, align 8
-  br label %117
+  br label %140
 11:
   %12 = add i64 %0, 32
   %13 = inttoptr i64 %12 to ptr
@@ -1054,7 +1078,7 @@ define i64 @count_copies(i64 %0, i64 %1, i64 %2) nounwind {
   %70 = icmp eq i64 %69, 0
   %71 = shl nuw nsw i64 %68, 1
   %72 = add i64 %71, %63
-  br i1 %70, label %87, label %97
+  br i1 %70, label %87, label %120
 73:
   %74 = phi i64 [ %14, %25 ], [ %46, %40 ]
   %75 = phi i64 [ %29, %25 ], [ %45, %40 ]
@@ -1070,45 +1094,69 @@ define i64 @count_copies(i64 %0, i64 %1, i64 %2) nounwind {
   %84 = inttoptr i64 %83 to ptr
   %85 = load i32, ptr %84, align 4
   %86 = zext i32 %85 to i64
-  br label %117
+  br label %140
 87:
   %88 = inttoptr i64 %72 to ptr
   %89 = load i32, ptr %88, align 4
   %90 = icmp ult i32 %89, 2
-  br i1 %90, label %97, label %91
+  br i1 %90, label %120, label %91
 91:
-  %92 = add i64 %0, 304
-  %93 = inttoptr i64 %92 to ptr
-  %94 = load i64, ptr %93, align 8
-  %95 = inttoptr i64 %94 to ptr
-  %96 = tail call i64 %95(i64 %0, i64 %68, i64 %2)
-  br label %117
-97:
-  %98 = add i64 %72, 4
-  %99 = inttoptr i64 %98 to ptr
-  %100 = load i32, ptr %99, align 4
-  %101 = zext i32 %100 to i64
-  %102 = and i64 %2, 2
-  %103 = icmp eq i64 %102, 0
-  %104 = select i1 %103, i64 4, i64 255
-  %105 = and i64 %104, %2
-  %106 = select i1 %21, i64 %105, i64 1
-  %107 = icmp eq i64 %106, %101
-  %108 = icmp eq i32 %100, 14
-  %109 = or i1 %108, %107
-  %110 = icmp eq i64 %106, 14
-  %111 = or i1 %110, %109
-  br i1 %111, label %117, label %112
-112:
-  %113 = add i64 %0, 40
-  %114 = inttoptr i64 %113 to ptr
-  %115 = load i64, ptr %114, align 8
-  %116 = or i64 %115, 1
-  store i64 %116, ptr %114, align 8
-  br label %117
-117:
-  %118 = phi i64 [ 0, %6 ], [ %86, %77 ], [ 1, %112 ], [ 1, %97 ], [ 1, %91 ]
-  ret i64 %118
+  %92 = add nsw i64 %0, 35914240
+  %93 = shl i64 %2, 32
+  %94 = or disjoint i64 %93, %68
+  %95 = xor i64 %94, -7046029254386353131
+  %96 = zext i64 %95 to i128
+  %97 = mul nuw i128 %96, 15485907386658061781
+  %98 = lshr i128 %97, 64
+  %99 = xor i128 %98, %97
+  %100 = trunc i128 %99 to i64
+  %101 = and i64 %100, 32752
+  %102 = add nsw i64 %92, %101
+  %103 = add i64 %102, 8
+  %104 = inttoptr i64 %103 to ptr
+  %105 = load i64, ptr %104, align 8
+  %106 = inttoptr i64 %102 to ptr
+  %107 = load i64, ptr %106, align 8
+  %108 = and i64 %105, 4294967295
+  %109 = icmp ne i64 %107, %94
+  %110 = icmp ne i64 %108, 70
+  %111 = or i1 %109, %110
+  %112 = icmp ult i64 %105, 4294967296
+  %113 = or i1 %112, %111
+  br i1 %113, label %114, label %140
+114:
+  %115 = add i64 %0, 304
+  %116 = inttoptr i64 %115 to ptr
+  %117 = load i64, ptr %116, align 8
+  %118 = inttoptr i64 %117 to ptr
+  %119 = tail call i64 %118(i64 %0, i64 %68, i64 %2)
+  br label %140
+120:
+  %121 = add i64 %72, 4
+  %122 = inttoptr i64 %121 to ptr
+  %123 = load i32, ptr %122, align 4
+  %124 = zext i32 %123 to i64
+  %125 = and i64 %2, 2
+  %126 = icmp eq i64 %125, 0
+  %127 = select i1 %126, i64 4, i64 255
+  %128 = and i64 %127, %2
+  %129 = select i1 %21, i64 %128, i64 1
+  %130 = icmp eq i64 %129, %124
+  %131 = icmp eq i32 %123, 14
+  %132 = or i1 %131, %130
+  %133 = icmp eq i64 %129, 14
+  %134 = or i1 %133, %132
+  br i1 %134, label %140, label %135
+135:
+  %136 = add i64 %0, 40
+  %137 = inttoptr i64 %136 to ptr
+  %138 = load i64, ptr %137, align 8
+  %139 = or i64 %138, 1
+  store i64 %139, ptr %137, align 8
+  br label %140
+140:
+  %141 = phi i64 [ 0, %6 ], [ %86, %77 ], [ 1, %91 ], [ 1, %135 ], [ 1, %120 ], [ 1, %114 ]
+  ret i64 %141
 }
 define i64 @extreme(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = and i64 %1, 7
@@ -1175,7 +1223,7 @@ define i64 @contains(i64 %0, i64 %1, i64 %2) nounwind {
   %9 = load i64, ptr %8, align 8
   %10 = or i64 %9, 1
   store i64 %10, ptr %8, align 8
-  br label %82
+  br label %105
 11:
   %12 = add i64 %0, 32
   %13 = inttoptr i64 %12 to ptr
@@ -1185,7 +1233,7 @@ define i64 @contains(i64 %0, i64 %1, i64 %2) nounwind {
   %17 = inttoptr i64 %16 to ptr
   %18 = load i32, ptr %17, align 4
   %19 = icmp ugt i32 %18, 17
-  br i1 %19, label %73, label %20
+  br i1 %19, label %96, label %20
 20:
   %21 = lshr i32 %18, 1
   %22 = zext nneg i32 %21 to i64
@@ -1201,65 +1249,89 @@ define i64 @contains(i64 %0, i64 %1, i64 %2) nounwind {
   %32 = or disjoint i64 %31, 256
   %33 = tail call i64 @llvm.cttz.i64(i64 %32, i1 true)
   %34 = icmp samesign ult i64 %33, %22
-  br i1 %34, label %82, label %35
+  br i1 %34, label %105, label %35
 35:
-  %36 = phi i64 [ %81, %80 ], [ %14, %20 ]
+  %36 = phi i64 [ %104, %103 ], [ %14, %20 ]
   %37 = and i64 %2, 3
   %38 = icmp eq i64 %37, 0
-  br i1 %38, label %39, label %50
+  br i1 %38, label %39, label %73
 39:
   %40 = add nsw i64 %36, %15
   %41 = inttoptr i64 %40 to ptr
   %42 = load i32, ptr %41, align 4
   %43 = icmp ult i32 %42, 2
-  br i1 %43, label %50, label %44
+  br i1 %43, label %73, label %44
 44:
-  %45 = add i64 %0, 304
-  %46 = inttoptr i64 %45 to ptr
-  %47 = load i64, ptr %46, align 8
-  %48 = inttoptr i64 %47 to ptr
-  %49 = tail call i64 %48(i64 %0, i64 %1, i64 %2)
-  br label %82
-50:
-  %51 = or disjoint i64 %15, 4
-  %52 = add i64 %51, %36
-  %53 = inttoptr i64 %52 to ptr
-  %54 = load i32, ptr %53, align 4
-  %55 = zext i32 %54 to i64
-  %56 = and i64 %2, 1
-  %57 = icmp eq i64 %56, 0
-  %58 = and i64 %2, 2
-  %59 = icmp eq i64 %58, 0
-  %60 = select i1 %59, i64 4, i64 255
-  %61 = and i64 %60, %2
-  %62 = select i1 %57, i64 %61, i64 1
-  %63 = icmp eq i64 %62, %55
-  %64 = icmp eq i32 %54, 14
-  %65 = or i1 %64, %63
-  %66 = icmp eq i64 %62, 14
-  %67 = or i1 %66, %65
-  br i1 %67, label %82, label %68
-68:
-  %69 = add i64 %0, 40
-  %70 = inttoptr i64 %69 to ptr
-  %71 = load i64, ptr %70, align 8
-  %72 = or i64 %71, 1
-  store i64 %72, ptr %70, align 8
-  br label %82
+  %45 = add nsw i64 %0, 35914240
+  %46 = shl i64 %2, 32
+  %47 = or i64 %46, %1
+  %48 = xor i64 %47, -7046029254386353131
+  %49 = zext i64 %48 to i128
+  %50 = mul nuw i128 %49, 15485907386658061781
+  %51 = lshr i128 %50, 64
+  %52 = xor i128 %51, %50
+  %53 = trunc i128 %52 to i64
+  %54 = and i64 %53, 32752
+  %55 = add nsw i64 %45, %54
+  %56 = add i64 %55, 8
+  %57 = inttoptr i64 %56 to ptr
+  %58 = load i64, ptr %57, align 8
+  %59 = inttoptr i64 %55 to ptr
+  %60 = load i64, ptr %59, align 8
+  %61 = and i64 %58, 4294967295
+  %62 = icmp ne i64 %60, %47
+  %63 = icmp ne i64 %61, 70
+  %64 = or i1 %62, %63
+  %65 = icmp ult i64 %58, 4294967296
+  %66 = or i1 %65, %64
+  br i1 %66, label %67, label %105
+67:
+  %68 = add i64 %0, 304
+  %69 = inttoptr i64 %68 to ptr
+  %70 = load i64, ptr %69, align 8
+  %71 = inttoptr i64 %70 to ptr
+  %72 = tail call i64 %71(i64 %0, i64 %1, i64 %2)
+  br label %105
 73:
-  %74 = add i64 %0, 104
-  %75 = inttoptr i64 %74 to ptr
-  %76 = load i64, ptr %75, align 8
-  %77 = inttoptr i64 %76 to ptr
-  %78 = tail call i64 %77(i64 %0, i64 %1, i64 %2)
-  %79 = icmp sgt i64 %78, -1
-  br i1 %79, label %82, label %80
-80:
-  %81 = load i64, ptr %13, align 8
+  %74 = or disjoint i64 %15, 4
+  %75 = add i64 %74, %36
+  %76 = inttoptr i64 %75 to ptr
+  %77 = load i32, ptr %76, align 4
+  %78 = zext i32 %77 to i64
+  %79 = and i64 %2, 1
+  %80 = icmp eq i64 %79, 0
+  %81 = and i64 %2, 2
+  %82 = icmp eq i64 %81, 0
+  %83 = select i1 %82, i64 4, i64 255
+  %84 = and i64 %83, %2
+  %85 = select i1 %80, i64 %84, i64 1
+  %86 = icmp eq i64 %85, %78
+  %87 = icmp eq i32 %77, 14
+  %88 = or i1 %87, %86
+  %89 = icmp eq i64 %85, 14
+  %90 = or i1 %89, %88
+  br i1 %90, label %105, label %91
+91:
+  %92 = add i64 %0, 40
+  %93 = inttoptr i64 %92 to ptr
+  %94 = load i64, ptr %93, align 8
+  %95 = or i64 %94, 1
+  store i64 %95, ptr %93, align 8
+  br label %105
+96:
+  %97 = add i64 %0, 104
+  %98 = inttoptr i64 %97 to ptr
+  %99 = load i64, ptr %98, align 8
+  %100 = inttoptr i64 %99 to ptr
+  %101 = tail call i64 %100(i64 %0, i64 %1, i64 %2)
+  %102 = icmp sgt i64 %101, -1
+  br i1 %102, label %105, label %103
+103:
+  %104 = load i64, ptr %13, align 8
   br label %35
-82:
-  %83 = phi i64 [ 1, %73 ], [ 0, %6 ], [ 1, %20 ], [ %49, %44 ], [ 0, %50 ], [ 0, %68 ]
-  ret i64 %83
+105:
+  %106 = phi i64 [ 1, %96 ], [ 0, %6 ], [ 1, %20 ], [ 0, %44 ], [ %72, %67 ], [ 0, %73 ], [ 0, %91 ]
+  ret i64 %106
 }
 define i64 @domain(i64 %0, i64 %1) nounwind {
   %3 = and i64 %1, 7

@@ -1,4 +1,4 @@
-; made from 8470bb909981985a41bce7a7e164c85e2ed25eeeb9de19364879a864534346fc
+; made from 83a374500f1cccddd74d815ff6f09e2ead8b7d641466b68f4f25b7a493543b46
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
@@ -548,105 +548,95 @@ define noundef i64 @check_pair(i64 %0, i64 %1, i64 %2) nounwind {
 }
 define noundef i64 @check_absent(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = alloca i64, align 8
-  %5 = shl i64 %2, 32
-  %6 = or i64 %5, %1
-  %7 = add nsw i64 %0, 35914240
-  %8 = xor i64 %6, -7046029254386353131
-  %9 = zext i64 %8 to i128
-  %10 = mul nuw i128 %9, 15485907386658061781
-  %11 = lshr i128 %10, 64
-  %12 = xor i128 %11, %10
-  %13 = trunc i128 %12 to i64
-  %14 = and i64 %13, 32752
-  %15 = add nsw i64 %7, %14
-  %16 = add i64 %15, 8
-  %17 = inttoptr i64 %16 to ptr
-  %18 = load i64, ptr %17, align 8
-  %19 = inttoptr i64 %15 to ptr
-  %20 = load i64, ptr %19, align 8
-  %21 = and i64 %18, 4294967295
-  %22 = icmp ne i64 %20, %6
-  %23 = icmp ne i64 %21, 70
-  %24 = or i1 %22, %23
-  %25 = icmp ult i64 %18, 4294967296
-  %26 = or i1 %25, %24
-  br i1 %26, label %27, label %88
-27:
-  %28 = add i64 %0, 32
-  %29 = inttoptr i64 %28 to ptr
-  %30 = load i64, ptr %29, align 8
-  %31 = shl nsw i64 %1, 1
-  %32 = add nsw i64 %30, %31
-  %33 = add i64 %32, 4
-  %34 = inttoptr i64 %33 to ptr
-  %35 = load i32, ptr %34, align 4
-  %36 = zext i32 %35 to i64
-  %37 = and i64 %2, 1
-  %38 = icmp eq i64 %37, 0
-  %39 = and i64 %2, 2
-  %40 = icmp eq i64 %39, 0
-  %41 = select i1 %40, i64 4, i64 255
-  %42 = and i64 %41, %2
-  %43 = select i1 %38, i64 %42, i64 1
-  %44 = icmp eq i64 %43, %36
-  %45 = icmp eq i32 %35, 14
-  %46 = or i1 %45, %44
-  %47 = icmp eq i64 %43, 14
-  %48 = or i1 %47, %46
-  br i1 %48, label %54, label %49
-49:
-  %50 = add i64 %0, 40
-  %51 = inttoptr i64 %50 to ptr
-  %52 = load i64, ptr %51, align 8
-  %53 = or i64 %52, 1
-  store i64 %53, ptr %51, align 8
-  br label %82
-54:
-  %55 = and i64 %2, 3
-  %56 = icmp eq i64 %55, 0
-  br i1 %56, label %57, label %82
-57:
-  %58 = add nsw i64 %32, 8
-  %59 = inttoptr i64 %32 to ptr
-  %60 = load i32, ptr %59, align 4
-  %61 = lshr i32 %60, 1
-  %62 = icmp eq i32 %61, 0
-  br i1 %62, label %81, label %63
-63:
-  %64 = zext nneg i32 %61 to i64
-  br label %65
-65:
-  %66 = phi i64 [ %79, %65 ], [ 0, %63 ]
-  %67 = phi i64 [ %78, %65 ], [ %64, %63 ]
-  %68 = add nsw i64 %67, %66
-  %69 = ashr i64 %68, 1
-  %70 = shl i64 %69, 2
-  %71 = add i64 %58, %70
-  %72 = inttoptr i64 %71 to ptr
-  %73 = load i32, ptr %72, align 4
-  %74 = zext i32 %73 to i64
+  %5 = add i64 %0, 32
+  %6 = inttoptr i64 %5 to ptr
+  %7 = load i64, ptr %6, align 8
+  %8 = shl nsw i64 %1, 1
+  %9 = add nsw i64 %7, %8
+  %10 = add i64 %9, 4
+  %11 = inttoptr i64 %10 to ptr
+  %12 = load i32, ptr %11, align 4
+  %13 = zext i32 %12 to i64
+  %14 = and i64 %2, 1
+  %15 = icmp eq i64 %14, 0
+  %16 = and i64 %2, 2
+  %17 = icmp eq i64 %16, 0
+  %18 = select i1 %17, i64 4, i64 255
+  %19 = and i64 %18, %2
+  %20 = select i1 %15, i64 %19, i64 1
+  %21 = icmp eq i64 %20, %13
+  %22 = icmp eq i32 %12, 14
+  %23 = or i1 %22, %21
+  %24 = icmp eq i64 %20, 14
+  %25 = or i1 %24, %23
+  br i1 %25, label %31, label %26
+26:
+  %27 = add i64 %0, 40
+  %28 = inttoptr i64 %27 to ptr
+  %29 = load i64, ptr %28, align 8
+  %30 = or i64 %29, 1
+  store i64 %30, ptr %28, align 8
+  br label %59
+31:
+  %32 = and i64 %2, 3
+  %33 = icmp eq i64 %32, 0
+  br i1 %33, label %34, label %59
+34:
+  %35 = add nsw i64 %9, 8
+  %36 = inttoptr i64 %9 to ptr
+  %37 = load i32, ptr %36, align 4
+  %38 = lshr i32 %37, 1
+  %39 = icmp eq i32 %38, 0
+  br i1 %39, label %58, label %40
+40:
+  %41 = zext nneg i32 %38 to i64
+  br label %42
+42:
+  %43 = phi i64 [ %56, %42 ], [ 0, %40 ]
+  %44 = phi i64 [ %55, %42 ], [ %41, %40 ]
+  %45 = add nsw i64 %44, %43
+  %46 = ashr i64 %45, 1
+  %47 = shl i64 %46, 2
+  %48 = add i64 %35, %47
+  %49 = inttoptr i64 %48 to ptr
+  %50 = load i32, ptr %49, align 4
+  %51 = zext i32 %50 to i64
   store i64 0, ptr %4, align 8
-  call fastcc void @2(ptr %4, i64 %0, i64 %74, i64 %2)
-  %75 = load i64, ptr %4, align 8
-  %76 = icmp slt i64 %75, 0
-  %77 = add nsw i64 %69, 1
-  %78 = select i1 %76, i64 %67, i64 %69
-  %79 = select i1 %76, i64 %77, i64 %66
-  %80 = icmp slt i64 %79, %78
-  br i1 %80, label %65, label %81
-81:
-  br label %82
-82:
-  %83 = add i64 %0, 40
-  %84 = inttoptr i64 %83 to ptr
-  %85 = load i64, ptr %84, align 8
-  %86 = icmp eq i64 %85, 0
-  br i1 %86, label %87, label %88
-87:
-  store i64 %6, ptr %19, align 8
-  store i64 1108101562438, ptr %17, align 8
-  br label %88
-88:
+  call fastcc void @2(ptr %4, i64 %0, i64 %51, i64 %2)
+  %52 = load i64, ptr %4, align 8
+  %53 = icmp slt i64 %52, 0
+  %54 = add nsw i64 %46, 1
+  %55 = select i1 %53, i64 %44, i64 %46
+  %56 = select i1 %53, i64 %54, i64 %43
+  %57 = icmp slt i64 %56, %55
+  br i1 %57, label %42, label %58
+58:
+  br label %59
+59:
+  %60 = add i64 %0, 40
+  %61 = inttoptr i64 %60 to ptr
+  %62 = load i64, ptr %61, align 8
+  %63 = icmp eq i64 %62, 0
+  br i1 %63, label %64, label %79
+64:
+  %65 = add nsw i64 %0, 35914240
+  %66 = shl i64 %2, 32
+  %67 = or i64 %66, %1
+  %68 = xor i64 %67, -7046029254386353131
+  %69 = zext i64 %68 to i128
+  %70 = mul nuw i128 %69, 15485907386658061781
+  %71 = lshr i128 %70, 64
+  %72 = xor i128 %71, %70
+  %73 = trunc i128 %72 to i64
+  %74 = and i64 %73, 32752
+  %75 = add nsw i64 %65, %74
+  %76 = inttoptr i64 %75 to ptr
+  store i64 %67, ptr %76, align 8
+  %77 = add i64 %75, 8
+  %78 = inttoptr i64 %77 to ptr
+  store i64 1108101562438, ptr %78, align 8
+  br label %79
+79:
   ret i64 0
 }
 define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {

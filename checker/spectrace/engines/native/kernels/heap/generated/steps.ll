@@ -1,4 +1,4 @@
-; made from bc8f656b16bece5cd716b9ebbc3273a8bc36c87143935fe7176da24236e30446
+; made from f002902e04ae79ceeca6313388f38a9804d27d4fc8757d1667cf1f8dc9e65d9a
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 declare ptr @llvm.frameaddress.p0(i32 immarg)
 define i64 @run(i64 %0, i64 %1) nounwind {

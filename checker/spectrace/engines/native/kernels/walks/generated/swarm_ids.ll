@@ -1,4 +1,4 @@
-; made from cd930ca6007609d4914c61ab2b07ee5e00a6ac59fb7055f2651305dbacec8149
+; made from 360020476af68147a7fdd66918961af751ff0318a44e15f9a508f933a33ac8b6
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @expand_ids(ptr %0, i64 %1, i64 %2) nounwind {
   %4 = getelementptr i8, ptr %0, i64 192
