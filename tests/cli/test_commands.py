@@ -334,3 +334,31 @@ def test_fmt_leaves_an_unparsable_file_unchanged(cli, tmp_path):
     spec.write_text("protocol torn\nvar x: 0..3 = (0\n")
     assert cli("fmt", spec).code == 2
     assert spec.read_text() == "protocol torn\nvar x: 0..3 = (0\n"
+
+
+# ── what -v adds, and where a failure is ──
+
+
+def test_a_failing_case_has_a_location_and_only_verbose_rows_have_times(cli):
+    plain = cli("test", "wrong.spec").out
+    assert "--> wrong.spec:10\n" in plain
+    assert re.match(r"ok +wrong · good +violates Zero", plain)
+    assert re.match(r"ok +wrong · good +\S+ s +violates Zero", cli("test", "wrong.spec", "-v").out)
+
+
+def test_an_unexpected_scenario_has_a_location(cli, tmp_path: Path):
+    spec = tmp_path / "up.spec"
+    spec.write_text(
+        "protocol up\nvar x: 0..1 = 0\naction Up\n    require x < 1\n    x += 1\n"
+        "scenario Once\n    Up\nscenario Twice\n    Up\n    Up\n"
+    )
+    outcome = cli("scenario", spec)
+    assert outcome.code == 12 and "up.spec:8\n" in outcome.out
+    assert outcome.out.endswith("1 of 2 scenarios as declared\n")
+    assert "explored" not in outcome.out and "explored" in cli("scenario", spec, "-v").out
+
+
+def test_walks_say_what_they_leave_out(cli):
+    arguments = ["simulate", "lock.spec", "--traces", "1", "--no-deadlock"]
+    assert "deadlocks were not checked" in cli(*arguments).out
+    assert "careful = true" in cli(*arguments, "-v").out

@@ -44,6 +44,9 @@ def test_a_wide_terminal_changes_nothing() -> None:
         ["check", "stuck.spec"],
         ["check", "../tla/Lock.tla", "--config", "../tla/LockCareless.cfg"],
         ["simulate", "lock.spec", "--seed", "1"],
+        ["scenario", "two_phase_commit", "RM1: Prepare", "TM: DecideCommit"],
+        ["test", "wrong.spec", "../tla/Lock.tla"],
+        ["weaken", "lock.spec", "--kinds", "require"],
     ],
 )
 def test_reports_fit_80_columns_and_lose_no_word(cli, monkeypatch, command) -> None:

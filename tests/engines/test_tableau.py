@@ -24,7 +24,7 @@ from spectrace.base.temporal.formulas import (
     leads_to,
 )
 from spectrace.base.temporal.tableau import FormulaTooLarge
-from spectrace.checking.auditing.temporal import BehaviourSearch
+from spectrace.checking.tla.audit_temporal import BehaviourSearch
 from spectrace.engines.native.liveness.formula_search import FormulaSearch
 
 ATOMS = 3  # of each kind

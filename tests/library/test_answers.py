@@ -21,6 +21,8 @@ from called import HERE, REPO
 
 import spectrace
 from spectrace.base.deadline import MemoryLimitExceeded, TimeLimitExceeded
+from spectrace.checking.distributed.serialization import deserialize, serialize
+from spectrace.checking.testing import load_tests, run_case
 from spectrace.cli import run as command_line
 
 SPECS = HERE / "specs"
@@ -253,3 +255,13 @@ def test_walks_are_like_a_list() -> None:
         and last + walks.traces == last + listed
         and walks.traces[-2:] == listed[1:]
     )
+
+
+def test_a_path_can_be_sent_to_a_cluster() -> None:
+    """A sweep sends that of a TLA+ module."""
+    assert deserialize(serialize(Path("Lock.tla"))) == Path("Lock.tla")
+
+
+def test_a_test_can_be_sent_to_a_cluster() -> None:
+    tests = load_tests("die_hard", spectrace.Limits())
+    assert run_case(deserialize(serialize(tests))[1]).found == "violates Solved"

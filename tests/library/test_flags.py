@@ -42,14 +42,18 @@ METHODS = {  # flags that correspond to a method of the result, or to another fu
     "check --verbose": spectrace.Answer.verbose,
     "compare --output": Sweep.save,
     "explore --at": Explorer.go,
+    "scenario --verbose": spectrace.Answer.verbose,
     "simulate --output": spectrace.Simulation.save,
+    "simulate --verbose": spectrace.Answer.verbose,
     "sweep --output": Sweep.save,
     "test --github": Tests.github,
     "test --junit": Tests.junit,
     "test --sarif": Tests.sarif,
+    "test --verbose": spectrace.Answer.verbose,
     "validate --coverage": Validated.lines,
     "validate --coverage-html": Validated.coverage_html,
     "validate --history": spectrace.linearizable,
+    "weaken --verbose": spectrace.Answer.verbose,
 }
 ONLY_IN_A_TERMINAL = {
     "explore --no-open",

@@ -91,8 +91,8 @@ def test_a_full_heap_changes_nothing(
     options = {"swarm": swarm, "traces": 1500, "depth": 12, "seed": 1}
     expected = spectrace.simulate(lock, **options)
     heaps = []
-    space = native_walks.IdSpace
-    monkeypatch.setattr(native_walks, "IdSpace", lambda *given: heaps.append(1) or space(*given))
+    space = native_walks.TlaSpace
+    monkeypatch.setattr(native_walks, "TlaSpace", lambda *given: heaps.append(1) or space(*given))
     monkeypatch.setattr(native_walks, "HEAP_BYTES", 8 << 20)
     walks = spectrace.simulate(lock, **options)
     assert len(heaps) > 1

@@ -230,6 +230,3 @@ def _escape_message(text: str) -> str:
 
 def _escape_property(text: str) -> str:
     return _escape_message(text).replace(":", "%3A").replace(",", "%2C")
-
-
-__all__ = ["github", "junit", "one_line", "printable", "relative", "sarif"]

@@ -37,6 +37,8 @@ class Scenarios(CommandResult):
     trace: the trace of the first scenario, or its longest possible prefix.
     """
 
+    is_prose = True
+
     def __init__(
         self, results: Sequence[tuple[StateMachine, ScenarioOutcome]], seconds: float = 0.0
     ) -> None:
@@ -68,20 +70,24 @@ class Scenarios(CommandResult):
         )
 
     def lines(self) -> list[str]:
+        return self._format(verbose=False)
+
+    def verbose(self) -> list[str]:
+        return self._format(verbose=True)
+
+    def _format(self, verbose: bool) -> list[str]:
         lines: report.Lines = []
+        is_single = len(self.found) == 1
         for machine, outcome in zip(self.machines, self.found, strict=True):
-            if lines:
-                lines.append(Text(""))
-            title = report.make_title(*machine.names, machine.format_sizes(defaults=False))
-            lines += [title, *format_verdict(outcome)]
-            if outcome.trace is None or (outcome.expected and len(self.found) > 1):
-                continue
-            lines += [Text(""), *machine.show(outcome.trace).lines()]
-            if outcome.status == "impossible":
-                lines += [Text(""), Text(outcome.message)]
-                if not outcome.loose and not outcome.text.startswith("expect "):
-                    hint = "Put `...` before it to let other steps come first."
-                    lines.append(Text(hint, report.DIM))
+            lines += [Text("")] if lines else []
+            lines.append(report.make_title(*machine.names, machine.format_sizes(verbose)))
+            lines += _format_verdict(outcome, machine.file, verbose)
+            if is_single or not outcome.expected:
+                lines += _format_trace(machine, outcome)
+        if not is_single:
+            expected = sum(outcome.expected for outcome in self.found)
+            summary = f"{expected} of {len(self.found)} scenarios as declared"
+            lines += [Text(""), Text(summary, report.BAD if self.exit else report.GOOD)]
         return to_lines(lines)
 
     def data(self) -> dict[str, Any]:
@@ -116,7 +122,7 @@ def _format_claim(outcome: ScenarioOutcome) -> str:
     return f"`{outcome.text}` cannot follow" if outcome.status == "impossible" else outcome.message
 
 
-def format_verdict(outcome: ScenarioOutcome) -> report.Lines:
+def _format_verdict(outcome: ScenarioOutcome, file: str, verbose: bool) -> report.Lines:
     """The verdict of a scenario, with the violations along its trace."""
     name = f"{outcome.scenario.name} — " if outcome.scenario.name else ""
     is_unknown = outcome.status == "unknown"
@@ -127,9 +133,26 @@ def format_verdict(outcome: ScenarioOutcome) -> report.Lines:
     lines = [Text.assemble((f"{outcome.status}:", colour), f" {name}{_format_claim(outcome)}")]
     if name and not outcome.expected and not is_unknown:
         lines.append(Text("  the spec declares the opposite", report.DOUBT))
+        if span := outcome.scenario.span:
+            lines.append(Text(f"  --> {file}:{span.line}"))
     for violation in outcome.violations:
         lines.append(Text.assemble(("  violated:", report.BAD), f" {violation.message}"))
-    lines.append(Text(f"  {report.format_count(outcome.states, 'state')} explored", report.DIM))
+    if outcome.cut:
+        lines.append(Text("  the bound has cut some steps"))
+    if verbose:
+        lines.append(Text(f"  {report.format_count(outcome.states, 'state')} explored", report.DIM))
+    return lines
+
+
+def _format_trace(machine: StateMachine, outcome: ScenarioOutcome) -> report.Lines:
+    """The steps that are possible, and what blocks the next one."""
+    if outcome.trace is None:
+        return []
+    lines = [Text(""), *machine.show(outcome.trace).lines()]
+    if outcome.status == "impossible":
+        lines += [Text(""), Text(outcome.message)]
+        if not outcome.loose and not outcome.text.startswith("expect "):
+            lines.append(Text("Put `...` before it to let other steps come first.", report.DIM))
     return lines
 
 

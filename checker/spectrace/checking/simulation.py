@@ -23,8 +23,8 @@ from spectrace.checking.walk_options import (
     SWARM_DEPTH,
     SWARM_SECONDS,
     WalkOptions,
+    validate_weights,
 )
-from spectrace.checking.weights import validate_weights
 from spectrace.engines.results import Limits
 
 if TYPE_CHECKING:

@@ -119,6 +119,12 @@ class Simulation(CommandResult):
         return 0
 
     def lines(self) -> list[str]:
+        return self._format(verbose=False)
+
+    def verbose(self) -> list[str]:
+        return self._format(verbose=True)
+
+    def _format(self, verbose: bool) -> list[str]:
         result = self.result
         files = self.files
         summary = (
@@ -141,7 +147,13 @@ class Simulation(CommandResult):
                 details.insert(1, f"stopped by {cause} before all walks were done")
             if result.message:
                 details.append(result.message)
-        lines = self.report.format_heading(headline) + [Text(f"  {line}") for line in details]
+        if not self.report.checks_deadlock:
+            details.append("deadlocks were not checked")
+        if verbose:
+            details.append(f"{report.format_seconds(self.total)}, {result.engine} engine")
+        lines = self.report.format_heading(headline, verbose)
+        lines += [Text(f"  {line}") for line in details]
+        lines += report.format_warnings(self.report.list_warnings())
         if files:
             last = f" … {files[-1]}" if len(files) > 1 else ""
             lines.append(Text(f"  wrote {files[0]}{last}"))

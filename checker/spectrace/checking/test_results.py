@@ -15,9 +15,9 @@ from spectrace.base.exits import Exit
 from spectrace.checking import ci_reports
 from spectrace.checking.testing import Case, run_cases
 from spectrace.engines.results import Limits, Progress
-from spectrace.report.text import format_count
+from spectrace.report.text import BAD, DIM, DOUBT, GOOD, format_count
 
-COLOURS = {"ok": "bold green", "FAIL": "bold red", "unknown": "bold yellow"}
+COLOURS = {"ok": GOOD, "FAIL": BAD, "unknown": DOUBT}
 
 
 class Tests(CommandResult):
@@ -55,11 +55,18 @@ class Tests(CommandResult):
         return codes.get(self.verdict, Exit.OK)
 
     def lines(self) -> list[str]:
-        return to_lines([line for c in self.cases for line in format_case(c)] + self.summary())
+        return self._format(verbose=False)
+
+    def verbose(self) -> list[str]:
+        return self._format(verbose=True)
+
+    def _format(self, verbose: bool) -> list[str]:
+        rows = [line for case in self.cases for line in format_case(case, verbose)]
+        return to_lines(rows + self.summary())
 
     def summary(self) -> list[Text]:
         counts = [
-            f"{n} {status}"
+            Text(f"{n} {status}", COLOURS.get(status, DIM))
             for status in ("ok", "FAIL", "unknown", "skipped")
             if (n := self._count(status))
         ]
@@ -71,7 +78,7 @@ class Tests(CommandResult):
             lines.append(
                 Text(f"left out: {files} that {verb} not begin with `protocol`, such as {example}")
             )
-        return [*lines, Text(", ".join(counts) + f", {self.total:.1f} s")]
+        return [*lines, Text(", ").join([*counts, Text(f"{self.total:.1f} s")])]
 
     def data(self) -> dict[str, Any]:
         return {
@@ -154,31 +161,25 @@ def run_tests(
 setattr(test, "__test__", False)  # else pytest runs it in files that import it
 
 
-def format_case(case: Case) -> list[Text]:
-    """The table row of a case, followed by its problems and counterexample."""
-    if case.status == "skipped":
-        duration = "      slow"
-        verdict = case.expected
-    else:
-        duration = f"{case.seconds:8.2f} s"
-        verdict = case.found
-    counts = _format_counts(case)
-    scope = _format_scope(case) if case.found == "holds" else ""
+def format_case(case: Case, verbose: bool = False) -> list[Text]:
+    """The table row of a case, followed by its scope, or by its problems and counterexample."""
+    is_skipped = case.status == "skipped"
     row = Text.assemble(
-        (f"{case.status:<8}", COLOURS.get(case.status, "dim")),
-        f"{ci_reports.one_line(case.title):<36}",
-        duration,
-        f"  {verdict}",
-        (f"  {counts}" if counts else "", "dim"),
-        (f"  {scope}" if scope else "", "dim"),
+        (f"{case.status:<8}", COLOURS.get(case.status, DIM)),
+        f"{ci_reports.one_line(case.title):<34}",
+        f"{case.seconds:8.2f} s" if verbose else "",
+        f"  {case.expected if is_skipped else case.found}",
+        (f"  {'slow' if is_skipped else _format_counts(case)}", DIM),
     )
+    row.rstrip()
     details = [ci_reports.one_line(problem) for problem in case.problems]
+    if case.found == "holds" and (scope := _format_scope(case)):
+        details.insert(0, scope)
+    if case.status == "FAIL" and case.file and case.line and not case.diagnostics:
+        details.append(f"--> {ci_reports.one_line(case.file)}:{case.line}")
     if case.counterexample:
-        details += ["", *case.counterexample]
-    lines = [row, *(Text(f"        {line}") for line in details)]
-    if case.counterexample:
-        lines.append(Text(""))
-    return lines
+        details += ["", *case.counterexample, ""]
+    return [row, *(Text(f"        {line}".rstrip()) for line in details)]
 
 
 def _format_counts(case: Case) -> str:

@@ -33,6 +33,7 @@ def command(
     time_limit: options.TimeLimit = None,
     html: options.Html = None,
     brief: options.Brief = False,
+    verbose: options.Verbose = False,
     json: options.Json = False,
 ) -> int:
     """Check whether a sequence of steps is possible, and if not, which guard blocks it.
@@ -59,4 +60,5 @@ def command(
         json,
         html,
         brief,
+        verbose,
     )

@@ -9,7 +9,7 @@ from typer import Option
 
 from spectrace.base.arguments import MAX_THREADS
 from spectrace.checking.simulation import simulate
-from spectrace.checking.weights import parse_weights
+from spectrace.checking.walk_options import parse_weights
 from spectrace.commands import options
 from spectrace.report.output import is_stdout
 from spectrace.spec.language.settings import parse_definitions
@@ -79,6 +79,7 @@ def command(
         ),
     ] = None,
     brief: options.Brief = False,
+    verbose: options.Verbose = False,
     json: options.Json = False,
 ) -> int:
     """Run random walks through an instance.
@@ -111,4 +112,4 @@ def command(
     if output:
         files = result.save(output)
         result.files = [] if aside else files
-    return options.print_result(result, json, aside, brief=brief)
+    return options.print_result(result, json, aside, brief=brief, verbose=verbose)

@@ -45,6 +45,9 @@ def command(
             help="Also print annotations for GitHub (default: if GITHUB_ACTIONS is set).",
         ),
     ] = False,
+    verbose: Annotated[
+        bool, Option("--verbose", "-v", help="Also print the time of each instance.")
+    ] = False,
     json: options.Json = False,
 ) -> int:
     """Check every instance against what it expects.
@@ -64,7 +67,7 @@ def command(
     def print_case(case: Case) -> None:
         progress.done()
         if not json:
-            print_lines(format_case(case), aside)
+            print_lines(format_case(case, verbose), aside, wrap=True)
 
     tests = run_tests(specs or [], slow, threads, limits, ray, progress, print_case)
     tests.total = process_seconds()
@@ -77,5 +80,5 @@ def command(
     if json:
         print_json(tests.data())
     else:
-        print_lines(tests.summary(), aside)
+        print_lines(tests.summary(), aside, wrap=True)
     return tests.exit

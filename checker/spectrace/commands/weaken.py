@@ -34,6 +34,9 @@ def command(
     max_memory: options.MaxMemory = None,
     time_limit: options.TimeLimit = None,
     brief: options.Brief = False,
+    verbose: Annotated[
+        bool, Option("--verbose", "-v", help="Also print defaults, and every unnoticed change.")
+    ] = False,
     json: options.Json = False,
 ) -> int:
     """Change a spec in small ways, and list the changes that no property notices.
@@ -64,4 +67,4 @@ def command(
             time_limit=seconds,
             progress=bar,
         )
-    return options.print_result(result, json, brief=brief)
+    return options.print_result(result, json, brief=brief, verbose=verbose)

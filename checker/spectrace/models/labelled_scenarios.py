@@ -22,9 +22,8 @@ from spectrace.base.deadline import (
 from spectrace.base.errors import UsageError
 from spectrace.engines.results import Limits, State, Step, Trace
 from spectrace.models.machine import Property, StateMachine, Successor
-from spectrace.models.outcomes import ScenarioOutcome, Violation
+from spectrace.models.outcomes import UNDECLARED, ScenarioOutcome, Violation
 from spectrace.report.units import format_count
-from spectrace.spec.typed.model import Scenario
 
 MAX_NAMED_STEPS = 5  # of those that are enabled where a line is not
 
@@ -144,7 +143,7 @@ class LabelSearch:
         return replace(self._make_outcome("unknown"), text=text, stopped_by=cause)
 
     def _make_outcome(self, status: str) -> ScenarioOutcome:
-        return ScenarioOutcome(Scenario("", ()), status, states=len(self.nodes))
+        return ScenarioOutcome(UNDECLARED, status, states=len(self.nodes))
 
     def _explore(self, start: State | None, level: int) -> Iterator[Node]:
         """Yields each new node, in the order of their distance."""

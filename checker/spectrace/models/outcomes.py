@@ -7,6 +7,8 @@ from dataclasses import dataclass
 from spectrace.engines.results import Trace
 from spectrace.spec.typed.model import Scenario
 
+UNDECLARED = Scenario("", ())  # stands for steps that a user has typed
+
 
 @dataclass(frozen=True)
 class Violation:

@@ -49,11 +49,9 @@ class Budget:
         """The value of `--audit` for this budget; None for the default."""
         if self.seconds is None:
             return None
-        return (
-            "full"
-            if self.seconds == math.inf
-            else f"{self.seconds:f}".rstrip("0").rstrip(".") + "s"
-        )
+        if self.seconds == math.inf:
+            return "full"
+        return f"{self.seconds:f}".rstrip("0").rstrip(".") + "s"
 
 
 def parse_budget(audit: bool | float | str) -> Budget | None:

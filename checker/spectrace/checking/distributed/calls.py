@@ -87,6 +87,3 @@ class CallPool:
 
 def _call(function: Callable[..., Any], *args: Any) -> Any:
     return function(*args)
-
-
-__all__ = ["CallFailure", "CallPool", "RemoteCall"]

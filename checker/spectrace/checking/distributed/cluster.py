@@ -231,14 +231,3 @@ def _check_machines(ray: Any, workers: int) -> RayCluster:
                 "all need the same version",
             )
     return cluster
-
-
-__all__ = [
-    "LOCAL",
-    "RAY_MISSING",
-    "READY_SECONDS",
-    "RayCluster",
-    "WorkerPlacement",
-    "connect",
-    "without_reports",
-]

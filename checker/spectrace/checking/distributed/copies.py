@@ -95,6 +95,3 @@ def remove_stale_copies(folder: Path, owners: int | None = None) -> None:
                 for name in (MANIFEST, *APPEND_ONLY):
                     (path / name).unlink(missing_ok=True)
                 path.rmdir()
-
-
-__all__ = ["ShareCopy", "remove_stale_copies", "repartition"]

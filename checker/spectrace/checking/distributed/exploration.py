@@ -76,11 +76,7 @@ class DistributedExploration(Exploration):
     ) -> MemorySearch:
         """A search on this machine."""
         self.search = search = MemorySearch(
-            self._make_kernel(),
-            limits,
-            threads,
-            progress,
-            self._plan_upgrade(),
+            self._make_kernel(), limits, threads, progress, self._plan_upgrade()
         )
         return search
 
@@ -158,6 +154,3 @@ class DistributedExploration(Exploration):
         if self.in_memory:
             return super().true_antecedents()
         return int(reduce(or_, self.workers.ask("true_antecedents")))
-
-
-__all__ = ["DistributedExploration"]

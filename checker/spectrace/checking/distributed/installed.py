@@ -15,6 +15,3 @@ def installed_version() -> tuple[str, str]:
         return import_module("spectrace").__version__, cache_keys.code_version()
     except ImportError:
         return "", ""
-
-
-__all__ = ["installed_version"]

@@ -22,7 +22,7 @@ from spectrace.base.limits import Limits, Progress
 from spectrace.checking.distributed.share import LevelFindings, ShareLoad, split_by_owner
 from spectrace.engines.native.kernels import fields as k
 from spectrace.engines.native.searching.blockfile import pack_rows, sort
-from spectrace.engines.native.searching.external import SearchClock
+from spectrace.engines.native.searching.external import LimitReached, SearchClock
 from spectrace.engines.native.searching.findings import Findings, SearchCounters
 from spectrace.engines.native.searching.partition import Cells, Kernel, Rows
 from spectrace.engines.native.searching.sampling import sample_rows
@@ -44,10 +44,6 @@ class ShareLost(Exception):
     """A share has died, and its unsaved states are lost."""
 
 
-class DistributedLimitReached(Exception):
-    """A limit was reached."""
-
-
 class Shares(Protocol):
     """The shares of all machines (share.py)."""
 
@@ -67,8 +63,8 @@ class Shares(Protocol):
 
 
 @dataclass
-class Rollback:
-    """The coordinator's state at the end of a level, kept for rollback."""
+class Totals:
+    """The coordinator's counts at the end of a level. A copy is kept to roll back to."""
 
     sizes: list[int] = field(default_factory=list)
     transitions: int = 0
@@ -109,7 +105,7 @@ class DistributedSearch(StateStore):
             for which, (row, depth) in counters.witnesses.items()
         }
         self._findings.restore(witnesses)
-        self._current = Rollback(
+        self._current = Totals(
             list(sizes),
             counters.transitions,
             counters.cut,
@@ -136,8 +132,8 @@ class DistributedSearch(StateStore):
                 self._distribute(level)
             self._save()
             stopped = self._explore_levels()
-        except DistributedLimitReached as limit:
-            stopped = str(limit)
+        except LimitReached as limit:
+            stopped = limit.kind
             with suppress(ShareLost, OSError):  # what was saved before is still valid
                 if self._current.sizes:
                     self._collect_events(
@@ -201,15 +197,15 @@ class DistributedSearch(StateStore):
     def _run_phase(self, step: str, *args: Any) -> list[Any]:
         """Calls a method of all shares, with the seconds left as its last argument.
 
-        Raises DistributedLimitReached if a limit ends any call.
+        Raises LimitReached if a limit ends any call.
         """
         left = None if self._end is None else self._end - time.perf_counter()
         if left is not None and left <= 0:
-            raise DistributedLimitReached("time")
+            raise LimitReached("time")
         replies = self.shares.all(step, *args, left, meanwhile=self._report_progress)
         limits_hit = [one.stopped if isinstance(one, LevelFindings) else one for one in replies]
         if any(limits_hit):
-            raise DistributedLimitReached(next(filter(None, limits_hit)))
+            raise LimitReached(next(filter(None, limits_hit)))
         return replies
 
     def _collect_events(self, findings: list[LevelFindings], level: int) -> None:
@@ -294,26 +290,19 @@ class DistributedSearch(StateStore):
             return
         self._reported = now
         self._loads = self.shares.all("load")
-        if self.progress:
-            left, new, transitions, memory = (
-                sum(getattr(load, name) for load in self._loads)
-                for name in ("left", "new", "transitions", "memory")
-            )
-            sizes = self._current.sizes
-            seconds = now - self.clock.began
-            depth = max(0, len(sizes) - 1)
-            levels = tuple(sizes[-3:])
-            self.progress(
-                Progress(
-                    self._distinct + new,
-                    self._current.transitions + transitions,
-                    left,
-                    depth,
-                    seconds,
-                    memory,
-                    levels,
-                )
-            )
+        if not self.progress:
+            return
+        sizes = self._current.sizes
+        snapshot = Progress(
+            distinct=self._distinct + sum(load.new for load in self._loads),
+            transitions=self._current.transitions + sum(load.transitions for load in self._loads),
+            frontier=sum(load.left for load in self._loads),
+            depth=max(0, len(sizes) - 1),
+            seconds=now - self.clock.began,
+            memory=sum(load.memory for load in self._loads),
+            levels=tuple(sizes[-3:]),
+        )
+        self.progress(snapshot)
 
     # -- the states
 
@@ -382,6 +371,3 @@ class DistributedSearch(StateStore):
     def close(self) -> None:
         self.shares.close()
         super().close()
-
-
-__all__ = ["DistributedSearch", "ShareLost", "Shares"]

@@ -2,22 +2,20 @@
 
 from __future__ import annotations
 
-from dataclasses import is_dataclass, replace
+from dataclasses import replace
 from functools import lru_cache
 from typing import Any
 
 from spectrace.spec.language.model_cache import pickle_spec, unpickle_spec
+from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.model import Model
 
 
 def serialize(value: Any) -> bytes:
     """Pickles a value. Of a model or an instance it takes the fields, without cached attributes."""
-    is_instance = is_dataclass(value) and not isinstance(value, type)
-    return pickle_spec(replace(value) if is_instance else value)
+    return pickle_spec(replace(value) if isinstance(value, Model | Instance) else value)
 
 
 @lru_cache(maxsize=16)
 def deserialize(data: bytes) -> Any:
     return unpickle_spec(data)
-
-
-__all__ = ["deserialize", "serialize"]

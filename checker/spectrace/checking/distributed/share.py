@@ -239,14 +239,3 @@ class Share(DiskSearch):
         self._received.close()
         self._received.path.unlink(missing_ok=True)
         super().close()
-
-
-__all__ = [
-    "LevelFindings",
-    "Packet",
-    "Send",
-    "Share",
-    "ShareLoad",
-    "reopen_levels",
-    "split_by_owner",
-]

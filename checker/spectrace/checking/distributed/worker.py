@@ -366,6 +366,3 @@ def _loss_errors(ray: Any) -> tuple[type[Exception], ...]:
         ray.exceptions.ObjectLostError,
         ray.exceptions.NodeDiedError,
     )
-
-
-__all__ = ["ShareWorker", "StatesLost", "WorkerTask", "Workers"]

@@ -18,7 +18,7 @@ from spectrace.spec.typed import ir, types
 from spectrace.spec.typed.build import build
 from spectrace.spec.typed.model import Action, Def, InstanceDecl, Model, VarDecl
 from spectrace.spec.typed.operators.table import apply, fresh_name
-from spectrace.spec.typed.traversal import parts, rewrite
+from spectrace.spec.typed.traversal import rewrite
 from spectrace.spec.typed.uses import walk_with_definitions
 
 KINDS = {  # the important ones first
@@ -66,13 +66,13 @@ class SpecMutant:
 
 def generate_mutants(model: Model, *instances: InstanceDecl) -> list[SpecMutant]:
     """All changes of a spec, the important kinds first, each kind in the order of the text."""
-    spec = _Mutator(model, instances)
+    mutator = _Mutator(model, instances)
     mutants = [
-        *spec.actions(),
-        *spec.restarts(),
-        *spec.definitions(),
-        *spec.quorums(),
-        *spec.durable(),
+        *mutator.change_actions(),
+        *mutator.change_restarts(),
+        *mutator.change_definitions(),
+        *mutator.shrink_quorums(),
+        *mutator.drop_durability(),
     ]
     order = list(KINDS)
     # Only the spec's own text, not imported or generated code.
@@ -123,7 +123,7 @@ class _Mutator:
         self.instances = instances
         self.editor = EditEnumerator(model.source)
 
-    def actions(self) -> Iterator[SpecMutant]:
+    def change_actions(self) -> Iterator[SpecMutant]:
         for i, a in enumerate(self.model.actions):
             where = f"{a.process}: {a.name}" if a.process else a.name
             for body, edit in self.editor.block(a.body):
@@ -143,7 +143,7 @@ class _Mutator:
         """A change of a `discard`, which any step may carry out."""
         return replace(change, actions=frozenset(range(len(self.model.actions))), faults=True)
 
-    def restarts(self) -> Iterator[SpecMutant]:
+    def change_restarts(self) -> Iterator[SpecMutant]:
         """Changes of what a process does after a crash."""
         for p in self.model.processes.values():
             for body, edit in self.editor.block(p.on_restart):
@@ -156,7 +156,7 @@ class _Mutator:
                     faults=True,
                 )
 
-    def durable(self) -> Iterator[SpecMutant]:
+    def drop_durability(self) -> Iterator[SpecMutant]:
         """Changes of what a crash resets."""
         for v in self.model.vars.values():
             changed = {
@@ -173,13 +173,13 @@ class _Mutator:
                     faults=True,
                 )
 
-    def definitions(self) -> Iterator[SpecMutant]:
+    def change_definitions(self) -> Iterator[SpecMutant]:
         for d in self.model.defs.values():
             if d.name not in self.model.quorums and self._is_used(d):
                 for body, edit in self.editor.expression(d.body):
                     yield self._redefine(edit, d, body)
 
-    def quorums(self) -> Iterator[SpecMutant]:
+    def shrink_quorums(self) -> Iterator[SpecMutant]:
         claimed = any(q.meets for q in self.model.quorums.values())
         for q in self.model.quorums.values():
             d = self.model.defs[q.name]
@@ -197,7 +197,7 @@ class _Mutator:
     @cached_property
     def _calls(self) -> list[set[str]]:
         """The definitions that each action uses, directly or not."""
-        return [_called_definitions(a.body, self.model.defs) for a in self.model.actions]
+        return [_called_definitions(a.body, self.model) for a in self.model.actions]
 
     @cached_property
     def _restart_calls(self) -> set[str]:
@@ -205,7 +205,7 @@ class _Mutator:
         crashing = {name for instance in self.instances for name in _find_crashing(instance)}
         processes = [p for p in self.model.processes.values() if p.name in crashing]
         body = tuple(s for p in processes for s in p.on_restart)
-        return _called_definitions(body, self.model.defs)
+        return _called_definitions(body, self.model)
 
     def _is_used(self, d: Def) -> bool:
         return bool(self._users(d)) or d.name in self._restart_calls
@@ -222,11 +222,8 @@ class _Mutator:
             edit, d.name, model, site, self._users(d), faults=d.name in self._restart_calls
         )
         guards = tuple(a.body[0] for a in m.actions if a.receive and a.receive.discard is not None)
-        return (
-            self._affect_all_actions(change)
-            if d.name in _called_definitions(guards, m.defs)
-            else change
-        )
+        is_in_discard = d.name in _called_definitions(guards, m)
+        return self._affect_all_actions(change) if is_in_discard else change
 
 
 def _find_crashing(instance: InstanceDecl) -> set[str | None]:
@@ -265,20 +262,9 @@ def redefine_for_actions(model: Model, bodies: dict[str, ir.Expr]) -> Model:
     return replace(model, defs=defs, actions=actions, processes=processes)
 
 
-def _called_definitions(body: Block, defs: dict[str, Def]) -> set[str]:
+def _called_definitions(body: Block, model: Model) -> set[str]:
     """The definitions that a block uses, directly or not."""
-    names: set[str] = set()
-
-    def visit(e: ir.Expr) -> ir.Expr:
-        if isinstance(e, ir.Call) and e.name not in names:
-            names.add(e.name)
-            visit(defs[e.name].body)
-        for part in parts(e):
-            visit(part)
-        return e
-
-    map_expressions(body, visit)
-    return names
+    return {node.name for node in walk_with_definitions(model, *body) if isinstance(node, ir.Call)}
 
 
 def _add_smaller_sets(family: ir.Expr) -> ir.Expr:
@@ -297,15 +283,3 @@ def _add_smaller_sets(family: ir.Expr) -> ir.Expr:
         types.BOOL, "exists", a.name, everyone, build("member", (whole, family))
     )
     return ir.SetOf(family.type, q.name, apply("subsets", everyone), is_one_short, q)
-
-
-__all__ = [
-    "KINDS",
-    "Edit",
-    "Site",
-    "SpecMutant",
-    "generate_mutants",
-    "redefine_for_actions",
-    "survives_crash",
-    "with_body",
-]

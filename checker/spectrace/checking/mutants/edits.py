@@ -237,6 +237,3 @@ def _map_statement(s: ir.Stmt, f: Callable[[ir.Expr], ir.Expr]) -> ir.Stmt:
                 s, args=tuple(map(f, s.args)), to=optional(s.to), sender=optional(s.sender)
             )
     return s
-
-
-__all__ = ["Block", "Edit", "EditEnumerator", "map_expressions"]

@@ -103,6 +103,3 @@ def _estimate_states(declaration: InstanceDecl) -> int:
     counts = declaration.expect.counts if declaration.expect else {}
     count = counts.get("orbits") or counts.get("states")
     return count.number if count else UNKNOWN_SIZE
-
-
-__all__ = ["InstanceTrials"]

@@ -201,6 +201,3 @@ def _find_tested_numbers(body: Block, count: int) -> set[int]:
 
     map_expressions(body, visit)
     return numbers
-
-
-__all__ = ["SELECTOR", "can_merge", "find_affected_actions", "merge_mutants"]

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 
-from spectrace.base.deadline import seconds_left
+from spectrace.base.deadline import cap_timeout
 from spectrace.base.errors import AssumptionFails, BindError, UsageError
 from spectrace.checking.api import explore
 from spectrace.checking.mutants.changes import SpecMutant
@@ -89,27 +89,17 @@ class MutantRunner:
         self._faults = frozenset(range(len(instance.model.actions), len(instance.actions)))
 
     def _limits(self) -> Limits:
-        return Limits(
-            self.max_states, None, None, None if self.end is None else seconds_left(self.end)
-        )
+        return Limits(self.max_states, time_limit=cap_timeout(self.end, None))
 
     def _check_other_properties(self, instance: Instance, findings: VariantFindings) -> None:
         """Adds the violations of liveness, refinements and scenarios to `findings`."""
         if not instance.temporal and not instance.refinements:
-            outcomes = [follow_scenario(instance, s, self._limits()) for s in instance.scenarios]
-            findings.false += [
-                outcome.scenario.name
-                for outcome in outcomes
-                if outcome.status != "unknown" and not outcome.expected
-            ]
-            findings.stopped = next(
-                (
-                    outcome.stopped_by or "event"
-                    for outcome in outcomes
-                    if outcome.status == "unknown"
-                ),
-                None,
-            )
+            for scenario in instance.scenarios:
+                outcome = follow_scenario(instance, scenario, self._limits())
+                if outcome.status == "unknown":
+                    findings.stopped = findings.stopped or outcome.stopped_by or "event"
+                elif not outcome.expected:
+                    findings.false.append(scenario.name)
         else:
             result = explore(instance, self._limits(), deadlock=self.deadlock, audit=False)
             if result.verdict is Verdict.UNKNOWN:
@@ -121,9 +111,9 @@ class MutantRunner:
 
     def run(self, change: SpecMutant) -> MutantOutcome:
         """Tries one change."""
+        if breaks_assumption(change, self.instance):
+            return MutantOutcome(change, "noticed", ["assumption"])
         try:
-            if change.claims:
-                check_assumptions(Binder(change.claims, self.instance.sizes))
             instance = bind(
                 replace(change.model, capacities=self.instance.model.capacities),
                 self.instance.name,
@@ -149,16 +139,13 @@ class MutantRunner:
 
     def _classify(self, change: SpecMutant, variant: Variant) -> MutantOutcome:
         findings = variant.explore_all(self._limits())
+        if not (findings.false or findings.stopped):
+            # Even with the same steps: fairness and scenarios depend on which action takes them.
+            self._check_other_properties(variant.instance, findings)
         if findings.false:
             return MutantOutcome(change, "noticed", findings.false)
         if findings.stopped:
             return MutantOutcome(change, "undecided")
-        # Even with the same steps: fairness and scenarios also depend on which action takes them.
-        self._check_other_properties(variant.instance, findings)
-        if findings.false or findings.stopped:
-            return MutantOutcome(
-                change, "noticed" if findings.false else "undecided", findings.false
-            )
         new = self.variants.first_new(variant)
         less = self.variants.misses(variant)
         if new is None and not less and self.variants.same_steps(variant):
@@ -179,6 +166,16 @@ class MutantRunner:
         self.variants.close()
 
 
+def breaks_assumption(change: SpecMutant, instance: Instance) -> bool:
+    """Do the changed quorums no longer intersect, where the spec claims that they do?"""
+    try:
+        if change.claims:
+            check_assumptions(Binder(change.claims, instance.sizes))
+    except AssumptionFails:
+        return True
+    return False
+
+
 def failure_name(result: Result) -> str:
     names = {Verdict.DEADLOCK: "deadlock", Verdict.SPEC_FAULT: "spec fault"}
     return names.get(result.verdict) or str(result.property)
@@ -191,6 +188,3 @@ def _labels(variant: Variant, state: int) -> list[str]:
     return [
         display.label(step, before) for step, before in zip(trace.steps, trace.states, strict=False)
     ]
-
-
-__all__ = ["MutantOutcome", "MutantRunner", "failure_name"]

@@ -5,10 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 
-from spectrace.base.deadline import (
-    raise_if_stopped,
-    seconds_left,
-)
+from spectrace.base.deadline import cap_timeout, raise_if_stopped
 from spectrace.base.errors import AssumptionFails, BindError, UsageError
 from spectrace.checking.api import explore
 from spectrace.checking.mutants.changes import SpecMutant
@@ -18,15 +15,13 @@ from spectrace.checking.mutants.schemata import (
     find_affected_actions,
     merge_mutants,
 )
-from spectrace.checking.mutants.trials import MutantOutcome, failure_name
+from spectrace.checking.mutants.trials import MutantOutcome, breaks_assumption, failure_name
 from spectrace.checking.testing import symmetry_settings
 from spectrace.engines.native.schemata import OVERFLOW, Effect, Observation, Schema, has_other_rows
 from spectrace.engines.results import Limits, Result, Verdict
 from spectrace.report.expectations import find_mismatches
 from spectrace.sizing.exploring import explore_with
 from spectrace.spec.instantiate.bind import bind
-from spectrace.spec.instantiate.binder import Binder
-from spectrace.spec.instantiate.sizes import check_assumptions
 from spectrace.spec.typed.instance import Instance
 from spectrace.spec.typed.model import Expect, Model
 
@@ -78,8 +73,7 @@ class InstanceJudge:
         self._original_states = 0
 
     def _limits(self, max_states: int | None, max_depth: int | None = None) -> Limits:
-        end = self.options.end
-        return Limits(max_states, max_depth, None, None if end is None else seconds_left(end))
+        return Limits(max_states, max_depth, time_limit=cap_timeout(self.options.end, None))
 
     def _max_changed_states(self, declared: int | None) -> int | None:
         """The limit for a changed instance. declared: the count that it should have."""
@@ -104,7 +98,7 @@ class InstanceJudge:
         declaration = self.model.instances[self.instance.name]
         candidates = []
         for mutant in mutants:
-            if self._breaks_assumption(mutant):
+            if breaks_assumption(mutant, self.instance):
                 yield self._outcome(mutant, "noticed", "assumption")
             elif self.instance.view or not can_merge(self.model, declaration, mutant):
                 yield self._outcome(mutant, POSTPONED)
@@ -133,14 +127,6 @@ class InstanceJudge:
         self._original_states = len(original.rows)
         for i, mutant in enumerate(candidates):
             yield self._judge(schema, original, mutant, i + 1, affected[i])
-
-    def _breaks_assumption(self, mutant: SpecMutant) -> bool:
-        try:
-            if mutant.claims:
-                check_assumptions(Binder(mutant.claims, self.instance.sizes))
-        except AssumptionFails:
-            return True
-        return False
 
     def _bind_schema(self, mutants: Sequence[SpecMutant]) -> Instance:
         return bind(merge_mutants(self.model, mutants), self.instance.name)
@@ -331,6 +317,3 @@ class InstanceJudge:
         )
         raise_if_stopped(result.stopped_by)
         return result
-
-
-__all__ = ["POSTPONED", "InstanceJudge", "JudgeOptions", "TooManyStates"]

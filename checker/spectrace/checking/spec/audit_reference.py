@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Hashable, Iterator, Mapping, Sequence
 from random import Random
 
-from spectrace.base.deadline import MemoryLimitExceeded, TimeLimitExceeded
+from spectrace.base.deadline import raise_if_stopped
 from spectrace.base.errors import AuditError, BindError
 from spectrace.base.meter import Meter
 from spectrace.checking.auditing.disagreement import report_bug
@@ -27,7 +27,6 @@ from spectrace.spec.typed.ir import ErrorKind, Expr
 from spectrace.spec.typed.values import Value
 
 UNITS_PER_ACTION = 3  # the work of trying an action, beside that of its statements
-LIMITS = {"time": TimeLimitExceeded, "memory": MemoryLimitExceeded, "interrupt": KeyboardInterrupt}
 
 
 class SpecReference:
@@ -108,8 +107,7 @@ class SpecReference:
         result = check_graph(self.instance, Result(Verdict.HOLDS))
         if result.verdict is Verdict.VIOLATED:
             raise Refuted(f"{result.property} is violated", result.trace)
-        if result.stopped_by in LIMITS:
-            raise LIMITS[result.stopped_by]
+        raise_if_stopped(result.stopped_by)
         return result.verdict is Verdict.HOLDS
 
     def report(self, refuted: Refuted) -> AuditError:

@@ -106,9 +106,8 @@ def _encode(instance: Instance, summary: CrossCheck) -> SymbolicEvaluator:
     program = solver.template.program
     summary.properties = len({p.name for p in program.predicates[: solver.predicates]})
     summary.actions = solver.actions
-    summary.left_out = solver.predicates < len(program.predicates) or solver.actions < len(
-        program.actions
-    )
+    has_all_predicates = solver.predicates == len(program.predicates)
+    summary.left_out = not has_all_predicates or solver.actions < len(program.actions)
     if summary.left_out and not (summary.properties or summary.actions):
         raise TimeLimitExceeded
     return solver
@@ -128,6 +127,3 @@ def _record_difference(
     if native != solver:
         engines = ("the native code", "the solver") if native else ("the solver", "the native code")
         summary.disagreements.append((f"{what}, says {engines[0]}; {engines[1]} says no", state))
-
-
-__all__ = ["crosscheck"]

@@ -7,9 +7,10 @@ which at most doubles the states. Only if that gives a counterexample are the gh
 
 from __future__ import annotations
 
+import time
 from dataclasses import replace
 
-from spectrace.checking.options import SearchOptions, shorten_limits
+from spectrace.checking.options import SearchOptions
 from spectrace.checking.spec.conclusion import SpecConclusion
 from spectrace.checking.spec.search import run_search
 from spectrace.engines.results import Result, Verdict
@@ -97,7 +98,7 @@ def _check_fair_behaviours(
     """Checks the liveness properties and refinements of an instance on another model."""
     from spectrace.spec.instantiate.bind import bind
 
-    if shorten_limits(options.limits, end).time_limit == 0:
+    if end is not None and time.perf_counter() >= end:
         return instance, Result(Verdict.UNKNOWN, exhaustive=False, stopped_by="time")
     other = bind(model, instance.name, instance.sizes)
     names = {t.name for t in instance.temporal} | {r.name for r in instance.refinements}

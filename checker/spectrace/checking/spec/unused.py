@@ -6,7 +6,7 @@ import re
 import time
 from collections.abc import Iterator
 from contextlib import suppress
-from dataclasses import dataclass, field, replace
+from dataclasses import asdict, dataclass, field, replace
 from pathlib import Path
 from typing import Any
 
@@ -90,21 +90,11 @@ class Unused(CommandResult):
         return lines
 
     def data(self) -> dict[str, Any]:
-        declarations = [
-            {
-                "kind": finding.kind,
-                "name": finding.name,
-                "why": finding.why,
-                "file": finding.file,
-                "line": finding.line,
-            }
-            for finding in self.found
-        ]
-        header = {"spec": self.model.name, "file": self.model.source.name}
         return {
-            **header,
+            "spec": self.model.name,
+            "file": self.model.source.name,
             "verdict": self.verdict,
-            "unused": declarations,
+            "unused": [asdict(finding) for finding in self.found],
             "incomplete": self.partly,
         }
 
@@ -157,7 +147,7 @@ class _Unseen:
         self.model = model
         self.never_fired = {a.name: a for a in model.actions}
         self.unread = {(v,) for v in model.vars} | {
-            (m.name, finding) for m in model.messages.values() for finding, _ in m.payload.fields
+            (m.name, name) for m in model.messages.values() for name, _ in m.payload.fields
         }
         self.members: set[tuple[Type, Value]] = {
             (t, x) for t in model.types.values() if isinstance(t, Enum) for x in t.members
@@ -239,9 +229,7 @@ def _line(x: ir.Node) -> int | None:
 
 
 def _find_needed(instance: Instance) -> set[Node]:
-    """The cone of influence of the properties and guards: the variables and message fields that
-    they depend on.
-    """
+    """The variables and message fields that the properties and guards depend on."""
     needs: dict[Node, set[Node]] = {}
     roots = set[Node]()
     steps = [p.expr for p in instance.properties if p.kind == "step"]
@@ -252,8 +240,8 @@ def _find_needed(instance: Instance) -> set[Node]:
         if a.receive:
             declared = instance.messages[a.receive.message].payload.fields
             fields = {
-                local: (a.receive.message, finding)
-                for local, (finding, _) in zip(a.receive.fields, declared, strict=True)
+                local: (a.receive.message, name)
+                for local, (name, _) in zip(a.receive.fields, declared, strict=True)
             }
         for s in statements(a.body):
             needed = {n for e in expressions(s) for n in _reads(instance, e, fields)}
@@ -288,8 +276,8 @@ def _reads(instance: Instance, e: ir.Expr, fields: dict[str, Node]) -> set[Node]
         if isinstance(x, ir.Sent):
             declared = instance.messages[x.message].payload.fields
             nodes |= {
-                (x.message, finding)
-                for (finding, _), wanted in zip(declared, x.args, strict=True)
+                (x.message, name)
+                for (name, _), wanted in zip(declared, x.args, strict=True)
                 if wanted is not None
             }
     return nodes

@@ -11,7 +11,7 @@ from spectrace.checking.walk_options import NO_START, WalkOptions
 from spectrace.engines.native.searching.memory import available_memory
 from spectrace.engines.native.swarm.crew import Pace
 from spectrace.engines.native.swarm.shortening import FailingPath
-from spectrace.engines.native.swarm.tla import IdSpace
+from spectrace.engines.native.swarm.tla import TlaSpace
 from spectrace.engines.native.swarm.walker import Walker
 from spectrace.engines.native.tla.heap import NotCompilable as NotCompilable
 from spectrace.engines.results import Result, Verdict
@@ -44,7 +44,7 @@ class ModelWalks:
             HEAP_BYTES * pace.threads, available_memory() // 2
         )
         self._sample: list[State] = []
-        self._space: IdSpace  # `run` makes it
+        self._space: TlaSpace  # `run` makes it
 
     @with_deep_stack
     def run(self, on_draft: Callable[[list[State]], None] | None = None) -> list[State] | None:
@@ -81,7 +81,7 @@ class ModelWalks:
             return self._sample
         with rehearse(self.evaluator):
             if self._is_crowded():
-                self._space = IdSpace(self.model, self.evaluator, self._memory, 1)
+                self._space = TlaSpace(self.model, self.evaluator, self._memory, 1)
             self._space.release()
             walker = Walker(self._space, self.hunt.settings, self.hunt.pace.halt.cell)
             walker.begin_run(number)
@@ -93,7 +93,7 @@ class ModelWalks:
 
     def _compile(self) -> None:
         with enforce_deadline(self.hunt.pace.end):
-            self._space = IdSpace(self.model, self.evaluator, self._memory, self.hunt.pace.threads)
+            self._space = TlaSpace(self.model, self.evaluator, self._memory, self.hunt.pace.threads)
 
     def _is_crowded(self) -> bool:
         return self._space.is_full or self._space.machine.used_bytes > self._memory // 2
@@ -135,7 +135,7 @@ class ModelWalks:
         if self.hunt.stopped_by:
             return states
 
-        def minimise_in(space: IdSpace) -> list[State]:
+        def minimise_in(space: TlaSpace) -> list[State]:
             encoded = replace(path, rows=space.encode(states))
             best = self.hunt.minimise(
                 space, encoded, lambda draft: on_draft(space.decode(draft.rows))
@@ -143,12 +143,12 @@ class ModelWalks:
             return space.decode(best.rows)
 
         if self._is_crowded():
-            self._space = IdSpace(self.model, self.evaluator, self._memory, self.hunt.pace.threads)
+            self._space = TlaSpace(self.model, self.evaluator, self._memory, self.hunt.pace.threads)
         shortest = minimise_in(self._space)
         if self._space.is_full and not self.hunt.stopped_by:
             # How far it got depends on what other threads and earlier walks had put there.
             self.hunt.pace = replace(self.hunt.pace, threads=1)
-            self._space = IdSpace(self.model, self.evaluator, self._memory, 1)
+            self._space = TlaSpace(self.model, self.evaluator, self._memory, 1)
             repeated = minimise_in(self._space)
             return min(repeated, shortest, key=len) if self.hunt.stopped_by else repeated
         return shortest

@@ -8,7 +8,6 @@ says what that means for the verdict.
 from __future__ import annotations
 
 import random
-import time
 from collections.abc import Callable, Iterator
 from contextlib import AbstractContextManager, ExitStack, suppress
 from dataclasses import dataclass, replace
@@ -17,9 +16,9 @@ from typing import TYPE_CHECKING
 from spectrace.base.deadline import (
     MemoryLimitExceeded,
     TimeLimitExceeded,
+    cap_timeout,
     enforce_limits,
     memory_limit,
-    seconds_left,
 )
 from spectrace.base.limits import Limits
 from spectrace.base.meter import active_meter
@@ -27,7 +26,8 @@ from spectrace.base.temporal.evaluation import holds_on_lasso
 from spectrace.base.temporal.formulas import And, Atom, Fair, Formula, operands_of
 from spectrace.base.temporal.tableau import FormulaTooLarge, name_formula
 from spectrace.checking.auditing.interface import Refuted
-from spectrace.checking.auditing.temporal import BehaviourSearch, Edge
+from spectrace.checking.options import find_end
+from spectrace.checking.tla.audit_temporal import BehaviourSearch, Edge
 from spectrace.checking.tla.formulas import Translator
 from spectrace.checking.tla.graphs import (
     MixedGraph,
@@ -40,9 +40,9 @@ from spectrace.engines.native.liveness.formula_search import FormulaSearch
 from spectrace.engines.python.tla import TlaSearchOptions, TlaSearchResult, search
 from spectrace.spec.semantics.lasso import Lasso
 from spectrace.tla.replay import Behaviour, Failure, Inspector, ReplayError
-from spectrace.tla.semantics import model as untyped
 from spectrace.tla.semantics.errors import EvaluationError
 from spectrace.tla.semantics.evaluator import Evaluator, Step
+from spectrace.tla.semantics.model import Formula as Property
 from spectrace.tla.semantics.symmetry import Canonicalizer
 from spectrace.tla.semantics.values import State
 
@@ -167,10 +167,10 @@ class _TemporalCheck:
         self.translator = Translator(self.evaluator)
         self.limits = limits
         self.threads = threads
-        self.end = None if limits.time_limit is None else time.perf_counter() + limits.time_limit
+        self.end = find_end(limits)
         self.resources = ExitStack()
         self.caveats: list[str] = []
-        self.current: untyped.Formula | None = None  # the property that is being checked
+        self.current: Property | None = None  # the property that is being checked
 
     def run(self, searched: TlaSearchResult | TlaExploration, may_compile: bool) -> TemporalOutcome:
         fairness, properties = self._translate_all()
@@ -210,7 +210,7 @@ class _TemporalCheck:
                 raise Refuted(f"{each.name} is violated")
         return True
 
-    def _translate_all(self) -> tuple[Formula, list[tuple[untyped.Formula, Formula]]]:
+    def _translate_all(self) -> tuple[Formula, list[tuple[Property, Formula]]]:
         """The fairness, and each property with its formula."""
         fairness = And(tuple(map(self._translate, self.model.fairness)))
         properties = [(each, self._translate(each)) for each in self.model.temporal_properties]
@@ -221,7 +221,7 @@ class _TemporalCheck:
         self,
         built: ModelGraph,
         fairness: Formula,
-        properties: list[tuple[untyped.Formula, Formula]],
+        properties: list[tuple[Property, Formula]],
     ) -> TemporalOutcome:
         model = self.model
         graph = PartialGraph(built, self.translator)
@@ -271,7 +271,7 @@ class _TemporalCheck:
     def _within_limits(self) -> AbstractContextManager[None]:
         return enforce_limits(self.end, memory_limit(self.limits.max_memory))
 
-    def _translate(self, formula: untyped.Formula) -> Formula:
+    def _translate(self, formula: Property) -> Formula:
         self.current = formula
         return self.translator.translate(formula.term, formula.location)
 
@@ -296,8 +296,8 @@ class _TemporalCheck:
 
         exploration = TlaExploration(self.model, self.evaluator, deadlock=False)
         self.resources.callback(exploration.close)
-        seconds = None if self.end is None else seconds_left(self.end)
-        outcome = exploration.run(replace(self.limits, time_limit=seconds), threads)
+        limits = replace(self.limits, time_limit=cap_timeout(self.end, None))
+        outcome = exploration.run(limits, threads)
         if outcome.kind is not None:  # an error that a symmetric state does not have
             failure = Inspector(self.model, self.evaluator).find_failure(outcome.states)
             raise _SearchStopped(TemporalOutcome(failure))

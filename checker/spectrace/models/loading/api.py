@@ -1,4 +1,4 @@
-"""The functions of the library that load, bind and check a spec.
+"""The functions of the library that load a spec and bind an instance.
 
 The command line calls them, too.
 """

@@ -41,6 +41,3 @@ def load_released(model: Model, release: str) -> Model:
     """A shipped spec as a release had it."""
     text = released_texts(release)[model.name]
     return model_of(Source(f"{model.source.name} of {release}", text))
-
-
-__all__ = ["RELEASES", "find_released_text", "load_released", "released_texts"]

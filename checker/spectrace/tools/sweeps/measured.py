@@ -8,7 +8,6 @@ from typing import Any
 from spectrace.base import cache
 from spectrace.base.arguments import MAX_THREADS, suggest_name
 from spectrace.base.errors import UsageError
-from spectrace.base.spec_files import is_tla
 from spectrace.checking.api import check
 from spectrace.engines.results import Result
 from spectrace.models.loading.instances import with_faults
@@ -48,8 +47,6 @@ def sizes_of(instance: Instance) -> Row:
 def _list_sizes(report: SearchReport, run: SweepRun) -> Row:
     """A constant of TLA+ that is a set or a function appears only if it is given, as its text."""
     sizes = report.sizes_data()
-    if not is_tla(run.spec):
-        return sizes
     return {name: x for name, x in sizes.items() if isinstance(x, int | str)} | run.sizes
 
 
@@ -233,7 +230,7 @@ MESSAGE_FIGURES = ("messages", "most_messages", "delays")
 
 def _measure_simulate(model: Model | Path, run: SweepRun) -> Row:
     from spectrace.checking.simulation import simulate
-    from spectrace.checking.weights import parse_weights
+    from spectrace.checking.walk_options import parse_weights
 
     settings = {
         **run.settings,
@@ -265,7 +262,7 @@ def _measure_simulate(model: Model | Path, run: SweepRun) -> Row:
 
 def _read_weights(value: Any) -> str:
     """Validates a comma-separated list of --weight values."""
-    from spectrace.checking.weights import parse_weights
+    from spectrace.checking.walk_options import parse_weights
 
     parse_weights(split_commas(read_text(value)))
     return str(value)

@@ -1,4 +1,4 @@
-"""The state space of a TLA+ model, whose states are rows of ids (../ids/)."""
+"""The state space of a TLA+ model, whose states are rows of ids (../tla/)."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ MAX_INITIAL = 1 << 20  # walks begin in the first so many initial states
 MAX_PATH = f.PART_WORDS - 2  # items on the path of a part, between its variable and END
 
 
-class IdSpace(StateSpace):
+class TlaSpace(StateSpace):
     """Creating it compiles the model. Raises NotCompilable, MemoryLimitExceeded.
 
     evaluator: it must have no SYMMETRY, and be in a session.
