@@ -1,5 +1,6 @@
 """Exceptions that no step raises: in threads, executors, tasks, callbacks and finalizers."""
 
+import _thread
 import asyncio
 import gc
 import sys
@@ -7,6 +8,7 @@ import threading
 import time
 import warnings
 from concurrent.futures import Future, ThreadPoolExecutor, wait
+from multiprocessing.pool import ThreadPool
 
 import pytest
 
@@ -69,6 +71,13 @@ def in_callback_of_job(driver):
         pool.submit(int).add_done_callback(fail)
 
 
+def in_pool(driver, use=lambda pool: pool.apply_async(fail).wait()):
+    pool = ThreadPool(1)
+    use(pool)
+    pool.close()
+    pool.join()
+
+
 def in_own_loop(driver):
     async def main():
         asyncio.get_running_loop().call_soon(fail)
@@ -88,6 +97,9 @@ FAULTS = {
     "nested thread": lambda driver: run_thread(lambda: run_thread(fail)),
     "unjoined thread": lambda driver: threading.Thread(target=fail, daemon=True).start(),
     "timer": lambda driver: threading.Timer(0.03, fail).start(),
+    "raw thread": lambda driver: _thread.start_new_thread(fail, (1,), {}),
+    "pool": in_pool,
+    "map of a pool": lambda driver: in_pool(driver, lambda pool: pool.map_async(fail, [1, 2])),
     "job": in_job,
     "kept job": in_kept_job,
     "map": in_map,
@@ -119,7 +131,7 @@ def when_full(fault):
 def list_hooks():
     return [
         *(threading.excepthook, sys.unraisablehook, threading.Thread.start, Future.__init__),
-        *(asyncio.BaseEventLoop.call_exception_handler, time.sleep),
+        *(asyncio.BaseEventLoop.call_exception_handler, time.sleep, _thread.start_new_thread),
         *(entry for entry in warnings.filters if "never awaited" in str(entry)),
         gc.get_freeze_count() > 0,
     ]
@@ -190,6 +202,24 @@ def test_an_exception_that_a_later_step_reads(drive_shelf):
     with ThreadPoolExecutor(1) as pool:
         result = drive_shelf({"after_put": submit, "Empty": empty})
     assert (result.verdict, result.warnings) == ("accept", [])
+
+
+def test_an_exception_of_a_pool_that_the_code_reads(drive_shelf):
+    def use(pool):
+        pool.apply_async(lambda: 1 / 0, error_callback=id)
+        pool.map_async(fail, [])
+        with pytest.raises(LookupError):
+            pool.map(fail, [1])
+
+    result = drive_shelf(when_full(lambda driver: in_pool(driver, use)), replay=["Put(1)"] * 2)
+    assert (result.verdict, result.warnings) == ("accept", [])
+
+
+@pytest.mark.parametrize(("code", "verdict"), [(1, "reject"), ("no", "reject"), (0, "accept")])
+def test_a_thread_that_exits(drive_shelf, monkeypatch, code, verdict):
+    monkeypatch.setattr(threading, "excepthook", id)
+    members = when_full(lambda driver: run_thread(lambda: sys.exit(code)))
+    assert drive_shelf(members, shrink=False).verdict == verdict
 
 
 def test_an_unrelated_thread_is_not_blamed(drive_shelf, monkeypatch):

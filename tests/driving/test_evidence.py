@@ -4,6 +4,7 @@ import asyncio
 import contextlib
 import functools
 import json
+import re
 from dataclasses import dataclass
 
 import pytest
@@ -147,6 +148,51 @@ def test_calls_that_never_finish(drive_shelf, language):
     result = drive_shelf({"after_put": wait_for_ever}, language)
     assert "no call of `Put` has finished" in only_warning(result, "inconclusive")
     assert result.unfinished_calls["Put"] and "calls left waiting: Put" in str(result)
+
+
+@pytest.mark.parametrize("settle", [True, False])
+def test_a_step_that_cancels_its_own_task(drive_shelf, settle):
+    async def give_up(self, i):
+        asyncio.current_task().cancel()
+        await asyncio.sleep(0)
+        raise AssertionError
+
+    result = drive_shelf({"after_put": give_up, "settle": settle})
+    assert "`Put` is cancelled in its own step" in only_warning(result, "inconclusive")
+
+
+def test_a_call_that_waits_for_a_timeout(drive_shelf):
+    result = drive_shelf({"after_put": lambda self, i: asyncio.wait_for(wait_for_ever(self, i), 5)})
+    assert "`self.advance()` if it waits for a timeout" in only_warning(result, "inconclusive")
+
+
+def test_a_change_shows_only_from_another_initial_state(tmp_path):
+    spec = tmp_path / "lamp.spec"
+    spec.write_text("protocol lamp\nvar lit: bool in {false, true}\naction Off\n    lit := false\n")
+
+    class Lamp(Driver, spec=spec):
+        def setup(self):
+            self.lit = self.initial["lit"]
+
+        @action
+        def Off(self):
+            self.lit = False
+
+        def observe(self):
+            return {"lit": self.lit}
+
+    for seed in range(4):
+        result = spectrace.drive(Lamp, seed=seed, steps=40, saved=False)
+        assert (result.compared, result.unchanged, result.warnings) == (["lit"], [], [])
+
+
+def test_the_report_has_a_location(drive_shelf):
+    wrong = drive_shelf({"observe": lambda self: {"rooms": 2 - self.steps}}, shrink=False)
+    assert re.fullmatch(r".*conftest.py:\d+: REJECT: Shelf differs .*", wrong.lines()[-1])
+    raised = drive_shelf({"after_put": lambda self, i: 1 / 0})
+    assert "test_evidence.py:" in raised.failure.place
+    doubtful = drive_shelf({"after_put": wait_for_ever})
+    assert "seed 0" in "".join(doubtful.verbose()) and "seed" not in str(doubtful)
 
 
 def test_some_calls_that_never_finish(drive_shelf):

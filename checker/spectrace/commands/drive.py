@@ -62,7 +62,8 @@ def command(
     ] = "10s",
     time_limit: options.TimeLimit = None,
     verbose: Annotated[
-        bool, Option("--verbose", help="Print the conversation with COMMAND on stderr.")
+        bool,
+        Option("--verbose", "-v", help="Also print timings, and the conversation with COMMAND."),
     ] = False,
     html: options.Html = None,
     brief: options.Brief = False,
@@ -96,7 +97,7 @@ def command(
             replay=replay,
             echo=_echo if verbose else None,
         )
-    return options.print_result(result, json, html=html, brief=brief)
+    return options.print_result(result, json, html=html, brief=brief, verbose=verbose)
 
 
 def _echo(text: str) -> None:

@@ -97,9 +97,9 @@ def drive(
     options = DriveOptions(seed, steps, depth, tour, max_transitions, time_limit, shrink)
     warnings: list[str] = []
     with open_driver(driver, warnings, command, step_timeout, echo) as driver:
-        check_driver(driver)
+        _check_driver(driver)
         spec = _load_spec(driver, instance, sizes, faults, replay)
-        graph = StimulusGraph(spec, DriverMethods(driver, spec))
+        graph = StimulusGraph(DriverMethods(driver, spec))
         script = None if replay is None else read_script(spec, replay)
         fixtures = _select_fixtures(driver, fixtures or {})
         store = None
@@ -114,7 +114,7 @@ def drive(
     return result
 
 
-def check_driver(driver: object) -> None:
+def _check_driver(driver: object) -> None:
     if isinstance(driver, Driver):
         name = type(driver).__name__
         raise DriverError("`drive` takes the class of a driver", f"write `{name}`, not `{name}()`")

@@ -17,6 +17,8 @@ from spectrace.testing.aio.loop import Incarnation
 from spectrace.testing.graph import Situation, Stimulus
 
 MIN_CALLS = 10  # fewer may all be waiting by chance
+UNTESTED = "so the code after the `await` was not tested"
+TIMEOUT_HINT = "let a step call `self.advance()` if it waits for a timeout (`asyncio.wait_for`)"
 
 
 @dataclass(slots=True)
@@ -30,12 +32,15 @@ class WaitingCall:
 
 
 class Calls:
-    """How the calls of a run have ended. A call that is cancelled has ended, too."""
+    """How the calls of a run have ended. A call that a later step cancels has ended, too."""
 
     def __init__(self) -> None:
         self.ended: Counter[Stimulus] = Counter()
+        self.cancelled_at_once: set[str] = set()
+        """The steps of which a call was cancelled before the step was over."""
         self._unfinished: Counter[Stimulus] = Counter()
         self._held: set[Stimulus] = set()  # they may have waited for a gate
+        self._with_timers: set[str] = set()  # they may have waited for a timeout
         self._lost: Counter[str] = Counter()  # untracked, and never ended
         self._may_end_late: set[str] = set()  # an untracked call has ended
 
@@ -52,13 +57,15 @@ class Calls:
                 waiting.append(call)
         return waiting
 
-    def abandon(self, calls: list[WaitingCall], is_held: bool) -> None:
+    def abandon(self, calls: list[WaitingCall], is_held: bool, has_timers: bool) -> None:
         """Takes the calls that wait at the end of a behaviour."""
         for call in self.follow(calls, None):
             self._unfinished[call.stimulus] += 1
             self._lost[call.stimulus.name] += call.is_untracked
             if is_held:
                 self._held.add(call.stimulus)
+            if has_timers:
+                self._with_timers.add(call.stimulus.name)
 
     def count_unfinished(self) -> dict[str, int]:
         counts: dict[str, int] = defaultdict(int)
@@ -69,7 +76,8 @@ class Calls:
     def list_endless(self) -> list[str]:
         """The steps whose calls never end, although the spec does not leave them waiting."""
         ending = {stimulus.name for stimulus in self.ended}
-        return [name for name, count in self._lost.items() if count and name not in ending]
+        lost = [name for name, count in self._lost.items() if count]
+        return [name for name in (*lost, *sorted(self.cancelled_at_once)) if name not in ending]
 
     def list_warnings(self) -> Iterator[str]:
         ending = {stimulus.name for stimulus in self.ended}
@@ -86,7 +94,12 @@ class Calls:
                 text = f"no call of `{frequent[0].text}` has finished"
             else:
                 continue
+            hint = "start what is meant to wait for ever with `self.spawn(...)`"
+            if name in self._with_timers:
+                hint = f"{TIMEOUT_HINT}, or else {hint}"
+            yield f"{text}, {UNTESTED}; {hint}"
+        for name in sorted(self.cancelled_at_once):
             yield (
-                f"{text}, so the code after the `await` was not tested; "
-                "start what is meant to wait for ever with `self.spawn(...)`"
+                f"a call of `{name}` is cancelled in its own step, {UNTESTED}; "
+                "catch `asyncio.CancelledError` in the method if that is intended"
             )

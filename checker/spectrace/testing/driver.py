@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, Any, ClassVar, TypeVar, overload
 from spectrace.base.arguments import suggest_name
 from spectrace.base.pytest_session import offer_fixture
 from spectrace.testing.aio.controls import AsyncControls
-from spectrace.testing.errors import DriverError
+from spectrace.testing.errors import DriverError, suggest
 from spectrace.testing.values import snapshot
 
 if TYPE_CHECKING:
@@ -250,7 +250,7 @@ class Driver(AsyncControls):
 
     def _look_up(self, kind: str, name: str, known: Mapping[str, Any]) -> Any:
         if name not in known:
-            hint = suggest_name(str(name), known) or f"it has {', '.join(known) or 'none'}"
+            hint = suggest(name, known)
             raise DriverError(f"{self._session.spec.name} has no {kind} `{name}`", hint)
         return known[name]
 

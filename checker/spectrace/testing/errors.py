@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 import traceback
+from collections.abc import Iterable
 
+from spectrace.base.arguments import suggest_name
 from spectrace.base.errors import UsageError
 
 
@@ -38,3 +40,9 @@ class DriverError(UsageError):
 def describe_exception(error: BaseException) -> str:
     """The class and the first line of the message."""
     return traceback.format_exception_only(error)[0].strip().partition("\n")[0]
+
+
+def suggest(name: object, known: Iterable[str]) -> str:
+    """The hint for an unknown name: a similar one, or else all of them."""
+    names = list(dict.fromkeys(known))
+    return suggest_name(str(name), names) or f"it has {', '.join(names) or 'none'}"

@@ -13,11 +13,10 @@ from itertools import islice
 from typing import Any
 
 from spectrace.base.errors import UnsupportedError, UsageError
-from spectrace.models.driving.machine import DrivenMachine, Key, Move, Signature
+from spectrace.models.driving.machine import Key, Move, Signature
 from spectrace.testing.methods import DriverMethods
 
 MAX_INITIAL_STATES = 100_000
-TURN_TEXT = "a turn of the event loop"
 
 Edge = tuple[Move, Key]
 
@@ -40,7 +39,7 @@ class Stimulus:
         return self.signature.name if self.signature else self.text
 
 
-TURN = Stimulus(None, (), TURN_TEXT)
+TURN = Stimulus(None, (), "a turn of the event loop")
 
 
 @dataclass(eq=False, slots=True)
@@ -87,6 +86,10 @@ class Situation:
     origin: tuple[Plan, int] | None = None
     """The behaviour that reached it first, and after how many stimuli."""
 
+    def offers(self, stimulus: Stimulus, is_busy: bool) -> bool:
+        """is_busy: does the event loop have work for a turn?"""
+        return is_busy if stimulus is TURN else stimulus in self.stimuli
+
     @property
     def untried(self) -> list[Stimulus]:
         if len(self.results) == len(self.stimuli):
@@ -97,8 +100,8 @@ class Situation:
 class StimulusGraph:
     """The nodes and situations so far."""
 
-    def __init__(self, spec: DrivenMachine, methods: DriverMethods) -> None:
-        self.spec = spec
+    def __init__(self, methods: DriverMethods) -> None:
+        self.spec = spec = methods.spec
         self.methods = methods
         self.starts = list(dict.fromkeys(islice(spec.initial(), MAX_INITIAL_STATES + 1)))
         if not self.starts:
@@ -122,7 +125,7 @@ class StimulusGraph:
             node = self.nodes[key] = Node(key)
         return node
 
-    def role(self, label: int) -> tuple[Move, Stimulus | None]:
+    def classify(self, label: int) -> tuple[Move, Stimulus | None]:
         """The move of a label, and its stimulus unless it is an output or skipped."""
         if label not in self._roles:
             move = self.spec.make_move(label)
@@ -154,7 +157,7 @@ class StimulusGraph:
         roles = self._roles
         edges = self.spec.expand(node.key)
         for label, target in edges:
-            move, stimulus = roles.get(label) or self.role(label)
+            move, stimulus = roles.get(label) or self.classify(label)
             if stimulus is None:
                 if move.signature in self.methods.outputs:
                     outputs.append((move, target))
@@ -172,16 +175,13 @@ class StimulusGraph:
             node.due = [move for move, _ in outputs if move.is_fair and not move.is_beyond]
         return inputs
 
-    def certain(self, node: Node) -> Situation:
-        """The situation in which the code is known to be in one state."""
-        if node.situation is None:
-            self.expand(node)
-            node.situation = Situation((node,), node.offered, False, {})
-        return node.situation
-
     def situation(self, nodes: tuple[Node, ...]) -> Situation:
         if len(nodes) == 1:
-            return self.certain(nodes[0])
+            (node,) = nodes
+            if node.situation is None:
+                self.expand(node)
+                node.situation = Situation(nodes, node.offered, False, {})
+            return node.situation
         key = frozenset(nodes)
         situation = self.situations.get(key)
         if situation is None:
@@ -214,7 +214,7 @@ class StimulusGraph:
         roles = self._roles
         for key in queue:
             for label, target in self.spec.expand(key):
-                move, _ = roles.get(label) or self.role(label)
+                move, _ = roles.get(label) or self.classify(label)
                 if move.is_beyond:
                     continue
                 count += 1

@@ -7,8 +7,8 @@ from __future__ import annotations
 
 from spectrace.base.errors import Error
 from spectrace.report.units import format_count
+from spectrace.testing.assertions import has_assertions
 from spectrace.testing.errors import DriverError
-from spectrace.testing.evidence import has_assertions
 from spectrace.testing.player import Player
 from spectrace.testing.result import DriveResult
 
@@ -19,11 +19,12 @@ MIN_COMPARED_SHARE = 0.25  # of the steps
 
 def add_evidence(result: DriveResult, player: Player) -> None:
     evidence = player.evidence
+    observer = player.observer
     visible = [name for name, x in player.graph.spec.variables.items() if not x.is_hidden]
-    result.compared = [name for name in player.observer.observed if name in evidence.variables]
-    result.not_compared = [name for name in visible if name not in evidence.variables]
-    result.unchanged = [name for name in result.compared if name not in evidence.changed]
-    result.compared_messages = player.compares_messages and bool(_list_messages(player))
+    result.compared = [name for name in observer.observed if name in observer.compared]
+    result.not_compared = [name for name in visible if name not in observer.compared]
+    result.unchanged = [name for name in result.compared if name not in observer.changed]
+    result.compared_messages = evidence.compares_messages and bool(_list_messages(player))
     result.message_count = evidence.messages
     result.output_count = evidence.outputs + evidence.initial_outputs
     # Code that takes all its steps by itself reports them before any step of the test.
@@ -100,7 +101,7 @@ class Judge:
         self.result.warnings += player.runtime.background.warnings.values()
         if self.result.verdict != "inconclusive":
             self._judge_comparisons()
-        if player.was_uncertain:
+        if player.evidence.was_uncertain:
             self.warn(
                 "some steps were not tried, since it was unknown what the code had chosen; let "
                 "`observe` return more, or let the test choose: name a `choose` in the method, "
@@ -118,7 +119,7 @@ class Judge:
         if not (result.compared_steps or result.compared_outputs or awaits_outputs):
             self._judge_blind()
             return
-        if not (evidence.changed or result.message_count or result.compared_outputs):
+        if not (self.player.observer.changed or result.message_count or result.compared_outputs):
             self.warn(
                 "nothing that is compared has ever changed, so code that does nothing would pass; "
                 "let `observe` return what the steps change"

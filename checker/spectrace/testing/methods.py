@@ -10,16 +10,16 @@ from inspect import Parameter
 from keyword import iskeyword
 from typing import Any
 
-from spectrace.base.arguments import suggest_name
 from spectrace.models.driving.machine import DrivenMachine, Signature
 from spectrace.models.driving.shapes import SCALARS
 from spectrace.testing.driver import MARKS, Driver, Input
-from spectrace.testing.errors import DriverError
+from spectrace.testing.errors import DriverError, suggest
 
 WRITTEN = ("action", "handler")
 FAULTS = ("crash", "stop", "loss", "duplication", "byzantine")
 VARIADIC = (Parameter.VAR_POSITIONAL, Parameter.VAR_KEYWORD)
 HOOKS = ("setup", "teardown", "observe", "perform", "crash", "restart", "stop", "lose", "duplicate")
+FAULT_HOOKS = {"crash": "restart", "stop": "stop", "loss": "lose", "duplication": "duplicate"}
 ACTOR = "#actor"  # sources of arguments that are no names in the spec
 MESSAGE = "#message"
 SENDER = "#sender"
@@ -71,7 +71,7 @@ class DriverMethods:
             found = find_signatures(name, among)
             if not found and name not in also:
                 text = f"`{attribute}` has `{name}`, but {self.spec.name} has no such step"
-                raise self._error(text, _suggest(name, [s.name for s in among]))
+                raise self._error(text, suggest(name, [s.name for s in among]))
             selected.update(found)
         return selected
 
@@ -79,14 +79,14 @@ class DriverMethods:
         for name in self._list_names(attribute):
             if name not in known:
                 text = f"`{attribute}` has `{name}`, but {self.spec.name} has no such {kind}"
-                raise self._error(text, _suggest(name, known))
+                raise self._error(text, suggest(name, known))
 
     def _check_hooks(self) -> None:
         for name in HOOKS:
             self._refuse_generator(name)
         # A misspelt `observe` would compare nothing.
         has_observe = self._overrides("observe")
-        for name, member in self._list_members():
+        for name, member in list_members(self.driver):
             is_spare = callable(member) and not hasattr(member, MARKS) and name not in HOOKS
             is_similar = get_close_matches(name.lower(), ["observe"], cutoff=0.85)
             if is_spare and is_similar and not name.startswith("_") and not has_observe:
@@ -101,12 +101,6 @@ class DriverMethods:
     def _overrides(self, name: str) -> bool:
         method = getattr(self.driver, name)
         return method is not getattr(Driver, name) and not hasattr(method, MARKS)
-
-    def _list_members(self) -> Iterator[tuple[str, Any]]:
-        """The members that subclasses of `Driver` and their mixins define, the base first."""
-        for cls in reversed(self.driver.__mro__):
-            if cls not in Driver.__mro__:
-                yield from vars(cls).items()
 
     def _find_marked(self) -> Iterator[tuple[str, Signature]]:
         """Each method with a step that it is for. An override inherits the mark of its base."""
@@ -127,7 +121,7 @@ class DriverMethods:
         if found := find_signatures(name, candidates):
             return found
         what = "action" if kind == "action" else "handler for"
-        hint = _suggest(name, [s.name for s in candidates])
+        hint = suggest(name, [s.name for s in candidates])
         if others := find_signatures(name, [s for s in self.spec.actions if s.kind in WRITTEN]):
             hint = f"use `{_decorator(others[0])}`"
         raise self._error(f"`{method}`: {self.spec.name} has no {what} `{name}`", hint)
@@ -143,7 +137,7 @@ class DriverMethods:
                 f"add `{_decorator(first)} {format_definition(first)}`, "
                 "or list the step in `outputs` or `skip`"
             )
-            if first.name in dict(self._list_members()):
+            if first.name in dict(list_members(self.driver)):
                 hint = f"the method `{first.name}` lacks `{_decorator(first)}`"
             raise self._error(f"there is no method for {names} of {self.spec.name}", hint)
         crashes = [s for s in wanted if s.kind == "crash"]
@@ -173,6 +167,16 @@ class DriverMethods:
                 hint += f"; it may also name the choices {', '.join(signature.choices)}"
             raise self._error(f"`{method}({listed})` does not fit `{signature.name}`", hint)
         self._bindings[_key(signature)] = binding
+
+    def locate(self, signature: Signature | None) -> str | None:
+        """`file:line` of the method for a step; without a step, of `setup`."""
+        name = "setup"
+        if signature:
+            binding = self._bindings.get(_key(signature))
+            name = binding.method if binding else FAULT_HOOKS.get(signature.kind, "perform")
+        is_own = any(name == own for own, _ in list_members(self.driver))
+        code = getattr(inspect.unwrap(getattr(self.driver, name)), "__code__", None)
+        return f"{code.co_filename}:{code.co_firstlineno}" if is_own and code else None
 
     def list_dictated(self, signature: Signature) -> tuple[str, ...]:
         """The choices of a step that the test makes. The others are left to the code."""
@@ -213,19 +217,21 @@ class DriverMethods:
             method: Callable[..., Any] = getattr(cls, name).__get__(driver, self.driver)
             return method
 
-        match step.kind:
-            case "loss":
-                return hook("lose")(step.actor, step.message)
-            case "duplication":
-                return hook("duplicate")(step.actor, step.message)
-            case "stop":
-                return hook("stop")(step.actor)
-            case "crash":
-                crashing = hook("crash")(step.actor)
-                if inspect.iscoroutine(crashing):
-                    return _restart_after(crashing, hook("restart"), step.actor)
-                return hook("restart")(step.actor)
-        raise self._error(f"there is no method for `{step.action}` of {self.spec.name}")
+        if step.kind not in FAULT_HOOKS:
+            raise self._error(f"there is no method for `{step.action}` of {self.spec.name}")
+        method = hook(FAULT_HOOKS[step.kind])
+        if step.kind in ("loss", "duplication"):
+            return method(step.actor, step.message)
+        if step.kind == "crash" and inspect.iscoroutine(crashing := hook("crash")(step.actor)):
+            return _restart_after(crashing, method, step.actor)
+        return method(step.actor)
+
+
+def list_members(driver: type[Driver]) -> Iterator[tuple[str, Any]]:
+    """The members that subclasses of `Driver` and their mixins define, the base first."""
+    for cls in reversed(driver.__mro__):
+        if cls not in Driver.__mro__:
+            yield from vars(cls).items()
 
 
 async def _restart_after(crashing: Any, restart: Callable[..., Any], process: Any) -> None:
@@ -282,20 +288,14 @@ def _may_omit(omitted: Sequence[str], signature: Signature, taken: Sequence[str]
 
 
 def find_signatures(name: str, among: Collection[Signature]) -> list[Signature]:
-    """The steps with this name, which may be qualified: `Worker.Grant`."""
-    return [s for s in among if name in (s.name, f"{s.process}.{s.name}", _fault_kind(s))]
-
-
-def _fault_kind(signature: Signature) -> str | None:
-    return None if signature.kind in WRITTEN else signature.kind
+    """The steps with this name, which may be qualified (`Worker.Grant`) or a kind of fault."""
+    if name in FAULTS:
+        return [s for s in among if name in (s.name, s.kind)]
+    return [s for s in among if name in (s.name, f"{s.process}.{s.name}")]
 
 
 def _key(signature: Signature) -> tuple[str, str, str | None]:
     return signature.kind, signature.name, signature.process
-
-
-def _suggest(name: str, known: Sequence[str]) -> str:
-    return suggest_name(name, known) or f"it has {', '.join(dict.fromkeys(known)) or 'none'}"
 
 
 def _decorator(signature: Signature) -> str:

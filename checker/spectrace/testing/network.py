@@ -5,12 +5,11 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Sequence
 from typing import Any, NamedTuple
 
-from spectrace.base.arguments import suggest_name
 from spectrace.models.driving.machine import DrivenMachine, Message, MessageKind, Move
 from spectrace.models.driving.shapes import Record, Value
 from spectrace.models.plain.reader import TYPE, convert_fields, split_tagged
 from spectrace.models.plain.scalars import ConversionError, show_plain
-from spectrace.testing.errors import DriverError, Mismatch
+from spectrace.testing.errors import DriverError, Mismatch, suggest
 from spectrace.testing.values import snapshot
 
 EVERYONE = object()  # the receiver of a broadcast
@@ -86,7 +85,7 @@ class Mailbox:
             return
         kind = self.spec.messages.get(name) if isinstance(name, str) else None
         if kind is None:
-            raise self._unknown_message(name, translated)
+            raise self._describe_unknown(name, translated)
         original = snapshot(message)
         try:
             converters = {field: shape.from_plain for field, shape in kind.fields.items()}
@@ -114,8 +113,7 @@ class Mailbox:
         except ConversionError as error:
             raise error.within(part) from None
 
-    def _unknown_message(self, name: Any, message: Any) -> Exception:
-        known = self.spec.messages
+    def _describe_unknown(self, name: Any, message: Any) -> Exception:
         text = f"the code sends {show_plain(message)}, which is no message of {self.spec.name}"
         if not isinstance(name, str):
             return DriverError(
@@ -123,15 +121,14 @@ class Mailbox:
                 f'a message is a dict with its name under "{TYPE}", a tuple that begins with its '
                 "name, or an object whose class has that name; `translate` can convert others",
             )
-        hint = suggest_name(name, known) or f"it has {', '.join(known) or 'none'}"
-        return Mismatch(f"{text} ({hint})")
+        return Mismatch(f"{text} ({suggest(name, self.spec.messages)})")
 
     # comparison
 
     def match(self, expected: Sequence[Message]) -> list[tuple[Message, Any]] | None:
         """The spec's message for each one in the outbox; None if the two differ."""
         is_set = self.spec.network == "set"
-        remaining = self._compared(expected)
+        remaining = self._drop_ignored(expected)
         pairs = []
         # A message whose sender is given has fewer to choose from.
         outbox = self.outbox
@@ -152,7 +149,7 @@ class Mailbox:
             pairs.append((message, sent.original))
         return None if remaining else pairs
 
-    def _compared(self, messages: Sequence[Message]) -> list[Message]:
+    def _drop_ignored(self, messages: Sequence[Message]) -> list[Message]:
         return [message for message in messages if message.name not in self.ignored]
 
     def _is_next(self, message: Message, remaining: Sequence[Message]) -> bool:
@@ -174,7 +171,7 @@ class Mailbox:
             has_sender = len(sent.values) > len(kind.fields) + bool(kind.receiver)
             has_senders |= has_sender
             actual.append(spec.describe_message(Message(sent.name, sent.values), has_sender))
-        wanted = [spec.describe_message(m, has_senders) for m in self._compared(expected)]
+        wanted = [spec.describe_message(m, has_senders) for m in self._drop_ignored(expected)]
         text = "the code sends other messages than the spec"
         if sorted(wanted) == sorted(actual):
             text = "the code sends the messages in another order than the spec"
@@ -196,7 +193,7 @@ class Mailbox:
         assert move.message is not None
         originals = None if move.is_forged else self._in_transit.get(move.message)
         if not originals:
-            return make_message(self.spec, move.message)
+            return _make_message(self.spec, move.message)
         if self.spec.network == "set":
             return snapshot(originals[-1])
         if move.signature.kind == "duplication":
@@ -205,7 +202,7 @@ class Mailbox:
         return snapshot(originals.pop(0))
 
 
-def make_message(spec: DrivenMachine, message: Message) -> Record:
+def _make_message(spec: DrivenMachine, message: Message) -> Record:
     """A message of the spec as a plain value."""
     fields = zip(spec.messages[message.name].fields.items(), message.values)
     return Record({TYPE: message.name, **{n: shape.to_plain(x) for (n, shape), x in fields}})

@@ -16,7 +16,7 @@ from spectrace.engines.results import Limits, Result, State, Step, Trace
 from spectrace.models.driving.machine import DrivenMachine, Key, Path
 from spectrace.models.machine import ModelError
 from spectrace.report.trace import read_itf
-from spectrace.testing.graph import TURN, Situation, Stimulus
+from spectrace.testing.graph import TURN, Plan, Situation, Stimulus
 from spectrace.testing.player import Behaviour, Player
 
 MAX_TURNS = 10_000  # of the event loop, in one replay
@@ -136,7 +136,7 @@ def play_script(player: Player, script: Script) -> tuple[Behaviour, bool]:
     first, edges = script.path
     stimuli = []
     for label, _ in edges:
-        move, stimulus = graph.role(label)
+        move, stimulus = graph.classify(label)
         if stimulus:
             stimuli.append(stimulus)
         elif move.signature not in graph.methods.outputs:
@@ -150,7 +150,7 @@ def play_script(player: Player, script: Script) -> tuple[Behaviour, bool]:
             return TURN
         return remaining.pop() if remaining and remaining[-1] in situation.stimuli else None
 
-    behaviour = player.play(graph.starts.index(first), 0, choose)
+    behaviour = player.play(Plan(graph.starts.index(first), 0), choose)
     last = _list_keys(script.path)[-1]
     # The code may have gone on by itself, and what it does then is not part of the trace.
     has_arrived = any(last in _list_keys(link.path()) for link in behaviour.links)

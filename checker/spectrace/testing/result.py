@@ -10,24 +10,28 @@ from functools import cached_property
 from pathlib import Path
 from typing import Any
 
+from rich.text import Text
+
 from spectrace.base.command_result import CommandResult, to_lines
 from spectrace.base.errors import UsageError
 from spectrace.base.exits import VERDICTS, Exit
 from spectrace.engines.results import Trace
 from spectrace.models.driving.machine import Coverage
 from spectrace.models.machine import ShownTrace
+from spectrace.report.text import BAD, DOUBT, GOOD, Lines, format_warnings
 from spectrace.report.units import format_count, format_seconds
 from spectrace.testing.errors import Mismatch, describe_exception
 
 OWN_FOLDER = os.path.dirname(__file__) + os.sep
-ASYNCIO_FOLDER = os.path.join(os.path.dirname(traceback.__file__), "asyncio", "")
+STANDARD_FOLDER = os.path.dirname(traceback.__file__) + os.sep
+ASYNCIO_FOLDER = os.path.join(STANDARD_FOLDER, "asyncio", "")
 PHASES = {
     "saved": "a saved failure",
     "walks": "a random walk",
     "tour": "the tour",
     "guided": "a guided walk",
-    "replay": "the replay",
 }
+COLOURS = {"accept": GOOD, "inconclusive": DOUBT}  # the other verdicts are BAD
 
 
 @dataclass(frozen=True)
@@ -42,14 +46,8 @@ class Failure:
     traceback: str | None
     """That of an exception in the code, without the frames of spectrace."""
     error: BaseException = field(repr=False)
-
-    @staticmethod
-    def of(error: BaseException) -> Failure:
-        if isinstance(error, Mismatch):
-            shown = format_traceback(error.__cause__ or error)
-            return Failure(error.text, error.expected, error.actual, shown, error)
-        text = describe_exception(error)
-        return Failure(f"the code raises {text}", None, None, format_traceback(error), error)
+    place: str | None = None
+    """`file:line` of that exception, or else of the driver's method for the last step."""
 
     def lines(self) -> list[str]:
         lines = [self.text]
@@ -58,7 +56,33 @@ class Failure:
         return lines
 
 
-def format_traceback(error: BaseException) -> str | None:
+def describe_failure(error: BaseException, method: str | None) -> Failure:
+    """method: where the driver takes the last step."""
+    cause = (error.__cause__ or error) if isinstance(error, Mismatch) else error
+    place = _locate(cause) or method
+    if place and place.startswith(OWN_FOLDER):  # the driver of a program
+        place = None
+    shown = _format_traceback(cause)
+    if isinstance(error, Mismatch):
+        return Failure(error.text, error.expected, error.actual, shown, error, place)
+    return Failure(f"the code raises {describe_exception(error)}", None, None, shown, error, place)
+
+
+def _locate(error: BaseException) -> str | None:
+    """The innermost frame outside spectrace's runner and the standard library."""
+    for frame in reversed(traceback.extract_tb(error.__traceback__)):
+        file = frame.filename
+        is_standard = file.startswith(STANDARD_FOLDER) and "site-packages" not in file
+        if not (is_standard or file.startswith((OWN_FOLDER, "<"))):
+            return f"{file}:{frame.lineno}"
+    return None
+
+
+def _shorten(path: str | Path) -> str:
+    return str(path).removeprefix(os.getcwd() + os.sep)
+
+
+def _format_traceback(error: BaseException) -> str | None:
     """The traceback without the frames of the runner and the event loop; None if none is left."""
     report = traceback.TracebackException.from_exception(error)
     part: traceback.TracebackException | None = report
@@ -152,7 +176,11 @@ class DriveResult(CommandResult):
 
     # text
 
-    def _claim(self) -> str:
+    @property
+    def is_prose(self) -> bool:  # type: ignore[override]
+        return self.failure is None  # its scenario is to be pasted
+
+    def _format_claim(self) -> str:
         length = len(self.report.labels) if self.report else 0
         if self.verdict == "reject":
             where = f"after {format_count(length, 'step')}" if length else "from the start"
@@ -165,21 +193,38 @@ class DriveResult(CommandResult):
             return f"INCONCLUSIVE: {self.driver} {reason}"
         return f"ACCEPT: {self.driver} agrees with the spec in {format_count(self.steps, 'step')}"
 
-    def _describe_search(self) -> list[str]:
-        behaviours = format_count(self.behaviours, "behaviour")
-        cost = f"{behaviours}, seed {self.seed}, {format_seconds(sum(self.seconds.values()))}"
-        if self.failure:
-            if self.reproduced is not None:
+    def _list_details(self, verbose: bool) -> Iterator[str]:
+        """The lines below the verdict."""
+        if self.reproduced is not None:  # a replay
+            if self.failure:
                 bug = f", so this does not show {self.violation}" if self.violation else ""
-                return [f"the code does not follow the trace{bug}"]
-            text = f"found by {PHASES[str(self.found_by)]}"
-            if self.found_with is not None and self.found_with > len(self.inputs):
-                text += f" and shrunk from {self.found_with} steps"
-            return [f"{text} ({format_count(self.steps, 'step')} in {cost})"]
-        if self.reproduced is not None:
-            return list(self._describe_comparisons())
-        phases = ", ".join(f"{name} {steps:,}" for name, steps in self.phases.items())
-        return [f"{phases} ({cost})", self._describe_transitions(), *self._describe_comparisons()]
+                yield f"the code does not follow the trace{bug}"
+            else:
+                yield from self._describe_comparisons()
+        elif self.failure:
+            yield from self._describe_discovery()
+        else:
+            yield self._describe_transitions()
+            yield from self._describe_comparisons()
+            if self.steps:
+                yield from self.coverage.lines()
+        cost = [format_count(self.behaviours, "behaviour")]
+        if self.failure:
+            cost.insert(0, format_count(self.steps, "step"))
+        if self.seed or verbose:
+            cost.append(f"seed {self.seed}")
+        yield ", ".join([*cost, format_seconds(sum(self.seconds.values()))])
+        if verbose:
+            yield "steps: " + ", ".join(f"{name} {n:,}" for name, n in self.phases.items())
+            yield "time: " + ", ".join(f"{x} {format_seconds(s)}" for x, s in self.seconds.items())
+
+    def _describe_discovery(self) -> Iterator[str]:
+        text = f"found by {PHASES[str(self.found_by)]}"
+        if self.found_with is not None and self.found_with > len(self.inputs):
+            text += f" and shrunk from {self.found_with} steps"
+        yield text
+        if self.saved_in:
+            yield f"the next run tries it first: {_shorten(self.saved_in)}"
 
     def _describe_comparisons(self) -> Iterator[str]:
         compared = [f"{x} (never changes)" if x in self.unchanged else x for x in self.compared]
@@ -213,22 +258,34 @@ class DriveResult(CommandResult):
         return f"{text}; stopped by the time limit" if self.stopped_by else text
 
     def lines(self) -> list[str]:
-        lines = [self.title, self._claim(), *(f"  {line}" for line in self._describe_search())]
+        return self._format(verbose=False)
+
+    def verbose(self) -> list[str]:
+        return self._format(verbose=True)
+
+    def _format(self, verbose: bool) -> list[str]:
+        word, _, claim = self._format_claim().partition(" ")
+        verdict = Text.assemble((word, COLOURS.get(self.verdict, BAD)), " ", claim)
+        heading: Lines = [Text(self.title), verdict]
+        heading += [Text(f"  {line}") for line in self._list_details(verbose)]
+        lines = to_lines([*heading, *format_warnings(self.warnings)])
         if self.report:
             lines += ["", *to_lines(self.report.lines())]
-        elif self.steps:
-            lines += self.coverage.lines()
         if self.failure:
-            lines += ["", *self.failure.lines()]
-            if self.failure.traceback:
-                lines += ["", *self.failure.traceback.splitlines()]
-            if self.report and self.inputs not in ([], self.report.labels):
-                lines += ["", "the steps of the test:", *(f"    {step}" for step in self.inputs)]
-            if self.scenario:
-                lines += ["", *self.scenario.splitlines()]
-        if self.saved_in:
-            lines += ["", f"the next run tries this first; it is saved in {self.saved_in}"]
-        return lines + [f"warning: {warning}" for warning in self.warnings]
+            lines += self._format_failure(self.failure)
+            place = f"{_shorten(self.failure.place)}: " if self.failure.place else ""
+            lines += ["", *to_lines([Text(place) + verdict])]
+        return lines
+
+    def _format_failure(self, failure: Failure) -> list[str]:
+        lines = ["", *failure.lines()]
+        if failure.traceback:
+            lines += ["", *failure.traceback.splitlines()]
+        if self.report and self.inputs not in ([], self.report.labels):
+            lines += ["", "the steps of the test:", *(f"    {step}" for step in self.inputs)]
+        if self.scenario:
+            lines += ["", *self.scenario.splitlines()]
+        return lines
 
     def data(self) -> dict[str, Any]:
         failure = None
@@ -268,8 +325,8 @@ class DriveResult(CommandResult):
         if self.failure and self.failure.traceback:
             why += self.failure.traceback.splitlines()
         if self.verdict == "violated":
-            why = [self._claim()]
+            why = [self._format_claim()]
         diagram = self.report.diagram(
-            title=self.title, claim=self._claim(), why=why, wrong=bool(why)
+            title=self.title, claim=self._format_claim(), why=why, wrong=bool(why)
         )
         return render_diagram(diagram, form)

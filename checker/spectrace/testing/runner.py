@@ -12,7 +12,7 @@ from spectrace.testing.graph import Plan
 from spectrace.testing.judging import Judge, add_evidence
 from spectrace.testing.player import Behaviour, Player
 from spectrace.testing.replay import Script, play_script
-from spectrace.testing.result import DriveResult, Failure
+from spectrace.testing.result import DriveResult, describe_failure
 from spectrace.testing.saved import FailureStore
 from spectrace.testing.shrinking import Shrinker, repeat
 from spectrace.testing.strategies import Strategies
@@ -131,15 +131,16 @@ class Runner:
         strategies = Strategies(self.player, options.seed, options.depth)
         if store:
             yield "saved", store.replay(self.player)
-        yield "walks", strategies.walks(options.steps)
+        yield "walks", strategies.play_walks(options.steps)
         if not options.tour:
             return
         self.result.transitions = self.graph.count_transitions(options.max_transitions)
         if self.result.transitions is None:
-            yield "guided", strategies.guided_walks(GUIDED_FACTOR * options.steps)
+            yield "guided", strategies.play_guided_walks(GUIDED_FACTOR * options.steps)
         else:
-            yield "tour", strategies.tour()
-            self.result.exhaustive = strategies.is_tour_complete and not self.player.was_uncertain
+            yield "tour", strategies.play_tour()
+            is_certain = not self.player.evidence.was_uncertain
+            self.result.exhaustive = strategies.is_tour_complete and is_certain
 
     def _add_counts(self) -> None:
         result = self.result
@@ -160,7 +161,7 @@ class Runner:
         if not self.options.shrink:
             return failure
         player.is_covering = False
-        player.is_patient = failure.is_erratic
+        player.waits_for_background = failure.failed_in_background
         seconds = min(SHRINK_SECONDS, self.options.time_limit or math.inf)
         shrinker = Shrinker(player, failure, seconds)
         try:
@@ -186,7 +187,9 @@ class Runner:
         result.scenario = spec.format_scenario(trace)
         if behaviour.error is not None:
             result.verdict = "reject"
-            result.failure = Failure.of(behaviour.error)
+            steps = [stimulus.signature for stimulus in behaviour.plan.stimuli if stimulus.move]
+            method = self.graph.methods.locate(steps[-1] if steps else None)
+            result.failure = describe_failure(behaviour.error, method)
 
     def replay(self, script: Script) -> DriveResult:
         result = self.result

@@ -13,6 +13,7 @@ import os
 import re
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
+from functools import partial
 from pathlib import Path
 
 import msgspec
@@ -71,7 +72,7 @@ class FailureStore:
         others.sort(key=lambda failure: bool(failure.test))  # one without a test may be this one's
         for failure in [*own, *others[:MAX_SAVED]]:
             start = failure.start % len(player.graph.starts)
-            yield player.play(start, failure.seed, _StepsByText(iter(failure.steps)))
+            yield player.play(Plan(start, failure.seed), partial(_choose, iter(failure.steps)))
 
     def save(self, plan: Plan) -> None:
         """Adds a failure. It replaces the one that this run has added before, which is longer."""
@@ -167,12 +168,9 @@ def _locking(folder: Path) -> Iterator[None]:
         os.close(descriptor)
 
 
-class _StepsByText:
-    def __init__(self, steps: Iterator[str]) -> None:
-        self.steps = steps
-
-    def __call__(self, situation: Situation, is_busy: bool) -> Stimulus | None:
-        possible = {stimulus.text: stimulus for stimulus in situation.stimuli}
-        if is_busy:
-            possible[TURN.text] = TURN
-        return next((possible[text] for text in self.steps if text in possible), None)
+def _choose(steps: Iterator[str], situation: Situation, is_busy: bool) -> Stimulus | None:
+    """The next of the saved steps that is possible."""
+    possible = {stimulus.text: stimulus for stimulus in situation.stimuli}
+    if is_busy:
+        possible[TURN.text] = TURN
+    return next((possible[text] for text in steps if text in possible), None)

@@ -12,7 +12,7 @@ from collections.abc import Iterator, Sequence
 from itertools import combinations
 
 from spectrace.testing.errors import DriverError
-from spectrace.testing.graph import TURN, Plan, Situation, Stimulus
+from spectrace.testing.graph import Plan, Situation, Stimulus
 from spectrace.testing.player import Behaviour, Chooser, Player
 from spectrace.testing.strategies import MIN_COST, Walker
 
@@ -70,7 +70,7 @@ class Shrinker:
         if time.perf_counter() > self._end:
             raise _OutOfTime
         try:
-            return self.player.play(plan.start, plan.seed, choose)
+            return self.player.play(plan, choose)
         except DriverError:
             return None  # it must not hide the failure that was found
 
@@ -208,7 +208,7 @@ def _follow(stimuli: Sequence[Stimulus], is_lenient: bool) -> Chooser:
 
     def choose(situation: Situation, is_busy: bool) -> Stimulus | None:
         for wanted in remaining:
-            if is_busy if wanted is TURN else wanted in situation.stimuli:
+            if situation.offers(wanted, is_busy):
                 return wanted
             if is_lenient and (similar := _find_similar(wanted, situation.stimuli)):
                 return similar
@@ -226,4 +226,4 @@ def _find_similar(wanted: Stimulus, stimuli: Sequence[Stimulus]) -> Stimulus | N
 
 
 def repeat(player: Player, plan: Plan, fires_timers: bool = False) -> Behaviour:
-    return player.play(plan.start, plan.seed, _follow(plan.stimuli, is_lenient=False), fires_timers)
+    return player.play(plan, _follow(plan.stimuli, is_lenient=False), fires_timers)

@@ -98,8 +98,8 @@ class Strategies:
         self.is_tour_complete = False
         self._reached: list[Situation] = []
 
-    def _draw_start(self) -> tuple[int, int]:
-        return self.rng.randrange(len(self.graph.starts)), self.rng.getrandbits(32)
+    def _draw_start(self) -> Plan:
+        return Plan(self.rng.randrange(len(self.graph.starts)), self.rng.getrandbits(32))
 
     def _draw_length(self) -> int:
         least = min(self.depth, MIN_COST)
@@ -117,17 +117,17 @@ class Strategies:
             self.graph.forget_steps()
             self._reached.clear()
 
-    def walks(self, steps: int) -> Iterator[Behaviour]:
+    def play_walks(self, steps: int) -> Iterator[Behaviour]:
         while steps > 0:
             walker = Walker(self.rng, min(steps, self._draw_length()))
-            behaviour = self.player.play(*self._draw_start(), walker)
+            behaviour = self.player.play(self._draw_start(), walker)
             steps -= max(MIN_COST, len(behaviour.plan.stimuli))
             yield self._note_origins(behaviour)
             self._limit_memory()
 
     # the tour
 
-    def tour(self) -> Iterator[Behaviour]:
+    def play_tour(self) -> Iterator[Behaviour]:
         """Tries every stimulus in every situation that the code reaches, the nearest first."""
         parents: dict[Situation, tuple[Situation, Stimulus] | int] = {}
         queue: deque[Situation] = deque()
@@ -145,7 +145,7 @@ class Strategies:
             situation = queue.popleft()
             while situation.untried:
                 tried = len(situation.results)
-                yield self._extend(self._shortest_plan(situation, parents))
+                yield self._extend(self._plan_shortest_way(situation, parents))
                 if len(situation.results) == tried:
                     break  # the code has gone another way
             for stimulus, target in situation.results.items():
@@ -155,7 +155,7 @@ class Strategies:
         yield from self._revisit()
         self.is_tour_complete = not any(situation.untried for situation in self._reached)
 
-    def _shortest_plan(
+    def _plan_shortest_way(
         self, situation: Situation, parents: dict[Situation, tuple[Situation, Stimulus] | int]
     ) -> Plan:
         stimuli = []
@@ -192,7 +192,7 @@ class Strategies:
             left -= 1
             if route:
                 stimulus = route.popleft()
-                if is_busy if stimulus is TURN else stimulus in situation.stimuli:
+                if situation.offers(stimulus, is_busy):
                     return stimulus
                 route.clear()
             if left < 0:
@@ -204,18 +204,18 @@ class Strategies:
             route.extend(_find_nearby(situation))
             return route.popleft() if route else None
 
-        return self._note_origins(self.player.play(plan.start, plan.seed, choose))
+        return self._note_origins(self.player.play(plan, choose))
 
     # large graphs
 
-    def guided_walks(self, steps: int) -> Iterator[Behaviour]:
+    def play_guided_walks(self, steps: int) -> Iterator[Behaviour]:
         """Walks that prefer new steps. Most of them go on from a new move or value of another."""
         seen = _Seen([v.read for v in self.graph.spec.variables.values() if not v.is_hidden])
         # By the variable with the new value, so that one with many values does not hide the others.
         corpus: dict[int, list[tuple[Plan, int]]] = {}
         rng = self.rng
         while steps > 0:
-            plan = Plan(*self._draw_start())
+            plan = self._draw_start()
             length = min(steps, self._draw_length())
             if corpus and rng.random() < RESUME_CHANCE:
                 entries = rng.choice(list(corpus.values()))
@@ -223,7 +223,7 @@ class Strategies:
                 plan = Plan(earlier.start, earlier.seed, earlier.stimuli[:end])
                 length = min(length, 2 * MIN_COST)
             walker = _GuidedWalker(rng, length, seen, plan.stimuli)
-            behaviour = self.player.play(plan.start, plan.seed, walker)
+            behaviour = self.player.play(plan, walker)
             for source, end in walker.discoveries.items():
                 corpus.setdefault(source, []).append((behaviour.plan, end))
             steps -= max(MIN_COST, len(behaviour.plan.stimuli))
@@ -275,11 +275,7 @@ class _GuidedWalker(Walker):
     """Prefers a new way through an action, then a new move, then a new transition."""
 
     def __init__(
-        self,
-        rng: random.Random,
-        length: int,
-        seen: _Seen,
-        prefix: Sequence[Stimulus],
+        self, rng: random.Random, length: int, seen: _Seen, prefix: Sequence[Stimulus]
     ) -> None:
         super().__init__(rng, length)
         self.seen = seen
@@ -296,7 +292,7 @@ class _GuidedWalker(Walker):
         self.taken += 1
         if self.prefix:
             stimulus = self.prefix.popleft()
-            if is_busy if stimulus is TURN else stimulus in situation.stimuli:
+            if situation.offers(stimulus, is_busy):
                 return stimulus
             self.prefix.clear()
         return super().__call__(situation, is_busy)

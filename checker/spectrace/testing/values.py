@@ -1,16 +1,18 @@
-"""Copies, fingerprints and JSON forms of the plain values that a driver gets and gives."""
+"""Inspects, copies and encodes the plain values that a driver gets and gives."""
 
 from __future__ import annotations
 
 import copy
 import dataclasses
 import marshal
-from collections import Counter
+from collections import Counter, deque
 from collections.abc import Collection, Mapping
 from enum import Enum
 from typing import Any
 
 from spectrace.models.driving.shapes import SCALARS
+
+KNOWN_SCALARS = SCALARS - {type(...)}
 
 
 def fingerprint(value: Any) -> object:
@@ -34,6 +36,26 @@ def is_plain(value: Any) -> bool:
 
 def _are_plain(values: Collection[Any]) -> bool:
     return SCALARS.issuperset(map(type, values)) or all(map(is_plain, values))
+
+
+def is_blank(given: Any) -> bool:
+    """Is it `...`, or a container or object with nothing else in it?"""
+    parts: Collection[Any]
+    if type(given) is dict:
+        parts = given.values()
+    elif type(given) in SCALARS:
+        return given is ...
+    elif isinstance(given, list | tuple | deque | set | frozenset):
+        parts = given
+    elif isinstance(given, Mapping):
+        parts = given.values()
+    else:
+        names = getattr(given, "__slots__", None) or getattr(given, "__dict__", ())
+        return bool(names) and all(getattr(given, name, None) is ... for name in names)
+    for part in parts:
+        if type(part) in KNOWN_SCALARS or not is_blank(part):
+            return False
+    return bool(parts)  # to be empty is a value
 
 
 def snapshot(value: Any) -> Any:

@@ -8,6 +8,7 @@ the thread in which it happens.
 
 from __future__ import annotations
 
+import _thread
 import asyncio
 import gc
 import sys
@@ -16,7 +17,9 @@ import traceback
 import warnings
 from collections.abc import Callable, Iterable, Iterator
 from concurrent.futures import Future, wait
-from contextlib import contextmanager
+from contextlib import AbstractContextManager, contextmanager, nullcontext
+from functools import partial
+from importlib import import_module
 from time import monotonic
 from typing import Any
 
@@ -30,6 +33,7 @@ NEVER_AWAITED = "was never awaited"
 EXECUTORS = ("concurrent.futures.", "asyncio.tasks")  # the second for `run_coroutine_threadsafe`
 PRINTING_HOOKS = ("_thread", "threading", "sys", "_pytest")  # the modules that define them
 
+Work = Any  # a thread, a future, or the result of a pool of `multiprocessing`
 ListErrors = Callable[[], Iterable[type[BaseException]]]
 
 
@@ -55,7 +59,7 @@ class Background:
         """The behaviours with an error. It may come long after their end."""
         self.warnings: dict[str, str] = {}
         """The first one of each kind."""
-        self.running: dict[threading.Thread | Future[Any], str | None] = {}
+        self.running: dict[Work, str | None] = {}
         """Threads and jobs of executors, with the step that has started each."""
         self.finished: set[str | None] = set()
         """The steps of which a thread or a job has ended."""
@@ -105,7 +109,7 @@ class Background:
 
     def _forget_finished(self) -> None:
         for work in list(self.running):
-            if work.done() if isinstance(work, Future) else not work.is_alive():
+            if _has_ended(work):
                 self.finished.add(self.running.pop(work))
 
     def warn(self, circumstance: str, error: BaseException) -> None:
@@ -139,7 +143,7 @@ class Scope:
         self.has_cancelled: Callable[[], bool] = bool
         """Was a task cancelled? Then a coroutine may be dropped through no fault of the code."""
         self.failed_jobs: list[_Job] = []
-        self.started: list[threading.Thread | Future[Any]] = []
+        self.started: list[Work] = []
 
     def allows(self, error: BaseException) -> bool:
         return isinstance(error, tuple(self.list_allowed()))
@@ -159,14 +163,22 @@ class Scope:
         if not self.allows(error):
             self.background.warn(circumstance, error)
 
-    def track(self, work: threading.Thread | Future[Any]) -> None:
+    def track(self, work: Work) -> None:
         self.started.append(work)
         self.background.running[work] = self.step
 
 
-def _wait_for(work: threading.Thread | Future[Any], seconds: float) -> None:
+def _has_ended(work: Work) -> bool:
+    if isinstance(work, threading.Thread):
+        return not work.is_alive()
+    return work.done() if isinstance(work, Future) else bool(work.ready())
+
+
+def _wait_for(work: Work, seconds: float) -> None:
     if isinstance(work, threading.Thread):
         work.join(seconds)
+    elif not isinstance(work, Future):
+        work.wait(seconds)
     elif not work.done():  # `wait` does not take a cancelled job for done
         wait([work], seconds)
 
@@ -192,11 +204,46 @@ def _is_called_by_executor() -> bool:
 
 def _only_prints(hook: Any) -> bool:
     """Is it the hook of Python or pytest? It would repeat the report for each try at shrinking."""
+    hook = getattr(hook, "__wrapped__", hook)
     module = getattr(getattr(hook, "func", hook), "__module__", None)
     return str(module).partition(".")[0] in PRINTING_HOOKS
 
 
 # threads
+
+
+def _run_in_scope(scope: Scope, run: Callable[[], object], get_hook: Callable[[], object]) -> None:
+    """The body of a thread. get_hook: returns the function that Python passes its exception to."""
+    _local.scope = scope
+    try:
+        run()
+    except SystemExit as error:
+        if error.code not in (None, 0):
+            scope.add(error)
+        raise
+    except BaseException as error:
+        if scope.is_over and error.args == ("Event loop is closed",):
+            return  # it has answered a behaviour that has ended
+        if not (scope.add(error) and _only_prints(get_hook())):
+            raise
+
+
+def _start_raw_thread(start: Callable[..., int], function: Any, args: Any, *kwargs: Any) -> int:
+    """For `_thread.start_new_thread`, whose threads cannot be joined."""
+    scope = _find_starter()
+    if scope is None:
+        return start(function, args, *kwargs)
+    ended: Future[None] = Future()
+
+    def run_in_scope(*given: Any, **named: Any) -> None:
+        try:
+            _run_in_scope(scope, lambda: function(*given, **named), lambda: sys.unraisablehook)
+        finally:
+            ended.set_result(None)
+
+    identifier = start(run_in_scope, args, *kwargs)
+    scope.track(ended)
+    return identifier
 
 
 def _start_thread(start: Callable[[threading.Thread], None], thread: threading.Thread) -> None:
@@ -207,16 +254,8 @@ def _start_thread(start: Callable[[threading.Thread], None], thread: threading.T
     run = thread.run
 
     def run_in_scope() -> None:
-        _local.scope = scope
         try:
-            run()
-        except SystemExit:
-            raise
-        except BaseException as error:
-            if scope.is_over and error.args == ("Event loop is closed",):
-                return  # it has answered a behaviour that has ended
-            if not (scope.add(error) and _only_prints(threading.excepthook)):
-                raise
+            _run_in_scope(scope, run, lambda: threading.excepthook)
         finally:
             vars(thread).pop("run", None)
 
@@ -245,20 +284,18 @@ class _Job(Future[Any]):
         super().set_exception(exception)
 
     def result(self, timeout: float | None = None) -> Any:
-        try:
-            return super().result(timeout)
-        finally:
-            self._mark_read()
+        return self.read(super().result, timeout)
 
-    def exception(self, timeout: float | None = None) -> BaseException | None:
-        try:
-            return super().exception(timeout)
-        finally:
-            self._mark_read()
+    def exception(self, timeout: float | None = None) -> Any:
+        return self.read(super().exception, timeout)
 
-    def _mark_read(self) -> None:
-        if hasattr(self, "error"):
-            self.scope.background.read_kinds.add(self.kind)
+    def read(self, method: Callable[..., Any], *args: Any, **kwargs: Any) -> Any:
+        """Calls a method through which the code learns of the exception."""
+        try:
+            return method(*args, **kwargs)
+        finally:
+            if hasattr(self, "error"):
+                self.scope.background.read_kinds.add(self.kind)
 
     def add_done_callback(self, fn: Callable[[Future[Any]], object]) -> None:
         def call(future: Future[Any]) -> None:
@@ -278,6 +315,30 @@ def _create_future(initialize: Callable[..., None], future: Any, *args: Any, **k
         future.__class__ = _Job
         vars(future).update(scope=scope, step=scope.step)
         scope.track(future)
+
+
+def _create_pool_result(
+    initialize: Callable[..., None], result: Any, pool: Any, callback: Any, error_callback: Any
+) -> None:
+    """For the pools of `multiprocessing`. A `_Job` stands in for the exception of their result."""
+    scope = _find_starter()
+    if scope is None or error_callback is not None:
+        initialize(result, pool, callback, error_callback)
+        return
+    job = _Job()
+    vars(job).update(scope=scope, step=scope.step)
+    initialize(result, pool, callback, job.set_exception)
+    result.get = partial(job.read, result.get)
+    result.successful = partial(job.read, result.successful)
+    scope.track(result)
+
+
+def _watching_pools() -> AbstractContextManager[None]:
+    if "multiprocessing" not in sys.modules:  # slow to import, and rarely needed
+        return nullcontext()
+    return wrapping(
+        import_module("multiprocessing.pool").ApplyResult, "__init__", _create_pool_result
+    )
 
 
 # event loops and finalizers
@@ -395,6 +456,8 @@ def _install_hooks() -> Iterator[None]:
         _without_older_garbage(),
         _raising_never_awaited(),
         wrapping(threading.Thread, "start", _start_thread),
+        wrapping(_thread, "start_new_thread", _start_raw_thread),
+        _watching_pools(),
         wrapping(Future, "__init__", _create_future),
         wrapping(asyncio.BaseEventLoop, "call_exception_handler", _handle_loop_error),
         wrapping(sys, "unraisablehook", _handle_unraisable),

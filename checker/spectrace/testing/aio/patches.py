@@ -38,6 +38,7 @@ def wrapping(owner: object, name: str, wrapper: Callable[..., Any]) -> Iterator[
     def call(*args: Any, **kwargs: Any) -> Any:
         return wrapper(original, *args, **kwargs)
 
+    vars(call)["__wrapped__"] = original
     setattr(owner, name, call)
     try:
         yield

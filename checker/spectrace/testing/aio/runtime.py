@@ -96,6 +96,16 @@ class Runtime:
         return self._scheduler.gates.has_waiting
 
     @property
+    def has_timers(self) -> bool:
+        return self._loop.next_timer() is not None
+
+    def is_being_cancelled(self, task: asyncio.Future[Any]) -> bool:
+        """Has a cancellation ended a task, or is one on its way to it?"""
+        if task.done():
+            return task.cancelled()
+        return self._loop.has_ready and _is_cancelled(task)
+
+    @property
     def at_rest(self) -> bool:
         """Nothing runs until a step or a timer wakes it."""
         return not self._loop.has_ready
@@ -103,11 +113,14 @@ class Runtime:
     @property
     def idle(self) -> bool:
         """Nothing runs until a step wakes it."""
-        return not self._loop.has_ready and self._loop.next_timer() is None
+        return self.at_rest and not self.has_timers
 
     def act_as(self, process: Hashable | None) -> None:
         """Makes the tasks that the next calls start belong to a process, or to none."""
-        INCARNATION.set(None if process is None else self._loop.incarnation(process))
+        if process is not None:
+            INCARNATION.set(self._loop.incarnation(process))
+        elif INCARNATION.get() is not None:  # much faster than setting it
+            INCARNATION.set(None)
 
     def evaluate(self, function: Callable[..., Any], /, *args: Any, **kwargs: Any) -> Any:
         """Calls `setup`, `observe` or `teardown`, waits for it, and returns its result."""
@@ -208,7 +221,8 @@ class Runtime:
                 _refuse_generator(_result_of(task))
         elif self._driver.settle and self._loop.has_ready:
             self._settle()
-        self._raise_background_error()
+        if self._loop.tasks or self.scope.errors:
+            self._raise_background_error()
         return task
 
     def _adopt(self, future: asyncio.Future[Any]) -> asyncio.Future[Any] | None:

@@ -12,10 +12,9 @@ from contextlib import contextmanager
 from pathlib import Path
 from types import ModuleType
 
-from spectrace.base.arguments import suggest_name
 from spectrace.base.errors import Error
 from spectrace.testing.driver import Driver
-from spectrace.testing.errors import DriverError
+from spectrace.testing.errors import DriverError, suggest
 
 TARGET = re.compile(r"(?P<file>.*\.py)(?:::?(?P<name>\w+))?", re.DOTALL)
 
@@ -107,8 +106,7 @@ def _find_driver(module: ModuleType, file: Path, name: str | None) -> type[Drive
             f"to drive it as a program, name a spec first: `SPEC -- python {file}`",
         )
     if name is not None:
-        hint = suggest_name(name, drivers) or f"it has {', '.join(drivers)}"
-        raise DriverError(f"{file} has no driver `{name}`", hint)
+        raise DriverError(f"{file} has no driver `{name}`", suggest(name, drivers))
     candidates = own or list(drivers)
     if len(candidates) > 1:
         raise DriverError(

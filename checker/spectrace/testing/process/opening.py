@@ -17,9 +17,9 @@ from spectrace.testing.process.loading import load_driver, names_python_file
 def open_driver(
     driver: Any,
     warnings: list[str],
-    command: Sequence[str | Path] | None = None,
-    step_timeout: float | None = None,
-    echo: Callable[[str], None] | None = None,
+    command: Sequence[str | Path] | None,
+    step_timeout: float | None,
+    echo: Callable[[str], None] | None,
 ) -> Iterator[Any]:
     """Yields the driver class. A program runs until the block ends.
 

@@ -81,10 +81,7 @@ class Program:
     """
 
     def __init__(
-        self,
-        command: Sequence[str],
-        timeout: float | None,
-        echo: Callable[[str], None] | None = None,
+        self, command: Sequence[str], timeout: float | None, echo: Callable[[str], None] | None
     ) -> None:
         self._command = command
         self._timeout = timeout

@@ -1,0 +1,273 @@
+"""Tracks the states of the spec in which the code may be, and fails if none is left.
+
+A step of the test may have several outcomes, so there is a list of candidates. Each output, message
+and observed variable of the code rules out those that do not fit it.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from typing import Any, TypeVar
+
+from spectrace.models.driving.machine import Message, Move, Path
+from spectrace.testing.driver import Session
+from spectrace.testing.errors import Mismatch
+from spectrace.testing.evidence import Evidence
+from spectrace.testing.graph import Node, Situation, Stimulus, StimulusGraph
+from spectrace.testing.network import Mailbox
+from spectrace.testing.observing import Observer
+from spectrace.testing.outputs import ReportedStep, read_report
+
+T = TypeVar("T")
+
+MAX_CANDIDATES = 1_000  # states in which the code may be after a step
+MAX_DESCRIBED = 20  # candidates whose messages a failure is compared with
+MAX_SHOWN = 4  # values that a failure lists as expected
+
+
+class CannotFollow(Exception):
+    """The behaviour ends here, through no fault of the code."""
+
+
+class SpecSideError(BaseException):
+    """Carries an error of spectrace past the handler for those of the code."""
+
+
+@dataclass(eq=False, slots=True)
+class Link:
+    """The end of a path through the spec that explains what the code has done so far."""
+
+    node: Node
+    move: Move | None = None
+    previous: Link | None = None
+    sent: tuple[Message, ...] = ()
+    """What the spec has sent in this step of the code: for a stimulus and the outputs so far."""
+
+    def path(self) -> Path:
+        edges = []
+        link = self
+        while link.previous and link.move:
+            edges.append((link.move.label, link.node.key))
+            link = link.previous
+        return link.node.key, edges[::-1]
+
+
+class Tracker:
+    """The candidates of one behaviour. Its methods raise Mismatch and CannotFollow."""
+
+    def __init__(
+        self, graph: StimulusGraph, observer: Observer, evidence: Evidence, start: Node
+    ) -> None:
+        self.graph = graph
+        self.observer = observer
+        self.evidence = evidence
+        self.links = [Link(start)]
+        self.is_first = True
+        """Has the test taken no step yet?"""
+        self._limit = MAX_CANDIDATES
+        self._merged: list[tuple[Link, Link]] = []  # a link that was dropped for another
+
+    def begin(self, starts: Sequence[Node]) -> None:
+        self.links = [Link(node) for node in starts]
+        self._limit = max(MAX_CANDIDATES, len(starts))
+
+    def take(self, stimulus: Stimulus) -> None:
+        """Replaces each candidate by the outcomes of a step of the test."""
+        graph = self.graph
+        links = []
+        for link in self.links:
+            for outcome, target in (link.node.inputs or graph.expand(link.node))[stimulus]:
+                node = graph.nodes.get(target) or graph.node(target)
+                links.append(Link(node, outcome, link, outcome.sent))
+        self.links = links
+
+    def forget_sent(self) -> None:
+        """Begins a step of the code that is no step of the spec."""
+        cleared = [Link(link.node, link.move, link.previous) for link in self.links]
+        self._merged += zip(self.links, cleared)
+        self.links = cleared
+
+    # the comparison
+
+    def compare(self, session: Session, observation: Mapping[str, Any] | None) -> None:
+        """Checks all that the code has done since the last stimulus."""
+        if session.mailbox.error:
+            raise session.mailbox.error
+        if session.reports:
+            self._follow_reports(session)
+        if self.graph.has_bound:
+            self._stop_if_beyond(only_unknown=True)
+        if session.uses_network:
+            self._compare_messages(session.mailbox)
+        if observation is not None:
+            self._compare_variables(observation)
+
+    def find_situation(self) -> Situation:
+        graph = self.graph
+        if graph.has_bound:
+            self._stop_if_beyond()
+        if len(self.links) == 1:
+            node = self.links[0].node
+            return node.situation or _call_spec(graph.situation, (node,))
+        self._merge_links()
+        situation = _call_spec(graph.situation, tuple(link.node for link in self.links))
+        self.evidence.was_uncertain |= situation.is_restricted
+        return situation
+
+    def _stop_if_beyond(self, only_unknown: bool = False) -> None:
+        for link in self.links:
+            is_beyond = link.move is not None and link.move.is_beyond
+            if is_beyond and not (only_unknown and self.graph.spec.is_known(link.node.key)):
+                raise CannotFollow
+
+    def _follow_reports(self, session: Session) -> None:
+        while session.reports:
+            self._follow_output(read_report(session.reports.pop(0), self.graph.methods.outputs))
+
+    def _follow_output(self, reported: ReportedStep) -> None:
+        self._stop_if_beyond()
+        graph = self.graph
+        followed: dict[tuple[Node, tuple[Message, ...]], Link] = {}
+        for link in self.links:
+            _call_spec(graph.expand, link.node)
+            for move, target in link.node.outputs:
+                if reported.allows(move):
+                    new = Link(graph.node(target), move, link, link.sent + move.sent)
+                    if followed.setdefault((new.node, new.sent), new) is not new:
+                        self._merged.append((new, followed[new.node, new.sent]))
+        if not followed:
+            raise self._describe_forbidden(reported)
+        self.links = list(followed.values())
+        if self.is_first:
+            self.evidence.initial_outputs += 1
+        else:
+            self.evidence.outputs += 1
+        self._limit_links()
+
+    def _describe_forbidden(self, reported: ReportedStep) -> Mismatch:
+        spec = self.graph.spec
+        node = self.links[0].node
+        enabled = dict.fromkeys(spec.describe(m, m.signature.choices) for m, _ in node.outputs)
+        text = f"the code takes {reported}, which the spec does not allow here"
+        signature = next(iter(reported.signatures))
+        given = dict(reported.name_arguments(signature))
+        if why := spec.explain_disabled(node.key, signature, given):
+            text += f": {why}"
+        return Mismatch(text, " or ".join(enabled) or "no step by itself", str(reported))
+
+    def _compare_messages(self, mailbox: Mailbox) -> None:
+        self.evidence.compares_messages = True
+        links = self.links
+        if len(links) == 1 and not links[0].sent and not mailbox.outbox:
+            return
+        matches = [(link, mailbox.match(link.sent)) for link in links]
+        kept = [(link, pairs) for link, pairs in matches if pairs is not None]
+        if not kept:
+            described = links[:MAX_DESCRIBED]
+            raise _combine([mailbox.describe_difference(link.sent) for link in described])
+        self.links = [link for link, _ in kept]
+        self.evidence.messages += len(mailbox.outbox)
+        mailbox.accept(kept[0][1])
+
+    def _compare_variables(self, observation: Mapping[str, Any]) -> None:
+        observer = self.observer
+        links = self.links
+        if len(links) == 1:
+            if difference := observer.compare(observation, links[0].node.key, self.is_first):
+                raise difference
+            return
+        results = [observer.compare(observation, link.node.key, self.is_first) for link in links]
+        kept = [link for link, difference in zip(links, results) if difference is None]
+        if not kept:
+            raise _combine(list(filter(None, results)))
+        self.links = kept
+
+    def _merge_links(self) -> None:
+        by_node: dict[Node, Link] = {}
+        for link in self.links:
+            if by_node.setdefault(link.node, link) is not link:
+                self._merged.append((link, by_node[link.node]))
+        self.links = list(by_node.values())
+        self._limit_links()
+
+    def _limit_links(self) -> None:
+        if len(self.links) > self._limit:
+            self.evidence.was_uncertain = True
+            raise CannotFollow
+
+    # fair outputs
+
+    def is_output_due(self) -> bool:
+        """Is a fair output enabled, in whichever state the code is?"""
+        return all(link.node.due for link in self.links)
+
+    def list_due(self) -> set[tuple[Any, ...]]:
+        """The fair outputs that are enabled in every state in which the code may be."""
+        due = [{(m.signature, m.actor) for m in link.node.due} for link in self.links]
+        return set.intersection(*due)
+
+    def describe_lost_wake_up(self, circumstance: str) -> Mismatch:
+        due = dict.fromkeys(self.graph.spec.describe(move, ()) for move in self.links[0].node.due)
+        text = f"a wake-up is lost: {circumstance}, but a fair step is due"
+        return Mismatch(text, " or ".join(due), "no step")
+
+    def follow_late_outputs(self, session: Session) -> None:
+        """The timers may take steps that only the test should take, so nothing is a failure."""
+        try:
+            self._follow_reports(session)
+        except Mismatch:
+            raise CannotFollow from None
+        self._stop_if_beyond()
+        for link in self.links:
+            _call_spec(self.graph.expand, link.node)
+
+    # coverage
+
+    def mark_transitions(self) -> None:
+        """Marks the transitions of all explanations that have lasted to the end."""
+        mark = self.graph.mark
+        for link in self._list_history():
+            if link.previous and link.move and link.move not in link.previous.node.taken:
+                mark(link.previous.node, link.move)
+
+    def _list_history(self) -> Iterator[Link]:
+        if len(self.links) == 1 and not self._merged:  # the usual case, which needs no sets
+            last: Link | None = self.links[0]
+            while last:
+                yield last
+                last = last.previous
+            return
+        equivalents: dict[Link, list[Link]] = {}
+        for dropped, kept in self._merged:
+            equivalents.setdefault(kept, []).append(dropped)
+        seen = set()
+        todo = list(self.links)
+        while todo:
+            link = todo.pop()
+            if link not in seen:
+                seen.add(link)
+                yield link
+                todo += equivalents.get(link, ())
+                if link.previous:
+                    todo.append(link.previous)
+
+
+def _call_spec(function: Callable[[Any], T], argument: Any) -> T:
+    """Calls the spec's side, whose errors are no failures of the code."""
+    try:
+        return function(argument)
+    except Exception as error:
+        raise SpecSideError from error
+
+
+def _combine(differences: Sequence[Mismatch]) -> Mismatch:
+    """The difference from the first outcome, with the values that the others allow."""
+    first = differences[0]
+    allowed = list(dict.fromkeys(d.expected or "" for d in differences if d.text == first.text))
+    if len(allowed) > MAX_SHOWN:
+        allowed[MAX_SHOWN:] = ["…"]
+    text = first.text
+    if any(difference.text != text for difference in differences):
+        text += ", and no other outcome that the spec allows fits either"
+    return Mismatch(text, " or ".join(allowed), first.actual)
