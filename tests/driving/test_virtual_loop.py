@@ -111,8 +111,8 @@ def test_a_gate_holds_calls_until_they_are_released(code: AsyncControls, runtime
         "load('b', key=2)",
         "load('b', key=3)",
     ]
-    runtime.step(code.release, "load", "b", result=7)
-    runtime.step(code.release, "load", "b", 3, error=OSError)
+    runtime.step(lambda: code.release("load", "b", result=7))
+    runtime.step(lambda: code.release("load", "b", 3, error=OSError))
     assert results == [("b", 2, 7), ("b", 3, "failed")]
     with pytest.raises(Mismatch, match=r"not wait in load\('b'\); it waits in load\('a', key=1\)"):
         code.release("load", "b")

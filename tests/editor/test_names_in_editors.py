@@ -213,3 +213,18 @@ def test_a_name_that_would_change_the_meaning_is_refused(
 ) -> None:
     with pytest.raises(UsageError, match=why):
         renamed(specs, tmp_path, "leased.spectrace", place, new)
+
+
+def test_a_change_reaches_a_spec_through_two_imports(tmp_path) -> None:
+    texts = {
+        "top": 'protocol top\nimport "middle.spec" as middle\nvar x: 0..2 = middle.most\n',
+        "middle": 'protocol middle\nimport "base.spec" as base\ndef most = base.limit\n',
+        "base": "protocol base\ndef limit = 2\n",
+    }
+    for name, text in texts.items():
+        (tmp_path / f"{name}.spec").write_text(text)
+    specs = Specs()
+    top = str(tmp_path / "top.spec")
+    assert specs.document(top).model, specs.document(top).problems
+    specs.change(str(tmp_path / "base.spec"), "protocol base\ndef other = 2\n")
+    assert specs.document(top).model is None

@@ -14,7 +14,6 @@ from typing import Annotated, Any
 from typer import Option
 
 from spectrace.base.errors import UsageError
-from spectrace.checking.api import check
 from spectrace.commands import options
 from spectrace.engines.results import Result, Trace
 from spectrace.report.output import print_json, print_lines
@@ -82,12 +81,7 @@ def command(
     ] = None,
     binding: Annotated[
         str | None,
-        Option(
-            "--binding",
-            "-b",
-            metavar="FILE",
-            help="The binding for a log, as in `validate`.",
-        ),
+        Option("--binding", "-b", metavar="FILE", help="The binding for a log, as in `validate`."),
     ] = None,
     counterexample: Annotated[
         bool,
@@ -132,6 +126,8 @@ def command(
     sizes = parse_definitions(define or ())
     selection: dict[str, Any] = {"faults": faults or "", "config": config, "library": library or ()}
     if counterexample:
+        from spectrace.checking.api import check  # slow to import
+
         file = _get_counterexample(check(spec, instance, sizes, **selection))
     run = explorer(spec, instance, sizes, start=file, step=step, binding=binding, **selection)
     if at:

@@ -100,8 +100,12 @@ class Tracker:
             self._stop_if_beyond(only_unknown=True)
         if session.uses_network:
             self._compare_messages(session.mailbox)
-        if observation is not None:
-            self._compare_variables(observation)
+        if observation is None:
+            return
+        if len(self.links) > 1:
+            self._select_by_variables(observation)
+        elif mismatch := self.observer.compare(observation, self.links[0].node.key, self.is_first):
+            raise mismatch
 
     def find_situation(self) -> Situation:
         graph = self.graph
@@ -170,13 +174,9 @@ class Tracker:
         self.evidence.messages += len(mailbox.outbox)
         mailbox.accept(kept[0][1])
 
-    def _compare_variables(self, observation: Mapping[str, Any]) -> None:
+    def _select_by_variables(self, observation: Mapping[str, Any]) -> None:
         observer = self.observer
         links = self.links
-        if len(links) == 1:
-            if difference := observer.compare(observation, links[0].node.key, self.is_first):
-                raise difference
-            return
         results = [observer.compare(observation, link.node.key, self.is_first) for link in links]
         kept = [link for link, difference in zip(links, results) if difference is None]
         if not kept:

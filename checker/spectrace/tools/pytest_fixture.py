@@ -46,7 +46,7 @@ class Checker:
         from spectrace.spec.typed.model import Expect
 
         __tracebackhide__ = True
-        spec = self._found(spec)
+        spec = self._find(spec)
         result = spectrace.check(spec, instance, sizes, **options)
         files = {name: options[name] for name in ("config", "library") if name in options}
         declared = None if sizes else choose_loader(spec, instance, **files).read_expectation()
@@ -68,9 +68,9 @@ class Checker:
 
         __tracebackhide__ = True
         logs = [traces] if isinstance(traces, str | Path) else traces
-        rules = None if binding is None else self._found(binding)
+        rules = None if binding is None else self._find(binding)
         answer = spectrace.validate(
-            self._found(spec), [self._found(log) for log in logs], rules, instance, **options
+            self._find(spec), [self._find(log) for log in logs], rules, instance, **options
         )
         if answer.exit:
             pytest.fail(str(answer))
@@ -99,9 +99,12 @@ class Checker:
         So it passes if the code does something else than the faulty spec, but neither raises an
         exception nor hangs.
         """
+        from spectrace.testing.errors import Malfunction, Mismatch
+
         __tracebackhide__ = True
         result = self._drive(driver, args, {**options, "replay": counterexample})
-        differs = result.failure is not None and _is_difference(result.failure.error)
+        error = result.failure and result.failure.error
+        differs = isinstance(error, Mismatch) and not isinstance(error, Malfunction)
         if not (differs and result.inputs):
             pytest.fail(str(result), pytrace=False)
         return result
@@ -137,15 +140,9 @@ class Checker:
             WATCHED.append(watcher)
         return watcher.watching()
 
-    def _found(self, file: str | Path) -> str | Path:
+    def _find(self, file: str | Path) -> str | Path:
         beside = self.folder / file
         return beside if beside.is_file() else file
-
-
-def _is_difference(error: BaseException) -> bool:
-    from spectrace.testing.errors import Malfunction, Mismatch
-
-    return isinstance(error, Mismatch) and not isinstance(error, Malfunction)
 
 
 @pytest.hookimpl(wrapper=True)

@@ -8,7 +8,8 @@ driver switches on (pytest_fixture.py).
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
+from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -19,7 +20,6 @@ from spectrace.tools.pytest_fixture import pytest_runtest_teardown as pytest_run
 from spectrace.tools.pytest_fixture import spectrace as spectrace
 
 if TYPE_CHECKING:
-    from spectrace.checking.interface import ModelTest
     from spectrace.checking.testing import Case
     from spectrace.engines.results import Limits
 
@@ -37,10 +37,10 @@ def pytest_addoption(parser: pytest.Parser) -> None:
 
 def pytest_configure(config: pytest.Config) -> None:
     config.addinivalue_line("markers", "spectrace: an instance of a spec (each has this mark).")
-    _limits(config)
+    _read_limits(config)
 
 
-def _limits(config: pytest.Config) -> Limits:
+def _read_limits(config: pytest.Config) -> Limits:
     from spectrace.base.errors import UsageError
     from spectrace.engines.results import Limits
     from spectrace.spec.language.settings import parse_duration, parse_memory
@@ -48,10 +48,8 @@ def _limits(config: pytest.Config) -> Limits:
     seconds, size = (config.getoption(f"spectrace_{name}") for name in ("time_limit", "max_memory"))
     try:
         return Limits(
-            None,
-            None,
-            parse_memory(size) if size else None,
-            parse_duration(seconds) if seconds else None,
+            max_memory=parse_memory(size) if size else None,
+            time_limit=parse_duration(seconds) if seconds else None,
         )
     except UsageError as why:
         raise pytest.UsageError(f"{why.text}; {why.hint}") from None
@@ -75,12 +73,17 @@ class SpecFile(pytest.File):
     def collect(self) -> Iterator[pytest.Item]:
         from spectrace.checking import testing
 
-        loaded = testing.load_tests(str(self.path), _limits(self.config))
+        limits = _read_limits(self.config)
+        loaded = testing.load_tests(str(self.path), limits)
         if isinstance(loaded, testing.Case):
-            yield BrokenSpec.from_parent(self, name=WHOLE, case=loaded)
-        else:
-            for test in loaded:
-                yield InstanceTest.from_parent(self, name=test.instance, test=test)
+            yield SpecTest.from_parent(self, name=WHOLE, line=loaded.line, run=lambda: loaded)
+            return
+        for test in loaded:
+            run = partial(testing.run_case, test, slow=True, limits=limits)
+            item = SpecTest.from_parent(self, name=test.instance, line=test.line, run=run)
+            if test.is_slow and not self.config.getoption("spectrace_slow"):
+                item.add_marker(pytest.mark.skip(reason="slow: --spectrace-slow runs it"))
+            yield item
 
 
 class UnexpectedResult(Exception):
@@ -92,15 +95,16 @@ class UnexpectedResult(Exception):
 
 
 class SpecTest(pytest.Item):
-    """A test collected from a spec. Its failure is shown as text, without a traceback."""
+    """An instance, or a spec that has errors. A failure is shown as text, without a traceback."""
 
-    line: int | None = None
-
-    def __init__(self, **given: Any) -> None:
+    def __init__(self, *, line: int | None, run: Callable[[], Case], **given: Any) -> None:
         super().__init__(**given)
+        self.line = line
+        self._run = run
         self.add_marker("spectrace")
 
-    def check(self, case: Case) -> None:
+    def runtest(self) -> None:
+        case = self._run()
         if case.interrupted:
             raise KeyboardInterrupt
         if case.status != "ok":
@@ -110,42 +114,9 @@ class SpecTest(pytest.Item):
         if not isinstance(excinfo.value, UnexpectedResult):
             return super().repr_failure(excinfo, style)
         case = excinfo.value.case
-        place = (
-            f"{case.file}:{case.line}: " if case.file and case.line and not case.diagnostics else ""
-        )
-        return place + case.text
+        is_located = case.file and case.line and not case.diagnostics
+        return f"{case.file}:{case.line}: {case.text}" if is_located else case.text
 
     def reportinfo(self) -> tuple[Path, int | None, str]:
-        return (
-            self.path,
-            None if self.line is None else self.line - 1,
-            f"{self.path.stem} · {self.name}",
-        )
-
-
-class BrokenSpec(SpecTest):
-    """A spec that has errors, or no instances."""
-
-    def __init__(self, *, case: Case, **given: Any) -> None:
-        super().__init__(**given)
-        self.case = case
-        self.line = case.line
-
-    def runtest(self) -> None:
-        self.check(self.case)
-
-
-class InstanceTest(SpecTest):
-    """An instance of a spec, with what it expects."""
-
-    def __init__(self, *, test: ModelTest, **given: Any) -> None:
-        super().__init__(**given)
-        self.test = test
-        self.line = test.line
-        if test.is_slow and not self.config.getoption("spectrace_slow"):
-            self.add_marker(pytest.mark.skip(reason="slow: --spectrace-slow runs it"))
-
-    def runtest(self) -> None:
-        from spectrace.checking.testing import run_case
-
-        self.check(run_case(self.test, slow=True, limits=_limits(self.config)))
+        index = None if self.line is None else self.line - 1
+        return self.path, index, f"{self.path.stem} · {self.name}"

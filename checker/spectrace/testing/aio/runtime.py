@@ -126,14 +126,12 @@ class Runtime:
         """Calls `setup`, `observe` or `teardown`, waits for it, and returns its result."""
         return self._watch(self._evaluate, function, args, kwargs)
 
-    def step(
-        self, method: Callable[..., Any], /, *args: Any, **kwargs: Any
-    ) -> asyncio.Future[Any] | None:
+    def step(self, method: Callable[..., Any], /, *args: Any) -> asyncio.Future[Any] | None:
         """Calls the method of a step. If it is async, returns its task, which may go on waiting.
 
         Raises what the method, a task or a callback has raised.
         """
-        return self._watch(self._step, method, args, kwargs)
+        return self._watch(self._step, method, args)
 
     def settle(self) -> None:
         """Runs the loop until it is at rest."""
@@ -177,9 +175,10 @@ class Runtime:
             result = self._await_result(result)
         if result is not None and type(result) is not dict:
             _refuse_generator(result)
-        if self._driver.settle and self._loop.has_ready:
+        loop = self._loop
+        if (loop.callbacks or loop.timers) and self._driver.settle:
             self._settle()
-        if self._loop.tasks or self.scope.errors:
+        if loop.tasks or self.scope.errors:
             self._raise_background_error()
         return result
 
@@ -201,9 +200,10 @@ class Runtime:
         )
 
     def _step(
-        self, method: Callable[..., Any], args: tuple[Any, ...], kwargs: dict[str, Any]
+        self, method: Callable[..., Any], args: tuple[Any, ...]
     ) -> asyncio.Future[Any] | None:
-        result = method(*args, **kwargs)
+        result = method(*args)
+        loop = self._loop
         task: asyncio.Future[Any] | None = None
         if result is not None and type(result) is not CoroutineType:
             _refuse_generator(result)
@@ -219,9 +219,9 @@ class Runtime:
                 self._run_through_sleeps(task)
             if task.done() and not task.cancelling():
                 _refuse_generator(_result_of(task))
-        elif self._driver.settle and self._loop.has_ready:
+        elif (loop.callbacks or loop.timers) and self._driver.settle:
             self._settle()
-        if self._loop.tasks or self.scope.errors:
+        if loop.tasks or self.scope.errors:
             self._raise_background_error()
         return task
 

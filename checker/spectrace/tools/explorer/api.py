@@ -66,7 +66,10 @@ def explorer(
     from spectrace.conformance.validation.itf import is_itf
 
     if not isinstance(machine, SpecMachine) or (binding is None and is_itf(Log(str(start)))):
-        return _follow_file(Explorer(machine), start, step)
+        data = read_itf(load_bytes(Path(start)), str(start))
+        if step is not None:
+            data["states"] = data["states"][: step + 1]
+        return Explorer(machine).replay(data)
     from spectrace.conformance.api.resuming import resume_log
 
     model = machine.bound.model
@@ -79,10 +82,3 @@ def _follow_trace(run: Explorer, trace: Trace, step: int | None) -> Explorer:
     for taken in trace.steps[:step]:
         run._follow(taken.state, None)
     return run
-
-
-def _follow_file(run: Explorer, file: str | Path, step: int | None) -> Explorer:
-    data = read_itf(load_bytes(Path(file)), str(file))
-    if step is not None:
-        data["states"] = data["states"][: step + 1]
-    return run.replay(data)

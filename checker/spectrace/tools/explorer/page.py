@@ -5,7 +5,6 @@ All text from specs and traces is escaped here, or sent as JSON and set as text 
 
 from __future__ import annotations
 
-from functools import cache
 from pathlib import Path
 from typing import Any
 
@@ -36,12 +35,6 @@ BODY = """<div id="ask">
 </nav><div id="state"></div><pre id="text" hidden></pre></footer>"""
 
 
-@cache
-def read_asset(name: str) -> str:
-    """Reads a style sheet or script in this folder."""
-    return Path(__file__).with_name(name).read_text(encoding="utf-8")
-
-
 def render_page(explorer: Explorer, token: str, command: str) -> str:
     """Renders the empty page, whose script fetches everything else.
 
@@ -50,17 +43,17 @@ def render_page(explorer: Explorer, token: str, command: str) -> str:
         token: The secret that the script must send with each request.
         command: The command line that opens the same spec again.
     """
-    spec, instance = explorer.names
-    title = f"{spec} · {instance}"
+    title = explorer.machine.title
     sizes = explorer.sizes_text()
     body = [*render_header(title, [sizes] if sizes else []), BODY]
     data = {
         "token": token,
         "call": escape_invisible(command),
-        "name": f"{spec}.itf.json",
+        "name": f"{explorer.names[0]}.itf.json",
     }
-    style = read_asset("explore.css")
-    return html_document(title, style, body, data, read_asset("explore.js"), has_server=True)
+    style = Path(__file__).with_name("explore.css").read_text(encoding="utf-8")
+    script = Path(__file__).with_name("explore.js").read_text(encoding="utf-8")
+    return html_document(title, style, body, data, script, has_server=True)
 
 
 def render_view(explorer: Explorer) -> dict[str, Any]:
@@ -68,7 +61,6 @@ def render_view(explorer: Explorer) -> dict[str, Any]:
     diagram = explorer.diagram(title="", begin=explorer.begin)
     layout = DiagramLayout(diagram, SCREEN_WIDTH - STEP_LIST_WIDTH)
     trace = script_data(layout)
-    hidden = explorer.network()
     blocked = [(", ".join(row.who), row.action, row.why) for row in explorer.blocked]
     return {
         "choices": explorer.choices,
@@ -79,7 +71,7 @@ def render_view(explorer: Explorer) -> dict[str, Any]:
         "first": trace["first"],
         "groups": trace["groups"],
         "steps": trace["steps"],
-        "network": [tuple(map(escape_invisible, row)) for row in hidden],
+        "network": [tuple(map(escape_invisible, row)) for row in explorer.network()],
         "next": [_step_data(step) for step in explorer.moves],
         "complete": explorer.complete,
         "properties": [_property_data(value) for value in explorer.properties],

@@ -17,11 +17,11 @@ from spectrace.base.command_result import embed_page
 from spectrace.base.deadline import (
     MemoryLimitExceeded,
     TimeLimitExceeded,
-    enforce_deadline,
     enforce_limits,
     memory_limit,
 )
 from spectrace.base.errors import Error, SpecErrors, UsageError
+from spectrace.base.spec_files import write
 from spectrace.base.thread_stack import deepen_methods
 from spectrace.engines.results import Limits, State, Step, Trace
 from spectrace.models.machine import ModelError, Property, ShownTrace, StateMachine, Successor
@@ -88,9 +88,9 @@ class Explorer:
         self, machine: StateMachine, starts: Sequence[State] | None = None, begin: str = "initially"
     ) -> None:
         self.machine = machine
+        self.begin = begin
         if starts is None:
             starts = list(islice(machine.iterate_initial(), MAX_LISTED))
-        self.begin = begin
         self.starts = list(starts)
         if not self.starts:
             raise UsageError(f"{self.machine.title} has no initial state")
@@ -165,7 +165,7 @@ class Explorer:
                 self._enabled_cache.clear()
             steps: list[EnabledStep] = []
             complete = False
-            with stop_at_limits():
+            with _stopping_at_limits():
                 successors = self.machine.iterate_successors(self._state, len(self) + 1)
                 for successor in islice(successors, MAX_LISTED):
                     steps.append(self._describe_step(successor))
@@ -186,7 +186,7 @@ class Explorer:
     @property
     def blocked(self) -> list[BlockedAction]:
         """For each disabled action, the first guard that is false."""
-        with stop_at_limits():
+        with _stopping_at_limits():
             return self.machine.list_blocked(self._state, len(self) + 1)
         return []
 
@@ -199,7 +199,7 @@ class Explorer:
         skipped = "initial" if self._steps else "step"
         properties = [p for p in self.machine.properties if p.kind != skipped]
         values = []
-        with stop_at_limits():
+        with _stopping_at_limits():
             for prop in properties:
                 values.append(self._evaluate_property(prop))
         for prop in properties[len(values) :]:
@@ -252,9 +252,9 @@ class Explorer:
         if len(matches) == 1:
             return matches[0]
         problem = f"matches {len(matches)} steps" if matches else "is not possible here"
-        raise UsageError(f"`{step}` {problem}", self._hint_for(str(step)))
+        raise UsageError(f"`{step}` {problem}", self._explain_refusal(str(step)))
 
-    def _hint_for(self, step: str) -> str:
+    def _explain_refusal(self, step: str) -> str:
         """Why a step is disabled, or else which steps are enabled."""
         labels = self.next
         if not labels:
@@ -344,22 +344,15 @@ class Explorer:
                     "is it from another spec or instance?",
                 )
         if len(self.starts) == MAX_LISTED and not any(_has_values(s, values) for s in self.starts):
-            with (
-                suppress(TimeLimitExceeded),
-                enforce_deadline(time.perf_counter() + EVALUATION_SECONDS),
-            ):
-                self._find_unlisted_start(values)
+            with _stopping_at_limits():
+                unlisted = (s for s in self.machine.iterate_initial() if _has_values(s, values))
+                self.starts.extend(islice(unlisted, 1))
         for index, start in enumerate(self.starts):
             if _has_values(start, values):
                 self.go([index])
                 return
         hint = "is it from another instance? -i selects one"
         raise UsageError("the trace does not begin in an initial state", hint)
-
-    def _find_unlisted_start(self, wanted: State) -> None:
-        """Adds the first initial state with these values to `starts`."""
-        matches = (s for s in self.machine.iterate_initial() if _has_values(s, wanted))
-        self.starts.extend(islice(matches, 1))
 
     # ── output ──
 
@@ -378,8 +371,6 @@ class Explorer:
     @arguments.validate_arguments
     def save(self, file: str | Path) -> None:
         """Writes the trace as an ITF file, from which `spectrace explore --from` resumes."""
-        from spectrace.base.spec_files import write
-
         write(Path(file), self.itf())
 
     def itf(self) -> str:
@@ -424,8 +415,9 @@ class Explorer:
 
         violated = [p for p in self.properties if p.kind != "reachable" and not p.holds]
         for prop in violated:
+            claim = "has no value" if prop.holds is None else "is false"
             is_deadlock = prop.kind == "deadlock"
-            lines.append("deadlock" if is_deadlock else f"{prop.kind} {prop.name} is false")
+            lines.append("deadlock" if is_deadlock else f"{prop.kind} {prop.name} {claim}")
         lines += [f"    {line}" for prop in violated for line in prop.why]
 
         if moves := self.moves:
@@ -460,7 +452,7 @@ deepen_methods(Explorer)
 
 
 @contextmanager
-def stop_at_limits() -> Iterator[None]:
+def _stopping_at_limits() -> Iterator[None]:
     """Abandons a block, without an error, when it takes too much time or memory."""
     deadline = time.perf_counter() + EVALUATION_SECONDS
     with (

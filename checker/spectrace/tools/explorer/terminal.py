@@ -53,10 +53,10 @@ def _execute(explorer: Explorer, line: str) -> list[str]:
         if not explorer.reach(argument):
             return ["no such state is reachable from here"]
         return [*_list_steps(explorer)[length_before:], "", *explorer.lines()]
-    if command == "back" and (not argument or argument.isdigit()):
+    if command == "back" and (not argument or argument.isdecimal()):
         explorer.back(int(argument or 1))
     elif line:
-        explorer.take(int(line) if line.isdigit() else line)
+        explorer.take(int(line) if line.isdecimal() else line)
     return explorer.lines()
 
 

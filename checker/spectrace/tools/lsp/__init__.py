@@ -1,5 +1,5 @@
 """Editor support: `spectrace lsp` speaks the Language Server Protocol.
 
-server.py dispatches requests, document.py analyses a text, and places.py converts positions. Most
-other files implement one feature each.
+server.py dispatches requests, document.py analyses a text, and positions.py converts positions.
+Most other files implement one feature each.
 """

@@ -16,6 +16,7 @@ from spectrace.base.source import LINES_PER_MODULE, Source
 from spectrace.spec.language import syntax as s
 from spectrace.spec.language.infer import Infer
 from spectrace.spec.language.instances import COUNTS, FAULTS, VERDICTS
+from spectrace.spec.language.load import Reading
 from spectrace.spec.language.names import Names, Process, Report
 from spectrace.spec.language.parsing.parse import parse_expression
 from spectrace.spec.language.parsing.raw_lines import code
@@ -30,7 +31,7 @@ from spectrace.spec.typed.operators import CALLS
 from spectrace.spec.typed.types import Record, Set, Type, Unknown
 from spectrace.tools.lsp.document import Document, indent_of
 from spectrace.tools.lsp.positions import Place
-from spectrace.tools.lsp.words import word
+from spectrace.tools.lsp.words import describe_word
 
 EXPRESSION_KEYWORDS = (
     "forall",
@@ -105,23 +106,28 @@ class Item:
 class CursorContext:
     """Where in a spec the cursor is."""
 
+    document: Document
+    reading: Reading  # that of the document
     line: int
     before: str  # the text of the line before the cursor
     process: Process | None  # the enclosing process
     block: str  # the first word of the enclosing block
     start: int  # the first line of the enclosing declaration or member
 
-    def with_text(self, before: str) -> CursorContext:
-        return replace(self, before=before)
+    @property
+    def names(self) -> Names:
+        return self.reading.names
 
 
-def cursor_context(document: Document, place: Place) -> tuple[Document, CursorContext]:
-    """The cursor's context, and the document in which to look up names.
+def _find_context(document: Document, place: Place) -> CursorContext | None:
+    """None if the text cannot be read.
 
-    An action with an empty or broken block may not parse, so the cursor's line is then replaced by
-    `pass`.
+    An action with an empty or broken block may not parse, so names are then looked up in a text
+    that has `pass` in the cursor's line.
     """
-    cursor = _context_at(document, place)
+    if document.reading is None:
+        return None
+    cursor = _context_at(document, document.reading, place)
     has_syntax_error = any(
         problem.code.startswith("E1") and cursor.start <= problem.span.line <= cursor.line
         for problem in document.problems
@@ -132,12 +138,11 @@ def cursor_context(document: Document, place: Place) -> tuple[Document, CursorCo
         repaired = Document(document.path, "\n".join(lines), load=None)
         if repaired.reading:
             place = Place(cursor.line - 1, len(cursor.before))
-            return repaired, _context_at(repaired, place).with_text(cursor.before)
-    return document, cursor
+            return replace(_context_at(repaired, repaired.reading, place), before=cursor.before)
+    return cursor
 
 
-def _context_at(document: Document, place: Place) -> CursorContext:
-    assert document.reading is not None
+def _context_at(document: Document, reading: Reading, place: Place) -> CursorContext:
     number, column = document.places.parsed(place)
     line = document.source.line(number)
     before = line[: column - 1]
@@ -153,31 +158,31 @@ def _context_at(document: Document, place: Place) -> CursorContext:
             indent = line_indent
             block = block or words[0]
             if words[0] in ("process", "single"):
-                process = document.reading.names.processes.get(words[-1])
+                process = reading.names.processes.get(words[-1])
             else:
                 start = above
-    return CursorContext(number, before, process, "process" if block == "single" else block, start)
+    block = "process" if block == "single" else block
+    return CursorContext(document, reading, number, before, process, block, start)
 
 
 def complete(document: Document, place: Place) -> list[Item]:
     """The completions at a position. The editor filters them by the typed prefix."""
-    if document.reading is None:
+    cursor = _find_context(document, place)
+    if cursor is None:
         return []
-    document, cursor = cursor_context(document, place)
-    assert document.reading is not None
     if code(cursor.before + "x") != cursor.before + "x":  # in a comment
         return []
-    names = document.reading.names
+    names = cursor.names
     base = _before_dot(cursor.before)
     if base is not None:
-        return [*_module_members(document, cursor, base), *_member_items(document, cursor, base)]
+        return [*_module_members(cursor, base), *_member_items(cursor, base)]
     words = re.findall(r"[\w.]+|[^\w\s]+", re.sub(r"\w+$", "", cursor.before))
     first, last = (words[0], words[-1]) if words else ("", "")
     if not words:
-        keywords = list(_line_keywords(names, cursor))
+        keywords = list(_line_keywords(cursor))
         if cursor.block not in STATEMENT_BLOCK_HEADS:
             return keywords
-        return [*keywords, *_procedure_items(document, cursor), *_value_items(document, cursor)]
+        return [*keywords, *_procedure_items(cursor), *_value_items(cursor)]
     if last in ("send", "sent") or (last == "on" and first != "instance"):
         return [_message_item(names, name) for name in names.messages]
     if last == "network":
@@ -187,15 +192,12 @@ def complete(document: Document, place: Place) -> list[Item]:
     if first == last == "refines":
         return [Item(name, "spec") for name in spec_files.shipped_specs() if "/" not in name]
     if (first == "instance" or cursor.block == "instance") and last in ("view", "bound"):
-        return list(_value_items(document, cursor))
+        return list(_value_items(cursor))
     if first == "instance" or (cursor.block == "instance" and first != "view"):
-        return list(_instance_items(names, cursor, last))
+        return list(_instance_items(names, last))
     if _expects_type(first, last, cursor.before):
-        return [
-            *(Item(t, "keyword", documentation=word(t)) for t in TYPE_KEYWORDS),
-            *_global_items(names, NAMED_TYPES),
-        ]
-    return list(_value_items(document, cursor))
+        return [*_keyword_items(TYPE_KEYWORDS), *_global_items(names, NAMED_TYPES)]
+    return list(_value_items(cursor))
 
 
 def _expects_type(first: str, last: str, before: str) -> bool:
@@ -209,7 +211,7 @@ def _expects_type(first: str, last: str, before: str) -> bool:
     return bool(re.search(r"\b(forall|exists)\s+[\w, ]+:\s*\w*$", before))
 
 
-def _line_keywords(names: Names, cursor: CursorContext) -> Iterator[Item]:
+def _line_keywords(cursor: CursorContext) -> Iterator[Item]:
     """The keywords that can begin this line."""
     by_block = {
         "": s.DECLARATIONS,
@@ -220,20 +222,19 @@ def _line_keywords(names: Names, cursor: CursorContext) -> Iterator[Item]:
         "import": (),
     }
     by_block |= dict.fromkeys(("steps", "while", "either", "or"), STEPS_KEYWORDS)
-    for text in dict.fromkeys(by_block.get(cursor.block, s.STATEMENTS)):
-        yield Item(text, "keyword", documentation=word(text))
+    yield from _keyword_items(by_block.get(cursor.block, s.STATEMENTS))
     if cursor.block == "instance":
-        yield from _global_items(names, ("sort", "param"))
+        yield from _global_items(cursor.names, ("sort", "param"))
 
 
-def _instance_items(names: Names, cursor: CursorContext, last: str) -> Iterator[Item]:
+def _instance_items(names: Names, last: str) -> Iterator[Item]:
     """The completions inside an instance."""
     if last in ("violates", "asks"):
         yield from (Item(name, "property") for name in names.properties)
     elif last == "expect":
-        yield from (Item(v, "keyword", documentation=word("expect")) for v in VERDICTS)
+        yield from (Item(v, "keyword", documentation=describe_word("expect")) for v in VERDICTS)
     elif last == "fault":
-        yield from (Item(f, "keyword", documentation=word("fault")) for f in FAULTS)
+        yield from (Item(f, "keyword", documentation=describe_word("fault")) for f in FAULTS)
     elif last == "(":
         yield from (Item(p, "process") for p in names.processes)
         yield from (_message_item(names, name) for name in names.messages)
@@ -247,7 +248,13 @@ def _instance_items(names: Names, cursor: CursorContext, last: str) -> Iterator[
         yield from (Item(name, "action") for name in (*names.actions, *names.processes))
     else:
         yield from _global_items(names, ("sort", "param"))
-        yield from (Item(text, "keyword", documentation=word(text)) for text in INSTANCE_KEYWORDS)
+        yield from _keyword_items(INSTANCE_KEYWORDS)
+
+
+def _keyword_items(keywords: Iterable[str]) -> list[Item]:
+    return [
+        Item(text, "keyword", documentation=describe_word(text)) for text in dict.fromkeys(keywords)
+    ]
 
 
 def _global_items(names: Names, kinds: Iterable[str]) -> Iterator[Item]:
@@ -278,31 +285,29 @@ def _comment_at(document: Document, line: int) -> str:
     return document.comment(line) if line < LINES_PER_MODULE else ""
 
 
-def _procedure_items(document: Document, cursor: CursorContext) -> Iterator[Item]:
+def _procedure_items(cursor: CursorContext) -> Iterator[Item]:
     """The procedures (definitions whose body is a block of statements) that can be called here."""
-    assert document.reading is not None
-    owner = cursor.process or document.reading.names
+    owner = cursor.process or cursor.names
     for procedure in owner.procedures.values():
         if " " not in procedure.name:  # skip those that `steps` generates
             params = ", ".join(_format_params(procedure.params))
-            comment = _comment_at(document, procedure.decl.span.line)
+            comment = _comment_at(cursor.document, procedure.decl.span.line)
             yield Item(procedure.name, "function", f"({params})", comment)
 
 
-def _module_members(document: Document, cursor: CursorContext, base: str) -> Iterator[Item]:
+def _module_members(cursor: CursorContext, base: str) -> Iterator[Item]:
     """The completions after `module.`: the names that the module declares."""
-    items = [*_procedure_items(document, cursor), *_value_items(document, cursor)]
+    items = [*_procedure_items(cursor), *_value_items(cursor)]
     for item in items:
         if item.label.startswith(f"{base}."):
             yield replace(item, label=item.label.removeprefix(f"{base}."))
 
 
-def _value_items(document: Document, cursor: CursorContext) -> Iterator[Item]:
+def _value_items(cursor: CursorContext) -> Iterator[Item]:
     """Everything that can be part of an expression."""
-    assert document.reading is not None
-    names = document.reading.names
+    names = cursor.names
     process = cursor.process
-    for name, t in local_names(document, cursor).items():
+    for name, t in _find_locals(cursor).items():
         yield Item(name, "local", describe(t))
     if process:
         variables = [*process.vars.values(), *names.vars.values()]
@@ -317,59 +322,59 @@ def _value_items(document: Document, cursor: CursorContext) -> Iterator[Item]:
         detail = f": {describe(definition.type)}"
         if definition.decl.params is not None:
             detail = f"({', '.join(_format_params(definition.params))}){detail}"
-        comment = _comment_at(document, definition.decl.span.line)
+        comment = _comment_at(cursor.document, definition.decl.span.line)
         yield Item(definition.name, "function", detail, comment)
     yield from _global_items(names, KIND)
     for name in sorted(BUILT_IN):
         if not names.declares(name):
             rows = CALLS.get(name, [])
             yield Item(
-                name, "function", rows[0].call.removeprefix(name) if rows else "", word(name)
+                name,
+                "function",
+                rows[0].call.removeprefix(name) if rows else "",
+                describe_word(name),
             )
-    yield from (Item(text, "keyword", documentation=word(text)) for text in EXPRESSION_KEYWORDS)
+    yield from _keyword_items(EXPRESSION_KEYWORDS)
 
 
 # ── names that are bound here ──
 
 
-def local_names(document: Document, cursor: CursorContext) -> dict[str, Type]:
+def _find_locals(cursor: CursorContext) -> dict[str, Type]:
     """Parameters, names of `let`, `choose` and `for`, and what the line binds before the cursor."""
-    assert document.reading is not None
+    source = cursor.document.source
     indent = indent_of(cursor.before)
     local_types: dict[str, Type] = {}
-    for span, bound in document.reading.names.uses.bound.items():
+    for span, bound in cursor.names.uses.bound.items():
         if cursor.start <= span.line < cursor.line:
-            line = document.source.line(span.line)
-            line_indent = indent_of(line)
-            if line_indent <= indent and bound.what != BOUND_NAME:
-                local_types[document.source.snippet(span)] = bound.type
+            if indent_of(source.line(span.line)) <= indent and bound.what != BOUND_NAME:
+                local_types[source.snippet(span)] = bound.type
         elif span.line == cursor.line and span.column <= len(cursor.before):
-            local_types[document.source.snippet(span)] = bound.type
+            local_types[source.snippet(span)] = bound.type
     for binder in BINDERS.finditer(cursor.before):
-        names = document.reading.names
+        names = cursor.names
         bound_names, type_name, domain = binder.groups()
         t: Type = names.types.get(type_name or "", Unknown())
         if type_name in names.quorums:
             t = Set(names.types.get(names.quorums[type_name].sort.name, Unknown()))
         elif domain:
-            t = element(_type_of(document, cursor, domain.strip(), local_types))
+            t = element(_type_of(cursor, domain.strip(), local_types))
         for name in re.split(r"\s*,\s*", bound_names):
             local_types.setdefault(name, t)
     return local_types
 
 
-def _type_of(document: Document, cursor: CursorContext, text: str, bound: dict[str, Type]) -> Type:
+def _type_of(cursor: CursorContext, text: str, bound: dict[str, Type]) -> Type:
     """The type of the expression `text` in the cursor's scope."""
-    assert document.reading is not None
     source = Source("here", text)
-    names = replace(document.reading.names, report=Report(source), uses=Uses())
+    names = replace(cursor.names, report=Report(source), uses=Uses())
     scope = Scope(
         "process" if cursor.process else "property",
         cursor.process,
         self_type=cursor.process.ident if cursor.process else None,
     )
     scope.locals = {name: LocalName(ir.Local(t, name), "", NOWHERE) for name, t in bound.items()}
-    infer = Infer(names, TypeReader(names, document.reading.types.decls), scope)
+    infer = Infer(names, TypeReader(names, cursor.reading.types.decls), scope)
     try:
         return infer.expr(parse_expression(source)).type
     except SpecErrors:
@@ -398,17 +403,16 @@ def _before_dot(before: str) -> str | None:
     return text if text and not text[0].isdigit() else None
 
 
-def _member_items(document: Document, cursor: CursorContext, base: str) -> Iterator[Item]:
+def _member_items(cursor: CursorContext, base: str) -> Iterator[Item]:
     """The fields of a record, or what a process declares."""
-    assert document.reading is not None
-    names = document.reading.names
-    bound = local_names(document, cursor)
+    names = cursor.names
+    bound = _find_locals(cursor)
     if base in names.processes and base not in bound:
         process = names.processes[base]
         yield from (Item(v.name, "variable", describe(v.type)) for v in process.vars.values())
         yield from (Item(d.name, "function", describe(d.type)) for d in process.defs.values())
         return
-    t = _type_of(document, cursor, base, bound)
+    t = _type_of(cursor, base, bound)
     if isinstance(t, Record):
         yield from (Item(n, "field", describe(f)) for n, f in t.fields)
 
@@ -428,11 +432,9 @@ class Signature:
 
 def signature(document: Document, place: Place) -> Signature | None:
     """The signature of the call around a position."""
-    if document.reading is None:
+    cursor = _find_context(document, place)
+    if cursor is None:
         return None
-    document, cursor = cursor_context(document, place)
-    assert document.reading is not None
-    names = document.reading.names
     depth = commas = 0
     for i in range(len(cursor.before) - 1, -1, -1):
         char = cursor.before[i]
@@ -446,7 +448,7 @@ def signature(document: Document, place: Place) -> Signature | None:
             called = re.search(r"(\w[\w.]*)$", cursor.before[:i])
             if char != "(" or called is None:
                 return None
-            return _find_signature(names, cursor.process, called[1], commas)
+            return _find_signature(cursor.names, cursor.process, called[1], commas)
     return None
 
 
@@ -463,6 +465,3 @@ def _find_signature(
     rows = CALLS.get(name, [])
     row = next((r for r in rows if len(r.params) > active), None)
     return Signature(name, row.params, active, row.doc) if row else None
-
-
-__all__ = ["Item", "Signature", "complete", "signature"]

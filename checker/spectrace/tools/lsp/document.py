@@ -7,6 +7,7 @@ from collections import defaultdict
 from collections.abc import Iterator
 from dataclasses import dataclass, fields
 from functools import cached_property
+from typing import Any, cast
 
 from spectrace.base.errors import Diagnostic, SpecErrors
 from spectrace.base.source import Source, Span
@@ -124,7 +125,7 @@ class Document:
         """The spans of all references to a declaration, including its own name."""
         return [name for name in self.all_names() if self.declaration_of(name) == declared]
 
-    def global_place(self, name: str) -> Span | None:
+    def find_global(self, name: str) -> Span | None:
         """The declaration of a name that another spec refers to.
 
         `R.f` is a field of a record, and "" the protocol.
@@ -136,17 +137,14 @@ class Document:
         if (record, field) in names.uses.fields:
             return names.uses.fields[record, field]
         if name in names.symbols:
-            return self.local_declaration_of(names.symbols[name].span)
+            declaration = self.declaration_of(names.symbols[name].span)
+            return declaration if isinstance(declaration, Span) else None
         variable = next((v for v in names.all_vars() if name in (v.key, v.name)), None)
         if variable:
             return variable.decl.name.span
         if name:
             return None
         return next((d.name.span for d in self.decls if isinstance(d, s.Protocol)), None)
-
-    def local_declaration_of(self, name: Span) -> Span | None:
-        declaration = self.declaration_of(name)
-        return declaration if isinstance(declaration, Span) else None
 
     # ── text ──
 
@@ -204,20 +202,10 @@ def declarations(d: s.Decl) -> Iterator[Declared]:
         case s.PropertyDecl() | s.VarDecl():
             if d.name:
                 yield Declared(d.name, d.kind, d, [])
-        case (
-            s.Protocol()
-            | s.ParamDecl()
-            | s.TypeDecl()
-            | s.QuorumDecl()
-            | s.DefDecl()
-            | s.ProcedureDecl()
-            | s.ActionDecl()
-        ):
-            yield Declared(d.name, KEYWORDS[type(d)], d, [])
         case s.ImportDecl():
             yield Declared(d.alias or s.Ident(d.spec.span, d.called), "import", d, [])
-        case s.LivenessDecl() | s.RefinesDecl() | s.InstanceDecl() | s.ScenarioDecl():
-            yield Declared(d.name, KEYWORDS[type(d)], d, [])
+        case _ if type(d) in KEYWORDS:
+            yield Declared(cast(Any, d).name, KEYWORDS[type(d)], d, [])
 
 
 KEYWORDS: dict[type[s.Decl], str] = {

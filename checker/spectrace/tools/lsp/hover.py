@@ -14,7 +14,7 @@ from spectrace.spec.typed.types import Type
 from spectrace.tools.lsp.document import Document, nodes
 from spectrace.tools.lsp.positions import Place
 from spectrace.tools.lsp.specs import Specs
-from spectrace.tools.lsp.words import word
+from spectrace.tools.lsp.words import describe_word
 
 MAX_LINES = 8  # most lines of a declaration that are shown
 SYMBOLS = re.compile(r":=|[+\-]=|[<>=!]=|//|[+\-*%|&<>]|\w+")
@@ -34,7 +34,7 @@ def hover(specs: Specs, document: Document, place: Place) -> tuple[str, Span] | 
         return None
     span = Span(line, symbol.start() + 1, line, symbol.end() + 1)
     row = _find_operator(document, span, symbol[0])
-    description = row.reference if row else word(symbol[0])
+    description = row.reference if row else describe_word(symbol[0])
     return (description, span) if description else None
 
 
@@ -46,7 +46,7 @@ def _describe_name(specs: Specs, document: Document, name: Span) -> str:
     bound = owner.reading.names.uses.bound.get(declared) if owner.reading else None
     t = uses.types.get(name) or (bound.type if bound else None)
     if t is None:
-        t = declared_type(owner, declared)
+        t = _find_declared_type(owner, declared)
     parts = []
     if bound:
         parts += [
@@ -67,7 +67,7 @@ def _describe_name(specs: Specs, document: Document, name: Span) -> str:
     return "\n\n".join(filter(None, parts))
 
 
-def declared_type(document: Document, declared: Span) -> Type | None:
+def _find_declared_type(document: Document, declared: Span) -> Type | None:
     """The type of a variable, parameter, definition or field."""
     assert document.reading is not None
     names = document.reading.names

@@ -14,8 +14,8 @@ from spectrace.base import spec_files
 from spectrace.base.errors import Diagnostic, UsageError
 from spectrace.base.source import Span
 from spectrace.spec.language.syntax import RESERVED
-from spectrace.tools.lsp.document import Document
-from spectrace.tools.lsp.specs import Specs, implicit_mappings
+from spectrace.tools.lsp.document import Document, indent_of
+from spectrace.tools.lsp.specs import Specs, list_implicit_mappings
 
 
 @dataclass(frozen=True)
@@ -51,10 +51,8 @@ def rename(specs: Specs, document: Document, name: Span, new: str) -> dict[str, 
     owner, declared = find_renamable(specs, document, name)
     old = owner.source.snippet(declared)
     if not re.fullmatch(r"[A-Za-z_][A-Za-z0-9_]*", new) or new in RESERVED or new == "_":
-        raise UsageError(
-            f"`{new}` cannot be a name",
-            "a name has letters, digits and `_`" if new not in RESERVED else None,
-        )
+        hint = None if new in RESERVED else "a name has letters, digits and `_`"
+        raise UsageError(f"`{new}` cannot be a name", hint)
     if new == old:
         return {}
     if _is_protocol(owner, declared):  # other specs refer to it by its file name
@@ -79,13 +77,12 @@ def _added_mappings(
     """The lines to add below `refines` and `import` where the rename breaks a mapping by name."""
     additions = [
         (owner.path, _line_below(owner, d.span.line, f"{old} = {new}"))
-        for d, name in implicit_mappings(owner)
-        if name == old and owner.global_place(name) == declared
+        for d, name in list_implicit_mappings(owner)
+        if name == old and owner.find_global(name) == declared
     ]
-    for other in specs.refining(owner.path):
-        imported_as = specs.abstract(other).get(Path(owner.path).resolve())
-        for d, name in implicit_mappings(other):
-            if (d.written, name) == (imported_as, old) and owner.global_place(name) == declared:
+    for other, imported_as in specs.find_dependents(owner.path):
+        for d, name in list_implicit_mappings(other):
+            if (d.written, name) == (imported_as, old) and owner.find_global(name) == declared:
                 additions.append((other.path, _line_below(other, d.span.line, f"{new} = {old}")))
     return additions
 
@@ -93,7 +90,7 @@ def _added_mappings(
 def _line_below(document: Document, line: int, text: str) -> TextChange:
     head = document.source.line(line)
     end = len(head) + 1
-    indent = " " * (len(head) - len(head.lstrip()) + 4)
+    indent = " " * (indent_of(head) + 4)
     return TextChange(Span(line, end, line, end), f"\n{indent}{text}")
 
 
@@ -136,10 +133,8 @@ def _verify(specs: Specs, edits: dict[str, list[TextChange]], new: str) -> None:
         before = specs.document(path)
         after = trial.document(path)
         old_messages = {d.message for d in before.problems}
-        new_errors = [
-            d for d in after.problems if d.severity == "error" and d.message not in old_messages
-        ]
-        if new_errors and len(_errors(after)) > len(_errors(before)):
+        new_errors = [d for d in _list_errors(after) if d.message not in old_messages]
+        if new_errors and len(_list_errors(after)) > len(_list_errors(before)):
             raise UsageError(f"cannot rename to `{new}`: {new_errors[0].message}")
         for span in before.all_names():
             old_origin = specs.origin(before, span)
@@ -153,5 +148,5 @@ def _verify(specs: Specs, edits: dict[str, list[TextChange]], new: str) -> None:
                 raise UsageError(f"cannot rename to `{new}`: {conflict}")
 
 
-def _errors(document: Document) -> list[Diagnostic]:
+def _list_errors(document: Document) -> list[Diagnostic]:
     return [d for d in document.problems if d.severity == "error"]

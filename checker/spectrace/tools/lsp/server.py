@@ -83,6 +83,11 @@ class SpecServer(LanguageServer):
         except UsageError as why:  # drop its hint, which is for the command line
             raise JsonRpcInvalidParams(why.text) from None
 
+    def find_name(self, params: Any) -> tuple[Document, Span | None]:
+        """The document of a request, and the name at its position."""
+        document = self.document(params.text_document.uri)
+        return document, document.name_at(to_place(params.position))
+
     def locate(self, path: str, span: Span) -> lsp.Location:
         return lsp.Location(self.uri(path), to_range(self.specs.document(path), span))
 
@@ -107,20 +112,14 @@ class SpecServer(LanguageServer):
     def diagnose(self, path: str) -> None:
         """Publishes the diagnostics of an open file, and of the open files that depend on it."""
         self.pending_diagnostics.pop(path, None)
-        dependents = [
-            name
-            for name in self.specs.texts
-            if name != path and Path(path) in self.specs.abstract(self.specs.document(name))
-        ]
-        for name in (path, *dependents):
-            if name not in self.specs.texts:
-                continue
+        dependents = [name for name in self.specs.texts if path in self.specs.collect_texts(name)]
+        for name in sorted(dependents, key=lambda name: name != path):
             diagnostics = self._list_diagnostics(self.specs.document(name))
-            # If the editor has gone, the server stops when stdin closes.
-            with suppress(BrokenPipeError):
-                self.text_document_publish_diagnostics(
-                    lsp.PublishDiagnosticsParams(uri=self.uri(name), diagnostics=diagnostics)
-                )
+            self._publish(self.uri(name), diagnostics)
+
+    def _publish(self, uri: str, diagnostics: list[lsp.Diagnostic]) -> None:
+        with suppress(BrokenPipeError):  # the editor has gone; the server stops when stdin closes
+            self.text_document_publish_diagnostics(lsp.PublishDiagnosticsParams(uri, diagnostics))
 
     def _list_diagnostics(self, document: Document) -> list[lsp.Diagnostic]:
         """The errors and warnings of a text.
@@ -148,9 +147,7 @@ class SpecServer(LanguageServer):
         self.uris.pop(path, None)
         if handle := self.pending_diagnostics.pop(path, None):
             handle.cancel()
-        self.text_document_publish_diagnostics(
-            lsp.PublishDiagnosticsParams(uri=uri, diagnostics=[])
-        )
+        self._publish(uri, [])
 
     def show_verdicts(self) -> None:
         """Asks the editor to refresh the code lenses above instances."""
@@ -230,15 +227,13 @@ def register_handlers(server: SpecServer) -> None:
 
     @feature(lsp.TEXT_DOCUMENT_DEFINITION)
     def definition(params: lsp.DefinitionParams) -> lsp.Location | None:
-        document = server.document(params.text_document.uri)
-        name = document.name_at(to_place(params.position))
+        document, name = server.find_name(params)
         origin = specs.origin(document, name) if name else None
         return lsp.Location(server.uri(origin[0].path), to_range(*origin)) if origin else None
 
     @feature(lsp.TEXT_DOCUMENT_REFERENCES)
     def references(params: lsp.ReferenceParams) -> list[lsp.Location]:
-        document = server.document(params.text_document.uri)
-        name = document.name_at(to_place(params.position))
+        document, name = server.find_name(params)
         origin = specs.origin(document, name) if name else None
         if origin is None:
             return []
@@ -251,15 +246,13 @@ def register_handlers(server: SpecServer) -> None:
 
     @feature(lsp.TEXT_DOCUMENT_DOCUMENT_HIGHLIGHT)
     def highlight(params: lsp.DocumentHighlightParams) -> list[lsp.DocumentHighlight]:
-        document = server.document(params.text_document.uri)
-        name = document.name_at(to_place(params.position))
+        document, name = server.find_name(params)
         spans = document.uses(document.declaration_of(name)) if name else []
         return [lsp.DocumentHighlight(to_range(document, span)) for span in spans]
 
     @feature(lsp.TEXT_DOCUMENT_PREPARE_RENAME)
     def prepare_rename(params: lsp.PrepareRenameParams) -> lsp.Range | None:
-        document = server.document(params.text_document.uri)
-        name = document.name_at(to_place(params.position))
+        document, name = server.find_name(params)
         if name is None:
             return None
         with usage_errors_as_responses():
@@ -268,8 +261,7 @@ def register_handlers(server: SpecServer) -> None:
 
     @feature(lsp.TEXT_DOCUMENT_RENAME)
     def rename(params: lsp.RenameParams) -> lsp.WorkspaceEdit | None:
-        document = server.document(params.text_document.uri)
-        name = document.name_at(to_place(params.position))
+        document, name = server.find_name(params)
         if name is None:
             return None
         with usage_errors_as_responses():

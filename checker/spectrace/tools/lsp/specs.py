@@ -9,6 +9,7 @@ import os
 import re
 import time
 from collections.abc import Iterator
+from contextlib import suppress
 from pathlib import Path
 
 from spectrace.base import spec_files
@@ -49,11 +50,11 @@ class Specs:
         self._forget(path)
 
     def _forget(self, path: str) -> None:
-        """Drops the cached documents of a file and of the specs that refine or import it."""
-        for name, document in list(self.documents.items()):
-            if name == path or any(str(p) == path for p in self.abstract(document)):
-                del self.documents[name]
-        self.models = {key: model for key, model in self.models.items() if not model.refinements}
+        """Drops what is cached of a file and of the specs that depend on it."""
+        cached = {*self.documents, *(name for name, _ in self.models)}
+        stale = {name for name in cached if name == path or path in self.collect_texts(name)}
+        self.documents = {name: x for name, x in self.documents.items() if name not in stale}
+        self.models = {key: x for key, x in self.models.items() if key[0] not in stale}
 
     def text(self, path: str) -> str:
         """The text of a file. Raises UsageError."""
@@ -89,33 +90,34 @@ class Specs:
 
     # ── refinements ──
 
-    def abstract(self, document: Document) -> dict[Path, str]:
-        """The files that a document refines or imports, each with its name as written."""
-        return dict(self._dependencies(document.path, document.text))
+    def find_dependencies(self, path: str) -> dict[str, str]:
+        """The files that a spec refines or imports, each with its name as written."""
+        try:
+            text = self.text(path)
+        except UsageError:
+            return {}
+        names = [match[1] or match[2] for match in REFINES.finditer(text)]
+        files = {spec_files.find_abstract_spec(path, name): name for name in names}
+        return {str(file.resolve()): name for file, name in files.items() if file}
 
-    def _dependencies(self, path: str, text: str) -> Iterator[tuple[Path, str]]:
-        for match in REFINES.finditer(text):
-            written = match[1] or match[2]
-            if file := spec_files.find_abstract_spec(path, written):
-                yield file.resolve(), written
+    def collect_texts(self, path: str) -> dict[str, str]:
+        """The texts of a spec and, transitively, of all that it refines or imports, by path."""
+        texts: dict[str, str] = {}
+        pending = [path]
+        while pending:
+            name = pending.pop()
+            if name not in texts:
+                with suppress(UsageError):
+                    texts[name] = self.text(name)
+                    pending += self.find_dependencies(name)
+        return texts
 
-    def refining(self, path: str) -> list[Document]:
-        """The specs that refine or import this one.
-
-        Searches the open files, the folder of `path`, and the workspace folders.
-        """
-        wanted = Path(path).resolve()
-        documents = list[Document]()
+    def find_dependents(self, path: str) -> Iterator[tuple[Document, str]]:
+        """The specs nearby that refine or import this one, each with its name for this one."""
+        wanted = str(Path(path).resolve())
         for name in self._list_nearby(path):
-            try:
-                text = self.text(name)
-            except UsageError:
-                continue
-            if "refines" not in text and "import" not in text:
-                continue
-            if any(file == wanted for file, _ in self._dependencies(name, text)):
-                documents.append(self.document(name))
-        return documents
+            if written := self.find_dependencies(name).get(wanted):
+                yield self.document(name), written
 
     def _list_nearby(self, path: str) -> list[str]:
         """The open files, and the specs below the folder of `path` and the workspace folders."""
@@ -123,7 +125,7 @@ class Specs:
         listed_at, files = self.nearby.get(folders, (float("-inf"), []))
         now = time.monotonic()
         if now - listed_at > LISTING_SECONDS:
-            files = [str(file) for folder in folders for file in specs_below(folder)]
+            files = [str(file) for folder in folders for file in _find_specs(folder)]
             self.nearby[folders] = now, files
         return list(dict.fromkeys([*self.texts, *files]))
 
@@ -139,7 +141,7 @@ class Specs:
             if file is None:
                 return None
             document = self.document(str(file.resolve()))
-            place = document.global_place(declaration.name)
+            place = document.find_global(declaration.name)
             if place is None:
                 return (document, Span(1, 1, 1, 1)) if not declaration.name else None
             declaration = document.declaration_of(place)
@@ -148,27 +150,19 @@ class Specs:
     def references(self, document: Document, declared: Span) -> dict[str, list[Span]]:
         """All references to a declaration of the document, by file."""
         by_file = {document.path: document.uses(declared)}
-        for other in self.refining(document.path):
+        for other, imported_as in self.find_dependents(document.path):
             if other.path == document.path:
                 continue
-            if spans := self._references_in(other, document, declared):
-                by_file[other.path] = spans
+            for span in other.all_names():
+                target = other.declaration_of(span)
+                if not isinstance(target, ExternalDecl) or target.spec != imported_as:
+                    continue
+                if document.find_global(target.name) == declared:
+                    by_file.setdefault(other.path, []).append(span)
         return by_file
 
-    def _references_in(self, other: Document, document: Document, declared: Span) -> list[Span]:
-        """The references to the declaration in `other`, which refines or imports the document."""
-        imported_as = self.abstract(other).get(Path(document.path).resolve())
-        spans = []
-        for span in other.all_names():
-            target = other.declaration_of(span)
-            if not isinstance(target, ExternalDecl) or target.spec != imported_as:
-                continue
-            if document.global_place(target.name) == declared:
-                spans.append(span)
-        return spans
 
-
-def specs_below(folder: str) -> Iterator[Path]:
+def _find_specs(folder: str) -> Iterator[Path]:
     """The specs below a folder, breadth first.
 
     Skips hidden folders and those in spec_files.SKIPPED_FOLDERS.
@@ -190,17 +184,19 @@ def specs_below(folder: str) -> Iterator[Path]:
                 yield current / entry.name
 
 
-def implicit_mappings(document: Document) -> Iterator[tuple[s.RefinesDecl | s.ImportDecl, str]]:
+def list_implicit_mappings(
+    document: Document,
+) -> Iterator[tuple[s.RefinesDecl | s.ImportDecl, str]]:
     """The names that `refines` and `import` map implicitly, because both specs declare them."""
-    for imported, names in document.reading.shared if document.reading else ():
+    if document.reading is None:
+        return
+    for imported, names in document.reading.shared:
         yield from ((imported, name) for name in names)
-    refinements = (
-        {r.name: r for r in document.reading.model.refinements} if document.reading else {}
-    )
+    refinements = {r.name: r for r in document.reading.model.refinements}
     for d in document.decls:
         if isinstance(d, s.RefinesDecl) and (refinement := refinements.get(d.name.name)):
             lines = {x.name.name for x in d.items}
             variables = (n for n, v in refinement.spec.vars.items() if not v.ghost)
             for name in (*refinement.spec.sorts, *refinement.spec.params, *variables):
-                if name not in lines and document.global_place(name):
+                if name not in lines and document.find_global(name):
                     yield d, name

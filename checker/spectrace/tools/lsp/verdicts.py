@@ -3,13 +3,11 @@
 from __future__ import annotations
 
 import asyncio
-import contextlib
 import json
 from collections.abc import Callable
 from dataclasses import dataclass
 from typing import Any
 
-from spectrace.base.errors import UsageError
 from spectrace.base.python_process import python_command
 from spectrace.tools.lsp.specs import Specs
 
@@ -21,7 +19,7 @@ Key = tuple[str, str]  # the path of a spec, and an instance
 class InstanceVerdict:
     """The result of a check, with the texts that it was computed from."""
 
-    texts: tuple[str, ...]
+    texts: dict[str, str]
     result: dict[str, Any]
 
     def title(self, current: bool) -> str:
@@ -55,21 +53,9 @@ class Verdicts:
         self.running: dict[Key, asyncio.Task[None]] = {}
         self.one_at_a_time = asyncio.Semaphore(1)
 
-    def texts(self, path: str) -> tuple[str, ...]:
-        """The texts of a spec and, transitively, of everything that it refines or imports."""
-        by_path = dict[str, str]()
-        pending = [path]
-        while pending:
-            name = pending.pop()
-            with contextlib.suppress(UsageError):
-                if name not in by_path:
-                    by_path[name] = self.specs.text(name)
-                    pending += map(str, self.specs.abstract(self.specs.document(name)))
-        return tuple(by_path.values())
-
     def is_current(self, key: Key) -> bool:
         """Are the texts unchanged since the latest verdict of this instance?"""
-        return self.latest[key].texts == self.texts(key[0])
+        return self.latest[key].texts == self.specs.collect_texts(key[0])
 
     def check(self, path: str, instance: str) -> None:
         """Starts a check, unless it is already running."""
@@ -93,7 +79,7 @@ class Verdicts:
                 self.changed()
 
     async def _check(self, key: Key) -> None:
-        texts = self.texts(key[0])
+        texts = self.specs.collect_texts(key[0])
         try:
             async with self.one_at_a_time:
                 result = await self.ask(key)

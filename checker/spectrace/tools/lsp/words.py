@@ -14,7 +14,7 @@ CODE = re.compile(r"`([^`]+)`")
 
 
 @cache
-def forms() -> dict[str, list[str]]:
+def _read_forms() -> dict[str, list[str]]:
     """Returns the rows of the manual's syntax tables, keyed by the first word of each form."""
     rows: dict[str, list[str]] = {}
     for name in ("language.md", "expressions.md"):
@@ -33,12 +33,12 @@ def forms() -> dict[str, list[str]]:
     return rows
 
 
-def word(text: str) -> str:
+def describe_word(text: str) -> str:
     """Returns the manual's entry for a keyword, built-in or symbol such as `:=`, or ""."""
     if text.isidentifier():
         operators = [row.reference for row in TABLE.values() if row.called == text]
-        return "\n\n".join(operators or forms().get(text, []))
-    for rows in forms().values():
+        return "\n\n".join(operators or _read_forms().get(text, []))
+    for rows in _read_forms().values():
         for row in rows:
             if f" {text} " in row.partition(": ")[0]:
                 return row

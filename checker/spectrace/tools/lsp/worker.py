@@ -22,12 +22,9 @@ MAX_MEMORY = 2 << 30
 @with_deep_stack
 def main() -> None:
     """Answers one request."""
-    output = os.dup(1)
-    devnull = os.open(os.devnull, os.O_WRONLY)
-    os.dup2(devnull, 1)  # keeps stray prints out of the response
-    response = json.dumps(handle_request(json.load(sys.stdin))).encode()
-    while response:
-        response = response[os.write(output, response) :]
+    with os.fdopen(os.dup(1), "w") as output:
+        os.dup2(os.open(os.devnull, os.O_WRONLY), 1)  # keeps stray prints out of the response
+        json.dump(handle_request(json.load(sys.stdin)), output)
 
 
 def handle_request(request: dict[str, Any]) -> dict[str, Any]:
@@ -46,6 +43,3 @@ def handle_request(request: dict[str, Any]) -> dict[str, Any]:
     limits = Limits(None, None, MAX_MEMORY, request["seconds"])
     test = make_test(model, model.instances[request["instance"]])
     return run_case(test, slow=True, limits=limits).data()
-
-
-__all__ = ["handle_request", "main"]
