@@ -43,7 +43,7 @@ def main() -> None:
             command = [*spectrace_command(), "linearizable", str(history), "--isolation", level]
             runs = [measure(command) for _ in range(options.repeat)]
             for run in runs:
-                if not run.stdout.startswith(verdict):
+                if f"\n{verdict}:" not in run.stdout:
                     sys.exit(f"{level}: expected {verdict}, got:\n{run.stdout}{run.stderr}")
             seconds = statistics.median(run.cpu for run in runs)
             memory = max(run.peak_mib for run in runs)

@@ -48,6 +48,21 @@ def test_exit_codes(capsys: Any, tmp_path: Path) -> None:
     )
 
 
+def test_the_layout_of_a_rejection(capsys: Any, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.chdir(BAD.parent)
+    monkeypatch.setenv("COLUMNS", "80")
+    arguments = ["validate", "two_phase_commit", BAD.name, "--binding", "../binding.toml"]
+    assert run([*arguments, "--coverage"]) == 14
+    lines = capsys.readouterr().out.splitlines()
+    verdict = "REJECT: two_phase_commit does not allow event 6"
+    assert lines[:2] == [f"two_phase_commit · {BAD.name}", verdict]
+    assert f"  --> {BAD.name}:7" in lines and lines[-1] == f"{BAD.name}:7: {verdict}"
+    assert run(arguments) == 14
+    plain = capsys.readouterr().out
+    assert max(map(len, plain.splitlines())) <= 80 and "at most" not in plain
+    assert run([*arguments, "-v"]) == 14 and "at most 1" in capsys.readouterr().out
+
+
 def test_json(capsys: Any) -> None:
     assert run(["validate", "two_phase_commit", str(BAD), "--json"]) == 14
     data = json.loads(capsys.readouterr().out)

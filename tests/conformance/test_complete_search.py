@@ -230,8 +230,8 @@ def test_mutate_agrees_with_validate_where_only_the_complete_search_accepts(tmp_
             verdict = validate(MODEL, changed, binding).verdict
         except UsageError:
             verdict = "reject"
-        assert (outcome.is_ == "rejected") == (verdict == "reject"), outcome
-        statuses.add(outcome.is_)
+        assert (outcome.status == "rejected") == (verdict == "reject"), outcome
+        statuses.add(outcome.status)
     assert {"rejected", "explained"} <= statuses
 
 

@@ -295,7 +295,7 @@ def test_no_outcome_or_no_order_is_inconclusive(
     rows = [op("put", 1, start_s=1, end_s=2), op("get", result=None, start_s=3, end_s=4)]
     result = check([row | change for row in rows], **options)
     assert (result.verdict, result.exit) == ("inconclusive", 20)
-    assert reason in result.lines()[0] and reason in result.data()["reason"]
+    assert reason in result.lines()[1] and reason in result.data()["reason"]
     assert "INCONCLUSIVE" in result.html()
 
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import lzma
 from pathlib import Path
 
 import pytest
@@ -70,6 +71,10 @@ BINDINGS = {
         GOOD.replace('["a", "b", "c"]', "0"),
         "binding.toml:3: the sort RM needs at least 1 identity, not 0",
     ),
+    "no number to add": (
+        GOOD.replace('["a", "b", "c"]', '{ max = "n", plus = "one" }'),
+        "binding.toml:3: for `RM`, `plus` is a number",
+    ),
     "a name twice": (GOOD.replace('"b"', '"a"'), "binding.toml:3: `RM` has the name `a` twice"),
     "unknown message": (GOOD + "[message.Prepaired]", "has no message `Prepaired`"),
     "unknown order": (GOOD + "[order]\nby = 'luck'", "not by `luck`"),
@@ -129,3 +134,10 @@ def test_a_property_over_a_huge_type_is_refused(tmp_path: Path) -> None:
     (tmp_path / "log").write_text("{}\n")
     with pytest.raises(UsageError, match=r"huge\.spec:5: this goes through 10,000,001 values"):
         validate(spec, tmp_path / "log", parse_binding('[[event]]\ndo = "Down"'))
+
+
+def test_a_damaged_compressed_file(tmp_path: Path) -> None:
+    file = tmp_path / "log.ndjson.xz"
+    file.write_bytes(lzma.compress(LINE.encode())[:20] + b"damaged" * 10)
+    with pytest.raises(UsageError, match=r"log\.ndjson\.xz: corrupt input data"):
+        validate("two_phase_commit", file)

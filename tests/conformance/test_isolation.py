@@ -64,7 +64,7 @@ def test_an_anomaly_is_named_from_its_level_on(text, name, description, weakest,
                 description,
                 length,
             )
-            assert description in result.lines()[0] and description in result.html()
+            assert description in result.lines()[1] and description in result.html()
 
 
 def compare_with_brute_force(seeds, size, path):

@@ -6,6 +6,7 @@ from __future__ import annotations
 
 import json
 import random
+import re
 from dataclasses import replace
 from itertools import permutations
 from pathlib import Path
@@ -23,9 +24,9 @@ from spectrace.conformance.api import linearizable as api
 from spectrace.conformance.api.linearizable import linearizable
 from spectrace.conformance.events.expressions import MISSING
 from spectrace.conformance.logs.lines import LogLine
-from spectrace.conformance.objects.histories import NEVER, ClientOperation
 from spectrace.conformance.objects.initial_values import InitialValues
 from spectrace.conformance.objects.linearize import LinearizationResult, Subhistory, steps
+from spectrace.conformance.objects.operations import NEVER, ClientOperation
 from spectrace.conformance.objects.spec_object import SpecObject
 
 TRACES = Path(__file__).parents[2] / "traces" / "register"
@@ -416,7 +417,7 @@ def test_a_recorded_history_and_one_with_a_stale_read(capsys: Any, snapshot: Any
     report = linearizable(str(TRACES / "stale_read.ndjson"), "register")
     line = json.loads((TRACES / "stale_read.ndjson").read_text().split("\n")[0])["line"]
     assert report.witness and report.witness.operation["return"] == line
-    lines = [x.replace(str(TRACES), "…").split(" configurations")[0] for x in report.lines()]
+    lines = [re.sub(r", [\d.]+ s$", "", x.replace(str(TRACES), "…")) for x in report.lines()]
     assert len(lines) <= 40
     assert "\n".join(lines) == snapshot
 

@@ -56,8 +56,8 @@ def test_outcomes_agree_with_validate(name: str, tmp_path: Path) -> None:
             ]
         except UsageError:
             verdict = "reject"
-        assert (verdict == "reject") == (outcome.is_ == "rejected"), outcome
-        seen[outcome.is_] += 1
+        assert (verdict == "reject") == (outcome.status == "rejected"), outcome
+        seen[outcome.status] += 1
     assert seen["rejected"] >= 5
 
 
@@ -76,7 +76,7 @@ def test_unread_fields_count_against_the_score(tmp_path: Path) -> None:
     answer = mutate(
         "two_phase_commit", [str(log)], str(binding), kinds=["field"], limit=200, seed=0, jobs=1
     )
-    outcomes = {(outcome.mutant.field, outcome.is_) for outcome in answer.outcomes}
+    outcomes = {(outcome.mutant.field, outcome.status) for outcome in answer.outcomes}
     assert ("note", "unread") in outcomes and ("note", "rejected") not in outcomes
     assert ("state", "rejected") in outcomes and ("state", "unread") not in outcomes
     score = answer.data()["all"]
@@ -101,7 +101,9 @@ def test_changes_that_break_an_agree_rule_are_rejected(tmp_path: Path) -> None:
         "two_phase_commit", [str(log)], str(binding), kinds=["field"], limit=200, seed=1, jobs=1
     ).outcomes
     statuses = {
-        (outcome.mutant.at, outcome.is_) for outcome in outcomes if outcome.mutant.path == ("what",)
+        (outcome.mutant.at, outcome.status)
+        for outcome in outcomes
+        if outcome.mutant.path == ("what",)
     }
     assert statuses == {(1, "rejected"), (2, "unread"), (4, "rejected")}
 
@@ -118,7 +120,7 @@ def test_distances_are_counted_from_the_change() -> None:
     place = {
         outcome.place: outcome
         for outcome in fields
-        if outcome.is_ == "rejected" and outcome.distance == 0
+        if outcome.status == "rejected" and outcome.distance == 0
     }
     assert len(place) > 20 and all(outcome.at == p for p, outcome in place.items())
 
@@ -142,9 +144,9 @@ def test_a_changed_time_counts_as_read(tmp_path: Path) -> None:
         "two_phase_commit", [str(log)], str(binding), kinds=["field"], limit=200, seed=0, jobs=1
     ).outcomes
     of_times = [outcome for outcome in outcomes if outcome.mutant.field == "ts"]
-    assert {outcome.is_ for outcome in of_times if outcome.mutant.at > 0} == {"explained"}
+    assert {outcome.status for outcome in of_times if outcome.mutant.at > 0} == {"explained"}
     # the header is ignored, and needs no time
-    assert {outcome.is_ for outcome in of_times if outcome.mutant.at == 0} == {"unread"}
+    assert {outcome.status for outcome in of_times if outcome.mutant.at == 0} == {"unread"}
 
 
 def test_rows_keep_their_length_and_lists_do_not() -> None:

@@ -169,4 +169,4 @@ def test_the_postponed_line_is_reported(run_validate: Any, at: int, lazy: str) -
     lines[at] = {**lines[at], "round": 7}
     answer = run_validate(lines, ORDER + lazy)
     assert answer.exit == 14 and answer.diagnosis.place.endswith(f":{at + 1}")
-    assert f"votes does not allow event {at + 1} of" in answer.lines(False)[0]
+    assert answer.lines()[1] == f"REJECT: votes does not allow event {at + 1}"

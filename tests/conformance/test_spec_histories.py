@@ -104,4 +104,4 @@ def test_counterexamples_violate_one_level(check, spec, instance, kept, violated
     assert check(trace, kept).verdict == "accept"
     rejection = check(trace, violated)
     assert rejection.verdict == "reject"
-    assert f"({anomaly})" in str(rejection).splitlines()[0]
+    assert f"({anomaly})" in str(rejection).splitlines()[1]

@@ -18,8 +18,8 @@ from hypothesis import strategies as st
 from spectrace.base.errors import UsageError
 from spectrace.conformance.api.linearizable import linearizable
 from spectrace.conformance.logs.lines import LogLine
-from spectrace.conformance.objects.histories import ClientOperation
 from spectrace.conformance.objects.linearize import Subhistory
+from spectrace.conformance.objects.operations import ClientOperation
 from spectrace.conformance.objects.store import StoreObject, components
 from spectrace.conformance.objects.transactions import execute
 

@@ -31,5 +31,5 @@ def command(
     extracted = extract(rules, logs, output=output)
     code = print_document(extracted, json)
     if not json:
-        print_lines(extracted.summary, aside=True)
+        print_lines([getattr(x, "styled", x) for x in extracted.summary], aside=True, wrap=True)
     return code

@@ -68,7 +68,9 @@ def command(
         ),
     ] = None,
     instance: options.Instance = None,
-    whole: Annotated[bool, Option("--whole", help="One object, not one for each key.")] = False,
+    whole: Annotated[
+        bool, Option("--whole", help="One object or store, not one for each key.")
+    ] = False,
     max_states: Annotated[
         int, Option("--max-states", metavar="N", help="Stop at N configurations.", min=1)
     ] = MAX_STATES,
@@ -92,6 +94,7 @@ def command(
     ] = "0",
     html: options.Html = None,
     brief: options.Brief = False,
+    verbose: options.Verbose = False,
     json: options.Json = False,
     isolation: Annotated[
         str | None,
@@ -120,4 +123,4 @@ def command(
         time_limit=seconds,
         isolation=isolation,
     )
-    return options.print_result(answer, json, html=html, brief=brief)
+    return options.print_result(answer, json, html=html, brief=brief, verbose=verbose)

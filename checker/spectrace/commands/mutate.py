@@ -39,6 +39,7 @@ def command(
     jobs: Annotated[
         int, Option("--jobs", metavar="N", help="Number of processes.", min=1, max=64)
     ] = 2,
+    verbose: options.Verbose = False,
     json: options.Json = False,
 ) -> int:
     """Score a spec and a binding by how many small changes of an accepted log they reject.
@@ -48,17 +49,15 @@ def command(
     Exit codes: 0 done, 1 usage error or a log that is not accepted.
     """
     wanted = [k.strip() for k in kinds.split(",")]
-    return options.print_result(
-        mutate(
-            spec,
-            traces,
-            binding,
-            instance,
-            kinds=wanted,
-            limit=limit,
-            seed=seed,
-            horizon=horizon,
-            jobs=jobs,
-        ),
-        json,
+    scores = mutate(
+        spec,
+        traces,
+        binding,
+        instance,
+        kinds=wanted,
+        limit=limit,
+        seed=seed,
+        horizon=horizon,
+        jobs=jobs,
     )
+    return options.print_result(scores, json, verbose=verbose)

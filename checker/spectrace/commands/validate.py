@@ -43,6 +43,7 @@ def command(
     time_limit: options.TimeLimit = None,
     html: options.Html = None,
     brief: options.Brief = False,
+    verbose: options.Verbose = False,
     json: options.Json = False,
 ) -> int:
     """Check an implementation's log against a spec.
@@ -71,6 +72,7 @@ def command(
             time_limit=time_limit,
             html=html,
             brief=brief,
+            verbose=verbose,
             json=json,
         )
     if follow and not Path(traces[0]).exists() and traces != ["-"]:
@@ -88,4 +90,6 @@ def command(
     )
     if coverage_html and answer.spec_coverage:
         write_output(coverage_html, answer.coverage_html())
-    return options.print_result(answer, json, lines=answer.lines(coverage), html=html, brief=brief)
+    return options.print_result(
+        answer, json, lines=answer.lines(coverage, verbose), html=html, brief=brief
+    )

@@ -1,4 +1,4 @@
-"""Formats counts, durations and sizes."""
+"""Formats counts, durations and sizes, and shortens texts."""
 
 from __future__ import annotations
 
@@ -37,3 +37,8 @@ def format_large_number(n: float) -> str:
         if n >= factor:
             return f"{n / factor:.1f} {prefix}"
     return f"{n:.0f}"
+
+
+def truncate(text: str, max_length: int) -> str:
+    """Cuts off the end of a text that has more than `max_length` characters."""
+    return text if len(text) <= max_length else text[: max_length - 2] + " …"

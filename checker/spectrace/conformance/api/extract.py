@@ -8,14 +8,20 @@ from pathlib import Path
 from typing import Any
 
 from spectrace.base import arguments, spec_files
+from spectrace.base.command_result import to_lines
 from spectrace.report.document import TextDocument, file_of
+from spectrace.report.units import format_count
 
 
 @dataclass(kw_only=True)
 class Extracted(TextDocument):
-    """events: one for each line of `text` but the first, which is a header.  counts: the lines that
-    were read and left out, and the events of each rule.  warnings: what may have been lost.
-    summary: both as lines of text.
+    """The result of `extract`.
+
+    Attributes:
+        events: one for each line of `text` but the first, which is a header.
+        counts: the lines that were read and left out, and the events of each rule.
+        warnings: what may have been lost.
+        summary: the counts and the warnings as lines of text.
     """
 
     events: list[dict[str, Any]] = field(repr=False)
@@ -36,22 +42,20 @@ def extract(
     rules: a TOML file that says how lines look and what they are.  logs: one for each node.
     output: the file to write, which is compressed if its name ends in `.gz`. Raises UsageError.
     """
-    from spectrace.conformance.events import extract as extraction
+    from spectrace.conformance.events.extract import encode_events, extract_events
     from spectrace.conformance.events.extract_report import ExtractionReport
+    from spectrace.conformance.events.extract_rules import read_rules
+    from spectrace.report.text import format_warnings
 
     names = arguments.validate_paths(logs=logs)
     file = file_of(output)
-    report = ExtractionReport(extraction.read_rules(rules))
-    header, *events = extraction.extract_events(
-        report.rules, [Path(name) for name in names], report
-    )
-    content = extraction.encode_events([header, *events], "")
+    report = ExtractionReport(read_rules(rules))
+    header, *events = extract_events(report.rules, [Path(name) for name in names], report)
+    content = encode_events([header, *events], "")
     if file:
+        is_compressed = file.name.endswith(".gz")
         spec_files.write(
-            file,
-            extraction.encode_events([header, *events], file.name)
-            if file.name.endswith(".gz")
-            else content,
+            file, encode_events([header, *events], file.name) if is_compressed else content
         )
     details = {
         "rules": str(rules),
@@ -64,9 +68,9 @@ def extract(
     return Extracted(
         content.decode(),
         {**details, "counts": counts, "warnings": warnings},
-        [f"{file}: {len(events):,} events"] if file else None,
+        [f"{file}: {format_count(len(events), 'event')}"] if file else None,
         events=events,
         counts=counts,
         warnings=warnings,
-        summary=report.summary(),
+        summary=to_lines([*report.summary(), *format_warnings(warnings)]),
     )

@@ -7,23 +7,17 @@ from pathlib import Path
 from spectrace.base.errors import UsageError
 from spectrace.conformance.events.expressions import MISSING
 from spectrace.conformance.objects.fields import possible_actions
-from spectrace.conformance.objects.histories import (
-    ClientOperation,
-    are_transactions,
-)
+from spectrace.conformance.objects.history_values import are_transactions
 from spectrace.conformance.objects.initial_values import InitialValues
-from spectrace.conformance.objects.json_values import identity_name
-from spectrace.conformance.objects.key_text import format_key, format_value
+from spectrace.conformance.objects.json_values import format_key, format_value, identity_name
 from spectrace.conformance.objects.linearize import (
     Subhistory,
 )
+from spectrace.conformance.objects.operations import ClientOperation
 from spectrace.conformance.objects.queue import without_unobserved
 from spectrace.conformance.objects.replies import resolve_outer_keys
-from spectrace.conformance.objects.spec_object import (
-    OBJECTS,
-    SpecObject,
-    has_operation,
-)
+from spectrace.conformance.objects.spec_calls import OBJECTS, has_operation
+from spectrace.conformance.objects.spec_object import SpecObject
 from spectrace.conformance.objects.store import NAME, StoreObject, components
 from spectrace.conformance.objects.transactions import kind
 from spectrace.models.loading.api import load, model_of
@@ -41,19 +35,12 @@ def _find_matching_object(operations: list[ClientOperation]) -> str | None:
     if any(kind(f) == "txn" for f in names):
         return NAME
     candidates = [n for n in OBJECTS if all(has_operation(load(n), f) for f in names)]
-    read = [
-        operation.answer
-        for operation in operations
-        if operation.known
-        and "read" in possible_actions(operation.f)
-        and operation.answer not in (None, MISSING)
-    ]
+    reads = [op for op in operations if op.known and "read" in possible_actions(op.f)]
+    read = [normalize(op.answer) for op in reads if op.answer not in (None, MISSING)]
     # Without writes, only the type of the values read identifies the object.
     if not {"write", "cas"} & {n for f in names for n in possible_actions(f)}:
         candidates = [
-            n
-            for n in candidates
-            if all(isinstance(x, READ_TYPES.get(n, object)) for x in map(normalize, read))
+            n for n in candidates if all(isinstance(x, READ_TYPES.get(n, object)) for x in read)
         ]
     reads_empty = any(operation.answer == "" for operation in operations)
     writes_empty = any(operation.given == "" for operation in operations)
@@ -90,9 +77,8 @@ def choose_objects(
     # each key is an object of its own, perhaps of another kind
     by_object: dict[str, dict[str, list[ClientOperation]]] = {}
     for k, group in groups.items():
-        by_object.setdefault(_find_matching_object(group) or _find_object_by_names(group), {})[
-            k
-        ] = group
+        name = _find_matching_object(group) or _find_object_by_names(group)
+        by_object.setdefault(name, {})[k] = group
     objects: list[tuple[SpecObject | StoreObject, dict[str, list[ClientOperation]]]] = []
     for name, own_groups in by_object.items():
         own_operations = [operation for group in own_groups.values() for operation in group]
@@ -150,11 +136,8 @@ def make_subhistories(
     for k, group in groups.items():
         value = initial.of(group[0].key)
         if obj.is_queue and value is MISSING:
-            group = without_unobserved(
-                group,
-                {operation.f for operation in group if "enqueue" in possible_actions(operation.f)},
-                identity_name,
-            )
+            enqueues = {op.f for op in group if "enqueue" in possible_actions(op.f)}
+            group = without_unobserved(group, enqueues)
         if value is MISSING and initial.anything:
             parts[k] = Subhistory(obj, group, obj.anything(group))
         else:

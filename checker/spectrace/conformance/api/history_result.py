@@ -5,27 +5,25 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
-from spectrace.base.command_result import CommandResult
 from spectrace.base.errors import UsageError
-from spectrace.conformance.api.text import count_of, section, truncate
+from spectrace.conformance.api.text import Report, ReportedResult, section
 from spectrace.conformance.events.expressions import MISSING
 from spectrace.conformance.objects import caveats
-from spectrace.conformance.objects.histories import (
-    History,
-)
 from spectrace.conformance.objects.initial_values import InitialValues
-from spectrace.conformance.objects.key_text import VALUE_ROWS, format_key, format_value
+from spectrace.conformance.objects.json_values import VALUE_ROWS, format_key, format_value
 from spectrace.conformance.objects.linearize import (
     LinearizationResult,
     OrderLink,
     Subhistory,
     steps,
 )
+from spectrace.conformance.objects.operations import History
 from spectrace.conformance.objects.spec_object import (
     SpecObject,
 )
 from spectrace.conformance.objects.store import StoreObject
 from spectrace.conformance.objects.transactions import kind
+from spectrace.report.units import format_count, format_seconds
 
 if TYPE_CHECKING:
     from spectrace.report.diagrams.histories import Timeline
@@ -57,7 +55,7 @@ class Witness:
     first: str | None = None  # a value that was read but never written: perhaps the initial one
 
 
-class HistoryResult(CommandResult):
+class HistoryResult(ReportedResult):
     """The result of `linearizable`.
 
     Attributes:
@@ -87,11 +85,8 @@ class HistoryResult(CommandResult):
         self.initial = initial or InitialValues()
         verdicts = {f.verdict for f in result.values()}
         self.verdict = next((v for v in ("reject", "inconclusive") if v in verdicts), "accept")
-        self.bad = (
-            [k for k, f in result.items() if f.verdict == self.verdict]
-            if self.verdict != "accept"
-            else []
-        )
+        # the keys that decide the verdict
+        self.bad = [k for k, f in result.items() if f.verdict == self.verdict != "accept"]
         self.object: SpecObject | StoreObject = parts[self.bad[0]].object if self.bad else obj  # type: ignore[assignment]
         self.names = ", ".join(dict.fromkeys(p.object.name for p in parts.values())) or obj.name  # type: ignore[attr-defined]
         self.witness = self._witness(self.bad[0]) if self.verdict == "reject" else None
@@ -111,10 +106,8 @@ class HistoryResult(CommandResult):
         part = self.parts[k]
         result = self.found[k]
         at = part.levels[result.level]
-        ends = sorted(
-            ((s, steps(link)) for s, link in result.ends), key=lambda e: self._rank(part, e[1])
-        )
-        order = self._best_order(part, result)
+        ends = _rank_ends(part, result)
+        order = part.order(ends[0][1])
         row = self._row
         self.object.look_at(part.classes[at.number])
         return Witness(
@@ -134,33 +127,21 @@ class HistoryResult(CommandResult):
         )
 
     def _possible_initial(self, part: Subhistory, number: int) -> str | None:
-        """The value that an operation has read, if no operation can have written it before, and no
-        initial value is given.
-        """
+        """The value that an operation has read, if only an initial value could explain it."""
         operation = part.operations[number]
+        value = operation.answer
         reads = operation.given in (None, MISSING) and part.object.reads_only(part.classes[number])
-        if (
-            self.initial.given
-            or not reads
-            or operation.answer in (None, MISSING, "")
-            or isinstance(operation.answer, bool | list | dict)
-        ):
+        is_scalar = value not in (None, MISSING, "") and not isinstance(value, bool | list | dict)
+        if self.initial.given or not reads or not is_scalar:
             return None
-        before = [p for p in part.operations if p.call < operation.ret]
+        if any(kind(p.f) == "append" for p in part.operations):
+            return None
         written = [
             p.given[-1] if kind(p.f) == "cas" and isinstance(p.given, list) else p.given
-            for p in before
+            for p in part.operations
+            if p.call < operation.ret
         ]
-        return (
-            None
-            if operation.answer in written or any(kind(p.f) == "append" for p in part.operations)
-            else format_value(operation.answer)
-        )
-
-    def _rank(self, part: Subhistory, order: list[OrderLink]) -> tuple[int, int]:
-        """Sort key for orders: fewest unanswered operations first, then the longest."""
-        unknown = sum(not part.operations[x.number].known for x in order)
-        return unknown, -len(order)
+        return None if value in written else format_value(value)
 
     def _key(self, part: Subhistory) -> Any:
         """The key of a part, or its keys."""
@@ -171,9 +152,7 @@ class HistoryResult(CommandResult):
     def _last_possible_after(
         self, part: Subhistory, order: list[OrderLink], number: int
     ) -> dict[str, Any] | None:
-        """The operation in this order that led to the last state in which the rejected one was
-        still possible.
-        """
+        """The operation that led to the last state in which the rejected one was possible."""
         c = part.classes[number]
         last = next(
             (n for n in range(len(order) - 1, -1, -1) if self.object.after(order[n].state, c)), None
@@ -183,9 +162,7 @@ class HistoryResult(CommandResult):
         return None if last is None else self._row(part, order[last].number)
 
     def _blocking(self, part: Subhistory, result: LinearizationResult) -> list[int]:
-        """The operations near the rejected one of which removing any one lets the search get
-        further.
-        """
+        """The operations near the rejected one without each of which the search gets further."""
         start = max(0, result.level - RESPONSES_BEFORE)
         until = min(result.level + RESPONSES_AFTER, len(part.levels))
         since = part.operations[part.levels[start - 1].number].ret if start else -1
@@ -220,20 +197,19 @@ class HistoryResult(CommandResult):
         from spectrace.report.diagrams.diagram import Diagram
         from spectrace.report.diagrams.formats import render_diagram
 
-        claim, *facts = self.lines()
+        report = self.report()
         if self.witness is None:
             return render_diagram(
-                Diagram(self.history.name, claim, False, [f.strip() for f in facts]), form
+                Diagram(report.files, report.headline.plain, False, report.facts), form
             )
         if form not in ("html", "svg"):
             raise UsageError(
                 f"there is no diagram format for histories called `{form}`", "there are html, svg"
             )
-        return (
-            histories.render_timeline_html if form == "html" else histories.render_timeline_svg
-        )(self._timeline(claim, facts))
+        render = histories.render_timeline_html if form == "html" else histories.render_timeline_svg
+        return render(self._timeline(report))
 
-    def _timeline(self, claim: str, facts: list[str]) -> Timeline:
+    def _timeline(self, report: Report) -> Timeline:
         """The operations around the one that cannot be linearized."""
         from spectrace.report.diagrams.histories import OperationBar as Bar
         from spectrace.report.diagrams.histories import Timeline
@@ -241,7 +217,7 @@ class HistoryResult(CommandResult):
         part = self.parts[self.bad[0]]
         result = self.found[self.bad[0]]
         at = part.levels[result.level]
-        order = self._best_order(part, result)
+        order = part.order(_rank_ends(part, result)[0][1])
         self.object.look_at(part.classes[at.number])
         placed = {
             link.number: (n, self.object.state(link.state)) for n, link in enumerate(order, 1)
@@ -259,35 +235,14 @@ class HistoryResult(CommandResult):
             position, state = placed.get(i, (None, ""))
             # an answer and a call at the same time are concurrent
             end = 2 * operation.ret + 1 if operation.known else None
-            process = f"process {operation.process}"
+            labels = f"process {operation.process}", row["operation"], _line_range(row)
             bars.append(
-                Bar(
-                    process,
-                    row["operation"],
-                    _line_range(row),
-                    2 * operation.call,
-                    end,
-                    None if stuck else position,
-                    state,
-                    stuck,
-                )
+                Bar(*labels, 2 * operation.call, end, None if stuck else position, state, stuck)
             )
         before = self.object.state(order[-MAX_DRAWN - 1].state) if len(order) > MAX_DRAWN else ""
-        return Timeline(
-            self.history.name,
-            claim,
-            [facts[0].strip().rpartition(", ")[0]],
-            bars,
-            facts[2:],
-            before,
-        )
+        claim = f"{report.place}: {report.headline.plain}"
 
-    def _best_order(self, part: Subhistory, result: LinearizationResult) -> list[OrderLink]:
-        """Of the partial linearizations that got furthest, the first by `_rank`."""
-        ends = sorted(
-            ((s, steps(link)) for s, link in result.ends), key=lambda e: self._rank(part, e[1])
-        )
-        return part.order(ends[0][1])
+        return Timeline(report.files, claim, report.facts, bars, report.body[1:], before)
 
     # ── JSON ──
 
@@ -302,115 +257,94 @@ class HistoryResult(CommandResult):
             "unknown": history.unknown,
             "ignored": history.ignored,
             "keys": [
-                {"key": self._key(p), "operations": len(p.operations), **_counts(self.found.get(k))}
-                for k, p in self.parts.items()
+                {
+                    "key": self._key(part),
+                    "operations": len(part.operations),
+                    "verdict": self.found[k].verdict,
+                    "configurations": self.found[k].configurations,
+                }
+                for k, part in self.parts.items()
             ],
             "reason": self.reason,
             "warnings": self.warnings,
             "seconds": round(self.seconds, 3),
-            "witness": {n: getattr(self.witness, n) for n in Witness.__dataclass_fields__}
-            if self.witness
-            else None,
+            "witness": dict(vars(self.witness)) if self.witness else None,
         }
 
     # ── text ──
 
-    def lines(self) -> list[str]:
-        return [*self._verdict_lines(), *(truncate(f"warning: {text}") for text in self.warnings)]
-
-    def _verdict_lines(self) -> list[str]:
+    def report(self, verbose: bool = False) -> Report:
         history = self.history
-        witness = self.witness
-        configurations = sum(f.configurations for f in self.found.values())
         keys = f" on {len(self.parts):,} keys" if len(self.parts) > 1 else ""
-        counts = (
-            f"  {count_of(len(history.operations), 'operation')}{keys}, "
-            f"{history.unknown:,} without a known outcome, {history.failed:,} failed; "
-        )
-        counts += f"{count_of(configurations, 'configuration')}, {self.seconds:.2f} s"
+        details = [f"outcomes: {history.unknown:,} unknown, {history.failed:,} failed"]
         if history.ignored:
-            counts += f"; {count_of(history.ignored, 'other line')} ignored"
-        if witness:
-            return [
-                truncate(x)
-                for x in [f"REJECT  {self._place(witness)}", counts, *self._witness_lines(witness)]
-            ]
-        if self.verdict == "accept":
-            return [f"ACCEPT  {history.name}: linearizable, by {self.names}", counts]
-        if self.reason:
-            return [f"INCONCLUSIVE  {history.name}: {self.reason}", counts]
-        where = format_key(self._key(self.parts[self.bad[0]]))
-        why = (
-            "time limit reached"
-            if self.max_states is None
-            else f"more than {self.max_states:,} configurations"
+            details.append(f"{format_count(history.ignored, 'other line')} ignored")
+        size = format_count(len(history.operations), "operation") + keys
+        if verbose:
+            configurations = sum(found.configurations for found in self.found.values())
+            size += f", {format_count(configurations, 'configuration')}"
+        details.append(f"{size}, {format_seconds(self.seconds)}")
+        report = Report(
+            self.names, history.name, self.verdict, self._claim(), details, self.warnings
         )
-        return [f"INCONCLUSIVE  {history.name}: {why}{where}", counts]
-
-    def _place(self, witness: Witness) -> str:
-        operation = witness.operation
-        where = format_key(witness.key)
-        return (
-            f"{operation.get('file', self.history.name)}:{operation['return']}{where}: "
-            f"`{operation['operation']}` cannot be linearized against {self.object.name}"
-        )
-
-    def _witness_lines(self, witness: Witness) -> list[str]:
-        out = ["", "the operation that cannot be linearized:", *_table([witness.operation])]
-        if witness.fitted:
-            out.append(
-                f"    it was last possible right after `{witness.fitted['operation']}` of "
-                f"{_line_range(witness.fitted)}"
+        if witness := self.witness:
+            report.place = (
+                f"{witness.operation.get('file', history.name)}:{witness.operation['return']}"
             )
-        shown = witness.states[:VALUE_ROWS]
-        more = (
-            f" or {len(witness.states) - VALUE_ROWS} others"
-            if len(witness.states) > VALUE_ROWS
-            else ""
-        )
-        out += [
-            "",
-            "possible states of the object at that point:",
-            f"    {' or '.join(shown)}{more}",
+            report.body = self._explain(witness, report.place)
+        return report
+
+    def _claim(self) -> str:
+        if witness := self.witness:
+            operation = f"`{witness.operation['operation']}`{format_key(witness.key)}"
+            return f"cannot linearize {operation}"
+        if self.verdict == "accept" or self.reason:
+            return self.reason or "the history is linearizable"
+        where = format_key(self._key(self.parts[self.bad[0]]))
+        if self.max_states is None:
+            return f"time limit reached{where}"
+        return f"more than {self.max_states:,} configurations{where}"
+
+    def _explain(self, witness: Witness, place: str) -> list[str]:
+        rejected = [f"--> {place}", *_table([witness.operation])]
+        if fitted := witness.fitted:
+            when = f"`{fitted['operation']}` of {_line_range(fitted)}"
+            rejected.append(f"it was last possible right after {when}")
+        states = " or ".join(witness.states[:VALUE_ROWS])
+        if len(witness.states) > VALUE_ROWS:
+            states += f" or {len(witness.states) - VALUE_ROWS} others"
+        pending = _table(witness.concurrent[:CONCURRENT_ROWS])
+        if len(witness.concurrent) > CONCURRENT_ROWS:
+            pending.append(f"and {len(witness.concurrent) - CONCURRENT_ROWS} more")
+        longest = f"the longest partial linearization has {witness.length:,} of {witness.of:,}"
+        blocking = _table(witness.without[:CONCURRENT_ROWS])
+        lines = [
+            *section(
+                f"the operation that cannot be linearized against {self.object.name}:", rejected
+            ),
+            *section("possible states of the object at that point:", [states]),
+            *section(f"{longest} operations; it ends with:", _table(witness.prefix)),
+            *section("concurrent operations, still pending:", pending),
+            *section("the search gets further without any one of:", blocking),
         ]
-        longest = (
-            f"the longest partial linearization has {witness.length:,} of {witness.of:,} "
-            "operations; it ends with:"
-        )
-        out += section(longest, _table(witness.prefix))
-        if witness.concurrent:
-            over = len(witness.concurrent) - CONCURRENT_ROWS
-            out += [
-                "",
-                "concurrent operations, still pending:",
-                *_table(witness.concurrent[:CONCURRENT_ROWS]),
-            ]
-            out += [f"    and {over} more"] if over > 0 else []
-        out += section(
-            "the search gets further without any one of:", _table(witness.without[:CONCURRENT_ROWS])
-        )
-        where = "" if witness.key is None or isinstance(witness.key, list) else f"{witness.key}="
-        hint = (
-            f"no operation wrote {witness.first}: if it was there at first, "
-            f"say --initial {where}{witness.first}, or --any-initial"
-        )
-        out += ["", hint] if witness.first else []
-        if self.history.unread:
-            names = ", ".join(f"`{n}`" for n in self.history.unread)
-            out += [
-                "",
-                f"all operations are on one object; if {names} tells which one, "
-                "name that field `key`",
-            ]
-        return out
+        if witness.first:
+            key = "" if witness.key is None or isinstance(witness.key, list) else f"{witness.key}="
+            hint = f"if it was there at first, say --initial {key}{witness.first}, or --any-initial"
+            lines += ["", f"no operation wrote {witness.first}: {hint}"]
+        if names := ", ".join(f"`{name}`" for name in self.history.unread):
+            hint = f"if {names} tells which one, name that field `key`"
+            lines += ["", f"all operations are on one object; {hint}"]
+        return lines
 
 
-def _counts(result: LinearizationResult | None) -> dict[str, Any]:
-    return (
-        {"verdict": result.verdict, "configurations": result.configurations}
-        if result
-        else {"verdict": None, "configurations": 0}
-    )
+def _rank_ends(part: Subhistory, result: LinearizationResult) -> list[tuple[int, list[OrderLink]]]:
+    """The furthest orders with their states, by fewest unanswered operations and then length."""
+
+    def rank(end: tuple[int, list[OrderLink]]) -> tuple[int, int]:
+        _, order = end
+        return sum(not part.operations[x.number].known for x in order), -len(order)
+
+    return sorted(((state, steps(link)) for state, link in result.ends), key=rank)
 
 
 def _line_range(r: dict[str, Any]) -> str:
@@ -421,12 +355,11 @@ def _line_range(r: dict[str, Any]) -> str:
 
 
 def _table(rows: list[dict[str, Any]]) -> list[str]:
-    if not rows:
-        return []
-    wide = min(60, max(len(r["operation"]) for r in rows))
-    lead = max(len(_line_range(r)) for r in rows)
-    return [
-        f"    {_line_range(r):{lead}}  process {r['process']!s:4} {r['operation']:{wide}}"
-        + (f"  {r['state']}" if "state" in r else "")
-        for r in rows
-    ]
+    wide = min(60, max((len(r["operation"]) for r in rows), default=0))
+    lead = max(map(len, map(_line_range, rows)), default=0)
+    lines = []
+    for r in rows:
+        process = "" if r["process"] is None else f"process {r['process']!s:4} "
+        line = f"{_line_range(r):{lead}}  {process}{r['operation']:{wide}}  {r.get('state', '')}"
+        lines.append(line.rstrip())
+    return lines

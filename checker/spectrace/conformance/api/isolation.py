@@ -8,10 +8,9 @@ from collections import Counter
 from typing import TYPE_CHECKING, Any
 
 from spectrace.base.arguments import suggest_name
-from spectrace.base.command_result import CommandResult
 from spectrace.base.deadline import TimeLimitExceeded, enforce_deadline
 from spectrace.base.errors import UsageError
-from spectrace.conformance.api.text import count_of, indent, section, truncate
+from spectrace.conformance.api.text import Report, ReportedResult, section
 from spectrace.conformance.isolation.anomalies import (
     LEVELS,
     READ_COMMITTED,
@@ -25,8 +24,9 @@ from spectrace.conformance.isolation.check import find_anomaly
 from spectrace.conformance.isolation.orders import TooManyOrders
 from spectrace.conformance.isolation.transactions import Transaction, key_text, read_transactions
 from spectrace.conformance.objects.caveats import reading_warnings
-from spectrace.conformance.objects.histories import History
 from spectrace.conformance.objects.initial_values import InitialValues
+from spectrace.conformance.objects.operations import History
+from spectrace.report.units import format_count, format_seconds
 
 if TYPE_CHECKING:
     from spectrace.report.diagrams.diagram import Diagram
@@ -50,6 +50,7 @@ REASONS = {
     "wr": "{after} read what {before} wrote to {key}",
     "rw": "{before} read {key} without the write of {after}",
 }
+OUTCOMES = {"ok": "", "fail": ", aborted", "info": ", outcome unknown"}
 OPEN_ORDER = "* No read shows the order of these writes, but every other order also gives a cycle."
 
 
@@ -63,7 +64,7 @@ def parse_level(text: str | None) -> str | None:
     return None if name == STRICT else name
 
 
-class IsolationResult(CommandResult):
+class IsolationResult(ReportedResult):
     """The result of `linearizable` with an isolation level.
 
     Attributes:
@@ -91,26 +92,23 @@ class IsolationResult(CommandResult):
     def _claim(self) -> str:
         title = TITLES[self.isolation]
         if self.anomaly:
-            what = f"{self.anomaly.description} ({self.anomaly.name})"
-            return f"{self.history.name} violates {title}: {what}"
-        if self.reason:
-            return f"{self.history.name}, {title}: {self.reason}"
-        return f"{self.history.name} satisfies {title}"
+            return f"violates {title}: {self.anomaly.description} ({self.anomaly.name})"
+        return self.reason or f"the history satisfies {title}"
 
-    def _facts(self) -> list[str]:
+    def _list_details(self) -> list[str]:
         counts = self.outcomes
         facts = [
-            f"{count_of(counts.total(), 'transaction')}: {counts['ok']:,} committed, "
-            f"{counts['fail']:,} aborted, {counts['info']:,} unknown; {self.seconds:.2f} s"
+            f"{counts['ok']:,} committed, {counts['fail']:,} aborted, {counts['info']:,} unknown"
         ]
         if self.history.ignored:
-            facts.append(f"{count_of(self.history.ignored, 'other line')} ignored")
+            facts.append(f"{format_count(self.history.ignored, 'other line')} ignored")
         is_certain = self.anomaly and not any(edge.is_inferred for edge in self.anomaly.cycle)
         if self.anomaly and is_certain and self.anomaly.level != self.isolation:
             facts.append(f"{TITLES[self.anomaly.level]} forbids this, too")
         if self.anomaly and self.anomaly.name == "garbage-read":
             facts.append("if a register began with this value, give --initial or --any-initial")
-        return facts + [f"warning: {warning}" for warning in self.warnings]
+        size = format_count(counts.total(), "transaction")
+        return [*facts, f"{size}, {format_seconds(self.seconds)}"]
 
     def _describe(self, edge: Dependency) -> str:
         names = self._names()
@@ -134,20 +132,22 @@ class IsolationResult(CommandResult):
             lines.append(OPEN_ORDER)
         return lines
 
-    def lines(self) -> list[str]:
-        lines = [f"{self.verdict.upper()}  {self._claim()}", *indent(self._facts())]
-        if self.anomaly:
+    def report(self, verbose: bool = False) -> Report:
+        details = self._list_details()
+        report = Report(
+            self.isolation, self.history.name, self.verdict, self._claim(), details, self.warnings
+        )
+        if anomaly := self.anomaly:
             rows = []
             for transaction, name in self._names().items():
-                outcome = {"ok": "", "fail": ", aborted", "info": ", outcome unknown"}
-                rows.append(f"{name}  {transaction.place}{outcome[transaction.status]}")
+                rows.append(f"{name}  {transaction.place}{OUTCOMES[transaction.status]}")
                 rows += [f"      {access}" for access in transaction.accesses]
             heading = "why:"
-            if self.anomaly.cycle:
-                heading = "shortest cycle:" if self.anomaly.is_shortest else "a short cycle:"
-            lines += section(heading, indent(self._explanation()))
-            lines += section("transactions:", indent(rows))
-        return [truncate(line) for line in lines]
+            if anomaly.cycle:
+                heading = "shortest cycle:" if anomaly.is_shortest else "a short cycle:"
+            report.body = section(heading, self._explanation()) + section("transactions:", rows)
+            report.place = anomaly.transactions[0].place
+        return report
 
     def data(self) -> dict[str, Any]:
         return {
@@ -204,8 +204,9 @@ class IsolationResult(CommandResult):
         from spectrace.report.diagrams.diagram import Diagram, DrawnStep, mark_failure
         from spectrace.report.trace.events import TakenMessage, TraceEvent
 
+        report = self.report()
         if self.anomaly is None:
-            return Diagram(self.history.name, self._claim(), False, self._facts())
+            return Diagram(report.files, report.claim, False, report.facts)
         names = self._names()
         cycle = self.anomaly.cycle
         steps = []
@@ -223,10 +224,10 @@ class IsolationResult(CommandResult):
             event = TraceEvent(name, "action", arrow.text if arrow else name, arrow)
             steps.append(DrawnStep(label, event))
         return Diagram(
-            self.history.name,
-            self._claim(),
+            report.files,
+            report.claim,
             True,
-            self._facts(),
+            report.facts,
             processes=list(names.values()),
             steps=mark_failure(steps),
             why=self._explanation(),

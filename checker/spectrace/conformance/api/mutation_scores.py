@@ -3,43 +3,41 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
+from dataclasses import dataclass
 from typing import Any
 
-from spectrace.base.command_result import CommandResult
-from spectrace.conformance.api.text import truncate
+from spectrace.conformance.api.text import Report, ReportedResult, section
+from spectrace.conformance.logs.lines import json_text
 from spectrace.conformance.mutation.mutate import (
     NEAR_EVENTS,
     MutantOutcome,
     Score,
     group_scores,
 )
+from spectrace.report.units import format_seconds
 
 # maximum rows of fields, and of examples
 MAX_FIELDS = 15
 MAX_EXAMPLES = 12
 
+HEADER = (
+    f"                mutants  rejected   at it  within {NEAR_EVENTS}   same  explained  unread"
+)
 
-class Scores(CommandResult):
+
+@dataclass(repr=False, eq=False)
+class Scores(ReportedResult):
     """How many changes of the logs were noticed, by kind, event and field."""
 
     verdict = "done"
 
-    def __init__(
-        self,
-        spec: str,
-        traces: list[str],
-        binding: str | None,
-        seed: int,
-        lines: int,
-        seconds: float,
-    ) -> None:
-        self.spec = spec
-        self.traces = traces
-        self.binding = binding
-        self.seed = seed
-        self.count = lines
-        self.seconds = seconds
-        self.outcomes: list[MutantOutcome] = []
+    spec: str
+    traces: list[str]
+    binding: str | None
+    seed: int
+    count: int  # of lines
+    seconds: float
+    outcomes: list[MutantOutcome]
 
     def _fields(self) -> dict[tuple[str, str], Score]:
         changed = (outcome for outcome in self.outcomes if outcome.mutant.kind == "field")
@@ -61,7 +59,9 @@ class Scores(CommandResult):
             "kinds": {k: s.data() for k, s in kinds.items()},
             "events": {k: s.data() for k, s in events.items()},
             "fields": [{"event": e, "field": f, **s.data()} for (e, f), s in fields.items()],
-            "accepted": [outcome.data() for outcome in self.outcomes if outcome.is_ != "rejected"],
+            "accepted": [
+                outcome.data() for outcome in self.outcomes if outcome.status != "rejected"
+            ],
             "farthest": [outcome.data() for outcome in self._farthest()],
         }
 
@@ -69,54 +69,42 @@ class Scores(CommandResult):
         far = [
             outcome
             for outcome in self.outcomes
-            if outcome.is_ == "rejected" and outcome.distance > NEAR_EVENTS
+            if outcome.status == "rejected" and outcome.distance > NEAR_EVENTS
         ]
         return sorted(far, key=lambda outcome: -outcome.distance)[:MAX_EXAMPLES]
 
     # ── text ──
 
-    def lines(self) -> list[str]:
+    def report(self, verbose: bool = False) -> Report:
         whole = _total(self.outcomes)
-        rate = f", {whole.all / self.seconds:,.0f} mutants/s" if self.seconds > 0.01 else ""
-        out = [
-            f"{self.spec}, {', '.join(self.traces)}: {_percent(whole.rejected, whole.different)} "
-            f"of {whole.different:,} mutants "
-            f"that are not equivalent are rejected",
-            f"  {whole.rejected:,} of {whole.all:,} in all; {self.count:,} lines, "
-            f"seed {self.seed}, {self.seconds:.1f} s{rate}",
+        share = f"{_percent(whole.rejected, whole.different)} of {whole.different:,}"
+        claim = f"{share} mutants that are not equivalent are rejected"
+        counts = f"{whole.rejected:,} of {whole.all:,} in all; {self.count:,} lines"
+        cost = f"{counts}, seed {self.seed}, {format_seconds(self.seconds)}"
+        if verbose and self.seconds > 0.01:
+            cost += f", {whole.all / self.seconds:,.0f} mutants/s"
+        kinds = group_scores(self.outcomes, lambda outcome: outcome.mutant.kind)
+        accepted = [o for o in self.outcomes if o.status != "rejected" and o.mutant.kind == "field"]
+        body = [
             "",
-            f"  {'':12}{'mutants':>9}{'rejected':>10}{'at it':>8}{f'within {NEAR_EVENTS}':>10}"
-            f"{'same':>7}{'explained':>11}{'unread':>8}",
+            HEADER,
+            *(_row(kind, score) for kind, score in kinds.items()),
+            *section("fields whose changes are noticed least:", self._list_weak_fields()),
+            *section("accepted, for example:", list(map(_example, _one_for_each_field(accepted)))),
+            *section("rejected far from the change:", list(map(_example, self._farthest()))),
         ]
-        out += [
-            _row(k, s)
-            for k, s in group_scores(self.outcomes, lambda outcome: outcome.mutant.kind).items()
-        ]
-        weak = sorted(
-            ((s.rejected / s.all, k, s) for k, s in self._fields().items() if s.rejected < s.all),
-            key=lambda x: x[:2],
-        )
-        if weak:
-            wide = max(len(f"{e}: {f}") for _, (e, f), _ in weak[:MAX_FIELDS])
-            out += ["", "fields whose changes are noticed least:"]
-            out += [f"  {f'{e}: {f}':{wide}}  {_summary(s)}" for _, (e, f), s in weak[:MAX_FIELDS]]
-        return [truncate(x) for x in out + self._examples()]
+        return Report(self.spec, ", ".join(self.traces), self.verdict, claim, [cost], body=body)
 
-    def _examples(self) -> list[str]:
-        accepted = [
-            outcome
-            for outcome in self.outcomes
-            if outcome.is_ != "rejected" and outcome.mutant.kind == "field"
+    def _list_weak_fields(self) -> list[str]:
+        weak = [
+            (s.rejected / s.all, name, s)
+            for name, s in self._fields().items()
+            if s.rejected < s.all
         ]
-        out: list[str] = []
-        for title, examples in (
-            ("accepted, for example:", _one_for_each_field(accepted)),
-            ("rejected far from the change:", self._farthest()),
-        ):
-            out += (
-                ["", title, *(f"  {_example(outcome)}" for outcome in examples)] if examples else []
-            )
-        return out
+        weak.sort(key=lambda x: x[:2])
+        rows = [(f"{event}: {field}", score) for _, (event, field), score in weak[:MAX_FIELDS]]
+        width = max((len(name) for name, _ in rows), default=0)
+        return [f"{name:{width}}  {_summary(score)}" for name, score in rows]
 
 
 def _total(outcomes: Iterable[MutantOutcome]) -> Score:
@@ -148,19 +136,12 @@ def _summary(s: Score) -> str:
 def _one_for_each_field(outcomes: list[MutantOutcome]) -> list[MutantOutcome]:
     """One outcome for each field, at most MAX_EXAMPLES."""
     first = {(outcome.title, outcome.mutant.field): outcome for outcome in reversed(outcomes)}
-    return sorted(first.values(), key=lambda outcome: (outcome.mutant.file, outcome.mutant.at))[
-        :MAX_EXAMPLES
-    ]
+    in_order = sorted(first.values(), key=lambda outcome: (outcome.mutant.file, outcome.mutant.at))
+    return in_order[:MAX_EXAMPLES]
 
 
 def _example(outcome: MutantOutcome) -> str:
-    import msgspec
-
     m = outcome.mutant
-    what = m.kind
-    if m.kind == "field":
-        old, new = (msgspec.json.encode(x).decode() for x in (m.old, m.new))
-        what = f"`{m.field}` {old} → {new}"
-    return f"{outcome.place} ({outcome.title}): {what}: " + (
-        f"rejected at {outcome.at}" if outcome.is_ == "rejected" else outcome.is_
-    )
+    what = f"`{m.field}` {json_text(m.old)} → {json_text(m.new)}" if m.kind == "field" else m.kind
+    result = f"rejected at {outcome.at}" if outcome.status == "rejected" else outcome.status
+    return f"{outcome.place} ({outcome.title}): {what}: {result}"

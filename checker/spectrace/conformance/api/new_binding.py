@@ -9,13 +9,13 @@ from itertools import islice
 
 from spectrace.base.deadline import TimeLimitExceeded, enforce_limits
 from spectrace.base.errors import Error
-from spectrace.conformance.api.text import count_of
 from spectrace.conformance.diagnosis.diagnose import diagnose
 from spectrace.conformance.events.binding import parse_binding
 from spectrace.conformance.guessing.template import make_template
 from spectrace.conformance.logs.lines import Log, MemoryLog
 from spectrace.conformance.validation.coverage import Coverage
 from spectrace.conformance.validation.validate import Validation
+from spectrace.report.units import format_count
 from spectrace.spec.typed.model import Model
 
 TRIAL_LINES = 10_000
@@ -71,7 +71,7 @@ def _try_binding(text: str, output: str, log: Log, model: Model) -> tuple[str, s
     except Error as error:
         return "error", f"{tried}: the binding does not work yet", [" ".join(str(error).split())]
     if result.verdict == "accept":
-        summary = f"{tried}: ACCEPT, {count_of(result.events, 'event')}"
+        summary = f"{tried}: ACCEPT, {format_count(result.events, 'event')}"
         return "accept", summary, Coverage(result).warnings()
     if diagnosis is None or result.stopped is None:
         return result.verdict, f"{tried}: INCONCLUSIVE", [result.why]

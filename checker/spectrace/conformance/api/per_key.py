@@ -8,17 +8,17 @@ from functools import reduce
 from operator import or_
 from typing import Any
 
-from spectrace.base.errors import UsageError
-from spectrace.conformance.api.text import count_of
 from spectrace.conformance.api.validation_results import LogReport
 from spectrace.conformance.diagnosis.diagnose import Diagnosis, diagnose
 from spectrace.conformance.events.binding import Binding
+from spectrace.conformance.logs.lines import no_lines_error
 from spectrace.conformance.validation.coverage import Coverage
 from spectrace.conformance.validation.validate import LogResult, StopPoint
 from spectrace.conformance.watching.automaton import count_actions
 from spectrace.conformance.watching.keyed_binding import validation_of_one_key
 from spectrace.conformance.watching.keyed_search import KeyedSearch, Stop
 from spectrace.models.plain.look_alikes import warn_of_look_alikes
+from spectrace.report.units import format_count
 from spectrace.spec.typed.model import Model
 
 MAX_OVERLAPPING = 5  # spans that a diagnosis names
@@ -52,11 +52,11 @@ class KeyedReport(LogReport):
     def data(self) -> dict[str, Any]:
         return {**super().data(), "per": self.per, "keys": self.keys, "key": self.key}
 
-    def _counts(self) -> list[str]:
-        keys = f"per {self.per}: {count_of(self.keys, 'key')}"
+    def _list_details(self, verbose: bool) -> list[str]:
+        keys = f"per {self.per}: {format_count(self.keys, 'key')}"
         if self.key is not None:
             keys += f"; this is {self.per} {self.key}"
-        return [keys, *super()._counts()]
+        return [keys, *super()._list_details(verbose)]
 
 
 def run_per_key(
@@ -66,8 +66,7 @@ def run_per_key(
     started = time.perf_counter()
     stop = search.run()
     if not search.lines:
-        names = ", ".join(log.name for log in search.validation.logs)
-        raise UsageError(f"{names}: there are no lines to read")
+        raise no_lines_error(search.validation.logs)
     result = _summarise(search)
     result.seconds = time.perf_counter() - started
     result.warnings = warn_of_look_alikes(search.sort, search.keys)

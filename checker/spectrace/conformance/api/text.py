@@ -1,15 +1,68 @@
-"""Helpers for the text of reports."""
+"""The layout that the reports on logs and histories share with that of `check`."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass, field
+
+from rich.text import Text
+
+from spectrace.base.command_result import CommandResult, to_lines
+from spectrace.report import text
+from spectrace.report.units import truncate
 
 MAX_WIDTH = 200  # characters of a line
+COLOURS = {"accept": text.GOOD, "reject": text.BAD, "inconclusive": text.DOUBT}
 
 
-def truncate(line: str) -> str:
-    return line if len(line) <= MAX_WIDTH else line[: MAX_WIDTH - 2] + " …"
+@dataclass
+class Report:
+    """The parts of a report, in the order in which they are shown."""
+
+    spec: str
+    files: str
+    verdict: str
+    claim: str  # what follows the verdict
+    details: list[str] = field(default_factory=list)
+    warnings: Sequence[str] = ()
+    body: list[str] = field(default_factory=list)
+    place: str | None = None  # file:line of a rejection
+
+    @property
+    def headline(self) -> Text:
+        if self.verdict not in COLOURS:
+            return Text(self.claim)
+        word = (f"{self.verdict.upper()}:", COLOURS[self.verdict])
+        return Text.assemble(word, " ", truncate(self.claim, MAX_WIDTH))
+
+    @property
+    def facts(self) -> list[str]:
+        """The details and warnings, for a diagram."""
+        return [*self.details, *(f"warning: {warning}" for warning in self.warnings)]
+
+    def lines(self) -> list[str]:
+        lines: list[Text | str] = [text.make_title(self.spec, self.files, ""), self.headline]
+        lines += [truncate(line, MAX_WIDTH) for line in indent(self.details)]
+        lines += text.format_warnings(truncate(warning, MAX_WIDTH) for warning in self.warnings)
+        lines += [truncate(line, MAX_WIDTH) for line in self.body]
+        if self.place:
+            lines += ["", Text(f"{self.place}: ") + self.headline]
+        return to_lines(lines)
 
 
-def count_of(n: int, noun: str) -> str:
-    """A number with its noun: "1 line", "1,200 lines"."""
-    return f"1 {noun}" if n == 1 else f"{n:,} {noun}s"
+class ReportedResult(CommandResult):
+    """A result whose text is a `Report`."""
+
+    is_prose = True
+
+    def report(self, verbose: bool = False) -> Report:
+        raise NotImplementedError
+
+    def lines(self) -> list[str]:
+        return self.report().lines()
+
+    def verbose(self) -> list[str]:
+        return self.report(verbose=True).lines()
 
 
 def all_of(n: int, noun: str) -> str:
@@ -18,8 +71,8 @@ def all_of(n: int, noun: str) -> str:
 
 
 def section(title: str, rows: list[str]) -> list[str]:
-    """An empty line, the title and the rows; nothing if there are no rows."""
-    return ["", title, *rows] if rows else []
+    """An empty line, the title and the indented rows; nothing if there are no rows."""
+    return ["", title, *indent(rows)] if rows else []
 
 
 def indent(rows: list[str]) -> list[str]:

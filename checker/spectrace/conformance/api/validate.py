@@ -19,7 +19,6 @@ from spectrace.base.deadline import (
 from spectrace.base.errors import UsageError
 from spectrace.base.signals import handle_signal
 from spectrace.conformance.api.per_key import run_per_key, whole_binding
-from spectrace.conformance.api.text import count_of
 from spectrace.conformance.api.validation_results import (
     LogReport,
     RecordAnswer,
@@ -40,14 +39,15 @@ from spectrace.conformance.watching.independence import check_sort
 from spectrace.conformance.watching.keyed_binding import validation_of_one_key
 from spectrace.conformance.watching.keyed_search import KeyedSearch
 from spectrace.models.loading.api import model_of
-from spectrace.models.loading.instances import locating_errors as binding_errors
+from spectrace.models.loading.instances import locating_errors
 from spectrace.models.plain.look_alikes import warn_of_look_alikes
+from spectrace.report.units import format_count
 from spectrace.spec.typed.model import Model
 
 
 def _validate_record(model: Model, traces: list[str], logs: list[Log]) -> RecordAnswer:
     started = time.perf_counter()
-    with binding_errors(model, given=True):
+    with locating_errors(model, given=True):
         result = validate_record(model, logs)
     return RecordAnswer(traces, result, time.perf_counter() - started, logs)
 
@@ -142,7 +142,7 @@ def _validate(options: ValidateOptions) -> Validated:
                     f"{itf.name} is an ITF file, of a whole behaviour; "
                     "such files are validated one by one"
                 )
-            with binding_errors(model, given=True):
+            with locating_errors(model, given=True):
                 return _report(traces, [itf], ItfValidation(model, itf, options.instance).run())
         return _validate_logs(model, _load_binding(options), logs, options)
     binding = _load_binding(options)
@@ -192,7 +192,7 @@ def _validate_logs(
     if order is not None:
         binding = replace(binding, order=order)
     followed = logs[0] if isinstance(logs[0], FollowedLog) else None
-    with binding_errors(model, given=True):
+    with locating_errors(model, given=True):
         if binding.per:
             report = _validate_per_key(model, binding, logs, options, has_spans=order is not None)
         elif followed and order is not None:
@@ -312,11 +312,11 @@ def _reading_warnings(logs: list[Log]) -> list[str]:
             place = f"{log.name}:{log.truncated_line}"
             warnings.append(f"{place}: this last line is cut off, and left out")
         warnings += [
-            f"{log.name}: {count_of(n, 'event')} with {gap}" for gap, n in log.gaps.items()
+            f"{log.name}: {format_count(n, 'event')} with {gap}" for gap, n in log.gaps.items()
         ]
         if isinstance(log, FollowedLog):
             warnings += log.source.warnings
             if rotations := log.source.rotations:
-                rotated = f"{log.name} was rotated {count_of(rotations, 'time')}"
+                rotated = f"{log.name} was rotated {format_count(rotations, 'time')}"
                 warnings.append(f"{rotated}; each file has its own line numbers")
     return warnings

@@ -3,29 +3,29 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import asdict
+from dataclasses import asdict, dataclass
 from pathlib import PurePath
 from typing import TYPE_CHECKING, Any
 
-from spectrace.base.command_result import CommandResult
 from spectrace.base.errors import UsageError
 from spectrace.base.exits import Exit
-from spectrace.conformance.api.text import all_of, count_of, indent, section, truncate
+from spectrace.conformance.api.text import Report, ReportedResult, all_of, section
 from spectrace.conformance.diagnosis.diagnose import Diagnosis
-from spectrace.conformance.logs.lines import Log
+from spectrace.conformance.logs.lines import Log, json_text
 from spectrace.conformance.records import record
 from spectrace.conformance.validation.coverage import Coverage
 from spectrace.conformance.validation.validate import LogResult
+from spectrace.report.units import format_count, format_seconds
 
 if TYPE_CHECKING:
     from spectrace.report.coverage import SpecCoverage
     from spectrace.report.diagrams.diagram import Diagram
 
 
-MAX_LINES = 40  # of the report of a rejection
+MAX_LINES = 40  # of the report of a rejection, unless it is verbose
 
 
-class Validated(CommandResult):
+class Validated(ReportedResult):
     """The result of a validation.
 
     verdict: "accept", "reject", or "inconclusive" (a limit was reached).
@@ -57,9 +57,18 @@ class Validated(CommandResult):
             raise UsageError("there is no coverage, as the validation did not finish")
         return self.spec_coverage
 
-    def lines(self, coverage: bool = False) -> list[str]:
-        """The text that the command prints, with `--coverage` or without."""
-        raise NotImplementedError
+    def lines(self, coverage: bool = False, verbose: bool = False) -> list[str]:
+        """The text that the command prints, also with `--coverage` and `--verbose`."""
+        report = self.report(verbose)
+        excess = len(report.lines()) - MAX_LINES
+        if excess > 0 and not verbose:
+            del report.body[-excess:]
+        lines = report.lines()
+        end = len(lines) - 2 if report.place else len(lines)  # a rejection ends with its location
+        return [*lines[:end], *(self._list_coverage() if coverage else ()), *lines[end:]]
+
+    def _list_coverage(self) -> list[str]:
+        return []
 
     def _title(self) -> str:
         return f"{self.data()['spec']}, {', '.join(PurePath(t).name for t in self.traces)}"
@@ -68,13 +77,8 @@ class Validated(CommandResult):
         """What `--html` shows: without a rejection only the text."""
         from spectrace.report.diagrams.diagram import Diagram
 
-        claim, *facts = self.lines()
-        return Diagram(
-            ", ".join(self.traces),
-            claim,
-            self.verdict == "reject",
-            [recorded.strip() for recorded in facts],
-        )
+        report = self.report()
+        return Diagram(report.files, report.headline.plain, self.verdict == "reject", report.facts)
 
     def draw(self, form: str = "html") -> str:
         from spectrace.report.diagrams.formats import render_diagram
@@ -101,41 +105,32 @@ class LogReport(Validated):
 
     @property
     def place(self) -> str | None:
-        return (
-            self.result.stopped.event.place
-            if self.result.verdict == "reject" and self.result.stopped
-            else None
-        )
+        stopped = self.result.stopped
+        return stopped.event.place if stopped and self.verdict == "reject" else None
 
     @property
     def exit(self) -> int:
-        return (
-            Exit.INTERRUPTED
-            if self.result.interrupted and not self.result.stopped
-            else self.result.exit
-        )
+        is_interrupted = self.result.interrupted and not self.result.stopped
+        return Exit.INTERRUPTED if is_interrupted else super().exit
 
     def pictured(self) -> bool:
         return self.diagnosis is not None
 
     def picture(self) -> Diagram:
-        from spectrace.conformance.diagnosis.diagrams import draw_rejected_log
+        from spectrace.conformance.diagnosis.diagrams import RejectionDiagram
 
         if self.result.stopped is None or self.diagnosis is None:
             return super().picture()
-        claim = f"{self.verdict}: {self._rejection()}"
+        claim = f"{self.verdict}: {self.result.stopped.event.place}: {self._claim()}"
         facts = [f"reads as {self.diagnosis.reads_as}"]
         if self.result.explanations > 1:
             facts.append(
                 f"{self.result.explanations:,} traces match the preceding events; "
                 "the values shown are from one of them"
             )
-        return draw_rejected_log(
-            self.result,
-            title=self._title(),
-            claim=claim,
-            facts=facts,
-            why=self._diagnosis(self.diagnosis)[3:],
+        why = _explain(self.diagnosis)[1:]
+        return RejectionDiagram(self.result).draw(
+            title=self._title(), claim=claim, facts=facts, why=why
         )
 
     # ── JSON ──
@@ -157,10 +152,7 @@ class LogReport(Validated):
             "thorough": result.thorough,
             "ignored": dict(result.rules.ignored),
             "unknown_messages": dict(result.rules.messages.unknown),
-            "silent": {
-                q.silent.do: n
-                for q, n in zip(result.rules.silent_rules, self.silent(), strict=True)
-            },
+            "silent": dict(self._count_silent_steps()),
             "seconds": round(result.seconds, 3),
             "lines_per_second": round(result.lines / result.seconds) if result.seconds else None,
             "warnings": self.warnings(),
@@ -175,86 +167,74 @@ class LogReport(Validated):
         return [*self.result.warnings, *missing, *self.coverage.warnings()]
 
     def silent(self) -> tuple[int, ...]:
-        """The number of silent steps of each kind, in the explanation with the fewest."""
-        result = self.result
-        return min(
-            (c.used for c in result.search.frontier),
-            key=sum,
-            default=(0,) * len(result.rules.silent_rules),
-        )
+        """The number of steps of each [[silent]], in the explanation with the fewest."""
+        used = (config.used for config in self.result.search.frontier)
+        return min(used, key=sum, default=(0,) * len(self.result.rules.silent_rules))
+
+    def _count_silent_steps(self) -> list[tuple[str, int]]:
+        steps = (rule.silent.do for rule in self.result.rules.silent_rules)
+        return list(zip(steps, self.silent(), strict=True))
 
     # ── text ──
 
-    def lines(self, coverage: bool = False) -> list[str]:
-        result = self.result
-        out = [f"{result.verdict.upper()}  {self._claim()}"]
-        out += [f"  {text}" for text in self._counts()]
-        if self.diagnosis:
-            out += self._diagnosis(self.diagnosis)
-        out += [f"  warning: {w}" for w in self.warnings()]
-        out = out[:MAX_LINES] if self.diagnosis else out
-        return [truncate(x) for x in out] + (self.coverage.lines() if coverage else [])
+    def report(self, verbose: bool = False) -> Report:
+        body = []
+        if d := self.diagnosis:
+            rows = [f"--> {d.place}", json_text(d.line), f"reads as {d.reads_as}"]
+            body = section("the event:", rows) + _explain(d)
+        spec = self.result.instance.model.name
+        details = self._list_details(verbose)
+        files = ", ".join(self.traces)
+        return Report(
+            spec, files, self.verdict, self._claim(), details, self.warnings(), body, self.place
+        )
+
+    def _list_coverage(self) -> list[str]:
+        return self.coverage.lines()
 
     def _claim(self) -> str:
         result = self.result
-        files = ", ".join(self.traces)
         if result.verdict == "reject":
-            return f"{self._rejection()} of {files}"
-        head = f"{result.instance.model.name}, {files}"
+            return f"{result.instance.model.name} does not allow event {result.explained + 1:,}"
         if result.verdict != "accept":
-            return f"{head}: {result.why}, after {count_of(result.explained, 'event')}"
-        if result.interrupted:
-            return f"{head}: interrupted; {all_of(result.events, 'event')} explained so far"
-        return f"{head}: {all_of(result.events, 'event')} explained"
+            return f"{result.why}, after {format_count(result.explained, 'event')}"
+        explained = f"{all_of(result.events, 'event')} explained"
+        return f"interrupted; {explained} so far" if result.interrupted else explained
 
-    def _rejection(self) -> str:
+    def _list_details(self, verbose: bool) -> list[str]:
         result = self.result
-        assert result.stopped
-        spec = result.instance.model.name
-        return f"{result.stopped.event.place}: {spec} does not allow event {result.explained + 1:,}"
-
-    def _counts(self) -> list[str]:
-        result = self.result
-        rate = f", {result.lines / result.seconds:,.0f} lines/s" if result.seconds > 0.01 else ""
-        out = [
-            f"{count_of(result.lines, 'line')}, {count_of(result.explanations, 'candidate state')} "
-            f"(at most {result.search.statistics.most:,}), {result.seconds:.2f} s{rate}"
+        counted = {
+            "ignored": [(f"by `{text}`", n) for text, n in result.rules.ignored.items()],
+            "messages that are not in the spec": list(result.rules.messages.unknown.items()),
+            "silent steps": self._count_silent_steps(),
+        }
+        details = [
+            f"{title}: {', '.join(f'{n:,} {name}' for name, n in counts)}"
+            for title, counts in counted.items()
+            if counts
         ]
-        if result.rules.ignored:
-            out.append(
-                "ignored: "
-                + ", ".join(f"{n:,} by `{text}`" for text, n in result.rules.ignored.items())
+        cost = [
+            format_count(result.lines, "line"),
+            format_count(result.explanations, "candidate state"),
+        ]
+        cost.append(format_seconds(result.seconds))
+        if verbose:
+            details.insert(0, f"binding: {result.binding.file}")
+            cost[1] += f" (at most {result.search.statistics.most:,})"
+            cost += (
+                [f"{result.lines / result.seconds:,.0f} lines/s"] if result.seconds > 0.01 else []
             )
-        if result.rules.messages.unknown:
-            out.append(
-                "messages that are not in the spec: "
-                + ", ".join(f"{n:,} {k}" for k, n in result.rules.messages.unknown.items())
-            )
-        used = [
-            (q.silent.do, n) for q, n in zip(result.rules.silent_rules, self.silent(), strict=True)
-        ]
-        if used:
-            out.append("silent steps: " + ", ".join(f"{n:,} {do}" for do, n in used))
-        return out
+        return [*details, ", ".join(cost)]
 
-    def _diagnosis(self, d: Diagnosis) -> list[str]:
-        import msgspec
 
-        out = [
-            f"  {msgspec.json.encode(d.line).decode()}",
-            f"  reads as {d.reads_as}",
-            "",
-            f"why ({d.about}):",
-        ]
-        out += [f"  {x}" for x in d.reasons] or ["  no step is possible"]
-        for title, rows in (
-            ("possible instead:", d.enabled[:6]),
-            ("before it:", d.before),
-            ("the message:", d.related),
-            ("it would be explained by:", d.remedies),
-        ):
-            out += section(title, indent(rows))
-        return out
+def _explain(diagnosis: Diagnosis) -> list[str]:
+    return [
+        *section(f"why ({diagnosis.about}):", diagnosis.reasons or ["no step is possible"]),
+        *section("possible instead:", diagnosis.enabled[:6]),
+        *section("before it:", diagnosis.before),
+        *section("the message:", diagnosis.related),
+        *section("it would be explained by:", diagnosis.remedies),
+    ]
 
 
 class RecordAnswer(Validated):
@@ -284,23 +264,15 @@ class RecordAnswer(Validated):
         """The recorded run, up to the rejected line."""
         from spectrace.report.diagrams.records import diagram_from_record, lines_until
 
-        recorded = self.found
-        rejection = self.found.rejected
-        file, _, number = recorded.place.rpartition(":")
+        file, _, number = self.found.place.rpartition(":")
         lines = (e.lines[0] for e in record.read_in_order(self.logs)[1])
-        details = {
-            "wrong": rejection is not None,
-            "why": [f"why ({rejection.about}):", *(f"  {x}" for x in rejection.reasons)]
-            if rejection
-            else [],
-        }
-        claim = (
-            f"{recorded.verdict}: {recorded.place}: the spec does not allow this"
-            if rejection
-            else f"{recorded.verdict}: {all_of(recorded.lines, 'line')} explained"
-        )
+        place = f"{self.place}: " if self.place else ""
         return diagram_from_record(
-            lines_until(lines, file, int(number or 0)), title=self._title(), claim=claim, **details
+            lines_until(lines, file, int(number or 0)),
+            title=self._title(),
+            claim=f"{self.verdict}: {place}{self.report().claim}",
+            wrong=self.found.rejected is not None,
+            why=self._explain()[1:],
         )
 
     @property
@@ -340,80 +312,67 @@ class RecordAnswer(Validated):
             else None,
         }
 
-    def lines(self, coverage: bool = False) -> list[str]:
-        import msgspec
-
+    def report(self, verbose: bool = False) -> Report:
         recorded = self.found
-        rejection = self.found.rejected
-        name = f"{recorded.instance.model.name}, {', '.join(self.traces)}"
-        head = (
-            f"{recorded.place}: the spec does not allow this, in {name}"
-            if rejection
-            else f"{name}: {all_of(recorded.lines, 'line')} explained"
+        claim = f"{all_of(recorded.lines, 'line')} explained"
+        details = []
+        body = []
+        if recorded.rejected:
+            claim = "the spec does not allow this line"
+            body = section("the line:", [f"--> {recorded.place}", json_text(recorded.line)])
+        elif recorded.counts["return"]:
+            served = "nothing says where it was executed"
+            if recorded.served:
+                served = "linearizable, in the order in which nodes executed it"
+            requests = f"{recorded.counts['invoke']:,} requests of clients"
+            details.append(f"{requests}, {recorded.counts['return']:,} answers: {served}")
+        if names := ", ".join(recorded.unchecked):
+            details.append(f"not checked, as it needs too many or too large values: {names}")
+        if names := ", ".join(recorded.unknown):
+            details.append(f"not checked, as the record does not begin with the run: {names}")
+        steps = format_count(recorded.steps, "step")
+        details.append(f"a record of `spectrace run`; {steps}, {format_seconds(self.seconds)}")
+        spec = recorded.instance.model.name
+        files = ", ".join(self.traces)
+        return Report(
+            spec, files, self.verdict, claim, details, (), body + self._explain(), self.place
         )
-        out = [
-            f"{recorded.verdict.upper()}  {head}",
-            f"  a record of `spectrace run`; {count_of(recorded.steps, 'step')}, "
-            f"{self.seconds:.2f} s",
-        ]
-        if rejection:
-            out += [
-                f"  {msgspec.json.encode(recorded.line).decode()}",
-                "",
-                f"why ({rejection.about}):",
-                *(f"  {x}" for x in rejection.reasons),
-            ]
-        if not rejection and recorded.counts["return"]:
-            summary = (
-                "linearizable, in the order in which nodes executed it"
-                if recorded.served
-                else "nothing says where it was executed"
-            )
-            out.append(
-                f"  {recorded.counts['invoke']:,} requests of clients, "
-                f"{recorded.counts['return']:,} answers: {summary}"
-            )
-        if recorded.unchecked:
-            names = ", ".join(recorded.unchecked)
-            out.append(f"  not checked, as it needs too many or too large values: {names}")
-        if recorded.unknown:
-            names = ", ".join(recorded.unknown)
-            out.append(f"  not checked, as the record does not begin with the run: {names}")
-        if coverage:
-            out += [f"  {n:,} × {action}" for action, n in sorted(recorded.actions.items())]
-            out += self._require_coverage().lines()
-        return [truncate(x) for x in out]
+
+    def _explain(self) -> list[str]:
+        rejection = self.found.rejected
+        return section(f"why ({rejection.about}):", rejection.reasons) if rejection else []
+
+    def _list_coverage(self) -> list[str]:
+        counts = [f"  {n:,} × {action}" for action, n in sorted(self.found.actions.items())]
+        return counts + self._require_coverage().lines()
 
 
+@dataclass(repr=False, eq=False)
 class Unfinished(Validated):
     """The result when the time or memory limit is reached before a verdict."""
 
     verdict = "inconclusive"
 
-    def __init__(self, spec: str, traces: list[str], why: str, line: str, seconds: float) -> None:
-        self.spec = spec
-        self.traces = traces
-        self.why = why
-        self.line = line
-        self.seconds = seconds
+    spec: str
+    traces: list[str]
+    why: str
+    line: str  # file:line of the last one that was read, if any
+    seconds: float
 
     def data(self) -> dict[str, Any]:
-        common = {
+        return {
             "spec": self.spec,
             "traces": self.traces,
             "verdict": self.verdict,
             "why": self.why,
             "interrupted": False,
-        }
-        return {
-            **common,
             "last_line": self.line or None,
             "seconds": round(self.seconds, 3),
             "diagnosis": None,
         }
 
-    def lines(self, coverage: bool = False) -> list[str]:
+    def report(self, verbose: bool = False) -> Report:
         where = (
             f"the last line read was {self.line}" if self.line else "before the first line was read"
         )
-        return [f"INCONCLUSIVE  {self.spec}, {', '.join(self.traces)}: {self.why}; {where}"]
+        return Report(self.spec, ", ".join(self.traces), self.verdict, self.why, [where])

@@ -21,7 +21,7 @@ from spectrace.conformance.logs.lines import Log
 from spectrace.conformance.validation.configs import Config, RejectionNote
 from spectrace.conformance.validation.rules import DecodedEvent, EventRule, calls_in, without_names
 from spectrace.conformance.validation.search import LogSearch
-from spectrace.conformance.validation.validate import LogResult, StopPoint
+from spectrace.conformance.validation.validate import LogResult
 
 MAX_STATES = 4  # configurations that a diagnosis starts from
 MAX_CANDIDATES = 6
@@ -95,7 +95,7 @@ class Diagnoser:
             self._last_events(),
             history.lines(),
             [r[0] for r in remedies],
-            next((n.what[0].property.name for n in broken), None),
+            next((n.what.property.name for n in broken), None),
         )
 
     def _reasons(self) -> tuple[list[RejectionNote], list[RejectionNote]]:
@@ -105,7 +105,6 @@ class Diagnoser:
         notes, reached = self._notes()
         self.search.checks_hidden_steps = False
         if not reached and any(n.kind == "property" for n in notes):
-            self.search.checks_properties = False
             _, reached = self._notes()
         self.search.checks_properties = True
         notes = [n for n in notes if n.kind != "property"]
@@ -158,7 +157,7 @@ class Diagnoser:
         """The last events of the same node, or of all nodes if the binding names none."""
         node = self.stopped.event.node
         own = [p for p in self.stopped.past if node is None or p.event.node == node]
-        return [self.reasons.past(p.event, p.kind) for p in own[-3:]]
+        return [f"{p.event.place}  {p.kind.title}" for p in own[-3:]]
 
     # ── remedies ──
 
@@ -180,10 +179,8 @@ class Diagnoser:
         """Tries to move one of the later events before the rejected one."""
         for i, (f, kind) in enumerate(after[:8]):
             if self._explains(self.configs, [(f, kind), event], [*after[:i], *after[i + 1 :]]):
-                yield (
-                    f"{f.place} happening before it",
-                    _on_other_nodes(f, [event[0], *(e for e, _ in after[:i])]),
-                )
+                overtaken = [event[0], *(e for e, _ in after[:i])]
+                yield f"{f.place} happening before it", _on_other_nodes(f, overtaken)
                 return
 
     def _try_earlier(self, event: RuledEvent, after: Events) -> Iterator[tuple[str, bool]]:
@@ -193,9 +190,10 @@ class Diagnoser:
             between = [(p.event, p.kind) for p in past[-i:]]
             start = [c for c in past[-i].before if not c.waiting][:MAX_STATES]
             if self._explains(start, [event, *between], self.stopped.later):
+                earlier = [e for e, _ in between]
                 yield (
-                    f"this happening before {between[0][0].place}",
-                    _on_other_nodes(event[0], [e for e, _ in between]),
+                    f"this happening before {earlier[0].place}",
+                    _on_other_nodes(event[0], earlier),
                 )
                 return
 
@@ -236,11 +234,8 @@ class Diagnoser:
             c for c in self.configs if all(g.restart.event.seq != event[0].seq for g in c.killed)
         ]
         if len(after) >= 2 and self._explains(configs, [], after):
-            yield (
-                f"this line not being there: the next {min(LATER_EVENTS, len(after))} are "
-                "explained without it",
-                False,
-            )
+            n = min(LATER_EVENTS, len(after))
+            yield f"this line not being there: the next {n} are explained without it", False
 
 
 def _waits_for(c: Config, positions: set[int]) -> bool:
@@ -258,6 +253,3 @@ def _on_other_nodes(e: LogEvent, others: list[LogEvent]) -> bool:
 def diagnose(result: LogResult, logs: list[Log]) -> Diagnosis:
     """Explains why a log is rejected."""
     return Diagnoser(result, logs).diagnose()
-
-
-__all__ = ["Diagnosis", "StopPoint", "diagnose"]

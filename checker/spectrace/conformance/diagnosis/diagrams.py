@@ -41,10 +41,8 @@ class RejectionDiagram:
         s = self.stopped
         configs = [*(p.before[0] for p in s.past), s.before[0]]
         steps = [
-            self._drawn_step(n, p.event, p.kind, before, after)
-            for n, (p, before, after) in enumerate(
-                zip(s.past, configs, configs[1:], strict=False), 1
-            )
+            self._drawn_step(n, p.event, p.kind, configs[n - 1], configs[n])
+            for n, p in enumerate(s.past, 1)
         ]
         steps.append(self._drawn_step(len(steps) + 1, s.event, s.kind, configs[-1], None))
         omitted = self.result.explained - len(s.past)
@@ -69,7 +67,8 @@ class RejectionDiagram:
         who = self._process(e, changes)
         passed = self._received_message(e, before, who)
         name = passed.text.partition("(")[0] if passed else kind.title
-        arguments = "" if passed else self._arguments(e)
+        values = {k: v for k, v in self.rules.phrase_reader.readable_env(e).items() if k != "self"}
+        arguments = "" if passed else self.display.named_arguments(values)
         label = (
             f"{who + ': ' if who else ''}{kind.title}{arguments}"
             f"{f' {passed.text}' if passed else ''}  ({self._place(e)})"
@@ -81,39 +80,21 @@ class RejectionDiagram:
             label, event, tuple(changes), tuple(text for text, _ in sent), after is None
         )
 
-    def _arguments(self, e: LogEvent) -> str:
-        """The values that the binding reads from an event, such as `(term = 2)`."""
-        with suppress(UsageError):
-            values = self.rules.phrase_reader.env(e)
-            return self.display.named_arguments({k: v for k, v in values.items() if k != "self"})
-        return ""
-
     def _place(self, e: LogEvent) -> str:
         """`line 12`, with the file if there are several."""
         first = e.lines[0]
-        place = f"line {first.number}"
-        return (
-            place
-            if len({x.file for x in self._first_lines()}) < 2
-            else f"{PurePath(first.file).name}, {place}"
-        )
-
-    def _first_lines(self) -> Iterator[Any]:
-        yield self.stopped.event.lines[0]
-        yield from (p.event.lines[0] for p in self.stopped.past)
+        files = {
+            self.stopped.event.lines[0].file,
+            *(p.event.lines[0].file for p in self.stopped.past),
+        }
+        file = f"{PurePath(first.file).name}, " if len(files) > 1 else ""
+        return f"{file}line {first.number}"
 
     def _process(self, e: LogEvent, changes: list[StateChange]) -> str | None:
-        """The process that the binding names, or whose variables change; otherwise the node of the
-        log.
-        """
-        with suppress(UsageError):
-            itself = self.rules.phrase_reader.env(e).get("self")
-            name = None if itself is None else self.display.value(itself)
-            candidates = [
-                p
-                for p in self.processes
-                if name is not None and (p == name or p.endswith(f" {name}"))
-            ]
+        """The process that the binding names or whose variables change, or else the node."""
+        if (itself := self.rules.phrase_reader.readable_env(e).get("self")) is not None:
+            name = self.display.value(itself)
+            candidates = [p for p in self.processes if p == name or p.endswith(f" {name}")]
             if len(candidates) == 1:
                 return candidates[0]
         owners = self.display.owners()
@@ -157,12 +138,8 @@ class RejectionDiagram:
             there = (m for p in got.patterns for m in self._network(before) if p.fits(m))
             if (m := next(there, None)) is not None:
                 at = self.sent.get(m, 0)
-                return TakenMessage(
-                    self.display.message(m, ends=False),
-                    self.display.sender(m) or self._sender(at),
-                    who,
-                    at or None,
-                )
+                sender = self.display.sender(m) or self._sender(at)
+                return TakenMessage(self.display.message(m, ends=False), sender, who, at or None)
             return TakenMessage(self._text(got.patterns[0]), None, who)
         return None
 
@@ -177,8 +154,3 @@ class RejectionDiagram:
         if m:
             return self.display.message(m, ends=False)
         return self.display.partial_message(p.message.name, p.known)
-
-
-def draw_rejected_log(result: LogResult, **fields: Any) -> Diagram:
-    """The diagram of a rejected log."""
-    return RejectionDiagram(result).draw(**fields)

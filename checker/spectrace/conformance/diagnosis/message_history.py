@@ -8,7 +8,7 @@ from typing import Any
 
 from spectrace.base.errors import UsageError
 from spectrace.conformance.events.expressions import MISSING
-from spectrace.conformance.events.order import Ordering, message_ids
+from spectrace.conformance.events.order import Ordering
 from spectrace.conformance.logs.lines import Log
 from spectrace.conformance.validation.search import LogSearch
 from spectrace.conformance.validation.validate import StopPoint
@@ -43,7 +43,7 @@ def message_history(search: LogSearch, logs: list[Log], stopped: StopPoint) -> M
     order = Ordering(search.binding, search.rules.reader, len(logs))
     order.max_read_ahead = search.order.max_read_ahead
     order.shared_ids = set(search.order.shared_ids)
-    sent_ids, received_id = message_ids(search.binding, search.rules.reader)
+    sent_ids, received_id = order.message_ids
     history.id = received_id(stopped.event.data)
     if history.id is MISSING:
         return history
@@ -54,18 +54,11 @@ def message_history(search: LogSearch, logs: list[Log], stopped: StopPoint) -> M
             if not is_earlier and history.sent_at:
                 return history
             is_ignored = order.is_ignored(e)
-            if (
-                is_earlier
-                and not is_ignored
-                and e.seq not in waiting
-                and received_id(e.data) == history.id
-            ):
+            has_happened = is_earlier and not is_ignored and e.seq not in waiting
+            if has_happened and received_id(e.data) == history.id:
                 history.received_at = e.place
-            if (
-                e.seq != stopped.event.seq
-                and history.id in sent_ids(e.data)
-                and not (is_ignored and history.sent_at)
-            ):
+            is_send = e.seq != stopped.event.seq and history.id in sent_ids(e.data)
+            if is_send and not (is_ignored and history.sent_at):
                 history.sent_at = e.place
                 history.is_send_ignored = is_ignored
                 history.is_sent_later = (

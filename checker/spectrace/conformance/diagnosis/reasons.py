@@ -2,9 +2,12 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterable, Iterator
+from contextlib import suppress
 from dataclasses import replace
 from functools import lru_cache
+from itertools import product
 from typing import Any
 
 from spectrace.base.errors import BindError, UsageError
@@ -14,9 +17,8 @@ from spectrace.conformance.diagnosis.message_history import MessageHistory
 from spectrace.conformance.events.event import LogEvent
 from spectrace.conformance.events.expressions import MISSING
 from spectrace.conformance.monitor.steps import StepRunner, TooManyOpenValues, fault_text
-from spectrace.conformance.validation.configs import Config, EventProgress, RejectionNote
-from spectrace.conformance.validation.delivery import matches
-from spectrace.conformance.validation.messages import MessagePattern
+from spectrace.conformance.validation.configs import Config, RejectionNote
+from spectrace.conformance.validation.messages import WantedMessage, fits_any
 from spectrace.conformance.validation.plans import ActionCall
 from spectrace.conformance.validation.rules import EventRule, StateComparison
 from spectrace.conformance.validation.search import LogSearch
@@ -26,6 +28,7 @@ from spectrace.engines.results import Step
 from spectrace.report.display import Display
 from spectrace.report.explanations.explain import Explainer
 from spectrace.report.explanations.stuck import obstacle, run
+from spectrace.report.units import truncate
 from spectrace.spec.instantiate.bind import bind
 from spectrace.spec.semantics.interpreter import (
     EvaluationError,
@@ -36,25 +39,13 @@ from spectrace.spec.semantics.interpreter import (
     sort_elements,
 )
 from spectrace.spec.typed import model as m
-from spectrace.spec.typed.instance import Instance, MessageType, Transition
+from spectrace.spec.typed.instance import Instance, Transition
 from spectrace.spec.typed.ir import Const, base_name
 from spectrace.spec.typed.types import INT, Type, is_member, values
 from spectrace.spec.typed.values import Rec, Value
 
 # The kinds of notes, in the order in which their reasons are shown.
-RANK = (
-    "foreign",
-    "property",
-    "after",
-    "sent",
-    "twice",
-    "fault",
-    "blocked",
-    "astray",
-    "received",
-    "before",
-    "late",
-)
+RANK = "foreign property after sent twice fault blocked astray received before late early".split()  # noqa: SIM905
 
 
 @lru_cache(maxsize=8)
@@ -72,11 +63,8 @@ def _with_other_faults(of: Same[Instance]) -> Instance:
     if instance.network != "set":
         new.append(("loss", None))
     faults = tuple(m.FaultDecl(k, p, Const(INT, 1)) for k, p in new if (k, p) not in known)
-    return bind(
-        replace(model, instances={name: replace(model.instances[name], faults=faults)}),
-        name,
-        dict(instance.sizes),
-    )
+    declared = replace(model.instances[name], faults=faults)
+    return bind(replace(model, instances={name: declared}), name, dict(instance.sizes))
 
 
 class Reasons:
@@ -104,7 +92,7 @@ class Reasons:
             except (EvaluationError, UsageError, TooManyOpenValues):
                 lines = []
             for line in lines:
-                rows.setdefault(line, RANK.index(n.kind) if n.kind in RANK else len(RANK))
+                rows.setdefault(line, RANK.index(n.kind))
         best = sorted(rows, key=rows.__getitem__)
         unique = {(d["expression"], d["when"], str(d["spec"])): d for d in different}
         return best[:limit], list(unique.values())[:limit]
@@ -118,7 +106,7 @@ class Reasons:
             case "blocked" if n.call and n.state:
                 yield from self._describe_blocked(n.call, n.what[0], n.what[1], n.state)
             case "fault" if n.call:
-                yield f"{self._label(n.call, n.what[0])}: {fault_text(self.instance, n.what[2])}"
+                yield f"{self._label(n.call, n.what[0])}: {fault_text(self.instance, n.what[1])}"
             case "received":
                 yield from self._describe_missing_message(n)
             case "astray":
@@ -158,15 +146,8 @@ class Reasons:
         log = self.value(want, comparison.type)
         if isinstance(comparison.expr, Const):
             return f"`{comparison.field}` is {log}, and has to be {spec}"
-        different.append(
-            {
-                "expression": comparison.text,
-                "when": n.kind,
-                "spec": spec,
-                "log": log,
-                "field": comparison.field,
-            }
-        )
+        difference = {"expression": comparison.text, "when": n.kind, "spec": spec, "log": log}
+        different.append({**difference, "field": comparison.field})
         return (
             f"{when} `{comparison.text}` is {spec} in the spec, "
             f"but {log} in the log (`{comparison.field}`)"
@@ -184,19 +165,17 @@ class Reasons:
     ) -> Iterator[str]:
         label = self._label(call, args)
         seen = False
-        for env in self._params(call.action.params, args):
+        for env in _assign_parameters(call.action, args):
             world = EvaluationScope(self.instance, state)
-            bound = dict(env)
+
             if message is not None and call.action.receive:
-                bound.update(zip(call.action.receive.fields, message.values, strict=False))
+                env.update(zip(call.action.receive.fields, message.values, strict=False))
                 if call.action.receive.sender:
-                    bound[call.action.receive.sender] = message.values[-1]
+                    env[call.action.receive.sender] = message.values[-1]
                 if not self.search.machine.network_outside:
-                    world = EvaluationScope(
-                        self.instance,
-                        consume_message(world, self.instance.messages[message.name], message),
-                    )
-            for stop in run(call.action.body, bound, world):
+                    rest = consume_message(world, self.instance.messages[message.name], message)
+                    world = EvaluationScope(self.instance, rest)
+            for stop in run(call.action.body, env, world):
                 if stop.kind == "blocked":
                     seen = True
                     yield f"{label}: {obstacle(self.explainer, stop)}"
@@ -204,99 +183,56 @@ class Reasons:
             outside = [f"{k} = {self.value(v)}" for k, v in args.items()]
             yield f"{label}: not possible with {', '.join(outside) or 'anything'}"
 
-    def _params(
-        self, params: tuple[tuple[str, Type], ...], given: dict[str, Value]
-    ) -> Iterator[dict[str, Value]]:
-        """All values of the parameters, where some are given."""
-        if not params:
-            yield {}
-            return
-        name, t = params[0]
-        rest = params[1:]
-        key = base_name(name)
-        candidates: Iterable[Value]
-        if key in given:
-            candidates = [given[key]] if is_member(given[key], t) else []
-        else:
-            candidates = values(t)
-        for v in candidates:
-            for env in self._params(rest, given):
-                yield {name: v, **env}
-
     def _describe_missing_message(self, n: RejectionNote) -> Iterator[str]:
         """Why a handler, or the event as a whole, has no message to receive."""
-        r, known, me = n.what
+        line, known, receiver = n.what
+        delivery = self.search.delivery
         who = f"{self._label(n.call, {})}: " if n.call else ""
-        decl = (
-            self.instance.messages[n.call.action.receive.message]
-            if n.call and n.call.action.receive
-            else None
-        )
-        patterns = [x for x in r.patterns if decl is None or x.message is decl] if r else []
-        if r is not None and n.call and n.state:
-            useless = self.search.delivery.discarded_message(n.config, n.state, n.call, {}, r)
-            if useless is not None and decl and matches(useless, decl, me, patterns):
+        wanted = delivery.wanted_by(n.call, receiver, line) if n.call else None
+        if line is not None and wanted and n.call and n.state:
+            useless = delivery.discarded_message(n.config, n.state, n.call, {}, line)
+            if useless is not None and wanted.matches(useless):
                 guard = self.machine.discard_guards[id(n.call.action)].span
-                why = (
-                    f"`{self.source.line(guard.line).strip()}` (line {line_name(guard.line)})"
-                    if guard
-                    else "`discard`"
-                )
+                assert guard is not None
+                why = f"`{self.source.line(guard.line).strip()}` (line {line_name(guard.line)})"
                 yield f"{who}{self.display.message(useless)} was discarded by its receiver: {why}"
                 return
-        has_id = r is not None and r.id is not MISSING and self.search.rules.messages.paired
-        if has_id and known is not None and not any(x.fits(known) for x in r.patterns):
-            logged = " or ".join(map(self._pattern, r.patterns))
-            yield (
-                f"{who}the id {r.id} belongs to {self.display.message(known)}, "
-                f"but the log says {logged}"
-            )
-        elif has_id and known is not None and decl and not matches(known, decl, me, patterns):
-            if known.name == decl.name:  # otherwise the handler of that message gives the reason
-                yield (
-                    f"{who}the message {r.id}, {self.display.message(known)}, "
-                    f"is not for {self.value(me)}"
-                )
-        elif (
-            (known is not None or not has_id)
-            and decl
-            and (queued := self._find_queued(n, decl, me, patterns, known))
-        ):
-            yield (
-                f"{who}{self.display.message(queued)} is in flight, "
-                "but not the first in its channel"
-            )
+        has_id = line is not None and line.id is not MISSING and self.search.rules.messages.paired
+        is_known = has_id and known is not None
+        sent = self.display.message(known) if is_known else ""
+        queued = (
+            self._find_queued(n, wanted, known) if wanted and (is_known or not has_id) else None
+        )
+        if is_known and not fits_any(line.patterns, known):
+            logged = " or ".join(map(self._pattern, line.patterns))
+            yield f"{who}the id {line.id} belongs to {sent}, but the log says {logged}"
+        elif is_known and wanted and not wanted.matches(known):
+            if known.name == wanted.kind.name:  # otherwise the handler of that message says why
+                yield f"{who}the message {line.id}, {sent}, is not for {self.value(receiver)}"
+        elif queued:
+            shown = self.display.message(queued)
+            yield f"{who}{shown} is in flight, but not the first in its channel"
         elif has_id and self.history.received_at and self.instance.network != "set":
-            yield (
-                f"the message {r.id} was already received at {self.history.received_at}, "
-                f"and {self._no_duplicate()}"
-            )
-        elif has_id and known is not None:
-            yield f"the message {r.id}, {self.display.message(known)}, is no longer in flight"
+            received = f"was already received at {self.history.received_at}"
+            yield f"the message {line.id} {received}, and {self._no_duplicate()}"
+        elif is_known:
+            yield f"the message {line.id}, {sent}, is no longer in flight"
         elif has_id:
-            kind = f" {self._pattern(r.patterns[0])}" if len(r.patterns) == 1 else ""
+            kind = f" {self._pattern(line.patterns[0])}" if len(line.patterns) == 1 else ""
             prefix = who if kind else ""
-            yield f"{prefix}no message{kind} with the id {r.id} is in flight to this receiver"
-        else:
-            assert decl
-            wanted = self._pattern(patterns[0]) if patterns else decl.name
-            yield f"{who}no message {wanted} is in flight to this receiver"
+            yield f"{prefix}no message{kind} with the id {line.id} is in flight to this receiver"
+        elif wanted:
+            shown = self._pattern(wanted.patterns[0]) if wanted.patterns else wanted.kind.name
+            yield f"{who}no message {shown} is in flight to this receiver"
 
     def _find_queued(
-        self,
-        n: RejectionNote,
-        decl: MessageType,
-        me: Value,
-        patterns: list[MessagePattern],
-        known: Rec | None,
+        self, n: RejectionNote, wanted: WantedMessage, known: Rec | None
     ) -> Rec | None:
         """A message in a fifo channel that a handler could receive if it were the first."""
         if self.instance.network != "fifo" or n.state is None:
             return None
-        messages = messages_in_network(EvaluationScope(self.instance, n.state), decl.name)
-        return next(
-            (x for x in messages if known in (None, x) and matches(x, decl, me, patterns)), None
-        )
+        messages = messages_in_network(EvaluationScope(self.instance, n.state), wanted.kind.name)
+        return next((x for x in messages if known in (None, x) and wanted.matches(x)), None)
 
     def _no_duplicate(self) -> str:
         if any(a.kind == "duplication" for a in self.instance.actions):
@@ -318,7 +254,7 @@ class Reasons:
 
     def _describe_sent(self, n: RejectionNote) -> str:
         lines, sent = n.what
-        spec = ", ".join(self.display.sent(m) for m in sent) or "nothing"
+        spec = ", ".join(self.display.sent(m) for m in Counter(sent).elements()) or "nothing"
         log = ", ".join(" or ".join(map(self._pattern, x.patterns)) for x in lines) or "nothing"
         ids = [x.id for x in lines if x.id is not MISSING]
         twice = next((f", where several share the id {i}" for i in ids if ids.count(i) > 1), "")
@@ -332,10 +268,10 @@ class Reasons:
         return f"{p.message.name}({', '.join(inside)})"
 
     def _describe_violation(self, n: RejectionNote) -> str:
-        breach, _ = n.what
+        breach = n.what
         p = breach.property
         assignment = ", ".join(f"{k} = {self.value(v)}" for k, v in breach.env)
-        at = f" ({self._place(p)})"
+        at = f" ({self.instance.model.place(p)})"
         who = f"{self._label(n.call, {})}: " if n.call else ""
         case = f" for {assignment}" if assignment else ""
         if breach.fault:
@@ -345,36 +281,21 @@ class Reasons:
     # ── values and locations ──
 
     def value(self, v: Value, t: Type | None = None) -> str:
-        text = self.display.value(v, t)
-        return text if len(text) <= 160 else text[:158] + " …"
+        return truncate(self.display.value(v, t), 160)
 
-    def _label(self, call: ActionCall | None, args: dict[str, Value]) -> str:
-        if call is None:
-            return ""
+    def _label(self, call: ActionCall, args: dict[str, Value]) -> str:
         inside = ", ".join(f"{n} = {self.value(v)}" for n, v in args.items())
-        process = (
-            f"{call.action.process}."
-            if call.action.process and not call.action.name.startswith(("crash", "stop"))
-            else ""
-        )
+        is_fault = call.action.name.startswith(("crash", "stop"))
+        process = f"{call.action.process}." if call.action.process and not is_fault else ""
         return process + base_name(call.action.name) + (f"({inside})" if inside else "")
-
-    def _place(self, node: Any) -> str:
-        return self.instance.model.place(node)
 
     def reads_as(self, e: LogEvent, kind: EventRule) -> str:
         """How the binding reads a line."""
         self._event = e
-        try:
-            names = self.search.rules.phrase_reader.env(e)
-        except UsageError:
-            names = {}
+        names = self.search.rules.phrase_reader.readable_env(e)
         assignment = ", ".join(f"{n} = {self.value(v)}" for n, v in names.items())
         at = f", {self.search.binding.file}:{kind.rule.at}" if kind.rule.at else ""
         return f"{kind.title}{at}" + (f", with {assignment}" if assignment else "")
-
-    def past(self, e: LogEvent, kind: EventRule) -> str:
-        return f"{e.place}  {kind.title}"
 
     # ── alternatives ──
 
@@ -397,18 +318,12 @@ class Reasons:
         self, config: Config, e: LogEvent, actions: Iterable[Transition] | None = None
     ) -> Iterator[tuple[str, Config]]:
         """The enabled steps of the event's process, as (label, configuration after it)."""
-        try:
-            env = self.search.rules.phrase_reader.env(e)
-        except UsageError:
-            env = {}
+        env = self.search.rules.phrase_reader.readable_env(e)
         names = self.search.rules.phrase_reader.names
         for action in self.instance.actions if actions is None else actions:
             mine = dict(action.params).get("self")
-            own = (
-                {"self": env["self"]}
-                if "self" in env and mine and overlap(mine, names["self"].type)
-                else {}
-            )
+            is_own = "self" in env and mine and overlap(mine, names["self"].type)
+            own = {"self": env["self"]} if is_own else {}
             for message in self._messages(action, config, own.get("self")):
                 yield from self._steps(action, config, own, message)
 
@@ -434,48 +349,36 @@ class Reasons:
     def _messages(self, action: Transition, config: Config, me: Value) -> list[Rec | None]:
         if action.receive is None:
             return [None]
-        decl = self.instance.messages[action.receive.message]
-        there = self.search.delivery.in_flight(
-            config, EventProgress(config.state), decl, MISSING, me, []
-        )
-        n = len(decl.payload.fields)
-        fit = [
-            m
-            for m in there
-            if m.name == decl.name and (not decl.to or me is None or m.values[n] == me)
-        ]
-        return list(sort_elements(list(dict.fromkeys(fit))))[:4]
+        wanted = WantedMessage(self.instance.messages[action.receive.message], me, [])
+        there = self.search.delivery.in_flight(config, config.state, wanted)
+        return list(sort_elements(list(set(filter(wanted.matches, there)))))[:4]
 
     def _steps(
         self, action: Transition, config: Config, own: dict[str, Value], message: Rec | None
     ) -> Iterator[tuple[str, Config]]:
-        machine = self.machine
-        try:
-            for count, outcome in enumerate(machine.outcomes(action, own, message, config.state)):
-                if outcome.state is None:
+        in_flight = config.in_flight
+        if self.machine.network_outside and not self.search.delivery.set_network:
+            received_id = next((k for k, m in in_flight.items() if m == message), None)
+            in_flight = in_flight.changed({}, received_id)
+        with suppress(TooManyOpenValues):
+            for count, out in enumerate(self.machine.outcomes(action, own, message, config.state)):
+                if out.state is None or (out.state == config.state and not out.sent):
                     continue
-                state = outcome.state
-                if state == config.state and not outcome.sent:
-                    continue
-                step = Step(
-                    action.name,
-                    action.kind,
-                    action.process,
-                    outcome.choices,
-                    message,
-                    outcome.sent,
-                    state,
-                )
-                gone = None
-                consumes = machine.network_outside and not self.search.delivery.set_network
-                if message is not None and consumes:
-                    gone = next((k for k, m in config.in_flight.items() if m == message), None)
-                in_flight = config.in_flight if gone is None else config.in_flight.changed({}, gone)
-                yield (
-                    self.display.label(step, config.state),
-                    replace(config, state=state, in_flight=in_flight),
-                )
+                what = action.name, action.kind, action.process
+                step = Step(*what, out.choices, message, out.sent, out.state)
+                after = replace(config, state=out.state, in_flight=in_flight)
+                yield self.display.label(step, config.state), after
                 if count >= 8:
                     return
-        except TooManyOpenValues:
+
+
+def _assign_parameters(action: Transition, given: dict[str, Value]) -> Iterator[dict[str, Value]]:
+    """All values of the parameters of an action, of which some are given."""
+    domains: dict[str, Iterable[Value]] = {}
+    for name, t in action.params:
+        value = given.get(base_name(name), MISSING)
+        if value is not MISSING and not is_member(value, t):
             return
+        domains[name] = values(t) if value is MISSING else [value]
+    for row in product(*domains.values()):
+        yield dict(zip(domains, row, strict=True))

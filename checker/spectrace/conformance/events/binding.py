@@ -6,13 +6,12 @@ Errors name the line of the binding where possible. Unknown keys are errors.
 
 from __future__ import annotations
 
-import re
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, is_dataclass
 from pathlib import Path
 from typing import Any
 
-from spectrace.base.arguments import suggest_name
 from spectrace.conformance.events.toml_file import TomlFile, read_toml
+from spectrace.report.units import truncate
 
 Texts = dict[str, Any]
 
@@ -173,99 +172,58 @@ def parse_binding(text: str, file: str = "<binding>") -> Binding:
     return binding
 
 
-TABLES: dict[str, type] = {
-    "unlogged": UnloggedSteps,
-    "send": Sends,
-    "receive": Receives,
-    "order": OrderSection,
-    "group": GroupSection,
-}
 TABLE_LISTS: dict[str, type] = {"event": EventSection, "silent": SilentSteps, "agree": AgreeSection}
-RENAMED = {"as": "as_", "from": "sender"}
+KEYS = {"as_": "as", "sender": "from"}  # of the attributes that are called differently
+TOML_TYPES: dict[str, tuple[type, ...]] = {  # by the annotation of an attribute
+    "str": (str,),
+    "str | None": (str,),
+    "str | list": (str, list),
+    "list": (list,),
+    "dict": (dict,),
+    "Texts": (dict,),
+    "bool": (bool,),
+    "int": (int,),
+    "float": (int, float),
+}
+TYPE_NAMES = {str: "a string", dict: "a table", list: "a list", bool: "true or false"}
 
 
 def _fill(binding: Binding, target: Any, data: dict[str, Any], where: str) -> None:
     """Sets the attributes of `target` from a TOML table, and checks their types."""
-    attributes = [f for f in target.__dataclass_fields__ if f not in ("file", "text", "at")]
+    fields = {KEYS.get(name, name): f for name, f in target.__dataclass_fields__.items()}
+    keys = sorted(fields.keys() - {"file", "text", "at"})
     for key, value in data.items():
-        name = RENAMED.get(key, key)
-        if name not in attributes or (key in RENAMED.values()):
-            keys = sorted({v: k for k, v in RENAMED.items()}.get(k, k) for k in attributes)
-            raise binding.error(
-                f"{where} has no `{key}`",
-                key,
-                suggest_name(key, keys) or f"it has {', '.join(keys)}",
-            )
-        if target is binding and name in TABLES:
-            _check_type(binding, value, dict, key, where)
-            _fill(binding, getattr(binding, name), value, f"[{name}]")
+        binding.check_key(key, keys, where)
+        name = fields[key].name
+        if is_dataclass(getattr(target, name)):
+            _check_type(binding, value, (dict,), key, where)
+            _fill(binding, getattr(target, name), value, f"[{name}]")
         elif target is binding and name in TABLE_LISTS:
-            _check_type(binding, value, list, key, where)
-            setattr(binding, name, [_parse_item(binding, name, i, v) for i, v in enumerate(value)])
+            _check_type(binding, value, (list,), key, where)
+            for table, at in zip(value, binding.find_tables(name), strict=False):
+                _check_type(binding, table, (dict,), name, f"[[{name}]]")
+                item = TABLE_LISTS[name](at=at)
+                _fill(binding, item, table, f"[[{name}]]")
+                getattr(binding, name).append(item)
         else:
-            _check_field(binding, target, name, value, key, where)
+            _check_type(binding, value, TOML_TYPES[fields[key].type.partition("[")[0]], key, where)
+            _check_items(binding, value, key, where)
             setattr(target, name, value)
 
 
-def _parse_item(binding: Binding, name: str, i: int, data: Any) -> Any:
-    item = TABLE_LISTS[name]()
-    heads = [
-        n
-        for n, line in enumerate(binding.text.split("\n"), 1)
-        if re.match(rf"\s*\[\[\s*{name}\s*\]\]", line)
-    ]
-    item.at = heads[i] if i < len(heads) else 0
-    _check_type(binding, data, dict, name, f"[[{name}]]")
-    _fill(binding, item, data, f"[[{name}]]")
-    return item
-
-
-def _check_field(
-    binding: Binding, target: Any, name: str, value: Any, key: str, where: str
-) -> None:
-    kind = str(target.__dataclass_fields__[name].type)
-    wanted: tuple[type, ...] = (str,)
-    if kind.startswith(("dict", "Texts")):
-        wanted = (dict,)
-    elif kind.startswith("list"):
-        wanted = (list,)
-    elif kind.startswith("str | list"):
-        wanted = (str, list)
-    elif kind in ("bool", "int"):
-        wanted = (bool,) if kind == "bool" else (int,)
-    elif kind == "float":
-        wanted = (int, float)
-    if not isinstance(value, wanted) or (wanted == (int,) and isinstance(value, bool)):
-        raise binding.error(
-            f"`{key}` of {where} is {_abbreviate(value)}, "
-            f"but should be {_type_in_words(wanted[0])}",
-            key,
-        )
+def _check_items(binding: Binding, value: Any, key: str, where: str) -> None:
     if isinstance(value, list) and not all(isinstance(x, str) for x in value):
         raise binding.error(f"`{key}` of {where} should be a list of strings", key)
-    if (
-        name in ("fields", "names")
-        and isinstance(value, dict)
-        and not all(isinstance(x, str) for x in value.values())
-    ):
-        raise binding.error(f"`{key}` should map names to strings", key)
-    if name in ("values", "message") and isinstance(value, dict):
-        for inner in value.values():
-            _check_type(binding, inner, dict, key, where)
+    for inner in value.values() if isinstance(value, dict) else ():
+        if key in ("fields", "names") and not isinstance(inner, str):
+            raise binding.error(f"`{key}` should map names to strings", key)
+        if key in ("values", "message"):
+            _check_type(binding, inner, (dict,), key, where)
 
 
-def _check_type(binding: Binding, value: Any, kind: type, key: str, where: str) -> None:
-    if not isinstance(value, kind):
-        raise binding.error(
-            f"`{key}` of {where} is {_abbreviate(value)}, but should be {_type_in_words(kind)}", key
-        )
-
-
-def _type_in_words(t: type) -> str:
-    words = {str: "a string", dict: "a table", list: "a list", bool: "true or false"}
-    return words.get(t, "a number")
-
-
-def _abbreviate(v: Any) -> str:
-    text = repr(v)
-    return text if len(text) < 40 else text[:38] + " …"
+def _check_type(
+    binding: Binding, value: Any, wanted: tuple[type, ...], key: str, where: str
+) -> None:
+    if type(value) not in wanted:
+        what = f"{truncate(repr(value), 40)}, but should be {TYPE_NAMES.get(wanted[0], 'a number')}"
+        raise binding.error(f"`{key}` of {where} is {what}", key)

@@ -236,7 +236,7 @@ class CausalOrder:
         return event is not None and event.clock[node] <= count
 
     def _queued_cause(self, event: LogEvent) -> str | None:
-        """A queued event that happened before e."""
+        """A queued event that happened before this one."""
         before = (
             _top(self.own[n])
             for n, k in event.clock.items()
@@ -289,7 +289,7 @@ def _top(heap: Heap) -> LogEvent | None:
 
 
 def _clock_behind(clock: dict[str, int], earlier: dict[str, int], reason: str) -> str:
-    """An error message if `clock` is behind `known` in some component, else ""."""
+    """An error message if `clock` is behind `earlier` in some component, else ""."""
     for node, count in earlier.items():
         if clock.get(node, 0) < count:
             return (

@@ -201,26 +201,19 @@ class Formula:
     def subscript(self, e: ast.Subscript) -> ast.expr:
         if isinstance(e.slice, ast.Slice):
             ends = (e.slice.lower, e.slice.upper, e.slice.step)
-            return _call(
-                "_part",
-                self.expr(e.value),
-                *(ast.Constant(None) if x is None else self.expr(x) for x in ends),
-            )
+            bounds = [ast.Constant(None) if x is None else self.expr(x) for x in ends]
+            return _call("_part", self.expr(e.value), *bounds)
         return _call(GET, self.expr(e.value), self.expr(e.slice))
 
     # ── operators ──
 
     def bool_op(self, e: ast.BoolOp) -> ast.expr:
-        return ast.BoolOp(
-            ast.And() if isinstance(e.op, ast.And) else ast.Or(), self.exprs(e.values)
-        )
+        return ast.BoolOp(type(e.op)(), self.exprs(e.values))
 
     def unary(self, e: ast.UnaryOp) -> ast.expr:
         if not isinstance(e.op, ast.Not | ast.USub):
             raise self.unsupported_error(e)
-        return ast.UnaryOp(
-            ast.Not() if isinstance(e.op, ast.Not) else ast.USub(), self.expr(e.operand)
-        )
+        return ast.UnaryOp(type(e.op)(), self.expr(e.operand))
 
     def binary(self, e: ast.BinOp) -> ast.expr:
         a = self.expr(e.left)
@@ -229,14 +222,10 @@ class Formula:
         match e.op:
             case ast.Add():
                 return ast.BinOp(a, ast.Add(), b) if plain else _call("_plus", a, b)
-            case ast.Sub():
-                return ast.BinOp(a, ast.Sub(), b)
+            case ast.Sub() | ast.Div() | ast.FloorDiv():
+                return ast.BinOp(a, type(e.op)(), b)
             case ast.Mult():
                 return _call("_times", a, b)
-            case ast.Div():
-                return ast.BinOp(a, ast.Div(), b)
-            case ast.FloorDiv():
-                return ast.BinOp(a, ast.FloorDiv(), b)
             case ast.Mod():
                 return ast.BinOp(a, ast.Mod(), b) if _is_number(a) else _call("_rest", a, b)
         raise self.unsupported_error(e)
@@ -245,16 +234,10 @@ class Formula:
         if not all(type(op) in COMPARISONS for op in e.ops):
             raise self.unsupported_error(e)
         sides = self.exprs((e.left, *e.comparators))
-        if (
-            self.bound
-            and len(sides) == 2
-            and isinstance(e.ops[0], ast.In | ast.NotIn)
-            and not _is_literal(sides[1])
-        ):
-            membership = _call("_among", *sides)
-            return (
-                membership if isinstance(e.ops[0], ast.In) else ast.UnaryOp(ast.Not(), membership)
-            )
+        is_search = len(sides) == 2 and isinstance(e.ops[0], ast.In | ast.NotIn)
+        if self.bound and is_search and not _is_literal(sides[1]):
+            found = _call("_among", *sides)
+            return found if isinstance(e.ops[0], ast.In) else ast.UnaryOp(ast.Not(), found)
         return ast.Compare(sides[0], [type(op)() for op in e.ops], sides[1:])
 
     def conditional(self, e: ast.IfExp) -> ast.expr:
@@ -272,7 +255,7 @@ class Formula:
             compile_pattern(e.args[1].value)
         if name in ("any", "all") and len(e.args) == 1 and isinstance(e.args[0], ast.GeneratorExp):
             # a generator, so that it stops early
-            return _call(name, self.comprehension(e.args[0], ast.GeneratorExp))
+            return _call(name, self.comprehension(e.args[0], is_lazy=True))
         return _call(name, *self.exprs(e.args))
 
     # ── lists, sets and dictionaries ──
@@ -285,16 +268,9 @@ class Formula:
         node = ast.Dict([None if k is None else self.expr(k) for k in e.keys], self.exprs(e.values))
         return _call("_each", node) if None in e.keys else node
 
-    def list_comp(self, e: ast.ListComp | ast.GeneratorExp) -> ast.expr:
-        return self.comprehension(e, ast.ListComp)
-
-    def set_comp(self, e: ast.SetComp) -> ast.expr:
-        return self.comprehension(e, ast.SetComp)
-
-    def dict_comp(self, e: ast.DictComp) -> ast.expr:
-        return self.comprehension(e, ast.DictComp)
-
-    def comprehension(self, e: Any, kind: Callable[..., ast.expr]) -> ast.expr:
+    def comprehension(self, e: Any, is_lazy: bool = False) -> ast.expr:
+        """A generator becomes a list, unless it `is_lazy`."""
+        kind: Any = ast.ListComp if type(e) is ast.GeneratorExp and not is_lazy else type(e)
         outer_names = self.bound
         self.bound = dict(self.bound)
         parts = []
@@ -302,13 +278,10 @@ class Formula:
             if generator.is_async:
                 raise self.unsupported_error(e)
             iterable = _call("_each", self.expr(generator.iter))
-            parts.append(
-                ast.comprehension(
-                    self.target(generator.target), iterable, self.exprs(generator.ifs), 0
-                )
-            )
+            target = self.target(generator.target)
+            parts.append(ast.comprehension(target, iterable, self.exprs(generator.ifs), 0))
         items = (e.key, e.value) if isinstance(e, ast.DictComp) else (e.elt,)
-        node = kind(*self.exprs(items), parts)
+        node: ast.expr = kind(*self.exprs(items), parts)
         self.bound = outer_names
         return node
 
@@ -341,10 +314,10 @@ KINDS: dict[type, Callable[[Formula, Any], ast.expr]] = {
     ast.Tuple: Formula.collection,
     ast.Set: Formula.collection,
     ast.Dict: Formula.dict_,
-    ast.ListComp: Formula.list_comp,
-    ast.GeneratorExp: Formula.list_comp,
-    ast.SetComp: Formula.set_comp,
-    ast.DictComp: Formula.dict_comp,
+    ast.ListComp: Formula.comprehension,
+    ast.GeneratorExp: Formula.comprehension,
+    ast.SetComp: Formula.comprehension,
+    ast.DictComp: Formula.comprehension,
 }
 
 

@@ -78,9 +78,9 @@ class Grouping:
     def _add(
         self, line: LogLine, waiting: deque[_OpenGroup], current: dict[Any, _OpenGroup]
     ) -> None:
-        node = make_hashable(self.per(line.data))
+        node = name_or_none(self.per(line.data))
         group = current.get(node)
-        key = make_hashable(self.by(line.data)) if self.by else None
+        key = name_or_none(self.by(line.data)) if self.by else None
         if self.begin:
             starts = bool(self.begin(line.data))
         else:
@@ -107,7 +107,7 @@ def _event(group: _OpenGroup) -> LogEvent:
     return LogEvent(group.lines, {**datas[0], "lines": datas, "first": datas[0], "last": datas[-1]})
 
 
-def make_hashable(x: Any) -> Any:
+def name_or_none(x: Any) -> Any:
     """The name of a node or group; None if the line has none."""
     name = key_of(x)
     return None if name is MISSING else name

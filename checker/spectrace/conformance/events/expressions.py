@@ -24,7 +24,8 @@ from spectrace.conformance.events.compiler import (
     keys_of,
     parse_expression,
 )
-from spectrace.conformance.events.functions import MISSING, ExpressionBudget
+from spectrace.conformance.events.functions import MISSING as MISSING
+from spectrace.conformance.events.functions import ExpressionBudget
 from spectrace.conformance.events.regex import TooCostly, shorten
 from spectrace.conformance.events.toml_file import TomlFile
 from spectrace.models.plain.scalars import ConversionError, name_of
@@ -228,15 +229,3 @@ def _codes(defined: str) -> dict[str, Code]:
     Every pass of a validation needs them again.
     """
     return {}
-
-
-__all__ = [
-    "MISSING",
-    "ExpressionTooCostly",
-    "FieldCompiler",
-    "Fields",
-    "Getter",
-    "Round",
-    "get",
-    "key_of",
-]

@@ -24,12 +24,18 @@ from typing import Any
 from spectrace.base.errors import UsageError
 from spectrace.conformance.events.expressions import MISSING, ExpressionTooCostly, key_of
 from spectrace.conformance.events.extract_report import ExtractionReport
-from spectrace.conformance.events.extract_rules import ExtractionRule, ExtractionRules, read_rules
-from spectrace.conformance.events.line_groups import LineGroups, PlainLine, as_text, lookup
+from spectrace.conformance.events.extract_rules import ExtractionRule, ExtractionRules
+from spectrace.conformance.events.line_groups import (
+    LineGroups,
+    PlainLine,
+    TextRecord,
+    TextRecords,
+    as_text,
+    lookup,
+)
 from spectrace.conformance.events.mismatch import NoLineMatches
 from spectrace.conformance.events.regex import WATCHDOG, TooCostly, limit_search_time
-from spectrace.conformance.events.text_records import TextRecord, TextRecords
-from spectrace.conformance.logs.encodings import DAMAGED, open_text
+from spectrace.conformance.logs.encodings import DAMAGED, describe_damage, open_text
 from spectrace.conformance.logs.lines import Log
 from spectrace.conformance.logs.times import tiebreak
 
@@ -74,10 +80,8 @@ def extract_events(
         if not any(logs):
             raise NoLineMatches(rules, [(r.name, r.sample) for r in readers]).error()
         _pair_messages(rules, [event for events in logs for event in events])
-    nodes = sorted(
-        {key_of(event.fields.get("node")) for events in logs for event in events} - {MISSING},
-        key=str,
-    )
+    named = {key_of(event.fields.get("node")) for events in logs for event in events}
+    nodes = sorted(named - {MISSING}, key=str)
     yield {"i": 1, "ev": "meta", **rules.meta, "nodes": nodes}
     for i, event in enumerate(_merge(logs), 2):
         yield {"i": i, **event.fields}
@@ -102,14 +106,9 @@ def _log_names(paths: list[Path]) -> list[str]:
     """The file names of the logs, with as many folders as are needed to make them unique."""
     split_paths = [Path(os.path.abspath(p)).parts for p in paths]
     max_depth = max(map(len, split_paths), default=1)
-    n = next(
-        (
-            n
-            for n in range(1, max_depth)
-            if len({x[-n:] for x in split_paths}) == len(set(split_paths))
-        ),
-        max_depth,
-    )
+    different = len(set(split_paths))
+    enough = (n for n in range(1, max_depth) if len({x[-n:] for x in split_paths}) == different)
+    n = next(enough, max_depth)
     return [
         "/".join(x[-n:]) if len({y for y in split_paths if y[-1] == x[-1]}) > 1 else x[-1]
         for x in split_paths
@@ -272,11 +271,8 @@ class _LogReader:
         assert rules.time is not None
         is_text = type(groups) is PlainLine
         written = rules.time(groups)
-        if (
-            written is MISSING
-            and (is_text or rules.line)
-            and (rules.has_time_key or "time" in fields)
-        ):
+        may_be_in_rule = (is_text or rules.line) and (rules.has_time_key or "time" in fields)
+        if written is MISSING and may_be_in_rule:
             written = rules.time(fields)  # a group of the rule's own patterns
         if written is MISSING and not rules.line:
             if not is_text or rules.has_time_key:
@@ -311,9 +307,7 @@ class _LogReader:
                 for line in f:
                     yield line.rstrip("\n")
         except (*DAMAGED, UnicodeError) as why:
-            raise UsageError(
-                f"{self.path}: {(getattr(why, 'strerror', None) or str(why)).lower()}"
-            ) from None
+            raise UsageError(f"{self.path}: {describe_damage(why)}") from None
 
     def _pattern_place(self) -> str:
         """The place of the current regular expression in the rules."""
@@ -343,14 +337,11 @@ def _pair_messages(rules: ExtractionRules, events: list[ExtractedEvent]) -> None
     n = 0
     for pair in rules.pairs:
         sent: dict[Any, deque[ExtractedEvent]] = defaultdict(deque)
-        for event in sorted(
-            (event for event in events if pair.send(event.fields)), key=lambda event: event.moment
-        ):
+        sends = [event for event in events if pair.send(event.fields)]
+        receipts = [event for event in events if pair.receive(event.fields)]
+        for event in sorted(sends, key=lambda event: event.moment):
             sent[key_of(pair.sent(event.fields))].append(event)
-        for event in sorted(
-            (event for event in events if pair.receive(event.fields)),
-            key=lambda event: event.moment,
-        ):
+        for event in sorted(receipts, key=lambda event: event.moment):
             queue = sent[key_of(pair.received(event.fields))]
             if queue and queue[0].time <= event.time:
                 event.after = queue.popleft()
@@ -376,6 +367,3 @@ def encode_events(events: list[dict[str, Any]], name: str) -> bytes:
     """The events as the content of a file: NDJSON, gzipped if the name ends in .gz."""
     text = "".join(json.dumps(event, separators=(",", ":")) + "\n" for event in events).encode()
     return gzip.compress(text, mtime=0) if name.endswith(".gz") else text
-
-
-__all__ = ["ExtractedEvent", "encode_events", "extract_events", "read_rules"]

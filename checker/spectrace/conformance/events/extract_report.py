@@ -7,6 +7,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from spectrace.conformance.events.extract_rules import ExtractionRules
+from spectrace.report.units import format_count
 
 
 @dataclass
@@ -61,16 +62,13 @@ class ExtractionReport:
         }
 
     def summary(self) -> list[str]:
-        """The counts and the warnings, for people."""
+        """The counts, for people."""
         lines = [f"lines read: {self.lines:,}"]
         for index, rule in enumerate(self.rules.events):
-            count = self.matches[index]
-            noun = "event" if rule.give else "line"
-            lines.append(
-                f"  {self.rules.place_of(rule)}: {count:,} {noun}{'' if count == 1 else 's'}"
-            )
+            count = format_count(self.matches[index], "event" if rule.give else "line")
+            lines.append(f"  {self.rules.place_of(rule)}: {count}")
         if self.unreadable.count:
             lines.append(f"  not in the format of a line: {self.unreadable}")
         if self.unmatched.count:
             lines.append(f"  no [[event]] applies: {self.unmatched}")
-        return lines + [f"warning: {warning}" for warning in self.warnings()]
+        return lines

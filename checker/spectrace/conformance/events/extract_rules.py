@@ -13,8 +13,8 @@ from typing import Any
 
 from spectrace.base.arguments import suggest_name
 from spectrace.base.errors import UsageError
+from spectrace.conformance.events.compiler import WORDS, free_names, parse_expression
 from spectrace.conformance.events.expressions import MISSING, FieldCompiler, Getter
-from spectrace.conformance.events.extract_names import check_names, names_in, rule_expressions
 from spectrace.conformance.events.regex import compile_pattern
 from spectrace.conformance.events.toml_file import TomlFile, read_toml
 from spectrace.conformance.logs.times import AnyTimeReader
@@ -49,7 +49,8 @@ TIMES = (
 )
 # a negated class, an escape, a line break
 PATTERN_PART = re.compile(r"\[\^\]?(?:\\.|[^\]\\])*\]|\\.|\n", re.DOTALL)
-GROUP = "group of any pattern"
+
+BUILT_IN = {*WORDS, "missing", "_"}
 
 
 @dataclass
@@ -117,23 +118,14 @@ class _RuleParser:
         self.source = TomlFile(str(path), read_toml(path))
         self.data = self.source.data()
         self.check_keys(self.data, KEYS, "the file", None)
-        self.heads = [
-            n
-            for n, x in enumerate(self.source.text.split("\n"), 1)
-            if re.match(r"\s*\[\[\s*event\s*\]\]", x)
-        ]
+
         self.reader = FieldCompiler(self.texts(self.data, "fields"), self.source)
 
     def check_keys(self, data: Any, keys: tuple[str, ...], where: str, near: Any) -> None:
         if not isinstance(data, dict):
             raise self.source.error(f"{where} should be a table", near)
         for key in data:
-            if key not in keys:
-                raise self.source.error(
-                    f"{where} has no `{key}`",
-                    key,
-                    suggest_name(key, keys) or f"it has {', '.join(keys)}",
-                )
+            self.source.check_key(key, keys, where)
 
     def table(self, data: dict[str, Any], key: str) -> dict[str, Any]:
         value = data.get(key, {})
@@ -233,10 +225,7 @@ class _RuleParser:
             self.times(),
             self.table(self.data, "meta"),
             self.getters(self.data, "give"),
-            [
-                self.rule(r, self.heads[i] if i < len(self.heads) else 0)
-                for i, r in enumerate(events)
-            ],
+            list(map(self.rule, events, self.source.find_tables("event"))),
             [self.pair(p) for p in pairs],
         )
         self.check_groups(rules)
@@ -256,39 +245,34 @@ class _RuleParser:
         is_complete = not (rules.json or rules.logfmt or rules.each)  # no fields come from the log
         is_whole_line = self.data.keys().isdisjoint(("line", "json", "logfmt", "each"))
         for rule, data in zip(rules.events, self.data["event"], strict=True):
-            expressions = [*common, *rule_expressions(data), self.data.get("time")]
+            learned = [x for entry in data.get("learn", {}).values() for x in entry.values()]
+            own = [*data.get("give", {}).values(), *learned, data.get("when")]
+            expressions = [*common, *own, self.data.get("time")]
             matched = {part.split(".")[0] for part, _ in rule.match}
             if is_complete:
-                check_names(self.source, matched, of_line, rule.at, "group of `line` or `file`")
+                self.check_names(matched, of_line, rule.at, "group of `line` or `file`")
                 for expression in expressions:
-                    check_names(
-                        self.source, names_in(expression, self.reader), known, expression, GROUP
-                    )
+                    names = _names_in(expression, self.reader)
+                    self.check_names(names, known, expression, "group of any pattern")
             elif is_whole_line:
                 used = matched
                 if "line" not in matched:
-                    used = matched.union(*(names_in(x, self.reader) for x in expressions))
+                    used = matched.union(*(_names_in(x, self.reader) for x in expressions))
                 rule.reads_text = "line" in used and used <= known
 
     def check_pairs(self, rules: ExtractionRules, pairs: list[dict[str, Any]]) -> None:
         """Raises UsageError if a [[pair]] reads a field that no event has."""
-        given = {
-            "ts",
-            "at",
-            "mid",
-            *rules.give,
-            *(name for rule in rules.events for name in rule.give),
-        }
+        given = {"ts", "at", "mid", *rules.give}.union(*(rule.give for rule in rules.events))
         reader = FieldCompiler()
-        for pair in pairs:
-            for expression in pair.values():
-                check_names(
-                    self.source,
-                    names_in(expression, reader),
-                    given,
-                    expression,
-                    "field of any event",
-                )
+        for expression in (x for pair in pairs for x in pair.values()):
+            self.check_names(_names_in(expression, reader), given, expression, "field of any event")
+
+    def check_names(self, names: set[str], known: set[str], near: Any, what: str) -> None:
+        """Raises UsageError for a name that is not known. `what`: what such a name should be."""
+        for name in sorted(names - known):
+            quotes = f"a string needs quotes, as in \"'{name}'\""
+            hint = suggest_name(name, known) or f"there are {', '.join(sorted(known))}; {quotes}"
+            raise self.source.error(f"`{name}` is not a {what}", near, hint)
 
     def encoding(self) -> str | None:
         name = self.text("encoding", "")
@@ -316,3 +300,13 @@ def _usual_time(fields: dict[str, Any]) -> Any:
 def read_rules(path: str | Path) -> ExtractionRules:
     """The rules in a file. Raises UsageError."""
     return _RuleParser(path).rules()
+
+
+def _names_in(expression: Any, reader: FieldCompiler) -> set[str]:
+    """The groups and fields that an expression reads, also through `[fields]`."""
+    if not isinstance(expression, str):
+        return set()
+    names = set(free_names(parse_expression(expression)))
+    defined = reader.names.uses
+    names = names.union(*(defined[name] for name in names & defined.keys()))
+    return names - defined.keys() - reader.budget.functions.keys() - BUILT_IN

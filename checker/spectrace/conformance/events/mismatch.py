@@ -15,6 +15,7 @@ from spectrace.conformance.events.expressions import Fields
 from spectrace.conformance.events.extract_rules import ExtractionRules, Pattern, spans_lines
 from spectrace.conformance.events.line_groups import LineGroups, as_text, lookup
 from spectrace.conformance.events.regex import TooCostly, search, shorten
+from spectrace.report.units import truncate
 
 MAX_LINES = 8  # lines that are compared with every rule
 MAX_SHOWN = 50  # characters of a pattern or line in a message
@@ -126,8 +127,7 @@ def match_partially(pattern: Pattern, text: str, anchored: bool) -> PartialMatch
 
 
 def _start(text: str) -> str:
-    text = text.replace("\n", "\\n")
-    return text if len(text) <= MAX_SHOWN else text[: MAX_SHOWN - 2] + " …"
+    return truncate(text.replace("\n", "\\n"), MAX_SHOWN)
 
 
 def _end(text: str) -> str:

@@ -7,15 +7,18 @@ reverses only such pairs.
 
 from __future__ import annotations
 
+import heapq
 import re
 from collections.abc import Callable, Iterable, Iterator, Sequence
+from functools import cached_property
 from math import inf, ulp
+from operator import attrgetter
 from typing import Any
 
 from spectrace.base.errors import UsageError
 from spectrace.conformance.events.binding import Binding
 from spectrace.conformance.events.causality import CausalOrder, PairClocks
-from spectrace.conformance.events.event import Grouping, LogEvent, make_hashable
+from spectrace.conformance.events.event import Grouping, LogEvent, name_or_none
 from spectrace.conformance.events.expressions import MISSING, FieldCompiler, Fields, Getter, key_of
 from spectrace.conformance.logs.lines import Log, LogLine
 from spectrace.conformance.logs.times import TimeReader
@@ -31,6 +34,7 @@ class Ordering:
 
     def __init__(self, binding: Binding, reader: FieldCompiler, files: int = 1) -> None:
         self.binding = binding
+        self.reader = reader
         self.kind = binding.order.by
         if self.kind not in ("file", "clock", "time", "pairs"):
             raise binding.error(
@@ -67,7 +71,7 @@ class Ordering:
                 "an order by pairs needs the `id` of [send] and of [receive]", "pairs"
             )
         if self.kind in ("pairs", "clock") and binding.send.id and binding.receive.id:
-            self.sent, self.received = message_ids(binding, reader)
+            self.sent, self.received = self.message_ids
 
     def events(self, logs: Sequence[Iterable[LogLine]]) -> Iterator[LogEvent]:
         """All events in one linear extension of the order."""
@@ -86,7 +90,7 @@ class Ordering:
         statements: Statements = {}
         for n, e in enumerate(ordered):
             e.seq = n
-            if self.agreement.rules:
+            if self.agreement.rules and not self.is_ignored(e):
                 e.conflict = self.agreement.conflict(e, statements)
             if self.only_ties:
                 e.deadline = e.time
@@ -101,7 +105,7 @@ class Ordering:
         """
         last = -inf
         for e in self.grouping.events(log):
-            e.node = make_hashable(self.node(e.data))
+            e.node = name_or_none(self.node(e.data))
             e.source = source
             try:
                 if self.kind == "clock":
@@ -117,6 +121,33 @@ class Ordering:
 
     def is_ignored(self, e: LogEvent) -> bool:
         return any(condition(e.data) for condition in self.ignore)
+
+    @cached_property
+    def message_ids(self) -> tuple[Callable[[Fields], list[Any]], Getter]:
+        """The ids that an event sends, and the one that it receives, as functions."""
+        binding = self.binding
+        reader = self.reader
+        get_items = reader.read(binding.send.each)
+        get_sent_id = reader.read(binding.send.id)
+        get_received_id = reader.read(binding.receive.id)
+        receives = reader.read(binding.receive.when)
+        item_name = binding.send.as_
+
+        def sent_ids(data: Fields) -> list[Any]:
+            items = get_items(data)
+            if not items or not isinstance(items, list):
+                return []
+            ids = []
+            for item in items:
+                sent_id = key_of(get_sent_id({**data, item_name: item}))
+                if sent_id is not MISSING:
+                    ids.append(sent_id)
+            return ids
+
+        def received_id(data: Fields) -> Any:
+            return key_of(get_received_id(data)) if receives(data) else MISSING
+
+        return sent_ids, received_id
 
     def _with_deadlines(self, events: Iterator[LogEvent]) -> Iterator[LogEvent]:
         """Sets how late each event may have happened.
@@ -196,7 +227,7 @@ class Ordering:
     def _merge(self, streams: list[Iterator[LogEvent]], timed: bool) -> Iterator[LogEvent]:
         """Merges the queues of files or nodes, yielding each event as soon as it is ready."""
         if timed:
-            yield from _by_time(streams)
+            yield from heapq.merge(*streams, key=attrgetter("time"))
             return
         causal = CausalOrder(self.kind, self.sent, self.received, self.forgets, self.gaps)
         live = list(enumerate(streams))
@@ -261,7 +292,6 @@ class Agreement:
 
     def __init__(self, binding: Binding, reader: FieldCompiler) -> None:
         self.rules = [(a, reader.read(a.of), reader.read(a.field)) for a in binding.agree]
-        self.ignored = [reader.read(x) for x in binding.ignore] if self.rules else []
 
     def content(self, data: Fields) -> list[tuple[Any, Any]]:
         """The key and the value that each rule reads from a line."""
@@ -272,8 +302,7 @@ class Agreement:
 
         Adds what the event says to `statements`.
         """
-        if not self.rules or any(x(event.data) is True for x in self.ignored):
-            return ""
+
         for n, (key, value) in enumerate(self.content(event.data)):
             if key is MISSING or value is MISSING:
                 continue
@@ -285,36 +314,3 @@ class Agreement:
                     f"where `{rule.of}` is the same"
                 )
         return ""
-
-
-def _by_time(streams: list[Iterator[LogEvent]]) -> Iterator[LogEvent]:
-    import heapq
-
-    yield from heapq.merge(*streams, key=lambda e: e.time)
-
-
-def message_ids(
-    binding: Binding, reader: FieldCompiler
-) -> tuple[Callable[[Fields], list[Any]], Getter]:
-    """The ids that an event sends, and the one that it receives, as functions."""
-    get_items = reader.read(binding.send.each)
-    get_sent_id = reader.read(binding.send.id)
-    get_received_id = reader.read(binding.receive.id)
-    receives = reader.read(binding.receive.when)
-    item_name = binding.send.as_
-
-    def sent_ids(data: Fields) -> list[Any]:
-        items = get_items(data)
-        if not items or not isinstance(items, list):
-            return []
-        ids = []
-        for item in items:
-            sent_id = key_of(get_sent_id({**data, item_name: item}))
-            if sent_id is not MISSING:
-                ids.append(sent_id)
-        return ids
-
-    def received_id(data: Fields) -> Any:
-        return key_of(get_received_id(data)) if receives(data) else MISSING
-
-    return sent_ids, received_id

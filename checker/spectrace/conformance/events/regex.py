@@ -15,6 +15,7 @@ from contextlib import contextmanager
 from typing import Any
 
 from spectrace.base.errors import UsageError
+from spectrace.report.units import truncate
 
 SEARCH_SECONDS = 5.0  # of CPU time, for one search
 TIMER_SECONDS = 0.25
@@ -107,4 +108,4 @@ def compile_pattern(text: Any) -> re.Pattern[str]:
 
 def shorten(text: str) -> str:
     """Shortens a text for an error message."""
-    return text if len(text) <= 120 else text[:118] + " …"
+    return truncate(text, 120)

@@ -4,10 +4,13 @@ from __future__ import annotations
 
 import re
 import tomllib
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
+from itertools import repeat
 from pathlib import Path
 from typing import Any
 
+from spectrace.base.arguments import suggest_name
 from spectrace.base.errors import UsageError
 from spectrace.base.source import decode_text
 from spectrace.base.spec_files import load_bytes
@@ -49,6 +52,18 @@ class TomlFile:
         # a text over several lines
         at = next((i for f in forms if (i := self.text.find(f)) >= 0), -1)
         return self.text.count("\n", 0, at) + 1 if at >= 0 else 0
+
+    def find_tables(self, name: str) -> Iterator[int]:
+        """The line of each `[[name]]`, and then 0 for tables that are written in other ways."""
+        head = re.compile(rf"\s*\[\[\s*{name}\s*\]\]")
+        yield from (n for n, line in enumerate(self.text.split("\n"), 1) if head.match(line))
+        yield from repeat(0)
+
+    def check_key(self, key: str, known: Sequence[str], where: str) -> None:
+        """Raises UsageError for an unknown key of a table."""
+        if key not in known:
+            hint = suggest_name(key, known) or f"it has {', '.join(known)}"
+            raise self.error(f"{where} has no `{key}`", key, hint)
 
     def data(self) -> dict[str, Any]:
         """The content of the file. Raises UsageError."""

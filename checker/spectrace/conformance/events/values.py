@@ -6,9 +6,11 @@ from collections.abc import Callable, Mapping
 from typing import Any
 
 from spectrace.base.errors import UsageError
+from spectrace.conformance.logs.lines import json_text
 from spectrace.models.plain.reader import Converter, PlainReader, UnreadableValue
 from spectrace.models.plain.scalars import ConversionError, find_name, name_of
 from spectrace.report.display import Display
+from spectrace.report.units import truncate
 from spectrace.spec.typed import types
 from spectrace.spec.typed.instance import Instance
 from spectrace.spec.typed.values import Id, Value
@@ -55,10 +57,7 @@ class Decoder(PlainReader):
         return Id(t.name, 0)
 
     def show(self, given: Any) -> str:
-        import msgspec
-
-        text = msgspec.json.encode(given, enc_hook=repr).decode()  # a part may be MISSING
-        return text if len(text) <= 60 else text[:58] + " …"
+        return truncate(json_text(given), 60)
 
     def suggest(self, t: types.Type, error: ConversionError) -> str:
         hint = super().suggest(t, error)
@@ -86,7 +85,7 @@ class Decoder(PlainReader):
         return text if isinstance(t, types.Enum) else super().of(t)(text)
 
     def field(self, event: Any, t: types.Type, encoded: Any, text: str) -> Value:
-        """The value of a field of the event `at`.
+        """The value of a field of an event.
 
         `text`: the field as the binding writes it. If the value is not of type t, raises
         ForeignValue, or UsageError if the field was never readable.

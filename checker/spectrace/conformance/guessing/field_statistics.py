@@ -13,8 +13,7 @@ from typing import Any
 
 import msgspec
 
-from spectrace.base.errors import UsageError
-from spectrace.conformance.logs.lines import Log
+from spectrace.conformance.logs.lines import Log, json_text, no_lines_error
 
 KINDS = ("ev", "event", "type", "kind", "name", "action", "msg")
 NODES = ("node", "nid", "server", "process", "host", "replica", "instance", "pid", "id")
@@ -27,6 +26,9 @@ RECEIVE_EVENT = re.compile(r"recv|receive[sd]?|deliver(?:s|ed)?|handle[sd]?|rece
 MAX_LINES = 200_000  # lines that are read
 MAX_LISTED = 12  # values listed per field
 MAX_REMEMBERED = 48  # values kept per field
+
+JSON_KINDS: dict[type, str] = {bool: "bool", int: "number", float: "number", str: "text"}
+JSON_KINDS |= {list: "list", dict: "object", type(None): "null"}
 
 
 @dataclass
@@ -44,9 +46,7 @@ HEADER = "meta"  # the kind of the first line that `spectrace extract` writes
 
 
 class FieldStatistics:
-    """Statistics of the fields in a log: how often each path occurs, its kinds of values, and its
-    values if they are few.
-    """
+    """For each field of a log: how often it occurs, its kinds of values, and its first values."""
 
     def __init__(self, log: Log, steps: Collection[str] = ()) -> None:
         """`steps`: the names of the spec's actions and messages."""
@@ -57,23 +57,16 @@ class FieldStatistics:
         self.rows: list[dict[str, Any]] = []
         self.header = False  # the log starts with the header of `spectrace extract`
         for line in islice(log, MAX_LINES):
-            if (
-                not self.n
-                and line.data.get("ev") == HEADER
-                and isinstance(line.data.get("nodes"), list)
-            ):
+            is_header = line.data.get("ev") == HEADER and isinstance(line.data.get("nodes"), list)
+            if is_header and not self.n:
                 self.header = True
                 continue
             self.n += 1
             self.rows.append(line.data)
             self._add("", line.data)
         if not self.n:
-            raise UsageError(f"{log.name}: there are no lines to read")
-        often = [
-            p
-            for p in self.count
-            if 2 * self.count[p] >= self.n and all(x.isidentifier() for x in p.split("."))
-        ]
+            raise no_lines_error([log])
+        often = [p for p in self.count if 2 * self.count[p] >= self.n and is_plain_path(p)]
         self.node = best_named([p for p in often if 0 < len(self.values[p]) <= MAX_LISTED], NODES)
         texts = [p for p in often if p != self.node and self.kinds[p]["text"]]
         kinds = sorted(
@@ -131,7 +124,7 @@ class FieldStatistics:
         for key, value in x.items():
             p = f"{path}.{key}" if path else key
             self.count[p] += 1
-            self.kinds.setdefault(p, Counter())[_json_kind(value)] += 1
+            self.kinds.setdefault(p, Counter())[JSON_KINDS[type(value)]] += 1
             seen = self.values.setdefault(p, Counter())
             if not isinstance(value, dict | list) and (
                 len(seen) <= MAX_REMEMBERED or json_text(value) in seen
@@ -163,19 +156,13 @@ class FieldStatistics:
 
     def events(self) -> Counter[str]:
         """The number of events of each kind."""
-        return (
-            Counter(json_text(x) for r in self.rows if (x := value_at(r, self.event)) is not None)
-            if self.event
-            else Counter()
-        )
+        kinds = [value_at(row, self.event) for row in self.rows] if self.event else []
+        return Counter(json_text(kind) for kind in kinds if kind is not None)
 
     def words(self, path: str) -> list[str]:
         """The distinct strings in a field."""
-        return (
-            [x for v in self.values[path] if isinstance(x := msgspec.json.decode(v), str)]
-            if self.kinds[path]["text"]
-            else []
-        )
+        decoded = map(msgspec.json.decode, self.values[path] if self.kinds[path]["text"] else ())
+        return [x for x in decoded if isinstance(x, str)]
 
 
 def best_named(paths: list[str], names: tuple[str, ...]) -> str | None:
@@ -202,9 +189,7 @@ def _snake_case(name: str) -> str:
 
 
 def _subject(path: str) -> str:
-    """What a field is about, by its name: `x.nodeId`, `x.node_name` and `node.id` all give
-    "node".
-    """
+    """What a field is about: `x.nodeId`, `x.node_name` and `node.id` all give "node"."""
     parent, _, last = path.rpartition(".")
     word = _snake_case(last)
     if word in ("id", "name") and parent and _subject(parent) in NODES:
@@ -215,47 +200,30 @@ def _subject(path: str) -> str:
     return word
 
 
+def is_plain_path(path: str) -> bool:
+    """Can an expression name this field with dots alone?"""
+    return all(part.isidentifier() for part in path.split("."))
+
+
 def value_at(row: Any, path: str) -> Any:
     for key in path.split("."):
         row = row.get(key) if isinstance(row, dict) else None
     return row
 
 
-def _json_kind(x: Any) -> str:
-    names = {
-        bool: "bool",
-        int: "number",
-        float: "number",
-        str: "text",
-        list: "list",
-        dict: "object",
-    }
-    return "null" if x is None else names[type(x)]
-
-
-def json_text(x: Any) -> str:
-    return msgspec.json.encode(x).decode()
-
-
 def similar_field(name: str, stats: FieldStatistics, excluded: tuple[str, ...] = ()) -> str | None:
     """The field with the most similar name, ignoring fields nested in one of `excluded`."""
     ends: dict[str, str] = {}
     for p in sorted(stats.count, key=lambda p: p.count("."), reverse=True):
-        if all(part.isidentifier() for part in p.split(".")) and not set(p.split(".")[:-1]) & {
-            *excluded
-        }:
-            ends[normalize(p.rsplit(".", 1)[-1])] = p
+        *outer, last = p.split(".")
+        if is_plain_path(p) and set(outer).isdisjoint(excluded):
+            ends[normalize(last)] = p
     matches = get_close_matches(normalize(name), ends, 1, 0.75)
     if matches:
         return ends[matches[0]]
-    return next(
-        (
-            p
-            for p in ends.values()
-            if _snake_case(p.rsplit(".", 1)[-1]).endswith("_" + _snake_case(name))
-        ),
-        None,
-    )
+    ending = "_" + _snake_case(name)
+    longer = (p for p in ends.values() if _snake_case(p.rsplit(".", 1)[-1]).endswith(ending))
+    return next(longer, None)
 
 
 def normalize(name: str) -> str:

@@ -22,13 +22,13 @@ from spectrace.conformance.guessing.field_statistics import (
     SENDERS,
     FieldStatistics,
     best_named,
-    json_text,
+    is_plain_path,
     named_step,
     normalize,
     similar_field,
     value_at,
 )
-from spectrace.conformance.logs.lines import Log
+from spectrace.conformance.logs.lines import Log, json_text
 from spectrace.spec.typed import types
 from spectrace.spec.typed.ir import base_name
 from spectrace.spec.typed.model import Model
@@ -37,10 +37,10 @@ RESTART_EVENT = re.compile(r"restart|recover|reboot", re.I)
 DEFAULT_NUMBER = 100  # a value for parameters that the log does not give
 
 
-def make_template(file: str, model: Model | None, log: Log | None = None) -> str:
+def make_template(file: str, model: Model | None, log: Log) -> str:
     """The text of a binding for a log. Raises UsageError."""
     actions = [a.name for a in model.actions if not a.receive] if model else []
-    log = log or Log(file)
+
     stats = FieldStatistics(log, actions)
     parts = [
         _head(stats, file, model),
@@ -49,8 +49,8 @@ def make_template(file: str, model: Model | None, log: Log | None = None) -> str
         [] if log.has_spans() else _order(stats),  # spans are ordered by their intervals
         _after_section(stats, model),
         _messages(stats, model),
+        _events(stats, model),
     ]
-    parts.append(_events(stats, model))
     return "\n".join(x for part in parts for x in part) + "\n"
 
 
@@ -90,9 +90,8 @@ def _sizes(stats: FieldStatistics, model: Model | None) -> list[str]:
     if model:
         out += [_sort_size(name, stats, model) for name in model.sorts]
     for name, param in model.params.items() if model else ():
-        close = similar_field(name.removeprefix("max_"), stats, MESSAGES) or similar_field(
-            name.removeprefix("max_"), stats
-        )
+        bounded = name.removeprefix("max_")
+        close = similar_field(bounded, stats, MESSAGES) or similar_field(bounded, stats)
         most = f"len({close})" if close and stats.kinds[close]["list"] else close
         if most and isinstance(param.type, types.Int):
             out.append(f'{name} = {{ max = "{most}", plus = 1 }}  # ?')
@@ -120,12 +119,8 @@ def _sort_size(sort: str, stats: FieldStatistics, model: Model) -> str:
         return f"{sort} = {json_text([n for n in dict.fromkeys(names) if n not in singles])}  # ?"
     if sort in model.processes and stats.node:
         fields.insert(0, stats.node)
-    elif (
-        not fields
-        and (similar := similar_field(sort, stats))
-        and not stats.kinds[similar]["object"]
-    ):
-        fields.append(similar)
+    elif not fields and (similar := similar_field(sort, stats)):
+        fields = [] if stats.kinds[similar]["object"] else [similar]
     fields = list(dict.fromkeys(fields))
     if not fields:
         return f"{sort} = 1  # ? how many; or their names"
@@ -169,13 +164,8 @@ def _field_of(name: str, t: types.Type, stats: FieldStatistics) -> str | None:
     """The field for a parameter: one with its name, else with the name of its type, else with a
     similar name or, for a name of one letter, with that first letter.
     """
-    like = [
-        p
-        for p in stats.count
-        if p not in ("i", "at", "ts", stats.event)
-        and all(part.isidentifier() for part in p.split("."))
-        and _fits(stats.kinds[p], t)
-    ]
+    usable = (p for p in stats.count if p not in ("i", "at", "ts", stats.event))
+    like = [p for p in usable if is_plain_path(p) and _fits(stats.kinds[p], t)]
     kind = types.show(t)
     spellings = [normalize(kind) + ending for ending in ("", "id", "name", "key")]
     same = [p for p in like if normalize(p) in spellings]  # `order.id` is spelt `orderid`

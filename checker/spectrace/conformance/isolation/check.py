@@ -122,9 +122,8 @@ class _History:
                 steps.append((last, successors[last]))
                 last = successors.pop(last)
             runs.append(Run(key.key, first, last, readers.get(last, [])))
-        steps += (
-            successors.items()
-        )  # these follow an earlier version than the last, or form a cycle
+        # These follow an earlier version than the last, or form a cycle.
+        steps += successors.items()
         for before, after in steps:
             assert after is not None
             version = Run(key.key, before, before, readers.get(before, []))

@@ -6,8 +6,9 @@ from dataclasses import dataclass
 from typing import Any, NamedTuple
 
 from spectrace.base.errors import UsageError
-from spectrace.conformance.objects.histories import ClientOperation, History, are_transactions
+from spectrace.conformance.objects.history_values import are_transactions
 from spectrace.conformance.objects.json_values import identity_name, value_text
+from spectrace.conformance.objects.operations import ClientOperation, History
 from spectrace.conformance.objects.replies import list_written, read_transaction, resolve_outer_keys
 from spectrace.conformance.objects.results import place_of
 from spectrace.conformance.objects.transactions import kind

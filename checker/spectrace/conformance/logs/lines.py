@@ -23,9 +23,16 @@ import msgspec
 from spectrace.base.errors import UsageError
 from spectrace.base.exits import not_a_file
 from spectrace.conformance.logs import otlp
-from spectrace.conformance.logs.encodings import DAMAGED, LATIN, encoding_of, open_decompressed
+from spectrace.conformance.logs.encodings import (
+    DAMAGED,
+    LATIN,
+    describe_damage,
+    encoding_of,
+    open_decompressed,
+)
 from spectrace.conformance.logs.layouts import FRAME, array_items, pandas_rows, parse_literal
 from spectrace.conformance.logs.tables import CsvTable, log_rows, read_table
+from spectrace.report.units import truncate
 
 Raw = bytes
 BOM = b"\xef\xbb\xbf"  # UTF-8 byte order mark
@@ -117,7 +124,7 @@ class Log(metaclass=_LogType):
                 f"{self.name}: it begins as {encoding.upper()}, but later bytes are not"
             ) from None
         except DAMAGED as why:
-            raise UsageError(f"{self.name}: {_reason(why)}") from None
+            raise UsageError(f"{self.name}: {describe_damage(why)}") from None
 
     def table(self) -> CsvTable | None:
         """The content as a table (CSV); None if it is not one. Raises UsageError."""
@@ -134,7 +141,7 @@ class Log(metaclass=_LogType):
             with self.open() as f:
                 first = f.read(START_BYTES)
         except DAMAGED as why:
-            raise UsageError(f"{self.name}: {_reason(why)}") from None
+            raise UsageError(f"{self.name}: {describe_damage(why)}") from None
         return first.decode(encoding_of(first[:64]), "replace").removeprefix("\ufeff")
 
     def is_otlp(self) -> bool:
@@ -156,7 +163,7 @@ class Log(metaclass=_LogType):
         except RecursionError:
             raise UsageError(f"{self.name}:{self.at}: nested too deeply") from None
         except DAMAGED as why:
-            raise UsageError(f"{self.name}: after line {self.at}: {_reason(why)}") from None
+            raise UsageError(f"{self.name}: after line {self.at}: {describe_damage(why)}") from None
 
     def _lines(self) -> Iterator[LogLine]:
         with self.open() as f:
@@ -242,10 +249,8 @@ class Log(metaclass=_LogType):
         return LogLine(self.name, number, data)
 
     def _not_an_object_error(self, number: int, raw: Raw) -> UsageError:
-        return UsageError(
-            f"{self.name}:{number}: not a JSON object: {_abbreviate(raw)}",
-            "each line of a log is one object",
-        )
+        what = f"not a JSON object: {truncate(raw.decode(errors='replace').strip(), 60)}"
+        return UsageError(f"{self.name}:{number}: {what}", "each line of a log is one object")
 
     def _hint(self, number: int) -> str | None:
         """A hint for a line that is not JSON."""
@@ -321,10 +326,10 @@ def decode_line(raw: Raw, decoder: msgspec.json.Decoder[Any] = DECODER) -> Any:
         raise
 
 
-def _abbreviate(raw: bytes) -> str:
-    text = raw.decode(errors="replace").strip()
-    return text if len(text) <= 60 else text[:58] + " …"
+def json_text(x: Any) -> str:
+    """A value of a line as JSON."""
+    return msgspec.json.encode(x, enc_hook=repr).decode()  # a part may be MISSING
 
 
-def _reason(why: Exception) -> str:
-    return (getattr(why, "strerror", None) or str(why)).lower()
+def no_lines_error(logs: Iterable[Log]) -> UsageError:
+    return UsageError(f"{', '.join(log.name for log in logs)}: there are no lines to read")

@@ -104,11 +104,8 @@ class Prefix:
             return None
         if m != n or a is b:
             return bool(m == n)
-        if (
-            type(a) is SharedSequence
-            and type(b) is SharedSequence
-            and (shared := shared_prefix(a, b)) is not None
-        ):
+        are_shared = type(a) is SharedSequence and type(b) is SharedSequence
+        if are_shared and (shared := shared_prefix(a, b)) is not None:
             return bool(shared >= n)
         cached = self.known.get(id(row))
         if cached and cached[2] >= n and cached[0] is a and cached[1] is b:
@@ -320,7 +317,7 @@ def _split(
             yield from _split(inner, binders, guards)
         case ir.Quant(
             kind="forall", name=n, domain=ir.Apply(op="indices", args=(over,)), body=body
-        ) if isinstance(over.type, Seq) and not (_reads_messages(body) or _has_many_cases(binders)):
+        ) if isinstance(over.type, Seq) and not (reads_messages(body) or _has_many_cases(binders)):
             yield binders, guards, body, _scan(e, n, over, body)
         case _:
             yield binders, guards, e, None
@@ -442,8 +439,9 @@ def _reads(e: ir.Expr) -> Iterator[ir.Read]:
         yield from _reads(x)
 
 
-def _reads_messages(e: ir.Expr) -> bool:
-    return isinstance(e, ir.Sent) or any(map(_reads_messages, parts(e)))
+def reads_messages(e: ir.Expr) -> bool:
+    """Does an expression ask which messages were sent?"""
+    return isinstance(e, ir.Sent) or any(map(reads_messages, parts(e)))
 
 
 def _offset(e: ir.Expr, i: str) -> int | None:
@@ -506,14 +504,3 @@ def _binder(e: ir.Expr, binders: frozenset[str], names: dict[str, str]) -> str |
     if not isinstance(e, ir.Local):
         return None
     return e.name if e.name in binders else names.get(e.name)
-
-
-__all__ = [
-    "ClauseInput",
-    "PropertyClause",
-    "Scan",
-    "common_prefix_length",
-    "is_cheap",
-    "reads_at",
-    "split_into_clauses",
-]

@@ -10,6 +10,7 @@ read and receivers can discard.
 from __future__ import annotations
 
 from collections.abc import Iterable
+from copy import copy
 
 from spectrace.spec.instantiate.local import find_discards
 from spectrace.spec.semantics.interpreter import EvaluationScope, State, evaluate
@@ -42,8 +43,8 @@ class DiscardedMessages:
 
     def copy(self) -> DiscardedMessages:
         """An independent copy."""
-        other = object.__new__(DiscardedMessages)
-        other.__dict__.update(self.__dict__, alive=dict(self.alive))
+        other = copy(self)
+        other.alive = dict(self.alive)
         return other
 
     def after(self, state: State, written: Iterable[str], sent: Iterable[Rec]) -> list[Rec]:
@@ -59,6 +60,3 @@ class DiscardedMessages:
         for m in useless:
             del self.alive[m]
         return useless
-
-
-__all__ = ["DiscardedMessages"]

@@ -41,6 +41,8 @@ from spectrace.spec.typed.values import Bag, Map, Rec, Value
 # the first 200 relevant steps are all checked, then every 2nd of the next 200, then every 3rd, …
 STEPS_PER_RATE = 200
 
+Groups = dict[Any, Counter[Value]]
+
 
 class MessageLog:
     """The messages that were sent, with indexes that are built on first use."""
@@ -50,7 +52,7 @@ class MessageLog:
         self.all: Counter[Rec] = Counter()
         self.total = 0
         self.counts: dict[tuple[str, tuple[int, ...]], Counter[Any]] = {}
-        self.values: dict[tuple[str, int, tuple[int, ...]], dict[Any, Counter[Value]]] = {}
+        self.values: dict[tuple[str, int, tuple[int, ...]], Groups] = {}
 
     def seen(self, name: str, positions: tuple[int, ...]) -> Counter[Any]:
         """Counts the messages by their values at these positions. No count is zero."""
@@ -58,10 +60,10 @@ class MessageLog:
             self.counts[name, positions] = Counter()
             for message, n in self.all.items():
                 if message.name == name:
-                    self._count(self.counts[name, positions], positions, message, n)
+                    _add_count(self.counts[name, positions], _select(message, positions), n)
         return self.counts[name, positions]
 
-    def having(self, name: str, i: int, positions: tuple[int, ...]) -> dict[Any, Counter[Value]]:
+    def having(self, name: str, i: int, positions: tuple[int, ...]) -> Groups:
         """The values of field `i`, for each combination of values at other positions."""
         if (name, i, positions) not in self.values:
             index = self.values[name, i, positions] = {}
@@ -72,10 +74,10 @@ class MessageLog:
 
     def add(self, message: Rec, n: int = 1) -> None:
         self.total += n
-        self._count(self.all, None, message, n)
+        _add_count(self.all, message, n)
         for (name, positions), counts in self.counts.items():
             if name == message.name:
-                self._count(counts, positions, message, n)
+                _add_count(counts, _select(message, positions), n)
         for (name, i, positions), groups in self.values.items():
             if name == message.name:
                 self._group(groups, i, positions, message, n)
@@ -89,25 +91,20 @@ class MessageLog:
         return other
 
     def _group(
-        self,
-        groups: dict[Any, Counter[Value]],
-        i: int,
-        positions: tuple[int, ...],
-        message: Rec,
-        n: int,
+        self, groups: Groups, i: int, positions: tuple[int, ...], message: Rec, n: int
     ) -> None:
-        group = groups.setdefault(tuple(message.values[j] for j in positions), Counter())
-        group[message.values[i]] += n
-        if group[message.values[i]] <= 0:
-            del group[message.values[i]]
+        group = groups.setdefault(_select(message, positions), Counter())
+        _add_count(group, message.values[i], n)
 
-    def _count(
-        self, counts: Counter[Any], positions: tuple[int, ...] | None, message: Rec, n: int
-    ) -> None:
-        key = message if positions is None else tuple(message.values[i] for i in positions)
-        counts[key] += n
-        if counts[key] <= 0:
-            del counts[key]
+
+def _select(message: Rec, positions: tuple[int, ...]) -> tuple[Value, ...]:
+    return tuple([message.values[i] for i in positions])
+
+
+def _add_count(counts: Counter[Any], key: Any, n: int) -> None:
+    counts[key] += n
+    if counts[key] <= 0:
+        del counts[key]
 
 
 @dataclass(frozen=True)
@@ -158,12 +155,8 @@ class Follower:
         self.logged |= self.networks.keys()
         # the log before the last step, of the messages that step properties ask about
         self.previous_log = MessageLog()
-        self.read_by_step_properties = {
-            name
-            for prop in self.compiled.predicates
-            if prop.property.kind == "step"
-            for name in prop.asks
-        }
+        of_steps = [prop for prop in self.compiled.predicates if prop.property.kind == "step"]
+        self.read_by_step_properties = {name for prop in of_steps for name in prop.asks}
         self.changes: tuple[tuple[Rec, int], ...] = ()  # from `previous_log` to `log`
         self.counts_in_flight = IN_FLIGHT in instance.vars
         if self.counts_in_flight:
@@ -286,11 +279,7 @@ class Follower:
             self.state = {**self.state, var: _change_count(self.state[var], message, n)}
 
     def start(self, node: Value, identity: Value, own: State) -> PropertyFinding | None:
-        """A process has started with the initial values `own`.
-
-        `who`: the name of its node.
-        `me`: its identity.
-        """
+        """A process has started with the initial values `own`."""
         before = self.state
         for name, value in own.items():
             old = self.state[name]
@@ -300,7 +289,7 @@ class Follower:
         return self.check_start(node, before)
 
     def _share_sequences(self, state: State, names: Iterable[str]) -> State:
-        """Replaces plain tuples in these variables by `Shared` sequences."""
+        """Replaces plain tuples in these variables by shared sequences."""
         for n in names:
             x = state[n]
             if self.instance.vars[n].keyed and isinstance(x, Map):
@@ -428,11 +417,8 @@ def _compile(of: Same[Instance]) -> tuple[CompiledInstance, Valuations, frozense
         for prop in instance.properties
         if prop.name in by_name and not by_name[prop.name].asks and _is_cheap(values, prop)
     }
-    return (
-        compiled,
-        values,
-        frozenset(prop.name for prop in instance.properties if prop.name not in cheap),
-    )
+    costly = frozenset(prop.name for prop in instance.properties if prop.name not in cheap)
+    return compiled, values, costly
 
 
 def _is_cheap(values: Valuations, prop: Property) -> bool:
@@ -445,6 +431,3 @@ def _is_cheap(values: Valuations, prop: Property) -> bool:
     except DomainTooLarge:
         return False
     return True
-
-
-__all__ = ["Follower", "MessageLog", "NotEnabled", "PropertyFinding"]

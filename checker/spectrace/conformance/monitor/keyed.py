@@ -12,6 +12,7 @@ from itertools import product
 
 from spectrace.conformance.monitor.clauses import Cells, PropertyClause, find_cells
 from spectrace.conformance.monitor.steps import Valuations
+from spectrace.spec.instantiate.subsets import conjuncts
 from spectrace.spec.semantics.interpreter import EvaluationError, State
 from spectrace.spec.typed import ir
 from spectrace.spec.typed.traversal import free_names
@@ -143,19 +144,10 @@ def _leading_guards(body: ir.Expr) -> Iterator[ir.Expr]:
     """
     match body:
         case ir.If(cond=guard, orelse=ir.Const(value=True)):
-            for conjunct in _conjuncts(guard):
+            for conjunct in conjuncts(guard):
                 yield conjunct
                 if not _is_total(conjunct):
                     return
-
-
-def _conjuncts(e: ir.Expr) -> Iterator[ir.Expr]:
-    match e:
-        case ir.If(cond=a, then=b, orelse=ir.Const(value=False)):
-            yield from _conjuncts(a)
-            yield from _conjuncts(b)
-        case _:
-            yield e
 
 
 def _is_total(e: ir.Expr) -> bool:

@@ -7,7 +7,7 @@ A property whose evaluation fails does not hold.
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable
 from typing import Any
 
 from spectrace.base.fast_dataclass import dataclass
@@ -23,7 +23,7 @@ from spectrace.spec.semantics.interpreter import EvaluationError, State
 from spectrace.spec.typed.instance import Instance
 from spectrace.spec.typed.ir import Expr, base_name
 from spectrace.spec.typed.model import Property
-from spectrace.spec.typed.types import Type
+from spectrace.spec.typed.traversal import expressions_of, statements
 from spectrace.spec.typed.values import Map, Value
 
 Rows = list[dict[str, Value]]
@@ -138,11 +138,8 @@ class PropertyChecker:
         try:
             return None if clause.holds_without_frame(row, value) else _make_violation(clause, row)
         except EvaluationError as fault:
-            return (
-                _make_violation(clause, row, fault)
-                if self.is_spec_fault(clause.property, fault)
-                else None
-            )
+            is_spec_fault = self.is_spec_fault(clause.property, fault)
+            return _make_violation(clause, row, fault) if is_spec_fault else None
 
     def is_spec_fault(self, prop: Property, fault: EvaluationError) -> bool:
         """Is this an error in the spec, and not an overflow of a capacity?
@@ -235,22 +232,7 @@ def reads_network(instance: Instance, skip: list[str]) -> bool:
         for prop in instance.properties
         if prop.kind != "reachable" and prop.name not in skip
     ]
-    exprs += [
-        e
-        for a in instance.actions
-        if a.kind in ("action", "handler", "crash")
-        for e in expressions(a.body)
-    ]
+    for action in instance.actions:
+        if action.kind in ("action", "handler", "crash"):
+            exprs += [e for s in statements(action.body) for e in expressions_of(s)]
     return any(var in networks for e in exprs for var, _ in reads_at(instance, e, frozenset()))
-
-
-def expressions(node: Any) -> Iterator[Expr]:
-    if isinstance(node, Expr):
-        yield node
-    elif isinstance(node, tuple):
-        for x in node:
-            yield from expressions(x)
-    elif hasattr(node, "__dataclass_fields__") and not isinstance(node, Type):
-        for f in node.__dataclass_fields__:
-            if f != "span":
-                yield from expressions(getattr(node, f))

@@ -181,6 +181,3 @@ def common_prefix(a: SharedSequence, b: SharedSequence) -> int | None:
     end_a = path_a[shared].start if shared < len(path_a) else a.n
     end_b = path_b[shared].start if shared < len(path_b) else b.n
     return min(end_a, end_b)
-
-
-__all__ = ["SharedSequence", "common_prefix", "new_root"]

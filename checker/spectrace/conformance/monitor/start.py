@@ -41,6 +41,3 @@ def no_initial_state(instance: Instance, variable: Node) -> UsageError:
         f"{model.place(variable)}: {model.name} has no initial state, "
         "as this variable has no value to choose from"
     )
-
-
-__all__ = ["no_initial_state", "start_states"]

@@ -67,11 +67,9 @@ def is_overflow(fault: EvaluationError) -> bool:
 
 def fault_text(instance: Instance, fault: EvaluationError) -> str:
     """A fault with its location, for a diagnosis."""
-    what = (
-        "a value is too large for this program"
-        if is_overflow(fault)
-        else "the spec has a fault here"
-    )
+    what = "the spec has a fault here"
+    if is_overflow(fault):
+        what = "a value is too large for this program"
     return f"{what}: {fault.text} ({instance.model.place(fault.node)})"
 
 
@@ -246,10 +244,8 @@ class StepRunner(Valuations):
         open_parameters = [
             (n, name) for name, n in self.large_params[id(action)] if base_name(name) not in given
         ]
-        if open_parameters and prod(n for n, _ in open_parameters) > MAX_VALUES:
-            raise TooManyOpenValues(
-                action, max(open_parameters)[1], prod(n for n, _ in open_parameters)
-            )
+        if open_parameters and (ways := prod(n for n, _ in open_parameters)) > MAX_VALUES:
+            raise TooManyOpenValues(action, max(open_parameters)[1], ways)
 
 
 def _guard(action: Transition) -> Require:

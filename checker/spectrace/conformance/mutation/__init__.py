@@ -1,3 +1,1 @@
-"""Mutation testing of a spec and its binding: small changes of an accepted log should be
-rejected.
-"""
+"""Mutation testing of a spec and its binding: small changes of a log should be rejected."""

@@ -194,6 +194,3 @@ class Sampler:
         if isinstance(old, str) and not seen:
             return [old + "_"]
         return seen
-
-
-__all__ = ["KINDS", "Mutant", "Sampler", "format_path", "mutable_fields", "replace_value"]

@@ -44,7 +44,7 @@ class MutantOutcome:
     mutant: Mutant
     place: str  # the location of the changed line
     title: str  # the kind of its event
-    is_: str  # "rejected", "same", "explained", "unread" or "inconclusive"
+    status: str  # "rejected", "same", "explained", "unread" or "inconclusive"
     distance: int = 0  # the number of events from the change to the rejection
     at: str = ""  # the location of the rejected event
 
@@ -53,8 +53,8 @@ class MutantOutcome:
         data: dict[str, Any] = {"kind": mutant.kind, "place": self.place, "event": self.title}
         if mutant.kind == "field":
             data |= {"field": mutant.field, "old": mutant.old, "new": mutant.new}
-        data["outcome"] = self.is_
-        if self.is_ == "rejected":
+        data["outcome"] = self.status
+        if self.status == "rejected":
             data |= {"rejected_at": self.at, "distance": self.distance}
         return data
 
@@ -67,8 +67,8 @@ class Score:
     distances: list[int] = field(default_factory=list)
 
     def add(self, outcome: MutantOutcome) -> None:
-        self.counts[outcome.is_] += 1
-        if outcome.is_ == "rejected":
+        self.counts[outcome.status] += 1
+        if outcome.status == "rejected":
             self.distances.append(outcome.distance)
 
     @property
@@ -330,6 +330,3 @@ def run_mutants(mutation: Mutation, mutants: list[Mutant], jobs: int) -> Iterato
 
 def _outcomes_of(mutants: list[Mutant]) -> list[MutantOutcome]:
     return _shared_mutation.outcomes(mutants)
-
-
-__all__ = ["MutantOutcome", "Mutation", "Score", "group_scores", "round_share", "run_mutants"]

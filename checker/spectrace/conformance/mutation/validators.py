@@ -134,13 +134,8 @@ class LogValidator:
             kind = rules.kind(event)
             if kind is None:
                 return None
-            return (
-                id(kind),
-                event.node,
-                event.clock,
-                event.time,
-                *_contents(rules, rules.decode(event, kind)),
-            )
+            contents = _contents(rules, rules.decode(event, kind))
+            return id(kind), event.node, event.clock, event.time, *contents
         except UsageError:
             return next(UNREADABLE)
 
@@ -223,6 +218,3 @@ class RecordValidator:
 
     def title(self, event: LogEvent) -> str:
         return str(event.data.get("action") or event.data.get("event"))
-
-
-__all__ = ["LogValidator", "RecordValidator", "Validator"]

@@ -6,8 +6,8 @@ from collections.abc import Iterable, Iterator
 from typing import Any
 
 from spectrace.conformance.objects.fields import possible_actions
-from spectrace.conformance.objects.histories import ClientOperation, History
 from spectrace.conformance.objects.json_values import objects_in, value_text
+from spectrace.conformance.objects.operations import ClientOperation, History
 from spectrace.conformance.objects.unread import list_unread_fields
 from spectrace.models.plain.look_alikes import find_look_alikes
 

@@ -18,12 +18,7 @@ from spectrace.base.errors import UsageError
 from spectrace.conformance.logs.lines import LogLine
 from spectrace.conformance.logs.tables import ROUNDED_HINT, CsvTable, cell_value
 from spectrace.conformance.objects import fields
-from spectrace.conformance.objects.json_values import (
-    canonical,
-    identity_name,
-    strings_in,
-    value_text,
-)
+from spectrace.conformance.objects.json_values import canonical, identity_name, parts_of, value_text
 from spectrace.models.plain.scalars import ROUNDED
 
 VALUES = {*fields.ARGUMENTS, *fields.ANSWERS, *fields.OLD, *fields.NEW}
@@ -72,8 +67,9 @@ def _check_unambiguous(table: CsvTable, names: dict[str, str], lines: list[LogLi
     for line in lines:
         for column in columns:
             if isinstance(line.data[column], list | dict):
-                for string in strings_in(line.data[column]):
-                    line_of_string.setdefault(string, line.number)
+                for part in parts_of(line.data[column]):
+                    if isinstance(part, str):
+                        line_of_string.setdefault(part, line.number)
     if not line_of_string:
         return
     for line, (_, row) in zip(lines, table.rows, strict=True):

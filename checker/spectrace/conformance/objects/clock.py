@@ -41,6 +41,9 @@ DAY_AND_TIME = re.compile(r"(.+?),? +(\d\d?:\d\d(?::\d\d(?:[.,]\d+)?)?) ?([AP]M)
 DAY_FORMATS = ("%Y-%m-%d", "%Y/%m/%d", "%d.%m.%Y", "%d %b %Y", "%d-%b-%Y", "%b %d, %Y")
 AMBIGUOUS_DAY = re.compile(r"\d\d?/\d\d?/(?:\d\d){1,2}", re.ASCII)
 
+SECONDS_PER_UNIT = {name: 10.0**-places for name, places in UNITS.items()}
+SECONDS_PER_UNIT |= {"µs": 1e-6, "m": 60.0, "h": 3600.0}
+
 
 class HistoryClock:
     """Reads times.
@@ -173,13 +176,6 @@ def _parse_date(text: str) -> tuple[datetime, str] | None:
     return None
 
 
-SECONDS_PER_UNIT = {name: 10.0**-places for name, places in UNITS.items()} | {
-    "µs": 1e-6,
-    "m": 60.0,
-    "h": 3600.0,
-}
-
-
 def length_of(x: Any) -> float | None:
     """A duration in seconds, from a number or a string such as `1.5ms` or `2m3s`.
 
@@ -188,11 +184,8 @@ def length_of(x: Any) -> float | None:
     if (number := _number(x)) is not None:
         return float(number)
     parts = DURATION.findall(x) if isinstance(x, str) else []
-    if (
-        not parts
-        or any(unit not in SECONDS_PER_UNIT for _, unit in parts)
-        or DURATION.sub("", x).strip()
-    ):
+    has_known_units = all(unit in SECONDS_PER_UNIT for _, unit in parts)
+    if not parts or not has_known_units or DURATION.sub("", x).strip():
         return None
     return float(sum(float(n) * SECONDS_PER_UNIT[unit] for n, unit in parts))
 
@@ -231,18 +224,12 @@ def find_interval_fields(lines: list[LogLine]) -> tuple[str, str, str] | None:
             if a not in present or b not in present:
                 continue
             both = next((x for x in lines if a in x.data and b in x.data), None)
-            if (
-                both is None
-                or isinstance(both.data[a], dict | list)
-                or isinstance(both.data[b], dict | list)
-            ):
+            if both is None or any(isinstance(both.data[x], dict | list) for x in (a, b)):
                 continue
             if a in STAMPS:
+                what = f"did the operation begin or end at `{a}`, which took `{b}`?"
                 hint = "name it `start` or `end`, or write two times"
-                raise UsageError(
-                    f"{both.place}: did the operation begin or end at `{a}`, which took `{b}`?",
-                    hint,
-                )
+                raise UsageError(f"{both.place}: {what}", hint)
             if b not in LENGTHS:
                 return a, b, ""
             return (a, "", b) if a in FIRST else ("", a, b)

@@ -30,13 +30,8 @@ NAMES = (
     "cmd",
 )
 CLIENTS = ("process", "client", "clientid", "client_id", "thread", "worker", "session")
-CALL_IDS = (
-    "id",
-    "request_id",
-    "req_id",
-    "call_id",
-    "op_id",
-)  # the same for a call and its response
+# the same for a call and its response
+CALL_IDS = ("id", "request_id", "req_id", "call_id", "op_id")
 KINDS = ("type", "kind", "event", "phase")  # is it a call or a response?
 KEYS = ("key", "k", "register", "resource", "object", "path")
 ARGUMENTS = (
@@ -97,38 +92,30 @@ UNITS = {
 UNIT = re.compile(rf"(?<=_)({'|'.join(UNITS)})$")
 
 BEGIN = {"invoke", "call", "invocation", "start", "begin", "request"}
-END = dict.fromkeys(
-    (
-        "ok",
-        "return",
-        "response",
-        "end",
-        "success",
-        "succeeded",
-        "done",
-        "complete",
-        "completed",
-        "finish",
-    ),
+SUCCESSES: tuple[str, ...] = (
     "ok",
+    "return",
+    "response",
+    "end",
+    "success",
+    "succeeded",
+    "done",
+    "complete",
 )
-END |= {"fail": "fail", "info": "info"}
-END |= dict.fromkeys(
-    (
-        "unknown",
-        "timeout",
-        "timed_out",
-        "timedout",
-        "error",
-        "failed",
-        "failure",
-        "exception",
-        "crash",
-        "crashed",
-        "cancelled",
-    ),
+SUCCESSES += ("completed", "finish")
+# With these outcomes, the operation may have taken effect.
+DOUBTS: tuple[str, ...] = (
     "info",
-)  # with these outcomes, the operation may have taken effect
+    "unknown",
+    "timeout",
+    "timed_out",
+    "timedout",
+    "error",
+    "failed",
+    "failure",
+)
+DOUBTS += ("exception", "crash", "crashed", "cancelled")
+END = {**dict.fromkeys(SUCCESSES, "ok"), "fail": "fail", **dict.fromkeys(DOUBTS, "info")}
 OUTCOMES = ("type", "status", "outcome")
 ERRORS = ("error", "err", "exception")
 KEYWORDS = {*NAMES, *KINDS, *OUTCOMES, *CLIENTS}  # fields whose values are words, not data
@@ -297,9 +284,7 @@ def arguments(data: dict[str, Any], is_cas: bool) -> Any:
 
 def find_unread_keys(rows: list[dict[str, Any]]) -> list[str]:
     """Unrecognized fields that could be keys, because a few values recur in many lines."""
-    known = KNOWN.union(
-        KEYS, CALL_IDS, ARGUMENTS, ANSWERS, CHANGED, OLD, NEW, OUTCOMES, ERRORS, KINDS, ("index",)
-    )
+    known = {*KNOWN, *OTHER_FIELDS, "index"}
     candidates = []
     for name in dict.fromkeys(k for data in rows for k in data if k not in known):
         values = [data[name] for data in rows if isinstance(data.get(name), str | int)]

@@ -1,4 +1,4 @@
-"""Equality of the JSON values in a history."""
+"""The JSON values of a history: their equality, their parts, and their texts in messages."""
 
 from __future__ import annotations
 
@@ -11,6 +11,8 @@ import msgspec
 
 from spectrace.conformance.events.expressions import MISSING
 from spectrace.models.plain.scalars import normalize
+
+VALUE_ROWS = 6  # keys or values that a message lists
 
 
 class NestedKey(list[Any]):
@@ -46,20 +48,27 @@ def is_nan(x: Any) -> bool:
     return isinstance(x, float) and math.isnan(x)
 
 
-def objects_in(x: Any) -> Iterator[dict[str, Any]]:
-    """The objects in a value, at any depth."""
-    if isinstance(x, dict):
+def parts_of(x: Any) -> Iterator[Any]:
+    """A value and its parts at any depth, without the keys of objects."""
+    if x is not MISSING:
         yield x
-        x = list(x.values())
-    if isinstance(x, list):
-        for part in x:
-            yield from objects_in(part)
-
-
-def strings_in(x: Any) -> Iterator[str]:
-    """The strings in a value, at any depth, without the keys of objects."""
-    if isinstance(x, str):
-        yield x
-    elif isinstance(x, list | dict):
+    if isinstance(x, list | dict):
         for part in x.values() if isinstance(x, dict) else x:
-            yield from strings_in(part)
+            yield from parts_of(part)
+
+
+def objects_in(x: Any) -> list[dict[str, Any]]:
+    if not isinstance(x, list | dict):  # the usual case
+        return []
+    return [part for part in parts_of(x) if isinstance(part, dict)]
+
+
+def format_key(key: Any) -> str:
+    if isinstance(key, list):
+        more = f" and {len(key) - VALUE_ROWS} more" if len(key) > VALUE_ROWS else ""
+        return f", keys {', '.join(map(format_value, key[:VALUE_ROWS]))}{more}"
+    return "" if key is None else f", key {format_value(key)}"
+
+
+def format_value(x: Any) -> str:
+    return "missing" if x is MISSING else value_text(x)

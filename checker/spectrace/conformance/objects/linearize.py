@@ -21,7 +21,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Protocol, runtime_checkable
 
-from spectrace.conformance.objects.histories import ClientOperation
+from spectrace.conformance.objects.operations import ClientOperation
 
 
 @dataclass(slots=True)
@@ -276,21 +276,12 @@ class Subhistory:
                 continue
             current = self.levels[level]
             if current.number == without:
-                stack.append(
-                    (
-                        level + 1,
-                        (applied & ~current.bit, free & ~current.bit, used),
-                        state,
-                        link,
-                        before,
-                        False,
-                    )
-                )
+                rest = applied & ~current.bit, free & ~current.bit, used
+                stack.append((level + 1, rest, state, link, before, False))
                 continue
-            if unchanging := self._unchanging(current, state) & ~(
-                applied | free | _bit(current, without)
-            ):
-                free = free | unchanging
+            settled = applied | free | _bit(current, without)
+            if unchanging := self._unchanging(current, state) & ~settled:
+                free |= unchanging
                 before = NO_UNANSWERED
             taken = applied, free, used
             if not _add_new(result.seen[level], taken, state, before):
@@ -332,11 +323,9 @@ class Subhistory:
         length = link.length + 1 if link else 1
         answered: list[Row] = []
         if (applied | free) & current.bit and before == NO_UNANSWERED:
-            order = (
-                link
-                if applied & current.bit
-                else OrderLink(link, current.number, state, length, level, True)
-            )
+            order = link
+            if not applied & current.bit:
+                order = OrderLink(link, current.number, state, length, level, early=True)
             taken = applied & ~current.bit, free & ~current.bit, used
             answered = [(level + 1, taken, state, order, NO_UNANSWERED, False)]
         if applied & current.bit or (
@@ -349,11 +338,8 @@ class Subhistory:
             rows.append((level, (applied, free, used), state, link, before, True))
         for bit, c, i, read_only in reversed(current.pending):
             if not read_only and not applied & bit and i != without:
-                taken = (
-                    applied | bit,
-                    (free | self._unobservable(current, c)) & ~(applied | bit),
-                    used,
-                )
+                unobservable = (free | self._unobservable(current, c)) & ~(applied | bit)
+                taken = applied | bit, unobservable, used
                 for s in self._after(state, c, before):
                     if s != state and (rule is None or rule.allows(level, state, s)):
                         longer = OrderLink(link, i, s, length, level)
@@ -403,11 +389,8 @@ class Subhistory:
                 after = self.object.after(state, c)
                 if state in after:
                     return j, replace(link, state=state)
-                if (
-                    j < len(ordered)
-                    and after
-                    and self.object.hides(self.classes[ordered[j].number], c)
-                ):
+                following = self.classes[ordered[j].number] if j < len(ordered) else None
+                if after and following is not None and self.object.hides(following, c):
                     return j, replace(link, state=after[0])
         raise AssertionError("the operation has no linearization point")
 
@@ -451,13 +434,9 @@ def _add_new(
             if a & applied == a and (a | f) & done == done and u & used == u:
                 return False
     visited[:] = [
-        t
-        for t in visited
-        if not (
-            applied & t[0] == applied
-            and done & (t[0] | t[1]) == t[0] | t[1]
-            and used & t[2] == used
-        )
+        (a, f, u)
+        for a, f, u in visited
+        if not (applied & a == applied and done & (a | f) == a | f and used & u == used)
     ]
     visited.append(taken)
     return True

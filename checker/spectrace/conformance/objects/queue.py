@@ -8,10 +8,10 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterable, Sequence
-from typing import Any
 
 from spectrace.conformance.events.expressions import MISSING
-from spectrace.conformance.objects.histories import ClientOperation
+from spectrace.conformance.objects.json_values import identity_name
+from spectrace.conformance.objects.operations import ClientOperation
 from spectrace.spec.typed.values import Value
 
 NEVER = 1 << 60  # a level that is not reached
@@ -48,21 +48,23 @@ class Queue:
         return 0
 
 
-def without_unobserved(
-    operations: list[ClientOperation], puts: set[str], key: Any
-) -> list[ClientOperation]:
+def without_unobserved(operations: list[ClientOperation], puts: set[str]) -> list[ClientOperation]:
     """Drops the operations with an unknown outcome that nobody can have observed.
 
     These are enqueues whose item was never dequeued, and all dequeues if the completed ones account
-    for every item. `puts`: the names of enqueue operations. `key`: makes items comparable.
+    for every item. `puts`: the names of enqueue operations.
     """
     dequeued = Counter(
-        key(op.answer)
+        identity_name(op.answer)
         for op in operations
         if op.f not in puts and op.known and op.answer is not MISSING
     )
-    kept = [op for op in operations if op.known or op.f not in puts or key(op.given) in dequeued]
-    enqueued = Counter(key(op.given) for op in kept if op.f in puts)
+    kept = [
+        op
+        for op in operations
+        if op.known or op.f not in puts or identity_name(op.given) in dequeued
+    ]
+    enqueued = Counter(identity_name(op.given) for op in kept if op.f in puts)
     if enqueued <= dequeued:
         return [op for op in kept if op.known or op.f in puts]
     return kept

@@ -10,9 +10,8 @@ from spectrace.conformance.events.expressions import MISSING
 from spectrace.conformance.objects import results
 from spectrace.conformance.objects.envelopes import content
 from spectrace.conformance.objects.fields import find_flag, old_and_new, parse_bool
-from spectrace.conformance.objects.histories import ClientOperation
-from spectrace.conformance.objects.json_values import NestedKey, identity_name
-from spectrace.conformance.objects.key_text import format_value
+from spectrace.conformance.objects.json_values import NestedKey, format_value, identity_name
+from spectrace.conformance.objects.operations import ClientOperation
 from spectrace.conformance.objects.transactions import Txn, from_micro_operations, kind, transaction
 from spectrace.models.plain.scalars import is_same
 

@@ -14,8 +14,8 @@ from spectrace.conformance.objects.fields import (
     normalize_fields,
     parse_bool,
 )
-from spectrace.conformance.objects.histories import ClientOperation
 from spectrace.conformance.objects.json_values import identity_name, value_text
+from spectrace.conformance.objects.operations import ClientOperation
 from spectrace.models.plain.scalars import is_same
 
 DONE = ("ok", "done", "success", "committed")  # results that only acknowledge

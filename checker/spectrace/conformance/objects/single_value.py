@@ -1,6 +1,4 @@
-"""Objects that hold one value, like a register, a lock or a growing text.
-
-They allow a smaller search.
+"""A smaller search for objects that hold one value, like a register, a lock or a growing text.
 
 Such an object only compares its whole value with the values in operations. So all values that no
 operation mentions behave alike, and one state stands for them (`NamedValues`). A value that only
@@ -110,8 +108,8 @@ class SingleValue:
                 return True
             case ir.Apply(op="eq" | "ne" | "not", args=args):
                 return all(map(self._compares, args))
-            case ir.If(cond=action, then=b, orelse=c):
-                return self._compares(action) and self._compares(b) and self._compares(c)
+            case ir.If():
+                return all(map(self._compares, (e.cond, e.then, e.orelse)))
             case ir.Read(var=var):
                 return var != self.name
         return isinstance(e, ir.Local | ir.Const)
@@ -128,8 +126,8 @@ def _only_returns_value(action: Transition) -> bool:
 def _is_length(e: ir.Expr) -> bool:
     """Is it a sum of lengths?"""
     match e:
-        case ir.Apply(op="add", args=(action, b)):
-            return _is_length(action) and _is_length(b)
+        case ir.Apply(op="add", args=args):
+            return all(map(_is_length, args))
         case ir.Apply(op="len", args=(ir.Read() | ir.Local(),)):
             return True
     return False
@@ -216,6 +214,3 @@ def _origin(variable: SingleValue, value: Value) -> Any:
 def _bytes(value: Any) -> bytes:
     """A text as bytes, each item in the same width: prefixes of texts are prefixes of bytes."""
     return array("I", [x.index for x in value]).tobytes()
-
-
-__all__ = ["OTHER", "NamedValues", "Overwriting", "SingleValue"]

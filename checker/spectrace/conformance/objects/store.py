@@ -20,9 +20,10 @@ import msgspec
 
 from spectrace.base.fast_dataclass import dataclass
 from spectrace.conformance.events.expressions import MISSING
-from spectrace.conformance.objects.histories import ClientOperation
+from spectrace.conformance.logs.lines import json_text
 from spectrace.conformance.objects.initial_values import InitialValues
 from spectrace.conformance.objects.json_values import identity_name, value_text
+from spectrace.conformance.objects.operations import ClientOperation
 from spectrace.conformance.objects.replies import list_written, read_transaction
 from spectrace.conformance.objects.transactions import Txn
 
@@ -254,12 +255,8 @@ class StoreObject:
         """
         a = self.calls[c].txn
         b = self.calls[before].txn
-        writes = (
-            not a.expects
-            and not b.expects
-            and all(kind == "w" for kind, _, _ in (*a.steps, *b.steps))
-        )
-        return writes and set(b.keys) <= set(a.keys)
+        only_write = all(kind == "w" for kind, _, _ in (*a.steps, *b.steps))
+        return only_write and not (a.expects or b.expects) and set(b.keys) <= set(a.keys)
 
     # ── states ──
 
@@ -287,13 +284,8 @@ class StoreObject:
         read_values = call.txn.run(read, new.__setitem__, append)
         if read_values is None:
             return () if call.done else (state,)
-        if (
-            call.done is False
-            or contradicts
-            or any(
-                w is not None and w != x for w, x in zip(call.read_values, read_values, strict=True)
-            )
-        ):
+        reads = zip(call.read_values, read_values, strict=True)
+        if call.done is False or contradicts or any(x not in (None, got) for x, got in reads):
             return ()
         for key, v in new.items():
             state = self._put(state, key, v, self.depth)
@@ -343,7 +335,7 @@ class StoreObject:
         return f"{operation.f}({', '.join(parts)})" + (" → false" if call.done is False else "")
 
     def _value_text(self, v: int) -> str:
-        return msgspec.json.encode(self._plain(v)).decode()
+        return json_text(self._plain(v))
 
     def _plain(self, v: int) -> Any:
         items: list[Any] = []
@@ -375,6 +367,3 @@ def components(
     for operation, keys in zip(operations, touched, strict=True):
         groups.setdefault(find_root(keys[0]) if keys else -1, []).append(operation)
     return list(groups.values())
-
-
-__all__ = ["NAME", "StoreObject", "components"]

@@ -137,13 +137,9 @@ def execute(op: Any, args: Any, pairs: dict[str, Any]) -> Any:
 def from_store_operation(op: Any, args: Any) -> Txn | None:
     """The transaction for an operation of that store; None if there is none."""
     txn = transaction(op, args) if op in ("get", "put", "cas", "txn") else None
-    if (
-        txn is None
-        or not all(isinstance(k, str) for k in txn.keys)
-        or (op == "txn" and not all(map(_is_store_step, args[1])))
-    ):
+    if txn is None or not all(isinstance(k, str) for k in txn.keys):
         return None
-    return txn
+    return txn if op != "txn" or all(map(_is_store_step, args[1])) else None
 
 
 def _is_store_step(part: list[Any]) -> bool:

@@ -8,8 +8,8 @@ from typing import Any
 
 from spectrace.conformance.events.expressions import MISSING
 from spectrace.conformance.objects import fields, results
-from spectrace.conformance.objects.histories import ClientOperation, History
 from spectrace.conformance.objects.json_values import identity_name, value_text
+from spectrace.conformance.objects.operations import ClientOperation, History
 from spectrace.conformance.objects.transactions import from_micro_operations, kind, transaction
 from spectrace.models.plain.scalars import is_same
 

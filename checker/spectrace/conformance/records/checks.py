@@ -100,12 +100,9 @@ class LineChecks:
         """A received message that no line sends, as the record of its sender begins later."""
         message_id = str(line.get("id"))
         source = str(line.get("from"))
-        if (
-            source not in self.nodes
-            or self.sent.knows(message_id)
-            or not self.earlier
-            or not self.earlier.take(message_id, source, not self.redelivers)
-        ):
+        if source not in self.nodes or self.sent.knows(message_id) or not self.earlier:
+            return None
+        if not self.earlier.take(message_id, source, once=not self.redelivers):
             return None
         sender_clock = dict(clock) if isinstance(clock, dict) else {}
         sender_clock.pop(node.name, None)
@@ -395,6 +392,3 @@ class LineChecks:
             return self.plain_reader.read(t, encoded)
         except NotAValue as why:
             raise LineRejected("state", f"`{what}`: {why}") from None
-
-
-__all__ = ["LineChecks", "LineRejected", "RecordedNode", "same"]

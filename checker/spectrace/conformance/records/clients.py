@@ -17,6 +17,7 @@ from __future__ import annotations
 
 from collections import ChainMap
 from collections.abc import Iterable
+from copy import copy
 from dataclasses import field
 from typing import Any
 
@@ -124,8 +125,7 @@ class Clients:
 
     def copy(self) -> Clients:
         """An independent copy."""
-        other = object.__new__(Clients)
-        other.__dict__.update(self.__dict__)
+        other = copy(self)
         other.asked = {k: Requests(dict(a.requests), a.last, a.open) for k, a in self.asked.items()}
         other.pairs = dict(self.pairs)
         other.sessions = dict(self.sessions)
@@ -265,6 +265,3 @@ def began(session: str) -> int:
 def _json(x: Any) -> str:
     text = msgspec.json.encode(x).decode()
     return text if len(text) < 200 else text[:98] + " … " + text[-98:]
-
-
-__all__ = ["ClientMismatch", "Clients", "Entries", "began", "command"]

@@ -114,6 +114,3 @@ def clients_of(header: LogLine, reader: PlainReader) -> Clients:
 
 def _damage_error(header: LogLine, why: str) -> UsageError:
     return UsageError(f"{header.place}: the first line of this record is damaged: {why}")
-
-
-__all__ = ["clients_of", "instance_of", "nodes_of"]

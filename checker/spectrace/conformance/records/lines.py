@@ -6,12 +6,13 @@ the same line. All other lines must be JSON objects.
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator
 from typing import Any
 
 import msgspec
 
 from spectrace.base.errors import UsageError
+from spectrace.conformance.logs.encodings import DAMAGED, describe_damage
 from spectrace.conformance.logs.lines import Log, LogLine
 
 RECORDER_START = b'{"n":1,"at":'  # the beginning of a recorder's first line
@@ -32,38 +33,19 @@ def last_object(raw: bytes) -> dict[str, Any] | None:
     return None
 
 
-class RecordLines:
-    """The lines of a record, without truncated ones."""
-
-    def __init__(self, log: Log) -> None:
-        self.log = log
-
-    def __iter__(self) -> Iterator[LogLine]:
-        if not isinstance(self.log, Log):
-            yield from self.log
-            return
-        decode = msgspec.json.Decoder().decode
-        try:
-            with self.log.open() as file:
-                for number, raw in enumerate(file, 1):
-                    try:
-                        data = decode(raw)
-                    except (msgspec.DecodeError, UnicodeDecodeError, RecursionError):
-                        data = last_object(raw)
-                    if isinstance(data, dict):
-                        yield LogLine(self.log.name, number, data)
-                    elif not raw.isspace() and not raw.startswith(b'{"'):
-                        raise UsageError(
-                            f"{self.log.name}:{number}: this is not a line of a record"
-                        )
-        except (OSError, EOFError) as why:
-            reason = str(getattr(why, "strerror", None) or why).lower()
-            raise UsageError(f"{self.log.name}: {reason}") from None
-
-
-def record_lines(logs: Iterable[Log]) -> list[RecordLines]:
-    """The lines of several records, without truncated ones."""
-    return [RecordLines(log) for log in logs]
-
-
-__all__ = ["last_object", "record_lines"]
+def read_record(log: Log) -> Iterator[LogLine]:
+    """The lines of a record, without truncated ones. Raises UsageError."""
+    decode = msgspec.json.Decoder().decode
+    try:
+        with log.open() as file:
+            for number, raw in enumerate(file, 1):
+                try:
+                    data = decode(raw)
+                except (msgspec.DecodeError, UnicodeDecodeError, RecursionError):
+                    data = last_object(raw)
+                if isinstance(data, dict):
+                    yield LogLine(log.name, number, data)
+                elif not raw.isspace() and not raw.startswith(b'{"'):
+                    raise UsageError(f"{log.name}:{number}: this is not a line of a record")
+    except DAMAGED as why:
+        raise UsageError(f"{log.name}: {describe_damage(why)}") from None

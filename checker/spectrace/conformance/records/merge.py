@@ -85,6 +85,3 @@ def number_of(message_id: Any) -> tuple[str, tuple[int, int]]:
     if before and start.isdecimal():
         return before, (int(start), int(number))
     return node, (0, int(number))
-
-
-__all__ = ["merge_lines", "number_of"]

@@ -13,10 +13,11 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field, replace
 
+from spectrace.conformance.monitor.clauses import reads_messages
 from spectrace.spec.instantiate.local import IN_FLIGHT
 from spectrace.spec.typed.instance import Instance
-from spectrace.spec.typed.ir import Assign, Expr, ForAll, IfStmt, LetStmt, Sent, Stmt
-from spectrace.spec.typed.traversal import parts, reads
+from spectrace.spec.typed.ir import Assign, ForAll, IfStmt, LetStmt, Stmt
+from spectrace.spec.typed.traversal import reads
 
 
 def without_history(instance: Instance) -> tuple[Instance, list[str]]:
@@ -29,7 +30,7 @@ def without_history(instance: Instance) -> tuple[Instance, list[str]]:
     checkable = tuple(
         p
         for p in instance.properties
-        if unknown.isdisjoint(reads(p.expr)) and not _reads_messages(p.expr)
+        if unknown.isdisjoint(reads(p.expr)) and not reads_messages(p.expr)
     )
     variables = {v.name: v for v in instance.vars.values() if v.name != IN_FLIGHT}
     return (
@@ -56,11 +57,6 @@ def _without(body: Iterable[Stmt], unknown: set[str]) -> Iterator[Stmt]:
                     yield replace(s, body=inner)
             case _:
                 yield s
-
-
-def _reads_messages(e: Expr) -> bool:
-    """Does an expression ask which messages were sent?"""
-    return isinstance(e, Sent) or any(map(_reads_messages, parts(e)))
 
 
 @dataclass
@@ -113,6 +109,3 @@ class EarlierMessages:
         """
         self.begins[node] = last
         return self.latest.pop(node, last) <= last
-
-
-__all__ = ["EarlierMessages", "without_history"]

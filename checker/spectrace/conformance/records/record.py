@@ -14,7 +14,7 @@ from spectrace.conformance.events.expressions import FieldCompiler
 from spectrace.conformance.events.order import Ordering
 from spectrace.conformance.logs.lines import Log, LogLine
 from spectrace.conformance.records.checks import LineRejected
-from spectrace.conformance.records.lines import record_lines
+from spectrace.conformance.records.lines import read_record
 from spectrace.conformance.records.merge import merge_lines
 from spectrace.conformance.records.replay import Replay, is_header
 from spectrace.conformance.records.versions import is_shipped
@@ -29,11 +29,8 @@ def is_record(log: Log) -> bool:
         first = first_line(log)
     except UsageError:
         return False
-    return (
-        first is not None
-        and first.data.get("event") == "run"
-        and {"spec", "sizes", "nodes"} <= first.data.keys()
-    )
+    data = first.data if first else {}
+    return data.get("event") == "run" and {"spec", "sizes", "nodes"} <= data.keys()
 
 
 def first_line(lines: Iterable[LogLine]) -> LogLine | None:
@@ -73,7 +70,7 @@ def read_in_order(logs: Sequence[Log]) -> tuple[LogLine, Iterator[LogEvent]]:
     """The header and the ordered events of a record, or of the records of all nodes of a run."""
     header = first_line(logs[0])
     assert header is not None
-    lines: Sequence[Iterable[LogLine]] = record_lines(logs)
+    lines: Sequence[Iterable[LogLine]] = [read_record(log) for log in logs]
     if any(line and line.data.get("part") for line in map(first_line, logs)):
         header = replace(header, data={**header.data, "part": True})
         lines = [merge_lines(lines)]
@@ -118,16 +115,3 @@ def validate_record(model: Model, logs: list[Log]) -> RecordResult:
     result.unknown = replay.unknown
     result.unchecked = replay.follower.unchecked()
     return result
-
-
-__all__ = [
-    "LineRejected",
-    "RecordResult",
-    "Replay",
-    "first_line",
-    "is_header",
-    "is_record",
-    "order_lines",
-    "read_in_order",
-    "validate_record",
-]

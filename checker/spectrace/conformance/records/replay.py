@@ -84,17 +84,17 @@ class Replay(LineChecks):
         self.nodes = nodes_of(header, self.plain_reader)
         self.steps: dict[tuple[str | None, str], list[CompiledAction]] = {}
         self._index_steps()
-        self.handlers: dict[str, set[str | None]] = {}
+        handlers: dict[str, set[str | None]] = {}
         for action in self.instance.actions:
             if action.receive:
-                self.handlers.setdefault(action.receive.message, set()).add(action.process)
+                handlers.setdefault(action.receive.message, set()).add(action.process)
         self.contents = {
             m.name: [(field_key(n), self.plain_reader.reader(t)) for n, t in m.payload.fields]
             for m in self.instance.messages.values()
         }
         self.handlers_of = {
             m: [(n.name, n.party) for n in self.nodes.values() if n.process in ps]
-            for m, ps in self.handlers.items()
+            for m, ps in handlers.items()
         }
         self.sent = SentMessages(self.nodes)
         self.channels: dict[tuple[str, str], list[str]] = {}  # fifo: ids in flight, in order
@@ -217,15 +217,15 @@ class Replay(LineChecks):
         node.clock = clock
         node.running = True
         self.sent.skip(node.name, start, number)
-        self.earlier.handled.update(
-            message_id
-            for (_, to), channel in self.channels.items()
-            if to == node.name
-            for message_id in channel
-        )
+        self.earlier.handled.update(self._in_flight_to(node))
         finding = follower.start(node.name, node.identity, {**own, **logged})
         self.clients.advance(node.process, follower.own(node.process, node.identity))
         self._check_finding(finding)
+
+    def _in_flight_to(self, node: RecordedNode) -> Iterator[str]:
+        for (_, receiver), channel in self.channels.items():
+            if receiver == node.name:
+                yield from channel
 
     def _check_fields(self, data: dict[str, Any], event: str) -> None:
         """Checks that the line has the fields of this event, and no others."""
@@ -250,12 +250,8 @@ class Replay(LineChecks):
             raise LineRejected(
                 "behaviour", f"{data.get('client') or data.get('node')} is a node, not a client"
             )
-        if (
-            self.simulated
-            and self.clients.process
-            and event == "invoke"
-            and not from_store_operation(data["op"], data["args"])
-        ):
+        must_be_valid = self.simulated and self.clients.process and event == "invoke"
+        if must_be_valid and not from_store_operation(data["op"], data["args"]):
             # a real node accepts any request, and answers unknown ones with None
             raise LineRejected(
                 "client",
@@ -333,11 +329,8 @@ class Replay(LineChecks):
         received = self._check_received(data.get("received"), node, data.get("clock"))
         full_message = self._full_message(received) if received else None
         step, messages = self._take(steps, data, node, received, full_message)
-        if (
-            kind == "restart"
-            and self.may_lack_steps
-            and (logged := self._unrecorded_state(data, node))
-        ):
+        may_have_gap = kind == "restart" and self.may_lack_steps
+        if may_have_gap and (logged := self._unrecorded_state(data, node)):
             before = self._continue_from(node, logged)
             follower = self.follower
             step = self.steps[node.process, step.action.name][0]
@@ -350,9 +343,8 @@ class Replay(LineChecks):
         if kind == "start":
             self._check_finding(follower.check_start(node.name, before))
         elif self.earlier and len(follower.started) < len(self.nodes):
-            follower.taken += (
-                1  # the other nodes have not begun, so the global state is not known yet
-            )
+            # The other nodes have not begun, so the global state is not known yet.
+            follower.taken += 1
         else:
             self._check_finding(follower.check(before, step, messages, full_message))
 
@@ -388,12 +380,7 @@ class Replay(LineChecks):
         for name, last in self.last_sent.items():
             self.earlier.begins.setdefault(name, last)
         self.earlier.begins[node.name] = self.last_sent.get(node.name, (0, 0))[0], 1 << 62
-        self.earlier.handled.update(
-            message_id
-            for (_, to), channel in self.channels.items()
-            if to == node.name
-            for message_id in channel
-        )
+        self.earlier.handled.update(self._in_flight_to(node))
         self.follower.start(node.name, node.identity, logged)
         return self.follower.state
 
@@ -458,8 +445,7 @@ class Replay(LineChecks):
     ) -> tuple[CompiledAction, list[Rec]]:
         """Takes the first of `steps` that is enabled; returns it and the messages that it sends.
 
-        `whole`: the received message with its receiver and sender. Raises LineRejected if none is
-        enabled.
+        `full_message`: the received message with its receiver and sender. Raises LineRejected.
         """
         reasons: list[str] = []
         for step in steps:
@@ -529,6 +515,3 @@ class Replay(LineChecks):
         else:
             reason = f"not enabled ({self.instance.model.place(why.site)})"
         yield f"{node.name}: {action.name}: {reason}"
-
-
-__all__ = ["Replay", "is_header"]

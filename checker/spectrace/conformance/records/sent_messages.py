@@ -140,6 +140,3 @@ class SentMessages:
         """Removes a message that is no longer in flight."""
         start, i = self._locate(message_id)
         self.by_start[start].payloads[i] = None
-
-
-__all__ = ["Payload", "SentMessage", "SentMessages"]

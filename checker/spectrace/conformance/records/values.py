@@ -11,6 +11,7 @@ from functools import lru_cache, partial
 from typing import Any
 
 from spectrace.report.display import Display
+from spectrace.report.units import truncate
 from spectrace.spec.typed import types
 from spectrace.spec.typed.instance import Instance
 from spectrace.spec.typed.values import REST, Bag, Id, Map, Rec, Sparse, Value
@@ -72,10 +73,8 @@ class PlainReader:
         try:
             return self.reader(t)(encoded)
         except READ_ERRORS:
-            text = repr(encoded)
-            raise NotAValue(
-                f"{text if len(text) < 60 else text[:58] + ' …'} is not of type {types.show(t)}"
-            ) from None
+            text = truncate(repr(encoded), 60)
+            raise NotAValue(f"{text} is not of type {types.show(t)}") from None
 
     def reader(self, t: types.Type) -> Read:
         """A function that reads values of one type. It raises one of READ_ERRORS."""
@@ -123,19 +122,12 @@ class PlainReader:
                     if type(encoded) is list
                     else _fail()
                 )
-            case types.Seq(e, cap):
+            case types.Seq(e, cap) | types.Set(e, cap):
                 item = self.reader(e)
+                collect: Any = tuple if isinstance(t, types.Seq) else frozenset
                 max_length = cap if isinstance(cap, int) else sys.maxsize
                 return lambda encoded: (
-                    tuple([item(x) for x in encoded])
-                    if type(encoded) is list and len(encoded) <= max_length
-                    else _fail()
-                )
-            case types.Set(e, cap):
-                item = self.reader(e)
-                max_length = cap if isinstance(cap, int) else sys.maxsize
-                return lambda encoded: (
-                    frozenset([item(x) for x in encoded])
+                    collect([item(x) for x in encoded])
                     if type(encoded) is list and len(encoded) <= max_length
                     else _fail()
                 )

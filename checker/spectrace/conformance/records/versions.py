@@ -30,12 +30,8 @@ def check_format(data: Any, what: str) -> int:
     if type(version) is not int or version < 0:
         raise UsageError(f"{what} has an unknown format: {version}")
     if version > FORMAT:
-        hint = "use that version, or a later one"
-        raise UsageError(
-            f"{what} was written by a later version of spectrace (format {version}; "
-            f"this one knows {FORMAT})",
-            hint,
-        )
+        text = f"a later version of spectrace (format {version}; this one knows {FORMAT})"
+        raise UsageError(f"{what} was written by {text}", "use that version, or a later one")
     return version
 
 
@@ -105,15 +101,3 @@ def sizes_from_json(model: Model, given: dict[str, Any]) -> dict[str, Value]:
     return {
         n: int(v) if isinstance(v, str) and n not in symbolic else v for n, v in declared.items()
     }
-
-
-__all__ = [
-    "FORMAT",
-    "check_format",
-    "is_shipped",
-    "load_stored_model",
-    "model_as_recorded",
-    "sizes_from_json",
-    "sizes_to_json",
-    "text_of",
-]

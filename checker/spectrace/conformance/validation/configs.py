@@ -9,6 +9,7 @@ from typing import Any
 from spectrace.base.fast_dataclass import dataclass
 from spectrace.conformance.validation.footprints import Footprint
 from spectrace.conformance.validation.in_flight import MessagesInFlight
+from spectrace.conformance.validation.messages import ReceivedLine
 from spectrace.conformance.validation.plans import ActionCall
 from spectrace.conformance.validation.rules import DecodedEvent
 from spectrace.spec.semantics.interpreter import State
@@ -39,7 +40,7 @@ class KilledProcess:
     in_flight: MessagesInFlight
     used: tuple[int, ...]
     restart: DecodedEvent  # the event with which it restarts
-    after: State | None  # the state after that event; None if it has not restarted
+    after: State | None = None  # the state after that event; None if it has not restarted
     # ids of messages that its last step is known to have sent
     sent_ids: frozenset[Any] = frozenset()
     # the state after its last step, unless the restart came directly after that
@@ -47,16 +48,18 @@ class KilledProcess:
     # in place of the states: the messages of its last step that have no id yet
     sent: tuple[Rec, ...] | None = None
 
+    @staticmethod
+    def at(config: Config, restart: DecodedEvent, **fields: Any) -> KilledProcess:
+        """The process of a restart, killed in a configuration."""
+        node = restart.event.node
+        return KilledProcess(node, config.state, config.in_flight, config.used, restart, **fields)
+
     @cached_property
     def key(self) -> Any:
         """Equal for two records that explain the same later messages."""
         states = (self.state, self.after, self.stepped)
-        return (
-            self.restart.event.seq,
-            self.sent_ids,
-            self.sent,
-            *(None if s is None else tuple(s.values()) for s in states),
-        )
+        values = (None if state is None else tuple(state.values()) for state in states)
+        return self.restart.event.seq, self.sent_ids, self.sent, *values
 
 
 @dataclass(slots=True)
@@ -73,13 +76,27 @@ class Config:
 
 
 @dataclass(slots=True)
+class Attempt:
+    """An attempt to run the steps of an event, or hidden ones before it, in a configuration."""
+
+    config: Config
+    decoded: DecodedEvent
+    is_hidden: bool = False  # the steps left no line, so they need not match the event's messages
+
+    @property
+    def received(self) -> ReceivedLine | None:
+        """The message that one of the steps has to receive."""
+        return None if self.is_hidden else self.decoded.received
+
+
+@dataclass(slots=True)
 class EventProgress:
     """The result of some steps of an event."""
 
     state: State
     sent: dict[Rec, int] = field(default_factory=dict)  # message → how often it was sent
     taken: bool = False  # one of the steps has received a message
-    actions: tuple[str, ...] = ()
+
     discarded: tuple[Rec, ...] = ()
     received: tuple[Rec, ...] = ()
     covered: int = 0  # as in `Config`
@@ -92,9 +109,9 @@ class RejectionNote:
     # before, blocked, fault, after, sent, twice, property, received, astray, early, late, foreign
     kind: str
     config: Config
-    call: ActionCall | None = None
-    state: State | None = None  # after the step, or where it was tried
     what: Any = None  # details, which depend on the kind: see `Reasons`
+    state: State | None = None  # after the step, or where it was tried
+    call: ActionCall | None = None
 
 
 @dataclass

@@ -1,6 +1,4 @@
-"""Coverage of a validation: how often actions, rules, guards and comparisons were used, and which
-never were.
-"""
+"""Coverage of a validation: how often each action, rule, guard and comparison was used."""
 
 from __future__ import annotations
 
@@ -52,30 +50,22 @@ class Coverage:
         """For each `require`, by location: the number of steps in which it held (None: unknown, as
         it is inside a branch), and the number of attempts that it blocked.
         """
-        machine = getattr(self.result.search, "machine", None)
-        if machine is None:
-            return {}
+        machine = self.result.search.machine
         taken = self.result.search.statistics.actions
         out = dict[str, tuple[int | None, int]]()
         steps = {id(s): taken.get(a.name, 0) for a in self.result.instance.actions for s in a.body}
         for i, node in enumerate(machine.compiled.module.sites):
             if isinstance(node, Require) and node.span:
-                held = steps.get(id(node))
-                out[machine.text(node)] = (
-                    held,
-                    machine.refusals[i] + out.get(machine.text(node), (0, 0))[1],
-                )
+                text = machine.text(node)
+                _, refused = out.get(text, (0, 0))
+                out[text] = steps.get(id(node)), refused + machine.refusals[i]
         return out
 
     def unread(self) -> list[str]:
         """Fields of the log that the binding never mentions."""
         b = self.result.binding
-        words = set(
-            re.findall(
-                r"[A-Za-z_]\w*",
-                f"{b.receive.message} {b.send.message} " + re.sub(r"(?m)#.*$", "", b.text),
-            )
-        )
+        code = re.sub(r"(?m)#.*$", "", b.text)
+        words = set(re.findall(r"[A-Za-z_]\w*", f"{b.receive.message} {b.send.message} {code}"))
         words |= {f for m in self.result.instance.messages.values() for f, _ in m.payload.fields}
         words.add(b.order.node)
         if b.order.by == "clock":
@@ -132,24 +122,17 @@ class Coverage:
         )
         place = self.result.instance.model.place
         overflowed = self.result.search.properties.overflowed
-        return [
-            *(
-                f"{name} was not checked in every state: {f.text} ({place(f.node)})"
-                for name, f in overflowed.items()
-            ),
-            *(
-                [
-                    f"which process takes {', '.join(without_process)} is not read from the log: "
-                    "give `self` in [names]"
-                ]
-                if without_process
-                else []
-            ),
-            *(
-                f"`{text}` was never compared: the field was never there"
-                for text, x in self.comparisons.items()
-                if not x.seen
-            ),
+        warnings = [
+            f"{name} was not checked in every state: {fault.text} ({place(fault.node)})"
+            for name, fault in overflowed.items()
+        ]
+        if names := ", ".join(without_process):
+            warnings.append(
+                f"which process takes {names} is not read from the log: give `self` in [names]"
+            )
+        unseen = [text for text, comparison in self.comparisons.items() if not comparison.seen]
+        return warnings + [
+            f"`{text}` was never compared: the field was never there" for text in unseen
         ]
 
     def lines(self) -> list[str]:
@@ -167,12 +150,8 @@ class Coverage:
         return out + ([f"properties not checked: {', '.join(skipped)}"] if skipped else [])
 
 
-def _lacks_self(c: ActionCall) -> bool:
-    return (
-        any(name == "self" for name, _ in c.action.params)
-        and "self" not in c.args
-        and "self" not in c.named
-    )
+def _lacks_self(call: ActionCall) -> bool:
+    return "self" in dict(call.action.params) and "self" not in (*call.args, *call.named)
 
 
 def _guards(guards: dict[str, tuple[int | None, int]]) -> list[str]:

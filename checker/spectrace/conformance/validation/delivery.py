@@ -2,14 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
-from functools import cached_property
+from collections.abc import Callable, Iterable, Iterator
 from typing import Any
 
 from spectrace.base.errors import UsageError
 from spectrace.conformance.events.expressions import MISSING
 from spectrace.conformance.monitor.steps import StepRunner
-from spectrace.conformance.validation.configs import Config, EventProgress, RejectionNote
+from spectrace.conformance.validation.configs import Attempt, Config, EventProgress
 from spectrace.conformance.validation.duplicates import Duplicates
 from spectrace.conformance.validation.in_flight import (
     Delivered,
@@ -18,42 +17,40 @@ from spectrace.conformance.validation.in_flight import (
     MessagesById,
     MessagesInFlight,
 )
-from spectrace.conformance.validation.matchings import find_matchings
 from spectrace.conformance.validation.messages import (
     AddressedMessage,
     Identities,
     MessagePattern,
     ReceivedLine,
     SentLine,
+    WantedMessage,
+    find_matchings,
     fits_any,
 )
 from spectrace.conformance.validation.plans import ActionCall
 from spectrace.conformance.validation.rules import BindingRules, DecodedEvent, calls_in
-from spectrace.spec.semantics.interpreter import State, sort_elements
-from spectrace.spec.typed.instance import MessageType
+from spectrace.spec.semantics.interpreter import Env, State, sort_elements
 from spectrace.spec.typed.values import Rec, Value
 
 
 class Delivery:
     """The network of one search.
 
-    `note`: is called with each reason why a message does not match.
+    `note`: is called with the fields of a `RejectionNote` when a message does not match.
     """
 
-    def __init__(
-        self, rules: BindingRules, machine: StepRunner, note: Callable[[RejectionNote], None]
-    ) -> None:
+    def __init__(self, rules: BindingRules, machine: StepRunner, note: Callable[..., None]) -> None:
         self.rules = rules
         self.machine = machine
         self.note = note
         self.instance = machine.instance
-        self.binding = rules.binding
         self.set_network = self.instance.network == "set"
-        # if so, only the state tracks the copies
-        self.duplicates = any(config.action.kind == "duplication" for config in rules.calls())
+        # A rule of the binding duplicates messages, so only the state tracks the copies.
+        self.duplicates = any(call.action.kind == "duplication" for call in rules.calls())
         self.inferred: Duplicates | None = None  # duplicates that no rule of the binding makes
-        # a step received without an id, which needs the network in the state
+        # A step has received without an id, which needs the network in the state.
         self.needs_network = False
+        self.unlogged_calls = frozenset(calls_in(rules.unlogged.plans if rules.unlogged else ()))
 
     def fits(self, config: Config, decoded: DecodedEvent) -> bool:
         """Is the received message in flight, with this content and between these processes?
@@ -70,105 +67,54 @@ class Delivery:
         if self.machine.network_outside and (
             m is None or not fits_any(r.patterns, m) or _is_consumed(config, m)
         ):
-            self.note(RejectionNote("received", config, what=(r, m, None)))
+            self.note("received", config, (r, m, None))
             return False
         if m is None and self.inferred:
             m = config.in_flight.get(Delivered("id", r.id))
         if not isinstance(m, AddressedMessage):
             return True
         to = m.to if m.to and receiver is not None and receiver not in m.to else None
-        sender = (
-            r.sender if r.sender and m.sender is not None and m.sender not in r.sender else None
-        )
+        is_other_sender = r.sender and m.sender is not None and m.sender not in r.sender
+        sender = r.sender if is_other_sender else None
         if to or sender:
-            self.note(RejectionNote("astray", config, what=(r, m, to, sender)))
+            self.note("astray", config, (r, m, to, sender))
         return not (to or sender)
 
-    def receivable(
-        self,
-        config: Config,
-        progress: EventProgress,
-        call: ActionCall,
-        args: dict[str, Value],
-        decoded: DecodedEvent,
-        quiet: bool,
-    ) -> Iterator[tuple[Rec | None, State]]:
-        """The messages that a step can receive, each with the state in which it does.
+    def wanted_by(
+        self, call: ActionCall, receiver: Value, line: ReceivedLine | None
+    ) -> WantedMessage | None:
+        """The message for a call; None if it is no handler, or not one of the line's message."""
+        if call.action.receive is None:
+            return None
+        kind = self.instance.messages[call.action.receive.message]
+        patterns = [x for x in line.patterns if x.message is kind] if line else []
+        return None if line and not patterns else WantedMessage(kind, receiver, patterns)
 
-        The message is None for an action that receives none. A `quiet` step left no line, so it
-        need not receive the message of the event.
-        """
-        action = call.action
-        if action.receive is None:
-            yield None, progress.state
-            return
-        decl = self.instance.messages[action.receive.message]
-        receiver = args.get("self")
-        r = None if quiet else decoded.received
-        if (progress.taken and r is not None) or (r is None and call.only_received and not quiet):
-            return
-        patterns = [x for x in r.patterns if x.message is decl] if r else []
-        if r and not patterns:
-            return
-        completions = (
-            None
-            if r is None or not r.open
-            else self._completions(config, progress, decl, patterns, receiver)
-        )
-        if r and r.open and not completions:
-            yield from (
-                (m, self.machine.with_message(progress.state, m))
-                for m in self._from_outside(decl, patterns, receiver, decoded)
-            )
-            return
-        message_id = r.id if r else MISSING
-        if (
-            message_id is MISSING
-            and self.machine.network_outside
-            and not (r and r.open)
-            and call not in self.unlogged_calls
-        ):
-            self.needs_network = True
-        candidates = [
-            m
-            for m in completions
-            or self.in_flight(config, progress, decl, message_id, receiver, patterns)
-            if matches(m, decl, receiver, patterns)
-        ]
-        if config.consumed:
-            candidates = [m for m in candidates if not _is_consumed(config, m)]
-        if r and r.open:
-            yield from (
-                (m, self.machine.with_message(progress.state, m)) for m in sort_elements(candidates)
-            )
+    def receivable(
+        self, attempt: Attempt, progress: EventProgress, call: ActionCall, wanted: WantedMessage
+    ) -> Iterator[tuple[Rec, State]]:
+        """The messages that a handler can receive, each with the state in which it does."""
+        config = attempt.config
+        state = progress.state
+        line = attempt.received
+        message_id = line.id if line else MISSING
+        if line and line.open:
+            candidates = self._list_open(attempt, state, wanted)
+            yield from ((m, self.machine.with_message(state, m)) for m in candidates)
         else:
-            yield from ((m, progress.state) for m in sort_elements(candidates))
+            if message_id is MISSING and self.machine.network_outside:
+                self.needs_network |= call not in self.unlogged_calls
+            candidates = _select(config, wanted, self.in_flight(config, state, wanted, message_id))
+            yield from ((m, state) for m in candidates)
             if self.inferred:
                 by_id = message_id if self.rules.messages.paired else MISSING
-                for m in self.inferred.candidates(config, progress, decl, by_id, patterns):
-                    if m not in candidates and matches(m, decl, receiver, patterns):
-                        states = self.inferred.with_copy(progress.state, m)
-                        if states:
-                            candidates.append(m)
-                        yield from ((m, state) for state in states)
+                for m in self.inferred.candidates(config, progress, wanted, by_id):
+                    if m not in candidates and (states := self.inferred.with_copy(state, m)):
+                        candidates.append(m)
+                        yield from ((m, with_copy) for with_copy in states)
         if not candidates:
-            self.note(
-                RejectionNote(
-                    "received",
-                    config,
-                    call,
-                    progress.state,
-                    (
-                        r,
-                        None if message_id is MISSING else config.in_flight.get(message_id),
-                        receiver,
-                    ),
-                )
-            )
-
-    @cached_property
-    def unlogged_calls(self) -> frozenset[ActionCall]:
-        return frozenset(calls_in(self.rules.unlogged.plans if self.rules.unlogged else ()))
+            known = None if message_id is MISSING else config.in_flight.get(message_id)
+            self.note("received", config, (line, known, wanted.receiver), state, call)
 
     def with_traffic(self, messages: MessagesInFlight, progress: EventProgress) -> MessagesInFlight:
         """Remembers the messages that steps discarded, and those that may arrive again."""
@@ -179,150 +125,94 @@ class Delivery:
         return messages
 
     def wants_discarded(
-        self,
-        config: Config,
-        state: State,
-        call: ActionCall,
-        args: dict[str, Value],
-        r: ReceivedLine | None,
+        self, attempt: Attempt, state: State, call: ActionCall, args: Env, wanted: WantedMessage
     ) -> bool:
         """Could a handler use a message that was discarded from the network?
 
         In another order of the events it might have stayed.
         """
-        if call.action.receive is None or id(call.action) not in self.machine.discard_guards:
+        if id(call.action) not in self.machine.discard_guards:
             return False
-        decl = self.instance.messages[call.action.receive.message]
-        patterns = r.patterns if r else []
-        exact = config.in_flight.get(r.id) if r else None
-        if exact is None and len(patterns) == 1:
-            exact = patterns[0].whole()
-        candidates = [exact] if exact is not None else [m for _, m in config.in_flight.items()]
+        in_flight = attempt.config.in_flight
+        exact = in_flight.get(attempt.received.id) if attempt.received else None
+        if exact is None:
+            exact = wanted.whole()
+        candidates = [exact] if exact is not None else [m for _, m in in_flight.items()]
         return any(
-            config.in_flight.get(DiscardedId(m)) is not None
-            and matches(m, decl, args.get("self"), patterns)
+            in_flight.get(DiscardedId(m)) is not None
+            and wanted.matches(m)
             and not self.machine.discards(call.action, self.with_receiver(args, m), m, state)
             for m in candidates
         )
 
     def in_flight(
-        self,
-        config: Config,
-        progress: EventProgress,
-        decl: Any,
-        message_id: Any,
-        receiver: Value,
-        patterns: list[Any],
-    ) -> Any:
-        """The messages in flight that can be received."""
+        self, config: Config, state: State, wanted: WantedMessage, message_id: Any = MISSING
+    ) -> Iterable[Rec]:
+        """The messages in flight among which the wanted one is."""
         known = config.in_flight.get(message_id) if message_id is not MISSING else None
         if self.machine.network_outside:
-            if known is not None:
-                return [known]
             if message_id is MISSING:
-                return list(dict.fromkeys(m for _, m in config.in_flight.items()))
-            return []
+                return dict.fromkeys(m for _, m in config.in_flight.items())
+            return [] if known is None else [known]
         if message_id is not MISSING and self.rules.messages.paired and known is None:
             return []
-        whole = known or (patterns[0].whole() if len(patterns) == 1 else None)
+        whole = known or wanted.whole()
         if whole is not None and self.instance.network in ("set", "bag"):
-            return [whole] if whole in progress.state[decl.var] else []
-        there = self.machine.deliverable(progress.state, decl, receiver)
+            return [whole] if whole in state[wanted.kind.var] else []
+        there = self.machine.deliverable(state, wanted.kind, wanted.receiver)
         return [m for m in there if m == known] if known is not None else there
 
-    def _completions(
-        self,
-        config: Config,
-        progress: EventProgress,
-        decl: Any,
-        patterns: list[Any],
-        receiver: Value,
-    ) -> list[Rec]:
-        """The messages in flight that can supply the fields that an `open` receive leaves out.
+    def _list_open(self, attempt: Attempt, state: State, wanted: WantedMessage) -> list[Rec]:
+        """The messages for an `open` receive, which may come from outside the log.
 
-        Empty if the line gives all fields.
+        Fields that the line leaves out must come from a message in flight. Raises UsageError.
         """
-        is_complete = all(
-            len(x.known) >= len(decl.full.fields) - (decl.to is not None and receiver is not None)
-            for x in patterns
-        )
-        return (
-            []
-            if is_complete
-            else list(self.in_flight(config, progress, decl, MISSING, receiver, patterns))
-        )
-
-    def _from_outside(
-        self, decl: Any, patterns: list[Any], receiver: Value, decoded: DecodedEvent
-    ) -> Iterator[Rec]:
-        """Builds a message that comes from outside the log. The line must give all its fields."""
-        for x in patterns:
-            known = dict(x.known)
-            if decl.to is not None and receiver is not None:
-                known.setdefault(len(decl.payload.fields), receiver)
-            fields = decl.full.fields
-            open_ = [n for i, (n, _) in enumerate(fields) if i not in known]
-            if open_:
-                raise UsageError(
-                    f"{decoded.event.place}: this line lacks fields of the message {decl.name}: "
-                    f"{', '.join(open_)}"
-                )
-            yield Rec(decl.name, tuple(known[i] for i in range(len(fields))))
+        kind = wanted.kind
+        has_receiver = kind.to is not None and wanted.receiver is not None
+        receiver = {len(kind.payload.fields): wanted.receiver} if has_receiver else {}
+        patterns = [MessagePattern(kind, receiver | x.known) for x in wanted.patterns]
+        messages = [m for x in patterns if (m := x.whole()) is not None]
+        if len(messages) == len(patterns):
+            return messages
+        if there := list(self.in_flight(attempt.config, state, wanted)):
+            return _select(attempt.config, wanted, there)
+        missing = [n for i, (n, _) in enumerate(kind.full.fields) if i not in patterns[0].known]
+        what = f"this line lacks fields of the message {kind.name}: {', '.join(missing)}"
+        raise UsageError(f"{attempt.decoded.event.place}: {what}")
 
     def discarded_message(
-        self,
-        config: Config,
-        state: State,
-        call: ActionCall,
-        args: dict[str, Value],
-        r: ReceivedLine | None,
+        self, config: Config, state: State, call: ActionCall, args: Env, line: ReceivedLine
     ) -> Rec | None:
         """A sent message that matches the received one, but that the receiver discards.
 
         The network may have dropped it already, or may keep it for other receivers.
         """
-        if r is None or r.open or id(call.action) not in self.machine.discard_guards:
+        if line.open or id(call.action) not in self.machine.discard_guards:
             return None
-        assert call.action.receive is not None
-        decl = self.instance.messages[call.action.receive.message]
-        receiver = args.get("self")
-        patterns = [x for x in r.patterns if x.message is decl]
-        whole = patterns[0].whole() if len(patterns) == 1 else None
-        if r.id is not MISSING and self.rules.messages.paired:
-            known = config.in_flight.get(r.id)
+        wanted = self.wanted_by(call, args.get("self"), line)
+        if wanted is None:
+            return None
+        network = () if self.machine.network_outside else state[wanted.kind.var]
+        whole = wanted.whole()
+        if line.id is not MISSING and self.rules.messages.paired:
+            known = config.in_flight.get(line.id)
             candidates = [] if known is None else [known]
         elif whole is not None and not self.machine.network_outside:
-            candidates = (
-                [whole]
-                if whole in state[decl.var] or config.in_flight.get(DiscardedId(whole)) is not None
-                else []
-            )
-        else:
-            candidates = [m for _, m in config.in_flight.items()]
-            if not self.machine.network_outside:  # it is still there for other receivers
-                candidates += state[decl.var]
-        for m in candidates if patterns else ():
-            if matches(m, decl, receiver, patterns) and self.machine.discards(
-                call.action, self.with_receiver(args, m), m, state
-            ):
+            was_sent = whole in network or config.in_flight.get(DiscardedId(whole)) is not None
+            candidates = [whole] if was_sent else []
+        else:  # it may still be in the network, for other receivers
+            candidates = [*(m for _, m in config.in_flight.items()), *network]
+        for m in filter(wanted.matches, candidates):
+            if self.machine.discards(call.action, self.with_receiver(args, m), m, state):
                 return m
         return None
 
-    def with_receiver(self, args: dict[str, Value], message: Rec | None) -> dict[str, Value]:
+    def with_receiver(self, args: Env, message: Rec) -> Env:
         """Adds the receiver of the message as `self`, if the event does not name it."""
-        decl = self.instance.messages[message.name] if message is not None else None
-        if message is None or decl is None or not decl.to or "self" in args:
+        kind = self.instance.messages[message.name]
+        if not kind.to or "self" in args:
             return args
-        return {**args, "self": message.values[len(decl.payload.fields)]}
-
-    def handles(self, call: ActionCall, decoded: DecodedEvent) -> bool:
-        """Does this handler take the message that the event received?"""
-        receive = call.action.receive
-        return decoded.received is not None and any(
-            progress.message.name == receive.message
-            for progress in decoded.received.patterns
-            if receive
-        )
+        return {**args, "self": message.values[len(kind.payload.fields)]}
 
     def _with_id(self, config: Config, message_id: Any) -> Rec | None:
         """The message in flight with this id."""
@@ -344,12 +234,8 @@ class Delivery:
         receiver = decoded.env.get("self")
         known = dict[Any, Identities]()
         for line in decoded.sent:
-            if line.id in add and any(
-                not progress.message.to or not progress.message.sender for progress in line.patterns
-            ):
-                before = (
-                    known[line.id] if line.id in known else self._receivers_so_far(config, line)
-                )
+            if line.id in add and not line.has_both_ends():
+                before = known.get(line.id, self._receivers_so_far(config, line))
                 known[line.id] = before | line.to if before is not None and line.to else None
         return {
             i: AddressedMessage.of(m, known[i] or None, receiver) if i in known else m
@@ -393,55 +279,27 @@ class Delivery:
         if decoded.sent is None:
             yield self.update(config.in_flight, {}, gone)
             return
-        any_way = False
-        for add in find_matchings(
-            decoded.sent, progress.sent, self.binding.send.complete, self.set_network
-        ):
-            any_way = True
-            add = (
-                self._with_addresses(config, decoded, add)
-                if self.rules.messages.with_addresses
-                else add
-            )
-            twice = next(
-                (
-                    i
-                    for i, m in add.items()
-                    if i != gone and self._with_id(config, i) not in (None, m)
-                ),
-                MISSING,
-            )
-            if twice is MISSING:
-                yield self.update(config.in_flight, add, gone)
+        is_matched = False
+        complete = self.rules.binding.send.complete
+        for add in find_matchings(decoded.sent, progress.sent, complete, self.set_network):
+            is_matched = True
+            if self.rules.messages.with_addresses:
+                add = self._with_addresses(config, decoded, add)
+            for i, m in add.items():
+                if i != gone and self._with_id(config, i) not in (None, m):
+                    self.note("twice", config, (i, config.in_flight.get(i), m), progress.state)
+                    break
             else:
-                self.note(
-                    RejectionNote(
-                        "twice",
-                        config,
-                        None,
-                        progress.state,
-                        (twice, config.in_flight.get(twice), add[twice]),
-                    )
-                )
-        if not any_way:
-            self.note(
-                RejectionNote(
-                    "sent",
-                    config,
-                    None,
-                    progress.state,
-                    (decoded.sent, [m for m, n in progress.sent.items() for _ in range(n)]),
-                )
-            )
+                yield self.update(config.in_flight, add, gone)
+        if not is_matched:
+            self.note("sent", config, (decoded.sent, progress.sent), progress.state)
 
 
-def matches(m: Rec, decl: MessageType, receiver: Value, patterns: list[MessagePattern]) -> bool:
-    """Is it such a message, for this receiver (None: any), as one of the patterns (if any) says?"""
-    if m.name != decl.name:
-        return False
-    if decl.to and receiver is not None and m.values[len(decl.payload.fields)] != receiver:
-        return False
-    return not patterns or fits_any(patterns, m)
+def _select(config: Config, wanted: WantedMessage, messages: Iterable[Rec]) -> list[Rec]:
+    """The wanted ones among some messages, in the same order in every run."""
+    return list(
+        sort_elements([m for m in messages if wanted.matches(m) and not _is_consumed(config, m)])
+    )
 
 
 def _is_consumed(config: Config, m: Rec) -> bool:

@@ -1,7 +1,7 @@
 """A shortcut for the ordinary event: one step, whose parameters and message the line gives.
 
-It returns what the general search in `search.py` would, several times faster. It never rejects:
-whatever is unusual or does not match is left to that search.
+It returns what `PlanRunner` would, several times faster. It never rejects: whatever is unusual or
+does not match is left to the general search.
 """
 
 from __future__ import annotations
@@ -212,9 +212,6 @@ class DirectSteps:
                 if fits_any(line.patterns, other) != (other is message):
                     return None
             added[line.id] = message
-            if self.rules.messages.with_addresses and not self._has_both_ends(line):
+            if self.rules.messages.with_addresses and not line.has_both_ends():
                 added[line.id] = AddressedMessage.of(message, line.to, decoded.env.get("self"))
         return added
-
-    def _has_both_ends(self, line: SentLine) -> bool:
-        return all([p.message.to and p.message.sender for p in line.patterns])  # noqa: C419

@@ -1,8 +1,7 @@
 """Infers duplications of messages that the instance allows and no rule of the binding makes.
 
-A copy is made only when a message arrives again, not when it arrives first: guessing would double
-the configurations at
-each receipt. This is exact as long as nothing but handlers reads the network.
+A copy is made only when a message arrives again: guessing at its first receipt would double the
+configurations each time. This is exact as long as nothing but handlers reads the network.
 """
 
 from __future__ import annotations
@@ -14,9 +13,9 @@ from spectrace.conformance.events.expressions import MISSING
 from spectrace.conformance.monitor.steps import StepRunner
 from spectrace.conformance.validation.configs import Config, EventProgress
 from spectrace.conformance.validation.in_flight import Delivered, MessagesById
-from spectrace.conformance.validation.messages import MessagePattern
+from spectrace.conformance.validation.messages import WantedMessage
 from spectrace.spec.semantics.interpreter import State, sort_elements
-from spectrace.spec.typed.instance import MessageType, Transition
+from spectrace.spec.typed.instance import Transition
 from spectrace.spec.typed.traversal import assigned_variables
 from spectrace.spec.typed.types import is_member
 from spectrace.spec.typed.values import Rec
@@ -45,23 +44,20 @@ class Duplicates:
         return Delivered("content", m)
 
     def candidates(
-        self,
-        c: Config,
-        p: EventProgress,
-        decl: MessageType,
-        message_id: Any,
-        patterns: list[MessagePattern],
+        self, config: Config, progress: EventProgress, wanted: WantedMessage, message_id: Any
     ) -> list[Rec]:
-        """The messages that were received and can arrive again now."""
-        delivered = c.in_flight.changed(self.entries(p.received)) if p.received else c.in_flight
+        """The wanted messages that were received and can arrive again now."""
+        in_flight = delivered = config.in_flight
+        if progress.received:
+            delivered = in_flight.changed(self.entries(progress.received))
         if message_id is not MISSING:
-            messages = [c.in_flight.get(message_id) or c.in_flight.get(Delivered("id", message_id))]
-        elif len(patterns) == 1 and (whole := patterns[0].whole()) is not None:
+            messages = [in_flight.get(message_id) or in_flight.get(Delivered("id", message_id))]
+        elif (whole := wanted.whole()) is not None:
             messages = [whole]
         else:
             messages = list({m for _, m in delivered.items()})
-        of_this_kind = [m for m in messages if m is not None and m.name == decl.name]
-        return list(sort_elements([m for m in of_this_kind if delivered.get(self._key(m)) == m]))
+        matching = [m for m in messages if m is not None and wanted.matches(m)]
+        return list(sort_elements([m for m in matching if delivered.get(self._key(m)) == m]))
 
     def with_copy(self, state: State, m: Rec) -> list[State]:
         """The states in which a copy of the message can be received: one for each fault that has

@@ -39,22 +39,24 @@ class EventFailures:
                 }
 
     def note_failure(
-        self, o: DecodedEvent, configs: list[Config], position: int, due: bool
+        self, decoded: DecodedEvent, configs: list[Config], position: int, due: bool
     ) -> None:
-        if o.event.seq < self.first_open:
+        if decoded.event.seq < self.first_open:
             return
         waiting = configs[0].waiting
-        is_first = not waiting or waiting[0].decoded.event.seq > o.event.seq
-        known = self.by_position.get(o.event.seq)
+        is_first = not waiting or waiting[0].decoded.event.seq > decoded.event.seq
+        known = self.by_position.get(decoded.event.seq)
         due = due or (known is not None and known.due)
         if known is None or (is_first and not known.is_first):
-            self.by_position[o.event.seq] = EventFailure(o, configs, position, is_first, due)
+            self.by_position[decoded.event.seq] = EventFailure(
+                decoded, configs, position, is_first, due
+            )
         else:
             known.due = due
 
-    def note_due(self, o: DecodedEvent) -> None:
+    def note_due(self, decoded: DecodedEvent) -> None:
         """No later event can help this waiting one."""
-        if failure := self.by_position.get(o.event.seq):
+        if failure := self.by_position.get(decoded.event.seq):
             failure.due = True
 
     def cause(self) -> EventFailure | None:
@@ -64,8 +66,4 @@ class EventFailures:
         """
         due = [failure for failure in self.by_position.values() if failure.due]
         candidates = due or list(self.by_position.values())
-        return max(
-            candidates,
-            key=lambda failure: (failure.is_first, failure.decoded.event.seq),
-            default=None,
-        )
+        return max(candidates, key=lambda f: (f.is_first, f.decoded.event.seq), default=None)

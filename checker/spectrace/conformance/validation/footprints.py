@@ -1,9 +1,8 @@
 """What an event can read and write, so that orders of independent events need not all be tried.
 
 A footprint is a set of accesses. Each names a variable (or a part of the network), the key of the
-cell if the event gives
-it, and a mode. Footprints cover every step that the binding allows for the event, the silent ones
-before it included.
+cell if the event gives it, and a mode. Footprints cover every step that the binding allows for the
+event, the silent ones before it included.
 """
 
 from __future__ import annotations
@@ -100,24 +99,28 @@ class Footprints:
         self.with_discards = exact or reads_network(rules)
         self.templates: dict[int, Footprint] = {}  # id of an action or expression → its accesses
 
-    def of_event(self, o: DecodedEvent) -> Footprint:
-        accesses = set(self._of_plans(o.kind.plans, o, o.received))
-        silent_plans = [rule.plan for rule in self.rules.silent_rules if rule.when(o.event.data)]
-        accesses.update(self._of_plans(silent_plans, o, None))
-        if self.rules.is_restart(o.event):
-            accesses |= self.of_last_step(o)
-        for comparison, _ in (*o.before, *o.after):
-            accesses.update(_instantiate(self._expression_template(comparison.expr), o.env))
-        for setting, _ in o.sets:
+    def of_event(self, decoded: DecodedEvent) -> Footprint:
+        accesses = set(self._of_plans(decoded.kind.plans, decoded, decoded.received))
+        silent_plans = [
+            rule.plan for rule in self.rules.silent_rules if rule.when(decoded.event.data)
+        ]
+        accesses.update(self._of_plans(silent_plans, decoded, None))
+        if self.rules.is_restart(decoded.event):
+            accesses |= self.of_last_step(decoded)
+        for comparison, _ in (*decoded.before, *decoded.after):
+            accesses.update(_instantiate(self._expression_template(comparison.expr), decoded.env))
+        for setting, _ in decoded.sets:
             accesses.add(Access(setting.path.var, ANY, Mode.WRITE))
             for index in setting.path.steps:
                 if not isinstance(index, str):
-                    accesses.update(_instantiate(self._expression_template(index), o.env))
-        if o.received and o.received.id is not MISSING:
+                    accesses.update(_instantiate(self._expression_template(index), decoded.env))
+        if decoded.received and decoded.received.id is not MISSING:
             mode = Mode.READ if self.instance.network == "set" else Mode.WRITE
-            accesses.add(Access(("id",), o.received.id, mode))
+            accesses.add(Access(("id",), decoded.received.id, mode))
         accesses.update(
-            Access(("id",), line.id, Mode.WRITE) for line in o.sent or () if line.id is not MISSING
+            Access(("id",), line.id, Mode.WRITE)
+            for line in decoded.sent or ()
+            if line.id is not MISSING
         )
         return frozenset(accesses)
 
@@ -131,15 +134,12 @@ class Footprints:
         accesses: set[Access] = set()
         for call in self.rules.calls():
             is_own = "self" in call.named or "self" in call.args
-            accesses.update(
-                _instantiate(
-                    self._action_template(call.action), {"self": OTHER_PROCESS} if is_own else {}
-                )
-            )
+            arguments = {"self": OTHER_PROCESS} if is_own else {}
+            accesses.update(_instantiate(self._action_template(call.action), arguments))
         return frozenset(accesses)
 
     def _of_plans(
-        self, plans: list[list[PlanItem]], o: DecodedEvent, received: ReceivedLine | None
+        self, plans: list[list[PlanItem]], decoded: DecodedEvent, received: ReceivedLine | None
     ) -> Iterator[Access]:
         for call in calls_in(plans):
             handled = call.action.receive.message if call.action.receive else None
@@ -148,7 +148,9 @@ class Footprints:
             )
             if handled and received and not patterns:
                 continue
-            yield from _instantiate(self._action_template(call.action), self._arguments(o, call))
+            yield from _instantiate(
+                self._action_template(call.action), self._arguments(decoded, call)
+            )
             if not handled:
                 continue
             message = self.instance.messages[handled]
@@ -157,20 +159,19 @@ class Footprints:
                 sender = patterns[0].known.get(len(message.full.fields) - 1, ANY)
             has_id = received is not None and received.id is not MISSING and not received.open
             by_id = has_id and self.rules.messages.paired
-            yield Access(
-                ("message", handled), sender, Mode.RECEIVE_BY_ID if by_id else Mode.RECEIVE
-            )
+            mode = Mode.RECEIVE_BY_ID if by_id else Mode.RECEIVE
+            yield Access(("message", handled), sender, mode)
             if received and received.open:
                 yield Access(("message", handled), sender, Mode.SEND)
 
-    def _arguments(self, o: DecodedEvent, call: ActionCall) -> dict[str, Value]:
+    def _arguments(self, decoded: DecodedEvent, call: ActionCall) -> dict[str, Value]:
         """The arguments that are the same in every round of a call."""
         if not call.indexed:
             try:
-                return self.rules.arguments(o, call, 0)
+                return self.rules.arguments(decoded, call, 0)
             except UsageError:  # the search reports it, if it tries this call
                 pass
-        return {name: o.env[name] for name in call.named if name in o.env}
+        return {name: decoded.env[name] for name in call.named if name in decoded.env}
 
     # ── templates: accesses whose keys may be arguments ──
 
@@ -203,9 +204,8 @@ class Footprints:
                 ):
                     continue
                 index = s.path[0] if s.path else ""
-                yield Access(
-                    s.var, ANY if isinstance(index, str) else _key(index, keys), Mode.WRITE
-                )
+                key = ANY if isinstance(index, str) else _key(index, keys)
+                yield Access(s.var, key, Mode.WRITE)
             elif isinstance(s, ir.Send):
                 yield from self._of_send(s, keys)
             elif isinstance(s, ir.Choose | ir.ForAll):
@@ -232,9 +232,7 @@ def variables_in(instance: Instance, expressions: Iterable[ir.Expr]) -> set[Hash
 
 
 def reads_network(rules: BindingRules) -> bool:
-    """Does a comparison of the binding, or an action of the protocol, ask which messages were
-    sent?
-    """
+    """Does a comparison of the binding, or an action, ask which messages were sent?"""
     instance = rules.instance
     expressions = [x.expr for kind in rules.kinds for x in (*kind.before, *kind.after)]
     for action in instance.actions:

@@ -1,5 +1,4 @@
-"""The messages in flight, by id: a persistent map that is cheap to update, however many messages
-there are.
+"""The messages in flight, by id: a persistent map that is cheap to update at any size.
 
 Versions share a large base, and each has a small overlay of changes. When the overlay grows to
 about the square root of the base's size, the two are merged. Further copies of a message in flight
@@ -30,9 +29,7 @@ class ExtraCopy:
 
 @dataclass(frozen=True, slots=True)
 class DiscardedId:
-    """Stands for the id of a message that the spec has discarded, as its receiver had no use for
-    it.
-    """
+    """Stands for the id of a message that the spec has discarded as useless to its receiver."""
 
     message: Rec
 

@@ -63,14 +63,12 @@ def instance_for(
     )
 
     def bind_instance() -> Instance:
-        unlimited = _with_raised_capacities(model) if same_variables else without_capacity(model)
+        unlimited = without_capacity(model, same_variables)
         return bind(replace(unlimited, instances={decl.name: decl}), decl.name, sizes)
 
-    faults = (binding.faults, binding.volatile, binding.durable)
+    identity = name, sizes, names, binding.faults, binding.volatile, binding.durable, same_variables
     try:
-        return INSTANCE_CACHE.get(
-            model, (name, sizes, names, faults, same_variables), bind_instance
-        )
+        return INSTANCE_CACHE.get(model, identity, bind_instance)
     except BindError as why:
         if why.span or not sizes:
             raise
@@ -78,30 +76,19 @@ def instance_for(
         raise binding.error(why.text, key, why.hint) from None
 
 
-def without_capacity(model: Model) -> Model:
-    """The model with unlimited network capacity."""
-    plenty = ir.Const(INT, UNLIMITED)
-    messages = {n: replace(m, cap=None) for n, m in model.messages.items()}
-    return replace(
-        model,
-        network=replace(model.network, capacity=plenty),
-        messages=messages,
-        capacities=UNLIMITED_CAPACITIES,
-    )
+def without_capacity(model: Model, same_variables: bool = False) -> Model:
+    """The model with unlimited capacities.
 
-
-def _with_raised_capacities(model: Model) -> Model:
-    """The model in which capacities are unlimited, but still declared where they were.
-
-    Which capacities are declared decides which variable stores a message type.
+    With `same_variables`, they stay declared where they were, as that decides which variable stores
+    a message type.
     """
     unlimited = ir.Const(INT, UNLIMITED)
     network = model.network
-    if network.capacity is not None:
+    if network.capacity is not None or not same_variables:
         network = replace(network, capacity=unlimited)
     messages = {
-        name: message if message.cap is None else replace(message, cap=unlimited)
-        for name, message in model.messages.items()
+        name: replace(m, cap=unlimited if same_variables and m.cap is not None else None)
+        for name, m in model.messages.items()
     }
     return replace(model, network=network, messages=messages, capacities=UNLIMITED_CAPACITIES)
 
@@ -160,6 +147,10 @@ def _sizes_from_logs(binding: Binding, logs: list[Log], reader: FieldCompiler) -
     for key, v in binding.sizes.items():
         if isinstance(v, dict):
             how = next((k for k in ("from", "max") if k in v), None)
+            if not (
+                isinstance(v.get("plus", 0), int | float) and isinstance(v.get("also", []), list)
+            ):
+                raise binding.error(f"for `{key}`, `plus` is a number and `also` a list", key)
             if how is None or set(v) - {how, "plus", "also"}:
                 raise binding.error(
                     f"the size of `{key}` is found by `from` or `max` (and `plus` or `also`)", key

@@ -1,9 +1,8 @@
-"""Validates a behaviour given as a sequence of states (ITF, or a trace of TLC): each state must
-follow from the one before by the action it names, or by any action. If the behaviour loops, the
-step back must be possible, too, or change nothing.
+"""Validates a behaviour that is given as a sequence of states: ITF, or a trace of TLC.
 
-Variables that a file leaves out are not compared; then several states of the spec may match one of
-the file.
+Each state must follow from the one before by the action it names, or by any action. If the
+behaviour loops, the step back must be possible, too, or change nothing. Variables that a file
+leaves out are not compared; then several states of the spec may match one of the file.
 """
 
 from __future__ import annotations
@@ -19,8 +18,8 @@ from spectrace.conformance.events.binding import Binding, EventSection
 from spectrace.conformance.events.event import LogEvent
 from spectrace.conformance.events.expressions import FieldCompiler
 from spectrace.conformance.events.order import Ordering
+from spectrace.conformance.logs.encodings import DAMAGED
 from spectrace.conformance.logs.lines import Log, LogLine
-from spectrace.conformance.monitor.properties import PropertyChecker
 from spectrace.conformance.monitor.steps import StepRunner
 from spectrace.conformance.validation.plans import ActionCall, PlanItem
 from spectrace.conformance.validation.rules import (
@@ -31,7 +30,6 @@ from spectrace.conformance.validation.rules import (
 )
 from spectrace.conformance.validation.search import LogSearch
 from spectrace.conformance.validation.validate import LogResult, Validation
-from spectrace.engines.results import State
 from spectrace.report.trace import (
     begins_log,
     is_trace,
@@ -40,8 +38,7 @@ from spectrace.report.trace import (
     read_itf,
     states_from_itf,
 )
-from spectrace.spec.language.load import Phrases
-from spectrace.spec.typed.instance import Instance, Var
+from spectrace.spec.typed.instance import Var
 from spectrace.spec.typed.ir import Read, base_name
 from spectrace.spec.typed.model import Model
 
@@ -50,7 +47,7 @@ MAX_FIRST_LINE = 1 << 20  # bytes of the first line to inspect
 
 def is_itf(log: Log) -> bool:
     """Is the file one JSON object with a list of states, or a trace of TLC?"""
-    with contextlib.suppress(OSError, EOFError), log.open() as f:
+    with contextlib.suppress(*DAMAGED), log.open() as f:
         if begins_log(f.readline(MAX_FIRST_LINE)) and f.read(64).strip():
             return False  # it is a log of lines; no need to read the rest
     name = log.path.name.removesuffix(".gz")
@@ -60,19 +57,12 @@ def is_itf(log: Log) -> bool:
 class ItfRules(BindingRules):
     """Rules for states instead of lines."""
 
-    def __init__(
-        self,
-        binding: Binding,
-        instance: Instance,
-        phrases: Phrases,
-        states: list[State],
-        names: dict[str, str],
-        loop: int | None,
-    ) -> None:
-        super().__init__(binding, instance, FieldCompiler(), phrases)
-        self.states = states
-        self.loop = loop
-        name_in_file = {v: n for n, v in names.items()}
+    def __init__(self, file: ItfValidation) -> None:
+        instance = file.instance
+        super().__init__(file.binding, instance, FieldCompiler(), file.phrases)
+        self.states = states = file.states
+        self.loop = file.loop
+        name_in_file = {v: n for n, v in file.names.items()}
         vars = [v for v in instance.vars.values() if any(v.name in s for s in states)]
         self.comparisons = {
             v.name: self._comparison(v, name_in_file.get(v.name, v.name)) for v in vars
@@ -102,11 +92,8 @@ class ItfRules(BindingRules):
     def kind(self, e: LogEvent) -> EventRule:
         if e.seq == 0:
             return self.first
-        if (
-            self.loop is not None
-            and e.seq > self.loop
-            and self.states[e.seq] == self.states[e.seq - 1]
-        ):
+        is_in_loop = self.loop is not None and e.seq > self.loop
+        if is_in_loop and self.states[e.seq] == self.states[e.seq - 1]:
             return self.step_or_stutter  # a behaviour that never ends may stutter
         meta = e.data.get("#meta")
         named = meta.get("action") if isinstance(meta, dict) else None
@@ -115,22 +102,12 @@ class ItfRules(BindingRules):
 
     def decode(self, e: LogEvent, kind: EventRule) -> DecodedEvent:
         seen = self.states[e.seq]
-        return DecodedEvent(
-            e,
-            kind,
-            {},
-            [],
-            [(x, seen[n]) for n, x in self.comparisons.items() if n in seen],
-            None,
-            None,
-            [],
-        )
+        after = [(x, seen[name]) for name, x in self.comparisons.items() if name in seen]
+        return DecodedEvent(e, kind, {}, [], after, None, None, [])
 
 
 class ItfStates(Log):
-    """The states of an ITF file as lines numbered from 0, followed by the state to which a loop
-    returns.
-    """
+    """The states of an ITF file as lines numbered from 0, then that to which a loop returns."""
 
     def __init__(self, log: Log) -> None:
         self.name = log.name
@@ -142,11 +119,8 @@ class ItfStates(Log):
         for n, s in enumerate(self.data["states"]):
             yield LogLine(f"{self.name}, state", n, s)
         if self.back is not None:  # omit the action that first reached this state
-            again = {
-                k: v
-                for k, v in self.data["states"][self.back].items()
-                if k[:1] != "#" and not k.startswith("mbt::")
-            }
+            state = self.data["states"][self.back]
+            again = {k: v for k, v in state.items() if not k.startswith(("#", "mbt::"))}
             yield LogLine(f"{self.name}, from the last state back to state", self.back, again)
 
 
@@ -193,19 +167,12 @@ class ItfValidation(Validation):
         except UsageError as why:
             raise UsageError(f"{log.name}: {why.text}", why.hint) from None
         if (empty := next((n for n, s in enumerate(self.states) if not s), None)) is not None:
-            there = (
-                ", ".join(
-                    dict.fromkeys(k for s in states.data["states"] for k in s if k[:1] != "#")
-                )
-                or "none"
-            )
-            what = (
-                f"state {empty} has no variable of the spec"
-                if any(self.states)
-                else "there is nothing to compare"
-            )
+            in_file = dict.fromkeys(k for s in states.data["states"] for k in s if k[:1] != "#")
+            what = "there is nothing to compare"
+            if any(self.states):
+                what = f"state {empty} has no variable of the spec"
             raise UsageError(
-                f"{log.name}: {what}: its variables are {there}; "
+                f"{log.name}: {what}: its variables are {', '.join(in_file) or 'none'}; "
                 f"{model.name} has {', '.join(self.instance.vars)}"
             )
         self.loop = states.back = loop
@@ -218,14 +185,6 @@ class ItfValidation(Validation):
         return result
 
     def search(self, thorough: bool) -> LogSearch:
-        rules = ItfRules(
-            self.binding, self.instance, self.phrases, self.states, self.names, self.loop
-        )
-        machine = StepRunner(self.instance, False)
-        return LogSearch(
-            rules,
-            machine,
-            PropertyChecker(machine, []),
-            Ordering(self.binding, self.reader),
-            thorough,
-        )
+        machine = StepRunner(self.instance, network_outside=False)
+        order = Ordering(self.binding, self.reader)
+        return LogSearch(ItfRules(self), machine, order, thorough)

@@ -1,27 +1,24 @@
-"""What the complete search knows of events that it has not reached, from one more pass through the
-log.
+"""What the complete search knows of events that it has not reached, from one more pass.
 
 An event has to wait only for a later event that may overtake it and on which it may depend.
-Otherwise it can happen first
-in every order that explains the log, and the other orders need not be tried: a partial-order
-reduction.
+Otherwise it can happen first in every order that explains the log, and the other orders need not be
+tried: a partial-order reduction.
 """
 
 from __future__ import annotations
 
 from bisect import bisect_left, bisect_right
 from collections import Counter, defaultdict
-from collections.abc import Callable, Hashable, Iterator
+from collections.abc import Hashable, Iterator
 from contextlib import suppress
 from dataclasses import replace
-from functools import cached_property
 from typing import Any
 
 from spectrace.base.errors import UsageError
 from spectrace.base.fast_dataclass import dataclass
 from spectrace.conformance.events.event import LogEvent
-from spectrace.conformance.events.expressions import MISSING, Fields, Getter
-from spectrace.conformance.events.order import Ordering, message_ids
+from spectrace.conformance.events.expressions import MISSING
+from spectrace.conformance.events.order import Ordering
 from spectrace.conformance.events.values import ForeignValue
 from spectrace.conformance.logs.lines import Log
 from spectrace.conformance.validation.footprints import (
@@ -54,7 +51,9 @@ class RestartEvent:
 
 
 class Lookahead:
-    """`checked_from`: None if the reduction ignores properties; a rejection then only counts if no
+    """An index of all events of the logs, by what they access.
+
+    `checked_from`: None if the reduction ignores properties; a rejection then only counts if no
     property has refused a step. Otherwise orders are kept apart for the properties, from the
     first event at or after this position that changes what they read."""
 
@@ -89,13 +88,9 @@ class Lookahead:
                 with suppress(ForeignValue):  # the search ends at such an event
                     if self.rules.is_restart(e):
                         decoded = self.rules.decode(e, kind)
-                        self.restarts[e.node].append(
-                            RestartEvent(
-                                decoded,
-                                previous.get(e.node, -1),
-                                self.footprints.of_last_step(decoded),
-                            )
-                        )
+                        footprint = self.footprints.of_last_step(decoded)
+                        restart = RestartEvent(decoded, previous.get(e.node, -1), footprint)
+                        self.restarts[e.node].append(restart)
                     if self.rules.unlogged and self.rules.messages.paired:
                         self._count_ids(e)
                     if self.order.reorders:
@@ -110,14 +105,10 @@ class Lookahead:
             self.conflicts = {**CONFLICTS, Mode.RECEIVE_BY_ID: (Mode.SEND,)}
 
     def _count_ids(self, e: LogEvent) -> None:
-        sent_ids, received_id = self.message_ids
+        sent_ids, received_id = self.order.message_ids
         self.sends.update(sent_ids(e.data))
         if (message_id := received_id(e.data)) is not MISSING:
             self.receipts[message_id] += 1
-
-    @cached_property
-    def message_ids(self) -> tuple[Callable[[Fields], list[Any]], Getter]:
-        return message_ids(self.rules.binding, self.rules.reader)
 
     def has_unsent_ids(self) -> bool:
         """Is an id received more often than the lines that send it account for?"""
@@ -146,9 +137,7 @@ class Lookahead:
         return footprint
 
     def horizon(self, e: LogEvent, footprint: Footprint) -> int:
-        """The position of the last event that may overtake e and on which e may depend; -1 if
-        none.
-        """
+        """The position of the last event that may overtake e and on which e may depend, or -1."""
         if self.restarts:  # a last step can happen at any time, so no two events are independent
             return self._last_overtaker(e, EVERYTHING)
         horizon = max(

@@ -1,5 +1,4 @@
-"""Reads the messages in a log: their kinds, their fields, and which messages an event sent and
-received.
+"""Reads the messages that an event sent and received, and matches them with those of a step.
 
 `[message.M]` says when an object is an M (`when`, over the fields of the object) and where its
 fields are. By default a field has the same name, and an object is an M if its `type` (or
@@ -9,6 +8,7 @@ fields are. By default a field has the same name, and an object is an M if its `
 from __future__ import annotations
 
 from collections import Counter
+from collections.abc import Iterator
 from contextlib import suppress
 from dataclasses import dataclass
 from typing import Any
@@ -18,6 +18,7 @@ from spectrace.conformance.events.binding import Binding
 from spectrace.conformance.events.event import LogEvent
 from spectrace.conformance.events.expressions import MISSING, FieldCompiler, Fields, Getter, key_of
 from spectrace.conformance.events.values import Decoder, FieldReader
+from spectrace.conformance.validation.in_flight import MessagesById
 from spectrace.models.plain.reader import UnreadableValue
 from spectrace.spec.typed.instance import Instance, MessageType
 from spectrace.spec.typed.types import Type
@@ -42,11 +43,9 @@ class MessagePattern:
     def whole(self) -> Rec | None:
         """The message itself, if all its values are known."""
         n = len(self.message.full.fields)
-        return (
-            Rec(self.message.name, tuple(self.known[i] for i in range(n)))
-            if len(self.known) == n
-            else None
-        )
+        if len(self.known) < n:
+            return None
+        return Rec(self.message.name, tuple(self.known[i] for i in range(n)))
 
 
 def fits_any(patterns: list[MessagePattern], m: Rec) -> bool:
@@ -54,6 +53,27 @@ def fits_any(patterns: list[MessagePattern], m: Rec) -> bool:
         if pattern.message.name == m.name and pattern.fits(m):
             return True
     return False
+
+
+@dataclass(slots=True)
+class WantedMessage:
+    """What is known of the message that a handler receives."""
+
+    kind: MessageType
+    receiver: Value  # None: any
+    patterns: list[MessagePattern]  # it fits one of them, if there are any
+
+    def matches(self, m: Rec) -> bool:
+        kind = self.kind
+        if m.name != kind.name:
+            return False
+        if kind.to and self.receiver not in (None, m.values[len(kind.payload.fields)]):
+            return False
+        return not self.patterns or fits_any(self.patterns, m)
+
+    def whole(self) -> Rec | None:
+        """The message itself, if all its values are known."""
+        return self.patterns[0].whole() if len(self.patterns) == 1 else None
 
 
 # the identities that a name may stand for; None: no constraint
@@ -103,6 +123,10 @@ class SentLine:
     id: Any
     lost: bool
     to: Identities = None
+
+    def has_both_ends(self) -> bool:
+        """Does the message of the spec have a receiver and a sender?"""
+        return all([p.message.to and p.message.sender for p in self.patterns])  # noqa: C419  # faster
 
 
 class MessageReader:
@@ -180,9 +204,7 @@ class MessageReader:
     # ── reading ──
 
     def received(self, e: LogEvent) -> ReceivedLine | None:
-        """What an event says about the message it received; None if it received none of the
-        spec.
-        """
+        """What an event says about the message it received; None if that is none of the spec."""
         if not self.when(e.data):
             return None
         raw_sender = self.sender(e.data) if self.sender else MISSING
@@ -289,3 +311,63 @@ class MessageReader:
 
 def _title(data: Fields) -> str:
     return str(next((data[k] for k in ("type", "message", "name", "kind") if k in data), "?"))
+
+
+def find_matchings(
+    lines: list[SentLine], sent: dict[Rec, int], complete: bool, shared: bool
+) -> Iterator[MessagesById]:
+    """All assignments of messages to lines, each as id → message.
+
+    `sent`: message → how often it was sent.
+    `complete`: each message must have a line.
+    `shared`: one message to several receivers may have several lines.
+    """
+    seen: set[Any] = set()
+    for assignment, left in _assign(lines, sent, shared):
+        key = tuple(assignment.items())
+        if key not in seen and not (complete and left):
+            seen.add(key)
+            yield assignment
+
+
+def _assign(
+    lines: list[SentLine], sent: dict[Rec, int], shared: bool
+) -> Iterator[tuple[MessagesById, bool]]:
+    """All assignments, and whether a message is left over.
+
+    Depth first without recursion, as an event may send thousands of messages.
+    """
+    if not lines:
+        yield {}, bool(sent)
+        return
+    fits = [[m for m in sent if any(p.fits(m) for p in line.patterns)] for line in lines]
+    named: MessagesById = {}
+    used = dict.fromkeys(sent, 0)
+    free = len(sent) if shared else sum(sent.values())
+    # the message of each line, and whether this line is the first with its id
+    chosen: list[tuple[Rec, bool]] = []
+    ways = [iter(fits[0])]
+    while ways:
+        line = lines[len(ways) - 1]
+        named_at = MISSING if line.lost else line.id
+        if len(chosen) == len(ways):
+            m, first = chosen.pop()
+            used[m] -= 1
+            free += not shared or not used[m]
+            if first:
+                del named[named_at]
+        for m in ways[-1]:
+            if (shared or used[m] < sent[m]) and named.get(named_at, m) == m:
+                break
+        else:
+            ways.pop()
+            continue
+        free -= not shared or not used[m]
+        used[m] += 1
+        chosen.append((m, named_at is not MISSING and named_at not in named))
+        if chosen[-1][1]:
+            named[named_at] = m
+        if len(ways) == len(lines):
+            yield dict(named), free > 0
+        else:
+            ways.append(iter(fits[len(ways)]))

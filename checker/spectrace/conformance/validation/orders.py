@@ -1,10 +1,9 @@
 """Tries the orders of events that a log leaves open.
 
 Events are read in one order. Each happens at once or waits, and waiting events happen after later
-ones.
-`GreedyOrder` follows a single order, in which an event waits only if it cannot happen now.
-`AllOrders` is complete: it
-keeps a configuration for every set of waiting events that a later event could make necessary.
+ones. `GreedyOrder` follows a single order, in which an event waits only if it cannot happen now.
+`AllOrders` is complete: it keeps a configuration for every set of waiting events that a later event
+could make necessary.
 """
 
 from __future__ import annotations
@@ -112,9 +111,8 @@ class GreedyOrder(Orders):
             return decoded.event.deadline != -inf
         if self.footprints is None:
             self.footprints = Footprints(self.steps.rules, exact=False)
-        return depends_on(
-            self.footprints.of_event(decoded), self.footprints.of_other_processes(), ENABLING
-        )
+        own = self.footprints.of_event(decoded)
+        return depends_on(own, self.footprints.of_other_processes(), ENABLING)
 
     def _resume(self, configs: list[Config]) -> list[Config]:
         """Lets waiting events happen for as long as one can."""
@@ -173,11 +171,9 @@ class AllOrders(Orders):
         event = self._pending(decoded, waiting)
         if self.lookahead:
             event.footprint = self.lookahead.footprint(decoded)
-            event.horizon = (
-                inf
-                if self.stays_open(decoded)
-                else self.lookahead.horizon(decoded.event, event.footprint)
-            )
+            event.horizon = inf
+            if not self.stays_open(decoded):
+                event.horizon = self.lookahead.horizon(decoded.event, event.footprint)
         for w in waiting:
             if w.number in event.predecessors:
                 w.dependents.add(event.number)
@@ -206,9 +202,7 @@ class AllOrders(Orders):
         due = {w.number: w for w in waiting}
         for w in held:
             del due[w.number]
-        orders_properties = self.lookahead is not None and self.lookahead.is_checked(
-            self.current.seq
-        )
+        orders_properties = self.lookahead and self.lookahead.is_checked(self.current.seq)
         for w in held:  # `held` grows during the loop
             if not due:
                 break
@@ -225,11 +219,7 @@ class AllOrders(Orders):
         kept: Groups = {}
         while reached:
             longest = max(map(len, reached))
-            level = {
-                waiting: reached.pop(waiting)
-                for waiting in list(reached)
-                if len(waiting) == longest
-            }
+            level = {w: reached.pop(w) for w in list(reached) if len(w) == longest}
             for waiting, configs in self._fewest(level).items():
                 configs = self.steps.distinct(configs)
                 due = self._due(waiting)
@@ -260,11 +250,7 @@ class AllOrders(Orders):
         """The configurations, those with the fewest waiting events first."""
         if any(len(waiting) > MAX_WAITING for waiting in groups):
             self.steps.statistics.cut = f"more than {MAX_WAITING} events would have to wait"
-            groups = {
-                waiting: configs
-                for waiting, configs in groups.items()
-                if len(waiting) <= MAX_WAITING
-            }
+            groups = {w: configs for w, configs in groups.items() if len(w) <= MAX_WAITING}
         groups = self._fewest(groups)
         return self.steps.within_limit(
             [c for waiting in sorted(groups, key=len) for c in groups[waiting]]
@@ -280,9 +266,7 @@ class AllOrders(Orders):
             )
         if not statistics.cut or len(groups) <= ORDERS_AFTER_LIMIT:
             return groups
-        return {
-            waiting: groups[waiting] for waiting in sorted(groups, key=len)[:ORDERS_AFTER_LIMIT]
-        }
+        return {w: groups[w] for w in sorted(groups, key=len)[:ORDERS_AFTER_LIMIT]}
 
 
 def _by_waiting(frontier: list[Config]) -> Groups:

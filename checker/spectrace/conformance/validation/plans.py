@@ -1,5 +1,4 @@
-"""Parses the steps that a line may stand for: `Propose(v = value)`, `receive; Advance?`, `A | B`,
-`Apply*`.
+"""Parses the steps that a line may stand for, such as `Propose(v = value)` or `receive; Apply*`.
 
 `;` is a sequence, `|` a choice, `?` optional, `*` any number of times, `{n}` as often as the field
 n says (`i` then counts from 0 in the arguments). A step is `Action`, `Process.Action`,

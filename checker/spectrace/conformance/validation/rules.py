@@ -1,7 +1,7 @@
 """Compiles a binding for an instance: the steps that an event may stand for, and what to compare.
 
-`Rules.decode` decodes an event once, for all states that the search tries. All expressions of the
-binding are checked here, before the first line is read.
+An event is decoded once, for all states that the search tries. All expressions of the binding are
+checked here, before the first line is read.
 """
 
 from __future__ import annotations
@@ -22,12 +22,14 @@ from spectrace.conformance.events.binding import (
     UnloggedSteps,
 )
 from spectrace.conformance.events.event import LogEvent
-from spectrace.conformance.events.expressions import MISSING, FieldCompiler, Fields, Getter, Round
+from spectrace.conformance.events.expressions import MISSING, FieldCompiler, Getter, Round
 from spectrace.conformance.events.values import FieldReader
+from spectrace.conformance.logs.lines import json_text
 from spectrace.conformance.monitor.steps import Valuation
 from spectrace.conformance.validation.messages import MessageReader, ReceivedLine, SentLine
 from spectrace.conformance.validation.plans import ActionCall, PlanItem, PlanParser
 from spectrace.conformance.validation.state_expressions import StateExpressionReader, StatePath
+from spectrace.report.units import truncate
 from spectrace.spec.language.load import Phrases
 from spectrace.spec.semantics.interpreter import State
 from spectrace.spec.typed.instance import Instance, Transition
@@ -77,11 +79,7 @@ class EventRule:
 
     @property
     def title(self) -> str:
-        return (
-            self.rule.name
-            or (self.rule.do if isinstance(self.rule.do, str) else " or ".join(self.rule.do))
-            or self.rule.when
-        )
+        return self.rule.name or " or ".join(_as_list(self.rule.do)) or self.rule.when
 
 
 @dataclass
@@ -133,9 +131,11 @@ class DecodedEvent:
     last_messages: dict[Any, dict[Rec, State]] = field(default_factory=dict)
     late: bool = False  # it sets the initial state of a node that has already taken a step
 
-
-def _actions(plans: list[list[PlanItem]]) -> set[str]:
-    return {c.action.name for c in calls_in(plans)}
+    def receives(self, action: Transition) -> bool:
+        """Is this a handler of the message that the event received?"""
+        if self.received is None or action.receive is None:
+            return False
+        return any(p.message.name == action.receive.message for p in self.received.patterns)
 
 
 def calls_in(plans: Iterable[list[PlanItem]]) -> Iterator[ActionCall]:
@@ -176,9 +176,8 @@ class BindingRules:
         self.silent_rules = [self._silent_rule(s) for s in binding.silent]
         self.unlogged = self._compile_unlogged(binding.unlogged) if binding.unlogged.do else None
         logged = [p for k in self.kinds for p in k.plans] + [q.plan for q in self.silent_rules]
-        self.unlogged_only = _actions(self.unlogged.plans if self.unlogged else []) - _actions(
-            logged
-        )
+        self.unlogged_only = {call.action.name for call in self.calls()}
+        self.unlogged_only -= {call.action.name for call in calls_in(logged)}
         if not self.kinds:
             raise UsageError(
                 f"{binding.file}: it has no [[event]], so it describes no line",
@@ -196,8 +195,7 @@ class BindingRules:
             *self._conditions(r.require_before),
         ]
         after = [*(self.general[1] if r.observe else []), *own_after, *self._conditions(r.require)]
-        texts = [r.do] if isinstance(r.do, str) else r.do
-        plans = [self.planner.plan(t, r.args, r.at) for t in texts]
+        plans = [self.planner.plan(text, r.args, r.at) for text in _as_list(r.do)]
         sets = [
             InitialSetting(self.phrase_reader.path(lhs), str(rhs), self.reader.read(rhs))
             for lhs, rhs in r.set.items()
@@ -226,11 +224,9 @@ class BindingRules:
         """May a last step that left no line have come before this event?"""
         return self.unlogged is not None and bool(self.unlogged.when(e.data))
 
-    def _compile_unlogged(self, s: UnloggedSteps) -> UnloggedRule:
-        texts = [s.do] if isinstance(s.do, str) else s.do
-        return UnloggedRule(
-            self.reader.read(s.when), [self.planner.plan(t, s.args, t) for t in texts]
-        )
+    def _compile_unlogged(self, section: UnloggedSteps) -> UnloggedRule:
+        plans = [self.planner.plan(text, section.args, text) for text in _as_list(section.do)]
+        return UnloggedRule(self.reader.read(section.when), plans)
 
     def _comparisons(self, table: Texts) -> list[StateComparison]:
         out = []
@@ -263,9 +259,10 @@ class BindingRules:
         for k in self.kinds:
             if k.when(e.data):
                 return k
+        fields = {k: v for k, v in e.data.items() if k not in ("lines", "first", "last")}
         raise UsageError(
             f"{e.place}: no [[event]] of {self.binding.file} matches this line, "
-            f"and it is not ignored: {_shown(e.data)}",
+            f"and it is not ignored: {truncate(json_text(fields), 100)}",
             "add a rule for it, or a condition to `ignore`",
         )
 
@@ -278,16 +275,9 @@ class BindingRules:
         for setting in kind.sets:
             raw = setting.want(e.data)
             sets.append((setting, self.read(e, setting.path.type, raw, setting.field)))
-        return DecodedEvent(
-            e,
-            kind,
-            env,
-            self._wanted_values(e, kind.before, env) if kind.before else [],
-            self._wanted_values(e, kind.after, env),
-            received,
-            sent,
-            sets,
-        )
+        before = self._wanted_values(e, kind.before, env) if kind.before else []
+        after = self._wanted_values(e, kind.after, env)
+        return DecodedEvent(e, kind, env, before, after, received, sent, sets)
 
     def _wanted_values(
         self, e: LogEvent, comparisons: list[StateComparison], env: dict[str, Value]
@@ -325,22 +315,5 @@ class BindingRules:
         return self.decoder.field(e, t, raw, text)
 
 
-def _shown(data: Fields) -> str:
-    import msgspec
-
-    text = msgspec.json.encode(
-        {k: v for k, v in data.items() if k not in ("lines", "first", "last")}
-    ).decode()
-    return text if len(text) <= 100 else text[:98] + " …"
-
-
-__all__ = [
-    "ActionCall",
-    "BindingRules",
-    "DecodedEvent",
-    "EventRule",
-    "InitialSetting",
-    "PlanItem",
-    "SilentRule",
-    "StateComparison",
-]
+def _as_list(texts: str | list[str]) -> list[str]:
+    return [texts] if isinstance(texts, str) else texts

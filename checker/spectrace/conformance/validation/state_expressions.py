@@ -1,7 +1,7 @@
-"""Reads the binding's expressions in the language of the spec: over the state, and over names that
-stand for fields of the log.
+"""Reads the binding's expressions in the language of the spec.
 
-`[names]` gives a field a type: `self = "Server = node"`.
+They are over the state, and over names that stand for fields of the log. `[names]` gives a field a
+type: `self = "Server = node"`.
 """
 
 from __future__ import annotations
@@ -10,14 +10,16 @@ from functools import cached_property
 from typing import Any
 
 from spectrace.base.arguments import suggest_name
-from spectrace.base.errors import SpecErrors
+from spectrace.base.errors import SpecErrors, UsageError
 from spectrace.base.fast_dataclass import dataclass
 from spectrace.conformance.events.binding import Binding
 from spectrace.conformance.events.event import LogEvent
 from spectrace.conformance.events.expressions import MISSING, FieldCompiler, Getter
 from spectrace.conformance.events.values import Decoder, FieldReader, ForeignValue
+from spectrace.conformance.monitor.steps import Valuations
 from spectrace.spec.instantiate.binder import Binder
 from spectrace.spec.language.load import Phrases
+from spectrace.spec.semantics.interpreter import Env, State
 from spectrace.spec.typed.instance import Instance
 from spectrace.spec.typed.ir import Apply, Expr, Fit, Read
 from spectrace.spec.typed.subtyping import TypeMismatch
@@ -41,14 +43,11 @@ from spectrace.spec.typed.values import Map, Rec, Value
 
 @dataclass(frozen=True)
 class StatePath:
-    """A place in the state: a variable and the steps inside it (an expression for an index, a text
-    for a field).
-    """
+    """A place in the state."""
 
     var: str
-    steps: tuple[Expr | str, ...]
+    steps: tuple[Expr | str, ...]  # an expression for an index, a text for a field
     type: Type
-    text: str
 
 
 @dataclass
@@ -151,7 +150,7 @@ class StateExpressionReader:
                     inner = inner.value
                 case _:
                     raise self.binding.error(f"`{text}` is not a variable or part of one", text)
-        return StatePath(inner.var, tuple(reversed(steps)), e.type, text)
+        return StatePath(inner.var, tuple(reversed(steps)), e.type)
 
     def env(self, e: LogEvent) -> dict[str, Value]:
         """The values of the names for one event, without those whose field is missing."""
@@ -166,6 +165,13 @@ class StateExpressionReader:
                     f"{e.place}: `{bound.text}`: {value} is not of type {show(bound.type)}"
                 )
         return env
+
+    def readable_env(self, e: LogEvent) -> dict[str, Value]:
+        """Like `env`, for a diagnosis: empty if a field cannot be read."""
+        try:
+            return self.env(e)
+        except UsageError:
+            return {}
 
     @cached_property
     def _name_readers(self) -> list[tuple[str, BoundName, FieldReader]]:
@@ -184,9 +190,7 @@ def overlap(a: Type, b: Type) -> bool:
     return type(a) is type(b) and (not isinstance(a, Sort | Enum | Record) or a.name == b.name)  # type: ignore[attr-defined]
 
 
-def put(
-    machine: Any, state: dict[str, Value], path: StatePath, env: dict[str, Value], value: Value
-) -> dict[str, Value]:
+def put(machine: Valuations, state: State, path: StatePath, env: Env, value: Value) -> State:
     """A copy of the state with `value` at `path`."""
 
     def inside(old: Value, steps: tuple[Any, ...]) -> Value:
@@ -194,11 +198,10 @@ def put(
             return value
         key: Any = steps[0] if isinstance(steps[0], str) else machine.value(steps[0], env, state)
         if isinstance(old, Rec):
+            fields = list(old.values)
             at = machine.instance.records[old.name].index(key)
-            return Rec(
-                old.name,
-                (*old.values[:at], inside(old.values[at], steps[1:]), *old.values[at + 1 :]),
-            )
+            fields[at] = inside(fields[at], steps[1:])
+            return Rec(old.name, tuple(fields))
         if isinstance(old, Map):
             return old.set(key, inside(old[key], steps[1:]))
         return (*old[:key], inside(old[key], steps[1:]), *old[key + 1 :])

@@ -9,6 +9,7 @@ from __future__ import annotations
 import time
 from collections import defaultdict, deque
 from collections.abc import Iterator
+from contextlib import suppress
 from copy import copy
 from dataclasses import dataclass, field, replace
 from itertools import islice
@@ -17,16 +18,15 @@ from pathlib import Path
 from typing import Any
 
 from spectrace.base.errors import UsageError
-from spectrace.base.exits import VERDICTS
 from spectrace.base.spec_files import shipped_binding
 from spectrace.conformance.events.binding import Binding
 from spectrace.conformance.events.event import LogEvent
 from spectrace.conformance.events.expressions import FieldCompiler
 from spectrace.conformance.events.order import Ordering
 from spectrace.conformance.events.toml_file import TomlFile, read_toml
-from spectrace.conformance.logs.lines import Log, LogLine, MemoryLog
+from spectrace.conformance.logs.lines import Log, LogLine, MemoryLog, no_lines_error
 from spectrace.conformance.monitor.layered import layer_large_maps
-from spectrace.conformance.monitor.properties import PropertyChecker, reads_network
+from spectrace.conformance.monitor.properties import reads_network
 from spectrace.conformance.monitor.start import start_states
 from spectrace.conformance.monitor.steps import StepRunner
 from spectrace.conformance.validation import footprints
@@ -87,13 +87,9 @@ class LogResult:
     seconds: float = 0.0
     why: str = ""  # the limit that made it inconclusive
     interrupted: bool = False  # the user interrupted while the log was being followed
-    diagnosis: Any = None
+
     warnings: list[str] = field(default_factory=list)
     fields: set[str] = field(default_factory=set)  # fields of the lines: `post`, `post.term`
-
-    @property
-    def exit(self) -> int:
-        return VERDICTS[self.verdict]
 
 
 class Validation:
@@ -164,21 +160,14 @@ class Validation:
         """The verdict of a complete search, after the cheap one has failed."""
         while True:
             lookahead = self._lookahead(None)
-            if not (
-                first.rules.silent_rules
-                or first.search.reorders
-                or lookahead.restarts
-                or first.search.order.gave_up_waiting
-            ):
+            has_choices = first.rules.silent_rules or first.search.reorders or lookahead.restarts
+            if not (has_choices or first.search.order.gave_up_waiting):
                 return first
             growing = self._is_growing()
             result = self._search(True, lookahead)
             doubt = result.search.first_order_sensitive
-            if (
-                result.verdict == "reject"
-                and doubt is not None
-                and (result.search.reorders or lookahead.restarts)
-            ):
+            has_orders = result.search.reorders or lookahead.restarts
+            if result.verdict == "reject" and doubt is not None and has_orders:
                 result = self._search_with_properties(doubt)
             if not growing or result.stopped is None or result.search.refuted:
                 return result
@@ -228,9 +217,7 @@ class Validation:
         )
         order = Ordering(self.binding, self.reader, len(self.logs))
         order.shared_ids = set(self.shared_ids)
-        search = LogSearch(
-            rules, machine, PropertyChecker(machine, self.binding.skip), order, thorough
-        )
+        search = LogSearch(rules, machine, order, thorough)
         if infers_duplicates and not network_is_read:
             search.delivery.inferred = Duplicates(machine, duplications)
         return search
@@ -243,20 +230,17 @@ class Validation:
             if not self._is_growing():
                 search.order.max_read_ahead = inf
         self.follow(self.following)
-        result = self._explain_events(
-            search,
-            LogResult(
-                "accept", self.instance, self.binding, search.rules, search, thorough=thorough
-            ),
-        )
+        result = self._explain_events(search)
         if search.delivery.needs_network:
             self.outside = False
             return self._search(thorough, lookahead)
         self.unexplained = set(search.failures.by_position)
         return result
 
-    def _explain_events(self, search: LogSearch, result: LogResult) -> LogResult:
+    def _explain_events(self, search: LogSearch) -> LogResult:
         """Explains all events in turn."""
+        result = LogResult("accept", self.instance, self.binding, search.rules, search)
+        result.thorough = search.thorough
         frontier = self.start(search)
         past = deque[PastEvent]()
         events = self.events(search, result)
@@ -355,9 +339,7 @@ class Validation:
                     _collect_fields(line.data, result.fields, nested)
                 yield e, kind
         if not result.lines:
-            raise UsageError(
-                f"{', '.join(log.name for log in self.logs)}: there are no lines to read"
-            )
+            raise no_lines_error(self.logs)
 
 
 def _is_final(search: LogSearch) -> bool:
@@ -383,10 +365,8 @@ def _readable(events: Iterator[tuple[LogEvent, EventRule]]) -> Iterator[tuple[Lo
 
     The error is ignored, as these events only serve a diagnosis.
     """
-    try:
+    with suppress(UsageError):
         yield from events
-    except UsageError:
-        return
 
 
 def find_binding(spec: str, traces: list[str]) -> str:
@@ -423,6 +403,3 @@ def _matching_binding(file: Path, trace: str) -> Path | None:
         ):
             return p
     return None
-
-
-__all__ = ["LogResult", "StopPoint", "Validation", "find_binding"]

@@ -9,17 +9,18 @@ Invariant: a value that belongs to one key contains no other key, since no expre
 
 from __future__ import annotations
 
-from collections.abc import Iterator
 from dataclasses import dataclass, field, replace
 from enum import Enum, auto
 
 from spectrace.base.errors import UsageError
 from spectrace.conformance.watching import key_types
+from spectrace.spec.instantiate.subsets import conjuncts
 from spectrace.spec.typed import ir, types
+from spectrace.spec.typed.build import is_partial
 from spectrace.spec.typed.model import Model
-from spectrace.spec.typed.operators import TABLE
 from spectrace.spec.typed.operators.table import FALSE, TRUE
 from spectrace.spec.typed.traversal import parts
+from spectrace.spec.typed.uses import walk_with_definitions
 
 
 class Dependence(Enum):
@@ -278,7 +279,7 @@ class Classifier:
         if signature not in self._calls:
             self._calls[signature] = OWN if scope.has_key else FREE  # for recursive calls
             result = self.classify(definition.body, replace(scope, names=names))
-            if result not in PLAIN and e.name in self._called_by(definition.body):
+            if result not in PLAIN and self._is_recursive(e.name):
                 raise self._all_keys_error(e)
             self._calls[signature] = result
         result = self._calls[signature]
@@ -311,7 +312,7 @@ class Classifier:
 
     def selects_own_key(self, condition: ir.Expr, name: str, scope: Scope) -> bool:
         """Is the condition false, and defined, for each value of `name` that has another key?"""
-        for conjunct in _conjuncts(condition):
+        for conjunct in conjuncts(condition):
             if self.compares_key(conjunct, "eq", name, scope):
                 return True
             if self.can_fail(conjunct):
@@ -332,30 +333,15 @@ class Classifier:
 
     def can_fail(self, e: ir.Expr) -> bool:
         """Can an expression have an evaluation error?"""
-        bodies = [self.model.defs[name].body for name in self._called_by(e)]
-        return any(_is_partial(node) for root in (e, *bodies) for node in _nodes(root))
+        return any(map(_is_partial, walk_with_definitions(self.model, e)))
 
-    def _called_by(self, e: ir.Expr) -> set[str]:
-        """The definitions that an expression calls, directly or not."""
-        called: set[str] = set()
-        todo = [e]
-        while todo:
-            new = {node.name for node in _nodes(todo.pop()) if isinstance(node, ir.Call)} - called
-            called |= new
-            todo += [self.model.defs[name].body for name in new]
-        return called
+    def _is_recursive(self, name: str) -> bool:
+        reached = walk_with_definitions(self.model, self.model.defs[name].body)
+        return any(isinstance(node, ir.Call) and node.name == name for node in reached)
 
 
 def _join(*dependences: Dependence) -> Dependence:
     return OWN if OWN in dependences else FREE
-
-
-def _conjuncts(e: ir.Expr) -> Iterator[ir.Expr]:
-    if isinstance(e, ir.If) and e.orelse == FALSE:
-        yield from _conjuncts(e.cond)
-        yield from _conjuncts(e.then)
-    else:
-        yield e
 
 
 def _root_name(e: ir.Expr) -> str:
@@ -365,20 +351,6 @@ def _root_name(e: ir.Expr) -> str:
     return e.name if isinstance(e, ir.Local) else ""
 
 
-def _nodes(e: ir.Expr) -> Iterator[ir.Expr]:
-    yield e
-    for part in e.args if isinstance(e, ir.Call) else parts(e):
-        yield from _nodes(part)
-
-
-def _is_partial(e: ir.Expr) -> bool:
-    match e:
-        case ir.Apply(op="index"):
-            return not isinstance(e.args[0].type, types.MapOf)
-        case ir.Apply():
-            return TABLE[e.op].defined is not None
-        case ir.Fold():
-            return e.kind in ("min", "max", "only")
-        case ir.Fit():
-            return e.type not in (e.value.type, types.Option(e.value.type))
-    return isinstance(e, ir.Enabled)
+def _is_partial(e: ir.Node) -> bool:
+    is_optional = isinstance(e, ir.Fit) and e.type == types.Option(e.value.type)
+    return is_partial(e) and not is_optional

@@ -25,10 +25,9 @@ from spectrace.conformance.validation.validate import Validation
 from spectrace.conformance.watching.automaton import Automaton, Edge, Node
 from spectrace.conformance.watching.keyed_binding import KeyedReader, Reading, check_comparisons
 from spectrace.conformance.watching.stuttering import StutterCheck, identify
-from spectrace.conformance.watching.timeline import Interval, Timeline, TooManyOrders
+from spectrace.conformance.watching.timeline import UNDO, Interval, Timeline, TooManyOrders
 
 HISTORY = 5  # events of a key that a rejection shows
-UNDO = 8  # settled spans of a key before which a late one can still be placed
 
 PastLine = tuple[str, int, EventRule]  # the file, the number and the rule of a line
 

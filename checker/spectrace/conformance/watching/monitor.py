@@ -16,12 +16,11 @@ from spectrace.conformance.watching.rejection import Rejection, UnreadableReport
 from spectrace.conformance.watching.reports import Form, ReportReader, Step
 from spectrace.conformance.watching.stepper import ANY_STEPS, Stepper
 from spectrace.conformance.watching.tally import Seen
-from spectrace.conformance.watching.timeline import Interval, Timeline, TooManyOrders
+from spectrace.conformance.watching.timeline import UNDO, Interval, Timeline, TooManyOrders
 from spectrace.models.plain.reader import UnreadableValue
 from spectrace.models.plain.scalars import ConversionError
 from spectrace.spec.typed.instance import Instance
 
-UNDO = 8  # settled spans of a key before which a late one can still be placed
 MAX_WAITING = 100_000  # spans that wait for others, in all keys
 MAX_NAME = 80  # characters of the name of an ignored event
 FEW_KEYS = 32  # waiting keys that are revisited after every span

@@ -12,6 +12,7 @@ from spectrace.conformance.monitor.steps import StepRunner
 from spectrace.conformance.watching.automaton import count_actions
 from spectrace.conformance.watching.rejection import Rejection
 from spectrace.report.coverage import SpecCoverage
+from spectrace.report.units import format_count
 
 MAX_REJECTIONS = 100  # that are kept
 MAX_REASONS = 100  # for unchecked steps; they can contain values
@@ -76,8 +77,8 @@ class Seen(CommandResult):
         return self.coverage.draw()
 
     def lines(self) -> list[str]:
-        steps = f"{self.steps:,} step{'' if self.steps == 1 else 's'}"
-        lines = [f"{self.verdict.upper()}  {self.spec}: {steps}, {self.rejected:,} rejected"]
+        steps = f"{format_count(self.steps, 'step')} of {self.spec}"
+        lines = [f"{self.verdict.upper()}: {steps}, {self.rejected:,} rejected"]
         lines += [f"  {n:,} not checked: {why}" for why, n in self.unchecked.copy().items()]
         if ignored := self.ignored.copy():
             names = ", ".join(f"`{name}`" for name, _ in ignored.most_common(MAX_LISTED))

@@ -19,6 +19,7 @@ from typing import Any
 
 from spectrace.conformance.watching.automaton import Edge, Node
 
+UNDO = 8  # settled spans of a key before which a late one can still be placed
 MAX_ORDERS = 5_000  # outcomes of the orders of overlapping intervals
 
 Advance = Callable[[Node, Any], Edge]

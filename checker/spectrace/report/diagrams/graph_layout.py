@@ -21,8 +21,9 @@ from itertools import accumulate, pairwise
 
 from spectrace.base.errors import UsageError
 from spectrace.report.diagrams.layout import SMALL_CHAR_WIDTH, SMALL_LINE_HEIGHT
-from spectrace.report.diagrams.text import display_width, truncate, truncate_middle, wrap_pieces
+from spectrace.report.diagrams.text import display_width, truncate_middle, wrap_pieces
 from spectrace.report.graph import GraphDrawing, GraphEdge, node_lines
+from spectrace.report.units import truncate
 
 MAX_NODES = 400  # a larger graph is unreadable
 MAX_LABELS = 60  # with more edges, only the important ones are labelled

@@ -16,10 +16,10 @@ from spectrace.report.diagrams.text import (
     Line,
     display_width,
     escape_invisible,
-    truncate,
     truncate_middle,
     wrap_pieces,
 )
+from spectrace.report.units import truncate
 
 CHAR_WIDTH = 7.83  # in the details
 SMALL_CHAR_WIDTH = 6.63  # in the lanes

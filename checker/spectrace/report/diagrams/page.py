@@ -11,8 +11,9 @@ from spectrace.report.diagrams import lanes
 from spectrace.report.diagrams.diagram import Diagram
 from spectrace.report.diagrams.document import html_document, print_css, read_asset, render_header
 from spectrace.report.diagrams.layout import GUTTER, DiagramLayout
-from spectrace.report.diagrams.text import escape_invisible, render_line, truncate
+from spectrace.report.diagrams.text import escape_invisible, render_line
 from spectrace.report.display import LOOP_HEADING, REMOVED
+from spectrace.report.units import truncate
 
 MAX_VALUE_LENGTH = 2_000  # characters of a value in the state panel
 LOOP_ROW_HEIGHT = 34

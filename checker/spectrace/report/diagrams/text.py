@@ -56,11 +56,6 @@ def display_width(text: str) -> int:
     return cell_len(text)
 
 
-def truncate(text: str, max_length: int) -> str:
-    """Cuts off the end of a text that has more than `max_length` characters."""
-    return text if len(text) <= max_length else text[: max_length - 2] + " …"
-
-
 def truncate_middle(text: str, columns: int) -> str:
     """Shortens a text to `columns`. Its end is kept, because names often differ only there."""
     if len(text) > 20 * columns:  # for speed: only the ends matter

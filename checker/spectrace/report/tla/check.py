@@ -16,7 +16,6 @@ from spectrace.base.exits import VERDICTS, Exit
 from spectrace.base.meter import Meter, WorkLimitExceeded
 from spectrace.engines.results import Limits, Result, Trace, Verdict
 from spectrace.report import text
-from spectrace.report.diagrams.text import truncate
 from spectrace.report.explanations.explain import Reason
 from spectrace.report.explanations.liveness import describe_lasso
 from spectrace.report.explanations.stuck import BlockedAction
@@ -32,6 +31,7 @@ from spectrace.report.tla.errors import format_place, locate_error
 from spectrace.report.tla.explain import Scope, TlaExplainer
 from spectrace.report.tla.traces import ShownBehaviour
 from spectrace.report.tla.values import to_json
+from spectrace.report.units import truncate
 from spectrace.tla.replay import Failure
 from spectrace.tla.semantics.errors import EvaluationError
 from spectrace.tla.semantics.evaluator import Evaluator

@@ -8,10 +8,10 @@ from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from itertools import accumulate, islice
 
-from spectrace.report.diagrams.text import truncate
 from spectrace.report.explanations.explain import MAX_SNIPPET_LENGTH, Pair, Reason, format_pairs
 from spectrace.report.explanations.stuck import BlockedAction
 from spectrace.report.tla.display import TlaDisplay
+from spectrace.report.units import truncate
 from spectrace.tla.semantics import sets
 from spectrace.tla.semantics.errors import EvaluationError
 from spectrace.tla.semantics.evaluator import Evaluator

@@ -12,7 +12,8 @@ from spectrace.report.diagrams.document import html_document, render_header
 from spectrace.report.diagrams.layout import SCREEN_WIDTH, DiagramLayout
 from spectrace.report.diagrams.notation import format_change
 from spectrace.report.diagrams.page import render_table, script_data
-from spectrace.report.diagrams.text import escape_invisible, truncate
+from spectrace.report.diagrams.text import escape_invisible
+from spectrace.report.units import truncate
 from spectrace.tools.explorer.session import EnabledStep, Explorer, PropertyValue
 
 STEP_LIST_WIDTH = 370  # pixels

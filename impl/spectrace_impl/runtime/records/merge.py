@@ -9,7 +9,7 @@ from pathlib import Path
 import msgspec
 
 from spectrace.conformance.logs.lines import Log, LogLine
-from spectrace.conformance.records.lines import RecordLines
+from spectrace.conformance.records.lines import read_record
 from spectrace.conformance.records.merge import merge_lines
 from spectrace_impl.runtime.records.journal import list_pieces
 
@@ -31,7 +31,7 @@ def merge_records(files: list[Path]) -> Iterator[bytes]:
 
 
 def _read_lines(path: Path) -> Iterator[LogLine]:
-    return chain.from_iterable(RecordLines(Log(str(p))) for p in list_pieces(path))
+    return chain.from_iterable(read_record(Log(str(p))) for p in list_pieces(path))
 
 
 def _read_events(path: Path) -> Iterator[LogLine]:

@@ -13,7 +13,7 @@ from collections.abc import Iterable
 from typing import Any
 
 from spectrace.conformance.logs.lines import LogLine
-from spectrace.conformance.objects import histories
+from spectrace.conformance.objects import operations as history_operations
 from spectrace.conformance.objects.linearize import Subhistory
 from spectrace_impl.runtime.simulation.clients import ClientOperation
 from spectrace_impl.runtime.store.kv import Command, StateMachine
@@ -32,11 +32,11 @@ class StoreModel:
         self.numbers: dict[bytes, int] = {}
         self.states: list[dict[str, Any]] = []
         self.call_numbers: dict[bytes, int] = {}
-        self.calls: list[histories.ClientOperation] = []
+        self.calls: list[history_operations.ClientOperation] = []
         self.reached: dict[tuple[int, int], tuple[int, ...]] = {}
         self.initial = [self._number({})]
 
-    def operation(self, o: histories.ClientOperation) -> int:
+    def operation(self, o: history_operations.ClientOperation) -> int:
         key = ENCODER.encode([o.f, o.given, o.answer if o.known else None, o.known])
         if key not in self.call_numbers:
             self.call_numbers[key] = len(self.calls)
@@ -104,8 +104,10 @@ def _check_object(operations: list[ClientOperation]) -> ClientOperation | None:
     return operations[part.levels[result.level].number] if result.verdict == "reject" else None
 
 
-def _to_history_operation(o: ClientOperation, place: dict[float, int]) -> histories.ClientOperation:
-    ret = histories.NEVER if o.returned is None else place[o.returned] + 1
-    return histories.ClientOperation(
+def _to_history_operation(
+    o: ClientOperation, place: dict[float, int]
+) -> history_operations.ClientOperation:
+    ret = history_operations.NEVER if o.returned is None else place[o.returned] + 1
+    return history_operations.ClientOperation(
         o.op, None, o.args, o.client, place[o.invoked], LogLine("", 0, {}), o.result, True, ret
     )

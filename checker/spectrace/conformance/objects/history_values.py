@@ -1,0 +1,154 @@
+"""Decides what the arguments and results of a history stand for, and which of them are keys."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Sequence
+from typing import Any
+
+from spectrace.base.errors import UsageError
+from spectrace.conformance.events.expressions import MISSING
+from spectrace.conformance.objects.envelopes import WrittenObjects, content, resolve_sole_fields
+from spectrace.conformance.objects.fields import parse_bool, parse_outcome, possible_actions
+from spectrace.conformance.objects.json_values import canonical, is_nan, value_text
+from spectrace.conformance.objects.operations import ClientOperation, TimedOperation
+from spectrace.conformance.objects.transactions import from_micro_operations, kind, transaction
+from spectrace.models.plain.scalars import is_same
+
+CHANGING = {"write", "append", "cas", "enqueue", "add", "remove", "acquire", "release"}
+
+
+def read_values(spans: list[TimedOperation], initial: Sequence[Any]) -> None:
+    """Decides what arguments and results stand for, which depends on what the history writes.
+
+    Raises UsageError.
+    """
+    operations = [span.operation for span in spans]
+    given = resolve_sole_fields(
+        [operation.given for operation in operations],
+        [operation.answer for operation in operations],
+    )
+    for operation, argument in zip(operations, given, strict=True):
+        operation.key = canonical(operation.key)
+        operation.given = canonical(argument)
+        operation.answer = canonical(operation.answer)
+    written = [op.given for op in operations if "read" not in possible_actions(op.f)]
+    written += initial
+    answered = [span for span in spans if span.status == "ok"]
+    _read_outcome_words(answered, written)
+    _read_success_flags(answered)
+    objects = WrittenObjects(written)
+    writes_nan = any(map(is_nan, written))
+    by_name: dict[tuple[str, str], list[ClientOperation]] = defaultdict(list)
+    for span in answered:
+        operation = span.operation
+        if is_nan(operation.answer) and not writes_nan:
+            operation.answer = None  # as pandas writes a missing value
+        if objects.says_unknown(operation.answer):
+            span.set_status("info")
+        elif span.status == "ok" and operation.answer is not MISSING:
+            by_name[operation.at.file, operation.f].append(operation)
+    for group in by_name.values():
+        if objects.are_envelopes([operation.answer for operation in group]):
+            for operation in group:
+                operation.envelope = operation.answer
+                operation.answer = (
+                    None if operation.envelope is None else content(operation.envelope)
+                )
+    for span in answered:
+        operation = span.operation
+        is_read = operation.given in (None, MISSING) or "read" in possible_actions(operation.f)
+        has_result = operation.answer and (operation.explicit or is_read)
+        if span.status == "ok" and span.end is None and has_result:
+            hint = "give the time, or say with `status` that the outcome is unknown"
+            what = f"`{operation.f}` has a result, but no time at which it returned"
+            raise UsageError(f"{operation.at.place}: {what}", hint)
+
+
+def _read_outcome_words(spans: list[TimedOperation], written: list[Any]) -> None:
+    """Treats results such as `timeout` as outcomes, where they cannot be values."""
+    parts = (x for value in written for x in (value if isinstance(value, list) else [value]))
+    texts = {x for x in parts if isinstance(x, str)}
+
+    def outcome_in(operation: ClientOperation) -> str | None:
+        word = operation.answer
+        if not operation.explicit or not isinstance(word, str) or word in texts:
+            return None
+        return parse_outcome(word.strip().removeprefix(":"))
+
+    # If all reads have such a result, and a `value` beside it, that is what they have read.
+    reads = [s.operation for s in spans if "read" in possible_actions(s.operation.f)]
+    reads_have_values = all(
+        outcome_in(operation) and operation.done and "value" in operation.done.data
+        for operation in reads
+    )
+    for span in spans:
+        operation = span.operation
+        status = outcome_in(operation)
+        if status is None:
+            continue
+        if "read" in possible_actions(operation.f) and reads_have_values and operation.done:
+            operation.answer = canonical(operation.done.data["value"])
+            span.set_status(status)
+        elif not CHANGING.isdisjoint(possible_actions(operation.f)):
+            span.set_status(status)
+
+
+def _read_success_flags(spans: list[TimedOperation]) -> None:
+    """A write with `success: false` has an unknown outcome, if other writes have `true` there."""
+    flagged = [s for s in spans if s.status == "ok" and s.operation.changed is not MISSING]
+    writes = [span for span in flagged if _is_unconditional_write(span.operation)]
+    if any(parse_bool(s.operation.changed) for s in writes):
+        for span in writes:
+            if parse_bool(span.operation.changed) is False:
+                span.set_status("info")
+
+
+def _is_unconditional_write(operation: ClientOperation) -> bool:
+    if kind(operation.f) == "txn":
+        return from_micro_operations(operation.given) is not None
+    return kind(operation.f) in ("w", "append")
+
+
+def split_keys(operations: list[ClientOperation], aborted: list[ClientOperation]) -> None:
+    """Splits [key, value] if all arguments are such pairs (Jepsen's independent keys)."""
+    if any(map(_is_transaction, operations)) or are_transactions(operations):
+        return
+    if not all(op.key is None and _is_pair(op.given) for op in operations):
+        return
+    has_only_cas = all(kind(op.f) == "cas" for op in operations)
+    if has_only_cas and not all(
+        isinstance(op.given[0], str | int) and _is_pair(op.given[1]) for op in operations
+    ):
+        return  # [old, new], and not [key, [old, new]]
+    for operation in [*operations, *(op for op in aborted if _is_pair(op.given))]:
+        operation.key, operation.given = operation.given
+        operation.has_paired_key = True
+        if not _is_pair(operation.answer):
+            continue
+        is_jepsen_reply = operation.done and "f" in operation.done.data and not operation.explicit
+        if is_same(operation.answer[0], operation.key):
+            operation.answer = operation.answer[1]
+        elif operation.done and operation.known and is_jepsen_reply:
+            what = f"this response has the key {value_text(operation.answer[0]):.60}"
+            raise UsageError(
+                f"{operation.done.place}: {what}, "
+                f"but its call at {operation.at.place} has {value_text(operation.key):.60}"
+            )
+
+
+def _is_transaction(operation: ClientOperation) -> bool:
+    if kind(operation.f) != "txn":
+        return False
+    return bool(from_micro_operations(operation.given) or transaction("txn", operation.given))
+
+
+def are_transactions(operations: list[ClientOperation]) -> bool:
+    """Are all arguments lists of micro-operations, whatever the operations are called?"""
+    if not all(from_micro_operations(operation.given) for operation in operations):
+        return False
+    return any(operation.given for operation in operations)
+
+
+def _is_pair(x: Any) -> bool:
+    return isinstance(x, list) and len(x) == 2

@@ -1,0 +1,86 @@
+"""The operations of clients, and a history of them."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field
+from typing import Any
+
+from spectrace.conformance.events.expressions import MISSING
+from spectrace.conformance.logs.lines import LogLine
+from spectrace.conformance.objects.fields import CHANGED, find_answer, is_blank
+
+NEVER = 1 << 62
+
+
+@dataclass
+class ClientOperation:
+    """One operation of a client."""
+
+    f: str  # its name
+    key: Any
+    given: Any  # its argument as JSON, or MISSING
+    process: Any
+    call: int  # the position of its call in real time
+    at: LogLine  # the line of its call
+    answer: Any = MISSING  # its result as JSON
+    # the line has a real result field, not just Jepsen's echo of the argument
+    explicit: bool = False
+    ret: int = NEVER  # the position of its response; NEVER if the outcome is unknown
+    done: LogLine | None = None  # the line of its response
+    failed: bool = False  # it certainly had no effect
+    changed: Any = MISSING  # whether it changed anything, if a separate field says so
+    envelope: dict[str, Any] | None = None  # the object from which `answer` was taken
+    has_paired_key: bool = False  # its key is from Jepsen's [key, value], and not from a field
+    parameters: tuple[str, ...] = ()  # of its action in a spec, with `result` if it is checked
+
+    @property
+    def known(self) -> bool:
+        return self.ret != NEVER
+
+
+@dataclass
+class History:
+    """All operations that may have taken effect, in the order of their calls."""
+
+    name: str
+    operations: list[ClientOperation]
+    failed: int = 0  # operations that certainly had no effect, and are left out
+    ignored: int = 0  # lines that belong to no operation
+    several: bool = False  # it was read from several files
+    unread: tuple[str, ...] = ()  # fields that could be keys, if no operation has one
+    time_fields: tuple[str, ...] = ()  # of operations with two times
+    order_lost: bool = False  # only the uncertainty of the clocks makes all operations overlap
+    warnings: list[str] = field(default_factory=list)
+    aborted: list[ClientOperation] = field(default_factory=list)  # those that `failed` counts
+
+    @property
+    def unknown(self) -> int:
+        return sum(not operation.known for operation in self.operations)
+
+
+@dataclass
+class TimedOperation:
+    """An operation and its times; `end` is None if it is unknown whether it took effect."""
+
+    operation: ClientOperation
+    begin: int
+    end: int | None = None
+    status: str = "info"  # "ok", "fail", or "info" for an unknown outcome
+
+    def complete(self, data: dict[str, Any], line: LogLine, status: str, end: int | None) -> None:
+        operation = self.operation
+        operation.done = line
+        name = find_answer(data)
+        operation.answer = data.get(name or "value", None if "number" in data else MISSING)
+        operation.explicit = name is not None
+        operation.changed = next(
+            (data[name] for name in CHANGED if name in data and not is_blank(data[name])), MISSING
+        )
+        self.end = end
+        self.set_status(status)
+
+    def set_status(self, status: str) -> None:
+        self.status = status
+        self.operation.failed = status == "fail"
+        if status != "ok":
+            self.end = None
