@@ -5,7 +5,8 @@ from __future__ import annotations
 import pytest
 
 import spectrace
-from spectrace.engines.python.explore import as_step, state_key
+from spectrace.engines.python.explore import state_key
+from spectrace.engines.replay import as_step
 from spectrace.report.display import Display, natural_sort_key
 from spectrace.spec.semantics.initial import initial_states
 from spectrace.spec.semantics.interpreter import successors

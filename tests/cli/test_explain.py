@@ -51,7 +51,7 @@ def why(cli):
     """The instance, and a trace of two steps."""
     instance = spectrace.bind("why.spec")
     trace = strip_names(spectrace.simulate(instance, traces=1, depth=0, deadlock=False).traces[0])
-    from spectrace.engines.python.explore import as_step
+    from spectrace.engines.replay import as_step
     from spectrace.spec.semantics.interpreter import successors
 
     turn = instance.actions[0]

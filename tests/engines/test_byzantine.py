@@ -11,7 +11,8 @@ import pytest
 from agreement import instance_of
 
 from spectrace.base.errors import BindError
-from spectrace.engines.python.explore import as_step, explore
+from spectrace.engines.python.explore import explore
+from spectrace.engines.replay import as_step
 from spectrace.engines.results import Step
 from spectrace.report.display import Display
 from spectrace.report.explanations.stuck import StuckStateExplainer

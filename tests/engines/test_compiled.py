@@ -233,10 +233,27 @@ def test_given_parameters_restrict_the_successors() -> None:
     assert not list(compiled.successors("on Prepared", state, received=received.received))
 
 
+TWO_CALLS = """
+var a: seq[0..3, 3] = [1, 2]
+var b: seq[0..3, 3] = [2, 1]
+def starts(s: seq[0..3, 3], v: 0..3) = exists i in indices(s). s[i] == v and i == 0
+def first(s: seq[0..3, 3], t: seq[0..3, 3], v: 0..3) = (s + t)[v]
+invariant Positions: forall v in 1..2. starts(a + [0], v) != starts(b + [0], v)
+invariant Swapped: forall v in 0..1. first(a + [0], b + [0], v) != first(b + [0], a + [0], v)
+"""
+
+
+def test_two_calls_in_a_loop_do_not_share_what_is_hoisted() -> None:
+    compiled = CompiledInstance(bind(load_model(Source("calls.spec", TWO_CALLS))))
+    (state,) = compiled.initial()
+    assert [each.holds(state, state, None) for each in compiled.predicates] == [True, True]
+
+
 def test_the_blocking_guard_is_named() -> None:
     compiled = CompiledInstance(bind(load("two_phase_commit")))
     (state,) = compiled.initial()
-    ((_, node),) = compiled.blocked("DecideCommit", state)
+    ((_, _, site),) = compiled.run_all(*compiled.by_name["DecideCommit"], state, {}, None)
+    node = compiled.place(site)
     assert node.span is not None and "require tm == init" in compiled.instance.model.source.line(
         node.span.line
     )

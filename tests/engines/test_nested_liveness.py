@@ -19,7 +19,7 @@ from spectrace.engines.native.liveness import product
 from spectrace.engines.native.liveness.edges import TooManyPermutations
 from spectrace.engines.native.liveness.properties import LivenessChecker
 from spectrace.engines.native.run import Exploration
-from spectrace.engines.python.liveness import check_liveness
+from spectrace.engines.python.graph_checks import check_liveness
 from spectrace.engines.replay import Disagreement
 from spectrace.engines.results import Result, Verdict
 from spectrace.spec.instantiate.bind import bind

@@ -103,7 +103,7 @@ def test_random_expressions_have_tlcs_values(seed: int, mistakes: float, tmp_pat
     failing = []
     for number, text in enumerate(texts):
         try:
-            values[text] = show(evaluator.evaluate(loaded.definition(f"V{number}")))
+            values[text] = show(evaluator.evaluate(loaded.expression(f"V{number}")))
         except EvaluationError:
             failing.append(text)
     assert len(values) > (0.7 - mistakes) * len(set(texts))

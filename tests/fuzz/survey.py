@@ -10,7 +10,8 @@ from typing import NamedTuple
 from engines.agreement import renamed, renamings
 
 import spectrace
-from spectrace.engines.python.explore import as_step, state_key
+from spectrace.engines.python.explore import state_key
+from spectrace.engines.replay import as_step
 from spectrace.models.loading.instances import with_faults
 from spectrace.report.display import Display
 from spectrace.sizing.widening import with_unlimited_capacities

@@ -21,8 +21,7 @@ from spectrace.engines.native import refinement
 from spectrace.engines.native.liveness import abstract_fairness
 from spectrace.engines.native.liveness import properties as native
 from spectrace.engines.native.run import Exploration
-from spectrace.engines.python import liveness as python
-from spectrace.engines.python import refinement as steps
+from spectrace.engines.python import graph_checks
 from spectrace.engines.python.explore import ReferenceSearch, state_key
 from spectrace.engines.results import Limits
 from spectrace.models.spec_scenarios import follow_scenario
@@ -144,11 +143,11 @@ def test_instance_is_as_expected(name: str, instance: str) -> None:
         search = ReferenceSearch(bound)
         reference = search.run()
         if bound.refinements:
-            reference = steps.check_refinement(bound, reference)
+            reference = graph_checks.check_refinement(bound, reference)
         if bound.temporal and reference.verdict == Verdict.HOLDS:
-            reference = python.check_liveness(bound, reference)
+            reference = graph_checks.check_liveness(bound, reference)
         if bound.refines_fairly and reference.verdict == Verdict.HOLDS:
-            reference = steps.check_abstract_fairness(bound, reference)
+            reference = graph_checks.check_abstract_fairness(bound, reference)
         for key in (
             "verdict",
             "property",

@@ -35,6 +35,9 @@ CASES = {
     "each witness is a way": Case(rf"(\E n \in 1..3 : n > x) /\ {KEEP}", "complete", 1, 4),
     "ways multiply": Case(rf"(\A n \in 1..3 : x = 0 \/ y = 0) /\ {KEEP}", "complete", 1, 9),
     "a negation is one way": Case(rf"~~(x = 0 \/ y = 0) /\ {KEEP}", "complete", 1, 2),
+    "so is a constant definition": Case(
+        rf"Either /\ {KEEP}", "complete", 1, 2, definitions=r"Either == 1 < 2 \/ 2 < 3"
+    ),
     "no short circuit": Case(rf"(x = 0 \/ 1 \div x = 1) /\ {KEEP}", "error"),
     "short circuit at the end": Case(rf"{KEEP} /\ (x = 0 \/ 1 \div x = 1)", "complete", 1, 2),
     "a second equation is a test": Case(r"x' \in 0..2 /\ x' = 1 /\ y' = x'", "complete", 2, 3),

@@ -5,7 +5,8 @@ from __future__ import annotations
 import re
 
 from spectrace.tla.language.load import load
-from spectrace.tla.semantics.evaluator import Evaluator, EvaluatorOptions
+from spectrace.tla.semantics.context import EvaluatorOptions
+from spectrace.tla.semantics.evaluator import Evaluator
 from spectrace.tla.semantics.values import Value
 
 STANDARD = "Integers, Sequences, FiniteSets, TLC"
@@ -29,4 +30,4 @@ def value_of(
     """The value of a constant expression, which may use the model values `m1`, `m2` and `t_1`."""
     module = module_text(f"CONSTANTS m1, m2, t_1\nResult == {expression}", extends)
     loaded = load("Test.tla", text=module, config_text="CONSTANTS m1 = m1 m2 = m2 t_1 = t_1")
-    return Evaluator(loaded.model, options).evaluate(loaded.definition("Result"))
+    return Evaluator(loaded.model, options).evaluate(loaded.expression("Result"))

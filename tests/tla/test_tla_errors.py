@@ -10,7 +10,7 @@ import pytest
 from tla_text import module_text
 
 from spectrace.base.errors import CODES, SpecErrors, UsageError
-from spectrace.tla.language.load import load, load_model
+from spectrace.tla.language.load import load
 
 MODULES = Path(__file__).parent / "modules"
 BEHAVIOR = "VARIABLE x\nInit == x = 0\nNext == x' = x\n"
@@ -93,7 +93,7 @@ def test_error(code: str, message: str, body: str, config: str) -> None:
     ((name, before),) = [(name, text.split("»")[0]) for name, text in texts.items() if "»" in text]
     module, config = (text.replace("»", "") for text in texts.values())
     with pytest.raises(SpecErrors) as raised:
-        load_model(MODULES / "Test.tla", text=module, config_text=config)
+        load(MODULES / "Test.tla", text=module, config_text=config)
     error = raised.value.diagnostics[-1]
     assert (error.code, Path(error.source.name).name) == (code, name)
     assert message in error.message
@@ -120,7 +120,7 @@ def test_every_code_has_a_case() -> None:
 )
 def test_syntax_errors_have_a_hint(line: str, hint: str) -> None:
     with pytest.raises(SpecErrors) as raised:
-        load_model("Test.tla", text=module_text(f"B == 1\n{line}\nC == 2"), config_text="")
+        load("Test.tla", text=module_text(f"B == 1\n{line}\nC == 2"), config_text="")
     (error,) = raised.value.diagnostics
     assert error.span.line == 4
     assert hint in error.hint
@@ -131,12 +131,12 @@ def test_usage_errors(tmp_path: Path) -> None:
     path.write_text(module_text("CONSTANT N"))
     (tmp_path / "Small.cfg").write_text("CONSTANT N = 1")
     with pytest.raises(UsageError, match="no configuration") as raised:
-        load_model(path)
+        load(path)
     assert "Small.cfg" in raised.value.hint
     with pytest.raises(UsageError, match="no constant `M`"):
-        load_model(path, "Small", constants={"M": "1"})
+        load(path, "Small", constants={"M": "1"})
     with pytest.raises(UsageError, match="not a folder"):
-        load_model(path, "Small", [tmp_path / "missing"])
+        load(path, "Small", [tmp_path / "missing"])
 
 
 @pytest.mark.parametrize("text", ["", "1 +", "(1", "1\nA == 2", "1\n====\n2", "Nope"])
@@ -159,7 +159,7 @@ def test_a_damaged_file_is_loaded_or_explained(name: str) -> None:
         tokens[draw.randrange(len(tokens))] = draw.choice(["", "", *draw.sample(tokens, 3)])
         texts[which] = "".join(tokens)
         try:
-            load_model(MODULES / f"{name}.tla", text=texts[0], config_text=texts[1])
+            load(MODULES / f"{name}.tla", text=texts[0], config_text=texts[1])
         except SpecErrors as error:
             assert error.render().startswith("error[E")
             rejected += 1

@@ -11,10 +11,11 @@ from tla_text import evaluator_for, value_of
 
 from spectrace.base.meter import Meter, WorkLimitExceeded
 from spectrace.engines.python.tla import TlaSearchOptions, search
-from spectrace.tla.language.load import load_model
+from spectrace.tla.language.load import load
 from spectrace.tla.semantics import builtins
+from spectrace.tla.semantics.context import EvaluatorOptions
 from spectrace.tla.semantics.errors import AssertionFailed, EvaluationError
-from spectrace.tla.semantics.evaluator import Evaluator, EvaluatorOptions
+from spectrace.tla.semantics.evaluator import Evaluator
 from spectrace.tla.semantics.library import find_implementation
 from spectrace.tla.semantics.printing import show
 from spectrace.tla.semantics.terms import Kind, walk
@@ -25,7 +26,7 @@ NEED_MORE_THAN_A_CLAIM = {"Reals", "Toolbox", "Statistics", "CSV", "GraphViz"}
 
 def load_claims(path: Path):
     has_constants = "CONSTANTS" in path.read_text(encoding="utf-8")
-    return load_model(path, config_text="CONSTANTS m1 = m1 m2 = m2" if has_constants else "")
+    return load(path, config_text="CONSTANTS m1 = m1 m2 = m2" if has_constants else "").model
 
 
 def run(case: Case, **options):
@@ -55,7 +56,8 @@ def test_every_builtin_is_implemented_and_every_pure_one_has_a_claim() -> None:
         "ToTrace",
         "NodesOfDirectedMultiGraph",
     }
-    assert all(builtins.find_builtin(key) for key in builtins.OVERRIDDEN)
+    for module, _, name in (key.partition("!") for key in builtins.OVERRIDDEN):
+        assert name in builtins.defined_in(module)
 
 
 @pytest.mark.parametrize("name", CASES)

@@ -8,8 +8,8 @@ import pytest
 from tla_text import value_of
 
 from spectrace.base.exits import Error
+from spectrace.tla.semantics.context import EvaluatorOptions
 from spectrace.tla.semantics.errors import EvaluationError, UnsupportedOperator
-from spectrace.tla.semantics.evaluator import EvaluatorOptions
 from spectrace.tla.semantics.printing import show
 
 MODULES = "Integers, Json, CSV, IOUtils, SVG, GraphViz, TLCExt"

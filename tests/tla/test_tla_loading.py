@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 import shutil
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
@@ -11,7 +12,7 @@ from exports import tlc
 from tla_text import evaluator_for, module_text, value_of
 
 from spectrace.engines.python.tla import TlaSearchOptions, search
-from spectrace.tla.language.load import load, load_model
+from spectrace.tla.language.load import load
 from spectrace.tla.semantics.evaluator import Evaluator
 from spectrace.tla.semantics.terms import Kind, Level, location_stripper, walk
 
@@ -29,7 +30,7 @@ INIT_NEXT = "INIT Init NEXT Next "
 
 
 def model_of(body: str, config: str):
-    return load_model("Test.tla", text=module_text(body), config_text=config)
+    return load("Test.tla", text=module_text(body), config_text=config).model
 
 
 def explore(body: str, config: str):
@@ -39,12 +40,12 @@ def explore(body: str, config: str):
 @pytest.mark.parametrize("name", COUNTS)
 def test_module(name: str) -> None:
     path = MODULES / f"{name}.tla"
-    model = load_model(path)
+    model = load(path).model
     evaluator = Evaluator(model)
     assert len(model.assumptions) == path.read_text().count("\nASSUME")
     assert [str(c.location) for c in model.assumptions if not evaluator.holds(c.term)] == []
     if model.init is not None:
-        result = search(evaluator, TlaSearchOptions(deadlock=False))
+        result = search(Evaluator(replace(model, check_deadlock=False)))
         assert (result.outcome, result.generated, result.distinct) == ("complete", *COUNTS[name])
 
 
@@ -74,7 +75,7 @@ def test_unicode_is_the_same_as_ascii() -> None:
     for text in (ascii_text, unicode_text):
         module = module_text(text + "\nInit == x = 0")
         shown.append(
-            repr(load("Test.tla", text=module, config_text="INIT Init NEXT A").definition("B"))
+            repr(load("Test.tla", text=module, config_text="INIT Init NEXT A").expression("B"))
         )
     assert shown[0] == shown[1]
 
@@ -88,7 +89,7 @@ def test_encodings_and_line_ends(encoding: str, line_end: str, tmp_path: Path) -
     }
     for name, text in files.items():
         (tmp_path / name).write_bytes(text.replace("\n", line_end).encode(encoding))
-    assert load_model(tmp_path / "Test.tla").actions[0].location.span.line == 6
+    assert load(tmp_path / "Test.tla").model.actions[0].location.span.line == 6
 
 
 def test_modules_are_found_beside_then_in_the_library_then_in_the_file(tmp_path: Path) -> None:
@@ -102,7 +103,7 @@ def test_modules_are_found_beside_then_in_the_library_then_in_the_file(tmp_path:
     text = module_text("", "A, B, C") + module("B", "file") + module("C", "file")
     (tmp_path / "Test.tla").write_text(text + "---- CONFIG Test ----\nCHECK_DEADLOCK FALSE\n====")
     loaded = load(tmp_path / "Test.tla", library=[tmp_path / "lib"])
-    assert [loaded.definition(f"From{name}").data for name in "ABC"] == [
+    assert [loaded.expression(f"From{name}").data for name in "ABC"] == [
         "beside",
         "library",
         "file",
@@ -124,7 +125,7 @@ def test_a_spec_may_define_what_a_community_module_has_gained() -> None:
 
 def test_names_of_the_proof_system_matter_only_where_they_are_needed() -> None:
     text = module_text("Unused == IsWellFoundedOn({}, {})\nUsed == 1", "WellFoundedInduction")
-    assert load("Test.tla", text=text, config_text="").definition("Used").data == 1
+    assert load("Test.tla", text=text, config_text="").expression("Used").data == 1
 
 
 def test_actions_are_named_by_the_last_definition() -> None:
@@ -228,9 +229,9 @@ def test_possible_is_a_postcondition() -> None:
 
 def test_constants_of_the_caller_replace_those_of_the_file() -> None:
     text = module_text("CONSTANTS A, B\nSeven == 7")
-    model = load_model(
+    model = load(
         "Test.tla", text=text, config_text="CONSTANT A = 1", constants={"A": "-2", "B": "<- Seven"}
-    )
+    ).model
     assert [constant.term.data for constant in model.constants] == [-2, 7]
 
 
@@ -253,7 +254,7 @@ def test_an_operator_that_replaces_a_constant_may_have_variables_as_arguments() 
         INSTANCE Counter WITH Limit <- 2
         Ahead == Step(count)"""
     loaded = load(MODULES / "Test.tla", text=module_text(body), config_text=INIT_NEXT)
-    assert loaded.definition("Ahead").level is Level.STATE
+    assert loaded.expression("Ahead").level is Level.STATE
 
 
 def test_a_replacement_may_name_a_module_that_a_built_in_one_extends() -> None:

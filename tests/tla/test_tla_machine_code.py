@@ -39,6 +39,11 @@ def explore(
         exploration.close()
 
 
+def expand(exploration: TlaExploration, state: tuple):
+    with exploration.machine.borrow() as context:
+        return exploration.expand_row(exploration.machine.encode_row(state, 1), context)
+
+
 def compare(module: str, config: str, tuning: Tuning | None = None) -> TlaExploration | None:
     """Both searches store the same states in the same order, or find the same failure."""
     expected = search(evaluator_for(module, config), TlaSearchOptions(max_states=MAX_STATES))
@@ -59,7 +64,7 @@ def compare(module: str, config: str, tuning: Tuning | None = None) -> TlaExplor
         if tuning and not tuning.busy_runs:
             exploration.machine.optimise()
             for state in expected.states[:50]:
-                assert all(map(exploration.contains, exploration.successors(state)))
+                assert exploration.search.contains(expand(exploration, state)).all()
     return exploration
 
 
@@ -182,7 +187,8 @@ def test_operators_on_values_of_all_kinds(pairs: int) -> None:
                     expected = [evaluator.evaluate(term, state)]
                 except EvaluationError:
                     expected = None
-                found = exploration.successors(state)
+                rows = expand(exploration, state)
+                found = None if rows is None else list(map(exploration.machine.decode_row, rows))
                 actual = None if found is None else [found[0][0] if found else x]
                 if actual != expected:
                     wrong.append(f"{expressions[index]} for {show(x)}, {show(y)}: {actual}")

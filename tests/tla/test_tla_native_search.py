@@ -154,7 +154,8 @@ def test_a_search_continues_from_disk(run: Run, tmp_path: Path, threads: int, mo
     assert resumed.states[-1:] == in_memory.states[-1:]
     assert len(resumed.states) == len(in_memory.states)
     sample = map(exploration.machine.decode_row, exploration.search.sample(5))
-    assert all(map(exploration.contains, sample))
+    for state in sample:
+        assert exploration.search.contains(exploration.machine.encode_row(state, 1)[None]).all()
 
 
 def test_the_heap_counts_for_the_memory_limit(run: Run, tmp_path: Path) -> None:
@@ -187,7 +188,7 @@ def test_the_time_limit_ends_a_long_step(run: Run, step: str) -> None:
 @pytest.mark.parametrize("threads", [1, 2])
 def test_the_graph_and_its_atoms(threads: int) -> None:
     loaded = load("Test.tla", text=SUBSETS, config_text=configure(4))
-    can_take, grows, fails = map(loaded.definition, ("CanTake", "Grows", "Fails"))
+    can_take, grows, fails = map(loaded.expression, ("CanTake", "Grows", "Fails"))
     evaluator = Evaluator(loaded.model)
     expected = search(evaluator, TlaSearchOptions(keep_graph=True))
     exploration = TlaExploration(loaded.model, evaluator)

@@ -100,6 +100,15 @@ def test_an_exported_counterexample_can_be_shown_and_explored():
     assert spectrace.explorer("Dial.tla", start="five.itf.json").state == {"x": 5}
 
 
+def test_an_exported_lasso_has_its_loop():
+    fair = "Spec == Init /\\ [][Next]_x /\\ WF_x(Next)\nEnds == <>(x > Top)\n===="
+    Path("Dial.tla").write_text(MODULE.replace("====", fair).replace("x + n", "(x + n) % Top"))
+    Path("Dial.cfg").write_text(f"SPECIFICATION Spec CONSTANT Top = {TOP} PROPERTY Ends")
+    trace = spectrace.check("Dial.tla").trace
+    itf = json.loads(spectrace.export("Dial.tla", "itf").text)
+    assert itf["loop"] == trace.loop < len(trace) == len(itf["states"])
+
+
 def test_the_outline_has_the_declarations():
     outline = spectrace.show("Dial.tla", config="DialFive.cfg")
     lines = [line.strip() for line in outline.lines()]

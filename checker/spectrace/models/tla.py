@@ -18,7 +18,6 @@ from spectrace.report.explanations.explain import Reason
 from spectrace.report.explanations.stuck import BlockedAction
 from spectrace.report.tla.calls import name_step
 from spectrace.report.tla.check import TlaReport
-from spectrace.report.tla.errors import format_place, locate_error
 from spectrace.report.tla.explain import Scope, TlaExplainer
 from spectrace.report.tla.traces import ShownBehaviour
 from spectrace.report.tla.values import states_from_itf, to_json, to_python
@@ -72,7 +71,7 @@ class TlaMachine(StateMachine):
 
     def iterate_initial(self) -> Iterator[State]:
         with _converting_errors():
-            yield from map(self._wrap, self._evaluator.iterate_initial_states())
+            yield from map(self._wrap, self._evaluator.initial_states())
 
     def is_within_bound(self, initial: State) -> bool:
         with _converting_errors():
@@ -230,7 +229,7 @@ def _unwrap(state: State) -> values.State:
 
 
 def convert_error(error: EvaluationError) -> ModelError:
-    return ModelError(error.text, next(map(format_place, locate_error(error)), None))
+    return ModelError(error.text, error.place)
 
 
 @contextmanager

@@ -8,7 +8,7 @@ the budgets of faults) are not listed: messages appear where they are sent and r
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Iterable, Iterator
+from collections.abc import Collection, Iterable, Iterator, Mapping
 from itertools import islice
 
 from spectrace.base.fast_dataclass import dataclass
@@ -467,6 +467,15 @@ class Display:
         if is_sequence and new[: len(old)] == old:
             return "appends " + ", ".join(self.value(x, element_type) for x in new[len(old) :])
         return None
+
+
+def compare_texts(old: Mapping[str, str], new: Mapping[str, str]) -> list[StateChange]:
+    """The locations whose texts differ. The old text of a new location is empty."""
+    return [
+        StateChange(path, old.get(path, ""), new.get(path, REMOVED))
+        for path in dict.fromkeys([*old, *new])
+        if old.get(path) != new.get(path)
+    ]
 
 
 def natural_sort_key(text: str) -> tuple[tuple[int, int, str], ...]:

@@ -6,7 +6,7 @@ from collections.abc import Iterable
 
 from spectrace.base.fast_dataclass import dataclass
 from spectrace.engines.results import State
-from spectrace.report.display import Display, StateChange
+from spectrace.report.display import Display, StateChange, compare_texts
 from spectrace.sizing.widening import with_unlimited_capacities
 from spectrace.spec.semantics.interpreter import EvaluationError, EvaluationScope, evaluate
 from spectrace.spec.typed.instance import Instance
@@ -34,8 +34,7 @@ class WatchedExpressions:
 
     def changes(self, before: State, after: State) -> list[StateChange]:
         """The expressions whose values changed."""
-        pairs = zip(self.values(before), self.values(after), strict=True)
-        return [StateChange(text, old, new) for (text, old), (_, new) in pairs if old != new]
+        return compare_texts(dict(self.values(before)), dict(self.values(after)))
 
 
 def parse_watched(instance: Instance, texts: Iterable[str]) -> WatchedExpressions | None:

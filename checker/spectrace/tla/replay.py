@@ -86,6 +86,7 @@ class ReplayError(Exception):
 
 
 def _reads_history(effect: Term) -> bool:
+    """May its value depend on more than the state and its level?"""
     name = effect.data.partition("!")[2]
     if name == "TLCGet":
         return effect.operands[0] is not string("level")
@@ -228,7 +229,7 @@ class Inspector:
 
     def replay(self, states: Sequence[State]) -> Behaviour:
         """The behaviour with these states. Raises ReplayError and EvaluationError."""
-        if states[0] not in self.evaluator.iterate_initial_states():
+        if states[0] not in self.evaluator.initial_states():
             raise ReplayError("its first state is not initial")
         steps: list[Step] = []
         for level, (before, after) in enumerate(pairwise(states), 1):
@@ -297,7 +298,7 @@ class Inspector:
 
     def _check_start(self) -> Failure | None:
         try:
-            for state in self.evaluator.iterate_initial_states():
+            for state in self.evaluator.initial_states():
                 start = Behaviour(state)
                 stored = [start] if self.allows_state(state, 1) else []
                 if failure := self._check_views(stored) or self.check_state(start):

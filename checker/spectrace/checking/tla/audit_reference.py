@@ -36,7 +36,7 @@ class TlaReference:
             yield from random.sample(self._initial, min(1, len(self._initial)))
             return
         with _refuting_errors(None):
-            for state in self.evaluator.iterate_initial_states():
+            for state in self.evaluator.initial_states():
                 self._initial.append(state)
                 yield state
 

@@ -17,7 +17,6 @@ from spectrace.engines.results import Result, Trace, Verdict
 from spectrace.models.loading.tla import OpenModel, reject_unsupported
 from spectrace.models.loading.tla_options import TlaOptions
 from spectrace.report.tla.check import TlaReport
-from spectrace.report.tla.errors import format_place, locate_error
 from spectrace.report.tla.traces import ShownBehaviour
 from spectrace.tla.replay import Inspector, ReplayError, rehearse, silence
 from spectrace.tla.semantics.evaluator import Evaluator
@@ -103,7 +102,7 @@ class TlaModel(CheckedModel[TlaConclusion]):
             reject_unsupported(failure.error)
             result.verdict = Verdict.SPEC_FAULT
             result.message = failure.error.text
-            result.place = next(map(format_place, locate_error(failure.error)), None)
+            result.place = failure.error.place
         elif failure.formula:
             result.property = failure.formula.name
         if failure.behaviour:

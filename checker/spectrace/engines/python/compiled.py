@@ -2,7 +2,6 @@
 
     compiled = CompiledInstance(instance)
     for outcome in compiled.successors(action, state, {"self": Id("RM", 0)}): ...
-    compiled.violated(state)
 
 States, values and outcomes are those of the interpreter, in the same order.
 """
@@ -109,7 +108,6 @@ class CompiledInstance:
             variables = frozenset(key.removesuffix("'") for key in writer.vars)
             messages = frozenset(writer.queried_messages)
             compiled[name] = CompiledProperty(prop, namespace[name], variables, messages)
-        self.terminal = compiled.pop("terminal", None)
         self.bound = compiled.pop("bound", None)
         self.predicates = list(compiled.values())
 
@@ -119,11 +117,9 @@ class CompiledInstance:
         self._render = lru_cache(maxsize=MAX_COMBINATIONS)(render)
 
     def _write_properties(self) -> list[tuple[str, Property, ExpressionWriter]]:
-        """Adds functions for the properties, `terminal` and the bound, and returns their names."""
+        """Adds functions for the properties and the bound, and returns their names."""
         instance = self.instance
         properties = {f"property_{i}": prop for i, prop in enumerate(instance.properties)}
-        if not self.log:
-            properties["terminal"] = Property("terminal", "terminal", instance.terminal)
         if instance.bound is not None:
             properties["bound"] = Property("bound", "bound", instance.bound)
         written = []
@@ -165,19 +161,6 @@ class CompiledInstance:
                     yield ActionOutcome(None, choices, message, (), result)
                 elif not isinstance(result, int):
                     yield ActionOutcome(result[0], choices, message, tuple(result[1]))
-
-    def blocked(
-        self,
-        action: Transition | str,
-        state: State,
-        known: Mapping[str, Value] | None = None,
-        received: Rec | None = None,
-    ) -> Iterator[tuple[NamedValues, ir.Node]]:
-        """Yields each sequence of choices that is disabled, with its `require` or `choose`."""
-        for step in self._find_steps(action):
-            for choices, _, result in self.run_all(step, state, known or {}, received):
-                if isinstance(result, int):
-                    yield choices, self.place(result)
 
     def _find_steps(self, action: Transition | str) -> list[CompiledAction]:
         if isinstance(action, str):
@@ -300,25 +283,3 @@ class CompiledInstance:
             state = consume_message(EvaluationScope(self.instance, state), kind, message)
         sender = message.values[-1] if action.receive.sender else None
         return state, message.values[: len(action.receive.fields)], sender
-
-    # properties
-
-    def violated(
-        self, state: State, changed: Iterable[str] | None = None, log: Any = None
-    ) -> Iterator[Property]:
-        """Yields the invariants and lemmas that are false. Raises EvaluationError.
-
-        With `changed`, only those that depend on these variables or messages are evaluated.
-        """
-        for p in self.predicates:
-            if p.property.kind not in ("invariant", "lemma"):
-                continue
-            is_affected = changed is None or p.depends(changed) or not p.asks.isdisjoint(changed)
-            if is_affected and not p.holds(state, state, log):
-                yield p.property
-
-    def broken(self, state: State, after: State, log: Any = None) -> Iterator[Property]:
-        """Yields the step properties that a step violates. Raises EvaluationError."""
-        for p in self.predicates:
-            if p.property.kind == "step" and not p.holds(state, after, log):
-                yield p.property

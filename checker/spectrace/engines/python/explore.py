@@ -280,6 +280,3 @@ class ReferenceSearch:
 def explore(instance: Instance, limits: Limits | None = None, deadlock: bool = True) -> Result:
     """Explores an instance with the reference engine."""
     return ReferenceSearch(instance, limits, deadlock).run()
-
-
-__all__ = ["ReferenceSearch", "as_step", "explore"]

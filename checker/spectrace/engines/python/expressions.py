@@ -70,9 +70,7 @@ class ExpressionWriter(FunctionWriter):
         if self._nest.loops and type(e) not in LEAVES and is_costly(e):
             level = self._nest.find_level(e)
             if level is not None:
-                # The same variable may have another Python name elsewhere.
-                names = tuple(sorted(self.env[name] for name in free_names(e) if name))
-                return self._nest.hoist((e, names), e, level, lambda: self._write_in_place(e))
+                return self._nest.hoist("value", e, level, lambda: self._write_in_place(e))
         return self._write_in_place(e)
 
     def _write_in_place(self, e: ir.Expr) -> str:

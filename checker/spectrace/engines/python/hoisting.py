@@ -102,13 +102,15 @@ class LoopNest:
                 return None if needs_table and not _is_worth_a_table(e) else level
         return None
 
-    def hoist(self, key: Any, e: ir.Expr, level: int, write: Callable[[], str]) -> str:
+    def hoist(self, purpose: str, e: ir.Expr, level: int, write: Callable[[], str]) -> str:
         """Computes `write()`, which depends on the same loops as `e`, once per run of a loop.
 
         If it depends on inner loops, it is computed once for each combination of their elements.
-        Calls with equal keys share the result.
+        Calls with the same purpose and expression share the result.
         """
         code = self.code
+        # Each call of a definition has the same variables, but other Python names for them.
+        key = purpose, e, frozenset((name, code.env[name]) for name in free_names(e) if name)
         loop = self.loops[level]
         inner = [self.loops[i].element for i in sorted(self.find_dependencies(e)) if i > level]
         if key not in loop.hoisted:

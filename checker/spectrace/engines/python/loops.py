@@ -53,6 +53,12 @@ def _is_local(e: ir.Expr, name: str) -> bool:
     return isinstance(e, ir.Local) and e.name == name
 
 
+def _is_entry(e: ir.Expr, sequence: ir.Expr, index: str) -> bool:
+    if not (isinstance(e, ir.Apply) and e.op == "index"):
+        return False
+    return e.args[0] == sequence and _is_local(e.args[1], index)
+
+
 class DomainWriter:
     """Writes iterables into a function. `expr` writes an expression and returns its text.
 
@@ -135,22 +141,18 @@ class DomainWriter:
         """
         match domain, split_conjunction(where)[0]:
             case ir.Apply(op="indices", args=(sequence,)), ir.Apply(op="eq", args=(a, b)):
-                for x, item in ((a, b), (b, a)):
-                    if not (isinstance(x, ir.Apply) and x.op == "index" and x.args[0] == sequence):
-                        continue
-                    if _is_local(x.args[1], name) and name not in free_names(item):
-                        level = self.nest.find_level(sequence)
-                        return (
-                            None if level is None else self._write_positions(sequence, item, level)
-                        )
+                level = self.nest.find_level(sequence)
+                for entry, item in ((a, b), (b, a)):
+                    is_search = _is_entry(entry, sequence, name) and name not in free_names(item)
+                    if is_search and level is not None:
+                        return self._write_positions(sequence, item, level)
         return None
 
     def _write_positions(self, sequence: ir.Expr, item: ir.Expr, level: int) -> str:
         code = self.code
         items = code.atom(self.expr(sequence))
         checks = code.checks
-        key = ("positions", sequence)
-        table = self.nest.hoist(key, sequence, level, lambda: f"index_positions({items})")
+        table = self.nest.hoist("positions", sequence, level, lambda: f"index_positions({items})")
         lines, text = code.capture(lambda: self.expr(item))
         look_up = f"{table}.get({text}, ())"
         if code.checks == checks:

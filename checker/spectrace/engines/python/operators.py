@@ -44,6 +44,7 @@ TEMPLATES = {
     "inject": "{}",
     "project": "{}",
 }
+SIGNS = {"lt": "<", "gt": ">", "le": "<=", "ge": ">=", "div": "//", "mod": "%"}
 
 
 def has_python_order(t: types.Type) -> bool:
@@ -128,8 +129,9 @@ class OperatorWriter:
 
     # order and arithmetic
 
-    def _compare(self, e: ir.Apply, a: str, b: str, sign: str) -> str:
-        """`a sign b` in the order of the spec language."""
+    def _compare(self, e: ir.Apply, a: str, b: str) -> str:
+        """A comparison in the order of the spec language."""
+        sign = SIGNS[e.op]
         a_type, b_type = (arg.type for arg in e.args)
         t = join(a_type, b_type)
         if has_python_order(t):
@@ -157,32 +159,18 @@ class OperatorWriter:
             text = f"{b} is not None and {text}"
         return f"({text})"
 
-    def _op_lt(self, e: ir.Apply, a: str, b: str) -> str:
-        return self._compare(e, a, b, "<")
+    _op_lt = _op_gt = _op_le = _op_ge = _compare
 
-    def _op_gt(self, e: ir.Apply, a: str, b: str) -> str:
-        return self._compare(e, a, b, ">")
-
-    def _op_le(self, e: ir.Apply, a: str, b: str) -> str:
-        return self._compare(e, a, b, "<=")
-
-    def _op_ge(self, e: ir.Apply, a: str, b: str) -> str:
-        return self._compare(e, a, b, ">=")
-
-    def _divide(self, e: ir.Apply, a: str, b: str, sign: str) -> str:
+    def _divide(self, e: ir.Apply, a: str, b: str) -> str:
         b = self.code.atom(b)
         match e.args[1].type:
             case types.Int(int(lo), int(hi)) if lo > 0 or hi < 0:
                 pass  # the divisor cannot be 0
             case _:
                 self._check_defined(f"{b} != 0", e, a, b)
-        return f"({a} {sign} {b})"
+        return f"({a} {SIGNS[e.op]} {b})"
 
-    def _op_div(self, e: ir.Apply, a: str, b: str) -> str:
-        return self._divide(e, a, b, "//")
-
-    def _op_mod(self, e: ir.Apply, a: str, b: str) -> str:
-        return self._divide(e, a, b, "%")
+    _op_div = _op_mod = _divide
 
     # records, tuples, options and unions
 
@@ -260,15 +248,11 @@ class OperatorWriter:
         self._check_defined(f"{element} in {bag}", e, bag, element)
         return f"{bag}.add({element}, -1)"
 
-    def _op_minset(self, e: ir.Apply, collection: str) -> str:
-        return self._find_extreme(e, "min", collection)
-
-    def _op_maxset(self, e: ir.Apply, collection: str) -> str:
-        return self._find_extreme(e, "max", collection)
-
-    def _find_extreme(self, e: ir.Apply, builtin: str, collection: str) -> str:
+    def _find_extreme(self, e: ir.Apply, collection: str) -> str:
         if not isinstance(e.type, types.Int):
             return self.code.checked_temp(self._format_table_call(e, collection))
         collection = self.code.atom(collection)
         self._check_defined(collection, e, collection)
-        return f"{builtin}({collection})"
+        return f"{e.op.removesuffix('set')}({collection})"
+
+    _op_minset = _op_maxset = _find_extreme

@@ -28,14 +28,10 @@ _LIMITS: dict[type[BaseException], str] = {
 
 @dataclass(frozen=True)
 class TlaSearchOptions:
-    deadlock: bool | None = None
-    """Is a state without successors an error? By default the configuration decides."""
     max_states: int | None = None
     """Stop when there are more distinct states."""
     max_depth: int | None = None
     """Do not expand the states that are this many steps from an initial one."""
-    deadline: float | None = None
-    """A time of `time.monotonic`."""
     keep_graph: bool = False
     """Record the edges."""
     progress: Callable[[Progress], None] | None = None
@@ -133,7 +129,7 @@ class _Search:
 
     def _explore(self) -> None:
         result = self.result
-        for state in self.evaluator.iterate_initial_states():
+        for state in self.evaluator.initial_states():
             result.initial_generated += 1
             self._visit(Step(state))
         start = 0
@@ -160,9 +156,8 @@ class _Search:
         result.generated += self.context.intermediate_states
         if self.context.exit_requested:
             self._stop_at_limit("exit")
-        deadlock = self.options.deadlock
         is_stuck = result.generated == before + self.context.intermediate_states
-        if is_stuck and (self.model.check_deadlock if deadlock is None else deadlock):
+        if is_stuck and self.model.check_deadlock:
             result.outcome = "deadlock"
             raise _Stop
 
@@ -183,7 +178,7 @@ class _Search:
             self._enter_source()
             is_inside = self._all_hold(model.action_constraints, source, state)
             self._enter_target(step)
-        result.violated = None
+        result.violated = None  # a false constraint is no violation
         result.cut += not is_inside and not is_initial
         if not is_inside or self._insert(step):
             self._update_statistics()
@@ -194,7 +189,8 @@ class _Search:
             self._enter_source()
             self._require("action_property", model.action_properties, source, state)
         self.step = None
-        self._check_limits()
+        if self.options.max_states is not None and result.distinct > self.options.max_states:
+            self._stop_at_limit("states")
 
     def _insert(self, step: Step) -> bool:
         """Is the state new?"""
@@ -213,6 +209,7 @@ class _Search:
         return True
 
     def _all_hold(self, formulas: Iterable[Formula], *states: State) -> bool:
+        """Leaves the formula that is false, or that fails, in `violated`."""
         for formula in formulas:
             self.result.violated = formula
             if not self.evaluator.holds(formula.term, *states):  # type: ignore[arg-type]
@@ -248,13 +245,6 @@ class _Search:
         statistics.initial = self.result.initial_generated
         statistics.queue = self.result.distinct - self.source - 1
         statistics.diameter = len(self.result.levels)
-
-    def _check_limits(self) -> None:
-        options = self.options
-        if options.max_states is not None and self.result.distinct > options.max_states:
-            self._stop_at_limit("states")
-        if options.deadline is not None and time.monotonic() > options.deadline:
-            self._stop_at_limit("time")
 
     def _stop_at_limit(self, limit: str) -> None:
         self.result.outcome = "limit"

@@ -7,12 +7,12 @@ from dataclasses import replace
 from spectrace.base.errors import AssumptionFails, BindError, UndefinedAssumption
 from spectrace.models.loading.tla_options import TlaOptions
 from spectrace.report.explanations.explain import format_pairs
-from spectrace.report.tla.errors import locate_error
 from spectrace.report.tla.explain import Scope, TlaExplainer
 from spectrace.tla.language.load import load
 from spectrace.tla.replay import silence
+from spectrace.tla.semantics.context import EvaluatorOptions
 from spectrace.tla.semantics.errors import EvaluationError, UnsupportedOperator
-from spectrace.tla.semantics.evaluator import Evaluator, EvaluatorOptions
+from spectrace.tla.semantics.evaluator import Evaluator
 from spectrace.tla.semantics.model import Formula, Model
 from spectrace.tla.semantics.printing import show_briefly
 from spectrace.tla.semantics.terms import Location, Term
@@ -80,7 +80,7 @@ def _check_assumption(model: Model, evaluator: Evaluator, assumption: Formula) -
     except EvaluationError as error:
         reject_unsupported(error)
         failure = UndefinedAssumption(f"{name} cannot be evaluated: {error.text}", hint=error.hint)
-        raise _locate(failure, [*locate_error(error), assumption.location][0]) from None
+        raise _locate(failure, [*error.locations, assumption.location][0]) from None
     explainer = TlaExplainer(model, silence(evaluator))
     reason = explainer.explain(replace(assumption, name=""), Scope())
     *_, leaf = reason.leaves()
@@ -94,7 +94,7 @@ def reject_unsupported(error: EvaluationError) -> None:
     """Raises BindError if an error is no fault of the spec, but something that is not supported."""
     if isinstance(error, UnsupportedOperator):
         failure = BindError(error.text, hint=error.hint)
-        locations = locate_error(error)
+        locations = error.locations
         raise _locate(failure, locations[0]) if locations else failure from None
 
 

@@ -6,14 +6,20 @@ Every output format (HTML, SVG, Mermaid, PlantUML) renders a `Diagram`.
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any
 
 import msgspec
 
 from spectrace.engines.results import Trace
-from spectrace.report.display import REMOVED, STUTTERING, Display, StateChange, natural_sort_key
+from spectrace.report.display import (
+    STUTTERING,
+    Display,
+    StateChange,
+    compare_texts,
+    natural_sort_key,
+)
 from spectrace.report.named_values import strip_names
 from spectrace.report.trace.actors import Actors
 from spectrace.report.trace.events import (
@@ -215,7 +221,7 @@ def diagram_from_itf(data: dict[str, Any], name: str) -> Diagram:
     frames = read_frames({**data, "states": states})
     steps = []
     for number, frame in enumerate(frames[1:], 1):
-        changes = tuple(_diff_values(frames[number - 1].values, frame.values))
+        changes = tuple(compare_texts(frames[number - 1].values, frame.values))
         event = _read_event(number, frame, changes, states[number])
         steps.append(DrawnStep(frame.label, event, changes, frame.sent))
 
@@ -230,12 +236,6 @@ def diagram_from_itf(data: dict[str, Any], name: str) -> Diagram:
         loop=loop,
         why=why,
     )
-
-
-def _diff_values(old: dict[str, str], new: dict[str, str]) -> Iterable[StateChange]:
-    for path in dict.fromkeys([*old, *new]):
-        if old.get(path) != new.get(path):
-            yield StateChange(path, old.get(path, ""), new.get(path, REMOVED))
 
 
 def _read_event(

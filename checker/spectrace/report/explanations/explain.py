@@ -73,13 +73,19 @@ def format_pairs(pairs: Iterable[Pair]) -> str:
     return ", ".join(f"{text} = {value}" for text, value in pairs)
 
 
+def cut_lines(source: Source, span: Span) -> list[str]:
+    """The part of each line that lies in a span."""
+    lines = [source.line(number) for number in range(span.line, span.end_line + 1)]
+    lines[-1] = lines[-1][: span.end_column - 1]
+    lines[0] = lines[0][span.column - 1 :]
+    return lines
+
+
 def snippet(source: Source, span: Span | None) -> str:
     """The source text of a span, on one line and without comments."""
     if span is None:
         return ""
-    lines = [source.line(n) for n in range(span.line, span.end_line + 1)]
-    lines[-1] = lines[-1][: span.end_column - 1]
-    lines[0] = lines[0][span.column - 1 :]
+    lines = cut_lines(source, span)
     text = " ".join(word for line in lines for word in line.partition("#")[0].split())
     return text if len(text) <= MAX_SNIPPET_LENGTH else text[: MAX_SNIPPET_LENGTH - 2] + " …"
 

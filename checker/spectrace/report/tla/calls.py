@@ -13,7 +13,7 @@ from dataclasses import dataclass
 from spectrace.report.tla.display import TlaDisplay
 from spectrace.tla.semantics.errors import EvaluationError
 from spectrace.tla.semantics.evaluator import Evaluator, Step
-from spectrace.tla.semantics.terms import Kind, Level, Term
+from spectrace.tla.semantics.terms import Kind, Level, Term, sort_terms
 from spectrace.tla.semantics.values import State, Value
 
 CHOICES = (Kind.OR, Kind.EXISTS, Kind.IF)
@@ -31,6 +31,7 @@ class Call:
 
 
 def name_step(display: TlaDisplay, evaluator: Evaluator, before: State, step: Step) -> Call:
+    """The step's action; if that is the whole relation, the definition that the step satisfies."""
     call = Call(str(step.action), display.name_arguments(step), display.label(step))
     relation = display.model.next
     if step.term is None or relation is None or step.arguments:
@@ -39,7 +40,7 @@ def name_step(display: TlaDisplay, evaluator: Evaluator, before: State, step: St
         return call
     with suppress(EvaluationError):
         term, bound = _Descent(evaluator, before, step).follow(relation, {})
-        names = sorted((name for name in bound if name in term.free), key=lambda x: x.serial)
+        names = sort_terms(name for name in bound if name in term.free)
         arguments = {name.data.text: bound[name] for name in names}
         action = _name_definition(term) or call.action
         listed = ", ".join(f"{name} = {display.value(value)}" for name, value in arguments.items())

@@ -27,7 +27,6 @@ from spectrace.report.text.verdicts import (
     name_failure,
 )
 from spectrace.report.tla.display import TlaDisplay
-from spectrace.report.tla.errors import format_place, locate_error
 from spectrace.report.tla.explain import Scope, TlaExplainer
 from spectrace.report.tla.traces import ShownBehaviour
 from spectrace.report.tla.values import to_json
@@ -145,7 +144,7 @@ class TlaReport(SearchReport):
 
     def locate(self) -> tuple[str, int | None]:
         failure = self.failure
-        locations = locate_error(failure.error) if failure and failure.error else []
+        locations = failure.error.locations if failure and failure.error else []
         if failure and failure.formula:
             locations.append(failure.formula.location)
         if not locations:
@@ -275,18 +274,18 @@ class TlaReport(SearchReport):
             explainer = TlaExplainer(self.model, self.evaluator)
             if action := explainer.find_failing_action(behaviour.last):
                 return action
-        names = [location.definition for location in locate_error(error) if location.definition]
+        names = [location.definition for location in error.locations if location.definition]
         return names[-1] if names else "the spec"
 
     def _format_error(self, error: EvaluationError) -> text.Lines:
         origin = self._name_origin(error)
         lines = [Text.assemble((origin, text.BOLD), f" causes an evaluation error: {error.text}")]
-        locations = locate_error(error)
+        locations = error.locations
         if locations:
             lines += text.format_source_span(locations[0].source, locations[0].span)
         innermost = {x.definition: x for x in reversed(locations) if x.definition}
         if len(innermost) > 1:
-            places = [f"{name} ({format_place(x)})" for name, x in innermost.items()]
+            places = [f"{name} ({x.place})" for name, x in innermost.items()]
             lines.append(Text(f"    in {' → '.join(places)}"))
         if error.hint:
             lines.append(Text(f"hint: {error.hint}"))
@@ -354,8 +353,7 @@ class TlaReport(SearchReport):
 
     def _reason_data(self) -> dict[str, Any] | None:
         if self.failure and (error := self.failure.error):
-            locations = locate_error(error)
-            line = locations[0].span.line if locations else None
+            line = error.locations[0].span.line if error.terms else None
             return {"where": self._name_origin(error), "line": line, "values": {}}
         if isinstance(self._reason, Reason):
             return {"property": self._reason.text, **reason_data(self._reason)}

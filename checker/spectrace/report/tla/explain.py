@@ -8,7 +8,13 @@ from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from itertools import accumulate, islice
 
-from spectrace.report.explanations.explain import MAX_SNIPPET_LENGTH, Pair, Reason, format_pairs
+from spectrace.report.explanations.explain import (
+    MAX_SNIPPET_LENGTH,
+    Pair,
+    Reason,
+    cut_lines,
+    format_pairs,
+)
 from spectrace.report.explanations.stuck import BlockedAction
 from spectrace.report.tla.display import TlaDisplay
 from spectrace.report.units import truncate
@@ -30,10 +36,7 @@ CONNECTIVES = (Kind.AND, Kind.OR, Kind.IMPLIES, Kind.FORALL, Kind.EXISTS, Kind.I
 
 def quote(location: Location) -> str:
     """The text at a location, on one line and without comments."""
-    span = location.span
-    lines = [location.source.line(number) for number in range(span.line, span.end_line + 1)]
-    lines[-1] = lines[-1][: span.end_column - 1]
-    lines[0] = lines[0][span.column - 1 :]
+    lines = cut_lines(location.source, location.span)
     text = COMMENT.sub(lambda match: match[1] or "", "\n".join(lines))
     # The location of a formula can begin or end inside the parentheses of an operand.
     depths = [0, *accumulate({"(": 1, ")": -1}.get(c, 0) for c in COMMENT.sub("", text))]

@@ -5,13 +5,12 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cached_property
-from pathlib import PurePath
 from typing import TYPE_CHECKING, Any
 
 from rich.text import Text
 
 from spectrace.engines import results
-from spectrace.report.display import REMOVED, StateChange
+from spectrace.report.display import compare_texts
 from spectrace.report.text import traces as text
 from spectrace.report.text.styles import BOLD, Lines
 from spectrace.report.tla.calls import Call, name_step
@@ -28,7 +27,6 @@ if TYPE_CHECKING:
     from spectrace.report.diagrams.diagram import Diagram
 
 ALIAS_ERROR = "ALIAS"  # the name under which a state shows why its alias has no value
-ITF_DESCRIPTION = "https://apalache-mc.org/docs/adr/015adr-trace.html"
 
 
 @dataclass(frozen=True)
@@ -106,7 +104,7 @@ class ShownBehaviour:
         steps = []
         for number, label in enumerate(self.labels):
             effects = text.format_changes(display.changes(*self._shown[number : number + 2]))
-            effects += text.format_watched_changes(_compare(*watched[number : number + 2]))
+            effects += text.format_watched_changes(compare_texts(*watched[number : number + 2]))
             steps.append((label, effects))
         return text.lay_out_trace(first, steps, self.behaviour.loop)
 
@@ -138,6 +136,8 @@ class ShownBehaviour:
 
     def itf(self, description: str = "", why: Sequence[str] = ()) -> dict[str, Any]:
         """The behaviour as an ITF object."""
+        from spectrace.report.trace.writing import make_document  # slow to import
+
         metas: list[dict[str, Any]] = [{"index": 0}]
         for call in self._calls:
             metas.append({"index": len(metas), "action": call.action, "label": call.label})
@@ -146,15 +146,9 @@ class ShownBehaviour:
             {"#meta": meta, **{name: to_itf(value, order) for name, value in values.items()}}
             for meta, values in zip(metas, self._variables, strict=True)
         ]
-        meta: dict[str, Any] = {
-            "format": "ITF",
-            "format-description": ITF_DESCRIPTION,
-            "source": PurePath(self.model.sources[0].name).name,
-            "description": description or self.model.name,
-        }
-        if why:
-            meta["why"] = list(why)
-        return {"#meta": meta, "params": [], "vars": list(self._variables[0]), "states": states}
+        meta = {"description": description or self.model.name, "why": list(why)}
+        source = self.model.sources[0]
+        return make_document(source, meta, self._variables[0], states, self.behaviour.loop)
 
     def trace(self, fault: str | None = None) -> results.Trace:
         """The behaviour in plain Python values."""
@@ -187,7 +181,7 @@ class ShownBehaviour:
             lane = None if actor is None else display.value(actor)
             arguments = display.arguments(list(call.arguments.values())[actor is not None :])
             event = TraceEvent(lane, "action", call.action, arguments=arguments)
-            changes = tuple(_compare(*cells[number : number + 2]))
+            changes = tuple(compare_texts(*cells[number : number + 2]))
             steps.append(DrawnStep(call.label, event, changes))
         return Diagram(
             first=list(cells[0].items()),
@@ -216,14 +210,6 @@ def _find_owned(states: Sequence[Values], actors: set[Value]) -> list[str]:
         return type(value) is Function and not actors.isdisjoint(value)
 
     return [name for name in states[0] if all(has_actor(state.get(name)) for state in states)]
-
-
-def _compare(old: Mapping[str, str], new: Mapping[str, str]) -> list[StateChange]:
-    return [
-        StateChange(path, old.get(path, ""), new.get(path, REMOVED))
-        for path in dict.fromkeys([*old, *new])
-        if old.get(path) != new.get(path)
-    ]
 
 
 def _to_python(values: Values) -> dict[str, Any]:

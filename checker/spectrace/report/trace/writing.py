@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from pathlib import PurePath
 from typing import Any
 
 import msgspec
 
+from spectrace.base.source import Source
 from spectrace.engines.results import Trace
 from spectrace.report.named_values import strip_names
 from spectrace.report.trace.actors import Actors
@@ -67,25 +68,52 @@ def _arrow_operand(t: Type) -> str:
     return f"({type_text(t)})" if is_compound else type_text(t)
 
 
-def itf_document(
-    instance: Instance, types: dict[str, Type], states: list[dict[str, Any]], description: str = ""
+def make_document(
+    source: Source,
+    meta: dict[str, Any],
+    variables: Iterable[str],
+    states: list[dict[str, Any]],
+    loop: int | None,
 ) -> dict[str, Any]:
-    """Builds an ITF object from encoded states. It names the spec's file, but not its folder."""
-    model = instance.model
-    return {
-        "#meta": {
-            "format": "ITF",
-            "format-description": "https://apalache-mc.org/docs/adr/015adr-trace.html",
-            "source": PurePath(model.source.name).name,
-            "description": description or f"{model.name}, instance {instance.name}",
-            "spec": model.name,
-            "instance": instance.name,
-            "varTypes": {n: type_text(t) for n, t in types.items()},
-        },
+    """Builds an ITF object from encoded states. It names the spec's file, but not its folder.
+
+    loop: for a lasso, the number of steps before its cycle.
+    """
+    header = {
+        "format": "ITF",
+        "format-description": "https://apalache-mc.org/docs/adr/015adr-trace.html",
+        "source": PurePath(source.name).name,
+        **meta,
+    }
+    document: dict[str, Any] = {
+        "#meta": header,
         "params": [],
-        "vars": list(types),
+        "vars": list(variables),
         "states": states,
     }
+    if loop is not None:
+        document["loop"] = loop
+        if loop < len(states) - 1:  # ITF does not repeat the state at which the cycle begins
+            header["closing"] = states.pop()["#meta"]
+    return document
+
+
+def itf_document(
+    instance: Instance,
+    types: dict[str, Type],
+    states: list[dict[str, Any]],
+    description: str = "",
+    loop: int | None = None,
+) -> dict[str, Any]:
+    """As `make_document`, with the types of the variables."""
+    model = instance.model
+    meta = {
+        "description": description or f"{model.name}, instance {instance.name}",
+        "spec": model.name,
+        "instance": instance.name,
+        "varTypes": {name: type_text(t) for name, t in types.items()},
+    }
+    return make_document(model.source, meta, types, states, loop)
 
 
 def to_itf(
@@ -116,7 +144,7 @@ def to_itf(
         values = {name: codec.encode(types[name], v) for name, v in state.items() if name in types}
         states.append({"#meta": meta, **values})
 
-    document = itf_document(instance, types, states, description)
+    document = itf_document(instance, types, states, description, trace.loop)
     actors = Actors(display)
     document["#meta"] |= {
         "processes": actors.names(),
@@ -124,8 +152,4 @@ def to_itf(
         "hidden": [var.name for var in instance.vars.values() if var not in display.visible],
         "why": list(why),
     }
-    if trace.loop is not None:
-        document["loop"] = trace.loop
-        if trace.loop < len(trace):  # ITF does not repeat the state at which the cycle begins
-            document["#meta"]["closing"] = document["states"].pop()["#meta"]
     return document

@@ -8,6 +8,7 @@ from spectrace.tla.semantics import terms, values
 from spectrace.tla.semantics.errors import EvaluationError
 from spectrace.tla.semantics.evaluator import Evaluator
 from spectrace.tla.semantics.model import Model
+from spectrace.tla.semantics.operands import expand
 from spectrace.tla.semantics.terms import Kind, Level, Location, Term, make
 
 _BRANCHING = (Kind.OR, Kind.EXISTS)
@@ -42,6 +43,7 @@ class ConstantFolder:
         self._evaluator: Evaluator | None = None
 
     def fold(self, body: Term) -> Term:
+        """Hides a disjunction from actions, and replaces a random value by one that is drawn."""
         if body.level is Level.CONSTANT and body.kind in _BRANCHING:
             return make(Kind.BUILTIN, body, data="TLC!TLCEval", location=body.location)
         if body.free or not is_random(body) or self._finish(body).free:
@@ -55,9 +57,10 @@ class ConstantFolder:
 
 
 def _write_value(value: values.Value, evaluator: Evaluator, location: Location | None) -> Term:
+    """A term that has this value."""
+
     def write(part: values.Value) -> Term:
-        if isinstance(part, values.LazySet | values.LazyFunction):
-            part = part.expand()
+        part = expand(part)
         if isinstance(part, values.Boolean):
             return terms.TRUE if part is values.TRUE else terms.FALSE
         if isinstance(part, int):

@@ -43,7 +43,7 @@ class _ExpandAgainError(Exception):
 
 
 class Expander:
-    """All methods raise SpecErrors."""
+    """Expands the expressions of one model, and each call once. All methods raise SpecErrors."""
 
     def __init__(
         self,

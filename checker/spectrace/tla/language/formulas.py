@@ -21,7 +21,7 @@ from spectrace.tla.semantics.terms import (
 
 
 @dataclass
-class Behavior:
+class Specification:
     """The parts of a specification."""
 
     init: list[Formula] = field(default_factory=list)
@@ -64,31 +64,31 @@ def _boxed_step(term: Term) -> Term | None:
     return step if step.kind is Kind.STEP_OR_STUTTER else None
 
 
-def split_specification(specification: Formula) -> Behavior:
+def split_specification(specification: Formula) -> Specification:
     """Raises SpecErrors."""
-    behavior = Behavior()
+    spec = Specification()
     name = specification.name
     for term, location in _conjuncts(specification.term, specification.location):
         if term.level <= Level.STATE:
-            behavior.init.append(Formula(name, term, location))
+            spec.init.append(Formula(name, term, location))
         elif term.level is Level.ACTION:
             message = f"this conjunct of `{name}` is an action"
             hint = "a specification has the form `Init /\\ [][Next]_vars /\\ Fairness`"
             raise errors.error(errors.LEVEL, message, location, hint)
         elif step := _boxed_step(term):
-            if behavior.next:
+            if spec.next:
                 message = f"`{name}` has a second conjunct of the form `[][A]_v`"
                 hint = "combine the actions, or name this one as an ACTION_CONSTRAINT"
                 raise errors.error(errors.UNSUPPORTED, message, location, hint)
-            behavior.next = Formula(name, step.operands[0], location)
-            behavior.subscript = Formula(name, step.operands[1], location)
+            spec.next = Formula(name, step.operands[0], location)
+            spec.subscript = Formula(name, step.operands[1], location)
         elif term.kind is Kind.ALWAYS and term.operands[0].level <= Level.STATE:
             message = "a specification with a conjunct `[]P` is not supported, as in TLC"
             hint = "add P to the initial predicate and P' to the action, or make P a CONSTRAINT"
             raise errors.error(errors.UNSUPPORTED, message, location, hint)
         else:
-            behavior.fairness.append(Formula(name, term, location))
-    return behavior
+            spec.fairness.append(Formula(name, term, location))
+    return spec
 
 
 def split_property(formula: Formula, properties: Properties) -> None:

@@ -5,7 +5,6 @@ Before it, the level and the free names of a call do not yet include those of th
 
 from __future__ import annotations
 
-from collections.abc import Iterable
 from typing import NamedTuple
 
 from spectrace.tla.language.tlc_order import follow_subset_order
@@ -19,10 +18,6 @@ class _Summary(NamedTuple):
     free: frozenset[Term] = frozenset()
     level: Level = Level.CONSTANT
     has_effects: bool = False
-
-
-def _in_order(names: Iterable[Term]) -> tuple[Term, ...]:
-    return tuple(sorted(names, key=lambda name: name.serial))
 
 
 class FunctionCloser:
@@ -66,7 +61,7 @@ class FunctionCloser:
 
     def _declare(self, summaries: dict[Function, _Summary]) -> None:
         for old, (free, level, has_effects) in summaries.items():
-            captured = _in_order(name for name in free if name.kind is Kind.BOUND)
+            captured = terms.sort_terms(name for name in free if name.kind is Kind.BOUND)
             parameters = old.parameters + captured
             reads = free.difference(captured)
             self._closed[old] = Function(old.name, parameters, reads, level, has_effects)

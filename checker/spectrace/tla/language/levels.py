@@ -84,7 +84,7 @@ def _join(estimates: Iterable[Estimate]) -> Estimate:
 
 
 class LevelChecker:
-    """All methods raise SpecErrors."""
+    """Estimates the level of each definition, bottom up. All methods raise SpecErrors."""
 
     def __init__(self) -> None:
         self.estimates: dict[Symbol, Estimate] = {}

@@ -6,6 +6,7 @@ import os
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
+from dataclasses import replace
 from pathlib import Path
 
 from spectrace.base.arguments import suggest_name
@@ -35,21 +36,6 @@ from spectrace.tla.semantics.model import Action, Formula, Model
 from spectrace.tla.semantics.terms import Kind, Level, Location, Term, Variable, make, walk
 
 PathName = str | os.PathLike[str]
-
-
-def load_model(
-    path: PathName,
-    config: PathName | None = None,
-    library: Sequence[PathName] = (),
-    *,
-    constants: Mapping[str, str] | None = None,
-    text: str | None = None,
-    config_text: str | None = None,
-) -> Model:
-    """The model of `load`."""
-    return load(
-        path, config, library, constants=constants, text=text, config_text=config_text
-    ).model
 
 
 @with_deep_stack
@@ -179,10 +165,6 @@ class LoadedSpec:
             self._loader.levels.estimate(expression)
             return self._finish(self._expander.expand_root(expression))
 
-    def definition(self, name: str) -> Term:
-        """The term of a definition without parameters. Raises SpecErrors."""
-        return self.expression(name)
-
     def _finish(self, term: Term) -> Term:
         return self._closer.close(self._view.translate(term))
 
@@ -236,34 +218,34 @@ class LoadedSpec:
             constants.append(constant)
         return tuple(constants)
 
-    def _read_behavior(self) -> formulas.Behavior:
+    def _read_specification(self) -> formulas.Specification:
         specifications = self._expand_section("SPECIFICATION", Level.TEMPORAL)
         if not specifications:
             relations = self._expand_section("NEXT", Level.ACTION)
             init = self._expand_section("INIT", Level.STATE)
-            return formulas.Behavior(init, relations[0] if relations else None)
+            return formulas.Specification(init, relations[0] if relations else None)
         for word in self._config.names("INIT") + self._config.names("NEXT"):
             message = "a configuration has either SPECIFICATION, or INIT and NEXT"
             raise errors.error(errors.CONFIGURATION, message, word.location, "remove one of them")
-        behavior = formulas.split_specification(specifications[0])
-        if behavior.subscript:
-            reads = self._finish(behavior.subscript.term).free
+        spec = formulas.split_specification(specifications[0])
+        if spec.subscript:
+            reads = self._finish(spec.subscript.term).free
             omitted = [v.name for v in self._variables if make(Kind.VARIABLE, data=v) not in reads]
             if omitted:
                 self._loader.warnings.append(
-                    f"{behavior.subscript.location}: the subscript omits {', '.join(omitted)}; "
+                    f"{spec.subscript.location}: the subscript omits {', '.join(omitted)}; "
                     "as in TLC, only steps of the action are explored"
                 )
-        return behavior
+        return spec
 
-    def _check_behavior(self, behavior: formulas.Behavior) -> None:
+    def _check_specification(self, spec: formulas.Specification) -> None:
         config = self._config
         has_properties = config.names("INVARIANT") or config.names("PROPERTY")
-        if behavior.init and behavior.next:
+        if spec.init and spec.next:
             return
         if not (self._variables or has_properties):
             return
-        missing = "next-state action" if behavior.init else "initial predicate"
+        missing = "next-state action" if spec.init else "initial predicate"
         for word in config.names("SPECIFICATION"):
             hint = "a specification has the form `Init /\\ [][Next]_vars /\\ Fairness`"
             message = f"`{word.text}` has no {missing}"
@@ -273,12 +255,7 @@ class LoadedSpec:
         message = f"the configuration names no {missing}"
         raise errors.error(errors.CONFIGURATION, message, location, hint)
 
-    def _build_model(self) -> Model:
-        config = self._config
-        constants = self._read_constants()
-        assumptions = [self._expand_symbol(a, a.body.location) for a in self._root.assumptions]
-        invariants = self._section("INVARIANT", Level.STATE)
-        behavior = self._read_behavior()
+    def _read_properties(self) -> formulas.Properties:
         properties = formulas.Properties()
         for formula in self._expand_section("PROPERTY", Level.TEMPORAL):
             formulas.split_property(formula, properties)
@@ -287,8 +264,10 @@ class LoadedSpec:
                     f"{formula.location}: the PROPERTY {formula.name} has no temporal operator, "
                     "so it is checked in the initial states only; did you mean INVARIANT?"
                 )
-        self._check_behavior(behavior)
-        initial_properties = self._finish_all(properties.initial)
+        return properties
+
+    def _read_conditions(self) -> tuple[tuple[Formula, ...], ...]:
+        """The constraints, action constraints and postconditions, with those for `_POSSIBLE`."""
         possible = map(formulas.track_possibility, self._section("_POSSIBLE", Level.ACTION))
         constraints = self._section("CONSTRAINT", Level.STATE)
         action_constraints = self._section("ACTION_CONSTRAINT", Level.ACTION)
@@ -299,14 +278,26 @@ class LoadedSpec:
             else:
                 constraints += (tracker,)
             postconditions += (was_seen,)
+        return constraints, action_constraints, postconditions
+
+    def _build_model(self) -> Model:
+        config = self._config
+        constants = self._read_constants()
+        assumptions = [self._expand_symbol(a, a.body.location) for a in self._root.assumptions]
+        invariants = self._section("INVARIANT", Level.STATE)
+        spec = self._read_specification()
+        properties = self._read_properties()
+        self._check_specification(spec)
+        initial_properties = self._finish_all(properties.initial)
+        constraints, action_constraints, postconditions = self._read_conditions()
         init = None
         relation = None
         actions: list[Action] = []
-        if behavior.init and behavior.next:
-            init = _conjoin(self._finish_all(behavior.init))
-            relation, actions = formulas.split_actions(behavior.next, self._finish)
+        if spec.init and spec.next:
+            init = _conjoin(self._finish_all(spec.init))
+            relation, actions = formulas.split_actions(spec.next, self._finish)
         required = [*invariants, *initial_properties, *constraints, *action_constraints]
-        required += self._finish_all(behavior.init)
+        required += self._finish_all(spec.init)
         required += self._section("NEXT", Level.ACTION)
         modules = self._loader.sources
         positions = {variable.name: variable.index for variable in self._variables}
@@ -325,7 +316,7 @@ class LoadedSpec:
             init=init,
             next=relation,
             actions=tuple(actions),
-            fairness=self._finish_all(behavior.fairness),
+            fairness=self._finish_all(spec.fairness),
             invariants=invariants + self._finish_all(properties.invariants),
             initial_properties=initial_properties,
             action_properties=self._finish_all(properties.actions),
@@ -368,6 +359,5 @@ def _conjoin(parts: Sequence[Formula]) -> Term:
     if len(parts) == 1:
         return parts[0].term
     first = parts[0].location
-    location = Location(first.source, first.span, first.definition)
-    location.parts = tuple(part.location for part in parts)
+    location = replace(first, parts=tuple(part.location for part in parts))
     return make(Kind.AND, *(part.term for part in parts), location=location)

@@ -239,7 +239,7 @@ class Statement:
     definition: Definition
     """Its name is empty if the statement has none."""
     is_checked: bool
-    is_theorem: bool
+    """Only an ASSUME is."""
 
 
 @dataclass(eq=False)

@@ -11,7 +11,14 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from functools import cache
 
 from spectrace.tla.semantics import sets
-from spectrace.tla.semantics.closures import FAILURES, Environment, Test, blame_argument, locate
+from spectrace.tla.semantics.closures import (
+    FAILURES,
+    Environment,
+    Test,
+    blame_argument,
+    conjoin,
+    locate,
+)
 from spectrace.tla.semantics.comparison import equal
 from spectrace.tla.semantics.errors import EvaluationError
 from spectrace.tla.semantics.expressions import Expressions
@@ -86,7 +93,7 @@ class Actions:
         if all(name.kind is not self._assigned for name in term.free):
             return self._expressions.test(term)
         if kind is Kind.AND:
-            return _all_steps(steps)
+            return conjoin(steps)
         condition = self._expressions.test(term.operands[0])
         if kind is Kind.IMPLIES:
             return lambda env: not condition(env) or steps[0](env)
@@ -297,12 +304,9 @@ class Actions:
     # The formulas that search for states while they are evaluated
 
     def search_test(self, term: Term) -> Test:
-        """The test for an ENABLED or a `\\cdot`."""
-        if term.kind is Kind.ENABLED:
-            return self.enabled_test(term.operands[0], term.data)
-        return self.enabled_test(term, ())
-
-    def enabled_test(self, action: Term, unassigned: Sequence[Term]) -> Test:
+        """The test for an ENABLED; for any other action, whether it has a way."""
+        action = term.operands[0] if term.kind is Kind.ENABLED else term
+        unassigned = term.data if term.kind is Kind.ENABLED else ()
         solver = self.solver(action)
 
         def is_enabled(env: Environment) -> bool:
@@ -358,16 +362,6 @@ def _in_conjunct_order(elements: Iterable[Value]) -> list[Value]:
 def _restore(env: Environment, name: Term, outer: Value) -> None:
     if outer is not None:
         env[name] = outer
-
-
-def _all_steps(steps: list[Test]) -> Test:
-    def run(env: Environment) -> bool:
-        for step in steps:  # noqa: SIM110 (a generator is slower)
-            if not step(env):
-                return False
-        return True
-
-    return run
 
 
 def _after_steps(steps: list[Test], rest: Solver | None) -> Solver:

@@ -198,8 +198,3 @@ def exported_by(module: str) -> dict[str, Builtin]:
     for extended in _MODULES[module][0].split():
         operators |= exported_by(extended)
     return operators | defined_in(module)
-
-
-def find_builtin(key: str) -> Builtin:
-    module, _, name = key.partition("!")
-    return defined_in(module)[name]

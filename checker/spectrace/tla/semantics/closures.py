@@ -49,11 +49,22 @@ def blame_argument(error: Exception, errors: dict[Term, Exception], call: Term) 
     return locate(error, call)
 
 
+def conjoin(tests: list[Test]) -> Test:
+    def conjunction(env: Environment) -> bool:
+        for test in tests:  # noqa: SIM110 (a generator is slower)
+            if not test(env):
+                return False
+        return True
+
+    return conjunction
+
+
 def delay(code: Code) -> Code:
     return lambda env: partial(code, env)
 
 
 def once(code: Code) -> Code:
+    """Keeps the first result, for a term without free names."""
     result = None
 
     def constant(env: Environment) -> Value:
@@ -66,7 +77,10 @@ def once(code: Code) -> Code:
 
 
 def memoize(names: frozenset[Term], code: Code, is_required: bool = False) -> Code:
-    """`is_required`: without the memo, the time might be exponential."""
+    """Keeps the results by the values of these names.
+
+    is_required: without the memo, the time might be exponential, so it is never bypassed.
+    """
     read_key = itemgetter(*names)
     memo: dict[Any, Value] = {}
 

@@ -24,13 +24,14 @@ class EvaluationError(Error):
             self.terms.append(term)
 
     @property
-    def location(self) -> Location | None:
-        return self.terms[0].location if self.terms else None
+    def locations(self) -> list[Location]:
+        """Where it was evaluating, innermost first; if possible, outside the built-in modules."""
+        locations = [term.location for term in self.terms if term.location]
+        return [each for each in locations if not each.source.name.startswith("<")] or locations
 
     @property
     def place(self) -> str | None:
-        location = self.location
-        return f"{location.source.name}:{location.span.line}" if location else None
+        return self.locations[0].place if self.terms else None
 
 
 class MissingValue(EvaluationError):

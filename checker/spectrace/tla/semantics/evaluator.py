@@ -11,9 +11,8 @@ from typing import Any, TypeVar
 from spectrace.base.meter import active_meter
 from spectrace.base.thread_stack import limit_call_depth
 from spectrace.tla.semantics.actions import ACTION, TARGETS, Actions, incomplete_state
-from spectrace.tla.semantics.closures import FAILURES, Environment, Test, locate
-from spectrace.tla.semantics.context import Context, Statistics
-from spectrace.tla.semantics.context import EvaluatorOptions as EvaluatorOptions
+from spectrace.tla.semantics.closures import FAILURES, Environment, locate
+from spectrace.tla.semantics.context import Context, EvaluatorOptions, Statistics
 from spectrace.tla.semantics.errors import EvaluationError
 from spectrace.tla.semantics.expressions import Expressions
 from spectrace.tla.semantics.model import Model
@@ -55,16 +54,13 @@ class Evaluator:
         self.model = model
         self.order = order or Order(model.strings)
         self.context = Context(model, options or EvaluatorOptions(), self.order)
-        self._expressions = Expressions(self.context, self._search_test)
+        self._expressions = Expressions(self.context, lambda term: self._actions.search_test(term))
         self._initial = Actions(self._expressions, Kind.VARIABLE)
-        self._actions = Actions(self._expressions, Kind.NEXT)
+        self._actions: Actions = Actions(self._expressions, Kind.NEXT)
         self._current = [make(Kind.VARIABLE, data=variable) for variable in model.variables]
         self._next = [make(Kind.NEXT, data=variable) for variable in model.variables]
         self._next_targets = frozenset(self._next)
         self._in_session = False
-
-    def _search_test(self, term: Term) -> Test:
-        return self._actions.search_test(term)
 
     @property
     def level(self) -> int:
@@ -125,16 +121,14 @@ class Evaluator:
         """The elements of a set, least first."""
         return self.context.elements(collection)
 
-    def initial_states(self) -> list[State]:
+    def initial_states(self) -> Iterator[State]:
         """In TLC's order, with duplicates."""
-        return list(self.iterate_initial_states())
-
-    def iterate_initial_states(self) -> Iterator[State]:
         init = self.model.init
         if init is None:
             return
         env: Environment = {TARGETS: frozenset(self._current)}
-        ways = self._run(init, lambda: self._start(self._initial, init, env))
+        self.level = 0
+        ways = self._run(init, lambda: iter(self._initial.solver(init)(env)))
 
         def advance() -> State | None:
             self.level = 0
@@ -176,11 +170,7 @@ class Evaluator:
 
     def enabled(self, action: Term, state: State, bound: Bindings = None) -> bool:
         env = self._environment(state, None, bound)
-        return self._run(action, lambda: self._actions.enabled_test(action, ())(env))
-
-    def _start(self, actions: Actions, term: Term, env: Environment) -> Iterator[Environment]:
-        self.level = 0
-        return iter(actions.solver(term)(env))
+        return self._run(action, lambda: self._actions.search_test(action)(env))
 
     def _environment(
         self, state: State | None, next_state: State | None, bound: Bindings

@@ -21,6 +21,7 @@ from spectrace.tla.semantics.closures import (
     Environment,
     Test,
     blame_argument,
+    conjoin,
     delay,
     locate,
     memoize,
@@ -149,7 +150,7 @@ class Expressions:
             if term.kind is Kind.IF:
                 code = self._conditional(term, self.applied)
             elif term.kind is Kind.CALL:
-                code = self._call(term, is_applied=True)
+                code = self._translate_call(term, is_applied=True)
             else:
                 code = self._lazy_function(term)
             self._applied[term] = code
@@ -192,21 +193,13 @@ class Expressions:
         return lambda env: not test(env)
 
     def _translate_and(self, term: Term) -> Test:
-        tests = [self.test(part) for part in term.operands]
-
-        def conjunction(env: Environment) -> bool:
-            for test in tests:  # noqa: SIM110 (a generator is slower)
-                if not test(env):
-                    return False
-            return True
-
-        return conjunction
+        return conjoin([self.test(part) for part in term.operands])
 
     def _translate_or(self, term: Term) -> Test:
         tests = [self.test(part) for part in term.operands]
 
         def disjunction(env: Environment) -> bool:
-            for test in tests:  # noqa: SIM110
+            for test in tests:  # noqa: SIM110 (a generator is slower)
                 if test(env):
                     return True
             return False
@@ -502,10 +495,7 @@ class Expressions:
 
         return bind
 
-    def _translate_call(self, term: Term) -> Code:
-        return self._call(term, is_applied=False)
-
-    def _call(self, term: Term, is_applied: bool) -> Code:
+    def _translate_call(self, term: Term, is_applied: bool = False) -> Code:
         bind = self.bind_arguments(term)
         body = None
 

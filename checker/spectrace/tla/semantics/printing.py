@@ -23,31 +23,28 @@ class _Alphabetical(Order):
 
 def show(value: Value, order: Order | None = None) -> str:
     """A value on one line. Without an order, strings are sorted alphabetically."""
-    return _show(value, order or _Alphabetical())
-
-
-def _show(value: Value, order: Order) -> str:
+    order = order or _Alphabetical()
     kind = type(value)
     if kind is str:
         return f'"{value.translate(_ESCAPES)}"'
     if kind is tuple:
-        return f"<<{', '.join(_show(item, order) for item in value)}>>"
+        return f"<<{', '.join(show(item, order) for item in value)}>>"
     if kind is frozenset:
-        return f"{{{', '.join(_show(item, order) for item in order.sort(value))}}}"
+        return f"{{{', '.join(show(item, order) for item in order.sort(value))}}}"
     if kind is Function:
-        items = [(key, _show(item, order)) for key, item in order.items(value)]
+        items = [(key, show(item, order)) for key, item in order.items(value)]
         if all(type(key) is str and _FIELD.fullmatch(key) for key in value):
             return f"[{', '.join(f'{key} |-> {item}' for key, item in items)}]"
-        return f"({' @@ '.join(f'{_show(key, order)} :> {item}' for key, item in items)})"
+        return f"({' @@ '.join(f'{show(key, order)} :> {item}' for key, item in items)})"
     if kind is LazyFunction:
         if value.is_finite():
-            return _show(value.expand(), order)
-        return f"[x \\in {_show(value.domain, order)} |-> ...]"
+            return show(value.expand(), order)
+        return f"[x \\in {show(value.domain, order)} |-> ...]"
     if isinstance(value, LazySet):
         must_list = value.has_condition and not isinstance(order, _Alphabetical)  # not in messages
         if value.is_finite() and (must_list or value.max_size() <= _LARGEST_LISTED):
-            return _show(value.expand(), order)
-        return value.describe(lambda part: _show(part, order))
+            return show(value.expand(), order)
+        return value.describe(lambda part: show(part, order))
     return repr(value)
 
 

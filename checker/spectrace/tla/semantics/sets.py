@@ -81,6 +81,7 @@ def max_size(collection: Value) -> int:
 
 
 def _members(collection: Value) -> Iterable[Value]:
+    """The elements of a set, in any order."""
     if type(collection) is frozenset:
         return collection
     collection.require_finite()

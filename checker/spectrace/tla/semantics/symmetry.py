@@ -62,13 +62,9 @@ def permute(value: Value, permutation: Permutation, renamed: dict[Value, Value])
         return value
     image = renamed.get(value)
     if image is None:
-        image = kind([permute(part, permutation, renamed) for part in _parts(value)])
-        renamed[value] = image
+        parts = value.items() if kind is Function else value
+        image = renamed[value] = kind([permute(part, permutation, renamed) for part in parts])
     return image
-
-
-def _parts(value: Value) -> Value:
-    return value.items() if type(value) is Function else value
 
 
 def _read_permutations(evaluator: Evaluator) -> list[Permutation]:

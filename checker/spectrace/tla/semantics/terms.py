@@ -132,8 +132,12 @@ class Location:
         """The first line of the text."""
         return self.source.snippet(self.span)
 
+    @property
+    def place(self) -> str:
+        return f"{self.source.name}:{self.span.line}"
+
     def __str__(self) -> str:
-        return f"{self.source.name}:{self.span.line}:{self.span.column}"
+        return f"{self.place}:{self.span.column}"
 
 
 @dataclass(eq=False, slots=True)
@@ -286,6 +290,11 @@ def with_operands(term: Term, operands: Iterable[Term]) -> Term:
     if new == term.operands:
         return term
     return make(term.kind, *new, data=term.data, location=term.location)
+
+
+def sort_terms(terms: Iterable[Term]) -> tuple[Term, ...]:
+    """In the order of their creation, which is the same in every run."""
+    return tuple(sorted(terms, key=lambda term: term.serial))
 
 
 def conjuncts(term: Term) -> list[Term]:

@@ -19,11 +19,12 @@ Most TLA+ specs do not fit fixed types: they mix kinds of values, or keep bags a
 
 - Sets are stored in TLC's order. Inserting needs a few deep comparisons, but loops, `CHOOSE` and
   folds then have TLC's order without sorting, whichever ids the threads happened to assign.
-- Machine code handles only the usual case. An operand of an unexpected kind sets a flag and gives a
-  harmless value. At the end of the enclosing *unit*, which is a term with a function of its own,
-  the reference evaluator evaluates that term again. If it fails too, it gets the enclosing units,
-  and finally all steps of the state. Operators without machine code take the same way. So only the
-  reference evaluator decides what is an error, and the machine code only says where.
+- Machine code handles only the usual case. An operand of an unexpected kind sets the flag DOUBT and
+  gives a harmless value. At the end of the enclosing *unit*, which is a term with a function of its
+  own, the reference evaluator evaluates that term again. If it fails too, it gets the enclosing
+  units, and finally all steps of the state. Operators without machine code take the same way. So
+  only the reference evaluator decides what is an error, but the machine code must evaluate
+  everything in which TLC might find one.
 - A costly term has a memo, keyed by the ids of the paths that it reads, such as `log[i]`. A
   quantifier that begins with `m.type = "vote"` reads only those elements of its set. That part of a
   set of messages has far fewer values than the set, which has about as many as there are states.

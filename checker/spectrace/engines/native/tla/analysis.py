@@ -2,10 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable
+from collections.abc import Callable
 from functools import cache
 from itertools import takewhile
-from operator import attrgetter
 
 from spectrace.tla.semantics.terms import (
     BINDERS,
@@ -18,6 +17,7 @@ from spectrace.tla.semantics.terms import (
     conjuncts,
     make,
     number,
+    sort_terms,
     string,
     walk,
 )
@@ -74,12 +74,8 @@ def is_constant(term: Term) -> bool:
     return not term.free and not term.has_effects
 
 
-def in_order(terms: Iterable[Term]) -> tuple[Term, ...]:
-    return tuple(sorted(terms, key=attrgetter("serial")))
-
-
 class Analysis:
-    """Caches its answers for as long as it lives. `rank` gives the order of fields."""
+    """Answers questions about terms, and caches the answers. `rank` gives the order of fields."""
 
     def __init__(self, rank: Callable[[str], int]) -> None:
         self._rank = rank
@@ -88,7 +84,7 @@ class Analysis:
         self.is_path = cache(self._is_path)
         self.narrow = cache(self._narrow)
         self.preconditions = cache(self._preconditions)
-        self.sift = cache(self._sift)
+        self.filter_by_guards = cache(self._filter_by_guards)
         self.reads = cache(self._reads)
         self.keys = cache(self._keys)
         self.has_ways = cache(self._has_ways)
@@ -192,7 +188,7 @@ class Analysis:
                 break
         return tuple(tests[:wanted])
 
-    def _sift(self, binder: Term, missing: frozenset[Term]) -> Term:
+    def _filter_by_guards(self, binder: Term, missing: frozenset[Term]) -> Term:
         """An equal EXISTS of an action, whose first guards filter its set if that is large.
 
         A filter has a memo, which saves the loop over all subsets or functions in each state.
@@ -253,7 +249,7 @@ class Analysis:
             paths = fewer
         if len(paths) > MAX_KEYS:
             paths = term.free
-        return in_order(paths) if len(paths) <= MAX_KEYS else None
+        return sort_terms(paths) if len(paths) <= MAX_KEYS else None
 
 
 def is_tail_recursive(action: Function, missing: frozenset[Term]) -> bool:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
 from functools import partial
 
 from spectrace.engines.native.tla.emitter import Emitter, Rule
@@ -12,6 +11,7 @@ from spectrace.engines.native.tla.library import (
     ZERO,
     apply_operator,
     build_function,
+    filter_keys,
     list_values,
 )
 from spectrace.engines.native.tla.writer import Operand
@@ -48,19 +48,6 @@ def _add(code: Emitter, term: Term) -> Operand:
     return build_function(code, keys, partial(_combine, code, "add", left, right))
 
 
-def _filter_keys(code: Emitter, bag: Operand, test: Callable[[Operand], Operand]) -> Operand:
-    keys = code.call("domain", bag)
-    first = code.mark()
-
-    def visit(index: str) -> None:
-        key = code.call("item", keys, index)
-        with code.when(test(key)):
-            code.call("push", key)
-
-    code.loop(code.call("count_elements", keys), visit)
-    return code.call("make_subset", first, keys)
-
-
 def _subtract(code: Emitter, term: Term) -> Operand:
     left = _read_bag(code, term.operands[0])
     right, size = list_values(code, term.operands[1])
@@ -69,7 +56,7 @@ def _subtract(code: Emitter, term: Term) -> Operand:
         size, lambda index: code.negate(code.check("add", code.call("item", right, index), ZERO))
     )
     remaining = partial(_combine, code, "subtract", left, right)
-    keys = _filter_keys(code, left, lambda key: code.check("less", ZERO, remaining(key)))
+    keys = filter_keys(code, left, lambda key: code.check("less", ZERO, remaining(key)))
     return build_function(code, keys, remaining)
 
 
@@ -87,7 +74,7 @@ def _remove_one(code: Emitter, term: Term) -> Operand:
 
     def drop() -> Operand:
         _count(code, bag, element)  # it may be incomparable
-        keys = _filter_keys(code, bag, partial(code.compare, "ne", element))
+        keys = filter_keys(code, bag, partial(code.compare, "ne", element))
         return build_function(code, keys, partial(code.call, "apply", bag))
 
     def decrease() -> Operand:

@@ -7,7 +7,7 @@ binds a name restores it, so recursion needs nothing more.
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Mapping
-from contextlib import contextmanager
+from contextlib import contextmanager, nullcontext
 from dataclasses import dataclass
 from functools import partial
 
@@ -45,6 +45,8 @@ class Rules:
 
 
 class Emitter(Writer):
+    """Writes the function of one unit. The rules call it back for the operands of a term."""
+
     def __init__(
         self, units: Units, unit: Unit, rules: Rules, name_kernel: Callable[[str], str]
     ) -> None:
@@ -187,7 +189,8 @@ class Emitter(Writer):
     def _read(self, name: Term) -> str:
         if not is_in_state(name):
             return self.load(self.word(self.units.word_of(name)))
-        return self.compute(f"zext i32 {self.compute(f'load i32, ptr {self._slot(name)}')} to i64")
+        stored = self.compute(f"load i32, ptr {self._slot(name)}")
+        return self.compute(f"zext i32 {stored} to i64")
 
     def _slot(self, name: Term) -> str:
         field = h.CURRENT if name.kind is Kind.VARIABLE else h.NEXT
@@ -248,6 +251,24 @@ class Emitter(Writer):
     def mark(self) -> str:
         """The top of the stack, where a new set or function begins."""
         return self.load(self.word(h.STACK))
+
+    def push_each(
+        self,
+        collection: Operand,
+        size: Operand,
+        image: Callable[[Operand], Operand] = lambda item: item,
+        test: Callable[[Operand], Operand] | None = None,
+    ) -> str:
+        """Pushes the image of each item that passes a test, and returns the first address."""
+
+        def visit(index: str) -> None:
+            item = self.call("item", collection, index)
+            with self.when(test(item)) if test else nullcontext():
+                self.call("push", image(item))
+
+        first = self.mark()
+        self.loop(size, visit)
+        return first
 
     def push_all(self, values: list[Operand]) -> str:
         """Pushes ids, and returns the address of the first."""

@@ -146,11 +146,11 @@ def _evaluate_function(code: Emitter, term: Term) -> Operand:
     return code.call("make_function", *_push_images(code, term))
 
 
-def _evaluate_call(code: Emitter, term: Term) -> Operand:
+def evaluate_call(code: Emitter, term: Term, mode: Mode = Mode.VALUE) -> Operand:
     function = term.data
     arguments = [code.value(operand) for operand in term.operands]
     with code.bind(dict(zip(function.parameters, arguments, strict=True))):
-        return code.recall(code.units.get(Mode.VALUE, function.body))
+        return code.recall(code.units.get(mode, function.body))
 
 
 # sets
@@ -276,7 +276,7 @@ VALUES: dict[Kind | str, Rule] = {
     Kind.FILTER: _evaluate_filter,
     Kind.MAP: _evaluate_map,
     Kind.FUNCTION: _evaluate_function,
-    Kind.CALL: _evaluate_call,
+    Kind.CALL: evaluate_call,
     Kind.SET: _evaluate_set,
     Kind.CUP: _evaluate_cup,
     Kind.CAP: strict("intersection"),

@@ -159,7 +159,7 @@ class Fallback:
                 if context.words[h.SOURCE]:
                     self._emit_successors(context)
                 else:
-                    for state in self.evaluator.iterate_initial_states():
+                    for state in self.evaluator.initial_states():
                         self._emit(context, state)
         except EvaluationError:
             context.words[h.STATUS] = h.FAILED

@@ -210,14 +210,7 @@ def _select_sequence(code: Emitter, term: Term) -> Operand:
 
 
 def _set_to_sequence(code: Emitter, term: Term) -> Operand:
-    elements, size = list_set(code, term.operands[0])
-    first = code.mark()
-
-    def visit(index: str) -> None:
-        code.call("push", code.call("item", elements, index))
-
-    code.loop(size, visit)
-    return code.call("make_sequence", first)
+    return code.call("make_sequence", code.push_each(*list_set(code, term.operands[0])))
 
 
 def _test_contains(code: Emitter, term: Term) -> Operand:
@@ -281,15 +274,11 @@ def _reverse(code: Emitter, term: Term) -> Operand:
 def _remove(code: Emitter, term: Term) -> Operand:
     sequence, length = _list_sequence(code, term.operands[0])
     unwanted = code.value(term.operands[1])
-    first = code.mark()
 
-    def visit(index: str) -> None:
-        item = code.call("item", sequence, index)
-        with code.when(code.negate(code.check("equal", item, unwanted))):
-            code.call("push", item)
+    def differs(item: Operand) -> Operand:
+        return code.negate(code.check("equal", item, unwanted))
 
-    code.loop(length, visit)
-    return code.call("make_sequence", first)
+    return code.call("make_sequence", code.push_each(sequence, length, test=differs))
 
 
 def _test_strict_prefix(code: Emitter, term: Term) -> Operand:
@@ -302,13 +291,14 @@ def _test_strict_prefix(code: Emitter, term: Term) -> Operand:
 
 
 def build_function(code: Emitter, keys: Operand, image: Callable[[Operand], Operand]) -> Operand:
-    first = code.mark()
-
-    def visit(index: str) -> None:
-        code.call("push", image(code.call("item", keys, index)))
-
-    code.loop(code.call("count_elements", keys), visit)
+    first = code.push_each(keys, code.call("count_elements", keys), image)
     return code.call("make_function", first, keys)
+
+
+def filter_keys(code: Emitter, function: Operand, test: Callable[[Operand], Operand]) -> Operand:
+    keys = code.call("domain", function)
+    first = code.push_each(keys, code.call("count_elements", keys), test=test)
+    return code.call("make_subset", first, keys)
 
 
 def _restrict(code: Emitter, term: Term) -> Operand:
@@ -318,19 +308,14 @@ def _restrict(code: Emitter, term: Term) -> Operand:
 
 def _filter_function(code: Emitter, term: Term) -> Operand:
     """Keeps the entries whose key, or whose value, passes a test."""
-    function, size = list_values(code, term.operands[0])
-    keys = code.call("domain", function)
-    tested = keys if term.data == "Functions!RestrictDomain" else function
-    first = code.mark()
+    function = code.value(term.operands[0])
+    look_up = partial(code.call, "apply", function)
 
-    def visit(index: str) -> None:
-        passes = apply_operator(code, term.operands[1], code.call("item", tested, index))
-        with code.when(code.check("truth", passes)):
-            code.call("push", code.call("item", keys, index))
+    def passes(key: Operand) -> Operand:
+        tested = key if term.data == "Functions!RestrictDomain" else look_up(key)
+        return code.check("truth", apply_operator(code, term.operands[1], tested))
 
-    code.loop(size, visit)
-    kept = code.call("make_subset", first, keys)
-    return build_function(code, kept, partial(code.call, "apply", function))
+    return build_function(code, filter_keys(code, function, passes), look_up)
 
 
 def _pointwise(code: Emitter, term: Term) -> Operand:

@@ -74,7 +74,9 @@ def limit_threads(threads: int) -> int:
 
 
 class Machine:
-    """Call `compile` before anything that runs code. Raises NotCompilable.
+    """Rewrites and compiles a model, and runs its code for a search or for walks.
+
+    Call `compile` before anything that runs code. Raises NotCompilable.
 
     memory: the bytes that the whole search may use.
     """
@@ -305,7 +307,7 @@ class Machine:
             self._returns.append(weakref.finalize(part, self._idle.append, context))
         part.memo.view(np.int64, h.MEMO_CONTEXT + 1)[h.MEMO_CONTEXT] = self._leases[part].address
         self.heap.words[h.SEARCH_HALT] = address_of(part.halt)
-        self._search_halt = part.halt  # it must outlive the search
+        self._search_halt = part.halt  # keeps that address valid after the search
 
     def release_contexts(self) -> None:
         """Lets other work use the warm memos of a search that has ended."""

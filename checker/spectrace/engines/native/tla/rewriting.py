@@ -38,13 +38,14 @@ _SEARCH_OPERATORS = frozenset(
     {"TLCExt!Trace", "TLCExt!CounterExample", "Toolbox!_TETrace", "Toolbox!_TEPosition"}
 )
 _IDENTITIES = frozenset({"TLC!TLCEval", "TLCExt!TLCNoOp", "TLCExt!TLCCache"})
+_ACTION_FORMS = frozenset({Kind.AND, Kind.OR, Kind.EXISTS, Kind.FORALL, Kind.EQUAL, Kind.IN})
 _MIRRORED = {"Naturals!>": "Naturals!<", "Naturals!>=": "Naturals!<="}
 
 
 class Rewriter:
-    """level: what replaces `TLCGet("level")`.
+    """Rewrites terms, and notes which facts about the search they need.
 
-    Raises NotCompilable for an operator that needs to know more about the search.
+    level: what replaces `TLCGet("level")`. Other such facts raise NotCompilable.
     """
 
     def __init__(self, analysis: Analysis, level: Term) -> None:
@@ -99,7 +100,9 @@ class Rewriter:
         if term.data in _MIRRORED:
             return make(kind, operands[1], operands[0], data=_MIRRORED[term.data])
         if term.data in _IDENTITIES and not operands[0].has_effects:
-            return operands[0]
+            # An action only tests such a formula. A double negation neither branches nor assigns.
+            is_formula = operands[0].kind in _ACTION_FORMS
+            return make(Kind.NOT, make(Kind.NOT, operands[0])) if is_formula else operands[0]
         if term.data == "TLC!Assert":
             return _simplify_assertion(*operands)
         return term

@@ -69,7 +69,7 @@ class TlaOutcome:
 
 
 class TlaExploration(SearchRunner):
-    """Call `run`, read the states, then `close`.
+    """Compiles a model and searches it. Call `run`, read the states, then `close`.
 
     evaluator: evaluates what the machine code leaves open.
     """
@@ -235,28 +235,11 @@ class TlaExploration(SearchRunner):
         for block in self.search.states():
             yield from map(self.machine.decode_row, block)
 
-    def contains(self, state: State, level: int = 1) -> bool:
-        """Is a state stored, or one with the same view or in the same orbit?
-
-        level: what a view that has `TLCGet("level")` reads.
-        """
-        assert self.search
-        row = self.machine.encode_row(state, level)
-        return row is not None and bool(self.search.contains(row.reshape(1, -1))[0])
-
-    def successors(self, state: State, level: int = 1) -> list[State] | None:
+    def expand_row(self, row: Rows, context: Context) -> Rows | None:
         """The successors within the constraints, but perhaps not the state itself.
 
         None after an evaluation error.
         """
-        machine = self.machine
-        row = machine.encode_row(state, level)
-        with machine.borrow() as context:
-            rows = None if row is None else self.expand_row(row, context)
-        return None if rows is None else list(map(machine.decode_row, rows))
-
-    def expand_row(self, row: Rows, context: Context) -> Rows | None:
-        """As `successors`, but for rows, and with the memos of a given context."""
         words = self.machine.words
         count = FIRST_SUCCESSORS
         out = np.zeros((0, words), np.uint64)

@@ -16,7 +16,7 @@ from spectrace.engines.native.tla.machine import Machine
 
 
 class TlaMemorySearch(MemorySearch):
-    """settings: as for `MemorySearch`."""
+    """Also halts when the heap is full. The `settings` are those of `MemorySearch`."""
 
     def __init__(self, machine: Machine, *settings: Any) -> None:
         super().__init__(*settings)

@@ -10,14 +10,14 @@ from dataclasses import replace
 from functools import partial
 
 from spectrace.engines.native.kernels.heap import heap_fields as h
-from spectrace.engines.native.tla.analysis import in_order, is_constant, is_tail_recursive
+from spectrace.engines.native.tla.analysis import is_constant, is_tail_recursive
 from spectrace.engines.native.tla.composition import BEGIN, END
 from spectrace.engines.native.tla.emitter import MEMO_COST, Emitter, Rule
-from spectrace.engines.native.tla.expressions import list_set
+from spectrace.engines.native.tla.expressions import evaluate_call, list_set
 from spectrace.engines.native.tla.heap import encode_number
 from spectrace.engines.native.tla.units import Goal, Mode
 from spectrace.engines.native.tla.writer import Operand
-from spectrace.tla.semantics.terms import Kind, Level, Term, conjuncts, make, substitute
+from spectrace.tla.semantics.terms import Kind, Level, Term, conjuncts, make, sort_terms, substitute
 
 NO_WAY = encode_number(0)
 ONE_WAY = encode_number(1)
@@ -169,7 +169,7 @@ def _solve_in(code: Emitter, term: Term, rest: Conjuncts, goal: Goal) -> None:
 
 def _solve_exists(code: Emitter, term: Term, rest: Conjuncts, goal: Goal, guards: int) -> None:
     if not goal.is_test:  # which stops at the first way, so a filter might fail where it does not
-        term = code.analysis.sift(term, goal.missing)
+        term = code.analysis.filter_by_guards(term, goal.missing)
     name = term.data
     body = term.operands[1]
     if any(name in later.free for later in rest):
@@ -234,7 +234,7 @@ def _count_intermediate_state(code: Emitter) -> None:
 
 
 def _evaluate_enabled(code: Emitter, term: Term) -> Operand:
-    with code.preserve(in_order(term.data)):
+    with code.preserve(sort_terms(term.data)):
         solve(code, term.operands, Goal(frozenset(term.data), is_test=True))
     return code.call("resume")
 
@@ -269,9 +269,7 @@ def count_ways_here(code: Emitter, guard: Term) -> Operand:
     if guard.kind in (Kind.EXISTS, Kind.FORALL):
         return _count_quantified(code, guard)
     if guard.kind is Kind.CALL:
-        arguments = [code.value(operand) for operand in operands]
-        with code.bind(dict(zip(guard.data.parameters, arguments, strict=True))):
-            return code.recall(code.units.get(Mode.WAYS, guard.data.body))
+        return evaluate_call(code, guard, Mode.WAYS)
     return code.select(code.test(guard), ONE_WAY, NO_WAY)
 
 

@@ -19,7 +19,7 @@ Code = Callable[[], Operand]
 
 
 class Writer:
-    """name_kernel: gives the operand by which to call a kernel."""
+    """The blocks of one function. `name_kernel` gives the operand by which to call a kernel."""
 
     def __init__(self, name_kernel: Callable[[str], str]) -> None:
         self._name_kernel = name_kernel

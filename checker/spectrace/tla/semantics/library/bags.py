@@ -7,6 +7,7 @@ from collections.abc import Iterable
 
 from spectrace.tla.semantics.comparison import make_set, require_insertable
 from spectrace.tla.semantics.context import Context
+from spectrace.tla.semantics.library import standard
 from spectrace.tla.semantics.library.registry import Operator, define
 from spectrace.tla.semantics.operands import (
     as_finite_set,
@@ -140,11 +141,5 @@ def map_then_fold(
     return result
 
 
-@define("BagsExt!SumBag")
-def sum_bag(context: Context, bag: Value) -> Value:
-    return fold(context, lambda total, item: within_range(total + as_number(item)), 0, bag)
-
-
-@define("BagsExt!ProductBag")
-def multiply_bag(context: Context, bag: Value) -> Value:
-    return fold(context, lambda total, item: within_range(total * as_number(item)), 1, bag)
+define("BagsExt!SumBag")(lambda context, bag: fold(context, standard.add, 0, bag))
+define("BagsExt!ProductBag")(lambda context, bag: fold(context, standard.multiply, 1, bag))

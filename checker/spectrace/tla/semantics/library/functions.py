@@ -10,24 +10,16 @@ from spectrace.tla.semantics.comparison import equal, make_set
 from spectrace.tla.semantics.context import Context
 from spectrace.tla.semantics.errors import EvaluationError
 from spectrace.tla.semantics.library.registry import Operator, define
+from spectrace.tla.semantics.library.standard import add, multiply
 from spectrace.tla.semantics.operands import (
     as_finite_set,
     as_mapping,
     as_number,
     as_truth,
-    within_range,
     wrong_operand,
 )
 from spectrace.tla.semantics.operators import apply, domain
 from spectrace.tla.semantics.values import LazySet, Value, boolean, make_function
-
-
-def _add(left: Value, right: Value) -> int:
-    return within_range(as_number(left) + as_number(right))
-
-
-def _multiply(left: Value, right: Value) -> int:
-    return within_range(as_number(left) * as_number(right))
 
 
 @define("Folds!MapThenFoldSet")
@@ -164,9 +156,9 @@ def fold_function(context: Context, combine: Operator, base: Value, function: Va
     return fold_function_on(context, combine, base, function, domain(function))
 
 
-define("Functions!SumFunction")(lambda context, f: fold_function(context, _add, 0, f))
+define("Functions!SumFunction")(lambda context, f: fold_function(context, add, 0, f))
 define("Functions!SumFunctionOnSet")(
-    lambda context, f, keys: fold_function_on(context, _add, 0, f, keys)
+    lambda context, f, keys: fold_function_on(context, add, 0, f, keys)
 )
 
 
@@ -181,8 +173,8 @@ def fold_set(context: Context, combine: Operator, base: Value, collection: Value
     return result
 
 
-define("FiniteSetsExt!SumSet")(lambda context, items: fold_set(context, _add, 0, items))
-define("FiniteSetsExt!ProductSet")(lambda context, items: fold_set(context, _multiply, 1, items))
+define("FiniteSetsExt!SumSet")(lambda context, items: fold_set(context, add, 0, items))
+define("FiniteSetsExt!ProductSet")(lambda context, items: fold_set(context, multiply, 1, items))
 define("FiniteSetsExt!FlattenSet")(lambda family: sets.union(list(as_finite_set(family))))
 define("FiniteSetsExt!Max")(lambda numbers: max(_numbers(numbers, "Max")))
 define("FiniteSetsExt!Min")(lambda numbers: min(_numbers(numbers, "Min")))
@@ -202,7 +194,7 @@ def reduce_set(context: Context, combine: Operator, collection: Value, base: Val
 
 @define("FiniteSetsExt!MapThenSumSet")
 def sum_images(context: Context, image: Operator, collection: Value) -> Value:
-    return fold_set(context, lambda element, total: _add(image(element), total), 0, collection)
+    return fold_set(context, lambda element, total: add(image(element), total), 0, collection)
 
 
 @define("FiniteSetsExt!SymDiff")

@@ -21,9 +21,7 @@ from spectrace.tla.semantics.values import FALSE, TRUE, Value, boolean
 define("Naturals!Nat")(lambda: sets.NAT)
 define("Integers!Int")(lambda: sets.INT)
 define("Naturals!..")(sets.interval)
-define("Naturals!+")(lambda a, b: within_range(as_number(a) + as_number(b)))
 define("Naturals!-")(lambda a, b: within_range(as_number(a) - as_number(b)))
-define("Naturals!*")(lambda a, b: within_range(as_number(a) * as_number(b)))
 define("Integers!-.")(lambda a: within_range(-as_number(a)))
 define("Naturals!<")(lambda a, b: TRUE if as_number(a) < as_number(b) else FALSE)
 define("Naturals!>")(lambda a, b: TRUE if as_number(a) > as_number(b) else FALSE)
@@ -32,6 +30,16 @@ define("Naturals!>=")(lambda a, b: TRUE if as_number(a) >= as_number(b) else FAL
 
 for _name in ("Real", "/", "Infinity"):
     refuse(f"Reals!{_name}", "as in TLC, there are only integers; `\\div` divides them")
+
+
+@define("Naturals!+")
+def add(left: Value, right: Value) -> int:
+    return within_range(as_number(left) + as_number(right))
+
+
+@define("Naturals!*")
+def multiply(left: Value, right: Value) -> int:
+    return within_range(as_number(left) * as_number(right))
 
 
 @define("Naturals!\\div")
