@@ -13,7 +13,7 @@ from tried import tried
 
 from spectrace.base.errors import SpecErrors
 from spectrace.base.source import Source
-from spectrace.spec.language.format import format_text, format_tree
+from spectrace.spec.language.format import format_text
 from spectrace.spec.language.load import load_model
 
 from . import trees
@@ -64,7 +64,7 @@ def test_words_in_any_order(text: str) -> None:
 
 @tried(25, 250, trees.files)
 def test_random_syntax_trees(tree: object) -> None:
-    load_and_check_errors(format_tree(tree))  # type: ignore[arg-type]
+    load_and_check_errors(trees.format_tree(tree))  # type: ignore[arg-type]
 
 
 @pytest.mark.parametrize("part", ["not ", "-", "forall x in A. "])

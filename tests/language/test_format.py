@@ -10,7 +10,7 @@ from tried import tried
 
 from spectrace.base.source import Source
 from spectrace.spec.language import syntax as s
-from spectrace.spec.language.format import format_text, format_tree
+from spectrace.spec.language.format import format_text
 from spectrace.spec.language.parsing.parse import parse, parse_all
 from spectrace.spec.language.printing.pretty import WIDTH
 
@@ -29,7 +29,7 @@ def reformat(text: str) -> str:
 
 @tried(25, 250, trees.files)
 def test_trees_round_trip(tree: s.File) -> None:
-    text = format_tree(tree)
+    text = trees.format_tree(tree)
     assert read(text) == tree
     assert reformat(text) == text
 
@@ -48,14 +48,14 @@ def test_expressions_round_trip_in_every_position(e: s.Expr) -> None:
         ),
         s.InstanceDecl(here, name, [s.BoundItem(here, e), s.Setting(here, name, e)]),
     ]
-    assert read(format_tree(s.File(here, decls))) == s.File(here, decls)
+    assert read(trees.format_tree(s.File(here, decls))) == s.File(here, decls)
 
 
 @st.composite
 def commented_texts(draw: st.DrawFn) -> str:
     """A formatted text with random comments, both trailing and on their own lines."""
     out: list[str] = []
-    lines = format_tree(draw(trees.files)).splitlines()
+    lines = trees.format_tree(draw(trees.files)).splitlines()
     for i, line in enumerate(lines):
         if line and draw(st.integers(0, 5)) == 0:
             depth = len(line) - len(line.lstrip())

@@ -8,7 +8,7 @@ import pytest
 
 from spectrace.base.errors import SpecErrors
 from spectrace.base.source import Source
-from spectrace.spec.language.load import load_model, parse_expr_in
+from spectrace.spec.language.load import Phrases, load_model
 from spectrace.spec.language.resolve import RESERVED
 from spectrace.spec.typed import ir
 from spectrace.spec.typed.model import Model, Receive
@@ -322,14 +322,14 @@ def test_words_of_declarations_may_name_variables() -> None:
 
 def test_standalone_expressions() -> None:
     model = load("var x: Small = 0\naction Go\n    x := 1\n")
-    assert parse_expr_in(model, "2 * k") == ir.Apply(
+    assert Phrases(model).read("2 * k") == ir.Apply(
         INT, "mul", (ir.Const(INT, 2), ir.Param(INT, "k"))
     )
-    assert parse_expr_in(model, "working").type == Enum("Status", ("idle", "working"))
-    assert parse_expr_in(model, "x < 3", "property").type == BOOL
+    assert Phrases(model).read("working").type == Enum("Status", ("idle", "working"))
+    assert Phrases(model).read("x < 3", "property").type == BOOL
     for text in ("x < 3", "2 +", "nott", "(1", "a b"):
         with pytest.raises(SpecErrors):
-            parse_expr_in(model, text)
+            Phrases(model).read(text)
 
 
 @pytest.mark.parametrize("name", sorted(CALLS.keys() - RESERVED))

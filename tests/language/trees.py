@@ -5,6 +5,7 @@ from __future__ import annotations
 from hypothesis import strategies as st
 
 from spectrace.spec.language import syntax as s
+from spectrace.spec.language.format import Formatter
 
 # Ordinary names, and words that are keywords only in some positions.
 NAMES = [
@@ -241,3 +242,8 @@ declarations = st.one_of(
     node(s.ScenarioDecl, idents, st.booleans(), some(idents, 0, 2), some(events, 1, 4)),
 )
 files = node(s.File, some(declarations, 0, 6))
+
+
+def format_tree(tree: s.File) -> str:
+    """The text of a generated tree, which has no source positions."""
+    return Formatter("").format(tree)

@@ -14,7 +14,7 @@ from numpy.typing import NDArray
 from spectrace.spec.lower.layout import WORD, Slot, is_number, layout
 from spectrace.spec.lower.packing import StateLayout, unrank
 from spectrace.spec.typed import types
-from spectrace.spec.typed.capacities import Capacity, capacities_in, record_needs
+from spectrace.spec.typed.capacities import Capacity, has_capacities, record_needs
 
 Rows = NDArray[np.uint64]
 MAX_ROWS = 1 << 22  # with more rows, only the last ones and a sample of the others are read
@@ -33,7 +33,7 @@ def measure_sizes(state_layout: StateLayout, blocks: Sequence[Rows]) -> dict[str
                     at = state_layout.slots[name]
                     own = sample[first : first + CHUNK, at.word : at.word + max(1, layout(t).words)]
                     # Column-major, as each column is read many times.
-                    if _is_open(t):
+                    if has_capacities(t):
                         collector.scan(np.asfortranarray(own), t, Slot(0, at.shift))
     return dict.fromkeys(collector.empty - collector.filled, 0) | collector.sizes
 
@@ -53,7 +53,7 @@ class SizeCollector:
 
     def scan(self, rows: Rows, t: types.Type, slot: Slot) -> None:
         """Records the sizes in the value of type t that each row holds at `slot`."""
-        if not len(rows) or not _is_open(t):
+        if not len(rows) or not has_capacities(t):
             return
         type_layout = layout(t)
 
@@ -86,14 +86,14 @@ class SizeCollector:
             ):
                 length = _bits(rows, inner(type_layout.parts[0]), cap.bit_length())
                 self._record((cap,), length, 0)
-                for i in range(int(length.max()) if _is_open(e) else 0):
+                for i in range(int(length.max()) if has_capacities(e) else 0):
                     self._scan_selected(rows, length > i, e, inner(type_layout.array.at(i)))
 
     def _scan_selected(
         self, rows: Rows, chosen: NDArray[np.bool_], t: types.Type, slot: Slot
     ) -> None:
         """`scan` for the chosen rows. Only the words of the value are copied."""
-        if _is_open(t):
+        if has_capacities(t):
             own = rows[:, slot.word : slot.word + max(1, layout(t).words)]
             if not chosen.all():
                 own = own.T.compress(chosen, axis=1).T
@@ -120,13 +120,6 @@ class SizeCollector:
             (self.empty if empty else self.filled).add(t.cap.name)
 
 
-def _is_open(t: types.Type) -> bool:
-    return any(True for _ in capacities_in(t))
-
-
 def _bits(rows: Rows, at: Slot, bits: int) -> Rows:
     column: Rows = rows[:, at.word] >> np.uint64(at.shift)
     return column & np.uint64((1 << bits) - 1)
-
-
-__all__ = ["MAX_ROWS", "measure_sizes"]

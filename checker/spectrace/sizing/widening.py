@@ -51,6 +51,14 @@ if TYPE_CHECKING:
     from spectrace.spec.typed.model import Model
 
 Capacities = Mapping[str, int]
+# Searches an instance within limits. The third argument is true on a restart.
+Explore = Callable[["Instance", Limits, bool], Result]
+
+MAX_ELEMENTS = 1 << 14  # a collection that needs more elements is taken to be unbounded
+MAX_MAGNITUDE = 1 << 62  # likewise for the magnitude of a number
+# limits of the first search, whose generous capacities are only a guess
+TRIAL = Limits(max_states=1 << 17, max_memory=1 << 28)
+SMALL_SIZE = 4  # see `_extrapolate`
 
 
 def capacities_of(instance: Instance) -> dict[str, int]:
@@ -73,13 +81,11 @@ def needed_capacities(instance: Instance, result: Result) -> dict[str, int]:
         return {}
     if result.growing:  # in an abstract spec, or in an initial value
         return result.growing
-    if result.trace is None:  # not even the initial states fit
-        return {name: 2 * n + 1 for name, n in capacities_of(instance).items()}
-    state: State = result.trace.states[-1]
     needed: dict[str, int] = {}
-    for error in _find_errors(instance, state):
-        for name, size in (error.needs or {}).items():
-            needed[name] = max(size, needed.get(name, size), key=abs)
+    if result.trace is not None:  # else not even the initial states fit
+        for error in _find_errors(instance, result.trace.states[-1]):
+            for name, size in (error.needs or {}).items():
+                needed[name] = max(size, needed.get(name, size), key=abs)
     return needed or {name: 2 * n + 1 for name, n in capacities_of(instance).items()}
 
 
@@ -103,10 +109,6 @@ def _find_errors(instance: Instance, state: State) -> Iterator[EvaluationError]:
             evaluate(expr, {}, scope)
         except EvaluationError as error:
             yield error
-
-
-MAX_ELEMENTS = 1 << 14  # a collection that needs more elements is taken to be unbounded
-MAX_MAGNITUDE = 1 << 62  # likewise for the magnitude of a number
 
 
 @dataclass(frozen=True)
@@ -226,7 +228,9 @@ def rebind(instance: Instance, capacities: Capacities) -> Instance:
     for part in ("properties", "temporal", "refinements"):
         names = {x.name for x in getattr(instance, part)}
         kept[part] = tuple(x for x in getattr(rebound, part) if x.name in names)
-    return replace(rebound, expect=instance.expect, scenarios=instance.scenarios, **kept)
+    for part in ("expect", "scenarios", "unhidden"):
+        kept[part] = getattr(instance, part)
+    return replace(rebound, **kept)
 
 
 def measure_usage(
@@ -250,15 +254,6 @@ def measure_usage(
         return sizes, {}
     before = measure_sizes(layout, [rows[: len(rows) // 4] for rows in blocks])
     return sizes, {name: n for name, n in sizes.items() if n != before.get(name)}
-
-
-# limits of the first search, whose generous capacities are only a guess
-TRIAL = Limits(max_states=1 << 17, max_memory=1 << 28)
-SMALL_SIZE = 4
-
-
-# Searches an instance within limits. The third argument is true on a restart.
-Explore = Callable[["Instance", Limits, bool], Result]
 
 
 def explore_with_widening(

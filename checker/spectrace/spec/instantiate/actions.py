@@ -9,7 +9,6 @@ from spectrace.spec.instantiate.restart import restart_of
 from spectrace.spec.typed import ir, types
 from spectrace.spec.typed.instance import Transition, Var, check_finite, sort_by_dependency
 from spectrace.spec.typed.model import Action, Fairness, InstanceDecl
-from spectrace.spec.typed.operators.table import apply
 
 
 class ActionBinder:
@@ -26,32 +25,23 @@ class ActionBinder:
 
     def action(self, action: Action) -> Transition:
         """The action, with the conditions under which its process can take steps."""
-        params: list[tuple[str, types.Type]] = []
-        env: dict[str, types.Type] = {}
-        head: list[ir.Stmt] = []
+        params: tuple[tuple[str, types.Type], ...] = ()
+        head: list[ir.Require] = []
         if action.process:
-            own, me = self.process_identity(action.process)
-            params += own
-            head = self.running_guards(action.process, me)
-        params += [(n, self.binder.type(t)) for n, t in action.params]
+            params, me = self.binder.process_identity(action.process)
+            head = self.binder.running_guards(action.process, me)
+        params += tuple((n, self.binder.type(t)) for n, t in action.params)
         for _, t in params:
             self.binder.check_enumerable(t, action)
-        env.update(params)
-        if action.receive:
-            message = self.binder.messages[action.receive.message]
-            env.update(
-                zip(action.receive.fields, (t for _, t in message.payload.fields), strict=True)
-            )
-            if action.receive.sender:
-                assert message.sender
-                env[action.receive.sender] = message.sender
-        for _, t in params:
             check_finite(t, ir.Node(span=action.span))
+        env = dict(params)
+        if action.receive:
+            env |= self.binder.messages[action.receive.message].bound_types(action.receive)
         kind = "handler" if action.receive else "action"
         body = (*head, *self._bind_block(action.body, env))
         return Transition(
             action.name,
-            tuple(params),
+            params,
             body,
             action.process,
             action.receive,
@@ -80,24 +70,6 @@ class ActionBinder:
                 conditions = [*kept, *filter(None, items)]
         return action.fair if conditions is None else tuple(conditions)
 
-    def process_identity(self, process: str) -> tuple[tuple[tuple[str, types.Type], ...], ir.Expr]:
-        """The parameter `self` of a process (none without identities), and its value."""
-        ident = self.model.processes[process].ident
-        if ident is None:
-            t: types.Type = types.Enum(process, (process,))
-            return (), ir.Const(t, process)
-        t = self.binder.type(ident)
-        return (("self", t),), ir.Local(t, "self")
-
-    def running_guards(self, process: str, me: ir.Expr) -> list[ir.Stmt]:
-        """The conditions that the process is neither stopped nor Byzantine."""
-        guards: list[ir.Stmt] = []
-        for fault in ("stopped", "byzantine"):
-            if faulty := self.variables.get(f"{fault} {process}"):
-                is_faulty = apply("in_set", me, ir.Read(faulty.type, faulty.name))
-                guards.append(ir.Require(apply("not", is_faulty)))
-        return guards
-
     def begin(self, process: str, me: ir.Expr) -> list[ir.Stmt]:
         """The statements that initialize the variables of the process `me`."""
         own = {v.name for v in self.variables.values() if v.process == process}
@@ -105,7 +77,7 @@ class ActionBinder:
 
     def restart(self, process: str) -> tuple[ir.Stmt, ...]:
         """The statements that reset the volatile variables of a process and run `on restart`."""
-        params, me = self.process_identity(process)
+        params, me = self.binder.process_identity(process)
         restart = restart_of(self.model, self.decl, process)
         reset = {v.name for v in restart.reset}
         return (*self._initialize(reset, me), *self._bind_block(restart.body, dict(params)))
@@ -128,19 +100,11 @@ class ActionBinder:
             if len(self.model.handlers[receive.message]) != 1:
                 continue
             message = self.binder.messages[receive.message]
-            params, me = self.process_identity(handler.process)
-            env = dict(params)
-            names = {}
-            for local, (field, t) in zip(receive.fields, message.payload.fields, strict=True):
-                env[local] = t
-                names[local] = field
-            if receive.sender:
-                assert message.sender
-                env[receive.sender] = message.sender
-                names[receive.sender] = message.field("from")
+            params, me = self.binder.process_identity(handler.process)
+            names = message.bound_fields(receive)
             if message.to and params:
                 names["self"] = message.field("to")
-            useless = self.binder.expr(receive.discard, env)
+            useless = self.binder.expr(receive.discard, dict(params) | message.bound_types(receive))
             network = ir.Read(self.variables[message.var].type, message.var)
             rules.append(DiscardRule(message.name, message.full, network, names, me, useless))
         return rules

@@ -172,7 +172,7 @@ class InstanceBuilder:
 
     def more_actions(self) -> list[Transition]:
         """The actions that are not declared in the spec."""
-        return self.faults.transitions()
+        return list(self.faults.transitions())
 
     def discards(self) -> list[DiscardRule]:
         """The messages that are removed from the network."""

@@ -41,7 +41,16 @@ from spectrace.spec.typed.subtyping import (
     result_set_type,
     trim_capacity,
 )
-from spectrace.spec.typed.traversal import BINDERS, LEAVES, binds, free_names, parts, rewrite, subst
+from spectrace.spec.typed.traversal import (
+    BINDERS,
+    LEAVES,
+    binds,
+    free_names,
+    map_parts,
+    parts,
+    rewrite,
+    subst,
+)
 from spectrace.spec.typed.values import Bag, Value
 
 FOLD_LIMIT = 1 << 16  # the most steps that constant folding spends on one expression
@@ -104,9 +113,9 @@ class Binder:
         if isinstance(bound, OpenSize):
             capacity = get_capacity(self.model.capacities, bound.name)
             return int(capacity) if isinstance(bound, ListedSize) else capacity
-        return (
-            bound if bound is None or isinstance(bound, int) else int(self.evaluate_constant(bound))
-        )
+        if bound is None or isinstance(bound, int):
+            return bound
+        return int(self.evaluate_constant(bound))
 
     def capacity(self, bound: Any) -> int | None:
         n = self._number(bound)
@@ -176,7 +185,8 @@ class Binder:
                 return ir.If(t, cond, fit(then, t), fit(orelse, t), span=e.span)
             case ir.Param():
                 values = self.abstract_params if e.name in self.abstract_params else self.sizes
-                return self._constant(e.type, values[e.name])
+                v = values[e.name]
+                return number(v) if isinstance(e.type, types.Int) else ir.Const(e.type, v)
             case ir.Size():
                 return number(self.sizes[e.sort])
             case ir.Let():
@@ -236,7 +246,7 @@ class Binder:
         if type(e.type) in STAND_INS and any(type(a.type) is types.Unknown for a in args):
             return keep_errors(STAND_INS[type(e.type)], *args)  # such as `last([]) + 1`
         if e.op == "indices" and _is_untyped_empty(args[0]):  # so that no loop reads an element
-            return keep_errors(ir.Const(EMPTY_SET_TYPE, frozenset()), *args)
+            return keep_errors(EMPTY_SET, *args)
         attr = self.type(e.attr) if isinstance(e.attr, types.Type) else e.attr
         if e.op == "all":
             self.check_enumerable(attr, e)
@@ -268,9 +278,6 @@ class Binder:
                 "each parameter of a sort needs an identity of its own",
             )
         return ir.Const(t, next(islice(types.values(t), len(v.after), None)))
-
-    def _constant(self, t: types.Type, v: Value) -> ir.Const:
-        return ir.Const(types.Int(v, v) if isinstance(t, types.Int) else t, v)
 
     def _call(self, e: ir.Call, env: dict[str, types.Type]) -> ir.Expr:
         definition = self.model.defs[e.name]
@@ -307,18 +314,13 @@ class Binder:
     def _set_of(self, e: ir.SetOf, env: dict[str, types.Type]) -> ir.Expr:
         domain = self.expr(e.domain, env)
         if _is_untyped_empty(domain):
-            return keep_errors(ir.Const(EMPTY_SET_TYPE, frozenset()), domain)
+            return keep_errors(EMPTY_SET, domain)
         inner = {**env, e.name: elem(domain)}
         where = self.expr(e.where, inner)
         body = self.expr(e.body, inner)
         domain = sized_subsets(domain, e.name, where)
-        if isinstance(domain.type, types.Set) and domain.type.cap is not None:
-            cap = domain.type.cap
-        else:
-            cap = card_of(elem(domain))
-        return replace(
-            e, type=result_set_type(body.type, cap), domain=domain, where=where, body=body
-        )
+        t = result_set_type(body.type, _max_size(domain))
+        return replace(e, type=t, domain=domain, where=where, body=body)
 
     def _fold_node(self, e: ir.Fold, env: dict[str, types.Type]) -> ir.Expr:
         domain = self.expr(e.domain, env)
@@ -338,25 +340,15 @@ class Binder:
             body = keep_errors(number(0), body)
         domain = sized_subsets(domain, e.name, where)
         t = body.type
-        if (
-            e.kind == "sum"
-            and isinstance(t, types.Int)
-            and isinstance(t.lo, int)
-            and isinstance(t.hi, int)
-        ):
-            if isinstance(domain.type, types.Set) and isinstance(domain.type.cap, int):
-                n = domain.type.cap
-            else:
-                n = card_of(elem(domain))
-            t = types.Int(min(0, n * t.lo), max(0, n * t.hi))
+        match e.kind, t:
+            case "sum", types.Int(int(lo), int(hi)):
+                n = _max_size(domain)
+                t = types.Int(min(0, n * lo), max(0, n * hi))
         return replace(e, type=t, domain=domain, where=where, body=body)
 
     def _collecting_fold(self, e: ir.Fold, domain: ir.Expr, env: dict[str, types.Type]) -> ir.Expr:
         """A fold that builds a set or a sequence."""
-        if e.kind == "union":
-            empty = ir.Const(EMPTY_SET_TYPE, frozenset())
-        else:
-            empty = ir.Const(types.Seq(types.Unknown(), 0), ())
+        empty = EMPTY_SET if e.kind == "union" else EMPTY_SEQUENCE
         if _is_untyped_empty(domain):
             return keep_errors(empty, domain)
         inner = {**env, e.name: elem(domain)}
@@ -376,20 +368,7 @@ class Binder:
     def _sent(self, e: ir.Sent, env: dict[str, types.Type]) -> ir.Expr:
         message = self.messages[e.message]
         assert message.sender or not e.sender, f"`from` would be ignored for {e.message}"
-
-        def bind_pattern(a: ir.Expr | None, t: types.Type | None) -> ir.Expr | None:
-            return None if a is None or t is None else self.expr(a, env)
-
-        args = tuple(
-            bind_pattern(a, t) for a, (_, t) in zip(e.args, message.payload.fields, strict=True)
-        )
-        return replace(
-            e,
-            type=types.BOOL,
-            args=args,
-            to=bind_pattern(e.to, message.to),
-            sender=bind_pattern(e.sender, message.sender),
-        )
+        return map_parts(e if message.to else replace(e, to=None), lambda a: self.expr(a, env))
 
     def _fold_constant(self, e: ir.Expr) -> ir.Expr:
         """Evaluates an expression without free names, if that takes few steps."""
@@ -401,7 +380,7 @@ class Binder:
         if isinstance(e, ir.Sent) or is_all(e) or (not inner and not isinstance(e, ir.Apply)):
             return e
         is_literal = type(e) is ir.Apply and e.op in ("set", "seq") and not any(map(is_all, inner))
-        if not is_literal and (not is_closed_term(e) or estimate_work(e) > FOLD_LIMIT):
+        if not is_literal and (free_names(e) or estimate_work(e) > FOLD_LIMIT):
             return e
         try:
             v = evaluate(e, {})
@@ -444,6 +423,20 @@ class Binder:
 
     # statements
 
+    def process_identity(self, process: str) -> tuple[tuple[tuple[str, types.Type], ...], ir.Expr]:
+        """The parameter `self` of a process (none without identities), and its value."""
+        declared = self.model.processes[process]
+        t = self.type(declared.identities)
+        if declared.ident is None:
+            return (), ir.Const(t, process)
+        return (("self", t),), ir.Local(t, "self")
+
+    def running_guards(self, process: str, me: ir.Expr) -> list[ir.Require]:
+        """The conditions that the process is neither stopped nor Byzantine."""
+        names = [f"{fault} {process}" for fault in ("stopped", "byzantine")]
+        faulty = [ir.Read(self.vars[name], name) for name in names if name in self.vars]
+        return [ir.Require(apply("not", apply("in_set", me, members))) for members in faulty]
+
     def block(self, body: tuple[ir.Stmt, ...], env: dict[str, types.Type]) -> tuple[ir.Stmt, ...]:
         """Statements, typed for this instance."""
         out: list[ir.Stmt] = []
@@ -465,7 +458,7 @@ class Binder:
                     domain = sized_subsets(d, s.name, where)
                     out.append(replace(s, type=elem(d), domain=domain, where=where))
                 case ir.Assign():
-                    out.append(self.assign(s, env))
+                    out.append(self._assign(s, env))
                 case ir.Send():
                     out.append(self._send(s, env))
                 case ir.IfStmt():
@@ -484,7 +477,7 @@ class Binder:
                     raise AssertionError(s)
         return tuple(out)
 
-    def assign(self, s: ir.Assign, env: dict[str, types.Type]) -> ir.Assign:
+    def _assign(self, s: ir.Assign, env: dict[str, types.Type]) -> ir.Assign:
         t = self.vars[s.var]
         path: list[ir.Expr | str] = []
         for selector in s.path:
@@ -513,24 +506,32 @@ class Binder:
         return replace(s, args=args, to=to, sender=sender)
 
 
-EMPTY_SET_TYPE = types.Set(types.Unknown())
+EMPTY_SET = ir.Const(types.Set(types.Unknown()), frozenset())
+EMPTY_SEQUENCE = ir.Const(types.Seq(types.Unknown(), 0), ())
 EMPTY: dict[type, types.Type] = {
-    tuple: types.Seq(types.Unknown(), 0),
-    frozenset: EMPTY_SET_TYPE,
+    tuple: EMPTY_SEQUENCE.type,
+    frozenset: EMPTY_SET.type,
     Bag: types.BagOf(types.Unknown(), 0),
 }
 # An operand without a type has no value, so any constant can stand for the result.
 STAND_INS: dict[type, ir.Expr] = {
     types.Bool: FALSE,
     types.Int: number(0),
-    types.Set: ir.Const(EMPTY_SET_TYPE, frozenset()),
-    types.Seq: ir.Const(EMPTY[tuple], ()),
+    types.Set: EMPTY_SET,
+    types.Seq: EMPTY_SEQUENCE,
 }
 
 
 def _is_untyped_empty(d: ir.Expr) -> bool:
     """Is it an empty collection whose elements have no type?"""
     return isinstance(elem(d), types.Unknown)
+
+
+def _max_size(domain: ir.Expr) -> int:
+    """The most elements of a set. Raises TypeMismatch if there is no limit."""
+    if isinstance(domain.type, types.Set) and isinstance(domain.type.cap, int):
+        return domain.type.cap
+    return card_of(elem(domain))
 
 
 def _is_variant_test(t: types.Type, shape: types.Type) -> bool:
@@ -550,10 +551,6 @@ def _height(e: ir.Expr) -> int:
 
 def is_all(e: ir.Expr) -> bool:
     return type(e) is ir.Apply and e.op == "all"
-
-
-def is_closed_term(e: ir.Expr) -> bool:
-    return not free_names(e)
 
 
 def estimate_work(e: ir.Expr) -> int:

@@ -13,7 +13,6 @@ the current capacities (capacities.py).
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
 from functools import reduce
 
 from spectrace.base.fast_dataclass import replace
@@ -26,15 +25,29 @@ from spectrace.spec.typed.build import build, elem, fit, keep_errors
 from spectrace.spec.typed.capacities import with_capacities_of
 from spectrace.spec.typed.instance import Instance, Transition, hidden_var
 from spectrace.spec.typed.model import InstanceDecl, Property
-from spectrace.spec.typed.operators.table import FALSE, TRUE, apply, both, fresh_name, number
+from spectrace.spec.typed.operators.table import (
+    FALSE,
+    TRUE,
+    apply,
+    both,
+    fresh_name,
+    is_nonempty,
+    number,
+)
 from spectrace.spec.typed.subtyping import is_subtype, join
-from spectrace.spec.typed.traversal import assigned_variables, parts, reads, rewrite
+from spectrace.spec.typed.traversal import (
+    Block,
+    assigned_variables,
+    conjuncts,
+    parts,
+    reads,
+    rewrite,
+    rewrite_statements,
+)
 from spectrace.spec.typed.uses import walk_with_definitions
 
 IS_CUT = ir.Read(types.BOOL, BEYOND)
 CUT = ir.Assign(BEYOND, (), TRUE)
-
-Block = tuple[ir.Stmt, ...]
 
 
 def add_cuts(instance: Instance, binder: Binder, decl: InstanceDecl) -> Instance:
@@ -270,7 +283,7 @@ class _Overflows:
             conditions.append(self._retype(self.decl.bound, {variable: local}, primed=False))
         if self.decl.steps is not None:
             # The other conjuncts may be about variables that the step has yet to assign.
-            for part in _conjuncts(self.decl.steps):
+            for part in conjuncts(self.decl.steps):
                 if variable in _primed_reads(self.binder.expr(part, {})):
                     conditions.append(
                         before.resolve(self._retype(part, {variable: local}, primed=True))
@@ -311,10 +324,10 @@ class _Overflows:
             return instance
         variables = instance.vars | {v.name: v for v in added}
 
-        def fit_oversized(assign: ir.Assign) -> ir.Assign:
-            if not assign.var.startswith(OVERSIZED):
-                return assign
-            return replace(assign, value=fit(assign.value, variables[assign.var].type))
+        def fit_oversized(s: ir.Stmt) -> list[ir.Stmt]:
+            if isinstance(s, ir.Assign) and s.var.startswith(OVERSIZED):
+                return [replace(s, value=fit(s.value, variables[s.var].type))]
+            return [s]
 
         # Induction starts from any state within the bound.
         assert instance.bound is not None
@@ -327,7 +340,7 @@ class _Overflows:
             vars=variables,
             bound=bound,
             actions=tuple(
-                replace(a, body=_map_assignments(a.body, fit_oversized)) for a in instance.actions
+                replace(a, body=rewrite_statements(a.body, fit_oversized)) for a in instance.actions
             ),
             properties=tuple(
                 self._adapt(p) if p.kind == "step" else p for p in instance.properties
@@ -358,8 +371,9 @@ class _Overflows:
         t = self.wide_types[name]
         oversized = ir.Read(types.Seq(t, 1), OVERSIZED + name, True)
         stored = ir.Read(self.binder.vars[name], name, True)
-        has_overflowed = apply("lt", number(0), apply("len", oversized))
-        return ir.If(t, has_overflowed, apply("index", oversized, number(0)), fit(stored, t))
+        return ir.If(
+            t, is_nonempty(oversized), apply("index", oversized, number(0)), fit(stored, t)
+        )
 
 
 class _Path:
@@ -400,35 +414,7 @@ def _replace_at(old: ir.Expr, path: tuple[ir.Expr | str, ...], new: ir.Expr) -> 
     return build("with_index", (old, key, _replace_at(build("index", (old, key)), path[1:], new)))
 
 
-def _map_assignments(body: Block, change: Callable[[ir.Assign], ir.Assign]) -> Block:
-    changed: list[ir.Stmt] = []
-    for statement in body:
-        match statement:
-            case ir.Assign():
-                changed.append(change(statement))
-            case ir.IfStmt():
-                then = _map_assignments(statement.then, change)
-                orelse = _map_assignments(statement.orelse, change)
-                changed.append(replace(statement, then=then, orelse=orelse))
-            case ir.ForAll():
-                changed.append(replace(statement, body=_map_assignments(statement.body, change)))
-            case _:
-                changed.append(statement)
-    return tuple(changed)
-
-
 def _primed_reads(e: ir.Expr) -> set[str]:
     if isinstance(e, ir.Read):
         return {e.var} if e.primed else set()
     return {name for part in parts(e) for name in _primed_reads(part)}
-
-
-def _conjuncts(e: ir.Expr) -> Iterator[ir.Expr]:
-    if isinstance(e, ir.If) and e.orelse == FALSE:
-        yield from _conjuncts(e.cond)
-        yield from _conjuncts(e.then)
-    else:
-        yield e
-
-
-__all__ = ["add_cuts"]

@@ -24,10 +24,12 @@ from spectrace.spec.typed.operators.table import (
     both,
     either,
     fresh_name,
+    is_nonempty,
     number,
 )
 from spectrace.spec.typed.traversal import (
     assigned_variables,
+    expressions_of,
     parts,
     reads,
     rewrite,
@@ -137,32 +139,21 @@ class GuardBuilder(EnablingTranslator):
     def condition(self, args: list[ir.Expr | None]) -> ir.Expr:
         action = self.action
         binder = self.binder
-        params: list[tuple[str, types.Type]] = [(n, binder.type(t)) for n, t in action.params]
-        me: ir.Expr | None = None
+        params: tuple[tuple[str, types.Type], ...] = ()
+        running: list[ir.Require] = []
         if action.process:
-            process = binder.model.processes[action.process]
-            t = binder.type(process.identities)
-            if process.ident is None:
-                me = ir.Const(t, action.process)
-            else:
-                me = ir.Local(t, "self")
-                params.insert(0, ("self", t))
+            params, me = binder.process_identity(action.process)
+            running = binder.running_guards(action.process, me)
+        params += tuple((n, binder.type(t)) for n, t in action.params)
         env = dict(params)
-        message = None
-        if action.receive:
-            message = binder.messages[action.receive.message]
-            field_types = [t for _, t in message.payload.fields]
-            env.update(zip(action.receive.fields, field_types, strict=True))
-            if action.receive.sender and message.sender:
-                env[action.receive.sender] = message.sender
+        message = binder.messages[action.receive.message] if action.receive else None
+        if message:
+            env |= message.bound_types(action.receive)
         quorums = [] if action.receive else args[len(params) :]
         guard = self.block(self.drawn(binder.block(action.body, env), quorums), {})
-        for fault in ("stopped", "byzantine"):
-            variable = f"{fault} {action.process}"
-            if me is not None and variable in binder.vars:
-                is_faulty = apply("in_set", me, self.read(variable))
-                guard = both(apply("not", is_faulty), guard)
-        if action.receive and message:
+        for requirement in running:
+            guard = both(requirement.cond, guard)
+        if message:
             guard = self.received(message, guard, args[len(params) :])
         for (name, t), arg in reversed(list(zip(params, args, strict=False))):
             own = ir.Local(t, fresh_name(ir.base_name(name)))
@@ -181,9 +172,7 @@ class GuardBuilder(EnablingTranslator):
 
     def received(self, m: MessageType, guard: ir.Expr, wanted: list[ir.Expr | None]) -> ir.Expr:
         """Can a message with the `wanted` fields be received that satisfies the guard?"""
-        receive = self.action.receive
-        assert receive
-        net: ir.Expr = ir.Read(self.binder.vars[m.var], m.var)
+        net = self.read(m.var)
         if isinstance(net.type, types.MapOf):
             return self._received_from_fifo(m, net, guard, wanted)
         x = ir.Local(elem(net), fresh_name("message"))
@@ -196,12 +185,10 @@ class GuardBuilder(EnablingTranslator):
         receive = self.action.receive
         assert receive
         record = apply("project", x, attr=m.name) if isinstance(x.type, types.Union) else x
-        names = dict(zip(receive.fields, (field for field, _ in m.payload.fields), strict=True))
-        if receive.sender:
-            names[receive.sender] = m.field("from")
-        guard = subst(
-            guard, {local: apply("field", record, attr=field) for local, field in names.items()}
-        )
+        fields = {
+            name: apply("field", record, attr=f) for name, f in m.bound_fields(receive).items()
+        }
+        guard = subst(guard, fields)
         ident = self.binder.model.processes[self.action.process].ident
         if m.to is not None and ident is not None:
             me = ir.Local(self.binder.type(ident), "self")
@@ -223,8 +210,7 @@ class GuardBuilder(EnablingTranslator):
         me: ir.Expr = ir.Const(to, m.receiver) if m.receiver is not None else ir.Local(to, "self")
         queue = apply("index", apply("index", net, sender), me)
         first = apply("index", queue, number(0))
-        is_nonempty = apply("lt", number(0), apply("len", queue))
-        inside = both(is_nonempty, self._message_guard(m, first, guard, wanted))
+        inside = both(is_nonempty(queue), self._message_guard(m, first, guard, wanted))
         return self._exists(sender.name, apply("all", attr=sender.type), inside)
 
     # statements
@@ -261,7 +247,7 @@ class GuardBuilder(EnablingTranslator):
         while not isinstance(later[-1], ir.Require | ir.Choose):
             later.pop()
         for x in later:
-            if not any(reads(e) & written or tested_messages(e) & sent for e in _operands(x)):
+            if not any(reads(e) & written or _tested_messages(e) & sent for e in expressions_of(x)):
                 continue
             if isinstance(x, ir.Assign):  # its new value is not known either
                 written.add(x.var)
@@ -275,15 +261,8 @@ class GuardBuilder(EnablingTranslator):
                 raise BindError(message, x.span, "move the condition before that statement")
 
 
-def _operands(s: ir.Stmt) -> list[ir.Expr]:
-    """The expressions of a statement, including the indices of an assignment."""
-    values = [*vars(s).values(), *(s.path if isinstance(s, ir.Assign) else ())]
-    return [x for x in values if isinstance(x, ir.Expr)]
-
-
-def tested_messages(e: ir.Expr) -> set[str]:
+def _tested_messages(e: ir.Expr) -> set[str]:
     """The messages that an expression tests with `sent`."""
-    return ({e.message} if isinstance(e, ir.Sent) else set()).union(*map(tested_messages, parts(e)))
-
-
-__all__ = ["EnablingTranslator", "actions_named", "enabling_condition"]
+    return ({e.message} if isinstance(e, ir.Sent) else set()).union(
+        *map(_tested_messages, parts(e))
+    )

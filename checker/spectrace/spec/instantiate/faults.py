@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable, Iterator
 from functools import reduce
 from itertools import combinations
 
@@ -15,8 +16,7 @@ from spectrace.spec.typed.capacities import Capacity
 from spectrace.spec.typed.instance import MessageType, Transition, hidden_var
 from spectrace.spec.typed.model import Action, FaultDecl
 from spectrace.spec.typed.operators.table import TRUE, apply, either, number
-from spectrace.spec.typed.subtyping import card_of, trim_capacity
-from spectrace.spec.typed.traversal import statements
+from spectrace.spec.typed.subtyping import card_of
 
 VARIABLES = {
     "crash": "crashes",
@@ -44,33 +44,28 @@ class FaultBuilder:
             n = self._budget(fault)
             if fault.kind in ("stop", "byzantine"):
                 assert fault.target
-                t: types.Type = trim_capacity(
-                    self.binder.type(self.model.processes[fault.target].identities), None
-                )
-                self.variables[name] = hidden_var(name, t, frozenset(), "fault")
-                if fault.kind == "byzantine":
-                    self.variables[name] = replace(
-                        self.variables[name], init=_subsets(t, n), choice=True
-                    )
+                identities = self.binder.type(self.model.processes[fault.target].identities)
+                var = hidden_var(name, types.Set(identities), frozenset(), "fault")
             else:
-                t = types.Int(0, n)
-                self.variables[name] = hidden_var(name, t, 0, "fault")
+                var = hidden_var(name, types.Int(0, n), 0, "fault")
+            if fault.kind == "byzantine":
+                var = replace(var, init=_subsets(var.type, n), choice=True)
+            self.variables[name] = var
 
-    def transitions(self) -> list[Transition]:
+    def transitions(self) -> Iterator[Transition]:
         """One or more actions for each fault."""
-        return [a for fault in self.declared for a in self._fault(fault)]
-
-    def _fault(self, fault: FaultDecl) -> list[Transition]:
-        name = self._variable(fault)
-        n = self._budget(fault)
-        if fault.kind in ("crash", "stop"):
-            assert fault.target
-            return [
-                self._crash(fault, name, n) if fault.kind == "crash" else self._stop(fault, name, n)
-            ]
-        if fault.kind == "byzantine":
-            return self._byzantine(fault, name)
-        return self._message_faults(fault, name, n)
+        for fault in self.declared:
+            name = self._variable(fault)
+            variable = ir.Read(self.variables[name].type, name)
+            match fault.kind:
+                case "crash":
+                    yield self._crash(fault, variable)
+                case "stop":
+                    yield self._stop(fault, variable)
+                case "byzantine":
+                    yield from self._byzantine(fault, variable)
+                case _:
+                    yield from self._message_faults(fault, variable)
 
     def _variable(self, fault: FaultDecl) -> str:
         """The name of the variable of a fault; a spec may have its own `losses`."""
@@ -85,67 +80,54 @@ class FaultBuilder:
 
     # processes
 
-    def _budget_statements(self, name: str, n: int) -> tuple[ir.Stmt, ir.Stmt]:
-        """The guard that fewer than n such faults have happened, and the increment."""
-        t = self.variables[name].type
-        used = ir.Read(t, name)
-        up = fit(apply("add", used, number(1)), t)
-        return ir.Require(apply("lt", used, number(n))), ir.Assign(name, (), up)
+    def _budget_statements(self, fault: FaultDecl, used: ir.Read) -> tuple[ir.Stmt, ir.Stmt]:
+        """The guard that the budget allows one more such fault, and the increment."""
+        guard = ir.Require(apply("lt", used, number(self._budget(fault))))
+        return guard, ir.Assign(used.var, (), fit(apply("add", used, number(1)), used.type))
 
-    def _crash(self, fault: FaultDecl, name: str, n: int) -> Transition:
+    def _crash(self, fault: FaultDecl, used: ir.Read) -> Transition:
         assert fault.target
-        params, me = self.actions.process_identity(fault.target)
-        within_budget, count = self._budget_statements(name, n)
-        alive = self.actions.running_guards(fault.target, me)
+        params, me = self.binder.process_identity(fault.target)
+        within_budget, count = self._budget_statements(fault, used)
+        alive = self.binder.running_guards(fault.target, me)
         body = (*alive, within_budget, count, *self.actions.restart(fault.target))
-        return Transition(
-            f"crash {fault.target}", params, body, fault.target, None, "crash", span=fault.span
-        )
+        return _transition(fault, f"crash {fault.target}", params, body, fault.target)
 
-    def _stop(self, fault: FaultDecl, name: str, n: int) -> Transition:
+    def _stop(self, fault: FaultDecl, stopped: ir.Read) -> Transition:
         assert fault.target
-        params, me = self.actions.process_identity(fault.target)
-        stopped = ir.Read(self.variables[name].type, name)
-        within_budget = ir.Require(apply("lt", apply("len", stopped), number(n)))
-        stop = ir.Assign(name, (), fit(build("union", (stopped, apply("set", me))), stopped.type))
-        body = (*self.actions.running_guards(fault.target, me), within_budget, stop)
-        return Transition(
-            f"stop {fault.target}", params, body, fault.target, None, "stop", span=fault.span
-        )
+        params, me = self.binder.process_identity(fault.target)
+        within_budget = _has_fewer(stopped, self._budget(fault))
+        more = fit(build("union", (stopped, apply("set", me))), stopped.type)
+        alive = self.binder.running_guards(fault.target, me)
+        body = (*alive, within_budget, ir.Assign(stopped.var, (), more))
+        return _transition(fault, f"stop {fault.target}", params, body, fault.target)
 
-    def _byzantine(self, fault: FaultDecl, name: str) -> list[Transition]:
+    def _byzantine(self, fault: FaultDecl, faulty: ir.Read) -> Iterator[Transition]:
         """A Byzantine process sends any message that its process type can send, with any content.
 
         A set network keeps the message. In the others it is received in the same step, so it uses
         none of the capacity.
         """
-        assert fault.target
-        bodies = [a.body for a in self.model.actions if a.process == fault.target]
-        bodies.append(self.model.processes[fault.target].on_restart)
-        sent = {s.message for body in bodies for s in statements(body) if isinstance(s, ir.Send)}
-        transitions: list[Transition] = []
-        for m in (m for m in self.binder.messages.values() if m.name in sent):
-            self.binder.check_enumerable(m.payload, self.model.messages[m.name])
+        for m in self.binder.messages.values():
+            if fault.target not in self.model.senders.get(m.name, ()):
+                continue
+            declared = self.model.messages[m.name]
+            self.binder.check_enumerable(m.payload, declared)
             if (n := types.card(m.payload)) > MASK_LIMIT:
                 hint = "bound its fields: in every state a Byzantine process may send each of them"
-                raise BindError(
-                    f"{m.name} has {n:,} possible contents", self.model.messages[m.name].span, hint
-                )
+                raise BindError(f"{m.name} has {n:,} possible contents", declared.span, hint)
             if self.model.network.kind == "set":
-                transitions.append(self._forge(fault, name, m))
-            else:
-                transitions += [
-                    self._handle_forged(fault, name, m, a)
-                    for a in self.model.actions
-                    if a.receive and a.receive.message == m.name
-                ]
-        return transitions
+                yield self._forge(fault, faulty, m)
+                continue
+            for a in self.model.actions:
+                if a.receive and a.receive.message == m.name:
+                    yield self._handle_forged(fault, faulty, m, a)
 
-    def _forge(self, fault: FaultDecl, name: str, m: MessageType) -> Transition:
+    def _forge(self, fault: FaultDecl, faulty: ir.Read, m: MessageType) -> Transition:
         """A Byzantine process sends a message that is not in the set network yet."""
         assert fault.target
-        own, me = self.actions.process_identity(fault.target)
-        byzantine = ir.Require(apply("in_set", me, ir.Read(self.variables[name].type, name)))
+        own, me = self.binder.process_identity(fault.target)
+        byzantine = ir.Require(apply("in_set", me, faulty))
         fields = tuple(ir.Local(t, f"{n}#byzantine") for n, t in m.payload.fields)
         to = ir.Local(m.to, "to#byzantine") if m.to else None
         sender = me if m.sender else None
@@ -156,27 +138,14 @@ class FaultBuilder:
         if to:
             body += self._address_guard(m, to)
         t = self.variables[m.var].type
-        if (
-            isinstance(t, types.Set)
-            and isinstance(t.cap, int)
-            and not isinstance(t.cap, Capacity)
-            and t.cap < card_of(t.elem)
-        ):
-            body.append(ir.Require(apply("lt", apply("len", ir.Read(t, m.var)), number(t.cap))))
+        if isinstance(t, types.Set) and isinstance(t.cap, int) and t.cap < card_of(t.elem):
+            body += _capacity_guard(ir.Read(t, m.var), t.cap)
         if (limit := self.binder.message_limit) is not None:
             body.append(ir.Require(apply("lt", count_messages(self.binder), number(limit))))
         body.append(ir.Send(m.name, fields, to, sender, span=fault.span))
         free = (to, *fields) if to else fields
         params = (*own, *((x.name, x.type) for x in free))
-        return Transition(
-            f"byzantine {fault.target} {m.name}",
-            params,
-            tuple(body),
-            fault.target,
-            None,
-            "byzantine",
-            span=fault.span,
-        )
+        return _transition(fault, f"byzantine {fault.target} {m.name}", params, body, fault.target)
 
     def _address_guard(self, m: MessageType, to: ir.Local) -> list[ir.Stmt]:
         """The condition that `to` is not a number in a gap between the ranges of the handlers."""
@@ -187,10 +156,12 @@ class FaultBuilder:
         tests: list[ir.Expr] = [ir.Apply(types.BOOL, "fits", (to,), t) for t in ranges]
         return [ir.Require(reduce(either, tests))]
 
-    def _handle_forged(self, fault: FaultDecl, name: str, m: MessageType, a: Action) -> Transition:
+    def _handle_forged(
+        self, fault: FaultDecl, faulty: ir.Read, m: MessageType, a: Action
+    ) -> Transition:
         """A handler receives a message with any content from a Byzantine process."""
         assert fault.target and a.receive
-        own, sender = self.actions.process_identity(fault.target)
+        own, sender = self.binder.process_identity(fault.target)
         handler = self.actions.action(a)
         if own:
             sender = ir.Local(sender.type, a.receive.sender or "from#byzantine")
@@ -200,38 +171,25 @@ class FaultBuilder:
             *([(sender.name, sender.type)] if isinstance(sender, ir.Local) else []),
             *fields,
         )
-        byzantine = ir.Require(apply("in_set", sender, ir.Read(self.variables[name].type, name)))
-        return Transition(
-            f"byzantine {fault.target} {m.name}",
-            params,
-            (byzantine, *handler.body),
-            a.process,
-            None,
-            "byzantine",
-            span=fault.span,
-        )
+        byzantine = ir.Require(apply("in_set", sender, faulty))
+        body = (byzantine, *handler.body)
+        return _transition(fault, f"byzantine {fault.target} {m.name}", params, body, a.process)
 
     # messages
 
-    def _message_faults(self, fault: FaultDecl, name: str, n: int) -> list[Transition]:
+    def _message_faults(self, fault: FaultDecl, used: ir.Read) -> Iterator[Transition]:
         if self.model.network.kind == "set":
             hint = "a set network already loses and duplicates at will: leave the fault out"
             raise BindError(f"{fault.kind} in a set network", fault.span, hint)
-        within_budget, count = self._budget_statements(name, n)
+        within_budget, count = self._budget_statements(fault, used)
         kind = f"{fault.kind} of {fault.target}" if fault.target else fault.kind
         where = {m.var for m in self.binder.messages.values() if fault.target in (None, m.name)}
-        transitions = []
         for net in (ir.Read(v.type, v.name) for v in self.variables.values() if v.name in where):
             if isinstance(net.type, types.BagOf):
                 body = self._bag_fault(fault, net)
             else:
                 body = self._fifo_fault(fault, net)
-            transitions.append(
-                Transition(
-                    kind, (), (within_budget, *body, count), None, None, fault.kind, span=fault.span
-                )
-            )
-        return transitions
+            yield _transition(fault, kind, (), (within_budget, *body, count), None)
 
     def _is_target(self, fault: FaultDecl, m: ir.Expr) -> ir.Expr:
         """Is the message of the type that the fault is declared for?"""
@@ -277,11 +235,25 @@ class FaultBuilder:
         return [*choose, ir.Assign(net.var, (sender, receiver), new)]
 
 
+def _transition(
+    fault: FaultDecl,
+    name: str,
+    params: tuple[tuple[str, types.Type], ...],
+    body: Iterable[ir.Stmt],
+    process: str | None,
+) -> Transition:
+    return Transition(name, params, tuple(body), process, kind=fault.kind, span=fault.span)
+
+
+def _has_fewer(content: ir.Expr, n: int) -> ir.Stmt:
+    return ir.Require(apply("lt", apply("len", content), number(n)))
+
+
 def _capacity_guard(content: ir.Expr, cap: types.Bound) -> list[ir.Stmt]:
     """The condition that a declared capacity is not used up."""
     if isinstance(cap, Capacity) or not isinstance(cap, int):
         return []
-    return [ir.Require(apply("lt", apply("len", content), number(cap)))]
+    return [_has_fewer(content, cap)]
 
 
 def _subsets(t: types.Type, n: int) -> ir.Const:

@@ -14,6 +14,7 @@ from collections.abc import Collection, Iterable
 from dataclasses import replace
 
 from spectrace.base.errors import BindError
+from spectrace.spec.semantics.liveness import reachable_from
 from spectrace.spec.typed import ir
 from spectrace.spec.typed.model import InstanceDecl, Model, VarDecl
 from spectrace.spec.typed.operators.table import FALSE, apply
@@ -89,17 +90,13 @@ def with_dependencies(model: Model, names: Iterable[str]) -> set[str]:
     """These ghosts, and the ghosts from which their values are computed."""
     bodies = [a.body for a in model.actions] + [p.on_restart for p in model.processes.values()]
     assignments = [s for body in bodies for s in statements(body) if isinstance(s, ir.Assign)]
-    needed = set(names)
-    todo = list(needed)
-    while todo:
-        name = todo.pop()
-        sources = walk_with_definitions(
-            model, model.vars[name].init, *(s for s in assignments if s.var == name)
-        )
-        ghosts = {x.var for x in sources if isinstance(x, ir.Read) and model.vars[x.var].ghost}
-        todo += ghosts - needed
-        needed |= ghosts
-    return needed
+
+    def sources(name: str) -> set[str]:
+        writes = (s for s in assignments if s.var == name)
+        nodes = walk_with_definitions(model, model.vars[name].init, *writes)
+        return {x.var for x in nodes if isinstance(x, ir.Read) and model.vars[x.var].ghost}
+
+    return reachable_from(names, sources)
 
 
 def hidden_ghost_error(name: str, at: ir.Node) -> BindError:
@@ -109,12 +106,3 @@ def hidden_ghost_error(name: str, at: ir.Node) -> BindError:
         at.span,
         "a ghost that depends on it can be hidden, too",
     )
-
-
-__all__ = [
-    "check_requests",
-    "hidden_ghost_error",
-    "hide_ghosts",
-    "with_dependencies",
-    "with_toggle",
-]

@@ -29,7 +29,7 @@ from spectrace.spec.typed.instance import (
     hidden_var,
 )
 from spectrace.spec.typed.ir import Choose, Expr, Node, Read, Stmt
-from spectrace.spec.typed.model import Model
+from spectrace.spec.typed.model import InstanceDecl, Model
 from spectrace.spec.typed.recent import RecentCache
 from spectrace.spec.typed.types import Int, Set, Type, Union
 from spectrace.spec.typed.values import Value
@@ -74,19 +74,20 @@ def _bind_uncached(model: Model, name: str | None, overrides: dict[str, Value] |
         )
     if not model.processes:
         raise NotRunnable(f"{model.name} has no process to run")
-    model = replace(model, capacities=UNLIMITED_CAPACITIES)
-    model = model.carried(find_declaration(model, name))
-    decl = replace(find_declaration(model, name), faults=(), bound=None, steps=None, view=())
+    decl = _local_declaration(model, name)
+    model = replace(model, capacities=UNLIMITED_CAPACITIES).carried(decl)
     binder = LocalBinder(model, sizes_of(model, decl, overrides or {}))
     check_assumptions(binder)
     return LocalInstanceBuilder(binder, decl, bool(overrides)).instance()
 
 
+def _local_declaration(model: Model, name: str | None) -> InstanceDecl:
+    return replace(find_declaration(model, name), faults=(), bound=None, steps=None, view=())
+
+
 def find_discards(instance: Instance) -> list[DiscardRule]:
     """The discard rules that a search would apply, for a local instance."""
-    decl = replace(
-        find_declaration(instance.model, instance.name), faults=(), bound=None, steps=None, view=()
-    )
+    decl = _local_declaration(instance.model, instance.name)
     builder = LocalInstanceBuilder(LocalBinder(instance.model, instance.sizes), decl, True)
     builder.instance()
     return builder.actions.discards()
@@ -121,8 +122,7 @@ class LocalNetwork(NetworkBuilder):
         self, infos: dict[str, MessageType], large: list[str], capacity: int | None
     ) -> None:
         for name in large:
-            t = Set(Union((infos[name].full,)))
-            self.variables[infos[name].var] = hidden_var(infos[name].var, t, frozenset(), "network")
+            self._add_variable(infos[name].var, Set(Union((infos[name].full,))), frozenset())
 
 
 class LocalInstanceBuilder(InstanceBuilder):
@@ -150,15 +150,12 @@ class LocalInstanceBuilder(InstanceBuilder):
         return [*map(self._start, processes), *map(self._restart, processes)]
 
     def _start(self, process: str) -> Transition:
-        params, me = self.actions.process_identity(process)
+        params, me = self.binder.process_identity(process)
         body = tuple(self.actions.begin(process, me))
         return Transition(f"start {process}", params, body, process, None, "start")
 
     def _restart(self, process: str) -> Transition:
-        params, _ = self.actions.process_identity(process)
+        params, _ = self.binder.process_identity(process)
         return Transition(
             f"restart {process}", params, self.actions.restart(process), process, None, "restart"
         )
-
-
-__all__ = ["IN_FLIGHT", "NotRunnable", "bind_local", "find_discards", "find_obstacles"]

@@ -7,7 +7,7 @@ each sender and receiver.
 
 from __future__ import annotations
 
-from functools import cached_property
+from collections.abc import Iterator
 
 from spectrace.base.errors import BindError
 from spectrace.base.fast_dataclass import replace
@@ -23,7 +23,7 @@ from spectrace.spec.typed.capacities import (
 from spectrace.spec.typed.instance import MessageType, Var, address_field, check_finite, hidden_var
 from spectrace.spec.typed.operators.table import fresh_name
 from spectrace.spec.typed.subtyping import max_elements, trim_capacity
-from spectrace.spec.typed.traversal import statements
+from spectrace.spec.typed.traversal import rewrite_statements
 from spectrace.spec.typed.values import Bag, Map, Value
 
 MASK_LIMIT = 4096  # a message type with more possible contents gets no bit mask
@@ -41,35 +41,40 @@ class NetworkBuilder:
 
     def declare(self) -> dict[str, MessageType]:
         """Adds the variables. Returns the message types by name."""
-        kind = self.model.network.kind
-        net = self.model.network
-        infos = {m.name: self._message(m.name) for m in self.model.messages.values()}
-        capacity = self.binder.capacity(net.capacity) if net.capacity is not None else None
-        if kind == "set":
-            large = []
-            # If some type will be stored as a list, every type needs a capacity.
-            needs_capacities = capacity is None and any(
-                types.card(m.full) > MAX_UNSIZED_SET for m in infos.values()
-            )
-            for m in infos.values():
-                own = self.model.messages[m.name].cap
-                cap = self.binder.capacity(own) if own is not None else None
-                if own is None and needs_capacities:
-                    cap = get_capacity(self.model.capacities, m.name)
-                if cap is not None or types.card(m.full) <= MASK_LIMIT:
-                    t = trim_capacity(m.full, cap)
-                    self.variables[m.var] = hidden_var(m.var, t, frozenset(), "network")
-                else:
-                    large.append(m.name)
-            self._declare_shared(infos, large, capacity)
-        elif infos:
-            if capacity is None:
-                capacity = get_capacity(self.model.capacities, NETWORK)
-            infos = (
-                self._declare_bag(infos, capacity)
-                if kind == "bag"
-                else self._declare_channels(infos, capacity)
-            )
+        network = self.model.network
+        infos = {name: self._message(name) for name in self.model.messages}
+        capacity = self.binder.capacity(network.capacity)
+        if network.kind == "set":
+            return self._declare_sets(infos, capacity)
+        if not infos:
+            return infos
+        if capacity is None:
+            capacity = get_capacity(self.model.capacities, NETWORK)
+        if network.kind == "bag":
+            return self._declare_bag(infos, capacity)
+        return self._declare_channels(infos, capacity)
+
+    def _add_variable(self, name: str, t: types.Type, empty: Value) -> None:
+        self.variables[name] = hidden_var(name, t, empty, "network")
+
+    def _declare_sets(
+        self, infos: dict[str, MessageType], capacity: int | None
+    ) -> dict[str, MessageType]:
+        """Declares a set for each message type that is small or has a capacity."""
+        large = []
+        # If some type will be stored as a list, every type needs a capacity.
+        needs_capacities = capacity is None and any(
+            types.card(m.full) > MAX_UNSIZED_SET for m in infos.values()
+        )
+        for m in infos.values():
+            cap = self.binder.capacity(self.model.messages[m.name].cap)
+            if cap is None and needs_capacities:
+                cap = get_capacity(self.model.capacities, m.name)
+            if cap is not None or types.card(m.full) <= MASK_LIMIT:
+                self._add_variable(m.var, trim_capacity(m.full, cap), frozenset())
+            else:
+                large.append(m.name)
+        self._declare_shared(infos, large, capacity)
         return infos
 
     def _declare_shared(
@@ -82,9 +87,7 @@ class NetworkBuilder:
         """
         if large:
             union = types.Union(tuple(infos[n].full for n in large))
-            self.variables[self.name] = hidden_var(
-                self.name, types.Set(union, capacity), frozenset(), "network"
-            )
+            self._add_variable(self.name, types.Set(union, capacity), frozenset())
             for name in large:
                 infos[name] = replace(infos[name], var=self.name)
         if capacity is not None and capacity < UNLIMITED_CAPACITIES[DEFAULT_KEY]:
@@ -120,7 +123,7 @@ class NetworkBuilder:
 
     def _sender(self, name: str) -> types.Type:
         """The identities of the process that sends a message over fifo channels."""
-        senders = self.senders.get(name, set())
+        senders = self.model.senders.get(name, set())
         if len(senders) > 1:
             decl = self.model.messages[name]
             raise BindError(
@@ -132,24 +135,10 @@ class NetworkBuilder:
             return self.model.processes[next(iter(senders))].identities
         return types.Enum("nobody", ("nobody",))
 
-    @cached_property
-    def senders(self) -> dict[str, set[str]]:
-        """The processes that send each message."""
-        bodies = [(a.process, a.body) for a in self.model.actions]
-        bodies += [(process.name, process.on_restart) for process in self.model.processes.values()]
-        senders: dict[str, set[str]] = {}
-        for process, body in bodies:
-            for s in statements(body):
-                if process and isinstance(s, ir.Send):
-                    senders.setdefault(s.message, set()).add(process)
-        return senders
-
     def _declare_bag(self, infos: dict[str, MessageType], capacity: int) -> dict[str, MessageType]:
         """Declares one bag for all messages."""
         union = types.Union(tuple(m.full for m in infos.values()))
-        self.variables[self.name] = hidden_var(
-            self.name, types.BagOf(union, capacity), Bag(), "network"
-        )
+        self._add_variable(self.name, types.BagOf(union, capacity), Bag())
         return {n: replace(m, var=self.name) for n, m in infos.items()}
 
     def _declare_channels(
@@ -159,27 +148,21 @@ class NetworkBuilder:
         # Types do not tell processes apart: two kinds of process can have the same identities.
         pairs: dict[tuple[str, str], list[MessageType]] = {}
         for m in infos.values():
-            sender = min(self.senders.get(m.name, ()), default="")
+            sender = min(self.model.senders.get(m.name, ()), default="")
             receiver = min(self.model.handlers.get(m.name, ()), default="")
             pairs.setdefault((sender, receiver), []).append(m)
         for processes, messages in pairs.items():
             sender_type = messages[0].sender
             receiver_type = messages[0].to
             assert sender_type and receiver_type
-            var = (
-                self.name
-                if len(pairs) == 1
-                else f"network {types.show(sender_type)} {types.show(receiver_type)}"
-            )
-            if var in self.variables:
+            var = f"network {types.show(sender_type)} {types.show(receiver_type)}"
+            if len(pairs) == 1:
+                var = self.name
+            elif var in self.variables:
                 var = " ".join((var, "of", *processes))
-            t = types.MapOf(
-                sender_type,
-                types.MapOf(
-                    receiver_type, types.Seq(types.Union(tuple(m.full for m in messages)), capacity)
-                ),
-            )
-            self.variables[var] = hidden_var(var, t, _empty_channels(t), "network")
+            queue = types.Seq(types.Union(tuple(m.full for m in messages)), capacity)
+            t = types.MapOf(sender_type, types.MapOf(receiver_type, queue))
+            self._add_variable(var, t, _empty_channels(t))
             infos |= {m.name: replace(m, var=var) for m in messages}
         return infos
 
@@ -188,20 +171,15 @@ def limit_messages(binder: Binder, body: tuple[ir.Stmt, ...]) -> tuple[ir.Stmt, 
     """Adds a check after each `send` that a set network is within its total capacity."""
     if binder.message_limit is None:
         return body
-    out: list[ir.Stmt] = []
-    for s in body:
-        if isinstance(s, ir.IfStmt):
-            s = replace(
-                s, then=limit_messages(binder, s.then), orelse=limit_messages(binder, s.orelse)
-            )
-        elif isinstance(s, ir.ForAll):
-            s = replace(s, body=limit_messages(binder, s.body))
-        out.append(s)
+    allowed = types.Int(0, binder.message_limit)
+
+    def add_check(s: ir.Stmt) -> Iterator[ir.Stmt]:
+        yield s
         if isinstance(s, ir.Send):
-            allowed = types.Int(0, binder.message_limit)
             count = fit(count_messages(binder), allowed, ir.NETWORK_CAPACITY, s.span)
-            out.append(ir.LetStmt(fresh_name("messages"), count, span=s.span))
-    return tuple(out)
+            yield ir.LetStmt(fresh_name("messages"), count, span=s.span)
+
+    return rewrite_statements(body, add_check)
 
 
 def count_messages(binder: Binder) -> ir.Expr:

@@ -10,12 +10,12 @@ from itertools import chain, takewhile
 from typing import Any
 
 from spectrace.spec.instantiate.recursion import find_recursive_definitions
-from spectrace.spec.instantiate.subsets import conjuncts, least_size
+from spectrace.spec.instantiate.subsets import least_size
 from spectrace.spec.typed import ir, types
 from spectrace.spec.typed.build import is_partial, keep_errors
 from spectrace.spec.typed.model import Model
 from spectrace.spec.typed.operators.table import FALSE, TRUE, fresh_name
-from spectrace.spec.typed.traversal import free_names, subst
+from spectrace.spec.typed.traversal import conjuncts, free_names, subst
 from spectrace.spec.typed.uses import walk_with_definitions
 
 MAX_LISTED_IDENTITIES = 10
@@ -189,6 +189,3 @@ class _Counter:
 
     def _is_used_in(self, e: ir.Expr) -> bool:
         return self.quorum in free_names(e)
-
-
-__all__ = ["count_quorums", "least_quorum_size", "narrow_quorum_choice"]

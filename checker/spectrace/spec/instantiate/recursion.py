@@ -21,6 +21,7 @@ from spectrace.base.fast_dataclass import Same, replace
 from spectrace.base.source import Span
 from spectrace.spec.instantiate.sharing import share_calls
 from spectrace.spec.semantics.functions import LazyFunction
+from spectrace.spec.semantics.liveness import reachable_from
 from spectrace.spec.typed import ir, types
 from spectrace.spec.typed.build import fit
 from spectrace.spec.typed.capacities import (
@@ -57,17 +58,9 @@ def find_recursive_definitions(defs: dict[str, Def]) -> frozenset[str]:
 @lru_cache(maxsize=16)
 def _find_recursive(defs: Same[dict[str, Def]]) -> frozenset[str]:
     called = {name: {c.name for c in find_calls(d.body)} for name, d in defs.value.items()}
-    recursive = set()
-    for name in called:
-        reached = set[str]()
-        todo = [name]
-        while todo:
-            new = called.get(todo.pop(), set()) - reached
-            reached |= new
-            todo += new
-        if name in reached:
-            recursive.add(name)
-    return frozenset(recursive)
+    return frozenset(
+        name for name in called if name in reachable_from(called[name], lambda n: called.get(n, ()))
+    )
 
 
 def inline_call(
@@ -185,7 +178,7 @@ class Unfolding:
                 self.active[d.name] = before
             return body
         names = [fresh_name(ir.base_name(name)) for name, _ in d.params]
-        return _with_lets(body, list(zip(names, args, strict=True)), e)
+        return _with_lets(body, names, args, e)
 
     def _bind_body(self, d: Def, args: list[ir.Expr]) -> ir.Expr:
         # An argument that is a local keeps its name: process code recognizes its own variables by
@@ -202,7 +195,7 @@ class Unfolding:
         renamed = rename_locals(share_calls(d.body, self.names), replacements, fresh_name)
         env = {new: a.type for new, a in zip(names, args, strict=True)}
         body = self.binder.expr(renamed, env)
-        return _with_lets(body, list(zip(names, args, strict=True)), d)
+        return _with_lets(body, names, args, d)
 
     def _make_lazy_function(self, d: Def, args: list[ir.Expr]) -> ir.Expr | None:
         """The call as a lookup in a LazyFunction; None if it reads the network."""
@@ -256,8 +249,8 @@ def _with_unlimited_sizes(t: types.Type) -> types.Type:
     return t
 
 
-def _with_lets(body: ir.Expr, args: list[tuple[str, ir.Expr]], at: ir.Node) -> ir.Expr:
-    for name, a in reversed(args):
+def _with_lets(body: ir.Expr, names: list[str], args: list[ir.Expr], at: ir.Node) -> ir.Expr:
+    for name, a in reversed(list(zip(names, args, strict=True))):
         is_substituted = isinstance(a, ir.Const) and _known_value(a) is not None
         if not is_substituted and not (isinstance(a, ir.Local) and a.name == name):
             body = ir.Let(body.type, name, a, body, span=at.span)
@@ -332,6 +325,3 @@ def _smallest_type(t: types.Type, v: Value) -> types.Type:
 
     t = types.rebuild(t, make_finite)
     return replace(t, cap=0) if isinstance(t, types.Seq | types.BagOf) and t.cap is None else t
-
-
-__all__ = ["Unfolding", "find_recursive_definitions", "inline_call"]

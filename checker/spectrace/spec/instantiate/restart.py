@@ -10,10 +10,8 @@ from __future__ import annotations
 from spectrace.base.fast_dataclass import dataclass, replace
 from spectrace.spec.typed import ir
 from spectrace.spec.typed.model import InstanceDecl, Model, VarDecl
-from spectrace.spec.typed.traversal import assigned_variables
+from spectrace.spec.typed.traversal import Block, assigned_variables
 from spectrace.spec.typed.uses import walk_with_definitions
-
-Block = tuple[ir.Stmt, ...]
 
 
 @dataclass(frozen=True)

@@ -18,10 +18,11 @@ from spectrace.spec.typed.build import build
 from spectrace.spec.typed.instance import Instance, Transition, hidden_var
 from spectrace.spec.typed.model import Property, Scenario, ScenarioEvent
 from spectrace.spec.typed.operators.table import FALSE, TRUE, apply, both, either, number
+from spectrace.spec.typed.renaming import identities_in
 from spectrace.spec.typed.subtyping import TypeMismatch
 from spectrace.spec.typed.symmetry import with_free_parameters
-from spectrace.spec.typed.traversal import parts, statements
-from spectrace.spec.typed.values import Id, Value
+from spectrace.spec.typed.traversal import Block, parts, rewrite_statements, statements
+from spectrace.spec.typed.values import Value
 
 LINES = "lines followed"  # the hidden variable
 FOLLOWS = "follows#scenario"  # the name of the choice whether a step counts as the next line
@@ -126,7 +127,7 @@ def build_scenario_instance(
     for _, (_, candidate) in candidates:
         variables |= {name: hidden_var(name, COUNTER, 0, "scenario") for name in candidate.counters}
     # Canonical forms rename all sorts or none.
-    is_symmetric = start is None and not any(_named_sorts(line.event) for line in lines)
+    is_symmetric = start is None and not any(_names_identity(line.event) for line in lines)
     watched = [Property("reachable", str(k), apply("eq", count, number(k))) for k in range(1, n)]
     return replace(
         instance,
@@ -197,34 +198,24 @@ def _all(conds: Iterable[ir.Expr]) -> ir.Expr:
     return result
 
 
-def _restrict_choices(body: tuple[ir.Stmt, ...], cases: Cases) -> tuple[ir.Stmt, ...]:
+def _restrict_choices(body: Block, cases: Cases) -> Block:
     """The statements with each choice restricted by the conditions of the cases that apply."""
     if not any(where for _, where in cases):
         return body
-    out: list[ir.Stmt] = []
-    for s in body:
-        match s:
-            case ir.Choose():
-                wanted = [
-                    (case, cond) for case, where in cases for name, cond in where if name == s.name
-                ]
-                more = (
-                    cond if case == TRUE else ir.If(types.BOOL, case, cond, TRUE)
-                    for case, cond in wanted
-                )
-                out.append(replace(s, where=_all([s.where, *more])))
-            case ir.IfStmt():
-                then = _restrict_choices(s.then, cases)
-                orelse = _restrict_choices(s.orelse, cases)
-                out.append(replace(s, then=then, orelse=orelse))
-            case _:
-                out.append(s)
-    return tuple(out)
+
+    def restrict(s: ir.Stmt) -> list[ir.Stmt]:
+        if not isinstance(s, ir.Choose):
+            return [s]
+        wanted = [(case, cond) for case, where in cases for name, cond in where if name == s.name]
+        more = (
+            cond if case == TRUE else ir.If(types.BOOL, case, cond, TRUE) for case, cond in wanted
+        )
+        return [replace(s, where=_all([s.where, *more]))]
+
+    return rewrite_statements(body, restrict)
 
 
-def _require_choices(
-    body: tuple[ir.Stmt, ...], case: ir.Expr, candidate: Candidate
-) -> tuple[ir.Stmt, ...]:
+def _require_choices(body: Block, case: ir.Expr, candidate: Candidate) -> Block:
     """The statements, which in this case yield only the steps that choose the wanted values."""
     for name, values in candidate.wanted:
         counter = ir.Read(COUNTER, MATCHED + name)
@@ -239,33 +230,24 @@ def _require_choices(
     return body
 
 
-def _count_choices(
-    body: tuple[ir.Stmt, ...], case: ir.Expr, name: str, values: tuple[ir.Expr, ...]
-) -> tuple[ir.Stmt, ...]:
+def _count_choices(body: Block, case: ir.Expr, name: str, values: tuple[ir.Expr, ...]) -> Block:
     """The statements, where a choice of the next wanted value advances the counter of its name."""
     counter = ir.Read(COUNTER, MATCHED + name)
-    counting: list[ir.Stmt] = []
-    for s in body:
-        if isinstance(s, ir.IfStmt):
-            then = _count_choices(s.then, case, name, values)
-            orelse = _count_choices(s.orelse, case, name, values)
-            counting.append(replace(s, then=then, orelse=orelse))
-            continue
-        counting.append(s)
+
+    def count(s: ir.Stmt) -> Iterator[ir.Stmt]:
+        yield s
         if isinstance(s, ir.Choose) and ir.base_name(s.name) == name:
             # backwards, so that it advances once
             for i, value in reversed(list(enumerate(values))):
-                is_next = [
-                    case,
-                    apply("eq", counter, number(i)),
-                    equal(ir.Local(s.type, s.name), value),
-                ]
+                is_next = apply("eq", counter, number(i))
+                is_chosen = _equal(ir.Local(s.type, s.name), value)
                 advance = ir.Assign(counter.var, (), ir.Const(COUNTER, i + 1))
-                counting.append(ir.IfStmt(_all(is_next), (advance,), ()))
-    return tuple(counting)
+                yield ir.IfStmt(_all([case, is_next, is_chosen]), (advance,), ())
+
+    return rewrite_statements(body, count)
 
 
-def equal(a: ir.Expr, b: ir.Expr) -> ir.Expr:
+def _equal(a: ir.Expr, b: ir.Expr) -> ir.Expr:
     """Are they the same value? Values of different types never are."""
     try:
         return build("eq", (a, b))
@@ -285,7 +267,7 @@ def find_candidates(instance: Instance, e: ScenarioEvent) -> Iterator[tuple[int,
         match e.kind:
             case "action" if a.kind == "action" and ir.base_name(a.name) == e.name:
                 params = [ir.Local(t, n) for n, t in a.params if n != "self"]
-                given = [equal(params[at], value) for at, value in e.given]
+                given = [_equal(params[at], value) for at, value in e.given]
                 candidate = _candidate(e, a, (*_identity_conditions(e, a), *given))
             case "handler" if (
                 not e.forged and a.kind == "handler" and a.receive and a.receive.message == e.name
@@ -322,7 +304,7 @@ def _candidate(e: ScenarioEvent, a: Transition, conds: tuple[ir.Expr, ...]) -> C
         is_single = len(choices) == len(values) == 1
         if is_single:
             choice = choices[0]
-            where.append((choice.name, equal(ir.Local(choice.type, choice.name), values[0])))
+            where.append((choice.name, _equal(ir.Local(choice.type, choice.name), values[0])))
         if not is_single or choices[0] not in a.body:
             wanted.append((name, values))
     return Candidate(a, conds, tuple(where), tuple(wanted))
@@ -331,7 +313,7 @@ def _candidate(e: ScenarioEvent, a: Transition, conds: tuple[ir.Expr, ...]) -> C
 def _identity_conditions(e: ScenarioEvent, a: Transition) -> tuple[ir.Expr, ...]:
     own = dict(a.params).get("self")
     if e.identity is not None and own is not None:
-        return (equal(ir.Local(own, "self"), e.identity),)
+        return (_equal(ir.Local(own, "self"), e.identity),)
     return ()
 
 
@@ -340,10 +322,10 @@ def _handler_candidate(instance: Instance, e: ScenarioEvent, a: Transition) -> C
     m = instance.messages[e.name]
     receive = a.receive
     fields = [ir.Local(t, n) for n, (_, t) in zip(receive.fields, m.payload.fields, strict=True)]
-    conds = [*_identity_conditions(e, a), *(equal(fields[at], v) for at, v in e.given)]
+    conds = [*_identity_conditions(e, a), *(_equal(fields[at], v) for at, v in e.given)]
     if e.sender is not None and m.sender is not None:
         receive = receive if receive.sender else replace(receive, sender="from#scenario")
-        conds.append(equal(ir.Local(m.sender, str(receive.sender)), e.sender))
+        conds.append(_equal(ir.Local(m.sender, str(receive.sender)), e.sender))
     return _candidate(e, replace(a, receive=receive), tuple(conds))
 
 
@@ -355,10 +337,10 @@ def _forged_candidate(instance: Instance, e: ScenarioEvent, a: Transition) -> Ca
     m = instance.messages[e.name]
     params = [ir.Local(t, n) for n, t in a.params]
     first = len(params) - len(m.payload.fields)
-    conds = [*_identity_conditions(e, a), *(equal(params[first + at], v) for at, v in e.given)]
+    conds = [*_identity_conditions(e, a), *(_equal(params[first + at], v) for at, v in e.given)]
     for end in (e.to, e.sender):
         if end is not None and first > 0 and params[first - 1].name != "self":
-            conds.append(equal(params[first - 1], end))
+            conds.append(_equal(params[first - 1], end))
     return _candidate(e, a, tuple(conds))
 
 
@@ -386,7 +368,7 @@ def _network_fault(instance: Instance, e: ScenarioEvent, a: Transition) -> Candi
         for end, v in ((m.field("to"), e.to), (m.field("from"), e.sender))
         if v is not None and end in names
     ]
-    same = _all(equal(f, v) for f, v in wanted)
+    same = _all(_equal(f, v) for f, v in wanted)
     same = both(apply("is", x, attr=m.name), same) if isinstance(x.type, types.Union) else same
     return Candidate(a, (), ((s.name, same),))
 
@@ -407,12 +389,10 @@ def _bind_event(instance: Instance, e: ScenarioEvent) -> ScenarioEvent:
         if x is None:
             return None
         bound = bind_expression(instance, x, {})
-        for c in _constants(bound):
-            if missing := next(
-                (i for i in _ids(c.value) if i.index >= instance.sizes.get(i.sort, 0)), None
-            ):
-                n = instance.sizes.get(missing.sort, 0)
-                text = f"there is no {missing!r} in {instance.name}, where {missing.sort} = {n}"
+        for identity in identities_in(tuple(c.value for c in _constants(bound))):
+            n = instance.sizes.get(identity.sort, 0)
+            if identity.index >= n:
+                text = f"there is no {identity!r} in {instance.name}, where {identity.sort} = {n}"
                 raise BindError(text, x.span or e.span)
         return bound
 
@@ -437,22 +417,7 @@ def _constants(e: ir.Expr) -> Iterator[ir.Const]:
         yield from _constants(p)
 
 
-def _ids(v: Value) -> Iterator[Value]:
-    """The identities in a value."""
-    if isinstance(v, Id):
-        yield v
-    elif isinstance(v, tuple | frozenset):
-        for x in v:
-            yield from _ids(x)
-
-
-def _named_sorts(e: ScenarioEvent) -> set[str]:
-    """The sorts of which a line names an identity."""
+def _names_identity(e: ScenarioEvent) -> bool:
+    """Does a line have a constant whose type contains a sort?"""
     values = [e.identity, e.to, e.sender, e.cond, *(v for _, v in (*e.given, *e.chosen))]
-    return {
-        s.name
-        for v in values
-        if v is not None
-        for c in _constants(v)
-        for s in types.sorts_in(c.type)
-    }
+    return any(types.sorts_in(c.type) for v in filter(None, values) for c in _constants(v))

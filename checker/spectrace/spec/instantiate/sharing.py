@@ -43,6 +43,3 @@ def _count(e: ir.Expr, call: ir.Call) -> int:
 
 def _with_call_replaced(e: ir.Expr, call: ir.Call, result: ir.Local) -> ir.Expr:
     return result if e == call else map_parts(e, lambda x: _with_call_replaced(x, call, result))
-
-
-__all__ = ["share_calls"]

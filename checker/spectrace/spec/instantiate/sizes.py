@@ -12,7 +12,7 @@ from spectrace.spec.semantics.interpreter import render
 from spectrace.spec.typed import ir, types
 from spectrace.spec.typed.capacities import has_capacities
 from spectrace.spec.typed.model import Def, InstanceDecl, Model
-from spectrace.spec.typed.removed_params import removed_sizes as removed_sizes
+from spectrace.spec.typed.removed_params import removed_sizes
 from spectrace.spec.typed.values import Value
 
 
@@ -50,8 +50,7 @@ def sizes_of(model: Model, decl: InstanceDecl, overrides: dict[str, Value]) -> d
     for name in model.sorts:
         if name not in declared and name not in overrides and name in decl.names:
             sizes[name] = len(decl.names[name])
-    for name, v in overrides.items():
-        sizes[name] = v
+    sizes |= overrides
     pending = {name: e for name, e in declared.items() if name not in sizes}
     while pending:  # a size may depend on other sizes
         ready = {

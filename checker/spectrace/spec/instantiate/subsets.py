@@ -14,9 +14,9 @@ from math import comb
 from spectrace.spec.semantics.interpreter import EvaluationError, evaluate
 from spectrace.spec.typed.build import elem
 from spectrace.spec.typed.ir import Apply, Const, Expr, If, Local, Read, Sent, SetOf
-from spectrace.spec.typed.operators.table import FALSE, TRUE, apply, fresh_name
+from spectrace.spec.typed.operators.table import TRUE, apply, fresh_name
 from spectrace.spec.typed.subtyping import trim_capacity
-from spectrace.spec.typed.traversal import parts
+from spectrace.spec.typed.traversal import conjuncts, parts
 from spectrace.spec.typed.types import Set, card, values
 
 # the most subsets that are listed; a domain with at most this many is not restricted
@@ -86,14 +86,6 @@ def allowed_sizes(condition: Expr, name: str, most: int) -> Iterator[int]:
             yield k
 
 
-def conjuncts(e: Expr) -> Iterator[Expr]:
-    """The operands of nested `and`s, in the order of evaluation."""
-    while isinstance(e, If) and e.orelse == FALSE:
-        yield from conjuncts(e.cond)
-        e = e.then
-    yield e
-
-
 def _depends_only_on_size(e: Expr, name: str) -> bool:
     """Does it depend on nothing but the size of the set of this name?"""
     match e:
@@ -102,6 +94,3 @@ def _depends_only_on_size(e: Expr, name: str) -> bool:
         case Local() | Read() | Sent():
             return False
     return all(_depends_only_on_size(p, name) for p in parts(e))
-
-
-__all__ = ["allowed_sizes", "conjuncts", "least_size", "premise", "sized_subsets"]

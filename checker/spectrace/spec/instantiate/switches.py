@@ -7,9 +7,9 @@ from collections.abc import Collection, Iterator, Mapping
 from spectrace.base.source import Span
 from spectrace.spec.lower.check_elimination import KnownFacts
 from spectrace.spec.typed.instance import Instance, Transition
-from spectrace.spec.typed.ir import Expr, ForAll, If, IfStmt, Param, Require, Send, Stmt
-from spectrace.spec.typed.operators.table import FALSE, apply
-from spectrace.spec.typed.traversal import parts, statements
+from spectrace.spec.typed.ir import Expr, ForAll, IfStmt, Param, Require, Send, Stmt
+from spectrace.spec.typed.operators.table import apply
+from spectrace.spec.typed.traversal import conjuncts, parts, statements
 
 Conditions = Mapping[Span | None, Expr]  # the conditions of a model, by source span
 
@@ -89,29 +89,19 @@ def _falsifying_params(bound: Expr, written: Expr | None) -> tuple[str, ...]:
     """
     if written is None:
         return ()
-    conjuncts = _conjuncts(bound)
-    originals = _conjuncts(written)
-    if len(conjuncts) != len(originals):  # binding has simplified it
-        conjuncts = [bound]
+    actual = list(conjuncts(bound))
+    originals = list(conjuncts(written))
+    if len(actual) != len(originals):  # binding has simplified it
+        actual = [bound]
         originals = [written]
-    for conjunct, original in zip(conjuncts, originals, strict=True):
+    for conjunct, original in zip(actual, originals, strict=True):
         params = _params_in(original)
         if params and KnownFacts().implies(apply("not", conjunct)):
             return params
     return ()
 
 
-def _conjuncts(e: Expr) -> list[Expr]:
-    """The conjuncts of an expression; in the core, `A and B` is an `If`."""
-    if isinstance(e, If) and e.orelse == FALSE:
-        return [*_conjuncts(e.cond), *_conjuncts(e.then)]
-    return [e]
-
-
 def _params_in(e: Expr) -> tuple[str, ...]:
     """The parameters that an expression of the model reads."""
     below = [n for part in parts(e) for n in _params_in(part)]
     return tuple(dict.fromkeys([e.name, *below] if isinstance(e, Param) else below))
-
-
-__all__ = ["find_disabled_actions"]

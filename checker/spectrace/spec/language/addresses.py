@@ -11,7 +11,9 @@ from functools import reduce
 
 from spectrace.base.fast_dataclass import replace
 from spectrace.spec.language.names import Names, Process
+from spectrace.spec.language.typenames import as_expr
 from spectrace.spec.typed import ir
+from spectrace.spec.typed.traversal import rewrite_statements
 from spectrace.spec.typed.types import BOOL, INT, Bound, Int, Set, Type
 
 
@@ -36,27 +38,21 @@ def _extreme(op: str, a: Bound, b: Bound) -> Bound:
         return a
     if isinstance(a, int) and isinstance(b, int):
         return min(a, b) if op == "min2" else max(a, b)
-    args = tuple(x if isinstance(x, ir.Expr) else ir.Const(INT, x) for x in (a, b))
-    return ir.Apply(INT, op, args)
+    return ir.Apply(INT, op, (as_expr(a), as_expr(b)))
 
 
 def check_gaps(names: Names, body: tuple[ir.Stmt, ...]) -> tuple[ir.Stmt, ...]:
     """The statements, in which a `send` faults if its addressee lies between the ranges."""
-    checked: list[ir.Stmt] = []
-    for stmt in body:
-        match stmt:
-            case ir.IfStmt():
-                then = check_gaps(names, stmt.then)
-                stmt = replace(stmt, then=then, orelse=check_gaps(names, stmt.orelse))
-            case ir.ForAll():
-                stmt = replace(stmt, body=check_gaps(names, stmt.body))
-            case ir.Send(to=ir.Expr(type=Int()) as to):
-                handlers = [p for p, _ in names.messages[stmt.message].handlers]
-                ranges = ranges_of(handlers)
-                if len({(r.lo, r.hi) for r in ranges}) > 1 and to.type not in ranges:
-                    stmt = replace(stmt, to=_fit_one_of(to, handlers, names.fresh("to")))
-        checked.append(stmt)
-    return tuple(checked)
+
+    def check(stmt: ir.Stmt) -> list[ir.Stmt]:
+        if isinstance(stmt, ir.Send) and stmt.to and isinstance(stmt.to.type, Int):
+            handlers = [p for p, _ in names.messages[stmt.message].handlers]
+            ranges = ranges_of(handlers)
+            if len({(r.lo, r.hi) for r in ranges}) > 1 and stmt.to.type not in ranges:
+                return [replace(stmt, to=_fit_one_of(stmt.to, handlers, names.fresh("to")))]
+        return [stmt]
+
+    return rewrite_statements(body, check)
 
 
 def _fit_one_of(to: ir.Expr, processes: list[Process], name: str) -> ir.Expr:

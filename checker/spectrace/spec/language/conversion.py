@@ -11,10 +11,9 @@ from collections.abc import Callable, Iterator
 from spectrace.base.source import Span
 from spectrace.spec.language.wording import describe, fits
 from spectrace.spec.typed import ir, types
+from spectrace.spec.typed.operators.table import TRUE
 from spectrace.spec.typed.subtyping import same_declaration, variants
 from spectrace.spec.typed.types import BOOL, INT, Type
-
-TRUE = ir.Const(BOOL, True)
 
 
 class CannotConvert(Exception):

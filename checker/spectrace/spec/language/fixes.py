@@ -84,6 +84,3 @@ def apply_replacement(text: str, span: Span, new: str) -> str:
     line = lines[span.line - 1]
     lines[span.line - 1] = line[: span.column - 1] + new + line[span.end_column - 1 :]
     return "\n".join(lines)
-
-
-__all__ = ["apply_replacement", "suggest_fixes"]

@@ -59,11 +59,6 @@ def format_text(source: Source) -> str:
         return Formatter(source.text).format(parse(source))
 
 
-def format_tree(tree: s.File) -> str:
-    """The text of a generated tree, which has no source positions."""
-    return Formatter("").format(tree)
-
-
 class Formatter:
     """Writes the blocks of one file.
 

@@ -10,6 +10,7 @@ from collections.abc import Callable
 from typing import Any
 
 from spectrace.spec.language import syntax as s
+from spectrace.spec.language.names import Process
 from spectrace.spec.language.rules import (
     arguments,
     calls,
@@ -25,6 +26,8 @@ from spectrace.spec.language.rules import (
 )
 from spectrace.spec.language.rules.checker import TypeChecker
 from spectrace.spec.language.rules.operators import COMPARE, resolve_overload
+from spectrace.spec.language.scope import Scope
+from spectrace.spec.language.typenames import TypeReader
 from spectrace.spec.typed import ir
 
 RULES: dict[type[s.Expr], Callable[[TypeChecker, Any], ir.Expr]] = {
@@ -66,4 +69,12 @@ class Infer(TypeChecker):
         return typed
 
 
-__all__ = ["COMPARE", "Infer", "resolve_overload"]
+def make_checker(
+    types: TypeReader, where: str, process: Process | None = None, what: str = ""
+) -> Infer:
+    """A type checker for a new scope. See `Scope` for the arguments."""
+    self_type = process.ident if process else None
+    return Infer(types.names, types, Scope(where, process, self_type=self_type, what=what))
+
+
+__all__ = ["COMPARE", "Infer", "make_checker", "resolve_overload"]

@@ -7,8 +7,10 @@ from dataclasses import replace
 from spectrace.spec.language import syntax as s
 from spectrace.spec.language.infer import Infer
 from spectrace.spec.language.names import Names, Variable
-from spectrace.spec.language.scope import TRUE, LocalName
+from spectrace.spec.language.scope import LocalName
+from spectrace.spec.language.wording import through
 from spectrace.spec.typed import ir
+from spectrace.spec.typed.operators.table import TRUE
 from spectrace.spec.typed.types import Set, Unknown
 
 
@@ -23,21 +25,14 @@ def desugar_identity_params(tree: s.File) -> s.File:
     }
 
     def desugar(d: s.Decl) -> s.Decl:
-        if (
-            isinstance(d, s.ParamDecl)
-            and isinstance(d.type, s.Named)
-            and d.type.name in sorts
-            and d.default is None
-        ):
-            at = d.type.span
-            earlier = sorts[d.type.name]
-            among: s.Expr = s.Name(at, d.type.name)
-            if earlier:
-                among = s.Binary(
-                    at, "-", among, s.SetOf(at, [s.Name(s.NOWHERE, name) for name in earlier]), at
-                )
-            earlier.append(d.name.name)
-            return s.VarDecl(d.span, "param", d.name, d.type, among, True)
+        match d:
+            case s.ParamDecl(type=s.Named(name=sort, span=at), default=None) if sort in sorts:
+                among: s.Expr = s.Name(at, sort)
+                if sorts[sort]:
+                    earlier = s.SetOf(at, [s.Name(s.NOWHERE, name) for name in sorts[sort]])
+                    among = s.Binary(at, "-", among, earlier, at)
+                sorts[sort].append(d.name.name)
+                return s.VarDecl(d.span, "param", d.name, d.type, among, True)
         return d
 
     return replace(tree, decls=[desugar(d) for d in tree.decls])
@@ -87,10 +82,8 @@ def check_cycles(names: Names) -> None:
         if v in path:
             cycle = path[path.index(v) :]
             if not done & {x.key for x in cycle}:
-                through = (
-                    f", through {', '.join(f'`{x.name}`' for x in cycle[1:])}" if cycle[1:] else ""
-                )
-                text = f"the initial value of `{v.name}` depends on itself{through}"
+                others = through(x.name for x in cycle)
+                text = f"the initial value of `{v.name}` depends on itself{others}"
                 names.report.error(
                     "E405", text, v.decl.name.span, "an initial value without a cyclic dependency"
                 )
@@ -102,6 +95,3 @@ def check_cycles(names: Names) -> None:
 
     for v in names.all_vars():
         follow(v, [])
-
-
-__all__ = ["check_cycles", "initial_value"]

@@ -6,15 +6,15 @@ from collections.abc import Collection, Iterator
 
 from spectrace.base.source import Span
 from spectrace.spec.language import syntax as s
-from spectrace.spec.language.infer import Infer
+from spectrace.spec.language.infer import Infer, make_checker
 from spectrace.spec.language.names import Names, nearest
-from spectrace.spec.language.resolve import NETWORKS
-from spectrace.spec.language.scope import FALSE, Scope
+from spectrace.spec.language.resolve import check_network
 from spectrace.spec.language.syntax.trees import nodes
 from spectrace.spec.language.typenames import TypeReader
 from spectrace.spec.language.wording import describe
 from spectrace.spec.typed import ir
 from spectrace.spec.typed import model as m
+from spectrace.spec.typed.operators.table import FALSE
 from spectrace.spec.typed.subtyping import same_declaration
 from spectrace.spec.typed.types import BOOL, INT, Bool, Enum, Int, Type, Unknown
 
@@ -114,15 +114,12 @@ class Instances:
         )
 
     def _constant(self, what: str) -> Infer:
-        return Infer(self.names, self.types, Scope("constant", what=what))
+        return make_checker(self.types, "constant", what=what)
 
     def _refer(self, name: s.Ident, to: Span | None = None) -> None:
         """Records a reference from `name` to `to`; by default, to the global of that name."""
         if to or name.name in self.names.symbols:
             self.names.uses.refer(name.span, to or self.names.symbols[name.name].span)
-
-    def _report_duplicate(self, what: str, at: s.Node) -> None:
-        self.report.error("E508", f"{what} is given twice", at.span, "one value")
 
     def _report_contradiction(self, text: str, at: s.Node) -> None:
         self.report.error("E508", text, at.span, "one of the two")
@@ -133,7 +130,7 @@ class Instances:
         name = item.name.name
         self._refer(item.name)
         if name in self.sizes or name in self.display:
-            self._report_duplicate(f"`{name}`", item.name)
+            self.report.duplicate(f"`{name}`", item.name.span)
         elif name in self.sorts:
             self._size(item)
         elif name in self.names.params:
@@ -190,7 +187,7 @@ class Instances:
                     f"names, as in `{sort} = {{a, b, c}}`",
                 )
             elif x.name in identities:
-                self._report_duplicate(f"the identity `{x.name}`", x)
+                self.report.duplicate(f"the identity `{x.name}`", x.span)
             else:
                 identities.append(x.name)
         if not e.items:
@@ -205,15 +202,7 @@ class Instances:
 
     def _check_complete(self, d: s.InstanceDecl) -> None:
         needed = [*self.sorts, *(p for p in self.names.params if p not in self.defaults)]
-        missing = [n for n in needed if n not in self.sizes]
-        if missing and not any(n in self.report.unparsed_names for n in missing):
-            what = " and ".join(f"`{n}`" for n in missing)
-            self.report.error(
-                "E501",
-                f"{what} {'is' if len(missing) == 1 else 'are'} not set",
-                d.name.span,
-                ", ".join(f"`{n} = …`" for n in missing),
-            )
+        self.report.not_set("E501", [n for n in needed if n not in self.sizes], d.name.span)
 
     # ── faults and bounds ──
 
@@ -245,8 +234,8 @@ class Instances:
                 target, None if process else self.names.messages[target.name].decl.name.span
             )
         if any((f.kind, f.target) == (kind, target.name if target else None) for f in before):
-            self._report_duplicate(
-                f"`fault {kind}`" if target is None else f"`fault {kind}({target.name})`", item
+            self.report.duplicate(
+                f"`fault {kind}`" if target is None else f"`fault {kind}({target.name})`", item.span
             )
         budget = value_of(self._constant("a budget"), item.budget, "a budget", INT)
         value = literal(item.budget)
@@ -323,14 +312,13 @@ class Instances:
         Conjuncts with a prime belong to the latter.
         """
         if again:
-            self._report_duplicate("`bound`", item)
-        if not any(isinstance(x, s.Prime) for x in nodes(item.expr)):
-            infer = Infer(self.names, self.types, Scope("property"))
-            return infer.boolean(item.expr, "a bound"), None
+            self.report.duplicate("`bound`", item.span)
+        if not _has_prime(item.expr):
+            return make_checker(self.types, "property").boolean(item.expr, "a bound"), None
         conditions: dict[str, ir.Expr] = {}
         for e in reversed(list(conjuncts(item.expr))):
-            kind = "step" if any(isinstance(x, s.Prime) for x in nodes(e)) else "property"
-            part = Infer(self.names, self.types, Scope(kind)).boolean(e, "a bound")
+            kind = "step" if _has_prime(e) else "property"
+            part = make_checker(self.types, kind).boolean(e, "a bound")
             rest = conditions.get(kind)
             conditions[kind] = (
                 part if rest is None else ir.If(BOOL, part, rest, FALSE, span=item.expr.span)
@@ -344,7 +332,7 @@ class Instances:
             if name.name in self._whole_graph_properties():
                 text = f"`{name.name}` needs the whole state graph, but a view omits states"
                 self.report.error("E512", text, name.span, "an instance without `view`")
-        return [Infer(self.names, self.types, Scope("property")).expr(e) for e in item.exprs]
+        return [make_checker(self.types, "property").expr(e) for e in item.exprs]
 
     def _whole_graph_properties(self) -> list[str]:
         """The `liveness`, `recoverable` and `refines` properties."""
@@ -354,15 +342,8 @@ class Instances:
     def _network(self, item: s.NetworkItem, before: str | None) -> str | None:
         kind = item.kind.name
         if before:
-            self._report_duplicate("`network`", item)
-        if kind not in NETWORKS:
-            self.report.error(
-                "E203",
-                f"unknown network `{kind}`",
-                item.kind.span,
-                "set, bag, or fifo",
-                nearest(kind, NETWORKS),
-            )
+            self.report.duplicate("`network`", item.span)
+        if not check_network(self.report, item.kind):
             return None
         handlers = [h for message in self.names.messages.values() for _, h in message.handlers]
         first = next(
@@ -434,7 +415,7 @@ class Instances:
         verdict = item.verdict
         name = item.name
         if self.expect:
-            self._report_duplicate("`expect`", item)
+            self.report.duplicate("`expect`", item.span)
         self.expect = item
         if verdict.name not in VERDICTS:
             hint = nearest(verdict.name, VERDICTS)
@@ -468,15 +449,9 @@ class Instances:
     def _count(self, item: s.CountItem) -> None:
         what = item.what.name
         if what not in COUNTS:
-            self.report.error(
-                "E509",
-                f"unknown count `{what}`",
-                item.what.span,
-                ", ".join(COUNTS),
-                nearest(what, COUNTS),
-            )
+            self.report.unknown("E509", "count", item.what, COUNTS, ", ".join(COUNTS))
         elif what in self.counts:
-            self._report_duplicate(f"`{what}`", item)
+            self.report.duplicate(f"`{what}`", item.span)
         else:
             self.counts[what] = m.Count(item.number, item.witness or "")
 
@@ -485,6 +460,10 @@ class Instances:
             return m.Expect("holds", None, self.counts) if self.counts else None
         name = self.expect.name.name if self.expect.name else None
         return m.Expect(self.expect.verdict.name, name, self.counts, span=self.expect.span)
+
+
+def _has_prime(e: s.Expr) -> bool:
+    return any(isinstance(x, s.Prime) for x in nodes(e))
 
 
 def conjuncts(e: s.Expr) -> Iterator[s.Expr]:
@@ -519,15 +498,8 @@ def value_of(infer: Infer, e: s.Expr, name: str, t: Type) -> ir.Expr:
             e.span,
             f"`{describe(t)}`",
         )
-    value = literal(e)
-    if (
-        value is not None
-        and isinstance(t, Int)
-        and isinstance(t.lo, int)
-        and isinstance(t.hi, int)
-        and not t.lo <= value <= t.hi
-    ):
-        infer.report.error(
-            "E503", f"{name} must lie in {t.lo}..{t.hi}", e.span, f"a number from {t.lo} to {t.hi}"
-        )
+    match t, literal(e):
+        case Int(int(lo), int(hi)), int(value) if not lo <= value <= hi:
+            text = f"{name} must lie in {lo}..{hi}"
+            infer.report.error("E503", text, e.span, f"a number from {lo} to {hi}")
     return typed

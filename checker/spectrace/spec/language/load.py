@@ -4,41 +4,36 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass, replace
-from functools import cached_property
 from pathlib import Path, PurePath
 
 from spectrace.base import spec_files
 from spectrace.base.errors import Diagnostic, SpecErrors
 from spectrace.base.source import Source, Span
 from spectrace.spec.language import syntax as s
-from spectrace.spec.language.actions.commute import Commute
-from spectrace.spec.language.actions.counters import protect_counter
-from spectrace.spec.language.actions.flow import Flow
-from spectrace.spec.language.actions.statements import Statements
+from spectrace.spec.language.actions.bodies import ActionReader
 from spectrace.spec.language.actions.steps import desugar_awaits, desugar_steps, steps_by_span
-from spectrace.spec.language.addresses import check_gaps, ranges_of
 from spectrace.spec.language.composition.imports import Imports, Read, read_file
-from spectrace.spec.language.infer import Infer
+from spectrace.spec.language.infer import Infer, make_checker
 from spectrace.spec.language.initial import check_cycles, desugar_identity_params, initial_value
 from spectrace.spec.language.instances import Instances, value_of
 from spectrace.spec.language.module_arguments import check_declared, for_each_identity
-from spectrace.spec.language.names import Names, Procedure, Process, Report, Variable
+from spectrace.spec.language.names import Definition, Names, Process, Report, Variable
 from spectrace.spec.language.network import Network
-from spectrace.spec.language.parsing.parse import Parsed, not_too_deep, read_once
+from spectrace.spec.language.parsing.parse import Parsed, not_too_deep, parse_expression, read_once
 from spectrace.spec.language.refinement import Load, Refinements
 from spectrace.spec.language.resolve import Resolver, each
 from spectrace.spec.language.rules.definitions import check_definition
-from spectrace.spec.language.rules.lookup import check_global
 from spectrace.spec.language.rules.quantifiers import check_binder_domain
 from spectrace.spec.language.rules.temporal import FormulaChecker
 from spectrace.spec.language.scenarios import IdentityNames, ScenarioReader
-from spectrace.spec.language.scope import TRUE, LocalName, Scope, element
+from spectrace.spec.language.scope import LocalName, Scope, element
 from spectrace.spec.language.typenames import TypeReader
 from spectrace.spec.language.unused import warn_unused
 from spectrace.spec.typed import ir
 from spectrace.spec.typed import model as m
+from spectrace.spec.typed.operators.table import TRUE
 from spectrace.spec.typed.temporal import join_conditions
-from spectrace.spec.typed.types import BOOL, INT, Set, Sort, Type, Unknown
+from spectrace.spec.typed.types import BOOL, INT, Set, Sort, Type
 
 
 @dataclass
@@ -133,13 +128,7 @@ class Loader:
         self.names.steps = steps_by_span(tree)
         self.names.global_actions = {d.name.name: d for d in each(self.tree, s.ActionDecl)}
         self.types = self.resolver.types
-        self.actions: list[m.Action] = []
-        self.procedures: list[tuple[Procedure, tuple[ir.Stmt, ...]]] = []
-        self.restarts: dict[str, tuple[ir.Stmt, ...]] = {}
-
-    def infer(self, where: str, process: Process | None = None, what: str = "") -> Infer:
-        self_type = process.ident if process else None
-        return Infer(self.names, self.types, Scope(where, process, self_type=self_type, what=what))
+        self.bodies = ActionReader(self.types)
 
     def model(self, refinements: Refinements | None = None) -> m.Model:
         names = self.names
@@ -149,20 +138,11 @@ class Loader:
         check_cycles(names)
         for d in names.all_defs():
             self.report.at = d.decl.span
-            check_definition(self.infer("def"), d)
-        for b in names.all_procedures():
-            self._procedure(b)
-        for decl in self.tree.decls:
-            self._bodies(decl)
-        self._flows()
-        self._check_addresses()
+            check_definition(make_checker(self.types, "def"), d)
+        self.bodies.read(self.tree)
         properties, terminal = self._properties()
         assumes = tuple(self._assumes())
-        sorts = tuple(
-            n
-            for n, t in names.types.items()
-            if isinstance(t, Sort) and names.symbols[n].kind == "sort"
-        )
+        sorts = tuple(symbol.name for symbol in names.symbols.values() if symbol.kind == "sort")
         temporal = self._temporal()
         kinds = {p.name: p.kind for p in properties}
         kinds |= {t.name: t.kind for t in temporal}
@@ -178,7 +158,7 @@ class Loader:
             sorts,
             defaults,
             kinds,
-            [a.name for a in self.actions if not a.receive],
+            [a.name for a in self.bodies.actions if not a.receive],
         )
         instances = {d.name.name: reader.read(d) for d in each(self.tree, s.InstanceDecl)}
         messages, declared_scenarios = self._messages_and_scenarios(instances)
@@ -197,24 +177,12 @@ class Loader:
             vars=variables,
             processes={
                 p.name: m.ProcessDecl(
-                    p.name, p.ident, self.restarts.get(p.name, ()), span=p.decl.span
+                    p.name, p.ident, self.bodies.restarts.get(p.name, ()), span=p.decl.span
                 )
                 for p in names.processes.values()
             },
-            actions=tuple(self.actions),
-            defs={
-                **{
-                    d.key: m.Def(
-                        d.key,
-                        d.locals,
-                        d.body or TRUE,
-                        d.process.name if d.process else None,
-                        span=d.decl.span,
-                    )
-                    for d in names.all_defs()
-                },
-                **quorum_defs,
-            },
+            actions=tuple(self.bodies.actions),
+            defs={d.key: _make_definition(d) for d in names.all_defs()} | quorum_defs,
             quorums=quorums,
             properties=tuple(properties),
             assumes=assumes,
@@ -244,32 +212,26 @@ class Loader:
             name = d.name.name
             if name in self.names.params and name not in params:
                 t = self.names.params[name]
-                default = (
-                    value_of(self.infer("constant", what="a default"), d.default, f"`{name}`", t)
-                    if d.default
-                    else None
-                )
+                infer = make_checker(self.types, "constant", what="a default")
+                default = value_of(infer, d.default, f"`{name}`", t) if d.default else None
                 params[name] = m.ParamDecl(name, t, default, span=d.span)
         return params
 
     def _network(self) -> m.NetworkDecl:
         decl = next(iter(each(self.tree, s.NetworkDecl)), None)
-        if decl is None or decl.capacity is None:
-            return m.NetworkDecl(self.names.network, span=decl.span if decl else None)
-        cap = self.types.capacity(decl.capacity)
+        if decl is None:
+            return m.NetworkDecl(self.names.network)
         return m.NetworkDecl(
-            self.names.network,
-            ir.Const(INT, cap, span=decl.capacity.span) if isinstance(cap, int) else cap,
-            span=decl.span,
+            self.names.network, self.types.network_capacity(decl.capacity), span=decl.span
         )
 
     def _variable(self, v: Variable) -> m.VarDecl:
         d = v.decl
         p = v.process
-        init = initial_value(self.infer("process" if p else "action", p), v)
+        init = initial_value(make_checker(self.types, "process" if p else "action", p), v)
         process = p.name if p else None
         durable = d.kind == "durable"
-        declared = m.VarDecl(
+        return m.VarDecl(
             v.key,
             v.type,
             v.cell,
@@ -279,10 +241,10 @@ class Loader:
             durable,
             v.ghost,
             v.after,
-            d.kind == "param",
+            constant=d.kind == "param",
+            counter=d.span in self.names.steps,
             span=d.name.span,
         )
-        return replace(declared, counter=d.span in self.names.steps)
 
     def _quorums(self) -> tuple[dict[str, m.Quorum], dict[str, m.Def]]:
         quorums = {}
@@ -315,7 +277,7 @@ class Loader:
 
     def _quorum(self, d: s.QuorumDecl, sort: Sort) -> tuple[m.Quorum, m.Def]:
         """The declaration of a family of quorums, and a definition of the set of all of them."""
-        infer = self.infer("constant", self._owner(d), "a quorum")
+        infer = make_checker(self.types, "constant", self._owner(d), "a quorum")
         members = Set(sort)
         binder = d.binder or s.Ident(d.name.span, "q")
         if (d.binder is None) != (d.predicate is None):
@@ -354,11 +316,11 @@ class Loader:
         """The assumptions, with those that modules make by declaring their parameters."""
         for d in self.tree.decls:
             if isinstance(d, s.AssumeDecl):
-                infer = self.infer("constant", self._owner(d), "an assumption")
+                infer = make_checker(self.types, "constant", self._owner(d), "an assumption")
                 conditions = [infer.boolean(d.expr, "an assumption")]
                 text = self.source.snippet(d.expr.span)
             elif isinstance(d, s.ArgumentDecl):
-                infer = self.infer("property", self._owner(d))
+                infer = make_checker(self.types, "property", self._owner(d))
                 conditions = check_declared(infer, d)
                 text = self.source.snippet(d.span)
             else:
@@ -375,7 +337,7 @@ class Loader:
         terminal = None
         for p in (p for p in each(self.tree, s.PropertyDecl) if p.kind != "recoverable"):
             self.report.at = p.name.span if p.name else p.expr.span
-            infer = self.infer("step" if p.kind == "step" else "property")
+            infer = make_checker(self.types, "step" if p.kind == "step" else "property")
             expr = infer.boolean(
                 p.expr, f"the {p.kind} `{p.name.name}`" if p.name else "`terminal`"
             )
@@ -391,7 +353,7 @@ class Loader:
         for d in self.tree.decls:
             if isinstance(d, s.PropertyDecl) and d.kind == "recoverable" and d.name:
                 self.report.at = d.name.span
-                expr = self.infer("property").boolean(d.expr, f"`{d.name.name}`")
+                expr = make_checker(self.types, "property").boolean(d.expr, f"`{d.name.name}`")
                 properties.append(
                     m.Temporal("recoverable", d.name.name, (), expr, span=d.name.span)
                 )
@@ -401,17 +363,17 @@ class Loader:
 
     def _liveness(self, d: s.LivenessDecl) -> m.Temporal:
         self.report.at = d.name.span
-        infer = self.infer("property")
+        infer = make_checker(self.types, "property")
         binders = []
         for b in d.binders:
-            constants = self.infer("constant", what="the set of an outer `forall`")
+            constants = make_checker(self.types, "constant", what="the set of an outer `forall`")
             domain = check_binder_domain(constants, b)
             for name in b.names:
                 local = infer.declare(name, element(domain.type), "the bound name")
                 binders.append((local.name, domain))
         if d.kind == "nested":
             what = "the set of a quantifier around a temporal formula"
-            checker = FormulaChecker(infer, lambda: self.infer("constant", what=what))
+            checker = FormulaChecker(infer, lambda: make_checker(self.types, "constant", what=what))
             formula = checker.check(d.first)
             joined = join_conditions(formula, f"{d.name.name}#")
             return m.Temporal(
@@ -421,158 +383,6 @@ class Loader:
         first = infer.boolean(d.first, f"the expression {position}")
         then = infer.boolean(d.then, f"the expression after `{d.kind}`") if d.then else None
         return m.Temporal(d.kind, d.name.name, tuple(binders), first, then, span=d.name.span)
-
-    # ── actions ──
-
-    def _bodies(self, decl: s.Decl) -> None:
-        if isinstance(decl, s.ActionDecl):
-            self._action(decl, None)
-        if isinstance(decl, s.ProcessDecl) and self.names.processes[decl.name.name].decl is decl:
-            process = self.names.processes[decl.name.name]
-            for member in decl.members:
-                match member:
-                    case s.ActionDecl():
-                        self._action(member, process)
-                    case s.Handler():
-                        self._handler(member, process)
-                    case s.Restart():
-                        self.restarts[process.name] = self._statements(
-                            self.infer("process", process), member.body
-                        )
-
-    def _statements(self, infer: Infer, body: list[s.Stmt]) -> tuple[ir.Stmt, ...]:
-        return Statements(infer).block(body)
-
-    def _procedure(self, b: Procedure) -> None:
-        """Checks the body of a procedure, even if it is never called."""
-        self.report.at = b.decl.name.span
-        infer = self.infer("process" if b.process else "action", b.process)
-        for name, t in b.params:
-            infer.declare(name, t, "the parameter")
-        self.procedures.append((b, Statements(infer, (b,)).block(b.decl.body)))
-
-    def _action(self, d: s.ActionDecl, process: Process | None) -> None:
-        self.report.at = d.name.span
-        self.names.actions.setdefault(d.name.name, []).append(d.name.span)
-        infer = self.infer("process" if process else "action", process)
-        params: list[tuple[str, Type]] = []
-        choices: list[ir.Stmt] = []
-        for f in d.params or []:
-            # a choice among the quorums of the family
-            if isinstance(f.type, s.Named) and f.type.name in self.names.quorums:
-                domain = check_global(infer, s.Name(f.type.span, f.type.name))
-                local = infer.declare(f.name, element(domain.type), "the parameter")
-                choices.append(ir.Choose(local.name, local.type, domain, TRUE, span=f.span))
-            else:
-                local = infer.declare(f.name, self.types.enumerable(f.type), "the parameter")
-                params.append((local.name, local.type))
-        body = (*choices, *self._statements(infer, d.body))
-        owner = process.name if process else None
-        fair = _fair(d.fair)
-        drawn = len(choices)
-        action = m.Action(
-            d.name.name, tuple(params), body, owner, None, fair, drawn, span=d.name.span
-        )
-        self.actions.append(replace(action, steps=self.names.steps.get(d.span)))
-
-    def _handler(self, h: s.Handler, process: Process) -> None:
-        self.report.at = h.message.span
-        infer = self.infer("process", process)
-        msg = self.names.messages.get(h.message.name)
-        if msg is None:
-            self.report.unknown("E207", "message", h.message, self.names.messages, "a message")
-        else:
-            msg.handlers.append((process, h))
-            self.names.uses.refer(h.message.span, msg.decl.name.span)
-        fields = self._fields(h, infer)
-        sender = None
-        if h.sender:
-            sender = infer.declare(h.sender, self._sender_type(h), "the sender")
-        discard, body = self._discard(infer, h)
-        if msg:
-            before = sum(p is process for p, _ in msg.handlers[:-1])
-            name = f"on {msg.name}" + (f"#{before + 1}" if before else "")
-            receive = m.Receive(msg.name, tuple(fields), sender.name if sender else None, discard)
-            action = m.Action(
-                name, (), body, process.name, receive, _fair(h.fair), span=h.message.span
-            )
-            self.actions.append(replace(action, steps=self.names.steps.get(h.span)))
-
-    def _discard(self, infer: Infer, h: s.Handler) -> tuple[ir.Expr | None, tuple[ir.Stmt, ...]]:
-        """The `discard` condition of a handler, if any, and its body.
-
-        The negated condition becomes the first guard of the body.
-        """
-        first = h.body[0]
-        if not isinstance(first, s.Discard):
-            return None, self._statements(infer, h.body)
-        if self.names.network != "set":
-            self.report.error(
-                "E420",
-                f"`discard` in a {self.names.network} network, which forgets what is received",
-                first.span,
-            )
-        useless = infer.boolean(first.cond, "the condition of `discard`")
-        guard = ir.Require(ir.Apply(BOOL, "not", (useless,)), span=first.span)
-        return useless, (guard, *self._statements(infer, h.body[1:]))
-
-    def _fields(self, h: s.Handler, infer: Infer) -> list[str]:
-        """The local names of the fields, bound by position."""
-        msg = self.names.messages.get(h.message.name)
-        names = h.fields or []
-        types = [t for _, t in msg.fields] if msg else [Unknown()] * len(names)
-        if msg and len(names) != len(types):
-            wanted = (
-                f"on {msg.name}({', '.join(n for n, _ in msg.fields)})"
-                if msg.fields
-                else f"on {msg.name}"
-            )
-            count = f"{len(types)} field{'s' * (len(types) != 1)}"
-            self.report.error(
-                "E411",
-                f"`{msg.name}` has {count}, not {len(names)}",
-                h.span,
-                f"`{wanted}`",
-                "`_` stands for a field that is not needed" if types else None,
-            )
-            types = [Unknown()] * len(names)
-        local_names = []
-        for n, t in zip(names, types, strict=True):
-            local_names.append(
-                infer.declare(n, t, "the field").name if n.name != "_" else self.names.fresh("_")
-            )
-        return local_names
-
-    def _sender_type(self, h: s.Handler) -> Type:
-        """The identity type of the only process that sends this message, else Unknown.
-
-        network.py reports the errors.
-        """
-        senders = self.senders.get(h.message.name, [])
-        return senders[0].ident if len(senders) == 1 and senders[0].ident is not None else Unknown()
-
-    @cached_property
-    def senders(self) -> dict[str, list[Process]]:
-        """The processes that send each message."""
-        by_message: dict[str, list[Process]] = {}
-        for p in self.names.processes.values():
-            for name in dict.fromkeys(
-                name for member in p.decl.members for name in sent_messages(member)
-            ):
-                by_message.setdefault(name, []).append(p)
-        return by_message
-
-    def _flows(self) -> None:
-        flow = Flow(self.names)
-        loops = Commute(self.names)
-        for procedure, block in self.procedures:
-            flow.check(block, procedure)
-            loops.check_loops(block)
-        for body in [*(a.body for a in self.actions), *self.restarts.values()]:
-            flow.check(body)
-        self.actions = [replace(a, body=loops.check_loops(a.body)) for a in self.actions]
-        self.actions = [protect_counter(self.names, a) for a in self.actions]
-        self.restarts = {name: loops.check_loops(body) for name, body in self.restarts.items()}
 
     def _messages_and_scenarios(
         self, instances: dict[str, m.InstanceDecl]
@@ -585,7 +395,12 @@ class Loader:
 
         def read_scenarios(messages: dict[str, m.MessageDecl]) -> tuple[m.Scenario, ...]:
             reader = ScenarioReader(
-                self.names, self.types, self.actions, self.restarts, messages, instances
+                self.names,
+                self.types,
+                self.bodies.actions,
+                self.bodies.restarts,
+                messages,
+                instances,
             )
             return tuple(reader.read(d) for d in each(self.tree, s.ScenarioDecl))
 
@@ -600,39 +415,10 @@ class Loader:
         network.warn_unused()
         return messages, scenarios
 
-    def _check_addresses(self) -> None:
-        names = self.names
-        if len(ranges_of(names.processes.values())) > 1:
-            self.actions = [replace(a, body=check_gaps(names, a.body)) for a in self.actions]
-            self.restarts = {p: check_gaps(names, body) for p, body in self.restarts.items()}
 
-
-def _fair(f: s.Fairness | None) -> tuple[m.Fairness, ...]:
-    return (m.Fairness(f.strong, f.joint),) if f else ()
-
-
-def sent_messages(node: object) -> Iterator[str]:
-    """The messages that a member of a process sends."""
-    match node:
-        case s.Send():
-            yield node.message.name
-        case s.If():
-            for body in [*(body for _, body in node.arms), node.orelse or []]:
-                for x in body:
-                    yield from sent_messages(x)
-        case s.For() | s.ProcedureDecl() | s.ActionDecl() | s.Handler() | s.Restart():
-            for x in node.body:
-                yield from sent_messages(x)
-
-
-def parse_expr_in(
-    model: m.Model, text: str, scope: str = "constant", name: str = "<argument>"
-) -> ir.Expr:
-    """Parses and type-checks a standalone expression, as after `-D`. Raises SpecErrors.
-
-    scope: "constant", or "property" if the expression may read the state.
-    """
-    return Phrases(model).read(text, scope, name)
+def _make_definition(d: Definition) -> m.Def:
+    process = d.process.name if d.process else None
+    return m.Def(d.key, d.locals, d.body or TRUE, process, span=d.decl.span)
 
 
 def parse_steps(
@@ -652,7 +438,6 @@ def parse_steps(
     )
     whole = replace(model.source, text=joined)
     shown = Source(name, "\n".join(f"    {line.strip()}" for line in lines))
-    problems = list[Diagnostic]()
     with not_too_deep(shown):
         part = Source(whole.name, "\n" * (first - 1) + "\n".join(whole.lines[first - 1 :]))
         tree, problems, unparsed_names = recover(part)
@@ -662,7 +447,7 @@ def parse_steps(
             loader.names,
             loader.types,
             model.actions,
-            _restarts(model),
+            {p.name: p.on_restart for p in model.processes.values()},
             model.messages,
             model.instances,
         )
@@ -683,10 +468,6 @@ def parse_steps(
     return replace(model, source=whole), m.Scenario("", events, span=Span(first, 1, first, 1))
 
 
-def _restarts(model: m.Model) -> dict[str, tuple[ir.Stmt, ...]]:
-    return {p.name: p.on_restart for p in model.processes.values()}
-
-
 class Phrases:
     """Reads expressions (and types) that stand outside the text of a spec, as in a binding."""
 
@@ -705,8 +486,6 @@ class Phrases:
         `names` has the types of additional names in scope, possibly `self`. Each becomes a Local of
         the same name.
         """
-        from spectrace.spec.language.parsing.parse import parse_expression
-
         source = Source(name, text)
         loader = self.loader
         given = dict(names or {})
@@ -720,12 +499,9 @@ class Phrases:
         infer.report = loader.types.report = report
         with not_too_deep(source):
             typed = infer.expr(loader.imports.qualify(parse_expression(source)))
-        if report.errors or report.placeholders:
-            raise SpecErrors(
-                report.errors
-                or [
-                    Diagnostic("E307", "this has no value", span, source)
-                    for span in report.placeholders
-                ]
-            )
+        no_value = [
+            Diagnostic("E307", "this has no value", at, source) for at in report.placeholders
+        ]
+        if errors := report.errors or no_value:
+            raise SpecErrors(errors)
         return typed

@@ -130,6 +130,3 @@ def instance_of(
     files = [f"{d.source.name}\0{d.source.text}" for d in bound.model.dependencies]
     set_cache_key(bound, sha256("\0".join((name, *files)).encode()).hexdigest())
     return bound
-
-
-__all__ = ["instance_of", "model_of", "pickle_spec", "unpickle_spec"]

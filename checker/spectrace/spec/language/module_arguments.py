@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from spectrace.spec.language import syntax as s
 from spectrace.spec.language.infer import Infer
-from spectrace.spec.language.scope import FALSE
-from spectrace.spec.language.typenames import has_open
+from spectrace.spec.language.typenames import as_expr, has_open
 from spectrace.spec.typed import ir
+from spectrace.spec.typed.operators.table import FALSE
 from spectrace.spec.typed.traversal import reads
-from spectrace.spec.typed.types import BOOL, INT, Int, Set
+from spectrace.spec.typed.types import BOOL, Int, Set
 
 
 def check_declared(infer: Infer, d: s.ArgumentDecl) -> list[ir.Expr]:
@@ -19,9 +19,8 @@ def check_declared(infer: Infer, d: s.ArgumentDecl) -> list[ir.Expr]:
     value = infer.expr(d.value)
     conditions: list[ir.Expr] = []
     if isinstance(t, Int) and t.lo is not None and not has_open(t):
-        low, high = (x if isinstance(x, ir.Expr) else ir.Const(INT, x) for x in (t.lo, t.hi))
-        above = ir.Apply(BOOL, "le", (low, value), span=d.span)
-        below = ir.Apply(BOOL, "le", (infer.expr(d.value), high), span=d.span)
+        above = ir.Apply(BOOL, "le", (as_expr(t.lo), value), span=d.span)
+        below = ir.Apply(BOOL, "le", (infer.expr(d.value), as_expr(t.hi)), span=d.span)
         conditions.append(ir.If(BOOL, above, below, FALSE, span=d.span))
     for earlier in d.distinct:
         other = infer.expr(earlier)

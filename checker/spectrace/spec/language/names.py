@@ -7,10 +7,10 @@ instances, which never occur as values.
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from dataclasses import field
 from difflib import get_close_matches
 from functools import cached_property
-from typing import TYPE_CHECKING
 
 from spectrace.base.errors import Diagnostic
 from spectrace.base.fast_dataclass import dataclass
@@ -18,13 +18,10 @@ from spectrace.base.source import LINES_PER_MODULE, Source, Span
 from spectrace.spec.language import syntax as s
 from spectrace.spec.language.hints import FixableDiagnostic, did_you_mean
 from spectrace.spec.language.uses import Uses
+from spectrace.spec.language.wording import no_method
 from spectrace.spec.typed import ir
 from spectrace.spec.typed.traversal import parts
 from spectrace.spec.typed.types import Enum, Type, Unknown
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
 
 # limits "did you mean": the candidates for one name, and the errors that get a hint
 MAX_COMPARED = 500
@@ -83,6 +80,20 @@ class Report:
             hint = "it needs the actions of its module, which are not imported"
         text = f"unknown {kind} `{name}`{f' of {of}' if of else ''}"
         self.error(code, text, at.span, expected, hint)
+
+    def duplicate(self, what: str, at: Span) -> None:
+        self.error("E508", f"{what} is given twice", at, "one value")
+
+    def not_set(self, code: str, names: list[str], at: Span, of: str = "") -> None:
+        """Reports the sorts, parameters or variables that lack a value, if there are any."""
+        if names and self.unparsed_names.isdisjoint(names):
+            what = " and ".join(f"`{name}`" for name in names) + (f" of {of}" if of else "")
+            text = f"{what} {'is' if len(names) == 1 else 'are'} not set"
+            self.error(code, text, at, ", ".join(f"`{name} = …`" for name in names))
+
+    def method_call(self, name: s.Ident) -> None:
+        hint = no_method(name.name.rpartition(".")[2])
+        self.error("E103", "collections have no methods", name.span, None, hint)
 
     def warning(self, code: str, message: str, span: Span, hint: str | None = None) -> None:
         # no warnings in imported modules: other specs may use the rest

@@ -6,15 +6,13 @@ message.
 
 from __future__ import annotations
 
-from spectrace.base.source import Span
 from spectrace.spec.language.addresses import enclose, ranges_of
 from spectrace.spec.language.names import Message, Names, SendSite
 from spectrace.spec.language.typenames import TypeReader
 from spectrace.spec.language.wording import describe
-from spectrace.spec.typed import ir
 from spectrace.spec.typed import model as m
 from spectrace.spec.typed.subtyping import same_declaration
-from spectrace.spec.typed.types import INT, Int, Record, Type, Unknown
+from spectrace.spec.typed.types import Int, Record, Type, Unknown
 
 
 class Network:
@@ -48,19 +46,11 @@ class Network:
                     "`send` in an action of a process",
                 )
         self._check_parties(msg, to, sender)
-        cap: ir.Expr | None = None
-        if msg.decl.capacity:
-            if "set" not in self.names.networks:
-                kind = self.names.network
-                text = f"a {kind} network has no capacity for each type of message"
-                expected = f"`network {kind} capacity …`"
-                self.report.error("E417", text, msg.decl.capacity.span, expected)
-            capacity = self.types.capacity(msg.decl.capacity)
-            cap = (
-                ir.Const(INT, capacity, span=msg.decl.capacity.span)
-                if isinstance(capacity, int)
-                else capacity
-            )
+        if msg.decl.capacity and "set" not in self.names.networks:
+            kind = self.names.network
+            text = f"a {kind} network has no capacity for each type of message"
+            self.report.error("E417", text, msg.decl.capacity.span, f"`network {kind} capacity …`")
+        cap = self.types.network_capacity(msg.decl.capacity)
         return m.MessageDecl(
             msg.name, Record(msg.name, tuple(msg.fields)), to, sender, cap, span=msg.decl.span
         )
@@ -137,18 +127,16 @@ class Network:
     # ── from ──
 
     def _sender(self, msg: Message) -> Type | None:
-        """The identity type of the sender, if the spec asks for it with `from`."""
-        asked = [h.sender.span for _, h in msg.handlers if h.sender] + [
-            x.sender[1] for x in msg.sent_sites if x.sender
-        ]
-        kinds = {site.process.name if site.process else "": site for site in msg.sends}
-        return self._asked_sender(msg, asked[0], kinds) if asked else None
+        """The identity type of the sender, if the spec asks for it with `from`.
 
-    def _asked_sender(self, msg: Message, asked: Span, kinds: dict[str, SendSite]) -> Type | None:
-        """The sender's identity type for a message used with `from`.
-
-        Exactly one kind of process must send it.
+        Exactly one kind of process must then send the message.
         """
+        places = [h.sender.span for _, h in msg.handlers if h.sender]
+        places += [site.sender[1] for site in msg.sent_sites if site.sender]
+        if not places:
+            return None
+        asked = places[0]
+        kinds = {site.process.name if site.process else "": site for site in msg.sends}
         name = msg.name
         process = next(iter(kinds.values())).process if kinds else None
         problem = ""

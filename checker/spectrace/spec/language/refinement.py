@@ -7,7 +7,7 @@ decides which is meant, and a value of this spec's type is converted.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable
 from dataclasses import replace
 from pathlib import Path
 from typing import Any
@@ -21,11 +21,12 @@ from spectrace.spec.language.infer import Infer
 from spectrace.spec.language.instances import value_of
 from spectrace.spec.language.names import Names, Symbol, nearest
 from spectrace.spec.language.rules.calls import check_record
-from spectrace.spec.language.rules.coercion import retype
+from spectrace.spec.language.rules.coercion import expected_types, retype
 from spectrace.spec.language.scope import Scope
 from spectrace.spec.language.syntax.trees import nodes
 from spectrace.spec.language.typenames import TypeReader
 from spectrace.spec.language.uses import NOWHERE, ExternalDecl
+from spectrace.spec.language.wording import through
 from spectrace.spec.typed import ir, types
 from spectrace.spec.typed import model as m
 from spectrace.spec.typed.capacities import OpenSize
@@ -64,11 +65,9 @@ class Refinements:
             return None
         at = d.spec.span
         if path.resolve() in self.above:
-            cycle = [f"`{p.stem}`" for p in self.above[self.above.index(path.resolve()) :]]
-            through = f", through {', '.join(cycle[1:])}" if cycle[1:] else ""
-            self.report.error(
-                "E702", f"`{path.stem}` refines itself{through}", at, "a more abstract spec"
-            )
+            cycle = [p.stem for p in self.above[self.above.index(path.resolve()) :]]
+            text = f"`{path.stem}` refines itself{through(cycle)}"
+            self.report.error("E702", text, at, "a more abstract spec")
             return None
         try:
             abstract = self.load(path, self.above)
@@ -140,9 +139,7 @@ class Mapping:
         uses = self.names.uses
         for x in self.d.items:
             if x.name.name in self.lines:
-                self.report.error(
-                    "E508", f"`{x.name.name}` is given twice", x.name.span, "one value"
-                )
+                self.report.duplicate(f"`{x.name.name}`", x.name.span)
             elif x.name.name not in mappable:
                 expected = f"a sort, a parameter or a variable of {self.d.name.name}"
                 self.report.unknown("E705", "name", x.name, mappable, expected, self.d.name.name)
@@ -154,7 +151,7 @@ class Mapping:
             self._param(name, p)
         self._extend()
         mapping = {name: self._variable(name, v) for name, v in variables.items()}
-        self._check_complete()
+        self.report.not_set("E704", self.unmapped, self.d.spec.span, self.d.name.name)
         uses.mark_external(self.d.written, self.report.source)
         uses.refer(self.d.spec.span, ExternalDecl(self.d.written, ""))
         return m.RefinementDecl(
@@ -167,44 +164,27 @@ class Mapping:
             span=self.d.span,
         )
 
-    def _check_complete(self) -> None:
-        if self.unmapped and not any(n in self.report.unparsed_names for n in self.unmapped):
-            what = " and ".join(f"`{n}`" for n in self.unmapped)
-            text = (
-                f"{what} of {self.d.name.name} {'is' if len(self.unmapped) == 1 else 'are'} not set"
-            )
-            self.report.error(
-                "E704", text, self.d.spec.span, ", ".join(f"`{n} = …`" for n in self.unmapped)
-            )
-
     # ── sorts and parameters ──
 
     def _sort(self, name: str) -> Type:
         """The type to which a sort of the abstract spec is mapped."""
         line = self.lines.get(name)
-        target_name: str | None = name
-        if line:
-            target_name = line.value.name if isinstance(line.value, s.Name) else None
-        self.names.use(target_name or "", line.value.span if line else None)
-        target = self.names.types.get(target_name) if target_name else None
+        written = line.value if line else s.Name(self.d.spec.span, name)
+        expected = "the name of a sort or type"
+        if not isinstance(written, s.Name):
+            self.report.error("E204", f"`{name}` is a sort", written.span, expected)
+            return types.Unknown()
+        self.names.use(written.name, written.span if line else None)
+        target = self.names.types.get(written.name)
         if target is None and line:
-            types_ = list(self.names.types)
-            if isinstance(line.value, s.Name):
-                self.report.unknown(
-                    "E204", "type", line.value, types_, "the name of a sort or type"
-                )
-            else:
-                self.report.error(
-                    "E204", f"`{name}` is a sort", line.value.span, "the name of a sort or type"
-                )
+            self.report.unknown("E204", "type", written, self.names.types, expected)
         elif target is None:
             self.unmapped.append(name)
         elif clash := find_clash(target, self.spec.types):
             text = (
                 f"`{name}` holds the record `{clash}`, and {self.d.name.name} has another `{clash}`"
             )
-            at = line.value.span if line else self.d.spec.span
-            self.report.error("E201", text, at, "another name for one of the records")
+            self.report.error("E201", text, written.span, "another name for one of the records")
         return target or types.Unknown()
 
     def _param(self, name: str, p: m.ParamDecl) -> None:
@@ -235,11 +215,8 @@ class Mapping:
             self.extended, TypeReader(self.extended, self.reader.decls), Scope("property")
         )
         infer.expect(e, t)
-        value = (
-            infer.expr(e)
-            if has_unknown(t)
-            else infer.expr_as(e, t, f"`{name}` of {self.d.name.name}")
-        )
+        what = f"`{name}` of {self.d.name.name}"
+        value = infer.expr(e) if has_unknown(t) else infer.expr_as(e, t, what)
         self.names.counter = self.extended.counter
         return value
 
@@ -345,38 +322,3 @@ class MappingTyping(Infer):
 def has_unknown(t: Type) -> bool:
     """Does the type contain Unknown, left by an earlier error?"""
     return isinstance(t, types.Unknown) or any(map(has_unknown, types.children(t)))
-
-
-def expected_types(e: s.Expr, t: Type) -> Iterator[tuple[int, Type]]:
-    """Pushes the expected type t into `e`.
-
-    Yields id(node) and type for each record constructor, and for each innermost expression that
-    forms part of the value.
-    """
-    match e, t:
-        case _, types.Option(inner):
-            yield from expected_types(e, inner)
-        case s.Call(), types.Record(name, fields) if e.name.name == name:
-            yield id(e), t
-            for i, a in enumerate(e.args):
-                field_type: Type = types.Unknown()
-                if isinstance(a, s.Keyword):
-                    field_type = dict(fields).get(a.name.name, field_type)
-                elif i < len(fields):
-                    field_type = dict(fields)[fields[i][0]]
-                yield from expected_types(a.value if isinstance(a, s.Keyword) else a, field_type)
-        case s.Ternary(), _:
-            yield from expected_types(e.then, t)
-            yield from expected_types(e.orelse, t)
-        case s.Mapping(), types.MapOf(_, inner):
-            yield from expected_types(e.value, inner)
-        case s.Comprehension(), types.Set(inner):
-            yield from expected_types(e.body, inner)
-        case s.SetOf() | s.ListOf(), types.Set(inner) | types.Seq(inner):
-            for x in e.items:
-                yield from expected_types(x, inner)
-        case s.TupleOf(), types.Tuple(inners):
-            for x, inner in zip(e.items, inners, strict=False):
-                yield from expected_types(x, inner)
-        case _:
-            yield id(e), t

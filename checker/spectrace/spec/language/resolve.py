@@ -61,6 +61,13 @@ def each(tree: s.File, kind: type[D]) -> list[D]:
     return [d for d in tree.decls if isinstance(d, kind)]
 
 
+def check_network(report: Report, kind: s.Ident) -> bool:
+    """Reports an error and returns False unless this is a kind of network."""
+    if kind.name not in NETWORKS:
+        report.unknown("E203", "network", kind, NETWORKS, "set, bag, or fifo")
+    return kind.name in NETWORKS
+
+
 class Resolver:
     """Fills `names` from the declarations of `tree`."""
 
@@ -218,21 +225,13 @@ class Resolver:
     def _resolve_networks(self) -> None:
         """Finds the spec's kind of network, and those that its instances set."""
         for declared in each(self.tree, s.NetworkDecl):
-            self._set_network(declared)
+            if check_network(self.report, declared.kind):
+                self.names.network = declared.kind.name
         items = (x for d in each(self.tree, s.InstanceDecl) for x in d.items)
         kinds = [x.kind.name for x in items if isinstance(x, s.NetworkItem)]
         self.names.networks = [
             k for k in dict.fromkeys([self.names.network, *kinds]) if k in NETWORKS
         ]
-
-    def _set_network(self, d: s.NetworkDecl) -> None:
-        if d.kind.name not in NETWORKS:
-            hint = nearest(d.kind.name, NETWORKS)
-            self.report.error(
-                "E203", f"unknown network `{d.kind.name}`", d.kind.span, "set, bag, or fifo", hint
-            )
-            return
-        self.names.network = d.kind.name
 
     def _declare_messages(self) -> None:
         for d in each(self.tree, s.MessageDecl):
@@ -335,13 +334,16 @@ class Resolver:
         if self._is_first_declaration(d.name):
             self.names.vars[d.name.name] = Variable(d.name.name, d.name.name, d, None, t, t)
 
+    def _read_params(self, params: list[s.Field]) -> list[tuple[s.Ident, Type]]:
+        self._check_distinct([f.name for f in params], "parameters")
+        return [(f.name, self.types.read(f.type, stored=False)) for f in params]
+
     def _declare_definition(self, d: s.DefDecl, p: Process | None) -> None:
         if d.name.name in RESERVED:
             if p:
                 self._report_name_taken(d.name, "is built in")
             return
-        self._check_distinct([f.name for f in d.params or []], "parameters")
-        params = [(f.name, self.types.read(f.type, stored=False)) for f in d.params or []]
+        params = self._read_params(d.params or [])
         result = self.types.read(d.result, stored=False) if d.result else None
         definition = Definition(d.name.name, d.name.name, d, p, params, result)
         if p:
@@ -350,8 +352,7 @@ class Resolver:
             self.names.defs[d.name.name] = definition
 
     def _declare_procedure(self, d: s.ProcedureDecl, p: Process | None) -> None:
-        self._check_distinct([f.name for f in d.params or []], "parameters")
-        params = [(f.name, self.types.read(f.type, stored=False)) for f in d.params or []]
+        params = self._read_params(d.params or [])
         procedure = Procedure(d.name.name, d, p, params)
         if p:
             p.procedures[d.name.name] = procedure

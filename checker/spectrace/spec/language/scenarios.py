@@ -6,7 +6,7 @@ is the second of the sort RM, and a name that the instance gives to an identity 
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Iterator, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from functools import partial
 from types import MappingProxyType
 from typing import NamedTuple
@@ -15,10 +15,11 @@ from spectrace.base.source import LINES_PER_MODULE, Span
 from spectrace.spec.language import syntax as s
 from spectrace.spec.language.infer import Infer
 from spectrace.spec.language.names import Names
+from spectrace.spec.language.rules.coercion import expected_types
 from spectrace.spec.language.rules.queries import check_pattern
 from spectrace.spec.language.scope import Scope
 from spectrace.spec.language.typenames import TypeReader
-from spectrace.spec.language.wording import describe
+from spectrace.spec.language.wording import describe_fields, pluralize
 from spectrace.spec.typed import ir, types
 from spectrace.spec.typed import model as m
 from spectrace.spec.typed.traversal import statements
@@ -41,10 +42,10 @@ class ScenarioTyping(Infer):
     """Types expressions in which identities have names."""
 
     given: IdentityNames = MappingProxyType({})
-    maps: Mapping[int, types.MapOf] = MappingProxyType({})  # the types of map literals, by id(node)
+    expected: Mapping[int, Type] = MappingProxyType({})  # see `expected_types`
 
     def expr(self, e: s.Expr) -> ir.Expr:
-        if isinstance(e, s.Listing) and (t := self.maps.get(id(e))):
+        if isinstance(e, s.Listing) and isinstance(t := self.expected.get(id(e)), types.MapOf):
             return self._map(e, t)
         if (
             isinstance(e, s.Name)
@@ -151,14 +152,8 @@ class ScenarioReader:
             case "crash" | "stop":
                 faults = (f for i in self.instances.values() for f in i.faults)
                 process, identity = self._who(e.who, {f.target for f in faults if f.kind == e.kind})
-                chosen = self._chosen(
-                    e,
-                    [
-                        x
-                        for name in self._possible_processes(process)
-                        for x in self._crash_choices(name)
-                    ],
-                )
+                crashing = [process] if process else self.names.processes
+                chosen = self._chosen(e, [x for p in crashing for x in self._crash_choices(p)])
                 return make_event(e.kind, process=process, identity=identity, chosen=chosen)
         return self._message(e)
 
@@ -204,22 +199,16 @@ class ScenarioReader:
 
     def _report_unknown_process(self, w: s.Who) -> None:
         shown = w.name.name if w.number is None else f"{w.name.name} {w.number}"
-        examples = [
-            name
-            for p in self.names.processes.values()
-            for name in self._example_names(p.name, p.ident)
-        ]
-        expected = (
-            f"a process as it is printed: {', '.join(examples[:4])}"
-            if examples
-            else "an action without a process"
-        )
+        examples = [name for p in self.names.processes for name in self._example_names(p)]
+        expected = "an action without a process"
+        if examples:
+            expected = f"a process as it is printed: {', '.join(examples[:4])}"
         if w.name.name not in self.report.unparsed_names:
             self.report.error("E208", f"no process is called `{shown}`", w.span, expected)
 
-    def _example_names(self, process: str, t: Type | None) -> list[str]:
+    def _example_names(self, process: str) -> list[str]:
         """The printed names of up to two processes of a kind, for hints."""
-        match t:
+        match self.names.processes[process].ident:
             case Sort(name):
                 return list(self.given.get(name, (f"{name}1", f"{name}2")))[:2]
             case Enum(_, members):
@@ -228,14 +217,17 @@ class ScenarioReader:
                 return [f"{process} {low if isinstance(low, int) else 1}"]
         return [process]
 
-    def _possible_processes(self, process: str | None) -> list[str]:
-        return [process] if process else list(self.names.processes)
+    def _actions_named(self, name: str) -> list[m.Action]:
+        return [a for a in self.actions if not a.receive and a.name == name]
+
+    def _handlers_of(self, message: str) -> list[m.Action]:
+        return [a for a in self.actions if a.receive and a.receive.message == message]
 
     # ── actions ──
 
     def _action(self, e: s.Event) -> m.ScenarioEvent:
         assert e.name
-        named = [a for a in self.actions if not a.receive and a.name == e.name.name]
+        named = self._actions_named(e.name.name)
         process, identity = self._who(e.who, {a.process for a in named})
         matches = [a for a in named if process in (None, a.process)]
         if not matches:
@@ -244,8 +236,7 @@ class ScenarioReader:
             return m.ScenarioEvent(e.kind, e.name.name, span=e.span)
         if len(matches) > 1:
             of = [a.process or "no process" for a in matches]
-            whose = [self.names.processes[a.process] for a in matches if a.process]
-            examples = [self._example_names(p.name, p.ident)[0] for p in whose]
+            examples = [self._example_names(a.process)[0] for a in matches if a.process]
             hint = "name the process: " + " or ".join(f"`{x}: {e.name.name}`" for x in examples)
             self.report.error(
                 "E205",
@@ -268,18 +259,17 @@ class ScenarioReader:
         self, e: s.Event, name: s.Ident, process: str | None, named: list[m.Action]
     ) -> None:
         if name.name in self.names.messages:
-            who = f"{e.who.name.name}" if e.who else self._receiver(name.name)
+            receivers = [
+                self._example_names(a.process)[0] for a in self._handlers_of(name.name) if a.process
+            ]
+            who = e.who.name.name if e.who else next(iter(receivers), ANY)
             hint = f"`{who} receives {name.name}`"
             self.report.error(
                 "E203", f"`{name.name}` is a message, not an action", name.span, "an action", hint
             )
         elif named and process:
-            whose = named[0].process
-            text = (
-                f"`{name.name}` is an action of {whose}"
-                if whose
-                else f"`{name.name}` is an action without a process"
-            )
+            whose = f"of {named[0].process}" if named[0].process else "without a process"
+            text = f"`{name.name}` is an action {whose}"
             self.report.error(
                 "E203", f"{text}, not of {process}", name.span, f"an action of {process}"
             )
@@ -295,17 +285,6 @@ class ScenarioReader:
                 "an action" + (f" of {process}" if process else ""),
             )
 
-    def _receiver(self, message: str) -> str:
-        of = next(
-            (
-                a.process
-                for a in self.actions
-                if a.receive and a.receive.message == message and a.process
-            ),
-            None,
-        )
-        return self._example_names(of, self.names.processes[of].ident)[0] if of else ANY
-
     def _check_arguments(self, e: s.Event) -> None:
         """Checks the arguments of a step that already has an error."""
         for a in e.args or []:
@@ -320,11 +299,10 @@ class ScenarioReader:
         name = e.name.name
         message = self.names.messages.get(e.name.name)
         senders = self._senders(name)
-        receivers = {a.process for a in self.actions if a.receive and a.receive.message == name}
+        receivers = {a.process for a in self._handlers_of(name)}
         process, identity = self._who(e.who, receivers if e.kind == "handler" else senders)
         if message is None:
-            actions = [a for a in self.actions if not a.receive and a.name == name]
-            if actions:
+            if self._actions_named(name):
                 self.report.error(
                     "E207", f"`{name}` is an action, not a message", e.name.span, "a message"
                 )
@@ -333,11 +311,7 @@ class ScenarioReader:
             self._check_arguments(e)
             return m.ScenarioEvent("handler", name, span=e.span)
         self.names.uses.refer(e.name.span, message.decl.name.span)
-        handlers = [
-            a
-            for a in self.actions
-            if a.receive and a.receive.message == name and process in (None, a.process)
-        ]
+        handlers = [a for a in self._handlers_of(name) if process in (None, a.process)]
         if e.kind == "handler" and not handlers:
             self.report.error(
                 "E416",
@@ -350,21 +324,13 @@ class ScenarioReader:
         chosen = self._chosen(e, [x for a in handlers for x in self._choices(a.body)])
         to = self._endpoint(e.to, receivers, f"receive `{name}`")
         sender = self._endpoint(e.sender, senders, f"send `{name}`")
-        if (
-            e.sender
-            and not e.forged
-            and sender is not None
-            and self.networks != {"fifo"}
-            and self._sender(name) is None
-        ):
+        records_sender = self.networks == {"fifo"} or self.messages[name].sender is not None
+        if e.sender and not e.forged and sender is not None and not records_sender:
             text = f"this network does not record the sender of `{name}`"
             self.report.error("E413", text, e.sender.span, "the message without `from`")
         return m.ScenarioEvent(
             e.kind, name, process, identity, given, to, sender, e.forged, chosen, span=e.span
         )
-
-    def _sender(self, name: str) -> Type | None:
-        return self.messages[name].sender if name in self.messages else None
 
     def _senders(self, message: str) -> set[str | None]:
         bodies = [*((a.process, a.body) for a in self.actions), *self.restarts.items()]
@@ -392,26 +358,9 @@ class ScenarioReader:
         given = e.args
         if given is None:
             return ()
-        what = (
-            f"{name.name}({', '.join(f'{n}: {describe(t)}' for n, t, _ in params)})"
-            if params
-            else name.name
-        )
-        named = [a for a in given if isinstance(a, s.Keyword)]
-        if len(given) > len(params) or (not named and len(given) < len(params)):
-            count = f"{len(params)} value{'s' * (len(params) != 1)}"
-            hint = (
-                "`_` stands for any value, and without brackets the step may have any"
-                if params
-                else None
-            )
-            self.report.error(
-                "E209",
-                f"`{name.name}` is printed with {count}, not {len(given)}",
-                e.span,
-                f"`{what}`",
-                hint,
-            )
+        has_keywords = any(isinstance(a, s.Keyword) for a in given)
+        if len(given) > len(params) or (not has_keywords and len(given) < len(params)):
+            self._report_value_count(e, name.name, params, len(given))
             self._check_arguments(e)
             return ()
         param_names = [p.name for p in params]
@@ -442,9 +391,20 @@ class ScenarioReader:
                 values.append((at, x))
         return tuple(values)
 
+    def _report_value_count(
+        self, e: s.Event, name: str, params: list[Parameter], given: int
+    ) -> None:
+        text = f"`{name}` is printed with {pluralize(len(params), 'value')}, not {given}"
+        expected = f"`{name}`"
+        hint = None
+        if params:
+            expected = f"`{name}({', '.join(describe_fields((p.name, p.type) for p in params))})`"
+            hint = "`_` stands for any value, and without brackets the step may have any"
+        self.report.error("E209", text, e.span, expected, hint)
+
     def _pattern_value(self, e: s.Expr, param: Parameter) -> ir.Expr | None:
         infer = self.infer()
-        infer.maps = dict(_maps(e, param.type))
+        infer.expected = dict(expected_types(e, param.type))
         return check_pattern(infer, e, (param.name, param.type))
 
     def _refer(self, name: s.Ident, params: list[Parameter]) -> None:
@@ -478,23 +438,3 @@ class ScenarioReader:
 
     def _describe_binder(self, binder: str, t: Type) -> Parameter:
         return Parameter(ir.base_name(binder), t, self.names.uses.binders.get(binder))
-
-
-def _maps(e: s.Expr, t: Type) -> Iterator[tuple[int, types.MapOf]]:
-    """The types of the map literals in a value of type t, by id(node)."""
-    match e, t:
-        case _, types.Option(inner):
-            yield from _maps(e, inner)
-        case s.Listing(), types.MapOf():
-            yield id(e), t
-            for _, v in e.pairs:
-                yield from _maps(v, t.val)
-        case s.Call(), types.Record(_, fields):
-            for a, (_, inner) in zip(e.args, fields, strict=False):
-                yield from _maps(a, inner)
-        case s.SetOf() | s.ListOf(), types.Set(inner) | types.Seq(inner):
-            for x in e.items:
-                yield from _maps(x, inner)
-        case s.TupleOf(), types.Tuple(inners):
-            for x, inner in zip(e.items, inners, strict=False):
-                yield from _maps(x, inner)

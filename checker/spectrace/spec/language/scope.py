@@ -7,15 +7,7 @@ from dataclasses import dataclass, field
 from spectrace.base.source import Span
 from spectrace.spec.language.names import Footprint, Process
 from spectrace.spec.typed import ir
-from spectrace.spec.typed.types import (
-    BOOL,
-    Set,
-    Type,
-    Unknown,
-)
-
-TRUE = ir.Const(BOOL, True)
-FALSE = ir.Const(BOOL, False)
+from spectrace.spec.typed.types import Set, Type, Unknown
 
 
 @dataclass

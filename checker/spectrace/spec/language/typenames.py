@@ -12,7 +12,7 @@ from spectrace.base.source import Span
 from spectrace.spec.language import syntax as s
 from spectrace.spec.language.hints import with_fix
 from spectrace.spec.language.names import Names
-from spectrace.spec.language.wording import a_kind, describe
+from spectrace.spec.language.wording import a_kind, describe, through
 from spectrace.spec.typed import ir, types
 from spectrace.spec.typed.capacities import LOWER_PREFIX, UPPER_PREFIX, OpenSize
 from spectrace.spec.typed.operators import TABLE
@@ -59,11 +59,10 @@ class TypeReader:
     def _declare(self, name: str) -> None:
         decl = self.decls[name]
         if name in self.busy:
-            cycle = [f"`{n}`" for n in self.busy[self.busy.index(name) + 1 :]]
-            through = f", through {', '.join(cycle)}" if cycle else ""
+            cycle = self.busy[self.busy.index(name) :]
             self.report.error(
                 "E213",
-                f"the type `{name}` contains itself{through}",
+                f"the type `{name}` contains itself{through(cycle)}",
                 decl.name.span,
                 "a non-recursive type",
                 "link by an index or an identity instead",
@@ -122,11 +121,9 @@ class TypeReader:
                     hint,
                 )
             records |= {r.name: r for r in variants(variant)}
-        return (
-            types.Union(tuple(records.values()))
-            if len(records) > 1
-            else next(iter(records.values()), types.Unknown())
-        )
+        if len(records) > 1:
+            return types.Union(tuple(records.values()))
+        return next(iter(records.values()), types.Unknown())
 
     def _read_range(self, t: s.Range) -> types.Type:
         low = self.bound(t.low)
@@ -146,6 +143,10 @@ class TypeReader:
             )
         return capacity
 
+    def network_capacity(self, e: s.Expr | None) -> ir.Expr | None:
+        """The capacity of a network or a message type, if it declares one."""
+        return as_expr(self.capacity(e), e.span) if e else None
+
     def _open(self, t: s.TypeExpr, which: str = "") -> OpenSize:
         """The size that a type leaves out.
 
@@ -159,11 +160,9 @@ class TypeReader:
         if t.name == "bool":
             return types.BOOL
         if t.name == "int":
-            return (
-                types.Int(self._open(t, LOWER_PREFIX), self._open(t, UPPER_PREFIX))
-                if self.stored
-                else types.INT
-            )
+            if not self.stored:
+                return types.INT
+            return types.Int(self._open(t, LOWER_PREFIX), self._open(t, UPPER_PREFIX))
         self.names.use(t.name, t.span)
         resolved = self.declared(t.name)
         if resolved is None:
@@ -262,10 +261,7 @@ class TypeReader:
             case types.Int(int(low), int(high)):
                 return ir.Const(types.INT, high - low + 1, span=at)
             case types.Int(low, high):
-                ends = [
-                    x if isinstance(x, ir.Expr) else ir.Const(types.INT, x) for x in (high, low)
-                ]
-                width = ir.Apply(types.INT, "sub", tuple(ends), span=at)
+                width = ir.Apply(types.INT, "sub", (as_expr(high), as_expr(low)), span=at)
                 return ir.Apply(types.INT, "add", (width, ir.Const(types.INT, 1)), span=at)
             case t:
                 return ir.Const(types.INT, types.card(t or types.BOOL), span=at)
@@ -341,6 +337,11 @@ class TypeReader:
             case _:
                 for part, inner in zip(type_parts(t), types.children(resolved), strict=False):
                     self._check_finite(inner, part)
+
+
+def as_expr(bound: types.Bound, span: Span | None = None) -> ir.Expr:
+    """A bound or a capacity as an expression."""
+    return bound if isinstance(bound, ir.Expr) else ir.Const(types.INT, bound, span=span)
 
 
 def has_open(t: types.Type) -> bool:

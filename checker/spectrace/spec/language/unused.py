@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from spectrace.spec.language.names import Names
+from spectrace.spec.language.names import Definition, Names, Procedure
 from spectrace.spec.language.wording import KIND
 
 READ_BY_RUNTIME = ("decided", "leads")  # definitions of a process that `run` and `compare` read
@@ -21,16 +21,12 @@ def warn_unused(names: Names) -> None:
                 v.decl.name.span,
                 "a constant is a `param` or a `def`",
             )
-    for d in names.all_defs():
-        if not d.used and not (d.name in READ_BY_RUNTIME and d.process):
-            names.report.warning(
-                "W603", f"the definition `{d.name}` is never used", d.decl.name.span
-            )
-    for b in names.all_procedures():
-        if not b.used:
-            names.report.warning(
-                "W603", f"the definition `{b.name}` is never used", b.decl.name.span
-            )
+    definitions = [d for d in names.all_defs() if not (d.name in READ_BY_RUNTIME and d.process)]
+    candidates: list[Definition | Procedure] = [*definitions, *names.all_procedures()]
+    for d in candidates:
+        if not d.used:
+            text = f"the definition `{d.name}` is never used"
+            names.report.warning("W603", text, d.decl.name.span)
     # enums of which a member is used
     by_member = {t.name for m, t in names.members.items() if names.symbols[m].used}
     for symbol in names.symbols.values():

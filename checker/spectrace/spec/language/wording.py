@@ -19,6 +19,20 @@ KIND = {
     "procedure": "definition with a block",
     "process": "process",
 }
+VALUE_KIND = {
+    types.Bool: "a bool",
+    types.Int: "a number",
+    types.Option: "an option",
+    types.Tuple: "a tuple",
+    types.Set: "a set",
+    types.Seq: "a sequence",
+    types.BagOf: "a bag",
+    types.MapOf: "a map",
+    types.Enum: "a member of an enum",
+    types.Sort: "an identity",
+    types.Record: "a record",
+    types.Union: "one of several records",
+}
 
 
 def no_method(name: str) -> str:
@@ -41,8 +55,6 @@ def describe(t: types.Type) -> str:
     A number without a type name or constant bounds is `int`.
     """
     match t:
-        case types.Bool():
-            return "bool"
         case types.Int(lo, hi, name):
             return name or (f"{lo}..{hi}" if isinstance(lo, int) and isinstance(hi, int) else "int")
         case types.Option(types.Unknown()):
@@ -61,11 +73,7 @@ def describe(t: types.Type) -> str:
             return f"bag[{describe(e)}]"
         case types.MapOf(k, v):
             return f"map {describe(k)} -> {describe(v)}"
-        case types.Enum(name) | types.Sort(name) | types.Record(name):
-            return name
-        case types.Union():
-            return types.show(t)
-    return "?"
+    return types.show(t)
 
 
 def describe_fields(fields: Iterable[tuple[str, types.Type]]) -> list[str]:
@@ -77,25 +85,17 @@ def pluralize(count: int, noun: str) -> str:
     return f"{count} {noun}" if count == 1 else f"{count} {noun}s"
 
 
+def through(cycle: Iterable[str]) -> str:
+    """The end of "`a` calls itself, through `b`, `c`", from the names of the whole cycle."""
+    _, *others = (f"`{name}`" for name in cycle)
+    return f", through {', '.join(others)}" if others else ""
+
+
 def kind_of(t: types.Type) -> str:
     """The kind of a type's values in words: "a set", "a number"."""
     if t == types.Option(types.Unknown()):
         return "none"
-    names: list[tuple[type, str]] = [
-        (types.Bool, "a bool"),
-        (types.Int, "a number"),
-        (types.Option, "an option"),
-        (types.Tuple, "a tuple"),
-        (types.Set, "a set"),
-        (types.Seq, "a sequence"),
-        (types.BagOf, "a bag"),
-        (types.MapOf, "a map"),
-        (types.Enum, "a member of an enum"),
-        (types.Sort, "an identity"),
-        (types.Record, "a record"),
-        (types.Union, "one of several records"),
-    ]
-    return next((text for cls, text in names if isinstance(t, cls)), "a value")
+    return VALUE_KIND.get(type(t), "a value")
 
 
 def value_of_type(t: types.Type) -> str:

@@ -347,6 +347,3 @@ def _normalize(r: Row) -> Row:
     """
     g = gcd(*(k for _, k in r[0]))
     return (frozenset((t, k // g) for t, k in r[0]), -(-r[1] // g)) if g > 1 else r
-
-
-__all__ = ["KnownFacts"]

@@ -109,6 +109,3 @@ def _ranks(t: Type, x: Expr) -> set[int]:
                 stride *= card(f)
             return ranks
     return set(range(card(t)))
-
-
-__all__ = ["footprint", "split_disjunction"]

@@ -9,6 +9,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from functools import reduce
 
 from spectrace.base.fast_dataclass import replace
 from spectrace.spec.lower.check_elimination import KnownFacts
@@ -17,8 +18,7 @@ from spectrace.spec.lower.total import TotalExpressions
 from spectrace.spec.typed import ir
 from spectrace.spec.typed.build import elem, fit
 from spectrace.spec.typed.instance import Instance, MessageType, Transition
-from spectrace.spec.typed.operators import TABLE
-from spectrace.spec.typed.operators.table import TRUE, apply, both, fresh_name, number
+from spectrace.spec.typed.operators.table import TRUE, apply, both, fresh_name, is_nonempty, number
 from spectrace.spec.typed.subtyping import is_subtype
 from spectrace.spec.typed.traversal import assigned_variables, statements
 from spectrace.spec.typed.types import BOOL, BagOf, MapOf, Seq, Set, Type, Union, values
@@ -124,9 +124,7 @@ class Lowering(TotalExpressions):
             if isinstance(at.type, Seq):
                 element = ir.Apply(at.type.elem, "index", (at, self.total(p)))
                 yield from (replace(check, span=s.span) for check in self.own_checks(element))
-            at = ir.Apply(
-                TABLE["index"].type((at.type, p.type), None), "index", (at, self.total(p))
-            )
+            at = apply("index", at, self.total(p))
         yield replace(s, path=tuple(path), value=self.total(s.value))
 
     def _send(self, s: ir.Send) -> Iterator[ir.Stmt]:
@@ -164,22 +162,16 @@ class Lowering(TotalExpressions):
             queue = apply("index", apply("index", net, path[0]), path[1])
             t = t.val.val
             assert isinstance(t, Seq)
-            new = apply(
-                "concat",
-                queue,
-                ir.Apply(Seq(t.elem, 1), "seq", (self._inject(m, message, t.elem),)),
-            )
+            last = ir.Apply(Seq(t.elem, 1), "seq", (_inject(message, t.elem),))
+            new = apply("concat", queue, last)
         elif isinstance(t, BagOf):
-            new = apply("bag_add", net, self._inject(m, message, t.elem))
+            new = apply("bag_add", net, _inject(message, t.elem))
         else:
             assert isinstance(t, Set)
-            new = apply("union", net, apply("set", self._inject(m, message, t.elem)))
+            new = apply("union", net, apply("set", _inject(message, t.elem)))
         assign = ir.Assign(m.var, path, fit(new, t, ir.NETWORK_CAPACITY, s.span), span=s.span)
         yield from self.checks(assign.value)
         yield replace(assign, value=self.total(assign.value))
-
-    def _inject(self, m: MessageType, message: ir.Expr, t: Type) -> ir.Expr:
-        return apply("inject", message, attr=t) if isinstance(t, Union) else message
 
     # actions
 
@@ -218,9 +210,7 @@ class Lowering(TotalExpressions):
         Without an addressee the receiver is a choice.
         """
         assert a.receive
-        names = [(n, f) for n, (f, _) in zip(a.receive.fields, m.payload.fields, strict=True)]
-        if a.receive.sender:
-            names.append((a.receive.sender, m.field("from")))
+        names = m.bound_fields(a.receive).items()
         params = dict(a.params)
         addressed = m.to is not None and "self" in params
         out: list[ir.Stmt] = [ir.LetStmt(n, apply("field", message, attr=f)) for n, f in names]
@@ -242,7 +232,7 @@ class Lowering(TotalExpressions):
             me = ir.Const(net.type.val.key, m.receiver)
         out.append(_choose_any(sender.name, sender.type))
         queue = apply("index", apply("index", net, sender), me)
-        out.append(ir.Require(apply("lt", number(0), apply("len", queue))))
+        out.append(ir.Require(is_nonempty(queue)))
         first = ir.Apply(elem(queue), "index", (queue, number(0)))
         out.append(ir.Require(apply("is", first, attr=m.name)))
         message = ir.Local(m.full, fresh_name(m.name))
@@ -250,6 +240,10 @@ class Lowering(TotalExpressions):
         out += self._bind_fields(replace(a, params=()), m, message)
         rest = ir.Apply(queue.type, "slice", (queue, number(1), apply("len", queue)))
         return [*out, ir.Assign(m.var, (sender, me), rest, span=a.span)], sender
+
+
+def _inject(message: ir.Expr, t: Type) -> ir.Expr:
+    return apply("inject", message, attr=t) if isinstance(t, Union) else message
 
 
 def _choose_any(name: str, t: Type) -> ir.Choose:
@@ -290,10 +284,9 @@ def _bound(lowering: Lowering, instance: Instance) -> ir.Expr | None:
 def _definedness(lowering: Lowering, e: ir.Expr) -> tuple[ir.Expr, ErrorSite | None]:
     """The condition under which an expression has a value, and its first error site, if any."""
     checks = lowering.uncertain(e)
-    defined: ir.Expr = TRUE
-    for c in checks:
-        defined = c.cond if defined == TRUE else both(defined, c.cond)
-    return defined, ErrorSite.of(checks[0]) if checks else None
+    if not checks:
+        return TRUE, None
+    return reduce(both, (c.cond for c in checks)), ErrorSite.of(checks[0])
 
 
 def _predicates(lowering: Lowering, instance: Instance) -> Iterator[StateCheck]:

@@ -87,12 +87,7 @@ class TotalExpressions:
     def _checks(self, e: ir.Expr) -> list[ir.Check]:
         match e:
             case ir.Sent():  # the arguments may fail even if the network is empty
-                return [
-                    c
-                    for pattern in self._patterns(e)
-                    if pattern is not None
-                    for c in self.checks(pattern)
-                ]
+                return [c for a in filter(None, self._patterns(e)) for c in self.checks(a)]
             case ir.Apply():
                 return [c for a in e.args for c in self.checks(a)] + self.own_checks(e)
             case ir.Fit():

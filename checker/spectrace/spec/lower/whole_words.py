@@ -55,6 +55,3 @@ def _round_capacity(t: Listed, capacity: int, need: int) -> int:
     words = {n: layout(replace(t, cap=n)).words for n in near}
     fewer = max((n for n in near if words[n] < shape.words), default=0)
     return fewer if fewer > need * MIN_HEADROOM else max(n for n in near if words[n] <= shape.words)
-
-
-__all__ = ["round_capacities"]

@@ -1,4 +1,4 @@
-"""The liveness properties of a spec as temporal formulas (../temporal/), and their violations."""
+"""The liveness properties of a spec as temporal formulas (base/temporal/), and their violations."""
 
 from __future__ import annotations
 
@@ -178,7 +178,7 @@ class _ReferenceProduct:
     def _following(self, pair: int) -> list[int]:
         node, state = divmod(pair, self.count)
         nodes = self.tableau.step(node, self._letter(self.tableau.stem_atoms, state))
-        targets = [target for target, _, _ in self.graph.steps[state] if target is not None]
+        targets = self.graph.list_targets(state)
         return [following * self.count + target for target in targets for following in nodes]
 
     def reached(self, nodes: list[int]) -> set[int]:

@@ -77,6 +77,3 @@ class LazyFunction:
                     raise EvaluationError(body, TABLE["endless"].fault) from None
                 waiting[call.args] = None
         return results[self.name][first]
-
-
-__all__ = ["LazyFunction"]

@@ -116,12 +116,3 @@ def initial_value_error(
         error = NoInitialValue(text, v.span)
     error.source = instance.model.source
     return error
-
-
-__all__ = [
-    "InitialOverflowError",
-    "NoInitialValue",
-    "initial_states",
-    "initial_value_error",
-    "is_initial_state",
-]

@@ -460,13 +460,3 @@ def render(v: Value) -> str:
     if type(v) is tuple:
         return "[" + ", ".join(map(render, v)) + "]"
     return str(v)
-
-
-__all__ = [
-    "ActionOutcome",
-    "EvaluationError",
-    "EvaluationScope",
-    "evaluate",
-    "render",
-    "successors",
-]

@@ -100,16 +100,13 @@ def expand_graph(
     """
     number = {frozenset(s.items()): at for at, s in enumerate(graph.states)}
 
-    def inside(s: State) -> bool:
-        return is_within_bound(instance, s)
-
     def add(s: State) -> int:
         at = number.setdefault(frozenset(s.items()), len(graph.states))
         if at == len(graph.states):
             graph.states.append(s)
         return at
 
-    graph.initial = list(dict.fromkeys(add(s) for s in initial if inside(s)))
+    graph.initial = list(dict.fromkeys(add(s) for s in initial if is_within_bound(instance, s)))
     for state in graph.states:  # `add` appends to this list
         edges: list[Edge] = []
         for action in instance.actions:
@@ -117,7 +114,7 @@ def expand_graph(
             for outcome in successors(instance, action, state):
                 if outcome.state is None or outcome.state == state:
                     continue
-                target = add(outcome.state) if inside(outcome.state) else None
+                target = add(outcome.state) if is_within_bound(instance, outcome.state) else None
                 conditions = conditions_met(instance, action, outcome)
                 edges.append((target, conditions, is_protocol_step))
         graph.steps.append(edges)
@@ -260,9 +257,7 @@ def find_violation(
     candidates = graph.initial if shape.initially else range(len(truths))
     begins = {n for n in candidates if shape.begins(*truths[n])}
     stays = {n for n, pair in enumerate(truths) if shape.stays(*pair)}
-    reachable = reachable_from(
-        begins & stays, lambda n: {x for x, _, _ in graph.steps[n] if x in stays and x is not None}
-    )
+    reachable = reachable_from(begins & stays, lambda n: stays.intersection(graph.list_targets(n)))
     visits = {n for n, pair in enumerate(truths) if shape.visits(*pair)}
     components = list(fair_components(reachable, graph, visits))
     return (begins, stays, visits, components) if components else None

@@ -88,26 +88,19 @@ def find_violation(instance: Instance, r: BoundRefinement) -> list[State] | None
     """A shortest trace whose last step or initial state the abstract protocol lacks."""
     concrete = build_graph(instance)
     images = [map_state(instance, r, s) for s in concrete.states]
-    parents: dict[int, int | None] = dict.fromkeys(concrete.initial)
-    bad_step: tuple[int | None, int] | None = None
     for n in concrete.initial:
-        if bad_step is None and not is_abstract_step(r, None, images[n]):
-            bad_step = None, n
-    for n, steps in enumerate(concrete.steps):  # breadth first
-        for target, _, _ in steps:
-            if target is None:
-                continue
-            if bad_step is None and not is_abstract_step(r, images[n], images[target]):
-                bad_step = n, target
+        if not is_abstract_step(r, None, images[n]):
+            return [concrete.states[n]]
+    parents: dict[int, int | None] = dict.fromkeys(concrete.initial)
+    for n in range(len(images)):  # breadth first
+        for target in concrete.list_targets(n):
+            if not is_abstract_step(r, images[n], images[target]):
+                path = [target, n]
+                while (parent := parents[path[-1]]) is not None:
+                    path.append(parent)
+                return [concrete.states[at] for at in reversed(path)]
             parents.setdefault(target, n)
-    if bad_step is None:
-        return None
-    at, last = bad_step
-    path = [last]
-    while at is not None:
-        path.append(at)
-        at = parents[at]
-    return [concrete.states[n] for n in reversed(path)]
+    return None
 
 
 # fairness

@@ -53,6 +53,3 @@ def code_version() -> str:
             with open(path, "rb") as file:
                 digest.update(file.read())
     return digest.hexdigest()
-
-
-__all__ = ["code_version", "get_cache_key", "set_cache_key"]

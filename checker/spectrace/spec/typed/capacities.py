@@ -232,27 +232,3 @@ def _can_fit(n: int, bound: types.Bound, inside: bool, needs: dict[str, int]) ->
     if isinstance(bound, Capacity):
         bound.note(needs, n)
     return inside or isinstance(bound, Capacity)
-
-
-__all__ = [
-    "DEFAULT_KEY",
-    "DEPTH",
-    "FIRST_ELEMENTS",
-    "LOWER_PREFIX",
-    "MAX_UNSIZED_SET",
-    "OVERFLOW_TEXT",
-    "UNLIMITED_CAPACITIES",
-    "UPPER_PREFIX",
-    "Capacity",
-    "CapacityExceeded",
-    "ListedSize",
-    "OpenSize",
-    "capacities_in",
-    "capacity_for_set",
-    "enlarge_capacities",
-    "exceeded_capacities",
-    "get_capacity",
-    "has_capacities",
-    "record_needs",
-    "with_capacities_of",
-]

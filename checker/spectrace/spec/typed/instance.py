@@ -128,6 +128,16 @@ class MessageType:
         """The field of `full` that has the receiver ("to") or the sender ("from")."""
         return address_field(self.payload, word)
 
+    def bound_fields(self, receive: Receive) -> dict[str, str]:
+        """The field of `full` that each name of a handler is bound to."""
+        fields = dict(zip(receive.fields, types.positions(self.payload), strict=True))
+        return fields | {receive.sender: self.field("from")} if receive.sender else fields
+
+    def bound_types(self, receive: Receive) -> dict[str, types.Type]:
+        """The type of each name that a handler binds."""
+        field_types = dict(self.full.fields)
+        return {name: field_types[field] for name, field in self.bound_fields(receive).items()}
+
 
 def address_field(payload: types.Record, word: str) -> str:
     """The name `to` or `from` for an address, unless the message declares a field with it."""

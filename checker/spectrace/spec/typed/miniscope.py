@@ -83,6 +83,3 @@ def is_outermost(q: Quant, e: Expr) -> bool:
 def is_inhabited(q: Quant) -> bool:
     """Is the domain certainly not empty?"""
     return isinstance(q.domain, Apply) and q.domain.op == "all"
-
-
-__all__ = ["miniscope"]

@@ -14,8 +14,9 @@ from typing import Any
 
 from spectrace.base.fast_dataclass import dataclass
 from spectrace.base.source import Source
-from spectrace.spec.typed.ir import Expr, Node, Stmt
+from spectrace.spec.typed.ir import Expr, Node, Send, Stmt
 from spectrace.spec.typed.temporal import TemporalExpr
+from spectrace.spec.typed.traversal import statements
 from spectrace.spec.typed.types import Enum, Record, Type
 
 # The ghosts that a lemma file may name, each by sender and receiver.
@@ -393,6 +394,18 @@ class Model:
             if action.receive and action.process:
                 processes.setdefault(action.receive.message, []).append(action.process)
         return processes
+
+    @cached_property
+    def senders(self) -> dict[str, set[str]]:
+        """The processes that send each message."""
+        bodies = [(a.process, a.body) for a in self.actions]
+        bodies += [(process.name, process.on_restart) for process in self.processes.values()]
+        senders: dict[str, set[str]] = {}
+        for process, body in bodies:
+            for s in statements(body):
+                if process and isinstance(s, Send):
+                    senders.setdefault(s.message, set()).add(process)
+        return senders
 
     def checks(self, name: str, d: InstanceDecl) -> bool:
         """Is a temporal property or a refinement checked in an instance?

@@ -98,12 +98,3 @@ def find_orbits(images: list[list[int]]) -> list[list[int]]:
                 orbit += new
             orbits.append(sorted(orbit))
     return orbits
-
-
-__all__ = [
-    "close_under_renamings",
-    "find_orbits",
-    "identities_in",
-    "rename_identities",
-    "renaming_by_appearance",
-]

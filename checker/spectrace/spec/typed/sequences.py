@@ -76,6 +76,3 @@ def _common(a: Items, b: Items, low: int) -> int:
         else:
             high = middle
     return low
-
-
-__all__ = ["common_prefix_length", "record_prefix"]

@@ -172,14 +172,10 @@ def _common_variants(a: types.Type, b: types.Type) -> list[tuple[types.Record, t
 def is_ordered(t: types.Type) -> bool:
     """Do its values have an order (for < and <=)?"""
     match t:
-        case types.Int() | types.Enum() | types.Bool() | types.Unknown():
-            return not isinstance(t, types.Bool)
-        case types.Option(e):
-            return is_ordered(e)
-        case types.Tuple(es):
-            return all(map(is_ordered, es))
-        case types.Record(_, fs):
-            return all(is_ordered(f) for _, f in fs)
+        case types.Int() | types.Enum() | types.Unknown():
+            return True
+        case types.Option() | types.Tuple() | types.Record():
+            return all(map(is_ordered, types.children(t)))
     return False
 
 
@@ -221,9 +217,7 @@ def with_sizes_from(a: types.Type, t: types.Type) -> types.Type:
     if type(t) is types.Int and t.lo is not None and t.hi is not None:
         return t
     match a, t:
-        case types.Int(), types.Int(None, None):
-            return a
-        case types.Unknown(), types.Int(None, None):
+        case types.Int() | types.Unknown(), types.Int(None, None):
             return a
         case types.Int(_, int(high)), types.Int(int(lo), None):
             return types.Int(lo, max(lo, high))

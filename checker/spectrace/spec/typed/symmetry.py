@@ -86,6 +86,3 @@ def _free_parameter(instance: Instance, name: str) -> Var:
     everyone = apply("all", attr=var.type)
     choices = ir.SetOf(everyone.type, candidate.name, everyone, is_unused, candidate)
     return replace(var, init=choices, choice=True)
-
-
-__all__ = ["display_names", "fixed_identities", "skip_symmetric", "with_free_parameters"]

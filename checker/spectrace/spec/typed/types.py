@@ -8,6 +8,7 @@ has finitely many values. `values(t)` lists them in the canonical order, `card(t
 from __future__ import annotations
 
 import math
+from collections import Counter
 from collections.abc import Callable, Iterable, Iterator
 from functools import cache
 from itertools import combinations_with_replacement, product, repeat
@@ -172,8 +173,7 @@ def children(t: Type) -> tuple[Type, ...]:
             return tuple(ft for _, ft in fields)
         case Union(variants):
             return variants
-        case _:
-            return ()
+    return ()
 
 
 def sorts_in(t: Type) -> set[Sort]:
@@ -213,12 +213,10 @@ def _card(t: Type) -> int:
             return 0
         case Option(e):
             return 1 + card(e)
-        case Record(_, fields):
-            return math.prod(card(f) for _, f in fields)
+        case Record() | Tuple():
+            return math.prod(map(card, children(t)))
         case Union(variants):
-            return sum(card(v) for v in variants)
-        case Tuple(items):
-            return math.prod(card(e) for e in items)
+            return sum(map(card, variants))
         case Set(e, None):
             return _power(2, card(e))
         case Set(e, int(cap)):
@@ -272,7 +270,7 @@ def _values(t: Type) -> Iterator[Value]:
         case Bool():
             yield from (False, True)
         case Int(int(lo), int(hi)):
-            for x in range(lo, hi + 1):  # not `yield from`: a time limit could not interrupt it
+            for x in range(lo, hi + 1):  # noqa: UP028 - a time limit must be able to interrupt it
                 yield x
         case Enum(_, members):
             yield from members
@@ -296,11 +294,7 @@ def _values(t: Type) -> Iterator[Value]:
         case BagOf(e, int(cap)):
             elems = list(values(e))
             for k in range(cap + 1):
-                for chosen in combinations_with_replacement(elems, k):
-                    bag = Bag()
-                    for x in chosen:
-                        bag = bag.add(x)
-                    yield bag
+                yield from (Bag(Counter(c)) for c in combinations_with_replacement(elems, k))
         case MapOf(k, v):
             keys = list(values(k))
             for vs in _product([v] * len(keys)):
@@ -396,13 +390,8 @@ def show(t: Type) -> str:
         case Bool():
             return "bool"
         case Int(lo, hi, name):
-            if name:
-                return name
-            return (
-                "int"
-                if _is_left_out(lo) and _is_left_out(hi)
-                else f"{_show_bound(lo)}..{_show_bound(hi)}"
-            )
+            is_unbounded = _is_left_out(lo) and _is_left_out(hi)
+            return name or ("int" if is_unbounded else f"{_show_bound(lo)}..{_show_bound(hi)}")
         case Enum(name, _) | Sort(name, _) | Record(name, _):
             return name
         case Option(e):

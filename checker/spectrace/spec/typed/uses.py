@@ -22,6 +22,3 @@ def walk_with_definitions(model: Model, *nodes: ir.Node) -> Iterator[ir.Node]:
         for value in vars(node).values():
             inner += value if isinstance(value, tuple) else (value,)
         todo += [x for x in reversed(inner) if isinstance(x, ir.Expr | ir.Stmt)]
-
-
-__all__ = ["walk_with_definitions"]

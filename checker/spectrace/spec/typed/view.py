@@ -43,6 +43,3 @@ def with_view_check(instance: Instance) -> Instance:
     """The instance with an extra invariant that fails where the view is undefined."""
     check = Property("invariant", NAME, view_is_defined(instance))
     return replace(instance, properties=(*instance.properties, check))
-
-
-__all__ = ["ignored_variables", "view_expressions", "view_is_defined", "with_view_check"]

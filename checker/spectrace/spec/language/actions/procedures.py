@@ -9,137 +9,89 @@ from spectrace.spec.language.hints import write_instead
 from spectrace.spec.language.infer import Infer
 from spectrace.spec.language.names import Procedure
 from spectrace.spec.language.resolve import BUILT_IN
-from spectrace.spec.language.rules.definitions import check_arity
-from spectrace.spec.language.wording import describe, no_method
+from spectrace.spec.language.rules.definitions import check_arity, describe_params
+from spectrace.spec.language.wording import through
 from spectrace.spec.typed import ir
+from spectrace.spec.typed.traversal import Block
 
-Running = tuple[Procedure, ...]  # the stack of definitions that are being inlined
 
+def inline_procedure(
+    infer: Infer,
+    call: s.Call,
+    running: list[Procedure],
+    translate: Callable[[list[s.Stmt]], Block],
+) -> list[ir.Stmt]:
+    """The statements of the definition that is called.
 
-class Procedures:
-    """Inlines the calls in one action.
-
-    `translate(running, body)` translates a block while the definitions in `running` are inlined.
+    running: the stack of definitions that are being inlined.
+    translate: types a block in the scope of `infer`.
     """
-
-    def __init__(
-        self,
-        infer: Infer,
-        running: Running,
-        translate: Callable[[Running, list[s.Stmt]], tuple[ir.Stmt, ...]],
-    ) -> None:
-        self.infer = infer
-        self.names = infer.names
-        self.report = infer.report
-        self.running = running
-        self.translate = translate
-
-    def run(self, stmt: s.Run, out: list[ir.Stmt]) -> None:
-        """Adds the statements of the definition that is called."""
-        d = self._find_callee(stmt.call)
-        call = stmt.call
-        scope = self.infer.scope
-        if d is None:
-            for a in call.args:
-                self.infer.expr(a)
-            return
-        d.used = True
-        self.names.uses.refer(call.name.span, d.decl.name.span)
-        if d in self.running:
-            cycle = self.running[self.running.index(d) :]
-            if not any(x.circular for x in cycle):
-                through = (
-                    f", through {', '.join(f'`{x.name}`' for x in cycle[1:])}" if cycle[1:] else ""
-                )
-                text = f"the definition `{d.name}` calls itself{through}"
-                self.report.error("E212", text, d.decl.name.span, "a block without recursion")
-            for x in cycle:
-                x.circular = True
-            return
-        if not check_arity(
-            self.infer,
-            call,
-            d.name,
-            [f"{n.written}: {describe(t)}" for n, t in d.params],
-            call.args,
-        ):
-            return
-        args = [
-            self.infer.expr_as(a, t, f"`{n.written}` of `{d.name}`")
-            for a, (n, t) in zip(call.args, d.params, strict=True)
-        ]
-        outer = scope.locals
-        scope.locals = {}
-        warnings = len(self.report.warnings)
-        for (name, t), value in zip(d.params, args, strict=True):
-            out.append(
-                ir.LetStmt(self.infer.declare(name, t, "the parameter").name, value, span=call.span)
-            )
-        out += self.translate((*self.running, d), d.decl.body)
-        scope.locals = outer
-        del self.report.warnings[warnings:]  # reported once, at the definition
-
-    def _find_callee(self, call: s.Call) -> Procedure | None:
-        """The definition that is called. If there is none, reports an error and returns None."""
-        name = call.name.name
-        own = self.infer.scope.process
-        visible = own.procedures if own else self.names.procedures
-        if name in visible:
-            return visible[name]
-        expected = "a definition with a block, or another statement"
-        elsewhere = next((d for d in self.names.all_procedures() if d.name == name), None)
-        if elsewhere and own:
-            whose = (
-                f"belongs to {elsewhere.process.name}"
-                if elsewhere.process
-                else "is for global actions"
-            )
-            self.report.error(
-                "E421",
-                f"`{name}` {whose}",
-                call.name.span,
-                expected,
-                f"declare it inside `process {own.name}`",
-            )
-        elif elsewhere and elsewhere.process:
-            text = f"`{name}` belongs to {elsewhere.process.name}, and this action has no process"
-            self.report.error("E421", text, call.name.span, expected)
-        elif call.generators or self._is_value(name):
-            text = f"`{name}(…)` is a value, and it is unused"
-            self.report.error(
-                "E421",
-                text,
-                call.span,
-                expected,
-                "`x := …` stores a value, `require …` needs it to be true",
-            )
-        elif name in self.names.messages:
-            self.report.error(
-                "E421",
-                f"`{name}` is a message",
-                call.name.span,
-                expected,
-                write_instead(f"send {name}"),
-            )
-        elif "." in name and not self.names.imports(name):
-            self.report.error(
-                "E103",
-                "collections have no methods",
-                call.name.span,
-                None,
-                no_method(name.rpartition(".")[2]),
-            )
-        else:
-            self.report.unknown("E203", "definition", call.name, visible, expected)
-        return None
-
-    def _is_value(self, name: str) -> bool:
-        own = self.infer.scope.process
-        return (
-            name in BUILT_IN
-            or name in self.names.symbols
-            or (own is not None and (name in own.defs or name in own.vars))
-        )
+    d = _find_callee(infer, call)
+    if d is None:
+        for a in call.args:
+            infer.expr(a)
+        return []
+    d.used = True
+    infer.names.uses.refer(call.name.span, d.decl.name.span)
+    if d in running:
+        _report_recursion(infer, running[running.index(d) :])
+        return []
+    if not check_arity(infer, call, d.name, describe_params(d.params), call.args):
+        return []
+    args = [
+        infer.expr_as(a, t, f"`{n.written}` of `{d.name}`")
+        for a, (n, t) in zip(call.args, d.params, strict=True)
+    ]
+    outer = infer.scope.locals
+    infer.scope.locals = {}
+    warnings = len(infer.report.warnings)
+    out: list[ir.Stmt] = [
+        ir.LetStmt(infer.declare(name, t, "the parameter").name, value, span=call.span)
+        for (name, t), value in zip(d.params, args, strict=True)
+    ]
+    running.append(d)
+    out += translate(d.decl.body)
+    running.pop()
+    infer.scope.locals = outer
+    del infer.report.warnings[warnings:]  # reported once, at the definition
+    return out
 
 
-__all__ = ["Procedures"]
+def _report_recursion(infer: Infer, cycle: list[Procedure]) -> None:
+    if not any(d.circular for d in cycle):
+        text = f"the definition `{cycle[0].name}` calls itself{through(d.name for d in cycle)}"
+        infer.report.error("E212", text, cycle[0].decl.name.span, "a block without recursion")
+    for d in cycle:
+        d.circular = True
+
+
+def _find_callee(infer: Infer, call: s.Call) -> Procedure | None:
+    """The definition that is called. If there is none, reports an error and returns None."""
+    names = infer.names
+    report = infer.report
+    name = call.name.name
+    own = infer.scope.process
+    visible = own.procedures if own else names.procedures
+    if name in visible:
+        return visible[name]
+    at = call.name.span
+    expected = "a definition with a block, or another statement"
+    elsewhere = next((d for d in names.all_procedures() if d.name == name), None)
+    owner = elsewhere.process if elsewhere else None
+    is_member = own is not None and (name in own.defs or name in own.vars)
+    if elsewhere and own:
+        text = f"`{name}` belongs to {owner.name}" if owner else f"`{name}` is for global actions"
+        report.error("E421", text, at, expected, f"declare it inside `process {own.name}`")
+    elif owner:
+        text = f"`{name}` belongs to {owner.name}, and this action has no process"
+        report.error("E421", text, at, expected)
+    elif call.generators or is_member or name in BUILT_IN or name in names.symbols:
+        hint = "`x := …` stores a value, `require …` needs it to be true"
+        report.error("E421", f"`{name}(…)` is a value, and it is unused", call.span, expected, hint)
+    elif name in names.messages:
+        report.error("E421", f"`{name}` is a message", at, expected, write_instead(f"send {name}"))
+    elif "." in name and not names.imports(name):
+        report.method_call(call.name)
+    else:
+        report.unknown("E203", "definition", call.name, visible, expected)
+    return None

@@ -7,16 +7,17 @@ iterations in commute.py.
 from __future__ import annotations
 
 from spectrace.spec.language import syntax as s
-from spectrace.spec.language.actions.procedures import Procedures
+from spectrace.spec.language.actions.procedures import inline_procedure
 from spectrace.spec.language.infer import Infer
 from spectrace.spec.language.names import Message, Procedure, SendSite, Variable
 from spectrace.spec.language.rules.indexing import report_not_indexable
 from spectrace.spec.language.rules.lookup import as_member, is_process_member, report_missing_field
 from spectrace.spec.language.rules.operators import report_bare_element, resolve_overload
 from spectrace.spec.language.rules.quantifiers import check_elements
-from spectrace.spec.language.scope import TRUE, LocalName, element
-from spectrace.spec.language.wording import a_kind, describe, kind_of
+from spectrace.spec.language.scope import element
+from spectrace.spec.language.wording import a_kind, describe_fields, kind_of, pluralize
 from spectrace.spec.typed import ir
+from spectrace.spec.typed.operators.table import TRUE
 from spectrace.spec.typed.types import Int, MapOf, Option, Record, Seq, Set, Tuple, Type, Unknown
 
 
@@ -25,7 +26,7 @@ class Statements:
 
     def __init__(self, infer: Infer, running: tuple[Procedure, ...] = ()) -> None:
         """`running`: the stack of definitions that are being inlined."""
-        self.running = running
+        self.running = list(running)
         self.infer = infer
         self.names = infer.names
         self.report = infer.report
@@ -38,26 +39,16 @@ class Statements:
         for stmt in body:
             self._statement(stmt, out)
         for name, local in self.scope.locals.items():
-            if outer.get(name) is not local and not local.used:
-                self._warn_unused(name, local)
+            if outer.get(name) is not local and not local.used and not name.startswith("_"):
+                self.report.warning("W603", f"{local.what} `{name}` is never used", local.span)
         self.scope.locals = outer
         return tuple(out)
-
-    def _inline(self, running: tuple[Procedure, ...], body: list[s.Stmt]) -> tuple[ir.Stmt, ...]:
-        return Statements(self.infer, running).block(body)
-
-    def _warn_unused(self, name: str, local: LocalName) -> None:
-        if not name.startswith("_"):
-            self.report.warning("W603", f"{local.what} `{name}` is never used", local.span)
 
     def _statement(self, stmt: s.Stmt, out: list[ir.Stmt]) -> None:
         match stmt:
             case s.Require():
-                out.append(
-                    ir.Require(
-                        self.infer.boolean(stmt.cond, "the condition of `require`"), span=stmt.span
-                    )
-                )
+                cond = self.infer.boolean(stmt.cond, "the condition of `require`")
+                out.append(ir.Require(cond, span=stmt.span))
             case s.Discard():
                 self.report.error(
                     "E419",
@@ -80,7 +71,7 @@ class Statements:
             case s.Send():
                 self._send(stmt, out)
             case s.Run():
-                Procedures(self.infer, self.running, self._inline).run(stmt, out)
+                out += inline_procedure(self.infer, stmt.call, self.running, self.block)
 
     def _choose(self, stmt: s.Choose, out: list[ir.Stmt]) -> None:
         for c in stmt.choices:
@@ -152,23 +143,18 @@ class Statements:
 
     def _old(self, v: Variable, path: list[ir.Expr | str], stmt: s.Assign) -> ir.Expr:
         """An expression for the target's value before the assignment."""
-        self.scope.footprint.reads.setdefault(v.key, stmt.target.span)
-        value: ir.Expr = ir.Read(v.type, v.key, span=stmt.target.span)
+        at = stmt.target.span
+        self.scope.footprint.reads.setdefault(v.key, at)
+        value: ir.Expr = ir.Read(v.type, v.key, span=at)
         for step in path:
             t = value.type
             if isinstance(step, str):
                 assert isinstance(t, Record)
-                value = ir.Apply(
-                    dict(t.fields)[step], "field", (value,), step, span=stmt.target.span
-                )
+                value = ir.Apply(dict(t.fields)[step], "field", (value,), step, span=at)
             else:
                 assert isinstance(t, MapOf | Seq)
-                value = ir.Apply(
-                    t.val if isinstance(t, MapOf) else t.elem,
-                    "index",
-                    (value, step),
-                    span=stmt.target.span,
-                )
+                item = t.val if isinstance(t, MapOf) else t.elem
+                value = ir.Apply(item, "index", (value, step), span=at)
         return value
 
     def _root(self, e: s.Expr) -> tuple[Variable, list[s.Expr]] | None:
@@ -218,12 +204,7 @@ class Statements:
             local = self.scope.locals[e.name]
             local.used = True
             self.names.uses.refer(e.place, local.span)
-            self.report.error(
-                "E409",
-                f"`{e.name}` is {local.what} of line {local.span.line}, not a variable",
-                e.span,
-                "a variable",
-            )
+            self._report_not_variable(e.name, f"{local.what} of line {local.span.line}", e)
             return None
         if own and e.name in own.vars:
             return own.vars[e.name]
@@ -233,42 +214,29 @@ class Statements:
         return self._out_of_scope(e)
 
     def _out_of_scope(self, e: s.Name) -> Variable | None:
+        own = self.scope.process
         variables = self.names.process_vars(e.name)
         if len(variables) == 1:
             return variables[0]
         if variables:
             self.infer.expr(e)
         elif e.name in self.names.symbols:
-            self.report.error(
-                "E409",
-                f"`{e.name}` is {a_kind(self.names.symbols[e.name].kind)}, not a variable",
-                e.span,
-                "a variable",
-            )
-        elif self.scope.process and e.name in self.scope.process.defs:
-            self.report.error(
-                "E409", f"`{e.name}` is a definition, not a variable", e.span, "a variable"
-            )
+            self._report_not_variable(e.name, a_kind(self.names.symbols[e.name].kind), e)
+        elif own and e.name in own.defs:
+            self._report_not_variable(e.name, "a definition", e)
         else:
-            candidates = [
-                *(self.scope.process.vars if self.scope.process else ()),
-                *self.names.vars,
-            ]
-            self.report.unknown(
-                "E203",
-                "variable",
-                e,
-                candidates or (v.name for v in self.names.all_vars()),
-                "a variable",
-            )
+            visible = [*(own.vars if own else ()), *self.names.vars]
+            candidates = visible or [v.name for v in self.names.all_vars()]
+            self.report.unknown("E203", "variable", e, candidates, "a variable")
         return None
+
+    def _report_not_variable(self, name: str, what: str, e: s.Expr) -> None:
+        self.report.error("E409", f"`{name}` is {what}, not a variable", e.span, "a variable")
 
     def _may_write(self, v: Variable, e: s.Expr) -> bool:
         own = self.scope.process
         if v.decl.kind == "param":
-            self.report.error(
-                "E409", f"`{v.name}` is a parameter, not a variable", e.span, "a variable"
-            )
+            self._report_not_variable(v.name, "a parameter", e)
             return False
         if own is None or v.process is own or v.ghost:
             return True
@@ -395,8 +363,8 @@ class Statements:
             for a in given:
                 self.infer.expr(a)
             if m is not None:
-                count = f"{len(m.fields)} field{'s' * (len(m.fields) != 1)}"
-                fields = ", ".join(f"{n}: {describe(t)}" for n, t in m.fields)
+                count = pluralize(len(m.fields), "field")
+                fields = ", ".join(describe_fields(m.fields))
                 self.report.error(
                     "E209",
                     f"`{m.name}` has {count}, not {len(given)}",

@@ -15,7 +15,7 @@ from spectrace.base.fast_dataclass import dataclass, replace
 from spectrace.base.source import Span
 from spectrace.spec.language import syntax as s
 from spectrace.spec.language.names import Report
-from spectrace.spec.language.syntax.trees import nodes
+from spectrace.spec.language.syntax.trees import Copy, declared_names, nodes, with_members
 
 END = "Done"
 
@@ -38,103 +38,61 @@ LazyTarget = Callable[[], Target]
 
 def desugar_awaits(tree: s.File) -> s.File:
     """Replaces each `await` by an action: `Await`, `Await_2` and so on, in source order."""
-    members = [d for owner in tree.decls for d in _members(owner)]
-    inside = list(nodes([d for d in members if isinstance(d, s.StepsDecl)]))
+    inside = list(nodes(_steps_blocks(tree)))
     if not any(isinstance(x, s.StepAwait) for x in inside):
         return tree
-    taken = {
-        x.name.name for x in (*members, *inside) if isinstance(x, s.ActionDecl | s.MessageDecl)
-    }
-    names = (name for n in count(1) if (name := f"Await_{n}" if n > 1 else "Await") not in taken)
+    named = (*with_members(tree.decls), *inside)
+    taken = {x.name.name for x in named if isinstance(x, s.ActionDecl | s.MessageDecl)}
+    desugared: s.File = _AwaitRewriter(taken).copy(tree)
+    return desugared
 
-    def desugar(x: Any) -> Any:
-        match x:
-            case list():
-                return [desugar(y) for y in x]
-            case s.StepAwait():
-                return s.ActionDecl(
-                    x.span,
-                    s.Ident(empty_span_after(x.span), next(names)),
-                    None,
-                    [s.Require(x.span, x.cond)],
-                )
-            case s.ProcessDecl():
-                return replace(x, members=desugar(x.members))
-            case s.StepsDecl() | s.StepWhile():
-                return replace(x, body=desugar(x.body))
-            case s.StepIf():
-                return replace(
-                    x, arms=[(c, desugar(body)) for c, body in x.arms], orelse=desugar(x.orelse)
-                )
-            case s.StepEither():
-                return replace(x, choices=desugar(x.choices))
-        return x
 
-    return replace(tree, decls=desugar(tree.decls))
+class _AwaitRewriter(Copy):
+    def __init__(self, taken: set[str]) -> None:
+        candidates = (f"Await_{n}" if n > 1 else "Await" for n in count(1))
+        self.names = (name for name in candidates if name not in taken)
+
+    def node(self, x: s.Node) -> Any:
+        if isinstance(x, s.StepAwait):
+            name = s.Ident(empty_span_after(x.span), next(self.names))
+            return s.ActionDecl(x.span, name, None, [s.Require(x.span, x.cond)])
+        return x if isinstance(x, s.Expr | s.Stmt) else self.copy_fields(x)
 
 
 def desugar_steps(tree: s.File, report: Report) -> s.File:
     """The tree with all `steps` desugared; the same object if there are none."""
-    if not any(isinstance(d, s.StepsDecl) for owner in tree.decls for d in _members(owner)):
+    if not _steps_blocks(tree):
         return tree
-    taken = {n for d in tree.decls for n in _names(d)}
+    # A generated label must not have one of these names.
+    taken = set(declared_names(with_members(tree.decls)))
+    taken.update(d.name.name for d in tree.decls if isinstance(d, s.ProcessDecl))
     decls = list[s.Decl]()
-    for d in tree.decls:
-        enums: list[s.Decl] = []
+
+    def desugar(d: s.Decl, process: s.ProcessDecl | None) -> list[s.Decl]:
         if isinstance(d, s.ProcessDecl):
-            members = [x for m in d.members for x in _desugar_decl(m, d, taken, enums, report)]
-            decls += [*enums, replace(d, members=members)]
-        else:
-            desugared = list(_desugar_decl(d, None, taken, enums, report))
-            decls += [*enums, *desugared]
+            return [replace(d, members=[x for member in d.members for x in desugar(member, d)])]
+        if not isinstance(d, s.StepsDecl):
+            return [d]
+        labels, *generated = Steps(d, process, taken, report).declarations()
+        decls.append(labels)  # a type is global
+        return generated
+
+    for d in tree.decls:
+        decls.extend(desugar(d, None))
     return replace(tree, decls=decls)
 
 
 def steps_by_span(tree: s.File) -> dict[Span, str]:
     """The name of the `steps` block that each step and program counter belongs to, by its span."""
-    blocks = (d for owner in tree.decls for d in _members(owner) if isinstance(d, s.StepsDecl))
     names: dict[Span, str] = {}
-    for block in blocks:
+    for block in _steps_blocks(tree):
         steps = [x for x in nodes(block.body) if isinstance(x, s.ActionDecl | s.Handler)]
         names |= {x.span: block.name.name for x in (block, *steps)}
     return names
 
 
-def _desugar_decl(
-    d: s.Decl, process: s.ProcessDecl | None, taken: set[str], enums: list[s.Decl], report: Report
-) -> Iterator[s.Decl]:
-    if isinstance(d, s.StepsDecl):
-        yield from Steps(d, process, taken, report).declarations(enums)
-    else:
-        yield d
-
-
-def _members(d: s.Decl) -> list[s.Decl]:
-    return d.members if isinstance(d, s.ProcessDecl) else [d]
-
-
-def _names(d: s.Decl) -> Iterator[str]:
-    """The names that a declaration takes, so that a generated label cannot have them."""
-    match d:
-        case s.SortDecl():
-            yield from (n.name for n in d.names)
-        case s.EnumDecl():
-            yield from (n.name for n in (d.name, *d.members))
-        case s.ProcessDecl():
-            yield d.name.name
-            yield from (n for m in d.members for n in _names(m))
-        case (
-            s.ParamDecl()
-            | s.TypeDecl()
-            | s.RecordDecl()
-            | s.QuorumDecl()
-            | s.VarDecl()
-            | s.DefDecl()
-            | s.ProcedureDecl()
-        ):
-            yield d.name.name
-        case s.StepsDecl():
-            yield d.name.name
+def _steps_blocks(tree: s.File) -> list[s.StepsDecl]:
+    return [d for d in with_members(tree.decls) if isinstance(d, s.StepsDecl)]
 
 
 def empty_span_after(span: Span) -> Span:
@@ -155,16 +113,13 @@ class Steps:
         self.here = empty_span_after(d.name.span)
         self.labels: dict[int, str] = {}  # by id() of a step or an `either`
         self.members: list[s.Ident] = []
-        self.ends = False
+        self.end = ""
         self.looping: list[s.StepWhile] = []  # loops entered without reaching a step yet
         self.generated: list[s.Decl] = []
         self.jumps: dict[int, LazyTarget] = {}  # the target of each `break` and `continue`, by id()
 
-    def declarations(self, enums: list[s.Decl]) -> Iterator[s.Decl]:
-        """The program counter, the actions and the handlers.
-
-        The counter's enum type is appended to `enums`.
-        """
+    def declarations(self) -> Iterator[s.Decl]:
+        """The enum of the labels, then the program counter, the actions and the handlers."""
         d = self.d
         self._check_conditions(d)
         self._label(d.body)
@@ -176,7 +131,7 @@ class Steps:
             "".join(part[:1].upper() + part[1:] for part in d.name.name.split("_")) + "Step"
         )
         self.taken.add(kind)
-        enums.append(s.EnumDecl(d.span, s.Ident(self.here, kind), self.members, steps=True))
+        yield s.EnumDecl(d.span, s.Ident(self.here, kind), self.members, steps=True)
         t: s.TypeExpr = s.Named(self.here, kind)
         init = self._value(first)
         for p in reversed(d.params or []):
@@ -238,10 +193,9 @@ class Steps:
 
     def _end(self) -> str:
         """The label of the final state, created on first use."""
-        if not self.ends:
-            self.ends = True
-            self.members.append(s.Ident(self.here, self._unused_name(END)))
-            self.end = self.members[-1].name
+        if not self.end:
+            self.end = self._unused_name(END)
+            self.members.append(s.Ident(self.here, self.end))
         return self.end
 
     def _label(self, stages: Iterable[s.Stage]) -> None:
@@ -290,13 +244,10 @@ class Steps:
         x = stages[i]
         match x:
             case s.StepIf():
-                target = self._enter(x.orelse or [], 0, lambda: self._enter(stages, i + 1, after))
+                follow = partial(self._enter, stages, i + 1, after)
+                target = self._enter(x.orelse or [], 0, follow)
                 for cond, body in reversed(x.arms):
-                    target = Branch(
-                        cond,
-                        self._enter(body, 0, lambda: self._enter(stages, i + 1, after)),
-                        target,
-                    )
+                    target = Branch(cond, self._enter(body, 0, follow), target)
                 return target
             case s.Pass():
                 return self._enter(stages, i + 1, after)
@@ -352,7 +303,7 @@ class Steps:
         params = self.d.params or []
         now = s.Binary(at, "==", self._counter(at), s.Name(at, self.labels[id(x)]), at)
         if isinstance(following, str):
-            last: s.Stmt = s.Assign(at, self._counter(at), ":=", s.Name(at, following))
+            last = self._jump(following, at)
         else:  # a separate definition keeps the step's locals out of the conditions' scope
             name = s.Ident(at, f"after {_ident(x).name} in line {x.span.line}")
             self.generated.append(
@@ -362,17 +313,12 @@ class Steps:
         discards = [b for b in x.body[:1] if isinstance(b, s.Discard)]
         body = [*discards, s.Require(at, now), *x.body[len(discards) :], last]
         if isinstance(x, s.ActionDecl):
-            self.generated.append(
-                replace(
-                    x, params=[*params, *(x.params or [])], body=body, fair=x.fair or self.d.fair
-                )
-            )
-        else:
-            if self.process is None:
-                text = "a global step cannot receive a message"
-                hint = "declare the steps inside a `process`"
-                self.report.error("E417", text, x.message.span, "`action`", hint)
-            self.generated.append(replace(x, body=body, fair=x.fair or self.d.fair))
+            x = replace(x, params=[*params, *(x.params or [])])
+        elif self.process is None:
+            text = "a global step cannot receive a message"
+            hint = "declare the steps inside a `process`"
+            self.report.error("E417", text, x.message.span, "`action`", hint)
+        self.generated.append(replace(x, body=body, fair=x.fair or self.d.fair))
 
     def _counter(self, at: Span) -> s.Expr:
         """The program counter, indexed by the parameters of `steps`."""
@@ -398,6 +344,3 @@ class Steps:
 
 def _ident(x: s.ActionDecl | s.Handler) -> s.Ident:
     return x.name if isinstance(x, s.ActionDecl) else x.message
-
-
-__all__ = ["desugar_awaits", "desugar_steps", "steps_by_span"]

@@ -14,12 +14,7 @@ from spectrace.base.fast_dataclass import replace
 from spectrace.spec.language.names import Names
 from spectrace.spec.typed import ir
 from spectrace.spec.typed.operators.table import TRUE
-from spectrace.spec.typed.traversal import (
-    assigned_variables,
-    parts,
-    rename_locals,
-    statements,
-)
+from spectrace.spec.typed.traversal import assigned_variables, parts, rename_locals, statements
 from spectrace.spec.typed.tree import Tree
 from spectrace.spec.typed.types import BOOL, INT, Int, MapOf, Set, Type
 

@@ -2,14 +2,24 @@
 
 from __future__ import annotations
 
-from typing import Any
+from typing import Any, NamedTuple
 
 from lark import Token
 
 from spectrace.base.source import Span
 from spectrace.spec.language import syntax as s
 
-Problem = tuple[str, str, Span, str | None, str | None]  # code, message, span, expected, hint
+Note = tuple[str, Span, str]  # the text of a warning, its place and its hint
+
+
+class Problem(NamedTuple):
+    """A syntax error, which becomes a Diagnostic once its source is known."""
+
+    code: str
+    message: str
+    span: Span
+    expected: str | None = None
+    hint: str | None = None
 
 
 def span_of(x: Any) -> Span:
@@ -40,26 +50,15 @@ def nodes(c: list[Any]) -> list[Any]:
 
 def after(c: list[Any], word: str) -> Any:
     """The child after the token `word`, or None."""
-    return next(
-        (
-            c[i + 1]
-            for i, x in enumerate(c)
-            if isinstance(x, Token) and x == word and x.type != "NAME"
-        ),
-        None,
-    )
+    return next(iter(all_after(c, word)), None)
 
 
 def all_after(c: list[Any], word: str) -> list[Any]:
     """All children after the token `word`; empty if it is absent."""
-    return next(
-        (
-            c[i + 1 :]
-            for i, x in enumerate(c)
-            if isinstance(x, Token) and x == word and x.type != "NAME"
-        ),
-        [],
-    )
+    for i, x in enumerate(c):
+        if isinstance(x, Token) and x == word and x.type != "NAME":
+            return c[i + 1 :]
+    return []
 
 
 def start_of(x: Any) -> tuple[int, int]:
@@ -77,19 +76,13 @@ class Children:
 
     def __init__(self) -> None:
         self.problems: list[Problem] = []
-        # warnings about precedence: message, span, hint
-        self.notes: list[tuple[str, Span, str]] = []
+        self.notes: list[Note] = []
 
     def ident(self, t: Token) -> s.Ident:
         if t in s.RESERVED:
+            hint = f"write `{t}_`, for example"
             self.problems.append(
-                (
-                    "E107",
-                    f"`{t}` is a reserved word",
-                    span_of(t),
-                    "a name",
-                    f"write `{t}_`, for example",
-                )
+                Problem("E107", f"`{t}` is a reserved word", span_of(t), "a name", hint)
             )
         return s.Ident(span_of(t), str(t))
 
@@ -99,7 +92,20 @@ class Children:
     def ident_of_any_word(self, t: Token) -> s.Ident:
         return s.Ident(span_of(t), str(t))
 
-    def generator_outside_call(self, g: s.Generator) -> None:
-        self.problems.append(
-            ("E103", "`for` is not allowed here", g.span, "the fields of a message", None)
-        )
+    def reject(
+        self, message: str, span: Span, expected: str | None, hint: str | None = None
+    ) -> None:
+        """Records a syntax error that the grammar lets pass."""
+        self.problems.append(Problem("E103", message, span, expected, hint))
+
+    def message_fields(self, c: list[Any]) -> list[s.Expr] | None:
+        """The bracketed arguments among the children, which must not be a generator."""
+        for child in c:
+            if isinstance(child, tuple):
+                args: list[s.Expr] = child[0]
+                if generator := child[1]:
+                    self.reject(
+                        "`for` is not allowed here", generator.span, "the fields of a message"
+                    )
+                return args
+        return None

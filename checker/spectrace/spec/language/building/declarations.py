@@ -167,9 +167,11 @@ class Declarations(Children):
         binders, kind, first, then = classify(c[3])
         return s.LivenessDecl(span_over(c[:2]), self.ident(c[1]), binders, kind, first, then)
 
+    def spec_name(self, t: Token) -> s.Ident | s.DocLine:
+        return s.DocLine(span_of(t), t[1:-1]) if t.type == "STRING" else self.ident(t)
+
     def import_(self, c: list[Any]) -> s.Decl:
-        t = c[1]
-        spec = s.DocLine(span_of(t), t[1:-1]) if t.type == "STRING" else self.ident(t)
+        spec = self.spec_name(c[1])
         alias = after(c, "as")
         return s.ImportDecl(
             span_over(c[: 4 if alias else 2]),
@@ -179,8 +181,7 @@ class Declarations(Children):
         )
 
     def refines(self, c: list[Any]) -> s.Decl:
-        t = c[1]
-        spec = s.DocLine(span_of(t), t[1:-1]) if t.type == "STRING" else self.ident(t)
+        spec = self.spec_name(c[1])
         return s.RefinesDecl(span_over(c[:2]), spec, _mapping_lines(c))
 
     def fields(self, c: list[Any]) -> list[s.Field]:
@@ -275,9 +276,7 @@ class Declarations(Children):
 
     def event_of(self, kind: str, c: list[Any]) -> s.Event:
         """A step of a scenario. Its children are identified by type, not by position."""
-        args, generator, _ = next((x for x in c if isinstance(x, tuple)), (None, None, None))
-        if generator:
-            self.generator_outside_call(generator)
+        args = self.message_fields(c)
         ends = {x.role: x for x in c if isinstance(x, Endpoint)}
         return s.Event(
             span_over([c[0], c[-1][2] if isinstance(c[-1], tuple) else c[-1]]),
@@ -344,9 +343,7 @@ class Declarations(Children):
         return s.Run(c[0].span, c[0])
 
     def send(self, c: list[Any]) -> s.Stmt:
-        args = c[2][0] if isinstance(c[2], tuple) else None
-        if isinstance(c[2], tuple) and c[2][1]:
-            self.generator_outside_call(c[2][1])
+        args = self.message_fields(c)
         return s.Send(Span(*start_of(c[0]), *end_of(c[-2])), self.ident(c[1]), args, after(c, "to"))
 
 

@@ -13,6 +13,8 @@ from spectrace.base.source import Span
 from spectrace.spec.language import syntax as s
 from spectrace.spec.language.building.children import (
     Children,
+    Note,
+    Problem,
     after,
     end_of,
     nodes,
@@ -118,29 +120,15 @@ class ExpressionRules(Children):
     def name(self, c: list[Any]) -> s.Expr:
         t = c[0]
         if t in s.RESERVED and t not in ("bool", "int"):
-            self.problems.append(
-                (
-                    "E103",
-                    f"`{t}` is not allowed here",
-                    span_of(t),
-                    "an expression",
-                    reserved_word_hint(t),
-                )
+            self.reject(
+                f"`{t}` is not allowed here", span_of(t), "an expression", reserved_word_hint(t)
             )
         return s.Name(span_of(t), str(t))
 
     def number(self, c: list[Any]) -> s.Expr:
         if len(c[0]) > MAX_DIGITS:
             at = span_of(c[0])
-            self.problems.append(
-                (
-                    "E103",
-                    f"a number of {len(c[0]):,} digits",
-                    at,
-                    f"at most {MAX_DIGITS:,} digits",
-                    None,
-                )
-            )
+            self.reject(f"a number of {len(c[0]):,} digits", at, f"at most {MAX_DIGITS:,} digits")
             return s.Number(at, 0)
         return s.Number(span_of(c[0]), int(c[0]))
 
@@ -158,9 +146,7 @@ class ExpressionRules(Children):
         name = ".".join(s.chain(member))
         if not name:
             name = member.name.name
-            self.problems.append(
-                ("E103", "collections have no methods", member.name.span, None, no_method(name))
-            )
+            self.reject("collections have no methods", member.name.span, None, no_method(name))
         return s.Call(
             Span(*start_of(member), *end_of(end)), s.Ident(member.name.span, name), args, generators
         )
@@ -191,18 +177,14 @@ class ExpressionRules(Children):
     group = paren
 
     def set_of(self, c: list[Any]) -> s.Expr:
-        return (
-            s.Comprehension(span_over(c), c[1], c[2:-1])
-            if isinstance(c[-2], s.Generator)
-            else s.SetOf(span_over(c), nodes(c))
-        )
+        if isinstance(c[-2], s.Generator):
+            return s.Comprehension(span_over(c), c[1], c[2:-1])
+        return s.SetOf(span_over(c), nodes(c))
 
     def list_of(self, c: list[Any]) -> s.Expr:
-        return (
-            s.Selection(span_over(c), c[1], c[2:-1])
-            if isinstance(c[-2], s.Generator)
-            else s.ListOf(span_over(c), nodes(c))
-        )
+        if isinstance(c[-2], s.Generator):
+            return s.Selection(span_over(c), c[1], c[2:-1])
+        return s.ListOf(span_over(c), nodes(c))
 
     def mapping(self, c: list[Any]) -> s.Expr:
         if isinstance(c[-2], s.Generator):
@@ -217,20 +199,9 @@ class ExpressionRules(Children):
         return s.Enabled(span_over([c[0], action]), action)
 
     def sent(self, c: list[Any]) -> s.Expr:
-        args = None
-        end = c[-1]
-        if len(c) > 2 and isinstance(c[2], tuple):
-            args = c[2][0]
-            end = end if c[-1] is not c[2] else c[2][2]
-            if c[2][1]:
-                self.generator_outside_call(c[2][1])
-        return s.Sent(
-            Span(*start_of(c[0]), *end_of(end)),
-            self.ident(c[1]),
-            args,
-            after(c, "to"),
-            after(c, "from"),
-        )
+        args = self.message_fields(c)
+        span = Span(*start_of(c[0]), *end_of(c[-1]))
+        return s.Sent(span, self.ident(c[1]), args, after(c, "to"), after(c, "from"))
 
 
 def _has_bracketed_index(e: s.Expr) -> bool:
@@ -244,7 +215,7 @@ def _has_bracketed_index(e: s.Expr) -> bool:
     return False
 
 
-def precedence_warnings(items: list[Any]) -> list[tuple[str, Span, str]]:
+def precedence_warnings(items: list[Any]) -> list[Note]:
     """A warning for the first pair of set operators that Python would group differently, if any.
 
     In Python, `-` and `+` bind tighter than `&`, and `|` binds loosest.
@@ -294,16 +265,8 @@ class _PrecedenceClimber:
         if not isinstance(x, Token):
             return x  # type: ignore[no-any-return]
         if x == "not" and min_precedence > s.PRECEDENCE["not"]:
-            hint = "put `not …` in brackets"
-            self.builder.problems.append(
-                (
-                    "E103",
-                    "`not` has lower precedence than the operator before it",
-                    span_of(x),
-                    "an operand",
-                    hint,
-                )
-            )
+            text = "`not` has lower precedence than the operator before it"
+            self.builder.reject(text, span_of(x), "an operand", "put `not …` in brackets")
         inner = self.expression(s.PRECEDENCE["not" if x == "not" else "unary -"])
         return s.Unary(Span(*start_of(x), *end_of(inner)), str(x), inner)
 
@@ -325,16 +288,8 @@ class _PrecedenceClimber:
 
     def report_chain(self, at: Span) -> None:
         """`a < b < c` is an error; for the rest of the checks it is `a < b and b < c`."""
-        if not any(
-            code == "E108" and span.line == at.line for code, _, span, _, _ in self.builder.problems
-        ):
+        problems = self.builder.problems
+        if not any(p.code == "E108" and p.span.line == at.line for p in problems):
+            expected = "`and`, `or`, or the end of the expression"
             hint = "write `a < b and b < c`"
-            self.builder.problems.append(
-                (
-                    "E108",
-                    "comparisons do not chain",
-                    at,
-                    "`and`, `or`, or the end of the expression",
-                    hint,
-                )
-            )
+            problems.append(Problem("E108", "comparisons do not chain", at, expected, hint))

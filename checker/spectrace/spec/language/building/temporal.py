@@ -6,9 +6,8 @@ from dataclasses import replace
 
 from spectrace.base.source import Span
 from spectrace.spec.language import syntax as s
-from spectrace.spec.language.building.children import span_over
+from spectrace.spec.language.building.children import Note, span_over
 
-Note = tuple[str, Span, str]  # the text of a warning, its place and its hint
 ADD_BRACKETS = "add brackets; `spectrace fmt` adds those of this reading"
 
 

@@ -17,7 +17,7 @@ from spectrace.spec.language import syntax as s
 from spectrace.spec.language.composition.modules import find_shared_names, instantiate_module
 from spectrace.spec.language.names import Report, nearest
 from spectrace.spec.language.parsing.parse import Parsed
-from spectrace.spec.language.syntax.trees import Copy, declared_names, shift_lines
+from spectrace.spec.language.syntax.trees import Copy, declared_names, shift_lines, with_members
 from spectrace.spec.language.uses import ExternalDecl, Uses
 from spectrace.spec.typed.model import Dependency
 
@@ -64,23 +64,25 @@ class Imports:
 
     def expand(self, tree: s.File) -> s.File:
         """The tree with its imports expanded. Adds the modules to the report's source."""
-        expanded = self._expand(tree, self.source.name, (Path(self.source.name).resolve(),))
+        self.report.source = replace(self.report.source, imported=())
+        return self._expand(tree, self.source.name, (Path(self.source.name).resolve(),))
+
+    def _parse_module(self, source: Source, written: str) -> s.File | None:
+        """Adds a file to the source. Returns its tree with shifted lines, if it has no errors."""
+        self.modules.append(source)
+        self.written.append(written)
         self.report.source = replace(self.report.source, imported=tuple(self.modules))
-        return expanded
+        parsed = self.parse(replace(source, imported=()))
+        if parsed.problems:
+            self.report.errors += [x for x in parsed.problems if x not in self.report.errors]
+            return None
+        tree: s.File = shift_lines(parsed.tree, LINES_PER_MODULE * len(self.modules))
+        return tree
 
     def read_lemmas(self) -> s.File | None:
         """The tree of the lemma file, if it has no errors. It is numbered like a last module."""
-        if self.lemmas is None:
-            return None
-        self.modules.append(self.lemmas)
-        self.written.append(self.lemmas.name)
-        self.report.source = replace(self.report.source, imported=tuple(self.modules))
-        parsed = self.parse(self.lemmas)
-        if parsed.problems:
-            self.report.errors += parsed.problems
-            return None
-        tree = shift_lines(parsed.tree, LINES_PER_MODULE * len(self.modules))
-        return self._own.copy(tree) if self._own else tree
+        tree = self._parse_module(self.lemmas, self.lemmas.name) if self.lemmas else None
+        return tree and self.qualify(tree)
 
     def qualify(self, e: Node) -> Node:
         """A phrase from outside the text, as in a binding, with `queue.items` as one name."""
@@ -101,95 +103,66 @@ class Imports:
                 uses.refer(line.name.span, ExternalDecl(d.written, line.name.name))
 
     def _expand(self, tree: s.File, file: str, above: tuple[Path, ...]) -> s.File:
-        imports = [
-            x
-            for d in tree.decls
-            for x in (d.members if isinstance(d, s.ProcessDecl) else [d])
-            if _is_import(x)
-        ]
+        imports = [d for d in with_members(tree.decls) if isinstance(d, s.ImportDecl)]
         if not imports:
             return tree
         own_names = set(declared_names(tree.decls))
         aliases: dict[str, s.ImportDecl] = {}
-        duplicates: list[s.Decl] = []
         for d in imports:
-            assert isinstance(d, s.ImportDecl)
             if d.called in own_names or d.called in aliases:
+                text = f"`{d.called}` is already declared here"
                 hint = "`import … as NAME` gives it another name"
-                self._error(
-                    "E201",
-                    f"`{d.called}` is already declared here",
-                    d.spec.span,
-                    "another name",
-                    hint,
-                )
-                duplicates.append(d)
+                self.report.error("E201", text, d.spec.span, "another name", hint)
             aliases.setdefault(d.called, d)
+
+        def expand(d: s.Decl) -> list[s.Decl]:
+            if not isinstance(d, s.ImportDecl):
+                return [d]
+            if d.called in own_names or aliases[d.called] is not d:
+                return []
+            imported = self._import_module(d, tree, file, above)
+            if imported is None:
+                self.report.unparsed_names |= {d.called}
+            return imported or []
+
         decls: list[s.Decl] = []
-        for d in tree.decls:
-            if any(d is x for x in duplicates):
+        for decl in tree.decls:
+            if not isinstance(decl, s.ProcessDecl):
+                decls += expand(decl)
                 continue
-            if isinstance(d, s.ProcessDecl):
-                members: list[s.Decl] = []
-                for m in (m for m in d.members if not any(m is x for x in duplicates)):
-                    if isinstance(m, s.ImportDecl):
-                        for x in self._import_module(m, tree, file, above):
-                            (decls if isinstance(x, GLOBAL) else members).append(x)
-                            self.owners[x.span] = d.name.name
-                    else:
-                        members.append(m)
-                decls.append(replace(d, members=members))
-            else:
-                decls += (
-                    self._import_module(d, tree, file, above)
-                    if isinstance(d, s.ImportDecl)
-                    else [d]
-                )
-        all_names = {
-            n
-            for d in decls
-            for n in declared_names([d, *(d.members if isinstance(d, s.ProcessDecl) else [])])
-        }
+            members: list[s.Decl] = []
+            for member in decl.members:
+                for x in expand(member):
+                    (decls if isinstance(x, GLOBAL) else members).append(x)
+                    if x is not member:
+                        self.owners[x.span] = decl.name.name
+            decls.append(replace(decl, members=members))
+        all_names = set(declared_names(with_members(decls)))
         processes = {d.name.name for d in decls if isinstance(d, s.ProcessDecl)}
         qualified = _Qualified(aliases, all_names, processes)
         self._own = qualified if len(above) == 1 else self._own
         return replace(tree, decls=qualified.copy(decls))
 
-    def _error(
-        self, code: str, text: str, at: Span, expected: str | None = None, hint: str | None = None
-    ) -> None:
-        self.report.error(code, text, at, expected, hint)
-
     # ── one module ──
 
     def _import_module(
         self, d: s.ImportDecl, tree: s.File, file: str, above: tuple[Path, ...]
-    ) -> list[s.Decl]:
-        """The declarations of a module, renamed and instantiated for the importer."""
+    ) -> list[s.Decl] | None:
+        """The declarations of a module, instantiated for the importer; None after an error."""
         source = self._read_module(d, file, above)
         if source is None:
-            self.report.unparsed_names |= {d.called}
-            return []
-        self.modules.append(source)
+            return None
         self.dependencies.append(Dependency("import", file, d.written, source))
-        self.written.append(d.written)
-        down = LINES_PER_MODULE * len(self.modules)
-        self.report.source = replace(self.report.source, imported=tuple(self.modules))
-        parsed = self.parse(replace(source, imported=()))
-        if parsed.problems:
-            self.report.errors += [x for x in parsed.problems if x not in self.report.errors]
-            self.report.unparsed_names |= {d.called}
-            return []
-        inner = self._expand(
-            shift_lines(parsed.tree, down), source.name, (*above, Path(source.name).resolve())
-        )
+        module = self._parse_module(source, d.written)
+        if module is None:
+            return None
+        inner = self._expand(module, source.name, (*above, Path(source.name).resolve()))
         for x in inner.decls:
             if isinstance(x, s.ProcessDecl | s.MessageDecl | s.NetworkDecl):
                 text = f"`{d.written}` has processes or messages, and cannot be imported"
                 expected = "a spec of types, definitions and global variables"
-                self._error("E703", text, d.spec.span, expected)
-                self.report.unparsed_names |= {d.called}
-                return []
+                self.report.error("E703", text, d.spec.span, expected)
+                return None
         shared = find_shared_names(d, inner, tree)
         if len(above) == 1:
             self.shared.append((d, shared))
@@ -201,38 +174,24 @@ class Imports:
         path = spec_files.find_module(file, d.written)
         at = d.spec.span
         if path is None:
-            candidates = [
-                *spec_files.shipped_modules(),
-                *(
-                    p.stem
-                    for p in spec_files.specs_in(Path(file).parent)
-                    if p.resolve() not in above
-                ),
+            beside = [
+                p.stem for p in spec_files.specs_in(Path(file).parent) if p.resolve() not in above
             ]
+            hint = nearest(d.written, [*spec_files.shipped_modules(), *beside])
             expected = (
                 "the name of a spec beside this one or of a shipped module, "
                 'or a path: `"../queue.spec"`'
             )
-            self._error(
-                "E701",
-                f"there is no module `{d.written}`",
-                at,
-                expected,
-                nearest(d.written, candidates),
-            )
+            self.report.error("E701", f"there is no module `{d.written}`", at, expected, hint)
             return None
         if path.resolve() in above:
-            self._error("E702", f"`{d.written}` imports itself", at, "another spec")
+            self.report.error("E702", f"`{d.written}` imports itself", at, "another spec")
             return None
         try:
             return self.read(path)
         except UsageError as why:
-            self._error("E701", why.text, at, None, why.hint)
+            self.report.error("E701", why.text, at, None, why.hint)
             return None
-
-
-def _is_import(d: s.Decl) -> bool:
-    return isinstance(d, s.ImportDecl)
 
 
 class _Qualified(Copy):
@@ -251,20 +210,17 @@ class _Qualified(Copy):
             return replace(
                 x, process=None, name=s.Ident(x.name.span, f"{x.process.name}.{x.name.name}")
             )
-        names = s.chain(x) if isinstance(x, s.Member) else []
-        if (
-            names
-            and names[0] in self.aliases
-            and (len(names) == 2 or ".".join(names) in self.known)
-        ):
-            return s.Name(x.span, ".".join(names), inside=x.name.span)  # type: ignore[attr-defined]
+        if not isinstance(x, s.Member):
+            return self.copy_fields(x)
+        names = s.chain(x)
+        if names and names[0] in self.aliases:
+            name = ".".join(names)
+            if len(names) == 2 or name in self.known:
+                return s.Name(x.span, name, inside=x.name.span)
         # `Process.queue.items`
         if len(names) > 2 and names[0] in self.processes and names[1] in self.aliases:
             name = ".".join(names[1:])
             if len(names) == 3 or name in self.known:
                 process = s.Name(x.span, names[0])
-                return s.Member(x.span, process, s.Ident(x.name.span, name), inside=x.inside)  # type: ignore[attr-defined]
+                return s.Member(x.span, process, s.Ident(x.name.span, name), inside=x.inside)
         return self.copy_fields(x)
-
-
-__all__ = ["Imports"]

@@ -20,7 +20,7 @@ from spectrace.spec.language.composition.channel_ghosts import (
 )
 from spectrace.spec.language.composition.imports import Imports
 from spectrace.spec.language.names import Report
-from spectrace.spec.language.syntax.trees import Copy, declared_names, nodes
+from spectrace.spec.language.syntax.trees import Copy, declared_names, nodes, with_members
 from spectrace.spec.typed.model import CHANNEL_HEAD, CHANNEL_LOG
 
 AFTER_STEP = "after_step"  # the block that runs after every action and handler beside it
@@ -57,7 +57,7 @@ class _Restrictions:
         self.spec = spec
         self.lemmas = lemmas
         self.report = report
-        self.decls = list(_with_members(lemmas.decls))
+        self.decls = list(with_members(lemmas.decls))
         self.ghosts = {d.name.name for d in self.decls if isinstance(d, s.VarDecl)}
         self.blocks = {d.name.name for d in self.decls if isinstance(d, s.ProcedureDecl)}
         self.spec_names = _used_names(spec)
@@ -134,7 +134,7 @@ class _Restrictions:
 
     def _check_sizes(self) -> None:
         """A declared range is never empty, so a new one would exclude values of parameters."""
-        known = list(_sized_types(_with_members(self.spec.decls)))
+        known = list(_sized_types(with_members(self.spec.decls)))
         for written in _sized_types(self.decls):
             if written not in known:
                 expected = "a type of the spec, or one without a size, such as `int` or `seq[T]`"
@@ -154,14 +154,7 @@ class _Restrictions:
 def _used_names(spec: s.File) -> set[str]:
     used = {x.name for x in nodes(spec) if isinstance(x, s.Name | s.Named)}
     used.update(x.name.name for x in nodes(spec) if isinstance(x, s.Call))
-    return used.union(declared_names(list(_with_members(spec.decls))))
-
-
-def _with_members(decls: list[s.Decl]) -> Iterator[s.Decl]:
-    for decl in decls:
-        yield decl
-        if isinstance(decl, s.ProcessDecl):
-            yield from decl.members
+    return used.union(declared_names(with_members(spec.decls)))
 
 
 def _sized_types(decls: Iterable[s.Decl]) -> Iterator[s.TypeExpr]:

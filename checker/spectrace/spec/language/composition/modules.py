@@ -89,8 +89,7 @@ class _ModuleResolver(Copy):
         self.values = {name: given[name] for name in self.params if name in given}
         needed = [*self.sorts, *(name for name, x in self.params.items() if x.default is None)]
         missing = [name for name in needed if name not in given]
-        if missing:
-            self._report_missing(missing)
+        self.report.not_set("E704", missing, at, self.d.written)
         return decls + self._declare_params([name for name in self.params if name not in missing])
 
     def _read_lines(self) -> dict[str, s.Expr]:
@@ -99,18 +98,12 @@ class _ModuleResolver(Copy):
         for line in self.d.items:
             name = line.name
             if name.name in values:
-                self.report.error("E508", f"`{name.name}` is given twice", name.span, "one value")
+                self.report.duplicate(f"`{name.name}`", name.span)
             elif name.name not in known:
                 expected = f"a sort or a parameter of {self.d.written}"
                 self.report.unknown("E705", "name", name, known, expected, self.d.written)
             values.setdefault(name.name, line.value)
         return values
-
-    def _report_missing(self, names: list[str]) -> None:
-        what = " and ".join(f"`{name}`" for name in names)
-        text = f"{what} of {self.d.written} {'is' if len(names) == 1 else 'are'} not set"
-        expected = ", ".join(f"`{name} = …`" for name in names)
-        self.report.error("E704", text, self.d.spec.span, expected)
 
     def _bind_sort(self, name: str, value: s.Expr) -> list[s.Decl]:
         at = value.span

@@ -173,13 +173,7 @@ COMMON_ERRORS: list[tuple[str, str, str, str]] = [
     (r"", r"/", "`/` is not an operator", write_instead("//", " for integer division")),
     (r"(\*)$", r"\*", "`**` is not an operator", "there are no powers"),
     (
-        r"^\s*(?:choose|for)\s+\w+\s*$",
-        r":",
-        "the elements come from a set",
-        write_instead("in", ": a type name is the set of its values"),
-    ),
-    (
-        r"\bfor\s+\w+\s*$",
+        r"(?:^\s*choose|\bfor)\s+\w+\s*$",
         r":",
         "the elements come from a set",
         write_instead("in", ": a type name is the set of its values"),
@@ -241,7 +235,7 @@ COMMON_ERRORS: list[tuple[str, str, str, str]] = [
     (r":=.*$", r"=(?![=>])", "`=` does not compare", write_instead("==")),
     (
         r"\b(?:forall|exists)\b[^.]*$",
-        r"\s*(#.*)?$",
+        r":|\s*(#.*)?$",
         "the body of a quantifier follows a `.`",
         "`forall x: T. …`",
     ),
@@ -250,12 +244,6 @@ COMMON_ERRORS: list[tuple[str, str, str, str]] = [
         r"\.",
         "the bound names need a type or a set",
         "`forall x: T. …` for a type, `forall x in S. …` for a set",
-    ),
-    (
-        r"\b(?:forall|exists)\b[^.]*$",
-        r":",
-        "the body of a quantifier follows a `.`",
-        "`forall x: T. …`",
     ),
     (
         r"\b(?:forall|exists)\s+[^.]*:\s*\w+\s*(?:,\s*\w+\s*)?$",

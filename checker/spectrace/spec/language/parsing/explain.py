@@ -7,6 +7,7 @@ expected.
 from __future__ import annotations
 
 import re
+from collections.abc import Sequence
 from difflib import get_close_matches
 from typing import Any
 
@@ -16,6 +17,7 @@ from lark.exceptions import UnexpectedCharacters, UnexpectedInput, UnexpectedTok
 from spectrace.base.errors import Diagnostic
 from spectrace.base.source import Source, Span
 from spectrace.spec.language import syntax as s
+from spectrace.spec.language.building.children import Problem, span_of
 from spectrace.spec.language.building.expressions import reserved_word_hint
 from spectrace.spec.language.hints import FixableDiagnostic, did_you_mean
 from spectrace.spec.language.parsing.common_errors import COMMON_ERRORS, IN_STEPS, SYNONYMS
@@ -25,37 +27,23 @@ from spectrace.spec.language.parsing.pasted import describe_character
 from spectrace.spec.language.parsing.raw_lines import open_before
 from spectrace.spec.language.syntax import DECLARATIONS, MEMBERS, STATEMENTS
 
-OPERANDS = (
-    "NAME",
-    "NUMBER",
-    "NOT",
-    "LPAR",
-    "FORALL",
-    "EXISTS",
-    "SELF",
-    "SENT",
-    "TRUE",
-    "FALSE",
-    "NONE",
-)
+OPERANDS = s.words("NAME NUMBER NOT LPAR FORALL EXISTS SELF SENT TRUE FALSE NONE")
+CONTINUE_HINT = "to continue on the next line, use brackets or indent it further"
 
 
-def explain(source: Source, error: Exception) -> Diagnostic:
+def explain(source: Source, error: UnexpectedInput | BadIndent) -> Diagnostic:
     """The diagnostic for one failure of the parser."""
     if isinstance(error, BadIndent):
         columns = ", ".join(map(str, error.wanted[:-1])) + f" or {error.wanted[-1]}"
-        return FixableDiagnostic(
-            "E104",
-            "this indentation matches no enclosing block",
-            error.span,
-            source,
-            f"{columns} spaces before the first word",
-        )
-    assert isinstance(error, UnexpectedInput)
-    if isinstance(error, UnexpectedCharacters):
-        return _explain_character(source, error)
-    assert isinstance(error, UnexpectedToken)
-    return _explain_token(source, error)
+        text = "this indentation matches no enclosing block"
+        problem = Problem("E104", text, error.span, f"{columns} spaces before the first word")
+    elif isinstance(error, UnexpectedCharacters):
+        problem = _explain_character(source, error)
+    else:
+        assert isinstance(error, UnexpectedToken)
+        problem = _explain_token(source, error)
+    code, message, span, expected, hint = problem
+    return FixableDiagnostic(code, message, span, source, expected, hint)
 
 
 def expected_terminals(e: UnexpectedInput) -> frozenset[str]:
@@ -64,8 +52,8 @@ def expected_terminals(e: UnexpectedInput) -> frozenset[str]:
     return frozenset(parser.accepts()) - {"ALWAYS", "EVENTUALLY"}  # they are also names
 
 
-def _match_common_error(source: Source, line: int, column: int) -> tuple[str, str, Span] | None:
-    """The message, hint and span of the first entry of COMMON_ERRORS that matches here."""
+def _match_common_error(source: Source, line: int, column: int) -> Problem | None:
+    """The first entry of COMMON_ERRORS that matches here."""
     text = source.line(line)
     before = text[: column - 1]
     here = text[column - 1 :]
@@ -74,176 +62,131 @@ def _match_common_error(source: Source, line: int, column: int) -> tuple[str, st
         if at_error and (before_error := re.search(left, before)):
             start = before_error.start(1) + 1 if before_error.lastindex else column
             width = len(re.sub(r"\s*(#.*)?$", "", at_error.group(0))) or 1
-            return message, hint, Span(line, start, line, column + width)
+            return Problem("E103", message, Span(line, start, line, column + width), None, hint)
     return None
 
 
-def _explain_character(source: Source, e: UnexpectedCharacters) -> Diagnostic:
-    common = _match_common_error(source, e.line, e.column)
-    if common:
-        return FixableDiagnostic("E103", common[0], common[2], source, None, common[1])
+def _explain_character(source: Source, e: UnexpectedCharacters) -> Problem:
+    if common := _match_common_error(source, e.line, e.column):
+        return common
     at = Span(e.line, e.column, e.line, e.column + 1)
     char, hint = describe_character(source.snippet(at))
-    return FixableDiagnostic(
-        "E102",
-        f"{char} is not a valid character here",
-        at,
-        source,
-        describe_terminals(expected_terminals(e)),
-        hint,
-    )
+    expected = describe_terminals(expected_terminals(e))
+    return Problem("E102", f"{char} is not a valid character here", at, expected, hint)
 
 
-def _explain_token(source: Source, e: UnexpectedToken) -> Diagnostic:
+def _explain_token(source: Source, e: UnexpectedToken) -> Problem:
     token: Token = e.token
     accepts = expected_terminals(e)
     line = token.line or 1
     column = token.column or 1
-    first = not source.line(line)[: column - 1].strip()
+    is_first = not source.line(line)[: column - 1].strip()
     if accepts == {"_INDENT"}:
-        return _explain_missing_block(source, line, first)
-    if first and token.type not in ("_NL", "$END") and not open_before(source, line):
-        return _explain_first_word(source, token, accepts)
-    common = _match_common_error(
-        source, line, column if token.type != "_NL" else _code_end(source.line(line))
-    )
-    if common:
-        return FixableDiagnostic("E103", common[0], common[2], source, None, common[1])
+        return _explain_missing_block(
+            source, _code_line_above(source, line if is_first else line + 1) or 1
+        )
+    if is_first and token.type not in ("_NL", "$END") and not open_before(source, line):
+        at = Span(line, column, line, token.end_column or column + 1)
+        misplaced = _explain_layout(source, token, at, accepts)
+        return misplaced or _explain_first_word(token, at, accepts)
+    start = _line_end(source, line).column if token.type == "_NL" else column
+    if common := _match_common_error(source, line, start):
+        return common
     before = (e.token_history or [None])[-1]
     if before is not None and before.type == "NAME" and before in s.RESERVED and "PLUS" in accepts:
-        return _explain_reserved_word(source, before)
-    return _explain_other(source, token, accepts)
+        # The parser notices only at the next token that a reserved word is used as a name.
+        text = f"`{before}` is not allowed here"
+        return Problem("E103", text, span_of(before), "an expression", reserved_word_hint(before))
+    if token.type in ("_NL", "$END"):
+        return _explain_early_end(source, line, accepts)
+    at = Span(line, column, token.end_line or line, token.end_column or column + 1)
+    return _explain_other(source, token, at, accepts)
 
 
-def _explain_reserved_word(source: Source, word: Token) -> Diagnostic:
-    """A reserved word used as a name. The parser only notices at the next token."""
-    at = Span(word.line or 1, word.column or 1, word.end_line or 1, word.end_column or 1)
-    return FixableDiagnostic(
-        "E103",
-        f"`{word}` is not allowed here",
-        at,
-        source,
-        "an expression",
-        reserved_word_hint(word),
-    )
+def _code(source: Source, line: int) -> str:
+    """A line without its comment."""
+    return source.line(line).split("#")[0].rstrip()
 
 
-def _code_end(text: str) -> int:
+def _code_line_above(source: Source, line: int) -> int:
+    """The number of the last line with code before this one; 0 if there is none."""
+    return next((n for n in range(line - 1, 0, -1) if _code(source, n)), 0)
+
+
+def _line_span(source: Source, line: int) -> Span:
+    """The span from the first word of a line to its last."""
+    text = _code(source, line)
+    return Span(line, len(text) - len(text.lstrip()) + 1, line, len(text) + 1)
+
+
+def _line_end(source: Source, line: int) -> Span:
     """The column after the last word of a line."""
-    return len(re.sub(r"\s*#.*", "", text).rstrip()) + 1
+    end = _line_span(source, line).end_column
+    return Span(line, end, line, end + 1)
 
 
-def _explain_missing_block(source: Source, line: int, first: bool) -> Diagnostic:
-    """The error for a missing block, whose header is the last code line before the error.
-
-    first: the error is at the first word of its line.
-    """
-    number = line - 1 if first else line
-    while number > 1 and not re.sub(r"#.*", "", source.line(number)).strip():
-        number -= 1
-    text = re.sub(r"\s*#.*", "", source.line(number))
-    at = Span(number, len(text) - len(text.lstrip()) + 1, number, len(text.rstrip()) + 1)
-    process = text.split()[:1] == ["process"] or text.split()[:2] == ["single", "process"]
-    expected = (
-        "indented variables, actions and `on …` below it"
-        if process
-        else "indented statements below it"
-    )
-    if "scenario" in text.split()[:2]:
-        return FixableDiagnostic(
-            "E105",
-            "the block is missing",
-            at,
-            source,
-            "indented steps below it",
-            "`...` stands for any steps",
-        )
-    return FixableDiagnostic(
-        "E105",
-        "the block is missing",
-        at,
-        source,
-        expected,
-        None if process else "`pass` does nothing",
-    )
+def _explain_missing_block(source: Source, header_line: int) -> Problem:
+    words = _code(source, header_line).split()[:2]
+    hint: str | None
+    if "scenario" in words:
+        content, hint = "steps", "`...` stands for any steps"
+    elif words[:1] == ["process"] or words == ["single", "process"]:
+        content, hint = "variables, actions and `on …`", None
+    else:
+        content, hint = "statements", "`pass` does nothing"
+    at = _line_span(source, header_line)
+    return Problem("E105", "the block is missing", at, f"indented {content} below it", hint)
 
 
-def _explain_first_word(source: Source, token: Token, accepts: frozenset[str]) -> Diagnostic:
-    """The error for a line that starts with an unexpected word."""
-    line = token.line or 1
-    column = token.column or 1
-    above = next(
-        (n for n in range(line - 1, 0, -1) if re.sub(r"#.*", "", source.line(n)).strip()), 0
-    )
-    indent = len(source.line(above)) - len(source.line(above).lstrip()) if above else 0
-    at = Span(line, column, line, token.end_column or column + 1)
-    if column - 1 > indent and "_NL" in accepts:
-        expected = (
-            f"{indent} spaces before a new line of the block"
-            if indent
-            else "no spaces before a declaration"
-        )
-        expected += f", or the rest of line {above}"
-        return FixableDiagnostic(
-            "E104",
-            f"this line is indented deeper than line {above}, so it continues it",
-            at,
-            source,
-            expected,
-        )
-    if token.type in ("_INDENT",) or (column > 1 and accepts & {"SORT", "PROTOCOL"}):
-        return FixableDiagnostic(
-            "E104",
-            "this line is indented, but no line above opens a block",
-            at,
-            source,
-            "no spaces before a declaration",
-        )
-    word = source.line(above).split("#")[0].strip() if above else ""
+def _explain_layout(
+    source: Source, token: Token, at: Span, accepts: frozenset[str]
+) -> Problem | None:
+    """The error at the first word of a line, if its cause is the indentation or the line above."""
+    above = _code_line_above(source, at.line)
+    indent = _line_span(source, above).column - 1 if above else 0
+    top_level = "no spaces before a declaration"
+    if at.column - 1 > indent and "_NL" in accepts:
+        text = f"this line is indented deeper than line {above}, so it continues it"
+        expected = f"{indent} spaces before a new line of the block" if indent else top_level
+        return Problem("E104", text, at, f"{expected}, or the rest of line {above}")
+    if token.type == "_INDENT" or (at.column > 1 and accepts & {"SORT", "PROTOCOL"}):
+        text = "this line is indented, but no line above opens a block"
+        return Problem("E104", text, at, top_level)
+    if not above:
+        return None
+    word = _code(source, above).strip()
     if word in ("either", "or") and "WHILE" not in accepts:
-        start = source.line(above).index(word) + 1
-        text = f"a line cannot begin with `{word}` here"
-        other = "`choose` takes any element; `either` belongs inside `steps`"
-        return FixableDiagnostic(
-            "E103", text, Span(above, start, above, start + len(word)), source, None, other
+        hint = "`choose` takes any element; `either` belongs inside `steps`"
+        return _cannot_begin(word, _line_span(source, above), None, hint)
+    if not accepts & {"_NL", "_DEDENT", "SORT", "REQUIRE", "ON"}:
+        text = f"line {above} is not finished"
+        return Problem(
+            "E103", text, _line_end(source, above), describe_terminals(accepts), CONTINUE_HINT
         )
-    if (
-        "_NL" not in accepts
-        and above
-        and "_DEDENT" not in accepts
-        and not accepts & {"SORT", "REQUIRE", "ON"}
-    ):
-        end = _code_end(source.line(above))
-        return FixableDiagnostic(
-            "E103",
-            f"line {above} is not finished",
-            Span(above, end, above, end + 1),
-            source,
-            describe_terminals(accepts),
-            "to continue on the next line, use brackets or indent it further",
-        )
-    keywords = [
-        w
-        for w in (DECLARATIONS if column == 1 else [*MEMBERS, *STATEMENTS])
-        if w.upper() in accepts
-    ]
-    near = get_close_matches(token, keywords or DECLARATIONS, 1, 0.7)
-    hint = SYNONYMS.get(re.sub(r"^[WS]F_.*", "fairness", token))
-    hint = hint or (did_you_mean(near[0]) if near else _misplaced_keyword_hint(token))
+    return None
+
+
+def _explain_first_word(token: Token, at: Span, accepts: frozenset[str]) -> Problem:
+    """The error for a line that starts with an unexpected word."""
     if {"WHILE", "EITHER"} <= accepts:
-        hint = IN_STEPS.get(token) or "statements belong inside an `action` or `on`"
-    return FixableDiagnostic(
-        "E103",
-        f"a line cannot begin with `{token}` here",
-        at,
-        source,
-        describe_terminals(accepts),
-        hint,
-    )
+        hint: str | None = IN_STEPS.get(token) or "statements belong inside an `action` or `on`"
+    else:
+        words = DECLARATIONS if at.column == 1 else (*MEMBERS, *STATEMENTS)
+        keywords = [word for word in words if word.upper() in accepts]
+        hint = _keyword_hint(re.sub(r"^[WS]F_.*", "fairness", token), keywords or DECLARATIONS)
+    return _cannot_begin(token, at, describe_terminals(accepts), hint)
 
 
-def _misplaced_keyword_hint(token: str) -> str | None:
-    """A hint that says where a misplaced keyword belongs."""
+def _cannot_begin(word: str, at: Span, expected: str | None, hint: str | None) -> Problem:
+    return Problem("E103", f"a line cannot begin with `{word}` here", at, expected, hint)
+
+
+def _keyword_hint(token: str, keywords: Sequence[str]) -> str | None:
+    """A hint at the keyword that was meant, or at where a misplaced one belongs."""
+    if token in SYNONYMS:
+        return SYNONYMS[token]
+    if near := get_close_matches(token, keywords, 1, 0.7):
+        return did_you_mean(near[0])
     if token == "var":
         return "`let` names a value; variables are declared outside actions"
     if token in ("on", "durable"):
@@ -255,81 +198,35 @@ def _misplaced_keyword_hint(token: str) -> str | None:
     return None
 
 
-def _explain_other(source: Source, token: Token, accepts: frozenset[str]) -> Diagnostic:
-    line = token.line or 1
-    column = token.column or 1
-    text = source.line(line)
-    before = re.match(r"\s*(\w+)\s+$", text[: column - 1])
-    if (
-        before
-        and before.group(1).upper() not in accepts
-        and "FIELD" in accepts
-        and token.type in OPERANDS
-    ):
-        return _explain_unknown_word(source, line, before.group(1), before.start(1) + 1, accepts)
-    if token.type in ("_NL", "$END"):
-        end = _code_end(text)
-        hint = _unfinished_line_hint(accepts)
-        if "COLONEQUAL" in accepts or any(
-            terminal_text(t) == ":=" for t in accepts if t.startswith("__")
-        ):
-            word = text.split("#")[0].strip()
-            hint = SYNONYMS.get(word) or (
-                f"`{word}()` runs the block of a definition" if word.isidentifier() else hint
-            )
-        return FixableDiagnostic(
-            "E103",
-            "the line ends too early",
-            Span(line, end, line, end + 1),
-            source,
-            describe_terminals(accepts),
-            hint,
-        )
-    at = Span(line, column, token.end_line or line, token.end_column or column + 1)
-    if token.type in ("_INDENT", "_DEDENT"):
-        return FixableDiagnostic(
-            "E104", "the indentation changes here", at, source, describe_terminals(accepts)
-        )
-    hint = _missing_comma_hint(accepts) or (
-        f"`{token}` is a reserved word" if token in s.RESERVED and "NAME" in accepts else None
-    )
-    return FixableDiagnostic(
-        "E103", f"`{token}` is not allowed here", at, source, describe_terminals(accepts), hint
-    )
-
-
-def _missing_comma_hint(accepts: frozenset[str]) -> str | None:
-    if {"COMMA", "PLUS", "RPAR"} <= accepts:
-        return "two values need something between them: `,` or an operator"
-    return None
-
-
-def _unfinished_line_hint(accepts: frozenset[str]) -> str | None:
+def _explain_early_end(source: Source, line: int, accepts: frozenset[str]) -> Problem:
+    hint = None
     if accepts == {"ELSE"}:
-        return "`a if c else b` needs its `else`"
-    if "FORALL" in accepts and "EQUAL" not in accepts:
-        return "to continue on the next line, use brackets or indent it further"
-    return None
+        hint = "`a if c else b` needs its `else`"
+    elif "FORALL" in accepts and "EQUAL" not in accepts:
+        hint = CONTINUE_HINT
+    may_assign = any(terminal_text(t) == ":=" for t in accepts if t.startswith("__"))
+    word = _code(source, line).strip()
+    if (may_assign or "COLONEQUAL" in accepts) and word.isidentifier():
+        hint = SYNONYMS.get(word) or f"`{word}()` runs the block of a definition"
+    at = _line_end(source, line)
+    return Problem("E103", "the line ends too early", at, describe_terminals(accepts), hint)
 
 
-def _explain_unknown_word(
-    source: Source, line: int, word: str, column: int, accepts: frozenset[str]
-) -> Diagnostic:
-    """Recognizes a misspelt keyword, as in `requre x > 3`.
-
-    It was parsed as a variable, so the error comes at the next token.
-    """
-    near = get_close_matches(word, STATEMENTS, 1, 0.7)
-    hint = SYNONYMS.get(word) or (did_you_mean(near[0]) if near else _misplaced_keyword_hint(word))
-    at = Span(line, column, line, column + len(word))
-    return FixableDiagnostic(
-        "E103",
-        f"a line cannot begin with `{word}` here",
-        at,
-        source,
-        "require, discard, let, choose, if, for, send, pass, an assignment, or a call",
-        hint,
-    )
+def _explain_other(source: Source, token: Token, at: Span, accepts: frozenset[str]) -> Problem:
+    first = re.match(r"\s*(\w+)\s+$", source.line(at.line)[: at.column - 1])
+    if first and first[1].upper() not in accepts and "FIELD" in accepts and token.type in OPERANDS:
+        # A misspelt keyword, as in `requre x > 3`, is parsed as a variable.
+        word = Span(at.line, first.start(1) + 1, at.line, first.end(1) + 1)
+        expected = "require, discard, let, choose, if, for, send, pass, an assignment, or a call"
+        return _cannot_begin(first[1], word, expected, _keyword_hint(first[1], STATEMENTS))
+    if token.type in ("_INDENT", "_DEDENT"):
+        return Problem("E104", "the indentation changes here", at, describe_terminals(accepts))
+    hint = None
+    if {"COMMA", "PLUS", "RPAR"} <= accepts:
+        hint = "two values need something between them: `,` or an operator"
+    elif token in s.RESERVED and "NAME" in accepts:
+        hint = f"`{token}` is a reserved word"
+    return Problem("E103", f"`{token}` is not allowed here", at, describe_terminals(accepts), hint)
 
 
 # ── expected tokens ──

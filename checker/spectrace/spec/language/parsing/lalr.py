@@ -12,14 +12,18 @@ from typing import Any
 
 import lark
 from lark import Lark, Tree
+from lark.exceptions import UnexpectedInput
 
 from spectrace.base import cache
 from spectrace.spec.language import syntax as s
 from spectrace.spec.language.building import Builder
-from spectrace.spec.language.parsing.layout import IndentationLayout
+from spectrace.spec.language.building.children import Note
+from spectrace.spec.language.parsing.layout import BadIndent, IndentationLayout
 
 GRAMMAR = Path(__file__).with_name("grammar")
 START = ("start", "expr")
+
+CleanParse = tuple[s.File, list[Note]]  # a tree and its warnings
 
 
 class _CurrentParse(threading.local):
@@ -87,3 +91,13 @@ def run(text: str, start: str = "start") -> tuple[s.File | s.Expr, Builder]:
     builder = Builder()
     CURRENT.builder = builder
     return parser().parse(text, start=start), builder  # type: ignore[return-value]
+
+
+def parse_cleanly(text: str, first_line: int = 1) -> CleanParse | None:
+    """Parses declarations that begin at this line, without recovery; None if there is an error."""
+    try:
+        tree, builder = run("\n" * (first_line - 1) + text.removesuffix("\n") + "\n")
+    except (UnexpectedInput, BadIndent):
+        return None
+    assert isinstance(tree, s.File)
+    return None if builder.problems else (tree, builder.notes)

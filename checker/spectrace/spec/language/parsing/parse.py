@@ -15,7 +15,8 @@ from lark.exceptions import UnexpectedInput
 from spectrace.base.errors import Diagnostic, SpecErrors
 from spectrace.base.source import Source, Span
 from spectrace.spec.language import syntax as s
-from spectrace.spec.language.parsing.lalr import run
+from spectrace.spec.language.building.children import Note
+from spectrace.spec.language.parsing.lalr import CleanParse, parse_cleanly, run
 from spectrace.spec.language.parsing.layout import BadIndent
 from spectrace.spec.language.parsing.pasted import normalize, without_tabs
 from spectrace.spec.typed.depth import READ_DEPTH, limit_call_depth
@@ -56,37 +57,25 @@ class Parsed:
     warnings: tuple[Diagnostic, ...] = ()
 
 
-# a tree and its warnings (text, place, hint)
-CleanParse = tuple[s.File, list[tuple[str, Span, str]]]
-
-
-def _parse_cleanly(text: str) -> CleanParse | None:
-    """Parses a text without error recovery; None if it has an error."""
-    try:
-        tree, builder = run(text if text.endswith("\n") else text + "\n")
-    except (UnexpectedInput, BadIndent):
-        return None
-    assert isinstance(tree, s.File)
-    return None if builder.problems else (tree, builder.notes)
+def make_warnings(notes: list[Note], source: Source) -> tuple[Diagnostic, ...]:
+    return tuple(Diagnostic("W606", text, at, source, None, hint) for text, at, hint in notes)
 
 
 def parse_all(
-    source: Source, parse_cleanly: Callable[[str], CleanParse | None] = _parse_cleanly
+    source: Source, attempt: Callable[[str], CleanParse | None] = parse_cleanly
 ) -> Parsed:
     """Reads a text, or as much of it as can be read."""
     cleaned, tab_errors = without_tabs(normalize(source))
-    if clean := parse_cleanly(cleaned.text):
-        warnings = tuple(
-            Diagnostic("W606", text, at, cleaned, None, hint) for text, at, hint in clean[1]
-        )
-        return Parsed(clean[0], tab_errors, frozenset(), cleaned, warnings)
+    if clean := attempt(cleaned.text):
+        tree, notes = clean
+        return Parsed(tree, tab_errors, frozenset(), cleaned, make_warnings(notes, cleaned))
     from spectrace.spec.language.parsing.recover import recover  # only broken texts need it
 
     tree, problems, unparsed_names = recover(cleaned, broken=True)
     return Parsed(tree, tab_errors + problems, unparsed_names, cleaned)
 
 
-_cached_parse = lru_cache(maxsize=128)(_parse_cleanly)
+_cached_parse = lru_cache(maxsize=128)(parse_cleanly)
 
 
 def read_once(source: Source) -> Parsed:
@@ -100,12 +89,12 @@ def read_once(source: Source) -> Parsed:
 
 def parse_expression(source: Source) -> s.Expr:
     """One expression on its own. Raises SpecErrors."""
-    from spectrace.spec.language.parsing.recover import diagnose_expression
-
     source = normalize(source)
     try:
         tree, _ = run(source.text, "expr")
-    except Exception as e:
-        raise SpecErrors([diagnose_expression(source, e)]) from None
+    except (UnexpectedInput, BadIndent) as error:
+        from spectrace.spec.language.parsing.explain import explain
+
+        raise SpecErrors([explain(source, error)]) from None
     assert isinstance(tree, s.Expr)
     return tree

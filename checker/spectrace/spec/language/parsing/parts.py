@@ -2,20 +2,16 @@
 
 from __future__ import annotations
 
-from dataclasses import fields
 from functools import lru_cache
-from typing import Any
-
-from lark.exceptions import UnexpectedInput
 
 from spectrace.base.errors import Diagnostic
-from spectrace.base.source import Source, Span
+from spectrace.base.source import Source
 from spectrace.spec.language import syntax as s
-from spectrace.spec.language.parsing.lalr import run
-from spectrace.spec.language.parsing.layout import BadIndent
-from spectrace.spec.language.parsing.parse import Parsed, parse_all
+from spectrace.spec.language.parsing.lalr import CleanParse, parse_cleanly
+from spectrace.spec.language.parsing.parse import Parsed, make_warnings, parse_all
 from spectrace.spec.language.parsing.pasted import normalize, without_tabs
 from spectrace.spec.language.parsing.recover import Chunk, chunks
+from spectrace.spec.language.syntax.trees import shift_lines
 
 CACHE_SIZE = 4096  # in declarations
 MAX_BROKEN = 5  # with this many broken declarations, parse the text as a whole
@@ -32,10 +28,9 @@ def parse_parts(source: Source) -> Parsed:
     for start, lines in chunks(cleaned.text):
         part = _part(start, "\n".join(lines))
         if part:
-            decls += part[0]
-            notes += [
-                Diagnostic("W606", text, at, cleaned, None, hint) for text, at, hint in part[1]
-            ]
+            tree, tree_notes = part
+            decls += tree.decls
+            notes += make_warnings(tree_notes, cleaned)
             continue
         broken += 1
         if broken >= MAX_BROKEN:
@@ -53,63 +48,21 @@ def parse_parts(source: Source) -> Parsed:
     )
 
 
-Part = tuple[list[s.Decl], list[tuple[str, Span, str]]]  # declarations and their warnings
-
-
 @lru_cache(maxsize=CACHE_SIZE)
-def _part(start: int, text: str) -> Part | None:
+def _part(start: int, text: str) -> CleanParse | None:
     """Parses a chunk that begins at line `start`; None if it has an error."""
-    first = _first_parse(text, start)
-    return first[1] if first[0] == start else _shift_lines(first[1], start - first[0])
+    line, parsed = _first_parse(text, start)
+    return parsed if line == start else shift_lines(parsed, start - line)
 
 
 # by text: the line at which it was first parsed, and the result
-FIRST_PARSES: dict[str, tuple[int, Part | None]] = {}
+FIRST_PARSES: dict[str, tuple[int, CleanParse | None]] = {}
 
 
-def _first_parse(text: str, start: int) -> tuple[int, Part | None]:
+def _first_parse(text: str, start: int) -> tuple[int, CleanParse | None]:
     parsed = FIRST_PARSES.get(text)
     if parsed is None:
         if len(FIRST_PARSES) >= CACHE_SIZE:
             FIRST_PARSES.clear()
-        parsed = FIRST_PARSES[text] = start, _read(start, text)
+        parsed = FIRST_PARSES[text] = start, parse_cleanly(text, start)
     return parsed
-
-
-def _read(start: int, text: str) -> Part | None:
-    try:
-        tree, builder = run("\n" * (start - 1) + text + "\n")
-    except (UnexpectedInput, BadIndent):
-        return None
-    assert isinstance(tree, s.File)
-    return None if builder.problems else (tree.decls, builder.notes)
-
-
-def _shift_lines(x: Any, down: int) -> Any:
-    """A copy of a tree with its spans shifted by `down` lines."""
-    kind = type(x)
-    if kind is Span:
-        return (
-            x if x is s.NOWHERE else Span(x.line + down, x.column, x.end_line + down, x.end_column)
-        )
-    if kind is list or kind is tuple:
-        return kind([_shift_lines(part, down) for part in x])
-    if kind is s.Listed:
-        return s.Listed(_shift_lines(x.span, down), [_shift_lines(part, down) for part in x])
-    if not isinstance(x, s.Node):
-        return x
-    copy = object.__new__(kind)
-    for name in FIELD_NAMES.get(kind) or _field_names(kind):
-        setattr(copy, name, _shift_lines(getattr(x, name), down))
-    return copy
-
-
-FIELD_NAMES: dict[type, tuple[str, ...]] = {}  # the field names of each node class
-
-
-def _field_names(kind: type[s.Node]) -> tuple[str, ...]:
-    FIELD_NAMES[kind] = tuple(f.name for f in fields(kind))
-    return FIELD_NAMES[kind]
-
-
-__all__ = ["parse_parts"]

@@ -19,7 +19,7 @@ from spectrace.base.source import Source, Span
 from spectrace.spec.language import syntax as s
 from spectrace.spec.language.building import Builder
 from spectrace.spec.language.parsing.explain import explain
-from spectrace.spec.language.parsing.lalr import CURRENT, run
+from spectrace.spec.language.parsing.lalr import CURRENT, parse_cleanly, run
 from spectrace.spec.language.parsing.layout import BadIndent
 from spectrace.spec.language.parsing.raw_lines import code
 from spectrace.spec.language.syntax import DECLARATIONS, MEMBERS
@@ -53,13 +53,7 @@ def recover(
     while parts:
         part = parts.pop()
         if len(diagnostics) >= MAX_ERRORS:
-            unparsed_names |= {
-                word
-                for p in [part, *parts]
-                for _, lines in p
-                for line in lines
-                for word in WORD.findall(line)
-            }
+            unparsed_names.update(WORD.findall("\n".join(map(_join_chunks, [part, *parts]))))
             diagnostics.append(_too_many_errors(source, part[0][0]))
             break
         if len(part) == 1:
@@ -67,8 +61,8 @@ def recover(
             decls += chunk.read()
             diagnostics += chunk.diagnostics
             unparsed_names |= chunk.unparsed_names
-        elif not broken and (whole := _parse_cleanly(part)) is not None:
-            decls += whole
+        elif not broken and (whole := parse_cleanly(_join_chunks(part), part[0][0])):
+            decls += whole[0].decls
         else:
             parts += [part[len(part) // 2 :], part[: len(part) // 2]]
             broken = False
@@ -77,6 +71,10 @@ def recover(
         _without_follow_ups(source, diagnostics),
         frozenset(unparsed_names),
     )
+
+
+def _join_chunks(part: list[tuple[int, list[str]]]) -> str:
+    return "\n".join(line for _, lines in part for line in lines)
 
 
 def _without_follow_ups(source: Source, diagnostics: list[Diagnostic]) -> list[Diagnostic]:
@@ -88,18 +86,6 @@ def _without_follow_ups(source: Source, diagnostics: list[Diagnostic]) -> list[D
         return d.code == "E103" and bool(before) and before[-1] in names
 
     return [d for d in diagnostics if not follows(d)] if names else diagnostics
-
-
-def _parse_cleanly(part: list[tuple[int, list[str]]]) -> list[s.Decl] | None:
-    """The declarations of several chunks, or None if any has an error."""
-    try:
-        tree, builder = run(
-            "\n" * (part[0][0] - 1) + "\n".join(line for _, lines in part for line in lines) + "\n"
-        )
-    except (UnexpectedInput, BadIndent):
-        return None
-    assert isinstance(tree, s.File)
-    return None if builder.problems else tree.decls
 
 
 def _too_many_errors(source: Source, line: int) -> Diagnostic:
@@ -114,15 +100,10 @@ def chunks(text: str) -> list[tuple[int, list[str]]]:
     """The top-level declarations: number of the first line, and the lines."""
     out: list[tuple[int, list[str]]] = [(1, [])]
     for number, line in enumerate(text.split("\n"), 1):
-        if line and line[0] not in " #)]}" and has_code(out[-1][1]):
+        if line and line[0] not in " #)]}" and any(code(x).strip() for x in out[-1][1]):
             out.append((number, []))
         out[-1][1].append(line)
     return out
-
-
-def has_code(lines: list[str]) -> bool:
-    """Do these lines contain any code?"""
-    return any(code(line).strip() for line in lines)
 
 
 @dataclass
@@ -148,7 +129,7 @@ class Chunk:
         """Its declarations, after repairs; none if MAX_REPAIRS attempts are not enough."""
         for attempt in range(MAX_REPAIRS):
             try:
-                tree, builder = run("\n" * (self.start - 1) + "\n".join(self.lines) + "\n")
+                tree, builder = run(self._text())
             except (UnexpectedInput, BadIndent) as e:
                 if attempt or not self._repair_brackets():
                     self._report_and_repair(
@@ -158,10 +139,10 @@ class Chunk:
                 continue
             assert isinstance(tree, s.File)
             while d := self._next_builder_problem(builder):
-                self._record([d])
-                self.unparsed_names |= set(re.findall(r"\w+", self.source.line(d.span.line)))
+                self.diagnostics.append(d)
+                self.unparsed_names |= set(WORD.findall(self.source.line(d.span.line)))
             return tree.decls
-        self.unparsed_names |= set(re.findall(r"\w+", "\n".join(self.lines)))
+        self.unparsed_names |= set(WORD.findall("\n".join(self.lines)))
         return []
 
     def _next_builder_problem(self, builder: Builder | None = None) -> Diagnostic | None:
@@ -175,9 +156,6 @@ class Chunk:
     def _text(self) -> str:
         return "\n" * (self.start - 1) + "\n".join(self.lines) + "\n"
 
-    def _record(self, diagnostics: list[Diagnostic]) -> None:
-        self.diagnostics += [replace(d, source=self.source) for d in diagnostics]
-
     # ── brackets ──
 
     def _repair_brackets(self) -> bool:
@@ -187,23 +165,22 @@ class Chunk:
             # a repair may have discarded the remaining lines
             if len(self.diagnostics) >= MAX_ERRORS or line.end > len(self.lines):
                 break
-            span = self._find_unmatched_bracket(line)
-            if span:
-                bracket = self.source.snippet(span)
-                opens = bracket in "([{"
-                message = (
-                    f"`{bracket}` is never closed"
-                    if opens
-                    else f"`{bracket}` has no opening bracket"
-                )
-                partner = dict(zip("([{)]}", ")]}([{", strict=True))[bracket]
-                expected = f"`{partner}`" if opens else f"`{partner}` before it"
-                at_end = code(self.source.line(span.line)).endswith("{") or bracket == "}"
-                hint = "blocks are made by indentation, without braces" if at_end else None
-                self._record([Diagnostic("E106", message, span, self.source, expected, hint)])
+            if span := self._find_unmatched_bracket(line):
+                self.diagnostics.append(self._explain_bracket(span))
                 self._repair(line)
                 repaired = True
         return repaired
+
+    def _explain_bracket(self, span: Span) -> Diagnostic:
+        bracket = self.source.snippet(span)
+        partner = dict(zip("([{)]}", ")]}([{", strict=True))[bracket]
+        is_block = code(self.source.line(span.line)).endswith("{") or bracket == "}"
+        hint = "blocks are made by indentation, without braces" if is_block else None
+        if bracket in "([{":
+            text, expected = f"`{bracket}` is never closed", f"`{partner}`"
+        else:
+            text, expected = f"`{bracket}` has no opening bracket", f"`{partner}` before it"
+        return Diagnostic("E106", text, span, self.source, expected, hint)
 
     def _find_unmatched_bracket(self, line: LogicalLine) -> Span | None:
         """The first bracket of a logical line that has no partner."""
@@ -253,7 +230,7 @@ class Chunk:
 
     def _report_and_repair(self, d: Diagnostic) -> None:
         """Records the error and repairs its line."""
-        self._record([d])
+        self.diagnostics.append(replace(d, source=self.source))
         at = d.span.line - self.start
         line = next((x for x in reversed(self.logical()) if x.start <= at), None)
         if line is None:
@@ -290,28 +267,14 @@ class Chunk:
         text = self.lines[line.start].strip()
         number = self.start + line.start
         inside = self._enclosing_keyword(line)
-        word = re.match(r"\w*", text).group(0)  # type: ignore[union-attr]
-        meant = self._intended_keyword(line, word)
-        if meant:
+        word = _first_word(text)
+        if meant := self._intended_keyword(line, word):
             self.lines[line.start] = " " * line.indent + meant + text[len(word) :]
-            return
-        name = re.match(r"(?:single\s+)?\w+\s+(\w+)", text)
-        if word in ("process", "single") and name and self._has_block(line):
-            self._replace(line, f"{'single ' if word == 'single' else ''}process {name.group(1)}")
-            if self.lines[line.start].strip() == text:
-                self.lines = []
-        elif word == "refines" and name and self._has_block(line):
-            self._replace(line, f"refines {name.group(1)}")
-            if self.lines[line.start].strip() == text:
-                self.lines = []
-        elif word in ("action", "on") and self._has_block(line):
-            self._replace(line, f"action broken_{number}")
-            if self.lines[line.start].strip() == text:
+        elif self._has_block(line) and (header := _harmless_header(text, number)):
+            if header == text:  # the header is not at fault: the block cannot stand here
                 self._drop(line)
-        elif word in ("if", "elif", "for") and self._has_block(line):
-            self._replace(line, "elif true" if word == "elif" else "if true")
-            if self.lines[line.start].strip() == text:
-                self._drop(line)
+            else:
+                self._replace(line, header)
         elif word == "else" and text != "else":
             self._replace(line, "else")
         elif line.indent == 0:
@@ -343,24 +306,21 @@ class Chunk:
         indent = line.indent
         for other in reversed([x for x in self.logical() if x.start < line.start]):
             if other.indent < indent:
-                word = re.match(r"\w*", self.lines[other.start].strip()).group(0)  # type: ignore[union-attr]
+                word = _first_word(self.lines[other.start])
                 return "process" if word == "single" else word
         return ""
 
     def _has_block(self, line: LogicalLine) -> bool:
         """Is the next logical line indented further?"""
-        return any(
-            x.start >= line.end and x.indent > line.indent
-            for x in self.logical()[self.logical_index(line) + 1 :][:1]
+        following = next((x for x in self.logical() if x.start > line.start), None)
+        return (
+            following is not None and following.start >= line.end and following.indent > line.indent
         )
-
-    def logical_index(self, line: LogicalLine) -> int:
-        return next(i for i, x in enumerate(self.logical()) if x.start == line.start)
 
     def _replace(self, line: LogicalLine, text: str) -> None:
         """Replaces a logical line, and adds its names to `unparsed_names`."""
         for i in range(line.start, line.end):
-            self.unparsed_names |= set(re.findall(r"\w+", code(self.lines[i])))
+            self.unparsed_names |= set(WORD.findall(code(self.lines[i])))
             self.lines[i] = ""
         self.lines[line.start] = " " * line.indent + text if text else ""
 
@@ -373,8 +333,22 @@ class Chunk:
         self._replace(LogicalLine(line.start, end, line.indent), "")
 
 
-def diagnose_expression(source: Source, error: Exception) -> Diagnostic:
-    """The diagnostic for a standalone expression that does not parse."""
-    if isinstance(error, UnexpectedInput | BadIndent):
-        return explain(source, error)
-    raise error
+def _first_word(line: str) -> str:
+    return re.split(r"\W", line.strip(), maxsplit=1)[0]
+
+
+def _harmless_header(text: str, number: int) -> str | None:
+    """A header that can replace the broken one in line `number`, and keep its block."""
+    name = re.match(r"(?:single\s+)?\w+\s+(\w+)", text)
+    match _first_word(text):
+        case "process" | "refines" as word if name:
+            return f"{word} {name[1]}"
+        case "single" if name:
+            return f"single process {name[1]}"
+        case "action" | "on":
+            return f"action broken_{number}"
+        case "if" | "for":
+            return "if true"
+        case "elif":
+            return "elif true"
+    return None

@@ -19,8 +19,7 @@ def check_argument(checker: TypeChecker, e: s.Argument) -> ir.Expr:
         return replace(value, span=e.quoted)
     declared = f"`{describe(t)}`"
     text = f"`{e.name}` is of type {declared}, but this is {value_of_type(value.type)}"
-    checker.report.error("E503", text, e.value.span, declared)
-    return checker.placeholder(e.span)
+    return checker.reject("E503", text, e.value.span, declared)
 
 
 def _constant(checker: TypeChecker, e: s.Argument) -> ir.Expr:

@@ -15,11 +15,7 @@ from spectrace.spec.language.rules.comprehensions import (
 from spectrace.spec.language.rules.definitions import call_definition, check_arity
 from spectrace.spec.language.rules.lookup import report_message_as_value, report_missing_field
 from spectrace.spec.language.rules.queries import check_byzantine, check_enabled
-from spectrace.spec.language.wording import (
-    a_kind,
-    describe_fields,
-    no_method,
-)
+from spectrace.spec.language.wording import a_kind, describe_fields
 from spectrace.spec.typed import ir, types
 from spectrace.spec.typed.operators import CALLS
 
@@ -57,8 +53,7 @@ def check_call(checker: TypeChecker, e: s.Call) -> ir.Expr:
             "tuple": f"a sequence is `[{body} for …]`",
         }.get(name, f"a set is `{{{body} for …}}`")
         expected = "`sum`, `min`, `max`, `only`, `union` or `intersection` before it"
-        checker.report.error("E302", f"`{name}` does not take a generator", e.span, expected, hint)
-        return checker.placeholder(e.span)
+        return checker.reject("E302", f"`{name}` does not take a generator", e.span, expected, hint)
     if e.built_in:
         return _check_builtin(checker, e)
     own = checker.scope.process
@@ -92,13 +87,7 @@ def _call_out_of_scope(checker: TypeChecker, e: s.Call) -> ir.Expr:
         report_message_as_value(checker, name, e.name.span)
         return _recover_from_call(checker, e)
     if "." in name and not checker.names.imports(name):
-        checker.report.error(
-            "E103",
-            "collections have no methods",
-            e.name.span,
-            None,
-            no_method(name.rpartition(".")[2]),
-        )
+        checker.report.method_call(e.name)
         return _recover_from_call(checker, e)
     if symbol := checker.names.symbols.get(name):
         if symbol.kind == "procedure":
@@ -128,14 +117,13 @@ def _report_unknown_callee(checker: TypeChecker, e: s.Call) -> ir.Expr:
         )
         return _recover_from_call(checker, e)
     if name.startswith(("WF_", "SF_")):
-        checker.report.error(
+        return checker.reject(
             "E203",
             "fairness is not written as a formula",
             e.name.span,
             None,
             "`fair action A`, or `strongly fair action A`",
         )
-        return checker.placeholder(e.span)
     if name in PYTHON_HINTS:
         checker.report.error(
             "E203", f"unknown definition `{name}`", e.name.span, None, PYTHON_HINTS[name]
@@ -268,11 +256,10 @@ def _check_fold(checker: TypeChecker, e: s.Call) -> ir.Expr:
 
 
 def check_keyword(checker: TypeChecker, e: s.Keyword) -> ir.Expr:
-    checker.report.error(
+    return checker.reject(
         "E209",
         "a named argument",
         e.span,
         f"`{checker.text(e.value)}`",
         "only the fields of a record can be named",
     )
-    return checker.placeholder(e.span)

@@ -63,10 +63,9 @@ class TypeChecker(ABC):
             if isinstance(value.type, Option):
                 comparison = f"{self.text(e)} != none"
                 hint = with_fix(f"compare it: `{comparison}`", comparison)
-            self.report.error(
+            return self.reject(
                 "E305", f"{what} is {value_of_type(value.type)}", e.span, "a bool", hint
             )
-            return self.placeholder(e.span)
         if isinstance(value.type, Unknown) and isinstance(value, ir.Apply):  # as in `last([])`
             return ir.Fit(BOOL, value, span=value.span)
         return value
@@ -79,14 +78,13 @@ class TypeChecker(ABC):
         """The value converted to type t. Reports an error if the types are incompatible."""
         value = retype(value, t)
         if not fits(value.type, t):
-            self.report.error(
+            return self.reject(
                 "E301",
                 f"{what} is of type `{describe(t)}`, but this is of type `{describe(value.type)}`",
                 span,
                 f"`{describe(t)}`",
                 self._fit_hint(value.type, t, span),
             )
-            return self.placeholder(span)
         if isinstance(t, Unknown) or is_placeholder(value) or (value.type == t and not has_int(t)):
             return value
         return ir.Fit(t, value, what, span=span)
@@ -114,6 +112,19 @@ class TypeChecker(ABC):
         """
         self.report.placeholders.append(span)
         return ir.Const(Unknown(), None, span=span)
+
+    def reject(
+        self, code: str, message: str, span: Span, expected: str | None, hint: str | None = None
+    ) -> ir.Expr:
+        """Reports an error, and returns a placeholder for the expression that has it."""
+        self.report.error(code, message, span, expected, hint)
+        return self.placeholder(span)
+
+    def report_unordered(self, t: Type, at: Span, hint: str | None = None) -> None:
+        expected = "numbers, members of an enum, or tuples, records and options of these"
+        self.report.error(
+            "E304", f"values of type `{describe(t)}` have no order", at, expected, hint
+        )
 
     def text(self, e: s.Expr) -> str:
         return self.report.source.snippet(e.span)
@@ -176,14 +187,13 @@ class TypeChecker(ABC):
             Int: with_fix(f"the numbers below it are `range(0, {text})`", f"range(0, {text})"),
             MapOf: with_fix(f"its keys are `keys({text})`", f"keys({text})"),
         }
-        self.report.error(
+        return self.reject(
             "E306",
             f"`{self.text(e)}` is {value_of_type(value.type)}",
             e.span,
             "a set, or the name of a type",
             hints.get(type(value.type)),
         )
-        return self.placeholder(e.span)
 
     # ── operators of the table ──
 
@@ -228,8 +238,7 @@ class TypeChecker(ABC):
                 message = f"{label or op} does not take {actual}"
             else:
                 message = f"{label or op}: {mismatch.expected}"
-            self.report.error("E302", message, at.span, mismatch.expected, hint)
-            return self.placeholder(e.span)
+            return self.reject("E302", message, at.span, mismatch.expected, hint)
         return ir.Apply(t, op, tuple(args), attr, span=e.span)
 
 

@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from functools import reduce
 from operator import is_
 
 from spectrace.base.fast_dataclass import replace
+from spectrace.spec.language import syntax as s
 from spectrace.spec.language.wording import fits
 from spectrace.spec.typed import ir
 from spectrace.spec.typed.subtyping import TypeMismatch, join
@@ -16,6 +18,7 @@ from spectrace.spec.typed.types import (
     Int,
     MapOf,
     Option,
+    Record,
     Seq,
     Set,
     Sort,
@@ -113,3 +116,42 @@ def retype(e: ir.Expr, t: Type) -> ir.Expr:
 
 def _has_unknown_elements(t: Type) -> bool:
     return isinstance(t, Option | Set | Seq | BagOf) and isinstance(t.elem, Unknown)
+
+
+def expected_types(e: s.Expr, t: Type) -> Iterator[tuple[int, Type]]:
+    """Pushes the expected type t into `e`.
+
+    Yields id(node) and type for each record constructor and map literal, and for each innermost
+    expression that forms part of the value.
+    """
+    match e, t:
+        case _, Option(inner):
+            yield from expected_types(e, inner)
+        case s.Call(), Record(name, fields) if e.name.name == name:
+            yield id(e), t
+            for i, a in enumerate(e.args):
+                field_type: Type = Unknown()
+                if isinstance(a, s.Keyword):
+                    field_type = dict(fields).get(a.name.name, field_type)
+                elif i < len(fields):
+                    field_type = fields[i][1]
+                yield from expected_types(a.value if isinstance(a, s.Keyword) else a, field_type)
+        case s.Ternary(), _:
+            yield from expected_types(e.then, t)
+            yield from expected_types(e.orelse, t)
+        case s.Mapping(), MapOf(_, inner):
+            yield from expected_types(e.value, inner)
+        case s.Listing(), MapOf(_, inner):
+            yield id(e), t
+            for _, value in e.pairs:
+                yield from expected_types(value, inner)
+        case s.Comprehension(), Set(inner):
+            yield from expected_types(e.body, inner)
+        case s.SetOf() | s.ListOf(), Set(inner) | Seq(inner):
+            for x in e.items:
+                yield from expected_types(x, inner)
+        case s.TupleOf(), Tuple(inners):
+            for x, inner in zip(e.items, inners, strict=False):
+                yield from expected_types(x, inner)
+        case _:
+            yield id(e), t

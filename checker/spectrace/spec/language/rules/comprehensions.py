@@ -14,15 +14,12 @@ from spectrace.base.source import Span
 from spectrace.spec.language import syntax as s
 from spectrace.spec.language.rules.checker import TypeChecker
 from spectrace.spec.language.rules.lookup import all_values
-from spectrace.spec.language.scope import TRUE, element
-from spectrace.spec.language.wording import (
-    describe,
-    kind_of,
-    value_of_type,
-)
+from spectrace.spec.language.scope import element
+from spectrace.spec.language.typenames import as_expr
+from spectrace.spec.language.wording import kind_of, value_of_type
 from spectrace.spec.typed import ir, types
 from spectrace.spec.typed.operators import TABLE
-from spectrace.spec.typed.operators.table import is_simple
+from spectrace.spec.typed.operators.table import TRUE, is_simple
 from spectrace.spec.typed.subtyping import is_ordered
 
 BOUND_NAME = "the bound name"
@@ -45,6 +42,9 @@ class ComprehensionLoop:
         if self.sequence_name and self.sequence:
             return ir.Let(e.type, self.sequence_name, self.sequence, e, span=e.span)
         return e
+
+    def fold(self, t: types.Type, kind: str, where: ir.Expr, body: ir.Expr, at: Span) -> ir.Expr:
+        return self.wrap(ir.Fold(t, kind, self.name, self.domain, where, body, span=at))
 
 
 def as_set(e: ir.Expr) -> ir.Expr:
@@ -71,9 +71,7 @@ def collect_set(
         where = _check_filter(checker, g)
         if rest:
             inner = collect_set(checker, rest, body, at)
-            return loop.wrap(
-                ir.Fold(inner.type, "union", loop.name, loop.domain, where, inner, span=at)
-            )
+            return loop.fold(inner.type, "union", where, inner, at)
         value = checker.expr(body)
         return loop.wrap(
             ir.SetOf(types.Set(value.type), loop.name, loop.domain, where, value, span=at)
@@ -103,9 +101,7 @@ def _collect_sequence(
         else:
             item = checker.expr(body)
             inner = ir.Apply(types.Seq(item.type), "seq", (item,), span=body.span)
-        return loop.wrap(
-            ir.Fold(inner.type, "concat", loop.name, loop.domain, where, inner, span=at)
-        )
+        return loop.fold(inner.type, "concat", where, inner, at)
 
 
 def fold_generators(
@@ -124,14 +120,14 @@ def fold_generators(
         else:
             term = _check_operand(checker, kind, checker.expr(body), body)
         t = types.INT if isinstance(term.type, types.Int) or kind == "sum" else term.type
-        return loop.wrap(ir.Fold(t, kind, loop.name, loop.domain, where, term, span=at))
+        return loop.fold(t, kind, where, term, at)
 
 
 def check_sum(checker: TypeChecker, items: s.Expr, at: Span) -> ir.Expr:
     """`sum(items)`"""
     loop, x = _make_loop(checker, items, s.Ident(items.span, "x"))
     term = _check_operand(checker, "sum", x, items)
-    return loop.wrap(ir.Fold(types.INT, "sum", loop.name, loop.domain, TRUE, term, span=at))
+    return loop.fold(types.INT, "sum", TRUE, term, at)
 
 
 def _check_operand(checker: TypeChecker, kind: str, operand: ir.Expr, body: s.Expr) -> ir.Expr:
@@ -140,12 +136,7 @@ def _check_operand(checker: TypeChecker, kind: str, operand: ir.Expr, body: s.Ex
     if kind == "sum" and not isinstance(t, types.Int | types.Unknown):
         checker.report.error("E302", f"`sum` does not take {kind_of(t)}", body.span, "a number")
     if kind != "sum" and not is_ordered(t):
-        checker.report.error(
-            "E304",
-            f"values of type `{describe(t)}` have no order",
-            body.span,
-            "numbers, members of an enum, or tuples, records and options of these",
-        )
+        checker.report_unordered(t, body.span)
     return operand
 
 
@@ -267,10 +258,9 @@ def _check_keys(checker: TypeChecker, e: s.Expr) -> ir.Expr:
         high = ir.Apply(types.INT, "sub", (high, ir.Const(types.INT, 1)), span=high.span)
     t = types.Int(_range_bound(low), _range_bound(high))
     if isinstance(t.lo, int) and isinstance(t.hi, int) and t.lo > t.hi:
-        checker.report.error(
+        return checker.reject(
             "E313", f"the range {checker.text(e)} is empty", e.span, "the lower bound first"
         )
-        return checker.placeholder(e.span)
     return all_values(checker, t, e)
 
 
@@ -287,8 +277,7 @@ def _range_bound(e: ir.Expr) -> int | ir.Expr:
         args = [_range_bound(a) for a in e.args]
         if all(isinstance(a, int) for a in args):
             return int(TABLE[e.op].meaning(e, *args))
-        operands = tuple(ir.Const(types.INT, a) if isinstance(a, int) else a for a in args)
-        return ir.Apply(types.INT, e.op, operands, span=e.span)
+        return ir.Apply(types.INT, e.op, tuple(map(as_expr, args)), span=e.span)
     return int(e.value) if isinstance(e, ir.Const) else e
 
 

@@ -12,12 +12,10 @@ from spectrace.spec.language.names import Definition
 from spectrace.spec.language.rules.access import check_reads
 from spectrace.spec.language.rules.checker import TypeChecker
 from spectrace.spec.language.scope import Scope
-from spectrace.spec.language.wording import (
-    describe,
-    pluralize,
-)
+from spectrace.spec.language.wording import describe_fields, pluralize, through
 from spectrace.spec.typed import ir
 from spectrace.spec.typed.build import keep_errors
+from spectrace.spec.typed.types import Type
 
 
 def call_definition(checker: TypeChecker, d: Definition, args: list[s.Expr], e: s.Expr) -> ir.Expr:
@@ -31,9 +29,7 @@ def call_definition(checker: TypeChecker, d: Definition, args: list[s.Expr], e: 
     # Outside its process, a definition takes the identity as its first argument.
     if d.process and d.process.ident is not None and not inside:
         params.insert(0, (s.Ident(e.span, "self"), d.process.ident))
-    if not check_arity(
-        checker, e, d.name, [f"{n.written}: {describe(t)}" for n, t in params], args
-    ):
+    if not check_arity(checker, e, d.name, describe_params(params), args):
         return checker.placeholder(e.span)
     typed_args = [
         checker.expr_as(a, t, f"the argument `{n.written}` of `{d.name}`")
@@ -47,6 +43,10 @@ def call_definition(checker: TypeChecker, d: Definition, args: list[s.Expr], e: 
             omitted.append(typed_args.pop(0))
     check_reads(checker, d, e.span)
     return keep_errors(ir.Call(d.type, d.key, tuple(typed_args), span=e.span), *omitted)
+
+
+def describe_params(params: list[tuple[s.Ident, Type]]) -> list[str]:
+    return describe_fields((name.written, t) for name, t in params)
 
 
 def check_arity(
@@ -114,9 +114,7 @@ def _record_recursion(checker: TypeChecker, d: Definition) -> None:
     A recursive definition needs parameters and a declared result type.
     """
     cycle = checker.names.busy[checker.names.busy.index(d) :]
-    others = [f"`{x.name}`" for x in cycle[1:]]
-    through = f", through {', '.join(others)}" if others else ""
-    what = f"the definition `{d.name}` calls itself{through}"
+    what = f"the definition `{d.name}` calls itself{through(x.name for x in cycle)}"
     if not d.params:
         hint = (
             "the recursion must terminate, as in `def f(n: 0..9): "
@@ -130,7 +128,7 @@ def _record_recursion(checker: TypeChecker, d: Definition) -> None:
             hint,
         )
     elif d.result is None:
-        params = ", ".join(f"{n.written}: {describe(t)}" for n, t in d.params)
+        params = ", ".join(describe_params(d.params))
         expected = f"the type of its result: `def {d.name}({params}): T = …`"
         checker.report.error("E212", what, d.decl.name.span, expected)
     for member in cycle:

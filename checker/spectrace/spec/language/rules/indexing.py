@@ -7,9 +7,7 @@ from spectrace.spec.language import syntax as s
 from spectrace.spec.language.hints import unwrap_hint
 from spectrace.spec.language.rules.checker import TypeChecker
 from spectrace.spec.language.rules.lookup import report_missing_field
-from spectrace.spec.language.wording import (
-    value_of_type,
-)
+from spectrace.spec.language.wording import value_of_type
 from spectrace.spec.typed import ir, types
 
 
@@ -59,13 +57,12 @@ def report_not_indexable(checker: TypeChecker, t: types.Type, base: s.Expr) -> N
 
 def _check_component(checker: TypeChecker, e: s.Index, base: ir.Expr, t: types.Tuple) -> ir.Expr:
     if not isinstance(e.index, s.Number) or e.index.value >= len(t.elems):
-        checker.report.error(
+        return checker.reject(
             "E307",
             f"`{checker.text(e.base)}` has {len(t.elems)} components",
             e.index.span,
             f"a number from 0 to {len(t.elems) - 1}",
         )
-        return checker.placeholder(e.span)
     return ir.Apply(t.elems[e.index.value], "item", (base,), e.index.value, span=e.span)
 
 

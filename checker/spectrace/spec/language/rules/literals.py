@@ -5,9 +5,7 @@ from __future__ import annotations
 from spectrace.spec.language import syntax as s
 from spectrace.spec.language.rules.checker import TypeChecker
 from spectrace.spec.language.rules.coercion import as_members
-from spectrace.spec.language.wording import (
-    describe,
-)
+from spectrace.spec.language.wording import describe
 from spectrace.spec.typed import ir, types
 from spectrace.spec.typed.subtyping import TypeMismatch, join
 
@@ -31,14 +29,13 @@ def _check_self(checker: TypeChecker, e: s.Literal) -> ir.Expr:
         return ir.Local(checker.scope.self_type, "self", span=e.span)
     own = checker.scope.process
     hint = f"`{own.name}` is single: there is only one" if own else None
-    checker.report.error(
+    return checker.reject(
         "E407",
         "`self` is the identity of a process, and there is none here",
         e.span,
         "an identity",
         hint,
     )
-    return checker.placeholder(e.span)
 
 
 def check_tuple(checker: TypeChecker, e: s.TupleOf) -> ir.Expr:
@@ -65,19 +62,17 @@ def _check_collection(checker: TypeChecker, op: str, e: s.Expr, items: list[s.Ex
         try:
             t = join(t, a.type)
         except TypeMismatch:
-            checker.report.error(
+            return checker.reject(
                 "E303",
                 f"`{describe(a.type)}` among values of type `{describe(t)}`",
                 item.span,
                 f"elements of one type, like `{checker.text(items[0])}`",
             )
-            return checker.placeholder(e.span)
     collection_type = types.Set(t) if op == "set" else types.Seq(t)
     return ir.Apply(collection_type, op, tuple(args), span=e.span)
 
 
 def check_listing(checker: TypeChecker, e: s.Listing) -> ir.Expr:
-    checker.report.error(
+    return checker.reject(
         "E306", "a map has a value for every key of a type", e.span, "`{k: … for k in T}`"
     )
-    return checker.placeholder(e.span)

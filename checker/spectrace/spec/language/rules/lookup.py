@@ -12,10 +12,7 @@ from spectrace.spec.language.resolve import BUILT_IN
 from spectrace.spec.language.rules.access import may_read, report_not_local
 from spectrace.spec.language.rules.checker import TypeChecker
 from spectrace.spec.language.rules.definitions import call_definition
-from spectrace.spec.language.wording import (
-    describe,
-    value_of_type,
-)
+from spectrace.spec.language.wording import describe, value_of_type
 from spectrace.spec.typed import ir
 from spectrace.spec.typed.operators import CALLS
 from spectrace.spec.typed.subtyping import variants
@@ -100,10 +97,9 @@ def check_global(checker: TypeChecker, e: s.Name) -> ir.Expr:
 def all_values(checker: TypeChecker, t: Type, e: s.Expr) -> ir.Expr:
     """A type name as the set of all its values."""
     if isinstance(t, Int) and t.lo is None:
-        checker.report.error(
+        return checker.reject(
             "E308", "`int` has no bounds", e.span, "a type with finitely many values"
         )
-        return checker.placeholder(e.span)
     if isinstance(t, Unknown):
         return checker.placeholder(e.span)
     return ir.Apply(Set(t), "all", (), t, span=e.span)

@@ -8,13 +8,10 @@ from spectrace.spec.language import syntax as s
 from spectrace.spec.language.hints import write_instead
 from spectrace.spec.language.rules.checker import TypeChecker
 from spectrace.spec.language.rules.coercion import retype_empty
-from spectrace.spec.language.scope import FALSE, TRUE, element
-from spectrace.spec.language.wording import (
-    describe,
-    fits,
-    value_of_type,
-)
+from spectrace.spec.language.scope import element
+from spectrace.spec.language.wording import describe, fits, value_of_type
 from spectrace.spec.typed import ir, types
+from spectrace.spec.typed.operators.table import FALSE, TRUE
 from spectrace.spec.typed.subtyping import TypeMismatch, comparison_type, is_ordered, join
 
 COMPARE = {"==": "eq", "!=": "ne", "<": "lt", "<=": "le", ">": "gt", ">=": "ge"}
@@ -90,24 +87,17 @@ def _check_comparison(checker: TypeChecker, e: s.Binary, left: ir.Expr, right: i
     left, right = retype_empty(left, right.type), retype_empty(right, left.type)
     t = _find_common_type(checker, left, right, e.at, f"`{e.op}` between", e)
     if t is not None and e.op not in ("==", "!=") and not is_ordered(t):
-        hint = _order_hint(checker, t)
-        checker.report.error(
-            "E304",
-            f"values of type `{describe(t)}` have no order",
-            e.at,
-            "numbers, members of an enum, or tuples, records and options of these",
-            hint,
-        )
+        checker.report_unordered(t, e.at, _order_hint(t))
     return ir.Apply(types.BOOL, COMPARE[e.op], (left, right), span=e.span)
 
 
-def _order_hint(checker: TypeChecker, t: types.Type) -> str | None:
+def _order_hint(t: types.Type) -> str | None:
     if isinstance(t, types.Set):
         return "`A subset B` compares sets"
     sort = next(iter(types.sorts_in(t)), None)
     if sort is None:
         return None
-    if isinstance(_without_option(t), types.Sort):
+    if t in (sort, types.Option(sort)):
         return "identities have no order"
     return f"identities have no order, and `{describe(t)}` contains a `{sort.name}`"
 
@@ -165,25 +155,23 @@ def _check_membership(checker: TypeChecker, e: s.Binary, left: ir.Expr, right: i
         try:
             comparison_type(left.type, t.elem)
         except TypeMismatch:
-            checker.report.error(
+            return checker.reject(
                 "E303",
                 f"`{describe(left.type)}` cannot be in `{describe(t)}`",
                 e.span,
                 f"a `{describe(t.elem)}` before `{e.op}`",
             )
-            return checker.placeholder(e.span)
     elif not isinstance(t, types.Unknown):
         hint = None
         if isinstance(t, types.MapOf):
             hint = f"`{checker.text(e.left)} in keys({checker.text(e.right)})`"
-        checker.report.error(
+        return checker.reject(
             "E306",
             f"`{checker.text(e.right)}` is {value_of_type(t)}",
             e.right.span,
             f"a set, sequence or bag after `{e.op}`",
             hint,
         )
-        return checker.placeholder(e.span)
     inside = ir.Apply(types.BOOL, "member", (left, right), span=e.span)
     return inside if e.op == "in" else ir.Apply(types.BOOL, "not", (inside,), span=e.span)
 
@@ -207,14 +195,13 @@ def report_bare_element(
             text = checker.text(node)
             singleton = f"{{{text}}}" if isinstance(a, types.Set) else f"[{text}]"
             kind = "set" if isinstance(a, types.Set) else "sequence"
-            checker.report.error(
+            return checker.reject(
                 "E302",
                 f"`{op}` between a {kind} and an element",
                 node.span,
                 f"a {kind}",
                 write_instead(singleton),
             )
-            return checker.placeholder(e.span)
     return None
 
 
@@ -242,10 +229,6 @@ def _with_hint(checker: TypeChecker, e: s.Ternary) -> str | None:
         f"`with` takes all of this as the new value; `({updated}) if {cond} else "
         f"{checker.text(e.orelse)}` updates or not"
     )
-
-
-def _without_option(t: types.Type) -> types.Type:
-    return t.elem if isinstance(t, types.Option) else t
 
 
 def resolve_overload(op: str, a: types.Type, b: types.Type) -> str:

@@ -20,14 +20,13 @@ def check_prime(checker: TypeChecker, e: s.Prime) -> ir.Expr:
     errors = len(checker.report.errors)
     plain = checker.expr(e.base)
     if checker.scope.where != "step":
-        checker.report.error(
+        return checker.reject(
             "E408",
             "a prime outside a step property",
             e.span,
             "no prime: in actions a read after a write sees the new value",
             "`step NAME: …` compares `x` with `x'`",
         )
-        return checker.placeholder(e.span)
     if not e.bracketed and _is_part_of_variable(plain):
         primed = _prime_variable(checker, plain, e)
     else:

@@ -11,18 +11,18 @@ from spectrace.spec.typed import ir, types
 
 
 def check_quantifier(checker: TypeChecker, e: s.Quantified) -> ir.Expr:
-    return _nest_quantifiers(checker, e, [(b, n) for b in e.binders for n in b.names], e.body)
+    return _nest_quantifiers(checker, e, [(b, n) for b in e.binders for n in b.names])
 
 
 def _nest_quantifiers(
-    checker: TypeChecker, e: s.Quantified, todo: list[tuple[s.Binder, s.Ident]], body: s.Expr
+    checker: TypeChecker, e: s.Quantified, todo: list[tuple[s.Binder, s.Ident]]
 ) -> ir.Expr:
     if not todo:
-        return checker.boolean(body, f"the body of `{e.kind}`")
+        return checker.boolean(e.body, f"the body of `{e.kind}`")
     binder, name = todo[0]
     domain = check_binder_domain(checker, binder)
     with checker.bind(name, element(domain.type), "the bound name") as local:
-        inner = _nest_quantifiers(checker, e, todo[1:], body)
+        inner = _nest_quantifiers(checker, e, todo[1:])
     return ir.Quant(types.BOOL, e.kind, local.name, domain, inner, span=e.span)
 
 
@@ -42,13 +42,12 @@ def check_binder_domain(checker: TypeChecker, b: s.Binder) -> ir.Expr:
         or is_variable(checker, s.Name(b.type.span, b.type.name))
     ):
         name = b.type.name
-        checker.report.error(
+        return checker.reject(
             "E204",
             f"`{name}` is a value, not a type",
             b.type.span,
             "a type after `:`",
             f"`… in {name}` ranges over the elements of a set",
         )
-        return checker.placeholder(b.type.span)
     t = checker.types.enumerable(b.type)
     return ir.Apply(types.Set(t), "all", (), t, span=b.type.span)

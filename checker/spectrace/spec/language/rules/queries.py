@@ -14,11 +14,7 @@ from spectrace.spec.language.rules.coercion import retype
 from spectrace.spec.language.rules.definitions import check_arity
 from spectrace.spec.language.rules.lookup import check_global
 from spectrace.spec.language.scope import element
-from spectrace.spec.language.wording import (
-    describe,
-    describe_fields,
-    pluralize,
-)
+from spectrace.spec.language.wording import describe, describe_fields, pluralize
 from spectrace.spec.typed import ir, types
 from spectrace.spec.typed.subtyping import TypeMismatch, join
 
@@ -36,35 +32,19 @@ def check_sent(checker: TypeChecker, e: s.Sent) -> ir.Expr:
     checker.names.uses.refer(e.message.span, m.decl.name.span)
     to = checker.expr(e.to) if e.to else None
     sender = checker.expr(e.sender) if e.sender else None
-    m.sent_sites.append(
-        SentSite(
-            e.span,
-            (to.type, to.span or e.span) if to else None,
-            (sender.type, sender.span or e.span) if sender else None,
-        )
-    )
+    ends = [(end.type, end.span or e.span) if end else None for end in (to, sender)]
+    m.sent_sites.append(SentSite(e.span, *ends))
     args = e.args or []
     if e.args is None and m.fields:
         return ir.Sent(types.BOOL, m.name, (None,) * len(m.fields), to, sender, span=e.span)
     if len(args) != len(m.fields):
-        _report_field_count(checker, e, m.name, describe_fields(m.fields), len(args))
-        return checker.placeholder(e.span)
+        text = f"`{m.name}` has {pluralize(len(m.fields), 'field')}, not {len(args)}"
+        pattern = f"`{m.name}({', '.join(describe_fields(m.fields))})`; `_` matches anything"
+        return checker.reject("E209", text, e.span, pattern if m.fields else f"`sent {m.name}`")
     patterns = tuple(
         check_pattern(checker, a, field) for a, field in zip(args, m.fields, strict=True)
     )
     return ir.Sent(types.BOOL, m.name, patterns, to, sender, span=e.span)
-
-
-def _report_field_count(
-    checker: TypeChecker, e: s.Sent, name: str, fields: list[str], given: int
-) -> None:
-    count = pluralize(len(fields), "field")
-    checker.report.error(
-        "E209",
-        f"`{name}` has {count}, not {given}",
-        e.span,
-        f"`{name}({', '.join(fields)})`; `_` matches anything" if fields else f"`sent {name}`",
-    )
 
 
 def check_pattern(
@@ -186,13 +166,12 @@ def check_byzantine(checker: TypeChecker, e: s.Call) -> ir.Expr:
         return checker.placeholder(e.span)
     at = e.args[0]
     if not isinstance(at, s.Name) or at.name in checker.scope.locals:
-        checker.report.error(
+        return checker.reject(
             "E208",
             f"`{checker.text(at)}` is not a process",
             at.span,
             "`byzantine(P)` for a process P",
         )
-        return checker.placeholder(e.span)
     if at.name not in checker.names.processes:
         checker.report.unknown(
             "E208", "process", at, checker.names.processes, "`byzantine(P)` for a process P"

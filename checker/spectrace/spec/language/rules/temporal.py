@@ -65,7 +65,7 @@ class FormulaChecker:
 def reject_temporal(checker: TypeChecker, e: s.Modal | s.LeadsTo) -> ir.Expr:
     """Reports a temporal formula where a value is needed."""
     op = e.op if isinstance(e, s.Modal) else "leads_to"
-    checker.report.error(
+    return checker.reject(
         "E305",
         f"`{op}` makes a temporal formula, which has no value in a state",
         e.place,
@@ -73,4 +73,3 @@ def reject_temporal(checker: TypeChecker, e: s.Modal | s.LeadsTo) -> ir.Expr:
         "only a `liveness` property can have one, inside `not`, `and`, `or`, `implies`, `forall`, "
         "`exists` and other temporal operators",
     )
-    return checker.placeholder(e.span)

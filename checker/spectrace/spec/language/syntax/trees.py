@@ -2,15 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-from dataclasses import fields
+from collections.abc import Iterable, Iterator
 from typing import Any
 
 from spectrace.base.source import Span
 from spectrace.spec.language import syntax as s
 
 
-def declared_names(decls: list[s.Decl]) -> Iterator[str]:
+def declared_names(decls: Iterable[s.Decl]) -> Iterator[str]:
     """The global names that `decls` declare."""
     for d in decls:
         match d:
@@ -31,15 +30,19 @@ def declared_names(decls: list[s.Decl]) -> Iterator[str]:
                 yield d.name.name
 
 
-def parts(x: s.Node) -> list[str]:
-    return [f.name for f in fields(x)]
+def with_members(decls: list[s.Decl]) -> Iterator[s.Decl]:
+    """The declarations, and the members of the processes among them."""
+    for decl in decls:
+        yield decl
+        if isinstance(decl, s.ProcessDecl):
+            yield from decl.members
 
 
 def nodes(x: Any) -> Iterator[s.Node]:
     """A node and all below it."""
     if isinstance(x, s.Node):
         yield x
-        for name in parts(x):
+        for name in x.__dataclass_fields__:
             yield from nodes(getattr(x, name))
     elif isinstance(x, list | tuple):
         for part in x:
@@ -73,30 +76,26 @@ class Copy:
     def copy_fields(self, x: s.Node, *kept: str) -> Any:
         """A deep copy of the node, except that the fields in `kept` are shared."""
         clone = object.__new__(type(x))
-        for name in parts(x):
+        for name in x.__dataclass_fields__:
             part = getattr(x, name)
             setattr(clone, name, part if name in kept else self.copy(part))
         return clone
 
 
-class _Moved(Copy):
-    """Shifts the spans of a tree by `down` lines."""
-
-    def __init__(self, down: int) -> None:
-        self.down = down
-
-    def copy(self, x: Any) -> Any:
-        if isinstance(x, Span):
-            down = self.down
-            return (
-                x
-                if x is s.NOWHERE
-                else Span(x.line + down, x.column, x.end_line + down, x.end_column)
-            )
-        if isinstance(x, s.Listed):
-            return s.Listed(self.copy(x.span), [self.copy(part) for part in x])
-        return super().copy(x)
-
-
-def shift_lines(tree: s.File, down: int) -> s.File:
-    return _Moved(down).copy(tree)  # type: ignore[no-any-return]
+def shift_lines(x: Any, down: int) -> Any:
+    """A copy of a tree with its spans shifted by `down` lines."""
+    kind = type(x)
+    if kind is Span:
+        return (
+            x if x is s.NOWHERE else Span(x.line + down, x.column, x.end_line + down, x.end_column)
+        )
+    if kind is list or kind is tuple:
+        return kind([shift_lines(part, down) for part in x])
+    if kind is s.Listed:
+        return s.Listed(shift_lines(x.span, down), [shift_lines(part, down) for part in x])
+    if not isinstance(x, s.Node):
+        return x
+    copy = object.__new__(kind)
+    for name in x.__dataclass_fields__:
+        setattr(copy, name, shift_lines(getattr(x, name), down))
+    return copy

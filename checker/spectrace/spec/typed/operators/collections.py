@@ -8,7 +8,7 @@ from typing import Any
 from spectrace.spec.typed import types
 from spectrace.spec.typed.ir import Apply, Const, Expr, Fold, Let, Local, Quant, SetOf
 from spectrace.spec.typed.operators.logic import sort_key
-from spectrace.spec.typed.operators.sets import one_type, with_element
+from spectrace.spec.typed.operators.sets import item_type, one_type
 from spectrace.spec.typed.operators.table import (
     TRUE,
     Args,
@@ -17,9 +17,12 @@ from spectrace.spec.typed.operators.table import (
     apply,
     both,
     either,
+    fresh_element,
     fresh_name,
-    is_int,
+    is_nonempty,
     number,
+    require_kind,
+    require_numbers,
     require_type,
 )
 from spectrace.spec.typed.subtyping import (
@@ -41,7 +44,7 @@ def _index(args: Args, _: Any) -> types.Type:
             raise TypeMismatch(f"a key of type {types.show(t.key)}", 1, types.show(key))
         return t.val
     if isinstance(t, types.Seq):
-        require_type(is_int(key), "a number as the index", key, 1)
+        require_numbers(args, 1, "a number as the index")
         return t.elem
     raise TypeMismatch("a map or sequence", 0, types.show(t))
 
@@ -72,14 +75,12 @@ def _put(n: Apply, c: Any, i: Any, v: Any) -> Any:
     return (*c[:i], v, *c[i + 1 :])
 
 
-def _map(args: Args) -> types.MapOf:
-    require_type(isinstance(args[0], types.MapOf), "a map", args[0], 0)
-    assert isinstance(args[0], types.MapOf)
-    return args[0]
+def _map(t: types.Type) -> types.MapOf:
+    return require_kind(t, types.MapOf, "a map")
 
 
 def _values(args: Args, _: Any) -> types.Type:
-    t = _map(args)
+    t = _map(args[0])
     try:
         return result_set_type(t.val, types.card(t.key))
     except types.Infinite:
@@ -87,16 +88,13 @@ def _values(args: Args, _: Any) -> types.Type:
 
 
 def _values_expand(n: Apply) -> Expr:
-    t = _map((n.args[0].type,))
-    k = fresh_name("k")
-    return SetOf(
-        n.type, k, apply("all", attr=t.key), TRUE, apply("index", n.args[0], Local(t.key, k))
-    )
+    keys = apply("all", attr=_map(n.args[0].type).key)
+    k = fresh_element(keys, "k")
+    return SetOf(n.type, k.name, keys, TRUE, apply("index", n.args[0], k))
 
 
-def _seq(t: types.Type, position: int = 0) -> Any:
-    require_type(isinstance(t, types.Seq), "a sequence", t, position)
-    return t
+def _seq(t: types.Type, position: int = 0) -> types.Seq:
+    return require_kind(t, types.Seq, "a sequence", position)
 
 
 def _elems(args: Args, _: Any) -> types.Type:
@@ -105,13 +103,12 @@ def _elems(args: Args, _: Any) -> types.Type:
 
 
 def _elems_expand(n: Apply) -> Expr:
-    i = fresh_name("i")
-    s = n.args[0]
-    domain = apply("indices", s)
-    return SetOf(n.type, i, domain, TRUE, apply("index", s, Local(domain.type.elem, i)))  # type: ignore[attr-defined]
+    domain = apply("indices", n.args[0])
+    i = fresh_element(domain, "i")
+    return SetOf(n.type, i.name, domain, TRUE, apply("index", n.args[0], i))
 
 
-def _indices(args: Args, _: Any) -> types.Type:
+def _indices(args: Args, _: Any) -> types.Set:
     cap = _seq(args[0]).cap
     return types.Set(types.Int(0, max(0, cap - 1)) if isinstance(cap, int) else types.Int(0, None))
 
@@ -126,10 +123,6 @@ def _last_meaning(_: Apply, s: tuple[Any, ...]) -> Any:
     return s[-1]
 
 
-def _nonempty(n: Apply) -> Expr:
-    return apply("lt", number(0), apply("len", n.args[0]))
-
-
 def _last_expand(n: Apply) -> Expr:
     s = n.args[0]
     return apply("index", s, apply("sub", apply("len", s), number(1)))
@@ -142,50 +135,36 @@ def _starts_with(args: Args, _: Any) -> types.Type:
 
 def _starts_with_expand(n: Apply) -> Expr:
     s, t = n.args
-    i = fresh_name("i")
     domain = apply("indices", t)
-    at = Local(domain.type.elem, i)  # type: ignore[attr-defined]
-    same = Quant(
-        types.BOOL, "forall", i, domain, apply("eq", apply("index", s, at), apply("index", t, at))
-    )
+    i = fresh_element(domain, "i")
+    same_item = apply("eq", apply("index", s, i), apply("index", t, i))
+    same = Quant(types.BOOL, "forall", i.name, domain, same_item)
     return both(apply("le", apply("len", t), apply("len", s)), same)
 
 
-def build_sequence(
-    t: types.Type,
-    domain: Expr,
-    body: Callable[[Local], Expr],
-    where: Callable[[Local], Expr] | None = None,
-) -> Expr:
-    """[body(i) for i in domain if where(i)], of numbers in ascending order."""
-    i = Local(domain.type.elem, fresh_name("i"))  # type: ignore[attr-defined]
-    one = body(i)
-    return Fold(
-        t,
-        "concat",
-        i.name,
-        domain,
-        where(i) if where else TRUE,
-        Apply(types.Seq(one.type, 1), "seq", (one,)),
-    )
+def _build_sequence(t: types.Type, domain: Expr, body: Callable[[Local], Expr]) -> Expr:
+    """[body(i) for i in domain], of numbers in ascending order."""
+    i = fresh_element(domain, "i")
+    item = body(i)
+    return Fold(t, "concat", i.name, domain, TRUE, Apply(types.Seq(item.type, 1), "seq", (item,)))
 
 
 def _reversed_expand(n: Apply) -> Expr:
     s = n.args[0]
     last = apply("sub", apply("len", s), number(1))
-    return build_sequence(
+    return _build_sequence(
         n.type, apply("indices", s), lambda i: apply("index", s, apply("sub", last, i))
     )
 
 
 def _enumerate_type(args: Args, _: Any) -> types.Type:
     t = _seq(args[0])
-    return types.Seq(types.Tuple((_indices(args, _).elem, t.elem)), t.cap)  # type: ignore[attr-defined]
+    return types.Seq(types.Tuple((_indices(args, _).elem, t.elem)), t.cap)
 
 
 def _enumerate_expand(n: Apply) -> Expr:
     s = n.args[0]
-    return build_sequence(
+    return _build_sequence(
         n.type, apply("indices", s), lambda i: apply("tuple", i, apply("index", s, i))
     )
 
@@ -200,7 +179,7 @@ def _zip(args: Args, _: Any) -> types.Type:
 def _zip_expand(n: Apply) -> Expr:
     a, b = n.args
     both_have = apply("range", number(0), apply("min2", apply("len", a), apply("len", b)))
-    return build_sequence(
+    return _build_sequence(
         n.type, both_have, lambda i: apply("tuple", apply("index", a, i), apply("index", b, i))
     )
 
@@ -222,7 +201,7 @@ def _sorted_expand(n: Apply) -> Expr:
     assert isinstance(c.type, types.Set)
     of = c.type.elem
     if isinstance(of, types.Int) and c.type.cap is None:
-        return build_sequence(n.type, c, lambda x: x)
+        return _build_sequence(n.type, c, lambda x: x)
 
     def element_of_rank(r: Local) -> Expr:
         """The element of rank r: exactly r elements are smaller."""
@@ -231,7 +210,7 @@ def _sorted_expand(n: Apply) -> Expr:
         lesser = SetOf(c.type, y.name, c, apply("lt", y, x), y)
         return Fold(of, "only", x.name, c, apply("eq", apply("len", lesser), r), x)
 
-    return build_sequence(n.type, apply("range", number(0), apply("len", c)), element_of_rank)
+    return _build_sequence(n.type, apply("range", number(0), apply("len", c)), element_of_rank)
 
 
 def _sorted_items(n: Apply, s: Expr) -> Expr:
@@ -258,19 +237,9 @@ def _sorted_items(n: Apply, s: Expr) -> Expr:
     return Let(
         n.type,
         ranks.name,
-        build_sequence(ranks.type, domain, rank),
-        build_sequence(n.type, domain, element_of_rank),
+        _build_sequence(ranks.type, domain, rank),
+        _build_sequence(n.type, domain, element_of_rank),
     )
-
-
-def _literal(args: Args, _: Any) -> types.Type:
-    t: types.Type = types.Unknown()
-    for i, a in enumerate(args):
-        try:
-            t = join(t, a)
-        except TypeMismatch as e:
-            raise TypeMismatch(f"elements of one type: {e}", i) from None
-    return types.Seq(t, len(args))
 
 
 def _concat(args: Args, _: Any) -> types.Type:
@@ -288,9 +257,8 @@ def _common_item_type(args: Args) -> Args:
 
 def _slice(args: Args, _: Any) -> types.Type:
     t = _seq(args[0])
-    for i in (1, 2):
-        require_type(is_int(args[i]), "a number", args[i], i)
-    return types.Seq(t.elem, t.cap)
+    require_numbers(args, 1)
+    return t
 
 
 def _slice_meaning(_: Apply, s: tuple[Any, ...], a: int, b: int) -> tuple[Any, ...]:
@@ -305,12 +273,16 @@ def _sliceable(n: Apply) -> Expr:
 
 
 def _bag(args: Args) -> types.BagOf:
-    require_type(isinstance(args[0], types.BagOf), "a bag", args[0], 0)
-    assert isinstance(args[0], types.BagOf)
-    if len(args) > 1:
-        expected = f"an element of type {types.show(args[0].elem)}"
-        require_type(fits(args[1], args[0].elem), expected, args[1], 1)
-    return args[0]
+    """The type of the bag in `f(b, x)`."""
+    bag = require_kind(args[0], types.BagOf, "a bag")
+    require_type(fits(args[1], bag.elem), f"an element of type {types.show(bag.elem)}", args[1], 1)
+    return bag
+
+
+def _common_element_type(args: Args) -> Args:
+    bag = require_kind(args[0], types.BagOf, "a bag")
+    t = join(bag.elem, args[1])
+    return types.BagOf(t, bag.cap), t
 
 
 def _count(args: Args, _: Any) -> types.Type:
@@ -323,10 +295,6 @@ def _bag_add(args: Args, _: Any) -> types.Type:
     return types.BagOf(join(t.elem, args[1]), t.cap + 1 if isinstance(t.cap, int) else None)
 
 
-def _bag_remove(args: Args, _: Any) -> types.Type:
-    return _bag(args)
-
-
 def _remove(_: Apply, b: Bag, x: Any) -> Bag:
     if x not in b:
         raise Undefined("removal of an element that is not in the bag")
@@ -335,10 +303,6 @@ def _remove(_: Apply, b: Bag, x: Any) -> Bag:
 
 def _is_in_bag(n: Apply) -> Expr:
     return apply("lt", number(0), apply("count", *n.args))
-
-
-def _keys(args: Args, _: Any) -> types.Type:
-    return types.Set(_map(args).key)
 
 
 ROWS = [
@@ -366,9 +330,9 @@ ROWS = [
     OperatorRow(
         "keys",
         "all keys",
-        _keys,
+        lambda a, _: types.Set(_map(a[0]).key),
         lambda _, m: frozenset(m),
-        expand=lambda n: apply("all", attr=_map((n.args[0].type,)).key),
+        expand=lambda n: apply("all", attr=_map(n.args[0].type).key),
         call="keys(m)",
     ),
     OperatorRow(
@@ -401,14 +365,14 @@ ROWS = [
         lambda a, _: _seq(a[0]).elem,
         _last_meaning,
         expand=_last_expand,
-        defined=_nonempty,
+        defined=lambda n: is_nonempty(n.args[0]),
         fault="last of an empty sequence",
         call="last(s)",
     ),
     OperatorRow(
         "reversed",
         "the last element first",
-        lambda a, _: types.Seq(_seq(a[0]).elem, a[0].cap),  # type: ignore[attr-defined]
+        lambda a, _: _seq(a[0]),
         lambda _, s: s[::-1],
         expand=_reversed_expand,
         call="reversed(s)",
@@ -449,7 +413,7 @@ ROWS = [
     OperatorRow(
         "seq",
         "`[a, b, …]`: the sequence of these",
-        _literal,
+        lambda args, _: types.Seq(item_type(args), len(args)),
         lambda _, *xs: tuple(xs),
         native=lambda g, n, *xs: g.seq_literal(n.type, xs),
         smt=lambda s, n, *xs: s.seq_literal(n.type, xs),
@@ -491,12 +455,12 @@ ROWS = [
         native=lambda g, n, b, x: g.bag_add(n.type, b, x),
         smt=lambda s, n, b, x: s.bag_add(n.type, b, x),
         call="add(b, x)",
-        share=with_element,
+        share=_common_element_type,
     ),
     OperatorRow(
         "bag_remove",
         "b with x once less; an error if x is not in the bag",
-        _bag_remove,
+        lambda a, _: _bag(a),
         _remove,
         native=lambda g, n, b, x: g.bag_remove(n.type, b, x),
         smt=lambda s, n, b, x: s.bag_remove(n.type, b, x),

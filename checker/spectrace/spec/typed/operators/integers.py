@@ -15,9 +15,8 @@ from spectrace.spec.typed.operators.table import (
     OperatorRow,
     Undefined,
     apply,
-    is_int,
     number,
-    require_type,
+    require_numbers,
 )
 from spectrace.spec.typed.subtyping import TypeMismatch
 from spectrace.spec.typed.types import Int, Type
@@ -35,8 +34,7 @@ def _arith(corners: Callable[[int, int, int, int], tuple[int, int]]) -> Callable
     """A type rule; `corners` computes the result's interval from those of the arguments."""
 
     def rule(args: Args, _: Any) -> Type:
-        for i, t in enumerate(args):
-            require_type(is_int(t), "a number", t, i)
+        require_numbers(args)
         a = _bounds(args[0])
         b = _bounds(args[1])
         if not a or not b:

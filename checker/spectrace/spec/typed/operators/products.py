@@ -15,6 +15,7 @@ from spectrace.spec.typed.operators.table import (
     apply,
     either,
     require,
+    require_kind,
     require_type,
 )
 from spectrace.spec.typed.subtyping import TypeMismatch, fits, join
@@ -30,9 +31,7 @@ def _record(args: Args, attr: types.Record) -> types.Type:
 
 
 def _field(args: Args, attr: str) -> types.Type:
-    t = args[0]
-    require_type(isinstance(t, types.Record), "a record", t, 0)
-    assert isinstance(t, types.Record)
+    t = require_kind(args[0], types.Record, "a record")
     if attr not in types.positions(t):
         raise TypeMismatch(
             f"a field of {t.name} ({', '.join(types.positions(t))})", actual=f"`{attr}`"
@@ -47,9 +46,7 @@ def _with_field(args: Args, attr: str) -> types.Type:
 
 
 def _item(args: Args, attr: int) -> types.Type:
-    t = args[0]
-    require_type(isinstance(t, types.Tuple), "a tuple", t, 0)
-    assert isinstance(t, types.Tuple)
+    t = require_kind(args[0], types.Tuple, "a tuple")
     require(0 <= attr < len(t.elems), f"a position from 0 to {len(t.elems) - 1}", actual=str(attr))
     return t.elems[attr]
 
@@ -95,8 +92,8 @@ def _any_value(n: Apply) -> Expr:
 
 def _variants_with(t: types.Type, field: str) -> list[types.Record]:
     """The variants of a union that have this field."""
-    require_type(isinstance(t, types.Union), "one of several records", t, 0)
-    variants = [r for r in t.variants if field in dict(r.fields)]  # type: ignore[attr-defined]
+    union = require_kind(t, types.Union, "one of several records")
+    variants = [r for r in union.variants if field in dict(r.fields)]
     require(bool(variants), f"a field of {types.show(t)}", actual=f"`{field}`")
     return variants
 
@@ -109,13 +106,11 @@ def _shape_field(args: Args, attr: str) -> types.Type:
 
 
 def _shape_field_meaning(n: Apply, x: Any) -> Any:
-    shapes: Any = n.args[0].type
-    for (name, _), value in zip(
-        shapes.variants[shapes.index(x.name)].fields, x.values, strict=True
-    ):
-        if name == n.attr:
-            return value
-    raise Undefined(f"{x.name} has no field `{n.attr}`")
+    union: Any = n.args[0].type
+    position = types.positions(union.variants[union.index(x.name)]).get(n.attr)
+    if position is None:
+        raise Undefined(f"{x.name} has no field `{n.attr}`")
+    return x.values[position]
 
 
 def _shape_field_expand(n: Apply) -> Expr:

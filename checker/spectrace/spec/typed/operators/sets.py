@@ -16,10 +16,13 @@ from spectrace.spec.typed.operators.table import (
     Undefined,
     apply,
     both,
+    fresh_element,
     fresh_name,
-    is_int,
+    is_nonempty,
     number,
     require,
+    require_kind,
+    require_numbers,
     require_type,
 )
 from spectrace.spec.typed.subtyping import (
@@ -48,10 +51,9 @@ def _all(t: types.Type) -> frozenset[Any]:
     return _values_if_small(t) or frozenset(types.values(t))
 
 
-def collection(t: types.Type, position: int = 0) -> types.Type:
-    require_type(
-        isinstance(t, types.Set | types.Seq | types.BagOf), "a set, sequence or bag", t, position
-    )
+def _collection(t: types.Type, position: int = 0) -> types.Set | types.Seq | types.BagOf:
+    if not isinstance(t, types.Set | types.Seq | types.BagOf):
+        raise TypeMismatch("a set, sequence or bag", position, types.show(t))
     return t
 
 
@@ -59,29 +61,24 @@ def element(t: types.Type, position: int = 0) -> types.Type:
     """The element type of a set."""
     if isinstance(t, types.Unknown):
         return t
-    if not isinstance(t, types.Set):
-        raise TypeMismatch("a set", position, types.show(t))
-    return t.elem
+    return require_kind(t, types.Set, "a set", position).elem
 
 
 def _member(args: Args, _: Any) -> types.Type:
-    s = args[1]
-    if isinstance(s, types.Unknown):
-        return types.BOOL
-    collection(s, 1)
-    join(args[0], s.elem)  # type: ignore[attr-defined]
+    if not isinstance(args[1], types.Unknown):
+        join(args[0], _collection(args[1], 1).elem)
     return types.BOOL
 
 
-def _in_seq(node: Apply) -> Expr:
-    """`x in s` of a sequence or bag."""
-    x, s = node.args
-    if isinstance(s.type, types.BagOf):
-        return apply("lt", number(0), apply("count", s, x))
-    i = fresh_name("i")
-    domain = apply("indices", s)
-    at = Local(domain.type.elem, i)  # type: ignore[attr-defined]
-    return Quant(types.BOOL, "exists", i, domain, apply("eq", apply("index", s, at), x))
+def _member_expand(node: Apply) -> Expr:
+    x, c = node.args
+    if isinstance(c.type, types.Set):
+        return apply("in_set", x, c)
+    if isinstance(c.type, types.BagOf):
+        return apply("lt", number(0), apply("count", c, x))
+    domain = apply("indices", c)
+    i = fresh_element(domain, "i")
+    return Quant(types.BOOL, "exists", i.name, domain, apply("eq", apply("index", c, i), x))
 
 
 def _merge(args: Args, cap: Any) -> types.Type:
@@ -104,17 +101,6 @@ def same_elements(args: Args) -> Args:
     return tuple(trim_capacity(t, max_elements(a)) for a in args)
 
 
-def with_element(args: Args) -> Args:
-    """The types of a collection and a value, converted to a common element type."""
-    c: Any = collection(args[0])
-    t = join(c.elem, args[1])
-    return (
-        trim_capacity(t, max_elements(c)) if isinstance(c, types.Set) else type(c)(t, c.cap),
-        t,
-        *args[2:],
-    )
-
-
 def _sum(caps: list[Any]) -> Any:
     return sum(caps) if all(isinstance(c, int) for c in caps) else None
 
@@ -127,31 +113,25 @@ def _least(caps: list[Any]) -> Any:
     return min((c for c in caps if isinstance(c, int)), default=None)
 
 
-def _literal(args: Args, _: Any) -> types.Type:
+def item_type(args: Args) -> types.Type:
+    """The common type of the items of a literal."""
     t: types.Type = types.Unknown()
     for i, a in enumerate(args):
         try:
             t = join(t, a)
         except TypeMismatch as e:
             raise TypeMismatch(f"elements of one type: {e}", i) from None
-    return result_set_type(t, len(args))
+    return t
 
 
 def one_type(args: Args) -> Args:
-    """The join of all argument types, once for each argument."""
-    t: types.Type = types.Unknown()
-    for a in args:
-        t = join(t, a)
-    return (t,) * len(args)
-
-
-def _all_of(_: Args, attr: types.Type) -> types.Type:
-    return types.Set(attr)
+    """The common type of the items, once for each of them."""
+    return (item_type(args),) * len(args)
 
 
 def _size(args: Args, _: Any) -> types.Type:
-    t = collection(args[0])
-    cap = getattr(t, "cap", None)
+    t = _collection(args[0])
+    cap = t.cap
     if isinstance(t, types.Set):
         try:
             n = types.card(t.elem)
@@ -187,10 +167,6 @@ def _extreme_expand(kind: str) -> Any:
     return expand
 
 
-def _nonempty(node: Apply) -> Expr:
-    return apply("lt", number(0), apply("len", node.args[0]))
-
-
 def _subset_expand(node: Apply) -> Expr:
     x = fresh_name("x")
     a, b = node.args
@@ -208,10 +184,8 @@ def _subsets_meaning(_: Apply, s: frozenset[Any]) -> frozenset[Any]:
 
 
 def _subsets_expand(node: Apply) -> Expr:
-    q = fresh_name("q")
-    of = element(node.type)
-    local = Local(of, q)
-    return SetOf(node.type, q, apply("all", attr=of), apply("subset", local, node.args[0]), local)
+    q = fresh_element(node, "q")
+    return SetOf(node.type, q.name, apply("all", attr=q.type), apply("subset", q, node.args[0]), q)
 
 
 def _members(args: Args) -> types.Type:
@@ -245,14 +219,12 @@ def _in_sets(kind: str) -> Any:
 
     def expand(node: Apply) -> Expr:
         if isinstance(element(node.type), types.Unknown):  # of `{}` or `{{}}`
-            return empty(node.type)
-        x = fresh_name("x")
-        s = fresh_name("s")
-        sets = node.args[0]
-        local = Local(element(node.type), x)
-        inner = element(sets.type)
-        inside = Quant(types.BOOL, kind, s, sets, apply("member", local, Local(inner, s)))
-        return SetOf(node.type, x, apply("all", attr=local.type), inside, local)
+            return Const(node.type, frozenset())
+        (sets,) = node.args
+        x = fresh_element(node, "x")
+        s = fresh_element(sets, "s")
+        inside = Quant(types.BOOL, kind, s.name, sets, apply("member", x, s))
+        return SetOf(node.type, x.name, apply("all", attr=x.type), inside, x)
 
     return expand
 
@@ -276,56 +248,35 @@ def _has_one_element(node: Apply) -> Expr:
     return apply("eq", apply("len", node.args[0]), number(1))
 
 
-def _span(args: Args, _: Any) -> types.Type:
-    a, b = args
-    return _range(
-        (a, types.Int(b.lo, b.hi + 1) if isinstance(b, types.Int) and isinstance(b.hi, int) else b),
-        _,
-    )
+def _span(args: Args, attr: Any) -> types.Type:
+    first, last = args
+    if isinstance(last, types.Int) and isinstance(last.hi, int):
+        last = types.Int(last.lo, last.hi + 1)
+    return _range((first, last), attr)
 
 
 def _range(args: Args, _: Any) -> types.Type:
-    for i, t in enumerate(args):
-        require_type(is_int(t), "a number", t, i)
-    lo = getattr(args[0], "lo", None)
-    hi = getattr(args[1], "hi", None)
-    return types.Set(
-        types.Int(lo, max(lo, hi - 1))
-        if isinstance(lo, int) and isinstance(hi, int)
-        else types.Int()
-    )
+    require_numbers(args)
+    match args:
+        case types.Int(int(lo), _), types.Int(_, int(hi)):
+            return types.Set(types.Int(lo, max(lo, hi - 1)))
+    return types.Set(types.Int())
 
 
 def _range_expand(node: Apply) -> Expr:
-    x = fresh_name("x")
     a, b = node.args
-    of = element(node.type)
-    local = Local(of, x)
-    inside = both(apply("ge", local, a), apply("lt", local, b))
-    return SetOf(node.type, x, apply("all", attr=of), inside, local)
-
-
-def empty(t: types.Type) -> Const:
-    return Const(t, frozenset())
-
-
-def _len_meaning(node: Apply, c: Any) -> int:
-    return len(c)
+    x = fresh_element(node, "x")
+    inside = both(apply("ge", x, a), apply("lt", x, b))
+    return SetOf(node.type, x.name, apply("all", attr=x.type), inside, x)
 
 
 def _contains(node: Apply, x: Any, c: Any) -> bool:
     return x in c
 
 
-def _to_in_set(node: Apply) -> Expr:
-    if not isinstance(node.args[1].type, types.Set):
-        return _in_seq(node)
-    return apply("in_set", *node.args)
-
-
 ROWS = [
     OperatorRow(
-        "member", "`x in c`: of a set, sequence or bag", _member, _contains, expand=_to_in_set
+        "member", "`x in c`: of a set, sequence or bag", _member, _contains, expand=_member_expand
     ),
     OperatorRow(
         "in_set",
@@ -374,7 +325,7 @@ ROWS = [
         "len",
         "how many elements (a bag's with multiplicity)",
         _size,
-        _len_meaning,
+        lambda _, c: len(c),
         native=lambda g, n, c: g.length(c),
         smt=lambda s, n, c: s.length(c),
         call="len(c)",
@@ -382,7 +333,7 @@ ROWS = [
     OperatorRow(
         "set",
         "`{a, b, …}`: the set of these",
-        _literal,
+        lambda args, _: result_set_type(item_type(args), len(args)),
         lambda _, *xs: frozenset(xs),
         native=lambda g, n, *xs: g.set_literal(n.type, xs),
         smt=lambda s, n, *xs: s.set_literal(n.type, xs),
@@ -391,7 +342,7 @@ ROWS = [
     OperatorRow(
         "all",
         "`T`, a type name as a set: all its values",
-        _all_of,
+        lambda _, attr: types.Set(attr),
         lambda n: _all(n.attr),
         native=lambda g, n: g.constant(n.type, _all(n.attr)),
         smt=lambda s, n: s.constant(n.type, _all(n.attr)),
@@ -402,7 +353,7 @@ ROWS = [
         _extreme,
         _extreme_meaning(False),
         expand=_extreme_expand("min"),
-        defined=_nonempty,
+        defined=lambda n: is_nonempty(n.args[0]),
         fault="min of an empty set",
         call="min(S)",
     ),
@@ -412,7 +363,7 @@ ROWS = [
         _extreme,
         _extreme_meaning(True),
         expand=_extreme_expand("max"),
-        defined=_nonempty,
+        defined=lambda n: is_nonempty(n.args[0]),
         fault="max of an empty set",
         call="max(S)",
     ),

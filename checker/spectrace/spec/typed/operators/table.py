@@ -14,7 +14,7 @@ from __future__ import annotations
 
 import threading
 from collections.abc import Callable
-from typing import Any
+from typing import Any, TypeVar
 
 from spectrace.base.fast_dataclass import dataclass
 from spectrace.spec.typed import types
@@ -22,6 +22,7 @@ from spectrace.spec.typed.ir import Apply, Const, Expr, If, Let, Local, Read
 from spectrace.spec.typed.subtyping import TypeMismatch
 
 Args = tuple[types.Type, ...]
+T = TypeVar("T", bound=types.Type)
 
 
 class Undefined(Exception):
@@ -99,6 +100,16 @@ def number(n: int) -> Const:
     return Const(types.Int(n, n), n)
 
 
+def is_nonempty(collection: Expr) -> Expr:
+    return apply("lt", number(0), apply("len", collection))
+
+
+def fresh_element(domain: Expr, base: str) -> Local:
+    """A new name for an element of a set."""
+    assert isinstance(domain.type, types.Set)
+    return Local(domain.type.elem, fresh_name(base))
+
+
 def is_simple(e: Expr) -> bool:
     """Is it cheap enough to be evaluated twice?"""
     return isinstance(e, (Const, Local, Read))
@@ -152,5 +163,14 @@ def require_type(ok: bool, wanted: str, given: types.Type, position: int | None 
         raise TypeMismatch(wanted, position, types.show(given))
 
 
-def is_int(t: types.Type) -> bool:
-    return isinstance(t, (types.Int, types.Unknown))
+def require_kind(t: types.Type, kind: type[T], wanted: str, position: int = 0) -> T:
+    """Returns t if it is of this kind. Raises TypeMismatch."""
+    if not isinstance(t, kind):
+        raise TypeMismatch(wanted, position, types.show(t))
+    return t
+
+
+def require_numbers(args: Args, start: int = 0, wanted: str = "a number") -> None:
+    """Raises TypeMismatch unless all arguments from `start` on are numbers."""
+    for i in range(start, len(args)):
+        require_type(isinstance(args[i], (types.Int, types.Unknown)), wanted, args[i], i)
