@@ -87,7 +87,8 @@ def test_the_shipped_protocols(cli) -> None:
     catalog = spectrace.shipped()
     assert catalog["raft"] == " ".join(spectrace.load("raft").doc.split()) and all(catalog.values())
     assert [p["name"] for p in cli("list", "--json").json["protocols"]] == list(catalog)
-    assert len(cli("list").out.splitlines()) == len(catalog)
+    lines = cli("list").out.splitlines()
+    assert len(lines) == len(catalog) and max(map(len, lines)) <= 80
 
 
 def test_new_in_a_repository_that_ignores_specs(

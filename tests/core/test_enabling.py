@@ -173,3 +173,9 @@ def test_a_bound_of_steps_sees_what_was_sent_before() -> None:
         "    bound x' == x or not sent M\n"
     )
     assert spectrace.check(load_model(Source("t.spec", text))).distinct_states == 2
+
+
+def test_enabled_of_a_handler_whose_message_is_unknown() -> None:
+    text = "single process P\n    on M\n        pass\ninvariant I: enabled M\n"
+    with pytest.raises(spectrace.SpecErrors, match="unknown message `M`"):
+        load_model(Source("t.spec", text))

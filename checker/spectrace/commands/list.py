@@ -2,16 +2,19 @@
 
 from __future__ import annotations
 
+from textwrap import shorten
+
 from spectrace.commands import options
 from spectrace.report.output import print_json, print_lines
+from spectrace.report.text.styles import COLUMNS
 from spectrace.tools.catalog import shipped
 
 
 def command(json: options.Json = False) -> int:
     """List the shipped protocols.
 
-    Every command that takes a SPEC accepts these names. `spectrace show NAME` lists the instances
-    of a protocol.
+    Every command that takes a SPEC accepts these names. `spectrace show NAME` gives the whole
+    description of a protocol, and its instances.
     """
     protocols = shipped()
     if json:
@@ -19,6 +22,16 @@ def command(json: options.Json = False) -> int:
             {"protocols": [{"name": name, "description": text} for name, text in protocols.items()]}
         )
     else:
-        width = max(map(len, protocols), default=0)
-        print_lines([f"{name:{width}}  {text}" for name, text in protocols.items()])
+        width = max(map(len, protocols), default=0) + 2
+        print_lines(
+            [
+                name.ljust(width) + _summarize(text, COLUMNS - width)
+                for name, text in protocols.items()
+            ]
+        )
     return 0
+
+
+def _summarize(description: str, width: int) -> str:
+    """A description up to its citation, shortened to fit."""
+    return shorten(description.partition(" (")[0].removesuffix("."), width, placeholder=" …")

@@ -91,8 +91,10 @@ def check_enabled(checker: TypeChecker, e: s.Expr, action: s.Expr) -> ir.Expr:
                 params.append((f.name.name, element(family.type)))
             else:
                 params.append((f.name.name, checker.types.read(f.type)))
-    else:
+    elif name in checker.names.messages:
         params += checker.names.messages[name].fields
+    else:  # the handler has been reported
+        return checker.placeholder(e.span)
     args: list[ir.Expr | None] = [None] * len(params)
     if isinstance(action, s.Call):
         if not check_arity(checker, action, name, describe_fields(params), action.args):
