@@ -12,10 +12,9 @@ from itertools import product
 
 from spectrace.conformance.monitor.clauses import Cells, PropertyClause, find_cells
 from spectrace.conformance.monitor.steps import Valuations
-from spectrace.spec.instantiate.subsets import conjuncts
 from spectrace.spec.semantics.interpreter import EvaluationError, State
 from spectrace.spec.typed import ir
-from spectrace.spec.typed.traversal import free_names
+from spectrace.spec.typed.traversal import conjuncts, free_names
 from spectrace.spec.typed.types import MapOf, Sort, values
 from spectrace.spec.typed.values import Map, Sparse, Value
 

@@ -14,12 +14,11 @@ from enum import Enum, auto
 
 from spectrace.base.errors import UsageError
 from spectrace.conformance.watching import key_types
-from spectrace.spec.instantiate.subsets import conjuncts
 from spectrace.spec.typed import ir, types
 from spectrace.spec.typed.build import is_partial
 from spectrace.spec.typed.model import Model
 from spectrace.spec.typed.operators.table import FALSE, TRUE
-from spectrace.spec.typed.traversal import parts
+from spectrace.spec.typed.traversal import conjuncts, parts
 from spectrace.spec.typed.uses import walk_with_definitions
 
 
