@@ -10,10 +10,10 @@ from __future__ import annotations
 from abc import ABC, abstractmethod
 from collections.abc import Callable, Collection, Iterator, Sequence
 from contextlib import contextmanager
-from dataclasses import dataclass
-from typing import TYPE_CHECKING, Any, Generic, NamedTuple, TypeVar
+from typing import TYPE_CHECKING, Any, Generic, NamedTuple, TypeVar, cast
 
 from spectrace.base.deadline import MemoryLimitExceeded, TimeLimitExceeded
+from spectrace.base.fast_dataclass import dataclass
 from spectrace.engines.results import Limits, Result, SwarmSummary, Trace, Verdict
 
 if TYPE_CHECKING:
@@ -22,6 +22,7 @@ if TYPE_CHECKING:
     from spectrace.engines.native.swarm.crew import Pace
     from spectrace.models.machine import StateMachine
     from spectrace.models.outcomes import ScenarioOutcome
+    from spectrace.report.search import SearchReport
     from spectrace.spec.typed.model import Expect
 
 
@@ -121,7 +122,7 @@ class CheckedModel(ABC, Generic[C]):
 
     @abstractmethod
     def pack(self) -> Callable[[], CheckedModel[C]] | None:
-        """A function that can be pickled, and loads the model in the process of the walks.
+        """A picklable function that loads the model in the process of the walks.
 
         None if walks there might not be valid here.
         """
@@ -187,3 +188,9 @@ class ModelLoader(ABC):
     ) -> list[tuple[StateMachine, ScenarioOutcome]]:
         """Follows the spec's own scenario of this name, if there is one; without a name, all."""
         return []
+
+
+def make_report(result: Result) -> SearchReport:
+    """The report of a result from `CheckedModel.report`."""
+    assert result.reporter
+    return cast("SearchReport", result.reporter(result))

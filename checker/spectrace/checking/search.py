@@ -4,15 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from dataclasses import replace
-from typing import TYPE_CHECKING, cast
 
 from spectrace.checking.background_walks import BackgroundWalks
 from spectrace.checking.interface import C, CheckedModel
 from spectrace.checking.options import SearchOptions
 from spectrace.engines.results import Result, Verdict
-
-if TYPE_CHECKING:
-    from spectrace.report.search import SearchReport
 
 
 def check_model(model: CheckedModel[C], options: SearchOptions, end: float | None) -> Result:
@@ -22,12 +18,6 @@ def check_model(model: CheckedModel[C], options: SearchOptions, end: float | Non
     if options.every and _may_continue(result):
         result.others = tuple(_find_further_failures(model, conclusion, result, options, end))
     return result
-
-
-def make_report(result: Result) -> SearchReport:
-    """The report of a result from `CheckedModel.report`."""
-    assert result.reporter
-    return cast("SearchReport", result.reporter(result))
 
 
 def _search(model: CheckedModel[C], options: SearchOptions, end: float | None) -> C:

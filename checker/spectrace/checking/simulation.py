@@ -12,10 +12,9 @@ from typing import TYPE_CHECKING, Literal
 from spectrace.base import arguments
 from spectrace.base.cores import count_cores
 from spectrace.base.errors import UsageError
-from spectrace.checking.interface import C, CheckedModel
+from spectrace.checking.interface import C, CheckedModel, make_report
 from spectrace.checking.loading import choose_loader
 from spectrace.checking.options import SearchOptions, find_end, loading_within
-from spectrace.checking.search import make_report
 from spectrace.checking.simulation_result import Simulation as Simulation
 from spectrace.checking.walk_options import (
     PLAIN_DEPTH,

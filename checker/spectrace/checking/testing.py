@@ -13,18 +13,14 @@ from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING, Any
 
-from spectrace.base.deadline import (
-    MemoryLimitExceeded,
-    TimeLimitExceeded,
-    seconds_left,
-)
+from spectrace.base.deadline import MemoryLimitExceeded, TimeLimitExceeded, seconds_left
 from spectrace.base.errors import AuditError, Diagnostic, SpecErrors, UsageError
 from spectrace.base.thread_stack import with_deep_stack
 from spectrace.checking.auditing.budget import Budget
-from spectrace.checking.interface import CheckedModel, ModelTest
+from spectrace.checking.interface import CheckedModel, ModelTest, make_report
 from spectrace.checking.loading import choose_loader
 from spectrace.checking.options import SearchOptions, find_end, loading_within
-from spectrace.checking.search import check_model, make_report
+from spectrace.checking.search import check_model
 from spectrace.engines.results import Limits, Progress, Result, Verdict
 from spectrace.report import text as report
 from spectrace.report.expectations import find_mismatches, verdict_of
@@ -131,7 +127,11 @@ def load_tests(spec: str, limits: Limits, ray: str | None = None) -> list[ModelT
     except Exception as error:  # the other specs are still tested
         _record_error(case, error)
     else:
-        return tests or replace(case, problems=["it has no instance to check"], line=1)
+        if tests:
+            return tests
+        outline = loader.load_outline()
+        problems = ["it has no instance to check"]
+        return Case(outline["spec"], "", "FAIL", problems=problems, file=outline["file"], line=1)
     return case
 
 

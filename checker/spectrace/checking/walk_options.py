@@ -4,11 +4,12 @@ from __future__ import annotations
 
 import sys
 from collections.abc import Collection, Iterable, Mapping
-from dataclasses import dataclass, field
+from dataclasses import field
 from typing import TYPE_CHECKING
 
 from spectrace.base.arguments import suggest_name
 from spectrace.base.errors import UsageError
+from spectrace.base.fast_dataclass import dataclass
 from spectrace.base.limits import Limits
 
 if TYPE_CHECKING:

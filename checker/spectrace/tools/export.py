@@ -15,6 +15,7 @@ from spectrace.base import arguments, spec_files
 from spectrace.base.arguments import suggest_name
 from spectrace.base.errors import UsageError
 from spectrace.checking.api import check, explore
+from spectrace.checking.interface import make_report
 from spectrace.checking.loading import choose_loader
 from spectrace.engines.results import Limits, Result
 from spectrace.engines.smt.lock import using_z3
@@ -29,7 +30,6 @@ from spectrace.proving.api import (
     settings_of,
 )
 from spectrace.report.document import TextDocument, file_of
-from spectrace.report.search import SearchReport
 from spectrace.sizing.exploring import explore_with
 from spectrace.spec.language.settings import Size
 from spectrace.spec.typed.instance import Instance
@@ -91,8 +91,7 @@ def export_tla(instance: Instance, warnings: list[str] | None = None) -> Files:
 
 def export_itf(result: Result, witness: str | None = None) -> Files:
     """The witness, the counterexample, or else the trace that the search has returned."""
-    report = result.reporter and result.reporter(result)
-    assert isinstance(report, SearchReport)
+    report = make_report(result)
     spec, instance = report.names
     name = f"{spec}, instance {instance}"
     description = "a shortest trace to a deepest state"

@@ -18,7 +18,6 @@ from spectrace.checking.interface import (
 )
 from spectrace.checking.options import SearchOptions
 from spectrace.checking.spec.model import SpecModel
-from spectrace.checking.spec.search import find_saved_model
 from spectrace.engines.results import Limits
 from spectrace.models.loading.api import bind_within, model_of
 from spectrace.spec.typed.instance import Instance
@@ -60,6 +59,8 @@ class SpecLoader(ModelLoader):
     def load_for_search(self, options: SearchOptions) -> SpecModel:
         released = None
         if options.resume is not None and not isinstance(self.spec, Instance):
+            from spectrace.checking.spec.search import find_saved_model
+
             released = find_saved_model(model_of(self.spec), options.resume)
         instance = self._bind(released)
         for name in options.witnesses:

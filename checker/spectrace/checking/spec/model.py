@@ -1,6 +1,6 @@
 """An instance of a `.spec` file as a `CheckedModel`.
 
-What a plain check does not need is imported on demand, to keep start-up fast.
+The search and the walks are imported on demand, to keep start-up fast.
 """
 
 from __future__ import annotations
@@ -24,9 +24,6 @@ from spectrace.checking.interface import (
 )
 from spectrace.checking.options import SearchOptions, shorten_limits
 from spectrace.checking.spec.conclusion import SpecConclusion, SpecReporter, copy_failure
-from spectrace.checking.spec.hidden_ghosts import confirm_with_ghosts
-from spectrace.checking.spec.search import run_search
-from spectrace.engines.order import nothing_failed
 from spectrace.engines.results import Limits, Result, Trace, Verdict
 from spectrace.report.names import TraceNamer
 from spectrace.report.text import format_faults
@@ -66,12 +63,17 @@ class SpecModel(CheckedModel[SpecConclusion]):
     # ── search ──
 
     def search(self, options: SearchOptions, end: float | None) -> SpecConclusion:
+        from spectrace.checking.spec.search import run_search
+
         instance, result = run_search(self.instance, options, end)
         return SpecConclusion(result, instance, end=end)
 
     def complete(
         self, conclusion: SpecConclusion, options: SearchOptions, end: float | None
     ) -> SpecConclusion:
+        from spectrace.checking.spec.hidden_ghosts import confirm_with_ghosts
+        from spectrace.engines.order import nothing_failed
+
         conclusion = confirm_with_ghosts(self.instance, conclusion, options)
         result = conclusion.result
         if conclusion.instance.scenarios and nothing_failed(result):
