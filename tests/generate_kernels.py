@@ -1,7 +1,6 @@
-"""Writes the LLVM IR of kernels whose sources were changed: `python tests/generate_kernels.py`.  It
-needs Numba.
+"""Writes the LLVM IR of kernels whose sources were changed: `python tests/generate_kernels.py`.
 
-`--all` writes the IR of all kernels, which is needed only after an update of Numba.
+It needs Numba. `--all` writes the IR of all kernels, as after an update of Numba.
 """
 
 from __future__ import annotations
@@ -17,7 +16,7 @@ from spectrace.engines.native.kernels.kernel_code import (
     hash_sources,
     read_generated_ir,
 )
-from spectrace.engines.native.kernels.kernel_compiler import versions
+from spectrace.engines.native.kernels.kernel_compiler import describe_versions
 
 SOURCES = sorted(path for path in HERE.rglob("*.py") if "\n@kernel(" in path.read_text())
 SOURCES.append(Path(__file__).parent / "support" / "systems.py")
@@ -26,7 +25,7 @@ SOURCES.append(Path(__file__).parent / "support" / "systems.py")
 def text_of(source: Path) -> str:
     return (
         f"{MADE_FROM}{hash_sources(source)}\n"
-        f"; by {versions()}; python tests/generate_kernels.py writes it again\n"
+        f"; by {describe_versions()}; python tests/generate_kernels.py writes it again\n"
         f"{compile_with_numba(source)}"
     )
 

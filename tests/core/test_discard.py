@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 import pytest
+from native_search import explore as native
 
 from spectrace.base.source import Source
-from spectrace.engines.native.run import explore as native
 from spectrace.engines.python.explore import ReferenceSearch
 from spectrace.engines.results import Limits
 from spectrace.spec.instantiate.bind import bind

@@ -16,7 +16,7 @@ from shipped import NAMES
 import spectrace
 from spectrace.base.source import unpack_source
 from spectrace.base.spec_files import read
-from spectrace.engines.native import run
+from spectrace.engines.native import compilation, run
 from spectrace.engines.native.codegen import compile
 from spectrace.spec.language import model_cache
 from spectrace.spec.typed import cache_keys
@@ -97,7 +97,7 @@ def test_a_second_check_makes_no_program(monkeypatch: pytest.MonkeyPatch, name: 
         raise AssertionError("made again")
 
     for where, what in (
-        (run, "lower"),
+        (compilation, "lower"),
         (compile, "generate_ir"),
         (run.vacuous, "find_antecedents"),
     ):

@@ -14,7 +14,7 @@ from spectrace.checking.auditing.budget import Budget, parse_budget
 from spectrace.checking.auditing.search import SearchAudit
 from spectrace.checking.spec import audit as spec_audit
 from spectrace.cli import run as run_command
-from spectrace.engines.native import run
+from spectrace.engines.native import compilation
 from spectrace.engines.native.codegen import compile as compiler
 from spectrace.engines.native.liveness import abstract_fairness, properties
 from spectrace.engines.native.searching.sampling import sample_rows
@@ -41,10 +41,12 @@ def miscompile(monkeypatch):
     """
 
     def install(change):
-        lower = run.lower
-        monkeypatch.setattr(run, "lower", lambda instance, *rest: lower(change(instance), *rest))
-        monkeypatch.setattr(run.program_cache, "read", lambda *_: None)
-        monkeypatch.setattr(run.program_cache, "write", lambda *_: None)
+        lower = compilation.lower
+        monkeypatch.setattr(
+            compilation, "lower", lambda instance, *rest: lower(change(instance), *rest)
+        )
+        monkeypatch.setattr(compilation.program_cache, "read", lambda *_: None)
+        monkeypatch.setattr(compilation.program_cache, "write", lambda *_: None)
 
     return install
 
@@ -270,8 +272,8 @@ def test_code_that_differs_from_the_spec(write, miscompile, right, wrong, findin
 
 def test_a_property_that_the_search_skips_in_one_state(write, monkeypatch):
     monkeypatch.setattr(compiler, "emit_touched", lambda fn, *_: fn.ret_default())
-    monkeypatch.setattr(run.program_cache, "read", lambda *_: None)
-    monkeypatch.setattr(run.program_cache, "write", lambda *_: None)
+    monkeypatch.setattr(compilation.program_cache, "read", lambda *_: None)
+    monkeypatch.setattr(compilation.program_cache, "write", lambda *_: None)
     assert_stopped(write(LINE.format(more="invariant Lucky: x != 31313")), "Lucky is false")
 
 

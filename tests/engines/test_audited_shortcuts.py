@@ -3,7 +3,7 @@
 import pytest
 
 import spectrace
-from spectrace.engines.native import run
+from spectrace.engines.native import compilation
 from spectrace.engines.native.codegen import compile as compiler
 from spectrace.engines.native.codegen import counting, expressions, repeats
 from spectrace.engines.native.codegen.canonical import moves, sorting
@@ -64,8 +64,8 @@ def skip_every_property(monkeypatch):
 def test_a_planted_bug_is_noticed(plant, invariant, tmp_path, monkeypatch):
     spec = tmp_path / "notes.spec"
     spec.write_text(SPEC.format(invariant=invariant))
-    monkeypatch.setattr(run.program_cache, "read", lambda *_: None)
-    monkeypatch.setattr(run.program_cache, "write", lambda *_: None)
+    monkeypatch.setattr(compilation.program_cache, "read", lambda *_: None)
+    monkeypatch.setattr(compilation.program_cache, "write", lambda *_: None)
     plant(monkeypatch)
     with pytest.raises(spectrace.AuditError):
         spectrace.check(spec)

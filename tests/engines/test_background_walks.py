@@ -17,7 +17,7 @@ from spectrace.checking import background_walks
 from spectrace.checking.options import SearchOptions
 from spectrace.checking.reach import estimate_seconds_to_depth, estimate_seconds_to_end
 from spectrace.cli import run
-from spectrace.engines.native.searching import search
+from spectrace.engines.native.searching import running
 from spectrace.engines.native.searching.halt import HaltFlag
 
 SLOW = pytest.mark.slow(drafts=True)
@@ -28,7 +28,7 @@ SHORT = {"turns": 12}
 @pytest.fixture(autouse=True)
 def early_walks(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.delenv("SPECTRACE_SWARM", raising=False)
-    monkeypatch.setattr(search, "PROGRESS_SECONDS", 0.0)
+    monkeypatch.setattr(running, "PROGRESS_SECONDS", 0.0)
     for name, value in {
         "START_SECONDS": 0.0,
         "NEAR_END_SECONDS": 0.0,

@@ -280,7 +280,7 @@ def test_a_trace_that_was_found_on_disk(tmp_path: Path, whole: spectrace.Result)
 
 
 def test_only_one_search_can_use_a_folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("spectrace.engines.native.searching.search.PROGRESS_SECONDS", 0.0)
+    monkeypatch.setattr("spectrace.engines.native.searching.running.PROGRESS_SECONDS", 0.0)
     seen = []
 
     def progress(_: object) -> None:

@@ -8,7 +8,7 @@ from dataclasses import replace
 import pytest
 
 import spectrace
-from spectrace.engines.native import refinement, run
+from spectrace.engines.native import compilation, refinement
 from spectrace.engines.native.liveness import abstract_fairness, properties
 from spectrace.engines.native.tla.machine import Machine
 from spectrace.models.loading.tla import OpenModel
@@ -82,10 +82,12 @@ def miscompile(tmp_path, monkeypatch):
         (tmp_path / "wrong").mkdir()
         (tmp_path / "wrong" / "grid.spec").write_text(text.replace(right, wrong))
         (tmp_path / "grid.spec").write_text(text)
-        program = run.lower(spectrace.bind(tmp_path / "wrong" / "grid.spec"), True)
-        monkeypatch.setattr(run, "lower", lambda instance, _: replace(program, instance=instance))
-        monkeypatch.setattr(run.program_cache, "read", lambda *_: None)
-        monkeypatch.setattr(run.program_cache, "write", lambda *_: None)
+        program = compilation.lower(spectrace.bind(tmp_path / "wrong" / "grid.spec"), True)
+        monkeypatch.setattr(
+            compilation, "lower", lambda instance, _: replace(program, instance=instance)
+        )
+        monkeypatch.setattr(compilation.program_cache, "read", lambda *_: None)
+        monkeypatch.setattr(compilation.program_cache, "write", lambda *_: None)
         return tmp_path / "grid.spec"
 
     return install
@@ -168,7 +170,9 @@ instance i:
     return tmp_path / "lamp.spec"
 
 
-@pytest.mark.parametrize(("is_initial", "finding"), [(True, "allows"), (False, "every step is")])
+@pytest.mark.parametrize(
+    ("is_initial", "finding"), [(True, "allows"), (False, "no step violates light")]
+)
 def test_a_false_violation_of_a_refinement(refining, monkeypatch, is_initial, finding):
     monkeypatch.setattr(
         refinement.RefinementChecker, "_first_violation", lambda *_: (0, is_initial)

@@ -4,10 +4,10 @@ import random
 
 import pytest
 from agreement import agree, instance_of
+from native_search import explore
 from tiers import chunks
 
 from spectrace.engines.native.codegen import counting, expressions
-from spectrace.engines.native.run import explore
 from spectrace.engines.results import Limits
 
 SPEC = """# deadlock: off

@@ -1,5 +1,9 @@
 """A level in which the search was halted does not count as finished."""
 
+import os
+import resource
+import time
+
 import pytest
 
 import spectrace
@@ -42,3 +46,34 @@ def test_states_that_are_left_in_a_lane_are_not_lost(rounds, tmp_path, monkeypat
     assert (stopped.verdict, stopped.stopped_by) == ("unknown", "interrupt")
     resumed = spectrace.check(tmp_path / "counters.spec", resume=tmp_path / "saved", **options)
     assert (resumed.verdict, resumed.distinct_states) == ("violated", 16)
+
+
+def wait_for_halt(flag: HaltFlag) -> None:
+    """Gives the watching thread far more time than it needs."""
+    for _ in range(3000):
+        if flag.cell[0]:
+            return
+        time.sleep(0.01)
+
+
+def test_the_time_limit_halts_a_process_with_many_open_files():
+    limits = resource.getrlimit(resource.RLIMIT_NOFILE)
+    try:
+        resource.setrlimit(resource.RLIMIT_NOFILE, (max(limits[0], 2048), limits[1]))
+    except ValueError:
+        pytest.skip("too few files may be open")
+    files = [os.open(os.devnull, os.O_RDONLY) for _ in range(1024)]
+    try:
+        with HaltFlag()(time.perf_counter()) as flag:
+            wait_for_halt(flag)
+            assert flag.cell[0] and not flag.interrupted
+    finally:
+        for file in files:
+            os.close(file)
+        resource.setrlimit(resource.RLIMIT_NOFILE, limits)
+
+
+@pytest.mark.filterwarnings("error::pytest.PytestUnhandledThreadExceptionWarning")
+def test_a_distant_time_limit_is_watched_like_any_other():
+    with HaltFlag()(time.perf_counter() + 1e30) as flag:
+        assert not flag.cell[0]

@@ -27,6 +27,7 @@ from spectrace.engines.native.codegen import (
     receivers,
 )
 from spectrace.engines.native.jit import objects
+from spectrace.engines.native.jit.machine import Effort
 from spectrace.engines.native.run import Exploration
 from spectrace.spec.instantiate.bind import bind
 
@@ -145,7 +146,7 @@ def test_a_property_that_reads_too_much_for_a_key_is_evaluated_in_every_state(ea
 
 def test_optimised_code_of_another_version_is_not_used(tmp_path, monkeypatch):
     monkeypatch.setenv("SPECTRACE_CACHE_DIR", str(tmp_path))
-    objects.load_module("define i64 @f() { ret i64 1 }", name="module")
+    objects.build_module("define i64 @f() { ret i64 1 }", Effort.FULL, "module")
     assert objects.load_cached_module("module")
     monkeypatch.setattr(objects, "code_version", lambda: "later")
     assert not objects.load_cached_module("module")

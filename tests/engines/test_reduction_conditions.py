@@ -139,8 +139,8 @@ invariant Small: P.y == 0
 
 
 def without(name: str) -> Callable[..., Any]:
-    """A replacement for `surroundings` that leaves one part empty."""
-    whole = build.surroundings
+    """A replacement for `find_surroundings` that leaves one part empty."""
+    whole = build.find_surroundings
     return lambda *args: replace(whole(*args), **{name: frozenset()})
 
 
@@ -167,26 +167,30 @@ def without_sends(
             id="faults before a `require`",
         ),
         pytest.param(
-            ASKED, build, "surroundings", without("queried"), id="messages queried with `sent`"
+            ASKED, build, "find_surroundings", without("queried"), id="messages queried with `sent`"
         ),
         pytest.param(
             READ_BY_OTHERS,
             build,
-            "surroundings",
+            "find_surroundings",
             without("visible"),
             id="variables that others read",
         ),
         pytest.param(
-            IN_PROPERTY, build, "surroundings", without("conditions"), id="variables in properties"
+            IN_PROPERTY,
+            build,
+            "find_surroundings",
+            without("conditions"),
+            id="variables in properties",
         ),
         pytest.param(
-            SENT_BY_OTHERS, build, "_foreign_kinds", lambda *_: set(), id="messages of others"
+            SENT_BY_OTHERS, build, "_find_foreign_kinds", lambda *_: set(), id="messages of others"
         ),
         pytest.param(RESTART, local, "OWN_KINDS", ("action", "handler"), id="crashes"),
         pytest.param(
             DISCARDED,
             build,
-            "_observable_discards",
+            "_find_observable_discards",
             lambda _, graphs, __: [[None] * len(g.of) for g in graphs],
             id="discard",
         ),

@@ -4,9 +4,9 @@ import random
 
 import pytest
 from agreement import agree, instance_of
+from native_search import explore
 
 from spectrace.engines.native.codegen import expressions, repeats
-from spectrace.engines.native.run import explore
 from spectrace.engines.results import Limits
 from spectrace.spec.lower.lowering import lower
 

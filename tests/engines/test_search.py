@@ -20,7 +20,7 @@ import pytest
 from machine import System
 from system_fields import ABORTED, LATTICE_SETTINGS, MANAGERS
 
-from spectrace.engines.native.searching import partition
+from spectrace.engines.native.searching import partition, running
 from spectrace.engines.native.searching import search as native
 from spectrace.engines.native.searching.memory import address_of
 from spectrace.engines.native.searching.search import Kernel, Limits, MemorySearch, SearchOutcome
@@ -459,7 +459,7 @@ def test_sweep_checks_all_states(threads: int) -> None:
 def test_progress_is_reported_from_the_calling_thread(
     monkeypatch: pytest.MonkeyPatch, threads: int
 ) -> None:
-    monkeypatch.setattr(native, "PROGRESS_SECONDS", 0.0)
+    monkeypatch.setattr(running, "PROGRESS_SECONDS", 0.0)
     seen: list[native.Progress] = []
     callers = set()
 

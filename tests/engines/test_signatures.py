@@ -149,6 +149,6 @@ def test_permute_renames_every_identity(shapes, extracts):
 def test_a_search_that_was_saved_with_other_forms_is_not_resumed(tmp_path, monkeypatch):
     assert spectrace.check("raft", max_depth=3, save=tmp_path).verdict == "unknown"
     assert spectrace.check("raft", max_depth=4, resume=tmp_path).depth == 4
-    monkeypatch.setattr("spectrace.engines.native.run.CANONICAL_VERSION", 0)
+    monkeypatch.setattr("spectrace.engines.native.compilation.CANONICAL_VERSION", 0)
     with pytest.raises(spectrace.Error, match="has changed since"):
         spectrace.check("raft", resume=tmp_path)

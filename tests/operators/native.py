@@ -17,7 +17,7 @@ from spectrace.engines.native.codegen.llvm.emit import FunctionBuilder
 from spectrace.engines.native.codegen.llvm.module import ModuleBuilder
 from spectrace.engines.native.codegen.values.operands import Mem, Val
 from spectrace.engines.native.codegen.values.packed import store_temporary
-from spectrace.engines.native.jit.machine import compile_ir, create_engine
+from spectrace.engines.native.jit.machine import Effort, compile_with, create_engine
 from spectrace.spec.lower.layout import layout
 from spectrace.spec.lower.packing import state_layout
 from spectrace.spec.typed.ir import Expr
@@ -58,7 +58,7 @@ class Batch:
     def compile(self, optimised: bool) -> Batch:
         """Compiles the functions that were added."""
         ir = self.module.render(*self.functions)
-        self.engine = create_engine(compile_ir(ir, thorough=optimised))
+        self.engine = create_engine(compile_with(ir, Effort.FULL if optimised else Effort.NONE))
         return self
 
     def run(self, name: str, vars: dict[str, Type], t: Type, rows: Rows) -> list[list[int] | None]:

@@ -6,8 +6,8 @@ from collections.abc import Callable, Iterable
 
 from spectrace.base.deadline import MemoryLimitExceeded, TimeLimitExceeded
 from spectrace.engines.liveness import confirm_fair_lasso, mark_unfinished
-from spectrace.engines.replay import Disagreement, as_step, confirm_trace, outcomes
-from spectrace.engines.results import Result, Trace, Verdict
+from spectrace.engines.replay import Disagreement, confirm_trace, extend_trace
+from spectrace.engines.results import Result, State, Trace, Verdict
 from spectrace.spec.semantics.bounds import is_within_bound
 from spectrace.spec.semantics.refinement import find_broken_fairness, is_abstract_step, map_state
 from spectrace.spec.typed.capacities import OVERFLOW_TEXT, CapacityExceeded
@@ -45,17 +45,15 @@ def run_refinement_check(
     """Runs `check`. If it hits a limit, `holds` becomes `unknown`."""
     try:
         return check()
-    except CapacityExceeded as overflow:  # see checker/spectrace/sizing/widening.py
+    except CapacityExceeded as overflow:  # see sizing/widening.py
         return result.with_(
             verdict=Verdict.SPEC_FAULT,
             message=f"{OVERFLOW_TEXT} a step of the abstract spec",
             error_kind=ErrorKind.OVERFLOW,
             growing=overflow.needs,
         )
-    except TimeLimitExceeded:
-        stopped_by = "time"
-    except MemoryLimitExceeded:
-        stopped_by = "memory"
+    except (TimeLimitExceeded, MemoryLimitExceeded) as limit:
+        stopped_by = limit.kind
     except KeyboardInterrupt:
         stopped_by = "interrupt"
     if result.verdict is not Verdict.HOLDS:
@@ -92,11 +90,11 @@ def _is_violation(instance: Instance, refinement: BoundRefinement, trace: Trace)
 
 def append_wrong_step(instance: Instance, refinement: BoundRefinement, trace: Trace) -> Trace:
     """Extends the trace by a step that the abstract spec does not allow. Raises Disagreement."""
-    before = trace.states[-1]
-    image = map_state(instance, refinement, before)
-    for action, outcome in outcomes(instance, before):
-        if outcome.state is None or not is_within_bound(instance, outcome.state):
-            continue
-        if not is_abstract_step(refinement, image, map_state(instance, refinement, outcome.state)):
-            return Trace(trace.initial, (*trace.steps, as_step(action, outcome)))
-    raise Disagreement(f"every step is one of {refinement.name}")
+    image = map_state(instance, refinement, trace.states[-1])
+
+    def violates(after: State) -> bool:
+        if not is_within_bound(instance, after):
+            return False
+        return not is_abstract_step(refinement, image, map_state(instance, refinement, after))
+
+    return extend_trace(instance, trace, refinement.name, violates)

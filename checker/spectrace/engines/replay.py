@@ -5,9 +5,9 @@ Raises `Disagreement` if the reference interpreter does not confirm them.
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 
-from spectrace.base.errors import Disagreement
+from spectrace.base.errors import Disagreement as Disagreement
 from spectrace.engines.results import LocatedError, State, Step, Trace
 from spectrace.spec.semantics.bounds import is_within_bound, restore_oversized
 from spectrace.spec.semantics.initial import initial_states, is_initial_state
@@ -46,7 +46,23 @@ def as_step(action: Transition, outcome: ActionOutcome) -> Step:
     )
 
 
-def replay_step(instance: Instance, before: State, after: State, action: int | None = None) -> Step:
+def next_states(instance: Instance, state: State) -> list[State]:
+    """The targets of all steps from a state."""
+    return [outcome.state for _, outcome in outcomes(instance, state) if outcome.state is not None]
+
+
+def extend_trace(
+    instance: Instance, trace: Trace, name: str, violates: Callable[[State], bool]
+) -> Trace:
+    """Appends the first step whose target `violates` a property. Raises Disagreement."""
+    last = trace.states[-1]
+    for action, outcome in outcomes(instance, last):
+        if outcome.state is not None and violates(outcome.state):
+            return Trace(trace.initial, (*trace.steps, as_step(action, outcome)))
+    raise Disagreement(f"no step violates {name} in {format_state(last)}")
+
+
+def _replay_step(instance: Instance, before: State, after: State, action: int | None) -> Step:
     """The step between two states (of this action, if given). Raises Disagreement."""
     candidates = instance.actions if action is None else [instance.actions[action]]
     for a in candidates:
@@ -77,7 +93,7 @@ def replay_steps(
     """
     taken = actions or [None] * (len(states) - 1)
     transitions = zip(states, states[1:], taken, strict=False)
-    steps = [replay_step(instance, before, after, action) for before, after, action in transitions]
+    steps = [_replay_step(instance, before, after, action) for before, after, action in transitions]
     return Trace(states[0], tuple(steps))
 
 
@@ -119,41 +135,16 @@ def find_errors(
 ) -> list[LocatedError]:
     """The evaluation errors in a state: of a property, or of the actions."""
     if prop is None:
-        errors = [
-            (outcome.fault.text, outcome.fault)
-            for _, outcome in outcomes(instance, state)
-            if outcome.fault
-        ]
+        faults = filter(None, (outcome.fault for _, outcome in outcomes(instance, state)))
+        errors = [(fault.text, fault) for fault in faults]
     else:
-        targets: list[State | None] = [None]
-        if prop.kind == "step":
-            targets = [
-                outcome.state
-                for _, outcome in outcomes(instance, state)
-                if outcome.state is not None
-            ]
+        targets = next_states(instance, state) if prop.kind == "step" else [state]
         values = (evaluate_property(instance, prop, state, target) for target in targets)
         errors = [(f"{prop.name}: {x.text}", x) for x in values if isinstance(x, EvaluationError)]
     return [LocatedError(text, instance.model.place(x.node), x.kind) for text, x in errors]
 
 
 def is_deadlock(instance: Instance, state: State) -> bool:
-    """Is this a deadlock?"""
+    """Has the state no step, without being terminal?"""
     enabled = any(True for _ in outcomes(instance, state))
     return not enabled and not evaluate(instance.terminal, {}, EvaluationScope(instance, state))
-
-
-__all__ = [
-    "Disagreement",
-    "as_step",
-    "can_list_initial_values",
-    "confirm_trace",
-    "evaluate_property",
-    "find_errors",
-    "format_state",
-    "is_deadlock",
-    "outcomes",
-    "replay_step",
-    "replay_steps",
-    "replay_trace",
-]

@@ -11,7 +11,8 @@ from typing import Any, ClassVar, NamedTuple, overload
 from spectrace.base.arguments import InvalidArgumentError
 from spectrace.base.command_result import CommandResult, embed_page
 from spectrace.base.exits import VERDICTS
-from spectrace.base.limits import Limits, Progress
+from spectrace.base.limits import Limits as Limits
+from spectrace.base.limits import Progress as Progress
 from spectrace.engines.profiles import Profile
 from spectrace.spec.semantics.liveness import FairnessCondition
 from spectrace.spec.typed.ir import ErrorKind, base_name
@@ -357,18 +358,3 @@ class Finding:
     @property
     def key(self) -> tuple[int, int, int]:
         return self.steps, self.rank, self.index
-
-
-__all__ = [
-    "AuditSummary",
-    "Finding",
-    "Limits",
-    "LocatedError",
-    "Progress",
-    "Result",
-    "State",
-    "Step",
-    "SwarmSummary",
-    "Trace",
-    "Verdict",
-]

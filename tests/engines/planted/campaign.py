@@ -25,7 +25,7 @@ from spectrace.base import cache as disk_cache
 from spectrace.base.errors import Disagreement
 from spectrace.base.thread_stack import with_deep_stack
 from spectrace.checking.auditing import search as audit
-from spectrace.engines.native import run
+from spectrace.engines.native import compilation, run
 from spectrace.engines.native.tla import heap, machine
 
 HERE = Path(__file__).parent
@@ -76,7 +76,7 @@ def plant(bug):
 
 def isolate(optimised):
     """Compiles afresh, and keeps the clock out of the search and the audit."""
-    run.program_cache.read = lambda *_: None
+    compilation.program_cache.read = lambda *_: None
     run.Exploration._plan_upgrade = lambda _: None
     run.Exploration.predicts_long_search = lambda _: optimised
     run.Exploration.is_long = property(lambda _: optimised, lambda *_: None)

@@ -25,9 +25,9 @@ from spectrace.engines.native.searching.blockfile import pack_rows, sort
 from spectrace.engines.native.searching.external import LimitReached, SearchClock
 from spectrace.engines.native.searching.findings import Findings, SearchCounters
 from spectrace.engines.native.searching.partition import Cells, Kernel, Rows
+from spectrace.engines.native.searching.running import PROGRESS_SECONDS
 from spectrace.engines.native.searching.sampling import sample_rows
 from spectrace.engines.native.searching.search import (
-    PROGRESS_SECONDS,
     SearchOutcome,
     memory_budget,
     path_backwards,

@@ -28,7 +28,7 @@ from spectrace.engines.native.searching.external import (
 from spectrace.engines.native.searching.findings import SearchCounters
 from spectrace.engines.native.searching.levels import DiskLevels
 from spectrace.engines.native.searching.partition import FIRST_BITS, Cells, Kernel, Rows
-from spectrace.engines.native.searching.states import Upgrade
+from spectrace.engines.native.searching.running import Upgrade
 
 MULTIPLIER = np.uint64(0x9E3779B97F4A7C15)
 HALF = np.uint64(32)
@@ -121,14 +121,10 @@ class Share(DiskSearch):
             levels.folder.path / "received", kernel.words, 0, levels.folder.spare
         )
         self._arrived: list[Index] = []
-        self._counted = self._counters()
+        self._counted = self._sum_counters()
         for part in self._parts:
             part.recent[:] = seed_row
             part.clear(self._chunk, FIRST_BITS)
-
-    def _counters(self) -> Cells:
-        """The counts of all transitions, of those cut by the bound, and of each action's."""
-        return sum((part.counters for part in self._parts), np.zeros_like(self._parts[0].counters))
 
     def _run_within(self, seconds: float | None, work: Callable[[], Any]) -> str | None:
         """Calls a function; returns what stopped it, if anything did."""
@@ -187,7 +183,7 @@ class Share(DiskSearch):
         self._received.truncate()
         if not stopped:
             self.levels.add(index[0])
-        now = self._counters()
+        now = self._sum_counters()
         before = self._counted
         events = self._event_rows
         self._event_rows = {}
@@ -209,7 +205,7 @@ class Share(DiskSearch):
     def load(self) -> ShareLoad:
         """Progress and resource usage. Thread-safe."""
         new = self._merged
-        transitions = int((self._counters() - self._counted)[0])
+        transitions = int((self._sum_counters() - self._counted)[0])
         used = self._runs.size + self._received.size + self.levels.used_bytes
         self._update_peak()
         return ShareLoad(

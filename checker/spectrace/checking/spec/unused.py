@@ -19,7 +19,7 @@ from spectrace.base.limits import Limits
 from spectrace.base.source import Span
 from spectrace.engines.native.run import Exploration
 from spectrace.engines.reduction.build import analyse
-from spectrace.engines.reduction.local import expressions, subexpressions
+from spectrace.engines.reduction.residue import subexpressions
 from spectrace.models.loading.api import model_of
 from spectrace.models.loading.instances import locating_errors
 from spectrace.sizing.exploring import explore_with
@@ -29,7 +29,7 @@ from spectrace.spec.lower.packing import read
 from spectrace.spec.typed import ir
 from spectrace.spec.typed.instance import Instance
 from spectrace.spec.typed.model import Model
-from spectrace.spec.typed.traversal import free_names, reads, statements
+from spectrace.spec.typed.traversal import expressions_of, free_names, reads, statements
 from spectrace.spec.typed.types import (
     BagOf,
     Enum,
@@ -244,7 +244,7 @@ def _find_needed(instance: Instance) -> set[Node]:
                 for local, (name, _) in zip(a.receive.fields, declared, strict=True)
             }
         for s in statements(a.body):
-            needed = {n for e in expressions(s) for n in _reads(instance, e, fields)}
+            needed = {n for e in expressions_of(s) for n in _reads(instance, e, fields)}
             if isinstance(s, ir.Assign):
                 needs.setdefault((s.var,), set()).update(needed - {(s.var,)})
             elif isinstance(s, ir.Send):

@@ -4,7 +4,7 @@ Start at `Exploration` in run.py. A check passes through these parts:
 
 1. codegen/ translates the lowered program to LLVM IR: functions that list the initial states,
    expand a state, evaluate the properties and permute identities.
-2. jit/ turns the IR into machine code, and caches it.
+2. jit/ turns the IR into machine code, and caches it. compilation.py directs both steps.
 3. searching/ runs a breadth-first search, in memory or from disk. It knows nothing of specs: a
    state is a *row* of 64-bit words. Its inner loops are the precompiled kernels/.
 4. verdicts.py turns the search's *events* (a violation, an evaluation error, a deadlock) into a

@@ -10,7 +10,8 @@ from dataclasses import dataclass, replace
 
 from spectrace.engines.native.codegen.property_bits import merge_properties
 from spectrace.engines.native.codegen.relayout import generate_relayout_ir
-from spectrace.engines.native.jit.objects import load_module
+from spectrace.engines.native.jit.machine import Effort
+from spectrace.engines.native.jit.objects import build_module
 from spectrace.engines.native.searching.finished import CarriedLevels, FinishedLevels
 from spectrace.spec.lower.packing import StateLayout
 from spectrace.spec.lower.program import Program
@@ -40,16 +41,7 @@ class PreviousSearch:
         witnesses = {
             bits[old[bit].kind, old[bit].name]: witness for bit, witness in saved.witnesses.items()
         }
-        engine, _ = load_module(
-            generate_relayout_ir(self.layout, layout),
-            unoptimised=saved.ends[-1] < OPTIMISE_FROM_STATES,
-        )
-        return CarriedLevels(
-            self.levels,
-            replace(saved, witnesses=witnesses),
-            engine.get_function_address("convert"),
-            engine,
-        )
-
-
-__all__ = ["PreviousSearch"]
+        effort = Effort.NONE if saved.ends[-1] < OPTIMISE_FROM_STATES else Effort.FULL
+        engine, _ = build_module(generate_relayout_ir(self.layout, layout), effort)
+        convert = engine.get_function_address("convert")
+        return CarriedLevels(self.levels, replace(saved, witnesses=witnesses), convert, engine)

@@ -6,7 +6,6 @@ property is timed alone, on a sample of the stored states.
 
 from __future__ import annotations
 
-import ctypes
 import time
 from collections import defaultdict
 from collections.abc import Iterator
@@ -14,10 +13,13 @@ from collections.abc import Iterator
 import numpy as np
 
 from spectrace.engines.native.codegen.timing import TimingCompiler
-from spectrace.engines.native.jit.objects import load_module
+from spectrace.engines.native.jit.compiled import find_halt_flags
+from spectrace.engines.native.jit.machine import Effort
+from spectrace.engines.native.jit.objects import build_module
 from spectrace.engines.native.kernels.event_fields import EVENT_WORDS
 from spectrace.engines.native.kernels.kernel_code import get_kernels
 from spectrace.engines.native.run import Exploration
+from spectrace.engines.native.searching.calls import allocate_successors, wrap_function
 from spectrace.engines.native.searching.halt import HaltFlag
 from spectrace.engines.native.searching.memory import address_of
 from spectrace.engines.native.searching.partition import Rows, first_cap
@@ -31,9 +33,6 @@ SAMPLE = 2048  # the most states on which the parts are timed
 STEPS_PER_STATE = 4  # the most successors of each that are used for properties and symmetry
 ENOUGH_SECONDS = 0.02  # a part is timed on more and more states until they take this long
 MAX_SECONDS = 0.5  # a part is halted after this long
-
-LOOP = ctypes.CFUNCTYPE(None, *[ctypes.c_int64] * 4)
-EXPAND = ctypes.CFUNCTYPE(ctypes.c_int64, *[ctypes.c_int64] * 5)
 
 
 def measure_profile(exploration: Exploration, result: Result) -> Profile | None:
@@ -76,9 +75,9 @@ class _Timer:
         self.sorts = exploration.search.kernel.sorts
         self.states = exploration.search.sample(SAMPLE)
         compiler = TimingCompiler(self.program, bool(self.sorts), exploration.compiled.layout)
-        self._engine, _ = load_module(compiler.render(), unoptimised=True)
+        self._engine, _ = build_module(compiler.render(), Effort.NONE)
         self._halt = HaltFlag()
-        self._halt.others.update(filter(None, [self._engine.get_global_value_address("halt")]))
+        self._halt.others.update(find_halt_flags([self._engine]))
 
     def measure_shares(self, result: Result) -> tuple[TimeShare, ...]:
         costs: dict[tuple[str, str], float] = defaultdict(float)
@@ -113,9 +112,9 @@ class _Timer:
         """The sources and the successors of steps that change the state, and how many of such
         steps a state has.
         """
-        expand = EXPAND(self._engine.get_function_address("expand"))
+        expand = wrap_function(self._engine.get_function_address("expand"), 5)
         cap = first_cap(self.words)
-        out = np.zeros((cap + 1, self.words), np.uint64)
+        out = allocate_successors(cap, self.words)
         stats = np.zeros(1 + len(self.program.actions), np.int64)
         event = np.zeros(EVENT_WORDS, np.int64)
         random = np.random.default_rng(0)
@@ -139,7 +138,7 @@ class _Timer:
         """The seconds that a loop of codegen/timing.py takes for one row."""
         if not len(rows):
             return 0.0
-        loop = LOOP(self._engine.get_function_address(name))
+        loop = wrap_function(self._engine.get_function_address(name), 4)
         out = np.zeros(self.words, np.uint64)
 
         def run(count: int) -> float:

@@ -6,7 +6,6 @@ interpreter.
 
 from __future__ import annotations
 
-import ctypes
 import time
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
@@ -20,7 +19,7 @@ from spectrace.base.deadline import (
     TimeLimitExceeded,
     enforce_deadline,
     enforce_limits,
-    memory_in_use,
+    memory_limit,
 )
 from spectrace.engines.native.codegen.property_bits import (
     has_shared_bits,
@@ -29,12 +28,15 @@ from spectrace.engines.native.codegen.property_bits import (
     split_into_words,
 )
 from spectrace.engines.native.jit.compiled import MachineCode
+from spectrace.engines.native.kernels.event_fields import EVENT_WORDS
 from spectrace.engines.native.kernels.kernel_code import get_kernels
 from spectrace.engines.native.kernels.walks import random_fields as k
 from spectrace.engines.native.run import Exploration
+from spectrace.engines.native.searching.calls import Expander, KernelArguments, allocate_successors
 from spectrace.engines.native.searching.halt import HaltFlag
-from spectrace.engines.native.searching.memory import address_of
+from spectrace.engines.native.searching.partition import Rows
 from spectrace.engines.native.searching.search import MemorySearch, SearchEvent
+from spectrace.engines.native.traces import pack_row
 from spectrace.engines.results import Limits, Result, Trace, Verdict
 from spectrace.spec.semantics.interpreter import State
 from spectrace.spec.typed.instance import Instance
@@ -43,7 +45,7 @@ from spectrace.spec.typed.ir import ErrorKind
 KERNELS = get_kernels("walks/random_steps")
 EVENTS = {k.PREDICATE: "predicate", k.FAULT: "fault", k.STEP: "step", k.DEADLOCKED: "deadlock"}
 RESULT_FIELDS = (k.TAKEN, k.STATS_UNION, k.LEAST_STEPS)  # the buffers with results
-FIRST_CAP = 1 << 8  # initial capacity for the successors of one state
+FIRST_CAP = 1 << 8  # the initial capacity for the successors of one state
 # most walks per call of the kernel; the first calls take fewer, since walks may be long
 CHUNK = 1 << 14
 # unoptimised code runs for this share of `break_even_seconds` first: most violations are found at
@@ -56,8 +58,6 @@ SHORTENING_STATES = 100_000  # states that are searched for a shorter counterexa
 
 LISTED_BYTES = 1 << 28  # memory limit for listing the initial states
 NEVER = 1 << 62  # steps to a predicate that was not reached
-
-Rows = NDArray[np.uint64]
 
 
 class WalkingExploration(Exploration):
@@ -88,7 +88,7 @@ class WalkingExploration(Exploration):
         return np.array([self.compiled.layout.pack(s) for s in self.sample_initial()], np.uint64)
 
     def row(self, state: State) -> bytes:
-        return np.array(self.compiled.layout.pack(state), dtype=np.uint64).tobytes()
+        return pack_row(self.compiled.layout, state).tobytes()
 
     def replay(self, rows: Rows) -> Trace:
         """The trace through these states."""
@@ -143,8 +143,7 @@ class NativeWalker(WalkingExploration):
         MemoryLimitExceeded.
         """
         end = None if limits.time_limit is None else time.perf_counter() + limits.time_limit
-        max_memory = None if limits.max_memory is None else limits.max_memory + memory_in_use()
-        with enforce_limits(end, max_memory):
+        with enforce_limits(end, memory_limit(limits.max_memory)):
             result = Result(
                 Verdict.UNKNOWN, exhaustive=False, fired={a.name: 0 for a in self.program.actions}
             )
@@ -175,9 +174,9 @@ class NativeWalker(WalkingExploration):
         halt = HaltFlag()
         status = k.DONE
         halt.others |= set(self.compiled.halts)
-        loop.q[k.HALT] = address_of(halt.cell)
+        loop.set({k.HALT: halt.cell})
         for watcher in watchers:
-            watcher.q[k.HALT] = address_of(halt.cell)
+            watcher.set({k.HALT: halt.cell})
             halt.others |= set(watcher.code.halts)
         began = time.perf_counter()
         with halt(end):
@@ -237,11 +236,13 @@ class NativeWalker(WalkingExploration):
     def trace(self, state_id: int) -> Trace:
         """The walk with this number, shortened by always jumping to its latest successor."""
         rows = [r.tobytes() for r in self._rows(state_id)]
+        code = self.compiled
+        expand = Expander(code.addresses["expand"], code.layout.words, len(self.program.actions))
         at = 0
         shortcut = [rows[0]]
         while at < len(rows) - 1:
-            successors_here = self._successors(shortcut[-1])
-            at = max(i for i in range(at + 1, len(rows)) if rows[i] in successors_here)
+            successors = {r.tobytes() for r in expand(np.frombuffer(rows[at], np.uint64))}
+            at = max(i for i in range(at + 1, len(rows)) if rows[i] in successors)
             shortcut.append(rows[at])
         return self._replay(shortcut)
 
@@ -253,54 +254,43 @@ class NativeWalker(WalkingExploration):
             steps = int(loop.q[k.LONGEST]) + 1
         loop = WalkKernel(self, number)
         rows = np.zeros((steps + 1, self.compiled.layout.words), np.uint64)
-        loop.q[k.RECORD] = address_of(rows)
+        loop.set({k.RECORD: rows})
         loop.run(number + 1)
         return rows[: loop.q[k.LONGEST] + 1]
 
-    def _successors(self, row: bytes) -> set[bytes]:
-        loop = WalkKernel(self, 0)
-        return {r.tobytes() for r in loop.successors(np.frombuffer(row, np.uint64).copy())}
 
-
-class WalkKernel:
+class WalkKernel(KernelArguments):
     """The fields and buffers of the kernel. `number`: the first walk."""
 
     def __init__(self, walker: NativeWalker, number: int) -> None:
-        compiled = walker.compiled
-        program = walker.program
-        self.words = compiled.layout.words
-        actions = len(program.actions)
-        weights = np.array([walker.weights.get(a.name, 1.0) for a in program.actions])
-        self.q = np.zeros(len(k.FIELDS), np.int64)
-        self.buffers: dict[int, NDArray[Any]] = {}
-        self._attach(k.INITIAL, np.ascontiguousarray(walker.initial))
+        super().__init__(len(k.FIELDS))
+        kernel = walker._make_kernel()
+        self.words = kernel.words
+        weights = np.array([walker.weights.get(a.name, 1.0) for a in walker.program.actions])
         # rounded up, so that no positive weight becomes 0
         shares = np.ceil(weights * (TOTAL_WEIGHT / max(1e-9, weights.sum())))
-        self._attach(k.WEIGHTS, shares.astype(np.int64))
-        self._attach(k.HALT, np.zeros(1, np.int64))
-        self._attach(k.ROW, np.zeros(self.words, np.uint64))
-        self._attach(k.BEFORE, np.zeros(self.words, np.uint64))
-        self._attach(k.EVENT, np.zeros(4, np.int64))
-        for field in (k.STATS, k.SUMS, k.TAKEN, k.STATS_UNION):
-            self._attach(field, np.zeros(max(1, actions), np.int64))
-        self._attach(k.LEAST_STEPS, np.full(64, NEVER, np.int64))
-        self._allocate(FIRST_CAP)
-        fields = {
-            k.WORDS: self.words,
-            k.ACTIONS: actions,
-            k.STOP: walker._make_kernel().stop,
-            k.WATCH: walker._make_kernel().watch,
-            k.DEADLOCK: int(walker.deadlock),
-            k.INITIALS: len(walker.initial),
-            k.DEPTH: min(walker.depth, NEVER),
-            k.SEED: (walker.seed + (1 << 63)) % (1 << 64) - (1 << 63),
-            k.WALK: number,
-            k.AT: -1,
-            k.MAX_LEAST: NEVER,
-        }
-        for field, value in fields.items():
-            self.q[field] = value
-        self.use(compiled)
+        self.set(
+            {
+                k.WORDS: kernel.words,
+                k.ACTIONS: kernel.actions,
+                k.STOP: kernel.stop,
+                k.WATCH: kernel.watch,
+                k.DEADLOCK: int(walker.deadlock),
+                k.INITIAL: np.ascontiguousarray(walker.initial),
+                k.INITIALS: len(walker.initial),
+                k.WEIGHTS: shares.astype(np.int64),
+                k.DEPTH: min(walker.depth, NEVER),
+                k.SEED: (walker.seed + (1 << 63)) % (1 << 64) - (1 << 63),
+                k.WALK: number,
+                k.AT: -1,
+                k.LEAST_STEPS: np.full(64, NEVER, np.int64),
+                k.MAX_LEAST: NEVER,
+            }
+        )
+        self.allocate({k.HALT: 1, k.ROW: self.words, k.BEFORE: self.words, k.EVENT: EVENT_WORDS})
+        self.allocate(dict.fromkeys((k.STATS, k.SUMS, k.TAKEN, k.STATS_UNION), kernel.actions))
+        self._allocate_successors(FIRST_CAP)
+        self.use(walker.compiled)
 
     def use(self, compiled: MachineCode) -> None:
         """Sets the functions of the spec."""
@@ -308,35 +298,14 @@ class WalkKernel:
         self.q[k.CHECK] = compiled.addresses["check"]
         self.q[k.TOUCHED] = compiled.addresses["touched"]
 
-    def _attach(self, field: int, buffer: NDArray[Any]) -> None:
-        self.buffers[field] = buffer
-        self.q[field] = address_of(buffer)
-
-    def _allocate(self, successors: int) -> None:
-        self._attach(k.OUT, np.zeros((successors + 1) * self.words, np.uint64))
-        self.q[k.CAP] = successors
+    def _allocate_successors(self, cap: int) -> None:
+        self.set({k.OUT: allocate_successors(cap, self.words), k.CAP: cap})
 
     def run(self, last: int) -> int:
         """Runs the walks before number `last`; returns why it stopped."""
         while (status := KERNELS.run_walks(self.q, last)) == k.BUFFER_FULL:
-            self._allocate(2 * int(self.q[k.NEED]))
+            self._allocate_successors(2 * int(self.q[k.NEED]))
         return status
-
-    def successors(self, row: Rows) -> Rows:
-        """All successors of a state."""
-        expand = ctypes.CFUNCTYPE(ctypes.c_int64, *[ctypes.c_int64] * 5)(int(self.q[k.EXPAND]))
-        while True:
-            stats, event, out = (self.buffers[field] for field in (k.STATS, k.EVENT, k.OUT))
-            n = expand(
-                address_of(row),
-                address_of(out),
-                int(self.q[k.CAP]),
-                address_of(stats),
-                address_of(event),
-            )
-            if n <= self.q[k.CAP]:
-                return out[: n * self.words].reshape(n, self.words)
-            self._allocate(2 * n)
 
     def least_steps(self, predicates: Sequence[int]) -> dict[int, int]:
         """The fewest steps to each predicate that was reached.
@@ -372,8 +341,5 @@ class WitnessWatcher(WalkKernel):
         self.q[k.EXPAND] = leader.q[k.EXPAND]
         snapshot = self.results()
         self.run(int(leader.q[k.WALK]))
-        if ctypes.c_int64.from_address(int(self.q[k.HALT])).value:  # the last results are invalid
+        if self.buffers[k.HALT][0]:  # the last results are invalid
             self.restore(snapshot)
-
-
-__all__ = ["NativeWalker", "WalkingExploration"]

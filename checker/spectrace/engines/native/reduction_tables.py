@@ -23,13 +23,13 @@ _ALL = (1 << WORD) - 1
 class ReductionTables:
     """The arrays for one instance. `address` is valid as long as this object lives."""
 
-    def __init__(self, instance: Instance, places: StateLayout, reduction: Reduction) -> None:
+    def __init__(self, instance: Instance, row_layout: StateLayout, reduction: Reduction) -> None:
         self.instance = instance
-        self.places = places
+        self.row_layout = row_layout
         self._arrays: list[NDArray[np.generic]] = []
         self._masks: dict[frozenset[Rec], int] = {}
         self.kinds = [n for n in sorted(reduction.kinds) if self._is_mask(n)]
-        network = places.mask(instance.messages[n].var for n in self.kinds)
+        network = row_layout.mask(instance.messages[n].var for n in self.kinds)
         self.numbers: dict[Rec, int] = {}
         lists = [
             table
@@ -37,10 +37,10 @@ class ReductionTables:
             if (table := self._list_record(name, reduction))
         ]
         records = [self._process_record(process) for process in reduction.processes]
-        mask_words = places.words + -(-len(self.numbers) // WORD)
+        mask_words = row_layout.words + -(-len(self.numbers) // WORD)
         keeps = [self._message_mask(messages, mask_words) for messages in self._masks]
         fields = (
-            places.words,
+            row_layout.words,
             len(records),
             self._keep_alive(np.array(records, np.int64)),
             self._keep_alive(np.array(keeps, np.uint64)),
@@ -68,10 +68,10 @@ class ReductionTables:
         for x in messages:
             if x in self.numbers:
                 at = self.numbers[x]
-                word = self.places.words
+                word = self.row_layout.words
             else:
                 m = self.instance.messages[x.name]
-                slot = self.places.slots[m.var]
+                slot = self.row_layout.slots[m.var]
                 at = slot.shift + rank(m.full, x)
                 word = slot.word
             words[word + at // WORD] |= 1 << at % WORD
@@ -83,8 +83,8 @@ class ReductionTables:
         None if it is not a list, if some kind of its messages may not be removed, or if the masks
         have no space for a bit per message.
         """
-        t = self.places.types[name]
-        place = self.places.slots[name]
+        t = self.row_layout.types[name]
+        place = self.row_layout.slots[name]
         own_kinds = {n for n, m in self.instance.messages.items() if m.var == name}
         if (
             not isinstance(t, Set)
@@ -121,8 +121,8 @@ class ReductionTables:
     def _cells(self, process: ProcessReduction) -> Iterator[tuple[Slot, Type]]:
         """The slots and types of the variables of a process."""
         for name in process.variables:
-            slot = self.places.slots[name]
-            t = self.places.types[name]
+            slot = self.row_layout.slots[name]
+            t = self.row_layout.types[name]
             if process.me is not None and isinstance(t, MapOf):
                 array = layout(t).array
                 assert array
@@ -135,12 +135,12 @@ class ReductionTables:
         cells = list(self._cells(process))
         masks: dict[int, int] = {}
         for slot, t in cells:
-            for word, mask in self.places.extent(t, slot.word, slot.shift):
+            for word, mask in self.row_layout.extent(t, slot.word, slot.shift):
                 masks[word] = masks.get(word, 0) | mask
         at = sorted(w for w, mask in masks.items() if mask)
 
         def key(local: tuple[Value, ...]) -> list[int]:
-            words = [0] * self.places.words
+            words = [0] * self.row_layout.words
             for (slot, t), x in zip(cells, local, strict=True):
                 write(words, slot.word, slot.shift, t, x)
             return [words[w] for w in at]
@@ -184,6 +184,3 @@ def _hash(key: list[int]) -> int:
         mixed = (mixed ^ word) * MULTIPLIER & _ALL
         mixed ^= mixed >> 32
     return mixed
-
-
-__all__ = ["ReductionTables"]

@@ -13,18 +13,19 @@ from __future__ import annotations
 
 import time
 from concurrent.futures import ThreadPoolExecutor
-from dataclasses import replace
 from typing import Any
 
 import numpy as np
 
 from spectrace.base.deadline import enforce_deadline
 from spectrace.engines.liveness import remaining_limits
-from spectrace.engines.native.codegen.compile import compile_program
+from spectrace.engines.native.kernels.event_fields import EVENT_WORDS
 from spectrace.engines.native.kernels.fields import NO_PARENT
 from spectrace.engines.native.kernels.kernel_code import get_kernels
 from spectrace.engines.native.kernels.liveness import refinement_fields as k
+from spectrace.engines.native.programs import join_layouts, strip_program
 from spectrace.engines.native.run import Exploration
+from spectrace.engines.native.searching.calls import KernelArguments, allocate_successors
 from spectrace.engines.native.searching.memory import address_of
 from spectrace.engines.native.searching.partition import Partition
 from spectrace.engines.native.traces import unpack_row
@@ -37,7 +38,6 @@ from spectrace.engines.refinement import (
 )
 from spectrace.engines.replay import Disagreement
 from spectrace.engines.results import Limits, Result, Trace, Verdict
-from spectrace.spec.lower.layout import Slot
 from spectrace.spec.lower.lowering import lower
 from spectrace.spec.lower.packing import StateLayout, state_layout
 from spectrace.spec.lower.program import Program, ProgramAction
@@ -94,17 +94,9 @@ class RefinementChecker:
         self.search = exploration.search
         self.refinement = refinement
         self.steps = 0  # distinct abstract steps seen
-        self.abstract = compile_program(
-            lower(refinement.abstract), False, seconds=exploration.seconds
-        )
-        program, self.places = build_mapping_program(exploration.program, refinement)
-        self.mapping = compile_program(
-            program, False, places=self.places, seconds=exploration.seconds
-        )
-        for code in (self.abstract, self.mapping):
-            self.search.halt_with(code.halts)
-            # kept alive: the search writes to their halt flags
-            exploration.compiled.engines += code.engines
+        self.abstract = exploration.compile_further(lower(refinement.abstract))
+        program, layout = build_mapping_program(exploration.program, refinement)
+        self.mapping = exploration.compile_further(program, layout)
         values = [s.value for s in program.actions[0].body]  # type: ignore[attr-defined]
         self.read = exploration.compiled.layout.mask(v for value in values for v in reads(value))
 
@@ -137,10 +129,10 @@ class RefinementChecker:
         at = np.array([0, 0, 0, part.source], np.int64)
         while status := KERNELS.check_steps(part.p, functions.q, functions.slots, at):
             if status == k.VIOLATED:
-                return int(at[0]) * n + part.me, False
+                return int(at[k.NEXT_STATE]) * n + part.me, False
             self.search.check_halt(status != k.HALTED)
             functions.enlarge(status, at, part)
-        self.steps += int(at[1])
+        self.steps += int(at[k.KNOWN_STEPS])
         self.search.check_halt(True)
         return None
 
@@ -160,52 +152,47 @@ class RefinementChecker:
         return np.array(wrong, bool)[inverse.reshape(-1)]
 
 
-class RefinementFunctions:
+class RefinementFunctions(KernelArguments):
     """The functions of both specs and their buffers, as the kernels use them."""
 
     def __init__(self, checker: RefinementChecker) -> None:
-        exploration = checker.exploration
-        abstract = checker.abstract
-        mapping = checker.mapping
-        self.words = exploration.compiled.layout.words
-        self.width = abstract.layout.words
-        actions = len(exploration.program.actions) + len(checker.refinement.abstract.actions)
-        self.q = np.zeros(14, np.int64)
-        self.buffers: dict[int, Any] = {
-            k.ROW: np.zeros(mapping.layout.words, np.uint64),
-            k.IMAGES: np.zeros(4 * mapping.layout.words, np.uint64),
-            k.READ: np.array(checker.read, np.uint64),
-            k.STATS: np.zeros(actions + 1, np.int64),
-            k.EVENT: np.zeros(4, np.int64),
-        }
-        self.q[k.EXPAND] = exploration.compiled.addresses["expand"]
-        self.q[k.ABSTRACT] = abstract.addresses["expand"]
-        self.q[k.MAP] = mapping.addresses["expand"]
-        self.q[k.WIDTH] = mapping.layout.words
+        super().__init__(k.Q_FIELDS)
+        code = checker.exploration.compiled
+        self.words = code.layout.words
+        self.width = checker.abstract.layout.words
+        mapped_words = checker.mapping.layout.words
+        actions = len(checker.exploration.program.actions) + len(
+            checker.refinement.abstract.actions
+        )
+        self.set(
+            {
+                k.EXPAND: code.addresses["expand"],
+                k.ABSTRACT: checker.abstract.addresses["expand"],
+                k.MAP: checker.mapping.addresses["expand"],
+                k.WIDTH: mapped_words,
+                k.READ: np.array(checker.read, np.uint64),
+            }
+        )
+        self.allocate({k.ROW: mapped_words, k.IMAGES: 4 * mapped_words})
+        self.allocate(
+            {k.STATS: actions, k.EVENT: EVENT_WORDS, k.STEPS: 2 * FIRST_STEPS * self.width}
+        )
         self._allocate(k.OUT, k.CAP, self.words, FIRST_CAP)
         self._allocate(k.ABSTRACT_OUT, k.ABSTRACT_CAP, self.width, FIRST_CAP)
         self.slots = np.zeros(2 * FIRST_STEPS, np.int32)
-        self._attach(k.STEPS, np.zeros(2 * FIRST_STEPS * self.width, np.uint64))
-        for field, buffer in self.buffers.items():
-            self._attach(field, buffer)
-
-    def _attach(self, field: int, buffer: Any) -> None:
-        self.buffers[field] = buffer
-        self.q[field] = address_of(buffer)
 
     def _allocate(self, out: int, cap: int, words: int, successors: int) -> None:
-        self._attach(out, np.zeros((successors + 1) * words, np.uint64))
-        self.q[cap] = successors
+        self.set({out: allocate_successors(successors, words), cap: successors})
 
     def enlarge(self, status: int, at: Any, part: Partition) -> None:
         """Enlarges the buffer or table that `status` reports as full."""
         if status == k.BUFFER_FULL:
-            self._allocate(k.OUT, k.CAP, self.words, 2 * int(at[2]))
+            self._allocate(k.OUT, k.CAP, self.words, 2 * int(at[k.NEED]))
         elif status == k.ABSTRACT_FULL:
-            self._allocate(k.ABSTRACT_OUT, k.ABSTRACT_CAP, self.width, 2 * int(at[2]))
+            self._allocate(k.ABSTRACT_OUT, k.ABSTRACT_CAP, self.width, 2 * int(at[k.NEED]))
         else:
             steps = self.buffers[k.STEPS]
-            self._attach(k.STEPS, np.concatenate([steps, np.zeros(3 * len(steps), np.uint64)]))
+            self.set({k.STEPS: np.pad(steps, (0, 3 * len(steps)))})
             self.slots = np.zeros(4 * len(self.slots), np.int32)
             KERNELS.rehash(part.p, self.q, self.slots, at)
 
@@ -215,7 +202,6 @@ def build_mapping_program(
 ) -> tuple[Program, StateLayout]:
     """A program whose only action appends the abstract state to a row, and that row's layout."""
     total = TotalExpressions(program.instance).total
-    base = state_layout(program.vars)
     appended = state_layout(
         {f"{name} of {refinement.name}": v.type for name, v in refinement.abstract.vars.items()}
     )
@@ -223,17 +209,5 @@ def build_mapping_program(
         ir.Assign(name, (), total(e))
         for name, e in zip(appended.types, refinement.mapping.values(), strict=True)
     )
-    slots = {name: Slot(base.words + at.word, at.shift) for name, at in appended.slots.items()}
-    places = StateLayout(
-        base.words + appended.words, {**base.slots, **slots}, {**base.types, **appended.types}
-    )
-    mapped = replace(
-        program,
-        vars=places.types,
-        actions=(ProgramAction("map", body),),
-        predicates=(),
-        steps=(),
-        bound=None,
-        initial=(),
-    )
-    return mapped, places
+    layout = join_layouts(state_layout(program.vars), appended)
+    return strip_program(program, layout, actions=(ProgramAction("map", body),)), layout

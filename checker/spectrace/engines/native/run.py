@@ -2,19 +2,16 @@
 
 An `Exploration` keeps the stored states until it is closed, for the checks that need them later:
 liveness, refinement, the audit and the measurement of capacities.
-
-A check whose machine code is cached imports neither the lowering passes nor the code generator.
 """
 
 from __future__ import annotations
 
-import hashlib
 import time
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from functools import cached_property
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 import numpy as np
 from numpy.typing import NDArray
@@ -24,233 +21,76 @@ from spectrace.base.deadline import (
     TimeLimitExceeded,
     enforce_deadline,
     enforce_limits,
-    memory_in_use,
+    memory_limit,
     seconds_left,
 )
 from spectrace.engines.native import vacuous
-from spectrace.engines.native.codegen.llvm.shortcuts import ALL, Shortcuts
 from spectrace.engines.native.codegen.property_bits import (
     has_shared_bits,
-    merge_properties,
-    predicate_bits,
     split_into_words,
     step_bits,
 )
-from spectrace.engines.native.jit import program_cache
+from spectrace.engines.native.compilation import NativeInstance
 from spectrace.engines.native.jit.background import BackgroundOptimiser
 from spectrace.engines.native.jit.compiled import (
-    CANONICAL_VERSION,
     MachineCode,
-    Recipe,
     estimate_seconds,
 )
 from spectrace.engines.native.jit.machine import Effort
-from spectrace.engines.native.jit.objects import build_module
-from spectrace.engines.native.search_runner import SearchRunner, seconds_until
-from spectrace.engines.native.searching.checkpoint import (
-    SearchFolder,
-)
+from spectrace.engines.native.search_runner import seconds_until
+from spectrace.engines.native.searching.checkpoint import SearchFolder
 from spectrace.engines.native.searching.finished import CarriedLevels
+from spectrace.engines.native.searching.running import Upgrade
 from spectrace.engines.native.searching.search import (
     Kernel,
     MemorySearch,
     SearchEvent,
     SearchOutcome,
 )
-from spectrace.engines.native.searching.states import Upgrade
-from spectrace.engines.native.traces import replay_rows, unpack_row
-from spectrace.engines.native.verdicts import EventReporter, format_location
+from spectrace.engines.native.traces import pack_row, replay_rows, unpack_row
+from spectrace.engines.native.verdicts import EventReporter
 from spectrace.engines.results import Limits, Progress, Result, Trace, Verdict
-from spectrace.spec.lower.layout import TooWide
-from spectrace.spec.lower.packing import StateLayout, state_layout
-from spectrace.spec.lower.program import Program, StepCheck
-from spectrace.spec.semantics.bounds import describes_overflow, undo_restore
+from spectrace.spec.lower.packing import StateLayout
+from spectrace.spec.lower.program import Program
+from spectrace.spec.semantics.bounds import undo_restore
 from spectrace.spec.semantics.interpreter import State
-from spectrace.spec.typed.instance import ADDRESS_SUFFIX, Instance
-from spectrace.spec.typed.ir import Expr, If, Read
-from spectrace.spec.typed.operators.table import TRUE, apply
-from spectrace.spec.typed.reduction import Reduction
-from spectrace.spec.typed.traversal import rewrite
-from spectrace.spec.typed.types import BOOL, sorts_in
+from spectrace.spec.typed.ir import Expr
 
 if TYPE_CHECKING:
     from spectrace.engines.native.carry import PreviousSearch
-    from spectrace.engines.native.reduction_tables import ReductionTables
     from spectrace.engines.native.shared_bits import SharedBits
 
 MIN_REPETITION_BYTES = 1 << 24  # the least memory for a search that is repeated beside the first
 
 
-class Exploration(SearchRunner):
-    """One native exploration of an instance. Call `run`, read the states, then `close`.
+class Exploration(NativeInstance):
+    """One native exploration of an instance. Call `run`, read the states, then `close`."""
 
-    symmetry: store one state of each orbit.
-    deadlock: report deadlocks.
-    shortcuts: the optimisations of the code generator that are enabled.
-    forgetting: the data that `--reduce` erases from each state before it is stored.
-    """
-
-    walking = False  # is the code generated for random walks? See codegen/compile.py
     in_memory = True  # are the states available for liveness and refinement checks?
-
-    def __init__(
-        self,
-        instance: Instance,
-        symmetry: bool = True,
-        deadlock: bool = True,
-        shortcuts: Shortcuts = ALL,
-        forgetting: Reduction | None = None,
-    ) -> None:
-        super().__init__()
-        self.instance = instance
-        self.deadlock = deadlock
-        self.shortcuts = shortcuts
-        self.forgetting = forgetting
-        self.inexact_deadlocks = deadlock and forgetting is not None and not forgetting.exact
-        self.symmetry = symmetry and any(n > 1 for n in instance.sorts.values())
-        self.compile_seconds = 0.0
-        self.outcome: SearchOutcome | None = None
-        # the levels of a search with smaller capacities, from which `run` continues
-        self.earlier: PreviousSearch | None = None
-        self.is_long = False  # an earlier search has shown that optimisation will pay
-        self._threads = 1
+    outcome: SearchOutcome | None = None
+    # the levels of a search with smaller capacities, from which `run` continues
+    earlier: PreviousSearch | None = None
+    _threads = 1
 
     @property
     def seconds(self) -> float:
         """The duration of the search."""
         return self.outcome.seconds if self.outcome else 0.0
 
-    # compilation
+    def compile_further(
+        self,
+        program: Program,
+        layout: StateLayout | None = None,
+        conditions: dict[str, list[Expr]] | None = None,
+    ) -> MachineCode:
+        """Compiles a program that will run on the stored states, and halts with the search."""
+        from spectrace.engines.native.codegen.compile import compile_program
 
-    @property
-    def _code_settings(self) -> object:
-        """What the machine code depends on, apart from the instance."""
-        return self.symmetry, self.shortcuts, self.walking
-
-    @cached_property
-    def _cached(self) -> program_cache.CachedProgram | None:
-        return None if self.forgetting else program_cache.read(self.instance, self._code_settings)
-
-    @cached_property
-    def program(self) -> Program:
-        if self._cached:
-            return self._cached.program
-        return lower(self.instance, self.shortcuts.certain)
-
-    @cached_property
-    def antecedents(self) -> list[tuple[str, Expr]]:
-        """The name and the condition A of each invariant `A implies B`."""
-        if self._cached:
-            return self._cached.antecedents
-        return list(vacuous.find_antecedents(self.instance))
-
-    @cached_property
-    def compiled(self) -> MachineCode:
-        """The machine code, which is unoptimised unless the cache has better. Raises TooWide."""
-        started = time.perf_counter()
-        symmetry = self.symmetry  # the attribute may be switched off between two runs
-
-        def generate_for_optimisation() -> list[str]:
-            return self._generate_ir(symmetry=symmetry)[1]
-
-        code = self._cached.recipe.load(generate_for_optimisation) if self._cached else None
-        if code is None:
-            recipe, modules = self._generate_ir(unoptimised=not self.is_long)
-            effort = Effort.QUICK if self.is_long else Effort.NONE
-            loaded = [build_module(ir, effort) for ir in modules]
-            code = recipe.link(loaded, generate_for_optimisation)
-            if self.is_long:
-                code.ir = modules
-            if not self.forgetting:
-                entry = program_cache.CachedProgram(self.program, self.antecedents, recipe)
-                program_cache.write(self.instance, self._code_settings, entry)
-        self.compile_seconds = time.perf_counter() - started
+        assert self.search
+        code = compile_program(program, False, conditions, layout=layout, seconds=self.seconds)
+        self.search.halt_with(code.halts)
+        self.compiled.engines += code.engines  # kept alive: the search writes to their halt flags
         return code
-
-    def _generate_ir(
-        self, unoptimised: bool = False, symmetry: bool | None = None
-    ) -> tuple[Recipe, list[str]]:
-        from spectrace.engines.native.codegen.compile import generate_ir
-
-        conditions = {}  # further functions, each of which evaluates a list of conditions
-        for i, word in enumerate(split_into_words(self.antecedents)):
-            conditions[f"antecedents{i}"] = [antecedent for _, antecedent in word]
-        if self.inexact_deadlocks:
-            conditions["terminal"] = [self.program.terminal]
-        if self.forgetting and not self.forgetting.exact and self.program.steps:
-            steps = merge_properties(self.program).steps
-            conditions["idle"] = [_fails_on_stuttering(step) for step in steps]
-        try:
-            return generate_ir(
-                self.program,
-                self.symmetry if symmetry is None else symmetry,
-                conditions,
-                self.shortcuts,
-                self._make_layout(),
-                self.walking,
-                unoptimised,
-            )
-        except TooWide as error:
-            location = f" ({format_location(self.instance, error.span)})" if error.span else ""
-            raise TooWide(f"{error}{location}") from None
-
-    def _make_layout(self) -> StateLayout:
-        return state_layout(self.program.vars)
-
-    def _hash_layout(self) -> str:
-        """A hash of the state layout and of the version of canonical forms.
-
-        Saved states can be read only under the same hash.
-        """
-        layout = self.compiled.layout
-        forms = [CANONICAL_VERSION] if self.symmetry and not self.compiled.addresses["key"] else []
-        # Rows are the same without these variables, unless their identities affect canonical forms.
-        ignored = {
-            name
-            for name, t in layout.types.items()
-            if describes_overflow(name) and not (self.symmetry and sorts_in(t))
-        }
-        slots = {name: slot for name, slot in layout.slots.items() if name not in ignored}
-        types = {name: t for name, t in layout.types.items() if name not in ignored}
-        # Earlier releases called the addresses of all messages `to` and `from`.
-        text = repr((layout.words, slots, types, *forms)).replace(ADDRESS_SUFFIX + "'", "'")
-        return hashlib.sha256(text.encode()).hexdigest()
-
-    @cached_property
-    def _reduction_tables(self) -> ReductionTables | None:
-        if not self.forgetting:
-            return None
-        from spectrace.engines.native.reduction_tables import ReductionTables
-
-        return ReductionTables(self.instance, self.compiled.layout, self.forgetting)
-
-    def _make_kernel(self) -> Kernel:
-        """Describes the current machine code to the search."""
-        code = self.compiled
-        addresses = code.addresses
-        kinds = [self.program.predicates[bit[0]].kind for bit in predicate_bits(self.program)]
-        canonisation: dict[str, Any] = {}
-        if self.symmetry:
-            canonisation = {name: addresses[name] for name in ("refine", "permute", "key")}
-        return Kernel(
-            code.layout.words,
-            len(self.program.actions),
-            addresses["expand"],
-            addresses["initial"],
-            addresses["check"],
-            stop=sum(1 << bit for bit, kind in enumerate(kinds) if kind != "reachable"),
-            watch=sum(1 << bit for bit, kind in enumerate(kinds) if kind == "reachable"),
-            sorts=code.sorts if self.symmetry else (),
-            check_deadlock=self.deadlock and not self.inexact_deadlocks,
-            touched=addresses["touched"] if self.shortcuts.touched else 0,
-            successors=addresses.get("successors", 0),
-            screen=addresses.get("screen", 0),
-            suspects=addresses.get("suspects", 0),
-            faults=len(code.sites),
-            halts=code.halts,
-            forget=self._reduction_tables.address if self._reduction_tables else 0,
-            **canonisation,
-        )
 
     # the search
 
@@ -271,9 +111,8 @@ class Exploration(SearchRunner):
         self._threads = threads
         started = time.perf_counter()
         self.end = None if limits.time_limit is None else started + limits.time_limit
-        max_memory = None if limits.max_memory is None else limits.max_memory + memory_in_use()
         try:
-            with enforce_limits(self.end, max_memory):
+            with enforce_limits(self.end, memory_limit(limits.max_memory)):
                 self.compiled  # noqa: B018
                 carried = self._carry_levels()
             if self.end is not None:
@@ -469,7 +308,7 @@ class Exploration(SearchRunner):
         None if the first is not stored. With symmetry, identities may be renamed.
         """
         assert self.search
-        state_id = self.search.find(np.array(self.compiled.layout.pack(states[0]), dtype=np.uint64))
+        state_id = self.search.find(pack_row(self.compiled.layout, states[0]))
         if state_id is None:
             return None
         suffix = [self.row(undo_restore(state)) for state in states[1:]]
@@ -484,8 +323,7 @@ class Exploration(SearchRunner):
     def row(self, state: State) -> bytes:
         """The canonical packed row of a state."""
         assert self.search
-        row = np.array(self.compiled.layout.pack(state), dtype=np.uint64)
-        return bytes(self.search.canonical(row).tobytes())
+        return self.search.canonical(pack_row(self.compiled.layout, state)).tobytes()
 
     def last_row(self, state_id: int) -> NDArray[np.uint64]:
         """The row of the state with this id, which is the last state of `trace(state_id)`."""
@@ -535,34 +373,3 @@ class Exploration(SearchRunner):
         if "idle" in addresses and self.search.sweep(addresses["idle"], all_step_bits):
             return True
         return self.inexact_deadlocks and self.search.has_deadlock(addresses["terminal"], depth)
-
-
-def lower(instance: Instance, eliminate_checks: bool) -> Program:
-    """Lowers an instance. The passes are imported here, since a cached program needs none."""
-    from spectrace.spec.lower import lowering
-
-    return lowering.lower(instance, eliminate_checks)
-
-
-def _fails_on_stuttering(step: StepCheck) -> Expr:
-    """The condition that a step property is false or undefined for a stuttering step."""
-    fails = apply("not", step.expr)
-    for check in reversed(step.checks):
-        fails = If(BOOL, check.cond, fails, TRUE)
-    return rewrite(fails, lambda e: replace(e, primed=False) if isinstance(e, Read) else e)
-
-
-def explore(
-    instance: Instance,
-    limits: Limits | None = None,
-    symmetry: bool = True,
-    threads: int = 1,
-    deadlock: bool = True,
-    progress: Callable[[Progress], None] | None = None,
-) -> Result:
-    """Checks the safety properties of an instance with its current capacities. Raises TooWide."""
-    exploration = Exploration(instance, symmetry, deadlock)
-    try:
-        return exploration.run(limits, threads, progress)
-    finally:
-        exploration.close()

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import ctypes
 from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
 from dataclasses import dataclass
 from enum import Flag, auto
 
@@ -15,11 +16,17 @@ import numpy as np
 from numpy.typing import NDArray
 
 from spectrace.base.deadline import raise_if_stopped
-from spectrace.engines.native.jit.objects import load_module
+from spectrace.engines.native.codegen.differences import StateDiff
+from spectrace.engines.native.codegen.llvm.emit import FunctionBuilder, Num
+from spectrace.engines.native.codegen.llvm.module import ModuleBuilder
+from spectrace.engines.native.jit.machine import Effort
+from spectrace.engines.native.jit.objects import build_module
+from spectrace.engines.native.searching.calls import wrap_function
 from spectrace.engines.native.searching.partition import Rows, first_cap
 from spectrace.engines.native.searching.search import MemorySearch, SearchEvent
 from spectrace.engines.native.variants import Variants
 from spectrace.engines.results import Limits
+from spectrace.spec.lower.packing import StateLayout
 from spectrace.spec.typed.instance import Instance
 from spectrace.spec.typed.ir import ErrorKind
 
@@ -34,152 +41,87 @@ SELF_LOOPS = 5
 MOVES = 6  # the sum of the hashes of the other successors
 SUMMARY_WORDS = 7
 
-# @setting: the address of the real `expand`, the words in a row, the selector's word, its value
-# shifted into place, and the mask of the other bits.
-WRAPPERS = """
-@setting = global [5 x i64] zeroinitializer
+SEED = 0x6A09E667F3BCC908
+HASH_ROUNDS = ((0x9E3779B97F4A7C15, 32), (0xBF58476D1CE4E5B9, 29))  # a multiplier and a shift
 
-define internal i64 @get(i64 %i) {
-  %p = getelementptr i64, ptr @setting, i64 %i
-  %value = load i64, ptr %p
-  ret i64 %value
-}
+# The words of the global variable `setting`.
+REAL_EXPAND = 0  # the address of the function that is wrapped
+SELECTOR = 1  # the number of the variant, shifted into place
 
-define internal void @select(ptr %row, ptr %src) {
-entry:
-  %words = call i64 @get(i64 1)
-  br label %copy
-copy:
-  %i = phi i64 [0, %entry], [%next, %copy]
-  %from = getelementptr i64, ptr %src, i64 %i
-  %to = getelementptr i64, ptr %row, i64 %i
-  %word = load i64, ptr %from
-  store i64 %word, ptr %to
-  %next = add i64 %i, 1
-  %more = icmp ult i64 %next, %words
-  br i1 %more, label %copy, label %done
-done:
-  %index = call i64 @get(i64 2)
-  %bits = call i64 @get(i64 3)
-  %p = getelementptr i64, ptr %row, i64 %index
-  %old = load i64, ptr %p
-  %new = or i64 %old, %bits
-  store i64 %new, ptr %p
-  ret void
-}
+EXPAND = [("ptr", "src"), ("ptr", "out"), ("i64", "cap"), ("ptr", "stats"), ("ptr", "result")]
+SUMMARISE = [
+    ("ptr", "action"),
+    ("ptr", "rows"),
+    ("i64", "n"),
+    ("ptr", "out"),
+    ("i64", "cap"),
+    ("ptr", "summaries"),
+]
 
-define internal void @clear(ptr %rows, i64 %count, i64 %cap) {
-entry:
-  %words = call i64 @get(i64 1)
-  %index = call i64 @get(i64 2)
-  %mask = call i64 @get(i64 4)
-  %fits = icmp ule i64 %count, %cap
-  %n = select i1 %fits, i64 %count, i64 0
-  br label %test
-test:
-  %i = phi i64 [0, %entry], [%next, %body]
-  %more = icmp ult i64 %i, %n
-  br i1 %more, label %body, label %done
-body:
-  %start = mul i64 %i, %words
-  %at = add i64 %start, %index
-  %p = getelementptr i64, ptr %rows, i64 %at
-  %old = load i64, ptr %p
-  %new = and i64 %old, %mask
-  store i64 %new, ptr %p
-  %next = add i64 %i, 1
-  br label %test
-done:
-  ret void
-}
 
-define i64 @expand(ptr %src, ptr %out, i64 %cap, ptr %stats, ptr %result) {
-  %words = call i64 @get(i64 1)
-  %row = alloca i64, i64 %words
-  call void @select(ptr %row, ptr %src)
-  %address = call i64 @get(i64 0)
-  %expand = inttoptr i64 %address to ptr
-  %count = call i64 %expand(ptr %row, ptr %out, i64 %cap, ptr %stats, ptr %result)
-  call void @clear(ptr %out, i64 %count, i64 %cap)
-  ret i64 %count
-}
+class _Wrappers:
+    """Generates the functions that run the code of an instance for the selected variant."""
 
-define internal i64 @hash(ptr %row) {
-entry:
-  %words = call i64 @get(i64 1)
-  br label %mix
-mix:
-  %i = phi i64 [0, %entry], [%next, %mix]
-  %h = phi i64 [7640891576956012808, %entry], [%h5, %mix]
-  %p = getelementptr i64, ptr %row, i64 %i
-  %word = load i64, ptr %p
-  %h0 = xor i64 %h, %word
-  %h1 = mul i64 %h0, -7046029254386353131
-  %s1 = lshr i64 %h1, 32
-  %h2 = xor i64 %h1, %s1
-  %h3 = mul i64 %h2, -4658895280553007687
-  %s3 = lshr i64 %h3, 29
-  %h5 = xor i64 %h3, %s3
-  %next = add i64 %i, 1
-  %more = icmp ult i64 %next, %words
-  br i1 %more, label %mix, label %done
-done:
-  ret i64 %h5
-}
+    def __init__(self, layout: StateLayout, selector: str) -> None:
+        self.layout = layout
+        self.word = layout.slots[selector].word
+        self.other_bits = ~layout.mask([selector])[self.word]
 
-define internal void @add_successors(ptr %src, ptr %out, i64 %count, ptr %summary) {
-entry:
-  %words = call i64 @get(i64 1)
-  %own = call i64 @hash(ptr %src)
-  br label %body
-body:
-  %i = phi i64 [0, %entry], [%next, %body]
-  %start = mul i64 %i, %words
-  %row = getelementptr i64, ptr %out, i64 %start
-  %h = call i64 @hash(ptr %row)
-  %is_loop = icmp eq i64 %h, %own
-  %column = select i1 %is_loop, i64 5, i64 6
-  %term = select i1 %is_loop, i64 1, i64 %h
-  %p = getelementptr i64, ptr %summary, i64 %column
-  %old = load i64, ptr %p
-  %new = add i64 %old, %term
-  store i64 %new, ptr %p
-  %next = add i64 %i, 1
-  %more = icmp ult i64 %next, %count
-  br i1 %more, label %body, label %done
-done:
-  ret void
-}
+    def generate_ir(self) -> str:
+        functions = ModuleBuilder().render(self._build_expand(), self._build_summarise())
+        return f"{functions}\n@setting = global [2 x i64] zeroinitializer"
 
-define void @summarise(ptr %action, ptr %rows, i64 %n, ptr %out, i64 %cap, ptr %summaries) {
-entry:
-  %words = call i64 @get(i64 1)
-  %row = alloca i64, i64 %words
-  br label %body
-body:
-  %i = phi i64 [0, %entry], [%next, %step]
-  %start = mul i64 %i, %words
-  %src = getelementptr i64, ptr %rows, i64 %start
-  %summary = getelementptr [7 x i64], ptr %summaries, i64 %i
-  call void @select(ptr %row, ptr %src)
-  %count = call i64 %action(ptr %row, ptr %out, i64 %cap, i64 0, ptr %summary)
-  %p = getelementptr i64, ptr %summary, i64 4
-  store i64 %count, ptr %p
-  %last = sub i64 %count, 1
-  %usable = icmp ult i64 %last, %cap
-  br i1 %usable, label %add, label %step
-add:
-  call void @clear(ptr %out, i64 %count, i64 %cap)
-  call void @add_successors(ptr %src, ptr %out, i64 %count, ptr %summary)
-  br label %step
-step:
-  %next = add i64 %i, 1
-  %more = icmp ult i64 %next, %n
-  br i1 %more, label %body, label %done
-done:
-  ret void
-}
-"""
+    def _build_expand(self) -> FunctionBuilder:
+        fn = FunctionBuilder("expand", EXPAND, "i64")
+        expand = fn.emit(f"inttoptr i64 {fn.load('@setting', REAL_EXPAND)} to ptr")
+        count = self._call(fn, expand, "%src", "ptr %stats, ptr %result")
+        with self._each_successor(fn, count) as successor:
+            self._clear_selector(fn, successor)
+        fn.ret(f"i64 {count}")
+        return fn
+
+    def _build_summarise(self) -> FunctionBuilder:
+        """Writes the summary of an action for each of `n` rows."""
+        fn = FunctionBuilder("summarise", SUMMARISE, "i64")
+        words = self.layout.words
+        with fn.loop("%n") as (i, _, _):
+            source = fn.word("%rows", fn.mul(i, words))
+            summary = fn.word("%summaries", fn.mul(i, SUMMARY_WORDS))
+            count = self._call(fn, "%action", source, f"i64 0, ptr {summary}")
+            fn.store(count, summary, SUCCESSORS)
+            with self._each_successor(fn, count) as successor:
+                self._clear_selector(fn, successor)
+                is_loop = fn.is_zero(StateDiff(fn, source, successor, words).within((-1,) * words))
+                fn.increment(summary, SELF_LOOPS, by=fn.zext(is_loop))
+                fn.increment(summary, MOVES, by=fn.select(is_loop, 0, self._hash(fn, successor)))
+        fn.ret_default()
+        return fn
+
+    def _call(self, fn: FunctionBuilder, function: str, source: str, last_arguments: str) -> str:
+        """Calls a function on a copy of the source in which the selector is set."""
+        row = fn.alloca(self.layout.words)
+        fn.copy(row, source, self.layout.words)
+        fn.store(fn.or_(fn.load(row, self.word), fn.load("@setting", SELECTOR)), row, self.word)
+        return fn.emit(f"call i64 {function}(ptr {row}, ptr %out, i64 %cap, {last_arguments})")
+
+    @contextmanager
+    def _each_successor(self, fn: FunctionBuilder, count: str) -> Iterator[str]:
+        """A loop over the successors, if they have fitted into the buffer."""
+        with fn.loop(fn.select(fn.icmp("ule", count, "%cap"), count, 0)) as (i, _, _):
+            yield fn.word("%out", fn.mul(i, self.layout.words))
+
+    def _clear_selector(self, fn: FunctionBuilder, row: str) -> None:
+        fn.store(fn.and_(fn.load(row, self.word), self.other_bits), row, self.word)
+
+    def _hash(self, fn: FunctionBuilder, row: str) -> Num:
+        total = fn.variable(SEED)
+        with fn.loop(self.layout.words) as (i, _, _):
+            hashed = fn.xor(fn.load(total), fn.load(row, i))
+            for multiplier, shift in HASH_ROUNDS:
+                hashed = fn.mul(hashed, multiplier)
+                hashed = fn.xor(hashed, fn.lshr(hashed, shift))
+            fn.store(hashed, total)
+        return fn.load(total)
 
 
 class Effect(Flag):
@@ -212,21 +154,18 @@ class Schema:
         self.has_symmetry = self._exploration.symmetry
         self._code = self._exploration.compiled
         layout = self._code.layout
-        slot = layout.slots[selector]
-        self._shift = slot.shift
-        self._engine = load_module(WRAPPERS, unoptimised=False)[0]
+        self._shift = layout.slots[selector].shift
+        self._engine, _ = build_module(_Wrappers(layout, selector).generate_ir(), Effort.FULL)
         address = self._engine.get_global_value_address("setting")
-        self._setting = (ctypes.c_uint64 * 5).from_address(address)
-        other_bits = ~layout.mask([selector])[slot.word] % 2**64
-        self._setting[:] = [self._code.addresses["expand"], layout.words, slot.word, 0, other_bits]
-        signature = ctypes.CFUNCTYPE(None, *[ctypes.c_int64] * 6)
-        self._run_summarise = signature(self._engine.get_function_address("summarise"))
+        self._setting = (ctypes.c_uint64 * 2).from_address(address)
+        self._setting[REAL_EXPAND] = self._code.addresses["expand"]
+        self._run_summarise = wrap_function(self._engine.get_function_address("summarise"), 6)
         self._code.addresses["expand"] = self._engine.get_function_address("expand")
         self._cap = first_cap(layout.words)
         self._original_summaries: dict[tuple[int, int], NDArray[np.uint64]] = {}
 
     def _select(self, variant: int) -> None:
-        self._setting[3] = variant << self._shift
+        self._setting[SELECTOR] = variant << self._shift
 
     def observe(self, variant: int, limits: Limits, symmetry: bool = True) -> Observation:
         """Searches up to the first failure.
@@ -278,9 +217,7 @@ class Schema:
                     self._original_summaries[action, start] = self._summarise(0, action, batch)
                 old = self._original_summaries[action, start]
                 new = self._summarise(variant, action, batch)
-                if (old[:, MOVES] != new[:, MOVES]).any() or (
-                    old[:, EVENTS] != new[:, EVENTS]
-                ).any():
+                if any((old[:, part] != new[:, part]).any() for part in (MOVES, EVENTS)):
                     return Effect.OTHER_STEPS
                 if (new[:, SELF_LOOPS] > old[:, SELF_LOOPS]).any():
                     effect |= Effect.MORE_SELF_LOOPS
@@ -321,6 +258,3 @@ def has_other_rows(rows: Rows, others: Rows) -> bool:
     whole_row = np.dtype((np.void, rows.shape[1] * rows.itemsize))
     known = set(others.view(whole_row).ravel().tolist())
     return not known.issuperset(rows.view(whole_row).ravel().tolist())
-
-
-__all__ = ["OVERFLOW", "Effect", "Observation", "Schema", "has_other_rows"]

@@ -16,13 +16,19 @@ from spectrace.engines.native.searching.checkpoint import (
     SavedLevels,
     SearchFolder,
 )
+from spectrace.engines.native.searching.findings import SearchCounters
 from spectrace.engines.native.searching.finished import CarriedLevels, CarryFailed
-from spectrace.engines.native.searching.search import Kernel, MemorySearch, SearchOutcome
-from spectrace.engines.native.searching.states import StateStore, Upgrade
+from spectrace.engines.native.searching.running import Upgrade
+from spectrace.engines.native.searching.search import (
+    Kernel,
+    MemorySearch,
+    SearchOutcome,
+    memory_budget,
+)
+from spectrace.engines.native.searching.states import StateStore
 
 if TYPE_CHECKING:
     from spectrace.engines.native.searching.external import DiskSearch
-    from spectrace.engines.native.spilling import Spiller
 
 
 class SearchRunner:
@@ -76,15 +82,26 @@ class SearchRunner:
             saved = folder.read(layout_hash)
         began = time.perf_counter(), time.process_time()
 
-        def make_spiller() -> Spiller:
-            from spectrace.engines.native.spilling import Spiller
+        def open_disk_search(
+            folder: SearchFolder,
+            kernel: Kernel,
+            memory: int,
+            counters: SearchCounters,
+            saved: dict[str, Any] | None = None,
+        ) -> DiskSearch:
+            from spectrace.engines.native.searching.external import DiskSearch, SearchClock
+            from spectrace.engines.native.searching.levels import DiskLevels
 
-            return Spiller(layout_hash, limits, threads, progress, began, self.end, self._cleanup)
+            levels = DiskLevels(folder, kernel.words, layout_hash, saved)
+            clock = SearchClock(*began, self.end)
+            settings = kernel, limits, threads, memory
+            return DiskSearch(*settings, levels, counters, clock, progress, upgrade)
 
-        if folder and saved and saved[0] == SORTED:
-            resumed = make_spiller().resume(folder, saved[1], self._make_kernel(), upgrade)
-            return self._run_from_disk(resumed)
         kernel = self._make_kernel()
+        if folder and saved and saved[0] == SORTED:
+            counters = SearchCounters.from_saved(saved[1])
+            memory = memory_budget(limits)
+            return self._run_from_disk(open_disk_search(folder, kernel, memory, counters, saved[1]))
         checkpoint = None
         if folder:
             levels = SavedLevels.of(saved[1]) if saved else None
@@ -101,9 +118,24 @@ class SearchRunner:
         is_full = outcome.stopped_by == "memory"
         if not is_full or disk is None or not search.has_levels or not self._prepare_spill(search):
             return outcome
-        on_disk = make_spiller().take_over(search, outcome, disk, folder)
-        if isinstance(on_disk, SearchOutcome):
-            return on_disk
+        try:
+            target = disk()
+            if target is not folder:
+                self._cleanup.callback(target.hold())
+            on_disk = open_disk_search(target, search.kernel, search.memory, search.counters())
+        except OSError:  # there is no usable folder
+            return outcome
+        return self._spill(search, outcome, on_disk)
+
+    def _spill(
+        self, search: MemorySearch, outcome: SearchOutcome, on_disk: DiskSearch
+    ) -> SearchOutcome:
+        """Moves the finished levels of a search whose memory is full to disk, and continues."""
+        if stopped_by := on_disk.take(search.hand_over()):
+            on_disk.close()
+            if on_disk.levels.folder.temporary:
+                self._cleanup.callback(on_disk.levels.folder.remove)
+            return replace(outcome, stopped_by=stopped_by, witnesses={}, events=[])
         final = self._run_from_disk(on_disk)
         peak = max(outcome.peak_memory_bytes, final.peak_memory_bytes)
         return replace(final, peak_memory_bytes=peak)
@@ -125,7 +157,7 @@ class SearchRunner:
     def _run_from_disk(self, search: DiskSearch) -> SearchOutcome:
         self.search = search
         folder = search.levels.folder
-        outcome = replace(search.run(), threads=search.threads)
+        outcome = search.run()
         if search.levels.committed and folder.resumable:
             self._resumable_folder = folder.path
         if folder.temporary and (outcome.stopped_by in (None, "event") or not folder.resumable):

@@ -6,7 +6,6 @@ is necessary only after one of them is violated, and for more than 61 `reachable
 
 from __future__ import annotations
 
-import ctypes
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
 from functools import cached_property
@@ -21,15 +20,16 @@ from spectrace.engines.native.codegen.property_bits import (
     step_bits,
 )
 from spectrace.engines.native.jit.compiled import MachineCode
+from spectrace.engines.native.programs import strip_program
+from spectrace.engines.native.searching.calls import wrap_function
 from spectrace.engines.native.searching.findings import SearchEvent
 from spectrace.engines.native.searching.partition import Kernel, Rows
 from spectrace.engines.native.searching.search import MemorySearch, SearchOutcome
 from spectrace.engines.native.searching.states import StateStore
-from spectrace.engines.replay import Disagreement, evaluate_property, outcomes
+from spectrace.engines.native.traces import unpack_row
+from spectrace.engines.replay import Disagreement, evaluate_property, next_states
 from spectrace.spec.lower.packing import StateLayout
 from spectrace.spec.lower.program import Program
-
-CHECK = ctypes.CFUNCTYPE(ctypes.c_int64, ctypes.c_void_p, ctypes.c_void_p, ctypes.c_int64)
 
 
 class SharedBits:
@@ -50,17 +50,15 @@ class SharedBits:
         key = tuple(indices)
         if key not in self._compiled:
             predicates = tuple(self.program.predicates[i] for i in indices)
-            bare = replace(
-                self.program, initial=(), actions=(), predicates=predicates, steps=(), bound=None
-            )
-            self._compiled[key] = compile_program(bare, False, places=self.layout)
+            bare = strip_program(self.program, self.layout, predicates=predicates)
+            self._compiled[key] = compile_program(bare, False, layout=self.layout)
         return self._compiled[key]
 
     def true_predicates(self, indices: Sequence[int], row: Rows) -> Iterator[int]:
         """Those of the predicates that are true in a state."""
         for word in split_into_words(indices):
-            check = CHECK(self.compile_predicates(word).addresses["check"])
-            hits = check(row.ctypes.data, None, (1 << len(word)) - 1)
+            check = wrap_function(self.compile_predicates(word).addresses["check"], 3)
+            hits = check(row.ctypes.data, 0, (1 << len(word)) - 1)
             yield from (index for bit, index in enumerate(word) if hits >> bit & 1)
 
     def identify(self, event: SearchEvent, row: Rows) -> SearchEvent:
@@ -80,15 +78,11 @@ class SharedBits:
     def _false_steps(self, indices: Sequence[int], row: Rows) -> Iterator[int]:
         instance = self.program.instance
         properties = [p for p in instance.properties if p.kind == "step"]
-        state = self.layout.unpack([int(word) for word in row])
-        successors = [
-            outcome.state for _, outcome in outcomes(instance, state) if outcome.state is not None
-        ]
+        state = unpack_row(self.layout, row)
+        successors = next_states(instance, state)
         for index in indices:
-            if any(
-                evaluate_property(instance, properties[index], state, after) is False
-                for after in successors
-            ):
+            prop = properties[index]
+            if any(evaluate_property(instance, prop, state, x) is False for x in successors):
                 yield index
 
 
@@ -186,7 +180,7 @@ class RepeatedSearch:
         for word in split_into_words(indices):
             steps = tuple(program.steps[i] for i in word)
             code = compile_program(
-                replace(program, predicates=(), steps=steps), False, places=self.bits.layout
+                replace(program, predicates=(), steps=steps), False, layout=self.bits.layout
             )
             kernel = replace(
                 self._kernel,

@@ -13,12 +13,13 @@ from dataclasses import replace
 from functools import cached_property
 
 from spectrace.engines.labels import StepLabel
+from spectrace.engines.native.compilation import NativeInstance
 from spectrace.engines.native.kernels.event_fields import ERROR_SITE, EVENT_WORDS
 from spectrace.engines.native.labelling import LabelledInstance
-from spectrace.engines.native.run import Exploration
+from spectrace.engines.native.programs import join_layouts
 from spectrace.engines.results import State
 from spectrace.spec.lower import packing
-from spectrace.spec.lower.layout import WORD, Slot, layout
+from spectrace.spec.lower.layout import WORD, layout
 from spectrace.spec.lower.lowering import lower
 from spectrace.spec.lower.packing import StateLayout, state_layout
 from spectrace.spec.lower.program import Program
@@ -33,7 +34,7 @@ FIRST_CAPACITY = 64  # of the buffer, in successors
 MAX_CACHED_VALUES = 100_000  # of each variable
 
 
-class _LabelledCode(Exploration):
+class _LabelledCode(NativeInstance):
     """Compiles a labelled instance, and caches the code under the key of the original one."""
 
     def __init__(self, labelled: LabelledInstance, row_layout: StateLayout) -> None:
@@ -73,7 +74,7 @@ class NativeSuccessors:
         self._labelled = LabelledInstance(instance)
         self.layout = state_layout({name: v.type for name, v in instance.vars.items()})
         self._label_layout = state_layout({n: v.type for n, v in self._labelled.variables.items()})
-        row_layout = _join_layouts(self.layout, self._label_layout)
+        row_layout = join_layouts(self.layout, self._label_layout)
         self._code = _LabelledCode(self._labelled, row_layout).compiled
         word = ctypes.c_int64
         pointer = ctypes.c_void_p
@@ -181,8 +182,3 @@ def _count_words(t: Type) -> int:
 
 def _mask(t: Type) -> int:
     return (1 << (layout(t).words * WORD if layout(t).wide else layout(t).bits)) - 1
-
-
-def _join_layouts(first: StateLayout, second: StateLayout) -> StateLayout:
-    moved = {name: Slot(first.words + s.word, s.shift) for name, s in second.slots.items()}
-    return StateLayout(first.words + second.words, first.slots | moved, first.types | second.types)

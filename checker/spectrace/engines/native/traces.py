@@ -33,8 +33,12 @@ from spectrace.spec.typed.types import MapOf, Type, children, is_sparse
 Pack = Callable[[State], bytes]  # returns the row under which the search stores a state
 
 
+def pack_row(layout: StateLayout, state: State) -> NDArray[np.uint64]:
+    return np.array(layout.pack(state), np.uint64)
+
+
 def unpack_row(layout: StateLayout, row: NDArray[np.uint64]) -> State:
-    return layout.unpack([int(word) for word in row])
+    return layout.unpack(row.tolist())
 
 
 def replay_rows(

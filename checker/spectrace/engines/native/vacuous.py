@@ -9,11 +9,11 @@ The lowering passes are imported on demand, since a cached check without warning
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
-from dataclasses import replace
 
 from spectrace.base.fast_dataclass import dataclass
 from spectrace.base.source import line_name
-from spectrace.engines.native.jit.compiled import MAX_PREDICATES
+from spectrace.engines.native.codegen.property_bits import split_into_words
+from spectrace.engines.native.programs import strip_program
 from spectrace.engines.native.searching.states import StateStore
 from spectrace.engines.results import Result
 from spectrace.spec.lower.packing import StateLayout
@@ -111,8 +111,8 @@ def _find_false_guards(
     guards = [(name, guard) for name in actions for guard in _list_guards(instance, name)]
     conditions = list(dict.fromkeys(guard.satisfiable for _, guard in guards))
     satisfied: set[Expr] = set()
-    for i in range(0, len(conditions), MAX_PREDICATES):
-        satisfied |= sweep(conditions[i : i + MAX_PREDICATES])
+    for word in split_into_words(conditions):
+        satisfied |= sweep(list(word))
     first_false: dict[str, ActionGuard] = {}
     for name, guard in guards:
         if guard.satisfiable not in satisfied:
@@ -147,7 +147,7 @@ def find_satisfied(
     """
     from spectrace.engines.native.codegen.compile import compile_program
 
-    state_only = replace(program, initial=(), actions=(), predicates=(), steps=(), bound=None)
-    code = compile_program(state_only, False, {"guards": conditions}, places=layout)
+    state_only = strip_program(program, layout)
+    code = compile_program(state_only, False, {"guards": conditions}, layout=layout)
     mask = search.sweep(code.addresses["guards"], (1 << len(conditions)) - 1)
     return {condition for i, condition in enumerate(conditions) if mask >> i & 1}

@@ -8,7 +8,6 @@ of the original; a variant with other properties is compiled as a whole.
 
 from __future__ import annotations
 
-import ctypes
 import re
 from collections.abc import Collection, Iterable, Iterator
 from dataclasses import dataclass, field, replace
@@ -19,11 +18,11 @@ import numpy as np
 
 from spectrace.base.deadline import TimeLimitExceeded
 from spectrace.engines.native.codegen.compile import ProgramCompiler
-from spectrace.engines.native.jit.compiled import MachineCode
-from spectrace.engines.native.jit.machine import compile_ir, create_engine
-from spectrace.engines.native.jit.objects import load_module
+from spectrace.engines.native.jit.compiled import MachineCode, find_functions, find_halt_flags
+from spectrace.engines.native.jit.machine import Effort, compile_with, create_engine
+from spectrace.engines.native.jit.objects import build_module
 from spectrace.engines.native.run import Exploration
-from spectrace.engines.native.searching.partition import first_cap
+from spectrace.engines.native.searching.calls import Expander
 from spectrace.engines.native.searching.search import MemorySearch, SearchEvent
 from spectrace.engines.native.traces import unpack_row
 from spectrace.engines.replay import find_errors
@@ -137,7 +136,7 @@ class _Functions(ProgramCompiler):
     """The functions of the original, or those of the changed actions of a variant."""
 
     def __init__(self, program: Program, symmetry: bool, layout: StateLayout | None = None) -> None:
-        super().__init__(program, symmetry, places=layout, unoptimised=True)
+        super().__init__(program, symmetry, layout=layout, unoptimised=True)
         # the analysis of the original's actions need not hold for the changed ones
         self.redundant_filters = frozenset()
 
@@ -179,11 +178,10 @@ class Variants:
         self.program = lower(instance)
         self.symmetry = any(n > 1 for n in instance.sorts.values())
         functions = _Functions(self.program, self.symmetry)
-        main, *rest = functions.generate_original()
-        engines = [load_module(ir, unoptimised=True)[0] for ir in (main, *rest)]
+        engines = [build_module(ir, Effort.NONE)[0] for ir in functions.generate_original()]
         self.sites: dict[ErrorSite, int] = functions.sites
         names = ["expand", *SHARED, *(f"act{i}" for i in range(len(self.program.actions)))]
-        addresses = {n: max(e.get_function_address(n) for e in engines) for n in names}
+        addresses = find_functions(engines, names)
         self.compiled = self._link(functions, addresses, engines)
         self.original = Variant(instance, deadlock, self.program, self.compiled)
 
@@ -191,7 +189,7 @@ class Variants:
         self, functions: ProgramCompiler, addresses: dict[str, int], engines: list[Any]
     ) -> MachineCode:
         sites = sorted(self.sites, key=lambda s: self.sites[s])
-        halts = tuple(filter(None, (e.get_global_value_address("halt") for e in engines)))
+        halts = find_halt_flags(engines)
         return MachineCode(
             functions.layout, addresses, sites, tuple(functions.sorts.values()), engines, halts
         )
@@ -212,8 +210,9 @@ class Variants:
         program = replace(self.program, instance=instance, actions=tuple(actions))
         functions = _Functions(program, self.symmetry, self.compiled.layout)
         functions.sites = self.sites
-        engine = _load(functions.generate_changed(changed, self.compiled.addresses))
-        new = {n: engine.get_function_address(n) for n in ("expand", *(f"act{i}" for i in changed))}
+        ir = functions.generate_changed(changed, self.compiled.addresses)
+        engine = create_engine(compile_with(ir, Effort.NONE))  # not cached, as it has addresses
+        new = find_functions([engine], ["expand", *(f"act{i}" for i in changed)])
         compiled = self._link(
             functions, {**self.compiled.addresses, **new}, [engine, *self.compiled.engines]
         )
@@ -251,57 +250,17 @@ class Variants:
         self, name: str, variant: Variant, rows: Iterable[bytes]
     ) -> Iterator[bytes]:
         """The rows for which the function `name` gives other successors in the variant."""
-        old, new = (
-            _Successors(v.compiled, name, len(v.program.actions)) for v in (self.original, variant)
-        )
-        return (row for row in rows if old(row) - {row} != new(row) - {row})
+        actions = len(self.program.actions) if name == "expand" else None
+        words = self.compiled.layout.words
+        old = Expander(self.compiled.addresses[name], words, actions)
+        new = Expander(variant.compiled.addresses[name], words, actions)
+        return (row for row in rows if _find_moves(old, row) != _find_moves(new, row))
 
     def close(self) -> None:
         self.original.close()
 
 
-class _Successors:
-    """Calls `expand`, or the function of an action, for single states."""
-
-    def __init__(self, compiled: MachineCode, name: str, actions: int) -> None:
-        self.function = ctypes.CFUNCTYPE(ctypes.c_int64, *[ctypes.c_int64] * 5)(
-            compiled.addresses[name]
-        )
-        self.words = compiled.layout.words
-        self.event = np.zeros(4, np.int64)
-        self.stats = np.zeros(max(1, actions), np.int64)
-        # The fourth argument: `stats` for `expand`; for an action, the number of successors that
-        # are already written.
-        self.fourth_argument = self.stats.ctypes.data if name == "expand" else 0
-        self._allocate(first_cap(self.words))
-
-    def _allocate(self, cap: int) -> None:
-        self.cap = cap
-        self.out = np.zeros((cap + 1) * self.words, np.uint64)
-
-    def __call__(self, row: bytes) -> set[bytes]:
-        source = np.frombuffer(row, np.uint64)
-        while True:
-            n = self.function(
-                source.ctypes.data,
-                self.out.ctypes.data,
-                self.cap,
-                self.fourth_argument,
-                self.event.ctypes.data,
-            )
-            if n <= self.cap:
-                break
-            self._allocate(2 * n)
-        data = self.out[: n * self.words].tobytes()
-        width = 8 * self.words
-        return {data[i : i + width] for i in range(0, len(data), width)}
-
-
-def _load(ir: str) -> Any:
-    """An engine with the unoptimised machine code of a module. It is not cached."""
-    engine = create_engine(compile_ir(ir, thorough=False))
-    assert engine is not None
-    return engine
-
-
-__all__ = ["Variant", "VariantFindings", "Variants"]
+def _find_moves(expand: Expander, row: bytes) -> set[bytes]:
+    """The successors of a row, other than itself."""
+    data = expand(np.frombuffer(row, np.uint64)).tobytes()
+    return {data[i : i + len(row)] for i in range(0, len(data), len(row))} - {row}

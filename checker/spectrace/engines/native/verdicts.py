@@ -23,16 +23,15 @@ from spectrace.engines.native.traces import unpack_row
 from spectrace.engines.replay import (
     MAX_INITIAL,
     Disagreement,
-    as_step,
     can_list_initial_values,
     confirm_trace,
     evaluate_property,
+    extend_trace,
     find_errors,
     format_state,
     is_deadlock,
-    outcomes,
 )
-from spectrace.engines.results import Finding, LocatedError, Result, Trace, Verdict
+from spectrace.engines.results import Finding, LocatedError, Result, State, Trace, Verdict
 from spectrace.spec.lower.program import ErrorSite, Program
 from spectrace.spec.semantics.initial import (
     InitialOverflowError,
@@ -153,13 +152,10 @@ class EventReporter:
         return [prop for prop in self.instance.properties if prop.kind == "step"][index]
 
     def _append_violating_step(self, trace: Trace, prop: Property) -> Trace:
-        last = trace.states[-1]
-        for action, outcome in outcomes(self.instance, last):
-            if outcome.state is None:
-                continue
-            if evaluate_property(self.instance, prop, last, outcome.state) is False:
-                return Trace(trace.initial, (*trace.steps, as_step(action, outcome)))
-        raise Disagreement(f"no step violates {prop.name} in {format_state(last)}")
+        def violates(after: State) -> bool:
+            return evaluate_property(self.instance, prop, trace.states[-1], after) is False
+
+        return extend_trace(self.instance, trace, prop.name, violates)
 
     def _reproduce_error(self, trace: Trace, finding: Finding) -> LocatedError:
         """The evaluation error in the reference interpreter's words, which show the values."""

@@ -8,7 +8,6 @@ the search. So there is one thread, and no unoptimised code, which might order s
 
 from __future__ import annotations
 
-import ctypes
 import math
 from dataclasses import replace
 from functools import cached_property
@@ -18,18 +17,19 @@ import numpy as np
 
 from spectrace.engines.native.codegen.compile import compile_program
 from spectrace.engines.native.codegen.views import generate_view_ir
-from spectrace.engines.native.jit.compiled import MachineCode, Recipe
-from spectrace.engines.native.jit.objects import load_module
+from spectrace.engines.native.jit.compiled import MachineCode, Recipe, find_halt_flags
+from spectrace.engines.native.jit.machine import Effort
+from spectrace.engines.native.jit.objects import build_module
 from spectrace.engines.native.kernels import fields as k
 from spectrace.engines.native.kernels.kernel_code import get_kernels
-from spectrace.engines.native.liveness.edges import bare_program
+from spectrace.engines.native.programs import join_layouts, strip_program
 from spectrace.engines.native.run import Exploration
+from spectrace.engines.native.searching.calls import wrap_function
 from spectrace.engines.native.searching.memory import address_of
 from spectrace.engines.native.searching.partition import Kernel, Rows
 from spectrace.engines.native.searching.plan import CanonicalPlan
+from spectrace.engines.native.searching.running import Upgrade
 from spectrace.engines.native.searching.search import MemorySearch
-from spectrace.engines.native.searching.states import Upgrade
-from spectrace.spec.lower.layout import Slot
 from spectrace.spec.lower.lowering import Lowering
 from spectrace.spec.lower.packing import StateLayout, state_layout
 from spectrace.spec.typed import view
@@ -40,7 +40,6 @@ from spectrace.spec.typed.types import BOOL
 
 DEFINED = "defined"  # an extra part of the view: false if evaluating the view faults
 IMPROVED_AFTER = 2.0  # seconds of a search, at most, after which the code for the view is optimised
-CANON = ctypes.CFUNCTYPE(ctypes.c_int64, *[ctypes.c_int64] * 3)
 
 
 class ViewSearch(MemorySearch):
@@ -57,7 +56,7 @@ class ViewSearch(MemorySearch):
     def _canonical(self, rows: Rows) -> Rows:
         viewed = np.array(rows, np.uint64)
         p = self.partition.p
-        view_function = CANON(int(p[k.CANON]))
+        view_function = wrap_function(int(p[k.CANON]), 3)
         for row in viewed:
             if self._halt.cell[0]:
                 break
@@ -97,13 +96,8 @@ class ViewExploration(Exploration):
         )
 
     def _make_layout(self) -> StateLayout:
-        own = state_layout(self.program.vars)
-        first = self._view.words
-        return StateLayout(
-            first + own.words,
-            {n: Slot(first + at.word, at.shift) for n, at in own.slots.items()},
-            own.types,
-        )
+        reserved = StateLayout(self._view.words, {}, {})
+        return join_layouts(reserved, state_layout(self.program.vars))
 
     def _generate_ir(
         self, unoptimised: bool = False, symmetry: bool | None = None
@@ -116,9 +110,9 @@ class ViewExploration(Exploration):
     @cached_property
     def compiled(self) -> MachineCode:
         code = super().compiled
-        self._view_function = self._compile_view(code.layout, unoptimised=True)
+        self._view_function = self._compile_view(code.layout, Effort.NONE)
         if self.symmetry:
-            self._renaming = compile_program(bare_program(self.program, self._view), True)
+            self._renaming = compile_program(strip_program(self.program, self._view), True)
             at = self._renaming.addresses
             self._plan = CanonicalPlan(
                 self._view.words, self._renaming.sorts, at["refine"], at["permute"], at["key"]
@@ -138,7 +132,7 @@ class ViewExploration(Exploration):
         return search
 
     def _install_view(self, search: ViewSearch) -> None:
-        halts = filter(None, (e.get_global_value_address("halt") for e in self._engines))
+        halts = find_halt_flags(self._engines)
         search.use_view(
             self._view_function,
             address_of(self._canonisation),
@@ -153,7 +147,7 @@ class ViewExploration(Exploration):
 
     def _optimise(self) -> Kernel:
         assert isinstance(self.search, ViewSearch)
-        self._view_function = self._compile_view(self.compiled.layout, unoptimised=False)
+        self._view_function = self._compile_view(self.compiled.layout, Effort.FULL)
         if self.symmetry:
             self._renaming.optimise()
             self._plan.use(
@@ -163,11 +157,11 @@ class ViewExploration(Exploration):
         self.compiled.optimise()
         return self._make_kernel()
 
-    def _compile_view(self, layout: StateLayout, unoptimised: bool) -> int:
+    def _compile_view(self, layout: StateLayout, effort: Effort) -> int:
         """Compiles `look`, and returns its address."""
-        engine, optimised = load_module(self._generate_view_ir(layout), unoptimised)
+        engine, effort = build_module(self._generate_view_ir(layout), effort)
         self._engines.append(engine)
-        self._is_unoptimised = not optimised
+        self._is_unoptimised = effort is not Effort.FULL
         return int(engine.get_function_address("look"))
 
     def _generate_view_ir(self, layout: StateLayout) -> str:
@@ -176,6 +170,3 @@ class ViewExploration(Exploration):
         checks = lowering.uncertain(view.view_is_defined(self.instance))
         parts = [(name, lowering.total(e)) for name, e in self._view_parts.items()]
         return generate_view_ir(layout, self._view, checks, [(DEFINED, TRUE), *parts])
-
-
-__all__ = ["ViewExploration"]

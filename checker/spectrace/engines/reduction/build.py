@@ -12,8 +12,8 @@ from spectrace.engines.reduction.local import (
     IsolatedProcess,
     NotIsolated,
     Surroundings,
+    find_surroundings,
     isolate_process,
-    surroundings,
 )
 from spectrace.engines.reduction.renaming import exchange
 from spectrace.engines.reduction.representatives import choose_representatives
@@ -43,14 +43,14 @@ def build_reduction(instance: Instance, strict: bool = False) -> tuple[Reduction
     analysis = analyse(instance, strict)
     processes: list[ProcessReduction] = []
     for classes, chosen in zip(analysis.classes, analysis.representatives, strict=True):
-        processes += _process_reductions(classes, chosen)
+        processes += _make_reductions(classes, chosen)
     networks = frozenset(instance.messages[kind].var for kind in analysis.kinds)
     return Reduction(tuple(processes), analysis.kinds, strict, networks), analysis.obstacles
 
 
 def analyse(instance: Instance, strict: bool = False) -> Analysis:
     """Explores each process in isolation, and partitions its local states."""
-    observed = surroundings(instance, strict)
+    observed = find_surroundings(instance, strict)
     obstacles = []
     if not instance.model.processes:
         obstacles.append("its actions belong to no process")
@@ -63,20 +63,20 @@ def analyse(instance: Instance, strict: bool = False) -> Analysis:
 
     graphs = None
     while graphs is None:
-        foreign = _foreign_kinds(instance, isolated.keys())
+        foreign = _find_foreign_kinds(instance, isolated.keys())
         try:
             graphs = explore_processes(instance, list(isolated.values()), foreign)
         except TooManyLocalStates as error:
             obstacles.append(str(error))
             del isolated[error.process]
 
-    kinds = _droppable_kinds(instance, isolated.keys(), observed)
-    persistent = _persistent_kinds(instance)
+    kinds = _find_droppable_kinds(instance, isolated.keys(), observed)
+    persistent = _find_persistent_kinds(instance)
     classes = [BisimulationClasses(graph, strict, persistent) for graph in graphs]
     return Analysis(classes, _refine_to_fixpoint(instance, classes, kinds), kinds, obstacles)
 
 
-def _persistent_kinds(instance: Instance) -> frozenset[str]:
+def _find_persistent_kinds(instance: Instance) -> frozenset[str]:
     """The kinds of messages that are never removed from the network."""
     if instance.network != "set":
         return frozenset()
@@ -84,7 +84,7 @@ def _persistent_kinds(instance: Instance) -> frozenset[str]:
     return frozenset(kind for kind, m in instance.messages.items() if m.var not in assigned)
 
 
-def _droppable_kinds(
+def _find_droppable_kinds(
     instance: Instance, isolated: Collection[str], observed: Surroundings
 ) -> frozenset[str]:
     """The kinds of messages that only the handlers of isolated processes can observe."""
@@ -99,7 +99,7 @@ def _droppable_kinds(
     return frozenset(hidden - observed.queried - handled_elsewhere)
 
 
-def _foreign_kinds(instance: Instance, isolated: Collection[str]) -> set[str]:
+def _find_foreign_kinds(instance: Instance, isolated: Collection[str]) -> set[str]:
     """The kinds of messages that can be forged, or sent by a step that no local graph contains."""
     forgers = {p for p in instance.model.processes if f"byzantine {p}" in instance.vars}
     others = (
@@ -124,7 +124,7 @@ def _refine_to_fixpoint(
     """
     dead = frozenset(m for p in partitions for m in p.graph.sent if m.name in kinds)
     while True:
-        discards = _observable_discards(instance, partitions, kinds)
+        discards = _find_observable_discards(instance, partitions, kinds)
         was_split = [p.split(keys, dead) for p, keys in zip(partitions, discards, strict=True)]
         still_dead = dead.difference(*(p.used for p in partitions))
         if still_dead != dead or any(was_split):
@@ -142,7 +142,7 @@ def _refine_to_fixpoint(
             p.split([None if c in by_class else state for state, c in enumerate(p.of)], dead)
 
 
-def _observable_discards(
+def _find_observable_discards(
     instance: Instance, partitions: list[BisimulationClasses], kinds: frozenset[str]
 ) -> list[list[Hashable]]:
     """For each local state, the discards that other processes can observe.
@@ -174,7 +174,7 @@ def _observable_discards(
     return [observe_states(p) for p in partitions]
 
 
-def _process_reductions(
+def _make_reductions(
     classes: BisimulationClasses, representatives: dict[int, Local]
 ) -> Iterator[ProcessReduction]:
     """The reduction for the graph's process, and by renaming for its symmetric copies."""

@@ -10,15 +10,14 @@ from __future__ import annotations
 from collections.abc import Hashable, Iterable, Iterator
 
 from spectrace.engines.reduction.graph import LocalGraph, LocalStep
-from spectrace.engines.reduction.renaming import exchange
-from spectrace.engines.reduction.residue import residue, roles, wholly_read
+from spectrace.engines.reduction.residue import compute_residue, find_roles, find_wholly_read
 from spectrace.spec.typed import ir
 from spectrace.spec.typed.traversal import reads
 from spectrace.spec.typed.values import Rec, Value
 
 Messages = int  # a set of messages of one graph: bit i stands for message i
 # index of its label, messages received and sent, next state (-1: a spec fault)
-Step = tuple[int, Messages, Messages, int]
+PackedStep = tuple[int, Messages, Messages, int]
 
 
 class BisimulationClasses:
@@ -35,14 +34,14 @@ class BisimulationClasses:
         self.steps = self._encode_steps()
         persistent_messages = [m for m in self.bits if m.name in persistent]
         self.already_sent = self._sent_on_all_paths(self._mask(persistent_messages))
-        self.of = _number_keys(observations(graph))  # the class of each state
+        self.of = _number_keys(_list_observations(graph))  # the class of each state
         # for each class, the messages that it can still use
         self.useful: list[frozenset[Rec]] = [frozenset()] * (max(self.of) + 1)
 
-    def _encode_steps(self) -> list[list[Step]]:
+    def _encode_steps(self) -> list[list[PackedStep]]:
         labels: dict[Hashable, int] = {}
 
-        def encode(edge: LocalStep) -> Step:
+        def encode(edge: LocalStep) -> PackedStep:
             label = labels.setdefault(edge.label, len(labels))
             return label, self._mask((edge.received,)), self._mask(edge.sent), edge.target
 
@@ -77,9 +76,7 @@ class BisimulationClasses:
     @property
     def used(self) -> frozenset[Rec]:
         """The messages that the process or a symmetric copy can use."""
-        useful = frozenset[Rec]().union(*self.useful)
-        me, *others = self.graph.identities
-        return useful.union(*(map(exchange(me, other), useful) for other in others))
+        return self.graph.add_copies(frozenset[Rec]().union(*self.useful))
 
     def split(self, keys: Iterable[Hashable], dead: frozenset[Rec]) -> bool:
         """Splits the classes until they are stable. Returns whether any class was split.
@@ -103,10 +100,10 @@ class BisimulationClasses:
                 break
             self.of = finer
         steps_by_class = dict(zip(self.of, signatures, strict=True))
-        self.useful = self._receivable([steps_by_class[c] for c in range(len(steps_by_class))])
+        self.useful = self._find_receivable([steps_by_class[c] for c in range(len(steps_by_class))])
         return max(self.of) > last_class_before
 
-    def _non_stuttering(self, state: int, ignored_sends: Messages) -> Iterator[Step]:
+    def _non_stuttering(self, state: int, ignored_sends: Messages) -> Iterator[PackedStep]:
         """The non-stuttering steps from a state (all if strict), with classes as targets."""
         for label, received, sent, target in self.steps[state]:
             newly_sent = sent & ~ignored_sends
@@ -114,7 +111,7 @@ class BisimulationClasses:
             if newly_sent or target_class != self.of[state] or self.strict:
                 yield label, received, newly_sent, target_class
 
-    def _receivable(self, steps_by_class: list[frozenset[Step]]) -> list[frozenset[Rec]]:
+    def _find_receivable(self, steps_by_class: list[frozenset[PackedStep]]) -> list[frozenset[Rec]]:
         """For each class, the messages that it or a class reachable from it receives."""
         masks = [0] * len(steps_by_class)
         predecessors: list[set[int]] = [set() for _ in steps_by_class]
@@ -143,7 +140,7 @@ def _number_keys(keys: Iterable[Hashable]) -> list[int]:
     return [numbers.setdefault(key, len(numbers)) for key in keys]
 
 
-def observations(graph: LocalGraph) -> list[Hashable]:
+def _list_observations(graph: LocalGraph) -> list[Hashable]:
     """What other processes and properties can observe of each local state."""
     process = graph.process
     variables = frozenset(process.variables)
@@ -151,8 +148,8 @@ def observations(graph: LocalGraph) -> list[Hashable]:
     conditions: list[tuple[str | None, ir.Expr]] = []  # each with the role of the process in it
     for e in process.conditions:
         if process.keyed:
-            visible |= set(wholly_read(e, variables))
-            conditions += roles(e, variables)
+            visible |= set(find_wholly_read(e, variables))
+            conditions += find_roles(e, variables)
         else:
             conditions.append((None, e))
     relevant = visible | {v for _, e in conditions for v in reads(e)}
@@ -164,7 +161,7 @@ def observations(graph: LocalGraph) -> list[Hashable]:
         key = tuple(state[i] for i in relevant_positions)
         if key not in cache:
             values = {process.variables[i]: state[i] for i in relevant_positions}
-            residues = tuple(residue(e, role, graph.me, values) for role, e in conditions)
+            residues = tuple(compute_residue(e, role, graph.me, values) for role, e in conditions)
             cache[key] = tuple(state[i] for i in visible_positions), residues
         return cache[key]
 

@@ -13,15 +13,15 @@ from spectrace.spec.typed.instance import Instance
 from spectrace.spec.typed.values import Rec, Value
 
 
-def effect(instance: Instance, sent: Sequence[Rec]) -> Hashable:
+def describe_effect(instance: Instance, sent: Sequence[Rec]) -> Hashable:
     """The effect of a step that sends these messages and notes (local.py), in this order."""
     if not sent:  # most steps
         return None, None
     notes = [m for m in sent if m.name not in instance.messages]
-    return _network_effect(instance, sent), count_ghost_updates(notes) if notes else None
+    return _describe_sends(instance, sent), count_ghost_updates(notes) if notes else None
 
 
-def _network_effect(instance: Instance, sent: Sequence[Rec]) -> Hashable:
+def _describe_sends(instance: Instance, sent: Sequence[Rec]) -> Hashable:
     if instance.network == "set":
         return None
     messages = [m for m in sent if m.name in instance.messages]

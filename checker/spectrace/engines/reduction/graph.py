@@ -13,7 +13,7 @@ from itertools import islice, product
 from typing import Any
 
 from spectrace.engines.python.compiled import CompiledAction, CompiledInstance
-from spectrace.engines.reduction.effects import effect
+from spectrace.engines.reduction.effects import describe_effect
 from spectrace.engines.reduction.local import IsolatedProcess
 from spectrace.engines.reduction.renaming import exchange
 from spectrace.spec.semantics.initial import initial_states
@@ -28,9 +28,10 @@ from spectrace.spec.typed.values import Bag, Map, Rec, Sparse, Value
 
 # the action and its choices, the received message, the sent ones, the next state (None: a fault)
 RawStep = tuple[tuple[Any, ...], Rec | None, Sequence[Rec], State | None]
-MAX_LOCAL = 20_000
-MAX_CONTENTS = 4096
-MAX_STEPS = 150_000
+# A process is not reduced beyond these limits:
+MAX_LOCAL = 20_000  # local states
+MAX_CONTENTS = 4096  # messages of a kind that may arrive with any content
+MAX_STEPS = 150_000  # steps that are tried
 
 
 @dataclass(frozen=True)
@@ -71,7 +72,10 @@ class LocalGraph:
     @property
     def sent(self) -> frozenset[Rec]:
         """All messages that the process or a symmetric copy may send."""
-        messages = frozenset(m for edges in self.edges for e in edges for m in e.sent)
+        return self.add_copies(frozenset(m for edges in self.edges for e in edges for m in e.sent))
+
+    def add_copies(self, messages: frozenset[Rec]) -> frozenset[Rec]:
+        """These messages of the process, and the corresponding ones of its symmetric copies."""
         return messages.union(*(map(exchange(self.me, x), messages) for x in self.identities[1:]))
 
 
@@ -95,7 +99,7 @@ def explore_processes(
         return []
     base = _without_faults(instance, first)
     explorers = [
-        explorer for process in processes for explorer in _explorers(instance, process, base)
+        explorer for process in processes for explorer in _make_explorers(instance, process, base)
     ]
     offered = set[Rec]()
 
@@ -109,7 +113,7 @@ def explore_processes(
     for kind in sorted(unknown):
         receivers = [explorer for explorer in explorers if kind in explorer.handled]
         if receivers:
-            send(_contents(instance, kind, receivers[0].graph.process.name))
+            send(_list_contents(instance, kind, receivers[0].graph.process.name))
     while any(explorer.advance(send) for explorer in explorers):
         pass
     return [explorer.graph for explorer in explorers]
@@ -125,7 +129,7 @@ def _without_faults(instance: Instance, state: State) -> State:
     return {**state, **dict.fromkeys(fault_sets, frozenset())}
 
 
-def _contents(instance: Instance, kind: str, receiver: str) -> Iterator[Rec]:
+def _list_contents(instance: Instance, kind: str, receiver: str) -> Iterator[Rec]:
     """All messages of a kind. Raises TooManyLocalStates."""
     full = instance.messages[kind].full
     if card(full) > MAX_CONTENTS:
@@ -135,7 +139,7 @@ def _contents(instance: Instance, kind: str, receiver: str) -> Iterator[Rec]:
     return (Rec(kind, x) for x in product(*(list(values(t)) for _, t in full.fields)))
 
 
-def _explorers(
+def _make_explorers(
     instance: Instance, process: IsolatedProcess, base: State
 ) -> Iterator[_ProcessExplorer]:
     """One explorer for each process of this kind; symmetric processes share one."""
@@ -147,7 +151,7 @@ def _explorers(
         ),
         log=True,
     )
-    starts = _starts(instance, process)
+    starts = _list_starts(instance, process)
     groups: list[list[Value]]
     if process.identity is None:
         groups = [[None]]
@@ -159,7 +163,7 @@ def _explorers(
         yield _ProcessExplorer(instance, LocalGraph(process, identities), compiled, base, starts)
 
 
-def _starts(instance: Instance, process: IsolatedProcess) -> list[State]:
+def _list_starts(instance: Instance, process: IsolatedProcess) -> list[State]:
     """The initial values of the variables of a process. Raises TooManyLocalStates."""
     # One process represents all, so it may or may not be the value of an identity parameter.
     instance = with_free_parameters(instance)
@@ -171,7 +175,7 @@ def _starts(instance: Instance, process: IsolatedProcess) -> list[State]:
             names.add(name)
             worklist += reads(instance.vars[name].init)
     restricted = replace(
-        instance, vars={n: name for n, name in instance.vars.items() if n in names}
+        instance, vars={name: v for name, v in instance.vars.items() if name in names}
     )
     states = list(islice(initial_states(restricted), MAX_LOCAL + 1))
     if len(states) > MAX_LOCAL:
@@ -233,10 +237,10 @@ class _ProcessExplorer:
         self.weight = 1  # of a step from the state that is being expanded
         self.growing = [v for v in graph.process.variables if _grows(instance.vars[v].type)]
         for s in starts:
-            self._add(self._local(s))
+            self._add(self._extract_local(s))
         graph.starts = len(graph.states)
 
-    def _local(self, state: State) -> Local:
+    def _extract_local(self, state: State) -> Local:
         process = self.graph.process
         me = self.graph.me
         if process.keyed:
@@ -306,9 +310,9 @@ class _ProcessExplorer:
                     graph.discarded[number][message] = discarded
 
         edges = []
-        for action, received, sent, successor in self._steps(state, messages, is_new):
-            target = -1 if successor is None else self._add(self._local(successor))
-            step_effect = effect(self.instance, sent)
+        for action, received, sent, successor in self._list_steps(state, messages, is_new):
+            target = -1 if successor is None else self._add(self._extract_local(successor))
+            step_effect = describe_effect(self.instance, sent)
             edges.append(LocalStep(action, received, frozenset(sent), step_effect, target))
         edges = list(dict.fromkeys(edges))
         graph.edges[number] += edges
@@ -328,15 +332,13 @@ class _ProcessExplorer:
     def _discards(self, state: State, message: Rec) -> bool | None:
         """True if the message is discarded, None if it is not, False if the condition faults."""
         try:
-            return (
-                None
-                if isinstance(self._run(self.discard_tests[message.name], state, message), int)
-                else True
-            )
+            result = self._run(self.discard_tests[message.name], state, message)
         except EvaluationError:
             return False
+        return None if isinstance(result, int) else True
 
     def _run(self, step: CompiledAction, state: State, message: Rec | None) -> Any:
+        """The next state and the sent messages; a number if the step is disabled."""
         receive = step.action.receive
         if receive is None or message is None:
             return step.run(state, self.own, (), None, None)
@@ -344,7 +346,7 @@ class _ProcessExplorer:
         sender = message.values[-1] if receive.sender else None
         return step.run(state, self.own, fields, sender, None)
 
-    def _steps(self, state: State, messages: list[Rec], is_new: bool) -> Iterator[RawStep]:
+    def _list_steps(self, state: State, messages: list[Rec], is_new: bool) -> Iterator[RawStep]:
         """The steps that receive one of `messages`; in a new state also those that receive none."""
         given = {} if self.graph.me is None else {"self": self.graph.me}
         for step in self.steps:

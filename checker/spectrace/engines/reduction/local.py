@@ -11,13 +11,20 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
 
-from spectrace.engines.reduction.residue import inline_lets
+from spectrace.engines.reduction.residue import inline_lets, subexpressions
 from spectrace.spec.instantiate.bind import bind_expression
 from spectrace.spec.lower.total import TotalExpressions
 from spectrace.spec.typed import ir, types
 from spectrace.spec.typed.instance import Instance, MessageType, Transition, Var
 from spectrace.spec.typed.operators.table import FALSE, TRUE, apply, fresh_name
-from spectrace.spec.typed.traversal import assigned_variables, free_names, parts, reads, statements
+from spectrace.spec.typed.traversal import (
+    assigned_variables,
+    expressions_of,
+    free_names,
+    parts,
+    reads,
+    statements,
+)
 from spectrace.spec.typed.types import BOOL
 
 OWN_KINDS = ("action", "handler", "crash")
@@ -48,24 +55,7 @@ class NotIsolated(Exception):
 # what expressions read
 
 
-def expressions(s: ir.Stmt) -> Iterator[ir.Expr]:
-    """The expressions of a statement itself, without nested statements."""
-    for name in ("cond", "value", "domain", "where", "to", "sender"):
-        if isinstance(e := getattr(s, name, None), ir.Expr):
-            yield e
-    yield from (
-        e for e in (*getattr(s, "path", ()), *getattr(s, "args", ())) if isinstance(e, ir.Expr)
-    )
-
-
-def subexpressions(e: ir.Expr) -> Iterator[ir.Expr]:
-    """The expression and all its parts."""
-    yield e
-    for p in parts(e):
-        yield from subexpressions(p)
-
-
-def queried_messages(e: ir.Expr) -> set[str]:
+def find_queried(e: ir.Expr) -> set[str]:
     """The kinds of messages that the expression queries with `sent`."""
     return {x.message for x in subexpressions(e) if isinstance(x, ir.Sent)}
 
@@ -77,7 +67,7 @@ class ReadClassifier:
         self.instance = instance
         self.process = process
 
-    def own_variable(self, e: ir.Expr) -> str | None:
+    def match_own_variable(self, e: ir.Expr) -> str | None:
         """The variable's name, if `e` is a read of one of the process's own variables."""
         match e:
             case ir.Apply(
@@ -94,26 +84,28 @@ class ReadClassifier:
             return name
         return None
 
-    def own_reads(self, e: ir.Expr) -> Iterator[ir.Expr]:
+    def find_own_reads(self, e: ir.Expr) -> Iterator[ir.Expr]:
         """The reads of the process's own variables in `e`.
 
         A read of a variable of all processes counts as a read of this process's entry.
         """
-        if self.own_variable(e):
+        if self.match_own_variable(e):
             yield e
         elif isinstance(e, ir.Read) and isinstance(e.type, types.MapOf):
             cell = apply("index", e, ir.Local(e.type.key, "self"))
-            if self.own_variable(cell):
+            if self.match_own_variable(cell):
                 yield cell
         else:
             for part in parts(e):
-                yield from self.own_reads(part)
+                yield from self.find_own_reads(part)
 
-    def others(self, e: ir.Expr) -> set[str]:
+    def find_foreign(self, e: ir.Expr) -> set[str]:
         """The variables read other than as the process's own."""
-        if self.own_variable(e):
+        if self.match_own_variable(e):
             return set()
-        return {e.var} if isinstance(e, ir.Read) else {v for p in parts(e) for v in self.others(p)}
+        if isinstance(e, ir.Read):
+            return {e.var}
+        return {v for part in parts(e) for v in self.find_foreign(part)}
 
 
 # the system around the processes
@@ -128,7 +120,7 @@ class Surroundings:
     queried: frozenset[str]  # the kinds of messages that are queried with `sent`
 
 
-def surroundings(instance: Instance, forged: bool) -> Surroundings:
+def find_surroundings(instance: Instance, forged: bool) -> Surroundings:
     """What is observed of the processes.
 
     `forged`: include the `sent` queries of Byzantine actions, which forge only unsent messages.
@@ -138,23 +130,23 @@ def surroundings(instance: Instance, forged: bool) -> Surroundings:
     visible = {v for e in steps for v in reads(e)}
     # `in_flight` reads the variables of the network.
     visible |= {v for e in conditions for v in reads(e) if instance.vars[v].hidden == "network"}
-    queried = {m for e in (*steps, *conditions) for m in queried_messages(e)}
+    queried = {m for e in (*steps, *conditions) for m in find_queried(e)}
     for action in instance.actions:
         reader = ReadClassifier(instance, action.process)
-        if (discarded_if := discard_condition(instance, action)) is not None:
-            visible |= reader.others(discarded_if)
+        if (discarded_if := bind_discard_condition(instance, action)) is not None:
+            visible |= reader.find_foreign(discarded_if)
         for s in statements(action.body):
             updates_network = isinstance(s, ir.Assign) and instance.vars[s.var].hidden == "network"
             if updates_network and instance.network == "set":
                 continue  # removes what handlers discard
-            for e in expressions(s):
-                visible |= reader.others(e)
+            for e in expressions_of(s):
+                visible |= reader.find_foreign(e)
                 if forged or action.kind != "byzantine":
-                    queried |= queried_messages(e)
+                    queried |= find_queried(e)
     return Surroundings(frozenset(visible), conditions, frozenset(queried))
 
 
-def discard_condition(instance: Instance, action: Transition) -> ir.Expr | None:
+def bind_discard_condition(instance: Instance, action: Transition) -> ir.Expr | None:
     """The condition under which messages are removed because this handler discards them.
 
     See spec/instantiate/discard.py.
@@ -193,20 +185,20 @@ def isolate_process(instance: Instance, name: str, observed: Surroundings) -> Is
     )
     discards = []
     for action in actions:
-        condition = discard_condition(instance, action)
+        condition = bind_discard_condition(instance, action)
         if condition is not None and condition != FALSE:
             discards.append(replace(action, body=(ir.Require(condition),)))
     names = frozenset(v.name for v in own_variables)
     conditions = tuple(e for e in observed.conditions if reads(e) & names)
     visible = names & observed.visible
-    identity = _identity_type(own_variables, own_actions)
+    identity = _find_identity_type(own_variables, own_actions)
     variables = tuple(v.name for v in own_variables)
     return IsolatedProcess(
         name, variables, identity, actions, tuple(discards), notes, visible, conditions
     )
 
 
-def _identity_type(variables: list[Var], actions: list[Transition]) -> types.Type | None:
+def _find_identity_type(variables: list[Var], actions: list[Transition]) -> types.Type | None:
     """The type of `self`; None for a single process, and for one without variables or actions."""
     for v in variables:
         if v.keyed and isinstance(v.type, types.MapOf):
@@ -246,7 +238,7 @@ class _Body:
             yield self._note(s)
             return
         self._check_guard(s)
-        foreign = {v for e in expressions(s) for v in self.reader.others(e)}
+        foreign = {v for e in expressions_of(s) for v in self.reader.find_foreign(e)}
         if isinstance(s, ir.IfStmt) and foreign:
             yield from self._both_branches(s)
             return
@@ -255,7 +247,7 @@ class _Body:
             foreign = {v for v in foreign if variables[v].hidden != "fault"}
         if foreign:
             raise NotIsolated(f"{name} reads `{min(foreign)}`")
-        if kinds := sorted(m for e in expressions(s) for m in queried_messages(e)):
+        if kinds := sorted(m for e in expressions_of(s) for m in find_queried(e)):
             raise NotIsolated(f"{name} reads `sent {kinds[0]}`")
         match s:
             case ir.IfStmt():
@@ -300,10 +292,12 @@ class _Body:
 
     def _note(self, s: ir.Stmt) -> ir.Send:
         """A note with the local values that the statement reads, not counting nested statements."""
-        if any(self.total.uncertain(e) for e in expressions(s)) or self._may_index_sequence(s):
+        if any(self.total.uncertain(e) for e in expressions_of(s)) or self._may_index_sequence(s):
             self.may_have_faulted = "an assignment to a ghost that may fault"
-        parts_read = dict.fromkeys(x for e in expressions(s) for x in self.reader.own_reads(e))
-        for e in expressions(s):
+        parts_read = dict.fromkeys(
+            x for e in expressions_of(s) for x in self.reader.find_own_reads(e)
+        )
+        for e in expressions_of(s):
             names = free_names(e) - {"", "self"}
             parts_read |= dict.fromkeys(
                 x for x in subexpressions(e) if isinstance(x, ir.Local) and x.name in names
@@ -327,7 +321,4 @@ class _Body:
 
 
 def _reads_network(instance: Instance, e: ir.Expr) -> bool:
-    return bool(queried_messages(e)) or any(instance.vars[v].hidden == "network" for v in reads(e))
-
-
-__all__ = ["IsolatedProcess", "NotIsolated", "Surroundings", "isolate_process", "surroundings"]
+    return bool(find_queried(e)) or any(instance.vars[v].hidden == "network" for v in reads(e))

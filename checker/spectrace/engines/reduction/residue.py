@@ -15,10 +15,17 @@ from spectrace.spec.typed import ir
 from spectrace.spec.typed.traversal import free_names, parts, rewrite, subst
 from spectrace.spec.typed.values import Value
 
-BINDERS = (ir.Quant, ir.SetOf, ir.Fold, ir.Mapping)
+LOOPS = (ir.Quant, ir.SetOf, ir.Fold, ir.Mapping)
 
 
-def cell(e: ir.Expr) -> tuple[str, str] | None:
+def subexpressions(e: ir.Expr) -> Iterator[ir.Expr]:
+    """The expression and all its parts."""
+    yield e
+    for p in parts(e):
+        yield from subexpressions(p)
+
+
+def match_cell(e: ir.Expr) -> tuple[str, str] | None:
     """(variable, name) if the expression is `variable[name]` with a local name as the index."""
     match e:
         case ir.Apply(op="index", args=(ir.Read(var=var, primed=False), ir.Local(name=name))):
@@ -37,44 +44,38 @@ def inline_lets(e: ir.Expr) -> ir.Expr:
     return rewrite(e, inline)
 
 
-def wholly_read(
+def find_wholly_read(
     e: ir.Expr, variables: frozenset[str], bound: frozenset[str] = frozenset()
 ) -> Iterator[str]:
     """The `variables` that are read other than as `variable[name]` with a quantified name."""
-    read = cell(e)
+    read = match_cell(e)
     if read and read[1] in bound:
         return
     if isinstance(e, ir.Read) and e.var in variables:
         yield e.var
-    inner = bound | {e.name} if isinstance(e, BINDERS) else bound
+    inner = bound | {e.name} if isinstance(e, LOOPS) else bound
     for part in parts(e):
-        yield from wholly_read(part, variables, inner)
+        yield from find_wholly_read(part, variables, inner)
 
 
-def roles(e: ir.Expr, variables: frozenset[str]) -> Iterator[tuple[str, ir.Expr]]:
+def find_roles(e: ir.Expr, variables: frozenset[str]) -> Iterator[tuple[str, ir.Expr]]:
     """The quantified names that index one of the `variables`, each with its scope."""
-    if isinstance(e, BINDERS):
+    if isinstance(e, LOOPS):
         for scope in (getattr(e, "where", None), e.body):
             if scope is None:
                 continue
-            if any(index == e.name and var in variables for var, index in cells(scope)):
+            cells = filter(None, map(match_cell, subexpressions(scope)))
+            if any(index == e.name and var in variables for var, index in cells):
                 yield e.name, scope
     for part in parts(e):
-        yield from roles(part, variables)
+        yield from find_roles(part, variables)
 
 
-def cells(e: ir.Expr) -> Iterator[tuple[str, str]]:
-    if read := cell(e):
-        yield read
-    for part in parts(e):
-        yield from cells(part)
-
-
-def residue(e: ir.Expr, role: str | None, me: Value, values: dict[str, Value]) -> ir.Expr:
+def compute_residue(e: ir.Expr, role: str | None, me: Value, values: dict[str, Value]) -> ir.Expr:
     """Partially evaluates `e`, with process `me` in `role` and these values of its variables."""
 
     def substitute_values(x: ir.Expr) -> ir.Expr:
-        read = cell(x)
+        read = match_cell(x)
         if read and read[1] == role and read[0] in values:
             return ir.Const(x.type, values[read[0]])
         if role is None and isinstance(x, ir.Read) and not x.primed and x.var in values:

@@ -144,13 +144,11 @@ class ActionEmitter:
         self.fn.jump(backtrack)
 
     def _emit_guard(self, cond: ir.Expr, env: Env, backtrack: str) -> None:
-        go = self.fn.fresh("go")
         bit = memoise_guard(self.gen, cond, env) if self.options.has_memo else None
         if bit is None:
-            self.gen.branch(cond, go, backtrack, env)
+            self.gen.continue_if(cond, backtrack, env)
         else:
-            self.fn.branch(bit, go, backtrack)
-        self.fn.label(go)
+            self.fn.continue_if(bit, backtrack)
 
     def _emit_if(
         self,
@@ -288,16 +286,14 @@ class ActionEmitter:
         gen = self.gen
         fn = self.fn
         name = get_filter_function(gen, s, self.options.has_memo).name
-        changed, nonempty, after = fn.fresh_labels("look", "some", "after")
+        after = fn.fresh("after")
         # If the action writes the set itself, comparing it would cost as much as filtering it.
         if s in self.options.redundant_filters and s.var not in self._get_other_writes(s):
             inputs = reads(s.value) & self._get_other_writes(s)
-            fn.branch(self._has_changed(inputs), changed, after)
-            fn.label(changed)
+            fn.continue_if(self._has_changed(inputs), after)
         if self.options.has_memo:  # many sets are empty
             length = gen.value(apply("len", ir.Read(s.value.type, s.var)), {})
-            fn.branch(fn.is_nonzero(as_word(gen, length)), nonempty, after)
-            fn.label(nonempty)
+            fn.continue_if(fn.is_nonzero(as_word(gen, length)), after)
         memo = "%memo" if self.options.has_memo else "null"
         fn.emit_void(f"call void @{name}(ptr {gen.row}, ptr {memo})")
         fn.label(after)
@@ -373,10 +369,7 @@ class ActionEmitter:
         for word in narrow:
             differences = fn.or_(differences, fn.xor_words(self.gen.row, "%src", word))
         if narrow and wide and len(written) > NARROW_WORDS:
-            has_changed = fn.is_nonzero(differences)
-            compare_wide = fn.fresh("rest")
-            fn.branch(has_changed, new, compare_wide)
-            fn.label(compare_wide)
+            fn.jump_if(fn.is_nonzero(differences), new)
         for word in wide:
             differences = fn.or_(differences, fn.xor_words(self.gen.row, "%src", word))
         return fn.is_nonzero(differences)
@@ -391,12 +384,9 @@ class ActionEmitter:
         fn = self.fn
         successor = gen.row
         if estimate_step_property_cost(self.options.steps, gen.costs) > STEP_BUDGET:
-            check, after = fn.fresh_labels("look", "after")
             inputs = self._step_inputs
-            fn.branch(True if inputs is None else self._has_changed(inputs), check, after)
-            fn.label(check)
-            fn.emit_void(f"call void @check_step(ptr %src, ptr {successor}, ptr %event)")
-            fn.label(after)
+            with fn.only_if(inputs is None or self._has_changed(inputs)):
+                fn.emit_void(f"call void @check_step(ptr %src, ptr {successor}, ptr %event)")
             return
         tables = gen.tables
         gen.tables = {}  # the properties lie outside the scope of the action

@@ -78,12 +78,12 @@ class ProgramCompiler:
         program: Program,
         symmetry: bool,
         shortcuts: Shortcuts = ALL,
-        places: StateLayout | None = None,
+        layout: StateLayout | None = None,
         unoptimised: bool = False,
         walking: bool = False,
     ) -> None:
         self.program = program = merge_properties(program)
-        self.layout = places or state_layout(program.vars)
+        self.layout = layout or state_layout(program.vars)
         self.sorts = program.instance.sorts if symmetry else {}
         self.unoptimised = unoptimised
         self.walking = walking
@@ -209,12 +209,9 @@ class ProgramCompiler:
                 _add_search_statistics(fn, totals)
             merge_into_result(fn, totals.event)
 
-            stuck, moves = fn.fresh_labels("stuck", "moves")
-            fn.branch(fn.is_zero(totals.steps[-1]), stuck, moves)
-            fn.label(stuck)
-            is_terminal = self._make_emitter(fn).condition(self.program.terminal, {})
-            fn.store(fn.zext(is_terminal), "%result", NO_DEADLOCK)
-            fn.label(moves)
+            with fn.only_if(fn.is_zero(totals.steps[-1])):
+                is_terminal = self._make_emitter(fn).condition(self.program.terminal, {})
+                fn.store(fn.zext(is_terminal), "%result", NO_DEADLOCK)
 
     def _call_actions(
         self, fn: FunctionBuilder, names: list[str], has_memo: bool, drops_self_loops: bool
@@ -260,13 +257,8 @@ def _if_buffer_suffices(fn: FunctionBuilder, rows: Num) -> Iterator[None]:
 
     Otherwise the caller repeats the call with a larger buffer, so nothing may be counted yet.
     """
-    full, fits, done = fn.fresh_labels("full", "fits", "done")
-    fn.branch(fn.icmp("ule", rows, "%cap"), fits, full)
-    fn.label(fits)
-    yield
-    fn.jump(done)
-    fn.label(full)
-    fn.label(done)
+    with fn.only_if(fn.icmp("ule", rows, "%cap")):
+        yield
     fn.ret(f"i64 {format_num(rows)}")
 
 
@@ -276,11 +268,8 @@ def _split_by_action(fn: FunctionBuilder, totals: list[Num]) -> list[Num]:
 
 def _store_self_loop_count(fn: FunctionBuilder, totals: _Totals) -> None:
     """Writes the number of dropped self-loops to word 0 of the memo, if there is one."""
-    with_memo, done = fn.fresh_labels("idle", "counted")
-    fn.branch(fn.emit("icmp ne ptr %memo, null"), with_memo, done)
-    fn.label(with_memo)
-    fn.store(fn.sub(totals.steps[-1], totals.rows[-1]), "%memo")
-    fn.label(done)
+    with fn.only_if(fn.emit("icmp ne ptr %memo, null")):
+        fn.store(fn.sub(totals.steps[-1], totals.rows[-1]), "%memo")
 
 
 def _add_search_statistics(fn: FunctionBuilder, totals: _Totals) -> None:
@@ -314,8 +303,7 @@ def compile_program(
     program: Program,
     symmetry: bool,
     extra: dict[str, list[ir.Expr]] | None = None,
-    shortcuts: Shortcuts = ALL,
-    places: StateLayout | None = None,
+    layout: StateLayout | None = None,
     seconds: float = 0.0,
 ) -> MachineCode:
     """Compiles a program to machine code. Raises TooWide.
@@ -325,9 +313,9 @@ def compile_program(
     """
 
     def generate_for_optimisation() -> list[str]:
-        return generate_ir(program, symmetry, extra, shortcuts, places)[1]
+        return generate_ir(program, symmetry, extra, ALL, layout)[1]
 
-    recipe, modules = generate_ir(program, symmetry, extra, shortcuts, places, unoptimised=True)
+    recipe, modules = generate_ir(program, symmetry, extra, ALL, layout, unoptimised=True)
     effort = recipe.choose_effort(seconds)
     if effort is not Effort.NONE:
         modules = generate_for_optimisation()
@@ -341,7 +329,7 @@ def generate_ir(
     symmetry: bool,
     extra: dict[str, list[ir.Expr]] | None = None,
     shortcuts: Shortcuts = ALL,
-    places: StateLayout | None = None,
+    layout: StateLayout | None = None,
     walking: bool = False,
     unoptimised: bool = False,
 ) -> tuple[Recipe, list[str]]:
@@ -350,12 +338,12 @@ def generate_ir(
     symmetry: also generate the functions for canonical forms.
     extra: further functions like `check`: the predicates of each, by its name.
     shortcuts: the optimisations to apply.
-    places: a state layout to use instead of the default.
+    layout: a state layout to use instead of the default.
     walking: for random walks. `expand` drops self-loops, and overwrites the statistics.
     unoptimised: LLVM will not optimise the modules, so less is unrolled and nothing is memoised.
     """
     extra = extra or {}
-    compiler = ProgramCompiler(program, symmetry, shortcuts, places, unoptimised, walking)
+    compiler = ProgramCompiler(program, symmetry, shortcuts, layout, unoptimised, walking)
     for name, predicates in extra.items():
         compiler.add_check(name, predicates)
     modules = compiler.build()

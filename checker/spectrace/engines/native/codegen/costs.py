@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from spectrace.engines.native.codegen.values.operands import element_type
-from spectrace.spec.lower.layout import MASK_BITS, is_mask, layout
+from spectrace.engines.native.codegen.values.operands import element_type, needs_memory
+from spectrace.spec.lower.layout import MASK_BITS, is_mask, is_number, layout
 from spectrace.spec.lower.program import StepCheck
 from spectrace.spec.typed import ir, types
 
@@ -20,6 +20,13 @@ ACTION_BUDGET = 4000  # action
 UNOPTIMISED_SHARE = 0.1
 
 STEP_BUDGET = 250  # the most nodes of step properties that are inlined into each path of an action
+
+# Operators that neither trap nor loop, whatever their arguments are.
+SAFE_OPERATORS = frozenset(
+    {"not", "eq", "lt", "add", "sub", "mul"}
+    | {"field", "item", "is", "project", "the", "record", "tuple"}
+    | {"in_set", "union", "inter", "diff", "len"}
+)
 
 
 class CostModel:
@@ -108,3 +115,29 @@ def _count_copies(domain: ir.Expr) -> int:
 def estimate_step_property_cost(steps: Iterable[StepCheck], costs: CostModel) -> int:
     """The cost of all step properties."""
     return sum(costs(step.expr) + sum(costs(check.cond) for check in step.checks) for step in steps)
+
+
+def is_simple(e: ir.Expr) -> bool:
+    """Is an expression cheap, and safe to evaluate even if its value is not needed?"""
+    match e:
+        case ir.Const() | ir.Local() | ir.Read():
+            return True
+        case ir.If():
+            return is_simple(e.cond) and is_simple(e.then) and is_simple(e.orelse)
+        case ir.Apply():
+            if e.op == "index":
+                collection, key = e.args
+                is_safe = isinstance(collection.type, types.MapOf) and types.is_scalar(key.type)
+            else:
+                is_safe = e.op in SAFE_OPERATORS
+            if not is_safe or any(needs_memory(arg.type) for arg in e.args):
+                return False
+            return all(map(is_simple, e.args))
+        case ir.Fit():
+            return is_simple(e.value) and _is_one_number(e.type) and _is_one_number(e.value.type)
+    return False
+
+
+def _is_one_number(t: types.Type) -> bool:
+    """Is a value of this type stored as a single number?"""
+    return is_number(t) if isinstance(t, types.Option) else types.is_scalar(t)

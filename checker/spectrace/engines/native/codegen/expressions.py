@@ -10,7 +10,7 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 
 from spectrace.engines.native.codegen import repeats
-from spectrace.engines.native.codegen.costs import QUORUM_BUDGET, CostModel
+from spectrace.engines.native.codegen.costs import QUORUM_BUDGET, CostModel, is_simple
 from spectrace.engines.native.codegen.counting import count_subsets
 from spectrace.engines.native.codegen.domains import (
     is_long_conversion,
@@ -46,7 +46,6 @@ from spectrace.engines.native.codegen.values.operands import (
     Val,
     element_type,
     max_length,
-    needs_memory,
     register_bits,
 )
 from spectrace.engines.native.codegen.values.operators import NativeOperators
@@ -61,7 +60,7 @@ from spectrace.engines.native.codegen.values.packed import (
 )
 from spectrace.engines.native.codegen.values.ranks import from_rank
 from spectrace.engines.native.codegen.values.updates import append_element, insert_element
-from spectrace.spec.lower.layout import WORD, TooWide, is_mask, is_number, is_rankable
+from spectrace.spec.lower.layout import WORD, TooWide, is_mask, is_rankable
 from spectrace.spec.lower.packing import StateLayout
 from spectrace.spec.typed import ir, types
 from spectrace.spec.typed.operators import TABLE
@@ -71,13 +70,6 @@ Env = dict[str, Val]  # the values of the bound variables
 
 COMPREHENSIONS = frozenset((ir.SetOf, ir.Fold, ir.Mapping))
 LOOK_UP_LINES = 60  # a condition of so few lines without branches is faster than its table
-
-# Operators that neither trap nor loop, whatever their arguments are.
-SAFE_OPERATORS = frozenset(
-    {"not", "eq", "lt", "add", "sub", "mul"}
-    | {"field", "item", "is", "project", "the", "record", "tuple"}
-    | {"in_set", "union", "inter", "diff", "len"}
-)
 
 
 class ExpressionEmitter(Emitter):
@@ -243,18 +235,12 @@ class ExpressionEmitter(Emitter):
 
         def visit(element: Val, more: str) -> None:
             inner = {**env, e.name: element}
-            self._skip_unless(e.where, inner, more)
+            self.continue_if(e.where, more, inner)
             body(inner, more)
 
         iterations = self.module.iterations(e.where) + self.module.iterations(e.body)
         cost = overhead + self.costs(e.where) + self.costs(e.body)
         self.for_each(e.domain, env, visit, cost, self.costs.budget, iterations)
-
-    def _skip_unless(self, cond: ir.Expr, env: Env, more: str) -> None:
-        if not _is_constant(cond, True):
-            take = self.fn.fresh("take")
-            self.branch(cond, take, more, env)
-            self.fn.label(take)
 
     def _build_set(self, e: ir.SetOf, env: Env) -> Val:
         elem = element_type(e.type)
@@ -335,9 +321,8 @@ class ExpressionEmitter(Emitter):
             if e.kind == "only":
                 store_temporary(self, best, convert(self, candidate, e.type))
                 return
-            test, take = fn.fresh_labels("test", "take")
-            fn.branch(fn.is_zero(fn.load(has_best)), take, test)
-            fn.label(test)
+            take = fn.fresh("take")
+            fn.jump_if(fn.is_zero(fn.load(has_best)), take)
             lower, upper = (candidate, best) if e.kind == "min" else (best, candidate)
             fn.branch(is_less(self, lower, upper), take, more)
             fn.label(take)
@@ -368,6 +353,13 @@ class ExpressionEmitter(Emitter):
                 self._branch_on_quantifier(e, yes, no, env)
             case _:
                 self.fn.branch(self.condition(e, env), yes, no)
+
+    def continue_if(self, e: ir.Expr, otherwise: str, env: Env) -> None:
+        """The code that follows runs if the condition is true; else it jumps to `otherwise`."""
+        if not _is_constant(e, True):
+            go = self.fn.fresh("go")
+            self.branch(e, go, otherwise, env)
+            self.fn.label(go)
 
     def _branch_on_if(self, e: ir.If, yes: str, no: str, env: Env) -> None:
         """Short-circuits `and`, `or` and `implies`, which are `if`s with a constant side."""
@@ -546,7 +538,7 @@ class ExpressionEmitter(Emitter):
 
         def visit(element: Val, more: str) -> None:
             self.row = row  # emitting the body for the previous element may have changed it
-            self._skip_unless(e.where, {**env, e.name: element}, more)
+            self.continue_if(e.where, more, {**env, e.name: element})
             body(element, more)
 
         iterations += self.module.iterations(e.where)
@@ -562,41 +554,12 @@ class ExpressionEmitter(Emitter):
     def _poll_halt(self) -> None:
         """Emits code that returns at once if the function should stop."""
         fn = self.fn
-        halt, go = fn.fresh_labels("halt", "go")
         self.module.polls_halt = True
         stop = fn.is_nonzero(fn.emit("load volatile i64, ptr @halt, align 8"))
         if self.must_stop:
             stop = fn.or1(stop, self.must_stop())
-        fn.branch(stop, halt, go)
-        fn.label(halt)
-        self.return_early()
-        fn.label(go)
-
-
-def is_simple(e: ir.Expr) -> bool:
-    """Is an expression cheap, and safe to evaluate even if its value is not needed?"""
-    match e:
-        case ir.Const() | ir.Local() | ir.Read():
-            return True
-        case ir.If():
-            return is_simple(e.cond) and is_simple(e.then) and is_simple(e.orelse)
-        case ir.Apply():
-            if e.op == "index":
-                collection, key = e.args
-                is_safe = isinstance(collection.type, types.MapOf) and types.is_scalar(key.type)
-            else:
-                is_safe = e.op in SAFE_OPERATORS
-            if not is_safe or any(needs_memory(arg.type) for arg in e.args):
-                return False
-            return all(map(is_simple, e.args))
-        case ir.Fit():
-            return is_simple(e.value) and _is_one_number(e.type) and _is_one_number(e.value.type)
-    return False
-
-
-def _is_one_number(t: types.Type) -> bool:
-    """Is a value of this type stored as a single number?"""
-    return is_number(t) if isinstance(t, types.Option) else types.is_scalar(t)
+        with fn.only_if(stop):
+            self.return_early()
 
 
 def _is_constant(e: ir.Expr, value: bool) -> bool:

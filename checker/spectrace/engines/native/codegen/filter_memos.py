@@ -24,7 +24,7 @@ from spectrace.engines.native.codegen.receivers import (
     get_field_name,
 )
 from spectrace.engines.native.codegen.values.compounds import get_part
-from spectrace.engines.native.codegen.values.elements import lowest_bits
+from spectrace.engines.native.codegen.values.elements import each_rank, lowest_bits
 from spectrace.engines.native.codegen.values.operands import Val, element_type
 from spectrace.engines.native.codegen.values.packed import as_word, decode, get_address, store
 from spectrace.engines.native.codegen.values.ranks import from_rank, look_up_rank, to_rank
@@ -149,12 +149,10 @@ def _look_up_or_call(
 ) -> Num:
     """The result of a hit, or else that of the miss handler."""
     result = fn.alloca()
-    with_memo, hit, miss, done = fn.fresh_labels("there", "hit", "miss", "done")
-    fn.branch(fn.likely(fn.emit("icmp ne ptr %memo, null")), with_memo, miss)
-    fn.label(with_memo)
+    miss, done = fn.fresh_labels("miss", "done")
+    fn.continue_if(fn.likely(fn.emit("icmp ne ptr %memo, null")), miss)
     is_hit, emit_hit = look_up()
-    fn.branch(fn.likely(is_hit), hit, miss)
-    fn.label(hit)
+    fn.continue_if(fn.likely(is_hit), miss)
     fn.store(emit_hit(), result)
     fn.jump(done)
     fn.label(miss)
@@ -267,9 +265,7 @@ def _filter_mask_on_miss(
     fn = gen.fn
     shape = layout(e.type)
     entries = tables.locate_entries(gen)
-    first_word = _load_mask(gen, target)[0]
-    ptr = get_address(gen, target) if shape.wide else ""
-    with fn.each_set_bit(first_word, shape.words, ptr) as (i, more):
+    with each_rank(gen, target) as (i, more):
 
         def record(entry: Num, stays: bool) -> None:
             word = fn.add(fn.lshr(i, 6), 0 if stays else shape.words)
@@ -280,7 +276,7 @@ def _filter_mask_on_miss(
         goes = fn.fresh("goes")
         _branch_and_record(gen, e, tables.receivers, entries, element, record, more, goes)
         fn.label(goes)
-        set_bit(gen, target, i, on=False)  # safe: the loop has already read this word
+        set_bit(gen, target, i, on=False)
     return 0
 
 

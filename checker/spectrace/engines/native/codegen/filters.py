@@ -36,7 +36,7 @@ from spectrace.engines.native.codegen.values.compounds import (
     set_element,
     set_length,
 )
-from spectrace.engines.native.codegen.values.elements import lowest_bits
+from spectrace.engines.native.codegen.values.elements import each_rank, lowest_bits
 from spectrace.engines.native.codegen.values.operands import Val, locate_variable
 from spectrace.engines.native.codegen.values.packed import (
     as_word,
@@ -123,17 +123,15 @@ def get_filter_function(caller: ExpressionEmitter, s: ir.Assign, has_memo: bool)
 def _filter_mask(gen: ExpressionEmitter, e: ir.SetOf, target: Val, has_memo: bool) -> None:
     if has_memo and try_memoised_mask_filter(gen, e, target):
         return
-    shape = layout(e.type)
-    if not shape.wide:
+    if not layout(e.type).wide:
         store(gen, target.location, gen.value(e, {}))
         return
     fn = gen.fn
-    ptr = get_address(gen, target)
-    with fn.each_set_bit(fn.load(ptr), shape.words, ptr) as (i, more):
+    with each_rank(gen, target) as (i, more):
         goes = fn.fresh("gone")
         gen.branch(e.where, more, goes, {e.name: look_up_rank(gen, i, e.body.type)})
         fn.label(goes)
-        set_bit(gen, target, i, on=False)  # safe: the loop has already read this word
+        set_bit(gen, target, i, on=False)
 
 
 def _filter_slots(gen: ExpressionEmitter, e: ir.SetOf, target: Val, has_memo: bool) -> None:
@@ -210,9 +208,7 @@ class _WordFilter:
         bit = gen.try_branch_free(self.e.where, env, STRAIGHT_LINES)
         if bit is not None:
             return gen.fn.zext(bit)
-        stays = gen.fn.fresh("stay")
-        gen.branch(self.e.where, stays, more, env)
-        gen.fn.label(stays)
+        gen.continue_if(self.e.where, more, env)
         return 1
 
 
@@ -233,9 +229,8 @@ def _filter_first_word_inline(
     _filter_word_by_word(helper, target, replace(word_filter, truth=truth_in_helper))
     helper.fn.ret("void")
 
-    one, several, done = fn.fresh_labels("one", "several", "done")
-    fn.branch(fn.likely(fn.icmp("ule", length, word_filter.array.per)), one, several)
-    fn.label(one)
+    several, done = fn.fresh_labels("several", "done")
+    fn.continue_if(fn.likely(fn.icmp("ule", length, word_filter.array.per)), several)
     slots, new_length = word_filter.apply(gen, fn.load(ptr), length)
     fn.store(slots, ptr)
     set_length(gen, target, new_length)
@@ -264,18 +259,13 @@ def _filter_word_by_word(gen: ExpressionEmitter, target: Val, word_filter: _Word
         merged = fn.or_(fn.load(ptr, fn.load(write_index)), word)
         fn.store(merged, ptr, fn.load(write_index))
 
-    head, body, first, append, more, done = fn.fresh_labels(
-        "head", "body", "first", "append", "more", "done"
-    )
+    head, append, more, done = fn.fresh_labels("head", "append", "more", "done")
     fn.label(head)
-    fn.branch(fn.icmp("slt", 0, fn.load(remaining)), body, done)
-    fn.label(body)
+    fn.continue_if(fn.icmp("slt", 0, fn.load(remaining)), done)
     used = fn.select(fn.icmp("slt", fn.load(remaining), per_word), fn.load(remaining), per_word)
     slots, count = word_filter.apply(gen, fn.load(ptr, fn.load(read_index)), used)
     fn.increment(new_length, by=count)
-    fn.branch(fn.is_zero(fn.load(read_index)), first, append)
-
-    fn.label(first)
+    fn.continue_if(fn.is_zero(fn.load(read_index)), append)
     fn.store(slots, ptr)
     fn.store(count, filled)
     fn.jump(more)
@@ -307,13 +297,10 @@ def _filter_slot_by_slot(gen: ExpressionEmitter, e: ir.SetOf, target: Val) -> No
     new_length = fn.variable(0)
     with fn.loop(length) as (i, more, _):
         element = get_element(gen, target, i)
-        stays, move = fn.fresh_labels("stay", "move")
-        gen.branch(e.where, stays, more, {e.name: element})
-        fn.label(stays)
+        gen.continue_if(e.where, more, {e.name: element})
         position = fn.load(new_length)
         fn.store(fn.add(position, 1), new_length)
-        fn.branch(fn.icmp("eq", position, i), more, move)
-        fn.label(move)
+        fn.jump_if(fn.icmp("eq", position, i), more)
         if layout(element.type).wide:
             element = copy_to_stack(gen, element)
         set_element(gen, target, position, element)

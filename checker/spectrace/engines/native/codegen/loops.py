@@ -41,9 +41,8 @@ def loop_over_distinct(gen: Emitter, collection: Val, body: LoopBody) -> None:
     with fn.loop(get_length(gen, collection)) as (i, more, _):
         # Equal elements are adjacent, so only the first of each run is visited.
         element = get_element(gen, collection, i)
-        test, take = fn.fresh_labels("test", "take")
-        fn.branch(fn.is_zero(i), take, test)
-        fn.label(test)
+        take = fn.fresh("take")
+        fn.jump_if(fn.is_zero(i), take)
         previous = get_element(gen, collection, fn.sub(i, 1))
         fn.branch(are_equal(gen, element, previous), more, take)
         fn.label(take)
@@ -62,9 +61,8 @@ def unroll_mask(gen: Emitter, mask: Val, t: types.Type, body: LoopBody) -> None:
     """Emits the body once for each value of type t, behind a test of its bit in the mask."""
     fn = gen.fn
     for i in range(types.card(t)):
-        here, more = fn.fresh_labels("here", "more")
-        fn.branch(is_bit_set(gen, mask, i), here, more)
-        fn.label(here)
+        more = fn.fresh("more")
+        fn.continue_if(is_bit_set(gen, mask, i), more)
         body(make_constant(gen, t, unrank(t, i)), more)
         fn.label(more)
 
@@ -89,10 +87,8 @@ def loop_over_subsets(gen: Emitter, superset: Val, t: types.Type, body: LoopBody
         fn.store(i, scratch)
         with each_element(gen, superset) as (element, skip):
             bits = fn.load(scratch)
-            take = fn.fresh("take")
             fn.store(fn.lshr(bits, 1), scratch)
-            fn.branch(fn.is_nonzero(fn.and_(bits, 1)), take, skip)
-            fn.label(take)
+            fn.continue_if(fn.is_nonzero(fn.and_(bits, 1)), skip)
             insert_element(gen, subset, element)
         body(load_if_small(gen, subset), more)
 

@@ -159,18 +159,15 @@ def _memoise(gen: Emitter, key: list[Num], compute: Callable[[], Num]) -> Num:
     result = fn.alloca()
     gen.module.memo_tables += 1
     entry = _find_entry(fn, key, 1, gen.module.memo_tables * TABLE_WORDS, TABLE_WORDS)
-    look_up, hit, miss, fill, done = fn.fresh_labels("look", "hit", "miss", "keep", "done")
+    miss, done = fn.fresh_labels("miss", "done")
     has_memo = fn.emit("icmp ne ptr %memo, null")
-    fn.branch(fn.likely(has_memo), look_up, miss)
-    fn.label(look_up)
-    fn.branch(fn.likely(entry.is_hit()), hit, miss)
-    fn.label(hit)
+    fn.continue_if(fn.likely(has_memo), miss)
+    fn.continue_if(fn.likely(entry.is_hit()), miss)
     fn.store(fn.load(entry.ptr, len(key)), result)
     fn.jump(done)
     fn.label(miss)
     fn.store(compute(), result)
-    fn.branch(has_memo, fill, done)
-    fn.label(fill)
+    fn.continue_if(has_memo, done)
     entry.fill(fn.load(result))
     fn.label(done)
     return fn.load(result)
@@ -253,20 +250,16 @@ def emit_screen(gen: Emitter, groups: Groups) -> None:
     for entry, bits in zip(entries, groups.values(), strict=True):
         unknown = fn.or_(unknown, fn.select(entry.is_hit(), 0, bits))
     want = fn.and_("%want", unknown)
-    check, fill, done, skip = fn.fresh_labels("look", "keep", "done", "nothing")
-    fn.branch(fn.is_nonzero(want), check, skip)
-
-    fn.label(check)
+    skip = fn.fresh("skip")
+    fn.continue_if(fn.is_nonzero(want), skip)
     old_is_null = fn.emit("icmp eq ptr %old, null")
     old = fn.emit(f"select i1 {old_is_null}, ptr %src, ptr %old")
     touched = fn.emit(f"call i64 @touched(ptr %src, ptr {old})")
     want = fn.and_(want, fn.select(old_is_null, -1, touched))
     result = fn.emit(f"call i64 @check(ptr %src, ptr %old, i64 {want}) noinline")
-    fn.branch(fn.is_zero(result), fill, done)
-    fn.label(fill)
-    for entry in entries:
-        entry.fill()
-    fn.label(done)
+    with fn.only_if(fn.is_zero(result)):
+        for entry in entries:
+            entry.fill()
     fn.ret(f"i64 {result}")
 
     fn.label(skip)

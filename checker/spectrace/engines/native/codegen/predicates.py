@@ -131,9 +131,8 @@ class _CheckEmitter:
     def _skip_unless_wanted(self, bits: int) -> tuple[str, str]:
         """Returns new labels for a true predicate, and for the code that follows."""
         fn = self.fn
-        evaluate, hit, after = fn.fresh_labels("look", "hit", "after")
-        fn.branch(fn.is_nonzero(fn.and_("%want", bits)), evaluate, after)
-        fn.label(evaluate)
+        hit, after = fn.fresh_labels("hit", "after")
+        fn.continue_if(fn.is_nonzero(fn.and_("%want", bits)), after)
         return hit, after
 
     def _set_bit(self, k: int) -> None:
@@ -149,9 +148,7 @@ class _CheckEmitter:
         e = self._miniscope(e)
         bit = gen.try_branch_free(e, {}, STRAIGHT_LINES)
         if bit is not None:
-            after = fn.fresh("next")
-            fn.branch(bit, hit, after)
-            fn.label(after)
+            fn.jump_if(bit, hit)
             return
         should_split = gen.costs(e) >= SPLIT_COST and gen.module.shortcuts.pieces
         disjuncts = split_disjunction(e) if should_split else [e]
@@ -162,9 +159,7 @@ class _CheckEmitter:
         for disjunct, masks in pieces:
             after = fn.fresh("next")
             if is_split:
-                evaluate = fn.fresh("piece")
-                fn.branch(self._has_changed(masks), evaluate, after)
-                fn.label(evaluate)
+                fn.continue_if(self._has_changed(masks), after)
             gen.branch(disjunct, hit, after, {})
             fn.label(after)
 

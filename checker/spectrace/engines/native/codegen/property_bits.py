@@ -1,8 +1,6 @@
-"""Assigns the properties of a program to the bits of one word, which is all that the kernels
-report.
+"""Assigns the properties of a program to the bits of the one word that the kernels report.
 
-If there are too many, the last invariants share a bit, and so do the last step properties. The
-last
+If there are too many, the last invariants share a bit, and so do the last step properties. The last
 `reachable` properties get none. ../shared_bits.py tells them apart after the search.
 """
 

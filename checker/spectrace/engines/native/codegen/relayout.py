@@ -33,11 +33,8 @@ def generate_relayout_ir(old: StateLayout, new: StateLayout) -> str:
         new_row = fn.word("%out", fn.mul(i, new.words))
 
         def return_unless(condition: Bit) -> None:
-            stop, go = fn.fresh_labels("stop", "go")
-            fn.branch(condition, go, stop)
-            fn.label(stop)
-            fn.ret(f"i64 {i}")
-            fn.label(go)
+            with fn.only_if(fn.not1(condition)):
+                fn.ret(f"i64 {i}")
 
         return_unless(fn.is_zero(fn.emit("load volatile i64, ptr %halted, align 8")))
         fn.zero(new_row, new.words)
@@ -47,10 +44,7 @@ def generate_relayout_ir(old: StateLayout, new: StateLayout) -> str:
                 return_unless(fits_type(gen, value, t))
             store(gen, locate_variable(new, name, new_row).location, convert(gen, value, t))
 
-        has_symmetry = fn.emit("icmp ne ptr %canonical, null")
-        canonise = fn.fresh("merged")
-        fn.branch(has_symmetry, canonise, more)
-        fn.label(canonise)
+        fn.continue_if(fn.emit("icmp ne ptr %canonical, null"), more)
         fn.emit(f"call i64 %canonical(ptr {new_row}, ptr {new_row}, i64 %plan)")
     fn.ret("i64 %n")
     return gen.module.render(fn)

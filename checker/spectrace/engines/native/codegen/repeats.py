@@ -87,12 +87,9 @@ def look_up(
     entry = Val(t, mem=Mem(fn.word(table.values, fn.mul(index, layout(t).words))))
     word = fn.word(table.known, fn.lshr(index, 6))
     bit = fn.shl(1, fn.and_(index, WORD - 1))
-    miss, done = fn.fresh_labels("miss", "done")
-    fn.branch(fn.is_zero(fn.and_(fn.load(word), bit)), miss, done)
-    fn.label(miss)
-    store_temporary(gen, entry, compute())
-    fn.store(fn.or_(fn.load(word), bit), word)
-    fn.label(done)
+    with fn.only_if(fn.is_zero(fn.and_(fn.load(word), bit))):
+        store_temporary(gen, entry, compute())
+        fn.store(fn.or_(fn.load(word), bit), word)
     return load_if_small(gen, entry)
 
 

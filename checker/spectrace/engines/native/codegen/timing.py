@@ -34,7 +34,7 @@ class TimingCompiler(ProgramCompiler):
 
     def __init__(self, program: Program, symmetry: bool, layout: StateLayout) -> None:
         actions_only = replace(program, predicates=(), steps=())
-        super().__init__(actions_only, symmetry, places=layout, unoptimised=True)
+        super().__init__(actions_only, symmetry, layout=layout, unoptimised=True)
         for i in range(len(program.actions)):
             self._add_action_loop(i)
         self.add_expand()
@@ -65,12 +65,8 @@ class TimingCompiler(ProgramCompiler):
         self.add_check(f"predicate{i}", [predicate])
         with self._loop(f"time_predicate{i}") as (fn, row, old):
             diff = StateDiff(fn, row, old, self.layout.words)
-            changed, after = fn.fresh_labels("look", "after")
-            difference = diff.within(self.layout.mask(reads(predicate)))
-            fn.branch(fn.is_nonzero(difference), changed, after)
-            fn.label(changed)
-            fn.emit(f"call i64 @predicate{i}(ptr {row}, ptr {old}, i64 1)")
-            fn.label(after)
+            with fn.only_if(fn.is_nonzero(diff.within(self.layout.mask(reads(predicate))))):
+                fn.emit(f"call i64 @predicate{i}(ptr {row}, ptr {old}, i64 1)")
 
     def _add_step_loop(self, i: int, step: StepCheck) -> None:
         gen = self._make_emitter(self._add_function(f"step{i}", STEP, "void", "internal"))

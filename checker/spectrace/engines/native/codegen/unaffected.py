@@ -16,29 +16,19 @@ from spectrace.spec.typed.traversal import assigned_variables, rewrite, subst
 
 MAX_NODES = 2000  # budget for rewriting; a larger property is checked after every step
 
-REFLEXIVE = {
-    "eq": TRUE,
-    "le": TRUE,
-    "ge": TRUE,
-    "subset": TRUE,
-    "ne": FALSE,
-    "lt": FALSE,
-    "gt": FALSE,
-}
+# the value of each operator for equal arguments
+REFLEXIVE = dict.fromkeys(("eq", "le", "ge", "subset"), TRUE)
+REFLEXIVE |= dict.fromkeys(("ne", "lt", "gt"), FALSE)
 
 
 def find_affected(steps: tuple[StepCheck, ...], body: tuple[Stmt, ...]) -> tuple[StepCheck, ...]:
-    """The step properties to check after this action: none if it can violate none, otherwise
-    all.
-    """
+    """The step properties to check after an action: all, or none if it can violate none."""
     written = assigned_variables(body)
     return () if all(is_unaffected(step, written) for step in steps) else steps
 
 
 def is_unaffected(step: StepCheck, written: set[str]) -> bool:
-    """Is a step property true, and defined, after each step that changes no more than these
-    variables?
-    """
+    """Is a step property true and defined for each step that changes only these variables?"""
     work = 0
 
     def simplify(e: Expr) -> Expr:
@@ -79,6 +69,3 @@ def is_unaffected(step: StepCheck, written: set[str]) -> bool:
     return all(
         rewrite(e, simplify) == TRUE for e in (step.expr, *(check.cond for check in step.checks))
     )
-
-
-__all__ = ["find_affected", "is_unaffected"]

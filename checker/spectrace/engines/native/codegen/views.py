@@ -35,14 +35,12 @@ def generate_view_ir(
     fn = FunctionBuilder("look", params, "i64", "nounwind")
     gen = ExpressionEmitter(fn, ModuleBuilder(has_fast_bmi2()), state, CostModel())
     row = fn.alloca(state.words)
-    ready, canonise, done = fn.fresh_labels("ready", "rename", "done")
+    ready = fn.fresh("ready")
     fn.zero(row, view.words)
     fn.copy(fn.word(row, view.words), fn.word("%src", view.words), state.words - view.words)
 
     for check in checks:  # states without a view are merged, and one of them reports the error
-        defined = fn.fresh("fine")
-        gen.branch(check.cond, defined, ready, {})
-        fn.label(defined)
+        gen.continue_if(check.cond, ready, {})
     for name, e in view_parts:
         target = locate_variable(view, name, row)
         store(gen, target.location, gen.value_as(e, {}, target.type))
@@ -50,9 +48,7 @@ def generate_view_ir(
     fn.label(ready)
     fn.copy("%out", row, state.words)
     canonical = fn.emit("load ptr, ptr %how, align 8")
-    fn.branch(fn.emit(f"icmp ne ptr {canonical}, null"), canonise, done)
-    fn.label(canonise)
-    fn.emit(f"call i64 {canonical}(ptr %out, ptr %out, i64 {fn.load('%how', 1)})")
-    fn.label(done)
+    with fn.only_if(fn.emit(f"icmp ne ptr {canonical}, null")):
+        fn.emit(f"call i64 {canonical}(ptr %out, ptr %out, i64 {fn.load('%how', 1)})")
     fn.ret("i64 0")
     return gen.module.render(fn)

@@ -84,6 +84,3 @@ def work(effort: int) -> None:
     signal.signal(signal.SIGINT, signal.SIG_DFL)
     sys.stdout.buffer.write(compile_with(sys.stdin.buffer.read().decode(), Effort(effort)))
     sys.stdout.buffer.flush()  # a full disk must change the exit code
-
-
-__all__ = ["Compilation", "compile_in_subprocess"]

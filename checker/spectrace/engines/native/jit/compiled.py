@@ -18,8 +18,8 @@ from spectrace.spec.lower.program import ErrorSite
 
 MAX_PREDICATES = 62  # the kernels report predicates as the bits of one word
 
-# The version of the hashes in ../codegen/signatures.py. Saved states are canonical only under the
-# version that they were saved with.
+# The version of the hashes in ../codegen/canonical/signatures.py. Saved states are canonical only
+# under the version that they were saved with.
 CANONICAL_VERSION = 2
 
 # The functions that are replaced by optimised code during a search.
@@ -30,8 +30,9 @@ REPLACEABLE_FUNCTIONS = (
 )
 
 SECONDS_PER_LINE = 50e-6  # the approximate time that LLVM takes to optimise a line of IR
-LIGHT_SHARE = 0.7  # of that time, for light effort
-QUICK_SHARE = 0.5  # for quick effort, which is mostly the time to generate the IR
+# the fraction of that time for less effort; for quick effort it is mostly the time to generate the
+# IR
+TIME_SHARES = {Effort.NONE: 0.0, Effort.QUICK: 0.5, Effort.LIGHT: 0.7}
 LINEAR_LINES = 6000  # in longer modules, full effort takes more time for each line
 MAX_SLOWDOWN = 5  # up to this many times as much
 # the fraction of the search time that each effort saves
@@ -43,12 +44,8 @@ IrGenerator = Callable[[], list[str]]  # generates the modules of a program for 
 
 def estimate_seconds(lines: float, effort: Effort) -> float:
     """About how long LLVM takes to optimise a module of this length."""
-    if effort is Effort.NONE:
-        return 0.0
-    if effort is Effort.QUICK:
-        return SECONDS_PER_LINE * lines * QUICK_SHARE
-    if effort is Effort.LIGHT:
-        return SECONDS_PER_LINE * lines * LIGHT_SHARE
+    if effort is not Effort.FULL:
+        return SECONDS_PER_LINE * lines * TIME_SHARES[effort]
     return SECONDS_PER_LINE * lines * min(max(1.0, lines / LINEAR_LINES), MAX_SLOWDOWN)
 
 
@@ -79,19 +76,19 @@ class MachineCode:
         """Replaces the functions of one module. The old ones stay valid."""
         engine, self.efforts[module] = loaded
         self.engines.append(engine)
-        functions = _find_functions([engine], REPLACEABLE_FUNCTIONS)
+        functions = find_functions([engine], REPLACEABLE_FUNCTIONS)
         self.addresses.update({name: address for name, address in functions.items() if address})
-        self.halts += _find_halt_flags([engine])
+        self.halts += find_halt_flags([engine])
         if min(self.efforts) is Effort.FULL:
             self.break_even_seconds = math.inf
 
 
-def _find_functions(engines: list[Any], names: Iterable[str]) -> dict[str, int]:
+def find_functions(engines: list[Any], names: Iterable[str]) -> dict[str, int]:
     """The address of each function. The engines that lack it give 0."""
     return {name: max(engine.get_function_address(name) for engine in engines) for name in names}
 
 
-def _find_halt_flags(engines: list[Any]) -> tuple[int, ...]:
+def find_halt_flags(engines: list[Any]) -> tuple[int, ...]:
     return tuple(filter(None, (engine.get_global_value_address("halt") for engine in engines)))
 
 
@@ -133,11 +130,11 @@ class Recipe:
             break_even_seconds = self.estimate_seconds(Effort.FULL) / GAINS[Effort.FULL]
         return MachineCode(
             layout=self.layout,
-            addresses=_find_functions(engines, self.functions),
+            addresses=find_functions(engines, self.functions),
             sites=self.sites,
             sorts=self.sorts,
             engines=engines,
-            halts=_find_halt_flags(engines),
+            halts=find_halt_flags(engines),
             break_even_seconds=break_even_seconds,
             generate_ir=generate_ir,
             modules=self.modules,

@@ -61,11 +61,6 @@ def has_fast_bmi2() -> bool:
     return has_bmi2() and _processor()[0] not in SLOW_BMI2
 
 
-def compile_ir(ir: str, thorough: bool = True) -> bytes:
-    """Object code for a module, with full effort or with none."""
-    return compile_with(ir, Effort.FULL if thorough else Effort.NONE)
-
-
 def compile_with(ir: str, effort: Effort) -> bytes:
     """Object code for a module."""
     thorough = effort is Effort.FULL

@@ -16,21 +16,12 @@ from spectrace.spec.typed.cache_keys import code_version
 Loaded = tuple[Any, Effort]  # an engine that owns machine code, and the effort that went into it
 
 
-def load_module(ir: str, unoptimised: bool = False, name: str | None = None) -> tuple[Any, bool]:
-    """An engine with the module's machine code, and whether that is fully optimised.
+def build_module(ir: str, effort: Effort, name: str | None = None) -> Loaded:
+    """Loads a module with at least this effort. Keep the engine as long as its addresses are used.
 
-    Keep the engine as long as its addresses are used.
-
-    unoptimised: do not optimise. Optimised code is still used if it is cached.
     name: the name in the cache, so that optimised code can be stored under the name of its
         unoptimised version.
     """
-    engine, effort = build_module(ir, Effort.NONE if unoptimised else Effort.FULL, name)
-    return engine, effort is Effort.FULL
-
-
-def build_module(ir: str, effort: Effort, name: str | None = None) -> Loaded:
-    """Like `load_module`, for code of at least this effort."""
     name = name or hash_module(ir)
     cached = load_cached_module(name, effort)
     return cached or store_module(name, effort, compile_in_subprocess(ir, effort))
@@ -66,6 +57,3 @@ def make_key(name: str, effort: Effort) -> str:
     generate different optimised code. So its key includes the version of this package.
     """
     return f"{machine_key()} {effort.value} {effort is not Effort.NONE and code_version()} {name}"
-
-
-__all__ = ["build_module", "hash_module", "load_cached_module", "load_module", "store_module"]

@@ -1,4 +1,4 @@
-"""Caches an instance's lowered program and recipe between runs (checker/spectrace/base/cache.py).
+"""Caches an instance's lowered program and recipe between runs (base/cache.py).
 
 Lowering a program and generating its modules, only to find their machine code in the cache, would
 take most of the time of a small check.
@@ -56,6 +56,3 @@ def _with_instance(instance: Any, cached: CachedProgram) -> CachedProgram:
 def _make_key(instance: Instance, settings: object) -> str | None:
     key = get_cache_key(instance)
     return key and f"exploration {code_version()} {machine_key()} {settings!r} {key}"
-
-
-__all__ = ["CachedProgram", "read", "write"]

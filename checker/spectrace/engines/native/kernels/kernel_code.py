@@ -118,8 +118,7 @@ class KernelModule:
         return self._loaded
 
     def _load_engine(self) -> Any:
-        made_from = hash_sources(self._source)
-        key = f"{self._source.stem} {made_from} {machine_key()}"
+        key = f"{self._source.stem} {hash_sources(self._source)} {machine_key()}"
         engine = self._load_cached(key)
         if engine is None:
             with cache.lock_entry(key):
@@ -194,16 +193,3 @@ def get_kernels(module: str) -> KernelModule:
     if module not in _KERNELS:  # threads that race here all get the same object
         _KERNELS.setdefault(module, KernelModule(HERE / f"{module}.py"))
     return _KERNELS[module]
-
-
-__all__ = [
-    "MADE_FROM",
-    "KernelDefinition",
-    "KernelModule",
-    "compile_with_numba",
-    "generated_file",
-    "get_kernels",
-    "hash_sources",
-    "kernel",
-    "read_generated_ir",
-]

@@ -50,14 +50,10 @@ def compile_kernels(source: str) -> str:
             compiled: Any = njit(**OPTIONS)(kernel.function)
             compiled.compile(_parse_signature(kernel.signature, members))
             (result,) = compiled.overloads.values()
-            linked.link_in(
-                llvm.parse_assembly(_strip_python_runtime(result.library.get_llvm_str()))
-            )
-            linked.link_in(
-                llvm.parse_assembly(
-                    _write_wrapper(name, result.fndesc.llvm_func_name, result.signature.args)
-                )
-            )
+            body = _strip_python_runtime(result.library.get_llvm_str())
+            wrapper = _write_wrapper(name, result.fndesc.llvm_func_name, result.signature.args)
+            linked.link_in(llvm.parse_assembly(body))
+            linked.link_in(llvm.parse_assembly(wrapper))
             exported.append(name)
     for defined in linked.functions:
         if not defined.is_declaration and defined.name not in exported:
@@ -92,7 +88,7 @@ def _import_source(source: Path) -> Any:
     return import_module(source.stem)
 
 
-def versions() -> str:
+def describe_versions() -> str:
     """The versions of the tools that the generated IR depends on."""
     python = ".".join(map(str, sys.version_info[:2]))
     return f"Numba {version('numba')}, llvmlite {version('llvmlite')}, Python {python}"
@@ -109,9 +105,8 @@ def _optimise(module: Any) -> None:
     llvm.initialize_native_target()
     target = llvm.Target.from_default_triple().create_target_machine(cpu="generic", features="")
     options = llvm.create_pipeline_tuning_options(speed_level=2)
-    options.loop_unrolling = options.loop_interleaving = options.loop_vectorization = (
-        options.slp_vectorization
-    ) = False
+    options.loop_unrolling = options.loop_interleaving = False
+    options.loop_vectorization = options.slp_vectorization = False
     builder = llvm.create_pass_builder(target, options)
     builder.getModulePassManager().run(module, builder)
     passes = llvm.create_new_module_pass_manager()
@@ -169,6 +164,3 @@ define i64 @{name}({", ".join(params)}) {{
   ret i64 %value
 }}
 """
-
-
-__all__ = ["compile_kernels", "versions"]

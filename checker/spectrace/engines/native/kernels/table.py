@@ -226,13 +226,7 @@ def seek(table, bits, arena, words, compared, row, hashed):
         offset = (offset + GROUP_BYTES) & mask
 
 
-@njit(**CALLED)
-def find(p, row):
-    """The local number of a row, or -1."""
-    return seek(p[TABLE], p[BITS], p[ARENA], p[WORDS], p[COMPARED], row, hash_row(row, p[COMPARED]))
-
-
 @kernel("int64(int64[::1], int64)")
 def lookup(p, row):
-    """`find` as a kernel that Python can call."""
-    return find(p, row)
+    """The local number of a row, or -1."""
+    return seek(p[TABLE], p[BITS], p[ARENA], p[WORDS], p[COMPARED], row, hash_row(row, p[COMPARED]))

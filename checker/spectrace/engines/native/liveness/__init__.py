@@ -10,8 +10,8 @@ of its lassos. For a spec, nested.py then finds the cycles with lassos.py. For a
 
 Terms:
 
-- way: an action instance, that is, an action with values for its parameters.
-- turn: the permutation of identities that makes the target of an edge canonical.
+- label: an action instance, that is, an action with values for its parameters.
+- perm: the permutation of identities that makes the target of an edge canonical.
 - case: a valuation of the outer `forall` of a property.
 - node: a pair of a state and a case.
 """

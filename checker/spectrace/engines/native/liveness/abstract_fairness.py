@@ -7,6 +7,7 @@ evaluate the fairness conditions once for each distinct one.
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
+from operator import attrgetter
 from typing import Any
 
 import numpy as np
@@ -18,6 +19,7 @@ from spectrace.engines.native.liveness.edges import LivenessGraph
 from spectrace.engines.native.liveness.lassos import LassoFinder
 from spectrace.engines.native.refinement import RefinementChecker, RefinementFunctions
 from spectrace.engines.native.run import Exploration
+from spectrace.engines.native.traces import unpack_row
 from spectrace.engines.refinement import report_refinement_violation, run_refinement_check
 from spectrace.engines.results import Limits, Result, Trace
 from spectrace.spec.semantics.liveness import FairnessCondition
@@ -60,21 +62,12 @@ def check_abstract_fairness(
             plain.close()
 
 
-def representatives(
+def _drop_symmetric(
     instance: Instance, conditions: Iterable[FairnessCondition]
 ) -> Iterator[FairnessCondition]:
     """The conditions up to renaming of identities: symmetric ones have the same verdict."""
     ordered = sorted(conditions, key=lambda condition: condition.order)
-    return skip_symmetric(
-        instance,
-        ordered,
-        key=lambda condition: (
-            condition.process,
-            condition.action,
-            condition.strong,
-            condition.given,
-        ),
-    )
+    return skip_symmetric(instance, ordered, key=attrgetter("process", "action", "strong", "given"))
 
 
 class AbstractFairnessChecker:
@@ -91,8 +84,8 @@ class AbstractFairnessChecker:
         ]
         rows, self.image = np.unique(np.concatenate(images), axis=0, return_inverse=True)
         self.image = self.image.reshape(-1)
-        self.states = [check.abstract.layout.unpack([int(w) for w in row]) for row in rows]
-        sources = np.repeat(self.image, np.diff(edges.ends))
+        self.states = [unpack_row(check.abstract.layout, row) for row in rows]
+        sources = self.image[edges.sources]
         self.pairs, self.pair = np.unique(
             sources * len(rows) + self.image[edges.targets], return_inverse=True
         )
@@ -106,7 +99,7 @@ class AbstractFairnessChecker:
             for a, b in steps
         ]
         conditions = frozenset[FairnessCondition]().union(*possible)
-        for condition in representatives(self.edges.instance, conditions):
+        for condition in _drop_symmetric(self.edges.instance, conditions):
             is_enabled = np.array([condition in enabled for enabled in possible])
             is_met = np.array([condition in fulfilled for fulfilled in met], bool)
             trace = self._find_lasso(condition, is_enabled, is_met)

@@ -1,14 +1,13 @@
 """The state graph for liveness checking, rebuilt from the stored states (kernels/liveness/).
 
-Fairness refers to a "way" of an action: the action with the values of its parameters. So the
-actions are compiled again as a labelled program, which writes the way into extra variables after
+Fairness refers to the *label* of a step: its action with the values of its parameters. So the
+actions are compiled again as a labelled program, which writes the label into extra variables after
 each successor's state.
 """
 
 from __future__ import annotations
 
 from collections.abc import Iterator
-from concurrent.futures import ThreadPoolExecutor
 from contextlib import nullcontext
 from dataclasses import replace
 from functools import cached_property
@@ -17,17 +16,19 @@ from itertools import accumulate
 import numpy as np
 
 from spectrace.base.deadline import MemoryLimitExceeded
-from spectrace.engines.native.codegen.compile import compile_program
 from spectrace.engines.native.kernels import fields as k
+from spectrace.engines.native.kernels.liveness import graph_fields as g
 from spectrace.engines.native.liveness.edge_collector import (
     FAIR,
     GRAPH_KERNELS,
-    WAY,
-    Array,
+    LABEL,
     EdgeCollector,
     LabelledActions,
 )
+from spectrace.engines.native.liveness.graph import Array
+from spectrace.engines.native.programs import strip_program
 from spectrace.engines.native.run import Exploration
+from spectrace.engines.native.searching.calls import start_pool
 from spectrace.engines.native.traces import unpack_row
 from spectrace.spec.lower.layout import Slot, layout
 from spectrace.spec.lower.lowering import Program, ProgramAction
@@ -36,13 +37,13 @@ from spectrace.spec.semantics.interpreter import State
 from spectrace.spec.semantics.liveness import FairnessCondition
 from spectrace.spec.typed import ir, types
 from spectrace.spec.typed.model import Fairness
-from spectrace.spec.typed.operators.table import FALSE, apply
+from spectrace.spec.typed.operators.table import apply
 from spectrace.spec.typed.renaming import close_under_renamings
 from spectrace.spec.typed.values import Id, Rec
 
 DEGREE = types.Int(0, 2)
 MAX_ELEMENTS = 255  # identities that can be tracked from state to state
-MAX_WAYS = 50_000  # ways of actions, including their images under renaming
+MAX_LABELS = 50_000  # including their images under renaming
 
 
 class TooManyPermutations(Exception):
@@ -50,7 +51,7 @@ class TooManyPermutations(Exception):
 
 
 def label_fair_steps(program: Program) -> tuple[Program, StateLayout, list[tuple[int, Fairness]]]:
-    """Labels the fair steps of a program with their ways.
+    """Makes the fair steps of a program write their labels.
 
     Returns the labelled program, its layout including the labels, and for each kind of label the
     index of its action and its fairness.
@@ -61,45 +62,26 @@ def label_fair_steps(program: Program) -> tuple[Program, StateLayout, list[tuple
             fields = (
                 () if fairness.joint else tuple((str(i), e.type) for i, e in enumerate(lowered.way))
             )
-            kinds.append((n, fairness, lowered, types.Record(f"way {len(kinds)}", fields)))
-    union = types.Union((types.Record("no way", ()), *(record for *_, record in kinds)))
+            kinds.append((n, fairness, lowered, types.Record(f"label {len(kinds)}", fields)))
+    union = types.Union((types.Record("no label", ()), *(record for *_, record in kinds)))
     actions = [
         lowered
         for a, lowered in zip(program.instance.actions, program.actions, strict=True)
         if not a.fair
     ]
     for _, fairness, lowered, record in kinds:
-        way = ir.Apply(record, "record", () if fairness.joint else lowered.way, record)
-        labels = (
+        label = ir.Apply(record, "record", () if fairness.joint else lowered.way, record)
+        writes = (
             ir.Assign(FAIR, (), ir.Const(DEGREE, 1 + fairness.strong)),
-            ir.Assign(WAY, (), apply("inject", way, attr=union)),
+            ir.Assign(LABEL, (), apply("inject", label, attr=union)),
         )
-        actions.append(replace(lowered, body=(*lowered.body, *labels)))
+        actions.append(replace(lowered, body=(*lowered.body, *writes)))
     base = state_layout(program.vars)
-    slots = {**base.slots, FAIR: Slot(base.words, 0), WAY: Slot(base.words + 1, 0)}
+    slots = {**base.slots, FAIR: Slot(base.words, 0), LABEL: Slot(base.words + 1, 0)}
     words = base.words + 1 + (layout(union).words if layout(union).wide else 1)
-    places = StateLayout(words, slots, {**base.types, FAIR: DEGREE, WAY: union})
-    return (
-        bare_program(program, places, tuple(actions)),
-        places,
-        [(n, fairness) for n, fairness, *_ in kinds],
-    )
-
-
-def bare_program(
-    program: Program, places: StateLayout, actions: tuple[ProgramAction, ...] = ()
-) -> Program:
-    """A program of these actions and variables, without initial states and properties."""
-    return replace(
-        program,
-        vars=places.types,
-        initial=(),
-        actions=actions,
-        predicates=(),
-        steps=(),
-        bound=None,
-        terminal=FALSE,
-    )
+    row_layout = StateLayout(words, slots, {**base.types, FAIR: DEGREE, LABEL: union})
+    labelled = strip_program(program, row_layout, actions=tuple(actions))
+    return labelled, row_layout, [(n, fairness) for n, fairness, *_ in kinds]
 
 
 class LivenessGraph:
@@ -120,8 +102,8 @@ class LivenessGraph:
         self.count = int(self.firsts[-1])
         self.words = self.partitions[0].words
         self.program = exploration.program
-        program, self.places, self.kinds = label_fair_steps(self.program)
-        self._ways: dict[bytes, Rec] = {}
+        program, self.row_layout, self.kinds = label_fair_steps(self.program)
+        self._labels: dict[bytes, Rec] = {}
         if without_faults:
             pairs = zip(self.instance.actions, self.program.actions, strict=True)
             actions = tuple(lowered for a, lowered in pairs if a.kind in ("action", "handler"))
@@ -129,26 +111,16 @@ class LivenessGraph:
         if len(self.elements) > MAX_ELEMENTS:
             raise TooManyPermutations
         self.size = self.peak = 0  # bytes of the edges; the most bytes in use at one time
-        expand = self.compile(program, self.places)["expand"]
+        expand = exploration.compile_further(program, self.row_layout).addresses["expand"]
         callers = [
-            LabelledActions(expand, len(program.actions), self.places, self.words, self.symmetric)
+            LabelledActions(
+                expand, len(program.actions), self.row_layout, self.words, self.symmetric
+            )
             for _ in self.partitions
         ]
         self.caller = callers[0]
         max_labels = max([1, *(len(a.fair) for a in self.instance.actions)])
         self._build(callers, exploration.outcome.transitions * max_labels)
-
-    def compile(
-        self, program: Program, places: StateLayout, extra: dict[str, list[ir.Expr]] | None = None
-    ) -> dict[str, int]:
-        """The addresses of the functions of a program."""
-        code = compile_program(
-            program, False, extra, places=places, seconds=self.exploration.seconds
-        )
-        self.search.halt_with(code.halts)
-        # kept alive: the search writes to their halt flags
-        self.exploration.compiled.engines += code.engines
-        return code.addresses
 
     # ── building the edges ──
 
@@ -167,7 +139,7 @@ class LivenessGraph:
         """Collects the edges of each partition, and joins them."""
         several = len(callers) > 1
         bytes_per_state = 17 if several else 9
-        bytes_per_edge = 8 if self.symmetric else 4  # the target and the turn
+        bytes_per_edge = 8 if self.symmetric else 4  # the target and the perm
         if several:  # joining copies them
             bytes_per_edge *= 2
         self.reserve_memory(bytes_per_state * self.count + bytes_per_edge * max_edges)
@@ -179,26 +151,26 @@ class LivenessGraph:
         def run(part: int) -> None:
             collectors[part].run(self.parts, self.firsts, part, self.idle)
 
-        with ThreadPoolExecutor(len(collectors)) if several else nullcontext() as pool:
+        with start_pool(len(collectors)) if several else nullcontext() as pool:
             list((pool.map if pool else map)(run, range(len(collectors))))
         self.search.check_halt(True)
         first, *others = collectors
-        self.ways = first.ways
+        self.labels = first.labels
         permutations = first.permutations
         self.ends = first.ends
         self.targets = first.targets
-        self.turns = first.turns
+        self.edge_perms = first.edge_perms
         if others:
             for part, other in enumerate(others, 1):
-                self.ways.merge(other.ways)
+                self.labels.merge(other.labels)
                 numbers = permutations.merge(other.permutations)
                 begin, end = self.firsts[part : part + 2] + 1
                 self.ends[begin:end] = other.ends[begin:end] + self.ends[begin - 1]
-                other.turns = numbers[other.turns]
+                other.edge_perms = numbers[other.edge_perms]
             self.targets = np.concatenate([collector.targets for collector in collectors])
-            self.turns = np.concatenate([collector.turns for collector in collectors])
+            self.edge_perms = np.concatenate([collector.edge_perms for collector in collectors])
         self.size = self.peak = sum(
-            x.nbytes for x in (self.ends, self.idle, self.targets, self.turns)
+            x.nbytes for x in (self.ends, self.idle, self.targets, self.edge_perms)
         )
         offsets = np.zeros(1, np.int64)
         if self.symmetric:
@@ -206,6 +178,10 @@ class LivenessGraph:
         self.permutations = np.ascontiguousarray(
             permutations.rows[: permutations.count] + offsets, np.int32
         )
+
+    def make_graph(self, targets: Array, moves: Array) -> g.Graph:
+        """The graph for the kernels, with these targets in place of its own."""
+        return g.Graph(self.ends, targets, self.edge_perms, moves)
 
     @property
     def scratch(self) -> Array:
@@ -247,12 +223,12 @@ class LivenessGraph:
     def order(self) -> tuple[Array, Array]:
         """The states sorted by depth, and the index at which each level ends."""
         if len(self.partitions) == 1:
-            return np.arange(self.count, dtype=np.int32), np.array(self.search.level_ends, np.int64)
+            return np.arange(self.count, dtype=np.int32), np.cumsum(self.search.level_sizes)
         depth = np.zeros(self.count, np.int32)
         GRAPH_KERNELS.find_depths(self.parents, self.firsts, self.firsts[:-1].copy(), depth)
         return np.argsort(depth, kind="stable").astype(np.int32), np.cumsum(np.bincount(depth))
 
-    # ── identities and ways ──
+    # ── identities and labels ──
 
     @cached_property
     def elements(self) -> list[Id]:
@@ -271,41 +247,42 @@ class LivenessGraph:
         pairs = zip(self.elements, self.elements[1:], strict=False)
         return [{a: b, b: a} if a.sort == b.sort else {} for a, b in pairs]
 
-    def way(self, row: Array) -> Rec:
-        """Decodes a row of the table of ways."""
+    def label(self, row: Array) -> Rec:
+        """Decodes a row of the table of labels."""
         key = row.tobytes()
-        if key not in self._ways:
-            self._ways[key] = read(
-                np.frombuffer(key, np.uint64).tolist(), 0, 0, self.places.types[WAY]
+        if key not in self._labels:
+            self._labels[key] = read(
+                np.frombuffer(key, np.uint64).tolist(), 0, 0, self.row_layout.types[LABEL]
             )
-        return self._ways[key]
+        return self._labels[key]
 
     @cached_property
     def exchanged(self) -> tuple[list[Rec], Array]:
-        """The ways closed under renaming, and the number of each one's image under each swap."""
-        ways, numbers = close_under_renamings(
-            map(self.way, self.ways.rows[: self.ways.count]), self.neighbours, MAX_WAYS
+        """The labels closed under renaming, and the number of each one's image under each swap."""
+        labels, numbers = close_under_renamings(
+            map(self.label, self.labels.rows[: self.labels.count]), self.neighbours, MAX_LABELS
         )
-        if len(numbers) < len(ways):
+        if len(numbers) < len(labels):
             raise TooManyPermutations
-        return ways, np.array(numbers, np.int32).reshape(len(ways), len(self.neighbours))
+        return labels, np.array(numbers, np.int32).reshape(len(labels), len(self.neighbours))
 
-    def condition(self, way: Rec) -> FairnessCondition:
-        """The fairness condition that a step of this way fulfils."""
-        n, fairness = self.kinds[int(way.name.split()[1])]
+    def condition(self, label: Rec) -> FairnessCondition:
+        """The fairness condition that a step of this label fulfils."""
+        n, fairness = self.kinds[int(label.name.split()[1])]
         a = self.instance.actions[n]
         return FairnessCondition(
-            a.name, a.process, fairness.strong, None if fairness.joint else way.values
+            a.name, a.process, fairness.strong, None if fairness.joint else label.values
         )
 
     def steps(self, state: int) -> Iterator[tuple[int, Rec | None]]:
-        """The edges from a state, each with the fair way that it takes."""
+        """The edges from a state, each with the fair label that it takes."""
         part, local = self.locate(state)
         count = GRAPH_KERNELS.successors(self.partitions[part].p, self.caller.q, local)
-        fair = self.places.slots[FAIR].word
-        way = self.places.slots[WAY].word
-        rows = self.caller.out.reshape(-1, self.places.words)[:count]
+        fair = self.row_layout.slots[FAIR].word
+        label = self.row_layout.slots[LABEL].word
+        rows = self.caller.buffers[g.OUT][:count]
         # Indexing by a mask copies the rows, so the buffer may be reused.
-        changed = rows[(rows[:, : self.words] != self.caller.row[: self.words]).any(axis=1)]
+        source = self.caller.buffers[g.ROW][: self.words]
+        changed = rows[(rows[:, : self.words] != source).any(axis=1)]
         for edge, row in enumerate(changed, int(self.ends[state])):
-            yield edge, self.way(row[way:]) if row[fair] else None
+            yield edge, self.label(row[label:]) if row[fair] else None

@@ -14,7 +14,7 @@ from spectrace.base.temporal.formulas import And, Formula, Not, has_action
 from spectrace.base.temporal.tableau import Ending
 from spectrace.engines.native.kernels.kernel_code import get_kernels
 from spectrace.engines.native.kernels.liveness.graph_fields import Components, Graph, Stack
-from spectrace.engines.native.liveness.graph import NO_MOVES, NO_TURNS, Array, Truths
+from spectrace.engines.native.liveness.graph import NO_MOVES, NO_PERMS, Array, Truths
 from spectrace.spec.semantics.lasso import Conditions, CycleSearch
 from spectrace.spec.semantics.liveness import FairnessCondition
 
@@ -105,7 +105,7 @@ class EndingCycles:
         low, pending, members, path, indices = (np.empty(size, np.int32) for _ in range(5))
         bounds = np.empty(size + 2, np.int64)
         count = CYCLE_KERNELS.components(
-            Graph(self.truths.graph.ends, self.targets, NO_TURNS, NO_MOVES),
+            Graph(self.truths.graph.ends, self.targets, NO_PERMS, NO_MOVES),
             Components(zone, low, members, bounds),
             Stack(pending, path, indices, np.empty(size, np.int64)),
             1,

@@ -9,9 +9,10 @@ import numpy as np
 from spectrace.base.temporal.formulas import TRUE, Atom, Formula
 from spectrace.base.temporal.normal_form import conjoin, normalize, split_violations
 from spectrace.base.temporal.tableau import Tableau
+from spectrace.engines.native.kernels.liveness.graph_fields import Graph
 from spectrace.engines.native.liveness.endings import EndingCycles
-from spectrace.engines.native.liveness.graph import NO_MOVES, NO_TURNS, Array, StateGraph, Truths
-from spectrace.engines.native.liveness.product import Edges, Letters, Product, collect_letters
+from spectrace.engines.native.liveness.graph import NO_MOVES, NO_PERMS, Array, StateGraph, Truths
+from spectrace.engines.native.liveness.product import Letters, Product, collect_letters
 from spectrace.spec.semantics.lasso import Lasso, keep_shorter
 
 
@@ -43,7 +44,7 @@ class FormulaSearch:
             len(graph.initial),
             lambda atom: self.truths.in_states(atom, graph.initial),
         )
-        edges = Edges(graph.ends, graph.targets, NO_TURNS, NO_MOVES)
+        edges = Graph(graph.ends, graph.targets, NO_PERMS, NO_MOVES)
         letters = self._collect_stem_letters(tableau)
         product = Product(tableau, edges, graph.initial, first_letters, letters)
         for ending, nodes in tableau.endings().items():

@@ -14,7 +14,7 @@ from spectrace.base.temporal.formulas import And, Atom, Formula, Not, Or
 Array = NDArray[Any]
 
 NO_MOVES = np.zeros((1, 1), np.int32)  # `moves` for a single case, which no edge changes
-NO_TURNS = np.zeros(1, np.int32)  # not empty, so that the kernel `components` counts self-loops
+NO_PERMS = np.zeros(1, np.int32)  # not empty, so that the kernel `components` counts self-loops
 
 UNKNOWN = 0  # the entries of a cache of truth values
 IS_FALSE = 1

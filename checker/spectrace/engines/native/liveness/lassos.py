@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from functools import cached_property
+from functools import cached_property, partial
 from itertools import pairwise
 
 import numpy as np
@@ -13,18 +13,16 @@ from spectrace.engines.native.kernels.liveness import graph_fields as g
 from spectrace.engines.native.kernels.liveness.graph_fields import (
     Classes,
     Components,
-    Graph,
     Stack,
     Steps,
 )
-from spectrace.engines.native.liveness.edge_collector import CYCLE_KERNELS, Array
+from spectrace.engines.native.liveness.edge_collector import CYCLE_KERNELS
 from spectrace.engines.native.liveness.edges import LivenessGraph
-from spectrace.engines.native.liveness.graph import NO_MOVES
+from spectrace.engines.native.liveness.graph import NO_MOVES, Array
 from spectrace.engines.native.liveness.walk import GraphWalk
 from spectrace.engines.native.searching.memory import Region
 from spectrace.spec.semantics.lasso import (
     MAX_EXHAUSTIVE_STEPS,
-    CycleSearch,
     Lasso,
     find_shortest_lasso,
 )
@@ -68,37 +66,28 @@ class LassoFinder:
         self.mark_fair(marks, zone, targets, moves)
         walk = GraphWalk(edges, targets, moves)
 
-        def cycle(start: int) -> CycleSearch:
-            component = zone[walk.node(start)]
-            return CycleSearch(
-                start,
-                lambda n: bool(zone[walk.node(n)] == component),
-                lambda n: bool(marks[walk.node(n)] & g.VISITS),
-                walk.steps,
-                walk.following,
-                walk.same,
-            )
+        def is_marked(mark: np.uint8, position: int) -> bool:
+            return bool(marks[walk.node(position)] & mark)
 
+        cycle = partial(walk.search_cycle, zone, partial(is_marked, g.VISITS))
         stems = self._stems(marks, targets, moves, walk)
         early_stems = self._early_stems(marks, walk) if may_begin_in_cycle else ()
-        lasso = find_shortest_lasso(
-            stems, cycle, early_stems, lambda n: bool(marks[walk.node(n)] & g.BEGINS)
-        )
+        lasso = find_shortest_lasso(stems, cycle, early_stems, partial(is_marked, g.BEGINS))
         return None if lasso is None else (lasso, walk)
 
     # ── fair components ──
 
     @cached_property
     def _exchanged(self) -> tuple[Array, int]:
-        """The image of each way of an action under each adjacent transposition, and the number of
-        orbits of ways. The table has no columns if all orbits are trivial.
+        """The image of each label under each adjacent transposition, and the number of
+        orbits of labels. The table has no columns if all orbits are trivial.
         """
         if self.edges.symmetric:
             _, exchanged = self.edges.exchanged
             orbit_count = len(find_orbits(exchanged.tolist()))
             if orbit_count < len(exchanged):
                 return exchanged, orbit_count
-        return np.zeros((self.edges.ways.count, 0), np.int32), self.edges.ways.count
+        return np.zeros((self.edges.labels.count, 0), np.int32), self.edges.labels.count
 
     def mark_fair(self, marks: Array, zone: Array, targets: Array, moves: Array) -> None:
         """Marks the nodes that a fair behaviour can visit infinitely often, by refining strongly
@@ -126,9 +115,9 @@ class LassoFinder:
             queue=pending,
             scratch=edges.scratch,
         )
-        graph = Graph(edges.ends, targets, edges.turns, moves)
-        ways = edges.ways
-        steps = Steps(edges.parts, edges.firsts, edges.caller.q, ways.rows, ways.slots, strong)
+        graph = edges.make_graph(targets, moves)
+        labels = edges.labels
+        steps = Steps(edges.parts, edges.firsts, edges.caller.q, labels.rows, labels.slots, strong)
         todo = np.flatnonzero(zone == 1).astype(np.int32)
         generation = 1
         at = np.zeros(g.AT_FIELDS, np.int64)
@@ -142,7 +131,7 @@ class LassoFinder:
                 self.search.check_halt(status == g.BUFFER_FULL)
                 edges.caller.enlarge(2 * int(at[g.NEED]))
             todo = unresolved[: at[g.REMAINING]]
-            generation = generation + 1
+            generation += 1
 
     # ── stems ──
 
@@ -158,9 +147,8 @@ class LassoFinder:
         before = np.zeros(n, np.int32)
         queue = np.empty(n, np.int32)
         starts = np.zeros(MAX_EXHAUSTIVE_STEPS, np.int64)
-        count = CYCLE_KERNELS.nearest(
-            edges.ends, targets, edges.turns, moves, marks, *edges.order, before, queue, starts
-        )
+        graph = edges.make_graph(targets, moves)
+        count = CYCLE_KERNELS.nearest(graph, marks, *edges.order, before, queue, starts)
         for end in starts[:count]:
             node = int(end)
             path: list[int] = []
@@ -205,6 +193,3 @@ class LassoFinder:
         """The edges from one state to another."""
         first, last = self.edges.ends[source : source + 2]
         yield from (first + np.flatnonzero(targets[first:last] == target)).tolist()
-
-
-__all__ = ["LassoFinder"]

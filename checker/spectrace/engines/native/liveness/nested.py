@@ -18,7 +18,7 @@ from spectrace.engines.native.kernels.fields import NO_PARENT
 from spectrace.engines.native.kernels.liveness import graph_fields as g
 from spectrace.engines.native.liveness.graph import Array, evaluate_in_bulk
 from spectrace.engines.native.liveness.lassos import LassoFinder
-from spectrace.engines.native.liveness.product import Edges, Product, collect_letters
+from spectrace.engines.native.liveness.product import Product, collect_letters
 from spectrace.engines.native.liveness.walk import GraphWalk
 from spectrace.spec.semantics.formulas import require_visits, without_visits
 from spectrace.spec.semantics.lasso import CycleSearch, Lasso, keep_shorter
@@ -54,7 +54,7 @@ class NestedSearch:
         initial = np.flatnonzero(np.repeat(edges.parents == NO_PARENT, self.walk.cases))
         return Product(
             tableau,
-            Edges(edges.ends, edges.targets, edges.turns, self.moves),
+            edges.make_graph(edges.targets, self.moves),
             initial,
             collect_letters(tableau.initial_atoms, len(initial), lambda a: self.truth(a)[initial]),
             collect_letters(tableau.stem_atoms, len(self.nodes), self.truth),
@@ -92,18 +92,8 @@ class NestedSearch:
         return keep_shorter(best, stems, partial(self._search_cycle, zone, visits))
 
     def _search_cycle(self, zone: Array, visits: list[Array], start: int) -> CycleSearch:
-        walk = self.walk
-        component = zone[walk.node(start)]
-        search = CycleSearch(
-            start,
-            lambda n: bool(zone[walk.node(n)] == component),
-            lambda _: True,
-            walk.steps,
-            walk.following,
-            walk.same,
-        )
-
         def is_marked(marked: Array, position: int) -> bool:
-            return bool(marked[walk.node(position)])
+            return bool(marked[self.walk.node(position)])
 
+        search = self.walk.search_cycle(zone, lambda _: True, start)
         return require_visits(search, [partial(is_marked, visit) for visit in visits])

@@ -11,21 +11,13 @@ from spectrace.base.deadline import MemoryLimitExceeded
 from spectrace.base.temporal.formulas import Atom
 from spectrace.base.temporal.tableau import Letter, Tableau
 from spectrace.engines.native.kernels.kernel_code import get_kernels
+from spectrace.engines.native.kernels.liveness.graph_fields import Graph
 from spectrace.engines.native.liveness.graph import Array
 
 PRODUCT_KERNELS = get_kernels("liveness/product")
 
 MAX_PAIRS = 2**31 - 1  # pairs are numbered with 32 bits
 PAIR_BYTES = 8
-
-
-class Edges(NamedTuple):
-    """A graph as kernels/liveness/cycles.py describes it."""
-
-    ends: Array
-    targets: Array
-    turns: Array
-    moves: Array
 
 
 class Letters(NamedTuple):
@@ -63,7 +55,7 @@ class Product:
     def __init__(
         self,
         tableau: Tableau,
-        edges: Edges,
+        edges: Graph,
         initial: Array,
         first_letters: Letters,
         letters: Letters,
@@ -85,9 +77,8 @@ class Product:
         queue[: len(first_pairs)] = first_pairs
         by_edge = any(atom.is_action for atom in tableau.stem_atoms)
         reached = PRODUCT_KERNELS.explore_product(
-            *edges, letters.numbers, by_edge, rows, successors, self._before, queue,
-            len(first_pairs),
-        )  # fmt: skip
+            edges, letters.numbers, by_edge, rows, successors, self._before, queue, len(first_pairs)
+        )
         self._pairs = queue[:reached]
 
     def reached(self, tableau_nodes: Sequence[int]) -> Array:

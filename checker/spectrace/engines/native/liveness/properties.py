@@ -21,12 +21,13 @@ from spectrace.engines.native.codegen.property_bits import split_into_words
 from spectrace.engines.native.jit.compiled import MAX_PREDICATES
 from spectrace.engines.native.kernels.fields import NO_PARENT
 from spectrace.engines.native.kernels.liveness import graph_fields as g
-from spectrace.engines.native.liveness.edge_collector import CYCLE_KERNELS, GRAPH_KERNELS, Array
-from spectrace.engines.native.liveness.edges import LivenessGraph, TooManyPermutations, bare_program
-from spectrace.engines.native.liveness.graph import NO_MOVES
+from spectrace.engines.native.liveness.edge_collector import CYCLE_KERNELS, GRAPH_KERNELS
+from spectrace.engines.native.liveness.edges import LivenessGraph, TooManyPermutations
+from spectrace.engines.native.liveness.graph import NO_MOVES, Array
 from spectrace.engines.native.liveness.lassos import LassoFinder
 from spectrace.engines.native.liveness.nested import NestedSearch
 from spectrace.engines.native.liveness.walk import GraphWalk
+from spectrace.engines.native.programs import strip_program
 from spectrace.engines.native.run import Exploration
 from spectrace.engines.native.searching.memory import address_of
 from spectrace.engines.results import Result, Trace
@@ -37,7 +38,6 @@ from spectrace.spec.semantics.formulas import ExpandedProperty
 from spectrace.spec.semantics.lasso import Lasso
 from spectrace.spec.semantics.liveness import SHAPES, Env, quantifier_cases
 from spectrace.spec.typed import ir
-from spectrace.spec.typed.instance import Instance
 from spectrace.spec.typed.model import Temporal
 from spectrace.spec.typed.operators.table import FALSE
 from spectrace.spec.typed.renaming import close_under_renamings, find_orbits, identities_in
@@ -53,10 +53,8 @@ def check_liveness(exploration: Exploration, result: Result) -> Result:
             return LivenessChecker(exploration).check(result)
     except TooManyPermutations:
         return _check_without_symmetry(exploration, result)
-    except TimeLimitExceeded:
-        return mark_unfinished(result, "time")
-    except MemoryLimitExceeded:
-        return mark_unfinished(result, "memory")
+    except (TimeLimitExceeded, MemoryLimitExceeded) as limit:
+        return mark_unfinished(result, limit.kind)
     except KeyboardInterrupt:
         return mark_unfinished(result, "interrupt")
 
@@ -98,9 +96,9 @@ class LivenessChecker:
         return conclude_liveness(result)
 
     def counterexample(self, prop: Temporal) -> Trace | None:
-        return (
-            self._find_unrecoverable(prop) if prop.kind == "recoverable" else self._find_lasso(prop)
-        )
+        if prop.kind == "recoverable":
+            return self._find_unrecoverable(prop)
+        return self._find_lasso(prop)
 
     @cached_property
     def edges(self) -> LivenessGraph:
@@ -137,25 +135,27 @@ class LivenessChecker:
         functions = {
             f"truths{n}": list(group) for n, group in enumerate(split_into_words(conditions))
         }
-        places = StateLayout(words, slots, types)
-        program = bare_program(self.exploration.program, places)
-        return places, self.edges.compile(program, places, functions)
+        row_layout = StateLayout(words, slots, types)
+        program = strip_program(self.exploration.program, row_layout)
+        return row_layout, self.exploration.compile_further(
+            program, row_layout, functions
+        ).addresses
 
     def _evaluate_pair(self, prop: Temporal, index: int, envs: list[Env]) -> Array:
         """The values of the property's conditions `index` and `index + 1`, as two bits for each
         state and case. `index` must be even.
         """
-        places, functions = self._truths
+        row_layout, functions = self._truths
         names = [name for name, _ in (*prop.binders, *_inner_binders(prop))]
-        slots = [places.slots[f"{name} of {prop.name}"].word for name in names]
-        first_word = slots[0] if slots else places.words
-        values = np.zeros((len(envs), places.words - first_word), np.uint64)
+        slots = [row_layout.slots[f"{name} of {prop.name}"].word for name in names]
+        first_word = slots[0] if slots else row_layout.words
+        values = np.zeros((len(envs), row_layout.words - first_word), np.uint64)
         for case, env in enumerate(envs):
             for name, value in env.items():
                 var = f"{name} of {prop.name}"
-                packed = pack(places.types[var], value)
-                values[case, places.slots[var].word - first_word :][: len(packed)] = packed
-        row = np.zeros(places.words, np.uint64)
+                packed = pack(row_layout.types[var], value)
+                values[case, row_layout.slots[var].word - first_word :][: len(packed)] = packed
+        row = np.zeros(row_layout.words, np.uint64)
         truth = np.zeros((self.edges.count, len(envs)), np.uint8)
         word, bit = divmod(self._first_bits[prop.name] + index, MAX_PREDICATES)
         for part, first in zip(self.edges.partitions, self.edges.firsts, strict=False):
@@ -193,7 +193,10 @@ class LivenessChecker:
         With symmetry a group is a whole orbit; without, one representative of an orbit.
         """
         if not self.exploration.symmetry:
-            yield from (([env], NO_MOVES) for env in representatives(self.instance, prop))
+            # symmetric cases have the same verdict
+            cases = quantifier_cases(prop)
+            for env in skip_symmetric(self.instance, cases, key=lambda env: tuple(env.values())):
+                yield [env], NO_MOVES
             return
         envs = {tuple(env.values()): env for env in quantifier_cases(prop)}
         valuations, numbers = close_under_renamings(envs, self.edges.neighbours)
@@ -287,11 +290,3 @@ def _agree_on_inner_values(prop: Temporal, cases: list[ExpandedProperty]) -> boo
         tuple(tuple(env.get(name) for name in names) for _, env in case.atoms) for case in cases
     }
     return len(values) == 1 and not any(True for _ in identities_in(values.pop()))
-
-
-def representatives(instance: Instance, prop: Temporal) -> Iterator[Env]:
-    """The cases up to renaming of identities, since symmetric ones have the same verdict."""
-    return skip_symmetric(instance, quantifier_cases(prop), key=lambda env: tuple(env.values()))
-
-
-__all__ = ["LivenessChecker", "check_liveness"]

@@ -6,17 +6,17 @@ to step. A walk undoes these renamings, so it is a real behaviour.
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from dataclasses import replace
 
 import numpy as np
 
 from spectrace.engines.liveness import replay_lasso
-from spectrace.engines.native.liveness.edge_collector import Array
 from spectrace.engines.native.liveness.edges import LivenessGraph
+from spectrace.engines.native.liveness.graph import Array
 from spectrace.engines.results import Trace
 from spectrace.spec.semantics.interpreter import State
-from spectrace.spec.semantics.lasso import Lasso
+from spectrace.spec.semantics.lasso import CycleSearch, Lasso
 from spectrace.spec.semantics.liveness import FairnessCondition
 from spectrace.spec.typed.renaming import identities_in, rename_identities
 from spectrace.spec.typed.symmetry import display_names
@@ -38,8 +38,8 @@ class GraphWalk:
         self.targets = targets
         self.moves = moves
         self.cases = int(moves.shape[1])
-        self.positions = list[Position]()
-        self.numbers = dict[Position, int]()
+        self.positions: list[Position] = []
+        self.numbers: dict[Position, int] = {}
         self._cached_steps: dict[int, list[tuple[int | None, frozenset[FairnessCondition]]]] = {}
         self.conditions: dict[tuple[Rec, tuple[int, ...]], frozenset[FairnessCondition]] = {}
         self.states: dict[int, State] = {}
@@ -60,14 +60,14 @@ class GraphWalk:
         target = int(self.edges.targets[edge])
         if not names:
             return self.number((target, names, case))
-        turn = int(self.edges.turns[edge])
-        if turn not in self.inverses:
-            self.inverses[turn] = np.argsort(self.edges.permutations[turn]).tolist()
-        new_names = tuple([names[x] for x in self.inverses[turn]])
+        perm = int(self.edges.edge_perms[edge])
+        if perm not in self.inverses:
+            self.inverses[perm] = np.argsort(self.edges.permutations[perm]).tolist()
+        new_names = tuple([names[x] for x in self.inverses[perm]])
         return self.number((target, new_names, self.case_after(edge, case)))
 
     def case_after(self, edge: int, case: int) -> int:
-        return int(self.moves[self.edges.turns[edge], case]) if self.cases > 1 else case
+        return int(self.moves[self.edges.edge_perms[edge], case]) if self.cases > 1 else case
 
     def case_before(self, edge: int, case: int) -> int:
         return next(x for x in range(self.cases) if self.case_after(edge, x) == case)
@@ -97,20 +97,20 @@ class GraphWalk:
 
     def _steps(self, n: int) -> Iterator[tuple[int | None, frozenset[FairnessCondition]]]:
         state, names, _ = self.positions[n]
-        for edge, way in self.edges.steps(state):
+        for edge, label in self.edges.steps(state):
             target = None if self.targets[edge] < 0 else self.after(n, edge)
-            yield target, self._conditions_met(way, names)
+            yield target, self._conditions_met(label, names)
 
     def _conditions_met(
-        self, way: Rec | None, names: tuple[int, ...]
+        self, label: Rec | None, names: tuple[int, ...]
     ) -> frozenset[FairnessCondition]:
-        if way is None:
+        if label is None:
             return frozenset()
-        if (way, names) not in self.conditions:
-            self.conditions[way, names] = frozenset(
-                [self.edges.condition(rename_identities(way, self._renaming(names)))]
+        if (label, names) not in self.conditions:
+            self.conditions[label, names] = frozenset(
+                [self.edges.condition(rename_identities(label, self._renaming(names)))]
             )
-        return self.conditions[way, names]
+        return self.conditions[label, names]
 
     def _renaming(self, names: tuple[int, ...]) -> dict[Id, Id]:
         return {x: self.edges.elements[i] for x, i in zip(self.edges.elements, names, strict=True)}
@@ -129,6 +129,15 @@ class GraphWalk:
         return a == b or (
             self.positions[a][0] == self.positions[b][0] and self.state(a) == self.state(b)
         )
+
+    def search_cycle(self, zone: Array, visits: Callable[[int], bool], start: int) -> CycleSearch:
+        """The search for a cycle from a position, within its component in `zone`."""
+        component = zone[self.node(start)]
+
+        def is_inside(n: int) -> bool:
+            return bool(zone[self.node(n)] == component)
+
+        return CycleSearch(start, is_inside, visits, self.steps, self.following, self.same)
 
     def trace(self, lasso: Lasso) -> Trace:
         """The lasso replayed by the reference interpreter.
@@ -158,6 +167,3 @@ class GraphWalk:
             renamed,
             lambda n: {var: rename_identities(v, names) for var, v in self.state(n).items()},
         )
-
-
-__all__ = ["GraphWalk"]

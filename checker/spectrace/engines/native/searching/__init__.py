@@ -11,6 +11,7 @@ Terms:
 - event: a violation, evaluation error or deadlock. It ends the search after its level.
 - witness: the first state in which a watched predicate is true.
 
-`MemorySearch` (search.py) and `DiskSearch` (external.py) both offer the queries of `StateStore`
-(states.py). Their levels are saved by checkpoint.py and levels.py respectively.
+`MemorySearch` (search.py) and `DiskSearch` (external.py) extend `Search` (running.py), and
+offer the queries of `StateStore` (states.py). Their levels are saved by checkpoint.py and levels.py
+respectively.
 """

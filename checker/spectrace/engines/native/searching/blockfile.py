@@ -32,6 +32,9 @@ MAX_GAP = 1 << 16  # a gap of up to this many bytes between two blocks is read, 
 PADDING = 8  # bytes after the last of the blocks packed together, which kernels may read and write
 
 Index = NDArray[np.uint64]  # an entry for each block
+# Blocks in memory, as the kernels take them: the address of their bytes, the offset of these in the
+# file, the address of their index, their number, and the words of a row.
+Span = tuple[int, int, int, int, int]
 
 
 def block_rows(words: int) -> int:
@@ -47,14 +50,8 @@ def sort(rows: Rows) -> None:
         return
     spare = np.zeros(words, np.uint64)
     groups = np.zeros((2, b.DIGITS), np.int64)
-    BLOCK_KERNELS.sort(
-        address_of(rows),
-        n,
-        words,
-        address_of(spare),
-        groups,
-        np.empty((n // b.SHORT_RUN + 1, 3), np.int64),
-    )
+    todo = np.empty((n // b.SHORT_RUN + 1, 3), np.int64)
+    BLOCK_KERNELS.sort(address_of(rows), n, words, address_of(spare), groups, todo)
 
 
 def merge_rows(pieces: Iterable[Rows], words: int) -> Rows:
@@ -90,7 +87,7 @@ def write(file: int, data: NDArray[Any], at: int) -> None:
     while rest:
         written = os.pwrite(file, rest, at)
         rest = rest[written:]
-        at = at + written
+        at += written
 
 
 def pack_rows(rows: Rows) -> tuple[NDArray[np.uint8], Index]:
@@ -99,7 +96,7 @@ def pack_rows(rows: Rows) -> tuple[NDArray[np.uint8], Index]:
     Returns the bytes, and an index with offsets relative to their start.
     """
     n, words = rows.shape
-    rows_per_block = block_rows(rows.shape[1])
+    rows_per_block = block_rows(words)
     index = np.empty((-(-n // rows_per_block), 2 * words + 3), np.uint64)
     data = np.empty(n * words * 8 + n * words // 2 + len(index) + PADDING, np.uint8)
     size = PADDING + BLOCK_KERNELS.pack(
@@ -130,13 +127,9 @@ class BlockFile:
         self.size = size
         self.spare = spare
         self.block_rows = block_rows(words)
-        self._file = open_file(path)
+        self.descriptor = open_file(path)
         self._lock = threading.Lock()
-        os.ftruncate(self._file, size)
-
-    @property
-    def descriptor(self) -> int:
-        return self._file
+        os.ftruncate(self.descriptor, size)
 
     def put(self, rows: Rows) -> Index:
         """Adds sorted rows; returns the index of their blocks. Raises OSError."""
@@ -148,8 +141,8 @@ class BlockFile:
             raise OSError(errno.ENOSPC, os.strerror(errno.ENOSPC), str(self.path))
         with self._lock:
             at = self.size
-            self.size = self.size + len(data)
-        write(self._file, data, at)
+            self.size += len(data)
+        write(self.descriptor, data, at)
         placed = index.copy()
         placed[:, 2 * self.words + b.OFFSET] += np.uint64(at)
         return placed
@@ -163,11 +156,8 @@ class BlockFile:
     def read(self, index: Index, address: int) -> int:
         """Writes the rows of some blocks to an address; returns their number. Raises OSError."""
         n = 0
-        for data, start, blocks in self._read_spans(index):
-            target = address + 8 * self.words * n
-            n += BLOCK_KERNELS.unpack(
-                address_of(data), start, address_of(blocks), len(blocks), self.words, target
-            )
+        for span in self._read_spans(index):
+            n += BLOCK_KERNELS.unpack(*span, address + 8 * self.words * n)
         return n
 
     def mark(self, index: Index, rows: Rows, marks: NDArray[np.uint8]) -> None:
@@ -178,45 +168,27 @@ class BlockFile:
             address_of(index), len(index), self.words, *wanted, address_of(candidates)
         )
         scratch = np.empty((self.block_rows, self.words), np.uint64)
-        for data, start, blocks in self._read_spans(index[candidates[:count]]):
-            BLOCK_KERNELS.mark_known(
-                address_of(data),
-                start,
-                address_of(blocks),
-                len(blocks),
-                self.words,
-                *wanted,
-                marks,
-                address_of(scratch),
-            )
+        for span in self._read_spans(index[candidates[:count]]):
+            BLOCK_KERNELS.mark_known(*span, *wanted, marks, address_of(scratch))
 
     def add_checksums(self, index: Index) -> None:
         """Completes an index that was read from a file. Raises OSError, CheckpointError."""
-        for data, start, blocks in self._read_unverified_spans(index):
-            BLOCK_KERNELS.checksums(
-                address_of(data), start, address_of(blocks), len(blocks), self.words, True
-            )
+        for span in self._read_unverified_spans(index):
+            BLOCK_KERNELS.checksums(*span, True)
 
     def verify(self, index: Index) -> None:
         """Raises CheckpointError if one of these blocks is damaged."""
         for _ in self._read_spans(index):
             pass
 
-    def _read_spans(self, index: Index) -> Iterator[tuple[NDArray[np.uint8], int, Index]]:
-        """Reads nearby blocks together.
-
-        Yields the bytes, their offset in the file, and the index of their blocks.
-        """
-        for data, start, blocks in self._read_unverified_spans(index):
-            if BLOCK_KERNELS.checksums(
-                address_of(data), start, address_of(blocks), len(blocks), self.words, False
-            ):
+    def _read_spans(self, index: Index) -> Iterator[Span]:
+        for span in self._read_unverified_spans(index):
+            if BLOCK_KERNELS.checksums(*span, False):
                 raise damage_error(self.path)
-            yield data, start, blocks
+            yield span
 
-    def _read_unverified_spans(
-        self, index: Index
-    ) -> Iterator[tuple[NDArray[np.uint8], int, Index]]:
+    def _read_unverified_spans(self, index: Index) -> Iterator[Span]:
+        """Reads nearby blocks together. A span is valid until the next one is read."""
         starts = index[:, 2 * self.words + b.OFFSET].astype(np.int64)
         ends = starts + (index[:, 2 * self.words + b.BYTES].astype(np.int64) & b.SIZE_MASK)
         apart = (starts[1:] < ends[:-1]) | (starts[1:] > ends[:-1] + MAX_GAP)
@@ -225,17 +197,14 @@ class BlockFile:
             while first < last:
                 start = int(starts[first])
                 stop = first + max(1, int(np.searchsorted(ends[first:last], start + READ_BYTES)))
-                yield (
-                    self._read_bytes(start, int(ends[stop - 1]) + PADDING),
-                    start,
-                    index[first:stop],
-                )
+                data = self._read_bytes(start, int(ends[stop - 1]) + PADDING)
+                yield address_of(data), start, address_of(index[first:]), stop - first, self.words
                 first = stop
 
     def _read_bytes(self, start: int, end: int) -> NDArray[np.uint8]:
-        data = os.pread(self._file, end - start, start)
+        data = os.pread(self.descriptor, end - start, start)
         while start + len(data) < end:
-            more = os.pread(self._file, end - start - len(data), start + len(data))
+            more = os.pread(self.descriptor, end - start - len(data), start + len(data))
             if not more:
                 raise damage_error(self.path, "it is shorter than it was")
             data += more
@@ -244,22 +213,7 @@ class BlockFile:
     def truncate(self, size: int = 0) -> None:
         """Removes the blocks from an offset on."""
         self.size = size
-        os.ftruncate(self._file, size)
+        os.ftruncate(self.descriptor, size)
 
     def close(self) -> None:
-        os.close(self._file)
-
-
-__all__ = [
-    "BLOCK_KERNELS",
-    "BlockFile",
-    "Index",
-    "block_rows",
-    "count_less",
-    "merge_rows",
-    "open_file",
-    "pack_rows",
-    "sort",
-    "without_checksums",
-    "write",
-]
+        os.close(self.descriptor)

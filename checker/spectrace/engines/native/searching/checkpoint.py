@@ -16,27 +16,26 @@ import time
 import zlib
 from collections import deque
 from collections.abc import Callable, Iterator
-from concurrent.futures import Future, ThreadPoolExecutor
 from contextlib import suppress
 from dataclasses import dataclass, field
 from functools import partial
 from itertools import pairwise
 from pathlib import Path
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 import numpy as np
 from numpy.typing import NDArray
 
 from spectrace.base.exits import system_error
 from spectrace.base.files import flush, replace
-from spectrace.engines.native.searching.checksums import (
-    CheckpointError,
-    checksum_of_json,
-    damage_error,
-    verify_file,
-)
+from spectrace.engines.native.searching.calls import start_pool
+from spectrace.engines.native.searching.checksums import CheckpointError as CheckpointError
+from spectrace.engines.native.searching.checksums import checksum_of_json, damage_error, verify_file
 from spectrace.engines.native.searching.findings import SearchCounters
 from spectrace.engines.native.searching.partition import Partition, Rows
+
+if TYPE_CHECKING:
+    from concurrent.futures import Future
 
 # The formats of a checkpoint: states in the order found; sorted (levels.py); spread over several
 # machines.
@@ -255,28 +254,28 @@ def _read_manifest(file: Path) -> dict[str, Any]:
     return data
 
 
+def _peek(path: Path, key: str) -> Any:
+    """An entry of the manifest in a folder. None after an error; `SearchFolder.read` reports it."""
+    with suppress(CheckpointError, OSError, ValueError, LookupError, TypeError):
+        return _read_manifest(path / "checkpoint.json")[key]
+    return None
+
+
 def lacks_checksums(path: Path) -> bool:
     """Is the search in this folder saved in a format without checksums?"""
-    with suppress(CheckpointError, OSError, ValueError, LookupError, TypeError):
-        return _read_manifest(path / "checkpoint.json")["format"] in WITHOUT_CHECKSUMS
-    return False
+    return _peek(path, "format") in WITHOUT_CHECKSUMS
 
 
 def read_input_hashes(path: Path) -> dict[str, str]:
     """The hashes of the inputs of the search that is saved in a folder; empty if unreadable."""
-    with suppress(CheckpointError, OSError, ValueError, LookupError, TypeError):
-        return dict(_read_manifest(path / "checkpoint.json")["same"])
-    return {}
+    hashes = _peek(path, "same")
+    return hashes if isinstance(hashes, dict) else {}
 
 
 def read_capacities(path: Path) -> dict[str, Any]:
-    """The capacities of the search that is saved in a folder.
-
-    Empty if they cannot be read; `SearchFolder.read` reports the error.
-    """
-    with suppress(CheckpointError, OSError, ValueError, LookupError, TypeError):
-        return dict(_read_manifest(path / "checkpoint.json")["rooms"])
-    return {}
+    """The capacities of the search that is saved in a folder; empty if unreadable."""
+    capacities = _peek(path, "rooms")
+    return capacities if isinstance(capacities, dict) else {}
 
 
 @dataclass(frozen=True)
@@ -331,7 +330,7 @@ class Checkpoint:
         self._files = [open(name, "r+b" if saved else "wb") for name in names]  # noqa: SIM115
         for file, size in zip(self._files, sizes.values(), strict=True):
             file.seek(size)
-        self._writer = ThreadPoolExecutor(1)
+        self._writer = start_pool(1)
         self._broken = False
         self._pending: deque[Future[None]] = deque()
 
@@ -356,7 +355,7 @@ class Checkpoint:
         """The counters and witnesses at the end of the last saved level."""
         saved = self.saved or SavedLevels()
         witnesses = {
-            which: ([int(w) for w in self.read(state, state + 1)[0][0]], at)
+            which: (self.read(state, state + 1)[0][0].tolist(), at)
             for which, (state, at) in saved.witnesses.items()
         }
         return SearchCounters(saved.transitions, saved.stats, saved.cut, saved.outside, witnesses)
@@ -455,14 +454,8 @@ class Checkpoint:
 
         Raises OSError.
         """
-        saved = SavedLevels(
-            list(ends),
-            counters.transitions,
-            counters.stats,
-            counters.cut,
-            counters.outside,
-            self.witnesses,
-        )
+        saved = SavedLevels(list(ends), **vars(counters))
+        saved.witnesses = self.witnesses  # by the numbers of their states
         self._in_background(self._commit, saved)
 
     def _commit(self, saved: SavedLevels) -> None:
@@ -508,13 +501,3 @@ class Checkpoint:
 
 def _format_setting(name: str, value: Any) -> str:
     return f"{name} = {str(value).lower() if isinstance(value, bool) else value}"
-
-
-__all__ = [
-    "Checkpoint",
-    "CheckpointError",
-    "SavedLevels",
-    "SearchFolder",
-    "lacks_checksums",
-    "read_capacities",
-]

@@ -12,12 +12,11 @@ level by level.
 from __future__ import annotations
 
 import threading
-import time
 from collections.abc import Callable, Iterable, Iterator
 from concurrent.futures import ThreadPoolExecutor, wait
 from dataclasses import dataclass
 from functools import partial
-from itertools import pairwise
+from itertools import islice, pairwise
 from typing import Any
 
 import numpy as np
@@ -25,6 +24,7 @@ from numpy.typing import NDArray
 
 from spectrace.base.limits import Limits, Progress
 from spectrace.engines.native.kernels import fields as k
+from spectrace.engines.native.kernels.event_fields import EVENT_WORDS
 from spectrace.engines.native.searching.blockfile import (
     BLOCK_KERNELS,
     BlockFile,
@@ -34,7 +34,7 @@ from spectrace.engines.native.searching.blockfile import (
     merge_rows,
     sort,
 )
-from spectrace.engines.native.searching.findings import Findings, SearchCounters
+from spectrace.engines.native.searching.findings import SearchCounters
 from spectrace.engines.native.searching.levels import DiskLevels
 from spectrace.engines.native.searching.memory import address_of
 from spectrace.engines.native.searching.partition import (
@@ -45,13 +45,14 @@ from spectrace.engines.native.searching.partition import (
     Partition,
     Rows,
 )
-from spectrace.engines.native.searching.search import (
+from spectrace.engines.native.searching.running import (
     PROGRESS_SECONDS,
     REPORTED_LEVELS,
+    Search,
     SearchOutcome,
-    path_backwards,
+    Upgrade,
 )
-from spectrace.engines.native.searching.states import StateStore, Upgrade
+from spectrace.engines.native.searching.search import path_backwards
 
 CHUNK = 1 << 16  # states that a thread reads at once; fewer with little memory
 MERGE_STATES = 1 << 21  # states that a thread merges at once; fewer with little memory
@@ -117,12 +118,11 @@ class FileRun:
         return rows[start:end]
 
 
-class DiskSearch(StateStore):
-    """A search from disk. Call `run` once; then the states can be read until `close`.
+class DiskSearch(Search):
+    """A search from disk.
 
     memory: its limit in bytes.
     counters: the counters and witnesses from before the last level was expanded.
-    upgrade: as for `MemorySearch`.
     """
 
     def __init__(
@@ -138,18 +138,15 @@ class DiskSearch(StateStore):
         upgrade: Upgrade | None = None,
     ) -> None:
         successor_memory = int(SUCCESSOR_SHARE * memory)
-        super().__init__(kernel, successor_memory)
+        super().__init__(kernel, successor_memory, limits, progress, upgrade)
         max_threads = successor_memory // (BUFFER_FACTOR * self._parts[0].buffer_bytes)
         threads = max(1, min(threads, max_threads))
         self._partition_memory = self._parts[0].memory = successor_memory // threads
-        self.limits = limits
         self.threads = threads
         self.levels = levels
-        self.progress = progress
-        self.clock = clock
+        self._began = clock.began
         self._end = clock.end
         self._cpu = clock.cpu
-        self.upgrade = upgrade
         self._parts += [
             Partition(kernel, 0, 1, self._partition_memory, halt=self._halt.cell)
             for _ in range(threads - 1)
@@ -163,10 +160,8 @@ class DiskSearch(StateStore):
         self._merge_rows = max(rows, min(MERGE_STATES, merge_memory // (64 * words)))
         self._runs = BlockFile(levels.folder.path / "runs", words, 0, levels.folder.spare)
         self._run_indices: list[Index] = []
-        # counters at the start, and after the last finished level
-        self._at_start = counters
+        self._continue_counting(counters)
         self._at_level_end = counters
-        self._findings = Findings(kernel.stop, kernel.watch)
         self._rows_by_id: list[tuple[Rows, int]] = []  # states that have an id, with their depths
         witnesses = {
             which: (self._new_id(row, depth), depth)
@@ -180,9 +175,6 @@ class DiskSearch(StateStore):
         self._chunks: Iterator[Index] = iter(())
         self._unexpanded = 0  # states of this level that are still to be expanded
         self._merged = 0  # new states found in this level
-        self._exhausted = False
-        self._peak = 0
-        self._reported = time.perf_counter()
 
     # -- running
 
@@ -192,7 +184,7 @@ class DiskSearch(StateStore):
         Returns the limit or interrupt that stopped it, or None.
         """
         with self._halt(self._end):
-            return self._catch_limits(partial(self._take, levels))
+            return self._catch_limits(partial(self._store_levels, levels))
 
     def run(self) -> SearchOutcome:
         """Explores. Never raises for a limit or Ctrl-C: the outcome says what stopped it."""
@@ -202,7 +194,10 @@ class DiskSearch(StateStore):
             self._collect_events(len(self.levels.sizes) - 1)
             self._save()
         self._runs.truncate()
-        return self._make_outcome(stopped)
+        outcome = self._make_outcome(stopped, self.levels.used_bytes)
+        if self.limits.max_states is not None:
+            outcome.distinct = min(outcome.distinct, self.limits.max_states)
+        return outcome
 
     def _catch_limits(self, work: Callable[[], str | None]) -> str | None:
         try:
@@ -259,16 +254,19 @@ class DiskSearch(StateStore):
 
     def _expand(self, level: int) -> None:
         """Finds the successors of all states of a level."""
-        index = self.levels.level(level)
         self._unexpanded = self.levels.sizes[level]
         self._merged = 0
-        self._chunks = (index[i : i + self._blocks] for i in range(0, len(index), self._blocks))
+        self._chunks = self._split_index(self.levels.level(level))
         for part in self._parts:
             part.put(DEPTH=level, LAST=level, WANT=self._findings.want)
         self._run_in_pool(
             self._expand_chunks,
             self._parts if self._unexpanded >= PARALLEL_LEVEL else self._parts[:1],
         )
+
+    def _split_index(self, index: Index) -> Iterator[Index]:
+        """The blocks in chunks."""
+        return (index[i : i + self._blocks] for i in range(0, len(index), self._blocks))
 
     def _run_in_pool(self, work: Callable[[Any], Any], items: Iterable[Any]) -> list[Any]:
         """Calls a function for each item in the thread pool, and reports progress meanwhile."""
@@ -374,7 +372,7 @@ class DiskSearch(StateStore):
             self._merged += len(rows)
         return file.put(rows)
 
-    def _take(self, levels: Iterable[Iterable[Rows]]) -> None:
+    def _store_levels(self, levels: Iterable[Iterable[Rows]]) -> None:
         """Stores levels that are known already."""
         for pieces in levels:
             for rows in pieces:
@@ -403,67 +401,21 @@ class DiskSearch(StateStore):
         return len(self._rows_by_id) - 1
 
     def _current_counters(self) -> SearchCounters:
-        parts = self._parts
-        before = self._at_start
+        transitions, cut, *stats = self._sum_counters().tolist()
         witnesses = {
-            which: ([int(w) for w in self._rows_by_id[i][0]], depth)
-            for which, (i, depth) in self._findings.witnesses.items()
+            which: (self.row(state).tolist(), depth)
+            for which, (state, depth) in self._findings.witnesses.items()
         }
-        return SearchCounters(
-            before.transitions + sum(part.transitions for part in parts),
-            [int(n) for n in sum((part.stats for part in parts), np.array(before.stats, np.int64))],
-            before.cut + sum(int(part.event[0]) for part in parts),
-            before.outside,
-            witnesses,
-        )
+        return SearchCounters(transitions, stats, cut, self._outside, witnesses)
 
-    def _make_outcome(self, stopped: str | None) -> SearchOutcome:
-        self._update_peak()
-        now = self._current_counters()
-        distinct = self.levels.distinct
-        max_states = self.limits.max_states
-        return SearchOutcome(
-            distinct=distinct if max_states is None else min(distinct, max_states),
-            transitions=now.transitions,
-            cut=now.cut,
-            outside=now.outside,
-            depth=max(0, len(self.levels.sizes) - 1),
-            stats=np.array(now.stats, np.int64),
-            exhausted=self._exhausted,
-            stopped_by=None if stopped == "done" else stopped,
-            events=self._findings.events,
-            witnesses=self._findings.witnesses,
-            seconds=time.perf_counter() - self.clock.began,
-            cpu_seconds=time.process_time() - self.clock.cpu,
-            peak_memory_bytes=self._peak,
-            bytes_per_state=self.levels.used_bytes / max(1, distinct),
-        )
-
-    def _update_peak(self) -> None:
-        self._peak = max(self._peak, self.used_bytes)
-
-    def _report_progress(self) -> None:
-        now = time.perf_counter()
-        if self.progress and now - self._reported >= PROGRESS_SECONDS:
-            self._reported = now
-            sizes = self.levels.sizes
-            depth = max(0, len(self.levels.sizes) - 1)
-            transitions = self._at_start.transitions + sum(part.transitions for part in self._parts)
-            states = self.levels.distinct + self._merged
-            seconds = now - self.clock.began
-            disk = self.levels.used_bytes + self._runs.size
-            self.progress(
-                Progress(
-                    states,
-                    transitions,
-                    self._unexpanded,
-                    depth,
-                    seconds,
-                    self.used_bytes,
-                    tuple(sizes[-REPORTED_LEVELS:]),
-                    disk,
-                )
-            )
+    def _measure_progress(self, transitions: int, seconds: float) -> Progress:
+        sizes = self.levels.sizes
+        states = self.levels.distinct + self._merged
+        depth = max(0, len(sizes) - 1)
+        levels = tuple(sizes[-REPORTED_LEVELS:])
+        disk = self.levels.used_bytes + self._runs.size
+        memory = self.used_bytes
+        return Progress(states, transitions, self._unexpanded, depth, seconds, memory, levels, disk)
 
     # -- the states
 
@@ -507,14 +459,9 @@ class DiskSearch(StateStore):
         for part in self._parts:
             # any known state other than `row`
             part.recent[:] = self.levels.file.rows(self.levels.level(level)[:1])[0]
-        index = self.levels.level(level)
-        size = len(self._parts) * self._blocks
-        for first in range(0, len(index), size):
-            chunks = [
-                index[i : i + self._blocks]
-                for i in range(first, min(len(index), first + size), self._blocks)
-            ]
-            scan = partial(self._predecessor_in_chunk, row)
+        remaining = self._split_index(self.levels.level(level))
+        scan = partial(self._predecessor_in_chunk, row)
+        while chunks := list(islice(remaining, len(self._parts))):
             for predecessor in self._pool.map(scan, self._parts, chunks):
                 if predecessor is not None:
                     return predecessor
@@ -546,33 +493,18 @@ class DiskSearch(StateStore):
         return stored
 
     def states(self) -> Iterator[Rows]:
-        for i in range(0, len(self.levels.index), self._blocks):
-            yield self.levels.file.rows(self.levels.index[i : i + self._blocks])
-
-    def sweep(self, check_address: int, want: int) -> int:
-        hit = 0
-        part = self._parts[0]
-        with self.halting():
-            for i in range(0, len(self.levels.index), self._blocks):
-                if hit & want == want:
-                    break
-                chunk = self.levels.index[i : i + self._blocks]
-                n = self.levels.file.read(chunk, part.arena.address)
-                hit |= KERNELS.sweep(part.p, check_address, want & ~hit, 0, n)
-                self.check_halt(True)
-        return hit
+        return map(self.levels.file.rows, self._split_index(self.levels.index))
 
     def has_deadlock(self, terminal_address: int, depth: int | None) -> bool:
         # its buffer is large enough for the successors of any state
         part = max(self._parts, key=lambda part: part.cap)
         stats = np.zeros_like(part.stats)
-        event = np.zeros(4, np.int64)
+        event = np.zeros(EVENT_WORDS, np.int64)
         expanded = len(self.levels.sizes) - (not self._exhausted)
         with self.halting():
             for level in range(expanded if depth is None else min(depth + 1, expanded)):
-                index = self.levels.level(level)
-                for i in range(0, len(index), self._blocks):
-                    n = self.levels.file.read(index[i : i + self._blocks], part.arena.address)
+                for chunk in self._split_index(self.levels.level(level)):
+                    n = self.levels.file.read(chunk, part.arena.address)
                     state = FORGET_KERNELS.first_stuck(
                         part.p, 0, n, terminal_address, address_of(stats), address_of(event)
                     )
@@ -587,6 +519,3 @@ class DiskSearch(StateStore):
         self._runs.path.unlink(missing_ok=True)
         self.levels.close()
         super().close()
-
-
-__all__ = ["DiskSearch", "SearchClock"]

@@ -80,6 +80,3 @@ class Findings:
         else:
             self.witnesses[which] = state, level + 1
             self.want &= ~(1 << which)
-
-
-__all__ = ["Findings", "SearchCounters", "SearchEvent"]

@@ -5,10 +5,9 @@ States are numbered as in a checkpoint: level by level, and within a level parti
 
 from __future__ import annotations
 
-import ctypes
 from bisect import bisect_right
 from collections.abc import Iterator
-from concurrent.futures import ThreadPoolExecutor
+from dataclasses import replace
 from itertools import pairwise
 from operator import itemgetter
 
@@ -16,11 +15,11 @@ import numpy as np
 
 from spectrace.base.fast_dataclass import dataclass
 from spectrace.engines.native.kernels import fields as k
+from spectrace.engines.native.searching.calls import start_pool, wrap_function
 from spectrace.engines.native.searching.checkpoint import Ids, SavedLevels
 from spectrace.engines.native.searching.memory import address_of
 from spectrace.engines.native.searching.partition import Partition, Rows
 
-CONVERT = ctypes.CFUNCTYPE(ctypes.c_int64, *[ctypes.c_int64] * 6)
 PIECE_BYTES = 1 << 22  # size of the rows that are converted at once
 # bytes for a state beside its row, at most: its parent, its share of the table, its new id
 OVERHEAD_BYTES = 40
@@ -53,14 +52,7 @@ class FinishedLevels:
             which: (self._global_number(state), depth)
             for which, (state, depth) in counters.witnesses.items()
         }
-        self.saved = SavedLevels(
-            list(map(sum, ends)),
-            counters.transitions,
-            counters.stats,
-            counters.cut,
-            counters.outside,
-            witnesses,
-        )
+        self.saved = replace(counters, ends=list(map(sum, ends)), witnesses=witnesses)
 
     @property
     def used_bytes(self) -> int:
@@ -126,15 +118,15 @@ class CarriedLevels:
         Ends early on a halt. Raises CarryFailed.
         """
         words = parts[0].words
-        convert = CONVERT(self.convert)
+        convert = wrap_function(self.convert, 6)
 
         def convert_rows(part: Partition, rows: Rows, out: Rows) -> bool:
             canonical = int(part.p[k.CANON]), int(part.p[k.PLAN])
             halt = address_of(part.halt)
-            written: int = convert(address_of(rows), len(rows), address_of(out), *canonical, halt)
+            written = convert(address_of(rows), len(rows), address_of(out), *canonical, halt)
             return written == len(rows)
 
-        with ThreadPoolExecutor(len(parts)) as pool:
+        with start_pool(len(parts)) as pool:
             for rows, parents in self.levels.pieces(max(1, PIECE_BYTES // (8 * words))):
                 out = np.empty((len(rows), words), np.uint64)
                 threads = 1 if len(rows) < 256 * len(parts) else len(parts)
@@ -147,6 +139,3 @@ class CarriedLevels:
                 if not all(completed):
                     raise CarryFailed
                 yield out, parents
-
-
-__all__ = ["CarriedLevels", "CarryFailed", "FinishedLevels"]

@@ -8,16 +8,18 @@ Invariant: a cell stays set until the next `with` block, or until `clear`.
 from __future__ import annotations
 
 import ctypes
+import math
 import os
 import select
 import signal
 import threading
 import time
-from types import TracebackType
 from typing import Self
 
 import numpy as np
 from numpy.typing import NDArray
+
+MAX_WAIT_SECONDS = 3600  # at once; `poll` refuses very long times
 
 
 class HaltFlag:
@@ -55,9 +57,7 @@ class HaltFlag:
         self._open_blocks = 1
         return self
 
-    def __exit__(
-        self, _k: type[BaseException] | None, _e: BaseException | None, _t: TracebackType | None
-    ) -> None:
+    def __exit__(self, *_: object) -> None:
         self._open_blocks -= 1
         if self._open_blocks:
             return
@@ -100,14 +100,16 @@ class HaltFlag:
         self._set(1)  # in case the watching thread was not ready yet
 
     def _watch(self) -> None:
+        pipe = select.poll()  # `select` fails in a process with more than 1024 open files
+        pipe.register(self._read, select.POLLIN)
         while True:
-            timeout = None if self._end is None else max(0.0, self._end - time.perf_counter())
-            ready, _, _ = select.select([self._read], [], [], timeout)
-            signals = os.read(self._read, 64) if ready else b""
+            end = math.inf if self._end is None else self._end
+            seconds = min(max(0.0, end - time.perf_counter()), MAX_WAIT_SECONDS)
+            signals = os.read(self._read, 64) if pipe.poll(1000 * seconds) else b""
             if b"\0" in signals:
                 return
-            if not ready or signal.SIGINT in signals:
-                self.signalled = bool(ready)
+            if signal.SIGINT in signals or time.perf_counter() >= end:
+                self.signalled = signal.SIGINT in signals
                 self._set(1)
                 self._end = None
 
@@ -115,6 +117,3 @@ class HaltFlag:
         self.cell[0] = value
         for address in self.others:
             ctypes.c_int64.from_address(address).value = value
-
-
-__all__ = ["HaltFlag"]

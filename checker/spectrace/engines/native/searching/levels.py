@@ -160,6 +160,3 @@ class DiskLevels:
     def close(self) -> None:
         self.file.close()
         os.close(self._index_file)
-
-
-__all__ = ["DiskLevels"]

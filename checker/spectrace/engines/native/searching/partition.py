@@ -13,6 +13,7 @@ from numpy.typing import NDArray
 
 from spectrace.base.fast_dataclass import dataclass
 from spectrace.engines.native.kernels import fields as k
+from spectrace.engines.native.kernels.event_fields import CUT, EVENT_WORDS
 from spectrace.engines.native.kernels.kernel_code import get_kernels
 from spectrace.engines.native.searching.memory import Region, address_of
 from spectrace.engines.native.searching.plan import CanonicalPlan
@@ -123,7 +124,7 @@ class Partition:
         self.arenas = np.zeros(parts, np.int64) if arenas is None else arenas
         self.p = np.zeros(len(k.FIELDS), np.int64)
         self.stats = np.zeros(max(1, kernel.actions), np.int64)
-        self.event = np.zeros(4, np.int64)
+        self.event = np.zeros(EVENT_WORDS, np.int64)
         self.event_states = np.zeros(k.FAULTS + min(kernel.faults, k.MAX_FAULTS) + 1, np.uint64)
         self.ends = np.zeros(k.MAX_ENDS, np.uint64)
         self.level_counters = np.zeros(2 + len(self.stats), np.int64)
@@ -140,17 +141,21 @@ class Partition:
             PARTS=parts,
             WORDS=kernel.words,
             COMPARED=kernel.compared or kernel.words,
+            ACTIONS=len(self.stats),
+            DEADLOCK=kernel.check_deadlock,
             BATCH_ROWS=self.batch,
-        )
-        self._set_functions(kernel)
-        self.put(DEADLOCK=kernel.check_deadlock, QUOTA=NO_LIMIT, BITS=FIRST_BITS, LAST=NO_LIMIT)
-        self.put(
+            QUOTA=NO_LIMIT,
+            BITS=FIRST_BITS,
+            LAST=NO_LIMIT,
             STATS=address_of(self.stats),
             EVENT=address_of(self.event),
             EVENT_STATES=address_of(self.event_states),
+            ENDS=address_of(self.ends),
+            ARENAS=address_of(self.arenas),
+            LEVEL_COUNTERS=address_of(self.level_counters),
+            HALT=address_of(self.halt),
         )
-        self.put(ENDS=address_of(self.ends), ARENAS=address_of(self.arenas))
-        self.put(LEVEL_COUNTERS=address_of(self.level_counters), ACTIONS=len(self.stats))
+        self._set_functions(kernel)
         if kernel.merges:
             self.plan = CanonicalPlan(
                 kernel.words, kernel.sorts, kernel.refine, kernel.permute, kernel.key, kernel.forget
@@ -162,7 +167,6 @@ class Partition:
             RECENT_RAW=address_of(self.recent[1]),
             RECENT_MASK=len(self.recent[0]) - 1,
         )
-        self.put(HALT=address_of(self.halt))
         self.table.grow(k.GROUP_BYTES << FIRST_BITS)
         self.make_buffers(first_cap(self.words))
         self._resize()
@@ -361,7 +365,7 @@ class Partition:
     @property
     def counters(self) -> Cells:
         """The numbers of transitions: all, those that the bound cut, and those of each action."""
-        return np.array([self.transitions, self.event[0], *self.stats], np.int64)
+        return np.array([self.transitions, self.event[CUT], *self.stats], np.int64)
 
     def rows(self) -> Rows:
         return self.arena.view(np.uint64, self.count * self.words).reshape(-1, self.words)

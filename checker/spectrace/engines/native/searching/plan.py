@@ -6,15 +6,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from spectrace.engines.native.kernels.kernel_code import get_kernels
-from spectrace.engines.native.kernels.search.plan_fields import (
-    FIELDS,
-    KEY,
-    LEAVES,
-    OFFSETS,
-    REFINE,
-    ROLE_TABLE_WORDS,
-    ROLE_TABLES,
-)
+from spectrace.engines.native.kernels.search import plan_fields as f
 from spectrace.engines.native.searching.memory import Region, address_of
 
 # words for the messages in networks that are lists: see ../reduction_tables.py
@@ -42,36 +34,34 @@ class CanonicalPlan:
         if sorts and (not permute or not (key or refine)):
             raise ValueError("symmetry needs permute, and key or refine")
         n = sum(sorts)
-        rows = sum(sorts) + 1
-        # the words of each array, in the order of kernels/search/plan_fields.py
-        sizes = [0] * OFFSETS + [len(sorts) + 1, n + 1, n, n, words, n]
-        sizes += [
-            LEAVES * words,
-            LEAVES * n,
-            rows * n,
-            rows * n,
-            rows * n,
-            rows,
-            rows,
-            rows,
-            rows,
-            2 * words + LIST_MASK_WORDS,
-            ROLE_TABLES * ROLE_TABLE_WORDS,
-        ]
-        ends = np.cumsum([FIELDS, *sizes])
+        depths = n + 1  # of the search tree
+        sizes = dict.fromkeys(range(f.FIELDS), 0)  # the words of each array
+        sizes |= dict.fromkeys((f.PERM, f.INVERSE, f.TWIN), n)
+        sizes |= dict.fromkeys((f.COLOURS, f.ORDER, f.ORBIT), depths * n)
+        sizes |= dict.fromkeys((f.CHOSEN, f.FIRST, f.LAST, f.NEXT), depths)
+        sizes |= {
+            f.OFFSETS: len(sorts) + 1,
+            f.SIGNATURES: n + 1,
+            f.IMAGE: words,
+            f.LEAF_IMAGE: f.LEAVES * words,
+            f.LEAF_PERM: f.LEAVES * n,
+            f.REDUCED: 2 * words + LIST_MASK_WORDS,
+            f.ROLE_MEMO: f.ROLE_TABLES * f.ROLE_TABLE_WORDS,
+        }
+        ends = np.cumsum([f.FIELDS, *sizes.values()])
         # memory that is never touched costs nothing
         self._memory = Region(8 * int(ends[-1]), 8 * int(ends[-1]))
         self._cells = self._memory.view(np.int64, int(ends[-1]))
         self.address = address_of(self._cells)
-        self._cells[:FIELDS] = self.address + 8 * ends[:-1]
+        self._cells[: f.FIELDS] = self.address + 8 * ends[:-1]
         forgets = get_kernels("search/forget").address("forget") if forget else 0
-        self._cells[:OFFSETS] = words, len(sorts), n, 0, 0, 0, forgets, forget
+        self._cells[: f.OFFSETS] = words, len(sorts), n, 0, 0, 0, forgets, forget
         self.use(refine, permute, key)
-        self._cells[ends[OFFSETS] : ends[OFFSETS + 1]] = np.cumsum([0, *sorts])
+        self._cells[ends[f.OFFSETS] : ends[f.OFFSETS + 1]] = np.cumsum([0, *sorts])
 
     def use(self, refine: int, permute: int, key: int) -> None:
         """Sets the functions of the spec."""
-        self._cells[REFINE : KEY + 1] = refine, permute, key
+        self._cells[f.REFINE : f.KEY + 1] = refine, permute, key
 
     def __call__(self, row: NDArray[np.uint64]) -> NDArray[np.uint64]:
         """The canonical form of one row, as a new array."""

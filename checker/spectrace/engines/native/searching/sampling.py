@@ -1,6 +1,4 @@
-"""A sample of rows that depends only on which rows there are, not on their order or where they are
-stored.
-"""
+"""A sample of rows that depends only on which rows there are, and not on their order."""
 
 from __future__ import annotations
 

@@ -15,41 +15,41 @@ threads, so a path takes the predecessor with the least row.
 
 from __future__ import annotations
 
-import ctypes
 import time
 from bisect import bisect_right
-from collections.abc import Callable, Iterable, Iterator
-from concurrent.futures import ThreadPoolExecutor
-from contextlib import nullcontext, suppress
+from collections.abc import Callable, Iterable
+from contextlib import nullcontext
 from functools import partial
 from itertools import pairwise
 from operator import itemgetter
+from typing import TYPE_CHECKING
 
 import numpy as np
 
-from spectrace.base.fast_dataclass import dataclass
 from spectrace.base.limits import Limits, Progress
 from spectrace.engines.native.kernels import fields as k
+from spectrace.engines.native.kernels.event_fields import CUT, ERROR_SITE
+from spectrace.engines.native.searching.calls import start_pool
 from spectrace.engines.native.searching.checkpoint import (
     Checkpoint,
-    CheckpointError,
     Ids,
-    SavedLevels,
 )
-from spectrace.engines.native.searching.findings import Findings, SearchCounters, SearchEvent
-from spectrace.engines.native.searching.finished import CarriedLevels, CarryFailed, FinishedLevels
+from spectrace.engines.native.searching.findings import SearchEvent
+from spectrace.engines.native.searching.finished import CarriedLevels, CarryFailed
 from spectrace.engines.native.searching.memory import address_of, available_memory
+from spectrace.engines.native.searching.memory_levels import LIMITS, MemoryLevels
 from spectrace.engines.native.searching.partition import (
     KERNELS,
     NO_LIMIT,
     TABLE_KERNELS,
-    Cells,
     Kernel,
     Partition,
     Rows,
-    first_cap,
 )
-from spectrace.engines.native.searching.states import StateStore, Upgrade
+from spectrace.engines.native.searching.running import REPORTED_LEVELS, SearchOutcome, Upgrade
+
+if TYPE_CHECKING:
+    from concurrent.futures import ThreadPoolExecutor
 
 __all__ = ["Kernel", "Limits", "MemorySearch", "Progress", "SearchEvent", "SearchOutcome"]
 
@@ -57,52 +57,9 @@ PARALLEL_LEVEL = 1 << 14  # least states of a level for which several threads ar
 SERIAL_LEVELS = 16  # a search that is limited to so many such levels keeps to one thread
 MEMORY_SHARE = 0.85  # fraction of the available memory that is used if no limit is given
 SLICE_SECONDS = 0.04  # about how long a kernel runs before it returns
-PROGRESS_SECONDS = 0.2
-REPORTED_LEVELS = 8  # levels whose sizes are in a progress report
-RESTORE_CHUNK = 1 << 20  # states that are read at once
 MAX_RETRACED = 1 << 20  # most states that are searched again to find a path through carried levels
 ROUND_TRANSITIONS = 1 << 19  # transitions per thread and round
 PENDING_FACTOR = 6  # a guess of the states still to come, for each that waits to be expanded
-
-_LIMITS = {k.ARENA_FULL: "memory", k.STATE_LIMIT: "states"}
-
-
-@dataclass
-class SearchOutcome:
-    """The result of a search, in terms of state ids and predicate numbers."""
-
-    distinct: int
-    transitions: int
-    cut: int
-    """The number of transitions that the bound left out."""
-    outside: int
-    """The number of initial states that the bound left out."""
-    depth: int
-    stats: Cells
-    """The number of transitions of each action."""
-    exhausted: bool
-    """Did the last level add no state?"""
-    stopped_by: str | None
-    """None, "event", "states", "depth", "memory", "time", "disk" or "interrupt"."""
-    events: list[SearchEvent]
-    """After a limit, these may be events of the unfinished level."""
-    witnesses: dict[int, tuple[int, int]]
-    """For each watched predicate that was true, the id of a state and its depth."""
-    seconds: float
-    cpu_seconds: float
-    peak_memory_bytes: int
-    bytes_per_state: float
-    threads: int = 1
-    """The threads that were used."""
-
-
-@dataclass(frozen=True)
-class _Totals:
-    """Counters summed over partitions."""
-
-    transitions: int
-    stats: Cells
-    cut: int
 
 
 def _enlarge_buffers(part: Partition) -> int:
@@ -157,10 +114,9 @@ def _retrace_path(kernel: Kernel, memory: int, row: Rows, depth: int) -> Rows | 
     return path
 
 
-class MemorySearch(StateStore):
-    """One search. Call `run` once; then the states can be read until `close`.
+class MemorySearch(MemoryLevels):
+    """A search that keeps its states in memory.
 
-    upgrade: provides faster kernels during the search.
     checkpoint: where finished levels are saved. If it has some, the search resumes from them.
     carried: the levels of an earlier search to continue from, if they fit into memory.
     """
@@ -177,29 +133,20 @@ class MemorySearch(StateStore):
     ) -> None:
         if threads < 1:
             raise ValueError("a search needs a thread")
-        self.memory = memory_budget(limits)
+        memory = memory_budget(limits)
         if carried and limits.max_memory is None:  # their memory will be freed
-            self.memory += int(carried.levels.used_bytes * MEMORY_SHARE)
-        self._carried = carried if carried and carried.fits(kernel.words, self.memory) else None
+            memory += int(carried.levels.used_bytes * MEMORY_SHARE)
+        self._carried = carried if carried and carried.fits(kernel.words, memory) else None
         if carried and not self._carried:
             carried.levels.close()
         self.carried_states = 0  # states taken over from an earlier search
-        super().__init__(kernel, self.memory)
-        self.limits = limits
+        super().__init__(kernel, memory, limits, progress, upgrade)
+        self.memory = memory
         self.threads = threads
-        self.progress = progress
         KERNELS.load()  # now, not within the time limit
         TABLE_KERNELS.load()
-        self.upgrade = upgrade
         self._checkpoint = checkpoint
-        self._findings = Findings(kernel.stop, kernel.watch)
-        self._exhausted = False
-        self._outside = 0  # initial states that the bound excludes
-        # counters of the partition that was split
-        self._base_totals = _Totals(0, np.zeros_like(self._parts[0].stats), 0)
-        # see `_ends_by_partition`; empty while there is one partition
-        self._partition_ends: list[list[int]] = []
-        self._peak = 0
+        self._partition_ends = []
         self._slice = 1 << 14  # transitions of a slice, adapted to SLICE_SECONDS
         self._pool: ThreadPoolExecutor | None = None
 
@@ -230,31 +177,10 @@ class MemorySearch(StateStore):
             if stopped != "disk":
                 self._save_all()
             self._collect_events(self._depth if self._ends else -1)
-        self._durations = time.perf_counter() - self._began, time.process_time() - self._cpu
-        return self._make_outcome(stopped, *self._durations)
-
-    def _make_outcome(self, stopped: str, seconds: float, cpu_seconds: float) -> SearchOutcome:
-        self._update_peak()
-        totals = self._sum_totals()
-        distinct = self._distinct
         stored = sum(part.used_bytes - part.buffer_bytes for part in self._parts)
-        return SearchOutcome(
-            distinct=distinct,
-            transitions=totals.transitions,
-            cut=totals.cut,
-            outside=self._outside,
-            depth=max(0, len(self.level_sizes) - 1),
-            stats=totals.stats,
-            exhausted=self._exhausted,
-            stopped_by=None if stopped == "done" else stopped,
-            events=self._findings.events,
-            witnesses=self._findings.witnesses,
-            seconds=seconds,
-            cpu_seconds=cpu_seconds,
-            peak_memory_bytes=self._peak,
-            bytes_per_state=stored / max(1, distinct),
-            threads=len(self._parts),
-        )
+        outcome = self._make_outcome(stopped, stored)
+        self._durations = outcome.seconds, outcome.cpu_seconds
+        return outcome
 
     def _start(self) -> str | None:
         """Stores level 0, or the saved or carried levels.
@@ -272,37 +198,11 @@ class MemorySearch(StateStore):
         if rows is None:
             return self._halt_reason() or "memory"
         part.put(WANT=self._findings.want, LAST=self._last_level, QUOTA=self._quota(part))
-        self._outside = int(event[0])
-        if event[1]:
-            self._findings.events.append(SearchEvent("fault", int(event[1]) - 1, -1, 0))
+        self._outside = int(event[CUT])
+        if event[ERROR_SITE]:
+            self._findings.events.append(SearchEvent("fault", int(event[ERROR_SITE]) - 1, -1, 0))
         parents = np.full(len(rows), k.NO_PARENT, np.uint32)
-        lane = np.array([address_of(rows), address_of(parents), len(rows)], np.int64)
-        if (status := part.absorb(address_of(lane))) != k.RUNNING:
-            return _LIMITS.get(status) or self._halt_reason()
-        # Fill the cache with a stored state, since a row of zeros might be a new one.
-        part.recent[:] = rows[0] if len(rows) else 0
-        return self._end_level(-1)
-
-    def _restore(self, checkpoint: Checkpoint, saved: SavedLevels) -> str | None:
-        """Loads the saved states in their original order.
-
-        Raises CheckpointError if another version has stored them differently.
-        """
-        rows, _ = self._generate_initial()
-        if rows is None:
-            return self._halt_reason() or "memory"
-        saved_rows, _ = checkpoint.read(0, saved.ends[0])
-        words = self.kernel.compared or self.kernel.words
-        initial = np.unique(rows[:, :words], axis=0)
-        if not np.array_equal(initial, np.unique(saved_rows[:, :words], axis=0)):
-            raise CheckpointError(
-                f"{checkpoint.folder.path} was saved by a version that stores states in another way"
-            )
-        end = saved.ends[-1]
-        pieces = (
-            checkpoint.read(at, min(end, at + RESTORE_CHUNK)) for at in range(0, end, RESTORE_CHUNK)
-        )
-        return self._fill(pieces) or self._resume(saved)
+        return self._fill([(rows, parents)]) or self._end_level(-1)
 
     def _carry(self, carried: CarriedLevels) -> str | None:
         """Loads the states of a search with smaller capacities.
@@ -338,107 +238,13 @@ class MemorySearch(StateStore):
             self._checkpoint.commit(self._ends, self.counters())
         return stopped
 
-    def _fill(self, pieces: Iterable[tuple[Rows, Ids]]) -> str | None:
-        """Puts states and their parents into the only partition, without checking properties."""
-        part = self._parts[0]
-        part.put(WANT=0)
-        for rows, parents in pieces:
-            lane = np.array([address_of(rows), address_of(parents), len(rows)], np.int64)
-            if (status := part.absorb(address_of(lane))) != k.RUNNING:
-                return _LIMITS.get(status) or self._halt_reason()
-        if part.count:
-            part.recent[:] = part.rows()[0]
-        return None
-
-    def _resume(self, saved: SavedLevels) -> str | None:
-        """Makes the last of these levels the next one to expand."""
-        part = self._parts[0]
-        first = saved.ends[-2] if len(saved.ends) > 1 else 0
-        end = saved.ends[-1]
-        self._ends = list(saved.ends)
-        self._outside = saved.outside
-        self._findings.restore(saved.witnesses)
-        self._base_totals = _Totals(saved.transitions, np.array(saved.stats, np.int64), saved.cut)
-        part.put(
-            WANT=self._findings.want,
-            SOURCE=first,
-            END=end,
-            DEPTH=len(saved.ends) - 1,
-            LAST=self._last_level,
-        )
-        return "depth" if self._last_level < len(saved.ends) - 1 else None
-
-    @property
-    def _last_level(self) -> int:
-        """The last level to expand."""
-        return NO_LIMIT if self.limits.max_depth is None else self.limits.max_depth - 1
-
-    def _save(self) -> None:
-        """At the end of a level, saves the finished levels if a checkpoint is due."""
-        checkpoint = self._checkpoint
-        if not checkpoint:
-            return
-        is_due = checkpoint.due()
-        if is_due or len(self._parts) > 1:
-            checkpoint.add(self._parts, self._ends, self._findings.witnesses)
-        if is_due:
-            checkpoint.commit(self._ends, self.counters())
-
-    def _save_all(self) -> None:
-        """Saves all finished levels, when the search is stopped in the middle of another one."""
-        if self._checkpoint and self._ends:
-            with suppress(OSError):  # what was saved before is still valid
-                if len(self._parts) == 1:  # else this was done at the end of each level
-                    self._checkpoint.add(self._parts, self._ends, self._findings.witnesses)
-                self._checkpoint.commit(self._ends, self.counters())
-
-    def initial_states(self) -> Rows | None:
-        """The initial states within the bound, without a search.
-
-        None if they are too many, or if there is an evaluation error in one.
-        """
-        self._end = None
-        rows, event = self._generate_initial()
-        return None if event[1] else rows
-
-    def _generate_initial(self) -> tuple[Rows | None, Cells]:
-        """The canonical initial states, possibly with duplicates, and the array of events.
-
-        Beyond max_states only some are returned; None if time or memory ran out.
-        """
-        call = ctypes.CFUNCTYPE(ctypes.c_int64, *[ctypes.c_int64] * 5)(self.kernel.initial)
-        stats = np.zeros_like(self._parts[0].stats)
-        cap = first_cap(self.kernel.words)
-        words = self.kernel.words
-        while True:
-            rows = np.zeros((cap + 1, words), np.uint64)
-            event = np.zeros(4, np.int64)
-            n = call(0, address_of(rows), cap, address_of(stats), address_of(event))
-            if self._halt_reason():
-                return None, event
-            if n <= cap or self._exceeds_state_limit(rows[:cap]):
-                return self._canonical(rows[: min(n, cap)]), event
-            # with many states, the function may return before it has counted all
-            cap = max(n, 8 * cap)
-            if 16 * words * n > self.memory:  # for the buffer and the arena
-                return None, event
-            cap = min(cap, max(n, self.memory // (16 * words)))
-
-    def _exceeds_state_limit(self, rows: Rows) -> bool:
-        """Are these more than max_states different states?"""
-        max_states = self.limits.max_states
-        if max_states is None or len(rows) <= max_states:
-            return False
-        words = self.kernel.compared or self.kernel.words
-        return len(np.unique(self._canonical(rows)[:, :words], axis=0)) > max_states
-
     def _explore_levels(self) -> str:
         while True:
             if self._should_split():
                 self._split()
             status = self._run_round() if len(self._parts) == 1 else self._run_parallel_round()
             stopped = self._end_level(self._depth) if status == k.LEVEL_DONE else None
-            stopped = _LIMITS.get(status) or stopped or self._halt_reason()
+            stopped = LIMITS.get(status) or stopped or self._halt_reason()
             if stopped:
                 return stopped
             self._upgrade_if_due()
@@ -467,30 +273,11 @@ class MemorySearch(StateStore):
             return self.guess_growth()
         return min(self.guess_growth(), self.limits.max_states / self._distinct - 1)
 
-    def _halt_reason(self) -> str | None:
-        if self._halt.interrupted:
-            return "interrupt"
-        return "time" if self._end is not None and time.perf_counter() >= self._end else None
-
-    def _report_progress(self) -> None:
-        now = time.perf_counter()
-        if self.progress and now - self._reported >= PROGRESS_SECONDS:
-            self._reported = now
-            used = sum(part.used_bytes for part in self._parts)
-            totals = self._sum_totals()
-            seconds = now - self._began
-            levels = tuple(b - a for a, b in pairwise(self._ends[-1 - REPORTED_LEVELS :]))
-            self.progress(
-                Progress(
-                    self._distinct,
-                    totals.transitions,
-                    self._frontier,
-                    self._depth,
-                    seconds,
-                    used,
-                    levels,
-                )
-            )
+    def _measure_progress(self, transitions: int, seconds: float) -> Progress:
+        levels = tuple(b - a for a, b in pairwise(self._ends[-1 - REPORTED_LEVELS :]))
+        states = self._distinct
+        memory = self.used_bytes
+        return Progress(states, transitions, self._frontier, self._depth, seconds, memory, levels)
 
     # -- the end of a level
 
@@ -554,7 +341,7 @@ class MemorySearch(StateStore):
             for part, status in zip(self._parts, statuses)
             if status == k.BUFFER_FULL
         ]
-        for code in _LIMITS:
+        for code in LIMITS:
             if code in statuses:
                 return code
         return k.LEVEL_DONE if self._frontier == 0 else k.BUDGET_SPENT
@@ -593,7 +380,7 @@ class MemorySearch(StateStore):
         near_limit = self._near_state_limit()
         if near_limit or self._frontier < PARALLEL_LEVEL // 4:
             return [phase(self._with_quota(part, near_limit)) for part in self._parts]
-        self._pool = self._pool or ThreadPoolExecutor(len(self._parts) - 1)
+        self._pool = self._pool or start_pool(len(self._parts) - 1)
         others = [
             self._pool.submit(phase, self._with_quota(part, False)) for part in self._parts[1:]
         ]
@@ -659,7 +446,7 @@ class MemorySearch(StateStore):
         def absorb(part: Partition) -> int:
             return part.absorb(old.lane_to(part.me))
 
-        with ThreadPoolExecutor(len(parts)) as pool:
+        with start_pool(len(parts)) as pool:
             for rows, parents in pieces:
                 # the fields of a partition whose arena is this piece
                 p = old.p.copy()
@@ -671,7 +458,7 @@ class MemorySearch(StateStore):
                     first = KERNELS.distribute(p, first, last, counts, address_of(new_ids))
                     for status in list(run_all(absorb, parts)):
                         if status != k.RUNNING:
-                            return _LIMITS.get(status) or self._halt_reason() or "memory"
+                            return LIMITS.get(status) or self._halt_reason() or "memory"
         return None
 
     def _adopt(self, old: Partition, parts: list[Partition], new_ids: Ids) -> None:
@@ -702,9 +489,9 @@ class MemorySearch(StateStore):
         self._findings.witnesses = {
             bit: (int(new_ids[state]), depth) for bit, (state, depth) in witnesses.items()
         }
-        # `_base_totals` will include `old.counters`, which must not count twice.
+        # `_base_counters` will include `old.counters`, which must not count twice.
         parts[0].level_counters[:] = old.level_counters - old.counters
-        self._base_totals = self._sum_totals()
+        self._base_counters = self._sum_counters()
         if self._checkpoint:
             self._checkpoint.renumber(
                 new_ids, self._ends[-2] if len(self._ends) > 1 else 0, self._ends[-1], len(parts)
@@ -758,93 +545,3 @@ class MemorySearch(StateStore):
             if position >= 0:
                 parent = position * len(self._parts) + part.me
         return parent
-
-    @property
-    def _ends_by_partition(self) -> list[list[int]]:
-        """At [level][p]: how many states partition p has at the end of that finished level."""
-        return self._partition_ends if len(self._parts) > 1 else [[end] for end in self._ends]
-
-    # -- handing the states over to another search
-
-    @property
-    def has_levels(self) -> bool:
-        """Is there a finished level?"""
-        return bool(self._ends) or bool(self._checkpoint and self._checkpoint.saved)
-
-    def hand_over(self) -> Iterator[Iterable[Rows]]:
-        """Yields the states of each finished level, in pieces. Then frees the memory."""
-        if self._ends:
-            self._keep_rows()
-            yield from self._levels_in_memory()
-            return self.close()
-        # saved levels that do not fit into memory
-        assert self._checkpoint and self._checkpoint.saved
-        self.close()
-        yield from self._checkpoint.levels()
-
-    def _keep_rows(self) -> None:
-        """Frees all memory but the rows, for the caller that takes over the states."""
-        for part in self._parts:
-            part.keep_rows()
-
-    def _levels_in_memory(self) -> Iterator[list[Rows]]:
-        for first, last in pairwise([[0] * len(self._parts), *self._ends_by_partition]):
-            yield [part.rows()[a:b] for part, a, b in zip(self._parts, first, last, strict=True)]
-
-    def counters(self) -> SearchCounters:
-        """The counters and witnesses at the end of the last finished level."""
-        if not self._ends and self._checkpoint:
-            return self._checkpoint.counters()
-        transitions, cut, *stats = self._level_counters()
-        witnesses = {
-            which: (self.row(state).tolist(), depth)
-            for which, (state, depth) in self._findings.witnesses.items()
-            if depth < len(self._ends)
-        }
-        return SearchCounters(transitions, stats, cut, self._outside, witnesses)
-
-    def export_levels(self) -> FinishedLevels | None:
-        """The levels up to the one that was expanded last, with the counters from before that.
-
-        None if no level was ready for expansion.
-        """
-        if not any(part.end for part in self._parts):
-            return None
-        transitions, cut, *stats = self._level_counters()
-        witnesses = {
-            which: (state, depth)
-            for which, (state, depth) in self._findings.witnesses.items()
-            if depth <= self._depth
-        }
-        counters = SavedLevels([], transitions, stats, cut, self._outside, witnesses)
-        ends = self._ends_by_partition[: self._depth + 1]
-        return FinishedLevels(self._parts, ends, counters, self._durations)
-
-    def _level_counters(self) -> list[int]:
-        """The counters of all partitions before the level that was expanded last."""
-        counts = np.sum([part.level_counters for part in self._parts], axis=0)
-        base = self._base_totals
-        return [int(n) for n in counts + np.array([base.transitions, base.cut, *base.stats])]
-
-    # -- sums
-
-    @property
-    def _frontier(self) -> int:
-        return sum(part.end - part.source for part in self._parts)
-
-    @property
-    def _depth(self) -> int:
-        return self._parts[0].depth
-
-    def _sum_totals(self) -> _Totals:
-        totals = self._base_totals
-        for part in self._parts:
-            totals = _Totals(
-                totals.transitions + part.transitions,
-                totals.stats + part.stats,
-                totals.cut + int(part.event[0]),
-            )
-        return totals
-
-    def _update_peak(self, more: int = 0) -> None:
-        self._peak = max(self._peak, more + sum(part.used_bytes for part in self._parts))

@@ -5,16 +5,16 @@ A state's id is below 2**32: local number * number of partitions + number of its
 
 from __future__ import annotations
 
-import time
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Iterable, Iterator
 from contextlib import AbstractContextManager, contextmanager
-from itertools import accumulate, pairwise
+from itertools import pairwise
 
 import numpy as np
 from numpy.typing import NDArray
 
-from spectrace.base.deadline import TimeLimitExceeded, enforce_deadline
+from spectrace.base.deadline import TimeLimitExceeded
 from spectrace.engines.native.kernels import fields as k
+from spectrace.engines.native.kernels.event_fields import EVENT_WORDS
 from spectrace.engines.native.searching.halt import HaltFlag
 from spectrace.engines.native.searching.memory import address_of
 from spectrace.engines.native.searching.partition import (
@@ -27,13 +27,6 @@ from spectrace.engines.native.searching.partition import (
     Rows,
 )
 from spectrace.engines.native.searching.sampling import sample_rows
-
-SWEEP_ROWS = 1 << 20  # states between two checks of the limits
-
-Upgrade = Callable[[float, float], Kernel | None]
-"""Returns a faster kernel if one is ready. A search calls it between rounds, with the seconds that
-each thread has spent, and a guess of those that remain.
-"""
 
 
 def _list_addresses(rows: Rows) -> range:
@@ -51,11 +44,6 @@ class StateStore:
         self._halt.others.update(kernel.halts)
         self._end: float | None = None  # the time limit, as a time of perf_counter
         self._parts = [Partition(kernel, 0, 1, memory, halt=self._halt.cell)]
-        self.threads = 1
-        self.upgrade: Upgrade | None = None
-        self._cpu = time.process_time()  # when the search began
-        self._began = time.perf_counter()
-        self._at_upgrade = 0, 0.0  # the states and the seconds when the kernel was last replaced
         self._ends: list[int] = []  # number of states up to the end of each finished level
 
     @property
@@ -124,16 +112,12 @@ class StateStore:
         Raises TimeLimitExceeded.
         """
         hit = 0
-        with self._halt(self._end):
-            for part in self._parts:
-                for first in range(0, part.count, SWEEP_ROWS):
-                    last = min(first + SWEEP_ROWS, part.count)
-                    if hit & want != want:
-                        hit |= KERNELS.sweep(part.p, check_address, want & ~hit, first, last)
-            if self._halt.interrupted:
-                raise KeyboardInterrupt
-            if self._halt.cell[0]:
-                raise TimeLimitExceeded
+        with self.halting():
+            for rows in self.states():
+                hit |= self.sweep_rows(check_address, want & ~hit, rows)
+                self.check_halt(True)
+                if hit & want == want:
+                    break
         return hit
 
     def sweep_rows(self, check_address: int, want: int, rows: Rows) -> int:
@@ -154,7 +138,7 @@ class StateStore:
         Raises TimeLimitExceeded.
         """
         stats = np.zeros_like(self._parts[0].stats)
-        event = np.zeros(4, np.int64)
+        event = np.zeros(EVENT_WORDS, np.int64)
         last = None
         if depth is not None and depth < len(self._ends) and len(self._parts) == 1:
             last = self._ends[depth]
@@ -184,37 +168,6 @@ class StateStore:
             plan.apply_at(address)
         return canonical
 
-    def _upgrade_if_due(self) -> None:
-        """Switches to faster code, if there is some by now."""
-        if not self.upgrade:
-            return
-        spent = self._measure_spent()
-        old_states, old_seconds = self._at_upgrade
-        per_state = (spent - old_seconds) / max(self._distinct - old_states, 1)  # with this kernel
-        remaining = min(per_state * self._distinct, spent) * self._guess_remaining_share()
-        if self._end is not None:
-            remaining = min(remaining, self._end - time.perf_counter())
-        try:
-            with enforce_deadline(self._end):
-                kernel = self.upgrade(spent, remaining)
-        except (TimeLimitExceeded, KeyboardInterrupt):  # the search notices the limit by itself
-            return
-        if kernel is None:
-            return
-        self.halt_with(kernel.halts)
-        self.kernel = kernel
-        for part in self._parts:
-            part.use(kernel)
-        self._at_upgrade = self._distinct, self._measure_spent()
-
-    def _measure_spent(self) -> float:
-        """On a busy machine the clock would overrate the search, and with threads the CPU time."""
-        return min(time.process_time() - self._cpu, time.perf_counter() - self._began)
-
-    def _guess_remaining_share(self) -> float:
-        """The work that remains, as a multiple of the work that is done."""
-        return 1.0
-
     # -- used by code that loops over the states itself
 
     @property
@@ -232,11 +185,6 @@ class StateStore:
         """The only partition, after a search with one thread."""
         (part,) = self._parts
         return part
-
-    @property
-    def level_ends(self) -> list[int]:
-        """How many states there are up to the end of each level."""
-        return list(accumulate(self.level_sizes))
 
     @property
     def finished_levels(self) -> list[int]:

@@ -6,16 +6,15 @@ import math
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from itertools import compress
-from typing import Any
 
 import numpy as np
-from numpy.typing import NDArray
 
 from spectrace.engines.native.kernels.kernel_code import get_kernels
 from spectrace.engines.native.kernels.walks import swarm_fields as f
+from spectrace.engines.native.searching.calls import KernelArguments
 from spectrace.engines.native.searching.memory import address_of
 from spectrace.engines.native.searching.partition import first_cap
-from spectrace.engines.native.swarm.space import Cells, Fields, Rows, StateSpace
+from spectrace.engines.native.swarm.space import Cells, Rows, StateSpace
 from spectrace.engines.replay import Disagreement
 from spectrace.engines.results import Result, SwarmSummary
 
@@ -96,13 +95,12 @@ class Tally:
         return round(float(estimate))
 
 
-class Walker:
+class Walker(KernelArguments):
     """halt: the flag that ends its kernels."""
 
     def __init__(self, space: StateSpace, settings: WalkSettings, halt: Cells) -> None:
+        super().__init__(len(f.FIELDS))
         self.space = space
-        self.q = np.zeros(len(f.FIELDS), np.int64)
-        self._buffers: dict[int, NDArray[Any]] = {}
         words = space.words
         actions = len(space.actions)
         checkpoint_words = f.CHECKPOINT_ROW + words
@@ -141,18 +139,6 @@ class Walker:
         )
         self._allocate_successors(first_cap(words))
         self._clear_tally()
-
-    def set(self, fields: Fields) -> None:
-        for index, value in fields.items():
-            if isinstance(value, np.ndarray):
-                self._buffers[index] = value
-                self.q[index] = address_of(value)
-            else:
-                self.q[index] = value
-
-    def allocate(self, sizes: Mapping[int, int]) -> None:
-        """Gives each of these fields a buffer of so many words."""
-        self.set({index: np.zeros(size + 1, np.int64) for index, size in sizes.items()})
 
     def _allocate_successors(self, cap: int) -> None:
         self.allocate({f.OUT: (cap + 1) * self.space.words, f.LABELS: cap})
@@ -201,7 +187,7 @@ class Walker:
 
     def retrace(self) -> Rows | None:
         """The states from an initial one to the end of the last walk; None after a halt."""
-        rows = np.zeros((self._buffers[f.SPAN][f.DISTANCE] + 1, self.space.words), np.uint64)
+        rows = np.zeros((self.buffers[f.SPAN][f.DISTANCE] + 1, self.space.words), np.uint64)
         status = KERNELS.retrace(self.q, address_of(rows))
         if status not in (f.FINE, f.HALTED):
             raise Disagreement("a random walk cannot be repeated")

@@ -52,13 +52,9 @@ class RoleMemo:
 
         entry = self._find_entry(variable, words)
         sums = dict(enumerate(numbers, len(entry.key)))  # the identity of each word of the entry
-        look_up, hit, miss, compute, fill, done = fn.fresh_labels(
-            "look", "hit", "miss", "compute", "keep", "done"
-        )
-        fn.branch(fn.is_nonzero(self._address), look_up, compute)
-        fn.label(look_up)
-        fn.branch(entry.is_hit(), hit, miss)
-        fn.label(hit)
+        miss, compute, done = fn.fresh_labels("miss", "compute", "done")
+        fn.continue_if(fn.is_nonzero(self._address), compute)
+        fn.continue_if(entry.is_hit(), miss)
         for word, number in sums.items():
             fn.increment("%sig", number, by=fn.load(entry.ptr, word))
         fn.jump(done)
@@ -66,8 +62,7 @@ class RoleMemo:
         entry.fill(*[fn.load("%sig", number) for number in numbers])
         fn.label(compute)
         yield
-        fn.branch(fn.is_nonzero(self._address), fill, done)
-        fn.label(fill)
+        fn.continue_if(fn.is_nonzero(self._address), done)
         for word, number in sums.items():
             fn.store(fn.sub(fn.load("%sig", number), fn.load(entry.ptr, word)), entry.ptr, word)
         fn.label(done)

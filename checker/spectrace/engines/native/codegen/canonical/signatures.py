@@ -1,11 +1,11 @@
 """Compiles `refine`, which adds a hash of each identity's role in the state to its signature.
 
-../kernels/search/canon.py uses it for colour refinement. It reads the cheap variables first, and
+kernels/search/canon.py uses it for colour refinement. It reads the cheap variables first, and
 returns as soon as all signatures differ. In most states the variables of the processes suffice, so
 the messages are not read.
 
 Invariant: renaming the state and its colours renames the signatures. Optimised and unoptimised code
-compute the same signatures. If you change them, increase `CANONICAL_VERSION` in ../jit/compiled.py.
+compute the same signatures. If you change them, increase `CANONICAL_VERSION` in jit/compiled.py.
 """
 
 from __future__ import annotations
@@ -77,11 +77,8 @@ def _return_if_all_differ(fn: FunctionBuilder, identities: Identities) -> None:
         new_colours = [fn.add(fn.load("%colours", i), fn.load("%sig", i)) for i in numbers]
         for a, b in combinations(new_colours, 2):
             all_differ = fn.and1(all_differ, fn.icmp("ne", a, b))
-    done, more = fn.fresh_labels("done", "more")
-    fn.branch(all_differ, done, more)
-    fn.label(done)
-    fn.ret_default()
-    fn.label(more)
+    with fn.only_if(all_differ):
+        fn.ret_default()
 
 
 def _derive_salt(salt: int, position: int) -> int:

@@ -1,4 +1,4 @@
-"""Compiles `permute` and `key`, from which ../kernels/search/canon.py computes canonical forms.
+"""Compiles `permute` and `key`, from which kernels/search/canon.py computes canonical forms.
 
 The identities of all sorts are numbered consecutively, and `permute` renames them. If no fact in a
 state mentions two identities, `key` gives the exact local state of each; otherwise `refine` is
@@ -117,14 +117,11 @@ def _rename(gen: Emitter, identities: Identities, value: Val) -> Val:
             set_length(gen, result, length)
         case _ if fits_vector(t):
             length = get_length(gen, value)
-            some, done = fn.fresh_labels("some", "done")
-            fn.branch(fn.is_zero(length), done, some)
-            fn.label(some)
-            slots = SortedSlots(gen, t)
-            with each_element(gen, value) as (element, _):
-                slots.insert(encode(gen, rename(element)))
-            slots.write(result, length)
-            fn.label(done)
+            with fn.only_if(fn.is_nonzero(length)):
+                slots = SortedSlots(gen, t)
+                with each_element(gen, value) as (element, _):
+                    slots.insert(encode(gen, rename(element)))
+                slots.write(result, length)
         case _:
             with each_element(gen, value) as (element, _):
                 insert_element(gen, result, rename(element))
@@ -238,10 +235,8 @@ def _extract_facts(gen: Emitter, variable: Val, identity: Val) -> list[tuple[int
         case types.Set(elem, _) if elem == sort:
             return [(1, gen.fn.zext(is_member(gen, identity, variable)))]
         case types.Set(types.Record() as record, _) if sort in part_types(record):
-            facts: list[tuple[int, Num]] = []
-            for element in _each_record_with(gen, record, identity):
-                facts.append((1, gen.fn.zext(is_member(gen, element, variable))))
-            return facts
+            elements = _each_record_with(gen, record, identity)
+            return [(1, gen.fn.zext(is_member(gen, element, variable))) for element in elements]
     return []
 
 

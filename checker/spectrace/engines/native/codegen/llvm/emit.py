@@ -63,17 +63,8 @@ _COMPARE: dict[str, Callable[[int, int, int], bool]] = {
     "ult": lambda a, b, n: a & ones(n) < b & ones(n),
     "ule": lambda a, b, n: a & ones(n) <= b & ones(n),
 }
-_RIGHT_IDENTITY = {
-    "add": 0,
-    "sub": 0,
-    "mul": 1,
-    "and": -1,
-    "or": 0,
-    "xor": 0,
-    "shl": 0,
-    "lshr": 0,
-    "udiv": 1,
-}
+_RIGHT_IDENTITY = {"and": -1, "mul": 1, "udiv": 1}
+_RIGHT_IDENTITY |= dict.fromkeys(("add", "sub", "or", "xor", "shl", "lshr"), 0)
 
 
 class FunctionBuilder:
@@ -351,6 +342,25 @@ class FunctionBuilder:
             self.emit_void(f"br i1 {condition}, label %{yes}, label %{no}")
             self._in_block = False
 
+    def continue_if(self, condition: Bit, otherwise: str) -> None:
+        """The code that follows runs if the condition is true; else it jumps to `otherwise`."""
+        go = self.fresh("go")
+        self.branch(condition, go, otherwise)
+        self.label(go)
+
+    def jump_if(self, condition: Bit, target: str) -> None:
+        go = self.fresh("go")
+        self.branch(condition, target, go)
+        self.label(go)
+
+    @contextmanager
+    def only_if(self, condition: Bit) -> Iterator[None]:
+        """The code in this context runs only if the condition is true."""
+        done = self.fresh("done")
+        self.continue_if(condition, done)
+        yield
+        self.label(done)
+
     def ret(self, operand: str) -> None:
         """Returns an operand that is written with its type, such as `i64 0`, or `void`."""
         self.emit_void(f"ret {operand}")
@@ -364,11 +374,10 @@ class FunctionBuilder:
     def loop(self, stop: Num, start: Num = 0) -> Iterator[tuple[str, str, str]]:
         """A counting loop. Yields (index, label of the next iteration, label after the loop)."""
         counter = self.variable(start)
-        head, body, more, done = self.fresh_labels("head", "body", "more", "done")
+        head, more, done = self.fresh_labels("head", "more", "done")
         self.label(head)
         i = self.load(counter)
-        self.branch(self.icmp("slt", i, stop), body, done)
-        self.label(body)
+        self.continue_if(self.icmp("slt", i, stop), done)
         yield i, more, done
         self.label(more)
         self.increment(counter)
@@ -421,9 +430,7 @@ class FunctionBuilder:
             following = self.add(self.load(word_index), 1)
             self.store(following, word_index)
             self.increment(first_bit, by=64)
-            go = self.fresh("go")
-            self.branch(self.icmp("slt", following, words), go, done)
-            self.label(go)
+            self.continue_if(self.icmp("slt", following, words), done)
             self.store(self.load(ptr, following), remaining)
             self.jump(head)
 
@@ -447,6 +454,7 @@ declare void @llvm.sideeffect()
 declare void @llvm.prefetch.p0(ptr, i32, i32, i32)
 declare i64 @llvm.ctpop.i64(i64)
 declare i64 @llvm.cttz.i64(i64, i1)
+declare i64 @llvm.umin.i64(i64, i64)
 declare void @llvm.memcpy.p0.p0.i64(ptr, ptr, i64, i1)
 declare void @llvm.memset.p0.i64(ptr, i8, i64, i1)
 """

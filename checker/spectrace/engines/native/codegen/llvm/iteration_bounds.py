@@ -1,6 +1,6 @@
 """Upper bounds on the iterations of nested loops.
 
-Loops that may take long poll the halt flag (../searching/halt.py).
+Loops that may take long poll the halt flag (../../searching/halt.py).
 """
 
 from __future__ import annotations

@@ -43,7 +43,7 @@ class ModuleBuilder:
 
     def render(self, *functions: FunctionBuilder) -> str:
         """The LLVM IR of these functions and of all that they need."""
-        parts = [DECLARATIONS, "declare i64 @llvm.umin.i64(i64, i64)"]
+        parts = [DECLARATIONS]
         if self.use_bmi2:
             parts.append(BMI2_DECLARATIONS)
         parts += [fn.text() for fn in functions]

@@ -228,10 +228,7 @@ def each_variant(gen: Emitter, union: Val, names: Iterable[str]) -> Iterator[tup
     fn = gen.fn
     done = fn.fresh("done")
     for name in names:
-        here, other = fn.fresh_labels("here", "other")
-        fn.branch(is_variant(gen, union, name), here, other)
-        fn.label(here)
-        yield name, get_variant(gen, union, name)
-        fn.jump(done)
-        fn.label(other)
+        with fn.only_if(is_variant(gen, union, name)):
+            yield name, get_variant(gen, union, name)
+            fn.jump(done)
     fn.label(done)

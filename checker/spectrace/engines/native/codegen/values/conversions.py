@@ -154,10 +154,10 @@ def convert(gen: Emitter, value: Val, t: types.Type) -> Val:
                 store(gen, result.location, make_variant(gen, t, convert(gen, record, target)))
             return load_if_small(gen, result)
         case (types.Record(), types.Record()) | (types.Tuple(), types.Tuple()):
-            parts = []
-            for i, part_type in enumerate(part_types(t)):
-                parts.append(convert(gen, get_part(gen, value, i), part_type))
-            return make_product(gen, t, parts)
+            parts = enumerate(part_types(t))
+            return make_product(
+                gen, t, [convert(gen, get_part(gen, value, i), u) for i, u in parts]
+            )
         case types.MapOf(key, _), types.MapOf(_, entry):
             result = allocate(gen, t)
             _convert_elements(gen, value, result, types.card(key), entry)
@@ -196,11 +196,9 @@ def _convert_option(gen: Emitter, option: Val, t: types.Option) -> Val:
         payload = encode(gen, convert(gen, get_payload(gen, option), t.elem))
         return Val(t, fn.select(is_some(gen, option), fn.add(payload, 1), 0))
     result = allocate(gen, t)
-    present, done = fn.fresh_labels("some", "done")
-    fn.branch(is_some(gen, option), present, done)
-    fn.label(present)
-    store(gen, result.location, make_some(gen, t, convert(gen, get_payload(gen, option), t.elem)))
-    fn.label(done)
+    with fn.only_if(is_some(gen, option)):
+        payload_value = convert(gen, get_payload(gen, option), t.elem)
+        store(gen, result.location, make_some(gen, t, payload_value))
     return load_if_small(gen, result)
 
 

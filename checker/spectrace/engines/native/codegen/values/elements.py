@@ -7,7 +7,7 @@ and sorted slots; the slots beyond the length are zero.
 from __future__ import annotations
 
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import AbstractContextManager, contextmanager
 
 from spectrace.engines.native.codegen.llvm.emit import Bit, Num
 from spectrace.engines.native.codegen.llvm.module import Emitter
@@ -54,6 +54,15 @@ def count_occurrences(gen: Emitter, collection: Val, element: Val) -> Num:
     return fn.load(count)
 
 
+def each_rank(gen: Emitter, mask: Val) -> AbstractContextManager[tuple[Num, str]]:
+    """A loop over the ranks of the elements of a mask. The body may remove the current one."""
+    shape = layout(mask.type)
+    if not shape.wide:
+        return gen.fn.each_set_bit(as_word(gen, mask))
+    ptr = get_address(gen, mask)
+    return gen.fn.each_set_bit(gen.fn.load(ptr), shape.words, ptr)
+
+
 @contextmanager
 def each_element(gen: Emitter, collection: Val) -> Iterator[tuple[Val, str]]:
     """A loop over a set, bag or sequence. Yields (element, label of the next iteration).
@@ -63,9 +72,7 @@ def each_element(gen: Emitter, collection: Val) -> Iterator[tuple[Val, str]]:
     fn = gen.fn
     shape = layout(collection.type)
     if is_mask_set(collection.type):
-        ptr = get_address(gen, collection) if shape.wide else ""
-        first = fn.load(ptr) if ptr else as_word(gen, collection)
-        with fn.each_set_bit(first, shape.words, ptr) as (i, more):
+        with each_rank(gen, collection) as (i, more):
             yield look_up_rank(gen, i, element_type(collection.type)), more
     elif collection.mem and shape.array and 1 < shape.array.per < shape.array.n:
         with _each_slot_across_words(gen, collection, shape.array) as iteration:

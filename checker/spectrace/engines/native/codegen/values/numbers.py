@@ -109,14 +109,10 @@ def _build_long_division(name: str, bits: int) -> FunctionBuilder:
     """A function that divides two nonnegative numbers; bit by bit, unless both fit in a word."""
     integer = f"i{bits}"
     fn = FunctionBuilder(name, [(integer, "x"), (integer, "y")], integer, "nounwind", "internal")
-    short, long = fn.fresh_labels("short", "long")
-    fn.branch(fn.icmp("ult", fn.or_("%x", "%y", bits), 1 << WORD, bits), short, long)
+    with fn.only_if(fn.icmp("ult", fn.or_("%x", "%y", bits), 1 << WORD, bits)):
+        result = fn.bin("udiv", fn.resize("%x", bits, WORD), fn.resize("%y", bits, WORD))
+        fn.ret(f"{integer} {fn.resize(result, WORD, bits, sign=False)}")
 
-    fn.label(short)
-    result = fn.bin("udiv", fn.resize("%x", bits, WORD), fn.resize("%y", bits, WORD))
-    fn.ret(f"{integer} {fn.resize(result, WORD, bits, sign=False)}")
-
-    fn.label(long)
     dividend, remainder, quotient = (fn.alloca(bits // WORD) for _ in range(3))
     fn.store("%x", dividend, bits=bits)
     fn.store(0, remainder, bits=bits)

@@ -8,6 +8,7 @@ the arguments: the lowered program has checked that before.
 from __future__ import annotations
 
 from collections.abc import Sequence
+from functools import partial
 
 from spectrace.engines.native.codegen.llvm.emit import Bit, Num
 from spectrace.engines.native.codegen.llvm.module import Emitter
@@ -47,7 +48,6 @@ from spectrace.engines.native.codegen.values.ranks import get_entry, to_position
 from spectrace.engines.native.codegen.values.updates import insert_element, remove_element
 from spectrace.spec.lower.layout import WORD, is_mask, layout
 from spectrace.spec.typed import types
-from spectrace.spec.typed.values import Value
 
 
 class NativeOperators:
@@ -55,26 +55,27 @@ class NativeOperators:
 
     def __init__(self, gen: Emitter) -> None:
         self.gen = gen
+        self.constant = partial(make_constant, gen)
+        self.equal = partial(are_equal, gen)
+        self.less = partial(is_less, gen)
+        self.fits = partial(fits_type, gen)
+        self.arith = partial(calculate, gen)
+        self.product = partial(make_product, gen)
+        self.part = partial(get_part, gen)
+        self.payload = partial(get_payload, gen)
+        self.inject = partial(make_variant, gen)
+        self.is_variant = partial(is_variant, gen)
+        self.project = partial(get_variant, gen)
+        self.length = partial(get_length, gen)
+        self.set_member = partial(is_member, gen)
+        self.index = partial(get_entry, gen)
+        self.seq_literal = partial(make_array, gen)
+        self.bag_count = partial(count_occurrences, gen)
 
     # logic and integers
 
-    def constant(self, t: types.Type, value: Value) -> Val:
-        return make_constant(self.gen, t, value)
-
     def not1(self, a: Val) -> Bit:
         return self.gen.fn.not1(as_bit(self.gen, a))
-
-    def equal(self, a: Val, b: Val) -> Bit:
-        return are_equal(self.gen, a, b)
-
-    def less(self, a: Val, b: Val) -> Bit:
-        return is_less(self.gen, a, b)
-
-    def fits(self, value: Val, target: types.Type) -> Bit:
-        return fits_type(self.gen, value, target)
-
-    def arith(self, op: str, t: types.Type, a: Val, b: Val) -> Num:
-        return calculate(self.gen, op, t, a, b)
 
     def floor_div(self, t: types.Type, a: Val, b: Val) -> Num:
         return floor_divmod(self.gen, t, a, b)[0]
@@ -82,36 +83,12 @@ class NativeOperators:
     def floor_mod(self, t: types.Type, a: Val, b: Val) -> Num:
         return floor_divmod(self.gen, t, a, b)[1]
 
-    # records, tuples, options and unions
-
-    def product(self, t: types.Type, parts: Sequence[Val]) -> Val:
-        return make_product(self.gen, t, parts)
-
-    def part(self, whole: Val, i: int) -> Val:
-        return get_part(self.gen, whole, i)
+    # records and tuples
 
     def with_part(self, whole: Val, i: int, part: Val) -> Val:
         return replace_part(self.gen, whole, lambda copy: get_part(self.gen, copy, i), part)
 
-    def payload(self, option: Val) -> Val:
-        return get_payload(self.gen, option)
-
-    def inject(self, t: types.Union, record: Val) -> Val:
-        return make_variant(self.gen, t, record)
-
-    def is_variant(self, union: Val, name: str) -> Bit:
-        return is_variant(self.gen, union, name)
-
-    def project(self, union: Val, name: str) -> Val:
-        return get_variant(self.gen, union, name)
-
     # sets
-
-    def length(self, collection: Val) -> Num:
-        return get_length(self.gen, collection)
-
-    def set_member(self, element: Val, collection: Val) -> Bit:
-        return is_member(self.gen, element, collection)
 
     def set_literal(self, t: types.Set, elements: Sequence[Val]) -> Val:
         gen = self.gen
@@ -130,16 +107,10 @@ class NativeOperators:
 
     # maps and sequences
 
-    def index(self, collection: Val, key: Val) -> Val:
-        return get_entry(self.gen, collection, key)
-
     def with_index(self, collection: Val, key: Val, entry: Val) -> Val:
         gen = self.gen
         position = to_position(gen, collection, key)
         return replace_part(gen, collection, lambda copy: get_element(gen, copy, position), entry)
-
-    def seq_literal(self, t: types.Seq, elements: Sequence[Val]) -> Val:
-        return make_array(self.gen, t, elements)
 
     def seq_concat(self, t: types.Seq, a: Val, b: Val) -> Val:
         gen = self.gen
@@ -180,9 +151,6 @@ class NativeOperators:
         return result
 
     # bags
-
-    def bag_count(self, bag: Val, element: Val) -> Num:
-        return count_occurrences(self.gen, bag, element)
 
     def bag_add(self, t: types.BagOf, bag: Val, element: Val) -> Val:
         gen = self.gen
@@ -228,10 +196,8 @@ def _merge_slots(gen: Emitter, op: str, t: types.Set, a: Val, b: Val) -> Val:
                 insert_element(gen, result, element)
     else:
         with each_element(gen, a) as (element, more):
-            take = fn.fresh("take")
             in_b = is_member(gen, element, b)
-            fn.branch(in_b if op == "and" else fn.not1(in_b), take, more)
-            fn.label(take)
+            fn.continue_if(in_b if op == "and" else fn.not1(in_b), more)
             insert_element(gen, result, element)
     return load_if_small(gen, result)
 

@@ -79,9 +79,8 @@ def set_bit(gen: Emitter, mask: Val, position: Num, on: bool = True) -> None:
 def truncate(gen: Emitter, collection: Val, new_length: Num, old_length: Num) -> None:
     """Shortens a collection, and clears the slots that become unused."""
     fn = gen.fn
-    cut, done = fn.fresh_labels("cut", "done")
-    fn.branch(fn.icmp("eq", new_length, old_length), done, cut)
-    fn.label(cut)
+    done = fn.fresh("done")
+    fn.jump_if(fn.icmp("eq", new_length, old_length), done)
     zero = allocate(gen, element_type(collection.type))
     with fn.loop(fn.sub(old_length, new_length)) as (i, _, _):
         set_element(gen, collection, fn.add(i, new_length), zero)
@@ -131,24 +130,18 @@ def _insert_sorted(gen: Emitter, collection: Val, element: Val) -> None:
     if array and array.per > 1 and array.bits:
         _insert_by_words(gen, collection, encode(gen, element), array)
         return
-    add, end, shift, put = fn.fresh_labels("add", "end", "shift", "put")
+    head, put, end = fn.fresh_labels("head", "put", "end")
     if isinstance(collection.type, types.Set):
-        fn.branch(fn.is_nonzero(count_occurrences(gen, collection, element)), end, add)
-        fn.label(add)
+        fn.jump_if(fn.is_nonzero(count_occurrences(gen, collection, element)), end)
     length = get_length(gen, collection)
-    not_full = fn.fresh("not_full")
-    fn.branch(fn.icmp("ult", length, max_length(collection.type)), not_full, end)
+    fn.continue_if(fn.icmp("ult", length, max_length(collection.type)), end)
 
-    fn.label(not_full)
     gap = fn.variable(length)
-    head, more = fn.fresh_labels("head", "more")
     fn.label(head)
     i = fn.load(gap)
-    fn.branch(fn.is_nonzero(i), more, put)
-    fn.label(more)
+    fn.continue_if(fn.is_nonzero(i), put)
     previous = get_element(gen, collection, fn.sub(i, 1))
-    fn.branch(_sorts_before(gen, element, previous), shift, put)
-    fn.label(shift)
+    fn.continue_if(_sorts_before(gen, element, previous), put)
     set_element(gen, collection, i, previous)
     fn.store(fn.sub(i, 1), gap)
     fn.jump(head)
@@ -183,9 +176,7 @@ def _insert_by_words(gen: Emitter, collection: Val, element: Num, array: Array) 
     length = get_length(gen, collection)
     # A narrow collection shares its word with its length.
     used_bits = WORD if layout(collection.type).wide else per_word * bits
-    head, test, skip, insert, add, carry, end = fn.fresh_labels(
-        "head", "test", "on", "found", "add", "carry", "end"
-    )
+    head, insert, carry, finish, end = fn.fresh_labels("head", "insert", "carry", "finish", "end")
     index = fn.variable(0)  # of the current word
     remaining = fn.variable(length)  # the slots in use from that word on
     carried = fn.alloca()  # the slot that was pushed out of the previous word
@@ -209,18 +200,13 @@ def _insert_by_words(gen: Emitter, collection: Val, element: Num, array: Array) 
         fn.increment(index)
         fn.store(fn.sub(fn.load(remaining), per_word), remaining)
 
-    not_full = fn.icmp("ult", length, array.n)
-    begin = fn.fresh("begin")
-    fn.branch(not_full, begin, end)
-    fn.label(begin)
+    fn.continue_if(fn.icmp("ult", length, array.n), end)
     set_length(gen, collection, 0)  # it may share the last word
 
     # Skip the full words whose slots are all less than the element.
     fn.label(head)
-    fn.branch(is_word_full(), test, insert)
-    fn.label(test)
-    fn.branch(fn.icmp("ult", get_last_slot(read_word()), element), skip, insert)
-    fn.label(skip)
+    fn.continue_if(is_word_full(), insert)
+    fn.continue_if(fn.icmp("ult", get_last_slot(read_word()), element), insert)
     advance()
     fn.jump(head)
 
@@ -234,19 +220,14 @@ def _insert_by_words(gen: Emitter, collection: Val, element: Num, array: Array) 
     is_duplicate: Bit = False
     if isinstance(collection.type, types.Set):
         is_duplicate = fn.and1(matches, fn.icmp("slt", shift, fn.mul(fn.load(remaining), bits)))
-    finish = fn.fresh("counted")
-    fn.branch(is_duplicate, finish, add)
-    fn.label(add)
+    fn.jump_if(is_duplicate, finish)
     lower = fn.and_(word, fn.sub(fn.shl(1, shift), 1))
     write_word(fn.join([(lower, 0), (element, shift), (fn.xor(word, lower), bits)]))
     fn.store(get_last_slot(word), carried)
 
     # Carry the last slot of each full word into the next word.
     fn.label(carry)
-    overflows = is_word_full()
-    further = fn.fresh("further")
-    fn.branch(overflows, further, finish)
-    fn.label(further)
+    fn.continue_if(is_word_full(), finish)
     advance()
     word = read_word()
     write_word(fn.join([(fn.load(carried), 0), (word, bits)]))
@@ -278,23 +259,18 @@ def _remove_sorted(gen: Emitter, collection: Val, element: Val) -> None:
     fn = gen.fn
     length = get_length(gen, collection)
     position = fn.variable(0)
-    head, test, skip, close, move, done, end = fn.fresh_labels(
-        "head", "test", "on", "close", "body", "done", "end"
-    )
+    head, close, done, end = fn.fresh_labels("head", "close", "done", "end")
     fn.label(head)
     i = fn.load(position)
-    fn.branch(fn.icmp("slt", i, length), test, end)
-    fn.label(test)
-    fn.branch(are_equal(gen, get_element(gen, collection, i), element), close, skip)
-    fn.label(skip)
+    fn.continue_if(fn.icmp("slt", i, length), end)
+    fn.jump_if(are_equal(gen, get_element(gen, collection, i), element), close)
     fn.store(fn.add(i, 1), position)
     fn.jump(head)
 
     fn.label(close)
     gap = fn.load(position)
     following = fn.add(gap, 1)
-    fn.branch(fn.icmp("slt", following, length), move, done)
-    fn.label(move)
+    fn.continue_if(fn.icmp("slt", following, length), done)
     set_element(gen, collection, gap, get_element(gen, collection, following))
     fn.store(following, position)
     fn.jump(close)

@@ -1,4 +1,4 @@
-; made from 4a21d10970446df9fedd56189900457c4a03b9e975ec6f8176f5282b6cd03a2b
+; made from 84bb0ca083dd1d190b7e256610d55c0175870b6f30088724ab62036afd9af1c1
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 declare i64 @llvm.cttz.i64(i64, i1 immarg)
 define i64 @double_table(ptr %0, i64 %1, i64 %2, i64 %3) nounwind {

@@ -7,11 +7,11 @@ is then meaningless but harmless, so the caller need not branch. A test returns 
 import numpy as np
 from numba import njit
 
-from ..instructions import call2, call3, get32, load, lowest_bit, put32, store
+from ..instructions import call_at, get32, load, lowest_bit, put32, store
 from ..kernel_code import kernel
 from ..table import INLINED
 from . import heap_fields as h
-from .intrinsics import SCAN_IDS, call1, call7, match_id
+from .intrinsics import SCAN_IDS, match_id
 from .store import first_difference, quick_entry, read_cache
 from .values import (
     address_of,
@@ -55,7 +55,7 @@ def equal(c, left, right):
     if left == right:
         return 1
     if (left | right) & 3 == 0:  # sets or functions, whose parts may be incomparable
-        return call3(load(c, h.CHECK_PAIR), c, left, right)
+        return call_at(load(c, h.CHECK_PAIR), c, left, right)
     return 0 if are_comparable(class_of(left), class_of(right)) else raise_doubt(c)
 
 
@@ -103,7 +103,7 @@ def has_domain(c, value, keys):
     own = domain_of(c, value)
     if own == keys:
         return 1
-    return call3(load(c, h.CHECK_PAIR), c, own, keys)
+    return call_at(load(c, h.CHECK_PAIR), c, own, keys)
 
 
 @kernel(BINARY)
@@ -203,7 +203,7 @@ def find_element(c, elements, value):
     """The position of a value in a set; negative if it is absent."""
     n = length_of(c, elements)
     if n > SCAN_IDS:
-        return call3(load(c, h.SEARCH), c, elements, value)
+        return call_at(load(c, h.SEARCH), c, elements, value)
     position = lowest_bit(match_id(items_of(c, elements), value) | 1 << SCAN_IDS)
     return position if position < n else np.int64(-1)
 
@@ -224,7 +224,7 @@ def check_absent_value(c, elements, value):
     if value & 3 == 0 and length_of(c, elements):
         if read_cache(quick_entry(c, elements, value, h.ABSENT), elements, value, h.ABSENT):
             return 0
-        return call3(load(c, h.CHECK_ABSENT), c, elements, value)
+        return call_at(load(c, h.CHECK_ABSENT), c, elements, value)
     return 0 if are_comparable(element_class(c, elements), class_of(value)) else raise_doubt(c)
 
 
@@ -382,7 +382,7 @@ def has_stopped(c):
 @kernel(UNARY)
 def call(c, unit):
     """Runs a unit that has no memo."""
-    return call2(load(c, h.RUN), c, unit)
+    return call_at(load(c, h.RUN), c, unit)
 
 
 @kernel(UNARY)
@@ -391,14 +391,14 @@ def enter(c, unit):
     if load(c, h.STATUS) == 0:
         record = unit_record(c, unit)
         store(record, h.RUNS, load(record, h.RUNS) + 1)
-        call1(load(load(load(c, h.HEAP), h.FUNCTIONS), unit), c)
+        call_at(load(load(load(c, h.HEAP), h.FUNCTIONS), unit), c)
     return 0
 
 
 @kernel(UNARY)
 def recall0(c, unit):
     value = load(unit_record(c, unit), h.TABLE)
-    return value if value else call7(load(c, h.REMEMBER), c, unit, 0, 0, 0, 0, 0)
+    return value if value else call_at(load(c, h.REMEMBER), c, unit, 0, 0, 0, 0, 0)
 
 
 @njit(**INLINED)
@@ -413,7 +413,7 @@ def recall1(c, unit, key):
     last = load(memo_entry(c, record, hash_words(key, 0)), 0)
     if last & h.ID_MASK == key and upper_id(last):
         return count_hit(record, last)
-    return call7(load(c, h.REMEMBER), c, unit, 1, key, 0, 0, 0)
+    return call_at(load(c, h.REMEMBER), c, unit, 1, key, 0, 0, 0)
 
 
 @kernel("int64(int64, int64, int64, int64, int64)")
@@ -424,7 +424,7 @@ def recall3(c, unit, key0, key1, key2):
     last = load(entry, 1)
     if (load(entry, 0) ^ first) | (last & h.ID_MASK ^ key2) == 0 and upper_id(last):
         return count_hit(record, last)
-    return call7(load(c, h.REMEMBER), c, unit, 2, first, key2, 0, 0)
+    return call_at(load(c, h.REMEMBER), c, unit, 2, first, key2, 0, 0)
 
 
 @kernel("int64(int64, int64, int64, int64, int64, int64, int64, int64, int64)")
@@ -438,4 +438,4 @@ def recall7(c, unit, key0, key1, key2, key3, key4, key5, key6):
     different = (load(entry, 0) ^ first) | (load(entry, 1) ^ second) | (load(entry, 2) ^ third)
     if different | (last & h.ID_MASK ^ key6) == 0 and upper_id(last):
         return count_hit(record, last)
-    return call7(load(c, h.REMEMBER), c, unit, 4, first, second, third, key6)
+    return call_at(load(c, h.REMEMBER), c, unit, 4, first, second, third, key6)

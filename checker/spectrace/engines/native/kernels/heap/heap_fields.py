@@ -1,4 +1,4 @@
-"""Constants of the heap of interned values, shared by its kernels and by ../../ids/.
+"""Constants of the heap of interned values, shared by its kernels and by ../../tla/.
 
 A value is an id of 32 bits, and equal values have equal ids:
 

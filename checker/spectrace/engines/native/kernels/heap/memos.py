@@ -2,7 +2,7 @@
 
 from numba import njit
 
-from ..instructions import call2, call3, get32, load, put32, store
+from ..instructions import call_at, get32, load, put32, store
 from ..table import CALLED, INLINED
 from . import heap_fields as h
 
@@ -36,7 +36,7 @@ def lookup_nanoseconds(size):
 @njit(**INLINED)
 def read_clock(c):
     heap = load(c, h.HEAP)
-    call2(load(heap, h.CLOCK), load(heap, h.CLOCK_ID), c + 8 * h.SECONDS)
+    call_at(load(heap, h.CLOCK), load(heap, h.CLOCK_ID), c + 8 * h.SECONDS)
     return load(c, h.SECONDS) * 1_000_000_000 + load(c, h.NANOSECONDS)
 
 
@@ -57,7 +57,7 @@ def grow_memo(c, record, entries, entry_bytes):
     store(record, h.TABLE, start)
     store(record, h.MASK, size - entry_bytes)
     if old_bytes >= PAGE_BYTES:
-        call3(load(heap, h.RELEASE), c + old, old_bytes, load(heap, h.RELEASE_ADVICE))
+        call_at(load(heap, h.RELEASE), c + old, old_bytes, load(heap, h.RELEASE_ADVICE))
         store(c, h.MEMO_BYTES, load(c, h.MEMO_BYTES) - old_bytes)
 
 

@@ -1,6 +1,6 @@
 """Runs the units of a model over ids, and gives the search its successors and invariants.
 
-A *unit* is a term with machine code of its own (../../ids/units.py). Whatever that code doubts is
+A *unit* is a term with machine code of its own (../../tla/units.py). Whatever that code doubts is
 evaluated again by the reference evaluator: a unit, or else all steps of a state.
 """
 
@@ -9,19 +9,13 @@ from numba import njit
 
 from .. import event_fields as e
 from .. import fields as f
-from ..instructions import call2, call4, get, get32, load, prefetch, put, put32, store
+from ..instructions import call_at, get, get32, load, prefetch, put, put32, store
 from ..kernel_code import kernel
 from ..table import CALLED, INLINED, copy, differ, find_owner, hash_row, home_group, seek
 from . import heap_fields as h
-from .intrinsics import acquire, call1, frame_address, release
+from .intrinsics import acquire, frame_address, release
 from .memos import MAX_DURATION, MISSES_PER_ENTRY, TIMING, read_clock, review_memo, sample_miss
-from .values import (
-    from_number,
-    hash_four_words,
-    hash_words,
-    memo_entry,
-    unit_record,
-)
+from .values import from_number, hash_four_words, hash_words, memo_entry, unit_record
 
 FRAME_BYTES = 1 << 21  # of the processor's stack; deeper recursion is left to the reference
 MIN_PAGE_BYTES = 1 << 12
@@ -45,12 +39,12 @@ def run_unit(c, unit):
     function = load(load(heap, h.FUNCTIONS), unit)
     top = load(c, h.STACK)
     if function and top < load(c, h.STACK_END) and frame_address() > load(c, h.FRAME_LIMIT):
-        value = call1(function, c)
+        value = call_at(function, c)
         if load(c, h.STATUS) != h.DOUBT:
             return value
         store(c, h.STACK, top)
     store(c, h.STATUS, h.FAILED)  # until the evaluator has a value
-    return call2(load(heap, h.EVALUATE), c, unit)
+    return call_at(load(heap, h.EVALUATE), c, unit)
 
 
 @kernel("int64(int64, int64)")
@@ -61,7 +55,7 @@ def run(c, unit):
 @njit(**INLINED)
 def call_unit(c, unit):
     """`run_unit` without a copy of its code."""
-    return call2(load(c, h.RUN), c, unit)
+    return call_at(load(c, h.RUN), c, unit)
 
 
 @njit(**INLINED)
@@ -153,7 +147,7 @@ def write_key(c, state, row):
     if load(heap, h.GROUP):
         renamed = load(c, h.RENAMED)
         put32(renamed, n, get32(state, n))  # the level
-        call4(load(heap, h.CANONICAL), c, state, renamed, view)
+        call_at(load(heap, h.CANONICAL), c, state, renamed, view)
         state = renamed
     if view:
         use_states(c, state, load(c, h.SPARE))
@@ -268,7 +262,7 @@ def generate(c, row, out, cap):
         return False
     restart(c)
     store(c, h.STATUS, h.FAILED)  # until the evaluator has the steps
-    call1(load(heap, h.EXPAND), c)
+    call_at(load(heap, h.EXPAND), c)
     return load(c, h.STATUS) & (h.DOUBT | h.FAILED) == 0
 
 

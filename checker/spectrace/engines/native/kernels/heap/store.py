@@ -11,18 +11,10 @@ that interns one pops it.
 import numpy as np
 from numba import njit
 
-from ..instructions import call3, fold_multiply, get32, load, lowest_bit, prefetch, put32, store
+from ..instructions import call_at, fold_multiply, get32, load, lowest_bit, prefetch, put32, store
 from ..table import CALLED, INLINED, MULTIPLIER, SEED
 from . import heap_fields as h
-from .intrinsics import (
-    SCAN_IDS,
-    acquire,
-    copy_ids,
-    differ_ids,
-    exchange,
-    get_pair,
-    release,
-)
+from .intrinsics import SCAN_IDS, acquire, copy_ids, differ_ids, exchange, get_pair, release
 from .values import (
     OTHER_SEED,
     are_comparable,
@@ -134,7 +126,7 @@ def register_object(heap, value, hashed):
                 add_entry(table_address(heap, bits + 1), bits + 1, load(table, slot))
         release(heap, h.TABLE_BITS, bits + 1)
         if bits >= MIN_RELEASED_BITS:
-            call3(load(heap, h.RELEASE), table, 8 << bits, load(heap, h.RELEASE_ADVICE))
+            call_at(load(heap, h.RELEASE), table, 8 << bits, load(heap, h.RELEASE_ADVICE))
 
 
 @njit(**INLINED)

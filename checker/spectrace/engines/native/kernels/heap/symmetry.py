@@ -11,14 +11,7 @@ from numba import njit
 from ..instructions import get32, load, put32, store
 from ..table import CALLED, INLINED
 from . import heap_fields as h
-from .store import (
-    compare,
-    find_position,
-    first_difference,
-    intern,
-    intern_set,
-    push_items,
-)
+from .store import compare, find_position, first_difference, intern, intern_set, push_items
 from .values import (
     domain_of,
     hash_words,

@@ -13,37 +13,10 @@ the bad one in few columns.
 import numpy as np
 from numba import njit
 
-from ..instructions import load, lowest_bit, store
+from ..instructions import count_bits, load, lowest_bit, store
 from ..kernel_code import kernel
 from ..table import CALLED, INLINED
-from .cover_fields import (
-    ADDRESSES,
-    ARITY,
-    ATOM,
-    BUDGET,
-    CHOSEN,
-    CLAUSE,
-    DEPTH,
-    DONE,
-    FLIPS,
-    FOUND,
-    LIMITS,
-    LITERAL_FIELDS,
-    OFFSETS,
-    ROWS,
-    ROWS_FULL,
-    SET_FIELDS,
-    SIGN,
-    SIZES,
-    SPENT,
-    STEPS,
-    STOPPED,
-    TABLE,
-    VALUES,
-    VARIABLES,
-    WORDS,
-    WORK,
-)
+from . import cover_fields as f
 
 COMPARED_ROWS = 128  # the search branches on the best of so many rows
 
@@ -51,14 +24,6 @@ COMPARED_ROWS = 128  # the search branches on the best of so many rows
 @njit(**INLINED)
 def address(array):
     return np.int64(array.ctypes.data)
-
-
-@njit(**INLINED)
-def count_bits(word):
-    word -= word >> 1 & 0x5555555555555555
-    word = (word & 0x3333333333333333) + (word >> 2 & 0x3333333333333333)
-    word = word + (word >> 4) & 0x0F0F0F0F0F0F0F0F
-    return word * 0x0101010101010101 >> 56
 
 
 @njit(**INLINED)
@@ -78,12 +43,12 @@ def set_bit(base, index):
 def truth_of(literal, types, states, values):
     """The address of the truth of a literal's atom in a set of states, for these values."""
     number = 0
-    for slot in range(load(literal, ARITY)):
-        variable = load(literal, VARIABLES + slot)
-        size = load(load(states, SIZES), load(types, variable))
+    for slot in range(load(literal, f.ARITY)):
+        variable = load(literal, f.VARIABLES + slot)
+        size = load(load(states, f.SIZES), load(types, variable))
         number = number * size + load(values, variable)
-    number += load(load(states, OFFSETS), load(literal, ATOM))
-    return load(states, TABLE) + 8 * number * load(states, WORDS)
+    number += load(load(states, f.OFFSETS), load(literal, f.ATOM))
+    return load(states, f.TABLE) + 8 * number * load(states, f.WORDS)
 
 
 @njit(**CALLED)
@@ -93,35 +58,37 @@ def first_violation(clause, literals, types, variables, states, scratch, marks):
     If `marks` is not 0, it instead sets the bits of all such states there.
     """
     for variable in range(variables):
-        store(scratch, VALUES + variable, 0)
-        store(scratch, LIMITS + variable, 1)
+        store(scratch, f.VALUES + variable, 0)
+        store(scratch, f.LIMITS + variable, 1)
     for i in range(literals):
-        literal = clause + 8 * LITERAL_FIELDS * i
-        store(scratch, FLIPS + i, -load(literal, SIGN))
-        for slot in range(load(literal, ARITY)):
-            variable = load(literal, VARIABLES + slot)
-            store(scratch, LIMITS + variable, load(load(states, SIZES), load(types, variable)))
+        literal = clause + 8 * f.LITERAL_FIELDS * i
+        store(scratch, f.FLIPS + i, -load(literal, f.SIGN))
+        for slot in range(load(literal, f.ARITY)):
+            variable = load(literal, f.VARIABLES + slot)
+            store(scratch, f.LIMITS + variable, load(load(states, f.SIZES), load(types, variable)))
     while True:
         for i in range(literals):
-            truth = truth_of(clause + 8 * LITERAL_FIELDS * i, types, states, scratch + 8 * VALUES)
-            store(scratch, ADDRESSES + i, truth)
-        for word in range(load(states, WORDS)):
+            truth = truth_of(
+                clause + 8 * f.LITERAL_FIELDS * i, types, states, scratch + 8 * f.VALUES
+            )
+            store(scratch, f.ADDRESSES + i, truth)
+        for word in range(load(states, f.WORDS)):
             violated = -1
             for i in range(literals):
-                violated &= load(load(scratch, ADDRESSES + i), word) ^ load(scratch, FLIPS + i)
+                violated &= load(load(scratch, f.ADDRESSES + i), word) ^ load(scratch, f.FLIPS + i)
             if violated:
                 if not marks:
                     return 64 * word + lowest_bit(violated)
                 store(marks, word, load(marks, word) | violated)
-        store(scratch, STEPS, load(scratch, STEPS) + (load(states, WORDS) + 4) * literals)
+        store(scratch, f.STEPS, load(scratch, f.STEPS) + (load(states, f.WORDS) + 4) * literals)
 
         variable = 0
         while variable < variables:
-            value = load(scratch, VALUES + variable) + 1
-            if value < load(scratch, LIMITS + variable):
-                store(scratch, VALUES + variable, value)
+            value = load(scratch, f.VALUES + variable) + 1
+            if value < load(scratch, f.LIMITS + variable):
+                store(scratch, f.VALUES + variable, value)
                 break
-            store(scratch, VALUES + variable, 0)
+            store(scratch, f.VALUES + variable, 0)
             variable += 1
         if variable == variables:
             return -1
@@ -131,7 +98,7 @@ def first_violation(clause, literals, types, variables, states, scratch, marks):
 def is_violated(clause, types, sets, scratch, marks):
     """1 if a clause is false in a state of one of the sets. For `marks`, see `first_violation`."""
     for i in range(sets.shape[0]):
-        states = address(sets) + 8 * SET_FIELDS * i
+        states = address(sets) + 8 * f.SET_FIELDS * i
         state = first_violation(
             address(clause),
             clause.shape[0],
@@ -155,7 +122,7 @@ def fill_row(row, columns, count, types, states, state, values):
     for word in range((count + 63) >> 6):
         store(row, word, 0)
     for column in range(count):
-        truth = truth_of(columns + 8 * LITERAL_FIELDS * column, types, states, values)
+        truth = truth_of(columns + 8 * f.LITERAL_FIELDS * column, types, states, values)
         if bit_at(truth, state):
             set_bit(row, column)
 
@@ -192,7 +159,7 @@ def narrow_to_nearest(choices, bad, rows, width, agreeing, words, scratch):
                 nearest = row
     for i in range(width):
         store(choices, i, load(choices, i) & (load(nearest, i) ^ load(bad, i)))
-    store(scratch, STEPS, load(scratch, STEPS) + 4 * compared * width)
+    store(scratch, f.STEPS, load(scratch, f.STEPS) + 4 * compared * width)
 
 
 @njit(**CALLED)
@@ -208,7 +175,7 @@ def narrow_to_common(choices, bad, rows, width, agreeing, words, scratch):
                 kept = load(choices, i) & (load(row, i) ^ load(bad, i))
                 store(choices, i, kept)
                 left |= kept
-            store(scratch, STEPS, load(scratch, STEPS) + 2 * width)
+            store(scratch, f.STEPS, load(scratch, f.STEPS) + 2 * width)
             if not left:
                 return
 
@@ -227,18 +194,18 @@ def take_lowest(bits, words):
 @njit(**CALLED)
 def refute_cover(depth, bad, columns, count, types, variables, sets, set_count, scratch, row):
     """Is there a sampled row that the chosen columns do not cover? It is written to `row`."""
-    clause = scratch + 8 * CLAUSE
+    clause = scratch + 8 * f.CLAUSE
     for i in range(depth):
-        column = load(scratch, CHOSEN + i)
-        for field in range(LITERAL_FIELDS):
-            value = load(columns, LITERAL_FIELDS * column + field)
-            store(clause, LITERAL_FIELDS * i + field, value)
-        store(clause, LITERAL_FIELDS * i + SIGN, 1 - bit_at(bad, column))
+        column = load(scratch, f.CHOSEN + i)
+        for field in range(f.LITERAL_FIELDS):
+            value = load(columns, f.LITERAL_FIELDS * column + field)
+            store(clause, f.LITERAL_FIELDS * i + field, value)
+        store(clause, f.LITERAL_FIELDS * i + f.SIGN, 1 - bit_at(bad, column))
     for i in range(set_count):
-        states = sets + 8 * SET_FIELDS * i
+        states = sets + 8 * f.SET_FIELDS * i
         state = first_violation(clause, depth, types, variables, states, scratch, 0)
         if state >= 0:
-            fill_row(row, columns, count, types, states, state, scratch + 8 * VALUES)
+            fill_row(row, columns, count, types, states, state, scratch + 8 * f.VALUES)
             return True
     return False
 
@@ -262,8 +229,8 @@ def find_covers(
     bad = address(bad_row)
     count = columns.shape[0]
     width = rows.shape[1]
-    max_depth = search[DEPTH]
-    budget = search[BUDGET]
+    max_depth = search[f.DEPTH]
+    budget = search[f.BUDGET]
     allowed = address(masks)
     untried = allowed + 8 * width * (max_depth + 1)
     affordable = untried + 8 * width * (max_depth + 1)
@@ -275,22 +242,22 @@ def find_covers(
             set_bit(affordable + 8 * width * cost, column)
     for i in range(width):
         store(allowed, i, -1)
-    for word in range((search[ROWS] + 63) >> 6):
-        rest = search[ROWS] - 64 * word
+    for word in range((search[f.ROWS] + 63) >> 6):
+        rest = search[f.ROWS] - 64 * word
         agree[0, word] = -1 if rest >= 64 else (1 << rest) - 1
-    store(scratch, SPENT, 0)
-    store(scratch, STEPS, 0)
+    store(scratch, f.SPENT, 0)
+    store(scratch, f.STEPS, 0)
 
     depth = 0
     is_new = True  # the choices at this depth are not computed yet
-    is_covered = search[ROWS] == 0
+    is_covered = search[f.ROWS] == 0
     while depth >= 0:
         agreeing = address(agree) + 8 * agree.shape[1] * depth
         choices = untried + 8 * width * depth
         if is_new and is_covered:
-            number = search[ROWS]
+            number = search[f.ROWS]
             if number == rows.shape[0]:
-                return ROWS_FULL
+                return f.ROWS_FULL
             row = address(rows) + 8 * width * number
             is_covered = not refute_cover(
                 depth,
@@ -306,24 +273,24 @@ def find_covers(
             )
             if is_covered:
                 for i in range(depth):
-                    column = load(scratch, CHOSEN + i)
-                    found[search[FOUND], i] = 2 * column + 1 - bit_at(bad, column)
-                found[search[FOUND], depth] = -1
-                search[FOUND] += 1
-                if search[FOUND] == found.shape[0]:
-                    return STOPPED
+                    column = load(scratch, f.CHOSEN + i)
+                    found[search[f.FOUND], i] = 2 * column + 1 - bit_at(bad, column)
+                found[search[f.FOUND], depth] = -1
+                search[f.FOUND] += 1
+                if search[f.FOUND] == found.shape[0]:
+                    return f.STOPPED
             else:
-                search[ROWS] += 1
+                search[f.ROWS] += 1
                 for column in range(count):
                     by_column[column, number >> 6] |= bit_at(row, column) << (number & 63)
                 for i in range(depth + 1):
                     earlier = agree[i, number >> 6] if number & 63 else 0
                     agree[i, number >> 6] = earlier | 1 << (number & 63)
 
-        words = (search[ROWS] + 63) >> 6
+        words = (search[f.ROWS] + 63) >> 6
         if is_new:
             is_new = False
-            left = budget - load(scratch, SPENT + depth)
+            left = budget - load(scratch, f.SPENT + depth)
             if is_covered or depth == max_depth or left == 0:
                 depth -= 1
                 continue
@@ -339,10 +306,10 @@ def find_covers(
         if column < 0:
             depth -= 1
             continue
-        store(scratch, STEPS, load(scratch, STEPS) + 2 * words + 16)
-        if load(scratch, STEPS) > search[WORK]:
-            search[WORK] = 0
-            return STOPPED
+        store(scratch, f.STEPS, load(scratch, f.STEPS) + 2 * words + 16)
+        if load(scratch, f.STEPS) > search[f.WORK]:
+            search[f.WORK] = 0
+            return f.STOPPED
 
         # Covers with this column are all found below this choice, so its siblings leave it out.
         at = width * depth + (column >> 6)
@@ -356,10 +323,12 @@ def find_covers(
             still = load(agreeing, word) & (load(truth, word) ^ (value - 1))
             store(agreeing, agree.shape[1] + word, still)
             uncovered |= still
-        store(scratch, CHOSEN + depth, column)
-        store(scratch, SPENT + depth + 1, load(scratch, SPENT + depth) + costs[1 - value, column])
+        store(scratch, f.CHOSEN + depth, column)
+        store(
+            scratch, f.SPENT + depth + 1, load(scratch, f.SPENT + depth) + costs[1 - value, column]
+        )
         depth += 1
         is_new = True
         is_covered = uncovered == 0
-    search[WORK] -= load(scratch, STEPS)
-    return DONE
+    search[f.WORK] -= load(scratch, f.STEPS)
+    return f.DONE

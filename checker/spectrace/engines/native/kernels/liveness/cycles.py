@@ -249,13 +249,20 @@ def find_classes(graph, found, label_classes, nodes, component):
                 for x in range(n):
                     names[frames[node, x]] = frames[target, permutations[perm, x]]
                 if not was_merged(names, merged, component):
-                    classes -= merge_classes(
-                        facts, exchanged, swaps, to_swaps(names, sorting, swaps)
-                    )
+                    count = to_swaps(names, sorting, swaps)
+                    classes -= merge_classes(facts, exchanged, swaps, count)
     for label in range(len(facts)):
         facts[label, g.SIZE] = 0
     for label in range(len(facts)):
         facts[find_class(facts, label), g.SIZE] += 1
+
+
+@njit(**INLINED)
+def find_partition(firsts, state):
+    k = 0
+    while state >= firsts[k + 1]:
+        k += 1
+    return k
 
 
 @njit(**CALLED)
@@ -280,11 +287,9 @@ def count_enabled(graph, found, steps, classes, nodes, progress):
     progress[g.CLASSES] = 0
     for i in range(len(nodes)):
         node = np.int64(nodes[i])
-        k = 0
         state = node // cases
         case = node % cases
-        while state >= firsts[k + 1]:
-            k += 1
+        k = find_partition(firsts, state)
         p = parts[k]
         if load(p[HALT], 0):
             return g.HALTED
@@ -302,12 +307,8 @@ def count_enabled(graph, found, steps, classes, nodes, progress):
             fair = load(row, q[g.FAIR])
             if not fair:
                 continue
-            label = rename(
-                exchanged,
-                intern_row(row + 8 * q[g.LABEL], q[g.LABEL_WORDS], labels, slots, len(labels)),
-                swaps,
-                count,
-            )
+            label = intern_row(row + 8 * q[g.LABEL], labels, slots, len(labels))
+            label = rename(exchanged, label, swaps, count)
             if facts[label, g.COMPONENT] != component:
                 reset(facts, label, component)
             root = find_class(facts, label)
@@ -354,22 +355,17 @@ def remove_unfair(cases, zone, steps, classes, nodes, next_zone, remaining, prog
     count = 0
     for i in range(len(nodes)):
         node = np.int64(nodes[i])
-        k = 0
         is_unfair = False
         state = node // cases
-        while state >= firsts[k + 1]:
-            k += 1
+        k = find_partition(firsts, state)
         n = expand(parts[k], q, state - firsts[k], 0)
         if has_symmetry:
             count = to_swaps(frames[node, : frames.shape[1] - 1], sorting, swaps)
         for row in range(q[g.OUT], q[g.OUT] + 8 * q[g.WIDTH] * n, 8 * q[g.WIDTH]):
             if load(row, q[g.FAIR]) == g.STRONG and differ(row, q[g.ROW], words):
-                label = intern_row(
-                    row + 8 * q[g.LABEL], q[g.LABEL_WORDS], labels, slots, len(labels)
-                )
-                is_unfair |= (
-                    facts[find_class(facts, rename(exchanged, label, swaps, count)), g.TAKEN] == 0
-                )
+                label = intern_row(row + 8 * q[g.LABEL], labels, slots, len(labels))
+                root = find_class(facts, rename(exchanged, label, swaps, count))
+                is_unfair |= facts[root, g.TAKEN] == 0
         zone[node] = -1 if is_unfair else next_zone
         if not is_unfair:
             remaining[progress[g.REMAINING]] = node
@@ -406,10 +402,8 @@ def mark_fair(graph, found, steps, classes, marks, count, next_zone, remaining, 
             continue
         is_unfair = False
         for i in range(progress[g.CLASSES]):
-            is_unfair |= (
-                facts[facts[i, g.FOUND], g.FAIRNESS] == g.STRONG
-                and not facts[facts[i, g.FOUND], g.TAKEN]
-            )
+            root = facts[i, g.FOUND]
+            is_unfair |= facts[root, g.FAIRNESS] == g.STRONG and not facts[root, g.TAKEN]
         if is_unfair:
             cases = graph.moves.shape[1]
             remove_unfair(cases, zone, steps, classes, nodes, next_zone, remaining, progress)
@@ -440,14 +434,8 @@ def rename_all(permutations, exchanged, scratch, moves):
 # paths to components
 
 
-@kernel(
-    "int64(int64[::1], int32[::1], int32[::1], int32[:, ::1], uint8[::1], int32[::1], "
-    "int64[::1], int32[::1], int32[::1],"
-    " int64[::1])"
-)
-def nearest(
-    ends, targets, edge_perms, moves, marks, order, levels, predecessors, queue, nearest_nodes
-):
+@kernel("int64(Graph, uint8[::1], int32[::1], int64[::1], int32[::1], int32[::1], int64[::1])")
+def nearest(graph, marks, order, levels, predecessors, queue, nearest_nodes):
     """Finds the nearest nodes marked STOPS or RECURRENT, by paths from BEGINS within STAYS.
 
     Returns their number.
@@ -456,6 +444,7 @@ def nearest(
     levels: where each depth ends in `order`.
     predecessors: gets the predecessor + 1 of each node, or -1 at the start of a path.
     """
+    ends, targets, edge_perms, moves = graph
     head = 0
     tail = 0
     first = np.int64(0)

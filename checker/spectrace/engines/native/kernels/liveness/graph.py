@@ -15,11 +15,12 @@ from numba import njit
 
 from ..event_fields import ERROR_SITE
 from ..fields import ARENA, BITS, CANON, HALT, NO_PARENT, PLAN, TABLE, WORDS
-from ..instructions import call3, call5, get, load, lowest_bit, match_tag, prefetch, put, store
+from ..instructions import call_at, get, load, lowest_bit, match_tag, prefetch, put, store
 from ..kernel_code import kernel
 from ..search.canon import last_permutation
-from ..table import CALLED, INLINED, LOW, copy, differ, find_owner, hash_row, home_group, seek
+from ..table import CALLED, LOW, SEED, copy, differ, find_owner, hash_row, home_group, seek
 from . import graph_fields as g
+from .graph_fields import Graph, Table  # noqa: F401  # signatures
 
 # what is true in the states
 
@@ -38,7 +39,7 @@ def evaluate_cases(p, check, bit, row, case_word, cases, results):
         for case in range(len(cases)):
             for i in range(cases.shape[1]):
                 store(row, case_word + i, cases[case, i])
-            results[state, case] = call3(check, row, 0, np.int64(3) << bit) >> bit
+            results[state, case] = call_at(check, row, 0, np.int64(3) << bit) >> bit
     return len(results)
 
 
@@ -50,7 +51,7 @@ def expand(p, q, state, filled):
     """Writes the successors of a state to OUT, after `filled` rows, and returns their number."""
     copy(p[ARENA] + 8 * p[WORDS] * state, q[g.ROW], p[WORDS])
     store(q[g.EVENT], ERROR_SITE, 0)
-    return call5(
+    return call_at(
         q[g.EXPAND],
         q[g.ROW],
         q[g.OUT] + 8 * q[g.WIDTH] * filled,
@@ -66,27 +67,14 @@ def successors(p, q, state):
     return expand(p, q, state, 0)
 
 
-@njit(**INLINED)
-def mix(hashed, word):
-    hashed = (hashed ^ np.uint64(word)) * np.uint64(0x9E3779B97F4A7C15)
-    return hashed ^ (hashed >> np.uint64(29))
-
-
 @njit(**CALLED)
-def home_slot(rows, number, slots):
-    """The slot at which `intern_row` starts probing for a row."""
-    hashed = np.uint64(0)
-    for i in range(rows.shape[1]):
-        hashed = mix(hashed, rows[number, i])
-    return np.int64(hashed & np.uint64(len(slots) - 1))
-
-
-@njit(**CALLED)
-def intern_row(key, words, rows, slots, count):
+def intern_row(key, rows, slots, count):
     """The number of a key in a table of `count` rows. A new key is added; -1 if it is full."""
+    words = rows.shape[1]
     hashed = np.uint64(0)
     for i in range(words):
-        hashed = mix(hashed, load(key, i))
+        hashed = (hashed ^ get(key, i)) * SEED
+        hashed ^= hashed >> np.uint64(29)
     slot = np.int64(hashed & np.uint64(len(slots) - 1))
     while slots[slot]:
         number = slots[slot] - 1
@@ -104,33 +92,21 @@ def intern_row(key, words, rows, slots, count):
     return count
 
 
-@kernel("int64(int64[:, ::1], int64[:, ::1], int64[::1])")
-def rehash(old, rows, slots):
-    """Copies the rows of a full table into a larger one."""
-    for number in range(len(old)):
-        for i in range(old.shape[1]):
-            rows[number, i] = old[number, i]
-        slot = home_slot(rows, number, slots)
-        while slots[slot]:
-            slot = (slot + 1) & (len(slots) - 1)
-        slots[slot] = number + 1
-    return len(old)
-
-
-@kernel("int64(int64, int64[:, ::1], int64[::1], int64, int32[::1])")
-def merge(first, rows, slots, count, numbers):
+@kernel("int64(int64, Table, int64, int32[::1])")
+def merge(first, table, count, numbers):
     """Adds the rows at the address `first` to a table, and writes their `numbers`.
 
     Returns the new size of the table.
     """
+    rows, slots = table
     for i in range(len(numbers)):
-        numbers[i] = intern_row(first + 8 * rows.shape[1] * i, rows.shape[1], rows, slots, count)
+        numbers[i] = intern_row(first + 8 * rows.shape[1] * i, rows, slots, count)
         count = max(count, numbers[i] + 1)
     return count
 
 
 @njit(**CALLED)
-def canonise(p, q, row, edge, slot, edge_perms, permutations, perm_slots, progress):
+def canonise(p, q, row, edge, slot, edge_perms, permutations, progress):
     """The address of the canonical form of a successor.
 
     Returns 0 if an earlier edge has the same successor; ROWS then refers to that edge. Returns -1
@@ -143,14 +119,9 @@ def canonise(p, q, row, edge, slot, edge_perms, permutations, perm_slots, progre
         store(q[g.ROWS], slot, -1 - earlier)
         return 0
     form = q[g.FORMS] + 8 * words * slot
-    call3(p[CANON], row, form, p[PLAN])
-    perm = intern_row(
-        last_permutation(p[PLAN]),
-        permutations.shape[1],
-        permutations,
-        perm_slots,
-        progress[g.PERMUTATIONS],
-    )
+    call_at(p[CANON], row, form, p[PLAN])
+    rows, slots = permutations
+    perm = intern_row(last_permutation(p[PLAN]), rows, slots, progress[g.PERMUTATIONS])
     if perm < 0:
         return -1
     progress[g.PERMUTATIONS] = max(progress[g.PERMUTATIONS], perm + 1)
@@ -184,29 +155,15 @@ def find_targets(parts, firsts, q, first, last, targets, edge_perms):
 
 
 @kernel(
-    "int64(int64[:, ::1], int64[::1], int64[::1], int64, int64[::1], int32[::1], int32[::1], "
-    "uint8[::1], int64[:, ::1],"
-    " int64[::1], int64[:, ::1], int64[::1], int64[::1])"
+    "int64(int64[:, ::1], int64[::1], int64[::1], int64, Graph, uint8[::1], Table, Table,"
+    " int64[::1])"
 )
-def find_edges(
-    parts,
-    firsts,
-    q,
-    k,
-    ends,
-    targets,
-    edge_perms,
-    idle,
-    labels,
-    label_slots,
-    permutations,
-    perm_slots,
-    progress,
-):
+def find_edges(parts, firsts, q, k, graph, idle, labels, permutations, progress):
     """Computes the edges from the states of partition k, and returns a status.
 
     It also marks in `idle` the states without a fair step, and collects the labels of fair steps.
     """
+    ends, targets, edge_perms, _ = graph
     p = parts[k]
     begin = firsts[k]
     words = p[WORDS]
@@ -233,29 +190,15 @@ def find_edges(
                     continue
                 if load(row, q[g.FAIR]):
                     is_idle = False
-                    label = intern_row(
-                        row + 8 * q[g.LABEL],
-                        q[g.LABEL_WORDS],
-                        labels,
-                        label_slots,
-                        progress[g.LABELS],
-                    )
+                    key = row + 8 * q[g.LABEL]
+                    label = intern_row(key, labels.rows, labels.slots, progress[g.LABELS])
                     if label < 0:
                         return g.LABELS_FULL
                     progress[g.LABELS] = max(progress[g.LABELS], label + 1)
                 form = row
                 if symmetric:
-                    form = canonise(
-                        p,
-                        q,
-                        row,
-                        edge,
-                        edge - first,
-                        edge_perms,
-                        permutations,
-                        perm_slots,
-                        progress,
-                    )
+                    slot = edge - first
+                    form = canonise(p, q, row, edge, slot, edge_perms, permutations, progress)
                     if form < 0:
                         return g.PERMUTATIONS_FULL
                 if form:

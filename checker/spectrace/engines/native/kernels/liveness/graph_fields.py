@@ -27,7 +27,6 @@ EVENT = next(_index)  # and the events
 WIDTH = next(_index)  # the words of a successor, including its fairness and its label
 FAIR = next(_index)  # the word of a successor that has its fairness
 LABEL = next(_index)  # the word where its label begins
-LABEL_WORDS = next(_index)
 HASHES = next(_index)  # for each successor of a batch: its hash,
 ROWS = next(_index)  # its address,
 FORMS = next(_index)  # and its canonical form
@@ -67,7 +66,7 @@ DONE, HALTED, BUFFER_FULL, LABELS_FULL, PERMUTATIONS_FULL = range(0, -5, -1)
 BATCH = 512  # successors that are looked up together, to overlap cache misses
 MERGED_ROWS = 1 << 10  # entries of the cache of permutations whose classes were merged
 
-# The fields of the named arguments of cycles.py. The annotations give Numba's types.
+# The fields of the named arguments of the kernels. The annotations give Numba's types.
 Bytes = Annotated[Any, "uint8[::1]"]
 ByteTable = Annotated[Any, "uint8[:, ::1]"]
 Ints = Annotated[Any, "int32[::1]"]
@@ -84,6 +83,13 @@ class Graph(NamedTuple):
     targets: Ints
     edge_perms: Ints
     moves: IntTable
+
+
+class Table(NamedTuple):
+    """Numbers distinct rows of words. A slot is 0, or the number of a row + 1."""
+
+    rows: LongTable
+    slots: Longs
 
 
 class Components(NamedTuple):

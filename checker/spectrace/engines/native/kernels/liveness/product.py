@@ -1,4 +1,4 @@
-"""The kernel that explores the product of a state graph and a tableau (core/temporal/tableau.py).
+"""The kernel that explores the product of a state graph and a tableau (base/temporal/tableau.py).
 
 The nodes of the graph are those of cycles.py. With `count` of them, the pair of a node and a node
 of the tableau has the number tableau_node * count + node. The product's edges are not stored.
@@ -8,15 +8,11 @@ import numpy as np
 
 from ..kernel_code import kernel
 from .cycles import node_after
+from .graph_fields import Graph  # noqa: F401  # for the signature
 
 
-@kernel(
-    "int64(int64[::1], int32[::1], int32[::1], int32[:, ::1], int32[::1], int64, int64[:, ::1], "
-    "int32[::1], int32[::1], int32[::1], int64)"
-)
-def explore_product(
-    ends, targets, edge_perms, moves, letters, by_edge, rows, successors, before, queue, tail
-):
+@kernel("int64(Graph, int32[::1], int64, int64[:, ::1], int32[::1], int32[::1], int32[::1], int64)")
+def explore_product(graph, letters, by_edge, rows, successors, before, queue, tail):
     """Searches breadth first from the pairs in queue[:tail]; returns the number of pairs reached.
 
     letters: the letter of each node or, if `by_edge`, of each edge.
@@ -24,6 +20,7 @@ def explore_product(
         successors[rows[t, letter]:rows[t, letter + 1]].
     before: gets the predecessor + 1 of each pair. It must be -1 for the first ones, and else 0.
     """
+    ends, targets, edge_perms, moves = graph
     cases = moves.shape[1]
     count = (len(ends) - 1) * cases
     head = 0

@@ -9,7 +9,7 @@ import numpy as np
 from numba import njit
 
 from ..fields import ARENA, HALT, WORDS
-from ..instructions import call5, get
+from ..instructions import call_at, get
 from ..kernel_code import kernel
 from ..table import CALLED, MULTIPLIER, copy, differ, hash_row
 from . import refinement_fields as f
@@ -20,7 +20,7 @@ def map_row(p, q, row, which):
     """Maps a row into slot `which` of IMAGES, and returns the address of its abstract row."""
     out = q[f.IMAGES] + 16 * q[f.WIDTH] * which
     copy(row, q[f.ROW], p[WORDS])
-    call5(q[f.MAP], q[f.ROW], out, 1, q[f.STATS], q[f.EVENT])
+    call_at(q[f.MAP], q[f.ROW], out, 1, q[f.STATS], q[f.EVENT])
     return out + 8 * p[WORDS]
 
 
@@ -69,7 +69,7 @@ def check_steps(p, q, slots, progress):
             return f.HALTED
         row = p[ARENA] + 8 * words * state
         abstract_before = 0
-        n = call5(q[f.EXPAND], row, q[f.OUT], q[f.CAP], q[f.STATS], q[f.EVENT])
+        n = call_at(q[f.EXPAND], row, q[f.OUT], q[f.CAP], q[f.STATS], q[f.EVENT])
         if n > q[f.CAP]:
             progress[f.NEED] = n
             return f.BUFFER_FULL
@@ -90,7 +90,7 @@ def check_steps(p, q, slots, progress):
                 continue
             if 2 * progress[f.KNOWN_STEPS] >= len(slots):
                 return f.TABLE_FULL
-            abstract_count = call5(
+            abstract_count = call_at(
                 q[f.ABSTRACT],
                 abstract_before,
                 q[f.ABSTRACT_OUT],

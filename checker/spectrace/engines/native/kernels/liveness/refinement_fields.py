@@ -18,6 +18,7 @@ READ = next(_index)  # the address of a mask of the bits that the mapping reads
 STEPS = next(_index)  # of the known abstract steps, each as two rows
 STATS = next(_index)  # scratch for the functions
 EVENT = next(_index)
+Q_FIELDS = next(_index)  # the number of fields
 
 # The fields of `progress`, from which `check_steps` resumes.
 _index = count()

@@ -14,9 +14,7 @@ from numba import njit
 from .. import fields as f
 from ..event_fields import CUT, ERROR_SITE, NO_DEADLOCK, VIOLATED
 from ..instructions import (
-    call3,
-    call5,
-    call6,
+    call_at,
     fill32,
     fold_multiply,
     get,
@@ -57,7 +55,7 @@ def sweep(p, check, want, first, last):
     for state in range(first, last):
         if load(p[f.HALT], 0):
             break
-        hit |= call3(check, p[f.ARENA] + 8 * p[f.WORDS] * state, 0, want & ~hit)
+        hit |= call_at(check, p[f.ARENA] + 8 * p[f.WORDS] * state, 0, want & ~hit)
         if hit & want == want:
             break
     return hit
@@ -97,7 +95,7 @@ def canonise(p, out, n):
             break
         row = out + k * 8 * words
         if is_new(cache_slot(p[f.RECENT_RAW], mask, row, words), row, words):
-            call3(p[f.CANON], row, out + kept * 8 * words, p[f.PLAN])
+            call_at(p[f.CANON], row, out + kept * 8 * words, p[f.PLAN])
             kept += 1
     return kept
 
@@ -281,7 +279,7 @@ def explore(p):
             store(event, ERROR_SITE, 0)
             store(event, VIOLATED, 0)
             store(event, NO_DEADLOCK, 0)
-            n = call6(expand, row, out, cap, stats, event, memo)
+            n = call_at(expand, row, out, cap, stats, event, memo)
             if n > cap:
                 p[f.NEED] = n
                 status = f.BUFFER_FULL
@@ -337,7 +335,9 @@ def predecessor(p, n, target):
     for state in range(n):
         if load(p[f.HALT], 0):
             break
-        count = call5(p[f.EXPAND], p[f.ARENA] + 8 * words * state, out, cap, p[f.STATS], p[f.EVENT])
+        count = call_at(
+            p[f.EXPAND], p[f.ARENA] + 8 * words * state, out, cap, p[f.STATS], p[f.EVENT]
+        )
         if count > cap:
             p[f.NEED] = count
             return -2
@@ -362,14 +362,14 @@ def least_predecessor(p, first, last, target, least):
         row = p[f.ARENA] + 8 * words * state
         if not is_less(row, least, words):
             continue
-        n = call5(p[f.EXPAND], row, out, p[f.CAP], p[f.STATS], p[f.EVENT])
+        n = call_at(p[f.EXPAND], row, out, p[f.CAP], p[f.STATS], p[f.EVENT])
         if n > p[f.CAP]:
             p[f.NEED] = n
             return -2
         for i in range(n):
             after = out + 8 * words * i
             if p[f.CANON]:
-                call3(p[f.CANON], after, after, p[f.PLAN])
+                call_at(p[f.CANON], after, after, p[f.PLAN])
             if load(p[f.HALT], 0):
                 return -1
             if not differ(after, target, words):

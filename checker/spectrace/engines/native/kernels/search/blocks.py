@@ -9,20 +9,20 @@ bytes, and its number of rows.
 import numpy as np
 from numba import njit
 
-from ..instructions import get, load, put, store
+from ..instructions import (
+    count_bytes,
+    get,
+    get_byte,
+    get_unaligned,
+    load,
+    put,
+    put_byte,
+    put_unaligned,
+    store,
+)
 from ..kernel_code import kernel
 from ..table import CALLED, INLINED, copy, differ, is_less
-from .block_fields import (
-    BYTES,
-    CHECKSUM_SHIFT,
-    DIGITS,
-    OFFSET,
-    ROWS,
-    SHORT_RUN,
-    SIZE_MASK,
-    TRAILER_BYTES,
-)
-from .unaligned import count_bytes, get_byte, get_word, put_byte, put_word
+from . import block_fields as f
 
 ONE = np.uint64(1)
 ZERO = np.uint64(0)
@@ -70,18 +70,18 @@ def group_by_digit(rows, n, words, digit, ends, cursors):
     False if all rows agree in it.
     """
     width = 8 * words
-    for d in range(DIGITS):
+    for d in range(f.DIGITS):
         ends[d] = 0
     for i in range(n):
         ends[get_digit(rows + i * width, digit)] += 1
     if ends[get_digit(rows, digit)] == n:
         return False
     total = 0
-    for d in range(DIGITS):
+    for d in range(f.DIGITS):
         cursors[d] = total
         total += ends[d]
         ends[d] = total
-    for d in range(DIGITS):
+    for d in range(f.DIGITS):
         while cursors[d] < ends[d]:
             row = rows + cursors[d] * width
             other = get_digit(row, digit)
@@ -110,7 +110,7 @@ def sort(rows, n, words, spare, groups, todo):
         size = todo[pending, 1]
         digit = todo[pending, 2]
         start = rows + first * width
-        if size <= SHORT_RUN:
+        if size <= f.SHORT_RUN:
             insertion_sort(start, size, words, spare)
             continue
         while digit < width and not group_by_digit(start, size, words, digit, groups[0], groups[1]):
@@ -118,9 +118,9 @@ def sort(rows, n, words, spare, groups, todo):
         if digit == width:
             continue
         begin = 0
-        for d in range(DIGITS):
+        for d in range(f.DIGITS):
             end = groups[0, d]
-            if end - begin > SHORT_RUN:
+            if end - begin > f.SHORT_RUN:
                 todo[pending, 0] = first + begin
                 todo[pending, 1] = end - begin
                 todo[pending, 2] = digit + 1
@@ -199,7 +199,7 @@ def pack_block(rows, n, words, out):
             put_byte(out + (k >> 1), get_byte(out + (k >> 1)) | size << 4)
         else:
             put_byte(out + (k >> 1), size)
-        put_word(cursor, word)
+        put_unaligned(cursor, word)
         cursor += size
     return cursor
 
@@ -209,7 +209,7 @@ def unpack_word(sizes, k, cursor):
     """Word number k of a block, and how many bytes it has."""
     size = get_byte(sizes + (k >> 1)) >> (k & 1) * 4 & 15
     half = np.uint64(4 * size)
-    return get_word(cursor) & ((ONE << half << half) - ONE), size
+    return get_unaligned(cursor) & ((ONE << half << half) - ONE), size
 
 
 @njit(**CALLED)
@@ -243,11 +243,11 @@ def pack(rows, n, words, block_rows, out, index):
         end = pack_block(rows + first * width, size, words, cursor)
         copy(rows + first * width, index, words)
         copy(rows + (first + size - 1) * width, index + width, words)
-        store(index + 2 * width, OFFSET, cursor - out)
-        store(index + 2 * width, BYTES, end - cursor)
-        store(index + 2 * width, ROWS, size)
+        store(index + 2 * width, f.OFFSET, cursor - out)
+        store(index + 2 * width, f.BYTES, end - cursor)
+        store(index + 2 * width, f.ROWS, size)
         cursor = end
-        index = index + 2 * width + TRAILER_BYTES
+        index += 2 * width + f.TRAILER_BYTES
     return cursor - out
 
 
@@ -260,10 +260,10 @@ def unpack(data, start, index, blocks, words, out):
     n = 0
     width = 8 * words
     for _ in range(blocks):
-        size = load(index + 2 * width, ROWS)
-        unpack_block(data + load(index + 2 * width, OFFSET) - start, size, words, out + n * width)
-        n = n + size
-        index = index + 2 * width + TRAILER_BYTES
+        size = load(index + 2 * width, f.ROWS)
+        unpack_block(data + load(index + 2 * width, f.OFFSET) - start, size, words, out + n * width)
+        n += size
+        index += 2 * width + f.TRAILER_BYTES
     return n
 
 
@@ -277,10 +277,10 @@ def mix(checksum, word):
 def compute_checksum(block, size):
     checksum = np.uint64(size)
     for word in range(size // 8):
-        checksum = mix(checksum, get_word(block + 8 * word))
+        checksum = mix(checksum, get_unaligned(block + 8 * word))
     for byte in range(size // 8 * 8, size):
         checksum = mix(checksum, np.uint64(get_byte(block + byte)))
-    return np.int64(mix(checksum, ONE) >> np.uint64(CHECKSUM_SHIFT))
+    return np.int64(mix(checksum, ONE) >> np.uint64(f.CHECKSUM_SHIFT))
 
 
 @kernel("int64(int64, int64, int64, int64, int64, int64)")
@@ -291,14 +291,14 @@ def checksums(data, start, index, blocks, words, update):
     """
     different = 0
     for block in range(blocks):
-        entry = index + block * (16 * words + TRAILER_BYTES) + 16 * words
-        size = load(entry, BYTES) & SIZE_MASK
+        entry = index + block * (16 * words + f.TRAILER_BYTES) + 16 * words
+        size = load(entry, f.BYTES) & f.SIZE_MASK
         expected = (
-            size | compute_checksum(data + load(entry, OFFSET) - start, size) << CHECKSUM_SHIFT
+            size | compute_checksum(data + load(entry, f.OFFSET) - start, size) << f.CHECKSUM_SHIFT
         )
-        different += np.int64(load(entry, BYTES) != expected)
+        different += np.int64(load(entry, f.BYTES) != expected)
         if update:
-            store(entry, BYTES, expected)
+            store(entry, f.BYTES, expected)
     return different
 
 
@@ -308,7 +308,7 @@ def candidate_blocks(index, blocks, words, rows, n, out):
     count = 0
     width = 8 * words
     for block in range(blocks):
-        first = index + block * (2 * width + TRAILER_BYTES)
+        first = index + block * (2 * width + f.TRAILER_BYTES)
         if is_less(first + width, rows, words) or is_less(rows + (n - 1) * width, first, words):
             continue
         position = lower_bound(rows, 0, n, words, first)
@@ -343,8 +343,8 @@ def mark(rows, i, last, words, stored, n, marks):
                 j += 1
             else:
                 marks[i] = 1
-                i = i + 1
-                j = j + 1
+                i += 1
+                j += 1
 
 
 @kernel("int64(int64, int64, int64, int64, int64, int64, int64, uint8[::1], int64)")
@@ -355,12 +355,12 @@ def mark_known(data, start, index, blocks, words, rows, n, marks, scratch):
     """
     width = 8 * words
     for _ in range(blocks):
-        size = load(index + 2 * width, ROWS)
-        unpack_block(data + load(index + 2 * width, OFFSET) - start, size, words, scratch)
+        size = load(index + 2 * width, f.ROWS)
+        unpack_block(data + load(index + 2 * width, f.OFFSET) - start, size, words, scratch)
         first = lower_bound(rows, 0, n, words, index)
         last = lower_bound(rows, 0, n, words, index + width)
         mark(rows, first, last + 1 if last < n else n, words, scratch, size, marks)
-        index += 2 * width + TRAILER_BYTES
+        index += 2 * width + f.TRAILER_BYTES
     return 0
 
 

@@ -18,31 +18,19 @@ between equivalent branches.
 import numpy as np
 from numba import njit
 
-from ..instructions import call2, call3, get, load, put, store
+from ..instructions import call_at, get, load, put, store
 from ..kernel_code import kernel
+from ..table import CALLED, INLINED, SEED, mix_bits
 from . import plan_fields as f
 
-_HALF = np.uint64(32)
-_MULTIPLIER = np.uint64(0xD6E8FEB86659FD93)
 # typed, or Numba would compile a function for each literal
 ZERO = np.int64(0)
 ONE = np.int64(1)
-_SALT = np.uint64(0x9E3779B97F4A7C15)
 
 MAX_RANKED = 12  # the most elements for which all pairs of colours are compared
 
-_CALLED = {"no_cpython_wrapper": True, "no_cfunc_wrapper": True, "error_model": "numpy"}
-_INLINED = {"forceinline": True, **_CALLED}
 
-
-@njit(**_INLINED)
-def mix(word):
-    word = (word ^ (word >> _HALF)) * _MULTIPLIER
-    word = (word ^ (word >> _HALF)) * _MULTIPLIER
-    return word ^ (word >> _HALF)
-
-
-@njit(**_INLINED)
+@njit(**INLINED)
 def compare_rows(a, b, words):
     """-1, 0 or 1, as row a is less than, equal to or greater than row b."""
     for i in range(words):
@@ -51,7 +39,7 @@ def compare_rows(a, b, words):
     return 0
 
 
-@njit(**_INLINED)
+@njit(**INLINED)
 def copy_words(source, target, n):
     for i in range(n):
         put(target, i, get(source, i))
@@ -60,7 +48,7 @@ def copy_words(source, target, n):
 # colours and cells
 
 
-@njit(**_CALLED)
+@njit(**CALLED)
 def sort_cells(plan, colours, order):
     """Sorts the elements of each sort by colour, in `order`, and returns the number of cells."""
     cells = 0
@@ -80,18 +68,18 @@ def sort_cells(plan, colours, order):
     return cells
 
 
-@njit(**_INLINED)
+@njit(**INLINED)
 def recolour(plan, row, colours):
     """One round of refinement."""
     n = load(plan, f.ELEMENTS)
     signatures = load(plan, f.SIGNATURES)
-    call3(load(plan, f.REFINE), row, colours, signatures)
+    call_at(load(plan, f.REFINE), row, colours, signatures)
     for e in range(n):
-        put(colours, e, mix(get(colours, e) * _SALT + get(signatures, e)))
+        put(colours, e, mix_bits(get(colours, e) * SEED + get(signatures, e)))
         put(signatures, e, np.uint64(0))
 
 
-@njit(**_CALLED)
+@njit(**CALLED)
 def refine(plan, row, colours, order, cells):
     """Refines a colouring with `cells` cells until that number stops growing, and returns it."""
     n = load(plan, f.ELEMENTS)
@@ -104,7 +92,7 @@ def refine(plan, row, colours, order, cells):
     return cells
 
 
-@njit(**_INLINED)
+@njit(**INLINED)
 def cell_end(plan, depth, first, last):
     """The end of the cell that starts at `first` in the order of this depth; at most `last`."""
     n = load(plan, f.ELEMENTS)
@@ -117,7 +105,7 @@ def cell_end(plan, depth, first, last):
     return end
 
 
-@njit(**_CALLED)
+@njit(**CALLED)
 def are_twins(plan, row, a, b, offset):
     """Is the state unchanged if two elements of the sort at `offset` are swapped?
 
@@ -126,13 +114,13 @@ def are_twins(plan, row, a, b, offset):
     perm = load(plan, f.PERM)
     store(perm, a, b - offset)
     store(perm, b, a - offset)
-    call3(load(plan, f.PERMUTE), row, perm, load(plan, f.IMAGE))
+    call_at(load(plan, f.PERMUTE), row, perm, load(plan, f.IMAGE))
     store(perm, a, a - offset)
     store(perm, b, b - offset)
     return compare_rows(row, load(plan, f.IMAGE), load(plan, f.WORDS)) == 0
 
 
-@njit(**_CALLED)
+@njit(**CALLED)
 def find_twins(plan, row):
     """Sets TWIN: for each element, the first one in its root cell that is its twin."""
     twin = load(plan, f.TWIN)
@@ -157,7 +145,7 @@ def find_twins(plan, row):
             first = end
 
 
-@njit(**_CALLED)
+@njit(**CALLED)
 def choose_cell(plan, depth):
     """Chooses the target cell of this node: the first smallest cell that is not all twins.
 
@@ -187,14 +175,14 @@ def choose_cell(plan, depth):
 # orbits: at each depth, a forest of elements known to be equivalent with the choices above fixed
 
 
-@njit(**_INLINED)
+@njit(**INLINED)
 def find_root(orbit, e):
     while load(orbit, e) != e:
         e = load(orbit, e)
     return e
 
 
-@njit(**_CALLED)
+@njit(**CALLED)
 def seen_before(plan, depth, i):
     """Is the element at position i of the target cell equivalent to one before it?"""
     n = load(plan, f.ELEMENTS)
@@ -207,7 +195,7 @@ def seen_before(plan, depth, i):
     return j < i
 
 
-@njit(**_CALLED)
+@njit(**CALLED)
 def join_orbits(plan, depth, leaf):
     """Records the automorphism between the current leaf and a stored one with the same image.
 
@@ -242,7 +230,7 @@ def join_orbits(plan, depth, leaf):
 # the tree
 
 
-@njit(**_CALLED)
+@njit(**CALLED)
 def set_permutation(plan, order):
     """Sets PERM to the permutation that puts the elements in this order.
 
@@ -257,7 +245,7 @@ def set_permutation(plan, order):
     return moved != 0
 
 
-@njit(**_CALLED)
+@njit(**CALLED)
 def store_leaf(plan, leaf):
     n = load(plan, f.ELEMENTS)
     words = load(plan, f.WORDS)
@@ -265,7 +253,7 @@ def store_leaf(plan, leaf):
     copy_words(load(plan, f.IMAGE), load(plan, f.LEAF_IMAGE) + 8 * words * leaf, words)
 
 
-@njit(**_CALLED)
+@njit(**CALLED)
 def visit_leaf(plan, row, depth, leaves):
     """Compares a leaf with the stored ones, and returns the depth at which the search continues.
 
@@ -275,7 +263,7 @@ def visit_leaf(plan, row, depth, leaves):
     image = load(plan, f.IMAGE)
     stored = load(plan, f.LEAF_IMAGE)
     set_permutation(plan, load(plan, f.ORDER) + 8 * load(plan, f.ELEMENTS) * depth)
-    call3(load(plan, f.PERMUTE), row, load(plan, f.PERM), image)
+    call_at(load(plan, f.PERMUTE), row, load(plan, f.PERM), image)
     if leaves == 0:
         store_leaf(plan, ZERO)
         store_leaf(plan, ONE)
@@ -290,7 +278,7 @@ def visit_leaf(plan, row, depth, leaves):
     return depth - 1
 
 
-@njit(**_CALLED)
+@njit(**CALLED)
 def descend(plan, row, depth):
     """Individualises the next element of the target cell that is equivalent to no earlier one.
 
@@ -310,18 +298,18 @@ def descend(plan, row, depth):
     copy_words(load(plan, f.TWIN), load(plan, f.ORBIT) + 8 * n * (depth + 1), n)
     chosen = load(order, i)
     store(load(plan, f.CHOSEN), depth, chosen)
-    put(colours + 8 * n, chosen, mix(get(colours, chosen) ^ _SALT))
+    put(colours + 8 * n, chosen, mix_bits(get(colours, chosen) ^ SEED))
     cells = sort_cells(plan, colours + 8 * n, order + 8 * n)
     refine(plan, row, colours + 8 * n, order + 8 * n, cells)
     return True
 
 
-@njit(**_INLINED)
+@njit(**INLINED)
 def colour_root(plan, row):
     """Colours the elements by sort, and refines them once."""
     colours = load(plan, f.COLOURS)
     for s in range(load(plan, f.SORTS)):
-        colour = mix(np.uint64(s + 1))
+        colour = mix_bits(np.uint64(s + 1))
         for e in range(load(load(plan, f.OFFSETS), s), load(load(plan, f.OFFSETS), s + 1)):
             put(colours, e, colour)
     store(load(plan, f.SIGNATURES), load(plan, f.ELEMENTS), load(plan, f.ROLE_MEMO))
@@ -329,7 +317,7 @@ def colour_root(plan, row):
     store(load(plan, f.SIGNATURES), load(plan, f.ELEMENTS), 0)
 
 
-@njit(**_INLINED)
+@njit(**INLINED)
 def rank_root(plan):
     """Sets PERM to the rank of each element's colour, if they all differ. Has no branch that
     depends on the colours, so for a few elements it is faster than sorting.
@@ -355,7 +343,7 @@ def rank_root(plan):
     return -1 if missing else np.int64(moved != 0)
 
 
-@njit(**_CALLED)
+@njit(**CALLED)
 def refine_root(plan, row):
     """Sorts and refines the root, after `colour_root`. Returns the number of cells."""
     colours = load(plan, f.COLOURS)
@@ -365,7 +353,7 @@ def refine_root(plan, row):
     return refine(plan, row, colours, order, sort_cells(plan, colours, order))
 
 
-@njit(**_CALLED)
+@njit(**CALLED)
 def search_tree(plan, row):
     """Searches depth first from the root.
 
@@ -394,7 +382,7 @@ def canonical(row, out, plan):
     words = load(plan, f.WORDS)
     image = load(plan, f.IMAGE)
     if load(plan, f.FORGET):
-        call3(load(plan, f.FORGET), row, load(plan, f.REDUCED), load(plan, f.TABLES))
+        call_at(load(plan, f.FORGET), row, load(plan, f.REDUCED), load(plan, f.TABLES))
         row = load(plan, f.REDUCED)
     if load(plan, f.SORTS) == 0:
         copy_words(row, out, words)
@@ -403,7 +391,7 @@ def canonical(row, out, plan):
     if load(plan, f.KEY):
         for e in range(n):
             store(load(plan, f.ORDER), e, e)
-        call2(load(plan, f.KEY), row, load(plan, f.COLOURS))
+        call_at(load(plan, f.KEY), row, load(plan, f.COLOURS))
         sort_cells(plan, load(plan, f.COLOURS), load(plan, f.ORDER))
         moves = -1
     else:
@@ -417,14 +405,14 @@ def canonical(row, out, plan):
     if moves < 0:
         moves = np.int64(set_permutation(plan, load(plan, f.ORDER)))
     if moves:
-        call3(load(plan, f.PERMUTE), row, load(plan, f.PERM), image)
+        call_at(load(plan, f.PERMUTE), row, load(plan, f.PERM), image)
         row = image
     if row != out:
         copy_words(row, out, words)
     return 0
 
 
-@njit(**_CALLED)
+@njit(**CALLED)
 def last_permutation(plan):
     """The address of the permutation that `canonical` applied last."""
     return load(plan, f.PERM)

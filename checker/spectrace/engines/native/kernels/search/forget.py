@@ -1,4 +1,4 @@
-"""Replaces a row by the representative of all rows with the same future (core/typed/reduction.py).
+"""Replaces a row by the representative of all rows with the same future.
 
 For each process, a hash table maps its local state to a representative, and to the messages that it
 can still use. Messages that no process can use are removed. The tables are built in
@@ -10,81 +10,106 @@ from numba import njit
 
 from ..event_fields import CUT
 from ..fields import ARENA, CANON, CAP, EXPAND, HALT, OUT, PLAN, WORDS
-from ..instructions import call3, call5, get, load, put
+from ..instructions import call_at, get, load, put
 from ..kernel_code import kernel
-from ..table import INLINED, differ
+from ..table import HALF, INLINED, differ
 from . import forget_fields as f
 
-_HALF = np.uint64(32)
 _MULTIPLIER = np.uint64(f.MULTIPLIER)
 _ALL = np.uint64(0xFFFFFFFFFFFFFFFF)
 _NONE = np.uint64(0)
 
 
 @njit(**INLINED)
+def mix(hashed, word):
+    hashed = (hashed ^ word) * _MULTIPLIER
+    return hashed ^ hashed >> HALF
+
+
+@njit(**INLINED)
+def locate_element(record, k):
+    """The word and the shift at which element k of a list begins."""
+    per_word = load(record, f.PER_WORD)
+    if per_word == 0:
+        return load(record, f.FIRST_WORD) + k * load(record, f.ELEMENT_WORDS), _NONE
+    shift = load(record, f.FIRST_SHIFT) + k % per_word * load(record, f.ELEMENT_BITS)
+    return load(record, f.FIRST_WORD) + k // per_word, np.uint64(shift)
+
+
+@njit(**INLINED)
+def find_message(record, words, shift, mask):
+    """The number of the message whose words are at this address; -1 if it has none."""
+    size = load(record, f.ELEMENT_WORDS)
+    hashed = _MULTIPLIER
+    for w in range(size):
+        hashed = mix(hashed, get(words, w) >> shift & mask)
+    slots = load(record, f.MESSAGE_SLOTS)
+    slot = np.int64(hashed & np.uint64(slots - 1))
+    while True:
+        entry = load(record, f.MESSAGE_TABLE) + 8 * (1 + size) * slot
+        number = load(entry, 0) - 1
+        same = True
+        for w in range(size):
+            same = same and get(entry, 1 + w) == get(words, w) >> shift & mask
+        if same or number < 0:
+            return number
+        slot = (slot + 1) & (slots - 1)
+
+
+@njit(**INLINED)
 def filter_list(out, kept, record):
     """Removes the messages without a bit in `kept` from a network that is stored as a list."""
-    per_word = load(record, f.PER_WORD)
-    bits = load(record, f.ELEMENT_BITS)
     size = load(record, f.ELEMENT_WORDS)
-    element_mask = _ALL >> np.uint64(64 - bits) if per_word else _ALL
-    count = get(out, load(record, f.LENGTH_WORD)) >> np.uint64(load(record, f.LENGTH_SHIFT))
+    mask = (
+        _ALL >> np.uint64(64 - load(record, f.ELEMENT_BITS)) if load(record, f.PER_WORD) else _ALL
+    )
+    length_word = load(record, f.LENGTH_WORD)
+    length_shift = load(record, f.LENGTH_SHIFT)
+    length = load(out, length_word) >> length_shift & (1 << load(record, f.LENGTH_BITS)) - 1
     new_length = 0
-    n = np.int64(count & np.uint64((1 << load(record, f.LENGTH_BITS)) - 1))
-    for k in range(n):
-        word = load(record, f.FIRST_WORD) + (k // per_word if per_word else k * size)
-        shift = np.uint64(load(record, f.FIRST_SHIFT) + k % per_word * bits) if per_word else _NONE
-        hashed = _MULTIPLIER
-        for w in range(size):
-            hashed = (hashed ^ (get(out, word + w) >> shift & element_mask)) * _MULTIPLIER
-            hashed ^= hashed >> _HALF
-        slots = load(record, f.MESSAGE_SLOTS)
-        slot = np.int64(hashed & np.uint64(slots - 1))
-        stays = False
-        while True:
-            entry = load(record, f.MESSAGE_TABLE) + 8 * (1 + size) * slot
-            number = load(entry, 0) - 1
-            same = number >= 0
+    for k in range(length):
+        word, shift = locate_element(record, k)
+        number = find_message(record, out + 8 * word, shift, mask)
+        if number >= 0 and load(kept, number >> 6) >> (number & 63) & 1:
+            target, target_shift = locate_element(record, new_length)
             for w in range(size):
-                same = same and get(entry, 1 + w) == get(out, word + w) >> shift & element_mask
-            if same:
-                stays = get(kept, number >> 6) >> np.uint64(number & 63) & np.uint64(1) != 0
-            if same or number < 0:
-                break
-            slot = (slot + 1) & (slots - 1)
-        if stays:
-            target_word = load(record, f.FIRST_WORD) + (
-                new_length // per_word if per_word else new_length * size
-            )
-            target_shift = (
-                np.uint64(load(record, f.FIRST_SHIFT) + new_length % per_word * bits)
-                if per_word
-                else _NONE
-            )
-            for w in range(size):
-                moved = get(out, word + w) >> shift & element_mask
-                put(
-                    out,
-                    target_word + w,
-                    get(out, target_word + w) & ~(element_mask << target_shift)
-                    | moved << target_shift,
-                )
+                moved = get(out, word + w) >> shift & mask
+                rest = get(out, target + w) & ~(mask << target_shift)
+                put(out, target + w, rest | moved << target_shift)
             new_length += 1
-    for k in range(new_length, n):
-        word = load(record, f.FIRST_WORD) + (k // per_word if per_word else k * size)
-        shift = np.uint64(load(record, f.FIRST_SHIFT) + k % per_word * bits) if per_word else _NONE
+    for k in range(new_length, length):
+        word, shift = locate_element(record, k)
         for w in range(size):
-            put(out, word + w, get(out, word + w) & ~(element_mask << shift))
-    removed = np.uint64(n - new_length) << np.uint64(load(record, f.LENGTH_SHIFT))
-    put(out, load(record, f.LENGTH_WORD), get(out, load(record, f.LENGTH_WORD)) - removed)
-    return 0
+            put(out, word + w, get(out, word + w) & ~(mask << shift))
+    put(out, length_word, get(out, length_word) - np.uint64(length - new_length << length_shift))
+
+
+@njit(**INLINED)
+def find_local_state(record, row):
+    """The address of the entry for the local state of a process; an empty one if it has none."""
+    n = load(record, f.KEY_SIZE)
+    key_words = load(record, f.KEY_WORDS)
+    masks = load(record, f.KEY_MASKS)
+    hashed = _MULTIPLIER
+    for k in range(n):
+        hashed = mix(hashed, get(row, load(key_words, k)) & get(masks, k))
+    slots = load(record, f.LOCAL_SLOTS)
+    slot = np.int64(hashed & np.uint64(slots - 1))
+    while True:
+        entry = load(record, f.LOCAL_TABLE) + 8 * (1 + 2 * n) * slot
+        same = True
+        for k in range(n):
+            same = same and get(entry, 1 + k) == get(row, load(key_words, k)) & get(masks, k)
+        if same or load(entry, 0) == 0:
+            return entry
+        slot = (slot + 1) & (slots - 1)
 
 
 @kernel("int64(int64, int64, int64)")
 def forget(row, out, tables):
     """Writes the representative of `row` to `out`, which is followed by scratch for a mask."""
     words = load(tables, f.WIDTH)
-    kept = out + 8 * load(tables, f.WIDTH)
+    kept = out + 8 * words
     mask_words = load(tables, f.MASK_WORDS)
     for w in range(words):
         put(out, w, get(row, w))
@@ -93,38 +118,20 @@ def forget(row, out, tables):
     all_known = True
     for i in range(load(tables, f.PROCESSES)):
         record = load(tables, f.PROCESS_RECORDS) + 8 * f.PROCESS_FIELDS * i
-        n = load(record, f.KEY_SIZE)
-        key_words = load(record, f.KEY_WORDS)
-        masks = load(record, f.KEY_MASKS)
-        hashed = _MULTIPLIER
-        for k in range(n):
-            hashed = (hashed ^ (get(row, load(key_words, k)) & get(masks, k))) * _MULTIPLIER
-            hashed ^= hashed >> _HALF
-        slots = load(record, f.LOCAL_SLOTS)
-        slot = np.int64(hashed & np.uint64(slots - 1))
-        while True:
-            entry = load(record, f.LOCAL_TABLE) + 8 * (1 + 2 * n) * slot
-            mask_number = load(entry, 0)
-            same = mask_number != 0
-            for k in range(n):
-                same = same and get(entry, 1 + k) == get(row, load(key_words, k)) & get(masks, k)
-            if same or mask_number == 0:
-                break
-            slot = (slot + 1) & (slots - 1)
+        entry = find_local_state(record, row)
+        mask_number = load(entry, 0)
         if mask_number == 0:  # not a state that the process can be in: keep everything
             for w in range(mask_words):
                 put(kept, w, _ALL)
             all_known = False
             continue
+        n = load(record, f.KEY_SIZE)
         for k in range(n):
-            put(out, load(key_words, k), get(out, load(key_words, k)) ^ get(entry, 1 + n + k))
+            word = load(load(record, f.KEY_WORDS), k)
+            put(out, word, get(out, word) ^ get(entry, 1 + n + k))
+        useful = load(tables, f.USEFUL_MASKS) + 8 * mask_words * (mask_number - 1)
         for w in range(mask_words):
-            put(
-                kept,
-                w,
-                get(kept, w)
-                | get(load(tables, f.USEFUL_MASKS) + 8 * mask_words * (mask_number - 1), w),
-            )
+            put(kept, w, get(kept, w) | get(useful, w))
     for w in range(words):
         put(out, w, get(out, w) & (get(kept, w) | ~get(load(tables, f.REMOVABLE), w)))
     for i in range(load(tables, f.LISTS) if all_known else 0):
@@ -148,13 +155,13 @@ def first_stuck(p, first, last, terminal, stats, event):
             return -2
         row = p[ARENA] + 8 * words * state
         cut = load(event, CUT)
-        n = call5(p[EXPAND], row, out, p[CAP], stats, event)
+        n = call_at(p[EXPAND], row, out, p[CAP], stats, event)
         has_step = load(event, CUT) != cut
         for k in range(n):
             if has_step:
                 break
-            call3(p[CANON], out + 8 * words * k, form, p[PLAN])
+            call_at(p[CANON], out + 8 * words * k, form, p[PLAN])
             has_step = differ(form, row, words) != 0
-        if not has_step and call3(terminal, row, 0, 1) == 0:
+        if not has_step and call_at(terminal, row, 0, 1) == 0:
             return state
     return -1

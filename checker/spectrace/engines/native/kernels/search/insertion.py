@@ -10,8 +10,7 @@ from .. import fields as f
 from ..event_fields import ERROR_SITE, NO_DEADLOCK, VIOLATED
 from ..instructions import (
     BLOCK_WORDS,
-    call2,
-    call4,
+    call_at,
     differ_block,
     get,
     get32,
@@ -233,7 +232,7 @@ def evaluate(p, first):
     for start in range(first, p[f.COUNT], MASK_ROWS):
         n = MASK_ROWS if start + MASK_ROWS < p[f.COUNT] else p[f.COUNT] - start
         if p[f.SUSPECTS]:
-            suspects = call4(p[f.SUSPECTS], p[f.ARENA] + start * width, n, p[f.WANT], p[f.MEMO])
+            suspects = call_at(p[f.SUSPECTS], p[f.ARENA] + start * width, n, p[f.WANT], p[f.MEMO])
         else:
             suspects = (1 << n) - 1
         while suspects:
@@ -243,8 +242,8 @@ def evaluate(p, first):
             old = parent_row(p, get32(p[f.PARENTS], state))
             want = p[f.WANT]
             if old and p[f.SCREEN] == p[f.CHECK]:
-                want &= call2(p[f.TOUCHED], row, old)
-            hits = call4(p[f.SCREEN], row, old, want, p[f.MEMO]) if want else 0
+                want &= call_at(p[f.TOUCHED], row, old)
+            hits = call_at(p[f.SCREEN], row, old, want, p[f.MEMO]) if want else 0
             if hits:
                 record_events(p, f.PREDICATES, hits, state)
 

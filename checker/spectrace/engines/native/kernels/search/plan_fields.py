@@ -38,7 +38,7 @@ LAST = next(_index)  # its end
 NEXT = next(_index)  # the position in it to try next
 
 REDUCED = next(_index)  # the output of FORGET
-ROLE_MEMO = next(_index)  # the tables of ../../codegen/role_memos.py
+ROLE_MEMO = next(_index)  # the tables of ../../codegen/canonical/role_memos.py
 FIELDS = next(_index)  # the number of fields
 
 ROLE_TABLES = 32

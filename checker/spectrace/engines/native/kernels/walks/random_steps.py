@@ -9,7 +9,7 @@ import numpy as np
 from numba import njit
 
 from ..event_fields import CUT, ERROR_SITE, NO_DEADLOCK, VIOLATED
-from ..instructions import call2, call3, call5, get, load, lowest_bit, put, store
+from ..instructions import call_at, get, load, lowest_bit, put, store
 from ..kernel_code import kernel
 from ..table import CALLED, HALF, INLINED, LOW, copy, mix_bits
 from ..table import SEED as GOLDEN
@@ -98,11 +98,11 @@ def run_walks(q, last):
             copy(row, q[f.RECORD] + 8 * words * q[f.AT], words)
         if q[f.AT]:  # the wanted predicates were false in the previous state
             wanted = q[f.STOP] | q[f.UNREACHED] if q[f.AT] < q[f.MAX_LEAST] else q[f.STOP]
-            hits = call2(q[f.TOUCHED], row, q[f.BEFORE]) & wanted
-            hits = call3(q[f.CHECK], row, q[f.BEFORE], hits) if hits else hits
+            hits = call_at(q[f.TOUCHED], row, q[f.BEFORE]) & wanted
+            hits = call_at(q[f.CHECK], row, q[f.BEFORE], hits) if hits else hits
         else:
             q[f.UNREACHED] = q[f.WATCH]
-            hits = call3(q[f.CHECK], row, 0, q[f.STOP] | q[f.WATCH])
+            hits = call_at(q[f.CHECK], row, 0, q[f.STOP] | q[f.WATCH])
         if hits & q[f.WATCH]:
             record_reached(q, hits & q[f.WATCH])
         if hits & q[f.STOP]:
@@ -113,7 +113,7 @@ def run_walks(q, last):
             q[f.WALK] += 1
             continue
         store(event, CUT, 0)  # the other words are still 0, or are always written
-        n = call5(q[f.EXPAND], row, out, q[f.CAP], stats, event)
+        n = call_at(q[f.EXPAND], row, out, q[f.CAP], stats, event)
         if n > q[f.CAP]:
             q[f.NEED] = n
             return f.BUFFER_FULL

@@ -1,10 +1,10 @@
-"""A spec with packed states, as swarm walks see it (EXPAND, JUDGE and DESCRIBE)."""
+"""A spec with packed states, as swarm walks see it (EXPAND, JUDGE, DESCRIBE and COMPARE)."""
 
 import numpy as np
 from numba import njit
 
 from .. import event_fields as e
-from ..instructions import call2, call3, call5, get, load, lowest_bit, store
+from ..instructions import call_at, get, load, lowest_bit, store
 from ..kernel_code import kernel
 from ..table import CALLED, INLINED, hash_row
 from . import swarm_fields as f
@@ -17,7 +17,7 @@ def expand_bits(q, row):
     counts = q[f.COUNTS]
     for word in range(e.EVENT_WORDS):
         store(event, word, 0)
-    n = call5(q[f.SUCCESSORS], row, q[f.OUT], q[f.CAP], counts, event)
+    n = call_at(q[f.SUCCESSORS], row, q[f.OUT], q[f.CAP], counts, event)
     if n > q[f.CAP]:
         q[f.NEED] = n
         return f.BUFFER_FULL
@@ -68,8 +68,8 @@ def judge_bits(q, row, before):
     q[f.HASH] = mix(hash_row(row, q[f.WORDS]))
     wanted = q[f.STOP] | find_wanted(q)
     if before:
-        wanted &= call2(q[f.TOUCHED], row, before)
-    hits = call3(q[f.CHECK], row, before, wanted) if wanted else 0
+        wanted &= call_at(q[f.TOUCHED], row, before)
+    hits = call_at(q[f.CHECK], row, before, wanted) if wanted else 0
     if hits & q[f.WATCH]:
         record_reached(q, hits & q[f.WATCH])
     if hits & q[f.OVERFLOWING]:

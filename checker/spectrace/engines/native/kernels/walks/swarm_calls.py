@@ -3,7 +3,7 @@
 import numpy as np
 from numba import njit
 
-from ..instructions import call3, call4, load, store
+from ..instructions import call_at, load, store
 from ..table import HALF, INLINED, SEED, mix_bits
 from . import swarm_fields as f
 
@@ -29,25 +29,25 @@ def draw_below(q, generator, n):
 
 @njit(**INLINED)
 def expand(q, row):
-    status = call3(q[f.EXPAND], np.int64(q.ctypes.data), len(q), row)
+    status = call_at(q[f.EXPAND], np.int64(q.ctypes.data), len(q), row)
     return f.HALTED if load(q[f.HALT], 0) else status
 
 
 @njit(**INLINED)
 def judge(q, row, before):
     """`before` is 0, or a predecessor that has been judged."""
-    status = call4(q[f.JUDGE], np.int64(q.ctypes.data), len(q), row, before)
+    status = call_at(q[f.JUDGE], np.int64(q.ctypes.data), len(q), row, before)
     return f.HALTED if load(q[f.HALT], 0) else status
 
 
 @njit(**INLINED)
 def describe(q, row, features):
-    return call4(q[f.DESCRIBE], np.int64(q.ctypes.data), len(q), row, features)
+    return call_at(q[f.DESCRIBE], np.int64(q.ctypes.data), len(q), row, features)
 
 
 @njit(**INLINED)
 def compare(q, row, other):
-    return call4(q[f.COMPARE], np.int64(q.ctypes.data), len(q), row, other)
+    return call_at(q[f.COMPARE], np.int64(q.ctypes.data), len(q), row, other)
 
 
 @njit(**INLINED)

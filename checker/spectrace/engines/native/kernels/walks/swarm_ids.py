@@ -1,4 +1,4 @@
-"""A TLA+ model with rows of ids, as swarm walks see it (EXPAND, JUDGE and DESCRIBE).
+"""A TLA+ model with rows of ids, as swarm walks see it (EXPAND, JUDGE, DESCRIBE and COMPARE).
 
 Ids depend on the order in which threads build values, so facts are hashes of contents.
 """
@@ -8,7 +8,7 @@ from numba import njit
 
 from ..heap import heap_fields as h
 from ..heap.values import domain_of, is_function, is_sequence, is_set, items_of, length_of
-from ..instructions import call4, get32, load, lowest_bit, store
+from ..instructions import call_at, get32, load, lowest_bit, store
 from ..kernel_code import kernel
 from ..table import CALLED, INLINED, differ
 from . import swarm_fields as f
@@ -70,7 +70,7 @@ def expand_ids(q, row):
     store(c, h.REPORTED, 0)
     store(c, h.UNCHECKED, 0)
     store(c, h.LABELS, q[f.LABELS])
-    n = call4(q[f.LIST_STEPS], c, row, q[f.OUT], q[f.CAP])
+    n = call_at(q[f.LIST_STEPS], c, row, q[f.OUT], q[f.CAP])
     store(c, h.LABELS, 0)
     if is_halted(c):
         return f.HALTED
@@ -135,7 +135,7 @@ def judge_ids(q, row, _before):
         value = np.int64(get32(row + 8 * load(heap, h.KEY_WORDS), variable))
         q[f.HASH] = mix(q[f.HASH] + hash_value(q, value))
     store(c, h.REPORTED, 0)
-    is_violated = call4(q[f.SCREEN], row, 0, 1, q[f.MEMO])
+    is_violated = call_at(q[f.SCREEN], row, 0, 1, q[f.MEMO])
     if is_halted(c):
         return f.HALTED
     return f.PREDICATE if is_violated else f.FINE

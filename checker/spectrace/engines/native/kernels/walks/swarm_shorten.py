@@ -9,7 +9,7 @@ A trial that fails in no more steps becomes the counterexample.
 import numpy as np
 from numba import njit
 
-from ..instructions import load, store
+from ..instructions import count_bits, load, store
 from ..kernel_code import kernel
 from ..table import CALLED, INLINED, copy, differ
 from . import swarm_fields as f
@@ -32,15 +32,6 @@ def find_record(q, path, index):
 @njit(**INLINED)
 def find_row(q, path, index):
     return find_record(q, path, index) + 8 * f.RECORD_ROW
-
-
-@njit(**INLINED)
-def count_bits(word):
-    bits = 0
-    while word:
-        word &= word - 1
-        bits += 1
-    return bits
 
 
 @njit(**CALLED)

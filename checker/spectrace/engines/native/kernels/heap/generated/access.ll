@@ -1,4 +1,4 @@
-; made from ec49e5537e3f7fb152ddbfa1401b3376c098b3ed24a250f9c83f470597a76f32
+; made from 8768c2904357b420458e67b8b10d448e928e1b63a0eee924f3bb76f31ae994f1
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @truth(i64 %0, i64 %1) nounwind {
   %3 = and i64 %1, -257

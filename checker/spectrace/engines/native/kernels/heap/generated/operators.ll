@@ -1,4 +1,4 @@
-; made from 83a374500f1cccddd74d815ff6f09e2ead8b7d641466b68f4f25b7a493543b46
+; made from b56e971b448936801a5cd8849b8bd3e64fecfb66257a2f48fa58391c8590131a
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
@@ -2509,10 +2509,10 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %355 = shl nsw i64 %352, 2
   %356 = add nsw i64 %328, %355
   %357 = add nsw i64 %355, %322
-  %358 = inttoptr i64 %357 to ptr
-  %359 = inttoptr i64 %356 to ptr
-  %360 = load <8 x i32>, ptr %359, align 4
-  store <8 x i32> %360, ptr %358, align 4
+  %358 = inttoptr i64 %356 to ptr
+  %359 = load <8 x i32>, ptr %358, align 4
+  %360 = inttoptr i64 %357 to ptr
+  store <8 x i32> %359, ptr %360, align 4
   %361 = icmp samesign ugt i64 %351, 1
   br i1 %361, label %350, label %347
 362:
@@ -3174,10 +3174,10 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %886 = shl nsw i64 %883, 2
   %887 = add nsw i64 %859, %886
   %888 = add nsw i64 %886, %853
-  %889 = inttoptr i64 %888 to ptr
-  %890 = inttoptr i64 %887 to ptr
-  %891 = load <8 x i32>, ptr %890, align 4
-  store <8 x i32> %891, ptr %889, align 4
+  %889 = inttoptr i64 %887 to ptr
+  %890 = load <8 x i32>, ptr %889, align 4
+  %891 = inttoptr i64 %888 to ptr
+  store <8 x i32> %890, ptr %891, align 4
   %892 = icmp samesign ugt i64 %882, 1
   br i1 %892, label %881, label %878
 893:
@@ -4054,10 +4054,10 @@ define internal fastcc void @9(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %109 = shl nsw i64 %106, 2
   %110 = add nsw i64 %109, %50
   %111 = add nsw i64 %109, %86
-  %112 = inttoptr i64 %111 to ptr
-  %113 = inttoptr i64 %110 to ptr
-  %114 = load <8 x i32>, ptr %113, align 4
-  store <8 x i32> %114, ptr %112, align 4
+  %112 = inttoptr i64 %110 to ptr
+  %113 = load <8 x i32>, ptr %112, align 4
+  %114 = inttoptr i64 %111 to ptr
+  store <8 x i32> %113, ptr %114, align 4
   %115 = icmp samesign ugt i64 %105, 1
   br i1 %115, label %104, label %88
 116:
@@ -4080,10 +4080,10 @@ define internal fastcc void @9(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %129 = shl nsw i64 %125, 2
   %130 = add nsw i64 %97, %129
   %131 = add nsw i64 %129, %96
-  %132 = inttoptr i64 %131 to ptr
-  %133 = inttoptr i64 %130 to ptr
-  %134 = load <8 x i32>, ptr %133, align 4
-  store <8 x i32> %134, ptr %132, align 4
+  %132 = inttoptr i64 %130 to ptr
+  %133 = load <8 x i32>, ptr %132, align 4
+  %134 = inttoptr i64 %131 to ptr
+  store <8 x i32> %133, ptr %134, align 4
   %135 = icmp samesign ugt i64 %126, 1
   br i1 %135, label %124, label %116
 136:
@@ -4237,10 +4237,10 @@ define i64 @remove(i64 %0, i64 %1, i64 %2) nounwind {
   %117 = shl nsw i64 %114, 2
   %118 = add nsw i64 %117, %79
   %119 = add nsw i64 %117, %82
-  %120 = inttoptr i64 %119 to ptr
-  %121 = inttoptr i64 %118 to ptr
-  %122 = load <8 x i32>, ptr %121, align 4
-  store <8 x i32> %122, ptr %120, align 4
+  %120 = inttoptr i64 %118 to ptr
+  %121 = load <8 x i32>, ptr %120, align 4
+  %122 = inttoptr i64 %119 to ptr
+  store <8 x i32> %121, ptr %122, align 4
   %123 = icmp samesign ugt i64 %113, 1
   br i1 %123, label %112, label %94
 124:
@@ -4263,10 +4263,10 @@ define i64 @remove(i64 %0, i64 %1, i64 %2) nounwind {
   %137 = shl nsw i64 %134, 2
   %138 = add nsw i64 %98, %137
   %139 = add nsw i64 %137, %96
-  %140 = inttoptr i64 %139 to ptr
-  %141 = inttoptr i64 %138 to ptr
-  %142 = load <8 x i32>, ptr %141, align 4
-  store <8 x i32> %142, ptr %140, align 4
+  %140 = inttoptr i64 %138 to ptr
+  %141 = load <8 x i32>, ptr %140, align 4
+  %142 = inttoptr i64 %139 to ptr
+  store <8 x i32> %141, ptr %142, align 4
   %143 = icmp samesign ugt i64 %133, 1
   br i1 %143, label %132, label %124
 144:
@@ -5032,10 +5032,10 @@ define i64 @flatten(i64 %0, i64 %1) nounwind {
   %70 = shl nsw i64 %67, 2
   %71 = add nsw i64 %35, %70
   %72 = add nsw i64 %70, %46
-  %73 = inttoptr i64 %72 to ptr
-  %74 = inttoptr i64 %71 to ptr
-  %75 = load <8 x i32>, ptr %74, align 4
-  store <8 x i32> %75, ptr %73, align 4
+  %73 = inttoptr i64 %71 to ptr
+  %74 = load <8 x i32>, ptr %73, align 4
+  %75 = inttoptr i64 %72 to ptr
+  store <8 x i32> %74, ptr %75, align 4
   %76 = icmp samesign ugt i64 %66, 1
   br i1 %76, label %65, label %61
 77:
@@ -5790,10 +5790,10 @@ define i64 @replace(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %70 = shl nsw i64 %67, 2
   %71 = add nsw i64 %70, %11
   %72 = add nsw i64 %70, %47
-  %73 = inttoptr i64 %72 to ptr
-  %74 = inttoptr i64 %71 to ptr
-  %75 = load <8 x i32>, ptr %74, align 4
-  store <8 x i32> %75, ptr %73, align 4
+  %73 = inttoptr i64 %71 to ptr
+  %74 = load <8 x i32>, ptr %73, align 4
+  %75 = inttoptr i64 %72 to ptr
+  store <8 x i32> %74, ptr %75, align 4
   %76 = icmp samesign ugt i64 %66, 1
   br i1 %76, label %65, label %55
 77:
@@ -5867,10 +5867,10 @@ define noundef i64 @push_values(i64 %0, i64 %1) nounwind {
   %35 = shl nsw i64 %32, 2
   %36 = add nsw i64 %16, %35
   %37 = add nsw i64 %35, %23
-  %38 = inttoptr i64 %37 to ptr
-  %39 = inttoptr i64 %36 to ptr
-  %40 = load <8 x i32>, ptr %39, align 4
-  store <8 x i32> %40, ptr %38, align 4
+  %38 = inttoptr i64 %36 to ptr
+  %39 = load <8 x i32>, ptr %38, align 4
+  %40 = inttoptr i64 %37 to ptr
+  store <8 x i32> %39, ptr %40, align 4
   %41 = icmp samesign ugt i64 %31, 1
   br i1 %41, label %30, label %27
 42:
@@ -6090,10 +6090,10 @@ define i64 @override(i64 %0, i64 %1, i64 %2) nounwind {
   %125 = shl nsw i64 %122, 2
   %126 = add nsw i64 %94, %125
   %127 = add nsw i64 %125, %85
-  %128 = inttoptr i64 %127 to ptr
-  %129 = inttoptr i64 %126 to ptr
-  %130 = load <8 x i32>, ptr %129, align 4
-  store <8 x i32> %130, ptr %128, align 4
+  %128 = inttoptr i64 %126 to ptr
+  %129 = load <8 x i32>, ptr %128, align 4
+  %130 = inttoptr i64 %127 to ptr
+  store <8 x i32> %129, ptr %130, align 4
   %131 = icmp samesign ugt i64 %121, 1
   br i1 %131, label %120, label %95
 132:
@@ -6104,10 +6104,10 @@ define i64 @override(i64 %0, i64 %1, i64 %2) nounwind {
   %137 = shl nsw i64 %134, 2
   %138 = add nsw i64 %119, %137
   %139 = add nsw i64 %137, %104
-  %140 = inttoptr i64 %139 to ptr
-  %141 = inttoptr i64 %138 to ptr
-  %142 = load <8 x i32>, ptr %141, align 4
-  store <8 x i32> %142, ptr %140, align 4
+  %140 = inttoptr i64 %138 to ptr
+  %141 = load <8 x i32>, ptr %140, align 4
+  %142 = inttoptr i64 %139 to ptr
+  store <8 x i32> %141, ptr %142, align 4
   %143 = icmp samesign ugt i64 %133, 1
   br i1 %143, label %132, label %294
 144:
@@ -6174,10 +6174,10 @@ define i64 @override(i64 %0, i64 %1, i64 %2) nounwind {
   %196 = shl nsw i64 %193, 2
   %197 = add nsw i64 %165, %196
   %198 = add nsw i64 %196, %156
-  %199 = inttoptr i64 %198 to ptr
-  %200 = inttoptr i64 %197 to ptr
-  %201 = load <8 x i32>, ptr %200, align 4
-  store <8 x i32> %201, ptr %199, align 4
+  %199 = inttoptr i64 %197 to ptr
+  %200 = load <8 x i32>, ptr %199, align 4
+  %201 = inttoptr i64 %198 to ptr
+  store <8 x i32> %200, ptr %201, align 4
   %202 = icmp samesign ugt i64 %192, 1
   br i1 %202, label %191, label %166
 203:
@@ -6188,10 +6188,10 @@ define i64 @override(i64 %0, i64 %1, i64 %2) nounwind {
   %208 = shl nsw i64 %205, 2
   %209 = add nsw i64 %190, %208
   %210 = add nsw i64 %208, %175
-  %211 = inttoptr i64 %210 to ptr
-  %212 = inttoptr i64 %209 to ptr
-  %213 = load <8 x i32>, ptr %212, align 4
-  store <8 x i32> %213, ptr %211, align 4
+  %211 = inttoptr i64 %209 to ptr
+  %212 = load <8 x i32>, ptr %211, align 4
+  %213 = inttoptr i64 %210 to ptr
+  store <8 x i32> %212, ptr %213, align 4
   %214 = icmp samesign ugt i64 %204, 1
   br i1 %214, label %203, label %294
 215:
@@ -6375,10 +6375,10 @@ define i64 @image(i64 %0, i64 %1) nounwind {
   %37 = shl nsw i64 %34, 2
   %38 = add nsw i64 %20, %37
   %39 = add nsw i64 %37, %14
-  %40 = inttoptr i64 %39 to ptr
-  %41 = inttoptr i64 %38 to ptr
-  %42 = load <8 x i32>, ptr %41, align 4
-  store <8 x i32> %42, ptr %40, align 4
+  %40 = inttoptr i64 %38 to ptr
+  %41 = load <8 x i32>, ptr %40, align 4
+  %42 = inttoptr i64 %39 to ptr
+  store <8 x i32> %41, ptr %42, align 4
   %43 = icmp samesign ugt i64 %33, 1
   br i1 %43, label %32, label %28
 44:
@@ -6486,10 +6486,10 @@ define i64 @append(i64 %0, i64 %1, i64 %2) nounwind {
   %84 = shl nsw i64 %80, 2
   %85 = add nsw i64 %51, %84
   %86 = add nsw i64 %84, %50
-  %87 = inttoptr i64 %86 to ptr
-  %88 = inttoptr i64 %85 to ptr
-  %89 = load <8 x i32>, ptr %88, align 4
-  store <8 x i32> %89, ptr %87, align 4
+  %87 = inttoptr i64 %85 to ptr
+  %88 = load <8 x i32>, ptr %87, align 4
+  %89 = inttoptr i64 %86 to ptr
+  store <8 x i32> %88, ptr %89, align 4
   %90 = icmp samesign ugt i64 %81, 1
   br i1 %90, label %79, label %57
 91:
@@ -6608,10 +6608,10 @@ define i64 @concatenate(i64 %0, i64 %1, i64 %2) nounwind {
   %94 = shl nsw i64 %91, 2
   %95 = add nsw i64 %71, %94
   %96 = add nsw i64 %94, %70
-  %97 = inttoptr i64 %96 to ptr
-  %98 = inttoptr i64 %95 to ptr
-  %99 = load <8 x i32>, ptr %98, align 4
-  store <8 x i32> %99, ptr %97, align 4
+  %97 = inttoptr i64 %95 to ptr
+  %98 = load <8 x i32>, ptr %97, align 4
+  %99 = inttoptr i64 %96 to ptr
+  store <8 x i32> %98, ptr %99, align 4
   %100 = icmp samesign ugt i64 %90, 1
   br i1 %100, label %89, label %76
 101:
@@ -6651,10 +6651,10 @@ define i64 @concatenate(i64 %0, i64 %1, i64 %2) nounwind {
   %125 = shl nsw i64 %121, 2
   %126 = add nsw i64 %81, %125
   %127 = add nsw i64 %125, %78
-  %128 = inttoptr i64 %127 to ptr
-  %129 = inttoptr i64 %126 to ptr
-  %130 = load <8 x i32>, ptr %129, align 4
-  store <8 x i32> %130, ptr %128, align 4
+  %128 = inttoptr i64 %126 to ptr
+  %129 = load <8 x i32>, ptr %128, align 4
+  %130 = inttoptr i64 %127 to ptr
+  store <8 x i32> %129, ptr %130, align 4
   %131 = icmp samesign ugt i64 %122, 1
   br i1 %131, label %120, label %101
 132:
@@ -6801,10 +6801,10 @@ define i64 @subsequence(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %112 = shl nsw i64 %108, 2
   %113 = add nsw i64 %78, %112
   %114 = add nsw i64 %112, %62
-  %115 = inttoptr i64 %114 to ptr
-  %116 = inttoptr i64 %113 to ptr
-  %117 = load <8 x i32>, ptr %116, align 4
-  store <8 x i32> %117, ptr %115, align 4
+  %115 = inttoptr i64 %113 to ptr
+  %116 = load <8 x i32>, ptr %115, align 4
+  %117 = inttoptr i64 %114 to ptr
+  store <8 x i32> %116, ptr %117, align 4
   %118 = icmp samesign ugt i64 %109, 1
   br i1 %118, label %107, label %103
 119:

@@ -1,4 +1,4 @@
-; made from f002902e04ae79ceeca6313388f38a9804d27d4fc8757d1667cf1f8dc9e65d9a
+; made from 8b40e3e04de9a034727532f334394492ad0dbbc4009fce4a557f0fd7157ca8e3
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 declare ptr @llvm.frameaddress.p0(i32 immarg)
 define i64 @run(i64 %0, i64 %1) nounwind {
@@ -828,10 +828,10 @@ define noundef i64 @emit(i64 %0) nounwind {
   %218 = shl nsw i64 %217, 3
   %219 = add nsw i64 %218, %15
   %220 = add nsw i64 %218, %214
-  %221 = inttoptr i64 %220 to ptr
-  %222 = inttoptr i64 %219 to ptr
-  %223 = load <4 x i64>, ptr %222, align 8
-  store <4 x i64> %223, ptr %221, align 8
+  %221 = inttoptr i64 %219 to ptr
+  %222 = load <4 x i64>, ptr %221, align 8
+  %223 = inttoptr i64 %220 to ptr
+  store <4 x i64> %222, ptr %223, align 8
   %224 = add nuw nsw i64 %217, 4
   %225 = add nuw nsw i64 %217, 8
   %226 = icmp sgt i64 %225, %205
@@ -845,10 +845,10 @@ define noundef i64 @emit(i64 %0) nounwind {
   %232 = shl nsw i64 %228, 3
   %233 = add nsw i64 %232, %15
   %234 = add nsw i64 %232, %214
-  %235 = inttoptr i64 %234 to ptr
-  %236 = inttoptr i64 %233 to ptr
-  %237 = load <2 x i64>, ptr %236, align 8
-  store <2 x i64> %237, ptr %235, align 8
+  %235 = inttoptr i64 %233 to ptr
+  %236 = load <2 x i64>, ptr %235, align 8
+  %237 = inttoptr i64 %234 to ptr
+  store <2 x i64> %236, ptr %237, align 8
   %238 = add nsw i64 %228, 2
   br label %239
 239:
@@ -2068,10 +2068,10 @@ define i64 @collect_edges(i64 %0, ptr readonly %1, i64 %2, ptr readonly %3, i64 
   %298 = shl nsw i64 %297, 3
   %299 = add nsw i64 %298, %293
   %300 = add nsw i64 %298, %295
-  %301 = inttoptr i64 %300 to ptr
-  %302 = inttoptr i64 %299 to ptr
-  %303 = load <4 x i64>, ptr %302, align 8
-  store <4 x i64> %303, ptr %301, align 8
+  %301 = inttoptr i64 %299 to ptr
+  %302 = load <4 x i64>, ptr %301, align 8
+  %303 = inttoptr i64 %300 to ptr
+  store <4 x i64> %302, ptr %303, align 8
   %304 = add nuw nsw i64 %297, 4
   %305 = add nuw nsw i64 %297, 8
   %306 = icmp sgt i64 %305, %25
@@ -2083,10 +2083,10 @@ define i64 @collect_edges(i64 %0, ptr readonly %1, i64 %2, ptr readonly %3, i64 
   %310 = shl nsw i64 %308, 3
   %311 = add nsw i64 %310, %293
   %312 = add nsw i64 %310, %295
-  %313 = inttoptr i64 %312 to ptr
-  %314 = inttoptr i64 %311 to ptr
-  %315 = load <2 x i64>, ptr %314, align 8
-  store <2 x i64> %315, ptr %313, align 8
+  %313 = inttoptr i64 %311 to ptr
+  %314 = load <2 x i64>, ptr %313, align 8
+  %315 = inttoptr i64 %312 to ptr
+  store <2 x i64> %314, ptr %315, align 8
   %316 = add nsw i64 %308, 2
   br label %317
 317:
@@ -2486,10 +2486,10 @@ define i64 @evaluate_formula(i64 %0, i64 %1, ptr readonly %2, i64 %3, ptr readon
   %86 = shl nsw i64 %85, 3
   %87 = add nsw i64 %86, %81
   %88 = add nsw i64 %86, %21
-  %89 = inttoptr i64 %88 to ptr
-  %90 = inttoptr i64 %87 to ptr
-  %91 = load <4 x i64>, ptr %90, align 8
-  store <4 x i64> %91, ptr %89, align 8
+  %89 = inttoptr i64 %87 to ptr
+  %90 = load <4 x i64>, ptr %89, align 8
+  %91 = inttoptr i64 %88 to ptr
+  store <4 x i64> %90, ptr %91, align 8
   %92 = add nuw nsw i64 %85, 4
   %93 = add nuw nsw i64 %85, 8
   %94 = icmp sgt i64 %93, %82
@@ -2503,10 +2503,10 @@ define i64 @evaluate_formula(i64 %0, i64 %1, ptr readonly %2, i64 %3, ptr readon
   %100 = shl nsw i64 %96, 3
   %101 = add nsw i64 %100, %81
   %102 = add nsw i64 %100, %21
-  %103 = inttoptr i64 %102 to ptr
-  %104 = inttoptr i64 %101 to ptr
-  %105 = load <2 x i64>, ptr %104, align 8
-  store <2 x i64> %105, ptr %103, align 8
+  %103 = inttoptr i64 %101 to ptr
+  %104 = load <2 x i64>, ptr %103, align 8
+  %105 = inttoptr i64 %102 to ptr
+  store <2 x i64> %104, ptr %105, align 8
   %106 = add nsw i64 %96, 2
   br label %107
 107:

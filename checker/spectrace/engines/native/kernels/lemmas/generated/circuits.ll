@@ -1,4 +1,4 @@
-; made from fd074e9ffa2b5d22cc39922d835fea8771bbc7de2b2023493c64d4805fcb221c
+; made from 36c896030ed7df2efa2058ce4e827e820ff04cf6baddf310210fe90e2faad673
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define noundef i64 @evaluate_gates(ptr readonly %0, i64 %1, ptr %2, i64 %3, i64 %4, i64 %5) nounwind {
   %7 = ptrtoint ptr %2 to i64

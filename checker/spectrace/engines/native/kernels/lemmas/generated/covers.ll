@@ -1,4 +1,4 @@
-; made from 8025287d3254fd3e5765e777e372049994a40cde3b6eb7ae3fdd1565957ecb45
+; made from 9c0b85ccdc2933a3c91f38ce0f903b04ca457fb8335a0067b3f1c085f38fb1a1
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 declare i64 @llvm.cttz.i64(i64, i1 immarg)
 define i64 @is_violated(ptr %0, i64 %1, i64 %2, ptr %3, i64 %4, ptr %5, i64 %6, i64 %7, ptr %8, i64 %9, i64 %10) nounwind {
@@ -359,6 +359,7 @@ define noundef i64 @fill_rows(ptr %0, i64 %1, i64 %2, ptr %3, i64 %4, ptr %5, i6
 114:
   ret i64 0
 }
+declare i64 @llvm.ctpop.i64(i64)
 define i64 @find_covers(ptr %0, i64 %1, ptr %2, i64 %3, ptr %4, i64 %5, i64 %6, ptr %7, i64 %8, ptr readonly %9, i64 %10, i64 %11, ptr %12, i64 %13, i64 %14, ptr %15, i64 %16, i64 %17, ptr %18, i64 %19, i64 %20, ptr %21, i64 %22, i64 %23, ptr %24, i64 %25, i64 %26, ptr writeonly %27, i64 %28, i64 %29, ptr %30, i64 %31) nounwind {
   %33 = ptrtoint ptr %30 to i64
   %34 = ptrtoint ptr %2 to i64
@@ -951,9 +952,9 @@ define i64 @find_covers(ptr %0, i64 %1, ptr %2, i64 %3, ptr %4, i64 %5, i64 %6, 
 526:
   br i1 %477, label %554, label %557
 527:
-  %528 = phi i64 [ %542, %539 ], [ %558, %572 ]
-  %529 = phi i64 [ %543, %539 ], [ %560, %572 ]
-  %530 = phi i64 [ %538, %539 ], [ %559, %572 ]
+  %528 = phi i64 [ %542, %539 ], [ %560, %572 ]
+  %529 = phi i64 [ %543, %539 ], [ %559, %572 ]
+  %530 = phi i64 [ %538, %539 ], [ %558, %572 ]
   %531 = phi i64 [ %537, %539 ], [ %566, %572 ]
   %532 = tail call i64 @llvm.cttz.i64(i64 %531, i1 true)
   %533 = or disjoint i64 %532, %573
@@ -975,19 +976,19 @@ define i64 @find_covers(ptr %0, i64 %1, ptr %2, i64 %3, ptr %4, i64 %5, i64 %6, 
   %548 = select i1 %546, i1 %547, i1 false
   br i1 %548, label %527, label %549
 549:
-  %550 = phi i64 [ %558, %557 ], [ %542, %539 ]
-  %551 = phi i64 [ %560, %557 ], [ %543, %539 ]
-  %552 = phi i64 [ %559, %557 ], [ %538, %539 ]
+  %550 = phi i64 [ %560, %557 ], [ %542, %539 ]
+  %551 = phi i64 [ %559, %557 ], [ %543, %539 ]
+  %552 = phi i64 [ %558, %557 ], [ %538, %539 ]
   %553 = icmp eq i64 %562, %458
   br i1 %553, label %554, label %557
 554:
-  %555 = phi i64 [ 0, %526 ], [ %552, %549 ]
-  %556 = phi i64 [ 0, %526 ], [ %550, %549 ]
+  %555 = phi i64 [ 0, %526 ], [ %550, %549 ]
+  %556 = phi i64 [ 0, %526 ], [ %552, %549 ]
   br i1 %53, label %593, label %609
 557:
-  %558 = phi i64 [ %550, %549 ], [ 0, %526 ]
-  %559 = phi i64 [ %552, %549 ], [ 0, %526 ]
-  %560 = phi i64 [ %551, %549 ], [ 1073741824, %526 ]
+  %558 = phi i64 [ %552, %549 ], [ 0, %526 ]
+  %559 = phi i64 [ %551, %549 ], [ 1073741824, %526 ]
+  %560 = phi i64 [ %550, %549 ], [ 0, %526 ]
   %561 = phi i64 [ %562, %549 ], [ 0, %526 ]
   %562 = add nuw nsw i64 %561, 1
   %563 = shl i64 %561, 3
@@ -995,9 +996,9 @@ define i64 @find_covers(ptr %0, i64 %1, ptr %2, i64 %3, ptr %4, i64 %5, i64 %6, 
   %565 = inttoptr i64 %564 to ptr
   %566 = load i64, ptr %565, align 8
   %567 = icmp ne i64 %566, 0
-  %568 = icmp slt i64 %559, 128
+  %568 = icmp slt i64 %558, 128
   %569 = select i1 %567, i1 %568, i1 false
-  %570 = icmp sgt i64 %560, 1
+  %570 = icmp sgt i64 %559, 1
   %571 = select i1 %569, i1 %570, i1 false
   br i1 %571, label %572, label %549
 572:
@@ -1030,7 +1031,7 @@ define i64 @find_covers(ptr %0, i64 %1, ptr %2, i64 %3, ptr %4, i64 %5, i64 %6, 
   %597 = add i64 %596, %101
   %598 = inttoptr i64 %597 to ptr
   %599 = load i64, ptr %598, align 8
-  %600 = add i64 %596, %556
+  %600 = add i64 %596, %555
   %601 = inttoptr i64 %600 to ptr
   %602 = load i64, ptr %601, align 8
   %603 = add i64 %596, %34
@@ -1043,7 +1044,7 @@ define i64 @find_covers(ptr %0, i64 %1, ptr %2, i64 %3, ptr %4, i64 %5, i64 %6, 
   br i1 %608, label %609, label %593
 609:
   %610 = load i64, ptr %64, align 8
-  %611 = mul i64 %88, %555
+  %611 = mul i64 %88, %556
   %612 = add nsw i64 %610, %611
   br label %613
 613:
@@ -1333,4 +1334,3 @@ define i64 @find_covers(ptr %0, i64 %1, ptr %2, i64 %3, ptr %4, i64 %5, i64 %6, 
 }
 declare i64 @llvm.smax.i64(i64, i64)
 declare i64 @llvm.smin.i64(i64, i64)
-declare i64 @llvm.ctpop.i64(i64)

@@ -1,4 +1,4 @@
-; made from 59aaec00ca922279cced28751c3d2839c6ef2a4a4c36073060d295b2d18410d9
+; made from e4e66ac5773122ff020087a59a09c4e9bd3c8ef8d547c295a6803712bee579d4
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr %0) nounwind {
   %2 = icmp eq ptr %0, null
@@ -704,7 +704,7 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, ptr noalias non
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   %66 = icmp slt i64 %65, 1
-  br i1 %66, label %1240, label %67
+  br i1 %66, label %1237, label %67
 67:
   %68 = getelementptr i8, ptr %55, i64 40
   %69 = icmp sgt i64 %41, 1
@@ -737,24 +737,23 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, ptr noalias non
   %96 = getelementptr i8, ptr %22, i64 8
   %97 = getelementptr i8, ptr %22, i64 56
   %98 = getelementptr i8, ptr %22, i64 64
-  %99 = getelementptr i8, ptr %22, i64 72
-  %100 = icmp ne i64 %28, 0
-  %101 = getelementptr i8, ptr %55, i64 64
-  %102 = getelementptr i8, ptr %55, i64 48
-  %103 = getelementptr i8, ptr %55, i64 32
-  br label %1244
-104:
+  %99 = icmp ne i64 %28, 0
+  %100 = getelementptr i8, ptr %55, i64 64
+  %101 = getelementptr i8, ptr %55, i64 48
+  %102 = getelementptr i8, ptr %55, i64 32
+  br label %1241
+103:
   tail call fastcc void @1(ptr null)
-  br i1 %1300, label %105, label %1242
-105:
-  %106 = load i64, ptr %68, align 8
-  %107 = add nsw i64 %106, 1
-  store i64 %107, ptr %68, align 8
+  br i1 %1297, label %104, label %1239
+104:
+  %105 = load i64, ptr %68, align 8
+  %106 = add nsw i64 %105, 1
+  store i64 %106, ptr %68, align 8
   tail call fastcc void @0(ptr null)
   tail call fastcc void @1(ptr null)
-  br i1 %69, label %108, label %547
-108:
-  %109 = load i64, ptr %68, align 8
+  br i1 %69, label %107, label %546
+107:
+  %108 = load i64, ptr %68, align 8
   store i64 0, ptr %63, align 8
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
@@ -876,361 +875,361 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, ptr noalias non
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
-  br i1 %70, label %366, label %367
+  br i1 %70, label %365, label %366
+109:
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  br label %382
 110:
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
   tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  br label %383
+  br i1 %83, label %111, label %395
 111:
+  %112 = load i32, ptr %1264, align 4
+  %113 = sext i32 %112 to i64
+  %114 = icmp slt i32 %112, 0
+  %115 = select i1 %114, i64 %40, i64 0
+  %116 = add i64 %115, %113
+  %117 = mul i64 %116, %41
+  %118 = getelementptr i8, ptr %85, i64 %117
+  store i8 1, ptr %118, align 1
+  %119 = load i32, ptr %1264, align 4
   tail call fastcc void @1(ptr null)
-  br i1 %83, label %112, label %396
-112:
-  %113 = load i32, ptr %1267, align 4
-  %114 = sext i32 %113 to i64
-  %115 = icmp slt i32 %113, 0
-  %116 = select i1 %115, i64 %40, i64 0
-  %117 = add i64 %116, %114
-  %118 = mul i64 %117, %41
-  %119 = getelementptr i8, ptr %85, i64 %118
-  store i8 1, ptr %119, align 1
-  %120 = load i32, ptr %1267, align 4
-  tail call fastcc void @1(ptr null)
-  store i32 %120, ptr %45, align 4
-  %121 = icmp sgt i64 %363, 16
-  %122 = icmp slt i64 %363, 1
-  br label %123
-123:
-  %124 = phi i64 [ %30, %112 ], [ %318, %317 ]
-  %125 = phi i64 [ 0, %112 ], [ %130, %317 ]
-  %126 = phi i64 [ 1, %112 ], [ %319, %317 ]
-  %127 = getelementptr i32, ptr %45, i64 %125
-  %128 = load i32, ptr %127, align 4
-  %129 = sext i32 %128 to i64
-  %130 = add nuw nsw i64 %125, 1
-  br i1 %86, label %431, label %409
-131:
-  %132 = getelementptr i32, ptr %11, i64 %499
-  %133 = load i32, ptr %132, align 4
-  %134 = load i32, ptr %446, align 4
-  %135 = icmp eq i32 %133, %134
-  br i1 %135, label %136, label %357
-136:
-  %137 = getelementptr i32, ptr %13, i64 %499
-  %138 = load i32, ptr %137, align 4
-  %139 = load i32, ptr %448, align 4
-  %140 = icmp eq i32 %138, %139
-  br i1 %140, label %141, label %357
-141:
-  %142 = select i1 %462, i64 %7, i64 0
-  %143 = getelementptr i32, ptr %6, i64 %457
-  %144 = getelementptr i32, ptr %143, i64 %142
-  %145 = load i32, ptr %144, align 4
-  %146 = mul i64 %499, %41
-  %147 = getelementptr i8, ptr %39, i64 %146
-  %148 = getelementptr i8, ptr %147, i64 %84
-  %149 = load i8, ptr %148, align 1
-  %150 = icmp eq i8 %149, 0
-  br i1 %150, label %151, label %166
+  store i32 %119, ptr %45, align 4
+  %120 = icmp sgt i64 %362, 16
+  %121 = icmp slt i64 %362, 1
+  br label %122
+122:
+  %123 = phi i64 [ %30, %111 ], [ %317, %316 ]
+  %124 = phi i64 [ 0, %111 ], [ %129, %316 ]
+  %125 = phi i64 [ 1, %111 ], [ %318, %316 ]
+  %126 = getelementptr i32, ptr %45, i64 %124
+  %127 = load i32, ptr %126, align 4
+  %128 = sext i32 %127 to i64
+  %129 = add nuw nsw i64 %124, 1
+  br i1 %86, label %430, label %408
+130:
+  %131 = getelementptr i32, ptr %11, i64 %498
+  %132 = load i32, ptr %131, align 4
+  %133 = load i32, ptr %445, align 4
+  %134 = icmp eq i32 %132, %133
+  br i1 %134, label %135, label %356
+135:
+  %136 = getelementptr i32, ptr %13, i64 %498
+  %137 = load i32, ptr %136, align 4
+  %138 = load i32, ptr %447, align 4
+  %139 = icmp eq i32 %137, %138
+  br i1 %139, label %140, label %356
+140:
+  %141 = select i1 %461, i64 %7, i64 0
+  %142 = getelementptr i32, ptr %6, i64 %456
+  %143 = getelementptr i32, ptr %142, i64 %141
+  %144 = load i32, ptr %143, align 4
+  %145 = mul i64 %498, %41
+  %146 = getelementptr i8, ptr %39, i64 %145
+  %147 = getelementptr i8, ptr %146, i64 %84
+  %148 = load i8, ptr %147, align 1
+  %149 = icmp eq i8 %148, 0
+  br i1 %149, label %150, label %165
+150:
+  br i1 %83, label %158, label %151
 151:
-  br i1 %83, label %159, label %152
-152:
-  %153 = sext i32 %145 to i64
-  %154 = icmp slt i32 %145, 0
-  %155 = select i1 %154, i64 %33, i64 0
-  %156 = add i64 %155, %153
-  %157 = mul i64 %156, %34
-  %158 = getelementptr i32, ptr %32, i64 %157
-  br label %501
-159:
-  store i8 1, ptr %148, align 1
-  %160 = icmp slt i64 %454, 0
-  %161 = select i1 %160, i64 %46, i64 0
-  %162 = getelementptr i32, ptr %45, i64 %454
-  %163 = getelementptr i32, ptr %162, i64 %161
-  %164 = trunc i64 %499 to i32
-  store i32 %164, ptr %163, align 4
-  %165 = add nsw i64 %454, 1
-  br label %357
-166:
-  %167 = icmp sgt i64 %455, %38
-  br i1 %167, label %168, label %357
+  %152 = sext i32 %144 to i64
+  %153 = icmp slt i32 %144, 0
+  %154 = select i1 %153, i64 %33, i64 0
+  %155 = add i64 %154, %152
+  %156 = mul i64 %155, %34
+  %157 = getelementptr i32, ptr %32, i64 %156
+  br label %500
+158:
+  store i8 1, ptr %147, align 1
+  %159 = icmp slt i64 %453, 0
+  %160 = select i1 %159, i64 %46, i64 0
+  %161 = getelementptr i32, ptr %45, i64 %453
+  %162 = getelementptr i32, ptr %161, i64 %160
+  %163 = trunc i64 %498 to i32
+  store i32 %163, ptr %162, align 4
+  %164 = add nsw i64 %453, 1
+  br label %356
+165:
+  %166 = icmp sgt i64 %454, %38
+  br i1 %166, label %167, label %356
+167:
+  br i1 %83, label %175, label %168
 168:
-  br i1 %83, label %176, label %169
-169:
-  %170 = sext i32 %145 to i64
-  %171 = icmp slt i32 %145, 0
-  %172 = select i1 %171, i64 %33, i64 0
-  %173 = add i64 %172, %170
-  %174 = mul i64 %173, %34
-  %175 = getelementptr i32, ptr %32, i64 %174
-  br label %514
+  %169 = sext i32 %144 to i64
+  %170 = icmp slt i32 %144, 0
+  %171 = select i1 %170, i64 %33, i64 0
+  %172 = add i64 %171, %169
+  %173 = mul i64 %172, %34
+  %174 = getelementptr i32, ptr %32, i64 %173
+  br label %513
+175:
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  br i1 %120, label %176, label %177
 176:
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  br i1 %121, label %177, label %178
+  tail call fastcc void @1(ptr null)
+  br label %204
 177:
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
   tail call fastcc void @1(ptr null)
-  br label %205
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  br i1 %121, label %178, label %191
 178:
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
+  %179 = phi i64 [ 0, %177 ], [ %200, %191 ]
   tail call fastcc void @1(ptr null)
+  %180 = mul i64 %179, -7046029254386353131
+  %181 = lshr i64 %180, 40
+  %182 = and i64 %181, %88
+  %183 = mul i64 %182, %44
+  %184 = getelementptr i64, ptr %42, i64 %183
+  %185 = load i64, ptr %184, align 8
+  %186 = icmp eq i64 %185, %108
+  br i1 %186, label %187, label %202
+187:
+  %188 = getelementptr i8, ptr %184, i64 8
+  %189 = load i64, ptr %188, align 8
+  %190 = icmp eq i64 %189, %179
+  store i64 %179, ptr %188, align 8
   tail call fastcc void @1(ptr null)
+  br i1 %190, label %356, label %205
+191:
+  %192 = phi i64 [ %200, %191 ], [ 0, %177 ]
+  %193 = phi i64 [ %197, %191 ], [ 0, %177 ]
+  %194 = shl i64 %193, 2
+  %195 = getelementptr i8, ptr %364, i64 %194
+  %196 = load i32, ptr %195, align 4
+  %197 = add nuw nsw i64 %193, 1
+  %198 = sext i32 %196 to i64
+  %199 = shl i64 %192, 4
+  %200 = or i64 %199, %198
+  %201 = icmp eq i64 %362, %197
+  br i1 %201, label %178, label %191
+202:
+  store i64 %108, ptr %184, align 8
+  %203 = getelementptr i8, ptr %184, i64 8
+  store i64 %179, ptr %203, align 8
+  br label %204
+204:
   tail call fastcc void @1(ptr null)
-  br i1 %122, label %179, label %192
-179:
-  %180 = phi i64 [ 0, %178 ], [ %201, %192 ]
-  tail call fastcc void @1(ptr null)
-  %181 = mul i64 %180, -7046029254386353131
-  %182 = lshr i64 %181, 40
-  %183 = and i64 %182, %88
-  %184 = mul i64 %183, %44
-  %185 = getelementptr i64, ptr %42, i64 %184
-  %186 = load i64, ptr %185, align 8
-  %187 = icmp eq i64 %186, %109
-  br i1 %187, label %188, label %203
-188:
-  %189 = getelementptr i8, ptr %185, i64 8
-  %190 = load i64, ptr %189, align 8
-  %191 = icmp eq i64 %190, %180
-  store i64 %180, ptr %189, align 8
-  tail call fastcc void @1(ptr null)
-  br i1 %191, label %357, label %206
-192:
-  %193 = phi i64 [ %201, %192 ], [ 0, %178 ]
-  %194 = phi i64 [ %198, %192 ], [ 0, %178 ]
-  %195 = shl i64 %194, 2
-  %196 = getelementptr i8, ptr %365, i64 %195
-  %197 = load i32, ptr %196, align 4
-  %198 = add nuw nsw i64 %194, 1
-  %199 = sext i32 %197 to i64
-  %200 = shl i64 %193, 4
-  %201 = or i64 %200, %199
-  %202 = icmp eq i64 %363, %198
-  br i1 %202, label %179, label %192
-203:
-  store i64 %109, ptr %185, align 8
-  %204 = getelementptr i8, ptr %185, i64 8
-  store i64 %180, ptr %204, align 8
   br label %205
 205:
-  tail call fastcc void @1(ptr null)
-  br label %206
-206:
   store i64 0, ptr %63, align 8
-  call fastcc void @6(ptr %63, ptr null, ptr %365, i64 %364, ptr null, ptr %76, i64 %48, ptr null, ptr %78, i64 %48)
-  %207 = load i64, ptr %63, align 8
+  call fastcc void @6(ptr %63, ptr null, ptr %364, i64 %363, ptr null, ptr %76, i64 %48, ptr null, ptr %78, i64 %48)
+  %206 = load i64, ptr %63, align 8
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
-  br i1 %79, label %208, label %314
-208:
-  %209 = icmp slt i64 %207, 1
-  br label %249
-210:
-  %211 = phi i64 [ %225, %210 ], [ %251, %249 ]
-  %212 = icmp slt i64 %211, 0
-  %213 = select i1 %212, i64 %30, i64 0
-  %214 = add i64 %213, %211
-  %215 = mul i64 %214, %31
-  %216 = getelementptr i64, ptr %29, i64 %215
-  %217 = getelementptr i8, ptr %216, i64 8
-  %218 = load i64, ptr %217, align 8
-  %219 = icmp slt i64 %218, 0
-  %220 = select i1 %219, i64 %30, i64 0
-  %221 = add i64 %220, %218
-  %222 = mul i64 %221, %31
-  %223 = getelementptr i64, ptr %29, i64 %222
-  %224 = getelementptr i8, ptr %223, i64 8
-  %225 = load i64, ptr %224, align 8
-  store i64 %225, ptr %217, align 8
-  %226 = icmp slt i64 %225, 0
-  %227 = select i1 %226, i64 %30, i64 0
-  %228 = add i64 %227, %225
-  %229 = mul i64 %228, %31
-  %230 = getelementptr i64, ptr %29, i64 %229
-  %231 = getelementptr i8, ptr %230, i64 8
-  %232 = load i64, ptr %231, align 8
-  %233 = icmp eq i64 %232, %225
-  br i1 %233, label %234, label %210
-234:
-  %235 = phi i64 [ %251, %249 ], [ %225, %210 ]
+  br i1 %79, label %207, label %313
+207:
+  %208 = icmp slt i64 %206, 1
+  br label %248
+209:
+  %210 = phi i64 [ %224, %209 ], [ %250, %248 ]
+  %211 = icmp slt i64 %210, 0
+  %212 = select i1 %211, i64 %30, i64 0
+  %213 = add i64 %212, %210
+  %214 = mul i64 %213, %31
+  %215 = getelementptr i64, ptr %29, i64 %214
+  %216 = getelementptr i8, ptr %215, i64 8
+  %217 = load i64, ptr %216, align 8
+  %218 = icmp slt i64 %217, 0
+  %219 = select i1 %218, i64 %30, i64 0
+  %220 = add i64 %219, %217
+  %221 = mul i64 %220, %31
+  %222 = getelementptr i64, ptr %29, i64 %221
+  %223 = getelementptr i8, ptr %222, i64 8
+  %224 = load i64, ptr %223, align 8
+  store i64 %224, ptr %216, align 8
+  %225 = icmp slt i64 %224, 0
+  %226 = select i1 %225, i64 %30, i64 0
+  %227 = add i64 %226, %224
+  %228 = mul i64 %227, %31
+  %229 = getelementptr i64, ptr %29, i64 %228
+  %230 = getelementptr i8, ptr %229, i64 8
+  %231 = load i64, ptr %230, align 8
+  %232 = icmp eq i64 %231, %224
+  br i1 %232, label %233, label %209
+233:
+  %234 = phi i64 [ %250, %248 ], [ %224, %209 ]
   tail call fastcc void @1(ptr null)
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
-  br i1 %209, label %258, label %268
-236:
-  %237 = tail call i64 @llvm.smin.i64(i64 %312, i64 %235)
-  %238 = tail call i64 @llvm.smax.i64(i64 %312, i64 %235)
-  %239 = icmp slt i64 %238, 0
-  %240 = select i1 %239, i64 %30, i64 0
-  %241 = add i64 %240, %238
-  %242 = mul i64 %241, %31
-  %243 = getelementptr i64, ptr %29, i64 %242
-  %244 = getelementptr i8, ptr %243, i64 8
-  store i64 %237, ptr %244, align 8
-  %245 = add nsw i64 %250, 1
-  br label %246
-246:
-  %247 = phi i64 [ %245, %236 ], [ %250, %311 ]
-  %248 = icmp eq i64 %252, %30
-  br i1 %248, label %314, label %249
-249:
-  %250 = phi i64 [ 0, %208 ], [ %247, %246 ]
-  %251 = phi i64 [ 0, %208 ], [ %252, %246 ]
-  %252 = add nuw nsw i64 %251, 1
+  br i1 %208, label %257, label %267
+235:
+  %236 = tail call i64 @llvm.smin.i64(i64 %311, i64 %234)
+  %237 = tail call i64 @llvm.smax.i64(i64 %311, i64 %234)
+  %238 = icmp slt i64 %237, 0
+  %239 = select i1 %238, i64 %30, i64 0
+  %240 = add i64 %239, %237
+  %241 = mul i64 %240, %31
+  %242 = getelementptr i64, ptr %29, i64 %241
+  %243 = getelementptr i8, ptr %242, i64 8
+  store i64 %236, ptr %243, align 8
+  %244 = add nsw i64 %249, 1
+  br label %245
+245:
+  %246 = phi i64 [ %244, %235 ], [ %249, %310 ]
+  %247 = icmp eq i64 %251, %30
+  br i1 %247, label %313, label %248
+248:
+  %249 = phi i64 [ 0, %207 ], [ %246, %245 ]
+  %250 = phi i64 [ 0, %207 ], [ %251, %245 ]
+  %251 = add nuw nsw i64 %250, 1
   tail call fastcc void @0(ptr null)
-  %253 = mul i64 %251, %31
-  %254 = getelementptr i64, ptr %29, i64 %253
-  %255 = getelementptr i8, ptr %254, i64 8
-  %256 = load i64, ptr %255, align 8
-  %257 = icmp eq i64 %256, %251
-  br i1 %257, label %234, label %210
-258:
-  %259 = phi i64 [ %251, %234 ], [ %285, %268 ]
+  %252 = mul i64 %250, %31
+  %253 = getelementptr i64, ptr %29, i64 %252
+  %254 = getelementptr i8, ptr %253, i64 8
+  %255 = load i64, ptr %254, align 8
+  %256 = icmp eq i64 %255, %250
+  br i1 %256, label %233, label %209
+257:
+  %258 = phi i64 [ %250, %233 ], [ %284, %267 ]
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @0(ptr null)
-  %260 = icmp slt i64 %259, 0
-  %261 = select i1 %260, i64 %30, i64 0
-  %262 = add i64 %261, %259
-  %263 = mul i64 %262, %31
-  %264 = getelementptr i64, ptr %29, i64 %263
-  %265 = getelementptr i8, ptr %264, i64 8
-  %266 = load i64, ptr %265, align 8
-  %267 = icmp eq i64 %266, %259
-  br i1 %267, label %311, label %287
-268:
-  %269 = phi i64 [ %285, %268 ], [ %251, %234 ]
-  %270 = phi i64 [ %271, %268 ], [ 0, %234 ]
-  %271 = add nuw nsw i64 %270, 1
-  %272 = getelementptr i32, ptr %78, i64 %270
-  %273 = load i32, ptr %272, align 4
-  %274 = sext i32 %273 to i64
-  %275 = icmp slt i64 %269, 0
-  %276 = select i1 %275, i64 %36, i64 0
-  %277 = add i64 %276, %269
-  %278 = icmp slt i32 %273, 0
-  %279 = select i1 %278, i64 %37, i64 0
-  %280 = mul i64 %277, %37
-  %281 = getelementptr i32, ptr %35, i64 %280
-  %282 = getelementptr i32, ptr %281, i64 %279
-  %283 = getelementptr i32, ptr %282, i64 %274
-  %284 = load i32, ptr %283, align 4
-  %285 = sext i32 %284 to i64
-  %286 = icmp eq i64 %207, %271
-  br i1 %286, label %258, label %268
-287:
-  %288 = phi i64 [ %302, %287 ], [ %259, %258 ]
-  %289 = icmp slt i64 %288, 0
-  %290 = select i1 %289, i64 %30, i64 0
-  %291 = add i64 %290, %288
-  %292 = mul i64 %291, %31
-  %293 = getelementptr i64, ptr %29, i64 %292
-  %294 = getelementptr i8, ptr %293, i64 8
-  %295 = load i64, ptr %294, align 8
-  %296 = icmp slt i64 %295, 0
-  %297 = select i1 %296, i64 %30, i64 0
-  %298 = add i64 %297, %295
-  %299 = mul i64 %298, %31
-  %300 = getelementptr i64, ptr %29, i64 %299
-  %301 = getelementptr i8, ptr %300, i64 8
-  %302 = load i64, ptr %301, align 8
-  store i64 %302, ptr %294, align 8
-  %303 = icmp slt i64 %302, 0
-  %304 = select i1 %303, i64 %30, i64 0
-  %305 = add i64 %304, %302
-  %306 = mul i64 %305, %31
-  %307 = getelementptr i64, ptr %29, i64 %306
-  %308 = getelementptr i8, ptr %307, i64 8
-  %309 = load i64, ptr %308, align 8
-  %310 = icmp eq i64 %309, %302
-  br i1 %310, label %311, label %287
-311:
-  %312 = phi i64 [ %259, %258 ], [ %302, %287 ]
+  %259 = icmp slt i64 %258, 0
+  %260 = select i1 %259, i64 %30, i64 0
+  %261 = add i64 %260, %258
+  %262 = mul i64 %261, %31
+  %263 = getelementptr i64, ptr %29, i64 %262
+  %264 = getelementptr i8, ptr %263, i64 8
+  %265 = load i64, ptr %264, align 8
+  %266 = icmp eq i64 %265, %258
+  br i1 %266, label %310, label %286
+267:
+  %268 = phi i64 [ %284, %267 ], [ %250, %233 ]
+  %269 = phi i64 [ %270, %267 ], [ 0, %233 ]
+  %270 = add nuw nsw i64 %269, 1
+  %271 = getelementptr i32, ptr %78, i64 %269
+  %272 = load i32, ptr %271, align 4
+  %273 = sext i32 %272 to i64
+  %274 = icmp slt i64 %268, 0
+  %275 = select i1 %274, i64 %36, i64 0
+  %276 = add i64 %275, %268
+  %277 = icmp slt i32 %272, 0
+  %278 = select i1 %277, i64 %37, i64 0
+  %279 = mul i64 %276, %37
+  %280 = getelementptr i32, ptr %35, i64 %279
+  %281 = getelementptr i32, ptr %280, i64 %278
+  %282 = getelementptr i32, ptr %281, i64 %273
+  %283 = load i32, ptr %282, align 4
+  %284 = sext i32 %283 to i64
+  %285 = icmp eq i64 %206, %270
+  br i1 %285, label %257, label %267
+286:
+  %287 = phi i64 [ %301, %286 ], [ %258, %257 ]
+  %288 = icmp slt i64 %287, 0
+  %289 = select i1 %288, i64 %30, i64 0
+  %290 = add i64 %289, %287
+  %291 = mul i64 %290, %31
+  %292 = getelementptr i64, ptr %29, i64 %291
+  %293 = getelementptr i8, ptr %292, i64 8
+  %294 = load i64, ptr %293, align 8
+  %295 = icmp slt i64 %294, 0
+  %296 = select i1 %295, i64 %30, i64 0
+  %297 = add i64 %296, %294
+  %298 = mul i64 %297, %31
+  %299 = getelementptr i64, ptr %29, i64 %298
+  %300 = getelementptr i8, ptr %299, i64 8
+  %301 = load i64, ptr %300, align 8
+  store i64 %301, ptr %293, align 8
+  %302 = icmp slt i64 %301, 0
+  %303 = select i1 %302, i64 %30, i64 0
+  %304 = add i64 %303, %301
+  %305 = mul i64 %304, %31
+  %306 = getelementptr i64, ptr %29, i64 %305
+  %307 = getelementptr i8, ptr %306, i64 8
+  %308 = load i64, ptr %307, align 8
+  %309 = icmp eq i64 %308, %301
+  br i1 %309, label %310, label %286
+310:
+  %311 = phi i64 [ %258, %257 ], [ %301, %286 ]
   tail call fastcc void @1(ptr null)
-  %313 = icmp eq i64 %235, %312
-  br i1 %313, label %246, label %236
-314:
-  %315 = phi i64 [ 0, %206 ], [ %247, %246 ]
+  %312 = icmp eq i64 %234, %311
+  br i1 %312, label %245, label %235
+313:
+  %314 = phi i64 [ 0, %205 ], [ %246, %245 ]
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
-  %316 = sub nsw i64 %455, %315
-  br label %357
-317:
-  %318 = phi i64 [ %124, %431 ], [ %358, %357 ]
-  %319 = phi i64 [ %126, %431 ], [ %359, %357 ]
-  %320 = icmp slt i64 %130, %319
-  br i1 %320, label %123, label %321
+  %315 = sub nsw i64 %454, %314
+  br label %356
+316:
+  %317 = phi i64 [ %123, %430 ], [ %357, %356 ]
+  %318 = phi i64 [ %125, %430 ], [ %358, %356 ]
+  %319 = icmp slt i64 %129, %318
+  br i1 %319, label %122, label %320
+320:
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  br i1 %89, label %545, label %530
 321:
+  %322 = phi i64 [ %336, %321 ], [ %538, %537 ]
+  %323 = icmp slt i64 %322, 0
+  %324 = select i1 %323, i64 %30, i64 0
+  %325 = add i64 %324, %322
+  %326 = mul i64 %325, %31
+  %327 = getelementptr i64, ptr %29, i64 %326
+  %328 = getelementptr i8, ptr %327, i64 8
+  %329 = load i64, ptr %328, align 8
+  %330 = icmp slt i64 %329, 0
+  %331 = select i1 %330, i64 %30, i64 0
+  %332 = add i64 %331, %329
+  %333 = mul i64 %332, %31
+  %334 = getelementptr i64, ptr %29, i64 %333
+  %335 = getelementptr i8, ptr %334, i64 8
+  %336 = load i64, ptr %335, align 8
+  store i64 %336, ptr %328, align 8
+  %337 = icmp slt i64 %336, 0
+  %338 = select i1 %337, i64 %30, i64 0
+  %339 = add i64 %338, %336
+  %340 = mul i64 %339, %31
+  %341 = getelementptr i64, ptr %29, i64 %340
+  %342 = getelementptr i8, ptr %341, i64 8
+  %343 = load i64, ptr %342, align 8
+  %344 = icmp eq i64 %343, %336
+  br i1 %344, label %345, label %321
+345:
+  %346 = phi i64 [ %538, %537 ], [ %336, %321 ]
   tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  br i1 %89, label %546, label %531
-322:
-  %323 = phi i64 [ %337, %322 ], [ %539, %538 ]
-  %324 = icmp slt i64 %323, 0
-  %325 = select i1 %324, i64 %30, i64 0
-  %326 = add i64 %325, %323
-  %327 = mul i64 %326, %31
-  %328 = getelementptr i64, ptr %29, i64 %327
-  %329 = getelementptr i8, ptr %328, i64 8
-  %330 = load i64, ptr %329, align 8
-  %331 = icmp slt i64 %330, 0
-  %332 = select i1 %331, i64 %30, i64 0
-  %333 = add i64 %332, %330
-  %334 = mul i64 %333, %31
-  %335 = getelementptr i64, ptr %29, i64 %334
-  %336 = getelementptr i8, ptr %335, i64 8
-  %337 = load i64, ptr %336, align 8
-  store i64 %337, ptr %329, align 8
-  %338 = icmp slt i64 %337, 0
-  %339 = select i1 %338, i64 %30, i64 0
-  %340 = add i64 %339, %337
-  %341 = mul i64 %340, %31
-  %342 = getelementptr i64, ptr %29, i64 %341
-  %343 = getelementptr i8, ptr %342, i64 8
-  %344 = load i64, ptr %343, align 8
-  %345 = icmp eq i64 %344, %337
-  br i1 %345, label %346, label %322
-346:
-  %347 = phi i64 [ %539, %538 ], [ %337, %322 ]
-  tail call fastcc void @1(ptr null)
-  %348 = icmp slt i64 %347, 0
-  %349 = select i1 %348, i64 %30, i64 0
-  %350 = add i64 %349, %347
-  %351 = mul i64 %350, %31
-  %352 = getelementptr i64, ptr %29, i64 %351
-  %353 = getelementptr i8, ptr %352, i64 24
-  %354 = load i64, ptr %353, align 8
-  %355 = add nsw i64 %354, 1
-  store i64 %355, ptr %353, align 8
-  %356 = icmp eq i64 %30, %540
-  br i1 %356, label %546, label %538
-357:
-  %358 = phi i64 [ %455, %159 ], [ %455, %131 ], [ %455, %498 ], [ %455, %136 ], [ %455, %188 ], [ %316, %314 ], [ %455, %166 ]
-  %359 = phi i64 [ %165, %159 ], [ %454, %131 ], [ %454, %498 ], [ %454, %136 ], [ %454, %188 ], [ %454, %314 ], [ %454, %166 ]
-  %360 = icmp sgt i64 %456, 1
-  br i1 %360, label %453, label %317
-361:
-  %362 = phi i64 [ %48, %372 ], [ %371, %370 ]
-  %363 = sub i64 %362, %368
-  %364 = tail call i64 @llvm.smax.i64(i64 %363, i64 0)
-  %365 = getelementptr i32, ptr %47, i64 %368
+  %347 = icmp slt i64 %346, 0
+  %348 = select i1 %347, i64 %30, i64 0
+  %349 = add i64 %348, %346
+  %350 = mul i64 %349, %31
+  %351 = getelementptr i64, ptr %29, i64 %350
+  %352 = getelementptr i8, ptr %351, i64 24
+  %353 = load i64, ptr %352, align 8
+  %354 = add nsw i64 %353, 1
+  store i64 %354, ptr %352, align 8
+  %355 = icmp eq i64 %30, %539
+  br i1 %355, label %545, label %537
+356:
+  %357 = phi i64 [ %454, %158 ], [ %454, %130 ], [ %454, %497 ], [ %454, %135 ], [ %454, %187 ], [ %315, %313 ], [ %454, %165 ]
+  %358 = phi i64 [ %164, %158 ], [ %453, %130 ], [ %453, %497 ], [ %453, %135 ], [ %453, %187 ], [ %453, %313 ], [ %453, %165 ]
+  %359 = icmp sgt i64 %455, 1
+  br i1 %359, label %452, label %316
+360:
+  %361 = phi i64 [ %48, %371 ], [ %370, %369 ]
+  %362 = sub i64 %361, %367
+  %363 = tail call i64 @llvm.smax.i64(i64 %362, i64 0)
+  %364 = getelementptr i32, ptr %47, i64 %367
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
@@ -1238,229 +1237,229 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, ptr noalias non
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
-  br i1 %79, label %373, label %110
+  br i1 %79, label %372, label %109
+365:
+  br label %366
 366:
-  br label %367
-367:
-  %368 = phi i64 [ %48, %366 ], [ 0, %108 ]
-  br i1 %74, label %369, label %370
+  %367 = phi i64 [ %48, %365 ], [ 0, %107 ]
+  br i1 %74, label %368, label %369
+368:
+  br label %369
 369:
-  br label %370
-370:
-  %371 = phi i64 [ 0, %369 ], [ %73, %367 ]
-  br i1 %75, label %361, label %372
+  %370 = phi i64 [ 0, %368 ], [ %73, %366 ]
+  br i1 %75, label %360, label %371
+371:
+  br label %360
 372:
-  br label %361
-373:
-  %374 = phi i64 [ %375, %373 ], [ 0, %361 ]
-  %375 = add nuw nsw i64 %374, 1
-  %376 = mul i64 %374, %31
-  %377 = getelementptr i64, ptr %29, i64 %376
-  store i64 %109, ptr %377, align 8
-  %378 = getelementptr i8, ptr %377, i64 8
-  store i64 %374, ptr %378, align 8
-  %379 = getelementptr i8, ptr %377, i64 16
-  store i64 -1, ptr %379, align 8
-  %380 = getelementptr i8, ptr %377, i64 24
-  store i64 1, ptr %380, align 8
-  %381 = getelementptr i8, ptr %377, i64 40
-  %382 = icmp eq i64 %30, %375
-  tail call void @llvm.memset.p0.i64(ptr noundef nonnull align 8 dereferenceable(16) %381, i8 0, i64 16, i1 false)
-  br i1 %382, label %110, label %373
-383:
-  %384 = phi i64 [ %388, %383 ], [ 0, %110 ]
-  %385 = shl i64 %384, 2
-  %386 = getelementptr i8, ptr %1267, i64 %385
-  %387 = load i32, ptr %386, align 4
-  %388 = add nuw nsw i64 %384, 1
-  %389 = sext i32 %387 to i64
-  %390 = icmp slt i32 %387, 0
-  %391 = select i1 %390, i64 %40, i64 0
-  %392 = add i64 %391, %389
-  %393 = mul i64 %392, %41
-  %394 = getelementptr i8, ptr %82, i64 %393
-  store i8 0, ptr %394, align 1
-  %395 = icmp eq i64 %1265, %388
-  br i1 %395, label %111, label %383
-396:
-  %397 = phi i64 [ %398, %396 ], [ 0, %111 ]
-  %398 = add nuw nsw i64 %397, 1
-  %399 = load i32, ptr %1267, align 4
-  %400 = sext i32 %399 to i64
-  %401 = icmp slt i32 %399, 0
-  %402 = select i1 %401, i64 %40, i64 0
-  %403 = add i64 %402, %400
-  %404 = mul i64 %403, %41
-  %405 = getelementptr i8, ptr %39, i64 %404
-  %406 = getelementptr i8, ptr %405, i64 %397
-  %407 = trunc i64 %397 to i8
-  store i8 %407, ptr %406, align 1
-  %408 = icmp eq i64 %34, %398
-  br i1 %408, label %112, label %396
-409:
-  %410 = sdiv i64 %129, %10
-  %411 = srem i64 %129, %10
-  %412 = xor i64 %411, %10
-  %413 = icmp slt i64 %412, 0
-  %414 = icmp ne i64 %411, 0
-  %415 = and i1 %414, %413
-  %416 = sext i1 %415 to i64
-  %417 = add nsw i64 %410, %416
-  %418 = freeze i64 %417
-  %419 = icmp slt i64 %418, 0
-  %420 = select i1 %419, i64 %3, i64 0
-  %421 = getelementptr i64, ptr %2, i64 %418
-  %422 = getelementptr i64, ptr %421, i64 %420
-  %423 = icmp sgt i64 %412, -1
-  %424 = icmp eq i64 %411, 0
-  %425 = or i1 %424, %423
-  %426 = zext i1 %425 to i64
-  %427 = add nsw i64 %410, %426
-  %428 = freeze i64 %427
-  %429 = icmp slt i64 %428, 0
-  %430 = select i1 %429, i64 %3, i64 0
-  br label %431
-431:
-  %432 = phi i64 [ %428, %409 ], [ 1, %123 ]
-  %433 = phi ptr [ %422, %409 ], [ %2, %123 ]
-  %434 = phi i64 [ %430, %409 ], [ 0, %123 ]
-  %435 = load i64, ptr %433, align 8
-  %436 = getelementptr i64, ptr %2, i64 %432
-  %437 = getelementptr i64, ptr %436, i64 %434
-  %438 = load i64, ptr %437, align 8
-  %439 = sub i64 %438, %435
-  %440 = icmp slt i64 %439, 1
-  br i1 %440, label %317, label %441
-441:
-  %442 = getelementptr i32, ptr %13, i64 %129
-  %443 = getelementptr i32, ptr %11, i64 %129
-  %444 = icmp slt i32 %128, 0
-  %445 = select i1 %444, i64 %12, i64 0
-  %446 = getelementptr i32, ptr %443, i64 %445
-  %447 = select i1 %444, i64 %14, i64 0
-  %448 = getelementptr i32, ptr %442, i64 %447
-  %449 = select i1 %444, i64 %40, i64 0
-  %450 = add i64 %449, %129
-  %451 = mul i64 %450, %41
-  %452 = getelementptr i8, ptr %39, i64 %451
-  br label %453
-453:
-  %454 = phi i64 [ %126, %441 ], [ %359, %357 ]
-  %455 = phi i64 [ %124, %441 ], [ %358, %357 ]
-  %456 = phi i64 [ %439, %441 ], [ %458, %357 ]
-  %457 = phi i64 [ %435, %441 ], [ %459, %357 ]
-  %458 = add nsw i64 %456, -1
-  %459 = add i64 %457, 1
-  br i1 %86, label %460, label %490
-460:
-  %461 = phi i64 [ %497, %490 ], [ 0, %453 ]
+  %373 = phi i64 [ %374, %372 ], [ 0, %360 ]
+  %374 = add nuw nsw i64 %373, 1
+  %375 = mul i64 %373, %31
+  %376 = getelementptr i64, ptr %29, i64 %375
+  store i64 %108, ptr %376, align 8
+  %377 = getelementptr i8, ptr %376, i64 8
+  store i64 %373, ptr %377, align 8
+  %378 = getelementptr i8, ptr %376, i64 16
+  store i64 -1, ptr %378, align 8
+  %379 = getelementptr i8, ptr %376, i64 24
+  store i64 1, ptr %379, align 8
+  %380 = getelementptr i8, ptr %376, i64 40
+  %381 = icmp eq i64 %30, %374
+  tail call void @llvm.memset.p0.i64(ptr noundef nonnull align 8 dereferenceable(16) %380, i8 0, i64 16, i1 false)
+  br i1 %381, label %109, label %372
+382:
+  %383 = phi i64 [ %387, %382 ], [ 0, %109 ]
+  %384 = shl i64 %383, 2
+  %385 = getelementptr i8, ptr %1264, i64 %384
+  %386 = load i32, ptr %385, align 4
+  %387 = add nuw nsw i64 %383, 1
+  %388 = sext i32 %386 to i64
+  %389 = icmp slt i32 %386, 0
+  %390 = select i1 %389, i64 %40, i64 0
+  %391 = add i64 %390, %388
+  %392 = mul i64 %391, %41
+  %393 = getelementptr i8, ptr %82, i64 %392
+  store i8 0, ptr %393, align 1
+  %394 = icmp eq i64 %1262, %387
+  br i1 %394, label %110, label %382
+395:
+  %396 = phi i64 [ %397, %395 ], [ 0, %110 ]
+  %397 = add nuw nsw i64 %396, 1
+  %398 = load i32, ptr %1264, align 4
+  %399 = sext i32 %398 to i64
+  %400 = icmp slt i32 %398, 0
+  %401 = select i1 %400, i64 %40, i64 0
+  %402 = add i64 %401, %399
+  %403 = mul i64 %402, %41
+  %404 = getelementptr i8, ptr %39, i64 %403
+  %405 = getelementptr i8, ptr %404, i64 %396
+  %406 = trunc i64 %396 to i8
+  store i8 %406, ptr %405, align 1
+  %407 = icmp eq i64 %34, %397
+  br i1 %407, label %111, label %395
+408:
+  %409 = sdiv i64 %128, %10
+  %410 = srem i64 %128, %10
+  %411 = xor i64 %410, %10
+  %412 = icmp slt i64 %411, 0
+  %413 = icmp ne i64 %410, 0
+  %414 = and i1 %413, %412
+  %415 = sext i1 %414 to i64
+  %416 = add nsw i64 %409, %415
+  %417 = freeze i64 %416
+  %418 = icmp slt i64 %417, 0
+  %419 = select i1 %418, i64 %3, i64 0
+  %420 = getelementptr i64, ptr %2, i64 %417
+  %421 = getelementptr i64, ptr %420, i64 %419
+  %422 = icmp sgt i64 %411, -1
+  %423 = icmp eq i64 %410, 0
+  %424 = or i1 %423, %422
+  %425 = zext i1 %424 to i64
+  %426 = add nsw i64 %409, %425
+  %427 = freeze i64 %426
+  %428 = icmp slt i64 %427, 0
+  %429 = select i1 %428, i64 %3, i64 0
+  br label %430
+430:
+  %431 = phi i64 [ %427, %408 ], [ 1, %122 ]
+  %432 = phi ptr [ %421, %408 ], [ %2, %122 ]
+  %433 = phi i64 [ %429, %408 ], [ 0, %122 ]
+  %434 = load i64, ptr %432, align 8
+  %435 = getelementptr i64, ptr %2, i64 %431
+  %436 = getelementptr i64, ptr %435, i64 %433
+  %437 = load i64, ptr %436, align 8
+  %438 = sub i64 %437, %434
+  %439 = icmp slt i64 %438, 1
+  br i1 %439, label %316, label %440
+440:
+  %441 = getelementptr i32, ptr %13, i64 %128
+  %442 = getelementptr i32, ptr %11, i64 %128
+  %443 = icmp slt i32 %127, 0
+  %444 = select i1 %443, i64 %12, i64 0
+  %445 = getelementptr i32, ptr %442, i64 %444
+  %446 = select i1 %443, i64 %14, i64 0
+  %447 = getelementptr i32, ptr %441, i64 %446
+  %448 = select i1 %443, i64 %40, i64 0
+  %449 = add i64 %448, %128
+  %450 = mul i64 %449, %41
+  %451 = getelementptr i8, ptr %39, i64 %450
+  br label %452
+452:
+  %453 = phi i64 [ %125, %440 ], [ %358, %356 ]
+  %454 = phi i64 [ %123, %440 ], [ %357, %356 ]
+  %455 = phi i64 [ %438, %440 ], [ %457, %356 ]
+  %456 = phi i64 [ %434, %440 ], [ %458, %356 ]
+  %457 = add nsw i64 %455, -1
+  %458 = add i64 %456, 1
+  br i1 %86, label %459, label %489
+459:
+  %460 = phi i64 [ %496, %489 ], [ 0, %452 ]
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
-  %462 = icmp slt i64 %457, 0
-  %463 = select i1 %462, i64 %5, i64 0
-  %464 = getelementptr i32, ptr %4, i64 %457
-  %465 = getelementptr i32, ptr %464, i64 %463
-  %466 = load i32, ptr %465, align 4
-  %467 = sext i32 %466 to i64
-  %468 = icmp slt i32 %466, 0
-  %469 = select i1 %87, i1 true, i1 %468
-  br i1 %469, label %470, label %471
+  %461 = icmp slt i64 %456, 0
+  %462 = select i1 %461, i64 %5, i64 0
+  %463 = getelementptr i32, ptr %4, i64 %456
+  %464 = getelementptr i32, ptr %463, i64 %462
+  %465 = load i32, ptr %464, align 4
+  %466 = sext i32 %465 to i64
+  %467 = icmp slt i32 %465, 0
+  %468 = select i1 %87, i1 true, i1 %467
+  br i1 %468, label %469, label %470
+469:
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  br label %497
 470:
+  %471 = mul nsw i64 %10, %466
+  %472 = select i1 %461, i64 %7, i64 0
+  %473 = getelementptr i32, ptr %6, i64 %456
+  %474 = getelementptr i32, ptr %473, i64 %472
+  %475 = load i32, ptr %474, align 4
   tail call fastcc void @1(ptr null)
+  %476 = sext i32 %475 to i64
+  %477 = icmp slt i32 %475, 0
+  %478 = select i1 %477, i64 %9, i64 0
+  %479 = add i64 %478, %476
+  %480 = icmp slt i64 %460, 0
+  %481 = select i1 %480, i64 %10, i64 0
+  %482 = mul i64 %479, %10
+  %483 = getelementptr i32, ptr %8, i64 %482
+  %484 = getelementptr i32, ptr %483, i64 %460
+  %485 = getelementptr i32, ptr %484, i64 %481
+  %486 = load i32, ptr %485, align 4
   tail call fastcc void @1(ptr null)
-  br label %498
-471:
-  %472 = mul nsw i64 %10, %467
-  %473 = select i1 %462, i64 %7, i64 0
-  %474 = getelementptr i32, ptr %6, i64 %457
-  %475 = getelementptr i32, ptr %474, i64 %473
-  %476 = load i32, ptr %475, align 4
-  tail call fastcc void @1(ptr null)
-  %477 = sext i32 %476 to i64
-  %478 = icmp slt i32 %476, 0
-  %479 = select i1 %478, i64 %9, i64 0
-  %480 = add i64 %479, %477
-  %481 = icmp slt i64 %461, 0
-  %482 = select i1 %481, i64 %10, i64 0
-  %483 = mul i64 %480, %10
-  %484 = getelementptr i32, ptr %8, i64 %483
-  %485 = getelementptr i32, ptr %484, i64 %461
-  %486 = getelementptr i32, ptr %485, i64 %482
-  %487 = load i32, ptr %486, align 4
-  tail call fastcc void @1(ptr null)
-  %488 = sext i32 %487 to i64
-  %489 = add nsw i64 %472, %488
-  br label %498
-490:
-  %491 = srem i64 %129, %10
-  %492 = xor i64 %491, %10
-  %493 = icmp slt i64 %492, 0
-  %494 = icmp ne i64 %491, 0
-  %495 = and i1 %494, %493
-  %496 = select i1 %495, i64 %10, i64 0
-  %497 = add i64 %496, %491
-  br label %460
-498:
-  %499 = phi i64 [ %467, %470 ], [ %489, %471 ]
-  %500 = icmp slt i64 %499, 0
-  br i1 %500, label %357, label %131
-501:
-  %502 = phi i64 [ 0, %152 ], [ %503, %501 ]
-  %503 = add nuw nsw i64 %502, 1
-  %504 = getelementptr i8, ptr %452, i64 %502
-  %505 = load i8, ptr %504, align 1
-  %506 = getelementptr i32, ptr %158, i64 %502
-  %507 = load i32, ptr %506, align 4
-  %508 = sext i32 %507 to i64
-  %509 = icmp slt i32 %507, 0
-  %510 = select i1 %509, i64 %41, i64 0
-  %511 = getelementptr i8, ptr %147, i64 %510
-  %512 = getelementptr i8, ptr %511, i64 %508
-  store i8 %505, ptr %512, align 1
-  %513 = icmp eq i64 %34, %503
-  br i1 %513, label %159, label %501
-514:
-  %515 = phi i64 [ 0, %169 ], [ %516, %514 ]
-  %516 = add nuw nsw i64 %515, 1
-  %517 = getelementptr i32, ptr %175, i64 %515
-  %518 = load i32, ptr %517, align 4
-  %519 = sext i32 %518 to i64
-  %520 = icmp slt i32 %518, 0
-  %521 = select i1 %520, i64 %41, i64 0
-  %522 = getelementptr i8, ptr %147, i64 %521
-  %523 = getelementptr i8, ptr %522, i64 %519
-  %524 = load i8, ptr %523, align 1
-  %525 = getelementptr i8, ptr %452, i64 %515
-  %526 = load i8, ptr %525, align 1
-  %527 = zext i8 %526 to i64
-  %528 = getelementptr i32, ptr %365, i64 %527
-  %529 = zext i8 %524 to i32
-  store i32 %529, ptr %528, align 4
-  %530 = icmp eq i64 %34, %516
-  br i1 %530, label %176, label %514
-531:
-  %532 = phi i64 [ %533, %531 ], [ 0, %321 ]
-  %533 = add nuw nsw i64 %532, 1
-  %534 = mul i64 %532, %31
-  %535 = getelementptr i64, ptr %29, i64 %534
-  %536 = getelementptr i8, ptr %535, i64 24
-  store i64 0, ptr %536, align 8
-  %537 = icmp eq i64 %30, %533
-  br i1 %537, label %538, label %531
-538:
-  %539 = phi i64 [ %540, %346 ], [ 0, %531 ]
-  %540 = add nuw nsw i64 %539, 1
+  %487 = sext i32 %486 to i64
+  %488 = add nsw i64 %471, %487
+  br label %497
+489:
+  %490 = srem i64 %128, %10
+  %491 = xor i64 %490, %10
+  %492 = icmp slt i64 %491, 0
+  %493 = icmp ne i64 %490, 0
+  %494 = and i1 %493, %492
+  %495 = select i1 %494, i64 %10, i64 0
+  %496 = add i64 %495, %490
+  br label %459
+497:
+  %498 = phi i64 [ %466, %469 ], [ %488, %470 ]
+  %499 = icmp slt i64 %498, 0
+  br i1 %499, label %356, label %130
+500:
+  %501 = phi i64 [ 0, %151 ], [ %502, %500 ]
+  %502 = add nuw nsw i64 %501, 1
+  %503 = getelementptr i8, ptr %451, i64 %501
+  %504 = load i8, ptr %503, align 1
+  %505 = getelementptr i32, ptr %157, i64 %501
+  %506 = load i32, ptr %505, align 4
+  %507 = sext i32 %506 to i64
+  %508 = icmp slt i32 %506, 0
+  %509 = select i1 %508, i64 %41, i64 0
+  %510 = getelementptr i8, ptr %146, i64 %509
+  %511 = getelementptr i8, ptr %510, i64 %507
+  store i8 %504, ptr %511, align 1
+  %512 = icmp eq i64 %34, %502
+  br i1 %512, label %158, label %500
+513:
+  %514 = phi i64 [ 0, %168 ], [ %515, %513 ]
+  %515 = add nuw nsw i64 %514, 1
+  %516 = getelementptr i32, ptr %174, i64 %514
+  %517 = load i32, ptr %516, align 4
+  %518 = sext i32 %517 to i64
+  %519 = icmp slt i32 %517, 0
+  %520 = select i1 %519, i64 %41, i64 0
+  %521 = getelementptr i8, ptr %146, i64 %520
+  %522 = getelementptr i8, ptr %521, i64 %518
+  %523 = load i8, ptr %522, align 1
+  %524 = getelementptr i8, ptr %451, i64 %514
+  %525 = load i8, ptr %524, align 1
+  %526 = zext i8 %525 to i64
+  %527 = getelementptr i32, ptr %364, i64 %526
+  %528 = zext i8 %523 to i32
+  store i32 %528, ptr %527, align 4
+  %529 = icmp eq i64 %34, %515
+  br i1 %529, label %175, label %513
+530:
+  %531 = phi i64 [ %532, %530 ], [ 0, %320 ]
+  %532 = add nuw nsw i64 %531, 1
+  %533 = mul i64 %531, %31
+  %534 = getelementptr i64, ptr %29, i64 %533
+  %535 = getelementptr i8, ptr %534, i64 24
+  store i64 0, ptr %535, align 8
+  %536 = icmp eq i64 %30, %532
+  br i1 %536, label %537, label %530
+537:
+  %538 = phi i64 [ %539, %345 ], [ 0, %530 ]
+  %539 = add nuw nsw i64 %538, 1
   tail call fastcc void @0(ptr null)
-  %541 = mul i64 %539, %31
-  %542 = getelementptr i64, ptr %29, i64 %541
-  %543 = getelementptr i8, ptr %542, i64 8
-  %544 = load i64, ptr %543, align 8
-  %545 = icmp eq i64 %544, %539
-  br i1 %545, label %346, label %322
-546:
+  %540 = mul i64 %538, %31
+  %541 = getelementptr i64, ptr %29, i64 %540
+  %542 = getelementptr i8, ptr %541, i64 8
+  %543 = load i64, ptr %542, align 8
+  %544 = icmp eq i64 %543, %538
+  br i1 %544, label %345, label %321
+545:
   tail call fastcc void @1(ptr null)
-  br label %547
-547:
+  br label %546
+546:
   store i64 0, ptr %60, align 8
   store i64 0, ptr %61, align 8
   store i64 0, ptr %62, align 8
@@ -1546,8 +1545,8 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, ptr noalias non
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
-  %548 = load i64, ptr %19, align 8
-  %549 = load i64, ptr %68, align 8
+  %547 = load i64, ptr %19, align 8
+  %548 = load i64, ptr %68, align 8
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
   store i64 0, ptr %90, align 8
@@ -1633,86 +1632,64 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, ptr noalias non
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
-  %550 = icmp sgt i64 %548, 3
-  %551 = and i64 %548, 2
-  %552 = icmp eq i64 %551, 0
-  %553 = and i64 %548, 1
-  %554 = icmp eq i64 %553, 0
-  %555 = tail call i64 @llvm.usub.sat.i64(i64 %548, i64 12)
-  %556 = icmp sgt i64 %555, 0
-  %557 = shl nsw i64 %555, 3
-  %558 = sub nsw i64 %548, %555
-  %559 = add nsw i64 %558, -4
-  %560 = shl i64 %559, 2
-  %561 = and i64 %560, -8
-  %562 = shl i64 %559, 3
-  br label %563
-563:
-  %564 = phi i64 [ 0, %547 ], [ %569, %843 ]
-  %565 = phi i64 [ 0, %547 ], [ %844, %843 ]
-  %566 = phi i64 [ 0, %547 ], [ %608, %843 ]
-  %567 = icmp eq i64 %564, %1266
-  br i1 %567, label %956, label %568
-568:
-  %569 = add nuw i64 %564, 1
-  %570 = getelementptr i32, ptr %1267, i64 %564
-  %571 = load i32, ptr %570, align 4
-  %572 = sext i32 %571 to i64
-  br i1 %86, label %851, label %856
+  %549 = icmp sgt i64 %547, 3
+  %550 = and i64 %547, 2
+  %551 = icmp eq i64 %550, 0
+  %552 = and i64 %547, 1
+  %553 = icmp eq i64 %552, 0
+  %554 = tail call i64 @llvm.usub.sat.i64(i64 %547, i64 12)
+  %555 = icmp sgt i64 %554, 0
+  %556 = shl nsw i64 %554, 3
+  %557 = sub nsw i64 %547, %554
+  %558 = add nsw i64 %557, -4
+  %559 = shl i64 %558, 2
+  %560 = and i64 %559, -8
+  %561 = shl i64 %558, 3
+  br label %562
+562:
+  %563 = phi i64 [ 0, %546 ], [ %568, %825 ]
+  %564 = phi i64 [ 0, %546 ], [ %826, %825 ]
+  %565 = phi i64 [ 0, %546 ], [ %591, %825 ]
+  %566 = icmp eq i64 %563, %1263
+  br i1 %566, label %954, label %567
+567:
+  %568 = add nuw i64 %563, 1
+  %569 = getelementptr i32, ptr %1264, i64 %563
+  %570 = load i32, ptr %569, align 4
+  %571 = sext i32 %570 to i64
+  br i1 %86, label %833, label %854
+572:
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  br label %952
 573:
-  %574 = phi i64 [ %575, %573 ], [ 0, %851 ]
-  %575 = add nuw nsw i64 %574, 1
-  %576 = getelementptr i64, ptr %21, i64 %574
-  %577 = getelementptr i8, ptr %576, i64 16
-  %578 = load i64, ptr %577, align 8
-  %579 = icmp slt i64 %852, %578
-  br i1 %579, label %580, label %573
-580:
-  %581 = phi i64 [ 0, %851 ], [ %575, %573 ]
-  %582 = mul i64 %581, %20
-  %583 = getelementptr i64, ptr %19, i64 %582
-  tail call fastcc void @0(ptr null)
-  %584 = getelementptr i8, ptr %583, i64 360
-  %585 = load i64, ptr %584, align 8
-  %586 = inttoptr i64 %585 to ptr
-  %587 = load i64, ptr %586, align 8
-  %588 = icmp eq i64 %587, 0
-  tail call fastcc void @1(ptr null)
-  br i1 %588, label %590, label %589
-589:
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  br label %954
-590:
-  %591 = getelementptr i64, ptr %21, i64 %581
-  %592 = load i64, ptr %591, align 8
-  %593 = sub nsw i64 %852, %592
+  %574 = getelementptr i64, ptr %21, i64 %846
+  %575 = load i64, ptr %574, align 8
+  %576 = sub nsw i64 %834, %575
   store i64 0, ptr %60, align 8
-  call fastcc void @3(ptr %60, ptr readonly %583, ptr readonly %22, i64 %593)
-  %594 = load i64, ptr %60, align 8
+  call fastcc void @4(ptr %60, ptr readonly %848, ptr readonly %22, i64 %576)
+  %577 = load i64, ptr %60, align 8
   tail call fastcc void @1(ptr null)
-  %595 = load i64, ptr %92, align 8
-  %596 = icmp sgt i64 %594, %595
-  br i1 %596, label %597, label %599
-597:
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
+  %578 = load i64, ptr %92, align 8
+  %579 = icmp sgt i64 %577, %578
+  br i1 %579, label %580, label %582
+580:
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
@@ -1728,324 +1705,325 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, ptr noalias non
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
-  %598 = getelementptr i8, ptr %55, i64 24
-  store i64 %594, ptr %598, align 8
-  br label %954
-599:
-  br i1 %69, label %600, label %607
-600:
-  %601 = icmp slt i32 %571, 0
-  %602 = select i1 %601, i64 %40, i64 0
-  %603 = add i64 %602, %572
-  %604 = mul i64 %603, %41
-  %605 = getelementptr i8, ptr %39, i64 %604
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  %581 = getelementptr i8, ptr %55, i64 24
+  store i64 %577, ptr %581, align 8
+  br label %952
+582:
+  br i1 %69, label %583, label %590
+583:
+  %584 = icmp slt i32 %570, 0
+  %585 = select i1 %584, i64 %40, i64 0
+  %586 = add i64 %585, %571
+  %587 = mul i64 %586, %41
+  %588 = getelementptr i8, ptr %39, i64 %587
   tail call fastcc void @0(ptr null)
   store i64 0, ptr %61, align 8
-  call fastcc void @5(ptr %61, ptr null, ptr readonly %605, i64 %93, ptr null, ptr %76, i64 %48, ptr null, ptr %78, i64 %48)
-  %606 = load i64, ptr %61, align 8
+  call fastcc void @5(ptr %61, ptr null, ptr readonly %588, i64 %93, ptr null, ptr %76, i64 %48, ptr null, ptr %78, i64 %48)
+  %589 = load i64, ptr %61, align 8
   tail call fastcc void @1(ptr null)
-  br label %607
-607:
-  %608 = phi i64 [ %606, %600 ], [ %566, %599 ]
-  %609 = load i64, ptr %94, align 8
-  %610 = shl nsw i64 %609, 3
-  %611 = icmp eq i64 %609, 0
-  br i1 %611, label %1302, label %867
-612:
-  br i1 %556, label %613, label %646
-613:
-  %614 = phi i64 [ %643, %613 ], [ 0, %612 ]
-  %615 = phi i64 [ %644, %613 ], [ 0, %612 ]
-  %616 = shl nsw i64 %615, 3
-  %617 = add nsw i64 %616, %897
-  %618 = add nsw i64 %616, %900
-  %619 = inttoptr i64 %617 to ptr
-  %620 = load <4 x i64>, ptr %619, align 8
-  %621 = add i64 %617, 32
-  %622 = inttoptr i64 %621 to ptr
-  %623 = load <4 x i64>, ptr %622, align 8
-  %624 = add i64 %617, 64
-  %625 = inttoptr i64 %624 to ptr
-  %626 = load <4 x i64>, ptr %625, align 8
-  %627 = inttoptr i64 %618 to ptr
-  %628 = load <4 x i64>, ptr %627, align 8
-  %629 = add i64 %618, 32
-  %630 = inttoptr i64 %629 to ptr
-  %631 = load <4 x i64>, ptr %630, align 8
-  %632 = add i64 %618, 64
-  %633 = inttoptr i64 %632 to ptr
+  br label %590
+590:
+  %591 = phi i64 [ %589, %583 ], [ %565, %582 ]
+  %592 = load i64, ptr %94, align 8
+  %593 = shl nsw i64 %592, 3
+  %594 = icmp eq i64 %592, 0
+  br i1 %594, label %1299, label %865
+595:
+  br i1 %555, label %596, label %629
+596:
+  %597 = phi i64 [ %626, %596 ], [ 0, %595 ]
+  %598 = phi i64 [ %627, %596 ], [ 0, %595 ]
+  %599 = shl nsw i64 %598, 3
+  %600 = add nsw i64 %599, %895
+  %601 = add nsw i64 %599, %898
+  %602 = inttoptr i64 %600 to ptr
+  %603 = load <4 x i64>, ptr %602, align 8
+  %604 = add i64 %600, 32
+  %605 = inttoptr i64 %604 to ptr
+  %606 = load <4 x i64>, ptr %605, align 8
+  %607 = add i64 %600, 64
+  %608 = inttoptr i64 %607 to ptr
+  %609 = load <4 x i64>, ptr %608, align 8
+  %610 = inttoptr i64 %601 to ptr
+  %611 = load <4 x i64>, ptr %610, align 8
+  %612 = add i64 %601, 32
+  %613 = inttoptr i64 %612 to ptr
+  %614 = load <4 x i64>, ptr %613, align 8
+  %615 = add i64 %601, 64
+  %616 = inttoptr i64 %615 to ptr
+  %617 = load <4 x i64>, ptr %616, align 8
+  %618 = icmp ne <4 x i64> %603, %611
+  %619 = icmp ne <4 x i64> %606, %614
+  %620 = or <4 x i1> %618, %619
+  %621 = icmp ne <4 x i64> %609, %617
+  %622 = or <4 x i1> %620, %621
+  %623 = bitcast <4 x i1> %622 to i4
+  %624 = icmp ne i4 %623, 0
+  %625 = zext i1 %624 to i64
+  %626 = or i64 %597, %625
+  %627 = add nuw nsw i64 %598, 12
+  %628 = icmp slt i64 %627, %554
+  br i1 %628, label %596, label %629
+629:
+  %630 = phi i64 [ 0, %595 ], [ %626, %596 ]
+  %631 = add nsw i64 %895, %556
+  %632 = add nsw i64 %898, %556
+  %633 = inttoptr i64 %631 to ptr
   %634 = load <4 x i64>, ptr %633, align 8
-  %635 = icmp ne <4 x i64> %620, %628
-  %636 = icmp ne <4 x i64> %623, %631
-  %637 = or <4 x i1> %635, %636
-  %638 = icmp ne <4 x i64> %626, %634
-  %639 = or <4 x i1> %637, %638
-  %640 = bitcast <4 x i1> %639 to i4
-  %641 = icmp ne i4 %640, 0
-  %642 = zext i1 %641 to i64
-  %643 = or i64 %614, %642
-  %644 = add nuw nsw i64 %615, 12
-  %645 = icmp slt i64 %644, %555
-  br i1 %645, label %613, label %646
-646:
-  %647 = phi i64 [ 0, %612 ], [ %643, %613 ]
-  %648 = add nsw i64 %897, %557
-  %649 = add nsw i64 %900, %557
-  %650 = inttoptr i64 %648 to ptr
-  %651 = load <4 x i64>, ptr %650, align 8
-  %652 = add i64 %648, %561
-  %653 = inttoptr i64 %652 to ptr
-  %654 = load <4 x i64>, ptr %653, align 8
-  %655 = add i64 %648, %562
-  %656 = inttoptr i64 %655 to ptr
-  %657 = load <4 x i64>, ptr %656, align 8
-  %658 = inttoptr i64 %649 to ptr
-  %659 = load <4 x i64>, ptr %658, align 8
-  %660 = add i64 %649, %561
-  %661 = inttoptr i64 %660 to ptr
-  %662 = load <4 x i64>, ptr %661, align 8
-  %663 = add i64 %649, %562
-  %664 = inttoptr i64 %663 to ptr
-  %665 = load <4 x i64>, ptr %664, align 8
-  %666 = icmp ne <4 x i64> %651, %659
-  %667 = icmp ne <4 x i64> %654, %662
-  %668 = or <4 x i1> %666, %667
-  %669 = icmp ne <4 x i64> %657, %665
-  %670 = or <4 x i1> %668, %669
-  %671 = bitcast <4 x i1> %670 to i4
-  %672 = icmp ne i4 %671, 0
-  %673 = zext i1 %672 to i64
-  %674 = or i64 %647, %673
-  br label %901
-675:
-  br i1 %552, label %684, label %676
-676:
-  %677 = inttoptr i64 %897 to ptr
-  %678 = load <2 x i64>, ptr %677, align 8
-  %679 = inttoptr i64 %900 to ptr
-  %680 = load <2 x i64>, ptr %679, align 8
-  %681 = icmp ne <2 x i64> %678, %680
-  %682 = bitcast <2 x i1> %681 to i2
-  %683 = zext i2 %682 to i64
-  br label %684
-684:
-  %685 = phi i64 [ %683, %676 ], [ 0, %675 ]
-  %686 = phi i64 [ 16, %676 ], [ 0, %675 ]
-  br i1 %554, label %901, label %687
-687:
-  %688 = add i64 %686, %897
-  %689 = inttoptr i64 %688 to ptr
-  %690 = load i64, ptr %689, align 8
-  %691 = add i64 %686, %900
-  %692 = inttoptr i64 %691 to ptr
-  %693 = load i64, ptr %692, align 8
-  %694 = icmp ne i64 %690, %693
-  %695 = zext i1 %694 to i64
-  %696 = or i64 %685, %695
-  br label %901
-697:
-  %698 = add nsw i64 %895, 1
-  %699 = load i64, ptr %97, align 8
-  %700 = shl i64 %699, 3
-  %701 = add i64 %700, %897
-  %702 = inttoptr i64 %701 to ptr
-  %703 = load i64, ptr %702, align 8
-  %704 = icmp eq i64 %703, 0
-  br i1 %704, label %848, label %705
-705:
-  %706 = load i64, ptr %98, align 8
-  %707 = shl nsw i64 %706, 3
-  %708 = add nsw i64 %707, %897
-  %709 = load i64, ptr %99, align 8
+  %635 = add i64 %631, %560
+  %636 = inttoptr i64 %635 to ptr
+  %637 = load <4 x i64>, ptr %636, align 8
+  %638 = add i64 %631, %561
+  %639 = inttoptr i64 %638 to ptr
+  %640 = load <4 x i64>, ptr %639, align 8
+  %641 = inttoptr i64 %632 to ptr
+  %642 = load <4 x i64>, ptr %641, align 8
+  %643 = add i64 %632, %560
+  %644 = inttoptr i64 %643 to ptr
+  %645 = load <4 x i64>, ptr %644, align 8
+  %646 = add i64 %632, %561
+  %647 = inttoptr i64 %646 to ptr
+  %648 = load <4 x i64>, ptr %647, align 8
+  %649 = icmp ne <4 x i64> %634, %642
+  %650 = icmp ne <4 x i64> %637, %645
+  %651 = or <4 x i1> %649, %650
+  %652 = icmp ne <4 x i64> %640, %648
+  %653 = or <4 x i1> %651, %652
+  %654 = bitcast <4 x i1> %653 to i4
+  %655 = icmp ne i4 %654, 0
+  %656 = zext i1 %655 to i64
+  %657 = or i64 %630, %656
+  br label %899
+658:
+  br i1 %551, label %667, label %659
+659:
+  %660 = inttoptr i64 %895 to ptr
+  %661 = load <2 x i64>, ptr %660, align 8
+  %662 = inttoptr i64 %898 to ptr
+  %663 = load <2 x i64>, ptr %662, align 8
+  %664 = icmp ne <2 x i64> %661, %663
+  %665 = bitcast <2 x i1> %664 to i2
+  %666 = zext i2 %665 to i64
+  br label %667
+667:
+  %668 = phi i64 [ %666, %659 ], [ 0, %658 ]
+  %669 = phi i64 [ 16, %659 ], [ 0, %658 ]
+  br i1 %553, label %899, label %670
+670:
+  %671 = add i64 %669, %895
+  %672 = inttoptr i64 %671 to ptr
+  %673 = load i64, ptr %672, align 8
+  %674 = add i64 %669, %898
+  %675 = inttoptr i64 %674 to ptr
+  %676 = load i64, ptr %675, align 8
+  %677 = icmp ne i64 %673, %676
+  %678 = zext i1 %677 to i64
+  %679 = or i64 %668, %678
+  br label %899
+680:
+  %681 = add nsw i64 %893, 1
+  %682 = load i64, ptr %97, align 8
+  %683 = shl i64 %682, 3
+  %684 = add i64 %683, %895
+  %685 = inttoptr i64 %684 to ptr
+  %686 = load i64, ptr %685, align 8
+  %687 = icmp eq i64 %686, 0
+  br i1 %687, label %830, label %688
+688:
+  %689 = load i64, ptr %98, align 8
+  %690 = shl nsw i64 %689, 3
+  %691 = add nsw i64 %690, %895
   store i64 0, ptr %62, align 8
-  call fastcc void @4(ptr %62, i64 %708, i64 %709, ptr %23, i64 %24, i64 %25, ptr %26, i64 %27, i64 %24)
-  %710 = load i64, ptr %62, align 8
+  call fastcc void @3(ptr %62, i64 %691, ptr %23, i64 %24, i64 %25, ptr %26, i64 %27, i64 %24)
+  %692 = load i64, ptr %62, align 8
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
-  br i1 %885, label %904, label %913
-711:
-  store i64 %549, ptr %910, align 8
-  %712 = getelementptr i8, ptr %910, i64 8
-  store i64 %905, ptr %712, align 8
-  %713 = getelementptr i8, ptr %910, i64 16
-  store i64 -1, ptr %713, align 8
-  %714 = getelementptr i8, ptr %910, i64 24
-  store i64 1, ptr %714, align 8
-  %715 = getelementptr i8, ptr %910, i64 40
-  tail call void @llvm.memset.p0.i64(ptr noundef nonnull align 8 dereferenceable(16) %715, i8 0, i64 16, i1 false)
+  br i1 %883, label %902, label %911
+693:
+  store i64 %548, ptr %908, align 8
+  %694 = getelementptr i8, ptr %908, i64 8
+  store i64 %903, ptr %694, align 8
+  %695 = getelementptr i8, ptr %908, i64 16
+  store i64 -1, ptr %695, align 8
+  %696 = getelementptr i8, ptr %908, i64 24
+  store i64 1, ptr %696, align 8
+  %697 = getelementptr i8, ptr %908, i64 40
+  tail call void @llvm.memset.p0.i64(ptr noundef nonnull align 8 dereferenceable(16) %697, i8 0, i64 16, i1 false)
   tail call fastcc void @0(ptr null)
-  br label %744
-716:
-  %717 = getelementptr i8, ptr %910, i64 8
-  %718 = load i64, ptr %717, align 8
-  %719 = icmp eq i64 %718, %905
+  br label %726
+698:
+  %699 = getelementptr i8, ptr %908, i64 8
+  %700 = load i64, ptr %699, align 8
+  %701 = icmp eq i64 %700, %903
   tail call fastcc void @0(ptr null)
-  br i1 %719, label %744, label %720
-720:
-  %721 = phi i64 [ %735, %720 ], [ %905, %716 ]
-  %722 = icmp slt i64 %721, 0
-  %723 = select i1 %722, i64 %30, i64 0
-  %724 = add i64 %723, %721
-  %725 = mul i64 %724, %31
-  %726 = getelementptr i64, ptr %29, i64 %725
-  %727 = getelementptr i8, ptr %726, i64 8
-  %728 = load i64, ptr %727, align 8
-  %729 = icmp slt i64 %728, 0
-  %730 = select i1 %729, i64 %30, i64 0
-  %731 = add i64 %730, %728
-  %732 = mul i64 %731, %31
-  %733 = getelementptr i64, ptr %29, i64 %732
-  %734 = getelementptr i8, ptr %733, i64 8
-  %735 = load i64, ptr %734, align 8
-  store i64 %735, ptr %727, align 8
-  %736 = icmp slt i64 %735, 0
-  %737 = select i1 %736, i64 %30, i64 0
-  %738 = add i64 %737, %735
-  %739 = mul i64 %738, %31
-  %740 = getelementptr i64, ptr %29, i64 %739
-  %741 = getelementptr i8, ptr %740, i64 8
-  %742 = load i64, ptr %741, align 8
-  %743 = icmp eq i64 %742, %735
-  br i1 %743, label %744, label %720
+  br i1 %701, label %726, label %702
+702:
+  %703 = phi i64 [ %717, %702 ], [ %903, %698 ]
+  %704 = icmp slt i64 %703, 0
+  %705 = select i1 %704, i64 %30, i64 0
+  %706 = add i64 %705, %703
+  %707 = mul i64 %706, %31
+  %708 = getelementptr i64, ptr %29, i64 %707
+  %709 = getelementptr i8, ptr %708, i64 8
+  %710 = load i64, ptr %709, align 8
+  %711 = icmp slt i64 %710, 0
+  %712 = select i1 %711, i64 %30, i64 0
+  %713 = add i64 %712, %710
+  %714 = mul i64 %713, %31
+  %715 = getelementptr i64, ptr %29, i64 %714
+  %716 = getelementptr i8, ptr %715, i64 8
+  %717 = load i64, ptr %716, align 8
+  store i64 %717, ptr %709, align 8
+  %718 = icmp slt i64 %717, 0
+  %719 = select i1 %718, i64 %30, i64 0
+  %720 = add i64 %719, %717
+  %721 = mul i64 %720, %31
+  %722 = getelementptr i64, ptr %29, i64 %721
+  %723 = getelementptr i8, ptr %722, i64 8
+  %724 = load i64, ptr %723, align 8
+  %725 = icmp eq i64 %724, %717
+  br i1 %725, label %726, label %702
+726:
+  %727 = phi i64 [ %907, %693 ], [ %907, %698 ], [ %721, %702 ]
+  %728 = phi i64 [ %903, %693 ], [ %903, %698 ], [ %717, %702 ]
+  tail call fastcc void @1(ptr null)
+  %729 = getelementptr i64, ptr %29, i64 %727
+  %730 = getelementptr i8, ptr %729, i64 48
+  %731 = load i64, ptr %730, align 8
+  %732 = icmp eq i64 %731, 0
+  br i1 %732, label %733, label %830
+733:
+  %734 = icmp eq i64 %686, 1
+  %735 = getelementptr i8, ptr %729, i64 40
+  %736 = load i64, ptr %735, align 8
+  br i1 %734, label %737, label %742
+737:
+  %738 = getelementptr i8, ptr %729, i64 24
+  %739 = load i64, ptr %738, align 8
+  %740 = mul nsw i64 %739, %563
+  %741 = icmp slt i64 %736, %740
+  br i1 %741, label %830, label %742
+742:
+  %743 = icmp eq i64 %736, 0
+  br i1 %743, label %744, label %755
 744:
-  %745 = phi i64 [ %909, %711 ], [ %909, %716 ], [ %739, %720 ]
-  %746 = phi i64 [ %905, %711 ], [ %905, %716 ], [ %735, %720 ]
-  tail call fastcc void @1(ptr null)
-  %747 = getelementptr i64, ptr %29, i64 %745
-  %748 = getelementptr i8, ptr %747, i64 48
-  %749 = load i64, ptr %748, align 8
-  %750 = icmp eq i64 %749, 0
-  br i1 %750, label %751, label %848
-751:
-  %752 = icmp eq i64 %703, 1
-  %753 = getelementptr i8, ptr %747, i64 40
-  %754 = load i64, ptr %753, align 8
-  br i1 %752, label %755, label %760
+  %745 = getelementptr i8, ptr %729, i64 32
+  store i64 %686, ptr %745, align 8
+  %746 = load i64, ptr %90, align 8
+  %747 = icmp slt i64 %746, 0
+  %748 = select i1 %747, i64 %30, i64 0
+  %749 = add i64 %748, %746
+  %750 = mul i64 %749, %31
+  %751 = getelementptr i64, ptr %29, i64 %750
+  %752 = getelementptr i8, ptr %751, i64 56
+  store i64 %728, ptr %752, align 8
+  %753 = load i64, ptr %90, align 8
+  %754 = add nsw i64 %753, 1
+  store i64 %754, ptr %90, align 8
+  br label %755
 755:
-  %756 = getelementptr i8, ptr %747, i64 24
+  %756 = getelementptr i8, ptr %908, i64 16
   %757 = load i64, ptr %756, align 8
-  %758 = mul nsw i64 %757, %564
-  %759 = icmp slt i64 %754, %758
-  br i1 %759, label %848, label %760
-760:
-  %761 = icmp eq i64 %754, 0
-  br i1 %761, label %762, label %773
+  %758 = icmp eq i64 %757, %571
+  br i1 %758, label %762, label %759
+759:
+  store i64 %571, ptr %756, align 8
+  %760 = load i64, ptr %735, align 8
+  %761 = add nsw i64 %760, 1
+  store i64 %761, ptr %735, align 8
+  br label %762
 762:
-  %763 = getelementptr i8, ptr %747, i64 32
-  store i64 %703, ptr %763, align 8
-  %764 = load i64, ptr %90, align 8
-  %765 = icmp slt i64 %764, 0
-  %766 = select i1 %765, i64 %30, i64 0
-  %767 = add i64 %766, %764
-  %768 = mul i64 %767, %31
-  %769 = getelementptr i64, ptr %29, i64 %768
-  %770 = getelementptr i8, ptr %769, i64 56
-  store i64 %746, ptr %770, align 8
-  %771 = load i64, ptr %90, align 8
-  %772 = add nsw i64 %771, 1
-  store i64 %772, ptr %90, align 8
-  br label %773
-773:
-  %774 = getelementptr i8, ptr %910, i64 16
-  %775 = load i64, ptr %774, align 8
-  %776 = icmp eq i64 %775, %572
-  br i1 %776, label %780, label %777
-777:
-  store i64 %572, ptr %774, align 8
-  %778 = load i64, ptr %753, align 8
-  %779 = add nsw i64 %778, 1
-  store i64 %779, ptr %753, align 8
-  br label %780
-780:
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
-  %781 = icmp slt i64 %895, -1
-  %782 = select i1 %781, i64 %5, i64 0
-  %783 = getelementptr i32, ptr %4, i64 %698
-  %784 = getelementptr i32, ptr %783, i64 %782
-  %785 = load i32, ptr %784, align 4
-  %786 = sext i32 %785 to i64
-  %787 = icmp slt i32 %785, 0
-  %788 = select i1 %87, i1 true, i1 %787
-  br i1 %788, label %789, label %790
-789:
+  %763 = icmp slt i64 %893, -1
+  %764 = select i1 %763, i64 %5, i64 0
+  %765 = getelementptr i32, ptr %4, i64 %681
+  %766 = getelementptr i32, ptr %765, i64 %764
+  %767 = load i32, ptr %766, align 4
+  %768 = sext i32 %767 to i64
+  %769 = icmp slt i32 %767, 0
+  %770 = select i1 %87, i1 true, i1 %769
+  br i1 %770, label %771, label %772
+771:
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
-  br label %932
-790:
-  %791 = mul nsw i64 %10, %786
-  %792 = select i1 %781, i64 %7, i64 0
-  %793 = getelementptr i32, ptr %6, i64 %698
-  %794 = getelementptr i32, ptr %793, i64 %792
-  %795 = load i32, ptr %794, align 4
+  br label %930
+772:
+  %773 = mul nsw i64 %10, %768
+  %774 = select i1 %763, i64 %7, i64 0
+  %775 = getelementptr i32, ptr %6, i64 %681
+  %776 = getelementptr i32, ptr %775, i64 %774
+  %777 = load i32, ptr %776, align 4
   tail call fastcc void @1(ptr null)
-  %796 = sext i32 %795 to i64
-  %797 = icmp slt i32 %795, 0
-  %798 = select i1 %797, i64 %9, i64 0
-  %799 = add i64 %798, %796
-  %800 = mul i64 %799, %10
-  %801 = getelementptr i32, ptr %888, i64 %800
-  %802 = load i32, ptr %801, align 4
+  %778 = sext i32 %777 to i64
+  %779 = icmp slt i32 %777, 0
+  %780 = select i1 %779, i64 %9, i64 0
+  %781 = add i64 %780, %778
+  %782 = mul i64 %781, %10
+  %783 = getelementptr i32, ptr %886, i64 %782
+  %784 = load i32, ptr %783, align 4
   tail call fastcc void @1(ptr null)
-  %803 = sext i32 %802 to i64
-  %804 = add nsw i64 %791, %803
-  br label %932
-805:
-  %806 = getelementptr i32, ptr %11, i64 %933
-  %807 = load i32, ptr %806, align 4
-  %808 = load i32, ptr %891, align 4
-  %809 = icmp eq i32 %807, %808
-  br i1 %809, label %810, label %816
+  %785 = sext i32 %784 to i64
+  %786 = add nsw i64 %773, %785
+  br label %930
+787:
+  %788 = getelementptr i32, ptr %11, i64 %931
+  %789 = load i32, ptr %788, align 4
+  %790 = load i32, ptr %889, align 4
+  %791 = icmp eq i32 %789, %790
+  br i1 %791, label %792, label %798
+792:
+  %793 = getelementptr i32, ptr %13, i64 %931
+  %794 = load i32, ptr %793, align 4
+  %795 = load i32, ptr %891, align 4
+  %796 = icmp eq i32 %794, %795
+  %797 = zext i1 %796 to i64
+  br label %798
+798:
+  %799 = phi i64 [ %797, %792 ], [ 0, %787 ], [ 0, %930 ]
+  store i64 %799, ptr %730, align 8
+  br label %830
+800:
+  %801 = icmp eq i64 %563, 0
+  br i1 %801, label %802, label %804
+802:
+  %803 = load i64, ptr %90, align 8
+  br label %804
+804:
+  %805 = phi i64 [ %803, %802 ], [ %564, %800 ]
+  %806 = icmp slt i64 %805, 1
+  br i1 %806, label %825, label %807
+807:
+  %808 = select i1 %801, i64 56, i64 64
+  %809 = getelementptr i8, ptr %29, i64 %808
+  br label %933
 810:
-  %811 = getelementptr i32, ptr %13, i64 %933
-  %812 = load i32, ptr %811, align 4
-  %813 = load i32, ptr %893, align 4
-  %814 = icmp eq i32 %812, %813
-  %815 = zext i1 %814 to i64
-  br label %816
-816:
-  %817 = phi i64 [ %815, %810 ], [ 0, %805 ], [ 0, %932 ]
-  store i64 %817, ptr %748, align 8
-  br label %848
-818:
-  %819 = icmp eq i64 %564, 0
-  br i1 %819, label %820, label %822
-820:
-  %821 = load i64, ptr %90, align 8
+  %811 = getelementptr i8, ptr %944, i64 48
+  %812 = load i64, ptr %811, align 8
+  %813 = icmp eq i64 %812, 0
+  br i1 %813, label %814, label %822
+814:
+  %815 = icmp slt i64 %934, 0
+  %816 = select i1 %815, i64 %30, i64 0
+  %817 = add i64 %816, %934
+  %818 = mul i64 %817, %31
+  %819 = getelementptr i64, ptr %29, i64 %818
+  %820 = getelementptr i8, ptr %819, i64 64
+  store i64 %939, ptr %820, align 8
+  %821 = add nsw i64 %934, 1
   br label %822
 822:
-  %823 = phi i64 [ %821, %820 ], [ %565, %818 ]
-  %824 = icmp slt i64 %823, 1
-  br i1 %824, label %843, label %825
+  %823 = phi i64 [ %934, %810 ], [ %821, %814 ], [ %934, %933 ]
+  %824 = icmp eq i64 %936, %805
+  br i1 %824, label %825, label %933
 825:
-  %826 = select i1 %819, i64 56, i64 64
-  %827 = getelementptr i8, ptr %29, i64 %826
-  br label %935
-828:
-  %829 = getelementptr i8, ptr %946, i64 48
-  %830 = load i64, ptr %829, align 8
-  %831 = icmp eq i64 %830, 0
-  br i1 %831, label %832, label %840
-832:
-  %833 = icmp slt i64 %936, 0
-  %834 = select i1 %833, i64 %30, i64 0
-  %835 = add i64 %834, %936
-  %836 = mul i64 %835, %31
-  %837 = getelementptr i64, ptr %29, i64 %836
-  %838 = getelementptr i8, ptr %837, i64 64
-  store i64 %941, ptr %838, align 8
-  %839 = add nsw i64 %936, 1
-  br label %840
-840:
-  %841 = phi i64 [ %936, %828 ], [ %839, %832 ], [ %936, %935 ]
-  %842 = icmp eq i64 %938, %823
-  br i1 %842, label %843, label %935
-843:
-  %844 = phi i64 [ 0, %822 ], [ %841, %840 ]
-  %845 = icmp ne i64 %844, 0
-  %846 = select i1 %845, i1 true, i1 %100
-  br i1 %846, label %563, label %847
-847:
+  %826 = phi i64 [ 0, %804 ], [ %823, %822 ]
+  %827 = icmp ne i64 %826, 0
+  %828 = select i1 %827, i1 true, i1 %99
+  br i1 %828, label %562, label %829
+829:
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
@@ -2063,129 +2041,184 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, ptr noalias non
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
-  br label %956
-848:
-  %849 = phi i64 [ %698, %697 ], [ %698, %816 ], [ %895, %901 ], [ %698, %744 ], [ %698, %755 ]
-  %850 = icmp samesign ugt i64 %896, 1
-  br i1 %850, label %894, label %818
-851:
-  %852 = phi i64 [ %864, %856 ], [ 0, %568 ]
-  %853 = phi i64 [ %866, %856 ], [ 0, %568 ]
-  %854 = load i64, ptr %91, align 8
-  %855 = icmp slt i64 %852, %854
-  br i1 %855, label %580, label %573
-856:
-  %857 = sdiv i64 %572, %10
-  %858 = srem i64 %572, %10
-  %859 = xor i64 %858, %10
-  %860 = icmp slt i64 %859, 0
-  %861 = icmp ne i64 %858, 0
-  %862 = and i1 %861, %860
-  %863 = sext i1 %862 to i64
-  %864 = add nsw i64 %857, %863
-  %865 = select i1 %862, i64 %10, i64 0
-  %866 = add i64 %865, %858
-  br label %851
-867:
-  %868 = mul nsw i64 %610, %594
-  %869 = icmp sgt i64 %609, 0
-  %870 = icmp sgt i64 %594, 0
-  %871 = icmp slt i64 %868, 1
-  %872 = xor i1 %869, %871
-  %873 = and i1 %870, %872
-  br i1 %873, label %874, label %818
-874:
-  %875 = getelementptr i32, ptr %13, i64 %572
-  %876 = getelementptr i32, ptr %11, i64 %572
-  %877 = getelementptr i32, ptr %8, i64 %853
-  %878 = getelementptr i64, ptr %2, i64 %852
-  %879 = icmp slt i64 %852, 0
-  %880 = select i1 %879, i64 %3, i64 0
-  %881 = getelementptr i64, ptr %878, i64 %880
-  %882 = load i64, ptr %881, align 8
-  %883 = add nsw i64 %882, -1
-  %884 = load i64, ptr %95, align 8
-  %885 = icmp slt i64 %608, 1
-  %886 = icmp slt i64 %853, 0
-  %887 = select i1 %886, i64 %10, i64 0
-  %888 = getelementptr i32, ptr %877, i64 %887
-  %889 = icmp slt i32 %571, 0
-  %890 = select i1 %889, i64 %12, i64 0
-  %891 = getelementptr i32, ptr %876, i64 %890
-  %892 = select i1 %889, i64 %14, i64 0
-  %893 = getelementptr i32, ptr %875, i64 %892
-  br label %894
-894:
-  %895 = phi i64 [ %883, %874 ], [ %849, %848 ]
-  %896 = phi i64 [ %594, %874 ], [ %898, %848 ]
-  %897 = phi i64 [ %884, %874 ], [ %899, %848 ]
-  %898 = add nsw i64 %896, -1
-  %899 = add i64 %897, %610
-  %900 = load i64, ptr %96, align 8
-  br i1 %550, label %612, label %675
-901:
-  %902 = phi i64 [ %674, %646 ], [ %696, %687 ], [ %685, %684 ]
-  %903 = icmp eq i64 %902, 0
-  br i1 %903, label %848, label %697
-904:
-  %905 = phi i64 [ %710, %705 ], [ %930, %913 ]
+  br label %954
+830:
+  %831 = phi i64 [ %681, %680 ], [ %681, %798 ], [ %893, %899 ], [ %681, %726 ], [ %681, %737 ]
+  %832 = icmp samesign ugt i64 %894, 1
+  br i1 %832, label %892, label %800
+833:
+  %834 = phi i64 [ %862, %854 ], [ 0, %567 ]
+  %835 = phi i64 [ %864, %854 ], [ 0, %567 ]
+  tail call fastcc void @0(ptr null)
+  %836 = load i64, ptr %91, align 8
+  %837 = icmp slt i64 %834, %836
+  br i1 %837, label %845, label %838
+838:
+  %839 = phi i64 [ %840, %838 ], [ 0, %833 ]
+  %840 = add nuw nsw i64 %839, 1
+  %841 = getelementptr i64, ptr %21, i64 %839
+  %842 = getelementptr i8, ptr %841, i64 16
+  %843 = load i64, ptr %842, align 8
+  %844 = icmp slt i64 %834, %843
+  br i1 %844, label %845, label %838
+845:
+  %846 = phi i64 [ 0, %833 ], [ %840, %838 ]
+  tail call fastcc void @1(ptr null)
+  %847 = mul i64 %846, %20
+  %848 = getelementptr i64, ptr %19, i64 %847
+  tail call fastcc void @0(ptr null)
+  %849 = getelementptr i8, ptr %848, i64 360
+  %850 = load i64, ptr %849, align 8
+  %851 = inttoptr i64 %850 to ptr
+  %852 = load i64, ptr %851, align 8
+  %853 = icmp eq i64 %852, 0
+  tail call fastcc void @1(ptr null)
+  br i1 %853, label %573, label %572
+854:
+  %855 = sdiv i64 %571, %10
+  %856 = srem i64 %571, %10
+  %857 = xor i64 %856, %10
+  %858 = icmp slt i64 %857, 0
+  %859 = icmp ne i64 %856, 0
+  %860 = and i1 %859, %858
+  %861 = sext i1 %860 to i64
+  %862 = add nsw i64 %855, %861
+  %863 = select i1 %860, i64 %10, i64 0
+  %864 = add i64 %863, %856
+  br label %833
+865:
+  %866 = mul nsw i64 %593, %577
+  %867 = icmp sgt i64 %592, 0
+  %868 = icmp sgt i64 %577, 0
+  %869 = icmp slt i64 %866, 1
+  %870 = xor i1 %867, %869
+  %871 = and i1 %868, %870
+  br i1 %871, label %872, label %800
+872:
+  %873 = getelementptr i32, ptr %13, i64 %571
+  %874 = getelementptr i32, ptr %11, i64 %571
+  %875 = getelementptr i32, ptr %8, i64 %835
+  %876 = getelementptr i64, ptr %2, i64 %834
+  %877 = icmp slt i64 %834, 0
+  %878 = select i1 %877, i64 %3, i64 0
+  %879 = getelementptr i64, ptr %876, i64 %878
+  %880 = load i64, ptr %879, align 8
+  %881 = add nsw i64 %880, -1
+  %882 = load i64, ptr %95, align 8
+  %883 = icmp slt i64 %591, 1
+  %884 = icmp slt i64 %835, 0
+  %885 = select i1 %884, i64 %10, i64 0
+  %886 = getelementptr i32, ptr %875, i64 %885
+  %887 = icmp slt i32 %570, 0
+  %888 = select i1 %887, i64 %12, i64 0
+  %889 = getelementptr i32, ptr %874, i64 %888
+  %890 = select i1 %887, i64 %14, i64 0
+  %891 = getelementptr i32, ptr %873, i64 %890
+  br label %892
+892:
+  %893 = phi i64 [ %881, %872 ], [ %831, %830 ]
+  %894 = phi i64 [ %577, %872 ], [ %896, %830 ]
+  %895 = phi i64 [ %882, %872 ], [ %897, %830 ]
+  %896 = add nsw i64 %894, -1
+  %897 = add i64 %895, %593
+  %898 = load i64, ptr %96, align 8
+  br i1 %549, label %595, label %658
+899:
+  %900 = phi i64 [ %657, %629 ], [ %679, %670 ], [ %668, %667 ]
+  %901 = icmp eq i64 %900, 0
+  br i1 %901, label %830, label %680
+902:
+  %903 = phi i64 [ %692, %688 ], [ %928, %911 ]
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
-  %906 = icmp slt i64 %905, 0
-  %907 = select i1 %906, i64 %30, i64 0
-  %908 = add i64 %907, %905
-  %909 = mul i64 %908, %31
-  %910 = getelementptr i64, ptr %29, i64 %909
-  %911 = load i64, ptr %910, align 8
-  %912 = icmp eq i64 %911, %549
-  br i1 %912, label %716, label %711
-913:
-  %914 = phi i64 [ %930, %913 ], [ %710, %705 ]
-  %915 = phi i64 [ %916, %913 ], [ 0, %705 ]
-  %916 = add nuw nsw i64 %915, 1
-  %917 = getelementptr i32, ptr %78, i64 %915
-  %918 = load i32, ptr %917, align 4
-  %919 = sext i32 %918 to i64
-  %920 = icmp slt i64 %914, 0
-  %921 = select i1 %920, i64 %36, i64 0
-  %922 = add i64 %921, %914
-  %923 = icmp slt i32 %918, 0
-  %924 = select i1 %923, i64 %37, i64 0
-  %925 = mul i64 %922, %37
-  %926 = getelementptr i32, ptr %35, i64 %925
-  %927 = getelementptr i32, ptr %926, i64 %924
-  %928 = getelementptr i32, ptr %927, i64 %919
-  %929 = load i32, ptr %928, align 4
-  %930 = sext i32 %929 to i64
-  %931 = icmp eq i64 %608, %916
-  br i1 %931, label %904, label %913
-932:
-  %933 = phi i64 [ %786, %789 ], [ %804, %790 ]
-  %934 = icmp sgt i64 %933, -1
-  br i1 %934, label %805, label %816
-935:
-  %936 = phi i64 [ %841, %840 ], [ 0, %825 ]
-  %937 = phi i64 [ %938, %840 ], [ 0, %825 ]
-  %938 = add nuw nsw i64 %937, 1
-  %939 = mul i64 %937, %31
-  %940 = getelementptr i64, ptr %827, i64 %939
-  %941 = load i64, ptr %940, align 8
-  %942 = icmp slt i64 %941, 0
-  %943 = select i1 %942, i64 %30, i64 0
-  %944 = add i64 %943, %941
-  %945 = mul i64 %944, %31
-  %946 = getelementptr i64, ptr %29, i64 %945
-  %947 = getelementptr i8, ptr %946, i64 40
+  %904 = icmp slt i64 %903, 0
+  %905 = select i1 %904, i64 %30, i64 0
+  %906 = add i64 %905, %903
+  %907 = mul i64 %906, %31
+  %908 = getelementptr i64, ptr %29, i64 %907
+  %909 = load i64, ptr %908, align 8
+  %910 = icmp eq i64 %909, %548
+  br i1 %910, label %698, label %693
+911:
+  %912 = phi i64 [ %928, %911 ], [ %692, %688 ]
+  %913 = phi i64 [ %914, %911 ], [ 0, %688 ]
+  %914 = add nuw nsw i64 %913, 1
+  %915 = getelementptr i32, ptr %78, i64 %913
+  %916 = load i32, ptr %915, align 4
+  %917 = sext i32 %916 to i64
+  %918 = icmp slt i64 %912, 0
+  %919 = select i1 %918, i64 %36, i64 0
+  %920 = add i64 %919, %912
+  %921 = icmp slt i32 %916, 0
+  %922 = select i1 %921, i64 %37, i64 0
+  %923 = mul i64 %920, %37
+  %924 = getelementptr i32, ptr %35, i64 %923
+  %925 = getelementptr i32, ptr %924, i64 %922
+  %926 = getelementptr i32, ptr %925, i64 %917
+  %927 = load i32, ptr %926, align 4
+  %928 = sext i32 %927 to i64
+  %929 = icmp eq i64 %591, %914
+  br i1 %929, label %902, label %911
+930:
+  %931 = phi i64 [ %768, %771 ], [ %786, %772 ]
+  %932 = icmp sgt i64 %931, -1
+  br i1 %932, label %787, label %798
+933:
+  %934 = phi i64 [ %823, %822 ], [ 0, %807 ]
+  %935 = phi i64 [ %936, %822 ], [ 0, %807 ]
+  %936 = add nuw nsw i64 %935, 1
+  %937 = mul i64 %935, %31
+  %938 = getelementptr i64, ptr %809, i64 %937
+  %939 = load i64, ptr %938, align 8
+  %940 = icmp slt i64 %939, 0
+  %941 = select i1 %940, i64 %30, i64 0
+  %942 = add i64 %941, %939
+  %943 = mul i64 %942, %31
+  %944 = getelementptr i64, ptr %29, i64 %943
+  %945 = getelementptr i8, ptr %944, i64 40
+  %946 = load i64, ptr %945, align 8
+  %947 = getelementptr i8, ptr %944, i64 24
   %948 = load i64, ptr %947, align 8
-  %949 = getelementptr i8, ptr %946, i64 24
-  %950 = load i64, ptr %949, align 8
-  %951 = mul nsw i64 %950, %569
-  %952 = icmp eq i64 %948, %951
-  br i1 %952, label %828, label %840
-953:
+  %949 = mul nsw i64 %948, %568
+  %950 = icmp eq i64 %946, %949
+  br i1 %950, label %810, label %822
+951:
   ret void
+952:
+  %953 = phi i64 [ -1, %572 ], [ -2, %580 ]
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  store i64 %953, ptr %0, align 8
+  br label %951
 954:
-  %955 = phi i64 [ -1, %589 ], [ -2, %597 ]
+  %955 = phi i64 [ 0, %829 ], [ %564, %562 ]
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
@@ -2203,61 +2236,28 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, ptr noalias non
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
+  store i64 %955, ptr %100, align 8
   tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  store i64 %955, ptr %0, align 8
-  br label %953
-956:
-  %957 = phi i64 [ 0, %847 ], [ %565, %563 ]
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  store i64 %957, ptr %101, align 8
-  tail call fastcc void @1(ptr null)
-  %958 = load i64, ptr %101, align 8
-  %959 = icmp eq i64 %958, 0
-  br i1 %959, label %960, label %1242
-960:
-  %961 = load i64, ptr %90, align 8
-  %962 = icmp slt i64 %961, 1
-  br i1 %962, label %1236, label %1303
-963:
-  %964 = getelementptr i8, ptr %1315, i64 48
-  %965 = load i64, ptr %964, align 8
-  %966 = icmp eq i64 %965, 0
-  br label %967
-967:
-  %968 = phi i1 [ %966, %963 ], [ false, %1303 ]
-  %969 = or i1 %1304, %968
-  %970 = icmp eq i64 %961, %1306
-  br i1 %970, label %971, label %1303
-971:
-  br i1 %969, label %972, label %1236
-972:
+  %956 = load i64, ptr %100, align 8
+  %957 = icmp eq i64 %956, 0
+  br i1 %957, label %958, label %1239
+958:
+  %959 = load i64, ptr %90, align 8
+  %960 = icmp slt i64 %959, 1
+  br i1 %960, label %1233, label %1300
+961:
+  %962 = getelementptr i8, ptr %1312, i64 48
+  %963 = load i64, ptr %962, align 8
+  %964 = icmp eq i64 %963, 0
+  br label %965
+965:
+  %966 = phi i1 [ %964, %961 ], [ false, %1300 ]
+  %967 = or i1 %1301, %966
+  %968 = icmp eq i64 %959, %1303
+  br i1 %968, label %969, label %1300
+969:
+  br i1 %967, label %970, label %1233
+970:
   tail call fastcc void @0(ptr null)
   store i64 0, ptr %57, align 8
   store i64 0, ptr %58, align 8
@@ -2314,7 +2314,7 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, ptr noalias non
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
-  %973 = load i64, ptr %19, align 8
+  %971 = load i64, ptr %19, align 8
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
   tail call fastcc void @1(ptr null)
@@ -2367,331 +2367,332 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, ptr noalias non
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
-  %974 = icmp sgt i64 %973, 3
-  %975 = and i64 %973, 2
+  %972 = icmp sgt i64 %971, 3
+  %973 = and i64 %971, 2
+  %974 = icmp eq i64 %973, 0
+  %975 = and i64 %971, 1
   %976 = icmp eq i64 %975, 0
-  %977 = and i64 %973, 1
-  %978 = icmp eq i64 %977, 0
-  %979 = tail call i64 @llvm.usub.sat.i64(i64 %973, i64 12)
-  %980 = icmp sgt i64 %979, 0
-  %981 = shl nsw i64 %979, 3
-  %982 = sub nsw i64 %973, %979
-  %983 = add nsw i64 %982, -4
-  %984 = shl i64 %983, 2
-  %985 = and i64 %984, -8
-  %986 = shl i64 %983, 3
-  br label %1131
-987:
-  %988 = phi i64 [ %989, %987 ], [ 0, %1138 ]
-  %989 = add nuw nsw i64 %988, 1
-  %990 = getelementptr i64, ptr %21, i64 %988
-  %991 = getelementptr i8, ptr %990, i64 16
-  %992 = load i64, ptr %991, align 8
-  %993 = icmp slt i64 %1139, %992
-  br i1 %993, label %994, label %987
-994:
-  %995 = phi i64 [ 0, %1138 ], [ %989, %987 ]
-  %996 = mul i64 %995, %20
-  %997 = getelementptr i64, ptr %19, i64 %996
-  tail call fastcc void @0(ptr null)
-  %998 = getelementptr i64, ptr %21, i64 %995
-  %999 = load i64, ptr %998, align 8
-  %1000 = sub nsw i64 %1139, %999
-  store i64 0, ptr %57, align 8
-  call fastcc void @3(ptr %57, ptr readonly %997, ptr readonly %22, i64 %1000)
-  %1001 = load i64, ptr %57, align 8
-  tail call fastcc void @1(ptr null)
-  br i1 %69, label %1002, label %1009
-1002:
-  %1003 = icmp slt i32 %1136, 0
-  %1004 = select i1 %1003, i64 %40, i64 0
-  %1005 = add i64 %1004, %1137
-  %1006 = mul i64 %1005, %41
-  %1007 = getelementptr i8, ptr %39, i64 %1006
+  %977 = tail call i64 @llvm.usub.sat.i64(i64 %971, i64 12)
+  %978 = icmp sgt i64 %977, 0
+  %979 = shl nsw i64 %977, 3
+  %980 = sub nsw i64 %971, %977
+  %981 = add nsw i64 %980, -4
+  %982 = shl i64 %981, 2
+  %983 = and i64 %982, -8
+  %984 = shl i64 %981, 3
+  br label %1113
+985:
+  %986 = icmp slt i32 %1118, 0
+  %987 = select i1 %986, i64 %40, i64 0
+  %988 = add i64 %987, %1119
+  %989 = mul i64 %988, %41
+  %990 = getelementptr i8, ptr %39, i64 %989
   tail call fastcc void @0(ptr null)
   store i64 0, ptr %58, align 8
-  call fastcc void @5(ptr %58, ptr null, ptr readonly %1007, i64 %93, ptr null, ptr %76, i64 %48, ptr null, ptr %78, i64 %48)
-  %1008 = load i64, ptr %58, align 8
+  call fastcc void @5(ptr %58, ptr null, ptr readonly %990, i64 %93, ptr null, ptr %76, i64 %48, ptr null, ptr %78, i64 %48)
+  %991 = load i64, ptr %58, align 8
   tail call fastcc void @1(ptr null)
-  br label %1009
-1009:
-  %1010 = phi i64 [ %1008, %1002 ], [ %1132, %994 ]
-  %1011 = load i64, ptr %94, align 8
-  %1012 = shl nsw i64 %1011, 3
-  %1013 = icmp eq i64 %1011, 0
-  br i1 %1013, label %1319, label %1151
-1014:
-  %1015 = load i64, ptr %96, align 8
-  br i1 %974, label %1016, label %1079
-1016:
-  br i1 %980, label %1017, label %1050
-1017:
-  %1018 = phi i64 [ %1047, %1017 ], [ 0, %1016 ]
-  %1019 = phi i64 [ %1048, %1017 ], [ 0, %1016 ]
-  %1020 = shl nsw i64 %1019, 3
-  %1021 = add nsw i64 %1020, %1164
-  %1022 = add nsw i64 %1020, %1015
-  %1023 = inttoptr i64 %1021 to ptr
-  %1024 = load <4 x i64>, ptr %1023, align 8
-  %1025 = add i64 %1021, 32
-  %1026 = inttoptr i64 %1025 to ptr
-  %1027 = load <4 x i64>, ptr %1026, align 8
-  %1028 = add i64 %1021, 64
-  %1029 = inttoptr i64 %1028 to ptr
-  %1030 = load <4 x i64>, ptr %1029, align 8
-  %1031 = inttoptr i64 %1022 to ptr
-  %1032 = load <4 x i64>, ptr %1031, align 8
-  %1033 = add i64 %1022, 32
-  %1034 = inttoptr i64 %1033 to ptr
-  %1035 = load <4 x i64>, ptr %1034, align 8
-  %1036 = add i64 %1022, 64
-  %1037 = inttoptr i64 %1036 to ptr
+  br label %992
+992:
+  %993 = phi i64 [ %991, %985 ], [ %1114, %1131 ]
+  %994 = load i64, ptr %94, align 8
+  %995 = shl nsw i64 %994, 3
+  %996 = icmp eq i64 %994, 0
+  br i1 %996, label %1316, label %1148
+997:
+  %998 = load i64, ptr %96, align 8
+  br i1 %972, label %999, label %1062
+999:
+  br i1 %978, label %1000, label %1033
+1000:
+  %1001 = phi i64 [ %1030, %1000 ], [ 0, %999 ]
+  %1002 = phi i64 [ %1031, %1000 ], [ 0, %999 ]
+  %1003 = shl nsw i64 %1002, 3
+  %1004 = add nsw i64 %1003, %1161
+  %1005 = add nsw i64 %1003, %998
+  %1006 = inttoptr i64 %1004 to ptr
+  %1007 = load <4 x i64>, ptr %1006, align 8
+  %1008 = add i64 %1004, 32
+  %1009 = inttoptr i64 %1008 to ptr
+  %1010 = load <4 x i64>, ptr %1009, align 8
+  %1011 = add i64 %1004, 64
+  %1012 = inttoptr i64 %1011 to ptr
+  %1013 = load <4 x i64>, ptr %1012, align 8
+  %1014 = inttoptr i64 %1005 to ptr
+  %1015 = load <4 x i64>, ptr %1014, align 8
+  %1016 = add i64 %1005, 32
+  %1017 = inttoptr i64 %1016 to ptr
+  %1018 = load <4 x i64>, ptr %1017, align 8
+  %1019 = add i64 %1005, 64
+  %1020 = inttoptr i64 %1019 to ptr
+  %1021 = load <4 x i64>, ptr %1020, align 8
+  %1022 = icmp ne <4 x i64> %1007, %1015
+  %1023 = icmp ne <4 x i64> %1010, %1018
+  %1024 = or <4 x i1> %1022, %1023
+  %1025 = icmp ne <4 x i64> %1013, %1021
+  %1026 = or <4 x i1> %1024, %1025
+  %1027 = bitcast <4 x i1> %1026 to i4
+  %1028 = icmp ne i4 %1027, 0
+  %1029 = zext i1 %1028 to i64
+  %1030 = or i64 %1001, %1029
+  %1031 = add nuw nsw i64 %1002, 12
+  %1032 = icmp slt i64 %1031, %977
+  br i1 %1032, label %1000, label %1033
+1033:
+  %1034 = phi i64 [ 0, %999 ], [ %1030, %1000 ]
+  %1035 = add nsw i64 %1161, %979
+  %1036 = add nsw i64 %998, %979
+  %1037 = inttoptr i64 %1035 to ptr
   %1038 = load <4 x i64>, ptr %1037, align 8
-  %1039 = icmp ne <4 x i64> %1024, %1032
-  %1040 = icmp ne <4 x i64> %1027, %1035
-  %1041 = or <4 x i1> %1039, %1040
-  %1042 = icmp ne <4 x i64> %1030, %1038
-  %1043 = or <4 x i1> %1041, %1042
-  %1044 = bitcast <4 x i1> %1043 to i4
-  %1045 = icmp ne i4 %1044, 0
-  %1046 = zext i1 %1045 to i64
-  %1047 = or i64 %1018, %1046
-  %1048 = add nuw nsw i64 %1019, 12
-  %1049 = icmp slt i64 %1048, %979
-  br i1 %1049, label %1017, label %1050
-1050:
-  %1051 = phi i64 [ 0, %1016 ], [ %1047, %1017 ]
-  %1052 = add nsw i64 %1164, %981
-  %1053 = add nsw i64 %1015, %981
-  %1054 = inttoptr i64 %1052 to ptr
-  %1055 = load <4 x i64>, ptr %1054, align 8
-  %1056 = add i64 %1052, %985
-  %1057 = inttoptr i64 %1056 to ptr
-  %1058 = load <4 x i64>, ptr %1057, align 8
-  %1059 = add i64 %1052, %986
-  %1060 = inttoptr i64 %1059 to ptr
-  %1061 = load <4 x i64>, ptr %1060, align 8
-  %1062 = inttoptr i64 %1053 to ptr
-  %1063 = load <4 x i64>, ptr %1062, align 8
-  %1064 = add i64 %1053, %985
-  %1065 = inttoptr i64 %1064 to ptr
-  %1066 = load <4 x i64>, ptr %1065, align 8
-  %1067 = add i64 %1053, %986
-  %1068 = inttoptr i64 %1067 to ptr
-  %1069 = load <4 x i64>, ptr %1068, align 8
-  %1070 = icmp ne <4 x i64> %1055, %1063
-  %1071 = icmp ne <4 x i64> %1058, %1066
-  %1072 = or <4 x i1> %1070, %1071
-  %1073 = icmp ne <4 x i64> %1061, %1069
-  %1074 = or <4 x i1> %1072, %1073
-  %1075 = bitcast <4 x i1> %1074 to i4
-  %1076 = icmp ne i4 %1075, 0
-  %1077 = zext i1 %1076 to i64
-  %1078 = or i64 %1051, %1077
-  br label %1173
-1079:
-  br i1 %976, label %1088, label %1080
-1080:
-  %1081 = inttoptr i64 %1164 to ptr
-  %1082 = load <2 x i64>, ptr %1081, align 8
-  %1083 = inttoptr i64 %1015 to ptr
-  %1084 = load <2 x i64>, ptr %1083, align 8
-  %1085 = icmp ne <2 x i64> %1082, %1084
-  %1086 = bitcast <2 x i1> %1085 to i2
-  %1087 = zext i2 %1086 to i64
-  br label %1088
-1088:
-  %1089 = phi i64 [ %1087, %1080 ], [ 0, %1079 ]
-  %1090 = phi i64 [ 16, %1080 ], [ 0, %1079 ]
-  br i1 %978, label %1173, label %1091
-1091:
-  %1092 = add i64 %1090, %1164
-  %1093 = inttoptr i64 %1092 to ptr
-  %1094 = load i64, ptr %1093, align 8
-  %1095 = add i64 %1090, %1015
-  %1096 = inttoptr i64 %1095 to ptr
-  %1097 = load i64, ptr %1096, align 8
-  %1098 = icmp ne i64 %1094, %1097
-  %1099 = zext i1 %1098 to i64
-  %1100 = or i64 %1089, %1099
-  br label %1173
-1101:
-  %1102 = load i64, ptr %98, align 8
-  %1103 = shl nsw i64 %1102, 3
-  %1104 = add nsw i64 %1103, %1164
-  %1105 = load i64, ptr %99, align 8
+  %1039 = add i64 %1035, %983
+  %1040 = inttoptr i64 %1039 to ptr
+  %1041 = load <4 x i64>, ptr %1040, align 8
+  %1042 = add i64 %1035, %984
+  %1043 = inttoptr i64 %1042 to ptr
+  %1044 = load <4 x i64>, ptr %1043, align 8
+  %1045 = inttoptr i64 %1036 to ptr
+  %1046 = load <4 x i64>, ptr %1045, align 8
+  %1047 = add i64 %1036, %983
+  %1048 = inttoptr i64 %1047 to ptr
+  %1049 = load <4 x i64>, ptr %1048, align 8
+  %1050 = add i64 %1036, %984
+  %1051 = inttoptr i64 %1050 to ptr
+  %1052 = load <4 x i64>, ptr %1051, align 8
+  %1053 = icmp ne <4 x i64> %1038, %1046
+  %1054 = icmp ne <4 x i64> %1041, %1049
+  %1055 = or <4 x i1> %1053, %1054
+  %1056 = icmp ne <4 x i64> %1044, %1052
+  %1057 = or <4 x i1> %1055, %1056
+  %1058 = bitcast <4 x i1> %1057 to i4
+  %1059 = icmp ne i4 %1058, 0
+  %1060 = zext i1 %1059 to i64
+  %1061 = or i64 %1034, %1060
+  br label %1170
+1062:
+  br i1 %974, label %1071, label %1063
+1063:
+  %1064 = inttoptr i64 %1161 to ptr
+  %1065 = load <2 x i64>, ptr %1064, align 8
+  %1066 = inttoptr i64 %998 to ptr
+  %1067 = load <2 x i64>, ptr %1066, align 8
+  %1068 = icmp ne <2 x i64> %1065, %1067
+  %1069 = bitcast <2 x i1> %1068 to i2
+  %1070 = zext i2 %1069 to i64
+  br label %1071
+1071:
+  %1072 = phi i64 [ %1070, %1063 ], [ 0, %1062 ]
+  %1073 = phi i64 [ 16, %1063 ], [ 0, %1062 ]
+  br i1 %976, label %1170, label %1074
+1074:
+  %1075 = add i64 %1073, %1161
+  %1076 = inttoptr i64 %1075 to ptr
+  %1077 = load i64, ptr %1076, align 8
+  %1078 = add i64 %1073, %998
+  %1079 = inttoptr i64 %1078 to ptr
+  %1080 = load i64, ptr %1079, align 8
+  %1081 = icmp ne i64 %1077, %1080
+  %1082 = zext i1 %1081 to i64
+  %1083 = or i64 %1072, %1082
+  br label %1170
+1084:
+  %1085 = load i64, ptr %98, align 8
+  %1086 = shl nsw i64 %1085, 3
+  %1087 = add nsw i64 %1086, %1161
   store i64 0, ptr %59, align 8
-  call fastcc void @4(ptr %59, i64 %1104, i64 %1105, ptr %23, i64 %24, i64 %25, ptr %26, i64 %27, i64 %24)
-  %1106 = load i64, ptr %59, align 8
+  call fastcc void @3(ptr %59, i64 %1087, ptr %23, i64 %24, i64 %25, ptr %26, i64 %27, i64 %24)
+  %1088 = load i64, ptr %59, align 8
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
-  br i1 %1160, label %1176, label %1186
-1107:
-  %1108 = phi i1 [ %1235, %1229 ], [ %1162, %1173 ], [ %1162, %1161 ]
-  %1109 = icmp samesign ugt i64 %1163, 1
-  br i1 %1109, label %1161, label %1110
-1110:
-  %1111 = select i1 %1108, i32 -1, i32 %52
-  %1112 = icmp slt i32 %1136, 0
-  %1113 = select i1 %1112, i64 %12, i64 0
-  %1114 = getelementptr i32, ptr %11, i64 %1113
-  %1115 = getelementptr i32, ptr %1114, i64 %1137
-  store i32 %1111, ptr %1115, align 4
-  br i1 %1108, label %1129, label %1121
-1116:
-  %1117 = icmp slt i32 %1136, 0
-  %1118 = select i1 %1117, i64 %12, i64 0
-  %1119 = getelementptr i32, ptr %11, i64 %1118
-  %1120 = getelementptr i32, ptr %1119, i64 %1137
-  store i32 %52, ptr %1120, align 4
-  br label %1121
-1121:
-  %1122 = load i64, ptr %103, align 8
-  %1123 = icmp slt i64 %1122, 0
-  %1124 = select i1 %1123, i64 %54, i64 0
-  %1125 = getelementptr i32, ptr %53, i64 %1122
-  %1126 = getelementptr i32, ptr %1125, i64 %1124
-  store i32 %1136, ptr %1126, align 4
-  %1127 = load i64, ptr %103, align 8
-  %1128 = add nsw i64 %1127, 1
-  store i64 %1128, ptr %103, align 8
-  br label %1129
-1129:
-  %1130 = icmp eq i64 %1265, %1134
-  br i1 %1130, label %1320, label %1131
+  br i1 %1157, label %1173, label %1183
+1089:
+  %1090 = phi i1 [ %1232, %1226 ], [ %1159, %1170 ], [ %1159, %1158 ]
+  %1091 = icmp samesign ugt i64 %1160, 1
+  br i1 %1091, label %1158, label %1092
+1092:
+  %1093 = select i1 %1090, i32 -1, i32 %52
+  %1094 = icmp slt i32 %1118, 0
+  %1095 = select i1 %1094, i64 %12, i64 0
+  %1096 = getelementptr i32, ptr %11, i64 %1095
+  %1097 = getelementptr i32, ptr %1096, i64 %1119
+  store i32 %1093, ptr %1097, align 4
+  br i1 %1090, label %1111, label %1103
+1098:
+  %1099 = icmp slt i32 %1118, 0
+  %1100 = select i1 %1099, i64 %12, i64 0
+  %1101 = getelementptr i32, ptr %11, i64 %1100
+  %1102 = getelementptr i32, ptr %1101, i64 %1119
+  store i32 %52, ptr %1102, align 4
+  br label %1103
+1103:
+  %1104 = load i64, ptr %102, align 8
+  %1105 = icmp slt i64 %1104, 0
+  %1106 = select i1 %1105, i64 %54, i64 0
+  %1107 = getelementptr i32, ptr %53, i64 %1104
+  %1108 = getelementptr i32, ptr %1107, i64 %1106
+  store i32 %1118, ptr %1108, align 4
+  %1109 = load i64, ptr %102, align 8
+  %1110 = add nsw i64 %1109, 1
+  store i64 %1110, ptr %102, align 8
+  br label %1111
+1111:
+  %1112 = icmp eq i64 %1262, %1116
+  br i1 %1112, label %1317, label %1113
+1113:
+  %1114 = phi i64 [ 0, %970 ], [ %993, %1111 ]
+  %1115 = phi i64 [ 0, %970 ], [ %1116, %1111 ]
+  %1116 = add nuw nsw i64 %1115, 1
+  %1117 = getelementptr i32, ptr %1264, i64 %1115
+  %1118 = load i32, ptr %1117, align 4
+  %1119 = sext i32 %1118 to i64
+  br i1 %86, label %1120, label %1139
+1120:
+  %1121 = phi i64 [ %1147, %1139 ], [ 0, %1113 ]
+  tail call fastcc void @0(ptr null)
+  %1122 = load i64, ptr %91, align 8
+  %1123 = icmp slt i64 %1121, %1122
+  br i1 %1123, label %1131, label %1124
+1124:
+  %1125 = phi i64 [ %1126, %1124 ], [ 0, %1120 ]
+  %1126 = add nuw nsw i64 %1125, 1
+  %1127 = getelementptr i64, ptr %21, i64 %1125
+  %1128 = getelementptr i8, ptr %1127, i64 16
+  %1129 = load i64, ptr %1128, align 8
+  %1130 = icmp slt i64 %1121, %1129
+  br i1 %1130, label %1131, label %1124
 1131:
-  %1132 = phi i64 [ 0, %972 ], [ %1010, %1129 ]
-  %1133 = phi i64 [ 0, %972 ], [ %1134, %1129 ]
-  %1134 = add nuw nsw i64 %1133, 1
-  %1135 = getelementptr i32, ptr %1267, i64 %1133
-  %1136 = load i32, ptr %1135, align 4
-  %1137 = sext i32 %1136 to i64
-  br i1 %86, label %1138, label %1142
-1138:
-  %1139 = phi i64 [ %1150, %1142 ], [ 0, %1131 ]
-  %1140 = load i64, ptr %91, align 8
-  %1141 = icmp slt i64 %1139, %1140
-  br i1 %1141, label %994, label %987
-1142:
-  %1143 = sdiv i64 %1137, %10
-  %1144 = srem i64 %1137, %10
-  %1145 = xor i64 %1144, %10
-  %1146 = icmp slt i64 %1145, 0
-  %1147 = icmp ne i64 %1144, 0
-  %1148 = and i1 %1147, %1146
-  %1149 = sext i1 %1148 to i64
-  %1150 = add nsw i64 %1143, %1149
-  br label %1138
-1151:
-  %1152 = mul nsw i64 %1012, %1001
-  %1153 = icmp sgt i64 %1011, 0
-  %1154 = icmp sgt i64 %1001, 0
-  %1155 = icmp slt i64 %1152, 1
-  %1156 = xor i1 %1153, %1155
-  %1157 = select i1 %1156, i1 %1154, i1 false
-  br i1 %1157, label %1158, label %1116
+  %1132 = phi i64 [ 0, %1120 ], [ %1126, %1124 ]
+  tail call fastcc void @1(ptr null)
+  %1133 = mul i64 %1132, %20
+  %1134 = getelementptr i64, ptr %19, i64 %1133
+  tail call fastcc void @0(ptr null)
+  %1135 = getelementptr i64, ptr %21, i64 %1132
+  %1136 = load i64, ptr %1135, align 8
+  %1137 = sub nsw i64 %1121, %1136
+  store i64 0, ptr %57, align 8
+  call fastcc void @4(ptr %57, ptr readonly %1134, ptr readonly %22, i64 %1137)
+  %1138 = load i64, ptr %57, align 8
+  tail call fastcc void @1(ptr null)
+  br i1 %69, label %985, label %992
+1139:
+  %1140 = sdiv i64 %1119, %10
+  %1141 = srem i64 %1119, %10
+  %1142 = xor i64 %1141, %10
+  %1143 = icmp slt i64 %1142, 0
+  %1144 = icmp ne i64 %1141, 0
+  %1145 = and i1 %1144, %1143
+  %1146 = sext i1 %1145 to i64
+  %1147 = add nsw i64 %1140, %1146
+  br label %1120
+1148:
+  %1149 = mul nsw i64 %995, %1138
+  %1150 = icmp sgt i64 %994, 0
+  %1151 = icmp sgt i64 %1138, 0
+  %1152 = icmp slt i64 %1149, 1
+  %1153 = xor i1 %1150, %1152
+  %1154 = select i1 %1153, i1 %1151, i1 false
+  br i1 %1154, label %1155, label %1098
+1155:
+  %1156 = load i64, ptr %95, align 8
+  %1157 = icmp slt i64 %993, 1
+  br label %1158
 1158:
-  %1159 = load i64, ptr %95, align 8
-  %1160 = icmp slt i64 %1010, 1
-  br label %1161
-1161:
-  %1162 = phi i1 [ false, %1158 ], [ %1108, %1107 ]
-  %1163 = phi i64 [ %1001, %1158 ], [ %1165, %1107 ]
-  %1164 = phi i64 [ %1159, %1158 ], [ %1166, %1107 ]
-  %1165 = add nsw i64 %1163, -1
-  %1166 = add i64 %1164, %1012
-  %1167 = load i64, ptr %97, align 8
-  %1168 = shl i64 %1167, 3
-  %1169 = add i64 %1168, %1164
-  %1170 = inttoptr i64 %1169 to ptr
-  %1171 = load i64, ptr %1170, align 8
-  %1172 = icmp eq i64 %1171, 2
-  br i1 %1172, label %1014, label %1107
+  %1159 = phi i1 [ false, %1155 ], [ %1090, %1089 ]
+  %1160 = phi i64 [ %1138, %1155 ], [ %1162, %1089 ]
+  %1161 = phi i64 [ %1156, %1155 ], [ %1163, %1089 ]
+  %1162 = add nsw i64 %1160, -1
+  %1163 = add i64 %1161, %995
+  %1164 = load i64, ptr %97, align 8
+  %1165 = shl i64 %1164, 3
+  %1166 = add i64 %1165, %1161
+  %1167 = inttoptr i64 %1166 to ptr
+  %1168 = load i64, ptr %1167, align 8
+  %1169 = icmp eq i64 %1168, 2
+  br i1 %1169, label %997, label %1089
+1170:
+  %1171 = phi i64 [ %1061, %1033 ], [ %1083, %1074 ], [ %1072, %1071 ]
+  %1172 = icmp eq i64 %1171, 0
+  br i1 %1172, label %1089, label %1084
 1173:
-  %1174 = phi i64 [ %1078, %1050 ], [ %1100, %1091 ], [ %1089, %1088 ]
-  %1175 = icmp eq i64 %1174, 0
-  br i1 %1175, label %1107, label %1101
-1176:
-  %1177 = phi i64 [ %1106, %1101 ], [ %1203, %1186 ]
+  %1174 = phi i64 [ %1088, %1084 ], [ %1200, %1183 ]
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @0(ptr null)
-  %1178 = icmp slt i64 %1177, 0
-  %1179 = select i1 %1178, i64 %30, i64 0
-  %1180 = add i64 %1179, %1177
-  %1181 = mul i64 %1180, %31
-  %1182 = getelementptr i64, ptr %29, i64 %1181
-  %1183 = getelementptr i8, ptr %1182, i64 8
-  %1184 = load i64, ptr %1183, align 8
-  %1185 = icmp eq i64 %1184, %1177
-  br i1 %1185, label %1229, label %1205
-1186:
-  %1187 = phi i64 [ %1203, %1186 ], [ %1106, %1101 ]
-  %1188 = phi i64 [ %1189, %1186 ], [ 0, %1101 ]
-  %1189 = add nuw nsw i64 %1188, 1
-  %1190 = getelementptr i32, ptr %78, i64 %1188
-  %1191 = load i32, ptr %1190, align 4
-  %1192 = sext i32 %1191 to i64
-  %1193 = icmp slt i64 %1187, 0
-  %1194 = select i1 %1193, i64 %36, i64 0
-  %1195 = add i64 %1194, %1187
-  %1196 = icmp slt i32 %1191, 0
-  %1197 = select i1 %1196, i64 %37, i64 0
-  %1198 = mul i64 %1195, %37
-  %1199 = getelementptr i32, ptr %35, i64 %1198
-  %1200 = getelementptr i32, ptr %1199, i64 %1197
-  %1201 = getelementptr i32, ptr %1200, i64 %1192
-  %1202 = load i32, ptr %1201, align 4
-  %1203 = sext i32 %1202 to i64
-  %1204 = icmp eq i64 %1010, %1189
-  br i1 %1204, label %1176, label %1186
-1205:
-  %1206 = phi i64 [ %1220, %1205 ], [ %1177, %1176 ]
-  %1207 = icmp slt i64 %1206, 0
-  %1208 = select i1 %1207, i64 %30, i64 0
-  %1209 = add i64 %1208, %1206
-  %1210 = mul i64 %1209, %31
-  %1211 = getelementptr i64, ptr %29, i64 %1210
-  %1212 = getelementptr i8, ptr %1211, i64 8
-  %1213 = load i64, ptr %1212, align 8
-  %1214 = icmp slt i64 %1213, 0
-  %1215 = select i1 %1214, i64 %30, i64 0
-  %1216 = add i64 %1215, %1213
-  %1217 = mul i64 %1216, %31
-  %1218 = getelementptr i64, ptr %29, i64 %1217
-  %1219 = getelementptr i8, ptr %1218, i64 8
-  %1220 = load i64, ptr %1219, align 8
-  store i64 %1220, ptr %1212, align 8
-  %1221 = icmp slt i64 %1220, 0
-  %1222 = select i1 %1221, i64 %30, i64 0
-  %1223 = add i64 %1222, %1220
-  %1224 = mul i64 %1223, %31
-  %1225 = getelementptr i64, ptr %29, i64 %1224
-  %1226 = getelementptr i8, ptr %1225, i64 8
-  %1227 = load i64, ptr %1226, align 8
-  %1228 = icmp eq i64 %1227, %1220
-  br i1 %1228, label %1229, label %1205
-1229:
-  %1230 = phi i64 [ %1181, %1176 ], [ %1224, %1205 ]
+  %1175 = icmp slt i64 %1174, 0
+  %1176 = select i1 %1175, i64 %30, i64 0
+  %1177 = add i64 %1176, %1174
+  %1178 = mul i64 %1177, %31
+  %1179 = getelementptr i64, ptr %29, i64 %1178
+  %1180 = getelementptr i8, ptr %1179, i64 8
+  %1181 = load i64, ptr %1180, align 8
+  %1182 = icmp eq i64 %1181, %1174
+  br i1 %1182, label %1226, label %1202
+1183:
+  %1184 = phi i64 [ %1200, %1183 ], [ %1088, %1084 ]
+  %1185 = phi i64 [ %1186, %1183 ], [ 0, %1084 ]
+  %1186 = add nuw nsw i64 %1185, 1
+  %1187 = getelementptr i32, ptr %78, i64 %1185
+  %1188 = load i32, ptr %1187, align 4
+  %1189 = sext i32 %1188 to i64
+  %1190 = icmp slt i64 %1184, 0
+  %1191 = select i1 %1190, i64 %36, i64 0
+  %1192 = add i64 %1191, %1184
+  %1193 = icmp slt i32 %1188, 0
+  %1194 = select i1 %1193, i64 %37, i64 0
+  %1195 = mul i64 %1192, %37
+  %1196 = getelementptr i32, ptr %35, i64 %1195
+  %1197 = getelementptr i32, ptr %1196, i64 %1194
+  %1198 = getelementptr i32, ptr %1197, i64 %1189
+  %1199 = load i32, ptr %1198, align 4
+  %1200 = sext i32 %1199 to i64
+  %1201 = icmp eq i64 %993, %1186
+  br i1 %1201, label %1173, label %1183
+1202:
+  %1203 = phi i64 [ %1217, %1202 ], [ %1174, %1173 ]
+  %1204 = icmp slt i64 %1203, 0
+  %1205 = select i1 %1204, i64 %30, i64 0
+  %1206 = add i64 %1205, %1203
+  %1207 = mul i64 %1206, %31
+  %1208 = getelementptr i64, ptr %29, i64 %1207
+  %1209 = getelementptr i8, ptr %1208, i64 8
+  %1210 = load i64, ptr %1209, align 8
+  %1211 = icmp slt i64 %1210, 0
+  %1212 = select i1 %1211, i64 %30, i64 0
+  %1213 = add i64 %1212, %1210
+  %1214 = mul i64 %1213, %31
+  %1215 = getelementptr i64, ptr %29, i64 %1214
+  %1216 = getelementptr i8, ptr %1215, i64 8
+  %1217 = load i64, ptr %1216, align 8
+  store i64 %1217, ptr %1209, align 8
+  %1218 = icmp slt i64 %1217, 0
+  %1219 = select i1 %1218, i64 %30, i64 0
+  %1220 = add i64 %1219, %1217
+  %1221 = mul i64 %1220, %31
+  %1222 = getelementptr i64, ptr %29, i64 %1221
+  %1223 = getelementptr i8, ptr %1222, i64 8
+  %1224 = load i64, ptr %1223, align 8
+  %1225 = icmp eq i64 %1224, %1217
+  br i1 %1225, label %1226, label %1202
+1226:
+  %1227 = phi i64 [ %1178, %1173 ], [ %1221, %1202 ]
   tail call fastcc void @1(ptr null)
-  %1231 = getelementptr i64, ptr %29, i64 %1230
-  %1232 = getelementptr i8, ptr %1231, i64 48
-  %1233 = load i64, ptr %1232, align 8
-  %1234 = icmp eq i64 %1233, 0
-  %1235 = or i1 %1162, %1234
-  br label %1107
-1236:
-  %1237 = load i64, ptr %102, align 8
-  %1238 = add nsw i64 %1237, 1
-  store i64 %1238, ptr %102, align 8
+  %1228 = getelementptr i64, ptr %29, i64 %1227
+  %1229 = getelementptr i8, ptr %1228, i64 48
+  %1230 = load i64, ptr %1229, align 8
+  %1231 = icmp eq i64 %1230, 0
+  %1232 = or i1 %1159, %1231
+  br label %1089
+1233:
+  %1234 = load i64, ptr %101, align 8
+  %1235 = add nsw i64 %1234, 1
+  store i64 %1235, ptr %101, align 8
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
-  %1239 = tail call i64 @llvm.smax.i64(i64 %1265, i64 1)
-  br label %1321
-1240:
+  %1236 = tail call i64 @llvm.smax.i64(i64 %1262, i64 1)
+  br label %1318
+1237:
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
@@ -2720,114 +2721,114 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, ptr noalias non
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   store i64 0, ptr %0, align 8
-  br label %953
+  br label %951
+1238:
+  tail call fastcc void @1(ptr null)
+  br label %1239
+1239:
+  tail call fastcc void @1(ptr null)
+  %1240 = icmp sgt i64 %1243, 1
+  br i1 %1240, label %1241, label %1237
 1241:
-  tail call fastcc void @1(ptr null)
-  br label %1242
-1242:
-  tail call fastcc void @1(ptr null)
-  %1243 = icmp sgt i64 %1246, 1
-  br i1 %1243, label %1244, label %1240
-1244:
-  %1245 = phi i64 [ %64, %67 ], [ %1248, %1242 ]
-  %1246 = phi i64 [ %65, %67 ], [ %1247, %1242 ]
-  %1247 = add nsw i64 %1246, -1
-  %1248 = add i64 %1245, 1
-  store i64 %1245, ptr %55, align 8
-  %1249 = icmp slt i64 %1245, -1
-  %1250 = select i1 %1249, i64 %18, i64 0
-  %1251 = getelementptr i64, ptr %17, i64 %1245
-  %1252 = getelementptr i8, ptr %1251, i64 8
-  %1253 = getelementptr i64, ptr %1252, i64 %1250
-  %1254 = load i64, ptr %1253, align 8
-  %1255 = icmp slt i64 %1245, 0
-  %1256 = select i1 %1255, i64 %18, i64 0
-  %1257 = getelementptr i64, ptr %1251, i64 %1256
-  %1258 = load i64, ptr %1257, align 8
+  %1242 = phi i64 [ %64, %67 ], [ %1245, %1239 ]
+  %1243 = phi i64 [ %65, %67 ], [ %1244, %1239 ]
+  %1244 = add nsw i64 %1243, -1
+  %1245 = add i64 %1242, 1
+  store i64 %1242, ptr %55, align 8
+  %1246 = icmp slt i64 %1242, -1
+  %1247 = select i1 %1246, i64 %18, i64 0
+  %1248 = getelementptr i64, ptr %17, i64 %1242
+  %1249 = getelementptr i8, ptr %1248, i64 8
+  %1250 = getelementptr i64, ptr %1249, i64 %1247
+  %1251 = load i64, ptr %1250, align 8
+  %1252 = icmp slt i64 %1242, 0
+  %1253 = select i1 %1252, i64 %18, i64 0
+  %1254 = getelementptr i64, ptr %1248, i64 %1253
+  %1255 = load i64, ptr %1254, align 8
+  %1256 = icmp slt i64 %1255, 0
+  %1257 = select i1 %1256, i64 %16, i64 0
+  %1258 = add i64 %1257, %1255
   %1259 = icmp slt i64 %1258, 0
-  %1260 = select i1 %1259, i64 %16, i64 0
-  %1261 = add i64 %1260, %1258
-  %1262 = icmp slt i64 %1261, 0
-  br i1 %1262, label %1269, label %1270
-1263:
-  %1264 = phi i64 [ %16, %1284 ], [ %1282, %1281 ]
-  %1265 = sub i64 %1264, %1275
-  %1266 = tail call i64 @llvm.smax.i64(i64 %1265, i64 0)
-  %1267 = getelementptr i32, ptr %15, i64 %1275
+  br i1 %1259, label %1266, label %1267
+1260:
+  %1261 = phi i64 [ %16, %1281 ], [ %1279, %1278 ]
+  %1262 = sub i64 %1261, %1272
+  %1263 = tail call i64 @llvm.smax.i64(i64 %1262, i64 0)
+  %1264 = getelementptr i32, ptr %15, i64 %1272
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
-  %1268 = icmp sgt i64 %1265, 0
-  br i1 %1268, label %1285, label %1241
-1269:
-  br label %1270
+  %1265 = icmp sgt i64 %1262, 0
+  br i1 %1265, label %1282, label %1238
+1266:
+  br label %1267
+1267:
+  %1268 = phi i64 [ 0, %1266 ], [ %1258, %1241 ]
+  %1269 = icmp slt i64 %1258, %16
+  br i1 %1269, label %1271, label %1270
 1270:
-  %1271 = phi i64 [ 0, %1269 ], [ %1261, %1244 ]
-  %1272 = icmp slt i64 %1261, %16
-  br i1 %1272, label %1274, label %1273
-1273:
-  br label %1274
-1274:
-  %1275 = phi i64 [ %16, %1273 ], [ %1271, %1270 ]
-  %1276 = icmp slt i64 %1254, 0
-  %1277 = select i1 %1276, i64 %16, i64 0
-  %1278 = add i64 %1277, %1254
-  %1279 = icmp slt i64 %1278, 0
-  br i1 %1279, label %1280, label %1281
-1280:
-  br label %1281
+  br label %1271
+1271:
+  %1272 = phi i64 [ %16, %1270 ], [ %1268, %1267 ]
+  %1273 = icmp slt i64 %1251, 0
+  %1274 = select i1 %1273, i64 %16, i64 0
+  %1275 = add i64 %1274, %1251
+  %1276 = icmp slt i64 %1275, 0
+  br i1 %1276, label %1277, label %1278
+1277:
+  br label %1278
+1278:
+  %1279 = phi i64 [ 0, %1277 ], [ %1275, %1271 ]
+  %1280 = icmp slt i64 %1275, %16
+  br i1 %1280, label %1260, label %1281
 1281:
-  %1282 = phi i64 [ 0, %1280 ], [ %1278, %1274 ]
-  %1283 = icmp slt i64 %1278, %16
-  br i1 %1283, label %1263, label %1284
-1284:
-  br label %1263
-1285:
-  %1286 = phi i1 [ %1300, %1285 ], [ false, %1263 ]
-  %1287 = phi i64 [ %1291, %1285 ], [ 0, %1263 ]
-  %1288 = shl i64 %1287, 2
-  %1289 = getelementptr i8, ptr %1267, i64 %1288
-  %1290 = load i32, ptr %1289, align 4
-  %1291 = add nuw nsw i64 %1287, 1
-  %1292 = sext i32 %1290 to i64
-  %1293 = icmp slt i32 %1290, 0
-  %1294 = select i1 %1293, i64 %50, i64 0
-  %1295 = getelementptr i8, ptr %49, i64 %1292
-  %1296 = getelementptr i8, ptr %1295, i64 %1294
-  %1297 = load i8, ptr %1296, align 1
-  %1298 = and i8 %1297, 4
-  %1299 = icmp ne i8 %1298, 0
-  %1300 = or i1 %1286, %1299
-  %1301 = icmp eq i64 %1291, %1265
-  br i1 %1301, label %104, label %1285
-1302:
+  br label %1260
+1282:
+  %1283 = phi i1 [ %1297, %1282 ], [ false, %1260 ]
+  %1284 = phi i64 [ %1288, %1282 ], [ 0, %1260 ]
+  %1285 = shl i64 %1284, 2
+  %1286 = getelementptr i8, ptr %1264, i64 %1285
+  %1287 = load i32, ptr %1286, align 4
+  %1288 = add nuw nsw i64 %1284, 1
+  %1289 = sext i32 %1287 to i64
+  %1290 = icmp slt i32 %1287, 0
+  %1291 = select i1 %1290, i64 %50, i64 0
+  %1292 = getelementptr i8, ptr %49, i64 %1289
+  %1293 = getelementptr i8, ptr %1292, i64 %1291
+  %1294 = load i8, ptr %1293, align 1
+  %1295 = and i8 %1294, 4
+  %1296 = icmp ne i8 %1295, 0
+  %1297 = or i1 %1283, %1296
+  %1298 = icmp eq i64 %1288, %1262
+  br i1 %1298, label %103, label %1282
+1299:
   store ptr null, ptr %1, align 8
-  br label %953
-1303:
-  %1304 = phi i1 [ %969, %967 ], [ false, %960 ]
-  %1305 = phi i64 [ %1306, %967 ], [ 0, %960 ]
-  %1306 = add nuw nsw i64 %1305, 1
-  %1307 = mul i64 %1305, %31
-  %1308 = getelementptr i64, ptr %29, i64 %1307
-  %1309 = getelementptr i8, ptr %1308, i64 56
-  %1310 = load i64, ptr %1309, align 8
-  %1311 = icmp slt i64 %1310, 0
-  %1312 = select i1 %1311, i64 %30, i64 0
-  %1313 = add i64 %1312, %1310
-  %1314 = mul i64 %1313, %31
-  %1315 = getelementptr i64, ptr %29, i64 %1314
-  %1316 = getelementptr i8, ptr %1315, i64 32
-  %1317 = load i64, ptr %1316, align 8
-  %1318 = icmp eq i64 %1317, 2
-  br i1 %1318, label %963, label %967
-1319:
+  br label %951
+1300:
+  %1301 = phi i1 [ %967, %965 ], [ false, %958 ]
+  %1302 = phi i64 [ %1303, %965 ], [ 0, %958 ]
+  %1303 = add nuw nsw i64 %1302, 1
+  %1304 = mul i64 %1302, %31
+  %1305 = getelementptr i64, ptr %29, i64 %1304
+  %1306 = getelementptr i8, ptr %1305, i64 56
+  %1307 = load i64, ptr %1306, align 8
+  %1308 = icmp slt i64 %1307, 0
+  %1309 = select i1 %1308, i64 %30, i64 0
+  %1310 = add i64 %1309, %1307
+  %1311 = mul i64 %1310, %31
+  %1312 = getelementptr i64, ptr %29, i64 %1311
+  %1313 = getelementptr i8, ptr %1312, i64 32
+  %1314 = load i64, ptr %1313, align 8
+  %1315 = icmp eq i64 %1314, 2
+  br i1 %1315, label %961, label %965
+1316:
   tail call fastcc void @1(ptr null)
   store ptr null, ptr %1, align 8
-  br label %953
-1320:
+  br label %951
+1317:
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
@@ -2842,32 +2843,153 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, ptr noalias non
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
-  br label %1241
-1321:
-  %1322 = phi i64 [ %1326, %1321 ], [ 0, %1236 ]
-  %1323 = shl i64 %1322, 2
-  %1324 = getelementptr i8, ptr %1267, i64 %1323
-  %1325 = load i32, ptr %1324, align 4
-  %1326 = add nuw nsw i64 %1322, 1
-  %1327 = sext i32 %1325 to i64
-  %1328 = icmp slt i32 %1325, 0
-  %1329 = select i1 %1328, i64 %50, i64 0
-  %1330 = getelementptr i8, ptr %49, i64 %1327
-  %1331 = getelementptr i8, ptr %1330, i64 %1329
-  %1332 = load i8, ptr %1331, align 1
-  %1333 = or i8 %1332, 16
-  store i8 %1333, ptr %1331, align 1
-  %1334 = load i64, ptr %102, align 8
-  %1335 = select i1 %1328, i64 %12, i64 0
-  %1336 = getelementptr i32, ptr %11, i64 %1327
-  %1337 = getelementptr i32, ptr %1336, i64 %1335
-  %1338 = trunc i64 %1334 to i32
-  %1339 = xor i32 %1338, -1
-  store i32 %1339, ptr %1337, align 4
-  %1340 = icmp eq i64 %1326, %1239
-  br i1 %1340, label %1242, label %1321
+  br label %1238
+1318:
+  %1319 = phi i64 [ %1323, %1318 ], [ 0, %1233 ]
+  %1320 = shl i64 %1319, 2
+  %1321 = getelementptr i8, ptr %1264, i64 %1320
+  %1322 = load i32, ptr %1321, align 4
+  %1323 = add nuw nsw i64 %1319, 1
+  %1324 = sext i32 %1322 to i64
+  %1325 = icmp slt i32 %1322, 0
+  %1326 = select i1 %1325, i64 %50, i64 0
+  %1327 = getelementptr i8, ptr %49, i64 %1324
+  %1328 = getelementptr i8, ptr %1327, i64 %1326
+  %1329 = load i8, ptr %1328, align 1
+  %1330 = or i8 %1329, 16
+  store i8 %1330, ptr %1328, align 1
+  %1331 = load i64, ptr %101, align 8
+  %1332 = select i1 %1325, i64 %12, i64 0
+  %1333 = getelementptr i32, ptr %11, i64 %1324
+  %1334 = getelementptr i32, ptr %1333, i64 %1332
+  %1335 = trunc i64 %1331 to i32
+  %1336 = xor i32 %1335, -1
+  store i32 %1336, ptr %1334, align 4
+  %1337 = icmp eq i64 %1323, %1236
+  br i1 %1337, label %1239, label %1318
 }
-define internal fastcc void @3(ptr noalias nonnull writeonly %0, ptr readonly %1, ptr readonly %2, i64 %3) nounwind {
+define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, ptr %2, i64 %3, i64 %4, ptr %5, i64 %6, i64 %7) nounwind {
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  %9 = icmp slt i64 %4, 1
+  br i1 %9, label %10, label %67
+10:
+  %11 = phi i64 [ 0, %8 ], [ %78, %67 ]
+  %12 = add nsw i64 %6, -1
+  %13 = and i64 %11, %12
+  %14 = icmp slt i64 %13, 0
+  %15 = select i1 %14, i64 %6, i64 0
+  %16 = getelementptr i64, ptr %5, i64 %13
+  %17 = getelementptr i64, ptr %16, i64 %15
+  %18 = load i64, ptr %17, align 8
+  %19 = icmp eq i64 %18, 0
+  br i1 %19, label %47, label %20
+20:
+  %21 = phi i64 [ %40, %38 ], [ %13, %10 ]
+  %22 = icmp slt i64 %21, 0
+  %23 = select i1 %22, i64 %6, i64 0
+  %24 = getelementptr i64, ptr %5, i64 %21
+  %25 = getelementptr i64, ptr %24, i64 %23
+  %26 = load i64, ptr %25, align 8
+  %27 = add nsw i64 %26, -1
+  br i1 %9, label %37, label %28
+28:
+  %29 = icmp sgt i64 %26, 0
+  %30 = select i1 %29, i64 0, i64 %3
+  %31 = add i64 %30, %27
+  %32 = mul i64 %31, %4
+  %33 = getelementptr i64, ptr %2, i64 %32
+  br label %80
+34:
+  br i1 %91, label %37, label %38
+35:
+  %36 = phi i64 [ %7, %60 ], [ -1, %59 ], [ %27, %37 ]
+  tail call fastcc void @1(ptr null)
+  store i64 %36, ptr %0, align 8
+  ret void
+37:
+  tail call fastcc void @1(ptr null)
+  br label %35
+38:
+  %39 = add nsw i64 %21, 1
+  %40 = and i64 %39, %12
+  %41 = icmp slt i64 %40, 0
+  %42 = select i1 %41, i64 %6, i64 0
+  %43 = getelementptr i64, ptr %5, i64 %40
+  %44 = getelementptr i64, ptr %43, i64 %42
+  %45 = load i64, ptr %44, align 8
+  %46 = icmp eq i64 %45, 0
+  br i1 %46, label %49, label %20
+47:
+  %48 = icmp eq i64 %7, %3
+  br i1 %48, label %59, label %51
+49:
+  %50 = icmp eq i64 %7, %3
+  br i1 %50, label %59, label %52
+51:
+  br i1 %9, label %60, label %52
+52:
+  %53 = phi i64 [ %13, %51 ], [ %40, %49 ]
+  %54 = icmp slt i64 %7, 0
+  %55 = select i1 %54, i64 %3, i64 0
+  %56 = add i64 %55, %7
+  %57 = mul i64 %56, %4
+  %58 = getelementptr i64, ptr %2, i64 %57
+  br label %93
+59:
+  tail call fastcc void @1(ptr null)
+  br label %35
+60:
+  %61 = phi i64 [ %13, %51 ], [ %53, %93 ]
+  tail call fastcc void @1(ptr null)
+  %62 = add nsw i64 %7, 1
+  %63 = icmp slt i64 %61, 0
+  %64 = select i1 %63, i64 %6, i64 0
+  %65 = getelementptr i64, ptr %5, i64 %61
+  %66 = getelementptr i64, ptr %65, i64 %64
+  store i64 %62, ptr %66, align 8
+  br label %35
+67:
+  %68 = phi i64 [ %78, %67 ], [ 0, %8 ]
+  %69 = phi i64 [ %70, %67 ], [ 0, %8 ]
+  %70 = add nuw nsw i64 %69, 1
+  %71 = shl i64 %69, 3
+  %72 = add i64 %71, %1
+  %73 = inttoptr i64 %72 to ptr
+  %74 = load i64, ptr %73, align 8
+  %75 = xor i64 %74, %68
+  %76 = mul i64 %75, -7046029254386353131
+  %77 = lshr i64 %76, 29
+  %78 = xor i64 %77, %76
+  %79 = icmp eq i64 %4, %70
+  br i1 %79, label %10, label %67
+80:
+  %81 = phi i1 [ true, %28 ], [ %91, %80 ]
+  %82 = phi i64 [ 0, %28 ], [ %83, %80 ]
+  %83 = add nuw nsw i64 %82, 1
+  %84 = getelementptr i64, ptr %33, i64 %82
+  %85 = load i64, ptr %84, align 8
+  %86 = shl i64 %82, 3
+  %87 = add i64 %86, %1
+  %88 = inttoptr i64 %87 to ptr
+  %89 = load i64, ptr %88, align 8
+  %90 = icmp eq i64 %85, %89
+  %91 = and i1 %81, %90
+  %92 = icmp eq i64 %4, %83
+  br i1 %92, label %34, label %80
+93:
+  %94 = phi i64 [ 0, %52 ], [ %95, %93 ]
+  %95 = add nuw nsw i64 %94, 1
+  %96 = shl i64 %94, 3
+  %97 = add i64 %96, %1
+  %98 = inttoptr i64 %97 to ptr
+  %99 = load i64, ptr %98, align 8
+  %100 = getelementptr i64, ptr %58, i64 %94
+  store i64 %99, ptr %100, align 8
+  %101 = icmp eq i64 %4, %95
+  br i1 %101, label %60, label %93
+}
+define internal fastcc void @4(ptr noalias nonnull writeonly %0, ptr readonly %1, ptr readonly %2, i64 %3) nounwind {
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
   %5 = getelementptr i8, ptr %1, i64 80
@@ -2885,10 +3007,10 @@ define internal fastcc void @3(ptr noalias nonnull writeonly %0, ptr readonly %1
   %16 = shl nsw i64 %15, 3
   %17 = add nsw i64 %16, %10
   %18 = add nsw i64 %16, %12
-  %19 = inttoptr i64 %18 to ptr
-  %20 = inttoptr i64 %17 to ptr
-  %21 = load <4 x i64>, ptr %20, align 8
-  store <4 x i64> %21, ptr %19, align 8
+  %19 = inttoptr i64 %17 to ptr
+  %20 = load <4 x i64>, ptr %19, align 8
+  %21 = inttoptr i64 %18 to ptr
+  store <4 x i64> %20, ptr %21, align 8
   %22 = add nuw nsw i64 %15, 4
   %23 = add nuw nsw i64 %15, 8
   %24 = icmp sgt i64 %23, %7
@@ -2902,10 +3024,10 @@ define internal fastcc void @3(ptr noalias nonnull writeonly %0, ptr readonly %1
   %30 = shl nsw i64 %26, 3
   %31 = add nsw i64 %30, %10
   %32 = add nsw i64 %30, %12
-  %33 = inttoptr i64 %32 to ptr
-  %34 = inttoptr i64 %31 to ptr
-  %35 = load <2 x i64>, ptr %34, align 8
-  store <2 x i64> %35, ptr %33, align 8
+  %33 = inttoptr i64 %31 to ptr
+  %34 = load <2 x i64>, ptr %33, align 8
+  %35 = inttoptr i64 %32 to ptr
+  store <2 x i64> %34, ptr %35, align 8
   %36 = add nsw i64 %26, 2
   br label %37
 37:
@@ -2943,127 +3065,6 @@ define internal fastcc void @3(ptr noalias nonnull writeonly %0, ptr readonly %1
   %63 = tail call i64 %62(i64 %54, i64 %56, i64 %58, i64 %60, i64 %61)
   store i64 %63, ptr %0, align 8
   ret void
-}
-define internal fastcc void @4(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, ptr %3, i64 %4, i64 %5, ptr %6, i64 %7, i64 %8) nounwind {
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  %10 = icmp slt i64 %2, 1
-  br i1 %10, label %11, label %68
-11:
-  %12 = phi i64 [ 0, %9 ], [ %79, %68 ]
-  %13 = add nsw i64 %7, -1
-  %14 = and i64 %12, %13
-  %15 = icmp slt i64 %14, 0
-  %16 = select i1 %15, i64 %7, i64 0
-  %17 = getelementptr i64, ptr %6, i64 %14
-  %18 = getelementptr i64, ptr %17, i64 %16
-  %19 = load i64, ptr %18, align 8
-  %20 = icmp eq i64 %19, 0
-  br i1 %20, label %48, label %21
-21:
-  %22 = phi i64 [ %41, %39 ], [ %14, %11 ]
-  %23 = icmp slt i64 %22, 0
-  %24 = select i1 %23, i64 %7, i64 0
-  %25 = getelementptr i64, ptr %6, i64 %22
-  %26 = getelementptr i64, ptr %25, i64 %24
-  %27 = load i64, ptr %26, align 8
-  %28 = add nsw i64 %27, -1
-  br i1 %10, label %38, label %29
-29:
-  %30 = icmp sgt i64 %27, 0
-  %31 = select i1 %30, i64 0, i64 %4
-  %32 = add i64 %31, %28
-  %33 = mul i64 %32, %5
-  %34 = getelementptr i64, ptr %3, i64 %33
-  br label %81
-35:
-  br i1 %92, label %38, label %39
-36:
-  %37 = phi i64 [ %8, %61 ], [ -1, %60 ], [ %28, %38 ]
-  tail call fastcc void @1(ptr null)
-  store i64 %37, ptr %0, align 8
-  ret void
-38:
-  tail call fastcc void @1(ptr null)
-  br label %36
-39:
-  %40 = add nsw i64 %22, 1
-  %41 = and i64 %40, %13
-  %42 = icmp slt i64 %41, 0
-  %43 = select i1 %42, i64 %7, i64 0
-  %44 = getelementptr i64, ptr %6, i64 %41
-  %45 = getelementptr i64, ptr %44, i64 %43
-  %46 = load i64, ptr %45, align 8
-  %47 = icmp eq i64 %46, 0
-  br i1 %47, label %50, label %21
-48:
-  %49 = icmp eq i64 %8, %4
-  br i1 %49, label %60, label %52
-50:
-  %51 = icmp eq i64 %8, %4
-  br i1 %51, label %60, label %53
-52:
-  br i1 %10, label %61, label %53
-53:
-  %54 = phi i64 [ %14, %52 ], [ %41, %50 ]
-  %55 = icmp slt i64 %8, 0
-  %56 = select i1 %55, i64 %4, i64 0
-  %57 = add i64 %56, %8
-  %58 = mul i64 %57, %5
-  %59 = getelementptr i64, ptr %3, i64 %58
-  br label %94
-60:
-  tail call fastcc void @1(ptr null)
-  br label %36
-61:
-  %62 = phi i64 [ %14, %52 ], [ %54, %94 ]
-  tail call fastcc void @1(ptr null)
-  %63 = add nsw i64 %8, 1
-  %64 = icmp slt i64 %62, 0
-  %65 = select i1 %64, i64 %7, i64 0
-  %66 = getelementptr i64, ptr %6, i64 %62
-  %67 = getelementptr i64, ptr %66, i64 %65
-  store i64 %63, ptr %67, align 8
-  br label %36
-68:
-  %69 = phi i64 [ %79, %68 ], [ 0, %9 ]
-  %70 = phi i64 [ %71, %68 ], [ 0, %9 ]
-  %71 = add nuw nsw i64 %70, 1
-  %72 = shl i64 %70, 3
-  %73 = add i64 %72, %1
-  %74 = inttoptr i64 %73 to ptr
-  %75 = load i64, ptr %74, align 8
-  %76 = xor i64 %75, %69
-  %77 = mul i64 %76, -7046029254386353131
-  %78 = lshr i64 %77, 29
-  %79 = xor i64 %78, %77
-  %80 = icmp eq i64 %2, %71
-  br i1 %80, label %11, label %68
-81:
-  %82 = phi i1 [ true, %29 ], [ %92, %81 ]
-  %83 = phi i64 [ 0, %29 ], [ %84, %81 ]
-  %84 = add nuw nsw i64 %83, 1
-  %85 = getelementptr i64, ptr %34, i64 %83
-  %86 = load i64, ptr %85, align 8
-  %87 = shl i64 %83, 3
-  %88 = add i64 %87, %1
-  %89 = inttoptr i64 %88 to ptr
-  %90 = load i64, ptr %89, align 8
-  %91 = icmp eq i64 %86, %90
-  %92 = and i1 %82, %91
-  %93 = icmp eq i64 %2, %84
-  br i1 %93, label %35, label %81
-94:
-  %95 = phi i64 [ 0, %53 ], [ %96, %94 ]
-  %96 = add nuw nsw i64 %95, 1
-  %97 = shl i64 %95, 3
-  %98 = add i64 %97, %1
-  %99 = inttoptr i64 %98 to ptr
-  %100 = load i64, ptr %99, align 8
-  %101 = getelementptr i64, ptr %59, i64 %95
-  store i64 %100, ptr %101, align 8
-  %102 = icmp eq i64 %2, %96
-  br i1 %102, label %61, label %94
 }
 define internal fastcc void @5(ptr noalias nonnull writeonly %0, ptr %1, ptr readonly %2, i64 %3, ptr %4, ptr %5, i64 %6, ptr %7, ptr writeonly %8, i64 %9) nounwind {
   tail call fastcc void @0(ptr %1)
@@ -3316,7 +3317,35 @@ define i64 @nearest(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr readon
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
   %22 = icmp sgt i64 %14, 0
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
   br i1 %22, label %23, label %27
 23:
   %24 = icmp eq i64 %8, 0

@@ -1,4 +1,4 @@
-; made from 5064d10e8f93662d0d100d9b9438caf3c3cd0ba54efcaf073c32afd8098640d6
+; made from 8ed9269dcf5d8c9a3729d3420fb3caba053671973c3ed5e196a10a22a3f360a1
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @evaluate_cases(ptr readonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, ptr readonly %6, i64 %7, i64 %8, ptr writeonly %9, i64 %10, i64 %11) nounwind {
   %13 = icmp slt i64 %10, 1
@@ -35,10 +35,10 @@ define i64 @evaluate_cases(ptr readonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 
   %39 = shl nsw i64 %38, 3
   %40 = add nsw i64 %39, %35
   %41 = add nsw i64 %39, %4
-  %42 = inttoptr i64 %41 to ptr
-  %43 = inttoptr i64 %40 to ptr
-  %44 = load <4 x i64>, ptr %43, align 8
-  store <4 x i64> %44, ptr %42, align 8
+  %42 = inttoptr i64 %40 to ptr
+  %43 = load <4 x i64>, ptr %42, align 8
+  %44 = inttoptr i64 %41 to ptr
+  store <4 x i64> %43, ptr %44, align 8
   %45 = add nuw nsw i64 %38, 4
   %46 = add nuw nsw i64 %38, 8
   %47 = icmp sgt i64 %46, %32
@@ -52,10 +52,10 @@ define i64 @evaluate_cases(ptr readonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 
   %53 = shl nsw i64 %49, 3
   %54 = add nsw i64 %53, %35
   %55 = add nsw i64 %53, %4
-  %56 = inttoptr i64 %55 to ptr
-  %57 = inttoptr i64 %54 to ptr
-  %58 = load <2 x i64>, ptr %57, align 8
-  store <2 x i64> %58, ptr %56, align 8
+  %56 = inttoptr i64 %54 to ptr
+  %57 = load <2 x i64>, ptr %56, align 8
+  %58 = inttoptr i64 %55 to ptr
+  store <2 x i64> %57, ptr %58, align 8
   %59 = add nsw i64 %49, 2
   br label %60
 60:
@@ -126,10 +126,10 @@ define i64 @successors(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, i64 %4)
   %17 = shl nsw i64 %16, 3
   %18 = add nsw i64 %17, %11
   %19 = add nsw i64 %17, %13
-  %20 = inttoptr i64 %19 to ptr
-  %21 = inttoptr i64 %18 to ptr
-  %22 = load <4 x i64>, ptr %21, align 8
-  store <4 x i64> %22, ptr %20, align 8
+  %20 = inttoptr i64 %18 to ptr
+  %21 = load <4 x i64>, ptr %20, align 8
+  %22 = inttoptr i64 %19 to ptr
+  store <4 x i64> %21, ptr %22, align 8
   %23 = add nuw nsw i64 %16, 4
   %24 = add nuw nsw i64 %16, 8
   %25 = icmp sgt i64 %24, %8
@@ -143,10 +143,10 @@ define i64 @successors(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, i64 %4)
   %31 = shl nsw i64 %27, 3
   %32 = add nsw i64 %31, %11
   %33 = add nsw i64 %31, %13
-  %34 = inttoptr i64 %33 to ptr
-  %35 = inttoptr i64 %32 to ptr
-  %36 = load <2 x i64>, ptr %35, align 8
-  store <2 x i64> %36, ptr %34, align 8
+  %34 = inttoptr i64 %32 to ptr
+  %35 = load <2 x i64>, ptr %34, align 8
+  %36 = inttoptr i64 %33 to ptr
+  store <2 x i64> %35, ptr %36, align 8
   %37 = add nsw i64 %27, 2
   br label %38
 38:
@@ -181,87 +181,6 @@ define i64 @successors(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, i64 %4)
   %63 = inttoptr i64 %54 to ptr
   %64 = tail call i64 %63(i64 %55, i64 %57, i64 %59, i64 %61, i64 %62)
   ret i64 %64
-}
-define i64 @rehash(ptr readonly %0, i64 returned %1, i64 %2, ptr %3, i64 %4, i64 %5, ptr %6, i64 %7) nounwind {
-  %9 = icmp slt i64 %1, 1
-  br i1 %9, label %72, label %10
-10:
-  %11 = icmp slt i64 %2, 1
-  %12 = icmp slt i64 %5, 1
-  %13 = add nsw i64 %7, -1
-  br label %57
-14:
-  br i1 %12, label %34, label %15
-15:
-  %16 = mul i64 %58, %5
-  %17 = getelementptr i64, ptr %3, i64 %16
-  br label %18
-18:
-  %19 = phi i64 [ 0, %15 ], [ %27, %18 ]
-  %20 = phi i64 [ 0, %15 ], [ %21, %18 ]
-  %21 = add nuw nsw i64 %20, 1
-  %22 = getelementptr i64, ptr %17, i64 %20
-  %23 = load i64, ptr %22, align 8
-  %24 = xor i64 %23, %19
-  %25 = mul i64 %24, -7046029254386353131
-  %26 = lshr i64 %25, 29
-  %27 = xor i64 %26, %25
-  %28 = icmp eq i64 %21, %5
-  br i1 %28, label %29, label %18
-29:
-  %30 = and i64 %27, %13
-  %31 = freeze i64 %30
-  %32 = icmp slt i64 %31, 0
-  %33 = select i1 %32, i64 %7, i64 0
-  br label %34
-34:
-  %35 = phi i64 [ 0, %14 ], [ %31, %29 ]
-  %36 = phi i64 [ 0, %14 ], [ %33, %29 ]
-  %37 = getelementptr i64, ptr %6, i64 %35
-  %38 = getelementptr i64, ptr %37, i64 %36
-  %39 = load i64, ptr %38, align 8
-  %40 = icmp eq i64 %39, 0
-  br i1 %40, label %51, label %41
-41:
-  %42 = phi i64 [ %44, %41 ], [ %35, %34 ]
-  %43 = add nsw i64 %42, 1
-  %44 = and i64 %43, %13
-  %45 = icmp slt i64 %44, 0
-  %46 = select i1 %45, i64 %7, i64 0
-  %47 = getelementptr i64, ptr %6, i64 %44
-  %48 = getelementptr i64, ptr %47, i64 %46
-  %49 = load i64, ptr %48, align 8
-  %50 = icmp eq i64 %49, 0
-  br i1 %50, label %51, label %41
-51:
-  %52 = phi i64 [ %36, %34 ], [ %46, %41 ]
-  %53 = phi i64 [ %35, %34 ], [ %44, %41 ]
-  %54 = getelementptr i64, ptr %6, i64 %53
-  %55 = getelementptr i64, ptr %54, i64 %52
-  store i64 %59, ptr %55, align 8
-  %56 = icmp eq i64 %59, %1
-  br i1 %56, label %72, label %57
-57:
-  %58 = phi i64 [ 0, %10 ], [ %59, %51 ]
-  %59 = add nuw nsw i64 %58, 1
-  br i1 %11, label %14, label %60
-60:
-  %61 = mul i64 %58, %2
-  %62 = getelementptr i64, ptr %0, i64 %61
-  %63 = mul i64 %58, %5
-  %64 = getelementptr i64, ptr %3, i64 %63
-  br label %65
-65:
-  %66 = phi i64 [ 0, %60 ], [ %67, %65 ]
-  %67 = add nuw nsw i64 %66, 1
-  %68 = getelementptr i64, ptr %62, i64 %66
-  %69 = load i64, ptr %68, align 8
-  %70 = getelementptr i64, ptr %64, i64 %66
-  store i64 %69, ptr %70, align 8
-  %71 = icmp eq i64 %2, %67
-  br i1 %71, label %14, label %65
-72:
-  ret i64 %1
 }
 define i64 @merge(i64 %0, ptr %1, i64 %2, i64 %3, ptr %4, i64 %5, i64 %6, ptr writeonly %7, i64 %8) nounwind {
   %10 = icmp slt i64 %8, 1
@@ -401,1419 +320,1417 @@ define i64 @merge(i64 %0, ptr %1, i64 %2, i64 %3, ptr %4, i64 %5, i64 %6, ptr wr
 }
 declare void @llvm.prefetch.p0(ptr readonly, i32 immarg, i32 immarg, i32 immarg)
 declare i64 @llvm.cttz.i64(i64, i1 immarg)
-define i64 @find_edges(ptr readonly %0, i64 %1, i64 %2, ptr readonly %3, i64 %4, ptr readonly %5, i64 %6, i64 %7, ptr %8, i64 %9, ptr %10, i64 %11, ptr %12, i64 %13, ptr writeonly %14, i64 %15, ptr %16, i64 %17, i64 %18, ptr %19, i64 %20, ptr %21, i64 %22, i64 %23, ptr %24, i64 %25, ptr %26, i64 %27) nounwind {
-  %29 = icmp slt i64 %7, 0
-  %30 = select i1 %29, i64 %1, i64 0
-  %31 = add i64 %30, %7
-  %32 = mul i64 %31, %2
-  %33 = getelementptr i64, ptr %0, i64 %32
-  %34 = select i1 %29, i64 %4, i64 0
-  %35 = getelementptr i64, ptr %3, i64 %7
-  %36 = getelementptr i64, ptr %35, i64 %34
-  %37 = load i64, ptr %36, align 8
-  %38 = getelementptr i8, ptr %5, i64 48
-  %39 = load i64, ptr %38, align 8
-  %40 = shl nsw i64 %39, 3
-  %41 = getelementptr i8, ptr %33, i64 32
+define i64 @find_edges(ptr readonly %0, i64 %1, i64 %2, ptr readonly %3, i64 %4, ptr readonly %5, i64 %6, i64 %7, ptr %8, i64 %9, ptr %10, i64 %11, ptr %12, i64 %13, ptr readnone %14, i64 %15, i64 %16, ptr writeonly %17, i64 %18, ptr %19, i64 %20, i64 %21, ptr %22, i64 %23, ptr %24, i64 %25, i64 %26, ptr %27, i64 %28, ptr %29, i64 %30) nounwind {
+  %32 = icmp slt i64 %7, 0
+  %33 = select i1 %32, i64 %1, i64 0
+  %34 = add i64 %33, %7
+  %35 = mul i64 %34, %2
+  %36 = getelementptr i64, ptr %0, i64 %35
+  %37 = select i1 %32, i64 %4, i64 0
+  %38 = getelementptr i64, ptr %3, i64 %7
+  %39 = getelementptr i64, ptr %38, i64 %37
+  %40 = load i64, ptr %39, align 8
+  %41 = getelementptr i8, ptr %5, i64 48
   %42 = load i64, ptr %41, align 8
-  %43 = icmp eq i64 %42, 0
-  %44 = load i64, ptr %26, align 8
-  %45 = icmp slt i64 %7, -1
-  %46 = select i1 %45, i64 %4, i64 0
-  %47 = getelementptr i8, ptr %35, i64 8
-  %48 = getelementptr i64, ptr %47, i64 %46
-  %49 = load i64, ptr %48, align 8
-  %50 = icmp slt i64 %44, %49
-  br i1 %50, label %51, label %1251
-51:
-  %52 = load i64, ptr %33, align 8
-  %53 = getelementptr i8, ptr %33, i64 360
-  %54 = getelementptr i8, ptr %33, i64 80
-  %55 = getelementptr i8, ptr %5, i64 8
-  %56 = getelementptr i8, ptr %5, i64 40
-  %57 = getelementptr i8, ptr %5, i64 16
-  %58 = getelementptr i8, ptr %5, i64 24
-  %59 = getelementptr i8, ptr %5, i64 32
-  %60 = icmp eq i64 %39, 0
-  %61 = icmp sgt i64 %39, 0
-  %62 = icmp sgt i64 %52, 3
-  %63 = and i64 %52, 2
-  %64 = icmp eq i64 %63, 0
-  %65 = and i64 %52, 1
-  %66 = icmp eq i64 %65, 0
-  %67 = tail call i64 @llvm.usub.sat.i64(i64 %52, i64 12)
-  %68 = icmp sgt i64 %67, 0
-  %69 = shl nsw i64 %67, 3
-  %70 = sub nsw i64 %52, %67
-  %71 = add nsw i64 %70, -4
-  %72 = shl i64 %71, 2
-  %73 = and i64 %72, -8
-  %74 = shl i64 %71, 3
-  %75 = getelementptr i8, ptr %5, i64 56
-  %76 = getelementptr i8, ptr %5, i64 64
-  %77 = getelementptr i8, ptr %5, i64 72
-  %78 = getelementptr i8, ptr %26, i64 8
-  %79 = add nsw i64 %20, -1
-  %80 = getelementptr i8, ptr %5, i64 104
-  %81 = getelementptr i8, ptr %5, i64 112
-  %82 = getelementptr i8, ptr %5, i64 88
+  %43 = shl nsw i64 %42, 3
+  %44 = getelementptr i8, ptr %36, i64 32
+  %45 = load i64, ptr %44, align 8
+  %46 = icmp eq i64 %45, 0
+  %47 = load i64, ptr %29, align 8
+  %48 = icmp slt i64 %7, -1
+  %49 = select i1 %48, i64 %4, i64 0
+  %50 = getelementptr i8, ptr %38, i64 8
+  %51 = getelementptr i64, ptr %50, i64 %49
+  %52 = load i64, ptr %51, align 8
+  %53 = icmp slt i64 %47, %52
+  br i1 %53, label %54, label %1252
+54:
+  %55 = load i64, ptr %36, align 8
+  %56 = getelementptr i8, ptr %36, i64 360
+  %57 = getelementptr i8, ptr %36, i64 80
+  %58 = getelementptr i8, ptr %5, i64 8
+  %59 = getelementptr i8, ptr %5, i64 40
+  %60 = getelementptr i8, ptr %5, i64 16
+  %61 = getelementptr i8, ptr %5, i64 24
+  %62 = getelementptr i8, ptr %5, i64 32
+  %63 = icmp eq i64 %42, 0
+  %64 = icmp sgt i64 %42, 0
+  %65 = icmp sgt i64 %55, 3
+  %66 = and i64 %55, 2
+  %67 = icmp eq i64 %66, 0
+  %68 = and i64 %55, 1
+  %69 = icmp eq i64 %68, 0
+  %70 = tail call i64 @llvm.usub.sat.i64(i64 %55, i64 12)
+  %71 = icmp sgt i64 %70, 0
+  %72 = shl nsw i64 %70, 3
+  %73 = sub nsw i64 %55, %70
+  %74 = add nsw i64 %73, -4
+  %75 = shl i64 %74, 2
+  %76 = and i64 %75, -8
+  %77 = shl i64 %74, 3
+  %78 = getelementptr i8, ptr %5, i64 56
+  %79 = getelementptr i8, ptr %5, i64 64
+  %80 = getelementptr i8, ptr %29, i64 8
+  %81 = icmp slt i64 %21, 1
+  %82 = add nsw i64 %23, -1
   %83 = getelementptr i8, ptr %5, i64 96
-  %84 = getelementptr i8, ptr %33, i64 40
-  %85 = getelementptr i8, ptr %26, i64 16
-  %86 = icmp slt i64 %23, 1
-  %87 = add nsw i64 %25, -1
-  %88 = icmp sgt i64 %52, 4
-  %89 = add nsw i64 %52, -1
-  %90 = icmp slt i64 %52, 2
-  %91 = and i64 %89, -9223372036854775807
-  %92 = icmp eq i64 %91, 1
-  %93 = icmp ugt i64 %89, 1
-  %94 = zext i1 %93 to i64
-  %95 = zext i1 %92 to i64
-  %96 = add nuw nsw i64 %95, %94
-  %97 = shl i64 %89, 3
-  %98 = shl i64 %70, 2
-  %99 = and i64 %98, -8
-  %100 = add i64 %99, -16
-  %101 = shl i64 %52, 3
-  %102 = add i64 %101, -32
-  %103 = getelementptr i8, ptr %5, i64 80
-  %104 = icmp eq i64 %96, 0
-  %105 = select i1 %90, i1 true, i1 %104
-  br label %106
-106:
-  %107 = phi i64 [ %996, %1248 ], [ %44, %51 ]
-  store i64 %107, ptr %26, align 8
-  %108 = icmp slt i64 %107, 0
-  %109 = select i1 %108, i64 %9, i64 0
-  %110 = getelementptr i64, ptr %8, i64 %107
-  %111 = getelementptr i64, ptr %110, i64 %109
-  %112 = load i64, ptr %111, align 8
-  %113 = load i64, ptr %48, align 8
-  %114 = icmp slt i64 %107, %113
-  br i1 %114, label %115, label %995
-115:
-  %116 = phi i64 [ %986, %979 ], [ %107, %106 ]
-  %117 = phi i64 [ %980, %979 ], [ %112, %106 ]
-  %118 = phi i64 [ %194, %979 ], [ 0, %106 ]
-  %119 = load i64, ptr %53, align 8
-  %120 = inttoptr i64 %119 to ptr
-  %121 = load i64, ptr %120, align 8
-  %122 = icmp eq i64 %121, 0
-  br i1 %122, label %123, label %1279
-123:
-  %124 = sub nsw i64 %116, %37
-  %125 = load i64, ptr %54, align 8
-  %126 = load i64, ptr %33, align 8
-  %127 = shl i64 %124, 3
-  %128 = mul i64 %127, %126
-  %129 = add nsw i64 %128, %125
-  %130 = load i64, ptr %55, align 8
-  %131 = icmp sgt i64 %126, 3
-  br i1 %131, label %132, label %143
-132:
-  %133 = phi i64 [ %140, %132 ], [ 0, %123 ]
-  %134 = shl nsw i64 %133, 3
-  %135 = add nsw i64 %134, %129
-  %136 = add nsw i64 %134, %130
-  %137 = inttoptr i64 %136 to ptr
-  %138 = inttoptr i64 %135 to ptr
-  %139 = load <4 x i64>, ptr %138, align 8
-  store <4 x i64> %139, ptr %137, align 8
-  %140 = add nuw nsw i64 %133, 4
-  %141 = add nuw nsw i64 %133, 8
-  %142 = icmp sgt i64 %141, %126
-  br i1 %142, label %143, label %132
-143:
-  %144 = phi i64 [ 0, %123 ], [ %140, %132 ]
-  %145 = and i64 %126, 2
-  %146 = icmp eq i64 %145, 0
-  br i1 %146, label %155, label %147
-147:
-  %148 = shl nsw i64 %144, 3
-  %149 = add nsw i64 %148, %129
-  %150 = add nsw i64 %148, %130
-  %151 = inttoptr i64 %150 to ptr
-  %152 = inttoptr i64 %149 to ptr
-  %153 = load <2 x i64>, ptr %152, align 8
-  store <2 x i64> %153, ptr %151, align 8
-  %154 = add nsw i64 %144, 2
-  br label %155
-155:
-  %156 = phi i64 [ %154, %147 ], [ %144, %143 ]
-  %157 = and i64 %126, 1
-  %158 = icmp eq i64 %157, 0
-  br i1 %158, label %166, label %159
-159:
-  %160 = shl i64 %156, 3
-  %161 = add i64 %160, %129
-  %162 = inttoptr i64 %161 to ptr
-  %163 = load i64, ptr %162, align 8
-  %164 = add i64 %160, %130
+  %84 = getelementptr i8, ptr %5, i64 104
+  %85 = getelementptr i8, ptr %5, i64 80
+  %86 = getelementptr i8, ptr %5, i64 88
+  %87 = getelementptr i8, ptr %36, i64 40
+  %88 = getelementptr i8, ptr %29, i64 16
+  %89 = icmp slt i64 %26, 1
+  %90 = add nsw i64 %28, -1
+  %91 = icmp sgt i64 %55, 4
+  %92 = add nsw i64 %55, -1
+  %93 = icmp slt i64 %55, 2
+  %94 = and i64 %92, -9223372036854775807
+  %95 = icmp eq i64 %94, 1
+  %96 = icmp ugt i64 %92, 1
+  %97 = zext i1 %96 to i64
+  %98 = zext i1 %95 to i64
+  %99 = add nuw nsw i64 %98, %97
+  %100 = shl i64 %92, 3
+  %101 = shl i64 %73, 2
+  %102 = and i64 %101, -8
+  %103 = add i64 %102, -16
+  %104 = shl i64 %55, 3
+  %105 = add i64 %104, -32
+  %106 = getelementptr i8, ptr %5, i64 72
+  %107 = icmp eq i64 %99, 0
+  %108 = select i1 %93, i1 true, i1 %107
+  br label %109
+109:
+  %110 = phi i64 [ %997, %1249 ], [ %47, %54 ]
+  store i64 %110, ptr %29, align 8
+  %111 = icmp slt i64 %110, 0
+  %112 = select i1 %111, i64 %9, i64 0
+  %113 = getelementptr i64, ptr %8, i64 %110
+  %114 = getelementptr i64, ptr %113, i64 %112
+  %115 = load i64, ptr %114, align 8
+  %116 = load i64, ptr %51, align 8
+  %117 = icmp slt i64 %110, %116
+  br i1 %117, label %118, label %996
+118:
+  %119 = phi i64 [ %987, %980 ], [ %110, %109 ]
+  %120 = phi i64 [ %981, %980 ], [ %115, %109 ]
+  %121 = phi i64 [ %197, %980 ], [ 0, %109 ]
+  %122 = load i64, ptr %56, align 8
+  %123 = inttoptr i64 %122 to ptr
+  %124 = load i64, ptr %123, align 8
+  %125 = icmp eq i64 %124, 0
+  br i1 %125, label %126, label %1280
+126:
+  %127 = sub nsw i64 %119, %40
+  %128 = load i64, ptr %57, align 8
+  %129 = load i64, ptr %36, align 8
+  %130 = shl i64 %127, 3
+  %131 = mul i64 %130, %129
+  %132 = add nsw i64 %131, %128
+  %133 = load i64, ptr %58, align 8
+  %134 = icmp sgt i64 %129, 3
+  br i1 %134, label %135, label %146
+135:
+  %136 = phi i64 [ %143, %135 ], [ 0, %126 ]
+  %137 = shl nsw i64 %136, 3
+  %138 = add nsw i64 %137, %132
+  %139 = add nsw i64 %137, %133
+  %140 = inttoptr i64 %138 to ptr
+  %141 = load <4 x i64>, ptr %140, align 8
+  %142 = inttoptr i64 %139 to ptr
+  store <4 x i64> %141, ptr %142, align 8
+  %143 = add nuw nsw i64 %136, 4
+  %144 = add nuw nsw i64 %136, 8
+  %145 = icmp sgt i64 %144, %129
+  br i1 %145, label %146, label %135
+146:
+  %147 = phi i64 [ 0, %126 ], [ %143, %135 ]
+  %148 = and i64 %129, 2
+  %149 = icmp eq i64 %148, 0
+  br i1 %149, label %158, label %150
+150:
+  %151 = shl nsw i64 %147, 3
+  %152 = add nsw i64 %151, %132
+  %153 = add nsw i64 %151, %133
+  %154 = inttoptr i64 %152 to ptr
+  %155 = load <2 x i64>, ptr %154, align 8
+  %156 = inttoptr i64 %153 to ptr
+  store <2 x i64> %155, ptr %156, align 8
+  %157 = add nsw i64 %147, 2
+  br label %158
+158:
+  %159 = phi i64 [ %157, %150 ], [ %147, %146 ]
+  %160 = and i64 %129, 1
+  %161 = icmp eq i64 %160, 0
+  br i1 %161, label %169, label %162
+162:
+  %163 = shl i64 %159, 3
+  %164 = add i64 %163, %132
   %165 = inttoptr i64 %164 to ptr
-  store i64 %163, ptr %165, align 8
-  br label %166
-166:
-  %167 = load i64, ptr %56, align 8
-  %168 = add i64 %167, 8
-  %169 = inttoptr i64 %168 to ptr
-  store i64 0, ptr %169, align 8
-  %170 = load i64, ptr %5, align 8
-  %171 = load i64, ptr %55, align 8
-  %172 = load i64, ptr %57, align 8
-  %173 = load i64, ptr %38, align 8
-  %174 = shl i64 %118, 3
-  %175 = mul i64 %174, %173
-  %176 = add nsw i64 %175, %172
-  %177 = load i64, ptr %58, align 8
-  %178 = sub nsw i64 %177, %118
-  %179 = load i64, ptr %59, align 8
-  %180 = load i64, ptr %56, align 8
-  %181 = inttoptr i64 %170 to ptr
-  %182 = tail call i64 %181(i64 %171, i64 %176, i64 %178, i64 %179, i64 %180)
-  %183 = load i64, ptr %58, align 8
-  %184 = sub nsw i64 %183, %118
-  %185 = icmp sgt i64 %182, %184
-  br i1 %185, label %186, label %190
-186:
-  %187 = icmp eq i64 %118, 0
-  br i1 %187, label %188, label %995
-188:
-  %189 = getelementptr i8, ptr %26, i64 24
-  store i64 %182, ptr %189, align 8
-  br label %1279
-190:
-  %191 = load i64, ptr %57, align 8
-  %192 = mul nsw i64 %118, %40
-  %193 = add nsw i64 %191, %192
-  %194 = add nsw i64 %182, %118
-  %195 = mul i64 %182, %40
-  %196 = icmp sgt i64 %195, 0
-  br i1 %60, label %1279, label %1257
-197:
-  br i1 %68, label %198, label %231
-198:
-  %199 = phi i64 [ %229, %198 ], [ 0, %197 ]
-  %200 = phi i64 [ %228, %198 ], [ 0, %197 ]
-  %201 = shl nsw i64 %199, 3
-  %202 = add nsw i64 %201, %1271
-  %203 = add nsw i64 %201, %1275
-  %204 = inttoptr i64 %202 to ptr
-  %205 = load <4 x i64>, ptr %204, align 8
-  %206 = add i64 %202, 32
-  %207 = inttoptr i64 %206 to ptr
+  %166 = load i64, ptr %165, align 8
+  %167 = add i64 %163, %133
+  %168 = inttoptr i64 %167 to ptr
+  store i64 %166, ptr %168, align 8
+  br label %169
+169:
+  %170 = load i64, ptr %59, align 8
+  %171 = add i64 %170, 8
+  %172 = inttoptr i64 %171 to ptr
+  store i64 0, ptr %172, align 8
+  %173 = load i64, ptr %5, align 8
+  %174 = load i64, ptr %58, align 8
+  %175 = load i64, ptr %60, align 8
+  %176 = load i64, ptr %41, align 8
+  %177 = shl i64 %121, 3
+  %178 = mul i64 %177, %176
+  %179 = add nsw i64 %178, %175
+  %180 = load i64, ptr %61, align 8
+  %181 = sub nsw i64 %180, %121
+  %182 = load i64, ptr %62, align 8
+  %183 = load i64, ptr %59, align 8
+  %184 = inttoptr i64 %173 to ptr
+  %185 = tail call i64 %184(i64 %174, i64 %179, i64 %181, i64 %182, i64 %183)
+  %186 = load i64, ptr %61, align 8
+  %187 = sub nsw i64 %186, %121
+  %188 = icmp sgt i64 %185, %187
+  br i1 %188, label %189, label %193
+189:
+  %190 = icmp eq i64 %121, 0
+  br i1 %190, label %191, label %996
+191:
+  %192 = getelementptr i8, ptr %29, i64 24
+  store i64 %185, ptr %192, align 8
+  br label %1280
+193:
+  %194 = load i64, ptr %60, align 8
+  %195 = mul nsw i64 %121, %43
+  %196 = add nsw i64 %194, %195
+  %197 = add nsw i64 %185, %121
+  %198 = mul i64 %185, %43
+  %199 = icmp sgt i64 %198, 0
+  br i1 %63, label %1280, label %1258
+200:
+  br i1 %71, label %201, label %234
+201:
+  %202 = phi i64 [ %232, %201 ], [ 0, %200 ]
+  %203 = phi i64 [ %231, %201 ], [ 0, %200 ]
+  %204 = shl nsw i64 %202, 3
+  %205 = add nsw i64 %204, %1272
+  %206 = add nsw i64 %204, %1276
+  %207 = inttoptr i64 %205 to ptr
   %208 = load <4 x i64>, ptr %207, align 8
-  %209 = add i64 %202, 64
+  %209 = add i64 %205, 32
   %210 = inttoptr i64 %209 to ptr
   %211 = load <4 x i64>, ptr %210, align 8
-  %212 = inttoptr i64 %203 to ptr
-  %213 = load <4 x i64>, ptr %212, align 8
-  %214 = add i64 %203, 32
-  %215 = inttoptr i64 %214 to ptr
+  %212 = add i64 %205, 64
+  %213 = inttoptr i64 %212 to ptr
+  %214 = load <4 x i64>, ptr %213, align 8
+  %215 = inttoptr i64 %206 to ptr
   %216 = load <4 x i64>, ptr %215, align 8
-  %217 = add i64 %203, 64
+  %217 = add i64 %206, 32
   %218 = inttoptr i64 %217 to ptr
   %219 = load <4 x i64>, ptr %218, align 8
-  %220 = icmp ne <4 x i64> %205, %213
-  %221 = icmp ne <4 x i64> %208, %216
-  %222 = or <4 x i1> %220, %221
-  %223 = icmp ne <4 x i64> %211, %219
-  %224 = or <4 x i1> %222, %223
-  %225 = bitcast <4 x i1> %224 to i4
-  %226 = icmp ne i4 %225, 0
-  %227 = zext i1 %226 to i64
-  %228 = or i64 %200, %227
-  %229 = add nuw nsw i64 %199, 12
-  %230 = icmp slt i64 %229, %67
-  br i1 %230, label %198, label %231
-231:
-  %232 = phi i64 [ 0, %197 ], [ %228, %198 ]
-  %233 = add nsw i64 %1271, %69
-  %234 = add nsw i64 %1275, %69
-  %235 = inttoptr i64 %233 to ptr
-  %236 = load <4 x i64>, ptr %235, align 8
-  %237 = add i64 %233, %73
-  %238 = inttoptr i64 %237 to ptr
+  %220 = add i64 %206, 64
+  %221 = inttoptr i64 %220 to ptr
+  %222 = load <4 x i64>, ptr %221, align 8
+  %223 = icmp ne <4 x i64> %208, %216
+  %224 = icmp ne <4 x i64> %211, %219
+  %225 = or <4 x i1> %223, %224
+  %226 = icmp ne <4 x i64> %214, %222
+  %227 = or <4 x i1> %225, %226
+  %228 = bitcast <4 x i1> %227 to i4
+  %229 = icmp ne i4 %228, 0
+  %230 = zext i1 %229 to i64
+  %231 = or i64 %203, %230
+  %232 = add nuw nsw i64 %202, 12
+  %233 = icmp slt i64 %232, %70
+  br i1 %233, label %201, label %234
+234:
+  %235 = phi i64 [ 0, %200 ], [ %231, %201 ]
+  %236 = add nsw i64 %1272, %72
+  %237 = add nsw i64 %1276, %72
+  %238 = inttoptr i64 %236 to ptr
   %239 = load <4 x i64>, ptr %238, align 8
-  %240 = add i64 %233, %74
+  %240 = add i64 %236, %76
   %241 = inttoptr i64 %240 to ptr
   %242 = load <4 x i64>, ptr %241, align 8
-  %243 = inttoptr i64 %234 to ptr
-  %244 = load <4 x i64>, ptr %243, align 8
-  %245 = add i64 %234, %73
-  %246 = inttoptr i64 %245 to ptr
+  %243 = add i64 %236, %77
+  %244 = inttoptr i64 %243 to ptr
+  %245 = load <4 x i64>, ptr %244, align 8
+  %246 = inttoptr i64 %237 to ptr
   %247 = load <4 x i64>, ptr %246, align 8
-  %248 = add i64 %234, %74
+  %248 = add i64 %237, %76
   %249 = inttoptr i64 %248 to ptr
   %250 = load <4 x i64>, ptr %249, align 8
-  %251 = icmp ne <4 x i64> %236, %244
-  %252 = icmp ne <4 x i64> %239, %247
-  %253 = or <4 x i1> %251, %252
-  %254 = icmp ne <4 x i64> %242, %250
-  %255 = or <4 x i1> %253, %254
-  %256 = bitcast <4 x i1> %255 to i4
-  %257 = icmp ne i4 %256, 0
-  %258 = zext i1 %257 to i64
-  %259 = or i64 %232, %258
-  br label %1276
-260:
-  br i1 %64, label %269, label %261
-261:
-  %262 = inttoptr i64 %1271 to ptr
-  %263 = load <2 x i64>, ptr %262, align 8
-  %264 = inttoptr i64 %1275 to ptr
-  %265 = load <2 x i64>, ptr %264, align 8
-  %266 = icmp ne <2 x i64> %263, %265
-  %267 = bitcast <2 x i1> %266 to i2
-  %268 = zext i2 %267 to i64
-  br label %269
-269:
-  %270 = phi i64 [ 16, %261 ], [ 0, %260 ]
-  %271 = phi i64 [ %268, %261 ], [ 0, %260 ]
-  br i1 %66, label %1276, label %272
+  %251 = add i64 %237, %77
+  %252 = inttoptr i64 %251 to ptr
+  %253 = load <4 x i64>, ptr %252, align 8
+  %254 = icmp ne <4 x i64> %239, %247
+  %255 = icmp ne <4 x i64> %242, %250
+  %256 = or <4 x i1> %254, %255
+  %257 = icmp ne <4 x i64> %245, %253
+  %258 = or <4 x i1> %256, %257
+  %259 = bitcast <4 x i1> %258 to i4
+  %260 = icmp ne i4 %259, 0
+  %261 = zext i1 %260 to i64
+  %262 = or i64 %235, %261
+  br label %1277
+263:
+  br i1 %67, label %272, label %264
+264:
+  %265 = inttoptr i64 %1272 to ptr
+  %266 = load <2 x i64>, ptr %265, align 8
+  %267 = inttoptr i64 %1276 to ptr
+  %268 = load <2 x i64>, ptr %267, align 8
+  %269 = icmp ne <2 x i64> %266, %268
+  %270 = bitcast <2 x i1> %269 to i2
+  %271 = zext i2 %270 to i64
+  br label %272
 272:
-  %273 = add i64 %270, %1271
-  %274 = inttoptr i64 %273 to ptr
-  %275 = load i64, ptr %274, align 8
-  %276 = add i64 %270, %1275
+  %273 = phi i64 [ 16, %264 ], [ 0, %263 ]
+  %274 = phi i64 [ %271, %264 ], [ 0, %263 ]
+  br i1 %69, label %1277, label %275
+275:
+  %276 = add i64 %273, %1272
   %277 = inttoptr i64 %276 to ptr
   %278 = load i64, ptr %277, align 8
-  %279 = icmp ne i64 %275, %278
-  %280 = zext i1 %279 to i64
-  %281 = or i64 %271, %280
-  br label %1276
-282:
-  %283 = load i64, ptr %75, align 8
-  %284 = shl i64 %283, 3
-  %285 = add i64 %284, %1271
-  %286 = inttoptr i64 %285 to ptr
-  %287 = load i64, ptr %286, align 8
-  %288 = icmp eq i64 %287, 0
-  br i1 %288, label %394, label %289
-289:
-  %290 = load i64, ptr %76, align 8
-  %291 = load i64, ptr %77, align 8
-  %292 = load i64, ptr %78, align 8
-  %293 = icmp slt i64 %291, 1
-  br i1 %293, label %299, label %349
-294:
-  %295 = and i64 %361, %79
-  %296 = freeze i64 %295
-  %297 = icmp slt i64 %296, 0
-  %298 = select i1 %297, i64 %20, i64 0
-  br label %299
-299:
-  %300 = phi i64 [ 0, %289 ], [ %296, %294 ]
-  %301 = phi i64 [ 0, %289 ], [ %298, %294 ]
-  %302 = getelementptr i64, ptr %19, i64 %300
-  %303 = getelementptr i64, ptr %302, i64 %301
-  %304 = load i64, ptr %303, align 8
-  %305 = icmp eq i64 %304, 0
-  br i1 %305, label %330, label %306
-306:
-  %307 = phi i64 [ %323, %321 ], [ %300, %299 ]
-  %308 = icmp slt i64 %307, 0
-  %309 = select i1 %308, i64 %20, i64 0
-  %310 = getelementptr i64, ptr %19, i64 %307
-  %311 = getelementptr i64, ptr %310, i64 %309
-  %312 = load i64, ptr %311, align 8
-  %313 = add nsw i64 %312, -1
-  br i1 %293, label %387, label %314
-314:
-  %315 = icmp sgt i64 %312, 0
-  %316 = select i1 %315, i64 0, i64 %17
-  %317 = add i64 %316, %313
-  %318 = mul i64 %317, %18
-  %319 = getelementptr i64, ptr %16, i64 %318
-  br label %363
-320:
-  br i1 %375, label %387, label %321
+  %279 = add i64 %273, %1276
+  %280 = inttoptr i64 %279 to ptr
+  %281 = load i64, ptr %280, align 8
+  %282 = icmp ne i64 %278, %281
+  %283 = zext i1 %282 to i64
+  %284 = or i64 %274, %283
+  br label %1277
+285:
+  %286 = load i64, ptr %78, align 8
+  %287 = shl i64 %286, 3
+  %288 = add i64 %287, %1272
+  %289 = inttoptr i64 %288 to ptr
+  %290 = load i64, ptr %289, align 8
+  %291 = icmp eq i64 %290, 0
+  br i1 %291, label %395, label %292
+292:
+  %293 = load i64, ptr %79, align 8
+  %294 = load i64, ptr %80, align 8
+  br i1 %81, label %300, label %350
+295:
+  %296 = and i64 %362, %82
+  %297 = freeze i64 %296
+  %298 = icmp slt i64 %297, 0
+  %299 = select i1 %298, i64 %23, i64 0
+  br label %300
+300:
+  %301 = phi i64 [ 0, %292 ], [ %297, %295 ]
+  %302 = phi i64 [ 0, %292 ], [ %299, %295 ]
+  %303 = getelementptr i64, ptr %22, i64 %301
+  %304 = getelementptr i64, ptr %303, i64 %302
+  %305 = load i64, ptr %304, align 8
+  %306 = icmp eq i64 %305, 0
+  br i1 %306, label %331, label %307
+307:
+  %308 = phi i64 [ %324, %322 ], [ %301, %300 ]
+  %309 = icmp slt i64 %308, 0
+  %310 = select i1 %309, i64 %23, i64 0
+  %311 = getelementptr i64, ptr %22, i64 %308
+  %312 = getelementptr i64, ptr %311, i64 %310
+  %313 = load i64, ptr %312, align 8
+  %314 = add nsw i64 %313, -1
+  br i1 %81, label %388, label %315
+315:
+  %316 = icmp sgt i64 %313, 0
+  %317 = select i1 %316, i64 0, i64 %20
+  %318 = add i64 %317, %314
+  %319 = mul i64 %318, %21
+  %320 = getelementptr i64, ptr %19, i64 %319
+  br label %364
 321:
-  %322 = add nsw i64 %307, 1
-  %323 = and i64 %322, %79
-  %324 = icmp slt i64 %323, 0
-  %325 = select i1 %324, i64 %20, i64 0
-  %326 = getelementptr i64, ptr %19, i64 %323
-  %327 = getelementptr i64, ptr %326, i64 %325
-  %328 = load i64, ptr %327, align 8
-  %329 = icmp eq i64 %328, 0
-  br i1 %329, label %332, label %306
-330:
-  %331 = icmp eq i64 %292, %17
-  br i1 %331, label %1279, label %334
-332:
-  %333 = icmp eq i64 %292, %17
-  br i1 %333, label %1279, label %335
-334:
-  br i1 %293, label %342, label %335
+  br i1 %376, label %388, label %322
+322:
+  %323 = add nsw i64 %308, 1
+  %324 = and i64 %323, %82
+  %325 = icmp slt i64 %324, 0
+  %326 = select i1 %325, i64 %23, i64 0
+  %327 = getelementptr i64, ptr %22, i64 %324
+  %328 = getelementptr i64, ptr %327, i64 %326
+  %329 = load i64, ptr %328, align 8
+  %330 = icmp eq i64 %329, 0
+  br i1 %330, label %333, label %307
+331:
+  %332 = icmp eq i64 %294, %20
+  br i1 %332, label %1280, label %335
+333:
+  %334 = icmp eq i64 %294, %20
+  br i1 %334, label %1280, label %336
 335:
-  %336 = phi i64 [ %300, %334 ], [ %323, %332 ]
-  %337 = icmp slt i64 %292, 0
-  %338 = select i1 %337, i64 %17, i64 0
-  %339 = add i64 %338, %292
-  %340 = mul i64 %339, %18
-  %341 = getelementptr i64, ptr %16, i64 %340
-  br label %377
-342:
-  %343 = phi i64 [ %300, %334 ], [ %336, %377 ]
-  %344 = add nsw i64 %292, 1
-  %345 = icmp slt i64 %343, 0
-  %346 = select i1 %345, i64 %20, i64 0
-  %347 = getelementptr i64, ptr %19, i64 %343
-  %348 = getelementptr i64, ptr %347, i64 %346
-  store i64 %344, ptr %348, align 8
-  br label %387
-349:
-  %350 = phi i64 [ %361, %349 ], [ 0, %289 ]
-  %351 = phi i64 [ %352, %349 ], [ 0, %289 ]
-  %352 = add nuw nsw i64 %351, 1
-  %353 = add i64 %351, %290
-  %354 = shl i64 %353, 3
-  %355 = add i64 %354, %1271
-  %356 = inttoptr i64 %355 to ptr
-  %357 = load i64, ptr %356, align 8
-  %358 = xor i64 %357, %350
-  %359 = mul i64 %358, -7046029254386353131
-  %360 = lshr i64 %359, 29
-  %361 = xor i64 %360, %359
-  %362 = icmp eq i64 %291, %352
-  br i1 %362, label %294, label %349
-363:
-  %364 = phi i1 [ true, %314 ], [ %375, %363 ]
-  %365 = phi i64 [ 0, %314 ], [ %366, %363 ]
-  %366 = add nuw nsw i64 %365, 1
-  %367 = getelementptr i64, ptr %319, i64 %365
-  %368 = load i64, ptr %367, align 8
-  %369 = add i64 %365, %290
-  %370 = shl i64 %369, 3
-  %371 = add i64 %370, %1271
-  %372 = inttoptr i64 %371 to ptr
-  %373 = load i64, ptr %372, align 8
-  %374 = icmp eq i64 %368, %373
-  %375 = and i1 %364, %374
-  %376 = icmp eq i64 %291, %366
-  br i1 %376, label %320, label %363
-377:
-  %378 = phi i64 [ 0, %335 ], [ %379, %377 ]
-  %379 = add nuw nsw i64 %378, 1
-  %380 = add i64 %378, %290
-  %381 = shl i64 %380, 3
-  %382 = add i64 %381, %1271
-  %383 = inttoptr i64 %382 to ptr
-  %384 = load i64, ptr %383, align 8
-  %385 = getelementptr i64, ptr %341, i64 %378
-  store i64 %384, ptr %385, align 8
-  %386 = icmp eq i64 %291, %379
-  br i1 %386, label %342, label %377
-387:
-  %388 = phi i64 [ %292, %342 ], [ %313, %306 ], [ %313, %320 ]
-  %389 = icmp slt i64 %388, 0
-  br i1 %389, label %1279, label %390
-390:
-  %391 = load i64, ptr %78, align 8
-  %392 = add nuw nsw i64 %388, 1
-  %393 = tail call i64 @llvm.smax.i64(i64 %392, i64 %391)
-  store i64 %393, ptr %78, align 8
-  br label %394
-394:
-  %395 = phi i1 [ false, %390 ], [ %1269, %282 ]
-  br i1 %43, label %823, label %396
-396:
-  %397 = sub nsw i64 %1270, %112
-  %398 = load i64, ptr %33, align 8
-  %399 = load i64, ptr %80, align 8
-  %400 = icmp sgt i64 %398, 4
-  br i1 %400, label %401, label %491
-401:
-  %402 = tail call i64 @llvm.usub.sat.i64(i64 %398, i64 12)
-  %403 = icmp samesign ult i64 %398, 13
-  br i1 %403, label %446, label %404
-404:
-  %405 = phi i64 [ %443, %404 ], [ -7046029254386353131, %401 ]
-  %406 = phi i64 [ %444, %404 ], [ 0, %401 ]
-  %407 = shl nsw i64 %406, 3
-  %408 = add nsw i64 %407, %1271
-  %409 = inttoptr i64 %408 to ptr
-  %410 = load <8 x i32>, ptr %409, align 8
-  %411 = add i64 %408, 32
-  %412 = inttoptr i64 %411 to ptr
-  %413 = load <8 x i32>, ptr %412, align 8
-  %414 = add i64 %408, 64
-  %415 = inttoptr i64 %414 to ptr
-  %416 = load <8 x i32>, ptr %415, align 8
-  %417 = add <8 x i32> %410, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
-  %418 = bitcast <8 x i32> %417 to <4 x i64>
-  %419 = bitcast <8 x i32> %417 to <4 x i64>
-  %420 = and <4 x i64> %419, splat (i64 4294967295)
-  %421 = lshr <4 x i64> %418, splat (i64 32)
-  %422 = mul nuw <4 x i64> %420, %421
-  %423 = add <8 x i32> %413, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
-  %424 = bitcast <8 x i32> %423 to <4 x i64>
-  %425 = bitcast <8 x i32> %423 to <4 x i64>
-  %426 = and <4 x i64> %425, splat (i64 4294967295)
-  %427 = lshr <4 x i64> %424, splat (i64 32)
-  %428 = mul nuw <4 x i64> %426, %427
-  %429 = add <8 x i32> %416, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
-  %430 = bitcast <8 x i32> %429 to <4 x i64>
-  %431 = bitcast <8 x i32> %429 to <4 x i64>
-  %432 = and <4 x i64> %431, splat (i64 4294967295)
-  %433 = lshr <4 x i64> %430, splat (i64 32)
-  %434 = mul nuw <4 x i64> %432, %433
-  %435 = add <4 x i64> %428, %422
-  %436 = add <4 x i64> %435, %434
-  %437 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %436)
-  %438 = xor i64 %437, %405
-  %439 = zext i64 %438 to i128
-  %440 = mul nuw i128 %439, 15485907386658061715
-  %441 = lshr i128 %440, 64
-  %442 = xor i128 %441, %440
-  %443 = trunc i128 %442 to i64
-  %444 = add nuw nsw i64 %406, 12
-  %445 = icmp slt i64 %444, %402
-  br i1 %445, label %404, label %446
-446:
-  %447 = phi i64 [ -7046029254386353131, %401 ], [ %443, %404 ]
-  %448 = shl nsw i64 %402, 3
-  %449 = add nsw i64 %448, %1271
-  %450 = sub nsw i64 %398, %402
-  %451 = inttoptr i64 %449 to ptr
-  %452 = load <8 x i32>, ptr %451, align 8
-  %453 = shl i64 %450, 2
-  %454 = and i64 %453, -8
-  %455 = add i64 %449, -16
-  %456 = add i64 %455, %454
-  %457 = inttoptr i64 %456 to ptr
-  %458 = load <8 x i32>, ptr %457, align 8
-  %459 = shl i64 %398, 3
-  %460 = add i64 %1271, -32
-  %461 = add i64 %460, %459
-  %462 = inttoptr i64 %461 to ptr
-  %463 = load <8 x i32>, ptr %462, align 8
-  %464 = add <8 x i32> %452, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
-  %465 = bitcast <8 x i32> %464 to <4 x i64>
-  %466 = bitcast <8 x i32> %464 to <4 x i64>
-  %467 = and <4 x i64> %466, splat (i64 4294967295)
-  %468 = lshr <4 x i64> %465, splat (i64 32)
-  %469 = mul nuw <4 x i64> %467, %468
-  %470 = add <8 x i32> %458, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
-  %471 = bitcast <8 x i32> %470 to <4 x i64>
-  %472 = bitcast <8 x i32> %470 to <4 x i64>
-  %473 = and <4 x i64> %472, splat (i64 4294967295)
-  %474 = lshr <4 x i64> %471, splat (i64 32)
-  %475 = mul nuw <4 x i64> %473, %474
-  %476 = add <8 x i32> %463, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
-  %477 = bitcast <8 x i32> %476 to <4 x i64>
-  %478 = bitcast <8 x i32> %476 to <4 x i64>
-  %479 = and <4 x i64> %478, splat (i64 4294967295)
-  %480 = lshr <4 x i64> %477, splat (i64 32)
-  %481 = mul nuw <4 x i64> %479, %480
-  %482 = add <4 x i64> %475, %469
-  %483 = add <4 x i64> %482, %481
-  %484 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %483)
-  %485 = xor i64 %484, %447
-  %486 = zext i64 %485 to i128
-  %487 = mul nuw i128 %486, 15485907386658061715
-  %488 = lshr i128 %487, 64
-  %489 = xor i128 %488, %487
-  %490 = trunc i128 %489 to i64
-  br label %768
-491:
-  %492 = add nsw i64 %398, -1
-  %493 = icmp slt i64 %398, 2
-  br i1 %493, label %494, label %515
-494:
-  %495 = phi i64 [ -7046029254386353131, %515 ], [ -7046029254386353131, %491 ], [ %545, %525 ]
-  %496 = and i64 %398, 1
-  %497 = icmp eq i64 %496, 0
-  br i1 %497, label %504, label %498
-498:
-  %499 = shl i64 %492, 3
-  %500 = add i64 %499, %1271
-  %501 = inttoptr i64 %500 to ptr
-  %502 = load i64, ptr %501, align 8
-  %503 = xor i64 %502, %495
-  br label %504
-504:
-  %505 = phi i64 [ %503, %498 ], [ %495, %494 ]
-  %506 = lshr i64 %505, 32
-  %507 = xor i64 %506, %505
-  %508 = mul i64 %507, -2960836687051489901
-  %509 = lshr i64 %508, 32
-  %510 = xor i64 %509, %508
-  %511 = mul i64 %510, -2960836687051489901
-  %512 = lshr i64 %511, 32
-  %513 = xor i64 %512, %511
-  %514 = shl i64 %398, 3
-  br label %768
-515:
-  %516 = and i64 %492, -9223372036854775807
-  %517 = icmp eq i64 %516, 1
-  %518 = icmp ne i64 %398, 2
-  %519 = zext i1 %518 to i64
-  %520 = zext i1 %517 to i64
-  %521 = add nuw nsw i64 %520, %519
-  %522 = icmp eq i64 %521, 0
-  br i1 %522, label %494, label %523
-523:
-  %524 = add i64 %1271, 8
-  br label %525
-525:
-  %526 = phi i64 [ -7046029254386353131, %523 ], [ %545, %525 ]
-  %527 = phi i64 [ 0, %523 ], [ %530, %525 ]
-  %528 = phi i64 [ %521, %523 ], [ %529, %525 ]
-  %529 = add nsw i64 %528, -1
-  %530 = add nuw nsw i64 %527, 2
-  %531 = shl i64 %527, 3
-  %532 = add i64 %531, %1271
-  %533 = inttoptr i64 %532 to ptr
-  %534 = load i64, ptr %533, align 8
-  %535 = xor i64 %534, -2960836687051489901
-  %536 = add i64 %524, %531
-  %537 = inttoptr i64 %536 to ptr
-  %538 = load i64, ptr %537, align 8
-  %539 = xor i64 %538, %526
-  %540 = zext i64 %535 to i128
-  %541 = zext i64 %539 to i128
-  %542 = mul nuw i128 %541, %540
-  %543 = lshr i128 %542, 64
-  %544 = xor i128 %543, %542
-  %545 = trunc i128 %544 to i64
-  %546 = icmp samesign ugt i64 %528, 1
-  br i1 %546, label %525, label %494
-547:
-  %548 = icmp sgt i64 %398, 3
-  br i1 %548, label %549, label %620
-549:
-  %550 = tail call i64 @llvm.usub.sat.i64(i64 %398, i64 12)
-  %551 = icmp samesign ult i64 %398, 13
-  br i1 %551, label %585, label %552
-552:
-  %553 = phi i64 [ %583, %552 ], [ 0, %549 ]
-  %554 = phi i64 [ %582, %552 ], [ 0, %549 ]
-  %555 = shl nsw i64 %553, 3
-  %556 = add nsw i64 %555, %1271
-  %557 = add nsw i64 %555, %776
-  %558 = inttoptr i64 %556 to ptr
-  %559 = load <4 x i64>, ptr %558, align 8
-  %560 = add i64 %556, 32
-  %561 = inttoptr i64 %560 to ptr
-  %562 = load <4 x i64>, ptr %561, align 8
-  %563 = add i64 %556, 64
-  %564 = inttoptr i64 %563 to ptr
-  %565 = load <4 x i64>, ptr %564, align 8
-  %566 = inttoptr i64 %557 to ptr
-  %567 = load <4 x i64>, ptr %566, align 8
-  %568 = add i64 %557, 32
-  %569 = inttoptr i64 %568 to ptr
-  %570 = load <4 x i64>, ptr %569, align 8
-  %571 = add i64 %557, 64
-  %572 = inttoptr i64 %571 to ptr
-  %573 = load <4 x i64>, ptr %572, align 8
-  %574 = icmp ne <4 x i64> %559, %567
-  %575 = icmp ne <4 x i64> %562, %570
-  %576 = or <4 x i1> %574, %575
-  %577 = icmp ne <4 x i64> %565, %573
-  %578 = or <4 x i1> %576, %577
-  %579 = bitcast <4 x i1> %578 to i4
-  %580 = icmp ne i4 %579, 0
-  %581 = zext i1 %580 to i64
-  %582 = or i64 %554, %581
-  %583 = add nuw nsw i64 %553, 12
-  %584 = icmp slt i64 %583, %550
-  br i1 %584, label %552, label %585
-585:
-  %586 = phi i64 [ 0, %549 ], [ %582, %552 ]
-  %587 = shl nsw i64 %550, 3
-  %588 = add nsw i64 %587, %1271
-  %589 = add nsw i64 %776, %587
-  %590 = sub nsw i64 %398, %550
-  %591 = add nsw i64 %590, -4
-  %592 = inttoptr i64 %588 to ptr
-  %593 = load <4 x i64>, ptr %592, align 8
-  %594 = shl i64 %591, 2
-  %595 = and i64 %594, -8
-  %596 = add i64 %595, %588
-  %597 = inttoptr i64 %596 to ptr
-  %598 = load <4 x i64>, ptr %597, align 8
-  %599 = shl i64 %591, 3
-  %600 = add i64 %599, %588
-  %601 = inttoptr i64 %600 to ptr
-  %602 = load <4 x i64>, ptr %601, align 8
-  %603 = inttoptr i64 %589 to ptr
-  %604 = load <4 x i64>, ptr %603, align 8
-  %605 = add i64 %589, %595
-  %606 = inttoptr i64 %605 to ptr
-  %607 = load <4 x i64>, ptr %606, align 8
-  %608 = add i64 %589, %599
-  %609 = inttoptr i64 %608 to ptr
-  %610 = load <4 x i64>, ptr %609, align 8
-  %611 = icmp ne <4 x i64> %593, %604
-  %612 = icmp ne <4 x i64> %598, %607
-  %613 = or <4 x i1> %611, %612
-  %614 = icmp ne <4 x i64> %602, %610
-  %615 = or <4 x i1> %613, %614
-  %616 = bitcast <4 x i1> %615 to i4
-  %617 = icmp ne i4 %616, 0
-  %618 = zext i1 %617 to i64
-  %619 = or i64 %586, %618
-  br label %783
-620:
-  %621 = and i64 %398, 2
-  %622 = icmp eq i64 %621, 0
-  br i1 %622, label %631, label %623
-623:
-  %624 = inttoptr i64 %1271 to ptr
-  %625 = load <2 x i64>, ptr %624, align 8
-  %626 = inttoptr i64 %776 to ptr
-  %627 = load <2 x i64>, ptr %626, align 8
-  %628 = icmp ne <2 x i64> %625, %627
-  %629 = bitcast <2 x i1> %628 to i2
-  %630 = zext i2 %629 to i64
-  br label %631
-631:
-  %632 = phi i64 [ 16, %623 ], [ 0, %620 ]
-  %633 = phi i64 [ %630, %623 ], [ 0, %620 ]
-  %634 = and i64 %398, 1
-  %635 = icmp eq i64 %634, 0
-  br i1 %635, label %783, label %636
-636:
-  %637 = add i64 %632, %1271
-  %638 = inttoptr i64 %637 to ptr
-  %639 = load i64, ptr %638, align 8
-  %640 = add i64 %632, %776
-  %641 = inttoptr i64 %640 to ptr
-  %642 = load i64, ptr %641, align 8
-  %643 = icmp ne i64 %639, %642
-  %644 = zext i1 %643 to i64
-  %645 = or i64 %633, %644
-  br label %783
-646:
-  %647 = load i64, ptr %82, align 8
-  %648 = sub nsw i64 0, %779
-  %649 = shl i64 %397, 3
-  %650 = add i64 %647, %649
-  %651 = inttoptr i64 %650 to ptr
-  store i64 %648, ptr %651, align 8
-  br label %975
-652:
-  %653 = load i64, ptr %83, align 8
-  %654 = mul nsw i64 %769, %397
-  %655 = add nsw i64 %653, %654
-  %656 = load i64, ptr %41, align 8
-  %657 = load i64, ptr %84, align 8
-  %658 = inttoptr i64 %656 to ptr
-  %659 = tail call i64 %658(i64 %1271, i64 %655, i64 %657)
-  %660 = load i64, ptr %84, align 8
-  %661 = add i64 %660, 80
-  %662 = inttoptr i64 %661 to ptr
-  %663 = load i64, ptr %662, align 8
-  %664 = load i64, ptr %85, align 8
-  br i1 %86, label %670, label %720
-665:
-  %666 = and i64 %731, %87
-  %667 = freeze i64 %666
-  %668 = icmp slt i64 %667, 0
-  %669 = select i1 %668, i64 %25, i64 0
-  br label %670
-670:
-  %671 = phi i64 [ 0, %652 ], [ %667, %665 ]
-  %672 = phi i64 [ 0, %652 ], [ %669, %665 ]
-  %673 = getelementptr i64, ptr %24, i64 %671
-  %674 = getelementptr i64, ptr %673, i64 %672
-  %675 = load i64, ptr %674, align 8
-  %676 = icmp eq i64 %675, 0
-  br i1 %676, label %701, label %677
-677:
-  %678 = phi i64 [ %694, %692 ], [ %671, %670 ]
-  %679 = icmp slt i64 %678, 0
-  %680 = select i1 %679, i64 %25, i64 0
-  %681 = getelementptr i64, ptr %24, i64 %678
-  %682 = getelementptr i64, ptr %681, i64 %680
-  %683 = load i64, ptr %682, align 8
-  %684 = add nsw i64 %683, -1
-  br i1 %86, label %755, label %685
-685:
-  %686 = icmp sgt i64 %683, 0
-  %687 = select i1 %686, i64 0, i64 %22
-  %688 = add i64 %687, %684
-  %689 = mul i64 %688, %23
-  %690 = getelementptr i64, ptr %21, i64 %689
-  br label %733
-691:
-  br i1 %744, label %755, label %692
+  br i1 %81, label %343, label %336
+336:
+  %337 = phi i64 [ %301, %335 ], [ %324, %333 ]
+  %338 = icmp slt i64 %294, 0
+  %339 = select i1 %338, i64 %20, i64 0
+  %340 = add i64 %339, %294
+  %341 = mul i64 %340, %21
+  %342 = getelementptr i64, ptr %19, i64 %341
+  br label %378
+343:
+  %344 = phi i64 [ %301, %335 ], [ %337, %378 ]
+  %345 = add nsw i64 %294, 1
+  %346 = icmp slt i64 %344, 0
+  %347 = select i1 %346, i64 %23, i64 0
+  %348 = getelementptr i64, ptr %22, i64 %344
+  %349 = getelementptr i64, ptr %348, i64 %347
+  store i64 %345, ptr %349, align 8
+  br label %388
+350:
+  %351 = phi i64 [ %362, %350 ], [ 0, %292 ]
+  %352 = phi i64 [ %353, %350 ], [ 0, %292 ]
+  %353 = add nuw nsw i64 %352, 1
+  %354 = add i64 %352, %293
+  %355 = shl i64 %354, 3
+  %356 = add i64 %355, %1272
+  %357 = inttoptr i64 %356 to ptr
+  %358 = load i64, ptr %357, align 8
+  %359 = xor i64 %358, %351
+  %360 = mul i64 %359, -7046029254386353131
+  %361 = lshr i64 %360, 29
+  %362 = xor i64 %361, %360
+  %363 = icmp eq i64 %21, %353
+  br i1 %363, label %295, label %350
+364:
+  %365 = phi i1 [ true, %315 ], [ %376, %364 ]
+  %366 = phi i64 [ 0, %315 ], [ %367, %364 ]
+  %367 = add nuw nsw i64 %366, 1
+  %368 = getelementptr i64, ptr %320, i64 %366
+  %369 = load i64, ptr %368, align 8
+  %370 = add i64 %366, %293
+  %371 = shl i64 %370, 3
+  %372 = add i64 %371, %1272
+  %373 = inttoptr i64 %372 to ptr
+  %374 = load i64, ptr %373, align 8
+  %375 = icmp eq i64 %369, %374
+  %376 = and i1 %365, %375
+  %377 = icmp eq i64 %21, %367
+  br i1 %377, label %321, label %364
+378:
+  %379 = phi i64 [ 0, %336 ], [ %380, %378 ]
+  %380 = add nuw nsw i64 %379, 1
+  %381 = add i64 %379, %293
+  %382 = shl i64 %381, 3
+  %383 = add i64 %382, %1272
+  %384 = inttoptr i64 %383 to ptr
+  %385 = load i64, ptr %384, align 8
+  %386 = getelementptr i64, ptr %342, i64 %379
+  store i64 %385, ptr %386, align 8
+  %387 = icmp eq i64 %21, %380
+  br i1 %387, label %343, label %378
+388:
+  %389 = phi i64 [ %294, %343 ], [ %314, %307 ], [ %314, %321 ]
+  %390 = icmp slt i64 %389, 0
+  br i1 %390, label %1280, label %391
+391:
+  %392 = load i64, ptr %80, align 8
+  %393 = add nuw nsw i64 %389, 1
+  %394 = tail call i64 @llvm.smax.i64(i64 %393, i64 %392)
+  store i64 %394, ptr %80, align 8
+  br label %395
+395:
+  %396 = phi i1 [ false, %391 ], [ %1270, %285 ]
+  br i1 %46, label %824, label %397
+397:
+  %398 = sub nsw i64 %1271, %115
+  %399 = load i64, ptr %36, align 8
+  %400 = load i64, ptr %83, align 8
+  %401 = icmp sgt i64 %399, 4
+  br i1 %401, label %402, label %492
+402:
+  %403 = tail call i64 @llvm.usub.sat.i64(i64 %399, i64 12)
+  %404 = icmp samesign ult i64 %399, 13
+  br i1 %404, label %447, label %405
+405:
+  %406 = phi i64 [ %444, %405 ], [ -7046029254386353131, %402 ]
+  %407 = phi i64 [ %445, %405 ], [ 0, %402 ]
+  %408 = shl nsw i64 %407, 3
+  %409 = add nsw i64 %408, %1272
+  %410 = inttoptr i64 %409 to ptr
+  %411 = load <8 x i32>, ptr %410, align 8
+  %412 = add i64 %409, 32
+  %413 = inttoptr i64 %412 to ptr
+  %414 = load <8 x i32>, ptr %413, align 8
+  %415 = add i64 %409, 64
+  %416 = inttoptr i64 %415 to ptr
+  %417 = load <8 x i32>, ptr %416, align 8
+  %418 = add <8 x i32> %411, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
+  %419 = bitcast <8 x i32> %418 to <4 x i64>
+  %420 = bitcast <8 x i32> %418 to <4 x i64>
+  %421 = and <4 x i64> %420, splat (i64 4294967295)
+  %422 = lshr <4 x i64> %419, splat (i64 32)
+  %423 = mul nuw <4 x i64> %421, %422
+  %424 = add <8 x i32> %414, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
+  %425 = bitcast <8 x i32> %424 to <4 x i64>
+  %426 = bitcast <8 x i32> %424 to <4 x i64>
+  %427 = and <4 x i64> %426, splat (i64 4294967295)
+  %428 = lshr <4 x i64> %425, splat (i64 32)
+  %429 = mul nuw <4 x i64> %427, %428
+  %430 = add <8 x i32> %417, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
+  %431 = bitcast <8 x i32> %430 to <4 x i64>
+  %432 = bitcast <8 x i32> %430 to <4 x i64>
+  %433 = and <4 x i64> %432, splat (i64 4294967295)
+  %434 = lshr <4 x i64> %431, splat (i64 32)
+  %435 = mul nuw <4 x i64> %433, %434
+  %436 = add <4 x i64> %429, %423
+  %437 = add <4 x i64> %436, %435
+  %438 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %437)
+  %439 = xor i64 %438, %406
+  %440 = zext i64 %439 to i128
+  %441 = mul nuw i128 %440, 15485907386658061715
+  %442 = lshr i128 %441, 64
+  %443 = xor i128 %442, %441
+  %444 = trunc i128 %443 to i64
+  %445 = add nuw nsw i64 %407, 12
+  %446 = icmp slt i64 %445, %403
+  br i1 %446, label %405, label %447
+447:
+  %448 = phi i64 [ -7046029254386353131, %402 ], [ %444, %405 ]
+  %449 = shl nsw i64 %403, 3
+  %450 = add nsw i64 %449, %1272
+  %451 = sub nsw i64 %399, %403
+  %452 = inttoptr i64 %450 to ptr
+  %453 = load <8 x i32>, ptr %452, align 8
+  %454 = shl i64 %451, 2
+  %455 = and i64 %454, -8
+  %456 = add i64 %450, -16
+  %457 = add i64 %456, %455
+  %458 = inttoptr i64 %457 to ptr
+  %459 = load <8 x i32>, ptr %458, align 8
+  %460 = shl i64 %399, 3
+  %461 = add i64 %1272, -32
+  %462 = add i64 %461, %460
+  %463 = inttoptr i64 %462 to ptr
+  %464 = load <8 x i32>, ptr %463, align 8
+  %465 = add <8 x i32> %453, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
+  %466 = bitcast <8 x i32> %465 to <4 x i64>
+  %467 = bitcast <8 x i32> %465 to <4 x i64>
+  %468 = and <4 x i64> %467, splat (i64 4294967295)
+  %469 = lshr <4 x i64> %466, splat (i64 32)
+  %470 = mul nuw <4 x i64> %468, %469
+  %471 = add <8 x i32> %459, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
+  %472 = bitcast <8 x i32> %471 to <4 x i64>
+  %473 = bitcast <8 x i32> %471 to <4 x i64>
+  %474 = and <4 x i64> %473, splat (i64 4294967295)
+  %475 = lshr <4 x i64> %472, splat (i64 32)
+  %476 = mul nuw <4 x i64> %474, %475
+  %477 = add <8 x i32> %464, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
+  %478 = bitcast <8 x i32> %477 to <4 x i64>
+  %479 = bitcast <8 x i32> %477 to <4 x i64>
+  %480 = and <4 x i64> %479, splat (i64 4294967295)
+  %481 = lshr <4 x i64> %478, splat (i64 32)
+  %482 = mul nuw <4 x i64> %480, %481
+  %483 = add <4 x i64> %476, %470
+  %484 = add <4 x i64> %483, %482
+  %485 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %484)
+  %486 = xor i64 %485, %448
+  %487 = zext i64 %486 to i128
+  %488 = mul nuw i128 %487, 15485907386658061715
+  %489 = lshr i128 %488, 64
+  %490 = xor i128 %489, %488
+  %491 = trunc i128 %490 to i64
+  br label %769
+492:
+  %493 = add nsw i64 %399, -1
+  %494 = icmp slt i64 %399, 2
+  br i1 %494, label %495, label %516
+495:
+  %496 = phi i64 [ -7046029254386353131, %516 ], [ -7046029254386353131, %492 ], [ %546, %526 ]
+  %497 = and i64 %399, 1
+  %498 = icmp eq i64 %497, 0
+  br i1 %498, label %505, label %499
+499:
+  %500 = shl i64 %493, 3
+  %501 = add i64 %500, %1272
+  %502 = inttoptr i64 %501 to ptr
+  %503 = load i64, ptr %502, align 8
+  %504 = xor i64 %503, %496
+  br label %505
+505:
+  %506 = phi i64 [ %504, %499 ], [ %496, %495 ]
+  %507 = lshr i64 %506, 32
+  %508 = xor i64 %507, %506
+  %509 = mul i64 %508, -2960836687051489901
+  %510 = lshr i64 %509, 32
+  %511 = xor i64 %510, %509
+  %512 = mul i64 %511, -2960836687051489901
+  %513 = lshr i64 %512, 32
+  %514 = xor i64 %513, %512
+  %515 = shl i64 %399, 3
+  br label %769
+516:
+  %517 = and i64 %493, -9223372036854775807
+  %518 = icmp eq i64 %517, 1
+  %519 = icmp ne i64 %399, 2
+  %520 = zext i1 %519 to i64
+  %521 = zext i1 %518 to i64
+  %522 = add nuw nsw i64 %521, %520
+  %523 = icmp eq i64 %522, 0
+  br i1 %523, label %495, label %524
+524:
+  %525 = add i64 %1272, 8
+  br label %526
+526:
+  %527 = phi i64 [ -7046029254386353131, %524 ], [ %546, %526 ]
+  %528 = phi i64 [ 0, %524 ], [ %531, %526 ]
+  %529 = phi i64 [ %522, %524 ], [ %530, %526 ]
+  %530 = add nsw i64 %529, -1
+  %531 = add nuw nsw i64 %528, 2
+  %532 = shl i64 %528, 3
+  %533 = add i64 %532, %1272
+  %534 = inttoptr i64 %533 to ptr
+  %535 = load i64, ptr %534, align 8
+  %536 = xor i64 %535, -2960836687051489901
+  %537 = add i64 %525, %532
+  %538 = inttoptr i64 %537 to ptr
+  %539 = load i64, ptr %538, align 8
+  %540 = xor i64 %539, %527
+  %541 = zext i64 %536 to i128
+  %542 = zext i64 %540 to i128
+  %543 = mul nuw i128 %542, %541
+  %544 = lshr i128 %543, 64
+  %545 = xor i128 %544, %543
+  %546 = trunc i128 %545 to i64
+  %547 = icmp samesign ugt i64 %529, 1
+  br i1 %547, label %526, label %495
+548:
+  %549 = icmp sgt i64 %399, 3
+  br i1 %549, label %550, label %621
+550:
+  %551 = tail call i64 @llvm.usub.sat.i64(i64 %399, i64 12)
+  %552 = icmp samesign ult i64 %399, 13
+  br i1 %552, label %586, label %553
+553:
+  %554 = phi i64 [ %584, %553 ], [ 0, %550 ]
+  %555 = phi i64 [ %583, %553 ], [ 0, %550 ]
+  %556 = shl nsw i64 %554, 3
+  %557 = add nsw i64 %556, %1272
+  %558 = add nsw i64 %556, %777
+  %559 = inttoptr i64 %557 to ptr
+  %560 = load <4 x i64>, ptr %559, align 8
+  %561 = add i64 %557, 32
+  %562 = inttoptr i64 %561 to ptr
+  %563 = load <4 x i64>, ptr %562, align 8
+  %564 = add i64 %557, 64
+  %565 = inttoptr i64 %564 to ptr
+  %566 = load <4 x i64>, ptr %565, align 8
+  %567 = inttoptr i64 %558 to ptr
+  %568 = load <4 x i64>, ptr %567, align 8
+  %569 = add i64 %558, 32
+  %570 = inttoptr i64 %569 to ptr
+  %571 = load <4 x i64>, ptr %570, align 8
+  %572 = add i64 %558, 64
+  %573 = inttoptr i64 %572 to ptr
+  %574 = load <4 x i64>, ptr %573, align 8
+  %575 = icmp ne <4 x i64> %560, %568
+  %576 = icmp ne <4 x i64> %563, %571
+  %577 = or <4 x i1> %575, %576
+  %578 = icmp ne <4 x i64> %566, %574
+  %579 = or <4 x i1> %577, %578
+  %580 = bitcast <4 x i1> %579 to i4
+  %581 = icmp ne i4 %580, 0
+  %582 = zext i1 %581 to i64
+  %583 = or i64 %555, %582
+  %584 = add nuw nsw i64 %554, 12
+  %585 = icmp slt i64 %584, %551
+  br i1 %585, label %553, label %586
+586:
+  %587 = phi i64 [ 0, %550 ], [ %583, %553 ]
+  %588 = shl nsw i64 %551, 3
+  %589 = add nsw i64 %588, %1272
+  %590 = add nsw i64 %777, %588
+  %591 = sub nsw i64 %399, %551
+  %592 = add nsw i64 %591, -4
+  %593 = inttoptr i64 %589 to ptr
+  %594 = load <4 x i64>, ptr %593, align 8
+  %595 = shl i64 %592, 2
+  %596 = and i64 %595, -8
+  %597 = add i64 %596, %589
+  %598 = inttoptr i64 %597 to ptr
+  %599 = load <4 x i64>, ptr %598, align 8
+  %600 = shl i64 %592, 3
+  %601 = add i64 %600, %589
+  %602 = inttoptr i64 %601 to ptr
+  %603 = load <4 x i64>, ptr %602, align 8
+  %604 = inttoptr i64 %590 to ptr
+  %605 = load <4 x i64>, ptr %604, align 8
+  %606 = add i64 %590, %596
+  %607 = inttoptr i64 %606 to ptr
+  %608 = load <4 x i64>, ptr %607, align 8
+  %609 = add i64 %590, %600
+  %610 = inttoptr i64 %609 to ptr
+  %611 = load <4 x i64>, ptr %610, align 8
+  %612 = icmp ne <4 x i64> %594, %605
+  %613 = icmp ne <4 x i64> %599, %608
+  %614 = or <4 x i1> %612, %613
+  %615 = icmp ne <4 x i64> %603, %611
+  %616 = or <4 x i1> %614, %615
+  %617 = bitcast <4 x i1> %616 to i4
+  %618 = icmp ne i4 %617, 0
+  %619 = zext i1 %618 to i64
+  %620 = or i64 %587, %619
+  br label %784
+621:
+  %622 = and i64 %399, 2
+  %623 = icmp eq i64 %622, 0
+  br i1 %623, label %632, label %624
+624:
+  %625 = inttoptr i64 %1272 to ptr
+  %626 = load <2 x i64>, ptr %625, align 8
+  %627 = inttoptr i64 %777 to ptr
+  %628 = load <2 x i64>, ptr %627, align 8
+  %629 = icmp ne <2 x i64> %626, %628
+  %630 = bitcast <2 x i1> %629 to i2
+  %631 = zext i2 %630 to i64
+  br label %632
+632:
+  %633 = phi i64 [ 16, %624 ], [ 0, %621 ]
+  %634 = phi i64 [ %631, %624 ], [ 0, %621 ]
+  %635 = and i64 %399, 1
+  %636 = icmp eq i64 %635, 0
+  br i1 %636, label %784, label %637
+637:
+  %638 = add i64 %633, %1272
+  %639 = inttoptr i64 %638 to ptr
+  %640 = load i64, ptr %639, align 8
+  %641 = add i64 %633, %777
+  %642 = inttoptr i64 %641 to ptr
+  %643 = load i64, ptr %642, align 8
+  %644 = icmp ne i64 %640, %643
+  %645 = zext i1 %644 to i64
+  %646 = or i64 %634, %645
+  br label %784
+647:
+  %648 = load i64, ptr %85, align 8
+  %649 = sub nsw i64 0, %780
+  %650 = shl i64 %398, 3
+  %651 = add i64 %648, %650
+  %652 = inttoptr i64 %651 to ptr
+  store i64 %649, ptr %652, align 8
+  br label %976
+653:
+  %654 = load i64, ptr %86, align 8
+  %655 = mul nsw i64 %770, %398
+  %656 = add nsw i64 %654, %655
+  %657 = load i64, ptr %44, align 8
+  %658 = load i64, ptr %87, align 8
+  %659 = inttoptr i64 %657 to ptr
+  %660 = tail call i64 %659(i64 %1272, i64 %656, i64 %658)
+  %661 = load i64, ptr %87, align 8
+  %662 = add i64 %661, 80
+  %663 = inttoptr i64 %662 to ptr
+  %664 = load i64, ptr %663, align 8
+  %665 = load i64, ptr %88, align 8
+  br i1 %89, label %671, label %721
+666:
+  %667 = and i64 %732, %90
+  %668 = freeze i64 %667
+  %669 = icmp slt i64 %668, 0
+  %670 = select i1 %669, i64 %28, i64 0
+  br label %671
+671:
+  %672 = phi i64 [ 0, %653 ], [ %668, %666 ]
+  %673 = phi i64 [ 0, %653 ], [ %670, %666 ]
+  %674 = getelementptr i64, ptr %27, i64 %672
+  %675 = getelementptr i64, ptr %674, i64 %673
+  %676 = load i64, ptr %675, align 8
+  %677 = icmp eq i64 %676, 0
+  br i1 %677, label %702, label %678
+678:
+  %679 = phi i64 [ %695, %693 ], [ %672, %671 ]
+  %680 = icmp slt i64 %679, 0
+  %681 = select i1 %680, i64 %28, i64 0
+  %682 = getelementptr i64, ptr %27, i64 %679
+  %683 = getelementptr i64, ptr %682, i64 %681
+  %684 = load i64, ptr %683, align 8
+  %685 = add nsw i64 %684, -1
+  br i1 %89, label %756, label %686
+686:
+  %687 = icmp sgt i64 %684, 0
+  %688 = select i1 %687, i64 0, i64 %25
+  %689 = add i64 %688, %685
+  %690 = mul i64 %689, %26
+  %691 = getelementptr i64, ptr %24, i64 %690
+  br label %734
 692:
-  %693 = add nsw i64 %678, 1
-  %694 = and i64 %693, %87
-  %695 = icmp slt i64 %694, 0
-  %696 = select i1 %695, i64 %25, i64 0
-  %697 = getelementptr i64, ptr %24, i64 %694
-  %698 = getelementptr i64, ptr %697, i64 %696
-  %699 = load i64, ptr %698, align 8
-  %700 = icmp eq i64 %699, 0
-  br i1 %700, label %703, label %677
-701:
-  %702 = icmp eq i64 %664, %22
-  br i1 %702, label %1279, label %705
-703:
-  %704 = icmp eq i64 %664, %22
-  br i1 %704, label %1279, label %706
-705:
-  br i1 %86, label %713, label %706
+  br i1 %745, label %756, label %693
+693:
+  %694 = add nsw i64 %679, 1
+  %695 = and i64 %694, %90
+  %696 = icmp slt i64 %695, 0
+  %697 = select i1 %696, i64 %28, i64 0
+  %698 = getelementptr i64, ptr %27, i64 %695
+  %699 = getelementptr i64, ptr %698, i64 %697
+  %700 = load i64, ptr %699, align 8
+  %701 = icmp eq i64 %700, 0
+  br i1 %701, label %704, label %678
+702:
+  %703 = icmp eq i64 %665, %25
+  br i1 %703, label %1280, label %706
+704:
+  %705 = icmp eq i64 %665, %25
+  br i1 %705, label %1280, label %707
 706:
-  %707 = phi i64 [ %671, %705 ], [ %694, %703 ]
-  %708 = icmp slt i64 %664, 0
-  %709 = select i1 %708, i64 %22, i64 0
-  %710 = add i64 %709, %664
-  %711 = mul i64 %710, %23
-  %712 = getelementptr i64, ptr %21, i64 %711
-  br label %746
-713:
-  %714 = phi i64 [ %671, %705 ], [ %707, %746 ]
-  %715 = add nsw i64 %664, 1
-  %716 = icmp slt i64 %714, 0
-  %717 = select i1 %716, i64 %25, i64 0
-  %718 = getelementptr i64, ptr %24, i64 %714
-  %719 = getelementptr i64, ptr %718, i64 %717
-  store i64 %715, ptr %719, align 8
-  br label %755
-720:
-  %721 = phi i64 [ %731, %720 ], [ 0, %652 ]
-  %722 = phi i64 [ %723, %720 ], [ 0, %652 ]
-  %723 = add nuw nsw i64 %722, 1
-  %724 = shl i64 %722, 3
-  %725 = add i64 %724, %663
-  %726 = inttoptr i64 %725 to ptr
-  %727 = load i64, ptr %726, align 8
-  %728 = xor i64 %727, %721
-  %729 = mul i64 %728, -7046029254386353131
-  %730 = lshr i64 %729, 29
-  %731 = xor i64 %730, %729
-  %732 = icmp eq i64 %23, %723
-  br i1 %732, label %665, label %720
-733:
-  %734 = phi i1 [ true, %685 ], [ %744, %733 ]
-  %735 = phi i64 [ 0, %685 ], [ %736, %733 ]
-  %736 = add nuw nsw i64 %735, 1
-  %737 = getelementptr i64, ptr %690, i64 %735
-  %738 = load i64, ptr %737, align 8
-  %739 = shl i64 %735, 3
-  %740 = add i64 %739, %663
-  %741 = inttoptr i64 %740 to ptr
-  %742 = load i64, ptr %741, align 8
-  %743 = icmp eq i64 %738, %742
-  %744 = and i1 %734, %743
-  %745 = icmp eq i64 %23, %736
-  br i1 %745, label %691, label %733
-746:
-  %747 = phi i64 [ 0, %706 ], [ %748, %746 ]
-  %748 = add nuw nsw i64 %747, 1
-  %749 = shl i64 %747, 3
-  %750 = add i64 %749, %663
-  %751 = inttoptr i64 %750 to ptr
-  %752 = load i64, ptr %751, align 8
-  %753 = getelementptr i64, ptr %712, i64 %747
-  store i64 %752, ptr %753, align 8
-  %754 = icmp eq i64 %23, %748
-  br i1 %754, label %713, label %746
-755:
-  %756 = phi i64 [ %664, %713 ], [ %684, %677 ], [ %684, %691 ]
-  %757 = icmp slt i64 %756, 0
-  br i1 %757, label %1279, label %758
-758:
-  %759 = load i64, ptr %85, align 8
-  %760 = add nuw nsw i64 %756, 1
-  %761 = tail call i64 @llvm.smax.i64(i64 %760, i64 %759)
-  store i64 %761, ptr %85, align 8
-  %762 = icmp slt i64 %1270, 0
-  %763 = select i1 %762, i64 %13, i64 0
-  %764 = getelementptr i32, ptr %12, i64 %1270
-  %765 = getelementptr i32, ptr %764, i64 %763
-  %766 = trunc i64 %756 to i32
-  store i32 %766, ptr %765, align 4
-  %767 = icmp sgt i64 %398, 3
-  br i1 %767, label %786, label %797
-768:
-  %769 = phi i64 [ %459, %446 ], [ %514, %504 ]
-  %770 = phi i64 [ %490, %446 ], [ %513, %504 ]
-  %771 = or i64 %770, 4294967296
-  %772 = load i64, ptr %81, align 8
-  %773 = and i64 %771, %772
-  %774 = add i64 %769, 8
-  %775 = mul i64 %773, %774
-  %776 = add nsw i64 %775, %399
-  %777 = add i64 %776, %769
-  %778 = inttoptr i64 %777 to ptr
-  %779 = load i64, ptr %778, align 8
-  %780 = icmp slt i64 %779, 1
-  %781 = icmp sgt i64 %779, %1270
-  %782 = select i1 %780, i1 true, i1 %781
-  br i1 %782, label %652, label %547
-783:
-  %784 = phi i64 [ %619, %585 ], [ %645, %636 ], [ %633, %631 ]
-  %785 = icmp eq i64 %784, 0
-  br i1 %785, label %646, label %652
-786:
-  %787 = phi i64 [ %794, %786 ], [ 0, %758 ]
-  %788 = shl nsw i64 %787, 3
-  %789 = add nsw i64 %788, %1271
-  %790 = add nsw i64 %788, %776
-  %791 = inttoptr i64 %790 to ptr
-  %792 = inttoptr i64 %789 to ptr
+  br i1 %89, label %714, label %707
+707:
+  %708 = phi i64 [ %672, %706 ], [ %695, %704 ]
+  %709 = icmp slt i64 %665, 0
+  %710 = select i1 %709, i64 %25, i64 0
+  %711 = add i64 %710, %665
+  %712 = mul i64 %711, %26
+  %713 = getelementptr i64, ptr %24, i64 %712
+  br label %747
+714:
+  %715 = phi i64 [ %672, %706 ], [ %708, %747 ]
+  %716 = add nsw i64 %665, 1
+  %717 = icmp slt i64 %715, 0
+  %718 = select i1 %717, i64 %28, i64 0
+  %719 = getelementptr i64, ptr %27, i64 %715
+  %720 = getelementptr i64, ptr %719, i64 %718
+  store i64 %716, ptr %720, align 8
+  br label %756
+721:
+  %722 = phi i64 [ %732, %721 ], [ 0, %653 ]
+  %723 = phi i64 [ %724, %721 ], [ 0, %653 ]
+  %724 = add nuw nsw i64 %723, 1
+  %725 = shl i64 %723, 3
+  %726 = add i64 %725, %664
+  %727 = inttoptr i64 %726 to ptr
+  %728 = load i64, ptr %727, align 8
+  %729 = xor i64 %728, %722
+  %730 = mul i64 %729, -7046029254386353131
+  %731 = lshr i64 %730, 29
+  %732 = xor i64 %731, %730
+  %733 = icmp eq i64 %26, %724
+  br i1 %733, label %666, label %721
+734:
+  %735 = phi i1 [ true, %686 ], [ %745, %734 ]
+  %736 = phi i64 [ 0, %686 ], [ %737, %734 ]
+  %737 = add nuw nsw i64 %736, 1
+  %738 = getelementptr i64, ptr %691, i64 %736
+  %739 = load i64, ptr %738, align 8
+  %740 = shl i64 %736, 3
+  %741 = add i64 %740, %664
+  %742 = inttoptr i64 %741 to ptr
+  %743 = load i64, ptr %742, align 8
+  %744 = icmp eq i64 %739, %743
+  %745 = and i1 %735, %744
+  %746 = icmp eq i64 %26, %737
+  br i1 %746, label %692, label %734
+747:
+  %748 = phi i64 [ 0, %707 ], [ %749, %747 ]
+  %749 = add nuw nsw i64 %748, 1
+  %750 = shl i64 %748, 3
+  %751 = add i64 %750, %664
+  %752 = inttoptr i64 %751 to ptr
+  %753 = load i64, ptr %752, align 8
+  %754 = getelementptr i64, ptr %713, i64 %748
+  store i64 %753, ptr %754, align 8
+  %755 = icmp eq i64 %26, %749
+  br i1 %755, label %714, label %747
+756:
+  %757 = phi i64 [ %665, %714 ], [ %685, %678 ], [ %685, %692 ]
+  %758 = icmp slt i64 %757, 0
+  br i1 %758, label %1280, label %759
+759:
+  %760 = load i64, ptr %88, align 8
+  %761 = add nuw nsw i64 %757, 1
+  %762 = tail call i64 @llvm.smax.i64(i64 %761, i64 %760)
+  store i64 %762, ptr %88, align 8
+  %763 = icmp slt i64 %1271, 0
+  %764 = select i1 %763, i64 %13, i64 0
+  %765 = getelementptr i32, ptr %12, i64 %1271
+  %766 = getelementptr i32, ptr %765, i64 %764
+  %767 = trunc i64 %757 to i32
+  store i32 %767, ptr %766, align 4
+  %768 = icmp sgt i64 %399, 3
+  br i1 %768, label %787, label %798
+769:
+  %770 = phi i64 [ %460, %447 ], [ %515, %505 ]
+  %771 = phi i64 [ %491, %447 ], [ %514, %505 ]
+  %772 = or i64 %771, 4294967296
+  %773 = load i64, ptr %84, align 8
+  %774 = and i64 %772, %773
+  %775 = add i64 %770, 8
+  %776 = mul i64 %774, %775
+  %777 = add nsw i64 %776, %400
+  %778 = add i64 %777, %770
+  %779 = inttoptr i64 %778 to ptr
+  %780 = load i64, ptr %779, align 8
+  %781 = icmp slt i64 %780, 1
+  %782 = icmp sgt i64 %780, %1271
+  %783 = select i1 %781, i1 true, i1 %782
+  br i1 %783, label %653, label %548
+784:
+  %785 = phi i64 [ %620, %586 ], [ %646, %637 ], [ %634, %632 ]
+  %786 = icmp eq i64 %785, 0
+  br i1 %786, label %647, label %653
+787:
+  %788 = phi i64 [ %795, %787 ], [ 0, %759 ]
+  %789 = shl nsw i64 %788, 3
+  %790 = add nsw i64 %789, %1272
+  %791 = add nsw i64 %789, %777
+  %792 = inttoptr i64 %790 to ptr
   %793 = load <4 x i64>, ptr %792, align 8
-  store <4 x i64> %793, ptr %791, align 8
-  %794 = add nuw nsw i64 %787, 4
-  %795 = add nuw nsw i64 %787, 8
-  %796 = icmp sgt i64 %795, %398
-  br i1 %796, label %797, label %786
-797:
-  %798 = phi i64 [ 0, %758 ], [ %794, %786 ]
-  %799 = and i64 %398, 2
-  %800 = icmp eq i64 %799, 0
-  br i1 %800, label %809, label %801
-801:
-  %802 = shl nsw i64 %798, 3
-  %803 = add nsw i64 %802, %1271
-  %804 = add nsw i64 %802, %776
-  %805 = inttoptr i64 %804 to ptr
-  %806 = inttoptr i64 %803 to ptr
+  %794 = inttoptr i64 %791 to ptr
+  store <4 x i64> %793, ptr %794, align 8
+  %795 = add nuw nsw i64 %788, 4
+  %796 = add nuw nsw i64 %788, 8
+  %797 = icmp sgt i64 %796, %399
+  br i1 %797, label %798, label %787
+798:
+  %799 = phi i64 [ 0, %759 ], [ %795, %787 ]
+  %800 = and i64 %399, 2
+  %801 = icmp eq i64 %800, 0
+  br i1 %801, label %810, label %802
+802:
+  %803 = shl nsw i64 %799, 3
+  %804 = add nsw i64 %803, %1272
+  %805 = add nsw i64 %803, %777
+  %806 = inttoptr i64 %804 to ptr
   %807 = load <2 x i64>, ptr %806, align 8
-  store <2 x i64> %807, ptr %805, align 8
-  %808 = add nsw i64 %798, 2
-  br label %809
-809:
-  %810 = phi i64 [ %808, %801 ], [ %798, %797 ]
-  %811 = and i64 %398, 1
-  %812 = icmp eq i64 %811, 0
-  br i1 %812, label %820, label %813
-813:
-  %814 = shl i64 %810, 3
-  %815 = add i64 %814, %1271
-  %816 = inttoptr i64 %815 to ptr
-  %817 = load i64, ptr %816, align 8
-  %818 = add i64 %814, %776
-  %819 = inttoptr i64 %818 to ptr
-  store i64 %817, ptr %819, align 8
-  br label %820
-820:
-  %821 = add nsw i64 %1270, 1
-  store i64 %821, ptr %778, align 8
-  %822 = icmp slt i64 %655, 0
-  br i1 %822, label %1279, label %823
-823:
-  %824 = phi i64 [ %655, %820 ], [ %1271, %394 ]
-  %825 = icmp eq i64 %824, 0
-  br i1 %825, label %975, label %826
-826:
-  br i1 %88, label %827, label %908
+  %808 = inttoptr i64 %805 to ptr
+  store <2 x i64> %807, ptr %808, align 8
+  %809 = add nsw i64 %799, 2
+  br label %810
+810:
+  %811 = phi i64 [ %809, %802 ], [ %799, %798 ]
+  %812 = and i64 %399, 1
+  %813 = icmp eq i64 %812, 0
+  br i1 %813, label %821, label %814
+814:
+  %815 = shl i64 %811, 3
+  %816 = add i64 %815, %1272
+  %817 = inttoptr i64 %816 to ptr
+  %818 = load i64, ptr %817, align 8
+  %819 = add i64 %815, %777
+  %820 = inttoptr i64 %819 to ptr
+  store i64 %818, ptr %820, align 8
+  br label %821
+821:
+  %822 = add nsw i64 %1271, 1
+  store i64 %822, ptr %779, align 8
+  %823 = icmp slt i64 %656, 0
+  br i1 %823, label %1280, label %824
+824:
+  %825 = phi i64 [ %656, %821 ], [ %1272, %395 ]
+  %826 = icmp eq i64 %825, 0
+  br i1 %826, label %976, label %827
 827:
-  br i1 %68, label %828, label %870
+  br i1 %91, label %828, label %909
 828:
-  %829 = phi i64 [ %868, %828 ], [ 0, %827 ]
-  %830 = phi i64 [ %867, %828 ], [ -7046029254386353131, %827 ]
-  %831 = shl nsw i64 %829, 3
-  %832 = add nsw i64 %831, %824
-  %833 = inttoptr i64 %832 to ptr
-  %834 = load <8 x i32>, ptr %833, align 8
-  %835 = add i64 %832, 32
-  %836 = inttoptr i64 %835 to ptr
-  %837 = load <8 x i32>, ptr %836, align 8
-  %838 = add i64 %832, 64
-  %839 = inttoptr i64 %838 to ptr
-  %840 = load <8 x i32>, ptr %839, align 8
-  %841 = add <8 x i32> %834, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
-  %842 = bitcast <8 x i32> %841 to <4 x i64>
-  %843 = bitcast <8 x i32> %841 to <4 x i64>
-  %844 = and <4 x i64> %843, splat (i64 4294967295)
-  %845 = lshr <4 x i64> %842, splat (i64 32)
-  %846 = mul nuw <4 x i64> %844, %845
-  %847 = add <8 x i32> %837, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
-  %848 = bitcast <8 x i32> %847 to <4 x i64>
-  %849 = bitcast <8 x i32> %847 to <4 x i64>
-  %850 = and <4 x i64> %849, splat (i64 4294967295)
-  %851 = lshr <4 x i64> %848, splat (i64 32)
-  %852 = mul nuw <4 x i64> %850, %851
-  %853 = add <8 x i32> %840, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
-  %854 = bitcast <8 x i32> %853 to <4 x i64>
-  %855 = bitcast <8 x i32> %853 to <4 x i64>
-  %856 = and <4 x i64> %855, splat (i64 4294967295)
-  %857 = lshr <4 x i64> %854, splat (i64 32)
-  %858 = mul nuw <4 x i64> %856, %857
-  %859 = add <4 x i64> %852, %846
-  %860 = add <4 x i64> %859, %858
-  %861 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %860)
-  %862 = xor i64 %861, %830
-  %863 = zext i64 %862 to i128
-  %864 = mul nuw i128 %863, 15485907386658061715
-  %865 = lshr i128 %864, 64
-  %866 = xor i128 %865, %864
-  %867 = trunc i128 %866 to i64
-  %868 = add nuw nsw i64 %829, 12
-  %869 = icmp slt i64 %868, %67
-  br i1 %869, label %828, label %870
-870:
-  %871 = phi i64 [ -7046029254386353131, %827 ], [ %867, %828 ]
-  %872 = add nsw i64 %824, %69
-  %873 = inttoptr i64 %872 to ptr
-  %874 = load <8 x i32>, ptr %873, align 8
-  %875 = add i64 %100, %872
-  %876 = inttoptr i64 %875 to ptr
-  %877 = load <8 x i32>, ptr %876, align 8
-  %878 = add i64 %102, %824
-  %879 = inttoptr i64 %878 to ptr
-  %880 = load <8 x i32>, ptr %879, align 8
-  %881 = add <8 x i32> %874, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
-  %882 = bitcast <8 x i32> %881 to <4 x i64>
-  %883 = bitcast <8 x i32> %881 to <4 x i64>
-  %884 = and <4 x i64> %883, splat (i64 4294967295)
-  %885 = lshr <4 x i64> %882, splat (i64 32)
-  %886 = mul nuw <4 x i64> %884, %885
-  %887 = add <8 x i32> %877, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
-  %888 = bitcast <8 x i32> %887 to <4 x i64>
-  %889 = bitcast <8 x i32> %887 to <4 x i64>
-  %890 = and <4 x i64> %889, splat (i64 4294967295)
-  %891 = lshr <4 x i64> %888, splat (i64 32)
-  %892 = mul nuw <4 x i64> %890, %891
-  %893 = add <8 x i32> %880, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
-  %894 = bitcast <8 x i32> %893 to <4 x i64>
-  %895 = bitcast <8 x i32> %893 to <4 x i64>
-  %896 = and <4 x i64> %895, splat (i64 4294967295)
-  %897 = lshr <4 x i64> %894, splat (i64 32)
-  %898 = mul nuw <4 x i64> %896, %897
-  %899 = add <4 x i64> %892, %886
-  %900 = add <4 x i64> %899, %898
-  %901 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %900)
-  %902 = xor i64 %901, %871
-  %903 = zext i64 %902 to i128
-  %904 = mul nuw i128 %903, 15485907386658061715
-  %905 = lshr i128 %904, 64
-  %906 = xor i128 %905, %904
-  %907 = trunc i128 %906 to i64
-  br label %950
-908:
-  br i1 %105, label %909, label %926
+  br i1 %71, label %829, label %871
+829:
+  %830 = phi i64 [ %869, %829 ], [ 0, %828 ]
+  %831 = phi i64 [ %868, %829 ], [ -7046029254386353131, %828 ]
+  %832 = shl nsw i64 %830, 3
+  %833 = add nsw i64 %832, %825
+  %834 = inttoptr i64 %833 to ptr
+  %835 = load <8 x i32>, ptr %834, align 8
+  %836 = add i64 %833, 32
+  %837 = inttoptr i64 %836 to ptr
+  %838 = load <8 x i32>, ptr %837, align 8
+  %839 = add i64 %833, 64
+  %840 = inttoptr i64 %839 to ptr
+  %841 = load <8 x i32>, ptr %840, align 8
+  %842 = add <8 x i32> %835, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
+  %843 = bitcast <8 x i32> %842 to <4 x i64>
+  %844 = bitcast <8 x i32> %842 to <4 x i64>
+  %845 = and <4 x i64> %844, splat (i64 4294967295)
+  %846 = lshr <4 x i64> %843, splat (i64 32)
+  %847 = mul nuw <4 x i64> %845, %846
+  %848 = add <8 x i32> %838, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
+  %849 = bitcast <8 x i32> %848 to <4 x i64>
+  %850 = bitcast <8 x i32> %848 to <4 x i64>
+  %851 = and <4 x i64> %850, splat (i64 4294967295)
+  %852 = lshr <4 x i64> %849, splat (i64 32)
+  %853 = mul nuw <4 x i64> %851, %852
+  %854 = add <8 x i32> %841, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
+  %855 = bitcast <8 x i32> %854 to <4 x i64>
+  %856 = bitcast <8 x i32> %854 to <4 x i64>
+  %857 = and <4 x i64> %856, splat (i64 4294967295)
+  %858 = lshr <4 x i64> %855, splat (i64 32)
+  %859 = mul nuw <4 x i64> %857, %858
+  %860 = add <4 x i64> %853, %847
+  %861 = add <4 x i64> %860, %859
+  %862 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %861)
+  %863 = xor i64 %862, %831
+  %864 = zext i64 %863 to i128
+  %865 = mul nuw i128 %864, 15485907386658061715
+  %866 = lshr i128 %865, 64
+  %867 = xor i128 %866, %865
+  %868 = trunc i128 %867 to i64
+  %869 = add nuw nsw i64 %830, 12
+  %870 = icmp slt i64 %869, %70
+  br i1 %870, label %829, label %871
+871:
+  %872 = phi i64 [ -7046029254386353131, %828 ], [ %868, %829 ]
+  %873 = add nsw i64 %825, %72
+  %874 = inttoptr i64 %873 to ptr
+  %875 = load <8 x i32>, ptr %874, align 8
+  %876 = add i64 %103, %873
+  %877 = inttoptr i64 %876 to ptr
+  %878 = load <8 x i32>, ptr %877, align 8
+  %879 = add i64 %105, %825
+  %880 = inttoptr i64 %879 to ptr
+  %881 = load <8 x i32>, ptr %880, align 8
+  %882 = add <8 x i32> %875, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
+  %883 = bitcast <8 x i32> %882 to <4 x i64>
+  %884 = bitcast <8 x i32> %882 to <4 x i64>
+  %885 = and <4 x i64> %884, splat (i64 4294967295)
+  %886 = lshr <4 x i64> %883, splat (i64 32)
+  %887 = mul nuw <4 x i64> %885, %886
+  %888 = add <8 x i32> %878, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
+  %889 = bitcast <8 x i32> %888 to <4 x i64>
+  %890 = bitcast <8 x i32> %888 to <4 x i64>
+  %891 = and <4 x i64> %890, splat (i64 4294967295)
+  %892 = lshr <4 x i64> %889, splat (i64 32)
+  %893 = mul nuw <4 x i64> %891, %892
+  %894 = add <8 x i32> %881, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
+  %895 = bitcast <8 x i32> %894 to <4 x i64>
+  %896 = bitcast <8 x i32> %894 to <4 x i64>
+  %897 = and <4 x i64> %896, splat (i64 4294967295)
+  %898 = lshr <4 x i64> %895, splat (i64 32)
+  %899 = mul nuw <4 x i64> %897, %898
+  %900 = add <4 x i64> %893, %887
+  %901 = add <4 x i64> %900, %899
+  %902 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %901)
+  %903 = xor i64 %902, %872
+  %904 = zext i64 %903 to i128
+  %905 = mul nuw i128 %904, 15485907386658061715
+  %906 = lshr i128 %905, 64
+  %907 = xor i128 %906, %905
+  %908 = trunc i128 %907 to i64
+  br label %951
 909:
-  %910 = phi i64 [ -7046029254386353131, %908 ], [ %948, %928 ]
-  br i1 %66, label %916, label %911
-911:
-  %912 = add i64 %824, %97
-  %913 = inttoptr i64 %912 to ptr
-  %914 = load i64, ptr %913, align 8
-  %915 = xor i64 %914, %910
-  br label %916
-916:
-  %917 = phi i64 [ %915, %911 ], [ %910, %909 ]
-  %918 = lshr i64 %917, 32
-  %919 = xor i64 %918, %917
-  %920 = mul i64 %919, -2960836687051489901
-  %921 = lshr i64 %920, 32
-  %922 = xor i64 %921, %920
-  %923 = mul i64 %922, -2960836687051489901
-  %924 = lshr i64 %923, 32
-  %925 = xor i64 %924, %923
-  br label %950
-926:
-  %927 = add i64 %824, 8
-  br label %928
-928:
-  %929 = phi i64 [ -7046029254386353131, %926 ], [ %948, %928 ]
-  %930 = phi i64 [ 0, %926 ], [ %933, %928 ]
-  %931 = phi i64 [ %96, %926 ], [ %932, %928 ]
-  %932 = add nsw i64 %931, -1
-  %933 = add nuw nsw i64 %930, 2
-  %934 = shl i64 %930, 3
-  %935 = add i64 %934, %824
-  %936 = inttoptr i64 %935 to ptr
-  %937 = load i64, ptr %936, align 8
-  %938 = xor i64 %937, -2960836687051489901
-  %939 = add i64 %927, %934
-  %940 = inttoptr i64 %939 to ptr
-  %941 = load i64, ptr %940, align 8
-  %942 = xor i64 %941, %929
-  %943 = zext i64 %938 to i128
-  %944 = zext i64 %942 to i128
-  %945 = mul nuw i128 %944, %943
-  %946 = lshr i128 %945, 64
-  %947 = xor i128 %946, %945
-  %948 = trunc i128 %947 to i64
-  %949 = icmp sgt i64 %931, 1
-  br i1 %949, label %928, label %909
-950:
-  %951 = phi i64 [ %907, %870 ], [ %925, %916 ]
-  %952 = or i64 %951, 4294967296
-  %953 = load i64, ptr %103, align 8
-  %954 = sub nsw i64 %1270, %112
-  %955 = shl i64 %954, 3
-  %956 = add i64 %953, %955
-  %957 = inttoptr i64 %956 to ptr
-  store i64 %952, ptr %957, align 8
-  %958 = load i64, ptr %82, align 8
-  %959 = add i64 %958, %955
-  %960 = inttoptr i64 %959 to ptr
-  store i64 %824, ptr %960, align 8
-  %961 = and i64 %951, 4294967295
-  %962 = mul i64 %961, %1
-  %963 = lshr i64 %962, 32
-  %964 = mul i64 %963, %2
-  %965 = getelementptr i64, ptr %0, i64 %964
-  %966 = getelementptr i8, ptr %965, i64 112
-  %967 = load i64, ptr %966, align 8
-  %968 = sub nsw i64 64, %967
-  %969 = lshr i64 %952, %968
-  %970 = shl nsw i64 %969, 6
-  %971 = getelementptr i8, ptr %965, i64 104
-  %972 = load i64, ptr %971, align 8
-  %973 = add nsw i64 %970, %972
-  %974 = inttoptr i64 %973 to ptr
-  tail call void @llvm.prefetch.p0(ptr %974, i32 0, i32 3, i32 1)
-  br label %975
-975:
-  %976 = add nsw i64 %1270, 1
-  br label %1253
-977:
-  %978 = zext i1 %1255 to i8
-  br label %979
-979:
-  %980 = phi i64 [ %117, %1259 ], [ %1254, %977 ], [ %117, %1257 ]
-  %981 = phi i8 [ 1, %1259 ], [ %978, %977 ], [ 1, %1257 ]
-  %982 = icmp slt i64 %116, 0
-  %983 = select i1 %982, i64 %15, i64 0
-  %984 = getelementptr i8, ptr %14, i64 %116
-  %985 = getelementptr i8, ptr %984, i64 %983
-  store i8 %981, ptr %985, align 1
-  %986 = add nsw i64 %116, 1
-  %987 = icmp slt i64 %116, -1
-  %988 = select i1 %987, i64 %9, i64 0
-  %989 = getelementptr i64, ptr %8, i64 %986
-  %990 = getelementptr i64, ptr %989, i64 %988
-  store i64 %980, ptr %990, align 8
-  %991 = load i64, ptr %48, align 8
-  %992 = icmp slt i64 %986, %991
-  %993 = icmp slt i64 %194, 512
-  %994 = select i1 %992, i1 %993, i1 false
-  br i1 %994, label %115, label %995
-995:
-  %996 = phi i64 [ %107, %106 ], [ %116, %186 ], [ %986, %979 ]
-  %997 = phi i64 [ %112, %106 ], [ %117, %186 ], [ %980, %979 ]
-  %998 = load i64, ptr %0, align 8
-  %999 = sub nsw i64 %997, %112
-  %1000 = icmp slt i64 %999, 1
-  br i1 %1000, label %1248, label %1001
-1001:
-  %1002 = load i64, ptr %103, align 8
-  br label %1193
-1003:
-  %1004 = shl nsw i64 %998, 3
-  %1005 = icmp sgt i64 %998, 3
-  %1006 = and i64 %998, 2
-  %1007 = icmp eq i64 %1006, 0
-  %1008 = and i64 %998, 1
-  %1009 = icmp eq i64 %1008, 0
-  %1010 = tail call i64 @llvm.usub.sat.i64(i64 %998, i64 12)
-  %1011 = icmp sgt i64 %1010, 0
-  %1012 = shl nsw i64 %1010, 3
-  %1013 = sub nsw i64 %998, %1010
-  %1014 = add nsw i64 %1013, -4
-  %1015 = shl i64 %1014, 2
-  %1016 = and i64 %1015, -8
-  %1017 = shl i64 %1014, 3
-  br label %1238
-1018:
-  %1019 = xor i64 %1246, -1
-  %1020 = getelementptr i32, ptr %10, i64 %1019
-  %1021 = load i32, ptr %1020, align 4
-  %1022 = icmp slt i64 %1241, 0
-  %1023 = select i1 %1022, i64 %11, i64 0
-  %1024 = getelementptr i32, ptr %10, i64 %1241
-  %1025 = getelementptr i32, ptr %1024, i64 %1023
-  store i32 %1021, ptr %1025, align 4
-  %1026 = getelementptr i32, ptr %12, i64 %1019
-  %1027 = load i32, ptr %1026, align 4
-  %1028 = select i1 %1022, i64 %13, i64 0
-  br label %1186
-1029:
-  %1030 = load i64, ptr %103, align 8
-  %1031 = add i64 %1030, %1243
-  %1032 = inttoptr i64 %1031 to ptr
-  %1033 = load i64, ptr %1032, align 8
-  %1034 = and i64 %1033, 4294967295
-  %1035 = mul i64 %1034, %1
-  %1036 = lshr i64 %1035, 32
-  %1037 = mul i64 %1036, %2
-  %1038 = getelementptr i64, ptr %0, i64 %1037
-  %1039 = getelementptr i8, ptr %1038, i64 104
-  %1040 = load i64, ptr %1039, align 8
-  %1041 = getelementptr i8, ptr %1038, i64 112
-  %1042 = load i64, ptr %1041, align 8
-  %1043 = getelementptr i8, ptr %1038, i64 80
-  %1044 = load i64, ptr %1043, align 8
-  %1045 = shl i64 64, %1042
-  %1046 = add nsw i64 %1045, -1
-  %1047 = sub nsw i64 64, %1042
-  %1048 = lshr i64 %1033, %1047
-  %1049 = shl nsw i64 %1048, 6
-  %1050 = lshr i64 %1033, 32
-  %1051 = trunc nuw i64 %1050 to i32
-  %1052 = insertelement <8 x i32> poison, i32 %1051, i64 0
-  %1053 = shufflevector <8 x i32> %1052, <8 x i32> poison, <8 x i32> zeroinitializer
-  %1054 = inttoptr i64 %1246 to ptr
-  %1055 = add nuw nsw i64 %1246, %1012
-  %1056 = inttoptr i64 %1055 to ptr
-  %1057 = add i64 %1055, %1016
-  %1058 = inttoptr i64 %1057 to ptr
-  %1059 = add i64 %1055, %1017
-  %1060 = inttoptr i64 %1059 to ptr
-  br label %1061
-1061:
-  %1062 = phi i64 [ %1049, %1029 ], [ %1171, %1169 ]
-  %1063 = add nsw i64 %1062, %1040
-  %1064 = inttoptr i64 %1063 to ptr
-  %1065 = load <16 x i32>, ptr %1064, align 64
-  %1066 = shufflevector <16 x i32> %1065, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
-  %1067 = icmp eq <8 x i32> %1066, %1053
-  %1068 = bitcast <8 x i1> %1067 to i8
-  %1069 = icmp eq i8 %1068, 0
-  br i1 %1069, label %1165, label %1070
-1070:
-  %1071 = zext i8 %1068 to i64
-  br label %1072
-1072:
-  %1073 = phi i64 [ %1163, %1161 ], [ %1071, %1070 ]
-  %1074 = tail call i64 @llvm.cttz.i64(i64 %1073, i1 false)
-  %1075 = shl nuw nsw i64 %1074, 3
-  %1076 = add i64 %1075, %1063
-  %1077 = inttoptr i64 %1076 to ptr
-  %1078 = load i64, ptr %1077, align 8
-  %1079 = and i64 %1078, 4294967295
-  %1080 = add nsw i64 %1079, -1
-  %1081 = mul nsw i64 %1004, %1080
-  %1082 = add nsw i64 %1081, %1044
-  br i1 %1005, label %1083, label %1140
-1083:
-  br i1 %1011, label %1084, label %1117
+  br i1 %108, label %910, label %927
+910:
+  %911 = phi i64 [ -7046029254386353131, %909 ], [ %949, %929 ]
+  br i1 %69, label %917, label %912
+912:
+  %913 = add i64 %825, %100
+  %914 = inttoptr i64 %913 to ptr
+  %915 = load i64, ptr %914, align 8
+  %916 = xor i64 %915, %911
+  br label %917
+917:
+  %918 = phi i64 [ %916, %912 ], [ %911, %910 ]
+  %919 = lshr i64 %918, 32
+  %920 = xor i64 %919, %918
+  %921 = mul i64 %920, -2960836687051489901
+  %922 = lshr i64 %921, 32
+  %923 = xor i64 %922, %921
+  %924 = mul i64 %923, -2960836687051489901
+  %925 = lshr i64 %924, 32
+  %926 = xor i64 %925, %924
+  br label %951
+927:
+  %928 = add i64 %825, 8
+  br label %929
+929:
+  %930 = phi i64 [ -7046029254386353131, %927 ], [ %949, %929 ]
+  %931 = phi i64 [ 0, %927 ], [ %934, %929 ]
+  %932 = phi i64 [ %99, %927 ], [ %933, %929 ]
+  %933 = add nsw i64 %932, -1
+  %934 = add nuw nsw i64 %931, 2
+  %935 = shl i64 %931, 3
+  %936 = add i64 %935, %825
+  %937 = inttoptr i64 %936 to ptr
+  %938 = load i64, ptr %937, align 8
+  %939 = xor i64 %938, -2960836687051489901
+  %940 = add i64 %928, %935
+  %941 = inttoptr i64 %940 to ptr
+  %942 = load i64, ptr %941, align 8
+  %943 = xor i64 %942, %930
+  %944 = zext i64 %939 to i128
+  %945 = zext i64 %943 to i128
+  %946 = mul nuw i128 %945, %944
+  %947 = lshr i128 %946, 64
+  %948 = xor i128 %947, %946
+  %949 = trunc i128 %948 to i64
+  %950 = icmp sgt i64 %932, 1
+  br i1 %950, label %929, label %910
+951:
+  %952 = phi i64 [ %908, %871 ], [ %926, %917 ]
+  %953 = or i64 %952, 4294967296
+  %954 = load i64, ptr %106, align 8
+  %955 = sub nsw i64 %1271, %115
+  %956 = shl i64 %955, 3
+  %957 = add i64 %954, %956
+  %958 = inttoptr i64 %957 to ptr
+  store i64 %953, ptr %958, align 8
+  %959 = load i64, ptr %85, align 8
+  %960 = add i64 %959, %956
+  %961 = inttoptr i64 %960 to ptr
+  store i64 %825, ptr %961, align 8
+  %962 = and i64 %952, 4294967295
+  %963 = mul i64 %962, %1
+  %964 = lshr i64 %963, 32
+  %965 = mul i64 %964, %2
+  %966 = getelementptr i64, ptr %0, i64 %965
+  %967 = getelementptr i8, ptr %966, i64 112
+  %968 = load i64, ptr %967, align 8
+  %969 = sub nsw i64 64, %968
+  %970 = lshr i64 %953, %969
+  %971 = shl nsw i64 %970, 6
+  %972 = getelementptr i8, ptr %966, i64 104
+  %973 = load i64, ptr %972, align 8
+  %974 = add nsw i64 %971, %973
+  %975 = inttoptr i64 %974 to ptr
+  tail call void @llvm.prefetch.p0(ptr %975, i32 0, i32 3, i32 1)
+  br label %976
+976:
+  %977 = add nsw i64 %1271, 1
+  br label %1254
+978:
+  %979 = zext i1 %1256 to i8
+  br label %980
+980:
+  %981 = phi i64 [ %120, %1260 ], [ %1255, %978 ], [ %120, %1258 ]
+  %982 = phi i8 [ 1, %1260 ], [ %979, %978 ], [ 1, %1258 ]
+  %983 = icmp slt i64 %119, 0
+  %984 = select i1 %983, i64 %18, i64 0
+  %985 = getelementptr i8, ptr %17, i64 %119
+  %986 = getelementptr i8, ptr %985, i64 %984
+  store i8 %982, ptr %986, align 1
+  %987 = add nsw i64 %119, 1
+  %988 = icmp slt i64 %119, -1
+  %989 = select i1 %988, i64 %9, i64 0
+  %990 = getelementptr i64, ptr %8, i64 %987
+  %991 = getelementptr i64, ptr %990, i64 %989
+  store i64 %981, ptr %991, align 8
+  %992 = load i64, ptr %51, align 8
+  %993 = icmp slt i64 %987, %992
+  %994 = icmp slt i64 %197, 512
+  %995 = select i1 %993, i1 %994, i1 false
+  br i1 %995, label %118, label %996
+996:
+  %997 = phi i64 [ %110, %109 ], [ %119, %189 ], [ %987, %980 ]
+  %998 = phi i64 [ %115, %109 ], [ %120, %189 ], [ %981, %980 ]
+  %999 = load i64, ptr %0, align 8
+  %1000 = sub nsw i64 %998, %115
+  %1001 = icmp slt i64 %1000, 1
+  br i1 %1001, label %1249, label %1002
+1002:
+  %1003 = load i64, ptr %106, align 8
+  br label %1194
+1004:
+  %1005 = shl nsw i64 %999, 3
+  %1006 = icmp sgt i64 %999, 3
+  %1007 = and i64 %999, 2
+  %1008 = icmp eq i64 %1007, 0
+  %1009 = and i64 %999, 1
+  %1010 = icmp eq i64 %1009, 0
+  %1011 = tail call i64 @llvm.usub.sat.i64(i64 %999, i64 12)
+  %1012 = icmp sgt i64 %1011, 0
+  %1013 = shl nsw i64 %1011, 3
+  %1014 = sub nsw i64 %999, %1011
+  %1015 = add nsw i64 %1014, -4
+  %1016 = shl i64 %1015, 2
+  %1017 = and i64 %1016, -8
+  %1018 = shl i64 %1015, 3
+  br label %1239
+1019:
+  %1020 = xor i64 %1247, -1
+  %1021 = getelementptr i32, ptr %10, i64 %1020
+  %1022 = load i32, ptr %1021, align 4
+  %1023 = icmp slt i64 %1242, 0
+  %1024 = select i1 %1023, i64 %11, i64 0
+  %1025 = getelementptr i32, ptr %10, i64 %1242
+  %1026 = getelementptr i32, ptr %1025, i64 %1024
+  store i32 %1022, ptr %1026, align 4
+  %1027 = getelementptr i32, ptr %12, i64 %1020
+  %1028 = load i32, ptr %1027, align 4
+  %1029 = select i1 %1023, i64 %13, i64 0
+  br label %1187
+1030:
+  %1031 = load i64, ptr %106, align 8
+  %1032 = add i64 %1031, %1244
+  %1033 = inttoptr i64 %1032 to ptr
+  %1034 = load i64, ptr %1033, align 8
+  %1035 = and i64 %1034, 4294967295
+  %1036 = mul i64 %1035, %1
+  %1037 = lshr i64 %1036, 32
+  %1038 = mul i64 %1037, %2
+  %1039 = getelementptr i64, ptr %0, i64 %1038
+  %1040 = getelementptr i8, ptr %1039, i64 104
+  %1041 = load i64, ptr %1040, align 8
+  %1042 = getelementptr i8, ptr %1039, i64 112
+  %1043 = load i64, ptr %1042, align 8
+  %1044 = getelementptr i8, ptr %1039, i64 80
+  %1045 = load i64, ptr %1044, align 8
+  %1046 = shl i64 64, %1043
+  %1047 = add nsw i64 %1046, -1
+  %1048 = sub nsw i64 64, %1043
+  %1049 = lshr i64 %1034, %1048
+  %1050 = shl nsw i64 %1049, 6
+  %1051 = lshr i64 %1034, 32
+  %1052 = trunc nuw i64 %1051 to i32
+  %1053 = insertelement <8 x i32> poison, i32 %1052, i64 0
+  %1054 = shufflevector <8 x i32> %1053, <8 x i32> poison, <8 x i32> zeroinitializer
+  %1055 = inttoptr i64 %1247 to ptr
+  %1056 = add nuw nsw i64 %1247, %1013
+  %1057 = inttoptr i64 %1056 to ptr
+  %1058 = add i64 %1056, %1017
+  %1059 = inttoptr i64 %1058 to ptr
+  %1060 = add i64 %1056, %1018
+  %1061 = inttoptr i64 %1060 to ptr
+  br label %1062
+1062:
+  %1063 = phi i64 [ %1050, %1030 ], [ %1172, %1170 ]
+  %1064 = add nsw i64 %1063, %1041
+  %1065 = inttoptr i64 %1064 to ptr
+  %1066 = load <16 x i32>, ptr %1065, align 64
+  %1067 = shufflevector <16 x i32> %1066, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
+  %1068 = icmp eq <8 x i32> %1067, %1054
+  %1069 = bitcast <8 x i1> %1068 to i8
+  %1070 = icmp eq i8 %1069, 0
+  br i1 %1070, label %1166, label %1071
+1071:
+  %1072 = zext i8 %1069 to i64
+  br label %1073
+1073:
+  %1074 = phi i64 [ %1164, %1162 ], [ %1072, %1071 ]
+  %1075 = tail call i64 @llvm.cttz.i64(i64 %1074, i1 false)
+  %1076 = shl nuw nsw i64 %1075, 3
+  %1077 = add i64 %1076, %1064
+  %1078 = inttoptr i64 %1077 to ptr
+  %1079 = load i64, ptr %1078, align 8
+  %1080 = and i64 %1079, 4294967295
+  %1081 = add nsw i64 %1080, -1
+  %1082 = mul nsw i64 %1005, %1081
+  %1083 = add nsw i64 %1082, %1045
+  br i1 %1006, label %1084, label %1141
 1084:
-  %1085 = phi i64 [ %1114, %1084 ], [ 0, %1083 ]
-  %1086 = phi i64 [ %1115, %1084 ], [ 0, %1083 ]
-  %1087 = shl nsw i64 %1086, 3
-  %1088 = add nsw i64 %1087, %1082
-  %1089 = add nuw nsw i64 %1087, %1246
-  %1090 = inttoptr i64 %1088 to ptr
-  %1091 = load <4 x i64>, ptr %1090, align 8
-  %1092 = add i64 %1088, 32
-  %1093 = inttoptr i64 %1092 to ptr
-  %1094 = load <4 x i64>, ptr %1093, align 8
-  %1095 = add i64 %1088, 64
-  %1096 = inttoptr i64 %1095 to ptr
-  %1097 = load <4 x i64>, ptr %1096, align 8
-  %1098 = inttoptr i64 %1089 to ptr
-  %1099 = load <4 x i64>, ptr %1098, align 8
-  %1100 = add nuw i64 %1089, 32
-  %1101 = inttoptr i64 %1100 to ptr
-  %1102 = load <4 x i64>, ptr %1101, align 8
-  %1103 = add nuw i64 %1089, 64
-  %1104 = inttoptr i64 %1103 to ptr
-  %1105 = load <4 x i64>, ptr %1104, align 8
-  %1106 = icmp ne <4 x i64> %1091, %1099
-  %1107 = icmp ne <4 x i64> %1094, %1102
-  %1108 = or <4 x i1> %1106, %1107
-  %1109 = icmp ne <4 x i64> %1097, %1105
-  %1110 = or <4 x i1> %1108, %1109
-  %1111 = bitcast <4 x i1> %1110 to i4
-  %1112 = icmp ne i4 %1111, 0
-  %1113 = zext i1 %1112 to i64
-  %1114 = or i64 %1085, %1113
-  %1115 = add nuw nsw i64 %1086, 12
-  %1116 = icmp slt i64 %1115, %1010
-  br i1 %1116, label %1084, label %1117
-1117:
-  %1118 = phi i64 [ 0, %1083 ], [ %1114, %1084 ]
-  %1119 = add nsw i64 %1082, %1012
-  %1120 = inttoptr i64 %1119 to ptr
-  %1121 = load <4 x i64>, ptr %1120, align 8
-  %1122 = add i64 %1119, %1016
-  %1123 = inttoptr i64 %1122 to ptr
-  %1124 = load <4 x i64>, ptr %1123, align 8
-  %1125 = add i64 %1119, %1017
-  %1126 = inttoptr i64 %1125 to ptr
-  %1127 = load <4 x i64>, ptr %1126, align 8
-  %1128 = load <4 x i64>, ptr %1056, align 8
-  %1129 = load <4 x i64>, ptr %1058, align 8
-  %1130 = load <4 x i64>, ptr %1060, align 8
-  %1131 = icmp ne <4 x i64> %1121, %1128
-  %1132 = icmp ne <4 x i64> %1124, %1129
-  %1133 = or <4 x i1> %1131, %1132
-  %1134 = icmp ne <4 x i64> %1127, %1130
-  %1135 = or <4 x i1> %1133, %1134
-  %1136 = bitcast <4 x i1> %1135 to i4
-  %1137 = icmp ne i4 %1136, 0
-  %1138 = zext i1 %1137 to i64
-  %1139 = or i64 %1118, %1138
-  br label %1172
-1140:
-  br i1 %1007, label %1148, label %1141
+  br i1 %1012, label %1085, label %1118
+1085:
+  %1086 = phi i64 [ %1115, %1085 ], [ 0, %1084 ]
+  %1087 = phi i64 [ %1116, %1085 ], [ 0, %1084 ]
+  %1088 = shl nsw i64 %1087, 3
+  %1089 = add nsw i64 %1088, %1083
+  %1090 = add nuw nsw i64 %1088, %1247
+  %1091 = inttoptr i64 %1089 to ptr
+  %1092 = load <4 x i64>, ptr %1091, align 8
+  %1093 = add i64 %1089, 32
+  %1094 = inttoptr i64 %1093 to ptr
+  %1095 = load <4 x i64>, ptr %1094, align 8
+  %1096 = add i64 %1089, 64
+  %1097 = inttoptr i64 %1096 to ptr
+  %1098 = load <4 x i64>, ptr %1097, align 8
+  %1099 = inttoptr i64 %1090 to ptr
+  %1100 = load <4 x i64>, ptr %1099, align 8
+  %1101 = add nuw i64 %1090, 32
+  %1102 = inttoptr i64 %1101 to ptr
+  %1103 = load <4 x i64>, ptr %1102, align 8
+  %1104 = add nuw i64 %1090, 64
+  %1105 = inttoptr i64 %1104 to ptr
+  %1106 = load <4 x i64>, ptr %1105, align 8
+  %1107 = icmp ne <4 x i64> %1092, %1100
+  %1108 = icmp ne <4 x i64> %1095, %1103
+  %1109 = or <4 x i1> %1107, %1108
+  %1110 = icmp ne <4 x i64> %1098, %1106
+  %1111 = or <4 x i1> %1109, %1110
+  %1112 = bitcast <4 x i1> %1111 to i4
+  %1113 = icmp ne i4 %1112, 0
+  %1114 = zext i1 %1113 to i64
+  %1115 = or i64 %1086, %1114
+  %1116 = add nuw nsw i64 %1087, 12
+  %1117 = icmp slt i64 %1116, %1011
+  br i1 %1117, label %1085, label %1118
+1118:
+  %1119 = phi i64 [ 0, %1084 ], [ %1115, %1085 ]
+  %1120 = add nsw i64 %1083, %1013
+  %1121 = inttoptr i64 %1120 to ptr
+  %1122 = load <4 x i64>, ptr %1121, align 8
+  %1123 = add i64 %1120, %1017
+  %1124 = inttoptr i64 %1123 to ptr
+  %1125 = load <4 x i64>, ptr %1124, align 8
+  %1126 = add i64 %1120, %1018
+  %1127 = inttoptr i64 %1126 to ptr
+  %1128 = load <4 x i64>, ptr %1127, align 8
+  %1129 = load <4 x i64>, ptr %1057, align 8
+  %1130 = load <4 x i64>, ptr %1059, align 8
+  %1131 = load <4 x i64>, ptr %1061, align 8
+  %1132 = icmp ne <4 x i64> %1122, %1129
+  %1133 = icmp ne <4 x i64> %1125, %1130
+  %1134 = or <4 x i1> %1132, %1133
+  %1135 = icmp ne <4 x i64> %1128, %1131
+  %1136 = or <4 x i1> %1134, %1135
+  %1137 = bitcast <4 x i1> %1136 to i4
+  %1138 = icmp ne i4 %1137, 0
+  %1139 = zext i1 %1138 to i64
+  %1140 = or i64 %1119, %1139
+  br label %1173
 1141:
-  %1142 = inttoptr i64 %1082 to ptr
-  %1143 = load <2 x i64>, ptr %1142, align 8
-  %1144 = load <2 x i64>, ptr %1054, align 8
-  %1145 = icmp ne <2 x i64> %1143, %1144
-  %1146 = bitcast <2 x i1> %1145 to i2
-  %1147 = zext i2 %1146 to i64
-  br label %1148
-1148:
-  %1149 = phi i64 [ %1147, %1141 ], [ 0, %1140 ]
-  %1150 = phi i64 [ 16, %1141 ], [ 0, %1140 ]
-  br i1 %1009, label %1172, label %1151
-1151:
-  %1152 = add i64 %1150, %1082
-  %1153 = inttoptr i64 %1152 to ptr
-  %1154 = load i64, ptr %1153, align 8
-  %1155 = add nuw i64 %1150, %1246
-  %1156 = inttoptr i64 %1155 to ptr
-  %1157 = load i64, ptr %1156, align 8
-  %1158 = icmp ne i64 %1154, %1157
-  %1159 = zext i1 %1158 to i64
-  %1160 = or i64 %1149, %1159
-  br label %1172
-1161:
-  %1162 = add nsw i64 %1073, -1
-  %1163 = and i64 %1162, %1073
-  %1164 = icmp eq i64 %1163, 0
-  br i1 %1164, label %1165, label %1072
-1165:
-  %1166 = icmp eq <8 x i32> %1066, zeroinitializer
-  %1167 = bitcast <8 x i1> %1166 to i8
-  %1168 = icmp eq i8 %1167, 0
-  br i1 %1168, label %1169, label %1182
-1169:
-  %1170 = add nsw i64 %1062, 64
-  %1171 = and i64 %1170, %1046
-  br label %1061
-1172:
-  %1173 = phi i64 [ %1139, %1117 ], [ %1160, %1151 ], [ %1149, %1148 ]
-  %1174 = icmp eq i64 %1173, 0
-  br i1 %1174, label %1175, label %1161
-1175:
-  %1176 = icmp eq i64 %1079, 0
-  br i1 %1176, label %1182, label %1177
-1177:
-  %1178 = getelementptr i64, ptr %3, i64 %1036
-  %1179 = load i64, ptr %1178, align 8
-  %1180 = add nsw i64 %1179, %1080
-  %1181 = trunc i64 %1180 to i32
-  br label %1182
-1182:
-  %1183 = phi i32 [ %1181, %1177 ], [ -1, %1175 ], [ -1, %1165 ]
-  %1184 = icmp slt i64 %1241, 0
-  %1185 = select i1 %1184, i64 %11, i64 0
-  br label %1186
-1186:
-  %1187 = phi ptr [ %10, %1182 ], [ %12, %1018 ]
-  %1188 = phi i64 [ %1185, %1182 ], [ %1028, %1018 ]
-  %1189 = phi i32 [ %1183, %1182 ], [ %1027, %1018 ]
-  %1190 = getelementptr i32, ptr %1187, i64 %1241
-  %1191 = getelementptr i32, ptr %1190, i64 %1188
-  store i32 %1189, ptr %1191, align 4
-  %1192 = icmp eq i64 %999, %1240
-  br i1 %1192, label %1248, label %1238
-1193:
-  %1194 = phi i64 [ 0, %1001 ], [ %1195, %1193 ]
-  %1195 = add nuw nsw i64 %1194, 1
-  %1196 = shl i64 %1194, 3
-  %1197 = add i64 %1196, %1002
-  %1198 = inttoptr i64 %1197 to ptr
-  %1199 = load i64, ptr %1198, align 8
-  %1200 = and i64 %1199, 4294967295
-  %1201 = mul i64 %1200, %1
-  %1202 = lshr i64 %1201, 32
-  %1203 = mul i64 %1202, %2
-  %1204 = getelementptr i64, ptr %0, i64 %1203
-  %1205 = getelementptr i8, ptr %1204, i64 112
-  %1206 = load i64, ptr %1205, align 8
-  %1207 = sub nsw i64 64, %1206
-  %1208 = lshr i64 %1199, %1207
-  %1209 = shl nsw i64 %1208, 6
-  %1210 = getelementptr i8, ptr %1204, i64 104
-  %1211 = load i64, ptr %1210, align 8
-  %1212 = add nsw i64 %1209, %1211
-  %1213 = inttoptr i64 %1212 to ptr
-  %1214 = load <16 x i32>, ptr %1213, align 64
-  %1215 = shufflevector <16 x i32> %1214, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
-  %1216 = lshr i64 %1199, 32
-  %1217 = trunc nuw i64 %1216 to i32
-  %1218 = insertelement <8 x i32> poison, i32 %1217, i64 0
-  %1219 = shufflevector <8 x i32> %1218, <8 x i32> poison, <8 x i32> zeroinitializer
-  %1220 = icmp eq <8 x i32> %1215, %1219
-  %1221 = bitcast <8 x i1> %1220 to i8
-  %1222 = zext i8 %1221 to i64
-  %1223 = tail call i64 @llvm.cttz.i64(i64 %1222, i1 false)
-  %1224 = shl nuw nsw i64 %1223, 3
-  %1225 = and i64 %1224, 56
-  %1226 = add i64 %1225, %1212
-  %1227 = inttoptr i64 %1226 to ptr
-  %1228 = load i64, ptr %1227, align 8
-  %1229 = getelementptr i8, ptr %1204, i64 80
-  %1230 = load i64, ptr %1229, align 8
-  %1231 = shl i64 %1228, 3
-  %1232 = and i64 %1231, 34359738360
-  %1233 = add nsw i64 %1232, -8
-  %1234 = mul nsw i64 %1233, %998
-  %1235 = add nsw i64 %1234, %1230
-  %1236 = inttoptr i64 %1235 to ptr
-  tail call void @llvm.prefetch.p0(ptr %1236, i32 0, i32 3, i32 1)
-  %1237 = icmp eq i64 %999, %1195
-  br i1 %1237, label %1003, label %1193
-1238:
-  %1239 = phi i64 [ 0, %1003 ], [ %1240, %1186 ]
-  %1240 = add nuw nsw i64 %1239, 1
-  %1241 = add nsw i64 %1239, %112
-  %1242 = load i64, ptr %82, align 8
-  %1243 = shl i64 %1239, 3
-  %1244 = add i64 %1242, %1243
-  %1245 = inttoptr i64 %1244 to ptr
-  %1246 = load i64, ptr %1245, align 8
-  %1247 = icmp slt i64 %1246, 0
-  br i1 %1247, label %1018, label %1029
-1248:
-  %1249 = load i64, ptr %48, align 8
-  %1250 = icmp slt i64 %996, %1249
-  br i1 %1250, label %106, label %1251
-1251:
-  %1252 = phi i64 [ %44, %28 ], [ %996, %1248 ]
-  store i64 %1252, ptr %26, align 8
-  br label %1279
-1253:
-  %1254 = phi i64 [ %976, %975 ], [ %1270, %1276 ]
-  %1255 = phi i1 [ %395, %975 ], [ %1269, %1276 ]
-  %1256 = icmp sgt i64 %1272, 1
-  br i1 %1256, label %1268, label %977
-1257:
-  %1258 = xor i1 %61, %196
-  br i1 %1258, label %979, label %1259
-1259:
-  %1260 = srem i64 %195, %40
-  %1261 = sub nsw i64 0, %1260
-  %1262 = select i1 %196, i64 %1260, i64 %1261
-  %1263 = icmp sgt i64 %1262, 0
-  %1264 = sdiv i64 %195, %40
-  %1265 = zext i1 %1263 to i64
-  %1266 = add i64 %1264, %1265
-  %1267 = icmp sgt i64 %1266, 0
-  br i1 %1267, label %1268, label %979
-1268:
-  %1269 = phi i1 [ %1255, %1253 ], [ true, %1259 ]
-  %1270 = phi i64 [ %1254, %1253 ], [ %117, %1259 ]
-  %1271 = phi i64 [ %1274, %1253 ], [ %193, %1259 ]
-  %1272 = phi i64 [ %1273, %1253 ], [ %1266, %1259 ]
-  %1273 = add nsw i64 %1272, -1
-  %1274 = add i64 %1271, %40
-  %1275 = load i64, ptr %55, align 8
-  br i1 %62, label %197, label %260
-1276:
-  %1277 = phi i64 [ %259, %231 ], [ %281, %272 ], [ %271, %269 ]
-  %1278 = icmp eq i64 %1277, 0
-  br i1 %1278, label %1253, label %282
-1279:
-  %1280 = phi i64 [ -3, %387 ], [ 0, %1251 ], [ -2, %188 ], [ -4, %820 ], [ -4, %701 ], [ -4, %703 ], [ -4, %755 ], [ -3, %332 ], [ -3, %330 ], [ -1, %190 ], [ -1, %115 ]
-  ret i64 %1280
+  br i1 %1008, label %1149, label %1142
+1142:
+  %1143 = inttoptr i64 %1083 to ptr
+  %1144 = load <2 x i64>, ptr %1143, align 8
+  %1145 = load <2 x i64>, ptr %1055, align 8
+  %1146 = icmp ne <2 x i64> %1144, %1145
+  %1147 = bitcast <2 x i1> %1146 to i2
+  %1148 = zext i2 %1147 to i64
+  br label %1149
+1149:
+  %1150 = phi i64 [ %1148, %1142 ], [ 0, %1141 ]
+  %1151 = phi i64 [ 16, %1142 ], [ 0, %1141 ]
+  br i1 %1010, label %1173, label %1152
+1152:
+  %1153 = add i64 %1151, %1083
+  %1154 = inttoptr i64 %1153 to ptr
+  %1155 = load i64, ptr %1154, align 8
+  %1156 = add nuw i64 %1151, %1247
+  %1157 = inttoptr i64 %1156 to ptr
+  %1158 = load i64, ptr %1157, align 8
+  %1159 = icmp ne i64 %1155, %1158
+  %1160 = zext i1 %1159 to i64
+  %1161 = or i64 %1150, %1160
+  br label %1173
+1162:
+  %1163 = add nsw i64 %1074, -1
+  %1164 = and i64 %1163, %1074
+  %1165 = icmp eq i64 %1164, 0
+  br i1 %1165, label %1166, label %1073
+1166:
+  %1167 = icmp eq <8 x i32> %1067, zeroinitializer
+  %1168 = bitcast <8 x i1> %1167 to i8
+  %1169 = icmp eq i8 %1168, 0
+  br i1 %1169, label %1170, label %1183
+1170:
+  %1171 = add nsw i64 %1063, 64
+  %1172 = and i64 %1171, %1047
+  br label %1062
+1173:
+  %1174 = phi i64 [ %1140, %1118 ], [ %1161, %1152 ], [ %1150, %1149 ]
+  %1175 = icmp eq i64 %1174, 0
+  br i1 %1175, label %1176, label %1162
+1176:
+  %1177 = icmp eq i64 %1080, 0
+  br i1 %1177, label %1183, label %1178
+1178:
+  %1179 = getelementptr i64, ptr %3, i64 %1037
+  %1180 = load i64, ptr %1179, align 8
+  %1181 = add nsw i64 %1180, %1081
+  %1182 = trunc i64 %1181 to i32
+  br label %1183
+1183:
+  %1184 = phi i32 [ %1182, %1178 ], [ -1, %1176 ], [ -1, %1166 ]
+  %1185 = icmp slt i64 %1242, 0
+  %1186 = select i1 %1185, i64 %11, i64 0
+  br label %1187
+1187:
+  %1188 = phi ptr [ %10, %1183 ], [ %12, %1019 ]
+  %1189 = phi i64 [ %1186, %1183 ], [ %1029, %1019 ]
+  %1190 = phi i32 [ %1184, %1183 ], [ %1028, %1019 ]
+  %1191 = getelementptr i32, ptr %1188, i64 %1242
+  %1192 = getelementptr i32, ptr %1191, i64 %1189
+  store i32 %1190, ptr %1192, align 4
+  %1193 = icmp eq i64 %1000, %1241
+  br i1 %1193, label %1249, label %1239
+1194:
+  %1195 = phi i64 [ 0, %1002 ], [ %1196, %1194 ]
+  %1196 = add nuw nsw i64 %1195, 1
+  %1197 = shl i64 %1195, 3
+  %1198 = add i64 %1197, %1003
+  %1199 = inttoptr i64 %1198 to ptr
+  %1200 = load i64, ptr %1199, align 8
+  %1201 = and i64 %1200, 4294967295
+  %1202 = mul i64 %1201, %1
+  %1203 = lshr i64 %1202, 32
+  %1204 = mul i64 %1203, %2
+  %1205 = getelementptr i64, ptr %0, i64 %1204
+  %1206 = getelementptr i8, ptr %1205, i64 112
+  %1207 = load i64, ptr %1206, align 8
+  %1208 = sub nsw i64 64, %1207
+  %1209 = lshr i64 %1200, %1208
+  %1210 = shl nsw i64 %1209, 6
+  %1211 = getelementptr i8, ptr %1205, i64 104
+  %1212 = load i64, ptr %1211, align 8
+  %1213 = add nsw i64 %1210, %1212
+  %1214 = inttoptr i64 %1213 to ptr
+  %1215 = load <16 x i32>, ptr %1214, align 64
+  %1216 = shufflevector <16 x i32> %1215, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
+  %1217 = lshr i64 %1200, 32
+  %1218 = trunc nuw i64 %1217 to i32
+  %1219 = insertelement <8 x i32> poison, i32 %1218, i64 0
+  %1220 = shufflevector <8 x i32> %1219, <8 x i32> poison, <8 x i32> zeroinitializer
+  %1221 = icmp eq <8 x i32> %1216, %1220
+  %1222 = bitcast <8 x i1> %1221 to i8
+  %1223 = zext i8 %1222 to i64
+  %1224 = tail call i64 @llvm.cttz.i64(i64 %1223, i1 false)
+  %1225 = shl nuw nsw i64 %1224, 3
+  %1226 = and i64 %1225, 56
+  %1227 = add i64 %1226, %1213
+  %1228 = inttoptr i64 %1227 to ptr
+  %1229 = load i64, ptr %1228, align 8
+  %1230 = getelementptr i8, ptr %1205, i64 80
+  %1231 = load i64, ptr %1230, align 8
+  %1232 = shl i64 %1229, 3
+  %1233 = and i64 %1232, 34359738360
+  %1234 = add nsw i64 %1233, -8
+  %1235 = mul nsw i64 %1234, %999
+  %1236 = add nsw i64 %1235, %1231
+  %1237 = inttoptr i64 %1236 to ptr
+  tail call void @llvm.prefetch.p0(ptr %1237, i32 0, i32 3, i32 1)
+  %1238 = icmp eq i64 %1000, %1196
+  br i1 %1238, label %1004, label %1194
+1239:
+  %1240 = phi i64 [ 0, %1004 ], [ %1241, %1187 ]
+  %1241 = add nuw nsw i64 %1240, 1
+  %1242 = add nsw i64 %1240, %115
+  %1243 = load i64, ptr %85, align 8
+  %1244 = shl i64 %1240, 3
+  %1245 = add i64 %1243, %1244
+  %1246 = inttoptr i64 %1245 to ptr
+  %1247 = load i64, ptr %1246, align 8
+  %1248 = icmp slt i64 %1247, 0
+  br i1 %1248, label %1019, label %1030
+1249:
+  %1250 = load i64, ptr %51, align 8
+  %1251 = icmp slt i64 %997, %1250
+  br i1 %1251, label %109, label %1252
+1252:
+  %1253 = phi i64 [ %47, %31 ], [ %997, %1249 ]
+  store i64 %1253, ptr %29, align 8
+  br label %1280
+1254:
+  %1255 = phi i64 [ %977, %976 ], [ %1271, %1277 ]
+  %1256 = phi i1 [ %396, %976 ], [ %1270, %1277 ]
+  %1257 = icmp sgt i64 %1273, 1
+  br i1 %1257, label %1269, label %978
+1258:
+  %1259 = xor i1 %64, %199
+  br i1 %1259, label %980, label %1260
+1260:
+  %1261 = srem i64 %198, %43
+  %1262 = sub nsw i64 0, %1261
+  %1263 = select i1 %199, i64 %1261, i64 %1262
+  %1264 = icmp sgt i64 %1263, 0
+  %1265 = sdiv i64 %198, %43
+  %1266 = zext i1 %1264 to i64
+  %1267 = add i64 %1265, %1266
+  %1268 = icmp sgt i64 %1267, 0
+  br i1 %1268, label %1269, label %980
+1269:
+  %1270 = phi i1 [ %1256, %1254 ], [ true, %1260 ]
+  %1271 = phi i64 [ %1255, %1254 ], [ %120, %1260 ]
+  %1272 = phi i64 [ %1275, %1254 ], [ %196, %1260 ]
+  %1273 = phi i64 [ %1274, %1254 ], [ %1267, %1260 ]
+  %1274 = add nsw i64 %1273, -1
+  %1275 = add i64 %1272, %43
+  %1276 = load i64, ptr %58, align 8
+  br i1 %65, label %200, label %263
+1277:
+  %1278 = phi i64 [ %262, %234 ], [ %284, %275 ], [ %274, %272 ]
+  %1279 = icmp eq i64 %1278, 0
+  br i1 %1279, label %1254, label %285
+1280:
+  %1281 = phi i64 [ -3, %388 ], [ 0, %1252 ], [ -2, %191 ], [ -4, %821 ], [ -4, %702 ], [ -4, %704 ], [ -4, %756 ], [ -3, %333 ], [ -3, %331 ], [ -1, %193 ], [ -1, %118 ]
+  ret i64 %1281
 }
 define noundef i64 @find_depths(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr %4, i64 %5, ptr %6, i64 %7) nounwind {
   %9 = icmp eq i64 %7, 0

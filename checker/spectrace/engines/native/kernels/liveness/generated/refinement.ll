@@ -1,4 +1,4 @@
-; made from 9dc2ea2fd80b19687ef29299637957338e13a8e94204dab6de560b2e617c9b9b
+; made from ff35b8994010eb7c0596330f8092b27651d47097051f97461497db8df5d5b066
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @images(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr readonly %4, i64 %5, i64 %6) nounwind {
   %8 = getelementptr i8, ptr %2, i64 72
@@ -47,10 +47,10 @@ define i64 @images(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr readonl
   %47 = shl nsw i64 %46, 3
   %48 = add nsw i64 %47, %41
   %49 = add nsw i64 %47, %43
-  %50 = inttoptr i64 %49 to ptr
-  %51 = inttoptr i64 %48 to ptr
-  %52 = load <4 x i64>, ptr %51, align 8
-  store <4 x i64> %52, ptr %50, align 8
+  %50 = inttoptr i64 %48 to ptr
+  %51 = load <4 x i64>, ptr %50, align 8
+  %52 = inttoptr i64 %49 to ptr
+  store <4 x i64> %51, ptr %52, align 8
   %53 = add nuw nsw i64 %46, 4
   %54 = add nuw nsw i64 %46, 8
   %55 = icmp sgt i64 %54, %36
@@ -64,10 +64,10 @@ define i64 @images(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr readonl
   %61 = shl nsw i64 %57, 3
   %62 = add nsw i64 %61, %41
   %63 = add nsw i64 %61, %43
-  %64 = inttoptr i64 %63 to ptr
-  %65 = inttoptr i64 %62 to ptr
-  %66 = load <2 x i64>, ptr %65, align 8
-  store <2 x i64> %66, ptr %64, align 8
+  %64 = inttoptr i64 %62 to ptr
+  %65 = load <2 x i64>, ptr %64, align 8
+  %66 = inttoptr i64 %63 to ptr
+  store <2 x i64> %65, ptr %66, align 8
   %67 = add nsw i64 %57, 2
   br label %68
 68:
@@ -102,10 +102,10 @@ define i64 @images(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr readonl
   %93 = shl nsw i64 %92, 3
   %94 = add nsw i64 %93, %88
   %95 = add nsw i64 %93, %90
-  %96 = inttoptr i64 %95 to ptr
-  %97 = inttoptr i64 %94 to ptr
-  %98 = load <4 x i64>, ptr %97, align 8
-  store <4 x i64> %98, ptr %96, align 8
+  %96 = inttoptr i64 %94 to ptr
+  %97 = load <4 x i64>, ptr %96, align 8
+  %98 = inttoptr i64 %95 to ptr
+  store <4 x i64> %97, ptr %98, align 8
   %99 = add nuw nsw i64 %92, 4
   %100 = add nuw nsw i64 %92, 8
   %101 = icmp sgt i64 %100, %11
@@ -117,10 +117,10 @@ define i64 @images(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr readonl
   %105 = shl nsw i64 %103, 3
   %106 = add nsw i64 %105, %88
   %107 = add nsw i64 %105, %90
-  %108 = inttoptr i64 %107 to ptr
-  %109 = inttoptr i64 %106 to ptr
-  %110 = load <2 x i64>, ptr %109, align 8
-  store <2 x i64> %110, ptr %108, align 8
+  %108 = inttoptr i64 %106 to ptr
+  %109 = load <2 x i64>, ptr %108, align 8
+  %110 = inttoptr i64 %107 to ptr
+  store <2 x i64> %109, ptr %110, align 8
   %111 = add nsw i64 %103, 2
   br label %112
 112:
@@ -825,10 +825,10 @@ define i64 @check_steps(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr %4
   %84 = shl nsw i64 %83, 3
   %85 = add nsw i64 %84, %61
   %86 = add nsw i64 %84, %80
-  %87 = inttoptr i64 %86 to ptr
-  %88 = inttoptr i64 %85 to ptr
-  %89 = load <4 x i64>, ptr %88, align 8
-  store <4 x i64> %89, ptr %87, align 8
+  %87 = inttoptr i64 %85 to ptr
+  %88 = load <4 x i64>, ptr %87, align 8
+  %89 = inttoptr i64 %86 to ptr
+  store <4 x i64> %88, ptr %89, align 8
   %90 = add nuw nsw i64 %83, 4
   %91 = add nuw nsw i64 %83, 8
   %92 = icmp sgt i64 %91, %77
@@ -842,10 +842,10 @@ define i64 @check_steps(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr %4
   %98 = shl nsw i64 %94, 3
   %99 = add nsw i64 %98, %61
   %100 = add nsw i64 %98, %80
-  %101 = inttoptr i64 %100 to ptr
-  %102 = inttoptr i64 %99 to ptr
-  %103 = load <2 x i64>, ptr %102, align 8
-  store <2 x i64> %103, ptr %101, align 8
+  %101 = inttoptr i64 %99 to ptr
+  %102 = load <2 x i64>, ptr %101, align 8
+  %103 = inttoptr i64 %100 to ptr
+  store <2 x i64> %102, ptr %103, align 8
   %104 = add nsw i64 %94, 2
   br label %105
 105:
@@ -886,10 +886,10 @@ define i64 @check_steps(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr %4
   %135 = shl nsw i64 %134, 3
   %136 = add nsw i64 %135, %344
   %137 = add nsw i64 %135, %131
-  %138 = inttoptr i64 %137 to ptr
-  %139 = inttoptr i64 %136 to ptr
-  %140 = load <4 x i64>, ptr %139, align 8
-  store <4 x i64> %140, ptr %138, align 8
+  %138 = inttoptr i64 %136 to ptr
+  %139 = load <4 x i64>, ptr %138, align 8
+  %140 = inttoptr i64 %137 to ptr
+  store <4 x i64> %139, ptr %140, align 8
   %141 = add nuw nsw i64 %134, 4
   %142 = add nuw nsw i64 %134, 8
   %143 = icmp sgt i64 %142, %127
@@ -903,10 +903,10 @@ define i64 @check_steps(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr %4
   %149 = shl nsw i64 %145, 3
   %150 = add nsw i64 %149, %344
   %151 = add nsw i64 %149, %131
-  %152 = inttoptr i64 %151 to ptr
-  %153 = inttoptr i64 %150 to ptr
-  %154 = load <2 x i64>, ptr %153, align 8
-  store <2 x i64> %154, ptr %152, align 8
+  %152 = inttoptr i64 %150 to ptr
+  %153 = load <2 x i64>, ptr %152, align 8
+  %154 = inttoptr i64 %151 to ptr
+  store <2 x i64> %153, ptr %154, align 8
   %155 = add nsw i64 %145, 2
   br label %156
 156:
@@ -1074,10 +1074,10 @@ define i64 @check_steps(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr %4
   %298 = shl nsw i64 %297, 3
   %299 = add nsw i64 %298, %128
   %300 = add nsw i64 %298, %295
-  %301 = inttoptr i64 %300 to ptr
-  %302 = inttoptr i64 %299 to ptr
-  %303 = load <4 x i64>, ptr %302, align 8
-  store <4 x i64> %303, ptr %301, align 8
+  %301 = inttoptr i64 %299 to ptr
+  %302 = load <4 x i64>, ptr %301, align 8
+  %303 = inttoptr i64 %300 to ptr
+  store <4 x i64> %302, ptr %303, align 8
   %304 = add nuw nsw i64 %297, 4
   %305 = add nuw nsw i64 %297, 8
   %306 = icmp sgt i64 %305, %13
@@ -1089,10 +1089,10 @@ define i64 @check_steps(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr %4
   %310 = shl nsw i64 %308, 3
   %311 = add nsw i64 %310, %128
   %312 = add nsw i64 %310, %295
-  %313 = inttoptr i64 %312 to ptr
-  %314 = inttoptr i64 %311 to ptr
-  %315 = load <2 x i64>, ptr %314, align 8
-  store <2 x i64> %315, ptr %313, align 8
+  %313 = inttoptr i64 %311 to ptr
+  %314 = load <2 x i64>, ptr %313, align 8
+  %315 = inttoptr i64 %312 to ptr
+  store <2 x i64> %314, ptr %315, align 8
   %316 = add nsw i64 %308, 2
   br label %317
 317:
@@ -1269,10 +1269,10 @@ define i64 @check_steps(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr %4
   %468 = shl nsw i64 %467, 3
   %469 = add nsw i64 %468, %178
   %470 = add nsw i64 %468, %465
-  %471 = inttoptr i64 %470 to ptr
-  %472 = inttoptr i64 %469 to ptr
-  %473 = load <4 x i64>, ptr %472, align 8
-  store <4 x i64> %473, ptr %471, align 8
+  %471 = inttoptr i64 %469 to ptr
+  %472 = load <4 x i64>, ptr %471, align 8
+  %473 = inttoptr i64 %470 to ptr
+  store <4 x i64> %472, ptr %473, align 8
   %474 = add nuw nsw i64 %467, 4
   %475 = add nuw nsw i64 %467, 8
   %476 = icmp sgt i64 %475, %13
@@ -1284,10 +1284,10 @@ define i64 @check_steps(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr %4
   %480 = shl nsw i64 %478, 3
   %481 = add nsw i64 %480, %178
   %482 = add nsw i64 %480, %465
-  %483 = inttoptr i64 %482 to ptr
-  %484 = inttoptr i64 %481 to ptr
-  %485 = load <2 x i64>, ptr %484, align 8
-  store <2 x i64> %485, ptr %483, align 8
+  %483 = inttoptr i64 %481 to ptr
+  %484 = load <2 x i64>, ptr %483, align 8
+  %485 = inttoptr i64 %482 to ptr
+  store <2 x i64> %484, ptr %485, align 8
   %486 = add nsw i64 %478, 2
   br label %487
 487:

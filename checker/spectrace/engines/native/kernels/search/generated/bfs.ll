@@ -1,4 +1,4 @@
-; made from e4b8fefee725744a394124134447554fce0bdb30484f0a3aa541a550af7800a6
+; made from eceb5f497ebe66d77e724051ff16448525cf90a7d523d26114f1847adf978ecd
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @sweep(ptr readonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
   %7 = sub i64 %5, %4
@@ -479,10 +479,10 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2,
   %395 = shl nsw i64 %394, 3
   %396 = add nsw i64 %395, %219
   %397 = add nsw i64 %395, %392
-  %398 = inttoptr i64 %397 to ptr
-  %399 = inttoptr i64 %396 to ptr
-  %400 = load <4 x i64>, ptr %399, align 8
-  store <4 x i64> %400, ptr %398, align 8
+  %398 = inttoptr i64 %396 to ptr
+  %399 = load <4 x i64>, ptr %398, align 8
+  %400 = inttoptr i64 %397 to ptr
+  store <4 x i64> %399, ptr %400, align 8
   %401 = add nuw nsw i64 %394, 4
   %402 = add nuw nsw i64 %394, 8
   %403 = icmp sgt i64 %402, %77
@@ -494,10 +494,10 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2,
   %407 = shl nsw i64 %405, 3
   %408 = add nsw i64 %407, %219
   %409 = add nsw i64 %407, %392
-  %410 = inttoptr i64 %409 to ptr
-  %411 = inttoptr i64 %408 to ptr
-  %412 = load <2 x i64>, ptr %411, align 8
-  store <2 x i64> %412, ptr %410, align 8
+  %410 = inttoptr i64 %408 to ptr
+  %411 = load <2 x i64>, ptr %410, align 8
+  %412 = inttoptr i64 %409 to ptr
+  store <2 x i64> %411, ptr %412, align 8
   %413 = add nsw i64 %405, 2
   br label %414
 414:
@@ -1155,10 +1155,10 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2,
 991:
   %992 = shl nsw i64 %809, 4
   %993 = add nsw i64 %992, %533
-  %994 = inttoptr i64 %993 to ptr
-  %995 = inttoptr i64 %820 to ptr
-  %996 = load <2 x i64>, ptr %995, align 8
-  store <2 x i64> %996, ptr %994, align 8
+  %994 = inttoptr i64 %820 to ptr
+  %995 = load <2 x i64>, ptr %994, align 8
+  %996 = inttoptr i64 %993 to ptr
+  store <2 x i64> %995, ptr %996, align 8
   %997 = shl i64 %812, 2
   %998 = add i64 %997, %3
   %999 = inttoptr i64 %998 to ptr
@@ -1447,10 +1447,10 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2,
 1249:
   %1250 = mul nsw i64 %1067, 24
   %1251 = add nsw i64 %1250, %533
-  %1252 = inttoptr i64 %1251 to ptr
-  %1253 = inttoptr i64 %1078 to ptr
-  %1254 = load <2 x i64>, ptr %1253, align 8
-  store <2 x i64> %1254, ptr %1252, align 8
+  %1252 = inttoptr i64 %1078 to ptr
+  %1253 = load <2 x i64>, ptr %1252, align 8
+  %1254 = inttoptr i64 %1251 to ptr
+  store <2 x i64> %1253, ptr %1254, align 8
   %1255 = add i64 %1078, 16
   %1256 = inttoptr i64 %1255 to ptr
   %1257 = load i64, ptr %1256, align 8
@@ -1957,10 +1957,10 @@ define internal fastcc void @1(ptr noalias nonnull writeonly %0, ptr readonly %1
   %180 = shl nsw i64 %179, 3
   %181 = add nsw i64 %180, %40
   %182 = add nsw i64 %180, %54
-  %183 = inttoptr i64 %182 to ptr
-  %184 = inttoptr i64 %181 to ptr
-  %185 = load <4 x i64>, ptr %184, align 8
-  store <4 x i64> %185, ptr %183, align 8
+  %183 = inttoptr i64 %181 to ptr
+  %184 = load <4 x i64>, ptr %183, align 8
+  %185 = inttoptr i64 %182 to ptr
+  store <4 x i64> %184, ptr %185, align 8
   %186 = add nuw nsw i64 %179, 4
   %187 = add nuw nsw i64 %179, 8
   %188 = icmp sgt i64 %187, %5
@@ -1985,10 +1985,10 @@ define internal fastcc void @1(ptr noalias nonnull writeonly %0, ptr readonly %1
   %204 = shl nsw i64 %201, 3
   %205 = add nsw i64 %204, %40
   %206 = add nsw i64 %204, %54
-  %207 = inttoptr i64 %206 to ptr
-  %208 = inttoptr i64 %205 to ptr
-  %209 = load <2 x i64>, ptr %208, align 8
-  store <2 x i64> %209, ptr %207, align 8
+  %207 = inttoptr i64 %205 to ptr
+  %208 = load <2 x i64>, ptr %207, align 8
+  %209 = inttoptr i64 %206 to ptr
+  store <2 x i64> %208, ptr %209, align 8
   %210 = add nsw i64 %201, 2
   br label %211
 211:
@@ -3041,9 +3041,9 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
   tail call void @llvm.prefetch.p0(ptr %890, i32 0, i32 3, i32 1)
   %891 = shl nsw i64 %854, 4
   %892 = add nsw i64 %891, %37
-  %893 = inttoptr i64 %892 to ptr
-  %894 = load <2 x i64>, ptr %861, align 8
-  store <2 x i64> %894, ptr %893, align 8
+  %893 = load <2 x i64>, ptr %861, align 8
+  %894 = inttoptr i64 %892 to ptr
+  store <2 x i64> %893, ptr %894, align 8
   %895 = shl i64 %857, 2
   %896 = add i64 %895, %40
   %897 = inttoptr i64 %896 to ptr
@@ -3085,9 +3085,9 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
   %930 = and i64 %929, %709
   %931 = shl nuw nsw i64 %930, 4
   %932 = add nsw i64 %931, %708
-  %933 = inttoptr i64 %932 to ptr
-  %934 = load <2 x i64>, ptr %913, align 8
-  store <2 x i64> %934, ptr %933, align 8
+  %933 = load <2 x i64>, ptr %913, align 8
+  %934 = inttoptr i64 %932 to ptr
+  store <2 x i64> %933, ptr %934, align 8
   %935 = icmp samesign ugt i64 %908, 1
   br i1 %935, label %907, label %849
 936:
@@ -3231,9 +3231,9 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
   tail call void @llvm.prefetch.p0(ptr %1061, i32 0, i32 3, i32 1)
   %1062 = mul nsw i64 %1021, 24
   %1063 = add nsw i64 %1062, %37
-  %1064 = inttoptr i64 %1063 to ptr
-  %1065 = load <2 x i64>, ptr %1028, align 8
-  store <2 x i64> %1065, ptr %1064, align 8
+  %1064 = load <2 x i64>, ptr %1028, align 8
+  %1065 = inttoptr i64 %1063 to ptr
+  store <2 x i64> %1064, ptr %1065, align 8
   %1066 = load i64, ptr %1043, align 8
   %1067 = add i64 %1063, 16
   %1068 = inttoptr i64 %1067 to ptr
@@ -3282,9 +3282,9 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
   %1107 = and i64 %1106, %709
   %1108 = mul nuw nsw i64 %1107, 24
   %1109 = add nsw i64 %1108, %708
-  %1110 = inttoptr i64 %1109 to ptr
-  %1111 = load <2 x i64>, ptr %1090, align 8
-  store <2 x i64> %1111, ptr %1110, align 8
+  %1110 = load <2 x i64>, ptr %1090, align 8
+  %1111 = inttoptr i64 %1109 to ptr
+  store <2 x i64> %1110, ptr %1111, align 8
   %1112 = load i64, ptr %1087, align 8
   %1113 = add i64 %1109, 16
   %1114 = inttoptr i64 %1113 to ptr
@@ -3402,10 +3402,10 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
   %1214 = and i64 %1213, %709
   %1215 = shl nuw nsw i64 %1214, 5
   %1216 = add nsw i64 %1215, %708
-  %1217 = inttoptr i64 %1216 to ptr
-  %1218 = inttoptr i64 %1361 to ptr
-  %1219 = load <4 x i64>, ptr %1218, align 8
-  store <4 x i64> %1219, ptr %1217, align 8
+  %1217 = inttoptr i64 %1361 to ptr
+  %1218 = load <4 x i64>, ptr %1217, align 8
+  %1219 = inttoptr i64 %1216 to ptr
+  store <4 x i64> %1218, ptr %1219, align 8
   %1220 = icmp sgt i64 %1358, 1
   br i1 %1220, label %1357, label %1245
 1221:
@@ -3517,10 +3517,10 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
   tail call void @llvm.prefetch.p0(ptr %1317, i32 0, i32 3, i32 1)
   %1318 = shl nsw i64 %1292, 5
   %1319 = add nsw i64 %1318, %37
-  %1320 = inttoptr i64 %1319 to ptr
-  %1321 = inttoptr i64 %1297 to ptr
-  %1322 = load <4 x i64>, ptr %1321, align 8
-  store <4 x i64> %1322, ptr %1320, align 8
+  %1320 = inttoptr i64 %1297 to ptr
+  %1321 = load <4 x i64>, ptr %1320, align 8
+  %1322 = inttoptr i64 %1319 to ptr
+  store <4 x i64> %1321, ptr %1322, align 8
   %1323 = shl i64 %1295, 2
   %1324 = add i64 %1323, %40
   %1325 = inttoptr i64 %1324 to ptr
@@ -3861,10 +3861,10 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
   %1624 = shl nsw i64 %1623, 3
   %1625 = add nsw i64 %1624, %1854
   %1626 = add nsw i64 %1624, %1852
-  %1627 = inttoptr i64 %1626 to ptr
-  %1628 = inttoptr i64 %1625 to ptr
-  %1629 = load <4 x i64>, ptr %1628, align 8
-  store <4 x i64> %1629, ptr %1627, align 8
+  %1627 = inttoptr i64 %1625 to ptr
+  %1628 = load <4 x i64>, ptr %1627, align 8
+  %1629 = inttoptr i64 %1626 to ptr
+  store <4 x i64> %1628, ptr %1629, align 8
   %1630 = add nuw nsw i64 %1623, 4
   %1631 = add nuw nsw i64 %1623, 8
   %1632 = icmp sgt i64 %1631, %705
@@ -3890,10 +3890,10 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
   %1649 = shl nsw i64 %1645, 3
   %1650 = add nsw i64 %1649, %1854
   %1651 = add nsw i64 %1649, %1852
-  %1652 = inttoptr i64 %1651 to ptr
-  %1653 = inttoptr i64 %1650 to ptr
-  %1654 = load <2 x i64>, ptr %1653, align 8
-  store <2 x i64> %1654, ptr %1652, align 8
+  %1652 = inttoptr i64 %1650 to ptr
+  %1653 = load <2 x i64>, ptr %1652, align 8
+  %1654 = inttoptr i64 %1651 to ptr
+  store <2 x i64> %1653, ptr %1654, align 8
   %1655 = add nsw i64 %1645, 2
   br label %1656
 1656:
@@ -4047,10 +4047,10 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
   %1790 = shl nsw i64 %1789, 3
   %1791 = add nsw i64 %1790, %1787
   %1792 = add nsw i64 %1790, %1445
-  %1793 = inttoptr i64 %1792 to ptr
-  %1794 = inttoptr i64 %1791 to ptr
-  %1795 = load <4 x i64>, ptr %1794, align 8
-  store <4 x i64> %1795, ptr %1793, align 8
+  %1793 = inttoptr i64 %1791 to ptr
+  %1794 = load <4 x i64>, ptr %1793, align 8
+  %1795 = inttoptr i64 %1792 to ptr
+  store <4 x i64> %1794, ptr %1795, align 8
   %1796 = add nuw nsw i64 %1789, 4
   %1797 = add nuw nsw i64 %1789, 8
   %1798 = icmp sgt i64 %1797, %705
@@ -4063,10 +4063,10 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
   %1803 = shl nsw i64 %1801, 3
   %1804 = add nsw i64 %1803, %1787
   %1805 = add nsw i64 %1803, %1800
-  %1806 = inttoptr i64 %1805 to ptr
-  %1807 = inttoptr i64 %1804 to ptr
-  %1808 = load <2 x i64>, ptr %1807, align 8
-  store <2 x i64> %1808, ptr %1806, align 8
+  %1806 = inttoptr i64 %1804 to ptr
+  %1807 = load <2 x i64>, ptr %1806, align 8
+  %1808 = inttoptr i64 %1805 to ptr
+  store <2 x i64> %1807, ptr %1808, align 8
   %1809 = add nsw i64 %1801, 2
   br label %1810
 1810:
@@ -4141,10 +4141,10 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
   %1869 = shl nsw i64 %1868, 3
   %1870 = add nsw i64 %1869, %1680
   %1871 = add nsw i64 %1869, %1866
-  %1872 = inttoptr i64 %1871 to ptr
-  %1873 = inttoptr i64 %1870 to ptr
-  %1874 = load <4 x i64>, ptr %1873, align 8
-  store <4 x i64> %1874, ptr %1872, align 8
+  %1872 = inttoptr i64 %1870 to ptr
+  %1873 = load <4 x i64>, ptr %1872, align 8
+  %1874 = inttoptr i64 %1871 to ptr
+  store <4 x i64> %1873, ptr %1874, align 8
   %1875 = add nuw nsw i64 %1868, 4
   %1876 = add nuw nsw i64 %1868, 8
   %1877 = icmp sgt i64 %1876, %705
@@ -4156,10 +4156,10 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
   %1881 = shl nsw i64 %1879, 3
   %1882 = add nsw i64 %1881, %1680
   %1883 = add nsw i64 %1881, %1866
-  %1884 = inttoptr i64 %1883 to ptr
-  %1885 = inttoptr i64 %1882 to ptr
-  %1886 = load <2 x i64>, ptr %1885, align 8
-  store <2 x i64> %1886, ptr %1884, align 8
+  %1884 = inttoptr i64 %1882 to ptr
+  %1885 = load <2 x i64>, ptr %1884, align 8
+  %1886 = inttoptr i64 %1883 to ptr
+  store <2 x i64> %1885, ptr %1886, align 8
   %1887 = add nsw i64 %1879, 2
   br label %1888
 1888:
@@ -4256,10 +4256,10 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
   %1968 = shl nsw i64 %1967, 3
   %1969 = add nsw i64 %1968, %1961
   %1970 = add nsw i64 %1968, %1965
-  %1971 = inttoptr i64 %1970 to ptr
-  %1972 = inttoptr i64 %1969 to ptr
-  %1973 = load <4 x i64>, ptr %1972, align 8
-  store <4 x i64> %1973, ptr %1971, align 8
+  %1971 = inttoptr i64 %1969 to ptr
+  %1972 = load <4 x i64>, ptr %1971, align 8
+  %1973 = inttoptr i64 %1970 to ptr
+  store <4 x i64> %1972, ptr %1973, align 8
   %1974 = add nuw nsw i64 %1967, 4
   %1975 = add nuw nsw i64 %1967, 8
   %1976 = icmp sgt i64 %1975, %1910
@@ -4271,10 +4271,10 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
   %1980 = shl nsw i64 %1978, 3
   %1981 = add nsw i64 %1980, %1961
   %1982 = add nsw i64 %1980, %1965
-  %1983 = inttoptr i64 %1982 to ptr
-  %1984 = inttoptr i64 %1981 to ptr
-  %1985 = load <2 x i64>, ptr %1984, align 8
-  store <2 x i64> %1985, ptr %1983, align 8
+  %1983 = inttoptr i64 %1981 to ptr
+  %1984 = load <2 x i64>, ptr %1983, align 8
+  %1985 = inttoptr i64 %1982 to ptr
+  store <2 x i64> %1984, ptr %1985, align 8
   %1986 = add nsw i64 %1978, 2
   br label %1987
 1987:
@@ -4327,10 +4327,10 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
   %2022 = shl nsw i64 %2021, 3
   %2023 = add nsw i64 %2022, %196
   %2024 = add nsw i64 %2022, %383
-  %2025 = inttoptr i64 %2024 to ptr
-  %2026 = inttoptr i64 %2023 to ptr
-  %2027 = load <4 x i64>, ptr %2026, align 8
-  store <4 x i64> %2027, ptr %2025, align 8
+  %2025 = inttoptr i64 %2023 to ptr
+  %2026 = load <4 x i64>, ptr %2025, align 8
+  %2027 = inttoptr i64 %2024 to ptr
+  store <4 x i64> %2026, ptr %2027, align 8
   %2028 = add nuw nsw i64 %2021, 4
   %2029 = add nuw nsw i64 %2021, 8
   %2030 = icmp sgt i64 %2029, %364
@@ -4344,10 +4344,10 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
   %2036 = shl nsw i64 %2032, 3
   %2037 = add nsw i64 %2036, %196
   %2038 = add nsw i64 %2036, %383
-  %2039 = inttoptr i64 %2038 to ptr
-  %2040 = inttoptr i64 %2037 to ptr
-  %2041 = load <2 x i64>, ptr %2040, align 8
-  store <2 x i64> %2041, ptr %2039, align 8
+  %2039 = inttoptr i64 %2037 to ptr
+  %2040 = load <2 x i64>, ptr %2039, align 8
+  %2041 = inttoptr i64 %2038 to ptr
+  store <2 x i64> %2040, ptr %2041, align 8
   %2042 = add nsw i64 %2032, 2
   br label %2043
 2043:
@@ -5302,10 +5302,10 @@ define i64 @distribute(ptr readonly %0, i64 %1, i64 %2, i64 %3, ptr %4, i64 %5, 
   %191 = shl nsw i64 %190, 3
   %192 = add nsw i64 %191, %30
   %193 = add nsw i64 %191, %188
-  %194 = inttoptr i64 %193 to ptr
-  %195 = inttoptr i64 %192 to ptr
-  %196 = load <4 x i64>, ptr %195, align 8
-  store <4 x i64> %196, ptr %194, align 8
+  %194 = inttoptr i64 %192 to ptr
+  %195 = load <4 x i64>, ptr %194, align 8
+  %196 = inttoptr i64 %193 to ptr
+  store <4 x i64> %195, ptr %196, align 8
   %197 = add nuw nsw i64 %190, 4
   %198 = add nuw nsw i64 %190, 8
   %199 = icmp sgt i64 %198, %8
@@ -5317,10 +5317,10 @@ define i64 @distribute(ptr readonly %0, i64 %1, i64 %2, i64 %3, ptr %4, i64 %5, 
   %203 = shl nsw i64 %201, 3
   %204 = add nsw i64 %203, %30
   %205 = add nsw i64 %203, %188
-  %206 = inttoptr i64 %205 to ptr
-  %207 = inttoptr i64 %204 to ptr
-  %208 = load <2 x i64>, ptr %207, align 8
-  store <2 x i64> %208, ptr %206, align 8
+  %206 = inttoptr i64 %204 to ptr
+  %207 = load <2 x i64>, ptr %206, align 8
+  %208 = inttoptr i64 %205 to ptr
+  store <2 x i64> %207, ptr %208, align 8
   %209 = add nsw i64 %201, 2
   br label %210
 210:

@@ -1,4 +1,4 @@
-; made from 35465195754415bf177b8d07c0a94f1c4c1b167897e95a31b97b9549b32c2f1c
+; made from 1bdb038125a9e86c5e6e567cd244b4ee039525489b853bbbbad5dd35a88499f9
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %6 = shl nsw i64 %3, 3
@@ -47,10 +47,10 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %42 = shl nsw i64 %41, 3
   %43 = add nsw i64 %42, %20
   %44 = add nsw i64 %42, %4
-  %45 = inttoptr i64 %44 to ptr
-  %46 = inttoptr i64 %43 to ptr
-  %47 = load <4 x i64>, ptr %46, align 8
-  store <4 x i64> %47, ptr %45, align 8
+  %45 = inttoptr i64 %43 to ptr
+  %46 = load <4 x i64>, ptr %45, align 8
+  %47 = inttoptr i64 %44 to ptr
+  store <4 x i64> %46, ptr %47, align 8
   %48 = add nuw nsw i64 %41, 4
   %49 = add nuw nsw i64 %41, 8
   %50 = icmp sgt i64 %49, %3
@@ -62,10 +62,10 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %54 = shl nsw i64 %52, 3
   %55 = add nsw i64 %54, %20
   %56 = add nsw i64 %54, %4
-  %57 = inttoptr i64 %56 to ptr
-  %58 = inttoptr i64 %55 to ptr
-  %59 = load <2 x i64>, ptr %58, align 8
-  store <2 x i64> %59, ptr %57, align 8
+  %57 = inttoptr i64 %55 to ptr
+  %58 = load <2 x i64>, ptr %57, align 8
+  %59 = inttoptr i64 %56 to ptr
+  store <2 x i64> %58, ptr %59, align 8
   %60 = add nsw i64 %52, 2
   br label %61
 61:
@@ -113,10 +113,10 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %95 = shl nsw i64 %94, 3
   %96 = add nsw i64 %95, %90
   %97 = add nsw i64 %95, %92
-  %98 = inttoptr i64 %97 to ptr
-  %99 = inttoptr i64 %96 to ptr
-  %100 = load <4 x i64>, ptr %99, align 8
-  store <4 x i64> %100, ptr %98, align 8
+  %98 = inttoptr i64 %96 to ptr
+  %99 = load <4 x i64>, ptr %98, align 8
+  %100 = inttoptr i64 %97 to ptr
+  store <4 x i64> %99, ptr %100, align 8
   %101 = add nuw nsw i64 %94, 4
   %102 = add nuw nsw i64 %94, 8
   %103 = icmp sgt i64 %102, %3
@@ -128,10 +128,10 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %107 = shl nsw i64 %105, 3
   %108 = add nsw i64 %107, %90
   %109 = add nsw i64 %107, %92
-  %110 = inttoptr i64 %109 to ptr
-  %111 = inttoptr i64 %108 to ptr
-  %112 = load <2 x i64>, ptr %111, align 8
-  store <2 x i64> %112, ptr %110, align 8
+  %110 = inttoptr i64 %108 to ptr
+  %111 = load <2 x i64>, ptr %110, align 8
+  %112 = inttoptr i64 %109 to ptr
+  store <2 x i64> %111, ptr %112, align 8
   %113 = add nsw i64 %105, 2
   br label %114
 114:
@@ -179,10 +179,10 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %148 = shl nsw i64 %147, 3
   %149 = add nsw i64 %148, %4
   %150 = add nsw i64 %148, %145
-  %151 = inttoptr i64 %150 to ptr
-  %152 = inttoptr i64 %149 to ptr
-  %153 = load <4 x i64>, ptr %152, align 8
-  store <4 x i64> %153, ptr %151, align 8
+  %151 = inttoptr i64 %149 to ptr
+  %152 = load <4 x i64>, ptr %151, align 8
+  %153 = inttoptr i64 %150 to ptr
+  store <4 x i64> %152, ptr %153, align 8
   %154 = add nuw nsw i64 %147, 4
   %155 = add nuw nsw i64 %147, 8
   %156 = icmp sgt i64 %155, %3
@@ -194,10 +194,10 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %160 = shl nsw i64 %158, 3
   %161 = add nsw i64 %160, %4
   %162 = add nsw i64 %160, %145
-  %163 = inttoptr i64 %162 to ptr
-  %164 = inttoptr i64 %161 to ptr
-  %165 = load <2 x i64>, ptr %164, align 8
-  store <2 x i64> %165, ptr %163, align 8
+  %163 = inttoptr i64 %161 to ptr
+  %164 = load <2 x i64>, ptr %163, align 8
+  %165 = inttoptr i64 %162 to ptr
+  store <2 x i64> %164, ptr %165, align 8
   %166 = add nsw i64 %158, 2
   br label %167
 167:
@@ -573,10 +573,10 @@ define i64 @merge(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
   %75 = shl nsw i64 %74, 3
   %76 = add nsw i64 %75, %52
   %77 = add nsw i64 %75, %72
-  %78 = inttoptr i64 %77 to ptr
-  %79 = inttoptr i64 %76 to ptr
-  %80 = load <4 x i64>, ptr %79, align 8
-  store <4 x i64> %80, ptr %78, align 8
+  %78 = inttoptr i64 %76 to ptr
+  %79 = load <4 x i64>, ptr %78, align 8
+  %80 = inttoptr i64 %77 to ptr
+  store <4 x i64> %79, ptr %80, align 8
   %81 = add nuw nsw i64 %74, 4
   %82 = add nuw nsw i64 %74, 8
   %83 = icmp sgt i64 %82, %4
@@ -588,10 +588,10 @@ define i64 @merge(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
   %87 = shl nsw i64 %85, 3
   %88 = add nsw i64 %87, %52
   %89 = add nsw i64 %87, %72
-  %90 = inttoptr i64 %89 to ptr
-  %91 = inttoptr i64 %88 to ptr
-  %92 = load <2 x i64>, ptr %91, align 8
-  store <2 x i64> %92, ptr %90, align 8
+  %90 = inttoptr i64 %88 to ptr
+  %91 = load <2 x i64>, ptr %90, align 8
+  %92 = inttoptr i64 %89 to ptr
+  store <2 x i64> %91, ptr %92, align 8
   %93 = add nsw i64 %85, 2
   br label %94
 94:
@@ -615,10 +615,10 @@ define i64 @merge(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
   %108 = shl nsw i64 %107, 3
   %109 = add nsw i64 %108, %54
   %110 = add nsw i64 %108, %105
-  %111 = inttoptr i64 %110 to ptr
-  %112 = inttoptr i64 %109 to ptr
-  %113 = load <4 x i64>, ptr %112, align 8
-  store <4 x i64> %113, ptr %111, align 8
+  %111 = inttoptr i64 %109 to ptr
+  %112 = load <4 x i64>, ptr %111, align 8
+  %113 = inttoptr i64 %110 to ptr
+  store <4 x i64> %112, ptr %113, align 8
   %114 = add nuw nsw i64 %107, 4
   %115 = add nuw nsw i64 %107, 8
   %116 = icmp sgt i64 %115, %4
@@ -630,10 +630,10 @@ define i64 @merge(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
   %120 = shl nsw i64 %118, 3
   %121 = add nsw i64 %120, %54
   %122 = add nsw i64 %120, %105
-  %123 = inttoptr i64 %122 to ptr
-  %124 = inttoptr i64 %121 to ptr
-  %125 = load <2 x i64>, ptr %124, align 8
-  store <2 x i64> %125, ptr %123, align 8
+  %123 = inttoptr i64 %121 to ptr
+  %124 = load <2 x i64>, ptr %123, align 8
+  %125 = inttoptr i64 %122 to ptr
+  store <2 x i64> %124, ptr %125, align 8
   %126 = add nsw i64 %118, 2
   br label %127
 127:
@@ -678,10 +678,10 @@ define i64 @merge(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
   %159 = shl nsw i64 %158, 3
   %160 = add nsw i64 %159, %255
   %161 = add nsw i64 %159, %257
-  %162 = inttoptr i64 %161 to ptr
-  %163 = inttoptr i64 %160 to ptr
-  %164 = load <4 x i64>, ptr %163, align 8
-  store <4 x i64> %164, ptr %162, align 8
+  %162 = inttoptr i64 %160 to ptr
+  %163 = load <4 x i64>, ptr %162, align 8
+  %164 = inttoptr i64 %161 to ptr
+  store <4 x i64> %163, ptr %164, align 8
   %165 = add nuw nsw i64 %158, 4
   %166 = add nuw nsw i64 %158, 8
   %167 = icmp sgt i64 %166, %4
@@ -693,10 +693,10 @@ define i64 @merge(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
   %171 = shl nsw i64 %169, 3
   %172 = add nsw i64 %171, %255
   %173 = add nsw i64 %171, %257
-  %174 = inttoptr i64 %173 to ptr
-  %175 = inttoptr i64 %172 to ptr
-  %176 = load <2 x i64>, ptr %175, align 8
-  store <2 x i64> %176, ptr %174, align 8
+  %174 = inttoptr i64 %172 to ptr
+  %175 = load <2 x i64>, ptr %174, align 8
+  %176 = inttoptr i64 %173 to ptr
+  store <2 x i64> %175, ptr %176, align 8
   %177 = add nsw i64 %169, 2
   br label %178
 178:
@@ -729,10 +729,10 @@ define i64 @merge(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
   %200 = shl nsw i64 %199, 3
   %201 = add nsw i64 %200, %266
   %202 = add nsw i64 %200, %268
-  %203 = inttoptr i64 %202 to ptr
-  %204 = inttoptr i64 %201 to ptr
-  %205 = load <4 x i64>, ptr %204, align 8
-  store <4 x i64> %205, ptr %203, align 8
+  %203 = inttoptr i64 %201 to ptr
+  %204 = load <4 x i64>, ptr %203, align 8
+  %205 = inttoptr i64 %202 to ptr
+  store <4 x i64> %204, ptr %205, align 8
   %206 = add nuw nsw i64 %199, 4
   %207 = add nuw nsw i64 %199, 8
   %208 = icmp sgt i64 %207, %4
@@ -744,10 +744,10 @@ define i64 @merge(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
   %212 = shl nsw i64 %210, 3
   %213 = add nsw i64 %212, %266
   %214 = add nsw i64 %212, %268
-  %215 = inttoptr i64 %214 to ptr
-  %216 = inttoptr i64 %213 to ptr
-  %217 = load <2 x i64>, ptr %216, align 8
-  store <2 x i64> %217, ptr %215, align 8
+  %215 = inttoptr i64 %213 to ptr
+  %216 = load <2 x i64>, ptr %215, align 8
+  %217 = inttoptr i64 %214 to ptr
+  store <2 x i64> %216, ptr %217, align 8
   %218 = add nsw i64 %210, 2
   br label %219
 219:
@@ -824,11 +824,11 @@ define i64 @pack(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
   %7 = shl nsw i64 %2, 3
   %8 = icmp sgt i64 %1, 0
   %9 = icmp eq i64 %3, 0
-  br i1 %9, label %165, label %13
+  br i1 %9, label %166, label %13
 10:
-  %11 = phi i64 [ %4, %16 ], [ %4, %13 ], [ %87, %154 ]
+  %11 = phi i64 [ %4, %16 ], [ %4, %13 ], [ %88, %155 ]
   %12 = sub nsw i64 %11, %4
-  br label %165
+  br label %166
 13:
   %14 = icmp sgt i64 %3, 0
   %15 = xor i1 %8, %14
@@ -850,175 +850,176 @@ define i64 @pack(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
   %29 = and i64 %2, 1
   %30 = icmp eq i64 %29, 0
   %31 = shl nsw i64 %2, 4
-  br label %32
-32:
-  %33 = phi i64 [ %4, %25 ], [ %87, %154 ]
-  %34 = phi i64 [ %5, %25 ], [ %163, %154 ]
-  %35 = phi i64 [ 0, %25 ], [ %38, %154 ]
-  %36 = phi i64 [ %23, %25 ], [ %37, %154 ]
-  %37 = add nsw i64 %36, -1
-  %38 = add i64 %35, %3
-  %39 = sub nsw i64 %1, %35
-  %40 = tail call i64 @llvm.smin.i64(i64 %39, i64 %3)
-  %41 = mul nsw i64 %35, %7
-  %42 = add nsw i64 %41, %0
-  %43 = mul nsw i64 %40, %2
-  %44 = add nsw i64 %43, 1
-  %45 = ashr i64 %44, 1
-  %46 = add nsw i64 %45, %33
-  %47 = icmp slt i64 %43, 1
-  br i1 %47, label %86, label %77
-48:
-  %49 = sub nsw i64 %79, %2
-  %50 = shl i64 %49, 3
-  %51 = add i64 %50, %42
-  %52 = inttoptr i64 %51 to ptr
-  %53 = load i64, ptr %52, align 8
-  %54 = xor i64 %53, %84
-  br label %55
-55:
-  %56 = phi i64 [ %54, %48 ], [ %84, %77 ]
-  %57 = tail call i64 @llvm.ctlz.i64(i64 %56, i1 false)
-  %58 = sub nuw nsw i64 71, %57
-  %59 = lshr i64 %58, 3
-  %60 = and i64 %79, 1
-  %61 = icmp eq i64 %60, 0
-  %62 = lshr i64 %79, 1
-  %63 = add nsw i64 %62, %33
-  br i1 %61, label %70, label %64
-64:
-  %65 = inttoptr i64 %63 to ptr
-  %66 = load i8, ptr %65, align 1
-  %67 = shl nuw nsw i64 %59, 4
-  %68 = trunc nuw i64 %67 to i8
-  %69 = or i8 %66, %68
-  store i8 %69, ptr %65, align 1
-  br label %73
-70:
-  %71 = trunc nuw nsw i64 %59 to i8
-  %72 = inttoptr i64 %63 to ptr
-  store i8 %71, ptr %72, align 1
-  br label %73
-73:
-  %74 = inttoptr i64 %78 to ptr
-  store i64 %56, ptr %74, align 1
-  %75 = add nsw i64 %59, %78
-  %76 = icmp eq i64 %43, %80
-  br i1 %76, label %86, label %77
-77:
-  %78 = phi i64 [ %75, %73 ], [ %46, %32 ]
-  %79 = phi i64 [ %80, %73 ], [ 0, %32 ]
-  %80 = add nuw nsw i64 %79, 1
-  %81 = shl i64 %79, 3
-  %82 = add i64 %81, %42
-  %83 = inttoptr i64 %82 to ptr
-  %84 = load i64, ptr %83, align 8
-  %85 = icmp slt i64 %79, %2
-  br i1 %85, label %55, label %48
-86:
-  %87 = phi i64 [ %46, %32 ], [ %75, %73 ]
-  br i1 %26, label %88, label %99
-88:
-  %89 = phi i64 [ %96, %88 ], [ 0, %86 ]
-  %90 = shl nsw i64 %89, 3
-  %91 = add nsw i64 %90, %42
-  %92 = add nsw i64 %90, %34
-  %93 = inttoptr i64 %92 to ptr
-  %94 = inttoptr i64 %91 to ptr
+  %32 = add nsw i64 %31, 24
+  br label %33
+33:
+  %34 = phi i64 [ %4, %25 ], [ %88, %155 ]
+  %35 = phi i64 [ %5, %25 ], [ %164, %155 ]
+  %36 = phi i64 [ 0, %25 ], [ %39, %155 ]
+  %37 = phi i64 [ %23, %25 ], [ %38, %155 ]
+  %38 = add nsw i64 %37, -1
+  %39 = add i64 %36, %3
+  %40 = sub nsw i64 %1, %36
+  %41 = tail call i64 @llvm.smin.i64(i64 %40, i64 %3)
+  %42 = mul nsw i64 %36, %7
+  %43 = add nsw i64 %42, %0
+  %44 = mul nsw i64 %41, %2
+  %45 = add nsw i64 %44, 1
+  %46 = ashr i64 %45, 1
+  %47 = add nsw i64 %46, %34
+  %48 = icmp slt i64 %44, 1
+  br i1 %48, label %87, label %78
+49:
+  %50 = sub nsw i64 %80, %2
+  %51 = shl i64 %50, 3
+  %52 = add i64 %51, %43
+  %53 = inttoptr i64 %52 to ptr
+  %54 = load i64, ptr %53, align 8
+  %55 = xor i64 %54, %85
+  br label %56
+56:
+  %57 = phi i64 [ %55, %49 ], [ %85, %78 ]
+  %58 = tail call i64 @llvm.ctlz.i64(i64 %57, i1 false)
+  %59 = sub nuw nsw i64 71, %58
+  %60 = lshr i64 %59, 3
+  %61 = and i64 %80, 1
+  %62 = icmp eq i64 %61, 0
+  %63 = lshr i64 %80, 1
+  %64 = add nsw i64 %63, %34
+  br i1 %62, label %71, label %65
+65:
+  %66 = inttoptr i64 %64 to ptr
+  %67 = load i8, ptr %66, align 1
+  %68 = shl nuw nsw i64 %60, 4
+  %69 = trunc nuw i64 %68 to i8
+  %70 = or i8 %67, %69
+  store i8 %70, ptr %66, align 1
+  br label %74
+71:
+  %72 = trunc nuw nsw i64 %60 to i8
+  %73 = inttoptr i64 %64 to ptr
+  store i8 %72, ptr %73, align 1
+  br label %74
+74:
+  %75 = inttoptr i64 %79 to ptr
+  store i64 %57, ptr %75, align 1
+  %76 = add nsw i64 %60, %79
+  %77 = icmp eq i64 %44, %81
+  br i1 %77, label %87, label %78
+78:
+  %79 = phi i64 [ %76, %74 ], [ %47, %33 ]
+  %80 = phi i64 [ %81, %74 ], [ 0, %33 ]
+  %81 = add nuw nsw i64 %80, 1
+  %82 = shl i64 %80, 3
+  %83 = add i64 %82, %43
+  %84 = inttoptr i64 %83 to ptr
+  %85 = load i64, ptr %84, align 8
+  %86 = icmp slt i64 %80, %2
+  br i1 %86, label %56, label %49
+87:
+  %88 = phi i64 [ %47, %33 ], [ %76, %74 ]
+  br i1 %26, label %89, label %100
+89:
+  %90 = phi i64 [ %97, %89 ], [ 0, %87 ]
+  %91 = shl nsw i64 %90, 3
+  %92 = add nsw i64 %91, %43
+  %93 = add nsw i64 %91, %35
+  %94 = inttoptr i64 %92 to ptr
   %95 = load <4 x i64>, ptr %94, align 8
-  store <4 x i64> %95, ptr %93, align 8
-  %96 = add nuw nsw i64 %89, 4
-  %97 = add nuw nsw i64 %89, 8
-  %98 = icmp sgt i64 %97, %2
-  br i1 %98, label %99, label %88
-99:
-  %100 = phi i64 [ 0, %86 ], [ %96, %88 ]
-  br i1 %28, label %109, label %101
-101:
-  %102 = shl nsw i64 %100, 3
-  %103 = add nsw i64 %102, %42
-  %104 = add nsw i64 %102, %34
-  %105 = inttoptr i64 %104 to ptr
-  %106 = inttoptr i64 %103 to ptr
+  %96 = inttoptr i64 %93 to ptr
+  store <4 x i64> %95, ptr %96, align 8
+  %97 = add nuw nsw i64 %90, 4
+  %98 = add nuw nsw i64 %90, 8
+  %99 = icmp sgt i64 %98, %2
+  br i1 %99, label %100, label %89
+100:
+  %101 = phi i64 [ 0, %87 ], [ %97, %89 ]
+  br i1 %28, label %110, label %102
+102:
+  %103 = shl nsw i64 %101, 3
+  %104 = add nsw i64 %103, %43
+  %105 = add nsw i64 %103, %35
+  %106 = inttoptr i64 %104 to ptr
   %107 = load <2 x i64>, ptr %106, align 8
-  store <2 x i64> %107, ptr %105, align 8
-  %108 = add nsw i64 %100, 2
-  br label %109
-109:
-  %110 = phi i64 [ %108, %101 ], [ %100, %99 ]
-  br i1 %30, label %118, label %111
-111:
-  %112 = shl i64 %110, 3
-  %113 = add i64 %112, %42
-  %114 = inttoptr i64 %113 to ptr
-  %115 = load i64, ptr %114, align 8
-  %116 = add i64 %112, %34
-  %117 = inttoptr i64 %116 to ptr
-  store i64 %115, ptr %117, align 8
-  br label %118
-118:
-  %119 = add i64 %35, -1
-  %120 = add i64 %119, %40
-  %121 = mul nsw i64 %120, %7
-  %122 = add nsw i64 %121, %0
-  %123 = add nsw i64 %34, %7
-  br i1 %26, label %124, label %135
-124:
-  %125 = phi i64 [ %132, %124 ], [ 0, %118 ]
-  %126 = shl nsw i64 %125, 3
-  %127 = add nsw i64 %126, %122
-  %128 = add nsw i64 %126, %123
-  %129 = inttoptr i64 %128 to ptr
-  %130 = inttoptr i64 %127 to ptr
+  %108 = inttoptr i64 %105 to ptr
+  store <2 x i64> %107, ptr %108, align 8
+  %109 = add nsw i64 %101, 2
+  br label %110
+110:
+  %111 = phi i64 [ %109, %102 ], [ %101, %100 ]
+  br i1 %30, label %119, label %112
+112:
+  %113 = shl i64 %111, 3
+  %114 = add i64 %113, %43
+  %115 = inttoptr i64 %114 to ptr
+  %116 = load i64, ptr %115, align 8
+  %117 = add i64 %113, %35
+  %118 = inttoptr i64 %117 to ptr
+  store i64 %116, ptr %118, align 8
+  br label %119
+119:
+  %120 = add i64 %36, -1
+  %121 = add i64 %120, %41
+  %122 = mul nsw i64 %121, %7
+  %123 = add nsw i64 %122, %0
+  %124 = add nsw i64 %35, %7
+  br i1 %26, label %125, label %136
+125:
+  %126 = phi i64 [ %133, %125 ], [ 0, %119 ]
+  %127 = shl nsw i64 %126, 3
+  %128 = add nsw i64 %127, %123
+  %129 = add nsw i64 %127, %124
+  %130 = inttoptr i64 %128 to ptr
   %131 = load <4 x i64>, ptr %130, align 8
-  store <4 x i64> %131, ptr %129, align 8
-  %132 = add nuw nsw i64 %125, 4
-  %133 = add nuw nsw i64 %125, 8
-  %134 = icmp sgt i64 %133, %2
-  br i1 %134, label %135, label %124
-135:
-  %136 = phi i64 [ 0, %118 ], [ %132, %124 ]
-  br i1 %28, label %145, label %137
-137:
-  %138 = shl nsw i64 %136, 3
-  %139 = add nsw i64 %138, %122
-  %140 = add nsw i64 %138, %123
-  %141 = inttoptr i64 %140 to ptr
-  %142 = inttoptr i64 %139 to ptr
+  %132 = inttoptr i64 %129 to ptr
+  store <4 x i64> %131, ptr %132, align 8
+  %133 = add nuw nsw i64 %126, 4
+  %134 = add nuw nsw i64 %126, 8
+  %135 = icmp sgt i64 %134, %2
+  br i1 %135, label %136, label %125
+136:
+  %137 = phi i64 [ 0, %119 ], [ %133, %125 ]
+  br i1 %28, label %146, label %138
+138:
+  %139 = shl nsw i64 %137, 3
+  %140 = add nsw i64 %139, %123
+  %141 = add nsw i64 %139, %124
+  %142 = inttoptr i64 %140 to ptr
   %143 = load <2 x i64>, ptr %142, align 8
-  store <2 x i64> %143, ptr %141, align 8
-  %144 = add nsw i64 %136, 2
-  br label %145
-145:
-  %146 = phi i64 [ %144, %137 ], [ %136, %135 ]
-  br i1 %30, label %154, label %147
-147:
-  %148 = shl i64 %146, 3
-  %149 = add i64 %148, %122
-  %150 = inttoptr i64 %149 to ptr
-  %151 = load i64, ptr %150, align 8
-  %152 = add i64 %148, %123
-  %153 = inttoptr i64 %152 to ptr
-  store i64 %151, ptr %153, align 8
-  br label %154
-154:
-  %155 = add nsw i64 %34, %31
-  %156 = sub nsw i64 %33, %4
-  %157 = inttoptr i64 %155 to ptr
-  store i64 %156, ptr %157, align 8
-  %158 = sub nsw i64 %87, %33
-  %159 = add i64 %155, 8
-  %160 = inttoptr i64 %159 to ptr
-  store i64 %158, ptr %160, align 8
-  %161 = add i64 %155, 16
-  %162 = inttoptr i64 %161 to ptr
-  store i64 %40, ptr %162, align 8
-  %163 = add nsw i64 %155, 24
-  %164 = icmp sgt i64 %36, 1
-  br i1 %164, label %32, label %10
-165:
-  %166 = phi i64 [ undef, %6 ], [ %12, %10 ]
-  ret i64 %166
+  %144 = inttoptr i64 %141 to ptr
+  store <2 x i64> %143, ptr %144, align 8
+  %145 = add nsw i64 %137, 2
+  br label %146
+146:
+  %147 = phi i64 [ %145, %138 ], [ %137, %136 ]
+  br i1 %30, label %155, label %148
+148:
+  %149 = shl i64 %147, 3
+  %150 = add i64 %149, %123
+  %151 = inttoptr i64 %150 to ptr
+  %152 = load i64, ptr %151, align 8
+  %153 = add i64 %149, %124
+  %154 = inttoptr i64 %153 to ptr
+  store i64 %152, ptr %154, align 8
+  br label %155
+155:
+  %156 = add nsw i64 %35, %31
+  %157 = sub nsw i64 %34, %4
+  %158 = inttoptr i64 %156 to ptr
+  store i64 %157, ptr %158, align 8
+  %159 = sub nsw i64 %88, %34
+  %160 = add i64 %156, 8
+  %161 = inttoptr i64 %160 to ptr
+  store i64 %159, ptr %161, align 8
+  %162 = add i64 %156, 16
+  %163 = inttoptr i64 %162 to ptr
+  store i64 %41, ptr %163, align 8
+  %164 = add nsw i64 %32, %35
+  %165 = icmp sgt i64 %37, 1
+  br i1 %165, label %33, label %10
+166:
+  %167 = phi i64 [ undef, %6 ], [ %12, %10 ]
+  ret i64 %167
 }
 define internal fastcc void @2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %6 = mul i64 %3, %2
@@ -1109,33 +1110,34 @@ define i64 @unpack(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
   %7 = alloca ptr, align 8
   %8 = shl nsw i64 %4, 3
   %9 = icmp slt i64 %3, 1
-  br i1 %9, label %30, label %10
+  br i1 %9, label %31, label %10
 10:
   %11 = shl nsw i64 %4, 4
   %12 = sub i64 %0, %1
-  br label %13
-13:
-  %14 = phi i64 [ %2, %10 ], [ %28, %13 ]
-  %15 = phi i64 [ 0, %10 ], [ %27, %13 ]
-  %16 = phi i64 [ %3, %10 ], [ %17, %13 ]
-  %17 = add nsw i64 %16, -1
-  %18 = add nsw i64 %14, %11
-  %19 = add i64 %18, 16
-  %20 = inttoptr i64 %19 to ptr
-  %21 = load i64, ptr %20, align 8
-  %22 = inttoptr i64 %18 to ptr
-  %23 = load i64, ptr %22, align 8
-  %24 = add i64 %12, %23
-  %25 = mul nsw i64 %8, %15
-  %26 = add nsw i64 %25, %5
-  call fastcc void @2(ptr %7, i64 %24, i64 %21, i64 %4, i64 %26)
-  %27 = add nsw i64 %21, %15
-  %28 = add nsw i64 %18, 24
-  %29 = icmp samesign ugt i64 %16, 1
-  br i1 %29, label %13, label %30
-30:
-  %31 = phi i64 [ 0, %6 ], [ %27, %13 ]
-  ret i64 %31
+  %13 = add nsw i64 %11, 24
+  br label %14
+14:
+  %15 = phi i64 [ %2, %10 ], [ %29, %14 ]
+  %16 = phi i64 [ 0, %10 ], [ %28, %14 ]
+  %17 = phi i64 [ %3, %10 ], [ %18, %14 ]
+  %18 = add nsw i64 %17, -1
+  %19 = add nsw i64 %15, %11
+  %20 = add i64 %19, 16
+  %21 = inttoptr i64 %20 to ptr
+  %22 = load i64, ptr %21, align 8
+  %23 = inttoptr i64 %19 to ptr
+  %24 = load i64, ptr %23, align 8
+  %25 = add i64 %12, %24
+  %26 = mul nsw i64 %8, %16
+  %27 = add nsw i64 %26, %5
+  call fastcc void @2(ptr %7, i64 %25, i64 %22, i64 %4, i64 %27)
+  %28 = add nsw i64 %22, %16
+  %29 = add nsw i64 %13, %15
+  %30 = icmp samesign ugt i64 %17, 1
+  br i1 %30, label %14, label %31
+31:
+  %32 = phi i64 [ 0, %6 ], [ %28, %14 ]
+  ret i64 %32
 }
 define i64 @checksums(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
   %7 = icmp slt i64 %3, 1
@@ -1765,10 +1767,10 @@ define i64 @drop(i64 %0, i64 %1, i64 %2, ptr readonly %3, i64 %4) nounwind {
   %16 = shl nsw i64 %15, 3
   %17 = add nsw i64 %16, %49
   %18 = add nsw i64 %16, %51
-  %19 = inttoptr i64 %18 to ptr
-  %20 = inttoptr i64 %17 to ptr
-  %21 = load <4 x i64>, ptr %20, align 8
-  store <4 x i64> %21, ptr %19, align 8
+  %19 = inttoptr i64 %17 to ptr
+  %20 = load <4 x i64>, ptr %19, align 8
+  %21 = inttoptr i64 %18 to ptr
+  store <4 x i64> %20, ptr %21, align 8
   %22 = add nuw nsw i64 %15, 4
   %23 = add nuw nsw i64 %15, 8
   %24 = icmp sgt i64 %23, %2
@@ -1780,10 +1782,10 @@ define i64 @drop(i64 %0, i64 %1, i64 %2, ptr readonly %3, i64 %4) nounwind {
   %28 = shl nsw i64 %26, 3
   %29 = add nsw i64 %28, %49
   %30 = add nsw i64 %28, %51
-  %31 = inttoptr i64 %30 to ptr
-  %32 = inttoptr i64 %29 to ptr
-  %33 = load <2 x i64>, ptr %32, align 8
-  store <2 x i64> %33, ptr %31, align 8
+  %31 = inttoptr i64 %29 to ptr
+  %32 = load <2 x i64>, ptr %31, align 8
+  %33 = inttoptr i64 %30 to ptr
+  store <2 x i64> %32, ptr %33, align 8
   %34 = add nsw i64 %26, 2
   br label %35
 35:

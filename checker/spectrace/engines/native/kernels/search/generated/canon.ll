@@ -1,4 +1,4 @@
-; made from 95aa4331e5b82ae034e3f4dc4fb9f88d2524410fb98f5518f115f5a39f39baf0
+; made from 2e7c156d0e0cbebc4170fbf891739cdebd9a8a663a092f57948dc76416a83429
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = add i64 %1, 8

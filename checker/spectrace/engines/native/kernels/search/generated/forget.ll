@@ -1,4 +1,4 @@
-; made from ce80b219fc9fe5d4c066229d7ca1038d102e3e767ad6e6c7f181a3517b60ae25
+; made from de2c48014419e6b0b0b509e4f1ab593f691f54c0ff2b5de08381abcd77af7ad4
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define noundef i64 @forget(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = inttoptr i64 %2 to ptr
@@ -9,10 +9,10 @@ define noundef i64 @forget(i64 %0, i64 %1, i64 %2) nounwind {
   %9 = inttoptr i64 %8 to ptr
   %10 = load i64, ptr %9, align 8
   %11 = icmp slt i64 %5, 1
-  br i1 %11, label %12, label %310
+  br i1 %11, label %12, label %383
 12:
   %13 = icmp slt i64 %10, 1
-  br i1 %13, label %14, label %320
+  br i1 %13, label %14, label %393
 14:
   %15 = add i64 %2, 8
   %16 = inttoptr i64 %15 to ptr
@@ -25,24 +25,24 @@ define noundef i64 @forget(i64 %0, i64 %1, i64 %2) nounwind {
   %22 = add i64 %2, 24
   %23 = inttoptr i64 %22 to ptr
   %24 = shl nsw i64 %10, 3
-  br label %327
+  br label %400
 25:
-  %26 = phi i1 [ true, %14 ], [ %308, %307 ]
-  br i1 %11, label %85, label %27
+  %26 = phi i1 [ true, %14 ], [ %381, %380 ]
+  br i1 %11, label %107, label %27
 27:
   %28 = add i64 %2, 32
   %29 = inttoptr i64 %28 to ptr
-  br label %407
+  br label %465
 30:
-  %31 = phi i64 [ -2960836687051489901, %327 ], [ %362, %343 ]
-  %32 = add i64 %333, 24
+  %31 = phi i64 [ -2960836687051489901, %400 ], [ %95, %76 ]
+  %32 = add i64 %406, 24
   %33 = inttoptr i64 %32 to ptr
   %34 = load i64, ptr %33, align 8
   %35 = add nsw i64 %34, -1
-  %36 = add i64 %333, 32
+  %36 = add i64 %406, 32
   %37 = inttoptr i64 %36 to ptr
   %38 = load i64, ptr %37, align 8
-  %39 = shl i64 %335, 4
+  %39 = shl i64 %408, 4
   %40 = or disjoint i64 %39, 8
   br label %41
 41:
@@ -50,508 +50,530 @@ define noundef i64 @forget(i64 %0, i64 %1, i64 %2) nounwind {
   %43 = and i64 %42, %35
   %44 = mul nsw i64 %43, %40
   %45 = add nsw i64 %44, %38
-  %46 = inttoptr i64 %45 to ptr
-  %47 = load i64, ptr %46, align 8
-  %48 = icmp ne i64 %47, 0
-  br i1 %342, label %71, label %49
-49:
-  %50 = add i64 %45, 8
-  br label %364
-51:
-  %52 = shl i64 %366, 3
-  %53 = add i64 %50, %52
+  br i1 %415, label %420, label %46
+46:
+  %47 = add i64 %45, 8
+  br label %97
+48:
+  %49 = shl i64 %99, 3
+  %50 = add i64 %47, %49
+  %51 = inttoptr i64 %50 to ptr
+  %52 = load i64, ptr %51, align 8
+  %53 = add i64 %49, %411
   %54 = inttoptr i64 %53 to ptr
   %55 = load i64, ptr %54, align 8
-  %56 = add i64 %52, %338
-  %57 = inttoptr i64 %56 to ptr
-  %58 = load i64, ptr %57, align 8
-  %59 = shl i64 %58, 3
-  %60 = add i64 %59, %0
+  %56 = shl i64 %55, 3
+  %57 = add i64 %56, %0
+  %58 = inttoptr i64 %57 to ptr
+  %59 = load i64, ptr %58, align 8
+  %60 = add i64 %49, %414
   %61 = inttoptr i64 %60 to ptr
   %62 = load i64, ptr %61, align 8
-  %63 = add i64 %52, %341
-  %64 = inttoptr i64 %63 to ptr
-  %65 = load i64, ptr %64, align 8
-  %66 = and i64 %65, %62
-  %67 = icmp eq i64 %55, %66
-  br label %68
+  %63 = and i64 %62, %59
+  %64 = icmp eq i64 %52, %63
+  %65 = icmp eq i64 %408, %100
+  br i1 %65, label %70, label %68
+66:
+  %67 = icmp eq i64 %408, %100
+  br i1 %67, label %71, label %68
 68:
-  %69 = phi i1 [ %67, %51 ], [ false, %364 ]
-  %70 = icmp eq i64 %335, %367
-  br i1 %70, label %71, label %364
+  %69 = phi i1 [ %64, %48 ], [ false, %66 ]
+  br label %97
+70:
+  br i1 %64, label %416, label %71
 71:
-  %72 = phi i1 [ %48, %41 ], [ %69, %68 ]
-  %73 = icmp eq i64 %47, 0
-  %74 = select i1 %72, i1 true, i1 %73
+  %72 = inttoptr i64 %45 to ptr
+  %73 = load i64, ptr %72, align 8
+  %74 = icmp eq i64 %73, 0
   %75 = add nsw i64 %43, 1
-  br i1 %74, label %76, label %41
+  br i1 %74, label %426, label %41
 76:
-  br i1 %73, label %80, label %77
-77:
-  br i1 %342, label %81, label %78
-78:
-  %79 = add nuw nsw i64 %335, 1
-  br label %375
-80:
-  br i1 %13, label %307, label %368
-81:
-  br i1 %13, label %307, label %82
-82:
-  %83 = add nsw i64 %47, -1
-  %84 = mul nsw i64 %24, %83
-  br label %393
-85:
-  br i1 %26, label %86, label %476
-86:
-  %87 = add i64 %2, 48
-  %88 = inttoptr i64 %87 to ptr
-  %89 = load i64, ptr %88, align 8
-  %90 = freeze i64 %89
-  %91 = icmp slt i64 %90, 1
-  br i1 %91, label %476, label %92
-92:
-  %93 = add nsw i64 %7, %6
-  %94 = add i64 %2, 56
-  %95 = inttoptr i64 %94 to ptr
-  br label %425
-96:
-  %97 = mul nsw i64 %198, %439
-  br label %98
-98:
-  %99 = phi i64 [ %207, %201 ], [ %97, %96 ]
-  %100 = phi i64 [ %213, %201 ], [ 0, %96 ]
-  %101 = add nsw i64 %99, %200
-  br i1 %467, label %102, label %214
-102:
-  %103 = phi i64 [ -2960836687051489901, %98 ], [ %228, %214 ]
-  %104 = load i64, ptr %469, align 8
-  %105 = add nsw i64 %104, -1
-  %106 = load i64, ptr %471, align 8
-  br label %107
+  %77 = phi i64 [ %95, %76 ], [ -2960836687051489901, %400 ]
+  %78 = phi i64 [ %79, %76 ], [ 0, %400 ]
+  %79 = add nuw nsw i64 %78, 1
+  %80 = shl i64 %78, 3
+  %81 = add i64 %80, %411
+  %82 = inttoptr i64 %81 to ptr
+  %83 = load i64, ptr %82, align 8
+  %84 = shl i64 %83, 3
+  %85 = add i64 %84, %0
+  %86 = inttoptr i64 %85 to ptr
+  %87 = load i64, ptr %86, align 8
+  %88 = add i64 %80, %414
+  %89 = inttoptr i64 %88 to ptr
+  %90 = load i64, ptr %89, align 8
+  %91 = and i64 %90, %87
+  %92 = xor i64 %91, %77
+  %93 = mul i64 %92, -2960836687051489901
+  %94 = lshr i64 %93, 32
+  %95 = xor i64 %94, %93
+  %96 = icmp eq i64 %408, %79
+  br i1 %96, label %30, label %76
+97:
+  %98 = phi i1 [ true, %46 ], [ %69, %68 ]
+  %99 = phi i64 [ 0, %46 ], [ %100, %68 ]
+  %100 = add nuw nsw i64 %99, 1
+  br i1 %98, label %48, label %66
+101:
+  %102 = phi i64 [ %422, %420 ], [ %418, %434 ]
+  %103 = load i64, ptr %23, align 8
+  %104 = add nsw i64 %102, -1
+  %105 = mul nsw i64 %24, %104
+  %106 = add nsw i64 %105, %103
+  br i1 %13, label %380, label %453
 107:
-  %108 = phi i64 [ %103, %102 ], [ %148, %146 ]
-  %109 = and i64 %108, %105
-  %110 = mul nsw i64 %109, %473
-  %111 = add nsw i64 %110, %106
-  %112 = inttoptr i64 %111 to ptr
-  %113 = load i64, ptr %112, align 8
-  %114 = icmp sgt i64 %113, 0
-  br i1 %467, label %133, label %115
-115:
-  %116 = add i64 %111, 8
-  br label %230
-117:
-  %118 = shl i64 %232, 3
-  %119 = add i64 %116, %118
+  br i1 %26, label %108, label %496
+108:
+  %109 = add i64 %2, 48
+  %110 = inttoptr i64 %109 to ptr
+  %111 = load i64, ptr %110, align 8
+  %112 = freeze i64 %111
+  %113 = icmp slt i64 %112, 1
+  br i1 %113, label %496, label %114
+114:
+  %115 = add nsw i64 %7, %6
+  %116 = add i64 %2, 56
+  %117 = inttoptr i64 %116 to ptr
+  br label %483
+118:
+  %119 = add i64 %488, 48
   %120 = inttoptr i64 %119 to ptr
   %121 = load i64, ptr %120, align 8
-  %122 = add nsw i64 %232, %101
-  %123 = shl i64 %122, 3
-  %124 = add i64 %123, %1
-  %125 = inttoptr i64 %124 to ptr
-  %126 = load i64, ptr %125, align 8
-  %127 = lshr i64 %126, %100
-  %128 = and i64 %127, %443
-  %129 = icmp eq i64 %121, %128
-  br label %130
-130:
-  %131 = phi i1 [ %129, %117 ], [ false, %230 ]
-  %132 = icmp eq i64 %439, %233
-  br i1 %132, label %133, label %230
-133:
-  %134 = phi i1 [ %114, %107 ], [ %131, %130 ]
-  br i1 %134, label %135, label %146
-135:
-  %136 = add nsw i64 %113, -1
-  %137 = ashr i64 %136, 3
-  %138 = and i64 %137, -8
-  %139 = add i64 %93, %138
-  %140 = inttoptr i64 %139 to ptr
-  %141 = load i64, ptr %140, align 8
-  %142 = and i64 %136, 63
-  %143 = shl nuw i64 1, %142
-  %144 = and i64 %141, %143
-  %145 = icmp eq i64 %144, 0
-  br i1 %145, label %161, label %149
-146:
-  %147 = icmp slt i64 %113, 1
-  %148 = add nsw i64 %109, 1
-  br i1 %147, label %161, label %107
-149:
-  br i1 %440, label %150, label %234
-150:
-  %151 = mul nsw i64 %197, %439
-  br label %152
-152:
-  %153 = phi i64 [ %250, %249 ], [ %151, %150 ]
-  %154 = phi i64 [ %253, %249 ], [ 0, %150 ]
-  %155 = add nsw i64 %153, %200
-  br i1 %467, label %159, label %156
-156:
-  %157 = shl i64 %443, %154
-  %158 = xor i64 %157, -1
-  br label %254
-159:
-  %160 = add nsw i64 %197, 1
-  br label %161
-161:
-  %162 = phi i64 [ %160, %159 ], [ %197, %135 ], [ %197, %146 ]
-  %163 = icmp eq i64 %199, %459
-  br i1 %163, label %164, label %196
-164:
-  %165 = phi i64 [ 0, %425 ], [ %162, %161 ]
-  %166 = sub i64 %459, %165
-  %167 = icmp slt i64 %166, 1
-  br i1 %167, label %186, label %168
-168:
-  %169 = add i64 %430, 24
-  %170 = inttoptr i64 %169 to ptr
-  %171 = icmp ne i64 %433, -1
-  %172 = add i64 %430, 32
-  %173 = inttoptr i64 %172 to ptr
-  %174 = icmp slt i64 %439, 1
-  br label %273
-175:
-  %176 = icmp eq i64 %275, %459
-  br i1 %176, label %186, label %273
+  %122 = sub nsw i64 64, %121
+  %123 = lshr i64 -1, %122
+  br label %124
+124:
+  %125 = phi i64 [ %123, %118 ], [ -1, %483 ]
+  %126 = inttoptr i64 %488 to ptr
+  %127 = load i64, ptr %126, align 8
+  %128 = add i64 %488, 8
+  %129 = inttoptr i64 %128 to ptr
+  %130 = load i64, ptr %129, align 8
+  %131 = shl i64 %127, 3
+  %132 = add i64 %131, %1
+  %133 = inttoptr i64 %132 to ptr
+  %134 = load i64, ptr %133, align 8
+  %135 = ashr i64 %134, %130
+  %136 = add i64 %488, 16
+  %137 = inttoptr i64 %136 to ptr
+  %138 = load i64, ptr %137, align 8
+  %139 = shl nsw i64 -1, %138
+  %140 = xor i64 %139, -1
+  %141 = and i64 %135, %140
+  %142 = icmp eq i64 %141, 0
+  br i1 %142, label %230, label %143
+143:
+  %144 = add i64 %488, 32
+  %145 = inttoptr i64 %144 to ptr
+  %146 = add i64 %488, 48
+  %147 = inttoptr i64 %146 to ptr
+  %148 = add i64 %488, 24
+  %149 = inttoptr i64 %148 to ptr
+  %150 = add i64 %488, 64
+  %151 = inttoptr i64 %150 to ptr
+  %152 = add i64 %488, 72
+  %153 = inttoptr i64 %152 to ptr
+  %154 = icmp slt i64 %491, 1
+  br label %284
+155:
+  %156 = load i64, ptr %149, align 8
+  %157 = load i64, ptr %490, align 8
+  %158 = mul nsw i64 %157, %286
+  %159 = add nsw i64 %158, %156
+  br label %177
+160:
+  %161 = sdiv i64 %286, %288
+  %162 = srem i64 %286, %288
+  %163 = icmp ne i64 %162, 0
+  %164 = icmp slt i64 %288, 0
+  %165 = and i1 %164, %163
+  %166 = sext i1 %165 to i64
+  %167 = add i64 %161, %166
+  %168 = select i1 %165, i64 %288, i64 0
+  %169 = add i64 %168, %162
+  %170 = load i64, ptr %147, align 8
+  %171 = mul nsw i64 %169, %170
+  %172 = load i64, ptr %145, align 8
+  %173 = add nsw i64 %171, %172
+  %174 = load i64, ptr %149, align 8
+  %175 = add nsw i64 %167, %174
+  %176 = load i64, ptr %490, align 8
+  br label %177
 177:
-  %178 = mul nsw i64 %274, %439
-  br label %179
-179:
-  %180 = phi i64 [ %293, %292 ], [ %178, %177 ]
-  %181 = phi i64 [ %296, %292 ], [ 0, %177 ]
-  %182 = add nsw i64 %180, %276
-  br i1 %174, label %175, label %183
-183:
-  %184 = shl i64 %443, %181
-  %185 = xor i64 %184, -1
-  br label %297
-186:
-  %187 = load i64, ptr %451, align 8
-  %188 = shl i64 %166, %187
-  %189 = load i64, ptr %444, align 8
-  %190 = shl i64 %189, 3
-  %191 = add i64 %190, %1
-  %192 = inttoptr i64 %191 to ptr
-  %193 = load i64, ptr %192, align 8
-  %194 = sub i64 %193, %188
-  store i64 %194, ptr %192, align 8
-  %195 = icmp eq i64 %427, %90
-  br i1 %195, label %476, label %425
+  %178 = phi i64 [ %156, %155 ], [ %174, %160 ]
+  %179 = phi i64 [ %157, %155 ], [ %176, %160 ]
+  %180 = phi i64 [ 0, %155 ], [ %173, %160 ]
+  %181 = phi i64 [ %159, %155 ], [ %175, %160 ]
+  %182 = shl nsw i64 %181, 3
+  %183 = add nsw i64 %182, %1
+  %184 = icmp slt i64 %179, 1
+  br i1 %184, label %290, label %324
+185:
+  %186 = add nsw i64 %303, -1
+  %187 = lshr i64 %186, 3
+  %188 = and i64 %187, 2305843009213693944
+  %189 = add i64 %115, %188
+  %190 = inttoptr i64 %189 to ptr
+  %191 = load i64, ptr %190, align 8
+  %192 = and i64 %186, 63
+  %193 = shl nuw i64 1, %192
+  %194 = and i64 %191, %193
+  %195 = icmp eq i64 %194, 0
+  br i1 %195, label %227, label %196
 196:
-  %197 = phi i64 [ 0, %461 ], [ %162, %161 ]
-  %198 = phi i64 [ 0, %461 ], [ %199, %161 ]
-  %199 = add nuw nsw i64 %198, 1
-  %200 = load i64, ptr %463, align 8
-  br i1 %440, label %96, label %201
-201:
-  %202 = sdiv i64 %198, %433
-  %203 = srem i64 %198, %433
-  %204 = icmp ne i64 %203, 0
-  %205 = and i1 %474, %204
-  %206 = sext i1 %205 to i64
-  %207 = add i64 %202, %206
-  %208 = load i64, ptr %466, align 8
-  %209 = icmp eq i64 %203, 0
-  %210 = select i1 %209, i64 0, i64 %475
-  %211 = add nsw i64 %210, %203
-  %212 = mul nsw i64 %211, %436
-  %213 = add nsw i64 %212, %208
-  br label %98
-214:
-  %215 = phi i64 [ %228, %214 ], [ -2960836687051489901, %98 ]
-  %216 = phi i64 [ %217, %214 ], [ 0, %98 ]
-  %217 = add nuw nsw i64 %216, 1
-  %218 = add nsw i64 %216, %101
-  %219 = shl i64 %218, 3
-  %220 = add i64 %219, %1
-  %221 = inttoptr i64 %220 to ptr
-  %222 = load i64, ptr %221, align 8
-  %223 = lshr i64 %222, %100
-  %224 = and i64 %223, %443
-  %225 = xor i64 %224, %215
-  %226 = mul i64 %225, -2960836687051489901
-  %227 = lshr i64 %226, 32
-  %228 = xor i64 %227, %226
-  %229 = icmp eq i64 %439, %217
-  br i1 %229, label %102, label %214
+  br i1 %289, label %197, label %199
+197:
+  %198 = mul nsw i64 %179, %285
+  br label %218
+199:
+  %200 = load i64, ptr %145, align 8
+  %201 = icmp ne i64 %285, -9223372036854775808
+  %202 = icmp ne i64 %288, -1
+  %203 = or i1 %201, %202
+  br i1 %203, label %204, label %218
+204:
+  %205 = srem i64 %285, %288
+  %206 = xor i64 %205, %288
+  %207 = icmp slt i64 %206, 0
+  %208 = icmp ne i64 %205, 0
+  %209 = and i1 %208, %207
+  %210 = select i1 %209, i64 %288, i64 0
+  %211 = add i64 %210, %205
+  %212 = load i64, ptr %147, align 8
+  %213 = mul nsw i64 %211, %212
+  %214 = add nsw i64 %213, %200
+  %215 = sdiv i64 %285, %288
+  %216 = sext i1 %209 to i64
+  %217 = add i64 %215, %216
+  br label %218
+218:
+  %219 = phi i64 [ 0, %197 ], [ %214, %204 ], [ %200, %199 ]
+  %220 = phi i64 [ %198, %197 ], [ %217, %204 ], [ 0, %199 ]
+  %221 = add nsw i64 %220, %178
+  br i1 %154, label %225, label %222
+222:
+  %223 = shl i64 %125, %219
+  %224 = xor i64 %223, -1
+  br label %346
+225:
+  %226 = add nsw i64 %285, 1
+  br label %227
+227:
+  %228 = phi i64 [ %226, %225 ], [ %285, %185 ], [ %285, %344 ]
+  %229 = icmp eq i64 %287, %141
+  br i1 %229, label %230, label %284
 230:
-  %231 = phi i1 [ %114, %115 ], [ %131, %130 ]
-  %232 = phi i64 [ 0, %115 ], [ %233, %130 ]
-  %233 = add nuw nsw i64 %232, 1
-  br i1 %231, label %117, label %130
+  %231 = phi i64 [ 0, %124 ], [ %228, %227 ]
+  %232 = sub i64 %141, %231
+  %233 = icmp slt i64 %232, 1
+  br i1 %233, label %279, label %234
 234:
-  %235 = icmp ne i64 %197, -9223372036854775808
-  %236 = or i1 %464, %235
-  br i1 %236, label %237, label %249
-237:
-  %238 = sdiv i64 %197, %433
-  %239 = srem i64 %197, %433
-  %240 = xor i64 %239, %433
-  %241 = icmp slt i64 %240, 0
-  %242 = icmp ne i64 %239, 0
-  %243 = and i1 %242, %241
-  %244 = sext i1 %243 to i64
-  %245 = add i64 %238, %244
-  %246 = select i1 %243, i64 %433, i64 0
-  %247 = add i64 %246, %239
-  %248 = mul nsw i64 %247, %436
-  br label %249
+  %235 = add i64 %488, 32
+  %236 = inttoptr i64 %235 to ptr
+  %237 = add i64 %488, 48
+  %238 = inttoptr i64 %237 to ptr
+  %239 = add i64 %488, 24
+  %240 = inttoptr i64 %239 to ptr
+  %241 = icmp slt i64 %491, 1
+  br label %365
+242:
+  %243 = icmp eq i64 %367, %141
+  br i1 %243, label %279, label %365
+244:
+  %245 = load i64, ptr %240, align 8
+  %246 = load i64, ptr %490, align 8
+  %247 = mul nsw i64 %246, %366
+  %248 = add nsw i64 %247, %245
+  br label %273
 249:
-  %250 = phi i64 [ %245, %237 ], [ 0, %234 ]
-  %251 = phi i64 [ %248, %237 ], [ 0, %234 ]
-  %252 = load i64, ptr %466, align 8
-  %253 = add nsw i64 %252, %251
-  br label %152
+  %250 = load i64, ptr %236, align 8
+  %251 = icmp ne i64 %366, -9223372036854775808
+  %252 = icmp ne i64 %368, -1
+  %253 = or i1 %251, %252
+  br i1 %253, label %254, label %268
 254:
-  %255 = phi i64 [ 0, %156 ], [ %256, %254 ]
-  %256 = add nuw nsw i64 %255, 1
-  %257 = add nsw i64 %255, %101
-  %258 = shl i64 %257, 3
-  %259 = add i64 %258, %1
-  %260 = inttoptr i64 %259 to ptr
-  %261 = load i64, ptr %260, align 8
-  %262 = lshr i64 %261, %100
-  %263 = and i64 %262, %443
-  %264 = add nsw i64 %155, %255
-  %265 = shl i64 %264, 3
-  %266 = add i64 %265, %1
-  %267 = inttoptr i64 %266 to ptr
-  %268 = load i64, ptr %267, align 8
-  %269 = and i64 %268, %158
-  %270 = shl i64 %263, %154
-  %271 = or i64 %270, %269
-  store i64 %271, ptr %267, align 8
-  %272 = icmp eq i64 %439, %256
-  br i1 %272, label %159, label %254
+  %255 = srem i64 %366, %368
+  %256 = xor i64 %255, %368
+  %257 = icmp slt i64 %256, 0
+  %258 = icmp ne i64 %255, 0
+  %259 = and i1 %258, %257
+  %260 = select i1 %259, i64 %368, i64 0
+  %261 = add i64 %260, %255
+  %262 = load i64, ptr %238, align 8
+  %263 = mul nsw i64 %261, %262
+  %264 = add nsw i64 %263, %250
+  %265 = sdiv i64 %366, %368
+  %266 = sext i1 %259 to i64
+  %267 = add i64 %265, %266
+  br label %268
+268:
+  %269 = phi i64 [ %264, %254 ], [ %250, %249 ]
+  %270 = phi i64 [ %267, %254 ], [ 0, %249 ]
+  %271 = load i64, ptr %240, align 8
+  %272 = add nsw i64 %271, %270
+  br label %273
 273:
-  %274 = phi i64 [ %165, %168 ], [ %275, %175 ]
-  %275 = add i64 %274, 1
-  %276 = load i64, ptr %170, align 8
-  br i1 %440, label %177, label %277
-277:
-  %278 = icmp ne i64 %274, -9223372036854775808
-  %279 = or i1 %171, %278
-  br i1 %279, label %280, label %292
-280:
-  %281 = sdiv i64 %274, %433
-  %282 = srem i64 %274, %433
-  %283 = xor i64 %282, %433
-  %284 = icmp slt i64 %283, 0
-  %285 = icmp ne i64 %282, 0
-  %286 = and i1 %285, %284
-  %287 = sext i1 %286 to i64
-  %288 = add i64 %281, %287
-  %289 = select i1 %286, i64 %433, i64 0
-  %290 = add i64 %289, %282
-  %291 = mul nsw i64 %290, %436
-  br label %292
-292:
-  %293 = phi i64 [ %288, %280 ], [ 0, %277 ]
-  %294 = phi i64 [ %291, %280 ], [ 0, %277 ]
-  %295 = load i64, ptr %173, align 8
-  %296 = add nsw i64 %295, %294
-  br label %179
+  %274 = phi i64 [ 0, %244 ], [ %269, %268 ]
+  %275 = phi i64 [ %248, %244 ], [ %272, %268 ]
+  br i1 %241, label %242, label %276
+276:
+  %277 = shl i64 %125, %274
+  %278 = xor i64 %277, -1
+  br label %370
+279:
+  %280 = load i64, ptr %133, align 8
+  %281 = shl i64 %232, %130
+  %282 = sub i64 %280, %281
+  store i64 %282, ptr %133, align 8
+  %283 = icmp eq i64 %485, %112
+  br i1 %283, label %496, label %483
+284:
+  %285 = phi i64 [ 0, %143 ], [ %228, %227 ]
+  %286 = phi i64 [ 0, %143 ], [ %287, %227 ]
+  %287 = add nuw nsw i64 %286, 1
+  %288 = load i64, ptr %493, align 8
+  %289 = icmp eq i64 %288, 0
+  br i1 %289, label %155, label %160
+290:
+  %291 = phi i64 [ -2960836687051489901, %177 ], [ %338, %324 ]
+  %292 = load i64, ptr %151, align 8
+  %293 = add nsw i64 %292, -1
+  %294 = load i64, ptr %153, align 8
+  %295 = shl i64 %179, 3
+  %296 = add i64 %295, 8
+  br label %297
 297:
-  %298 = phi i64 [ 0, %183 ], [ %299, %297 ]
-  %299 = add nuw nsw i64 %298, 1
-  %300 = add nsw i64 %182, %298
-  %301 = shl i64 %300, 3
-  %302 = add i64 %301, %1
-  %303 = inttoptr i64 %302 to ptr
-  %304 = load i64, ptr %303, align 8
-  %305 = and i64 %304, %185
-  store i64 %305, ptr %303, align 8
-  %306 = icmp eq i64 %439, %299
-  br i1 %306, label %175, label %297
-307:
-  %308 = phi i1 [ false, %80 ], [ %328, %81 ], [ false, %368 ], [ %328, %393 ]
-  %309 = icmp eq i64 %330, %17
-  br i1 %309, label %25, label %327
-310:
-  %311 = phi i64 [ %312, %310 ], [ 0, %3 ]
-  %312 = add nuw nsw i64 %311, 1
-  %313 = shl i64 %311, 3
-  %314 = add i64 %313, %0
-  %315 = inttoptr i64 %314 to ptr
-  %316 = load i64, ptr %315, align 8
-  %317 = add i64 %313, %1
-  %318 = inttoptr i64 %317 to ptr
-  store i64 %316, ptr %318, align 8
-  %319 = icmp eq i64 %5, %312
-  br i1 %319, label %12, label %310
+  %298 = phi i64 [ %291, %290 ], [ %323, %320 ]
+  %299 = and i64 %298, %293
+  %300 = mul nsw i64 %299, %296
+  %301 = add nsw i64 %300, %294
+  %302 = inttoptr i64 %301 to ptr
+  %303 = load i64, ptr %302, align 8
+  br i1 %184, label %344, label %304
+304:
+  %305 = add i64 %301, 8
+  br label %340
+306:
+  %307 = shl i64 %342, 3
+  %308 = add i64 %305, %307
+  %309 = inttoptr i64 %308 to ptr
+  %310 = load i64, ptr %309, align 8
+  %311 = add i64 %183, %307
+  %312 = inttoptr i64 %311 to ptr
+  %313 = load i64, ptr %312, align 8
+  %314 = lshr i64 %313, %180
+  %315 = and i64 %314, %125
+  %316 = icmp eq i64 %310, %315
+  br label %317
+317:
+  %318 = phi i1 [ %316, %306 ], [ false, %340 ]
+  %319 = icmp eq i64 %179, %343
+  br i1 %319, label %320, label %340
 320:
-  %321 = phi i64 [ %322, %320 ], [ 0, %12 ]
-  %322 = add nuw nsw i64 %321, 1
-  %323 = shl i64 %321, 3
-  %324 = add i64 %323, %7
-  %325 = inttoptr i64 %324 to ptr
-  store i64 0, ptr %325, align 8
-  %326 = icmp eq i64 %10, %322
-  br i1 %326, label %14, label %320
-327:
-  %328 = phi i1 [ true, %19 ], [ %308, %307 ]
-  %329 = phi i64 [ 0, %19 ], [ %330, %307 ]
-  %330 = add nuw nsw i64 %329, 1
-  %331 = mul nuw nsw i64 %329, 40
-  %332 = load i64, ptr %21, align 8
-  %333 = add nsw i64 %332, %331
-  %334 = inttoptr i64 %333 to ptr
-  %335 = load i64, ptr %334, align 8
-  %336 = add i64 %333, 8
-  %337 = inttoptr i64 %336 to ptr
-  %338 = load i64, ptr %337, align 8
-  %339 = add i64 %333, 16
-  %340 = inttoptr i64 %339 to ptr
-  %341 = load i64, ptr %340, align 8
-  %342 = icmp slt i64 %335, 1
-  br i1 %342, label %30, label %343
-343:
-  %344 = phi i64 [ %362, %343 ], [ -2960836687051489901, %327 ]
-  %345 = phi i64 [ %346, %343 ], [ 0, %327 ]
-  %346 = add nuw nsw i64 %345, 1
-  %347 = shl i64 %345, 3
-  %348 = add i64 %347, %338
-  %349 = inttoptr i64 %348 to ptr
-  %350 = load i64, ptr %349, align 8
-  %351 = shl i64 %350, 3
-  %352 = add i64 %351, %0
-  %353 = inttoptr i64 %352 to ptr
-  %354 = load i64, ptr %353, align 8
-  %355 = add i64 %347, %341
-  %356 = inttoptr i64 %355 to ptr
-  %357 = load i64, ptr %356, align 8
-  %358 = and i64 %357, %354
-  %359 = xor i64 %358, %344
-  %360 = mul i64 %359, -2960836687051489901
-  %361 = lshr i64 %360, 32
-  %362 = xor i64 %361, %360
-  %363 = icmp eq i64 %335, %346
-  br i1 %363, label %30, label %343
-364:
-  %365 = phi i1 [ %48, %49 ], [ %69, %68 ]
-  %366 = phi i64 [ 0, %49 ], [ %367, %68 ]
-  %367 = add nuw nsw i64 %366, 1
-  br i1 %365, label %51, label %68
-368:
-  %369 = phi i64 [ %370, %368 ], [ 0, %80 ]
-  %370 = add nuw nsw i64 %369, 1
-  %371 = shl i64 %369, 3
-  %372 = add i64 %371, %7
-  %373 = inttoptr i64 %372 to ptr
-  store i64 -1, ptr %373, align 8
-  %374 = icmp eq i64 %10, %370
-  br i1 %374, label %307, label %368
-375:
-  %376 = phi i64 [ 0, %78 ], [ %377, %375 ]
-  %377 = add nuw nsw i64 %376, 1
-  %378 = shl i64 %376, 3
-  %379 = add i64 %378, %338
-  %380 = inttoptr i64 %379 to ptr
-  %381 = load i64, ptr %380, align 8
-  %382 = shl i64 %381, 3
-  %383 = add i64 %382, %1
-  %384 = inttoptr i64 %383 to ptr
-  %385 = load i64, ptr %384, align 8
-  %386 = add nuw nsw i64 %79, %376
-  %387 = shl i64 %386, 3
-  %388 = add i64 %387, %45
-  %389 = inttoptr i64 %388 to ptr
-  %390 = load i64, ptr %389, align 8
-  %391 = xor i64 %390, %385
-  store i64 %391, ptr %384, align 8
-  %392 = icmp eq i64 %335, %377
-  br i1 %392, label %81, label %375
+  %321 = icmp slt i64 %303, 1
+  %322 = select i1 %318, i1 true, i1 %321
+  %323 = add nsw i64 %299, 1
+  br i1 %322, label %344, label %297
+324:
+  %325 = phi i64 [ %338, %324 ], [ -2960836687051489901, %177 ]
+  %326 = phi i64 [ %327, %324 ], [ 0, %177 ]
+  %327 = add nuw nsw i64 %326, 1
+  %328 = add i64 %326, %181
+  %329 = shl i64 %328, 3
+  %330 = add i64 %329, %1
+  %331 = inttoptr i64 %330 to ptr
+  %332 = load i64, ptr %331, align 8
+  %333 = lshr i64 %332, %180
+  %334 = and i64 %333, %125
+  %335 = xor i64 %334, %325
+  %336 = mul i64 %335, -2960836687051489901
+  %337 = lshr i64 %336, 32
+  %338 = xor i64 %337, %336
+  %339 = icmp eq i64 %179, %327
+  br i1 %339, label %290, label %324
+340:
+  %341 = phi i1 [ true, %304 ], [ %318, %317 ]
+  %342 = phi i64 [ 0, %304 ], [ %343, %317 ]
+  %343 = add nuw nsw i64 %342, 1
+  br i1 %341, label %306, label %317
+344:
+  %345 = icmp sgt i64 %303, 0
+  br i1 %345, label %185, label %227
+346:
+  %347 = phi i64 [ 0, %222 ], [ %348, %346 ]
+  %348 = add nuw nsw i64 %347, 1
+  %349 = add nsw i64 %347, %181
+  %350 = shl i64 %349, 3
+  %351 = add i64 %350, %1
+  %352 = inttoptr i64 %351 to ptr
+  %353 = load i64, ptr %352, align 8
+  %354 = lshr i64 %353, %180
+  %355 = and i64 %354, %125
+  %356 = add nsw i64 %221, %347
+  %357 = shl i64 %356, 3
+  %358 = add i64 %357, %1
+  %359 = inttoptr i64 %358 to ptr
+  %360 = load i64, ptr %359, align 8
+  %361 = and i64 %360, %224
+  %362 = shl i64 %355, %219
+  %363 = or i64 %362, %361
+  store i64 %363, ptr %359, align 8
+  %364 = icmp eq i64 %491, %348
+  br i1 %364, label %225, label %346
+365:
+  %366 = phi i64 [ %231, %234 ], [ %367, %242 ]
+  %367 = add i64 %366, 1
+  %368 = load i64, ptr %493, align 8
+  %369 = icmp eq i64 %368, 0
+  br i1 %369, label %244, label %249
+370:
+  %371 = phi i64 [ 0, %276 ], [ %372, %370 ]
+  %372 = add nuw nsw i64 %371, 1
+  %373 = add nsw i64 %371, %275
+  %374 = shl i64 %373, 3
+  %375 = add i64 %374, %1
+  %376 = inttoptr i64 %375 to ptr
+  %377 = load i64, ptr %376, align 8
+  %378 = and i64 %377, %278
+  store i64 %378, ptr %376, align 8
+  %379 = icmp eq i64 %491, %372
+  br i1 %379, label %242, label %370
+380:
+  %381 = phi i1 [ false, %426 ], [ %401, %101 ], [ false, %427 ], [ %401, %453 ]
+  %382 = icmp eq i64 %403, %17
+  br i1 %382, label %25, label %400
+383:
+  %384 = phi i64 [ %385, %383 ], [ 0, %3 ]
+  %385 = add nuw nsw i64 %384, 1
+  %386 = shl i64 %384, 3
+  %387 = add i64 %386, %0
+  %388 = inttoptr i64 %387 to ptr
+  %389 = load i64, ptr %388, align 8
+  %390 = add i64 %386, %1
+  %391 = inttoptr i64 %390 to ptr
+  store i64 %389, ptr %391, align 8
+  %392 = icmp eq i64 %5, %385
+  br i1 %392, label %12, label %383
 393:
-  %394 = phi i64 [ 0, %82 ], [ %395, %393 ]
+  %394 = phi i64 [ %395, %393 ], [ 0, %12 ]
   %395 = add nuw nsw i64 %394, 1
   %396 = shl i64 %394, 3
   %397 = add i64 %396, %7
   %398 = inttoptr i64 %397 to ptr
-  %399 = load i64, ptr %398, align 8
-  %400 = load i64, ptr %23, align 8
-  %401 = add i64 %396, %84
-  %402 = add i64 %401, %400
-  %403 = inttoptr i64 %402 to ptr
-  %404 = load i64, ptr %403, align 8
-  %405 = or i64 %404, %399
-  store i64 %405, ptr %398, align 8
-  %406 = icmp eq i64 %10, %395
-  br i1 %406, label %307, label %393
-407:
-  %408 = phi i64 [ 0, %27 ], [ %409, %407 ]
-  %409 = add nuw nsw i64 %408, 1
-  %410 = shl i64 %408, 3
-  %411 = add i64 %410, %1
-  %412 = inttoptr i64 %411 to ptr
-  %413 = load i64, ptr %412, align 8
-  %414 = add i64 %410, %7
-  %415 = inttoptr i64 %414 to ptr
-  %416 = load i64, ptr %415, align 8
-  %417 = load i64, ptr %29, align 8
-  %418 = add i64 %417, %410
-  %419 = inttoptr i64 %418 to ptr
-  %420 = load i64, ptr %419, align 8
-  %421 = xor i64 %420, -1
-  %422 = or i64 %416, %421
-  %423 = and i64 %422, %413
-  store i64 %423, ptr %412, align 8
-  %424 = icmp eq i64 %5, %409
-  br i1 %424, label %85, label %407
-425:
-  %426 = phi i64 [ 0, %92 ], [ %427, %186 ]
-  %427 = add nuw nsw i64 %426, 1
-  %428 = mul nuw nsw i64 %426, 80
-  %429 = load i64, ptr %95, align 8
-  %430 = add nsw i64 %429, %428
-  %431 = add i64 %430, 40
+  store i64 0, ptr %398, align 8
+  %399 = icmp eq i64 %10, %395
+  br i1 %399, label %14, label %393
+400:
+  %401 = phi i1 [ true, %19 ], [ %381, %380 ]
+  %402 = phi i64 [ 0, %19 ], [ %403, %380 ]
+  %403 = add nuw nsw i64 %402, 1
+  %404 = mul nuw nsw i64 %402, 40
+  %405 = load i64, ptr %21, align 8
+  %406 = add nsw i64 %405, %404
+  %407 = inttoptr i64 %406 to ptr
+  %408 = load i64, ptr %407, align 8
+  %409 = add i64 %406, 8
+  %410 = inttoptr i64 %409 to ptr
+  %411 = load i64, ptr %410, align 8
+  %412 = add i64 %406, 16
+  %413 = inttoptr i64 %412 to ptr
+  %414 = load i64, ptr %413, align 8
+  %415 = icmp slt i64 %408, 1
+  br i1 %415, label %30, label %76
+416:
+  %417 = inttoptr i64 %45 to ptr
+  %418 = load i64, ptr %417, align 8
+  %419 = icmp eq i64 %418, 0
+  br i1 %419, label %426, label %424
+420:
+  %421 = inttoptr i64 %45 to ptr
+  %422 = load i64, ptr %421, align 8
+  %423 = icmp eq i64 %422, 0
+  br i1 %423, label %426, label %101
+424:
+  %425 = add nuw nsw i64 %408, 1
+  br label %434
+426:
+  br i1 %13, label %380, label %427
+427:
+  %428 = phi i64 [ %429, %427 ], [ 0, %426 ]
+  %429 = add nuw nsw i64 %428, 1
+  %430 = shl i64 %428, 3
+  %431 = add i64 %430, %7
   %432 = inttoptr i64 %431 to ptr
-  %433 = load i64, ptr %432, align 8
-  %434 = add i64 %430, 48
-  %435 = inttoptr i64 %434 to ptr
-  %436 = load i64, ptr %435, align 8
-  %437 = add i64 %430, 56
-  %438 = inttoptr i64 %437 to ptr
-  %439 = load i64, ptr %438, align 8
-  %440 = icmp eq i64 %433, 0
-  %441 = sub nsw i64 64, %436
-  %442 = lshr i64 -1, %441
-  %443 = select i1 %440, i64 -1, i64 %442
-  %444 = inttoptr i64 %430 to ptr
+  store i64 -1, ptr %432, align 8
+  %433 = icmp eq i64 %10, %429
+  br i1 %433, label %380, label %427
+434:
+  %435 = phi i64 [ 0, %424 ], [ %436, %434 ]
+  %436 = add nuw nsw i64 %435, 1
+  %437 = load i64, ptr %410, align 8
+  %438 = shl i64 %435, 3
+  %439 = add i64 %437, %438
+  %440 = inttoptr i64 %439 to ptr
+  %441 = load i64, ptr %440, align 8
+  %442 = shl i64 %441, 3
+  %443 = add i64 %442, %1
+  %444 = inttoptr i64 %443 to ptr
   %445 = load i64, ptr %444, align 8
-  %446 = shl i64 %445, 3
-  %447 = add i64 %446, %1
-  %448 = inttoptr i64 %447 to ptr
-  %449 = load i64, ptr %448, align 8
-  %450 = add i64 %430, 8
-  %451 = inttoptr i64 %450 to ptr
-  %452 = load i64, ptr %451, align 8
-  %453 = lshr i64 %449, %452
-  %454 = add i64 %430, 16
-  %455 = inttoptr i64 %454 to ptr
-  %456 = load i64, ptr %455, align 8
-  %457 = shl nsw i64 -1, %456
-  %458 = xor i64 %457, -1
-  %459 = and i64 %453, %458
-  %460 = icmp eq i64 %459, 0
-  br i1 %460, label %164, label %461
-461:
-  %462 = add i64 %430, 24
-  %463 = inttoptr i64 %462 to ptr
-  %464 = icmp ne i64 %433, -1
-  %465 = add i64 %430, 32
-  %466 = inttoptr i64 %465 to ptr
-  %467 = icmp slt i64 %439, 1
-  %468 = add i64 %430, 64
-  %469 = inttoptr i64 %468 to ptr
-  %470 = add i64 %430, 72
-  %471 = inttoptr i64 %470 to ptr
-  %472 = shl i64 %439, 3
-  %473 = add i64 %472, 8
-  %474 = icmp slt i64 %433, 0
-  %475 = tail call i64 @llvm.smin.i64(i64 %433, i64 0)
-  br label %196
-476:
+  %446 = add nuw nsw i64 %425, %435
+  %447 = shl i64 %446, 3
+  %448 = add i64 %447, %45
+  %449 = inttoptr i64 %448 to ptr
+  %450 = load i64, ptr %449, align 8
+  %451 = xor i64 %450, %445
+  store i64 %451, ptr %444, align 8
+  %452 = icmp eq i64 %408, %436
+  br i1 %452, label %101, label %434
+453:
+  %454 = phi i64 [ %455, %453 ], [ 0, %101 ]
+  %455 = add nuw nsw i64 %454, 1
+  %456 = shl i64 %454, 3
+  %457 = add i64 %456, %7
+  %458 = inttoptr i64 %457 to ptr
+  %459 = load i64, ptr %458, align 8
+  %460 = add i64 %106, %456
+  %461 = inttoptr i64 %460 to ptr
+  %462 = load i64, ptr %461, align 8
+  %463 = or i64 %462, %459
+  store i64 %463, ptr %458, align 8
+  %464 = icmp eq i64 %10, %455
+  br i1 %464, label %380, label %453
+465:
+  %466 = phi i64 [ 0, %27 ], [ %467, %465 ]
+  %467 = add nuw nsw i64 %466, 1
+  %468 = shl i64 %466, 3
+  %469 = add i64 %468, %1
+  %470 = inttoptr i64 %469 to ptr
+  %471 = load i64, ptr %470, align 8
+  %472 = add i64 %468, %7
+  %473 = inttoptr i64 %472 to ptr
+  %474 = load i64, ptr %473, align 8
+  %475 = load i64, ptr %29, align 8
+  %476 = add i64 %475, %468
+  %477 = inttoptr i64 %476 to ptr
+  %478 = load i64, ptr %477, align 8
+  %479 = xor i64 %478, -1
+  %480 = or i64 %474, %479
+  %481 = and i64 %480, %471
+  store i64 %481, ptr %470, align 8
+  %482 = icmp eq i64 %5, %467
+  br i1 %482, label %107, label %465
+483:
+  %484 = phi i64 [ 0, %114 ], [ %485, %279 ]
+  %485 = add nuw nsw i64 %484, 1
+  %486 = mul nuw nsw i64 %484, 80
+  %487 = load i64, ptr %117, align 8
+  %488 = add nsw i64 %487, %486
+  %489 = add i64 %488, 56
+  %490 = inttoptr i64 %489 to ptr
+  %491 = load i64, ptr %490, align 8
+  %492 = add i64 %488, 40
+  %493 = inttoptr i64 %492 to ptr
+  %494 = load i64, ptr %493, align 8
+  %495 = icmp eq i64 %494, 0
+  br i1 %495, label %124, label %118
+496:
   ret i64 0
 }
 define i64 @first_stuck(ptr readonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nounwind {
@@ -737,5 +759,4 @@ define i64 @first_stuck(ptr readonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5,
   %169 = phi i64 [ -1, %7 ], [ -1, %149 ], [ -2, %151 ], [ %153, %146 ]
   ret i64 %169
 }
-declare i64 @llvm.smin.i64(i64, i64)
 declare i64 @llvm.usub.sat.i64(i64, i64)

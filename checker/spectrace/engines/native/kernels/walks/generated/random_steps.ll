@@ -1,4 +1,4 @@
-; made from 3cdf58076ed434973f3b4c47c332df9ee530de7ee20ee6a350fbe55a5b67c1e4
+; made from cc546d3babc5386850ca35f0ad81c2e0b5cb1730bee379d9e0cf3754ab1bc67d
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 declare i64 @llvm.cttz.i64(i64, i1 immarg)
 define i64 @run_walks(ptr %0, i64 %1, i64 %2) nounwind {
@@ -108,10 +108,10 @@ define i64 @run_walks(ptr %0, i64 %1, i64 %2) nounwind {
   %98 = shl nsw i64 %97, 3
   %99 = add nsw i64 %98, %6
   %100 = add nsw i64 %98, %95
-  %101 = inttoptr i64 %100 to ptr
-  %102 = inttoptr i64 %99 to ptr
-  %103 = load <4 x i64>, ptr %102, align 8
-  store <4 x i64> %103, ptr %101, align 8
+  %101 = inttoptr i64 %99 to ptr
+  %102 = load <4 x i64>, ptr %101, align 8
+  %103 = inttoptr i64 %100 to ptr
+  store <4 x i64> %102, ptr %103, align 8
   %104 = add nuw nsw i64 %97, 4
   %105 = add nuw nsw i64 %97, 8
   %106 = icmp sgt i64 %105, %4
@@ -123,10 +123,10 @@ define i64 @run_walks(ptr %0, i64 %1, i64 %2) nounwind {
   %110 = shl nsw i64 %108, 3
   %111 = add nsw i64 %110, %6
   %112 = add nsw i64 %110, %95
-  %113 = inttoptr i64 %112 to ptr
-  %114 = inttoptr i64 %111 to ptr
-  %115 = load <2 x i64>, ptr %114, align 8
-  store <2 x i64> %115, ptr %113, align 8
+  %113 = inttoptr i64 %111 to ptr
+  %114 = load <2 x i64>, ptr %113, align 8
+  %115 = inttoptr i64 %112 to ptr
+  store <2 x i64> %114, ptr %115, align 8
   %116 = add nsw i64 %108, 2
   br label %117
 117:
@@ -357,10 +357,10 @@ define i64 @run_walks(ptr %0, i64 %1, i64 %2) nounwind {
   %299 = shl nsw i64 %298, 3
   %300 = add nsw i64 %299, %6
   %301 = add nsw i64 %299, %392
-  %302 = inttoptr i64 %301 to ptr
-  %303 = inttoptr i64 %300 to ptr
-  %304 = load <4 x i64>, ptr %303, align 8
-  store <4 x i64> %304, ptr %302, align 8
+  %302 = inttoptr i64 %300 to ptr
+  %303 = load <4 x i64>, ptr %302, align 8
+  %304 = inttoptr i64 %301 to ptr
+  store <4 x i64> %303, ptr %304, align 8
   %305 = add nuw nsw i64 %298, 4
   %306 = add nuw nsw i64 %298, 8
   %307 = icmp sgt i64 %306, %4
@@ -372,10 +372,10 @@ define i64 @run_walks(ptr %0, i64 %1, i64 %2) nounwind {
   %311 = shl nsw i64 %309, 3
   %312 = add nsw i64 %311, %6
   %313 = add nsw i64 %311, %392
-  %314 = inttoptr i64 %313 to ptr
-  %315 = inttoptr i64 %312 to ptr
-  %316 = load <2 x i64>, ptr %315, align 8
-  store <2 x i64> %316, ptr %314, align 8
+  %314 = inttoptr i64 %312 to ptr
+  %315 = load <2 x i64>, ptr %314, align 8
+  %316 = inttoptr i64 %313 to ptr
+  store <2 x i64> %315, ptr %316, align 8
   %317 = add nsw i64 %309, 2
   br label %318
 318:
@@ -417,10 +417,10 @@ define i64 @run_walks(ptr %0, i64 %1, i64 %2) nounwind {
   %344 = shl nsw i64 %343, 3
   %345 = add nsw i64 %344, %88
   %346 = add nsw i64 %344, %6
-  %347 = inttoptr i64 %346 to ptr
-  %348 = inttoptr i64 %345 to ptr
-  %349 = load <4 x i64>, ptr %348, align 8
-  store <4 x i64> %349, ptr %347, align 8
+  %347 = inttoptr i64 %345 to ptr
+  %348 = load <4 x i64>, ptr %347, align 8
+  %349 = inttoptr i64 %346 to ptr
+  store <4 x i64> %348, ptr %349, align 8
   %350 = add nuw nsw i64 %343, 4
   %351 = add nuw nsw i64 %343, 8
   %352 = icmp sgt i64 %351, %4
@@ -432,10 +432,10 @@ define i64 @run_walks(ptr %0, i64 %1, i64 %2) nounwind {
   %356 = shl nsw i64 %354, 3
   %357 = add nsw i64 %356, %88
   %358 = add nsw i64 %356, %6
-  %359 = inttoptr i64 %358 to ptr
-  %360 = inttoptr i64 %357 to ptr
-  %361 = load <2 x i64>, ptr %360, align 8
-  store <2 x i64> %361, ptr %359, align 8
+  %359 = inttoptr i64 %357 to ptr
+  %360 = load <2 x i64>, ptr %359, align 8
+  %361 = inttoptr i64 %358 to ptr
+  store <2 x i64> %360, ptr %361, align 8
   %362 = add nsw i64 %354, 2
   br label %363
 363:
@@ -485,10 +485,10 @@ define i64 @run_walks(ptr %0, i64 %1, i64 %2) nounwind {
   %398 = shl nsw i64 %397, 3
   %399 = add nsw i64 %398, %395
   %400 = add nsw i64 %398, %6
-  %401 = inttoptr i64 %400 to ptr
-  %402 = inttoptr i64 %399 to ptr
-  %403 = load <4 x i64>, ptr %402, align 8
-  store <4 x i64> %403, ptr %401, align 8
+  %401 = inttoptr i64 %399 to ptr
+  %402 = load <4 x i64>, ptr %401, align 8
+  %403 = inttoptr i64 %400 to ptr
+  store <4 x i64> %402, ptr %403, align 8
   %404 = add nuw nsw i64 %397, 4
   %405 = add nuw nsw i64 %397, 8
   %406 = icmp sgt i64 %405, %4
@@ -500,10 +500,10 @@ define i64 @run_walks(ptr %0, i64 %1, i64 %2) nounwind {
   %410 = shl nsw i64 %408, 3
   %411 = add nsw i64 %410, %395
   %412 = add nsw i64 %410, %6
-  %413 = inttoptr i64 %412 to ptr
-  %414 = inttoptr i64 %411 to ptr
-  %415 = load <2 x i64>, ptr %414, align 8
-  store <2 x i64> %415, ptr %413, align 8
+  %413 = inttoptr i64 %411 to ptr
+  %414 = load <2 x i64>, ptr %413, align 8
+  %415 = inttoptr i64 %412 to ptr
+  store <2 x i64> %414, ptr %415, align 8
   %416 = add nsw i64 %408, 2
   br label %417
 417:

@@ -1,4 +1,4 @@
-; made from bfb589df84455e56f24c6d47923ffdd6f4ef512b03d23d14c09aa4606b0ef438
+; made from e84d7ab0a22ab08f458f7691737dc023c39623a16da78dd19e4953ca3537ec9f
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 declare i64 @llvm.cttz.i64(i64, i1 immarg)
 define i64 @expand_bits(ptr %0, i64 %1, i64 %2) nounwind {

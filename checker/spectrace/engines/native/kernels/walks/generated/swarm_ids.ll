@@ -1,4 +1,4 @@
-; made from 360020476af68147a7fdd66918961af751ff0318a44e15f9a508f933a33ac8b6
+; made from 2408908a539f424f41f2f6c7209b9df70360bf24e228dfdc3707cac6a9de80c7
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @expand_ids(ptr %0, i64 %1, i64 %2) nounwind {
   %4 = getelementptr i8, ptr %0, i64 192

@@ -1,4 +1,4 @@
-; made from 90bc7c227a27e252433fe21261837368137cb4b063c755538b0638ed121db5f9
+; made from af0175882bf6e3b4005ebb4d7064b3faca3f30fa162ba6bb13b00c351468f6be
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 @0 = private constant [8 x i64] [i64 1, i64 1024, i64 1024, i64 1024, i64 1024, i64 1024, i64 1024, i64 4611686018427387904], align 8
 define internal fastcc void @1(ptr noalias nonnull writeonly %0, ptr %1, i64 %2, i64 %3, i64 %4) nounwind {
@@ -142,10 +142,10 @@ define internal fastcc void @1(ptr noalias nonnull writeonly %0, ptr %1, i64 %2,
   %126 = shl nsw i64 %125, 3
   %127 = add nsw i64 %126, %108
   %128 = add nsw i64 %126, %109
-  %129 = inttoptr i64 %128 to ptr
-  %130 = inttoptr i64 %127 to ptr
-  %131 = load <4 x i64>, ptr %130, align 8
-  store <4 x i64> %131, ptr %129, align 8
+  %129 = inttoptr i64 %127 to ptr
+  %130 = load <4 x i64>, ptr %129, align 8
+  %131 = inttoptr i64 %128 to ptr
+  store <4 x i64> %130, ptr %131, align 8
   %132 = add nuw nsw i64 %125, 4
   %133 = add nuw nsw i64 %125, 8
   %134 = icmp sgt i64 %133, %101
@@ -159,10 +159,10 @@ define internal fastcc void @1(ptr noalias nonnull writeonly %0, ptr %1, i64 %2,
   %140 = shl nsw i64 %136, 3
   %141 = add nsw i64 %140, %108
   %142 = add nsw i64 %140, %109
-  %143 = inttoptr i64 %142 to ptr
-  %144 = inttoptr i64 %141 to ptr
-  %145 = load <2 x i64>, ptr %144, align 8
-  store <2 x i64> %145, ptr %143, align 8
+  %143 = inttoptr i64 %141 to ptr
+  %144 = load <2 x i64>, ptr %143, align 8
+  %145 = inttoptr i64 %142 to ptr
+  store <2 x i64> %144, ptr %145, align 8
   %146 = add nsw i64 %136, 2
   br label %147
 147:
@@ -446,18 +446,19 @@ define i64 @label_path(ptr %0, i64 %1) nounwind {
   %235 = phi i64 [ 0, %2 ], [ %43, %26 ], [ 0, %24 ]
   ret i64 %235
 }
+declare i64 @llvm.ctpop.i64(i64)
 define i64 @shorten(ptr %0, i64 %1, i64 %2) nounwind {
   %4 = alloca ptr, align 8
   %5 = getelementptr i8, ptr %0, i64 560
   %6 = load i64, ptr %5, align 8
   %7 = add nsw i64 %6, %2
   %8 = icmp sgt i64 %2, 0
-  br i1 %8, label %9, label %1250
+  br i1 %8, label %9, label %1240
 9:
   %10 = getelementptr i8, ptr %0, i64 600
   %11 = load i64, ptr %10, align 8
   %12 = icmp eq i64 %11, 0
-  br i1 %12, label %1250, label %13
+  br i1 %12, label %1240, label %13
 13:
   %14 = getelementptr i8, ptr %0, i64 616
   %15 = getelementptr i8, ptr %0, i64 392
@@ -480,7 +481,7 @@ define i64 @shorten(ptr %0, i64 %1, i64 %2) nounwind {
   %32 = getelementptr i8, ptr %0, i64 328
   br label %33
 33:
-  %34 = phi i64 [ %1248, %1247 ], [ %11, %13 ]
+  %34 = phi i64 [ %1238, %1237 ], [ %11, %13 ]
   %35 = tail call i64 @llvm.smax.i64(i64 %34, i64 0)
   %36 = icmp eq i64 %35, 0
   br i1 %36, label %37, label %672
@@ -1240,10 +1241,10 @@ define i64 @shorten(ptr %0, i64 %1, i64 %2) nounwind {
   %667 = load i64, ptr %16, align 8
   %668 = add i64 %665, %667
   %669 = icmp sgt i64 %662, 3
-  br i1 %669, label %1163, label %1174
+  br i1 %669, label %1153, label %1164
 670:
-  %671 = icmp ult i64 %1161, 3
-  br i1 %671, label %1250, label %1244
+  %671 = icmp ult i64 %1151, 3
+  br i1 %671, label %1240, label %1234
 672:
   %673 = phi i64 [ %674, %672 ], [ 0, %33 ]
   %674 = add nuw nsw i64 %673, 1
@@ -1267,10 +1268,10 @@ define i64 @shorten(ptr %0, i64 %1, i64 %2) nounwind {
   %688 = shl nsw i64 %687, 3
   %689 = add nsw i64 %688, %653
   %690 = add nsw i64 %688, %658
-  %691 = inttoptr i64 %690 to ptr
-  %692 = inttoptr i64 %689 to ptr
-  %693 = load <4 x i64>, ptr %692, align 8
-  store <4 x i64> %693, ptr %691, align 8
+  %691 = inttoptr i64 %689 to ptr
+  %692 = load <4 x i64>, ptr %691, align 8
+  %693 = inttoptr i64 %690 to ptr
+  store <4 x i64> %692, ptr %693, align 8
   %694 = add nuw nsw i64 %687, 4
   %695 = add nuw nsw i64 %687, 8
   %696 = icmp sgt i64 %695, %618
@@ -1284,10 +1285,10 @@ define i64 @shorten(ptr %0, i64 %1, i64 %2) nounwind {
   %702 = shl nsw i64 %698, 3
   %703 = add nsw i64 %702, %653
   %704 = add nsw i64 %702, %658
-  %705 = inttoptr i64 %704 to ptr
-  %706 = inttoptr i64 %703 to ptr
-  %707 = load <2 x i64>, ptr %706, align 8
-  store <2 x i64> %707, ptr %705, align 8
+  %705 = inttoptr i64 %703 to ptr
+  %706 = load <2 x i64>, ptr %705, align 8
+  %707 = inttoptr i64 %704 to ptr
+  store <2 x i64> %706, ptr %707, align 8
   %708 = add nsw i64 %698, 2
   br label %709
 709:
@@ -1329,10 +1330,10 @@ define i64 @shorten(ptr %0, i64 %1, i64 %2) nounwind {
   %740 = lshr i64 %739, 61
   br label %741
 741:
-  %742 = phi i64 [ 0, %720 ], [ %752, %1157 ]
-  %743 = phi i64 [ %652, %720 ], [ %1159, %1157 ]
-  %744 = phi i64 [ %614, %720 ], [ %839, %1157 ]
-  %745 = phi i64 [ %652, %720 ], [ %826, %1157 ]
+  %742 = phi i64 [ 0, %720 ], [ %752, %1147 ]
+  %743 = phi i64 [ %652, %720 ], [ %1149, %1147 ]
+  %744 = phi i64 [ %614, %720 ], [ %839, %1147 ]
+  %745 = phi i64 [ %652, %720 ], [ %826, %1147 ]
   %746 = load i64, ptr %19, align 8
   %747 = shl nsw i64 %745, 3
   %748 = load i64, ptr %17, align 8
@@ -1364,17 +1365,17 @@ define i64 @shorten(ptr %0, i64 %1, i64 %2) nounwind {
   %772 = load i64, ptr %5, align 8
   %773 = add nsw i64 %772, 1
   store i64 %773, ptr %5, align 8
-  br label %1160
+  br label %1150
 774:
   %775 = load i64, ptr %5, align 8
   %776 = add nsw i64 %775, 1
   store i64 %776, ptr %5, align 8
   %777 = icmp eq i64 %765, 0
-  br i1 %777, label %778, label %1160
+  br i1 %777, label %778, label %1150
 778:
   %779 = load i64, ptr %10, align 8
   %780 = icmp eq i64 %745, %779
-  br i1 %780, label %1244, label %781
+  br i1 %780, label %1234, label %781
 781:
   %782 = load i64, ptr %25, align 8
   %783 = load i64, ptr %20, align 8
@@ -1445,7 +1446,7 @@ define i64 @shorten(ptr %0, i64 %1, i64 %2) nounwind {
   %839 = add nsw i64 %744, -1
   %840 = sub i64 %839, %879
   %841 = icmp slt i64 %840, 1
-  br i1 %841, label %1157, label %842
+  br i1 %841, label %1147, label %842
 842:
   %843 = add i64 %838, 8
   br label %844
@@ -1462,7 +1463,7 @@ define i64 @shorten(ptr %0, i64 %1, i64 %2) nounwind {
   %854 = inttoptr i64 %853 to ptr
   store i64 %852, ptr %854, align 8
   %855 = icmp samesign ugt i64 %846, 1
-  br i1 %855, label %844, label %1157
+  br i1 %855, label %844, label %1147
 856:
   %857 = icmp eq i64 %876, 0
   %858 = sub i64 %744, %743
@@ -1492,7 +1493,7 @@ define i64 @shorten(ptr %0, i64 %1, i64 %2) nounwind {
   %879 = phi i64 [ %743, %861 ], [ %884, %1008 ]
   %880 = phi i64 [ %863, %861 ], [ %883, %1008 ]
   %881 = icmp sgt i64 %880, 0
-  br i1 %881, label %882, label %1244
+  br i1 %881, label %882, label %1234
 882:
   %883 = add nsw i64 %880, -1
   %884 = add i64 %879, 1
@@ -1519,7 +1520,7 @@ define i64 @shorten(ptr %0, i64 %1, i64 %2) nounwind {
   %903 = lshr i64 %902, 32
   store ptr null, ptr %4, align 8
   call fastcc void @1(ptr %4, ptr nonnull %0, i64 %1, i64 %903, i64 %832)
-  br label %1155
+  br label %1145
 904:
   %905 = load i64, ptr %16, align 8
   %906 = shl nsw i64 %889, 3
@@ -1574,10 +1575,10 @@ define i64 @shorten(ptr %0, i64 %1, i64 %2) nounwind {
   %950 = lshr i64 %949, 32
   %951 = mul nuw nsw i64 %950, 3
   %952 = lshr i64 %951, 32
-  %953 = add nsw i64 %952, %1103
+  %953 = add nsw i64 %952, %1092
   br label %954
 954:
-  %955 = phi i64 [ %953, %940 ], [ 0, %1119 ], [ 0, %1069 ], [ 0, %1066 ]
+  %955 = phi i64 [ %953, %940 ], [ 0, %1109 ], [ 0, %1069 ], [ 0, %1066 ]
   %956 = icmp slt i64 %955, %938
   br i1 %956, label %957, label %1005
 957:
@@ -1590,10 +1591,10 @@ define i64 @shorten(ptr %0, i64 %1, i64 %2) nounwind {
   %962 = shl nsw i64 %961, 3
   %963 = add nsw i64 %962, %918
   %964 = add nsw i64 %962, %865
-  %965 = inttoptr i64 %964 to ptr
-  %966 = inttoptr i64 %963 to ptr
-  %967 = load <4 x i64>, ptr %966, align 8
-  store <4 x i64> %967, ptr %965, align 8
+  %965 = inttoptr i64 %963 to ptr
+  %966 = load <4 x i64>, ptr %965, align 8
+  %967 = inttoptr i64 %964 to ptr
+  store <4 x i64> %966, ptr %967, align 8
   %968 = add nuw nsw i64 %961, 4
   %969 = add nuw nsw i64 %961, 8
   %970 = icmp sgt i64 %969, %958
@@ -1607,10 +1608,10 @@ define i64 @shorten(ptr %0, i64 %1, i64 %2) nounwind {
   %976 = shl nsw i64 %972, 3
   %977 = add nsw i64 %976, %918
   %978 = add nsw i64 %976, %865
-  %979 = inttoptr i64 %978 to ptr
-  %980 = inttoptr i64 %977 to ptr
-  %981 = load <2 x i64>, ptr %980, align 8
-  store <2 x i64> %981, ptr %979, align 8
+  %979 = inttoptr i64 %977 to ptr
+  %980 = load <2 x i64>, ptr %979, align 8
+  %981 = inttoptr i64 %978 to ptr
+  store <2 x i64> %980, ptr %981, align 8
   %982 = add nsw i64 %972, 2
   br label %983
 983:
@@ -1638,15 +1639,15 @@ define i64 @shorten(ptr %0, i64 %1, i64 %2) nounwind {
   %1002 = mul nsw i64 %997, %1001
   %1003 = add nsw i64 %1002, %995
   %1004 = icmp sgt i64 %996, 3
-  br i1 %1004, label %1121, label %1132
+  br i1 %1004, label %1111, label %1122
 1005:
-  %1006 = phi i64 [ %938, %954 ], [ %955, %1144 ], [ %955, %1148 ]
+  %1006 = phi i64 [ %938, %954 ], [ %955, %1134 ], [ %955, %1138 ]
   %1007 = icmp eq i64 %955, 0
   br i1 %1007, label %1008, label %935
 1008:
   %1009 = phi i64 [ %938, %935 ], [ %1006, %1005 ]
   %1010 = icmp slt i64 %1009, %732
-  br i1 %1010, label %1155, label %878
+  br i1 %1010, label %1145, label %878
 1011:
   %1012 = add nsw i64 %937, -1
   %1013 = add i64 %936, 1
@@ -1715,7 +1716,7 @@ define i64 @shorten(ptr %0, i64 %1, i64 %2) nounwind {
 1069:
   %1070 = load i64, ptr %20, align 8
   %1071 = icmp slt i64 %1070, 1
-  br i1 %1071, label %954, label %1105
+  br i1 %1071, label %954, label %1094
 1072:
   %1073 = phi i64 [ %1074, %1072 ], [ 0, %1066 ]
   %1074 = add nuw nsw i64 %1073, 1
@@ -1732,212 +1733,199 @@ define i64 @shorten(ptr %0, i64 %1, i64 %2) nounwind {
   %1084 = icmp eq i64 %1067, %1074
   br i1 %1084, label %1069, label %1072
 1085:
-  %1086 = phi i64 [ %1090, %1085 ], [ 0, %1117 ]
-  %1087 = phi i64 [ %1089, %1085 ], [ %1118, %1117 ]
-  %1088 = add nsw i64 %1087, -1
-  %1089 = and i64 %1088, %1087
-  %1090 = add nuw nsw i64 %1086, 1
-  %1091 = icmp eq i64 %1089, 0
-  br i1 %1091, label %1092, label %1085
-1092:
-  %1093 = phi i64 [ 0, %1105 ], [ %1090, %1085 ]
-  %1094 = add nsw i64 %1093, %1106
-  %1095 = icmp eq i64 %1107, 0
-  br i1 %1095, label %1102, label %1096
-1096:
-  %1097 = icmp eq i64 %1112, 0
-  %1098 = icmp eq i64 %1115, 0
-  %1099 = xor i1 %1097, %1098
-  %1100 = add nsw i64 %1094, 1024
-  %1101 = select i1 %1099, i64 %1100, i64 %1094
-  br label %1102
-1102:
-  %1103 = phi i64 [ %1094, %1092 ], [ %1101, %1096 ]
-  %1104 = icmp eq i64 %1070, %1108
-  br i1 %1104, label %1119, label %1105
-1105:
-  %1106 = phi i64 [ %1103, %1102 ], [ 0, %1069 ]
-  %1107 = phi i64 [ %1108, %1102 ], [ 0, %1069 ]
-  %1108 = add nuw nsw i64 %1107, 1
-  %1109 = shl i64 %1107, 3
-  %1110 = add i64 %1109, %918
-  %1111 = inttoptr i64 %1110 to ptr
-  %1112 = load i64, ptr %1111, align 8
-  %1113 = add i64 %924, %1109
-  %1114 = inttoptr i64 %1113 to ptr
-  %1115 = load i64, ptr %1114, align 8
-  %1116 = icmp eq i64 %1112, %1115
-  br i1 %1116, label %1092, label %1117
-1117:
-  %1118 = xor i64 %1115, %1112
-  br label %1085
-1119:
-  %1120 = icmp eq i64 %1103, 0
-  br i1 %1120, label %954, label %940
-1121:
-  %1122 = phi i64 [ %1129, %1121 ], [ 0, %994 ]
-  %1123 = shl nsw i64 %1122, 3
-  %1124 = add nsw i64 %1123, %1003
-  %1125 = add nsw i64 %1123, %866
-  %1126 = inttoptr i64 %1125 to ptr
-  %1127 = inttoptr i64 %1124 to ptr
-  %1128 = load <4 x i64>, ptr %1127, align 8
-  store <4 x i64> %1128, ptr %1126, align 8
-  %1129 = add nuw nsw i64 %1122, 4
-  %1130 = add nuw nsw i64 %1122, 8
-  %1131 = icmp sgt i64 %1130, %996
-  br i1 %1131, label %1132, label %1121
-1132:
-  %1133 = phi i64 [ 0, %994 ], [ %1129, %1121 ]
-  %1134 = and i64 %996, 2
-  %1135 = icmp eq i64 %1134, 0
-  br i1 %1135, label %1144, label %1136
-1136:
-  %1137 = shl nsw i64 %1133, 3
-  %1138 = add nsw i64 %1137, %1003
-  %1139 = add nsw i64 %1137, %866
-  %1140 = inttoptr i64 %1139 to ptr
-  %1141 = inttoptr i64 %1138 to ptr
-  %1142 = load <2 x i64>, ptr %1141, align 8
-  store <2 x i64> %1142, ptr %1140, align 8
-  %1143 = add nsw i64 %1133, 2
-  br label %1144
-1144:
-  %1145 = phi i64 [ %1143, %1136 ], [ %1133, %1132 ]
-  %1146 = and i64 %996, 1
-  %1147 = icmp eq i64 %1146, 0
-  br i1 %1147, label %1005, label %1148
-1148:
-  %1149 = shl i64 %1145, 3
-  %1150 = add i64 %1149, %1003
-  %1151 = inttoptr i64 %1150 to ptr
-  %1152 = load i64, ptr %1151, align 8
-  %1153 = add i64 %1149, %866
-  %1154 = inttoptr i64 %1153 to ptr
-  store i64 %1152, ptr %1154, align 8
+  %1086 = icmp eq i64 %1101, 0
+  %1087 = icmp eq i64 %1104, 0
+  %1088 = xor i1 %1086, %1087
+  %1089 = add nsw i64 %1107, 1024
+  %1090 = select i1 %1088, i64 %1089, i64 %1107
+  br label %1091
+1091:
+  %1092 = phi i64 [ %1107, %1094 ], [ %1090, %1085 ]
+  %1093 = icmp eq i64 %1070, %1097
+  br i1 %1093, label %1109, label %1094
+1094:
+  %1095 = phi i64 [ %1092, %1091 ], [ 0, %1069 ]
+  %1096 = phi i64 [ %1097, %1091 ], [ 0, %1069 ]
+  %1097 = add nuw nsw i64 %1096, 1
+  %1098 = shl i64 %1096, 3
+  %1099 = add i64 %1098, %918
+  %1100 = inttoptr i64 %1099 to ptr
+  %1101 = load i64, ptr %1100, align 8
+  %1102 = add i64 %924, %1098
+  %1103 = inttoptr i64 %1102 to ptr
+  %1104 = load i64, ptr %1103, align 8
+  %1105 = xor i64 %1104, %1101
+  %1106 = tail call i64 @llvm.ctpop.i64(i64 %1105)
+  %1107 = add nsw i64 %1106, %1095
+  %1108 = icmp eq i64 %1096, 0
+  br i1 %1108, label %1091, label %1085
+1109:
+  %1110 = icmp eq i64 %1092, 0
+  br i1 %1110, label %954, label %940
+1111:
+  %1112 = phi i64 [ %1119, %1111 ], [ 0, %994 ]
+  %1113 = shl nsw i64 %1112, 3
+  %1114 = add nsw i64 %1113, %1003
+  %1115 = add nsw i64 %1113, %866
+  %1116 = inttoptr i64 %1114 to ptr
+  %1117 = load <4 x i64>, ptr %1116, align 8
+  %1118 = inttoptr i64 %1115 to ptr
+  store <4 x i64> %1117, ptr %1118, align 8
+  %1119 = add nuw nsw i64 %1112, 4
+  %1120 = add nuw nsw i64 %1112, 8
+  %1121 = icmp sgt i64 %1120, %996
+  br i1 %1121, label %1122, label %1111
+1122:
+  %1123 = phi i64 [ 0, %994 ], [ %1119, %1111 ]
+  %1124 = and i64 %996, 2
+  %1125 = icmp eq i64 %1124, 0
+  br i1 %1125, label %1134, label %1126
+1126:
+  %1127 = shl nsw i64 %1123, 3
+  %1128 = add nsw i64 %1127, %1003
+  %1129 = add nsw i64 %1127, %866
+  %1130 = inttoptr i64 %1128 to ptr
+  %1131 = load <2 x i64>, ptr %1130, align 8
+  %1132 = inttoptr i64 %1129 to ptr
+  store <2 x i64> %1131, ptr %1132, align 8
+  %1133 = add nsw i64 %1123, 2
+  br label %1134
+1134:
+  %1135 = phi i64 [ %1133, %1126 ], [ %1123, %1122 ]
+  %1136 = and i64 %996, 1
+  %1137 = icmp eq i64 %1136, 0
+  br i1 %1137, label %1005, label %1138
+1138:
+  %1139 = shl i64 %1135, 3
+  %1140 = add i64 %1139, %1003
+  %1141 = inttoptr i64 %1140 to ptr
+  %1142 = load i64, ptr %1141, align 8
+  %1143 = add i64 %1139, %866
+  %1144 = inttoptr i64 %1143 to ptr
+  store i64 %1142, ptr %1144, align 8
   br label %1005
-1155:
-  %1156 = icmp slt i64 %879, 0
-  br i1 %1156, label %1244, label %837
-1157:
-  %1158 = sub nsw i64 %879, %740
-  %1159 = tail call i64 @llvm.smax.i64(i64 %1158, i64 %743)
+1145:
+  %1146 = icmp slt i64 %879, 0
+  br i1 %1146, label %1234, label %837
+1147:
+  %1148 = sub nsw i64 %879, %740
+  %1149 = tail call i64 @llvm.smax.i64(i64 %1148, i64 %743)
   br label %741
-1160:
-  %1161 = phi i64 [ %771, %770 ], [ %765, %774 ]
-  %1162 = icmp sgt i64 %1161, 4
-  br i1 %1162, label %660, label %670
-1163:
-  %1164 = phi i64 [ %1171, %1163 ], [ 0, %660 ]
-  %1165 = shl nsw i64 %1164, 3
-  %1166 = add nsw i64 %1165, %666
-  %1167 = add nsw i64 %1165, %668
-  %1168 = inttoptr i64 %1167 to ptr
-  %1169 = inttoptr i64 %1166 to ptr
-  %1170 = load <4 x i64>, ptr %1169, align 8
-  store <4 x i64> %1170, ptr %1168, align 8
-  %1171 = add nuw nsw i64 %1164, 4
-  %1172 = add nuw nsw i64 %1164, 8
-  %1173 = icmp sgt i64 %1172, %662
-  br i1 %1173, label %1174, label %1163
-1174:
-  %1175 = phi i64 [ 0, %660 ], [ %1171, %1163 ]
-  %1176 = and i64 %662, 2
-  %1177 = icmp eq i64 %1176, 0
-  br i1 %1177, label %1186, label %1178
-1178:
-  %1179 = shl nsw i64 %1175, 3
-  %1180 = add nsw i64 %1179, %666
-  %1181 = add nsw i64 %1179, %668
-  %1182 = inttoptr i64 %1181 to ptr
-  %1183 = inttoptr i64 %1180 to ptr
-  %1184 = load <2 x i64>, ptr %1183, align 8
-  store <2 x i64> %1184, ptr %1182, align 8
-  %1185 = add nsw i64 %1175, 2
-  br label %1186
-1186:
-  %1187 = phi i64 [ %1185, %1178 ], [ %1175, %1174 ]
-  %1188 = and i64 %662, 1
-  %1189 = icmp eq i64 %1188, 0
-  br i1 %1189, label %1197, label %1190
-1190:
-  %1191 = shl i64 %1187, 3
-  %1192 = add i64 %1191, %666
-  %1193 = inttoptr i64 %1192 to ptr
-  %1194 = load i64, ptr %1193, align 8
-  %1195 = add i64 %1191, %668
-  %1196 = inttoptr i64 %1195 to ptr
-  store i64 %1194, ptr %1196, align 8
-  br label %1197
-1197:
-  %1198 = sub nsw i64 %745, %652
-  %1199 = load i64, ptr %17, align 8
-  %1200 = add nsw i64 %1199, 17
-  %1201 = mul nsw i64 %1200, %1198
-  %1202 = load i64, ptr %19, align 8
-  %1203 = add i64 %655, 8
-  %1204 = mul nsw i64 %1200, %1203
-  %1205 = add nsw i64 %1204, %1202
-  %1206 = load i64, ptr %16, align 8
-  %1207 = add nsw i64 %1206, %1204
-  %1208 = icmp sgt i64 %1201, 3
-  br i1 %1208, label %1209, label %1220
-1209:
-  %1210 = phi i64 [ %1217, %1209 ], [ 0, %1197 ]
-  %1211 = shl nsw i64 %1210, 3
-  %1212 = add nsw i64 %1211, %1205
-  %1213 = add nsw i64 %1211, %1207
-  %1214 = inttoptr i64 %1213 to ptr
-  %1215 = inttoptr i64 %1212 to ptr
-  %1216 = load <4 x i64>, ptr %1215, align 8
-  store <4 x i64> %1216, ptr %1214, align 8
-  %1217 = add nuw nsw i64 %1210, 4
-  %1218 = add nuw nsw i64 %1210, 8
-  %1219 = icmp sgt i64 %1218, %1201
-  br i1 %1219, label %1220, label %1209
-1220:
-  %1221 = phi i64 [ 0, %1197 ], [ %1217, %1209 ]
-  %1222 = and i64 %1201, 2
-  %1223 = icmp eq i64 %1222, 0
-  br i1 %1223, label %1232, label %1224
-1224:
-  %1225 = shl nsw i64 %1221, 3
-  %1226 = add nsw i64 %1225, %1205
-  %1227 = add nsw i64 %1225, %1207
-  %1228 = inttoptr i64 %1227 to ptr
-  %1229 = inttoptr i64 %1226 to ptr
-  %1230 = load <2 x i64>, ptr %1229, align 8
-  store <2 x i64> %1230, ptr %1228, align 8
-  %1231 = add nsw i64 %1221, 2
-  br label %1232
-1232:
-  %1233 = phi i64 [ %1231, %1224 ], [ %1221, %1220 ]
-  %1234 = and i64 %1201, 1
-  %1235 = icmp eq i64 %1234, 0
-  br i1 %1235, label %1243, label %1236
-1236:
-  %1237 = shl i64 %1233, 3
-  %1238 = add i64 %1237, %1205
-  %1239 = inttoptr i64 %1238 to ptr
-  %1240 = load i64, ptr %1239, align 8
-  %1241 = add i64 %1237, %1207
-  %1242 = inttoptr i64 %1241 to ptr
-  store i64 %1240, ptr %1242, align 8
-  br label %1243
-1243:
+1150:
+  %1151 = phi i64 [ %771, %770 ], [ %765, %774 ]
+  %1152 = icmp sgt i64 %1151, 4
+  br i1 %1152, label %660, label %670
+1153:
+  %1154 = phi i64 [ %1161, %1153 ], [ 0, %660 ]
+  %1155 = shl nsw i64 %1154, 3
+  %1156 = add nsw i64 %1155, %666
+  %1157 = add nsw i64 %1155, %668
+  %1158 = inttoptr i64 %1156 to ptr
+  %1159 = load <4 x i64>, ptr %1158, align 8
+  %1160 = inttoptr i64 %1157 to ptr
+  store <4 x i64> %1159, ptr %1160, align 8
+  %1161 = add nuw nsw i64 %1154, 4
+  %1162 = add nuw nsw i64 %1154, 8
+  %1163 = icmp sgt i64 %1162, %662
+  br i1 %1163, label %1164, label %1153
+1164:
+  %1165 = phi i64 [ 0, %660 ], [ %1161, %1153 ]
+  %1166 = and i64 %662, 2
+  %1167 = icmp eq i64 %1166, 0
+  br i1 %1167, label %1176, label %1168
+1168:
+  %1169 = shl nsw i64 %1165, 3
+  %1170 = add nsw i64 %1169, %666
+  %1171 = add nsw i64 %1169, %668
+  %1172 = inttoptr i64 %1170 to ptr
+  %1173 = load <2 x i64>, ptr %1172, align 8
+  %1174 = inttoptr i64 %1171 to ptr
+  store <2 x i64> %1173, ptr %1174, align 8
+  %1175 = add nsw i64 %1165, 2
+  br label %1176
+1176:
+  %1177 = phi i64 [ %1175, %1168 ], [ %1165, %1164 ]
+  %1178 = and i64 %662, 1
+  %1179 = icmp eq i64 %1178, 0
+  br i1 %1179, label %1187, label %1180
+1180:
+  %1181 = shl i64 %1177, 3
+  %1182 = add i64 %1181, %666
+  %1183 = inttoptr i64 %1182 to ptr
+  %1184 = load i64, ptr %1183, align 8
+  %1185 = add i64 %1181, %668
+  %1186 = inttoptr i64 %1185 to ptr
+  store i64 %1184, ptr %1186, align 8
+  br label %1187
+1187:
+  %1188 = sub nsw i64 %745, %652
+  %1189 = load i64, ptr %17, align 8
+  %1190 = add nsw i64 %1189, 17
+  %1191 = mul nsw i64 %1190, %1188
+  %1192 = load i64, ptr %19, align 8
+  %1193 = add i64 %655, 8
+  %1194 = mul nsw i64 %1190, %1193
+  %1195 = add nsw i64 %1194, %1192
+  %1196 = load i64, ptr %16, align 8
+  %1197 = add nsw i64 %1196, %1194
+  %1198 = icmp sgt i64 %1191, 3
+  br i1 %1198, label %1199, label %1210
+1199:
+  %1200 = phi i64 [ %1207, %1199 ], [ 0, %1187 ]
+  %1201 = shl nsw i64 %1200, 3
+  %1202 = add nsw i64 %1201, %1195
+  %1203 = add nsw i64 %1201, %1197
+  %1204 = inttoptr i64 %1202 to ptr
+  %1205 = load <4 x i64>, ptr %1204, align 8
+  %1206 = inttoptr i64 %1203 to ptr
+  store <4 x i64> %1205, ptr %1206, align 8
+  %1207 = add nuw nsw i64 %1200, 4
+  %1208 = add nuw nsw i64 %1200, 8
+  %1209 = icmp sgt i64 %1208, %1191
+  br i1 %1209, label %1210, label %1199
+1210:
+  %1211 = phi i64 [ 0, %1187 ], [ %1207, %1199 ]
+  %1212 = and i64 %1191, 2
+  %1213 = icmp eq i64 %1212, 0
+  br i1 %1213, label %1222, label %1214
+1214:
+  %1215 = shl nsw i64 %1211, 3
+  %1216 = add nsw i64 %1215, %1195
+  %1217 = add nsw i64 %1215, %1197
+  %1218 = inttoptr i64 %1216 to ptr
+  %1219 = load <2 x i64>, ptr %1218, align 8
+  %1220 = inttoptr i64 %1217 to ptr
+  store <2 x i64> %1219, ptr %1220, align 8
+  %1221 = add nsw i64 %1211, 2
+  br label %1222
+1222:
+  %1223 = phi i64 [ %1221, %1214 ], [ %1211, %1210 ]
+  %1224 = and i64 %1191, 1
+  %1225 = icmp eq i64 %1224, 0
+  br i1 %1225, label %1233, label %1226
+1226:
+  %1227 = shl i64 %1223, 3
+  %1228 = add i64 %1227, %1195
+  %1229 = inttoptr i64 %1228 to ptr
+  %1230 = load i64, ptr %1229, align 8
+  %1231 = add i64 %1227, %1197
+  %1232 = inttoptr i64 %1231 to ptr
+  store i64 %1230, ptr %1232, align 8
+  br label %1233
+1233:
   store i64 %745, ptr %10, align 8
-  br label %1244
-1244:
-  %1245 = load i64, ptr %5, align 8
-  %1246 = icmp slt i64 %1245, %7
-  br i1 %1246, label %1247, label %1250
-1247:
-  %1248 = load i64, ptr %10, align 8
-  %1249 = icmp eq i64 %1248, 0
-  br i1 %1249, label %1250, label %33
-1250:
-  %1251 = phi i64 [ 0, %3 ], [ 0, %9 ], [ %1161, %670 ], [ 0, %1247 ], [ 0, %1244 ]
-  ret i64 %1251
+  br label %1234
+1234:
+  %1235 = load i64, ptr %5, align 8
+  %1236 = icmp slt i64 %1235, %7
+  br i1 %1236, label %1237, label %1240
+1237:
+  %1238 = load i64, ptr %10, align 8
+  %1239 = icmp eq i64 %1238, 0
+  br i1 %1239, label %1240, label %33
+1240:
+  %1241 = phi i64 [ 0, %3 ], [ 0, %9 ], [ %1151, %670 ], [ 0, %1237 ], [ 0, %1234 ]
+  ret i64 %1241
 }
 define i64 @examine(ptr %0, i64 %1, i64 %2) nounwind {
   %4 = getelementptr i8, ptr %0, i64 8

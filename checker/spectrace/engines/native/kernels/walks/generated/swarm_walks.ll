@@ -1,4 +1,4 @@
-; made from 3cc67c55a5079f9f04876285f5f16b71cd12868cf69ca9132e35a865115fe224
+; made from e527f2bc36b55947328f193c54ab670081dc5e56d1763fb9ed21cdb9aba1f4bf
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define noundef i64 @begin_run(ptr initializes((352, 360), (432, 440), (448, 456), (504, 512)) %0, i64 %1, i64 %2) nounwind {
   %4 = getelementptr i8, ptr %0, i64 352
@@ -940,10 +940,10 @@ define i64 @continue_run(ptr %0, i64 %1, i64 %2) nounwind {
   %736 = mul nsw i64 %735, %708
   %737 = add nsw i64 %736, %705
   %738 = load i64, ptr %9, align 8
-  %739 = inttoptr i64 %737 to ptr
-  %740 = inttoptr i64 %738 to ptr
-  %741 = load <4 x i64>, ptr %740, align 8
-  store <4 x i64> %741, ptr %739, align 8
+  %739 = inttoptr i64 %738 to ptr
+  %740 = load <4 x i64>, ptr %739, align 8
+  %741 = inttoptr i64 %737 to ptr
+  store <4 x i64> %740, ptr %741, align 8
   %742 = load i64, ptr %19, align 8
   %743 = load i64, ptr %37, align 8
   %744 = load i64, ptr %38, align 8
@@ -963,10 +963,10 @@ define i64 @continue_run(ptr %0, i64 %1, i64 %2) nounwind {
   %755 = shl nsw i64 %754, 3
   %756 = add nsw i64 %755, %742
   %757 = add nsw i64 %755, %748
-  %758 = inttoptr i64 %757 to ptr
-  %759 = inttoptr i64 %756 to ptr
-  %760 = load <4 x i64>, ptr %759, align 8
-  store <4 x i64> %760, ptr %758, align 8
+  %758 = inttoptr i64 %756 to ptr
+  %759 = load <4 x i64>, ptr %758, align 8
+  %760 = inttoptr i64 %757 to ptr
+  store <4 x i64> %759, ptr %760, align 8
   %761 = add nuw nsw i64 %754, 4
   %762 = add nuw nsw i64 %754, 8
   %763 = icmp sgt i64 %762, %744
@@ -980,10 +980,10 @@ define i64 @continue_run(ptr %0, i64 %1, i64 %2) nounwind {
   %769 = shl nsw i64 %765, 3
   %770 = add nsw i64 %769, %742
   %771 = add nsw i64 %769, %748
-  %772 = inttoptr i64 %771 to ptr
-  %773 = inttoptr i64 %770 to ptr
-  %774 = load <2 x i64>, ptr %773, align 8
-  store <2 x i64> %774, ptr %772, align 8
+  %772 = inttoptr i64 %770 to ptr
+  %773 = load <2 x i64>, ptr %772, align 8
+  %774 = inttoptr i64 %771 to ptr
+  store <2 x i64> %773, ptr %774, align 8
   %775 = add nsw i64 %765, 2
   br label %776
 776:
@@ -1067,10 +1067,10 @@ define i64 @continue_run(ptr %0, i64 %1, i64 %2) nounwind {
   %840 = mul nsw i64 %839, %836
   %841 = add nsw i64 %840, %837
   %842 = load i64, ptr %9, align 8
-  %843 = inttoptr i64 %841 to ptr
-  %844 = inttoptr i64 %842 to ptr
-  %845 = load <4 x i64>, ptr %844, align 8
-  store <4 x i64> %845, ptr %843, align 8
+  %843 = inttoptr i64 %842 to ptr
+  %844 = load <4 x i64>, ptr %843, align 8
+  %845 = inttoptr i64 %841 to ptr
+  store <4 x i64> %844, ptr %845, align 8
   %846 = load i64, ptr %19, align 8
   %847 = load i64, ptr %37, align 8
   %848 = load i64, ptr %38, align 8
@@ -1103,10 +1103,10 @@ define i64 @continue_run(ptr %0, i64 %1, i64 %2) nounwind {
   %868 = shl nsw i64 %867, 3
   %869 = add nsw i64 %868, %846
   %870 = add nsw i64 %868, %852
-  %871 = inttoptr i64 %870 to ptr
-  %872 = inttoptr i64 %869 to ptr
-  %873 = load <4 x i64>, ptr %872, align 8
-  store <4 x i64> %873, ptr %871, align 8
+  %871 = inttoptr i64 %869 to ptr
+  %872 = load <4 x i64>, ptr %871, align 8
+  %873 = inttoptr i64 %870 to ptr
+  store <4 x i64> %872, ptr %873, align 8
   %874 = add nuw nsw i64 %867, 4
   %875 = add nuw nsw i64 %867, 8
   %876 = icmp sgt i64 %875, %848
@@ -1120,10 +1120,10 @@ define i64 @continue_run(ptr %0, i64 %1, i64 %2) nounwind {
   %882 = shl nsw i64 %878, 3
   %883 = add nsw i64 %882, %846
   %884 = add nsw i64 %882, %852
-  %885 = inttoptr i64 %884 to ptr
-  %886 = inttoptr i64 %883 to ptr
-  %887 = load <2 x i64>, ptr %886, align 8
-  store <2 x i64> %887, ptr %885, align 8
+  %885 = inttoptr i64 %883 to ptr
+  %886 = load <2 x i64>, ptr %885, align 8
+  %887 = inttoptr i64 %884 to ptr
+  store <2 x i64> %886, ptr %887, align 8
   %888 = add nsw i64 %878, 2
   br label %889
 889:
@@ -1271,10 +1271,10 @@ define i64 @continue_run(ptr %0, i64 %1, i64 %2) nounwind {
   %1012 = shl nsw i64 %1011, 3
   %1013 = add nsw i64 %1012, %990
   %1014 = add nsw i64 %1012, %1007
-  %1015 = inttoptr i64 %1014 to ptr
-  %1016 = inttoptr i64 %1013 to ptr
-  %1017 = load <4 x i64>, ptr %1016, align 8
-  store <4 x i64> %1017, ptr %1015, align 8
+  %1015 = inttoptr i64 %1013 to ptr
+  %1016 = load <4 x i64>, ptr %1015, align 8
+  %1017 = inttoptr i64 %1014 to ptr
+  store <4 x i64> %1016, ptr %1017, align 8
   %1018 = add nuw nsw i64 %1011, 4
   %1019 = add nuw nsw i64 %1011, 8
   %1020 = icmp sgt i64 %1019, %1006
@@ -1288,10 +1288,10 @@ define i64 @continue_run(ptr %0, i64 %1, i64 %2) nounwind {
   %1026 = shl nsw i64 %1022, 3
   %1027 = add nsw i64 %1026, %990
   %1028 = add nsw i64 %1026, %1007
-  %1029 = inttoptr i64 %1028 to ptr
-  %1030 = inttoptr i64 %1027 to ptr
-  %1031 = load <2 x i64>, ptr %1030, align 8
-  store <2 x i64> %1031, ptr %1029, align 8
+  %1029 = inttoptr i64 %1027 to ptr
+  %1030 = load <2 x i64>, ptr %1029, align 8
+  %1031 = inttoptr i64 %1028 to ptr
+  store <2 x i64> %1030, ptr %1031, align 8
   %1032 = add nsw i64 %1022, 2
   br label %1033
 1033:
@@ -1352,10 +1352,10 @@ define i64 @continue_run(ptr %0, i64 %1, i64 %2) nounwind {
   %1082 = shl nsw i64 %1081, 3
   %1083 = add nsw i64 %1082, %1077
   %1084 = add nsw i64 %1082, %1078
-  %1085 = inttoptr i64 %1084 to ptr
-  %1086 = inttoptr i64 %1083 to ptr
-  %1087 = load <4 x i64>, ptr %1086, align 8
-  store <4 x i64> %1087, ptr %1085, align 8
+  %1085 = inttoptr i64 %1083 to ptr
+  %1086 = load <4 x i64>, ptr %1085, align 8
+  %1087 = inttoptr i64 %1084 to ptr
+  store <4 x i64> %1086, ptr %1087, align 8
   %1088 = add nuw nsw i64 %1081, 4
   %1089 = add nuw nsw i64 %1081, 8
   %1090 = icmp sgt i64 %1089, %1073
@@ -1369,10 +1369,10 @@ define i64 @continue_run(ptr %0, i64 %1, i64 %2) nounwind {
   %1096 = shl nsw i64 %1092, 3
   %1097 = add nsw i64 %1096, %1077
   %1098 = add nsw i64 %1096, %1078
-  %1099 = inttoptr i64 %1098 to ptr
-  %1100 = inttoptr i64 %1097 to ptr
-  %1101 = load <2 x i64>, ptr %1100, align 8
-  store <2 x i64> %1101, ptr %1099, align 8
+  %1099 = inttoptr i64 %1097 to ptr
+  %1100 = load <2 x i64>, ptr %1099, align 8
+  %1101 = inttoptr i64 %1098 to ptr
+  store <2 x i64> %1100, ptr %1101, align 8
   %1102 = add nsw i64 %1092, 2
   br label %1103
 1103:
@@ -1416,10 +1416,10 @@ define i64 @continue_run(ptr %0, i64 %1, i64 %2) nounwind {
   %1135 = shl nsw i64 %1134, 3
   %1136 = add nsw i64 %1135, %1129
   %1137 = add nsw i64 %1135, %1130
-  %1138 = inttoptr i64 %1137 to ptr
-  %1139 = inttoptr i64 %1136 to ptr
-  %1140 = load <4 x i64>, ptr %1139, align 8
-  store <4 x i64> %1140, ptr %1138, align 8
+  %1138 = inttoptr i64 %1136 to ptr
+  %1139 = load <4 x i64>, ptr %1138, align 8
+  %1140 = inttoptr i64 %1137 to ptr
+  store <4 x i64> %1139, ptr %1140, align 8
   %1141 = add nuw nsw i64 %1134, 4
   %1142 = add nuw nsw i64 %1134, 8
   %1143 = icmp sgt i64 %1142, %1131
@@ -1433,10 +1433,10 @@ define i64 @continue_run(ptr %0, i64 %1, i64 %2) nounwind {
   %1149 = shl nsw i64 %1145, 3
   %1150 = add nsw i64 %1149, %1129
   %1151 = add nsw i64 %1149, %1130
-  %1152 = inttoptr i64 %1151 to ptr
-  %1153 = inttoptr i64 %1150 to ptr
-  %1154 = load <2 x i64>, ptr %1153, align 8
-  store <2 x i64> %1154, ptr %1152, align 8
+  %1152 = inttoptr i64 %1150 to ptr
+  %1153 = load <2 x i64>, ptr %1152, align 8
+  %1154 = inttoptr i64 %1151 to ptr
+  store <2 x i64> %1153, ptr %1154, align 8
   %1155 = add nsw i64 %1145, 2
   br label %1156
 1156:
@@ -1599,10 +1599,10 @@ define i64 @continue_run(ptr %0, i64 %1, i64 %2) nounwind {
   %1289 = shl nsw i64 %1288, 3
   %1290 = add nsw i64 %1289, %1121
   %1291 = add nsw i64 %1289, %1122
-  %1292 = inttoptr i64 %1291 to ptr
-  %1293 = inttoptr i64 %1290 to ptr
-  %1294 = load <4 x i64>, ptr %1293, align 8
-  store <4 x i64> %1294, ptr %1292, align 8
+  %1292 = inttoptr i64 %1290 to ptr
+  %1293 = load <4 x i64>, ptr %1292, align 8
+  %1294 = inttoptr i64 %1291 to ptr
+  store <4 x i64> %1293, ptr %1294, align 8
   %1295 = add nuw nsw i64 %1288, 4
   %1296 = add nuw nsw i64 %1288, 8
   %1297 = icmp sgt i64 %1296, %1117
@@ -1616,10 +1616,10 @@ define i64 @continue_run(ptr %0, i64 %1, i64 %2) nounwind {
   %1303 = shl nsw i64 %1299, 3
   %1304 = add nsw i64 %1303, %1121
   %1305 = add nsw i64 %1303, %1122
-  %1306 = inttoptr i64 %1305 to ptr
-  %1307 = inttoptr i64 %1304 to ptr
-  %1308 = load <2 x i64>, ptr %1307, align 8
-  store <2 x i64> %1308, ptr %1306, align 8
+  %1306 = inttoptr i64 %1304 to ptr
+  %1307 = load <2 x i64>, ptr %1306, align 8
+  %1308 = inttoptr i64 %1305 to ptr
+  store <2 x i64> %1307, ptr %1308, align 8
   %1309 = add nsw i64 %1299, 2
   br label %1310
 1310:
@@ -1760,10 +1760,10 @@ define i64 @retrace(ptr %0, i64 %1, i64 %2) nounwind {
   %48 = shl nsw i64 %47, 3
   %49 = add nsw i64 %48, %43
   %50 = add nsw i64 %48, %44
-  %51 = inttoptr i64 %50 to ptr
-  %52 = inttoptr i64 %49 to ptr
-  %53 = load <4 x i64>, ptr %52, align 8
-  store <4 x i64> %53, ptr %51, align 8
+  %51 = inttoptr i64 %49 to ptr
+  %52 = load <4 x i64>, ptr %51, align 8
+  %53 = inttoptr i64 %50 to ptr
+  store <4 x i64> %52, ptr %53, align 8
   %54 = add nuw nsw i64 %47, 4
   %55 = add nuw nsw i64 %47, 8
   %56 = icmp sgt i64 %55, %33
@@ -1777,10 +1777,10 @@ define i64 @retrace(ptr %0, i64 %1, i64 %2) nounwind {
   %62 = shl nsw i64 %58, 3
   %63 = add nsw i64 %62, %43
   %64 = add nsw i64 %62, %44
-  %65 = inttoptr i64 %64 to ptr
-  %66 = inttoptr i64 %63 to ptr
-  %67 = load <2 x i64>, ptr %66, align 8
-  store <2 x i64> %67, ptr %65, align 8
+  %65 = inttoptr i64 %63 to ptr
+  %66 = load <2 x i64>, ptr %65, align 8
+  %67 = inttoptr i64 %64 to ptr
+  store <2 x i64> %66, ptr %67, align 8
   %68 = add nsw i64 %58, 2
   br label %69
 69:
@@ -1823,10 +1823,10 @@ define i64 @retrace(ptr %0, i64 %1, i64 %2) nounwind {
   %100 = shl nsw i64 %99, 3
   %101 = add nsw i64 %100, %94
   %102 = add nsw i64 %100, %95
-  %103 = inttoptr i64 %102 to ptr
-  %104 = inttoptr i64 %101 to ptr
-  %105 = load <4 x i64>, ptr %104, align 8
-  store <4 x i64> %105, ptr %103, align 8
+  %103 = inttoptr i64 %101 to ptr
+  %104 = load <4 x i64>, ptr %103, align 8
+  %105 = inttoptr i64 %102 to ptr
+  store <4 x i64> %104, ptr %105, align 8
   %106 = add nuw nsw i64 %99, 4
   %107 = add nuw nsw i64 %99, 8
   %108 = icmp sgt i64 %107, %96
@@ -1840,10 +1840,10 @@ define i64 @retrace(ptr %0, i64 %1, i64 %2) nounwind {
   %114 = shl nsw i64 %110, 3
   %115 = add nsw i64 %114, %94
   %116 = add nsw i64 %114, %95
-  %117 = inttoptr i64 %116 to ptr
-  %118 = inttoptr i64 %115 to ptr
-  %119 = load <2 x i64>, ptr %118, align 8
-  store <2 x i64> %119, ptr %117, align 8
+  %117 = inttoptr i64 %115 to ptr
+  %118 = load <2 x i64>, ptr %117, align 8
+  %119 = inttoptr i64 %116 to ptr
+  store <2 x i64> %118, ptr %119, align 8
   %120 = add nsw i64 %110, 2
   br label %121
 121:
@@ -1988,10 +1988,10 @@ define i64 @retrace(ptr %0, i64 %1, i64 %2) nounwind {
   %242 = shl nsw i64 %241, 3
   %243 = add nsw i64 %242, %86
   %244 = add nsw i64 %242, %87
-  %245 = inttoptr i64 %244 to ptr
-  %246 = inttoptr i64 %243 to ptr
-  %247 = load <4 x i64>, ptr %246, align 8
-  store <4 x i64> %247, ptr %245, align 8
+  %245 = inttoptr i64 %243 to ptr
+  %246 = load <4 x i64>, ptr %245, align 8
+  %247 = inttoptr i64 %244 to ptr
+  store <4 x i64> %246, ptr %247, align 8
   %248 = add nuw nsw i64 %241, 4
   %249 = add nuw nsw i64 %241, 8
   %250 = icmp sgt i64 %249, %33
@@ -2005,10 +2005,10 @@ define i64 @retrace(ptr %0, i64 %1, i64 %2) nounwind {
   %256 = shl nsw i64 %252, 3
   %257 = add nsw i64 %256, %86
   %258 = add nsw i64 %256, %87
-  %259 = inttoptr i64 %258 to ptr
-  %260 = inttoptr i64 %257 to ptr
-  %261 = load <2 x i64>, ptr %260, align 8
-  store <2 x i64> %261, ptr %259, align 8
+  %259 = inttoptr i64 %257 to ptr
+  %260 = load <2 x i64>, ptr %259, align 8
+  %261 = inttoptr i64 %258 to ptr
+  store <2 x i64> %260, ptr %261, align 8
   %262 = add nsw i64 %252, 2
   br label %263
 263:
@@ -2174,10 +2174,10 @@ define i64 @retrace(ptr %0, i64 %1, i64 %2) nounwind {
   %404 = shl nsw i64 %403, 3
   %405 = add nsw i64 %404, %382
   %406 = add nsw i64 %404, %399
-  %407 = inttoptr i64 %406 to ptr
-  %408 = inttoptr i64 %405 to ptr
-  %409 = load <4 x i64>, ptr %408, align 8
-  store <4 x i64> %409, ptr %407, align 8
+  %407 = inttoptr i64 %405 to ptr
+  %408 = load <4 x i64>, ptr %407, align 8
+  %409 = inttoptr i64 %406 to ptr
+  store <4 x i64> %408, ptr %409, align 8
   %410 = add nuw nsw i64 %403, 4
   %411 = add nuw nsw i64 %403, 8
   %412 = icmp sgt i64 %411, %398
@@ -2191,10 +2191,10 @@ define i64 @retrace(ptr %0, i64 %1, i64 %2) nounwind {
   %418 = shl nsw i64 %414, 3
   %419 = add nsw i64 %418, %382
   %420 = add nsw i64 %418, %399
-  %421 = inttoptr i64 %420 to ptr
-  %422 = inttoptr i64 %419 to ptr
-  %423 = load <2 x i64>, ptr %422, align 8
-  store <2 x i64> %423, ptr %421, align 8
+  %421 = inttoptr i64 %419 to ptr
+  %422 = load <2 x i64>, ptr %421, align 8
+  %423 = inttoptr i64 %420 to ptr
+  store <2 x i64> %422, ptr %423, align 8
   %424 = add nsw i64 %414, 2
   br label %425
 425:
@@ -2253,10 +2253,10 @@ define i64 @retrace(ptr %0, i64 %1, i64 %2) nounwind {
   %471 = shl nsw i64 %470, 3
   %472 = add nsw i64 %471, %439
   %473 = add nsw i64 %471, %441
-  %474 = inttoptr i64 %473 to ptr
-  %475 = inttoptr i64 %472 to ptr
-  %476 = load <4 x i64>, ptr %475, align 8
-  store <4 x i64> %476, ptr %474, align 8
+  %474 = inttoptr i64 %472 to ptr
+  %475 = load <4 x i64>, ptr %474, align 8
+  %476 = inttoptr i64 %473 to ptr
+  store <4 x i64> %475, ptr %476, align 8
   %477 = add nuw nsw i64 %470, 4
   %478 = add nuw nsw i64 %470, 8
   %479 = icmp sgt i64 %478, %5
@@ -2268,10 +2268,10 @@ define i64 @retrace(ptr %0, i64 %1, i64 %2) nounwind {
   %483 = shl nsw i64 %481, 3
   %484 = add nsw i64 %483, %439
   %485 = add nsw i64 %483, %441
-  %486 = inttoptr i64 %485 to ptr
-  %487 = inttoptr i64 %484 to ptr
-  %488 = load <2 x i64>, ptr %487, align 8
-  store <2 x i64> %488, ptr %486, align 8
+  %486 = inttoptr i64 %484 to ptr
+  %487 = load <2 x i64>, ptr %486, align 8
+  %488 = inttoptr i64 %485 to ptr
+  store <2 x i64> %487, ptr %488, align 8
   %489 = add nsw i64 %481, 2
   br label %490
 490:
@@ -2295,10 +2295,10 @@ define i64 @retrace(ptr %0, i64 %1, i64 %2) nounwind {
   %504 = shl nsw i64 %503, 3
   %505 = add nsw i64 %504, %287
   %506 = add nsw i64 %504, %290
-  %507 = inttoptr i64 %506 to ptr
-  %508 = inttoptr i64 %505 to ptr
-  %509 = load <4 x i64>, ptr %508, align 8
-  store <4 x i64> %509, ptr %507, align 8
+  %507 = inttoptr i64 %505 to ptr
+  %508 = load <4 x i64>, ptr %507, align 8
+  %509 = inttoptr i64 %506 to ptr
+  store <4 x i64> %508, ptr %509, align 8
   %510 = add nuw nsw i64 %503, 4
   %511 = add nuw nsw i64 %503, 8
   %512 = icmp sgt i64 %511, %5
@@ -2310,10 +2310,10 @@ define i64 @retrace(ptr %0, i64 %1, i64 %2) nounwind {
   %516 = shl nsw i64 %514, 3
   %517 = add nsw i64 %516, %287
   %518 = add nsw i64 %516, %290
-  %519 = inttoptr i64 %518 to ptr
-  %520 = inttoptr i64 %517 to ptr
-  %521 = load <2 x i64>, ptr %520, align 8
-  store <2 x i64> %521, ptr %519, align 8
+  %519 = inttoptr i64 %517 to ptr
+  %520 = load <2 x i64>, ptr %519, align 8
+  %521 = inttoptr i64 %518 to ptr
+  store <2 x i64> %520, ptr %521, align 8
   %522 = add nsw i64 %514, 2
   br label %523
 523:

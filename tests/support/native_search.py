@@ -1,0 +1,15 @@
+"""The native search alone: without inferred capacities, liveness or an audit."""
+
+from spectrace.engines.native.run import Exploration
+from spectrace.engines.results import Limits, Result
+from spectrace.spec.typed.instance import Instance
+
+
+def explore(
+    instance: Instance, limits: Limits | None = None, symmetry: bool = True, deadlock: bool = True
+) -> Result:
+    exploration = Exploration(instance, symmetry, deadlock)
+    try:
+        return exploration.run(limits)
+    finally:
+        exploration.close()
