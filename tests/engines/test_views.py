@@ -190,13 +190,13 @@ def test_a_view_of_everything_changes_nothing(seeds: range) -> None:
 
 
 def test_calls_are_exported_as_deep_as_the_view_needs() -> None:
-    from spectrace.tools.export import _deep_enough
+    from spectrace.tools.export import _find_depths
 
     text = COUNTED + (
         "def f(n: int): int = 0 if n == 0 else 1 + f(n - 1)\n"
         "instance i: view f(4 * x + laps % 1), q\n"
     )
-    instance, enough = _deep_enough(bind(load_model(Source("view.spec", text))))
+    instance, enough = _find_depths(bind(load_model(Source("view.spec", text))))
     assert enough and instance.depths["depth of f"] > 8
 
 
