@@ -43,12 +43,48 @@ done.set()
 collector.join()
 """
 
+# A race ends one run in many, so this program notices every call that could take part in one.
+WATCHED_PROGRAM = """
+import z3
+
+import spectrace
+from spectrace.engines.smt import lock
+
+
+def require_lock(*_):
+    assert lock._LOCK._is_owned()
+
+
+# z3py checks for an error after each call, except those that release something.
+z3.z3core.Elementaries.Check = require_lock
+for result in (
+    spectrace.prove("peterson", method="bmc", depth=2),
+    spectrace.prove("two_phase_commit", sizes={"RM": 1}, jobs=1),
+    spectrace.prove("lock_server", unbounded=True, find_lemmas=True, jobs=1),
+    spectrace.prove("lock_server", unbounded=True, show="epr"),
+    spectrace.export("two_phase_commit", sizes={"RM": 1}, to="smt2"),
+):
+    result.lines(), result.data()
+"""
+
+
+@pytest.mark.slow
+def test_z3_is_called_only_under_the_lock() -> None:
+    """In a new process, since some modules make terms when they are imported."""
+    ran = subprocess.run(
+        [sys.executable, "-c", WATCHED_PROGRAM], capture_output=True, text=True, check=False
+    )
+    assert ran.returncode == 0, ran.stderr
+
 
 @pytest.mark.slow
 def test_proofs_in_several_threads_give_their_own_verdicts() -> None:
     """In a new process, so that the imports race, too, and a crash ends only this test."""
     ran = subprocess.run(
-        [sys.executable, "-c", PROGRAM], capture_output=True, text=True, check=False
+        [sys.executable, "-X", "faulthandler", "-c", PROGRAM],
+        capture_output=True,
+        text=True,
+        check=False,
     )
     assert (ran.returncode, ran.stdout) == (0, "unknown holds holds holds True\n"), ran.stderr
 

@@ -135,11 +135,12 @@ def prove(
         warnings=warnings,
     )
     options = validate_options(options)
-    with _reserve_solver(options):
-        requested = instance_of(options)
-        result = _run_method(options, requested, progress)
-    if budget and isinstance(result, Inductive | Bounded):
-        result.audit = _audit(result, requested, budget, faults)
+    with interruptible(), using_z3(options.end):
+        with _limit_memory(options.max_memory):
+            requested = instance_of(options)
+            result = _run_method(options, requested, progress)
+        if budget and isinstance(result, Inductive | Bounded):
+            result.audit = _audit(result, requested, budget, faults)
     if isinstance(result, Inductive):
         result.proof.encoding = None  # the result must not keep the solver's terms alive
     result.total = time.perf_counter() - options.started
@@ -147,16 +148,12 @@ def prove(
 
 
 @contextmanager
-def _reserve_solver(options: ProveArguments) -> Iterator[None]:
-    """Reserves Z3 for this thread, and lets Ctrl-C and the memory limit interrupt it."""
-    with interruptible(), using_z3(options.end):
-        from spectrace.engines.smt.solve import interrupted_beyond
+def _limit_memory(max_memory: int | None) -> Iterator[None]:
+    """Lets the memory limit interrupt both Python code and the solver."""
+    from spectrace.engines.smt.solve import interrupted_beyond
 
-        with (
-            enforce_limits(None, memory_limit(options.max_memory)),
-            interrupted_beyond(options.max_memory),
-        ):
-            yield
+    with enforce_limits(None, memory_limit(max_memory)), interrupted_beyond(max_memory):
+        yield
 
 
 def settings_of(options: ProveArguments) -> Settings:
@@ -354,8 +351,7 @@ def _audit(
     if claim is None:
         return None
     try:
-        with interruptible():
-            return audit_claim(claim, budget, options.end, options.max_memory)
+        return audit_claim(claim, budget, options.end, options.max_memory)
     except AuditError as error:
         flags = [*instance_flags(requested, options.sizes, faults), *options.flags()]
         if budget_text := budget.text():

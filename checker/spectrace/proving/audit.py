@@ -24,7 +24,6 @@ from spectrace.checking.auditing.interface import Refuted
 from spectrace.checking.auditing.reference import ReferenceSearch
 from spectrace.checking.spec.audit_reference import SpecReference, disagreement
 from spectrace.engines.results import AuditSummary
-from spectrace.engines.smt.lock import using_z3
 from spectrace.engines.smt.plan import STEP_BOUND
 from spectrace.engines.smt.unbounded.consistency import Excluded
 from spectrace.proving.encoding_audit import EncodingAudit, EncodingAuditor
@@ -108,7 +107,7 @@ class ProofAudit(AuditSummary):
 def audit_claim(
     claim: Claim, budget: Budget, end: float | None, max_memory: int | None
 ) -> ProofAudit:
-    """Tries to refute a claim before the time `end`. Raises AuditError."""
+    """Tries to refute a claim before the time `end`. Needs the lock on Z3. Raises AuditError."""
     units = budget.units(claim.queries * SECONDS_PER_QUERY)
     searches: list[ClaimSearch] = []
     stopped_by = None
@@ -152,7 +151,7 @@ def _audit_encoding(
     end = deadline(units, end)
     auditor = EncodingAuditor(proof, units, further_units, end)
     try:
-        with using_z3(end), enforce_limits(end, memory_limit(max_memory)):
+        with enforce_limits(end, memory_limit(max_memory)):
             auditor.run()
     except (TimeLimitExceeded, MemoryLimitExceeded) as limit:
         return auditor.summary, limit.kind
