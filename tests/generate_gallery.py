@@ -7,9 +7,10 @@ from __future__ import annotations
 
 import re
 
+from support.shipped_proofs import shipped_proofs
+
 from spectrace import load
 from spectrace.base.spec_files import shipped_specs
-from spectrace.proving.shipped import shipped_proofs
 from spectrace.spec.instantiate.local import find_obstacles
 from spectrace.spec.typed.model import Model
 from spectrace_impl.runtime.protocol import protocol_of

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 import signal
 
 import pytest
@@ -112,6 +113,25 @@ def test_induction(cli, prove, case):
         } <= result.json.keys()
 
 
+def test_the_text_has_the_verdict_then_its_scope_and_details_only_on_request(prove):
+    title, verdict, proved, *_, cost = prove("two_phase_commit").out.splitlines()
+    assert title == "two_phase_commit · three (RM = 3)"
+    assert verdict == "holds: in all reachable states of this instance, by induction with 5 lemmas"
+    assert proved == "  proved: Consistent, Stable; no spec fault; no deadlock"
+    assert re.fullmatch(r"  55 queries, \d+ states audited, [\d.]+ s", cost)
+    verbose = prove("two_phase_commit", "-v").out
+    assert "encoded in" in verbose and "audited: the reference interpreter agrees" in verbose
+    assert re.search(r"lemma DecisionIsSent .* s  proved: 8 queries", verbose)
+
+
+def test_a_failed_proof_lists_what_is_refuted_and_ends_with_a_location(prove, monkeypatch):
+    monkeypatch.setenv("COLUMNS", "80")
+    lines = prove("lock.spec").out.splitlines()
+    assert lines[1].startswith("not inductive: ") and max(map(len, lines)) <= 80
+    assert any("  refuted: " in line for line in lines) and "proved" not in "".join(lines)
+    assert re.fullmatch(r"lock\.spec:\d+: not inductive: \w+", lines[-1])
+
+
 def test_a_counterexample_to_induction(cli, prove):
     result = cli("prove", "lock.spec", "--json").json
     assert (result["verdict"], result["trace"]) == ("not_inductive", None)
@@ -167,8 +187,8 @@ def test_a_proof_does_not_claim_that_a_reachable_property_is_reached(prove, tmp_
         "instance one:\n"
     )
     for flags in ((), ("--unbounded",)):
-        output = prove(path, *flags).out
-        assert "no spec fault in R  proved" in output and "reachable R" not in output
+        output = prove(path, *flags, "-v").out
+        assert re.search(r"no spec fault in R .* proved", output) and "reachable R" not in output
 
 
 BEYOND = """protocol beyond
@@ -380,6 +400,14 @@ def test_an_attempt_at_any_size_has_the_whole_timeout(prove, monkeypatch, flags,
     monkeypatch.setattr(Unbounded, "_match", lambda *_: False)  # it has no time-out
     result = prove("append_register", "--unbounded", *flags, "--json")
     assert (result.code, result.json["timeout"], max(given)) == (0, seconds, seconds)
+
+
+@pytest.mark.parametrize(("reason", "limit"), [("interrupted", "memory"), ("timeout", "time")])
+def test_bmc_names_the_limit_that_has_stopped_the_solver(cli, monkeypatch, reason, limit):
+    monkeypatch.setattr(z3.Solver, "check", lambda *_: z3.unknown)
+    monkeypatch.setattr(z3.Solver, "reason_unknown", lambda _: reason)
+    result = cli("prove", "lock.spec", "--method", "bmc", "--json")
+    assert (result.code, result.json["stopped_by"]) == (20, limit)
 
 
 def test_an_interrupt_is_reported(cli, monkeypatch):

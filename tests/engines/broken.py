@@ -25,8 +25,8 @@ from spectrace.engines.smt.unbounded.solving.hints import SHALLOW, Attempt
 from spectrace.engines.smt.unbounded.terms.formula import (
     TRUE,
     Formula,
+    lift,
     negation,
-    same,
     skolem,
 )
 from spectrace.spec.instantiate.bind import bind
@@ -125,14 +125,14 @@ class Solver(Concrete):
     def possible(self, said: list[Formula]) -> bool:
         """Are the formulas satisfiable, or undecided within the time limit?"""
         formulas = [skolem(f.pos) for f in said]
-        known = [*self.u.background(formulas), *self.u.everywhere, *self.facts]
+        known = [*self.u.background(formulas), *self.u.last_axioms, *self.facts]
         if self.u._check([*formulas, *known], QUERY_SECONDS, 0) == z3.unsat:
             return False
         if not self.thorough:
             return True
         if self.u.numbers:
             hypotheses = tuple(name for name, f in self.u.good.items() if f in said)
-            case = [*map(same, self.facts), *said, TRUE]
+            case = [*map(lift, self.facts), *said, TRUE]
             attempt = Attempt(SHALLOW, hypotheses)
             return not self.u._match(Query(FAULT), case, [attempt], QUERY_SECONDS)
         # This search ends by itself, as all sorts are finite here.

@@ -8,25 +8,28 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
 from typing import Any
+from unittest.mock import patch
 
 import z3
 
 from spectrace.engines.smt import always
 from spectrace.engines.smt.cells import Row
-from spectrace.engines.smt.unbounded import induction, paths
-from spectrace.engines.smt.unbounded.expr import Theory, UnboundedExpressions
+from spectrace.engines.smt.unbounded import encoding, paths
+from spectrace.engines.smt.unbounded.expr import UnboundedExpressions
 from spectrace.engines.smt.unbounded.footprints import Footprints
-from spectrace.engines.smt.unbounded.paths import steps
+from spectrace.engines.smt.unbounded.paths import list_steps
 from spectrace.engines.smt.unbounded.solving import clauses, grounding
 from spectrace.engines.smt.unbounded.steps import SymbolicExecutor
 from spectrace.engines.smt.unbounded.terms import arithmetic, comparisons, names, values
-from spectrace.engines.smt.unbounded.terms.formula import TRUE, both, same
+from spectrace.engines.smt.unbounded.terms.formula import TRUE, both, lift
 from spectrace.engines.smt.unbounded.terms.shapes import Term
 from spectrace.engines.smt.unbounded.terms.values import ValueOperations
 from spectrace.engines.smt.unbounded.theories.counting import CountedSets
 from spectrace.engines.smt.unbounded.theories.quorums import Quorums
 from spectrace.engines.smt.unbounded.theories.sums import Sums
+from spectrace.engines.smt.unbounded.theories.theory import Theory
 from spectrace.spec.typed.ir import Sent
+from spectrace.spec.typed.model import InstanceDecl
 from spectrace.spec.typed.types import Int, Type
 
 
@@ -60,13 +63,19 @@ def _first_bit(row: Row, var: str, t: Type, v: Any, original: Any = Row.changes)
     yield from list(original(row, var, t, v))[:1]
 
 
+def _all_durable(encoded: Any, original: Any = encoding.Encoding._unwritten_conditions) -> Any:
+    with patch.object(InstanceDecl, "keeps", lambda *_: True):
+        return original(encoded)
+
+
 ANY_SIZE = {
     "all ranges are one type": Defect(48, ((ValueOperations, "sort", _one_range),)),
     "sets are compared as of the first one's type": Defect(
         24, ((comparisons, "join", lambda a, _: a), (values, "join", lambda a, _: a))
     ),
     "to stop is no step": Defect(
-        5, ((induction, "steps", lambda m, d: [s for s in steps(m, d) if s.kind != "stop"]),)
+        5,
+        ((encoding, "list_steps", lambda m, d: [s for s in list_steps(m, d) if s.kind != "stop"]),),
     ),
     "nothing was sent before a `for`": Defect(2250, ((SymbolicExecutor, "_sent", _nothing_sent),)),
     "a parameter has the name of something else": Defect(
@@ -78,7 +87,7 @@ ANY_SIZE = {
     "all survives a crash": Defect(
         2,
         (
-            (SymbolicExecutor, "durable", lambda *_: True),
+            (encoding.Encoding, "_unwritten_conditions", _all_durable),
             (SymbolicExecutor, "_reset", lambda _, __, path: [path]),
         ),
     ),
@@ -98,7 +107,7 @@ def _nobody_lies(quorums, one, other, _, original=Quorums.share_more_than):
 
 
 def _one_element(sets, size, members, up_to, original=CountedSets._is_size):
-    return both(original(sets, size, members, up_to), same(size <= 1))
+    return both(original(sets, size, members, up_to), lift(size <= 1))
 
 
 def _all_summands(sums, elem, _, weight, is_bounded=False, original=Sums.total):
@@ -137,7 +146,7 @@ def _old_witness(grounder, sort, *_):
 SIZED = {
     "half is a majority": Defect(304, ((Quorums, "share_more_than", _half_is_enough),)),
     "a common member is correct": Defect(1472, ((Quorums, "share_more_than", _nobody_lies),)),
-    "nothing is forged": Defect(7, ((paths, "forgeries", lambda *_: ()),)),
+    "nothing is forged": Defect(7, ((paths, "list_forgeries", lambda *_: ()),)),
     "a counted set has one element": Defect(1, ((CountedSets, "_is_size", _one_element),)),
     "a sum has no condition": Defect(2, ((Sums, "total", _all_summands),)),
     "a bag never changes": Defect(43, ((UnboundedExpressions, "_change_count", _same_count),)),

@@ -16,7 +16,7 @@ from spectrace.base.errors import BindError
 from spectrace.engines.python.explore import ReferenceSearch
 from spectrace.engines.results import Limits, Result, Verdict
 from spectrace.engines.smt.bmc import check
-from spectrace.engines.smt.order import demand
+from spectrace.engines.smt.order import count_in_use
 from spectrace.engines.smt.terms import TooLarge
 from spectrace.sizing.trial import with_trial_capacities
 from spectrace.spec.typed.instance import Instance
@@ -211,7 +211,7 @@ def test_symmetry_breaking_keeps_counterexamples(text: str) -> None:
 def test_identities_in_use_before_and_after_a_choice(
     chosen: list[int], demanded: tuple[int, int]
 ) -> None:
-    assert demand([Id("Node", i) for i in chosen]) == demanded
+    assert count_in_use([Id("Node", i) for i in chosen]) == demanded
 
 
 def test_a_stuttering_step_can_violate_a_step_property() -> None:

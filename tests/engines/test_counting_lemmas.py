@@ -154,7 +154,9 @@ def test_a_failure_says_what_is_missing(tmp_path: Path) -> None:
     _, result = search(tmp_path, STRIDES)
     data = result.data()
     assert result.verdict == "not_inductive" and data["suspects"] == ["position"]
-    assert data["cannot_express"] == ["multiples of 2 in the value of `position` (line 11)"]
+    assert data["cannot_express"] == [
+        f"multiples of 2 in the value of `position` ({data['file']}:11)"
+    ]
     assert result.trace.initial["position"] == 3
     assert set(result.trace.initial["runs"].values()) == {0}
     text = "\n".join(result.lines())

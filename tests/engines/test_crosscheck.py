@@ -99,8 +99,8 @@ def test_skipped_parts_are_reported(monkeypatch: pytest.MonkeyPatch) -> None:
     )
     monkeypatch.setattr(Template, "_rules_and_faults", rules)
     monkeypatch.setattr(
-        "spectrace.engines.smt.evaluator.seconds_left",
-        lambda end: 1.0 if next(asked) < 20 else late(end),
+        "spectrace.engines.smt.timeouts.cap_timeout",
+        lambda end, _: 1.0 if next(asked) < 20 else late(end),
     )
     asked = count()
     result = crosscheck(instance)

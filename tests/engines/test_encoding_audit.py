@@ -19,7 +19,7 @@ from spectrace.engines.smt.induction import Induction
 from spectrace.engines.smt.plan import PRESERVED, Query
 from spectrace.engines.smt.unbounded import consistency, recursion
 from spectrace.engines.smt.unbounded.consistency import Excluded
-from spectrace.engines.smt.unbounded.terms.formula import unknown
+from spectrace.engines.smt.unbounded.terms.formula import fresh_const
 from spectrace.engines.smt.unbounded.terms.shapes import NotEncodable, Parts, Term
 from spectrace.engines.smt.unbounded.terms.sorts import Sorts
 from spectrace.engines.smt.unbounded.terms.state import Symbols
@@ -39,7 +39,7 @@ Patches = tuple[tuple[Any, str, Any], ...]
 
 def fresh_value(theory: Sorts, t: Any) -> Any:
     _, sorts, make = theory.alternatives(t)[-1]
-    return make([unknown(sort, "junk") for sort in sorts])
+    return make([fresh_const(sort, "junk") for sort in sorts])
 
 
 def evaluated_again(item: Any, old: Any, new: Any, original: Any = arranging._moved) -> Any:
@@ -47,7 +47,7 @@ def evaluated_again(item: Any, old: Any, new: Any, original: Any = arranging._mo
     if isinstance(item, Parts):
         return Parts(tuple(evaluated_again(x, old, new) for x in item.values), item.name)
     if isinstance(item, Term) and item.term.decl().name().startswith("junk"):
-        return Term(unknown(item.term.sort(), "junk"))
+        return Term(fresh_const(item.term.sort(), "junk"))
     return original(item, old, new)
 
 
@@ -194,7 +194,7 @@ def test_the_report_says_which_actions_were_checked(tmp_path: Path) -> None:
     result = prove(tmp_path, STOCK)
     audit = result.data()["audit"]["encoding"]
     assert (sorted(audit["actions"]), audit["unchecked"]) == (["Clear", "Put"], ["Celebrate"])
-    assert f"and {audit['steps']} steps of 2 of 3 actions" in str(result)
+    assert f"and {audit['steps']} steps of 2 of 3 actions" in "".join(result.verbose())
     assert result.proof.encoding is None
 
 

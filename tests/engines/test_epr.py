@@ -6,7 +6,7 @@ import pytest
 from agreement import instance_of
 
 import spectrace
-from spectrace.engines.smt.unbounded.epr import cycles
+from spectrace.engines.smt.unbounded.epr import find_cycles
 from spectrace.proving.any_size import prepare
 from spectrace.proving.induction import Settings
 from spectrace.report.epr import EprReport, build_epr_report
@@ -53,7 +53,7 @@ def test_maps_in_both_directions_make_a_cycle() -> None:
     )
     report = graph(instance_of(text + "action Go(a: A, b: B)\n    m[a] := b\n    n[b] := a" + TAIL))
     assert pairs(report) == {("A", "B"), ("B", "A")}
-    assert cycles(report.edges) == [["A", "B", "A"]]
+    assert find_cycles(report.edges) == [["A", "B", "A"]]
     output = "\n".join(map(str, report.lines()))
     assert (
         "`m` has a value for every key (random:3)" in output
@@ -63,8 +63,8 @@ def test_maps_in_both_directions_make_a_cycle() -> None:
 
 @pytest.mark.slow(drafts=True)
 def test_shipped_specs() -> None:
-    assert cycles(graph(spectrace.bind("two_phase_commit")).edges) == []
+    assert find_cycles(graph(spectrace.bind("two_phase_commit")).edges) == []
     paxos = graph(spectrace.bind("lamport_paxos"))
-    assert ["Ballot", "quorum Majority", "Acceptor", "Ballot"] in cycles(paxos.edges)
+    assert ["Ballot", "quorum Majority", "Acceptor", "Ballot"] in find_cycles(paxos.edges)
     assert ("quorum Majority", "Acceptor") in pairs(paxos)
     assert graph(spectrace.bind("lock_server")).arithmetic

@@ -8,7 +8,7 @@ import pytest
 import z3
 
 from spectrace.engines.smt.unbounded.solving.grounding import is_unsatisfiable
-from spectrace.engines.smt.unbounded.terms.formula import unknown
+from spectrace.engines.smt.unbounded.terms.formula import fresh_const
 
 NODE = z3.DeclareSort("grounding node")
 COLOUR, COLOURS = z3.EnumSort("grounding colour", ["red", "green"])
@@ -18,7 +18,7 @@ RELATIONS = (
     z3.Function("grounding has", NODE, COLOUR, z3.BoolSort()),
     z3.Function("grounding flag", NODE, z3.BoolSort(), z3.BoolSort()),
 )
-CONSTANTS = [unknown(NODE), unknown(COLOUR), COLOURS[0], unknown(z3.BoolSort())]
+CONSTANTS = [fresh_const(NODE), fresh_const(COLOUR), COLOURS[0], fresh_const(z3.BoolSort())]
 
 
 def draw(rng: random.Random, terms: list, depth: int):
@@ -36,7 +36,7 @@ def draw(rng: random.Random, terms: list, depth: int):
         relation = rng.choice(RELATIONS)
         return relation(term(relation.domain(0)), term(relation.domain(1)))
     if kind <= 5:
-        bound = [unknown(rng.choice(SORTS)) for _ in range(rng.randint(1, 2))]
+        bound = [fresh_const(rng.choice(SORTS)) for _ in range(rng.randint(1, 2))]
         return rng.choice([z3.ForAll, z3.Exists])(bound, draw(rng, terms + bound, depth - 1))
     if kind <= 7:
         return z3.Not(part())

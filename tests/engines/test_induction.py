@@ -23,11 +23,11 @@ from spectrace.base.errors import BindError
 from spectrace.engines.replay import evaluate_property
 from spectrace.engines.results import Verdict
 from spectrace.engines.smt import plan as p
-from spectrace.engines.smt.cti import find
+from spectrace.engines.smt.cti import find_cti
 from spectrace.engines.smt.direct import variable
 from spectrace.engines.smt.induction import Induction
-from spectrace.engines.smt.plan import Answered, Query, distinct
-from spectrace.engines.smt.solve import answers
+from spectrace.engines.smt.plan import Answered, Query, name_actions
+from spectrace.engines.smt.solve import answer_all
 from spectrace.engines.smt.terms import TooLarge
 from spectrace.proving.induction import Proof, Settings, ask_all, prove
 from spectrace.spec.semantics.initial import initial_states
@@ -148,7 +148,7 @@ def compare(text: str, note: Callable[[str], object] = event) -> None:
             assert answer.status == ("refuted" if brute.possible(q) else "proved"), q
             note(f"{q.kind} {answer.status}")
             if answer.status == "refuted" and q.kind != p.POSSIBLE:
-                cti = find(induction, q)  # replayed by the reference interpreter
+                cti = find_cti(induction, q)  # replayed by the reference interpreter
                 assert cti is not None and cti.minimal
     except TooLarge:
         note("too large")
@@ -226,11 +226,11 @@ def test_the_smallest_counterexample() -> None:
     """
     induction = Induction(instance_of(RING), deadlock=False)
     put = next(i for i, a in enumerate(induction.instance.actions) if a.name == "Put")
-    cti = find(induction, Query(p.PRESERVED, "Low", put))
+    cti = find_cti(induction, Query(p.PRESERVED, "Low", put))
     assert cti is not None and cti.minimal
     assert [len(cti.trace.initial["s"]), cti.trace.initial["a"]] == [1, 2]
     assert [x.index for x in cti.trace.initial["s"]] == [0]
-    up = find(induction, Query(p.PRESERVED, "Low", 1 - put))
+    up = find_cti(induction, Query(p.PRESERVED, "Low", 1 - put))
     assert up is not None and (len(up.trace.initial["s"]), up.trace.initial["a"]) == (2, 1)
 
 
@@ -238,7 +238,7 @@ def test_the_smallest_counterexample() -> None:
 def test_processes_answer_everything_once(jobs: int) -> None:
     induction = Induction(spectrace.bind("two_phase_commit", "three"))
     queries = induction.plan.rest(frozenset())
-    results = list(answers(queries, induction.ask, jobs, 60))
+    results = list(answer_all(queries, induction.ask, jobs, 60))
     assert {a.query for a in results} == set(queries) and len(results) == len(queries)
     assert {a.status for a in results if a.query.kind != p.POSSIBLE} == {"proved"}
     assert {a.status for a in results if a.query.kind == p.POSSIBLE} == {"refuted"}
@@ -252,21 +252,21 @@ def test_terms_made_without_z3py_are_its_terms_and_are_released() -> None:
 
 
 def test_a_child_that_fails_is_an_error() -> None:
-    def ask(_: Query, __: float | None) -> Any:
+    def ask(_: Query) -> Any:
         raise ValueError("out of cheese")
 
     with pytest.raises(RuntimeError, match="out of cheese"):
-        list(answers([Query(p.FAULT, None, i) for i in range(8)], ask, 2, 60))
+        list(answer_all([Query(p.FAULT, None, i) for i in range(8)], ask, 2, 60))
 
 
 def test_a_child_that_uses_too_much_memory_is_killed() -> None:
-    def ask(q: Query, _: float | None) -> Answered:
+    def ask(q: Query) -> Answered:
         taken = bytearray(10**8) if q.action == 3 else b""
         while taken:
             taken[::4096] = b"1" * len(taken[::4096])
         return Answered(q, "proved", 0.0)
 
-    results = answers([Query(p.FAULT, None, i) for i in range(8)], ask, 2, None, None, 10**8)
+    results = answer_all([Query(p.FAULT, None, i) for i in range(8)], ask, 2, None, None, 10**8)
     assert {a.query.action for a in results if a.status == "unknown"} == {3}
 
 
@@ -282,7 +282,7 @@ def test_children_end_with_a_parent_that_is_killed() -> None:
         threading.Event().wait()
 
     def ask_all() -> None:
-        list(answers([Query(p.FAULT, None, i) for i in range(8)], ask, 2, None))
+        list(answer_all([Query(p.FAULT, None, i) for i in range(8)], ask, 2, None))
 
     parent = context.Process(target=ask_all)
     parent.start()
@@ -339,7 +339,7 @@ def test_counterexamples_with_channels_can_be_replayed() -> None:
     induction = Induction(instance_of(CHANNELS), k=2, deadlock=False)
     for q in induction.plan.rest(frozenset()):
         if q.kind != p.POSSIBLE and induction.ask(q).status == "refuted":
-            assert find(induction, q) is not None, q  # replayed by the reference interpreter
+            assert find_cti(induction, q) is not None, q  # replayed by the reference interpreter
     assert all(
         induction.ask(q).status == "proved"
         for q in induction.plan.rest(frozenset())
@@ -352,7 +352,7 @@ def test_slow_queries_are_retried_unless_one_is_refuted(refuted: bool) -> None:
     instance = spectrace.bind(spectrace.load("two_phase_commit"), "three")
     plan = Induction(instance, 1, True).plan
     asked = []
-    proof = Proof(instance, Settings(timeout=60), plan, distinct(instance.actions), [])
+    proof = Proof(instance, Settings(timeout=60), plan, name_actions(instance.actions), [])
     quick = plan.rest(proof.implied)[0]
 
     def ask(q: Query, seconds: float | None) -> Answered:

@@ -72,7 +72,7 @@ def prepare():
 
 def decode(small, row):
     names = [bit.decl().name() for bit in small.template.pre.bits]
-    return small.template.plain(dict(zip(names, map(bool, row), strict=True)))
+    return small.template.decode(dict(zip(names, map(bool, row), strict=True)))
 
 
 def mix(small, states, rng):

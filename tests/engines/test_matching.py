@@ -14,7 +14,7 @@ from spectrace.base.source import Source
 from spectrace.engines.smt import plan
 from spectrace.engines.smt.unbounded.solving.clauses import clauses_of, with_triggers
 from spectrace.engines.smt.unbounded.solving.hints import Hints
-from spectrace.engines.smt.unbounded.terms.formula import unknown
+from spectrace.engines.smt.unbounded.terms.formula import fresh_const
 from spectrace.proving.any_size import prepare
 from spectrace.proving.proof import Settings
 from spectrace.spec.language.load import load_model
@@ -46,7 +46,7 @@ def draw_formula(rng, variables, depth):
             return a == b, lambda w, v: left(w, v) == right(w, v)
         return RELATED(a, b), lambda w, v: (left(w, v), right(w, v)) in w[1]
     if kind in ("forall", "exists"):
-        x = unknown(z3.IntSort())
+        x = fresh_const(z3.IntSort())
         body, holds = draw_formula(rng, [*variables, x], depth - 1)
         inside = z3.And(z3.Not(x < RANGE[0]), z3.Not(x > RANGE[-1]))
         if kind == "forall":

@@ -15,7 +15,7 @@ from spectrace.base.errors import AuditError, BindError, UsageError
 from spectrace.base.source import Source
 from spectrace.engines.smt import bmc, initial, order
 from spectrace.engines.smt.template import Template
-from spectrace.engines.smt.unbounded import induction, steps
+from spectrace.engines.smt.unbounded import encoding, steps
 from spectrace.engines.smt.unbounded.terms.formula import TRUE, all_of
 from spectrace.engines.smt.unbounded.writing import Writer
 from spectrace.proving.lemmas import find
@@ -130,7 +130,7 @@ instance one: bound queue == [] or last(queue')
 
 no_fixed_identities = replacing(order, "fixed_identities", lambda _: {})
 no_initial_faults = replacing(initial, "initial_faults", lambda _: [])
-any_initial_value = replacing(induction, "has_initial_value", lambda *_: TRUE)
+any_initial_value = replacing(encoding, "has_initial_value", lambda *_: TRUE)
 UNBOUNDED = {"unbounded": True}
 BUGS = {
     "identity parameter, bmc": Bug(no_fixed_identities, GUEST, "Quiet is false", {"method": "bmc"}),
@@ -166,7 +166,7 @@ BUGS = {
         replacing(Writer, "_sendable", check_only_fields), LIFT, "Down has a spec fault", UNBOUNDED
     ),
     "bound with primes": Bug(
-        replacing(induction.Unbounded, "_step_bound_faults", lambda *_: []),
+        replacing(encoding.Encoding, "_step_bound_faults", lambda *_: []),
         SHRINKS,
         "spec fault",
         UNBOUNDED,
@@ -231,7 +231,8 @@ def test_a_bounded_claim_is_audited_to_its_depth(
 ) -> None:
     path = write(tmp_path, COUNTS)
     result = spectrace.prove(path, method="bmc", depth=3)
-    assert "audited: the reference interpreter agrees on all 4 states within 3 steps" in str(result)
+    audited = "  audited: the reference interpreter agrees on all 4 states within 3 steps"
+    assert audited in result.verbose() and "4 states audited" in str(result)
     monkeypatch.setattr(bmc.Bmc, "_first", lambda *_: None)
     with pytest.raises(AuditError, match="Low is false"):
         spectrace.prove(path, method="bmc", depth=4)

@@ -12,7 +12,7 @@ import spectrace
 from spectrace.base.deadline import TimeLimitExceeded
 from spectrace.base.errors import BindError, UnsupportedError
 from spectrace.proving import induction, reachability
-from spectrace.proving.any_size import AttemptAny
+from spectrace.proving.any_size import UnboundedAttempt
 
 
 def write(folder: Path, text: str) -> Path:
@@ -131,7 +131,7 @@ def test_a_proof_whose_encoding_was_cut_short_asks_its_queries_later(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     text = "var x: bool = false\naction Set\n    x := true\ninvariant Never: not x\n"
-    attempt = AttemptAny(spectrace.bind(write(tmp_path, text)), induction.Settings())
+    attempt = UnboundedAttempt(spectrace.bind(write(tmp_path, text)), induction.Settings())
     encode = attempt.encode
 
     def encode_too_late() -> None:
@@ -160,7 +160,7 @@ def test_an_error_during_precompilation_prints_no_traceback(
 def test_the_time_limit_during_every_encoding_of_a_lemma_search_is_reported(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    def run_out_of_time(*_: object) -> None:
+    def run_out_of_time(*_: object, **__: object) -> None:
         raise TimeLimitExceeded
 
     monkeypatch.setattr(induction.Induction, "__init__", run_out_of_time)
@@ -180,7 +180,7 @@ scenario twice
 instance one: expect holds
 """
     _, claim, *rest = str(prove(write(tmp_path, text), method="bmc")).splitlines()
-    assert claim.startswith("holds: Typed — ")
+    assert claim.startswith("holds: ") and rest[0] == "  checked: Typed"
     assert any("not checked: Ends" in line for line in rest)
     assert any("not checked: twice" in line for line in rest)
 

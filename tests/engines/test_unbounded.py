@@ -310,7 +310,7 @@ def test_full_networks_are_not_claimed() -> None:
     result = Inductive(
         ProveArguments("x", unbounded=True), prove_any(bind_text(text), Settings(timeout=60))
     )
-    assert "no spec fault except network overflow" in str(result.lines()[1])
+    assert "no spec fault except network overflow" in str(result.lines()[2])
 
 
 def test_a_full_network_does_not_count_as_a_counterexample() -> None:

@@ -62,7 +62,7 @@ def test_unanswered_queries_are_written_as_unknown(
     def time_out(*_: object, **__: object) -> None:
         raise TimeLimitExceeded
 
-    monkeypatch.setattr("spectrace.proving.induction.ask_all", time_out)
+    monkeypatch.setattr("spectrace.proving.export.ask_all", time_out)
     monkeypatch.setattr("spectrace.engines.smt.unbounded.induction.Unbounded._check", time_out)
     monkeypatch.setattr("spectrace.engines.smt.unbounded.induction.Unbounded._match", time_out)
     files = export_smt2("mutex", unbounded=unbounded)

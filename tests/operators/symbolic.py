@@ -9,6 +9,7 @@ from __future__ import annotations
 
 from collections.abc import Container
 from functools import reduce
+from itertools import pairwise
 from operator import and_, or_
 from random import Random
 from typing import Any
@@ -16,9 +17,24 @@ from typing import Any
 import z3
 
 from spectrace.engines.smt import direct
-from spectrace.engines.smt.bits import Bit
-from spectrace.engines.smt.terms import Mask, is_flat, plain
+from spectrace.engines.smt.bits import Bit, all_of, both, either, exactly_one, is_true_in, negation
+from spectrace.engines.smt.direct import variable
+from spectrace.engines.smt.terms import (
+    FiniteMap,
+    FiniteSequence,
+    FiniteUnion,
+    Mask,
+    Maybe,
+    OneHot,
+    Product,
+    SlotList,
+    at_most,
+    equal,
+    is_flat,
+    plain,
+)
 from spectrace.spec.typed.types import (
+    BOOL,
     BagOf,
     Bool,
     MapOf,
@@ -31,6 +47,7 @@ from spectrace.spec.typed.types import (
     Union,
     card,
     children,
+    values,
 )
 from spectrace.spec.typed.values import Bag, Value
 
@@ -57,6 +74,73 @@ def unknowns(t: Type) -> int:
         case MapOf(k, e):
             return card(k) * unknowns(e)
     return card(t)
+
+
+def declare(t: Type, name: str) -> tuple[Any, Bit]:
+    """A value of fresh variables, also in its unused parts, and the condition that it is valid."""
+    rules: list[Bit] = []
+    value = _declare(t, name, rules)
+    return value, all_of(rules)
+
+
+def _declare(t: Type, name: str, rules: list[Bit]) -> Any:
+    def inner(e: Type, part: object) -> Any:
+        return _declare(e, f"{name}.{part}", rules)
+
+    match t:
+        case Option(e):
+            return Maybe(variable(f"{name}?"), inner(e, "the"))
+        case Record(n, fs):
+            return Product(n, tuple(inner(e, f) for f, e in fs))
+        case Union(vs):
+            tag = _one_of(f"{name}.is", [v.name for v in vs], rules)
+            return FiniteUnion({v.name: (tag.cases[v.name], inner(v, v.name)) for v in vs})
+        case Tuple(es):
+            return Product(None, tuple(inner(e, i) for i, e in enumerate(es)))
+        case Set(e, cap) if is_flat(t):
+            mask = Mask({v: variable(f"{name}[{v}]") for v in values(e)})
+            rules.append(cap is None or at_most(cap, mask.bits.values()))
+            return mask
+        case Set(e, int(cap)) | BagOf(e, int(cap)):
+            return _declare_slots(t, [inner(e, i) for i in range(cap)], name, rules)
+        case MapOf(k, e):
+            return FiniteMap({x: inner(e, x) for x in values(k)})
+        case Seq(e, int(cap)):
+            length = _one_of(f"{name}.len", list(range(cap + 1)), rules)
+            return FiniteSequence(length, tuple(inner(e, i) for i in range(cap)), e)
+    if t == BOOL:
+        return variable(name)
+    return _one_of(name, list(values(t)), rules)
+
+
+def _declare_slots(t: Type, items: list[Any], name: str, rules: list[Bit]) -> SlotList:
+    """Slots of which a prefix is in use; the items of a set are distinct."""
+    used = [variable(f"{name}.{i}!") for i in range(len(items))]
+    rules += [either(a, negation(b)) for a, b in pairwise(used)]
+    if isinstance(t, Set):
+        pairs = [(i, j) for j in range(len(items)) for i in range(j)]
+        rules += [negation(both(used[j], equal(items[i], items[j]))) for i, j in pairs]
+    return SlotList(tuple(zip(used, items, strict=True)), isinstance(t, BagOf))
+
+
+def _one_of(name: str, keys: list[Any], rules: list[Bit]) -> OneHot:
+    """A one-hot choice among `keys`.
+
+    Two keys need only one variable, and a single key none.
+    """
+    if len(keys) == 1:
+        return OneHot({keys[0]: True})
+    if len(keys) == 2:
+        bit = variable(f"{name}={keys[1]}")
+        return OneHot({keys[0]: negation(bit), keys[1]: bit})
+    value = OneHot({k: variable(f"{name}={k}") for k in keys})
+    rules.append(exactly_one(list(value.cases.values())))
+    return value
+
+
+def value_in(model: Any, v: Any) -> Value:
+    """The plain value of v in a model of Z3. The model may be None if v is constant."""
+    return plain(lambda bit: is_true_in(model, bit), v)
 
 
 class Columns:

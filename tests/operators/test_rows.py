@@ -25,7 +25,7 @@ from spectrace.spec.typed.types import Type, is_member, show
 
 from .cases import MORE, ROWS, Case, cases
 from .native import Batch, Rows
-from .symbolic import Columns, Node, in_order, unknowns
+from .symbolic import Columns, Node, declare, in_order, unknowns, value_in
 
 sys.setrecursionlimit(20_000)
 LOWERING = Lowering(None)  # type: ignore[arg-type]
@@ -121,7 +121,7 @@ def evaluate_with_z3(
     state = dict[str, Any]()
     smt = FiniteExpressions(state)
     for name, t in case.vars.items():
-        state[name], constraint, nodes = declare(t, name)
+        state[name], constraint, nodes = declare_once(t, name)
         columns.assign(t, state[name], [r[name] for r in rows])
         columns.learn(nodes)
         assert columns.column(constraint) == columns.all, (
@@ -135,9 +135,9 @@ def evaluate_with_z3(
 
 
 @cache
-def declare(t: Type, name: str) -> tuple[Any, Any, list[Node]]:
+def declare_once(t: Type, name: str) -> tuple[Any, Any, list[Node]]:
     """A symbolic value, its type constraint, and the constraint's nodes. Cases share them."""
-    value, constraint = FiniteExpressions({}).declare(t, name)
+    value, constraint = declare(t, name)
     return value, constraint, [] if isinstance(constraint, bool) else in_order(constraint.ast.value)
 
 
@@ -146,7 +146,7 @@ def evaluate_with_constants(case: Case, defined: Expr, value: Expr, row: dict[st
     smt.state = {n: smt.constant(t, row[n]) for n, t in case.vars.items()}
     is_defined = smt.value(defined, {})
     assert isinstance(is_defined, bool), "constants fold"
-    return smt.value_of(None, smt.value(value, {})) if is_defined else NOT_DEFINED
+    return value_in(None, smt.value(value, {})) if is_defined else NOT_DEFINED
 
 
 def interpret(e: Expr, row: dict[str, Any]) -> Any:

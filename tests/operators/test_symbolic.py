@@ -3,30 +3,33 @@
 from __future__ import annotations
 
 from random import Random
+from typing import Any
 
 import pytest
 import z3
 
+from spectrace.engines.smt.cells import declare_value
 from spectrace.engines.smt.values import SymbolicOperations
 from spectrace.spec.typed.types import BOOL, Type, card, show, values
 
 from .domains import TYPES, pool
-from .symbolic import Columns, unknowns
+from .symbolic import Columns, declare, unknowns, value_in
 
 MAX_MODELS = 40
 SMT = SymbolicOperations()
 
 
+@pytest.mark.parametrize("declare", [declare, declare_value])
 @pytest.mark.parametrize(
     "t", [t for t in TYPES if card(t) <= MAX_MODELS and unknowns(t) <= 200], ids=show
 )
-def test_the_models_of_an_unknown_are_the_values(t: Type) -> None:
-    unknown, constraint = SMT.declare(t, "x")
+def test_the_models_of_an_unknown_are_the_values(t: Type, declare: Any) -> None:
+    unknown, constraint = declare(t, "x")
     solver = z3.Solver()
     solver.add(constraint)
     models = []
     while len(models) <= card(t) and solver.check() == z3.sat:
-        models.append(SMT.value_of(solver.model(), unknown))
+        models.append(value_in(solver.model(), unknown))
         solver.add(SMT.not_(SMT.equal(unknown, SMT.constant(t, models[-1]))))
     assert len(models) == card(t)
     assert set(models) == set(values(t))
@@ -36,7 +39,7 @@ def test_the_models_of_an_unknown_are_the_values(t: Type) -> None:
 def test_constants_stay_plain(t: Type) -> None:
     for v in pool(t):
         symbolic = SMT.constant(t, v)
-        assert SMT.value_of(None, symbolic) == v
+        assert value_in(None, symbolic) == v
         assert SMT.fits(symbolic, t) is True
         for w in pool(t)[:8]:
             assert SMT.equal(symbolic, SMT.constant(t, w)) is (v == w)
@@ -44,7 +47,7 @@ def test_constants_stay_plain(t: Type) -> None:
 
 @pytest.mark.parametrize("t", [t for t in TYPES if unknowns(t) <= 200], ids=show)
 def test_z3_finds_a_given_value(t: Type) -> None:
-    unknown, constraint = SMT.declare(t, "x")
+    unknown, constraint = declare(t, "x")
     solver = z3.Solver()
     solver.add(constraint)
     for v in pool(t)[:6]:
@@ -53,7 +56,7 @@ def test_z3_finds_a_given_value(t: Type) -> None:
             assert is_equal and card(t) == 1
             continue
         assert solver.check(is_equal) == z3.sat
-        assert SMT.value_of(solver.model(), unknown) == v
+        assert value_in(solver.model(), unknown) == v
 
 
 def test_columns_agree_with_z3() -> None:

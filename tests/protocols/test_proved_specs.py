@@ -6,6 +6,7 @@ from contextlib import suppress
 
 import pytest
 from other_solver import cvc5_confirms
+from shipped_proofs import ShippedProof, shipped_proofs
 from tiers import long
 
 import spectrace
@@ -20,7 +21,6 @@ from spectrace.models.loading.api import load_for_proof, load_with_lemmas
 from spectrace.models.loading.instances import with_faults
 from spectrace.proving.any_size import prepare
 from spectrace.proving.proof import Settings
-from spectrace.proving.shipped import ShippedProof, shipped_proofs
 from spectrace.spec.instantiate.bind import bind
 from spectrace.spec.typed.instance import Instance
 from spectrace.spec.typed.ir import Param

@@ -90,6 +90,7 @@ def command(
     audit: options.Audit = None,
     html: options.Html = None,
     brief: options.Brief = False,
+    verbose: options.Verbose = False,
     json: options.Json = False,
 ) -> int:
     """Prove an instance with a solver, without exploring it.
@@ -129,4 +130,5 @@ def command(
         json,
         html,
         brief=brief,
+        verbose=verbose,
     )

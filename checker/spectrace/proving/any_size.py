@@ -15,31 +15,24 @@ from dataclasses import replace
 from functools import partial
 from itertools import islice, product
 
-from spectrace.base.deadline import cap_timeout
+from spectrace.base.deadline import cap_timeout, seconds_left
 from spectrace.base.errors import BindError
-from spectrace.engines.smt.cti import find
-from spectrace.engines.smt.induction import Induction
-from spectrace.engines.smt.plan import (
-    NO_START,
-    POSSIBLE,
-    START,
-    STEP_BOUND,
-    Answered,
-    Query,
-    distinct,
-)
+from spectrace.engines.smt.cti import find_cti
+from spectrace.engines.smt.induction import CAPACITY_ERRORS, Induction
+from spectrace.engines.smt.plan import NO_START, POSSIBLE, START, STEP_BOUND, Query, name_actions
 from spectrace.engines.smt.terms import TooLarge
-from spectrace.engines.smt.unbounded.induction import Unbounded, encode, initial_value_name
-from spectrace.engines.smt.unbounded.small import Small
+from spectrace.engines.smt.unbounded.encoding import initial_value_name
+from spectrace.engines.smt.unbounded.induction import Unbounded, encode
+from spectrace.engines.smt.unbounded.small import Small, translate_query
 from spectrace.engines.smt.unbounded.theories.defaults import assume_default_thresholds
 from spectrace.proving.induction import (
     Attempt,
     ask_all,
-    stages,
+    run_stage,
     start_timeout,
     widen_for_initial_values,
 )
-from spectrace.proving.proof import Proof, Settings
+from spectrace.proving.proof import Proof, Settings, find_switches
 from spectrace.proving.reachability import examine_counterexample, search_counterexample
 from spectrace.proving.sizes import name_sizes, open_sizes, small_instances
 from spectrace.spec.instantiate.bind import bind
@@ -56,13 +49,13 @@ SMALL_SECONDS = 30.0  # for the whole search for counterexamples at small sizes
 # seconds for one query at a small size, and for the rest of that search after its first
 # counterexample
 SMALL_TIMEOUT = 5.0
-GLANCE_SECONDS = 2.0  # for such a search before undecided queries get more time
+QUICK_SECONDS = 2.0  # for such a search before undecided queries get more time
 ATTEMPTS = 12  # a query may take this many time-outs, for all its cases and encodings
 START_INSTANCES = 40  # how many small instances are searched for an error in an initial value
 MAX_SORT_SIZE = 4  # the largest size of a sort in the search for counterexamples
 
 
-class AttemptAny(Attempt):
+class UnboundedAttempt(Attempt):
     """A proof for any size.
 
     Of the instance it uses only the switches (bool and enum parameters) and the faults.
@@ -79,7 +72,7 @@ class AttemptAny(Attempt):
         if _doubts_initial_values(self.proof):
             _find_initial_error(self.proof)
         if self.encoded.may_start(start_timeout(self.proof.settings)):
-            ask_all(self.proof, self.encoded.ask, self.progress, ATTEMPTS, self._is_hopeless)
+            ask_all(self.proof, self.encoded.ask, self.on_answer, ATTEMPTS, self._is_hopeless)
         else:
             self.proof.vacuous = NO_START
 
@@ -88,7 +81,7 @@ class AttemptAny(Attempt):
         queries = [query for query in undecided if query.kind not in (START, POSSIBLE)]
         if not queries or self.encoded.is_large:
             return False
-        refuted = _refute_at_small_sizes(self.proof, self.encoded, lambda: queries, GLANCE_SECONDS)
+        refuted = _refute_at_small_sizes(self.proof, self.encoded, lambda: queries, QUICK_SECONDS)
         is_refuted = next(refuted, None) is not None
         self.proof.largest_proved = None  # it was about these queries only
         return is_refuted
@@ -97,14 +90,18 @@ class AttemptAny(Attempt):
         _find_counterexample(self.proof, self.encoded)
 
     def settle(self) -> None:
-        _settle(self.proof)
+        """Marks as refuted exactly the queries that have a counterexample at a small size."""
+        proof = self.proof
+        for i, answer in enumerate(proof.answered):
+            if answer.query in proof.confirmed:
+                proof.answered[i] = replace(answer, status="refuted")
+            elif answer.status == "refuted" and answer.query.kind != POSSIBLE:
+                proof.answered[i] = replace(answer, status="unknown")
 
 
-def prove_any(
-    instance: Instance, settings: Settings, progress: Callable[[Answered], None] | None = None
-) -> Proof:
+def prove_any(instance: Instance, settings: Settings) -> Proof:
     """Proves a model for any size. Raises NotEncodable."""
-    return AttemptAny(instance, settings, progress).run()
+    return UnboundedAttempt(instance, settings).finish(settings.end)
 
 
 def search_unencoded(proof: Proof) -> None:
@@ -119,7 +116,7 @@ def search_unencoded(proof: Proof) -> None:
             proof.counterexample = report
 
     if proof.unencoded:
-        stages(proof, explain=search)
+        run_stage(proof, "explain", search)
 
 
 def _doubts_initial_values(proof: Proof) -> bool:
@@ -155,37 +152,31 @@ def _find_counterexample(proof: Proof, encoded: Unbounded) -> None:
     refuted = _refute_at_small_sizes(proof, encoded, partial(_open_queries, proof), SMALL_SECONDS)
     for small, query, induction, finite in refuted:
         if proof.cti is None:
-            timeout = cap_timeout(proof.settings.end, SMALL_TIMEOUT) or SMALL_TIMEOUT
-            proof.cti = find(induction, finite, timeout)
+            timeout = min(SMALL_TIMEOUT, seconds_left(proof.settings.end))
+            proof.cti = find_cti(induction, finite, timeout)
             if proof.cti is None:
                 continue
             proof.small_instance = small
             proof.confirmed = {query}
             examine_counterexample(proof)
             if proof.counterexample is None:
-                _explore(proof)
+                proof.counterexample = search_counterexample(proof.instance, proof.settings)
         proof.confirmed.add(query)
     if proof.cti is None:
-        _explore(proof)
+        proof.counterexample = search_counterexample(proof.instance, proof.settings)
 
 
 def prepare(instance: Instance, settings: Settings) -> tuple[Proof, Unbounded]:
     """A proof without answers yet, and its encoding. Raises NotEncodable."""
     instance = assume_default_thresholds(instance)
     settings = replace(settings, timeout=settings.timeout or TIMEOUT, deadlock=False)
-    proof = Proof(instance, settings, None, [], [])  # type: ignore[arg-type]
     decl = instance.model.instances.get(instance.name, InstanceDecl(instance.name))
-    encoded = encode(instance.model, decl, proof.switches)
-    proof.encoding = encoded
-    proof.plan = encoded.plan
-    proof.actions = distinct(encoded.steps)
+    encoded = encode(instance.model, decl, find_switches(instance))
+    weights = {name: len(formula.pos.sexpr()) for name, formula in encoded.good.items()}
+    encoded.small = Small(instance, encoded.steps, weights, settings.end)
     encoded.end = settings.end
-    encoded.small = Small(
-        instance,
-        proof.actions,
-        {n: len(f.pos.sexpr()) for n, f in encoded.good.items()},
-        settings.end,
-    )
+    proof = Proof(instance, settings, encoded.plan, name_actions(encoded.steps), [])
+    proof.encoding = encoded
     proof.scope = tuple(encoded.scope())
     proof.unencoded = tuple(encoded.unencoded)
     return proof, encoded
@@ -215,14 +206,14 @@ def _refute_at_small_sizes(
         if time.perf_counter() > end or not open_queries():
             return
         try:
-            induction = Induction(small, deadlock=False, full=False)
+            induction = Induction(small, deadlock=False, ignored=CAPACITY_ERRORS)
         except TooLarge:
             decided = False
             continue
         for query in open_queries():
             if time.perf_counter() > end:
                 return
-            finite = _finite_query(query, encoded, induction)
+            finite = translate_query(query, encoded.steps, small)
             if finite is None:
                 continue
             status = induction.ask(finite, cap_timeout(proof.settings.end, SMALL_TIMEOUT)).status
@@ -232,35 +223,6 @@ def _refute_at_small_sizes(
                 end = min(end, time.perf_counter() + SMALL_TIMEOUT)
         if decided:
             proof.largest_proved = small
-
-
-def _explore(proof: Proof) -> None:
-    """Looks for a counterexample from an initial state in the given instance, by native search."""
-    proof.counterexample = search_counterexample(proof.instance, proof.settings)
-
-
-def _settle(proof: Proof) -> None:
-    """Marks as refuted exactly the queries that have a counterexample at a small size."""
-    for i, answer in enumerate(proof.answered):
-        if answer.query in proof.confirmed:
-            proof.answered[i] = replace(answer, status="refuted")
-        elif answer.status == "refuted" and answer.query.kind != POSSIBLE:
-            proof.answered[i] = replace(answer, status="unknown")
-
-
-def _finite_query(query: Query, encoded: Unbounded, induction: Induction) -> Query | None:
-    """The same query for the instance of `induction`; None if that lacks the query's action."""
-    if query.action is None or query.action < len(encoded.model.actions):
-        return query
-    name = encoded.steps[query.action].name
-    return next(
-        (
-            replace(query, action=i)
-            for i, answer in enumerate(induction.instance.actions)
-            if answer.name == name
-        ),
-        None,
-    )
 
 
 def _small_instances(instance: Instance) -> Iterator[Instance]:

@@ -10,7 +10,7 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
 from dataclasses import replace
 from pathlib import Path
-from typing import TYPE_CHECKING, Literal, TypeVar
+from typing import TYPE_CHECKING, Literal
 
 from spectrace.base import arguments
 from spectrace.base.deadline import (
@@ -45,21 +45,8 @@ from spectrace.spec.typed.types import Int
 
 if TYPE_CHECKING:
     from spectrace.proving.audit import Claim, ProofAudit
-    from spectrace.proving.induction import Settings
+    from spectrace.proving.proof import Settings
     from spectrace.report.epr import EprReport
-
-__all__ = [
-    "Bounded",
-    "Inductive",
-    "ProveArguments",
-    "instance_of",
-    "prove",
-    "reporting_refusals",
-    "reporting_too_large",
-    "settings_of",
-]
-
-T = TypeVar("T")
 
 # With --unbounded: tried in turn for sorts and parameters that have no value.
 FALLBACK_SIZES = (2, 1, 3, 0)
@@ -150,15 +137,15 @@ def prove(
 @contextmanager
 def _limit_memory(max_memory: int | None) -> Iterator[None]:
     """Lets the memory limit interrupt both Python code and the solver."""
-    from spectrace.engines.smt.solve import interrupted_beyond
+    from spectrace.engines.smt.solve import interrupt_beyond
 
-    with enforce_limits(None, memory_limit(max_memory)), interrupted_beyond(max_memory):
+    with enforce_limits(None, memory_limit(max_memory)), interrupt_beyond(max_memory):
         yield
 
 
 def settings_of(options: ProveArguments) -> Settings:
     """The part of the options that a proof by induction needs."""
-    from spectrace.proving.induction import Settings
+    from spectrace.proving.proof import Settings
 
     return Settings(
         k=options.k if options.method == "k-induction" else 1,
@@ -176,9 +163,9 @@ def settings_of(options: ProveArguments) -> Settings:
 
 def instance_of(options: ProveArguments) -> Instance:
     """The instance to prove. Raises UnsupportedError at the time limit."""
-    from spectrace.proving.induction import encoding
+    from spectrace.proving.induction import encoding_in_time
 
-    with encoding(settings_of(options)):
+    with encoding_in_time(settings_of(options)):
         return _bind_instance(options)
 
 
@@ -212,13 +199,14 @@ def _bind_instance(options: ProveArguments) -> Instance:
 def _run_method(
     options: ProveArguments, instance: Instance, progress: Callable[[Progress], None] | None
 ) -> Inductive | Bounded | EprReport:
-    if options.show:
-        return _build_quantifier_graph(options, instance)
-    if options.method == "bmc":
-        return reporting_too_large(lambda: _check_bounded(options, instance, progress))
-    if options.unbounded:
-        return reporting_refusals(instance, lambda: _prove_any_size(options, instance))
-    return reporting_too_large(lambda: _prove_instance(options, instance))
+    with reporting_refusals(instance):
+        if options.show:
+            return _build_quantifier_graph(options, instance)
+        if options.method == "bmc":
+            return _check_bounded(options, instance, progress)
+        if options.unbounded:
+            return _prove_any_size(options, instance)
+        return _prove_instance(options, instance)
 
 
 def _check_bounded(
@@ -245,7 +233,7 @@ def _prove_instance(options: ProveArguments, instance: Instance) -> Inductive:
     from spectrace.proving import induction
 
     settings = settings_of(options)
-    with induction.encoding(settings):
+    with induction.encoding_in_time(settings):
         instance, capacities_confirmed = with_trial_capacities(instance)
         if not capacities_confirmed:
             timeout = cap_timeout(options.end, options.timeout)
@@ -268,7 +256,7 @@ def _prove_any_size(options: ProveArguments, instance: Instance) -> Inductive:
     from spectrace.proving.any_size import prove_any, search_unencoded
 
     if options.find_lemmas:
-        result = reporting_too_large(lambda: _prove_with_lemma_search(options, instance))
+        result = _prove_with_lemma_search(options, instance)
     else:
         result = Inductive(options, prove_any(instance, settings_of(options)))
     if result.verdict is Verdict.HOLDS:
@@ -290,25 +278,25 @@ def _prove_with_lemma_search(options: ProveArguments, instance: Instance) -> Ind
 
 def _build_quantifier_graph(options: ProveArguments, instance: Instance) -> EprReport:
     from spectrace.proving.any_size import prepare
-    from spectrace.proving.induction import encoding
+    from spectrace.proving.induction import encoding_in_time
     from spectrace.report.epr import build_epr_report
 
     settings = settings_of(options)
-    with encoding(settings):
-        return reporting_refusals(
-            instance, lambda: build_epr_report(instance, prepare(instance, settings)[1])
-        )
+    with encoding_in_time(settings):
+        return build_epr_report(instance, prepare(instance, settings)[1])
 
 
 # Errors of the encoders
 
 
-def reporting_refusals(instance: Instance, work: Callable[[], T]) -> T:
-    """Calls `work`. Raises UnsupportedError if the spec cannot be encoded for any size."""
+@contextmanager
+def reporting_refusals(instance: Instance) -> Iterator[None]:
+    """Raises UnsupportedError if the block cannot encode the instance, or the spec for any size."""
+    from spectrace.engines.smt.terms import TooLarge
     from spectrace.engines.smt.unbounded.terms.shapes import NotEncodable
 
     try:
-        return work()
+        yield
     except NotEncodable as error:
         location = f" ({instance.model.place(error.node)})" if error.node is not None else ""
         hint = "without --unbounded the instance is proved"
@@ -316,14 +304,6 @@ def reporting_refusals(instance: Instance, work: Callable[[], T]) -> T:
             hint = f"{error.hint}; {hint}"
         message = f"this cannot be proved for any size: {error.text}{location}"
         raise UnsupportedError(message, hint) from error
-
-
-def reporting_too_large(work: Callable[[], T]) -> T:
-    """Calls `work`. Raises UnsupportedError if the instance is too large to encode."""
-    from spectrace.engines.smt.terms import TooLarge
-
-    try:
-        return work()
     except TooLarge as error:
         raise UnsupportedError(
             f"the solver cannot represent this instance: {error}",

@@ -26,6 +26,7 @@ from spectrace.checking.spec.audit_reference import SpecReference, disagreement
 from spectrace.engines.results import AuditSummary
 from spectrace.engines.smt.plan import STEP_BOUND
 from spectrace.engines.smt.unbounded.consistency import Excluded
+from spectrace.engines.smt.unbounded.theories.defaults import assume_default_thresholds
 from spectrace.proving.encoding_audit import EncodingAudit, EncodingAuditor
 from spectrace.proving.proof import Proof
 from spectrace.proving.sizes import LEVELS, Sizes, open_sizes, small_instances
@@ -85,6 +86,13 @@ class ProofAudit(AuditSummary):
     def lines(self) -> list[str]:
         """What was audited."""
         return [self.line(), *([self.encoding.line()] if self.encoding else [])]
+
+    def list_gaps(self) -> list[str]:
+        """Those of the lines that say that nothing was audited."""
+        gaps = [] if self.states else [self.line()]
+        if self.encoding and self.encoding.is_empty:
+            gaps.append(self.encoding.line())
+        return gaps
 
     def line(self) -> str:
         """What the reference interpreter has searched, in one line."""
@@ -231,8 +239,6 @@ def _plan_searches(claim: Claim, units: float) -> Iterator[ClaimSearch]:
 
 def _claimed_model(claim: Claim) -> Model:
     """The model without guessed capacities, and without what a proof for any size leaves out."""
-    from spectrace.engines.smt.unbounded.theories.defaults import assume_default_thresholds
-
     model = assume_default_thresholds(claim.instance).model
     instances = dict(model.instances)
     if (decl := instances.get(claim.instance.name)) is not None:

@@ -45,10 +45,14 @@ class EncodingAudit:
     undecided: int = 0
     """For how many further states and steps the solver gave no answer."""
 
+    @property
+    def is_empty(self) -> bool:
+        return not (self.initial_states or self.steps)
+
     def line(self) -> str:
         """What was audited, in one line."""
         undecided = f"; {self.undecided} undecided" if self.undecided else ""
-        if not (self.initial_states or self.steps):
+        if self.is_empty:
             return f"encoding not audited: it exceeds the budget, which --audit raises{undecided}"
         covered = format_count(self.initial_states, "initial state")
         if total := len(self.actions) + len(self.unchecked):

@@ -10,6 +10,7 @@ import time
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, field, replace
+from functools import partial
 
 from spectrace.base.deadline import (
     MemoryLimitExceeded,
@@ -24,11 +25,11 @@ from spectrace.base.limits import Limits
 from spectrace.engines.results import Result, Verdict
 from spectrace.engines.smt import plan as p
 from spectrace.engines.smt.bmc import check as bmc
-from spectrace.engines.smt.cti import find
+from spectrace.engines.smt.cti import find_cti
 from spectrace.engines.smt.induction import Induction
 from spectrace.engines.smt.initial import check_initial_values
 from spectrace.engines.smt.plan import Answered, Query
-from spectrace.engines.smt.solve import Ask, answers
+from spectrace.engines.smt.solve import answer_all
 from spectrace.engines.smt.timeouts import MAX_FACTOR
 from spectrace.proving.proof import Proof, Settings
 from spectrace.proving.reachability import examine_counterexample
@@ -38,19 +39,7 @@ from spectrace.spec.lower.lowering import lower
 from spectrace.spec.semantics.initial import InitialOverflowError
 from spectrace.spec.typed.instance import Instance
 
-__all__ = [
-    "Attempt",
-    "Proof",
-    "Settings",
-    "ask_all",
-    "capacities_suffice",
-    "encoding",
-    "proof_obligations",
-    "prove",
-    "stages",
-    "start_timeout",
-    "widen_for_initial_values",
-]
+Ask = Callable[[Query, float | None], Answered]  # answers a query within a time-out
 
 CTI_SECONDS = 10.0  # default time for minimising a counterexample to induction
 FIRST_TIMEOUT = 2.0  # time-out of the first round: most queries need less
@@ -61,12 +50,12 @@ START_SHARE = 0.1  # the largest part of the time limit for asking whether there
 class Attempt:
     """A proof in two parts, between which other work can be done.
 
-    `ask` answers the queries, and `finish` examines counterexamples.
+    `ask` answers the queries, and `finish` examines counterexamples. It asks first if need be.
     """
 
     instance: Instance
     settings: Settings
-    progress: Callable[[Answered], None] | None = None
+    on_answer: Callable[[Answered], None] = lambda _: None
     proof: Proof = field(init=False)
     # `proof` may exist before this is true, but then it has no queries.
     is_encoded: bool = field(default=False, init=False)
@@ -84,35 +73,26 @@ class Attempt:
             return False
         self.is_encoded = True
         self.proof.seconds = {"encode": time.perf_counter() - started, "solve": 0.0, "explain": 0.0}
-        stages(self.proof, solve=self.solve)
+        run_stage(self.proof, "solve", self.solve)
         return True
-
-    def run(self) -> Proof:
-        """Runs both parts."""
-        if not self.ask():
-            raise _encoding_timeout_error()
-        return self._explain_and_settle()
 
     def finish(self, end: float | None) -> Proof:
         """Answers the remaining queries, then examines counterexamples.
 
-        Raises UnsupportedError, and Disagreement (a bug).
+        Raises UnsupportedError, TooLarge and Disagreement (a bug).
         """
-        if not self.is_encoded:
+        if self.is_encoded:
+            proof = self.proof
+            proof.settings = replace(proof.settings, end=end)
+            if proof.stopped:
+                proof.answered = [answer for answer in proof.answered if answer.status != "unknown"]
+                proof.stopped = False
+                run_stage(proof, "solve", self.solve)
+        else:
             self.settings = replace(self.settings, end=end)
             if not self.ask():
                 raise _encoding_timeout_error()
-        self.proof.settings = replace(self.proof.settings, end=end)
-        if self.proof.stopped:
-            self.proof.answered = [
-                answer for answer in self.proof.answered if answer.status != "unknown"
-            ]
-            self.proof.stopped = False
-            stages(self.proof, solve=self.solve)
-        return self._explain_and_settle()
-
-    def _explain_and_settle(self) -> Proof:
-        stages(self.proof, explain=self.explain)
+        run_stage(self.proof, "explain", self.explain)
         self.settle()
         return self.proof
 
@@ -125,14 +105,18 @@ class Attempt:
         settings = self.proof.settings
         if self.proof.plan.start and all(answer.query != query for answer in self.proof.answered):
             answer = ask(query, cap_timeout(settings.end, settings.timeout))
-            _record(self.proof, answer, self.progress)
+            self.proof.answered.append(answer)
 
-    # stages of the proof of an instance; AttemptAny overrides them
+    # stages of the proof of an instance; UnboundedAttempt overrides them
 
     def encode(self) -> None:
         self.induction = Induction(self.instance, self.settings.k, self.settings.deadlock)
         self.proof = Proof(
-            self.instance, self.settings, self.induction.plan, p.distinct(self.instance.actions), []
+            self.instance,
+            self.settings,
+            self.induction.plan,
+            p.name_actions(self.instance.actions),
+            [],
         )
 
     def solve(self) -> None:
@@ -143,7 +127,7 @@ class Attempt:
         elif not self.induction.may_start_in_bound(cap_timeout(settings.end, settings.timeout)):
             self.proof.vacuous = p.NO_START_IN_BOUND
         else:
-            ask_all(self.proof, self.induction.ask, self.progress)
+            ask_all(self.proof, self.induction.ask, self.on_answer)
 
     def explain(self) -> None:
         _find_counterexample(self.proof, self.induction)
@@ -152,11 +136,9 @@ class Attempt:
         """Adjusts the answers at the end."""
 
 
-def prove(
-    instance: Instance, settings: Settings, progress: Callable[[Answered], None] | None = None
-) -> Proof:
+def prove(instance: Instance, settings: Settings) -> Proof:
     """Proves an instance. Raises TooLarge, and Disagreement (a bug)."""
-    return Attempt(instance, settings, progress).run()
+    return Attempt(instance, settings).finish(settings.end)
 
 
 def start_timeout(settings: Settings) -> float:
@@ -193,7 +175,7 @@ def capacities_suffice(proof: Proof) -> bool:
 
 
 @contextmanager
-def encoding(settings: Settings) -> Iterator[None]:
+def encoding_in_time(settings: Settings) -> Iterator[None]:
     """A context for encoding queries. Raises UnsupportedError at the time limit."""
     try:
         with enforce_deadline(settings.end):
@@ -210,40 +192,39 @@ def _encoding_timeout_error() -> UnsupportedError:
     )
 
 
-def stages(proof: Proof, **stage_functions: Callable[[], None]) -> None:
-    """Runs and times the stages of a proof.
-
-    At the time limit, unanswered queries become unknown.
-    """
+def run_stage(proof: Proof, name: str, work: Callable[[], None]) -> None:
+    """Runs and times a stage of a proof. At a limit, unanswered queries become unknown."""
+    started = time.perf_counter()
     try:
         with enforce_deadline(proof.settings.end):
-            for name, work in stage_functions.items():
-                started = time.perf_counter()
-                try:
-                    work()
-                finally:
-                    elapsed = time.perf_counter() - started
-                    proof.seconds[name] = proof.seconds.get(name, 0.0) + elapsed
+            work()
     except MemoryLimitExceeded:
         proof.cut_short()
     except TimeLimitExceeded:
         if proof.settings.end is None:
             raise
         proof.cut_short()
+    finally:
+        proof.seconds[name] = proof.seconds.get(name, 0.0) + time.perf_counter() - started
 
 
 def ask_all(
     proof: Proof,
     ask: Ask,
-    progress: Callable[[Answered], None] | None = None,
-    late: float = 1.0,
+    on_answer: Callable[[Answered], None] = lambda _: None,
+    attempts: int = 1,
     is_hopeless: Callable[[list[Query]], bool] = lambda _: False,
 ) -> None:
     """Answers every query of the plan that has no answer yet, IMPLIED ones first.
 
-    late: how many time-outs a query may take.
+    attempts: how many time-outs a query may take.
     is_hopeless: tells whether one of the undecided queries is false, before they get more time.
     """
+
+    def record(answer: Answered) -> None:
+        proof.answered.append(answer)
+        on_answer(answer)
+
     settings = proof.settings
     plan = proof.plan
     answered = {answer.query for answer in proof.answered}
@@ -251,35 +232,34 @@ def ask_all(
     for name in plan.maybe_implied:
         if name not in asked:
             query = plan.implied(name, proof.implied)
-            _record(proof, ask(query, cap_timeout(settings.end, settings.timeout)), progress)
+            record(ask(query, cap_timeout(settings.end, settings.timeout)))
     queries = plan.rest(proof.implied)
     todo = [q for q in queries if q not in answered]
     for seconds in _round_timeouts(settings.timeout):
-
-        def ask_within_limit(
-            q: Query, _: float | None, seconds: float | None = seconds
-        ) -> Answered:
-            try:
-                return ask(q, cap_timeout(settings.end, seconds))
-            except TimeLimitExceeded:
-                return Answered(q, "unknown", 0.0)
-
-        limit = None if seconds is None else seconds * late * MAX_FACTOR
+        ask_now = partial(_ask_within, ask, seconds, settings.end)
+        limit = None if seconds is None else seconds * attempts * MAX_FACTOR
         undecided = []
-        for answer in answers(
-            todo, ask_within_limit, settings.jobs, limit, settings.end, settings.memory
+        for answer in answer_all(
+            todo, ask_now, settings.jobs, limit, settings.end, settings.memory
         ):
             if answer.status == "unknown" and seconds != settings.timeout:
                 undecided.append(answer)
             else:
-                _record(proof, answer, progress)
+                record(answer)
         todo = [answer.query for answer in undecided]
         if proof.status("refuted") or is_hopeless(todo):
             for answer in undecided:
-                _record(proof, answer, progress)
+                record(answer)
             break
     order = {q: i for i, q in enumerate(queries)}
     proof.answered.sort(key=lambda answer: order.get(answer.query, -1))
+
+
+def _ask_within(ask: Ask, seconds: float | None, end: float | None, query: Query) -> Answered:
+    try:
+        return ask(query, cap_timeout(end, seconds))
+    except TimeLimitExceeded:
+        return Answered(query, "unknown", 0.0)
 
 
 def _round_timeouts(timeout: float | None) -> list[float | None]:
@@ -290,18 +270,6 @@ def _round_timeouts(timeout: float | None) -> list[float | None]:
     if timeout is not None and timeout <= FIRST_TIMEOUT:
         return [timeout]
     return [FIRST_TIMEOUT, timeout]
-
-
-def proof_obligations(proof: Proof) -> list[Query]:
-    """The queries that a complete proof needs."""
-    asked = [answer.query for answer in proof.answered if answer.query.kind != p.POSSIBLE]
-    return [q for q in asked if q.kind != p.IMPLIED or q.target in proof.implied]
-
-
-def _record(proof: Proof, answer: Answered, progress: Callable[[Answered], None] | None) -> None:
-    proof.answered.append(answer)
-    if progress:
-        progress(answer)
 
 
 def _check_base_case(instance: Instance, settings: Settings) -> tuple[Instance, Result]:
@@ -328,7 +296,7 @@ def _find_counterexample(proof: Proof, induction: Induction) -> None:
     refuted = proof.status("refuted")
     if not refuted:
         return
-    timeout = cap_timeout(settings.end, settings.timeout or CTI_SECONDS) or CTI_SECONDS
-    proof.cti = find(induction, refuted[0].query, timeout)
+    timeout = min(settings.timeout or CTI_SECONDS, seconds_left(settings.end))
+    proof.cti = find_cti(induction, refuted[0].query, timeout)
     if proof.cti is not None:
         examine_counterexample(proof)

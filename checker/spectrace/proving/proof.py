@@ -92,7 +92,7 @@ class Proof:
     assumed: list[str] = field(default_factory=list)
     """Inferred capacities that are only assumed to suffice."""
     encoding: Any = field(default=None, repr=False, compare=False)
-    """The formulas of a proof for any size (`Unbounded`), until they have been audited."""
+    """The formulas of a proof for any size (`Encoding`), until they have been audited."""
 
     # Former names.
     found = property(attrgetter("counterexample"))
@@ -105,12 +105,13 @@ class Proof:
     where = property(attrgetter("cti_instance"))
 
     def status(self, status: str) -> list[Answered]:
-        """The answers with this status, without those to POSSIBLE and IMPLIED queries."""
-        return [
-            a
-            for a in self.answered
-            if a.status == status and a.query.kind not in (p.POSSIBLE, p.IMPLIED)
-        ]
+        """The obligations with this status."""
+        return [answer for answer in self.obligations if answer.status == status]
+
+    @property
+    def obligations(self) -> list[Answered]:
+        """The answers, without those to POSSIBLE and IMPLIED queries."""
+        return [a for a in self.answered if a.query.kind not in (p.POSSIBLE, p.IMPLIED)]
 
     @property
     def implied(self) -> frozenset[str]:
@@ -124,10 +125,7 @@ class Proof:
     @property
     def switches(self) -> dict[str, Any]:
         """The parameters whose values a proof for any size keeps."""
-        params = self.instance.model.params
-        return {
-            n: self.instance.sizes[n] for n, d in params.items() if isinstance(d.type, Bool | Enum)
-        }
+        return find_switches(self.instance)
 
     def cut_short(self) -> None:
         """Ends the proof at a limit: unanswered queries become unknown.
@@ -176,3 +174,9 @@ class Proof:
         names = [self.actions[i] for i in disabled if i is not None]
         switched_off = find_disabled_actions(self.instance, names) if names else {}
         return [name for name in names if name not in switched_off]
+
+
+def find_switches(instance: Instance) -> dict[str, Any]:
+    """The values of the bool and enum parameters."""
+    params = instance.model.params
+    return {n: instance.sizes[n] for n, d in params.items() if isinstance(d.type, Bool | Enum)}

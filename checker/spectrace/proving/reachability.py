@@ -8,17 +8,13 @@ import time
 from contextlib import suppress
 from multiprocessing import get_all_start_methods, get_context
 
-from spectrace.base.deadline import (
-    TimeLimitExceeded,
-    cap_timeout,
-    suspend_limits,
-)
+from spectrace.base.deadline import TimeLimitExceeded, cap_timeout, suspend_limits
 from spectrace.base.errors import UnsupportedError
 from spectrace.engines.replay import evaluate_property
 from spectrace.engines.results import Limits, LocatedError, Result, Trace, Verdict
 from spectrace.engines.smt import plan as p
 from spectrace.engines.smt.cti import Cti, find_property
-from spectrace.engines.smt.solve import ends_with
+from spectrace.engines.smt.solve import exit_with_parent
 from spectrace.proving.proof import Proof, Reachability, Settings
 from spectrace.report.spec import SpecReport
 from spectrace.sizing.exploring import explore_with
@@ -33,7 +29,7 @@ def examine_counterexample(proof: Proof) -> None:
     assert proof.cti
     settings = proof.settings
     result = _to_result(proof.cti_instance, proof.cti)
-    proof.cti_report = explain_result(proof, result)
+    proof.cti_report = _explain(proof, result)
     if proof.cti.query.kind == p.INITIALLY:
         proof.counterexample = proof.cti_report
         proof.reachability = Reachability(True, 1)
@@ -48,7 +44,7 @@ def examine_counterexample(proof: Proof) -> None:
     ):
         counterexample = None  # proofs for any size ignore full networks
     if counterexample:
-        proof.counterexample = explain_result(proof, counterexample)
+        proof.counterexample = _explain(proof, counterexample)
     proof.reachability = reachability
 
 
@@ -59,10 +55,8 @@ def _to_result(instance: Instance, cti: Cti) -> Result:
     error = cti.fault or LocatedError("", None, None)
     prop = find_property(instance, cti.query.target)
     if prop:
-        states = [cti.trace.initial, *(s.state for s in cti.trace.steps)]
-        value = evaluate_property(
-            instance, prop, *(states[-2:] if prop.kind == "step" else states[-1:])
-        )
+        states = cti.trace.states[-2 if prop.kind == "step" else -1 :]
+        value = evaluate_property(instance, prop, *states)
         if isinstance(value, bool):
             return Result(Verdict.VIOLATED, prop.name, engine="smt", trace=cti.trace)
         error = LocatedError(
@@ -71,7 +65,7 @@ def _to_result(instance: Instance, cti: Cti) -> Result:
     return Result(Verdict.SPEC_FAULT, engine="smt").with_error(error, cti.trace)
 
 
-def explain_result(proof: Proof, result: Result) -> SpecReport:
+def _explain(proof: Proof, result: Result) -> SpecReport:
     return SpecReport(proof.cti_instance, result, proof.settings.deadlock).explain()
 
 
@@ -104,7 +98,7 @@ def precompile(instance: Instance, settings: Settings) -> None:
 
 
 def _compile(instance: Instance, deadlock: bool, parent: int) -> None:
-    ends_with(parent)
+    exit_with_parent(parent)
     # The parent repeats the work, and reports any error properly.
     with (
         suppress(Exception, KeyboardInterrupt),
@@ -148,8 +142,7 @@ def _search_for_cti(
             # A search with larger capacities may not have begun, though a smaller one has states.
             if result.stopped_by and (search.search is None or not result.distinct_states):
                 return Reachability(None, why_not="the time or memory limit was reached"), None
-            states = [cti.trace.initial, *(step.state for step in cti.trace.steps)]
-            trace = search.trace_through(states)
+            trace = search.trace_through(cti.trace.states)
             reachable = None
             if trace is not None:
                 reachable = True

@@ -1,6 +1,7 @@
 """The report of a proof by induction, as text and as JSON.
 
-It has the verdict, a table of the proof obligations, and the counterexample (to induction).
+The text is laid out like that of `check`. Below the verdict and its scope comes a table of the
+properties that are not proved, or with --verbose of all, and then the counterexample.
 """
 
 from __future__ import annotations
@@ -10,61 +11,57 @@ from typing import Any
 
 from rich.text import Text
 
-from spectrace.engines.results import State, Verdict
+from spectrace.engines.results import Result, State, Verdict
 from spectrace.engines.smt import plan as p
-from spectrace.engines.smt.plan import Answered
+from spectrace.engines.smt.plan import Answered, Query
 from spectrace.proving.proof import Proof, Reachability
+from spectrace.proving.sizes import format_sizes
 from spectrace.report import text
 from spectrace.report.explanations import liveness
+from spectrace.report.search import paragraph
+from spectrace.report.spec import SpecReport
+from spectrace.report.text.verdicts import join_properties
 from spectrace.report.trace import JsonEncoder
 from spectrace.spec.semantics.interpreter import EvaluationScope, messages_in_network
 from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.ir import Const
 from spectrace.spec.typed.values import Bag
 
 COPIES_HINT = (
-    "a message is in the network more than once, and a lemma cannot count copies (only "
+    "hint: a message is in the network more than once, and a lemma cannot count copies (only "
     "`in_flight` can, and only in an instance); "
     "number the messages, or let the receiver ignore duplicates"
 )
 MISSING_LEMMA = "a lemma that excludes it is missing"
 SEARCH_HINT = " (`--find-lemmas` searches for it)"
-VERDICT_COLOURS = {Verdict.HOLDS: text.GOOD, Verdict.UNKNOWN: text.DOUBT}
-VERDICT_NAMES = {Verdict.NOT_INDUCTIVE: "not inductive", Verdict.SPEC_FAULT: "spec fault"}
-STATUS_COLOURS = {"proved": text.GOOD, "refuted": text.BAD, "unknown": text.DOUBT}
+STATUS_COLOURS = {"refuted": text.BAD, "unknown": text.DOUBT}
 # What a query without a target property establishes.
-GOALS = {p.FAULT: "no spec fault", p.DEADLOCK: "no deadlock"}
+GOALS = {p.START: "no spec fault", p.FAULT: "no spec fault", p.DEADLOCK: "no deadlock"}
 
 
 def format_report(
     proof: Proof,
-    total: float,
-    audit_lines: Sequence[str] = (),
-    warnings: Sequence[str] = (),
-    searched: bool = False,
+    cost: Sequence[str],
+    warnings: Sequence[str],
+    lemma_report: text.Lines | None,
+    verbose: bool,
 ) -> text.Lines:
     """The report as text.
 
-    total: the duration of the request in seconds.
-    searched: whether lemmas were searched for.
+    cost: the lines about the time and the audit.
+    lemma_report: that of the search for lemmas, if there was one.
     """
-    verdict = VERDICT_NAMES.get(proof.verdict, proof.verdict.value)
-    colour = VERDICT_COLOURS.get(proof.verdict, text.BAD)
-    lines = [
-        _format_title(proof),
-        Text.assemble((f"{verdict}:", colour), " " + _format_claim(proof)),
-    ]
-    details = [*_format_caveats(proof), _format_timing(proof, total), *audit_lines]
-    if lemma_file := _lemma_file(proof):
-        details.insert(0, f"with the lemmas in {lemma_file}, which have to be proved too")
-    lines += [Text("  " + line) for line in details]
-    if not proof.vacuous:
-        lines += [Text(""), *_format_table(proof)]
-    lines += text.format_warnings([*warnings, *_warnings(proof)])
+    lines = _format_heading(proof, verbose)
+    lines += [Text(f"  {line}") for line in (*_list_scope(proof, verbose), *cost)]
+    lines += text.format_warnings([*warnings, *_list_warnings(proof)])
     counterexample = proof.counterexample
-    if counterexample and counterexample.result.trace is not None:
-        trace = text.format_trace(counterexample.instance, counterexample.result.trace)
-        return [*lines, Text(""), *trace, *counterexample.why(), *counterexample.format_footer()]
-    return lines + _format_cti(proof, MISSING_LEMMA + ("" if searched else SEARCH_HINT))
+    if not proof.vacuous and (verbose or not counterexample):
+        lines += paragraph(list(_format_table(proof, verbose)))
+    if counterexample:
+        lines += paragraph(counterexample.behaviour()) + counterexample.why()
+    elif proof.verdict is Verdict.NOT_INDUCTIVE:
+        lines += _format_cti(proof, MISSING_LEMMA + ("" if lemma_report else SEARCH_HINT))
+    return lines + (lemma_report or []) + _format_footer(proof)
 
 
 def _lemma_file(proof: Proof) -> str | None:
@@ -72,110 +69,125 @@ def _lemma_file(proof: Proof) -> str | None:
     return lemmas.name if lemmas else None
 
 
-def _format_title(proof: Proof) -> Text:
+def _format_heading(proof: Proof, verbose: bool) -> text.Lines:
+    """The title and the verdict."""
+    headline = _with_verdict(proof, _format_claim(proof))
     if proof.scope is None:
-        return text.format_title(proof.instance)
-    parts = [f"{proof.instance.model.name}, any sizes"]
-    for name, value in proof.switches.items():
-        parts.append(f"{name} = {str(value).lower() if isinstance(value, bool) else value}")
-    return Text("; ".join(parts), style=text.BOLD)
+        return SpecReport(proof.instance, Result(proof.verdict)).format_heading(headline, verbose)
+    return [Text.assemble((proof.instance.model.name, text.BOLD), ", any sizes"), headline]
+
+
+def _with_verdict(proof: Proof, claim: str) -> Text:
+    word = proof.verdict.value.replace("_", " ")
+    return Text.assemble((f"{word}:", text.COLOURS.get(proof.verdict, text.BAD)), " ", claim)
 
 
 def _format_claim(proof: Proof) -> str:
     """The text after the verdict."""
-    match proof.verdict:
-        case Verdict.HOLDS:
-            return _format_holds(proof)
-        case Verdict.UNKNOWN:
-            return _format_unknown(proof)
-        case Verdict.NOT_INDUCTIVE:
-            refuted = proof.status("refuted")
-            goals = ", ".join(dict.fromkeys(_goal(answer) for answer in refuted))
-            verb = "has" if len(refuted) == 1 else "have"
-            queries = _count_queries(len(_obligations(proof)))
-            return f"{goals} — {len(refuted)} of {queries} {verb} a counterexample to induction"
-    assert proof.counterexample
-    claim = proof.counterexample.format_claim()
-    if proof.scope is not None:
-        claim += f", at {_format_sizes(proof, proof.counterexample.instance)}"
-    return claim
+    if proof.counterexample:
+        claim = proof.counterexample.format_claim()
+        if proof.scope is not None:
+            claim += f", at {_format_sizes(proof, proof.counterexample.instance)}"
+        return claim
+    if proof.verdict is Verdict.HOLDS:
+        return _format_holds(proof)
+    if refuted := proof.status("refuted"):
+        goals = ", ".join(dict.fromkeys(_name_goal(answer.query) for answer in refuted))
+        return f"{goals} ({len(refuted)} of {_count_queries(len(proof.obligations))} refuted)"
+    if proof.assumed:
+        return f"proved only as long as these sizes are enough: {', '.join(proof.assumed)}"
+    if proof.vacuous == p.NO_START_IN_BOUND:
+        return "no initial state is within the bound, so nothing is proved"
+    if proof.vacuous:
+        return f"{proof.vacuous}, so nothing is proved"
+    undecided = len(proof.status("unknown"))
+    return f"the solver left {undecided} of {_count_queries(len(proof.obligations))} undecided"
 
 
 def _format_holds(proof: Proof) -> str:
-    properties = [*proof.plan.invariants, *proof.plan.steps]
-    proved = [", ".join(properties)] if properties else []
-    if proof.scope is not None and proof.instance.model.limited:
-        proved.append("no spec fault except network overflow")
-    else:
-        proved.append("no spec fault")
-    if proof.plan.deadlock:
-        proved.append("no deadlock")
-
     method = "induction" if proof.settings.k == 1 else f"{proof.settings.k}-induction"
     if proof.plan.lemmas:
         method += f" with {text.format_count(len(proof.plan.lemmas), 'lemma')}"
-
-    conditions = text.format_conditions(proof.instance)
-    if proof.scope is not None:
-        scope = "whatever the sizes"
-    elif conditions:
-        scope = f"of this instance, {conditions}"
-    else:
-        scope = "of this instance"
-    return f"{'; '.join(proved)} — by {method}, in every reachable state {scope}"
-
-
-def _format_unknown(proof: Proof) -> str:
-    if proof.assumed:
-        return (
-            f"proved only as long as these sizes are enough: {', '.join(proof.assumed)}; "
-            "a lemma can limit them, and --unbounded needs none"
-        )
-    if proof.vacuous == p.NO_START_IN_BOUND:
-        return "no initial state is within the bound of the instance, so nothing is proved"
-    if proof.vacuous:
-        return f"{proof.vacuous}, so nothing is proved"
-    undecided = _count_queries(len(proof.status("unknown")))
-    return f"the solver left {undecided} of {len(_obligations(proof))} undecided"
+    scope = "of this instance" if proof.instance.bound is None else "within the bound"
+    return f"in all reachable states {scope if proof.scope is None else 'at any size'}, by {method}"
 
 
 def _format_sizes(proof: Proof, instance: Instance) -> str:
-    """The sizes of an instance, without the switches, which are in the title."""
-    sizes = [
-        f"{name} = {value}" for name, value in instance.sizes.items() if name not in proof.switches
-    ]
-    return ", ".join(sizes) or "the only sizes"
+    """The sizes of an instance, without the switches, which have their own line."""
+    sizes = {name: value for name, value in instance.sizes.items() if name not in proof.switches}
+    return format_sizes(sizes) or "the only sizes"
 
 
-def _format_caveats(proof: Proof) -> list[str]:
-    """What the verdict does not cover."""
-    caveats = list(proof.scope or ())
-    if proof.scope is not None:
-        if proof.verdict is Verdict.UNKNOWN and not proof.vacuous:
-            evidence = "no small instance was checked"
-            if proof.largest_proved:
-                evidence = (
-                    f"no counterexample at sizes up to {_format_sizes(proof, proof.largest_proved)}"
-                )
-            caveats.append(f"the undecided queries may be an artefact of the encoding: {evidence}")
-        caveats.append("deadlocks were not checked: use `spectrace check`")
-    else:
+def _list_scope(proof: Proof, verbose: bool) -> Iterator[str]:
+    """What the verdict is about, what it depends on, and what it leaves out."""
+    if proof.verdict is Verdict.HOLDS:
+        line = _format_proved(proof, by_name=True)
+        yield line if verbose or _fits(line) else _format_proved(proof, by_name=False)
+    if proof.assumed:
+        yield "a lemma can limit them, and --unbounded needs none"
+    if lemma_file := _lemma_file(proof):
+        yield f"with the lemmas in {lemma_file}, which have to be proved too"
+    if proof.scope is None:
+        if conditions := text.format_conditions(proof.instance):
+            yield conditions
         if not proof.settings.deadlock:
-            caveats.append("deadlocks were not checked (--no-deadlock)")
-        if proof.instance.bound is not None and proof.verdict is not Verdict.HOLDS:
-            caveats.append("only within the bound of the instance")
+            yield "deadlocks were not checked (--no-deadlock)"
+    else:
+        if proof.switches:
+            yield _format_switches(proof, verbose)
+        yield from proof.scope
+        if proof.verdict is Verdict.UNKNOWN and not proof.vacuous:
+            yield "the undecided queries may be an artefact of the encoding"
+            if largest := proof.largest_proved:
+                yield f"no counterexample at sizes up to {_format_sizes(proof, largest)}"
+            else:
+                yield "no small instance was checked"
+        yield "deadlocks were not checked: use `spectrace check`"
     skipped = _reachability_properties(proof)
     if skipped and not proof.counterexample:
-        caveats.append(f"not checked: {', '.join(skipped)} (induction cannot show reachability)")
-    return caveats + liveness.skipped_lines(proof.instance)
+        yield f"not checked: {', '.join(skipped)} (induction cannot show reachability)"
+    yield from liveness.skipped_lines(proof.instance)
 
 
-def _format_timing(proof: Proof, total: float) -> str:
-    return (
-        f"{text.format_seconds(total)}: "
-        f"encoded in {text.format_seconds(proof.seconds['encode'])}, "
-        f"{_count_queries(len(proof.answered))} in {text.format_seconds(proof.seconds['solve'])}"
-    )
+def _fits(detail: str) -> bool:
+    return len(detail) + 2 <= text.COLUMNS
+
+
+def _format_proved(proof: Proof, by_name: bool) -> str:
+    properties = [*proof.plan.invariants, *proof.plan.steps]
+    parts = [join_properties(properties, by_name)] if properties else []
+    ignores_overflow = proof.scope is not None and proof.instance.model.limited
+    parts.append("no spec fault except network overflow" if ignores_overflow else "no spec fault")
+    if proof.plan.deadlock:
+        parts.append("no deadlock")
+    return f"proved: {'; '.join(parts)}"
+
+
+def _format_switches(proof: Proof, verbose: bool) -> str:
+    """`with eager = false`. If they do not fit into a line, the defaults are only counted."""
+    params = proof.instance.model.params
+    line = f"with {format_sizes(proof.switches)}"
+    changed = {
+        name: value
+        for name, value in proof.switches.items()
+        if not (isinstance(default := params[name].default, Const) and default.value == value)
+    }
+    defaults = len(proof.switches) - len(changed)
+    if verbose or _fits(line) or not defaults:
+        return line
+    rest = f"the defaults of {text.format_count(defaults, 'parameter')} (see -v)"
+    return f"with {format_sizes(changed)}, and {rest}" if changed else f"with {rest}"
+
+
+def _format_footer(proof: Proof) -> text.Lines:
+    """`lock.spec:16: not inductive: Mutex`, which editors can follow."""
+    if proof.counterexample:
+        return proof.counterexample.format_footer()
+    if proof.cti is None or proof.cti_report is None:
+        return []
+    file, line = proof.cti_report.locate()
+    location = Text(f"{file}:{line}: " if line else f"{file}: ")
+    return paragraph([location + _with_verdict(proof, _name_goal(proof.cti.query))])
 
 
 def _count_queries(count: int) -> str:
@@ -186,7 +198,7 @@ def _reachability_properties(proof: Proof) -> list[str]:
     return [prop.name for prop in proof.instance.properties if prop.kind == "reachable"]
 
 
-def _warnings(proof: Proof) -> list[str]:
+def _list_warnings(proof: Proof) -> list[str]:
     return [
         f"action {name} cannot happen where the lemmas and invariants hold"
         for name in proof.impossible
@@ -196,67 +208,50 @@ def _warnings(proof: Proof) -> list[str]:
 # The table
 
 
-def _obligations(proof: Proof) -> list[Answered]:
-    return [answer for answer in proof.answered if answer.query.kind not in (p.POSSIBLE, p.IMPLIED)]
-
-
-def _goal(answer: Answered) -> str:
+def _name_goal(query: Query) -> str:
     """What the query helps to establish, which is the name of its row."""
-    query = answer.query
-    if query.kind == p.START:
-        return "no spec fault"
     if query.kind == p.DEFINED:
         return f"no spec fault in {query.target}"
     return query.target or GOALS.get(query.kind, query.kind)
 
 
-def _format_table(proof: Proof) -> Iterator[Text]:
-    """A row for each property: its status, the time, and which queries are not proved."""
+def _format_table(proof: Proof, verbose: bool) -> Iterator[Text]:
+    """A row for each property that is not proved. verbose: for all, with their times."""
     rows: dict[str, list[Answered]] = {}
-    for answer in _obligations(proof):
-        rows.setdefault(_goal(answer), []).append(answer)
+    implied = [x for x in proof.answered if x.query.kind == p.IMPLIED and x.status == "proved"]
+    for answer in (*implied, *proof.obligations):
+        rows.setdefault(_name_goal(answer.query), []).append(answer)
     kinds = {prop.name: prop.kind for prop in proof.instance.properties}
     labels = {
-        goal: f"{kinds[goal]} {goal}" if goal in kinds else goal for goal in (*proof.implied, *rows)
+        goal: f"{kinds[goal]} {goal}" if goal in kinds else goal
+        for goal, answers in rows.items()
+        if verbose or any(answer.status != "proved" for answer in answers)
     }
     width = max(map(len, labels.values()), default=0)
-
-    def format_row(goal: str, status: str, summary: str, answers: list[Answered]) -> Text:
-        seconds = text.format_seconds(sum(answer.seconds for answer in answers))
-        return Text.assemble(
-            f"  {labels[goal]:<{width}}  ",
-            (f"{status:<7}", STATUS_COLOURS[status]),
-            f"  {seconds:>8}  {summary}".rstrip(),
-        )
-
-    for name in (*proof.plan.invariants, *proof.plan.lemmas):
-        if name in proof.implied:
-            answers = [answer for answer in proof.answered if answer.query.target == name]
-            yield format_row(name, "proved", "implied by the others", answers)
-    for goal, answers in rows.items():
-        yield format_row(goal, _worst_status(answers), _summarise(proof, answers), answers)
+    for goal, label in labels.items():
+        seconds = text.format_seconds(sum(answer.seconds for answer in rows[goal]))
+        start = f"  {label:<{width}}  {seconds:>8}  " if verbose else f"  {label:<{width}}  "
+        yield Text(start) + _summarise(proof, rows[goal])
 
 
-def _worst_status(answers: list[Answered]) -> str:
-    statuses = {answer.status for answer in answers}
-    return next(status for status in ("refuted", "unknown", "proved") if status in statuses)
+def _summarise(proof: Proof, answers: list[Answered]) -> Text:
+    """`refuted: initially, Grant; unknown: Release`, or how the property was proved."""
+    parts = []
+    for status, colour in STATUS_COLOURS.items():
+        steps = [_name_step(proof, answer) for answer in answers if answer.status == status]
+        if steps:
+            names = ", ".join(dict.fromkeys(filter(None, steps)))
+            parts.append(Text.assemble((status, colour), f": {names}" if names else ""))
+    if parts:
+        return Text("; ").join(parts)
+    is_implied = answers[0].query.kind == p.IMPLIED
+    how = "implied by the others" if is_implied else _count_queries(len(answers))
+    return Text.assemble(("proved", text.GOOD), f": {how}")
 
 
-def _summarise(proof: Proof, answers: list[Answered]) -> str:
-    proved = sum(answer.status == "proved" for answer in answers)
-    if proved == len(answers):
-        return _count_queries(proved)
-    parts = [f"{proved} of {len(answers)}"]
-    if len(answers) > 1:
-        for status in ("refuted", "unknown"):
-            actions = [
-                _action_name(proof, answer) or "initially"
-                for answer in answers
-                if answer.status == status
-            ]
-            if actions:
-                parts.append(f"{status}: {', '.join(dict.fromkeys(actions))}")
-    return "; ".join(parts)
+def _name_step(proof: Proof, answer: Answered) -> str | None:
+    is_initial = answer.query.kind in (p.START, p.INITIALLY)
+    return "initially" if is_initial else _action_name(proof, answer)
 
 
 def _action_name(proof: Proof, answer: Answered) -> str | None:
@@ -268,9 +263,7 @@ def _action_name(proof: Proof, answer: Answered) -> str | None:
 
 def _format_cti(proof: Proof, advice: str) -> text.Lines:
     if proof.cti_report is None or proof.cti is None or proof.reachability is None:
-        if proof.verdict is not Verdict.NOT_INDUCTIVE:
-            return []
-        return [Text(""), Text("no counterexample was constructed in time: increase --timeout")]
+        return paragraph([Text("no counterexample was constructed in time: increase --timeout")])
     trace = proof.cti_report.result.trace
     assert trace is not None
     article = "the smallest" if proof.cti.minimal else "a"
@@ -280,7 +273,10 @@ def _format_cti(proof: Proof, advice: str) -> text.Lines:
         lines.append(Text(f"at {_format_sizes(proof, proof.small_instance)}"))
     lines += text.format_trace(proof.cti_instance, trace, heading)
     lines += proof.cti_report.why()
-    lines += [Text(""), Text(_format_reachability(proof.reachability, advice), text.BOLD)]
+    lines += paragraph([Text(_format_reachability(proof.reachability), text.BOLD)])
+    if not proof.reachability.why_not:
+        condition = "" if proof.reachability.reachable is False else "if it is unreachable, "
+        lines.append(Text(f"hint: {condition}{advice}"))
     if _has_duplicate_messages(proof.cti_instance, trace.initial):
         lines.append(Text(COPIES_HINT))
     return lines
@@ -298,7 +294,7 @@ def _has_duplicate_messages(instance: Instance, state: State) -> bool:
     return False
 
 
-def _format_reachability(reachability: Reachability, advice: str) -> str:
+def _format_reachability(reachability: Reachability) -> str:
     if reachability.why_not:
         return f"whether the first state is reachable was not checked: {reachability.why_not}"
     states = text.format_count(reachability.states, "state")
@@ -309,11 +305,9 @@ def _format_reachability(reachability: Reachability, advice: str) -> str:
         reason = "only the initial state is reachable"
         if reachability.states > 1:
             reason = f"the search covered all {states}"
-        return f"the first state is unreachable{within}: {reason}; {advice}"
-    return (
-        f"the first state is not among the {states} explored{within}, "
-        f"to depth {reachability.depth}: if it is unreachable, {advice}"
-    )
+        return f"the first state is unreachable{within}: {reason}"
+    explored = f"{states} explored{within}, to depth {reachability.depth}"
+    return f"the first state is not among the {explored}"
 
 
 # JSON
@@ -341,7 +335,7 @@ def to_json(proof: Proof, total: float, warnings: Sequence[str] = ()) -> dict[st
         "implied": sorted(proof.implied),
         "not_asked": _reachability_properties(proof),
         "queries": [_query_to_json(proof, answer) for answer in proof.answered],
-        "warnings": [*warnings, *_warnings(proof)],
+        "warnings": [*warnings, *_list_warnings(proof)],
         "seconds": {**proof.seconds, "total": total},
         "cti": _cti_to_json(proof),
         "trace_sizes": None,
@@ -349,7 +343,7 @@ def to_json(proof: Proof, total: float, warnings: Sequence[str] = ()) -> dict[st
         "reason": None,
     }
     if counterexample:
-        data["trace_sizes"] = _sizes_to_json(counterexample.instance)
+        data["trace_sizes"] = counterexample.sizes_data()
         data["trace"] = JsonEncoder(counterexample.instance).trace(counterexample.result.trace)
         data["reason"] = counterexample.reason_data()
     return data
@@ -365,11 +359,6 @@ def _query_to_json(proof: Proof, answer: Answered) -> dict[str, Any]:
     }
 
 
-def _sizes_to_json(instance: Instance) -> dict[str, Any]:
-    encoder = JsonEncoder(instance)
-    return {name: encoder.value(value) for name, value in instance.sizes.items()}
-
-
 def _cti_to_json(proof: Proof) -> dict[str, Any] | None:
     if proof.cti_report is None or proof.cti is None or proof.reachability is None:
         return None
@@ -377,7 +366,7 @@ def _cti_to_json(proof: Proof) -> dict[str, Any] | None:
         "kind": proof.cti.query.kind,
         "property": proof.cti.query.target,
         "minimal": proof.cti.minimal,
-        "sizes": _sizes_to_json(proof.cti_instance),
+        "sizes": proof.cti_report.sizes_data(),
         "reachable": proof.reachability.reachable,
         "explored": {
             "states": proof.reachability.states,

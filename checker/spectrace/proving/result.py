@@ -12,18 +12,71 @@ from spectrace.proving import bmc_report
 from spectrace.proving.options import ProveArguments
 from spectrace.report.names import TraceNamer
 from spectrace.report.spec import SpecReport
-from spectrace.report.text import format_bound, format_faults
+from spectrace.report.text import Lines, format_bound, format_count, format_faults, format_seconds
 from spectrace.report.trace import JsonEncoder
 from spectrace.spec.typed.instance import Instance
 
 if TYPE_CHECKING:
     from spectrace.proving.audit import ProofAudit
-    from spectrace.proving.induction import Proof
     from spectrace.proving.lemmas.find import FoundLemmas
+    from spectrace.proving.proof import Proof
+
+
+class ProofResult(CommandResult):
+    """What the results of all methods share."""
+
+    options: ProveArguments
+    audit: ProofAudit | None
+    is_prose = True
+
+    asked = property(attrgetter("options"))  # the former name
+
+    @property
+    def trace(self) -> Trace | None:
+        raise NotImplementedError
+
+    def pictured(self) -> bool:
+        return self.trace is not None
+
+    def lines(self) -> list[str]:
+        return to_lines(self._format(verbose=False))
+
+    def verbose(self) -> list[str]:
+        return to_lines(self._format(verbose=True))
+
+    def _format(self, verbose: bool) -> Lines:
+        raise NotImplementedError
+
+    def _format_cost(self, work: str, encoding: float, solving: float, verbose: bool) -> list[str]:
+        """`55 queries, 151 states audited, 0.9 s`, and what could not be audited."""
+        audit = self.audit
+        total = format_seconds(self.total)
+        if verbose:
+            phases = f"encoded in {format_seconds(encoding)}, solved in {format_seconds(solving)}"
+            return [f"{work}, {total}: {phases}", *(audit.lines() if audit else [])]
+        if audit and audit.states:
+            work += f", {format_count(audit.states, 'state')} audited"
+        return [*(audit.list_gaps() if audit else []), f"{work}, {total}"]
+
+    def _common_data(self, instance: Instance) -> dict[str, Any]:
+        """The instance, the method and the audit, as JSON."""
+        encoder = JsonEncoder(instance)
+        data: dict[str, Any] = {
+            "spec": instance.model.name,
+            "file": instance.model.source.name,
+            "instance": instance.name,
+            "sizes": {name: encoder.value(value) for name, value in instance.sizes.items()},
+            "method": self.options.method,
+            "audit": asdict(self.audit) if self.audit else None,
+        }
+        if not self.options.unbounded:
+            data["faults"] = format_faults(instance)
+            data["bound"] = format_bound(instance)
+        return data
 
 
 @dataclass
-class Bounded(CommandResult):
+class Bounded(ProofResult):
     """The result of bounded model checking."""
 
     options: ProveArguments
@@ -32,8 +85,6 @@ class Bounded(CommandResult):
     """The verdict and the counterexample, in the form that `check` uses."""
     audit: ProofAudit | None = None
     """What the reference interpreter has confirmed."""
-
-    asked = property(attrgetter("options"))  # the former name
 
     @property
     def verdict(self) -> Verdict:  # type: ignore[override]
@@ -53,9 +104,6 @@ class Bounded(CommandResult):
     def exit(self) -> int:
         return self.report.exit
 
-    def pictured(self) -> bool:
-        return self.trace is not None
-
     def draw(self, form: str = "html") -> str:
         return _draw(self, self.report, form)
 
@@ -63,22 +111,21 @@ class Bounded(CommandResult):
         """The text after the verdict."""
         return bmc_report.format_claim(self.report)
 
-    def lines(self) -> list[str]:
-        audit = _audit_lines(self.audit)
-        warnings = self.options.warnings
-        return to_lines(bmc_report.format_report(self.report, self.total, audit, warnings))
+    def _format(self, verbose: bool) -> Lines:
+        seconds = self.report.result.seconds
+        cost = self._format_cost("bounded search", seconds["compile"], seconds["explore"], verbose)
+        return bmc_report.format_report(self.report, cost, self.options.warnings, verbose)
 
     def data(self) -> dict[str, Any]:
         return {
-            **_request_data(self.report.instance, self.options),
+            **self._common_data(self.report.instance),
             **bmc_report.to_json(self.report, self.total),
             "warnings": list(self.options.warnings),
-            "audit": asdict(self.audit) if self.audit else None,
         }
 
 
 @dataclass
-class Inductive(CommandResult):
+class Inductive(ProofResult):
     """The result of a proof by induction."""
 
     options: ProveArguments
@@ -90,9 +137,7 @@ class Inductive(CommandResult):
     audit: ProofAudit | None = None
     """What the reference interpreter has confirmed, if the verdict is `holds`."""
 
-    # Former names.
-    asked = property(attrgetter("options"))
-    found = property(attrgetter("lemma_search"))
+    found = property(attrgetter("lemma_search"))  # the former name
 
     @property
     def verdict(self) -> Verdict:  # type: ignore[override]
@@ -104,42 +149,36 @@ class Inductive(CommandResult):
         report = self.proof.counterexample or self.proof.cti_report
         return TraceNamer(report.instance).trace(report.result.trace) if report else None
 
-    def pictured(self) -> bool:
-        return self.trace is not None
-
     def draw(self, form: str = "html") -> str:
         if self.proof.counterexample:
             return _draw(self, self.proof.counterexample, form)
         begin = "in a state in which all lemmas and invariants hold"
         return _draw(self, self.proof.cti_report, form, begin)
 
-    def lines(self) -> list[str]:
+    @property
+    def is_prose(self) -> bool:  # type: ignore[override]
+        return not (self.lemma_search and self.lemma_search.lemmas)  # these are to be pasted
+
+    def _format(self, verbose: bool) -> Lines:
         from spectrace.proving import report
         from spectrace.proving.lemmas import report as lemma_report
 
-        audit = _audit_lines(self.audit)
-        options = self.options
-        lines = report.format_report(
-            self.proof, self.total, audit, options.warnings, options.find_lemmas
-        )
-        if self.lemma_search:
-            lines += lemma_report.format_report(self.lemma_search)
-        return to_lines(lines)
+        proof = self.proof
+        queries = format_count(len(proof.obligations), "query", "queries")
+        cost = self._format_cost(queries, proof.seconds["encode"], proof.seconds["solve"], verbose)
+        search = self.lemma_search
+        lemmas = lemma_report.format_report(search, verbose) if search else None
+        return report.format_report(proof, cost, self.options.warnings, lemmas, verbose)
 
     def data(self) -> dict[str, Any]:
         from spectrace.proving import report
         from spectrace.proving.lemmas import report as lemma_report
 
         return {
-            **_request_data(self.proof.instance, self.options),
+            **self._common_data(self.proof.instance),
             **report.to_json(self.proof, self.total, self.options.warnings),
             **(lemma_report.to_json(self.lemma_search) if self.lemma_search else {}),
-            "audit": asdict(self.audit) if self.audit else None,
         }
-
-
-def _audit_lines(audit: ProofAudit | None) -> list[str]:
-    return audit.lines() if audit else []
 
 
 def _draw(
@@ -163,19 +202,3 @@ def _draw(
         begin=begin,
     )
     return render_diagram(diagram, form)
-
-
-def _request_data(instance: Instance, options: ProveArguments) -> dict[str, Any]:
-    """The instance and the method, as JSON."""
-    encoder = JsonEncoder(instance)
-    data: dict[str, Any] = {
-        "spec": instance.model.name,
-        "file": instance.model.source.name,
-        "instance": instance.name,
-        "sizes": {name: encoder.value(value) for name, value in instance.sizes.items()},
-        "method": options.method,
-    }
-    if not options.unbounded:
-        data["faults"] = format_faults(instance)
-        data["bound"] = format_bound(instance)
-    return data

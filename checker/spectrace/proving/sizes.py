@@ -11,6 +11,7 @@ from spectrace.spec.instantiate.bind import bind
 from spectrace.spec.instantiate.binder import Binder
 from spectrace.spec.instantiate.sizes import used_sizes
 from spectrace.spec.semantics.initial import NoInitialValue
+from spectrace.spec.semantics.interpreter import render
 from spectrace.spec.typed import ir
 from spectrace.spec.typed.instance import Instance
 from spectrace.spec.typed.model import Model
@@ -65,15 +66,16 @@ def open_sizes(instance: Instance) -> Sizes:
     }
 
 
-def sizes_text(sizes: Sizes) -> str:
-    return ", ".join(f"{name} = {value}" for name, value in sizes.items())
+def format_sizes(sizes: Sizes) -> str:
+    """`Node = 3, eager = false`"""
+    return ", ".join(f"{name} = {render(value)}" for name, value in sizes.items())
 
 
 def name_sizes(error: NoInitialValue, model: Model, sizes: Sizes) -> None:
     """Adds to an error the sizes at which it occurs, since the user has not chosen them."""
     error.source = model.source
     if sizes:
-        error.hint = f"this happens at {sizes_text(sizes)}; an `assume` can exclude such sizes"
+        error.hint = f"this happens at {format_sizes(sizes)}; an `assume` can exclude such sizes"
 
 
 def _bind_if_valid(model: Model, given: Instance, sizes: Sizes) -> Iterator[Instance]:

@@ -9,8 +9,8 @@ from typing import Any
 from rich.text import Text
 
 from spectrace.base.command_result import CommandResult, to_lines
-from spectrace.engines.smt.unbounded.epr import CHANGES, Edge, cycles, edges
-from spectrace.engines.smt.unbounded.induction import Unbounded
+from spectrace.engines.smt.unbounded.encoding import Encoding
+from spectrace.engines.smt.unbounded.epr import CHANGES, Edge, find_cycles, find_edges
 from spectrace.report.text import BOLD, DOUBT, GOOD, Lines
 from spectrace.spec.typed.instance import Instance
 
@@ -30,6 +30,7 @@ class EprReport(CommandResult):
 
     verdict = "done"
     trace = None
+    is_prose = True
 
     def lines(self) -> list[str]:
         """Every edge with its causes; then every cycle, with the changes that would break it."""
@@ -39,7 +40,7 @@ class EprReport(CommandResult):
         if self.arithmetic:
             lines.append(Text("  integer arithmetic (+ and -) is outside EPR, whatever the graph"))
 
-        all_cycles = cycles(self.edges)
+        all_cycles = find_cycles(self.edges)
         for cycle in all_cycles:
             lines += [Text(""), Text("cycle: " + " → ".join(cycle), DOUBT)]
             for pair in pairwise(cycle):
@@ -62,7 +63,7 @@ class EprReport(CommandResult):
             "arithmetic": self.arithmetic,
             "cycles": [
                 {"sorts": cycle, "changes": self._fixes(list(pairwise(cycle)))}
-                for cycle in cycles(self.edges)
+                for cycle in find_cycles(self.edges)
             ],
             "seconds": {"total": self.total},
         }
@@ -85,6 +86,6 @@ class EprReport(CommandResult):
         return lines
 
 
-def build_epr_report(instance: Instance, encoded: Unbounded) -> EprReport:
+def build_epr_report(instance: Instance, encoded: Encoding) -> EprReport:
     """Builds the report for a spec that has been encoded for the solver."""
-    return EprReport(instance, edges(encoded), encoded.numbers)
+    return EprReport(instance, find_edges(encoded), encoded.numbers)

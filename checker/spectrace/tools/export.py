@@ -3,11 +3,9 @@
 from __future__ import annotations
 
 import re
-import time
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
 
 import msgspec
 
@@ -22,22 +20,12 @@ from spectrace.engines.smt.lock import using_z3
 from spectrace.models.graph import StateGraph
 from spectrace.models.loading.api import bind, load_for_proof
 from spectrace.models.loading.tla_options import find_tla_options
-from spectrace.proving.api import (
-    ProveArguments,
-    instance_of,
-    reporting_refusals,
-    reporting_too_large,
-    settings_of,
-)
+from spectrace.proving.options import ProveArguments
 from spectrace.report.document import TextDocument, file_of
 from spectrace.sizing.exploring import explore_with
 from spectrace.spec.language.settings import Size
 from spectrace.spec.typed.instance import Instance
 from spectrace.spec.typed.model import Model
-
-if TYPE_CHECKING:
-    from spectrace.engines.smt.plan import Query
-    from spectrace.proving.induction import Settings
 
 Files = dict[str, str]  # name: text
 
@@ -120,64 +108,9 @@ def export_queries(request: ProveArguments) -> Files:
     Each records the answer that Z3 gave within the limits. Raises the same errors as `prove`.
     """
     with using_z3(request.end):
-        instance = instance_of(request)
-        if request.unbounded:
-            return reporting_refusals(instance, lambda: _export_for_any_size(instance, request))
-        return reporting_too_large(lambda: _export_for_instance(instance, request))
+        from spectrace.proving.export import build_query_files  # importing it makes Z3 terms
 
-
-def _with_time_limit(settings: Settings) -> Settings:
-    """The settings, with a limit of ANSWER_SECONDS seconds if they have none."""
-    if settings.end is not None:
-        return settings
-    return replace(settings, end=time.perf_counter() + ANSWER_SECONDS)
-
-
-def _export_for_instance(instance: Instance, request: ProveArguments) -> dict[str, str]:
-    from spectrace.engines.smt.induction import Induction
-    from spectrace.engines.smt.plan import distinct
-    from spectrace.proving.induction import Proof, ask_all, encoding, proof_obligations, stages
-    from spectrace.report.smt2 import build_files
-    from spectrace.sizing.trial import with_trial_capacities
-
-    settings = settings_of(request)
-    with encoding(settings):
-        instance, enough = with_trial_capacities(instance)
-        induction = Induction(instance, 1, request.deadlock, roomy=enough)
-    actions = distinct(instance.actions)
-    proof = Proof(instance, _with_time_limit(settings), induction.plan, actions, [])
-    stages(proof, solve=lambda: ask_all(proof, induction.ask))
-    answers = {
-        a.query: {"proved": "unsat", "refuted": "sat"}.get(a.status, "unknown")
-        for a in proof.answered
-    }
-
-    def formulas_of(query: Query) -> list[tuple[list[Any], str]]:
-        return [] if induction.trivial(query) else [([induction.condition(query)], answers[query])]
-
-    title = f"{instance.model.name}, instance {instance.name}"
-    return build_files(
-        title, proof_obligations(proof), actions, formulas_of, induction.background()
-    )
-
-
-def _export_for_any_size(instance: Instance, request: ProveArguments) -> dict[str, str]:
-    from spectrace.proving.any_size import ATTEMPTS, prepare
-    from spectrace.proving.induction import ask_all, encoding, proof_obligations, stages
-    from spectrace.report.smt2 import build_files
-
-    settings = settings_of(request)
-    with encoding(settings):
-        proof, encoded = prepare(instance, settings)
-    proof.settings = _with_time_limit(proof.settings)
-    encoded.end = proof.settings.end
-    stages(proof, solve=lambda: ask_all(proof, encoded.ask, late=ATTEMPTS))
-    return build_files(
-        f"{instance.model.name}, any sizes",
-        proof_obligations(proof),
-        proof.actions,
-        encoded.written,
-    )
+        return build_query_files(request, ANSWER_SECONDS)
 
 
 def export_smt2(

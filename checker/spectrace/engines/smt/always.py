@@ -10,10 +10,9 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from spectrace.engines.smt.bits import Bit, both, either, negation
-from spectrace.engines.smt.rules import initial
+from spectrace.engines.smt.rules import run_initial
 from spectrace.engines.smt.terms import (
     FiniteMap,
-    FiniteSequence,
     FiniteUnion,
     Mask,
     Product,
@@ -30,7 +29,7 @@ from spectrace.spec.typed.traversal import free_names, reads, statements
 from spectrace.spec.typed.types import MapOf
 
 
-def always(program: Program, state: dict[str, Sym]) -> Iterator[Bit]:
+def list_builtin_invariants(program: Program, state: dict[str, Sym]) -> Iterator[Bit]:
     """These invariants, as conditions on a state."""
     yield from _unwritten(program, state)
     yield from _channels(program.instance, state)
@@ -48,7 +47,7 @@ def _unwritten(program: Program, state: dict[str, Sym]) -> Iterator[Bit]:
             constant.append(var.name)
     if not constant:
         return
-    start, conditions = initial(
+    start, conditions = run_initial(
         program, [s for s in program.initial if _variable_of(s) in constant]
     )
     yield from conditions
@@ -77,16 +76,8 @@ def _channels(instance: Instance, state: dict[str, Sym]) -> Iterator[Bit]:
         assert isinstance(channels, FiniteMap)
         for sender, outgoing in channels.cells.items():
             for receiver, queue in outgoing.cells.items():
-                for present, message in _items(queue):
-                    yield _is_addressed(present, message, sender, receiver)
-
-
-def _items(queue: FiniteSequence) -> Iterator[tuple[Bit, Sym]]:
-    """The messages in a channel, each with the condition that it exists."""
-    present: Bit = True
-    for i, x in enumerate(queue.items):
-        present = both(present, negation(queue.length.cases.get(i, False)))
-        yield present, x
+                for i, message in enumerate(queue.items):
+                    yield _is_addressed(queue.longer(i), message, sender, receiver)
 
 
 def _is_addressed(present: Bit, message: Sym, sender: object, receiver: object) -> Bit:
@@ -108,6 +99,3 @@ def _budgets(instance: Instance, state: dict[str, Sym]) -> Iterator[Bit]:
         if fault.kind == "stop" and isinstance(stopped, Mask):
             budget = Binder(instance.model, instance.sizes).evaluate_constant(fault.budget)
             yield at_most(budget, stopped.bits.values())
-
-
-__all__ = ["always"]

@@ -16,6 +16,16 @@ from spectrace.engines.smt.direct import CONTEXT_ADDRESS, boolean, connect
 Bit: TypeAlias = "bool | z3.BoolRef"
 
 
+def term(bit: Bit) -> z3.BoolRef:
+    """A bit as a Z3 term."""
+    return z3.BoolVal(bit) if isinstance(bit, bool) else bit
+
+
+def is_true_in(model: z3.ModelRef, bit: Bit) -> bool:
+    """The value of a bit in a model. Variables that the model leaves open are false."""
+    return bool(z3.is_true(model.eval(term(bit), model_completion=True)))
+
+
 def all_of(bits: Iterable[Bit]) -> Bit:
     """Are all true? Stops at the first constant False."""
     terms: dict[int, z3.BoolRef] = {}

@@ -17,7 +17,6 @@ from spectrace.base.deadline import (
     TimeLimitExceeded,
     cap_timeout,
     enforce_deadline,
-    seconds_left,
 )
 from spectrace.base.fast_dataclass import dataclass
 from spectrace.engines.replay import (
@@ -28,21 +27,18 @@ from spectrace.engines.replay import (
     replay_trace,
 )
 from spectrace.engines.results import Finding, Progress, Result, State, Trace, Verdict
-from spectrace.engines.smt.bits import all_of, both, negation
+from spectrace.engines.smt import timeouts
+from spectrace.engines.smt.bits import all_of, both, is_true_in, negation, term
 from spectrace.engines.smt.cti import find_property
 from spectrace.engines.smt.initial import check_initial_values
 from spectrace.engines.smt.order import Order
 from spectrace.engines.smt.plan import NO_START
-from spectrace.engines.smt.template import Bad, Template, term
+from spectrace.engines.smt.template import Bad, Template
 from spectrace.spec.lower.lowering import lower
 from spectrace.spec.typed.instance import Instance
 
 INDUCTIVE_AT = 2  # the path length at which inductive properties are dropped
 MAX_CONFLICTS = 5000  # the solver's budget for finding the inductive properties
-
-
-class Stopped(Exception):
-    """The solver gave up at the time limit."""
 
 
 @dataclass(frozen=True)
@@ -89,7 +85,7 @@ class Bmc:
         try:
             with enforce_deadline(self.end):
                 if not check_initial_values(self.template.program, cap_timeout(self.end, None)):
-                    raise Stopped
+                    raise TimeLimitExceeded
                 for n in range(depth + 1):
                     finding = self._check_level(n)
                     if finding:
@@ -102,10 +98,8 @@ class Bmc:
                     checked_depth = n
                     if progress:
                         progress(Progress(0, 0, 0, n, time.perf_counter() - self.started, 0))
-        except (Stopped, TimeLimitExceeded):
-            stopped_by = "time"
-        except MemoryLimitExceeded:
-            stopped_by = "memory"
+        except (TimeLimitExceeded, MemoryLimitExceeded) as limit:
+            stopped_by = limit.kind
         except KeyboardInterrupt:
             stopped_by = "interrupt"
         return self._build_result(checked_depth, stopped_by, finding)
@@ -146,8 +140,6 @@ class Bmc:
         t = self.template
         solver = z3.SolverFor("QF_FD")
         solver.set("max_conflicts", MAX_CONFLICTS)
-        if self.end is not None:
-            solver.set("timeout", max(1, int(seconds_left(self.end) * 1000)))
         good = all_of([t.is_state, t.inside, *(negation(b.when) for b in self.bad_states)])
         solver.add(t.at(good, 0), t.at(self.relation, 0))
         advances = z3.And(t.at(t.changes, 0), t.at(t.inside, 1))
@@ -155,15 +147,13 @@ class Bmc:
         bad |= {b: t.at(both(b.when, t.moves), 0) for b in self.bad_steps}
         while bad:
             solver.add(z3.Or(list(bad.values())))  # implies the disjunctions before it
-            answer = solver.check()
+            answer = timeouts.check(solver, cap_timeout(self.end, None), end=self.end)
             if answer == z3.unsat:
                 break
             if answer == z3.unknown:
                 return
             model = solver.model()
-            bad = {
-                b: x for b, x in bad.items() if not z3.is_true(model.eval(x, model_completion=True))
-            }
+            bad = {b: x for b, x in bad.items() if not is_true_in(model, x)}
         self.bad_states = [b for b in self.bad_states if b not in bad]
         self.bad_steps = [b for b in self.bad_steps if b not in bad]
 
@@ -205,14 +195,7 @@ class Bmc:
     # the solver
 
     def _sat(self, *assumptions: z3.BoolRef) -> bool:
-        if self.end is not None:
-            self.solver.set("timeout", max(1, int(seconds_left(self.end) * 1000)))
-        answer = self.solver.check(*assumptions)
-        if answer == z3.unknown:
-            if self.solver.reason_unknown() in ("interrupted", "interrupted from keyboard"):
-                raise KeyboardInterrupt
-            raise Stopped
-        return bool(answer == z3.sat)
+        return timeouts.is_satisfiable(self.solver, self.end, *assumptions)
 
     def _literal_for(self, x: z3.BoolRef) -> z3.BoolRef:
         """A literal that implies a term, to be assumed in a check."""
@@ -300,13 +283,6 @@ def check(
     except (TimeLimitExceeded, MemoryLimitExceeded) as limit:
         spent = time.perf_counter() - started
         seconds = {"compile": spent, "explore": 0.0, "total": spent}
-        stopped_by = "memory" if isinstance(limit, MemoryLimitExceeded) else "time"
-        return Result(
-            Verdict.UNKNOWN,
-            engine="smt",
-            depth=-1,
-            stopped_by=stopped_by,
-            exhaustive=False,
-            seconds=seconds,
-        )
+        result = Result(Verdict.UNKNOWN, engine="smt", depth=-1, stopped_by=limit.kind)
+        return result.with_(exhaustive=False, seconds=seconds)
     return search.run(depth, progress)

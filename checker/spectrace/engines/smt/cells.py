@@ -10,12 +10,12 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import dataclass, field
 from functools import cache
-from itertools import islice, pairwise
+from itertools import count, islice, pairwise
 from typing import Any
 
 import z3
 
-from spectrace.engines.smt.bits import Bit, any_of, both, either, exactly_one, negation
+from spectrace.engines.smt.bits import Bit, all_of, any_of, both, either, exactly_one, negation
 from spectrace.engines.smt.direct import variable
 from spectrace.engines.smt.terms import (
     FiniteMap,
@@ -24,14 +24,15 @@ from spectrace.engines.smt.terms import (
     Mask,
     Maybe,
     OneHot,
-    Product,
     SlotList,
     Sym,
     TooLarge,
     at_most,
     equal,
     is_flat,
+    product_of,
 )
+from spectrace.spec.semantics.interpreter import render
 from spectrace.spec.typed import types
 from spectrace.spec.typed.values import Value
 
@@ -56,7 +57,7 @@ class CellReader:
     used: list[Bit] = field(default_factory=list)
 
     def read(self, t: types.Type, active: Bit = True) -> Sym:
-        """A value of type t; its bits are false unless `on`."""
+        """A value of type t; its bits are false unless `active`."""
         start = len(self.used)
         value = self._read(t, active)
         if not isinstance(value, bool | z3.BoolRef):
@@ -74,10 +75,8 @@ class CellReader:
             case types.Option(e):
                 present = self._next(active)
                 return Maybe(present, self.read(e, present))
-            case types.Record(name, fs):
-                return Product(name, tuple(self.read(e, active) for _, e in fs))
-            case types.Tuple(es):
-                return Product(None, tuple(self.read(e, active) for e in es))
+            case types.Record() | types.Tuple():
+                return product_of(t, (self.read(e, active) for e in types.children(t)))
             case types.Union(vs):
                 tags = self._cases([v.name for v in vs], active)
                 variants = {}
@@ -190,8 +189,8 @@ def _bit_positions(t: types.Set) -> dict[Value, int]:
     return {v: i for i, v in enumerate(types.values(t.elem))}
 
 
-def unknown(vars: dict[str, types.Type], prefix: str = "") -> Row:
-    """Unconstrained values of some variables."""
+def declare_row(vars: dict[str, types.Type], prefix: str = "") -> Row:
+    """Fresh bits for the values of some variables. Raises TooLarge."""
     all_names = ((n, k, f"{prefix}{v}{n}") for v, t in vars.items() for n, k in _names(t))
     named = list(islice(all_names, MAX_BITS + 1))  # naming all bits of a huge state would take long
     if len(named) > MAX_BITS:
@@ -207,6 +206,12 @@ def unknown(vars: dict[str, types.Type], prefix: str = "") -> Row:
         spans[v] = range(start, len(reader.used))
     rules = [r for r in reader.rules if r is not True]
     return Row(bits, [k for _, k, _ in named], state, spans, rules, reader.order, reader.origin)
+
+
+def declare_value(t: types.Type, name: str) -> tuple[Sym, Bit]:
+    """A value made of fresh bits, and the condition that they are a valid encoding."""
+    reader = CellReader(variable(f"{name} {i}") for i in count())
+    return reader.read(t), all_of(reader.rules)
 
 
 def _unique_name(name: str, seen: set[str]) -> str:
@@ -235,14 +240,14 @@ def _names(t: types.Type) -> Iterator[tuple[str, str]]:
             yield from _case_names([v.name for v in vs])
             yield from (x for v in vs for x in inner(v.name, v))
         case types.Set(e) if is_flat(t):
-            yield from ((f"[{_text(v)}]", FACT) for v in types.values(e))
+            yield from ((f"[{render(v)}]", FACT) for v in types.values(e))
         case types.Set(e, int(cap)) | types.BagOf(e, int(cap)) | types.Seq(e, int(cap)):
             for i in range(cap):
                 yield f".{i}!", FACT
                 yield from inner(i, e)
         case types.MapOf(k, e):
             for key in types.values(k):
-                yield from ((f"[{_text(key)}]{name}", kind) for name, kind in _names(e))
+                yield from ((f"[{render(key)}]{name}", kind) for name, kind in _names(e))
         case _ if t == types.BOOL:
             yield "", FACT
         case _ if types.card(t) > MAX_CASES:
@@ -255,13 +260,7 @@ def _case_names(keys: list[Any]) -> Iterator[tuple[str, str]]:
     if len(keys) <= 2:  # one value needs no bit, and two values need one
         keys = keys[1:]
     for key in keys:
-        yield f"={_text(key)}", NEGATIVE if isinstance(key, int) and key < 0 else CASE
-
-
-def _text(v: Value) -> str:
-    from spectrace.spec.semantics.interpreter import render
-
-    return render(v)
+        yield f"={render(key)}", NEGATIVE if isinstance(key, int) and key < 0 else CASE
 
 
 # encoding values as bits
@@ -270,7 +269,7 @@ def _text(v: Value) -> str:
 def _bits(
     t: types.Type, v: Any, active: Bit, origin: dict[int, tuple[Sym, list[Bit]]]
 ) -> Iterator[Bit]:
-    """The bits of a value of type t, all false unless `on`."""
+    """The bits of a value of type t, all false unless `active`."""
     decoded, original_bits = origin.get(id(v), (None, []))
     if decoded is v:
         yield from (both(active, bit) for bit in original_bits)
@@ -284,12 +283,9 @@ def _bits(
             present = both(active, v.present)
             yield present
             yield from inner(e, v.payload, present)
-        case types.Record(_, fs):
-            yield from (
-                b for (_, e), x in zip(fs, v.parts, strict=True) for b in inner(e, x, active)
-            )
-        case types.Tuple(es):
-            yield from (b for e, x in zip(es, v.parts, strict=True) for b in inner(e, x, active))
+        case types.Record() | types.Tuple():
+            for e, part in zip(types.children(t), v.parts, strict=True):
+                yield from inner(e, part, active)
         case types.Union(vs):
             tags = {n: both(active, tag) for n, (tag, _) in v.variants.items()}
             yield from _case_bits([r.name for r in vs], tags, active)

@@ -23,9 +23,11 @@ from spectrace.engines.replay import (
 )
 from spectrace.engines.results import LocatedError, Trace
 from spectrace.engines.smt import plan as p
+from spectrace.engines.smt.bits import is_true_in
 from spectrace.engines.smt.cells import FACT, NEGATIVE
 from spectrace.engines.smt.induction import Induction
 from spectrace.engines.smt.plan import Query
+from spectrace.engines.smt.timeouts import check
 from spectrace.spec.typed.instance import Instance
 from spectrace.spec.typed.ir import Let
 from spectrace.spec.typed.model import Property
@@ -48,7 +50,7 @@ class Minimiser:
         self.induction = induction
         self.query = query
         self.end = time.perf_counter() + seconds
-        self.solver = induction.fresh()
+        self.solver = induction.make_solver()
         self.solver.add(induction.condition(query))
         t = induction.template
         self.row = t.row(0)
@@ -57,7 +59,7 @@ class Minimiser:
         self.negative = [b for b, k in zip(self.row, t.pre.kinds, strict=True) if k == NEGATIVE]
         self.model: z3.ModelRef | None = None
 
-    def smallest(self) -> tuple[z3.ModelRef | None, bool]:
+    def run(self) -> tuple[z3.ModelRef | None, bool]:
         """A model (None if there was no time), and whether it is known to be the smallest."""
         if not self._sat():
             return None, False
@@ -74,17 +76,13 @@ class Minimiser:
         left = self.end - time.perf_counter()
         if left <= 0:
             return None
-        self.solver.set("timeout", max(1, int(left * 1000)))
-        answer = self.solver.check(*more)
-        if answer == z3.unknown and "keyboard" in self.solver.reason_unknown():
-            raise KeyboardInterrupt
+        answer = check(self.solver, left, *more, end=self.end)
         if answer == z3.sat:
             self.model = self.solver.model()
         return None if answer == z3.unknown else bool(answer == z3.sat)
 
     def _is_true(self, b: z3.BoolRef) -> bool:
-        assert self.model is not None
-        return bool(z3.is_true(self.model.eval(b, model_completion=True)))
+        return is_true_in(self.model, b)
 
     def _minimise_facts(self) -> bool:
         """Minimises the number of facts, and asserts it."""
@@ -110,9 +108,9 @@ class Minimiser:
         return True
 
 
-def find(induction: Induction, query: Query, seconds: float = 10.0) -> Cti | None:
+def find_cti(induction: Induction, query: Query, seconds: float = 10.0) -> Cti | None:
     """The smallest counterexample that can be found in this time. Raises Disagreement (a bug)."""
-    model, minimal = Minimiser(induction, query, seconds).smallest()
+    model, minimal = Minimiser(induction, query, seconds).run()
     if model is None:
         return None
     template = induction.template
@@ -130,15 +128,16 @@ def _confirm(instance: Instance, cti: Cti) -> Cti:
     Raises Disagreement.
     """
     query = cti.query
-    states = [cti.trace.initial, *(step.state for step in cti.trace.steps)]
+    states = cti.trace.states
     if query.kind in (p.PRESERVED, p.STEP):
         assumed_states = states[:-1]
     elif query.kind in (p.INITIALLY, p.IMPLIED):
         assumed_states = []
     else:
         assumed_states = states
+    hypotheses = [x for x in instance.properties if x.kind in ("invariant", "lemma")]
     for state in assumed_states:
-        for lemma in _hypothesis(instance):
+        for lemma in hypotheses:
             if evaluate_property(instance, lemma, state) is not True:
                 raise Disagreement(f"{lemma.name} should hold before the step, but does not")
 
@@ -162,7 +161,7 @@ def _confirm(instance: Instance, cti: Cti) -> Cti:
             f"the solver refutes {query.kind} {query.target or ''}, "
             "the reference interpreter does not"
         )
-    return Cti(query, cti.trace, cti.minimal, errors[0] if errors else None)
+    return replace(cti, fault=errors[0] if errors else None)
 
 
 def find_property(instance: Instance, name: str | None) -> Property | None:
@@ -177,7 +176,3 @@ def find_property(instance: Instance, name: str | None) -> Property | None:
     for part in reversed(parts[:-1]):
         expr = Let(expr.type, "#mapping", part.expr, expr)
     return replace(parts[0], expr=expr)
-
-
-def _hypothesis(instance: Instance) -> list[Property]:
-    return [x for x in instance.properties if x.kind in ("invariant", "lemma")]

@@ -79,6 +79,8 @@ _symbol = _c_function("Z3_mk_string_symbol", c_void_p, c_char_p)
 _constant = _c_function("Z3_mk_const", c_void_p, Symbol, Sort)
 _substitute = _c_function("Z3_substitute", c_void_p, Ast, c_uint, ASTS, ASTS)
 _BOOL = z3.BoolSort()
+_TRUE = z3.BoolVal(True)
+TRUE_ADDRESS = _TRUE.ast.value  # Z3 shares equal terms, so comparing addresses suffices
 
 
 class _DirectBoolean(z3.BoolRef):  # type: ignore[misc]

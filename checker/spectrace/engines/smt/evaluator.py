@@ -4,16 +4,16 @@ from __future__ import annotations
 
 import z3
 
-from spectrace.base.deadline import TimeLimitExceeded, enforce_deadline, seconds_left
+from spectrace.base.deadline import TimeLimitExceeded, enforce_deadline
 from spectrace.base.fast_dataclass import dataclass
 from spectrace.engines.results import State
-from spectrace.engines.smt.bits import Bit, any_of
+from spectrace.engines.smt.bits import Bit, any_of, is_true_in, term
 from spectrace.engines.smt.direct import variable
 from spectrace.engines.smt.expr import FiniteExpressions
-from spectrace.engines.smt.template import Template, term
+from spectrace.engines.smt.template import Template
+from spectrace.engines.smt.timeouts import is_satisfiable
 from spectrace.spec.lower.lowering import lower
 from spectrace.spec.typed.instance import Instance
-from spectrace.spec.typed.ir import Const
 
 
 @dataclass(frozen=True)
@@ -61,27 +61,20 @@ class SymbolicEvaluator:
 
     def __call__(self, state: State, end: float | None = None) -> SymbolicEvaluation:
         """Raises NotAState, and TimeLimitExceeded if there is no answer by `end`."""
-        bits = zip(self.template.pre.bits, self.negated, self.bits(state), strict=True)
-        if end is not None:
-            self.solver.set("timeout", max(1, int(1000 * seconds_left(end))))
-        answer = self.solver.check([b if on else off for b, off, on in bits])
-        if answer == z3.unknown:
-            if "keyboard" in self.solver.reason_unknown():
-                raise KeyboardInterrupt
-            raise TimeLimitExceeded
-        if answer == z3.unsat:
+        bits = zip(self.template.pre.bits, self.negated, self._encode(state), strict=True)
+        if not is_satisfiable(self.solver, end, [b if on else off for b, off, on in bits]):
             raise NotAState
         model = self.solver.model()
-        values = [bool(z3.is_true(model.eval(name))) for name in self.names]
+        values = [is_true_in(model, name) for name in self.names]
         of_actions = values[self.predicates :]  # empty if the actions were not encoded
         return SymbolicEvaluation(values[: self.predicates], of_actions[:-1], any(of_actions[-1:]))
 
-    def bits(self, state: State) -> list[Bit]:
+    def _encode(self, state: State) -> list[Bit]:
         """The bits of a state in the template."""
         here = FiniteExpressions({})
         t = self.template
         return [
             b
             for v, kind in t.program.vars.items()
-            for b in t.pre.write(v, kind, here.value(Const(kind, state[v]), {}))
+            for b in t.pre.write(v, kind, here.constant(kind, state[v]))
         ]

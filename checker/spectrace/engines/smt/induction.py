@@ -17,15 +17,18 @@ import z3
 
 from spectrace.engines.smt import direct
 from spectrace.engines.smt import plan as p
-from spectrace.engines.smt.bits import Bit, all_of, any_of, both, negation, same
+from spectrace.engines.smt.bits import Bit, all_of, any_of, both, negation, same, term
 from spectrace.engines.smt.initial import check_initial_values
 from spectrace.engines.smt.plan import Answered, ProofPlan, Query
-from spectrace.engines.smt.rules import initial_faults
-from spectrace.engines.smt.template import FaultRule, Template, term
+from spectrace.engines.smt.rules import FaultRule, initial_faults
+from spectrace.engines.smt.template import Template
 from spectrace.engines.smt.timeouts import check, status_of
 from spectrace.spec.lower.lowering import lower
 from spectrace.spec.typed.instance import Instance
 from spectrace.spec.typed.ir import ErrorKind
+
+# A proof for any size has no capacities, not even that of the network.
+CAPACITY_ERRORS = (ErrorKind.OVERFLOW, ErrorKind.NETWORK_FULL)
 
 
 class Induction:
@@ -33,8 +36,8 @@ class Induction:
 
     k: the induction depth (1: plain induction).
     deadlock: whether to check for deadlocks.
-    full: whether a send into a full network is an error (in proofs for any size it is not).
-    roomy: whether to assume that inferred capacities suffice; otherwise an overflow is an error.
+    ignored: the errors that are assumed not to happen; by default, that an inferred capacity is
+        exceeded.
     """
 
     def __init__(
@@ -42,15 +45,13 @@ class Induction:
         instance: Instance,
         k: int = 1,
         deadlock: bool = True,
-        full: bool = True,
-        roomy: bool = True,
+        ignored: tuple[ErrorKind, ...] = (ErrorKind.OVERFLOW,),
     ) -> None:
         self.instance = instance
         self.k = k
-        self.full = full
-        self.roomy = roomy
+        self.ignored = ignored
         self.template = Template(lower(instance))
-        self.plan: ProofPlan = p.plan(self.template.program, deadlock)
+        self.plan: ProofPlan = p.make_plan(self.template.program, deadlock)
         t = self.template
         self._bad: dict[str, Bit] = {}
         for b in (*t.bad_states, *t.bad_steps):
@@ -72,14 +73,14 @@ class Induction:
         """A lemma or invariant holds in the first state."""
         return self.template.at(self.good((name,)), 0)
 
-    def bare(self, q: Query) -> z3.BoolRef:
+    def bare_condition(self, q: Query) -> z3.BoolRef:
         """Like `condition` for k = 1, but without the lemmas and invariants as hypotheses."""
         t = self.template
         return self._condition(replace(q, given=()), t.at(t.inside, 0))
 
     def condition(self, q: Query) -> z3.BoolRef:
         """The condition that must be unsatisfiable."""
-        return self._condition(q, self.hypothesis())
+        return self._condition(q, self.hypothesis)
 
     def _condition(self, q: Query, hypothesis: z3.BoolRef) -> z3.BoolRef:
         t = self.template
@@ -95,9 +96,9 @@ class Induction:
                 )
             case p.PRESERVED:
                 after = z3.And(t.at(t.inside, self.k), t.at(self._violation(q), self.k))
-                return z3.And(hypothesis, self.takes(q), after)
+                return z3.And(hypothesis, self._takes(q), after)
             case p.STEP:
-                return z3.And(hypothesis, self.takes(q), t.at(self._violation(q), last))
+                return z3.And(hypothesis, self._takes(q), t.at(self._violation(q), last))
             case p.FAULT:
                 return z3.And(hypothesis, t.at(any_of(f.guard for f in self.faults(q)), last))
             case p.DEFINED:
@@ -119,11 +120,9 @@ class Induction:
             return any_of(b.when for b in self.template.bad_states if b.property == q.target)
         return self.bad(q.target)
 
-    def hypothesis(self) -> z3.BoolRef:
-        return self._hypothesis
-
     @cached_property
-    def _hypothesis(self) -> z3.BoolRef:
+    def hypothesis(self) -> z3.BoolRef:
+        """The first k states are distinct, and satisfy the bound and all properties."""
         t = self.template
         good = both(t.inside, self.good((*self.plan.lemmas, *self.plan.invariants)))
         moved = [t.at(t.moves, i) for i in range(self.k - 1)]
@@ -138,35 +137,27 @@ class Induction:
             pairs = zip(self.template.row(i), self.template.row(j), strict=True)
             yield term(any_of(negation(same(a, b)) for a, b in pairs))
 
-    def takes(self, q: Query) -> z3.BoolRef:
+    def _takes(self, q: Query) -> z3.BoolRef:
         assert q.action is not None
         return self.template.at(self.template.action(q.action), self.k - 1)
 
+    @cached_property
     def background(self) -> list[z3.BoolRef]:
         """Every path consists of states and steps between them."""
-        return list(self._background)
-
-    @cached_property
-    def _background(self) -> list[z3.BoolRef]:
         t = self.template
         relation = [term(b) for b in t.relation]
         steps = direct.connect(direct.make_and, [b.ast.value for b in relation])
         return [t.at(t.is_state, 0), *(t.at(steps, i) for i in range(self.k))]
 
-    def faults(self, q: Query) -> Iterator[FaultRule]:
+    def faults(self, q: Query) -> list[FaultRule]:
         """The paths on which the query's action has an evaluation error."""
-        for fault in self.template.faults:
-            if fault.action != q.action:
-                continue
-            if self.roomy and fault.site.kind is ErrorKind.OVERFLOW:
-                continue
-            if self.full or fault.site.kind is not ErrorKind.NETWORK_FULL:
-                yield fault
+        faults = self.template.faults
+        return [x for x in faults if x.action == q.action and x.site.kind not in self.ignored]
 
-    def trivial(self, q: Query) -> bool:
+    def is_trivial(self, q: Query) -> bool:
         """Is the query proved without the solver?"""
         if q.kind == p.FAULT:
-            return not any(True for _ in self.faults(q))
+            return not self.faults(q)
         return (
             q.kind in (p.INITIALLY, p.IMPLIED, p.PRESERVED, p.STEP) and self._violation(q) is False
         )
@@ -193,13 +184,13 @@ class Induction:
         t = self.template
         overflows = any_of(f.guard for f in t.faults if f.site.kind is ErrorKind.OVERFLOW)
         overflows_at_end = t.at(overflows, self.k - 1)
-        solver = self.fresh()
-        solver.add(self.hypothesis(), overflows_at_end)
+        solver = self.make_solver()
+        solver.add(self.hypothesis, overflows_at_end)
         return bool(check(solver, timeout or None) == z3.unsat)
 
-    def fresh(self) -> z3.Solver:
+    def make_solver(self) -> z3.Solver:
         solver = z3.SolverFor("QF_FD")
-        solver.add(self.background())
+        solver.add(self.background)
         return solver
 
     def ask(self, q: Query, timeout: float | None = None) -> Answered:
@@ -209,9 +200,9 @@ class Induction:
         if q.kind == p.START:
             defined = check_initial_values(self.template.program, timeout)
             return Answered(q, "proved" if defined else "unknown", time.perf_counter() - started)
-        if self.trivial(q):
+        if self.is_trivial(q):
             return Answered(q, "proved", 0.0)
-        self._solver = self._solver or self.fresh()
+        self._solver = self._solver or self.make_solver()
         self._query_count += 1
         name = z3.Bool(f"ask {self._query_count}")
         self._solver.add(z3.Implies(name, self.condition(q)))

@@ -5,12 +5,13 @@ Such an error leaves no state, so the other queries, which are all about states,
 
 from __future__ import annotations
 
+from functools import partial
+
 import z3
 
 from spectrace.engines.replay import Disagreement
-from spectrace.engines.smt.bits import Bit, any_of
+from spectrace.engines.smt.bits import any_of, is_true_in, term
 from spectrace.engines.smt.rules import ExecutionPath, initial_faults
-from spectrace.engines.smt.template import term
 from spectrace.engines.smt.terms import plain
 from spectrace.engines.smt.timeouts import check
 from spectrace.spec.lower.program import Program
@@ -39,10 +40,7 @@ def check_initial_values(program: Program, timeout: float | None) -> bool:
 
 def _replay(program: Program, faults: list[ExecutionPath], model: z3.ModelRef) -> None:
     """Lets the reference interpreter make the choices of a model, which lead to an error."""
-
-    def is_true(bit: Bit) -> bool:
-        return bool(z3.is_true(model.eval(term(bit), model_completion=True)))
-
+    is_true = partial(is_true_in, model)
     path = next(path for path in faults if is_true(path.guard))
 
     def pick(var: Var, process: Value, options: list[Value]) -> list[Value]:

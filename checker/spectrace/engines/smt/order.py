@@ -12,13 +12,13 @@ from functools import cached_property
 
 import z3
 
-from spectrace.engines.smt.bits import Bit, all_of, any_of, either, negation
-from spectrace.engines.smt.template import SymbolRenaming, Template, term
+from spectrace.engines.smt.bits import Bit, all_of, any_of, either, negation, term
+from spectrace.engines.smt.template import SymbolRenaming, Template
 from spectrace.spec.typed.symmetry import fixed_identities
 from spectrace.spec.typed.values import Id
 
 
-def demand(xs: list[Id]) -> tuple[int, int]:
+def count_in_use(xs: list[Id]) -> tuple[int, int]:
     """How many identities of a sort are in use around a step that chooses xs.
 
     Returns how many must be in use before the step, so that xs skips none, and the least number in
@@ -64,7 +64,7 @@ class Order:
         provided_by: dict[tuple[str, int], list[Bit]] = {c: [] for c in self.counts}
         for rule, selected in zip(self.template.rules, self.template.selectors, strict=True):
             for sort in {x.sort for x in rule.chosen}:
-                before, after = demand([x for x in rule.chosen if x.sort == sort])
+                before, after = count_in_use([x for x in rule.chosen if x.sort == sort])
                 if before:
                     needed_by[sort, before].append(selected)
                 for n in range(1, after + 1):

@@ -106,7 +106,7 @@ class Named(Protocol):
     def process(self) -> str | None: ...
 
 
-def distinct(actions: Sequence[Named]) -> list[str]:
+def name_actions(actions: Sequence[Named]) -> list[str]:
     """A unique name for each action: several handlers of a message have the same name."""
     counts = Counter(a.name for a in actions)
     names = [
@@ -121,7 +121,7 @@ def distinct(actions: Sequence[Named]) -> list[str]:
     return names
 
 
-def plan(program: Program, deadlock: bool) -> ProofPlan:
+def make_plan(program: Program, deadlock: bool) -> ProofPlan:
     """The plan for a program."""
 
     def names(kind: str) -> tuple[str, ...]:

@@ -12,6 +12,7 @@ from dataclasses import field, replace
 
 from spectrace.base.fast_dataclass import dataclass
 from spectrace.engines.smt.bits import Bit, all_of, both, either, negation
+from spectrace.engines.smt.cells import declare_value
 from spectrace.engines.smt.expr import Env, FiniteExpressions
 from spectrace.engines.smt.terms import (
     Mask,
@@ -118,7 +119,7 @@ class RuleBuilder:
         domain = here.value(s.domain, path.env)
         flat = isinstance(domain, Mask) and is_flat(s.domain.type)  # then each choice is a constant
         for in_domain, x in here.each(s.domain.type, domain):
-            chosen = (*path.chosen, *identities(constant_value(x))) if flat else path.chosen
+            chosen = (*path.chosen, *_find_identities(constant_value(x))) if flat else path.chosen
             yield replace(
                 path, guard=both(path.guard, in_domain), env={**path.env, s.name: x}, chosen=chosen
             )
@@ -166,7 +167,7 @@ class RuleBuilder:
             return
         a, b = ends
         written = a.written | b.written
-        state = {**path.state, **{v: _merge(condition, a.state[v], b.state[v]) for v in written}}
+        state = {**path.state, **{v: merge(condition, a.state[v], b.state[v]) for v in written}}
         yield ExecutionPath(either(a.guard, b.guard), state, path.env, written, path.chosen)
 
     def _for_all(self, s: ForAll, path: ExecutionPath, here: FiniteExpressions) -> ExecutionPath:
@@ -182,7 +183,7 @@ class RuleBuilder:
                 continue
             (end,) = ends
             state = {
-                v: _merge(in_domain, end.state[v], x) if v in end.written else x
+                v: merge(in_domain, end.state[v], x) if v in end.written else x
                 for v, x in path.state.items()
             }
             path = ExecutionPath(
@@ -191,7 +192,7 @@ class RuleBuilder:
         return path
 
 
-def identities(v: Value) -> Iterator[Id]:
+def _find_identities(v: Value) -> Iterator[Id]:
     """The identities in a value by position, so that the order does not depend on their names.
 
     Skips sets and maps.
@@ -200,11 +201,7 @@ def identities(v: Value) -> Iterator[Id]:
         yield v
     elif isinstance(v, Rec | tuple):
         for part in v.values if isinstance(v, Rec) else v:
-            yield from identities(part)
-
-
-def _merge(c: Bit, a: Sym, b: Sym) -> Sym:
-    return a if a is b else merge(c, a, b)
+            yield from _find_identities(part)
 
 
 def _has_single_path(body: tuple[Stmt, ...]) -> bool:
@@ -217,7 +214,7 @@ def _has_single_path(body: tuple[Stmt, ...]) -> bool:
     return True
 
 
-def rules(program: Program, state: dict[str, Sym]) -> tuple[list[Rule], list[FaultRule]]:
+def build_rules(program: Program, state: dict[str, Sym]) -> tuple[list[Rule], list[FaultRule]]:
     """All rules of a program over a state, and all its faults."""
     all_rules: list[Rule] = []
     faults: list[FaultRule] = []
@@ -232,7 +229,7 @@ def rules(program: Program, state: dict[str, Sym]) -> tuple[list[Rule], list[Fau
     return all_rules, faults
 
 
-class _InitialRunner(RuleBuilder):
+class _InitialBuilder(RuleBuilder):
     """Runs the initial statements.
 
     A choice becomes a solver variable instead of a fork, since processes choose independently.
@@ -252,19 +249,19 @@ class _InitialRunner(RuleBuilder):
             yield from super()._step(s, path)
             return
         here = FiniteExpressions(path.state)
-        unknown, rule = here.declare(s.type, f"{self.prefix}.{s.name}")
+        unknown, rule = declare_value(s.type, f"{self.prefix}.{s.name}")
         self.rules += [rule, here.set_member(unknown, here.value(s.domain, path.env))]
         yield replace(path, env={**path.env, s.name: unknown})
 
 
-def initial(
+def run_initial(
     program: Program, body: Sequence[Stmt] | None = None
 ) -> tuple[dict[str, Sym], list[Bit]]:
     """The initial state, and the constraints on its choices.
 
     body: if given, only these initial statements are run.
     """
-    runner = _InitialRunner(program.vars)
+    runner = _InitialBuilder(program.vars)
     start = _start_path(program)
     ends = list(runner.run(program.initial if body is None else tuple(body), start))
     if not ends:
@@ -281,6 +278,6 @@ def initial_faults(program: Program) -> list[ExecutionPath]:
     """The paths on which an initial value has an error, each with the values chosen before it."""
     if not any(isinstance(s, Check) for s in program.initial):
         return []
-    runner = _InitialRunner(program.vars, "before a fault")
+    runner = _InitialBuilder(program.vars, "before a fault")
     list(runner.run(program.initial, _start_path(program)))
     return [path for path in runner.failed if path.guard is not False]

@@ -1,6 +1,6 @@
 """Answers queries in several processes, each query with a time-out.
 
-Children are forked after the queries have been encoded, and call `ask(query, timeout)`. A child
+Children are forked after the queries have been encoded, and call `ask(query)`. A child
 that exceeds its time is killed and replaced; the answer to its query is "unknown".
 """
 
@@ -21,7 +21,7 @@ import z3
 from spectrace.base.deadline import memory_in_use, memory_limit, suspend_limits
 from spectrace.engines.smt.plan import Answered, Query
 
-Ask = Callable[[Query, float | None], Answered]
+Ask = Callable[[Query], Answered]
 POLL_SECONDS = 0.1  # seconds between two checks of children and memory
 GRACE = 2.0  # seconds after its time-out until a child is killed
 
@@ -44,7 +44,7 @@ class _Child:
         self.pipe.close()
 
 
-def answers(
+def answer_all(
     queries: list[Query],
     ask: Ask,
     jobs: int = 1,
@@ -54,18 +54,18 @@ def answers(
 ) -> Iterator[Answered]:
     """Yields the answers as they arrive.
 
-    timeout: seconds for each query.
+    timeout: seconds after which a child is killed; `ask` should give up before.
     end: the overall deadline, by `time.perf_counter`.
     memory: additional bytes for all children together.
     """
     jobs = min(jobs, len(queries) // 4)  # starting a child takes longer than a few queries
     if jobs < 2 or "fork" not in multiprocessing.get_all_start_methods():
-        yield from (ask(q, timeout) for q in queries)
+        yield from (ask(q) for q in queries)
         return
     pending = list(reversed(queries))
     memory = None if memory is None else memory // jobs
     with suspend_limits():
-        children = [_start(ask, timeout, memory) for _ in range(jobs)]
+        children = [_start(ask, memory) for _ in range(jobs)]
         try:
             while pending or any(child.query for child in children):
                 if end is not None and time.perf_counter() > end:
@@ -94,17 +94,16 @@ def _collect(
         if child.query is None:
             continue
         spent = time.perf_counter() - child.since
+        is_lost = (timeout is not None and spent > timeout + GRACE) or time.perf_counter() > latest
         try:
             answer = child.pipe.recv() if child.pipe.poll() else None
         except (EOFError, OSError):  # the child was killed, or ran out of memory
+            answer = None
+            is_lost = True
+        if answer is None and is_lost:
             answer = Answered(child.query, "unknown", spent)
             child.kill()
-            children[i] = _start(ask, timeout, memory)
-        late = (timeout is not None and spent > timeout + GRACE) or time.perf_counter() > latest
-        if answer is None and late:
-            answer = Answered(child.query, "unknown", spent)
-            child.kill()
-            children[i] = _start(ask, timeout, memory)
+            children[i] = _start(ask, memory)
         if isinstance(answer, Exception):
             raise answer
         if answer is not None:
@@ -112,19 +111,17 @@ def _collect(
             yield answer
 
 
-def _start(ask: Ask, timeout: float | None, memory: int | None) -> _Child:
+def _start(ask: Ask, memory: int | None) -> _Child:
     context = multiprocessing.get_context("fork")
     ours, theirs = context.Pipe()
-    process = context.Process(
-        target=_serve, args=(theirs, ask, timeout, os.getpid(), memory), daemon=True
-    )
+    process = context.Process(target=_serve, args=(theirs, ask, os.getpid(), memory), daemon=True)
     process.start()
     theirs.close()
     return _Child(process, ours)
 
 
 @contextmanager
-def interrupted_beyond(memory: int | None) -> Iterator[None]:
+def interrupt_beyond(memory: int | None) -> Iterator[None]:
     """Within the block, interrupts the solver once the process has grown by `memory` bytes.
 
     This needs a thread, as signals do not reach a running solver.
@@ -149,7 +146,7 @@ def interrupted_beyond(memory: int | None) -> Iterator[None]:
         watcher.join()  # it must not interrupt the next proof
 
 
-def ends_with(parent: int, memory: int | None = None) -> None:
+def exit_with_parent(parent: int, memory: int | None = None) -> None:
     """Makes this process exit when its parent does, or when it has grown by `memory` bytes.
 
     A parent that is killed cannot stop its children.
@@ -164,16 +161,14 @@ def ends_with(parent: int, memory: int | None = None) -> None:
     threading.Thread(target=watch, daemon=True).start()
 
 
-def _serve(
-    pipe: Connection, ask: Ask, timeout: float | None, parent: int, memory: int | None
-) -> None:
+def _serve(pipe: Connection, ask: Ask, parent: int, memory: int | None) -> None:
     """The loop of a child. Exceptions of `ask` are raised again in the parent."""
-    ends_with(parent, memory)
+    exit_with_parent(parent, memory)
     try:
         while True:
             query = pipe.recv()
             try:
-                pipe.send(ask(query, timeout))
+                pipe.send(ask(query))
             except Exception as error:
                 pipe.send(RuntimeError(f"{type(error).__name__}: {error}"))
     except (EOFError, OSError, KeyboardInterrupt):

@@ -7,7 +7,6 @@ nothing; so the relation never constrains the state before.
 
 from __future__ import annotations
 
-from dataclasses import field
 from functools import cached_property
 from itertools import pairwise
 
@@ -16,20 +15,25 @@ from z3.z3core import Z3_substitute
 
 from spectrace.base.fast_dataclass import dataclass
 from spectrace.engines.results import State
-from spectrace.engines.smt.always import always
-from spectrace.engines.smt.bits import Bit, all_of, any_of, both, either, negation, same
-from spectrace.engines.smt.cells import Row, unknown
+from spectrace.engines.smt.always import list_builtin_invariants
+from spectrace.engines.smt.bits import (
+    Bit,
+    all_of,
+    any_of,
+    both,
+    either,
+    is_true_in,
+    negation,
+    same,
+    term,
+)
+from spectrace.engines.smt.cells import declare_row
 from spectrace.engines.smt.direct import CONTEXT, variable
 from spectrace.engines.smt.expr import FiniteExpressions
-from spectrace.engines.smt.rules import FaultRule, Rule, initial, rules
+from spectrace.engines.smt.rules import FaultRule, Rule, build_rules, run_initial
 from spectrace.engines.smt.terms import plain
 from spectrace.spec.lower.program import ErrorSite, Program, StateCheck, StepCheck
 from spectrace.spec.typed.ranks import STEP_RANK
-
-
-def term(b: Bit) -> z3.BoolRef:
-    """A bit as a Z3 term."""
-    return z3.BoolVal(b) if isinstance(b, bool) else b
 
 
 class SymbolRenaming:
@@ -59,17 +63,15 @@ class Bad:
     action: int | None = None
 
 
-@dataclass
 class Template:
     """The terms of one program, over `pre`, `post` and `selectors`."""
 
-    program: Program
-    pre: Row = field(init=False)
-    post: Row = field(init=False)
-
-    def __post_init__(self) -> None:
-        self.pre = unknown(self.program.vars)
-        self.post = unknown(self.program.vars, "next ")
+    def __init__(self, program: Program) -> None:
+        self.program = program
+        self.pre = declare_row(program.vars)
+        self.post = declare_row(program.vars, "next ")
+        self._steps: dict[int, SymbolRenaming] = {}
+        self._rows: dict[int, list[z3.BoolRef]] = {}
         self._here = FiniteExpressions(self.pre.state)
         self._step = FiniteExpressions(self.pre.state, self.post.state)
 
@@ -77,7 +79,7 @@ class Template:
 
     @cached_property
     def _rules_and_faults(self) -> tuple[list[Rule], list[FaultRule]]:
-        return rules(self.program, self.pre.state)
+        return build_rules(self.program, self.pre.state)
 
     @property
     def rules(self) -> list[Rule]:
@@ -104,12 +106,12 @@ class Template:
     @cached_property
     def is_state(self) -> Bit:
         """The `pre` bits encode a valid state that satisfies the invariants in always.py."""
-        return all_of([*self.pre.rules, *always(self.program, self.pre.state)])
+        return all_of([*self.pre.rules, *list_builtin_invariants(self.program, self.pre.state)])
 
     @cached_property
     def is_initial(self) -> Bit:
-        state, rule = initial(self.program)
-        return all_of([*rule, *(self._has_value(v, state[v]) for v in self.program.vars)])
+        state, conditions = run_initial(self.program)
+        return all_of([*conditions, *(self._has_value(v, state[v]) for v in self.program.vars)])
 
     def _has_value(self, var: str, value: object) -> Bit:
         positions = self.pre.spans[var]
@@ -238,19 +240,11 @@ class Template:
             self._steps[step] = SymbolRenaming(self._names, new)
         return self._steps[step]
 
-    @cached_property
-    def _steps(self) -> dict[int, SymbolRenaming]:
-        return {}
-
     def row(self, n: int) -> list[z3.BoolRef]:
         """The bits of state n of a path."""
         if n not in self._rows:
             self._rows[n] = [variable(f"{n} {name}") for name in self._bit_names]
         return self._rows[n]
-
-    @cached_property
-    def _rows(self) -> dict[int, list[z3.BoolRef]]:
-        return {}
 
     @cached_property
     def _bit_names(self) -> list[str]:
@@ -259,7 +253,7 @@ class Template:
     def action_taken(self, model: z3.ModelRef, step: int) -> int:
         """The index of the action that a model takes at this step."""
         selectors = zip(self.rules, self.selected(step), strict=True)
-        return next(rule.action for rule, bit in selectors if z3.is_true(model.eval(bit)))
+        return next(rule.action for rule, bit in selectors if is_true_in(model, bit))
 
     def selected(self, step: int) -> list[z3.BoolRef]:
         first = 2 * len(self.pre.bits)
@@ -270,29 +264,20 @@ class Template:
     def state(self, model: z3.ModelRef, n: int) -> State:
         """State n of a path in a model of Z3."""
         bits = zip(self._bit_names, self.row(n), strict=True)
-        values = {name: z3.is_true(model.eval(bit, model_completion=True)) for name, bit in bits}
-        return self.plain(values)
+        values = {name: is_true_in(model, bit) for name, bit in bits}
+        return self.decode(values)
 
-    def plain(self, values: dict[str, bool]) -> State:
+    def decode(self, values: dict[str, bool]) -> State:
         """Decodes a state from the value of each bit, by its name."""
-        is_true = _Evaluator(values)
+
+        def is_true(b: Bit) -> bool:  # `pre.state` has only bits, negations and conjunctions
+            if isinstance(b, bool):
+                return b
+            if z3.is_not(b):
+                return not is_true(b.arg(0))
+            return all(map(is_true, b.children())) if z3.is_and(b) else values[b.decl().name()]
+
         return {var: plain(is_true, value) for var, value in self.pre.state.items()}
-
-
-class _Evaluator:
-    """Evaluates the terms that a decoded row consists of: bits, negations and conjunctions."""
-
-    def __init__(self, on: dict[str, bool]) -> None:
-        self.on = on
-
-    def __call__(self, b: Bit) -> bool:
-        if isinstance(b, bool):
-            return b
-        if z3.is_not(b):
-            return not self(b.arg(0))
-        if z3.is_and(b):
-            return all(self(c) for c in b.children())
-        return self.on[b.decl().name()]
 
 
 def _at_most_one(bits: list[z3.BoolRef], seen: list[z3.BoolRef]) -> list[Bit]:
@@ -300,6 +285,3 @@ def _at_most_one(bits: list[z3.BoolRef], seen: list[z3.BoolRef]) -> list[Bit]:
     constraints: list[Bit] = [either(negation(b), s) for b, s in zip(bits, seen, strict=False)]
     constraints += [either(negation(a), b) for a, b in pairwise(seen)]
     return constraints + [negation(both(s, b)) for s, b in zip(seen, bits[1:], strict=True)]
-
-
-__all__ = ["Bad", "FaultRule", "Template", "term"]

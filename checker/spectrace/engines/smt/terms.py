@@ -10,6 +10,8 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Iterator
 from typing import Any
 
+import z3
+
 from spectrace.base.fast_dataclass import dataclass
 from spectrace.engines.smt.bits import (
     Bit,
@@ -117,6 +119,11 @@ def is_flat(t: types.Type) -> bool:
         return True
 
 
+def product_of(t: types.Type, parts: Iterable[Sym]) -> Product:
+    """The record or tuple of type t with these parts."""
+    return Product(t.name if isinstance(t, types.Record) else None, tuple(parts))
+
+
 def arbitrary(t: types.Type) -> Sym:
     """An arbitrary value of a type."""
     match t:
@@ -124,17 +131,15 @@ def arbitrary(t: types.Type) -> Sym:
             return False
         case types.Option(e):
             return Maybe(False, arbitrary(e))
-        case types.Record(name, fs):
-            return Product(name, tuple(arbitrary(e) for _, e in fs))
-        case types.Tuple(es):
-            return Product(None, tuple(map(arbitrary, es)))
+        case types.Record() | types.Tuple():
+            return product_of(t, map(arbitrary, types.children(t)))
         case types.Set() | types.BagOf():
             return Mask({}) if is_flat(t) else SlotList((), isinstance(t, types.BagOf))
         case types.MapOf(k, e):
             return FiniteMap({x: arbitrary(e) for x in types.values(k)})
         case types.Seq(e):
             return FiniteSequence(OneHot({0: True}), (), e)
-    return FiniteUnion({}) if hasattr(t, "variants") else OneHot({})
+    return FiniteUnion({}) if isinstance(t, types.Union) else OneHot({})
 
 
 def one_hot(pairs: Iterable[tuple[Any, Bit]]) -> OneHot:
@@ -179,9 +184,11 @@ def count(bits: Iterable[Bit]) -> OneHot:
 
 def merge(c: Bit, a: Sym, b: Sym) -> Sym:
     """a if c else b, part by part."""
+    if a is b:
+        return a
     if isinstance(c, bool):
         return a if c else b
-    if _is_bit(a):
+    if isinstance(a, bool | z3.BoolRef):
         return if_then_else(c, a, b)
     return _mux([(c, a), (negation(c), b)])
 
@@ -246,12 +253,6 @@ def _mux_slot(i: int, choices: list[tuple[Bit, Any]]) -> tuple[Bit, Any]:
 
 
 # equality
-
-
-def _is_bit(v: Sym) -> bool:
-    return not isinstance(
-        v, OneHot | Maybe | Product | FiniteUnion | Mask | SlotList | FiniteMap | FiniteSequence
-    )
 
 
 def equal(a: Any, b: Any) -> Bit:

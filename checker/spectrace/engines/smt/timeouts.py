@@ -11,6 +11,8 @@ from typing import Any
 
 import z3
 
+from spectrace.base.deadline import MemoryLimitExceeded, TimeLimitExceeded, cap_timeout
+
 # a query that got less than this share of its time-out as processor time is repeated
 MIN_SHARE = 0.7
 MAX_FACTOR = 4.0  # the elapsed time of both attempts is at most this multiple of the time-out
@@ -30,6 +32,23 @@ def check(
     longer = seconds * min(MAX_FACTOR - 1, seconds / max(spent, seconds / MAX_FACTOR))
     left = longer if end is None else min(longer, end - time.perf_counter())
     return _check_once(solver, left, assumed)[0] if left > seconds / 2 else answer
+
+
+def is_satisfiable(solver: z3.Solver, end: float | None, *assumed: Any) -> bool:
+    """For a decidable query. Raises TimeLimitExceeded at `end`, and MemoryLimitExceeded."""
+    answer = check(solver, cap_timeout(end, None), *assumed, end=end)
+    if answer == z3.unknown:
+        raise why_stopped(solver)
+    return bool(answer == z3.sat)
+
+
+def why_stopped(solver: z3.Solver) -> BaseException:
+    """The exception for a decidable query that has got no answer."""
+    reason = solver.reason_unknown()
+    if "keyboard" in reason:
+        return KeyboardInterrupt()
+    # Only the watcher of the memory limit (solve.py) interrupts the solver.
+    return MemoryLimitExceeded() if reason == "interrupted" else TimeLimitExceeded()
 
 
 def _check_once(

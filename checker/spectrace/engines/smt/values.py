@@ -7,14 +7,11 @@ is undefined, its result is arbitrary, and is not used.
 
 from __future__ import annotations
 
+import operator
 from collections.abc import Callable, Iterable
-from itertools import pairwise
 from typing import Any
 
-import z3
-
-from spectrace.engines.smt.bits import Bit, all_of, any_of, both, either, exactly_one, negation
-from spectrace.engines.smt.direct import variable
+from spectrace.engines.smt.bits import Bit, all_of, any_of, both, either, negation
 from spectrace.engines.smt.terms import (
     FiniteMap,
     FiniteSequence,
@@ -38,18 +35,18 @@ from spectrace.engines.smt.terms import (
     occurs,
     one_hot,
     pick,
-    plain,
+    product_of,
 )
 from spectrace.spec.typed import types
 from spectrace.spec.typed.subtyping import variants
 from spectrace.spec.typed.values import Value
 
 ARITH: dict[str, Callable[[int, int], int]] = {
-    "add": lambda a, b: a + b,
-    "sub": lambda a, b: a - b,
-    "mul": lambda a, b: a * b,
-    "div": lambda a, b: a // b,
-    "mod": lambda a, b: a % b,
+    "add": operator.add,
+    "sub": operator.sub,
+    "mul": operator.mul,
+    "div": operator.floordiv,
+    "mod": operator.mod,
 }
 
 
@@ -84,7 +81,9 @@ class SymbolicOperations:
                 return both(b.present, inner)
             case types.Tuple() | types.Record():
                 is_less: Bit = False
-                for e, x, y in reversed(list(zip(_parts(t), a.parts, b.parts, strict=True))):
+                for e, x, y in reversed(
+                    list(zip(types.children(t), a.parts, b.parts, strict=True))
+                ):
                     is_less = either(self.less(e, x, y), both(equal(x, y), is_less))
                 return is_less
             case types.Enum(_, ms):
@@ -102,7 +101,7 @@ class SymbolicOperations:
     # products, options, unions
 
     def product(self, t: types.Type, xs: tuple[Sym, ...]) -> Product:
-        return Product(t.name if isinstance(t, types.Record) else None, tuple(xs))
+        return product_of(t, xs)
 
     def part(self, v: Product, i: int) -> Sym:
         return v.parts[i]
@@ -275,7 +274,7 @@ class SymbolicOperations:
         return True
 
     def _parts_fit(self, v: Product, t: types.Type) -> Bit:
-        return all_of(self.fits(x, e) for x, e in zip(v.parts, _parts(t), strict=True))
+        return all_of(self.fits(x, e) for x, e in zip(v.parts, types.children(t), strict=True))
 
     def _within_capacity(self, v: Any, cap: Any) -> Bit:
         max_size = len(v.bits if isinstance(v, Mask) else v.items)
@@ -316,7 +315,7 @@ class SymbolicOperations:
             case FiniteUnion(), types.Record(name):
                 return self.convert(v.variants[name][1], t) if name in v.variants else arbitrary(t)
             case Product(), _:
-                pairs = zip(v.parts, _parts(t), strict=True)
+                pairs = zip(v.parts, types.children(t), strict=True)
                 return Product(v.name, tuple(self.convert(x, e) for x, e in pairs))
             case FiniteMap(), types.MapOf(_, e):
                 return FiniteMap({k: self.convert(x, e) for k, x in v.cells.items()})
@@ -342,15 +341,13 @@ class SymbolicOperations:
         assert isinstance(converted, Mask | SlotList)
         return converted
 
-    # constants, unknowns, and back
-
     def constant(self, t: types.Type, v: Value) -> Any:
         """A plain value as a symbolic one."""
         match t:
             case types.Option(e):
                 return Maybe(False, arbitrary(e)) if v is None else Maybe(True, self.constant(e, v))
             case types.Record(name):
-                return Product(name, tuple(map(self.constant, _parts(t), v.values)))
+                return Product(name, tuple(map(self.constant, types.children(t), v.values)))
             case types.Union(vs):
                 return FiniteUnion({v.name: (True, self.constant(vs[t.index(v.name)], v))})
             case types.Tuple(es):
@@ -367,70 +364,6 @@ class SymbolicOperations:
             case types.Seq(e):
                 return self.seq_literal(t, tuple(self.constant(e, x) for x in v))
         return v if isinstance(v, bool) else OneHot({v: True})
-
-    def declare(self, t: types.Type, name: str) -> tuple[Any, Bit]:
-        """A value of a finite type made of fresh variables, and the condition that it is valid."""
-        rules: list[Bit] = []
-        value = self._declare(t, name, rules)
-        return value, all_of(rules)
-
-    def _declare(self, t: types.Type, name: str, rules: list[Bit]) -> Any:
-        def inner(e: types.Type, part: object) -> Any:
-            return self._declare(e, f"{name}.{part}", rules)
-
-        match t:
-            case types.Option(e):
-                return Maybe(variable(f"{name}?"), inner(e, "the"))
-            case types.Record(n, fs):
-                return Product(n, tuple(inner(e, f) for f, e in fs))
-            case types.Union(vs):
-                tag = self._one_of(f"{name}.is", [v.name for v in vs], rules)
-                return FiniteUnion({v.name: (tag.cases[v.name], inner(v, v.name)) for v in vs})
-            case types.Tuple(es):
-                return Product(None, tuple(inner(e, i) for i, e in enumerate(es)))
-            case types.Set(e, cap) if is_flat(t):
-                mask = Mask({v: variable(f"{name}[{v}]") for v in types.values(e)})
-                rules.append(self._within_capacity(mask, cap))
-                return mask
-            case types.Set(e, int(cap)) | types.BagOf(e, int(cap)):
-                return self._declare_slots(t, [inner(e, i) for i in range(cap)], name, rules)
-            case types.MapOf(k, e):
-                return FiniteMap({x: inner(e, x) for x in types.values(k)})
-            case types.Seq(e, int(cap)):
-                length = self._one_of(f"{name}.len", list(range(cap + 1)), rules)
-                return FiniteSequence(length, tuple(inner(e, i) for i in range(cap)), e)
-        if t == types.BOOL:
-            return variable(name)
-        return self._one_of(name, list(types.values(t)), rules)
-
-    def _declare_slots(
-        self, t: types.Type, items: list[Any], name: str, rules: list[Bit]
-    ) -> SlotList:
-        """Slots of which a prefix is in use; the items of a set are distinct."""
-        used = [variable(f"{name}.{i}!") for i in range(len(items))]
-        rules += [either(a, negation(b)) for a, b in pairwise(used)]
-        if isinstance(t, types.Set):
-            pairs = [(i, j) for j in range(len(items)) for i in range(j)]
-            rules += [negation(both(used[j], equal(items[i], items[j]))) for i, j in pairs]
-        return SlotList(tuple(zip(used, items, strict=True)), isinstance(t, types.BagOf))
-
-    def _one_of(self, name: str, keys: list[Any], rules: list[Bit]) -> OneHot:
-        """A one-hot choice among `keys`.
-
-        Two keys need only one variable, and a single key none.
-        """
-        if len(keys) == 1:
-            return OneHot({keys[0]: True})
-        if len(keys) == 2:
-            bit = variable(f"{name}={keys[1]}")
-            return OneHot({keys[0]: negation(bit), keys[1]: bit})
-        value = OneHot({k: variable(f"{name}={k}") for k in keys})
-        rules.append(exactly_one(list(value.cases.values())))
-        return value
-
-    def value_of(self, model: Any, v: Sym) -> Value:
-        """The plain value of v in a model of Z3. The model may be None if v is constant."""
-        return plain(lambda bit: z3.is_true(model.eval(bit, model_completion=True)), v)
 
 
 def _combine_bits(op: str, a: Bit, b: Bit) -> Bit:
@@ -458,8 +391,3 @@ def _merge_slots(op: str, a: SlotList, b: SlotList) -> SlotList:
         return SlotList((*a.items, *_merge_slots("andnot", b, a).items))
     items = [(_combine_bits(op, guard, occurs(x, b.items)), x) for guard, x in a.items]
     return SlotList(tuple((guard, x) for guard, x in items if guard is not False))
-
-
-def _parts(t: Any) -> tuple[types.Type, ...]:
-    """The types of the parts of a record or tuple."""
-    return tuple(e for _, e in t.fields) if isinstance(t, types.Record) else t.elems

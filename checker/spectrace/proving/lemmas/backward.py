@@ -127,9 +127,8 @@ class Backward:
         recent = self._counterexamples.setdefault(queries, [])
         recent.insert(0, state)
         del recent[RECENT_COUNTEREXAMPLES:]
-        small = queries.small
-        table = small.tabulate(np.concatenate(recent))
-        return self.pool.find_excluding(small, table)
+        table = queries.small.tabulate(np.concatenate(recent))
+        return self.pool.find_excluding(queries.small, table)
 
     def _admit(self, queries: InstanceQueries, state: Flags) -> None:
         """Adds a state and its successors to the samples."""

@@ -19,9 +19,9 @@ from operator import attrgetter
 from spectrace.base.deadline import MemoryLimitExceeded, TimeLimitExceeded, enforce_deadline
 from spectrace.engines.results import Verdict
 from spectrace.engines.smt import plan as p
-from spectrace.engines.smt.induction import Induction
+from spectrace.engines.smt.induction import CAPACITY_ERRORS, Induction
 from spectrace.engines.smt.plan import Answered, Query
-from spectrace.proving.any_size import AttemptAny, prepare
+from spectrace.proving.any_size import UnboundedAttempt, prepare
 from spectrace.proving.induction import FIRST_TIMEOUT, Attempt
 from spectrace.proving.lemmas.atoms import Atom, load_with_lines
 from spectrace.proving.lemmas.backward import Inexpressible, Statistics
@@ -36,7 +36,7 @@ from spectrace.proving.lemmas.vocabulary import ANY_INT, Vocabulary, declared_na
 from spectrace.proving.lemmas.writing import write_clause
 from spectrace.proving.proof import Proof, Settings
 from spectrace.proving.reachability import search_counterexample
-from spectrace.proving.sizes import open_sizes, sizes_text
+from spectrace.proving.sizes import format_sizes, open_sizes
 from spectrace.report.spec import SpecReport
 from spectrace.sizing.widening import capacities_of
 from spectrace.spec.instantiate.bind import bind
@@ -136,7 +136,7 @@ def prove_with_search(
     elif proof.counterexample is not None:
         search.lemmas = []
     else:
-        search.open = [describe_obligation(proof, x.query) for x in proof.status("refuted")]
+        search.open = [_describe_obligation(proof, x.query) for x in proof.status("refuted")]
         if proof.cti is not None:
             with suppress(TimeLimitExceeded, MemoryLimitExceeded), enforce_deadline(end):
                 search.suspects = find_suspects(proof.cti_instance, proof.cti.trace.initial, end)
@@ -146,7 +146,7 @@ def prove_with_search(
     return proof, search
 
 
-def describe_obligation(proof: Proof, query: Query) -> str:
+def _describe_obligation(proof: Proof, query: Query) -> str:
     """What a query should establish, in words."""
     action = "" if query.action is None else proof.actions[query.action]
     texts = {
@@ -160,7 +160,7 @@ def describe_obligation(proof: Proof, query: Query) -> str:
 
 
 def _attempt(instance: Instance, settings: Settings, unbounded: bool) -> Attempt:
-    return AttemptAny(instance, settings) if unbounded else Attempt(instance, settings)
+    return UnboundedAttempt(instance, settings) if unbounded else Attempt(instance, settings)
 
 
 def _ask_until_unproved(attempt: Attempt) -> bool:
@@ -170,14 +170,14 @@ def _ask_until_unproved(attempt: Attempt) -> bool:
         if answer.status != "proved" and answer.query.kind not in (p.POSSIBLE, p.IMPLIED, p.START):
             raise _Unproved
 
-    attempt.progress = stop_at_failure
+    attempt.on_answer = stop_at_failure
     try:
         return attempt.ask()
     except _Unproved:
         attempt.proof.cut_short()
         return True
     finally:
-        attempt.progress = None
+        attempt.on_answer = lambda _: None
 
 
 @dataclass
@@ -225,14 +225,14 @@ class Finder:
             if not search.add_instances(self._main_instances(), 1):
                 return "no small instance has an initial state and fits into the solver"
             main = search.instances[0].small.instance
-            self.result.sizes = sizes_text(open_sizes(main))
+            self.result.sizes = format_sizes(open_sizes(main))
             if not self.unbounded:
                 return self._prove_instance(search)
             search.add_instances(self.sizes.neighbours(main))
             return self._prove_any_size(search, main)
         except Violated as violated:
             self.result.violation = self.result.violation or self._explore(violated.instance)
-            sizes = sizes_text(open_sizes(violated.instance))
+            sizes = format_sizes(open_sizes(violated.instance))
             return f"{VIOLATED} at {sizes}" if sizes else VIOLATED
         except Inexpressible:
             return INEXPRESSIBLE
@@ -250,8 +250,9 @@ class Finder:
         return ClauseSearch(vocabulary, keep_usable, self._encode, self.result.statistics, self.end)
 
     def _encode(self, instance: Instance) -> Induction:
-        deadlock = self.settings.deadlock and not self.unbounded
-        return Induction(instance, 1, deadlock, not self.unbounded)
+        if self.unbounded:
+            return Induction(instance, deadlock=False, ignored=CAPACITY_ERRORS)
+        return Induction(instance, deadlock=self.settings.deadlock)
 
     def _main_instances(self) -> Iterator[Instance]:
         largest = max((self.instance.sizes[sort] for sort in self.model.sorts), default=0)
@@ -304,11 +305,11 @@ class Finder:
             proof = self._prove(replace(self.settings, timeout=timeout))
             if proof.verdict is Verdict.HOLDS:
                 return None
-            if search.be_patient() and set(self._find_clauses(search)) != set(clauses):
+            if search.allow_more_conflicts() and set(self._find_clauses(search)) != set(clauses):
                 continue
             if self._try_larger(search, larger, clauses, proof):
                 continue
-            if search.want_equations() and set(self._find_clauses(search)) != set(clauses):
+            if search.add_equations() and set(self._find_clauses(search)) != set(clauses):
                 continue
             if not proof.status("refuted"):
                 now = time.perf_counter()
@@ -394,7 +395,7 @@ class Finder:
 
     def _instance_with_lemmas(self) -> Instance:
         """The given instance with the lemmas of the result."""
-        return bind(self._model_with_lemmas(), self.instance.name, {**self.instance.sizes})
+        return bind(self._model_with_lemmas(), self.instance.name, self.instance.sizes)
 
     def _model_with_lemmas(self) -> Model:
         """The model with the found lemmas, as they are read from their text.

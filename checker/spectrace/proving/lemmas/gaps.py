@@ -29,7 +29,7 @@ GENERAL_GAP = (
 
 def find_suspects(instance: Instance, state: State, end: float) -> list[str]:
     """The fewest variables or messages whose values in a state no sampled state has together."""
-    small = SmallInstance(Induction(instance, 1, False, False), {}, end)
+    small = SmallInstance(Induction(instance, deadlock=False), {}, end)
     initial = InstanceQueries(small).sample_initial_states()
     if not len(initial):
         return []
@@ -88,7 +88,7 @@ def _of_arithmetic(model: Model) -> Iterator[tuple[str, str]]:
             if isinstance(step, ir.Assign):
                 for node in walk_with_definitions(model, step.value):
                     if what := _name_operation(node):
-                        place = f" (line {step.span.line})" if step.span else ""
+                        place = f" ({model.place(step)})" if step.span else ""
                         yield step.var, f"{what} in the value of `{step.var}`{place}"
 
 

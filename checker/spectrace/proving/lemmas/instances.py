@@ -75,12 +75,7 @@ class SmallInstance:
     slot_types: by their text. Raises TooLarge.
     """
 
-    def __init__(
-        self,
-        induction: Induction,
-        slot_types: dict[str, types.Type],
-        end: float,
-    ) -> None:
+    def __init__(self, induction: Induction, slot_types: dict[str, types.Type], end: float) -> None:
         self.induction = induction
         self.instance: Instance = induction.instance
         self.template = induction.template

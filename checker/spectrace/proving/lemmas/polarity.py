@@ -12,14 +12,13 @@ from typing import Any
 
 import z3
 
-from spectrace.engines.smt.unbounded.expr import Env
-from spectrace.engines.smt.unbounded.induction import Unbounded
-from spectrace.engines.smt.unbounded.terms.formula import Formula, unknown
-from spectrace.engines.smt.unbounded.terms.shapes import NeedsIntegers, NotEncodable
+from spectrace.engines.smt.unbounded.encoding import Encoding
+from spectrace.engines.smt.unbounded.terms.formula import Formula, bound_sorts, fresh_const
+from spectrace.engines.smt.unbounded.terms.shapes import Env, NeedsIntegers, NotEncodable
 from spectrace.proving.lemmas.atoms import Atom, Expression
 
 
-def keep_encodable(encoded: Unbounded, atoms: list[Atom]) -> list[Atom]:
+def keep_encodable(encoded: Encoding, atoms: list[Atom]) -> list[Atom]:
     """The atoms that can be encoded for any size, with their cyclic polarities marked."""
     alternating = _alternating_sorts(encoded)
     kept = []
@@ -29,44 +28,44 @@ def keep_encodable(encoded: Unbounded, atoms: list[Atom]) -> list[Atom]:
         except (NotEncodable, NeedsIntegers):
             continue
         universal = {slot.sort().name() for slot in slots} - alternating
-        negative = not universal.isdisjoint(existential_sorts(formula.neg, False))
-        positive = not universal.isdisjoint(existential_sorts(formula.pos, True))
+        negative = not universal.isdisjoint(_existential_sorts(formula.neg, False))
+        positive = not universal.isdisjoint(_existential_sorts(formula.pos, True))
         kept.append(replace(atom, cyclic=(negative, positive)))
     return kept
 
 
-def _alternating_sorts(encoded: Unbounded) -> set[str]:
+def _alternating_sorts(encoded: Encoding) -> set[str]:
     """The sorts in which the spec has a forall-exists alternation, so that lemmas may too."""
     return set().union(
-        *(existential_sorts(f.pos, True, frozenset()) for f in encoded.good.values())
+        *(_existential_sorts(f.pos, True, frozenset()) for f in encoded.good.values())
     )
 
 
-def _atom_formula(encoded: Unbounded, a: Atom) -> tuple[Formula, list[Any]]:
+def _atom_formula(encoded: Encoding, a: Atom) -> tuple[Formula, list[Any]]:
     """The formula of an atom with fresh constants in its slots, and these constants."""
     slots = []
     env: Env = {}
     assert isinstance(a.meaning, Expression)
     for n, t in a.meaning.slots:
         _, sorts, make = encoded.theory.alternatives(t)[0]
-        xs = [unknown(s) for s in sorts]
+        xs = [fresh_const(s) for s in sorts]
         slots += xs
         env[n] = make(xs)
     return encoded.here.formula(a.meaning.expr, env), slots
 
 
-def existential_sorts(f: Any, asserted: bool, universal: frozenset[str] | None = None) -> set[str]:
+def _existential_sorts(f: Any, asserted: bool, universal: frozenset[str] | None = None) -> set[str]:
     """The sorts of the existential quantifiers of a formula in this polarity.
 
     If `universal` is given, only the sorts that are in it or have an enclosing universal
     quantifier count.
     """
     if z3.is_quantifier(f):
-        bound = {f.var_sort(i).name() for i in range(f.num_vars())}
+        bound = {sort.name() for sort in bound_sorts(f)}
         if f.is_exists() == asserted:
             counted = bound if universal is None else bound & universal
-            return counted | existential_sorts(f.body(), asserted, universal)
-        return existential_sorts(
+            return counted | _existential_sorts(f.body(), asserted, universal)
+        return _existential_sorts(
             f.body(), asserted, None if universal is None else universal | bound
         )
 
@@ -79,4 +78,4 @@ def existential_sorts(f: Any, asserted: bool, universal: frozenset[str] | None =
         operands = [(child, asserted) for child in f.children()]
     elif z3.is_eq(f) and z3.is_bool(f.arg(0)):
         operands = list(product(f.children(), (True, False)))
-    return set().union(*(existential_sorts(x, polarity, universal) for x, polarity in operands))
+    return set().union(*(_existential_sorts(x, polarity, universal) for x, polarity in operands))

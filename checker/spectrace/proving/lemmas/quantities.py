@@ -148,8 +148,7 @@ def _of_term(term: TermTemplate, model: Model) -> Iterator[Quantity]:
             if term.slots and isinstance(elem, types.Sort):
                 yield from _count(about(f"{term.text} == {new_slot}", elem.name), model, 1)
         case types.Set(elem) | types.BagOf(elem):
-            size = about(f"len({term.text})")
-            yield Quantity(size, Role.SIZE)
+            yield Quantity(about(f"len({term.text})"), Role.SIZE)
             if term.slots and (kind := type_text(elem)):
                 yield from _count(about(f"{new_slot} in {term.text}", kind), model, 1)
 

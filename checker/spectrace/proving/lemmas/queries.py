@@ -9,17 +9,17 @@ import numpy as np
 import z3
 from z3 import z3core
 
-from spectrace.base.deadline import TimeLimitExceeded, seconds_left
+from spectrace.base.deadline import seconds_left
 from spectrace.engines.smt import plan as p
 from spectrace.engines.smt.bits import all_of, negation
-from spectrace.engines.smt.direct import CONTEXT, variable
+from spectrace.engines.smt.direct import CONTEXT, TRUE_ADDRESS, variable
 from spectrace.engines.smt.plan import Query
+from spectrace.engines.smt.timeouts import NO_TIMEOUT, why_stopped
 from spectrace.proving.lemmas.circuit import Flags
 from spectrace.proving.lemmas.clauses import Clause
 from spectrace.proving.lemmas.instances import SmallInstance
 
 MAX_INITIAL_STATES = 48  # that are sampled
-NO_LIMIT = (1 << 32) - 1
 
 # What must be proved: a clause, or the queries of the plan of one kind and property.
 Target = Clause | Query
@@ -49,14 +49,13 @@ class InstanceQueries:
         self.goals: dict[Query, list[Query]] = {}
         induction = small.induction
         for query in induction.plan.rest(frozenset()):
-            if query.kind not in (p.POSSIBLE, p.START, p.INITIALLY) and not induction.trivial(
-                query
-            ):
+            is_about_step = query.kind not in (p.POSSIBLE, p.START, p.INITIALLY)
+            if is_about_step and not induction.is_trivial(query):
                 self.goals.setdefault(Query(query.kind, query.target), []).append(query)
 
         template = small.template
-        self._steps = induction.fresh()
-        self._steps.add(induction.hypothesis())
+        self._steps = induction.make_solver()
+        self._steps.add(induction.hypothesis)
         self._start = z3.SolverFor("QF_FD")
         conditions = [template.is_state, template.is_initial, template.inside]
         self._start.add(template.at(all_of(conditions), 0))
@@ -66,9 +65,9 @@ class InstanceQueries:
         self._switches = 0
         self._has_all_initial_states = False
 
-    def limit_conflicts(self, conflicts: int | None) -> None:
+    def limit_conflicts(self, conflicts: int) -> None:
         """Makes harder queries about steps raise TooHard."""
-        self._steps.set("max_conflicts", conflicts or NO_LIMIT)
+        self._steps.set("max_conflicts", conflicts)
 
     def sample_initial_states(self) -> Flags:
         """All initial states, or random ones if there are many."""
@@ -134,7 +133,9 @@ class InstanceQueries:
                 violated = all_of([template.inside, negation(self.small.encode_clause(target))])
                 condition = z3.And(self._assume(target), template.at(violated, 1))
             else:
-                condition = z3.Or([self.small.induction.bare(q) for q in self.goals[target]])
+                condition = z3.Or(
+                    [self.small.induction.bare_condition(q) for q in self.goals[target]]
+                )
             self._refuted[target] = self._switch(self._steps, condition)
         return self._refuted[target]
 
@@ -147,13 +148,11 @@ class InstanceQueries:
 
     def _check(self, solver: z3.Solver, assumed: Sequence[z3.BoolRef]) -> bool:
         """Is there a model? Uses the C interface, as z3py's checks take longer than a query."""
-        solver.set("timeout", min(1 + int(1000 * seconds_left(self.small.end)), NO_LIMIT))
+        solver.set("timeout", min(1 + int(1000 * seconds_left(self.small.end)), NO_TIMEOUT))
         terms = (z3.Ast * len(assumed))(*(term.ast for term in assumed))
         answer = z3core.Z3_solver_check_assumptions(CONTEXT.ref(), solver.solver, len(terms), terms)
         if answer == z3.Z3_L_UNDEF:
-            if "keyboard" in solver.reason_unknown():
-                raise KeyboardInterrupt
-            raise TooHard(self) if "conflicts" in solver.reason_unknown() else TimeLimitExceeded
+            raise TooHard(self) if "conflicts" in solver.reason_unknown() else why_stopped(solver)
         return bool(answer == z3.Z3_L_TRUE)
 
     def _read_state(self, model: z3.ModelRef, step: int) -> Flags:
@@ -163,10 +162,7 @@ class InstanceQueries:
             z3core.Z3_model_get_const_interp(context, model.model, declaration.ast)
             for declaration in self._declarations[step]
         )
-        return np.array([[value.value == _TRUE.ast.value for value in values]], np.uint8)
-
-
-_TRUE = z3.BoolVal(True)  # Z3 shares equal terms, so comparing addresses suffices
+        return np.array([[value.value == TRUE_ADDRESS for value in values]], np.uint8)
 
 
 def _cube(bits: Sequence[z3.BoolRef], values: Iterable[object]) -> list[z3.BoolRef]:

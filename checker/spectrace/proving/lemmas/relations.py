@@ -15,7 +15,7 @@ from numpy.typing import NDArray
 
 from spectrace.base.deadline import seconds_left
 from spectrace.proving.lemmas.atoms import Atom, Expression
-from spectrace.proving.lemmas.circuit import Flags
+from spectrace.proving.lemmas.circuit import Flags, unslice_states
 from spectrace.proving.lemmas.instances import SmallInstance
 from spectrace.proving.lemmas.quantities import MAX_SLOTS, Quantity, Role, merge_counts
 from spectrace.proving.lemmas.vocabulary import Pattern
@@ -105,8 +105,7 @@ class _Measurements:
         table = small.tabulate(states)
         for i, kinds in conditions.items():
             sliced = table.truth[table.offsets[i] : table.offsets[i + 1]]
-            bits = np.unpackbits(sliced.view(np.uint8), axis=1, count=self.count, bitorder="little")
-            self.columns[i] = kinds, bits.astype(np.int64)
+            self.columns[i] = kinds, unslice_states(sliced)[: self.count].T.astype(np.int64)
 
     def tabulate(self, keys: Sequence[Quantity | int], scope: tuple[str, ...]) -> Numbers:
         """A column for each key, and a row for each state and assignment of the scope's types."""

@@ -22,15 +22,15 @@ NOT_WRITTEN = (
 )
 
 
-def format_report(search: FoundLemmas) -> Lines:
+def format_report(search: FoundLemmas, verbose: bool) -> Lines:
     """The lemmas, or why there is no proof and how to go on."""
     count = format_count(len(search.lemmas), "lemma")
     if search.proof is not None and not search.lemmas:
         return [Text(""), Text("no further lemma is needed")]
     if search.proof is not None:
-        heading = (
-            f"{count} found in {format_seconds(search.seconds)} ({_format_statistics(search)})"
-        )
+        heading = f"{count} found in {format_seconds(search.seconds)}"
+        if verbose:
+            heading += f" ({_format_statistics(search)})"
         return [Text(""), *_format_lemmas(search, heading)]
     lines = [
         Text(""),

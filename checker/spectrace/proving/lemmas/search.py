@@ -98,7 +98,7 @@ class ClauseSearch:
         before = len(self.instances)
         for instance in instances:
             known = (queries.small.instance for queries in self.instances)
-            if _extent(instance) not in map(_extent, known):
+            if _shape(instance) not in map(_shape, known):
                 with suppress(TooLarge):
                     self._add_instance(instance)
             if len(self.instances) - before == count:
@@ -216,7 +216,7 @@ class ClauseSearch:
     def _solvable(self) -> list[InstanceQueries]:
         return [queries for queries in self.instances if queries not in self._too_hard]
 
-    def be_patient(self) -> bool:
+    def allow_more_conflicts(self) -> bool:
         """Gives the solver more time for the instances that were too hard. False if none was."""
         if not self._too_hard:
             return False
@@ -259,7 +259,7 @@ class ClauseSearch:
         self.statistics.literals = language.literals
         return pool
 
-    def want_equations(self) -> bool:
+    def add_equations(self) -> bool:
         """Adds the equations for counters to the clauses, once. False if there is none to add.
 
         Small instances can do without some, as the solver counts exactly there.
@@ -301,6 +301,6 @@ class ClauseSearch:
                 self._too_hard.append(error.queries)
 
 
-def _extent(instance: Instance) -> tuple[object, ...]:
+def _shape(instance: Instance) -> tuple[object, ...]:
     """What tells the instances of one search apart."""
     return instance.sizes, [var.type for var in instance.vars.values()]

@@ -228,9 +228,9 @@ class Vocabulary:
         slots = [TermTemplate("$0", (kind,), 0) for kind in self.number_types]
         numbers = [t for t in self.terms if isinstance(t.type, types.Int)]
         for t in numbers:
-            yield from (self._followed_by(t, x) for x in ("< 0", "== 0", "> 0", "== 1", "> 1"))
+            yield from (_followed_by(t, x) for x in ("< 0", "== 0", "> 0", "== 1", "> 1"))
         for slot in slots:
-            yield from (self._followed_by(slot, x) for x in ("< 0", "== 0"))
+            yield from (_followed_by(slot, x) for x in ("< 0", "== 0"))
             for t in (t for t in numbers if not t.guard):
                 yield from (_join(t, relation, slot, 1) for relation in (" == ", " < ", " > "))
             for other in slots:
@@ -251,14 +251,10 @@ class Vocabulary:
                     yield Pattern("$0 < $1", (name, name), 0)
 
     def _slot_types(self) -> Iterator[types.Type]:
-        for t in self.terms:
-            yield from _scalar_types(t.type)
-        for v in self.model.vars.values():
-            yield from _scalar_types(v.type)
-        for m in self.model.messages.values():
-            yield from _scalar_types(m.payload)
-        for name in self.model.sorts:
-            yield types.Sort(name)
+        for t in (*(x.type for x in self.terms), *(x.type for x in self.model.vars.values())):
+            yield from _scalar_types(t)
+        yield from self._sent
+        yield from map(types.Sort, self.model.sorts)
 
     def _of_term(self, t: TermTemplate) -> Iterator[Pattern]:
         """The atoms about one term."""
@@ -266,10 +262,10 @@ class Vocabulary:
             case types.Bool():
                 yield Pattern(t.text, t.slots, t.cost + 1, t.guard)
             case types.Option():
-                yield self._followed_by(t, "== none")
+                yield _followed_by(t, "== none")
                 yield from self._equal(t, t.type.elem)
             case types.Set(e) | types.Seq(e) | types.BagOf(e):
-                yield self._followed_by(t, "== []" if isinstance(t.type, types.Seq) else "== {}")
+                yield _followed_by(t, "== []" if isinstance(t.type, types.Seq) else "== {}")
                 for x in self._values(e):
                     yield _join(x, " in ", t, 1)
                 yield from self._whole(t, e)
@@ -279,10 +275,10 @@ class Vocabulary:
     def _whole(self, t: TermTemplate, e: types.Type) -> Iterator[Pattern]:
         """The atoms that a set is its whole type, or is a quorum."""
         if isinstance(t.type, types.Set) and (name := type_text(e)) and name != ANY_INT:
-            yield self._followed_by(t, f"== {name}")
+            yield _followed_by(t, f"== {name}")
             for q in self.model.quorums.values():
                 if isinstance(e, types.Sort) and q.sort == e.name:
-                    yield self._followed_by(t, f"in {q.name}")
+                    yield _followed_by(t, f"in {q.name}")
 
     def _equal(self, t: TermTemplate, e: types.Type) -> Iterator[Pattern]:
         """Comparisons of a term of type e (or an option of e) with each candidate value."""
@@ -295,7 +291,7 @@ class Vocabulary:
             yield _join(t, " < ", Pattern("$0", (name,), 0), 1)
             yield _join(t, " > ", Pattern("$0", (name,), 0), 1)
             if isinstance(e.lo, int) and not isinstance(t.type, types.Option):
-                yield self._followed_by(t, f"== {e.lo}")
+                yield _followed_by(t, f"== {e.lo}")
 
     def _values(self, t: types.Type) -> Iterator[Pattern]:
         """Values to compare with: enum members, a slot, or records and tuples of these."""
@@ -314,9 +310,6 @@ class Vocabulary:
             case _:
                 if kind := type_text(t):
                     yield Pattern("$0", (kind,), 0)
-
-    def _followed_by(self, t: TermTemplate, what: str) -> Pattern:
-        return Pattern(f"{t.text} {what}", t.slots, t.cost + 1, t.guard)
 
     def _pairs(self, terms: list[TermTemplate]) -> Iterator[Pattern]:
         """Comparisons of two terms of the same kind of type."""
@@ -409,19 +402,11 @@ class Vocabulary:
 
 def _scalar_types(t: types.Type) -> Iterator[types.Type]:
     """The scalar types that occur in a type, as keys or values."""
-    match t:
-        case types.MapOf(k, e):
-            yield from (*_scalar_types(k), *_scalar_types(e))
-        case types.Option(e) | types.Set(e) | types.Seq(e) | types.BagOf(e):
-            yield from _scalar_types(e)
-        case types.Record(_, fs):
-            for _, e in fs:
-                yield from _scalar_types(e)
-        case types.Tuple(es):
-            for e in es:
-                yield from _scalar_types(e)
-        case types.Sort() | types.Int() | types.Enum():
-            yield t
+    if isinstance(t, types.Sort | types.Int | types.Enum):
+        yield t
+    elif not isinstance(t, types.Union):
+        for part in types.children(t):
+            yield from _scalar_types(part)
 
 
 def walk_type(t: types.Type) -> Iterator[types.Type]:
@@ -468,6 +453,10 @@ def _with_guard(pattern: Pattern) -> Pattern:
     if not pattern.guard:
         return pattern
     return replace(pattern, text=f"({pattern.guard}{pattern.text})")
+
+
+def _followed_by(t: Pattern, what: str) -> Pattern:
+    return Pattern(f"{t.text} {what}", t.slots, t.cost + 1, t.guard)
 
 
 def _join(a: Pattern, between: str, b: Pattern, cost: int) -> Pattern:

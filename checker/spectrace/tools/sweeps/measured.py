@@ -149,7 +149,8 @@ CHECK = RunKind(
 
 
 def _measure_prove(model: Model, run: SweepRun) -> Row:
-    from spectrace.proving.api import Bounded, Inductive, prove
+    from spectrace.proving.api import prove
+    from spectrace.proving.result import Bounded, Inductive
 
     outcome = prove(
         model,

@@ -13,7 +13,7 @@ import z3
 from spectrace.engines.smt.unbounded.paths import ActionPath
 from spectrace.engines.smt.unbounded.removal import MessageKind
 from spectrace.engines.smt.unbounded.terms import sequences
-from spectrace.engines.smt.unbounded.terms.formula import both, same, unknown
+from spectrace.engines.smt.unbounded.terms.formula import both, fresh_const, lift
 from spectrace.engines.smt.unbounded.terms.shapes import case_of
 from spectrace.engines.smt.unbounded.theories.theory import Theory
 from spectrace.spec.typed import ir
@@ -47,7 +47,7 @@ def receive_next(theory: Theory, receive: Receive, path: ActionPath) -> ActionPa
     is_received = kind.matcher([*message.value.values, receiver, sender])
     if _is_tested(theory.model, receive.message):
         path = path.assume(kind.exists(path.net, is_received))
-    is_last = same(unknown(z3.BoolSort(), "last copy"))
+    is_last = lift(fresh_const(z3.BoolSort(), "last copy"))
     return replace(path, net=kind.without(path.net, lambda x: both(is_last, is_received(x))))
 
 

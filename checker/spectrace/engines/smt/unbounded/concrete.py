@@ -21,8 +21,8 @@ from spectrace.engines.smt.unbounded.terms.formula import (
     Formula,
     all_of,
     any_of,
+    fresh_const,
     negation,
-    unknown,
 )
 from spectrace.engines.smt.unbounded.terms.network import Net
 from spectrace.engines.smt.unbounded.terms.shapes import (
@@ -87,11 +87,11 @@ class Concrete:
 
     def _add_domain(self, sort: Any, size: int) -> list[Any]:
         """Declares constants for the first elements of a sort."""
-        elements = [unknown(sort, "element") for _ in range(min(size, MAX_ELEMENTS))]
+        elements = [fresh_const(sort, "element") for _ in range(min(size, MAX_ELEMENTS))]
         self.domains[sort.name()] = Domain(elements, size <= MAX_ELEMENTS)
         self.facts.append(z3.Distinct(elements))
         if size <= MAX_ELEMENTS:
-            x = unknown(sort)
+            x = fresh_const(sort)
             self.facts.append(z3.ForAll([x], z3.Or([x == element for element in elements])))
         return elements
 
@@ -99,13 +99,15 @@ class Concrete:
         """Lists the real quorums, or the solver would choose some that satisfy the axioms."""
         theory = self.theory
         quorums = self._quorums(family)
-        has_some = theory.some_quorum(family.name)
+        has_some = theory.quorums.nonempty(family.name)
         self.facts.append((has_some if quorums else negation(has_some)).pos)
         if quorums:
-            elements = self._add_domain(theory.quorum_sort(family.name), len(quorums))
+            elements = self._add_domain(theory.quorums.sort(family.name), len(quorums))
             for element, quorum in zip(elements, quorums, strict=False):
                 members = self.value(types.Set(family.member), quorum)
-                self.facts.append(theory.equal(theory.members(family.name, element), members).pos)
+                self.facts.append(
+                    theory.equal(theory.quorums.members(family.name, element), members).pos
+                )
 
     def _add_counted_sets(self, sets: CountedSets) -> None:
         """Lists all sets with their real sizes."""

@@ -20,7 +20,7 @@ from spectrace.engines.results import Step, Trace
 from spectrace.engines.smt.direct import assume
 from spectrace.engines.smt.timeouts import check
 from spectrace.engines.smt.unbounded.concrete import Concrete
-from spectrace.engines.smt.unbounded.induction import Unbounded
+from spectrace.engines.smt.unbounded.encoding import Encoding
 from spectrace.engines.smt.unbounded.matching import message_axioms
 from spectrace.engines.smt.unbounded.paths import ActionPath
 from spectrace.engines.smt.unbounded.solving.expansion import MAX_INSTANCES, Domain, Expander
@@ -47,7 +47,7 @@ class Excluded(Exception):
 class ProofAxioms:
     """The axioms of all queries of a proof."""
 
-    def __init__(self, encoding: Unbounded) -> None:
+    def __init__(self, encoding: Encoding) -> None:
         self.encoding = encoding
         theory = encoding.theory
         cases = [case for q in encoding.plan.rest(frozenset()) for case in encoding.cases(q)]
@@ -60,7 +60,9 @@ class ProofAxioms:
         if self._of_paths:
             self._of_paths -= {axiom.get_id() for axiom in encoding.background(hypotheses)}
         axioms = [*encoding.background(formulas), *message_axioms(theory, encoding.net)]
-        self.general = [x for x in axioms if x.get_id() not in self._of_paths] + encoding.everywhere
+        self.general = [
+            x for x in axioms if x.get_id() not in self._of_paths
+        ] + encoding.last_axioms
         self.symbols = sorted(symbols([*formulas, *axioms]), key=lambda symbol: symbol.arity())
 
     def of_path(self, path: ActionPath) -> list[Any]:

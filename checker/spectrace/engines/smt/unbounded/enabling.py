@@ -17,7 +17,7 @@ from spectrace.spec.typed.uses import walk_with_definitions
 HINT = "put the guard in a `def` and use it in both the action and the property"
 
 
-def enabled(theory: Theory, e: ir.Enabled) -> ir.Expr:
+def expand_enabled(theory: Theory, e: ir.Enabled) -> ir.Expr:
     """The condition under which the action is enabled. Raises NotEncodable."""
     model = theory.model
     if e.process in theory.byzantine.values:

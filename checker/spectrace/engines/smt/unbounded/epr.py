@@ -16,8 +16,9 @@ import z3
 
 from spectrace.base.fast_dataclass import dataclass
 from spectrace.engines.smt import plan as p
-from spectrace.engines.smt.unbounded.induction import Unbounded
+from spectrace.engines.smt.unbounded.encoding import Encoding
 from spectrace.engines.smt.unbounded.terms import names
+from spectrace.engines.smt.unbounded.terms.formula import bound_sorts
 from spectrace.engines.smt.unbounded.terms.network import WILDCARD
 from spectrace.spec.typed.ir import Node
 
@@ -55,7 +56,7 @@ class Edge:
     place: str | None = None  # its location in the spec
 
 
-def edges(encoded: Unbounded) -> list[Edge]:
+def find_edges(encoded: Encoding) -> list[Edge]:
     """All edges, one for each cause."""
     every_edge = [
         *_property_edges(encoded),
@@ -72,7 +73,7 @@ def _edges_of(formula: Any, asserted: bool, cause: str, location: str | None) ->
         yield Edge(source, target, kind, cause, location)
 
 
-def _property_edges(encoded: Unbounded) -> Iterator[Edge]:
+def _property_edges(encoded: Encoding) -> Iterator[Edge]:
     """Edges of lemmas and invariants, asserted and negated."""
     for name, formula in encoded.good.items():
         prop = encoded.props[name]
@@ -81,7 +82,7 @@ def _property_edges(encoded: Unbounded) -> Iterator[Edge]:
         yield from _edges_of(formula.neg, False, f"{prop.kind} {name}, negated", location)
 
 
-def _step_edges(encoded: Unbounded) -> Iterator[Edge]:
+def _step_edges(encoded: Encoding) -> Iterator[Edge]:
     """Edges of the guards of actions, and of properties after them."""
     for i, step in enumerate(encoded.steps):
         location = _location(encoded, step)
@@ -97,9 +98,9 @@ def _step_edges(encoded: Unbounded) -> Iterator[Edge]:
                 yield from _edges_of(case[-1].pos, True, cause, _location(encoded, prop))
 
 
-def _quorum_edges(encoded: Unbounded) -> Iterator[Edge]:
+def _quorum_edges(encoded: Encoding) -> Iterator[Edge]:
     """Edges of the axioms that quorums intersect."""
-    for axiom in encoded.theory.quorum_axioms():
+    for axiom in encoded.theory.quorums.axioms():
         for source, target, _ in _formula_edges(axiom, True):
             family = source.removeprefix("quorum ")
             cause = f"quorums of {family} have members in common"
@@ -107,7 +108,7 @@ def _quorum_edges(encoded: Unbounded) -> Iterator[Edge]:
             yield Edge(source, target, MEETS, cause, location)
 
 
-def _value_edges(encoded: Unbounded) -> Iterator[Edge]:
+def _value_edges(encoded: Encoding) -> Iterator[Edge]:
     """Edges of the axioms that maps are total."""
     for lookup in encoded.symbols.lookups:
         if not _is_unbounded(lookup.sort):
@@ -119,7 +120,7 @@ def _value_edges(encoded: Unbounded) -> Iterator[Edge]:
             yield Edge(_name(key), _name(lookup.sort), VALUE, cause, location)
 
 
-def _content_edges(encoded: Unbounded) -> Iterator[Edge]:
+def _content_edges(encoded: Encoding) -> Iterator[Edge]:
     """Edges from the given fields of a message pattern to those that it leaves open with `_`."""
     relations = encoded.theory.relations
     for message, pattern in list(relations.used):
@@ -141,7 +142,7 @@ def _content_edges(encoded: Unbounded) -> Iterator[Edge]:
                 yield Edge(_name(source), _name(target), CONTENT, cause, location)
 
 
-def _location(encoded: Unbounded, node: Node) -> str | None:
+def _location(encoded: Encoding, node: Node) -> str | None:
     return encoded.model.place(node) if node.span else None
 
 
@@ -168,7 +169,7 @@ def _formula_edges(
     outer: the Needs of the enclosing bound variables.
     """
     if z3.is_quantifier(f):
-        sorts = [f.var_sort(i) for i in range(f.num_vars())]
+        sorts = bound_sorts(f)
         if f.is_exists() == asserted:
             free = _free_variables(f.body(), len(sorts))
             needs: Needs = frozenset().union(*(outer[-1 - i] for i in free))
@@ -212,7 +213,7 @@ def _free_variables(f: Any, bound: int) -> set[int]:
 # cycles
 
 
-def cycles(graph: list[Edge]) -> list[list[str]]:
+def find_cycles(graph: list[Edge]) -> list[list[str]]:
     """For every edge that lies on a cycle, a shortest cycle through it.
 
     Of cycles through the same sorts only one is kept.

@@ -13,7 +13,7 @@ from typing import Any, Self
 import z3
 
 from spectrace.base.fast_dataclass import dataclass
-from spectrace.engines.smt.unbounded.enabling import enabled
+from spectrace.engines.smt.unbounded.enabling import expand_enabled
 from spectrace.engines.smt.unbounded.operators import UnboundedOperators, element_type
 from spectrace.engines.smt.unbounded.recursion import encode_call
 from spectrace.engines.smt.unbounded.terms import names, sequences
@@ -26,15 +26,16 @@ from spectrace.engines.smt.unbounded.terms.formula import (
     any_of,
     both,
     every,
+    fresh_const,
     implies,
     is_false,
     is_true,
     some,
-    unknown,
 )
 from spectrace.engines.smt.unbounded.terms.network import WILDCARD, Net, Pattern
 from spectrace.engines.smt.unbounded.terms.shapes import (
     Cut,
+    Env,
     Members,
     NeedsIntegers,
     NotEncodable,
@@ -57,8 +58,6 @@ from spectrace.spec.typed import ir, types
 from spectrace.spec.typed.operators import TABLE
 from spectrace.spec.typed.subtyping import variants
 from spectrace.spec.typed.values import Bag
-
-Env = dict[str, Value]
 
 
 def _is_filter(e: ir.SetOf) -> bool:
@@ -152,7 +151,7 @@ class Evaluator(UnboundedOperators):
                     raise NeedsIntegers
                 return Term(z3.Int(names.size(e.sort)))
             case ir.Enabled():
-                return self.value(enabled(self.theory, e), env)
+                return self.value(expand_enabled(self.theory, e), env)
             case ir.InFlight():
                 raise NotEncodable(
                     "in_flight: message counts are not encoded",
@@ -255,10 +254,10 @@ class Evaluator(UnboundedOperators):
         domain = e.domain
 
         if family := self.quorum_family(domain):
-            quorum = unknown(self.theory.quorum_sort(family), family)
-            condition = body({**env, e.name: self.theory.members(family, quorum)})
+            quorum = fresh_const(self.theory.quorums.sort(family), family)
+            condition = body({**env, e.name: self.theory.quorums.members(family, quorum)})
             quantifier = every if is_universal else some
-            return restrict(self.theory.some_quorum(family), quantifier([quorum], condition))
+            return restrict(self.theory.quorums.nonempty(family), quantifier([quorum], condition))
         if isinstance(domain, ir.Apply) and domain.op == "set":
             return combine([body({**env, e.name: self.value(arg, env)}) for arg in domain.args])
         elem = element_type(domain)

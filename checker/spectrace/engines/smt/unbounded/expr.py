@@ -7,8 +7,8 @@ from __future__ import annotations
 
 from functools import partial
 
-from spectrace.engines.smt.unbounded.enabling import enabled
-from spectrace.engines.smt.unbounded.evaluate import Env, Evaluator
+from spectrace.engines.smt.unbounded.enabling import expand_enabled
+from spectrace.engines.smt.unbounded.evaluate import Evaluator
 from spectrace.engines.smt.unbounded.recursion import encode_call
 from spectrace.engines.smt.unbounded.terms import sequences
 from spectrace.engines.smt.unbounded.terms.formula import (
@@ -22,6 +22,7 @@ from spectrace.engines.smt.unbounded.terms.formula import (
     negation,
 )
 from spectrace.engines.smt.unbounded.terms.shapes import (
+    Env,
     Numeral,
     Opt,
     SymbolicSequence,
@@ -29,7 +30,6 @@ from spectrace.engines.smt.unbounded.terms.shapes import (
     as_option,
     case_of,
 )
-from spectrace.engines.smt.unbounded.theories.theory import Theory
 from spectrace.spec.instantiate.recursion import find_recursive_definitions
 from spectrace.spec.typed import ir, types
 from spectrace.spec.typed.operators import TABLE
@@ -51,7 +51,7 @@ class UnboundedExpressions(Evaluator):
             case ir.Call():
                 return self.evaluator_for(e)._defined_call(e, env)
             case ir.Enabled():
-                return self.evaluator_for(e).defined(enabled(self.theory, e), env)
+                return self.evaluator_for(e).defined(expand_enabled(self.theory, e), env)
             case ir.Fit():
                 return both(self.defined(e.value, env), self.expression_fits(e.type, e.value, env))
             case ir.Quant():
@@ -208,6 +208,3 @@ class UnboundedExpressions(Evaluator):
     def within_sequence(self, sequence: SymbolicSequence, index: Value) -> Formula:
         """0 <= index < len(sequence)"""
         return sequences.has_index(self.theory, sequence, index)
-
-
-__all__ = ["Env", "Theory", "UnboundedExpressions"]

@@ -1,20 +1,20 @@
-"""The queries of a plan for any size, answered by a solver of first-order logic.
+"""Answers the queries of an encoding for any size.
 
-A query is proved if its formulas are unsatisfiable. At first, maps are known to be total only at
-the Skolem constants of the query, to avoid quantifier alternations. If the solver finds a model,
-it is asked again with totality for all keys. Invariant: all assumptions are true in every state at
-every size, so "proved" is sound; a model may be infinite, or violate an axiom that was left out.
+The logic is undecidable, so each case of a query gets several attempts, the cheapest first:
+
+1. with integers, matching on the lemmas that the hints name (matching.py);
+2. a short call of the solver, in which maps are total only at the constants of the case;
+3. a small instance, which may refute the query or tell which lemmas it needs (small.py);
+4. matching on all lemmas, and a fair search for instances (solving/grounding.py);
+5. long calls of the solver with several random seeds, at last with all axioms.
 """
 
 from __future__ import annotations
 
 import time
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Iterator
 from contextlib import suppress
-from dataclasses import dataclass, field, replace
-from functools import cache, cached_property, partial
-from itertools import product
-from math import prod
+from functools import cache, cached_property
 from typing import Any
 
 import z3
@@ -22,342 +22,36 @@ import z3
 from spectrace.base.deadline import TimeLimitExceeded, cap_timeout
 from spectrace.engines.smt import plan as p
 from spectrace.engines.smt.direct import assume
-from spectrace.engines.smt.plan import STEP_BOUND, Answered, ProofPlan, Query
+from spectrace.engines.smt.plan import Answered, Query
 from spectrace.engines.smt.timeouts import check, status_of
-from spectrace.engines.smt.unbounded.channels import keeps_order
-from spectrace.engines.smt.unbounded.expr import Env, Theory, UnboundedExpressions
-from spectrace.engines.smt.unbounded.footprints import Footprints
-from spectrace.engines.smt.unbounded.initial import has_initial_value
+from spectrace.engines.smt.unbounded.encoding import Encoding
 from spectrace.engines.smt.unbounded.matching import CaseMatcher
-from spectrace.engines.smt.unbounded.naming import NamingExecutor
-from spectrace.engines.smt.unbounded.paths import ActionPath, StepPaths, SymbolicStep, steps
 from spectrace.engines.smt.unbounded.small import Small
 from spectrace.engines.smt.unbounded.solving import grounding
-from spectrace.engines.smt.unbounded.solving.hints import Attempt, Hints
-from spectrace.engines.smt.unbounded.steps import SymbolicExecutor
-from spectrace.engines.smt.unbounded.terms import names
-from spectrace.engines.smt.unbounded.terms.formula import (
-    TRUE,
-    Formula,
-    all_of,
-    alternates,
-    both,
-    constants,
-    implies,
-    instantiate_alternations,
-    is_true,
-    negation,
-    skolem,
-    unknown,
-)
-from spectrace.engines.smt.unbounded.terms.network import empty_network, symbolic_network
-from spectrace.engines.smt.unbounded.terms.shapes import (
-    NeedsIntegers,
-    NotEncodable,
-    SymbolicMap,
-    Value,
-)
-from spectrace.engines.smt.unbounded.terms.state import Symbols
-from spectrace.engines.smt.unbounded.theories.ranges import ordered_pairs
-from spectrace.spec.typed.ir import Assign, Expr, Let, Quant
-from spectrace.spec.typed.model import InstanceDecl, Model, Property, Temporal, VarDecl
-from spectrace.spec.typed.traversal import statements
-from spectrace.spec.typed.types import BOOL, MapOf
+from spectrace.engines.smt.unbounded.solving.hints import Attempt
+from spectrace.engines.smt.unbounded.terms.formula import Formula
+from spectrace.engines.smt.unbounded.terms.shapes import NeedsIntegers
+from spectrace.spec.typed.model import InstanceDecl, Model
 
 FIRST_TIMEOUT = 0.3  # seconds for the first attempt at a case
 SEEDS = 4  # the number of random seeds to try
 TIMEOUT = 2.0  # seconds for each attempt at a query that is exported
-MAX_TERMS = 400  # the most key tuples at which the totality of a map is instantiated
+
+Needed = tuple[str, ...] | None  # the lemmas that sufficed in the small instance, if that is known
 
 
-@dataclass
-class Unbounded:
-    """The queries about one model, with the bool and enum parameters of one of its instances."""
+class Unbounded(Encoding):
+    """An encoding, with the ways to answer its queries."""
 
-    model: Model
-    decl: InstanceDecl
-    params: dict[str, Any]
-    numbers: bool = False  # encode ordered types as integers
     small: Small | None = None  # a small instance that is asked first
     end: float | None = None  # the deadline (time.perf_counter)
-    plan: ProofPlan = field(init=False)
-    steps: list[SymbolicStep] = field(init=False)
-
-    def __post_init__(self) -> None:
-        self.model = add_receiver_fields(self.model)
-        self.theory = Theory(self.model, self.params, self.numbers)
-        self.symbols = Symbols(self.theory, names.VARIABLE)
-        self.steps = steps(self.model, self.decl)
-        self.theory.declare_faults(self.decl)
-        self.props = {prop.name: prop for prop in self.model.properties}
-
-        # An arbitrary state, from which the induction step starts.
-        self.state = self._symbolic_state()
-        self.net = symbolic_network(self.theory.relations)
-        self.here = UnboundedExpressions(self.theory, self.state, self.net)
-
-        # By name, the conditions that other expressions than invariants and lemmas are defined, and
-        # the names of the expressions for which that cannot be encoded.
-        self.defined, self.unencoded = self._definedness_conditions()
-        self.start_faults: list[list[Formula]] = []  # the cases of the query START
-        self.initially = self._initially()
-        self.hints = Hints(self.model)
-        self.plan = ProofPlan(
-            self._property_names("lemma"),
-            self._property_names("invariant"),
-            self._property_names("step"),
-            tuple(self.defined),
-            tuple(range(len(self.steps))),
-            deadlock=False,
-            start=bool(self.start_faults),
-            derived=self.hints.derived_lemmas,
-        )
-        self.paths = [self._execute(step) for step in self.steps]
-        self.footprints = Footprints(self.model, self.state, self.net)
-        self._afterwards_cache: dict[tuple[str, int], Formula] = {}
-        # The induction hypothesis: for each lemma and invariant, that it is defined and true.
-        self.good = {
-            name: self._holds(self.props[name], self.here)
-            for name in (*self.plan.lemmas, *self.plan.invariants)
-        }
-        self.constant_conditions = self._unwritten_conditions()
-        self.assumed = list(self._assumptions()) if self.numbers else []
-
-        # Encode every query now, so that NotEncodable is not raised in the middle of the proof.
-        implied = [self.plan.implied(name, frozenset()) for name in self.plan.maybe_implied]
-        for query in (*implied, *self.plan.rest(frozenset())):
-            list(self.cases(query))
-
-    def _property_names(self, kind: str) -> tuple[str, ...]:
-        return tuple(prop.name for prop in self.model.properties if prop.kind == kind)
-
-    def _has_cell_per_process(self, var: VarDecl) -> bool:
-        return var.process is not None and self.model.processes[var.process].ident is not None
-
-    def _symbolic_state(self) -> dict[str, Value]:
-        state = {}
-        for var in self.model.vars.values():
-            try:
-                state[var.name] = self.symbols.value(var.name, var.type)([])
-            except NotEncodable as error:
-                error.node = error.node or var
-                raise
-        return state
-
-    def _execute(self, step: SymbolicStep) -> StepPaths:
-        try:
-            executor = NamingExecutor(self.theory, self.model, self.decl, self.state, self.net)
-            completed, failing = executor.execute(step)
-        except NotEncodable as error:
-            error.node = error.node or step
-            raise
-        completed = _satisfiable(completed)
-        return StepPaths(completed, _satisfiable(failing) + self._step_bound_faults(completed))
-
-    def _step_bound_faults(self, ends: list[ActionPath]) -> list[ActionPath]:
-        """The paths after which a bound with primes has an error."""
-        if self.decl.steps is None:
-            return []
-        faults = []
-        for path in ends:
-            step = UnboundedExpressions(self.theory, self.state, self.net, (path.state, path.net))
-            try:
-                defined = step.defined(self.decl.steps, {})
-            except (NotEncodable, NeedsIntegers):
-                if STEP_BOUND not in self.unencoded:
-                    self.unencoded.append(STEP_BOUND)
-                continue
-            if not is_true(defined):
-                faults.append(path.assume(negation(defined)))
-        return faults
-
-    def _holds(self, prop: Property, state: UnboundedExpressions) -> Formula:
-        """The condition that the property is defined and true."""
-        try:
-            # Every lemma about the channel ghosts has indices, and so a condition to be defined.
-            if self.model.has_channel_ghosts:
-                return state.holds(prop.expr, {})
-            return both(state.defined(prop.expr, {}), state.formula(prop.expr, {}))
-        except NotEncodable as error:
-            error.node = error.node or prop
-            raise
-
-    def _definedness_conditions(self) -> tuple[dict[str, Formula], list[str]]:
-        """The definedness conditions of `_evaluated_in_states`, by name.
-
-        Also returns the names of those that cannot be encoded.
-        """
-        conditions: dict[str, Formula] = {}
-        unencoded: list[str] = []
-        for name, exprs in _evaluated_in_states(self.model, self.decl):
-            try:
-                condition = all_of(self.here.defined(expr, {}) for expr in exprs)
-            except (NotEncodable, NeedsIntegers):
-                unencoded.append(name)
-                continue
-            if not is_true(condition):
-                conditions[name] = condition
-        return conditions, unencoded
-
-    def _initially(self) -> tuple[UnboundedExpressions, list[Formula]]:
-        """The initial state, and the conditions on its choices. Also fills `start_faults`."""
-        state: dict[str, Value] = {}
-        conditions: list[Formula] = []
-        # `state` grows below, so each initial value sees only the earlier variables.
-        earlier = UnboundedExpressions(self.theory, state, empty_network)
-
-        def initial_cell(var: VarDecl, process: Value) -> Value:
-            return earlier.fit(var.cell, earlier.value(var.init, {"self": process}))
-
-        for var in self.model.beginning:
-            defined = self._initial_value_defined(var, earlier)
-            if not is_true(defined):
-                self.start_faults.append([*conditions, negation(defined)])
-            if var.choice:
-                state[var.name] = self.state[var.name]
-                conditions.append(self._choice_condition(var, earlier))
-            elif self._has_cell_per_process(var):
-                assert isinstance(var.type, MapOf)
-                state[var.name] = SymbolicMap(var.type.key, partial(initial_cell, var))
-            else:
-                state[var.name] = earlier.fit(var.cell, earlier.value(var.init, {}))
-        return earlier, conditions
-
-    def _for_all_cells(self, var: VarDecl, body: Callable[[Env, Value], Formula]) -> Formula:
-        """Does `body` hold for each cell of a variable, with `self` bound to its process?"""
-        value = self.state[var.name]
-        if not self._has_cell_per_process(var):
-            return body({}, value)
-        assert isinstance(var.type, MapOf)
-        ident = var.type.key
-
-        def holds_for(process: Value) -> Formula:
-            condition = body({"self": process}, value.at(process))
-            return implies(self.theory.fits(ident, process), condition)
-
-        return self.theory.for_all(ident, holds_for)
-
-    def _initial_value_defined(self, var: VarDecl, earlier: UnboundedExpressions) -> Formula:
-        """The condition that an initial value has no error, given the earlier variables."""
-        try:
-            return self._for_all_cells(var, partial(has_initial_value, earlier, var))
-        except NotEncodable:
-            self.unencoded.append(initial_value_name(var.name))
-            return TRUE
-
-    def _choice_condition(self, var: VarDecl, earlier: UnboundedExpressions) -> Formula:
-        """The condition that the variable has one of the values from which it is chosen."""
-        return self._for_all_cells(var, lambda env, cell: earlier.membership(var.init, env)(cell))
-
-    def _assumptions(self) -> Iterator[Any]:
-        """The assumptions about parameters.
-
-        Those that cannot be encoded are left out, which is sound.
-        """
-        ranges = (self.theory.at_most(low, high) for low, high in ordered_pairs(self.model))
-        yield from (inequality.pos for inequality in ranges if not is_true(inequality))
-        for assumption in self.model.assumes:
-            with suppress(NotEncodable):
-                yield implies(
-                    self.here.defined(assumption.expr, {}), self.here.formula(assumption.expr, {})
-                ).pos
-
-    def _unwritten_conditions(self) -> list[Any]:
-        """The initial conditions of the variables that never change, which hold in every state.
-
-        Conditions with alternating quantifiers are left out.
-        """
-        executor = SymbolicExecutor(self.theory, self.model, self.decl, self.state, self.net)
-        crashing = {step.process for step in self.steps if step.kind == "crash"}
-        bodies = [action.body for action in self.model.actions]
-        bodies += [process.on_restart for process in self.model.processes.values()]
-        written = {s.var for body in bodies for s in statements(body) if isinstance(s, Assign)}
-        start, _ = self.initially
-        conditions = []
-        changing: set[str] = set()
-        for var in self.model.beginning:
-            is_reset = var.process in crashing and not executor.durable(var)
-            if var.name in written or is_reset or changing & set(var.after):
-                changing.add(var.name)
-                continue
-            try:
-                condition = skolem(self._has_initial_value(var, start).pos)
-            except (NotEncodable, NeedsIntegers):
-                continue
-            if not alternates(condition):
-                conditions.append(condition)
-        return conditions
-
-    def _has_initial_value(self, var: VarDecl, start: UnboundedExpressions) -> Formula:
-        """The condition that the variable has one of its initial values."""
-        if not var.choice:
-            return self.theory.equal(self.state[var.name], start.state[var.name])
-        return self._choice_condition(
-            var, UnboundedExpressions(self.theory, self.state, empty_network)
-        )
-
-    # formulas of queries
-
-    def cases(self, query: Query) -> Iterator[list[Formula]]:
-        """The cases of a query. It is proved if the formulas of each case are unsatisfiable."""
-        hypothesis = (
-            [self.good[n] for n in query.given] if query.given else list(self.good.values())
-        )
-        match query.kind:
-            case p.START:
-                yield from self.start_faults
-            case p.INITIALLY:
-                start, conditions = self.initially
-                yield [*conditions, negation(self._holds(self._target(query), start))]
-            case p.IMPLIED:
-                yield [
-                    *(self.good[n] for n in query.given if n != query.target),
-                    negation(self.good[query.target or ""]),
-                ]
-            case p.PRESERVED | p.STEP:
-                step = self.steps[query.action or 0]
-                for path in self.paths[query.action or 0].completed:
-                    if self.footprints.may_falsify(self._target(query), step, path):
-                        goal = self._afterwards(query.target or "", path)
-                        yield [*hypothesis, *path.guards, negation(goal)]
-            case p.FAULT:
-                for path in self.paths[query.action or 0].failing:
-                    yield [*hypothesis, *path.guards]
-            case p.DEFINED:
-                yield [*hypothesis, negation(self.defined[query.target or ""])]
-            case p.POSSIBLE:
-                for path in self.paths[query.action or 0].completed:
-                    yield [*hypothesis, *path.guards]
-
-    def _afterwards(self, name: str, path: ActionPath) -> Formula:
-        """A property in the state after a step, or a step property of that step. Memoised."""
-        key = (name, id(path))
-        if key not in self._afterwards_cache:
-            prop = self.props[name]
-            if prop.kind == "step":
-                after = UnboundedExpressions(
-                    self.theory, self.state, self.net, (path.state, path.net)
-                )
-            else:
-                after = UnboundedExpressions(self.theory, path.state, path.net)
-            self._afterwards_cache[key] = self._holds(prop, after)
-        return self._afterwards_cache[key]
-
-    def goals_after(self, path: ActionPath) -> list[Formula]:
-        """The properties that queries ask about after this path."""
-        return [goal for (_, key), goal in self._afterwards_cache.items() if key == id(path)]
-
-    def _target(self, query: Query) -> Property:
-        return self.props[query.target or ""]
-
-    # answers
 
     def may_start(self, timeout: float) -> bool:
         """False if the solver proves that there is no initial state at any size."""
         _, conditions = self.initially
         if not conditions:
             return True
-        answer = self._check([*self.formulas(conditions), *self.everywhere], timeout, 0)
+        answer = self._check([*self.formulas(conditions), *self.last_axioms], timeout, 0)
         return bool(answer != z3.unsat)
 
     def ask(self, query: Query, timeout: float | None = None) -> Answered:
@@ -370,11 +64,6 @@ class Unbounded:
     def is_large(self) -> bool:
         """A proof that needs hints is too large for a small instance, and for optional queries."""
         return self.numbers and bool(self.hints.by_target)
-
-    @property
-    def keeps_order(self) -> bool:
-        """Do the channel ghosts mirror the channels? The queries of an instance do not know it."""
-        return keeps_order(self.model, self.decl)
 
     def _status(self, query: Query, timeout: float | None) -> str:
         """The first case that is not proved settles the query, so the later ones are not tried."""
@@ -413,24 +102,12 @@ class Unbounded:
         seconds: float | None = None,
     ) -> bool:
         """Does one of the attempts prove the case? Only integers call for matching."""
-        return self._is_matchable(query) and self._matcher.proves(case, attempts, self.end, seconds)
+        is_matchable = self.numbers and query.kind != p.START
+        return is_matchable and self._matcher.proves(case, attempts, self.end, seconds)
 
-    def _is_matchable(self, query: Query) -> bool:
-        return self.numbers and query.kind != p.START
-
-    def formulas(self, case: list[Formula]) -> list[Any]:
-        """The formulas of the first attempt: with Skolem constants, and totality only at these."""
-        start = any(f is fault[-1] for f in case for fault in self.start_faults)
-        asserted = [skolem(f.pos) for f in case]
-        asserted[-1:] = [instantiate_alternations(f, constants(asserted)) for f in asserted[-1:]]
-        return [*asserted, *self.local_totality(asserted), *self.background(asserted, start)]
-
-    def _decide(
-        self, case: list[Formula], needed: tuple[str, ...] | None, timeout: float | None, kind: str
-    ) -> str:
+    def _decide(self, case: list[Formula], needed: Needed, timeout: float | None, kind: str) -> str:
         """Decides one case, trying several encodings and random seeds.
 
-        needed: the lemmas that sufficed in the small instance, which are tried alone first.
         timeout: the seconds of a long attempt.
         """
         short_timeout = None if timeout is None else timeout / 5
@@ -444,7 +121,7 @@ class Unbounded:
                     return "proved"
         if kind != p.START and self._is_proved_by_instances(case, needed, timeout):
             return "proved"
-        everything = [*local_totality, *self.everywhere]
+        everything = [*local_totality, *self.last_axioms]
         attempts = [
             (local_totality, short_timeout, 0),
             (everything, short_timeout, 0),
@@ -463,20 +140,21 @@ class Unbounded:
         return "refuted" if has_local_model else "unknown"
 
     def _is_proved_by_instances(
-        self, case: list[Formula], needed: tuple[str, ...] | None, timeout: float | None
+        self, case: list[Formula], needed: Needed, timeout: float | None
     ) -> bool:
         """Tries a fair search for instances, with only the needed lemmas if they are known."""
-        kept = case if needed is None else self._without_other_lemmas(case, needed)
-        asserted = [f.pos for f in kept]
-        formulas = [*asserted, *self.background(asserted), *self.everywhere]
+        asserted = [f.pos for f in self._without_other_lemmas(case, needed)]
+        formulas = [*asserted, *self.background(asserted), *self.last_axioms]
         return grounding.is_unsatisfiable(formulas, 2 * (timeout or TIMEOUT), self.end)
 
-    def _without_other_lemmas(self, case: list[Formula], needed: tuple[str, ...]) -> list[Formula]:
-        """The case without the lemmas and invariants that are not needed."""
+    def _without_other_lemmas(self, case: list[Formula], needed: Needed) -> list[Formula]:
+        """The case without the lemmas and invariants that are known not to be needed."""
+        if needed is None:
+            return case
         unneeded = [formula for name, formula in self.good.items() if name not in needed]
         return [formula for formula in case if formula not in unneeded]
 
-    def written(self, query: Query) -> Iterator[tuple[list[Any], str]]:
+    def export_cases(self, query: Query) -> Iterator[tuple[list[Any], str]]:
         """For export: the formulas of each case of a query, with Z3's answer.
 
         They include only the lemmas and totality axioms that are needed.
@@ -496,10 +174,8 @@ class Unbounded:
         if unmatched and not (is_past_deadline or self.keeps_order) and self.small is not None:
             needed = self.small.needed(query)
         for case in unmatched:
-            needed_only = self.formulas(
-                case if needed is None else self._without_other_lemmas(case, needed)
-            )
-            everything = [*needed_only, *self.everywhere]
+            needed_only = self.formulas(self._without_other_lemmas(case, needed))
+            everything = [*needed_only, *self.last_axioms]
             for formulas in (needed_only, everything):
                 if self._is_unsat(formulas):
                     yield formulas, "unsat"
@@ -525,131 +201,6 @@ class Unbounded:
         assume(solver, formulas)
         return check(solver, timeout or None, end=self.end)
 
-    def local_totality(self, asserted: list[Any]) -> list[Any]:
-        """The axioms of `everywhere`, instantiated only at the constants of a query."""
-        by_sort = constants(asserted)
-        axioms = []
-        for lookup in self.symbols.lookups:
-            for keys in self._tuples(lookup.keys, by_sort):
-                x = unknown(lookup.sort, "v")
-                axioms.append(lookup.at(keys, x))
-        for sorts, axiom in list(self.theory.relations.lookups()):
-            axioms += [skolem(axiom(xs)) for xs in self._tuples(sorts, by_sort)]
-        return axioms
-
-    def _tuples(self, sorts: tuple[Any, ...], by_sort: dict[str, list[Any]]) -> list[list[Any]]:
-        choices = [self._values(s, by_sort) for s in sorts]
-        if prod(map(len, choices)) > MAX_TERMS:
-            return []
-        return [list(xs) for xs in product(*choices)]
-
-    def _values(self, sort: Any, by_sort: dict[str, list[Any]]) -> list[Any]:
-        """All values of a finite sort; otherwise the query's constants of the sort."""
-        values = self.theory.finite_values(sort)
-        return by_sort.get(sort.name(), []) if values is None else values
-
-    def background(self, asserted: Iterable[Any] = (), start: bool = False) -> list[Any]:
-        """The axioms that hold in every state, and those of the functions in what is asserted.
-
-        `start`: for the query START, which must not assume that variables have initial values."""
-        unchanged = [] if start else self.constant_conditions
-        return [
-            *self.theory.axioms([*asserted, *self.assumed, *unchanged, *self.symbols.axioms]),
-            *self.symbols.axioms,
-            *self.assumed,
-            *unchanged,
-        ]
-
-    @cached_property
-    def everywhere(self) -> list[Any]:
-        """The axioms that are tried last.
-
-        Above all totality: each key has a value, and each pattern match is a whole message."""
-        axioms = self.theory.costly_axioms()
-        for lookup in self.symbols.lookups:
-            keys = [unknown(k) for k in lookup.keys]
-            x = unknown(lookup.sort)
-            axioms.append(z3.ForAll(keys, z3.Exists([x], lookup.at(keys, x))))
-        for sorts, axiom in list(self.theory.relations.lookups()):
-            xs = [unknown(s) for s in sorts]
-            axioms.append(z3.ForAll(xs, axiom(xs)) if xs else axiom(xs))
-        return axioms
-
-    # the scope of the proof, for the report
-
-    def scope(self) -> list[str]:
-        """What may have any size, and how numbers are encoded."""
-        lines = []
-        if self.model.sorts:
-            lines.append(f"any size of {', '.join(self.model.sorts)}")
-        free_params = [name for name in self.model.params if name not in self.theory.params]
-        if free_params:
-            lines.append(f"any {', '.join(free_params)}")
-        if self.theory.ordered:
-            lines.append(
-                f"{', '.join(map(names.shown, self.theory.ordered))} taken as any total order"
-            )
-        if self.numbers:
-            lines.append(
-                "numbers encoded as integers within their bounds, "
-                "because the spec uses arithmetic or a sequence"
-            )
-        if any(step.kind == "crash" for step in self.steps):
-            lines.append("any number of crashes")
-        for step in self.steps:
-            if step.messages:
-                effect = "lost" if step.kind == "loss" else "duplicated"
-                lines.append(f"any number of messages {effect}")
-        if self.keeps_order:
-            lines.append("any number of messages in each channel, in the order of sending")
-        elif self.model.network.kind != "set" and self.model.messages:
-            lines.append("any order of messages in the network, and any number of copies of each")
-        if self.model.limited:
-            lines.append(
-                "any number of messages in the network: its capacity is not proved to suffice"
-            )
-        if self.unencoded:
-            lines.append(
-                f"not proved free of evaluation errors: {', '.join(self.unencoded)} "
-                "(no encoding for any size)"
-            )
-        return lines + self.theory.assumptions()
-
-
-def _satisfiable(paths: list[ActionPath]) -> list[ActionPath]:
-    """The paths without those whose guards contradict each other in an obvious way."""
-    return [x for x in paths if not z3.is_false(z3.simplify(all_of(x.guards).pos))]
-
-
-def initial_value_name(variable: str) -> str:
-    """The name of an initial value in `Unbounded.unencoded`."""
-    return f"the initial value of {variable}"
-
-
-def _evaluated_in_states(model: Model, decl: InstanceDecl) -> Iterator[tuple[str, list[Expr]]]:
-    """Yields by name what `check` evaluates in every state, besides invariants and lemmas."""
-    yield from ((x.name, [x.expr]) for x in model.properties if x.kind == "reachable")
-    if decl.bound is not None:
-        yield "bound", [decl.bound]
-    if model.terminal is not None:
-        yield "terminal", [model.terminal]
-    for temporal in model.temporal:
-        if model.checks(temporal.name, decl):
-            yield temporal.name, [_conditions(temporal)]
-    for refinement in model.refinements:
-        if model.checks(refinement.name, decl):
-            yield refinement.name, list(refinement.mapping.values())
-
-
-def _conditions(temporal: Temporal) -> Expr:
-    """An expression that has an error wherever a condition of a temporal property has one."""
-    expr = temporal.first
-    if temporal.then is not None:
-        expr = Let(BOOL, "#first", expr, temporal.then)
-    for name, domain in reversed(temporal.binders):
-        expr = Quant(BOOL, "forall", name, domain, expr)
-    return expr
-
 
 def encode(model: Model, decl: InstanceDecl, params: dict[str, Any]) -> Unbounded:
     """The encoding: with ordered sorts if possible, else with integers.
@@ -657,22 +208,6 @@ def encode(model: Model, decl: InstanceDecl, params: dict[str, Any]) -> Unbounde
     Raises NotEncodable.
     """
     try:
-        return Unbounded(model, decl, params)
+        return Unbounded(model, decl, params, numbers=False)
     except NeedsIntegers:
         return Unbounded(model, decl, params, numbers=True)
-
-
-def add_receiver_fields(model: Model) -> Model:
-    """Adds a receiver field to each message that lacks one and whose handler has identities.
-
-    A set network needs none, since receiving removes nothing from it.
-    """
-    if model.network.kind == "set":
-        return model
-    handlers = {a.receive.message: a.process for a in model.actions if a.receive}
-    idents = {m: model.processes[p].ident for m, p in handlers.items() if p}
-    messages = {
-        name: replace(message, to=message.to or idents.get(name))
-        for name, message in model.messages.items()
-    }
-    return replace(model, messages=messages)

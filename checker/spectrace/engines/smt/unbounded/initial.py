@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from spectrace.engines.smt.unbounded.expr import Env, UnboundedExpressions
+from spectrace.engines.smt.unbounded.expr import UnboundedExpressions
 from spectrace.engines.smt.unbounded.terms.formula import Formula, all_of, both, implies
-from spectrace.engines.smt.unbounded.terms.shapes import Value
+from spectrace.engines.smt.unbounded.terms.shapes import Env, Value
 from spectrace.spec.typed import ir, types
 from spectrace.spec.typed.model import VarDecl
 

@@ -12,7 +12,6 @@ from functools import partial
 from typing import Any
 
 from spectrace.base.fast_dataclass import dataclass
-from spectrace.engines.smt.unbounded.expr import Env, Theory
 from spectrace.engines.smt.unbounded.operators import element_type
 from spectrace.engines.smt.unbounded.paths import ActionPath
 from spectrace.engines.smt.unbounded.terms.formula import (
@@ -25,6 +24,7 @@ from spectrace.engines.smt.unbounded.terms.formula import (
 )
 from spectrace.engines.smt.unbounded.terms.network import Pattern, empty_network
 from spectrace.engines.smt.unbounded.terms.shapes import (
+    Env,
     Members,
     NotEncodable,
     Parts,
@@ -32,7 +32,9 @@ from spectrace.engines.smt.unbounded.terms.shapes import (
     SymbolicSequence,
     Term,
     Value,
+    located_at,
 )
+from spectrace.engines.smt.unbounded.theories.theory import Theory
 from spectrace.engines.smt.unbounded.writing import Writer, type_at
 from spectrace.spec.typed import ir
 from spectrace.spec.typed.traversal import statements
@@ -93,11 +95,8 @@ class SymbolicLoops(Writer):
         self, body: tuple[ir.Stmt, ...], loop: Iterations, path: ActionPath
     ) -> ActionPath:
         for s in body:
-            try:
+            with located_at(s):
                 path, loop = self._run_in_loop(s, loop, path)
-            except NotEncodable as error:
-                error.node = error.node or s
-                raise
         return path
 
     def _run_in_loop(

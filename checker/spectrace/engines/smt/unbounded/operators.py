@@ -8,13 +8,7 @@ from typing import Any
 
 from spectrace.base.fast_dataclass import dataclass
 from spectrace.engines.smt.unbounded.terms import arithmetic, sequences
-from spectrace.engines.smt.unbounded.terms.formula import (
-    Formula,
-    any_of,
-    both,
-    either,
-    negation,
-)
+from spectrace.engines.smt.unbounded.terms.formula import Formula, any_of, both, either, negation
 from spectrace.engines.smt.unbounded.terms.shapes import (
     Cut,
     LazyCases,

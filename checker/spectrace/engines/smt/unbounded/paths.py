@@ -7,11 +7,10 @@ from dataclasses import replace
 from typing import Any, NamedTuple
 
 from spectrace.base.fast_dataclass import dataclass
-from spectrace.engines.smt.unbounded.expr import Env
 from spectrace.engines.smt.unbounded.terms.formula import Formula, is_true
 from spectrace.engines.smt.unbounded.terms.network import Net
-from spectrace.engines.smt.unbounded.terms.shapes import Value
-from spectrace.engines.smt.unbounded.theories.byzantine import forgeries
+from spectrace.engines.smt.unbounded.terms.shapes import Env, Value
+from spectrace.engines.smt.unbounded.theories.byzantine import list_forgeries
 from spectrace.spec.typed import ir
 from spectrace.spec.typed.model import Action, InstanceDecl, Model
 
@@ -62,7 +61,7 @@ class SymbolicStep(ir.Node):
     messages: tuple[str, ...] = ()
 
 
-def steps(model: Model, decl: InstanceDecl) -> list[SymbolicStep]:
+def list_steps(model: Model, decl: InstanceDecl) -> list[SymbolicStep]:
     """All steps, with the names that they have in an instance (spec/instantiate/bind.py).
 
     A process that stops changes no variable, but `step` properties are checked there, too.
@@ -86,6 +85,6 @@ def steps(model: Model, decl: InstanceDecl) -> list[SymbolicStep]:
             assert fault.kind == "byzantine" and fault.target
             result += [
                 SymbolicStep(action.name, fault.kind, action, fault.target, span=fault.span)
-                for action in forgeries(model, fault.target)
+                for action in list_forgeries(model, fault.target)
             ]
     return result

@@ -18,9 +18,9 @@ from spectrace.engines.smt.unbounded.terms.formula import (
     both,
     equivalent,
     every,
+    fresh_const,
     implies,
     negation,
-    unknown,
 )
 from spectrace.engines.smt.unbounded.terms.shapes import NotEncodable, Parts, Value
 from spectrace.engines.smt.unbounded.terms.sorts import Alternative
@@ -110,7 +110,7 @@ def _arbitrary_arguments(
     constants = []
     args = {}
     for (name, _), alternative in zip(definition.params, case, strict=True):
-        xs = [unknown(sort) for sort in alternative.sorts]
+        xs = [fresh_const(sort) for sort in alternative.sorts]
         constants += xs
         args[name] = alternative.make(xs)
     return constants, args, all_of(theory.fits(t, args[name]) for name, t in definition.params)

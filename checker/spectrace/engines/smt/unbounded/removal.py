@@ -12,7 +12,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator
 from typing import Any
 
-from spectrace.engines.smt.unbounded.expr import Env, Theory, UnboundedExpressions
+from spectrace.engines.smt.unbounded.expr import UnboundedExpressions
 from spectrace.engines.smt.unbounded.paths import SymbolicStep
 from spectrace.engines.smt.unbounded.terms.formula import (
     Formula,
@@ -21,13 +21,14 @@ from spectrace.engines.smt.unbounded.terms.formula import (
     both,
     equivalent,
     every,
+    fresh_const,
     implies,
     negation,
     some,
-    unknown,
 )
 from spectrace.engines.smt.unbounded.terms.network import WILDCARD, Net, Pattern, is_finer
-from spectrace.engines.smt.unbounded.terms.shapes import NotEncodable, Value
+from spectrace.engines.smt.unbounded.terms.shapes import Env, NotEncodable, Value
+from spectrace.engines.smt.unbounded.theories.theory import Theory
 from spectrace.spec.typed.ir import Assign, Read, Send, Sent
 from spectrace.spec.typed.model import Action, Model
 from spectrace.spec.typed.traversal import statements
@@ -89,7 +90,7 @@ class MessageKind:
             for (_, t), tag, old_tag in zip(self.fields, full_pattern, pattern, strict=True):
                 sorts = self.theory.alternative(t, tag).sorts
                 if old_tag == WILDCARD:
-                    constants = [unknown(sort) for sort in sorts]
+                    constants = [fresh_const(sort) for sort in sorts]
                     fresh += constants
                     all_terms += constants
                 else:

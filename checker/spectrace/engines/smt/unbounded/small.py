@@ -12,12 +12,13 @@ from functools import cached_property
 
 import z3
 
-from spectrace.base.deadline import cap_timeout
+from spectrace.base.deadline import cap_timeout, seconds_left
 from spectrace.base.errors import BindError
 from spectrace.engines.smt import plan as p
-from spectrace.engines.smt.induction import Induction
+from spectrace.engines.smt.induction import CAPACITY_ERRORS, Induction
 from spectrace.engines.smt.plan import Query
 from spectrace.engines.smt.terms import TooLarge
+from spectrace.engines.smt.unbounded.paths import SymbolicStep
 from spectrace.engines.smt.unbounded.theories.defaults import tied_parameters
 from spectrace.spec.instantiate.bind import bind
 from spectrace.spec.typed.instance import Instance
@@ -35,7 +36,7 @@ class Small:
     """Answers the queries of a model for a small instance."""
 
     instance: Instance
-    names: list[str]  # names[i]: the name of step i of the encoding for any size
+    steps: list[SymbolicStep]  # of the encoding for any size
     weight: dict[str, int]  # for each lemma, how much it slows down a proof
     end: float | None = None  # the deadline (time.perf_counter)
 
@@ -51,48 +52,48 @@ class Small:
         for params in (numbers, {}):
             try:
                 small = bind(model, self.instance.name, {**sizes, **sorts, **params})
-                return Induction(small, deadlock=False, full=False)
+                return Induction(small, deadlock=False, ignored=CAPACITY_ERRORS)
             except (BindError, TypeMismatch, Infinite, TooLarge):
                 continue
         return None
 
-    def translate(self, query: Query) -> Query | None:
-        """The same query for the small instance, which numbers its faults differently.
-
-        None if the instance does not have the query's fault.
-        """
-        if self.induction is None or query.action is None:
-            return query
-        if query.action < len(self.instance.model.actions):
-            return query
-        for i, action in enumerate(self.induction.instance.actions):
-            if action.name == self.names[query.action]:
-                return replace(query, action=i)
-        return None
-
     def refutes(self, query: Query) -> bool:
         """Is there a counterexample at this size?"""
-        small = self.translate(query)
-        if query.kind == p.START or self.induction is None or small is None:
+        if query.kind == p.START or self.induction is None:
             return False
-        return self.induction.ask(small, cap_timeout(self.end, SECONDS)).status == "refuted"
+        small = translate_query(query, self.steps, self.induction.instance)
+        timeout = cap_timeout(self.end, SECONDS)
+        return small is not None and self.induction.ask(small, timeout).status == "refuted"
 
     def needed(self, query: Query) -> tuple[str, ...] | None:
         """The lemmas and invariants that the proof needs at this size; None if unknown.
 
         Those with the greatest weight are the first to be left out.
         """
-        small = self.translate(query)
-        uses_lemmas = query.kind in (p.IMPLIED, p.PRESERVED, p.STEP, p.FAULT)
-        if self.induction is None or small is None or not uses_lemmas:
+        if query.kind not in (p.IMPLIED, p.PRESERVED, p.STEP, p.FAULT) or self.induction is None:
+            return None
+        small = translate_query(query, self.steps, self.induction.instance)
+        if small is None:
             return None
         hypotheses = query.given or (*self.induction.plan.lemmas, *self.induction.plan.invariants)
-        solver = self.induction.fresh()
+        solver = self.induction.make_solver()
         use = {n: z3.Bool(f"use {n}") for n in hypotheses}
-        solver.set("timeout", int((cap_timeout(self.end, SECONDS) or SECONDS) * 1000))
-        solver.add(self.induction.bare(small))
+        solver.set("timeout", 1 + int(1000 * min(SECONDS, seconds_left(self.end))))
+        solver.add(self.induction.bare_condition(small))
         solver.add([z3.Implies(use[n], self.induction.holds(n)) for n in hypotheses])
         return _minimal_core(solver, use, sorted(hypotheses, key=lambda n: -self.weight[n]))
+
+
+def translate_query(query: Query, steps: list[SymbolicStep], instance: Instance) -> Query | None:
+    """A query about `steps`, for an instance, which numbers its faults differently.
+
+    None if the instance does not have the query's fault.
+    """
+    if query.action is None or steps[query.action].kind == "action":
+        return query
+    names = [action.name for action in instance.actions]
+    name = steps[query.action].name
+    return replace(query, action=names.index(name)) if name in names else None
 
 
 def _minimal_core(

@@ -20,12 +20,12 @@ from spectrace.engines.smt.unbounded.terms.formula import (
     Formula,
     all_of,
     both,
+    fresh_const,
     is_false,
     negation,
-    unknown,
 )
 from spectrace.engines.smt.unbounded.terms.network import WILDCARD
-from spectrace.engines.smt.unbounded.terms.shapes import NotEncodable, Value
+from spectrace.engines.smt.unbounded.terms.shapes import Cut, Term, Value, located_at
 from spectrace.engines.smt.unbounded.theories.byzantine import is_byzantine
 from spectrace.spec.instantiate.restart import restart_of
 from spectrace.spec.typed import ir
@@ -42,7 +42,6 @@ class SymbolicExecutor(SymbolicLoops):
 
     def execute(self, step: SymbolicStep) -> tuple[list[ActionPath], list[ActionPath]]:
         """The paths that complete a step, and those that end in an evaluation error."""
-        self.faults: list[ActionPath] = []
         if step.kind == "crash":
             completed = self._crash(step)
         elif step.action is None:
@@ -103,7 +102,7 @@ class SymbolicExecutor(SymbolicLoops):
             return
         (name, t), *rest = params
         for alternative in self.theory.alternatives(t):
-            constants = [unknown(sort, name.split("#")[0]) for sort in alternative.sorts]
+            constants = [fresh_const(sort, name.split("#")[0]) for sort in alternative.sorts]
             value = alternative.make(constants)
             bound = path.bind(name, value, constants).assume(self.theory.fits(t, value))
             yield from self._with_params(bound, rest)
@@ -175,11 +174,8 @@ class SymbolicExecutor(SymbolicLoops):
             yield from self.run(body[1:], following)
 
     def _step(self, s: ir.Stmt, path: ActionPath) -> Iterator[ActionPath]:
-        try:
+        with located_at(s):
             yield from self._statement(s, path)
-        except NotEncodable as error:
-            error.node = error.node or s
-            raise
 
     def _statement(self, s: ir.Stmt, path: ActionPath) -> Iterator[ActionPath]:
         here = self._here(path)
@@ -187,8 +183,7 @@ class SymbolicExecutor(SymbolicLoops):
             case ir.Require():
                 yield self._filter(path, s.cond)
             case ir.LetStmt():
-                path = self._require_defined(path, s.value)
-                yield path.bind(s.name, here.value(s.value, path.env))
+                yield self._let(s, path)
             case ir.Assign():
                 yield self._assign(s, path)
             case ir.Send():
@@ -208,6 +203,16 @@ class SymbolicExecutor(SymbolicLoops):
             case _:
                 raise AssertionError(s)
 
+    def _let(self, s: ir.LetStmt, path: ActionPath) -> ActionPath:
+        """A maximum or minimum of integers gets a constant, so that it is defined only once."""
+        path = self._require_defined(path, s.value)
+        value = self._here(path).value(s.value, path.env)
+        if not (isinstance(value, Cut) and self.theory.numbers):
+            return path.bind(s.name, value)
+        constant = fresh_const(value.sort, ir.base_name(s.name))
+        named = path.assume(self.theory.equals_term(value, constant))
+        return named.bind(s.name, Term(constant), [constant])
+
     def _filter(self, path: ActionPath, condition: ir.Expr) -> ActionPath:
         """The path on which a condition is defined and true."""
         path = self._require_defined(path, condition)
@@ -216,10 +221,10 @@ class SymbolicExecutor(SymbolicLoops):
     def _choose(self, s: ir.Choose, path: ActionPath) -> Iterator[ActionPath]:
         here = self._here(path)
         if family := here.quorum_family(s.domain):
-            quorum = unknown(self.theory.quorum_sort(family), s.name.split("#")[0])
-            path = path.assume(self.theory.some_quorum(family))
+            quorum = fresh_const(self.theory.quorums.sort(family), s.name.split("#")[0])
+            path = path.assume(self.theory.quorums.nonempty(family))
             yield self._filter(
-                path.bind(s.name, self.theory.members(family, quorum), [quorum]), s.where
+                path.bind(s.name, self.theory.quorums.members(family, quorum), [quorum]), s.where
             )
             return
         path = self._require_defined(path, s.domain)
@@ -237,10 +242,6 @@ class SymbolicExecutor(SymbolicLoops):
             paths = [after for path in paths for after in self._reset(var, path)]
         for path in paths:
             yield from self.run(restart.body, path)
-
-    def durable(self, var: VarDecl) -> bool:
-        """Does the variable survive a crash?"""
-        return self.decl.keeps(var)
 
     def _reset(self, var: VarDecl, path: ActionPath) -> Iterator[ActionPath]:
         """Resets a variable. If its initial value is chosen, each alternative gives a path."""

@@ -8,7 +8,7 @@ from typing import Any
 
 import z3
 
-from spectrace.engines.smt.unbounded.expr import Env, Theory, UnboundedExpressions
+from spectrace.engines.smt.unbounded.expr import UnboundedExpressions
 from spectrace.engines.smt.unbounded.paths import ActionPath
 from spectrace.engines.smt.unbounded.terms import sequences
 from spectrace.engines.smt.unbounded.terms.formula import (
@@ -19,14 +19,15 @@ from spectrace.engines.smt.unbounded.terms.formula import (
     both,
     either,
     is_true,
+    lift,
     negation,
-    same,
 )
 from spectrace.engines.smt.unbounded.terms.network import WILDCARD, Net, Pattern
-from spectrace.engines.smt.unbounded.terms.shapes import Parts, SymbolicMap, Term, Value
+from spectrace.engines.smt.unbounded.terms.shapes import Env, Parts, SymbolicMap, Term, Value
+from spectrace.engines.smt.unbounded.theories.theory import Theory
 from spectrace.spec.typed import ir
 from spectrace.spec.typed.model import InstanceDecl, Model
-from spectrace.spec.typed.types import MapOf, Record, Seq, Type
+from spectrace.spec.typed.types import MapOf, Record, Seq, Type, children
 
 
 @dataclass
@@ -178,20 +179,15 @@ class Writer:
 
 
 def _as_value(x: Any) -> Value:
-    return same(x) if z3.is_bool(x) else Term(x)
+    return lift(x) if z3.is_bool(x) else Term(x)
 
 
-def _types_along(t: Type, path: tuple[ir.Expr | str, ...]) -> Iterator[Type]:
+def _types_along(t: Any, path: tuple[ir.Expr | str, ...]) -> Iterator[Type]:
     """The types along the path of an assignment, from the variable to the assigned part."""
-    for p in path:
-        yield t
-        if isinstance(p, str):
-            t = dict(t.fields)[p]  # type: ignore[attr-defined]
-        elif isinstance(t, MapOf):
-            t = t.val
-        else:
-            t = t.elem  # type: ignore[attr-defined]
     yield t
+    for at in path:
+        t = dict(t.fields)[at] if isinstance(at, str) else children(t)[-1]
+        yield t
 
 
 def type_at(t: Type, path: tuple[ir.Expr | str, ...]) -> Type:

@@ -14,7 +14,13 @@ from typing import Any, NamedTuple
 
 import z3
 
-from spectrace.engines.smt.unbounded.terms.formula import applications, is_closed, unknown
+from spectrace.engines.smt.unbounded.terms.formula import (
+    applications,
+    bound_sorts,
+    fresh_const,
+    instantiate,
+    is_closed,
+)
 
 MAX_CLAUSES = 64  # a disjunction that would give more is not multiplied out
 MAX_TRIGGER_TERMS = 3  # larger triggers are used only if there is no other
@@ -56,8 +62,8 @@ def with_triggers(f: Any, asserted: bool = True) -> Any:
             clauses = clauses_of(f, asserted)
             clauses += [shifted for clause in clauses for shifted in _shift(clause)]
             return z3.And([clause.quantified() for clause in clauses])
-        witnesses = [unknown(sort, "witness") for sort in _bound_sorts(f)]
-        return z3.And(with_triggers(_open(f, witnesses), asserted), *map(_marker, witnesses))
+        witnesses = [fresh_const(sort, "witness") for sort in bound_sorts(f)]
+        return z3.And(with_triggers(instantiate(f, witnesses), asserted), *map(_marker, witnesses))
     kind = None if is_ground(f) else f.decl().kind()
     if kind == z3.Z3_OP_NOT:
         return with_triggers(f.arg(0), not asserted)
@@ -83,7 +89,7 @@ def field_links(formulas: list[Any]) -> list[Any]:
             given = fields[one]
             domain = _domain(given)
             if fields[other].range() == z3.IntSort() and _domain(fields[other]) == domain:
-                xs = [unknown(sort) for sort in domain]
+                xs = [fresh_const(sort) for sort in domain]
                 is_seen = z3.Function(f"{MARKED}field", z3.IntSort(), z3.BoolSort())
                 links.append(z3.ForAll(xs, is_seen(fields[other](*xs)), patterns=[given(*xs)]))
     return links
@@ -101,14 +107,6 @@ def is_ground(f: Any) -> bool:
 def _marker(term: Any) -> Any:
     """The trigger for a variable that is no argument of a function. Witnesses are marked."""
     return z3.Function(MARKED + term.sort().name(), term.sort(), z3.BoolSort())(term)
-
-
-def _bound_sorts(quantifier: Any) -> list[Any]:
-    return [quantifier.var_sort(i) for i in range(quantifier.num_vars())]
-
-
-def _open(quantifier: Any, terms: list[Any]) -> Any:
-    return z3.substitute_vars(quantifier.body(), *reversed(terms))
 
 
 def _split(f: Any, asserted: bool, outer: tuple[Any, ...]) -> list[Clause]:
@@ -131,16 +129,16 @@ def _split(f: Any, asserted: bool, outer: tuple[Any, ...]) -> list[Clause]:
 
 def _split_quantifier(f: Any, asserted: bool, outer: tuple[Any, ...]) -> list[Clause]:
     if f.is_forall() == asserted:
-        variables = [unknown(sort) for sort in _bound_sorts(f)]
-        return _split(_open(f, variables), asserted, (*outer, *variables))
+        variables = [fresh_const(sort) for sort in bound_sorts(f)]
+        return _split(instantiate(f, variables), asserted, (*outer, *variables))
     arguments = _occurring(outer, [f])
     domain = [x.sort() for x in arguments]
     witnesses = [
         z3.Function(f"{WITNESS}{next(_witness_numbers)}", *domain, sort)(*arguments)
-        for sort in _bound_sorts(f)
+        for sort in bound_sorts(f)
     ]
     marks = [Clause(outer, (_marker(x),)) for x in witnesses if _is_quorum(x)]
-    return marks + _split(_open(f, witnesses), asserted, outer)
+    return marks + _split(instantiate(f, witnesses), asserted, outer)
 
 
 def _is_quorum(x: Any) -> bool:

@@ -17,10 +17,12 @@ from spectrace.base.meter import Meter
 from spectrace.engines.smt import direct
 from spectrace.engines.smt.unbounded.terms.formula import (
     JUNCTORS,
+    bound_sorts,
+    fresh_const,
+    instantiate,
     kind_of,
     operands,
     symbols,
-    unknown,
 )
 
 MAX_INSTANCES = 2500  # of nested quantifiers; each variable gets fewer values to stay below it
@@ -68,7 +70,7 @@ class Expander:
             fact = conjoin()
             domain = self.domains.get(symbol.range().name())
             if domain and domain.is_complete:
-                xs = [unknown(symbol.domain(i)) for i in range(symbol.arity())]
+                xs = [fresh_const(symbol.domain(i)) for i in range(symbol.arity())]
                 result = symbol(*xs)
                 in_domain = z3.Or([result == value for value in domain.values])
                 fact = self._instantiate(in_domain, xs, _width(len(xs), MAX_INSTANCES))
@@ -81,8 +83,8 @@ class Expander:
 
         def expand(f: Any) -> Any:
             if z3.is_quantifier(f):
-                xs = [unknown(f.var_sort(i)) for i in range(f.num_vars())]
-                body = expand(z3.substitute_vars(f.body(), *reversed(xs)))
+                xs = [fresh_const(sort) for sort in bound_sorts(f)]
+                body = expand(instantiate(f, xs))
                 return self._instantiate(body, xs, width)
             junctor = JUNCTORS.get(kind_of(f))
             return junctor(*map(expand, operands(f))) if junctor else f

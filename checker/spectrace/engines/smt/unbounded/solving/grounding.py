@@ -22,9 +22,8 @@ from numpy.typing import NDArray
 from z3 import z3core
 
 from spectrace.base.deadline import cap_timeout
-from spectrace.engines.smt.bits import Bit, all_of, any_of, either, negation
-from spectrace.engines.smt.direct import CONTEXT, assume
-from spectrace.engines.smt.template import term
+from spectrace.engines.smt.bits import Bit, all_of, any_of, either, negation, term
+from spectrace.engines.smt.direct import CONTEXT, TRUE_ADDRESS, assume
 from spectrace.engines.smt.timeouts import check
 from spectrace.engines.smt.unbounded.solving.normal_form import (
     Junction,
@@ -35,7 +34,7 @@ from spectrace.engines.smt.unbounded.solving.normal_form import (
     Signature,
     Tree,
 )
-from spectrace.engines.smt.unbounded.terms.formula import unknown
+from spectrace.engines.smt.unbounded.terms.formula import fresh_const
 
 MAX_INSTANCES = 24  # of one quantifier in one round
 MAX_WITNESSES = 1  # the same for a quantifier whose instances have new constants
@@ -93,7 +92,7 @@ class _Grounder:
         trees = [self.signature.translate(formula) for formula in self._formulas]
         for index, sort in enumerate(self.signature.sorts):
             if index not in self.signature.constant_sorts:  # no sort is empty
-                self.signature.add_constant(unknown(sort), index)
+                self.signature.add_constant(fresh_const(sort), index)
         assume(self.solver, [term(self._ground(tree, ())) for tree in trees])
 
     def _ground(self, tree: Tree, values: Constants) -> Bit:
@@ -112,7 +111,7 @@ class _Grounder:
         return self._switches[id(tree), used]
 
     def _ground_quantifier(self, tree: Quantifier, values: Constants) -> Bit:
-        switch = unknown(z3.BoolSort(), "holds")
+        switch = fresh_const(z3.BoolSort(), "holds")
         if tree.universal:
             self.universals.append(_Universal(switch, tree, values, _has_exists(tree.body)))
         else:
@@ -136,7 +135,9 @@ class _Grounder:
         return self.atoms[relation, constants]
 
     def _add_witness(self, sort: int, switch: Any, values: Constants) -> int:
-        constant = self.signature.add_constant(unknown(self.signature.sorts[sort], "some"), sort)
+        constant = self.signature.add_constant(
+            fresh_const(self.signature.sorts[sort], "some"), sort
+        )
         self.witnesses[constant] = switch
         self.ages[constant] = self._age(values) + 1
         return constant
@@ -216,7 +217,7 @@ class _Candidate:
 
     def is_true(self, formula: Any) -> bool:
         z3core.Z3_model_eval(CONTEXT.ref(), self._model.model, formula.ast, True, self._result)
-        return bool(self._result[0].value == _TRUE.ast.value)
+        return bool(self._result[0].value == TRUE_ADDRESS)
 
     def counterexamples(self, universal: _Universal) -> Iterator[Constants]:
         """Yields the values for which the body of a formula is false, the oldest first."""
@@ -255,9 +256,6 @@ class _Candidate:
         truth = self._evaluate_body(tree, values, axes)
         bound = tuple(range(truth.ndim - len(axes)))
         return truth.all(bound) if tree.universal else truth.any(bound)
-
-
-_TRUE = z3.BoolVal(True)  # Z3 shares equal terms, so comparing addresses suffices
 
 
 def _has_exists(tree: Tree) -> bool:

@@ -15,7 +15,7 @@ from typing import Any
 import z3
 
 from spectrace.engines.smt.unbounded.terms import names
-from spectrace.engines.smt.unbounded.terms.formula import applications, is_closed, unknown
+from spectrace.engines.smt.unbounded.terms.formula import applications, fresh_const, is_closed
 from spectrace.engines.smt.unbounded.terms.shapes import Numeral, Term, Value
 from spectrace.engines.smt.unbounded.terms.values import ValueOperations
 
@@ -118,7 +118,7 @@ def remainder_axioms(formulas: list[Any]) -> list[Any]:
             *(REMAINDER(x, d) == _remainder(x, d) for x, d in operands),
             *(_neighbours(x, y, d) for (x, d), (y, _) in permutations(operands, 2)),
         ]
-    x, y, d = (unknown(z3.IntSort(), name) for name in "xyd")
+    x, y, d = (fresh_const(z3.IntSort(), name) for name in "xyd")
     of_x = REMAINDER(x, d)
     of_both = z3.MultiPattern(of_x, REMAINDER(y, d))
     return [
@@ -129,5 +129,5 @@ def remainder_axioms(formulas: list[Any]) -> list[Any]:
 
 def product_axioms() -> list[Any]:
     """The definition of the product of two unknowns."""
-    x, y = (unknown(z3.IntSort(), name) for name in "xy")
+    x, y = (fresh_const(z3.IntSort(), name) for name in "xy")
     return [z3.ForAll([x, y], PRODUCT(x, y) == x * y, patterns=[PRODUCT(x, y)])]

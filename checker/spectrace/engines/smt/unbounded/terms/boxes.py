@@ -10,8 +10,6 @@ boxes have no limits, and `fits` tests these where they apply.
 
 from __future__ import annotations
 
-from dataclasses import replace
-
 from spectrace.spec.typed import types
 
 
@@ -23,20 +21,11 @@ def without_limits(t: types.Type, numbers: bool) -> types.Type:
     match t:
         case types.Int():
             return types.INT if numbers else types.Int(t.lo, t.hi)
-        case types.Option(elem):
-            return types.Option(without_limits(elem, numbers))
         case types.Set(elem) | types.Seq(elem) | types.BagOf(elem):
             return type(t)(without_limits(elem, numbers))
         case types.MapOf(key, value):
             return types.MapOf(key, without_limits(value, numbers))
-        case types.Tuple(items):
-            return types.Tuple(tuple(without_limits(item, numbers) for item in items))
-        case types.Record(_, fields):
-            return replace(t, fields=tuple((n, without_limits(f, numbers)) for n, f in fields))
-        case types.Union(records):
-            wider = tuple(without_limits(record, numbers) for record in records)
-            return types.Union(wider)  # type: ignore[arg-type]
-    return t
+    return types.rebuild(t, lambda part: without_limits(part, numbers))
 
 
 def without_name(t: types.Type) -> types.Type:

@@ -18,13 +18,13 @@ from spectrace.engines.smt.unbounded.terms.formula import (
     either,
     equivalent,
     every,
+    fresh_const,
     implies,
     is_false,
     is_true,
+    lift,
     negation,
-    same,
     some,
-    unknown,
 )
 from spectrace.engines.smt.unbounded.terms.shapes import (
     Cut,
@@ -42,7 +42,7 @@ from spectrace.engines.smt.unbounded.terms.shapes import (
     as_option,
     cases_of,
 )
-from spectrace.engines.smt.unbounded.terms.sorts import Sorts, part_types
+from spectrace.engines.smt.unbounded.terms.sorts import Sorts
 from spectrace.spec.typed import types
 from spectrace.spec.typed.subtyping import join, variants
 
@@ -69,9 +69,9 @@ class Comparisons(Sorts):
         """Is the scalar v equal to the term x?"""
         match v:
             case Term(t):
-                return TRUE if t.eq(x) else same(t == x)
+                return TRUE if t.eq(x) else lift(t == x)
             case Numeral():
-                return same(self.literal(v.n, x.sort()) == x)
+                return lift(self.literal(v.n, x.sort()) == x)
             case Cut():
                 return both(v.ge(x), negation(v.gt(x)))
             case Pick():
@@ -121,7 +121,7 @@ class Comparisons(Sorts):
         if isinstance(b, Term):
             return self.equals_term(a, b.term)
         # Neither is a term, so a quantifier is needed: one that is universal in either polarity.
-        x = unknown(sort)
+        x = fresh_const(sort)
         share_a_value = some([x], both(self.equals_term(a, x), self.equals_term(b, x)))
         if isinstance(a, Cut):
             agree = both(equivalent(a.ge(x), b.ge(x)), equivalent(a.gt(x), b.gt(x)))
@@ -146,7 +146,7 @@ class Comparisons(Sorts):
         lengths = self.equal(a.length, b.length)
         if a.items is None or b.items is None:
             return lengths
-        i = unknown(z3.IntSort(), "i")
+        i = fresh_const(z3.IntSort(), "i")
         same_items = both(
             lengths, every([i], implies(self.inside(i, a), self.equal(a.at(i), b.at(i))))
         )
@@ -160,7 +160,7 @@ class Comparisons(Sorts):
         """Is i a position of the sequence?"""
         if isinstance(i, z3.ExprRef) and not z3.is_int(i):
             raise NeedsIntegers
-        return both(same(i >= 0), self.before(i, s))
+        return both(lift(i >= 0), self.before(i, s))
 
     def _unify(self, a: Value, b: Value) -> tuple[Any, Value, Value]:
         """The common sort of two scalars, and both in that sort. Raises NeedsIntegers."""
@@ -192,7 +192,7 @@ class Comparisons(Sorts):
             return self.gt(b, a.term)
         if isinstance(b, Term):
             return negation(self.ge(a, b.term))
-        x = unknown(sort)
+        x = fresh_const(sort)
         return Formula(
             every([x], implies(self.ge(a, x), self.gt(b, x))).pos,
             some([x], both(self.ge(b, x), negation(self.ge(a, x)))).neg,
@@ -214,7 +214,7 @@ class Comparisons(Sorts):
 
     def _lexicographic(self, t: types.Type, a: tuple[Value, ...], b: tuple[Value, ...]) -> Formula:
         is_less = FALSE
-        for part_type, x, y in reversed(list(zip(part_types(t), a, b, strict=True))):
+        for part_type, x, y in reversed(list(zip(types.children(t), a, b, strict=True))):
             is_less = either(self.less(part_type, x, y), both(self.equal(x, y), is_less))
         return is_less
 
@@ -257,7 +257,9 @@ class Comparisons(Sorts):
             possible, value = self.narrow(t, x.value)
             return both(x.present, possible), value
         if isinstance(x, Parts) and x.name == getattr(t, "name", ""):
-            parts = [self.narrow(u, part) for u, part in zip(part_types(t), x.values, strict=True)]
+            parts = [
+                self.narrow(u, part) for u, part in zip(types.children(t), x.values, strict=True)
+            ]
             values = tuple(value for _, value in parts)
             return all_of(possible for possible, _ in parts), Parts(values, x.name)
         if isinstance(x, Parts | SymbolicUnion):
@@ -294,7 +296,7 @@ class Comparisons(Sorts):
             )
         if collection.items is None:
             return TRUE
-        i = unknown(z3.IntSort(), "i")
+        i = fresh_const(z3.IntSort(), "i")
         return every([i], implies(self.inside(i, collection), can_narrow(collection.at(i))))
 
     def for_all(self, t: types.Type, body: Callable[[Value], Formula]) -> Formula:
@@ -311,7 +313,7 @@ class Comparisons(Sorts):
             return []
         bound = []
         for alternative in self.alternatives(t):
-            xs = [unknown(sort) for sort in alternative.sorts]
+            xs = [fresh_const(sort) for sort in alternative.sorts]
             bound.append((xs, alternative.make(xs)))
         return bound
 

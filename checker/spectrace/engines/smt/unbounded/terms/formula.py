@@ -7,7 +7,7 @@ the protocol, at all sizes, `pos` and `neg` are equivalent.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from itertools import count, product
 from math import prod
 from typing import Any
@@ -32,13 +32,13 @@ class Formula:
         return self.pos is self.neg
 
 
-def same(f: Any) -> Formula:
-    """A formula with the same encoding for both polarities."""
+def lift(f: Any) -> Formula:
+    """A Z3 term as a formula, with the same encoding for both polarities."""
     return Formula(f, f)
 
 
-TRUE = same(z3.BoolVal(True))
-FALSE = same(z3.BoolVal(False))
+TRUE = lift(z3.BoolVal(True))
+FALSE = lift(z3.BoolVal(False))
 
 
 # Z3 shares equal terms, so comparing addresses suffices
@@ -89,7 +89,7 @@ JUNCTORS: dict[int | None, Callable[..., Any]] = {z3.Z3_OP_AND: _and, z3.Z3_OP_O
 
 def _map(f: Callable[..., Any], *fs: Formula) -> Formula:
     pos = f(*(x.pos for x in fs))
-    return same(pos) if all(x.plain for x in fs) else Formula(pos, f(*(x.neg for x in fs)))
+    return lift(pos) if all(x.plain for x in fs) else Formula(pos, f(*(x.neg for x in fs)))
 
 
 def negation(f: Formula) -> Formula:
@@ -97,7 +97,7 @@ def negation(f: Formula) -> Formula:
         return FALSE
     if is_false(f):
         return TRUE
-    return same(_not(f.pos)) if f.plain else Formula(_not(f.neg), _not(f.pos))
+    return lift(_not(f.pos)) if f.plain else Formula(_not(f.neg), _not(f.pos))
 
 
 def all_of(fs: Iterable[Formula]) -> Formula:
@@ -152,15 +152,15 @@ def choose(c: Formula, a: Formula, b: Formula) -> Formula:
 
 def equivalent(a: Formula, b: Formula) -> Formula:
     if a.plain and b.plain and not any(f(x) for f in (is_true, is_false) for x in (a, b)):
-        return same(a.pos == b.pos)
+        return lift(a.pos == b.pos)
     return both(implies(a, b), implies(b, a))
 
 
 _names = count()
 
 
-def unknown(sort: Any, base: str = "x") -> Any:
-    """A fresh constant."""
+def fresh_const(sort: Any, base: str = "x") -> Any:
+    """A constant whose name ends in `!` and a number that no other has."""
     return z3.Const(f"{base}!{next(_names)}", sort)
 
 
@@ -180,6 +180,16 @@ def some(xs: list[Any], f: Formula) -> Formula:
     return _quantify(z3.Exists, xs, f)
 
 
+def bound_sorts(quantifier: Any) -> list[Any]:
+    """The sorts of the variables of a quantifier."""
+    return [quantifier.var_sort(i) for i in range(quantifier.num_vars())]
+
+
+def instantiate(quantifier: Any, terms: Sequence[Any]) -> Any:
+    """The body of a quantifier, with these terms for its variables."""
+    return z3.substitute_vars(quantifier.body(), *reversed(terms))
+
+
 # Skolem constants
 
 
@@ -192,8 +202,8 @@ def skolem(f: Any, asserted: bool = True) -> Any:
     if kind == z3.Z3_OP_IMPLIES:
         return _or(_not(skolem(f.arg(0), not asserted)), skolem(f.arg(1), asserted))
     if z3.is_quantifier(f) and f.is_exists() == asserted:
-        new = [unknown(f.var_sort(i), f.var_name(i).split("!")[0]) for i in range(f.num_vars())]
-        return skolem(z3.substitute_vars(f.body(), *reversed(new)), asserted)
+        new = [fresh_const(f.var_sort(i), f.var_name(i).split("!")[0]) for i in range(f.num_vars())]
+        return skolem(instantiate(f, new), asserted)
     return f
 
 
@@ -212,9 +222,9 @@ def instantiate_alternations(f: Any, known: dict[str, list[Any]], asserted: bool
     if kind == z3.Z3_OP_NOT:
         return _not(instantiate_alternations(f.arg(0), known, not asserted))
     if z3.is_quantifier(f) and f.is_exists() != asserted and alternates(f.body(), asserted):
-        choices = [known.get(f.var_sort(i).name(), []) for i in range(f.num_vars())]
+        choices = [known.get(sort.name(), []) for sort in bound_sorts(f)]
         if 0 < prod(map(len, choices)) <= MAX_INSTANCES:
-            bodies = [z3.substitute_vars(f.body(), *reversed(xs)) for xs in product(*choices)]
+            bodies = [instantiate(f, xs) for xs in product(*choices)]
             return (_and if asserted else _or)(f, *(skolem(b, asserted) for b in bodies))
     return f
 

@@ -18,9 +18,9 @@ from spectrace.engines.smt.unbounded.terms.formula import (
     FALSE,
     Formula,
     every,
+    fresh_const,
     implies,
-    same,
-    unknown,
+    lift,
 )
 from spectrace.engines.smt.unbounded.terms.shapes import Term
 from spectrace.engines.smt.unbounded.terms.values import ValueOperations
@@ -109,11 +109,11 @@ class Relations:
         """The axioms that a message which matches a pattern matches every coarser one."""
         for (message, fine), (other_message, coarse) in product(self.used, repeat=2):
             if message == other_message and is_finer(fine, coarse):
-                terms = [unknown(sort) for sort in self.sorts(message, fine)]
+                terms = [fresh_const(sort) for sort in self.sorts(message, fine)]
                 matches_fine = self.used[message, fine](*terms)
                 projected = self._project(message, fine, coarse, terms)
                 matches_coarse = self.used[message, coarse](*projected)
-                yield every(terms, implies(same(matches_fine), same(matches_coarse))).pos
+                yield every(terms, implies(lift(matches_fine), lift(matches_coarse))).pos
 
     def lookups(self) -> Iterator[tuple[tuple[Any, ...], Callable[[list[Any]], Any]]]:
         """For each pattern with wildcards: the sorts of its terms, and its totality axiom."""
@@ -128,7 +128,7 @@ class Relations:
         for full_pattern in self.whole(message):
             if not is_finer(full_pattern, pattern):
                 continue
-            fresh = [unknown(sort) for sort in self.sorts(message, full_pattern)]
+            fresh = [fresh_const(sort) for sort in self.sorts(message, full_pattern)]
             projected = self._project(message, full_pattern, pattern, fresh)
             agree = [x == term for x, term in zip(projected, terms, strict=True)]
             in_range = self._ranges(message, pattern, self.split(message, full_pattern, fresh))
@@ -150,4 +150,4 @@ def empty_network(_message: str, _pattern: Pattern, _terms: list[Any]) -> Formul
 
 def symbolic_network(relations: Relations) -> Net:
     """An arbitrary network: the one that the relations stand for."""
-    return lambda message, pattern, terms: same(relations.symbol(message, pattern)(*terms))
+    return lambda message, pattern, terms: lift(relations.symbol(message, pattern)(*terms))

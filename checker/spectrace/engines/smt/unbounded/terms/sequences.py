@@ -21,12 +21,12 @@ from spectrace.engines.smt.unbounded.terms.formula import (
     all_of,
     both,
     every,
+    fresh_const,
     implies,
     is_true,
+    lift,
     negation,
-    same,
     some,
-    unknown,
 )
 from spectrace.engines.smt.unbounded.terms.shapes import (
     Members,
@@ -68,7 +68,7 @@ def literal(theory: ValueOperations, elem: Type, items: tuple[Value, ...]) -> Sy
     def item_at(i: Any) -> Value:
         item = items[-1]
         for n in reversed(range(len(items) - 1)):
-            item = theory.merge(same(i == n), items[n], item)
+            item = theory.merge(lift(i == n), items[n], item)
         return item
 
     return SymbolicSequence(elem, Numeral(len(items)), item_at if items else None)
@@ -135,7 +135,7 @@ def all_items(
     """Does `body` hold for every item?"""
     if s.items is None:
         return TRUE
-    i = unknown(POSITION, "i")
+    i = fresh_const(POSITION, "i")
     condition = body(s.at(i))
     return TRUE if is_true(condition) else every([i], implies(theory.inside(i, s), condition))
 
@@ -144,5 +144,5 @@ def has(theory: ValueOperations, s: SymbolicSequence, x: Value) -> Formula:
     """Is x one of the items?"""
     if s.items is None:
         return FALSE
-    i = unknown(POSITION, "i")
+    i = fresh_const(POSITION, "i")
     return some([i], both(theory.inside(i, s), theory.equal(s.at(i), x)))

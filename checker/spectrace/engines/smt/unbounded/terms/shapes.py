@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Mapping
+from contextlib import contextmanager
 from typing import Any
 
 from spectrace.base.fast_dataclass import dataclass
@@ -23,6 +24,16 @@ class NotEncodable(Exception):
         self.text = text
         self.hint = hint
         self.node = node
+
+
+@contextmanager
+def located_at(node: Any) -> Iterator[None]:
+    """Locates a NotEncodable from the block at `node`, unless it has a location."""
+    try:
+        yield
+    except NotEncodable as error:
+        error.node = error.node or node
+        raise
 
 
 class NeedsIntegers(Exception):
@@ -150,6 +161,7 @@ class SymbolicSequence:
 
 
 Value = Any  # a Formula, or one of the classes above
+Env = dict[str, Value]  # the values of the local names
 
 
 def is_numeral(value: Value, n: int) -> bool:

@@ -13,7 +13,14 @@ from typing import Any, NamedTuple
 import z3
 
 from spectrace.engines.smt.unbounded.terms import names
-from spectrace.engines.smt.unbounded.terms.formula import FALSE, TRUE, Formula, both, same, unknown
+from spectrace.engines.smt.unbounded.terms.formula import (
+    FALSE,
+    TRUE,
+    Formula,
+    both,
+    fresh_const,
+    lift,
+)
 from spectrace.engines.smt.unbounded.terms.shapes import (
     ELEMENTS_HINT,
     NeedsIntegers,
@@ -61,19 +68,11 @@ def _product(name: str, parts: tuple[Alternative, ...]) -> Alternative:
     return Alternative(tag, [sort for part in parts for sort in part.sorts], make)
 
 
-def part_types(t: types.Type) -> list[types.Type]:
-    """The types of the fields of a record, or of the items of a tuple."""
-    if isinstance(t, types.Record):
-        return [field_type for _, field_type in t.fields]
-    return list(getattr(t, "elems", ()))
-
-
 class Sorts:
     """The sorts of a model. With `numbers`, ranges are encoded as integers."""
 
     def __init__(self, numbers: bool = False) -> None:
         self.numbers = numbers
-        self.sorts: dict[str, Any] = {}
         self.enums: dict[types.Enum, tuple[Any, dict[str, Any]]] = {}  # sort and members
         self.ordered: dict[str, tuple[types.Int, Any]] = {}  # by the name of the sort
         self._ranges: dict[tuple[Any, Any], str] = {}  # the name of the sort, by its bounds
@@ -85,7 +84,7 @@ class Sorts:
             case types.Bool():
                 return z3.BoolSort()
             case types.Sort(name, _):
-                return self.sorts.setdefault(name, z3.DeclareSort(names.sort(name)))
+                return z3.DeclareSort(names.sort(name))
             case types.Enum(name, members):
                 if t not in self.enums:
                     n = next(_enums)  # Z3 rejects a second enum of the same name
@@ -124,13 +123,13 @@ class Sorts:
 
     def le(self, x: Any, y: Any) -> Formula:
         if x.sort() == z3.IntSort():
-            return same(x <= y)
-        return TRUE if x.eq(y) else same(self.order(x.sort())(x, y))
+            return lift(x <= y)
+        return TRUE if x.eq(y) else lift(self.order(x.sort())(x, y))
 
     def lt(self, x: Any, y: Any) -> Formula:
         if x.sort() == z3.IntSort():
-            return same(x < y)
-        return FALSE if x.eq(y) else both(self.le(x, y), same(x != y))
+            return lift(x < y)
+        return FALSE if x.eq(y) else both(self.le(x, y), lift(x != y))
 
     def order(self, sort: Any) -> Any:
         """The relation <= of an ordered sort."""
@@ -157,7 +156,7 @@ class Sorts:
         axioms = []
         for _, sort in self.ordered.values():
             le = self.order(sort)
-            (x, y, z) = (unknown(sort) for _ in range(3))
+            (x, y, z) = (fresh_const(sort) for _ in range(3))
             axioms += [
                 z3.ForAll([x], le(x, x)),
                 z3.ForAll([x, y], z3.Implies(z3.And(le(x, y), le(y, x)), x == y)),
@@ -177,7 +176,7 @@ class Sorts:
         """
         match t:
             case types.Bool():
-                return [Alternative("", [z3.BoolSort()], lambda xs: same(xs[0]))]
+                return [Alternative("", [z3.BoolSort()], lambda xs: lift(xs[0]))]
             case types.Sort() | types.Enum() | types.Int():
                 return [Alternative("", [self.sort(t)], lambda xs: Term(xs[0]))]
             case types.Seq() | types.Set() | types.MapOf() | types.BagOf():
@@ -193,7 +192,7 @@ class Sorts:
                     for alternative in self.alternatives(record)
                 ]
             case types.Record() | types.Tuple():
-                parts = [self.alternatives(part_type) for part_type in part_types(t)]
+                parts = [self.alternatives(part_type) for part_type in types.children(t)]
                 return [_product(getattr(t, "name", ""), chosen) for chosen in product(*parts)]
             case types.Unknown():  # the elements of `{}`
                 return []
@@ -220,7 +219,7 @@ class Sorts:
         raise NotImplementedError
 
     def in_range(self, t: types.Type, v: Value) -> Formula:
-        """Is a integer within its type? Subclasses know the parameters, and so the bounds."""
+        """Is an integer within its type? Subclasses know the parameters, and so the bounds."""
         return TRUE
 
     def is_zero(self, cap: types.Bound) -> bool:

@@ -21,10 +21,10 @@ from spectrace.engines.smt.unbounded.terms.formula import (
     both,
     either,
     every,
+    fresh_const,
     implies,
     is_true,
-    same,
-    unknown,
+    lift,
 )
 from spectrace.engines.smt.unbounded.terms.shapes import (
     Cut,
@@ -72,7 +72,7 @@ class Symbols:
         match t:
             case types.Bool():
                 f = self._function(name, keys, z3.BoolSort())
-                return lambda key_terms: same(f(*key_terms))
+                return lambda key_terms: lift(f(*key_terms))
             case types.Option(elem):
                 present = self.value(name + "?", types.Bool(), keys)
                 inner = self.value(name, elem, keys)
@@ -125,7 +125,7 @@ class Symbols:
         }
 
         def apply(tag: str, key_terms: list[Any], element_terms: list[Any]) -> Formula:
-            return same(relations[tag](*key_terms, *element_terms))
+            return lift(relations[tag](*key_terms, *element_terms))
 
         def has(key_terms: list[Any], element: Value) -> Formula:
             is_member = FALSE
@@ -135,7 +135,7 @@ class Symbols:
             return is_member
 
         if theory.numbers:
-            any_keys = [unknown(sort) for sort in keys]
+            any_keys = [fresh_const(sort) for sort in keys]
             in_range = theory.for_all(
                 elem, lambda x: implies(has(any_keys, x), theory.fits(elem, x))
             )
@@ -148,7 +148,7 @@ class Symbols:
         if not theory.numbers:
             raise NeedsIntegers
         counts = self._map(f"{name} copies", elem, types.Int(0, None), keys)
-        any_keys = [unknown(sort) for sort in keys]
+        any_keys = [fresh_const(sort) for sort in keys]
         bag = theory.bag(elem, counts(any_keys).at)
         self.axioms.append(every(any_keys, theory.fits(types.BagOf(elem), bag)).pos)
         return lambda key_terms: theory.bag(elem, counts(key_terms).at)
@@ -157,7 +157,7 @@ class Symbols:
         self, collection: ValueAtKeys, cap: types.Bound, keys: tuple[Any, ...]
     ) -> ValueAtKeys:
         """Adds the axiom that a set or bag is within its capacity."""
-        any_keys = [unknown(sort) for sort in keys]
+        any_keys = [fresh_const(sort) for sort in keys]
         is_within = self.theory.within_capacity(collection(any_keys), cap)
         if not is_true(is_within):
             self.axioms.append(every(any_keys, is_within).pos)
@@ -211,7 +211,7 @@ class Symbols:
     def _number(self, name: str, t: types.Int, keys: tuple[Any, ...]) -> ValueAtKeys:
         """An integer function, with the axiom that its values are within the range of t."""
         function = self._function(name, keys, z3.IntSort())
-        key_terms = [unknown(k) for k in keys]
+        key_terms = [fresh_const(k) for k in keys]
         self.axioms.append(
             every(key_terms, self.theory.in_range(t, Term(function(*key_terms)))).pos
         )
@@ -224,9 +224,9 @@ class Symbols:
             z3.Function(f"{self.prefix}{name} {op}", *keys, sort, z3.BoolSort())
             for op in (">=", ">")
         )
-        key_terms = [unknown(k) for k in keys]
-        x = unknown(sort)
-        y = unknown(sort)
+        key_terms = [fresh_const(k) for k in keys]
+        x = fresh_const(sort)
+        y = fresh_const(sort)
         below = theory.lt(y, x).pos
         self.axioms += [
             z3.ForAll([*key_terms, x], z3.Implies(gt(*key_terms, x), ge(*key_terms, x))),
@@ -251,15 +251,15 @@ class Symbols:
             )
         )
         return lambda key_terms: Cut(
-            sort, lambda x: same(ge(*key_terms, x)), lambda x: same(gt(*key_terms, x))
+            sort, lambda x: lift(ge(*key_terms, x)), lambda x: lift(gt(*key_terms, x))
         )
 
     def _pick(self, name: str, keys: tuple[Any, ...], sort: Any) -> ValueAtKeys:
         """The relation "value == x", with the axiom that there is at most one value."""
         is_value = z3.Function(self.prefix + name, *keys, sort, z3.BoolSort())
-        key_terms = [unknown(k) for k in keys]
-        x = unknown(sort)
-        y = unknown(sort)
+        key_terms = [fresh_const(k) for k in keys]
+        x = fresh_const(sort)
+        y = fresh_const(sort)
         self.axioms.append(
             z3.ForAll(
                 [*key_terms, x, y],
@@ -269,4 +269,4 @@ class Symbols:
         self.lookups.append(
             SymbolLookup(name, keys, sort, lambda key_terms, x: is_value(*key_terms, x))
         )
-        return lambda key_terms: Pick(sort, lambda x: same(is_value(*key_terms, x)))
+        return lambda key_terms: Pick(sort, lambda x: lift(is_value(*key_terms, x)))

@@ -25,12 +25,12 @@ from spectrace.engines.smt.unbounded.terms.formula import (
     choose,
     either,
     every,
+    fresh_const,
     implies,
     is_false,
     is_true,
     negation,
     some,
-    unknown,
 )
 from spectrace.engines.smt.unbounded.terms.shapes import (
     Cut,
@@ -51,7 +51,7 @@ from spectrace.engines.smt.unbounded.terms.shapes import (
     case_of,
     cases_of,
 )
-from spectrace.engines.smt.unbounded.terms.sorts import part_types, product_tag
+from spectrace.engines.smt.unbounded.terms.sorts import product_tag
 from spectrace.spec.typed import types
 from spectrace.spec.typed.subtyping import join
 
@@ -186,7 +186,7 @@ class ValueOperations(Comparisons):
             return self._split_on(v, body)
         if isinstance(v, Term):
             return body(v.term)
-        return self._eliminate(v, body, body(unknown(v.sort)))
+        return self._eliminate(v, body, body(fresh_const(v.sort)))
 
     def _split_on(self, v: Formula, body: Callable[[Any], Value]) -> Value:
         if v.plain and z3.is_const(v.pos):
@@ -205,7 +205,7 @@ class ValueOperations(Comparisons):
 
         match sample:
             case Formula():
-                x = unknown(scalar.sort)
+                x = fresh_const(scalar.sort)
                 is_value = self.equals_term(scalar, x)
                 result = body(x)
                 universal = every([x], implies(is_value, result))
@@ -275,7 +275,7 @@ class ValueOperations(Comparisons):
                 for condition, tag, scalars in self.decompose(record, case.value)
             ]
         if isinstance(t, types.Record | types.Tuple):
-            parts = map(self.decompose, part_types(t), value.values)
+            parts = map(self.decompose, types.children(t), value.values)
             return [
                 Decomposition(
                     all_of(form.condition for form in forms),

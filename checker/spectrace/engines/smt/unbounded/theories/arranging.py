@@ -10,7 +10,13 @@ from typing import Any
 
 import z3
 
-from spectrace.engines.smt.unbounded.terms.formula import Formula, implies, is_true, same, unknown
+from spectrace.engines.smt.unbounded.terms.formula import (
+    Formula,
+    fresh_const,
+    implies,
+    is_true,
+    lift,
+)
 from spectrace.engines.smt.unbounded.terms.sequences import POSITION, position
 from spectrace.engines.smt.unbounded.terms.shapes import (
     Members,
@@ -34,7 +40,7 @@ def filter_sequence(
     `rank(i)` counts the kept positions before i, and `source(k)` is the original position of
     item k of the result.
     """
-    i, j, k = (unknown(POSITION, name) for name in "ijk")
+    i, j, k = (fresh_const(POSITION, name) for name in "ijk")
     if sequence.items is None:
         return sequence
     condition = keeps(i)
@@ -76,7 +82,7 @@ def sort_sequence(theory: Theory, sequence: SymbolicSequence) -> SymbolicSequenc
     """
     if sequence.items is None:
         return sequence
-    i, j, n = (unknown(POSITION, name) for name in "ijn")
+    i, j, n = (fresh_const(POSITION, name) for name in "ijn")
     # Comparing one term at two positions gives a total preorder, also where it is undefined.
     item_at_i = sequence.at(i)
     less = theory.less(sequence.elem, item_at_i, _moved(item_at_i, i, j)).pos
@@ -109,9 +115,9 @@ def sort_set(theory: Theory, members: Members) -> SymbolicSequence:
             f"`sorted` of a set of {types.show(members.elem)}",
             "only a sequence, or a set of numbers from a range, can be sorted",
         )
-    x, i, j = (unknown(POSITION, name) for name in "xij")
+    x, i, j = (fresh_const(POSITION, name) for name in "xij")
     is_member = theory.contains(members, Term(x)).pos
-    finite = z3.ForAll([x], implies(same(is_member), theory.in_range(members.elem, Term(x))).pos)
+    finite = z3.ForAll([x], implies(lift(is_member), theory.in_range(members.elem, Term(x))).pos)
     family = theory.definitions.family("ascending", is_member, x)
     item = family.function("item")
     rank = family.function("rank")
@@ -139,7 +145,7 @@ def _moved(item: Value, old: Any, new: Any) -> Value:
         case Parts(values, name):
             return Parts(tuple(_moved(value, old, new) for value in values), name)
         case Opt(present, value) if present.plain:
-            return Opt(same(z3.substitute(present.pos, (old, new))), _moved(value, old, new))
+            return Opt(lift(z3.substitute(present.pos, (old, new))), _moved(value, old, new))
     # A `Cut` or `Pick` may denote no value, and then the items are not totally ordered.
     raise NotEncodable(
         "`sorted` of items that are found by a quantifier",

@@ -94,7 +94,7 @@ def is_byzantine(model: Model, process: str, identity: str = "self") -> ir.Expr:
     return ir.Apply(types.BOOL, "in_set", (ir.Local(ident, identity), faulty))
 
 
-def forgeries(model: Model, process: str) -> Iterator[Action]:
+def list_forgeries(model: Model, process: str) -> Iterator[Action]:
     """The steps in which a Byzantine process sends a message, as actions."""
     bodies = [action.body for action in model.actions if action.process == process]
     bodies.append(model.processes[process].on_restart)

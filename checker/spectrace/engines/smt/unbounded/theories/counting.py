@@ -24,10 +24,10 @@ from spectrace.engines.smt.unbounded.terms.formula import (
     all_of,
     both,
     equivalent,
+    fresh_const,
     implies,
+    lift,
     negation,
-    same,
-    unknown,
 )
 from spectrace.engines.smt.unbounded.terms.shapes import (
     Members,
@@ -122,7 +122,7 @@ class CountedSets:
         if family.is_new:
             fitting = []
             for (xs, value), condition in zip(bound, conditions, strict=True):
-                fits = implies(same(condition), theory.fits(self.elem, value)).pos
+                fits = implies(lift(condition), theory.fits(self.elem, value)).pos
                 definition = self.members(counted).has(value).pos == condition
                 fitting.append(z3.ForAll(xs, fits) if xs else fits)
                 definitions.append(z3.ForAll(xs, definition) if xs else definition)
@@ -142,14 +142,14 @@ class CountedSets:
     def _is_size(self, size: Any, members: Members, up_to: int) -> Formula:
         """The fact that `size` is the size of the set, as far as it can be told up to a number."""
         facts = [
-            equivalent(same(size >= n), self.theory.at_least(members, n))
+            equivalent(lift(size >= n), self.theory.at_least(members, n))
             for n in range(1, up_to + 1)
         ]
         # An equivalence would hide from the solver which quantifiers are existential.
-        return all_of([same(size >= 0), *(_as_implications(fact) for fact in facts)])
+        return all_of([lift(size >= 0), *(_as_implications(fact) for fact in facts)])
 
     def _exceeds(self, more: Any, members: Members) -> Formula:
-        return implies(same(more), self.theory.at_least(members, 1))
+        return implies(lift(more), self.theory.at_least(members, 1))
 
     def axioms(self, constants: list[Any]) -> list[Any]:
         """The axioms for one and two sets. `constants`: those of the query."""
@@ -160,18 +160,18 @@ class CountedSets:
         families = [x for x in used if x.member == self.elem and x.condition is not None]
         for family in families:
             axioms += self._quorum_axioms(family)
-        a = unknown(self.sort, "a")
+        a = fresh_const(self.sort, "a")
         for fact in self.quorums.meet_outside(families, self.members(a), self.size(a)):
             axioms.append(z3.ForAll([a], fact.pos))  # clauses.py finds triggers for the quorums
         return axioms
 
     def _size_axioms(self) -> Iterator[Any]:
         size = self.size
-        a, b = (unknown(self.sort, name) for name in "ab")
+        a, b = (fresh_const(self.sort, name) for name in "ab")
         of_one = [self._is_size(size(a), self.members(a), 2)]
         common = size(a) - self.outside(a, b)
         of_two = [
-            same(common == size(b) - self.outside(b, a)),
+            lift(common == size(b) - self.outside(b, a)),
             self._is_size(self.outside(a, b), self._where([a], [b]), 2),
             self._is_size(common, self._where([a, b], []), 1),
         ]
@@ -195,20 +195,20 @@ class CountedSets:
         return [
             self._exceeds(size(a) - outside(a, b) > size(c), self._where([a, b], [c])),
             self._exceeds(outside(a, b) > outside(c, b), self._where([a], [b, c])),
-            same(outside(a, c) <= outside(a, b) + outside(b, c)),
-            same(size(b) + outside(c, b) <= size(a) + outside(b, a) + outside(c, a)),
+            lift(outside(a, c) <= outside(a, b) + outside(b, c)),
+            lift(size(b) + outside(c, b) <= size(a) + outside(b, a) + outside(c, a)),
         ]
 
     def costly_axioms(self) -> list[Any]:
         """The axiom for any three sets, and that for a set which lacks two values."""
         if not self.is_finite:
             return []
-        sets = [unknown(self.sort, name) for name in "abc"]
+        sets = [fresh_const(self.sort, name) for name in "abc"]
         axioms = [for_all_sets(sets, list(map(self.size, sets)), *self._of_three(*sets))]
         if self.total is not None:
             a = sets[0]
             lacks_two = self.theory.at_least(self._where([], [a]), 2)
-            is_short = same(self.size(a) + 2 <= self.total)
+            is_short = lift(self.size(a) + 2 <= self.total)
             axioms.append(for_all_sets([a], [self.size(a)], implies(lacks_two, is_short)))
         return axioms
 
@@ -216,11 +216,11 @@ class CountedSets:
         """Trivial axioms that make the solver ask whether the constants are in the counted sets."""
         if not types.is_scalar(self.elem):
             return
-        a = unknown(self.sort, "a")
+        a = fresh_const(self.sort, "a")
         sort = self.theory.sort(self.elem)
         for constant in constants:
             if constant.sort() == sort:
-                fact = implies(self.members(a).has(Term(constant)), same(self.size(a) > 0))
+                fact = implies(self.members(a).has(Term(constant)), lift(self.size(a) > 0))
                 yield for_all_sets([a], [self.size(a)], fact)
 
     def _quorum_axioms(self, family: Family) -> list[Any]:
@@ -229,16 +229,16 @@ class CountedSets:
         sort = quorums.sort(family.name)
         as_set = z3.Function(f"{self.name} of {family.name}", sort, self.sort)
         as_quorum = z3.Function(f"{self.name} as {family.name}", self.sort, sort)
-        quorum = unknown(sort, "q")
-        a = unknown(self.sort, "a")
+        quorum = fresh_const(sort, "q")
+        a = fresh_const(self.sort, "a")
         nonempty = quorums.nonempty(family.name)
-        has_size = same(at_size(family.condition, self.size(as_set(quorum))))
+        has_size = lift(at_size(family.condition, self.size(as_set(quorum))))
         same_members = self.theory.equal(
             self.members(as_set(quorum)), quorums.members(family.name, quorum)
         )
-        is_quorum = both(nonempty, same(as_set(as_quorum(a)) == a))
-        is_allowed = same(at_size(family.condition, self.size(a)))
-        anybody = Term(unknown(self.theory.sort(self.elem)))
+        is_quorum = both(nonempty, lift(as_set(as_quorum(a)) == a))
+        is_allowed = lift(at_size(family.condition, self.size(a)))
+        anybody = Term(fresh_const(self.theory.sort(self.elem)))
         in_quorum = quorums.members(family.name, quorum).has(anybody)
         return [
             z3.ForAll([quorum], implies(nonempty, both(has_size, same_members)).pos),
@@ -254,7 +254,7 @@ class CountedSets:
 def _as_implications(fact: Formula) -> Formula:
     if not z3.is_eq(fact.pos):
         return fact
-    left, right = map(same, fact.pos.children())
+    left, right = map(lift, fact.pos.children())
     return both(implies(left, right), implies(right, left))
 
 

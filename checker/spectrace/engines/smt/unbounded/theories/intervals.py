@@ -11,7 +11,7 @@ from typing import Any
 
 import z3
 
-from spectrace.engines.smt.unbounded.terms.formula import Formula, is_true, unknown
+from spectrace.engines.smt.unbounded.terms.formula import Formula, fresh_const, is_true
 from spectrace.engines.smt.unbounded.terms.sequences import POSITION, position
 from spectrace.engines.smt.unbounded.terms.shapes import Term, Value
 from spectrace.engines.smt.unbounded.theories.theory import Theory
@@ -19,7 +19,7 @@ from spectrace.engines.smt.unbounded.theories.theory import Theory
 
 def count_positions(theory: Theory, length: Value, selects: Callable[[Any], Formula]) -> Value:
     """The number of positions from 0 to `length` - 1 that satisfy `selects`."""
-    i, n = (unknown(POSITION, name) for name in "in")
+    i, n = (fresh_const(POSITION, name) for name in "in")
     condition = selects(i)
     if is_true(condition):
         return length

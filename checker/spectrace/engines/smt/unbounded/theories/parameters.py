@@ -18,8 +18,8 @@ from spectrace.engines.smt.unbounded.terms.formula import (
     Formula,
     both,
     is_false,
+    lift,
     negation,
-    same,
 )
 from spectrace.engines.smt.unbounded.terms.shapes import Members, Term, Value
 from spectrace.engines.smt.unbounded.terms.values import ValueOperations
@@ -65,7 +65,7 @@ class Parameters(ValueOperations):
         terms = self._limit(low), self._limit(high)
         if any(x is None for x in terms) or not any(z3.is_expr(x) for x in terms):
             return TRUE
-        return same(terms[0] <= terms[1])
+        return lift(terms[0] <= terms[1])
 
     def _limit(self, bound: Any) -> Any:
         """The bound of a type, as in `bounds`.

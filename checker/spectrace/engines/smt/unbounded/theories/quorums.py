@@ -22,11 +22,11 @@ from spectrace.engines.smt.unbounded.terms.formula import (
     all_of,
     both,
     every,
+    fresh_const,
     implies,
+    lift,
     negation,
-    same,
     some,
-    unknown,
 )
 from spectrace.engines.smt.unbounded.terms.shapes import Members, Term, Value
 from spectrace.engines.smt.unbounded.theories.byzantine import ByzantineSets
@@ -109,7 +109,7 @@ class Quorums:
         )
 
         def has(value: Value) -> Any:
-            return theory.with_term(value, lambda x: same(relation(x, quorum)))
+            return theory.with_term(value, lambda x: lift(relation(x, quorum)))
 
         return Members(member, has)
 
@@ -120,13 +120,13 @@ class Quorums:
             has_some = z3.Exists([ONE], z3.And(family.has_size(ONE)))
             if self._has_everybody(family) or self.arithmetic.proves([], has_some):
                 return TRUE
-        return same(z3.Bool(names.some(name)))
+        return lift(z3.Bool(names.some(name)))
 
     def contains(self, name: str, candidate: Members) -> Formula:
         """Is the set a quorum of the family?"""
         theory = self.theory
         family = self.families[name]
-        quorum = unknown(self.sort(name), name)
+        quorum = fresh_const(self.sort(name), name)
         members = self.members(name, quorum)
         is_quorum = some([quorum], theory.equal(candidate, members))
         if self.is_upward_closed(family) and candidate.elem == family.member:
@@ -136,7 +136,7 @@ class Quorums:
     def is_within(self, name: str, candidate: Members) -> Formula:
         """Does the set contain all members of some quorum?"""
         self._tested.add(name)
-        quorum = unknown(self.sort(name), name)
+        quorum = fresh_const(self.sort(name), name)
         is_subset = self.theory.subset(self.members(name, quorum), candidate)
         return both(self.nonempty(name), some([quorum], is_subset))
 
@@ -208,7 +208,7 @@ class Quorums:
 
     def _axioms_of(self, family: Family) -> Iterator[Formula]:
         theory = self.theory
-        quorum = unknown(self.sort(family.name))
+        quorum = fresh_const(self.sort(family.name))
         members = self.members(family.name, quorum)
         if theory.numbers and isinstance(family.member, types.Int):
             yield every([quorum], theory.fits(types.Set(family.member), members))
@@ -238,8 +238,8 @@ class Quorums:
 
     def _have_common_member(self, families: Sequence[Family], *excluded: Members) -> Formula:
         """Do any quorums, one of each family, have a member in common that is not excluded?"""
-        member = unknown(self.theory.sort(families[0].member))
-        quorums = [unknown(self.sort(family.name)) for family in families]
+        member = fresh_const(self.theory.sort(families[0].member))
+        quorums = [fresh_const(self.sort(family.name)) for family in families]
         conditions = [
             self.members(family.name, quorum).has(Term(member))
             for family, quorum in zip(families, quorums, strict=True)
@@ -256,9 +256,9 @@ class Quorums:
         large = [family for family in families if not self._has_every_majority(family)]
         least = {family: z3.Int(f"{names.quorum(family.name)} least size") for family in large}
         for family in large:
-            yield implies(self.nonempty(family.name), same(z3.And(family.has_size(least[family]))))
+            yield implies(self.nonempty(family.name), lift(z3.And(family.has_size(least[family]))))
         for one, other in combinations_with_replacement(large, 2):
-            is_small = same(size < least[one] + least[other] - one.total)
+            is_small = lift(size < least[one] + least[other] - one.total)
             yield implies(is_small, self._have_common_member([one, other], few))
 
     # the report

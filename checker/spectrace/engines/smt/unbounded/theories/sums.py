@@ -16,7 +16,7 @@ from typing import Any
 import z3
 
 from spectrace.engines.smt.unbounded.terms import names
-from spectrace.engines.smt.unbounded.terms.formula import Formula, same, unknown
+from spectrace.engines.smt.unbounded.terms.formula import Formula, fresh_const, lift
 from spectrace.engines.smt.unbounded.terms.sequences import position
 from spectrace.engines.smt.unbounded.terms.shapes import (
     NeedsIntegers,
@@ -47,17 +47,17 @@ class Summands:
 
     def axioms(self, constants: list[Any]) -> Iterator[Any]:
         """`constants`: those of the query, at which the solver should look at the summands."""
-        a, b = (unknown(self.sort, name) for name in "ab")
+        a, b = (fresh_const(self.sort, name) for name in "ab")
         zero = z3.Const(f"{self.name} zero", self.sort)
-        x = unknown(self.domain)
+        x = fresh_const(self.domain)
         yield self.sum(zero) == 0
         yield z3.ForAll([x], self.at(zero, x) == 0)
-        yield for_all_sets([a, b], [self.sum(a), self.sum(b)], *map(same, self._of_two(a, b)))
+        yield for_all_sets([a, b], [self.sum(a), self.sum(b)], *map(lift, self._of_two(a, b)))
         lowest = z3.Function(f"{self.name} lowest", self.sort, self.domain)(a)
         for constant in constants:
             if constant.sort() == self.domain:
                 is_part = z3.Or(self.at(a, lowest) < 0, self.at(a, constant) <= self.sum(a))
-                yield for_all_sets([a], [self.sum(a)], same(is_part))
+                yield for_all_sets([a], [self.sum(a)], lift(is_part))
 
     def _of_two(self, a: Any, b: Any) -> list[Any]:
         def place(name: str) -> Any:
@@ -66,7 +66,7 @@ class Summands:
         def gain(x: Any) -> Any:
             return self.at(a, x) - self.at(b, x)
 
-        x = unknown(self.domain)
+        x = fresh_const(self.domain)
         first, second, third = map(place, ("first", "second", "third"))
         difference = self.sum(a) - self.sum(b)
         differ_in_three = z3.And(
@@ -114,7 +114,7 @@ class Sums:
                 "sum over a sort, an enum or a range with both ends, and look the values up",
             )
         domain = theory.sort(elem)
-        x = unknown(domain)
+        x = fresh_const(domain)
         amount = position(theory, weight(Term(x)))
         if not isinstance(amount, Term):
             raise NotEncodable(

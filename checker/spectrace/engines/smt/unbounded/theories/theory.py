@@ -73,9 +73,9 @@ class Theory(Parameters):
             *definitions,
             *(self._arithmetic_axioms([*formulas, *definitions]) if self.numbers else ()),
             *self.orders(),
-            *self.quorum_axioms(),
+            *self.quorums.axioms(),
             *self.byzantine.symbols.axioms,
-            *self.box_axioms(),
+            *(axiom for *_, symbols in self._boxes.values() for axiom in symbols.axioms),
             *self.relations.axioms(),
         ]
 
@@ -100,24 +100,6 @@ class Theory(Parameters):
             *(f"assuming {assumption.text}" for assumption in self.model.assumes),
             *self.quorums.assumptions(),
         ]
-
-    # quorums
-
-    def quorum_sort(self, family: str) -> Any:
-        """The sort whose elements are the quorums of a family."""
-        return self.quorums.sort(family)
-
-    def members(self, family: str, quorum: Any) -> Members:
-        """The set of the members of a quorum."""
-        return self.quorums.members(family, quorum)
-
-    def some_quorum(self, family: str) -> Formula:
-        """Does the family have a quorum? The condition of a family may exclude all sets."""
-        return self.quorums.nonempty(family)
-
-    def quorum_axioms(self) -> list[Any]:
-        """What is known of quorums, above all which have a common member."""
-        return self.quorums.axioms()
 
     # types
 
@@ -181,9 +163,6 @@ class Theory(Parameters):
             return negation(self.at_least(collection, 2 if cap else 1))
         size = sequences.position(self, self.size(collection))
         return self.in_range(types.Int(None, cap), size)
-
-    def box_axioms(self) -> list[Any]:
-        return [a for *_, symbols in self._boxes.values() for a in symbols.axioms]
 
     def _fits_number(self, t: types.Int, v: Value) -> Formula:
         if v is None:

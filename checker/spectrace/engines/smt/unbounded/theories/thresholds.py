@@ -19,18 +19,16 @@ from spectrace.engines.smt.unbounded.terms.formula import (
     Formula,
     choose,
     is_true,
+    lift,
     negation,
-    same,
 )
-from spectrace.engines.smt.unbounded.terms.shapes import Members, Value
+from spectrace.engines.smt.unbounded.terms.shapes import Env, Members, Value
 from spectrace.engines.smt.unbounded.theories.claims import MEMBERS, NotArithmetic, at_size
 from spectrace.engines.smt.unbounded.theories.counting import number_of_values
 from spectrace.engines.smt.unbounded.theories.quorums import ONE, OTHER, Family
 from spectrace.engines.smt.unbounded.theories.theory import Theory
 from spectrace.spec.instantiate.recursion import find_recursive_definitions
 from spectrace.spec.typed import ir, types
-
-Env = dict[str, Value]
 
 COMPARISONS = frozenset(("lt", "le", "gt", "ge", "eq", "ne"))
 FEW = 2  # up to this size, a set is described by naming its elements
@@ -85,7 +83,7 @@ def compare_size(here: Evaluator, e: ir.Apply, env: Env) -> Formula | None:
         return answer
     about = z3.And(fits.pos, answer.pos, condition)
     unspecified = theory.definitions.family("out of range", about).function("is", 0, z3.BoolSort())
-    return choose(fits, answer, same(unspecified()))
+    return choose(fits, answer, lift(unspecified()))
 
 
 def _may_count(here: Evaluator, e: ir.Expr) -> bool:
