@@ -301,7 +301,7 @@ def test_leaving_out_an_operation_agrees_with_brute_force(ops: list[ClientOperat
     if result.verdict == "reject":
         for x in part.levels[: result.level + 1]:
             rest = [operation for i, operation in enumerate(ops) if i != x.number]
-            assert part.without(result, x.number, 0, len(part.levels)) == by_definition(rest)
+            assert part.passes_without(result, x.number, 0, len(part.levels)) == by_definition(rest)
         way = [ops[x.number] for x in part.order(steps(result.ends[0][1]))]
         assert _fits(tuple(way)), "the order in the witness is valid"
 

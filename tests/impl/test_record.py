@@ -448,3 +448,16 @@ def test_real_nodes_do_what_the_spec_says(tmp_path: Path) -> None:
 @pytest.mark.parametrize("name", PROTOCOLS)
 def test_real_nodes_always_do_what_the_spec_says(tmp_path: Path, name: str) -> None:
     assert_real_run_is_accepted(name, tmp_path, 5)
+
+
+def test_an_invariant_that_is_only_sampled_is_named(
+    simulate: Any, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    file = tmp_path / "run.ndjson"
+    recorded(simulate, file, "paxos", 0)
+    monkeypatch.setattr("spectrace.conformance.monitor.follower.STEPS_PER_RATE", 1 << 30)
+    assert validate("paxos", file).data()["sampled"] == []
+    monkeypatch.setattr("spectrace.conformance.monitor.follower.STEPS_PER_RATE", 2)
+    answer = validate("paxos", file)
+    sampled = answer.data()["sampled"]
+    assert sampled and f"only some states, as it is costly: {sampled[0]}" in str(answer)

@@ -171,7 +171,11 @@ class HistoryResult(ReportedResult):
             for x in part.levels[start : result.level + 1]
             if part.operations[x.number].call > since
         ]
-        return [i for i in near[: -MAX_REMOVALS - 1 : -1] if part.without(result, i, start, until)]
+        return [
+            i
+            for i in near[: -MAX_REMOVALS - 1 : -1]
+            if part.passes_without(result, i, start, until)
+        ]
 
     def _row(self, part: Subhistory, i: int) -> dict[str, Any]:
         operation = part.operations[i]

@@ -296,6 +296,7 @@ class RecordAnswer(Validated):
                 "spec": self._require_coverage().data(),
             },
             "unchecked": recorded.unchecked,
+            "sampled": recorded.sampled,
             "clients": {
                 "requests": recorded.counts["invoke"],
                 "answers": recorded.counts["return"],
@@ -328,6 +329,8 @@ class RecordAnswer(Validated):
             details.append(f"{requests}, {recorded.counts['return']:,} answers: {served}")
         if names := ", ".join(recorded.unchecked):
             details.append(f"not checked, as it needs too many or too large values: {names}")
+        if not recorded.rejected and (names := ", ".join(recorded.sampled)):
+            details.append(f"checked in only some states, as it is costly: {names}")
         if names := ", ".join(recorded.unknown):
             details.append(f"not checked, as the record does not begin with the run: {names}")
         steps = format_count(recorded.steps, "step")

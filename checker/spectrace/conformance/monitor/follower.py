@@ -172,6 +172,7 @@ class Follower:
         self.step_properties = [prop for prop in rest if prop.property.kind == "step"]
         # invariant → steps that could have affected it
         self.relevant_steps: Counter[str] = Counter()
+        self.sampled: set[str] = set()  # the invariants that were not checked after all of these
         self.started: set[Value] = set()
         # process → its variables, and whether they are indexed by the process
         self.owned: dict[str, list[tuple[str, bool]]] = {}
@@ -194,6 +195,7 @@ class Follower:
         other = copy(self)
         other.log = self.log.copy()
         other.relevant_steps = self.relevant_steps.copy()
+        other.sampled = set(self.sampled)
         other.started = set(self.started)
         other.unreached = list(self.unreached)
         other.witnesses = dict(self.witnesses)
@@ -371,7 +373,10 @@ class Follower:
             return False
         self.relevant_steps[prop.property.name] += 1
         n = self.relevant_steps[prop.property.name]
-        return n % (1 + n // STEPS_PER_RATE) == 0
+        is_due = n % (1 + n // STEPS_PER_RATE) == 0
+        if not is_due and prop.property.kind != "reachable":
+            self.sampled.add(prop.property.name)
+        return is_due
 
     def end(self) -> PropertyFinding | None:
         """Checks every invariant once more."""

@@ -241,7 +241,9 @@ class Subhistory:
         )
         return SuccessorRule(earliest) if earliest else None
 
-    def without(self, earlier: LinearizationResult, number: int, start: int, until: int) -> bool:
+    def passes_without(
+        self, earlier: LinearizationResult, number: int, start: int, until: int
+    ) -> bool:
         """Can the search reach the level `until` if the operation `number` is left out?
 
         It resumes from the configurations that `earlier` has at the level `start`.

@@ -52,6 +52,7 @@ class RecordResult:
     counts: Counter[str] = field(default_factory=Counter)  # lines for each kind of event
     actions: Counter[str] = field(default_factory=Counter)  # lines for each action
     unchecked: list[str] = field(default_factory=list)  # properties that could not be evaluated
+    sampled: list[str] = field(default_factory=list)  # those that were checked in only some states
     # properties that depend on what happened before the record
     unknown: list[str] = field(default_factory=list)
     coverage: SpecCoverage | None = None
@@ -113,5 +114,6 @@ def validate_record(model: Model, logs: list[Log]) -> RecordResult:
     result.counts = replay.counts
     result.served = replay.clients.process is not None
     result.unknown = replay.unknown
+    result.sampled = sorted(replay.follower.sampled)
     result.unchecked = replay.follower.unchecked()
     return result

@@ -126,7 +126,7 @@ class SentLine:
 
     def has_both_ends(self) -> bool:
         """Does the message of the spec have a receiver and a sender?"""
-        return all([p.message.to and p.message.sender for p in self.patterns])  # noqa: C419  # faster
+        return all([p.message.to and p.message.sender for p in self.patterns])  # noqa: C419  # a list is faster
 
 
 class MessageReader:
