@@ -45,7 +45,8 @@ from spectrace.spec.typed.types import INT, Type, is_member, values
 from spectrace.spec.typed.values import Rec, Value
 
 # The kinds of notes, in the order in which their reasons are shown.
-RANK = "foreign property after sent twice fault blocked astray received before late early".split()  # noqa: SIM905
+RANK: tuple[str, ...] = ("foreign", "property", "after", "sent", "twice", "fault", "blocked")
+RANK += ("astray", "received", "before", "late", "early")
 
 
 @lru_cache(maxsize=8)

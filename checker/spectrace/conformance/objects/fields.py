@@ -92,30 +92,12 @@ UNITS = {
 UNIT = re.compile(rf"(?<=_)({'|'.join(UNITS)})$")
 
 BEGIN = {"invoke", "call", "invocation", "start", "begin", "request"}
-SUCCESSES: tuple[str, ...] = (
-    "ok",
-    "return",
-    "response",
-    "end",
-    "success",
-    "succeeded",
-    "done",
-    "complete",
-)
-SUCCESSES += ("completed", "finish")
+END = dict.fromkeys(("ok", "return", "response", "end", "success", "succeeded"), "ok")
+END |= dict.fromkeys(("done", "complete", "completed", "finish"), "ok")
+END |= {"fail": "fail"}
 # With these outcomes, the operation may have taken effect.
-DOUBTS: tuple[str, ...] = (
-    "info",
-    "unknown",
-    "timeout",
-    "timed_out",
-    "timedout",
-    "error",
-    "failed",
-    "failure",
-)
-DOUBTS += ("exception", "crash", "crashed", "cancelled")
-END = {**dict.fromkeys(SUCCESSES, "ok"), "fail": "fail", **dict.fromkeys(DOUBTS, "info")}
+END |= dict.fromkeys(("info", "unknown", "timeout", "timed_out", "timedout", "error"), "info")
+END |= dict.fromkeys(("failed", "failure", "exception", "crash", "crashed", "cancelled"), "info")
 OUTCOMES = ("type", "status", "outcome")
 ERRORS = ("error", "err", "exception")
 KEYWORDS = {*NAMES, *KINDS, *OUTCOMES, *CLIENTS}  # fields whose values are words, not data

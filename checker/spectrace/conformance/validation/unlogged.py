@@ -30,10 +30,10 @@ RunHidden = Callable[[Config, list[PlanItem], DecodedEvent], Iterator[EventProgr
 
 def last_step_before(config: Config, restart: DecodedEvent) -> KilledProcess | None:
     """The record of the last step before a restart that is still to come, if it was taken."""
-    pending = (process for process in config.killed if process.after is None)
-    return next(
-        (process for process in pending if process.restart.event.seq == restart.event.seq), None
-    )
+    for process in config.killed:
+        if process.after is None and process.restart.event.seq == restart.event.seq:
+            return process
+    return None
 
 
 def with_restart(config: Config, decoded: DecodedEvent, after: State) -> tuple[KilledProcess, ...]:
