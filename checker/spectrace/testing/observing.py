@@ -53,7 +53,7 @@ class Observer:
             variable, accepted = self.observed.get(name) or self._add_variable(name)
             expected = variable.read(key)
             known = accepted.get(expected, _NEW)
-            if known is not _NEW and known == fingerprint(given):
+            if known is given or (known is not _NEW and known == fingerprint(given)):
                 continue
             try:
                 actual = variable.shape.from_plain(given, expected)

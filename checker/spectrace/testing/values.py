@@ -13,16 +13,19 @@ from typing import Any
 from spectrace.models.driving.shapes import SCALARS
 
 KNOWN_SCALARS = SCALARS - {type(...)}
+OWN_FINGERPRINTS = frozenset({int, str, type(None)})  # no two of these types have equal values
 
 
 def fingerprint(value: Any) -> object:
     """Equal for two plain values only if their parts also have equal types: True is not 1."""
+    if type(value) in OWN_FINGERPRINTS:
+        return value
     if type(value) is set and {str}.issuperset(map(type, value)):
         return frozenset(value)  # marshal would sort it
     try:
         return marshal.dumps(value, 2)  # later versions also depend on which objects are shared
     except ValueError:  # it has an instance of a subclass
-        return repr(value)
+        return (repr(value),)
 
 
 def is_plain(value: Any) -> bool:

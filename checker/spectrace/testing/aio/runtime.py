@@ -117,10 +117,9 @@ class Runtime:
 
     def act_as(self, process: Hashable | None) -> None:
         """Makes the tasks that the next calls start belong to a process, or to none."""
-        if process is not None:
-            INCARNATION.set(self._loop.incarnation(process))
-        elif INCARNATION.get() is not None:  # much faster than setting it
-            INCARNATION.set(None)
+        incarnation = None if process is None else self._loop.incarnation(process)
+        if INCARNATION.get() is not incarnation:  # much faster than setting it
+            INCARNATION.set(incarnation)
 
     def evaluate(self, function: Callable[..., Any], /, *args: Any, **kwargs: Any) -> Any:
         """Calls `setup`, `observe` or `teardown`, waits for it, and returns its result."""
