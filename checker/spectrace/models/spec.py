@@ -14,7 +14,6 @@ from spectrace.engines.results import Limits, State, Step, Trace
 from spectrace.models.loading.instances import locating_errors
 from spectrace.models.machine import ModelError, Property, StateMachine, Successor
 from spectrace.models.outcomes import ScenarioOutcome
-from spectrace.models.spec_scenarios import follow_scenario
 from spectrace.report import text
 from spectrace.report.display import Display, StateChange
 from spectrace.report.explanations.explain import Explainer, Reason
@@ -24,7 +23,6 @@ from spectrace.report.names import TraceNamer
 from spectrace.report.trace import JsonEncoder, states_from_itf, to_itf
 from spectrace.sizing.exploring import reporting_unsupported
 from spectrace.sizing.widening import with_unlimited_capacities
-from spectrace.spec.language.load import parse_steps
 from spectrace.spec.semantics.bounds import is_within_bound
 from spectrace.spec.semantics.initial import initial_states
 from spectrace.spec.semantics.interpreter import (
@@ -154,6 +152,10 @@ class SpecMachine(StateMachine):
     def follow(
         self, text: str, limits: Limits, start: State | None = None, level: int = 1
     ) -> ScenarioOutcome:
+        # Slow to import, and drivers rarely need them.
+        from spectrace.models.spec_scenarios import follow_scenario
+        from spectrace.spec.language.load import parse_steps
+
         bound = self.bound
         extended, scenario = parse_steps(bound.model, text, bound.names)
         with locating_errors(extended, False):

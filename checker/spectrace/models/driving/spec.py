@@ -24,7 +24,6 @@ from spectrace.models.driving.spec_shapes import SingleProcessShape, TypedShape
 from spectrace.models.outcomes import ScenarioOutcome
 from spectrace.models.plain.scalars import ConversionError
 from spectrace.models.spec import SpecMachine
-from spectrace.models.spec_scenarios import follow_scenario
 from spectrace.report.explanations.explain import Explainer
 from spectrace.report.explanations.stuck import obstacle, run_action
 from spectrace.sizing.transitions import MESSAGE_FAULTS, SpecFaultError, TransitionSystem
@@ -290,6 +289,8 @@ class DrivenSpec(SpecMachine, DrivenMachine):
         self, text: str, limits: Limits, start: State | None = None, level: int = 1
     ) -> ScenarioOutcome:
         """Also takes the name of a scenario in the spec."""
+        from spectrace.models.spec_scenarios import follow_scenario  # slow to import
+
         for scenario in self.instance.model.scenarios:
             if scenario.name == text:
                 return follow_scenario(self.instance, scenario, limits, start)
