@@ -196,3 +196,11 @@ def test_in_a_terminal(run: Explorer, tmp_path: Path) -> None:
         and "`foo` is not possible here" in text
     )
     assert "what is expected is a number" in text and (tmp_path / "x.itf.json").exists()
+
+
+def test_a_property_without_a_value_is_not_called_false(tmp_path) -> None:
+    spec = tmp_path / "ratio.spec"
+    spec.write_text(
+        "protocol ratio\nvar n: 0..1 = 0\naction Up\n    n := 1\ninvariant Whole: 1 // n == 1\n"
+    )
+    assert "invariant Whole has no value" in str(spectrace.explorer(spec))

@@ -27,8 +27,8 @@ class Observer:
         self.spec = spec
         self.observed: dict[str, tuple[Variable, dict[Value, Any]]] = {}
         """For each variable that was observed, the fingerprints of values that are not blank."""
-        self.converted: dict[str, tuple[Any, Value]] = {}
-        """The right values that `learn` has not seen yet, as the code and the spec have them."""
+        self.converted: dict[str, tuple[Any, Value, bool]] = {}
+        """The right values that `learn` has not seen: the code's, the spec's, and is that new?"""
         self.compared: set[str] = set()
         """The variables that had a value after a step."""
         self.changed: set[str] = set()
@@ -67,13 +67,13 @@ class Observer:
                 shown = map(variable.shape.show, (expected, actual))
                 difference = difference or Mismatch(f"`{name}` differs", *shown)
             else:
-                self.converted[name] = (given, expected)
+                self.converted[name] = (given, expected, known is _NEW)
         return difference
 
     def learn(self) -> int:
         """Takes the converted values of a step that was right. Returns how many are blank."""
         blanks = 0
-        for name, (given, expected) in self.converted.items():
+        for name, (given, expected, is_new) in self.converted.items():
             if is_blank(given):
                 blanks += 1
                 continue
@@ -82,7 +82,7 @@ class Observer:
                 self.compared.add(name)
                 if self._shows_change(variable, given, expected):
                     self.changed.add(name)
-            if expected not in accepted and is_plain(given):
+            if is_new and is_plain(given):
                 if len(accepted) >= MAX_REMEMBERED:
                     accepted.clear()
                 accepted[expected] = fingerprint(given)

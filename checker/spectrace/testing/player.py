@@ -9,6 +9,7 @@ import random
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
+from functools import partial
 from typing import Any
 
 from spectrace.base.errors import Error
@@ -254,7 +255,7 @@ class _Run:
         driver = self.driver
         if type(driver).__init__ is not object.__init__:
             self.runtime.evaluate(type(driver).__init__, driver)
-        self.runtime.evaluate(driver.setup, **self.player.fixtures)
+        self.runtime.evaluate(partial(driver.setup, **self.player.fixtures))
         starts = self.player.list_starts(self.start, self.session.dictated)
         self.behaviour.starts = starts
         self.tracker.begin(starts)

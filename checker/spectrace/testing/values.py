@@ -30,10 +30,10 @@ def fingerprint(value: Any) -> object:
 
 def is_plain(value: Any) -> bool:
     """Does the value consist only of built-in containers, scalars and members of enums?"""
-    if type(value) in SCALARS or isinstance(value, Enum):
-        return True
     if isinstance(value, dict):
         return _are_plain(value) and _are_plain(value.values())
+    if type(value) in SCALARS or isinstance(value, Enum):
+        return True
     return isinstance(value, list | tuple | set | frozenset) and _are_plain(value)
 
 

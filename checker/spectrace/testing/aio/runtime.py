@@ -121,9 +121,9 @@ class Runtime:
         if INCARNATION.get() is not incarnation:  # much faster than setting it
             INCARNATION.set(incarnation)
 
-    def evaluate(self, function: Callable[..., Any], /, *args: Any, **kwargs: Any) -> Any:
+    def evaluate(self, function: Callable[..., Any], /, *args: Any) -> Any:
         """Calls `setup`, `observe` or `teardown`, waits for it, and returns its result."""
-        return self._watch(self._evaluate, function, args, kwargs)
+        return self._watch(self._evaluate, function, args)
 
     def step(self, method: Callable[..., Any], /, *args: Any) -> asyncio.Future[Any] | None:
         """Calls the method of a step. If it is async, returns its task, which may go on waiting.
@@ -144,13 +144,14 @@ class Runtime:
         """Moves the clock to the next timer, and runs the loop until it is at rest."""
         self._watch(self._run_and_check, self._fire_next_timer)
 
-    def _watch(self, function: Callable[..., T], *args: Any) -> T:
+    def _watch(self, run: Callable[[Any, Any], T], function: Any, args: tuple[Any, ...] = ()) -> T:
+        """Calls `run(function, args)` under the watchdog. A fixed arity makes that faster."""
         watchdog = self._watchdog
         self._calls += 1
         try:
             try:
                 watchdog.call = self._calls
-                result = function(*args)
+                result = run(function, args)
             finally:
                 watchdog.call = 0
         except Interrupted as interruption:
@@ -166,10 +167,8 @@ class Runtime:
             " (the limit is `step_timeout`)"
         )
 
-    def _evaluate(
-        self, function: Callable[..., Any], args: tuple[Any, ...], kwargs: dict[str, Any]
-    ) -> Any:
-        result = function(*args, **kwargs)
+    def _evaluate(self, function: Callable[..., Any], args: tuple[Any, ...]) -> Any:
+        result = function(*args)
         if type(result) is CoroutineType:
             result = self._await_result(result)
         if result is not None and type(result) is not dict:
@@ -267,8 +266,8 @@ class Runtime:
     def _settle(self) -> None:
         self._scheduler.settle(self._driver.max_turns)
 
-    def _run_and_check(self, run: Callable[[], None]) -> None:
-        run()
+    def _run_and_check(self, function: Callable[..., None], args: tuple[Any, ...]) -> None:
+        function(*args)
         self._raise_background_error()
 
     def _raise_background_error(self) -> None:
@@ -300,7 +299,7 @@ class Runtime:
         # After a crash, the `finally` blocks of a process run only here.
         loop.on_error = partial(_warn_of_cleanup, None if loop.has_killed else self.scope)
         try:
-            self._watch(self._cancel_tasks)
+            self._watch(lambda cancel, _: cancel(), self._cancel_tasks)
         except Mismatch as hang:
             loop.on_error({"exception": hang})
 
