@@ -172,3 +172,13 @@ terminal: true
 instance i: Thread = 2
 """
     assert check_both(write(tmp_path, text)).verdict == verdict
+
+
+@pytest.mark.parametrize("bound", ["x' >= x", "x' >= x and x < 3", "x < 3 and x' >= x and x != 2"])
+def test_a_bound_on_steps_is_shown(bound: str, tmp_path: Path) -> None:
+    path = tmp_path / "t.spec"
+    path.write_text(
+        f"var x: 0..3 = 0\naction Up\n    x := (x + 1) % 4\ninstance a: bound {bound}\n"
+    )
+    assert f"a: bound {bound}" in spectrace.show(path).text
+    assert spectrace.check(path, engine="python").data()["bound"] == bound

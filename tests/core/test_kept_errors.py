@@ -183,7 +183,7 @@ instance i: N = 3
 
 
 def test_a_long_literal_is_one_constant(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("spectrace.spec.instantiate.binder.FOLD_LIMIT", 2)
+    monkeypatch.setattr("spectrace.spec.instantiate.folding.FOLD_LIMIT", 2)
     text = "protocol p\nvar x: 0..9 = 0\ninvariant I: x in {0, 3, 6, 9}\n"
     (invariant,) = bind(load_model(Source("p.spec", text))).properties
     assert invariant.expr.args[1].value == {0, 3, 6, 9}

@@ -7,8 +7,10 @@ from hypothesis import given, settings
 from worlds import formulas, lower_formula, states
 
 from spectrace.spec.semantics.interpreter import EvaluationScope, evaluate
+from spectrace.spec.typed import ir, types
 from spectrace.spec.typed.ir import Expr, Quant
 from spectrace.spec.typed.miniscope import miniscope
+from spectrace.spec.typed.operators.table import apply
 from spectrace.spec.typed.traversal import parts
 
 
@@ -48,3 +50,11 @@ def quantifier_depths(e: Expr, under: int = 0) -> dict[str, int]:
 )
 def test_quantifiers_move_inward(formula: str, depths: dict[str, int]) -> None:
     assert quantifier_depths(miniscope(lower_formula(formula)[0])) == depths
+
+
+def test_a_quantifier_stays_outside_a_let_that_would_capture_its_domain() -> None:
+    """Inlined definitions of a process all bind `self`."""
+    x, me = (ir.Local(types.Int(0, 1), name) for name in ("x", "self"))
+    body = ir.Let(types.BOOL, "self", ir.Const(me.type, 1), apply("eq", x, me))
+    e = ir.Quant(types.BOOL, "forall", "x", apply("set", me), body)
+    assert evaluate(miniscope(e), {"self": 0}) is False

@@ -54,7 +54,7 @@ GROUPS: list[Values] = [
     {"sizing.usage.CHUNK": 4},
     {"models.spec_scenarios.COMPILED_FROM": 0},
     {"spec.typed.capacities.MAX_UNSIZED_SET": 2, "spec.instantiate.network.MAX_UNSIZED_SET": 2},
-    {"spec.instantiate.binder.FOLD_LIMIT": 0},
+    {"spec.instantiate.folding.FOLD_LIMIT": 0},
     {"spec.instantiate.bind.MAX_BUILD_COST": 0},
     {"spec.lower.footprints.MAX_ELEMENTS": 1},
     {"spec.lower.layout.TABLE_LIMIT": 1, f"{CODE}.values.ranks.LISTED_RANKS": 1},

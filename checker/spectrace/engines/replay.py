@@ -99,7 +99,7 @@ def replay_steps(
 
 def can_list_initial_values(instance: Instance) -> bool:
     """Can the reference interpreter list the initial values of each variable in a moment?"""
-    from spectrace.spec.instantiate.binder import estimate_work  # a cached `holds` needs no binder
+    from spectrace.spec.instantiate.folding import estimate_work  # a cached `holds` needs none
 
     return sum(estimate_work(variable.init) for variable in instance.vars.values()) < MAX_INITIAL
 

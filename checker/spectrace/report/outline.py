@@ -136,7 +136,7 @@ class Outline:
             "faults": [self._fault_text(fault) for fault in instance.faults],
             "volatile": list(instance.volatile),
             "durable": list(instance.durable),
-            "bound": self._quote(instance.bound),
+            "bound": snippet(self.model.source, span) if (span := instance.bound_span) else None,
             "view": [self._quote(e) for e in instance.view],
             "slow": instance.slow,
             "expected": expectation_data(instance.expect),

@@ -51,8 +51,8 @@ def _format_fault(instance: Instance, fault: FaultDecl) -> str:
 
 def format_bound(instance: Instance) -> str | None:
     """The source text of an instance's bound, if it has one."""
-    bound = _declaration(instance).bound
-    return snippet(instance.model.source, bound.span) if bound else None
+    span = _declaration(instance).bound_span
+    return snippet(instance.model.source, span) if span else None
 
 
 def format_view(instance: Instance) -> str | None:

@@ -7,10 +7,11 @@ from collections.abc import Iterator
 from spectrace.base.errors import BindError
 from spectrace.base.fast_dataclass import replace
 from spectrace.spec.instantiate.actions import ActionBinder
-from spectrace.spec.instantiate.binder import Binder, estimate_work, is_all, largest_listed_set
+from spectrace.spec.instantiate.binder import Binder
 from spectrace.spec.instantiate.cuts import add_cuts
 from spectrace.spec.instantiate.discard import DiscardRule, add_discards
 from spectrace.spec.instantiate.faults import FaultBuilder
+from spectrace.spec.instantiate.folding import estimate_work, is_all, largest_listed_set
 from spectrace.spec.instantiate.hiding import check_requests, hide_ghosts
 from spectrace.spec.instantiate.network import NetworkBuilder
 from spectrace.spec.instantiate.sizes import check_assumptions, find_declaration, sizes_of

@@ -14,13 +14,14 @@ from typing import Any
 from spectrace.base.errors import BindError
 from spectrace.base.fast_dataclass import replace
 from spectrace.spec.instantiate.enabling import enabling_condition
+from spectrace.spec.instantiate.folding import fold_constant
 from spectrace.spec.instantiate.hiding import hidden_ghost_error
 from spectrace.spec.instantiate.quorums import count_quorums
 from spectrace.spec.instantiate.recursion import Unfolding, inline_call
 from spectrace.spec.instantiate.subsets import premise, sized_subsets
 from spectrace.spec.semantics.interpreter import EvaluationError, evaluate
 from spectrace.spec.typed import ir, types
-from spectrace.spec.typed.build import build, elem, elem_type, fit, keep_errors
+from spectrace.spec.typed.build import build, elem, fit, keep_errors
 from spectrace.spec.typed.capacities import (
     CapacityExceeded,
     ListedSize,
@@ -42,10 +43,8 @@ from spectrace.spec.typed.subtyping import (
     trim_capacity,
 )
 from spectrace.spec.typed.traversal import (
-    BINDERS,
     LEAVES,
     binds,
-    free_names,
     map_parts,
     parts,
     rewrite,
@@ -53,7 +52,6 @@ from spectrace.spec.typed.traversal import (
 )
 from spectrace.spec.typed.values import Bag, Value
 
-FOLD_LIMIT = 1 << 16  # the most steps that constant folding spends on one expression
 # a definition that is nested deeper is bound anew at each call, so that the limit on nesting holds
 MAX_SHARED_HEIGHT = 30
 
@@ -154,7 +152,7 @@ class Binder:
             )
         if out.span is None and e.span is not None:
             out = replace(out, span=e.span)
-        return out if type(out) in LEAVES else self._fold_constant(out)
+        return out if type(out) in LEAVES else fold_constant(out)
 
     def _expr(self, e: ir.Expr, env: dict[str, types.Type]) -> ir.Expr:
         match e:
@@ -370,25 +368,6 @@ class Binder:
         assert message.sender or not e.sender, f"`from` would be ignored for {e.message}"
         return map_parts(e if message.to else replace(e, to=None), lambda a: self.expr(a, env))
 
-    def _fold_constant(self, e: ir.Expr) -> ir.Expr:
-        """Evaluates an expression without free names, if that takes few steps."""
-        inner = parts(e)
-        if type(e) is ir.Apply or not isinstance(e, BINDERS):
-            for p in inner:
-                if type(p) is not ir.Const and not is_all(p):
-                    return e
-        if isinstance(e, ir.Sent) or is_all(e) or (not inner and not isinstance(e, ir.Apply)):
-            return e
-        is_literal = type(e) is ir.Apply and e.op in ("set", "seq") and not any(map(is_all, inner))
-        if not is_literal and (free_names(e) or estimate_work(e) > FOLD_LIMIT):
-            return e
-        try:
-            v = evaluate(e, {})
-        except EvaluationError:
-            return e
-        t = types.Int(v, v) if isinstance(e.type, types.Int) else e.type
-        return ir.Const(t, v, span=e.span)
-
     def _byzantine(self, e: ir.Byzantine) -> ir.Expr:
         """The set of Byzantine processes, empty if the instance has no such fault.
 
@@ -547,40 +526,3 @@ def _height(e: ir.Expr) -> int:
         level = [p for x in level for p in parts(x)]
         height += 1
     return height
-
-
-def is_all(e: ir.Expr) -> bool:
-    return type(e) is ir.Apply and e.op == "all"
-
-
-def estimate_work(e: ir.Expr) -> int:
-    """The approximate number of steps to evaluate an expression without free names."""
-    match e:
-        case ir.Quant() | ir.Fold() | ir.SetOf():
-            if is_all(e.domain):
-                n = types.card(elem(e.domain))
-            elif isinstance(e.domain, ir.Const):
-                n = len(e.domain.value)
-            else:
-                n = FOLD_LIMIT
-            return n * (1 + sum(estimate_work(p) for p in parts(e)[1:]))
-        case ir.Mapping():
-            return types.card(e.type.key) * (1 + estimate_work(e.body))  # type: ignore[attr-defined]
-        case ir.Apply() if e.op == "all":
-            return types.card(e.attr)
-        case ir.Apply(op="subsets", args=(s,)):
-            size = len(s.value) if isinstance(s, ir.Const) else types.card(elem_type(s.type))
-            return 1 << min(32, size)
-        case ir.Apply(op="range" | "span", type=types.Set(types.Int(int(lo), int(hi)))):
-            return 1 + max(0, hi - lo)
-    return 1 + sum(estimate_work(p) for p in parts(e))
-
-
-def largest_listed_set(e: ir.Expr) -> int:
-    """The size of the largest `range` or type that an expression uses as a set."""
-    match e:
-        case ir.Apply(op="all"):
-            return types.card(e.attr)
-        case ir.Apply(op="range" | "span", type=types.Set(types.Int(int(lo), int(hi)))):
-            return 1 + hi - lo
-    return max((largest_listed_set(p) for p in parts(e)), default=0)

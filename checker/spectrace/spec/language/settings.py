@@ -6,10 +6,8 @@ import re
 from collections.abc import Iterable, Mapping, Sequence
 from typing import TYPE_CHECKING
 
-from spectrace.base.arguments import MAX_SECONDS as MAX_SECONDS
-from spectrace.base.arguments import suggest_name as suggest_name
-from spectrace.base.errors import BindError
-from spectrace.base.errors import UsageError as UsageError
+from spectrace.base.arguments import MAX_SECONDS, suggest_name
+from spectrace.base.errors import BindError, UsageError
 from spectrace.spec.typed.removed_params import removed_sizes
 from spectrace.spec.typed.types import Bool, Enum, Int, Type, show
 

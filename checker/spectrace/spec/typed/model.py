@@ -13,7 +13,7 @@ from functools import cached_property
 from typing import Any
 
 from spectrace.base.fast_dataclass import dataclass
-from spectrace.base.source import Source
+from spectrace.base.source import Source, Span
 from spectrace.spec.typed.ir import Expr, Node, Send, Stmt
 from spectrace.spec.typed.temporal import TemporalExpr
 from spectrace.spec.typed.traversal import statements
@@ -260,6 +260,15 @@ class InstanceDecl(Node):
     """Ghosts that are left out of the state."""
     view: tuple[Expr, ...] = ()
     """If not empty, `check` identifies states by these expressions."""
+
+    @property
+    def bound_span(self) -> Span | None:
+        """The text of the bound, with its conditions on states and on steps."""
+        spans = [e.span for e in (self.bound, self.steps) if e and e.span]
+        if not spans:
+            return None
+        first = min(spans, key=lambda at: (at.line, at.column))
+        return first.to(max(spans, key=lambda at: (at.end_line, at.end_column)))
 
     def keeps(self, v: VarDecl) -> bool:
         """Does the variable survive a crash in this instance?"""

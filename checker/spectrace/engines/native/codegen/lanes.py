@@ -24,7 +24,7 @@ from spectrace.engines.native.codegen.llvm.emit import Bit, Num, ones, signed
 from spectrace.engines.native.codegen.llvm.module import Emitter
 from spectrace.engines.native.codegen.values.elements import is_mask_set
 from spectrace.engines.native.codegen.values.operands import element_type
-from spectrace.spec.instantiate.binder import FOLD_LIMIT, largest_listed_set
+from spectrace.spec.instantiate.folding import FOLD_LIMIT, largest_listed_set
 from spectrace.spec.lower.layout import WORD, is_mask, is_number, layout
 from spectrace.spec.lower.packing import StateLayout, pack, rank
 from spectrace.spec.semantics.interpreter import EvaluationError, evaluate
