@@ -8,6 +8,7 @@ from dataclasses import dataclass, field, replace
 from functools import cached_property
 from typing import Any, ClassVar, NamedTuple, overload
 
+from spectrace.base import fast_dataclass
 from spectrace.base.arguments import InvalidArgumentError
 from spectrace.base.command_result import CommandResult, embed_page
 from spectrace.base.exits import VERDICTS
@@ -337,7 +338,7 @@ class LocatedError(NamedTuple):
     kind: ErrorKind | None
 
 
-@dataclass(frozen=True)
+@fast_dataclass.dataclass(frozen=True)
 class Finding:
     """An error that a search found.
 

@@ -8,14 +8,14 @@ code is cached (base/cache.py). Numba is needed only after a change of the sourc
 from __future__ import annotations
 
 import ctypes
+import functools
 import hashlib
 import importlib.util
 import os
 import re
 import subprocess
 import threading
-from collections.abc import Callable, Iterator
-from dataclasses import dataclass
+from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
@@ -23,6 +23,7 @@ import numpy as np
 
 from spectrace.base import cache
 from spectrace.base.exits import Error
+from spectrace.base.fast_dataclass import dataclass
 from spectrace.base.python_process import python_command
 from spectrace.engines.native.jit.machine import create_engine, emit_object_code, machine_key
 
@@ -66,6 +67,19 @@ def kernel(signature: str) -> Callable[[Callable[..., Any]], KernelDefinition]:
     return lambda function: KernelDefinition(function, signature)
 
 
+def _to_words(arguments: tuple[Any, ...]) -> list[int]:
+    """An array is passed as its address and shape, and a named tuple as its fields."""
+    words: list[int] = []
+    for argument in arguments:
+        if isinstance(argument, np.ndarray):
+            words += (argument.ctypes.data, *argument.shape)
+        elif isinstance(argument, tuple):
+            words += _to_words(argument)
+        else:
+            words.append(int(argument))
+    return words
+
+
 class KernelModule:
     """The compiled kernels of a file, as attributes."""
 
@@ -75,17 +89,11 @@ class KernelModule:
         self._lock = threading.Lock()
 
     def __getattr__(self, name: str) -> Callable[..., int]:
-        """Arrays are passed as address and shape. The GIL is released while a kernel runs."""
+        """A kernel. The GIL is released while it runs."""
         function = ctypes.CFUNCTYPE(ctypes.c_int64)(self.address(name))
 
         def call(*args: Any) -> int:
-            words: list[int] = []
-            for arg in (x for each in args for x in (each if isinstance(each, tuple) else [each])):
-                if isinstance(arg, np.ndarray):
-                    words += (arg.ctypes.data, *arg.shape)
-                else:
-                    words.append(int(arg))
-            return int(function(*map(ctypes.c_int64, words)))
+            return int(function(*map(ctypes.c_int64, _to_words(args))))
 
         setattr(self, name, call)
         return call
@@ -146,8 +154,10 @@ def hash_sources(source: Path) -> str:
     return hashlib.sha256("\0".join(texts.values()).encode()).hexdigest()
 
 
-def _find_imports(source: Path, text: str) -> Iterator[Path]:
+@functools.cache  # most kernels import the same files
+def _find_imports(source: Path, text: str) -> list[Path]:
     """The files that a source imports from this package or from its own folder."""
+    files = []
     for dots, module, name in IMPORT.findall(text):
         folder = source.parents[len(dots) - 1] if dots else source.parent
         if module.startswith(f"{__package__}."):
@@ -157,7 +167,8 @@ def _find_imports(source: Path, text: str) -> Iterator[Path]:
             imported /= name
         file = imported.with_suffix(".py")
         if file.stem != NOT_COMPILED and file.exists():
-            yield file
+            files.append(file)
+    return files
 
 
 def generated_file(source: Path) -> Path:
