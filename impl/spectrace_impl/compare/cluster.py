@@ -7,6 +7,7 @@ delays: the mean time of a message between two machines.
 from __future__ import annotations
 
 from collections import Counter
+from collections.abc import Sequence
 from dataclasses import replace
 
 from spectrace.engines.python.node import LocalStep
@@ -223,6 +224,17 @@ def _with_standard_timeouts(plan: ClusterPlan) -> ClusterPlan:
         for name in plan.protocol.replaces_leader
     }
     return replace(plan, protocol=replace(plan.protocol, timers={**timers, **timeouts}))
+
+
+def count_costs(runs: Sequence[MeasuredCluster], requests: int) -> dict[str, float]:
+    """The costs of the runs for each of so many requests."""
+    handled = sum((run.handled for run in runs), Counter[str]())
+    return {
+        "messages": sum(run.messages for run in runs) / requests,
+        "busiest": max(handled.values(), default=0) / requests,
+        "bytes": sum(run.bytes for run in runs) / requests,
+        "syncs": sum(run.syncs for run in runs) / requests,
+    }
 
 
 def quantile(values: list[float], fraction: float) -> float:

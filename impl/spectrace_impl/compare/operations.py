@@ -12,7 +12,7 @@ from dataclasses import replace
 from statistics import median
 from typing import Any
 
-from spectrace_impl.compare.cluster import DELAY, INTERVAL, MeasuredCluster, quantile
+from spectrace_impl.compare.cluster import DELAY, INTERVAL, MeasuredCluster, count_costs, quantile
 from spectrace_impl.runtime.core import Ready
 from spectrace_impl.runtime.plan import ClusterPlan
 from spectrace_impl.runtime.protocol import Timer
@@ -181,10 +181,7 @@ def latency_figures(
         "latency_99": quantile(latencies, 0.99) / DELAY,
     }
     if runs[0].equal_delays and done:
-        busiest = max(sum(r.handled[m] for r in runs) for m in runs[0].machines)
-        for cost in ("messages", "bytes", "syncs"):
-            figures[cost] = sum(getattr(run, cost) for run in runs) / done
-        figures |= {"busiest": busiest / done, "rounds": figures["latency"]}
+        figures |= count_costs(runs, done) | {"rounds": figures["latency"]}
     return figures
 
 

@@ -22,6 +22,7 @@ from spectrace_impl.compare.cluster import (
     MAX_START,
     WARM_UP,
     MeasuredCluster,
+    count_costs,
     quantile,
 )
 from spectrace_impl.runtime.core import Ready
@@ -179,14 +180,7 @@ class StoreCluster(MeasuredCluster):
             if self.latencies[op]
         }
         if self.equal_delays:
-            busiest = max(self.handled.values(), default=0)
-            costs = {
-                "messages": self.messages,
-                "busiest": busiest,
-                "bytes": self.bytes,
-                "syncs": self.syncs,
-            }
-            figures |= {name: n / len(latencies) for name, n in costs.items()}
+            figures |= count_costs([self], len(latencies))
             figures["rounds"] = figures["latency"]
             figures["other_messages"] = self.other_messages * 100 * DELAY / self.length
         return figures

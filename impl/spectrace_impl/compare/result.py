@@ -148,10 +148,7 @@ class Comparison(Sweep):
             verdict = row["verdict"].replace("_", " ")
             text = row["message"] or row["verdict"]
             lines += ["", f"{row['spec']}: {verdict}: {text}", f"  {row['repeated_by']}"]
-        totals = self._format_totals()
-        if self.released:
-            totals += f", {self.released:,} of them with an earlier release's text of the spec"
-        return [*lines, "", totals]
+        return [*lines, "", self._format_totals()]
 
     def data(self) -> dict[str, Any]:
         compared = [self._row_data(*row) for row in self._rows()]

@@ -34,16 +34,12 @@ def parse_timers(text: str) -> dict[str, Bounds]:
 
 def with_timers(plan: ClusterPlan, given: Mapping[str, Bounds | float]) -> ClusterPlan:
     """The plan with these delays for its timers. Raises UsageError."""
-    if not isinstance(given, Mapping):
-        raise UsageError(
-            f"timers={given!r}: it takes a dict", "for example timers={'Timeout': (0.15, 0.3)}"
-        )
     timers = dict(plan.protocol.timers)
     actions = dict.fromkeys(name for p in plan.nodes.processes.values() for name in p.spontaneous)
     timed = list(filter(plan.protocol.is_timed, actions))
     for name, times in given.items():
         if name not in timed:
-            hint = suggest_name(str(name), timed) or f"there are {', '.join(timed)}"
+            hint = suggest_name(name, timed) or f"there are {', '.join(timed)}"
             raise UsageError(
                 f"--timers {name}: no timer of {plan.nodes.instance.model.name} has this name", hint
             )
@@ -53,13 +49,7 @@ def with_timers(plan: ClusterPlan, given: Mapping[str, Bounds | float]) -> Clust
 
 
 def _validate_bounds(name: str, times: Bounds | float) -> Bounds:
-    pair = tuple(times) if isinstance(times, tuple | list) else (times, times)
-    if len(pair) != 2 or any(isinstance(t, bool) or not isinstance(t, int | float) for t in pair):
-        raise UsageError(
-            f"timers={{{name!r}: {times!r}}}: it takes seconds, or the least and the most",
-            "for example (0.15, 0.3)",
-        )
-    low, high = pair
+    low, high = (times, times) if isinstance(times, int | float) else times
     if not 0 < low <= high <= MAX_SECONDS:
         raise UsageError(
             f"--timers {name}: {low:g} to {high:g} seconds",

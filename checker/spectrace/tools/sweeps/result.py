@@ -66,18 +66,17 @@ class Sweep(CommandResult):
                 lines.append(f"  … and {rest:,} more lines; -o FILE.csv writes all")
         for row in find_distinct_failures(row for row in self.rows if row["verdict"] in FAILED):
             lines += ["", f"{row['verdict']}: {row['message']}", f"  {row['repeated_by']}"]
-        totals = self._format_totals()
+        return [*lines, "", self._format_totals()]
+
+    def _format_totals(self) -> str:
+        totals = format_count(len(self.rows), "run")
+        if failed := sum(row["verdict"] in FAILED for row in self.rows):
+            totals += f", {failed:,} failed"
         if stored := len(self.rows) - self.ran:
             totals += f", {stored:,} of them from the store"
         if self.released:
             totals += f", {self.released:,} of them with an earlier release's text of the spec"
-        return [*lines, "", totals]
-
-    def _format_totals(self) -> str:
-        """The number of runs, and of those that failed."""
-        runs = format_count(len(self.rows), "run")
-        failed = sum(row["verdict"] in FAILED for row in self.rows)
-        return f"{runs}, {failed:,} failed" if failed else runs
+        return totals
 
     def data(self) -> dict[str, Any]:
         columns = self.columns

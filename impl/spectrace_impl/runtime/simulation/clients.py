@@ -117,27 +117,31 @@ class SimulatedClient:
 
     def _send(self, number: int) -> None:
         """Sends the command with this number, and schedules a retry."""
-        s = self.simulation
-        if self.current is None or self.number != number:
-            return
         self.asked = self.asked or [self.rng.choice(names) for names in self._nodes_by_role()]
         for role in range(len(self.asked)):
             self._ask(number, role)
-        s.after(RETRY_INTERVAL * self.rng.uniform(0.2, 1.0), self._repeat, number)
+        self.simulation.after(RETRY_INTERVAL * self.rng.uniform(0.2, 1.0), self._repeat, number)
+
+    def _awaits(self, number: int) -> bool:
+        return self.current is not None and self.number == number
 
     def _repeat(self, number: int) -> None:
-        if self.current is not None and self.number == number:
+        if self._awaits(number):
             self.asked = []
             self._send(number)
 
+    def _transmit(self, arrive: Callable[..., None], *args: Any) -> None:
+        """Sends a message from or to this client. It may be lost."""
+        simulation = self.simulation
+        if simulation.rng.random() >= simulation.faults.loss:
+            simulation.after(simulation.delay(), arrive, *args)
+
     def _ask(self, number: int, role: int) -> None:
         """Sends the command to the node that is asked in this role."""
-        s = self.simulation
         target = self.asked[role]
-        if s.rng.random() >= s.faults.loss:
-            answer = partial(self._reply, number)
-            refuse = partial(self._refuse, number, role, target)
-            s.after(s.delay(), s.request, target, self.command(), answer, refuse)
+        answer = partial(self._transmit, self._on_answer, number)
+        refuse = partial(self._transmit, self._on_refusal, number, role, target)
+        self._transmit(self.simulation.request, target, self.command(), answer, refuse)
 
     def _nodes_by_role(self) -> list[list[str]]:
         """The nodes that execute commands, then those that accept them if they differ."""
@@ -152,29 +156,13 @@ class SimulatedClient:
             for has_role in roles
         ]
 
-    def _refuse(self, number: int, role: int, node: str) -> None:
-        """A node redirects the client to another one; the reply may be lost."""
-        s = self.simulation
-        if s.rng.random() >= s.faults.loss:
-            s.after(s.delay(), self._on_refusal, number, role, node)
-
     def _on_refusal(self, number: int, role: int, node: str) -> None:
-        if (
-            self.current is not None
-            and self.number == number
-            and self.asked
-            and self.asked[role] == node
-        ):
+        """Asks another node in this role."""
+        if self._awaits(number) and self.asked and self.asked[role] == node:
             others = [name for name in self._nodes_by_role()[role] if name != node]
             if others:
                 self.asked[role] = self.rng.choice(others)
                 self._ask(number, role)
-
-    def _reply(self, number: int, result: Any) -> None:
-        """A node answers; the answer may be lost."""
-        s = self.simulation
-        if s.rng.random() >= s.faults.loss:
-            s.after(s.delay(), self._on_answer, number, result)
 
     def _on_answer(self, number: int, result: Any) -> None:
         operation = self.current

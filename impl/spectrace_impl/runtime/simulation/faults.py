@@ -71,11 +71,6 @@ def parse_rates(text: str) -> dict[str, float | None]:
 
 def make_fault_rates(given: Mapping[str, float | None] | Iterable[str]) -> FaultRates:
     """The named faults, with the given numbers or the default ones. Raises UsageError."""
-    if not isinstance(given, Iterable):
-        raise UsageError(
-            f"faults={given!r}: it takes names of faults, or a dict with numbers",
-            f"there are {', '.join(DEFAULTS)}",
-        )
     fault_rates = FaultRates()
     if isinstance(given, str):
         given = [given]
@@ -85,14 +80,9 @@ def make_fault_rates(given: Mapping[str, float | None] | Iterable[str]) -> Fault
         if name not in DEFAULTS:
             raise UsageError(
                 f"--faults {item}: no such fault",
-                suggest_name(str(name), DEFAULTS) or f"there are {', '.join(DEFAULTS)}",
+                suggest_name(name, DEFAULTS) or f"there are {', '.join(DEFAULTS)}",
             )
         rate = DEFAULTS[name] if number is None else number
-        if isinstance(rate, bool) or not isinstance(rate, int | float):
-            raise UsageError(
-                f"--faults {item}: `{number}` is not a number",
-                f"for example {name}={DEFAULTS[name]}",
-            )
         limit = 1.0 if name in (*PROBABILITIES, "drift") else 1e9
         too_often = name in ("crash", "leader") and 0 < rate < MIN_INTERVAL
         if not 0 <= rate <= limit or (name == "loss" and rate == 1.0) or too_often:
