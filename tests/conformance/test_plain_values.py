@@ -12,6 +12,7 @@ from types import SimpleNamespace
 
 import numpy as np
 import pytest
+from tiers import long
 
 import spectrace
 from spectrace.conformance.events.binding import parse_binding
@@ -178,7 +179,8 @@ USERS = {
 }
 
 
-@pytest.mark.parametrize("rounds", [6, pytest.param(30, marks=pytest.mark.slow)])
+@pytest.mark.slow
+@pytest.mark.parametrize("rounds", [6, long(30)])
 def test_all_read_the_same(rounds, tmp_path):
     seen = Counter()
     for name, (first, values, spell) in TYPES.items():

@@ -195,9 +195,9 @@ def test_each_injected_encoding_bug_is_found(monkeypatch: pytest.MonkeyPatch, pr
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("chunk", chunks(5))
+@pytest.mark.parametrize("chunk", chunks(10))
 def test_many_false_specs(chunk: int) -> None:
-    seeds = range(80 * chunk + 100, 80 * chunk + 180)
+    seeds = range(40 * chunk + 100, 40 * chunk + 140)
     assert [x for seed in seeds for x in (excluded_event(seed), false_proof(seed)) if x] == []
 
 

@@ -15,6 +15,7 @@ from agreement import TooLarge, agree, instance_of
 from hypothesis import HealthCheck, Phase, given, settings
 from hypothesis import strategies as st
 from machine import compile_search
+from tiers import long
 
 from spectrace.engines.native.codegen.filters import find_redundant_filters, is_filter
 from spectrace.spec.lower.lowering import lower
@@ -267,9 +268,10 @@ def test_filters_agree_with_the_interpreter(extracts: None) -> None:
 
 
 @pytest.mark.slow
-def test_many_filters_agree_with_the_interpreter(extracts: None) -> None:
+@pytest.mark.parametrize("count", [10, long(30)])
+def test_many_filters_agree_with_the_interpreter(extracts: None, count: int) -> None:
     seen: list[Any] = []
-    compare_many(30, seen)
+    compare_many(count, seen)
     assert {once for _, once in seen} == {True, False}  # some filters need not run in every step
 
 

@@ -280,7 +280,7 @@ def test_random_filters(eager, examples):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("seed", chunks(30, always=12))
+@pytest.mark.parametrize("seed", chunks(30, always=4))
 def test_random_specs(eager, seed):
     with suppress(TooLarge, BindError, Impossible):
         agree(write(Dice(random.Random(seed).randint)))

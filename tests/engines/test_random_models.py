@@ -87,7 +87,7 @@ CHUNK = 20
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("chunk", chunks(5, always=2))
+@pytest.mark.parametrize("chunk", chunks(5))
 def test_many_random_specs(chunk: int) -> None:
     @seed(SEED * 1000 + chunk)
     @settings(COMMON, max_examples=CHUNK, phases=[Phase.generate])

@@ -110,7 +110,7 @@ def test_many_random_specs(chunk: int) -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("chunk", chunks(20, always=5))
+@pytest.mark.parametrize("chunk", chunks(20, always=2))
 def test_thousands_of_small_protocols(chunk: int) -> None:
     merged = 0
     for seed in range(SEED + 100 * chunk, SEED + 100 * (chunk + 1)):
@@ -203,12 +203,12 @@ def test_wrong_variants_stay_wrong(name: str, instance: str) -> None:
     assert_same_verdict(name, instance)
 
 
-def compiles_slowly(name: str) -> bool:
-    return len(load(name).source.text) > 10_000
+# CI checks every third of the specs that compile quickly.
+SAMPLE = [name for name in sorted(NAMES) if len(load(name).source.text) <= 10_000][::3]
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("name", [long(n) if compiles_slowly(n) else n for n in sorted(NAMES)])
+@pytest.mark.parametrize("name", [name if name in SAMPLE else long(name) for name in sorted(NAMES)])
 def test_shipped_specs(name: str) -> None:
     """Three instances: the first, which holds, and then preferably failing ones.
 

@@ -12,7 +12,6 @@ import z3
 from agreement import instance_of
 from hypothesis import HealthCheck, Phase, event, given, seed, settings
 from models import specs
-from tiers import chunks
 
 import spectrace
 from spectrace.base.errors import BindError
@@ -396,8 +395,8 @@ def test_random_specs(text: str) -> None:
     compare(text)
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize("chunk", chunks(5))
+@pytest.mark.long
+@pytest.mark.parametrize("chunk", range(5))
 def test_many_random_specs(chunk: int) -> None:
     @seed(chunk + 1)
     @settings(COMMON, max_examples=100, phases=[Phase.generate])

@@ -7,6 +7,7 @@ import random
 
 import pytest
 from test_unbounded_collections import disagreements, model_of
+from tiers import chunks
 
 import spectrace
 from spectrace.base.errors import SpecErrors
@@ -72,8 +73,9 @@ def instance(seed):
 
 
 @pytest.mark.slow
-def test_nothing_false_is_proved():
-    seeds = range(int(os.environ.get("SPECTRACE_SPECS", 30)))
+@pytest.mark.parametrize("chunk", chunks(2))
+def test_nothing_false_is_proved(chunk):
+    seeds = range(chunk, int(os.environ.get("SPECTRACE_SPECS", 30)), 2)
     assert [i.model.source.text for i in map(instance, seeds) if disagreements(i)] == []
 
 

@@ -289,7 +289,7 @@ def can_be_disjoint(conditions: list[str]) -> bool:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("seed", chunks(24, always=6))
+@pytest.mark.parametrize("seed", chunks(24, always=2))
 def test_quorums_overlap_only_as_their_sizes_imply(seed: int) -> None:
     conditions = random.Random(seed).choices(THRESHOLDS, k=3)
     lines = ["param f: int", "assume f >= 0 and len(Node) > 3 * f"]

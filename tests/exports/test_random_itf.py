@@ -14,6 +14,7 @@ from typing import Any
 
 import pytest
 from hypothesis.errors import UnsatisfiedAssumption
+from tiers import chunks
 
 import spectrace
 from spectrace.base.errors import BindError
@@ -147,6 +148,7 @@ def test_some_behaviours() -> None:
 
 @pytest.mark.slow
 @pytest.mark.filterwarnings("ignore::hypothesis.errors.HypothesisDeprecationWarning")
-def test_many_behaviours() -> None:
-    for seed in range(12, 300):
+@pytest.mark.parametrize("chunk", chunks(4))
+def test_many_behaviours(chunk: int) -> None:
+    for seed in range(12 + chunk, 300, 4):
         check_round_trip(seed)

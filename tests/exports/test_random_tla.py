@@ -73,7 +73,7 @@ def compare(text: str, symmetry: bool, folder: Path) -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("chunk", chunks(4, always=2))
+@pytest.mark.parametrize("chunk", chunks(4))
 def test_tlc_agrees_on_random_specs(chunk: int, tmp_path: Path) -> None:
     jar()
 

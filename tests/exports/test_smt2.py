@@ -88,7 +88,7 @@ def test_witness_is_refused_for_smt2() -> None:
         command("two_phase_commit", "smt2", witness="Committed")
 
 
-SHIPPED = ["two_phase_commit", "lock_server", "raft_election", "flexible_paxos", "lamport_paxos"]
+SHIPPED = ["two_phase_commit", "lock_server", "raft_election"]  # protocols/ has the others
 
 
 @pytest.mark.slow

@@ -34,7 +34,7 @@ CHUNKS = 4
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("chunk", chunks(CHUNKS, always=2))
+@pytest.mark.parametrize("chunk", chunks(CHUNKS))
 def test_tlc_agrees_on_fairness(chunk: int, tmp_path: Path) -> None:
     jar()
     for number in range(SEED * SPECS + chunk, (SEED + 1) * SPECS, CHUNKS):

@@ -28,7 +28,7 @@ CHUNKS = 4
 
 @pytest.mark.slow
 @pytest.mark.parametrize("fair", [False, True])
-@pytest.mark.parametrize("chunk", chunks(CHUNKS, always=2))
+@pytest.mark.parametrize("chunk", chunks(CHUNKS))
 def test_tlc_agrees_on_refinements(chunk: int, fair: bool, tmp_path: Path) -> None:
     jar()
     for number in range(SEED * SPECS + chunk, (SEED + 1) * SPECS, CHUNKS):

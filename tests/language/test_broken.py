@@ -62,7 +62,7 @@ def test_words_in_any_order(text: str) -> None:
     load_and_check_errors(text)
 
 
-@tried(25, 250, trees.files)
+@tried(8, 250, trees.files)
 def test_random_syntax_trees(tree: object) -> None:
     load_and_check_errors(trees.format_tree(tree))  # type: ignore[arg-type]
 

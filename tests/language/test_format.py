@@ -27,7 +27,7 @@ def reformat(text: str) -> str:
     return format_text(Source("test.spec", text))
 
 
-@tried(25, 250, trees.files)
+@tried(8, 250, trees.files)
 def test_trees_round_trip(tree: s.File) -> None:
     text = trees.format_tree(tree)
     assert read(text) == tree
@@ -65,7 +65,7 @@ def commented_texts(draw: st.DrawFn) -> str:
     return "\n".join(out) + "\n" if out else ""
 
 
-@tried(25, 250, commented_texts())
+@tried(8, 250, commented_texts())
 def test_comments_stay_where_they_are(text: str) -> None:
     assert reformat(text) == text
 

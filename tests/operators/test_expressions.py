@@ -36,7 +36,7 @@ def test_expressions(start: int) -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("chunk", chunks(40, always=12))
+@pytest.mark.parametrize("chunk", chunks(40, always=4))
 def test_many_expressions(chunk: int) -> None:
     start = 1000 + chunk * BATCH_SIZE
     check_cases([case(seed) for seed in range(start, start + BATCH_SIZE)], MORE)

@@ -245,11 +245,10 @@ def count_firings(name: str) -> Iterator[dict[str, int]]:
         for declaration in model(name).instances.values()
         if not declaration.slow or mostly_slow(name)
     ]
-    yield from (
-        explore(name, instance).reduced.fired
-        for instance in usable
-        if instance in quick_instances(name)
-    )
+    # The slow tests above have just explored them all.
+    is_slow = mostly_slow(name) or has_long_text(name)
+    explored = usable if is_slow else [x for x in usable if x in quick_instances(name)]
+    yield from (explore(name, instance).reduced.fired for instance in explored)
     for instance in usable:
         bound = spectrace.bind(name, instance)
         yield from (
