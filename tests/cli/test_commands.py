@@ -188,6 +188,7 @@ def test_walks_are_behaviours(cli):
             before = step.state
 
 
+@pytest.mark.slow
 def test_a_shown_walk_has_no_loops(cli):
     instance = spectrace.bind("lock.spec", "careless")
     for seed in range(30):

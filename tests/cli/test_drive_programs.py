@@ -175,6 +175,7 @@ def test_no_program_outlives_spectrace(number: int) -> None:
     wait_until_none_is_left()
 
 
+@pytest.mark.slow
 @pytest.mark.skipif(not shutil.which("node"), reason="needs Node.js")
 def test_the_node_example(cli: Command) -> None:
     shutil.copytree(REPO / "examples" / "node", ".", dirs_exist_ok=True)

@@ -33,6 +33,7 @@ def hint(tmp_path, text):
     return [line for line in str(result).splitlines() if "would exclude" in line]
 
 
+@pytest.mark.slow
 def test_an_action_that_only_keeps_busy_is_not_proposed(tmp_path):
     assert hint(tmp_path, JOB.format(finish="Finish", guard="true", claim=DONE)) == [
         "`fair action Start` would exclude it."

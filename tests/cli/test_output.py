@@ -57,6 +57,7 @@ def test_a_dash_as_output_file_is_refused_with_json(cli: Command) -> None:
     assert not (HERE / "specs" / "-").exists()
 
 
+@pytest.mark.slow
 def test_tables_on_standard_output(cli: Command, tmp_path: Path) -> None:
     """With `-o -`, standard output has only the table, as CSV.
 

@@ -78,6 +78,7 @@ def test_interrupt_gives_a_partial_verdict():
     assert data["distinct_states"] > 0
 
 
+@pytest.mark.slow
 def test_interrupt_in_text():
     code, out, err = interrupt(*BIG)
     assert code == 130, err
@@ -149,6 +150,7 @@ def test_full_disk():
     assert "no space left on device" in done.stderr and "Traceback" not in done.stderr
 
 
+@pytest.mark.slow
 def test_standard_input(process):
     text = (HERE / "specs" / "wrong.spec").read_text()
     outcome = process("check", "-", "--json", input=text)
@@ -223,6 +225,7 @@ def test_a_cached_check_imports_no_compiler():
     }
 
 
+@pytest.mark.slow
 def test_a_search_needs_no_numba():
     """Numba is not installed for users.
 

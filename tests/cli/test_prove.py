@@ -132,6 +132,7 @@ def test_a_failed_proof_lists_what_is_refuted_and_ends_with_a_location(prove, mo
     assert re.fullmatch(r"lock\.spec:\d+: not inductive: \w+", lines[-1])
 
 
+@pytest.mark.slow
 def test_a_counterexample_to_induction(cli, prove):
     result = cli("prove", "lock.spec", "--json").json
     assert (result["verdict"], result["trace"]) == ("not_inductive", None)
@@ -383,6 +384,7 @@ def test_what_was_proved_before_a_limit_is_shown(cli, monkeypatch, over, limit):
     assert result.code == 20 and statuses.count("proved") == 5 and set(statuses[5:]) == {"unknown"}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("flags", "seconds"), [(["--timeout", "3s"], 3), ([], 10)])
 def test_an_attempt_at_any_size_has_the_whole_timeout(prove, monkeypatch, flags, seconds):
     """As in the release, whose proofs would be lost otherwise.

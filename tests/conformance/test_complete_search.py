@@ -115,6 +115,7 @@ def concurrent(lines: list[dict[str, Any]]) -> list[dict[str, Any]]:
     return lines
 
 
+@pytest.mark.slow
 def test_independent_events_are_tried_in_one_order(run: Any) -> None:
     lines = [event(node, "Serve", served=n) for n in range(1, 101) for node in "pqrs"]
     answer = run(concurrent([*lines, event("q", "Serve", served=7)]), CLOCKS)
@@ -133,6 +134,7 @@ def test_a_violation_after_a_long_prefix_is_rejected(run: Any) -> None:
     assert (answer.verdict, answer.diagnosis.property) == ("reject", "OneOpen")
 
 
+@pytest.mark.slow
 def test_too_many_orders_are_inconclusive(run: Any) -> None:
     lines = [event(node, "Restock") for _ in range(3) for node in "pqr"]
     lines = concurrent(lines + [event("s", "Sell") for _ in range(10)])

@@ -239,6 +239,7 @@ def test_folders_that_name_the_node(tmp_path: Path) -> None:
     ]
 
 
+@pytest.mark.slow
 def test_a_log_from_standard_input(tmp_path: Path) -> None:
     import subprocess
     import sys

@@ -277,6 +277,7 @@ def test_a_line_may_send_thousands_of_messages(run: Any) -> None:
     assert line(run([{"node": "a", "said": [*["b"] * 40, "c", "c", "b", "a"]}], send, rule)) == 1
 
 
+@pytest.mark.slow
 def test_named_fields_with_comprehensions_and_rounds(run: Any) -> None:
     """A named field is computed once for each line, unless it depends on `i`."""
     fields = (

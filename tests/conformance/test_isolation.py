@@ -94,6 +94,7 @@ def compare_with_brute_force(seeds, size, path):
     return seen
 
 
+@pytest.mark.slow
 def test_it_agrees_with_brute_force(tmp_path):
     seen = compare_with_brute_force(range(150), 4, tmp_path / "h.ndjson")
     assert {count for _, count in seen} == {0, 1, 2, 3}

@@ -39,7 +39,7 @@ def run_mutate(
     return mutate(name, logs, kinds=kinds.split(","), limit=limit, seed=seed, jobs=jobs)
 
 
-@pytest.mark.mostly_slow(every=3)
+@pytest.mark.slow
 @pytest.mark.parametrize("name", LOGS)
 def test_outcomes_agree_with_validate(name: str, tmp_path: Path) -> None:
     (log,) = (Log(str(TRACES / x)) for x in LOGS[name])
@@ -61,6 +61,7 @@ def test_outcomes_agree_with_validate(name: str, tmp_path: Path) -> None:
     assert seen["rejected"] >= 5
 
 
+@pytest.mark.slow
 def test_the_number_of_jobs_changes_no_result() -> None:
     one, two = (run_mutate("pysyncobj", jobs=n).data() for n in (1, 2))
     assert {**one, "seconds": 0} == {**two, "seconds": 0}
@@ -132,6 +133,7 @@ def test_names_of_fields() -> None:
     ]  # fmt: skip
 
 
+@pytest.mark.slow
 def test_a_changed_time_counts_as_read(tmp_path: Path) -> None:
     binding = tmp_path / "binding.toml"
     binding.write_text(
@@ -160,6 +162,7 @@ def test_rows_keep_their_length_and_lists_do_not() -> None:
     assert all(m.old != m.new for m in drawn)
 
 
+@pytest.mark.slow
 def test_changed_fields_of_a_trace_of_etcd_are_found() -> None:
     """The share is of all mutants, equivalent ones included."""
     log = str(TRACES / "etcd_raft/accepted/reconfigured.ndjson")

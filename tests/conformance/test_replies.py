@@ -206,6 +206,7 @@ def draw_serial_calls(rng):
     return calls, initial
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("rounds", [60, pytest.param(600, marks=pytest.mark.slow)])
 def test_no_level_rejects_what_the_strict_check_accepts(rounds, tmp_path):
     seen = Counter()

@@ -52,6 +52,7 @@ def walk(spec, count, **sizes):
     return walks.traces
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("count", [30, pytest.param(300, marks=pytest.mark.slow)])
 def test_snapshot_isolation_is_rejected_just_if_no_serial_order_exists(check, count):
     verdicts = set()

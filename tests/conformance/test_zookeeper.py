@@ -98,6 +98,7 @@ def test_server_ports_are_below_the_ephemeral_range(recorder: ModuleType) -> Non
     assert len(set(ports)) == 15 and max(ports) < 32768
 
 
+@pytest.mark.slow
 def test_a_follower_that_does_not_run_yet_forgets_what_it_has_acknowledged(tmp_path: Path) -> None:
     """The follower loses its leader between NEWLEADER and UPTODATE.  Its server has not started, so
     there is no shutdown that would apply the logged transactions to its database.
@@ -134,6 +135,7 @@ def test_a_follower_that_does_not_run_yet_forgets_what_it_has_acknowledged(tmp_p
     assert answer([*events[:known], *then], tmp_path).result.verdict == "reject"
 
 
+@pytest.mark.slow
 def test_phases_may_name_the_mode_of_a_synchronization_that_was_cut_short(tmp_path: Path) -> None:
     events = read_shipped_log("failover")
     chosen = next(
@@ -194,7 +196,7 @@ AGREE = [
 LEADS = {"node": 2, "ev": "Phase", "phase": "leading"}
 
 
-@pytest.mark.mostly_slow(every=3)
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("lines", "verdict"),
     [

@@ -98,6 +98,7 @@ def describe(steps: list) -> str:
     return "false" if not steps else "error" if steps[0].fault else "true"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("chunk", chunks(10))
 def test_constants_give_what_variables_give(chunk: int) -> None:
     rng = Random(chunk)

@@ -14,6 +14,7 @@ from spectrace.spec.typed.operators.table import apply
 from spectrace.spec.typed.traversal import parts
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("examples", [50, pytest.param(500, marks=pytest.mark.slow)])
 def test_the_value_is_unchanged(examples: int) -> None:
     settings(deadline=None, database=None, max_examples=examples, derandomize=True)(

@@ -38,6 +38,7 @@ def load(spec: str | Path) -> Model:
     return spectrace.load(spec)
 
 
+@pytest.mark.slow
 def test_a_cached_model_equals_a_fresh_one(monkeypatch: pytest.MonkeyPatch) -> None:
     specs = sorted(NAMES)[::9]
     first = [load(s) for s in specs]

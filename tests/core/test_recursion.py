@@ -151,6 +151,7 @@ def test_without_stored_states_calls_go_to_any_depth() -> None:
         with_unlimited_capacities("def f(n: int): int = g(-n)\ndef g(n: int): int = f(n)", 1)
 
 
+@pytest.mark.slow
 def test_too_many_calls_are_refused() -> None:
     text = (
         "var x: 0..99 = 0\ndef f(n: 0..99): int = f(n - 1) + f(n - 2) if n > 1 else 0\n"
@@ -198,6 +199,7 @@ def test_recursion_only_in_an_abstract_spec(ones, verdict, tmp_path) -> None:
         assert spectrace.check(tmp_path / "t.spec", engine=engine).verdict == verdict
 
 
+@pytest.mark.slow
 def test_recursion_only_in_a_mapping(tmp_path) -> None:
     (tmp_path / "counter.spec").write_text(
         "protocol counter\nvar n: int = 0\naction Up\n    n += 50\n"

@@ -81,6 +81,7 @@ def test_the_counter_after_a_crash(
     assert after_crash(file, logged, local) == expected
 
 
+@pytest.mark.slow
 def test_all_engines_decide_after_the_restart(tmp_path: Path) -> None:
     text = NODES.format(restart=JUMP, kind="", more="")
     file = write(

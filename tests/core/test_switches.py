@@ -85,7 +85,7 @@ def test_switched_off_actions_get_no_warning(tmp_path) -> None:
     assert set(everything.switched_off) == {"Mistake"} and len(everything.warnings) == 2
 
 
-@pytest.mark.mostly_slow(every=3)
+@pytest.mark.slow
 @pytest.mark.parametrize("spec", ["raft", "multi_paxos", "two_phase_commit"])
 def test_first_instances_of_shipped_specs_have_no_warnings(spec: str) -> None:
     assert spectrace.check(spec).warnings == []

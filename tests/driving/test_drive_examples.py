@@ -98,7 +98,7 @@ FOUND_BY = {
 }
 
 
-@pytest.mark.mostly_slow(every=25)
+@pytest.mark.slow
 @pytest.mark.parametrize("bug", BUGS)
 def test_a_planted_bug_is_found(bug: str) -> None:
     result = drive(FOUND_BY[bug], bug, tour=False, shrink=False, steps=5000)

@@ -135,6 +135,7 @@ def test_a_planted_bug_is_found_and_shrunk(bug):
     assert again.failure.text == result.failure.text
 
 
+@pytest.mark.slow
 def test_a_counterexample_shows_whether_the_code_has_its_bug(tmp_path):
     found = spectrace.check(Handoff._target.spec, "stale")
     buggy = {"bug": "stale answer"}
@@ -163,6 +164,7 @@ def test_equal_seeds_give_equal_runs_and_leave_random_alone(counter):
     assert random.random() == wanted
 
 
+@pytest.mark.slow
 def test_the_tour_alone_finds_a_bug_in_one_transition(counter):
     class Rare(counter, sizes={"top": 400}):
         def Add(self, n):  # it inherits the mark
@@ -222,6 +224,7 @@ def test_numbers_may_outgrow_the_packed_states(counter, tmp_path):
     assert result.transitions == result.transitions_taken == 151 + 150 + 149
 
 
+@pytest.mark.slow
 def test_a_saved_failure_is_tried_first(counter, tmp_path):
     class Broken(counter):
         def Clear(self):

@@ -50,6 +50,7 @@ def test_a_note_in_the_file_is_kept(drive, tmp_path):
     assert not drive(2).warnings and read(tmp_path)[1]["note"] == "from the outage"
 
 
+@pytest.mark.slow
 def test_parallel_tests_keep_each_others_failures(drive, tmp_path, monkeypatch):
     monkeypatch.setattr(saved, "MAX_SAVED", 2)
     together = threading.Barrier(4)
@@ -108,7 +109,7 @@ def test_a_full_disk(drive, tmp_path, monkeypatch):
     assert read(tmp_path) == before and len(list(tmp_path.iterdir())) == 1
 
 
-@pytest.mark.mostly_slow(every=2)
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("content", "text"),
     [

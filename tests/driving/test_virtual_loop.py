@@ -87,6 +87,7 @@ async def random_program(seed: int) -> list[tuple[object, ...]]:
     return log
 
 
+@pytest.mark.slow
 def test_random_programs_run_as_on_the_standard_loop(code: AsyncControls) -> None:
     for seed in range(60):
         with asyncio.Runner(loop_factory=SkippingLoop) as runner:

@@ -85,6 +85,7 @@ def test_a_large_instance_is_audited_in_every_way():
     assert audit.rechecked == result.distinct_states
 
 
+@pytest.mark.slow(drafts=True)
 def test_the_audit_is_the_same_for_threads_and_disk(monkeypatch, tmp_path):
     monkeypatch.setattr("spectrace.engines.native.searching.search.PARALLEL_LEVEL", 6)
     request = {"spec": "two_phase_commit", "sizes": {"RM": 6}, "symmetry": False}
@@ -95,6 +96,7 @@ def test_the_audit_is_the_same_for_threads_and_disk(monkeypatch, tmp_path):
     assert spectrace.check(**request, resume=tmp_path).audit == expected
 
 
+@pytest.mark.slow(drafts=True)
 def test_the_budget_can_be_raised_or_switched_off():
     def audit(budget):
         return spectrace.check("two_phase_commit", audit=budget).audit

@@ -57,6 +57,7 @@ def check(path: Path, sizes: dict[str, int], **options: object) -> spectrace.Res
     return spectrace.check(path, sizes=sizes, engine="compiled", **options)
 
 
+@pytest.mark.slow(drafts=True)
 @pytest.mark.parametrize("language", ["spec", pytest.param("tla", marks=SLOW)])
 def test_at_a_limit_their_counterexample_is_the_result(tmp_path: Path, language: str) -> None:
     result = check(write_lock(tmp_path, language), SHORT, max_states=100_000, seed=5)

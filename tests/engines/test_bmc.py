@@ -85,6 +85,7 @@ def agree(instance: Instance, oracle: ReferenceSearch, expected: Result, result:
         assert (result.message, result.place) in faults(oracle, len(result.trace))
 
 
+@pytest.mark.slow(drafts=True)
 @settings(COMMON, max_examples=6, derandomize=True, phases=[Phase.generate])
 @given(specs())
 def test_random_specs(text: str) -> None:

@@ -197,6 +197,7 @@ def test_nodes_of_shipped_specs(name: str) -> None:
     assert local_agree(instance, reach_states(instance, 20))
 
 
+@pytest.mark.slow(drafts=True)
 @settings(COMMON, max_examples=12, derandomize=True, phases=[Phase.generate])
 @given(specs())
 def test_random_specs(text: str) -> None:

@@ -61,6 +61,7 @@ def read(name: str) -> str:
     return (FOLDER / f"{name}.spec").read_text()
 
 
+@pytest.mark.slow(drafts=True)
 @pytest.mark.parametrize("name", with_tiers(name for name in BUGS if name not in NEED_ANY_INT))
 def test_the_written_lemmas_prove_the_protocol(name: str, tmp_path: Path) -> None:
     path, result = search(tmp_path, read(name), write=True)
@@ -68,6 +69,7 @@ def test_the_written_lemmas_prove_the_protocol(name: str, tmp_path: Path) -> Non
     assert spectrace.prove(path, unbounded=True, jobs=1, audit=False).verdict == "holds"
 
 
+@pytest.mark.slow(drafts=True)
 @pytest.mark.parametrize("name", [NEED_ANY_INT[0], *with_tiers(NEED_ANY_INT[1:])])
 def test_lemmas_over_all_integers_are_proved_but_not_written(name: str, tmp_path: Path) -> None:
     path, result = search(tmp_path, read(name), write=True)

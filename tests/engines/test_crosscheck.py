@@ -132,6 +132,7 @@ def test_agreement_is_reported() -> None:
     assert (data["crosscheck"]["properties"], data["crosscheck"]["actions"]) == (7, 7)
 
 
+@pytest.mark.slow(drafts=True)
 def test_a_wrong_term_is_found(monkeypatch: pytest.MonkeyPatch) -> None:
     """With one property negated, the solver disagrees in every state."""
     right = Template.predicate

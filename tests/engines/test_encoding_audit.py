@@ -163,7 +163,7 @@ def plant(monkeypatch: pytest.MonkeyPatch, patches: Patches) -> None:
         monkeypatch.setattr(owner, name, wrong)
 
 
-@pytest.mark.mostly_slow(every=3)
+@pytest.mark.slow(drafts=True)
 @pytest.mark.parametrize("name", BUGS)
 def test_the_audit_stops_a_proof_that_excludes_a_real_step(
     name: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
@@ -232,6 +232,7 @@ def wrong_proof(seed: int) -> bool:
     return False
 
 
+@pytest.mark.slow(drafts=True)
 @pytest.mark.parametrize(
     "seeds",
     [

@@ -165,13 +165,13 @@ def native_difference(seed: int, write) -> str | None:
     return None
 
 
-@pytest.mark.mostly_slow(every=3)
+@pytest.mark.slow(drafts=True)
 @pytest.mark.parametrize("first", range(0, 12, 3))
 def test_the_encoding_for_any_size_allows_the_steps_of_small_instances(first: int) -> None:
     assert [x for x in map(excluded_event, range(first, first + 3)) if x] == []
 
 
-@pytest.mark.mostly_slow(every=3)
+@pytest.mark.slow(drafts=True)
 @pytest.mark.parametrize("first", range(0, 12, 4))
 def test_violated_properties_are_not_proved(first: int) -> None:
     assert [x for x in map(false_proof, range(first, first + 4)) if x] == []

@@ -238,6 +238,7 @@ def compare_rows(seed: int, conditions: int = 12) -> None:
     compare_text("\n".join(lines), seed)
 
 
+@pytest.mark.slow(drafts=True)
 def test_rows_as_long_as_a_word() -> None:
     for seed in range(4):
         compare_rows(seed)

@@ -76,6 +76,7 @@ def test_a_late_property_fails_as_in_the_reference_engine(tmp_path: Path, failur
         assert walked.property in ({"A", "B"} if name else {None})
 
 
+@pytest.mark.slow(drafts=True)
 def test_all_hold_and_have_their_witnesses(tmp_path: Path) -> None:
     path = write(
         tmp_path, *TRUE_INVARIANTS, "invariant Empty: x > 8 implies y > 8", *TRUE_STEPS, *CELLS

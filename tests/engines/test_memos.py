@@ -222,7 +222,7 @@ def assert_like_unoptimised(shape, addressed):
             exploration.compiled.optimise()
 
 
-@pytest.mark.mostly_slow(every=3)
+@pytest.mark.slow(drafts=True)
 @pytest.mark.parametrize(
     ("shape", "addressed", "extracts"),
     [

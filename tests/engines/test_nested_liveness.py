@@ -193,6 +193,7 @@ def test_a_wrong_lasso_is_not_reported() -> None:
         report_liveness_violation(instance, result, prop, replace(unfair, steps=(), loop=0))
 
 
+@pytest.mark.slow(drafts=True)
 def test_formatting_keeps_formulas() -> None:
     for number in range(20):
         source = Source("random", nested_text(number))

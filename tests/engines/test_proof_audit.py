@@ -289,6 +289,7 @@ def test_the_audit_ignores_what_a_proof_does_not_claim(case: str, tmp_path: Path
     assert result.verdict == "holds" and result.audit.states
 
 
+@pytest.mark.slow(drafts=True)
 def test_the_audit_is_reproducible_and_follows_its_budget() -> None:
     def audit(budget: Any) -> Any:
         return spectrace.prove("two_phase_commit", jobs=1, audit=budget).data()["audit"]

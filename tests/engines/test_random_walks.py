@@ -197,6 +197,7 @@ def test_invalid_weights() -> None:
         spectrace.simulate(instance, weights={"Few": -1})
 
 
+@pytest.mark.slow(drafts=True)
 def test_the_counterexample_of_a_long_walk_is_shortened() -> None:
     """The reported counterexample is shorter than the walk that found the violation."""
     text = """type Far = 0..1000

@@ -98,6 +98,7 @@ def check_reductions(seeds: Iterable[int]) -> int:
     return merged
 
 
+@pytest.mark.slow(drafts=True)
 def test_random_specs() -> None:
     assert check_reductions([0, 7, 11, 14, 26, 44]) >= 9
 
@@ -325,6 +326,7 @@ def test_liveness_disables_the_reduction() -> None:
     )
 
 
+@pytest.mark.slow(drafts=True)
 def test_a_long_search_says_what_merging_would_save(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("spectrace.checking.spec.search.ADVICE_AFTER_SECONDS", 0.0)
     monkeypatch.setattr("spectrace.engines.reduction.explore.ADVICE_SECONDS", 300.0)
@@ -335,6 +337,7 @@ def test_a_long_search_says_what_merging_would_save(monkeypatch: pytest.MonkeyPa
     assert spectrace.check(load("two_phase_commit"), "three").advice == ""
 
 
+@pytest.mark.slow(drafts=True)
 def test_large_instances_are_merged_if_no_counts_are_expected(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:

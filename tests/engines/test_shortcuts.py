@@ -78,6 +78,7 @@ def compare(text: str, each_alone: bool) -> None:
         )
 
 
+@pytest.mark.slow(drafts=True)
 def test_every_shortcut_changes_the_code() -> None:
     instance = instance_of(SPEC)
     code = {
@@ -88,6 +89,7 @@ def test_every_shortcut_changes_the_code() -> None:
     assert len(set(code.values())) == len(code)
 
 
+@pytest.mark.slow(drafts=True)
 def test_no_shortcut_changes_the_result() -> None:
     compare(SPEC, each_alone=True)
 
@@ -98,6 +100,7 @@ def compare_random(seeds: range, each_alone: bool) -> None:
             compare(write(Dice(random.Random(seed).randint)), each_alone)
 
 
+@pytest.mark.slow(drafts=True)
 def test_random_specs_without_shortcuts() -> None:
     compare_random(range(4), each_alone=False)
 

@@ -79,6 +79,7 @@ def test_no_lasso_is_shorter(engine, seeds):
     assert violated >= len(seeds) // 5
 
 
+@pytest.mark.slow(drafts=True)
 def test_the_short_cycle_is_behind_many_initial_states():
     text = """protocol dials
 var dial: 0..999 in 0..999

@@ -35,6 +35,7 @@ def comparable(simulation: spectrace.Simulation) -> dict[str, object]:
     return {key: value for key, value in simulation.data().items() if key != "seconds"}
 
 
+@pytest.mark.slow(drafts=True)
 @LANGUAGES
 def test_a_deep_bug_is_found_and_minimised(tmp_path: Path, language: str) -> None:
     lock = write_lock(tmp_path, language)
@@ -166,6 +167,7 @@ def compare(text: str) -> None:
         assert len(walks.traces[0]) <= walks.result.depth, text
 
 
+@pytest.mark.slow(drafts=True)
 def test_random_specs() -> None:
     settings(COMMON, max_examples=3)(seed(2)(given(specs())(compare)))()
 

@@ -151,6 +151,7 @@ def compare(seed):
     return None if lasso is None else len(lasso.cycle)
 
 
+@pytest.mark.slow(drafts=True)
 @pytest.mark.parametrize(
     "seeds", [range(100), pytest.param(range(100, 800 * ROUNDS), marks=pytest.mark.slow)]
 )

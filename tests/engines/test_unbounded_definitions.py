@@ -82,7 +82,7 @@ SLOW = [
 CASES = [pytest.param(*c, id=c[1], marks=[pytest.mark.slow] * (c in SLOW)) for c in CLAIMS + SLOW]
 
 
-@pytest.mark.mostly_slow(every=3)
+@pytest.mark.slow(drafts=True)
 @pytest.mark.parametrize(("text", "claim", "true", "false"), CASES)
 def test_a_claim_is_proved_and_its_false_variant_is_not(text, claim, true, false, tmp_path):
     def verdict(part):

@@ -109,7 +109,7 @@ invariant Latest: latest not in Nak
 """
 
 
-@pytest.mark.mostly_slow(every=3)
+@pytest.mark.slow(drafts=True)
 @pytest.mark.parametrize(
     "old, new", [("", ""), ("Ack(i.n, 1)", "Ack(i.n, 0)"), ("if i in Req", "if i not in Nak")]
 )

@@ -88,6 +88,7 @@ def counts(r: Result) -> tuple[object, ...]:
     )
 
 
+@pytest.mark.slow(drafts=True)
 @pytest.mark.parametrize("name", ["one", "cut"])
 def test_same_states_as_with_large_sizes(narrow: None, name: str) -> None:
     wanted, actual = (
@@ -96,6 +97,7 @@ def test_same_states_as_with_large_sizes(narrow: None, name: str) -> None:
     assert actual == wanted and actual[0] == "holds"
 
 
+@pytest.mark.slow(drafts=True)
 def test_a_long_search_restarts_with_the_needed_capacities(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(widening, "TRIAL", Limits(max_states=100))
     wide = widening.capacities_of(instance_of(OPEN))
@@ -132,6 +134,7 @@ instance one: Node = 2
 """
 
 
+@pytest.mark.slow(drafts=True)
 def test_unbounded_sizes_are_named() -> None:
     result = spectrace.explore(instance_of(UNBOUNDED), Limits(max_states=20_000))
     assert result.verdict == "unknown" and result.stopped_by == "states"
@@ -156,6 +159,7 @@ def test_a_value_outside_of_a_given_range_is_still_a_fault() -> None:
         ) and "[-70, 70]" not in result.message
 
 
+@pytest.mark.slow(drafts=True)
 def test_the_second_run_uses_the_cached_capacities(
     tmp_path: object, monkeypatch: pytest.MonkeyPatch, narrow: None
 ) -> None:
@@ -179,6 +183,7 @@ def test_a_type_without_a_size_cannot_be_enumerated(listed: str) -> None:
         )
 
 
+@pytest.mark.slow(drafts=True)
 def test_a_saved_search_keeps_its_capacities(tmp_path: Path, narrow: None) -> None:
     limits = Limits(max_states=5)
     assert (

@@ -55,6 +55,7 @@ def test_a_seed_always_gives_the_same_case(tmp_path):
     assert first.spec.render(frozenset(REWRITES)) == second.spec.render(frozenset(REWRITES))
 
 
+@pytest.mark.slow
 def test_a_lost_state_is_found_and_shrunk(tmp_path, monkeypatch):
     run = Exploration.run
 

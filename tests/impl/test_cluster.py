@@ -97,6 +97,7 @@ def assert_survives_leader_kill(name: str, folder: Path) -> None:
     assert result.verdict == "accept", (result.place, result.rejected)
 
 
+@pytest.mark.slow
 def test_raft_survives_kill_9_of_its_leader(tmp_path: Path) -> None:
     assert_survives_leader_kill("raft", tmp_path)
 

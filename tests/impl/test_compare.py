@@ -62,6 +62,7 @@ def test_costs_of_a_request(spec: str, messages: int, syncs: int) -> None:
     assert 0 < row["busiest"] <= messages and row["bytes"] > 100
 
 
+@pytest.mark.slow
 def test_time_without_service() -> None:
     """Clients notice only if the leader stops: then nobody answers until another one is elected."""
     assert figures("raft", "node_stops")["silence"] < 15
@@ -149,6 +150,7 @@ def test_table() -> None:
     )
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("here")
 def test_protocols_of_several_kinds() -> None:
     """Each family has its own tables.  A family of one protocol has no column of differences."""
@@ -252,6 +254,7 @@ def test_a_decision_that_is_not_a_log(tmp_path: Path) -> None:
     assert (row["family"], row["rounds"], row["messages"]) == ("decisions", 1, 6)
 
 
+@pytest.mark.slow
 def test_a_spec_without_clients_is_compared_as_the_one_that_has_them() -> None:
     comparison = spectrace.compare("primary_backup", seed=1, condition="one_client", jobs=1)
     assert (

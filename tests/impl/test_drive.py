@@ -60,7 +60,7 @@ SMALL: list[tuple[str, str | None, dict[str, Any], int, set[str] | None]] = [
 ]
 
 
-@pytest.mark.mostly_slow(every=3)
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "instance", "sizes", "classes", "never"), [x for x in SMALL if x[0] in shipped_specs()]
 )

@@ -142,6 +142,7 @@ def grants(name: str, seed: int, seconds: float, follow_spec: bool = True) -> in
     return len(simulation.monitor.tokens)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ORDERED)
 def test_a_lock_has_one_holder(name: str) -> None:
     assert sum(grants(name, seed, 4, follow_spec=seed == 0) for seed in range(5)) > 5

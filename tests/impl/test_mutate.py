@@ -12,6 +12,7 @@ from spectrace.conformance.api.mutate import mutate
 FAULTS = "crash=1,partition,loss,duplicate"
 
 
+@pytest.mark.mostly_slow(every=5)
 @pytest.mark.parametrize(
     ("protocol", "faults", "clients"),
     [("raft", "", 0), ("zab", "", 0), ("raft", FAULTS, 0), ("raft", FAULTS, 2), ("zab", "", 2)],

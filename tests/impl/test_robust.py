@@ -99,6 +99,7 @@ def test_invalid_frames_are_reported_and_harmless(tmp_path: Path) -> None:
     assert resource.getrusage(resource.RUSAGE_SELF).ru_maxrss - before < 300_000  # kilobytes
 
 
+@pytest.mark.slow
 def test_one_full_disk_stops_one_node(tmp_path: Path) -> None:
     """A limit on file sizes has the effect of a full disk."""
     if not hasattr(resource, "prlimit"):
@@ -152,6 +153,7 @@ def test_a_record_goes_to_standard_output(capfdbinary: Any, tmp_path: Path) -> N
     )
 
 
+@pytest.mark.slow
 def test_foreign_modules_are_not_imported(tmp_path: Path) -> None:
     """The working directory, which is also on PYTHONPATH, has a `types.py`, a `checker.py` and an
     `impl/`.
@@ -236,6 +238,7 @@ def test_the_record_is_valid_whichever_node_is_killed(name: str, size: str, tmp_
         assert result.verdict == "accept", (result.place, result.rejected)
 
 
+@pytest.mark.slow
 def test_records_can_be_switched_off(tmp_path: Path) -> None:
     plan = make_plan(load("paxos"), None, 1)
     options = ClusterOptions(

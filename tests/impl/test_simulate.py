@@ -59,6 +59,7 @@ def runnable() -> list[str]:
     return [name for name in shipped_specs() if not find_obstacles(load(name))]
 
 
+@pytest.mark.mostly_slow(every=3)
 @pytest.mark.parametrize("name", runnable())
 def test_shipped_specs_run(simulate: Any, name: str) -> None:
     """Without faults, each takes steps and violates no property."""
@@ -96,6 +97,7 @@ def test_vector_clocks_order_sending_before_receiving(simulate: Any) -> None:
         assert x["clock"][node] >= clock[node]
 
 
+@pytest.mark.slow
 def test_the_same_seed_gives_the_same_record(tmp_path: Path) -> None:
     """Byte for byte, also in another process, where Python orders sets differently."""
     outcomes = []
@@ -119,6 +121,7 @@ def test_another_seed_gives_another_record(simulate: Any) -> None:
     assert simulate("paxos", seed=1)[1] != simulate("paxos", seed=2)[1]
 
 
+@pytest.mark.slow
 def test_acceptors_handle_a_long_log_of_a_new_leader() -> None:
     """The leader proposes more entries at once than the number of unhandled messages that a node
     always keeps.

@@ -229,6 +229,7 @@ def check_loops(seeds: range, monkeypatch: pytest.MonkeyPatch) -> int:
     return accepted
 
 
+@pytest.mark.slow
 def test_any_order(monkeypatch: pytest.MonkeyPatch) -> None:
     assert check_loops(range(50), monkeypatch) > 7
 

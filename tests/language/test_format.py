@@ -70,6 +70,7 @@ def test_comments_stay_where_they_are(text: str) -> None:
     assert reformat(text) == text
 
 
+@pytest.mark.mostly_slow(every=4)
 @pytest.mark.parametrize("path", SPECS, ids=lambda p: p.stem)
 def test_shipped_specs(path: Path) -> None:
     """The shipped specs are already formatted."""

@@ -20,6 +20,7 @@ from spectrace.spec.language.load import load_model
 HEAD = "protocol long\nvar x: 0..3 = 0\naction A\n    x := 1\nterminal: true\n"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("operator", "last"), [("and", "x != 9"), ("or", "x == 0")])
 def test_a_long_chain_of_boolean_operators(operator: str, last: str) -> None:
     parts = [f"x {'!=' if operator == 'and' else '=='} {i + 4}" for i in range(1200)]
@@ -39,6 +40,7 @@ def test_a_long_sum() -> None:
     assert bind(model)
 
 
+@pytest.mark.slow
 def test_thousands_of_statements() -> None:
     text = (
         "protocol long\nvar x: 0..3 = 0\naction A\n"
@@ -84,6 +86,7 @@ def test_a_text_that_is_not_a_spec(monkeypatch: pytest.MonkeyPatch) -> None:
     assert read["times"] < 500
 
 
+@pytest.mark.slow
 def test_one_error_among_thousands_of_declarations() -> None:
     good = ["".join(f"def {name}{i}(a: 0..{i + 1}) = a\n" for i in range(1000)) for name in "fg"]
     with pytest.raises(SpecErrors) as raised:

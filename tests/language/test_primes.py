@@ -98,6 +98,7 @@ MEANINGS = [
 ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("formatted", [False, True])
 def test_a_prime_means_primes_on_variables(tmp_path: Path, formatted: bool) -> None:
     steps = "".join(f"step S{n}: {a} == {b}\n" for n, (a, b) in enumerate(MEANINGS))

@@ -331,6 +331,7 @@ def test_an_instance_sets_a_parameter_with_the_name_of_an_item(tmp_path: Path, n
     assert spectrace.bind(spec).sizes == {name: 2}
 
 
+@pytest.mark.slow
 def test_a_sweep_does_not_take_a_parameter_for_its_seed(tmp_path: Path) -> None:
     spec = write(tmp_path, main=f"param seed: int; {BELOW_TOP.replace('top', 'seed')}")
     run = {"spec": str(spec), "sizes": {"seed": [2, 6]}, "engine": "python", "deadlock": False}

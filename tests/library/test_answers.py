@@ -208,6 +208,7 @@ def test_a_result_can_be_copied_and_pickled() -> None:
         assert str(other) == str(result) and other.trace[-1].state["phase"]["bob"] == "holding"
 
 
+@pytest.mark.slow
 def test_limits_work_in_a_thread_and_restore_signal_handlers() -> None:
     """Limits use signals only in the main thread."""
     signals = (signal.SIGINT, signal.SIGALRM, signal.SIGVTALRM)

@@ -73,7 +73,7 @@ def files(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 @pytest.mark.parametrize("name", FUNCTIONS)
-@pytest.mark.mostly_slow(every=3)
+@pytest.mark.mostly_slow(every=5)
 def test_a_docstring(name: str, files: None) -> None:
     (example,) = examples(inspect.cleandoc(getattr(spectrace, name).__doc__) + "\n")
     exec(example, {"spectrace": spectrace})

@@ -75,6 +75,7 @@ def test_options(project: pytest.Pytester) -> None:
     outcome.stderr.fnmatch_lines(["*`soon` is not a time*"])
 
 
+@pytest.mark.slow
 def test_last_failed_and_other_processes(project: pytest.Pytester) -> None:
     project.runpytest("-n1").assert_outcomes(passed=2, failed=1, skipped=1)
     project.runpytest("--lf").assert_outcomes(failed=1)

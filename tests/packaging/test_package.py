@@ -92,6 +92,7 @@ def test_the_manual_is_installed(python: Path, tmp_path: Path) -> None:
     ), process.stderr
 
 
+@pytest.mark.slow
 def test_in_a_repository_with_such_folders(python: Path, repository: Path) -> None:
     process = run_in([python.with_name("spectrace"), "check", "lock.spec"], repository)
     assert process.returncode == 0 and "holds" in process.stdout, process.stderr
@@ -106,6 +107,7 @@ def test_the_library_beside_a_file_called_types(python: Path, repository: Path) 
     assert process.stdout == "holds\n", process.stderr
 
 
+@pytest.mark.slow
 def test_with_the_repository_on_the_path(python: Path, repository: Path) -> None:
     """Python cannot start with files on PYTHONPATH that shadow the standard library."""
     for name in ("types.py", "typing.py"):

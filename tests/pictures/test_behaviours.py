@@ -35,6 +35,7 @@ def hasty() -> spectrace.Result:
     return spectrace.check("two_phase_commit", "hasty", engine="python")
 
 
+@pytest.mark.slow
 @given(st.text())
 def test_text_is_escaped_in_markup(text: str) -> None:
     escaped = escape_markup(text)

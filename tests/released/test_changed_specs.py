@@ -93,7 +93,7 @@ def find_steps(instance, state):
     }
 
 
-@pytest.mark.mostly_slow(every=8)
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(8))
 @pytest.mark.parametrize("name", REWRITTEN)
 def test_a_rewritten_spec_has_the_released_steps(name, seed):

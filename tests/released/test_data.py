@@ -28,7 +28,7 @@ FOLDERS = sorted(p.name.removesuffix(".tar.xz") for p in (DATA / "folders").glob
 
 
 @pytest.mark.parametrize("path", RECORDS, ids=lambda p: p.name.removesuffix(".ndjson.gz"))
-@pytest.mark.mostly_slow(every=2)
+@pytest.mark.mostly_slow(every=4)
 def test_records_are_accepted(path: Path) -> None:
     name = path.name.removesuffix(".ndjson.gz").removeprefix("real_").removeprefix("v1_")
     result = validate_record(load(name), [Log(str(path))])
@@ -66,7 +66,7 @@ def assert_restarts(name: str, parent: Path) -> None:
 
 
 @pytest.mark.parametrize("name", QUICK_FOLDERS)
-@pytest.mark.mostly_slow(every=2)
+@pytest.mark.slow
 def test_a_cluster_restarts_from_its_folder(name: str, tmp_path: Path) -> None:
     assert_restarts(name, tmp_path)
 
@@ -77,11 +77,13 @@ def test_the_other_clusters_restart(name: str, tmp_path: Path) -> None:
     assert_restarts(name, tmp_path)
 
 
+@pytest.mark.slow
 def test_the_specs_of_format_0_load() -> None:
     for name, text in texts_of_format_0().items():
         assert load_stored_model(name, text, "the package").name == name
 
 
+@pytest.mark.slow
 def test_a_shipped_spec_may_change(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """Data is validated against the text that it was made with, not the one shipped now."""
     text = texts_of_format_0()["paxos"]

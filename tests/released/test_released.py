@@ -30,6 +30,7 @@ def load_recording(release: str, name: str) -> dict[str, Any]:
     return recording
 
 
+@pytest.mark.mostly_slow(every=4)
 @pytest.mark.parametrize(
     ("release", "line"), [(r, line) for r in RELEASES for line in recorded.lines(r)]
 )

@@ -66,6 +66,7 @@ def test_where_flock_conflicts_with_the_locks_of_sqlite(
         pass
 
 
+@pytest.mark.slow
 def test_a_disk_that_fills(tmp_path: Path) -> None:
     file = tmp_path / "s.toml"
     file.write_text(

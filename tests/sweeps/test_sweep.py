@@ -157,6 +157,7 @@ def test_a_higher_limit_repeats_runs_that_hit_the_old_one(in_process: None, tmp_
     assert spectrace.sweep({"run": run, "time_limit": 0.15}, store=store).ran == 1
 
 
+@pytest.mark.slow
 def test_a_run_that_kills_its_process_is_a_row(
     monkeypatch: pytest.MonkeyPatch, tmp_path: Path
 ) -> None:
@@ -200,6 +201,7 @@ def test_a_process_that_does_not_start(monkeypatch: pytest.MonkeyPatch) -> None:
         spectrace.sweep({"run": PYTHON_RUN}, jobs=1)
 
 
+@pytest.mark.slow
 def test_a_killed_sweep_resumes(tmp_path: Path) -> None:
     file = tmp_path / "s.toml"
     store = tmp_path / "s.sqlite"

@@ -155,6 +155,7 @@ def test_rows_that_differ_are_on_different_lines(sweep: Sweep) -> None:
     ].value == pytest.approx(0.003)
 
 
+@pytest.mark.slow
 def test_a_page(sweep: Sweep, tmp_path: Path) -> None:
     pytest.importorskip("matplotlib")
     del sweep.plan.plots[1:]

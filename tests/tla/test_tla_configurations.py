@@ -90,6 +90,7 @@ def test_bullets_are_aligned_as_in_sany(before: str, width: int) -> None:
     assert not value_of(f"\n{before}/\\ FALSE => TRUE\n{' ' * width}/\\ FALSE")
 
 
+@pytest.mark.slow
 def test_a_long_line_keeps_its_lists() -> None:
     numbers = ", ".join(map(str, range(2000)))
     first = f"  \\/ Cardinality({{{numbers}}}) = 2000 /\\ IF {{{numbers}}} = {{}} THEN TRUE ELSE "
