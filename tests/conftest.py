@@ -41,7 +41,7 @@ def wide_reports(monkeypatch: pytest.MonkeyPatch) -> None:
 
 def pytest_configure(config: pytest.Config) -> None:
     if config.option.collectonly:  # then no snapshot is used
-        config.option.warn_unused_snapshots = True
+        config.option.disable_unused_snapshots = True
 
 
 @pytest.hookimpl(tryfirst=True)  # before `-m` selects
