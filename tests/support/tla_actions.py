@@ -71,6 +71,7 @@ CASES = {
             r"x \in Nat \cup (IF x > 0 THEN SUBSET Part ELSE {})",
             r"{} \subseteq 1..Cardinality(Part)",
             r"{} \cap Seq(Part) = {}",
+            r"<<>> \in UNION {Seq(IF n = 1 THEN {} ELSE Part) : n \in 1..2}",
         )
     },
     "an error in a view": Case(

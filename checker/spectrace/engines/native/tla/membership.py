@@ -61,7 +61,8 @@ def _evaluate_parts(code: Emitter, elements: Term) -> None:
         with code.when(code.negate(code.test(parts[0]))):
             _evaluate_parts(code, parts[2])
     elif operator is Kind.UNION and parts[0].kind is Kind.MAP:
-        list_set(code, parts[0].operands[0])
+        indices, body = parts[0].operands
+        code.each(parts[0].data, *list_set(code, indices), lambda _: _evaluate_parts(code, body))
     else:
         if operator is Kind.UNION:
             parts = parts[0].operands
