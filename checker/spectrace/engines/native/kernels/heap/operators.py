@@ -73,8 +73,12 @@ def check_pair(c, left, right):
 
 @kernel(BINARY)
 def check_absent(c, elements, value):
-    """The same for a value and the elements of a set that does not have it."""
-    check_comparable(c, elements, value)
+    """The same for a set or function, and the elements of a nonempty set that does not have it."""
+    least = get32(items_of(c, elements), 0)
+    if least & 3 == 0 and length_of(c, value) < length_of(c, least):  # it has no other neighbour
+        compare(c, least, value)
+    else:
+        check_comparable(c, elements, value)
     write_cache(c, quick_entry(c, elements, value, h.ABSENT), elements, value, h.ABSENT, h.TRUE)
     return 0
 

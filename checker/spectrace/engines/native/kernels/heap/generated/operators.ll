@@ -1,4 +1,4 @@
-; made from b56e971b448936801a5cd8849b8bd3e64fecfb66257a2f48fa58391c8590131a
+; made from 2afb5fd104e15aa15c2a5b9ab61775fc2bfaf96cda8f6e60117be6e329c47f2e
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
@@ -548,95 +548,119 @@ define noundef i64 @check_pair(i64 %0, i64 %1, i64 %2) nounwind {
 }
 define noundef i64 @check_absent(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = alloca i64, align 8
-  %5 = add i64 %0, 32
-  %6 = inttoptr i64 %5 to ptr
-  %7 = load i64, ptr %6, align 8
+  %5 = alloca i64, align 8
+  %6 = add i64 %0, 32
+  %7 = inttoptr i64 %6 to ptr
   %8 = shl nsw i64 %1, 1
-  %9 = add nsw i64 %7, %8
-  %10 = add i64 %9, 4
-  %11 = inttoptr i64 %10 to ptr
-  %12 = load i32, ptr %11, align 4
-  %13 = zext i32 %12 to i64
-  %14 = and i64 %2, 1
-  %15 = icmp eq i64 %14, 0
-  %16 = and i64 %2, 2
-  %17 = icmp eq i64 %16, 0
-  %18 = select i1 %17, i64 4, i64 255
-  %19 = and i64 %18, %2
-  %20 = select i1 %15, i64 %19, i64 1
-  %21 = icmp eq i64 %20, %13
-  %22 = icmp eq i32 %12, 14
-  %23 = or i1 %22, %21
-  %24 = icmp eq i64 %20, 14
-  %25 = or i1 %24, %23
-  br i1 %25, label %31, label %26
-26:
-  %27 = add i64 %0, 40
-  %28 = inttoptr i64 %27 to ptr
-  %29 = load i64, ptr %28, align 8
-  %30 = or i64 %29, 1
-  store i64 %30, ptr %28, align 8
-  br label %59
-31:
-  %32 = and i64 %2, 3
-  %33 = icmp eq i64 %32, 0
-  br i1 %33, label %34, label %59
-34:
-  %35 = add nsw i64 %9, 8
-  %36 = inttoptr i64 %9 to ptr
-  %37 = load i32, ptr %36, align 4
-  %38 = lshr i32 %37, 1
-  %39 = icmp eq i32 %38, 0
-  br i1 %39, label %58, label %40
-40:
-  %41 = zext nneg i32 %38 to i64
-  br label %42
-42:
-  %43 = phi i64 [ %56, %42 ], [ 0, %40 ]
-  %44 = phi i64 [ %55, %42 ], [ %41, %40 ]
-  %45 = add nsw i64 %44, %43
-  %46 = ashr i64 %45, 1
-  %47 = shl i64 %46, 2
-  %48 = add i64 %35, %47
+  %9 = load i64, ptr %7, align 8
+  %10 = add nsw i64 %9, %8
+  %11 = add nsw i64 %10, 8
+  %12 = inttoptr i64 %11 to ptr
+  %13 = load i32, ptr %12, align 4
+  %14 = zext i32 %13 to i64
+  %15 = and i64 %14, 3
+  %16 = icmp eq i64 %15, 0
+  br i1 %16, label %17, label %30
+17:
+  %18 = shl nsw i64 %2, 1
+  %19 = add nsw i64 %9, %18
+  %20 = inttoptr i64 %19 to ptr
+  %21 = load i32, ptr %20, align 4
+  %22 = lshr i32 %21, 1
+  %23 = shl nuw nsw i64 %14, 1
+  %24 = add nsw i64 %23, %9
+  %25 = inttoptr i64 %24 to ptr
+  %26 = load i32, ptr %25, align 4
+  %27 = lshr i32 %26, 1
+  %28 = icmp samesign ult i32 %22, %27
+  br i1 %28, label %29, label %30
+29:
+  call fastcc void @2(ptr %5, i64 %0, i64 %14, i64 %2)
+  br label %79
+30:
+  %31 = add i64 %10, 4
+  %32 = inttoptr i64 %31 to ptr
+  %33 = load i32, ptr %32, align 4
+  %34 = zext i32 %33 to i64
+  %35 = and i64 %2, 1
+  %36 = icmp eq i64 %35, 0
+  %37 = and i64 %2, 2
+  %38 = icmp eq i64 %37, 0
+  %39 = select i1 %38, i64 4, i64 255
+  %40 = and i64 %39, %2
+  %41 = select i1 %36, i64 %40, i64 1
+  %42 = icmp eq i64 %41, %34
+  %43 = icmp eq i32 %33, 14
+  %44 = or i1 %43, %42
+  %45 = icmp eq i64 %41, 14
+  %46 = or i1 %45, %44
+  br i1 %46, label %52, label %47
+47:
+  %48 = add i64 %0, 40
   %49 = inttoptr i64 %48 to ptr
-  %50 = load i32, ptr %49, align 4
-  %51 = zext i32 %50 to i64
+  %50 = load i64, ptr %49, align 8
+  %51 = or i64 %50, 1
+  store i64 %51, ptr %49, align 8
+  br label %79
+52:
+  %53 = and i64 %2, 3
+  %54 = icmp eq i64 %53, 0
+  br i1 %54, label %55, label %79
+55:
+  %56 = inttoptr i64 %10 to ptr
+  %57 = load i32, ptr %56, align 4
+  %58 = lshr i32 %57, 1
+  %59 = icmp eq i32 %58, 0
+  br i1 %59, label %78, label %60
+60:
+  %61 = zext nneg i32 %58 to i64
+  br label %62
+62:
+  %63 = phi i64 [ %76, %62 ], [ 0, %60 ]
+  %64 = phi i64 [ %75, %62 ], [ %61, %60 ]
+  %65 = add nsw i64 %64, %63
+  %66 = ashr i64 %65, 1
+  %67 = shl i64 %66, 2
+  %68 = add i64 %67, %11
+  %69 = inttoptr i64 %68 to ptr
+  %70 = load i32, ptr %69, align 4
+  %71 = zext i32 %70 to i64
   store i64 0, ptr %4, align 8
-  call fastcc void @2(ptr %4, i64 %0, i64 %51, i64 %2)
-  %52 = load i64, ptr %4, align 8
-  %53 = icmp slt i64 %52, 0
-  %54 = add nsw i64 %46, 1
-  %55 = select i1 %53, i64 %44, i64 %46
-  %56 = select i1 %53, i64 %54, i64 %43
-  %57 = icmp slt i64 %56, %55
-  br i1 %57, label %42, label %58
-58:
-  br label %59
-59:
-  %60 = add i64 %0, 40
-  %61 = inttoptr i64 %60 to ptr
-  %62 = load i64, ptr %61, align 8
-  %63 = icmp eq i64 %62, 0
-  br i1 %63, label %64, label %79
-64:
-  %65 = add nsw i64 %0, 35914240
-  %66 = shl i64 %2, 32
-  %67 = or i64 %66, %1
-  %68 = xor i64 %67, -7046029254386353131
-  %69 = zext i64 %68 to i128
-  %70 = mul nuw i128 %69, 15485907386658061781
-  %71 = lshr i128 %70, 64
-  %72 = xor i128 %71, %70
-  %73 = trunc i128 %72 to i64
-  %74 = and i64 %73, 32752
-  %75 = add nsw i64 %65, %74
-  %76 = inttoptr i64 %75 to ptr
-  store i64 %67, ptr %76, align 8
-  %77 = add i64 %75, 8
-  %78 = inttoptr i64 %77 to ptr
-  store i64 1108101562438, ptr %78, align 8
+  call fastcc void @2(ptr %4, i64 %0, i64 %71, i64 %2)
+  %72 = load i64, ptr %4, align 8
+  %73 = icmp slt i64 %72, 0
+  %74 = add nsw i64 %66, 1
+  %75 = select i1 %73, i64 %64, i64 %66
+  %76 = select i1 %73, i64 %74, i64 %63
+  %77 = icmp slt i64 %76, %75
+  br i1 %77, label %62, label %78
+78:
   br label %79
 79:
+  %80 = add i64 %0, 40
+  %81 = inttoptr i64 %80 to ptr
+  %82 = load i64, ptr %81, align 8
+  %83 = icmp eq i64 %82, 0
+  br i1 %83, label %84, label %99
+84:
+  %85 = add nsw i64 %0, 35914240
+  %86 = shl i64 %2, 32
+  %87 = or i64 %86, %1
+  %88 = xor i64 %87, -7046029254386353131
+  %89 = zext i64 %88 to i128
+  %90 = mul nuw i128 %89, 15485907386658061781
+  %91 = lshr i128 %90, 64
+  %92 = xor i128 %91, %90
+  %93 = trunc i128 %92 to i64
+  %94 = and i64 %93, 32752
+  %95 = add nsw i64 %85, %94
+  %96 = inttoptr i64 %95 to ptr
+  store i64 %87, ptr %96, align 8
+  %97 = add i64 %95, 8
+  %98 = inttoptr i64 %97 to ptr
+  store i64 1108101562438, ptr %98, align 8
+  br label %99
+99:
   ret i64 0
 }
 define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
