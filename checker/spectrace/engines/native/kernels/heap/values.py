@@ -100,8 +100,10 @@ def refuses(c, left, right):
 
 @njit(**INLINED)
 def have_clashing_domains(c, left, right):
-    """For two sets or two functions."""
-    return is_function(left) and (refuses(c, left, right) or refuses(c, right, left))
+    """For two functions. Nearly always both are records."""
+    if element_class(c, domain_of(c, left)) == element_class(c, domain_of(c, right)) == h.STRING:
+        return False
+    return refuses(c, left, right) or refuses(c, right, left)
 
 
 @njit(**INLINED)

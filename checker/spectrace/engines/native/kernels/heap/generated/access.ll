@@ -1,4 +1,4 @@
-; made from 8768c2904357b420458e67b8b10d448e928e1b63a0eee924f3bb76f31ae994f1
+; made from 262c47fce2395b023da7e71a927b18f036a18493ad6320ee348f81a578cd795b
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @truth(i64 %0, i64 %1) nounwind {
   %3 = and i64 %1, -257

@@ -1,4 +1,4 @@
-; made from 2afb5fd104e15aa15c2a5b9ab61775fc2bfaf96cda8f6e60117be6e329c47f2e
+; made from bf27e621fe235a3525d2c98608ccde277318eef9798c50a032cec6322469f43e
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
@@ -127,8 +127,8 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %10 = inttoptr i64 %9 to ptr
   br label %11
 11:
-  %12 = phi i64 [ %2, %6 ], [ %310, %306 ]
-  %13 = phi i64 [ %3, %6 ], [ %309, %306 ]
+  %12 = phi i64 [ %2, %6 ], [ %305, %301 ]
+  %13 = phi i64 [ %3, %6 ], [ %304, %301 ]
   %14 = and i64 %12, 1
   %15 = and i64 %14, %13
   %16 = icmp eq i64 %15, 0
@@ -173,44 +173,44 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
 49:
   %50 = trunc nuw i64 %29 to i8
   switch i8 %50, label %54 [
-    i8 10, label %231
-    i8 1, label %231
+    i8 10, label %226
+    i8 1, label %226
     i8 6, label %51
     i8 2, label %52
     i8 4, label %53
     i8 0, label %55
   ]
 51:
-  br label %231
+  br label %226
 52:
-  br label %231
+  br label %226
 53:
-  br label %231
+  br label %226
 54:
   br label %55
 55:
   %56 = phi i64 [ 0, %54 ], [ 5, %49 ]
-  br label %231
+  br label %226
 57:
   switch i8 %50, label %61 [
-    i8 10, label %243
-    i8 1, label %243
+    i8 10, label %238
+    i8 1, label %238
     i8 6, label %58
     i8 2, label %59
     i8 4, label %60
     i8 0, label %62
   ]
 58:
-  br label %243
+  br label %238
 59:
-  br label %243
+  br label %238
 60:
-  br label %243
+  br label %238
 61:
   br label %62
 62:
   %63 = phi i64 [ 0, %61 ], [ 5, %57 ]
-  br label %243
+  br label %238
 64:
   switch i8 %50, label %79 [
     i8 10, label %65
@@ -221,7 +221,7 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
 66:
   %67 = shl i64 %12, 32
   %68 = ashr i64 %67, 33
-  br label %254
+  br label %249
 69:
   %70 = load i64, ptr %10, align 8
   %71 = add i64 %70, 128
@@ -232,11 +232,11 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %76 = add i64 %73, %75
   %77 = inttoptr i64 %76 to ptr
   %78 = load i64, ptr %77, align 8
-  br label %254
+  br label %249
 79:
   br i1 %26, label %84, label %82
 80:
-  %81 = phi i64 [ %274, %272 ], [ %271, %269 ], [ %253, %251 ], [ %22, %17 ], [ %83, %82 ], [ %230, %229 ], [ 0, %4 ], [ 0, %297 ], [ 0, %218 ]
+  %81 = phi i64 [ %269, %267 ], [ %266, %264 ], [ %248, %246 ], [ %22, %17 ], [ %83, %82 ], [ %225, %224 ], [ 0, %4 ], [ 0, %292 ], [ 0, %213 ]
   store i64 %81, ptr %0, align 8
   ret void
 82:
@@ -249,7 +249,7 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br i1 %85, label %90, label %88
 88:
   %89 = shl nsw i64 %13, 1
-  br label %203
+  br label %198
 90:
   %91 = add i64 %86, 4
   %92 = add i64 %91, %87
@@ -259,279 +259,274 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %96 = add i64 %91, %95
   %97 = inttoptr i64 %96 to ptr
   %98 = load i32, ptr %97, align 4
-  %99 = icmp ne i32 %94, %98
-  %100 = and i64 %12, 5
-  %101 = icmp eq i64 %100, 4
-  %102 = and i1 %101, %99
-  br i1 %102, label %103, label %203
-103:
-  %104 = add nsw i64 %86, %95
-  %105 = add i64 %104, 4
-  %106 = inttoptr i64 %105 to ptr
-  %107 = load i32, ptr %106, align 4
-  %108 = zext i32 %107 to i64
-  %109 = shl nuw nsw i64 %108, 1
-  %110 = add nsw i64 %109, %86
-  %111 = inttoptr i64 %110 to ptr
-  %112 = load i32, ptr %111, align 4
-  %113 = icmp ult i32 %112, 2
-  br i1 %113, label %153, label %114
-114:
-  %115 = add nsw i64 %86, %87
-  %116 = inttoptr i64 %115 to ptr
-  %117 = load i32, ptr %116, align 4
-  %118 = and i32 %117, 1
-  %119 = icmp eq i32 %118, 0
-  br i1 %119, label %129, label %120
-120:
-  %121 = xor i32 %117, %112
-  %122 = icmp ult i32 %121, 2
-  br i1 %122, label %123, label %153
-123:
-  %124 = add nsw i64 %110, 8
-  %125 = inttoptr i64 %124 to ptr
+  %99 = icmp eq i32 %94, %98
+  br i1 %99, label %198, label %100
+100:
+  %101 = add nsw i64 %86, %87
+  %102 = add i64 %101, 4
+  %103 = inttoptr i64 %102 to ptr
+  %104 = load i32, ptr %103, align 4
+  %105 = zext i32 %104 to i64
+  %106 = shl nuw nsw i64 %105, 1
+  %107 = add nsw i64 %106, %86
+  %108 = add i64 %107, 4
+  %109 = inttoptr i64 %108 to ptr
+  %110 = load i32, ptr %109, align 4
+  %111 = add nsw i64 %86, %95
+  %112 = add i64 %111, 4
+  %113 = inttoptr i64 %112 to ptr
+  %114 = load i32, ptr %113, align 4
+  %115 = zext i32 %114 to i64
+  %116 = shl nuw nsw i64 %115, 1
+  %117 = add nsw i64 %116, %86
+  %118 = add i64 %117, 4
+  %119 = inttoptr i64 %118 to ptr
+  %120 = load i32, ptr %119, align 4
+  %121 = icmp eq i32 %120, 6
+  %122 = icmp eq i32 %110, 6
+  %123 = and i1 %122, %121
+  br i1 %123, label %198, label %124
+124:
+  %125 = inttoptr i64 %117 to ptr
   %126 = load i32, ptr %125, align 4
-  %127 = and i32 %126, 1
-  %128 = icmp eq i32 %127, 0
-  br i1 %128, label %199, label %153
-129:
-  %130 = add i64 %115, 4
-  %131 = inttoptr i64 %130 to ptr
-  %132 = load i32, ptr %131, align 4
-  %133 = zext i32 %132 to i64
-  %134 = shl nuw nsw i64 %133, 1
-  %135 = add i64 %86, 8
-  %136 = add i64 %135, %134
-  %137 = inttoptr i64 %136 to ptr
-  %138 = load i32, ptr %137, align 4
-  %139 = zext i32 %138 to i64
-  %140 = and i64 %139, 1
-  %141 = icmp eq i64 %140, 0
-  br i1 %141, label %142, label %153
-142:
-  %143 = and i64 %139, 2
-  %144 = icmp eq i64 %143, 0
-  %145 = select i1 %144, i64 4, i64 254
-  %146 = and i64 %145, %139
-  %147 = icmp eq i64 %146, 6
-  br i1 %147, label %148, label %153
-148:
-  %149 = add i64 %110, 4
-  %150 = inttoptr i64 %149 to ptr
-  %151 = load i32, ptr %150, align 4
-  %152 = icmp eq i32 %151, 6
-  br i1 %152, label %153, label %199
-153:
-  %154 = or disjoint i64 %87, 4
-  %155 = add i64 %154, %86
-  %156 = inttoptr i64 %155 to ptr
-  %157 = load i32, ptr %156, align 4
-  %158 = zext i32 %157 to i64
-  %159 = shl nuw nsw i64 %158, 1
-  %160 = add nsw i64 %159, %86
-  %161 = inttoptr i64 %160 to ptr
-  %162 = load i32, ptr %161, align 4
-  %163 = icmp ult i32 %162, 2
-  br i1 %163, label %203, label %164
-164:
-  %165 = and i64 %13, 7
-  %166 = icmp eq i64 %165, 4
-  br i1 %166, label %167, label %181
-167:
-  %168 = inttoptr i64 %104 to ptr
-  %169 = load i32, ptr %168, align 4
-  %170 = and i32 %169, 1
-  %171 = icmp eq i32 %170, 0
-  br i1 %171, label %181, label %172
-172:
-  %173 = xor i32 %169, %162
-  %174 = icmp ult i32 %173, 2
-  br i1 %174, label %175, label %203
-175:
-  %176 = add nsw i64 %160, 8
-  %177 = inttoptr i64 %176 to ptr
-  %178 = load i32, ptr %177, align 4
-  %179 = and i32 %178, 1
-  %180 = icmp eq i32 %179, 0
-  br i1 %180, label %199, label %203
-181:
-  %182 = add nsw i64 %110, 8
-  %183 = inttoptr i64 %182 to ptr
-  %184 = load i32, ptr %183, align 4
-  %185 = zext i32 %184 to i64
-  %186 = and i64 %185, 1
-  %187 = icmp eq i64 %186, 0
-  br i1 %187, label %188, label %203
-188:
-  %189 = and i64 %185, 2
-  %190 = icmp eq i64 %189, 0
-  %191 = select i1 %190, i64 4, i64 254
-  %192 = and i64 %191, %185
-  %193 = icmp eq i64 %192, 6
-  br i1 %193, label %194, label %203
+  %127 = icmp ult i32 %126, 2
+  br i1 %127, label %159, label %128
+128:
+  %129 = and i64 %12, 5
+  %130 = icmp eq i64 %129, 4
+  br i1 %130, label %131, label %145
+131:
+  %132 = inttoptr i64 %101 to ptr
+  %133 = load i32, ptr %132, align 4
+  %134 = and i32 %133, 1
+  %135 = icmp eq i32 %134, 0
+  br i1 %135, label %145, label %136
+136:
+  %137 = xor i32 %133, %126
+  %138 = icmp ult i32 %137, 2
+  br i1 %138, label %139, label %159
+139:
+  %140 = add nsw i64 %117, 8
+  %141 = inttoptr i64 %140 to ptr
+  %142 = load i32, ptr %141, align 4
+  %143 = and i32 %142, 1
+  %144 = icmp eq i32 %143, 0
+  br i1 %144, label %194, label %159
+145:
+  %146 = add nsw i64 %107, 8
+  %147 = inttoptr i64 %146 to ptr
+  %148 = load i32, ptr %147, align 4
+  %149 = zext i32 %148 to i64
+  %150 = and i64 %149, 1
+  %151 = icmp eq i64 %150, 0
+  br i1 %151, label %152, label %159
+152:
+  %153 = and i64 %149, 2
+  %154 = icmp eq i64 %153, 0
+  %155 = select i1 %154, i64 4, i64 254
+  %156 = and i64 %155, %149
+  %157 = icmp ne i64 %156, 6
+  %158 = or i1 %157, %121
+  br i1 %158, label %159, label %194
+159:
+  %160 = inttoptr i64 %107 to ptr
+  %161 = load i32, ptr %160, align 4
+  %162 = icmp ult i32 %161, 2
+  br i1 %162, label %198, label %163
+163:
+  %164 = and i64 %13, 7
+  %165 = icmp eq i64 %164, 4
+  br i1 %165, label %166, label %180
+166:
+  %167 = inttoptr i64 %111 to ptr
+  %168 = load i32, ptr %167, align 4
+  %169 = and i32 %168, 1
+  %170 = icmp eq i32 %169, 0
+  br i1 %170, label %180, label %171
+171:
+  %172 = xor i32 %168, %161
+  %173 = icmp ult i32 %172, 2
+  br i1 %173, label %174, label %198
+174:
+  %175 = add nsw i64 %107, 8
+  %176 = inttoptr i64 %175 to ptr
+  %177 = load i32, ptr %176, align 4
+  %178 = and i32 %177, 1
+  %179 = icmp eq i32 %178, 0
+  br i1 %179, label %194, label %198
+180:
+  %181 = add nsw i64 %117, 8
+  %182 = inttoptr i64 %181 to ptr
+  %183 = load i32, ptr %182, align 4
+  %184 = zext i32 %183 to i64
+  %185 = and i64 %184, 1
+  %186 = icmp eq i64 %185, 0
+  br i1 %186, label %187, label %198
+187:
+  %188 = and i64 %184, 2
+  %189 = icmp eq i64 %188, 0
+  %190 = select i1 %189, i64 4, i64 254
+  %191 = and i64 %190, %184
+  %192 = icmp ne i64 %191, 6
+  %193 = or i1 %192, %122
+  br i1 %193, label %198, label %194
 194:
-  %195 = add i64 %160, 4
-  %196 = inttoptr i64 %195 to ptr
-  %197 = load i32, ptr %196, align 4
-  %198 = icmp eq i32 %197, 6
-  br i1 %198, label %203, label %199
-199:
-  %200 = load i64, ptr %8, align 8
-  %201 = or i64 %200, 1
-  store i64 %201, ptr %8, align 8
-  %202 = load i64, ptr %10, align 8
-  br label %203
-203:
-  %204 = phi i64 [ %89, %88 ], [ %95, %181 ], [ %95, %188 ], [ %95, %153 ], [ %95, %172 ], [ %95, %199 ], [ %95, %194 ], [ %95, %90 ], [ %95, %175 ]
-  %205 = phi i64 [ %86, %88 ], [ %86, %181 ], [ %86, %188 ], [ %86, %153 ], [ %86, %172 ], [ %202, %199 ], [ %86, %194 ], [ %86, %90 ], [ %86, %175 ]
-  %206 = phi i1 [ false, %88 ], [ true, %181 ], [ true, %188 ], [ true, %153 ], [ true, %172 ], [ true, %199 ], [ true, %194 ], [ %99, %90 ], [ true, %175 ]
-  %207 = add nsw i64 %205, %87
+  %195 = load i64, ptr %8, align 8
+  %196 = or i64 %195, 1
+  store i64 %196, ptr %8, align 8
+  %197 = load i64, ptr %10, align 8
+  br label %198
+198:
+  %199 = phi i64 [ %89, %88 ], [ %95, %180 ], [ %95, %187 ], [ %95, %159 ], [ %95, %171 ], [ %95, %100 ], [ %95, %194 ], [ %95, %174 ], [ %95, %90 ]
+  %200 = phi i64 [ %86, %88 ], [ %86, %180 ], [ %86, %187 ], [ %86, %159 ], [ %86, %171 ], [ %86, %100 ], [ %197, %194 ], [ %86, %174 ], [ %86, %90 ]
+  %201 = phi i1 [ false, %88 ], [ true, %180 ], [ true, %187 ], [ true, %159 ], [ true, %171 ], [ true, %100 ], [ true, %194 ], [ true, %174 ], [ false, %90 ]
+  %202 = add nsw i64 %200, %87
+  %203 = inttoptr i64 %202 to ptr
+  %204 = load i32, ptr %203, align 4
+  %205 = lshr i32 %204, 1
+  %206 = zext nneg i32 %205 to i64
+  %207 = add nsw i64 %200, %199
   %208 = inttoptr i64 %207 to ptr
   %209 = load i32, ptr %208, align 4
   %210 = lshr i32 %209, 1
-  %211 = zext nneg i32 %210 to i64
-  %212 = add nsw i64 %205, %204
-  %213 = inttoptr i64 %212 to ptr
-  %214 = load i32, ptr %213, align 4
-  %215 = lshr i32 %214, 1
-  %216 = icmp eq i32 %210, %215
-  br i1 %216, label %217, label %272
-217:
-  br i1 %206, label %218, label %226
-218:
-  %219 = add i64 %207, 4
-  %220 = inttoptr i64 %219 to ptr
-  %221 = load i32, ptr %220, align 4
-  %222 = add i64 %212, 4
-  %223 = inttoptr i64 %222 to ptr
-  %224 = load i32, ptr %223, align 4
-  %225 = icmp eq i32 %221, %224
-  br i1 %225, label %80, label %306
+  %211 = icmp eq i32 %205, %210
+  br i1 %211, label %212, label %267
+212:
+  br i1 %201, label %213, label %221
+213:
+  %214 = add i64 %202, 4
+  %215 = inttoptr i64 %214 to ptr
+  %216 = load i32, ptr %215, align 4
+  %217 = add i64 %207, 4
+  %218 = inttoptr i64 %217 to ptr
+  %219 = load i32, ptr %218, align 4
+  %220 = icmp eq i32 %216, %219
+  br i1 %220, label %80, label %301
+221:
+  %222 = add nsw i64 %202, 8
+  %223 = add nsw i64 %207, 8
+  br label %270
+224:
+  %225 = sub nsw i64 %12, %13
+  br label %80
 226:
-  %227 = add nsw i64 %207, 8
-  %228 = add nsw i64 %212, 8
-  br label %275
+  %227 = phi i64 [ %56, %55 ], [ 3, %51 ], [ 1, %52 ], [ 4, %53 ], [ 2, %49 ], [ 2, %49 ]
+  %228 = trunc nuw i64 %36 to i8
+  switch i8 %228, label %232 [
+    i8 10, label %235
+    i8 1, label %235
+    i8 6, label %229
+    i8 2, label %230
+    i8 4, label %231
+    i8 0, label %233
+  ]
 229:
-  %230 = sub nsw i64 %12, %13
-  br label %80
+  br label %235
+230:
+  br label %235
 231:
-  %232 = phi i64 [ %56, %55 ], [ 3, %51 ], [ 1, %52 ], [ 4, %53 ], [ 2, %49 ], [ 2, %49 ]
-  %233 = trunc nuw i64 %36 to i8
-  switch i8 %233, label %237 [
-    i8 10, label %240
-    i8 1, label %240
-    i8 6, label %234
-    i8 2, label %235
-    i8 4, label %236
-    i8 0, label %238
-  ]
-234:
-  br label %240
+  br label %235
+232:
+  br label %233
+233:
+  %234 = phi i64 [ 0, %232 ], [ 5, %226 ]
+  br label %235
 235:
-  br label %240
-236:
-  br label %240
-237:
-  br label %238
+  %236 = phi i64 [ %234, %233 ], [ 3, %229 ], [ 1, %230 ], [ 4, %231 ], [ 2, %226 ], [ 2, %226 ]
+  %237 = icmp eq i64 %227, %236
+  br i1 %237, label %64, label %57
 238:
-  %239 = phi i64 [ 0, %237 ], [ 5, %231 ]
-  br label %240
-240:
-  %241 = phi i64 [ %239, %238 ], [ 3, %234 ], [ 1, %235 ], [ 4, %236 ], [ 2, %231 ], [ 2, %231 ]
-  %242 = icmp eq i64 %232, %241
-  br i1 %242, label %64, label %57
-243:
-  %244 = phi i64 [ %63, %62 ], [ 3, %58 ], [ 1, %59 ], [ 4, %60 ], [ 2, %57 ], [ 2, %57 ]
-  switch i8 %233, label %248 [
-    i8 10, label %251
-    i8 1, label %251
-    i8 6, label %245
-    i8 2, label %246
-    i8 4, label %247
-    i8 0, label %249
+  %239 = phi i64 [ %63, %62 ], [ 3, %58 ], [ 1, %59 ], [ 4, %60 ], [ 2, %57 ], [ 2, %57 ]
+  switch i8 %228, label %243 [
+    i8 10, label %246
+    i8 1, label %246
+    i8 6, label %240
+    i8 2, label %241
+    i8 4, label %242
+    i8 0, label %244
   ]
-245:
-  br label %251
+240:
+  br label %246
+241:
+  br label %246
+242:
+  br label %246
+243:
+  br label %244
+244:
+  %245 = phi i64 [ 0, %243 ], [ -5, %238 ]
+  br label %246
 246:
-  br label %251
-247:
-  br label %251
-248:
-  br label %249
-249:
-  %250 = phi i64 [ 0, %248 ], [ -5, %243 ]
-  br label %251
-251:
-  %252 = phi i64 [ %250, %249 ], [ -3, %245 ], [ -1, %246 ], [ -4, %247 ], [ -2, %243 ], [ -2, %243 ]
-  %253 = add nsw i64 %252, %244
+  %247 = phi i64 [ %245, %244 ], [ -3, %240 ], [ -1, %241 ], [ -4, %242 ], [ -2, %238 ], [ -2, %238 ]
+  %248 = add nsw i64 %247, %239
   br label %80
+249:
+  %250 = phi i64 [ %68, %66 ], [ %78, %69 ]
+  br i1 %31, label %254, label %251
+251:
+  %252 = shl i64 %13, 32
+  %253 = ashr i64 %252, 33
+  br label %264
 254:
-  %255 = phi i64 [ %68, %66 ], [ %78, %69 ]
-  br i1 %31, label %259, label %256
-256:
-  %257 = shl i64 %13, 32
-  %258 = ashr i64 %257, 33
-  br label %269
-259:
-  %260 = load i64, ptr %10, align 8
-  %261 = add i64 %260, 128
+  %255 = load i64, ptr %10, align 8
+  %256 = add i64 %255, 128
+  %257 = inttoptr i64 %256 to ptr
+  %258 = load i64, ptr %257, align 8
+  %259 = ashr i64 %13, 5
+  %260 = and i64 %259, -8
+  %261 = add i64 %258, %260
   %262 = inttoptr i64 %261 to ptr
   %263 = load i64, ptr %262, align 8
-  %264 = ashr i64 %13, 5
-  %265 = and i64 %264, -8
-  %266 = add i64 %263, %265
-  %267 = inttoptr i64 %266 to ptr
-  %268 = load i64, ptr %267, align 8
-  br label %269
-269:
-  %270 = phi i64 [ %258, %256 ], [ %268, %259 ]
-  %271 = sub nsw i64 %255, %270
+  br label %264
+264:
+  %265 = phi i64 [ %253, %251 ], [ %263, %254 ]
+  %266 = sub nsw i64 %250, %265
   br label %80
-272:
-  %273 = zext nneg i32 %215 to i64
-  %274 = sub nsw i64 %211, %273
+267:
+  %268 = zext nneg i32 %210 to i64
+  %269 = sub nsw i64 %206, %268
   br label %80
-275:
-  %276 = phi i64 [ 0, %226 ], [ %292, %291 ]
-  %277 = shl nsw i64 %276, 2
-  %278 = add nsw i64 %277, %227
-  %279 = add nsw i64 %277, %228
-  %280 = inttoptr i64 %278 to ptr
-  %281 = load <8 x i32>, ptr %280, align 4
-  %282 = inttoptr i64 %279 to ptr
-  %283 = load <8 x i32>, ptr %282, align 4
-  %284 = icmp ne <8 x i32> %281, %283
-  %285 = bitcast <8 x i1> %284 to i8
-  %286 = icmp eq i8 %285, 0
-  br i1 %286, label %291, label %287
-287:
-  %288 = tail call i8 @llvm.cttz.i8(i8 %285, i1 true)
-  %289 = zext nneg i8 %288 to i64
-  %290 = or disjoint i64 %276, %289
-  br label %294
-291:
-  %292 = add nuw nsw i64 %276, 8
-  %293 = icmp samesign ult i64 %292, %211
-  br i1 %293, label %275, label %294
-294:
-  %295 = phi i64 [ %290, %287 ], [ %292, %291 ]
-  %296 = icmp slt i64 %295, %211
-  br i1 %296, label %297, label %229
-297:
-  %298 = shl i64 %295, 2
-  %299 = add i64 %298, %227
-  %300 = inttoptr i64 %299 to ptr
-  %301 = load i32, ptr %300, align 4
-  %302 = add i64 %298, %228
-  %303 = inttoptr i64 %302 to ptr
-  %304 = load i32, ptr %303, align 4
-  %305 = icmp eq i32 %301, %304
-  br i1 %305, label %80, label %306
-306:
-  %307 = phi i32 [ %301, %297 ], [ %221, %218 ]
-  %308 = phi i32 [ %304, %297 ], [ %224, %218 ]
-  %309 = zext i32 %308 to i64
-  %310 = zext i32 %307 to i64
+270:
+  %271 = phi i64 [ 0, %221 ], [ %287, %286 ]
+  %272 = shl nsw i64 %271, 2
+  %273 = add nsw i64 %272, %222
+  %274 = add nsw i64 %272, %223
+  %275 = inttoptr i64 %273 to ptr
+  %276 = load <8 x i32>, ptr %275, align 4
+  %277 = inttoptr i64 %274 to ptr
+  %278 = load <8 x i32>, ptr %277, align 4
+  %279 = icmp ne <8 x i32> %276, %278
+  %280 = bitcast <8 x i1> %279 to i8
+  %281 = icmp eq i8 %280, 0
+  br i1 %281, label %286, label %282
+282:
+  %283 = tail call i8 @llvm.cttz.i8(i8 %280, i1 true)
+  %284 = zext nneg i8 %283 to i64
+  %285 = or disjoint i64 %271, %284
+  br label %289
+286:
+  %287 = add nuw nsw i64 %271, 8
+  %288 = icmp samesign ult i64 %287, %206
+  br i1 %288, label %270, label %289
+289:
+  %290 = phi i64 [ %285, %282 ], [ %287, %286 ]
+  %291 = icmp slt i64 %290, %206
+  br i1 %291, label %292, label %224
+292:
+  %293 = shl i64 %290, 2
+  %294 = add i64 %293, %222
+  %295 = inttoptr i64 %294 to ptr
+  %296 = load i32, ptr %295, align 4
+  %297 = add i64 %293, %223
+  %298 = inttoptr i64 %297 to ptr
+  %299 = load i32, ptr %298, align 4
+  %300 = icmp eq i32 %296, %299
+  br i1 %300, label %80, label %301
+301:
+  %302 = phi i32 [ %296, %292 ], [ %216, %213 ]
+  %303 = phi i32 [ %299, %292 ], [ %219, %213 ]
+  %304 = zext i32 %303 to i64
+  %305 = zext i32 %302 to i64
   br label %11
 }
 define i64 @search(i64 %0, i64 %1, i64 %2) nounwind {

@@ -1,4 +1,4 @@
-; made from 8b40e3e04de9a034727532f334394492ad0dbbc4009fce4a557f0fd7157ca8e3
+; made from 87f28724fddae8b1fbd77a757fef6035a2ef2bd1e7732519234ee68cf81925c8
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 declare ptr @llvm.frameaddress.p0(i32 immarg)
 define i64 @run(i64 %0, i64 %1) nounwind {

@@ -1,4 +1,4 @@
-; made from 2408908a539f424f41f2f6c7209b9df70360bf24e228dfdc3707cac6a9de80c7
+; made from 12e1e606eb1c728637f00a883a51d65c363e506118b8f01db48b0b01859390ba
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @expand_ids(ptr %0, i64 %1, i64 %2) nounwind {
   %4 = getelementptr i8, ptr %0, i64 192
