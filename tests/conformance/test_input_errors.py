@@ -141,3 +141,13 @@ def test_a_damaged_compressed_file(tmp_path: Path) -> None:
     file.write_bytes(lzma.compress(LINE.encode())[:20] + b"damaged" * 10)
     with pytest.raises(UsageError, match=r"log\.ndjson\.xz: corrupt input data"):
         validate("two_phase_commit", file)
+
+
+def test_a_size_may_have_one_more_name_or_a_quoted_number(tmp_path: Path) -> None:
+    log = tmp_path / "log.ndjson"
+    log.write_text(LINE.replace("}", ', "n": 1}'))
+    by_name = GOOD.replace('["a", "b", "c"]', '{ from = "rm", also = "other" }')
+    by_number = '[sizes]\nRM = { max = "n", plus = "1" }\n[[event]]\ndo = "Prepare"'
+    for text in (by_name, by_number):
+        answer = validate("two_phase_commit", log, parse_binding(text))
+        assert answer.verdict == "accept" and answer.result.instance.sizes["RM"] == 2

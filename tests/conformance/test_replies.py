@@ -153,12 +153,17 @@ def test_a_field_of_a_transaction_is_not_guessed_to_be_a_store(tmp_path, level):
         steps = [["r", read, None], ["w", written, 1]]
         return {"op": "txn", "key": key, "value": steps, "result": steps}
 
+    def check(log, whole=False):
+        result = spectrace.linearizable(log, isolation=level, whole=whole)
+        return result.verdict, any("on one store" in warning for warning in result.warnings)
+
     write_skew = write_calls(tmp_path, transaction("a", "x", "y"), transaction("b", "y", "x"))
-    with pytest.raises(spectrace.UsageError, match=r"log:2: .* the same store"):
-        spectrace.linearizable(write_skew, isolation=level)
-    assert spectrace.linearizable(write_skew, isolation=level, whole=True).verdict == "reject"
+    assert check(write_skew) == ("reject", True)
+    assert check(write_skew, whole=True) == ("reject", False)
+    ids = write_calls(tmp_path, {**WRITE, "key": "a"}, {**READ, "key": "b"})
+    assert check(ids) == ("accept", True)
     shards = write_calls(tmp_path, transaction("a", "x", "x"), transaction("b", "y", "y"))
-    assert spectrace.linearizable(shards, isolation=level).verdict == "accept"
+    assert check(shards) == ("accept", False)
 
 
 def draw_serial_calls(rng):

@@ -13,7 +13,7 @@ from spectrace.conformance.objects.json_values import format_key, format_value, 
 from spectrace.conformance.objects.linearize import (
     Subhistory,
 )
-from spectrace.conformance.objects.operations import ClientOperation
+from spectrace.conformance.objects.operations import ClientOperation, History
 from spectrace.conformance.objects.queue import without_unobserved
 from spectrace.conformance.objects.replies import resolve_outer_keys
 from spectrace.conformance.objects.spec_calls import OBJECTS, has_operation
@@ -50,19 +50,20 @@ def _find_matching_object(operations: list[ClientOperation]) -> str | None:
 
 
 def choose_objects(
-    operations: list[ClientOperation],
+    history: History,
     spec: str | Path | Model | None,
     instance: str | None,
     whole: bool,
     initial: InitialValues,
 ) -> list[tuple[SpecObject | StoreObject, dict[str, list[ClientOperation]]]]:
     """The objects, each with its operations by key, or by group of connected keys."""
+    operations = history.operations
     if spec in (None, NAME) and are_transactions(operations):
         for operation in operations:
             operation.f = operation.f if kind(operation.f) == "txn" else "txn"
     spec = spec or _find_matching_object(operations)
     if spec == NAME:
-        resolve_outer_keys(operations, whole)
+        history.warnings += resolve_outer_keys(operations, whole)
         store = StoreObject(operations, initial)
         operations = list(filter(store.matters, operations))
         connected = [operations] if whole else components(store, operations)

@@ -85,8 +85,8 @@ class HistoryResult(ReportedResult):
         self.initial = initial or InitialValues()
         verdicts = {f.verdict for f in result.values()}
         self.verdict = next((v for v in ("reject", "inconclusive") if v in verdicts), "accept")
-        # the keys that decide the verdict
-        self.bad = [k for k, f in result.items() if f.verdict == self.verdict != "accept"]
+        deciding = [k for k, f in result.items() if f.verdict == self.verdict]
+        self.bad = [] if self.verdict == "accept" else deciding
         self.object: SpecObject | StoreObject = parts[self.bad[0]].object if self.bad else obj  # type: ignore[assignment]
         self.names = ", ".join(dict.fromkeys(p.object.name for p in parts.values())) or obj.name  # type: ignore[attr-defined]
         self.witness = self._witness(self.bad[0]) if self.verdict == "reject" else None

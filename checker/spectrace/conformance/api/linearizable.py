@@ -78,7 +78,7 @@ def linearizable(
 
     parts: dict[str, Subhistory] = {}
     with _before_search(deadline):
-        objects = choose_objects(recorded.operations, object, instance, whole, first_values)
+        objects = choose_objects(recorded, object, instance, whole, first_values)
         for obj, groups in objects:
             parts |= make_subhistories(obj, groups, first_values)
     results = {key: LinearizationResult("inconclusive", 0) for key in parts}

@@ -116,7 +116,6 @@ def _prepare_record(model: Model, files: list[list[LogLine]], horizon: int) -> M
 
 def _prepare_log(validation: Validation, files: list[list[LogLine]], horizon: int) -> Mutation:
     """Validates the original log. Raises UsageError if it is not accepted."""
-
     if stopped := validation.run().stopped:
         raise _not_accepted_error(stopped.event)
 

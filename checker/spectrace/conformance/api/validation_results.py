@@ -213,18 +213,15 @@ class LogReport(Validated):
             for title, counts in counted.items()
             if counts
         ]
-        cost = [
-            format_count(result.lines, "line"),
-            format_count(result.explanations, "candidate state"),
-        ]
-        cost.append(format_seconds(result.seconds))
+        states = format_count(result.explanations, "candidate state")
+        rate = ""
         if verbose:
             details.insert(0, f"binding: {result.binding.file}")
-            cost[1] += f" (at most {result.search.statistics.most:,})"
-            cost += (
-                [f"{result.lines / result.seconds:,.0f} lines/s"] if result.seconds > 0.01 else []
-            )
-        return [*details, ", ".join(cost)]
+            states += f" (at most {result.search.statistics.most:,})"
+            if result.seconds > 0.01:
+                rate = f", {result.lines / result.seconds:,.0f} lines/s"
+        lines = format_count(result.lines, "line")
+        return [*details, f"{lines}, {states}, {format_seconds(result.seconds)}{rate}"]
 
 
 def _explain(diagnosis: Diagnosis) -> list[str]:

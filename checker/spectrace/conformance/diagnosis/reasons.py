@@ -168,7 +168,6 @@ class Reasons:
         seen = False
         for env in _assign_parameters(call.action, args):
             world = EvaluationScope(self.instance, state)
-
             if message is not None and call.action.receive:
                 env.update(zip(call.action.receive.fields, message.values, strict=False))
                 if call.action.receive.sender:
@@ -365,8 +364,15 @@ class Reasons:
             for count, out in enumerate(self.machine.outcomes(action, own, message, config.state)):
                 if out.state is None or (out.state == config.state and not out.sent):
                     continue
-                what = action.name, action.kind, action.process
-                step = Step(*what, out.choices, message, out.sent, out.state)
+                step = Step(
+                    action.name,
+                    action.kind,
+                    action.process,
+                    out.choices,
+                    message,
+                    out.sent,
+                    out.state,
+                )
                 after = replace(config, state=out.state, in_flight=in_flight)
                 yield self.display.label(step, config.state), after
                 if count >= 8:

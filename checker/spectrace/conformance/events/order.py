@@ -302,7 +302,6 @@ class Agreement:
 
         Adds what the event says to `statements`.
         """
-
         for n, (key, value) in enumerate(self.content(event.data)):
             if key is MISSING or value is MISSING:
                 continue

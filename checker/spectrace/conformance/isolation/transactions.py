@@ -76,7 +76,7 @@ def read_transactions(history: History, whole: bool) -> list[Transaction]:
     if any(kind(op.f) != "txn" for op in operations) and are_transactions(operations):
         for operation in operations:
             operation.f = "txn"
-    resolve_outer_keys(operations, whole)
+    history.warnings += resolve_outer_keys(operations, whole)
     written = list_written(history.operations)
     return [_read(number, operation, written) for number, operation in enumerate(operations)]
 

@@ -87,7 +87,6 @@ def _edn(log: Log, data: bytes) -> Iterator[LogLine]:
             forms = list(parse_columns(text))
     except UnicodeDecodeError:
         raise UsageError(f"{log.name}: this is not text", HINT) from None
-
     except NotEdn as why:
         raise UsageError(f"{log.name}:{why.line}: not EDN: {why}", HINT) from None
     if not forms:

@@ -21,10 +21,11 @@ FORMS_HINT = (
 )
 
 
-def resolve_outer_keys(operations: Sequence[ClientOperation], whole: bool) -> None:
-    """Removes the keys of whole transactions unless they separate stores. Raises UsageError.
+def resolve_outer_keys(operations: Sequence[ClientOperation], whole: bool) -> list[str]:
+    """Removes the keys of whole transactions unless they separate stores, and returns warnings.
 
-    Jepsen's [key, steps] names a store. A field may also be a shard, or the id of a transaction.
+    Only Jepsen's [key, steps] names a store: a field may also be a shard, or the id of a
+    transaction. Raises UsageError.
     """
     transactions = [op for op in operations if kind(op.f) == "txn"]
     keyed = [op for op in transactions if op.key is not None]
@@ -36,28 +37,26 @@ def resolve_outer_keys(operations: Sequence[ClientOperation], whole: bool) -> No
                 f"transaction at {keyed[0].at.place} has the key {format_value(keyed[0].key)}",
                 "write every operation as a transaction with a key, or give no transaction one",
             )
-        return
-    if not whole:
-        _check_no_shared_keys(keyed)
+        return []
+    warnings = [] if whole else _warn_of_shared_keys(keyed)
     for operation in keyed:
         operation.key = None
+    return warnings
 
 
-def _check_no_shared_keys(transactions: Sequence[ClientOperation]) -> None:
-    """Raises UsageError if it matters whether the keys of whole transactions separate stores."""
+def _warn_of_shared_keys(transactions: Sequence[ClientOperation]) -> list[str]:
+    """A warning if the verdict could change if the keys of whole transactions named stores."""
     first_users: dict[str, ClientOperation] = {}
     for operation in transactions:
         for key in _parse(operation).keys:
             first = first_users.setdefault(identity_name(key), operation)
             if not is_same(first.key, operation.key):
-                raise UsageError(
-                    f"{operation.at.place}: this transaction has the key "
-                    f"{format_value(operation.key)} and that at {first.at.place} has "
-                    f"{format_value(first.key)}, but both use {format_value(key)}: "
-                    "are they on the same store?",
-                    "if so, pass --whole; if the key names a store, "
-                    "write the argument as [key, micro-operations] instead",
-                )
+                pair = f"{format_value(first.key)} and {format_value(operation.key)}"
+                return [
+                    f"the transactions with the keys {pair} are taken to be on one store; "
+                    "write [key, micro-operations] for separate stores, or confirm with --whole"
+                ]
+    return []
 
 
 def list_written(operations: Sequence[ClientOperation]) -> set[str]:

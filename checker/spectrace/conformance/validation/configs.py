@@ -96,7 +96,6 @@ class EventProgress:
     state: State
     sent: dict[Rec, int] = field(default_factory=dict)  # message → how often it was sent
     taken: bool = False  # one of the steps has received a message
-
     discarded: tuple[Rec, ...] = ()
     received: tuple[Rec, ...] = ()
     covered: int = 0  # as in `Config`

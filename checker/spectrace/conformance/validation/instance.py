@@ -147,9 +147,9 @@ def _sizes_from_logs(binding: Binding, logs: list[Log], reader: FieldCompiler) -
     for key, v in binding.sizes.items():
         if isinstance(v, dict):
             how = next((k for k in ("from", "max") if k in v), None)
-            if not (
-                isinstance(v.get("plus", 0), int | float) and isinstance(v.get("also", []), list)
-            ):
+            plus, also = v.get("plus", 0), v.get("also", [])
+            is_number = isinstance(plus, int | float) or str(plus).isdecimal()
+            if not is_number or not isinstance(also, list | str):
                 raise binding.error(f"for `{key}`, `plus` is a number and `also` a list", key)
             if how is None or set(v) - {how, "plus", "also"}:
                 raise binding.error(
@@ -159,7 +159,9 @@ def _sizes_from_logs(binding: Binding, logs: list[Log], reader: FieldCompiler) -
             wanted[key] = how, [reader.read(t) for t in texts]
     out: dict[str, Any] = {}
     for key, (how, _) in wanted.items():
-        out[key] = dict.fromkeys(binding.sizes[key].get("also", ())) if how == "from" else 0
+        also = binding.sizes[key].get("also", [])
+        names = [also] if isinstance(also, str) else also
+        out[key] = dict.fromkeys(names) if how == "from" else 0
     fields = [(key, how, getter) for key, (how, getters) in wanted.items() for getter in getters]
     for line in chain.from_iterable(logs if fields else ()):
         for key, how, getter in fields:

@@ -87,7 +87,6 @@ class LogResult:
     seconds: float = 0.0
     why: str = ""  # the limit that made it inconclusive
     interrupted: bool = False  # the user interrupted while the log was being followed
-
     warnings: list[str] = field(default_factory=list)
     fields: set[str] = field(default_factory=set)  # fields of the lines: `post`, `post.term`
 

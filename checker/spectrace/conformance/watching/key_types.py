@@ -67,5 +67,4 @@ def uses_size(e: ir.Expr, sort: str) -> bool:
     """Can a constant expression depend on the number of keys?"""
     if isinstance(e, ir.Size):
         return e.sort == sort
-    inner = e.args if isinstance(e, ir.Call) else parts(e)
-    return mentions_key(e.type, sort) or any(uses_size(part, sort) for part in inner)
+    return mentions_key(e.type, sort) or any(uses_size(part, sort) for part in parts(e))
