@@ -27,22 +27,56 @@ MOVED = {
     "spectrace.checker.errors": "spectrace.base.errors",
     "spectrace.checker.verdict": "spectrace.engines.results",
     "spectrace.auditing": "spectrace.checking.auditing",
+    "spectrace.auditing.crosscheck": "spectrace.checking.spec.crosscheck",
+    "spectrace.checking.scenarios": "spectrace.models.spec_scenarios",
+    "spectrace.checking.violations": "spectrace.models.spec_violations",
+    "spectrace.checking.weights": "spectrace.checking.walk_options",
+    "spectrace.conformance.validation.history": "spectrace.conformance.diagnosis.message_history",
     "spectrace.core": "spectrace.spec",
     "spectrace.core.semantics.meter": "spectrace.base.meter",
     "spectrace.core.temporal": "spectrace.base.temporal",
     "spectrace.core.untyped": "spectrace.tla.semantics",
     "spectrace.engines.native.ids": "spectrace.engines.native.tla",
+    "spectrace.engines.native.swarm.ids": "spectrace.engines.native.swarm.tla",
+    "spectrace.engines.python.liveness": "spectrace.engines.python.graph_checks",
+    "spectrace.engines.python.refinement": "spectrace.engines.python.graph_checks",
     "spectrace.engines.python.untyped": "spectrace.engines.python.tla",
     "spectrace.engines.untyped_replay": "spectrace.tla.replay",
     "spectrace.language": "spectrace.spec.language",
-    "spectrace.language.parse": "spectrace.spec.language.parsing.parse",
     "spectrace.language.tla": "spectrace.tla.language",
     "spectrace.loading": "spectrace.models.loading",
     "spectrace.report.check": "spectrace.report.spec",
-    "spectrace.report.explain": "spectrace.report.explanations.explain",
     "spectrace.report.untyped": "spectrace.report.tla",
+    "spectrace.testing.options": "spectrace.testing.runner",
+    "spectrace.testing.shapes": "spectrace.models.driving.spec_shapes",
+    "spectrace.testing.specs": "spectrace.models.driving.machine",
+    "spectrace.testing.tla_shapes": "spectrace.models.driving.tla_shapes",
+    "spectrace.testing.tla_spec": "spectrace.models.driving.tla",
+    "spectrace.testing.typed_spec": "spectrace.models.driving.spec",
     "spectrace.impl": "spectrace_impl.protocols",
     "spectrace.impl.runtime": "spectrace_impl.runtime",
+}
+# A module that is missing from one of these packages is looked for in those that were split off.
+SPLIT = {
+    "checking": ["checking.spec"],
+    "conformance.validation": ["conformance.diagnosis", "conformance.guessing"],
+    "engines.native.codegen": [
+        "engines.native.codegen.canonical",
+        "engines.native.codegen.llvm",
+        "engines.native.codegen.values",
+    ],
+    "engines.smt.unbounded": [
+        "engines.smt.unbounded.solving",
+        "engines.smt.unbounded.terms",
+        "engines.smt.unbounded.theories",
+    ],
+    "report": ["report.explanations"],
+    "report.tla": ["report.export"],
+    "spec.language": [
+        "spec.language.actions",
+        "spec.language.composition",
+        "spec.language.parsing",
+    ],
 }
 
 
@@ -98,7 +132,31 @@ def translate(name: str) -> str | None:
     prefix = name
     while prefix and prefix not in MOVED:
         prefix = prefix.rpartition(".")[0]
-    return MOVED[prefix] + name[len(prefix) :] if prefix else None
+    renamed = MOVED[prefix] + name[len(prefix) :] if prefix else name
+    present = _find_split_off(renamed) or renamed
+    return None if present == name else present
+
+
+def _find_split_off(name: str) -> str | None:
+    package, _, module = name.removeprefix("spectrace.").rpartition(".")
+    if not name.startswith("spectrace.") or package not in SPLIT or _exists(package, module):
+        return None
+    homes = (home for home in SPLIT[package] if _exists(home, module))
+    return next((f"spectrace.{home}.{module}" for home in homes), None)
+
+
+def _exists(package: str, module: str) -> bool:
+    path = os.path.join(PACKAGE, *package.split("."), module)
+    return os.path.isfile(f"{path}.py") or os.path.isfile(os.path.join(path, "__init__.py"))
+
+
+def get_exporter_name(name: str) -> object:
+    """The names that `spectrace.report.tla` had while it was the exporter."""
+    if name not in ("RESERVED", "ExportError", "Exporter", "export", "identifier", "identity_name"):
+        raise AttributeError(f"module 'spectrace.report.tla' has no attribute {name!r}")
+    from importlib import import_module
+
+    return getattr(import_module("spectrace.report.export"), name)
 
 
 def old_protocol_folders() -> list[str]:
