@@ -255,6 +255,8 @@ action Do(n: Node)
 action See(n: Node)
     require n in done
     seen += {n}
+action Undo(n: Node)  # or "what is seen is done" would be a second lemma, which some runs find
+    done -= {n}
 action Up
     a := a + 2 if a < 6 else 0
 invariant SeenAreTold: forall n in seen. n in told
