@@ -160,6 +160,3 @@ class Step(ContextDecorator):
         row = form(to, msg, mid) if form else {"to": to, "mid": mid, "msg": msg}
         self.data.setdefault(field, []).append(row)
         return {"src": log.node, "mid": mid, "vc": dict(log.clock)}
-
-
-__all__ = ["EventLog", "Header", "Step"]
