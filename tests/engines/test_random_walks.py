@@ -7,6 +7,7 @@ from __future__ import annotations
 import os
 from itertools import pairwise
 from pathlib import Path
+from unittest.mock import Mock
 
 import pytest
 from agreement import instance_of
@@ -16,6 +17,7 @@ from tiers import long
 
 import spectrace
 from spectrace.base.errors import BindError
+from spectrace.checking.spec import reference_walks
 from spectrace.engines.native.jit import compiled
 from spectrace.engines.python.explore import ReferenceSearch, state_key
 from spectrace.engines.results import Limits, Verdict
@@ -249,3 +251,12 @@ def test_an_evaluation_error_has_its_kind(engine: str) -> None:
     instance = instance_of("var x: 0..1 = 0\naction Count\n    x := x + 1\ninstance main:\n")
     result = spectrace.simulate(instance, traces=1, depth=5, seed=1, engine=engine).result
     assert result.error_kind is ErrorKind.UNDEFINED
+
+
+def test_a_reference_walk_is_not_copied_at_each_step(monkeypatch: pytest.MonkeyPatch) -> None:
+    instance = instance_of("var x: 0..5 = 0\naction Turn\n    x := (x + 1) % 6\ninstance main:\n")
+    make_trace = Mock(wraps=reference_walks.Trace)
+    monkeypatch.setattr(reference_walks, "Trace", make_trace)
+    walks = spectrace.simulate(instance, traces=1, depth=100, engine="python")
+    assert [state["x"] for state in walks.traces[0].states] == [n % 6 for n in range(101)]
+    assert make_trace.call_count == 1

@@ -13,10 +13,7 @@ from typing import TYPE_CHECKING, Literal
 
 from spectrace.base import arguments
 from spectrace.base.cores import choose_threads
-from spectrace.base.deadline import (
-    MemoryLimitExceeded,
-    TimeLimitExceeded,
-)
+from spectrace.base.deadline import MemoryLimitExceeded, TimeLimitExceeded
 from spectrace.base.errors import AuditError
 from spectrace.base.limits import Limits
 from spectrace.checking.auditing.budget import parse_budget

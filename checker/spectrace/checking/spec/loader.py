@@ -12,10 +12,7 @@ from typing import TYPE_CHECKING, Any
 
 from spectrace.base.arguments import suggest_name
 from spectrace.base.errors import UsageError
-from spectrace.checking.interface import (
-    ModelLoader,
-    ModelTest,
-)
+from spectrace.checking.interface import ModelLoader, ModelTest
 from spectrace.checking.options import SearchOptions
 from spectrace.checking.spec.model import SpecModel
 from spectrace.engines.results import Limits

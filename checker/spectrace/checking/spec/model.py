@@ -17,11 +17,7 @@ from spectrace.base.deadline import (
     memory_limit,
 )
 from spectrace.base.errors import AuditError
-from spectrace.checking.interface import (
-    CheckedModel,
-    Discovery,
-    SwarmFailure,
-)
+from spectrace.checking.interface import CheckedModel, Discovery, SwarmFailure
 from spectrace.checking.options import SearchOptions, shorten_limits
 from spectrace.checking.spec.conclusion import SpecConclusion, SpecReporter, copy_failure
 from spectrace.engines.results import Limits, Result, Trace, Verdict

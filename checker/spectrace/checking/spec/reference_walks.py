@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
 from functools import cached_property
 from itertools import islice
 from random import Random
@@ -54,7 +55,25 @@ def _draw_initial(instance: Instance, random: Random) -> Iterator[State]:
         yield from (s for s in initial_states(instance, pick_one) if is_within_bound(instance, s))
 
 
-class SpecWalker(ReferenceWalker[Trace, Result]):
+@dataclass(eq=False, repr=False, slots=True)
+class Walk:
+    """The end of a walk. It links to the rest, so a step costs the same at any depth."""
+
+    state: State
+    length: int = 0
+    step: Step | None = None
+    previous: Walk | None = None
+
+    def to_trace(self) -> Trace:
+        steps = []
+        walk = self
+        while walk.step and walk.previous:
+            steps.append(walk.step)
+            walk = walk.previous
+        return Trace(walk.state, tuple(reversed(steps)))
+
+
+class SpecWalker(ReferenceWalker[Walk, Result]):
     """A failure is a result that has only the verdict and the counterexample."""
 
     def __init__(self, instance: Instance, options: WalkOptions) -> None:
@@ -67,20 +86,20 @@ class SpecWalker(ReferenceWalker[Trace, Result]):
     def _initial(self) -> list[State] | None:
         return _list_initial(self.instance)
 
-    def draw_start(self) -> Trace | None:
+    def draw_start(self) -> Walk | None:
         if self._initial is None:
-            return Trace(next(_draw_initial(self.instance, self.random)))
-        return Trace(self.random.choice(self._initial)) if self._initial else None
+            return Walk(next(_draw_initial(self.instance, self.random)))
+        return Walk(self.random.choice(self._initial)) if self._initial else None
 
-    def extend(self, walk: Trace, step: Step) -> Trace:
-        return Trace(walk.initial, (*walk.steps, step))
+    def extend(self, walk: Walk, step: Step) -> Walk:
+        return Walk(step.state, walk.length + 1, step, walk)
 
-    def check_end(self, walk: Trace) -> Result | None:
-        return (self._check_step(walk) if walk else None) or self._check_state(walk)
+    def check_end(self, walk: Walk) -> Result | None:
+        return self._check_step(walk) or self._check_state(walk)
 
-    def expand(self, walk: Trace) -> tuple[Sequence[Move], Result | None]:
+    def expand(self, walk: Walk) -> tuple[Sequence[Move], Result | None]:
         instance = self.instance
-        state = walk.states[-1]
+        state = walk.state
         steps = []
         for action in instance.actions:
             for outcome in successors(instance, action, state):
@@ -100,9 +119,9 @@ class SpecWalker(ReferenceWalker[Trace, Result]):
                 return moves, failure
         return moves, None
 
-    def _check_state(self, walk: Trace) -> Result | None:
+    def _check_state(self, walk: Walk) -> Result | None:
         """It also records the witnesses of `reachable` properties."""
-        scope = EvaluationScope(self.instance, walk.states[-1])
+        scope = EvaluationScope(self.instance, walk.state)
         witnesses = self.result.witnesses
         for prop in self._state_properties:
             try:
@@ -110,21 +129,24 @@ class SpecWalker(ReferenceWalker[Trace, Result]):
             except EvaluationError as error:
                 return self._report_error(walk, error, f"{prop.name}: ")
             if prop.kind == "reachable" and holds:
-                witnesses[prop.name] = min(len(walk), witnesses.get(prop.name, len(walk)))
+                witnesses[prop.name] = min(walk.length, witnesses.get(prop.name, walk.length))
             elif prop.kind in ("invariant", "lemma") and not holds:
                 return Result(Verdict.VIOLATED, prop.name, trace=_remove_cycles(walk))
         return None
 
-    def _check_step(self, walk: Trace) -> Result | None:
+    def _check_step(self, walk: Walk) -> Result | None:
+        if walk.previous is None or not self._step_properties:
+            return None
+        scope = EvaluationScope(self.instance, walk.previous.state, walk.state)
         for prop in self._step_properties:
             try:
-                if not evaluate(prop.expr, {}, EvaluationScope(self.instance, *walk.states[-2:])):
+                if not evaluate(prop.expr, {}, scope):
                     return Result(Verdict.VIOLATED, prop.name, trace=_remove_cycles(walk))
             except EvaluationError as error:
                 return self._report_error(walk, error, f"{prop.name}: ")
         return None
 
-    def _report_error(self, walk: Trace, error: EvaluationError, prefix: str = "") -> Result:
+    def _report_error(self, walk: Walk, error: EvaluationError, prefix: str = "") -> Result:
         return Result(
             Verdict.SPEC_FAULT,
             message=prefix + error.text,
@@ -134,8 +156,9 @@ class SpecWalker(ReferenceWalker[Trace, Result]):
         )
 
 
-def _remove_cycles(trace: Trace) -> Trace:
-    """The trace without the cycles before its last step."""
+def _remove_cycles(walk: Walk) -> Trace:
+    """Its trace without the cycles before the last step."""
+    trace = walk.to_trace()
     steps: list[Step] = []
     for step in trace.steps[:-1]:
         steps.append(step)

@@ -95,4 +95,4 @@ def _attempt_with_reference(
     with conclusion.catch_limits(), enforce_limits(end, memory_limit(options.limits.max_memory)):
         if failure := walker.run():
             conclusion.result = copy_failure(walker.result, failure)
-    return conclusion.result, walker.walks
+    return conclusion.result, Walks(len(walker.walks), lambda n: walker.walks[n].to_trace())

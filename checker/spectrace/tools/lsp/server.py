@@ -44,7 +44,6 @@ class SpecServer(LanguageServer):
     """The server for one editor. seconds: the time limit of a check."""
 
     def __init__(self, seconds: float) -> None:
-        # An import statement would break the contract that the checker does not import impl.
         super().__init__(
             "spectrace", __version__, text_document_sync_kind=lsp.TextDocumentSyncKind.Full
         )

@@ -234,7 +234,6 @@ def _try_lock(lock: Path, cleanup: contextlib.ExitStack) -> bool:
 
 def get_versions() -> str:
     """The versions of spectrace, Python, llvmlite and Z3."""
-    # No import statement: the checker may not depend on the cluster, which the package imports.
     versions = [f"spectrace {__version__}", f"Python {platform.python_version()}"]
     for name in ("llvmlite", "z3-solver"):
         with contextlib.suppress(PackageNotFoundError):
