@@ -105,8 +105,12 @@ def test_an_exported_lasso_has_its_loop():
     Path("Dial.tla").write_text(MODULE.replace("====", fair).replace("x + n", "(x + n) % Top"))
     Path("Dial.cfg").write_text(f"SPECIFICATION Spec CONSTANT Top = {TOP} PROPERTY Ends")
     trace = spectrace.check("Dial.tla").trace
-    itf = json.loads(spectrace.export("Dial.tla", "itf").text)
+    Path("lasso.itf.json").write_text(spectrace.export("Dial.tla", "itf").text)
+    itf = json.loads(Path("lasso.itf.json").read_text())
     assert itf["loop"] == trace.loop < len(trace) == len(itf["states"])
+    ending = f"then back to state {trace.loop}, and repeat forever"
+    assert spectrace.show("lasso.itf.json").lines()[-1] == ending
+    assert len(spectrace.explorer("Dial.tla", start="lasso.itf.json")) == len(trace) - 1
 
 
 def test_the_outline_has_the_declarations():

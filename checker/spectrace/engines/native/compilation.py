@@ -19,17 +19,11 @@ from spectrace.engines.native.codegen.property_bits import (
     split_into_words,
 )
 from spectrace.engines.native.jit import program_cache
-from spectrace.engines.native.jit.compiled import (
-    CANONICAL_VERSION,
-    MachineCode,
-    Recipe,
-)
+from spectrace.engines.native.jit.compiled import CANONICAL_VERSION, MachineCode, Recipe
 from spectrace.engines.native.jit.machine import Effort
 from spectrace.engines.native.jit.objects import build_module
 from spectrace.engines.native.search_runner import SearchRunner
-from spectrace.engines.native.searching.search import (
-    Kernel,
-)
+from spectrace.engines.native.searching.search import Kernel
 from spectrace.engines.native.verdicts import format_location
 from spectrace.spec.lower.layout import TooWide
 from spectrace.spec.lower.packing import StateLayout, state_layout

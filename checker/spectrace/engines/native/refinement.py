@@ -161,9 +161,8 @@ class RefinementFunctions(KernelArguments):
         self.words = code.layout.words
         self.width = checker.abstract.layout.words
         mapped_words = checker.mapping.layout.words
-        actions = len(checker.exploration.program.actions) + len(
-            checker.refinement.abstract.actions
-        )
+        actions = len(checker.exploration.program.actions)
+        actions += len(checker.refinement.abstract.actions)
         self.set(
             {
                 k.EXPAND: code.addresses["expand"],

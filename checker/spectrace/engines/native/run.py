@@ -32,10 +32,7 @@ from spectrace.engines.native.codegen.property_bits import (
 )
 from spectrace.engines.native.compilation import NativeInstance
 from spectrace.engines.native.jit.background import BackgroundOptimiser
-from spectrace.engines.native.jit.compiled import (
-    MachineCode,
-    estimate_seconds,
-)
+from spectrace.engines.native.jit.compiled import MachineCode, estimate_seconds
 from spectrace.engines.native.jit.machine import Effort
 from spectrace.engines.native.search_runner import seconds_until
 from spectrace.engines.native.searching.checkpoint import SearchFolder

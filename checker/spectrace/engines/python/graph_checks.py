@@ -207,7 +207,8 @@ def _find_nested_counterexample(
     instance: Instance, graph: liveness.ReferenceGraph, prop: Temporal, env: liveness.Env
 ) -> Lasso | None:
     def search_cycle(violation: formulas.FormulaViolation, start: int) -> CycleSearch:
-        search = _search_cycle(graph, violation.components, range(len(graph.states)), start)
+        any_state = range(len(graph.states))
+        search = _search_cycle(graph, violation.components, any_state, start)
         return formulas.require_visits(search, [nodes.__contains__ for nodes in violation.visits])
 
     best = None

@@ -253,6 +253,6 @@ class OperatorWriter:
             return self.code.checked_temp(self._format_table_call(e, collection))
         collection = self.code.atom(collection)
         self._check_defined(collection, e, collection)
-        return f"{e.op.removesuffix('set')}({collection})"
+        return f"min({collection})" if e.op == "minset" else f"max({collection})"
 
     _op_minset = _op_maxset = _find_extreme

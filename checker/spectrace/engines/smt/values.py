@@ -81,9 +81,8 @@ class SymbolicOperations:
                 return both(b.present, inner)
             case types.Tuple() | types.Record():
                 is_less: Bit = False
-                for e, x, y in reversed(
-                    list(zip(types.children(t), a.parts, b.parts, strict=True))
-                ):
+                parts = list(zip(types.children(t), a.parts, b.parts, strict=True))
+                for e, x, y in reversed(parts):
                     is_less = either(self.less(e, x, y), both(equal(x, y), is_less))
                 return is_less
             case types.Enum(_, ms):

@@ -125,8 +125,8 @@ def format_changes(changes: Iterable[StateChange], indent: str = "") -> Lines:
     return lines or [Text(indent + NO_CHANGE, DIM)]
 
 
-def format_frames(frames: list[Frame]) -> Lines:
-    """Formats a trace from a file, whose spec is not known."""
+def format_frames(frames: list[Frame], loop: object) -> Lines:
+    """Formats a trace from a file, whose spec is not known. `loop`: the file's entry, if any."""
     lines = []
     digits = len(str(max(0, len(frames) - 1)))
     indent = " " * digits + INDENT
@@ -142,6 +142,10 @@ def format_frames(frames: list[Frame]) -> Lines:
         ]
         lines += changes if changes or frame.sent else [Text(indent + NO_CHANGE, DIM)]
         before = frame.values
+    if loop == len(frames) - 1:
+        lines.append(Text(STUTTERING, BOLD))
+    elif loop is not None:  # ITF leaves out the step that closes the cycle
+        lines.append(Text(f"then back to state {loop}, and {LOOP_HEADING}", BOLD))
     return lines
 
 

@@ -30,8 +30,7 @@ REPLACEABLE_FUNCTIONS = (
 )
 
 SECONDS_PER_LINE = 50e-6  # the approximate time that LLVM takes to optimise a line of IR
-# the fraction of that time for less effort; for quick effort it is mostly the time to generate the
-# IR
+# the fraction of that time for less effort; quick effort spends it mostly on generating the IR
 TIME_SHARES = {Effort.NONE: 0.0, Effort.QUICK: 0.5, Effort.LIGHT: 0.7}
 LINEAR_LINES = 6000  # in longer modules, full effort takes more time for each line
 MAX_SLOWDOWN = 5  # up to this many times as much

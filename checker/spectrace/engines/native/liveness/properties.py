@@ -137,9 +137,8 @@ class LivenessChecker:
         }
         row_layout = StateLayout(words, slots, types)
         program = strip_program(self.exploration.program, row_layout)
-        return row_layout, self.exploration.compile_further(
-            program, row_layout, functions
-        ).addresses
+        code = self.exploration.compile_further(program, row_layout, functions)
+        return row_layout, code.addresses
 
     def _evaluate_pair(self, prop: Temporal, index: int, envs: list[Env]) -> Array:
         """The values of the property's conditions `index` and `index + 1`, as two bits for each

@@ -25,12 +25,7 @@ from spectrace.engines.native.searching.checkpoint import (
 from spectrace.engines.native.searching.findings import SearchCounters
 from spectrace.engines.native.searching.finished import FinishedLevels
 from spectrace.engines.native.searching.memory import address_of
-from spectrace.engines.native.searching.partition import (
-    NO_LIMIT,
-    Cells,
-    Rows,
-    first_cap,
-)
+from spectrace.engines.native.searching.partition import NO_LIMIT, Cells, Rows, first_cap
 from spectrace.engines.native.searching.running import Search
 
 RESTORE_CHUNK = 1 << 20  # states that are read at once

@@ -13,14 +13,9 @@ import numpy as np
 from spectrace.base.deadline import TimeLimitExceeded, enforce_deadline
 from spectrace.base.fast_dataclass import dataclass
 from spectrace.base.limits import Limits, Progress
-from spectrace.engines.native.searching.checkpoint import (
-    SavedLevels,
-)
+from spectrace.engines.native.searching.checkpoint import SavedLevels
 from spectrace.engines.native.searching.findings import Findings, SearchCounters, SearchEvent
-from spectrace.engines.native.searching.partition import (
-    Cells,
-    Kernel,
-)
+from spectrace.engines.native.searching.partition import Cells, Kernel
 from spectrace.engines.native.searching.states import StateStore
 
 PROGRESS_SECONDS = 0.2

@@ -30,10 +30,7 @@ from spectrace.base.limits import Limits, Progress
 from spectrace.engines.native.kernels import fields as k
 from spectrace.engines.native.kernels.event_fields import CUT, ERROR_SITE
 from spectrace.engines.native.searching.calls import start_pool
-from spectrace.engines.native.searching.checkpoint import (
-    Checkpoint,
-    Ids,
-)
+from spectrace.engines.native.searching.checkpoint import Checkpoint, Ids
 from spectrace.engines.native.searching.findings import SearchEvent
 from spectrace.engines.native.searching.finished import CarriedLevels, CarryFailed
 from spectrace.engines.native.searching.memory import address_of, available_memory

@@ -60,9 +60,8 @@ class ProofAxioms:
         if self._of_paths:
             self._of_paths -= {axiom.get_id() for axiom in encoding.background(hypotheses)}
         axioms = [*encoding.background(formulas), *message_axioms(theory, encoding.net)]
-        self.general = [
-            x for x in axioms if x.get_id() not in self._of_paths
-        ] + encoding.last_axioms
+        self.general = [x for x in axioms if x.get_id() not in self._of_paths]
+        self.general += encoding.last_axioms
         self.symbols = sorted(symbols([*formulas, *axioms]), key=lambda symbol: symbol.arity())
 
     def of_path(self, path: ActionPath) -> list[Any]:

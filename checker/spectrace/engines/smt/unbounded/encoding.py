@@ -434,7 +434,7 @@ def _satisfiable(paths: list[ActionPath]) -> list[ActionPath]:
 
 
 def initial_value_name(variable: str) -> str:
-    """The name of an initial value in `Unbounded.unencoded`."""
+    """The name of an initial value in `Encoding.unencoded`."""
     return f"the initial value of {variable}"
 
 
