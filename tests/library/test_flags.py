@@ -39,21 +39,17 @@ METHODS = {  # flags that correspond to a method of the result, or to another fu
     "--brief": spectrace.Answer.brief,
     "--html": spectrace.Answer.html,
     "--json": spectrace.Answer.data,
-    "check --verbose": spectrace.Answer.verbose,
+    "--verbose": spectrace.Answer.verbose,
     "compare --output": Sweep.save,
     "explore --at": Explorer.go,
-    "scenario --verbose": spectrace.Answer.verbose,
     "simulate --output": spectrace.Simulation.save,
-    "simulate --verbose": spectrace.Answer.verbose,
     "sweep --output": Sweep.save,
     "test --github": Tests.github,
     "test --junit": Tests.junit,
     "test --sarif": Tests.sarif,
-    "test --verbose": spectrace.Answer.verbose,
     "validate --coverage": Validated.lines,
     "validate --coverage-html": Validated.coverage_html,
     "validate --history": spectrace.linearizable,
-    "weaken --verbose": spectrace.Answer.verbose,
 }
 ONLY_IN_A_TERMINAL = {
     "explore --no-open",
@@ -77,7 +73,8 @@ def test_every_flag_can_be_given_in_python(command: str) -> None:
     assert inspect.isfunction(function), f"`{command}` has no function: see CONTRIBUTING.md"
     keywords = inspect.signature(function).parameters
     for flag in flags_of(command):
-        if {flag, f"{command} {flag}"}.isdisjoint({*METHODS, *ONLY_IN_A_TERMINAL}):
+        names = {flag, f"{command} {flag}"}
+        if f"{command} {flag}" in KEYWORDS or names.isdisjoint({*METHODS, *ONLY_IN_A_TERMINAL}):
             usual = flag.removeprefix("--").removeprefix("no-").replace("-", "_")
             keyword = KEYWORDS.get(f"{command} {flag}") or KEYWORDS.get(flag) or usual
             assert keyword in keywords, (

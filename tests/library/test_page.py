@@ -12,7 +12,7 @@ import pytest
 from code_blocks import read_blocks
 
 import spectrace
-from spectrace_impl.runtime.store import client
+from spectrace_impl.runtime.store import requests
 
 PAGE = Path(__file__).parents[2] / "docs" / "reference" / "library.md"
 FUNCTIONS = [name for name in spectrace.__all__ if inspect.isfunction(getattr(spectrace, name))]
@@ -38,7 +38,9 @@ def store(monkeypatch: pytest.MonkeyPatch) -> None:
         return True
 
     monkeypatch.setattr(
-        client, "Session", lambda folder: SimpleNamespace(ask=ask, close=lambda: None, leader=None)
+        requests,
+        "Session",
+        lambda folder: SimpleNamespace(ask=ask, close=lambda: None, leader=None),
     )
 
 
