@@ -105,7 +105,8 @@ def test_error(code: str, message: str, body: str, config: str) -> None:
 
 
 def test_every_code_has_a_case() -> None:
-    assert {code for code in CODES if code.startswith("E8")} <= {case[0] for case in CASES}
+    missing = {code for code in CODES if code.startswith("E8")} - {case[0] for case in CASES}
+    assert missing <= {"E807"}  # see pluscal/test_pluscal_errors.py
 
 
 @pytest.mark.parametrize(

@@ -108,6 +108,7 @@ CODES: dict[str, str] = {
     "E804": "invalid name of a subexpression",
     "E805": "invalid configuration",
     "E806": "not supported",
+    "E807": "PlusCal label is missing or not allowed",
     # W6: warnings
     "W601": "never read",
     "W602": "never assigned",
