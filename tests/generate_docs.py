@@ -2,6 +2,7 @@
 
 - docs/reference/expressions.md: operators, from the operator table
 - docs/protocols.md: the gallery, from the shipped specs (generate_gallery.py)
+- docs/how-to/tlc.md: the flags of TLC, from their table
 - docs/images/commit.svg: the counterexample to the spec in the README
 """
 
@@ -15,6 +16,7 @@ from tempfile import TemporaryDirectory
 
 from spectrace import check
 from spectrace.spec.typed.operators import TABLE
+from spectrace.tools.tlc.flags import FLAGS
 
 DOCS = Path(__file__).parent.parent / "docs"
 DIAGRAM = DOCS / "images" / "commit.svg"
@@ -41,6 +43,18 @@ def protocols() -> str:
     return str(runpy.run_path(str(Path(__file__).with_name("generate_gallery.py")))["gallery"]())
 
 
+# ── tlc.md ──
+
+
+def tlc_flags() -> str:
+    """The flags and properties of TLC, by what becomes of them."""
+    rows = ["| | flags |", "|---|---|"]
+    for support in ("supported", "ignored", "refused"):
+        names = " ".join(name for name, flag in FLAGS.items() if flag.support == support)
+        rows.append(f"| {support} | `{names}` |")
+    return "".join(f"{row}\n" for row in rows)
+
+
 # ── the README ──
 
 
@@ -59,6 +73,7 @@ def draw_readme_example() -> str:
 PAGES: dict[str, Callable[[], str]] = {
     "reference/expressions.md": operators,
     "protocols.md": protocols,
+    "how-to/tlc.md": tlc_flags,
 }
 
 

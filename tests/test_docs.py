@@ -17,6 +17,7 @@ from spectrace.cli import COMMANDS, app
 from spectrace.spec.instantiate.bind import bind
 from spectrace.spec.language.load import load_model
 from spectrace.tools.manual import read
+from spectrace.tools.tlc.flags import find_flag
 
 ROOT = Path(__file__).parent.parent
 DOCS = ROOT / "docs"
@@ -31,7 +32,7 @@ PAGES = [
 ]
 
 
-@pytest.mark.parametrize("page", ["reference/expressions.md", "protocols.md"])
+@pytest.mark.parametrize("page", ["reference/expressions.md", "protocols.md", "how-to/tlc.md"])
 def test_generated_parts_are_up_to_date(page: str) -> None:
     generate = runpy.run_path(str(ROOT / "tests" / "generate_docs.py"))
     assert (DOCS / page).read_text(encoding="utf-8") == generate["generated"](page), (
@@ -57,6 +58,8 @@ def test_flags_in_examples_exist() -> None:
             if name in COMMANDS:
                 flags = {flag for p in commands.get_command(None, name).params for flag in p.opts}
                 used = set(re.findall(r" (--?[a-zA-Z][\w-]*)", rest))
+                if name == "tlc":  # its flags are in a table
+                    flags |= set(filter(find_flag, used))
                 assert used <= flags | {"--help"}, f"{page.name}: {name}{rest}"
                 seen += len(used)
     assert seen > 50

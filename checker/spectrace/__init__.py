@@ -78,6 +78,7 @@ if TYPE_CHECKING:  # for type checkers and editors; a test compares this with _E
     from spectrace.tools.outline import show as show
     from spectrace.tools.sweeps.api import sweep as sweep
     from spectrace.tools.templates import new as new
+    from spectrace.tools.tlc.api import tlc as tlc
     from spectrace_impl.compare.api import compare as compare
     from spectrace_impl.runtime.simulation.api import run as run
     from spectrace_impl.runtime.store.api import client as client
@@ -130,6 +131,7 @@ _EXPORTS = {  # the public names of each module, which is imported when one is f
     "spectrace.tools.outline": ["show"],
     "spectrace.tools.sweeps.api": ["sweep"],
     "spectrace.tools.templates": ["new"],
+    "spectrace.tools.tlc.api": ["tlc"],
     "spectrace_impl.compare.api": ["compare"],
     "spectrace_impl.runtime.simulation.api": ["run"],
     "spectrace_impl.runtime.store.api": ["client"],

@@ -47,6 +47,7 @@ GROUPS = {  # what a user wants: the commands for it, each with a summary
         "scenario": "Check whether some steps are possible, and if not, why.",
         "prove": "Prove properties with a solver, also for any size.",
         "weaken": "List the changes of a spec that no property notices.",
+        "tlc": "Check a TLA+ module with TLC's flags and output.",
     },
     "Test code": {
         "drive": "Test code by taking the steps of a spec in it.",
@@ -95,7 +96,7 @@ def _command(name: str) -> Any:
     package = "spectrace_impl" if name in CLUSTER_COMMANDS else "spectrace"
     module = import_module(f"{package}.commands.{name}")
     single = typer.Typer(add_completion=False, rich_markup_mode=None, context_settings=HELP)
-    single.command(name, cls=GroupedCommand)(module.command)
+    single.command(name, cls=getattr(module, "Command", GroupedCommand))(module.command)
     return _with_fast_conversion(typer.main.get_command(single), module.command)
 
 

@@ -50,6 +50,9 @@ class SearchOptions:
     disk: str | Path | bool = False
     """Where the search continues when memory is full: a folder, or True for the cache."""
 
+    disk_parent: Path | None = None
+    """The folder that takes the place of the cache for that."""
+
     ray: str | None = None
     """The address of a Ray cluster."""
 

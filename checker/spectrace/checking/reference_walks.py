@@ -65,7 +65,7 @@ class ReferenceWalker(ABC, Generic[W, F]):
 
     def run(self) -> F | None:
         """Walks until the first failure."""
-        for _ in islice(count(), self.options.traces):
+        for number in islice(count(1), self.options.traces):
             if self.options.swarm:
                 self._vary()
             start = self.draw_start()
@@ -76,6 +76,10 @@ class ReferenceWalker(ABC, Generic[W, F]):
             failure = self._walk()
             if failure is not None or self.is_exit_requested():
                 return failure
+            if self.options.progress:
+                self.options.progress(number, self.result.transitions)
+            if self.options.traces is None and not self.options.swarm:
+                del self.walks[:-1]  # they would fill the memory
         return None
 
     def _vary(self) -> None:

@@ -69,9 +69,10 @@ def open_folders(
         )
         return folder, (lambda: folder) if disk else None
     if isinstance(disk, bool):
+        parent = options.disk_parent
 
         def make_folder() -> SearchFolder:
-            folder = make_temporary_folder(name, describe(), must_match, __version__)
+            folder = make_temporary_folder(name, describe(), must_match, __version__, parent)
             return replace(folder, resumable=not options.reduce)
 
         return None, make_folder

@@ -116,10 +116,10 @@ def simulate(
     validate_weights(model.name, model.actions, options.weights)
     if options.until_saturated:
         end = time.perf_counter() + SWARM_SECONDS
-    return _walk(model, options, engine == "native", end)
+    return walk_model(model, options, engine == "native", end)
 
 
-def _walk(
+def walk_model(
     model: CheckedModel[C], options: WalkOptions, is_native: bool, end: float | None
 ) -> Simulation:
     walked = model.walk_natively(options, end) if is_native else None

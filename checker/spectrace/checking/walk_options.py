@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import sys
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Callable, Collection, Iterable, Mapping
 from dataclasses import field
 from typing import TYPE_CHECKING
 
@@ -29,7 +29,7 @@ class WalkOptions:
 
     seed: int
     traces: int | None = None
-    """None for no limit, which only a swarm may have."""
+    """None for no limit."""
     depth: int = SWARM_DEPTH
     deadlock: bool = True
     limits: Limits = field(default_factory=Limits)
@@ -38,6 +38,8 @@ class WalkOptions:
     threads: int = 1
     until_saturated: bool = False
     """End when the walks find no new states."""
+    progress: Callable[[int, int], None] | None = None
+    """Gets the numbers of walks and of steps, now and then."""
 
     def make_hunt(self, pace: Pace) -> Hunt:
         """Prepares the walks by machine code."""
@@ -45,7 +47,7 @@ class WalkOptions:
         from spectrace.engines.native.swarm.walker import WalkSettings
 
         settings = WalkSettings(self.seed, self.depth, self.weights, self.swarm)
-        return Hunt(settings, pace, self.traces, self.until_saturated)
+        return Hunt(settings, pace, self.traces, self.until_saturated, self.progress)
 
 
 def validate_weights(spec: str, actions: Collection[str], weights: Mapping[str, float]) -> None:

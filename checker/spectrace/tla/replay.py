@@ -90,7 +90,11 @@ def _reads_history(effect: Term) -> bool:
     name = effect.data.partition("!")[2]
     if name == "TLCGet":
         return effect.operands[0] is not string("level")
-    return not (name in OUTPUT_OPERATORS or "Serialize" in name or "Write" in name)
+    return not (name in OUTPUT_OPERATORS or _writes_file(effect))
+
+
+def _writes_file(effect: Term) -> bool:
+    return "Serialize" in effect.data or "Write" in effect.data
 
 
 @contextmanager
@@ -139,6 +143,9 @@ class Inspector:
         """Do a state and its level decide everything, and neither chance nor registers?"""
         effects = (term for term in self.walk_terms() if term.kind is Kind.EFFECT)
         return not any(map(_reads_history, effects))
+
+    def writes_files(self) -> bool:
+        return any(_writes_file(term) for term in self.walk_terms() if term.kind is Kind.EFFECT)
 
     def list_initial(self) -> list[State]:
         """All initial states, also those outside the constraints. Raises EvaluationError."""

@@ -35,17 +35,19 @@ class TlaLoader(ModelLoader):
     def __init__(self, options: TlaOptions) -> None:
         self.options = options
 
+    def open_model(self, **settings: Any) -> OpenModel:
+        """The model for a search or for walks, before its assumptions are checked."""
+        return OpenModel(self.options, **settings)
+
     def load_for_search(self, options: SearchOptions) -> TlaModel:
         arguments.check_numbers(1, arguments.MAX_THREADS, threads=options.threads)
-        opened = OpenModel(self.options, symmetry=options.symmetry, deadlock=options.deadlock)
+        opened = self.open_model(symmetry=options.symmetry, deadlock=options.deadlock)
         watched = {text: opened.parse(text) for text in options.watch}
         opened.check_assumptions()
         return TlaModel(opened, watched)
 
     def load_for_walks(self, options: WalkOptions) -> TlaModel:
-        opened = OpenModel(
-            self.options, symmetry=False, deadlock=options.deadlock, seed=options.seed
-        )
+        opened = self.open_model(symmetry=False, deadlock=options.deadlock, seed=options.seed)
         opened.evaluator.statistics.mode = "simulate"
         opened.check_assumptions()
         if options.swarm:  # its steps are too many, and are repeated

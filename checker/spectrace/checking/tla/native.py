@@ -126,7 +126,8 @@ class NativeModelSearch:
         statistics.distinct = search.distinct
         statistics.initial = outcome.initial_generated
         statistics.diameter = search.depth + 1 if search.distinct else 0
-        statistics.queue = 0
+        statistics.distinct_initial = sum(outcome.levels[:1])
+        statistics.queue = sum(outcome.levels[-1:]) if result.stopped_by else 0  # at least
         threads = search.threads if self.options.all_cores else outcome.threads
         return TlaConclusion(result, threads=threads)
 

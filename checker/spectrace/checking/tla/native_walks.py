@@ -61,6 +61,7 @@ class ModelWalks:
             if not len(self._space.initial):
                 self.result.message = NO_START
                 return None
+            self.evaluator.statistics.distinct_initial = len(self._space.initial)
             path = self._search()
             if path is None:
                 self.result.stopped_by = self.hunt.stopped_by

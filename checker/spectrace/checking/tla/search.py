@@ -104,9 +104,8 @@ class ModelSearch:
     # ── the reference search ──
 
     def _may_try_reference(self) -> bool:
-        assert self.model.next
         # A search that is abandoned must leave nothing behind.
-        may_write = self.opened.options.allow_writes and self.model.next.has_effects
+        may_write = self.opened.options.allow_writes and self.inspector.writes_files()
         has_folder = self._is_saved or not isinstance(self.options.disk, bool)
         return self.options.engine == "native" and not has_folder and not may_write
 
@@ -203,10 +202,10 @@ def complete_search(
     has_passed = conclusion.failure is None and result.stopped_by in (None, "exit")
     if has_passed and model.postconditions:
         with conclusion.catch_limits(), enforce_limits(end, memory_limit(limits.max_memory)):
-            conclusion.failure = _check_postconditions(evaluator)
+            conclusion.failure = check_postconditions(evaluator)
 
 
-def _check_postconditions(evaluator: Evaluator) -> Failure | None:
+def check_postconditions(evaluator: Evaluator) -> Failure | None:
     for formula in evaluator.model.postconditions:
         try:
             if not evaluator.holds(formula.term):

@@ -99,6 +99,7 @@ class TlaWalker(ReferenceWalker[Behaviour, Failure]):
         if not self._initial:
             return None
         self.inspector.evaluator.statistics.traces += 1
+        self.inspector.evaluator.statistics.distinct_initial = len(self._initial)
         return Behaviour(self.random.choice(self._initial))
 
     def extend(self, walk: Behaviour, step: Step) -> Behaviour:

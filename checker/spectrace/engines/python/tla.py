@@ -132,6 +132,7 @@ class _Search:
         for state in self.evaluator.initial_states():
             result.initial_generated += 1
             self._visit(Step(state))
+        self.context.statistics.distinct_initial = result.distinct
         start = 0
         while start < len(result.states):
             self.depth += 1

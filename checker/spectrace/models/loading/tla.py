@@ -39,6 +39,11 @@ class OpenModel:
             model,
             symmetry=model.symmetry if symmetry else None,
             check_deadlock=model.check_deadlock and deadlock,
+            invariants=(*model.invariants, *map(self._module.predicate, options.invariants)),
+            postconditions=(
+                *model.postconditions,
+                *map(self._module.import_predicate, options.postconditions),
+            ),
         )
         self.printed: list[str] = []  # the first lines of output
         settings = EvaluatorOptions(self.print_line, options.allow_writes, seed)

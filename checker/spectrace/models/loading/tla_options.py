@@ -33,6 +33,10 @@ class TlaOptions:
     """Folders with further modules."""
     constants: Mapping[str, str] = field(default_factory=dict)
     """Values that replace those of the configuration, in its syntax."""
+    invariants: tuple[str, ...] = ()
+    """Expressions that are checked besides those of the configuration."""
+    postconditions: tuple[str, ...] = ()
+    """Likewise, each as `Module!Operator`."""
     allow_writes: bool = False
     on_print: Callable[[str], None] | None = None
     """Gets each line of `Print` and `PrintT`."""

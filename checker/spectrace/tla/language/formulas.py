@@ -4,10 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator
 from dataclasses import field, replace
+from itertools import repeat
 
 from spectrace.base.fast_dataclass import dataclass
 from spectrace.tla.language import errors
-from spectrace.tla.semantics.model import Action, Formula
+from spectrace.tla.semantics.model import Action, Formula, OuterCall
 from spectrace.tla.semantics.terms import (
     TRUE,
     Kind,
@@ -145,21 +146,39 @@ def split_actions(relation: Formula, finish: Callable[[Term], Term]) -> tuple[Te
     """
     actions = []
 
-    def split(term: Term, label: Term, binders: tuple[tuple[Term, Term], ...]) -> Term:
+    def describe(label: Term, location: Location | None = None) -> OuterCall:
+        name = "Action" if label is outermost else label.data[0]
+        return OuterCall(name, tuple(map(finish, label.operands[1:])), location)
+
+    def split(
+        term: Term,
+        label: Term,
+        binders: tuple[tuple[Term, Term], ...],
+        outer: OuterCall | None,
+        place: Location | None,
+    ) -> Term:
+        """place: where the term is used, if that is known."""
         if term.kind is Kind.ACTION:
-            return split(term.operands[0], term, binders)
+            if any(argument.level > Level.CONSTANT for argument in term.operands[1:]):
+                outer = outer or OuterCall(term.data[0], (), place or term.location)
+            return split(term.operands[0], term, binders, outer, term.location)
         if _names_an_action(term):
             if term.kind is Kind.OR:
-                return with_operands(term, [split(part, label, binders) for part in term.operands])
+                places = (term.location and term.location.parts) or repeat(None)
+                parts = zip(term.operands, places, strict=False)
+                return with_operands(term, [split(p, label, binders, outer, at) for p, at in parts])
             domain = finish(term.operands[0])
-            body = split(term.operands[1], label, (*binders, (term.data, domain)))
+            if domain.level > Level.CONSTANT:
+                outer = outer or describe(label, term.location)
+            body = split(term.operands[1], label, (*binders, (term.data, domain)), outer, None)
             return with_operands(term, [domain, body])
         name, parameters = label.data
         arguments = tuple(map(finish, label.operands[1:]))
         location = term.location or relation.location
         leaf = make(Kind.ACTION, finish(term), *arguments, data=name, location=location)
-        actions.append(Action(name, binders, parameters, arguments, leaf, location))
+        outer = outer or describe(label)
+        actions.append(Action(name, binders, parameters, arguments, leaf, location, outer))
         return leaf
 
     outermost = make(Kind.ACTION, relation.term, data=(relation.name, ()))
-    return split(relation.term, outermost, ()), actions
+    return split(relation.term, outermost, (), None, None), actions

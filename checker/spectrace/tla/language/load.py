@@ -165,6 +165,22 @@ class LoadedSpec:
             self._loader.levels.estimate(expression)
             return self._finish(self._expander.expand_root(expression))
 
+    def predicate(self, text: str) -> Formula:
+        """A state predicate that is named by its text. Raises SpecErrors."""
+        term = self.expression(text)
+        location = locate_offset(make_source("<expression>", text), 0, len(text))
+        if term.level > Level.STATE:
+            message = f"`{text}` is {DESCRIPTIONS[term.level]}"
+            raise errors.error(errors.LEVEL, message, location, "it must be a state predicate")
+        return Formula(text, term, term.location or location)
+
+    def import_predicate(self, name: str) -> Formula:
+        """`Module!Operator`, of a module that the root module need not use. Raises SpecErrors."""
+        module, _, operator = name.partition("!")
+        is_known = module in self._loader.modules and operator in self._root.symbols
+        text = operator if is_known else f"LET _Added == INSTANCE {module} IN _Added!{operator}"
+        return replace(self.predicate(text), name=operator)
+
     def _finish(self, term: Term) -> Term:
         return self._closer.close(self._view.translate(term))
 

@@ -20,7 +20,7 @@ from spectrace.tla.semantics.closures import (
     locate,
 )
 from spectrace.tla.semantics.comparison import equal
-from spectrace.tla.semantics.errors import EvaluationError
+from spectrace.tla.semantics.errors import IncompleteState
 from spectrace.tla.semantics.expressions import Expressions
 from spectrace.tla.semantics.operands import expand
 from spectrace.tla.semantics.terms import Kind, Term, conjuncts, make, new_bound, substitute
@@ -322,21 +322,24 @@ class Actions:
         return is_enabled
 
 
-def incomplete_state(names: Sequence[Term], env: Environment) -> EvaluationError:
+def incomplete_state(names: Sequence[Term], env: Environment) -> IncompleteState:
     """The error for a way that gives no value to some of the names."""
     missing = [name for name in names if name not in env]
     listed = ", ".join(name.data.name for name in missing)
+    action = env.get(ACTION)
     if missing[0].kind is Kind.VARIABLE:
-        return EvaluationError(
+        error = IncompleteState(
             f"the initial predicate gives no value to {listed}",
             f"add a conjunct such as `{missing[0]} = ...`",
         )
-    action = env.get(ACTION)
-    subject = f"the action {action.data}" if action else "the action"
-    error = EvaluationError(
-        f"{subject} gives no next value to {listed}",
-        f"add `UNCHANGED <<{listed}>>`, or a conjunct such as `{missing[0]} = ...`",
-    )
+    else:
+        subject = f"the action {action.data}" if action else "the action"
+        error = IncompleteState(
+            f"{subject} gives no next value to {listed}",
+            f"add `UNCHANGED <<{listed}>>`, or a conjunct such as `{missing[0]} = ...`",
+        )
+    error.state = tuple(env.get(name) for name in names)
+    error.action = action
     if action:
         error.add_term(action)
     return error

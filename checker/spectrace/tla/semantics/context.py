@@ -38,6 +38,7 @@ class Statistics:
     generated: int = 0
     distinct: int = 0
     initial: int = 0
+    distinct_initial: int = 0
     queue: int = 0
     diameter: int = 0
     """The number of levels."""
@@ -45,6 +46,8 @@ class Statistics:
     """"bfs" or "simulate"."""
     traces: int = 0
     """The behaviours that a simulation has begun."""
+    configuration: dict[str, Value] = field(default_factory=dict)
+    """The fields of `TLCGet("config")` that a command line has set."""
     started: float = field(default_factory=time.monotonic)
 
 

@@ -42,6 +42,14 @@ class MissingValue(EvaluationError):
         self.name = name
 
 
+class IncompleteState(EvaluationError):
+    """The initial predicate or an action gives no value to some variables."""
+
+    state: tuple[object, ...] = ()
+    """With None for those."""
+    action: Term | None = None
+
+
 class SetTooLarge(EvaluationError):
     """A set has more elements than the reference evaluator builds. Machine code builds more."""
 

@@ -22,6 +22,16 @@ class Formula:
 
 
 @dataclass(frozen=True)
+class OuterCall:
+    """The definition by which TLC names an action: it stops at what depends on a state."""
+
+    name: str
+    arguments: tuple[Term, ...]
+    location: Location | None = None
+    """Where TLC stops, if that is outside the action."""
+
+
+@dataclass(frozen=True)
 class Action:
     """One ACTION term of the next-state relation, with the quantifiers around it."""
 
@@ -34,6 +44,7 @@ class Action:
     term: Term
     """The ACTION term. Its first operand is the formula."""
     location: Location
+    outer_call: OuterCall
 
 
 @dataclass(frozen=True)

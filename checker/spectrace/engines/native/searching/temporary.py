@@ -16,10 +16,14 @@ SPARE_DISK = 0.5  # fraction of the free disk space that a search in the cache f
 
 
 def make_temporary_folder(
-    name: str, settings: dict[str, Any], input_hashes: dict[str, str], version: str
+    name: str,
+    settings: dict[str, Any],
+    input_hashes: dict[str, str],
+    version: str,
+    base: Path | None = None,
 ) -> SearchFolder:
-    """Makes a temporary folder beside the cache, and removes those that dead processes left."""
-    bases = (cache.user_folder(), Path(tempfile.gettempdir()))
+    """Makes a temporary folder in `base` or the cache, and removes those of dead processes."""
+    bases = (base,) if base else (cache.user_folder(), Path(tempfile.gettempdir()))
     parent = _first_writable([base / "spectrace" / "searches" for base in bases if base])
     for path in filter(_is_orphan, parent.iterdir()):
         orphan = SearchFolder(path, False, {}, {}, version, owns_folder=True)

@@ -42,6 +42,7 @@ class Hunt:
 
     max_walks: None for no limit.
     until_saturated: end when no new states have been seen for long.
+    progress: gets the numbers of walks and of steps after each run.
     """
 
     def __init__(
@@ -50,11 +51,13 @@ class Hunt:
         pace: Pace,
         max_walks: int | None = None,
         until_saturated: bool = False,
+        progress: Callable[[int, int], None] | None = None,
     ) -> None:
         self.settings = settings
         self.pace = pace
         self.max_walks = max_walks
         self.until_saturated = until_saturated
+        self.progress = progress
         self.finished_runs = 0
         self.tally = Tally.empty(0)
         """The statistics of all calls of `search`."""
@@ -105,6 +108,8 @@ class Hunt:
                     return path
                 self._count(outcome.tally)
                 self.finished_runs += 1
+                if self.progress:
+                    self.progress(self.tally.walks, self.tally.steps)
                 if self.deepest is None or len(outcome.rows) > len(self.deepest):
                     self.deepest = outcome.rows
                 idle_steps = self.tally.steps + self.tally.walks - self._last_growth

@@ -129,6 +129,7 @@ class TlaExploration(SearchRunner):
         def report(snapshot: Progress) -> None:
             machine.optimise()
             if progress:
+                self._update_statistics(snapshot)
                 progress(replace(snapshot, memory=snapshot.memory + machine.used_bytes))
 
         try:
@@ -140,6 +141,13 @@ class TlaExploration(SearchRunner):
         except BaseException:
             self.close()
             raise
+
+    def _update_statistics(self, progress: Progress) -> None:
+        sizes = self.search.level_sizes if self.search else []
+        statistics = self.evaluator.statistics
+        statistics.initial = self.machine.initial_generated or 0
+        statistics.distinct_initial = sum(sizes[:1])
+        statistics.queue = progress.frontier + progress.distinct - sum(sizes[: progress.depth + 1])
 
     def close(self) -> None:
         super().close()

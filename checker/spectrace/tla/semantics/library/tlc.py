@@ -162,7 +162,7 @@ def _statistics(context: Context) -> Function:
 
 
 def _configuration(context: Context) -> Function:
-    return Function(
+    record = Function(
         mode=context.statistics.mode,
         deadlock=boolean(context.model.check_deadlock),
         worker=1,
@@ -171,6 +171,8 @@ def _configuration(context: Context) -> Function:
         traces=-1,
         install="",
     )
+    record.update(context.statistics.configuration)
+    return record
 
 
 def _all_registers(context: Context, kind: type) -> Value:

@@ -1,0 +1,1 @@
+"""`spectrace tlc`: TLC's command line, output and exit codes."""

@@ -1,0 +1,121 @@
+"""The library function `tlc`, which the command line calls too."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import contextmanager
+from dataclasses import dataclass
+from functools import partial
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+from spectrace.base.arguments import validate_arguments
+from spectrace.base.command_result import CommandResult
+from spectrace.base.deadline import MemoryLimitExceeded, TimeLimitExceeded
+from spectrace.base.errors import Error, UsageError
+from spectrace.base.exits import Exit, describe_error
+from spectrace.base.version import __version__
+from spectrace.tools.tlc.flags import Settings, parse_arguments
+from spectrace.tools.tlc.messages import Code, MessageWriter, format_duration, format_now
+
+if TYPE_CHECKING:
+    from spectrace.engines.results import Result
+
+VERSION = f"TLC2 Version spectrace {__version__} (this is spectrace, in the place of TLC)"
+USAGE = "Usage: spectrace tlc [-option] inputfile; `spectrace docs tlc` lists the options."
+
+
+@dataclass
+class TlcResult(CommandResult):
+    """The result of `tlc`. TLC's exit code may be 0 although the verdict is not "holds"."""
+
+    status: int
+    output: list[str]
+    verdict: str = "error"
+    """As for `check` or `simulate`, or "error" if there was no check."""
+    result: Result | None = None
+    """That of the search or of the walks."""
+
+    @property
+    def exit(self) -> int:
+        return int(self.status)
+
+    def lines(self) -> list[str]:
+        return [line for text in self.output for line in text.split("\n")]
+
+    def data(self) -> dict[str, Any]:
+        return {"verdict": str(self.verdict), "exit": self.exit, "lines": self.lines()}
+
+
+@validate_arguments
+def tlc(arguments: Sequence[str | Path], *, echo: Callable[[str], None] | None = None) -> TlcResult:
+    """Does what TLC does with a command line.
+
+        run = spectrace.tlc(["-workers", "auto", "-config", "Small.cfg", "Lock"])
+        assert run.exit == 0 and "No error has been found" in str(run)
+
+    - arguments: The words after `tlc2.TLC`, and any options of the JVM.
+    - echo: Gets each message as soon as there is one, and the result then has no text.
+
+    As with TLC, a spec may write files, and errors are messages and exit codes, not exceptions.
+    """
+    started = time.monotonic()
+    words = [str(word) for word in arguments]
+    run = TlcResult(Exit.USAGE, [])
+    emit = echo or run.output.append
+    writer = MessageWriter(emit, tool="-tool" in words)
+    writer.write(Code.VERSION, VERSION)
+    try:
+        settings = parse_arguments(words)
+        writer = MessageWriter(emit, settings.tool, settings.warnings, settings.suppressed)
+        with _open_user_file(settings.user_file) as print_line:
+            _run(run, settings, writer, print_line or emit)
+    except UsageError as error:
+        text = "\n".join(filter(None, [error.text, error.hint, USAGE]))
+        writer.write_error(Code.COMMAND_LINE, text)
+        return run
+    duration = format_duration(time.monotonic() - started, writer.tool)
+    writer.write(Code.FINISHED, f"Finished in {duration} at ({format_now()})")
+    return run
+
+
+@contextmanager
+def _open_user_file(path: Path | None) -> Iterator[Callable[[str], None] | None]:
+    if path is None:
+        yield None
+        return
+    try:
+        file = path.open("w", encoding="utf-8", errors="replace", buffering=1)
+    except OSError as error:
+        raise UsageError(f"-userFile {path}: {describe_error(error)}") from None
+    with file:
+        yield partial(print, file=file)
+
+
+def _run(
+    run: TlcResult, settings: Settings, writer: MessageWriter, print_line: Callable[[str], None]
+) -> None:
+    """Fills in the result."""
+    from spectrace.tools.tlc.session import Session  # slow to import
+
+    session = Session(settings, writer, print_line)
+    try:
+        if settings.mode == "bfs":
+            from spectrace.tools.tlc.search import Search
+
+            run.status = Search(session).run()
+        else:
+            from spectrace.tools.tlc.simulation import Walks
+
+            run.status = Walks(session).run()
+    except KeyboardInterrupt:
+        run.status = session.write_stop("interrupt")
+    except (TimeLimitExceeded, MemoryLimitExceeded) as limit:
+        run.status = session.write_stop(limit.kind)
+    except BrokenPipeError:
+        raise
+    except (Error, OSError, MemoryError) as error:
+        run.status = session.write_outcome(session.describe_exception(error))
+    run.verdict = session.verdict
+    run.result = session.result

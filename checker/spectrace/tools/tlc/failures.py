@@ -1,0 +1,264 @@
+"""TLC's messages and exit codes for what a check finds, and for what prevents one."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from enum import IntEnum
+from typing import NamedTuple
+
+from spectrace.base.errors import (
+    AssumptionFails,
+    AuditError,
+    BindError,
+    Diagnostic,
+    UndefinedAssumption,
+)
+from spectrace.base.exits import Exit
+from spectrace.report.failures import failure_from
+from spectrace.tla.language import errors
+from spectrace.tla.replay import Behaviour, Failure
+from spectrace.tla.semantics.errors import AssertionFailed, EvaluationError, IncompleteState
+from spectrace.tla.semantics.model import Formula
+from spectrace.tools.tlc.layout import wrap_values
+from spectrace.tools.tlc.messages import Code, Message, Severity
+from spectrace.tools.tlc.traces import TracePrinter, format_location, format_span, name_module
+
+UNEXPECTED = """\
+TLC threw an unexpected exception.
+This was probably caused by an error in the spec or model.
+See the User Output or TLC Console for clues to what happened.
+The exception was a java.lang.RuntimeException
+: """
+NESTED = """\
+The error occurred when TLC was evaluating the nested
+expressions at the following positions:
+"""
+ASSERT_FAILED = "The first argument of Assert evaluated to FALSE; the second argument was:\n"
+# Errors that are located in a module, but that TLC finds after SANY has passed it.
+CONFIGURATION_CODES = (errors.CONFIGURATION, errors.NO_VALUE, errors.UNSUPPORTED)
+CONFIGURATION_STARTS = ("this conjunct of `", "the property `")
+
+
+class Status(IntEnum):
+    """TLC's exit codes."""
+
+    SUCCESS = 0
+    USAGE = 1
+    ASSUMPTION = 10
+    DEADLOCK = 11
+    SAFETY = 12
+    LIVENESS = 13
+    ASSERT = 14
+    EVALUATION = 75
+    INVARIANT_LEVEL = 76
+    MODULE = 150
+    CONFIGURATION = 151
+    ERROR = 255
+
+
+class Outcome(NamedTuple):
+    exit: int
+    messages: list[Message]
+
+
+def make_error(code: int, text: str) -> Message:
+    return Message(code, text, Severity.ERROR)
+
+
+# ── what a check finds ──
+
+
+def describe_failure(failure: Failure, printer: TracePrinter) -> Outcome:
+    if failure.kind == "postcondition":
+        return _describe_postcondition(failure, printer)
+    if failure.error:
+        return _describe_error(failure, failure.error, printer)
+    behaviour = failure.behaviour
+    assert behaviour
+    if failure.formula is None:
+        message = make_error(Code.DEADLOCK, "Deadlock reached.")
+        return Outcome(Status.DEADLOCK, [message, *_show_behaviour(behaviour, printer)])
+    name = failure.formula.name
+    if failure.kind == "temporal_property":
+        violated = f"Temporal property {name} was violated.\n"
+        heading = "The following behavior constitutes a counter-example:\n"
+        messages = [make_error(Code.TEMPORAL_PROPERTY_VIOLATED, violated)]
+        messages += [make_error(Code.COUNTEREXAMPLE, heading), *printer.list_messages(behaviour)]
+        return Outcome(Status.LIVENESS, messages)
+    if is_initial(failure):
+        return _describe_initial(failure, failure.formula, behaviour, printer)
+    if failure.kind == "invariant":
+        message = make_error(Code.INVARIANT_VIOLATED, f"Invariant {name} is violated.")
+        return Outcome(Status.SAFETY, [message, *_show_behaviour(behaviour, printer)])
+    message = make_error(Code.ACTION_PROPERTY_VIOLATED, f"Action property {name} is violated.")
+    return Outcome(Status.LIVENESS, [message, *_show_behaviour(behaviour, printer)])
+
+
+def is_initial(failure: Failure) -> bool:
+    """Does TLC find it while it computes the initial states?"""
+    if failure.behaviour is None:
+        return failure.formula is None
+    is_start = not failure.behaviour.steps and failure.behaviour.loop is None
+    return is_start and failure.formula is not None
+
+
+def _show_behaviour(behaviour: Behaviour, printer: TracePrinter) -> Iterator[Message]:
+    yield make_error(Code.BEHAVIOUR, "The behavior up to this point is:")
+    yield from printer.list_messages(behaviour)
+
+
+def _describe_initial(
+    failure: Failure, formula: Formula, behaviour: Behaviour, printer: TracePrinter
+) -> Outcome:
+    state = printer.format_values(printer.evaluate_alias(behaviour.states, 0), {})
+    rest = f"is violated by the initial state:\n{state}"
+    if failure.kind == "invariant":
+        message = make_error(Code.INVARIANT_VIOLATED_INITIALLY, f"Invariant {formula.name} {rest}")
+        return Outcome(Status.SAFETY, [message])
+    location = formula.location
+    name = format_location(location) if _is_conjunct(formula, printer) else formula.name
+    message = make_error(Code.PROPERTY_VIOLATED_INITIALLY, f"Property {name} {rest}")
+    return Outcome(Status.LIVENESS, [message])
+
+
+def _is_conjunct(formula: Formula, printer: TracePrinter) -> bool:
+    """Is it only a part of its PROPERTY?"""
+    model = printer.model
+    parts = (*model.invariants, *model.action_properties, *model.temporal_properties)
+    return any(part.name == formula.name for part in parts)
+
+
+def _describe_postcondition(failure: Failure, printer: TracePrinter) -> Outcome:
+    assert failure.formula
+    name = f"{failure.formula.name} at {format_location(failure.formula.location)}"
+    message = make_error(Code.POSTCONDITION_FALSE, f"Postcondition {name} is false.")
+    if failure.error:
+        text = f"Evaluating postcondition {name} failed.\n{_explain(failure.error, printer)}"
+        message = make_error(Code.POSTCONDITION_ERROR, text)
+    return Outcome(Status.ASSUMPTION, [message])
+
+
+def _describe_error(failure: Failure, error: EvaluationError, printer: TracePrinter) -> Outcome:
+    behaviour = failure.behaviour
+    if isinstance(error, IncompleteState):
+        return _describe_incomplete(error, behaviour, printer)
+    model = printer.model
+    formula = failure.formula
+    text = _explain(error, printer)
+    is_assert = isinstance(error, AssertionFailed)
+    status = Status.ASSERT if is_assert and not is_initial(failure) else Status.EVALUATION
+    if behaviour and is_initial(failure):
+        state = printer.format_state(behaviour.initial)
+        text += f"\nWhile working on the initial state:\n{state}"
+        return Outcome(status, [make_error(Code.INITIAL_STATE, text), _list_positions(error)])
+    if formula in model.invariants:
+        message = make_error(Code.INVARIANT_ERROR, _say_failed("invariant", formula, text))
+    elif formula in model.action_properties:
+        text = _say_failed("action property", formula, text)
+        message = make_error(Code.ACTION_PROPERTY_ERROR, text)
+    elif is_initial(failure):
+        message = make_error(Code.GENERAL, text)
+    elif is_assert:
+        message = make_error(Code.ASSERT_FAILED, text)
+    else:
+        message = make_error(Code.GENERAL, UNEXPECTED + text)
+    is_temporal = formula is not None and behaviour is None
+    if is_temporal or (printer.settings.mode != "bfs" and formula is None):
+        status = Status.ERROR
+    shown = _show_behaviour(behaviour, printer) if behaviour else ()
+    return Outcome(status, [message, *shown, _list_positions(error)])
+
+
+def _say_failed(kind: str, formula: Formula | None, reason: str) -> str:
+    assert formula
+    return f"Evaluating {kind} {formula.name} failed.\n{reason}"
+
+
+def _explain(error: EvaluationError, printer: TracePrinter) -> str:
+    if isinstance(error, AssertionFailed):
+        return ASSERT_FAILED + wrap_values(error.text.partition(": ")[2], printer.settings.width)
+    return _join_hint(error.text, error.hint)
+
+
+def _join_hint(text: str, hint: str | None) -> str:
+    return f"{text}\nHint: {hint}" if hint else text
+
+
+def _list_positions(error: EvaluationError) -> Message:
+    lines = []
+    for number, location in enumerate(reversed(error.locations)):
+        span = location.span
+        end = f"line {span.end_line}, column {max(1, span.end_column - 1)}"
+        place = f"Line {span.line}, column {span.column} to {end}"
+        lines.append(f"{number}. {place} in {name_module(location.source)}\n")
+    return make_error(Code.NESTED_EXPRESSION, f"{NESTED}{''.join(lines)}\n")
+
+
+def _describe_incomplete(
+    error: IncompleteState, behaviour: Behaviour | None, printer: TracePrinter
+) -> Outcome:
+    state = printer.format_state(error.state)
+    if behaviour is None:
+        text = f"current state is not a legal state\nWhile working on the initial state:\n{state}"
+        return Outcome(Status.ERROR, [make_error(Code.INITIAL_STATE, text)])
+    name = error.action.data if error.action else "Next"
+    subject = f"action {name} of the next-state relation"
+    if len(printer.model.actions) == 1:
+        subject = "the next-state action"
+    missing = [name for name, value in printer.name_values(error.state).items() if value is None]
+    noun = "variable is" if len(missing) == 1 else "variables are"
+    text = f"Successor state is not completely specified by {subject}. "
+    text += f"The following {noun} not defined: {', '.join(sorted(missing))}.\n"
+    place = "".join(f" {format_location(location)}" for location in error.locations[:1])
+    last = Message(Code.STATE, f"{behaviour.level + 1}: <{name}{place}>\n{state}", Severity.STATE)
+    message = make_error(Code.INCOMPLETE_SUCCESSOR, text)
+    return Outcome(Status.EVALUATION, [message, *_show_behaviour(behaviour, printer), last])
+
+
+# ── what prevents a check ──
+
+
+def is_in_module(diagnostic: Diagnostic) -> bool:
+    """Would SANY report it?"""
+    if diagnostic.code in CONFIGURATION_CODES or diagnostic.message.startswith(
+        CONFIGURATION_STARTS
+    ):
+        return False
+    name = diagnostic.source.name
+    return name.endswith(".tla") or name.startswith("<")
+
+
+def describe_configuration(diagnostic: Diagnostic) -> Outcome:
+    span = diagnostic.span
+    place = f"{diagnostic.source.name}, line {span.line}, column {span.column}"
+    text = _join_hint(f"{place}: {diagnostic.message}", diagnostic.hint)
+    status = Status.CONFIGURATION
+    if diagnostic.code == errors.LEVEL and diagnostic.message.startswith("the INVARIANT"):
+        status = Status.INVARIANT_LEVEL
+    elif diagnostic.message.startswith("expected ") or diagnostic.message.endswith("given twice"):
+        status = Status.ERROR
+        text = f"TLC found an error in the configuration file at line {span.line}\n{text}"
+    return Outcome(status, [make_error(Code.GENERAL, text)])
+
+
+def describe_exception(error: Exception, assumptions: Iterable[Formula] = ()) -> Outcome:
+    failure = failure_from(error)
+    text = _join_hint(failure.message, failure.hint)
+    if isinstance(error, AuditError) or failure.exit == Exit.BUG:
+        return Outcome(failure.exit, [make_error(Code.GENERAL, text)])
+    if not (isinstance(error, BindError) and error.source and error.span):
+        return Outcome(Status.ERROR, [make_error(Code.GENERAL, text)])
+    place = format_span(error.source, error.span)
+    if isinstance(error, UndefinedAssumption):
+        for location in (assumption.location for assumption in assumptions):
+            lines = range(location.span.line, location.span.end_line + 1)
+            if location.source == error.source and error.span.line in lines:
+                place = format_location(location)
+        message = make_error(
+            Code.ASSUMPTION_ERROR, f"Evaluating assumption {place} failed.\n{text}"
+        )
+        return Outcome(Status.ASSUMPTION, [message])
+    if isinstance(error, AssumptionFails):
+        message = make_error(Code.ASSUMPTION_FALSE, f"Assumption {place} is false.")
+        return Outcome(Status.ASSUMPTION, [message])
+    return Outcome(Status.CONFIGURATION, [make_error(Code.GENERAL, f"{text}\n{place}")])

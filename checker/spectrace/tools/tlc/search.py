@@ -1,0 +1,213 @@
+"""A search, with TLC's messages."""
+
+from __future__ import annotations
+
+import shutil
+import time
+from contextlib import suppress
+from dataclasses import replace
+from pathlib import Path
+from typing import cast
+
+from spectrace.base.cores import choose_threads
+from spectrace.base.errors import UsageError
+from spectrace.checking.auditing.budget import Budget
+from spectrace.checking.interface import make_report
+from spectrace.checking.options import SearchOptions, loading_within
+from spectrace.checking.search import check_model
+from spectrace.checking.tla.conclusion import TlaConclusion
+from spectrace.checking.tla.model import TlaModel
+from spectrace.engines.results import Progress, Result, Verdict
+from spectrace.report.tla.check import TlaReport
+from spectrace.tla.replay import Failure
+from spectrace.tools.tlc.failures import Status, is_initial
+from spectrace.tools.tlc.messages import Code, format_now
+from spectrace.tools.tlc.session import Session
+
+# Whole states are compared, so the probability is exact.
+SUCCESS = """\
+Model checking completed. No error has been found.
+  Estimates of the probability that TLC did not check all reachable states
+  because two distinct states had the same fingerprint:
+  calculated (optimistic):  val = 0.0"""
+CONTINUED = "Model checking completed. It has found the violations above."
+CONTINUABLE = ("invariant", "action_property")
+
+
+class Search:
+    def __init__(self, session: Session) -> None:
+        self.session = session
+        self.settings = settings = session.settings
+        self.writer = session.writer
+        self.options = SearchOptions(
+            session.limits,
+            deadlock=settings.deadlock,
+            threads=settings.workers or choose_threads(session.limits.max_memory),
+            all_cores=settings.workers is None,
+            save=self._choose_checkpoint_folder(),
+            resume=settings.recover,
+            disk=True,
+            disk_parent=settings.metadir,
+            audit=Budget(),
+            progress=self._report_progress,
+        )
+        self._started = time.monotonic()
+        self._has_counted_initial = False
+        self._has_continued = False
+
+    def run(self) -> int:
+        """Returns the exit code. Raises what `check` does."""
+        session = self.session
+        threads = self.options.threads
+        workers = f"{threads} worker{'' if threads == 1 else 's'}"
+        self.writer.write(
+            Code.MODE_SEARCH, f"Running breadth-first search Model-Checking with {workers}."
+        )
+        with loading_within(session.limits, session.end):
+            model = session.load_for_search(self.options)
+        if self.settings.recover:
+            text = f"Starting recovery from checkpoint {self.settings.recover}"
+            self.writer.write(Code.RECOVERY_START, text)
+        else:
+            self.writer.write(Code.COMPUTING_INITIAL, "Computing initial states...")
+        session.held = []
+        result, report = self._search(model)
+        while self.settings.continues and report.failure and report.failure.kind in CONTINUABLE:
+            session.write_failure(report.failure)
+            model = self._continue(model, TlaConclusion(result, report.failure))
+            result, report = self._search(model)
+        return self._conclude(result, report)
+
+    def _search(self, model: TlaModel) -> tuple[Result, TlaReport]:
+        try:
+            result = check_model(model, self.options, self.session.end)
+        except UsageError as error:
+            if self.options.save is None:
+                raise
+            self.writer.write_warning(f"No checkpoints are made: {error.text}")
+            self.options = replace(self.options, save=None)
+            return self._search(model)
+        self.session.result = result
+        report = cast(TlaReport, make_report(result))
+        if not (report.failure and is_initial(report.failure)):
+            self._write_initial()
+        if self.options.save and (report.failure or result.stopped_by is None):
+            self._remove_checkpoint(Path(self.options.save))
+        return result, report
+
+    def _continue(self, model: TlaModel, conclusion: TlaConclusion) -> TlaModel:
+        """The model without the violated property."""
+        self._has_continued = True
+        self.options = replace(self.options, save=None, resume=None)
+        model = model.drop_failure(conclusion)
+        self.session.opened = model.opened
+        context = model.opened.evaluator.context
+        context.options = replace(context.options, quiet=False)
+        return model
+
+    # ── checkpoints ──
+
+    def _choose_checkpoint_folder(self) -> Path | None:
+        if not self.settings.checkpoint_minutes or self.settings.recover:
+            return None
+        parent = self.settings.metadir or Path("states")
+        milliseconds = time.time_ns() // 10**6 % 1000
+        return parent / f"{time.strftime('%y-%m-%d-%H-%M-%S')}.{milliseconds:03}"
+
+    def _remove_checkpoint(self, folder: Path) -> None:
+        shutil.rmtree(folder, ignore_errors=True)
+        if self.settings.metadir is None:
+            with suppress(OSError):  # it has other checkpoints
+                folder.parent.rmdir()
+
+    def _write_checkpoint(self, folder: str) -> None:
+        self.writer.write(Code.CHECKPOINT_START, f"Checkpointing of run {folder}")
+        self.writer.write(Code.CHECKPOINT_END, f"Checkpointing completed at ({format_now()})")
+
+    # ── messages ──
+
+    def _write_initial(self) -> None:
+        statistics = self.session.evaluator.statistics
+        if not (self._has_counted_initial or self.settings.recover):
+            self.session.write_initial(statistics.initial, statistics.distinct_initial)
+        self._has_counted_initial = True
+        self.session.release_output()
+
+    def _report_progress(self, progress: Progress) -> None:
+        statistics = self.session.evaluator.statistics
+        if progress.transitions:
+            self._write_initial()
+        if self._has_counted_initial and self.session.is_progress_due():
+            generated = statistics.initial + progress.transitions
+            self._write_progress(progress.depth + 2, generated, progress.distinct)
+
+    def _write_progress(
+        self, depth: int, generated: int, distinct: int, rates: bool = True
+    ) -> None:
+        minutes = (time.monotonic() - self._started) / 60
+        counts = [f"{generated:,} states generated", f"{distinct:,} distinct states found"]
+        if rates:
+            counts[0] += f" ({int(generated / minutes):,} s/min)"
+            counts[1] += f" ({int(distinct / minutes):,} ds/min)"
+        counts.append(f"{self.session.evaluator.statistics.queue:,} states left on queue")
+        text = f"Progress({depth}) at {format_now()}: {', '.join(counts)}."
+        self.writer.write(Code.PROGRESS, text)
+
+    def _conclude(self, result: Result, report: TlaReport) -> int:
+        writer = self.writer
+        failure = report.failure
+        generated = result.generated_states or 0
+        distinct = result.distinct_states
+        depth = result.depth + 1 if distinct else 0
+        has_temporal = bool(report.model.temporal_properties) and result.stopped_by is None
+        if has_temporal:
+            self._write_progress(depth, generated, distinct, rates=False)
+            space = f"the complete state space with {distinct} total distinct states"
+            text = f"Checking temporal properties for {space} at ({format_now()})"
+            writer.write(Code.CHECKING_TEMPORAL, text)
+        for caveat in report.caveats:
+            writer.write_warning(caveat)
+        status = self._write_findings(result, failure)
+        if has_temporal:
+            text = f"Finished checking temporal properties in 00s at {format_now()}"
+            writer.write(Code.TEMPORAL_CHECKED, text)
+        if result.verdict is Verdict.HOLDS and self._has_continued:
+            writer.write(Code.GENERAL, CONTINUED)
+        elif result.verdict is Verdict.HOLDS:
+            self.session.verdict = "holds"
+            writer.write(Code.SUCCESS, SUCCESS)
+        if failure and is_initial(failure) and status != Status.EVALUATION:
+            return status
+        statistics = self.session.evaluator.statistics
+        if failure and failure.formula in report.model.invariants:
+            statistics.queue = max(0, statistics.queue - 1)  # TLC has not queued the last state
+        if writer.tool:
+            self._write_progress(depth, generated, distinct)
+        counts = f"{generated} states generated, {distinct} distinct states found"
+        writer.write(Code.COUNTS, f"{counts}, {statistics.queue} states left on queue.")
+        writer.write(Code.DEPTH, f"The depth of the complete state graph search is {depth}.")
+        return status
+
+    def _write_findings(self, result: Result, failure: Failure | None) -> int:
+        session = self.session
+        status: int = Status.SUCCESS
+        if result.stopped_by not in (None, "event"):
+            status = self._write_stop(result)
+        if failure:
+            status = session.write_failure(failure)
+            if failure.kind not in ("error", "postcondition"):
+                session.check_postconditions(failure)  # it does not change the exit code
+        elif result.stopped_by == "time":
+            status = session.check_postconditions(None)
+        elif result.verdict is not Verdict.HOLDS and result.stopped_by in (None, "event"):
+            status = session.write_stop("an error", result.message)
+        return status
+
+    def _write_stop(self, result: Result) -> int:
+        assert result.stopped_by
+        flag, _, rest = result.message.partition(" ")
+        if flag != "--resume":
+            return self.session.write_stop(result.stopped_by, result.message)
+        folder = rest.removesuffix(" continues the search")
+        self._write_checkpoint(folder)
+        return self.session.write_stop(result.stopped_by, f"-recover {folder} continues it.")

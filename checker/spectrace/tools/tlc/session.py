@@ -1,0 +1,198 @@
+"""What a search and a simulation share: loading the model, its output, and reporting a failure."""
+
+from __future__ import annotations
+
+import os
+import time
+from collections.abc import Callable
+from dataclasses import replace
+from pathlib import Path
+from typing import Any
+
+from spectrace.base.errors import SpecErrors, UsageError
+from spectrace.base.limits import Limits
+from spectrace.checking.options import find_end
+from spectrace.checking.tla.loader import TlaLoader
+from spectrace.checking.tla.search import check_postconditions
+from spectrace.engines.results import Result
+from spectrace.models.loading.tla import OpenModel
+from spectrace.models.loading.tla_options import find_tla_options
+from spectrace.report.text.verdicts import STOPS
+from spectrace.tla.replay import Failure, rehearse
+from spectrace.tla.semantics.evaluator import Evaluator
+from spectrace.tools.tlc import failures
+from spectrace.tools.tlc.failures import Outcome, Status
+from spectrace.tools.tlc.flags import Settings
+from spectrace.tools.tlc.layout import wrap_values
+from spectrace.tools.tlc.messages import Code, MessageWriter, format_now
+from spectrace.tools.tlc.traces import TracePrinter, name_module
+
+INTERRUPTED = 130
+PLANNED_STOPS = ("time", "exit")  # TLC ends with 0 after these
+FIRST_PROGRESS_SECONDS = 3
+
+
+class Session(TlaLoader):
+    """One run. As a loader, it writes what TLC does until it checks the assumptions.
+
+    print_line: gets the output of the spec.
+    """
+
+    def __init__(
+        self, settings: Settings, writer: MessageWriter, print_line: Callable[[str], None]
+    ) -> None:
+        self.settings = settings
+        self.writer = writer
+        self.limits = Limits(max_memory=_limit_memory(settings), time_limit=settings.time_limit)
+        self.end = find_end(self.limits)
+        self.opened: OpenModel | None = None
+        self.result: Result | None = None
+        """That of the last search, or of the simulation."""
+        self.verdict = "error"
+        self.configuration: dict[str, Any] = {}
+        """What `TLCGet("config")` says of the command line."""
+        self.held: list[str] | None = None
+        """The output of the spec that waits for the message on the initial states."""
+        self._print_line = print_line
+        self._next_progress = time.monotonic() + FIRST_PROGRESS_SECONDS
+        folders = [Path(), *settings.library, *settings.class_path]
+        paths = (folder / settings.module for folder in folders)
+        module = next(filter(os.path.isfile, paths), settings.module)
+        options = find_tla_options(module, config=settings.config, library=folders)
+        assert options
+        super().__init__(
+            replace(
+                options,
+                allow_writes=True,
+                on_print=self._print,
+                invariants=tuple(settings.invariants),
+                postconditions=tuple(settings.postconditions),
+            )
+        )
+
+    @property
+    def evaluator(self) -> Evaluator:
+        assert self.opened
+        return self.opened.evaluator
+
+    # ── loading ──
+
+    def open_model(self, **settings: Any) -> OpenModel:
+        writer = self.writer
+        if writer.tool:
+            writer.write(Code.SANY_START, "Starting SANY...")
+        try:
+            self.opened = opened = super().open_model(**settings)
+            modules = [source for source in opened.model.sources if source.name.endswith(".tla")]
+            for source in modules:
+                writer.emit(f"Parsing file {os.path.abspath(source.name)}")
+            for source in reversed(modules):
+                writer.emit(f"Semantic processing of module {name_module(source)}")
+        except SpecErrors as error:
+            if failures.is_in_module(error.diagnostics[0]):
+                writer.emit(error.render())
+            raise
+        finally:
+            if writer.tool:
+                writer.write(Code.SANY_END, "SANY finished.")
+            writer.write(Code.STARTING, f"Starting... ({format_now()})")
+        opened.evaluator.context.registers.update(self.settings.properties)
+        opened.evaluator.statistics.configuration = self.configuration
+        for warning in opened.model.warnings:
+            writer.write_warning(warning)
+        return opened
+
+    def describe_exception(self, error: Exception) -> Outcome:
+        if isinstance(error, SpecErrors):
+            if not failures.is_in_module(error.diagnostics[0]):
+                return failures.describe_configuration(error.diagnostics[0])
+            message = failures.make_error(
+                Code.PARSING_FAILED, "Parsing or semantic analysis failed."
+            )
+            return Outcome(Status.MODULE, [message])
+        assumptions = self.opened.model.assumptions if self.opened else ()
+        outcome = failures.describe_exception(error, assumptions)
+        module = self.options.module
+        has_config = os.path.exists(self.options.config or module.with_suffix(".cfg"))
+        if isinstance(error, UsageError) and has_config and not os.path.isfile(module):
+            return outcome._replace(exit=Status.MODULE)
+        return outcome
+
+    # ── output ──
+
+    def _print(self, line: str) -> None:
+        line = wrap_values(line, self.settings.width)
+        if self.held is None:
+            self._print_line(line)
+        else:
+            self.held.append(line)
+
+    def release_output(self) -> None:
+        held = self.held or []
+        self.held = None
+        for line in held:
+            self._print_line(line)
+
+    def write_initial(self, generated: int, distinct: int) -> None:
+        plural = "" if generated == 1 else "s"
+        code = Code.INITIAL_DISTINCT
+        counts = f"{distinct} distinct state{plural} generated"
+        if generated != distinct:
+            code = Code.INITIAL_WITH_DUPLICATES
+            counts = f"{generated} state{plural} generated, with {distinct} of them distinct"
+        self.writer.write(code, f"Finished computing initial states: {counts} at {format_now()}.")
+
+    def is_progress_due(self) -> bool:
+        now = time.monotonic()
+        if now < self._next_progress:
+            return False
+        self._next_progress = now + self.settings.progress_seconds
+        return True
+
+    # ── the end ──
+
+    def write_outcome(self, outcome: Outcome) -> int:
+        self.release_output()
+        for message in outcome.messages:
+            self.writer.write(*message)
+        return outcome.exit
+
+    def write_failure(self, failure: Failure) -> int:
+        """Returns its exit code."""
+        self.verdict = "spec_fault" if failure.error else "violated"
+        if failure.kind == "deadlock":
+            self.verdict = "deadlock"
+        with rehearse(self.evaluator):
+            printer = TracePrinter(self.evaluator, self.settings)
+            outcome = failures.describe_failure(failure, printer)
+        return self.write_outcome(outcome)
+
+    def write_stop(self, cause: str, remark: str = "") -> int:
+        """Says that there is no verdict, and returns the exit code."""
+        self.release_output()
+        if self.verdict == "error":
+            self.verdict = "unknown"
+        text = f"The run was cut short by {STOPS.get(cause, cause)}, and is not exhaustive."
+        text += f"\n{remark}" if remark else ""
+        if cause in (*PLANNED_STOPS, "interrupt"):
+            self.writer.write(Code.GENERAL, text)
+            return INTERRUPTED if cause == "interrupt" else Status.SUCCESS
+        self.writer.write_error(Code.GENERAL, text)
+        return Status.ERROR
+
+    def check_postconditions(self, found: Failure | None) -> int:
+        """Evaluates them where `check` does not: after a violation, a limit or a simulation."""
+        context = self.evaluator.context
+        context.options = replace(context.options, quiet=False)
+        context.counterexample = found.behaviour.states if found and found.behaviour else []
+        failure = check_postconditions(self.evaluator)
+        return self.write_failure(failure) if failure else Status.SUCCESS
+
+
+def _limit_memory(settings: Settings) -> int | None:
+    """A JVM takes a limit that is more than the machine has."""
+    if settings.max_memory is None:
+        return None
+    from spectrace.engines.native.searching.memory import available_memory
+
+    return settings.max_memory if settings.max_memory < available_memory() else None

@@ -1,0 +1,131 @@
+"""Random walks, with the messages of TLC's `-simulate` and `-generate`."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from typing import Any, cast
+
+from spectrace.base.arguments import MAX_COUNT, choose_seed
+from spectrace.base.cores import count_cores
+from spectrace.base.spec_files import write
+from spectrace.checking.options import loading_within
+from spectrace.checking.simulation import walk_model
+from spectrace.checking.simulation_result import Simulation
+from spectrace.checking.walk_options import NO_START, SWARM_DEPTH, WalkOptions
+from spectrace.report.tla.check import TlaReport
+from spectrace.report.tla.traces import ShownBehaviour
+from spectrace.tla.replay import rehearse
+from spectrace.tools.tlc.failures import Status, is_initial
+from spectrace.tools.tlc.messages import Code, format_now
+from spectrace.tools.tlc.session import Session
+from spectrace.tools.tlc.traces import TracePrinter
+
+
+class Walks:
+    def __init__(self, session: Session) -> None:
+        self.session = session
+        self.settings = settings = session.settings
+        self.writer = session.writer
+        self.seed = choose_seed(settings.seed)
+        self.workers = settings.workers or count_cores()
+        traces = None if settings.traces is None else settings.traces * self.workers
+        self.options = WalkOptions(
+            self.seed % 2**64,
+            traces=traces if traces is not None and traces < MAX_COUNT else None,
+            depth=SWARM_DEPTH if settings.depth < 0 else settings.depth,
+            deadlock=settings.deadlock,
+            limits=session.limits,
+            swarm=False,
+            progress=self._report_progress,
+        )
+
+    def run(self) -> int:
+        """Returns the exit code. Raises what `simulate` does."""
+        session = self.session
+        text = f"Running Random Simulation with seed {self.seed} with 1 worker."
+        self.writer.write(Code.MODE_SIMULATION, text)
+        session.configuration = self._describe()
+        with loading_within(session.limits, session.end):
+            model = session.load_for_walks(self.options)
+        session.held = []
+        simulation = walk_model(model, self.options, True, session.end)
+        session.result = simulation.result
+        return self._conclude(simulation)
+
+    def _describe(self) -> dict[str, Any]:
+        """For `TLCGet("config")`."""
+        traces = self.options.traces
+        return {
+            "mode": self.settings.mode,
+            "depth": min(self.settings.depth, 2**31 - 1),
+            "traces": -1 if traces is None else min(traces, 2**31 - 1),
+            "seed": str(self.seed),
+        }
+
+    def _write_initial(self) -> None:
+        if self.session.held is not None:
+            count = self.session.evaluator.statistics.distinct_initial
+            self.session.write_initial(count, count)
+            self.session.release_output()
+
+    def _report_progress(self, walks: int, steps: int) -> None:
+        self._write_initial()
+        if self.session.is_progress_due():
+            self._write_progress(walks, steps)
+
+    def _write_progress(self, walks: int, steps: int) -> None:
+        states = walks + steps
+        text = f"Progress: {states} states checked, {walks} traces generated"
+        text += f" (trace length: mean={round(states / max(walks, 1))})"
+        if self.writer.tool:
+            text = f"Progress({walks}) at {format_now()}: {states} states generated, "
+            text += "-1 distinct states found, -1 states left on queue."
+        self.writer.write(Code.SIMULATION_PROGRESS, text)
+
+    def _conclude(self, simulation: Simulation) -> int:
+        session = self.session
+        result = simulation.result
+        failure = cast(TlaReport, simulation.report).failure
+        if failure and is_initial(failure):
+            return session.write_failure(failure)
+        if result.message == NO_START:
+            text = "There is no state satisfying the initial state predicate."
+            self.writer.write_error(Code.NO_INITIAL_STATE, text)
+            return Status.ERROR
+        self._write_initial()
+        statistics = session.evaluator.statistics
+        walks = statistics.traces = max(statistics.traces, len(simulation.traces))
+        statistics.generated = walks + result.transitions
+        session.verdict = "nothing_found"
+        status: int = Status.SUCCESS
+        if failure:
+            status = session.write_failure(failure)
+        elif result.stopped_by or self.options.traces is None:
+            is_exit = session.evaluator.context.exit_requested
+            status = session.write_stop(result.stopped_by or ("exit" if is_exit else "time"))
+        if result.stopped_by != "interrupt":
+            self._write_files(simulation)
+            status = max(status, session.check_postconditions(failure))
+        self._write_progress(walks, result.transitions)
+        text = f"The number of states generated: {statistics.generated}\n"
+        self.writer.write(
+            Code.SIMULATION_COUNTS, f"{text}Simulation using seed {self.seed} and aril 0"
+        )
+        return status
+
+    def _write_files(self, simulation: Simulation) -> None:
+        """Writes each behaviour as a module. The names have the numbers of a worker and a walk."""
+        prefix = self.settings.trace_prefix
+        if prefix is None:
+            return
+        evaluator = self.session.evaluator
+        printer = TracePrinter(evaluator, self.settings)
+        for number, trace in enumerate(simulation.traces):
+            name = f"{prefix}_{number % self.workers}_{number // self.workers}"
+            behaviour = cast(ShownBehaviour, trace.drawer).behaviour
+            with rehearse(evaluator):
+                labels = printer.list_labels(behaviour)
+            text = f"---------------- MODULE {name} -----------------\n"
+            for index, (label, state) in enumerate(zip(labels, behaviour.states, strict=True), 1):
+                text += f"\\* {label}\nSTATE_{index} == \n{printer.format_state(state)}\n\n"
+            write(Path(name), f"{text}{'=' * 49}\n")
