@@ -14,8 +14,9 @@ from typing import TYPE_CHECKING, Literal
 from spectrace.base import arguments
 from spectrace.base.cores import choose_threads
 from spectrace.base.deadline import MemoryLimitExceeded, TimeLimitExceeded
-from spectrace.base.errors import AuditError
+from spectrace.base.errors import AuditError, UsageError
 from spectrace.base.limits import Limits
+from spectrace.base.spec_files import is_tla
 from spectrace.checking.auditing.budget import parse_budget
 from spectrace.checking.loading import choose_loader
 from spectrace.checking.options import SearchOptions, find_end, loading_within
@@ -60,6 +61,7 @@ def check(
     library: str | Path | Sequence[str | Path] = (),
     allow_writes: bool = False,
     on_print: Callable[[str], None] | None = None,
+    depth_first: bool = False,
 ) -> Result:
     """Explores every reachable state of an instance.
 
@@ -99,6 +101,8 @@ def check(
     - library: For TLA+, folders with further modules.
     - allow_writes: Let a TLA+ module write files.
     - on_print: Called with each line that a TLA+ module prints.
+    - depth_first: For TLA+, expand the newest state first, with the reference evaluator. A trace
+      spec then reaches the end of its log sooner; a counterexample need not be a shortest one.
 
     Raises what `bind` does, UnsupportedError if the engine cannot represent the instance, and
     AuditError if the reference interpreter refutes the verdict.
@@ -109,6 +113,9 @@ def check(
     started = time.perf_counter()
     arguments.check_numbers(0, max_states=max_states, max_depth=max_depth, max_memory=max_memory)
     arguments.check_numbers(1, threads=threads)
+    if depth_first:
+        _validate_depth_first(spec, engine == "compiled" or bool(save or resume))
+        engine = "python"
     options = SearchOptions(
         Limits(max_states, max_depth, max_memory, time_limit),
         symmetry=symmetry,
@@ -130,6 +137,7 @@ def check(
         swarm=swarm,
         seed=seed,
         progress=progress,
+        depth_first=depth_first,
     )
     loader = choose_loader(
         spec,
@@ -167,6 +175,13 @@ def check(
         raise
     result.total = time.perf_counter() - started
     return result
+
+
+def _validate_depth_first(spec: object, needs_machine_code: bool) -> None:
+    if not is_tla(spec):
+        raise UsageError("--depth-first is only for TLA+ modules, which end in .tla")
+    if needs_machine_code:
+        raise UsageError("--depth-first does not work with --engine compiled, --save or --resume")
 
 
 def _report_limit(limit: Exception, _: Result) -> CommandResult:

@@ -70,6 +70,9 @@ class SearchOptions:
 
     progress: Callable[[Progress], None] | None = None
 
+    depth_first: bool = False
+    """Only for TLA+, and with the engine "python"."""
+
     def flags(self) -> list[str]:
         """The flags of `spectrace check` that repeat this search."""
         switches = {
@@ -77,6 +80,7 @@ class SearchOptions:
             "--reduce": self.reduce,
             "--no-deadlock": not self.deadlock,
             "--all": self.every,
+            "--depth-first": self.depth_first,
         }
         values = {
             "--threads": self.threads if self.threads > 1 else None,

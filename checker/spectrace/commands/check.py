@@ -35,6 +35,9 @@ def command(
         ),
     ] = False,
     no_deadlock: options.NoDeadlock = False,
+    depth_first: Annotated[
+        bool, Option("--depth-first", help="TLA+: expand the newest state first, for trace specs.")
+    ] = False,
     threads: Annotated[
         int | None,
         Option(
@@ -164,6 +167,7 @@ def command(
             config=config,
             library=library or (),
             allow_writes=allow_writes,
+            depth_first=depth_first,
             on_print=options.make_printer(aside=json or brief or str(html) == "-"),
         ),
         json,

@@ -285,6 +285,8 @@ class Result(LazilyReported):
     """After `check`, it is there only if walks have found the counterexample, which is then not
     known to be shortest.
     """
+    depth_first: bool = field(default=False, repr=False)
+    """Was the search depth first? Then `depth` and the counterexample need not be the least."""
 
     def __str__(self) -> str:
         return super().__str__() if self.reporter else repr(self)

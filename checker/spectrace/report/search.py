@@ -209,7 +209,8 @@ class SearchReport(CommandResult, ABC):
                 checked = f"checked: {self.format_checked(by_name=False)}"
             yield checked
         if result.verdict is Verdict.UNKNOWN and result.stopped_by:
-            yield f"no violation in {self.format_states()} to depth {result.depth}"
+            depth = "" if result.depth_first else f" to depth {result.depth}"
+            yield f"no violation in {self.format_states()}{depth}"
             if result.message:
                 yield result.message
             estimate = forecast(result.levels, result.bytes_per_state)

@@ -31,17 +31,19 @@ class ModelGraph(StateGraph, Protocol):
 class EvaluatedGraph(ABC):
     """A graph whose atoms the reference evaluator gives, with the `TLCGet` of TLC's search.
 
-    parents, levels: as in `TlaSearchResult`.
+    parents: as in `TlaSearchResult`.
     """
 
     ends: Array
     targets: Array
     initial: Array
 
-    def __init__(self, translator: Translator, parents: list[int], levels: list[int]) -> None:
+    def __init__(self, translator: Translator, parents: list[int]) -> None:
         self.translator = translator
-        self._parents = parents
-        self._level_ends = list(accumulate(levels))
+        self._sorted_parents = sorted(parents)
+        self._levels: list[int] = []
+        for parent in parents:
+            self._levels.append(1 if parent < 0 else self._levels[parent] + 1)
 
     @abstractmethod
     def _read_state(self, number: int) -> State: ...
@@ -55,8 +57,8 @@ class EvaluatedGraph(ABC):
         Trace specs ask for the length of the queue in a temporal property.
         """
         evaluator = self.translator.evaluator
-        evaluator.level = bisect_right(self._level_ends, number) + 1
-        evaluator.statistics.distinct = bisect_right(self._parents, number)
+        evaluator.level = self._levels[number]
+        evaluator.statistics.distinct = bisect_right(self._sorted_parents, number)
         evaluator.statistics.queue = evaluator.statistics.distinct - number - 1
         return self._read_state(number)
 
@@ -76,7 +78,7 @@ class ReferenceGraph(EvaluatedGraph):
     """The graph of a reference search with `keep_graph`."""
 
     def __init__(self, searched: TlaSearchResult, translator: Translator) -> None:
-        super().__init__(translator, searched.parents, searched.levels)
+        super().__init__(translator, searched.parents)
         self._states = searched.states
         edges = [
             dict.fromkeys((target, step.state) for target, step in steps if step.state != state)
@@ -97,8 +99,8 @@ class ReferenceGraph(EvaluatedGraph):
 class MixedGraph(EvaluatedGraph):
     """The graph of a native search with one thread. Only atoms with effects are not compiled."""
 
-    def __init__(self, native: TlaGraph, translator: Translator, levels: list[int]) -> None:
-        super().__init__(translator, native.list_parents(), levels)
+    def __init__(self, native: TlaGraph, translator: Translator) -> None:
+        super().__init__(translator, native.list_parents())
         self._native = native
         self.ends = native.ends
         self.targets = native.targets

@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING
 from spectrace.checking.interface import CheckedModel, Discovery, SwarmFailure
 from spectrace.checking.options import SearchOptions
 from spectrace.checking.tla.conclusion import TlaConclusion
+from spectrace.checking.tla.periodic import PeriodicCheck
 from spectrace.checking.tla.search import ModelSearch, complete_search
 from spectrace.checking.walk_options import WalkOptions
 from spectrace.engines.results import Result, Trace, Verdict
@@ -51,7 +52,12 @@ class TlaModel(CheckedModel[TlaConclusion]):
     # ── search ──
 
     def search(self, options: SearchOptions, end: float | None) -> TlaConclusion:
-        return ModelSearch(self.opened, options, end).run()
+        def run(options: SearchOptions) -> TlaConclusion:
+            return ModelSearch(self.opened, options, end).run()
+
+        if self.opened.model.periodic is None:
+            return run(options)
+        return PeriodicCheck(self.opened.evaluator).accompany(run, options)
 
     def complete(
         self, conclusion: TlaConclusion, options: SearchOptions, end: float | None

@@ -141,6 +141,7 @@ class ModelSearch:
             max_depth=limits.max_depth,
             progress=self.options.progress,
             keep_graph=bool(self.model.temporal_properties),
+            depth_first=self.options.depth_first,
         )
         conclusion = TlaConclusion(Result(Verdict.UNKNOWN, generated_states=0, engine="python"))
         started = time.perf_counter()
@@ -168,6 +169,8 @@ class ModelSearch:
             fired={action.name: found.fired[action.name] for action in self.model.actions},
             levels=found.levels[:-1] if found.stopped_by else found.levels,
         )
+        if self.options.depth_first:
+            conclusion.result = conclusion.result.with_(depth_first=True, levels=[])
         if found.outcome == "complete" and self.model.constraints:
             conclusion.result.excluded = self._count_excluded(found)
         if found.outcome in ("complete", "limit"):

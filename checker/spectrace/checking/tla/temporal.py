@@ -289,7 +289,7 @@ class _TemporalCheck:
             searched = self._explore_natively(1)
         assert searched.search
         graph = searched.build_graph(translator.state_terms, translator.action_terms)
-        return MixedGraph(graph, translator, searched.search.level_sizes) if has_effects else graph
+        return MixedGraph(graph, translator) if has_effects else graph
 
     def _explore_natively(self, threads: int) -> TlaExploration:
         from spectrace.engines.native.tla.run import TlaExploration

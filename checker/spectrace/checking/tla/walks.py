@@ -15,6 +15,7 @@ from spectrace.base.errors import Disagreement
 from spectrace.checking.reference_walks import Move, ReferenceWalker
 from spectrace.checking.simulation_result import Walks
 from spectrace.checking.tla.conclusion import TlaConclusion
+from spectrace.checking.tla.periodic import PeriodicCheck
 from spectrace.checking.walk_options import WalkOptions
 from spectrace.engines.results import Trace
 from spectrace.report.tla.traces import ShownBehaviour
@@ -31,7 +32,7 @@ Walked = tuple[TlaConclusion, Sequence[Trace]]
 
 def walk_natively(inspector: Inspector, options: WalkOptions, end: float | None) -> Walked | None:
     """None if the model needs the reference evaluator. Raises AuditError."""
-    if not _can_compile(inspector):
+    if inspector.model.periodic or not _can_compile(inspector):
         return None
     from spectrace.checking.tla.native_walks import ModelWalks, NotCompilable
     from spectrace.engines.native.swarm.crew import Pace
@@ -87,6 +88,7 @@ class TlaWalker(ReferenceWalker[Behaviour, Failure]):
     def __init__(self, inspector: Inspector, options: WalkOptions) -> None:
         super().__init__((action.name for action in inspector.model.actions), options)
         self.inspector = inspector
+        self._periodic = PeriodicCheck(inspector.evaluator)
 
     @cached_property
     def _initial(self) -> list[State]:
@@ -114,4 +116,5 @@ class TlaWalker(ReferenceWalker[Behaviour, Failure]):
         return moves, expansion.failure
 
     def is_exit_requested(self) -> bool:
-        return self.inspector.evaluator.context.exit_requested
+        self._periodic.evaluate_if_due()
+        return self.inspector.evaluator.context.exit_requested or self._periodic.is_exit_requested

@@ -1,9 +1,9 @@
-"""Breadth-first search of a TLA+ model with the reference evaluator, in TLC's order."""
+"""Searches a TLA+ model with the reference evaluator, in TLC's order."""
 
 from __future__ import annotations
 
 import time
-from collections import Counter
+from collections import Counter, deque
 from collections.abc import Callable, Hashable, Iterable
 from dataclasses import dataclass, field
 
@@ -36,6 +36,8 @@ class TlaSearchOptions:
     """Record the edges."""
     progress: Callable[[Progress], None] | None = None
     """Called a few times a second."""
+    depth_first: bool = False
+    """Always expand the state that was found last, as TLC does with its `StateDeque`."""
 
 
 @dataclass
@@ -49,7 +51,7 @@ class TlaSearchResult:
     """The formula that is false, or whose evaluation has failed."""
     error: EvaluationError | None = None
     trace: list[Step] = field(default_factory=list)
-    """A shortest behaviour to the violation. Empty for an error in the initial predicate."""
+    """A behaviour to the violation. Empty for an error in the initial predicate."""
     generated: int = 0
     """TLC's "states generated": initial states and steps, with duplicates."""
     initial_generated: int = 0
@@ -58,9 +60,9 @@ class TlaSearchResult:
     fired: Counter[str] = field(default_factory=Counter)
     """The number of steps of each action."""
     levels: list[int] = field(default_factory=list)
-    """The number of distinct states at each depth."""
+    """The number of distinct states that were found at each depth."""
     states: list[State] = field(default_factory=list)
-    """In the order in which they were found."""
+    """In the order in which they are expanded."""
     parents: list[int] = field(default_factory=list)
     """The state from which each was first reached; -1 for an initial state."""
     edges: list[list[tuple[int, Step]]] = field(default_factory=list)
@@ -77,7 +79,7 @@ class TlaSearchResult:
 
     @property
     def initial(self) -> list[int]:
-        return list(range(self.levels[0])) if self.levels else []
+        return [number for number, parent in enumerate(self.parents) if parent < 0]
 
 
 def search(evaluator: Evaluator, options: TlaSearchOptions | None = None) -> TlaSearchResult:
@@ -98,6 +100,9 @@ class _Search:
         self.result = TlaSearchResult()
         self.numbers: dict[Hashable, int] = {}
         self.arrivals: list[Step] = []  # the step that first reached each state
+        self.queue: deque[int] = deque()  # the states that are not expanded yet
+        self.depths: list[int] = []  # of each state
+        self.expanded: list[int] = []  # only of a depth-first search
         self.source = -1  # the state that is being expanded
         self.depth = -1  # its depth
         self.step: Step | None = None  # the step from it that is being checked
@@ -125,6 +130,8 @@ class _Search:
             self.context.counterexample = [step.state for step in result.trace]
         self.context.behaviour = None
         self._update_statistics()
+        if self.options.depth_first:
+            self._renumber()
         return result
 
     def _explore(self) -> None:
@@ -133,16 +140,25 @@ class _Search:
             result.initial_generated += 1
             self._visit(Step(state))
         self.context.statistics.distinct_initial = result.distinct
-        start = 0
-        while start < len(result.states):
-            self.depth += 1
+        while self.queue:
+            self.depth = self.depths[self.queue[0]]
             if self.depth == self.options.max_depth:
                 self._stop_at_limit("depth")
-            end = len(result.states)
-            for source in range(start, end):
-                self._expand(source)
-                self._report(end - source - 1)
-            start = end
+            if self.options.depth_first:
+                self.expanded.append(self.queue[0])
+            self._expand(self.queue.popleft())
+            self._report()
+
+    def _renumber(self) -> None:
+        """Numbers the states in the order of expansion, as a breadth-first search does itself."""
+        result = self.result
+        order = list(dict.fromkeys([*self.expanded, *self.queue, *range(len(result.parents))]))
+        numbers = {old: new for new, old in enumerate(order)}
+        result.states = [result.states[old] for old in order]
+        result.parents = [numbers.get(result.parents[old], -1) for old in order]
+        result.edges = [
+            [(numbers[old], step) for old, step in row if old in numbers] for row in result.edges
+        ]
 
     def _expand(self, source: int) -> None:
         result = self.result
@@ -206,7 +222,12 @@ class _Search:
         self.arrivals.append(step)
         if len(result.levels) == self.depth + 1:
             result.levels.append(0)
-        result.levels[-1] += 1
+        result.levels[self.depth + 1] += 1
+        self.depths.append(self.depth + 1)
+        if self.options.depth_first:
+            self.queue.appendleft(number)
+        else:
+            self.queue.append(number)
         return True
 
     def _all_hold(self, formulas: Iterable[Formula], *states: State) -> bool:
@@ -244,7 +265,7 @@ class _Search:
         statistics.generated = self.result.generated
         statistics.distinct = self.result.distinct
         statistics.initial = self.result.initial_generated
-        statistics.queue = self.result.distinct - self.source - 1
+        statistics.queue = len(self.queue)
         statistics.diameter = len(self.result.levels)
 
     def _stop_at_limit(self, limit: str) -> None:
@@ -252,11 +273,16 @@ class _Search:
         self.result.stopped_by = limit
         raise _Stop
 
-    def _report(self, frontier: int) -> None:
+    def _report(self) -> None:
         if self.options.progress is None or time.monotonic() - self.reported < _PROGRESS_SECONDS:
             return
         self.reported = time.monotonic()
         result = self.result
+        frontier = len(self.queue)
+        levels: tuple[int, ...] = ()
+        if not self.options.depth_first:
+            levels = tuple(result.levels[: self.depth + 1])
+            frontier -= sum(result.levels[self.depth + 1 :])
         self.options.progress(
             Progress(
                 distinct=result.distinct,
@@ -265,6 +291,6 @@ class _Search:
                 depth=self.depth,
                 seconds=self.reported - self.started,
                 memory=memory_in_use(),
-                levels=tuple(result.levels[: self.depth + 1]),
+                levels=levels,
             )
         )

@@ -16,7 +16,7 @@ from spectrace.tla.semantics.evaluator import Evaluator
 from spectrace.tla.semantics.model import Formula, Model
 from spectrace.tla.semantics.printing import show_briefly
 from spectrace.tla.semantics.terms import Location, Term
-from spectrace.tla.semantics.values import TRUE
+from spectrace.tla.semantics.values import FALSE, TRUE
 
 MAX_PRINTED = 1_000  # lines of output that a result keeps
 
@@ -77,15 +77,32 @@ class OpenModel:
                 raise _locate(BindError(message, hint=hint), condition.location)
 
 
+def check_periodic(evaluator: Evaluator) -> None:
+    """Raises AssumptionFails. As in TLC, every value but FALSE passes."""
+    formula = evaluator.model.periodic
+    assert formula
+    name = f"the _PERIODIC formula {formula.name}"
+    try:
+        value = evaluator.evaluate(formula.term)
+    except EvaluationError as error:
+        raise _describe_undefined(name, formula, error) from None
+    if value is FALSE:
+        raise _locate(AssumptionFails(f"{name} is false"), formula.location)
+
+
+def _describe_undefined(name: str, formula: Formula, error: EvaluationError) -> BindError:
+    reject_unsupported(error)
+    failure = UndefinedAssumption(f"{name} cannot be evaluated: {error.text}", hint=error.hint)
+    return _locate(failure, [*error.locations, formula.location][0])
+
+
 def _check_assumption(model: Model, evaluator: Evaluator, assumption: Formula) -> None:
     name = f"the assumption {assumption.name}" if assumption.name else "an assumption"
     try:
         if evaluator.holds(assumption.term):
             return
     except EvaluationError as error:
-        reject_unsupported(error)
-        failure = UndefinedAssumption(f"{name} cannot be evaluated: {error.text}", hint=error.hint)
-        raise _locate(failure, [*error.locations, assumption.location][0]) from None
+        raise _describe_undefined(name, assumption, error) from None
     explainer = TlaExplainer(model, silence(evaluator))
     reason = explainer.explain(replace(assumption, name=""), Scope())
     *_, leaf = reason.leaves()

@@ -60,7 +60,7 @@ def describe_origin(result: Result, cause: str) -> Iterator[str]:
 def name_counterexample(result: Result, steps: int) -> str:
     """`shortest counterexample: 3 steps`"""
     length = format_count(steps, "step")
-    if result.swarm:
+    if result.swarm or result.depth_first:
         return f"counterexample: {length}, not known to be shortest"
     return f"counterexample: {length}" if result.viewed else f"shortest counterexample: {length}"
 
@@ -68,7 +68,7 @@ def name_counterexample(result: Result, steps: int) -> str:
 def origin_data(result: Result) -> dict[str, Any]:
     """The JSON keys of `check` that say where its counterexample comes from."""
     is_finite = result.trace is not None and result.trace.loop is None
-    shortest = not (result.swarm or result.viewed) if is_finite else None
+    shortest = not (result.swarm or result.viewed or result.depth_first) if is_finite else None
     return {"shortest": shortest, "swarm": swarm_data(result.swarm)}
 
 

@@ -215,6 +215,8 @@ class TlaReport(SearchReport):
             yield f"within the constraint {self.bound}"
         if self.view and self.has_failed:
             yield f"with the view {self.view}"
+        if result.depth_first:
+            yield "searched depth first"
         yield from self.caveats
 
     def list_counts(self) -> list[str]:

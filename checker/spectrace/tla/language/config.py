@@ -14,7 +14,16 @@ from spectrace.tla.language import errors
 from spectrace.tla.language.text import STRING, locate_offset, parse_number, skip_comment
 from spectrace.tla.semantics.terms import FALSE, TRUE, Kind, Location, Term, make, string
 
-_SINGLE = ("SPECIFICATION", "INIT", "NEXT", "VIEW", "SYMMETRY", "ALIAS", "CHECK_DEADLOCK")
+_SINGLE = (
+    "SPECIFICATION",
+    "INIT",
+    "NEXT",
+    "VIEW",
+    "SYMMETRY",
+    "ALIAS",
+    "CHECK_DEADLOCK",
+    "_PERIODIC",
+)
 _PLURALS = {
     "CONSTANTS": "CONSTANT",
     "INVARIANTS": "INVARIANT",
@@ -23,7 +32,7 @@ _PLURALS = {
     "ACTION_CONSTRAINTS": "ACTION_CONSTRAINT",
     "POSTCONDITIONS": "POSTCONDITION",
 }
-_UNSUPPORTED = ("_PERIODIC", "_RL_REWARD")
+_UNSUPPORTED = ("_RL_REWARD",)
 _KEYWORDS = frozenset([*_SINGLE, *_PLURALS, *_PLURALS.values(), "_POSSIBLE", *_UNSUPPORTED])
 _TOKEN = re.compile(rf"\\\*.*|\(\*|{STRING}|<-|-?\w+|\\[a-zA-Z]+|[-+*/^%&|@<>:.#$?~]+|\S")
 _EMBEDDED = re.compile(r"^-{4,}\s*CONFIG\s+(\w+)\s*-{4,}\s*$(.*?)(?:^====|\Z)", re.M | re.S)

@@ -343,6 +343,7 @@ class LoadedSpec:
             symmetry=self._single("SYMMETRY", Level.CONSTANT),
             alias=self._single("ALIAS", Level.ACTION),
             postconditions=postconditions,
+            periodic=self._single("_PERIODIC", Level.CONSTANT),
             check_deadlock=all(word.text == "TRUE" for word in config.names("CHECK_DEADLOCK")),
             warnings=tuple(self._loader.warnings),
         )

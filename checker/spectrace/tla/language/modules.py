@@ -17,23 +17,9 @@ from spectrace.tla.semantics import builtins
 
 # Their files define numbers in terms that no model checker evaluates.
 NUMBER_MODULES = ("Naturals", "Integers", "Reals")
-# The one standard module with a variable. As in TLC, its formulas cannot be evaluated.
-REAL_TIME = r"""---- MODULE RealTime ----
-EXTENDS Reals
-VARIABLE now
-RTBound(action, vars, least, most) ==
-    \EE timer :
-        LET restarts == <<action>>_vars \/ ~(ENABLED <<action>>_vars)'
-        IN  /\ timer = 0
-            /\ [][timer' = IF restarts THEN 0 ELSE timer + (now' - now)]_<<timer, vars, now>>
-            /\ [](timer <= most)
-            /\ [][action => least <= timer]_vars
-RTnow(vars) ==
-    LET passes == now' \in {later \in Real : now < later} /\ UNCHANGED vars
-    IN  /\ now \in Real
-        /\ [][passes]_now
-        /\ \A moment \in Real : WF_now(passes /\ moment < now')
-===="""
+# The built-in modules that are written in TLA+
+WRITTEN_MODULES = ("Apalache", "Option", "RealTime", "Variants")
+WRITTEN_FOLDER = Path(__file__).parent.parent / "modules"
 
 
 class ModuleLoader:
@@ -72,11 +58,12 @@ class ModuleLoader:
             return self._load(self.root, start, reference)
         if name in builtins.MODULES:
             return self._load_builtin(reference)
-        if name == "RealTime":
-            return self._load(text.make_source("<RealTime>", REAL_TIME), 0, reference)
+        if name in WRITTEN_MODULES:
+            written = (WRITTEN_FOLDER / f"{name}.tla").read_text(encoding="utf-8")
+            return self._load(text.make_source(f"<{name}>", written), 0, reference)
         known = [path.stem for folder in self.folders for path in folder.glob("*.tla")]
         hint = f"put {name}.tla beside the spec, or name its folder with --library"
-        if suggestion := suggest_name(name, [*known, *sorted(builtins.MODULES)]):
+        if suggestion := suggest_name(name, [*known, *sorted(builtins.MODULES), *WRITTEN_MODULES]):
             hint = f"{suggestion} Otherwise, {hint}"
         message = f"cannot find the module {name}"
         raise errors.error(errors.UNKNOWN_MODULE, message, reference.location, hint)

@@ -96,6 +96,8 @@ class Model:
     check_deadlock: bool = True
     warnings: tuple[str, ...] = ()
     """What the user should know about the files, each with its location."""
+    periodic: Formula | None = None
+    """Is evaluated now and then during a long run, and must not be false."""
 
     @property
     def bounds(self) -> tuple[Formula, ...]:

@@ -1,0 +1,219 @@
+"""What trace specs and CI jobs use: depth-first search, `_PERIODIC`, and Apalache's modules."""
+
+from __future__ import annotations
+
+import json
+import random
+from pathlib import Path
+
+import pytest
+import random_graph
+from random_tla import RandomTla
+from tla_text import file_name, module_text
+
+import spectrace
+from spectrace.base.errors import AssumptionFails, SpecErrors, UsageError
+from spectrace.base.exits import Exit
+from spectrace.checking.tla import periodic
+from spectrace.engines.native.searching import running
+from spectrace.engines.python import tla as reference
+
+# The log has only the parity of a counter, which grows by 1 to 4 in each step.
+TRACE_SPEC = r"""
+VARIABLES count, line
+Log == ndJsonDeserialize(IOEnv.LOG)
+ASSUME TLCSet(0, 0)
+Init == count = 0 /\ line = 1
+Next == /\ line <= Len(Log)
+        /\ count' \in count + 1 .. count + 4
+        /\ count' % 2 = Log[line].parity
+        /\ line' = line + 1
+        /\ TLCSet(0, IF line > TLCGet(0) THEN line ELSE TLCGet(0))
+Spec == Init /\ [][Next]_<<count, line>>
+Stop == line = Len(Log) => TLCSet("exit", TRUE)
+Matched == [](line <= Len(Log) => [](TLCGet("queue") > 0 \/ line > Len(Log)))
+Reached == TLCGet(0) = Len(Log)
+Deep == TLCGet("stats").diameter = Len(Log) + 1
+"""
+TRACE_MODULES = "Integers, Sequences, TLC, Json, IOUtils"
+COUNTER = r"""
+VARIABLE n
+Init == n = 0
+Next == n' = n + 1
+Ends == TLCSet("exit", TLCGet("distinct") > 5 \/ TLCGet("config").mode = "simulate")
+Fails == TLCGet("duration") < 0
+Undefined == TLCGet(9)
+Prints == Print(TLCGet("generated") > 0, 7)
+Small == n < 50
+"""
+
+
+def write(folder: Path, module: str, config: str) -> Path:
+    path = folder / file_name(module)
+    path.write_text(module, encoding="utf-8")
+    path.with_suffix(".cfg").write_text(config, encoding="utf-8")
+    return path
+
+
+# ── depth first ──
+
+
+def list_expansions(graph: random_graph.RandomGraph) -> list[str]:
+    stack = list(graph.initial)
+    levels = dict.fromkeys(stack, 1)
+    lines = []
+    while stack:
+        node = stack.pop()
+        lines.append(f"<<{node}, {levels[node]}, {len(stack)}, {max(levels.values())}>>")
+        found = [target for target in graph.targets[node] if target not in levels]
+        levels |= dict.fromkeys(found, levels[node] + 1)
+        stack += found
+        if graph.goal in graph.targets[node]:
+            break
+    return lines
+
+
+def test_states_are_expanded_in_the_order_of_a_stack(tmp_path: Path) -> None:
+    for graph in map(random_graph.RandomGraph.draw, range(15)):
+        path = write(tmp_path, graph.format_module(), random_graph.CONFIG)
+        assert spectrace.check(path, depth_first=True).printed == list_expansions(graph)
+
+
+@pytest.mark.slow
+def test_the_order_changes_neither_verdicts_nor_counts(tmp_path: Path) -> None:
+    generator = RandomTla(random.Random(0))
+    complete = 0
+    for _ in range(25):
+        module, config = generator.spec()
+        path = write(tmp_path, module, config)
+        wide = spectrace.check(path, engine="python", max_states=300)
+        deep = spectrace.check(path, depth_first=True, max_states=300)
+        if "VIEW" not in config and "holds" in (wide.verdict, deep.verdict):
+            complete += 1
+            assert wide.verdict == deep.verdict
+            assert wide.distinct_states == deep.distinct_states
+            assert wide.generated_states == deep.generated_states
+    assert complete >= 3
+
+
+@pytest.mark.slow
+def test_temporal_properties_have_the_verdicts_of_a_breadth_first_search(tmp_path: Path) -> None:
+    verdicts = set()
+    for graph in map(random_graph.RandomGraph.draw, range(12)):
+        fair = (
+            "Fair == Spec /\\ WF_node(node' \\in Targets[node])\nLive == []<>(node % 4 # 0)\n===="
+        )
+        module = graph.format_module().replace("====", fair)
+        path = write(tmp_path, module, "SPECIFICATION Fair PROPERTY Live CHECK_DEADLOCK FALSE")
+        verdict = spectrace.check(path, depth_first=True).verdict
+        assert verdict == spectrace.check(path, engine="python").verdict
+        verdicts.add(verdict)
+    assert verdicts == {"holds", "violated"}
+
+
+@pytest.mark.parametrize(
+    ("criterion", "code"),
+    [("PROPERTY Matched", 13), ("POSTCONDITION Reached", 10), ("POSTCONDITION Deep", 10)],
+)
+def test_a_trace_spec_stops_at_the_first_match(
+    criterion: str, code: int, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    config = f"SPECIFICATION Spec ACTION_CONSTRAINT Stop CHECK_DEADLOCK FALSE {criterion}"
+    path = write(tmp_path, module_text(TRACE_SPEC, TRACE_MODULES), config)
+    monkeypatch.setenv("LOG", str(tmp_path / "log.ndjson"))
+
+    def validate(parities: list[int]) -> spectrace.Result:
+        lines = [json.dumps({"parity": parity}) for parity in parities]
+        (tmp_path / "log.ndjson").write_text("\n".join(lines))
+        return spectrace.check(path, depth_first=True)
+
+    matched = validate([1, 0] * 20)
+    assert (matched.verdict, matched.stopped_by, matched.distinct_states) == ("unknown", "exit", 81)
+    assert "to depth" not in str(matched)
+    assert validate([1, 0, 1, 2, 0]).exit == code
+
+
+def test_a_counterexample_is_not_called_shortest(tmp_path: Path) -> None:
+    body = "VARIABLE n\nInit == n = 0\nNext == n' \\in {n - 1, n + 1}\nInv == n \\in -1..5"
+    path = write(tmp_path, module_text(body), "INIT Init NEXT Next INVARIANT Inv")
+    result = spectrace.check(path, depth_first=True)
+    assert len(result.trace) > len(spectrace.check(path).trace)
+    assert "not known to be shortest" in str(result)
+
+
+def test_depth_first_needs_tla_and_the_reference_evaluator(tmp_path: Path) -> None:
+    path = write(tmp_path, module_text(COUNTER), "INIT Init NEXT Next")
+    with pytest.raises(UsageError, match="only for TLA"):
+        spectrace.check("two_phase_commit", depth_first=True)
+    with pytest.raises(UsageError, match="--save"):
+        spectrace.check(path, depth_first=True, save=tmp_path / "saved")
+
+
+# ── _PERIODIC ──
+
+
+@pytest.fixture
+def always_due(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(periodic, "FIRST_SECONDS", 0)
+    monkeypatch.setattr(periodic, "INTERVAL_SECONDS", 0)
+    monkeypatch.setattr(reference, "_PROGRESS_SECONDS", 0)
+    monkeypatch.setattr(running, "PROGRESS_SECONDS", 0)
+
+
+def write_counter(folder: Path, formula: str) -> Path:
+    return write(folder, module_text(COUNTER), f"INIT Init NEXT Next _PERIODIC {formula}")
+
+
+@pytest.mark.usefixtures("always_due")
+@pytest.mark.parametrize("engine", ["python", pytest.param("compiled", marks=pytest.mark.slow)])
+def test_a_periodic_formula_ends_an_endless_search(engine: str, tmp_path: Path) -> None:
+    result = spectrace.check(write_counter(tmp_path, "Ends"), engine=engine)
+    assert (result.verdict, result.stopped_by) == ("unknown", "exit")
+    assert result.distinct_states > 5
+    for formula, code in (("Fails", Exit.ASSUMPTION), ("Undefined", Exit.FAULT)):
+        with pytest.raises(AssumptionFails, match=f"_PERIODIC formula {formula}") as raised:
+            spectrace.check(write_counter(tmp_path, formula), engine=engine)
+        assert raised.value.exit == code
+
+
+@pytest.mark.usefixtures("always_due")
+def test_a_periodic_formula_may_have_any_value(tmp_path: Path) -> None:
+    result = spectrace.check(write_counter(tmp_path, "Prints CONSTRAINT Small"), engine="python")
+    assert result.verdict == "holds"
+    assert set(result.printed) == {"TRUE  7"}
+
+
+@pytest.mark.usefixtures("always_due")
+def test_a_periodic_formula_ends_walks(tmp_path: Path) -> None:
+    assert len(spectrace.simulate(write_counter(tmp_path, "Ends")).traces) == 1
+    with pytest.raises(AssumptionFails, match="is false"):
+        spectrace.simulate(write_counter(tmp_path, "Fails"))
+
+
+def test_a_short_search_does_not_evaluate_a_periodic_formula(tmp_path: Path) -> None:
+    assert spectrace.check(write_counter(tmp_path, "Fails CONSTRAINT Small")).verdict == "holds"
+    with pytest.raises(SpecErrors, match="_PERIODIC `Small`"):
+        spectrace.check(write_counter(tmp_path, "Small"))
+
+
+# ── Apalache ──
+
+
+def test_the_claims_about_apalaches_operators_hold(tmp_path: Path) -> None:
+    claims = (Path(__file__).parent / "claims" / "ApalacheOperators.tla").read_text()
+    assert spectrace.check(write(tmp_path, claims, "")).verdict == "holds"
+
+
+@pytest.mark.parametrize("engine", ["python", pytest.param("compiled", marks=pytest.mark.slow)])
+def test_a_spec_assigns_and_folds_with_apalaches_operators(engine: str, tmp_path: Path) -> None:
+    body = r"""
+VARIABLES seen, last
+Init == seen := {} /\ last := None
+Next == \E n \in 1..4 : seen' := seen \cup {n} /\ last' := Some(n)
+Sum == ApaFoldSet(LAMBDA total, n : total + n, 0, seen)
+Inv == Sum >= OptionGetOrElse(last, 0) /\ OptionToSet(last) \subseteq seen
+"""
+    module = module_text(body, "Integers, Option")
+    path = write(tmp_path, module, "INIT Init NEXT Next INVARIANT Inv")
+    result = spectrace.check(path, engine=engine)
+    assert (result.verdict, result.distinct_states) == ("holds", 1 + 4 * 2**3)
