@@ -133,6 +133,19 @@ def test_a_trace_spec_stops_at_the_first_match(
     assert validate([1, 0, 1, 2, 0]).exit == code
 
 
+def test_tlcs_property_selects_the_order(tmp_path: Path) -> None:
+    graph = random_graph.RandomGraph([1, 2], {1: [3], 2: [4], 3: [], 4: []}, goal=0)
+    path = write(tmp_path, graph.format_module(), random_graph.CONFIG)
+
+    def list_nodes(queue: str) -> list[str]:
+        run = spectrace.tlc([f"-Dtlc2.tool.queue.IStateQueue={queue}", path])
+        return [line[2] for line in run.lines() if line.startswith("<<")]
+
+    assert list_nodes("StateDeque") == list("2413")
+    assert list_nodes("MemStateQueue") == list("1234")
+    assert spectrace.tlc(["-Dtlc2.tool.queue.IStateQueue=Deque", path]).exit == Exit.USAGE
+
+
 def test_a_counterexample_is_not_called_shortest(tmp_path: Path) -> None:
     body = "VARIABLE n\nInit == n = 0\nNext == n' \\in {n - 1, n + 1}\nInv == n \\in -1..5"
     path = write(tmp_path, module_text(body), "INIT Init NEXT Next INVARIANT Inv")

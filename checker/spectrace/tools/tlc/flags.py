@@ -15,6 +15,7 @@ from spectrace.base.errors import UsageError
 
 MAIN_CLASS = "tlc2.TLC"
 TLC_PACKAGES = ("tlc2.", "tla2sany.", "util.")  # an unknown property of these is refused
+QUEUES = ("StateDeque", "MemStateQueue", "DiskStateQueue", "DiskByteArrayQueue")
 SIMULATION_OPTION = re.compile(r"(num|file|stats|sched)=.*")
 INVARIANT_ON_LEVEL = (
     'LET _TLC == INSTANCE TLC _Nat == INSTANCE Naturals IN _Nat!<(_TLC!TLCGet("level"), {})'
@@ -40,6 +41,7 @@ class Settings:
     """Or "simulate" or "generate"."""
     deadlock: bool = True
     continues: bool = False
+    depth_first: bool = False
     workers: int | None = 1
     """None for all cores."""
     max_memory: int | None = None
@@ -172,6 +174,14 @@ def _read_memory(words: Words) -> int:
     return int(size[1]) << 10 * " kmgt".index(size[2] or " ")
 
 
+def _is_stack(words: Words) -> bool:
+    """TLC's other queues differ only in where they keep the states."""
+    name = words.take()
+    if name not in QUEUES:
+        raise UsageError(f"{words.flag} does not know `{name}`", suggest_name(name, QUEUES))
+    return name == "StateDeque"
+
+
 def _read_seed(words: Words) -> int:
     return words.take_number(-(2**63), 2**63 - 1)
 
@@ -243,7 +253,7 @@ FLAGS = {
     "-Dtlc2.TLC.stopAfter": stores("time_limit", _read_time_limit),
     "-Dtlc2.TLC.progressInterval": stores("progress_seconds", lambda words: words.take_number(1)),
     "-Dtlc2.value.Values.width": stores("width", Words.take_number),
-    "-Dtlc2.tool.queue.IStateQueue": refused(),
+    "-Dtlc2.tool.queue.IStateQueue": stores("depth_first", _is_stack),
     "-Dtlc2.tool.impl.Tool.cdot": TUNING,
     "-Dtlc2.TLC.ide": TUNING,
     "-Dtlc2.tool.fp.*": TUNING,

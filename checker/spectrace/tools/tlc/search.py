@@ -51,6 +51,8 @@ class Search:
             audit=Budget(),
             progress=self._report_progress,
         )
+        if settings.depth_first:
+            self.options = replace(self.options, depth_first=True, engine="python", threads=1)
         self._started = time.monotonic()
         self._has_counted_initial = False
         self._has_continued = False
