@@ -7,6 +7,8 @@ from typing import NamedTuple
 
 from spectrace.tla.pluscal.tokens import TOKEN, Token
 
+_BULLETS = ("/\\", "\\/", "\\land", "\\lor", "∧", "∨")
+
 
 class Line(NamedTuple):
     text: str
@@ -95,19 +97,22 @@ def substitute(text: Text, replacements: Mapping[str, Text]) -> Text:
         return text
     result: list[Line] = []
     shifts: list[dict[int, int]] = []  # for each line, how far the token in each column has moved
+    indents = [len(line.text) - len(line.text.lstrip()) for line in text]
     position = 0
     for number, line in enumerate(text, 1):
-        end = len(line.text) - len(line.text.lstrip())
+        end = indents[number - 1]
         shift = _find_shift(shifts, end)
         shifts.append({})
+        last_start = max(indents[number:], default=-1)
         written: Text = (Line(" " * (end + shift), line.origin),)
         for token in TOKEN.finditer(line.text):
             position += 1
             width = len(written[-1].text)
             column = width + token.start() - end
-            if number < len(text):  # after a shorter replacement, a bullet must not move left
+            if token.start() <= last_start or (token[0] in _BULLETS and number < len(text)):
+                # Later lines depend on it, so it must not move left after a shorter replacement.
                 column = max(column, token.start() + shift)
-            shift = shifts[-1][token.start()] = column - token.start()
+                shift = shifts[-1][token.start()] = column - token.start()
             is_field = _is_field(words[position - 1], words[position + 1])
             new = token[0] if is_field else replacements.get(token[0], token[0])
             written = join(written, " " * (column - width), new)

@@ -122,6 +122,8 @@ class _Reader:
                 brackets.pop()
         if brackets:
             raise self._unclosed(brackets[-1])
+        if in_quantifier:
+            raise self.unexpected("the `:` of a quantifier")
         return quote_tokens(tokens)
 
     def _unclosed(self, bracket: Token) -> SpecErrors:
@@ -306,8 +308,8 @@ class _Parser(_Reader):
         if not NAME.fullmatch(self.peek().text) or self.peek(1).text != ":":
             return None
         name = self.take()
-        if name.text in (syntax.DONE, syntax.ERROR):
-            hint = "the translation uses it as a value of `pc`"
+        if name.text in (syntax.DONE, syntax.ERROR, *_STATEMENTS, *_BLOCK_ENDS, *_SIMPLE):
+            hint = "the word has its own meaning in PlusCal"
             raise name.error(LABELS, f"`{name.text}` cannot be a label", hint)
         self.take()
         fairness = self.accept("+", "-")
@@ -348,7 +350,7 @@ class _Parser(_Reader):
         if token.text == "return":
             return syntax.Return(token)
         if token.text == "goto":
-            goto = self.parse_goto()
+            goto = self.parse_goto(token)
             self.algorithm.goto_targets.add(goto.target)
             return goto
         if self.sees("("):
@@ -364,10 +366,10 @@ class _Parser(_Reader):
             raise self.unexpected(f"`:=` in an assignment to `{variable.text}`")
         return syntax.Assignment(variable.text, selector, self.read_expression())
 
-    def parse_goto(self) -> syntax.Goto:
+    def parse_goto(self, token: Token) -> syntax.Goto:
         is_quoted = self.peek().text.startswith('"')
         target = self.take() if is_quoted else self.read_name("a label")
-        return syntax.Goto(target, target.text.strip('"'))
+        return syntax.Goto(token, target.text.strip('"'))
 
     def parse_call(self, token: Token) -> syntax.Call:
         name = self.read_name("the name of a procedure").text
@@ -375,7 +377,8 @@ class _Parser(_Reader):
         self.calls.append(name)
         self.read_semicolon()
         if keyword := self.accept("return", "goto"):
-            call.then = self.parse_goto() if keyword.text == "goto" else syntax.Return(keyword)
+            is_goto = keyword.text == "goto"
+            call.then = self.parse_goto(keyword) if is_goto else syntax.Return(keyword)
             self.read_semicolon()
         return call
 
@@ -411,6 +414,8 @@ class _Parser(_Reader):
         end = ")" if self.has_braces else "do"
         if not self.accept(",", ";") and not self.sees(end):
             raise self.unexpected(f"`{end}`")
-        body: Block
-        body = self.parse_filled_branch() if self.accept(end) else [self.parse_with(self.peek())]
+        if self.accept(end):
+            body = self.parse_filled_branch()
+        else:
+            body = [self.parse_with(self.peek())]
         return syntax.With(token, bound.value, bound.name, bound.is_set, blocks=[body])
