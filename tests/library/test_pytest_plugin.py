@@ -132,3 +132,18 @@ def test_each_configuration_of_a_tla_module_is_a_test(project: pytest.Pytester) 
     outcome = project.runpytest("models")
     outcome.assert_outcomes(passed=3, failed=1, skipped=1)
     outcome.stdout.fnmatch_lines(["*Lock.tla:24: expected `holds`, got `violates Exclusive`"])
+
+
+def test_a_stale_translation_is_a_warning(project: pytest.Pytester) -> None:
+    module = project.path / "Flip.tla"
+    module.with_suffix(".cfg").write_text("INIT Init NEXT Next INVARIANT Off")
+    module.write_text(
+        "---- MODULE Flip ----\n(* --algorithm Flip { variable on = FALSE; { on := TRUE } } *)\n"
+        "\\* BEGIN TRANSLATION\nVARIABLE on\nInit == on = FALSE\nNext == UNCHANGED on\n"
+        "\\* END TRANSLATION\nOff == ~on\n====\n"
+    )
+    project.makepyfile("def test_flip(spectrace): spectrace.check('Flip.tla')")
+    outcome = project.runpytest("-k", "flip")
+    outcome.assert_outcomes(passed=2)
+    assert outcome.stdout.str().count("holds: only for a stale translation") == 2
+    project.runpytest("Flip.tla", "--spectrace-pluscal=algorithm").assert_outcomes(failed=1)

@@ -83,7 +83,6 @@ CASES = [
     ("E806", "quantifiers", BEHAVIOR + "S == »\\EE y : []Init", "SPECIFICATION S"),
     ("E806", "second", BEHAVIOR + "S == Init /\\ [][Next]_x /\\ »[][Init]_x", "SPECIFICATION S"),
     ("E806", "does not end", "A == 1\nB == »A + 1\nASSUME B = 2", "CONSTANT A <- B"),
-    ("E806", "no translation", "(* »--algorithm A { { skip } } *)", "SPECIFICATION Spec"),
 ]
 
 

@@ -20,14 +20,18 @@ MARKS = {
 
 def decode_text(data: bytes, errors: str = "strict") -> str:
     """Decodes a file as UTF-8, unless its first bytes show another encoding."""
+    return data.decode(detect_encoding(data), errors)
+
+
+def detect_encoding(data: bytes) -> str:
     for mark, encoding in MARKS.items():
         if data.startswith(mark):
-            return data.decode(encoding, errors)
+            return encoding
     # UTF-16 without a byte order mark: every other byte of Latin text is 0
     if b"\0" in data[:64]:
         is_little_endian = data[1:64:2].count(0) > data[:64:2].count(0)
-        return data.decode("utf-16-le" if is_little_endian else "utf-16-be", errors)
-    return data.decode("utf-8", errors)
+        return "utf-16-le" if is_little_endian else "utf-16-be"
+    return "utf-8"
 
 
 @dataclass(frozen=True, slots=True)

@@ -18,7 +18,7 @@ from spectrace.base.errors import AuditError, UsageError
 from spectrace.base.limits import Limits
 from spectrace.base.spec_files import is_tla
 from spectrace.checking.auditing.budget import parse_budget
-from spectrace.checking.loading import choose_loader
+from spectrace.checking.loading import PlusCalChoice, choose_loader
 from spectrace.checking.options import SearchOptions, find_end, loading_within
 
 if TYPE_CHECKING:
@@ -62,6 +62,7 @@ def check(
     allow_writes: bool = False,
     on_print: Callable[[str], None] | None = None,
     depth_first: bool = False,
+    pluscal: PlusCalChoice | None = None,
 ) -> Result:
     """Explores every reachable state of an instance.
 
@@ -103,6 +104,7 @@ def check(
     - on_print: Called with each line that a TLA+ module prints.
     - depth_first: For TLA+, expand the newest state first, with the reference evaluator. A trace
       spec then reaches the end of its log sooner; a counterexample need not be a shortest one.
+    - pluscal: Check the "algorithm" of a module, or the "translation" in its file (the default).
 
     Raises what `bind` does, UnsupportedError if the engine cannot represent the instance, and
     AuditError if the reference interpreter refutes the verdict.
@@ -148,6 +150,7 @@ def check(
         library=library,
         allow_writes=allow_writes,
         on_print=on_print,
+        pluscal=pluscal,
         reduce=reduce,
         witnesses=options.witnesses,
         crosscheck=crosscheck,

@@ -29,6 +29,7 @@ OUTCOMES = {  # status of a case → the id, level and description of its rule
     "FAIL": ("unexpected", "error", "An instance is not as the spec expects"),
     "unknown": ("no-verdict", "warning", "A limit was reached before a verdict"),
 }
+CAVEAT = {"caveat": "The result is not for all that the spec says"}
 
 
 def printable(text: str) -> str:
@@ -78,6 +79,14 @@ def collect_findings(cases: Iterable[Case]) -> Iterator[CiFinding]:
             rule, level, _ = OUTCOMES[case.status]
             span = Span(case.line, 1, case.line, 1) if case.line else None
             yield CiFinding(rule, level, case.title, case.text, case.file, span, case.steps)
+        if case.caveat:
+            yield CiFinding(
+                "caveat", "warning", case.title, _describe_caveat(case), case.file, None
+            )
+
+
+def _describe_caveat(case: Case) -> str:
+    return f"{case.found}: {case.caveat}"
 
 
 def relative(file: str) -> str:
@@ -128,6 +137,8 @@ def junit(cases: Sequence[Case]) -> str:
                 xml.SubElement(case, kind, message=message).text = printable(c.text)
             if c.status == "skipped":
                 xml.SubElement(case, "skipped", message="slow")
+            if c.caveat:
+                xml.SubElement(case, "system-out").text = printable(_describe_caveat(c))
     xml.indent(root)
     return (
         '<?xml version="1.0" encoding="UTF-8"?>\n' + xml.tostring(root, encoding="unicode") + "\n"
@@ -145,7 +156,7 @@ def sarif(cases: Sequence[Case]) -> str:
     import json
 
     all_findings = list(collect_findings(cases))
-    texts = {rule: text for rule, _, text in OUTCOMES.values()} | CODES
+    texts = {rule: text for rule, _, text in OUTCOMES.values()} | CAVEAT | CODES
     rules = [
         {"id": rule, "shortDescription": _sarif_message(texts[rule])}
         for rule in dict.fromkeys(finding.rule for finding in all_findings)

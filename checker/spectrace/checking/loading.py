@@ -6,6 +6,7 @@ from collections.abc import Callable, Mapping, Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING
 
+from spectrace.models.loading.tla_options import PlusCalChoice as PlusCalChoice
 from spectrace.models.loading.tla_options import find_tla_options
 from spectrace.spec.typed.instance import Instance
 from spectrace.spec.typed.model import Model
@@ -26,6 +27,7 @@ def choose_loader(
     library: str | Path | Sequence[str | Path] = (),
     allow_writes: bool = False,
     on_print: Callable[[str], None] | None = None,
+    pluscal: PlusCalChoice | None = None,
     **not_for_tla: object,
 ) -> ModelLoader:
     """The loader of the model that the arguments of a library function select.
@@ -42,6 +44,7 @@ def choose_loader(
         library=library,
         allow_writes=allow_writes,
         on_print=on_print,
+        pluscal=pluscal,
         faults=faults,
         **not_for_tla,
     )

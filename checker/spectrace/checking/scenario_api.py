@@ -14,7 +14,7 @@ from spectrace.base import arguments
 from spectrace.base.command_result import CommandResult, to_lines
 from spectrace.base.errors import UsageError
 from spectrace.base.exits import Exit
-from spectrace.checking.loading import choose_loader
+from spectrace.checking.loading import PlusCalChoice, choose_loader
 from spectrace.checking.options import find_end, loading_within, shorten_limits
 from spectrace.engines.results import Limits, Trace
 from spectrace.models.machine import StateMachine
@@ -82,6 +82,8 @@ class Scenarios(CommandResult):
             lines += [Text("")] if lines else []
             lines.append(report.make_title(*machine.names, machine.format_sizes(verbose)))
             lines += _format_verdict(outcome, machine.file, verbose)
+            if machine.caveat:
+                lines.append(Text(f"  {machine.caveat}"))
             if is_single or not outcome.expected:
                 lines += _format_trace(machine, outcome)
         if not is_single:
@@ -170,6 +172,7 @@ def _to_json(machine: StateMachine, outcome: ScenarioOutcome) -> dict[str, Any]:
         "message": outcome.message,
         "step": outcome.at + 1 if outcome.status == "impossible" else None,
         "why": outcome.why or None,
+        **({"caveat": machine.caveat} if machine.caveat else {}),
         "violations": [
             {"property": v.property, "step": v.step, "message": v.message}
             for v in outcome.violations
@@ -193,6 +196,7 @@ def scenario(
     time_limit: float | None = None,
     config: str | Path | None = None,
     library: str | Path | Sequence[str | Path] = (),
+    pluscal: PlusCalChoice | None = None,
 ) -> Scenarios:
     """Are these steps possible, in this order? If not, which guard forbids them?
 
@@ -201,7 +205,7 @@ def scenario(
 
     steps: as they are printed, `...` for any steps between, and `expect EXPR` for a condition; or
     the name of a scenario in the spec. By default all scenarios of the spec are checked.
-    config, library: for TLA+, as for `check`.
+    config, library, pluscal: for TLA+, as for `check`.
 
     Raises what `bind` does, and SpecErrors for errors in the steps.
     """
@@ -209,7 +213,9 @@ def scenario(
     arguments.check_numbers(1, max_states=max_states, max_memory=max_memory)
     limits = Limits(max_states, None, max_memory, time_limit)
     text = join_steps(steps)
-    loader = choose_loader(spec, instance, sizes, faults=faults, config=config, library=library)
+    loader = choose_loader(
+        spec, instance, sizes, faults=faults, config=config, library=library, pluscal=pluscal
+    )
     results = loader.follow_declared(text.strip(), limits)
     if not results and not text:
         hint = 'for example: spectrace scenario SPEC "A1: Act" ... "B2: Other"'

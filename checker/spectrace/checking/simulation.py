@@ -13,7 +13,7 @@ from spectrace.base import arguments
 from spectrace.base.cores import count_cores
 from spectrace.base.errors import UsageError
 from spectrace.checking.interface import C, CheckedModel, make_report
-from spectrace.checking.loading import choose_loader
+from spectrace.checking.loading import PlusCalChoice, choose_loader
 from spectrace.checking.options import SearchOptions, find_end, loading_within
 from spectrace.checking.simulation_result import Simulation as Simulation
 from spectrace.checking.walk_options import (
@@ -53,6 +53,7 @@ def simulate(
     library: str | Path | Sequence[str | Path] = (),
     allow_writes: bool = False,
     on_print: Callable[[str], None] | None = None,
+    pluscal: PlusCalChoice | None = None,
 ) -> Simulation:
     """Walks through an instance at random: `traces` walks of at most `depth` steps.
 
@@ -75,7 +76,7 @@ def simulate(
       coverage, which `result.swarm` describes. Without `traces` and a time limit, they end after
       30 s, or when they find no new states.
     - threads: For a swarm; by default all cores. The result does not depend on it.
-    - config, library, allow_writes, on_print: For TLA+, as for `check`.
+    - config, library, allow_writes, on_print, pluscal: For TLA+, as for `check`.
 
     Raises what `bind` does, and TimeLimitExceeded or MemoryLimitExceeded if a limit is hit before
     the first step.
@@ -88,6 +89,7 @@ def simulate(
         library=library,
         allow_writes=allow_writes,
         on_print=on_print,
+        pluscal=pluscal,
         faults=faults,
     )
     arguments.check_numbers(0, traces=traces, depth=depth, max_memory=max_memory)

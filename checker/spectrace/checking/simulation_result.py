@@ -147,6 +147,8 @@ class Simulation(CommandResult):
                 details.insert(1, f"stopped by {cause} before all walks were done")
             if result.message:
                 details.append(result.message)
+        if self.report.caveat and not self.wrong:
+            details.insert(0, self.report.caveat)
         if not self.report.checks_deadlock:
             details.append("deadlocks were not checked")
         if verbose:
@@ -166,6 +168,7 @@ class Simulation(CommandResult):
         return {
             "verdict": self.verdict,
             **{k: common[k] for k in SHARED_KEYS},
+            **{k: common[k] for k in ("pluscal", "caveat") if k in common},
             "seed": self.seed,
             "traces": self.walks,
             "steps": self.steps,

@@ -13,6 +13,7 @@ from spectrace.base import arguments, spec_files
 from spectrace.base.command_result import CommandResult, to_lines
 from spectrace.base.exits import Exit
 from spectrace.checking import ci_reports
+from spectrace.checking.loading import PlusCalChoice
 from spectrace.checking.testing import Case, run_cases
 from spectrace.engines.results import Limits, Progress
 from spectrace.report.text import BAD, DIM, DOUBT, GOOD, format_count
@@ -112,6 +113,7 @@ def test(
     time_limit: float | None = None,
     ray: str | None = None,
     progress: Callable[[Progress], None] | None = None,
+    pluscal: PlusCalChoice | None = None,
 ) -> Tests:
     """Checks every instance of specs against what it expects.
 
@@ -122,6 +124,7 @@ def test(
     - slow: Include the instances that are marked slow.
     - max_memory, time_limit: Limits for each instance, in bytes and seconds.
     - ray: The address of a Ray cluster that checks several instances at a time, or "local".
+    - pluscal: For the TLA+ modules, as for `check`.
 
     The result's `junit()`, `sarif()` and `github()` return the reports for CI. Raises UsageError
     if a file is missing; a spec with errors is a failing case.
@@ -133,7 +136,7 @@ def test(
     limits = Limits(
         None, None, max_memory, arguments.validate_seconds(over=True, time_limit=time_limit)
     )
-    tests = run_tests(names, slow, threads, limits, ray, progress)
+    tests = run_tests(names, slow, threads, limits, ray, progress, pluscal=pluscal)
     tests.total = time.perf_counter() - started
     return tests
 
@@ -146,11 +149,12 @@ def run_tests(
     ray: str | None,
     progress: Callable[[Progress], None] | None,
     on_case: Callable[[Case], None] = lambda case: None,
+    pluscal: PlusCalChoice | None = None,
 ) -> Tests:
     """Runs `test` with validated arguments, and calls `on_case` as each instance finishes."""
     selection = spec_files.specs_to_test(list(specs))
     cases = []
-    for case in run_cases(selection.specs, slow, threads, progress, limits, ray):
+    for case in run_cases(selection.specs, slow, threads, progress, limits, ray, pluscal):
         cases.append(case)
         on_case(case)
         if case.interrupted:
@@ -175,6 +179,8 @@ def format_case(case: Case, verbose: bool = False) -> list[Text]:
     details = [ci_reports.one_line(problem) for problem in case.problems]
     if case.found == "holds" and (scope := _format_scope(case)):
         details.insert(0, scope)
+    if case.caveat:
+        details.insert(0, case.caveat)
     if case.status == "FAIL" and case.file and case.line and not case.diagnostics:
         details.append(f"--> {ci_reports.one_line(case.file)}:{case.line}")
     if case.counterexample:

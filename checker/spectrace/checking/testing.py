@@ -15,10 +15,11 @@ from typing import TYPE_CHECKING, Any
 
 from spectrace.base.deadline import MemoryLimitExceeded, TimeLimitExceeded, seconds_left
 from spectrace.base.errors import AuditError, Diagnostic, SpecErrors, UsageError
+from spectrace.base.spec_files import is_tla
 from spectrace.base.thread_stack import with_deep_stack
 from spectrace.checking.auditing.budget import Budget
 from spectrace.checking.interface import CheckedModel, ModelTest, make_report
-from spectrace.checking.loading import choose_loader
+from spectrace.checking.loading import PlusCalChoice, choose_loader
 from spectrace.checking.options import SearchOptions, find_end, loading_within
 from spectrace.checking.search import check_model
 from spectrace.engines.results import Limits, Progress, Result, Verdict
@@ -75,6 +76,8 @@ class Case:
     view: str | None = None
     refuted: bool = False
     """Does the audit contradict the search?"""
+    caveat: str | None = None
+    """What the result is for, if that is not what the user may take it for."""
 
     @property
     def title(self) -> str:
@@ -99,12 +102,13 @@ def run_cases(
     progress: ProgressCallback | None,
     limits: Limits,
     ray: str | None,
+    pluscal: PlusCalChoice | None = None,
 ) -> Iterator[Case]:
     """Checks every instance of the specs, in order. A spec with errors is one failing case.
 
     ray: the address of a cluster that checks several instances at a time.
     """
-    loaded = (load_tests(spec, limits, ray) for spec in specs)
+    loaded = (load_tests(spec, limits, ray, pluscal) for spec in specs)
     if ray is not None:
         yield from _run_remotely(list(loaded), slow, threads, limits, ray)
         return
@@ -115,9 +119,11 @@ def run_cases(
             yield from (run_case(test, slow, threads, progress, limits) for test in tests)
 
 
-def load_tests(spec: str, limits: Limits, ray: str | None = None) -> list[ModelTest] | Case:
+def load_tests(
+    spec: str, limits: Limits, ray: str | None = None, pluscal: PlusCalChoice | None = None
+) -> list[ModelTest] | Case:
     """The instances of a spec, or a case that says why it has none. Raises UsageError for `ray`."""
-    loader = choose_loader(spec, ray=ray)
+    loader = choose_loader(spec, ray=ray, pluscal=pluscal if is_tla(spec) else None)
     case = Case(spec, "", "FAIL", file="" if spec == "-" else spec)
     try:
         with loading_within(limits, find_end(limits)):
@@ -252,6 +258,7 @@ def _record_result(case: Case, expect: Expect, checked: SearchReport) -> None:
     case.cut = result.cut
     case.bound = checked.bound
     case.view = checked.view
+    case.caveat = checked.caveat
     if result.reduced:
         case.orbits = None
     elif result.symmetry:

@@ -21,6 +21,7 @@ def command(
     config: options.Config = None,
     library: options.Library = None,
     allow_writes: options.AllowWrites = False,
+    pluscal: options.PlusCal = None,
     no_symmetry: Annotated[
         bool, Option("--no-symmetry", help="Disable symmetry reduction.")
     ] = False,
@@ -168,6 +169,7 @@ def command(
             library=library or (),
             allow_writes=allow_writes,
             depth_first=depth_first,
+            pluscal=pluscal,
             on_print=options.make_printer(aside=json or brief or str(html) == "-"),
         ),
         json,

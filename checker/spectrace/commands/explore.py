@@ -71,6 +71,7 @@ def command(
     faults: options.Faults = None,
     config: options.Config = None,
     library: options.Library = None,
+    pluscal: options.PlusCal = None,
     start: Annotated[
         str | None,
         Option(
@@ -124,7 +125,12 @@ def command(
         file = parts[1]
         step = int(parts[2])
     sizes = parse_definitions(define or ())
-    selection: dict[str, Any] = {"faults": faults or "", "config": config, "library": library or ()}
+    selection: dict[str, Any] = {
+        "faults": faults or "",
+        "config": config,
+        "library": library or (),
+        "pluscal": pluscal,
+    }
     if counterexample:
         from spectrace.checking.api import check  # slow to import
 
@@ -148,6 +154,7 @@ def command(
         ("--faults", faults),
         ("--config", config),
         ("--library", library),
+        ("--pluscal", pluscal),
         ("--from", start),
         ("--binding", binding),
     ]

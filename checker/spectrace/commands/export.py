@@ -30,6 +30,7 @@ def command(
     define: options.Defines = None,
     config: options.Config = None,
     library: options.Library = None,
+    pluscal: options.PlusCal = None,
     witness: options.Witness = None,
     every_state: Annotated[
         bool,
@@ -70,6 +71,7 @@ def command(
         output=output,
         config=config,
         library=library or (),
+        pluscal=pluscal,
     )
     sys.stderr.writelines(f"warning: {warning}\n" for warning in result.warnings)
     return print_document(result, json)

@@ -15,7 +15,7 @@ FLAG_GROUPS = {
         *("--threads", "--jobs", "--max-states", "--max-depth", "--max-memory"),
         *("--disk", "--save", "--resume", "--ray"),
     ),
-    "TLA+": ("--config", "--library", "--allow-writes"),
+    "TLA+": ("--config", "--library", "--allow-writes", "--pluscal"),
     "Output": ("--output", "--html", "--brief", "--help"),
 }
 

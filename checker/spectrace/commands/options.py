@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 from pathlib import Path
-from typing import Annotated
+from typing import Annotated, Literal
 
 from typer import Argument, Option
 
@@ -34,6 +34,10 @@ Config = Annotated[
 Library = Annotated[
     list[str] | None,
     Option("--library", metavar="FOLDER", help="TLA+: also look for modules here."),
+]
+PlusCal = Annotated[
+    Literal["algorithm", "translation"] | None,
+    Option("--pluscal", metavar="PART", help="TLA+: use the `algorithm` or its `translation`."),
 ]
 AllowWrites = Annotated[bool, Option("--allow-writes", help="TLA+: let the spec write files.")]
 Instance = Annotated[

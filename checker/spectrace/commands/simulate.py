@@ -23,6 +23,7 @@ def command(
     config: options.Config = None,
     library: options.Library = None,
     allow_writes: options.AllowWrites = False,
+    pluscal: options.PlusCal = None,
     swarm: Annotated[
         bool,
         Option(
@@ -107,6 +108,7 @@ def command(
         config=config,
         library=library or (),
         allow_writes=allow_writes,
+        pluscal=pluscal,
         on_print=options.make_printer(aside or json or brief),
     )
     if output:

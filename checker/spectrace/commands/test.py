@@ -31,6 +31,7 @@ def command(
     max_memory: options.MaxMemory = None,
     time_limit: options.TimeLimit = None,
     ray: options.Ray = None,
+    pluscal: options.PlusCal = None,
     junit: Annotated[
         Path | None, Option("--junit", metavar="FILE", help="Also write a JUnit report.")
     ] = None,
@@ -69,7 +70,7 @@ def command(
         if not json:
             print_lines(format_case(case, verbose), aside, wrap=True)
 
-    tests = run_tests(specs or [], slow, threads, limits, ray, progress, print_case)
+    tests = run_tests(specs or [], slow, threads, limits, ray, progress, print_case, pluscal)
     tests.total = process_seconds()
     if junit:
         spec_files.write(junit, tests.junit())

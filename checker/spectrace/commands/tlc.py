@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Annotated, Any
 
-from typer import Argument
+from typer import Argument, Option
 
 from spectrace.commands import options
 from spectrace.commands.help import GroupedCommand
@@ -28,6 +28,10 @@ def command(
         list[str] | None,
         Argument(metavar="ARGS...", help="Options of TLC and of the JVM, and the module."),
     ] = None,
+    translate: Annotated[
+        bool,
+        Option("--translate", help="Translate PlusCal in place, with the flags of pcal.trans."),
+    ] = False,
     json: options.Json = False,
 ) -> int:
     """Check a TLA+ module with TLC's flags, output and exit codes.
@@ -35,8 +39,9 @@ def command(
     Write `spectrace tlc` in place of `java -cp tla2tools.jar tlc2.TLC`. `spectrace docs tlc`
     lists the flags, and what differs.
     """
+    words = arguments or []
     if json:
-        run = tlc(arguments or [])
+        run = tlc(words, translate=translate)
         print_json(run.data())
         return run.exit
-    return tlc(arguments or [], echo=lambda text: write_stdout(f"{text}\n")).exit
+    return tlc(words, translate=translate, echo=lambda text: write_stdout(f"{text}\n")).exit

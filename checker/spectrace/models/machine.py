@@ -74,6 +74,8 @@ class StateMachine(ABC):
     """Of the spec, and of its instance or configuration."""
     file: str
     properties: Sequence[Property]
+    caveat: str | None = None
+    """As `SearchReport.caveat`."""
 
     # ── states and steps ──
 

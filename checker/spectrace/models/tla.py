@@ -53,6 +53,7 @@ class TlaMachine(StateMachine):
         self._report = TlaReport(model, self._evaluator, Result(Verdict.UNKNOWN))
         self._display = self._report.display
         self.names = self._report.names
+        self.caveat = self._report.caveat
         self.file = model.sources[0].name
         groups = {
             "invariant": model.invariants,

@@ -119,6 +119,11 @@ class SearchReport(CommandResult, ABC):
     def model_data(self) -> dict[str, Any]:
         """The JSON keys whose values depend on the language."""
 
+    @property
+    def caveat(self) -> str | None:
+        """What the verdict is for, if that is not what the user may take it for."""
+        return None
+
     def list_warnings(self) -> list[str]:
         return self.result.warnings
 
@@ -167,7 +172,10 @@ class SearchReport(CommandResult, ABC):
 
     def headline(self) -> Text:
         """`violated: Consistent (shortest counterexample: 3 steps)`"""
-        return verdicts.with_verdict(self.result, self.format_claim())
+        claim = self.format_claim()
+        if self.caveat and self.result.verdict is Verdict.HOLDS:
+            claim = f"{self.caveat}: {claim}"
+        return verdicts.with_verdict(self.result, claim)
 
     def why(self) -> text.Lines:
         """The explanation after an empty line, or nothing if there is none."""

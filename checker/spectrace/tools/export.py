@@ -6,6 +6,7 @@ import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from pathlib import Path
+from typing import Any
 
 import msgspec
 
@@ -14,7 +15,7 @@ from spectrace.base.arguments import suggest_name
 from spectrace.base.errors import UsageError
 from spectrace.checking.api import check, explore
 from spectrace.checking.interface import make_report
-from spectrace.checking.loading import choose_loader
+from spectrace.checking.loading import PlusCalChoice, choose_loader
 from spectrace.engines.results import Limits, Result
 from spectrace.engines.smt.lock import using_z3
 from spectrace.models.graph import StateGraph
@@ -168,6 +169,7 @@ def export(
     output: str | Path | None = None,
     config: str | Path | None = None,
     library: str | Path | Sequence[str | Path] = (),
+    pluscal: PlusCalChoice | None = None,
 ) -> Exported:
     """Exports an instance in the format of another tool.
 
@@ -183,7 +185,7 @@ def export(
     unbounded: export the proof for any size.
     time_limit: for "smt2", the seconds for encoding and solving.
     output: the file to write, or the folder if there are several.
-    config, library: for TLA+, as for `check`. Its graphs and counterexamples can be exported.
+    config, library, pluscal: for TLA+, as for `check`. Its graphs and traces can be exported.
 
     Raises the same errors as `bind`, and UsageError if the format cannot represent the instance.
     """
@@ -208,14 +210,15 @@ def export(
             "-o FOLDER, for example `-o .`",
         )
     warnings: list[str] = []
+    selection: dict[str, Any] = {"config": config, "library": library, "pluscal": pluscal}
     if to in GRAPHS:
-        loader = choose_loader(spec, instance, sizes, config=config, library=library)
-        machine = loader.open_machine(compiled=True)
+        machine = choose_loader(spec, instance, sizes, **selection).open_machine(compiled=True)
+        warnings += [f"the graph is {machine.caveat}"] if machine.caveat else []
         files = {f"{machine.names[0]}.{to}": StateGraph(machine, every_state).draw(to)}
-    elif find_tla_options(spec, config=config, library=library, witnesses=witness):
+    elif find_tla_options(spec, **selection, witnesses=witness):
         if to != "itf":
             raise UsageError(f"--to {to} does not work for TLA+", "graphs and ITF traces do")
-        files = export_itf(check(spec, instance, sizes, config=config, library=library))
+        files = export_itf(check(spec, instance, sizes, **selection))
     elif to == "itf":
         witnesses = [witness] if witness else []
         files = export_itf(

@@ -41,6 +41,7 @@ class Checker:
         `sizes` are given, or the instance has no `expect`, the verdict must be `holds`.
         """
         import spectrace
+        from spectrace.checking.interface import make_report
         from spectrace.checking.loading import choose_loader
         from spectrace.report.expectations import find_mismatches
         from spectrace.spec.typed.model import Expect
@@ -48,11 +49,15 @@ class Checker:
         __tracebackhide__ = True
         spec = self._find(spec)
         result = spectrace.check(spec, instance, sizes, **options)
-        files = {name: options[name] for name in ("config", "library") if name in options}
+        files = {
+            name: options[name] for name in ("config", "library", "pluscal") if name in options
+        }
         declared = None if sizes else choose_loader(spec, instance, **files).read_expectation()
         expect = declared or Expect("holds")
         if wrong := find_mismatches(expect, result):
             pytest.fail("\n".join([*wrong, *result.lines()]))
+        if (caveat := make_report(result).caveat) and not options.get("pluscal"):
+            warnings.warn(f"{spec}: {result.verdict}: {caveat}", stacklevel=2)
         return result
 
     def validate(

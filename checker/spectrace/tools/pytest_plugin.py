@@ -8,6 +8,7 @@ driver switches on (pytest_fixture.py).
 
 from __future__ import annotations
 
+import warnings
 from collections.abc import Callable, Iterator
 from functools import partial
 from pathlib import Path
@@ -33,6 +34,11 @@ def pytest_addoption(parser: pytest.Parser) -> None:
     )
     group.addoption("--spectrace-time-limit", metavar="TIME", help="Of each instance: 30s, 2m, 1h.")
     group.addoption("--spectrace-max-memory", metavar="SIZE", help="Of each instance: 500M, 4G.")
+    group.addoption(
+        "--spectrace-pluscal",
+        choices=("algorithm", "translation"),
+        help="What is checked of a TLA+ module with PlusCal.",
+    )
 
 
 def pytest_configure(config: pytest.Config) -> None:
@@ -74,7 +80,8 @@ class SpecFile(pytest.File):
         from spectrace.checking import testing
 
         limits = _read_limits(self.config)
-        loaded = testing.load_tests(str(self.path), limits)
+        pluscal = self.config.getoption("spectrace_pluscal")
+        loaded = testing.load_tests(str(self.path), limits, pluscal=pluscal)
         if isinstance(loaded, testing.Case):
             yield SpecTest.from_parent(self, name=WHOLE, line=loaded.line, run=lambda: loaded)
             return
@@ -107,6 +114,8 @@ class SpecTest(pytest.Item):
         case = self._run()
         if case.interrupted:
             raise KeyboardInterrupt
+        if case.caveat and not self.config.getoption("spectrace_pluscal"):
+            warnings.warn(f"{case.title}: {case.found}: {case.caveat}", stacklevel=1)
         if case.status != "ok":
             raise UnexpectedResult(case)
 

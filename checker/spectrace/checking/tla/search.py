@@ -75,7 +75,7 @@ class ModelSearch:
         options = self.options
         if self._may_try_reference() and (conclusion := self._try_reference()):
             return conclusion
-        text = "\n".join(source.text for source in self.model.sources)
+        text = "\n".join(self.model.texts)
         folders = open_folders(self.model.name, text, self._describe, options)
         if options.engine == "python":
             return self._search_with_reference(self.end)

@@ -44,7 +44,7 @@ class TlaShape:
     def __init__(self, display: TlaDisplay) -> None:
         self._display = display
         model = display.model
-        literals = (text for source in model.sources for text in STRING.findall(source.text))
+        literals = (literal for text in model.texts for literal in STRING.findall(text))
         self._strings = frozenset([*literals, *model.model_values])
 
     def show(self, value: Value) -> str:

@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from functools import partial
 
 from spectrace.base.errors import AssumptionFails, BindError, UndefinedAssumption
 from spectrace.models.loading.tla_options import TlaOptions
 from spectrace.report.explanations.explain import format_pairs
 from spectrace.report.tla.explain import Scope, TlaExplainer
+from spectrace.tla.algorithms.loading import load_with_algorithms
 from spectrace.tla.language.load import load
 from spectrace.tla.replay import silence
 from spectrace.tla.semantics.context import EvaluatorOptions
@@ -31,9 +33,10 @@ class OpenModel:
         self, options: TlaOptions, *, symmetry: bool = True, deadlock: bool = True, seed: int = 0
     ) -> None:
         self.options = options
-        self._module = load(
-            options.module, options.config, options.library, constants=options.constants
+        load_files = partial(
+            load, options.module, options.config, options.library, constants=options.constants
         )
+        self._module = load_with_algorithms(load_files, options.pluscal)
         model = self._module.model
         self.model = replace(
             model,

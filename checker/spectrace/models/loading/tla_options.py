@@ -6,10 +6,12 @@ import os
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
+from typing import Literal
 
 from spectrace.base.errors import UsageError
 from spectrace.base.spec_files import find_configured_module, is_tla
 
+PlusCalChoice = Literal["algorithm", "translation"]
 LIBRARY_VARIABLE = "TLA_PATH"
 NOT_FOR_TLA = {  # a keyword of the library: its flag, and what to do instead
     "faults": ("--faults", "write the faults as actions of the module"),
@@ -40,6 +42,8 @@ class TlaOptions:
     allow_writes: bool = False
     on_print: Callable[[str], None] | None = None
     """Gets each line of `Print` and `PrintT`."""
+    pluscal: PlusCalChoice | None = None
+    """What is checked of a module with an algorithm; by default its translation, if it has one."""
 
     def flags(self) -> list[str]:
         """The words of a command line that select this model."""
@@ -50,6 +54,8 @@ class TlaOptions:
             words += ["--library", str(folder)]
         for name, value in self.constants.items():
             words += ["-D", f"{name}={value}"]
+        if self.pluscal:
+            words += ["--pluscal", self.pluscal]
         return words
 
 
@@ -62,6 +68,7 @@ def find_tla_options(
     library: str | Path | Sequence[str | Path] = (),
     allow_writes: bool = False,
     on_print: Callable[[str], None] | None = None,
+    pluscal: PlusCalChoice | None = None,
     **not_for_tla: object,
 ) -> TlaOptions | None:
     """The model that the arguments of a library function select; None if it is not TLA+.
@@ -71,7 +78,12 @@ def find_tla_options(
     Raises UsageError for an argument that does not apply to the language of the spec.
     """
     if not is_tla(spec):
-        only_for_tla = {"--config": config, "--library": library, "--allow-writes": allow_writes}
+        only_for_tla = {
+            "--config": config,
+            "--library": library,
+            "--allow-writes": allow_writes,
+            "--pluscal": pluscal,
+        }
         for flag, value in only_for_tla.items():
             if value:
                 raise UsageError(f"{flag} is only for TLA+ modules, which end in .tla")
@@ -98,6 +110,7 @@ def find_tla_options(
         constants={name: _format_constant(value) for name, value in (sizes or {}).items()},
         allow_writes=allow_writes,
         on_print=on_print,
+        pluscal=pluscal,
     )
 
 

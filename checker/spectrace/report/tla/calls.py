@@ -8,17 +8,29 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
+from typing import TYPE_CHECKING, NamedTuple
 
 from spectrace.report.tla.display import TlaDisplay
 from spectrace.tla.semantics.errors import EvaluationError
 from spectrace.tla.semantics.evaluator import Evaluator, Step
+from spectrace.tla.semantics.model import Model
 from spectrace.tla.semantics.terms import Kind, Level, Term, sort_terms
 from spectrace.tla.semantics.values import State, Value
+
+if TYPE_CHECKING:
+    from spectrace.tla.pluscal.translate import ActionLabel
 
 CHOICES = (Kind.OR, Kind.EXISTS, Kind.IF)
 
 Bindings = Mapping[Term, Value]
+
+
+class Origin(NamedTuple):
+    """Where in a PlusCal algorithm a step begins."""
+
+    file: str
+    label: ActionLabel
 
 
 @dataclass(frozen=True)
@@ -28,24 +40,45 @@ class Call:
     action: str
     arguments: Mapping[str, Value]
     label: str
+    origin: Origin | None = None
 
 
 def name_step(display: TlaDisplay, evaluator: Evaluator, before: State, step: Step) -> Call:
+    """The step's action and arguments, and its origin."""
+    call, term = _find_call(display, evaluator, before, step)
+    return replace(call, origin=_find_origin(display.model, term)) if term else call
+
+
+def _find_origin(model: Model, action: Term) -> Origin | None:
+    """By its location, since an instance or the user may have given the action another name."""
+    location = action.location
+    if location is None:
+        return None
+    file = location.source.name
+    for algorithm in model.algorithms:
+        if algorithm.location.source.name == file and location.definition in algorithm.labels:
+            return Origin(file, algorithm.labels[location.definition])
+    return None
+
+
+def _find_call(
+    display: TlaDisplay, evaluator: Evaluator, before: State, step: Step
+) -> tuple[Call, Term | None]:
     """The step's action; if that is the whole relation, the definition that the step satisfies."""
     call = Call(str(step.action), display.name_arguments(step), display.label(step))
     relation = display.model.next
     if step.term is None or relation is None or step.arguments:
-        return call
+        return call, step.term
     if len(display.model.actions) > 1 and call.action != _name_definition(relation):
-        return call
+        return call, step.term
     with suppress(EvaluationError):
         term, bound = _Descent(evaluator, before, step).follow(relation, {})
         names = sort_terms(name for name in bound if name in term.free)
         arguments = {name.data.text: bound[name] for name in names}
         action = _name_definition(term) or call.action
         listed = ", ".join(f"{name} = {display.value(value)}" for name, value in arguments.items())
-        call = Call(action, arguments, f"{action} for {listed}" if listed else action)
-    return call
+        return Call(action, arguments, f"{action} for {listed}" if listed else action), term
+    return call, step.term
 
 
 def _name_definition(term: Term) -> str:

@@ -44,6 +44,7 @@ if TYPE_CHECKING:
 EXPLAIN_SECONDS = 10.0
 CONSTANT_UNITS = 2_000  # of work, for the value of a constant
 MAX_TITLE_CONSTANTS = 120  # characters
+FAIRNESS_FLAGS = ("-wf", "-sf", "-wfNext")
 EXITS = {  # as TLC's, by the kind of failure
     "initial_property": Exit.NEVER,
     "action_property": Exit.NEVER,
@@ -141,6 +142,18 @@ class TlaReport(SearchReport):
     @property
     def view(self) -> str | None:
         return self.model.view.name if self.model.view else None
+
+    @property
+    def caveat(self) -> str | None:
+        algorithms = self.model.algorithms
+        if any(each.translation == "stale" and not each.is_checked for each in algorithms):
+            return "only for a stale translation, not for the PlusCal algorithm"
+        if not all(each.is_checked for each in algorithms):
+            return "only for the TLA+ in the file, not for the PlusCal algorithm"
+        flags = [flag for each in algorithms for flag in each.flags if flag in FAIRNESS_FLAGS]
+        if flags and self.has_liveness:
+            return f"with the fairness that {flags[0]} has added to the PlusCal translation"
+        return None
 
     def locate(self) -> tuple[str, int | None]:
         failure = self.failure
@@ -243,8 +256,11 @@ class TlaReport(SearchReport):
         file, _ = self.locate()
         here = [action for action in self.model.actions if action.location.source.name == file]
         lines: dict[object, int] = {action.term: action.location.span.line for action in here}
-        steps = zip(self.shown.labels, self.shown.behaviour.steps, strict=True)
-        return [(label, lines.get(step.term)) for label, step in steps]
+        steps = []
+        for call, step in zip(self.shown.calls, self.shown.behaviour.steps, strict=True):
+            origin = call.origin if call.origin and call.origin.file == file else None
+            steps.append((call.label, origin.label.line if origin else lines.get(step.term)))
+        return steps
 
     def format_explanation(self) -> text.Lines:
         failure = self.failure
@@ -351,7 +367,21 @@ class TlaReport(SearchReport):
             "witness": None,
             "reason": self._reason_data(),
             "crosscheck": None,
+            **self._algorithms_data(),
         }
+
+    def _algorithms_data(self) -> dict[str, Any]:
+        rows = [
+            {
+                "file": algorithm.location.source.name,
+                "line": algorithm.location.span.line,
+                "translation": algorithm.translation,
+                "flags": list(algorithm.flags),
+                "checked": "algorithm" if algorithm.is_checked else "translation",
+            }
+            for algorithm in self.model.algorithms
+        ]
+        return {"pluscal": rows, "caveat": self.caveat} if rows else {}
 
     def _reason_data(self) -> dict[str, Any] | None:
         if self.failure and (error := self.failure.error):

@@ -36,6 +36,7 @@ CONNECTIVES = (Kind.AND, Kind.OR, Kind.IMPLIES, Kind.FORALL, Kind.EXISTS, Kind.I
 
 def quote(location: Location) -> str:
     """The text at a location, on one line and without comments."""
+    location = location.generated or location
     lines = cut_lines(location.source, location.span)
     text = COMMENT.sub(lambda match: match[1] or "", "\n".join(lines))
     # The location of a formula can begin or end inside the parentheses of an operand.

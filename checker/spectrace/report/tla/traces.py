@@ -5,14 +5,16 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cached_property
+from pathlib import PurePath
 from typing import TYPE_CHECKING, Any
 
 from rich.text import Text
 
+from spectrace.base.source import line_name
 from spectrace.engines import results
 from spectrace.report.display import compare_texts
 from spectrace.report.text import traces as text
-from spectrace.report.text.styles import BOLD, Lines
+from spectrace.report.text.styles import BOLD, DIM, Lines
 from spectrace.report.tla.calls import Call, name_step
 from spectrace.report.tla.display import TlaDisplay, Values
 from spectrace.report.tla.values import to_itf, to_json, to_python
@@ -45,10 +47,10 @@ class ShownBehaviour:
 
     @property
     def labels(self) -> list[str]:
-        return [call.label for call in self._calls]
+        return [call.label for call in self.calls]
 
     @cached_property
-    def _calls(self) -> list[Call]:
+    def calls(self) -> list[Call]:
         calls: list[Call] = []
         for step, before in zip(self.behaviour.steps, self.behaviour.states, strict=False):
             self.evaluator.level = len(calls) + 1
@@ -102,16 +104,46 @@ class ShownBehaviour:
         first = [Text(head, BOLD), *text.format_values(display.state(self._shown[0]))]
         first += text.format_watched_values(watched[0].items())
         steps = []
-        for number, label in enumerate(self.labels):
-            effects = text.format_changes(display.changes(*self._shown[number : number + 2]))
+        for number, call in enumerate(self.calls):
+            effects = self._format_origin(call)
+            effects += text.format_changes(display.changes(*self._shown[number : number + 2]))
             effects += text.format_watched_changes(compare_texts(*watched[number : number + 2]))
-            steps.append((label, effects))
+            steps.append((call.label, effects))
         return text.lay_out_trace(first, steps, self.behaviour.loop)
+
+    def _format_origin(self, call: Call) -> Lines:
+        """`process Worker = 2, label take, line 14`"""
+        if call.origin is None:
+            return []
+        file, label = call.origin
+        own = call.arguments.get("self")
+        identity = "" if own is None else f" = {self.display.value(own)}"
+        is_root = file == self.model.sources[0].name
+        parts = [
+            f"process {label.process or 'self'}{identity}" if label.process or identity else "",
+            f"procedure {label.procedure}" if label.procedure else "",
+            f"label {label.label}",
+            f"line {line_name(label.line, None if is_root else PurePath(file).name)}",
+        ]
+        return [Text(", ".join(filter(None, parts)), DIM)]
+
+    def _origin_data(self, call: Call) -> dict[str, Any]:
+        if call.origin is None:
+            return {}
+        file, label = call.origin
+        place = {
+            "label": label.label,
+            "procedure": label.procedure,
+            "file": file,
+            "line": label.line,
+        }
+        identity = self._to_json(call.arguments).get("self")
+        return {"process": label.process, "self": identity, "pluscal": place}
 
     def data(self) -> list[dict[str, Any]]:
         """The initial state as step 0, then each step with the state after it."""
         rows: list[dict[str, Any]] = [{"step": 0, "action": None, "label": "initially"}]
-        for call in self._calls:
+        for call in self.calls:
             rows.append(
                 {
                     "step": len(rows),
@@ -123,6 +155,7 @@ class ShownBehaviour:
                     "received": None,
                     "sent": [],
                     "label": call.label,
+                    **self._origin_data(call),
                 }
             )
         for row, variables, shown in zip(rows, self._variables, self._shown, strict=True):
@@ -139,7 +172,7 @@ class ShownBehaviour:
         from spectrace.report.trace.writing import make_document  # slow to import
 
         metas: list[dict[str, Any]] = [{"index": 0}]
-        for call in self._calls:
+        for call in self.calls:
             metas.append({"index": len(metas), "action": call.action, "label": call.label})
         order = self.evaluator.order
         states = [
@@ -154,7 +187,7 @@ class ShownBehaviour:
         """The behaviour in plain Python values."""
         initial, *states = map(_to_python, self._variables)
         steps = []
-        for call, state in zip(self._calls, states, strict=True):
+        for call, state in zip(self.calls, states, strict=True):
             choices = tuple(_to_python(call.arguments).items())
             steps.append(results.Step(call.action, "action", None, choices, None, (), state))
         return results.Trace(initial, tuple(steps), fault, self.behaviour.loop, drawer=self)
@@ -173,11 +206,11 @@ class ShownBehaviour:
         from spectrace.report.trace.events import TraceEvent
 
         display = self.display
-        actors = [self._find_actor(call) for call in self._calls]
+        actors = [self._find_actor(call) for call in self.calls]
         owned = _find_owned(self._shown, {actor for actor in actors if actor is not None})
         cells = [display.cells(values, owned) for values in self._shown]
         steps = []
-        for number, (call, actor) in enumerate(zip(self._calls, actors, strict=True)):
+        for number, (call, actor) in enumerate(zip(self.calls, actors, strict=True)):
             lane = None if actor is None else display.value(actor)
             arguments = display.arguments(list(call.arguments.values())[actor is not None :])
             event = TraceEvent(lane, "action", call.action, arguments=arguments)

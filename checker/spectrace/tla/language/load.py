@@ -3,14 +3,13 @@
 from __future__ import annotations
 
 import os
-import re
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import replace
 from pathlib import Path
 
 from spectrace.base.arguments import suggest_name
-from spectrace.base.errors import SpecErrors, UsageError
+from spectrace.base.errors import UsageError
 from spectrace.base.source import Source
 from spectrace.base.thread_stack import with_deep_stack
 from spectrace.tla.language import errors, formulas, syntax
@@ -25,7 +24,7 @@ from spectrace.tla.language.constants import ConstantFolder
 from spectrace.tla.language.expand import Expander
 from spectrace.tla.language.functions import FunctionCloser
 from spectrace.tla.language.levels import DESCRIPTIONS
-from spectrace.tla.language.modules import ModuleLoader
+from spectrace.tla.language.modules import ModuleLoader, ModuleReader, read_module
 from spectrace.tla.language.overrides import collect_overrides, find_symbol
 from spectrace.tla.language.parse import parse_expression
 from spectrace.tla.language.primes import StateView
@@ -36,6 +35,7 @@ from spectrace.tla.semantics.model import Action, Formula, Model
 from spectrace.tla.semantics.terms import Kind, Level, Location, Term, Variable, make, walk
 
 PathName = str | os.PathLike[str]
+_DEFAULT_VALUE = "defaultInitValue"  # of a PlusCal variable without an initial value
 
 
 @with_deep_stack
@@ -47,6 +47,7 @@ def load(
     constants: Mapping[str, str] | None = None,
     text: str | None = None,
     config_text: str | None = None,
+    read: ModuleReader = read_module,
 ) -> LoadedSpec:
     """Reads a module and its configuration. Raises SpecErrors or UsageError.
 
@@ -57,14 +58,15 @@ def load(
         constants: values that replace those of the configuration, in its syntax.
         text: the content of `path`, instead of reading it.
         config_text: the content of `config`, instead of reading it.
+        read: parses each module.
     """
     path = Path(path)
     source = read_source(path) if text is None else make_source(str(path), text)
     for folder in library:
         if not os.path.isdir(folder):
             raise UsageError(f"the library {folder} is not a folder")
-    loader = ModuleLoader(source, [path.parent, *map(Path, library)])
-    with _limit_nesting(source), _notice_untranslated(loader):
+    loader = ModuleLoader(source, [path.parent, *map(Path, library)], read)
+    with _limit_nesting(source):
         root = loader.load_root()
         if config_text is None:
             parsed = _read_config(path, source, Path(config) if config else None)
@@ -76,6 +78,7 @@ def load(
                 hint = suggest_name(name, known) or f"it has: {', '.join(known) or 'none'}"
                 raise UsageError(f"the module {root.name} has no constant `{name}`", hint)
             override_constant(parsed, name, value)
+        _assign_default_value(root, parsed)
         return LoadedSpec(root, parsed, loader)
 
 
@@ -112,23 +115,12 @@ def _limit_nesting(source: Source) -> Iterator[None]:
         raise errors.error(errors.TOO_DEEP, message, location, "simplify the spec") from None
 
 
-@contextmanager
-def _notice_untranslated(loader: ModuleLoader) -> Iterator[None]:
-    """Explains a missing definition by a PlusCal algorithm that has not been translated."""
-    try:
-        yield
-    except SpecErrors as error:
-        if error.diagnostics[0].code not in (errors.UNKNOWN_NAME, errors.CONFIGURATION):
-            raise
-        for source in loader.sources:
-            algorithm = re.search(r"--(fair\s+)?algorithm\b", source.text)
-            if algorithm and not re.search(r"^\s*vars\s*(==|≜)", source.text, re.MULTILINE):
-                location = locate_offset(source, algorithm.start(), algorithm.start() + 2)
-                message = "this PlusCal algorithm has no translation in the file"
-                hint = "translate it with `pcal.trans`, or in the TLA+ extension of your editor"
-                missing = errors.error(errors.UNSUPPORTED, message, location, hint)
-                raise SpecErrors(error.diagnostics + missing.diagnostics) from None
-        raise
+def _assign_default_value(root: syntax.Module, config: Config) -> None:
+    """The constant of a translation that is made in memory is in no configuration."""
+    symbol = root.symbols.get(_DEFAULT_VALUE)
+    is_generated = symbol and symbol.location and symbol.location.generated
+    if is_generated and all(entry.name.text != _DEFAULT_VALUE for entry in config.assignments):
+        override_constant(config, _DEFAULT_VALUE, _DEFAULT_VALUE)
 
 
 class LoadedSpec:

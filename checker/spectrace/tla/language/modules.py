@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import os
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from pathlib import Path
 
 from spectrace.base.arguments import suggest_name
@@ -22,10 +22,24 @@ WRITTEN_MODULES = ("Apalache", "Option", "RealTime", "Variants")
 WRITTEN_FOLDER = Path(__file__).parent.parent / "modules"
 
 
+ModuleReader = Callable[[Source, int], Module]
+
+
+def read_module(source: Source, start: int) -> Module:
+    """Parses the module that begins at an offset. Raises SpecErrors."""
+    code = text.Code(source, text.extract_module(source, start))
+    module = parse_module(code)
+    module.code = code.text
+    return module
+
+
 class ModuleLoader:
     """Looks for a module in the folders, in the root module's file, then among the built-in."""
 
-    def __init__(self, root: Source, folders: Sequence[Path]) -> None:
+    def __init__(
+        self, root: Source, folders: Sequence[Path], read: ModuleReader = read_module
+    ) -> None:
+        self._read_module = read
         self.root = root
         self.folders = folders
         self.modules: dict[str, Module] = {}
@@ -73,10 +87,8 @@ class ModuleLoader:
         return next((text.read_source(path) for path in paths if os.path.isfile(path)), None)
 
     def _load(self, source: Source, start: int, wanted: Reference | None) -> Module:
-        code = text.Code(source, text.extract_module(source, start))
         self.sources.append(source)
-        module = parse_module(code)
-        module.code = code.text
+        module = self._read_module(source, start)
         if wanted and module.name != wanted.name:
             assert module.location is not None
             message = f"the module in {wanted.name}.tla is called {module.name}"

@@ -2,10 +2,15 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from typing import TYPE_CHECKING, Literal
 
 from spectrace.base.source import Source
 from spectrace.tla.semantics.terms import Location, Term, Variable
+
+if TYPE_CHECKING:
+    from spectrace.tla.pluscal.translate import ActionLabel
 
 
 @dataclass(frozen=True)
@@ -45,6 +50,27 @@ class Action:
     """The ACTION term. Its first operand is the formula."""
     location: Location
     outer_call: OuterCall
+
+
+@dataclass(frozen=True)
+class Algorithm:
+    """The PlusCal algorithm of a module."""
+
+    location: Location
+    translation: Literal["matches", "stale", "missing"]
+    """The state of the translation in the file."""
+    problem: str = ""
+    """Why that is stale."""
+    flags: tuple[str, ...] = ()
+    """Those with which the translator makes the matching translation that is checked."""
+    labels: Mapping[str, ActionLabel] = field(default_factory=dict)
+    """By the names of their actions; none unless the algorithm is checked."""
+    text: str = ""
+    """The translation that is checked, if it was made in memory."""
+
+    @property
+    def is_checked(self) -> bool:
+        return bool(self.text) or self.translation == "matches"
 
 
 @dataclass(frozen=True)
@@ -98,6 +124,13 @@ class Model:
     """What the user should know about the files, each with its location."""
     periodic: Formula | None = None
     """Is evaluated now and then during a long run, and must not be false."""
+    algorithms: tuple[Algorithm, ...] = ()
+
+    @property
+    def texts(self) -> list[str]:
+        """Those of the files, and the translations that were made in memory."""
+        translations = [algorithm.text for algorithm in self.algorithms if algorithm.text]
+        return [*(source.text for source in self.sources), *translations]
 
     @property
     def bounds(self) -> tuple[Formula, ...]:

@@ -126,11 +126,13 @@ class Location:
     """The name of the module's definition that contains it."""
     parts: tuple[Location, ...] = ()
     """For AND and OR: where each operand stands, before definitions were expanded."""
+    generated: Location | None = None
+    """If `span` is in a PlusCal algorithm: the term in its translation, which is in no file."""
 
     @property
     def text(self) -> str:
         """The first line of the text."""
-        return self.source.snippet(self.span)
+        return self.generated.text if self.generated else self.source.snippet(self.span)
 
     @property
     def place(self) -> str:

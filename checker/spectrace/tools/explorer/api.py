@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 from spectrace.base import arguments
 from spectrace.base.errors import UsageError
 from spectrace.base.spec_files import load_bytes
-from spectrace.checking.loading import AnySpec, choose_loader
+from spectrace.checking.loading import AnySpec, PlusCalChoice, choose_loader
 from spectrace.engines.results import Trace
 from spectrace.models.loading.instances import locating_errors
 from spectrace.models.spec import SpecMachine
@@ -32,6 +32,7 @@ def explorer(
     faults: str | Sequence[str] = "",
     config: str | Path | None = None,
     library: str | Path | Sequence[str | Path] = (),
+    pluscal: PlusCalChoice | None = None,
 ) -> Explorer:
     """Starts a trace of an instance whose steps you choose.
 
@@ -50,13 +51,21 @@ def explorer(
         faults: Faults to add to the instance.
         config: For TLA+, the configuration; by default the `.cfg` with the name of the module.
         library: For TLA+, folders with further modules.
+        pluscal: For TLA+, as for `check`.
 
     Raises what `bind` does, and UsageError.
     """
     if step is not None and (start is None or step < 0):
         raise UsageError(f"step={step!r}: it must be the number of a step or line of `start`")
     machine = choose_loader(
-        spec, instance, sizes, config=config, library=library, faults=faults, binding=binding
+        spec,
+        instance,
+        sizes,
+        config=config,
+        library=library,
+        faults=faults,
+        binding=binding,
+        pluscal=pluscal,
     ).open_machine()
     if start is None:
         return Explorer(machine)

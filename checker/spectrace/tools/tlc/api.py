@@ -33,7 +33,7 @@ class TlcResult(CommandResult):
     status: int
     output: list[str]
     verdict: str = "error"
-    """As for `check` or `simulate`, or "error" if there was no check."""
+    """As for `check` or `simulate`, "ok" after a translation, or "error"."""
     result: Result | None = None
     """That of the search or of the walks."""
 
@@ -49,13 +49,19 @@ class TlcResult(CommandResult):
 
 
 @validate_arguments
-def tlc(arguments: Sequence[str | Path], *, echo: Callable[[str], None] | None = None) -> TlcResult:
+def tlc(
+    arguments: Sequence[str | Path],
+    *,
+    translate: bool = False,
+    echo: Callable[[str], None] | None = None,
+) -> TlcResult:
     """Does what TLC does with a command line.
 
         run = spectrace.tlc(["-workers", "auto", "-config", "Small.cfg", "Lock"])
         assert run.exit == 0 and "No error has been found" in str(run)
 
     - arguments: The words after `tlc2.TLC`, and any options of the JVM.
+    - translate: Do what `pcal.trans` does with the arguments.
     - echo: Gets each message as soon as there is one, and the result then has no text.
 
     As with TLC, a spec may write files, and errors are messages and exit codes, not exceptions.
@@ -64,6 +70,12 @@ def tlc(arguments: Sequence[str | Path], *, echo: Callable[[str], None] | None =
     words = [str(word) for word in arguments]
     run = TlcResult(Exit.USAGE, [])
     emit = echo or run.output.append
+    if translate:
+        from spectrace.tools.tlc.translate import run_translator
+
+        run.status = run_translator(words, emit)
+        run.verdict = "error" if run.status else "ok"
+        return run
     writer = MessageWriter(emit, tool="-tool" in words)
     writer.write(Code.VERSION, VERSION)
     try:

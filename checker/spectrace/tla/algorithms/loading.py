@@ -1,0 +1,81 @@
+"""Loads modules that may have PlusCal algorithms. Only those that do import the translator."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import replace
+
+from spectrace.base.errors import SpecErrors, UsageError
+from spectrace.base.source import Source
+from spectrace.tla.language.load import LoadedSpec
+from spectrace.tla.language.modules import read_module
+from spectrace.tla.language.syntax import Module
+from spectrace.tla.semantics.model import Algorithm
+
+CHOICES = "choose with `--pluscal algorithm` or `--pluscal translation`"
+
+
+def load_with_algorithms(load: Callable[..., LoadedSpec], choice: str | None) -> LoadedSpec:
+    """Calls `load` with a reader of modules. Raises what `load` does.
+
+    choice: "algorithm" translates every algorithm in memory, and "translation" none. By default,
+    missing translations are made if the files do not load without them. So an algorithm may also
+    be a mere comment on a handwritten spec.
+    """
+    reader = _Reader(translates=("matches", "stale", "missing") if choice == "algorithm" else ())
+    try:
+        return reader.load(load, is_chosen=choice is not None)
+    except (SpecErrors, UsageError):
+        if choice or all(each.translation != "missing" for each in reader.algorithms):
+            raise
+    return _Reader(translates=("missing",)).load(load, is_chosen=False)
+
+
+class _Reader:
+    """translates: the states of a file's translation in which it is replaced."""
+
+    def __init__(self, translates: tuple[str, ...]) -> None:
+        self.translates = translates
+        self.algorithms: list[Algorithm] = []
+
+    def load(self, load: Callable[..., LoadedSpec], is_chosen: bool) -> LoadedSpec:
+        try:
+            loaded = load(read=self.read)
+        except SpecErrors as error:
+            unchecked = [_describe(each) for each in self.algorithms if not each.is_checked]
+            if not unchecked:
+                raise
+            first, *others = error.diagnostics
+            hint = "; ".join(filter(None, [first.hint, *unchecked]))
+            raise SpecErrors([replace(first, hint=hint), *others]) from None
+        warnings = [_describe(each) for each in self.algorithms if each.problem and each.text]
+        if not is_chosen:
+            unchecked = [_describe(each) for each in self.algorithms if not each.is_checked]
+            warnings += [f"{description}; {CHOICES}" for description in unchecked]
+        loaded.model = replace(
+            loaded.model,
+            algorithms=tuple(self.algorithms),
+            warnings=(*warnings, *loaded.model.warnings),
+        )
+        return loaded
+
+    def read(self, source: Source, start: int) -> Module:
+        if "--algorithm" not in source.text and "--fair" not in source.text:
+            return read_module(source, start)
+        from spectrace.tla.algorithms.reading import read_with_algorithm
+
+        module, algorithm = read_with_algorithm(source, start, self.translates)
+        if algorithm:
+            self.algorithms.append(algorithm)
+        return module
+
+
+def _describe(algorithm: Algorithm) -> str:
+    place = algorithm.location.place
+    if algorithm.translation == "missing":
+        return f"{place}: the PlusCal algorithm is not checked: the file has no translation"
+    checked = "algorithm" if algorithm.is_checked else "translation"
+    return (
+        f"{place}: the translation is stale: it does not match the PlusCal algorithm "
+        f"({algorithm.problem}), and only the {checked} is checked"
+    )
