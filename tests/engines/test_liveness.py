@@ -6,6 +6,7 @@ from __future__ import annotations
 
 import random
 import re
+import time
 from collections.abc import Callable
 from contextlib import suppress
 
@@ -14,10 +15,13 @@ from endless import is_counterexample
 from machine import TypedKernels
 from models import write
 from phrases import Dice, Impossible
+from tiers import chunks, long
 
 from spectrace import Limits, Verdict
 from spectrace.base.errors import BindError
 from spectrace.base.source import Source
+from spectrace.checking.options import SearchOptions
+from spectrace.checking.spec.model import SpecModel
 from spectrace.engines.native.liveness import edge_collector, edges, lassos, properties
 from spectrace.engines.native.liveness.properties import LivenessChecker
 from spectrace.engines.native.run import Exploration
@@ -281,3 +285,29 @@ def compare(numbers: range, make: Callable[[int], str]) -> None:
 @pytest.mark.parametrize("make", [random_text, circling_text, passing_text])
 def test_random_specs(make: Callable[[int], str]) -> None:
     compare(range(12), make)
+
+
+@pytest.mark.slow(drafts=True)
+@pytest.mark.parametrize("chunk", chunks(30))
+@pytest.mark.parametrize("make", [circling_text, passing_text, long(random_text)])
+def test_a_part_of_the_graph_has_only_real_lassos(make: Callable[[int], str], chunk: int) -> None:
+    for n in range(4 * chunk, 4 * chunk + 4):
+        try:
+            instance = bind(load_model(Source("random", make(n))))
+        except BindError:
+            continue
+        if not small(instance):
+            continue
+        meant = reference_verdicts(instance)
+        rng = random.Random(n)
+        states = len(build_graph(instance).states)
+        limits = Limits(max_states=rng.randint(states // 4, states))
+        options = SearchOptions(limits, symmetry=rng.random() < 0.5)
+        while SpecModel(instance).has_liveness:
+            found = SpecModel(instance).find_lasso(options, time.perf_counter() + 600)
+            if found is None:
+                break
+            (prop,) = (t for t in instance.temporal if t.name == found.result.property)
+            assert not meant[prop.name], (n, prop.name)
+            assert is_counterexample(instance, prop, found.result.trace), (n, prop.name)
+            instance = instance.without(prop.name)

@@ -56,6 +56,7 @@ def check(
     profile: bool = False,
     swarm: bool = True,
     seed: int = 0,
+    early_liveness: bool = True,
     progress: Callable[[Progress], None] | None = None,
     config: str | Path | None = None,
     library: str | Path | Sequence[str | Path] = (),
@@ -78,7 +79,7 @@ def check(
     - threads: The number of threads. None, as in the command: all cores once the search is large.
     - engine: "python" is the slow reference interpreter. "native" is machine code, except for TLA+
       models that take less time to explore than to compile; "compiled" makes no such exception.
-    - max_states: A limit. At any limit the verdict is "unknown".
+    - max_states: A limit. At any limit the verdict is "unknown", unless a violation was found.
     - max_depth: A limit on the number of steps.
     - max_memory: A limit in bytes.
     - time_limit: A limit in seconds.
@@ -97,6 +98,7 @@ def check(
     - swarm: Give a share of a long search's time to the walks of `simulate(swarm=True)`. If the
       search does not get as far, their counterexample is the result, and `result.swarm` says so.
     - seed: Of these walks.
+    - early_liveness: Look for lassos during a long search, and after one that was stopped.
     - progress: Called now and then during the search.
     - config: For TLA+, the configuration; by default the `.cfg` with the name of the module.
     - library: For TLA+, folders with further modules.
@@ -138,6 +140,7 @@ def check(
         profile=profile,
         swarm=swarm,
         seed=seed,
+        early_liveness=early_liveness,
         progress=progress,
         depth_first=depth_first,
     )

@@ -80,7 +80,7 @@ class BackgroundWalks:
         self._messages: SimpleQueue[Message] = SimpleQueue()
         self._has_job = threading.Event()
         self._has_ended = False
-        self._is_abandoned = False
+        self.is_abandoned = False
         self._announcement = ""
         self._allowance = 0.0
         self._used_up = -1.0  # the last allowance for which the process has waited
@@ -122,7 +122,7 @@ class BackgroundWalks:
         if self._is_hopeless(progress):
             self._wait_for_minimisation()
         if self._has_ended and self._is_hopeless(progress):
-            self._is_abandoned = True
+            self.is_abandoned = True
             raise SearchAbandoned
 
     def _wait_for_minimisation(self) -> None:
@@ -236,7 +236,7 @@ class BackgroundWalks:
         if self.discovery is None or self._summary is None:
             return None
         cause = result.stopped_by if result.stopped_by in (*LIMITS, "time", "interrupt") else None
-        if self._is_abandoned:
+        if self.is_abandoned:
             cause = "out_of_reach"
         remark = result.message if cause else ""
         result.swarm = replace(self._summary, search_stopped_by=cause, remark=remark)

@@ -81,6 +81,8 @@ class CheckedModel(ABC, Generic[C]):
     """Those that the checker adds to the actions, as text."""
     is_reducible = False
     """May it be searched with `reduce`?"""
+    has_liveness = False
+    """Has it a property whose counterexamples are lassos?"""
 
     @abstractmethod
     def flags(self) -> list[str]:
@@ -103,6 +105,19 @@ class CheckedModel(ABC, Generic[C]):
     @abstractmethod
     def report(self, conclusion: C, options: SearchOptions) -> Result:
         """The result as the library returns it. Its reporter makes a `SearchReport`."""
+
+    # ── lassos before a search is complete ──
+
+    @abstractmethod
+    def find_lasso(self, options: SearchOptions, end: float) -> C | None:
+        """A confirmed lasso among the states that a new search finds within the limits.
+
+        Another search may be running. Raises TimeLimitExceeded, MemoryLimitExceeded, AuditError.
+        """
+
+    @abstractmethod
+    def adopt_lasso(self, conclusion: C, found: C) -> C:
+        """The conclusion of a search, with that lasso."""
 
     # ── random walks ──
 

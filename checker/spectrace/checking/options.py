@@ -73,6 +73,9 @@ class SearchOptions:
     depth_first: bool = False
     """Only for TLA+, and with the engine "python"."""
 
+    early_liveness: bool = False
+    """Look for lassos during a long search, and after one that was stopped."""
+
     def flags(self) -> list[str]:
         """The flags of `spectrace check` that repeat this search."""
         switches = {

@@ -59,8 +59,8 @@ class ReferenceWalker(ABC, Generic[W, F]):
     @abstractmethod
     def extend(self, walk: W, step: Any) -> W: ...
 
-    def is_exit_requested(self) -> bool:
-        """Has the spec itself asked to end the walks?"""
+    def should_end(self) -> bool:
+        """Is asked after each walk. The spec itself may want the walks to end."""
         return False
 
     def run(self) -> F | None:
@@ -74,7 +74,7 @@ class ReferenceWalker(ABC, Generic[W, F]):
                 return None
             self.walks.append(start)
             failure = self._walk()
-            if failure is not None or self.is_exit_requested():
+            if failure is not None or self.should_end():
                 return failure
             if self.options.progress:
                 self.options.progress(number, self.result.transitions)

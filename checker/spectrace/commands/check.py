@@ -91,6 +91,9 @@ def command(
     seed: Annotated[
         int, Option("--seed", metavar="S", help="Random seed of the walks beside it.", min=0)
     ] = 0,
+    no_early_liveness: Annotated[
+        bool, Option("--no-early-liveness", help="Check liveness only after a complete search.")
+    ] = False,
     every: Annotated[
         bool,
         Option(
@@ -157,6 +160,7 @@ def command(
             profile=profile,
             swarm=not no_swarm,
             seed=seed,
+            early_liveness=not no_early_liveness,
             faults=faults or "",
             every=every,
             watch=watch or (),

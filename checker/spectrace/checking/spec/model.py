@@ -15,6 +15,7 @@ from spectrace.base.deadline import (
     TimeLimitExceeded,
     enforce_limits,
     memory_limit,
+    raise_if_stopped,
 )
 from spectrace.base.errors import AuditError
 from spectrace.checking.interface import CheckedModel, Discovery, SwarmFailure
@@ -48,6 +49,8 @@ class SpecModel(CheckedModel[SpecConclusion]):
         self.actions = {action.name for action in instance.actions}
         self.faults = format_faults(instance)
         self.is_reducible = not instance.view
+        self.has_liveness = any(prop.kind != "recoverable" for prop in instance.temporal)
+        self._for_lassos: Instance | None = None  # with the capacities that `find_lasso` has needed
         self.watched: WatchedExpressions | None = None
         self.warnings: list[str] = []
 
@@ -116,6 +119,23 @@ class SpecModel(CheckedModel[SpecConclusion]):
             warnings=[*result.warnings, *self.warnings],
             reporter=reporter,
         )
+
+    # ── lassos before a search is complete ──
+
+    def find_lasso(self, options: SearchOptions, end: float) -> SpecConclusion | None:
+        """The reference interpreter has no check for a part of the graph."""
+        if options.engine == "python":
+            return None
+        from spectrace.checking.spec.search import search_for_lasso
+
+        self._for_lassos, result = search_for_lasso(self._for_lassos or self.instance, options, end)
+        raise_if_stopped(result.stopped_by)
+        is_lasso = result.trace is not None and result.trace.loop is not None
+        return SpecConclusion(result, self._for_lassos) if is_lasso else None
+
+    def adopt_lasso(self, conclusion: SpecConclusion, found: SpecConclusion) -> SpecConclusion:
+        result = copy_failure(conclusion.result, found.result).with_(growing={})
+        return replace(conclusion, result=result, shown=found.instance)
 
     # ── random walks ──
 

@@ -7,7 +7,7 @@ the native engine belongs in `NativeSearch._conclude`, after which they are free
 from __future__ import annotations
 
 from collections.abc import Callable
-from contextlib import AbstractContextManager, nullcontext
+from contextlib import AbstractContextManager, closing, nullcontext
 from dataclasses import replace
 from functools import partial
 from pathlib import Path
@@ -91,6 +91,31 @@ def run_search(
         )
     result.warnings += warnings
     return instance, result
+
+
+def search_for_lasso(
+    instance: Instance, options: SearchOptions, end: float
+) -> tuple[Instance, Result]:
+    """As `run_search`, but it checks liveness on the states that it expands within the limits."""
+    from spectrace.engines.native.liveness.properties import check_liveness
+    from spectrace.engines.native.run import Exploration
+
+    def attempt(instance: Instance, limits: Limits, _restarted: bool) -> Result:
+        with (
+            reporting_unsupported(),
+            closing(Exploration(instance, options.symmetry, False)) as exploration,
+        ):
+            result = exploration.run(limits)
+            if result.stopped_by not in (None, "states", "depth"):
+                return result
+            assert exploration.search
+            has_expanded = exploration.search.partition.source > 0
+            return check_liveness(exploration, result) if has_expanded else result
+
+    # A way back may lie beyond the limits.
+    temporal = tuple(prop for prop in instance.temporal if prop.kind != "recoverable")
+    limits = shorten_limits(options.limits, end)
+    return widening.explore_with_widening(replace(instance, temporal=temporal), limits, attempt)
 
 
 def _describe_settings(instance: Instance, options: SearchOptions) -> dict[str, object]:

@@ -27,3 +27,8 @@ class TlaConclusion(Conclusion):
     @property
     def has_safety_failure(self) -> bool:
         return self.failure is not None and self.failure.kind != "temporal_property"
+
+    def adopt_lasso(self, found: TlaConclusion) -> None:
+        self.failure = found.failure
+        self.caveats = found.caveats
+        self.fairness = found.fairness

@@ -75,15 +75,16 @@ class EvaluatedGraph(ABC):
 
 
 class ReferenceGraph(EvaluatedGraph):
-    """The graph of a reference search with `keep_graph`."""
+    """The graph of a reference search with `keep_graph`. States not expanded have no edges."""
 
     def __init__(self, searched: TlaSearchResult, translator: Translator) -> None:
         super().__init__(translator, searched.parents)
         self._states = searched.states
         edges = [
             dict.fromkeys((target, step.state) for target, step in steps if step.state != state)
-            for state, steps in zip(searched.states, searched.edges, strict=True)
+            for state, steps in zip(searched.states, searched.edges, strict=False)
         ]
+        edges += [{}] * (searched.distinct - len(edges))
         self.ends = np.array([0, *accumulate(map(len, edges))], np.int64)
         self.targets = np.array([target for row in edges for target, _ in row], np.int32)
         self.initial = np.array(searched.initial, np.int32)

@@ -42,6 +42,7 @@ class TlaModel(CheckedModel[TlaConclusion]):
         self.watched = watched
         self.name = opened.model.name
         self.actions = {action.name for action in opened.model.actions}
+        self.has_liveness = bool(opened.model.temporal_properties)
         self._dropped = dropped
         self._inspector = Inspector(opened.model, opened.evaluator)
         self._pristine = opened.evaluator.copy(quiet=True)
@@ -115,6 +116,18 @@ class TlaModel(CheckedModel[TlaConclusion]):
             shown = ShownBehaviour(model, evaluator, failure.behaviour)
             result.trace = shown.trace(failure.error.text if failure.error else None)
         return result
+
+    # ── lassos before a search is complete ──
+
+    def find_lasso(self, options: SearchOptions, end: float) -> TlaConclusion | None:
+        from spectrace.checking.tla.early_liveness import PartialCheck
+
+        check = PartialCheck(self._pristine, options.limits, end)
+        return check.search_first_states(may_compile=options.engine != "python")
+
+    def adopt_lasso(self, conclusion: TlaConclusion, found: TlaConclusion) -> TlaConclusion:
+        conclusion.adopt_lasso(found)
+        return conclusion
 
     # ── random walks ──
 

@@ -51,7 +51,7 @@ class NativeModelSearch:
         """Replaces a counterexample by that of one thread, which is the same in every run."""
         result = conclusion.result
         if result.distinct_states <= MAX_REPEATED_STATES:
-            options = replace(self.options, threads=1, disk=False, audit=None)
+            options = replace(self.options, threads=1, disk=False, audit=None, progress=None)
             with suppress(KeyboardInterrupt):  # neither that nor a limit hides what has been found
                 repeated = NativeModelSearch(self.inspector, options, self.end).run(None, None)
                 if repeated.failure:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from dataclasses import replace
+from typing import TYPE_CHECKING
 
 from spectrace.base.deadline import MemoryLimitExceeded, enforce_deadline
 from spectrace.base.thread_stack import with_deep_stack
@@ -20,6 +21,9 @@ from spectrace.tla.semantics.evaluator import Evaluator
 from spectrace.tla.semantics.model import Model
 from spectrace.tla.semantics.values import State
 
+if TYPE_CHECKING:
+    from spectrace.checking.tla.early_liveness import WalkLiveness
+
 HEAP_BYTES = 1 << 29  # for each thread; when the values fill them, the walks go on with new ones
 CUT_REMARK = "some walks were left out because their values did not fit into the memory"
 
@@ -28,10 +32,16 @@ class ModelWalks:
     """Call `run` once. Nothing here is confirmed by the reference evaluator.
 
     evaluator: it must have no SYMMETRY.
+    liveness: the walks are paused for it when it is due.
     """
 
     def __init__(
-        self, model: Model, evaluator: Evaluator, options: WalkOptions, pace: Pace
+        self,
+        model: Model,
+        evaluator: Evaluator,
+        options: WalkOptions,
+        pace: Pace,
+        liveness: WalkLiveness | None = None,
     ) -> None:
         self.model = model
         self.evaluator = evaluator
@@ -39,6 +49,8 @@ class ModelWalks:
         self.hunt = options.make_hunt(pace)
         self.result = Result(Verdict.UNKNOWN, exhaustive=False)
         """The statistics."""
+        self._liveness = liveness
+        self._taken = 0  # walks, for that
         self._remark = ""
         self._memory = options.limits.max_memory or min(
             HEAP_BYTES * pace.threads, available_memory() // 2
@@ -75,14 +87,25 @@ class ModelWalks:
         """The number of walks that `list_states` has."""
         return int(bool(self._sample)) if self.options.swarm else self.hunt.tally.walks
 
-    @with_deep_stack
     def list_states(self, number: int) -> list[State]:
         """The states of a plain walk; for a swarm, those of a long one among its walks."""
-        if self.options.swarm:
-            return self._sample
+        return self._sample if self.options.swarm else self._repeat_walk(number)
+
+    def take_unchecked(self) -> list[State] | None:
+        """The states of the next walk whose liveness was not checked, if there is one."""
+        if self._taken >= self.hunt.tally.walks:
+            return None
+        self._taken += 1
+        return self._repeat_walk(self._taken - 1)
+
+    @with_deep_stack
+    def _repeat_walk(self, number: int) -> list[State]:
+        """The states of a walk. In a swarm it may be another, since this one cannot restart."""
         with rehearse(self.evaluator):
             if self._is_crowded():
-                self._space = TlaSpace(self.model, self.evaluator, self._memory, 1)
+                self._space = TlaSpace(
+                    self.model, self.evaluator, self._memory, self.hunt.pace.threads
+                )
             self._space.release()
             walker = Walker(self._space, self.hunt.settings, self.hunt.pace.halt.cell)
             walker.begin_run(number)
@@ -101,10 +124,17 @@ class ModelWalks:
 
     def _search(self) -> FailingPath | None:
         hunt = self.hunt
+        liveness = self._liveness
         while True:
             first = hunt.finished_runs
-            path = hunt.search(self._space)
+            path = hunt.search(self._space, liveness.is_due if liveness else None)
             self._record()
+            if liveness and hunt.is_paused and not hunt.stopped_by:
+                if liveness.pause(self.take_unchecked):
+                    return None
+                if self._is_crowded():
+                    self._compile()
+                continue
             if path or hunt.stopped_by or not hunt.is_halted:
                 return path
             try:

@@ -1,4 +1,4 @@
-"""Checks the temporal properties of a TLA+ model after its search.
+"""Checks the temporal properties of a TLA+ model after its whole search.
 
 TLC looks for cycles in the graph that SYMMETRY has reduced, which can give a wrong verdict. Here
 the states are searched again without it. CONSTRAINT and VIEW are treated as by TLC, and the outcome
@@ -96,20 +96,8 @@ def check_temporal(
 
     Raises BindError for a formula that is not valid, FormulaTooLarge, and ReplayError.
     """
-    check = _TemporalCheck(evaluator, limits, threads)
-    try:
-        with check.evaluator.session(), check.resources:
-            outcome = check.run(searched, may_compile)
-    except EvaluationError as error:
-        outcome = TemporalOutcome(Failure("error", formula=check.current, error=error))
-    except _SearchStopped as stopped:
-        outcome = stopped.outcome
-    except TimeLimitExceeded:
-        outcome = TemporalOutcome(stopped_by="time")
-    except (MemoryLimitExceeded, MemoryError):
-        outcome = TemporalOutcome(stopped_by="memory")
-    except KeyboardInterrupt:
-        outcome = TemporalOutcome(stopped_by="interrupt")
+    check = TemporalCheck(evaluator, limits, threads)
+    outcome = check.catch_stops(lambda: check.run(searched, may_compile))
     return replace(outcome, caveats=(*check.caveats, *outcome.caveats))
 
 
@@ -118,7 +106,7 @@ def confirm_temporal(evaluator: Evaluator, searched: TlaSearchResult | None) -> 
 
     Returns whether they were decided. Raises Refuted if one is violated.
     """
-    check = _TemporalCheck(evaluator, Limits(), threads=1)
+    check = TemporalCheck(evaluator, Limits(), threads=1)
     # The first check may not have needed an atom in a state in which it has no value.
     with suppress(EvaluationError, FormulaTooLarge), check.evaluator.session():
         return check.confirm(searched)
@@ -149,7 +137,10 @@ class _StepChooser:
         return next((step for step in steps if step.state == stored), steps[0])
 
 
-class _TemporalCheck:
+class TemporalCheck:
+    accepted_stops: tuple[str, ...] = ()
+    """What may end a second search without ending the check."""
+
     def __init__(self, evaluator: Evaluator, limits: Limits, threads: int) -> None:
         self.has_symmetry = evaluator.model.symmetry is not None
         self.max_orbit = 1 + len(Canonicalizer(evaluator).permutations)
@@ -171,6 +162,22 @@ class _TemporalCheck:
         self.resources = ExitStack()
         self.caveats: list[str] = []
         self.current: Property | None = None  # the property that is being checked
+
+    def catch_stops(self, check: Callable[[], TemporalOutcome]) -> TemporalOutcome:
+        """The outcome of a check, also if an error, a limit or Ctrl-C ends it."""
+        try:
+            with self.evaluator.session(), self.resources:
+                return check()
+        except EvaluationError as error:
+            return TemporalOutcome(Failure("error", formula=self.current, error=error))
+        except _SearchStopped as stopped:
+            return stopped.outcome
+        except TimeLimitExceeded:
+            return TemporalOutcome(stopped_by="time")
+        except (MemoryLimitExceeded, MemoryError):
+            return TemporalOutcome(stopped_by="memory")
+        except KeyboardInterrupt:
+            return TemporalOutcome(stopped_by="interrupt")
 
     def run(self, searched: TlaSearchResult | TlaExploration, may_compile: bool) -> TemporalOutcome:
         fairness, properties = self._translate_all()
@@ -277,13 +284,13 @@ class _TemporalCheck:
 
     # ── the graph ──
 
-    def _build_native_graph(self, searched: TlaSearchResult | TlaExploration) -> ModelGraph:
+    def _build_native_graph(self, searched: TlaSearchResult | TlaExploration | None) -> ModelGraph:
         translator = self.translator
         # What `TLCGet` gives depends on TLC's order of states, which is that of a single thread.
         has_effects = any(
             term.has_effects for term in (*translator.state_terms, *translator.action_terms)
         )
-        if self.has_symmetry or isinstance(searched, TlaSearchResult):
+        if self.has_symmetry or searched is None or isinstance(searched, TlaSearchResult):
             searched = self._explore_natively(1 if has_effects else self.threads)
         elif has_effects and searched.search and len(searched.search.partitions) > 1:
             searched = self._explore_natively(1)
@@ -301,19 +308,23 @@ class _TemporalCheck:
         if outcome.kind is not None:  # an error that a symmetric state does not have
             failure = Inspector(self.model, self.evaluator).find_failure(outcome.states)
             raise _SearchStopped(TemporalOutcome(failure))
-        if not outcome.search.exhausted:
+        if not outcome.search.exhausted and outcome.search.stopped_by not in self.accepted_stops:
             raise _SearchStopped(TemporalOutcome(stopped_by=outcome.search.stopped_by))
         return exploration
 
-    def _build_reference_graph(self, searched: TlaSearchResult | TlaExploration) -> ModelGraph:
+    def _build_reference_graph(
+        self, searched: TlaSearchResult | TlaExploration | None
+    ) -> ModelGraph:
         with self._within_limits():
             if isinstance(searched, TlaSearchResult) and searched.edges and not self.has_symmetry:
                 return ReferenceGraph(searched, self.translator)
-            options = TlaSearchOptions(max_states=self.limits.max_states, keep_graph=True)
+            options = TlaSearchOptions(
+                self.limits.max_states, self.limits.max_depth, keep_graph=True
+            )
             searched = search(self.evaluator, options)
             if searched.error:
                 raise searched.error
-            if searched.stopped_by:
+            if searched.stopped_by not in (None, *self.accepted_stops):
                 raise _SearchStopped(TemporalOutcome(stopped_by=searched.stopped_by))
             return ReferenceGraph(searched, self.translator)
 

@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+from collections import deque
 from collections.abc import Callable, Sequence
 from functools import cached_property
+from typing import TYPE_CHECKING
 
 from spectrace.base.deadline import (
     MemoryLimitExceeded,
@@ -25,7 +27,11 @@ from spectrace.tla.semantics.evaluator import Step
 from spectrace.tla.semantics.terms import Kind
 from spectrace.tla.semantics.values import State
 
+if TYPE_CHECKING:
+    from spectrace.checking.tla.early_liveness import WalkLiveness
+
 HARMLESS_EFFECTS = ("!Print", "!PrintT", "!AssertEq", "!TLCGet")
+MAX_UNCHECKED = 1_000  # walks of the reference evaluator that wait for the check of liveness
 
 Walked = tuple[TlaConclusion, Sequence[Trace]]
 
@@ -38,7 +44,8 @@ def walk_natively(inspector: Inspector, options: WalkOptions, end: float | None)
     from spectrace.engines.native.swarm.crew import Pace
 
     evaluator = inspector.evaluator
-    walks = ModelWalks(inspector.model, evaluator, options, Pace(options.threads, end))
+    liveness = _prepare_liveness(inspector, options, end)
+    walks = ModelWalks(inspector.model, evaluator, options, Pace(options.threads, end), liveness)
     try:
         states = walks.run()
     except NotCompilable:
@@ -53,12 +60,24 @@ def walk_natively(inspector: Inspector, options: WalkOptions, end: float | None)
                 conclusion.failure = inspector.find_failure(states)
         except ReplayError as error:
             raise Disagreement(f"a random walk has found a counterexample, but {error}") from None
+    if liveness:
+        liveness.conclude(conclusion, walks.take_unchecked)
 
     def replay(number: int) -> Behaviour:
         with rehearse(evaluator):
             return inspector.replay(walks.list_states(number))
 
     return conclusion, _show(inspector, walks.count_traces(), replay)
+
+
+def _prepare_liveness(
+    inspector: Inspector, options: WalkOptions, end: float | None
+) -> WalkLiveness | None:
+    if not inspector.model.temporal_properties:
+        return None
+    from spectrace.checking.tla.early_liveness import WalkLiveness
+
+    return WalkLiveness(inspector.evaluator, options.limits, end)
 
 
 def _can_compile(inspector: Inspector) -> bool:
@@ -68,7 +87,8 @@ def _can_compile(inspector: Inspector) -> bool:
 
 
 def walk_with_reference(inspector: Inspector, options: WalkOptions, end: float | None) -> Walked:
-    walker = TlaWalker(inspector, options)
+    liveness = _prepare_liveness(inspector, options, end)
+    walker = TlaWalker(inspector, options, liveness)
     conclusion = TlaConclusion(walker.result)
     memory = memory_limit(options.limits.max_memory)
     with conclusion.catch_limits(), enforce_limits(end, memory), inspector.evaluator.session():
@@ -76,6 +96,8 @@ def walk_with_reference(inspector: Inspector, options: WalkOptions, end: float |
             conclusion.failure = walker.run()
         except EvaluationError as error:  # in the initial predicate
             conclusion.failure = Failure("error", error=error)
+    if liveness:
+        liveness.conclude(conclusion, walker.take_unchecked)
     return conclusion, _show(inspector, len(walker.walks), walker.walks.__getitem__)
 
 
@@ -85,10 +107,17 @@ def _show(inspector: Inspector, count: int, get_walk: Callable[[int], Behaviour]
 
 
 class TlaWalker(ReferenceWalker[Behaviour, Failure]):
-    def __init__(self, inspector: Inspector, options: WalkOptions) -> None:
+    def __init__(
+        self, inspector: Inspector, options: WalkOptions, liveness: WalkLiveness | None = None
+    ) -> None:
         super().__init__((action.name for action in inspector.model.actions), options)
         self.inspector = inspector
         self._periodic = PeriodicCheck(inspector.evaluator)
+        self._liveness = liveness
+        self._unchecked: deque[Behaviour] = deque()
+
+    def take_unchecked(self) -> list[State] | None:
+        return self._unchecked.popleft().states if self._unchecked else None
 
     @cached_property
     def _initial(self) -> list[State]:
@@ -115,6 +144,11 @@ class TlaWalker(ReferenceWalker[Behaviour, Failure]):
         moves = [Move(str(step.action), step, step.state == walk.last) for step in expansion.steps]
         return moves, expansion.failure
 
-    def is_exit_requested(self) -> bool:
+    def should_end(self) -> bool:
+        if liveness := self._liveness:
+            if len(self._unchecked) < MAX_UNCHECKED:
+                self._unchecked.append(self.walks[-1])
+            if liveness.is_due() and liveness.pause(self.take_unchecked):
+                return True
         self._periodic.evaluate_if_due()
         return self.inspector.evaluator.context.exit_requested or self._periodic.is_exit_requested

@@ -300,6 +300,8 @@ def describe_disabled_actions(instance: Instance, result: Result, verbose: bool)
 def format_walk_failure(result: Result) -> Text:
     """The headline for a failure that a random walk found."""
     steps = format_count(len(result.trace or ()), "step")
+    if result.trace is not None and result.trace.loop is not None:
+        steps = describe_lasso(result.trace)
     failure = name_failure(result, False)
     return with_verdict(result, f"{failure} (counterexample from a random walk: {steps})")
 

@@ -317,7 +317,9 @@ class TlaReport(SearchReport):
             details.append(f"within the constraint {self.bound}")
         if unused := [action for action, times in self.result.fired.items() if not times]:
             details.append(f"never taken: {', '.join(unused)}")
-        if skipped := _join_names(*self.model.temporal_properties, *self.model.postconditions):
+        details += self.caveats  # they say how far temporal properties were checked
+        temporal = () if self.caveats else self.model.temporal_properties
+        if skipped := _join_names(*temporal, *self.model.postconditions):
             details.append(f"not checked: {skipped} (that needs `spectrace check`)")
         return details
 

@@ -42,6 +42,7 @@ class Settings:
     deadlock: bool = True
     continues: bool = False
     depth_first: bool = False
+    early_liveness: bool = True
     workers: int | None = 1
     """None for all cores."""
     max_memory: int | None = None
@@ -191,6 +192,7 @@ def _read_time_limit(words: Words) -> int | None:
 
 
 NO_TRACE_SPEC = "spectrace writes no spec for a trace; `spectrace explore --from` reads this output"
+FINAL_ONLY = ("final", "seqfinal", "off")  # the values of -lncheck that wait for the whole search
 TUNING = ignored(Words.take)
 
 FLAGS = {
@@ -216,7 +218,7 @@ FLAGS = {
     "-coverage": refused(),
     "-dump": refused(),
     "-dumpTrace": refused(),
-    "-lncheck": refused(),
+    "-lncheck": stores("early_liveness", lambda words: words.take().lower() not in FINAL_ONLY),
     "-modelcheck": ignored(),
     "-cleanup": ignored(),
     "-gzip": ignored(),

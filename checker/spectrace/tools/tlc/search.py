@@ -49,6 +49,7 @@ class Search:
             disk=True,
             disk_parent=settings.metadir,
             audit=Budget(),
+            early_liveness=settings.early_liveness,
             progress=self._report_progress,
         )
         if settings.depth_first:

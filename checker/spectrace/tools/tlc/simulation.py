@@ -85,7 +85,8 @@ class Walks:
     def _conclude(self, simulation: Simulation) -> int:
         session = self.session
         result = simulation.result
-        failure = cast(TlaReport, simulation.report).failure
+        report = cast(TlaReport, simulation.report)
+        failure = report.failure
         if failure and is_initial(failure):
             return session.write_failure(failure)
         if result.message == NO_START:
@@ -93,6 +94,8 @@ class Walks:
             self.writer.write_error(Code.NO_INITIAL_STATE, text)
             return Status.ERROR
         self._write_initial()
+        if report.has_liveness and not (failure or report.caveats):
+            self.writer.write_warning("The temporal properties cannot be checked on random walks.")
         statistics = session.evaluator.statistics
         walks = statistics.traces = max(statistics.traces, len(simulation.traces))
         statistics.generated = walks + result.transitions

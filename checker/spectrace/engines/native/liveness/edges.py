@@ -87,7 +87,9 @@ def label_fair_steps(program: Program) -> tuple[Program, StateLayout, list[tuple
 class LivenessGraph:
     """The graph of the states that a search has found.
 
-    See kernels/liveness/graph.py for what the arrays mean.
+    See kernels/liveness/graph.py for what the arrays mean. After a limit, the search must have had
+    one thread, and only the expanded states belong to the graph. A step that leaves it still counts
+    as enabled.
     """
 
     def __init__(self, exploration: Exploration, without_faults: bool = False) -> None:
@@ -98,7 +100,9 @@ class LivenessGraph:
         self.instance = exploration.instance
         self.partitions = exploration.search.partitions
         self.parts = np.stack([part.p for part in self.partitions])
-        self.firsts = np.array([0, *accumulate(part.count for part in self.partitions)], np.int64)
+        is_whole = exploration.outcome.exhausted
+        counts = [p.count for p in self.partitions] if is_whole else [self.search.partition.source]
+        self.firsts = np.array([0, *accumulate(counts)], np.int64)
         self.count = int(self.firsts[-1])
         self.words = self.partitions[0].words
         self.program = exploration.program
@@ -121,6 +125,8 @@ class LivenessGraph:
         self.caller = callers[0]
         max_labels = max([1, *(len(a.fair) for a in self.instance.actions)])
         self._build(callers, exploration.outcome.transitions * max_labels)
+        if not is_whole:
+            self.targets[self.targets >= self.count] = -1
 
     # ── building the edges ──
 
@@ -216,14 +222,15 @@ class LivenessGraph:
         parents = np.concatenate([part.parent_ids() for part in self.partitions]).astype(np.int64)
         n = len(self.partitions)
         if n == 1:
-            return parents
+            return parents[: self.count]
         return np.where(parents == k.NO_PARENT, parents, self.firsts[parents % n] + parents // n)
 
     @cached_property
     def order(self) -> tuple[Array, Array]:
         """The states sorted by depth, and the index at which each level ends."""
         if len(self.partitions) == 1:
-            return np.arange(self.count, dtype=np.int32), np.cumsum(self.search.level_sizes)
+            ends = np.cumsum(self.search.level_sizes).clip(max=self.count)
+            return np.arange(self.count, dtype=np.int32), ends
         depth = np.zeros(self.count, np.int32)
         GRAPH_KERNELS.find_depths(self.parents, self.firsts, self.firsts[:-1].copy(), depth)
         return np.argsort(depth, kind="stable").astype(np.int32), np.cumsum(np.bincount(depth))

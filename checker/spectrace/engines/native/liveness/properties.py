@@ -5,6 +5,7 @@ from __future__ import annotations
 import time
 from collections.abc import Iterator
 from functools import cache, cached_property
+from itertools import pairwise
 
 import numpy as np
 
@@ -47,7 +48,10 @@ from spectrace.spec.typed.traversal import subst
 
 
 def check_liveness(exploration: Exploration, result: Result) -> Result:
-    """Checks the temporal properties after a search that found no violation."""
+    """Checks the temporal properties after a search that found no violation.
+
+    If a limit has stopped that, there must be no `recoverable` property.
+    """
     try:
         with enforce_deadline(exploration.end):
             return LivenessChecker(exploration).check(result)
@@ -64,7 +68,8 @@ def _check_without_symmetry(exploration: Exploration, result: Result) -> Result:
     plain = Exploration(exploration.instance, symmetry=False, deadlock=False)
     try:
         stopped_by = plain.run(remaining_limits(result, exploration.limits)).stopped_by
-        if stopped_by is not None:
+        assert exploration.outcome
+        if stopped_by not in (None, exploration.outcome.stopped_by):
             return mark_unfinished(result, stopped_by)
         return check_liveness(plain, result)
     finally:
@@ -72,7 +77,7 @@ def _check_without_symmetry(exploration: Exploration, result: Result) -> Result:
 
 
 class LivenessChecker:
-    """Checks the temporal properties of one fully explored instance."""
+    """Checks the temporal properties of one explored instance."""
 
     def __init__(self, exploration: Exploration) -> None:
         assert exploration.search
@@ -157,12 +162,14 @@ class LivenessChecker:
         row = np.zeros(row_layout.words, np.uint64)
         truth = np.zeros((self.edges.count, len(envs)), np.uint8)
         word, bit = divmod(self._first_bits[prop.name] + index, MAX_PREDICATES)
-        for part, first in zip(self.edges.partitions, self.edges.firsts, strict=False):
+        for part, (first, last) in zip(
+            self.edges.partitions, pairwise(self.edges.firsts), strict=True
+        ):
             evaluated = GRAPH_KERNELS.evaluate_cases(
                 part.p, functions[f"truths{word}"], bit, address_of(row), first_word,
-                values.view(np.int64), truth[first : first + part.count],
+                values.view(np.int64), truth[first:last],
             )  # fmt: skip
-            self.search.check_halt(evaluated == part.count)
+            self.search.check_halt(evaluated == last - first)
         return truth
 
     def marks(self, prop: Temporal, envs: list[Env]) -> Array:

@@ -68,6 +68,7 @@ class Hunt:
         """The longest among the last walks of its runs."""
         self.is_halted = False
         """Did the halt flag or the state space end it?"""
+        self.is_paused = False
         self.stopped_by: str | None = None
         """"interrupt" or "time", once that has happened."""
 
@@ -84,12 +85,18 @@ class Hunt:
             halt.clear()
             halt.others = set()
 
-    def search(self, space: StateSpace) -> FailingPath | None:
-        """The path of the first walk that fails or overflows. That run is not finished."""
+    def search(
+        self, space: StateSpace, should_pause: Callable[[], bool] | None = None
+    ) -> FailingPath | None:
+        """The path of the first walk that fails or overflows. That run is not finished.
+
+        should_pause: is asked after each run.
+        """
         if not self.tally.walks:
             self.tally = Tally.empty(len(space.actions))
         self.deepest = None
         self.is_halted = False
+        self.is_paused = False
         crew = Crew(space, self.settings, self.pace)
         failures: list[RunOutcome] = []  # in any order
         work = partial(_run, crew, failures)
@@ -116,6 +123,9 @@ class Hunt:
                 patience = max(self._last_growth, SATURATION_STEPS // space.step_cost)
                 if self.until_saturated and idle_steps > patience:
                     return None
+                if should_pause and should_pause():
+                    self.is_paused = True
+                    break
         for outcome in failures if self.stopped_by else ():
             assert outcome.rows is not None
             return FailingPath(outcome.rows, outcome.status, outcome.which)

@@ -10,6 +10,7 @@ from numpy.typing import NDArray
 
 from spectrace.engines.native.searching.memory import address_of
 from spectrace.engines.native.searching.partition import Rows
+from spectrace.engines.native.searching.running import SearchOutcome
 from spectrace.engines.native.tla.heap import STEPS, NotCompilable, reserve
 from spectrace.engines.native.tla.machine import Machine
 from spectrace.engines.native.tla.search import TlaMemorySearch
@@ -29,7 +30,7 @@ class TlaGraph:
 
     state_atoms, action_atoms: formulas without free bound names, each list numbered from 0. Those
         with effects are not compiled, and cannot be evaluated here.
-    max_edges: at least the number of steps within the constraints.
+    searched: if it was stopped, the edges end before the first state with an unknown successor.
 
     Everything raises EvaluationError, TimeLimitExceeded, MemoryLimitExceeded, KeyboardInterrupt.
     """
@@ -40,8 +41,9 @@ class TlaGraph:
         search: TlaMemorySearch,
         state_atoms: Sequence[Term],
         action_atoms: Sequence[Term],
-        max_edges: int,
+        searched: SearchOutcome,
     ) -> None:
+        max_edges = searched.transitions
         self._machine = machine
         self._search = search
         self._since_optimising = 0  # states and steps
@@ -59,7 +61,7 @@ class TlaGraph:
         if machine.model.view and action_atoms:
             size = (max_edges + 1) * machine.state_words
             self._arrivals = reserve(8 * size).view(np.uint64, size).reshape(max_edges + 1, -1)
-        self.targets = self._collect_edges(max_edges)
+        self.targets = self._collect_edges(max_edges, searched.exhausted)
 
     def state(self, number: int) -> State:
         return self._machine.decode_row(self._row(number))
@@ -97,7 +99,7 @@ class TlaGraph:
         addresses: NDArray[np.int64] = origins[owners] + 8 * machine.words * targets
         return addresses
 
-    def _collect_edges(self, max_edges: int) -> Numbers:
+    def _collect_edges(self, max_edges: int, is_whole: bool) -> Numbers:
         targets = reserve(4 * max_edges + 4).view(np.int32, max_edges + 1)
         cap = max(part.cap for part in self._search.partitions)
         buffer = np.zeros((cap, self._machine.words), np.uint64)
@@ -117,8 +119,9 @@ class TlaGraph:
             done = self._run_in_chunks(collect, len(self.ends) - 1)
         finally:
             fallback.evaluator = evaluator
-        if done < len(self.ends) - 1:
+        if is_whole and done < len(self.ends) - 1:
             raise NotCompilable("the steps from a state are not the same each time")
+        self.ends[done:] = self.ends[done]
         return targets[: self.ends[-1]]
 
     def _evaluate(self, atom: int, sources: Numbers, edges: Edges) -> NDArray[np.bool_]:

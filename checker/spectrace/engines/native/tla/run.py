@@ -201,7 +201,7 @@ class TlaExploration(SearchRunner):
         if machine.initial_generated is None and searched.distinct:  # it was resumed from disk
             TlaMemorySearch(machine, self._make_kernel(), Limits()).initial_states()
         initial = machine.initial_generated or 0
-        self._transitions = searched.transitions
+        self._searched = searched
         outcome = TlaOutcome(
             replace(searched, peak_memory_bytes=searched.peak_memory_bytes + machine.used_bytes),
             generated=initial + searched.transitions + int(searched.stats[0]),
@@ -259,6 +259,6 @@ class TlaExploration(SearchRunner):
 
     @with_deep_stack
     def build_graph(self, state_atoms: Sequence[Term], action_atoms: Sequence[Term]) -> TlaGraph:
-        """The graph of a search that has explored all states in memory."""
+        """The graph of a search in memory. If that was stopped, it must have had one thread."""
         assert isinstance(self.search, TlaMemorySearch)
-        return TlaGraph(self.machine, self.search, state_atoms, action_atoms, self._transitions)
+        return TlaGraph(self.machine, self.search, state_atoms, action_atoms, self._searched)

@@ -49,4 +49,4 @@ class TlaMemorySearch(MemorySearch):
     @property
     def initial_counts(self) -> list[int]:
         """The number of initial states in each partition."""
-        return self._ends_by_partition[0] if self._ends else [0] * len(self._parts)
+        return self._ends_by_partition[0] if self._ends else [p.count for p in self._parts]
