@@ -120,6 +120,8 @@ def check(
     if depth_first:
         _validate_depth_first(spec, engine == "compiled" or bool(save or resume))
         engine = "python"
+    if profile and engine == "python":
+        raise UsageError("--profile cannot be combined with --engine python")
     options = SearchOptions(
         Limits(max_states, max_depth, max_memory, time_limit),
         symmetry=symmetry,
@@ -157,7 +159,6 @@ def check(
         reduce=reduce,
         witnesses=options.witnesses,
         crosscheck=crosscheck,
-        profile=profile,
         ray=ray,
     )
     end = find_end(options.limits)

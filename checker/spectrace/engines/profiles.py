@@ -2,7 +2,15 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
+from collections.abc import Callable, Iterable
+
 from spectrace.base.fast_dataclass import dataclass
+
+SAMPLE = 2048  # the most states on which the parts are timed
+STEPS_PER_STATE = 4  # the most successors of each that are used for properties and symmetry
+ENOUGH_SECONDS = 0.02  # a part is timed on more and more states until they take this long
+MAX_SECONDS = 0.5  # a part is halted after this long
 
 
 @dataclass(frozen=True)
@@ -43,3 +51,24 @@ class Profile:
     """The number of states on which the time was measured."""
     exact: bool
     """Were values and states counted? Otherwise large numbers are estimates, within about 1%."""
+
+
+def share_time(parts: Iterable[tuple[str, str, float]]) -> tuple[TimeShare, ...]:
+    """Adds up the parts that have one kind and name. Each has its seconds for one stored state."""
+    costs: dict[tuple[str, str], float] = defaultdict(float)
+    for kind, name, seconds in parts:
+        costs[kind, name] += seconds
+    total = sum(costs.values()) or 1.0
+    shares = [TimeShare(*part, seconds / total, seconds) for part, seconds in costs.items()]
+    return tuple(sorted(shares, key=lambda part: -part.share))
+
+
+def time_rows(run: Callable[[int], float], rows: int) -> float:
+    """The seconds for one row. `run` gives the seconds for the first so many."""
+    if not rows:
+        return 0.0
+    overhead = min(run(0) for _ in range(3))  # of the call, which counts in a small sample
+    count = 1
+    while (seconds := run(count)) < ENOUGH_SECONDS and count < rows:
+        count = min(4 * count, rows)
+    return max(seconds - overhead, 0.0) / count

@@ -129,7 +129,11 @@ class SearchReport(CommandResult, ABC):
 
     def format_appendix(self) -> text.Lines:
         """What follows the explanation, such as witnesses and hints."""
-        return []
+        if self.result.profile is None:
+            return []
+        from spectrace.report.profile import format_profile
+
+        return paragraph(format_profile(self.result.profile, self.result.distinct_states))
 
     # ── text ──
 

@@ -229,10 +229,7 @@ class SpecReport(SearchReport):
         lines = self.cross.lines(self.instance) if self.cross else []
         for name in self.witnesses:
             lines += paragraph(self._format_witness(name))
-        if self.result.profile:
-            from spectrace.report.profile import format_profile
-
-            lines += paragraph(format_profile(self.result.profile, self.result.distinct_states))
+        lines += super().format_appendix()
         if hint := suggest_next_step(self.instance, self.result):
             lines += paragraph([Text(f"hint: {hint}")])
         return lines

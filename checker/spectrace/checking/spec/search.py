@@ -132,8 +132,6 @@ def _reject_conflicts(instance: Instance, options: SearchOptions) -> None:
     names_disk = not isinstance(options.disk, bool)
     if options.ray is not None and (options.engine == "python" or options.reduce or names_disk):
         raise UsageError("--ray cannot be combined with --reduce, --disk or --engine python")
-    if options.profile and options.engine == "python":
-        raise UsageError("--profile cannot be combined with --engine python")
     if not instance.view:
         return
     flags = {

@@ -52,6 +52,7 @@ class NativeModelSearch:
         result = conclusion.result
         if result.distinct_states <= MAX_REPEATED_STATES:
             options = replace(self.options, threads=1, disk=False, audit=None, progress=None)
+            options = replace(options, profile=False)
             with suppress(KeyboardInterrupt):  # neither that nor a limit hides what has been found
                 repeated = NativeModelSearch(self.inspector, options, self.end).run(None, None)
                 if repeated.failure:
@@ -77,6 +78,11 @@ class NativeModelSearch:
             outcome = exploration.run(limits, options.threads, options.progress, checkpoints, spill)
             conclusion = self._record(outcome)
             self._confirm(exploration, outcome, conclusion)
+            if options.profile:
+                from spectrace.engines.native.tla.profiling import measure_profile
+
+                with rehearse(self.evaluator):
+                    conclusion.result.profile = measure_profile(exploration, conclusion.result)
         except (TimeLimitExceeded, MemoryLimitExceeded) as limit:  # while compiling
             conclusion.stop(limit.kind)
         except EvaluationError as error:  # in the SYMMETRY

@@ -107,7 +107,8 @@ class ModelSearch:
         # A search that is abandoned must leave nothing behind.
         may_write = self.opened.options.allow_writes and self.inspector.writes_files()
         has_folder = self._is_saved or not isinstance(self.options.disk, bool)
-        return self.options.engine == "native" and not has_folder and not may_write
+        needs_code = has_folder or self.options.profile
+        return self.options.engine == "native" and not needs_code and not may_write
 
     def _try_reference(self) -> TlaConclusion | None:
         """The conclusion of the reference search, unless that takes longer than compiling."""

@@ -7,7 +7,6 @@ property is timed alone, on a sample of the stored states.
 from __future__ import annotations
 
 import time
-from collections import defaultdict
 from collections.abc import Iterator
 
 import numpy as np
@@ -24,45 +23,25 @@ from spectrace.engines.native.searching.halt import HaltFlag
 from spectrace.engines.native.searching.memory import address_of
 from spectrace.engines.native.searching.partition import Rows, first_cap
 from spectrace.engines.native.searching.plan import CanonicalPlan
-from spectrace.engines.native.searching.projections import count_projections
-from spectrace.engines.profiles import Profile, TimeShare, VariableShare
+from spectrace.engines.native.searching.projections import share_variables
+from spectrace.engines.profiles import MAX_SECONDS, SAMPLE, STEPS_PER_STATE, Profile, share_time, time_rows
 from spectrace.engines.results import Result
 from spectrace.spec.semantics.bounds import describes_cut
-
-SAMPLE = 2048  # the most states on which the parts are timed
-STEPS_PER_STATE = 4  # the most successors of each that are used for properties and symmetry
-ENOUGH_SECONDS = 0.02  # a part is timed on more and more states until they take this long
-MAX_SECONDS = 0.5  # a part is halted after this long
 
 
 def measure_profile(exploration: Exploration, result: Result) -> Profile | None:
     """The profile of a search whose states are still stored. None without any, or after Ctrl-C."""
     if exploration.search is None or not result.distinct_states:
         return None
+    layout = exploration.compiled.layout
+    masks = {name: layout.mask([name]) for name in layout.types if not describes_cut(name)}
     try:
         timer = _Timer(exploration)
-        shares = timer.measure_shares(result)
-        variables, is_exact = _count_variables(exploration, result.distinct_states)
+        shares = share_time(timer.measure_parts(result))
+        variables, is_exact = share_variables(exploration.search.states(), masks, result.distinct_states)
     except KeyboardInterrupt:
         return None
     return Profile(shares, variables, len(timer.states), is_exact)
-
-
-def _count_variables(
-    exploration: Exploration, distinct: int
-) -> tuple[tuple[VariableShare, ...], bool]:
-    """The shares of the variables, and whether all numbers are exact."""
-    assert exploration.search
-    layout = exploration.compiled.layout
-    names = [name for name in layout.types if not describes_cut(name)]
-    masks = [layout.mask([name]) for name in names]
-    counters = count_projections(exploration.search.states(), masks)
-    shares = [
-        VariableShare(name, min(within.count(), distinct), min(without.count(), distinct))
-        for name, (within, without) in zip(names, counters, strict=True)
-    ]
-    shares.sort(key=lambda share: (share.states_without, -share.values))
-    return tuple(shares), all(counter.is_exact for pair in counters for counter in pair)
 
 
 class _Timer:
@@ -79,15 +58,7 @@ class _Timer:
         self._halt = HaltFlag()
         self._halt.others.update(find_halt_flags([self._engine]))
 
-    def measure_shares(self, result: Result) -> tuple[TimeShare, ...]:
-        costs: dict[tuple[str, str], float] = defaultdict(float)
-        for kind, name, seconds in self._measure_parts(result):
-            costs[kind, name] += seconds
-        total = sum(costs.values()) or 1.0
-        shares = [TimeShare(*part, seconds / total, seconds) for part, seconds in costs.items()]
-        return tuple(sorted(shares, key=lambda part: -part.share))
-
-    def _measure_parts(self, result: Result) -> Iterator[tuple[str, str, float]]:
+    def measure_parts(self, result: Result) -> Iterator[tuple[str, str, float]]:
         """Yields the kind and the name of each part, and its seconds for one stored state."""
         for i, action in enumerate(self.program.actions):
             yield "action", action.name, self._time(f"time_action{i}", self.states, self.states)
@@ -136,8 +107,6 @@ class _Timer:
 
     def _time(self, name: str, rows: Rows, olds: Rows) -> float:
         """The seconds that a loop of codegen/timing.py takes for one row."""
-        if not len(rows):
-            return 0.0
         loop = wrap_function(self._engine.get_function_address(name), 4)
         out = np.zeros(self.words, np.uint64)
 
@@ -147,17 +116,10 @@ class _Timer:
             loop(*addresses)
             return time.thread_time() - started
 
-        overhead = min(run(0) for _ in range(3))  # of the call, which counts in a small sample
-        count = 1
         with self._halt(time.perf_counter() + MAX_SECONDS):
-            while True:
-                seconds = run(count)
-                is_halted = self._halt.cell[0]
-                if count == len(rows) or seconds >= ENOUGH_SECONDS or is_halted:
-                    break
-                count = min(4 * count, len(rows))
+            seconds = time_rows(run, len(rows))
         self._end_halt()
-        return max(seconds - overhead, 0.0) / count
+        return seconds
 
     def _end_halt(self) -> None:
         if self._halt.interrupted:

@@ -18,7 +18,6 @@ NOT_FOR_TLA = {  # a keyword of the library: its flag, and what to do instead
     "reduce": ("--reduce", "SYMMETRY and VIEW in the configuration merge states"),
     "witnesses": ("--witness", "check the negation of the condition as an INVARIANT"),
     "crosscheck": ("--crosscheck", "--audit compares the search with the reference evaluator"),
-    "profile": ("--profile", "--json has the number of transitions of each action, as `fired`"),
     "ray": ("--ray", "--threads uses several cores of one machine"),
     "binding": ("--binding", "check a log with a trace spec that reads it"),
 }

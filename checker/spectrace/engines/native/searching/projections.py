@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 
 import numpy as np
 
 from spectrace.engines.native.searching.partition import Rows
+from spectrace.engines.profiles import VariableShare
 
 KEPT_HASHES = 1 << 16  # up to this many values a count is exact; beyond, its error is 0.4%
 CHUNK = 1 << 15  # rows that are hashed at once, so that the hashes stay in the processor's cache
@@ -36,6 +37,19 @@ class DistinctCounter:
         if self.is_exact:
             return len(self._least)
         return round((KEPT_HASHES - 1) * ALL_BITS / int(self._least[-1]))
+
+
+def share_variables(
+    blocks: Iterable[Rows], masks: Mapping[str, Sequence[int]], distinct: int
+) -> tuple[tuple[VariableShare, ...], bool]:
+    """The shares of the variables with these masks, and whether all numbers are exact."""
+    counters = count_projections(blocks, list(masks.values()))
+    shares = [
+        VariableShare(name, min(within.count(), distinct), min(without.count(), distinct))
+        for name, (within, without) in zip(masks, counters, strict=True)
+    ]
+    shares.sort(key=lambda share: (share.states_without, -share.values))
+    return tuple(shares), all(counter.is_exact for pair in counters for counter in pair)
 
 
 def count_projections(

@@ -260,6 +260,15 @@ class Machine:
         self._linker.compile_pending()
         return [unit.number for unit in units]
 
+    def add_actions(self, terms: Iterable[Term]) -> list[int]:
+        """Compiles more next-state relations. Their steps count as those of the first action."""
+        goal = self.units.by_number[self.heap.words[h.STEPS]].goal
+        units = [
+            self.units.get(Mode.STEPS, self._rewriter.number_actions(term), goal) for term in terms
+        ]
+        self._linker.compile_pending()
+        return [unit.number for unit in units]
+
     def optimise(self) -> None:
         """Optimises the code that has been busy, if there is enough of it."""
         count = len(self.units.by_number) + 1
