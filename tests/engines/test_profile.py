@@ -65,11 +65,9 @@ def test_text_and_json_after_a_limit(spec):
     assert spectrace.check(spec, max_depth=2).data()["profile"] is None
 
 
-def test_what_has_no_profile_says_so(spec, tmp_path):
+def test_what_has_no_profile_says_so(spec):
     with pytest.raises(spectrace.Error, match="--profile cannot be combined"):
         spectrace.check(spec, engine="python", profile=True)
-    with pytest.raises(spectrace.Error, match=r"--profile does not work for TLA\+"):
-        spectrace.check(tmp_path / "Module.tla", profile=True)
 
 
 def test_large_counts_are_estimated():

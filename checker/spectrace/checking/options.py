@@ -7,12 +7,15 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from dataclasses import field, replace
 from pathlib import Path
-from typing import Literal
+from typing import TYPE_CHECKING, Literal
 
 from spectrace.base.deadline import enforce_limits, memory_limit, seconds_left
 from spectrace.base.fast_dataclass import dataclass
 from spectrace.base.limits import Limits, Progress
 from spectrace.checking.auditing.budget import Budget
+
+if TYPE_CHECKING:
+    from spectrace.engines.profiles import ActionCounts
 
 
 @dataclass(frozen=True)
@@ -75,6 +78,12 @@ class SearchOptions:
 
     early_liveness: bool = False
     """Look for lassos during a long search, and after one that was stopped."""
+
+    on_actions: Callable[[ActionCounts], None] | None = None
+    """Only for TLA+ in machine code: called with each `progress`, and at the end of the search.
+
+    States then take up to twice the memory, and cannot be moved to disk.
+    """
 
     def flags(self) -> list[str]:
         """The flags of `spectrace check` that repeat this search."""

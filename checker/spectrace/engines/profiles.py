@@ -53,6 +53,18 @@ class Profile:
     """Were values and states counted? Otherwise large numbers are estimates, within about 1%."""
 
 
+@dataclass(frozen=True)
+class ActionCounts:
+    """What each action of a TLA+ model has contributed to a search so far."""
+
+    initial: int
+    """The initial states, with duplicates."""
+    generated: tuple[int, ...]
+    """The steps of each action."""
+    distinct: tuple[int, ...]
+    """The states that each was the first to reach."""
+
+
 def share_time(parts: Iterable[tuple[str, str, float]]) -> tuple[TimeShare, ...]:
     """Adds up the parts that have one kind and name. Each has its seconds for one stored state."""
     costs: dict[tuple[str, str], float] = defaultdict(float)

@@ -185,7 +185,7 @@ class Inspector:
         allowed: list[Step] = []
         cut: list[Step] = []
         try:
-            for step in self._iterate_steps(state, level):
+            for step in self.iterate_steps(state, level):
                 is_allowed = self.allows_step(state, step.state, level)
                 (allowed if is_allowed else cut).append(step)
                 if failure := self._check_step(state, step.state, level, is_allowed):
@@ -196,7 +196,7 @@ class Inspector:
             return Expansion(failure=Failure("deadlock", behaviour))
         return Expansion(allowed, cut)
 
-    def _iterate_steps(self, state: State, level: int) -> Iterator[Step]:
+    def iterate_steps(self, state: State, level: int) -> Iterator[Step]:
         """The steps before an error come first, since a search checks them before it gets there."""
         steps: list[Step] = []
         self.evaluator.level = level

@@ -70,6 +70,7 @@ class NativeModelSearch:
                 f"--disk does not work with {obstacle}", "it needs all states in memory"
             )
         exploration = TlaExploration(self.model, self.evaluator, self.model.check_deadlock)
+        exploration.on_actions = options.on_actions
         conclusion = TlaConclusion(Result(Verdict.UNKNOWN, generated_states=0))
         try:
             limits = options.limits
@@ -96,6 +97,8 @@ class NativeModelSearch:
         model = self.model
         if model.view or model.symmetry:
             return "VIEW" if model.view else "SYMMETRY"
+        if self.options.on_actions:
+            return "-coverage"
         return "a temporal property" if model.temporal_properties else None
 
     def _record(self, outcome: TlaOutcome) -> TlaConclusion:

@@ -24,7 +24,14 @@ from spectrace.engines.native.searching.memory import address_of
 from spectrace.engines.native.searching.partition import Rows, first_cap
 from spectrace.engines.native.searching.plan import CanonicalPlan
 from spectrace.engines.native.searching.projections import share_variables
-from spectrace.engines.profiles import MAX_SECONDS, SAMPLE, STEPS_PER_STATE, Profile, share_time, time_rows
+from spectrace.engines.profiles import (
+    MAX_SECONDS,
+    SAMPLE,
+    STEPS_PER_STATE,
+    Profile,
+    share_time,
+    time_rows,
+)
 from spectrace.engines.results import Result
 from spectrace.spec.semantics.bounds import describes_cut
 
@@ -38,7 +45,9 @@ def measure_profile(exploration: Exploration, result: Result) -> Profile | None:
     try:
         timer = _Timer(exploration)
         shares = share_time(timer.measure_parts(result))
-        variables, is_exact = share_variables(exploration.search.states(), masks, result.distinct_states)
+        variables, is_exact = share_variables(
+            exploration.search.states(), masks, result.distinct_states
+        )
     except KeyboardInterrupt:
         return None
     return Profile(shares, variables, len(timer.states), is_exact)

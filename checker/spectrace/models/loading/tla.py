@@ -37,7 +37,7 @@ class OpenModel:
             load, options.module, options.config, options.library, constants=options.constants
         )
         self._module = load_with_algorithms(load_files, options.pluscal)
-        model = self._module.model
+        model = self._module.split_as_tlc() if options.tlc_actions else self._module.model
         self.model = replace(
             model,
             symmetry=model.symmetry if symmetry else None,

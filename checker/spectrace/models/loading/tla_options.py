@@ -43,6 +43,8 @@ class TlaOptions:
     """Gets each line of `Print` and `PrintT`."""
     pluscal: PlusCalChoice | None = None
     """What is checked of a module with an algorithm; by default its translation, if it has one."""
+    tlc_actions: bool = False
+    """Divide the next-state relation into the actions that TLC names and counts."""
 
     def flags(self) -> list[str]:
         """The words of a command line that select this model."""

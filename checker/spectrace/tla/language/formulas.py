@@ -4,11 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator
 from dataclasses import field, replace
-from itertools import repeat
 
 from spectrace.base.fast_dataclass import dataclass
 from spectrace.tla.language import errors
-from spectrace.tla.semantics.model import Action, Formula, OuterCall
+from spectrace.tla.semantics.model import Action, Formula
 from spectrace.tla.semantics.terms import (
     TRUE,
     Kind,
@@ -19,6 +18,8 @@ from spectrace.tla.semantics.terms import (
     string,
     with_operands,
 )
+
+UNNAMED_ACTION = "UnnamedAction"  # TLC's name for one that is no part of a definition
 
 
 @dataclass
@@ -146,39 +147,64 @@ def split_actions(relation: Formula, finish: Callable[[Term], Term]) -> tuple[Te
     """
     actions = []
 
-    def describe(label: Term, location: Location | None = None) -> OuterCall:
-        name = "Action" if label is outermost else label.data[0]
-        return OuterCall(name, tuple(map(finish, label.operands[1:])), location)
-
-    def split(
-        term: Term,
-        label: Term,
-        binders: tuple[tuple[Term, Term], ...],
-        outer: OuterCall | None,
-        place: Location | None,
-    ) -> Term:
-        """place: where the term is used, if that is known."""
+    def split(term: Term, label: Term, binders: tuple[tuple[Term, Term], ...]) -> Term:
         if term.kind is Kind.ACTION:
-            if any(argument.level > Level.CONSTANT for argument in term.operands[1:]):
-                outer = outer or OuterCall(term.data[0], (), place or term.location)
-            return split(term.operands[0], term, binders, outer, term.location)
+            return split(term.operands[0], term, binders)
         if _names_an_action(term):
             if term.kind is Kind.OR:
-                places = (term.location and term.location.parts) or repeat(None)
-                parts = zip(term.operands, places, strict=False)
-                return with_operands(term, [split(p, label, binders, outer, at) for p, at in parts])
+                return with_operands(term, [split(part, label, binders) for part in term.operands])
             domain = finish(term.operands[0])
-            if domain.level > Level.CONSTANT:
-                outer = outer or describe(label, term.location)
-            body = split(term.operands[1], label, (*binders, (term.data, domain)), outer, None)
+            body = split(term.operands[1], label, (*binders, (term.data, domain)))
             return with_operands(term, [domain, body])
         name, parameters = label.data
         arguments = tuple(map(finish, label.operands[1:]))
         location = term.location or relation.location
         leaf = make(Kind.ACTION, finish(term), *arguments, data=name, location=location)
-        outer = outer or describe(label)
-        actions.append(Action(name, binders, parameters, arguments, leaf, location, outer))
+        actions.append(Action(name, binders, parameters, arguments, leaf, location))
         return leaf
 
     outermost = make(Kind.ACTION, relation.term, data=(relation.name, ()))
-    return split(relation.term, outermost, (), None, None), actions
+    return split(relation.term, outermost, ()), actions
+
+
+def split_as_tlc(relation: Formula, finish: Callable[[Term], Term]) -> tuple[Term, list[Action]]:
+    """Like `split_actions`, but the actions are those that TLC names and counts.
+
+    TLC divides every disjunction, and stops at a set or an argument that depends on the state.
+    """
+    actions = []
+
+    def split(
+        term: Term, location: Location, label: Term, binders: tuple[tuple[Term, Term], ...]
+    ) -> Term:
+        operands = term.operands
+        if term.kind is Kind.ACTION and term.location:
+            if all(argument.level is Level.CONSTANT for argument in operands[1:]):
+                return split(operands[0], term.location, term, binders)
+            label = make(Kind.ACTION, term, data=(term.data[0], ()), location=term.location)
+        elif term.kind is Kind.OR:
+            places = term.location.parts if term.location else ()
+            places = places or tuple(part.location or location for part in operands)
+            parts = zip(operands, places, strict=True)
+            return with_operands(term, [split(*part, label, binders) for part in parts])
+        elif term.kind is Kind.EXISTS and _has_constant_sets(term):
+            domain = finish(operands[0])
+            inner = (*binders, (term.data, domain))
+            body = split(operands[1], operands[1].location or location, label, inner)
+            return with_operands(term, [domain, body])
+        name, parameters = label.data
+        arguments = tuple(map(finish, label.operands[1:]))
+        leaf = make(Kind.ACTION, finish(term), *arguments, data=name, location=location)
+        actions.append(Action(name, binders, parameters, arguments, leaf, location, label.location))
+        return leaf
+
+    outermost = make(Kind.ACTION, relation.term, data=(UNNAMED_ACTION, ()))
+    start = relation.term.location or relation.location
+    return split(relation.term, start, outermost, ()), actions
+
+
+def _has_constant_sets(quantifier: Term) -> bool:
+    """One `\\E` with several names has become nested terms with one location."""
+    domain, body = quantifier.operands
+    is_nested = body.kind is Kind.EXISTS and body.location is quantifier.location
+    return domain.level is Level.CONSTANT and (not is_nested or _has_constant_sets(body))

@@ -173,6 +173,15 @@ class LoadedSpec:
         text = operator if is_known else f"LET _Added == INSTANCE {module} IN _Added!{operator}"
         return replace(self.predicate(text), name=operator)
 
+    @with_deep_stack
+    def split_as_tlc(self) -> Model:
+        """The model with the actions that TLC names and counts. Its steps are the same."""
+        if self.model.next is None:
+            return self.model
+        assert self._relation
+        relation, actions = formulas.split_as_tlc(self._relation, self._finish)
+        return replace(self.model, next=relation, actions=tuple(actions))
+
     def _finish(self, term: Term) -> Term:
         return self._closer.close(self._view.translate(term))
 
@@ -294,6 +303,7 @@ class LoadedSpec:
         assumptions = [self._expand_symbol(a, a.body.location) for a in self._root.assumptions]
         invariants = self._section("INVARIANT", Level.STATE)
         spec = self._read_specification()
+        self._relation: Formula | None = spec.next
         properties = self._read_properties()
         self._check_specification(spec)
         initial_properties = self._finish_all(properties.initial)

@@ -27,16 +27,6 @@ class Formula:
 
 
 @dataclass(frozen=True)
-class OuterCall:
-    """The definition by which TLC names an action: it stops at what depends on a state."""
-
-    name: str
-    arguments: tuple[Term, ...]
-    location: Location | None = None
-    """Where TLC stops, if that is outside the action."""
-
-
-@dataclass(frozen=True)
 class Action:
     """One ACTION term of the next-state relation, with the quantifiers around it."""
 
@@ -49,7 +39,8 @@ class Action:
     term: Term
     """The ACTION term. Its first operand is the formula."""
     location: Location
-    outer_call: OuterCall
+    definition: Location | None = None
+    """In TLC's division: the body of the definition that names it, if there is one."""
 
 
 @dataclass(frozen=True)

@@ -20,6 +20,14 @@ SIMULATION_OPTION = re.compile(r"(num|file|stats|sched)=.*")
 INVARIANT_ON_LEVEL = (
     'LET _TLC == INSTANCE TLC _Nat == INSTANCE Naturals IN _Nat!<(_TLC!TLCGet("level"), {})'
 )
+DOT_OPTIONS = ("actionlabels", "colorize", "constrained", "snapshot", "strict", "stuttering")
+TRACE_FORMATS = ("tlc", "json", "tla", "tlcplain", "tlcaction", "dot")
+
+
+class Dump(NamedTuple):
+    path: Path
+    options: frozenset[str] | None
+    """Those of `dot`; None for a list of states."""
 
 
 @dataclass
@@ -57,6 +65,11 @@ class Settings:
     checkpoint_minutes: int = 0
     recover: Path | None = None
     metadir: Path | None = None
+
+    dump: Dump | None = None
+    trace_files: list[tuple[str, Path]] = field(default_factory=list)
+    """Each with its format."""
+    coverage_minutes: int | None = None
 
     tool: bool = False
     difftrace: bool = False
@@ -154,6 +167,28 @@ def _read_postcondition(settings: Settings, words: Words) -> None:
     settings.postconditions.append(name)
 
 
+def _read_dump(words: Words) -> Dump:
+    name = words.take("a file")
+    form, *options = name.lower().split(",")
+    if form == "class" and options:
+        raise UsageError("-dump class,… is not supported by spectrace", "it loads no Java classes")
+    if form != "dot" or not (words.rest or options):
+        return Dump(Path(f"{name.removesuffix('.dump')}.dump"), None)
+    for option in options:
+        if option not in DOT_OPTIONS:
+            hint = f"the options are {', '.join(DOT_OPTIONS)}"
+            raise UsageError(f"-dump dot has no option `{option}`", hint)
+    return Dump(Path(f"{words.take('a file').removesuffix('.dot')}.dot"), frozenset(options))
+
+
+def _read_trace_file(settings: Settings, words: Words) -> None:
+    form = words.take("a format and a file")
+    if form.lower() not in TRACE_FORMATS:
+        hint = f"the formats are {', '.join(TRACE_FORMATS)}"
+        raise UsageError(f"{words.flag} {form} is not supported by spectrace", hint)
+    settings.trace_files.append((form.lower(), words.take_path()))
+
+
 def _read_level(settings: Settings, words: Words) -> None:
     settings.invariants.append(INVARIANT_ON_LEVEL.format(words.take_number(most=2**31 - 1)))
 
@@ -215,10 +250,10 @@ FLAGS = {
     "-userFile": stores("user_file", Words.take_path),
     "-nowarning": stores("warnings", lambda _: False),
     "-suppressMessages": supported(_read_codes),
-    "-coverage": refused(),
-    "-dump": refused(),
-    "-dumpTrace": refused(),
     "-lncheck": stores("early_liveness", lambda words: words.take().lower() not in FINAL_ONLY),
+    "-coverage": stores("coverage_minutes", Words.take_number),
+    "-dump": stores("dump", _read_dump),
+    "-dumpTrace": supported(_read_trace_file),
     "-modelcheck": ignored(),
     "-cleanup": ignored(),
     "-gzip": ignored(),

@@ -20,6 +20,8 @@ from spectrace.checking.tla.model import TlaModel
 from spectrace.engines.results import Progress, Result, Verdict
 from spectrace.report.tla.check import TlaReport
 from spectrace.tla.replay import Failure
+from spectrace.tools.tlc.coverage import Coverage
+from spectrace.tools.tlc.dump import create_dump, write_dump
 from spectrace.tools.tlc.failures import Status, is_initial
 from spectrace.tools.tlc.messages import Code, format_now
 from spectrace.tools.tlc.session import Session
@@ -39,6 +41,8 @@ class Search:
         self.session = session
         self.settings = settings = session.settings
         self.writer = session.writer
+        self._coverage = None if settings.coverage_minutes is None else Coverage(session)
+        self._dump = settings.dump and create_dump(settings.dump, settings.metadir)
         self.options = SearchOptions(
             session.limits,
             deadlock=settings.deadlock,
@@ -51,6 +55,7 @@ class Search:
             audit=Budget(),
             early_liveness=settings.early_liveness,
             progress=self._report_progress,
+            on_actions=self._coverage.update if self._coverage else None,
         )
         if settings.depth_first:
             self.options = replace(self.options, depth_first=True, engine="python", threads=1)
@@ -179,8 +184,12 @@ class Search:
         elif result.verdict is Verdict.HOLDS:
             self.session.verdict = "holds"
             writer.write(Code.SUCCESS, SUCCESS)
+        if self._dump:
+            write_dump(self._dump, report, self.settings, writer)
         if failure and is_initial(failure) and status != Status.EVALUATION:
             return status
+        if self._coverage:
+            self._coverage.finish(report)
         statistics = self.session.evaluator.statistics
         if failure and failure.formula in report.model.invariants:
             statistics.queue = max(0, statistics.queue - 1)  # TLC has not queued the last state

@@ -64,6 +64,7 @@ class Session(TlaLoader):
             replace(
                 options,
                 allow_writes=True,
+                tlc_actions=True,
                 on_print=self._print,
                 invariants=tuple(settings.invariants),
                 postconditions=tuple(settings.postconditions),
@@ -165,7 +166,13 @@ class Session(TlaLoader):
         with rehearse(self.evaluator):
             printer = TracePrinter(self.evaluator, self.settings)
             outcome = failures.describe_failure(failure, printer)
-        return self.write_outcome(outcome)
+        status = self.write_outcome(outcome)
+        if failure.behaviour and self.settings.trace_files:
+            from spectrace.tools.tlc.trace_files import write_trace_files
+
+            with rehearse(self.evaluator):
+                write_trace_files(failure.behaviour, printer, self.writer)
+        return status
 
     def write_stop(self, cause: str, remark: str = "") -> int:
         """Says that there is no verdict, and returns the exit code."""

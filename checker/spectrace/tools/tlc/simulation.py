@@ -44,6 +44,8 @@ class Walks:
         session = self.session
         text = f"Running Random Simulation with seed {self.seed} with 1 worker."
         self.writer.write(Code.MODE_SIMULATION, text)
+        if self.settings.dump or self.settings.coverage_minutes is not None:
+            self.writer.write_warning("A simulation writes no -dump and no -coverage.")
         session.configuration = self._describe()
         with loading_within(session.limits, session.end):
             model = session.load_for_walks(self.options)

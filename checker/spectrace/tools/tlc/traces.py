@@ -2,23 +2,21 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
-from contextlib import suppress
+from collections.abc import Iterator, Sequence
 from pathlib import PurePath
 
 from spectrace.base.source import Source, Span
+from spectrace.tla.language.formulas import UNNAMED_ACTION
 from spectrace.tla.replay import Behaviour
 from spectrace.tla.semantics.errors import EvaluationError
 from spectrace.tla.semantics.evaluator import Evaluator, Step
-from spectrace.tla.semantics.model import Action
 from spectrace.tla.semantics.printing import show
-from spectrace.tla.semantics.terms import Kind, Level, Location, Term
+from spectrace.tla.semantics.terms import Location
 from spectrace.tla.semantics.values import State, Value, is_record
 from spectrace.tools.tlc.flags import Settings
 from spectrace.tools.tlc.layout import wrap_values
 from spectrace.tools.tlc.messages import Code, Message, Severity
 
-Bindings = Mapping[Term, Value]
 Values = dict[str, Value]
 FORMAT_FIELD = "_format"  # of an ALIAS: the text of each line, with `%s` for its name and value
 
@@ -38,13 +36,12 @@ def format_location(location: Location) -> str:
 
 
 class TracePrinter:
-    """evaluator: it must be silent."""
+    """evaluator: it must be silent, and its model must have TLC's actions."""
 
     def __init__(self, evaluator: Evaluator, settings: Settings) -> None:
         self.evaluator = evaluator
         self.model = evaluator.model
         self.settings = settings
-        self._actions = {action.term: action for action in self.model.actions}
 
     def list_messages(self, behaviour: Behaviour) -> Iterator[Message]:
         states = behaviour.states
@@ -124,57 +121,16 @@ class TracePrinter:
         labels = ["<Initial predicate>"]
         if self.settings.mode != "bfs" and location:
             labels = [f"<{location.definition} {format_location(location)}>"]
-        for before, step in zip(behaviour.states, behaviour.steps, strict=False):
-            self.evaluator.level = len(labels)
-            labels.append(self.label_step(before, step))
-        return labels
+        return labels + [self.label_step(step) for step in behaviour.steps]
 
-    def label_step(self, before: State, step: Step) -> str:
+    def label_step(self, step: Step) -> str:
         """`<Send(a,1) line 7, col 13 to line 9, col 40 of module M>`"""
-        action = self._actions.get(step.term) if step.term else None
-        if action is None:
+        if step.term is None or step.term.location is None:
             return "<Unknown>"
-        call = action.outer_call
-        arguments = () if call.location else step.arguments
-        location = call.location or action.location
-        with suppress(EvaluationError):
-            if (bound := self._find_bindings(action, before, step.state)) is not None:
-                evaluate = self.evaluator.evaluate
-                arguments = tuple(evaluate(term, before, None, bound) for term in call.arguments)
-                if call.location is None:
-                    location = self._locate(action.term, location, (before, step.state), bound)
+        name = "Action" if step.action == UNNAMED_ACTION else str(step.action)
+        return f"<{self.format_call(name, step.arguments)} {format_location(step.term.location)}>"
+
+    def format_call(self, name: str, arguments: Sequence[Value]) -> str:
         order = self.evaluator.order
         shown = ",".join(show(value, order) for value in arguments if value is not None)
-        return f"<{call.name}{f'({shown})' if shown else ''} {format_location(location)}>"
-
-    def _find_bindings(self, action: Action, before: State, after: State) -> Bindings | None:
-        """The first values of its quantifiers with which the action takes the step."""
-
-        def extend(bound: Bindings, depth: int) -> Iterator[Bindings]:
-            if depth == len(action.binders):
-                yield bound
-                return
-            name, domain = action.binders[depth]
-            values = self.evaluator.evaluate(domain, before, after, bound)
-            for value in self.evaluator.elements(values):
-                yield from extend({**bound, name: value}, depth + 1)
-
-        holds = self.evaluator.holds
-        return next((b for b in extend({}, 0) if holds(action.term, before, after, b)), None)
-
-    def _locate(
-        self, term: Term, location: Location, step: tuple[State, State], bound: Bindings
-    ) -> Location:
-        """The true disjunct of an action, also below quantifiers over constant sets."""
-        choices: list[tuple[Term, Bindings]] = []
-        if term.kind is Kind.ACTION:
-            return self._locate(term.operands[0], location, step, bound)
-        if term.kind is Kind.OR:
-            choices = [(operand, bound) for operand in term.operands]
-        elif term.kind is Kind.EXISTS and term.operands[0].level is Level.CONSTANT:
-            values = self.evaluator.elements(self.evaluator.evaluate(term.operands[0], bound=bound))
-            choices = [(term.operands[1], {**bound, term.data: value}) for value in values]
-        for part, inner in choices:
-            if self.evaluator.holds(part, *step, inner):
-                return self._locate(part, part.location or location, step, inner)
-        return location
+        return f"{name}({shown})" if shown else name

@@ -79,6 +79,8 @@ class Context:
         self._stack = reserve(STACK_BYTES + STACK_SLACK_BYTES)
         self._states = np.zeros((3, state_words + 1), np.uint64)
         self._fired = np.zeros(actions + 1, np.int64)
+        self.fired = self._fired[1:actions]
+        """The steps of each action from the state that was expanded last."""
         self.address = self._memory.address
         self.words = self._memory.view(np.int64, h.UNITS // 8).data
         """The fields of heap_fields.py, and the bound names."""

@@ -48,6 +48,13 @@ def plan_layout(variables: int, view: Term | None, has_symmetry: bool, has_level
     return Layout(tuple(range(variables)), variables, state_words, key_words, key_words)
 
 
+def plan_layout_with_action(variables: int, view: Term, has_level: bool) -> Layout:
+    """The key ends with a word that is not compared, for the action that has reached the state."""
+    compared = _count_words(len(view.operands))
+    state_words = _count_words(variables + has_level)
+    return Layout(tuple(range(variables)), variables, state_words, compared + 1, compared)
+
+
 def _put_first(shown: list[int], variables: int, has_level: bool) -> Layout:
     compared = _count_words(len(shown))
     hidden = [index for index in range(variables) if index not in shown]

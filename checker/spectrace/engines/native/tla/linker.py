@@ -141,7 +141,7 @@ def _write_body(code: Emitter, unit: Unit) -> Operand:
 
 
 def _evaluate_alone(code: Emitter, term: Term) -> Operand:
-    if term.kind is Kind.VARIABLE:
+    if term.kind in (Kind.VARIABLE, Kind.BOUND):
         return code.value(term)
     return code.recall(code.units.get(Mode.FORMULA, term))
 

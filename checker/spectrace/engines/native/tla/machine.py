@@ -27,10 +27,10 @@ from spectrace.engines.native.tla.heap import (
     NotCompilable,
     encode_number,
 )
-from spectrace.engines.native.tla.layout import plan_layout
+from spectrace.engines.native.tla.layout import plan_layout, plan_layout_with_action
 from spectrace.engines.native.tla.linker import BUSY_RUNS, RULES, Linker
 from spectrace.engines.native.tla.rewriting import Rewriter
-from spectrace.engines.native.tla.units import Goal, Mode, Units
+from spectrace.engines.native.tla.units import ACTION_NUMBER, Goal, Mode, Units
 from spectrace.tla.semantics.errors import EvaluationError
 from spectrace.tla.semantics.evaluator import Evaluator
 from spectrace.tla.semantics.expressions import literal_value
@@ -79,10 +79,17 @@ class Machine:
     Call `compile` before anything that runs code. Raises NotCompilable.
 
     memory: the bytes that the whole search may use.
+    names_actions: each row also has the number of the action that has reached its state.
     """
 
     def __init__(
-        self, model: Model, evaluator: Evaluator, memory: int, threads: int, tuning: Tuning
+        self,
+        model: Model,
+        evaluator: Evaluator,
+        memory: int,
+        threads: int,
+        tuning: Tuning,
+        names_actions: bool = False,
     ) -> None:
         if not model.variables or model.init is None or model.next is None:
             raise NotCompilable("the model has no states")
@@ -111,6 +118,10 @@ class Machine:
         self.layout = plan_layout(
             len(model.variables), self._roots.get(h.VIEW), bool(self._group), self.has_level
         )
+        self._names_actions = names_actions
+        if names_actions:
+            view = self._roots[h.VIEW] = self._fill_view()
+            self.layout = plan_layout_with_action(len(model.variables), view, self.has_level)
         self.state_words = self.layout.state_words
         self.key_words = self.layout.key_words
         self.words = self.key_words + self.state_words
@@ -164,6 +175,13 @@ class Machine:
             roots[h.VIEW] = make(Kind.TUPLE, *_flatten(self._rewriter.rewrite(model.view.term)))
         return roots
 
+    def _fill_view(self) -> Term:
+        """A view that fills whole words. Without one in the model, it lists the variables."""
+        view = self._roots.get(h.VIEW)
+        variables = (make(Kind.VARIABLE, data=variable) for variable in self.model.variables)
+        parts = view.operands if view else tuple(variables)
+        return make(Kind.TUPLE, *parts, *[number(0)] * (len(parts) % 2 if parts else 2))
+
     def _rank_variables(self) -> list[int]:
         """The order in which permuted states are compared, as far as it matters for the view."""
         order = list(self.model.comparison_order or range(len(self.model.variables)))
@@ -192,6 +210,9 @@ class Machine:
         for field, term in self._roots.items():
             unit = self.units.get(modes.get(field, Mode.FORMULA), term, goals.get(field))
             shared[field] = unit.number
+        if self._names_actions:
+            named = make(Kind.TUPLE, *self._roots[h.VIEW].operands, ACTION_NUMBER)
+            shared[h.VIEW] = self.units.get(Mode.VIEW, named).number
         shared[h.FUNCTIONS] = address_of(self._linker.functions)
         shared[h.CONSTANTS] = address_of(self._constants)
         shared[h.VARIABLES] = self.layout.size
@@ -206,6 +227,10 @@ class Machine:
         shared[h.ACTIONS] = self._counters
         shared[h.SKIPS_STUTTERING] = int(self._can_skip_stuttering())
         self._linker.compile_pending()
+
+    def stop_naming_actions(self) -> None:
+        """From now on, rows have 0 in place of an action."""
+        self.heap.words[h.VIEW] = self.units.get(Mode.VIEW, self._roots[h.VIEW]).number
 
     def _can_skip_stuttering(self) -> bool:
         """A step property allows stuttering only if its subscript is the same in equal states."""

@@ -29,7 +29,8 @@ from spectrace.engines.native.tla.heap import STEPS, Context
 from spectrace.engines.native.tla.heap import NotCompilable as NotCompilable
 from spectrace.engines.native.tla.machine import Machine, Tuning, limit_threads
 from spectrace.engines.native.tla.saving import FolderWithHeap
-from spectrace.engines.native.tla.search import TlaMemorySearch
+from spectrace.engines.native.tla.search import ActionTally, TlaMemorySearch
+from spectrace.engines.profiles import ActionCounts
 from spectrace.tla.semantics.evaluator import Evaluator
 from spectrace.tla.semantics.model import Model
 from spectrace.tla.semantics.terms import Term
@@ -85,6 +86,8 @@ class TlaExploration(SearchRunner):
         self.model = model
         self.evaluator = evaluator
         self.deadlock = deadlock
+        self.on_actions: Callable[[ActionCounts], None] | None = None
+        """If it is set before `run`, it is called with each progress, and at the end."""
         self._tuning = tuning or Tuning()
         self._compile_seconds = 0.0
         self._is_compiled = False
@@ -111,8 +114,9 @@ class TlaExploration(SearchRunner):
         self._memory = memory_budget(limits)
         threads = limit_threads(threads)
         self.machine = machine = Machine(
-            self.model, self.evaluator, self._memory, threads, self._tuning
+            self.model, self.evaluator, self._memory, threads, self._tuning, bool(self.on_actions)
         )
+        tally = ActionTally(machine)
         if self.model.view or machine.has_effects:  # the order of the states matters
             threads = 1
         if folder and machine.sets_registers:
@@ -128,6 +132,8 @@ class TlaExploration(SearchRunner):
 
         def report(snapshot: Progress) -> None:
             machine.optimise()
+            if self.on_actions:
+                self.on_actions(tally.update(self.search))
             if progress:
                 self._update_statistics(snapshot)
                 progress(replace(snapshot, memory=snapshot.memory + machine.used_bytes))
@@ -137,6 +143,8 @@ class TlaExploration(SearchRunner):
                 searched = self._run_search(
                     limits, threads, report, saved, find_disk if disk else None, None
                 )
+                if self.on_actions:
+                    self.on_actions(tally.finish(self.search))
                 return self._conclude(searched, threads)
         except BaseException:
             self.close()

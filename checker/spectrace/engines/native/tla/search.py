@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from bisect import bisect_right
+from collections import Counter
 from operator import itemgetter
 from typing import Any
 
@@ -12,7 +13,9 @@ from spectrace.engines.native.kernels import fields as k
 from spectrace.engines.native.kernels.heap import heap_fields as h
 from spectrace.engines.native.searching.partition import Rows
 from spectrace.engines.native.searching.search import MemorySearch
+from spectrace.engines.native.searching.states import StateStore
 from spectrace.engines.native.tla.machine import Machine
+from spectrace.engines.profiles import ActionCounts
 
 
 class TlaMemorySearch(MemorySearch):
@@ -50,3 +53,34 @@ class TlaMemorySearch(MemorySearch):
     def initial_counts(self) -> list[int]:
         """The number of initial states in each partition."""
         return self._ends_by_partition[0] if self._ends else [p.count for p in self._parts]
+
+    def count_steps(self) -> list[int]:
+        """The steps of each action so far."""
+        return list(self._sum_counters()[3:].tolist())
+
+
+class ActionTally:
+    """Counts the stored states by the action that their rows name. It reads each row once."""
+
+    def __init__(self, machine: Machine) -> None:
+        self._machine = machine
+        self._read: Counter[int] = Counter()  # the rows of each partition
+        self._distinct = np.zeros(1 + len(machine.model.actions), np.int64)
+
+    def update(self, search: StateStore | None) -> ActionCounts:
+        assert isinstance(search, TlaMemorySearch)
+        for partition, rows in enumerate(search.states()):
+            actions = rows[self._read[partition] :, self._machine.layout.compared]
+            self._distinct += np.bincount(actions.view(np.int64), minlength=len(self._distinct))
+            self._read[partition] = len(rows)
+        initial = self._machine.initial_generated or 0
+        return ActionCounts(initial, tuple(search.count_steps()), (*self._distinct[1:].tolist(),))
+
+    def finish(self, search: StateStore | None) -> ActionCounts:
+        """Also removes the actions from all rows, since the audit compares whole rows."""
+        assert search
+        counts = self.update(search)
+        self._machine.stop_naming_actions()
+        for rows in search.states():
+            rows[:, self._machine.layout.compared] = 0
+        return counts

@@ -15,6 +15,8 @@ from spectrace.engines.native.tla.heap import NotCompilable
 from spectrace.engines.native.tla.layout import Layout
 from spectrace.tla.semantics.terms import Kind, Term, Variable, new_bound
 
+ACTION_NUMBER = new_bound("action")  # reads the number of the current action, which is not an id
+
 
 class Mode(Enum):
     """What the code of a unit does with its term."""
@@ -83,7 +85,7 @@ class Units:
         self.pending: list[Unit] = []
         """The units that have no code yet."""
         self._known: dict[tuple[Mode, Term, Goal | None], Unit] = {}
-        self._words: dict[Term, int] = {}
+        self._words: dict[Term, int] = {ACTION_NUMBER: h.ACTION}
         self._names: dict[Hashable, Term] = {}
 
     def get(self, mode: Mode, term: Term, goal: Goal | None = None) -> Unit:

@@ -1,0 +1,228 @@
+"""`-dump`: the states of a search in TLC's text format, or its graph in TLC's dialect of DOT.
+
+States are numbered from 1 in the order of the search, where TLC has fingerprints.
+"""
+
+from __future__ import annotations
+
+import shutil
+from collections import defaultdict
+from collections.abc import Callable, Hashable, Iterator
+from functools import cache, lru_cache, partial
+from operator import call
+from pathlib import Path
+
+from spectrace.base.errors import UsageError
+from spectrace.base.exits import describe_error
+from spectrace.base.thread_stack import with_deep_stack
+from spectrace.checking.tla.transitions import Label, Node, Repetition, prepare_repetition
+from spectrace.report.tla.check import TlaReport
+from spectrace.tla.replay import Inspector
+from spectrace.tla.semantics.terms import Level, Location
+from spectrace.tla.semantics.values import State
+from spectrace.tools.tlc.flags import Dump, Settings
+from spectrace.tools.tlc.messages import MessageWriter
+from spectrace.tools.tlc.traces import TracePrinter, Values, format_location
+
+CACHED_VALUES = 1 << 16  # for each variable
+COLOUR_SCHEME = "paired12"
+FIRST_COLOUR = 2
+
+
+def create_dump(dump: Dump, metadir: Path | None) -> Dump:
+    """Makes the file empty, so that a wrong path is known before the search. Raises UsageError."""
+    path = Path(str(dump.path).replace("${metadir}", str(metadir or "states")))
+    try:
+        path.parent.mkdir(parents=True, exist_ok=True)
+        path.write_bytes(b"")
+    except OSError as error:
+        raise UsageError(f"-dump {path}: {describe_error(error)}") from None
+    return dump._replace(path=path)
+
+
+@with_deep_stack
+def write_dump(dump: Dump, report: TlaReport, settings: Settings, writer: MessageWriter) -> None:
+    """Raises OSError, and KeyboardInterrupt."""
+    if report.result.stopped_by == "interrupt":
+        writer.write_warning(f"{dump.path} is empty, since the run was interrupted.")
+        return
+    if not Inspector(report.model, report.evaluator).is_repeatable():
+        text = "The dump repeats the search, and may differ: the spec uses chance or registers."
+        writer.write_warning(text)
+    lists_cut = "constrained" in (dump.options or ())
+    repetition = Repetition(report) if lists_cut else prepare_repetition(report)
+    printer = TracePrinter(repetition.evaluator, settings)
+    if dump.options is None:
+        parts = _list_states(repetition, printer)
+    else:
+        numbers = _number_states(report) if lists_cut else {}
+        parts = _Graph(repetition, dump.options, printer, numbers).list_parts()
+    with dump.path.open("w", encoding="utf-8", errors="replace") as stream:
+        stream.writelines(parts)
+    if "snapshot" in (dump.options or ()):
+        shutil.copyfile(dump.path, dump.path.with_stem(f"{dump.path.stem}_snapshot"))
+
+
+def _number_states(report: TlaReport) -> dict[Hashable, int]:
+    """A step that is cut may lead to a state that an allowed step reaches only later."""
+    repetition = Repetition(report)
+    for _ in repetition.run():
+        pass
+    return repetition.numbers
+
+
+def _list_states(repetition: Repetition, printer: TracePrinter) -> Iterator[str]:
+    text = _StateText(repetition, printer, str)
+    for _, _, _, transitions in repetition.run():
+        for number, new, _ in transitions:
+            if new is not None:
+                yield f"State {number}:\n{text.format_node(new)}\n\n"
+
+
+def _escape(text: str) -> str:
+    return text.replace("\\", "\\\\").replace('"', '\\"').replace("\n", "\\n")
+
+
+class _StateText:
+    """Formats states. The same values recur in many of them, so it keeps their lines."""
+
+    def __init__(
+        self, repetition: Repetition, printer: TracePrinter, escape: Callable[[str], str]
+    ) -> None:
+        self._repetition = repetition
+        self._printer = printer
+        self._escape = escape
+        self._newline = escape("\n")
+        variables = repetition.model.variables
+        self._order = repetition.model.comparison_order
+        bullet = "/\\ " if len(variables) > 1 else ""
+        self._formatters = [
+            lru_cache(CACHED_VALUES)(partial(self._format_line, bullet + variables[index].name))
+            for index in self._order
+        ]
+
+    def _format_line(self, start: str, token: Hashable) -> str:
+        value = self._repetition.read_value(token)
+        return self._escape(f"{start} = {self._printer.format_value(value)}")
+
+    def format_node(self, node: Node) -> str:
+        tokens = self._repetition.read_tokens(node)
+        ordered = map(tokens.__getitem__, self._order)
+        return self._newline.join(map(call, self._formatters, ordered))
+
+    def format_alias(self, node: Node, before: Node | None) -> str:
+        """The ALIAS of a state if it has one, without what `before` has, too."""
+        old = {} if before is None else self._name_values(before)
+        return self._escape(self._printer.format_values(self._name_values(node), old).strip())
+
+    def _name_values(self, node: Node) -> Values:
+        """As in TLC, an ALIAS that reads the next state is not used."""
+        state = self._repetition.read_state(node)
+        alias = self._repetition.model.alias
+        if alias and alias.term.level < Level.ACTION:
+            return self._printer.evaluate_alias([state], 0)
+        return self._printer.name_values(state)
+
+
+class _Graph:
+    """Writes an edge for each transition, and a node after the first edge that reaches it."""
+
+    def __init__(
+        self,
+        repetition: Repetition,
+        options: frozenset[str],
+        printer: TracePrinter,
+        numbers: dict[Hashable, int],
+    ) -> None:
+        self._printer = printer
+        self._repetition = repetition
+        self._options = options
+        self._difftrace = printer.settings.difftrace
+        self._has_plain_labels = not (self._difftrace or repetition.model.alias)
+        self._text = _StateText(repetition, printer, _escape)
+        self._colours: dict[str, int] = {}  # of the actions, by their names
+        self._numbers = numbers  # of all states by their keys, if steps that are cut are shown
+        self._format_token = cache(lambda token: self._format_edge(repetition.read_label(token)))
+
+    def list_parts(self) -> Iterator[str]:
+        yield "strict digraph DiskGraph {\nnode [shape=box,style=rounded]\n"
+        if "colorize" in self._options:
+            yield f'edge [colorscheme="{COLOUR_SCHEME}"]\n'
+        yield 'nodesep=0.35;\nsubgraph cluster_graph {\ncolor="white";\n'
+        ranks: dict[int, list[int]] = defaultdict(list)
+        yield from self._list_steps(ranks)
+        for numbers in ranks.values():
+            yield f"{{rank = same; {''.join(f'{number};' for number in numbers)}}}\n"
+        yield "}\n"
+        if len(self._colours) > 1:
+            yield from self._list_legend()
+        yield "}"
+
+    def _list_steps(self, ranks: dict[int, list[int]]) -> Iterator[str]:
+        """Adds the initial states and the sources of edges to the ranks of their levels."""
+        is_strict = "strict" in self._options
+        # TLC takes stuttering steps only for temporal properties.
+        stutters = "stuttering" in self._options and self._repetition.model.temporal_properties
+        for source, level, node, transitions in self._repetition.run():
+            lines = []
+            reached = set()
+            for target, new, token in transitions:
+                if not source:
+                    if new is not None:
+                        label = self._text.format_alias(new, None)
+                        lines.append(f'{target} [label="{label}",style = filled]\n')
+                        ranks[1].append(target)
+                    continue
+                if is_strict:
+                    if target in reached:
+                        continue
+                    reached.add(target)
+                lines.append(f"{source} -> {target}{self._format_token(token)}")
+                if new is not None:
+                    lines.append(f"{self._format_node(target, new, node)}];\n")
+            if source and "constrained" in self._options:
+                lines += self._list_cut(source, level, node)
+            if source and stutters and source not in reached:
+                lines.append(f'{source} -> {source} [style="dashed",color="lightgray"];\n')
+            if lines and level > 1:
+                ranks[level].append(source)
+            yield "".join(lines)
+
+    def _list_cut(self, source: int, level: int, state: State) -> Iterator[str]:
+        """Steps that a constraint cuts. Their targets are marked."""
+        repetition = self._repetition
+        for step, label in repetition.cut:
+            key = repetition.find_key(step.state, level + 1)
+            target = self._numbers.setdefault(key, len(self._numbers) + 1)
+            node = self._format_node(target, step.state, state)
+            for constraint in repetition.list_violated(state, step.state, level):
+                yield f"{source} -> {target}{self._format_edge(label, constraint.location)}"
+                yield f"{node},style = filled, fillcolor=lightyellow];\n"
+
+    def _format_node(self, number: int, node: Node, source: Node) -> str:
+        """Without its closing bracket."""
+        label = tooltip = self._text.format_node(node)
+        if not self._has_plain_labels:
+            label = self._text.format_alias(node, source if self._difftrace else None)
+        return f'{number} [label="{label}",tooltip="{tooltip}"'
+
+    def _format_edge(self, label: Label, constraint: Location | None = None) -> str:
+        position, *arguments = label
+        name = self._repetition.model.actions[position].name
+        colour: int | str = "black"
+        if "colorize" in self._options:
+            colour = self._colours.setdefault(name, FIRST_COLOUR + len(self._colours))
+        text = ""
+        if "actionlabels" in self._options:
+            text = _escape(self._printer.format_call(name, arguments))
+        if constraint:
+            text += f"\n{format_location(constraint)}"
+        return f' [label="{text}",color="{colour}",fontcolor="{colour}"];\n'
+
+    def _list_legend(self) -> Iterator[str]:
+        yield 'subgraph cluster_legend {graph[style=bold];label = "Next State Actions" '
+        yield 'style="solid"\n'
+        yield f'node [ labeljust="l",colorscheme="{COLOUR_SCHEME}",style=filled,shape=record ]\n'
+        for name, colour in self._colours.items():
+            yield f'{name.replace("!", ":")} [label="{name}",fillcolor={colour}]\n'
+        yield "}"
