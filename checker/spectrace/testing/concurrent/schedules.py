@@ -1,0 +1,77 @@
+"""Decides which thread goes on, and records what has happened in one schedule."""
+
+from __future__ import annotations
+
+import random
+from collections.abc import Mapping, Sequence
+from typing import NamedTuple
+
+Point = tuple[int, int, int]  # a thread, its call, and how often it could be switched in that call
+NO_CALL = -1
+MAX_POINTS = 20_000  # without a call beginning or ending; then the calls count as waiting
+MAX_STREAK = 100  # points after which a thread lets the next one run, since it may be spinning
+
+
+class Event(NamedTuple):
+    """One line in the lane of a thread."""
+
+    thread: int
+    kind: str
+    """"call", "step", "wait" or "end"."""
+    text: str
+    place: tuple[str, int] | None = None
+    """A file and a line."""
+
+
+class Schedule:
+    """The running thread goes on until it waits, and then the first one that can.
+
+    `forced` has the exceptions to this rule. With `rng`, they are drawn: with probability `chance`
+    inside a call, and freely elsewhere.
+    """
+
+    def __init__(
+        self,
+        forced: Mapping[Point, int] | None = None,
+        rng: random.Random | None = None,
+        chance: float = 0.0,
+    ) -> None:
+        self._forced = forced or {}
+        self._rng = rng
+        self._chance = chance
+        self._streak = 0
+        self.taken: dict[Point, int] = {}
+        """The exceptions that were made, which are enough to repeat the schedule."""
+        self.options: list[tuple[Point, Sequence[int], int]] = []
+        """Each point with a choice: the threads that could go on, and the one that did."""
+        self.switches = 0
+        """How often a thread was interrupted although it could have gone on."""
+        self.events: list[Event] = []
+
+    def choose(
+        self, point: Point, ready: Sequence[int], sleeping: Sequence[int], is_inside: bool
+    ) -> int:
+        """is_inside: is the thread of `point` in the middle of its work?"""
+        current = point[0]
+        can_go_on = current in ready
+        usual = current if can_go_on else ready[0]
+        possible = [*ready, *sleeping]
+        if len(possible) == 1:
+            return usual
+        if can_go_on and self._streak >= MAX_STREAK:
+            usual = ready[(ready.index(current) + 1) % len(ready)]
+        if self._rng is None:
+            chosen = self._forced.get(point, usual)
+            chosen = chosen if chosen in possible else usual
+        elif not (can_go_on and is_inside):
+            chosen = self._rng.choice(possible)
+        elif self._rng.random() < self._chance:
+            chosen = self._rng.choice([thread for thread in possible if thread != current])
+        else:
+            chosen = usual
+        if chosen != usual:
+            self.taken[point] = chosen
+        self.options.append((point, possible, chosen))
+        self._streak = self._streak + 1 if chosen == current else 0
+        self.switches += can_go_on and is_inside and chosen != current
+        return chosen
