@@ -168,3 +168,6 @@ def test_a_depth_first_search_has_tlcs_order(
         result = spectrace.check(tmp_path / "Graph.tla", depth_first=True)
         assert result.printed == re.findall(r"^<<.*>>$", output, re.MULTILINE), output
         assert (result.distinct_states, result.generated_states) == counts_of(output)
+        output = run_tlc(tmp_path, graph.format_module(), f"{random_graph.CONFIG} PROPERTY Narrow")
+        result = spectrace.check(tmp_path / "Graph.tla", depth_first=True)
+        assert (result.verdict == "violated") == ("violated" in output), output

@@ -13,6 +13,7 @@ Init == node \in {initial}
 Next == /\ PrintT(<<node, TLCGet("level"), TLCGet("queue"), TLCGet("stats").diameter>>)
         /\ node' \in Targets[node]
 Stop == node' = {goal} => TLCSet("exit", TRUE)
+Narrow == [](node > 0 => [](node < 0 \/ TLCGet("queue") < 4))
 Spec == Init /\ [][Next]_node
 ====
 """

@@ -32,6 +32,7 @@ Next == /\ line <= Len(Log)
 Spec == Init /\ [][Next]_<<count, line>>
 Stop == line = Len(Log) => TLCSet("exit", TRUE)
 Matched == [](line <= Len(Log) => [](TLCGet("queue") > 0 \/ line > Len(Log)))
+Unambiguous == [](line <= Len(Log) => [](TLCGet("queue") = 1 \/ line > Len(Log)))
 Reached == TLCGet(0) = Len(Log)
 Deep == TLCGet("stats").diameter = Len(Log) + 1
 """
@@ -131,6 +132,16 @@ def test_a_trace_spec_stops_at_the_first_match(
     assert (matched.verdict, matched.stopped_by, matched.distinct_states) == ("unknown", "exit", 81)
     assert "to depth" not in str(matched)
     assert validate([1, 0, 1, 2, 0]).exit == code
+
+
+def test_temporal_properties_are_checked_after_an_exit(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    config = "SPECIFICATION Spec ACTION_CONSTRAINT Stop PROPERTY Unambiguous"
+    path = write(tmp_path, module_text(TRACE_SPEC, TRACE_MODULES), config)
+    (tmp_path / "log.ndjson").write_text('{"parity": 1}\n' * 3)
+    monkeypatch.setenv("LOG", str(tmp_path / "log.ndjson"))
+    assert spectrace.check(path, depth_first=True).property == "Unambiguous"
 
 
 def test_tlcs_property_selects_the_order(tmp_path: Path) -> None:

@@ -154,6 +154,12 @@ class ModelSearch:
         if conclusion.holds:
             check_liveness(self.evaluator, found, conclusion, self.options, self.end)
             audit_liveness(self.evaluator, found, conclusion, self.options, self.end)
+        elif conclusion.result.stopped_by == "exit" and not self.model.symmetry:
+            # A trace spec that stops itself may still reject its log by a temporal property.
+            expanded = found.keep_expanded()
+            check_liveness(self.evaluator, expanded, conclusion, self.options, self.end)
+            if conclusion.failure:
+                conclusion.result.stopped_by = "event"
         conclusion.result.seconds = {"explore": time.perf_counter() - started}
         conclusion.result.cpu_seconds = time.process_time() - cpu_started
         return conclusion

@@ -5,7 +5,7 @@ from __future__ import annotations
 import time
 from collections import Counter, deque
 from collections.abc import Callable, Hashable, Iterable
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 
 from spectrace.base.deadline import MemoryLimitExceeded, TimeLimitExceeded, memory_in_use
 from spectrace.base.limits import Progress
@@ -79,7 +79,13 @@ class TlaSearchResult:
 
     @property
     def initial(self) -> list[int]:
-        return [number for number, parent in enumerate(self.parents) if parent < 0]
+        return [number for number in range(self.distinct) if self.parents[number] < 0]
+
+    def keep_expanded(self) -> TlaSearchResult:
+        """The graph of the expanded states. `parents` stays whole, as it gives the queue."""
+        count = len(self.edges)
+        edges = [[edge for edge in row if edge[0] < count] for row in self.edges]
+        return replace(self, states=self.states[:count], edges=edges)
 
 
 def search(evaluator: Evaluator, options: TlaSearchOptions | None = None) -> TlaSearchResult:
