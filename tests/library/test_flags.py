@@ -59,6 +59,7 @@ ONLY_IN_A_TERMINAL = {
     "run --no-record",
     "run --record-size",
     "run --simulate",
+    "tlc --java-home",
 }
 
 

@@ -6,6 +6,7 @@ import codecs
 import json
 import subprocess
 import sys
+import zlib
 from pathlib import Path
 
 import pytest
@@ -189,7 +190,7 @@ def test_other_commands_do_not_hide_it(stale: Path) -> None:
     ("old", "new", "state"),
     [
         ("start: await", "\n\nstart: (* why *) await", "matches"),
-        ("\\* BEGIN TRANSLATION", "", "matches"),
+        ("BEGIN TRANSLATION", "", "matches"),
         ("total < 9;", "(total < 9);", "matches"),
         ("total < 9;", "total < 8;", "stale"),
         ("total = 0,", "total = 1,", "stale"),
@@ -273,11 +274,13 @@ def test_the_configuration_keeps_the_users_part(module: Path) -> None:
     ]
 
 
-def test_old_checksums_are_removed(module: Path) -> None:
+def test_old_checksums_are_replaced(module: Path) -> None:
     sums = '(chksum(pcal) = "1f" /\\ chksum(tla) = "2e")'
     edit(module, "Small ==", f"\\* BEGIN TRANSLATION {sums}\n\\* END TRANSLATION\nSmall ==")
     assert run_translator(["-nocfg", "-noold", "Count.tla"]) == 0
-    assert "\\* BEGIN TRANSLATION" in module.read_text().splitlines()
+    marker, *lines = module.read_text().split("\\* BEGIN TRANSLATION ")[1].split("\n")
+    crc = zlib.crc32("".join(lines[: lines.index("\\* END TRANSLATION")]).encode())
+    assert marker == f'(chksum(pcal) \\in STRING /\\ chksum(tla) = "{crc:x}")'
     assert Path("Count.cfg").read_text() == CONFIG and not Path("Count.old").exists()
 
 

@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import re
+import zlib
+from collections.abc import Iterable
 from typing import NamedTuple
 
 from spectrace.base.source import Source
@@ -11,6 +13,7 @@ from spectrace.tla.language.text import STRING, locate_offset, skip_comment
 
 BEGIN = re.compile(r"BEGIN[ \t]*TRANSLATION")
 END = re.compile(r"END[ \t]*TRANSLATION")
+TRANSLATION_SUM = re.compile(rf'{BEGIN.pattern}.*(?i:ch(?:ec)?ksum\(tla\+?\)) *= *"(\w*)"')
 _COMMENT_OR_STRING = re.compile(rf"{STRING}|\\\*.*|\(\*")
 
 
@@ -20,6 +23,11 @@ class Gap(NamedTuple):
     start: int
     end: int
     has_markers: bool
+
+
+def sum_translation(lines: Iterable[str]) -> str:
+    """The checksum in a marker, by which tools notice that a translation was edited."""
+    return f"{zlib.crc32(''.join(lines).encode(errors='replace')):x}"
 
 
 def find_markers(source: Source, start: int, end: int) -> Gap | None:

@@ -25,10 +25,10 @@ WRITTEN_FOLDER = Path(__file__).parent.parent / "modules"
 ModuleReader = Callable[[Source, int], Module]
 
 
-def read_module(source: Source, start: int) -> Module:
+def read_module(source: Source, start: int, *, any_numbers: bool = False) -> Module:
     """Parses the module that begins at an offset. Raises SpecErrors."""
     code = text.Code(source, text.extract_module(source, start))
-    module = parse_module(code)
+    module = parse_module(code, any_numbers=any_numbers)
     module.code = code.text
     return module
 
@@ -98,11 +98,14 @@ class ModuleLoader:
         if os.path.isfile(compiled):
             self.warnings.append(f"{compiled} is not loaded: the definitions in TLA+ are used")
         self._open.append(module.name)
-        Resolver(module, self.find, self.warnings, self._overrides_of(module.name)).resolve_module()
-        self.levels.check_module(module)
+        self.resolve(module)
         self._open.pop()
         self.modules[module.name] = module
         return module
+
+    def resolve(self, module: Module) -> None:
+        Resolver(module, self.find, self.warnings, self._overrides_of(module.name)).resolve_module()
+        self.levels.check_module(module)
 
     def _overrides_of(self, name: str) -> dict[str, Symbol]:
         """The operators that stay built in if the user has a copy of their module, as in TLC."""

@@ -39,9 +39,9 @@ _CONSTRUCTS = {
 }
 
 
-def parse_module(code: Code) -> syntax.Module:
-    """Raises SpecErrors."""
-    return _Reader(code).read_module(parse_tree(code))
+def parse_module(code: Code, *, any_numbers: bool = False) -> syntax.Module:
+    """Raises SpecErrors; unless `any_numbers`, also for a number that TLC cannot represent."""
+    return _Reader(code, any_numbers).read_module(parse_tree(code))
 
 
 def parse_expression(source: Source) -> Expression:
@@ -76,8 +76,9 @@ def _fields(node: Node, name: str) -> list[Node]:
 
 
 class _Reader:
-    def __init__(self, code: Code) -> None:
+    def __init__(self, code: Code, any_numbers: bool = False) -> None:
         self.code = code
+        self.any_numbers = any_numbers
         self.definition = ""
         """The name of the module's definition that is being read."""
 
@@ -201,6 +202,8 @@ class _Reader:
     def read_number(self, node: Node) -> Expression:
         text = self.text_of(node)
         location = self.locate(node)
+        if self.any_numbers:
+            return syntax.Unevaluable(location, "the module was only parsed")
         digits = text[2:] if node.type in _BASES else text
         return syntax.Literal(location, parse_number(digits, _BASES.get(node.type, 10), location))
 

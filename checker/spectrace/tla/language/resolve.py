@@ -109,6 +109,7 @@ class Resolver:
                     self.module.assumptions.append(unit.definition)
             case Module():
                 unit.is_nested = True
+                unit.unknown = self.module.unknown
                 unit.uses_proof_library = self.module.uses_proof_library
                 inner = Resolver(unit, self.lookup_module, self.warnings)
                 inner.scope = dict(self.scope)
@@ -292,9 +293,11 @@ class Resolver:
         symbol = self.scope.get(reference.name)
         if symbol is None:
             unknown = self.explain_unknown(reference)
-            if not self.module.uses_proof_library:
-                raise unknown
             reference.symbol = syntax.Unknown(reference.name, reference.location, (), unknown)
+            if self.module.unknown is not None:
+                self.module.unknown.append(reference.symbol)
+            elif not self.module.uses_proof_library:
+                raise unknown
             reference.arguments = []
             return
         if symbol in self.open_functions and isinstance(symbol, Definition):

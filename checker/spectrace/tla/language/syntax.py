@@ -269,6 +269,8 @@ class Module:
     fixed_modules: set[str] = field(default_factory=set)
     """The built-in modules that it extends and whose names it must not define again."""
     is_nested: bool = False
+    unknown: list[Unknown] | None = None
+    """If it is a list, the resolver adds unknown names to it instead of stopping at the first."""
     uses_proof_library: bool = False
     """Does it import a module of the proof system, whose definitions are not built in?"""
 

@@ -53,6 +53,7 @@ def tlc(
     arguments: Sequence[str | Path],
     *,
     translate: bool = False,
+    parse: bool = False,
     echo: Callable[[str], None] | None = None,
 ) -> TlcResult:
     """Does what TLC does with a command line.
@@ -62,6 +63,7 @@ def tlc(
 
     - arguments: The words after `tlc2.TLC`, and any options of the JVM.
     - translate: Do what `pcal.trans` does with the arguments.
+    - parse: Do what `tla2sany.SANY` does with them.
     - echo: Gets each message as soon as there is one, and the result then has no text.
 
     As with TLC, a spec may write files, and errors are messages and exit codes, not exceptions.
@@ -70,6 +72,14 @@ def tlc(
     words = [str(word) for word in arguments]
     run = TlcResult(Exit.USAGE, [])
     emit = echo or run.output.append
+    if translate and parse:
+        raise UsageError("--translate and --parse cannot be combined", "run one after the other")
+    if parse:
+        from spectrace.tools.tlc.sany import run_parser
+
+        run.status, is_valid = run_parser(words, emit)
+        run.verdict = "ok" if is_valid else "error"
+        return run
     if translate:
         from spectrace.tools.tlc.translate import run_translator
 

@@ -25,7 +25,8 @@ from spectrace.tools.tlc.failures import Outcome, Status
 from spectrace.tools.tlc.flags import Settings
 from spectrace.tools.tlc.layout import wrap_values
 from spectrace.tools.tlc.messages import Code, MessageWriter, format_now
-from spectrace.tools.tlc.traces import TracePrinter, name_module
+from spectrace.tools.tlc.sany import render_parsing
+from spectrace.tools.tlc.traces import TracePrinter
 
 INTERRUPTED = 130
 PLANNED_STOPS = ("time", "exit")  # TLC ends with 0 after these
@@ -84,14 +85,10 @@ class Session(TlaLoader):
             writer.write(Code.SANY_START, "Starting SANY...")
         try:
             self.opened = opened = super().open_model(**settings)
-            modules = [source for source in opened.model.sources if source.name.endswith(".tla")]
-            for source in modules:
-                writer.emit(f"Parsing file {os.path.abspath(source.name)}")
-            for source in reversed(modules):
-                writer.emit(f"Semantic processing of module {name_module(source)}")
+            writer.emit(render_parsing(opened.model.sources))
         except SpecErrors as error:
             if failures.is_in_module(error.diagnostics[0]):
-                writer.emit(error.render())
+                writer.emit(render_parsing([], error.diagnostics))
             raise
         finally:
             if writer.tool:

@@ -31,8 +31,9 @@ HELP = """usage: spectrace tlc --translate [FLAG]... FILE
   -nocfg, -noold            write no .cfg, and no copy of the old file
   -unixEOL                  end all lines with LF"""
 _LINE = re.compile(r"[^\r\n]*(?:\r\n|\r|\n)|[^\r\n]+")
-# The sums depend on the official translator's syntax tree. TLC accepts a marker without them.
-_CHECKSUMS = re.compile(r' *(?:\( *ch(?:ec)?ksum\(.*".*?\)|- the hash of the .*-\w+)', re.I)
+_CHECKSUMS = re.compile(
+    r' *(?:\( *ch(?:ec)?ksum(?=.*").*(?:"|STRING) *\)|- the hash of the .*-\w+)', re.I
+)
 
 
 @with_deep_stack
@@ -101,11 +102,14 @@ def _report_added_labels(translation: Translation, emit: Emit) -> None:
 
 
 def _insert(module: _TextFile, gap: markers.Gap, lines: list[str]) -> None:
+    # The sum of the algorithm depends on the official translator's syntax tree, so it is left open.
+    sums = f' (chksum(pcal) \\in STRING /\\ chksum(tla) = "{markers.sum_translation(lines)}")'
     if gap.has_markers:
         for index in (gap.start - 1, gap.end):
-            module.lines[index] = _CHECKSUMS.sub("", module.lines[index])
+            new = sums if markers.TRANSLATION_SUM.search(module.lines[index]) else ""
+            module.lines[index] = _CHECKSUMS.sub(new.replace("\\", "\\\\"), module.lines[index])
     else:
-        lines = ["\\* BEGIN TRANSLATION", *lines, "\\* END TRANSLATION"]
+        lines = [f"\\* BEGIN TRANSLATION{sums}", *lines, "\\* END TRANSLATION"]
     module.replace(gap.start, gap.end, lines)
 
 

@@ -1,0 +1,211 @@
+"""A folder whose `bin/java` runs spectrace in place of TLC, SANY and the PlusCal translator."""
+
+from __future__ import annotations
+
+import contextlib
+import json
+import os
+import re
+import shlex
+import signal
+import sys
+import zipfile
+import zlib
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import dataclass, field
+from pathlib import Path
+from tempfile import TemporaryDirectory
+from typing import NoReturn
+
+from spectrace.base.errors import UsageError
+from spectrace.base.exits import describe_error
+from spectrace.base.spec_files import load_bytes, write
+from spectrace.base.version import __version__
+from spectrace.report.output import write_stdout
+from spectrace.tla.semantics.builtins import MODULES
+from spectrace.tools.tlc.api import tlc
+
+TLC = "tlc2.TLC"
+SANY = "tla2sany.SANY"
+TRANSLATOR = "pcal.trans"
+LIBRARY = "-DTLA-Library="
+SCRIPT_START = "#!/bin/sh\n# Made by `spectrace tlc --java-home`.\n"
+# Editors and scripts ask for a version of Java that is recent enough for TLC.
+VERSION = f'java version "21.0.0"\nspectrace {__version__}, in place of Java for the TLA+ tools'
+# The editor asks for the version before every run, so the shell answers without starting Python.
+SCRIPT = """\
+if [ "$*" = -version ]; then echo {version} >&2; exit; fi
+exec {python} -P -m spectrace tlc --as-java "$@"
+"""
+TRIED_VARIABLE = "SPECTRACE_JAVA_TRIED"
+CLASS_PATH_OPTIONS = ("-cp", "-classpath", "--class-path")
+OPTIONS_WITH_VALUE = re.compile(
+    r"-p|--((upgrade-)?module-path|add-(modules|opens|exports|reads)|(limit-modules|patch-module)"
+    r"|enable-native-access|source)"
+)
+UNREADABLE_JAR = (OSError, KeyError, RuntimeError, zipfile.BadZipFile, zlib.error)
+
+
+def make_java_home(arguments: Sequence[str]) -> int:
+    """Makes the folder, and prints its path and the editor's setting. Raises UsageError."""
+    if len(arguments) > 1 or any(not word or word.startswith("-") for word in arguments):
+        raise UsageError("--java-home takes one folder at most, and no flags")
+    home = Path(os.path.abspath(arguments[0] if arguments else _choose_home()))
+    java = home / "bin" / "java"
+    if os.path.lexists(java) and not _is_ours(java):
+        raise UsageError(f"{java} exists, and spectrace did not make it", "name another folder")
+    is_on_path = os.path.realpath(java.parent) in map(os.path.realpath, os.get_exec_path())
+    if is_on_path and not os.path.lexists(java):
+        raise UsageError(f"{java.parent} is on the PATH", "name another folder")
+    script = SCRIPT.format(version=shlex.quote(VERSION), python=shlex.quote(sys.executable))
+    try:
+        java.parent.mkdir(parents=True, exist_ok=True)
+        write(java, os.fsencode(SCRIPT_START + script))
+        java.chmod(0o755)
+    except OSError as error:
+        raise UsageError(f"cannot make {java}: {describe_error(error)}") from None
+    write_stdout(f"{home}\n")  # alone on stdout, for `JAVA_HOME=$(…)`
+    setting = json.dumps(str(home), ensure_ascii=False)
+    sys.stderr.write(f'In the settings of VS Code, add:\n    "tlaplus.java.home": {setting}\n')
+    return 0
+
+
+def _choose_home() -> Path:
+    data = os.environ.get("XDG_DATA_HOME") or os.path.expanduser("~/.local/share")
+    if not os.path.isabs(data):
+        raise UsageError("there is no data folder for this user", "name one: --java-home FOLDER")
+    return Path(data, "spectrace", "java")
+
+
+def _is_ours(java: Path) -> bool:
+    with contextlib.suppress(OSError), java.open("rb") as file:
+        return file.read(len(SCRIPT_START)) == SCRIPT_START.encode()
+    return False
+
+
+@dataclass
+class _Command:
+    """A command line of Java."""
+
+    class_path: str
+    options: list[str] = field(default_factory=list)
+    main: str = ""
+    """The main class, if there is one."""
+    arguments: list[str] = field(default_factory=list)
+
+
+def run_as_java(words: Sequence[str], echo: Callable[[str], None]) -> int:
+    """Runs a command line of Java, and returns its exit code. Raises UsageError."""
+    command = _read_command(words)
+    if not command.main and {"-version", "--version"} & set(command.options):
+        print(VERSION, file=sys.stdout if "--version" in command.options else sys.stderr)
+        return 0
+    if command.main == TRANSLATOR:
+        return tlc(command.arguments, translate=True, echo=echo).exit
+    if command.main not in (TLC, SANY) or "-debugger" in command.arguments:
+        _hand_over(words, command)
+    # Of several values of a property, Java takes the last.
+    settings = {word.partition("=")[0]: word for word in command.options if word.startswith("-D")}
+    library = settings.pop(LIBRARY[:-1], "").partition("=")[2].split(os.pathsep)
+    heap = [word for word in command.options if word.startswith("-Xmx")][-1:]
+    with TemporaryDirectory(prefix="spectrace") as unpacked:
+        library += _list_module_folders(command.class_path, Path(unpacked))
+        folders = LIBRARY + os.pathsep.join(filter(os.path.isdir, library))
+        if command.main == SANY:
+            return tlc([folders, *command.arguments], parse=True, echo=echo).exit
+        return tlc([*settings.values(), *heap, folders, *command.arguments], echo=echo).exit
+
+
+def _read_command(words: Sequence[str]) -> _Command:
+    command = _Command(os.environ.get("CLASSPATH", os.curdir))
+    pending = [*_split_variable("JAVA_TOOL_OPTIONS"), *_split_variable("JDK_JAVA_OPTIONS"), *words]
+    while pending and not command.main:
+        word = pending.pop(0)
+        if word.startswith("@"):
+            content = os.fsdecode(load_bytes(Path(word[1:])))
+            # As in Java, one such file cannot name another.
+            pending[:0] = [re.sub("^@", "./@", part) for part in _split(content, word[1:])]
+        elif word in CLASS_PATH_OPTIONS and pending:
+            command.class_path = pending.pop(0)
+        elif word.startswith("--class-path="):
+            command.class_path = word.partition("=")[2]
+        elif word == "-jar" and pending:
+            jar = command.class_path = pending.pop(0)
+            default = TLC if Path(jar).name.startswith("tla2tools") else jar
+            command.main = _read_manifest(Path(jar), "Main-Class") or default
+        elif OPTIONS_WITH_VALUE.fullmatch(word):
+            del pending[:1]
+        elif word.startswith("-"):
+            command.options.append(word)
+        else:
+            command.main = word.replace("/", ".")
+    command.options += _split_variable("_JAVA_OPTIONS")
+    command.arguments = pending
+    return command
+
+
+def _split_variable(name: str) -> list[str]:
+    return _split(os.environ.get(name, ""), name)
+
+
+def _split(options: str, origin: str) -> list[str]:
+    try:
+        return shlex.split(options, comments=True)
+    except ValueError as error:
+        raise UsageError(f"cannot read the options in {origin}: {str(error).lower()}") from None
+
+
+def _read_manifest(jar: Path, key: str) -> str:
+    with contextlib.suppress(*UNREADABLE_JAR), zipfile.ZipFile(jar) as archive:
+        manifest = archive.read("META-INF/MANIFEST.MF").decode(errors="replace")
+        unfolded = re.sub(r"\r?\n ", "", manifest)
+        if match := re.search(rf"^{key}:(.*)", unfolded, re.MULTILINE):
+            return match[1].strip()
+    return ""
+
+
+def _list_module_folders(class_path: str, unpacked: Path) -> Iterator[str]:
+    """A folder for each entry of the class path. The modules of jars are put below `unpacked`."""
+    entries: list[Path] = []
+    for entry in map(Path, class_path.split(os.pathsep)):
+        for path in sorted(entry.parent.glob("*.jar")) if entry.name == "*" else [entry]:
+            named = _read_manifest(path, "Class-Path").split()
+            entries += [path, *(path.parent / name for name in named)]
+    for index, entry in enumerate(entries):
+        if os.path.isdir(entry):
+            yield str(entry)
+            continue
+        # As in Java, an entry that cannot be read is skipped.
+        with contextlib.suppress(*UNREADABLE_JAR), zipfile.ZipFile(entry) as archive:
+            for name in archive.namelist():
+                # Classes are unpacked so that the loader warns that they override nothing.
+                match = re.fullmatch(r"(\w+)\.(tla|class)", name)
+                if match and match[1] not in MODULES:
+                    archive.extract(name, unpacked / str(index))
+        yield str(unpacked / str(index))
+
+
+def _hand_over(words: Sequence[str], command: _Command) -> NoReturn:
+    """Replaces this process by a real Java. Raises UsageError if there is none."""
+    environment = dict(os.environ)
+    folders = os.get_exec_path()
+    if home := environment.get("JAVA_HOME"):
+        folders.insert(0, os.path.join(home, "bin"))
+        if _is_ours(Path(home, "bin", "java")):
+            del environment["JAVA_HOME"]  # some launchers follow it
+    # A launcher may lead back here all the same. Then the next one gets its turn.
+    task = str(zlib.crc32(repr([command.main, *command.arguments]).encode()))
+    last_task, *tried = environment.get(TRIED_VARIABLE, "").split(os.pathsep)
+    if last_task != task:
+        tried = []
+    signal.signal(signal.SIGPIPE, signal.SIG_DFL)  # Python ignores it, which Java would inherit
+    for java in (os.path.abspath(os.path.join(folder, "java")) for folder in folders):
+        if java not in tried and not _is_ours(Path(java)):
+            environment[TRIED_VARIABLE] = os.pathsep.join([task, *tried, java])
+            with contextlib.suppress(OSError):
+                os.execve(java, [java, *words], environment)
+    wanted = "the debugger" if command.main == TLC else command.main or "this command"
+    raise UsageError(
+        f"{wanted} needs Java, and there is none in JAVA_HOME or on the PATH",
+        f"spectrace stands in only for {TLC}, {SANY} and {TRANSLATOR}",
+    )
