@@ -64,7 +64,7 @@ def test_the_exported_instance_has_the_same_states(spec: str, name: str, tmp_pat
     # The states of the last level are checked one step further, so one more must be finished.
     depth = max(0, len(ours.levels) - 2) if ours.stopped_by == "states" else None
     module = write_module(instance, tmp_path)
-    read = spectrace.check(module, max_depth=depth, time_limit=SECONDS)
+    read = spectrace.check(module, max_depth=depth, time_limit=SECONDS, early_liveness=False)
     if {ours.stopped_by, read.stopped_by} & {"time", "memory", "size"}:
         pytest.skip("out of time or memory")
 
