@@ -84,6 +84,8 @@ class _Generator:
             f"({left} + {right}) % 3",
             f"(1 + ({left})) % 3",
             f"t[({left}) % 2]",
+            f"[t EXCEPT ![0] = (@ + {left}) % 3][{right} % 2]",
+            f"<<{left}, {right}>>[2]",
             f"IF {self.condition(scope, depth + 1)} THEN {left} ELSE {right}",
             f"[v |-> {left}, x |-> {right}].x",
             f"CASE {left} = 0 -> {right} [] OTHER -> 1",
@@ -101,6 +103,8 @@ class _Generator:
             f"{simple} \\/ {other}",
             f"{simple} /\\ {other}",
             f"{simple} => {other}",
+            f"\n  \\/ /\\ {simple}\n     /\\ {other}\n  \\/ {left} = 2",
+            f"\n  /\\ x < 3 /\\ \\/ {simple}\n              \\/ {other}\n  /\\ y < 2",
             f"\\E k \\in 0..1 : t[k] = {left}",
             f"Small({left})" if self.has_definitions else "TRUE",
         ]
@@ -112,7 +116,7 @@ class _Generator:
         targets = self.random.choice(groups)[: self.random.randint(1, 2)]
         if self.chance(0.2) and (other := self.random.choice(scope.variables)) not in targets:
             targets.append(other)
-        return " || ".join(f"{target} := {self.number(scope)}" for target in targets)
+        return " || ".join(f"{target} := {self.number(scope).removeprefix('(').removesuffix(')')}" for target in targets)
 
     # ── statements ──
 
@@ -258,10 +262,9 @@ class _Generator:
         sets = (f"= {identity}", f"\\in {{{identity}}}", f"\\in {identity}..{identity + 1}")
         which = f"{name} {self.random.choice(sets)}"
         local = self.random.sample(LOCALS, self.random.randint(0, 2))
-        own = ("(self % 3)",)
+        own = () if "=" in which else ("(self % 3)",)  # only a set of processes has `self`
         head = f"{self.random.choice(FAIRNESS)}process " + Text(which, f"({which})")
-        initial = Scope(values=() if "=" in which else own)  # only a set binds `self` in `Init`
-        head += self.declare(local, initial, True) + Text(" begin", " {")
+        head += self.declare(local, Scope(values=own), True) + Text(" begin", " {")
         return _enclose(head, self.body(Scope(("x", "y", *local), own)), "end process;")
 
     def module(self) -> Text:
