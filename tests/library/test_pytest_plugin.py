@@ -134,6 +134,7 @@ def test_each_configuration_of_a_tla_module_is_a_test(project: pytest.Pytester) 
     outcome.stdout.fnmatch_lines(["*Lock.tla:24: expected `holds`, got `violates Exclusive`"])
 
 
+@pytest.mark.slow
 def test_a_stale_translation_is_a_warning(project: pytest.Pytester) -> None:
     module = project.path / "Flip.tla"
     module.with_suffix(".cfg").write_text("INIT Init NEXT Next INVARIANT Off")

@@ -116,7 +116,10 @@ class _Generator:
         targets = self.random.choice(groups)[: self.random.randint(1, 2)]
         if self.chance(0.2) and (other := self.random.choice(scope.variables)) not in targets:
             targets.append(other)
-        return " || ".join(f"{target} := {self.number(scope).removeprefix('(').removesuffix(')')}" for target in targets)
+        return " || ".join(
+            f"{target} := {self.number(scope).removeprefix('(').removesuffix(')')}"
+            for target in targets
+        )
 
     # ── statements ──
 

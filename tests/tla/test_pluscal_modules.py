@@ -140,6 +140,24 @@ def test_a_deadlock_quotes_the_translation(module: Path) -> None:
     assert '`pc[self] = "add"` is false' in report
 
 
+@pytest.mark.parametrize("config", [None, "", "INVARIANT Small", CONFIG])
+def test_the_configuration_gets_what_the_translator_adds(module: Path, config: str | None) -> None:
+    edit(module, "(* --", "\\* PlusCal options (termination)\n(* --")
+    Path("Count.cfg").unlink() if config is None else Path("Count.cfg").write_text(config)
+    result = spectrace.check(module, engine="python", audit=False)
+    assert result.distinct_states == 9 and "Termination; no deadlock" in str(result)
+
+
+def test_each_module_of_a_file_has_its_own_algorithm(module: Path) -> None:
+    first = COUNT.replace("Small ==", "Other == INSTANCE Other\nSmall ==")
+    second = COUNT.replace("MODULE Count", "MODULE Other").replace("Add(1)", "Add(3)")
+    module.write_text(first + second)
+    edit(module, "Small == total <= 2", "Small == total <= 2\nSame == Other!Spec")
+    Path("Count.cfg").write_text("PROPERTY Same")
+    result = spectrace.check(module)
+    assert result.property == "Same" and result.data()["trace"][1]["pluscal"]["line"] == 10
+
+
 def test_an_algorithm_may_be_a_comment_on_a_handwritten_spec(module: Path) -> None:
     edit(module, "Small ==", "VARIABLE total\nSpec == total = 0 /\\ [][total' = 1]_total\nSmall ==")
     result = spectrace.check(module)
@@ -147,6 +165,7 @@ def test_an_algorithm_may_be_a_comment_on_a_handwritten_spec(module: Path) -> No
     assert result.distinct_states == 2
 
 
+@pytest.mark.slow
 def test_modules_without_an_algorithm_do_not_import_the_translator() -> None:
     lock = Path(__file__).parents[1] / "cli" / "tla" / "Lock.tla"
     program = (
@@ -182,6 +201,8 @@ def test_other_commands_do_not_hide_it(stale: Path) -> None:
     for result in (walks, tests, scenario):
         assert STALE in str(result) and STALE in json.dumps(result.data())
     assert all(STALE in report for report in (tests.junit(), tests.sarif(), tests.github()))
+    assert "Warning: Count.tla:3: the translation is stale" in str(spectrace.tlc([stale]))
+    assert spectrace.tlc(["--pluscal", "algorithm", stale]).exit == 12
     assert spectrace.test(stale, pluscal="algorithm").verdict == "unexpected"
     assert spectrace.simulate(stale, engine="python", pluscal="algorithm").verdict == "violated"
 

@@ -55,10 +55,12 @@ def _find_origin(model: Model, action: Term) -> Origin | None:
     if location is None:
         return None
     file = location.source.name
-    for algorithm in model.algorithms:
-        if algorithm.location.source.name == file and location.definition in algorithm.labels:
-            return Origin(file, algorithm.labels[location.definition])
-    return None
+    here = [each for each in model.algorithms if each.location.source.name == file]
+    if here[1:]:  # in a file with several modules, it is the last one above the action
+        above = [each for each in here if each.location.span.line <= location.span.line]
+        here = sorted(above, key=lambda each: -each.location.span.line)
+    label = here[0].labels.get(location.definition) if here else None
+    return Origin(file, label) if label else None
 
 
 def _find_call(

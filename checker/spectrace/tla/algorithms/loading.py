@@ -19,15 +19,19 @@ def load_with_algorithms(load: Callable[..., LoadedSpec], choice: str | None) ->
     """Calls `load` with a reader of modules. Raises what `load` does.
 
     choice: "algorithm" translates every algorithm in memory, and "translation" none. By default,
-    missing translations are made if the files do not load without them. So an algorithm may also
-    be a mere comment on a handwritten spec.
+    missing translations are made if the files do not load without them, or have no behaviour. So
+    an algorithm may also be a mere comment on a handwritten spec.
     """
     reader = _Reader(translates=("matches", "stale", "missing") if choice == "algorithm" else ())
     try:
-        return reader.load(load, is_chosen=choice is not None)
+        loaded = reader.load(load, is_chosen=choice is not None)
     except (SpecErrors, UsageError):
-        if choice or all(each.translation != "missing" for each in reader.algorithms):
+        if choice or not reader.list_untranslated():
             raise
+    else:
+        model = loaded.model
+        if choice or model.init is not None or model.sources[0] not in reader.list_untranslated():
+            return loaded
     return _Reader(translates=("missing",)).load(load, is_chosen=False)
 
 
@@ -37,6 +41,9 @@ class _Reader:
     def __init__(self, translates: tuple[str, ...]) -> None:
         self.translates = translates
         self.algorithms: list[Algorithm] = []
+
+    def list_untranslated(self) -> list[Source]:
+        return [each.location.source for each in self.algorithms if each.translation == "missing"]
 
     def load(self, load: Callable[..., LoadedSpec], is_chosen: bool) -> LoadedSpec:
         try:

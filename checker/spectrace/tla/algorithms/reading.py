@@ -51,6 +51,10 @@ def read_with_algorithm(
     assert translation
     gap = markers.find_gap(source, start, end, offset)
     module = _Splice(source, gap, translation, location.span.line).read_module(start)
+    if algorithm.translation == "missing":
+        module.implied["SPECIFICATION"] = "Spec"
+        if "termination" in translation.options.switches:
+            module.implied["PROPERTY"] = "Termination"
     return module, replace(algorithm, flags=(), labels=translation.labels, text=translation.text)
 
 

@@ -11,6 +11,7 @@ from pathlib import Path
 from spectrace.base.arguments import suggest_name
 from spectrace.base.errors import UsageError
 from spectrace.base.source import Source
+from spectrace.base.spec_files import find_configs
 from spectrace.base.thread_stack import with_deep_stack
 from spectrace.tla.language import errors, formulas, syntax
 from spectrace.tla.language.config import (
@@ -68,10 +69,14 @@ def load(
     loader = ModuleLoader(source, [path.parent, *map(Path, library)], read)
     with _limit_nesting(source):
         root = loader.load_root()
+        own_config = path.with_suffix(".cfg")
+        is_own = config is None or Path(config).name in (own_config.name, own_config.stem)
+        if root.implied and not (config or config_text or _has_config(path, source)):
+            config_text = ""
         if config_text is None:
             parsed = _read_config(path, source, Path(config) if config else None)
         else:
-            parsed = parse_config(make_source(str(config or path.with_suffix(".cfg")), config_text))
+            parsed = parse_config(make_source(str(config or own_config), config_text))
         for name, value in (constants or {}).items():
             if name not in root.symbols:
                 known = [d.name for d in root.declarations if not d.is_variable]
@@ -79,7 +84,14 @@ def load(
                 raise UsageError(f"the module {root.name} has no constant `{name}`", hint)
             override_constant(parsed, name, value)
         _assign_default_value(root, parsed)
+        if is_own:
+            _add_implied(root, parsed)
         return LoadedSpec(root, parsed, loader)
+
+
+def _has_config(spec: Path, source: Source) -> bool:
+    is_beside = os.path.exists(spec.with_suffix(".cfg"))
+    return bool(is_beside or find_embedded_config(source, spec.stem) or find_configs(spec))
 
 
 def _read_config(spec: Path, source: Source, path: Path | None) -> Config:
@@ -113,6 +125,16 @@ def _limit_nesting(source: Source) -> Iterator[None]:
         message = "expressions or definitions are nested too deeply"
         location = locate_offset(source, 0, 1)
         raise errors.error(errors.TOO_DEEP, message, location, "simplify the spec") from None
+
+
+def _add_implied(root: syntax.Module, config: Config) -> None:
+    for keyword, name in root.implied.items():
+        names = [word.text for word in config.names(keyword)]
+        if keyword == "SPECIFICATION" and (names or config.names("INIT") or config.names("NEXT")):
+            continue
+        if name in root.symbols and name not in names:
+            assert root.location
+            config.sections.setdefault(keyword, []).append(Word(name, root.location))
 
 
 def _assign_default_value(root: syntax.Module, config: Config) -> None:

@@ -253,6 +253,8 @@ class Module:
     units: list[Unit]
     code: str = ""
     """Its text without comments; empty if it is built in or nested."""
+    implied: dict[str, str] = field(default_factory=dict)
+    """If its algorithm was never translated: what that would add to its configuration."""
     instantiated: list[str] = field(default_factory=list)
     """The names of the modules that it instantiates, other than nested ones."""
     symbols: dict[str, Symbol] = field(default_factory=dict)

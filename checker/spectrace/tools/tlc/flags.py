@@ -8,10 +8,11 @@ from collections import deque
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
-from typing import Any, NamedTuple
+from typing import Any, NamedTuple, get_args
 
 from spectrace.base.arguments import MAX_COUNT, MAX_THREADS, suggest_name
 from spectrace.base.errors import UsageError
+from spectrace.models.loading.tla_options import PlusCalChoice
 
 MAIN_CLASS = "tlc2.TLC"
 TLC_PACKAGES = ("tlc2.", "tla2sany.", "util.")  # an unknown property of these is refused
@@ -50,6 +51,7 @@ class Settings:
     deadlock: bool = True
     continues: bool = False
     depth_first: bool = False
+    pluscal: PlusCalChoice | None = None
     early_liveness: bool = True
     workers: int | None = 1
     """None for all cores."""
@@ -218,6 +220,13 @@ def _is_stack(words: Words) -> bool:
     return name == "StateDeque"
 
 
+def _read_choice(words: Words) -> str:
+    choice = words.take()
+    if choice not in get_args(PlusCalChoice):
+        raise UsageError(f"{words.flag} needs `algorithm` or `translation`, not `{choice}`")
+    return choice
+
+
 def _read_seed(words: Words) -> int:
     return words.take_number(-(2**63), 2**63 - 1)
 
@@ -254,6 +263,7 @@ FLAGS = {
     "-coverage": stores("coverage_minutes", Words.take_number),
     "-dump": stores("dump", _read_dump),
     "-dumpTrace": supported(_read_trace_file),
+    "--pluscal": stores("pluscal", _read_choice),
     "-modelcheck": ignored(),
     "-cleanup": ignored(),
     "-gzip": ignored(),

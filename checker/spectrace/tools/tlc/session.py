@@ -65,6 +65,7 @@ class Session(TlaLoader):
             replace(
                 options,
                 allow_writes=True,
+                pluscal=settings.pluscal,
                 tlc_actions=True,
                 on_print=self._print,
                 invariants=tuple(settings.invariants),
