@@ -38,6 +38,9 @@ class TlaSearchOptions:
     """Called a few times a second."""
     depth_first: bool = False
     """Always expand the state that was found last, as TLC does with its `StateDeque`."""
+    on_violation: Callable[[str, Formula, list[Step]], None] | None = None
+    """Gets the outcome, formula and trace for each false invariant or action property. These then
+    neither end the search nor show in its result."""
 
 
 @dataclass
@@ -246,9 +249,13 @@ class _Search:
         return True
 
     def _require(self, outcome: str, formulas: Iterable[Formula], *states: State) -> None:
-        if not self._all_hold(formulas, *states):
+        if self._all_hold(formulas, *states):
+            return
+        if self.options.on_violation is None or outcome == "initial_property":
             self.result.outcome = outcome
             raise _Stop
+        assert self.result.violated
+        self.options.on_violation(outcome, self.result.violated, self._trace())
 
     def _enter_source(self) -> None:
         self.context.level = self.depth + 1

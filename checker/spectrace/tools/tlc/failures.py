@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Iterator
 from enum import IntEnum
 from typing import NamedTuple
@@ -18,7 +19,7 @@ from spectrace.report.failures import failure_from
 from spectrace.tla.language import errors
 from spectrace.tla.replay import Behaviour, Failure
 from spectrace.tla.semantics.errors import AssertionFailed, EvaluationError, IncompleteState
-from spectrace.tla.semantics.model import Formula
+from spectrace.tla.semantics.model import Formula, Model
 from spectrace.tools.tlc.layout import wrap_values
 from spectrace.tools.tlc.messages import Code, Message, Severity
 from spectrace.tools.tlc.traces import TracePrinter, format_location, format_span, name_module
@@ -37,6 +38,23 @@ ASSERT_FAILED = "The first argument of Assert evaluated to FALSE; the second arg
 # Errors that are located in a module, but that TLC finds after SANY has passed it.
 CONFIGURATION_CODES = (errors.CONFIGURATION, errors.NO_VALUE, errors.UNSUPPORTED)
 CONFIGURATION_STARTS = ("this conjunct of `", "the property `")
+
+FLAGS_IN_HINTS = {"--config": "-config", "--library": "-DTLA-Library", "--max-memory": "-Xmx"}
+# TLC's words for the common mistakes in a configuration, by ours.
+CONFIGURATION_ERRORS = {
+    r"the constant `(.*)` has no value": (
+        Code.CONSTANT_WITHOUT_VALUE,
+        r"The constant parameter \1 is not assigned a value by the configuration file.",
+    ),
+    r"the module \w+ does not define `(.*)`": (
+        Code.NOT_DEFINED,
+        r"The name \1 specified in the configuration file\nis not defined in the specification.",
+    ),
+    r"the INVARIANT `(.*)` is .*": (
+        Code.INVARIANT_LEVEL,
+        r"The invariant \1 is not a state predicate (one with no primes or temporal operators).",
+    ),
+}
 
 
 class Status(IntEnum):
@@ -85,7 +103,7 @@ def describe_failure(failure: Failure, printer: TracePrinter) -> Outcome:
         messages = [make_error(Code.TEMPORAL_PROPERTY_VIOLATED, violated)]
         messages += [make_error(Code.COUNTEREXAMPLE, heading), *printer.list_messages(behaviour)]
         return Outcome(Status.LIVENESS, messages)
-    if is_initial(failure):
+    if is_initial(failure, printer.model):
         return _describe_initial(failure, failure.formula, behaviour, printer)
     if failure.kind == "invariant":
         message = make_error(Code.INVARIANT_VIOLATED, f"Invariant {name} is violated.")
@@ -94,12 +112,12 @@ def describe_failure(failure: Failure, printer: TracePrinter) -> Outcome:
     return Outcome(Status.LIVENESS, [message, *_show_behaviour(behaviour, printer)])
 
 
-def is_initial(failure: Failure) -> bool:
+def is_initial(failure: Failure, model: Model) -> bool:
     """Does TLC find it while it computes the initial states?"""
     if failure.behaviour is None:
         return failure.formula is None
-    is_start = not failure.behaviour.steps and failure.behaviour.loop is None
-    return is_start and failure.formula is not None
+    on_states = (*model.invariants, *model.initial_properties, *model.constraints)
+    return not failure.behaviour.steps and failure.formula in on_states
 
 
 def _show_behaviour(behaviour: Behaviour, printer: TracePrinter) -> Iterator[Message]:
@@ -146,8 +164,9 @@ def _describe_error(failure: Failure, error: EvaluationError, printer: TracePrin
     formula = failure.formula
     text = _explain(error, printer)
     is_assert = isinstance(error, AssertionFailed)
-    status = Status.ASSERT if is_assert and not is_initial(failure) else Status.EVALUATION
-    if behaviour and is_initial(failure):
+    is_at_start = is_initial(failure, model)
+    status = Status.ASSERT if is_assert and not is_at_start else Status.EVALUATION
+    if behaviour and is_at_start:
         state = printer.format_state(behaviour.initial)
         text += f"\nWhile working on the initial state:\n{state}"
         return Outcome(status, [make_error(Code.INITIAL_STATE, text), _list_positions(error)])
@@ -156,13 +175,13 @@ def _describe_error(failure: Failure, error: EvaluationError, printer: TracePrin
     elif formula in model.action_properties:
         text = _say_failed("action property", formula, text)
         message = make_error(Code.ACTION_PROPERTY_ERROR, text)
-    elif is_initial(failure):
+    elif is_at_start:
         message = make_error(Code.GENERAL, text)
     elif is_assert:
         message = make_error(Code.ASSERT_FAILED, text)
     else:
         message = make_error(Code.GENERAL, UNEXPECTED + text)
-    is_temporal = formula is not None and behaviour is None
+    is_temporal = formula in (*model.temporal_properties, *model.fairness)
     if is_temporal or (printer.settings.mode != "bfs" and formula is None):
         status = Status.ERROR
     shown = _show_behaviour(behaviour, printer) if behaviour else ()
@@ -181,6 +200,8 @@ def _explain(error: EvaluationError, printer: TracePrinter) -> str:
 
 
 def _join_hint(text: str, hint: str | None) -> str:
+    for ours, theirs in FLAGS_IN_HINTS.items():
+        hint = hint and hint.replace(ours, theirs)
     return f"{text}\nHint: {hint}" if hint else text
 
 
@@ -232,10 +253,13 @@ def describe_configuration(diagnostic: Diagnostic) -> Outcome:
     span = diagnostic.span
     place = f"{diagnostic.source.name}, line {span.line}, column {span.column}"
     text = _join_hint(f"{place}: {diagnostic.message}", diagnostic.hint)
+    for pattern, (code, wording) in CONFIGURATION_ERRORS.items():
+        if match := re.fullmatch(pattern, diagnostic.message):
+            is_level = code == Code.INVARIANT_LEVEL
+            message = make_error(code, f"{match.expand(wording)}\n{text}")
+            return Outcome(Status.INVARIANT_LEVEL if is_level else Status.CONFIGURATION, [message])
     status = Status.CONFIGURATION
-    if diagnostic.code == errors.LEVEL and diagnostic.message.startswith("the INVARIANT"):
-        status = Status.INVARIANT_LEVEL
-    elif diagnostic.message.startswith("expected ") or diagnostic.message.endswith("given twice"):
+    if diagnostic.message.startswith("expected ") or diagnostic.message.endswith("given twice"):
         status = Status.ERROR
         text = f"TLC found an error in the configuration file at line {span.line}\n{text}"
     return Outcome(status, [make_error(Code.GENERAL, text)])

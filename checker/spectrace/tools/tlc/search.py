@@ -10,6 +10,7 @@ from pathlib import Path
 from typing import cast
 
 from spectrace.base.cores import choose_threads
+from spectrace.base.deadline import enforce_deadline
 from spectrace.base.errors import UsageError
 from spectrace.checking.auditing.budget import Budget
 from spectrace.checking.interface import make_report
@@ -17,11 +18,14 @@ from spectrace.checking.options import SearchOptions, loading_within
 from spectrace.checking.search import check_model
 from spectrace.checking.tla.conclusion import TlaConclusion
 from spectrace.checking.tla.model import TlaModel
+from spectrace.engines.python import tla as reference
 from spectrace.engines.results import Progress, Result, Verdict
 from spectrace.report.tla.check import TlaReport
-from spectrace.tla.replay import Failure
 from spectrace.tools.tlc.coverage import Coverage
 from spectrace.tools.tlc.dump import create_dump, write_dump
+from spectrace.tla.replay import Behaviour, Failure, FailureKind
+from spectrace.tla.semantics.evaluator import Evaluator, Step
+from spectrace.tla.semantics.model import Formula
 from spectrace.tools.tlc.failures import Status, is_initial
 from spectrace.tools.tlc.messages import Code, format_now
 from spectrace.tools.tlc.session import Session
@@ -33,7 +37,8 @@ Model checking completed. No error has been found.
   because two distinct states had the same fingerprint:
   calculated (optimistic):  val = 0.0"""
 CONTINUED = "Model checking completed. It has found the violations above."
-CONTINUABLE = ("invariant", "action_property")
+NOT_ALL_SHOWN = "Further states may violate the same properties. They are not shown."
+LISTED_STATES = 100_000  # -continue shows each violation among these, with the reference evaluator
 
 
 class Search:
@@ -68,22 +73,21 @@ class Search:
         session = self.session
         threads = self.options.threads
         workers = f"{threads} worker{'' if threads == 1 else 's'}"
-        self.writer.write(
-            Code.MODE_SEARCH, f"Running breadth-first search Model-Checking with {workers}."
-        )
+        text = f"Running breadth-first search Model-Checking with seed {session.seed}"
+        self.writer.write(Code.MODE_SEARCH, f"{text} with {workers}.")
         with loading_within(session.limits, session.end):
             model = session.load_for_search(self.options)
+        model.opened.check_constant_conditions()
         if self.settings.recover:
             text = f"Starting recovery from checkpoint {self.settings.recover}"
             self.writer.write(Code.RECOVERY_START, text)
         else:
             self.writer.write(Code.COMPUTING_INITIAL, "Computing initial states...")
         session.held = []
+        pristine = session.evaluator.copy()
         result, report = self._search(model)
-        while self.settings.continues and report.failure and report.failure.kind in CONTINUABLE:
-            session.write_failure(report.failure)
-            model = self._continue(model, TlaConclusion(result, report.failure))
-            result, report = self._search(model)
+        if self.settings.continues and _can_continue(report):
+            result, report = self._continue(model, pristine, result, report)
         return self._conclude(result, report)
 
     def _search(self, model: TlaModel) -> tuple[Result, TlaReport]:
@@ -95,23 +99,63 @@ class Search:
             self.writer.write_warning(f"No checkpoints are made: {error.text}")
             self.options = replace(self.options, save=None)
             return self._search(model)
-        self.session.result = result
+        self.session.result = self.session.result or result
         report = cast(TlaReport, make_report(result))
-        if not (report.failure and is_initial(report.failure)):
+        if not (report.failure and is_initial(report.failure, report.model)):
             self._write_initial()
         if self.options.save and (report.failure or result.stopped_by is None):
             self._remove_checkpoint(Path(self.options.save))
         return result, report
 
-    def _continue(self, model: TlaModel, conclusion: TlaConclusion) -> TlaModel:
-        """The model without the violated property."""
+    # ── -continue ──
+
+    def _continue(
+        self, model: TlaModel, pristine: Evaluator, result: Result, report: TlaReport
+    ) -> tuple[Result, TlaReport]:
+        """Shows the violations, and returns the search without the violated properties."""
+        session = self.session
         self._has_continued = True
         self.options = replace(self.options, save=None, resume=None)
-        model = model.drop_failure(conclusion)
-        self.session.opened = model.opened
-        context = model.opened.evaluator.context
-        context.options = replace(context.options, quiet=False)
-        return model
+        shown: set[str] = set()
+        has_all = False
+        if result.distinct_states <= LISTED_STATES:
+            session.held = None  # the next search prints the same
+            has_all = self._show_violations(pristine, shown)
+        while _can_continue(report):
+            failure = report.failure
+            assert failure and failure.formula
+            if failure.formula.name not in shown:
+                session.write_failure(failure)
+            model = model.drop_failure(TlaConclusion(result, failure))
+            session.opened = model.opened
+            session.set_quiet(has_all)
+            result, report = self._search(model)
+        if not has_all:
+            self.writer.write(Code.GENERAL, NOT_ALL_SHOWN)
+        elif result.verdict is Verdict.HOLDS:
+            session.check_postconditions(None)  # they hold, but their output is missing
+        return result, report
+
+    def _show_violations(self, evaluator: Evaluator, shown: set[str]) -> bool:
+        """Shows those in the first states, and notes their names. Were these all states?"""
+        session = self.session
+        failures: list[Failure] = []
+
+        def add(kind: str, formula: Formula, trace: list[Step]) -> None:
+            behaviour = Behaviour(trace[0].state, tuple(trace[1:]))
+            failures.append(Failure(cast(FailureKind, kind), behaviour, formula))
+            shown.add(formula.name)
+
+        options = reference.TlaSearchOptions(
+            max_states=LISTED_STATES, depth_first=self.options.depth_first, on_violation=add
+        )
+        with enforce_deadline(session.end):
+            stopped_by = reference.search(evaluator, options).stopped_by
+        for failure in failures:
+            session.write_failure(failure)
+        if stopped_by == "interrupt":
+            raise KeyboardInterrupt
+        return stopped_by in (None, "exit")
 
     # ── checkpoints ──
 
@@ -139,12 +183,13 @@ class Search:
         if not (self._has_counted_initial or self.settings.recover):
             self.session.write_initial(statistics.initial, statistics.distinct_initial)
         self._has_counted_initial = True
-        self.session.release_output()
 
     def _report_progress(self, progress: Progress) -> None:
         statistics = self.session.evaluator.statistics
         if progress.transitions:
             self._write_initial()
+            if not self.settings.continues or progress.distinct > LISTED_STATES:
+                self.session.release_output()
         if self._has_counted_initial and self.session.is_progress_due():
             generated = statistics.initial + progress.transitions
             self._write_progress(progress.depth + 2, generated, progress.distinct)
@@ -162,6 +207,7 @@ class Search:
         self.writer.write(Code.PROGRESS, text)
 
     def _conclude(self, result: Result, report: TlaReport) -> int:
+        self.session.release_output()
         writer = self.writer
         failure = report.failure
         generated = result.generated_states or 0
@@ -186,7 +232,7 @@ class Search:
             writer.write(Code.SUCCESS, SUCCESS)
         if self._dump:
             write_dump(self._dump, report, self.settings, writer)
-        if failure and is_initial(failure) and status != Status.EVALUATION:
+        if failure and is_initial(failure, report.model) and status != Status.EVALUATION:
             return status
         if self._coverage:
             self._coverage.finish(report)
@@ -223,3 +269,7 @@ class Search:
         folder = rest.removesuffix(" continues the search")
         self._write_checkpoint(folder)
         return self.session.write_stop(result.stopped_by, f"-recover {folder} continues it.")
+
+
+def _can_continue(report: TlaReport) -> bool:
+    return report.failure is not None and report.failure.kind in ("invariant", "action_property")

@@ -9,6 +9,7 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
+from spectrace.base.arguments import choose_seed
 from spectrace.base.errors import SpecErrors, UsageError
 from spectrace.base.limits import Limits
 from spectrace.checking.options import find_end
@@ -48,9 +49,10 @@ class Session(TlaLoader):
         self.end = find_end(self.limits)
         self.opened: OpenModel | None = None
         self.result: Result | None = None
-        """That of the last search, or of the simulation."""
+        """That of the first search, or of the simulation."""
         self.verdict = "error"
-        self.configuration: dict[str, Any] = {}
+        self.seed = choose_seed(settings.seed)
+        self.configuration: dict[str, Any] = {"seed": str(self.seed)}
         """What `TLCGet("config")` says of the command line."""
         self.held: list[str] | None = None
         """The output of the spec that waits for the message on the initial states."""
@@ -85,7 +87,7 @@ class Session(TlaLoader):
         if writer.tool:
             writer.write(Code.SANY_START, "Starting SANY...")
         try:
-            self.opened = opened = super().open_model(**settings)
+            self.opened = opened = super().open_model(**{"seed": self.seed, **settings})
             writer.emit(render_parsing(opened.model.sources))
         except SpecErrors as error:
             if failures.is_in_module(error.diagnostics[0]):
@@ -125,6 +127,11 @@ class Session(TlaLoader):
             self._print_line(line)
         else:
             self.held.append(line)
+
+    def set_quiet(self, quiet: bool) -> None:
+        """Switches the spec's output and its writing of files."""
+        context = self.evaluator.context
+        context.options = replace(context.options, quiet=quiet)
 
     def release_output(self) -> None:
         held = self.held or []
@@ -187,8 +194,8 @@ class Session(TlaLoader):
 
     def check_postconditions(self, found: Failure | None) -> int:
         """Evaluates them where `check` does not: after a violation, a limit or a simulation."""
+        self.set_quiet(False)
         context = self.evaluator.context
-        context.options = replace(context.options, quiet=False)
         context.counterexample = found.behaviour.states if found and found.behaviour else []
         failure = check_postconditions(self.evaluator)
         return self.write_failure(failure) if failure else Status.SUCCESS

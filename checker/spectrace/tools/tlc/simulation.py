@@ -5,7 +5,7 @@ from __future__ import annotations
 from pathlib import Path
 from typing import Any, cast
 
-from spectrace.base.arguments import MAX_COUNT, choose_seed
+from spectrace.base.arguments import MAX_COUNT
 from spectrace.base.cores import count_cores
 from spectrace.base.spec_files import write
 from spectrace.checking.options import loading_within
@@ -26,7 +26,7 @@ class Walks:
         self.session = session
         self.settings = settings = session.settings
         self.writer = session.writer
-        self.seed = choose_seed(settings.seed)
+        self.seed = session.seed
         self.workers = settings.workers or count_cores()
         traces = None if settings.traces is None else settings.traces * self.workers
         self.options = WalkOptions(
@@ -46,7 +46,7 @@ class Walks:
         self.writer.write(Code.MODE_SIMULATION, text)
         if self.settings.dump or self.settings.coverage_minutes is not None:
             self.writer.write_warning("A simulation writes no -dump and no -coverage.")
-        session.configuration = self._describe()
+        session.configuration |= self._describe()
         with loading_within(session.limits, session.end):
             model = session.load_for_walks(self.options)
         session.held = []
@@ -61,7 +61,6 @@ class Walks:
             "mode": self.settings.mode,
             "depth": min(self.settings.depth, 2**31 - 1),
             "traces": -1 if traces is None else min(traces, 2**31 - 1),
-            "seed": str(self.seed),
         }
 
     def _write_initial(self) -> None:
@@ -76,9 +75,9 @@ class Walks:
             self._write_progress(walks, steps)
 
     def _write_progress(self, walks: int, steps: int) -> None:
-        states = walks + steps
+        states = self.session.evaluator.statistics.distinct_initial + steps
         text = f"Progress: {states} states checked, {walks} traces generated"
-        text += f" (trace length: mean={round(states / max(walks, 1))})"
+        text += f" (trace length: mean={round(steps / max(walks, 1))})"
         if self.writer.tool:
             text = f"Progress({walks}) at {format_now()}: {states} states generated, "
             text += "-1 distinct states found, -1 states left on queue."
@@ -89,7 +88,7 @@ class Walks:
         result = simulation.result
         report = cast(TlaReport, simulation.report)
         failure = report.failure
-        if failure and is_initial(failure):
+        if failure and is_initial(failure, report.model):
             return session.write_failure(failure)
         if result.message == NO_START:
             text = "There is no state satisfying the initial state predicate."
@@ -100,14 +99,15 @@ class Walks:
             self.writer.write_warning("The temporal properties cannot be checked on random walks.")
         statistics = session.evaluator.statistics
         walks = statistics.traces = max(statistics.traces, len(simulation.traces))
-        statistics.generated = walks + result.transitions
+        statistics.generated = statistics.distinct_initial + result.transitions
         session.verdict = "nothing_found"
         status: int = Status.SUCCESS
         if failure:
             status = session.write_failure(failure)
+        elif session.evaluator.context.exit_requested:
+            status = session.write_stop("exit")
         elif result.stopped_by or self.options.traces is None:
-            is_exit = session.evaluator.context.exit_requested
-            status = session.write_stop(result.stopped_by or ("exit" if is_exit else "time"))
+            status = session.write_stop(result.stopped_by or "time")
         if result.stopped_by != "interrupt":
             self._write_files(simulation)
             status = max(status, session.check_postconditions(failure))
