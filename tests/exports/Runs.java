@@ -1,5 +1,5 @@
 // Runs TLC once for each line of the input, whose words are separated by tabs: a folder, then the arguments.
-// What TLC prints goes to the file `printed` in the folder. Then the answer is the line `done`.
+// What TLC prints goes to the file `printed` in the folder, and its exit code to `status`. Then the answer is the line `done`.
 //
 // TLC keeps its state in static fields, so each run reloads its classes. Only Java's own classes stay loaded and compiled.
 
@@ -57,6 +57,11 @@ public class Runs {
         if (!(Boolean) main.getMethod("handleParameters", String[].class).invoke(tlc, (Object) arguments)) return;
         Object resolver = loader.loadClass("util.SimpleFilenameToStream").getConstructor(String.class).newInstance(folder);
         main.getMethod("setResolver", loader.loadClass("util.FilenameToStream")).invoke(tlc, resolver);
-        main.getMethod("process").invoke(tlc);
+        Object error = main.getMethod("process").invoke(tlc);
+        Class<?> statuses = loader.loadClass("tlc2.output.EC$ExitStatus");
+        Object status = statuses.getMethod("errorConstantToExitStatus", int.class).invoke(null, error);
+        try (PrintStream file = new PrintStream(new File(folder, "status"))) {
+            file.print(status);
+        }
     }
 }

@@ -237,8 +237,6 @@ class Search:
         if self._coverage:
             self._coverage.finish(report)
         statistics = self.session.evaluator.statistics
-        if failure and failure.formula in report.model.invariants:
-            statistics.queue = max(0, statistics.queue - 1)  # TLC has not queued the last state
         if writer.tool:
             self._write_progress(depth, generated, distinct)
         counts = f"{generated} states generated, {distinct} distinct states found"

@@ -1,0 +1,236 @@
+"""`spectrace tlc`: flags, messages and exit codes. test_tlc_agrees.py compares it with TLC."""
+
+from __future__ import annotations
+
+import re
+import shlex
+import signal
+import subprocess
+from pathlib import Path
+from typing import Any
+
+import pytest
+from called import command, environment
+from tla_text import module_text
+
+import spectrace
+from spectrace.base.errors import Disagreement
+from spectrace.cli import run as run_command
+from spectrace.tools.tlc import search
+from spectrace.tools.tlc.api import TlcResult
+from spectrace.tools.tlc.flags import FLAGS, parse_arguments
+
+SUCCESS = "No error has been found"
+BODY = r"""VARIABLES n, seen
+Init == n = 0 /\ seen = {}
+Up(k) == n + k <= 3 /\ n' = n + k /\ UNCHANGED seen
+Reset == n = 3 /\ n' = 0 /\ seen' = {"end"}
+Climb == \E k \in {1} : Up(k)
+Next == Climb \/ Reset
+Spec == Init /\ [][Next]_<<n, seen>>
+Fair == Spec /\ WF_n(Next)
+Small == n < 2
+Positive == n > 0
+Broken == n = 1 => <<>>[n]
+Rises == [][n' > n]_n
+Settles == <>[](n = 3)
+Asserts == Next /\ Assert(n < 1, <<"large", n>>)
+Forgets == n' = 1
+Exits == Next /\ TLCSet("exit", n = 1)
+Endless == n' = n + 1 /\ UNCHANGED seen
+Shown == [twice |-> 2 * n]
+Prints == PrintT(<<"last", Len(ToTrace(CounterExample)), TLCGet("-Dname")>>)
+Deep == TLCGet("stats").diameter > 100"""
+BEHAVIOUR = "INIT Init NEXT Next "
+
+
+@pytest.fixture(autouse=True)
+def folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.chdir(tmp_path)
+    Path("Test.tla").write_text(module_text(BODY, "Integers, Sequences, TLC, TLCExt"))
+
+
+def run(config: str, flags: str = "") -> TlcResult:
+    Path("Test.cfg").write_text(config)
+    return spectrace.tlc([*shlex.split(flags), "Test"])
+
+
+@pytest.mark.parametrize(
+    ("config", "flags", "status", "text"),
+    [
+        (BEHAVIOUR, "", 0, "9 states generated, 8 distinct states found, 0 states left on queue."),
+        (BEHAVIOUR, "-workers auto", 0, "The depth of the complete state graph search is 8."),
+        ("INIT Init NEXT Climb", "", 11, "Error: Deadlock reached."),
+        ("INIT Init NEXT Climb", "-deadlock", 0, SUCCESS),
+        (BEHAVIOUR + "INVARIANT Positive", "", 12, "Positive is violated by the initial state:"),
+        (BEHAVIOUR + "INVARIANT Small ALIAS Shown", "", 12, "of module Test>\ntwice = 4\n"),
+        (BEHAVIOUR, "-inv 'n < 3'", 12, "Error: Invariant n < 3 is violated."),
+        (BEHAVIOUR, "-invlevel 5", 12, "State 5: <Reset line 6, col 10 to line 6, col 43 of"),
+        (BEHAVIOUR + "PROPERTY Rises", "", 13, "Error: Action property Rises is violated."),
+        ("SPECIFICATION Spec PROPERTY Settles", "", 13, "\nState 2: Stuttering\n"),
+        ("SPECIFICATION Fair PROPERTY Settles", "", 13, "\nBack to state 5: <Reset line 6,"),
+        ("SPECIFICATION Fair PROPERTY Settles", "-tool", 13, "2122:4 @!@!@\n5: Back to state: <"),
+        ("INIT Init NEXT Asserts", "", 14, 'the second argument was:\n<<"large", 1>>\n'),
+        (BEHAVIOUR + "INVARIANT Broken", "", 75, "1. Line 13, column 20 to line 13, column 26 in"),
+        ("INIT Init NEXT Forgets", "", 75, "The following variable is not defined: seen."),
+        (BEHAVIOUR + "INVARIANT Reset", "", 76, "The invariant Reset is not a state predicate"),
+        (BEHAVIOUR, "-postCondition Test!Deep", 10, "Postcondition Deep at line 22, col 9 to"),
+        (BEHAVIOUR + "INVARIANT Small POSTCONDITION Deep", "", 12, "Error: Postcondition Deep"),
+        (BEHAVIOUR + "INVARIANT Small POSTCONDITION Prints", "-Dname=v", 12, '<<"last", 3, "v">>'),
+        (BEHAVIOUR, "-inv Reset", 150, "Error: Parsing or semantic analysis failed."),
+        (BEHAVIOUR + "INVARIANT Absent", "", 151, "Test.cfg, line 1, column 31"),
+        ("INIT Init\nNEXT", "", 255, "error in the configuration file at line 2"),
+        (BEHAVIOUR, "-config Absent.cfg", 255, "Absent.cfg"),
+        (BEHAVIOUR, "-recover absent", 255, "absent"),
+    ],
+)
+def test_outcomes(config: str, flags: str, status: int, text: str) -> None:
+    result = run(config, flags)
+    assert (result.exit, text in str(result)) == (status, True), result
+    assert (SUCCESS in str(result)) == (status == 0) == (result.verdict == "holds")
+    assert "spectrace" in result.lines()["-tool" in flags]
+
+
+def test_difftrace_shows_what_changes_and_the_whole_last_state() -> None:
+    states = str(run(BEHAVIOUR + "INVARIANT Small", "-difftrace")).split("\nState ")[1:]
+    assert [sorted(re.findall(r"/\\ (.*)", state)) for state in states] == [
+        ["n = 0", "seen = {}"],
+        ["n = 1"],
+        ["n = 2", "seen = {}"],
+    ]
+    assert states[1].startswith("2: <Up(1) line 5, col 10 to line 5, col 51 of module Test>")
+
+
+@pytest.mark.parametrize(("listed", "count"), [(100, 4), (1, 1)])
+def test_continue(listed: int, count: int, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(search, "LISTED_STATES", listed)
+    result = run(BEHAVIOUR + "INVARIANT Small POSTCONDITION Prints", "-continue")
+    text = str(result)
+    assert (result.exit, result.verdict) == (0, "violated")
+    assert text.count("Invariant Small is violated") == count
+    assert ("They are not shown" in text) == (count == 1)
+    assert text.count('<<"last", 0') == 1
+    assert "8 distinct states found, 0 states left" in text
+    assert SUCCESS not in text
+
+
+def test_a_spec_that_exits_has_no_verdict() -> None:
+    result = run("INIT Init NEXT Exits", "-nowarning -suppressMessages 1000")
+    assert (result.exit, result.verdict) == (0, "unknown")
+    assert "cut short" in str(result) and SUCCESS not in str(result)
+    assert run("INIT Init NEXT Exits POSTCONDITION Deep").exit == 10
+
+
+def test_a_failed_audit_stays_loud(monkeypatch: pytest.MonkeyPatch) -> None:
+    def refute(*_: Any) -> None:
+        raise Disagreement("a planted one")
+
+    monkeypatch.setattr(search, "check_model", refute)
+    result = run(BEHAVIOUR)
+    assert result.exit == 71 and "Error: the reference interpreter refutes" in str(result)
+
+
+@pytest.mark.parametrize(
+    ("body", "status", "text"),
+    [
+        ("ASSUME 1 > 2", 10, "Assumption line 3, col 8 to line 3, col 12 of module Test is false."),
+        ("ASSUME 1 > <<>>[1]", 10, "Evaluating assumption line 3, col 8 to line 3, col 18 of"),
+        ("ASSUME absent", 150, "absent"),
+        ("CONSTANT N", 151, "The constant parameter N is not assigned a value"),
+        ('ASSUME Print("sum", 1 + 2) = 3', 0, '\n"sum"  3\n'),
+    ],
+)
+def test_a_module_with_crlf_and_a_byte_order_mark(body: str, status: int, text: str) -> None:
+    Path("Test.tla").write_text(module_text(body), encoding="utf-8-sig", newline="\r\n")
+    result = run("")
+    assert (result.exit, text in str(result)) == (status, True), result
+
+
+def test_libraries_and_files() -> None:
+    for name in ("Library", "Classes"):
+        Path(name).mkdir()
+        Path(name, f"{name}.tla").write_text(f"---- MODULE {name} ----\nIn{name} == 1\n====")
+    body = 'ASSUME JsonSerialize("out.json", <<InLibrary, InClasses>>) /\\ PrintT("aside")'
+    Path("Test.tla").write_text(module_text(body, "Json, TLC, Library, Classes"))
+    result = run("", "-DTLA-Library=none:Library -cp tla2tools.jar:Classes tlc2.TLC -userFile log")
+    assert result.exit == 0 and "aside" not in str(result)
+    assert Path("log").read_text() == '"aside"\n'
+    assert Path("out.json").read_text().replace(" ", "").strip() == "[1,1]"
+
+
+@pytest.mark.parametrize(
+    ("words", "text"),
+    [
+        ("", "Missing input TLA+ module."),
+        ("A B", "more than one input files: A and B"),
+        ("-wrokers 2 A", "unrecognized option: -wrokers\ndid you mean `-workers`?"),
+        ("A -config", "-config needs a path"),
+        ("-workers 0 A", "-workers needs a number of at least 1, not 0"),
+        ("-depth A", "-depth needs a whole number, not `A`"),
+        ("-Xmxlots A", "-Xmx needs a size such as 4G"),
+        ("-simulate num=1,sched=rl A", "-simulate sched=rl is not supported"),
+        ("-simulate file=walk A", "needs num="),
+        ("-postcondition Done A", "needs Module!Operator"),
+        ("-Dtlc2.tool.impl.ModelConfig.nosymmetry=true A", "nosymmetry is not supported"),
+        ("-userFile absent/log A", "-userFile absent/log: no such file"),
+        *((f"{name} A", f"{name} is not") for name, x in FLAGS.items() if x.support == "refused"),
+    ],
+)
+def test_bad_command_lines(words: str, text: str) -> None:
+    result = spectrace.tlc(words.split())
+    assert (result.exit, text in str(result)) == (1, True), result
+
+
+def test_ignored_flags_change_no_setting() -> None:
+    words = "-XX:+UseParallelGC -Xss8m -jar tla2tools.jar -fp 7 -fpmem .5 -cleanup -note Test.tla"
+    assert parse_arguments(words.split()) == parse_arguments(["Test"])
+    assert parse_arguments(["-Xmx3g", "Test"]).max_memory == 3 << 30
+
+
+def test_the_command_passes_on_its_words(capsys: pytest.CaptureFixture[str]) -> None:
+    Path("Other.cfg").write_text("INIT Init NEXT Climb")
+    assert run_command(["tlc", "-checkpoint", "0", "Test", "-config", "Other"]) == 11
+    assert "Deadlock reached." in capsys.readouterr().out
+    assert run_command(["tlc", "--json", "-config", "Other", "Test"]) == 11
+    assert capsys.readouterr().out.startswith('{"verdict":"deadlock","exit":11,')
+
+
+@pytest.mark.slow
+def test_simulation() -> None:
+    result = run(BEHAVIOUR, "-generate num=2,file=walk -workers 2 -depth 5 -seed -1")
+    assert (result.exit, result.verdict) == (0, "nothing_found")
+    assert "21 states checked, 4 traces generated" in str(result)
+    assert len(list(Path().glob("walk_*"))) == 4
+    assert re.findall(r"n = (\d)", Path("walk_1_1").read_text()) == list("012301")
+    result = run(BEHAVIOUR + "INVARIANT Small", "-simulate")
+    assert result.exit == 12 and "State 1: <Init line 4, col 9 to" in str(result)
+    result = run("INIT Init NEXT Exits POSTCONDITION Deep", "-simulate")
+    assert result.exit == 10 and "cut short" in str(result)
+
+
+@pytest.mark.slow
+def test_an_endless_search_is_stopped_and_recovered() -> None:
+    Path("Test.cfg").write_text("INIT Init NEXT Endless")
+    words = command("tlc", "-checkpoint", "1", "-metadir", "meta", "Test")
+    with subprocess.Popen(words, stdout=subprocess.PIPE, text=True, env=environment()) as process:
+        assert process.stdout
+        progress = next(line for line in process.stdout if line.startswith("Progress"))
+        process.send_signal(signal.SIGINT)
+        rest = process.stdout.read()
+    assert process.returncode == 130
+    assert re.fullmatch(r"Progress\(\d+\) at .*: [\d,]+ states generated .* on queue.\n", progress)
+    assert "cut short by Ctrl-C" in rest and SUCCESS not in rest
+    (checkpoint,) = re.findall(r"Checkpointing of run (meta/.*)", rest)
+    result = run("INIT Init NEXT Endless", f"-Dtlc2.TLC.stopAfter=1 -recover {checkpoint}")
+    assert (result.exit, result.verdict) == (0, "unknown")
+    assert "cut short by the time limit" in str(result) and SUCCESS not in str(result)
+    assert "Starting recovery from checkpoint meta/" in str(result)
+
+
+@pytest.mark.slow
+def test_a_finished_search_leaves_no_checkpoint() -> None:
+    assert run(BEHAVIOUR, "-checkpoint 5").verdict == "holds"
+    Path("Test.tla").write_text(module_text(BODY.partition("Prints")[0] + "Notes == TLCSet(1, n)"))
+    result = run(BEHAVIOUR + "CONSTRAINT Notes", "-checkpoint 5")
+    assert result.verdict == "holds" and "Warning: No checkpoints are made" in str(result)
+    assert not Path("states").exists()
