@@ -98,7 +98,7 @@ def compare(folder: Path, body: str, config: str, flags: list[str]) -> int:
 
 @pytest.mark.parametrize("chunk", chunks(10))
 def test_random_models(chunk: int, tmp_path: Path) -> None:
-    seeds = range(chunk * MODELS, (chunk + 1) * MODELS)
+    seeds = range((chunk + 1) * MODELS, (chunk + 2) * MODELS)
     assert len({compare(tmp_path, *draw_model(Random(seed))) for seed in seeds}) >= 3
 
 

@@ -146,6 +146,18 @@ def test_a_module_with_crlf_and_a_byte_order_mark(body: str, status: int, text: 
     assert (result.exit, text in str(result)) == (status, True), result
 
 
+def test_a_stale_translation_is_checked_with_a_warning() -> None:
+    algorithm = "(* --algorithm Count { variable n = 0; { Step: n := 1 } } *)"
+    path = Path("Test.tla")
+    path.write_text(module_text(algorithm))
+    assert spectrace.tlc(["-nocfg", "Test"], translate=True).exit == 0
+    assert "Warning" not in str(run("SPECIFICATION Spec", "-inv n<2"))
+    path.write_text(path.read_text().replace("n := 1", "n := 2"))
+    result = run("SPECIFICATION Spec", "-inv n<2 -nowarning")
+    assert result.exit == 0
+    assert re.search("Warning: Test.tla:3: the translation is stale.*--translate", str(result))
+
+
 def test_libraries_and_files() -> None:
     for name in ("Library", "Classes"):
         Path(name).mkdir()

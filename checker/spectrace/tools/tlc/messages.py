@@ -98,8 +98,6 @@ class MessageWriter:
         self._suppressed = suppressed
 
     def write(self, code: int, text: str, severity: Severity = Severity.NONE) -> None:
-        if severity is Severity.WARNING and not self._warnings:
-            return
         if code in self._suppressed and code != Code.GENERAL and severity is not Severity.ERROR:
             return
         if self.tool:
@@ -110,8 +108,9 @@ class MessageWriter:
     def write_error(self, code: int, text: str) -> None:
         self.write(code, text, Severity.ERROR)
 
-    def write_warning(self, text: str) -> None:
-        self.write(Code.GENERAL, text, Severity.WARNING)
+    def write_warning(self, text: str, is_urgent: bool = False) -> None:
+        if self._warnings or is_urgent:
+            self.write(Code.GENERAL, text, Severity.WARNING)
 
 
 def format_now() -> str:

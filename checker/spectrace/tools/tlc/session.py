@@ -19,8 +19,10 @@ from spectrace.engines.results import Result
 from spectrace.models.loading.tla import OpenModel
 from spectrace.models.loading.tla_options import find_tla_options
 from spectrace.report.text.verdicts import STOPS
+from spectrace.tla.algorithms.loading import CHOICES
 from spectrace.tla.replay import Failure, rehearse
 from spectrace.tla.semantics.evaluator import Evaluator
+from spectrace.tla.semantics.model import Model
 from spectrace.tools.tlc import failures
 from spectrace.tools.tlc.failures import Outcome, Status
 from spectrace.tools.tlc.flags import Settings
@@ -99,9 +101,16 @@ class Session(TlaLoader):
             writer.write(Code.STARTING, f"Starting... ({format_now()})")
         opened.evaluator.context.registers.update(self.settings.properties)
         opened.evaluator.statistics.configuration = self.configuration
-        for warning in opened.model.warnings:
-            writer.write_warning(warning)
+        self._write_warnings(opened.model)
         return opened
+
+    def _write_warnings(self, model: Model) -> None:
+        """-nowarning does not hide a stale translation: the verdict is not on the algorithm."""
+        algorithms = (each for each in model.algorithms if each.translation == "stale")
+        stale = tuple(f"{algorithm.location.place}: " for algorithm in algorithms)
+        for warning in model.warnings:
+            text = warning.replace(CHOICES, "`spectrace tlc --translate` translates it")
+            self.writer.write_warning(text, is_urgent=warning.startswith(stale))
 
     def describe_exception(self, error: Exception) -> Outcome:
         if isinstance(error, SpecErrors):
