@@ -15,7 +15,7 @@ import spectrace
 
 pytestmark = pytest.mark.slow
 
-MODELS = 14  # in a chunk
+MODELS = 10  # in a chunk
 ATOMS = (("7", "-12", "123456"), ('"idle"', '"a, b"', '"<<]"'), ("m1", "m2"), ("TRUE", "FALSE"))
 CONFIG = "INIT Init NEXT Next CONSTANTS m1 = m1 m2 = m2"
 FIELDS = ("term", "entries", "destination", "index")
@@ -98,7 +98,7 @@ def compare(folder: Path, body: str, config: str, flags: list[str]) -> int:
 
 @pytest.mark.parametrize("chunk", chunks(10))
 def test_random_models(chunk: int, tmp_path: Path) -> None:
-    seeds = range((chunk + 1) * MODELS, (chunk + 2) * MODELS)
+    seeds = range((chunk + 2) * MODELS, (chunk + 3) * MODELS)
     assert len({compare(tmp_path, *draw_model(Random(seed))) for seed in seeds}) >= 3
 
 

@@ -138,7 +138,6 @@ class _Search:
             result.trace = self._trace()
             if self.arrivals and self.arrivals[-1] is self.step:
                 self.queue.remove(len(self.arrivals) - 1)  # TLC queues it after its checks
-            self.context.counterexample = [step.state for step in result.trace]
         self.context.behaviour = None
         self._update_statistics()
         if self.options.depth_first:

@@ -12,7 +12,7 @@ from spectrace.base.meter import Meter
 from spectrace.tla.semantics import sets
 from spectrace.tla.semantics.model import Model
 from spectrace.tla.semantics.order import Order
-from spectrace.tla.semantics.values import State, Value
+from spectrace.tla.semantics.values import Function, State, Value
 
 
 @dataclass(frozen=True)
@@ -68,8 +68,8 @@ class Context:
         """The action that led to the current state."""
         self.behaviour: Callable[[], list[State]] | None = None
         """Gives the states up to the current one."""
-        self.counterexample: list[State] = []
-        """What a POSTCONDITION sees of a violation."""
+        self.counterexample: Value = Function(action=frozenset(), state=frozenset())
+        """What a POSTCONDITION sees of a violation: the graph of its states and actions."""
         self.exit_requested = False
         """Has the spec evaluated `TLCSet("exit", TRUE)`?"""
         self.intermediate_states = 0

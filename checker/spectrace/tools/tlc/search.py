@@ -21,11 +21,11 @@ from spectrace.checking.tla.model import TlaModel
 from spectrace.engines.python import tla as reference
 from spectrace.engines.results import Progress, Result, Verdict
 from spectrace.report.tla.check import TlaReport
-from spectrace.tools.tlc.coverage import Coverage
-from spectrace.tools.tlc.dump import create_dump, write_dump
 from spectrace.tla.replay import Behaviour, Failure, FailureKind
 from spectrace.tla.semantics.evaluator import Evaluator, Step
 from spectrace.tla.semantics.model import Formula
+from spectrace.tools.tlc.coverage import Coverage
+from spectrace.tools.tlc.dump import create_dump, write_dump
 from spectrace.tools.tlc.failures import Status, is_initial
 from spectrace.tools.tlc.messages import Code, format_now
 from spectrace.tools.tlc.session import Session

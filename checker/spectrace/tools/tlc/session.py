@@ -29,6 +29,7 @@ from spectrace.tools.tlc.flags import Settings
 from spectrace.tools.tlc.layout import wrap_values
 from spectrace.tools.tlc.messages import Code, MessageWriter, format_now
 from spectrace.tools.tlc.sany import render_parsing
+from spectrace.tools.tlc.trace_files import Counterexample, write_trace_files
 from spectrace.tools.tlc.traces import TracePrinter
 
 INTERRUPTED = 130
@@ -182,8 +183,6 @@ class Session(TlaLoader):
             outcome = failures.describe_failure(failure, printer)
         status = self.write_outcome(outcome)
         if failure.behaviour and self.settings.trace_files:
-            from spectrace.tools.tlc.trace_files import write_trace_files
-
             with rehearse(self.evaluator):
                 write_trace_files(failure.behaviour, printer, self.writer)
         return status
@@ -204,8 +203,11 @@ class Session(TlaLoader):
     def check_postconditions(self, found: Failure | None) -> int:
         """Evaluates them where `check` does not: after a violation, a limit or a simulation."""
         self.set_quiet(False)
-        context = self.evaluator.context
-        context.counterexample = found.behaviour.states if found and found.behaviour else []
+        if found and found.behaviour and self.evaluator.model.postconditions:
+            with rehearse(self.evaluator):
+                printer = TracePrinter(self.evaluator, self.settings)
+                graph = Counterexample(found.behaviour, printer).graph
+            self.evaluator.context.counterexample = graph
         failure = check_postconditions(self.evaluator)
         return self.write_failure(failure) if failure else Status.SUCCESS
 

@@ -272,12 +272,7 @@ def trace(context: Context) -> Value:
 
 @define("TLCExt!CounterExample")
 def counterexample(context: Context) -> Value:
-    nodes = [
-        (number, _state_record(context, state))
-        for number, state in enumerate(context.counterexample, 1)
-    ]
-    edges = [(old, Function(name="Next"), new) for old, new in itertools.pairwise(nodes)]
-    return Function(state=frozenset(nodes), action=frozenset(edges))
+    return context.counterexample
 
 
 @define("TLCExt!ToTrace")
