@@ -97,6 +97,9 @@ def test_the_other_tools(java: Path, capsys: pytest.CaptureFixture[str]) -> None
     parsed = call(java, "-cp", "tla2tools.jar", "tla2sany.SANY", "Test.tla")
     assert parsed.returncode == 255 and "source file for module Limits" in parsed.stdout
     Path("Test.tla").write_text(module_text("(* --algorithm A { { a: skip } } *)"))
+    Path("Test.cfg").write_text("SPECIFICATION Spec")
+    assert run(["tlc", "--as-java", "tlc2.TLC", "-coverage", "1", "Test"]) == 0
+    assert "<a line 3, " in capsys.readouterr().out
     assert run(["tlc", "--as-java", "-Xss4m", "pcal.trans", "-nocfg", "Test.tla"]) == 0
     assert "BEGIN TRANSLATION" in Path("Test.tla").read_text()
     assert run(["tlc", "--as-java", "pcal.trans", "-help"]) == 0
@@ -122,5 +125,5 @@ def test_an_interrupt_reaches_the_search(java: Path) -> None:
     with subprocess.Popen(command, stdout=subprocess.PIPE, text=True, env=environment()) as process:
         assert any("Finished computing initial states" in line for line in process.stdout)
         process.send_signal(signal.SIGINT)
-        assert "cut short" in process.stdout.read()
-    assert process.returncode == 130
+        rest = process.stdout.read()
+    assert process.returncode == 130 and "cut short" in rest and "Finished in" not in rest

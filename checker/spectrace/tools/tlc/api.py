@@ -97,6 +97,8 @@ def tlc(
         text = "\n".join(filter(None, [error.text, error.hint, USAGE]))
         writer.write_error(Code.COMMAND_LINE, text)
         return run
+    if run.status == Exit.INTERRUPTED:
+        return run  # without the last message, the editor shows it as stopped and not as failed
     duration = format_duration(time.monotonic() - started, writer.tool)
     writer.write(Code.FINISHED, f"Finished in {duration} at ({format_now()})")
     return run

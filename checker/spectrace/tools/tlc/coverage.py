@@ -114,6 +114,8 @@ def _format_action(action: Action) -> str:
 
 
 def _format_heading(name: str, formula: Location, head: Location | None) -> str:
+    if formula.generated:  # a translation in memory has no left sides in the file
+        head = formula
     return f"<{name} {format_location(head)}>" if head else f"<Action {format_location(formula)}>"
 
 

@@ -147,9 +147,9 @@ def _list_warnings(loader: ModuleLoader) -> Iterator[Diagnostic]:
     for match in filter(None, map(_DEFINED_TWICE.fullmatch, loader.warnings)):
         source = sources[Path(match[1]).name]
         line, column = int(match[2]), int(match[3])
-        is_instance = source.line(line).startswith("INSTANCE", column - 1)
-        code = TWICE_BY_INSTANCE if is_instance else TWICE_BY_EXTENDS
-        yield Diagnostic(str(code), match[4], Span(line, column, line, column + 1), source)
+        word = re.split(r"\W", source.line(line)[column - 1 :])[0]
+        code = TWICE_BY_INSTANCE if word == "INSTANCE" else TWICE_BY_EXTENDS
+        yield Diagnostic(str(code), match[4], Span(line, column, line, column + len(word)), source)
     for source in sources.values():
         yield from _check_translation(source)
 
