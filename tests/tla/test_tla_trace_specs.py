@@ -220,6 +220,15 @@ def test_a_short_search_does_not_evaluate_a_periodic_formula(tmp_path: Path) -> 
         spectrace.check(write_counter(tmp_path, "Small"))
 
 
+@pytest.mark.parametrize("engine", ["python", pytest.param("compiled", marks=pytest.mark.slow)])
+def test_an_interval_is_shown_by_its_bounds(engine: str, tmp_path: Path) -> None:
+    body = COUNTER + 'Range == 1..n\nUnseen == ToString(Range) # "1..3"'
+    path = write(
+        tmp_path, module_text(body), "INIT Init NEXT Next CONSTRAINT Small INVARIANT Unseen"
+    )
+    assert len(spectrace.check(path, engine=engine).trace) == 3
+
+
 # ── Apalache ──
 
 

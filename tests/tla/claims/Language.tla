@@ -79,4 +79,5 @@ ASSUME BagIn(2, Two) /\ CopiesIn(1, Two) = 2 /\ CopiesIn(3, Two) = 0 /\ BagCardi
 ASSUME Two (-) <<1, 5>> = <<1>> /\ EmptyBag \sqsubseteq Two /\ ~(Two \sqsubseteq <<2>>)
 ASSUME BagUnion({Two, <<1>>}) = <<3, 1>>
 ASSUME SubBag(<<2>>) = {<<>>, <<1>>, <<2>>}
+ASSUME ToString(-1..1 + 99) = "-1..100" /\ ToString(2..2) = "2..2" /\ ToString(2..1) = "{}"
 ====

@@ -17,6 +17,7 @@ from spectrace.tla.language.constants import is_draw, is_random
 from spectrace.tla.language.frames import Closure, Context, Frame, Value
 from spectrace.tla.language.primitives import apply_primitive, bind_values, make_fairness
 from spectrace.tla.language.syntax import Definition, Expression, Reference, Symbol
+from spectrace.tla.language.tlc_order import show_interval_by_bounds
 from spectrace.tla.semantics import terms
 from spectrace.tla.semantics.terms import Function, Kind, Level, Location, Term, make, new_bound
 
@@ -275,7 +276,8 @@ class Expander:
             case syntax.Native():
                 kind = Kind.EFFECT if symbol.builtin.impure else Kind.BUILTIN
                 operands = self.as_terms(arguments, location)
-                return make(kind, *operands, data=symbol.builtin.key, location=location)
+                call = make(kind, *operands, data=symbol.builtin.key, location=location)
+                return show_interval_by_bounds(call)
             case syntax.LocalCopy():
                 return self.apply_original(symbol.original, arguments, frame, location)
             case syntax.Imported():

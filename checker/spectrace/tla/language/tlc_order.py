@@ -16,7 +16,7 @@ from spectrace.tla.language.parse import unescape
 from spectrace.tla.language.syntax import Module
 from spectrace.tla.language.text import STRING
 from spectrace.tla.semantics import builtins
-from spectrace.tla.semantics.terms import Kind, Term, make, new_bound, substitute
+from spectrace.tla.semantics.terms import Kind, Term, make, new_bound, string, substitute
 
 _TOKEN = re.compile(rf"{STRING}|[WS]F_|\]_|>>_|\\[a-zA-Z]+|(\w+)")
 _STRING = re.compile(STRING)
@@ -218,6 +218,19 @@ def follow_subset_order(term: Term) -> Term:
     test = substitute(others[0], {term.data: build(Kind.APPLY, listed, index)})
     chosen = build(Kind.CHOOSE, build(Kind.DOMAIN, listed), test, data=index)
     return build(Kind.APPLY, listed, chosen)
+
+
+def show_interval_by_bounds(term: Term) -> Term:
+    """Lets `ToString(1..3)` be "1..3" as in TLC. Specs put such text into the names of files."""
+    if term.data != "TLC!ToString" or term.operands[0].data != "Naturals!..":
+        return term
+    if term.operands[0].kind is not Kind.BUILTIN:
+        return term
+    call = partial(make, Kind.BUILTIN, location=term.location)
+    low, high = term.operands[0].operands
+    start = call(call(low, data=term.data), string(".."), data=r"Sequences!\o")
+    text = call(start, call(high, data=term.data), data=r"Sequences!\o")
+    return make(Kind.IF, call(low, high, data="Naturals!<="), text, term, location=term.location)
 
 
 def _java_hash(text: str) -> int:
