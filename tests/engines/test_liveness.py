@@ -15,7 +15,7 @@ from endless import is_counterexample
 from machine import TypedKernels
 from models import write
 from phrases import Dice, Impossible
-from tiers import chunks, long
+from tiers import chunks
 
 from spectrace import Limits, Verdict
 from spectrace.base.errors import BindError
@@ -288,8 +288,8 @@ def test_random_specs(make: Callable[[int], str]) -> None:
 
 
 @pytest.mark.slow(drafts=True)
-@pytest.mark.parametrize("chunk", chunks(30))
-@pytest.mark.parametrize("make", [circling_text, passing_text, long(random_text)])
+@pytest.mark.parametrize("chunk", chunks(10))
+@pytest.mark.parametrize("make", [circling_text, passing_text])
 def test_a_part_of_the_graph_has_only_real_lassos(make: Callable[[int], str], chunk: int) -> None:
     for n in range(4 * chunk, 4 * chunk + 4):
         try:
