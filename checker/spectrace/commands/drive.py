@@ -53,6 +53,13 @@ def command(
         Path | None,
         Option("--replay", metavar="FILE", help="Take only the steps of this trace."),
     ] = None,
+    threads: Annotated[
+        int | None, Option("--threads", metavar="N", help="Let the calls of N threads overlap.")
+    ] = None,
+    schedules: Annotated[
+        int | None,
+        Option("--schedules", metavar="N", help="Schedules to try with --threads (default 2,000)."),
+    ] = None,
     no_shrink: Annotated[bool, Option("--no-shrink", help="Do not shorten a failure.")] = False,
     no_saved: Annotated[
         bool, Option("--no-saved", help="Neither replay nor save failures in .spectrace/.")
@@ -96,6 +103,8 @@ def command(
             saved=not no_saved,
             replay=replay,
             echo=_echo if verbose else None,
+            threads=threads,
+            schedules=schedules,
         )
     return options.print_result(result, json, html=html, brief=brief, verbose=verbose)
 

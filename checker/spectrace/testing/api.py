@@ -12,6 +12,7 @@ from typing import Any
 
 from spectrace.base import arguments
 from spectrace.base.command_result import CommandResult
+from spectrace.base.errors import UsageError
 from spectrace.engines.results import Trace
 from spectrace.models.driving.machine import DrivenMachine
 from spectrace.models.driving.opening import open_driven, open_origin
@@ -49,6 +50,8 @@ def drive(
     replay: CommandResult | Trace | str | Path | Sequence[str] | None = None,
     fixtures: Mapping[str, object] | None = None,
     echo: Callable[[str], None] | None = None,
+    threads: int | None = None,
+    schedules: int | None = None,
 ) -> DriveResult:
     """Takes the steps of a spec in real code, and compares the two after each step.
 
@@ -88,18 +91,22 @@ def drive(
         replay: Take only these steps: a result of `check`, a trace, an ITF file or a scenario.
         fixtures: The values for the parameters of `setup`.
         echo: Gets the conversation with the program, and what it writes to stderr.
+        threads: Let this many callers overlap. Random schedules replace the walks and the tour.
+        schedules: How many to try with `threads`; by default 2,000.
 
     Raises what `bind` does, and UsageError if the driver does not fit the spec or compares nothing.
     """
     started = time.perf_counter()
     arguments.check_numbers(0, steps=steps, max_transitions=max_transitions)
-    arguments.check_numbers(1, depth=depth)
+    arguments.check_numbers(1, depth=depth, schedules=schedules)
+    arguments.check_numbers(2, arguments.MAX_THREADS, threads=threads)
+    _check_threads(threads, schedules, command, replay)
     options = DriveOptions(seed, steps, depth, tour, max_transitions, time_limit, shrink)
     warnings: list[str] = []
     with open_driver(driver, warnings, command, step_timeout, echo) as driver:
         _check_driver(driver)
         spec = _load_spec(driver, instance, sizes, faults, replay)
-        graph = StimulusGraph(DriverMethods(driver, spec))
+        graph = StimulusGraph(DriverMethods(driver, spec, is_concurrent=bool(threads)))
         script = None if replay is None else read_script(spec, replay)
         fixtures = _select_fixtures(driver, fixtures or {})
         store = None
@@ -107,11 +114,30 @@ def drive(
             plain = {name: x for name, x in fixtures.items() if type(x) in SCALARS}
             folder = Path(DEFAULT_FOLDER if saved is True else saved)
             store = FailureStore(folder, driver, spec, (spec.title, plain))
-        with Runtime(None if command else step_timeout) as runtime, _keeping_random_state():
-            runner = Runner(Player(graph, runtime, fixtures), options, started)
-            result = runner.replay(script) if script else runner.search(store)
+        runtime = Runtime(None if command else step_timeout)
+        player = Player(graph, runtime, fixtures)
+        with _keeping_random_state():
+            if threads:
+                from spectrace.testing.concurrent.runner import ConcurrentRunner
+
+                result = ConcurrentRunner(player, options, started, threads, schedules).search(
+                    store
+                )
+            else:
+                with runtime:
+                    runner = Runner(player, options, started)
+                    result = runner.replay(script) if script else runner.search(store)
     result.warnings += warnings
     return result
+
+
+def _check_threads(threads: object, schedules: object, command: object, replay: object) -> None:
+    if schedules and not threads:
+        raise UsageError("`schedules` needs `threads`")
+    if threads and command:
+        raise UsageError("`threads` needs a Python driver, not a command")
+    if threads and replay is not None:
+        raise UsageError("`threads` cannot be combined with `replay`")
 
 
 def _check_driver(driver: object) -> None:

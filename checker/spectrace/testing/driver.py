@@ -153,6 +153,23 @@ class Driver(AsyncControls):
     checks_itself: bool | None = None
     """True if assertions are the test, so that nothing has to be compared with the spec."""
 
+    # These apply only with `threads`.
+
+    switch_in: Sequence[Any] = ()
+    """The modules or packages, or their names, at whose lines another thread may run."""
+    clients: Sequence[Callable[[], Any]] = ()
+    """Further libraries at whose calls another thread may run: see `testing.concurrent`."""
+    aborts: tuple[type[BaseException], ...] = ()
+    """The exceptions that mean that a call had no effect, also as the cause of another one."""
+    blocking: Sequence[str] = ()
+    """The actions whose calls have to wait wherever the spec disables them."""
+    preconditions: Sequence[str] = ()
+    """The actions that are called only where every order of the other calls enables them."""
+    callers: str | None = None
+    """A sort whose identities each call from one thread, as those of a process do."""
+    patience: float = 1.0
+    """After this many seconds of virtual time, a call with a timeout counts as staying waiting."""
+
     _advice_on_comparing = (
         "let `observe` return a variable, give `self.network` to the code, or report outputs with "
         "`self.did`; set `checks_itself = True` if assertions in the code are the test"

@@ -13,6 +13,8 @@ class Evidence:
     """The steps that were followed by a comparison, even an empty one."""
     observed_steps: int = 0
     """Those after which `observe` has returned a value."""
+    results: int = 0
+    """The values that calls have returned."""
     compares_messages: bool = False
     messages: int = 0
     outputs: int = 0

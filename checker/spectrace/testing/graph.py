@@ -140,11 +140,15 @@ class StimulusGraph:
         if is_skipped or signature in self.methods.outputs:
             return None
         choices = self.methods.list_dictated(signature)
-        given = [name for name in (*signature.parameters, *choices) if name in move.values]
+        names = (*self.methods.list_given(signature), *choices)
+        given = [name for name in names if name in move.values]
         values = tuple((name, move.values[name].value) for name in given)
         key = (signature, move.actor, values, move.message, move.sender, move.is_forged)
         if key not in self._stimuli:
-            text = self.spec.describe(move, choices)
+            if signature in self.methods.returning:
+                text = _describe_call(move, given)
+            else:
+                text = self.spec.describe(move, choices)
             self._stimuli[key] = Stimulus(move, choices, text, signature)
         return self._stimuli[key]
 
@@ -232,3 +236,10 @@ class StimulusGraph:
         for node in self.nodes.values():
             node.inputs = node.situation = None
             node.outputs = node.due = node.offered = ()
+
+
+def _describe_call(move: Move, names: Sequence[str]) -> str:
+    """A step with only these arguments."""
+    arguments = ", ".join(move.values[name].shape.show(move.values[name].value) for name in names)
+    call = f"{move.signature.name}({arguments})" if arguments else move.signature.name
+    return f"{move.actor}: {call}" if move.signature.process else call

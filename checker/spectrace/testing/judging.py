@@ -31,6 +31,9 @@ def add_evidence(result: DriveResult, player: Player) -> None:
     result.compared_outputs = bool(evidence.outputs if player.steps else result.output_count)
     is_each_step = result.compared_messages or result.compared_outputs
     result.compared_steps = evidence.steps if is_each_step else evidence.observed_steps
+    result.result_count = evidence.results
+    if evidence.results:
+        result.compared_steps = max(result.compared_steps, min(evidence.results, evidence.steps))
     result.unfinished_calls = player.calls.count_unfinished()
 
 
@@ -119,7 +122,8 @@ class Judge:
         if not (result.compared_steps or result.compared_outputs or awaits_outputs):
             self._judge_blind()
             return
-        if not (self.player.observer.changed or result.message_count or result.compared_outputs):
+        has_output = result.message_count or result.compared_outputs or evidence.results
+        if not (self.player.observer.changed or has_output):
             self.warn(
                 "nothing that is compared has ever changed, so code that does nothing would pass; "
                 "let `observe` return what the steps change"

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import inspect
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from difflib import get_close_matches
 from inspect import Parameter
 from keyword import iskeyword
@@ -23,6 +23,7 @@ FAULT_HOOKS = {"crash": "restart", "stop": "stop", "loss": "lose", "duplication"
 ACTOR = "#actor"  # sources of arguments that are no names in the spec
 MESSAGE = "#message"
 SENDER = "#sender"
+RESULT = "result"  # the parameter of an action that stands for what its call returns
 
 
 @dataclass(frozen=True)
@@ -35,14 +36,21 @@ class _Binding:
 
 
 class DriverMethods:
-    """The roles of a spec's steps for one class of driver. Raises DriverError."""
+    """The roles of a spec's steps for one class of driver. Raises DriverError.
 
-    def __init__(self, driver: type[Driver], spec: DrivenMachine) -> None:
+    is_concurrent: calls overlap, so no method can be told its `result`.
+    """
+
+    def __init__(
+        self, driver: type[Driver], spec: DrivenMachine, is_concurrent: bool = False
+    ) -> None:
         self.driver = driver
         self.spec = spec
-        self.outputs = self._select("outputs", [s for s in spec.actions if s.kind in WRITTEN])
-        self.skipped = self._select("skip", spec.actions, also=FAULTS)
+        self.outputs = self.select("outputs", [s for s in spec.actions if s.kind in WRITTEN])
+        self.skipped = self.select("skip", spec.actions, also=FAULTS)
         self.ignored_messages = frozenset(self._list_names("ignored_messages"))
+        self.returning = {s for s in spec.actions if is_concurrent and _has_result(s)}
+        """The actions whose methods return the parameter `result`, instead of getting it."""
         self._bindings: dict[tuple[str, str, str | None], _Binding] = {}
         choices = [choice for signature in spec.actions for choice in signature.choices]
         self._check_names("choices", "`choose`", choices)
@@ -63,7 +71,7 @@ class DriverMethods:
             raise self._error(f"`{attribute}` must be a list of names, but it is {names!r}")
         return list(names)
 
-    def _select(
+    def select(
         self, attribute: str, among: Sequence[Signature], also: Collection[str] = ()
     ) -> set[Signature]:
         selected = set()
@@ -159,7 +167,13 @@ class DriverMethods:
         parameters = list(inspect.signature(getattr(self.driver, method)).parameters.values())
         if not isinstance(inspect.getattr_static(self.driver, method), staticmethod | classmethod):
             parameters = parameters[1:]
-        binding = _match_parameters(method, parameters, signature)
+        binding = None
+        if signature not in self.returning:
+            binding = _match_parameters(method, parameters, signature)
+        if binding is None and _has_result(signature):
+            self.returning.add(signature)
+            signature = replace(signature, parameters=self.list_given(signature))
+            binding = _match_parameters(method, parameters, signature)
         if binding is None:
             listed = ", ".join(["self", *(str(p.replace(annotation=p.empty)) for p in parameters)])
             hint = f"write `{format_definition(signature, method)}`"
@@ -177,6 +191,12 @@ class DriverMethods:
         is_own = any(name == own for own, _ in list_members(self.driver))
         code = getattr(inspect.unwrap(getattr(self.driver, name)), "__code__", None)
         return f"{code.co_filename}:{code.co_firstlineno}" if is_own and code else None
+
+    def list_given(self, signature: Signature) -> tuple[str, ...]:
+        """The parameters of a step that the test chooses."""
+        if signature in self.returning:
+            return tuple(name for name in signature.parameters if name != RESULT)
+        return signature.parameters
 
     def list_dictated(self, signature: Signature) -> tuple[str, ...]:
         """The choices of a step that the test makes. The others are left to the code."""
@@ -292,6 +312,10 @@ def find_signatures(name: str, among: Collection[Signature]) -> list[Signature]:
     if name in FAULTS:
         return [s for s in among if name in (s.name, s.kind)]
     return [s for s in among if name in (s.name, f"{s.process}.{s.name}")]
+
+
+def _has_result(signature: Signature) -> bool:
+    return signature.kind == "action" and RESULT in signature.parameters
 
 
 def _key(signature: Signature) -> tuple[str, str, str | None]:

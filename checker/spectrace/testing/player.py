@@ -5,6 +5,7 @@ The `Runtime` calls the code, the `Tracker` follows it in the spec, and a `Choos
 
 from __future__ import annotations
 
+import inspect
 import random
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
@@ -22,6 +23,7 @@ from spectrace.testing.driver import Driver, Input, Session
 from spectrace.testing.errors import DriverError
 from spectrace.testing.evidence import Evidence
 from spectrace.testing.graph import TURN, Node, Plan, Situation, Stimulus, StimulusGraph
+from spectrace.testing.methods import DriverMethods
 from spectrace.testing.network import Mailbox
 from spectrace.testing.observing import Observer
 from spectrace.testing.tracking import CannotFollow, Link, SpecSideError, Tracker
@@ -53,12 +55,36 @@ class Behaviour:
     """Did the error come from a thread or a finalizer, at a time that no step determines?"""
 
 
-def _as_failure(error: BaseException) -> BaseException:
+def as_failure(error: BaseException) -> BaseException:
     """Raises the errors that are no failures of the code."""
     is_for_pytest = type(error).__name__ in ("Skipped", "XFailed", "Exit")
     if is_for_pytest or isinstance(error, Error | KeyboardInterrupt | SpecSideError):
         raise error
     return error
+
+
+def make_input(methods: DriverMethods, session: Session, stimulus: Stimulus, move: Move) -> Input:
+    signature = move.signature
+    arguments = {}
+    message = None
+    name = signature.name
+    if move.message is not None:
+        message = session.mailbox.take(move)
+        name = move.message.name
+    if signature.kind not in ("loss", "duplication"):
+        for given in methods.list_given(signature) + stimulus.choices:
+            if argument := move.values.get(given):
+                arguments[given] = argument.shape.to_plain(argument.value)
+    return Input(
+        signature.kind,
+        name,
+        signature.process,
+        move.actor,
+        arguments,
+        message,
+        move.sender,
+        stimulus.text,
+    )
 
 
 class Player:
@@ -107,7 +133,7 @@ class Player:
         for scope in self.runtime.background.failed:
             if scope.errors:
                 behaviour: Behaviour = scope.behaviour
-                behaviour.error = _as_failure(scope.errors[0])
+                behaviour.error = as_failure(scope.errors[0])
                 behaviour.failed_in_background = True
                 return behaviour
         return None
@@ -156,7 +182,7 @@ class _Run:
         if self.player.waits_for_background and self.behaviour.error is None:
             self.runtime.background.wait(scope)
         if scope.errors and self.behaviour.error is None:
-            self.behaviour.error = _as_failure(scope.errors[0])
+            self.behaviour.error = as_failure(scope.errors[0])
         self.behaviour.failed_in_background = scope.was_in_background
 
     def _play_on_new_driver(self, choose: Chooser) -> None:
@@ -207,7 +233,7 @@ class _Run:
         except CannotFollow:
             pass
         except BaseException as error:  # also `SystemExit` and `pytest.fail`
-            failure = _as_failure(error)
+            failure = as_failure(error)
             if self.behaviour.error is None:
                 self.behaviour.error = failure
 
@@ -271,8 +297,11 @@ class _Run:
         if stimulus.call:
             method, args = stimulus.call
             task = self.runtime.step(getattr(self.driver, method), *args)
+        elif move.signature in self.graph.methods.returning:
+            step = make_input(self.graph.methods, self.session, stimulus, move)
+            task = self.runtime.step(self._perform_with_result, step)
         else:
-            step = self._make_input(stimulus, move)
+            step = make_input(self.graph.methods, self.session, stimulus, move)
             stimulus.call = self.graph.methods.find_constant_call(step)
             task = self.runtime.step(self.driver.perform, step)
         if task is None:
@@ -284,28 +313,14 @@ class _Run:
         else:
             self.waiting.append(WaitingCall(task, stimulus, before, INCARNATION.get()))
 
-    def _make_input(self, stimulus: Stimulus, move: Move) -> Input:
-        signature = move.signature
-        arguments = {}
-        message = None
-        name = signature.name
-        if move.message is not None:
-            message = self.session.mailbox.take(move)
-            name = move.message.name
-        if signature.kind not in ("loss", "duplication"):
-            for given in signature.parameters + stimulus.choices:
-                if argument := move.values.get(given):
-                    arguments[given] = argument.shape.to_plain(argument.value)
-        return Input(
-            signature.kind,
-            name,
-            signature.process,
-            move.actor,
-            arguments,
-            message,
-            move.sender,
-            stimulus.text,
-        )
+    def _perform_with_result(self, step: Input) -> None:
+        returned = self.driver.perform(step)
+        if inspect.iscoroutine(returned):
+            returned.close()
+            text = f"`{step.action}` is async, so its `result` is compared only with `threads`"
+            raise DriverError(text, "pass `threads=2`, or let the method take `result`")
+        self.tracker.select_by_result(returned)
+        self.player.evidence.results += 1
 
     def _compare(self) -> Situation:
         """Checks all that the code has done since the last stimulus."""
@@ -314,7 +329,7 @@ class _Run:
             # `observe` may run the loop, so it comes before the reports and messages are collected.
             observation = runtime.evaluate(self.driver.observe)
             if type(observation) is not dict:
-                _check_observation(observation)
+                check_observation(observation)
             self.tracker.compare(self.session, observation)
             observer = self.player.observer
             has_news = observer.converted or not observation
@@ -353,7 +368,7 @@ class _Run:
         raise tracker.describe_lost_wake_up(f"{MAX_TIMERS:,} timers have fired")
 
 
-def _check_observation(observation: object) -> None:
+def check_observation(observation: object) -> None:
     if not isinstance(observation, Mapping):
         raise DriverError(
             f"`observe` returns {show_plain(observation)}",

@@ -30,6 +30,7 @@ PHASES = {
     "walks": "a random walk",
     "tour": "the tour",
     "guided": "a guided walk",
+    "schedules": "a random schedule",
 }
 COLOURS = {"accept": GOOD, "inconclusive": DOUBT}  # the other verdicts are BAD
 
@@ -132,6 +133,8 @@ class DriveResult(CommandResult):
     """How many messages of the code were compared."""
     output_count: int = 0
     """How many of its own steps the code has reported."""
+    result_count: int = 0
+    """How many results of calls were compared."""
     unfinished_calls: dict[str, int] = field(default_factory=dict)
     """For each async step, how many calls were still waiting when their behaviour ended."""
     reason: str | None = None
@@ -226,12 +229,18 @@ class DriveResult(CommandResult):
         if self.saved_in:
             yield f"the next run tries it first: {_shorten(self.saved_in)}"
 
-    def _describe_comparisons(self) -> Iterator[str]:
+    def _list_compared(self) -> list[str]:
         compared = [f"{x} (never changes)" if x in self.unchanged else x for x in self.compared]
         if self.compared_messages:
             compared.append(f"the messages sent ({self.message_count:,})")
         if self.output_count:
             compared.append(f"the steps reported ({self.output_count:,})")
+        if self.result_count:
+            compared.append(f"the results ({self.result_count:,})")
+        return compared
+
+    def _describe_comparisons(self) -> Iterator[str]:
+        compared = self._list_compared()
         text = f"compared: {', '.join(compared) or 'no variable and no message'}"
         if compared and self.compared_steps == self.steps:
             text += "; after every step"
@@ -296,7 +305,7 @@ class DriveResult(CommandResult):
             *("verdict", "exit", "title", "driver", "seed", "steps", "behaviours", "phases"),
             *("transitions_taken", "transitions", "exhaustive", "stopped_by", "compared"),
             *("not_compared", "unchanged", "compared_steps", "compared_messages", "message_count"),
-            *("compared_outputs", "output_count", "unfinished_calls", "reason"),
+            *("compared_outputs", "output_count", "result_count", "unfinished_calls", "reason"),
             *("found_by", "found_with", "inputs", "scenario", "reproduced"),
             *("violation", "never_taken", "warnings", "seconds"),
         )

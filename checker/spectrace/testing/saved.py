@@ -34,6 +34,15 @@ class Versioned(msgspec.Struct):
     """The first files had none."""
 
 
+class SavedSchedule(msgspec.Struct):
+    """How the steps of a failure overlap."""
+
+    threads: list[int]
+    """The thread of each step."""
+    prefix: int
+    switches: list[tuple[tuple[int, int, int], int]]
+
+
 class SavedFailure(Versioned, kw_only=True, dict=True):
     steps: list[str]
     """The steps of the test as they are printed, so they outlast changes of the spec."""
@@ -41,10 +50,12 @@ class SavedFailure(Versioned, kw_only=True, dict=True):
     seed: int = 0
     test: str = ""
     """Tells apart the tests that share a driver, so that none displaces another's failures."""
+    schedule: SavedSchedule | None = None
 
     def is_like(self, other: SavedFailure) -> bool:
         is_same_test = self.test in ("", other.test)
-        return is_same_test and (self.steps, self.start) == (other.steps, other.start)
+        has_same_steps = (self.steps, self.start) == (other.steps, other.start)
+        return is_same_test and has_same_steps and self.schedule == other.schedule
 
 
 class FailureStore:
@@ -66,20 +77,24 @@ class FailureStore:
 
     def replay(self, player: Player) -> Iterator[Behaviour]:
         """Plays the saved failures, the latest first, without the steps that are not possible."""
+        for failure in self.list_failures():
+            start = failure.start % len(player.graph.starts)
+            yield player.play(Plan(start, failure.seed), partial(_choose, iter(failure.steps)))
+
+    def list_failures(self) -> list[SavedFailure]:
         failures = [failure for file in self._list_files() for failure in self._read(file)[0]]
         own = [failure for failure in failures if failure.test == self._test]
         others = [failure for failure in failures if failure.test != self._test]
         others.sort(key=lambda failure: bool(failure.test))  # one without a test may be this one's
-        for failure in [*own, *others[:MAX_SAVED]]:
-            start = failure.start % len(player.graph.starts)
-            yield player.play(Plan(start, failure.seed), partial(_choose, iter(failure.steps)))
+        return [*own, *others[:MAX_SAVED]]
 
-    def save(self, plan: Plan) -> None:
+    def save(self, plan: Plan, schedule: SavedSchedule | None = None) -> None:
         """Adds a failure. It replaces the one that this run has added before, which is longer."""
         steps = [stimulus.text for stimulus in plan.stimuli]
         new = SavedFailure(
             version=VERSION, steps=steps, start=plan.start, seed=plan.seed, test=self._test
         )
+        new.schedule = schedule
         try:
             self._make_folder()
             with _locking(self._folder):
@@ -153,6 +168,9 @@ def _digest(value: object) -> str:
 
 def _encode(failures: list[SavedFailure]) -> bytes:
     entries = [msgspec.structs.asdict(failure) | vars(failure) for failure in failures]
+    for entry in entries:
+        if entry["schedule"] is None:
+            del entry["schedule"]
     return msgspec.json.format(msgspec.json.encode(entries), indent=1) + b"\n"
 
 

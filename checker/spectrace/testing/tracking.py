@@ -11,10 +11,12 @@ from dataclasses import dataclass
 from typing import Any, TypeVar
 
 from spectrace.models.driving.machine import Message, Move, Path
+from spectrace.models.plain.scalars import ConversionError, show_plain
 from spectrace.testing.driver import Session
 from spectrace.testing.errors import Mismatch
 from spectrace.testing.evidence import Evidence
 from spectrace.testing.graph import Node, Situation, Stimulus, StimulusGraph
+from spectrace.testing.methods import RESULT
 from spectrace.testing.network import Mailbox
 from spectrace.testing.observing import Observer
 from spectrace.testing.outputs import ReportedStep, read_report
@@ -81,6 +83,15 @@ class Tracker:
                 node = graph.nodes.get(target) or graph.node(target)
                 links.append(Link(node, outcome, link, outcome.sent))
         self.links = links
+
+    def select_by_result(self, returned: Any) -> None:
+        """Keeps the candidates in which the last step has this `result`."""
+        kept = [link for link in self.links if link.move and has_result(link.move, returned)]
+        if not kept:
+            results = (show_result(link.move) for link in self.links if link.move)
+            allowed = " or ".join(list(dict.fromkeys(results))[:MAX_SHOWN])
+            raise Mismatch("the result differs", allowed, show_plain(returned))
+        self.links = kept
 
     def forget_sent(self) -> None:
         """Begins a step of the code that is no step of the spec."""
@@ -251,6 +262,19 @@ class Tracker:
                 todo += equivalents.get(link, ())
                 if link.previous:
                     todo.append(link.previous)
+
+
+def has_result(move: Move, returned: Any) -> bool:
+    value, shape = move.values[RESULT]
+    try:
+        return returned is not ... and bool(shape.from_plain(returned, value) == value)
+    except ConversionError:
+        return False
+
+
+def show_result(move: Move) -> str:
+    value, shape = move.values[RESULT]
+    return shape.show(value)
 
 
 def _call_spec(function: Callable[[Any], T], argument: Any) -> T:

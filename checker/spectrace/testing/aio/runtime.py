@@ -40,21 +40,21 @@ class Runtime:
     scope: Scope
 
     def __init__(self, step_timeout: float | None = 10.0) -> None:
-        self._watchdog = Watchdog(step_timeout)
+        self.watchdog = Watchdog(step_timeout)
         self._calls = 0
         self.background = Background(self._is_in_code)
 
     def __enter__(self) -> Runtime:
-        self._watchdog.__enter__()
+        self.watchdog.__enter__()
         self.background.__enter__()
         return self
 
     def __exit__(self, *exception: object) -> None:
         self.background.__exit__()
-        self._watchdog.__exit__()
+        self.watchdog.__exit__()
 
     def _is_in_code(self) -> bool:
-        return self._watchdog.call != 0
+        return self.watchdog.call != 0
 
     def _has_cancelled(self) -> bool:
         return self._dropped_cancelled or any(map(_is_cancelled, self._loop.tasks))
@@ -146,7 +146,7 @@ class Runtime:
 
     def _watch(self, run: Callable[[Any, Any], T], function: Any, args: tuple[Any, ...] = ()) -> T:
         """Calls `run(function, args)` under the watchdog. A fixed arity makes that faster."""
-        watchdog = self._watchdog
+        watchdog = self.watchdog
         self._calls += 1
         try:
             try:
@@ -156,14 +156,14 @@ class Runtime:
                 watchdog.call = 0
         except Interrupted as interruption:
             watchdog.call = 0
-            raise self._hang_error() from interruption
+            raise self.describe_hang() from interruption
         if watchdog.late_call == self._calls:
-            raise self._hang_error()
+            raise self.describe_hang()
         return result
 
-    def _hang_error(self) -> Mismatch:
+    def describe_hang(self) -> Mismatch:
         return Malfunction(
-            f"the code hangs: it has not returned within {self._watchdog.seconds:g} s"
+            f"the code hangs: it has not returned within {self.watchdog.seconds:g} s"
             " (the limit is `step_timeout`)"
         )
 
@@ -172,7 +172,7 @@ class Runtime:
         if type(result) is CoroutineType:
             result = self._await_result(result)
         if result is not None and type(result) is not dict:
-            _refuse_generator(result)
+            refuse_generator(result)
         loop = self._loop
         if (loop.callbacks or loop.timers) and self._driver.settle:
             self._settle()
@@ -204,7 +204,7 @@ class Runtime:
         loop = self._loop
         task: asyncio.Future[Any] | None = None
         if result is not None and type(result) is not CoroutineType:
-            _refuse_generator(result)
+            refuse_generator(result)
             if asyncio.isfuture(result):
                 task = self._adopt(result)
             elif inspect.isawaitable(result):
@@ -216,7 +216,7 @@ class Runtime:
             if self._driver.settle:
                 self._run_through_sleeps(task)
             if task.done() and not task.cancelling():
-                _refuse_generator(_result_of(task))
+                refuse_generator(_result_of(task))
         elif (loop.callbacks or loop.timers) and self._driver.settle:
             self._settle()
         if loop.tasks or self.scope.errors:
@@ -343,7 +343,7 @@ async def _await(awaitable: Any) -> Any:
     return await awaitable
 
 
-def _refuse_generator(result: Any) -> None:
+def refuse_generator(result: Any) -> None:
     is_context = type(result).__module__ == "contextlib"
     generator = getattr(result, "gen", None) if is_context else result
     is_new = type(generator) is GeneratorType and not generator.gi_suspended and generator.gi_frame
@@ -365,7 +365,7 @@ def _is_sleeping(future: Any, waiters: tuple[Any, ...] = ()) -> bool:
         return False
     parts = [part for part in _peek(future, "_children") or () if not part.done()]  # of `gather`
     if isinstance(future, asyncio.Task):
-        frame = _innermost_frame(future)
+        frame = innermost_frame(future)
         if frame is None:
             return False
         if frame.f_code is asyncio.sleep.__code__:
@@ -379,7 +379,7 @@ def _is_sleeping(future: Any, waiters: tuple[Any, ...] = ()) -> bool:
     return bool(parts) and all(_is_sleeping(part, (*waiters, future)) for part in parts)
 
 
-def _innermost_frame(task: asyncio.Task[Any]) -> FrameType | None:
+def innermost_frame(task: asyncio.Task[Any]) -> FrameType | None:
     frame = None
     awaited: Any = task.get_coro()
     while type(awaited) is CoroutineType:

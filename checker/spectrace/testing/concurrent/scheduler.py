@@ -75,12 +75,13 @@ class Task:
     points: int = 0
     cleanups: dict[Hashable, Callable[[], object]] = field(default_factory=dict)
 
-    def switch(self, text: str, place: Place = None) -> None:
+    def switch(self, text: str | None, place: Place = None) -> None:
         scheduler = self.scheduler
         scheduler.moves += 1
         if self.number != MAIN and not self.is_stopped:
             scheduler.hand_over(self)
-            self.note("step", text, place)
+            if text is not None:
+                self.note("step", text, place)
 
     def note(self, kind: str, text: str, place: Place = None) -> None:
         if self.number != MAIN and not self.is_stopped:
@@ -99,7 +100,7 @@ class Task:
                 if ready():
                     return True
             if self.due is None:
-                raise Stuck
+                raise Stuck  # only the main thread is chosen while it cannot go on
             scheduler.now = max(scheduler.now, self.due)
             return False
         finally:
@@ -140,7 +141,7 @@ class Scheduler:
         self, schedule: Schedule, watchdog: Watchdog, patience: float, grace: float = 0.0
     ) -> None:
         self.schedule = schedule
-        self.main = self.running = Task(self, MAIN, threading.current_thread())
+        self.main = self.running = Task(self, MAIN, threading.current_thread(), is_inside=False)
         _acquire(self.main.gate)
         self.tasks = {MAIN: self.main}
         self.now = 0.0
@@ -148,6 +149,7 @@ class Scheduler:
         """Grows whenever a thread may have done something that another one waits for."""
         self.errors: list[BaseException] = []
         """The exceptions that have ended threads."""
+        self.allowed_errors: tuple[type[BaseException], ...] = ()
         self.held: dict[Any, Task] = {}
         """The locks that were taken, with their holders."""
         self.trace: Callable[..., Any] | None = None
@@ -155,6 +157,8 @@ class Scheduler:
         self.has_calls = False
         """Is there a call that has not ended?"""
         self.is_spinning = False
+        self.was_helped = False
+        """Has a thread outside the scheduler ended a wait?"""
         self._watchdog = watchdog
         self._patience = patience
         self._grace = grace
@@ -201,12 +205,13 @@ class Scheduler:
                 sys.settrace(None)
         except BaseException as error:
             is_clean_exit = isinstance(error, SystemExit) and not error.code
-            if not (task.is_stopped or is_clean_exit):
+            if not (task.is_stopped or is_clean_exit or isinstance(error, self.allowed_errors)):
                 self.errors.append(error)
-            self._release_locks(task)
+            if task.is_stopped:
+                self._release_locks(task)
         vars(task.thread).pop("run", None)
         task.clean_up()
-        task.is_done = True
+        task.is_done, task.is_inside = True, False
         self.moves += 1
         if not task.is_stopped:
             self.running = self._pick_or_fail(task)
@@ -215,9 +220,8 @@ class Scheduler:
     def _release_locks(self, task: Task) -> None:
         """A lock may outlive the schedule, and the code had no chance to release it."""
         for lock in [lock for lock, holder in self.held.items() if holder is task]:
-            if task.is_stopped:
-                with suppress(RuntimeError):
-                    getattr(lock, "_release_save", lock.release)()
+            with suppress(RuntimeError):
+                getattr(lock, "_release_save", lock.release)()
 
     def hand_over(self, task: Task) -> None:
         """Returns when `task` is chosen."""
@@ -280,6 +284,7 @@ class Scheduler:
             _sleep(MIN_DELAY)
             self._watchdog.call += 1
             if ready := self._list_ready():
+                self.was_helped = True
                 return ready
         return []
 
@@ -288,18 +293,13 @@ class Scheduler:
         is_awaited = self.has_calls or not self._is_settling
         may_sleep = self._sleeps < MAX_SLEEPS
         limit = self._progress_at + self._patience
-        ends = [
-            _get_due(task)
-            for task in timed
-            if (task.is_sleeping and may_sleep)
-            or (is_awaited and _get_due(task) <= limit)
-            or task is self.main
-        ]
-        if not ends:
-            return self.main
-        first = min(timed, key=_get_due)
-        self._sleeps += 1
-        return first
+        for task in timed:
+            is_soon = _get_due(task) <= limit
+            wakes = task.is_sleeping and may_sleep and (is_soon or task.call != NO_CALL)
+            if wakes or (is_soon and is_awaited) or task is self.main:
+                self._sleeps += 1
+                return min(timed, key=_get_due)
+        return self.main
 
     def settle(self) -> None:
         """Lets the other threads run until all have ended or wait, or one has failed."""
@@ -320,7 +320,6 @@ class Scheduler:
         with uncontrolled():
             # After an interruption, one thread is still running.
             for task in sorted(fresh, key=lambda task: task is not self.running):
-                self._watchdog.call += 1
                 if task.thread.ident is not None:
                     self._unwind(task)
             self.running = self.main

@@ -42,10 +42,12 @@ class Schedule:
         self._streak = 0
         self.taken: dict[Point, int] = {}
         """The exceptions that were made, which are enough to repeat the schedule."""
-        self.options: list[tuple[Point, Sequence[int], int]] = []
-        """Each point with a choice: the threads that could go on, and the one that did."""
+        self.options: list[tuple[Point, Sequence[int], bool]] = []
+        """Each point with a choice: the other threads, and would choosing one be a preemption?"""
         self.switches = 0
-        """How often a thread was interrupted although it could have gone on."""
+        """How often another thread has run while one was in the middle of its work."""
+        self.preemptions = 0
+        """The switches at which that one could have gone on."""
         self.events: list[Event] = []
 
     def choose(
@@ -57,6 +59,7 @@ class Schedule:
         usual = current if can_go_on else ready[0]
         possible = [*ready, *sleeping]
         if len(possible) == 1:
+            self.switches += is_inside and usual != current
             return usual
         if can_go_on and self._streak >= MAX_STREAK:
             usual = ready[(ready.index(current) + 1) % len(ready)]
@@ -71,7 +74,9 @@ class Schedule:
             chosen = usual
         if chosen != usual:
             self.taken[point] = chosen
-        self.options.append((point, possible, chosen))
+        possible.remove(chosen)
+        self.options.append((point, possible, can_go_on and is_inside))
         self._streak = self._streak + 1 if chosen == current else 0
-        self.switches += can_go_on and is_inside and chosen != current
+        self.switches += is_inside and chosen != current
+        self.preemptions += can_go_on and is_inside and chosen != current
         return chosen

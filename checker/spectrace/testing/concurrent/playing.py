@@ -1,0 +1,162 @@
+"""What a schedule does whether its callers are threads or tasks: it makes calls and is judged."""
+
+from __future__ import annotations
+
+import random
+from abc import ABC, abstractmethod
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from contextlib import contextmanager
+from functools import partial
+from typing import Any
+
+from spectrace.models.plain.scalars import show_plain
+from spectrace.testing.concurrent.judge import Call, OrderJudge
+from spectrace.testing.concurrent.scenarios import Scenario
+from spectrace.testing.concurrent.schedules import Event, Schedule
+from spectrace.testing.driver import Driver, Input, Session
+from spectrace.testing.errors import DriverError, describe_exception
+from spectrace.testing.graph import Node
+from spectrace.testing.network import Mailbox
+from spectrace.testing.player import Player, as_failure, check_observation, make_input
+from spectrace.testing.tracking import Link, SpecSideError
+from spectrace.testing.values import snapshot
+
+
+class Run(ABC):
+    """One schedule of a scenario, on fresh objects of the code."""
+
+    driver: Driver
+
+    def __init__(self, player: Player, scenario: Scenario, schedule: Schedule) -> None:
+        self.player = player
+        self.graph = player.graph
+        self.scenario = scenario
+        self.schedule = schedule
+        self.starts: Sequence[Node] = [self.graph.node(self.graph.starts[scenario.start])]
+        self.calls: dict[int, Call] = {}
+        """Those that have begun, by their positions in the scenario."""
+        self.error: BaseException | None = None
+        self.has_raised = False
+        """Is the error an exception in a call?"""
+        self.order: Link | None = None
+        """The end of an order that explains the calls."""
+        self.has_overlap = False
+        self.was_observed = False
+        self.is_hanging = False
+        self.was_helped = False
+        """Has a thread outside the scheduler ended a wait?"""
+        self.warnings: list[str] = []
+        self._clock = 0
+        self._ended = 0
+
+    def play(self) -> None:
+        methods = self.graph.methods
+        random.seed(self.scenario.seed)
+        self.driver = driver = methods.driver.__new__(methods.driver)
+        mailbox = Mailbox(self.graph.spec, driver.translate, methods.ignored_messages)
+        driver._session = Session(self.graph.spec, self.starts[0].key, mailbox, methods.dispatch)
+        try:
+            self._play()
+        except SpecSideError as carrier:
+            assert carrier.__cause__
+            raise carrier.__cause__ from None
+        finally:
+            del self.driver
+
+    @abstractmethod
+    def _play(self) -> None: ...
+
+    @abstractmethod
+    def _evaluate(self, function: Callable[[], Any]) -> Any:
+        """Calls `setup`, `observe` or `teardown`."""
+
+    @contextmanager
+    def _catching_failure(self) -> Iterator[None]:
+        try:
+            yield
+        except BaseException as error:  # also `SystemExit` and `pytest.fail`
+            failure = as_failure(error)
+            self.error = self.error or failure
+
+    def _set_up(self) -> None:
+        driver = self.driver
+        player = self.player
+        self._evaluate(driver.__init__)  # type: ignore[misc]
+        self._evaluate(partial(driver.setup, **player.fixtures))
+        self._refuse_network()
+        starts = player.list_starts(self.starts[0].key, driver._session.dictated)
+        observation = self._observe()
+        differences = [player.observer.compare(observation, node.key, True) for node in starts]
+        self.starts = [node for node, difference in zip(starts, differences) if not difference]
+        if not self.starts and differences[0]:
+            self.starts = starts
+            raise differences[0]
+        player.observer.begin(self.starts[0].key)
+
+    def _refuse_network(self) -> None:
+        if self.driver._session.uses_network or self.driver._session.reports:
+            raise DriverError("`threads` cannot be combined with `self.network` or `self.did`")
+
+    def _observe(self) -> Mapping[str, Any]:
+        observation: Mapping[str, Any] = self._evaluate(self.driver.observe)
+        check_observation(observation)
+        return observation
+
+    def _judge(self, observation: Mapping[str, Any]) -> None:
+        self._refuse_network()
+        observer = self.player.observer
+        judge = OrderJudge(self.graph, self.starts, list(self.calls.values()))
+        self.order = judge.explain(observer, observation)
+        self.was_observed = observer.learn() < len(observation)
+
+    # calls
+
+    @property
+    def waiting(self) -> list[Call]:
+        return [call for call in self.calls.values() if call.end is None]
+
+    def _list_positions(self) -> dict[int, list[int]]:
+        """The calls of each thread."""
+        positions: dict[int, list[int]] = {}
+        for position, (thread, _) in enumerate(self.scenario.calls):
+            positions.setdefault(thread, []).append(position)
+        return positions
+
+    def _may_begin(self, position: int) -> bool:
+        return self._ended >= min(position, self.scenario.prefix)
+
+    def _begin(self, position: int) -> Input:
+        thread, stimulus = self.scenario.calls[position]
+        self.has_overlap |= len(self.calls) > self._ended
+        self._clock += 1
+        self.calls[position] = Call(thread, stimulus, self._clock)
+        self.schedule.events.append(Event(thread, "call", stimulus.text))
+        assert stimulus.move
+        return make_input(self.graph.methods, self.driver._session, stimulus, stimulus.move)
+
+    def _end(self, position: int, result: Any = None, error: BaseException | None = None) -> bool:
+        """False if the error is a failure."""
+        call = self.calls[position]
+        self._clock += 1
+        self._ended += 1
+        call.end = self._clock
+        text = "returns"
+        if error is not None:
+            call.is_aborted = _is_caused_by(error, self.driver.aborts)
+            self.has_raised |= not call.is_aborted
+            text = f"{'aborts with' if call.is_aborted else 'raises'} {describe_exception(error)}"
+        elif call.stimulus.signature in self.graph.methods.returning:
+            call.result = snapshot(result)
+            text = f"returns {show_plain(call.result)}"
+        self.schedule.events.append(Event(call.thread, "end", text))
+        return error is None or call.is_aborted
+
+
+def _is_caused_by(error: BaseException | None, kinds: tuple[type[BaseException], ...]) -> bool:
+    seen = []
+    while error is not None and error not in seen and not isinstance(error, DriverError):
+        if isinstance(error, kinds):
+            return True
+        seen.append(error)
+        error = error.__cause__
+    return False

@@ -1,0 +1,325 @@
+"""Puts `threading`, `queue` and `time` under the scheduler. Other threads get the originals.
+
+The methods of the lock types themselves are replaced, so it does not matter when a lock was made.
+Conditions, events, semaphores, barriers, queues and futures are built on them.
+"""
+
+from __future__ import annotations
+
+import _thread
+import ctypes
+import gc
+import logging
+import queue
+import sys
+import threading
+import time
+from collections.abc import Callable, Iterator
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import ExitStack, contextmanager
+from functools import partial
+from types import FrameType
+from typing import Any
+
+from spectrace.testing.aio.patches import SharedContext, wrapping
+from spectrace.testing.concurrent.scheduler import Place, Stop, Task, local, uncontrolled
+
+RLock: Any = type(threading.RLock())
+LIBRARY = ("threading", "queue", "concurrent.futures._base", "concurrent.futures.thread")
+OWN = (__name__, wrapping.__module__)
+# A switch at their locks shows nothing, or would happen only in the first schedule.
+QUIET_MODULES = ("logging", "importlib._bootstrap", "_frozen_importlib")
+QUIET_FUNCTIONS = ("wait", "notify", "_is_owned", "_release_save", "_acquire_restore")
+BOUND_BY_CONDITION = ("acquire", "release", "_release_save", "_acquire_restore")
+
+_ORIGINALS = {kind: dict(vars(kind)) for kind in (_thread.LockType, RLock)}
+
+
+@contextmanager
+def wrapping_builtin(kind: type, name: str, wrapper: Callable[..., Any]) -> Iterator[None]:
+    """As `wrapping`, for a class written in C. `wrapper` also gets the task, before the original.
+
+    It is called only in controlled threads.
+    """
+    members = gc.get_referents(vars(kind))[0]  # the dict behind the read-only view
+    original = members[name]
+
+    def call(*args: Any, **kwargs: Any) -> Any:
+        if (task := local.task) is None:
+            return original(*args, **kwargs)
+        return wrapper(task, original, *args, **kwargs)
+
+    def install(member: object) -> None:
+        previous = members[name]  # the interpreter's caches point to it until they are cleared
+        members[name] = member
+        ctypes.pythonapi.PyType_Modified(ctypes.py_object(kind))
+        del previous
+
+    try:
+        install(call)
+        yield
+    finally:
+        install(original)
+
+
+def _find_site(operation: str) -> tuple[str, Place, bool]:
+    """What the code has called and where, and whether other threads may run there."""
+    frame: FrameType = sys._getframe(2)
+    is_quiet = None
+    while frame.f_back:
+        module = frame.f_globals.get("__name__")
+        if module in LIBRARY:
+            operation = frame.f_code.co_qualname
+            if is_quiet is None:
+                is_quiet = frame.f_code.co_name in QUIET_FUNCTIONS
+        elif module not in OWN:
+            is_quiet = is_quiet or module in QUIET_MODULES
+            break
+        if frame.f_back.f_globals.get("__name__") == Task.__module__:  # a pool's own thread
+            break
+        frame = frame.f_back
+    return operation, (frame.f_code.co_filename, frame.f_lineno), not is_quiet
+
+
+# locks
+
+
+def _is_free(lock: Any) -> bool:
+    if type(lock) is _thread.LockType:
+        return not lock.locked()
+    if lock._is_owned() or not lock.acquire(False):  # it may be the owner that asks
+        return False
+    lock.release()
+    return True
+
+
+def _acquire(task: Task, _: object, lock: Any, blocking: bool = True, timeout: float = -1) -> bool:
+    acquire = _ORIGINALS[RLock if isinstance(lock, RLock) else type(lock)]["acquire"]
+    if timeout != -1 and (timeout < 0 or not blocking):
+        return bool(acquire(lock, blocking, timeout))  # raises ValueError
+    text, place, may_switch = _find_site("acquire")
+    if may_switch:
+        task.switch(text, place)
+    while not acquire(lock, False):
+        limit = None if timeout < 0 else timeout
+        if not blocking or timeout == 0:
+            return False
+        if not task.wait_until(partial(_is_free, lock), text, limit, place):
+            return False
+    task.scheduler.held[lock] = task
+    return True
+
+
+def _release(task: Task, original: Callable[..., Any], lock: Any, *exception: object) -> None:
+    original(lock, *exception)
+    if not (isinstance(lock, RLock) and lock._is_owned()):
+        task.scheduler.held.pop(lock, None)
+    text, place, may_switch = _find_site("release")
+    if may_switch:
+        task.note("step", text, place)
+        task.switch(None)
+
+
+def _acquire_restore(task: Task, original: Callable[..., Any], lock: Any, state: object) -> None:
+    with uncontrolled():
+        is_free = _is_free(lock)
+    if not is_free:
+        text, place, _ = _find_site("acquire")
+        task.wait_until(partial(_is_free, lock), text, None, place)
+    original(lock, state)
+
+
+class _LockMethod:
+    """A condition keeps bound methods of its lock, which would bypass the patches."""
+
+    def __init__(self, name: str) -> None:
+        self._name = name
+        self._default = vars(threading.Condition).get(name)
+
+    def __get__(self, condition: Any, kind: type) -> Any:
+        if condition is None:
+            return self._default
+        return getattr(condition._lock, self._name, None) or self._default.__get__(condition)  # type: ignore[union-attr]
+
+    def __set__(self, condition: Any, method: Any) -> None:
+        original = _ORIGINALS.get(type(condition._lock), {}).get(self._name)
+        vars(condition)[self._name] = original.__get__(condition._lock) if original else method
+
+
+@contextmanager
+def _rebinding_conditions() -> Iterator[None]:
+    before = dict(vars(threading.Condition))
+    try:
+        for name in BOUND_BY_CONDITION:
+            setattr(threading.Condition, name, _LockMethod(name))
+        yield
+    finally:
+        for name in BOUND_BY_CONDITION:
+            if name in before:
+                setattr(threading.Condition, name, before[name])
+            else:
+                delattr(threading.Condition, name)
+
+
+# `queue.SimpleQueue`
+
+
+def _get(
+    task: Task,
+    original: Callable[..., Any],
+    items: Any,
+    block: bool = True,
+    timeout: float | None = None,
+) -> Any:
+    if timeout is not None and timeout < 0:
+        return original(items, block, timeout)  # raises ValueError
+    text, place, _ = _find_site("SimpleQueue.get")
+    task.switch(text, place)
+    if block and timeout != 0 and items.empty():
+        task.wait_until(items.qsize, text, timeout, place)
+    return original(items, False)
+
+
+def _use_queue(task: Task, original: Callable[..., Any], /, *args: Any, **kwargs: Any) -> Any:
+    task.switch(*_find_site(original.__qualname__)[:2])
+    return original(*args, **kwargs)
+
+
+# threads
+
+
+def _start(original: Callable[..., Any], thread: threading.Thread) -> None:
+    task = local.task
+    if task is None or thread.ident is not None or _find_task(thread):
+        original(thread)
+        return
+    task.scheduler.start(thread)
+    task.note("step", *_find_site("Thread.start")[:2])
+    task.switch(None)
+
+
+def _find_task(thread: threading.Thread) -> Task | None:
+    tasks = local.task.scheduler.tasks.values() if local.task else ()
+    return next((task for task in tasks if task.thread is thread), None)
+
+
+def _join(original: Callable[..., Any], thread: Any, timeout: float | None = None) -> None:
+    task, other = local.task, _find_task(thread)
+    if task is None or other is task or thread.ident is None:
+        original(thread, timeout)
+        return
+
+    def has_ended() -> bool:
+        return other.is_done if other else not thread.is_alive()
+
+    text, place, _ = _find_site("Thread.join")
+    with uncontrolled():
+        is_over = has_ended()
+    if is_over or task.wait_until(has_ended, text, timeout, place):
+        with uncontrolled():
+            original(thread)
+
+
+def _is_alive(original: Callable[..., Any], thread: threading.Thread) -> bool:
+    if task := _find_task(thread):
+        return not task.is_done
+    with uncontrolled():
+        return bool(original(thread))
+
+
+def _submit(original: Callable[..., Any], pool: Any, /, *args: Any, **kwargs: Any) -> Any:
+    if task := local.task:
+        task.scheduler.main.cleanups[pool] = partial(_forget_workers, pool)
+    return original(pool, *args, **kwargs)
+
+
+def _forget_workers(pool: Any) -> None:
+    """A pool that outlives the schedule has to start new threads."""
+    pool._threads = {thread for thread in pool._threads if thread.is_alive()}
+    if not pool._threads:
+        pool._idle_semaphore = threading.Semaphore(0)
+        pool._work_queue = queue.SimpleQueue()
+
+
+def _is_worth_logging(record: logging.LogRecord) -> bool:
+    return not (record.exc_info and record.exc_info[0] is Stop)
+
+
+# time
+
+
+def _sleep(original: Callable[..., Any], seconds: float) -> None:
+    if local.task is None or seconds < 0:
+        original(seconds)
+    else:
+        local.task.sleep(seconds, _find_site("sleep")[1])
+
+
+def _read_clock(unit: int, original: Callable[[], float]) -> float:
+    """The real time, and what was skipped."""
+    now = original()
+    return now + type(now)(local.task.scheduler.now * unit) if local.task else now
+
+
+def _patch() -> ExitStack:
+    builtins: list[tuple[type, tuple[str, ...], Callable[..., Any]]] = [
+        (_thread.LockType, ("acquire", "__enter__"), _acquire),
+        (_thread.LockType, ("release", "__exit__"), _release),
+        (RLock, ("acquire", "__enter__"), _acquire),
+        (RLock, ("release", "__exit__"), _release),
+        (RLock, ("_acquire_restore",), _acquire_restore),
+        (queue.SimpleQueue, ("get",), _get),
+        (queue.SimpleQueue, ("put", "put_nowait", "get_nowait", "empty", "qsize"), _use_queue),
+    ]
+    functions: list[tuple[object, tuple[str, ...], Callable[..., Any]]] = [
+        (threading.Thread, ("start",), _start),
+        (threading.Thread, ("join",), _join),
+        (threading.Thread, ("is_alive",), _is_alive),
+        (ThreadPoolExecutor, ("submit",), _submit),
+        (time, ("sleep",), _sleep),
+        (time, ("time", "monotonic", "perf_counter"), partial(_read_clock, 1)),
+        (time, ("time_ns", "monotonic_ns"), partial(_read_clock, 10**9)),
+        (threading, ("_time",), partial(_read_clock, 1)),
+        (queue, ("time",), partial(_read_clock, 1)),
+    ]
+    with ExitStack() as stack:
+        for kind, names, wrapper in builtins:
+            for name in names:
+                stack.enter_context(wrapping_builtin(kind, name, wrapper))
+        for owner, names, wrapper in functions:
+            for name in names:
+                stack.enter_context(_wrapping_everywhere(owner, name, wrapper))
+        stack.enter_context(_rebinding_conditions())
+        logger = logging.getLogger("concurrent.futures")
+        logger.addFilter(_is_worth_logging)
+        stack.callback(logger.removeFilter, _is_worth_logging)
+        return stack.pop_all()
+
+
+@contextmanager
+def _wrapping_everywhere(owner: object, name: str, wrapper: Callable[..., Any]) -> Iterator[None]:
+    """Also reaches the names that modules have imported with `from time import`."""
+    original = getattr(owner, name)
+    with wrapping(owner, name, wrapper):
+        patched = getattr(owner, name)
+        if owner is time:
+            _replace_imported(original, patched)
+        try:
+            yield
+        finally:
+            if owner is time:
+                _replace_imported(patched, original)
+
+
+def _replace_imported(old: Any, new: Any) -> None:
+    name = getattr(old, "__wrapped__", old).__name__
+    for module, value in list(sys.modules.items()):
+        is_exempt = module in ("time", *LIBRARY) or module.startswith("spectrace.")
+        if type(value) is type(sys) and not is_exempt:
+            names = vars(value)
+            for alias in (name, f"_{name}"):
+                if names.get(alias) is old:
+                    names[alias] = new
+
+
+PRIMITIVES = SharedContext(_patch)

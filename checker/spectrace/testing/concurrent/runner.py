@@ -1,0 +1,243 @@
+"""Plays the saved failures and then random schedules, until the code fails."""
+
+from __future__ import annotations
+
+import math
+import random
+import time
+from collections import Counter
+from collections.abc import Iterator
+
+from spectrace.testing.assertions import has_assertions
+from spectrace.testing.concurrent.playing import Run
+from spectrace.testing.concurrent.result import ConcurrentResult, describe_events
+from spectrace.testing.concurrent.scenarios import Scenario
+from spectrace.testing.concurrent.searching import Searcher
+from spectrace.testing.concurrent.shrinking import RANDOM_SCHEDULES, ScheduleShrinker
+from spectrace.testing.errors import DriverError
+from spectrace.testing.graph import Plan
+from spectrace.testing.judging import add_evidence
+from spectrace.testing.player import Player
+from spectrace.testing.result import DriveResult, describe_failure
+from spectrace.testing.runner import SHRINK_SECONDS, DriveOptions
+from spectrace.testing.saved import FailureStore, SavedSchedule
+
+DEFAULT_SCHEDULES = 2_000
+SCHEDULES_PER_SCENARIO = 6
+MAX_FRUITLESS_DRAWS = 2_000  # in a row, in which no calls could overlap
+MAX_STORED_EDGES = 1_000_000
+FEW_SCHEDULES = 20
+
+
+class ConcurrentRunner:
+    """One run of a driver with threads. `started`: when the caller began to load the spec."""
+
+    def __init__(
+        self,
+        player: Player,
+        options: DriveOptions,
+        started: float,
+        threads: int,
+        schedules: int | None,
+    ) -> None:
+        self.player = player
+        self.graph = player.graph
+        self.options = options
+        self.searcher = Searcher(player, threads)
+        spec = self.graph.spec
+        name = self.graph.methods.driver.__name__
+        self.result = ConcurrentResult("accept", spec.title, name, options.seed, spec.coverage)
+        self.result.threads = threads
+        self._schedules = schedules or DEFAULT_SCHEDULES
+        self._rng = random.Random(options.seed)
+        self._waiting: Counter[str] = Counter()
+        self._begun: set[str] = set()
+        self._returned: set[str] = set()
+        self._clock = started
+        self._end_phase("start")
+        self._end = self._clock + (math.inf if options.time_limit is None else options.time_limit)
+
+    def _end_phase(self, name: str) -> None:
+        now = time.perf_counter()
+        self.result.seconds[name] = now - self._clock
+        self._clock = now
+
+    def search(self, store: FailureStore | None) -> DriveResult:
+        result = self.result
+        with self.searcher.patching():
+            failure = self._find_failure(store)
+            self._end_phase("search")
+            add_evidence(result, self.player)
+            result.unfinished_calls = dict(self._waiting)
+            result.coverage = self.graph.spec.coverage
+            result.transitions_taken = self.graph.taken
+            if failure:
+                self._report(self._shrink(failure, store))
+            else:
+                self._judge_extent()
+        if store:
+            result.saved_in = store.file
+            result.warnings += store.warnings
+        return result
+
+    def _find_failure(self, store: FailureStore | None) -> Run | None:
+        result = self.result
+        for phase, runs in (("saved", self._play_saved(store)), ("schedules", self._play_random())):
+            for run in runs:
+                self._count(run)
+                result.phases[phase] = result.phases.get(phase, 0) + len(run.calls)
+                if run.error is not None:
+                    result.found_by = phase
+                    return run
+                if phase != "saved" and time.perf_counter() > self._end:
+                    result.stopped_by = "time"
+                    return None
+        return None
+
+    def _play_saved(self, store: FailureStore | None) -> Iterator[Run]:
+        scenarios = self.searcher.scenarios
+        for saved in store.list_failures() if store else ():
+            start = saved.start % len(self.graph.starts)
+            stimuli = scenarios.find_stimuli(start, saved.steps)
+            schedule = saved.schedule or SavedSchedule([1] * len(saved.steps), 0, [])
+            if stimuli is None or not all(0 < n <= self.result.threads for n in schedule.threads):
+                continue
+            calls = tuple(zip(schedule.threads, stimuli))
+            scenario = Scenario(start, saved.seed, calls, schedule.prefix)
+            if scenarios.explore(scenario, [self.graph.node(self.graph.starts[start])]).is_valid:
+                yield self.searcher.repeat(scenario, dict(schedule.switches))
+                # An edit of the code moves the points at which threads switch.
+                yield from self.searcher.play_random(scenario, random.Random(0), RANDOM_SCHEDULES)
+
+    def _play_random(self) -> Iterator[Run]:
+        remaining = self._schedules
+        fruitless = 0
+        while remaining and fruitless < MAX_FRUITLESS_DRAWS:
+            if self.graph.stored_edges > MAX_STORED_EDGES:
+                self.graph.forget_steps()
+            scenario = self.searcher.scenarios.draw(self._rng, self.options.depth)
+            fruitless = 0 if scenario else fruitless + 1
+            count = min(remaining, SCHEDULES_PER_SCENARIO)
+            for run in self.searcher.play_random(scenario, self._rng, count) if scenario else ():
+                remaining -= 1
+                yield run
+                if run.order is None:  # it breaks a precondition
+                    break
+
+    def _count(self, run: Run) -> None:
+        result = self.result
+        result.behaviours += 1
+        if run.order is None and run.error is None:
+            return
+        result.schedules += 1
+        result.overlapping += run.has_overlap
+        result.switches += run.schedule.switches
+        result.steps += len(run.calls)
+        evidence = self.player.evidence
+        evidence.steps += len(run.calls)
+        evidence.observed_steps += run.was_observed
+        for call in run.calls.values():
+            self._begun.add(call.stimulus.name)
+            result.aborted_calls += call.is_aborted
+            if call.end is None:
+                self._waiting[call.stimulus.name] += 1
+            elif not call.is_aborted:
+                self._returned.add(call.stimulus.name)
+                evidence.results += call.stimulus.signature in self.graph.methods.returning
+        link = run.order
+        while link and link.previous and link.move:
+            if link.move not in link.previous.node.taken:
+                self.graph.mark(link.previous.node, link.move)
+            link = link.previous
+
+    # a failure
+
+    def _shrink(self, failure: Run, store: FailureStore | None) -> Run:
+        """Saves the failure first, since shrinking may be interrupted."""
+        self.result.found_with = len(failure.calls)
+        _save(failure, store)
+        if not self.options.shrink or failure.is_hanging:
+            return failure
+        seconds = min(SHRINK_SECONDS, self.options.time_limit or math.inf)
+        shrinker = ScheduleShrinker(self.searcher, failure, seconds)
+        try:
+            if shrinker.is_repeatable():
+                shrinker.shrink()
+            else:
+                self.result.warnings.append(
+                    "the same schedule did not fail again: the code depends on something that "
+                    "`setup` does not reset, such as a global variable, a thread or the real time"
+                )
+        finally:
+            _save(shrinker.best, store)
+        self._end_phase("shrink")
+        return shrinker.best
+
+    def _report(self, run: Run) -> None:
+        assert run.error is not None
+        result = self.result
+        calls = list(run.calls.values())
+        result.verdict = "reject"
+        result.inputs = [call.stimulus.text for call in calls]
+        result.lanes = describe_events(run.schedule.events)
+        result.failure_switches = run.schedule.switches
+        result.warnings += run.warnings
+        method = self.graph.methods.locate(calls[-1].stimulus.signature if calls else None)
+        result.failure = describe_failure(run.error, method)
+
+    # no failure
+
+    def _judge_extent(self) -> None:
+        """Raises DriverError if nothing could overlap, or nothing was compared."""
+        result = self.result
+        searcher = self.searcher
+        warn = result.warnings.append
+        if result.stopped_by and result.overlapping < FEW_SCHEDULES:
+            result.verdict = "inconclusive"
+            result.reason = "has run out of time with next to nothing covered"
+            return
+        if not result.overlapping:
+            raise self._describe_no_overlap()
+        self._judge_comparisons()
+        for name in sorted(self._begun - self._returned):
+            result.verdict = "inconclusive"
+            result.reason = f"never finishes a call of `{name}`"
+        for name in sorted(searcher.not_waiting):
+            warn(
+                f"`{name}` does not wait where the spec disables it, so failures of calls that "
+                "compete for its guard were ignored; list it in `blocking` if it has to wait, or "
+                "in `preconditions`, or give it a `result` instead of the guard"
+            )
+        for name in sorted(searcher.tracer.unused if searcher.tracer else ()):
+            warn(f"`switch_in` has `{name}`, but no call has run a line of it")
+        if searcher.grace:
+            warn("the code waits for threads that `setup` has not started; they are not scheduled")
+
+    def _describe_no_overlap(self) -> DriverError:
+        hint = "name the code's modules in `switch_in`, or its client library in `clients`"
+        cause = "no call has reached a lock, a database or a line at which threads switch"
+        if self.searcher.is_async:
+            cause, hint = "no call has waited at an `await`", "drive the code without `threads`"
+        if not self.result.schedules:
+            cause = "the spec has no two calls that different threads may make at once"
+            hint = "use a larger instance, or fewer `preconditions`"
+        return DriverError(f"{self.result.driver}: no calls could overlap: {cause}", hint)
+
+    def _judge_comparisons(self) -> None:
+        result = self.result
+        driver = self.graph.methods.driver
+        if driver.checks_itself or result.result_count or self.player.observer.changed:
+            return
+        hint = "let `observe` return what the calls change, or give the actions a `result`"
+        if not (result.compared or self._waiting or has_assertions(driver)):
+            raise DriverError(f"{result.driver}: nothing was checked", hint)
+        if not self._waiting:
+            result.warnings.append(f"nothing that is compared has ever changed; {hint}")
+
+
+def _save(run: Run, store: FailureStore | None) -> None:
+    if store:
+        scenario = run.scenario
+        plan = Plan(scenario.start, scenario.seed, [stimulus for _, stimulus in scenario.calls])
+        threads = [thread for thread, _ in scenario.calls]
+        store.save(plan, SavedSchedule(threads, scenario.prefix, [*run.schedule.taken.items()]))

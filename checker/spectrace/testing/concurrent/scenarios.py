@@ -1,0 +1,191 @@
+"""Draws from the spec which calls a schedule makes, and in which threads."""
+
+from __future__ import annotations
+
+import random
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, field, replace
+from typing import Any
+
+from spectrace.models.driving.machine import Signature
+from spectrace.testing.graph import Node, Stimulus, StimulusGraph
+
+PREFIX_LENGTHS = (0, 0, 0, 1, 1, 2, 2, 3, 4, 6, 10, 20)
+MAX_OVERLAPPING = 8  # calls, unless there are more threads
+MAX_CONFIGURATIONS = 20_000  # that the orders of a scenario may lead to
+
+
+@dataclass(frozen=True)
+class Scenario:
+    """The first `prefix` calls are made one after another. Then each thread makes its others."""
+
+    start: int
+    """The position of the initial state."""
+    seed: int
+    """For the module `random`, which the code may use."""
+    calls: tuple[tuple[int, Stimulus], ...]
+    """Each with its thread, from 1."""
+    prefix: int
+
+    def without(self, *positions: int) -> Scenario:
+        calls = tuple(call for i, call in enumerate(self.calls) if i not in positions)
+        prefix = self.prefix - sum(i < self.prefix for i in positions)
+        return replace(self, calls=calls, prefix=prefix)
+
+    def list_predecessors(self) -> list[int]:
+        """For each call, a bit for each one that ends before it begins."""
+        return [
+            sum(1 << j for j in range(i) if j < self.prefix or self.calls[j][0] == thread)
+            for i, (thread, _) in enumerate(self.calls)
+        ]
+
+
+@dataclass
+class Orders:
+    """What the spec says about all orders of the calls of a scenario."""
+
+    is_excluded: bool = False
+    """Does one leave the bound or break a precondition?"""
+    is_valid: bool = False
+    """Does none, and is each call enabled in some order?"""
+    disabled: list[Scenario] = field(default_factory=list)
+    """Sequences of the calls, in each of which the spec disables the last one."""
+
+
+class Scenarios:
+    """callers: the identities that each call from one thread."""
+
+    def __init__(
+        self,
+        graph: StimulusGraph,
+        threads: int,
+        preconditions: set[Signature],
+        callers: Sequence[Any],
+    ) -> None:
+        self._graph = graph
+        self._threads = threads
+        self._preconditions = preconditions
+        self._callers = callers
+        self._arguments: dict[Stimulus, list[Any]] = {}
+
+    def draw(self, rng: random.Random, depth: int) -> Scenario | None:
+        """A walk in the spec, dealt out to the threads. None if no calls of it can overlap."""
+        graph = self._graph
+        start = rng.randrange(len(graph.starts))
+        node = first = graph.node(graph.starts[start])
+        prefix = min(rng.choice(PREFIX_LENGTHS), depth)
+        most = max(self._threads, min(2 * self._threads, MAX_OVERLAPPING))
+        # Uneven weights reach states that need one action many times.
+        weights = {signature: rng.choice((1, 1, 5)) for signature in graph.spec.actions}
+        actors: dict[Any, int] = {}
+        calls: list[tuple[int, Stimulus]] = []
+        fork = node
+        for position in range(prefix + rng.randint(2, most)):
+            if position <= prefix:
+                fork = node
+            # A call that competes with the earlier ones may be disabled after them.
+            source = fork if rng.random() < 0.3 or not self._list_offered(node, actors) else node
+            if not (offered := self._list_offered(source, actors)):
+                break
+            stimulus = self._pick(rng, offered, weights, calls)
+            thread = rng.randint(1, self._threads)
+            if position == prefix + 1 and thread == calls[-1][0]:
+                thread = thread % self._threads + 1
+            if (actor := self._find_actor(stimulus)) is not None:
+                thread = actors.setdefault(actor, len(actors) + 1)
+            calls.append((thread, stimulus))
+            if edges := [e for e in graph.expand(node).get(stimulus, ()) if not e[0].is_beyond]:
+                node = graph.node(rng.choice(edges)[1])
+        if len(calls) < prefix + 2:  # the walk has reached an end
+            prefix = rng.randrange(max(len(calls) - 1, 1))
+        scenario = Scenario(start, rng.getrandbits(32), tuple(calls), prefix)
+        while len({thread for thread, _ in scenario.calls[prefix:]}) > 1:
+            if self.explore(scenario, [first]).is_valid:
+                return scenario
+            scenario = scenario.without(len(scenario.calls) - 1)
+        return None
+
+    def _list_offered(self, node: Node, actors: dict[Any, int]) -> Sequence[Stimulus]:
+        self._graph.expand(node)
+        if len(actors) < self._threads:
+            return node.offered
+        return [s for s in node.offered if self._find_actor(s) in (None, *actors)]
+
+    def _pick(
+        self,
+        rng: random.Random,
+        offered: Sequence[Stimulus],
+        weights: dict[Any, int],
+        calls: Sequence[tuple[int, Stimulus]],
+    ) -> Stimulus:
+        signatures = list(dict.fromkeys(stimulus.signature for stimulus in offered))
+        (signature,) = rng.choices(signatures, [weights[s] for s in signatures])
+        own = [stimulus for stimulus in offered if stimulus.signature is signature]
+        if calls and rng.random() < 0.6:  # races need calls about the same thing
+            earlier = self._list_arguments(rng.choice(calls[-3:])[1])
+            own = [s for s in own if any(x in earlier for x in self._list_arguments(s))] or own
+        return rng.choice(own)
+
+    def _list_arguments(self, stimulus: Stimulus) -> list[Any]:
+        if stimulus not in self._arguments:
+            assert stimulus.move
+            names = self._graph.methods.list_given(stimulus.move.signature)
+            given = [stimulus.move.values[name] for name in names if name in stimulus.move.values]
+            self._arguments[stimulus] = [shape.to_plain(value) for value, shape in given]
+        return self._arguments[stimulus]
+
+    def _find_actor(self, stimulus: Stimulus) -> Any:
+        assert stimulus.move
+        if stimulus.move.signature.has_identity:
+            return stimulus.move.signature.process, stimulus.move.actor
+        return next((x for x in self._list_arguments(stimulus) if x in self._callers), None)
+
+    def explore(self, scenario: Scenario, starts: Sequence[Node]) -> Orders:
+        """Takes the calls in every order that their threads allow."""
+        graph = self._graph
+        predecessors = scenario.list_predecessors()
+        orders = Orders()
+        enabled = set()
+        ways: dict[tuple[int, Node], tuple[tuple[int, Stimulus], ...]]
+        ways = {(0, node): () for node in starts}
+        queue = list(ways)
+        for done, node in queue:
+            for i in list_next(done, predecessors):
+                way = (*ways[done, node], scenario.calls[i])
+                stimulus = scenario.calls[i][1]
+                edges = graph.expand(node).get(stimulus, ())
+                if edges:
+                    enabled.add(i)
+                elif stimulus.signature in self._preconditions:
+                    return Orders(is_excluded=True)
+                else:
+                    orders.disabled.append(replace(scenario, calls=way, prefix=len(way)))
+                for move, target in edges:
+                    if move.is_beyond:
+                        return Orders(is_excluded=True)
+                    if len(queue) > MAX_CONFIGURATIONS:
+                        return orders
+                    following = (done | 1 << i, graph.node(target))
+                    if following not in ways:
+                        ways[following] = way
+                        queue.append(following)
+        orders.is_valid = len(enabled) == len(scenario.calls)
+        return orders
+
+    def find_stimuli(self, start: int, texts: Sequence[str]) -> list[Stimulus] | None:
+        """The calls of a saved failure; None if the spec no longer has one of them."""
+        graph = self._graph
+        found: dict[str, Stimulus] = {}
+        nodes = {graph.node(graph.starts[start])}
+        for _ in texts:
+            steps = [x for node in nodes for x in graph.expand(node).items() if x[0].text in texts]
+            found |= {stimulus.text: stimulus for stimulus, _ in steps}
+            if found.keys() == set(texts):
+                return [found[text] for text in texts]
+            nodes = {graph.node(key) for _, edges in steps for m, key in edges if not m.is_beyond}
+        return None if texts else []
+
+
+def list_next(done: int, predecessors: Sequence[int]) -> Iterator[int]:
+    """The calls that can follow those with a bit in `done`."""
+    return (i for i, bits in enumerate(predecessors) if not (done >> i & 1 or bits & ~done))

@@ -1,0 +1,168 @@
+"""Plays the schedules of a scenario, and tells failures from calls that break a precondition."""
+
+from __future__ import annotations
+
+import inspect
+import random
+import threading
+from collections.abc import Iterator, Mapping
+from contextlib import AbstractContextManager, ExitStack, contextmanager
+from types import ModuleType
+
+from spectrace.testing.aio.background import OWN_MARK
+from spectrace.testing.concurrent.judge import MissingWait
+from spectrace.testing.concurrent.lines import LineTracer
+from spectrace.testing.concurrent.playing import Run
+from spectrace.testing.concurrent.primitives import PRIMITIVES
+from spectrace.testing.concurrent.scenarios import Scenario, Scenarios
+from spectrace.testing.concurrent.schedules import Point, Schedule
+from spectrace.testing.concurrent.sqlite import SQLITE
+from spectrace.testing.concurrent.tasks import TaskRun
+from spectrace.testing.concurrent.threads import ThreadRun
+from spectrace.testing.driver import MARKS
+from spectrace.testing.errors import DriverError, suggest
+from spectrace.testing.methods import list_members
+from spectrace.testing.player import Player
+
+GRACE_SECONDS = 0.5  # for threads that were running before, to end a wait
+MAX_PROBES = 20  # sequences that are tried to see whether a failure breaks a precondition
+
+
+class Searcher:
+    """Raises DriverError if the driver cannot be used with threads."""
+
+    def __init__(self, player: Player, threads: int) -> None:
+        self.player = player
+        self.methods = methods = player.graph.methods
+        self._driver = driver = methods.driver
+        self._check_driver()
+        actions = methods.spec.actions
+        self._blocking = methods.select("blocking", actions)
+        preconditions = methods.select("preconditions", actions)
+        if both := self._blocking & preconditions:
+            raise self._error(f"`{both.pop().name}` is in `blocking` and in `preconditions`")
+        callers = methods.spec.sorts[driver.callers] if driver.callers else ()
+        self.scenarios = Scenarios(player.graph, threads, preconditions, callers)
+        modules = [x.__name__ if isinstance(x, ModuleType) else x for x in driver.switch_in]
+        self.tracer = LineTracer(modules) if modules else None
+        steps = [n for n, x in list_members(driver) if n == "perform" or hasattr(x, MARKS)]
+        self.is_async = any(inspect.iscoroutinefunction(getattr(driver, n)) for n in steps)
+        if self.is_async and (modules or driver.clients):
+            raise self._error("async calls switch only at `await`: no `switch_in` or `clients`")
+        self.grace = 0.0
+        self._has_tried_grace = False
+        self.not_waiting: set[str] = set()
+        """The actions whose guards were taken for preconditions."""
+        self._probes: dict[object, Run] = {}
+
+    def _error(self, text: str, hint: str | None = None) -> DriverError:
+        return DriverError(f"{self._driver.__name__}: {text}", hint)
+
+    def _check_driver(self) -> None:
+        driver, methods = self._driver, self.methods
+        if methods.outputs:
+            raise self._error("`threads` cannot be combined with `outputs`")
+        for step in methods.spec.actions:
+            if not (step.kind == "action" or step.is_switched_off or step in methods.skipped):
+                text = f"with `threads`, only actions are taken, not the {step.kind} `{step.name}`"
+                raise self._error(text, "list it in `skip`")
+        if not _is_list(driver.switch_in, str | ModuleType):
+            raise self._error("`switch_in` must be a list of modules or their names")
+        if not _is_list(driver.clients, object) or not all(map(callable, driver.clients)):
+            raise self._error("`clients` must be a list of functions that return context managers")
+        if not (isinstance(driver.aborts, tuple) and _is_list(driver.aborts, type)):
+            raise self._error("`aborts` must be a tuple of classes of exceptions")
+        if not (isinstance(driver.patience, int | float) and driver.patience >= 0):
+            raise self._error("`patience` must be a number of seconds")
+        if driver.callers is not None and driver.callers not in list(methods.spec.sorts):
+            text = f"`callers` is {driver.callers!r}, but {methods.spec.name} has no such sort"
+            raise self._error(text, suggest(driver.callers, methods.spec.sorts))
+
+    @contextmanager
+    def patching(self) -> Iterator[None]:
+        runtime = self.player.runtime
+        with ExitStack() as stack:
+            for context in (runtime,) if self.is_async else (runtime.watchdog, PRIMITIVES, SQLITE):
+                stack.enter_context(context)
+            for client in self._driver.clients:
+                patches = client()
+                if not isinstance(patches, AbstractContextManager):
+                    raise self._error("a function in `clients` returns no context manager")
+                stack.enter_context(patches)
+            yield
+
+    def _play(self, scenario: Scenario, schedule: Schedule, grace: float) -> Run:
+        run: Run
+        if self.is_async:
+            run = TaskRun(self.player, scenario, schedule)
+        else:
+            run = ThreadRun(self.player, scenario, schedule, self.tracer, grace)
+        run.play()
+        return run
+
+    def play(self, scenario: Scenario, schedule: Schedule) -> Run:
+        """A run that has neither an `error` nor an `order` broke a precondition."""
+        run = self._play(scenario, schedule, self.grace)
+        if run.error is None or run.is_hanging:
+            return run
+        if not (self.grace or self.is_async or self._has_tried_grace) and _has_other_threads():
+            self._has_tried_grace = True
+            again = self._play(scenario, Schedule(schedule.taken), GRACE_SECONDS)
+            if again.was_helped:
+                self.grace = GRACE_SECONDS
+                run = again
+        if run.error is not None and self._breaks_precondition(run):
+            run.error = run.order = None
+        return run
+
+    def repeat(self, scenario: Scenario, forced: Mapping[Point, int]) -> Run:
+        return self.play(scenario, Schedule(forced))
+
+    def play_random(self, scenario: Scenario, rng: random.Random, count: int) -> Iterator[Run]:
+        points = 10
+        for _ in range(count):
+            # Long calls need few switches, at any of their points.
+            chance = rng.choice((0.5, 0.2, min(0.5, 4 / points), min(0.2, 2 / points)))
+            run = self.play(scenario, Schedule(rng=rng, chance=chance))
+            yield run
+            points = len(run.schedule.options)
+            if not points:
+                return
+
+    def _breaks_precondition(self, run: Run) -> bool:
+        """A guard is a precondition if the code does not wait there even when it is called alone.
+
+        Code that raises there does check the guard, so that explains only an exception.
+        """
+        if not run.calls:
+            return False
+        aborted = [position for position, call in run.calls.items() if call.is_aborted]
+        unbegun = [i for i in range(len(run.scenario.calls)) if i not in run.calls]
+        scenario = run.scenario.without(*aborted, *unbegun)
+        orders = self.scenarios.explore(scenario, run.starts)
+        if orders.is_excluded:
+            return True
+        sequences = [x for x in orders.disabled if x.calls[-1][1].signature not in self._blocking]
+        for sequence in sequences[:MAX_PROBES]:
+            probe = self._probe(sequence)
+            last = probe.calls.get(len(sequence.calls) - 1)
+            returns = isinstance(probe.error, MissingWait)
+            if last and (returns or (probe.has_raised and run.has_raised)):
+                self.not_waiting.add(last.stimulus.name)
+                return True
+        return False
+
+    def _probe(self, sequence: Scenario) -> Run:
+        key = (sequence.start, sequence.calls)
+        if key not in self._probes:
+            self._probes[key] = self._play(sequence, Schedule(), self.grace)
+        return self._probes[key]
+
+
+def _is_list(value: object, kind: object) -> bool:
+    return isinstance(value, list | tuple) and all(isinstance(x, kind) for x in value)  # type: ignore[arg-type]
+
+
+def _has_other_threads() -> bool:
+    own = (threading.current_thread(), threading.main_thread())
+    return any(x not in own and not hasattr(x, OWN_MARK) for x in threading.enumerate())

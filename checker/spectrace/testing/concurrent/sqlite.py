@@ -1,0 +1,176 @@
+"""Lets other threads run before each statement of `sqlite3`, and while the database is locked.
+
+SQLite would sleep until a lock is free. Here its timeout is 0 during a statement, and the statement
+is tried again whenever another thread has moved.
+"""
+
+from __future__ import annotations
+
+import re
+import reprlib
+import sqlite3
+from collections.abc import Callable, Iterator
+from contextlib import ExitStack
+from functools import partial
+from typing import Any
+
+from spectrace.testing.aio.patches import SharedContext
+from spectrace.testing.concurrent.primitives import wrapping_builtin
+from spectrace.testing.concurrent.scheduler import Task, uncontrolled
+
+ENDS_TRANSACTION = re.compile(r"\s*(commit|end|release)\b", re.IGNORECASE)
+
+_execute = sqlite3.Cursor.execute
+_commit = sqlite3.Connection.commit
+_rollback = sqlite3.Connection.rollback
+
+
+def _ask(connection: sqlite3.Connection, sql: str) -> Any:
+    """The first row, without the connection's own factories."""
+    return _execute(sqlite3.Cursor(connection), sql).fetchone()
+
+
+def _run(
+    task: Task, connection: sqlite3.Connection, text: str, statement: Callable[[], Any]
+) -> Any:
+    task.switch(text)
+    scheduler = task.scheduler
+    (milliseconds,) = _ask(connection, "pragma busy_timeout")
+    deadline = scheduler.now + milliseconds / 1000
+    is_first = True
+    while True:
+        try:
+            with uncontrolled():
+                return _run_without_waiting(connection, statement, milliseconds)
+        except sqlite3.OperationalError as error:
+            if scheduler.now >= deadline or not _would_wait(connection, text, error):
+                raise
+        finally:
+            _track_transaction(task, connection)
+        if is_first:
+            scheduler.moves += 1
+            task.note("wait", "the database is locked")
+            is_first = False
+        task.wait(partial(_has_moved, task, scheduler.moves), deadline - scheduler.now)
+
+
+def _has_moved(task: Task, moves: int) -> bool:
+    return task.scheduler.moves != moves
+
+
+def _run_without_waiting(
+    connection: sqlite3.Connection, statement: Callable[[], Any], milliseconds: int
+) -> Any:
+    _ask(connection, "pragma busy_timeout = 0")
+    try:
+        return statement()
+    finally:
+        _ask(connection, f"pragma busy_timeout = {milliseconds}")
+
+
+def _would_wait(connection: sqlite3.Connection, text: str, error: sqlite3.Error) -> bool:
+    """SQLite fails at once if a reader wants to write, since waiting could be a deadlock."""
+    if getattr(error, "sqlite_errorcode", 0) & 0xFF != sqlite3.SQLITE_BUSY:
+        return False
+    if ENDS_TRANSACTION.match(text):
+        return True
+    (milliseconds,) = _ask(connection, "pragma busy_timeout")
+    try:  # it is refused exactly if this connection holds a lock
+        checkpoint = partial(_ask, connection, "pragma wal_checkpoint(passive)")
+        _run_without_waiting(connection, checkpoint, milliseconds)
+    except sqlite3.OperationalError as refusal:
+        return refusal.sqlite_errorcode & 0xFF != sqlite3.SQLITE_LOCKED
+    return True
+
+
+def _track_transaction(task: Task, connection: sqlite3.Connection) -> None:
+    """A transaction that a caller leaves open must not lock out the next schedule."""
+    if connection.in_transaction and task is not task.scheduler.main:
+        task.cleanups[id(connection)] = partial(_rollback, connection)
+    else:
+        task.cleanups.pop(id(connection), None)
+
+
+def _find_connection(owner: Any) -> sqlite3.Connection:
+    return owner.connection if isinstance(owner, sqlite3.Cursor) else owner
+
+
+def _run_statement(
+    task: Task, original: Callable[..., Any], owner: Any, sql: Any, *rest: Any
+) -> Any:
+    text = " ".join(str(sql).split())
+    if text.lower().startswith("pragma busy_timeout"):
+        with uncontrolled():
+            return original(owner, sql, *rest)
+    if rest and original.__name__ == "executemany":
+        rest = (list(rest[0]), *rest[1:])  # an iterator cannot be tried again
+    if rest and rest[0]:
+        with uncontrolled():
+            text += f"  {reprlib.repr(rest[0])}"
+    return _run(task, _find_connection(owner), text, partial(original, owner, sql, *rest))
+
+
+def _run_script(task: Task, original: Callable[..., Any], owner: Any, script: str) -> Any:
+    connection = _find_connection(owner)
+    if getattr(connection, "autocommit", -1) == -1:  # the only mode before Python 3.12
+        _end_transaction(task, _commit, connection)
+    level = connection.isolation_level
+    with uncontrolled():
+        cursor = original(owner, "")
+        connection.isolation_level = None  # a script begins no transaction by itself
+    try:
+        for sql in _split_script(script):
+            _run_statement(task, _execute, sqlite3.Cursor(connection), sql).fetchall()
+    finally:
+        if level is not None:
+            connection.isolation_level = level
+    return cursor
+
+
+def _split_script(script: str) -> Iterator[str]:
+    start = 0
+    for semicolon in re.finditer(";", script):
+        if sqlite3.complete_statement(script[start : semicolon.end()]):
+            yield script[start : semicolon.end()]
+            start = semicolon.end()
+    if script[start:].strip():
+        yield script[start:]
+
+
+def _end_transaction(task: Task, original: Callable[..., Any], connection: Any) -> Any:
+    if not connection.in_transaction:
+        return original(connection)
+    return _run(task, connection, original.__name__, partial(original, connection))
+
+
+def _leave(task: Task, original: Callable[..., Any], connection: Any, *exception: Any) -> Any:
+    """The end of `with connection`."""
+    if exception[0] is not None:
+        _end_transaction(task, _rollback, connection)
+        return False
+    try:
+        _end_transaction(task, _commit, connection)
+    except BaseException:
+        _rollback(connection)
+        raise
+    return False
+
+
+def _patch() -> ExitStack:
+    both = (sqlite3.Connection, sqlite3.Cursor)
+    wrappers: list[tuple[tuple[type, ...], str, Callable[..., Any]]] = [
+        (both, "execute", _run_statement),
+        (both, "executemany", _run_statement),
+        (both, "executescript", _run_script),
+        (both[:1], "commit", _end_transaction),
+        (both[:1], "rollback", _end_transaction),
+        (both[:1], "__exit__", _leave),
+    ]
+    stack = ExitStack()
+    for kinds, name, wrapper in wrappers:
+        for kind in kinds:
+            stack.enter_context(wrapping_builtin(kind, name, wrapper))
+    return stack
+
+
+SQLITE = SharedContext(_patch)

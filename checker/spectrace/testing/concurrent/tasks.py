@@ -1,0 +1,127 @@
+"""Plays a schedule whose callers are asyncio tasks, on the driver's virtual event loop.
+
+The callbacks of one caller keep their order. Those of different callers may overtake each other, as
+they do when each `await` takes some time.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import inspect
+from collections import Counter
+from collections.abc import Callable
+from contextlib import suppress
+from contextvars import ContextVar, copy_context
+from typing import Any
+
+from spectrace.testing.concurrent.playing import Run
+from spectrace.testing.concurrent.scheduler import FIRST_BACKGROUND, MAX_SLEEPS
+from spectrace.testing.concurrent.schedules import MAX_POINTS, NO_CALL, Event
+from spectrace.testing.driver import Input
+from spectrace.testing.result import ASYNCIO_FOLDER, OWN_FOLDER
+
+CALLER: ContextVar[int] = ContextVar("caller")
+CLOCK = 0  # stands for letting time pass, where a caller would be chosen
+
+
+class TaskRun(Run):
+    def _play(self) -> None:
+        runtime = self.player.runtime
+        self._is_over = False
+        with runtime.behaviour(self.driver):
+            runtime.scope.behaviour = self
+            try:
+                with self._catching_failure():
+                    self._set_up()
+                    self.driver.settle = False  # calls that spin would keep the loop busy
+                    runtime.step(self._make_calls)
+                    self._judge(self._observe())
+            finally:
+                self._is_over = True
+                with self._catching_failure(), suppress(*[Exception] * bool(self.waiting)):
+                    self._evaluate(self.driver.teardown)
+
+    def _evaluate(self, function: Callable[[], Any]) -> Any:
+        return self.player.runtime.evaluate(function)
+
+    def _make_calls(self) -> None:
+        loop = self.driver._scheduler.loop
+        errors = self.player.runtime.scope.errors
+        remaining = self._list_positions()
+        positions: dict[int, int] = {}
+        points: Counter[int] = Counter()
+        current = CLOCK
+        clock = -1
+        while not errors:
+            if clock != self._clock:  # a call has begun or ended
+                clock, limit = self._clock, loop.now + self.driver.patience
+                steps = sleeps = 0
+            steps += 1
+            if steps > MAX_POINTS:
+                return
+            handles: dict[int, Any] = {}
+            for handle in loop.list_ready():
+                handles.setdefault(handle.context.get(CALLER, FIRST_BACKGROUND), handle)
+            busy = {call.thread for call in self.waiting}
+            idle = [n for n, todo in remaining.items() if todo and self._may_begin(todo[0])]
+            ready = sorted({*handles, *(number for number in idle if number not in busy)})
+            timer = min((timer for timer in loop.timers if not timer.cancelled()), default=None)
+            is_soon = bool(timer and busy and timer.when() <= limit)
+            is_sleep = bool(timer and timer.context.get(CALLER) in busy and _is_sleep(timer))
+            points[current] += 1
+            if ready:
+                point = (current, positions.get(current, NO_CALL), points[current])
+                early = [CLOCK] if is_soon and is_sleep else []
+                current = self.schedule.choose(point, ready, early, current in busy)
+            elif is_soon or (is_sleep and sleeps < MAX_SLEEPS):
+                current = CLOCK
+                sleeps += 1
+            else:
+                return
+            if current in handles:
+                self._note_resumption(current, handles[current])
+                loop.run_early(handles[current])
+            elif current != CLOCK:
+                positions[current] = remaining[current].pop(0)
+                points[current] = 0
+                copy_context().run(self._start_call, current, positions[current])
+            elif timer:
+                loop.now = max(loop.now, timer.when())
+
+    def _note_resumption(self, caller: int, handle: Any) -> None:
+        task = getattr(handle.function, "__self__", None)
+        awaited: Any = task.get_coro() if isinstance(task, asyncio.Task) else None
+        place = None
+        while inspect.iscoroutine(awaited) and (frame := awaited.cr_frame):
+            if not frame.f_code.co_filename.startswith((ASYNCIO_FOLDER, OWN_FOLDER)):
+                place = (frame.f_code.co_filename, frame.f_lineno)
+            awaited = awaited.cr_await
+        if place:
+            self.schedule.events.append(Event(caller, "step", "after", place))
+
+    def _start_call(self, caller: int, position: int) -> None:
+        CALLER.set(caller)
+        step = self._begin(position)
+        scheduler = self.driver._scheduler
+        task = scheduler.loop.start_at_once(self._call(position, step))
+        actor = [step.actor] * bool(step.process)
+        scheduler.name_task(task, (step.action, *actor, *step.arguments.values()))
+
+    async def _call(self, position: int, step: Input) -> None:
+        try:
+            result = self.driver.perform(step)
+            if inspect.isawaitable(result):
+                result = await result
+        except BaseException as error:
+            if self._is_over or isinstance(error, KeyboardInterrupt | GeneratorExit):
+                raise
+            if not self._end(position, error=error):
+                self.player.runtime.scope.errors.append(error)
+        else:
+            if not self._is_over:
+                self._end(position, result)
+
+
+def _is_sleep(timer: Any) -> bool:
+    """Does `asyncio.sleep` wait for it, rather than a timeout?"""
+    return getattr(timer.function, "__name__", "") == "_set_result_unless_cancelled"

@@ -1,0 +1,401 @@
+"""Drivers whose calls overlap: planted races and their fixes, reports, and what is left behind."""
+
+import asyncio
+import json
+import os
+import queue
+import signal
+import sqlite3
+import threading
+import time
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import closing, nullcontext
+from time import sleep
+
+import pytest
+
+import spectrace
+from spectrace.testing import Driver, DriverError, action
+from spectrace.testing.concurrent import switch, switch_at
+
+SPECS = {
+    "tickets.spec": """protocol tickets
+var sold: 0..3 = 0
+action Buy(result: bool)
+    require result == (sold < 3)
+    if result
+        sold += 1
+""",
+    "Tickets.tla": """---- MODULE Tickets ----
+EXTENDS Integers
+VARIABLE sold
+Init == sold = 0
+Buy(result) == result = (sold < 3) /\\ sold' = IF result THEN sold + 1 ELSE sold
+Next == \\E result \\in BOOLEAN: Buy(result)
+====
+""",
+    "Tickets.cfg": "INIT Init\nNEXT Next\n",
+    "pool.spec": """protocol pool
+sort Client
+var holders: set[Client] = {}
+action Take(c: Client)
+    require c not in holders and len(holders) < 2
+    holders += {c}
+action Give(c: Client)
+    require c in holders
+    holders -= {c}
+instance three: Client = 3
+""",
+}
+EARLY_LOCK = threading.Lock()
+EARLY_CONDITION = threading.Condition()
+EARLY_POOL = ThreadPoolExecutor(1)
+
+
+def list_patched():
+    owners = (type(EARLY_LOCK), threading.Condition, threading.Thread, sqlite3.Cursor, time)
+    return [sleep, *(dict(vars(owner)) for owner in owners)]
+
+
+@pytest.fixture(autouse=True)
+def leaves_nothing_behind():
+    before = (list_patched(), set(threading.enumerate()))
+    yield
+    assert list_patched() == before[0]
+    assert set(threading.enumerate()) <= before[1]
+    assert not EARLY_LOCK.locked()
+
+
+@pytest.fixture(scope="module")
+def folder(tmp_path_factory):
+    folder = tmp_path_factory.mktemp("threads")
+    for name, text in SPECS.items():
+        (folder / name).write_text(text)
+    return folder
+
+
+@pytest.fixture(scope="module")
+def drive(folder):
+    specs = {name: spectrace.bind(folder / f"{name}.spec") for name in ("tickets", "pool")}
+    specs["tla"] = folder / "Tickets.tla"
+
+    def drive(base, members=None, spec=None, **options):
+        driver = type(base.__name__, (base,), members or {}, spec=specs[spec or base.spec_name])
+        defaults = {"threads": 3, "schedules": 60, "saved": False}
+        return spectrace.drive(driver, **{**defaults, **options})
+
+    return drive
+
+
+class Tickets(Driver):
+    spec_name = "tickets"
+
+    def setup(self):
+        self.sold = 0
+
+    def guard(self):
+        return nullcontext()
+
+    def pause(self):
+        switch("pause")
+
+    @action
+    def Buy(self):
+        with self.guard():
+            sold = self.sold
+            self.pause()
+            self.sold = min(sold + 1, 3)
+            return sold < 3
+
+    def observe(self):
+        return {"sold": self.sold}
+
+
+@pytest.mark.parametrize("spec", ["tickets", "tla"])
+def test_a_lost_update_is_shrunk_and_shown(drive, spec):
+    result = drive(Tickets, spec=spec)
+    assert (result.exit, result.inputs, result.failure_switches) == (14, ["Buy", "Buy"], 1)
+    assert (result.failure.expected, result.failure.actual) == ("2", "1")
+    assert [lane["kind"] for lane in result.data()["lanes"]].count("step") == 2
+    assert "after 2 calls and 1 switch" in str(result)
+    assert all("pause" in result.draw(form) for form in ("html", "svg", "mermaid"))
+
+
+@pytest.mark.parametrize("lock", [EARLY_LOCK, threading.RLock(), EARLY_CONDITION])
+def test_locks_from_before_the_run_are_scheduled(drive, lock):
+    result = drive(Tickets, {"guard": lambda self: lock})
+    assert (result.verdict, result.schedules, result.warnings) == ("accept", 60, [])
+    assert f"in 60 schedules with {result.switches} switches" in str(result)
+    assert result.switches and result.result_count == result.steps
+
+
+@pytest.mark.slow
+def test_results_alone_show_a_race(drive):
+    result = drive(Tickets, {"observe": Driver.observe})
+    assert result.failure.actual == ", ".join(["Buy → True"] * 4)
+    assert "Buy → false" in result.failure.expected
+
+
+def test_results_are_compared_without_threads(drive):
+    options = {"threads": None, "schedules": None, "steps": 30}
+    assert drive(Tickets, {"observe": Driver.observe}, **options).verdict == "accept"
+    result = drive(Tickets, {"observe": Driver.observe, "Buy": lambda self: True}, **options)
+    assert (len(result.inputs), result.failure.text) == (4, "the result differs")
+
+
+def test_lines_switch_only_in_named_modules(drive):
+    def buy(self):
+        self.sold += self.sold < 3
+        return True
+
+    members = {"Buy": buy, "observe": lambda self: {"sold": self.sold}}
+    result = drive(Tickets, {**members, "switch_in": [__name__]}, depth=1)
+    assert result.inputs == ["Buy", "Buy"]
+    assert "self.sold += self.sold < 3  (store)" in [
+        x.text.partition("  ")[2] for x in result.lanes
+    ]
+    with pytest.raises(DriverError, match="no calls could overlap"):
+        drive(Tickets, {"pause": lambda self: None})
+
+
+def test_a_client_of_the_user(drive):
+    class Store:
+        def get(self, key):
+            pass
+
+    members = {"pause": lambda self: Store().get("x"), "clients": [lambda: switch_at(Store, "get")]}
+    assert "get('x')" in str(drive(Tickets, members))
+    assert not hasattr(Store.get, "__wrapped__")
+
+
+def test_sleeping_takes_no_real_time(drive):
+    assert drive(Tickets, {"pause": lambda self: sleep(3600)}).inputs == ["Buy", "Buy"]
+
+
+@pytest.mark.slow
+def test_threads_of_the_code_are_scheduled_and_stopped(drive):
+    def buy(self):
+        return EARLY_POOL.submit(Tickets.Buy, self).result()
+
+    def buy_in_thread(self):
+        results = queue.Queue()
+        threading.Thread(target=lambda: results.put(Tickets.Buy(self))).start()
+        return results.get()
+
+    assert drive(Tickets, {"Buy": buy}, schedules=20).verdict == "accept"
+    assert "background 2" in str(drive(Tickets, {"Buy": buy_in_thread}))
+
+
+def test_an_exception_in_a_thread_of_the_code_fails(drive):
+    members = {"pause": lambda self: threading.Thread(target=lambda: 1 / 0).start()}
+    members["guard"] = lambda self: EARLY_LOCK
+    assert "ZeroDivisionError" in drive(Tickets, members).failure.text
+
+
+def test_a_deadlock_is_a_failure_and_frees_its_locks(drive):
+    other = threading.Lock()
+
+    def buy(self):
+        self.turn = not getattr(self, "turn", False)
+        first, second = (EARLY_LOCK, other) if self.turn else (other, EARLY_LOCK)
+        first.acquire()
+        with second:
+            result = Tickets.Buy(self)
+        first.release()
+        return result
+
+    result = drive(Tickets, {"Buy": buy})
+    assert "`Buy` stays waiting" in result.failure.text
+    assert result.failure.text.count("with second:") == 2
+
+
+def test_an_exception_fails_unless_it_is_an_abort(drive):
+    def buy(self):
+        sold = self.sold
+        self.pause()
+        if sold != self.sold:
+            raise RuntimeError("conflict") from BlockingIOError()
+        self.sold = min(sold + 1, 3)
+        return sold < 3
+
+    assert drive(Tickets, {"Buy": buy}).failure.text == "the code raises RuntimeError: conflict"
+    result = drive(Tickets, {"Buy": buy, "aborts": (BlockingIOError,)})
+    assert result.verdict == "accept" and result.aborted_calls
+
+    def abort_late(self):
+        Tickets.Buy(self)
+        raise BlockingIOError
+
+    assert drive(Tickets, {"Buy": abort_late, "aborts": (BlockingIOError,)}).verdict == "reject"
+
+
+class Pool(Driver):
+    spec_name = "pool"
+    callers = "Client"
+    blocking = ("Take",)
+    preconditions = ("Give",)
+
+    def setup(self):
+        self.holders = set()
+
+    def wait(self):
+        EARLY_CONDITION.wait_for(lambda: len(self.holders) < 2, timeout=30)
+
+    def wake(self):
+        EARLY_CONDITION.notify()
+
+    @action
+    def Take(self, c):
+        with EARLY_CONDITION:
+            EARLY_CONDITION.wait_for(lambda: c not in self.holders)
+            self.wait()
+            self.holders.add(c)
+
+    @action
+    def Give(self, c):
+        with EARLY_CONDITION:
+            self.holders.remove(c)
+            self.wake()
+
+    def observe(self):
+        return {"holders": self.holders}
+
+
+@pytest.mark.slow
+def test_calls_wait_exactly_where_the_spec_disables_them(drive):
+    right = drive(Pool, {"wake": lambda self: EARLY_CONDITION.notify_all()}, schedules=200)
+    assert right.verdict == "accept" and right.unfinished_calls["Take"]
+    lost = drive(Pool, {"wake": lambda self: None}, schedules=500)
+    assert "stays waiting" in lost.failure.text and len(lost.inputs) == 4
+    eager = drive(Pool, {"wait": lambda self: None}, schedules=500)
+    assert (eager.failure.actual, len(eager.inputs)) == ("it returns", 3)
+
+
+def test_a_guard_at_which_the_code_never_waits_is_a_precondition(drive):
+    members = {"wake": lambda self: EARLY_CONDITION.notify_all()}
+    result = drive(Pool, {**members, "callers": None, "preconditions": ()})
+    assert result.verdict == "accept"
+    assert "`Give` does not wait" in result.warnings[0]
+
+
+class Database(Driver):
+    spec_name = "tickets"
+    mode = "delete"
+    begin = "select 1"
+
+    def setup(self, file):
+        self.file = file
+        self.run(f"pragma journal_mode = {self.mode}; create table if not exists t(sold)")
+        self.run("delete from t; insert into t values (0)")
+
+    def run(self, script):
+        with closing(sqlite3.connect(self.file)) as db:
+            db.executescript(f"pragma synchronous = off; {script}")
+
+    @action
+    def Buy(self):
+        with closing(sqlite3.connect(self.file)) as db, db:
+            db.execute("pragma synchronous = off")
+            db.execute(self.begin)
+            [(sold,)] = db.cursor().execute("select sold from t")
+            db.executemany("update t set sold = ?", iter([(min(sold + 1, 3),)]))
+            return sold < 3
+
+    def observe(self):
+        with closing(sqlite3.connect(self.file)) as db:
+            return {"sold": db.execute("select sold from t").fetchone()[0]}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("mode", ["delete", "wal"])
+def test_sqlite_waits_and_fails_as_it_does_with_real_timeouts(drive, tmp_path, mode):
+    def run(**members):
+        fixtures = {"file": tmp_path / "db"}
+        return drive(Database, {"mode": mode, **members}, fixtures=fixtures, schedules=25)
+
+    lost = run()
+    assert lost.inputs == ["Buy", "Buy"] and "select sold from t" in str(lost)
+    assert "database is locked" in run(begin="begin").failure.text
+    assert run(begin="begin", aborts=(sqlite3.OperationalError,)).verdict == "accept"
+    assert run(begin="begin immediate").verdict == "accept"
+
+
+class AsyncTickets(Tickets):
+    async def Buy(self):
+        async with self.guard():
+            sold = self.sold
+            await asyncio.sleep(self.delay)
+            self.sold = min(sold + 1, 3)
+            return sold < 3
+
+
+@pytest.mark.parametrize("delay", [0, 0.1])
+def test_async_callers_get_the_same_judge(drive, delay):
+    def guard(self):
+        return vars(self).setdefault("lock", asyncio.Lock())
+
+    result = drive(AsyncTickets, {"delay": delay})
+    assert result.inputs == ["Buy", "Buy"] and "await asyncio.sleep" in result.lanes[2].text
+    assert drive(AsyncTickets, {"delay": delay, "guard": guard}).verdict == "accept"
+
+
+def test_an_async_call_that_never_ends_is_a_failure(drive):
+    async def buy(self):
+        await asyncio.Event().wait()
+
+    assert "stays waiting" in drive(AsyncTickets, {"Buy": buy}).failure.text
+
+
+def test_a_failure_is_saved_and_replayed_first(drive, tmp_path):
+    first = drive(Tickets, saved=tmp_path)
+    (entry,) = json.loads(first.saved_in.read_text())
+    assert entry["steps"] == ["Buy", "Buy"] and len(entry["schedule"]["threads"]) == 2
+    second = drive(Tickets, saved=tmp_path, seed=7)
+    assert (second.found_by, second.schedules, second.lanes) == ("saved", 1, first.lanes)
+    sequential = drive(Tickets, saved=tmp_path, threads=None, schedules=None, steps=10)
+    assert (sequential.verdict, sequential.warnings) == ("accept", [])
+
+
+def test_equal_seeds_give_equal_runs(drive):
+    members = {"guard": lambda self: EARLY_LOCK}
+    assert len({drive(Tickets, members, schedules=30).switches for _ in range(2)}) == 1
+
+
+def test_an_endless_loop_is_reported_with_its_stack(drive):
+    def spin(self):
+        while True:
+            pass
+
+    result = drive(Tickets, {"pause": spin, "guard": lambda self: EARLY_LOCK}, step_timeout=0.2)
+    assert "the code hangs" in result.failure.text and "in spin" in result.failure.text
+
+
+def test_ctrl_c_stops_all_threads(drive):
+    if threading.current_thread() is not threading.main_thread():
+        pytest.skip("only the main thread gets signals")
+
+    def interrupt(self):
+        os.kill(os.getpid(), signal.SIGINT)
+        while True:
+            switch("spin")
+
+    with pytest.raises(KeyboardInterrupt):
+        drive(Tickets, {"pause": interrupt, "guard": lambda self: EARLY_LOCK})
+
+
+@pytest.mark.parametrize(
+    ("members", "options", "text"),
+    [
+        ({"Buy": lambda self, result: None}, {}, r"write `def Buy\(self\)`"),
+        ({"switch_in": "shop"}, {}, "must be a list"),
+        ({"blocking": ["Bye"]}, {}, "no such step"),
+        ({"callers": "Client"}, {}, "no such sort"),
+        ({"pause": lambda self: self.advance(1)}, {}, "event loop"),
+        ({}, {"threads": 1}, "--threads"),
+        ({}, {"threads": None}, "needs `threads`"),
+        ({}, {"replay": ["Buy(true)"]}, "cannot be combined"),
+    ],
+)
+def test_mistakes_are_refused(drive, members, options, text):
+    with pytest.raises(spectrace.UsageError, match=text):
+        drive(Tickets, members, **options)
