@@ -50,6 +50,7 @@ nav:
       - Check an implementation:
           - how-to/drive.md
           - how-to/drive-async.md
+          - how-to/drive-threads.md
           - how-to/validate.md
           - how-to/watch.md
           - how-to/extract.md
