@@ -18,6 +18,7 @@ pytestmark = pytest.mark.slow
 MODELS = 10  # in a chunk
 ATOMS = (("7", "-12", "123456"), ('"idle"', '"a, b"', '"<<]"'), ("m1", "m2"), ("TRUE", "FALSE"))
 CONFIG = "INIT Init NEXT Next CONSTANTS m1 = m1 m2 = m2"
+SPACES = (" ", " \t")
 FIELDS = ("term", "entries", "destination", "index")
 # What depends on the machine or on the release of TLC.
 SKIPPED_CODES = (2262, 2187, 2200, 2212, 2268, 2269, 2401)
@@ -58,7 +59,7 @@ def draw_model(random: Random) -> tuple[str, str, list[str]]:
         step += f" /\\ data' = {draw_value(random, 3, shape)}"
         if random.random() < 0.2:
             step += f"\n    \\/ n = {random.randint(1, 4)} /\\ n' = 0 /\\ UNCHANGED data"
-        lines.append(f"Move{number}(k) ==\n    \\/ {step}")
+        lines.append(f"Move{number}(k) ==\n    \\/{random.choice(SPACES)}{step}")
         forms = ["Move{}(2)", "(\\E k \\in {{1, 2}} : Move{}(k))", "(\\E k \\in {{n}} : Move{}(k))"]
         calls.append(random.choice(forms).format(number))
     lines.append("Next == " + " \\/ ".join(calls))

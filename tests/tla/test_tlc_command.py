@@ -134,7 +134,8 @@ def test_a_failed_audit_stays_loud(monkeypatch: pytest.MonkeyPatch) -> None:
     ("body", "status", "text"),
     [
         ("ASSUME 1 > 2", 10, "Assumption line 3, col 8 to line 3, col 12 of module Test is false."),
-        ("ASSUME 1 > <<>>[1]", 10, "Evaluating assumption line 3, col 8 to line 3, col 18 of"),
+        ("E == <<>>[1]\nASSUME 1 > E", 10, "Evaluating assumption line 4, col 8 to line 4, col 12"),
+        ("ASSUME\t1 > 2", 10, "Assumption line 3, col 9 to line 3, col 13 of"),
         ("ASSUME absent", 150, "absent"),
         ("CONSTANT N", 151, "The constant parameter N is not assigned a value"),
         ('ASSUME Print("sum", 1 + 2) = 3', 0, '\n"sum"  3\n'),

@@ -225,6 +225,9 @@ class UndefinedAssumption(AssumptionFails):
     exit = Exit.FAULT
     kind = "evaluation"
 
+    assumption: tuple[Source, Span]
+    """Where it is written. `span` is where the evaluation has failed."""
+
 
 class UnsupportedError(Error):
     """An instance that an engine cannot represent, or cannot encode within the time limit."""

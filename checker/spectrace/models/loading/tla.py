@@ -96,6 +96,7 @@ def check_periodic(evaluator: Evaluator) -> None:
 def _describe_undefined(name: str, formula: Formula, error: EvaluationError) -> BindError:
     reject_unsupported(error)
     failure = UndefinedAssumption(f"{name} cannot be evaluated: {error.text}", hint=error.hint)
+    failure.assumption = formula.location.source, formula.location.span
     return _locate(failure, [*error.locations, formula.location][0])
 
 

@@ -21,7 +21,7 @@ from spectrace.tla.semantics.model import Action, Model
 from spectrace.tla.semantics.terms import Kind, Location, conjuncts, make
 from spectrace.tools.tlc.messages import Code, Message, format_now
 from spectrace.tools.tlc.session import Session
-from spectrace.tools.tlc.traces import format_location, name_module
+from spectrace.tools.tlc.traces import convert_span, format_location, name_module
 
 MAX_REPEATED_STATES = 2_000_000  # a larger search keeps its counts of the whole last level
 
@@ -109,8 +109,8 @@ def _format_action(action: Action) -> str:
     heading = _format_heading(action.name, action.location, head)
     if body is None or head is None or body.span == action.location.span:
         return heading
-    span = action.location.span
-    return f"{heading[:-1]} ({span.line} {span.column} {span.end_line} {span.end_column - 1})>"
+    numbers = convert_span(action.location.source, action.location.span)
+    return f"{heading[:-1]} ({' '.join(map(str, numbers))})>"
 
 
 def _format_heading(name: str, formula: Location, head: Location | None) -> str:

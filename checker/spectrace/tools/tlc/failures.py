@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator
 from enum import IntEnum
 from typing import NamedTuple
 
@@ -19,10 +19,17 @@ from spectrace.report.failures import failure_from
 from spectrace.tla.language import errors
 from spectrace.tla.replay import Behaviour, Failure
 from spectrace.tla.semantics.errors import AssertionFailed, EvaluationError, IncompleteState
+from spectrace.tla.semantics.evaluator import Step
 from spectrace.tla.semantics.model import Formula, Model
 from spectrace.tools.tlc.layout import wrap_values
 from spectrace.tools.tlc.messages import Code, Message, Severity
-from spectrace.tools.tlc.traces import TracePrinter, format_location, format_span, name_module
+from spectrace.tools.tlc.traces import (
+    TracePrinter,
+    convert_span,
+    format_location,
+    format_span,
+    name_module,
+)
 
 UNEXPECTED = """\
 TLC threw an unexpected exception.
@@ -208,9 +215,8 @@ def _join_hint(text: str, hint: str | None) -> str:
 def _list_positions(error: EvaluationError) -> Message:
     lines = []
     for number, location in enumerate(reversed(error.locations)):
-        span = location.span
-        end = f"line {span.end_line}, column {max(1, span.end_column - 1)}"
-        place = f"Line {span.line}, column {span.column} to {end}"
+        numbers = convert_span(location.source, location.span)
+        place = "Line {}, column {} to line {}, column {}".format(*numbers)
         lines.append(f"{number}. {place} in {name_module(location.source)}\n")
     return make_error(Code.NESTED_EXPRESSION, f"{NESTED}{''.join(lines)}\n")
 
@@ -230,8 +236,8 @@ def _describe_incomplete(
     noun = "variable is" if len(missing) == 1 else "variables are"
     text = f"Successor state is not completely specified by {subject}. "
     text += f"The following {noun} not defined: {', '.join(sorted(missing))}.\n"
-    place = "".join(f" {format_location(location)}" for location in error.locations[:1])
-    last = Message(Code.STATE, f"{behaviour.level + 1}: <{name}{place}>\n{state}", Severity.STATE)
+    label = printer.label_step(Step(error.state, name, term=error.action))
+    last = Message(Code.STATE, f"{behaviour.level + 1}: {label}\n{state}", Severity.STATE)
     message = make_error(Code.INCOMPLETE_SUCCESSOR, text)
     return Outcome(Status.EVALUATION, [message, *_show_behaviour(behaviour, printer), last])
 
@@ -265,7 +271,7 @@ def describe_configuration(diagnostic: Diagnostic) -> Outcome:
     return Outcome(status, [make_error(Code.GENERAL, text)])
 
 
-def describe_exception(error: Exception, assumptions: Iterable[Formula] = ()) -> Outcome:
+def describe_exception(error: Exception) -> Outcome:
     failure = failure_from(error)
     text = _join_hint(failure.message, failure.hint)
     if isinstance(error, AuditError) or failure.exit == Exit.BUG:
@@ -274,10 +280,8 @@ def describe_exception(error: Exception, assumptions: Iterable[Formula] = ()) ->
         return Outcome(Status.ERROR, [make_error(Code.GENERAL, text)])
     place = format_span(error.source, error.span)
     if isinstance(error, UndefinedAssumption):
-        for location in (assumption.location for assumption in assumptions):
-            lines = range(location.span.line, location.span.end_line + 1)
-            if location.source == error.source and error.span.line in lines:
-                place = format_location(location)
+        text += f"\n{place}"
+        place = format_span(*error.assumption)
         message = make_error(
             Code.ASSUMPTION_ERROR, f"Evaluating assumption {place} failed.\n{text}"
         )

@@ -27,7 +27,7 @@ from spectrace.tla.semantics.model import Formula
 from spectrace.tools.tlc.coverage import Coverage
 from spectrace.tools.tlc.dump import create_dump, write_dump
 from spectrace.tools.tlc.failures import Status, is_initial
-from spectrace.tools.tlc.messages import Code, format_now
+from spectrace.tools.tlc.messages import Code, format_duration, format_now
 from spectrace.tools.tlc.session import Session
 
 # Whole states are compared, so the probability is exact.
@@ -223,7 +223,9 @@ class Search:
             writer.write_warning(caveat)
         status = self._write_findings(result, failure)
         if has_temporal:
-            text = f"Finished checking temporal properties in 00s at {format_now()}"
+            seconds = max(0, time.monotonic() - self._started - sum(result.seconds.values()))
+            duration = format_duration(seconds)  # all but compiling and searching
+            text = f"Finished checking temporal properties in {duration} at {format_now()}"
             writer.write(Code.TEMPORAL_CHECKED, text)
         if result.verdict is Verdict.HOLDS and self._has_continued:
             writer.write(Code.GENERAL, CONTINUED)

@@ -110,7 +110,7 @@ class Session(TlaLoader):
         algorithms = (each for each in model.algorithms if each.translation == "stale")
         stale = tuple(f"{algorithm.location.place}: " for algorithm in algorithms)
         for warning in model.warnings:
-            text = warning.replace(CHOICES, "`spectrace tlc --translate` translates it")
+            text = warning.replace(CHOICES, f"{CHOICES}, or use `spectrace tlc --translate`")
             self.writer.write_warning(text, is_urgent=warning.startswith(stale))
 
     def describe_exception(self, error: Exception) -> Outcome:
@@ -121,8 +121,7 @@ class Session(TlaLoader):
                 Code.PARSING_FAILED, "Parsing or semantic analysis failed."
             )
             return Outcome(Status.MODULE, [message])
-        assumptions = self.opened.model.assumptions if self.opened else ()
-        outcome = failures.describe_exception(error, assumptions)
+        outcome = failures.describe_exception(error)
         module = self.options.module
         has_config = os.path.exists(self.options.config or module.with_suffix(".cfg"))
         if isinstance(error, UsageError) and has_config and not os.path.isfile(module):

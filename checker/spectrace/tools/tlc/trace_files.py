@@ -25,7 +25,7 @@ from spectrace.tla.semantics.printing import describe, show
 from spectrace.tla.semantics.terms import Location
 from spectrace.tla.semantics.values import Boolean, Function, ModelValue, Value, is_record
 from spectrace.tools.tlc.messages import MessageWriter
-from spectrace.tools.tlc.traces import TracePrinter, name_module
+from spectrace.tools.tlc.traces import TracePrinter, convert_span, name_module
 
 # The first byte of each kind of value in TLC's binary format
 BOOLEAN, NUMBER, STRING, RECORD, SET, TUPLE, FUNCTION, MODEL_VALUE = 0, 1, 3, 4, 5, 7, 9, 21
@@ -135,10 +135,7 @@ def _format_module(module: str, name: str, value: str) -> str:
 
 
 def _describe_location(location: Location | None) -> Function:
-    numbers: Sequence[int] = (0, 0, 0, 0)
-    if location:
-        span = location.span
-        numbers = span.line, span.column, span.end_line, span.end_column - 1
+    numbers = convert_span(location.source, location.span) if location else (0, 0, 0, 0)
     fields = zip(("beginLine", "beginColumn", "endLine", "endColumn"), numbers, strict=True)
     return Function(
         fields, module=name_module(location.source) if location else "--TLA+ BUILTINS--"

@@ -25,10 +25,16 @@ def name_module(source: Source) -> str:
     return PurePath(source.name).stem.strip("<>")
 
 
+def convert_span(source: Source, span: Span) -> tuple[int, int, int, int]:
+    """The line and column of the first and of the last character. TLC expands tabs."""
+    before = source.line(span.line)[: span.column - 1]
+    through = source.line(span.end_line)[: span.end_column - 1]
+    return span.line, len(before.expandtabs()) + 1, span.end_line, max(1, len(through.expandtabs()))
+
+
 def format_span(source: Source, span: Span) -> str:
-    """TLC's last column is that of the last character."""
-    end = f"line {span.end_line}, col {max(1, span.end_column - 1)}"
-    return f"line {span.line}, col {span.column} to {end} of module {name_module(source)}"
+    place = "line {}, col {} to line {}, col {}".format(*convert_span(source, span))
+    return f"{place} of module {name_module(source)}"
 
 
 def format_location(location: Location) -> str:
