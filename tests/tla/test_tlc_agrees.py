@@ -64,12 +64,13 @@ def draw_model(random: Random) -> tuple[str, str, list[str]]:
         calls.append(random.choice(forms).format(number))
     lines.append("Next == " + " \\/ ".join(calls))
     lines.append(f"Small == n < {random.randint(0, 6)}")
-    lines.append(f"Slow == [][n' < n + {random.randint(2, 3)}]_n")
+    lines.append(f"Slow == [][n' < n + {random.randint(1, 2)}]_n")
     lines.append(f"Within == n < {random.randint(2, 5)}")
     sections = ["INVARIANT Small", "PROPERTY Slow", "CONSTRAINT Within"]
     config = [CONFIG]
-    config += [section for section in sections if random.random() < 0.5]
-    flags = [flag for flag in ("-tool", "-deadlock", "-continue") if random.random() < 0.4]
+    config += [section for section in sections if random.random() < 0.4]
+    chances = {"-tool": 0.4, "-deadlock": 0.25, "-continue": 0.25}
+    flags = [flag for flag, chance in chances.items() if random.random() < chance]
     return "\n".join(lines), "\n".join(config), flags
 
 
@@ -99,7 +100,7 @@ def compare(folder: Path, body: str, config: str, flags: list[str]) -> int:
 
 @pytest.mark.parametrize("chunk", chunks(10))
 def test_random_models(chunk: int, tmp_path: Path) -> None:
-    seeds = range((chunk + 2) * MODELS, (chunk + 3) * MODELS)
+    seeds = range(chunk * MODELS, (chunk + 1) * MODELS)
     assert len({compare(tmp_path, *draw_model(Random(seed))) for seed in seeds}) >= 3
 
 

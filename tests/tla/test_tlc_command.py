@@ -8,6 +8,7 @@ import signal
 import subprocess
 from pathlib import Path
 from typing import Any
+from zipfile import ZipFile
 
 import pytest
 from called import command, environment
@@ -163,9 +164,13 @@ def test_libraries_and_files() -> None:
     for name in ("Library", "Classes"):
         Path(name).mkdir()
         Path(name, f"{name}.tla").write_text(f"---- MODULE {name} ----\nIn{name} == 1\n====")
+    with ZipFile("modules.jar", "w") as jar:
+        jar.writestr("Packed.tla", "---- MODULE Packed ----\nEXTENDS Classes\n====")
     body = 'ASSUME JsonSerialize("out.json", <<InLibrary, InClasses>>) /\\ PrintT("aside")'
-    Path("Test.tla").write_text(module_text(body, "Json, TLC, Library, Classes"))
-    result = run("", "-DTLA-Library=none:Library -cp tla2tools.jar:Classes tlc2.TLC -userFile log")
+    Path("Test.tla").write_text(module_text(body, "Json, TLC, Library, Packed"))
+    result = run(
+        "", "-DTLA-Library=none:Library -cp no.jar:modules.jar:Classes tlc2.TLC -userFile log"
+    )
     assert result.exit == 0 and "aside" not in str(result)
     assert Path("log").read_text() == '"aside"\n'
     assert Path("out.json").read_text().replace(" ", "").strip() == "[1,1]"

@@ -91,7 +91,7 @@ def tlc(
     try:
         settings = parse_arguments(words)
         writer = MessageWriter(emit, settings.tool, settings.warnings, settings.suppressed)
-        with _open_user_file(settings.user_file) as print_line:
+        with _open_user_file(settings.user_file) as print_line, _open_class_path(settings):
             _run(run, settings, writer, print_line or emit)
     except UsageError as error:
         text = "\n".join(filter(None, [error.text, error.hint, USAGE]))
@@ -115,6 +115,22 @@ def _open_user_file(path: Path | None) -> Iterator[Callable[[str], None] | None]
         raise UsageError(f"-userFile {path}: {describe_error(error)}") from None
     with file:
         yield partial(print, file=file)
+
+
+@contextmanager
+def _open_class_path(settings: Settings) -> Iterator[None]:
+    """Adds its modules to the library, for the time of the block."""
+    if not settings.class_path:
+        yield
+        return
+    from tempfile import TemporaryDirectory
+
+    from spectrace.tools.tlc.class_path import list_module_folders
+
+    with TemporaryDirectory(prefix="spectrace") as unpacked:
+        folders = map(Path, list_module_folders(settings.class_path, Path(unpacked)))
+        settings.library += filter(Path.is_dir, folders)
+        yield
 
 
 def _run(

@@ -38,8 +38,8 @@ class Settings:
     module: Path = Path()
     config: Path | None = None
     library: list[Path] = field(default_factory=list)
-    class_path: list[Path] = field(default_factory=list)
-    """Its folders. They are searched for modules after the library."""
+    class_path: str = ""
+    """Its folders and jars are searched for modules after the library."""
     invariants: list[str] = field(default_factory=list)
     postconditions: list[str] = field(default_factory=list)
     """Each is `Module!Operator`."""
@@ -200,7 +200,7 @@ def _read_codes(settings: Settings, words: Words) -> None:
 
 
 def _read_folders(words: Words) -> list[Path]:
-    """As for Java, an entry need not exist. The modules of TLC's own jars are built in."""
+    """As in TLC, an entry need not exist."""
     return [Path(entry) for entry in words.take().split(os.pathsep) if os.path.isdir(entry)]
 
 
@@ -286,8 +286,8 @@ FLAGS = {
     "-view": refused("an ALIAS in the configuration changes what a trace shows"),
     "-messagesAsErrors": refused("spectrace does not give all of TLC's warnings"),
     # Options of the JVM. A `*` stands for any text; the first row that matches counts.
-    "-cp": stores("class_path", _read_folders),
-    "-classpath": stores("class_path", _read_folders),
+    "-cp": stores("class_path", Words.take),
+    "-classpath": stores("class_path", Words.take),
     "-Xmx*": stores("max_memory", _read_memory),
     "-X*": TUNING,
     "-jar": ignored(Words.take_path),

@@ -9,9 +9,8 @@ import re
 import shlex
 import signal
 import sys
-import zipfile
 import zlib
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -22,8 +21,8 @@ from spectrace.base.exits import describe_error
 from spectrace.base.spec_files import load_bytes, write
 from spectrace.base.version import __version__
 from spectrace.report.output import write_stdout
-from spectrace.tla.semantics.builtins import MODULES
 from spectrace.tools.tlc.api import tlc
+from spectrace.tools.tlc.class_path import list_module_folders, read_manifest
 
 TLC = "tlc2.TLC"
 SANY = "tla2sany.SANY"
@@ -43,7 +42,6 @@ OPTIONS_WITH_VALUE = re.compile(
     r"-p|--((upgrade-)?module-path|add-(modules|opens|exports|reads)|(limit-modules|patch-module)"
     r"|enable-native-access|source)"
 )
-UNREADABLE_JAR = (OSError, KeyError, RuntimeError, zipfile.BadZipFile, zlib.error)
 
 
 def make_java_home(arguments: Sequence[str]) -> int:
@@ -109,7 +107,7 @@ def run_as_java(words: Sequence[str], echo: Callable[[str], None]) -> int:
     library = settings.pop(LIBRARY[:-1], "").partition("=")[2].split(os.pathsep)
     heap = [word for word in command.options if word.startswith("-Xmx")][-1:]
     with TemporaryDirectory(prefix="spectrace") as unpacked:
-        library += _list_module_folders(command.class_path, Path(unpacked))
+        library += list_module_folders(command.class_path, Path(unpacked))
         folders = LIBRARY + os.pathsep.join(filter(os.path.isdir, library))
         if command.main == SANY:
             return tlc([folders, *command.arguments], parse=True, echo=echo).exit
@@ -132,7 +130,7 @@ def _read_command(words: Sequence[str]) -> _Command:
         elif word == "-jar" and pending:
             jar = command.class_path = pending.pop(0)
             default = TLC if Path(jar).name.startswith("tla2tools") else jar
-            command.main = _read_manifest(Path(jar), "Main-Class") or default
+            command.main = read_manifest(Path(jar), "Main-Class") or default
         elif OPTIONS_WITH_VALUE.fullmatch(word):
             del pending[:1]
         elif word.startswith("-"):
@@ -153,36 +151,6 @@ def _split(options: str, origin: str) -> list[str]:
         return shlex.split(options, comments=True)
     except ValueError as error:
         raise UsageError(f"cannot read the options in {origin}: {str(error).lower()}") from None
-
-
-def _read_manifest(jar: Path, key: str) -> str:
-    with contextlib.suppress(*UNREADABLE_JAR), zipfile.ZipFile(jar) as archive:
-        manifest = archive.read("META-INF/MANIFEST.MF").decode(errors="replace")
-        unfolded = re.sub(r"\r?\n ", "", manifest)
-        if match := re.search(rf"^{key}:(.*)", unfolded, re.MULTILINE):
-            return match[1].strip()
-    return ""
-
-
-def _list_module_folders(class_path: str, unpacked: Path) -> Iterator[str]:
-    """A folder for each entry of the class path. The modules of jars are put below `unpacked`."""
-    entries: list[Path] = []
-    for entry in map(Path, class_path.split(os.pathsep)):
-        for path in sorted(entry.parent.glob("*.jar")) if entry.name == "*" else [entry]:
-            named = _read_manifest(path, "Class-Path").split()
-            entries += [path, *(path.parent / name for name in named)]
-    for index, entry in enumerate(entries):
-        if os.path.isdir(entry):
-            yield str(entry)
-            continue
-        # As in Java, an entry that cannot be read is skipped.
-        with contextlib.suppress(*UNREADABLE_JAR), zipfile.ZipFile(entry) as archive:
-            for name in archive.namelist():
-                # Classes are unpacked so that the loader warns that they override nothing.
-                match = re.fullmatch(r"(\w+)\.(tla|class)", name)
-                if match and match[1] not in MODULES:
-                    archive.extract(name, unpacked / str(index))
-        yield str(unpacked / str(index))
 
 
 def _hand_over(words: Sequence[str], command: _Command) -> NoReturn:

@@ -61,7 +61,7 @@ class Session(TlaLoader):
         """The output of the spec that waits for the message on the initial states."""
         self._print_line = print_line
         self._next_progress = time.monotonic() + FIRST_PROGRESS_SECONDS
-        folders = [Path(), *settings.library, *settings.class_path]
+        folders = [Path(), *settings.library]
         paths = (folder / settings.module for folder in folders)
         module = next(filter(os.path.isfile, paths), settings.module)
         options = find_tla_options(module, config=settings.config, library=folders)
