@@ -77,14 +77,15 @@ def read_graph(path="graph.dot"):
 
 
 @pytest.mark.mostly_slow(every=6)
-@pytest.mark.parametrize("seed", range(2, 8))
+@pytest.mark.parametrize("seed", range(1, 7))
 def test_machine_code_and_the_reference_give_the_same_graph_and_counts(seed):
     configure_at_random(seed)
     results = []
     for compiled in (False, True):
         output = run("-coverage 1 -dump dot,actionlabels graph", compiled)
         assert (output.result.engine == "native") == compiled
-        results.append((read_graph(), COUNTS.findall(str(output))))
+        run("-dump states", compiled)
+        results.append((read_graph(), COUNTS.findall(str(output)), Path("states.dump").read_text()))
     assert results[0] == results[1] and len(results[0][1]) == 5
 
 

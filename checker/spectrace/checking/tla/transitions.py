@@ -91,6 +91,11 @@ class Repetition:
                 break
         return transitions
 
+    def list_states(self) -> Iterator[Node]:
+        """Runs the repetition for its states, in the order of their numbers."""
+        for *_, transitions in self.run():
+            yield from (new for _, new, _ in transitions if new is not None)
+
     def count_actions(self) -> ActionCounts:
         """Runs the repetition for its counts."""
         distinct = [0] * len(self.model.actions)
@@ -184,11 +189,24 @@ class NativeRepetition(Repetition):
 
         super().__init__(report)
         self._machine = LabelledMachine(self.evaluator)
+        self._is_whole = report.result.stopped_by is None
         self._last_key = None
         if self._last_source is not None:
             assert report.failure and report.failure.behaviour
             level = report.failure.behaviour.level - (self._last_target is not None)
             self._last_key = self._encode(self._last_source, level)[0]
+
+    def list_states(self) -> Iterator[Node]:
+        """Without a step at which to end, the native search can store them."""
+        with self.evaluator.session():
+            if self._is_whole:
+                yield from self._machine.list_reachable(self._max_states)
+            else:
+                yield from super().list_states()
+
+    def count_actions(self) -> ActionCounts:
+        self._machine.is_counting = True
+        return super().count_actions()
 
     def _list_initial(self) -> Sequence[Successor]:
         has_failed = self._last_source is None and self._last_target is not None

@@ -73,10 +73,8 @@ def _number_states(report: TlaReport) -> dict[Hashable, int]:
 
 def _list_states(repetition: Repetition, printer: TracePrinter) -> Iterator[str]:
     text = _StateText(repetition, printer, str)
-    for _, _, _, transitions in repetition.run():
-        for number, new, _ in transitions:
-            if new is not None:
-                yield f"State {number}:\n{text.format_node(new)}\n\n"
+    for number, node in enumerate(repetition.list_states(), 1):
+        yield f"State {number}:\n{text.format_node(node)}\n\n"
 
 
 def _escape(text: str) -> str:

@@ -6,16 +6,22 @@ label, and which the view leaves out.
 
 from __future__ import annotations
 
+import ctypes
+import struct
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
+from operator import itemgetter
 
 import numpy as np
 
+from spectrace.base.deadline import raise_if_stopped
 from spectrace.base.limits import Limits
 from spectrace.engines.native.kernels.heap import heap_fields as h
 from spectrace.engines.native.searching.memory import address_of
 from spectrace.engines.native.searching.search import memory_budget
 from spectrace.engines.native.tla.heap import STEPS
 from spectrace.engines.native.tla.machine import Machine, Tuning
+from spectrace.engines.native.tla.search import TlaMemorySearch
 from spectrace.tla.semantics.errors import EvaluationError
 from spectrace.tla.semantics.evaluator import Evaluator
 from spectrace.tla.semantics.model import Action, Formula, Model
@@ -78,19 +84,25 @@ class LabelledMachine:
         self._context.words[h.UNCHECKED] = 1
         self._row_bytes = 8 * machine.words
         self._key_bytes = 8 * machine.layout.compared
-        *self._places, label = (2 * machine.key_words + place for place in machine.layout.places)
+        *places, label = (2 * machine.key_words + place for place in machine.layout.places)
         self._label = slice(4 * label, 4 * label + 4)
-        self._source = np.zeros(self._row_bytes, np.uint8)
-        self._source_address = address_of(self._source)
+        self._unpack = struct.Struct(f"{2 * machine.words}I").unpack
+        self._select = itemgetter(*places, label)
+        # It is called for each state, and STEPS converts arguments slowly.
+        self._list_steps = ctypes.PYFUNCTYPE(*[ctypes.c_int64] * 5)(STEPS.address("list_steps"))
+        self._source = np.zeros(self._row_bytes, np.uint8).data
+        self._source_address = address_of(np.asarray(self._source))
         self._make_room(FIRST_ROOM)
         self._expanded = 0
+        self.is_counting = False
         self.generated = np.zeros(len(model.actions), np.int64)
-        """The steps of each action so far, with duplicates and those that a constraint cuts."""
+        """The steps of each action while `is_counting`, with duplicates and those that are cut."""
 
     def _make_room(self, rows: int) -> None:
         self._room = rows
-        self._out = np.zeros(rows * self._row_bytes, np.uint8)
-        self._out_address = address_of(self._out)
+        out = np.zeros(rows * self._row_bytes, np.uint8)
+        self._out = out.data
+        self._out_address = address_of(out)
 
     def list_initial(self) -> list[tuple[bytes, bytes, bytes]] | None:
         """As `expand` does."""
@@ -101,25 +113,43 @@ class LabelledMachine:
         self._expanded += 1
         if not self._expanded % OPTIMISING_INTERVAL:
             self._machine.optimise()
-        self._source.data[:] = row
+        self._source[:] = row
         successors = self._list(self._source_address)
-        if successors is not None:
+        if self.is_counting and successors is not None:
             self.generated += self._context.fired
         return successors
 
     def _list(self, source: int) -> list[tuple[bytes, bytes, bytes]] | None:
-        context = self._context.address
-        while (
-            rows := STEPS.list_steps(context, source, self._out_address, self._room)
-        ) > self._room:
+        rows = self._list_steps(self._context.address, source, self._out_address, self._room)
+        if rows > self._room:
             self._make_room(4 * rows)
+            return self._list(source)
         self._machine.raise_error()
         if rows < 0:
             return None
         size = self._row_bytes
-        data = self._out.data[: rows * size].tobytes()
-        found = [data[start : start + size] for start in range(0, len(data), size)]
-        return [(row[: self._key_bytes], row, row[self._label]) for row in found]
+        key = self._key_bytes
+        label = self._label
+        data = self._out[: rows * size].tobytes()
+        return [
+            ((row := data[start : start + size])[:key], row, row[label])
+            for start in range(0, len(data), size)
+        ]
+
+    def list_reachable(self, max_states: int) -> Iterator[bytes]:
+        """The rows that a whole search with one thread stores, in its order."""
+        machine = self._machine
+        kernel = machine.make_kernel(check_deadlock=False)
+        limits = Limits(max_states=max_states + 1)
+        search = TlaMemorySearch(machine, kernel, limits, 1, lambda _: machine.optimise())
+        try:
+            outcome = search.run()
+            machine.raise_error()
+            raise_if_stopped(outcome.stopped_by)
+            for rows in search.states():
+                yield from map(bytes, rows[:max_states])
+        finally:
+            search.close()
 
     def count_last(self) -> int:
         """How many states TLC generates for the last list."""
@@ -132,7 +162,7 @@ class LabelledMachine:
             raise EvaluationError("the VIEW has no value")
         return row.tobytes()[: self._key_bytes], row.tobytes()
 
-    def read_ids(self, row: bytes) -> list[int]:
+    def read_ids(self, row: bytes) -> Sequence[int]:
         """The id of each variable's value."""
-        ids = memoryview(row).cast("I")
-        return [ids[place] for place in self._places]
+        ids: Sequence[int] = self._select(self._unpack(row))
+        return ids[:-1]
