@@ -66,6 +66,7 @@ def _list_messages(model: Model, counts: ActionCounts, candidates: int) -> Itera
     assert model.init
     yield Message(Code.COVERAGE_START, f"The coverage statistics at {format_now()}")
     location = model.init.location or model.actions[0].location
+    location = (location, *location.parts)[-1]  # TLC credits the last of several predicates
     head = _find_head(location.definition, location)
     heading = _format_heading(location.definition, location, head)
     total = max(candidates, counts.initial)
