@@ -107,7 +107,8 @@ def is_proved(instance: Instance, correct: Instance) -> bool:
     for target in encoded.plan.maybe_implied:
         if encoded.ask(encoded.plan.implied(target, implied), SHORT).status == "proved":
             implied |= {target}
-    switched = {name for name, value in encoded.params.items() if value != correct.sizes[name]}
+    params = encoded.theory.params
+    switched = {name for name, value in params.items() if value != correct.sizes[name]}
 
     def is_unchanged(query: Query) -> bool:
         if query.action is None:
