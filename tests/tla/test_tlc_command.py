@@ -16,6 +16,7 @@ from tla_text import module_text
 
 import spectrace
 from spectrace.base.errors import Disagreement
+from spectrace.checking.tla import early_liveness
 from spectrace.cli import run as run_command
 from spectrace.tools.tlc import search
 from spectrace.tools.tlc.api import TlcResult
@@ -41,7 +42,11 @@ Exits == Next /\ TLCSet("exit", n = 1)
 Endless == n' = n + 1 /\ UNCHANGED seen
 Shown == [twice |-> 2 * n]
 Prints == PrintT(<<"last", Len(ToTrace(CounterExample)), TLCGet("-Dname")>>)
-Deep == TLCGet("stats").diameter > 100"""
+Deep == TLCGet("stats").diameter > 100
+Both == []Small /\ Settles
+Returns == []<>(n = 0)
+Undefined == []<>(<<>>[n])
+Refused == \EE m : [](m = n)"""
 BEHAVIOUR = "INIT Init NEXT Next "
 
 
@@ -113,6 +118,11 @@ def test_continue(listed: int, count: int, monkeypatch: pytest.MonkeyPatch) -> N
     assert text.count('<<"last", 0') == 1
     assert "8 distinct states found, 0 states left" in text
     assert SUCCESS not in text
+
+
+def test_continue_checks_the_liveness_of_a_violated_property() -> None:
+    result = run("SPECIFICATION Fair PROPERTY Both", "-continue")
+    assert result.exit == 13 and "Temporal property Both was violated" in str(result)
 
 
 def test_a_spec_that_exits_has_no_verdict() -> None:
@@ -224,6 +234,26 @@ def test_simulation() -> None:
     assert result.exit == 12 and "State 1: <Init line 4, col 9 to" in str(result)
     result = run("INIT Init NEXT Exits POSTCONDITION Deep", "-simulate")
     assert result.exit == 10 and "cut short" in str(result)
+
+
+@pytest.mark.slow
+def test_a_simulation_checks_the_liveness_of_all_walks(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(early_liveness.TimeShare, "available", 0.0)
+    monkeypatch.setattr(early_liveness, "BATCH_STATES", 1)
+    monkeypatch.setattr(early_liveness, "LEAST_SECONDS", 0.0)
+    monkeypatch.setattr(early_liveness, "shorten_end", lambda end, _: end)
+    result = run("SPECIFICATION Fair PROPERTY Returns", "-simulate num=7 -depth 9 -continue")
+    assert result.exit == 0 and "Returns: no lasso in 7 walks" in str(result)
+    assert "despite -continue" in str(result)
+    result = run("SPECIFICATION Fair PROPERTY Undefined", "-simulate num=1")
+    assert (result.exit, result.verdict) == (255, "spec_fault")
+    assert run("SPECIFICATION Fair PROPERTY Refused", "-simulate num=1").exit == 151
+
+
+@pytest.mark.slow
+def test_a_simulation_of_no_walks_ends() -> None:
+    assert run(BEHAVIOUR + "INVARIANT Small", "-simulate num=0").exit == 12
+    assert not spectrace.simulate("Test.tla", traces=0).traces
 
 
 @pytest.mark.slow

@@ -38,6 +38,8 @@ class WalkOptions:
     threads: int = 1
     until_saturated: bool = False
     """End when the walks find no new states."""
+    full_liveness: bool = False
+    """For TLA+: check each of `traces` walks for lassos, and fail on an error in a property."""
     progress: Callable[[int, int], None] | None = None
     """Gets the numbers of walks and of steps, now and then."""
 

@@ -7,7 +7,7 @@ in a part of the graph is one of the whole graph. Finding none says nothing.
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from contextlib import suppress
+from contextlib import nullcontext, suppress
 from dataclasses import replace
 from itertools import pairwise
 
@@ -19,6 +19,7 @@ from spectrace.checking.early_liveness import GRACE_SECONDS, OVERRUN, TimeShare,
 from spectrace.checking.tla.conclusion import TlaConclusion
 from spectrace.checking.tla.graphs import ModelGraph, PartialGraph, ReferenceGraph
 from spectrace.checking.tla.temporal import TemporalCheck, TemporalOutcome
+from spectrace.checking.walk_options import WalkOptions
 from spectrace.engines.native.liveness.formula_search import FormulaSearch
 from spectrace.engines.python.tla import TlaSearchResult
 from spectrace.engines.results import Result, Verdict
@@ -39,20 +40,24 @@ TakeWalk = Callable[[], Sequence[State] | None]  # returns the states of a furth
 class PartialCheck(TemporalCheck):
     """Its searches raise TimeLimitExceeded, MemoryLimitExceeded and KeyboardInterrupt.
 
-    Errors in properties are left to the check of the whole graph.
+    Unless it `reports_errors`, those in properties are left to the check of the whole graph.
     """
 
     accepted_stops = ("states", "depth", "exit")
 
-    def __init__(self, evaluator: Evaluator, limits: Limits, end: float | None) -> None:
+    def __init__(
+        self, evaluator: Evaluator, limits: Limits, end: float | None, reports_errors: bool = False
+    ) -> None:
         super().__init__(evaluator, limits, threads=1)
         self.end = end
+        self._reports_errors = reports_errors
         self.is_possible = False
         """Are the formulas valid, and do they and the steps depend only on the states?"""
         inspector = Inspector(self.model, self.evaluator)
         self._has_effects = any(term.kind is Kind.EFFECT for term in inspector.walk_terms())
         with (
-            suppress(BindError, EvaluationError, TimeLimitExceeded, MemoryLimitExceeded),
+            nullcontext() if reports_errors else suppress(BindError),
+            suppress(EvaluationError, TimeLimitExceeded, MemoryLimitExceeded),
             self._within_limits(),
             self.evaluator.session(),
         ):
@@ -84,7 +89,7 @@ class PartialCheck(TemporalCheck):
     def _conclude(self, search: Callable[[], TemporalOutcome]) -> TlaConclusion | None:
         outcome = self.catch_stops(search)
         raise_if_stopped(outcome.stopped_by)
-        if outcome.failure is None or outcome.failure.kind != "temporal_property":
+        if not self._is_reported(outcome):
             return None
         return TlaConclusion(
             Result(Verdict.UNKNOWN),
@@ -92,6 +97,10 @@ class PartialCheck(TemporalCheck):
             caveats=outcome.caveats,
             fairness=outcome.reasons,
         )
+
+    def _is_reported(self, outcome: TemporalOutcome) -> bool:
+        failure = outcome.failure
+        return failure is not None and (self._reports_errors or failure.kind == "temporal_property")
 
     def _find_lasso(self, built: ModelGraph) -> TemporalOutcome:
         graph = PartialGraph(built, self.translator)
@@ -101,7 +110,7 @@ class PartialCheck(TemporalCheck):
             try:
                 with suppress(FormulaTooLarge, EvaluationError), self._within_limits():
                     outcome = self._check(graph, finder, self._fairness, formula)
-                    if outcome and outcome.failure and not outcome.failure.error:
+                    if outcome and self._is_reported(outcome):
                         return outcome
             except ReplayError as error:
                 if not (self.model.view or self._has_effects):  # such as reading the level
@@ -126,14 +135,16 @@ def _join_walks(walks: Sequence[Sequence[State]]) -> TlaSearchResult:
 class WalkLiveness:
     """Checks the walks of a simulation, in batches, as far as its share of the time goes."""
 
-    def __init__(self, evaluator: Evaluator, limits: Limits, end: float | None) -> None:
+    def __init__(self, evaluator: Evaluator, options: WalkOptions, end: float | None) -> None:
         evaluator = evaluator.copy(quiet=True)
         evaluator.model = replace(evaluator.model, view=None)  # walks have whole states
         self.end = end
         self.found: TlaConclusion | None = None
         self.is_interrupted = False
         self._share = TimeShare()
-        self._check = PartialCheck(evaluator, limits, shorten_end(end, OVERRUN * LEAST_SECONDS))
+        first_end = shorten_end(end, OVERRUN * LEAST_SECONDS)
+        self._check = PartialCheck(evaluator, options.limits, first_end, options.full_liveness)
+        self.checks_all = options.full_liveness and options.traces is not None
         self._checked = 0  # walks
 
     def is_due(self) -> bool:
@@ -141,7 +152,7 @@ class WalkLiveness:
 
     def pause(self, take: TakeWalk) -> bool:
         """Checks some of the walks so far. Returns whether the walks should end."""
-        self._check_walks(take, self.end)
+        self._check_walks(take, self.end, is_last=False)
         return self.found is not None or self.is_interrupted
 
     def conclude(self, conclusion: TlaConclusion, take: TakeWalk) -> None:
@@ -152,7 +163,7 @@ class WalkLiveness:
         if not self.is_interrupted:
             is_late = result.stopped_by in ("time", "interrupt")
             end = shorten_end(None, GRACE_SECONDS) if is_late else self.end
-            self._check_walks(take, end)
+            self._check_walks(take, end, is_last=True)
         if self.found:
             result.stopped_by = None
             conclusion.adopt_lasso(self.found)
@@ -163,14 +174,15 @@ class WalkLiveness:
         walks = format_count(self._checked, "walk")
         conclusion.caveats = (f"{', '.join(names)}: no lasso in {walks}",)
 
-    def _check_walks(self, take: TakeWalk, end: float | None) -> None:
+    def _check_walks(self, take: TakeWalk, end: float | None, is_last: bool) -> None:
         share = self._share
         try:
-            while (
-                not self.found
-                and (seconds := max(share.available, LEAST_SECONDS - share.spent)) > 0
-            ):
-                self._check.end = shorten_end(end, OVERRUN * max(seconds, LEAST_SECONDS))
+            while not self.found:
+                seconds = max(share.available, LEAST_SECONDS - share.spent)
+                if seconds <= 0 and not (self.checks_all and is_last):
+                    return
+                batch_end = shorten_end(end, OVERRUN * max(seconds, LEAST_SECONDS))
+                self._check.end = end if self.checks_all else batch_end
                 with share.spending():
                     walks = self._take_batch(take)
                     if not walks:

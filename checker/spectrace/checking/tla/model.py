@@ -73,11 +73,18 @@ class TlaModel(CheckedModel[TlaConclusion]):
         assert conclusion.failure
         formula = conclusion.failure.formula
         dropped = (*self._dropped, formula.name) if formula else self._dropped
+        model = _drop_properties(self.opened.model, dropped)
+        return self._restart(model if formula else replace(model, check_deadlock=False), dropped)
+
+    def drop_safety(self, name: str) -> TlaModel:
+        """Like `drop_failure`, but a property keeps its conjuncts that need a lasso."""
+        model = _drop_properties(self.opened.model, [name])
+        model = replace(model, temporal_properties=self.opened.model.temporal_properties)
+        return self._restart(model, (*self._dropped, name))
+
+    def _restart(self, model: Model, dropped: tuple[str, ...]) -> TlaModel:
         opened = copy(self.opened)
-        opened.model = _drop_properties(opened.model, dropped)
-        if formula is None:
-            opened.model = replace(opened.model, check_deadlock=False)
-        self._pristine.model = opened.model
+        opened.model = self._pristine.model = model
         opened.evaluator = self._pristine.copy()
         return TlaModel(opened, self.watched, dropped)
 

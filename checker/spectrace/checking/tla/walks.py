@@ -77,7 +77,7 @@ def _prepare_liveness(
         return None
     from spectrace.checking.tla.early_liveness import WalkLiveness
 
-    return WalkLiveness(inspector.evaluator, options.limits, end)
+    return WalkLiveness(inspector.evaluator, options, end)
 
 
 def _can_compile(inspector: Inspector) -> bool:
@@ -146,7 +146,7 @@ class TlaWalker(ReferenceWalker[Behaviour, Failure]):
 
     def should_end(self) -> bool:
         if liveness := self._liveness:
-            if len(self._unchecked) < MAX_UNCHECKED:
+            if liveness.checks_all or len(self._unchecked) < MAX_UNCHECKED:
                 self._unchecked.append(self.walks[-1])
             if liveness.is_due() and liveness.pause(self.take_unchecked):
                 return True

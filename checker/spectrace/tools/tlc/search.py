@@ -16,7 +16,6 @@ from spectrace.checking.auditing.budget import Budget
 from spectrace.checking.interface import make_report
 from spectrace.checking.options import SearchOptions, loading_within
 from spectrace.checking.search import check_model
-from spectrace.checking.tla.conclusion import TlaConclusion
 from spectrace.checking.tla.model import TlaModel
 from spectrace.engines.python import tla as reference
 from spectrace.engines.results import Progress, Result, Verdict
@@ -126,7 +125,7 @@ class Search:
             assert failure and failure.formula
             if failure.formula.name not in shown:
                 session.write_failure(failure)
-            model = model.drop_failure(TlaConclusion(result, failure))
+            model = model.drop_safety(failure.formula.name)
             session.opened = model.opened
             session.set_quiet(has_all)
             result, report = self._search(model)

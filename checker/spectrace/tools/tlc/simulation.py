@@ -28,7 +28,8 @@ class Walks:
         self.writer = session.writer
         self.seed = session.seed
         self.workers = settings.workers or count_cores()
-        traces = None if settings.traces is None else settings.traces * self.workers
+        # Each of TLC's workers counts its walks only after the first.
+        traces = None if settings.traces is None else max(settings.traces, 1) * self.workers
         self.options = WalkOptions(
             self.seed % 2**64,
             traces=traces if traces is not None and traces < MAX_COUNT else None,
@@ -36,6 +37,7 @@ class Walks:
             deadlock=settings.deadlock,
             limits=session.limits,
             swarm=False,
+            full_liveness=True,
             progress=self._report_progress,
         )
 
@@ -46,6 +48,10 @@ class Walks:
         self.writer.write(Code.MODE_SIMULATION, text)
         if self.settings.dump or self.settings.coverage_minutes is not None:
             self.writer.write_warning("A simulation writes no -dump and no -coverage.")
+        if self.settings.continues:
+            self.writer.write_warning(
+                "A simulation ends at its first violation, despite -continue."
+            )
         session.configuration |= self._describe()
         with loading_within(session.limits, session.end):
             model = session.load_for_walks(self.options)
@@ -96,7 +102,10 @@ class Walks:
             return Status.ERROR
         self._write_initial()
         if report.has_liveness and not (failure or report.caveats):
-            self.writer.write_warning("The temporal properties cannot be checked on random walks.")
+            text = "The temporal properties were not checked: the spec may use chance or registers."
+            self.writer.write_warning(text, is_urgent=True)
+        for caveat in report.caveats:
+            self.writer.write(Code.GENERAL, caveat)
         statistics = session.evaluator.statistics
         walks = statistics.traces = max(statistics.traces, len(simulation.traces))
         statistics.generated = statistics.distinct_initial + result.transitions

@@ -175,7 +175,9 @@ class Hunt:
 
 
 def _divide(max_walks: int | None) -> Iterator[range]:
-    """Divides the walks into runs."""
+    """Divides the walks into runs. None is empty, since that would look like a halt."""
+    if max_walks == 0:
+        return
     first = 0
     for number in count():
         last = first + RUN_WALKS * RUN_FACTORS[number % len(RUN_FACTORS)]
