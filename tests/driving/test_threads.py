@@ -370,6 +370,40 @@ def test_an_endless_loop_is_reported_with_its_stack(drive):
     assert "the code hangs" in result.failure.text and "in spin" in result.failure.text
 
 
+@pytest.mark.slow
+def test_blocking_outside_the_scheduler_is_reported(drive):
+    reader, writer = os.pipe()
+    members = {"pause": lambda self: os.read(reader, 1), "guard": lambda self: self.lock}
+    result = drive(Tickets, {**members, "lock": threading.Lock()}, step_timeout=0.2)
+    os.close(writer)
+    for thread in threading.enumerate():
+        if thread.name.startswith("caller"):
+            thread.join()
+    os.close(reader)
+    assert "os.read(reader, 1)" in result.failure.text
+    assert "cannot be stopped" in result.warnings[0]
+
+
+@pytest.mark.slow
+def test_a_thread_from_before_the_run_may_end_a_wait(drive):
+    with ThreadPoolExecutor(1) as pool:
+        pool.submit(int).result()
+        members = {"pause": lambda self: pool.submit(time.sleep, 0.002).result()}
+        result = drive(Tickets, {**members, "guard": lambda self: EARLY_LOCK}, schedules=10)
+    assert result.verdict == "accept" and "not scheduled" in result.warnings[0]
+
+
+def test_a_class_may_keep_the_patched_clock(drive):
+    def pause(self):
+        clock = type("Clock", (), {"now": time.monotonic})()
+        before = clock.now()
+        assert not threading.Event().wait(0.5)
+        assert clock.now() >= before + 0.5
+
+    members = {"pause": pause, "guard": lambda self: EARLY_LOCK}
+    assert drive(Tickets, members, schedules=10).verdict == "accept"
+
+
 def test_ctrl_c_stops_all_threads(drive):
     if threading.current_thread() is not threading.main_thread():
         pytest.skip("only the main thread gets signals")

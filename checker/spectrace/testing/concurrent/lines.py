@@ -21,14 +21,16 @@ class LineTracer:
 
     def __init__(self, modules: Sequence[str]) -> None:
         self._modules = modules
-        self._tracers: dict[tuple[str, CodeType], _CodeTracer | None] = {}
+        self._tracers: dict[int, _CodeTracer | None] = {}
+        self._codes: list[CodeType] = []  # so that no other one gets their ids
         self.unused = set(modules)
         """The modules of which no line has run."""
 
     def trace_call(self, frame: FrameType, event: str, argument: object) -> Any:
         code = frame.f_code
-        key = (code.co_filename, code)
+        key = id(code)  # its hash is slow
         if key not in self._tracers:
+            self._codes.append(code)
             self._tracers[key] = _CodeTracer(code) if self._is_named(frame) else None
         tracer = self._tracers[key]
         if tracer is None:

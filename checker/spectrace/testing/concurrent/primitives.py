@@ -261,6 +261,31 @@ def _read_clock(unit: int, original: Callable[[], float]) -> float:
     return now + type(now)(local.task.scheduler.now * unit) if local.task else now
 
 
+@contextmanager
+def _wrapping_time() -> Iterator[None]:
+    wrappers: dict[str, Callable[..., Any]] = {"sleep": _sleep}
+    for name in ("time", "monotonic", "perf_counter"):
+        wrappers |= {name: partial(_read_clock, 1), f"{name}_ns": partial(_read_clock, 10**9)}
+    originals = [getattr(time, name) for name in wrappers]
+    # A class may keep one as an attribute, which must not become a method.
+    patched = [staticmethod(partial(*pair)) for pair in zip(wrappers.values(), originals)]
+    aliases = {*wrappers, *(f"_{name}" for name in wrappers)}
+    try:
+        _replace_in_modules(aliases, dict(zip(map(id, originals), patched)))
+        yield
+    finally:
+        _replace_in_modules(aliases, dict(zip(map(id, patched), originals)))
+
+
+def _replace_in_modules(aliases: set[str], new_by_id: dict[int, Any]) -> None:
+    """Also reaches the names that modules have imported with `from time import`."""
+    for name, module in list(sys.modules.items()):
+        if type(module) is type(sys) and not name.startswith("spectrace."):
+            members = vars(module)
+            for alias in members.keys() & aliases:
+                members[alias] = new_by_id.get(id(members[alias]), members[alias])
+
+
 def _patch() -> ExitStack:
     builtins: list[tuple[type, tuple[str, ...], Callable[..., Any]]] = [
         (_thread.LockType, ("acquire", "__enter__"), _acquire),
@@ -271,55 +296,24 @@ def _patch() -> ExitStack:
         (queue.SimpleQueue, ("get",), _get),
         (queue.SimpleQueue, ("put", "put_nowait", "get_nowait", "empty", "qsize"), _use_queue),
     ]
-    functions: list[tuple[object, tuple[str, ...], Callable[..., Any]]] = [
-        (threading.Thread, ("start",), _start),
-        (threading.Thread, ("join",), _join),
-        (threading.Thread, ("is_alive",), _is_alive),
-        (ThreadPoolExecutor, ("submit",), _submit),
-        (time, ("sleep",), _sleep),
-        (time, ("time", "monotonic", "perf_counter"), partial(_read_clock, 1)),
-        (time, ("time_ns", "monotonic_ns"), partial(_read_clock, 10**9)),
-        (threading, ("_time",), partial(_read_clock, 1)),
-        (queue, ("time",), partial(_read_clock, 1)),
+    functions: list[tuple[object, str, Callable[..., Any]]] = [
+        (threading.Thread, "start", _start),
+        (threading.Thread, "join", _join),
+        (threading.Thread, "is_alive", _is_alive),
+        (ThreadPoolExecutor, "submit", _submit),
     ]
     with ExitStack() as stack:
         for kind, names, wrapper in builtins:
             for name in names:
                 stack.enter_context(wrapping_builtin(kind, name, wrapper))
-        for owner, names, wrapper in functions:
-            for name in names:
-                stack.enter_context(_wrapping_everywhere(owner, name, wrapper))
+        for owner, name, wrapper in functions:
+            stack.enter_context(wrapping(owner, name, wrapper))
+        stack.enter_context(_wrapping_time())
         stack.enter_context(_rebinding_conditions())
         logger = logging.getLogger("concurrent.futures")
         logger.addFilter(_is_worth_logging)
         stack.callback(logger.removeFilter, _is_worth_logging)
         return stack.pop_all()
-
-
-@contextmanager
-def _wrapping_everywhere(owner: object, name: str, wrapper: Callable[..., Any]) -> Iterator[None]:
-    """Also reaches the names that modules have imported with `from time import`."""
-    original = getattr(owner, name)
-    with wrapping(owner, name, wrapper):
-        patched = getattr(owner, name)
-        if owner is time:
-            _replace_imported(original, patched)
-        try:
-            yield
-        finally:
-            if owner is time:
-                _replace_imported(patched, original)
-
-
-def _replace_imported(old: Any, new: Any) -> None:
-    name = getattr(old, "__wrapped__", old).__name__
-    for module, value in list(sys.modules.items()):
-        is_exempt = module in ("time", *LIBRARY) or module.startswith("spectrace.")
-        if type(value) is type(sys) and not is_exempt:
-            names = vars(value)
-            for alias in (name, f"_{name}"):
-                if names.get(alias) is old:
-                    names[alias] = new
 
 
 PRIMITIVES = SharedContext(_patch)

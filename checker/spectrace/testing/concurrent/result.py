@@ -94,6 +94,8 @@ class ConcurrentResult(DriveResult):
     """Those in which calls overlapped."""
     switches: int = 0
     """How often another thread has run in the middle of a call."""
+    lacks_lines: bool = False
+    """Did threads run without `switch_in`?"""
     aborted_calls: int = 0
     lanes: list[LaneEntry] = field(default_factory=list)
     """What the threads do in the failure, in this order."""
@@ -119,6 +121,8 @@ class ConcurrentResult(DriveResult):
             yield f"compared: {', '.join(self._list_compared()) or 'no variable and no result'}"
             if self.not_compared:
                 yield f"not compared: {', '.join(self.not_compared)}"
+            if self.lacks_lines:
+                yield "no switches at lines: `switch_in` names the modules for that"
             if self.unfinished_calls:
                 calls = ", ".join(f"{name} {n:,}" for name, n in self.unfinished_calls.items())
                 yield f"calls left waiting: {calls}"

@@ -48,6 +48,7 @@ class ConcurrentRunner:
         name = self.graph.methods.driver.__name__
         self.result = ConcurrentResult("accept", spec.title, name, options.seed, spec.coverage)
         self.result.threads = threads
+        self.result.lacks_lines = not (self.searcher.is_async or self.searcher.tracer)
         self._schedules = schedules or DEFAULT_SCHEDULES
         self._rng = random.Random(options.seed)
         self._waiting: Counter[str] = Counter()

@@ -89,6 +89,8 @@ class Scenarios:
                 break
             stimulus = self._pick(rng, offered, weights, calls)
             thread = rng.randint(1, self._threads)
+            if 0 < position < prefix and rng.random() < 0.7:  # a switch takes time
+                thread = calls[-1][0]
             if position == prefix + 1 and thread == calls[-1][0]:
                 thread = thread % self._threads + 1
             if (actor := self._find_actor(stimulus)) is not None:

@@ -96,14 +96,15 @@ class Task:
         self.due = None if timeout is None else scheduler.now + max(timeout, MIN_DELAY)
         try:
             scheduler.hand_over(self)
-            with uncontrolled():
-                if ready():
-                    return True
+            local.task = None
+            if ready():
+                return True
             if self.due is None:
                 raise Stuck  # only the main thread is chosen while it cannot go on
             scheduler.now = max(scheduler.now, self.due)
             return False
         finally:
+            local.task = self
             self.ready = self.due = None
 
     def wait_until(
@@ -172,6 +173,7 @@ class Scheduler:
         self.moves += 1
         self._progress_at = self.now
         self._points = self._sleeps = 0
+        self._has_grace = self._grace > 0
 
     def start(self, thread: threading.Thread, number: int | None = None) -> Task:
         """Starts a thread, which waits until it is chosen."""
@@ -221,7 +223,10 @@ class Scheduler:
         """A lock may outlive the schedule, and the code had no chance to release it."""
         for lock in [lock for lock, holder in self.held.items() if holder is task]:
             with suppress(RuntimeError):
-                getattr(lock, "_release_save", lock.release)()
+                if type(lock) is _thread.LockType:
+                    lock.release()
+                elif lock._is_owned():
+                    lock._release_save()
 
     def hand_over(self, task: Task) -> None:
         """Returns when `task` is chosen."""
@@ -257,7 +262,7 @@ class Scheduler:
             return self.main
         ready = self._list_ready()
         timed = [task for task in self.tasks.values() if task.due is not None]
-        if not ready and self._grace and (self.has_calls or not self._is_settling):
+        if not ready and self._has_grace and (self.has_calls or not self._is_settling):
             ready = self._wait_for_other_threads()
         if not ready:
             return self._pass_time(timed)
@@ -286,6 +291,7 @@ class Scheduler:
             if ready := self._list_ready():
                 self.was_helped = True
                 return ready
+        self._has_grace = False
         return []
 
     def _pass_time(self, timed: list[Task]) -> Task:
@@ -314,14 +320,14 @@ class Scheduler:
     def stop(self, tasks: list[Task]) -> list[Task]:
         """Unwinds threads, one at a time. Returns those that block outside the scheduler."""
         tasks = [task for task in tasks if task is not self.main]
+        if self.running is not self.main:  # it was interrupted, so no thread can be scheduled
+            tasks = [task for task in self.tasks.values() if task is not self.main]
         fresh = [task for task in tasks if not task.is_stopped]
         for task in fresh:
             task.is_stopped = True
         with uncontrolled():
-            # After an interruption, one thread is still running.
             for task in sorted(fresh, key=lambda task: task is not self.running):
-                if task.thread.ident is not None:
-                    self._unwind(task)
+                self._unwind(task)
             self.running = self.main
             _acquire(self.main.gate, False)
             return [task for task in tasks if _is_alive(task.thread)]
@@ -329,6 +335,8 @@ class Scheduler:
     def _unwind(self, task: Task) -> None:
         with suppress(RuntimeError):  # it is open already
             _release(task.gate)
+        if not _is_alive(task.thread):
+            return
         _join(task.thread, POLL_SECONDS if task is self.running else STOP_SECONDS)
         if _is_alive(task.thread) and not task.is_done:
             ident = ctypes.c_ulong(task.thread.ident or 0)

@@ -105,14 +105,14 @@ class Searcher:
         run = self._play(scenario, schedule, self.grace)
         if run.error is None or run.is_hanging:
             return run
-        if not (self.grace or self.is_async or self._has_tried_grace) and _has_other_threads():
-            self._has_tried_grace = True
-            again = self._play(scenario, Schedule(schedule.taken), GRACE_SECONDS)
-            if again.was_helped:
-                self.grace = GRACE_SECONDS
-                run = again
-        if run.error is not None and self._breaks_precondition(run):
+        if self._breaks_precondition(run):
             run.error = run.order = None
+        elif not (self.is_async or self._has_tried_grace) and _has_other_threads():
+            self._has_tried_grace = True
+            if self._play(scenario, Schedule(schedule.taken), GRACE_SECONDS).was_helped:
+                self.grace = GRACE_SECONDS
+                self._probes.clear()
+                return self.repeat(scenario, schedule.taken)
         return run
 
     def repeat(self, scenario: Scenario, forced: Mapping[Point, int]) -> Run:

@@ -117,8 +117,9 @@ class ThreadRun(Run):
     def _make_calls(self) -> None:
         scheduler = self._scheduler
         for number, positions in sorted(self._list_positions().items()):
-            body = partial(self._call_in_turn, positions)
-            task = scheduler.start(threading.Thread(target=body, name=f"caller {number}"), number)
+            thread = threading.Thread(name=f"caller {number}")
+            vars(thread)["run"] = partial(self._call_in_turn, positions)  # one frame fewer to show
+            task = scheduler.start(thread, number)
             task.ready = partial(self._may_begin, positions[0])
             self._callers.append(task)
         with self._controlling():
