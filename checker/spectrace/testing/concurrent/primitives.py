@@ -268,7 +268,7 @@ def _wrapping_time() -> Iterator[None]:
         wrappers |= {name: partial(_read_clock, 1), f"{name}_ns": partial(_read_clock, 10**9)}
     originals = [getattr(time, name) for name in wrappers]
     # A class may keep one as an attribute, which must not become a method.
-    patched = [staticmethod(partial(*pair)) for pair in zip(wrappers.values(), originals)]
+    patched = [staticmethod(partial(f, x)) for f, x in zip(wrappers.values(), originals)]
     aliases = {*wrappers, *(f"_{name}" for name in wrappers)}
     try:
         _replace_in_modules(aliases, dict(zip(map(id, originals), patched)))
