@@ -10,6 +10,7 @@ from contextlib import AbstractContextManager, ExitStack, contextmanager
 from types import ModuleType
 
 from spectrace.testing.aio.background import OWN_MARK
+from spectrace.testing.concurrent.clients import CLIENTS
 from spectrace.testing.concurrent.judge import MissingWait
 from spectrace.testing.concurrent.lines import LineTracer
 from spectrace.testing.concurrent.playing import Run
@@ -82,7 +83,8 @@ class Searcher:
     def patching(self) -> Iterator[None]:
         runtime = self.player.runtime
         with ExitStack() as stack:
-            for context in (runtime,) if self.is_async else (runtime.watchdog, PRIMITIVES, SQLITE):
+            for_threads = (runtime.watchdog, PRIMITIVES, SQLITE, CLIENTS)
+            for context in (runtime,) if self.is_async else for_threads:
                 stack.enter_context(context)
             for client in self._driver.clients:
                 patches = client()

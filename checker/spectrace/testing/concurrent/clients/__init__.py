@@ -1,0 +1,71 @@
+"""Switches at the round trips of client libraries. None is imported unless the code imports it.
+
+SQLAlchemy and Django switch in psycopg, psycopg2 or `sqlite3`. Above other libraries they switch,
+too, but a statement that waits for a lock is then reported as a hang.
+"""
+
+from __future__ import annotations
+
+import sys
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import ExitStack, contextmanager
+from functools import partial
+from importlib import import_module
+from importlib.machinery import ModuleSpec
+from types import ModuleType
+from typing import Any
+
+from spectrace.testing.aio.patches import SharedContext, wrapping
+
+# For each module of a library, the module here whose `patch` takes it.
+MODULES = {
+    "psycopg": "psycopg3_library",
+    "psycopg2": "psycopg2_library",
+    "redis.connection": "redis_server",
+    "sqlalchemy": "sqlalchemy_orm",
+    "django.db.backends.base.base": "django_orm",
+}
+
+
+@contextmanager
+def _patch_clients() -> Iterator[None]:
+    """Patches the libraries that are imported, now or during the block."""
+    with ExitStack() as patches:
+        finder = _PatchingFinder(patches)
+        for name in MODULES:
+            if module := sys.modules.get(name):
+                finder.patch(module)
+        sys.meta_path.insert(0, finder)
+        patches.callback(sys.meta_path.remove, finder)
+        yield
+
+
+class _PatchingFinder:
+    """Code may import a library on its first use, as Django does with psycopg."""
+
+    def __init__(self, patches: ExitStack) -> None:
+        self._patches = patches
+
+    def patch(self, module: ModuleType) -> None:
+        client = import_module(f"{__name__}.{MODULES[module.__name__]}")
+        self._patches.enter_context(client.patch(module))
+
+    def find_spec(
+        self, name: str, path: Sequence[str] | None, target: ModuleType | None = None
+    ) -> ModuleSpec | None:
+        if name not in MODULES:
+            return None
+        for finder in sys.meta_path[sys.meta_path.index(self) + 1 :]:
+            if spec := finder.find_spec(name, path, target):
+                load = partial(self._load, name)
+                self._patches.enter_context(wrapping(spec.loader, "exec_module", load))
+                return spec
+        return None
+
+    def _load(self, name: str, original: Callable[..., Any], module: ModuleType) -> None:
+        original(module)
+        if module.__name__ == name:  # a loader may serve several modules
+            self.patch(module)
+
+
+CLIENTS = SharedContext(_patch_clients)

@@ -1,0 +1,202 @@
+"""Waits for the locks of PostgreSQL, with any library.
+
+If a statement has no answer yet, a second connection asks the server what it waits for. Other
+threads go on only if that is a connection of the code under test; any other wait ends by itself,
+or is reported as a hang. If one commit wakes several statements, their order is the server's.
+
+The server looks for a deadlock only after `deadlock_timeout`, and its victim depends on timing. So
+the schedule chooses the victim: its statement is cancelled, which aborts the transaction in the
+same way, and the library raises `DeadlockDetected`.
+"""
+
+from __future__ import annotations
+
+import select
+from abc import ABC, abstractmethod
+from collections.abc import Iterable
+from functools import partial
+from typing import Any
+from weakref import WeakKeyDictionary, WeakSet
+
+from spectrace.testing.concurrent.scheduler import (
+    FIRST_BACKGROUND,
+    MAIN,
+    Task,
+    switch,
+    uncontrolled,
+    wait_until,
+)
+
+POLL_MILLISECONDS = 1  # how often the server is asked; no result depends on it
+IDLE, ACTIVE, IN_TRANSACTION, IN_ERROR = range(4)  # libpq's PGTransactionStatusType
+DEADLOCK_CODE, DEADLOCK_TEXT = "40P01", "deadlock detected"
+
+# An error is sent before its transaction releases the locks, so an answer alone proves nothing.
+ASK_ACTIVITY = """
+    SELECT p, pg_blocking_pids(p) || pg_safe_snapshot_blocking_pids(p), EXISTS (
+        SELECT FROM pg_stat_get_activity(p)
+        WHERE state = 'active' AND wait_event_type IS DISTINCT FROM 'Client')
+    FROM unnest('{%s}'::int[]) AS p"""
+ASK_WANTED_LOCKS = """
+    SELECT pid, (locktype, database, relation, page, tuple, virtualxid, transactionid, classid,
+                 objid, objsubid)::text
+    FROM pg_locks WHERE NOT granted AND pid = ANY('{%s}'::int[])"""
+
+Waits = dict[int, set[int]]  # for each blocked backend, those that it waits for
+
+
+class Library(ABC):
+    """The connections of one library, and which of them wait for each other."""
+
+    def __init__(self, module: Any) -> None:
+        self.module = module
+        self.victims: WeakSet[Any] = WeakSet()
+        """The connections whose statement was cancelled to end a deadlock."""
+        self._users: WeakKeyDictionary[Any, int | None] = WeakKeyDictionary()
+        self._servers: dict[tuple[str, int], _Server] = {}
+
+    @abstractmethod
+    def connect_beside(self, connection: Any) -> Any:
+        """A further connection to the same server, in autocommit mode."""
+
+    @abstractmethod
+    def roll_back(self, connection: Any) -> None: ...
+
+    def close(self) -> None:
+        for server in self._servers.values():
+            server.close()
+
+    def note_user(self, connection: Any, task: Task) -> None:
+        """The transactions that threads leave open are rolled back when the schedule ends."""
+        self.victims.discard(connection)
+        if task.number == MAIN:
+            self._users.setdefault(connection, None)
+            return
+        # A thread of the code may end at any time, and its locks must outlive it.
+        owner = task if task.number < FIRST_BACKGROUND else task.scheduler.main
+        self._users[connection] = owner.number
+        owner.cleanups.setdefault(self, partial(self._end_transactions, owner.number))
+
+    def _end_transactions(self, owner: int) -> None:
+        for connection, user in list(self._users.items()):
+            if user == owner and not connection.closed:
+                self._users[connection] = None
+                if connection.info.transaction_status in (IN_TRANSACTION, IN_ERROR):
+                    self.roll_back(connection)
+
+    def list_backends(self) -> set[int]:
+        return {each.info.backend_pid for each in self._users if not each.closed}
+
+    def wait_for_answer(self, connection: Any) -> None:
+        """Lets other threads run while the server makes the statement wait for one of them."""
+        if connection in self.victims or _has_answer([connection], POLL_MILLISECONDS):
+            return
+        info = connection.info
+        server = self._servers.setdefault((info.host, info.port), _Server(self))
+        pid = info.backend_pid
+        server.pending[pid] = connection
+        try:
+            while True:
+                wait_until(partial(server.can_go_on, pid), "a lock in PostgreSQL")
+                if _has_answer([connection]):
+                    return
+                switch("deadlock")  # another thread in the cycle may be the victim
+                if server.is_deadlocked(pid):
+                    self.victims.add(connection)
+                    connection.cancel()
+                    return
+        finally:
+            del server.pending[pid]
+
+
+def _has_answer(connections: Iterable[Any], milliseconds: int = 0) -> bool:
+    sockets = select.poll()
+    for connection in connections:
+        if connection.closed:
+            return True
+        sockets.register(connection.fileno(), select.POLLIN)
+    return bool(sockets.poll(milliseconds))
+
+
+class _Server:
+    def __init__(self, library: Library) -> None:
+        self.pending: dict[int, Any] = {}
+        """The connections that wait for an answer, by the pid of their backend."""
+        self._library = library
+        self._monitor: Any = None
+
+    def close(self) -> None:
+        if self._monitor is not None:
+            self._monitor.close()
+
+    def can_go_on(self, pid: int) -> bool:
+        waits = self._settle()
+        return pid not in waits or pid in self._find_victims(waits)
+
+    def is_deadlocked(self, pid: int) -> bool:
+        return pid in self._find_victims(self._settle())
+
+    def _settle(self) -> Waits:
+        """Returns when each pending statement has its answer or waits for one of the code's."""
+        previous = None
+        while True:
+            waits = self._read_waits()
+            # The backends are not read at one instant, so a reading of several has to repeat.
+            is_stable = len(self.pending) == 1 or waits == previous
+            previous = waits
+            # The server ends a cycle without a victim, by reordering a queue.
+            if waits is None or (_find_cycles(waits) and not self._find_victims(waits)):
+                silent = [each for each in self.pending.values() if not _has_answer([each])]
+                _has_answer(silent, POLL_MILLISECONDS)
+            elif is_stable:
+                return waits
+
+    def _read_waits(self) -> Waits | None:
+        """None while a backend is working."""
+        answered = {pid for pid, each in self.pending.items() if _has_answer([each])}
+        if len(answered) == len(self.pending):
+            return {}
+        ours = self._library.list_backends()
+        waits = {}
+        for pid, (blockers, is_working) in self._ask(ASK_ACTIVITY).items():
+            holders = ours.intersection(blockers)
+            if holders and pid not in answered:
+                waits[pid] = holders
+            elif pid not in answered or (is_working and not blockers):
+                return None
+        return waits
+
+    def _find_victims(self, waits: Waits) -> set[int]:
+        """The backends in cycles that no other order of the queue for a lock can end."""
+        if not _find_cycles(waits):
+            return set()
+        wanted = self._ask(ASK_WANTED_LOCKS)
+        return _find_cycles(
+            {
+                pid: {other for other in holders if wanted.get(other) != wanted.get(pid)}
+                for pid, holders in waits.items()
+            }
+        )
+
+    def _ask(self, query: str) -> dict[int, list[Any]]:
+        """The row for each pending backend."""
+        with uncontrolled():
+            if self._monitor is None:
+                model = next(each for each in self.pending.values() if not each.closed)
+                self._monitor = self._library.connect_beside(model)
+            with self._monitor.cursor() as cursor:
+                cursor.execute(query % ",".join(map(str, self.pending)))
+                return {pid: rest for pid, *rest in cursor}
+
+
+def _find_cycles(waits: Waits) -> set[int]:
+    """The backends that wait for themselves."""
+    found = set()
+    for pid, holders in waits.items():
+        reached: set[int] = set()
+        while holders:
+            reached |= holders
+            holders = {other for each in holders for other in waits.get(each, ())} - reached
+        if pid in reached:
+            found.add(pid)
+    return found

@@ -1,0 +1,112 @@
+"""psycopg2: a switch before each statement. Its hook for green threads reports the waits."""
+
+from __future__ import annotations
+
+import select
+from collections.abc import Callable, Iterator
+from contextlib import ExitStack, closing, contextmanager
+from functools import partial
+from typing import Any
+
+from spectrace.testing.concurrent.clients.postgresql import (
+    ACTIVE,
+    DEADLOCK_CODE,
+    DEADLOCK_TEXT,
+    IDLE,
+    Library,
+)
+from spectrace.testing.concurrent.clients.statements import describe
+from spectrace.testing.concurrent.primitives import wrapping_builtin
+from spectrace.testing.concurrent.scheduler import Task, is_controlled, switch, uncontrolled
+
+
+@contextmanager
+def patch(psycopg2: Any) -> Iterator[None]:
+    extensions = psycopg2.extensions
+    cursor, connection = extensions.cursor, extensions.connection
+    with closing(_Psycopg2(psycopg2)) as library, ExitStack() as stack:
+        for name in ("execute", "executemany", "callproc"):
+            stack.enter_context(wrapping_builtin(cursor, name, library.execute))
+        for name in ("commit", "rollback"):
+            stack.enter_context(wrapping_builtin(connection, name, library.end))
+        for name in ("copy_expert", "copy_from", "copy_to"):
+            stack.enter_context(wrapping_builtin(cursor, name, library.copy))
+        stack.callback(extensions.set_wait_callback, extensions.get_wait_callback())
+        extensions.set_wait_callback(library.wait)
+        yield
+
+
+class _Psycopg2(Library):
+    def __init__(self, module: Any) -> None:
+        super().__init__(module)
+        self._interruptions: dict[Any, BaseException] = {}
+
+    def connect_beside(self, connection: Any) -> Any:
+        monitor = self.module.connect(
+            **connection.get_dsn_parameters() | {"password": connection.info.password}
+        )
+        monitor.autocommit = True
+        return monitor
+
+    def roll_back(self, connection: Any) -> None:
+        if connection.autocommit:  # the code has sent BEGIN by itself
+            connection.cursor().execute("ROLLBACK")
+        connection.rollback()
+
+    def execute(
+        self, task: Task, original: Callable[..., Any], cursor: Any, /, *args: Any, **kwargs: Any
+    ) -> Any:
+        with uncontrolled():
+            statement, values, *_ = *args, *kwargs.values(), None, None
+            text = describe(statement, values, cursor.connection)
+        return self._run(task, cursor.connection, text, partial(original, cursor, *args, **kwargs))
+
+    def end(self, task: Task, original: Callable[..., Any], connection: Any) -> Any:
+        if connection.info.transaction_status == IDLE:
+            return original(connection)
+        return self._run(task, connection, original.__name__.upper(), partial(original, connection))
+
+    def copy(
+        self, task: Task, original: Callable[..., Any], cursor: Any, /, *args: Any, **kwargs: Any
+    ) -> Any:
+        """psycopg2 refuses COPY while there is a hook."""
+        self.note_user(cursor.connection, task)
+        switch("COPY")
+        self.module.extensions.set_wait_callback(None)
+        try:
+            with uncontrolled():
+                return original(cursor, *args, **kwargs)
+        finally:
+            self.module.extensions.set_wait_callback(self.wait)
+
+    def _run(self, task: Task, connection: Any, text: str, statement: Callable[[], Any]) -> Any:
+        self.note_user(connection, task)
+        switch(text)
+        try:
+            result = statement()
+        except self.module.errors.QueryCanceled:
+            if connection not in self.victims:
+                raise
+            error = self.module.errors.DeadlockDetected(DEADLOCK_TEXT)
+            error.__setstate__({"pgcode": DEADLOCK_CODE, "pgerror": DEADLOCK_TEXT})
+            raise error from None
+        finally:
+            if connection in self._interruptions:
+                raise self._interruptions.pop(connection)
+        task.switch(None)  # before the code uses the answer, such as for a cache in memory
+        return result
+
+    def wait(self, connection: Any) -> None:
+        extensions = self.module.extensions
+        while (state := connection.poll()) != extensions.POLL_OK:
+            is_reading = state == extensions.POLL_READ
+            if is_reading and is_controlled() and connection.info.transaction_status == ACTIVE:
+                try:
+                    self.wait_for_answer(connection)
+                except BaseException as error:  # raised here, it would close the connection
+                    self._interruptions[connection] = error
+                    self.victims.add(connection)
+                    connection.cancel()
+            sockets = select.poll()
+            sockets.register(connection, select.POLLIN if is_reading else select.POLLOUT)
+            sockets.poll()

@@ -1,0 +1,96 @@
+"""psycopg 3: a switch before each statement."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Generator, Iterator
+from contextlib import closing, contextmanager, suppress
+from typing import Any
+
+from spectrace.testing.aio.patches import wrapping
+from spectrace.testing.concurrent.clients.postgresql import (
+    ACTIVE,
+    DEADLOCK_CODE,
+    DEADLOCK_TEXT,
+    IDLE,
+    Library,
+)
+from spectrace.testing.concurrent.clients.statements import describe
+from spectrace.testing.concurrent.scheduler import local, switch, uncontrolled
+
+READ = 1  # what a generator of psycopg yields when it waits for an answer
+
+
+@contextmanager
+def patch(psycopg: Any) -> Iterator[None]:
+    with closing(_Psycopg(psycopg)) as library, wrapping(psycopg.Connection, "wait", library.wait):
+        yield
+
+
+class _Psycopg(Library):
+    def connect_beside(self, connection: Any) -> Any:
+        info = connection.info
+        address = {"host": info.host, "hostaddr": info.hostaddr or None, "port": info.port}
+        return self.module.connect(info.dsn, password=info.password, autocommit=True, **address)
+
+    def roll_back(self, connection: Any) -> None:
+        connection._num_transactions = 0  # it may have been stopped at the end of a block
+        connection.pgconn.exec_(b"ROLLBACK")
+
+    def wait(
+        self, original: Callable[..., Any], connection: Any, steps: Any, *args: Any, **kwargs: Any
+    ) -> Any:
+        """Every exchange of psycopg with the server is a generator that is given to this method."""
+        task = local.task
+        if task is None or connection.closed:
+            return original(connection, steps, *args, **kwargs)
+        self.note_user(connection, task)
+        with uncontrolled():
+            text = _describe(connection, steps)
+        if text is not None:
+            switch(text)
+        try:
+            return original(connection, self._supervise(connection, steps), *args, **kwargs)
+        except Exception as error:
+            if connection in self.victims and isinstance(error, self.module.errors.QueryCanceled):
+                field = self.module.pq.DiagnosticField
+                info = {field.SQLSTATE: DEADLOCK_CODE.encode()}
+                raise self.module.errors.DeadlockDetected(DEADLOCK_TEXT, info=info) from None
+            raise
+        except BaseException:  # the schedule has ended; a pool may use the connection again
+            if connection.pgconn.transaction_status == ACTIVE:
+                with uncontrolled(), suppress(self.module.Error):
+                    connection.cancel()
+                    original(connection, steps)
+            raise
+
+    def _supervise(self, connection: Any, steps: Any) -> Generator[Any, Any, Any]:
+        try:
+            wanted = next(steps)
+            while True:
+                if wanted == READ and connection.pgconn.transaction_status == ACTIVE:
+                    self.wait_for_answer(connection)
+                wanted = steps.send((yield wanted))
+        except StopIteration as end:
+            return end.value
+
+
+def _describe(connection: Any, steps: Any) -> str | None:
+    """The statement that a generator will send, if other sessions can notice it."""
+    frame = getattr(steps, "gi_frame", None)
+    if frame is None:
+        return None
+    name = frame.f_code.co_name
+    arguments = frame.f_locals
+    query = arguments.get("query", arguments.get("statement"))
+    if query is not None:
+        return describe(query, arguments.get("params"), connection)
+    if name == "_tpc_finish_gen":
+        return f"{arguments['action']} PREPARED"
+    if connection.pgconn.transaction_status == IDLE:
+        return None
+    if "exc_val" in arguments:  # the end of a `transaction` block
+        block = arguments["self"]
+        if arguments["exc_val"] or block.force_rollback:
+            return "ROLLBACK TO SAVEPOINT" if block.savepoint_name else "ROLLBACK"
+        return "RELEASE SAVEPOINT" if block.savepoint_name else "COMMIT"
+    return {"_commit_gen": "COMMIT", "_rollback_gen": "ROLLBACK"}.get(name)

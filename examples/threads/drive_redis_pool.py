@@ -1,0 +1,26 @@
+"""redis-py: its pool hands out more than `max_connections` in 2.10.6. It has a lock by now."""
+
+import os
+
+import redis
+
+from spectrace.testing import Driver, action
+
+
+class Pool(Driver, spec="specs/limited.spec"):
+    switch_in = ("redis.connection",)
+
+    def setup(self):
+        url = os.environ["REDIS_URL"]
+        self.pool = redis.ConnectionPool.from_url(url, max_connections=self.param("limit"))
+
+    @action
+    def Request(self):
+        try:
+            self.pool.get_connection(*["PING"] if redis.VERSION < (5, 3) else [])
+        except redis.ConnectionError:
+            return False
+        return True
+
+    def teardown(self):
+        self.pool.disconnect()
