@@ -113,6 +113,7 @@ def test_a_race_is_shown_with_its_statements(drive, counter) -> None:
     assert result.verdict == "reject" and len(result.inputs) == 2 and not result.warnings
     for text in ("SELECT n FROM counts", "UPDATE counts SET n", "COMMIT"):
         assert text in str(result)
+    assert "acquire" not in str(result)
 
 
 def test_a_transaction_waits_for_a_row_lock(drive, counter) -> None:

@@ -31,6 +31,7 @@ class LaneEntry:
 
 def describe_events(events: Sequence[Event]) -> list[LaneEntry]:
     entries = []
+    events = [event for event in events if not _is_around_statement(event)]
     for number, stretch in groupby(events, key=lambda event: event.thread):
         is_caller = number < FIRST_BACKGROUND
         thread = f"thread {number}" if is_caller else f"background {number - FIRST_BACKGROUND + 1}"
@@ -38,6 +39,13 @@ def describe_events(events: Sequence[Event]) -> list[LaneEntry]:
         for is_step, group in groupby(own, key=lambda entry: entry.kind in ("step", "wait")):
             entries += _abridge(list(group), MAX_STRETCH if is_step else MAX_LINES)
     return _abridge(entries, MAX_LINES)
+
+
+def _is_around_statement(event: Event) -> bool:
+    """psycopg locks its connection for each statement, which would bury the statements."""
+    if event.kind != "step" or event.text not in ("acquire", "release") or event.place is None:
+        return False
+    return os.path.basename(os.path.dirname(event.place[0])) == "psycopg"
 
 
 def _merge(events: list[Event]) -> Iterator[Event]:
