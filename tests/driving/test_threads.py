@@ -186,10 +186,15 @@ def test_threads_of_the_code_are_scheduled_and_stopped(drive):
     assert "background 2" in str(drive(Tickets, {"Buy": buy_in_thread}))
 
 
-def test_an_exception_in_a_thread_of_the_code_fails(drive):
-    members = {"pause": lambda self: threading.Thread(target=lambda: 1 / 0).start()}
-    members["guard"] = lambda self: EARLY_LOCK
+@pytest.mark.parametrize("start", [lambda f: threading.Thread(target=f).start(), EARLY_POOL])
+def test_an_exception_in_the_background_fails(drive, start):
+    def pause(self):
+        getattr(start, "submit", start)(lambda: 1 / 0)
+
+    members = {"pause": pause, "guard": lambda self: EARLY_LOCK}
     assert "ZeroDivisionError" in drive(Tickets, members).failure.text
+    allowing = {**members, "allowed_errors": (ZeroDivisionError,)}
+    assert drive(Tickets, allowing, schedules=6).verdict == "accept"
 
 
 def test_a_deadlock_is_a_failure_and_frees_its_locks(drive):
@@ -265,7 +270,7 @@ class Pool(Driver):
 def test_calls_wait_exactly_where_the_spec_disables_them(drive):
     right = drive(Pool, {"wake": lambda self: EARLY_CONDITION.notify_all()}, schedules=200)
     assert right.verdict == "accept" and right.unfinished_calls["Take"]
-    lost = drive(Pool, {"wake": lambda self: None}, schedules=500)
+    lost = drive(Pool, {"wake": lambda self: None}, threads=2, schedules=1000)
     assert "stays waiting" in lost.failure.text and len(lost.inputs) == 4
     eager = drive(Pool, {"wait": lambda self: None}, schedules=500)
     assert (eager.failure.actual, len(eager.inputs)) == ("it returns", 3)

@@ -37,6 +37,24 @@ class DriveOptions:
     shrink: bool
 
 
+class Stopwatch:
+    """Notes the length of each phase in `seconds`. The time limit counts from after the start."""
+
+    def __init__(self, seconds: dict[str, float], started: float, limit: float | None) -> None:
+        self._seconds = seconds
+        self._clock = started
+        self.end_phase("start")
+        self._end = self._clock + (math.inf if limit is None else limit)
+
+    def end_phase(self, name: str) -> None:
+        now = time.perf_counter()
+        self._seconds[name] = now - self._clock
+        self._clock = now
+
+    def has_run_out(self) -> bool:
+        return time.perf_counter() > self._end
+
+
 class Runner:
     """One run of a driver. `started`: when the caller began to load the spec."""
 
@@ -47,14 +65,7 @@ class Runner:
         spec = self.graph.spec
         driver = self.graph.methods.driver.__name__
         self.result = DriveResult("accept", spec.title, driver, options.seed, spec.coverage)
-        self._clock = started
-        self._end_phase("start")
-        self._end = self._clock + (math.inf if options.time_limit is None else options.time_limit)
-
-    def _end_phase(self, name: str) -> None:
-        now = time.perf_counter()
-        self.result.seconds[name] = now - self._clock
-        self._clock = now
+        self._stopwatch = Stopwatch(self.result.seconds, started, options.time_limit)
 
     def search(self, store: FailureStore | None) -> DriveResult:
         result = self.result
@@ -82,7 +93,7 @@ class Runner:
                     return behaviour
                 if background.failed and (failure := player.find_late_failure()):
                     return failure
-                if name != "saved" and time.perf_counter() > self._end:
+                if name != "saved" and self._stopwatch.has_run_out():
                     self.result.stopped_by = "time"
                     break
             if self.result.stopped_by:
@@ -149,7 +160,7 @@ class Runner:
         result.behaviours = self.player.behaviours
         result.transitions_taken = self.graph.taken
         add_evidence(result, self.player)
-        self._end_phase("search")
+        self._stopwatch.end_phase("search")
 
     def _shrink(self, failure: Behaviour, store: FailureStore | None) -> Behaviour:
         """Saves the failure first, since shrinking may be interrupted."""
@@ -175,7 +186,7 @@ class Runner:
         finally:
             if store and shrinker.best is not failure:
                 store.save(shrinker.best.plan)
-        self._end_phase("shrink")
+        self._stopwatch.end_phase("shrink")
         return shrinker.best
 
     def _report(self, behaviour: Behaviour) -> None:

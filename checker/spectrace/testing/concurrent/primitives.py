@@ -15,7 +15,7 @@ import sys
 import threading
 import time
 from collections.abc import Callable, Iterator
-from concurrent.futures import ThreadPoolExecutor
+from concurrent.futures import Future, ThreadPoolExecutor
 from contextlib import ExitStack, contextmanager
 from functools import partial
 from types import FrameType
@@ -228,9 +228,18 @@ def _is_alive(original: Callable[..., Any], thread: threading.Thread) -> bool:
 
 
 def _submit(original: Callable[..., Any], pool: Any, /, *args: Any, **kwargs: Any) -> Any:
-    if task := local.task:
-        task.scheduler.main.cleanups[pool] = partial(_forget_workers, pool)
-    return original(pool, *args, **kwargs)
+    if (task := local.task) is None:
+        return original(pool, *args, **kwargs)
+    task.scheduler.main.cleanups[pool] = partial(_forget_workers, pool)
+    job = original(pool, *args, **kwargs)
+    task.scheduler.jobs[job] = None
+    return job
+
+
+def _read_job(original: Callable[..., Any], job: Any, timeout: float | None = None) -> Any:
+    if local.task:
+        local.task.scheduler.jobs.pop(job, None)
+    return original(job, timeout)
 
 
 def _forget_workers(pool: Any) -> None:
@@ -301,6 +310,8 @@ def _patch() -> ExitStack:
         (threading.Thread, "join", _join),
         (threading.Thread, "is_alive", _is_alive),
         (ThreadPoolExecutor, "submit", _submit),
+        (Future, "result", _read_job),
+        (Future, "exception", _read_job),
     ]
     with ExitStack() as stack:
         for kind, names, wrapper in builtins:

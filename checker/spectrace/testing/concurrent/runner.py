@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import math
 import random
-import time
 from collections import Counter
 from collections.abc import Iterator
 
@@ -12,6 +11,7 @@ from spectrace.testing.assertions import has_assertions
 from spectrace.testing.concurrent.playing import Run
 from spectrace.testing.concurrent.result import ConcurrentResult, describe_events
 from spectrace.testing.concurrent.scenarios import Scenario
+from spectrace.testing.concurrent.scheduler import FIRST_BACKGROUND
 from spectrace.testing.concurrent.searching import Searcher
 from spectrace.testing.concurrent.shrinking import RANDOM_SCHEDULES, ScheduleShrinker
 from spectrace.testing.errors import DriverError
@@ -19,7 +19,7 @@ from spectrace.testing.graph import Plan
 from spectrace.testing.judging import add_evidence
 from spectrace.testing.player import Player
 from spectrace.testing.result import DriveResult, describe_failure
-from spectrace.testing.runner import SHRINK_SECONDS, DriveOptions
+from spectrace.testing.runner import SHRINK_SECONDS, DriveOptions, Stopwatch
 from spectrace.testing.saved import FailureStore, SavedSchedule
 
 DEFAULT_SCHEDULES = 2_000
@@ -54,20 +54,13 @@ class ConcurrentRunner:
         self._waiting: Counter[str] = Counter()
         self._begun: set[str] = set()
         self._returned: set[str] = set()
-        self._clock = started
-        self._end_phase("start")
-        self._end = self._clock + (math.inf if options.time_limit is None else options.time_limit)
-
-    def _end_phase(self, name: str) -> None:
-        now = time.perf_counter()
-        self.result.seconds[name] = now - self._clock
-        self._clock = now
+        self._stopwatch = Stopwatch(self.result.seconds, started, options.time_limit)
 
     def search(self, store: FailureStore | None) -> DriveResult:
         result = self.result
         with self.searcher.patching():
             failure = self._find_failure(store)
-            self._end_phase("search")
+            self._stopwatch.end_phase("search")
             add_evidence(result, self.player)
             result.unfinished_calls = dict(self._waiting)
             result.coverage = self.graph.spec.coverage
@@ -90,7 +83,7 @@ class ConcurrentRunner:
                 if run.error is not None:
                     result.found_by = phase
                     return run
-                if phase != "saved" and time.perf_counter() > self._end:
+                if phase != "saved" and self._stopwatch.has_run_out():
                     result.stopped_by = "time"
                     return None
         return None
@@ -101,7 +94,7 @@ class ConcurrentRunner:
             start = saved.start % len(self.graph.starts)
             stimuli = scenarios.find_stimuli(start, saved.steps)
             schedule = saved.schedule or SavedSchedule([1] * len(saved.steps), 0, [])
-            if stimuli is None or not all(0 < n <= self.result.threads for n in schedule.threads):
+            if stimuli is None or not all(0 < n < FIRST_BACKGROUND for n in schedule.threads):
                 continue
             calls = tuple(zip(schedule.threads, stimuli))
             scenario = Scenario(start, saved.seed, calls, schedule.prefix)
@@ -171,7 +164,7 @@ class ConcurrentRunner:
                 )
         finally:
             _save(shrinker.best, store)
-        self._end_phase("shrink")
+        self._stopwatch.end_phase("shrink")
         return shrinker.best
 
     def _report(self, run: Run) -> None:

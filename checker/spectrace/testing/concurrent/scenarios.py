@@ -83,35 +83,43 @@ class Scenarios:
         for position in range(prefix + rng.randint(2, most)):
             if position <= prefix:
                 fork = node
+            active = sorted({thread for thread, _ in calls[prefix:]})
             # A call that competes with the earlier ones may be disabled after them.
-            source = fork if rng.random() < 0.3 or not self._list_offered(node, actors) else node
-            if not (offered := self._list_offered(source, actors)):
+            offered = self._list_offered(node, actors, active)
+            if rng.random() < 0.3 or not offered:
+                offered = self._list_offered(fork, actors, active)
+            if not offered:
                 break
             stimulus = self._pick(rng, offered, weights, calls)
-            thread = rng.randint(1, self._threads)
-            if 0 < position < prefix and rng.random() < 0.7:  # a switch takes time
-                thread = calls[-1][0]
-            if position == prefix + 1 and thread == calls[-1][0]:
-                thread = thread % self._threads + 1
             if (actor := self._find_actor(stimulus)) is not None:
                 thread = actors.setdefault(actor, len(actors) + 1)
+            elif 0 < position < prefix and rng.random() < 0.7:  # a switch takes time
+                thread = calls[-1][0]
+            elif len(active) == self._threads:
+                thread = rng.choice(active)
+            else:  # the second call that may overlap gets another thread than the first
+                thread = rng.choice([n for n in range(1, self._threads + 1) if [n] != active])
             calls.append((thread, stimulus))
             if edges := [e for e in graph.expand(node).get(stimulus, ()) if not e[0].is_beyond]:
                 node = graph.node(rng.choice(edges)[1])
         if len(calls) < prefix + 2:  # the walk has reached an end
             prefix = rng.randrange(max(len(calls) - 1, 1))
         scenario = Scenario(start, rng.getrandbits(32), tuple(calls), prefix)
-        while len({thread for thread, _ in scenario.calls[prefix:]}) > 1:
+        while 1 < len({thread for thread, _ in scenario.calls[prefix:]}) <= self._threads:
             if self.explore(scenario, [first]).is_valid:
                 return scenario
             scenario = scenario.without(len(scenario.calls) - 1)
         return None
 
-    def _list_offered(self, node: Node, actors: dict[Any, int]) -> Sequence[Stimulus]:
+    def _list_offered(
+        self, node: Node, actors: dict[Any, int], active: Sequence[int]
+    ) -> Sequence[Stimulus]:
+        """active: the threads whose calls may overlap so far."""
         self._graph.expand(node)
-        if len(actors) < self._threads:
+        if len(active) < self._threads:
             return node.offered
-        return [s for s in node.offered if self._find_actor(s) in (None, *actors)]
+        allowed = [None, *(actor for actor, thread in actors.items() if thread in active)]
+        return [stimulus for stimulus in node.offered if self._find_actor(stimulus) in allowed]
 
     def _pick(
         self,

@@ -13,6 +13,7 @@ import threading
 import time
 import traceback
 from collections.abc import Callable, Hashable, Iterator
+from concurrent.futures import Future
 from contextlib import ExitStack, contextmanager, suppress
 from dataclasses import dataclass, field
 from functools import partial
@@ -151,6 +152,8 @@ class Scheduler:
         self.errors: list[BaseException] = []
         """The exceptions that have ended threads."""
         self.allowed_errors: tuple[type[BaseException], ...] = ()
+        self.jobs: dict[Future[Any], None] = {}
+        """Those of executors whose outcome nobody has read."""
         self.held: dict[Any, Task] = {}
         """The locks that were taken, with their holders."""
         self.trace: Callable[..., Any] | None = None

@@ -133,6 +133,10 @@ class ThreadRun(Run):
             if not waiting:  # else one of them may rightly hold a lock
                 raise
         self._raise_errors()
+        for job in () if waiting else scheduler.jobs:  # a call that waits may yet read it
+            error = job._exception  # its methods take a lock, which a thread may hold
+            if error and not isinstance(error, scheduler.allowed_errors):
+                raise error
         try:
             self._judge(observation)
         except Stall as stall:
