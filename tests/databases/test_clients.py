@@ -109,7 +109,7 @@ def test_a_race_is_shown_with_its_statements(drive, counter) -> None:
         def add(self, db, first):
             add_one(db)
 
-    result = drive(Racy, shrink=True)
+    result = drive(Racy, schedules=500, shrink=True)
     assert result.verdict == "reject" and len(result.inputs) == 2 and not result.warnings
     for text in ("SELECT n FROM counts", "UPDATE counts SET n", "COMMIT"):
         assert text in str(result)
@@ -153,7 +153,7 @@ def test_a_deadlock_is_an_outcome(drive, counter, psycopg, is_allowed: bool) -> 
                 victims.append(error.diag.sqlstate)
                 raise
 
-    result = drive(Crossing, threads=2)
+    result = drive(Crossing, threads=2, schedules=50)
     assert set(victims) == {"40P01"}
     assert result.verdict == ("accept" if is_allowed else "reject"), result
     assert is_allowed or "DeadlockDetected" in str(result)
@@ -177,7 +177,7 @@ def test_psycopg2_has_waits_deadlocks_and_copy(drive, counter, postgresql) -> No
                     victims.append(error.pgcode)
                     raise
 
-    result = drive(Crossing, threads=2)
+    result = drive(Crossing, threads=2, schedules=50)
     assert result.verdict == "accept" and set(victims) == {"40P01"}, result
     assert psycopg2.extensions.get_wait_callback() is None
 
@@ -188,7 +188,7 @@ def test_a_serialization_failure_is_forbidden_by_default(drive, counter) -> None
             db.execute("SET TRANSACTION ISOLATION LEVEL REPEATABLE READ")
             add_one(db)
 
-    result = drive(Strict)
+    result = drive(Strict, schedules=500)
     assert result.verdict == "reject" and "SerializationFailure" in str(result)
 
 
@@ -290,7 +290,7 @@ def test_redis_switches_between_commands(drive, client, is_watched: bool) -> Non
         def observe(self):
             return {"count": int(client.get("n")) % 8}
 
-    result = drive(Counter)
+    result = drive(Counter, schedules=30 if is_watched else 500)
     assert result.verdict == ("accept" if is_watched else "reject"), result
     assert is_watched or "MULTI; SET n 1; EXEC" in str(result)
 

@@ -49,7 +49,9 @@ def drive(target: str, schedules: int, threads: int = 2, **members):
 def test_an_anomaly_is_found_exactly_where_it_is_documented(anomaly: str, level: str) -> None:
     is_prevented = LEVELS.index(level) >= LEVELS.index(PREVENTED_FROM[anomaly])
     schedules = 150 if anomaly == "WriteSkew" else 40
-    result = drive(f"drive_isolation.py:{anomaly}", schedules, level=level)
+    result = drive(
+        f"drive_isolation.py:{anomaly}", schedules if is_prevented else 1000, level=level
+    )
     assert result.verdict == "accept" if is_prevented else is_race(result), result
 
 
@@ -104,7 +106,7 @@ def test_a_published_race_is_found_until_it_was_fixed(
     old = os.environ.get("SPECTRACE_OLD_RELEASES")
     if not old or not Path(old, module).is_dir():
         pytest.skip("SPECTRACE_OLD_RELEASES names no folder with examples/threads/old-releases.txt")
-    found = run_driver(file, schedules, old)
+    found = run_driver(file, 1000, old)
     assert found.returncode == 14 and symptom in found.stdout, found.stdout + found.stderr
     fixed = run_driver(file, schedules)
     assert fixed.returncode == 0, fixed.stdout + fixed.stderr
