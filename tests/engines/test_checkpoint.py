@@ -199,6 +199,8 @@ def test_kill_at_any_moment(tmp_path: Path, memory: str) -> None:
         "--no-symmetry",
         "--json",
     ]
+    # With an empty cache, loading alone would exceed the limit.
+    subprocess.run([*given, "--max-depth", "1"], stdout=subprocess.DEVNULL)
     given += ["--max-memory", memory]
     folder = tmp_path / "levels"
     manifest = folder / "checkpoint.json"
