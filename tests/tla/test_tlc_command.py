@@ -7,6 +7,7 @@ import shlex
 import signal
 import subprocess
 from pathlib import Path
+from random import Random
 from typing import Any
 from zipfile import ZipFile
 
@@ -16,7 +17,10 @@ from tla_text import module_text
 
 import spectrace
 from spectrace.base.errors import Disagreement
-from spectrace.checking.tla import early_liveness
+from spectrace.base.temporal.evaluation import holds_on_lasso
+from spectrace.base.temporal.formulas import Always, And, Atom, Eventually, Formula, Not, Or
+from spectrace.checking.tla import early_liveness, periodic
+from spectrace.checking.tla.prefixes import find_decisive_prefix
 from spectrace.cli import run as run_command
 from spectrace.tools.tlc import search
 from spectrace.tools.tlc.api import TlcResult
@@ -123,6 +127,90 @@ def test_continue(listed: int, count: int, monkeypatch: pytest.MonkeyPatch) -> N
 def test_continue_checks_the_liveness_of_a_violated_property() -> None:
     result = run("SPECIFICATION Fair PROPERTY Both", "-continue")
     assert result.exit == 13 and "Temporal property Both was violated" in str(result)
+
+
+@pytest.mark.parametrize(
+    ("spec", "formula", "status", "values"),
+    [
+        ("Spec", "[](n = 1 => [](n < 3))", 12, "0123"),
+        ("Spec", "[](n = 0 => [](n > 0))", 12, "0"),
+        ("Spec", "[](n = 3 => [](n # 1))", 12, "012301"),
+        ("Spec", "[](n = 1 => [](n < 3)) \\/ <>(n = 7)", 13, "0123"),
+        ("Spec", "[](n = 1 => <>(n = 7))", 13, "01"),
+        ("Fair", "[](n = 1 => [](n < 3))", 13, "0123"),
+    ],
+)
+def test_a_bad_prefix_violates_safety(spec: str, formula: str, status: int, values: str) -> None:
+    body = "VARIABLE n\nSpec == n = 0 /\\ [][n' = (n + 1) % 4]_n\n"
+    body += f"Fair == Spec /\\ WF_n(n' = (n + 1) % 4)\nGoal == {formula}"
+    Path("Test.tla").write_text(module_text(body))
+    result = run(f"SPECIFICATION {spec} PROPERTY Goal")
+    text = str(result)
+    assert result.exit == status and "Error: Temporal property Goal was violated." in text
+    assert "".join(re.findall(r"^n = (\d)", text, re.M)) == values
+    assert ("Stuttering" in text or "Back to state" in text) == (status == 13)
+
+
+def test_a_decisive_prefix_decides_every_continuation() -> None:
+    random = Random(0)
+
+    def draw(depth: int) -> Formula:
+        kind = random.choice([Not, Always, Eventually, Eventually, And, Or])
+        if depth == 0:
+            return Atom(random.randrange(2))
+        return kind((draw(depth - 1), draw(depth - 1)) if kind in (And, Or) else draw(depth - 1))
+
+    def truth(atom: Atom, position: int) -> bool:
+        return bool(states[position] >> atom.number & 1)
+
+    decided = 0
+    for _ in range(200):
+        formula = draw(3)
+        states = random.choices(range(4), k=5)
+        steps = find_decisive_prefix(formula, len(states), truth)
+        for _ in range(0 if steps is None else 10):
+            states[steps + 1 :] = random.choices(range(4), k=3)
+            assert holds_on_lasso(formula, len(states), random.randrange(len(states)), truth)
+        decided += steps is not None
+    assert decided > 30
+
+
+@pytest.mark.parametrize(
+    ("step", "formula", "status"),
+    [
+        ("n' = n + RandomElement({1, 2})", "[](n > 0 => [](n < 5))", 13),
+        ("n' = n + RandomElement({1, 2})", "[](n > 0 => [](n > 0))", 0),
+        # The register ends the cycle between 0 and 1, so it is not a lasso.
+        (
+            "TLCGet(1) < 4 /\\ TLCSet(1, TLCGet(1) + 1) /\\ n' = 1 - n",
+            "<>[](n = 0) \\/ <>[](n = 1)",
+            0,
+        ),
+    ],
+)
+def test_walks_that_cannot_be_repeated_may_stutter(step: str, formula: str, status: int) -> None:
+    body = f"VARIABLE n\nInit == n = 0 /\\ TLCSet(1, 0)\nNext == {step}\nGoal == {formula}"
+    Path("Test.tla").write_text(module_text(body))
+    result = run(BEHAVIOUR + "PROPERTY Goal", "-simulate num=3 -depth 8 -deadlock")
+    assert result.exit == status, result
+    assert ("only on behaviours that end by stuttering" in str(result)) == (status == 0)
+    if status:
+        assert re.search(r"<Next line .*\nn = [56]\n\nState \d: Stuttering", str(result))
+    assert spectrace.simulate("Test.tla", traces=3, depth=8, deadlock=False).exit == 0
+
+
+def test_a_false_periodic_formula_has_counts(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(periodic, "FIRST_SECONDS", 0)
+    Path("Test.tla").write_text(module_text(BODY.partition("Prints")[0] + "Never == FALSE"))
+    result = run("INIT Init NEXT Endless _PERIODIC Never")
+    assert result.exit == 10
+    assert re.search(r"is false.\n(\d+) states generated, \1 distinct states found", str(result))
+
+
+def test_the_fields_of_the_configuration_have_one_order() -> None:
+    Path("Test.tla").write_text(module_text('ASSUME PrintT(TLCGet("config"))'))
+    fields = re.findall(r"(\w+) \|->", str(run("")))
+    assert fields == ["mode", "deadlock", "worker", "seed", "depth", "traces", "install"]
 
 
 def test_a_spec_that_exits_has_no_verdict() -> None:

@@ -12,6 +12,7 @@ from exports import tlc
 import spectrace
 from spectrace.checking.tla import search
 from spectrace.report.trace.tlc import from_json, from_text
+from spectrace.tools.tlc import dump
 
 MODULE = r"""---- MODULE Shop ----
 EXTENDS FiniteSets, Naturals, Sequences, TLC
@@ -208,3 +209,22 @@ def test_a_profile_after_a_violation_with_symmetry():
     assert result.verdict == "violated"
     assert {part.name for part in result.profile.time} > {"Few", "Keeps", "Calm", "symmetry"}
     assert sum(part.share for part in result.profile.time) == pytest.approx(1)
+
+
+@pytest.mark.parametrize("stop", ["interrupt", "time"])
+@pytest.mark.parametrize("form", ["", "dot", "dot,constrained"])
+def test_a_dump_ends_when_its_time_is_up(stop, form, monkeypatch):
+    def write(target, report, settings, writer):
+        report.result.stopped_by = stop
+        settings.time_limit = 0 if stop == "time" else None
+        dump.write_dump(target, report, settings, writer)
+
+    monkeypatch.setattr(dump, "INTERRUPTED_SECONDS", 0)
+    monkeypatch.setattr("spectrace.tools.tlc.search.write_dump", write)
+    assert "has only the first states" in str(run(f"-dump {form} graph"))
+    if form:
+        nodes, edges = read_graph()
+        assert (len(nodes), edges) == (2, set())
+        assert Path("graph.dot").read_text().endswith("}\n}")
+    else:
+        assert Path("graph.dump").read_text().count("State ") == 1

@@ -68,6 +68,8 @@ class Failure:
     formula: Formula | None = None
     """What is false, or could not be evaluated."""
     error: EvaluationError | None = None
+    bad_prefix: Behaviour | None = None
+    """The start of a lasso, if every behaviour with it is fair and violates the property."""
 
 
 @dataclass(frozen=True)

@@ -18,13 +18,13 @@ from spectrace.base.temporal.tableau import FormulaTooLarge
 from spectrace.checking.early_liveness import GRACE_SECONDS, OVERRUN, TimeShare, shorten_end
 from spectrace.checking.tla.conclusion import TlaConclusion
 from spectrace.checking.tla.graphs import ModelGraph, PartialGraph, ReferenceGraph
-from spectrace.checking.tla.temporal import TemporalCheck, TemporalOutcome
+from spectrace.checking.tla.temporal import StepChooser, TemporalCheck, TemporalOutcome
 from spectrace.checking.walk_options import WalkOptions
 from spectrace.engines.native.liveness.formula_search import FormulaSearch
 from spectrace.engines.python.tla import TlaSearchResult
 from spectrace.engines.results import Result, Verdict
 from spectrace.report.units import format_count
-from spectrace.tla.replay import OUTPUT_OPERATORS, Inspector, ReplayError
+from spectrace.tla.replay import OUTPUT_OPERATORS, Behaviour, Inspector, ReplayError
 from spectrace.tla.semantics.errors import EvaluationError
 from spectrace.tla.semantics.evaluator import Evaluator, Step
 from spectrace.tla.semantics.terms import Kind, walk
@@ -34,7 +34,7 @@ BATCH_STATES = 5_000  # of the walks that are joined into one graph
 LEAST_SECONDS = 3.0  # that the checks of walks may take in all, however short these are
 DUE_SECONDS = 0.5  # for less, walks are not paused
 
-TakeWalk = Callable[[], Sequence[State] | None]  # returns the states of a further walk, if any
+TakeWalk = Callable[[], Behaviour | None]  # returns a further walk, if any
 
 
 class PartialCheck(TemporalCheck):
@@ -53,6 +53,8 @@ class PartialCheck(TemporalCheck):
         self._reports_errors = reports_errors
         self.is_possible = False
         """Are the formulas valid, and do they and the steps depend only on the states?"""
+        self.has_pure_formulas = False
+        """The same, whatever the steps depend on."""
         inspector = Inspector(self.model, self.evaluator)
         self._has_effects = any(term.kind is Kind.EFFECT for term in inspector.walk_terms())
         with (
@@ -64,8 +66,8 @@ class PartialCheck(TemporalCheck):
             self._fairness, self._properties = self._translate_all()
             atoms = walk([*self.translator.state_terms, *self.translator.action_terms])
             effects = [term.data for term in atoms if term.kind is Kind.EFFECT]
-            is_pure = all(name.endswith(OUTPUT_OPERATORS) for name in effects)
-            self.is_possible = is_pure and inspector.is_repeatable()
+            self.has_pure_formulas = all(name.endswith(OUTPUT_OPERATORS) for name in effects)
+            self.is_possible = self.has_pure_formulas and inspector.is_repeatable()
 
     def search_first_states(self, may_compile: bool) -> TlaConclusion | None:
         """A lasso within the limits on states and depth."""
@@ -80,11 +82,14 @@ class PartialCheck(TemporalCheck):
 
         return self._conclude(search) if self.is_possible else None
 
-    def search_walks(self, walks: Sequence[Sequence[State]]) -> TlaConclusion | None:
+    def search_walks(self, walks: Sequence[Behaviour]) -> TlaConclusion | None:
         """A lasso that takes only steps of these walks."""
         return self._conclude(
-            lambda: self._find_lasso(ReferenceGraph(_join_walks(walks), self.translator))
+            lambda: self._find_lasso(ReferenceGraph(self._connect(walks), self.translator))
         )
+
+    def _connect(self, walks: Sequence[Behaviour]) -> TlaSearchResult:
+        return _join_walks([walk.states for walk in walks])
 
     def _conclude(self, search: Callable[[], TemporalOutcome]) -> TlaConclusion | None:
         outcome = self.catch_stops(search)
@@ -118,6 +123,29 @@ class PartialCheck(TemporalCheck):
         return TemporalOutcome()
 
 
+class StutteringCheck(PartialCheck):
+    """Looks only for a start of one walk that is followed by stuttering.
+
+    Steps that depend on chance or registers cannot be replayed, repeated or joined to other walks.
+    """
+
+    def _connect(self, walks: Sequence[Behaviour]) -> TlaSearchResult:
+        self._walks = walks
+        graph = TlaSearchResult(states=[], parents=[], edges=[])
+        for each in walks:
+            first = len(graph.states)
+            graph.states += each.states
+            graph.parents += [-1, *range(first, first + len(each.steps))]
+            graph.edges += [[edge] for edge in enumerate(each.steps, first + 1)] + [[]]
+        return graph
+
+    def _replay(self, stored: list[State], loop: int | None, chooser: StepChooser) -> Behaviour:
+        for each in self._walks:
+            if each.states[: len(stored)] == stored:
+                return Behaviour(each.initial, each.steps[: len(stored) - 1], loop)
+        raise ReplayError("no walk takes its steps")
+
+
 def _join_walks(walks: Sequence[Sequence[State]]) -> TlaSearchResult:
     """The graph of their steps."""
     initial = dict.fromkeys(states[0] for states in walks)
@@ -143,12 +171,15 @@ class WalkLiveness:
         self.is_interrupted = False
         self._share = TimeShare()
         first_end = shorten_end(end, OVERRUN * LEAST_SECONDS)
-        self._check = PartialCheck(evaluator, options.limits, first_end, options.full_liveness)
+        is_repeatable = Inspector(evaluator.model, evaluator).is_repeatable()
+        kind = PartialCheck if is_repeatable else StutteringCheck
+        self._check = kind(evaluator, options.limits, first_end, options.full_liveness)
+        self._is_active = self._check.has_pure_formulas and (is_repeatable or options.full_liveness)
         self.checks_all = options.full_liveness and options.traces is not None
         self._checked = 0  # walks
 
     def is_due(self) -> bool:
-        return self._check.is_possible and self._share.available >= DUE_SECONDS
+        return self._is_active and self._share.available >= DUE_SECONDS
 
     def pause(self, take: TakeWalk) -> bool:
         """Checks some of the walks so far. Returns whether the walks should end."""
@@ -157,7 +188,7 @@ class WalkLiveness:
 
     def conclude(self, conclusion: TlaConclusion, take: TakeWalk) -> None:
         """Adds a lasso to the conclusion of the walks, or says how many were checked."""
-        if conclusion.failure or not self._check.is_possible:
+        if conclusion.failure or not self._is_active:
             return
         result = conclusion.result
         if not self.is_interrupted:
@@ -194,11 +225,11 @@ class WalkLiveness:
         except KeyboardInterrupt:
             self.is_interrupted = True
 
-    def _take_batch(self, take: TakeWalk) -> list[Sequence[State]]:
+    def _take_batch(self, take: TakeWalk) -> list[Behaviour]:
         """The first batches are small, since the evaluator may be slow on this model."""
-        walks: list[Sequence[State]] = []
+        walks: list[Behaviour] = []
         states = 0
         while states < BATCH_STATES and len(walks) <= 3 * self._checked and (taken := take()):
             walks.append(taken)
-            states += len(taken)
+            states += taken.level
         return walks

@@ -16,8 +16,8 @@ from spectrace.engines.native.swarm.tla import TlaSpace
 from spectrace.engines.native.swarm.walker import Walker
 from spectrace.engines.native.tla.heap import NotCompilable as NotCompilable
 from spectrace.engines.results import Result, Verdict
-from spectrace.tla.replay import rehearse
-from spectrace.tla.semantics.evaluator import Evaluator
+from spectrace.tla.replay import Behaviour, rehearse
+from spectrace.tla.semantics.evaluator import Evaluator, Step
 from spectrace.tla.semantics.model import Model
 from spectrace.tla.semantics.values import State
 
@@ -91,12 +91,13 @@ class ModelWalks:
         """The states of a plain walk; for a swarm, those of a long one among its walks."""
         return self._sample if self.options.swarm else self._repeat_walk(number)
 
-    def take_unchecked(self) -> list[State] | None:
-        """The states of the next walk whose liveness was not checked, if there is one."""
+    def take_unchecked(self) -> Behaviour | None:
+        """The next walk whose liveness was not checked, if there is one. It names no actions."""
         if self._taken >= self.hunt.tally.walks:
             return None
         self._taken += 1
-        return self._repeat_walk(self._taken - 1)
+        initial, *others = self._repeat_walk(self._taken - 1)
+        return Behaviour(initial, tuple(map(Step, others)))
 
     @with_deep_stack
     def _repeat_walk(self, number: int) -> list[State]:

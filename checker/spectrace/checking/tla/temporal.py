@@ -11,6 +11,7 @@ import random
 from collections.abc import Callable, Iterator
 from contextlib import AbstractContextManager, ExitStack, suppress
 from dataclasses import dataclass, replace
+from functools import cache
 from typing import TYPE_CHECKING
 
 from spectrace.base.deadline import (
@@ -23,7 +24,7 @@ from spectrace.base.deadline import (
 from spectrace.base.limits import Limits
 from spectrace.base.meter import active_meter
 from spectrace.base.temporal.evaluation import holds_on_lasso
-from spectrace.base.temporal.formulas import And, Atom, Fair, Formula, operands_of
+from spectrace.base.temporal.formulas import And, Atom, Fair, Formula, Not, operands_of
 from spectrace.base.temporal.tableau import FormulaTooLarge, name_formula
 from spectrace.checking.auditing.interface import Refuted
 from spectrace.checking.options import find_end
@@ -36,6 +37,7 @@ from spectrace.checking.tla.graphs import (
     ReferenceGraph,
     UndefinedAtom,
 )
+from spectrace.checking.tla.prefixes import find_decisive_prefix, measure_nesting
 from spectrace.engines.native.liveness.formula_search import FormulaSearch
 from spectrace.engines.python.tla import TlaSearchOptions, TlaSearchResult, search
 from spectrace.spec.semantics.lasso import Lasso
@@ -121,7 +123,7 @@ class _SearchStopped(Exception):
         self.outcome = outcome
 
 
-class _StepChooser:
+class StepChooser:
     """Chooses among steps to states with the same VIEW."""
 
     def __init__(self) -> None:
@@ -272,7 +274,7 @@ class TemporalCheck:
         path = graph.find_path(undefined.source)
         if undefined.target is not None:
             path.append(undefined.target)
-        behaviour = self._replay([graph.state(number) for number in path], None, _StepChooser())
+        behaviour = self._replay([graph.state(number) for number in path], None, StepChooser())
         return TemporalOutcome(Failure("error", behaviour, self.current, undefined.error))
 
     def _within_limits(self) -> AbstractContextManager[None]:
@@ -334,14 +336,14 @@ class TemporalCheck:
         self, graph: PartialGraph, lasso: Lasso, fairness: Formula, formula: Formula
     ) -> TemporalOutcome:
         """Replays a lasso. It has only states, and with a VIEW several steps may connect them."""
-        chooser = _StepChooser()
+        chooser = StepChooser()
         for _ in range(MAX_REPLAYS):
             with suppress(ReplayError):
                 return self._confirm_steps(graph, lasso, fairness, formula, chooser)
             if not chooser.had_choice:
                 break
             chooser.is_random = True
-        return self._confirm_steps(graph, lasso, fairness, formula, _StepChooser())
+        return self._confirm_steps(graph, lasso, fairness, formula, StepChooser())
 
     def _confirm_steps(
         self,
@@ -349,7 +351,7 @@ class TemporalCheck:
         lasso: Lasso,
         fairness: Formula,
         formula: Formula,
-        chooser: _StepChooser,
+        chooser: StepChooser,
     ) -> TemporalOutcome:
         """Replays a lasso, and evaluates the fairness and the property on it."""
         cycle = [state for state, _ in lasso.cycle]
@@ -368,13 +370,15 @@ class TemporalCheck:
         is_closed = behaviour.last == behaviour.states[judged.loop]
         if not is_closed:  # what the VIEW hides may spoil the second round
             judge(lasso.stem + cycle)
+        reasons = tuple(judged.explain(fairness))
+        prefix = judged.find_prefix(And((fairness, Not(formula))))
         return TemporalOutcome(
-            Failure("temporal_property", behaviour, self.current),
+            Failure("temporal_property", behaviour, self.current, bad_prefix=prefix),
             caveats=() if is_closed else (VIEW_CYCLE_CAVEAT,),
-            reasons=tuple(judged.explain(fairness)),
+            reasons=reasons,
         )
 
-    def _replay(self, stored: list[State], loop: int | None, chooser: _StepChooser) -> Behaviour:
+    def _replay(self, stored: list[State], loop: int | None, chooser: StepChooser) -> Behaviour:
         """A behaviour whose states have the same VIEW as these. Raises ReplayError."""
         inspector = Inspector(self.model, self.evaluator)
         key = Canonicalizer(self.evaluator).key
@@ -407,12 +411,34 @@ class _JudgedLasso:
         self.translator = translator
         self.loop = behaviour.loop
         self.states = behaviour.states
+        self._behaviour = behaviour
         if self.loop == len(behaviour.steps):
             self.states.append(behaviour.last)
         self.length = len(self.states) - 1
 
     def satisfies(self, formula: Formula) -> bool:
         return holds_on_lasso(formula, self.length, self.loop, self._truth)
+
+    def find_prefix(self, formula: Formula) -> Behaviour | None:
+        """The start of the behaviour after which the formula is true, whatever follows."""
+        steps = self._behaviour.steps
+        is_cycle = self.states[-1] == self.states[self.loop]  # with a VIEW it may not be
+        if is_cycle:
+            steps += steps[self.loop :] * measure_nesting(formula)
+
+        @cache
+        def evaluate(atom: Atom, position: int) -> bool | None:
+            with suppress(EvaluationError):
+                return self._truth(atom, position)
+            return None
+
+        def truth(atom: Atom, position: int) -> bool | None:
+            if position >= self.length and is_cycle:
+                position = self.loop + (position - self.loop) % (self.length - self.loop)
+            return evaluate(atom, position)
+
+        count = find_decisive_prefix(formula, len(steps) + 1, truth)
+        return None if count is None else Behaviour(self.states[0], steps[:count])
 
     def _truth(self, atom: Atom, position: int) -> bool:
         evaluator = self.translator.evaluator

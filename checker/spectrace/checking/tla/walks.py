@@ -116,8 +116,8 @@ class TlaWalker(ReferenceWalker[Behaviour, Failure]):
         self._liveness = liveness
         self._unchecked: deque[Behaviour] = deque()
 
-    def take_unchecked(self) -> list[State] | None:
-        return self._unchecked.popleft().states if self._unchecked else None
+    def take_unchecked(self) -> Behaviour | None:
+        return self._unchecked.popleft() if self._unchecked else None
 
     @cached_property
     def _initial(self) -> list[State]:

@@ -6,11 +6,15 @@ States are numbered from 1 in the order of the search, where TLC has fingerprint
 from __future__ import annotations
 
 import shutil
+import time
 from collections import defaultdict
 from collections.abc import Callable, Hashable, Iterator
 from functools import cache, lru_cache, partial
+from itertools import islice
+from math import inf
 from operator import call
 from pathlib import Path
+from typing import TypeVar
 
 from spectrace.base.errors import UsageError
 from spectrace.base.exits import describe_error
@@ -27,6 +31,9 @@ from spectrace.tools.tlc.traces import TracePrinter, Values, format_location
 CACHED_VALUES = 1 << 16  # for each variable
 COLOUR_SCHEME = "paired12"
 FIRST_COLOUR = 2
+INTERRUPTED_SECONDS = 3.0  # for the dump after Ctrl-C
+
+T = TypeVar("T")
 
 
 def create_dump(dump: Dump, metadir: Path | None) -> Dump:
@@ -43,9 +50,8 @@ def create_dump(dump: Dump, metadir: Path | None) -> Dump:
 @with_deep_stack
 def write_dump(dump: Dump, report: TlaReport, settings: Settings, writer: MessageWriter) -> None:
     """Raises OSError, and KeyboardInterrupt."""
-    if report.result.stopped_by == "interrupt":
-        writer.write_warning(f"{dump.path} is empty, since the run was interrupted.")
-        return
+    is_interrupted = report.result.stopped_by == "interrupt"
+    limit = _TimeLimit(INTERRUPTED_SECONDS if is_interrupted else settings.time_limit)
     if not Inspector(report.model, report.evaluator).is_repeatable():
         text = "The dump repeats the search, and may differ: the spec uses chance or registers."
         writer.write_warning(text)
@@ -53,27 +59,46 @@ def write_dump(dump: Dump, report: TlaReport, settings: Settings, writer: Messag
     repetition = Repetition(report) if lists_cut else prepare_repetition(report)
     printer = TracePrinter(repetition.evaluator, settings)
     if dump.options is None:
-        parts = _list_states(repetition, printer)
+        parts = _list_states(repetition, printer, limit)
     else:
-        numbers = _number_states(report) if lists_cut else {}
-        parts = _Graph(repetition, dump.options, printer, numbers).list_parts()
+        numbers = _number_states(report, limit) if lists_cut else {}
+        parts = _Graph(repetition, dump.options, printer, numbers).list_parts(limit)
     with dump.path.open("w", encoding="utf-8", errors="replace") as stream:
         stream.writelines(parts)
+    if limit.count is not None:
+        writer.write_warning(f"{dump.path} has only the first states: its time was up.", True)
     if "snapshot" in (dump.options or ()):
         shutil.copyfile(dump.path, dump.path.with_stem(f"{dump.path.stem}_snapshot"))
 
 
-def _number_states(report: TlaReport) -> dict[Hashable, int]:
+class _TimeLimit:
+    """Ends a pass over the states after some seconds, and later passes no later than that one."""
+
+    def __init__(self, seconds: float | None) -> None:
+        self._seconds = seconds
+        self.count: int | None = None
+        """The items of the last pass that was cut short."""
+
+    def apply(self, items: Iterator[T]) -> Iterator[T]:
+        end = inf if self._seconds is None else time.monotonic() + self._seconds
+        for count, item in enumerate(islice(items, self.count)):
+            if count and time.monotonic() >= end:
+                self.count = count
+                return
+            yield item
+
+
+def _number_states(report: TlaReport, limit: _TimeLimit) -> dict[Hashable, int]:
     """A step that is cut may lead to a state that an allowed step reaches only later."""
     repetition = Repetition(report)
-    for _ in repetition.run():
+    for _ in limit.apply(repetition.run()):
         pass
     return repetition.numbers
 
 
-def _list_states(repetition: Repetition, printer: TracePrinter) -> Iterator[str]:
+def _list_states(repetition: Repetition, printer: TracePrinter, limit: _TimeLimit) -> Iterator[str]:
     text = _StateText(repetition, printer, str)
-    for number, node in enumerate(repetition.list_states(), 1):
+    for number, node in enumerate(limit.apply(repetition.list_states()), 1):
         yield f"State {number}:\n{text.format_node(node)}\n\n"
 
 
@@ -142,13 +167,13 @@ class _Graph:
         self._numbers = numbers  # of all states by their keys, if steps that are cut are shown
         self._format_token = cache(lambda token: self._format_edge(repetition.read_label(token)))
 
-    def list_parts(self) -> Iterator[str]:
+    def list_parts(self, limit: _TimeLimit) -> Iterator[str]:
         yield "strict digraph DiskGraph {\nnode [shape=box,style=rounded]\n"
         if "colorize" in self._options:
             yield f'edge [colorscheme="{COLOUR_SCHEME}"]\n'
         yield 'nodesep=0.35;\nsubgraph cluster_graph {\ncolor="white";\n'
         ranks: dict[int, list[int]] = defaultdict(list)
-        yield from self._list_steps(ranks)
+        yield from self._list_steps(ranks, limit)
         for numbers in ranks.values():
             yield f"{{rank = same; {''.join(f'{number};' for number in numbers)}}}\n"
         yield "}\n"
@@ -156,12 +181,12 @@ class _Graph:
             yield from self._list_legend()
         yield "}"
 
-    def _list_steps(self, ranks: dict[int, list[int]]) -> Iterator[str]:
+    def _list_steps(self, ranks: dict[int, list[int]], limit: _TimeLimit) -> Iterator[str]:
         """Adds the initial states and the sources of edges to the ranks of their levels."""
         is_strict = "strict" in self._options
         # TLC takes stuttering steps only for temporal properties.
         stutters = "stuttering" in self._options and self._repetition.model.temporal_properties
-        for source, level, node, transitions in self._repetition.run():
+        for source, level, node, transitions in limit.apply(self._repetition.run()):
             lines = []
             reached = set()
             for target, new, token in transitions:

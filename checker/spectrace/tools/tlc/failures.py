@@ -109,7 +109,7 @@ def describe_failure(failure: Failure, printer: TracePrinter) -> Outcome:
         heading = "The following behavior constitutes a counter-example:\n"
         messages = [make_error(Code.TEMPORAL_PROPERTY_VIOLATED, violated)]
         messages += [make_error(Code.COUNTEREXAMPLE, heading), *printer.list_messages(behaviour)]
-        return Outcome(Status.LIVENESS, messages)
+        return Outcome(Status.SAFETY if behaviour.loop is None else Status.LIVENESS, messages)
     if is_initial(failure, printer.model):
         return _describe_initial(failure, failure.formula, behaviour, printer)
     if failure.kind == "invariant":

@@ -11,7 +11,7 @@ from typing import cast
 
 from spectrace.base.cores import choose_threads
 from spectrace.base.deadline import enforce_deadline
-from spectrace.base.errors import UsageError
+from spectrace.base.errors import AssumptionFails, UsageError
 from spectrace.checking.auditing.budget import Budget
 from spectrace.checking.interface import make_report
 from spectrace.checking.options import SearchOptions, loading_within
@@ -66,6 +66,7 @@ class Search:
         self._started = time.monotonic()
         self._has_counted_initial = False
         self._has_continued = False
+        self._progress: Progress | None = None
 
     def run(self) -> int:
         """Returns the exit code. Raises what `check` does."""
@@ -84,9 +85,14 @@ class Search:
             self.writer.write(Code.COMPUTING_INITIAL, "Computing initial states...")
         session.held = []
         pristine = session.evaluator.copy()
-        result, report = self._search(model)
-        if self.settings.continues and _can_continue(report):
-            result, report = self._continue(model, pristine, result, report)
+        try:
+            result, report = self._search(model)
+            if self.settings.continues and _can_continue(report):
+                result, report = self._continue(model, pristine, result, report)
+        except AssumptionFails as error:  # `_PERIODIC` is evaluated after a report of progress
+            if self._progress is None:
+                raise
+            return self._conclude_periodic(error, self._progress)
         return self._conclude(result, report)
 
     def _search(self, model: TlaModel) -> tuple[Result, TlaReport]:
@@ -184,6 +190,7 @@ class Search:
         self._has_counted_initial = True
 
     def _report_progress(self, progress: Progress) -> None:
+        self._progress = progress
         statistics = self.session.evaluator.statistics
         if progress.transitions:
             self._write_initial()
@@ -209,10 +216,13 @@ class Search:
         self.session.release_output()
         writer = self.writer
         failure = report.failure
+        has_temporal = bool(report.model.temporal_properties) and result.stopped_by is None
+        if failure and failure.bad_prefix:  # TLC finds it during its search
+            failure = replace(failure, behaviour=failure.bad_prefix)
+            has_temporal = False
         generated = result.generated_states or 0
         distinct = result.distinct_states
         depth = result.depth + 1 if distinct else 0
-        has_temporal = bool(report.model.temporal_properties) and result.stopped_by is None
         if has_temporal:
             self._write_progress(depth, generated, distinct, rates=False)
             space = f"the complete state space with {distinct} total distinct states"
@@ -237,13 +247,23 @@ class Search:
             return status
         if self._coverage:
             self._coverage.finish(report)
+        self._write_counts(depth, generated, distinct)
+        return status
+
+    def _conclude_periodic(self, error: AssumptionFails, progress: Progress) -> int:
+        status = self.session.write_outcome(self.session.describe_exception(error))
+        generated = self.session.evaluator.statistics.initial + progress.transitions
+        self._write_counts(progress.depth + 2, generated, progress.distinct)
+        return status
+
+    def _write_counts(self, depth: int, generated: int, distinct: int) -> None:
+        writer = self.writer
         statistics = self.session.evaluator.statistics
         if writer.tool:
             self._write_progress(depth, generated, distinct)
         counts = f"{generated} states generated, {distinct} distinct states found"
         writer.write(Code.COUNTS, f"{counts}, {statistics.queue} states left on queue.")
         writer.write(Code.DEPTH, f"The depth of the complete state graph search is {depth}.")
-        return status
 
     def _write_findings(self, result: Result, failure: Failure | None) -> int:
         session = self.session

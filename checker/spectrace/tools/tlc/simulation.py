@@ -14,7 +14,7 @@ from spectrace.checking.simulation_result import Simulation
 from spectrace.checking.walk_options import NO_START, SWARM_DEPTH, WalkOptions
 from spectrace.report.tla.check import TlaReport
 from spectrace.report.tla.traces import ShownBehaviour
-from spectrace.tla.replay import rehearse
+from spectrace.tla.replay import Inspector, rehearse
 from spectrace.tools.tlc.failures import Status, is_initial
 from spectrace.tools.tlc.messages import Code, format_now
 from spectrace.tools.tlc.session import Session
@@ -101,9 +101,8 @@ class Walks:
             self.writer.write_error(Code.NO_INITIAL_STATE, text)
             return Status.ERROR
         self._write_initial()
-        if report.has_liveness and not (failure or report.caveats):
-            text = "The temporal properties were not checked: the spec may use chance or registers."
-            self.writer.write_warning(text, is_urgent=True)
+        if report.has_liveness and not failure:
+            self._warn_of_unchecked(report)
         for caveat in report.caveats:
             self.writer.write(Code.GENERAL, caveat)
         statistics = session.evaluator.statistics
@@ -126,6 +125,14 @@ class Walks:
             Code.SIMULATION_COUNTS, f"{text}Simulation using seed {self.seed} and aril 0"
         )
         return status
+
+    def _warn_of_unchecked(self, report: TlaReport) -> None:
+        if not report.caveats:
+            text = "The temporal properties were not checked: the spec may use chance or registers."
+            self.writer.write_warning(text, is_urgent=True)
+        elif not Inspector(report.model, report.evaluator).is_repeatable():
+            text = "The temporal properties were checked only on behaviours that end by stuttering"
+            self.writer.write_warning(f"{text}: the spec uses chance or registers.", is_urgent=True)
 
     def _write_files(self, simulation: Simulation) -> None:
         """Writes each behaviour as a module. The names have the numbers of a worker and a walk."""

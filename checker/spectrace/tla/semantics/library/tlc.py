@@ -172,6 +172,8 @@ def _configuration(context: Context) -> Function:
         install="",
     )
     record.update(context.statistics.configuration)
+    for field in record:  # else the first sort would rank them in the order of their hashes
+        context.order.rank(field)
     return record
 
 
