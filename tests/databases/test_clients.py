@@ -159,7 +159,25 @@ def test_a_deadlock_is_an_outcome(drive, counter, psycopg, is_allowed: bool) -> 
     assert is_allowed or "DeadlockDetected" in str(result)
 
 
-def test_psycopg2_has_waits_deadlocks_and_copy(drive, counter, postgresql) -> None:
+def update_singly(db, rows):
+    for row in rows:
+        db.cursor().execute("UPDATE counts SET n = n + 1 WHERE id = %s", [row])
+
+
+def update_many(db, rows):
+    db.cursor().executemany("UPDATE counts SET n = n + 1 WHERE id = %s", [[row] for row in rows])
+
+
+def update_after_fetching(db, rows):
+    for row in rows:
+        with db.cursor("named") as cursor:
+            cursor.execute("SELECT n FROM counts WHERE id = %s FOR UPDATE", [row])
+            cursor.fetchall()
+    update_singly(db, rows)
+
+
+@pytest.mark.parametrize("update", [update_singly, update_many, update_after_fetching])
+def test_psycopg2_has_waits_deadlocks_and_copy(drive, counter, postgresql, update) -> None:
     psycopg2 = pytest.importorskip("psycopg2")
     victims = []
 
@@ -170,9 +188,9 @@ def test_psycopg2_has_waits_deadlocks_and_copy(drive, counter, postgresql) -> No
         def Add(self, first):
             with closing(psycopg2.connect(postgresql)) as db, db, db.cursor() as cursor:
                 cursor.copy_expert("COPY counts TO STDOUT", StringIO())
+                db.lobject().unlink()
                 try:
-                    for row in (first, 1 - first):
-                        cursor.execute("UPDATE counts SET n = n + 1 WHERE id = %s", [row])
+                    update(db, (first, 1 - first))
                 except psycopg2.Error as error:
                     victims.append(error.pgcode)
                     raise

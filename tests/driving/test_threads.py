@@ -276,11 +276,18 @@ def test_calls_wait_exactly_where_the_spec_disables_them(drive):
     assert (eager.failure.actual, len(eager.inputs)) == ("it returns", 3)
 
 
-def test_a_guard_at_which_the_code_never_waits_is_a_precondition(drive):
-    members = {"wake": lambda self: EARLY_CONDITION.notify_all()}
-    result = drive(Pool, {**members, "callers": None, "preconditions": ()})
-    assert result.verdict == "accept"
+def test_a_guard_at_which_the_code_never_waits_has_to_be_listed(drive):
+    members = {"wake": lambda self: EARLY_CONDITION.notify_all(), "callers": None}
+    result = drive(Pool, {**members, "preconditions": ()})
+    assert result.verdict == "inconclusive"
     assert "`Give` does not wait" in result.warnings[0]
+    assert drive(Pool, members).verdict == "accept"
+
+
+@pytest.mark.slow
+def test_a_call_that_never_waits_is_no_plain_pass(drive):
+    eager = drive(Pool, {"wait": lambda self: None, "blocking": ()}, schedules=500)
+    assert eager.verdict == "inconclusive" and "`Take` does not wait" in eager.warnings[0]
 
 
 class Database(Driver):
@@ -342,6 +349,14 @@ def test_async_callers_get_the_same_judge(drive, delay):
     result = drive(AsyncTickets, {"delay": delay})
     assert result.inputs == ["Buy", "Buy"] and "await asyncio.sleep" in result.lanes[2].text
     assert drive(AsyncTickets, {"delay": delay, "guard": guard}).verdict == "accept"
+
+
+@pytest.mark.parametrize(("pool", "verdict"), [(None, "inconclusive"), (EARLY_POOL, "accept")])
+def test_async_calls_cannot_show_races_between_jobs(drive, pool, verdict):
+    async def buy(self):
+        return await asyncio.get_running_loop().run_in_executor(pool, Tickets.Buy, self)
+
+    assert drive(AsyncTickets, {"Buy": buy}, schedules=20).verdict == verdict
 
 
 def test_an_async_call_that_never_ends_is_a_failure(drive):
@@ -427,6 +442,10 @@ def test_ctrl_c_stops_all_threads(drive):
     [
         ({"Buy": lambda self, result: None}, {}, r"write `def Buy\(self\)`"),
         ({"switch_in": "shop"}, {}, "must be a list"),
+        ({"switch_in": ["shop.py"], "guard": lambda self: EARLY_LOCK}, {}, "no imported module"),
+        ({"clients": [lambda: switch_at(Tickets, "paws")]}, {}, "no attribute 'paws'"),
+        ({"clients": [list]}, {}, "returns a context manager"),
+        ({"allowed_errors": KeyError}, {}, "must be a tuple"),
         ({"blocking": ["Bye"]}, {}, "no such step"),
         ({"callers": "Client"}, {}, "no such sort"),
         ({"pause": lambda self: self.advance(1)}, {}, "event loop"),

@@ -41,6 +41,8 @@ class Run(ABC):
         self.order: Link | None = None
         """The end of an order that explains the calls."""
         self.has_overlap = False
+        self.has_parallel_jobs = False
+        """Would threads of an event loop's executor have run at once?"""
         self.was_observed = False
         self.is_hanging = False
         self.was_helped = False

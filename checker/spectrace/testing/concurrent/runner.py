@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import math
 import random
+import sys
 from collections import Counter
 from collections.abc import Iterator
 
@@ -54,6 +55,7 @@ class ConcurrentRunner:
         self._waiting: Counter[str] = Counter()
         self._begun: set[str] = set()
         self._returned: set[str] = set()
+        self._has_parallel_jobs = False
         self._stopwatch = Stopwatch(self.result.seconds, started, options.time_limit)
 
     def search(self, store: FailureStore | None) -> DriveResult:
@@ -125,6 +127,7 @@ class ConcurrentRunner:
             return
         result.schedules += 1
         result.overlapping += run.has_overlap
+        self._has_parallel_jobs |= run.has_parallel_jobs
         result.switches += run.schedule.switches
         result.steps += len(run.calls)
         evidence = self.player.evidence
@@ -190,19 +193,29 @@ class ConcurrentRunner:
             result.verdict = "inconclusive"
             result.reason = "has run out of time with next to nothing covered"
             return
+        unused = sorted(searcher.tracer.unused if searcher.tracer else ())
+        if unknown := [name for name in unused if name not in sys.modules]:
+            text = f"{result.driver}: `switch_in` has `{unknown[0]}`, which is no imported module"
+            raise DriverError(text, "write its name as in `import`")
         if not result.overlapping:
             raise self._describe_no_overlap()
         self._judge_comparisons()
+        if self._has_parallel_jobs:
+            result.verdict = "inconclusive"
+            result.reason = "hands jobs to several threads, which async calls cannot interleave"
+            warn("jobs of `to_thread` and `run_in_executor` are atomic; drive them without async")
         for name in sorted(self._begun - self._returned):
             result.verdict = "inconclusive"
             result.reason = f"never finishes a call of `{name}`"
         for name in sorted(searcher.not_waiting):
+            result.verdict = "inconclusive"
+            result.reason = "differs from the spec where a call may have broken a precondition"
             warn(
-                f"`{name}` does not wait where the spec disables it, so failures of calls that "
-                "compete for its guard were ignored; list it in `blocking` if it has to wait, or "
-                "in `preconditions`, or give it a `result` instead of the guard"
+                f"`{name}` does not wait where the spec disables it. If it has to, list it in "
+                "`blocking`; if callers never compete for the guard, in `preconditions`. If the "
+                "code refuses such a call, let the spec say so, with `if` or a `result`"
             )
-        for name in sorted(searcher.tracer.unused if searcher.tracer else ()):
+        for name in unused:
             warn(f"`switch_in` has `{name}`, but no call has run a line of it")
         if searcher.grace:
             warn("the code waits for threads that `setup` has not started; they are not scheduled")

@@ -6,7 +6,7 @@ import inspect
 import random
 import threading
 from collections.abc import Iterator, Mapping
-from contextlib import AbstractContextManager, ExitStack, contextmanager
+from contextlib import ExitStack, contextmanager
 from types import ModuleType
 
 from spectrace.testing.aio.background import OWN_MARK
@@ -21,7 +21,7 @@ from spectrace.testing.concurrent.sqlite import SQLITE
 from spectrace.testing.concurrent.tasks import TaskRun
 from spectrace.testing.concurrent.threads import ThreadRun
 from spectrace.testing.driver import MARKS
-from spectrace.testing.errors import DriverError, suggest
+from spectrace.testing.errors import DriverError, describe_exception, suggest
 from spectrace.testing.methods import list_members
 from spectrace.testing.player import Player
 
@@ -53,7 +53,7 @@ class Searcher:
         self.grace = 0.0
         self._has_tried_grace = False
         self.not_waiting: set[str] = set()
-        """The actions whose guards were taken for preconditions."""
+        """The actions whose guards may be preconditions, so that a failure proves nothing."""
         self._probes: dict[object, Run] = {}
 
     def _error(self, text: str, hint: str | None = None) -> DriverError:
@@ -73,6 +73,8 @@ class Searcher:
             raise self._error("`clients` must be a list of functions that return context managers")
         if not (isinstance(driver.aborts, tuple) and _is_list(driver.aborts, type)):
             raise self._error("`aborts` must be a tuple of classes of exceptions")
+        if not _is_list(driver.allowed_errors, type):
+            raise self._error("`allowed_errors` must be a tuple of classes of exceptions")
         if not (isinstance(driver.patience, int | float) and driver.patience >= 0):
             raise self._error("`patience` must be a number of seconds")
         if driver.callers is not None and driver.callers not in list(methods.spec.sorts):
@@ -87,10 +89,12 @@ class Searcher:
             for context in (runtime,) if self.is_async else for_threads:
                 stack.enter_context(context)
             for client in self._driver.clients:
-                patches = client()
-                if not isinstance(patches, AbstractContextManager):
-                    raise self._error("a function in `clients` returns no context manager")
-                stack.enter_context(patches)
+                try:
+                    stack.enter_context(client())
+                except Exception as error:
+                    text = f"a function in `clients` fails with {describe_exception(error)}"
+                    hint = "it takes no argument, and returns a context manager"
+                    raise self._error(text, hint) from error
             yield
 
     def _play(self, scenario: Scenario, schedule: Schedule, grace: float) -> Run:
@@ -132,7 +136,7 @@ class Searcher:
                 return
 
     def _breaks_precondition(self, run: Run) -> bool:
-        """A guard is a precondition if the code does not wait there even when it is called alone.
+        """A guard may be a precondition if the code does not wait there even when called alone.
 
         Code that raises there does check the guard, so that explains only an exception.
         """

@@ -14,6 +14,7 @@ from contextlib import suppress
 from contextvars import ContextVar, copy_context
 from typing import Any
 
+from spectrace.testing.aio.patches import wrapping
 from spectrace.testing.concurrent.playing import Run
 from spectrace.testing.concurrent.scheduler import FIRST_BACKGROUND, MAX_SLEEPS
 from spectrace.testing.concurrent.schedules import MAX_POINTS, NO_CALL, Event
@@ -28,13 +29,15 @@ class TaskRun(Run):
     def _play(self) -> None:
         runtime = self.player.runtime
         self._is_over = False
+        self._jobs: list[asyncio.Future[Any]] = []
         with runtime.behaviour(self.driver):
             runtime.scope.behaviour = self
             try:
                 with self._catching_failure():
                     self._set_up()
                     self.driver.settle = False  # calls that spin would keep the loop busy
-                    runtime.step(self._make_calls)
+                    with wrapping(self.driver._scheduler.loop, "run_in_executor", self._submit):
+                        runtime.step(self._make_calls)
                     self._judge(self._observe())
             finally:
                 self._is_over = True
@@ -43,6 +46,14 @@ class TaskRun(Run):
 
     def _evaluate(self, function: Callable[[], Any]) -> Any:
         return self.player.runtime.evaluate(function)
+
+    def _submit(self, original: Callable[..., Any], executor: Any, func: Any, *args: Any) -> Any:
+        """The loop runs each job in one piece, which is faithful only if no other one is due."""
+        future = original(executor, func, *args)
+        if getattr(executor, "_max_workers", None) != 1:
+            self._jobs = [*(other for other in self._jobs if not other.done()), future]
+            self.has_parallel_jobs |= len(self._jobs) > 1
+        return future
 
     def _make_calls(self) -> None:
         loop = self.driver._scheduler.loop

@@ -25,12 +25,16 @@ def patch(psycopg2: Any) -> Iterator[None]:
     extensions = psycopg2.extensions
     cursor, connection = extensions.cursor, extensions.connection
     with closing(_Psycopg2(psycopg2)) as library, ExitStack() as stack:
-        for name in ("execute", "executemany", "callproc"):
+        for name in ("execute", "callproc"):
             stack.enter_context(wrapping_builtin(cursor, name, library.execute))
+        stack.enter_context(wrapping_builtin(cursor, "executemany", library.execute_many))
+        for name in ("fetchone", "fetchmany", "fetchall"):
+            stack.enter_context(wrapping_builtin(cursor, name, library.fetch))
         for name in ("commit", "rollback"):
             stack.enter_context(wrapping_builtin(connection, name, library.end))
         for name in ("copy_expert", "copy_from", "copy_to"):
-            stack.enter_context(wrapping_builtin(cursor, name, library.copy))
+            stack.enter_context(wrapping_builtin(cursor, name, library.run_unhooked))
+        stack.enter_context(wrapping_builtin(connection, "lobject", library.run_unhooked))
         stack.callback(extensions.set_wait_callback, extensions.get_wait_callback())
         extensions.set_wait_callback(library.wait)
         yield
@@ -61,27 +65,52 @@ class _Psycopg2(Library):
             text = describe(statement, values, cursor.connection)
         return self._run(task, cursor.connection, text, partial(original, cursor, *args, **kwargs))
 
+    def execute_many(
+        self, task: Task, original: Callable[..., Any], cursor: Any, query: Any, vars_list: Any
+    ) -> Any:
+        """Each row is a round trip of its own."""
+
+        def list_rows() -> Iterator[Any]:
+            for row in vars_list:
+                with uncontrolled():
+                    text = describe(query, row, cursor.connection)
+                switch(text)
+                yield row
+
+        statements = partial(original, cursor, query, list_rows())
+        return self._run(task, cursor.connection, None, statements)
+
+    def fetch(
+        self, task: Task, original: Callable[..., Any], cursor: Any, /, *args: Any, **kwargs: Any
+    ) -> Any:
+        """A named cursor takes its locks only when it fetches."""
+        fetch = partial(original, cursor, *args, **kwargs)
+        return self._run(task, cursor.connection, "FETCH", fetch) if cursor.name else fetch()
+
     def end(self, task: Task, original: Callable[..., Any], connection: Any) -> Any:
         if connection.info.transaction_status == IDLE:
             return original(connection)
         return self._run(task, connection, original.__name__.upper(), partial(original, connection))
 
-    def copy(
-        self, task: Task, original: Callable[..., Any], cursor: Any, /, *args: Any, **kwargs: Any
+    def run_unhooked(
+        self, task: Task, original: Callable[..., Any], owner: Any, /, *args: Any, **kwargs: Any
     ) -> Any:
-        """psycopg2 refuses COPY while there is a hook."""
-        self.note_user(cursor.connection, task)
-        switch("COPY")
+        """psycopg2 refuses COPY and large objects while there is a hook."""
+        self.note_user(getattr(owner, "connection", owner), task)
+        switch(original.__name__)
         self.module.extensions.set_wait_callback(None)
         try:
             with uncontrolled():
-                return original(cursor, *args, **kwargs)
+                return original(owner, *args, **kwargs)
         finally:
             self.module.extensions.set_wait_callback(self.wait)
 
-    def _run(self, task: Task, connection: Any, text: str, statement: Callable[[], Any]) -> Any:
+    def _run(
+        self, task: Task, connection: Any, text: str | None, statement: Callable[[], Any]
+    ) -> Any:
         self.note_user(connection, task)
-        switch(text)
+        if text is not None:
+            switch(text)
         try:
             result = statement()
         except self.module.errors.QueryCanceled:
