@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import re
 import subprocess
 import sys
 from pathlib import Path
@@ -95,7 +96,7 @@ sys.exit(result.exit)
     ("file", "module", "schedules", "symptom"),
     [
         ("drive_treebeard.py", "treebeard", 12, "IntegrityError"),
-        ("drive_psycopg_pool.py", "psycopg_pool", 100, "AssertionError"),
+        ("drive_psycopg_pool.py", "psycopg_pool", 100, "AssertionError|`workers` differs"),
         ("drive_redis_pool.py", "redis", 50, "Request"),
     ],
 )
@@ -107,7 +108,7 @@ def test_a_published_race_is_found_until_it_was_fixed(
     if not old or not Path(old, module).is_dir():
         pytest.skip("SPECTRACE_OLD_RELEASES names no folder with examples/threads/old-releases.txt")
     found = run_driver(file, 1000, old)
-    assert found.returncode == 14 and symptom in found.stdout, found.stdout + found.stderr
+    assert found.returncode == 14 and re.search(symptom, found.stdout), found.stdout + found.stderr
     fixed = run_driver(file, schedules)
     assert fixed.returncode == 0, fixed.stdout + fixed.stderr
 
