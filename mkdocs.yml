@@ -41,6 +41,7 @@ nav:
           - how-to/scenario.md
           - how-to/liveness.md
           - how-to/tla.md
+          - how-to/tlc.md
           - how-to/refine.md
           - how-to/prove.md
           - how-to/lemma-files.md

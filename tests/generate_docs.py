@@ -59,9 +59,9 @@ def tlc_flags() -> str:
 
 
 def draw_readme_example() -> str:
-    """Checks the spec in the README, and returns its counterexample as SVG."""
+    """Checks the first spec in the README, and returns its counterexample as SVG."""
     readme = (DOCS.parent / "README.md").read_text(encoding="utf-8")
-    (text,) = re.findall(r"^```spectrace\n(.*?)^```", readme, flags=re.M | re.S)
+    text, *_ = re.findall(r"^```spectrace\n(.*?)^```", readme, flags=re.M | re.S)
     with TemporaryDirectory() as folder:
         spec = Path(folder) / "commit.spec"
         spec.write_text(text, encoding="utf-8")
