@@ -63,6 +63,10 @@ def files(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     (tmp_path / "events.toml").write_text(
         'line = "(?P<text>.*)"\n[[event]]\nmatch = { text = "started" }\ngive = { ev = "\'Start\'" }\n'
     )
+    (tmp_path / "Lock.tla").write_text(
+        "---- MODULE Lock ----\nVARIABLE held\nInit == held = FALSE\nNext == held' = ~held\n====\n"
+    )
+    (tmp_path / "Small.cfg").write_text("INIT Init NEXT Next")
     for name in ("a.log", "b.log"):
         (tmp_path / name).write_text("started\n")
     read = {"process": 0, "f": "read", "value": None}
