@@ -165,7 +165,7 @@ MEMOS = {
         f"{TLA}.analysis", "pending += path.operands", "pass"
     ),
     "a memo has at most two keys": Bug(
-        f"{TLA}.analysis", "return in_order(paths) if", "return in_order(paths)[:2] if"
+        f"{TLA}.analysis", "return sort_terms(paths) if", "return sort_terms(paths)[:2] if"
     ),
     "a selection is the key for the whole set": Bug(
         f"{TLA}.analysis", "if value.kind not in (Kind.STRING, Kind.MODEL_VALUE):", "if False:"
