@@ -10,6 +10,7 @@ from collections.abc import Callable, Sequence
 from functools import cache
 
 import numpy as np
+from numpy.typing import NDArray
 
 from spectrace.base.deadline import MemoryLimitExceeded
 from spectrace.base.exits import Error, Exit
@@ -67,6 +68,16 @@ def reserve(size: int) -> Region:
     if not region.fixed:
         raise MemoryLimitExceeded
     return region
+
+
+def _make_locks() -> NDArray[np.int64]:
+    """The record of each shard of the heap's table."""
+    size = h.SHARDS * h.LOCK_BYTES
+    region = reserve(size)
+    initialise = ctypes.CDLL(None).pthread_mutex_init
+    for address in range(region.address, region.address + size, h.LOCK_BYTES):
+        initialise(ctypes.c_void_p(address + h.MUTEX), None)
+    return region.view(np.int64, size // 8).reshape(h.SHARDS, -1)
 
 
 class Context:
@@ -153,6 +164,12 @@ class Heap:
         self.words[h.SEARCH_HALT] = address_of(self._unused_flag)
         self.words[h.TABLES] = self._tables.address
         self.words[h.TABLE_BITS] = h.FIRST_TABLE_BITS
+        self._shard_bits = np.full(h.SHARDS, h.FIRST_TABLE_BITS, np.int64)
+        self._locks = _make_locks()
+        self.words[h.SHARD_BITS] = address_of(self._shard_bits)
+        self.words[h.LOCKS] = address_of(self._locks)
+        self.words[h.LOCK] = _find_c_function("pthread_mutex_lock")
+        self.words[h.UNLOCK] = _find_c_function("pthread_mutex_unlock")
         self.words[h.RELEASE] = _find_c_function("madvise")
         self.words[h.RELEASE_ADVICE] = mmap.MADV_DONTNEED
         self.words[h.CLOCK] = _find_c_function("clock_gettime")
@@ -170,7 +187,12 @@ class Heap:
 
     @property
     def used_bytes(self) -> int:
-        return self.words[h.TOP] + (8 << self.words[h.TABLE_BITS])
+        # While the shards move, two tables are in use.
+        return self.words[h.TOP] + sum(8 << bits for bits in set(self._shard_bits.tolist()))
+
+    def close_blocks(self) -> int:
+        """Returns the bytes in use, and ensures that no thread will add an object within them."""
+        return OPERATORS.close_blocks(self.address)
 
     def items(self, value: int) -> Sequence[int]:
         """The ids of the elements of a set, or of the values of a function."""

@@ -32,7 +32,7 @@ class HeapFile:
     def save(self, folder: SearchFolder) -> dict[str, Any]:
         """Appends the new objects while the search goes on. Returns what `load` needs."""
         heap = self._machine.heap
-        new = heap.bytes[h.FIRST_OBJECT + self._size : heap.words[h.TOP]]
+        new = heap.bytes[h.FIRST_OBJECT + self._size : heap.close_blocks()]
         with (folder.path / FILE).open("r+b" if self._size else "wb") as file:
             file.seek(self._size)
             file.write(new.data)
@@ -54,10 +54,11 @@ class HeapFile:
         self._size = saved["bytes"]
         self._checksum = verify_file(path, self._size, saved["checksum"])
         end = h.FIRST_OBJECT + self._size
+        too_large = CheckpointError(
+            f"the values in {path} do not fit into memory", "raise --max-memory"
+        )
         if end > heap.words[h.LIMIT]:
-            raise CheckpointError(
-                f"the values in {path} do not fit into memory", "raise --max-memory"
-            )
+            raise too_large
         for atom, written in saved["atoms"]:
             if heap.encode_atom(_read_atom(atom, written)) != atom:
                 raise CheckpointError(
@@ -68,6 +69,8 @@ class HeapFile:
             file.readinto(heap.bytes[h.FIRST_OBJECT : end].data)
         with self._machine.borrow() as context:
             if not OPERATORS.index_objects(context.address, end):
+                if heap.words[h.FULL]:
+                    raise too_large
                 raise damage_error(path, "it does not hold values")
 
 

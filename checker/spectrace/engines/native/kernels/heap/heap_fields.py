@@ -46,7 +46,14 @@ _shared = count(8)
 HALT = next(_shared)  # 1 if all work must stop at once
 SEARCH_HALT = next(_shared)  # the address of the search's own flag
 TABLES = next(_shared)  # of the hash tables of the objects: 2**n entries are at the offset 8 << n
-TABLE_BITS = next(_shared)  # the n that is in use
+TABLE_BITS = next(_shared)  # the greatest n that is in use
+LOCKS = next(_shared)  # the address of a record for each shard of these tables
+LOCK = next(_shared)  # the address of pthread_mutex_lock
+UNLOCK = next(_shared)
+SHARD_BITS = next(_shared)  # the address of a word for each shard: the n of its table
+EPOCH = next(_shared)  # the blocks that threads have taken in an earlier one are closed
+LIMIT = next(_shared)  # the bytes that objects and their table may take
+FULL = next(_shared)  # was that limit reached?
 RELEASE = next(_shared)  # the address of madvise
 RELEASE_ADVICE = next(_shared)
 CLOCK = next(_shared)  # the address of clock_gettime
@@ -83,16 +90,14 @@ IS_SHARED = next(_shared)  # may several threads add objects?
 
 HIDDEN = 1 << 32  # marks an index in VARIABLE_ORDER whose variable the view does not read
 
-# These are written often, so they have their own cache line.
-_written = count(64)
-LOCK = next(_written)  # held while an object is added
-TOP = next(_written)  # the bytes in use
-OBJECTS = next(_written)  # their number
-LIMIT = next(_written)  # the bytes that objects and their table may take
-FULL = next(_written)  # was that limit reached?
+TOP = 64  # the bytes in use. It is written often, so it has its own cache line.
 
 FIRST_OBJECT = 1024  # its offset
 FIRST_TABLE_BITS = 12
+LOG_SHARDS = 8
+SHARDS = 1 << LOG_SHARDS
+LOCK_BYTES = 128  # the record of a shard: the number of its objects, and its mutex
+MUTEX = 8  # its offset
 
 # The context of a thread. Its first words stay 0: they are the table of every unused memo.
 _context = count(4)
@@ -137,6 +142,11 @@ REPORTED = next(_context)  # the events that were reported: each kind only once,
 # more addresses of kernels, for values that may be incomparable
 CHECK_PAIR = next(_context)
 CHECK_ABSENT = next(_context)
+
+# the unused part of the thread's block of the heap
+BLOCK_TOP = next(_context)
+BLOCK_END = next(_context)
+BLOCK_EPOCH = next(_context)
 
 BOUND_NAMES = 64  # the word of the first bound name
 MAX_BOUND_NAMES = 1 << 18

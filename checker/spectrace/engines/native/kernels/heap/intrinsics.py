@@ -56,9 +56,9 @@ def release(builder: Any, base: Any, index: Any, value: Any) -> None:
 
 
 @instruction(int64(int64, int64, int64))
-def exchange(builder: Any, base: Any, index: Any, value: Any) -> Any:
-    """Atomically stores a word, and returns the one that was there."""
-    return builder.atomic_rmw("xchg", point_to(builder, base, index, I64), value, "acquire")
+def fetch_add(builder: Any, base: Any, index: Any, value: Any) -> Any:
+    """Atomically adds to a word, and returns the one that was there."""
+    return builder.atomic_rmw("add", point_to(builder, base, index, I64), value, "acq_rel")
 
 
 @instruction(int64())

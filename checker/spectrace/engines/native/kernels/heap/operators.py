@@ -6,11 +6,12 @@
 import numpy as np
 from numba import njit
 
-from ..instructions import get32, load, put32, store
+from ..instructions import call_at, get32, load, put32, store
 from ..kernel_code import kernel
 from ..table import CALLED, INLINED
 from . import heap_fields as h
 from .builders import NO_DOMAIN, enumerate_functions, push_extended, push_merged, push_subsets
+from .intrinsics import acquire
 from .store import (
     cache_entry,
     check_comparable,
@@ -27,6 +28,7 @@ from .store import (
     quick_entry,
     read_cache,
     register_object,
+    shard_record,
     write_cache,
 )
 from .symmetry import canonicalise
@@ -92,7 +94,7 @@ def canonical(c, state, out, is_exact):
 def index_objects(c, end):
     """Enters the objects of a heap that was read from a file, up to the offset `end`.
 
-    Returns 0 if they are malformed.
+    Returns 0 if they are malformed, or if the table is full.
     """
     heap = load(c, h.HEAP)
     offset = load(heap, h.TOP)
@@ -112,10 +114,23 @@ def index_objects(c, end):
             part = get32(address + h.ITEMS, position)
             if part & 3 == 0 and part >= value:
                 return 0
-        register_object(heap, value, hash_items(address + h.ITEMS, n, domain))
+        if not register_object(heap, value, hash_items(address + h.ITEMS, n, domain)):
+            store(heap, h.FULL, 1)
+            return 0
         offset += h.ITEMS + (4 * n + 7 & -8)
     store(heap, h.TOP, end)
     return 1
+
+
+@kernel("int64(int64)")
+def close_blocks(heap):
+    for shard in range(h.SHARDS):
+        call_at(load(heap, h.LOCK), shard_record(heap, shard) + h.MUTEX)
+    store(heap, h.EPOCH, load(heap, h.EPOCH) + 1)
+    top = acquire(heap, h.TOP)
+    for shard in range(h.SHARDS):
+        call_at(load(heap, h.UNLOCK), shard_record(heap, shard) + h.MUTEX)
+    return top
 
 
 # sets

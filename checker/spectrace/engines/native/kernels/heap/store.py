@@ -1,8 +1,9 @@
 """Interns sets and functions, and orders values as TLC does.
 
 All threads share the heap. Objects never change, and a hash table finds them; its entries are
-(hash << 32 | id). Readers take no lock. A reader that misses takes the lock and looks again, so it
-does no harm that a replaced table reads as empty.
+(hash << 32 | id). Its shards have a lock each, and move to the next larger table one by one.
+Readers take no lock. A reader that misses takes the lock and looks again, so it does no harm that a
+replaced table reads as empty. Each thread adds objects to a block of its own.
 
 An object is built on the stack of the context, from the address `first` to the top. Each function
 that interns one pops it.
@@ -14,7 +15,7 @@ from numba import njit
 from ..instructions import call_at, fold_multiply, get32, load, lowest_bit, prefetch, put32, store
 from ..table import CALLED, INLINED, MULTIPLIER, SEED
 from . import heap_fields as h
-from .intrinsics import SCAN_IDS, acquire, copy_ids, differ_ids, exchange, get_pair, release
+from .intrinsics import SCAN_IDS, acquire, copy_ids, differ_ids, fetch_add, get_pair, release
 from .values import (
     OTHER_SEED,
     are_comparable,
@@ -36,6 +37,7 @@ from .values import (
 MAX_SCANNED = 128  # in larger sets a binary search is faster
 MAX_INSERTION_SORT = 12
 WRITE_AHEAD = 256  # bytes of the heap to fetch before objects are added there
+BLOCK_BYTES = 1 << 12
 MIN_RELEASED_BITS = 13  # smaller tables may share a page
 
 # the order of the kinds of values
@@ -73,8 +75,18 @@ def first_difference(left, right, n):
 
 
 @njit(**INLINED)
-def table_address(heap, bits):
-    return load(heap, h.TABLES) + (8 << bits)
+def shard_of(hashed):
+    return hashed >> 32 - h.LOG_SHARDS
+
+
+@njit(**INLINED)
+def table_address(heap, bits, shard):
+    return load(heap, h.TABLES) + (8 * (h.SHARDS + shard) << bits - h.LOG_SHARDS)
+
+
+@njit(**INLINED)
+def shard_record(heap, shard):
+    return load(heap, h.LOCKS) + h.LOCK_BYTES * shard
 
 
 @njit(**INLINED)
@@ -91,9 +103,9 @@ def is_object(heap, value, first, n, domain):
 @njit(**INLINED)
 def find_object(heap, first, n, domain, hashed):
     """The id of the object with these items and this domain (0 for a set); 0 if there is none."""
-    bits = acquire(heap, h.TABLE_BITS)
-    table = table_address(heap, bits)
-    mask = (1 << bits) - 1
+    bits = acquire(load(heap, h.SHARD_BITS), shard_of(hashed))
+    table = table_address(heap, bits, shard_of(hashed))
+    mask = (1 << bits - h.LOG_SHARDS) - 1
     slot = hashed & mask
     while True:
         entry = acquire(table, slot)
@@ -106,7 +118,7 @@ def find_object(heap, first, n, domain, hashed):
 
 @njit(**INLINED)
 def add_entry(table, bits, entry):
-    mask = (1 << bits) - 1
+    mask = (1 << bits - h.LOG_SHARDS) - 1
     slot = upper_id(entry) & mask
     while load(table, slot):
         slot = (slot + 1) & mask
@@ -114,19 +126,40 @@ def add_entry(table, bits, entry):
 
 
 @njit(**CALLED)
+def grow_shard(heap, shard, bits):
+    """The last shard to leave a table frees it."""
+    table = table_address(heap, bits, shard)
+    for slot in range(1 << bits - h.LOG_SHARDS):
+        if load(table, slot):
+            add_entry(table_address(heap, bits + 1, shard), bits + 1, load(table, slot))
+    fetch_add(load(heap, h.SHARD_BITS), shard, 1)
+    least = greatest = bits + 1
+    for other in range(h.SHARDS):
+        least = min(least, acquire(load(heap, h.SHARD_BITS), other))
+        greatest = max(greatest, acquire(load(heap, h.SHARD_BITS), other))
+    release(heap, h.TABLE_BITS, greatest)
+    if least > bits >= MIN_RELEASED_BITS:
+        whole = table_address(heap, bits, 0)
+        call_at(load(heap, h.RELEASE), whole, 8 << bits, load(heap, h.RELEASE_ADVICE))
+
+
+@njit(**INLINED)
 def register_object(heap, value, hashed):
-    """Enters an object into the table, which is doubled when it is half full."""
-    bits = load(heap, h.TABLE_BITS)
-    table = table_address(heap, bits)
-    add_entry(table, bits, hashed << 32 | value)
-    store(heap, h.OBJECTS, load(heap, h.OBJECTS) + 1)
-    if 2 * load(heap, h.OBJECTS) > 1 << bits:
-        for slot in range(1 << bits):
-            if load(table, slot):
-                add_entry(table_address(heap, bits + 1), bits + 1, load(table, slot))
-        release(heap, h.TABLE_BITS, bits + 1)
-        if bits >= MIN_RELEASED_BITS:
-            call_at(load(heap, h.RELEASE), table, 8 << bits, load(heap, h.RELEASE_ADVICE))
+    """Enters an object into its shard, which is doubled when it is half full.
+
+    Returns whether there was room.
+    """
+    shard = shard_of(hashed)
+    bits = load(load(heap, h.SHARD_BITS), shard)
+    objects = load(shard_record(heap, shard), 0) + 1
+    if 2 * objects > 1 << bits - h.LOG_SHARDS:
+        if 16 << bits > load(heap, h.LIMIT):
+            return False
+        grow_shard(heap, shard, bits)
+        bits += 1
+    store(shard_record(heap, shard), 0, objects)
+    add_entry(table_address(heap, bits, shard), bits, hashed << 32 | value)
+    return True
 
 
 @njit(**INLINED)
@@ -144,13 +177,53 @@ def describe_set(first, n):
 
 
 @njit(**INLINED)
-def append_object(heap, first, n, domain, hashed):
-    """Adds an object, with the lock held. Returns its id; 0 if the heap is full."""
-    top = load(heap, h.TOP)
-    offset = top + ((top ^ (2 * h.FUNCTION if domain else 0)) & 8)
-    end = offset + h.ITEMS + (4 * n + 7 & -8)
-    if end + (8 << load(heap, h.TABLE_BITS)) > load(heap, h.LIMIT):
+def has_room(heap, end):
+    return end + (8 << acquire(heap, h.TABLE_BITS)) <= load(heap, h.LIMIT)
+
+
+@njit(**INLINED)
+def align(top, domain):
+    """The first offset whose id says whether it is a function."""
+    return top + ((top ^ (2 * h.FUNCTION if domain else 0)) & 8)
+
+
+@njit(**INLINED)
+def take_bytes(heap, size):
+    """The offset of so many new bytes; 0 if the heap is full."""
+    if not has_room(heap, acquire(heap, h.TOP) + size):
         return np.int64(0)
+    top = fetch_add(heap, h.TOP, size)
+    return top if has_room(heap, top + size) else np.int64(0)
+
+
+@njit(**INLINED)
+def allocate_shared(c, first, n, domain, size):
+    """The offset for an object while other threads add theirs; 0 if the heap is full."""
+    heap = load(c, h.HEAP)
+    newest = domain
+    for position in range(n):
+        part = get32(first, position)
+        newest = max(newest, 0 if part & 3 else part)
+    offset = align(load(c, h.BLOCK_TOP), domain)
+    fits = offset + size <= load(c, h.BLOCK_END) and load(c, h.BLOCK_EPOCH) == load(heap, h.EPOCH)
+    # An object must follow its parts, so that each prefix of the heap is complete.
+    if size > BLOCK_BYTES // 4 or (fits and 2 * newest > offset):
+        top = take_bytes(heap, size + 8)
+        return align(top, domain) if top else top
+    if not fits:
+        top = take_bytes(heap, BLOCK_BYTES)
+        if top == 0:
+            return top
+        offset = align(top, domain)
+        store(c, h.BLOCK_END, top + BLOCK_BYTES)
+        store(c, h.BLOCK_EPOCH, load(heap, h.EPOCH))
+    store(c, h.BLOCK_TOP, offset + size)
+    return offset
+
+
+@njit(**CALLED)
+def write_object(heap, offset, first, n, domain, hashed):
+    """Returns its id; 0 if the table is full."""
     address = heap + offset
     if domain:
         flags = get32(heap + 2 * domain, 0) & h.SEQUENCE
@@ -162,9 +235,11 @@ def append_object(heap, first, n, domain, hashed):
     for position in range(n):
         put32(address + h.ITEMS, position, get32(first, position))
     prefetch(address + WRITE_AHEAD)
-    release(heap, h.TOP, end)
-    register_object(heap, offset >> 1, hashed)
-    return offset >> 1
+    if register_object(heap, offset >> 1, hashed):
+        return offset >> 1
+    for position in range(n + h.ITEMS // 4):  # makes it padding again
+        put32(address, position, 0)
+    return np.int64(0)
 
 
 @njit(**CALLED)
@@ -174,14 +249,20 @@ def add_object(c, first, n, domain, hashed):
         return np.int64(0)
     heap = load(c, h.HEAP)
     value = np.int64(0)
+    size = h.ITEMS + (4 * n + 7 & -8)
     if load(heap, h.IS_SHARED):
-        while exchange(heap, h.LOCK, 1):
-            while acquire(heap, h.LOCK):
-                pass
+        mutex = shard_record(heap, shard_of(hashed)) + h.MUTEX
+        call_at(load(heap, h.LOCK), mutex)
         value = find_object(heap, first, n, domain, hashed)
-    if value == 0:
-        value = append_object(heap, first, n, domain, hashed)
-    release(heap, h.LOCK, 0)
+        offset = 0 if value else allocate_shared(c, first, n, domain, size)
+        if offset:
+            value = write_object(heap, offset, first, n, domain, hashed)
+        call_at(load(heap, h.UNLOCK), mutex)
+    else:
+        offset = align(load(heap, h.TOP), domain)
+        if has_room(heap, offset + size):
+            value = write_object(heap, offset, first, n, domain, hashed)
+            release(heap, h.TOP, offset + size)  # last, since a checkpoint may be reading
     if value == 0:
         store(heap, h.FULL, 1)
         store(heap, h.HALT, 1)

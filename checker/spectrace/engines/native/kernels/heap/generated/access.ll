@@ -1,4 +1,4 @@
-; made from 262c47fce2395b023da7e71a927b18f036a18493ad6320ee348f81a578cd795b
+; made from 40f3567e5f858726ca8c24c1dba3b350d86eaaab63ad147b9bb793b8def3d850
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @truth(i64 %0, i64 %1) nounwind {
   %3 = and i64 %1, -257
@@ -1567,7 +1567,7 @@ define noundef i64 @enter(i64 %0, i64 %1) nounwind {
   %14 = add i64 %0, 32
   %15 = inttoptr i64 %14 to ptr
   %16 = load i64, ptr %15, align 8
-  %17 = add i64 %16, 136
+  %17 = add i64 %16, 192
   %18 = inttoptr i64 %17 to ptr
   %19 = load i64, ptr %18, align 8
   %20 = shl i64 %1, 3

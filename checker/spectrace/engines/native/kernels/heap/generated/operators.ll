@@ -1,4 +1,4 @@
-; made from bf27e621fe235a3525d2c98608ccde277318eef9798c50a032cec6322469f43e
+; made from 4e83ce272ddaf2614ed304e6135a4fb24fc64cbea10ce05605d7f9bfd7a6655d
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
@@ -224,7 +224,7 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br label %249
 69:
   %70 = load i64, ptr %10, align 8
-  %71 = add i64 %70, 128
+  %71 = add i64 %70, 184
   %72 = inttoptr i64 %71 to ptr
   %73 = load i64, ptr %72, align 8
   %74 = ashr i64 %12, 5
@@ -469,7 +469,7 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br label %264
 254:
   %255 = load i64, ptr %10, align 8
-  %256 = add i64 %255, 128
+  %256 = add i64 %255, 184
   %257 = inttoptr i64 %256 to ptr
   %258 = load i64, ptr %257, align 8
   %259 = ashr i64 %13, 5
@@ -659,543 +659,488 @@ define noundef i64 @check_absent(i64 %0, i64 %1, i64 %2) nounwind {
   ret i64 0
 }
 define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
-  %5 = add i64 %1, 32
-  %6 = inttoptr i64 %5 to ptr
-  %7 = load i64, ptr %6, align 8
-  %8 = add i64 %1, 48
-  %9 = inttoptr i64 %8 to ptr
-  %10 = load i64, ptr %9, align 8
-  %11 = sub nsw i64 %10, %2
-  %12 = ashr i64 %11, 2
-  store i64 %2, ptr %9, align 8
-  %13 = shl i64 %12, 32
-  %14 = or i64 %13, %3
-  %15 = xor i64 %14, -7046029254386353131
-  %16 = icmp sgt i64 %12, 3
-  br i1 %16, label %17, label %40
-17:
-  %18 = add i64 %2, 8
-  %19 = add nsw i64 %12, -8
-  br label %20
-20:
-  %21 = phi i64 [ %37, %20 ], [ %15, %17 ]
-  %22 = phi i64 [ %38, %20 ], [ 0, %17 ]
-  %23 = shl i64 %22, 2
-  %24 = add i64 %23, %2
-  %25 = inttoptr i64 %24 to ptr
-  %26 = load i64, ptr %25, align 4
-  %27 = xor i64 %26, -6884282663029611473
-  %28 = add i64 %18, %23
-  %29 = inttoptr i64 %28 to ptr
-  %30 = load i64, ptr %29, align 4
-  %31 = xor i64 %30, %21
-  %32 = zext i64 %27 to i128
-  %33 = zext i64 %31 to i128
-  %34 = mul nuw i128 %33, %32
-  %35 = lshr i128 %34, 64
-  %36 = xor i128 %35, %34
-  %37 = trunc i128 %36 to i64
-  %38 = add nuw nsw i64 %22, 4
-  %39 = icmp sgt i64 %22, %19
-  br i1 %39, label %40, label %20
-40:
-  %41 = phi i64 [ %15, %4 ], [ %37, %20 ]
-  %42 = phi i64 [ 0, %4 ], [ %38, %20 ]
-  %43 = icmp slt i64 %42, %12
-  br i1 %43, label %44, label %60
-44:
-  %45 = phi i64 [ %57, %44 ], [ %41, %40 ]
-  %46 = phi i64 [ %58, %44 ], [ %42, %40 ]
-  %47 = shl i64 %46, 2
-  %48 = add i64 %47, %2
-  %49 = inttoptr i64 %48 to ptr
-  %50 = load i32, ptr %49, align 4
-  %51 = zext i32 %50 to i64
-  %52 = xor i64 %45, %51
-  %53 = zext i64 %52 to i128
-  %54 = mul nuw i128 %53, 15485907386658061715
-  %55 = lshr i128 %54, 64
-  %56 = xor i128 %55, %54
-  %57 = trunc i128 %56 to i64
-  %58 = add nuw nsw i64 %46, 1
-  %59 = icmp eq i64 %58, %12
-  br i1 %59, label %60, label %44
-60:
-  %61 = phi i64 [ %41, %40 ], [ %57, %44 ]
-  %62 = zext i64 %61 to i128
-  %63 = mul nuw i128 %62, 15485907386658061715
-  %64 = lshr i128 %63, 64
-  %65 = xor i128 %64, %63
-  %66 = trunc i128 %65 to i64
-  %67 = and i64 %66, 4294967295
-  %68 = add i64 %7, 88
-  %69 = inttoptr i64 %68 to ptr
-  %70 = load atomic i64, ptr %69 acquire, align 8
-  %71 = add i64 %7, 80
-  %72 = inttoptr i64 %71 to ptr
-  %73 = load i64, ptr %72, align 8
-  %74 = shl i64 8, %70
-  %75 = add nsw i64 %73, %74
-  %76 = shl nsw i64 -1, %70
-  %77 = xor i64 %76, -1
-  %78 = and i64 %67, %77
-  %79 = shl nuw nsw i64 %78, 3
-  %80 = add i64 %75, %79
-  %81 = inttoptr i64 %80 to ptr
-  %82 = load atomic i64, ptr %81 acquire, align 8
-  %83 = icmp eq i64 %82, 0
-  br i1 %83, label %84, label %399
-84:
-  %85 = add i64 %1, 40
-  %86 = inttoptr i64 %85 to ptr
-  %87 = load i64, ptr %86, align 8
-  %88 = icmp eq i64 %87, 0
-  br i1 %88, label %89, label %397
-89:
-  %90 = load i64, ptr %6, align 8
-  %91 = add i64 %90, 320
-  %92 = inttoptr i64 %91 to ptr
-  %93 = load i64, ptr %92, align 8
-  %94 = icmp eq i64 %93, 0
-  br i1 %94, label %95, label %98
-95:
-  %96 = add i64 %90, 88
-  %97 = inttoptr i64 %96 to ptr
-  br label %187
+  %5 = alloca i64, align 8
+  %6 = alloca i64, align 8
+  %7 = add i64 %1, 32
+  %8 = inttoptr i64 %7 to ptr
+  %9 = load i64, ptr %8, align 8
+  %10 = add i64 %1, 48
+  %11 = inttoptr i64 %10 to ptr
+  %12 = load i64, ptr %11, align 8
+  %13 = sub nsw i64 %12, %2
+  %14 = ashr i64 %13, 2
+  store i64 %2, ptr %11, align 8
+  %15 = shl i64 %14, 32
+  %16 = or i64 %15, %3
+  %17 = xor i64 %16, -7046029254386353131
+  %18 = icmp sgt i64 %14, 3
+  br i1 %18, label %19, label %42
+19:
+  %20 = add i64 %2, 8
+  %21 = add nsw i64 %14, -8
+  br label %22
+22:
+  %23 = phi i64 [ %39, %22 ], [ %17, %19 ]
+  %24 = phi i64 [ %40, %22 ], [ 0, %19 ]
+  %25 = shl i64 %24, 2
+  %26 = add i64 %25, %2
+  %27 = inttoptr i64 %26 to ptr
+  %28 = load i64, ptr %27, align 4
+  %29 = xor i64 %28, -6884282663029611473
+  %30 = add i64 %20, %25
+  %31 = inttoptr i64 %30 to ptr
+  %32 = load i64, ptr %31, align 4
+  %33 = xor i64 %32, %23
+  %34 = zext i64 %29 to i128
+  %35 = zext i64 %33 to i128
+  %36 = mul nuw i128 %35, %34
+  %37 = lshr i128 %36, 64
+  %38 = xor i128 %37, %36
+  %39 = trunc i128 %38 to i64
+  %40 = add nuw nsw i64 %24, 4
+  %41 = icmp sgt i64 %24, %21
+  br i1 %41, label %42, label %22
+42:
+  %43 = phi i64 [ %17, %4 ], [ %39, %22 ]
+  %44 = phi i64 [ 0, %4 ], [ %40, %22 ]
+  %45 = icmp slt i64 %44, %14
+  br i1 %45, label %46, label %62
+46:
+  %47 = phi i64 [ %59, %46 ], [ %43, %42 ]
+  %48 = phi i64 [ %60, %46 ], [ %44, %42 ]
+  %49 = shl i64 %48, 2
+  %50 = add i64 %49, %2
+  %51 = inttoptr i64 %50 to ptr
+  %52 = load i32, ptr %51, align 4
+  %53 = zext i32 %52 to i64
+  %54 = xor i64 %47, %53
+  %55 = zext i64 %54 to i128
+  %56 = mul nuw i128 %55, 15485907386658061715
+  %57 = lshr i128 %56, 64
+  %58 = xor i128 %57, %56
+  %59 = trunc i128 %58 to i64
+  %60 = add nuw nsw i64 %48, 1
+  %61 = icmp eq i64 %60, %14
+  br i1 %61, label %62, label %46
+62:
+  %63 = phi i64 [ %43, %42 ], [ %59, %46 ]
+  %64 = zext i64 %63 to i128
+  %65 = mul nuw i128 %64, 15485907386658061715
+  %66 = lshr i128 %65, 64
+  %67 = xor i128 %66, %65
+  %68 = trunc i128 %67 to i64
+  %69 = and i64 %68, 4294967295
+  %70 = add i64 %9, 120
+  %71 = inttoptr i64 %70 to ptr
+  %72 = load i64, ptr %71, align 8
+  %73 = lshr i64 %69, 24
+  %74 = shl nuw nsw i64 %73, 3
+  %75 = add i64 %74, %72
+  %76 = inttoptr i64 %75 to ptr
+  %77 = load atomic i64, ptr %76 acquire, align 8
+  %78 = add i64 %9, 80
+  %79 = inttoptr i64 %78 to ptr
+  %80 = load i64, ptr %79, align 8
+  %81 = or disjoint i64 %74, 2048
+  %82 = add nsw i64 %77, -8
+  %83 = shl i64 %81, %82
+  %84 = add nsw i64 %83, %80
+  %85 = shl nsw i64 -1, %82
+  %86 = xor i64 %85, -1
+  %87 = and i64 %69, %86
+  %88 = shl nuw nsw i64 %87, 3
+  %89 = add i64 %84, %88
+  %90 = inttoptr i64 %89 to ptr
+  %91 = load atomic i64, ptr %90 acquire, align 8
+  %92 = icmp eq i64 %91, 0
+  br i1 %92, label %93, label %360
+93:
+  store i64 0, ptr %5, align 8
+  store i64 0, ptr %6, align 8
+  %94 = add i64 %1, 40
+  %95 = inttoptr i64 %94 to ptr
+  %96 = load i64, ptr %95, align 8
+  %97 = icmp eq i64 %96, 0
+  br i1 %97, label %98, label %356
 98:
-  %99 = add i64 %90, 512
-  %100 = inttoptr i64 %99 to ptr
-  %101 = atomicrmw xchg ptr %100, i64 1 acquire, align 8
-  %102 = icmp eq i64 %101, 0
-  br i1 %102, label %112, label %103
-103:
-  %104 = load atomic i64, ptr %100 acquire, align 8
-  %105 = icmp eq i64 %104, 0
-  br i1 %105, label %109, label %106
-106:
-  %107 = load atomic i64, ptr %100 acquire, align 8
-  %108 = icmp eq i64 %107, 0
-  br i1 %108, label %109, label %106
-109:
-  %110 = atomicrmw xchg ptr %100, i64 1 acquire, align 8
-  %111 = icmp eq i64 %110, 0
-  br i1 %111, label %112, label %103
-112:
-  %113 = add i64 %90, 88
-  %114 = inttoptr i64 %113 to ptr
-  %115 = load atomic i64, ptr %114 acquire, align 8
-  %116 = add i64 %90, 80
-  %117 = inttoptr i64 %116 to ptr
-  %118 = load i64, ptr %117, align 8
-  %119 = shl i64 8, %115
-  %120 = add nsw i64 %118, %119
-  %121 = shl nsw i64 -1, %115
-  %122 = xor i64 %121, -1
-  %123 = and i64 %67, %122
-  %124 = shl nuw nsw i64 %123, 3
-  %125 = add i64 %124, %120
-  %126 = inttoptr i64 %125 to ptr
-  %127 = load atomic i64, ptr %126 acquire, align 8
-  %128 = icmp eq i64 %127, 0
-  br i1 %128, label %187, label %129
-129:
-  %130 = phi i64 [ %182, %176 ], [ %127, %112 ]
-  %131 = phi i64 [ %178, %176 ], [ %123, %112 ]
-  %132 = lshr i64 %130, 32
-  %133 = icmp eq i64 %132, %67
-  br i1 %133, label %134, label %176
-134:
-  %135 = and i64 %130, 4294967295
-  %136 = shl nuw nsw i64 %135, 1
-  %137 = add nsw i64 %136, %90
-  %138 = inttoptr i64 %137 to ptr
-  %139 = load i32, ptr %138, align 4
-  %140 = lshr i32 %139, 1
-  %141 = zext nneg i32 %140 to i64
-  %142 = icmp eq i64 %12, %141
-  br i1 %142, label %143, label %176
+  %99 = load i64, ptr %8, align 8
+  %100 = and i64 %13, -4
+  %101 = add nsw i64 %100, 7
+  %102 = and i64 %101, -8
+  %103 = add nsw i64 %102, 8
+  %104 = add i64 %99, 376
+  %105 = inttoptr i64 %104 to ptr
+  %106 = load i64, ptr %105, align 8
+  %107 = icmp eq i64 %106, 0
+  br i1 %107, label %266, label %108
+108:
+  %109 = add i64 %99, 96
+  %110 = inttoptr i64 %109 to ptr
+  %111 = load i64, ptr %110, align 8
+  %112 = shl nuw nsw i64 %73, 7
+  %113 = or disjoint i64 %112, 8
+  %114 = add i64 %113, %111
+  %115 = add i64 %99, 104
+  %116 = inttoptr i64 %115 to ptr
+  %117 = load i64, ptr %116, align 8
+  %118 = inttoptr i64 %117 to ptr
+  %119 = tail call i64 %118(i64 %114)
+  %120 = add i64 %99, 120
+  %121 = inttoptr i64 %120 to ptr
+  %122 = load i64, ptr %121, align 8
+  %123 = add i64 %122, %74
+  %124 = inttoptr i64 %123 to ptr
+  %125 = load atomic i64, ptr %124 acquire, align 8
+  %126 = add i64 %99, 80
+  %127 = inttoptr i64 %126 to ptr
+  %128 = load i64, ptr %127, align 8
+  %129 = add nsw i64 %125, -8
+  %130 = shl i64 %81, %129
+  %131 = add nsw i64 %130, %128
+  %132 = shl nsw i64 -1, %129
+  %133 = xor i64 %132, -1
+  %134 = and i64 %69, %133
+  %135 = shl nuw nsw i64 %134, 3
+  %136 = add i64 %135, %131
+  %137 = inttoptr i64 %136 to ptr
+  %138 = load atomic i64, ptr %137 acquire, align 8
+  %139 = icmp eq i64 %138, 0
+  br i1 %139, label %140, label %299
+140:
+  %141 = load i64, ptr %8, align 8
+  %142 = icmp slt i64 %14, 1
+  br i1 %142, label %143, label %240
 143:
-  %144 = and i64 %130, 7
-  %145 = icmp eq i64 %144, 4
-  br i1 %145, label %146, label %151
-146:
-  %147 = add i64 %137, 4
-  %148 = inttoptr i64 %147 to ptr
-  %149 = load i32, ptr %148, align 4
-  %150 = zext i32 %149 to i64
-  br label %151
-151:
-  %152 = phi i64 [ %150, %146 ], [ 0, %143 ]
-  %153 = icmp eq i64 %152, %3
-  br i1 %153, label %154, label %176
-154:
-  %155 = add nsw i64 %137, 8
-  br label %156
-156:
-  %157 = phi i64 [ 0, %154 ], [ %174, %173 ]
-  %158 = shl nsw i64 %157, 2
-  %159 = add nsw i64 %155, %158
-  %160 = add nsw i64 %158, %2
-  %161 = inttoptr i64 %159 to ptr
-  %162 = load <8 x i32>, ptr %161, align 4
-  %163 = inttoptr i64 %160 to ptr
-  %164 = load <8 x i32>, ptr %163, align 4
-  %165 = icmp ne <8 x i32> %162, %164
-  %166 = bitcast <8 x i1> %165 to i8
-  %167 = icmp eq i8 %166, 0
-  br i1 %167, label %173, label %168
-168:
-  %169 = tail call i8 @llvm.cttz.i8(i8 %166, i1 true)
-  %170 = zext nneg i8 %169 to i64
-  %171 = or disjoint i64 %157, %170
-  %172 = icmp slt i64 %171, %12
-  br i1 %172, label %176, label %184
+  %144 = phi i64 [ %3, %140 ], [ %252, %240 ]
+  %145 = add i64 %1, 312
+  %146 = inttoptr i64 %145 to ptr
+  %147 = load i64, ptr %146, align 8
+  %148 = icmp eq i64 %3, 0
+  %149 = select i1 %148, i64 0, i64 8
+  %150 = and i64 %147, 8
+  %151 = xor i64 %150, %149
+  %152 = add nsw i64 %151, %147
+  %153 = add nsw i64 %152, %103
+  %154 = add i64 %1, 320
+  %155 = inttoptr i64 %154 to ptr
+  %156 = load i64, ptr %155, align 8
+  %157 = icmp sgt i64 %153, %156
+  br i1 %157, label %166, label %158
+158:
+  %159 = add i64 %1, 328
+  %160 = inttoptr i64 %159 to ptr
+  %161 = load i64, ptr %160, align 8
+  %162 = add i64 %141, 128
+  %163 = inttoptr i64 %162 to ptr
+  %164 = load i64, ptr %163, align 8
+  %165 = icmp eq i64 %161, %164
+  br label %166
+166:
+  %167 = phi i1 [ %165, %158 ], [ false, %143 ]
+  %168 = icmp sgt i64 %102, 1023
+  br i1 %168, label %173, label %169
+169:
+  %170 = shl nsw i64 %144, 1
+  %171 = icmp sgt i64 %170, %152
+  %172 = select i1 %167, i1 %171, i1 false
+  br i1 %172, label %173, label %202
 173:
-  %174 = add nuw nsw i64 %157, 8
-  %175 = icmp slt i64 %174, %12
-  br i1 %175, label %156, label %184
-176:
-  %177 = add nuw nsw i64 %131, 1
-  %178 = and i64 %177, %122
-  %179 = shl i64 %178, 3
-  %180 = add i64 %179, %120
-  %181 = inttoptr i64 %180 to ptr
-  %182 = load atomic i64, ptr %181 acquire, align 8
-  %183 = icmp eq i64 %182, 0
-  br i1 %183, label %187, label %129
-184:
-  %185 = icmp eq i64 %135, 0
-  br i1 %185, label %187, label %186
-186:
-  store atomic i64 0, ptr %100 release, align 8
-  br label %397
-187:
-  %188 = phi ptr [ %97, %95 ], [ %114, %184 ], [ %114, %112 ], [ %114, %176 ]
-  %189 = add i64 %90, 520
-  %190 = inttoptr i64 %189 to ptr
-  %191 = load i64, ptr %190, align 8
-  %192 = icmp eq i64 %3, 0
-  %193 = select i1 %192, i64 0, i64 8
-  %194 = and i64 %191, 8
-  %195 = xor i64 %194, %193
-  %196 = add nsw i64 %195, %191
-  %197 = and i64 %11, -4
-  %198 = add nsw i64 %197, 7
-  %199 = and i64 %198, -8
-  %200 = add i64 %199, 8
-  %201 = add i64 %200, %196
-  %202 = load i64, ptr %188, align 8
-  %203 = shl i64 8, %202
-  %204 = add nsw i64 %201, %203
-  %205 = add i64 %90, 536
-  %206 = inttoptr i64 %205 to ptr
-  %207 = load i64, ptr %206, align 8
-  %208 = icmp sgt i64 %204, %207
-  br i1 %208, label %209, label %212
-209:
-  %210 = add i64 %90, 512
-  %211 = inttoptr i64 %210 to ptr
-  store atomic i64 0, ptr %211 release, align 8
-  br label %388
-212:
-  %213 = add nsw i64 %196, %90
-  br i1 %192, label %221, label %214
-214:
-  %215 = shl nsw i64 %3, 1
-  %216 = add nsw i64 %90, %215
-  %217 = inttoptr i64 %216 to ptr
-  %218 = load i32, ptr %217, align 4
-  %219 = and i32 %218, 1
-  %220 = zext nneg i32 %219 to i64
-  br label %272
-221:
-  %222 = icmp slt i64 %12, 1
-  br i1 %222, label %223, label %249
-223:
-  %224 = icmp eq i64 %12, 0
-  br i1 %224, label %225, label %229
-225:
-  %226 = inttoptr i64 %213 to ptr
-  store i32 1, ptr %226, align 4
-  %227 = add i64 %213, 4
-  %228 = inttoptr i64 %227 to ptr
-  store i32 14, ptr %228, align 4
-  br label %285
-229:
-  %230 = phi i64 [ 14, %223 ], [ %270, %249 ]
-  %231 = inttoptr i64 %2 to ptr
-  %232 = load i32, ptr %231, align 4
-  %233 = icmp eq i32 %232, 3
-  br i1 %233, label %234, label %244
-234:
-  %235 = add i64 %2, -4
-  %236 = add i64 %235, %197
-  %237 = inttoptr i64 %236 to ptr
-  %238 = load i32, ptr %237, align 4
-  %239 = zext i32 %238 to i64
-  %240 = shl nsw i64 %12, 1
-  %241 = and i64 %240, 4294967294
-  %242 = or disjoint i64 %241, 1
-  %243 = icmp eq i64 %242, %239
-  br label %244
-244:
-  %245 = phi i1 [ %243, %234 ], [ false, %229 ]
-  %246 = icmp eq i64 %230, 1
-  %247 = select i1 %245, i1 %246, i1 false
-  %248 = zext i1 %247 to i64
-  br label %272
-249:
-  %250 = phi i64 [ %270, %249 ], [ 14, %221 ]
-  %251 = phi i64 [ %252, %249 ], [ 0, %221 ]
-  %252 = add nuw nsw i64 %251, 1
-  %253 = shl i64 %251, 2
-  %254 = add i64 %253, %2
-  %255 = inttoptr i64 %254 to ptr
-  %256 = load i32, ptr %255, align 4
-  %257 = zext i32 %256 to i64
-  %258 = and i64 %257, 1
-  %259 = icmp eq i64 %258, 0
-  %260 = and i64 %257, 2
-  %261 = icmp eq i64 %260, 0
-  %262 = select i1 %261, i64 4, i64 255
-  %263 = and i64 %262, %257
-  %264 = select i1 %259, i64 %263, i64 1
-  %265 = icmp eq i64 %264, %250
-  %266 = icmp eq i64 %264, 14
-  %267 = or i1 %265, %266
-  %268 = icmp eq i64 %250, 14
-  %269 = select i1 %268, i64 %264, i64 255
-  %270 = select i1 %267, i64 %250, i64 %269
-  %271 = icmp eq i64 %12, %252
-  br i1 %271, label %229, label %249
-272:
-  %273 = phi i64 [ %220, %214 ], [ %248, %244 ]
-  %274 = phi i64 [ %3, %214 ], [ %230, %244 ]
-  %275 = shl nsw i64 %12, 1
-  %276 = or i64 %273, %275
-  %277 = trunc i64 %276 to i32
-  %278 = inttoptr i64 %213 to ptr
-  store i32 %277, ptr %278, align 4
-  %279 = trunc i64 %274 to i32
-  %280 = add i64 %213, 4
-  %281 = inttoptr i64 %280 to ptr
-  store i32 %279, ptr %281, align 4
-  %282 = icmp slt i64 %12, 1
-  br i1 %282, label %285, label %283
-283:
-  %284 = add nsw i64 %213, 8
-  br label %374
+  %174 = add nsw i64 %102, 16
+  %175 = add i64 %141, 512
+  %176 = inttoptr i64 %175 to ptr
+  %177 = load atomic i64, ptr %176 acquire, align 8
+  %178 = add nsw i64 %177, %174
+  %179 = add i64 %141, 88
+  %180 = inttoptr i64 %179 to ptr
+  %181 = load atomic i64, ptr %180 acquire, align 8
+  %182 = shl i64 8, %181
+  %183 = add nsw i64 %178, %182
+  %184 = add i64 %141, 136
+  %185 = inttoptr i64 %184 to ptr
+  %186 = load i64, ptr %185, align 8
+  %187 = icmp sgt i64 %183, %186
+  br i1 %187, label %259, label %188
+188:
+  %189 = atomicrmw add ptr %176, i64 %174 acq_rel, align 8
+  %190 = freeze i64 %189
+  %191 = add nsw i64 %190, %174
+  %192 = load atomic i64, ptr %180 acquire, align 8
+  %193 = shl i64 8, %192
+  %194 = add nsw i64 %191, %193
+  %195 = load i64, ptr %185, align 8
+  %196 = icmp sgt i64 %194, %195
+  br i1 %196, label %259, label %197
+197:
+  %198 = icmp eq i64 %190, 0
+  %199 = and i64 %190, 8
+  %200 = xor i64 %199, %149
+  %201 = add nsw i64 %200, %190
+  br i1 %198, label %259, label %254
+202:
+  br i1 %167, label %237, label %203
+203:
+  %204 = add i64 %141, 512
+  %205 = inttoptr i64 %204 to ptr
+  %206 = load atomic i64, ptr %205 acquire, align 8
+  %207 = add nsw i64 %206, 4096
+  %208 = add i64 %141, 88
+  %209 = inttoptr i64 %208 to ptr
+  %210 = load atomic i64, ptr %209 acquire, align 8
+  %211 = shl i64 8, %210
+  %212 = add nsw i64 %207, %211
+  %213 = add i64 %141, 136
+  %214 = inttoptr i64 %213 to ptr
+  %215 = load i64, ptr %214, align 8
+  %216 = icmp sgt i64 %212, %215
+  br i1 %216, label %259, label %217
+217:
+  %218 = atomicrmw add ptr %205, i64 4096 acq_rel, align 8
+  %219 = add nsw i64 %218, 4096
+  %220 = load atomic i64, ptr %209 acquire, align 8
+  %221 = shl i64 8, %220
+  %222 = add nsw i64 %221, %219
+  %223 = load i64, ptr %214, align 8
+  %224 = icmp sgt i64 %222, %223
+  %225 = icmp eq i64 %218, 0
+  %226 = or i1 %225, %224
+  br i1 %226, label %259, label %227
+227:
+  %228 = and i64 %218, 8
+  %229 = xor i64 %228, %149
+  %230 = add nsw i64 %229, %218
+  store i64 %219, ptr %155, align 8
+  %231 = add i64 %141, 128
+  %232 = inttoptr i64 %231 to ptr
+  %233 = load i64, ptr %232, align 8
+  %234 = add i64 %1, 328
+  %235 = inttoptr i64 %234 to ptr
+  store i64 %233, ptr %235, align 8
+  %236 = add nsw i64 %230, %103
+  br label %237
+237:
+  %238 = phi i64 [ %236, %227 ], [ %153, %202 ]
+  %239 = phi i64 [ %230, %227 ], [ %152, %202 ]
+  store i64 %238, ptr %146, align 8
+  br label %254
+240:
+  %241 = phi i64 [ %252, %240 ], [ %3, %140 ]
+  %242 = phi i64 [ %243, %240 ], [ 0, %140 ]
+  %243 = add nuw nsw i64 %242, 1
+  %244 = shl i64 %242, 2
+  %245 = add i64 %244, %2
+  %246 = inttoptr i64 %245 to ptr
+  %247 = load i32, ptr %246, align 4
+  %248 = zext i32 %247 to i64
+  %249 = and i64 %248, 3
+  %250 = icmp eq i64 %249, 0
+  %251 = select i1 %250, i64 %248, i64 0
+  %252 = tail call i64 @llvm.smax.i64(i64 %251, i64 %241)
+  %253 = icmp eq i64 %14, %243
+  br i1 %253, label %143, label %240
+254:
+  %255 = phi i64 [ %201, %197 ], [ %239, %237 ]
+  %256 = icmp eq i64 %255, 0
+  br i1 %256, label %259, label %257
+257:
+  store i64 0, ptr %5, align 8
+  call fastcc void @8(ptr %5, i64 %99, i64 %255, i64 %2, i64 %14, i64 %3, i64 %69)
+  %258 = load i64, ptr %5, align 8
+  br label %259
+259:
+  %260 = phi i64 [ %258, %257 ], [ 0, %254 ], [ 0, %188 ], [ %305, %354 ], [ 0, %217 ], [ 0, %197 ], [ 0, %173 ], [ 0, %203 ]
+  %261 = add i64 %99, 112
+  %262 = inttoptr i64 %261 to ptr
+  %263 = load i64, ptr %262, align 8
+  %264 = inttoptr i64 %263 to ptr
+  %265 = tail call i64 %264(i64 %114)
+  br label %287
+266:
+  %267 = add i64 %99, 512
+  %268 = inttoptr i64 %267 to ptr
+  %269 = load i64, ptr %268, align 8
+  %270 = icmp eq i64 %3, 0
+  %271 = select i1 %270, i64 0, i64 8
+  %272 = and i64 %269, 8
+  %273 = xor i64 %272, %271
+  %274 = add nsw i64 %273, %269
+  %275 = add nsw i64 %274, %103
+  %276 = add i64 %99, 88
+  %277 = inttoptr i64 %276 to ptr
+  %278 = load atomic i64, ptr %277 acquire, align 8
+  %279 = shl i64 8, %278
+  %280 = add nsw i64 %275, %279
+  %281 = add i64 %99, 136
+  %282 = inttoptr i64 %281 to ptr
+  %283 = load i64, ptr %282, align 8
+  %284 = icmp sgt i64 %280, %283
+  br i1 %284, label %290, label %285
 285:
-  %286 = add nsw i64 %213, 256
-  %287 = inttoptr i64 %286 to ptr
-  tail call void @llvm.prefetch.p0(ptr %287, i32 0, i32 3, i32 1)
-  store atomic i64 %201, ptr %190 release, align 8
-  %288 = ashr i64 %196, 1
-  %289 = load i64, ptr %188, align 8
-  %290 = add i64 %90, 80
-  %291 = inttoptr i64 %290 to ptr
-  %292 = load i64, ptr %291, align 8
-  %293 = shl i64 8, %289
-  %294 = add nsw i64 %292, %293
-  %295 = shl nuw i64 %67, 32
-  %296 = or i64 %288, %295
-  %297 = shl nuw i64 1, %289
-  %298 = add nsw i64 %297, -1
-  %299 = lshr i64 %296, 32
-  %300 = and i64 %298, %299
-  %301 = shl nuw nsw i64 %300, 3
-  %302 = add i64 %301, %294
-  %303 = inttoptr i64 %302 to ptr
-  %304 = load i64, ptr %303, align 8
-  %305 = icmp eq i64 %304, 0
-  br i1 %305, label %347, label %338
-306:
-  %307 = icmp eq i64 %289, 63
-  %308 = select i1 %307, i64 0, i64 %297
-  %309 = icmp sgt i64 %308, 0
-  %310 = add nsw i64 %289, 1
-  br i1 %309, label %311, label %327
-311:
-  %312 = shl i64 8, %310
-  %313 = shl nsw i64 -1, %310
-  %314 = xor i64 %313, -1
-  br label %355
-315:
-  %316 = load i64, ptr %291, align 8
-  %317 = add nsw i64 %316, %312
-  %318 = lshr i64 %361, 32
-  %319 = and i64 %318, %314
-  %320 = shl nuw nsw i64 %319, 3
-  %321 = add i64 %317, %320
-  %322 = inttoptr i64 %321 to ptr
-  %323 = load i64, ptr %322, align 8
-  %324 = icmp eq i64 %323, 0
-  br i1 %324, label %372, label %363
-325:
-  %326 = icmp eq i64 %357, %308
-  br i1 %326, label %327, label %355
-327:
-  store atomic i64 %310, ptr %188 release, align 8
-  %328 = icmp sgt i64 %289, 12
-  br i1 %328, label %329, label %384
-329:
-  %330 = add i64 %90, 96
-  %331 = inttoptr i64 %330 to ptr
-  %332 = load i64, ptr %331, align 8
-  %333 = add i64 %90, 104
-  %334 = inttoptr i64 %333 to ptr
-  %335 = load i64, ptr %334, align 8
-  %336 = inttoptr i64 %332 to ptr
-  %337 = tail call i64 %336(i64 %294, i64 %293, i64 %335)
-  br label %384
+  store i64 0, ptr %6, align 8
+  call fastcc void @8(ptr %6, i64 %99, i64 %274, i64 %2, i64 %14, i64 %3, i64 %69)
+  %286 = load i64, ptr %6, align 8
+  store atomic i64 %275, ptr %268 release, align 8
+  br label %287
+287:
+  %288 = phi i64 [ %260, %259 ], [ %286, %285 ]
+  %289 = icmp eq i64 %288, 0
+  br i1 %289, label %290, label %356
+290:
+  %291 = add i64 %99, 144
+  %292 = inttoptr i64 %291 to ptr
+  store i64 1, ptr %292, align 8
+  %293 = add i64 %99, 64
+  %294 = inttoptr i64 %293 to ptr
+  store i64 1, ptr %294, align 8
+  %295 = add i64 %99, 72
+  %296 = inttoptr i64 %295 to ptr
+  %297 = load i64, ptr %296, align 8
+  %298 = inttoptr i64 %297 to ptr
+  store i64 1, ptr %298, align 8
+  store i64 2, ptr %95, align 8
+  br label %356
+299:
+  %300 = phi i64 [ %352, %346 ], [ %138, %108 ]
+  %301 = phi i64 [ %348, %346 ], [ %134, %108 ]
+  %302 = lshr i64 %300, 32
+  %303 = icmp eq i64 %302, %69
+  br i1 %303, label %304, label %346
+304:
+  %305 = and i64 %300, 4294967295
+  %306 = shl nuw nsw i64 %305, 1
+  %307 = add nsw i64 %306, %99
+  %308 = inttoptr i64 %307 to ptr
+  %309 = load i32, ptr %308, align 4
+  %310 = lshr i32 %309, 1
+  %311 = zext nneg i32 %310 to i64
+  %312 = icmp eq i64 %14, %311
+  br i1 %312, label %313, label %346
+313:
+  %314 = and i64 %300, 7
+  %315 = icmp eq i64 %314, 4
+  br i1 %315, label %316, label %321
+316:
+  %317 = add i64 %307, 4
+  %318 = inttoptr i64 %317 to ptr
+  %319 = load i32, ptr %318, align 4
+  %320 = zext i32 %319 to i64
+  br label %321
+321:
+  %322 = phi i64 [ %320, %316 ], [ 0, %313 ]
+  %323 = icmp eq i64 %322, %3
+  br i1 %323, label %324, label %346
+324:
+  %325 = add nsw i64 %307, 8
+  br label %326
+326:
+  %327 = phi i64 [ 0, %324 ], [ %344, %343 ]
+  %328 = shl nsw i64 %327, 2
+  %329 = add nsw i64 %325, %328
+  %330 = add nsw i64 %328, %2
+  %331 = inttoptr i64 %329 to ptr
+  %332 = load <8 x i32>, ptr %331, align 4
+  %333 = inttoptr i64 %330 to ptr
+  %334 = load <8 x i32>, ptr %333, align 4
+  %335 = icmp ne <8 x i32> %332, %334
+  %336 = bitcast <8 x i1> %335 to i8
+  %337 = icmp eq i8 %336, 0
+  br i1 %337, label %343, label %338
 338:
-  %339 = phi i64 [ %341, %338 ], [ %300, %285 ]
-  %340 = add nsw i64 %339, 1
-  %341 = and i64 %340, %298
-  %342 = shl i64 %341, 3
-  %343 = add i64 %342, %294
-  %344 = inttoptr i64 %343 to ptr
-  %345 = load i64, ptr %344, align 8
-  %346 = icmp eq i64 %345, 0
-  br i1 %346, label %347, label %338
-347:
-  %348 = phi ptr [ %303, %285 ], [ %344, %338 ]
-  store atomic i64 %296, ptr %348 release, align 8
-  %349 = add i64 %90, 528
-  %350 = inttoptr i64 %349 to ptr
-  %351 = load i64, ptr %350, align 8
-  %352 = add nsw i64 %351, 1
-  store i64 %352, ptr %350, align 8
-  %353 = shl nsw i64 %352, 1
-  %354 = icmp sgt i64 %353, %297
-  br i1 %354, label %306, label %384
-355:
-  %356 = phi i64 [ 0, %311 ], [ %357, %325 ]
-  %357 = add nuw nsw i64 %356, 1
-  %358 = shl i64 %356, 3
-  %359 = add i64 %358, %294
-  %360 = inttoptr i64 %359 to ptr
-  %361 = load i64, ptr %360, align 8
-  %362 = icmp eq i64 %361, 0
-  br i1 %362, label %325, label %315
-363:
-  %364 = phi i64 [ %366, %363 ], [ %319, %315 ]
-  %365 = add nuw nsw i64 %364, 1
-  %366 = and i64 %365, %314
-  %367 = shl i64 %366, 3
-  %368 = add i64 %367, %317
+  %339 = tail call i8 @llvm.cttz.i8(i8 %336, i1 true)
+  %340 = zext nneg i8 %339 to i64
+  %341 = or disjoint i64 %327, %340
+  %342 = icmp slt i64 %341, %14
+  br i1 %342, label %346, label %354
+343:
+  %344 = add nuw nsw i64 %327, 8
+  %345 = icmp slt i64 %344, %14
+  br i1 %345, label %326, label %354
+346:
+  %347 = add nuw nsw i64 %301, 1
+  %348 = and i64 %347, %133
+  %349 = shl i64 %348, 3
+  %350 = add i64 %349, %131
+  %351 = inttoptr i64 %350 to ptr
+  %352 = load atomic i64, ptr %351 acquire, align 8
+  %353 = icmp eq i64 %352, 0
+  br i1 %353, label %140, label %299
+354:
+  %355 = icmp eq i64 %305, 0
+  br i1 %355, label %140, label %259
+356:
+  %357 = phi i64 [ 0, %93 ], [ 0, %290 ], [ %288, %287 ]
+  br label %358
+358:
+  %359 = phi i64 [ %366, %415 ], [ %357, %356 ]
+  store i64 %359, ptr %0, align 8
+  ret void
+360:
+  %361 = phi i64 [ %413, %407 ], [ %91, %62 ]
+  %362 = phi i64 [ %409, %407 ], [ %87, %62 ]
+  %363 = lshr i64 %361, 32
+  %364 = icmp eq i64 %363, %69
+  br i1 %364, label %365, label %407
+365:
+  %366 = and i64 %361, 4294967295
+  %367 = shl nuw nsw i64 %366, 1
+  %368 = add nsw i64 %367, %9
   %369 = inttoptr i64 %368 to ptr
-  %370 = load i64, ptr %369, align 8
-  %371 = icmp eq i64 %370, 0
-  br i1 %371, label %372, label %363
-372:
-  %373 = phi ptr [ %322, %315 ], [ %369, %363 ]
-  store atomic i64 %361, ptr %373 release, align 8
-  br label %325
+  %370 = load i32, ptr %369, align 4
+  %371 = lshr i32 %370, 1
+  %372 = zext nneg i32 %371 to i64
+  %373 = icmp eq i64 %14, %372
+  br i1 %373, label %374, label %407
 374:
-  %375 = phi i64 [ 0, %283 ], [ %376, %374 ]
-  %376 = add nuw nsw i64 %375, 1
-  %377 = shl i64 %375, 2
-  %378 = add i64 %377, %2
+  %375 = and i64 %361, 7
+  %376 = icmp eq i64 %375, 4
+  br i1 %376, label %377, label %382
+377:
+  %378 = add i64 %368, 4
   %379 = inttoptr i64 %378 to ptr
   %380 = load i32, ptr %379, align 4
-  %381 = add i64 %284, %377
-  %382 = inttoptr i64 %381 to ptr
-  store i32 %380, ptr %382, align 4
-  %383 = icmp eq i64 %376, %12
-  br i1 %383, label %285, label %374
-384:
-  %385 = add i64 %90, 512
-  %386 = inttoptr i64 %385 to ptr
-  store atomic i64 0, ptr %386 release, align 8
-  %387 = icmp eq i64 %288, 0
-  br i1 %387, label %388, label %397
-388:
-  %389 = add i64 %90, 544
-  %390 = inttoptr i64 %389 to ptr
-  store i64 1, ptr %390, align 8
-  %391 = add i64 %90, 64
-  %392 = inttoptr i64 %391 to ptr
-  store i64 1, ptr %392, align 8
-  %393 = add i64 %90, 72
-  %394 = inttoptr i64 %393 to ptr
-  %395 = load i64, ptr %394, align 8
-  %396 = inttoptr i64 %395 to ptr
-  store i64 1, ptr %396, align 8
-  store i64 2, ptr %86, align 8
-  br label %397
-397:
-  %398 = phi i64 [ %405, %454 ], [ 0, %84 ], [ 0, %388 ], [ %288, %384 ], [ %135, %186 ]
-  store i64 %398, ptr %0, align 8
-  ret void
+  %381 = zext i32 %380 to i64
+  br label %382
+382:
+  %383 = phi i64 [ %381, %377 ], [ 0, %374 ]
+  %384 = icmp eq i64 %383, %3
+  br i1 %384, label %385, label %407
+385:
+  %386 = add nsw i64 %368, 8
+  br label %387
+387:
+  %388 = phi i64 [ 0, %385 ], [ %405, %404 ]
+  %389 = shl nsw i64 %388, 2
+  %390 = add nsw i64 %386, %389
+  %391 = add nsw i64 %389, %2
+  %392 = inttoptr i64 %390 to ptr
+  %393 = load <8 x i32>, ptr %392, align 4
+  %394 = inttoptr i64 %391 to ptr
+  %395 = load <8 x i32>, ptr %394, align 4
+  %396 = icmp ne <8 x i32> %393, %395
+  %397 = bitcast <8 x i1> %396 to i8
+  %398 = icmp eq i8 %397, 0
+  br i1 %398, label %404, label %399
 399:
-  %400 = phi i64 [ %452, %446 ], [ %82, %60 ]
-  %401 = phi i64 [ %448, %446 ], [ %78, %60 ]
-  %402 = lshr i64 %400, 32
-  %403 = icmp eq i64 %402, %67
-  br i1 %403, label %404, label %446
+  %400 = tail call i8 @llvm.cttz.i8(i8 %397, i1 true)
+  %401 = zext nneg i8 %400 to i64
+  %402 = or disjoint i64 %388, %401
+  %403 = icmp slt i64 %402, %14
+  br i1 %403, label %407, label %415
 404:
-  %405 = and i64 %400, 4294967295
-  %406 = shl nuw nsw i64 %405, 1
-  %407 = add nsw i64 %406, %7
-  %408 = inttoptr i64 %407 to ptr
-  %409 = load i32, ptr %408, align 4
-  %410 = lshr i32 %409, 1
-  %411 = zext nneg i32 %410 to i64
-  %412 = icmp eq i64 %12, %411
-  br i1 %412, label %413, label %446
-413:
-  %414 = and i64 %400, 7
-  %415 = icmp eq i64 %414, 4
-  br i1 %415, label %416, label %421
-416:
-  %417 = add i64 %407, 4
-  %418 = inttoptr i64 %417 to ptr
-  %419 = load i32, ptr %418, align 4
-  %420 = zext i32 %419 to i64
-  br label %421
-421:
-  %422 = phi i64 [ %420, %416 ], [ 0, %413 ]
-  %423 = icmp eq i64 %422, %3
-  br i1 %423, label %424, label %446
-424:
-  %425 = add nsw i64 %407, 8
-  br label %426
-426:
-  %427 = phi i64 [ 0, %424 ], [ %444, %443 ]
-  %428 = shl nsw i64 %427, 2
-  %429 = add nsw i64 %425, %428
-  %430 = add nsw i64 %428, %2
-  %431 = inttoptr i64 %429 to ptr
-  %432 = load <8 x i32>, ptr %431, align 4
-  %433 = inttoptr i64 %430 to ptr
-  %434 = load <8 x i32>, ptr %433, align 4
-  %435 = icmp ne <8 x i32> %432, %434
-  %436 = bitcast <8 x i1> %435 to i8
-  %437 = icmp eq i8 %436, 0
-  br i1 %437, label %443, label %438
-438:
-  %439 = tail call i8 @llvm.cttz.i8(i8 %436, i1 true)
-  %440 = zext nneg i8 %439 to i64
-  %441 = or disjoint i64 %427, %440
-  %442 = icmp slt i64 %441, %12
-  br i1 %442, label %446, label %454
-443:
-  %444 = add nuw nsw i64 %427, 8
-  %445 = icmp slt i64 %444, %12
-  br i1 %445, label %426, label %454
-446:
-  %447 = add nuw nsw i64 %401, 1
-  %448 = and i64 %447, %77
-  %449 = shl i64 %448, 3
-  %450 = add i64 %75, %449
-  %451 = inttoptr i64 %450 to ptr
-  %452 = load atomic i64, ptr %451 acquire, align 8
-  %453 = icmp eq i64 %452, 0
-  br i1 %453, label %84, label %399
-454:
-  %455 = icmp eq i64 %405, 0
-  br i1 %455, label %84, label %397
+  %405 = add nuw nsw i64 %388, 8
+  %406 = icmp slt i64 %405, %14
+  br i1 %406, label %387, label %415
+407:
+  %408 = add nuw nsw i64 %362, 1
+  %409 = and i64 %408, %86
+  %410 = shl i64 %409, 3
+  %411 = add i64 %84, %410
+  %412 = inttoptr i64 %411 to ptr
+  %413 = load atomic i64, ptr %412 acquire, align 8
+  %414 = icmp eq i64 %413, 0
+  br i1 %414, label %93, label %360
+415:
+  %416 = icmp eq i64 %366, 0
+  br i1 %416, label %93, label %358
 }
 define internal fastcc void @4(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
@@ -2092,6 +2037,310 @@ define internal fastcc void @7(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   store i64 %50, ptr %0, align 8
   ret void
 }
+define internal fastcc void @8(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nounwind {
+  %8 = add nsw i64 %2, %1
+  %9 = icmp eq i64 %5, 0
+  br i1 %9, label %17, label %10
+10:
+  %11 = shl nsw i64 %5, 1
+  %12 = add nsw i64 %11, %1
+  %13 = inttoptr i64 %12 to ptr
+  %14 = load i32, ptr %13, align 4
+  %15 = and i32 %14, 1
+  %16 = zext nneg i32 %15 to i64
+  br label %69
+17:
+  %18 = icmp slt i64 %4, 1
+  br i1 %18, label %19, label %46
+19:
+  %20 = icmp eq i64 %4, 0
+  br i1 %20, label %21, label %25
+21:
+  %22 = inttoptr i64 %8 to ptr
+  store i32 1, ptr %22, align 4
+  %23 = add i64 %8, 4
+  %24 = inttoptr i64 %23 to ptr
+  store i32 14, ptr %24, align 4
+  br label %82
+25:
+  %26 = phi i64 [ 14, %19 ], [ %67, %46 ]
+  %27 = inttoptr i64 %3 to ptr
+  %28 = load i32, ptr %27, align 4
+  %29 = icmp eq i32 %28, 3
+  br i1 %29, label %30, label %41
+30:
+  %31 = shl nsw i64 %4, 2
+  %32 = add i64 %3, -4
+  %33 = add i64 %32, %31
+  %34 = inttoptr i64 %33 to ptr
+  %35 = load i32, ptr %34, align 4
+  %36 = zext i32 %35 to i64
+  %37 = shl nsw i64 %4, 1
+  %38 = and i64 %37, 4294967294
+  %39 = or disjoint i64 %38, 1
+  %40 = icmp eq i64 %39, %36
+  br label %41
+41:
+  %42 = phi i1 [ %40, %30 ], [ false, %25 ]
+  %43 = icmp eq i64 %26, 1
+  %44 = select i1 %42, i1 %43, i1 false
+  %45 = zext i1 %44 to i64
+  br label %69
+46:
+  %47 = phi i64 [ %67, %46 ], [ 14, %17 ]
+  %48 = phi i64 [ %49, %46 ], [ 0, %17 ]
+  %49 = add nuw nsw i64 %48, 1
+  %50 = shl i64 %48, 2
+  %51 = add i64 %50, %3
+  %52 = inttoptr i64 %51 to ptr
+  %53 = load i32, ptr %52, align 4
+  %54 = zext i32 %53 to i64
+  %55 = and i64 %54, 1
+  %56 = icmp eq i64 %55, 0
+  %57 = and i64 %54, 2
+  %58 = icmp eq i64 %57, 0
+  %59 = select i1 %58, i64 4, i64 255
+  %60 = and i64 %59, %54
+  %61 = select i1 %56, i64 %60, i64 1
+  %62 = icmp eq i64 %61, %47
+  %63 = icmp eq i64 %61, 14
+  %64 = or i1 %62, %63
+  %65 = icmp eq i64 %47, 14
+  %66 = select i1 %65, i64 %61, i64 255
+  %67 = select i1 %64, i64 %47, i64 %66
+  %68 = icmp eq i64 %4, %49
+  br i1 %68, label %25, label %46
+69:
+  %70 = phi i64 [ %16, %10 ], [ %45, %41 ]
+  %71 = phi i64 [ %5, %10 ], [ %26, %41 ]
+  %72 = shl nsw i64 %4, 1
+  %73 = or i64 %70, %72
+  %74 = trunc i64 %73 to i32
+  %75 = inttoptr i64 %8 to ptr
+  store i32 %74, ptr %75, align 4
+  %76 = trunc i64 %71 to i32
+  %77 = add i64 %8, 4
+  %78 = inttoptr i64 %77 to ptr
+  store i32 %76, ptr %78, align 4
+  %79 = icmp slt i64 %4, 1
+  br i1 %79, label %82, label %80
+80:
+  %81 = add nsw i64 %8, 8
+  br label %241
+82:
+  %83 = add nsw i64 %8, 256
+  %84 = inttoptr i64 %83 to ptr
+  tail call void @llvm.prefetch.p0(ptr %84, i32 0, i32 3, i32 1)
+  %85 = ashr i64 %2, 1
+  %86 = lshr i64 %6, 24
+  %87 = add i64 %1, 120
+  %88 = inttoptr i64 %87 to ptr
+  %89 = load i64, ptr %88, align 8
+  %90 = shl nuw nsw i64 %86, 3
+  %91 = add i64 %89, %90
+  %92 = inttoptr i64 %91 to ptr
+  %93 = load i64, ptr %92, align 8
+  %94 = add i64 %1, 96
+  %95 = inttoptr i64 %94 to ptr
+  %96 = load i64, ptr %95, align 8
+  %97 = shl nuw nsw i64 %86, 7
+  %98 = add nsw i64 %96, %97
+  %99 = inttoptr i64 %98 to ptr
+  %100 = load i64, ptr %99, align 8
+  %101 = add nsw i64 %100, 1
+  %102 = shl nsw i64 %101, 1
+  %103 = add nsw i64 %93, -8
+  %104 = shl nuw i64 1, %103
+  %105 = icmp sgt i64 %102, %104
+  br i1 %105, label %110, label %106
+106:
+  %107 = add i64 %1, 80
+  %108 = inttoptr i64 %107 to ptr
+  %109 = or disjoint i64 %90, 2048
+  br label %206
+110:
+  %111 = shl i64 16, %93
+  %112 = add i64 %1, 136
+  %113 = inttoptr i64 %112 to ptr
+  %114 = load i64, ptr %113, align 8
+  %115 = icmp sgt i64 %111, %114
+  br i1 %115, label %251, label %116
+116:
+  %117 = add i64 %1, 80
+  %118 = inttoptr i64 %117 to ptr
+  %119 = load i64, ptr %118, align 8
+  %120 = or disjoint i64 %90, 2048
+  %121 = shl i64 %120, %103
+  %122 = add nsw i64 %119, %121
+  %123 = icmp eq i64 %103, 63
+  %124 = select i1 %123, i64 0, i64 %104
+  %125 = icmp sgt i64 %124, 0
+  br i1 %125, label %126, label %147
+126:
+  %127 = add nsw i64 %93, -7
+  %128 = shl i64 %120, %127
+  %129 = shl nsw i64 -1, %127
+  %130 = xor i64 %129, -1
+  br label %170
+131:
+  %132 = load i64, ptr %118, align 8
+  %133 = add nsw i64 %132, %128
+  %134 = lshr i64 %176, 32
+  %135 = and i64 %134, %130
+  %136 = shl nuw nsw i64 %135, 3
+  %137 = add i64 %133, %136
+  %138 = inttoptr i64 %137 to ptr
+  %139 = load i64, ptr %138, align 8
+  %140 = icmp eq i64 %139, 0
+  br i1 %140, label %187, label %178
+141:
+  %142 = icmp eq i64 %172, %124
+  br i1 %142, label %143, label %170
+143:
+  %144 = load i64, ptr %88, align 8
+  %145 = add i64 %144, %90
+  %146 = inttoptr i64 %145 to ptr
+  br label %147
+147:
+  %148 = phi ptr [ %146, %143 ], [ %92, %116 ]
+  %149 = atomicrmw add ptr %148, i64 1 acq_rel, align 8
+  %150 = add nsw i64 %93, 1
+  br label %189
+151:
+  %152 = add i64 %1, 88
+  %153 = inttoptr i64 %152 to ptr
+  store atomic i64 %204, ptr %153 release, align 8
+  %154 = icmp sgt i64 %199, %93
+  %155 = icmp sgt i64 %93, 12
+  %156 = and i1 %155, %154
+  br i1 %156, label %157, label %206
+157:
+  %158 = load i64, ptr %118, align 8
+  %159 = shl i64 2048, %103
+  %160 = add nsw i64 %158, %159
+  %161 = add i64 %1, 152
+  %162 = inttoptr i64 %161 to ptr
+  %163 = load i64, ptr %162, align 8
+  %164 = shl i64 8, %93
+  %165 = add i64 %1, 160
+  %166 = inttoptr i64 %165 to ptr
+  %167 = load i64, ptr %166, align 8
+  %168 = inttoptr i64 %163 to ptr
+  %169 = tail call i64 %168(i64 %160, i64 %164, i64 %167)
+  br label %206
+170:
+  %171 = phi i64 [ 0, %126 ], [ %172, %141 ]
+  %172 = add nuw nsw i64 %171, 1
+  %173 = shl i64 %171, 3
+  %174 = add i64 %122, %173
+  %175 = inttoptr i64 %174 to ptr
+  %176 = load i64, ptr %175, align 8
+  %177 = icmp eq i64 %176, 0
+  br i1 %177, label %141, label %131
+178:
+  %179 = phi i64 [ %181, %178 ], [ %135, %131 ]
+  %180 = add nuw nsw i64 %179, 1
+  %181 = and i64 %180, %130
+  %182 = shl i64 %181, 3
+  %183 = add i64 %182, %133
+  %184 = inttoptr i64 %183 to ptr
+  %185 = load i64, ptr %184, align 8
+  %186 = icmp eq i64 %185, 0
+  br i1 %186, label %187, label %178
+187:
+  %188 = phi ptr [ %138, %131 ], [ %184, %178 ]
+  store atomic i64 %176, ptr %188 release, align 8
+  br label %141
+189:
+  %190 = phi i64 [ %150, %147 ], [ %204, %189 ]
+  %191 = phi i64 [ %150, %147 ], [ %199, %189 ]
+  %192 = phi i64 [ 0, %147 ], [ %193, %189 ]
+  %193 = add nuw nsw i64 %192, 1
+  %194 = shl i64 %192, 3
+  %195 = load i64, ptr %88, align 8
+  %196 = add i64 %195, %194
+  %197 = inttoptr i64 %196 to ptr
+  %198 = load atomic i64, ptr %197 acquire, align 8
+  %199 = tail call i64 @llvm.smin.i64(i64 %198, i64 %191)
+  %200 = load i64, ptr %88, align 8
+  %201 = add i64 %200, %194
+  %202 = inttoptr i64 %201 to ptr
+  %203 = load atomic i64, ptr %202 acquire, align 8
+  %204 = tail call i64 @llvm.smax.i64(i64 %203, i64 %190)
+  %205 = icmp eq i64 %193, 256
+  br i1 %205, label %151, label %189
+206:
+  %207 = phi i64 [ %109, %106 ], [ %120, %151 ], [ %120, %157 ]
+  %208 = phi ptr [ %108, %106 ], [ %118, %151 ], [ %118, %157 ]
+  %209 = phi i64 [ %93, %106 ], [ %150, %151 ], [ %150, %157 ]
+  %210 = load i64, ptr %95, align 8
+  %211 = add nsw i64 %210, %97
+  %212 = inttoptr i64 %211 to ptr
+  store i64 %101, ptr %212, align 8
+  %213 = load i64, ptr %208, align 8
+  %214 = add nsw i64 %209, -8
+  %215 = shl i64 %207, %214
+  %216 = add nsw i64 %213, %215
+  %217 = shl nuw i64 %6, 32
+  %218 = or i64 %217, %85
+  %219 = shl nsw i64 -1, %214
+  %220 = xor i64 %219, -1
+  %221 = lshr i64 %218, 32
+  %222 = and i64 %221, %220
+  %223 = shl nuw nsw i64 %222, 3
+  %224 = add i64 %216, %223
+  %225 = inttoptr i64 %224 to ptr
+  %226 = load i64, ptr %225, align 8
+  %227 = icmp eq i64 %226, 0
+  br i1 %227, label %237, label %228
+228:
+  %229 = phi i64 [ %231, %228 ], [ %222, %206 ]
+  %230 = add nuw nsw i64 %229, 1
+  %231 = and i64 %230, %220
+  %232 = shl i64 %231, 3
+  %233 = add i64 %232, %216
+  %234 = inttoptr i64 %233 to ptr
+  %235 = load i64, ptr %234, align 8
+  %236 = icmp eq i64 %235, 0
+  br i1 %236, label %237, label %228
+237:
+  %238 = phi ptr [ %225, %206 ], [ %234, %228 ]
+  store atomic i64 %218, ptr %238 release, align 8
+  br label %239
+239:
+  %240 = phi i64 [ %85, %237 ], [ 0, %251 ], [ 0, %255 ]
+  store i64 %240, ptr %0, align 8
+  ret void
+241:
+  %242 = phi i64 [ 0, %80 ], [ %243, %241 ]
+  %243 = add nuw nsw i64 %242, 1
+  %244 = shl i64 %242, 2
+  %245 = add i64 %244, %3
+  %246 = inttoptr i64 %245 to ptr
+  %247 = load i32, ptr %246, align 4
+  %248 = add i64 %81, %244
+  %249 = inttoptr i64 %248 to ptr
+  store i32 %247, ptr %249, align 4
+  %250 = icmp eq i64 %243, %4
+  br i1 %250, label %82, label %241
+251:
+  %252 = icmp sgt i64 %4, -2
+  br i1 %252, label %253, label %239
+253:
+  %254 = add nsw i64 %4, 2
+  br label %255
+255:
+  %256 = phi i64 [ %258, %255 ], [ %254, %253 ]
+  %257 = phi i64 [ %259, %255 ], [ 0, %253 ]
+  %258 = add nsw i64 %256, -1
+  %259 = add nuw nsw i64 %257, 1
+  %260 = shl i64 %257, 2
+  %261 = add i64 %260, %8
+  %262 = inttoptr i64 %261 to ptr
+  store i32 0, ptr %262, align 4
+  %263 = icmp samesign ugt i64 %256, 1
+  br i1 %263, label %255, label %239
+}
 declare void @llvm.prefetch.p0(ptr readonly, i32 immarg, i32 immarg, i32 immarg)
 define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
@@ -2115,19 +2364,19 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %23 = add i64 %0, 32
   %24 = inttoptr i64 %23 to ptr
   %25 = load i64, ptr %24, align 8
-  %26 = add i64 %25, 272
+  %26 = add i64 %25, 328
   %27 = inttoptr i64 %26 to ptr
   %28 = load i64, ptr %27, align 8
   %29 = add i64 %0, 48
   %30 = inttoptr i64 %29 to ptr
   %31 = load i64, ptr %30, align 8
-  %32 = add i64 %25, 296
+  %32 = add i64 %25, 352
   %33 = inttoptr i64 %32 to ptr
   %34 = load i64, ptr %33, align 8
   %35 = icmp slt i64 %34, 1
   br i1 %35, label %586, label %36
 36:
-  %37 = add i64 %25, 288
+  %37 = add i64 %25, 344
   %38 = inttoptr i64 %37 to ptr
   %39 = icmp eq i64 %3, 0
   %40 = add nsw i64 %0, 36995584
@@ -2175,7 +2424,7 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %75 = load i32, ptr %74, align 4
   %76 = zext i32 %75 to i64
   store i64 0, ptr %22, align 8
-  %77 = add i64 %1131, 280
+  %77 = add i64 %1131, 336
   %78 = inttoptr i64 %77 to ptr
   %79 = load i64, ptr %78, align 8
   %80 = icmp eq i64 %79, %76
@@ -2361,7 +2610,7 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %226 = load i32, ptr %225, align 4
   %227 = zext i32 %226 to i64
   store i64 0, ptr %19, align 8
-  %228 = add i64 %221, 280
+  %228 = add i64 %221, 336
   %229 = inttoptr i64 %228 to ptr
   %230 = load i64, ptr %229, align 8
   %231 = icmp eq i64 %230, %227
@@ -2621,7 +2870,7 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %423 = load i32, ptr %422, align 4
   %424 = zext i32 %423 to i64
   store i64 0, ptr %15, align 8
-  %425 = add i64 %418, 280
+  %425 = add i64 %418, 336
   %426 = inttoptr i64 %425 to ptr
   %427 = load i64, ptr %426, align 8
   %428 = icmp eq i64 %427, %424
@@ -2839,7 +3088,7 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %604 = load i32, ptr %603, align 4
   %605 = zext i32 %604 to i64
   store i64 0, ptr %13, align 8
-  %606 = add i64 %1159, 280
+  %606 = add i64 %1159, 336
   %607 = inttoptr i64 %606 to ptr
   %608 = load i64, ptr %607, align 8
   %609 = icmp eq i64 %608, %605
@@ -3026,7 +3275,7 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %757 = load i32, ptr %756, align 4
   %758 = zext i32 %757 to i64
   store i64 0, ptr %10, align 8
-  %759 = add i64 %752, 280
+  %759 = add i64 %752, 336
   %760 = inttoptr i64 %759 to ptr
   %761 = load i64, ptr %760, align 8
   %762 = icmp eq i64 %761, %758
@@ -3285,7 +3534,7 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %954 = load i32, ptr %953, align 4
   %955 = zext i32 %954 to i64
   store i64 0, ptr %6, align 8
-  %956 = add i64 %949, 280
+  %956 = add i64 %949, 336
   %957 = inttoptr i64 %956 to ptr
   %958 = load i64, ptr %957, align 8
   %959 = icmp eq i64 %958, %955
@@ -3551,261 +3800,379 @@ define i64 @index_objects(i64 %0, i64 %1) nounwind {
   %3 = add i64 %0, 32
   %4 = inttoptr i64 %3 to ptr
   %5 = load i64, ptr %4, align 8
-  %6 = add i64 %5, 520
+  %6 = add i64 %5, 512
   %7 = inttoptr i64 %6 to ptr
   %8 = load i64, ptr %7, align 8
   %9 = icmp slt i64 %8, %1
-  br i1 %9, label %10, label %105
+  br i1 %9, label %10, label %138
 10:
-  %11 = add i64 %5, 88
+  %11 = add i64 %5, 120
   %12 = inttoptr i64 %11 to ptr
-  %13 = add i64 %5, 80
+  %13 = add i64 %5, 96
   %14 = inttoptr i64 %13 to ptr
-  %15 = add i64 %5, 528
+  %15 = add i64 %5, 136
   %16 = inttoptr i64 %15 to ptr
-  %17 = add i64 %5, 96
+  %17 = add i64 %5, 80
   %18 = inttoptr i64 %17 to ptr
-  %19 = add i64 %5, 104
+  %19 = add i64 %5, 88
   %20 = inttoptr i64 %19 to ptr
-  br label %21
-21:
-  %22 = phi i64 [ %8, %10 ], [ %220, %219 ]
-  %23 = add nsw i64 %22, %5
+  %21 = add i64 %5, 152
+  %22 = inttoptr i64 %21 to ptr
+  %23 = add i64 %5, 160
   %24 = inttoptr i64 %23 to ptr
-  %25 = load i32, ptr %24, align 4
-  %26 = icmp eq i32 %25, 0
-  br i1 %26, label %27, label %30
-27:
-  %28 = add nsw i64 %22, 8
-  %29 = icmp slt i64 %28, %1
-  br i1 %29, label %219, label %105
-30:
-  %31 = ashr i64 %22, 1
-  %32 = load i64, ptr %4, align 8
-  %33 = and i64 %22, -2
-  %34 = add nsw i64 %32, %33
-  %35 = inttoptr i64 %34 to ptr
-  %36 = load i32, ptr %35, align 4
-  %37 = lshr i32 %36, 1
-  %38 = zext nneg i32 %37 to i64
-  %39 = and i64 %22, 14
-  %40 = icmp eq i64 %39, 8
-  br i1 %40, label %106, label %41
-41:
-  %42 = phi i64 [ %110, %106 ], [ 0, %30 ]
-  %43 = add i64 %22, 8
-  %44 = shl nuw nsw i64 %38, 2
-  %45 = add nsw i64 %44, %43
-  %46 = icmp sle i64 %45, %1
-  %47 = icmp slt i64 %42, %31
-  %48 = and i64 %42, 7
-  %49 = icmp eq i64 %48, 0
-  %50 = and i1 %47, %49
-  %51 = select i1 %46, i1 %50, i1 false
-  br i1 %51, label %111, label %221
-52:
-  %53 = add nsw i64 %23, 8
-  br label %54
-54:
-  %55 = phi i64 [ 0, %52 ], [ %120, %119 ]
-  %56 = icmp eq i64 %55, %38
-  br i1 %56, label %57, label %119
-57:
-  %58 = shl nuw nsw i64 %38, 32
-  %59 = or disjoint i64 %42, %58
-  %60 = xor i64 %59, -7046029254386353131
-  %61 = icmp ugt i32 %36, 7
-  br i1 %61, label %62, label %85
-62:
-  %63 = add i64 %23, 16
-  br label %64
-64:
-  %65 = phi i64 [ %81, %64 ], [ %60, %62 ]
-  %66 = phi i64 [ %82, %64 ], [ 0, %62 ]
-  %67 = shl i64 %66, 2
-  %68 = add i64 %67, %53
-  %69 = inttoptr i64 %68 to ptr
-  %70 = load i64, ptr %69, align 4
-  %71 = xor i64 %70, -6884282663029611473
-  %72 = add i64 %63, %67
+  br label %25
+25:
+  %26 = phi i64 [ %8, %10 ], [ %286, %285 ]
+  %27 = add nsw i64 %26, %5
+  %28 = inttoptr i64 %27 to ptr
+  %29 = load i32, ptr %28, align 4
+  %30 = icmp eq i32 %29, 0
+  br i1 %30, label %31, label %34
+31:
+  %32 = add nsw i64 %26, 8
+  %33 = icmp slt i64 %32, %1
+  br i1 %33, label %285, label %138
+34:
+  %35 = ashr i64 %26, 1
+  %36 = load i64, ptr %4, align 8
+  %37 = and i64 %26, -2
+  %38 = add nsw i64 %36, %37
+  %39 = inttoptr i64 %38 to ptr
+  %40 = load i32, ptr %39, align 4
+  %41 = lshr i32 %40, 1
+  %42 = zext nneg i32 %41 to i64
+  %43 = and i64 %26, 14
+  %44 = icmp eq i64 %43, 8
+  br i1 %44, label %139, label %45
+45:
+  %46 = phi i64 [ %143, %139 ], [ 0, %34 ]
+  %47 = add i64 %26, 8
+  %48 = shl nuw nsw i64 %42, 2
+  %49 = add nsw i64 %48, %47
+  %50 = icmp sle i64 %49, %1
+  %51 = icmp slt i64 %46, %35
+  %52 = and i64 %46, 7
+  %53 = icmp eq i64 %52, 0
+  %54 = and i1 %51, %53
+  %55 = select i1 %50, i1 %54, i1 false
+  br i1 %55, label %144, label %287
+56:
+  %57 = add nsw i64 %27, 8
+  br label %58
+58:
+  %59 = phi i64 [ 0, %56 ], [ %153, %152 ]
+  %60 = icmp eq i64 %59, %42
+  br i1 %60, label %61, label %152
+61:
+  %62 = shl nuw nsw i64 %42, 32
+  %63 = or disjoint i64 %46, %62
+  %64 = xor i64 %63, -7046029254386353131
+  %65 = icmp ugt i32 %40, 7
+  br i1 %65, label %66, label %89
+66:
+  %67 = add i64 %27, 16
+  br label %68
+68:
+  %69 = phi i64 [ %85, %68 ], [ %64, %66 ]
+  %70 = phi i64 [ %86, %68 ], [ 0, %66 ]
+  %71 = shl i64 %70, 2
+  %72 = add i64 %71, %57
   %73 = inttoptr i64 %72 to ptr
   %74 = load i64, ptr %73, align 4
-  %75 = xor i64 %74, %65
-  %76 = zext i64 %71 to i128
-  %77 = zext i64 %75 to i128
-  %78 = mul nuw i128 %77, %76
-  %79 = lshr i128 %78, 64
-  %80 = xor i128 %79, %78
-  %81 = trunc i128 %80 to i64
-  %82 = add nuw nsw i64 %66, 4
-  %83 = add nuw nsw i64 %66, 8
-  %84 = icmp samesign ugt i64 %83, %38
-  br i1 %84, label %85, label %64
-85:
-  %86 = phi i64 [ %60, %57 ], [ %81, %64 ]
-  %87 = phi i64 [ 0, %57 ], [ %82, %64 ]
-  %88 = icmp slt i64 %87, %38
-  br i1 %88, label %89, label %130
+  %75 = xor i64 %74, -6884282663029611473
+  %76 = add i64 %67, %71
+  %77 = inttoptr i64 %76 to ptr
+  %78 = load i64, ptr %77, align 4
+  %79 = xor i64 %78, %69
+  %80 = zext i64 %75 to i128
+  %81 = zext i64 %79 to i128
+  %82 = mul nuw i128 %81, %80
+  %83 = lshr i128 %82, 64
+  %84 = xor i128 %83, %82
+  %85 = trunc i128 %84 to i64
+  %86 = add nuw nsw i64 %70, 4
+  %87 = add nuw nsw i64 %70, 8
+  %88 = icmp samesign ugt i64 %87, %42
+  br i1 %88, label %89, label %68
 89:
-  %90 = phi i64 [ %102, %89 ], [ %86, %85 ]
-  %91 = phi i64 [ %103, %89 ], [ %87, %85 ]
-  %92 = shl i64 %91, 2
-  %93 = add i64 %92, %53
-  %94 = inttoptr i64 %93 to ptr
-  %95 = load i32, ptr %94, align 4
-  %96 = zext i32 %95 to i64
-  %97 = xor i64 %90, %96
-  %98 = zext i64 %97 to i128
-  %99 = mul nuw i128 %98, 15485907386658061715
-  %100 = lshr i128 %99, 64
-  %101 = xor i128 %100, %99
-  %102 = trunc i128 %101 to i64
-  %103 = add nuw nsw i64 %91, 1
-  %104 = icmp eq i64 %103, %38
-  br i1 %104, label %130, label %89
-105:
+  %90 = phi i64 [ %64, %61 ], [ %85, %68 ]
+  %91 = phi i64 [ 0, %61 ], [ %86, %68 ]
+  %92 = icmp slt i64 %91, %42
+  br i1 %92, label %93, label %109
+93:
+  %94 = phi i64 [ %106, %93 ], [ %90, %89 ]
+  %95 = phi i64 [ %107, %93 ], [ %91, %89 ]
+  %96 = shl i64 %95, 2
+  %97 = add i64 %96, %57
+  %98 = inttoptr i64 %97 to ptr
+  %99 = load i32, ptr %98, align 4
+  %100 = zext i32 %99 to i64
+  %101 = xor i64 %94, %100
+  %102 = zext i64 %101 to i128
+  %103 = mul nuw i128 %102, 15485907386658061715
+  %104 = lshr i128 %103, 64
+  %105 = xor i128 %104, %103
+  %106 = trunc i128 %105 to i64
+  %107 = add nuw nsw i64 %95, 1
+  %108 = icmp eq i64 %107, %42
+  br i1 %108, label %109, label %93
+109:
+  %110 = phi i64 [ %90, %89 ], [ %106, %93 ]
+  %111 = zext i64 %110 to i128
+  %112 = mul nuw i128 %111, 15485907386658061715
+  %113 = lshr i128 %112, 64
+  %114 = xor i128 %113, %112
+  %115 = trunc i128 %114 to i64
+  %116 = and i64 %115, 4294967295
+  %117 = lshr i64 %116, 24
+  %118 = load i64, ptr %12, align 8
+  %119 = shl nuw nsw i64 %117, 3
+  %120 = add i64 %119, %118
+  %121 = inttoptr i64 %120 to ptr
+  %122 = load i64, ptr %121, align 8
+  %123 = load i64, ptr %14, align 8
+  %124 = shl nuw nsw i64 %117, 7
+  %125 = add nsw i64 %124, %123
+  %126 = inttoptr i64 %125 to ptr
+  %127 = load i64, ptr %126, align 8
+  %128 = add nsw i64 %127, 1
+  %129 = shl nsw i64 %128, 1
+  %130 = add nsw i64 %122, -8
+  %131 = shl nuw i64 1, %130
+  %132 = icmp sgt i64 %129, %131
+  br i1 %132, label %163, label %133
+133:
+  %134 = or disjoint i64 %119, 2048
+  br label %249
+135:
+  %136 = add i64 %5, 144
+  %137 = inttoptr i64 %136 to ptr
+  store i64 1, ptr %137, align 8
+  br label %287
+138:
   store i64 %1, ptr %7, align 8
-  br label %221
-106:
-  %107 = add i64 %34, 4
-  %108 = inttoptr i64 %107 to ptr
-  %109 = load i32, ptr %108, align 4
-  %110 = zext i32 %109 to i64
-  br label %41
-111:
-  br i1 %40, label %112, label %52
-112:
-  %113 = shl nuw nsw i64 %42, 1
-  %114 = add nsw i64 %113, %32
-  %115 = inttoptr i64 %114 to ptr
-  %116 = load i32, ptr %115, align 4
-  %117 = lshr i32 %116, 1
-  %118 = icmp eq i32 %117, %37
-  br i1 %118, label %52, label %221
-119:
-  %120 = add nuw nsw i64 %55, 1
-  %121 = shl i64 %55, 2
-  %122 = add i64 %121, %53
-  %123 = inttoptr i64 %122 to ptr
-  %124 = load i32, ptr %123, align 4
-  %125 = zext i32 %124 to i64
-  %126 = and i64 %125, 3
-  %127 = icmp ne i64 %126, 0
-  %128 = icmp sgt i64 %31, %125
-  %129 = or i1 %128, %127
-  br i1 %129, label %54, label %221
-130:
-  %131 = phi i64 [ %86, %85 ], [ %102, %89 ]
-  %132 = zext i64 %131 to i128
-  %133 = mul nuw i128 %132, 15485907386658061715
-  %134 = lshr i128 %133, 64
-  %135 = xor i128 %134, %133
-  %136 = trunc i128 %135 to i64
-  %137 = load i64, ptr %12, align 8
-  %138 = load i64, ptr %14, align 8
-  %139 = shl i64 8, %137
-  %140 = add nsw i64 %138, %139
-  %141 = shl i64 %136, 32
-  %142 = or i64 %141, %31
-  %143 = shl nuw i64 1, %137
-  %144 = add nsw i64 %143, -1
-  %145 = lshr i64 %142, 32
-  %146 = and i64 %145, %144
-  %147 = shl nuw nsw i64 %146, 3
-  %148 = add i64 %147, %140
-  %149 = inttoptr i64 %148 to ptr
-  %150 = load i64, ptr %149, align 8
-  %151 = icmp eq i64 %150, 0
-  br i1 %151, label %189, label %180
+  br label %287
+139:
+  %140 = add i64 %38, 4
+  %141 = inttoptr i64 %140 to ptr
+  %142 = load i32, ptr %141, align 4
+  %143 = zext i32 %142 to i64
+  br label %45
+144:
+  br i1 %44, label %145, label %56
+145:
+  %146 = shl nuw nsw i64 %46, 1
+  %147 = add nsw i64 %146, %36
+  %148 = inttoptr i64 %147 to ptr
+  %149 = load i32, ptr %148, align 4
+  %150 = lshr i32 %149, 1
+  %151 = icmp eq i32 %150, %41
+  br i1 %151, label %56, label %287
 152:
-  %153 = icmp eq i64 %137, 63
-  %154 = select i1 %153, i64 0, i64 %143
-  %155 = icmp sgt i64 %154, 0
-  %156 = add nsw i64 %137, 1
-  br i1 %155, label %157, label %173
-157:
-  %158 = shl i64 8, %156
-  %159 = shl nsw i64 -1, %156
-  %160 = xor i64 %159, -1
-  br label %195
-161:
-  %162 = load i64, ptr %14, align 8
-  %163 = add nsw i64 %162, %158
-  %164 = lshr i64 %201, 32
-  %165 = and i64 %164, %160
-  %166 = shl nuw nsw i64 %165, 3
-  %167 = add i64 %163, %166
-  %168 = inttoptr i64 %167 to ptr
-  %169 = load i64, ptr %168, align 8
-  %170 = icmp eq i64 %169, 0
-  br i1 %170, label %212, label %203
-171:
-  %172 = icmp eq i64 %197, %154
-  br i1 %172, label %173, label %195
-173:
-  store atomic i64 %156, ptr %12 release, align 8
-  %174 = icmp sgt i64 %137, 12
-  br i1 %174, label %175, label %214
+  %153 = add nuw nsw i64 %59, 1
+  %154 = shl i64 %59, 2
+  %155 = add i64 %154, %57
+  %156 = inttoptr i64 %155 to ptr
+  %157 = load i32, ptr %156, align 4
+  %158 = zext i32 %157 to i64
+  %159 = and i64 %158, 3
+  %160 = icmp ne i64 %159, 0
+  %161 = icmp sgt i64 %35, %158
+  %162 = or i1 %161, %160
+  br i1 %162, label %58, label %287
+163:
+  %164 = shl i64 16, %122
+  %165 = load i64, ptr %16, align 8
+  %166 = icmp sgt i64 %164, %165
+  br i1 %166, label %135, label %167
+167:
+  %168 = load i64, ptr %18, align 8
+  %169 = or disjoint i64 %119, 2048
+  %170 = shl i64 %169, %130
+  %171 = add nsw i64 %168, %170
+  %172 = icmp eq i64 %130, 63
+  %173 = select i1 %172, i64 0, i64 %131
+  %174 = icmp sgt i64 %173, 0
+  br i1 %174, label %175, label %196
 175:
-  %176 = load i64, ptr %18, align 8
-  %177 = load i64, ptr %20, align 8
-  %178 = inttoptr i64 %176 to ptr
-  %179 = tail call i64 %178(i64 %140, i64 %139, i64 %177)
-  br label %214
+  %176 = add nsw i64 %122, -7
+  %177 = shl i64 %169, %176
+  %178 = shl nsw i64 -1, %176
+  %179 = xor i64 %178, -1
+  br label %213
 180:
-  %181 = phi i64 [ %183, %180 ], [ %146, %130 ]
-  %182 = add nsw i64 %181, 1
-  %183 = and i64 %182, %144
-  %184 = shl i64 %183, 3
-  %185 = add i64 %184, %140
-  %186 = inttoptr i64 %185 to ptr
-  %187 = load i64, ptr %186, align 8
-  %188 = icmp eq i64 %187, 0
-  br i1 %188, label %189, label %180
-189:
-  %190 = phi ptr [ %149, %130 ], [ %186, %180 ]
-  store atomic i64 %142, ptr %190 release, align 8
-  %191 = load i64, ptr %16, align 8
-  %192 = add nsw i64 %191, 1
-  store i64 %192, ptr %16, align 8
-  %193 = shl nsw i64 %192, 1
-  %194 = icmp sgt i64 %193, %143
-  br i1 %194, label %152, label %214
-195:
-  %196 = phi i64 [ 0, %157 ], [ %197, %171 ]
-  %197 = add nuw nsw i64 %196, 1
-  %198 = shl i64 %196, 3
-  %199 = add i64 %198, %140
-  %200 = inttoptr i64 %199 to ptr
-  %201 = load i64, ptr %200, align 8
-  %202 = icmp eq i64 %201, 0
-  br i1 %202, label %171, label %161
-203:
-  %204 = phi i64 [ %206, %203 ], [ %165, %161 ]
-  %205 = add nuw nsw i64 %204, 1
-  %206 = and i64 %205, %160
-  %207 = shl i64 %206, 3
-  %208 = add i64 %207, %163
-  %209 = inttoptr i64 %208 to ptr
-  %210 = load i64, ptr %209, align 8
-  %211 = icmp eq i64 %210, 0
-  br i1 %211, label %212, label %203
-212:
-  %213 = phi ptr [ %168, %161 ], [ %209, %203 ]
-  store atomic i64 %201, ptr %213 release, align 8
-  br label %171
-214:
-  %215 = add nuw nsw i64 %44, 7
-  %216 = and i64 %215, 17179869176
-  %217 = add i64 %216, %43
-  %218 = icmp slt i64 %217, %1
-  br i1 %218, label %219, label %105
-219:
-  %220 = phi i64 [ %217, %214 ], [ %28, %27 ]
-  br label %21
+  %181 = load i64, ptr %18, align 8
+  %182 = add nsw i64 %181, %177
+  %183 = lshr i64 %219, 32
+  %184 = and i64 %183, %179
+  %185 = shl nuw nsw i64 %184, 3
+  %186 = add i64 %182, %185
+  %187 = inttoptr i64 %186 to ptr
+  %188 = load i64, ptr %187, align 8
+  %189 = icmp eq i64 %188, 0
+  br i1 %189, label %230, label %221
+190:
+  %191 = icmp eq i64 %215, %173
+  br i1 %191, label %192, label %213
+192:
+  %193 = load i64, ptr %12, align 8
+  %194 = add i64 %193, %119
+  %195 = inttoptr i64 %194 to ptr
+  br label %196
+196:
+  %197 = phi ptr [ %195, %192 ], [ %121, %167 ]
+  %198 = atomicrmw add ptr %197, i64 1 acq_rel, align 8
+  %199 = add nsw i64 %122, 1
+  br label %232
+200:
+  store atomic i64 %247, ptr %20 release, align 8
+  %201 = icmp sgt i64 %242, %122
+  %202 = icmp sgt i64 %122, 12
+  %203 = and i1 %202, %201
+  br i1 %203, label %204, label %249
+204:
+  %205 = load i64, ptr %18, align 8
+  %206 = shl i64 2048, %130
+  %207 = add nsw i64 %205, %206
+  %208 = load i64, ptr %22, align 8
+  %209 = shl i64 8, %122
+  %210 = load i64, ptr %24, align 8
+  %211 = inttoptr i64 %208 to ptr
+  %212 = tail call i64 %211(i64 %207, i64 %209, i64 %210)
+  br label %249
+213:
+  %214 = phi i64 [ 0, %175 ], [ %215, %190 ]
+  %215 = add nuw nsw i64 %214, 1
+  %216 = shl i64 %214, 3
+  %217 = add i64 %171, %216
+  %218 = inttoptr i64 %217 to ptr
+  %219 = load i64, ptr %218, align 8
+  %220 = icmp eq i64 %219, 0
+  br i1 %220, label %190, label %180
 221:
-  %222 = phi i64 [ 1, %105 ], [ 0, %119 ], [ 0, %112 ], [ 0, %41 ]
-  ret i64 %222
+  %222 = phi i64 [ %224, %221 ], [ %184, %180 ]
+  %223 = add nuw nsw i64 %222, 1
+  %224 = and i64 %223, %179
+  %225 = shl i64 %224, 3
+  %226 = add i64 %225, %182
+  %227 = inttoptr i64 %226 to ptr
+  %228 = load i64, ptr %227, align 8
+  %229 = icmp eq i64 %228, 0
+  br i1 %229, label %230, label %221
+230:
+  %231 = phi ptr [ %187, %180 ], [ %227, %221 ]
+  store atomic i64 %219, ptr %231 release, align 8
+  br label %190
+232:
+  %233 = phi i64 [ %199, %196 ], [ %247, %232 ]
+  %234 = phi i64 [ %199, %196 ], [ %242, %232 ]
+  %235 = phi i64 [ 0, %196 ], [ %236, %232 ]
+  %236 = add nuw nsw i64 %235, 1
+  %237 = shl i64 %235, 3
+  %238 = load i64, ptr %12, align 8
+  %239 = add i64 %238, %237
+  %240 = inttoptr i64 %239 to ptr
+  %241 = load atomic i64, ptr %240 acquire, align 8
+  %242 = tail call i64 @llvm.smin.i64(i64 %241, i64 %234)
+  %243 = load i64, ptr %12, align 8
+  %244 = add i64 %243, %237
+  %245 = inttoptr i64 %244 to ptr
+  %246 = load atomic i64, ptr %245 acquire, align 8
+  %247 = tail call i64 @llvm.smax.i64(i64 %246, i64 %233)
+  %248 = icmp eq i64 %236, 256
+  br i1 %248, label %200, label %232
+249:
+  %250 = phi i64 [ %134, %133 ], [ %169, %200 ], [ %169, %204 ]
+  %251 = phi i64 [ %122, %133 ], [ %199, %200 ], [ %199, %204 ]
+  %252 = load i64, ptr %14, align 8
+  %253 = add nsw i64 %252, %124
+  %254 = inttoptr i64 %253 to ptr
+  store i64 %128, ptr %254, align 8
+  %255 = load i64, ptr %18, align 8
+  %256 = add nsw i64 %251, -8
+  %257 = shl i64 %250, %256
+  %258 = add nsw i64 %255, %257
+  %259 = shl nuw i64 %116, 32
+  %260 = or i64 %259, %35
+  %261 = shl nsw i64 -1, %256
+  %262 = xor i64 %261, -1
+  %263 = lshr i64 %260, 32
+  %264 = and i64 %263, %262
+  %265 = shl nuw nsw i64 %264, 3
+  %266 = add i64 %258, %265
+  %267 = inttoptr i64 %266 to ptr
+  %268 = load i64, ptr %267, align 8
+  %269 = icmp eq i64 %268, 0
+  br i1 %269, label %279, label %270
+270:
+  %271 = phi i64 [ %273, %270 ], [ %264, %249 ]
+  %272 = add nuw nsw i64 %271, 1
+  %273 = and i64 %272, %262
+  %274 = shl i64 %273, 3
+  %275 = add i64 %274, %258
+  %276 = inttoptr i64 %275 to ptr
+  %277 = load i64, ptr %276, align 8
+  %278 = icmp eq i64 %277, 0
+  br i1 %278, label %279, label %270
+279:
+  %280 = phi ptr [ %267, %249 ], [ %276, %270 ]
+  store atomic i64 %260, ptr %280 release, align 8
+  %281 = add nuw nsw i64 %48, 7
+  %282 = and i64 %281, 17179869176
+  %283 = add i64 %282, %47
+  %284 = icmp slt i64 %283, %1
+  br i1 %284, label %285, label %138
+285:
+  %286 = phi i64 [ %283, %279 ], [ %32, %31 ]
+  br label %25
+287:
+  %288 = phi i64 [ 1, %138 ], [ 0, %135 ], [ 0, %152 ], [ 0, %145 ], [ 0, %45 ]
+  ret i64 %288
+}
+define i64 @close_blocks(i64 %0) nounwind {
+  %2 = add i64 %0, 96
+  %3 = inttoptr i64 %2 to ptr
+  %4 = add i64 %0, 104
+  %5 = inttoptr i64 %4 to ptr
+  br label %16
+6:
+  %7 = add i64 %0, 128
+  %8 = inttoptr i64 %7 to ptr
+  %9 = load i64, ptr %8, align 8
+  %10 = add nsw i64 %9, 1
+  store i64 %10, ptr %8, align 8
+  %11 = add i64 %0, 512
+  %12 = inttoptr i64 %11 to ptr
+  %13 = load atomic i64, ptr %12 acquire, align 8
+  %14 = add i64 %0, 112
+  %15 = inttoptr i64 %14 to ptr
+  br label %27
+16:
+  %17 = phi i64 [ 0, %1 ], [ %18, %16 ]
+  %18 = add nuw nsw i64 %17, 1
+  %19 = shl nsw i64 %17, 7
+  %20 = load i64, ptr %3, align 8
+  %21 = load i64, ptr %5, align 8
+  %22 = or disjoint i64 %19, 8
+  %23 = add i64 %22, %20
+  %24 = inttoptr i64 %21 to ptr
+  %25 = tail call i64 %24(i64 %23)
+  %26 = icmp eq i64 %18, 256
+  br i1 %26, label %6, label %16
+27:
+  %28 = phi i64 [ 0, %6 ], [ %29, %27 ]
+  %29 = add nuw nsw i64 %28, 1
+  %30 = shl nsw i64 %28, 7
+  %31 = load i64, ptr %3, align 8
+  %32 = load i64, ptr %15, align 8
+  %33 = or disjoint i64 %30, 8
+  %34 = add i64 %33, %31
+  %35 = inttoptr i64 %32 to ptr
+  %36 = tail call i64 %35(i64 %34)
+  %37 = icmp eq i64 %29, 256
+  br i1 %37, label %38, label %27
+38:
+  ret i64 %13
 }
 define i64 @make_set(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = alloca i64, align 8
@@ -3848,7 +4215,7 @@ define i64 @make_subset(i64 %0, i64 %1, i64 %2) nounwind {
   %27 = phi i64 [ %25, %24 ], [ %2, %23 ]
   ret i64 %27
 }
-define internal fastcc void @8(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
+define internal fastcc void @9(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
   %6 = shl i64 %3, 32
   %7 = or i64 %6, %2
@@ -3940,11 +4307,11 @@ define internal fastcc void @8(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
 define i64 @interval(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = alloca i64, align 8
   store i64 0, ptr %4, align 8
-  call fastcc void @8(ptr %4, i64 %0, i64 %1, i64 %2)
+  call fastcc void @9(ptr %4, i64 %0, i64 %1, i64 %2)
   %5 = load i64, ptr %4, align 8
   ret i64 %5
 }
-define internal fastcc void @9(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
+define internal fastcc void @10(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
   %6 = alloca i64, align 8
   %7 = alloca i64, align 8
@@ -4115,7 +4482,7 @@ define internal fastcc void @9(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
 define i64 @insert(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = alloca i64, align 8
   store i64 0, ptr %4, align 8
-  call fastcc void @9(ptr %4, i64 %0, i64 %1, i64 %2)
+  call fastcc void @10(ptr %4, i64 %0, i64 %1, i64 %2)
   %5 = load i64, ptr %4, align 8
   ret i64 %5
 }
@@ -4298,7 +4665,7 @@ define i64 @remove(i64 %0, i64 %1, i64 %2) nounwind {
   %148 = phi i64 [ %1, %91 ], [ %27, %3 ], [ 0, %33 ], [ %1, %86 ], [ %127, %124 ], [ %127, %144 ]
   ret i64 %148
 }
-define internal fastcc void @10(ptr noalias nonnull writeonly initializes((0, 8)) %0, i64 %1, i64 %2, i64 %3) nounwind {
+define internal fastcc void @11(ptr noalias nonnull writeonly initializes((0, 8)) %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
   %6 = alloca i64, align 8
   %7 = alloca i64, align 8
@@ -4418,7 +4785,7 @@ define internal fastcc void @10(ptr noalias nonnull writeonly initializes((0, 8)
   %104 = load i32, ptr %103, align 4
   %105 = zext i32 %104 to i64
   store i64 0, ptr %5, align 8
-  call fastcc void @9(ptr %5, i64 %1, i64 %32, i64 %105)
+  call fastcc void @10(ptr %5, i64 %1, i64 %32, i64 %105)
   %106 = load i64, ptr %5, align 8
   br label %40
 107:
@@ -4430,11 +4797,11 @@ define internal fastcc void @10(ptr noalias nonnull writeonly initializes((0, 8)
 }
 define i64 @union(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = alloca i64, align 8
-  call fastcc void @10(ptr %4, i64 %0, i64 %1, i64 %2)
+  call fastcc void @11(ptr %4, i64 %0, i64 %1, i64 %2)
   %5 = load i64, ptr %4, align 8
   ret i64 %5
 }
-define internal fastcc void @11(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
+define internal fastcc void @12(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %6 = alloca i64, align 8
   %7 = alloca i64, align 8
   %8 = alloca i64, align 8
@@ -4612,14 +4979,14 @@ define internal fastcc void @11(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
 define i64 @intersection(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = alloca i64, align 8
   store i64 0, ptr %4, align 8
-  call fastcc void @11(ptr %4, i64 %0, i64 %1, i64 %2, i64 34)
+  call fastcc void @12(ptr %4, i64 %0, i64 %1, i64 %2, i64 34)
   %5 = load i64, ptr %4, align 8
   ret i64 %5
 }
 define i64 @difference(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = alloca i64, align 8
   store i64 0, ptr %4, align 8
-  call fastcc void @11(ptr %4, i64 %0, i64 %1, i64 %2, i64 38)
+  call fastcc void @12(ptr %4, i64 %0, i64 %1, i64 %2, i64 38)
   %5 = load i64, ptr %4, align 8
   ret i64 %5
 }
@@ -5061,7 +5428,7 @@ define i64 @flatten(i64 %0, i64 %1) nounwind {
   %78 = phi i64 [ %44, %43 ], [ 0, %27 ], [ 0, %6 ]
   ret i64 %78
 }
-define internal fastcc void @12(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
+define internal fastcc void @13(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
   %6 = add i64 %1, 32
   %7 = inttoptr i64 %6 to ptr
@@ -5221,7 +5588,7 @@ define i64 @powerset(i64 %0, i64 %1) nounwind {
 61:
   %62 = phi i64 [ 0, %48 ], [ %63, %61 ]
   %63 = add nuw nsw i64 %62, 1
-  call fastcc void @12(ptr %3, i64 %0, i64 %1, i64 %62)
+  call fastcc void @13(ptr %3, i64 %0, i64 %1, i64 %62)
   %64 = icmp eq i64 %63, %54
   br i1 %64, label %55, label %61
 65:
@@ -5306,13 +5673,13 @@ define i64 @subsets_of_size(i64 %0, i64 %1, i64 %2) nounwind {
   %60 = icmp sgt i64 %59, 16777216
   br i1 %60, label %41, label %36
 61:
-  call fastcc void @12(ptr %4, i64 %0, i64 %2, i64 %32)
+  call fastcc void @13(ptr %4, i64 %0, i64 %2, i64 %32)
   br label %46
 62:
   %63 = phi i64 [ %47, %46 ], [ 0, %41 ], [ 0, %20 ]
   ret i64 %63
 }
-define internal fastcc void @13(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
+define internal fastcc void @14(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
   %6 = alloca i64, align 8
   %7 = add i64 %1, 48
@@ -5474,7 +5841,7 @@ define internal fastcc void @13(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
 define i64 @product(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = alloca i64, align 8
   store i64 0, ptr %4, align 8
-  call fastcc void @13(ptr %4, i64 %0, i64 %1, i64 %2)
+  call fastcc void @14(ptr %4, i64 %0, i64 %1, i64 %2)
   %5 = load i64, ptr %4, align 8
   ret i64 %5
 }
@@ -5536,7 +5903,7 @@ define i64 @function_set(i64 %0, i64 %1, i64 %2) nounwind {
   br label %59
 53:
   store i64 0, ptr %4, align 8
-  call fastcc void @13(ptr %4, i64 %0, i64 %40, i64 %1)
+  call fastcc void @14(ptr %4, i64 %0, i64 %40, i64 %1)
   %54 = load i64, ptr %4, align 8
   %55 = add i64 %0, 40
   %56 = inttoptr i64 %55 to ptr
@@ -5595,7 +5962,7 @@ define i64 @make_sequence(i64 %0, i64 %1) nounwind {
   %10 = and i64 %9, 4294967294
   %11 = or disjoint i64 %10, 1
   store i64 0, ptr %4, align 8
-  call fastcc void @8(ptr %4, i64 %0, i64 3, i64 %11)
+  call fastcc void @9(ptr %4, i64 %0, i64 3, i64 %11)
   %12 = add i64 %0, 40
   %13 = inttoptr i64 %12 to ptr
   %14 = load i64, ptr %13, align 8
@@ -6027,7 +6394,7 @@ define i64 @override(i64 %0, i64 %1, i64 %2) nounwind {
   %55 = inttoptr i64 %54 to ptr
   %56 = load i32, ptr %55, align 4
   %57 = zext i32 %56 to i64
-  call fastcc void @10(ptr %6, i64 %0, i64 %51, i64 %57)
+  call fastcc void @11(ptr %6, i64 %0, i64 %51, i64 %57)
   %58 = load i64, ptr %6, align 8
   %59 = add i64 %0, 40
   %60 = inttoptr i64 %59 to ptr
@@ -6477,7 +6844,7 @@ define i64 @append(i64 %0, i64 %1, i64 %2) nounwind {
   %65 = and i64 %64, 4294967294
   %66 = or disjoint i64 %65, 1
   store i64 0, ptr %5, align 8
-  call fastcc void @8(ptr %5, i64 %0, i64 3, i64 %66)
+  call fastcc void @9(ptr %5, i64 %0, i64 3, i64 %66)
   %67 = add i64 %0, 40
   %68 = inttoptr i64 %67 to ptr
   %69 = load i64, ptr %68, align 8
@@ -6642,7 +7009,7 @@ define i64 @concatenate(i64 %0, i64 %1, i64 %2) nounwind {
   %106 = and i64 %105, 4294967294
   %107 = or disjoint i64 %106, 1
   store i64 0, ptr %5, align 8
-  call fastcc void @8(ptr %5, i64 %0, i64 3, i64 %107)
+  call fastcc void @9(ptr %5, i64 %0, i64 3, i64 %107)
   %108 = add i64 %0, 40
   %109 = inttoptr i64 %108 to ptr
   %110 = load i64, ptr %109, align 8
@@ -6779,7 +7146,7 @@ define i64 @subsequence(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %83 = and i64 %82, 4294967294
   %84 = or disjoint i64 %83, 1
   store i64 0, ptr %6, align 8
-  call fastcc void @8(ptr %6, i64 %0, i64 3, i64 %84)
+  call fastcc void @9(ptr %6, i64 %0, i64 3, i64 %84)
   %85 = add i64 %0, 40
   %86 = inttoptr i64 %85 to ptr
   %87 = load i64, ptr %86, align 8

@@ -1,4 +1,4 @@
-; made from 87f28724fddae8b1fbd77a757fef6035a2ef2bd1e7732519234ee68cf81925c8
+; made from be20f153f597e9eabe012827f027e1222b8ea0bd8243430b658cbb843a63f7c0
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 declare ptr @llvm.frameaddress.p0(i32 immarg)
 define i64 @run(i64 %0, i64 %1) nounwind {
@@ -27,7 +27,7 @@ define i64 @run(i64 %0, i64 %1) nounwind {
   %21 = load i64, ptr %20, align 8
   %22 = add nsw i64 %21, 1
   store i64 %22, ptr %20, align 8
-  %23 = add i64 %10, 136
+  %23 = add i64 %10, 192
   %24 = inttoptr i64 %23 to ptr
   %25 = load i64, ptr %24, align 8
   %26 = shl i64 %1, 3
@@ -64,7 +64,7 @@ define i64 @run(i64 %0, i64 %1) nounwind {
   br label %52
 52:
   store i64 2, ptr %4, align 8
-  %53 = add i64 %10, 152
+  %53 = add i64 %10, 208
   %54 = inttoptr i64 %53 to ptr
   %55 = load i64, ptr %54, align 8
   %56 = inttoptr i64 %55 to ptr
@@ -81,7 +81,7 @@ define i64 @remember(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nou
   %10 = add i64 %0, 32
   %11 = inttoptr i64 %10 to ptr
   %12 = load i64, ptr %11, align 8
-  %13 = add i64 %12, 144
+  %13 = add i64 %12, 200
   %14 = inttoptr i64 %13 to ptr
   %15 = load i64, ptr %14, align 8
   %16 = shl i64 %1, 3
@@ -128,10 +128,10 @@ define i64 @remember(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nou
   %50 = add i64 %0, 32
   %51 = inttoptr i64 %50 to ptr
   %52 = load i64, ptr %51, align 8
-  %53 = add i64 %52, 112
+  %53 = add i64 %52, 168
   %54 = inttoptr i64 %53 to ptr
   %55 = load i64, ptr %54, align 8
-  %56 = add i64 %52, 120
+  %56 = add i64 %52, 176
   %57 = inttoptr i64 %56 to ptr
   %58 = load i64, ptr %57, align 8
   %59 = add i64 %0, 160
@@ -143,10 +143,10 @@ define i64 @remember(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nou
   %65 = inttoptr i64 %64 to ptr
   %66 = load i64, ptr %65, align 8
   %67 = load i64, ptr %51, align 8
-  %68 = add i64 %67, 112
+  %68 = add i64 %67, 168
   %69 = inttoptr i64 %68 to ptr
   %70 = load i64, ptr %69, align 8
-  %71 = add i64 %67, 120
+  %71 = add i64 %67, 176
   %72 = inttoptr i64 %71 to ptr
   %73 = load i64, ptr %72, align 8
   %74 = inttoptr i64 %70 to ptr
@@ -185,7 +185,7 @@ define i64 @remember(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nou
   %102 = load i64, ptr %101, align 8
   %103 = add nsw i64 %102, 1
   store i64 %103, ptr %101, align 8
-  %104 = add i64 %93, 136
+  %104 = add i64 %93, 192
   %105 = inttoptr i64 %104 to ptr
   %106 = load i64, ptr %105, align 8
   %107 = shl i64 %1, 3
@@ -222,7 +222,7 @@ define i64 @remember(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nou
   br label %133
 133:
   store i64 2, ptr %87, align 8
-  %134 = add i64 %93, 152
+  %134 = add i64 %93, 208
   %135 = inttoptr i64 %134 to ptr
   %136 = load i64, ptr %135, align 8
   %137 = inttoptr i64 %136 to ptr
@@ -234,10 +234,10 @@ define i64 @remember(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nou
   br i1 %141, label %167, label %142
 142:
   %143 = load i64, ptr %92, align 8
-  %144 = add i64 %143, 112
+  %144 = add i64 %143, 168
   %145 = inttoptr i64 %144 to ptr
   %146 = load i64, ptr %145, align 8
-  %147 = add i64 %143, 120
+  %147 = add i64 %143, 176
   %148 = inttoptr i64 %147 to ptr
   %149 = load i64, ptr %148, align 8
   %150 = add i64 %0, 160
@@ -304,10 +304,10 @@ define i64 @remember(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nou
   %202 = icmp sgt i64 %180, 65535
   br i1 %202, label %203, label %328
 203:
-  %204 = add i64 %178, 96
+  %204 = add i64 %178, 152
   %205 = inttoptr i64 %204 to ptr
   %206 = load i64, ptr %205, align 8
-  %207 = add i64 %178, 104
+  %207 = add i64 %178, 160
   %208 = inttoptr i64 %207 to ptr
   %209 = load i64, ptr %208, align 8
   %210 = inttoptr i64 %206 to ptr
@@ -367,11 +367,11 @@ define i64 @remember(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nou
   %251 = icmp sgt i64 %227, 65535
   br i1 %251, label %252, label %328
 252:
-  %253 = add i64 %225, 96
+  %253 = add i64 %225, 152
   %254 = inttoptr i64 %253 to ptr
   %255 = load i64, ptr %254, align 8
   %256 = add nsw i64 %322, %0
-  %257 = add i64 %225, 104
+  %257 = add i64 %225, 160
   %258 = inttoptr i64 %257 to ptr
   %259 = load i64, ptr %258, align 8
   %260 = inttoptr i64 %255 to ptr
@@ -621,13 +621,13 @@ define noundef i64 @emit(i64 %0) nounwind {
   %37 = icmp eq i64 %12, 0
   br i1 %37, label %172, label %38
 38:
-  %39 = add i64 %9, 312
+  %39 = add i64 %9, 368
   %40 = inttoptr i64 %39 to ptr
   %41 = load i64, ptr %40, align 8
   %42 = icmp eq i64 %41, 0
   br i1 %42, label %172, label %43
 43:
-  %44 = add i64 %9, 240
+  %44 = add i64 %9, 296
   %45 = inttoptr i64 %44 to ptr
   %46 = load i64, ptr %45, align 8
   %47 = icmp sgt i64 %46, 3
@@ -752,7 +752,7 @@ define noundef i64 @emit(i64 %0) nounwind {
   br i1 %157, label %158, label %435
 158:
   store i64 1, ptr %147, align 8
-  %159 = add i64 %9, 200
+  %159 = add i64 %9, 256
   %160 = inttoptr i64 %159 to ptr
   %161 = load i64, ptr %160, align 8
   %162 = icmp eq i64 %161, 0
@@ -776,7 +776,7 @@ define noundef i64 @emit(i64 %0) nounwind {
   %175 = add i64 %0, 64
   %176 = inttoptr i64 %175 to ptr
   store i64 %18, ptr %176, align 8
-  %177 = add i64 %9, 208
+  %177 = add i64 %9, 264
   %178 = inttoptr i64 %177 to ptr
   %179 = load i64, ptr %178, align 8
   %180 = icmp eq i64 %179, 0
@@ -784,7 +784,7 @@ define noundef i64 @emit(i64 %0) nounwind {
 181:
   store i64 %12, ptr %174, align 8
   store i64 %15, ptr %176, align 8
-  %182 = add i64 %9, 216
+  %182 = add i64 %9, 272
   %183 = inttoptr i64 %182 to ptr
   %184 = load i64, ptr %183, align 8
   %185 = icmp eq i64 %184, 0
@@ -806,10 +806,10 @@ define noundef i64 @emit(i64 %0) nounwind {
   %198 = icmp slt i64 %193, %197
   br i1 %198, label %199, label %335
 199:
-  %200 = add i64 %190, 248
+  %200 = add i64 %190, 304
   %201 = inttoptr i64 %200 to ptr
   %202 = load i64, ptr %201, align 8
-  %203 = add i64 %190, 240
+  %203 = add i64 %190, 296
   %204 = inttoptr i64 %203 to ptr
   %205 = load i64, ptr %204, align 8
   %206 = add i64 %0, 208
@@ -882,13 +882,13 @@ define noundef i64 @emit(i64 %0) nounwind {
   br i1 %260, label %335, label %261
 261:
   %262 = load i64, ptr %8, align 8
-  %263 = add i64 %262, 232
+  %263 = add i64 %262, 288
   %264 = inttoptr i64 %263 to ptr
   %265 = load i64, ptr %264, align 8
-  %266 = add i64 %262, 224
+  %266 = add i64 %262, 280
   %267 = inttoptr i64 %266 to ptr
   %268 = load i64, ptr %267, align 8
-  %269 = add i64 %262, 272
+  %269 = add i64 %262, 328
   %270 = inttoptr i64 %269 to ptr
   %271 = load i64, ptr %270, align 8
   %272 = icmp eq i64 %271, 0
@@ -904,7 +904,7 @@ define noundef i64 @emit(i64 %0) nounwind {
   %281 = add i64 %276, %277
   %282 = inttoptr i64 %281 to ptr
   store i32 %280, ptr %282, align 4
-  %283 = add i64 %262, 264
+  %283 = add i64 %262, 320
   %284 = inttoptr i64 %283 to ptr
   %285 = load i64, ptr %284, align 8
   %286 = inttoptr i64 %285 to ptr
@@ -941,7 +941,7 @@ define noundef i64 @emit(i64 %0) nounwind {
 309:
   %310 = phi i64 [ %308, %307 ], [ %265, %288 ]
   %311 = phi i64 [ %295, %307 ], [ %289, %288 ]
-  %312 = add i64 %262, 248
+  %312 = add i64 %262, 304
   %313 = inttoptr i64 %312 to ptr
   %314 = load i64, ptr %313, align 8
   %315 = shl i64 %314, 3
@@ -988,7 +988,7 @@ define noundef i64 @emit(i64 %0) nounwind {
   store i64 %18, ptr %176, align 8
   br i1 %336, label %363, label %347
 347:
-  %348 = add i64 %9, 184
+  %348 = add i64 %9, 240
   %349 = inttoptr i64 %348 to ptr
   %350 = load i64, ptr %349, align 8
   %351 = icmp eq i64 %350, 0
@@ -1018,7 +1018,7 @@ define noundef i64 @emit(i64 %0) nounwind {
 366:
   br i1 %364, label %367, label %384
 367:
-  %368 = select i1 %37, i64 192, i64 200
+  %368 = select i1 %37, i64 248, i64 256
   %369 = add i64 %368, %9
   %370 = inttoptr i64 %369 to ptr
   %371 = load i64, ptr %370, align 8
@@ -1124,7 +1124,7 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %9 = icmp eq i64 %2, 0
   br i1 %9, label %16, label %10
 10:
-  %11 = add i64 %8, 248
+  %11 = add i64 %8, 304
   %12 = inttoptr i64 %11 to ptr
   %13 = load i64, ptr %12, align 8
   %14 = shl nsw i64 %13, 3
@@ -1173,7 +1173,7 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %48 = add i64 %1, 64
   %49 = inttoptr i64 %48 to ptr
   store i64 %45, ptr %49, align 8
-  %50 = add i64 %36, 256
+  %50 = add i64 %36, 312
   %51 = inttoptr i64 %50 to ptr
   %52 = load i64, ptr %51, align 8
   %53 = icmp eq i64 %52, 0
@@ -1185,19 +1185,19 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %57 = add i64 %1, 64
   %58 = inttoptr i64 %57 to ptr
   store i64 %40, ptr %58, align 8
-  %59 = add i64 %36, 256
+  %59 = add i64 %36, 312
   %60 = inttoptr i64 %59 to ptr
   %61 = load i64, ptr %60, align 8
   %62 = icmp eq i64 %61, 0
   br i1 %62, label %82, label %68
 63:
-  %64 = add i64 %36, 232
+  %64 = add i64 %36, 288
   %65 = inttoptr i64 %64 to ptr
   %66 = load i64, ptr %65, align 8
   %67 = shl i64 %66, 2
   br label %77
 68:
-  %69 = add i64 %36, 232
+  %69 = add i64 %36, 288
   %70 = inttoptr i64 %69 to ptr
   %71 = load i64, ptr %70, align 8
   %72 = shl i64 %71, 2
@@ -1235,7 +1235,7 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %95 = add i64 %1, 264
   %96 = inttoptr i64 %95 to ptr
   store i64 0, ptr %96, align 8
-  %97 = add i64 %36, 304
+  %97 = add i64 %36, 360
   %98 = inttoptr i64 %97 to ptr
   %99 = load i64, ptr %98, align 8
   %100 = icmp slt i64 %99, 1
@@ -1291,7 +1291,7 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %137 = add i64 %1, 64
   %138 = inttoptr i64 %137 to ptr
   store i64 %134, ptr %138, align 8
-  %139 = add i64 %127, 256
+  %139 = add i64 %127, 312
   %140 = inttoptr i64 %139 to ptr
   %141 = load i64, ptr %140, align 8
   %142 = icmp eq i64 %141, 0
@@ -1303,19 +1303,19 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %146 = add i64 %1, 64
   %147 = inttoptr i64 %146 to ptr
   store i64 %129, ptr %147, align 8
-  %148 = add i64 %127, 256
+  %148 = add i64 %127, 312
   %149 = inttoptr i64 %148 to ptr
   %150 = load i64, ptr %149, align 8
   %151 = icmp eq i64 %150, 0
   br i1 %151, label %171, label %157
 152:
-  %153 = add i64 %127, 232
+  %153 = add i64 %127, 288
   %154 = inttoptr i64 %153 to ptr
   %155 = load i64, ptr %154, align 8
   %156 = shl i64 %155, 2
   br label %166
 157:
-  %158 = add i64 %127, 232
+  %158 = add i64 %127, 288
   %159 = inttoptr i64 %158 to ptr
   %160 = load i64, ptr %159, align 8
   %161 = shl i64 %160, 2
@@ -1339,7 +1339,7 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   store i64 0, ptr %92, align 8
   store i64 0, ptr %94, align 8
   store i64 0, ptr %96, align 8
-  %172 = add i64 %127, 304
+  %172 = add i64 %127, 360
   %173 = inttoptr i64 %172 to ptr
   %174 = load i64, ptr %173, align 8
   %175 = icmp slt i64 %174, 1
@@ -1359,7 +1359,7 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %186 = icmp eq i64 %181, %174
   br i1 %186, label %202, label %179
 187:
-  %188 = select i1 %9, i64 168, i64 176
+  %188 = select i1 %9, i64 224, i64 232
   %189 = add i64 %8, %188
   %190 = inttoptr i64 %189 to ptr
   %191 = load i64, ptr %190, align 8
@@ -1376,7 +1376,7 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br i1 %201, label %114, label %112
 202:
   store i64 2, ptr %25, align 8
-  %203 = add i64 %8, 160
+  %203 = add i64 %8, 216
   %204 = inttoptr i64 %203 to ptr
   %205 = load i64, ptr %204, align 8
   %206 = inttoptr i64 %205 to ptr
@@ -1414,11 +1414,11 @@ define i64 @successors(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind 
   %12 = add i64 %10, 32
   %13 = inttoptr i64 %12 to ptr
   %14 = load i64, ptr %13, align 8
-  %15 = add i64 %14, 240
+  %15 = add i64 %14, 296
   %16 = inttoptr i64 %15 to ptr
   %17 = load i64, ptr %16, align 8
   %18 = shl nsw i64 %17, 3
-  %19 = add i64 %14, 248
+  %19 = add i64 %14, 304
   %20 = inttoptr i64 %19 to ptr
   %21 = load i64, ptr %20, align 8
   %22 = shl nsw i64 %21, 4
@@ -1429,7 +1429,7 @@ define i64 @successors(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind 
   %27 = icmp slt i64 %26, 4096
   br i1 %27, label %28, label %117
 28:
-  %29 = add i64 %14, 232
+  %29 = add i64 %14, 288
   %30 = inttoptr i64 %29 to ptr
   %31 = load i64, ptr %30, align 8
   %32 = icmp slt i64 %31, 1
@@ -1497,7 +1497,7 @@ define i64 @successors(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind 
   %83 = add nsw i64 %82, %81
   store i64 %83, ptr %80, align 8
   %84 = load i64, ptr %13, align 8
-  %85 = add i64 %84, 304
+  %85 = add i64 %84, 360
   %86 = inttoptr i64 %85 to ptr
   %87 = load i64, ptr %86, align 8
   %88 = icmp slt i64 %87, 1
@@ -1593,7 +1593,7 @@ define i64 @screen(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %27 = add i64 %7, 128
   %28 = inttoptr i64 %27 to ptr
   store i64 %26, ptr %28, align 8
-  %29 = add i64 %16, 248
+  %29 = add i64 %16, 304
   %30 = inttoptr i64 %29 to ptr
   %31 = load i64, ptr %30, align 8
   %32 = shl nsw i64 %31, 3
@@ -1607,7 +1607,7 @@ define i64 @screen(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %39 = add i64 %7, 64
   %40 = inttoptr i64 %39 to ptr
   store i64 %36, ptr %40, align 8
-  %41 = add i64 %16, 184
+  %41 = add i64 %16, 240
   %42 = inttoptr i64 %41 to ptr
   %43 = load i64, ptr %42, align 8
   %44 = icmp eq i64 %43, 0
@@ -1661,7 +1661,7 @@ define i64 @complete_row(i64 %0, i64 %1) nounwind {
   %15 = add i64 %0, 32
   %16 = inttoptr i64 %15 to ptr
   %17 = load i64, ptr %16, align 8
-  %18 = add i64 %17, 248
+  %18 = add i64 %17, 304
   %19 = inttoptr i64 %18 to ptr
   %20 = load i64, ptr %19, align 8
   %21 = icmp eq i64 %20, 0
@@ -1669,13 +1669,13 @@ define i64 @complete_row(i64 %0, i64 %1) nounwind {
 22:
   %23 = shl nsw i64 %20, 3
   %24 = add nsw i64 %23, %1
-  %25 = add i64 %17, 232
+  %25 = add i64 %17, 288
   %26 = inttoptr i64 %25 to ptr
   %27 = load i64, ptr %26, align 8
-  %28 = add i64 %17, 224
+  %28 = add i64 %17, 280
   %29 = inttoptr i64 %28 to ptr
   %30 = load i64, ptr %29, align 8
-  %31 = add i64 %17, 272
+  %31 = add i64 %17, 328
   %32 = inttoptr i64 %31 to ptr
   %33 = load i64, ptr %32, align 8
   %34 = icmp eq i64 %33, 0
@@ -1691,7 +1691,7 @@ define i64 @complete_row(i64 %0, i64 %1) nounwind {
   %43 = add i64 %38, %39
   %44 = inttoptr i64 %43 to ptr
   store i32 %42, ptr %44, align 4
-  %45 = add i64 %17, 264
+  %45 = add i64 %17, 320
   %46 = inttoptr i64 %45 to ptr
   %47 = load i64, ptr %46, align 8
   %48 = inttoptr i64 %47 to ptr
@@ -1762,11 +1762,11 @@ define i64 @collect_edges(i64 %0, ptr readonly %1, i64 %2, ptr readonly %3, i64 
   %16 = add i64 %0, 32
   %17 = inttoptr i64 %16 to ptr
   %18 = load i64, ptr %17, align 8
-  %19 = add i64 %18, 248
+  %19 = add i64 %18, 304
   %20 = inttoptr i64 %19 to ptr
   %21 = load i64, ptr %20, align 8
   %22 = shl nsw i64 %21, 3
-  %23 = add i64 %18, 240
+  %23 = add i64 %18, 296
   %24 = inttoptr i64 %23 to ptr
   %25 = load i64, ptr %24, align 8
   %26 = ptrtoint ptr %5 to i64
@@ -2402,7 +2402,7 @@ define i64 @evaluate_formula(i64 %0, i64 %1, ptr readonly %2, i64 %3, ptr readon
   %13 = add i64 %0, 32
   %14 = inttoptr i64 %13 to ptr
   %15 = load i64, ptr %14, align 8
-  %16 = add i64 %15, 248
+  %16 = add i64 %15, 304
   %17 = inttoptr i64 %16 to ptr
   %18 = load i64, ptr %17, align 8
   %19 = add i64 %0, 184
@@ -2430,7 +2430,7 @@ define i64 @evaluate_formula(i64 %0, i64 %1, ptr readonly %2, i64 %3, ptr readon
   %38 = add i64 %0, 64
   %39 = inttoptr i64 %38 to ptr
   %40 = icmp eq i64 %9, 0
-  %41 = add i64 %15, 240
+  %41 = add i64 %15, 296
   %42 = inttoptr i64 %41 to ptr
   %43 = icmp eq i64 %1, 0
   %44 = add i64 %0, 88
