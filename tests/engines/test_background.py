@@ -142,7 +142,6 @@ def test_the_default_threads_are_used_only_for_wide_levels(monkeypatch):
     }
     alone = spectrace.check(**task, threads=None)
     monkeypatch.setattr(search, "PARALLEL_LEVEL", 2)
-    monkeypatch.setattr(search, "ROUND_TRANSITIONS", 1)
     shared = spectrace.check(**task, threads=None)
     assert (alone.data()["threads"], shared.data()["threads"]) == (1, 3)
     assert numbers(shared) == numbers(alone)
@@ -153,8 +152,12 @@ def test_the_default_threads_are_used_only_for_wide_levels(monkeypatch):
 @pytest.mark.parametrize(
     ("quota", "expected"), [("150000 100000", 2), ("max 100000", 8), ("-1 100000", 8), ("", 8)]
 )
-def test_a_container_has_only_the_cores_of_its_quota(quota, expected, tmp_path, monkeypatch):
-    (tmp_path / "cpu.max").write_text(quota)
-    monkeypatch.setattr(cores, "QUOTA_FILES", [[tmp_path / "absent"], [tmp_path / "cpu.max"]])
+@pytest.mark.parametrize("group", ["", "job"])
+def test_a_container_has_only_the_cores_of_its_quota(group, quota, expected, tmp_path, monkeypatch):
+    (tmp_path / "job").mkdir()
+    (tmp_path / group / "cpu.max").write_text(quota)
+    (tmp_path / "own").write_text("0::/job/step\n")
+    monkeypatch.setattr(cores, "CGROUPS", tmp_path)
+    monkeypatch.setattr(cores, "OWN_CGROUPS", tmp_path / "own")
     monkeypatch.setattr("os.sched_getaffinity", lambda _: range(8), raising=False)
     assert cores.count_cores() == expected

@@ -174,9 +174,8 @@ instance i:
     ("is_initial", "finding"), [(True, "allows"), (False, "no step violates light")]
 )
 def test_a_false_violation_of_a_refinement(refining, monkeypatch, is_initial, finding):
-    monkeypatch.setattr(
-        refinement.RefinementChecker, "_first_violation", lambda *_: (0, is_initial)
-    )
+    monkeypatch.setattr(refinement.RefinementChecker, "_not_initial", lambda *_: [is_initial])
+    monkeypatch.setattr(refinement.RefinementChecker, "_first_violation", lambda *_: 0)
     with pytest.raises(spectrace.AuditError, match=finding):
         spectrace.check(refining)
 

@@ -7,7 +7,7 @@ import time
 import pytest
 
 import spectrace
-from spectrace.engines.native.searching import search
+from spectrace.engines.native.searching import parallel, search
 from spectrace.engines.native.searching.halt import HaltFlag
 
 SPEC = """\
@@ -25,23 +25,24 @@ instance main:
 """
 
 
-@pytest.mark.parametrize("rounds", range(1, 6))
-def test_states_that_are_left_in_a_lane_are_not_lost(rounds, tmp_path, monkeypatch):
+@pytest.mark.parametrize("phases", range(1, 11))
+def test_the_states_of_a_halted_round_are_not_lost(phases, tmp_path, monkeypatch):
     (tmp_path / "counters.spec").write_text(SPEC)
     monkeypatch.setattr(search, "PARALLEL_LEVEL", 1)
-    run_phase = search.MemorySearch._run_phase
-    absorbed = []
+    run_phase = parallel.Rounds._run_phase
+    begun = []
+    flags = []
+    monkeypatch.setattr(HaltFlag, "_listen", lambda flag: flags.append(flag))
 
-    def interrupt_before_absorbing(self, phase):
-        if phase == self._absorb:
-            absorbed.append(phase)
-            if len(absorbed) == rounds:
-                HaltFlag._handle(self._halt)
-        return run_phase(self, phase)
+    def interrupt_before(self, kernel, workers):
+        begun.append(kernel)
+        if len(begun) == phases:
+            flags[-1]._handle()
+        return run_phase(self, kernel, workers)
 
     options = {"threads": 2, "deadlock": False, "audit": False}
     with monkeypatch.context() as patch:
-        patch.setattr(search.MemorySearch, "_run_phase", interrupt_before_absorbing)
+        patch.setattr(parallel.Rounds, "_run_phase", interrupt_before)
         stopped = spectrace.check(tmp_path / "counters.spec", save=tmp_path / "saved", **options)
     assert (stopped.verdict, stopped.stopped_by) == ("unknown", "interrupt")
     resumed = spectrace.check(tmp_path / "counters.spec", resume=tmp_path / "saved", **options)

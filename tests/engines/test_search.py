@@ -20,7 +20,7 @@ import pytest
 from machine import System
 from system_fields import ABORTED, LATTICE_SETTINGS, MANAGERS
 
-from spectrace.engines.native.searching import partition, running
+from spectrace.engines.native.searching import parallel, partition, running
 from spectrace.engines.native.searching import search as native
 from spectrace.engines.native.searching.memory import address_of
 from spectrace.engines.native.searching.search import Kernel, Limits, MemorySearch, SearchOutcome
@@ -105,7 +105,7 @@ def summary(outcome: SearchOutcome) -> tuple[Any, ...]:
 def threads(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch) -> int:
     """Numbers of threads. Even narrow levels are split among them, and rounds are short."""
     monkeypatch.setattr(native, "PARALLEL_LEVEL", 2)
-    monkeypatch.setattr(native, "ROUND_TRANSITIONS", 1 << 12)
+    monkeypatch.setattr(parallel, "STAGED_BYTES", 1 << 13)
     return int(request.param)
 
 
@@ -492,14 +492,8 @@ def test_optimised_functions_are_installed_when_they_are_ready(threads: int) -> 
     assert summary(outcome) == summary(explore(two_phase_kernel(5), threads))
 
 
-@pytest.mark.parametrize("run", range(2))
-def test_a_search_is_the_same_every_time(run: int, threads: int) -> None:
-    """With the same number of threads even the ids are equal, because rounds do not depend on
-    time.
-    """
-    first, second = (
-        MemorySearch(two_phase_kernel(5, watch=6), Limits(), threads) for _ in range(2)
-    )
+def test_a_search_is_that_of_one_thread(threads: int) -> None:
+    first, second = (MemorySearch(two_phase_kernel(5, watch=6), Limits(), n) for n in (1, threads))
     second._slice = 300
     a = first.run()
     b = second.run()
@@ -509,7 +503,7 @@ def test_a_search_is_the_same_every_time(run: int, threads: int) -> None:
         assert np.array_equal(rows, others)
 
 
-def test_threads_agree_on_everything_but_ids(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_threads_agree_on_events(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(native, "PARALLEL_LEVEL", 2)
     cases: list[tuple[dict[str, int], dict[str, Any], dict[str, Any]]] = [
         ({}, {"stop": 1, "watch": 2}, {}),

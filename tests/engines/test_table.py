@@ -9,17 +9,13 @@ from machine import compile_search
 
 from spectrace.engines.native.kernels import fields
 from spectrace.engines.native.searching.memory import address_of
-from spectrace.engines.native.searching.partition import TABLE_KERNELS, Kernel, Partition
+from spectrace.engines.native.searching.partition import KERNELS, Kernel, Partition
 
 
 def partition_with(rows):
     compile_search()
-    partition = Partition(Kernel(rows.shape[1], 1, 0, 0, 0, 0, 0), 0, 1, 1 << 26)
-    for first in range(0, len(rows), partition.batch):
-        batch = rows[first : first + partition.batch]
-        partition.lane_rows[0][: batch.size] = batch.ravel()
-        partition.lanes[0, 2] = len(batch)
-        partition.absorb(partition.lane_to(0))
+    partition = Partition(Kernel(rows.shape[1], 1, 0, 0, 0, 0, 0), 1 << 26)
+    partition.absorb(rows, np.zeros(len(rows), np.uint32))
     return partition
 
 
@@ -31,10 +27,10 @@ def test_every_word_counts(words):
     partition = partition_with(rows)
     entries = partition.table.view(np.uint64, fields.GROUP << partition.bits)
     assert len(set(entries[entries != 0] >> np.uint64(32))) == partition.count == len(rows)
-    assert TABLE_KERNELS.lookup(partition.p, address_of(rows[1])) == 1
+    assert KERNELS.lookup(partition.p, address_of(rows[1])) == 1
     for word in range(words):  # the table still has the tag of the row
         partition.rows()[1, word] ^= np.uint64(4)
-        assert TABLE_KERNELS.lookup(partition.p, address_of(rows[1])) == -1
+        assert KERNELS.lookup(partition.p, address_of(rows[1])) == -1
         partition.rows()[1, word] ^= np.uint64(4)
 
 

@@ -142,7 +142,7 @@ class CheckTrial:
         )
         by_mode = {
             "reduce": {"reduce": True},
-            "threads": {"threads": rng.choice([2, 3])},
+            "threads": {"threads": rng.choice([2, 5])},
             "python engine": {"engine": "python"},
             "witness": {"witnesses": sorted(expected.witnesses)},
             "watch": {"watch": [watched]},

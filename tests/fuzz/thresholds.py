@@ -18,7 +18,22 @@ Values = dict[str, object]  # by module and name, below spectrace
 SEARCH = "engines.native.searching"
 CODE = "engines.native.codegen"
 
-THREADS: Values = {f"{SEARCH}.search.PARALLEL_LEVEL": 2, f"{SEARCH}.external.PARALLEL_LEVEL": 2}
+THREADS: Values = {
+    f"{SEARCH}.search.PARALLEL_LEVEL": 2,
+    f"{SEARCH}.search.SCANNED_ROWS": 4,
+    f"{SEARCH}.partition.SHARED_GROUPS": 1,
+    f"{SEARCH}.external.PARALLEL_LEVEL": 2,
+    "engines.native.refinement.SHARED_STATES": 2,
+}
+COMPRESSED: Values = {
+    f"{SEARCH}.arena.MIN_WORDS": 1,
+    f"{SEARCH}.arena.BLOCK_BITS": 2,
+    f"{SEARCH}.arena.READ_BYTES": 400,
+    f"{SEARCH}.search.FIRST_SLICE": 4,
+    f"{SEARCH}.search.COMPRESS_FROM_BYTES": 0,
+    f"{SEARCH}.search.COMPRESSED_BYTES": 1,
+    f"{SEARCH}.search.COMPRESSION_SHARE": 1000,
+}
 DISK: Values = {
     f"{SEARCH}.blockfile.BLOCK_ROWS": 8,
     f"{SEARCH}.external.CHUNK": 64,
@@ -39,7 +54,8 @@ OPTIMISED: Values = {
 # The values of a group belong together.  A trial takes a random half of the groups.
 GROUPS: list[Values] = [
     THREADS,
-    {f"{SEARCH}.search.ROUND_TRANSITIONS": 16},
+    COMPRESSED,
+    {f"{SEARCH}.parallel.STAGED_BYTES": 64, f"{SEARCH}.partition.BATCH_BYTES": 0},
     {f"{SEARCH}.partition.FIRST_CAP": 2},
     {f"{SEARCH}.partition.FIRST_BITS": 1, f"{SEARCH}.partition.HELD_ENTRIES": 0},
     {f"{SEARCH}.checkpoint.FIRST_SAVE_SECONDS": 0.0, f"{SEARCH}.checkpoint.CHUNK": 5},

@@ -15,8 +15,8 @@ from spectrace.base import cores
 from spectrace.base.deadline import TimeLimitExceeded
 from spectrace.base.errors import UsageError
 from spectrace.base.limits import Limits
-from spectrace.checking.tla import native
 from spectrace.checking.tla.model import TlaModel
+from spectrace.engines.native.searching import parallel
 from spectrace.engines.native.searching import search as searching
 from spectrace.engines.native.searching.checkpoint import CheckpointError, SearchFolder
 from spectrace.engines.native.searching.external import DiskSearch
@@ -80,7 +80,7 @@ def run() -> Iterator[Run]:
 @pytest.fixture
 def early_threads(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(searching, "PARALLEL_LEVEL", 64)
-    monkeypatch.setattr(searching, "ROUND_TRANSITIONS", 256)
+    monkeypatch.setattr(parallel, "STAGED_BYTES", 2048)
 
 
 def counts(outcome: TlaOutcome) -> tuple[Any, ...]:
@@ -95,10 +95,10 @@ def folder_at(path: Path, resumes: bool = False) -> SearchFolder:
 @pytest.mark.parametrize("more", ["", "SYMMETRY Swaps", "INVARIANT Small", "CONSTRAINT Small"])
 def test_threads_share_the_heap(run: Run, more: str) -> None:
     _, alone = run(SUBSETS, configure(6, more))
-    exploration, shared = run(SUBSETS, configure(6, more), threads=3)
-    assert len(exploration.search.partitions) == 3
+    _, shared = run(SUBSETS, configure(6, more), threads=3)
+    assert shared.search.threads == 3
     assert counts(shared) == counts(alone)
-    assert len(shared.states) == len(alone.states)
+    assert shared.states == alone.states
     if not more:
         assert shared.search.distinct == 2 * 2**12
 
@@ -235,17 +235,9 @@ def test_a_counterexample_does_not_depend_on_threads(tmp_path: Path, more: str) 
     assert shared.warnings == alone.warnings
 
 
-@pytest.mark.usefixtures("early_threads")
-def test_a_large_search_is_not_repeated(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(native, "MAX_REPEATED_STATES", 100)
-    result = check_subsets(tmp_path, "INVARIANT Small", threads=2)
-    assert len(result.trace) == 8
-    assert any("may differ between runs" in warning for warning in result.warnings)
-
-
 @pytest.mark.usefixtures("early_threads", "three_cores")
-@pytest.mark.parametrize(("threads", "used"), [(None, 1), (2, 2)])
-def test_a_symmetry_gets_threads_on_request(tmp_path: Path, threads: int | None, used: int) -> None:
+@pytest.mark.parametrize(("threads", "used"), [(None, 3), (2, 2)])
+def test_a_symmetry_gets_all_cores(tmp_path: Path, threads: int | None, used: int) -> None:
     result = check_subsets(tmp_path, "SYMMETRY Swaps", threads=threads)
     assert (result.verdict, result.threads) == ("holds", used)
 

@@ -6,7 +6,7 @@ descends into a part of a value only for the rows in which that part is present.
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Callable, Iterable
 
 import numpy as np
 from numpy.typing import NDArray
@@ -18,23 +18,25 @@ from spectrace.spec.typed.capacities import Capacity, has_capacities, record_nee
 
 Rows = NDArray[np.uint64]
 MAX_ROWS = 1 << 22  # with more rows, only the last ones and a sample of the others are read
-CHUNK = 1 << 16
+CHUNK = 1 << 15
 
 
-def measure_sizes(state_layout: StateLayout, blocks: Sequence[Rows]) -> dict[str, int]:
-    """The largest value for each capacity (the smallest for a lower bound), by name."""
+def measure_sizes(
+    state_layout: StateLayout, read: Callable[[range], Rows], count: int
+) -> dict[str, int]:
+    """The largest value for each capacity (the smallest for a lower bound) in the first rows."""
     collector = SizeCollector()
-    for rows in blocks:
-        share = MAX_ROWS // 2 // len(blocks)
-        step = max(1, (len(rows) - share) // share)
-        for sample in (rows[:-share:step], rows[-share:]):
-            for first in range(0, len(sample), CHUNK):
-                for name, t in state_layout.types.items():
-                    at = state_layout.slots[name]
-                    own = sample[first : first + CHUNK, at.word : at.word + max(1, layout(t).words)]
-                    # Column-major, as each column is read many times.
-                    if has_capacities(t):
-                        collector.scan(np.asfortranarray(own), t, Slot(0, at.shift))
+    share = MAX_ROWS // 2
+    step = max(1, (count - share) // share)
+    for sample in (range(count)[:-share:step], range(count)[-share:]):
+        for first in range(0, len(sample), CHUNK):
+            rows = read(sample[first : first + CHUNK])
+            for name, t in state_layout.types.items():
+                at = state_layout.slots[name]
+                own = rows[:, at.word : at.word + max(1, layout(t).words)]
+                # Column-major, as each column is read many times.
+                if has_capacities(t):
+                    collector.scan(np.asfortranarray(own), t, Slot(0, at.shift))
     return dict.fromkeys(collector.empty - collector.filled, 0) | collector.sizes
 
 

@@ -248,11 +248,11 @@ def measure_usage(
         return {}, {}
 
     layout = exploration.compiled.layout
-    blocks = list(exploration.search.states())
-    sizes = measure_sizes(layout, blocks)
+    stored = exploration.search.partition
+    sizes = measure_sizes(layout, stored.arena.read, stored.count)
     if result.verdict is not Verdict.UNKNOWN:
         return sizes, {}
-    before = measure_sizes(layout, [rows[: len(rows) // 4] for rows in blocks])
+    before = measure_sizes(layout, stored.arena.read, stored.count // 4)
     return sizes, {name: n for name, n in sizes.items() if n != before.get(name)}
 
 

@@ -1,4 +1,4 @@
-; made from c4699e55139ff7e3d0c9d54b5db315f2d953d7d955908b80162e5daf978c4dda
+; made from 33c3988e33a62a196556c0dfbc4468ce90ed08e6e0cd6b24f7ddd1efbd114057
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 @memory = common global [32 x i64] zeroinitializer
 define i64 @two_phase_expand(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {

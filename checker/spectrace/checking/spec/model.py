@@ -105,7 +105,7 @@ class SpecModel(CheckedModel[SpecConclusion]):
         reporter = SpecReporter(
             instance,
             options.deadlock,
-            result.threads if instance.view or options.all_cores else options.threads,
+            result.threads if options.all_cores else options.threads,
             options.limits,
             options.witnesses,
             conclusion.end,

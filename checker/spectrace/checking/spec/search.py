@@ -58,11 +58,7 @@ def run_search(
     _reject_conflicts(instance, options)
     warnings = []
     if instance.view:
-        if options.threads > 1 and not options.all_cores:
-            warnings.append(
-                "one thread was used: with a view, the counts would depend on the order of several"
-            )
-        options = replace(options, threads=1, disk=False)
+        options = replace(options, disk=False)
     if options.resume is not None:
         from spectrace.engines.native.searching.checkpoint import lacks_checksums
 
@@ -143,7 +139,7 @@ def _reject_conflicts(instance: Instance, options: SearchOptions) -> None:
     }
     for flag, is_set in flags.items():
         if is_set:
-            hint = "a search with a view runs in memory, in one thread, and merges nothing else"
+            hint = "a search with a view runs in memory, and merges nothing else"
             raise UsageError(
                 f"--{flag} cannot be combined with the `view` of the instance {instance.name}", hint
             )
@@ -302,8 +298,7 @@ class NativeSearch:
             from spectrace.engines.native.profiling import measure_profile
 
             result.profile = measure_profile(exploration, result)
-        wants_deepest = options.deepest and options.threads == 1
-        if wants_deepest and result.trace is None and result.distinct_states:
+        if options.deepest and result.trace is None and result.distinct_states:
             result.trace = exploration.trace(result.distinct_states - 1)
         if widening.has_overflowed(result) and not options.reduce and not self.cluster:
             self._earlier = exploration.finished_levels()

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Callable
-from contextlib import suppress
 from dataclasses import replace
 from functools import partial
 
@@ -23,8 +22,7 @@ from spectrace.engines.results import Result, Verdict
 from spectrace.tla.replay import Failure, Inspector, ReplayError, rehearse
 from spectrace.tla.semantics.errors import EvaluationError
 
-MAX_REPEATED_STATES = 10_000_000  # a larger search keeps the counterexample of its threads
-ORDER_WARNING = "one thread was used: with a VIEW, output or registers, the order of states matters"
+ORDER_WARNING = "one thread was used: with output or registers, the order of evaluation matters"
 ADDRESS_WARNING = "fewer threads were used: each needs 600 MB of what `ulimit -v` allows"
 
 
@@ -42,28 +40,6 @@ class NativeModelSearch:
         self, checkpoints: SearchFolder | None, spill: Callable[[], SearchFolder] | None
     ) -> TlaConclusion:
         """Raises UsageError, AuditError, and NotCompilable if it needs the reference search."""
-        conclusion = self._search(checkpoints, spill)
-        if conclusion.failure and conclusion.result.threads > 1:
-            self._choose_first_failure(conclusion)
-        return conclusion
-
-    def _choose_first_failure(self, conclusion: TlaConclusion) -> None:
-        """Replaces a counterexample by that of one thread, which is the same in every run."""
-        result = conclusion.result
-        if result.distinct_states <= MAX_REPEATED_STATES:
-            options = replace(self.options, threads=1, disk=False, audit=None, progress=None)
-            options = replace(options, profile=False)
-            with suppress(KeyboardInterrupt):  # neither that nor a limit hides what has been found
-                repeated = NativeModelSearch(self.inspector, options, self.end).run(None, None)
-                if repeated.failure:
-                    conclusion.failure = repeated.failure
-                    conclusion.fairness = repeated.fairness
-                    return
-        result.warnings.append("the counterexample may differ between runs, unless --threads is 1")
-
-    def _search(
-        self, checkpoints: SearchFolder | None, spill: Callable[[], SearchFolder] | None
-    ) -> TlaConclusion:
         options = self.options
         if not isinstance(options.disk, bool) and (obstacle := self._find_disk_obstacle()):
             raise UsageError(

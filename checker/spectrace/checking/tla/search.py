@@ -63,9 +63,6 @@ class ModelSearch:
         self.evaluator = opened.evaluator
         self.inspector = Inspector(self.model, self.evaluator)
         self.options = options
-        if options.all_cores and self.model.symmetry:
-            # Unless the spec is truly symmetric, it matters which state of an orbit comes first.
-            self.options = replace(options, threads=1)
         self.end = end
 
     def run(self) -> TlaConclusion:

@@ -12,7 +12,7 @@ Abstract fairness is checked only if the protocol has fair actions: otherwise it
 from __future__ import annotations
 
 import time
-from concurrent.futures import ThreadPoolExecutor
+from functools import partial
 from typing import Any
 
 import numpy as np
@@ -26,7 +26,7 @@ from spectrace.engines.native.kernels.liveness import refinement_fields as k
 from spectrace.engines.native.programs import join_layouts, strip_program
 from spectrace.engines.native.run import Exploration
 from spectrace.engines.native.searching.calls import KernelArguments, allocate_successors
-from spectrace.engines.native.searching.memory import address_of
+from spectrace.engines.native.searching.memory import address_of, allocate_private
 from spectrace.engines.native.searching.partition import Partition
 from spectrace.engines.native.traces import unpack_row
 from spectrace.engines.refinement import (
@@ -49,6 +49,7 @@ from spectrace.spec.typed.instance import BoundRefinement
 from spectrace.spec.typed.traversal import reads
 
 KERNELS = get_kernels("liveness/refinement")
+SHARED_STATES = 1 << 14  # the least that a thread gets
 FIRST_CAP = 1 << 8  # the initial capacity for the successors of one state
 FIRST_STEPS = 1 << 10  # the initial capacity of the table of abstract steps
 
@@ -102,34 +103,30 @@ class RefinementChecker:
 
     def counterexample(self) -> Trace | None:
         """A shortest behaviour whose last step the abstract spec does not allow."""
-        parts = self.search.partitions
-        with self.search.halting(), ThreadPoolExecutor(len(parts)) as pool:
-            violations = [x for x in pool.map(self._first_violation, parts) if x]
-        if not violations:
+        (part,) = self.search.partitions
+        initial = np.flatnonzero(part.parent_ids() == NO_PARENT).astype(np.int64)
+        with self.search.halting():
+            images = self.images(part, RefinementFunctions(self), initial)
+            forbidden = initial[self._not_initial(images)]
+            shares = [] if len(forbidden) else part.pool.split(range(part.source), SHARED_STATES)
+            sources = part.pool.map(partial(self._first_violation, part), shares)
+        if len(forbidden):
+            return self.exploration.trace(int(forbidden[0]))
+        source = next((state for state in sources if state is not None), None)
+        if source is None:
             return None
-        traces = [(self.exploration.trace(n), is_initial) for n, is_initial in violations]
-        # A forbidden step makes the counterexample one step longer.
-        trace, is_initial = min(traces, key=lambda pair: len(pair[0]) + (not pair[1]))
-        if is_initial:
-            return trace
+        trace = self.exploration.trace(source)
         return append_wrong_step(self.exploration.instance, self.refinement, trace)
 
-    def _first_violation(self, part: Partition) -> tuple[int, bool] | None:
-        """The first state of a partition that violates the refinement, if any.
-
-        Returns its id, with True for a forbidden initial state and False for the source of a
-        forbidden step.
-        """
+    def _first_violation(self, part: Partition, states: range) -> int | None:
+        """The first of these states that has a forbidden step, if any."""
         functions = RefinementFunctions(self)
-        n = part.parts
-        initial = np.flatnonzero(part.parent_ids() == NO_PARENT).astype(np.int64)
-        forbidden = initial[self._not_initial(self.images(part, functions, initial))]
-        if len(forbidden):
-            return int(forbidden[0]) * n + part.me, True
-        at = np.array([0, 0, 0, part.source], np.int64)
+        at = allocate_private(4)
+        at[k.NEXT_STATE] = states.start
+        at[k.STATES] = states.stop
         while status := KERNELS.check_steps(part.p, functions.q, functions.slots, at):
             if status == k.VIOLATED:
-                return int(at[k.NEXT_STATE]) * n + part.me, False
+                return int(at[k.NEXT_STATE])
             self.search.check_halt(status != k.HALTED)
             functions.enlarge(status, at, part)
         self.steps += int(at[k.KNOWN_STEPS])

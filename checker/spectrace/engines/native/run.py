@@ -11,7 +11,7 @@ from collections.abc import Callable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from functools import cached_property
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 import numpy as np
 from numpy.typing import NDArray
@@ -67,6 +67,7 @@ class Exploration(NativeInstance):
     outcome: SearchOutcome | None = None
     # the levels of a search with smaller capacities, from which `run` continues
     earlier: PreviousSearch | None = None
+    search_class = MemorySearch
     _threads = 1
 
     @property
@@ -151,6 +152,11 @@ class Exploration(NativeInstance):
             return False
         seconds = self.outcome.cpu_seconds * (1 + self.search.guess_growth())
         return seconds > estimate_seconds(sum(self.compiled.lines), Effort.QUICK)
+
+    def _make_search(self, *settings: Any) -> MemorySearch:
+        search = self.search_class(*settings)
+        search.may_compress = not self._graph_property
+        return search
 
     def _prepare_spill(self, search: MemorySearch) -> bool:
         return not self._graph_property

@@ -3,7 +3,7 @@
 The first words of a row hold the value of the view, and only they tell rows apart. The rest is the
 first state that had this value. With symmetry the first words are made canonical and the state is
 not renamed, so the orbits of the view are exact. Which state is the first depends on the order of
-the search. So there is one thread, and no unoptimised code, which might order steps differently.
+the search. So there is no unoptimised code, which might order steps differently.
 """
 
 from __future__ import annotations
@@ -12,6 +12,7 @@ import math
 from dataclasses import replace
 from functools import cached_property
 from typing import Any
+from weakref import WeakKeyDictionary
 
 import numpy as np
 
@@ -26,7 +27,7 @@ from spectrace.engines.native.programs import join_layouts, strip_program
 from spectrace.engines.native.run import Exploration
 from spectrace.engines.native.searching.calls import wrap_function
 from spectrace.engines.native.searching.memory import address_of
-from spectrace.engines.native.searching.partition import Kernel, Rows
+from spectrace.engines.native.searching.partition import Kernel, Rows, Worker
 from spectrace.engines.native.searching.plan import CanonicalPlan
 from spectrace.engines.native.searching.running import Upgrade
 from spectrace.engines.native.searching.search import MemorySearch
@@ -49,10 +50,6 @@ class ViewSearch(MemorySearch):
     addresses of `canonical` and of its plan.
     """
 
-    def use_view(self, view_function: int, canonisation: int, halts: tuple[int, ...]) -> None:
-        self.partition.put(CANON=view_function, PLAN=canonisation)
-        self.halt_with(halts)
-
     def _canonical(self, rows: Rows) -> Rows:
         viewed = np.array(rows, np.uint64)
         p = self.partition.p
@@ -65,19 +62,14 @@ class ViewSearch(MemorySearch):
 
     def path(self, state_id: int) -> Rows:
         """Follows the parents, since another predecessor may reach another state with this view."""
-        parents = self.partition.parent_ids()
-        ids = [state_id]
-        while (parent := int(parents[ids[-1]])) != k.NO_PARENT:
-            ids.append(parent)
         self._halt.clear()  # a replay needs whole rows, also after a limit
-        return np.array(self.partition.rows()[ids[::-1]])
+        return self.follow_parents(state_id)
 
 
 class ViewExploration(Exploration):
-    """An exploration with the view of its instance.
+    """An exploration with the view of its instance. It keeps its states in memory."""
 
-    It needs one thread, and keeps its states in memory.
-    """
+    search_class = ViewSearch
 
     def __init__(self, instance: Instance, symmetry: bool = True, deadlock: bool = True) -> None:
         super().__init__(view.with_view_check(instance), symmetry, deadlock)
@@ -85,8 +77,7 @@ class ViewExploration(Exploration):
             set_cache_key(self.instance, f"{name} with its view")
         self._view_parts = {str(i): e for i, e in enumerate(view.view_expressions(instance))}
         self._engines: list[Any] = []
-        # the address of `canonical` and that of its plan; 0 without symmetry
-        self._canonisation = np.zeros(2, np.int64)
+        self._plans: WeakKeyDictionary[Worker, object] = WeakKeyDictionary()  # keeps them alive
 
     @cached_property
     def _view(self) -> StateLayout:
@@ -105,7 +96,11 @@ class ViewExploration(Exploration):
         return super()._generate_ir(False, False)
 
     def _make_kernel(self) -> Kernel:
-        return replace(super()._make_kernel(), sorts=(), compared=self._view.words)
+        kernel = replace(super()._make_kernel(), sorts=(), compared=self._view.words)
+        halts = (*kernel.halts, *find_halt_flags(self._engines))
+        if self.symmetry:
+            halts += self._renaming.halts
+        return replace(kernel, halts=halts, prepare_memo=self._install_view)
 
     @cached_property
     def compiled(self) -> MachineCode:
@@ -113,31 +108,21 @@ class ViewExploration(Exploration):
         self._view_function = self._compile_view(code.layout, Effort.NONE)
         if self.symmetry:
             self._renaming = compile_program(strip_program(self.program, self._view), True)
-            at = self._renaming.addresses
-            self._plan = CanonicalPlan(
-                self._view.words, self._renaming.sorts, at["refine"], at["permute"], at["key"]
-            )
-            self._canonisation[:] = (
-                get_kernels("search/canon").address("canonical"),
-                self._plan.address,
-            )
         # the rest may be optimised already
         if self._is_unoptimised or (self.symmetry and self._renaming.break_even_seconds < math.inf):
             code.break_even_seconds = min(code.break_even_seconds, IMPROVED_AFTER)
         return code
 
-    def _make_search(self, *settings: Any) -> MemorySearch:
-        search = ViewSearch(*settings)
-        self._install_view(search)
-        return search
-
-    def _install_view(self, search: ViewSearch) -> None:
-        halts = find_halt_flags(self._engines)
-        search.use_view(
-            self._view_function,
-            address_of(self._canonisation),
-            (*halts, *(self._renaming.halts if self.symmetry else ())),
-        )
+    def _install_view(self, worker: Worker) -> None:
+        # the address of `canonical` and that of its plan; 0 without symmetry
+        canonisation = np.zeros(2, np.int64)
+        plan = None
+        if self.symmetry:
+            functions = (self._renaming.addresses[name] for name in ("refine", "permute", "key"))
+            plan = CanonicalPlan(self._view.words, self._renaming.sorts, *functions)
+            canonisation[:] = get_kernels("search/canon").address("canonical"), plan.address
+        self._plans[worker] = canonisation, plan
+        worker.put(CANON=self._view_function, PLAN=address_of(canonisation))
 
     def _plan_upgrade(self) -> Upgrade:
         def upgrade(spent: float, _remaining: float) -> Kernel | None:
@@ -146,14 +131,9 @@ class ViewExploration(Exploration):
         return upgrade
 
     def _optimise(self) -> Kernel:
-        assert isinstance(self.search, ViewSearch)
         self._view_function = self._compile_view(self.compiled.layout, Effort.FULL)
         if self.symmetry:
             self._renaming.optimise()
-            self._plan.use(
-                *(self._renaming.addresses[name] for name in ("refine", "permute", "key"))
-            )
-        self._install_view(self.search)
         self.compiled.optimise()
         return self._make_kernel()
 

@@ -6,6 +6,8 @@ import time
 from collections.abc import Callable
 from dataclasses import replace
 
+import numpy as np
+
 from spectrace.base.deadline import (
     MemoryLimitExceeded,
     TimeLimitExceeded,
@@ -34,7 +36,10 @@ def estimate_gain(exploration: Exploration) -> str:
         with enforce_limits(time.perf_counter() + ADVICE_SECONDS, None):
             reduction, _ = build_reduction(instance)
             reduced = Exploration(instance, exploration.symmetry, False, forgetting=reduction)
-            sample = next(search.states())[:SAMPLE]
+            blocks = search.states()
+            sample = next(blocks)[:SAMPLE]
+            while len(sample) < SAMPLE and (block := next(blocks, None)) is not None:
+                sample = np.concatenate([sample, block[: SAMPLE - len(sample)]])
             remaining = reduced.count_canonical(sample)
     except (TimeLimitExceeded, MemoryLimitExceeded):
         return ""

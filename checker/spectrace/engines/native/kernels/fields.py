@@ -1,7 +1,7 @@
 """Constants that the search shares with its kernels.
 
-An array of 64-bit words, called `p` in the kernels, describes a partition of the states. The first
-constants here are the indices of its fields.
+An array of 64-bit words, called `p` in the kernels, describes the stored states and the buffers of
+one thread. The first constants here are the indices of its fields.
 """
 
 from itertools import count
@@ -17,28 +17,29 @@ CHECK = next(_index)  # of the function that evaluates predicates
 TOUCHED = next(_index)  # of the function that finds the predicates that a step may have changed
 CANON = next(_index)  # of the function for canonical forms; 0 if no states are merged
 PLAN = next(_index)  # of the plan for CANON
-WANT = next(_index)  # the mask of the predicates to look for
 DEADLOCK = next(_index)  # whether a deadlock is an event
 
-# the partition
-ME = next(_index)  # its number
-PARTS = next(_index)  # the number of partitions
-ARENA = next(_index)  # the address of its rows
-ARENAS = next(_index)  # of a list of the arenas of all partitions
+# The stored states. Other threads copy the fields from WANT to QUOTA from the first one.
+WANT = next(_index)  # the mask of the predicates to look for
+ARENA = next(_index)  # the address of the rows
+COMPRESSED = next(_index)  # the number of leading rows that have left the arena
+BLOCKS = next(_index)  # the address of the directory of their blocks (search/packed_rows.py)
 PARENTS = next(_index)  # of the predecessor of each row
 TABLE = next(_index)  # of the hash table
 BITS = next(_index)  # log2 of the number of groups in the table
-MAX_PROBE = next(_index)  # the greatest distance of an entry from its home group
 COUNT = next(_index)  # the rows that are stored
 CAPACITY = next(_index)  # the rows that fit before the arena or the table has to grow
 QUOTA = next(_index)  # the rows that the limit on states allows
 FULL = next(_index)  # whether more than QUOTA were found
+MAX_PROBE = next(_index)  # the greatest distance of an entry from its home group
+COMPRESSED_READS = next(_index)  # the comparisons with compressed rows so far
 
 # the current level
 SOURCE = next(_index)  # the next row to expand
 END = next(_index)  # the first row of the next level
 DEPTH = next(_index)  # the number of the level
 LAST = next(_index)  # the last level to expand
+WIDE_LEVEL = next(_index)  # the size of a level that the kernel leaves to several threads
 ENDS = next(_index)  # the address of the ends of the levels that the kernel has finished
 ENDED = next(_index)  # the number of these
 
@@ -51,9 +52,11 @@ HASHES = next(_index)  # the address of the hashes of a batch
 RECENT = next(_index)  # of a cache of recent rows in canonical form
 RECENT_RAW = next(_index)  # of a cache of recent rows before canonisation
 RECENT_MASK = next(_index)  # the greatest index of these caches
-LANES = next(_index)  # the address of the lanes: the outgoing buffers to all partitions
-LANE_CAPACITY = next(_index)  # the rows that fit in a lane
-CURSOR = next(_index)  # the read position in an incoming lane
+BATCH_BUFFER = next(_index)  # the address of the rows of a batch
+BATCH_PARENTS = next(_index)  # of their parents
+BATCH_FILL = next(_index)  # the number of these rows
+CURSOR = next(_index)  # how many of its rows `absorb` has inserted
+NEXT_RECORD = next(_index)  # where this thread stages its next row (search/parallel.py)
 
 # results
 STATS = next(_index)  # the address of the number of transitions of each action
@@ -82,13 +85,7 @@ SLOTS = next(_index)  # a buffer with the address of a slot of the table for eac
 FIELDS = tuple(name for name in globals() if name.isupper())  # the names above, by index
 
 # why a kernel returned; RUNNING means that there is no reason to stop
-RUNNING, BUDGET_SPENT, LEVEL_DONE, ARENA_FULL, BUFFER_FULL, LANE_FULL, STATE_LIMIT = range(7)
-
-# the words that describe a lane
-LANE_ROWS = 0  # the address of its rows
-LANE_PARENTS = 1  # the address of their parents
-LANE_FILL = 2  # the number of rows in it
-LANE_WORDS = 3
+RUNNING, BUDGET_SPENT, LEVEL_DONE, ARENA_FULL, BUFFER_FULL, STATE_LIMIT = range(6)
 
 BATCH = 512  # successors that are looked up together, to overlap cache misses; fewer if wide
 NARROW_WORDS = 4  # up to this many words, a row is cheaper to compare and copy than to look up

@@ -148,6 +148,28 @@ def prefetch(builder: Any, address: Any) -> None:
     builder.call(function, [builder.inttoptr(address, I8.as_pointer()), read, keep, data])
 
 
+# words that threads share
+
+
+@instruction(int64(int64, int64))
+def acquire(builder: Any, base: Any, index: Any) -> Any:
+    """Loads a word, and makes visible what was written before it was stored atomically."""
+    return builder.load_atomic(point_to(builder, base, index, I64), "acquire", 8, typ=I64)
+
+
+@instruction(int64(int64, int64, int64))
+def fetch_add(builder: Any, base: Any, index: Any, value: Any) -> Any:
+    """Atomically adds to a word, and returns the one that was there."""
+    return builder.atomic_rmw("add", point_to(builder, base, index, I64), value, "acq_rel")
+
+
+@instruction(int64(int64, int64, int64, int64))
+def compare_and_swap(builder: Any, base: Any, index: Any, expected: Any, value: Any) -> Any:
+    """Atomically replaces a word if it is the expected one. Returns the one that was there."""
+    pointer = point_to(builder, base, index, I64)
+    return builder.extract_value(builder.cmpxchg(pointer, expected, value, "acq_rel", "acquire"), 0)
+
+
 # bits
 
 
@@ -242,10 +264,13 @@ def hash_block(builder: Any, base: Any, words: Any) -> Any:
 # groups of the hash table: 8 aligned words, whose upper halves are their tags
 
 
-def _compare_tags(builder: Any, group: Any, hashed: Any) -> Any:
+def _load_tags(builder: Any, group: Any) -> Any:
     halves = load_as(builder, group, ir.VectorType(I32, 16), align=64)
     upper = ir.Constant(ir.VectorType(I32, 8), list(range(1, 16, 2)))  # little-endian
-    tags = builder.shuffle_vector(halves, halves, upper)
+    return builder.shuffle_vector(halves, halves, upper)
+
+
+def _compare_tags(builder: Any, tags: Any, hashed: Any) -> Any:
     wanted = builder.trunc(builder.lshr(hashed, I64(32)), I32)
     return builder.icmp_unsigned("==", tags, splat(builder, wanted, 8))
 
@@ -253,20 +278,21 @@ def _compare_tags(builder: Any, group: Any, hashed: Any) -> Any:
 @instruction(int64(int64, uint64))
 def match_tag(builder: Any, group: Any, hashed: Any) -> Any:
     """Bit i is set if tag i is the upper half of `hashed`."""
-    return to_mask(builder, _compare_tags(builder, group, hashed))
+    return to_mask(builder, _compare_tags(builder, _load_tags(builder, group), hashed))
 
 
 @instruction(int64(int64))
 def match_vacant(builder: Any, group: Any) -> Any:
     """Bit i is set if tag i is zero."""
-    return to_mask(builder, _compare_tags(builder, group, I64(0)))
+    return to_mask(builder, _compare_tags(builder, _load_tags(builder, group), I64(0)))
 
 
 @instruction(int64(int64, uint64))
 def match_tag_or_vacant(builder: Any, group: Any, hashed: Any) -> Any:
-    """`match_tag` | `match_vacant`."""
-    matches = _compare_tags(builder, group, hashed)
-    return to_mask(builder, builder.or_(matches, _compare_tags(builder, group, I64(0))))
+    """`match_tag` | `match_vacant`, from one load, since another thread may add an entry."""
+    tags = _load_tags(builder, group)
+    matches = _compare_tags(builder, tags, hashed)
+    return to_mask(builder, builder.or_(matches, _compare_tags(builder, tags, I64(0))))
 
 
 @intrinsic

@@ -1,6 +1,6 @@
 """Rows of words, and the hash table that finds them.
 
-`TABLE` uses open addressing and maps rows to local numbers; an entry is (upper half of the hash |
+`TABLE` uses open addressing and maps rows to their numbers; an entry is (upper half of the hash |
 number + 1). Entries are in groups of eight, filled from the front, which one vector instruction
 compares; a full group overflows into the next one. The *upper* bits of the hash select the group,
 so a table can be doubled in place, in one pass, without reading the arena. Invariant: each row is
@@ -10,7 +10,7 @@ in the arena once, and the table finds it. Rows are equal if their words are, no
 import numpy as np
 from numba import njit
 
-from .fields import ARENA, BITS, COMPARED, GROUP, GROUP_BYTES, MAX_PROBE, NARROW_WORDS, TABLE, WORDS
+from .fields import BITS, GROUP, GROUP_BYTES, MAX_PROBE, NARROW_WORDS, TABLE
 from .instructions import (
     BLOCK_WORDS,
     copy2,
@@ -179,8 +179,21 @@ def split_group(table, bits, group):
 
 
 @kernel("int64(int64[::1], int64, int64)")
-def double_table(p, spill, spill_words):
-    """Doubles the table in place, from its end.
+def split_groups(p, first, last):
+    """Does the work of `double_table` for the groups first..last-1. Returns as `split_group`.
+
+    If the group before each bound is not full, no entry crosses a bound, in the old table or in the
+    new one. So threads can take such ranges at once, when the groups from 2 * first on have moved.
+    """
+    farthest = 0
+    for group in range(first, last):
+        farthest = max(farthest, split_group(p[TABLE], p[BITS] + 1, group))
+    return farthest
+
+
+@kernel("int64(int64[::1], int64, int64, int64)")
+def double_table(p, groups, spill, spill_words):
+    """Doubles the table in place, from its end. Only the first `groups` have yet to move.
 
     An entry of group g moves to about 2g, which holds only moved entries. That fails only for
     g < 2 * MAX_PROBE, and for entries that wrapped around. These are first moved to `spill`, and
@@ -188,7 +201,6 @@ def double_table(p, spill, spill_words):
     """
     table = p[TABLE]
     bits = p[BITS]
-    groups = 1 << bits
     max_probe = p[MAX_PROBE]
     farthest = 0
     spilled_groups = 2 * max_probe + 2 if 2 * max_probe + 2 < groups else groups
@@ -211,7 +223,7 @@ def double_table(p, spill, spill_words):
 
 @njit(**CALLED)
 def seek(table, bits, arena, words, compared, row, hashed):
-    """The local number of the row with this hash, or -1."""
+    """The number of the row with this hash, or -1."""
     mask = (GROUP_BYTES << bits) - 1
     offset = home_group(hashed, bits)
     while True:
@@ -224,9 +236,3 @@ def seek(table, bits, arena, words, compared, row, hashed):
         if match_vacant(table + offset):
             return -1
         offset = (offset + GROUP_BYTES) & mask
-
-
-@kernel("int64(int64[::1], int64)")
-def lookup(p, row):
-    """The local number of a row, or -1."""
-    return seek(p[TABLE], p[BITS], p[ARENA], p[WORDS], p[COMPARED], row, hash_row(row, p[COMPARED]))

@@ -62,7 +62,7 @@ FILES = (
 # content of the file `lock`: shows that spectrace wrote the FILES in this folder
 LOCK_CONTENT = b"spectrace\n"
 FIRST_SAVE_SECONDS = 0.1  # seconds until the first levels are saved
-CHUNK = 1 << 20  # states that are read, or renumbered, at once
+CHUNK = 1 << 20  # states that are read at once
 
 Ids = NDArray[np.uint32]
 
@@ -278,24 +278,6 @@ def read_capacities(path: Path) -> dict[str, Any]:
     return capacities if isinstance(capacities, dict) else {}
 
 
-@dataclass(frozen=True)
-class StateNumbering:
-    """Maps the local numbers of one partition's states in the last level to their numbers in the
-    checkpoint. The state with the local number `first` has the number `start`.
-
-    listed: all the numbers, if they are not consecutive because a partition was split.
-    """
-
-    first: int
-    start: int
-    listed: Ids | None = None
-
-    def of(self, state: int) -> int:
-        if self.listed is None:
-            return self.start + state - self.first
-        return int(self.listed[state - self.first])
-
-
 class Checkpoint:
     """An open folder with finished levels. saved: its content when it was opened.
 
@@ -314,7 +296,7 @@ class Checkpoint:
         self.committed = saved is not None or (folder.replaces and folder.file.exists())
         self.written = saved.ends[-1] if saved else 0
         self.witnesses = dict(saved.witnesses) if saved else {}
-        self._numbers: list[StateNumbering] = []  # in each partition
+        self.copied = self.written  # the rows that the background thread no longer needs
         self._last = time.perf_counter()
         self._pause = FIRST_SAVE_SECONDS
         suffix = NEW_SUFFIX if folder.replaces else ""
@@ -367,39 +349,12 @@ class Checkpoint:
         self._raise_errors()
         return not self._pending and time.perf_counter() - self._last > self._pause
 
-    def add(
-        self, parts: list[Partition], ends: list[int], witnesses: dict[int, tuple[int, int]]
-    ) -> None:
-        """Writes the levels that are finished and not yet written.
-
-        With several partitions call it at the end of each level.
-        """
-        if len(parts) == 1:
-            new = slice(self.written, ends[-1])
-            self._in_background(self._append, parts[0].rows()[new], parts[0].parent_ids()[new])
-            self.written = ends[-1]
-        else:
-            numbers = []
-            for part in parts:
-                new = slice(part.source, part.end)
-                # in chunks, to keep temporary arrays small
-                for at in range(new.start, new.stop, CHUNK):
-                    chunk = slice(at, min(at + CHUNK, new.stop))
-                    self._in_background(
-                        self._append_renumbered,
-                        part.rows()[chunk],
-                        part.parent_ids()[chunk],
-                        self._numbers,
-                    )
-                numbers.append(StateNumbering(part.source, self.written))
-                self.written += part.end - part.source
-            self._numbers = numbers
-        for which, (state, depth) in witnesses.items():
-            # its state is in the level just written, or there is one partition
-            if which not in self.witnesses:
-                local, owner = divmod(state, len(parts))
-                number = self._numbers[owner].of(local) if len(parts) > 1 else state
-                self.witnesses = {**self.witnesses, which: (number, depth)}
+    def add(self, part: Partition, end: int, witnesses: dict[int, tuple[int, int]]) -> None:
+        """Writes the levels that are not yet written, up to the one that ends at `end`."""
+        rows = part.arena.read(range(self.written, end))
+        self._in_background(self._append, rows, part.parent_ids()[self.written : end])
+        self.written = end
+        self.witnesses = dict(witnesses)
 
     def take(
         self, pieces: Iterator[tuple[Rows, Ids]], witnesses: dict[int, tuple[int, int]]
@@ -414,40 +369,12 @@ class Checkpoint:
             self.written += len(rows)
             yield rows, parents
 
-    def renumber(self, new_ids: Ids, first: int, last: int, parts: int) -> None:
-        """Records that the only partition was split into `parts`.
-
-        new_ids: the new id of each state, by its old one.
-        first, last: the range of old ids of the latest level.
-        """
-        latest = new_ids[first:last]
-        owners = latest % parts
-        local_numbers = latest // parts
-        self._numbers = []
-        for owner in range(parts):
-            owned = np.flatnonzero(owners == owner)
-            first_local = int(local_numbers[owned[0]]) if len(owned) else 0
-            self._numbers.append(StateNumbering(first_local, 0, (first + owned).astype(np.uint32)))
-
-    def _append_renumbered(self, rows: Rows, parents: Ids, numbers: list[StateNumbering]) -> None:
-        """Like `_append`, but translates the ids of the parents to their saved numbers."""
-        n = np.uint32(len(numbers))
-        local_numbers = parents // n
-        owners = parents - local_numbers * n
-        offsets = np.array([(x.start - x.first) % (1 << 32) for x in numbers], np.uint32)
-        renumbered = local_numbers + offsets[owners]
-        for owner, numbering in enumerate(numbers):
-            if numbering.listed is not None:
-                owned = owners == owner
-                positions = local_numbers[owned] - np.uint32(numbering.first)
-                renumbered[owned] = numbering.listed[positions]
-        self._append(rows, renumbered)
-
     def _append(self, rows: Rows, parents: Ids) -> None:
         for name, file, array in zip(self._checksums, self._files, (rows, parents), strict=True):
             data = np.ascontiguousarray(array).data
             file.write(data)
             self._checksums[name] = zlib.crc32(data, self._checksums[name])
+        self.copied += len(rows)
 
     def commit(self, ends: list[int], counters: SearchCounters) -> None:
         """Makes the written levels valid, with the counters at the end of the last one.

@@ -148,8 +148,7 @@ class DiskSearch(Search):
         self._end = clock.end
         self._cpu = clock.cpu
         self._parts += [
-            Partition(kernel, 0, 1, self._partition_memory, halt=self._halt.cell)
-            for _ in range(threads - 1)
+            Partition(kernel, self._partition_memory, self._halt.cell) for _ in range(threads - 1)
         ]
         words = kernel.words
         rows = block_rows(kernel.words)

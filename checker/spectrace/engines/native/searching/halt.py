@@ -16,8 +16,7 @@ import threading
 import time
 from typing import Self
 
-import numpy as np
-from numpy.typing import NDArray
+from spectrace.engines.native.searching.memory import allocate_private
 
 MAX_WAIT_SECONDS = 3600  # at once; `poll` refuses very long times
 
@@ -30,7 +29,7 @@ class HaltFlag:
     """
 
     def __init__(self) -> None:
-        self.cell: NDArray[np.int64] = np.zeros(1, np.int64)  # for the search
+        self.cell = allocate_private(1)  # for the search
         self.others: set[int] = set()  # addresses of cells in the machine code of specs
         self.handled = False  # has Python's signal handler run?
         self.signalled = False  # has the watching thread seen an interrupt?

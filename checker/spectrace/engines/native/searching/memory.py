@@ -8,15 +8,21 @@ from __future__ import annotations
 import mmap
 import os
 import resource
+import sys
 from contextlib import suppress
+from itertools import product
 from pathlib import Path
 from typing import Any
 
 import numpy as np
 from numpy.typing import NDArray
 
+from spectrace.base.cores import list_cgroups
+
 HUGE_PAGE = 2 << 20  # size from which a randomly accessed region uses huge pages
 CACHE_LINE = 64
+# lets a reservation exceed the memory; Python has it from 3.13 on
+MAP_NORESERVE = getattr(mmap, "MAP_NORESERVE", 0x4000 if sys.platform == "linux" else 0)
 UNLIMITED = 1 << 62  # cgroup v1 reports "no limit" as a number above this
 
 
@@ -57,15 +63,27 @@ class Region:
             self._bytes = grown
         self.size = max(self.size, size)
 
+    def release(self, start: int, end: int) -> None:
+        """Frees the pages from that of `start` on, up to the last whole one before `end`."""
+        start -= start % mmap.PAGESIZE
+        end -= end % mmap.PAGESIZE
+        if self._map is not None and start < end:
+            self._map.madvise(mmap.MADV_DONTNEED, start, end - start)
+
     def view(self, dtype: Any, count: int) -> NDArray[Any]:
         """The first `count` items as an array, which is stale after a `grow` that copies."""
         items: NDArray[Any] = self._bytes[: count * np.dtype(dtype).itemsize].view(dtype)
         return items
 
 
+def allocate_private(count: int) -> NDArray[np.int64]:
+    """Zeroed words for one thread. They share no cache line with what another one writes."""
+    return _allocate_aligned(8 * count).view(np.int64)
+
+
 def _allocate_aligned(size: int) -> NDArray[np.uint8]:
-    """Zeroed bytes that start at a cache line."""
-    padded = np.zeros(size + CACHE_LINE, np.uint8)
+    """Zeroed bytes in cache lines of their own."""
+    padded = np.zeros(size + 2 * CACHE_LINE, np.uint8)
     start = -int(padded.ctypes.data) % CACHE_LINE
     return padded[start : start + size]
 
@@ -78,7 +96,7 @@ def _reserve(size: int, huge_pages: bool) -> mmap.mmap | None:
     if not flags:
         return None
     try:
-        area = mmap.mmap(-1, size, flags=flags | getattr(mmap, "MAP_NORESERVE", 0))
+        area = mmap.mmap(-1, size, flags=flags | MAP_NORESERVE)
     except (OSError, ValueError, OverflowError):
         return None
     if huge_pages and size > HUGE_PAGE and hasattr(mmap, "MADV_HUGEPAGE"):
@@ -114,37 +132,16 @@ def _machine_memory() -> int:
     return 4 << 30
 
 
-_GROUP_FILES = (  # root, limit, usage, reclaimable part of the usage
-    ("/sys/fs/cgroup", "memory.max", "memory.current", "inactive_file"),
-    (
-        "/sys/fs/cgroup/memory",
-        "memory.limit_in_bytes",
-        "memory.usage_in_bytes",
-        "total_inactive_file",
-    ),
+_GROUP_FILES = (  # limit, usage, reclaimable part of the usage: cgroup v2, then v1
+    ("memory.max", "memory.current", "inactive_file"),
+    ("memory.limit_in_bytes", "memory.usage_in_bytes", "total_inactive_file"),
 )
 
 
 def _group_memory() -> list[int]:
-    """The memory left in each cgroup that contains this process (v1 and v2)."""
-    try:
-        lines = Path("/proc/self/cgroup").read_text().splitlines()
-    except OSError:
-        return []
-    free_bytes = []
-    for line in lines:
-        _, controllers, path = line.split(":", 2)
-        if controllers not in ("", "memory"):
-            continue
-        root, *names = _GROUP_FILES[controllers == "memory"]
-        folder = Path(root + path)
-        for group in (folder, *folder.parents):
-            free = _free_in_group(group, *names)
-            if free is not None:
-                free_bytes.append(free)
-            if str(group) == root:
-                break
-    return free_bytes
+    """The memory left in each cgroup that contains this process."""
+    groups = product(list_cgroups("memory"), _GROUP_FILES)
+    return [free for group, names in groups if (free := _free_in_group(group, *names)) is not None]
 
 
 def _free_in_group(group: Path, limit: str, usage: str, reclaimable: str) -> int | None:

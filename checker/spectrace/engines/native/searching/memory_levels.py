@@ -28,7 +28,7 @@ from spectrace.engines.native.searching.memory import address_of
 from spectrace.engines.native.searching.partition import NO_LIMIT, Cells, Rows, first_cap
 from spectrace.engines.native.searching.running import Search
 
-RESTORE_CHUNK = 1 << 20  # states that are read at once
+RESTORE_CHUNK = 1 << 18  # states that are read at once
 LIMITS = {k.ARENA_FULL: "memory", k.STATE_LIMIT: "states"}  # by the status of a kernel
 
 
@@ -37,26 +37,20 @@ class MemoryLevels(Search):
 
     memory: int  # the limit in bytes
     _checkpoint: Checkpoint | None
-    _partition_ends: list[list[int]]  # see `_ends_by_partition`; empty while there is one partition
     _durations: tuple[float, float]  # of the search, in wall-clock and CPU seconds
 
     @property
     def _frontier(self) -> int:
-        return sum(part.end - part.source for part in self._parts)
+        return self.partition.end - self.partition.source
 
     @property
     def _depth(self) -> int:
-        return self._parts[0].depth
+        return self.partition.depth
 
     @property
     def _last_level(self) -> int:
         """The last level to expand."""
         return NO_LIMIT if self.limits.max_depth is None else self.limits.max_depth - 1
-
-    @property
-    def _ends_by_partition(self) -> list[list[int]]:
-        """At [level][p]: how many states partition p has at the end of that finished level."""
-        return self._partition_ends if len(self._parts) > 1 else [[end] for end in self._ends]
 
     def _halt_reason(self) -> str | None:
         if self._halt.interrupted:
@@ -80,7 +74,7 @@ class MemoryLevels(Search):
         Beyond max_states only some are returned; None if time or memory ran out.
         """
         call = wrap_function(self.kernel.initial, 5)
-        stats = np.zeros_like(self._parts[0].stats)
+        stats = np.zeros_like(self.partition.stats)
         cap = first_cap(self.kernel.words)
         words = self.kernel.words
         while True:
@@ -124,22 +118,15 @@ class MemoryLevels(Search):
         pieces = (
             checkpoint.read(at, min(end, at + RESTORE_CHUNK)) for at in range(0, end, RESTORE_CHUNK)
         )
-        return self._fill(pieces) or self._resume(saved)
+        return self._load(pieces, saved) or self._resume(saved)
 
-    def _fill(self, pieces: Iterable[tuple[Rows, Ids]]) -> str | None:
-        """Puts states and their parents into the only partition. Returns what stopped that."""
-        part = self._parts[0]
-        for rows, parents in pieces:
-            lane = np.array([address_of(rows), address_of(parents), len(rows)], np.int64)
-            if (status := part.absorb(address_of(lane))) != k.RUNNING:
-                return LIMITS.get(status) or self._halt_reason() or "time"
-        if part.count:  # the caches need a stored state, since a row of zeros might be a new one
-            part.recent[:] = part.rows()[0]
-        return None
+    def _load(self, pieces: Iterable[tuple[Rows, Ids]], saved: SavedLevels) -> str | None:
+        """Stores the rows and parents of these levels. Returns what stopped that."""
+        raise NotImplementedError
 
     def _resume(self, saved: SavedLevels) -> str | None:
         """Makes the last of these levels the next one to expand."""
-        part = self._parts[0]
+        part = self.partition
         first = saved.ends[-2] if len(saved.ends) > 1 else 0
         end = saved.ends[-1]
         self._ends = list(saved.ends)
@@ -158,21 +145,15 @@ class MemoryLevels(Search):
 
     def _save(self) -> None:
         """At the end of a level, saves the finished levels if a checkpoint is due."""
-        checkpoint = self._checkpoint
-        if not checkpoint:
-            return
-        is_due = checkpoint.due()
-        if is_due or len(self._parts) > 1:
-            checkpoint.add(self._parts, self._ends, self._findings.witnesses)
-        if is_due:
-            checkpoint.commit(self._ends, self.counters())
+        if self._checkpoint and self._checkpoint.due():
+            self._checkpoint.add(self.partition, self._ends[-1], self._findings.witnesses)
+            self._checkpoint.commit(self._ends, self.counters())
 
     def _save_all(self) -> None:
         """Saves all finished levels, when the search is stopped in the middle of another one."""
         if self._checkpoint and self._ends:
             with suppress(OSError):  # what was saved before is still valid
-                if len(self._parts) == 1:  # else this was done at the end of each level
-                    self._checkpoint.add(self._parts, self._ends, self._findings.witnesses)
+                self._checkpoint.add(self.partition, self._ends[-1], self._findings.witnesses)
                 self._checkpoint.commit(self._ends, self.counters())
 
     # -- handing the states over to another search
@@ -185,12 +166,11 @@ class MemoryLevels(Search):
     def hand_over(self) -> Iterator[Iterable[Rows]]:
         """Yields the states of each finished level, in pieces. Then frees the memory."""
         if self._ends:
-            for part in self._parts:
-                part.keep_rows()
-            for first, last in pairwise([[0] * len(self._parts), *self._ends_by_partition]):
-                yield [
-                    part.rows()[a:b] for part, a, b in zip(self._parts, first, last, strict=True)
-                ]
+            part = self.partition
+            freed_bytes = part.table.size
+            part.keep_rows()
+            for first, last in pairwise([0, *self._ends]):
+                yield part.arena.read_pieces(range(first, last), freed_bytes // 2)
             return self.close()
         # saved levels that do not fit into memory
         assert self._checkpoint and self._checkpoint.saved
@@ -214,7 +194,7 @@ class MemoryLevels(Search):
 
         None if no level was ready for expansion.
         """
-        if not any(part.end for part in self._parts):
+        if not self.partition.end:
             return None
         transitions, cut, *stats = self._level_counters()
         witnesses = {
@@ -222,11 +202,10 @@ class MemoryLevels(Search):
             for which, (state, depth) in self._findings.witnesses.items()
             if depth <= self._depth
         }
-        counters = SavedLevels([], transitions, stats, cut, self._outside, witnesses)
-        ends = self._ends_by_partition[: self._depth + 1]
-        return FinishedLevels(self._parts, ends, counters, self._durations)
+        ends = self._ends[: self._depth + 1]
+        saved = SavedLevels(ends, transitions, stats, cut, self._outside, witnesses)
+        return FinishedLevels(self.partition, saved, self._durations)
 
     def _level_counters(self) -> list[int]:
-        """The counters of all partitions before the level that was expanded last."""
-        counts = sum((part.level_counters for part in self._parts), self._base_counters)
-        return [int(n) for n in counts]
+        """The counters before the level that was expanded last."""
+        return [int(n) for n in self.partition.level_counters + self._base_counters]

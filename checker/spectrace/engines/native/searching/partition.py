@@ -1,4 +1,4 @@
-"""One partition of the states: its memory and buffers, and how they grow within a limit.
+"""Stored states with the buffers of a thread, and how they grow within a limit.
 
 Invariant: a partition stays within its memory limit, and keeps all rows, parents and hash table
 entries when it grows.
@@ -7,6 +7,7 @@ entries when it grows.
 from __future__ import annotations
 
 from collections.abc import Callable
+from functools import partial
 
 import numpy as np
 from numpy.typing import NDArray
@@ -15,8 +16,10 @@ from spectrace.base.fast_dataclass import dataclass
 from spectrace.engines.native.kernels import fields as k
 from spectrace.engines.native.kernels.event_fields import CUT, EVENT_WORDS
 from spectrace.engines.native.kernels.kernel_code import get_kernels
-from spectrace.engines.native.searching.memory import Region, address_of
+from spectrace.engines.native.searching.arena import Arena
+from spectrace.engines.native.searching.memory import Region, address_of, allocate_private
 from spectrace.engines.native.searching.plan import CanonicalPlan
+from spectrace.engines.native.searching.pool import Pool
 
 KERNELS = get_kernels("search/bfs")
 TABLE_KERNELS = get_kernels("table")
@@ -26,7 +29,9 @@ Rows = NDArray[np.uint64]
 Cells = NDArray[np.int64]
 
 MAX_LOAD = 5 / 8  # load factor at which the hash table is doubled
+MAX_COMPRESSED_LOAD = 13 / 16  # the same beside compressed rows, which are smaller than the table
 MAX_LAST_LOAD = 7 / 8  # maximum load factor if there is no memory for a larger table
+MAX_ROUND_LOAD = 29 / 32  # until the end of a round of several threads
 # log2 of the number of groups in the table
 FIRST_BITS = 13
 MAX_BITS = 29
@@ -35,7 +40,7 @@ FIRST_BYTES = 1 << 20  # upper limit on the initial size of that buffer
 BATCH_BYTES = 1 << 14  # upper limit on a batch, which should stay in the L1 cache
 # upper limit on the cache of recent successors, which should stay in the CPU cache
 RECENT_BYTES = 1 << 17
-LANE_BYTES = 1 << 20
+SHARED_GROUPS = 1 << 13  # the least groups of the table that a thread gets when it is doubled
 HELD_ENTRIES = 1 << 10  # entries set aside while the table is doubled; usually enough
 MAX_IDS = k.NO_PARENT - 1
 NO_LIMIT = (1 << 62) - 1
@@ -82,13 +87,11 @@ class Kernel:
     screen: int = 0
     """`check` with a memo as its last argument."""
     compared: int = 0
-    """Rows that agree in this many leading words are one state; 0 for all words. With several
-    partitions, which of such rows is stored depends on the threads.
-    """
+    """Rows that agree in this many leading words are one state, the first; 0 for all words."""
     suspects: int = 0
     """The function that selects the rows for which `screen` has to be called."""
-    prepare_memo: Callable[[Partition], None] | None = None
-    """Is called with a partition whose memo was just cleared."""
+    prepare_memo: Callable[[Worker], None] | None = None
+    """Is called with a worker whose memo was just cleared."""
 
     @property
     def merges(self) -> bool:
@@ -106,53 +109,26 @@ def recent_rows(words: int) -> int:
     return min(k.RECENT_ROWS, 1 << max(2, (RECENT_BYTES // (8 * words)).bit_length() - 1))
 
 
-class Partition:
-    """One hash partition of the states. `p`: the fields that describe it to the kernels."""
+class Worker:
+    """What one thread needs to expand states. `p`: the fields that describe it to the kernels."""
 
-    def __init__(
-        self,
-        kernel: Kernel,
-        me: int,
-        parts: int,
-        memory: int,
-        arenas: Cells | None = None,
-        halt: Cells | None = None,
-    ) -> None:
+    def __init__(self, kernel: Kernel, halt: Cells | None = None) -> None:
         self.words = kernel.words
-        self.memory = memory
-        # arena address of each partition; 0 if it may move
-        self.arenas = np.zeros(parts, np.int64) if arenas is None else arenas
-        self.p = np.zeros(len(k.FIELDS), np.int64)
-        self.stats = np.zeros(max(1, kernel.actions), np.int64)
-        self.event = np.zeros(EVENT_WORDS, np.int64)
+        self.p = allocate_private(len(k.FIELDS))
+        self.stats = allocate_private(max(1, kernel.actions))
+        self.event = allocate_private(EVENT_WORDS)
         self.event_states = np.zeros(k.FAULTS + min(kernel.faults, k.MAX_FAULTS) + 1, np.uint64)
-        self.ends = np.zeros(k.MAX_ENDS, np.uint64)
-        self.level_counters = np.zeros(2 + len(self.stats), np.int64)
-        ids = MAX_IDS // parts + 1
-        self.arena = Region(min(memory, ids * 8 * self.words), scattered=True)
-        self.parents = Region(min(memory, ids * 4), scattered=True)
-        self.table = Region(
-            max(min(memory, k.GROUP_BYTES << MAX_BITS), k.GROUP_BYTES << FIRST_BITS), scattered=True
-        )
-        self.halt = np.zeros(1, np.int64) if halt is None else halt
+        self.halt = allocate_private(1) if halt is None else halt
         self.batch = max(8, min(k.BATCH, BATCH_BYTES // (8 * self.words)))
         self.put(
-            ME=me,
-            PARTS=parts,
             WORDS=kernel.words,
             COMPARED=kernel.compared or kernel.words,
             ACTIONS=len(self.stats),
             DEADLOCK=kernel.check_deadlock,
             BATCH_ROWS=self.batch,
-            QUOTA=NO_LIMIT,
-            BITS=FIRST_BITS,
-            LAST=NO_LIMIT,
             STATS=address_of(self.stats),
             EVENT=address_of(self.event),
             EVENT_STATES=address_of(self.event_states),
-            ENDS=address_of(self.ends),
-            ARENAS=address_of(self.arenas),
-            LEVEL_COUNTERS=address_of(self.level_counters),
             HALT=address_of(self.halt),
         )
         self._set_functions(kernel)
@@ -167,9 +143,7 @@ class Partition:
             RECENT_RAW=address_of(self.recent[1]),
             RECENT_MASK=len(self.recent[0]) - 1,
         )
-        self.table.grow(k.GROUP_BYTES << FIRST_BITS)
         self.make_buffers(first_cap(self.words))
-        self._resize()
 
     def put(self, **fields: int) -> None:
         # the memo covers only the predicates wanted so far
@@ -211,56 +185,102 @@ class Partition:
             return int(self.p[INDICES[name]])
         raise AttributeError(name)
 
-    # -- memory
-
-    def make_lanes(self, parts: int, cap: int = 0) -> None:
-        """Allocates an empty lane to each partition. The lane to this one is the batch."""
-        self.lanes = np.zeros((parts, k.LANE_WORDS), np.int64)
-        capacity = max(LANE_BYTES // self._row_bytes, 2 * (self.batch + cap))
-        capacities = [self.batch + cap if cap and t == self.me else capacity for t in range(parts)]
-        self.lane_rows = [np.zeros(n * self.words, np.uint64) for n in capacities]
-        self.lane_parents = [np.zeros(n + k.PARENTS_AT_ONCE, np.uint32) for n in capacities]
-        for t in range(parts):
-            self.lanes[t] = address_of(self.lane_rows[t]), address_of(self.lane_parents[t]), 0
-        self.put(LANES=address_of(self.lanes), LANE_CAPACITY=capacity)
-
     def make_buffers(self, cap: int) -> None:
-        """Buffers for states of up to `cap` successors.
+        """Allocates the buffers for states of up to `cap` successors."""
+        rows = self.batch + cap
+        self._buffers = {
+            "OUT": np.zeros((cap + 1) * self.words, np.uint64),
+            "BATCH_BUFFER": np.zeros(rows * self.words, np.uint64),
+            "BATCH_PARENTS": np.zeros(rows + k.PARENTS_AT_ONCE, np.uint32),
+            **{name: np.zeros(rows, np.uint64) for name in ("HASHES", "PLACES", "SLOTS")},
+        }
+        self.put(CAP=cap, **{name: address_of(array) for name, array in self._buffers.items()})
+        self.buffer_bytes: int = sum(x.nbytes for x in (self.recent, *self._buffers.values()))
 
-        Call it between rounds: it empties the lanes.
-        """
-        self.out = np.zeros((cap + 1) * self.words, np.uint64)
-        self.hashes = np.zeros((3, self.batch + cap), np.uint64)
-        hashes, places, slots = map(address_of, self.hashes)
-        self.put(OUT=address_of(self.out), CAP=cap, HASHES=hashes, PLACES=places, SLOTS=slots)
-        self.make_lanes(self.p[k.PARTS], cap)
-
-    def enlarge(self) -> bool:
-        """Enlarges the buffers for a state with many successors.
-
-        False if the memory does not allow it.
-        """
+    def enlarge_within(self, memory: int) -> bool:
+        """Enlarges the buffers for a state with many successors, if they fit into `memory`."""
         cap = 2 * self.need
-        if cap * self._buffer_row_bytes > self.memory // 2:
+        if cap * (16 * self.words + 36) > memory:
             return False
         self.make_buffers(cap)
-        self._resize()
         return True
 
-    @property
-    def _buffer_row_bytes(self) -> int:
-        """The approximate bytes that one more successor takes in the buffers."""
-        return 16 * self.words + 36 + (len(self.lanes) - 1) * 2 * self._row_bytes
+    def call(self, kernel: Callable[..., int], *arguments: int) -> int:
+        """Calls a kernel. If the spec's functions are halted, the events of this call are void."""
+        before = self.event_states.copy() if self.p[k.HAS_EVENT] else None
+        status = kernel(self.p, *arguments)
+        if self.halt[0]:
+            self.event_states[:] = 0 if before is None else before
+            self.put(HAS_EVENT=before is not None)
+            self._reset_memo()
+        return status
 
     @property
-    def buffer_bytes(self) -> int:
-        lanes = sum(rows.nbytes for rows in self.lane_rows)
-        lanes += sum(ids.nbytes for ids in self.lane_parents)
-        return self.out.nbytes + self.hashes.nbytes + self.recent.nbytes + lanes
+    def counters(self) -> Cells:
+        """The numbers of transitions: all, those that the bound cut, and those of each action."""
+        return np.array([self.transitions, self.event[CUT], *self.stats], np.int64)
+
+    def take_events(self) -> dict[int, int]:
+        """The new events: for each index in EVENT_STATES, the number of the state."""
+        if not self.has_event:
+            return {}
+        indices = np.flatnonzero(self.event_states)
+        events = {int(index): int(self.event_states[index]) - 1 for index in indices}
+        self.event_states[indices] = 0
+        self.put(HAS_EVENT=0)
+        return events
+
+
+class Partition(Worker):
+    """Rows, their parents and their hash table, with the worker that fills them.
+
+    pool: the threads that help to double the table and to compress rows.
+    """
+
+    def __init__(self, kernel: Kernel, memory: int, halt: Cells | None = None) -> None:
+        super().__init__(kernel, halt)
+        self.memory = memory
+        self.pool = Pool()
+        self.ends = np.zeros(k.MAX_ENDS, np.uint64)
+        self.level_counters = np.zeros(2 + len(self.stats), np.int64)
+        self.arena = Arena(self.words, MAX_IDS, memory)
+        self.parents = Region(min(memory, MAX_IDS * 4), scattered=True)
+        first_bytes = k.GROUP_BYTES << FIRST_BITS
+        max_bytes = max(min(memory, k.GROUP_BYTES << MAX_BITS), first_bytes)
+        self.table = Region(max_bytes, first_bytes, scattered=True)
+        self.put(QUOTA=NO_LIMIT, BITS=FIRST_BITS, LAST=NO_LIMIT, WIDE_LEVEL=NO_LIMIT)
+        self.put(ENDS=address_of(self.ends), LEVEL_COUNTERS=address_of(self.level_counters))
+        self._resize()
+
+    # -- memory
+
+    def enlarge(self) -> bool:
+        """As `enlarge_within`, with half of the memory."""
+        fits = self.enlarge_within(self.memory // 2)
+        self._resize()
+        return fits
+
+    def set_aside(self, size: int) -> None:
+        """Lowers the memory limit by so many bytes."""
+        self.memory -= size
+        self._resize()
 
     @property
     def used_bytes(self) -> int:
-        return self.count * self._row_bytes + (k.GROUP_BYTES << self.bits) + self.buffer_bytes
+        rows = self.count * self._row_bytes - self.arena.saved_bytes
+        return rows + (k.GROUP_BYTES << self.bits) + self.buffer_bytes
+
+    @property
+    def headroom(self) -> int:
+        """The rows that a round of several threads may add without a larger table."""
+        return self._capacity_for(self.bits, MAX_ROUND_LOAD) - self.count
+
+    @property
+    def rows_left(self) -> int:
+        """A lower bound of the rows that can be added before any limit is reached."""
+        doubled = self._capacity_for(min(self.bits + 1, MAX_BITS), MAX_LAST_LOAD)
+        fitting = max(doubled, self._capacity_for(self.bits, MAX_LAST_LOAD))
+        return min(fitting, self.quota) - self.count
 
     @property
     def _row_bytes(self) -> int:
@@ -272,21 +292,30 @@ class Partition:
 
     def _max_rows(self, bits: int) -> int:
         """Rows that the memory and the range of state numbers allow with a table of this size."""
-        memory = self.memory - self.buffer_bytes - (k.GROUP_BYTES << bits)
-        return max(0, min(memory // self._row_bytes, MAX_IDS // self.parts))
+        memory = self.memory + self.arena.saved_bytes - self.buffer_bytes - (k.GROUP_BYTES << bits)
+        reserved = self.arena.reserved // (8 * self.words)
+        return max(0, min(memory // self._row_bytes, reserved, MAX_IDS))
 
-    def _resize(self, load: float = MAX_LOAD) -> None:
+    def _resize(self, load: float | None = None) -> None:
         """Resizes the arena and the parents to match the table, and updates their addresses."""
-        capacity = self._capacity_for(self.bits, load)
-        self.arena.grow(capacity * 8 * self.words)
-        self.parents.grow(capacity * 4)
-        self.arenas[self.me] = self.arena.address if self.arena.fixed or self.parts == 1 else 0
+        load = load or (MAX_COMPRESSED_LOAD if self.compressed else MAX_LOAD)
+        rows = self._capacity_for(self.bits, MAX_ROUND_LOAD)
+        self.arena.grow(rows * 8 * self.words)
+        self.parents.grow(rows * 4)
         self.put(
             ARENA=self.arena.address,
             PARENTS=self.parents.address,
             TABLE=self.table.address,
-            CAPACITY=capacity,
+            CAPACITY=self._capacity_for(self.bits, load),
         )
+
+    def compress(self, end: int) -> None:
+        """Compresses the rows before `end`. Kernels can then only look them up."""
+        try:
+            self.arena.compress(end, self.pool)
+        finally:
+            self.put(COMPRESSED=self.arena.compressed, BLOCKS=address_of(self.arena.directory))
+        self._resize()
 
     def grow(self, rows: int) -> bool:
         """Makes space for more rows; False if the memory or the range of ids is exhausted."""
@@ -315,9 +344,24 @@ class Partition:
         del self.table, self.parents
 
     def _double_table(self) -> None:
+        """The threads move the upper half of the groups, then half of the rest, and so on."""
+        groups = 1 << self.bits
+        last_slots = self.table.view(np.uint64, k.GROUP * groups)[k.GROUP - 1 :: k.GROUP]
+        split_groups = partial(TABLE_KERNELS.split_groups, self.p)
+        distances = []
+        while len(shares := self.pool.split(range(-(-groups // 2), groups), SHARED_GROUPS)) > 1:
+            bounds = [
+                next((g for g in range(share.start, groups) if not last_slots[g - 1]), groups)
+                for share in shares
+            ]
+            if bounds[0] == groups:
+                break
+            distances += self.pool.map(split_groups, bounds, [*bounds[1:], groups])
+            groups = bounds[0]
         held = np.zeros(HELD_ENTRIES, np.uint64)
-        while need := TABLE_KERNELS.double_table(self.p, address_of(held), len(held)):
+        while need := TABLE_KERNELS.double_table(self.p, groups, address_of(held), len(held)):
             held = np.zeros(need, np.uint64)
+        self.put(MAX_PROBE=max([self.max_probe, *distances]))
 
     def _may_double(self, want: int) -> bool:
         """Does a table of twice the size fit, and would it hold more rows than this one?"""
@@ -333,41 +377,25 @@ class Partition:
     def explore(self, budget: int) -> int:
         """Expands states until the level ends, a buffer is full, or `budget` transitions pass."""
         self.put(BUDGET=budget)
-        before = self.event_states.copy(), self.has_event
-        while (status := KERNELS.explore(self.p)) == k.ARENA_FULL:
+        while (status := self.call(KERNELS.explore)) == k.ARENA_FULL:
             if not self.grow(self.batch + self.cap):
                 break
-        return self._drop_events_if_halted(status, *before)
-
-    def absorb(self, lane: int) -> int:
-        """Inserts the rows of the lane at this address."""
-        before = self.event_states.copy(), self.has_event
-        while (status := KERNELS.absorb(self.p, lane)) == k.ARENA_FULL:
-            if not self.grow(self.batch):
-                break
-        return self._drop_events_if_halted(status, *before)
-
-    def _drop_events_if_halted(self, status: int, event_states: Rows, has_event: int) -> int:
-        """Returns `status`. If the spec's functions were halted, the events of this call are
-        invalid, so the earlier `event_states` and `has_event` are restored.
-        """
-        if self.halt[0]:
-            self.event_states[:] = event_states
-            self.put(HAS_EVENT=has_event)
-            self._reset_memo()
         return status
 
-    def lane_to(self, part: int) -> int:
-        return address_of(self.lanes[part])
+    def absorb(self, rows: Rows, parents: NDArray[np.uint32]) -> int:
+        """Inserts contiguous rows."""
+        self.put(CURSOR=0)
+        arguments = address_of(rows), address_of(parents), len(rows)
+        while (status := self.call(KERNELS.absorb, *arguments)) == k.ARENA_FULL:
+            if not self.grow(self.batch):
+                break
+        return status
 
     # -- what it holds
 
-    @property
-    def counters(self) -> Cells:
-        """The numbers of transitions: all, those that the bound cut, and those of each action."""
-        return np.array([self.transitions, self.event[CUT], *self.stats], np.int64)
-
     def rows(self) -> Rows:
+        """A view of all rows."""
+        assert not self.compressed
         return self.arena.view(np.uint64, self.count * self.words).reshape(-1, self.words)
 
     def parent_ids(self) -> NDArray[np.uint32]:
@@ -378,17 +406,3 @@ class Partition:
         ends = [int(end) for end in self.ends[: self.ended]]
         self.put(ENDED=0)
         return ends
-
-    def put_event(self, index: int, state: int) -> None:
-        self.event_states[index] = state + 1
-        self.put(HAS_EVENT=1)
-
-    def take_events(self) -> dict[int, int]:
-        """The new events: for each index in EVENT_STATES, the local number of the state."""
-        if not self.has_event:
-            return {}
-        indices = np.flatnonzero(self.event_states)
-        events = {int(index): int(self.event_states[index]) - 1 for index in indices}
-        self.event_states[indices] = 0
-        self.put(HAS_EVENT=0)
-        return events

@@ -6,7 +6,7 @@ Both count transitions, collect findings, report progress and switch to faster c
 from __future__ import annotations
 
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 
 import numpy as np
 
@@ -15,7 +15,7 @@ from spectrace.base.fast_dataclass import dataclass
 from spectrace.base.limits import Limits, Progress
 from spectrace.engines.native.searching.checkpoint import SavedLevels
 from spectrace.engines.native.searching.findings import Findings, SearchCounters, SearchEvent
-from spectrace.engines.native.searching.partition import Cells, Kernel
+from spectrace.engines.native.searching.partition import Cells, Kernel, Worker
 from spectrace.engines.native.searching.states import StateStore
 
 PROGRESS_SECONDS = 0.2
@@ -81,6 +81,10 @@ class Search(StateStore):
         self._cpu = time.process_time()  # when the search began
         self._at_upgrade = 0, 0.0  # the states and the seconds when the kernel was last replaced
 
+    @property
+    def _workers(self) -> Sequence[Worker]:
+        return self._parts
+
     def _continue_counting(self, earlier: SearchCounters | SavedLevels) -> None:
         self._base_counters = np.array([earlier.transitions, earlier.cut, *earlier.stats], np.int64)
         self._outside = earlier.outside
@@ -110,7 +114,7 @@ class Search(StateStore):
             cpu_seconds=time.process_time() - self._cpu,
             peak_memory_bytes=self._peak,
             bytes_per_state=stored_bytes / max(1, self._distinct),
-            threads=len(self._parts),
+            threads=len(self._workers),
         )
 
     def _report_progress(self) -> None:
@@ -141,8 +145,8 @@ class Search(StateStore):
             return
         self.halt_with(kernel.halts)
         self.kernel = kernel
-        for part in self._parts:
-            part.use(kernel)
+        for worker in self._workers:
+            worker.use(kernel)
         self._at_upgrade = self._distinct, self._measure_spent()
 
     def _measure_spent(self) -> float:

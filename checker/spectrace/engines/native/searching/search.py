@@ -4,49 +4,44 @@ Invariant: the `SearchOutcome` is the same for any number of threads, unless a l
 early. Events are handled at the end of a level, and of equal events the one with the least row is
 reported.
 
-Each thread owns a partition of the states, by their hash. A level is explored in rounds without
-locks: each thread expands states of its partition, inserts the successors that belong there and
-puts the others into lanes; then each empties its incoming lanes. A search starts with one
-partition, which is split when a level is wide enough for threads to pay.
+The search proceeds in *slices* of one thread, or in rounds of several (parallel.py) if a level has
+enough work. Both number the states in the same order.
 
-Up to that level a path follows the stored parents. From there on the stored parent depends on the
-threads, so a path takes the predecessor with the least row.
+In the first, narrow levels a path follows the stored parents. From there on it takes the
+predecessor with the least row, as the searches that store no parents do.
 """
 
 from __future__ import annotations
 
+import math
 import time
 from bisect import bisect_right
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Iterator
 from contextlib import nullcontext
 from functools import partial
 from itertools import pairwise
-from operator import itemgetter
-from typing import TYPE_CHECKING
 
 import numpy as np
 
 from spectrace.base.limits import Limits, Progress
 from spectrace.engines.native.kernels import fields as k
 from spectrace.engines.native.kernels.event_fields import CUT, ERROR_SITE
-from spectrace.engines.native.searching.calls import start_pool
-from spectrace.engines.native.searching.checkpoint import Checkpoint, Ids
+from spectrace.engines.native.searching.checkpoint import Checkpoint, Ids, SavedLevels
 from spectrace.engines.native.searching.findings import SearchEvent
 from spectrace.engines.native.searching.finished import CarriedLevels, CarryFailed
 from spectrace.engines.native.searching.memory import address_of, available_memory
 from spectrace.engines.native.searching.memory_levels import LIMITS, MemoryLevels
+from spectrace.engines.native.searching.parallel import Rounds, count_workers
 from spectrace.engines.native.searching.partition import (
     KERNELS,
     NO_LIMIT,
     TABLE_KERNELS,
     Kernel,
-    Partition,
     Rows,
+    Worker,
 )
 from spectrace.engines.native.searching.running import REPORTED_LEVELS, SearchOutcome, Upgrade
-
-if TYPE_CHECKING:
-    from concurrent.futures import ThreadPoolExecutor
+from spectrace.engines.native.searching.states import T
 
 __all__ = ["Kernel", "Limits", "MemorySearch", "Progress", "SearchEvent", "SearchOutcome"]
 
@@ -54,13 +49,18 @@ PARALLEL_LEVEL = 1 << 14  # least states of a level for which several threads ar
 SERIAL_LEVELS = 16  # a search that is limited to so many such levels keeps to one thread
 MEMORY_SHARE = 0.85  # fraction of the available memory that is used if no limit is given
 SLICE_SECONDS = 0.04  # about how long a kernel runs before it returns
+FIRST_SLICE = 1 << 14  # transitions
 MAX_RETRACED = 1 << 20  # most states that are searched again to find a path through carried levels
-ROUND_TRANSITIONS = 1 << 19  # transitions per thread and round
+THREAD_SECONDS = 0.002  # the least work for which another thread is woken
+NARROW_SECONDS = 1.0  # of a search, after which costly narrow levels get threads, too
+SCANNED_ROWS = 1 << 17  # the least rows that a thread gets when all are read
+COMPRESS_FROM_BYTES = 1 << 23  # of expanded rows
+COMPRESSED_BYTES = 1 << 19  # that a thread compresses at once, at least
+# Rough costs of compression. While memory is ample, they must stay below a share of the time.
+SECONDS_PER_WORD = 1e-8
+SECONDS_PER_READ = 2e-7
+COMPRESSION_SHARE = 0.2
 PENDING_FACTOR = 6  # a guess of the states still to come, for each that waits to be expanded
-
-
-def _enlarge_buffers(part: Partition) -> int:
-    return k.BUDGET_SPENT if part.enlarge() else k.ARENA_FULL
 
 
 def memory_budget(limits: Limits) -> int:
@@ -118,6 +118,9 @@ class MemorySearch(MemoryLevels):
     carried: the levels of an earlier search to continue from, if they fit into memory.
     """
 
+    may_compress = False
+    """Will no kernel read the arena after the search? Set it before `run`."""
+
     def __init__(
         self,
         kernel: Kernel,
@@ -139,13 +142,29 @@ class MemorySearch(MemoryLevels):
         self.carried_states = 0  # states taken over from an earlier search
         super().__init__(kernel, memory, limits, progress, upgrade)
         self.memory = memory
-        self.threads = threads
+        self.threads = self.partition.pool.threads = count_workers(self.partition, threads)
+        self._rounds = Rounds(self.partition)
         KERNELS.load()  # now, not within the time limit
         TABLE_KERNELS.load()
         self._checkpoint = checkpoint
-        self._partition_ends = []
-        self._slice = 1 << 14  # transitions of a slice, adapted to SLICE_SECONDS
-        self._pool: ThreadPoolExecutor | None = None
+        self._slice = FIRST_SLICE  # adapted to SLICE_SECONDS
+        # for each state that the last slice or round has expanded
+        self._seconds_per_state = 0.0
+        self._new_per_state = 1.0
+
+    @property
+    def _workers(self) -> list[Worker]:
+        return self._rounds.workers
+
+    @property
+    def used_bytes(self) -> int:
+        return self.partition.used_bytes + self._rounds.used_bytes if self._parts else 0
+
+    def close(self) -> None:
+        if self._parts:
+            self.partition.pool.close()
+            del self._rounds
+        super().close()
 
     # -- running
 
@@ -167,14 +186,11 @@ class MemorySearch(MemoryLevels):
                 if not self._checkpoint:
                     raise
                 stopped = "disk"
-            finally:
-                if self._pool:
-                    self._pool.shutdown()
         if stopped not in ("done", "event"):  # events of an unfinished level are valid, too
             if stopped != "disk":
                 self._save_all()
             self._collect_events(self._depth if self._ends else -1)
-        stored = sum(part.used_bytes - part.buffer_bytes for part in self._parts)
+        stored = self.partition.used_bytes - self.partition.buffer_bytes
         outcome = self._make_outcome(stopped, stored)
         self._durations = outcome.seconds, outcome.cpu_seconds
         return outcome
@@ -190,44 +206,36 @@ class MemorySearch(MemoryLevels):
             carried = self._carried
             self._carried = None
             return self._carry(carried)
-        part = self._parts[0]
+        part = self.partition
         rows, event = self._generate_initial()
         if rows is None:
             return self._halt_reason() or "memory"
-        part.put(WANT=self._findings.want, LAST=self._last_level, QUOTA=self._quota(part))
+        part.put(WANT=self._findings.want, LAST=self._last_level, QUOTA=self._quota)
         self._outside = int(event[CUT])
         if event[ERROR_SITE]:
             self._findings.events.append(SearchEvent("fault", int(event[ERROR_SITE]) - 1, -1, 0))
         parents = np.full(len(rows), k.NO_PARENT, np.uint32)
-        return self._fill([(rows, parents)]) or self._end_level(-1)
+        return self._explain(part.absorb(rows, parents)) or self._end_level(-1)
+
+    def _explain(self, status: int) -> str | None:
+        """What has stopped an insertion with this status, if anything has."""
+        return None if status == k.RUNNING else LIMITS.get(status) or self._halt_reason() or "time"
 
     def _carry(self, carried: CarriedLevels) -> str | None:
-        """Loads the states of a search with smaller capacities.
-
-        They go directly into several partitions if the search would split anyway.
-        """
+        """Loads the states of a search with smaller capacities."""
         saved = carried.saved
-        old = self._parts[0]
         self._began -= carried.levels.durations[0]  # the time of the earlier search counts
         self._cpu -= carried.levels.durations[1]
         self._upgrade_if_due()
-        widest = max(end - start for start, end in pairwise([0, *saved.ends]))
-        is_parallel = self.threads > 1 and widest >= PARALLEL_LEVEL
-        parts = self._make_partitions() if is_parallel else self._parts
-        pieces = carried.pieces(parts)
+        pieces = carried.pieces(self.partition.pool, self._take_loaders(saved))
         if self._checkpoint:
             pieces = self._checkpoint.take(pieces, saved.witnesses)
-        new_ids = np.zeros(saved.ends[-1] if is_parallel else 0, np.uint32)
-        stopped = self._distribute(pieces, parts, new_ids) if is_parallel else self._fill(pieces)
-        stopped = stopped or self._halt_reason()
+        stopped = self._load(pieces, saved) or self._halt_reason()
         if stopped == "memory":
             raise CarryFailed
         if stopped:
             return stopped
         stopped = self._resume(saved)
-        if is_parallel:
-            old.recent[:] = next(part.rows()[0] for part in parts if part.count)
-            self._adopt(old, parts, new_ids)
         self.carried_states = saved.ends[-1]
         self._update_peak(carried.levels.used_bytes)
         carried.levels.close()
@@ -235,32 +243,66 @@ class MemorySearch(MemoryLevels):
             self._checkpoint.commit(self._ends, self.counters())
         return stopped
 
+    def _take_loaders(self, saved: SavedLevels) -> list[Worker]:
+        is_large = saved.ends[-1] > SERIAL_LEVELS * PARALLEL_LEVEL
+        return self._rounds.take_workers(self.kernel, self.threads if is_large else 1)
+
+    def _load(self, pieces: Iterable[tuple[Rows, Ids]], saved: SavedLevels) -> str | None:
+        part = self.partition
+        workers = self._take_loaders(saved)
+        insert = partial(self._rounds.append, workers) if len(workers) > 1 else part.absorb
+        expanded = [0, *saved.ends][-2]
+        for rows, parents in pieces:
+            if stopped := self._explain(insert(rows, parents)) or self._halt_reason():
+                return stopped
+            self._compress(min(part.count, expanded))
+        return None
+
     def _explore_levels(self) -> str:
+        part = self.partition
+        part.put(QUOTA=self._quota)
+        for worker in self._workers:  # a row of zeros in a cache might be a new state
+            worker.recent[:] = self.row(0)
         while True:
-            if self._should_split():
-                self._split()
-            status = self._run_round() if len(self._parts) == 1 else self._run_parallel_round()
+            status = self._advance()
             stopped = self._end_level(self._depth) if status == k.LEVEL_DONE else None
             stopped = LIMITS.get(status) or stopped or self._halt_reason()
             if stopped:
                 return stopped
+            self._compress(part.source)
             self._upgrade_if_due()
             self._report_progress()
 
-    def _should_split(self) -> bool:
-        """Would threads pay from now on?
-
-        Under a small max_states they would only take turns, and the stored states would depend on
-        their number. The capacities of the next search are taken from those states.
-        """
-        if self.threads == 1 or len(self._parts) > 1 or self._frontier < PARALLEL_LEVEL:
-            return False
+    @property
+    def _quota(self) -> int:
         max_states = self.limits.max_states
-        return max_states is None or max_states > SERIAL_LEVELS * PARALLEL_LEVEL
+        return NO_LIMIT if max_states is None else max(self._distinct, max_states)
+
+    def _compress(self, end: int) -> None:
+        """Compresses the rows before `end`, which are expanded, if that is worth its time."""
+        part = self.partition
+        width = 8 * part.words
+        if self._checkpoint:
+            end = min(end, self._checkpoint.copied)
+        if (
+            not (self.may_compress and part.arena.is_compressible)
+            or end * width < COMPRESS_FROM_BYTES
+            or (end - part.compressed) * width < COMPRESSED_BYTES * len(self._workers)
+            # the kernels compare the sources of equal events
+            or any(w.has_event and w.event_states[k.STEPS :].any() for w in self._workers)
+        ):
+            return
+        cost = part.compressed * part.words * SECONDS_PER_WORD
+        cost += part.compressed_reads * SECONDS_PER_READ
+        is_cheap = cost <= COMPRESSION_SHARE * (time.process_time() - self._cpu)
+        if is_cheap or 2 * self.used_bytes > self.memory:
+            self._update_peak()
+            # not all at once, since the old and the new form take memory together
+            part.compress(min(end, part.compressed + self.memory // (16 * width)))
 
     def guess_growth(self) -> float:
         """The states that a search without limits would still expand, for each expanded one."""
-        expanded = sum(part.source for part in self._parts)
+        expanded = self.partition.source
         if not expanded:  # before the levels of an earlier search are carried over
             return 1.0
         return PENDING_FACTOR * (self._distinct - expanded) / expanded
@@ -283,7 +325,7 @@ class MemorySearch(MemoryLevels):
 
         Returns what stopped the search, or None.
         """
-        # After a halt, the last states may be unchecked or still in a lane.
+        # After a halt, the last states may be unchecked.
         if self._halt.cell[0]:
             return self._halt_reason() or "time"
         self._collect_events(level)
@@ -295,228 +337,126 @@ class MemorySearch(MemoryLevels):
             return "event"
         if self._exhausted:
             return "done"
-        for part in self._parts:
-            part.put(END=part.count, DEPTH=level + 1)
-            part.level_counters[:] = part.counters
-        if len(self._parts) > 1:
-            self._partition_ends.append([part.count for part in self._parts])
+        part = self.partition
+        part.put(END=part.count, DEPTH=level + 1)
+        part.level_counters[:] = part.counters
         last = level + 1 == self.limits.max_depth
         self._save()
         return "depth" if last else None
 
     def _collect_events(self, level: int) -> None:
         """Turns the events that the kernels recorded in `level` into events and witnesses."""
-        by_index: dict[int, list[tuple[tuple[int, ...], int]]] = {}
-        for part in self._parts:
-            for index, state in part.take_events().items():
-                row = tuple(int(word) for word in part.rows()[state])
-                by_index.setdefault(index, []).append((row, state * len(self._parts) + part.me))
-        for index, candidates in sorted(by_index.items()):
-            self._findings.add(index, min(candidates)[1], level)
-        for part in self._parts:
-            part.put(WANT=self._findings.want)
+        by_index: dict[int, list[int]] = {}
+        for worker in self._workers:
+            for index, state in worker.take_events().items():
+                by_index.setdefault(index, []).append(state)
+        for index, states in sorted(by_index.items()):
+            self._findings.add(index, self._choose_state(states), level)
+        self.partition.put(WANT=self._findings.want)
 
-    # -- rounds: each returns LEVEL_DONE (the level is finished), BUDGET_SPENT (it is not), or the
-    # code of a limit
+    def _choose_state(self, states: list[int]) -> int:
+        """The one to report, of the states in which the threads have found the same event."""
+        return min(states, key=lambda state: self.row(state).tolist())
 
-    def _run_round(self) -> int:
-        """With one partition, a kernel may finish several levels."""
-        part = self._parts[0]
-        part.put(QUOTA=self._quota(part))
-        if self._checkpoint:  # the kernel continues into the next level unless this one is LAST
-            part.put(LAST=part.depth if self._checkpoint.due() else self._last_level)
-        status = self._explore(part)
+    # -- slices and rounds: each returns LEVEL_DONE (the level is finished), BUDGET_SPENT (it is
+    # not), or the code of a limit
+
+    def _advance(self) -> int:
+        part = self.partition
+        source = part.source
+        count = part.count
+        began = time.process_time()
+        status = self._run_round() if self._may_use_threads else None
+        if status is None:
+            status = self._run_slice()
+        if expanded := part.source - source:
+            self._seconds_per_state = (time.process_time() - began) / expanded
+            self._new_per_state = max(1.0, (part.count - count) / expanded)
+        return status
+
+    @property
+    def _may_use_threads(self) -> bool:
+        """Not under a small max_states: a round might find an overflow beyond it, and so change the
+        capacities of the next search.
+        """
+        return self.threads > 1 and self._quota > SERIAL_LEVELS * PARALLEL_LEVEL
+
+    def _run_round(self) -> int | None:
+        """None if one thread is better."""
+        spent = time.process_time() - self._cpu
+        frontier = self._frontier
+        if frontier < PARALLEL_LEVEL and len(self._workers) == 1 and spent < NARROW_SECONDS:
+            return None
+        # Early rounds are short, so that optimised code is soon used.
+        seconds = min(self.threads * SLICE_SECONDS, 2 * SLICE_SECONDS + spent / 8)
+        by_time = seconds / self._seconds_per_state if self._seconds_per_state else PARALLEL_LEVEL
+        by_memory = self._rounds.plan_rows(self.threads) / self._new_per_state
+        rounds = math.ceil(frontier / max(1, min(by_memory, max(by_time, 4 * self.threads))))
+        sources = math.ceil(frontier / max(1, rounds))
+        work = max(2 * sources / PARALLEL_LEVEL, sources * self._seconds_per_state / THREAD_SECONDS)
+        threads = min(self.threads, sources, int(work))
+        if threads < 2:
+            return None
+        workers = self._rounds.take_workers(self.kernel, threads)
+        return self._rounds.run(workers, sources, int(sources * self._new_per_state))
+
+    def _run_slice(self) -> int:
+        """The kernel continues into the next levels, unless this one is LAST."""
+        part = self.partition
+        has_event = any(worker.has_event for worker in self._workers)
+        must_return = has_event or (self._checkpoint and self._checkpoint.due())
+        part.put(LAST=part.depth if must_return else self._last_level)
+        part.put(WIDE_LEVEL=PARALLEL_LEVEL if self._may_use_threads else NO_LIMIT)
+        began = time.perf_counter()
+        status = part.explore(self._slice)
         self._ends += part.take_ends()
-        return _enlarge_buffers(part) if status == k.BUFFER_FULL else status
+        if status == k.BUFFER_FULL:
+            return k.BUDGET_SPENT if part.enlarge() else k.ARENA_FULL
+        if status == k.BUDGET_SPENT:
+            self._adapt_slice(time.perf_counter() - began)
+        return status
 
-    def _run_parallel_round(self) -> int:
-        """With several partitions: expand states, then empty the lanes."""
-        statuses = self._run_phase(self._explore)
-        statuses += self._run_phase(self._absorb)
-        statuses += [
-            _enlarge_buffers(part)
-            for part, status in zip(self._parts, statuses)
-            if status == k.BUFFER_FULL
-        ]
-        for code in LIMITS:
-            if code in statuses:
-                return code
-        return k.LEVEL_DONE if self._frontier == 0 else k.BUDGET_SPENT
-
-    def _absorb(self, part: Partition) -> int:
-        """Inserts the states in the lanes from other partitions."""
-        return max(
-            part.absorb(other.lane_to(part.me)) for other in self._parts if other is not part
-        )
-
-    def _explore(self, part: Partition) -> int:
-        """Expands up to ROUND_TRANSITIONS transitions, in slices.
-
-        With one thread each slice is a round. With several threads the length of a round must not
-        depend on time, because that would make the order of the states vary from run to run.
-        """
-        left = ROUND_TRANSITIONS
-        while left > 0:
-            begun = time.perf_counter()
-            budget = min(left, self._slice)
-            status = part.explore(budget)
-            self._adapt_slice(budget, time.perf_counter() - begun)
-            left -= budget - part.budget
-            if status != k.BUDGET_SPENT or self.threads == 1 or self._halt_reason():
-                return status
-        return k.BUDGET_SPENT
-
-    def _adapt_slice(self, budget: int, seconds: float) -> None:
+    def _adapt_slice(self, seconds: float) -> None:
         if seconds > 2 * SLICE_SECONDS:
-            self._slice = max(1 << 8, budget // 2)
-        elif seconds < SLICE_SECONDS / 2 and budget == self._slice:
-            self._slice = min(1 << 24, budget * 2)
+            self._slice = max(1 << 8, self._slice // 2)
+        elif seconds < SLICE_SECONDS / 2:
+            self._slice = min(1 << 19, self._slice * 2)
 
-    def _run_phase(self, phase: Callable[[Partition], int]) -> list[int]:
-        """Runs a phase for every partition: in threads, except near max_states or a level's end."""
-        near_limit = self._near_state_limit()
-        if near_limit or self._frontier < PARALLEL_LEVEL // 4:
-            return [phase(self._with_quota(part, near_limit)) for part in self._parts]
-        self._pool = self._pool or start_pool(len(self._parts) - 1)
-        others = [
-            self._pool.submit(phase, self._with_quota(part, False)) for part in self._parts[1:]
-        ]
-        return [
-            phase(self._with_quota(self._parts[0], False)),
-            *(other.result() for other in others),
-        ]
+    # -- reading the states
 
-    def _near_state_limit(self) -> bool:
-        """Might this round reach max_states?"""
-        if self.limits.max_states is None:
-            return False
-        max_new = sum(ROUND_TRANSITIONS + k.BATCH_WORK + part.cap for part in self._parts)
-        return self._distinct + max_new > self.limits.max_states
+    def _scan(self, function: Callable[[Iterable[Rows]], T]) -> list[T]:
+        part = self.partition
+        shares = part.pool.split(range(part.count), SCANNED_ROWS)
+        return part.pool.map(function, map(part.arena.read_pieces, shares))
 
-    def _with_quota(self, part: Partition, near_limit: bool) -> Partition:
-        part.put(QUOTA=self._quota(part) if near_limit else NO_LIMIT)
-        return part
+    def thin_out(self, stride: int) -> Iterator[Rows]:
+        return self.partition.arena.read_pieces(range(0, self._distinct, stride))
 
-    def _quota(self, part: Partition) -> int:
-        """How many rows a partition may hold if no other grows."""
-        if self.limits.max_states is None:
-            return NO_LIMIT
-        return part.count + max(0, self.limits.max_states - self._distinct)
+    def parent(self, state_id: int) -> int | None:
+        parent = int(self.partition.parent_ids()[state_id])
+        return None if parent == k.NO_PARENT else parent
 
-    def _split(self) -> None:
-        """Splits the only partition into one for each thread. The ids of states change."""
-        (old,) = self._parts
-        if old.used_bytes > self.memory // 4:  # not enough memory for both
-            self.threads = 1
-            return
-        if self._checkpoint:
-            self._checkpoint.add(self._parts, self._ends, self._findings.witnesses)
-        parts = self._make_partitions()
-        new_ids = np.zeros(old.count, np.uint32)
-        if self._distribute([(old.rows(), old.parent_ids())], parts, new_ids):
-            self.threads = 1
-            old.make_buffers(old.cap)
-            return
-        self._adopt(old, parts, new_ids)
+    def depth_of(self, state_id: int) -> int:
+        return bisect_right(self._ends, state_id)
 
-    def _make_partitions(self) -> list[Partition]:
-        n = self.threads
-        arenas = np.zeros(self.threads, np.int64)
-        return [
-            Partition(self.kernel, me, n, self.memory // n, arenas, self._halt.cell)
-            for me in range(n)
-        ]
-
-    def _distribute(
-        self, pieces: Iterable[tuple[Rows, Ids]], parts: list[Partition], new_ids: Ids
-    ) -> str | None:
-        """Distributes states to new partitions. Returns what stopped that, or None.
-
-        pieces: rows and their parents, which are positions in the concatenated pieces.
-        new_ids: receives the id of each state.
-        """
-        old = self._parts[0]
-        counts = np.zeros(len(parts), np.int64)
-        first = 0
-        old.make_lanes(len(parts))
-
-        def absorb(part: Partition) -> int:
-            return part.absorb(old.lane_to(part.me))
-
-        with start_pool(len(parts)) as pool:
-            for rows, parents in pieces:
-                # the fields of a partition whose arena is this piece
-                p = old.p.copy()
-                last = first + len(rows)
-                p[k.ARENA] = address_of(rows) - first * rows.strides[0]
-                p[k.PARENTS] = address_of(parents) - 4 * first
-                run_all = pool.map if len(rows) >= PARALLEL_LEVEL else map
-                while first < last:
-                    first = KERNELS.distribute(p, first, last, counts, address_of(new_ids))
-                    for status in list(run_all(absorb, parts)):
-                        if status != k.RUNNING:
-                            return LIMITS.get(status) or self._halt_reason() or "memory"
-        return None
-
-    def _adopt(self, old: Partition, parts: list[Partition], new_ids: Ids) -> None:
-        """Switches to these partitions, which have all states.
-
-        new_ids: the ids of the states in them.
-        """
-        owners = new_ids % len(parts)
-        ends = pairwise([0, *self._ends])
-        self._partition_ends = np.cumsum(
-            [np.bincount(owners[a:b], minlength=len(parts)) for a, b in ends], axis=0
-        ).tolist()
-        for part in parts:
-            part.make_buffers(old.cap)
-            source = int(np.count_nonzero(owners[: old.source] == part.me))
-            part.put(
-                WANT=old.want,
-                DEPTH=old.depth,
-                LAST=old.last,
-                SOURCE=source,
-                END=self._partition_ends[-1][part.me],
-            )
-            part.recent[:] = old.recent
-        for index, state in old.take_events().items():
-            new_id = int(new_ids[state])
-            parts[new_id % len(parts)].put_event(index, new_id // len(parts))
-        witnesses = self._findings.witnesses
-        self._findings.witnesses = {
-            bit: (int(new_ids[state]), depth) for bit, (state, depth) in witnesses.items()
-        }
-        # `_base_counters` will include `old.counters`, which must not count twice.
-        parts[0].level_counters[:] = old.level_counters - old.counters
-        self._base_counters = self._sum_counters()
-        if self._checkpoint:
-            self._checkpoint.renumber(
-                new_ids, self._ends[-2] if len(self._ends) > 1 else 0, self._ends[-1], len(parts)
-            )
-        self._parts = parts
-        self._update_peak(old.used_bytes + new_ids.nbytes)
-
-    # -- paths
+    def follow_parents(self, state_id: int) -> Rows:
+        """The path on which a state was first reached."""
+        ids = [state_id]
+        while (parent := self.parent(ids[-1])) is not None:
+            ids.append(parent)
+        return np.array([self.row(state) for state in reversed(ids)])
 
     def path(self, state_id: int) -> Rows:
-        n = len(self._parts)
-        ends = self._ends_by_partition
-        rows = [part.rows() for part in self._parts]
-        parents = [part.parent_ids() for part in self._parts]
-        depth = bisect_right(ends, state_id // n, key=itemgetter(state_id % n))
-        narrow = narrow_levels(self.finished_levels)
-        path = [rows[state_id % n][state_id // n]]
-        with self.halting() if depth > narrow else nullcontext():
-            for level in reversed(range(depth)):
-                state_id = int(parents[state_id % n][state_id // n])
-                if level >= narrow:
-                    state_id = self._least_predecessor(
-                        path[-1], state_id, ends[level - 1] if level else [0] * n, ends[level]
-                    )
-                path.append(rows[state_id % n][state_id // n])
+        depth = self.depth_of(state_id)
+        first = min(depth, narrow_levels(self.finished_levels))
+        path = []
+        with self.halting() if depth > first else nullcontext():
+            for level in reversed(range(first, depth)):
+                path.append(self.row(state_id))
+                state_id = self._find_least_predecessor(state_id, level)
+        path.extend(self.follow_parents(state_id)[::-1])
         self._halt.clear()  # a replay needs `canonical` to run, also after a limit
-        first = min(depth, narrow)
-        if self.carried_states and sum(ends[min(first, len(ends) - 1)]) <= MAX_RETRACED:
+        if self.carried_states and self._ends[min(first, len(self._ends) - 1)] <= MAX_RETRACED:
             # These parents come from the earlier search, which had another layout and so another
             # order of states.
             free_bytes = self.memory - self.used_bytes
@@ -525,20 +465,26 @@ class MemorySearch(MemoryLevels):
                 path[depth - first :] = prefix[::-1]
         return np.array(path[::-1], np.uint64).reshape(-1, self.kernel.words)
 
-    def _least_predecessor(self, row: Rows, parent: int, starts: list[int], ends: list[int]) -> int:
-        """The id of the least predecessor of a row in a level; of any predecessor if halted.
+    def _find_least_predecessor(self, state_id: int, level: int) -> int:
+        """The id of the least predecessor of a state in a level; of any predecessor if halted."""
+        part = self.partition
+        target = self.row(state_id)
+        parent = int(part.parent_ids()[state_id])
 
-        parent: the id of one predecessor.
-        starts, ends: where the level begins and ends in each partition.
-        """
-        for part, start, end in zip(self._parts, starts, ends, strict=True):
-            least = self.row(parent)
-            scan = partial(
-                KERNELS.least_predecessor, part.p, start, end, address_of(row), address_of(least)
-            )
-            position = scan()
-            while position == -2 and part.enlarge():  # the successor buffer was too small
-                position = scan()
-            if position >= 0:
-                parent = position * len(self._parts) + part.me
-        return parent
+        def scan(worker: Worker, share: range) -> int:
+            best = parent
+            first = share.start
+            for rows in part.arena.read_pieces(share):
+                least = self.row(best)
+                arguments = address_of(rows), len(rows), address_of(target), address_of(least)
+                while (position := KERNELS.least_predecessor(worker.p, *arguments)) == -2:
+                    if not worker.enlarge_within(self.memory // 2):
+                        break
+                if position >= 0:
+                    best = first + position
+                first += len(rows)
+            return best
+
+        shares = part.pool.split(range(*[0, *self._ends][level : level + 2]), PARALLEL_LEVEL)
+        workers = self._rounds.take_workers(self.kernel, len(shares))
+        return self._choose_state(part.pool.map(scan, workers, shares))

@@ -1,13 +1,13 @@
-"""Queries of the stored states of a search, which has one partition or one for each thread.
-
-A state's id is below 2**32: local number * number of partitions + number of its partition.
-"""
+"""Queries of the stored states of a search. In memory, a state's id is its position."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from contextlib import AbstractContextManager, contextmanager
+from functools import partial, reduce
 from itertools import pairwise
+from operator import or_
+from typing import TypeVar
 
 import numpy as np
 from numpy.typing import NDArray
@@ -20,13 +20,15 @@ from spectrace.engines.native.searching.memory import address_of
 from spectrace.engines.native.searching.partition import (
     FORGET_KERNELS,
     KERNELS,
-    TABLE_KERNELS,
     Cells,
     Kernel,
     Partition,
     Rows,
 )
 from spectrace.engines.native.searching.sampling import sample_rows
+
+T = TypeVar("T")
+SWEPT_ROWS = 1 << 14  # after so many, a thread looks at what the others have found
 
 
 def _list_addresses(rows: Rows) -> range:
@@ -43,12 +45,12 @@ class StateStore:
         self._halt = HaltFlag()
         self._halt.others.update(kernel.halts)
         self._end: float | None = None  # the time limit, as a time of perf_counter
-        self._parts = [Partition(kernel, 0, 1, memory, halt=self._halt.cell)]
+        self._parts = [Partition(kernel, memory, self._halt.cell)]
         self._ends: list[int] = []  # number of states up to the end of each finished level
 
     @property
     def _distinct(self) -> int:
-        return sum(part.count for part in self._parts)
+        return self.partition.count
 
     @property
     def level_sizes(self) -> list[int]:
@@ -67,32 +69,28 @@ class StateStore:
 
     def row(self, state_id: int) -> Rows:
         """The row of a state."""
-        local, owner = divmod(state_id, len(self._parts))
-        return np.array(self._parts[owner].rows()[local])
+        return np.array(self.partition.arena.read(range(state_id, state_id + 1))[0])
 
     def find(self, row: Rows) -> int | None:
         """The id of a state, or of its orbit's representative; None if it is not stored."""
         wanted = np.ascontiguousarray(self._canonical(np.array(row, np.uint64).reshape(1, -1)))
-        for part in self._parts:
-            state = TABLE_KERNELS.lookup(part.p, address_of(wanted))
-            if state >= 0:
-                return state * len(self._parts) + part.me
-        return None
+        state = KERNELS.lookup(self.partition.p, address_of(wanted))
+        return state if state >= 0 else None
 
     def contains(self, rows: Rows) -> NDArray[np.bool_]:
         """For each of these canonical rows, whether it is stored."""
         rows = np.ascontiguousarray(rows)
-        return np.array(
-            [
-                any(TABLE_KERNELS.lookup(part.p, at) >= 0 for part in self._parts)
-                for at in _list_addresses(rows)
-            ],
-            np.bool_,
-        )
+        p = self.partition.p
+        return np.array([KERNELS.lookup(p, at) >= 0 for at in _list_addresses(rows)], np.bool_)
 
     def sample(self, count: int) -> Rows:
         """Up to `count` stored states, the same for any number of threads and from disk."""
-        return sample_rows(self.states(), self.kernel.words, count)
+        sample = partial(sample_rows, words=self.kernel.words, count=count)
+        return sample(self._scan(sample))
+
+    def _scan(self, function: Callable[[Iterable[Rows]], T]) -> list[T]:
+        """Divides the states among the threads, and calls a function with the blocks of each."""
+        return [function(self.states())]
 
     def thin_out(self, stride: int) -> Iterator[Rows]:
         """One in every `stride` stored states, in blocks."""
@@ -102,23 +100,30 @@ class StateStore:
             offset = (offset - len(block)) % stride
 
     def states(self) -> Iterator[Rows]:
-        """All stored states, as one view (n, words) per partition, each in breadth-first order."""
+        """All stored states in breadth-first order: one view, unless some are compressed."""
         for part in self._parts:
-            yield part.rows()
+            yield from part.arena.read_pieces(range(part.count))
 
     def sweep(self, check_address: int, want: int) -> int:
         """The mask of the `want` predicates that `check` finds true in some stored state.
 
         Raises TimeLimitExceeded.
         """
-        hit = 0
+        hits = [0]
+
+        def sweep_blocks(blocks: Iterable[Rows]) -> None:
+            for block in blocks:
+                for first in range(0, len(block), SWEPT_ROWS):
+                    if not (missing := want & ~reduce(or_, hits)):
+                        return
+                    rows = block[first : first + SWEPT_ROWS]
+                    if hit := self.sweep_rows(check_address, missing, rows):
+                        hits.append(hit)
+                    self.check_halt(True)
+
         with self.halting():
-            for rows in self.states():
-                hit |= self.sweep_rows(check_address, want & ~hit, rows)
-                self.check_halt(True)
-                if hit & want == want:
-                    break
-        return hit
+            self._scan(sweep_blocks)
+        return reduce(or_, hits)
 
     def sweep_rows(self, check_address: int, want: int, rows: Rows) -> int:
         """As `sweep`, but for any contiguous rows. Call it in a block that can be halted."""
@@ -139,14 +144,16 @@ class StateStore:
         """
         stats = np.zeros_like(self._parts[0].stats)
         event = np.zeros(EVENT_WORDS, np.int64)
-        last = None
-        if depth is not None and depth < len(self._ends) and len(self._parts) == 1:
-            last = self._ends[depth]
+        part = self.partition
+        end = part.source
+        if depth is not None and depth < len(self._ends):
+            end = min(end, self._ends[depth])
+        p = part.p.copy()
         with self.halting():
-            for part in self._parts:
-                end = part.source if last is None else min(part.source, last)
+            for rows in part.arena.read_pieces(range(end)):
+                p[k.ARENA] = address_of(rows)
                 state = FORGET_KERNELS.first_stuck(
-                    part.p, 0, end, terminal_address, address_of(stats), address_of(event)
+                    p, 0, len(rows), terminal_address, address_of(stats), address_of(event)
                 )
                 self.check_halt(state != -2)
                 if state >= 0:
@@ -172,7 +179,8 @@ class StateStore:
 
     @property
     def partitions(self) -> list[Partition]:
-        """The partitions. With n of them, state i of partition k has the id i * n + k."""
+        """For kernels that read the arena."""
+        assert not self.partition.compressed
         return self._parts
 
     @property
@@ -182,7 +190,7 @@ class StateStore:
 
     @property
     def partition(self) -> Partition:
-        """The only partition, after a search with one thread."""
+        """The states of a search in memory."""
         (part,) = self._parts
         return part
 

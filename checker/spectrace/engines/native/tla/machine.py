@@ -15,7 +15,7 @@ import numpy as np
 from spectrace.base.deadline import MemoryLimitExceeded
 from spectrace.engines.native.kernels.heap import heap_fields as h
 from spectrace.engines.native.searching.memory import UNLIMITED, address_of, address_space_left
-from spectrace.engines.native.searching.partition import Kernel, Partition, Rows
+from spectrace.engines.native.searching.partition import Kernel, Rows, Worker
 from spectrace.engines.native.tla.analysis import Analysis, operator_of
 from spectrace.engines.native.tla.fallback import Fallback
 from spectrace.engines.native.tla.heap import (
@@ -142,7 +142,7 @@ class Machine:
         self._memo_bytes = min(MAX_MEMO_BYTES, memory // (MEMO_SHARE * threads))
         self._expected_initial = min(MANY_INITIAL_STATES, memory // (64 * self.words))
         self._idle: list[Context] = []
-        self._leases: weakref.WeakKeyDictionary[Partition, Context] = weakref.WeakKeyDictionary()
+        self._leases: weakref.WeakKeyDictionary[Worker, Context] = weakref.WeakKeyDictionary()
         self._returns: list[Callable[[], object]] = []  # each ends a lease, once
         self._callbacks = list(
             map(self._make_callback, (self._list_initial, self._list_successors))
@@ -332,8 +332,8 @@ class Machine:
         finally:
             self._idle.append(context)
 
-    def _attach(self, part: Partition) -> None:
-        """Gives a partition a context for as long as it lives."""
+    def _attach(self, part: Worker) -> None:
+        """Gives a worker a context for as long as it lives."""
         if part not in self._leases:
             context = self._leases[part] = self._take_context()
             context.words[h.REPORTED] = 0

@@ -117,7 +117,7 @@ class TlaExploration(SearchRunner):
             self.model, self.evaluator, self._memory, threads, self._tuning, bool(self.on_actions)
         )
         tally = ActionTally(machine)
-        if self.model.view or machine.has_effects:  # the order of the states matters
+        if machine.has_effects:  # the order of evaluation matters
             threads = 1
         if folder and machine.sets_registers:
             raise UsageError(
@@ -183,7 +183,9 @@ class TlaExploration(SearchRunner):
     def _make_search(self, *settings: Any) -> MemorySearch:
         kernel, limits, *others = settings
         limits = replace(limits, max_memory=self._memory, time_limit=seconds_until(self.end))
-        return TlaMemorySearch(self.machine, kernel, limits, *others)
+        search = TlaMemorySearch(self.machine, kernel, limits, *others)
+        search.may_compress = not (self.model.temporal_properties or self.on_actions)
+        return search
 
     def _prepare_spill(self, search: MemorySearch) -> bool:
         """The heap stays in memory, and gets the space to double."""
@@ -231,7 +233,7 @@ class TlaExploration(SearchRunner):
         is_predicate = event.kind == "predicate"
         if event.state_id < 0:
             return -1, 1
-        if not isinstance(search, TlaMemorySearch) or len(search.partitions) > 1:
+        if not isinstance(search, TlaMemorySearch):
             return event.depth - is_predicate, list(_KINDS).index(event.kind)
         source = search.parent(event.state_id) if is_predicate else event.state_id
         return (-1 if source is None else source), int(not is_predicate)
@@ -267,6 +269,6 @@ class TlaExploration(SearchRunner):
 
     @with_deep_stack
     def build_graph(self, state_atoms: Sequence[Term], action_atoms: Sequence[Term]) -> TlaGraph:
-        """The graph of a search in memory. If that was stopped, it must have had one thread."""
+        """The graph of a search in memory."""
         assert isinstance(self.search, TlaMemorySearch)
         return TlaGraph(self.machine, self.search, state_atoms, action_atoms, self._searched)

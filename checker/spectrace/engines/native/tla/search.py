@@ -2,14 +2,10 @@
 
 from __future__ import annotations
 
-from bisect import bisect_right
-from collections import Counter
-from operator import itemgetter
 from typing import Any
 
 import numpy as np
 
-from spectrace.engines.native.kernels import fields as k
 from spectrace.engines.native.kernels.heap import heap_fields as h
 from spectrace.engines.native.searching.partition import Rows
 from spectrace.engines.native.searching.search import MemorySearch
@@ -33,26 +29,18 @@ class TlaMemorySearch(MemorySearch):
             return super()._halt_reason() or "memory"
         return super()._halt_reason()
 
-    def parent(self, state_id: int) -> int | None:
-        local, owner = divmod(state_id, len(self._parts))
-        parent = int(self._parts[owner].parent_ids()[local])
-        return None if parent == k.NO_PARENT else parent
-
-    def depth_of(self, state_id: int) -> int:
-        local, owner = divmod(state_id, len(self._parts))
-        return bisect_right(self._ends_by_partition, local, key=itemgetter(owner))
+    def _choose_state(self, states: list[int]) -> int:
+        """The first, as for TLC. Each thread reports only its first event of a kind."""
+        return min(states)
 
     def path(self, state_id: int) -> Rows:
         """Follows the parents. The order of rows would not make the path unique, as ids vary."""
-        ids = [state_id]
-        while (parent := self.parent(ids[-1])) is not None:
-            ids.append(parent)
-        return np.array([self.row(state) for state in reversed(ids)])
+        return self.follow_parents(state_id)
 
     @property
     def initial_counts(self) -> list[int]:
         """The number of initial states in each partition."""
-        return self._ends_by_partition[0] if self._ends else [p.count for p in self._parts]
+        return self._ends[:1] or [self._distinct]
 
     def count_steps(self) -> list[int]:
         """The steps of each action so far."""
@@ -64,15 +52,14 @@ class ActionTally:
 
     def __init__(self, machine: Machine) -> None:
         self._machine = machine
-        self._read: Counter[int] = Counter()  # the rows of each partition
+        self._read = 0  # rows
         self._distinct = np.zeros(1 + len(machine.model.actions), np.int64)
 
     def update(self, search: StateStore | None) -> ActionCounts:
         assert isinstance(search, TlaMemorySearch)
-        for partition, rows in enumerate(search.states()):
-            actions = rows[self._read[partition] :, self._machine.layout.compared]
-            self._distinct += np.bincount(actions.view(np.int64), minlength=len(self._distinct))
-            self._read[partition] = len(rows)
+        actions = search.partition.rows()[self._read :, self._machine.layout.compared]
+        self._distinct += np.bincount(actions.view(np.int64), minlength=len(self._distinct))
+        self._read += len(actions)
         initial = self._machine.initial_generated or 0
         return ActionCounts(initial, tuple(search.count_steps()), (*self._distinct[1:].tolist(),))
 

@@ -1,19 +1,159 @@
-; made from 84bb0ca083dd1d190b7e256610d55c0175870b6f30088724ab62036afd9af1c1
+; made from 0ab070d0279e0a72390a3c774ee4867d8b18fd3292f790b6a610929e41cba363
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 declare i64 @llvm.cttz.i64(i64, i1 immarg)
-define i64 @double_table(ptr %0, i64 %1, i64 %2, i64 %3) nounwind {
-  %5 = getelementptr i8, ptr %0, i64 104
-  %6 = load i64, ptr %5, align 8
-  %7 = getelementptr i8, ptr %0, i64 112
-  %8 = load i64, ptr %7, align 8
-  %9 = shl nuw i64 1, %8
-  %10 = getelementptr i8, ptr %0, i64 120
+define i64 @split_groups(ptr readonly %0, i64 %1, i64 %2, i64 %3) nounwind {
+  %5 = sub i64 %3, %2
+  %6 = icmp slt i64 %5, 1
+  br i1 %6, label %127, label %7
+7:
+  %8 = getelementptr i8, ptr %0, i64 96
+  %9 = getelementptr i8, ptr %0, i64 104
+  br label %10
+10:
+  %11 = phi i64 [ 0, %7 ], [ %125, %123 ]
+  %12 = phi i64 [ %2, %7 ], [ %15, %123 ]
+  %13 = phi i64 [ %5, %7 ], [ %14, %123 ]
+  %14 = add nsw i64 %13, -1
+  %15 = add i64 %12, 1
+  %16 = load i64, ptr %8, align 8
+  %17 = load i64, ptr %9, align 8
+  %18 = add nsw i64 %17, 1
+  %19 = shl nsw i64 %12, 6
+  %20 = add nsw i64 %16, %19
+  %21 = shl nsw i64 %12, 1
+  %22 = shl nsw i64 %12, 7
+  %23 = add nsw i64 %16, %22
+  %24 = inttoptr i64 %23 to ptr
+  %25 = load <16 x i32>, ptr %24, align 64
+  %26 = shufflevector <16 x i32> %25, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
+  %27 = icmp eq <8 x i32> %26, zeroinitializer
+  %28 = bitcast <8 x i1> %27 to i8
+  %29 = zext i8 %28 to i64
+  %30 = or disjoint i64 %29, 256
+  %31 = tail call i64 @llvm.cttz.i64(i64 %30, i1 true)
+  %32 = add nsw i64 %23, 64
+  %33 = inttoptr i64 %32 to ptr
+  %34 = load <16 x i32>, ptr %33, align 64
+  %35 = shufflevector <16 x i32> %34, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
+  %36 = icmp eq <8 x i32> %35, zeroinitializer
+  %37 = bitcast <8 x i1> %36 to i8
+  %38 = zext i8 %37 to i64
+  %39 = or disjoint i64 %38, 256
+  %40 = tail call i64 @llvm.cttz.i64(i64 %39, i1 true)
+  %41 = sub nsw i64 63, %17
+  %42 = shl i64 64, %18
+  %43 = add nsw i64 %42, -1
+  br label %112
+44:
+  store i64 0, ptr %120, align 8
+  %45 = lshr i64 %121, %41
+  %46 = sub nsw i64 %45, %21
+  %47 = trunc i64 %45 to i1
+  %48 = select i1 %47, i64 %113, i64 %114
+  %49 = icmp ugt i64 %46, 1
+  %50 = icmp eq i64 %48, 8
+  %51 = select i1 %49, i1 true, i1 %50
+  br i1 %51, label %52, label %98
+52:
+  %53 = shl nsw i64 %45, 6
+  %54 = add nsw i64 %53, %16
+  %55 = inttoptr i64 %54 to ptr
+  %56 = load <16 x i32>, ptr %55, align 64
+  %57 = shufflevector <16 x i32> %56, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
+  %58 = icmp eq <8 x i32> %57, zeroinitializer
+  %59 = bitcast <8 x i1> %58 to i8
+  %60 = icmp eq i8 %59, 0
+  br i1 %60, label %61, label %74
+61:
+  %62 = phi i64 [ %65, %61 ], [ %53, %52 ]
+  %63 = phi i64 [ %72, %61 ], [ 0, %52 ]
+  %64 = add nsw i64 %62, 64
+  %65 = and i64 %64, %43
+  %66 = add nsw i64 %65, %16
+  %67 = inttoptr i64 %66 to ptr
+  %68 = load <16 x i32>, ptr %67, align 64
+  %69 = shufflevector <16 x i32> %68, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
+  %70 = icmp eq <8 x i32> %69, zeroinitializer
+  %71 = bitcast <8 x i1> %70 to i8
+  %72 = add nuw nsw i64 %63, 1
+  %73 = icmp eq i8 %71, 0
+  br i1 %73, label %61, label %74
+74:
+  %75 = phi i64 [ %54, %52 ], [ %66, %61 ]
+  %76 = phi i64 [ 0, %52 ], [ %72, %61 ]
+  %77 = phi i8 [ %59, %52 ], [ %71, %61 ]
+  %78 = tail call i8 @llvm.cttz.i8(i8 %77, i1 true)
+  %79 = shl nuw nsw i8 %78, 3
+  %80 = zext nneg i8 %79 to i64
+  %81 = add i64 %75, %80
+  %82 = inttoptr i64 %81 to ptr
+  store i64 %121, ptr %82, align 8
+  %83 = tail call i64 @llvm.smax.i64(i64 %76, i64 %115)
+  %84 = load <16 x i32>, ptr %24, align 64
+  %85 = shufflevector <16 x i32> %84, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
+  %86 = icmp eq <8 x i32> %85, zeroinitializer
+  %87 = bitcast <8 x i1> %86 to i8
+  %88 = zext i8 %87 to i64
+  %89 = or disjoint i64 %88, 256
+  %90 = tail call i64 @llvm.cttz.i64(i64 %89, i1 true)
+  %91 = load <16 x i32>, ptr %33, align 64
+  %92 = shufflevector <16 x i32> %91, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
+  %93 = icmp eq <8 x i32> %92, zeroinitializer
+  %94 = bitcast <8 x i1> %93 to i8
+  %95 = zext i8 %94 to i64
+  %96 = or disjoint i64 %95, 256
+  %97 = tail call i64 @llvm.cttz.i64(i64 %96, i1 true)
+  br label %107
+98:
+  %99 = shl nuw nsw i64 %46, 6
+  %100 = add nsw i64 %99, %23
+  %101 = shl i64 %48, 3
+  %102 = add i64 %100, %101
+  %103 = inttoptr i64 %102 to ptr
+  store i64 %121, ptr %103, align 8
+  %104 = add nsw i64 %46, %113
+  %105 = add i64 %114, 1
+  %106 = sub i64 %105, %46
+  br label %107
+107:
+  %108 = phi i64 [ %83, %74 ], [ %115, %98 ]
+  %109 = phi i64 [ %90, %74 ], [ %106, %98 ]
+  %110 = phi i64 [ %97, %74 ], [ %104, %98 ]
+  %111 = icmp eq i64 %117, 8
+  br i1 %111, label %123, label %112
+112:
+  %113 = phi i64 [ %40, %10 ], [ %110, %107 ]
+  %114 = phi i64 [ %31, %10 ], [ %109, %107 ]
+  %115 = phi i64 [ 0, %10 ], [ %108, %107 ]
+  %116 = phi i64 [ 0, %10 ], [ %117, %107 ]
+  %117 = add nuw nsw i64 %116, 1
+  %118 = shl i64 %116, 3
+  %119 = add i64 %20, %118
+  %120 = inttoptr i64 %119 to ptr
+  %121 = load i64, ptr %120, align 8
+  %122 = icmp eq i64 %121, 0
+  br i1 %122, label %123, label %44
+123:
+  %124 = phi i64 [ %108, %107 ], [ %115, %112 ]
+  %125 = tail call i64 @llvm.smax.i64(i64 %124, i64 %11)
+  %126 = icmp sgt i64 %13, 1
+  br i1 %126, label %10, label %127
+127:
+  %128 = phi i64 [ 0, %4 ], [ %125, %123 ]
+  ret i64 %128
+}
+define i64 @double_table(ptr %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
+  %6 = getelementptr i8, ptr %0, i64 96
+  %7 = load i64, ptr %6, align 8
+  %8 = getelementptr i8, ptr %0, i64 104
+  %9 = load i64, ptr %8, align 8
+  %10 = getelementptr i8, ptr %0, i64 144
   %11 = load i64, ptr %10, align 8
   %12 = shl nsw i64 %11, 1
   %13 = add nsw i64 %12, 2
-  %14 = tail call i64 @llvm.smin.i64(i64 %13, i64 %9)
+  %14 = tail call i64 @llvm.smin.i64(i64 %13, i64 %2)
   %15 = shl nsw i64 %14, 3
-  %16 = icmp sgt i64 %15, %3
+  %16 = icmp sgt i64 %15, %4
   br i1 %16, label %207, label %17
 17:
   %18 = icmp sgt i64 %14, 0
@@ -21,16 +161,16 @@ define i64 @double_table(ptr %0, i64 %1, i64 %2, i64 %3) nounwind {
   %20 = icmp sgt i64 %19, 0
   br i1 %20, label %77, label %21
 21:
-  %22 = sub i64 %14, %9
+  %22 = sub i64 %14, %2
   %23 = icmp slt i64 %22, 0
   br i1 %23, label %26, label %24
 24:
-  %25 = add nsw i64 %8, 1
+  %25 = add nsw i64 %9, 1
   br label %32
 26:
   %27 = sub nsw i64 0, %22
-  %28 = add nsw i64 %8, 1
-  %29 = sub nsw i64 63, %8
+  %28 = add nsw i64 %9, 1
+  %29 = sub nsw i64 63, %9
   %30 = shl i64 64, %28
   %31 = add nsw i64 %30, -1
   br label %87
@@ -39,14 +179,14 @@ define i64 @double_table(ptr %0, i64 %1, i64 %2, i64 %3) nounwind {
   %34 = phi i64 [ 0, %24 ], [ %196, %194 ]
   br i1 %20, label %35, label %75
 35:
-  %36 = sub nsw i64 63, %8
+  %36 = sub nsw i64 63, %9
   %37 = shl i64 64, %33
   %38 = add nsw i64 %37, -1
   br label %198
 39:
   %40 = lshr i64 %205, %36
   %41 = shl nsw i64 %40, 6
-  %42 = add nsw i64 %41, %6
+  %42 = add nsw i64 %41, %7
   %43 = inttoptr i64 %42 to ptr
   %44 = load <16 x i32>, ptr %43, align 64
   %45 = shufflevector <16 x i32> %44, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
@@ -59,7 +199,7 @@ define i64 @double_table(ptr %0, i64 %1, i64 %2, i64 %3) nounwind {
   %51 = phi i64 [ %60, %49 ], [ 0, %39 ]
   %52 = add nsw i64 %50, 64
   %53 = and i64 %52, %38
-  %54 = add nsw i64 %53, %6
+  %54 = add nsw i64 %53, %7
   %55 = inttoptr i64 %54 to ptr
   %56 = load <16 x i32>, ptr %55, align 64
   %57 = shufflevector <16 x i32> %56, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
@@ -86,33 +226,33 @@ define i64 @double_table(ptr %0, i64 %1, i64 %2, i64 %3) nounwind {
   br i1 %74, label %75, label %198
 75:
   %76 = phi i64 [ %34, %32 ], [ %73, %72 ]
-  store i64 %33, ptr %7, align 8
+  store i64 %33, ptr %8, align 8
   store i64 %76, ptr %10, align 8
   br label %207
 77:
   %78 = phi i64 [ %79, %77 ], [ 0, %17 ]
   %79 = add nuw nsw i64 %78, 1
   %80 = shl i64 %78, 3
-  %81 = add i64 %80, %6
+  %81 = add i64 %80, %7
   %82 = inttoptr i64 %81 to ptr
   %83 = load i64, ptr %82, align 8
-  %84 = add i64 %80, %2
+  %84 = add i64 %80, %3
   %85 = inttoptr i64 %84 to ptr
   store i64 %83, ptr %85, align 8
   store i64 0, ptr %82, align 8
   %86 = icmp eq i64 %79, %19
   br i1 %86, label %21, label %77
 87:
-  %88 = phi i64 [ %9, %26 ], [ %91, %194 ]
+  %88 = phi i64 [ %2, %26 ], [ %91, %194 ]
   %89 = phi i64 [ 0, %26 ], [ %196, %194 ]
   %90 = phi i64 [ %27, %26 ], [ %92, %194 ]
   %91 = add i64 %88, -1
   %92 = add nsw i64 %90, -1
   %93 = shl nsw i64 %91, 6
-  %94 = add nsw i64 %93, %6
+  %94 = add nsw i64 %93, %7
   %95 = shl nsw i64 %91, 1
   %96 = shl nsw i64 %91, 7
-  %97 = add nsw i64 %96, %6
+  %97 = add nsw i64 %96, %7
   %98 = inttoptr i64 %97 to ptr
   %99 = load <16 x i32>, ptr %98, align 64
   %100 = shufflevector <16 x i32> %99, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
@@ -143,7 +283,7 @@ define i64 @double_table(ptr %0, i64 %1, i64 %2, i64 %3) nounwind {
   br i1 %122, label %123, label %169
 123:
   %124 = shl nsw i64 %116, 6
-  %125 = add nsw i64 %124, %6
+  %125 = add nsw i64 %124, %7
   %126 = inttoptr i64 %125 to ptr
   %127 = load <16 x i32>, ptr %126, align 64
   %128 = shufflevector <16 x i32> %127, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
@@ -156,7 +296,7 @@ define i64 @double_table(ptr %0, i64 %1, i64 %2, i64 %3) nounwind {
   %134 = phi i64 [ %143, %132 ], [ 0, %123 ]
   %135 = add nsw i64 %133, 64
   %136 = and i64 %135, %31
-  %137 = add nsw i64 %136, %6
+  %137 = add nsw i64 %136, %7
   %138 = inttoptr i64 %137 to ptr
   %139 = load <16 x i32>, ptr %138, align 64
   %140 = shufflevector <16 x i32> %139, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
@@ -230,356 +370,15 @@ define i64 @double_table(ptr %0, i64 %1, i64 %2, i64 %3) nounwind {
   %200 = phi i64 [ 0, %35 ], [ %201, %72 ]
   %201 = add nuw nsw i64 %200, 1
   %202 = shl i64 %200, 3
-  %203 = add i64 %202, %2
+  %203 = add i64 %202, %3
   %204 = inttoptr i64 %203 to ptr
   %205 = load i64, ptr %204, align 8
   %206 = icmp eq i64 %205, 0
   br i1 %206, label %72, label %39
 207:
-  %208 = phi i64 [ 0, %75 ], [ %15, %4 ]
+  %208 = phi i64 [ 0, %75 ], [ %15, %5 ]
   ret i64 %208
 }
-define i64 @lookup(ptr readonly %0, i64 %1, i64 %2) nounwind {
-  %4 = getelementptr i8, ptr %0, i64 104
-  %5 = load i64, ptr %4, align 8
-  %6 = getelementptr i8, ptr %0, i64 112
-  %7 = load i64, ptr %6, align 8
-  %8 = getelementptr i8, ptr %0, i64 80
-  %9 = load i64, ptr %8, align 8
-  %10 = load i64, ptr %0, align 8
-  %11 = getelementptr i8, ptr %0, i64 400
-  %12 = load i64, ptr %11, align 8
-  %13 = icmp sgt i64 %12, 4
-  br i1 %13, label %14, label %105
-14:
-  %15 = tail call i64 @llvm.usub.sat.i64(i64 %12, i64 12)
-  %16 = icmp samesign ult i64 %12, 13
-  br i1 %16, label %59, label %17
-17:
-  %18 = phi i64 [ %57, %17 ], [ 0, %14 ]
-  %19 = phi i64 [ %56, %17 ], [ -7046029254386353131, %14 ]
-  %20 = shl nsw i64 %18, 3
-  %21 = add nsw i64 %20, %2
-  %22 = inttoptr i64 %21 to ptr
-  %23 = load <8 x i32>, ptr %22, align 8
-  %24 = add i64 %21, 32
-  %25 = inttoptr i64 %24 to ptr
-  %26 = load <8 x i32>, ptr %25, align 8
-  %27 = add i64 %21, 64
-  %28 = inttoptr i64 %27 to ptr
-  %29 = load <8 x i32>, ptr %28, align 8
-  %30 = add <8 x i32> %23, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
-  %31 = bitcast <8 x i32> %30 to <4 x i64>
-  %32 = bitcast <8 x i32> %30 to <4 x i64>
-  %33 = and <4 x i64> %32, splat (i64 4294967295)
-  %34 = lshr <4 x i64> %31, splat (i64 32)
-  %35 = mul nuw <4 x i64> %33, %34
-  %36 = add <8 x i32> %26, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
-  %37 = bitcast <8 x i32> %36 to <4 x i64>
-  %38 = bitcast <8 x i32> %36 to <4 x i64>
-  %39 = and <4 x i64> %38, splat (i64 4294967295)
-  %40 = lshr <4 x i64> %37, splat (i64 32)
-  %41 = mul nuw <4 x i64> %39, %40
-  %42 = add <8 x i32> %29, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
-  %43 = bitcast <8 x i32> %42 to <4 x i64>
-  %44 = bitcast <8 x i32> %42 to <4 x i64>
-  %45 = and <4 x i64> %44, splat (i64 4294967295)
-  %46 = lshr <4 x i64> %43, splat (i64 32)
-  %47 = mul nuw <4 x i64> %45, %46
-  %48 = add <4 x i64> %41, %35
-  %49 = add <4 x i64> %48, %47
-  %50 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %49)
-  %51 = xor i64 %50, %19
-  %52 = zext i64 %51 to i128
-  %53 = mul nuw i128 %52, 15485907386658061715
-  %54 = lshr i128 %53, 64
-  %55 = xor i128 %54, %53
-  %56 = trunc i128 %55 to i64
-  %57 = add nuw nsw i64 %18, 12
-  %58 = icmp slt i64 %57, %15
-  br i1 %58, label %17, label %59
-59:
-  %60 = phi i64 [ -7046029254386353131, %14 ], [ %56, %17 ]
-  %61 = shl nsw i64 %15, 3
-  %62 = add nsw i64 %61, %2
-  %63 = sub nsw i64 %12, %15
-  %64 = inttoptr i64 %62 to ptr
-  %65 = load <8 x i32>, ptr %64, align 8
-  %66 = shl i64 %63, 2
-  %67 = and i64 %66, -8
-  %68 = add i64 %62, -16
-  %69 = add i64 %68, %67
-  %70 = inttoptr i64 %69 to ptr
-  %71 = load <8 x i32>, ptr %70, align 8
-  %72 = shl i64 %12, 3
-  %73 = add i64 %2, -32
-  %74 = add i64 %73, %72
-  %75 = inttoptr i64 %74 to ptr
-  %76 = load <8 x i32>, ptr %75, align 8
-  %77 = add <8 x i32> %65, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
-  %78 = bitcast <8 x i32> %77 to <4 x i64>
-  %79 = bitcast <8 x i32> %77 to <4 x i64>
-  %80 = and <4 x i64> %79, splat (i64 4294967295)
-  %81 = lshr <4 x i64> %78, splat (i64 32)
-  %82 = mul nuw <4 x i64> %80, %81
-  %83 = add <8 x i32> %71, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
-  %84 = bitcast <8 x i32> %83 to <4 x i64>
-  %85 = bitcast <8 x i32> %83 to <4 x i64>
-  %86 = and <4 x i64> %85, splat (i64 4294967295)
-  %87 = lshr <4 x i64> %84, splat (i64 32)
-  %88 = mul nuw <4 x i64> %86, %87
-  %89 = add <8 x i32> %76, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
-  %90 = bitcast <8 x i32> %89 to <4 x i64>
-  %91 = bitcast <8 x i32> %89 to <4 x i64>
-  %92 = and <4 x i64> %91, splat (i64 4294967295)
-  %93 = lshr <4 x i64> %90, splat (i64 32)
-  %94 = mul nuw <4 x i64> %92, %93
-  %95 = add <4 x i64> %88, %82
-  %96 = add <4 x i64> %95, %94
-  %97 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %96)
-  %98 = xor i64 %97, %60
-  %99 = zext i64 %98 to i128
-  %100 = mul nuw i128 %99, 15485907386658061715
-  %101 = lshr i128 %100, 64
-  %102 = xor i128 %101, %100
-  %103 = trunc i128 %102 to i64
-  %104 = and i64 %12, 1
-  br label %165
-105:
-  %106 = add nsw i64 %12, -1
-  %107 = icmp slt i64 %12, 2
-  br i1 %107, label %108, label %133
-108:
-  %109 = phi i64 [ -7046029254386353131, %133 ], [ -7046029254386353131, %105 ], [ %163, %143 ]
-  %110 = and i64 %12, 1
-  %111 = icmp eq i64 %110, 0
-  br i1 %111, label %118, label %112
-112:
-  %113 = shl i64 %106, 3
-  %114 = add i64 %113, %2
-  %115 = inttoptr i64 %114 to ptr
-  %116 = load i64, ptr %115, align 8
-  %117 = xor i64 %116, %109
-  br label %118
-118:
-  %119 = phi i64 [ %117, %112 ], [ %109, %108 ]
-  %120 = lshr i64 %119, 32
-  %121 = xor i64 %120, %119
-  %122 = mul i64 %121, -2960836687051489901
-  %123 = lshr i64 %122, 32
-  %124 = xor i64 %123, %122
-  %125 = mul i64 %124, -2960836687051489901
-  %126 = lshr i64 %125, 32
-  %127 = xor i64 %126, %125
-  %128 = tail call i64 @llvm.usub.sat.i64(i64 %12, i64 12)
-  %129 = shl nsw i64 %128, 3
-  %130 = add nsw i64 %129, %2
-  %131 = sub nsw i64 %12, %128
-  %132 = inttoptr i64 %130 to ptr
-  br label %165
-133:
-  %134 = and i64 %106, -9223372036854775807
-  %135 = icmp eq i64 %134, 1
-  %136 = icmp ne i64 %12, 2
-  %137 = zext i1 %136 to i64
-  %138 = zext i1 %135 to i64
-  %139 = add nuw nsw i64 %138, %137
-  %140 = icmp eq i64 %139, 0
-  br i1 %140, label %108, label %141
-141:
-  %142 = add i64 %2, 8
-  br label %143
-143:
-  %144 = phi i64 [ -7046029254386353131, %141 ], [ %163, %143 ]
-  %145 = phi i64 [ 0, %141 ], [ %148, %143 ]
-  %146 = phi i64 [ %139, %141 ], [ %147, %143 ]
-  %147 = add nsw i64 %146, -1
-  %148 = add nuw nsw i64 %145, 2
-  %149 = shl i64 %145, 3
-  %150 = add i64 %149, %2
-  %151 = inttoptr i64 %150 to ptr
-  %152 = load i64, ptr %151, align 8
-  %153 = xor i64 %152, -2960836687051489901
-  %154 = add i64 %142, %149
-  %155 = inttoptr i64 %154 to ptr
-  %156 = load i64, ptr %155, align 8
-  %157 = xor i64 %156, %144
-  %158 = zext i64 %153 to i128
-  %159 = zext i64 %157 to i128
-  %160 = mul nuw i128 %159, %158
-  %161 = lshr i128 %160, 64
-  %162 = xor i128 %161, %160
-  %163 = trunc i128 %162 to i64
-  %164 = icmp samesign ugt i64 %146, 1
-  br i1 %164, label %143, label %108
-165:
-  %166 = phi ptr [ %132, %118 ], [ %64, %59 ]
-  %167 = phi i64 [ %131, %118 ], [ %63, %59 ]
-  %168 = phi i64 [ %130, %118 ], [ %62, %59 ]
-  %169 = phi i64 [ %129, %118 ], [ %61, %59 ]
-  %170 = phi i64 [ %128, %118 ], [ %15, %59 ]
-  %171 = phi i64 [ %110, %118 ], [ %104, %59 ]
-  %172 = phi i64 [ %127, %118 ], [ %103, %59 ]
-  %173 = or i64 %172, 4294967296
-  %174 = shl i64 64, %7
-  %175 = add nsw i64 %174, -1
-  %176 = sub nsw i64 64, %7
-  %177 = lshr i64 %173, %176
-  %178 = shl nsw i64 %177, 6
-  %179 = lshr i64 %173, 32
-  %180 = trunc nuw i64 %179 to i32
-  %181 = insertelement <8 x i32> poison, i32 %180, i64 0
-  %182 = shufflevector <8 x i32> %181, <8 x i32> poison, <8 x i32> zeroinitializer
-  %183 = shl nsw i64 %10, 3
-  %184 = icmp sgt i64 %12, 3
-  %185 = and i64 %12, 2
-  %186 = icmp eq i64 %185, 0
-  %187 = inttoptr i64 %2 to ptr
-  %188 = icmp eq i64 %171, 0
-  %189 = icmp sgt i64 %170, 0
-  %190 = add nsw i64 %167, -4
-  %191 = shl i64 %190, 2
-  %192 = and i64 %191, -8
-  %193 = shl i64 %190, 3
-  %194 = add i64 %192, %168
-  %195 = inttoptr i64 %194 to ptr
-  %196 = add i64 %193, %168
-  %197 = inttoptr i64 %196 to ptr
-  br label %198
-198:
-  %199 = phi i64 [ %178, %165 ], [ %308, %306 ]
-  %200 = add nsw i64 %199, %5
-  %201 = inttoptr i64 %200 to ptr
-  %202 = load <16 x i32>, ptr %201, align 64
-  %203 = shufflevector <16 x i32> %202, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
-  %204 = icmp eq <8 x i32> %203, %182
-  %205 = bitcast <8 x i1> %204 to i8
-  %206 = icmp eq i8 %205, 0
-  br i1 %206, label %302, label %207
-207:
-  %208 = zext i8 %205 to i64
-  br label %209
-209:
-  %210 = phi i64 [ %300, %298 ], [ %208, %207 ]
-  %211 = tail call i64 @llvm.cttz.i64(i64 %210, i1 false)
-  %212 = shl nuw nsw i64 %211, 3
-  %213 = add i64 %212, %200
-  %214 = inttoptr i64 %213 to ptr
-  %215 = load i64, ptr %214, align 8
-  %216 = and i64 %215, 4294967295
-  %217 = add nsw i64 %216, -1
-  %218 = mul nsw i64 %183, %217
-  %219 = add nsw i64 %218, %9
-  br i1 %184, label %220, label %277
-220:
-  br i1 %189, label %221, label %254
-221:
-  %222 = phi i64 [ %251, %221 ], [ 0, %220 ]
-  %223 = phi i64 [ %252, %221 ], [ 0, %220 ]
-  %224 = shl nsw i64 %223, 3
-  %225 = add nsw i64 %224, %219
-  %226 = add nsw i64 %224, %2
-  %227 = inttoptr i64 %225 to ptr
-  %228 = load <4 x i64>, ptr %227, align 8
-  %229 = add i64 %225, 32
-  %230 = inttoptr i64 %229 to ptr
-  %231 = load <4 x i64>, ptr %230, align 8
-  %232 = add i64 %225, 64
-  %233 = inttoptr i64 %232 to ptr
-  %234 = load <4 x i64>, ptr %233, align 8
-  %235 = inttoptr i64 %226 to ptr
-  %236 = load <4 x i64>, ptr %235, align 8
-  %237 = add i64 %226, 32
-  %238 = inttoptr i64 %237 to ptr
-  %239 = load <4 x i64>, ptr %238, align 8
-  %240 = add i64 %226, 64
-  %241 = inttoptr i64 %240 to ptr
-  %242 = load <4 x i64>, ptr %241, align 8
-  %243 = icmp ne <4 x i64> %228, %236
-  %244 = icmp ne <4 x i64> %231, %239
-  %245 = or <4 x i1> %243, %244
-  %246 = icmp ne <4 x i64> %234, %242
-  %247 = or <4 x i1> %245, %246
-  %248 = bitcast <4 x i1> %247 to i4
-  %249 = icmp ne i4 %248, 0
-  %250 = zext i1 %249 to i64
-  %251 = or i64 %222, %250
-  %252 = add nuw nsw i64 %223, 12
-  %253 = icmp slt i64 %252, %170
-  br i1 %253, label %221, label %254
-254:
-  %255 = phi i64 [ 0, %220 ], [ %251, %221 ]
-  %256 = add nsw i64 %219, %169
-  %257 = inttoptr i64 %256 to ptr
-  %258 = load <4 x i64>, ptr %257, align 8
-  %259 = add i64 %256, %192
-  %260 = inttoptr i64 %259 to ptr
-  %261 = load <4 x i64>, ptr %260, align 8
-  %262 = add i64 %256, %193
-  %263 = inttoptr i64 %262 to ptr
-  %264 = load <4 x i64>, ptr %263, align 8
-  %265 = load <4 x i64>, ptr %166, align 8
-  %266 = load <4 x i64>, ptr %195, align 8
-  %267 = load <4 x i64>, ptr %197, align 8
-  %268 = icmp ne <4 x i64> %258, %265
-  %269 = icmp ne <4 x i64> %261, %266
-  %270 = or <4 x i1> %268, %269
-  %271 = icmp ne <4 x i64> %264, %267
-  %272 = or <4 x i1> %270, %271
-  %273 = bitcast <4 x i1> %272 to i4
-  %274 = icmp ne i4 %273, 0
-  %275 = zext i1 %274 to i64
-  %276 = or i64 %255, %275
-  br label %309
-277:
-  br i1 %186, label %285, label %278
-278:
-  %279 = inttoptr i64 %219 to ptr
-  %280 = load <2 x i64>, ptr %279, align 8
-  %281 = load <2 x i64>, ptr %187, align 8
-  %282 = icmp ne <2 x i64> %280, %281
-  %283 = bitcast <2 x i1> %282 to i2
-  %284 = zext i2 %283 to i64
-  br label %285
-285:
-  %286 = phi i64 [ %284, %278 ], [ 0, %277 ]
-  %287 = phi i64 [ 16, %278 ], [ 0, %277 ]
-  br i1 %188, label %309, label %288
-288:
-  %289 = add i64 %287, %219
-  %290 = inttoptr i64 %289 to ptr
-  %291 = load i64, ptr %290, align 8
-  %292 = add i64 %287, %2
-  %293 = inttoptr i64 %292 to ptr
-  %294 = load i64, ptr %293, align 8
-  %295 = icmp ne i64 %291, %294
-  %296 = zext i1 %295 to i64
-  %297 = or i64 %286, %296
-  br label %309
-298:
-  %299 = add nsw i64 %210, -1
-  %300 = and i64 %299, %210
-  %301 = icmp eq i64 %300, 0
-  br i1 %301, label %302, label %209
-302:
-  %303 = icmp eq <8 x i32> %203, zeroinitializer
-  %304 = bitcast <8 x i1> %303 to i8
-  %305 = icmp eq i8 %304, 0
-  br i1 %305, label %306, label %312
-306:
-  %307 = add nsw i64 %199, 64
-  %308 = and i64 %307, %175
-  br label %198
-309:
-  %310 = phi i64 [ %276, %254 ], [ %297, %288 ], [ %286, %285 ]
-  %311 = icmp eq i64 %310, 0
-  br i1 %311, label %312, label %298
-312:
-  %313 = phi i64 [ %217, %309 ], [ -1, %302 ]
-  ret i64 %313
-}
-declare i8 @llvm.cttz.i8(i8, i1 immarg)
 declare i64 @llvm.smax.i64(i64, i64)
+declare i8 @llvm.cttz.i8(i8, i1 immarg)
 declare i64 @llvm.smin.i64(i64, i64)
-declare i64 @llvm.usub.sat.i64(i64, i64)
-declare i64 @llvm.vector.reduce.add.v4i64(<4 x i64>)

@@ -43,22 +43,10 @@ def get_pair(builder: Any, base: Any, index: Any) -> Any:
     return builder.load(address, typ=I64, align=4)
 
 
-@instruction(int64(int64, int64))
-def acquire(builder: Any, base: Any, index: Any) -> Any:
-    """Loads a word, and makes visible what was written before its `release`."""
-    return builder.load_atomic(point_to(builder, base, index, I64), "acquire", 8, typ=I64)
-
-
 @instruction(void(int64, int64, int64))
 def release(builder: Any, base: Any, index: Any, value: Any) -> None:
     """Stores a word for `acquire`."""
     builder.store_atomic(value, point_to(builder, base, index, I64), "release", 8)
-
-
-@instruction(int64(int64, int64, int64))
-def fetch_add(builder: Any, base: Any, index: Any, value: Any) -> Any:
-    """Atomically adds to a word, and returns the one that was there."""
-    return builder.atomic_rmw("add", point_to(builder, base, index, I64), value, "acq_rel")
 
 
 @instruction(int64())

@@ -6,12 +6,11 @@
 import numpy as np
 from numba import njit
 
-from ..instructions import call_at, get32, load, put32, store
+from ..instructions import acquire, call_at, get32, load, put32, store
 from ..kernel_code import kernel
 from ..table import CALLED, INLINED
 from . import heap_fields as h
 from .builders import NO_DOMAIN, enumerate_functions, push_extended, push_merged, push_subsets
-from .intrinsics import acquire
 from .store import (
     cache_entry,
     check_comparable,

@@ -9,11 +9,11 @@ from numba import njit
 
 from .. import event_fields as e
 from .. import fields as f
-from ..instructions import call_at, get, get32, load, prefetch, put, put32, store
+from ..instructions import acquire, call_at, get, get32, load, prefetch, put, put32, store
 from ..kernel_code import kernel
 from ..table import CALLED, INLINED, copy, differ, find_owner, hash_row, home_group, seek
 from . import heap_fields as h
-from .intrinsics import acquire, frame_address, release
+from .intrinsics import frame_address, release
 from .memos import MAX_DURATION, MISSES_PER_ENTRY, TIMING, read_clock, review_memo, sample_miss
 from .values import from_number, hash_four_words, hash_words, memo_entry, unit_record
 

@@ -12,10 +12,21 @@ that interns one pops it.
 import numpy as np
 from numba import njit
 
-from ..instructions import call_at, fold_multiply, get32, load, lowest_bit, prefetch, put32, store
+from ..instructions import (
+    acquire,
+    call_at,
+    fetch_add,
+    fold_multiply,
+    get32,
+    load,
+    lowest_bit,
+    prefetch,
+    put32,
+    store,
+)
 from ..table import CALLED, INLINED, MULTIPLIER, SEED
 from . import heap_fields as h
-from .intrinsics import SCAN_IDS, acquire, copy_ids, differ_ids, fetch_add, get_pair, release
+from .intrinsics import SCAN_IDS, copy_ids, differ_ids, get_pair, release
 from .values import (
     OTHER_SEED,
     are_comparable,

@@ -1,6 +1,6 @@
-"""Inserts a batch of rows into a partition, and evaluates the properties in the new ones.
+"""Inserts a batch of rows, and evaluates the properties in the new ones.
 
-The kernels in bfs.py call these functions; `p` holds the fields of the partition (fields.py).
+The kernels in bfs.py call these functions; `p` holds the fields in ../fields.py.
 """
 
 import numpy as np
@@ -25,6 +25,7 @@ from ..instructions import (
     store,
 )
 from ..table import CALLED, HIGH, INLINED, LOW, copy, differ, hash_row, home_group, is_less
+from .packed_rows import equals_packed
 
 # Common row sizes, for which the innermost loop is specialised. Typed, or Numba would compile a
 # function for each literal.
@@ -89,10 +90,7 @@ def parent_row(p, parent):
     """
     if p[f.TOUCHED] == 0 or parent == f.NO_PARENT:
         return np.int64(0)
-    if p[f.PARTS] == 1:  # without a division
-        return p[f.ARENA] + np.int64(parent) * 8 * p[f.WORDS]
-    arena = load(p[f.ARENAS], np.int64(parent) % p[f.PARTS])
-    return arena + np.int64(parent) // p[f.PARTS] * 8 * p[f.WORDS] if arena else np.int64(0)
+    return p[f.ARENA] + np.int64(parent) * 8 * p[f.WORDS]
 
 
 @njit(**INLINED)
@@ -117,7 +115,7 @@ def prefetch_rows(p, n):
     """Finds and prefetches the stored row that each of the `n` hashes in HASHES probably matches.
 
     SLOTS gets the first slot of the hash's group that has its tag or is vacant. PLACES gets the
-    address of that slot's row, or of the arena if the slot is vacant.
+    address of that slot's row, or of the arena if the slot is vacant or the row is compressed.
 
     The caller has prefetched the groups. Prefetches belong in short loops: each waits for the
     translation of its address, and the processor translates several at once only if they follow
@@ -130,6 +128,7 @@ def prefetch_rows(p, n):
     width = 8 * p[f.WORDS]
     places = p[f.PLACES]
     slots = p[f.SLOTS]
+    compressed = p[f.COMPRESSED]
     for j in range(n):
         hashed = get(hashes, j)
         group = table + home_group(hashed, bits)
@@ -138,30 +137,35 @@ def prefetch_rows(p, n):
         slot = group + 8 * (position & f.GROUP - 1)
         number = np.int64(get(slot, 0) & LOW)
         store(slots, j, slot)
-        row = arena + (number - np.int64(number != 0)) * width
+        row = arena + (number - 1 & compressed - number >> 63) * width
         store(places, j, row)
         prefetch(row)  # a row may span several cache lines
         prefetch(row + (width >> 1))
         prefetch(row + width - 8)
 
 
+@njit(**INLINED)
+def is_state(p, state, row):
+    """Is this the row of a stored state?"""
+    if state >= p[f.COMPRESSED]:
+        return not differ(p[f.ARENA] + 8 * p[f.WORDS] * state, row, p[f.COMPARED])
+    p[f.COMPRESSED_READS] += 1
+    return equals_packed(p[f.BLOCKS], state, row, p[f.COMPARED])
+
+
 @njit(**CALLED)
-def find_free_slot(p, row, hashed):
-    """The address of the slot for a new row; 0 if the table has the row."""
+def find_slot(p, row, hashed):
+    """The address of a row's slot, which is vacant if the row is new."""
     table = p[f.TABLE]
-    width = 8 * p[f.WORDS]
     mask = (f.GROUP_BYTES << p[f.BITS]) - 1
     offset = home_group(hashed, p[f.BITS])
     distance = 0
     while True:
         matches = match_tag(table + offset, hashed)
         while matches:
-            if not differ(
-                p[f.ARENA] + (np.int64(get(table + offset, lowest_bit(matches)) & LOW) - 1) * width,
-                row,
-                p[f.COMPARED],
-            ):
-                return np.int64(0)
+            slot = table + offset + 8 * lowest_bit(matches)
+            if is_state(p, np.int64(get(slot, 0) & LOW) - 1, row):
+                return slot
             matches &= matches - 1
         free = match_vacant(table + offset)
         if free:
@@ -209,8 +213,8 @@ def insert(p, rows, parents, n, words, compared):
             row = rows + j * width
             slot = load(slots, j)
             if load(slot, 0):
-                slot = find_free_slot(p, row, hashed)
-                if slot == 0:
+                slot = find_slot(p, row, hashed)
+                if load(slot, 0):
                     continue
             if count == quota:
                 p[f.FULL] = 1
@@ -223,14 +227,14 @@ def insert(p, rows, parents, n, words, compared):
 
 
 @njit(**INLINED)
-def evaluate(p, first):
-    """Evaluates the wanted predicates in the states from `first` on.
+def evaluate(p, first, last):
+    """Evaluates the wanted predicates in the states first..last-1.
 
     A SCREEN other than CHECK calls TOUCHED itself.
     """
     width = 8 * p[f.WORDS]
-    for start in range(first, p[f.COUNT], MASK_ROWS):
-        n = MASK_ROWS if start + MASK_ROWS < p[f.COUNT] else p[f.COUNT] - start
+    for start in range(first, last, MASK_ROWS):
+        n = MASK_ROWS if start + MASK_ROWS < last else last - start
         if p[f.SUSPECTS]:
             suspects = call_at(p[f.SUSPECTS], p[f.ARENA] + start * width, n, p[f.WANT], p[f.MEMO])
         else:
@@ -262,4 +266,4 @@ def insert_batch(p, rows, parents, n):
     else:
         insert(p, rows, parents, n, W3, W3)
     if p[f.WANT]:
-        evaluate(p, first)
+        evaluate(p, first, p[f.COUNT])

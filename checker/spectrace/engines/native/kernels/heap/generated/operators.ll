@@ -1,4 +1,4 @@
-; made from 4e83ce272ddaf2614ed304e6135a4fb24fc64cbea10ce05605d7f9bfd7a6655d
+; made from 33ed52b0041941c4b3c0c6315b9e34392eb039306e0ed7fe956900de486dafd9
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8

@@ -1,4 +1,4 @@
-; made from be20f153f597e9eabe012827f027e1222b8ea0bd8243430b658cbb843a63f7c0
+; made from 6c1a484b66f62e556b693c89228e211df1f515aa1244c5ab58e29ad03898a9a5
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 declare ptr @llvm.frameaddress.p0(i32 immarg)
 define i64 @run(i64 %0, i64 %1) nounwind {
@@ -1781,7 +1781,7 @@ define i64 @collect_edges(i64 %0, ptr readonly %1, i64 %2, ptr readonly %3, i64 
   %34 = getelementptr i64, ptr %31, i64 %33
   %35 = load i64, ptr %34, align 8
   %36 = load i64, ptr %1, align 8
-  %37 = add i64 %36, 400
+  %37 = add i64 %36, 424
   %38 = inttoptr i64 %37 to ptr
   %39 = load i64, ptr %38, align 8
   %40 = getelementptr i8, ptr %3, i64 8
@@ -1859,7 +1859,7 @@ define i64 @collect_edges(i64 %0, ptr readonly %1, i64 %2, ptr readonly %3, i64 
   %109 = phi i64 [ 0, %93 ], [ %103, %101 ]
   %110 = getelementptr i64, ptr %1, i64 %109
   %111 = load i64, ptr %110, align 8
-  %112 = add i64 %111, 80
+  %112 = add i64 %111, 64
   %113 = inttoptr i64 %112 to ptr
   %114 = load i64, ptr %113, align 8
   %115 = inttoptr i64 %111 to ptr
@@ -2030,13 +2030,13 @@ define i64 @collect_edges(i64 %0, ptr readonly %1, i64 %2, ptr readonly %3, i64 
   %265 = lshr i64 %264, 32
   %266 = getelementptr i64, ptr %1, i64 %265
   %267 = load i64, ptr %266, align 8
-  %268 = add i64 %267, 112
+  %268 = add i64 %267, 104
   %269 = inttoptr i64 %268 to ptr
   %270 = load i64, ptr %269, align 8
   %271 = sub nsw i64 64, %270
   %272 = lshr i64 %259, %271
   %273 = shl nsw i64 %272, 6
-  %274 = add i64 %267, 104
+  %274 = add i64 %267, 96
   %275 = inttoptr i64 %274 to ptr
   %276 = load i64, ptr %275, align 8
   %277 = add nsw i64 %273, %276
@@ -2138,13 +2138,13 @@ define i64 @collect_edges(i64 %0, ptr readonly %1, i64 %2, ptr readonly %3, i64 
   %356 = load i64, ptr %355, align 8
   %357 = mul nsw i64 %346, %45
   %358 = add nsw i64 %357, %26
-  %359 = add i64 %356, 104
+  %359 = add i64 %356, 96
   %360 = inttoptr i64 %359 to ptr
   %361 = load i64, ptr %360, align 8
-  %362 = add i64 %356, 112
+  %362 = add i64 %356, 104
   %363 = inttoptr i64 %362 to ptr
   %364 = load i64, ptr %363, align 8
-  %365 = add i64 %356, 80
+  %365 = add i64 %356, 64
   %366 = inttoptr i64 %365 to ptr
   %367 = load i64, ptr %366, align 8
   %368 = shl i64 64, %364
@@ -2460,7 +2460,7 @@ define i64 @evaluate_formula(i64 %0, i64 %1, ptr readonly %2, i64 %3, ptr readon
   %64 = phi i64 [ 0, %49 ], [ %58, %56 ]
   %65 = getelementptr i64, ptr %2, i64 %64
   %66 = load i64, ptr %65, align 8
-  %67 = add i64 %66, 80
+  %67 = add i64 %66, 64
   %68 = inttoptr i64 %67 to ptr
   %69 = load i64, ptr %68, align 8
   %70 = inttoptr i64 %66 to ptr

@@ -1,4 +1,4 @@
-; made from e4e66ac5773122ff020087a59a09c4e9bd3c8ef8d547c295a6803712bee579d4
+; made from d7a9471056a10c79d72e436b66ae72b69ea2b6ac5472ff0d924e7d5ed3aaba18
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr %0) nounwind {
   %2 = icmp eq ptr %0, null
@@ -2067,7 +2067,7 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, ptr noalias non
   %847 = mul i64 %846, %20
   %848 = getelementptr i64, ptr %19, i64 %847
   tail call fastcc void @0(ptr null)
-  %849 = getelementptr i8, ptr %848, i64 360
+  %849 = getelementptr i8, ptr %848, i64 384
   %850 = load i64, ptr %849, align 8
   %851 = inttoptr i64 %850 to ptr
   %852 = load i64, ptr %851, align 8
@@ -2992,7 +2992,7 @@ define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, ptr %2,
 define internal fastcc void @4(ptr noalias nonnull writeonly %0, ptr readonly %1, ptr readonly %2, i64 %3) nounwind {
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
-  %5 = getelementptr i8, ptr %1, i64 80
+  %5 = getelementptr i8, ptr %1, i64 64
   %6 = load i64, ptr %5, align 8
   %7 = load i64, ptr %1, align 8
   %8 = shl i64 %3, 3

@@ -1,11 +1,11 @@
-; made from 8ed9269dcf5d8c9a3729d3420fb3caba053671973c3ed5e196a10a22a3f360a1
+; made from 51737d9bfbc11503df9df099fe8d6f90a44793d7979661edb127c421dcdb98c0
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @evaluate_cases(ptr readonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, ptr readonly %6, i64 %7, i64 %8, ptr writeonly %9, i64 %10, i64 %11) nounwind {
   %13 = icmp slt i64 %10, 1
   br i1 %13, label %97, label %14
 14:
-  %15 = getelementptr i8, ptr %0, i64 360
-  %16 = getelementptr i8, ptr %0, i64 80
+  %15 = getelementptr i8, ptr %0, i64 384
+  %16 = getelementptr i8, ptr %0, i64 64
   %17 = icmp slt i64 %7, 1
   %18 = icmp slt i64 %8, 1
   %19 = shl i64 3, %3
@@ -111,7 +111,7 @@ define i64 @evaluate_cases(ptr readonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 
   ret i64 %98
 }
 define i64 @successors(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, i64 %4) nounwind {
-  %6 = getelementptr i8, ptr %0, i64 80
+  %6 = getelementptr i8, ptr %0, i64 64
   %7 = load i64, ptr %6, align 8
   %8 = load i64, ptr %0, align 8
   %9 = shl i64 %4, 3
@@ -346,8 +346,8 @@ define i64 @find_edges(ptr readonly %0, i64 %1, i64 %2, ptr readonly %3, i64 %4,
   br i1 %53, label %54, label %1252
 54:
   %55 = load i64, ptr %36, align 8
-  %56 = getelementptr i8, ptr %36, i64 360
-  %57 = getelementptr i8, ptr %36, i64 80
+  %56 = getelementptr i8, ptr %36, i64 384
+  %57 = getelementptr i8, ptr %36, i64 64
   %58 = getelementptr i8, ptr %5, i64 8
   %59 = getelementptr i8, ptr %5, i64 40
   %60 = getelementptr i8, ptr %5, i64 16
@@ -1372,12 +1372,12 @@ define i64 @find_edges(ptr readonly %0, i64 %1, i64 %2, ptr readonly %3, i64 %4,
   %964 = lshr i64 %963, 32
   %965 = mul i64 %964, %2
   %966 = getelementptr i64, ptr %0, i64 %965
-  %967 = getelementptr i8, ptr %966, i64 112
+  %967 = getelementptr i8, ptr %966, i64 104
   %968 = load i64, ptr %967, align 8
   %969 = sub nsw i64 64, %968
   %970 = lshr i64 %953, %969
   %971 = shl nsw i64 %970, 6
-  %972 = getelementptr i8, ptr %966, i64 104
+  %972 = getelementptr i8, ptr %966, i64 96
   %973 = load i64, ptr %972, align 8
   %974 = add nsw i64 %971, %973
   %975 = inttoptr i64 %974 to ptr
@@ -1457,11 +1457,11 @@ define i64 @find_edges(ptr readonly %0, i64 %1, i64 %2, ptr readonly %3, i64 %4,
   %1037 = lshr i64 %1036, 32
   %1038 = mul i64 %1037, %2
   %1039 = getelementptr i64, ptr %0, i64 %1038
-  %1040 = getelementptr i8, ptr %1039, i64 104
+  %1040 = getelementptr i8, ptr %1039, i64 96
   %1041 = load i64, ptr %1040, align 8
-  %1042 = getelementptr i8, ptr %1039, i64 112
+  %1042 = getelementptr i8, ptr %1039, i64 104
   %1043 = load i64, ptr %1042, align 8
-  %1044 = getelementptr i8, ptr %1039, i64 80
+  %1044 = getelementptr i8, ptr %1039, i64 64
   %1045 = load i64, ptr %1044, align 8
   %1046 = shl i64 64, %1043
   %1047 = add nsw i64 %1046, -1
@@ -1643,12 +1643,12 @@ define i64 @find_edges(ptr readonly %0, i64 %1, i64 %2, ptr readonly %3, i64 %4,
   %1203 = lshr i64 %1202, 32
   %1204 = mul i64 %1203, %2
   %1205 = getelementptr i64, ptr %0, i64 %1204
-  %1206 = getelementptr i8, ptr %1205, i64 112
+  %1206 = getelementptr i8, ptr %1205, i64 104
   %1207 = load i64, ptr %1206, align 8
   %1208 = sub nsw i64 64, %1207
   %1209 = lshr i64 %1200, %1208
   %1210 = shl nsw i64 %1209, 6
-  %1211 = getelementptr i8, ptr %1205, i64 104
+  %1211 = getelementptr i8, ptr %1205, i64 96
   %1212 = load i64, ptr %1211, align 8
   %1213 = add nsw i64 %1210, %1212
   %1214 = inttoptr i64 %1213 to ptr
@@ -1667,7 +1667,7 @@ define i64 @find_edges(ptr readonly %0, i64 %1, i64 %2, ptr readonly %3, i64 %4,
   %1227 = add i64 %1226, %1213
   %1228 = inttoptr i64 %1227 to ptr
   %1229 = load i64, ptr %1228, align 8
-  %1230 = getelementptr i8, ptr %1205, i64 80
+  %1230 = getelementptr i8, ptr %1205, i64 64
   %1231 = load i64, ptr %1230, align 8
   %1232 = shl i64 %1229, 3
   %1233 = and i64 %1232, 34359738360

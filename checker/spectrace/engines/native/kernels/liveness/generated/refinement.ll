@@ -1,4 +1,4 @@
-; made from ff35b8994010eb7c0596330f8092b27651d47097051f97461497db8df5d5b066
+; made from 0ed88c22747a1592424956c628647d16699456f87fca9be8a8d4535b3434fcb4
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @images(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr readonly %4, i64 %5, i64 %6) nounwind {
   %8 = getelementptr i8, ptr %2, i64 72
@@ -8,8 +8,8 @@ define i64 @images(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr readonl
   %12 = icmp slt i64 %5, 1
   br i1 %12, label %123, label %13
 13:
-  %14 = getelementptr i8, ptr %0, i64 360
-  %15 = getelementptr i8, ptr %0, i64 80
+  %14 = getelementptr i8, ptr %0, i64 384
+  %15 = getelementptr i8, ptr %0, i64 64
   %16 = getelementptr i8, ptr %2, i64 64
   %17 = getelementptr i8, ptr %2, i64 56
   %18 = getelementptr i8, ptr %2, i64 48
@@ -749,8 +749,8 @@ define i64 @check_steps(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr %4
   %18 = icmp slt i64 %17, 1
   br i1 %18, label %500, label %19
 19:
-  %20 = getelementptr i8, ptr %0, i64 360
-  %21 = getelementptr i8, ptr %0, i64 80
+  %20 = getelementptr i8, ptr %0, i64 384
+  %21 = getelementptr i8, ptr %0, i64 64
   %22 = shl nsw i64 %10, 3
   %23 = getelementptr i8, ptr %2, i64 8
   %24 = getelementptr i8, ptr %2, i64 16

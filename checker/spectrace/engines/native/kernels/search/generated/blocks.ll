@@ -1,4 +1,4 @@
-; made from 1bdb038125a9e86c5e6e567cd244b4ee039525489b853bbbbad5dd35a88499f9
+; made from 2f57daeb2e6cc42cf4e49712011fedb4325255d8e1e4e156558d55e477cf5180
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %6 = shl nsw i64 %3, 3

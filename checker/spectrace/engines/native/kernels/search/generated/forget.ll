@@ -1,4 +1,4 @@
-; made from de2c48014419e6b0b0b509e4f1ab593f691f54c0ff2b5de08381abcd77af7ad4
+; made from b2394907bcac9a3ed43d838932fd161f0cc39ec9d59a2bd4a5206a796b3638d7
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define noundef i64 @forget(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = inttoptr i64 %2 to ptr
@@ -578,10 +578,10 @@ define noundef i64 @forget(i64 %0, i64 %1, i64 %2) nounwind {
 }
 define i64 @first_stuck(ptr readonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nounwind {
   %8 = load i64, ptr %0, align 8
-  %9 = getelementptr i8, ptr %0, i64 208
+  %9 = getelementptr i8, ptr %0, i64 216
   %10 = load i64, ptr %9, align 8
   %11 = shl nsw i64 %8, 3
-  %12 = getelementptr i8, ptr %0, i64 216
+  %12 = getelementptr i8, ptr %0, i64 224
   %13 = load i64, ptr %12, align 8
   %14 = mul nsw i64 %13, %11
   %15 = add nsw i64 %14, %10
@@ -589,8 +589,8 @@ define i64 @first_stuck(ptr readonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5,
   %17 = icmp slt i64 %16, 1
   br i1 %17, label %168, label %18
 18:
-  %19 = getelementptr i8, ptr %0, i64 360
-  %20 = getelementptr i8, ptr %0, i64 80
+  %19 = getelementptr i8, ptr %0, i64 384
+  %20 = getelementptr i8, ptr %0, i64 64
   %21 = inttoptr i64 %6 to ptr
   %22 = getelementptr i8, ptr %0, i64 8
   %23 = getelementptr i8, ptr %0, i64 32

@@ -1,4 +1,4 @@
-; made from cc546d3babc5386850ca35f0ad81c2e0b5cb1730bee379d9e0cf3754ab1bc67d
+; made from 4f7bae68231dfafcf77c61d2f9cc1552dfa924687f2ee263509bb3c59d5dc2d5
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 declare i64 @llvm.cttz.i64(i64, i1 immarg)
 define i64 @run_walks(ptr %0, i64 %1, i64 %2) nounwind {

@@ -1,4 +1,4 @@
-; made from 6f4b7eae0d87fe41b799c3fe273021caedd01ddcd24e091ee7bcd7f3b3758055
+; made from a9f09dbe3cad137ffc227775eda9439532933caecb64753eff87266214fa5f05
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @expand_ids(ptr %0, i64 %1, i64 %2) nounwind {
   %4 = getelementptr i8, ptr %0, i64 192

@@ -1,0 +1,14 @@
+"""The words that describe compressed rows (packed_rows.py).
+
+The directory has log2 of the rows in a block, the address at which the next block will be written,
+and the address of each block. A block has the bytes of a row, the offset of the rows, a descriptor
+for each column, the dictionaries, and the rows.
+"""
+
+BLOCK_BITS, TOP, ADDRESSES = range(3)  # in the directory
+ROW_BYTES, ROWS, COLUMNS = range(3)  # in a block
+
+# A descriptor has the number of bits, above it their position in a row, and then the index of the
+# dictionary among the words of the block.
+POSITION_SHIFT = 4
+DICTIONARY_SHIFT = 32

@@ -1,0 +1,49 @@
+"""Reads rows that are compressed in memory.
+
+A block has consecutive rows. For each column of words it has a dictionary of the values that occur,
+and a row is its positions in these, with as few bits as each needs. Neighbours in breadth-first
+order share most of their words. Unlike the tables of tree compression, blocks are independent, so
+threads write them without synchronisation and within the processor's cache.
+"""
+
+import numpy as np
+from numba import njit
+
+from ..instructions import get, get_unaligned, load
+from ..table import CALLED, INLINED
+from .packed_fields import (
+    ADDRESSES,
+    BLOCK_BITS,
+    COLUMNS,
+    DICTIONARY_SHIFT,
+    POSITION_SHIFT,
+    ROW_BYTES,
+    ROWS,
+)
+
+
+@njit(**INLINED)
+def locate_row(directory, state):
+    """The addresses of a state's block, and of its row."""
+    bits = load(directory, BLOCK_BITS)
+    block = load(directory, ADDRESSES + (state >> bits))
+    return block, block + load(block, ROWS) + (state & (1 << bits) - 1) * load(block, ROW_BYTES)
+
+
+@njit(**INLINED)
+def read_word(block, row, column):
+    descriptor = load(block, COLUMNS + column)
+    bits = descriptor & (1 << POSITION_SHIFT) - 1
+    position = (descriptor & (1 << DICTIONARY_SHIFT) - 1) >> POSITION_SHIFT
+    code = np.int64(get_unaligned(row + (position >> 3))) >> (position & 7) & (1 << bits) - 1
+    return get(block, (descriptor >> DICTIONARY_SHIFT) + code)
+
+
+@njit(**CALLED)
+def equals_packed(directory, state, row, words):
+    """Does a compressed state have the first words of this row?"""
+    block, packed = locate_row(directory, state)
+    difference = np.uint64(0)
+    for column in range(words):  # without a branch, so that the cache misses overlap
+        difference |= read_word(block, packed, column) ^ get(row, column)
+    return difference == 0

@@ -1,0 +1,81 @@
+"""Compresses rows to the blocks of packed_rows.py, and restores them."""
+
+import numpy as np
+from numba import njit
+
+from ..instructions import fetch_add, get, get_unaligned, load, put, put_unaligned, store
+from ..kernel_code import kernel
+from ..table import CALLED, copy, mix_bits
+from . import packed_fields as b
+from .packed_rows import locate_row, read_word
+
+
+@njit(**CALLED)
+def encode_column(column, words, dictionary, codes, slots):
+    """Lists the values of the column at an address, and the code of each row. Returns their number.
+
+    slots: a hash table of codes + 1.
+    """
+    for slot in range(len(slots)):
+        slots[slot] = 0
+    mask = len(slots) - 1
+    count = 0
+    for i in range(len(codes)):
+        value = get(column, i * words)
+        slot = np.int64(mix_bits(value)) & mask
+        while slots[slot] and get(dictionary, np.int64(slots[slot]) - 1) != value:
+            slot = slot + 1 & mask
+        if slots[slot] == 0:
+            put(dictionary, count, value)
+            count += 1
+            slots[slot] = count
+        codes[i] = np.int64(slots[slot]) - 1
+    return count
+
+
+@kernel("int64(int64, int64, int64, int64, int64, uint16[:, ::1], uint16[::1])")
+def pack(directory, arena, first, last, head, codes, slots):
+    """Compresses the blocks first..last-1 into zeroed memory.
+
+    head: the address of a buffer for all of a block but its rows.
+    codes: a buffer for each column.
+    """
+    words, n = codes.shape
+    for number in range(first, last):
+        size = b.COLUMNS + words
+        position = 0
+        for column in range(words):
+            values = arena + 8 * (number * n * words + column)
+            count = encode_column(values, words, head + 8 * size, codes[column], slots)
+            bits = 0
+            while 1 << bits < count:
+                bits += 1
+            descriptor = size << b.DICTIONARY_SHIFT | position << b.POSITION_SHIFT | bits
+            store(head, b.COLUMNS + column, descriptor)
+            size += count
+            position += bits
+        row_bytes = position + 7 >> 3
+        store(head, b.ROW_BYTES, row_bytes)
+        store(head, b.ROWS, 8 * size)
+        # with a spare word, as the last row is read and written in whole words
+        block = fetch_add(directory, b.TOP, 8 * size + (n * row_bytes + 15 & -8))
+        store(directory, b.ADDRESSES + number, block)
+        copy(head, block, size)
+        for column in range(words):
+            descriptor = load(head, b.COLUMNS + column)
+            position = (descriptor & (1 << b.DICTIONARY_SHIFT) - 1) >> b.POSITION_SHIFT
+            for i in range(n):
+                at = block + 8 * size + i * row_bytes + (position >> 3)
+                code = np.uint64(codes[column, i]) << np.uint64(position & 7)
+                put_unaligned(at, get_unaligned(at) | code)
+    return 0
+
+
+@kernel("int64(int64, int64, int64, uint64[:, ::1])")
+def unpack(directory, first, step, out):
+    """Fills `out` with the states first, first + step, and so on."""
+    for i in range(len(out)):
+        block, row = locate_row(directory, first + i * step)
+        for column in range(out.shape[1]):
+            out[i, column] = read_word(block, row, column)
+    return 0
