@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from functools import partial
+from typing import Any
 
 import numpy as np
 from numpy.typing import NDArray
@@ -188,7 +189,7 @@ class Worker:
     def make_buffers(self, cap: int) -> None:
         """Allocates the buffers for states of up to `cap` successors."""
         rows = self.batch + cap
-        self._buffers = {
+        self._buffers: dict[str, NDArray[Any]] = {
             "OUT": np.zeros((cap + 1) * self.words, np.uint64),
             "BATCH_BUFFER": np.zeros(rows * self.words, np.uint64),
             "BATCH_PARENTS": np.zeros(rows + k.PARENTS_AT_ONCE, np.uint32),
