@@ -161,9 +161,12 @@ def test_a_search_continues_from_disk(run: Run, tmp_path: Path, threads: int, mo
 def test_the_heap_counts_for_the_memory_limit(run: Run, tmp_path: Path) -> None:
     module = module_text("VARIABLE x\nInit == x = 0..999\nNext == x' = {n + 1 : n \\in x}")
     limits = Limits(max_memory=8 << 20)
-    _, outcome = run(module, "INIT Init NEXT Next", limits=limits, disk=lambda: folder_at(tmp_path))
+    _, outcome = run(module, "INIT Init NEXT Next", limits=limits)
     assert (outcome.kind, outcome.search.stopped_by) == (None, "memory")
     assert 100 < outcome.search.distinct < 2100
+    limits = Limits(max_memory=8 << 20, max_depth=2200)
+    _, outcome = run(module, "INIT Init NEXT Next", limits=limits, disk=lambda: folder_at(tmp_path))
+    assert (outcome.search.stopped_by, outcome.search.distinct) == ("depth", 2201)
 
 
 @pytest.mark.parametrize(

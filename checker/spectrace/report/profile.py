@@ -25,9 +25,14 @@ def format_profile(profile: Profile, states: int) -> text.Lines:
         variables.append((factor, *counts, variable.name))
     sample = text.format_count(profile.sampled, "state")
     estimated = "" if profile.exact else " (large numbers are estimates)"
-    return [
+    times = [
         Text(f"time, measured on {sample}:", text.BOLD),
         *_format_table(parts, len(profile.time)),
+    ]
+    if not profile.variables:
+        return times
+    return [
+        *times,
         Text(""),
         Text(f"states, by variable{estimated}:", text.BOLD),
         *_format_table(variables, len(profile.variables)),

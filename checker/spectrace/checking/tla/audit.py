@@ -18,7 +18,6 @@ from spectrace.engines.native.kernels.heap import heap_fields as h
 from spectrace.engines.native.searching.memory import address_of
 from spectrace.engines.native.searching.partition import Rows
 from spectrace.engines.native.tla.heap import STEPS
-from spectrace.engines.native.tla.search import TlaMemorySearch
 from spectrace.engines.results import Limits, Result
 from spectrace.tla.replay import Inspector, rehearse
 from spectrace.tla.semantics.errors import EvaluationError
@@ -84,8 +83,8 @@ class TlaEngine:
         return row
 
     def decode(self, row: Rows) -> Path:
-        search = self.search
-        depth = search.depth_of(search.find(row) or 0) if isinstance(search, TlaMemorySearch) else 0
+        search = self._exploration.ordered_search
+        depth = search.depth_of(search.find(row) or 0) if search else 0
         return Path(self._machine.decode_row(row), depth=depth, from_start=False)
 
     def expand(self, row: Rows) -> Rows | None:

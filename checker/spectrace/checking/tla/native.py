@@ -41,9 +41,9 @@ class NativeModelSearch:
     ) -> TlaConclusion:
         """Raises UsageError, AuditError, and NotCompilable if it needs the reference search."""
         options = self.options
-        if not isinstance(options.disk, bool) and (obstacle := self._find_disk_obstacle()):
+        if not isinstance(options.disk, bool) and self.model.temporal_properties:
             raise UsageError(
-                f"--disk does not work with {obstacle}", "it needs all states in memory"
+                "--disk does not work with a temporal property", "it needs all states in memory"
             )
         exploration = TlaExploration(self.model, self.evaluator, self.model.check_deadlock)
         exploration.on_actions = options.on_actions
@@ -53,7 +53,7 @@ class NativeModelSearch:
             if self.end is not None:
                 limits = replace(limits, time_limit=seconds_left(self.end))
             outcome = exploration.run(limits, options.threads, options.progress, checkpoints, spill)
-            conclusion = self._record(outcome)
+            conclusion = self._record(outcome, exploration.disk_obstacle)
             self._confirm(exploration, outcome, conclusion)
             if options.profile:
                 from spectrace.engines.native.tla.profiling import measure_profile
@@ -69,15 +69,7 @@ class NativeModelSearch:
             exploration.close()
         return conclusion
 
-    def _find_disk_obstacle(self) -> str | None:
-        model = self.model
-        if model.view or model.symmetry:
-            return "VIEW" if model.view else "SYMMETRY"
-        if self.options.on_actions:
-            return "-coverage"
-        return "a temporal property" if model.temporal_properties else None
-
-    def _record(self, outcome: TlaOutcome) -> TlaConclusion:
+    def _record(self, outcome: TlaOutcome, obstacle: str | None) -> TlaConclusion:
         search = outcome.search
         fired: Counter[str] = Counter()
         for action, times in zip(self.model.actions, outcome.fired, strict=True):
@@ -100,7 +92,7 @@ class NativeModelSearch:
         )
         if result.stopped_by not in (None, "event") and outcome.resumable:
             result.message = f"--resume {outcome.resumable} continues the search"
-        elif result.stopped_by == "memory" and (obstacle := self._find_disk_obstacle()):
+        elif result.stopped_by == "memory" and obstacle:
             result.message = f"{obstacle} needs all states in memory"
         result.threads = search.threads
         if outcome.threads < self.options.threads and not self.options.all_cores:

@@ -7,11 +7,11 @@ from collections.abc import Callable
 from contextlib import ExitStack
 from dataclasses import replace
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 from spectrace.base.limits import Limits, Progress
 from spectrace.engines.native.searching.checkpoint import (
-    SORTED,
+    FORMAT,
     Checkpoint,
     SavedLevels,
     SearchFolder,
@@ -28,7 +28,18 @@ from spectrace.engines.native.searching.search import (
 from spectrace.engines.native.searching.states import StateStore
 
 if TYPE_CHECKING:
-    from spectrace.engines.native.searching.external import DiskSearch
+    from spectrace.engines.native.searching.external import DiskSearch, SpilledSearch
+
+
+class DiskSettings(NamedTuple):
+    """What a search from disk shares with the search before it."""
+
+    limits: Limits
+    threads: int
+    progress: Callable[[Progress], None] | None
+    upgrade: Upgrade | None
+    clock: tuple[float, float, float | None]
+    """The fields of a `SearchClock`."""
 
 
 class SearchRunner:
@@ -64,6 +75,22 @@ class SearchRunner:
     def _make_search(self, *settings: Any) -> MemorySearch:
         return MemorySearch(*settings)
 
+    def _open_disk_search(
+        self,
+        folder: SearchFolder,
+        kernel: Kernel,
+        memory: int,
+        counters: SearchCounters,
+        saved: tuple[int, dict[str, Any]] | None = None,
+    ) -> SpilledSearch:
+        from spectrace.engines.native.searching.external import DiskSearch, SearchClock
+        from spectrace.engines.native.searching.levels import DiskLevels
+
+        limits, threads, progress, upgrade, clock = self._disk_settings
+        levels = DiskLevels(folder, kernel.words, self._hash_layout(), saved[1] if saved else None)
+        start = levels, counters, SearchClock(*clock)
+        return DiskSearch(kernel, limits, threads, memory, *start, progress, upgrade)
+
     def _run_search(
         self,
         limits: Limits,
@@ -80,28 +107,14 @@ class SearchRunner:
         if folder:
             self._cleanup.callback(folder.hold())
             saved = folder.read(layout_hash)
-        began = time.perf_counter(), time.process_time()
-
-        def open_disk_search(
-            folder: SearchFolder,
-            kernel: Kernel,
-            memory: int,
-            counters: SearchCounters,
-            saved: dict[str, Any] | None = None,
-        ) -> DiskSearch:
-            from spectrace.engines.native.searching.external import DiskSearch, SearchClock
-            from spectrace.engines.native.searching.levels import DiskLevels
-
-            levels = DiskLevels(folder, kernel.words, layout_hash, saved)
-            clock = SearchClock(*began, self.end)
-            settings = kernel, limits, threads, memory
-            return DiskSearch(*settings, levels, counters, clock, progress, upgrade)
-
+        clock = time.perf_counter(), time.process_time(), self.end
+        self._disk_settings = DiskSettings(limits, threads, progress, upgrade, clock)
         kernel = self._make_kernel()
-        if folder and saved and saved[0] == SORTED:
+        if folder and saved and saved[0] != FORMAT:
             counters = SearchCounters.from_saved(saved[1])
             memory = memory_budget(limits)
-            return self._run_from_disk(open_disk_search(folder, kernel, memory, counters, saved[1]))
+            resumed = self._open_disk_search(folder, kernel, memory, counters, saved)
+            return self._run_from_disk(resumed)
         checkpoint = None
         if folder:
             levels = SavedLevels.of(saved[1]) if saved else None
@@ -122,18 +135,20 @@ class SearchRunner:
             target = disk()
             if target is not folder:
                 self._cleanup.callback(target.hold())
-            on_disk = open_disk_search(target, search.kernel, search.memory, search.counters())
+            on_disk = self._open_disk_search(
+                target, search.kernel, search.memory, search.counters()
+            )
         except OSError:  # there is no usable folder
             return outcome
         return self._spill(search, outcome, on_disk)
 
     def _spill(
-        self, search: MemorySearch, outcome: SearchOutcome, on_disk: DiskSearch
+        self, search: MemorySearch | DiskSearch, outcome: SearchOutcome, on_disk: SpilledSearch
     ) -> SearchOutcome:
         """Moves the finished levels of a search whose memory is full to disk, and continues."""
-        if stopped_by := on_disk.take(search.hand_over()):
+        if stopped_by := on_disk.take_over(search):
             on_disk.close()
-            if on_disk.levels.folder.temporary:
+            if on_disk.levels.folder.temporary and not self._resumable_folder:
                 self._cleanup.callback(on_disk.levels.folder.remove)
             return replace(outcome, stopped_by=stopped_by, witnesses={}, events=[])
         final = self._run_from_disk(on_disk)
@@ -154,7 +169,7 @@ class SearchRunner:
                 checkpoint.close()
                 self._resumable_folder = checkpoint.folder.path if checkpoint.committed else None
 
-    def _run_from_disk(self, search: DiskSearch) -> SearchOutcome:
+    def _run_from_disk(self, search: SpilledSearch) -> SearchOutcome:
         self.search = search
         folder = search.levels.folder
         outcome = search.run()

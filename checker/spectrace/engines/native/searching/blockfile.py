@@ -114,22 +114,56 @@ def without_checksums(index: Index) -> Index:
     return stored
 
 
-class BlockFile:
-    """A file of blocks.
+class AppendFile:
+    """A file to which several threads may add. Raises OSError.
 
     size: its valid length in bytes; the rest is truncated.
     spare: the bytes to leave free on the disk.
     """
 
-    def __init__(self, path: Path, words: int, size: int = 0, spare: int = 0) -> None:
+    def __init__(self, path: Path, size: int = 0, spare: int = 0) -> None:
         self.path = path
-        self.words = words
         self.size = size
         self.spare = spare
-        self.block_rows = block_rows(words)
         self.descriptor = open_file(path)
         self._lock = threading.Lock()
         os.ftruncate(self.descriptor, size)
+
+    def append(self, data: NDArray[Any]) -> int:
+        """Returns the offset of the data."""
+        if self.spare and shutil.disk_usage(self.path.parent).free < self.spare + data.nbytes:
+            raise OSError(errno.ENOSPC, os.strerror(errno.ENOSPC), str(self.path))
+        with self._lock:
+            at = self.size
+            write(self.descriptor, data, at)
+            self.size += data.nbytes
+        return at
+
+    def read_bytes(self, start: int, end: int) -> NDArray[np.uint8]:
+        data = os.pread(self.descriptor, end - start, start)
+        while start + len(data) < end:
+            more = os.pread(self.descriptor, end - start - len(data), start + len(data))
+            if not more:
+                raise damage_error(self.path, "it is shorter than it was")
+            data += more
+        return np.frombuffer(data, np.uint8)
+
+    def truncate(self, size: int = 0) -> None:
+        """Removes the data from an offset on."""
+        self.size = size
+        os.ftruncate(self.descriptor, size)
+
+    def close(self) -> None:
+        os.close(self.descriptor)
+
+
+class BlockFile(AppendFile):
+    """A file of blocks."""
+
+    def __init__(self, path: Path, words: int, size: int = 0, spare: int = 0) -> None:
+        super().__init__(path, size, spare)
+        self.words = words
+        self.block_rows = block_rows(words)
 
     def put(self, rows: Rows) -> Index:
         """Adds sorted rows; returns the index of their blocks. Raises OSError."""
@@ -137,14 +171,8 @@ class BlockFile:
 
     def add(self, data: NDArray[np.uint8], index: Index) -> Index:
         """Adds the result of `pack_rows`; returns the index of these blocks. Raises OSError."""
-        if self.spare and shutil.disk_usage(self.path.parent).free < self.spare + len(data):
-            raise OSError(errno.ENOSPC, os.strerror(errno.ENOSPC), str(self.path))
-        with self._lock:
-            at = self.size
-            self.size += len(data)
-        write(self.descriptor, data, at)
         placed = index.copy()
-        placed[:, 2 * self.words + b.OFFSET] += np.uint64(at)
+        placed[:, 2 * self.words + b.OFFSET] += np.uint64(self.append(data))
         return placed
 
     def rows(self, index: Index) -> Rows:
@@ -197,23 +225,6 @@ class BlockFile:
             while first < last:
                 start = int(starts[first])
                 stop = first + max(1, int(np.searchsorted(ends[first:last], start + READ_BYTES)))
-                data = self._read_bytes(start, int(ends[stop - 1]) + PADDING)
+                data = self.read_bytes(start, int(ends[stop - 1]) + PADDING)
                 yield address_of(data), start, address_of(index[first:]), stop - first, self.words
                 first = stop
-
-    def _read_bytes(self, start: int, end: int) -> NDArray[np.uint8]:
-        data = os.pread(self.descriptor, end - start, start)
-        while start + len(data) < end:
-            more = os.pread(self.descriptor, end - start - len(data), start + len(data))
-            if not more:
-                raise damage_error(self.path, "it is shorter than it was")
-            data += more
-        return np.frombuffer(data, np.uint8)
-
-    def truncate(self, size: int = 0) -> None:
-        """Removes the blocks from an offset on."""
-        self.size = size
-        os.ftruncate(self.descriptor, size)
-
-    def close(self) -> None:
-        os.close(self.descriptor)

@@ -38,11 +38,12 @@ if TYPE_CHECKING:
     from concurrent.futures import Future
 
 # The formats of a checkpoint: states in the order found; sorted (levels.py); spread over several
-# machines.
+# machines; with their values (../tla/levels.py).
 FORMAT = 4
 SORTED = 5
 SHARED = 6
-FORMATS = (FORMAT, SORTED, SHARED)
+SERIALISED = 7
+FORMATS = (FORMAT, SORTED, SHARED, SERIALISED)
 # Earlier formats, which differ from the current ones only in lacking checksums.
 WITHOUT_CHECKSUMS = {1: FORMAT, 2: SORTED, 3: SHARED}
 NEW_SUFFIX = ".new"  # suffix of files that will replace those of a search with smaller capacities
@@ -57,6 +58,12 @@ FILES = (
     "runs",
     "received",
     "values",
+    "records",
+    "links",
+    "dictionary",
+    "keys",
+    "hashes",
+    "hashes.new",
     "lock",
 )
 # content of the file `lock`: shows that spectrace wrote the FILES in this folder

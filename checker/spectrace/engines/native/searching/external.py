@@ -17,7 +17,7 @@ from concurrent.futures import ThreadPoolExecutor, wait
 from dataclasses import dataclass
 from functools import partial
 from itertools import islice, pairwise
-from typing import Any
+from typing import Any, Protocol
 
 import numpy as np
 from numpy.typing import NDArray
@@ -34,6 +34,7 @@ from spectrace.engines.native.searching.blockfile import (
     merge_rows,
     sort,
 )
+from spectrace.engines.native.searching.checkpoint import SearchFolder
 from spectrace.engines.native.searching.findings import SearchCounters
 from spectrace.engines.native.searching.levels import DiskLevels
 from spectrace.engines.native.searching.memory import address_of
@@ -52,7 +53,7 @@ from spectrace.engines.native.searching.running import (
     SearchOutcome,
     Upgrade,
 )
-from spectrace.engines.native.searching.search import path_backwards
+from spectrace.engines.native.searching.search import MemorySearch, path_backwards
 
 CHUNK = 1 << 16  # states that a thread reads at once; fewer with little memory
 MERGE_STATES = 1 << 21  # states that a thread merges at once; fewer with little memory
@@ -77,6 +78,18 @@ class LimitReached(Exception):
 
     def __init__(self, kind: str) -> None:
         self.kind = kind
+
+
+def catch_limits(work: Callable[[], str | None]) -> str | None:
+    """The result of the work, or what stopped it."""
+    try:
+        return work()
+    except LimitReached as limit:
+        return limit.kind
+    except KeyboardInterrupt:
+        return "interrupt"
+    except OSError:
+        return "disk"
 
 
 class MemoryRun:
@@ -118,7 +131,26 @@ class FileRun:
         return rows[start:end]
 
 
-class DiskSearch(Search):
+class Levels(Protocol):
+    folder: SearchFolder
+    committed: bool
+
+
+class SpilledSearch(Search):
+    """A search that can continue one whose memory is full."""
+
+    levels: Levels
+
+    def take_over(self, search: MemorySearch | DiskSearch) -> str | None:
+        """Stores the finished levels of a search. Returns what stopped that, or None."""
+        raise NotImplementedError
+
+    def run(self) -> SearchOutcome:
+        """Explores. Never raises for a limit or Ctrl-C: the outcome says what stopped it."""
+        raise NotImplementedError
+
+
+class DiskSearch(SpilledSearch):
     """A search from disk.
 
     memory: its limit in bytes.
@@ -143,7 +175,7 @@ class DiskSearch(Search):
         threads = max(1, min(threads, max_threads))
         self._partition_memory = self._parts[0].memory = successor_memory // threads
         self.threads = threads
-        self.levels = levels
+        self.levels: DiskLevels = levels
         self._began = clock.began
         self._end = clock.end
         self._cpu = clock.cpu
@@ -183,12 +215,14 @@ class DiskSearch(Search):
         Returns the limit or interrupt that stopped it, or None.
         """
         with self._halt(self._end):
-            return self._catch_limits(partial(self._store_levels, levels))
+            return catch_limits(partial(self._store_levels, levels))
+
+    def take_over(self, search: MemorySearch | DiskSearch) -> str | None:
+        return self.take(search.hand_over())
 
     def run(self) -> SearchOutcome:
-        """Explores. Never raises for a limit or Ctrl-C: the outcome says what stopped it."""
         with self._halt(self._end):
-            stopped = self._catch_limits(self._explore_levels)
+            stopped = catch_limits(self._explore_levels)
         if stopped not in ("done", "event"):
             self._collect_events(len(self.levels.sizes) - 1)
             self._save()
@@ -197,16 +231,6 @@ class DiskSearch(Search):
         if self.limits.max_states is not None:
             outcome.distinct = min(outcome.distinct, self.limits.max_states)
         return outcome
-
-    def _catch_limits(self, work: Callable[[], str | None]) -> str | None:
-        try:
-            return work()
-        except LimitReached as limit:
-            return limit.kind
-        except KeyboardInterrupt:
-            return "interrupt"
-        except OSError:
-            return "disk"
 
     def _explore_levels(self) -> str:
         for part in self._parts:
@@ -248,6 +272,16 @@ class DiskSearch(Search):
             self.levels.commit(vars(self._at_level_end))
         except OSError:  # what was saved before is still valid
             pass
+
+    def hand_over(self) -> Iterator[Iterable[Rows]]:
+        """Yields the states of each finished level, in pieces."""
+        self._parts = []
+        for level in range(len(self.levels.sizes)):
+            yield map(self.levels.file.rows, self._split_index(self.levels.level(level)))
+        self.close()
+
+    def counters(self) -> SearchCounters:
+        return self._at_level_end
 
     # -- one level
 

@@ -70,6 +70,16 @@ class Region:
         if self._map is not None and start < end:
             self._map.madvise(mmap.MADV_DONTNEED, start, end - start)
 
+    def clear(self, start: int, end: int) -> None:
+        """Zeroes a range, and gives its pages back to the system if that zeroes them."""
+        first = start + -start % mmap.PAGESIZE
+        last = end - end % mmap.PAGESIZE
+        if self.fixed and sys.platform == "linux" and first < last:
+            self.release(first, last)
+            self._bytes[start:first] = 0
+            start = last
+        self._bytes[start:end] = 0
+
     def view(self, dtype: Any, count: int) -> NDArray[Any]:
         """The first `count` items as an array, which is stale after a `grow` that copies."""
         items: NDArray[Any] = self._bytes[: count * np.dtype(dtype).itemsize].view(dtype)

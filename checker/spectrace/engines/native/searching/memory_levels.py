@@ -163,6 +163,12 @@ class MemoryLevels(Search):
         """Is there a finished level?"""
         return bool(self._ends) or bool(self._checkpoint and self._checkpoint.saved)
 
+    def list_parents(self) -> Ids:
+        """The parent of each state that `hand_over` will yield."""
+        if not self._ends and self._checkpoint:
+            return np.memmap(self._checkpoint.folder.path / "parents", np.uint32, "r")
+        return self.partition.parent_ids()
+
     def hand_over(self) -> Iterator[Iterable[Rows]]:
         """Yields the states of each finished level, in pieces. Then frees the memory."""
         if self._ends:

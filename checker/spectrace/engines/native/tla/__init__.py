@@ -14,6 +14,7 @@ compile, and whatever looks like an error, it leaves to the reference evaluator.
 - fallback.py: the calls from machine code to the reference evaluator.
 - machine.py: all of these for one model.
 - search.py, saving.py, run.py: the search. graph.py: its graph, for temporal properties.
+- disk.py, levels.py, serialiser.py: the search from disk in which values leave memory too.
 
 Most TLA+ specs do not fit fixed types: they mix kinds of values, or keep bags as functions.
 
@@ -41,11 +42,13 @@ Most TLA+ specs do not fit fixed types: they mix kinds of values, or keep bags a
   The code holds addresses and is not cached.
 - With `SYMMETRY` or `VIEW`, a row has a key and the state as it was found, as in TLC. That doubles
   the row, but gives TLC's counts also for specs that are not quite symmetric, and every path is a
-  behaviour. The search from disk compares whole rows, so it is not available then. Without
-  symmetry, a view that only lists variables needs no key: these come first in the row.
+  behaviour. Without symmetry, a view that only lists variables needs no key: these come first in
+  the row.
 
-The heap only grows, and stays in memory when the states go to disk. `--save` appends it to the file
-`values`, whose length and checksum are in the checkpoint.
+In memory the heap only grows, and `--save` appends it to the file `values`. When memory is full,
+rows without keys go to sorted levels (../searching/external.py) for as long as the heap is small.
+All others go to disk.py, which empties the heap again and again. So whatever holds ids must be
+reset by `Machine.forget_values`.
 
 Types that are inferred or observed were rejected: new shapes of values appear late in a search, and
 each would restart it. A table of whole steps by the variables that they read was rejected too: for

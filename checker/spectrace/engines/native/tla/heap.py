@@ -120,6 +120,10 @@ class Context:
         for field, value in fields.items():
             self.words[field] = value
 
+    def forget_ids(self) -> None:
+        """Empties the caches and memos, which keep their sizes."""
+        self._memory.clear(h.CACHE, self.words[h.MEMO_TOP])
+
     def read_ids(self, field: int, count: int) -> Sequence[int]:
         """The ids at the address that a field holds."""
         return memoryview(ctypes.string_at(self.words[field], 4 * count)).cast("I")
@@ -193,6 +197,25 @@ class Heap:
     def close_blocks(self) -> int:
         """Returns the bytes in use, and ensures that no thread will add an object within them."""
         return OPERATORS.close_blocks(self.address)
+
+    def truncate(self, end: int, context: Context) -> None:
+        """Drops the objects from an offset on. No thread may be running."""
+        words = self.words
+        self._objects.clear(end, self.close_blocks())
+        self._tables.clear(0, 16 << int(self._shard_bits.max()))
+        self._shard_bits[:] = words[h.TABLE_BITS] = h.FIRST_TABLE_BITS
+        self._locks[:, 0] = words[h.FULL] = 0
+        words[h.TOP] = h.FIRST_OBJECT
+        if not OPERATORS.index_objects(context.address, end):
+            raise MemoryLimitExceeded
+        self._encoded.clear()
+        self._decoded.clear()
+
+    def end_of(self, value: int) -> int:
+        """The offset up to which a value needs the heap."""
+        if value & 3 or not value:
+            return h.FIRST_OBJECT
+        return 2 * value + h.ITEMS + (4 * len(self.items(value)) + 7 & -8)
 
     def items(self, value: int) -> Sequence[int]:
         """The ids of the elements of a set, or of the values of a function."""

@@ -42,6 +42,7 @@ from spectrace.tla.semantics.values import Function, LazySet, State
 FORMAT_VERSION = 3  # of ids, objects and rows; saved searches are valid only under the same one
 ADDRESS_SHARE = 10  # under `ulimit -v`; the heap reserves three times what it may use
 MEMO_SHARE = 16  # the memos of all threads get one part in this many of the memory
+CONSTANT_SHARE = 8  # when the heap is emptied, one part in this many may stay for constants
 MANY_INITIAL_STATES = 1 << 20
 MAX_MEMO_BYTES = 1 << 29  # of one thread
 
@@ -342,6 +343,25 @@ class Machine:
         part.memo.view(np.int64, h.MEMO_CONTEXT + 1)[h.MEMO_CONTEXT] = self._leases[part].address
         self.heap.words[h.SEARCH_HALT] = address_of(part.halt)
         self._search_halt = part.halt  # keeps that address valid after the search
+
+    def context_of(self, part: Worker) -> Context:
+        return self._leases[part]
+
+    def forget_values(self, kept_bytes: int = 0) -> None:
+        """Empties the heap beyond its first bytes and the constants. No thread may be running."""
+        heap = self.heap
+        in_code = [heap.words[h.GROUP], *self._known_constants.values()]
+        units = np.flatnonzero(self._constants[: len(self.units.by_number) + 1])
+        ends = np.array([heap.end_of(value) for value in self._constants[units].tolist()], np.int64)
+        # A constant that was computed late would keep too much, so it is computed again.
+        early = ends[ends < heap.words[h.LIMIT] // CONSTANT_SHARE].tolist()
+        end = max(kept_bytes, *map(heap.end_of, in_code), *early)
+        self._constants[units[ends > end]] = 0
+        for context in self.fallback.contexts.values():
+            context.forget_ids()
+            context.records[units, h.TABLE] = 0
+        with self.borrow() as context:
+            heap.truncate(end, context)
 
     def release_contexts(self) -> None:
         """Lets other work use the warm memos of a search that has ended."""

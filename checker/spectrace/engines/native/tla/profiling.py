@@ -45,6 +45,8 @@ def measure_profile(exploration: TlaExploration, result: Result) -> Profile | No
     try:
         timer = _Timer(exploration)
         shares = share_time(timer.measure_parts(result.transitions / result.distinct_states))
+        if exploration.serialised_search:  # its ids do not last, so they cannot be counted
+            return Profile(shares, (), len(timer.states), True)
         blocks = exploration.search.states()
         variables, is_exact = share_variables(blocks, masks, result.distinct_states)
     except (KeyboardInterrupt, MemoryLimitExceeded, NotCompilable):

@@ -9,7 +9,7 @@ import time
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from pathlib import Path
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 import numpy as np
 
@@ -19,13 +19,13 @@ from spectrace.base.limits import Limits, Progress
 from spectrace.base.thread_stack import with_deep_stack
 from spectrace.engines.native.kernels.heap import heap_fields as h
 from spectrace.engines.native.search_runner import SearchRunner, seconds_until
-from spectrace.engines.native.searching.checkpoint import SearchFolder
-from spectrace.engines.native.searching.findings import SearchEvent
+from spectrace.engines.native.searching.checkpoint import SORTED, SearchFolder
+from spectrace.engines.native.searching.findings import SearchCounters, SearchEvent
 from spectrace.engines.native.searching.memory import address_of
 from spectrace.engines.native.searching.partition import Kernel, Rows
 from spectrace.engines.native.searching.search import MemorySearch, SearchOutcome, memory_budget
 from spectrace.engines.native.tla.graph import TlaGraph
-from spectrace.engines.native.tla.heap import STEPS, Context
+from spectrace.engines.native.tla.heap import MIN_HEAP_BYTES, STEPS, Context
 from spectrace.engines.native.tla.heap import NotCompilable as NotCompilable
 from spectrace.engines.native.tla.machine import Machine, Tuning, limit_threads
 from spectrace.engines.native.tla.saving import FolderWithHeap
@@ -36,6 +36,11 @@ from spectrace.tla.semantics.model import Model
 from spectrace.tla.semantics.terms import Term
 from spectrace.tla.semantics.values import State
 
+if TYPE_CHECKING:
+    from spectrace.engines.native.searching.external import SpilledSearch
+    from spectrace.engines.native.tla.disk import TlaDiskSearch
+
+SMALL_HEAP = 1 / 4  # of its limit; a larger one would soon be full
 FIRST_SUCCESSORS = 64  # the room for those of one state
 _KINDS = {"predicate": "invariant", "step": "step", "fault": "error", "deadlock": "deadlock"}
 
@@ -91,6 +96,8 @@ class TlaExploration(SearchRunner):
         self._tuning = tuning or Tuning()
         self._compile_seconds = 0.0
         self._is_compiled = False
+        self._serialised: TlaDiskSearch | None = None
+        self._peak_bytes = 0  # before the search moved to disk
 
     @with_deep_stack
     def run(
@@ -133,7 +140,8 @@ class TlaExploration(SearchRunner):
         def report(snapshot: Progress) -> None:
             machine.optimise()
             if self.on_actions:
-                self.on_actions(tally.update(self.search))
+                on_disk = self._serialised
+                self.on_actions(on_disk.count_actions() if on_disk else tally.update(self.search))
             if progress:
                 self._update_statistics(snapshot)
                 progress(replace(snapshot, memory=snapshot.memory + machine.used_bytes))
@@ -144,7 +152,10 @@ class TlaExploration(SearchRunner):
                     limits, threads, report, saved, find_disk if disk else None, None
                 )
                 if self.on_actions:
-                    self.on_actions(tally.finish(self.search))
+                    on_disk = self._serialised
+                    counts = on_disk.count_actions() if on_disk else tally.finish(self.search)
+                    machine.stop_naming_actions()
+                    self.on_actions(counts)
                 return self._conclude(searched, threads)
         except BaseException:
             self.close()
@@ -162,9 +173,21 @@ class TlaExploration(SearchRunner):
         self.search = None
 
     @property
-    def can_use_disk(self) -> bool:
-        """The search from disk compares whole rows, so all of their words must count."""
-        return not self.machine.layout.compared and not self.model.temporal_properties
+    def disk_obstacle(self) -> str | None:
+        """What keeps all states in memory. The move to disk takes some steps twice."""
+        if self.machine.sets_registers:
+            return "TLCSet or _POSSIBLE"
+        return "a temporal property" if self.model.temporal_properties else None
+
+    @property
+    def serialised_search(self) -> TlaDiskSearch | None:
+        """The search, if its values are on disk."""
+        return self._serialised if self._serialised is self.search else None
+
+    @property
+    def ordered_search(self) -> TlaMemorySearch | TlaDiskSearch | None:
+        """The search, if it numbers its states in the order of TLC."""
+        return self.search if isinstance(self.search, TlaMemorySearch) else self.serialised_search
 
     # for SearchRunner
 
@@ -188,15 +211,48 @@ class TlaExploration(SearchRunner):
         return search
 
     def _prepare_spill(self, search: MemorySearch) -> bool:
-        """The heap stays in memory, and gets the space to double."""
-        machine = self.machine
-        for_rows = min(self._memory // 2, self._memory - 2 * machine.used_bytes)
-        if not self.can_use_disk or machine.heap.words[h.FULL] or for_rows < self._memory // 8:
-            return False
-        search.memory = for_rows
-        shared = machine.heap.words
-        shared[h.LIMIT] = min(shared[h.LIMIT], self._memory - for_rows)
-        return True
+        self._peak_bytes = search.used_bytes + self.machine.used_bytes
+        return not self.disk_obstacle
+
+    def _open_disk_search(
+        self,
+        folder: SearchFolder,
+        kernel: Kernel,
+        memory: int,
+        counters: SearchCounters,
+        saved: tuple[int, dict[str, Any]] | None = None,
+    ) -> SpilledSearch:
+        """Sorted levels are far smaller, but they lose the order, and keep the heap in memory."""
+        from spectrace.engines.native.searching.external import SearchClock
+        from spectrace.engines.native.tla.disk import TlaDiskSearch
+        from spectrace.engines.native.tla.levels import SerialLevels
+
+        heap = self.machine.heap
+        heap.words[h.LIMIT] = min(heap.words[h.LIMIT], max(MIN_HEAP_BYTES, self._memory // 2))
+        is_small = heap.used_bytes < SMALL_HEAP * heap.words[h.LIMIT] and not heap.words[h.FULL]
+        if saved[0] == SORTED if saved else is_small and not kernel.compared:
+            return super()._open_disk_search(folder, kernel, self._memory // 2, counters, saved)
+        limits, threads, progress, _, clock = self._disk_settings
+        levels = SerialLevels(
+            folder, self._hash_layout(), self._memory, saved[1] if saved else None
+        )
+        settings = limits, threads, self._memory, levels, counters, SearchClock(*clock), progress
+        self._serialised = TlaDiskSearch(self.machine, kernel, *settings)
+        return self._serialised
+
+    def _run_from_disk(self, search: SpilledSearch) -> SearchOutcome:
+        """If the heap fills up beside sorted levels, they are serialised."""
+        from spectrace.engines.native.searching.external import DiskSearch
+
+        outcome = super()._run_from_disk(search)
+        if not (isinstance(search, DiskSearch) and self.machine.heap.words[h.FULL]):
+            return outcome
+        folder = search.levels.folder
+        try:
+            on_disk = self._open_disk_search(folder, search.kernel, self._memory, search.counters())
+        except OSError:
+            return outcome
+        return self._spill(search, outcome, on_disk)
 
     # the outcome
 
@@ -208,12 +264,13 @@ class TlaExploration(SearchRunner):
         if machine.heap.words[h.FULL]:
             searched = replace(searched, stopped_by="memory", exhausted=False)
         machine.heap.words[h.HALT] = 0
-        if machine.initial_generated is None and searched.distinct:  # it was resumed from disk
+        if machine.initial_generated is None and searched.distinct:  # an earlier release saved it
             TlaMemorySearch(machine, self._make_kernel(), Limits()).initial_states()
         initial = machine.initial_generated or 0
         self._searched = searched
+        peak = max(self._peak_bytes, searched.peak_memory_bytes + machine.used_bytes)
         outcome = TlaOutcome(
-            replace(searched, peak_memory_bytes=searched.peak_memory_bytes + machine.used_bytes),
+            replace(searched, peak_memory_bytes=peak),
             generated=initial + searched.transitions + int(searched.stats[0]),
             initial_generated=initial,
             levels=self.search.level_sizes,
@@ -229,11 +286,11 @@ class TlaExploration(SearchRunner):
 
     def _rank(self, event: SearchEvent) -> tuple[int, int]:
         """When TLC would find an event: a new state is checked while its parent is expanded."""
-        search = self.search
+        search = self.ordered_search
         is_predicate = event.kind == "predicate"
         if event.state_id < 0:
             return -1, 1
-        if not isinstance(search, TlaMemorySearch):
+        if search is None:
             return event.depth - is_predicate, list(_KINDS).index(event.kind)
         source = search.parent(event.state_id) if is_predicate else event.state_id
         return (-1 if source is None else source), int(not is_predicate)
@@ -243,7 +300,8 @@ class TlaExploration(SearchRunner):
         if event.state_id < 0:
             failed = self.machine.failed_initial
             return ("error", []) if failed is None else ("invariant", [failed])
-        rows = self.search.path(event.state_id)
+        on_disk = self.serialised_search
+        rows = (on_disk.follow_path if on_disk else self.search.path)(event.state_id)
         return _KINDS[event.kind], [self.machine.decode_row(row) for row in rows]
 
     # queries after the search

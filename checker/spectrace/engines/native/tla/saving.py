@@ -1,7 +1,7 @@
 """Saves the heap beside the states of a search, whose rows mean nothing without it.
 
 The file `values` has the objects of the heap and is append-only. Its valid length, its checksum and
-the atoms are a part of checkpoint.json.
+the atoms are a part of checkpoint.json. Serialised states (levels.py) need only the atoms.
 """
 
 from __future__ import annotations
@@ -12,7 +12,7 @@ from typing import Any
 
 from spectrace.base.files import flush
 from spectrace.engines.native.kernels.heap import heap_fields as h
-from spectrace.engines.native.searching.checkpoint import SearchFolder
+from spectrace.engines.native.searching.checkpoint import SERIALISED, SearchFolder
 from spectrace.engines.native.searching.checksums import CheckpointError, damage_error, verify_file
 from spectrace.engines.native.tla.heap import OPERATORS
 from spectrace.engines.native.tla.machine import Machine
@@ -25,13 +25,13 @@ class HeapFile:
     """The saved part of a machine's heap."""
 
     def __init__(self, machine: Machine) -> None:
-        self._machine = machine
+        self.machine = machine
         self._size = 0
         self._checksum = 0
 
     def save(self, folder: SearchFolder) -> dict[str, Any]:
         """Appends the new objects while the search goes on. Returns what `load` needs."""
-        heap = self._machine.heap
+        heap = self.machine.heap
         new = heap.bytes[h.FIRST_OBJECT + self._size : heap.close_blocks()]
         with (folder.path / FILE).open("r+b" if self._size else "wb") as file:
             file.seek(self._size)
@@ -40,16 +40,11 @@ class HeapFile:
             flush(file.fileno())
         self._size += len(new)
         self._checksum = zlib.crc32(new.data, self._checksum)
-        atoms = [
-            [atom, value.name if type(value) is ModelValue else value]
-            for atom, value in heap.atoms.copy().items()
-            if type(value) is not Boolean
-        ]
-        return {"bytes": self._size, "checksum": self._checksum, "atoms": atoms}
+        return {"bytes": self._size, "checksum": self._checksum}
 
     def load(self, folder: SearchFolder, saved: dict[str, Any]) -> None:
         """Fills an empty heap. Raises CheckpointError, OSError."""
-        heap = self._machine.heap
+        heap = self.machine.heap
         path = folder.path / FILE
         self._size = saved["bytes"]
         self._checksum = verify_file(path, self._size, saved["checksum"])
@@ -59,19 +54,29 @@ class HeapFile:
         )
         if end > heap.words[h.LIMIT]:
             raise too_large
-        for atom, written in saved["atoms"]:
-            if heap.encode_atom(_read_atom(atom, written)) != atom:
-                raise CheckpointError(
-                    f"the order of the model's strings has changed since {folder.path} was saved",
-                    "start the search again in a new folder",
-                )
         with path.open("rb") as file:
             file.readinto(heap.bytes[h.FIRST_OBJECT : end].data)
-        with self._machine.borrow() as context:
+        with self.machine.borrow() as context:
             if not OPERATORS.index_objects(context.address, end):
                 if heap.words[h.FULL]:
                     raise too_large
                 raise damage_error(path, "it does not hold values")
+
+    def list_atoms(self) -> list[list[Any]]:
+        return [
+            [atom, value.name if type(value) is ModelValue else value]
+            for atom, value in self.machine.heap.atoms.copy().items()
+            if type(value) is not Boolean
+        ]
+
+    def load_atoms(self, folder: SearchFolder, atoms: list[list[Any]]) -> None:
+        """Raises CheckpointError."""
+        for atom, written in atoms:
+            if self.machine.heap.encode_atom(_read_atom(atom, written)) != atom:
+                raise CheckpointError(
+                    f"the order of the model's strings has changed since {folder.path} was saved",
+                    "start the search again in a new folder",
+                )
 
 
 def _read_atom(atom: int, written: Any) -> Value:
@@ -92,8 +97,15 @@ class FolderWithHeap(SearchFolder):
     def read(self, layout_hash: str) -> tuple[int, dict[str, Any]] | None:
         saved = super().read(layout_hash)
         if saved:
-            self.heap_file.load(self, saved[1].pop(FILE))
+            values = saved[1].pop(FILE)
+            self.heap_file.load_atoms(self, values["atoms"])
+            self.heap_file.machine.initial_generated = values.get("initial")
+            if saved[0] != SERIALISED:
+                self.heap_file.load(self, values)
         return saved
 
     def write(self, version: int, layout_hash: str, search: dict[str, Any]) -> None:
-        super().write(version, layout_hash, {**search, FILE: self.heap_file.save(self)})
+        values = {} if version == SERIALISED else self.heap_file.save(self)
+        values["atoms"] = self.heap_file.list_atoms()
+        values["initial"] = self.heap_file.machine.initial_generated
+        super().write(version, layout_hash, {**search, FILE: values})

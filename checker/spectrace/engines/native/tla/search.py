@@ -67,7 +67,6 @@ class ActionTally:
         """Also removes the actions from all rows, since the audit compares whole rows."""
         assert search
         counts = self.update(search)
-        self._machine.stop_naming_actions()
         for rows in search.states():
             rows[:, self._machine.layout.compared] = 0
         return counts

@@ -80,6 +80,7 @@ STATE_WORDS = next(_shared)
 KEY_WORDS = next(_shared)
 HAS_LEVEL = next(_shared)  # does the level follow the variables of a state?
 CANONICAL = next(_shared)  # the address of the kernel `canonical`
+EXACT_ORDER = next(_shared)  # 1 if ids change, so the least permutation must not depend on them
 GROUP = next(_shared)  # the id of the set of all permutations; 0 without symmetry
 IDENTITY = next(_shared)  # the id of the permutation that moves nothing
 VARIABLE_ORDER = next(_shared)  # the address of the indices by which permuted states are compared

@@ -147,7 +147,7 @@ def write_key(c, state, row):
     if load(heap, h.GROUP):
         renamed = load(c, h.RENAMED)
         put32(renamed, n, get32(state, n))  # the level
-        call_at(load(heap, h.CANONICAL), c, state, renamed, view)
+        call_at(load(heap, h.CANONICAL), c, state, renamed, view | load(heap, h.EXACT_ORDER))
         state = renamed
     if view:
         use_states(c, state, load(c, h.SPARE))

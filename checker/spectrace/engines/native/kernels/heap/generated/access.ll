@@ -1,4 +1,4 @@
-; made from 2f18624b28b0714391888daa53264388530473c05de90b602fe7b7dc65bea7b1
+; made from ba145352f24817fc057b9348182e95250a29242b976568f9b8710d0e26fc2054
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @truth(i64 %0, i64 %1) nounwind {
   %3 = and i64 %1, -257

@@ -1,4 +1,4 @@
-; made from 6c1a484b66f62e556b693c89228e211df1f515aa1244c5ab58e29ad03898a9a5
+; made from 0ba106fb858ce6f45be8e501943385d5968bfb74ac3c5ee443604440698456de
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 declare ptr @llvm.frameaddress.p0(i32 immarg)
 define i64 @run(i64 %0, i64 %1) nounwind {
@@ -584,7 +584,7 @@ define noundef i64 @emit(i64 %0) nounwind {
   %3 = inttoptr i64 %2 to ptr
   %4 = load i64, ptr %3, align 8
   %5 = icmp eq i64 %4, 0
-  br i1 %5, label %6, label %435
+  br i1 %5, label %6, label %439
 6:
   %7 = add i64 %0, 32
   %8 = inttoptr i64 %7 to ptr
@@ -621,7 +621,7 @@ define noundef i64 @emit(i64 %0) nounwind {
   %37 = icmp eq i64 %12, 0
   br i1 %37, label %172, label %38
 38:
-  %39 = add i64 %9, 368
+  %39 = add i64 %9, 376
   %40 = inttoptr i64 %39 to ptr
   %41 = load i64, ptr %40, align 8
   %42 = icmp eq i64 %41, 0
@@ -705,7 +705,7 @@ define noundef i64 @emit(i64 %0) nounwind {
   %116 = icmp ne i4 %115, 0
   %117 = zext i1 %116 to i64
   %118 = or i64 %85, %117
-  br label %407
+  br label %411
 119:
   %120 = and i64 %46, 2
   %121 = icmp eq i64 %120, 0
@@ -724,7 +724,7 @@ define noundef i64 @emit(i64 %0) nounwind {
   %132 = phi i64 [ 16, %122 ], [ 0, %119 ]
   %133 = and i64 %46, 1
   %134 = icmp eq i64 %133, 0
-  br i1 %134, label %407, label %135
+  br i1 %134, label %411, label %135
 135:
   %136 = add i64 %132, %12
   %137 = inttoptr i64 %136 to ptr
@@ -735,7 +735,7 @@ define noundef i64 @emit(i64 %0) nounwind {
   %142 = icmp ne i64 %138, %141
   %143 = zext i1 %142 to i64
   %144 = or i64 %131, %143
-  br label %407
+  br label %411
 145:
   %146 = add i64 %0, 264
   %147 = inttoptr i64 %146 to ptr
@@ -749,14 +749,14 @@ define noundef i64 @emit(i64 %0) nounwind {
   %155 = load i64, ptr %154, align 8
   %156 = or i64 %152, %155
   %157 = icmp eq i64 %156, 0
-  br i1 %157, label %158, label %435
+  br i1 %157, label %158, label %439
 158:
   store i64 1, ptr %147, align 8
   %159 = add i64 %9, 256
   %160 = inttoptr i64 %159 to ptr
   %161 = load i64, ptr %160, align 8
   %162 = icmp eq i64 %161, 0
-  br i1 %162, label %435, label %163
+  br i1 %162, label %439, label %163
 163:
   %164 = add i64 %0, 88
   %165 = inttoptr i64 %164 to ptr
@@ -765,10 +765,10 @@ define noundef i64 @emit(i64 %0) nounwind {
   %168 = tail call i64 %167(i64 %0, i64 %161)
   %169 = and i64 %168, -257
   %170 = icmp eq i64 %169, 2
-  br i1 %170, label %435, label %171
+  br i1 %170, label %439, label %171
 171:
   store i64 2, ptr %3, align 8
-  br label %435
+  br label %439
 172:
   %173 = add i64 %0, 56
   %174 = inttoptr i64 %173 to ptr
@@ -780,7 +780,7 @@ define noundef i64 @emit(i64 %0) nounwind {
   %178 = inttoptr i64 %177 to ptr
   %179 = load i64, ptr %178, align 8
   %180 = icmp eq i64 %179, 0
-  br i1 %180, label %421, label %410
+  br i1 %180, label %425, label %414
 181:
   store i64 %12, ptr %174, align 8
   store i64 %15, ptr %176, align 8
@@ -788,11 +788,11 @@ define noundef i64 @emit(i64 %0) nounwind {
   %183 = inttoptr i64 %182 to ptr
   %184 = load i64, ptr %183, align 8
   %185 = icmp eq i64 %184, 0
-  br i1 %185, label %189, label %424
+  br i1 %185, label %189, label %428
 186:
-  %187 = xor i1 %422, true
+  %187 = xor i1 %426, true
   %188 = and i1 %37, %187
-  br i1 %188, label %189, label %330
+  br i1 %188, label %189, label %334
 189:
   %190 = load i64, ptr %8, align 8
   %191 = add i64 %0, 232
@@ -804,7 +804,7 @@ define noundef i64 @emit(i64 %0) nounwind {
   %196 = inttoptr i64 %195 to ptr
   %197 = load i64, ptr %196, align 8
   %198 = icmp slt i64 %193, %197
-  br i1 %198, label %199, label %335
+  br i1 %198, label %199, label %339
 199:
   %200 = add i64 %190, 304
   %201 = inttoptr i64 %200 to ptr
@@ -879,7 +879,7 @@ define noundef i64 @emit(i64 %0) nounwind {
   br label %259
 259:
   %260 = icmp eq i64 %202, 0
-  br i1 %260, label %335, label %261
+  br i1 %260, label %339, label %261
 261:
   %262 = load i64, ptr %8, align 8
   %263 = add i64 %262, 288
@@ -888,11 +888,11 @@ define noundef i64 @emit(i64 %0) nounwind {
   %266 = add i64 %262, 280
   %267 = inttoptr i64 %266 to ptr
   %268 = load i64, ptr %267, align 8
-  %269 = add i64 %262, 328
+  %269 = add i64 %262, 336
   %270 = inttoptr i64 %269 to ptr
   %271 = load i64, ptr %270, align 8
   %272 = icmp eq i64 %271, 0
-  br i1 %272, label %288, label %273
+  br i1 %272, label %292, label %273
 273:
   %274 = add i64 %0, 192
   %275 = inttoptr i64 %274 to ptr
@@ -907,214 +907,218 @@ define noundef i64 @emit(i64 %0) nounwind {
   %283 = add i64 %262, 320
   %284 = inttoptr i64 %283 to ptr
   %285 = load i64, ptr %284, align 8
-  %286 = inttoptr i64 %285 to ptr
-  %287 = tail call i64 %286(i64 %0, i64 %15, i64 %276, i64 %268)
-  br label %288
-288:
-  %289 = phi i64 [ %276, %273 ], [ %15, %261 ]
-  %290 = icmp eq i64 %268, 0
-  br i1 %290, label %309, label %291
-291:
-  %292 = load i64, ptr %17, align 8
-  store i64 %289, ptr %174, align 8
-  store i64 %292, ptr %176, align 8
-  %293 = add i64 %0, 48
-  %294 = inttoptr i64 %293 to ptr
-  %295 = load i64, ptr %294, align 8
-  %296 = add i64 %0, 88
-  %297 = inttoptr i64 %296 to ptr
-  %298 = load i64, ptr %297, align 8
-  %299 = inttoptr i64 %298 to ptr
-  %300 = tail call i64 %299(i64 %0, i64 %268)
-  %301 = load i64, ptr %3, align 8
-  %302 = icmp eq i64 %301, 0
-  br i1 %302, label %303, label %307
-303:
-  %304 = load i64, ptr %294, align 8
-  %305 = sub nsw i64 %304, %295
-  %306 = ashr i64 %305, 2
-  br label %307
+  %286 = add i64 %262, 328
+  %287 = inttoptr i64 %286 to ptr
+  %288 = load i64, ptr %287, align 8
+  %289 = or i64 %288, %268
+  %290 = inttoptr i64 %285 to ptr
+  %291 = tail call i64 %290(i64 %0, i64 %15, i64 %276, i64 %289)
+  br label %292
+292:
+  %293 = phi i64 [ %276, %273 ], [ %15, %261 ]
+  %294 = icmp eq i64 %268, 0
+  br i1 %294, label %313, label %295
+295:
+  %296 = load i64, ptr %17, align 8
+  store i64 %293, ptr %174, align 8
+  store i64 %296, ptr %176, align 8
+  %297 = add i64 %0, 48
+  %298 = inttoptr i64 %297 to ptr
+  %299 = load i64, ptr %298, align 8
+  %300 = add i64 %0, 88
+  %301 = inttoptr i64 %300 to ptr
+  %302 = load i64, ptr %301, align 8
+  %303 = inttoptr i64 %302 to ptr
+  %304 = tail call i64 %303(i64 %0, i64 %268)
+  %305 = load i64, ptr %3, align 8
+  %306 = icmp eq i64 %305, 0
+  br i1 %306, label %307, label %311
 307:
-  %308 = phi i64 [ %306, %303 ], [ 0, %291 ]
-  store i64 %295, ptr %294, align 8
-  br label %309
-309:
-  %310 = phi i64 [ %308, %307 ], [ %265, %288 ]
-  %311 = phi i64 [ %295, %307 ], [ %289, %288 ]
-  %312 = add i64 %262, 304
-  %313 = inttoptr i64 %312 to ptr
-  %314 = load i64, ptr %313, align 8
-  %315 = shl i64 %314, 3
-  %316 = add i64 %212, -8
-  %317 = add i64 %316, %315
-  %318 = inttoptr i64 %317 to ptr
-  store i64 0, ptr %318, align 8
-  %319 = icmp slt i64 %310, 1
-  br i1 %319, label %335, label %320
-320:
-  %321 = phi i64 [ %322, %320 ], [ 0, %309 ]
-  %322 = add nuw nsw i64 %321, 1
-  %323 = shl i64 %321, 2
-  %324 = add i64 %323, %311
-  %325 = inttoptr i64 %324 to ptr
-  %326 = load i32, ptr %325, align 4
-  %327 = add i64 %323, %212
-  %328 = inttoptr i64 %327 to ptr
-  store i32 %326, ptr %328, align 4
-  %329 = icmp eq i64 %310, %322
-  br i1 %329, label %335, label %320
-330:
-  %331 = add i64 %0, 248
+  %308 = load i64, ptr %298, align 8
+  %309 = sub nsw i64 %308, %299
+  %310 = ashr i64 %309, 2
+  br label %311
+311:
+  %312 = phi i64 [ %310, %307 ], [ 0, %295 ]
+  store i64 %299, ptr %298, align 8
+  br label %313
+313:
+  %314 = phi i64 [ %312, %311 ], [ %265, %292 ]
+  %315 = phi i64 [ %299, %311 ], [ %293, %292 ]
+  %316 = add i64 %262, 304
+  %317 = inttoptr i64 %316 to ptr
+  %318 = load i64, ptr %317, align 8
+  %319 = shl i64 %318, 3
+  %320 = add i64 %212, -8
+  %321 = add i64 %320, %319
+  %322 = inttoptr i64 %321 to ptr
+  store i64 0, ptr %322, align 8
+  %323 = icmp slt i64 %314, 1
+  br i1 %323, label %339, label %324
+324:
+  %325 = phi i64 [ %326, %324 ], [ 0, %313 ]
+  %326 = add nuw nsw i64 %325, 1
+  %327 = shl i64 %325, 2
+  %328 = add i64 %327, %315
+  %329 = inttoptr i64 %328 to ptr
+  %330 = load i32, ptr %329, align 4
+  %331 = add i64 %327, %212
   %332 = inttoptr i64 %331 to ptr
-  %333 = load i64, ptr %332, align 8
-  %334 = add nsw i64 %333, %21
-  store i64 %334, ptr %332, align 8
-  br label %335
-335:
-  %336 = phi i1 [ false, %330 ], [ true, %189 ], [ true, %259 ], [ true, %309 ], [ true, %320 ]
-  %337 = add i64 %0, 280
-  %338 = inttoptr i64 %337 to ptr
-  %339 = load i64, ptr %338, align 8
-  %340 = icmp eq i64 %339, 0
-  br i1 %340, label %341, label %388
-341:
-  %342 = add i64 %0, 256
-  %343 = inttoptr i64 %342 to ptr
-  %344 = load i64, ptr %343, align 8
-  %345 = icmp eq i64 %344, 0
-  br i1 %345, label %346, label %388
-346:
+  store i32 %330, ptr %332, align 4
+  %333 = icmp eq i64 %314, %326
+  br i1 %333, label %339, label %324
+334:
+  %335 = add i64 %0, 248
+  %336 = inttoptr i64 %335 to ptr
+  %337 = load i64, ptr %336, align 8
+  %338 = add nsw i64 %337, %21
+  store i64 %338, ptr %336, align 8
+  br label %339
+339:
+  %340 = phi i1 [ false, %334 ], [ true, %189 ], [ true, %259 ], [ true, %313 ], [ true, %324 ]
+  %341 = add i64 %0, 280
+  %342 = inttoptr i64 %341 to ptr
+  %343 = load i64, ptr %342, align 8
+  %344 = icmp eq i64 %343, 0
+  br i1 %344, label %345, label %392
+345:
+  %346 = add i64 %0, 256
+  %347 = inttoptr i64 %346 to ptr
+  %348 = load i64, ptr %347, align 8
+  %349 = icmp eq i64 %348, 0
+  br i1 %349, label %350, label %392
+350:
   store i64 %15, ptr %174, align 8
   store i64 %18, ptr %176, align 8
-  br i1 %336, label %363, label %347
-347:
-  %348 = add i64 %9, 240
-  %349 = inttoptr i64 %348 to ptr
-  %350 = load i64, ptr %349, align 8
-  %351 = icmp eq i64 %350, 0
-  br i1 %351, label %363, label %352
-352:
-  %353 = add i64 %0, 88
-  %354 = inttoptr i64 %353 to ptr
-  %355 = load i64, ptr %354, align 8
-  %356 = inttoptr i64 %355 to ptr
-  %357 = tail call i64 %356(i64 %0, i64 %350)
-  %358 = and i64 %357, -257
-  %359 = icmp eq i64 %358, 2
-  br i1 %359, label %361, label %360
-360:
+  br i1 %340, label %367, label %351
+351:
+  %352 = add i64 %9, 240
+  %353 = inttoptr i64 %352 to ptr
+  %354 = load i64, ptr %353, align 8
+  %355 = icmp eq i64 %354, 0
+  br i1 %355, label %367, label %356
+356:
+  %357 = add i64 %0, 88
+  %358 = inttoptr i64 %357 to ptr
+  %359 = load i64, ptr %358, align 8
+  %360 = inttoptr i64 %359 to ptr
+  %361 = tail call i64 %360(i64 %0, i64 %354)
+  %362 = and i64 %361, -257
+  %363 = icmp eq i64 %362, 2
+  br i1 %363, label %365, label %364
+364:
   store i64 2, ptr %3, align 8
-  br label %361
-361:
-  %362 = icmp eq i64 %357, 258
-  br label %363
-363:
-  %364 = phi i1 [ true, %346 ], [ %362, %361 ], [ true, %347 ]
-  br i1 %37, label %366, label %365
+  br label %365
 365:
-  store i64 %12, ptr %174, align 8
-  store i64 %15, ptr %176, align 8
-  br label %366
-366:
-  br i1 %364, label %367, label %384
+  %366 = icmp eq i64 %361, 258
+  br label %367
 367:
-  %368 = select i1 %37, i64 248, i64 256
-  %369 = add i64 %368, %9
-  %370 = inttoptr i64 %369 to ptr
-  %371 = load i64, ptr %370, align 8
-  %372 = icmp eq i64 %371, 0
-  br i1 %372, label %388, label %373
-373:
-  %374 = add i64 %0, 88
-  %375 = inttoptr i64 %374 to ptr
-  %376 = load i64, ptr %375, align 8
-  %377 = inttoptr i64 %376 to ptr
-  %378 = tail call i64 %377(i64 %0, i64 %371)
-  %379 = and i64 %378, -257
-  %380 = icmp eq i64 %379, 2
-  br i1 %380, label %382, label %381
-381:
-  store i64 2, ptr %3, align 8
-  br label %382
-382:
-  %383 = icmp eq i64 %378, 258
-  br i1 %383, label %388, label %384
-384:
-  %385 = load i64, ptr %3, align 8
-  %386 = icmp eq i64 %385, 0
-  br i1 %386, label %387, label %388
-387:
-  store i64 1, ptr %343, align 8
-  br label %388
-388:
-  br i1 %37, label %390, label %389
-389:
+  %368 = phi i1 [ true, %350 ], [ %366, %365 ], [ true, %351 ]
+  br i1 %37, label %370, label %369
+369:
   store i64 %12, ptr %174, align 8
   store i64 %15, ptr %176, align 8
-  br label %435
-390:
+  br label %370
+370:
+  br i1 %368, label %371, label %388
+371:
+  %372 = select i1 %37, i64 248, i64 256
+  %373 = add i64 %372, %9
+  %374 = inttoptr i64 %373 to ptr
+  %375 = load i64, ptr %374, align 8
+  %376 = icmp eq i64 %375, 0
+  br i1 %376, label %392, label %377
+377:
+  %378 = add i64 %0, 88
+  %379 = inttoptr i64 %378 to ptr
+  %380 = load i64, ptr %379, align 8
+  %381 = inttoptr i64 %380 to ptr
+  %382 = tail call i64 %381(i64 %0, i64 %375)
+  %383 = and i64 %382, -257
+  %384 = icmp eq i64 %383, 2
+  br i1 %384, label %386, label %385
+385:
+  store i64 2, ptr %3, align 8
+  br label %386
+386:
+  %387 = icmp eq i64 %382, 258
+  br i1 %387, label %392, label %388
+388:
+  %389 = load i64, ptr %3, align 8
+  %390 = icmp eq i64 %389, 0
+  br i1 %390, label %391, label %392
+391:
+  store i64 1, ptr %347, align 8
+  br label %392
+392:
+  br i1 %37, label %394, label %393
+393:
+  store i64 %12, ptr %174, align 8
+  store i64 %15, ptr %176, align 8
+  br label %439
+394:
   store i64 %15, ptr %174, align 8
   store i64 %18, ptr %176, align 8
-  %391 = load i64, ptr %3, align 8
-  %392 = icmp eq i64 %391, 0
-  br i1 %392, label %393, label %435
-393:
-  %394 = add i64 %0, 256
-  %395 = inttoptr i64 %394 to ptr
-  %396 = load i64, ptr %395, align 8
-  %397 = icmp eq i64 %396, 0
-  br i1 %397, label %398, label %406
-398:
-  %399 = add i64 %0, 232
-  %400 = inttoptr i64 %399 to ptr
-  %401 = load i64, ptr %400, align 8
-  %402 = add i64 %0, 216
-  %403 = inttoptr i64 %402 to ptr
-  %404 = load i64, ptr %403, align 8
-  %405 = icmp sgt i64 %401, %404
-  br i1 %405, label %406, label %435
-406:
-  store i64 4, ptr %3, align 8
-  br label %435
-407:
-  %408 = phi i64 [ %118, %84 ], [ %144, %135 ], [ %131, %130 ]
-  %409 = icmp eq i64 %408, 0
-  br i1 %409, label %145, label %172
+  %395 = load i64, ptr %3, align 8
+  %396 = icmp eq i64 %395, 0
+  br i1 %396, label %397, label %439
+397:
+  %398 = add i64 %0, 256
+  %399 = inttoptr i64 %398 to ptr
+  %400 = load i64, ptr %399, align 8
+  %401 = icmp eq i64 %400, 0
+  br i1 %401, label %402, label %410
+402:
+  %403 = add i64 %0, 232
+  %404 = inttoptr i64 %403 to ptr
+  %405 = load i64, ptr %404, align 8
+  %406 = add i64 %0, 216
+  %407 = inttoptr i64 %406 to ptr
+  %408 = load i64, ptr %407, align 8
+  %409 = icmp sgt i64 %405, %408
+  br i1 %409, label %410, label %439
 410:
-  %411 = add i64 %0, 88
-  %412 = inttoptr i64 %411 to ptr
-  %413 = load i64, ptr %412, align 8
-  %414 = inttoptr i64 %413 to ptr
-  %415 = tail call i64 %414(i64 %0, i64 %179)
-  %416 = and i64 %415, -257
-  %417 = icmp eq i64 %416, 2
-  br i1 %417, label %419, label %418
-418:
+  store i64 4, ptr %3, align 8
+  br label %439
+411:
+  %412 = phi i64 [ %118, %84 ], [ %144, %135 ], [ %131, %130 ]
+  %413 = icmp eq i64 %412, 0
+  br i1 %413, label %145, label %172
+414:
+  %415 = add i64 %0, 88
+  %416 = inttoptr i64 %415 to ptr
+  %417 = load i64, ptr %416, align 8
+  %418 = inttoptr i64 %417 to ptr
+  %419 = tail call i64 %418(i64 %0, i64 %179)
+  %420 = and i64 %419, -257
+  %421 = icmp eq i64 %420, 2
+  br i1 %421, label %423, label %422
+422:
   store i64 2, ptr %3, align 8
-  br label %419
-419:
-  %420 = icmp ne i64 %415, 258
-  br label %421
-421:
-  %422 = phi i1 [ %420, %419 ], [ false, %172 ]
-  %423 = or i1 %37, %422
-  br i1 %423, label %186, label %181
-424:
-  %425 = add i64 %0, 88
-  %426 = inttoptr i64 %425 to ptr
-  %427 = load i64, ptr %426, align 8
-  %428 = inttoptr i64 %427 to ptr
-  %429 = tail call i64 %428(i64 %0, i64 %184)
-  %430 = and i64 %429, -257
-  %431 = icmp eq i64 %430, 2
-  br i1 %431, label %433, label %432
-432:
+  br label %423
+423:
+  %424 = icmp ne i64 %419, 258
+  br label %425
+425:
+  %426 = phi i1 [ %424, %423 ], [ false, %172 ]
+  %427 = or i1 %37, %426
+  br i1 %427, label %186, label %181
+428:
+  %429 = add i64 %0, 88
+  %430 = inttoptr i64 %429 to ptr
+  %431 = load i64, ptr %430, align 8
+  %432 = inttoptr i64 %431 to ptr
+  %433 = tail call i64 %432(i64 %0, i64 %184)
+  %434 = and i64 %433, -257
+  %435 = icmp eq i64 %434, 2
+  br i1 %435, label %437, label %436
+436:
   store i64 2, ptr %3, align 8
-  br label %433
-433:
-  %434 = icmp eq i64 %429, 258
-  br i1 %434, label %189, label %330
-435:
+  br label %437
+437:
+  %438 = icmp eq i64 %433, 258
+  br i1 %438, label %189, label %334
+439:
   ret i64 0
 }
 define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
@@ -1235,7 +1239,7 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %95 = add i64 %1, 264
   %96 = inttoptr i64 %95 to ptr
   store i64 0, ptr %96, align 8
-  %97 = add i64 %36, 360
+  %97 = add i64 %36, 368
   %98 = inttoptr i64 %97 to ptr
   %99 = load i64, ptr %98, align 8
   %100 = icmp slt i64 %99, 1
@@ -1339,7 +1343,7 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   store i64 0, ptr %92, align 8
   store i64 0, ptr %94, align 8
   store i64 0, ptr %96, align 8
-  %172 = add i64 %127, 360
+  %172 = add i64 %127, 368
   %173 = inttoptr i64 %172 to ptr
   %174 = load i64, ptr %173, align 8
   %175 = icmp slt i64 %174, 1
@@ -1497,7 +1501,7 @@ define i64 @successors(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind 
   %83 = add nsw i64 %82, %81
   store i64 %83, ptr %80, align 8
   %84 = load i64, ptr %13, align 8
-  %85 = add i64 %84, 360
+  %85 = add i64 %84, 368
   %86 = inttoptr i64 %85 to ptr
   %87 = load i64, ptr %86, align 8
   %88 = icmp slt i64 %87, 1
@@ -1665,7 +1669,7 @@ define i64 @complete_row(i64 %0, i64 %1) nounwind {
   %19 = inttoptr i64 %18 to ptr
   %20 = load i64, ptr %19, align 8
   %21 = icmp eq i64 %20, 0
-  br i1 %21, label %94, label %22
+  br i1 %21, label %98, label %22
 22:
   %23 = shl nsw i64 %20, 3
   %24 = add nsw i64 %23, %1
@@ -1675,11 +1679,11 @@ define i64 @complete_row(i64 %0, i64 %1) nounwind {
   %28 = add i64 %17, 280
   %29 = inttoptr i64 %28 to ptr
   %30 = load i64, ptr %29, align 8
-  %31 = add i64 %17, 328
+  %31 = add i64 %17, 336
   %32 = inttoptr i64 %31 to ptr
   %33 = load i64, ptr %32, align 8
   %34 = icmp eq i64 %33, 0
-  br i1 %34, label %50, label %35
+  br i1 %34, label %54, label %35
 35:
   %36 = add i64 %0, 192
   %37 = inttoptr i64 %36 to ptr
@@ -1694,67 +1698,71 @@ define i64 @complete_row(i64 %0, i64 %1) nounwind {
   %45 = add i64 %17, 320
   %46 = inttoptr i64 %45 to ptr
   %47 = load i64, ptr %46, align 8
-  %48 = inttoptr i64 %47 to ptr
-  %49 = tail call i64 %48(i64 %0, i64 %24, i64 %38, i64 %30)
-  br label %50
-50:
-  %51 = phi i64 [ %38, %35 ], [ %24, %22 ]
-  %52 = icmp eq i64 %30, 0
-  br i1 %52, label %75, label %53
-53:
-  %54 = add i64 %0, 184
-  %55 = inttoptr i64 %54 to ptr
-  %56 = load i64, ptr %55, align 8
-  %57 = add i64 %0, 56
-  %58 = inttoptr i64 %57 to ptr
-  store i64 %51, ptr %58, align 8
-  %59 = add i64 %0, 64
-  %60 = inttoptr i64 %59 to ptr
-  store i64 %56, ptr %60, align 8
-  %61 = load i64, ptr %9, align 8
-  %62 = add i64 %0, 88
-  %63 = inttoptr i64 %62 to ptr
-  %64 = load i64, ptr %63, align 8
-  %65 = inttoptr i64 %64 to ptr
-  %66 = tail call i64 %65(i64 %0, i64 %30)
-  %67 = load i64, ptr %4, align 8
-  %68 = icmp eq i64 %67, 0
-  br i1 %68, label %69, label %73
-69:
-  %70 = load i64, ptr %9, align 8
-  %71 = sub nsw i64 %70, %61
-  %72 = ashr i64 %71, 2
-  br label %73
+  %48 = add i64 %17, 328
+  %49 = inttoptr i64 %48 to ptr
+  %50 = load i64, ptr %49, align 8
+  %51 = or i64 %50, %30
+  %52 = inttoptr i64 %47 to ptr
+  %53 = tail call i64 %52(i64 %0, i64 %24, i64 %38, i64 %51)
+  br label %54
+54:
+  %55 = phi i64 [ %38, %35 ], [ %24, %22 ]
+  %56 = icmp eq i64 %30, 0
+  br i1 %56, label %79, label %57
+57:
+  %58 = add i64 %0, 184
+  %59 = inttoptr i64 %58 to ptr
+  %60 = load i64, ptr %59, align 8
+  %61 = add i64 %0, 56
+  %62 = inttoptr i64 %61 to ptr
+  store i64 %55, ptr %62, align 8
+  %63 = add i64 %0, 64
+  %64 = inttoptr i64 %63 to ptr
+  store i64 %60, ptr %64, align 8
+  %65 = load i64, ptr %9, align 8
+  %66 = add i64 %0, 88
+  %67 = inttoptr i64 %66 to ptr
+  %68 = load i64, ptr %67, align 8
+  %69 = inttoptr i64 %68 to ptr
+  %70 = tail call i64 %69(i64 %0, i64 %30)
+  %71 = load i64, ptr %4, align 8
+  %72 = icmp eq i64 %71, 0
+  br i1 %72, label %73, label %77
 73:
-  %74 = phi i64 [ %72, %69 ], [ 0, %53 ]
-  store i64 %61, ptr %9, align 8
-  br label %75
-75:
-  %76 = phi i64 [ %61, %73 ], [ %51, %50 ]
-  %77 = phi i64 [ %74, %73 ], [ %27, %50 ]
-  %78 = load i64, ptr %19, align 8
-  %79 = shl i64 %78, 3
-  %80 = add i64 %1, -8
-  %81 = add i64 %80, %79
-  %82 = inttoptr i64 %81 to ptr
-  store i64 0, ptr %82, align 8
-  %83 = icmp slt i64 %77, 1
-  br i1 %83, label %94, label %84
-84:
-  %85 = phi i64 [ %86, %84 ], [ 0, %75 ]
-  %86 = add nuw nsw i64 %85, 1
-  %87 = shl i64 %85, 2
-  %88 = add i64 %87, %76
-  %89 = inttoptr i64 %88 to ptr
-  %90 = load i32, ptr %89, align 4
-  %91 = add i64 %87, %1
-  %92 = inttoptr i64 %91 to ptr
-  store i32 %90, ptr %92, align 4
-  %93 = icmp eq i64 %77, %86
-  br i1 %93, label %94, label %84
-94:
-  %95 = load i64, ptr %4, align 8
-  ret i64 %95
+  %74 = load i64, ptr %9, align 8
+  %75 = sub nsw i64 %74, %65
+  %76 = ashr i64 %75, 2
+  br label %77
+77:
+  %78 = phi i64 [ %76, %73 ], [ 0, %57 ]
+  store i64 %65, ptr %9, align 8
+  br label %79
+79:
+  %80 = phi i64 [ %65, %77 ], [ %55, %54 ]
+  %81 = phi i64 [ %78, %77 ], [ %27, %54 ]
+  %82 = load i64, ptr %19, align 8
+  %83 = shl i64 %82, 3
+  %84 = add i64 %1, -8
+  %85 = add i64 %84, %83
+  %86 = inttoptr i64 %85 to ptr
+  store i64 0, ptr %86, align 8
+  %87 = icmp slt i64 %81, 1
+  br i1 %87, label %98, label %88
+88:
+  %89 = phi i64 [ %90, %88 ], [ 0, %79 ]
+  %90 = add nuw nsw i64 %89, 1
+  %91 = shl i64 %89, 2
+  %92 = add i64 %91, %80
+  %93 = inttoptr i64 %92 to ptr
+  %94 = load i32, ptr %93, align 4
+  %95 = add i64 %91, %1
+  %96 = inttoptr i64 %95 to ptr
+  store i32 %94, ptr %96, align 4
+  %97 = icmp eq i64 %81, %90
+  br i1 %97, label %98, label %88
+98:
+  %99 = load i64, ptr %4, align 8
+  ret i64 %99
 }
 declare i64 @llvm.cttz.i64(i64, i1 immarg)
 define i64 @collect_edges(i64 %0, ptr readonly %1, i64 %2, ptr readonly %3, i64 %4, ptr %5, i64 %6, i64 %7, i64 %8, ptr %9, i64 %10, ptr writeonly %11, i64 %12, i64 %13) nounwind {

@@ -1,4 +1,4 @@
-; made from a9f09dbe3cad137ffc227775eda9439532933caecb64753eff87266214fa5f05
+; made from 7e34a89fc0743b77807d340c9fb7333be6f25a1368341f499f882236099fc7b1
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @expand_ids(ptr %0, i64 %1, i64 %2) nounwind {
   %4 = getelementptr i8, ptr %0, i64 192
@@ -85,7 +85,7 @@ define i64 @expand_ids(ptr %0, i64 %1, i64 %2) nounwind {
   %71 = icmp eq i64 %21, 0
   br i1 %71, label %211, label %72
 72:
-  %73 = add i64 %59, 368
+  %73 = add i64 %59, 376
   %74 = inttoptr i64 %73 to ptr
   %75 = getelementptr i8, ptr %0, i64 32
   %76 = add nsw i64 %66, %2

@@ -1,0 +1,18 @@
+"""The fields of the dictionary of serialised values, for serial.py and ../../tla/serialiser.py."""
+
+from itertools import count
+
+_fields = count()
+DATA = next(_fields)  # the address of the entries; each is a byte for its size, and an object
+OFFSETS = next(_fields)  # of the offset of each entry, in 32 bits
+TABLE = next(_fields)  # of a hash table of their numbers, with twice as many slots
+IDS = next(_fields)  # of a cache with the id of each entry
+TOKENS = next(_fields)  # of a cache of (token << 32 | id), of the same size
+SHAPE_COUNTS = next(_fields)  # of the number of entries of each shape
+CAPACITY = next(_fields)  # in entries; a power of 2
+COUNT = next(_fields)  # entry 0 is not used
+SIZE = next(_fields)  # the bytes of the entries
+FIELDS = next(_fields)
+
+MEAN_ENTRY_BYTES = 24  # the room for entries
+SHAPES = 1 << 12

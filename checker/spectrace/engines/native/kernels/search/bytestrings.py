@@ -1,0 +1,37 @@
+"""Hashes, compares and copies bytes, a word at a time. So a word beyond them must be usable."""
+
+import numpy as np
+from numba import njit
+
+from ..instructions import fold_multiply, get_unaligned, put_unaligned
+from ..table import INLINED, MULTIPLIER, SEED
+
+
+@njit(**INLINED)
+def read_tail(address, n):
+    """The last `n` % 8 of `n` bytes."""
+    return get_unaligned(address + (n & -8)) & np.uint64((1 << 8 * (n & 7)) - 1)
+
+
+@njit(**INLINED)
+def hash_bytes(address, n):
+    """An odd, positive number. Saved searches have it as a checksum."""
+    hashed = fold_multiply(SEED ^ np.uint64(n), MULTIPLIER)
+    for at in range(address, address + (n & -8), 8):
+        hashed = fold_multiply(hashed ^ get_unaligned(at), MULTIPLIER)
+    hashed = fold_multiply(hashed ^ read_tail(address, n), MULTIPLIER)
+    return np.int64(fold_multiply(hashed, MULTIPLIER) >> np.uint64(1)) | 1
+
+
+@njit(**INLINED)
+def are_equal(left, right, n):
+    for at in range(0, n & -8, 8):
+        if get_unaligned(left + at) != get_unaligned(right + at):
+            return False
+    return read_tail(left, n) == read_tail(right, n)
+
+
+@njit(**INLINED)
+def copy_bytes(source, target, n):
+    for at in range(0, n, 8):
+        put_unaligned(target + at, get_unaligned(source + at))

@@ -1,0 +1,132 @@
+"""The inner loops of ../../searching/records.py and keyset.py.
+
+Record i is the bytes from `bounds[i]` to `bounds[i + 1]` at the address `data`. `q` has the fields
+of key_fields.py, and `buffer` is the address of room for any of the keys with its number.
+"""
+
+import numpy as np
+from numba import njit
+
+from ..instructions import acquire, call_at, fetch_add, load, prefetch, put_unaligned, store
+from ..kernel_code import kernel
+from ..table import INLINED
+from . import key_fields as f
+from .bytestrings import are_equal, copy_bytes, hash_bytes
+
+AHEAD = 8  # keys whose slots are prefetched
+
+
+@kernel("int64(int64, int64[::1], int64[::1])")
+def hash_records(data, bounds, hashes):
+    for i in range(len(hashes)):
+        hashes[i] = hash_bytes(data + bounds[i], bounds[i + 1] - bounds[i])
+    return 0
+
+
+@kernel("int64(int64, int64[::1], int64[::1], int64, int64[::1])")
+def select_records(data, bounds, chosen, out, out_bounds):
+    for i in range(len(chosen)):
+        size = bounds[chosen[i] + 1] - bounds[chosen[i]]
+        copy_bytes(data + bounds[chosen[i]], out + out_bounds[i], size)
+        out_bounds[i + 1] = out_bounds[i] + size
+    return 0
+
+
+@njit(**INLINED)
+def locate(table, bits, hashed):
+    return table + f.ENTRY_BYTES * (hashed >> f.HASH_BITS - bits)
+
+
+@njit(**INLINED)
+def filter_bits(hashed):
+    return 1 << (hashed >> 1 & 63) | 1 << (hashed >> 7 & 63)
+
+
+@njit(**INLINED)
+def is_stored_at(q, offset, key, size, buffer):
+    """If so, the buffer starts with the key's number. No key is a prefix of another."""
+    read = call_at(q[f.READ], q[f.KEY_FILE], buffer, f.NUMBER_BYTES + size, offset)
+    if read < 0:
+        q[f.FAILED] = 1
+    return read == f.NUMBER_BYTES + size and are_equal(key, buffer + f.NUMBER_BYTES, size)
+
+
+@njit(**INLINED)
+def find_free_slot(q, hashed, key, size, buffer):
+    """The address of the slot for a key; 0 if the table has the key."""
+    slot = locate(q[f.TABLE], q[f.TABLE_BITS], hashed)
+    while True:
+        found = acquire(slot, 0)
+        if found == 0:
+            return slot
+        if found == hashed and is_stored_at(q, load(slot, 1), key, size, buffer):
+            return np.int64(0)
+        slot += f.ENTRY_BYTES
+        if slot == q[f.TABLE] + (f.ENTRY_BYTES << q[f.TABLE_BITS]):
+            slot = q[f.TABLE]
+
+
+@njit(**INLINED)
+def is_in_index(q, hashed, key, size, buffer, entries):
+    bucket = locate(q[f.BUCKETS], q[f.BUCKET_BITS], hashed)
+    if filter_bits(hashed) & ~load(bucket, 1):
+        return False
+    end = load(bucket + f.ENTRY_BYTES, 0)
+    for first in range(load(bucket, 0), end, f.READ_ENTRIES):
+        wanted = f.ENTRY_BYTES * min(end - first, f.READ_ENTRIES)
+        if call_at(q[f.READ], q[f.INDEX_FILE], entries, wanted, f.ENTRY_BYTES * first) != wanted:
+            q[f.FAILED] = 1
+            return False
+        for entry in range(entries, entries + wanted, f.ENTRY_BYTES):
+            if load(entry, 0) == hashed and is_stored_at(q, load(entry, 1), key, size, buffer):
+                return True
+    return False
+
+
+@kernel("int64(int64[::1], int64, int64[::1], int64[::1], int64, int64, int64[::1])")
+def find_keys(q, data, bounds, hashes, buffer, entries, numbers):
+    """Writes the numbers of the keys that are stored. `entries` has room for READ_ENTRIES."""
+    for i in range(len(hashes)):
+        if i + AHEAD < len(hashes):
+            prefetch(locate(q[f.TABLE], q[f.TABLE_BITS], hashes[i + AHEAD]))
+            prefetch(locate(q[f.BUCKETS], q[f.BUCKET_BITS], hashes[i + AHEAD]))
+        key = data + bounds[i]
+        size = bounds[i + 1] - bounds[i]
+        is_in_table = find_free_slot(q, hashes[i], key, size, buffer) == 0
+        if is_in_table or is_in_index(q, hashes[i], key, size, buffer, entries):
+            numbers[i] = load(buffer, 0)
+    return 0
+
+
+@kernel("int64(int64[::1], int64, int64[::1], int64[::1], int64, int64, int64, int64, uint8[::1])")
+def add_keys(q, data, bounds, hashes, buffer, number, offset, out, is_new):
+    """Enters the keys that the table lacks, and numbers them from `number` on.
+
+    Writes to `out` what the file must get at `offset`, and returns its size.
+    """
+    written = np.int64(0)
+    for i in range(len(hashes)):
+        if i + AHEAD < len(hashes):
+            prefetch(locate(q[f.TABLE], q[f.TABLE_BITS], hashes[i + AHEAD]))
+        key = data + bounds[i]
+        size = bounds[i + 1] - bounds[i]
+        slot = find_free_slot(q, hashes[i], key, size, buffer)
+        if slot:
+            store(slot, 1, offset + written)
+            fetch_add(slot, 0, hashes[i])  # atomically and last, for the threads that read
+            put_unaligned(out + written, np.uint64(number))
+            copy_bytes(key, out + written + f.NUMBER_BYTES, size)
+            written += f.NUMBER_BYTES + size
+            number += 1
+            is_new[i] = 1
+    return written
+
+
+@kernel("int64(int64[:, ::1], int64[:, ::1], int64)")
+def count_entries(entries, buckets, bits):
+    """Adds entries to the filters of their buckets, and counts them in the following buckets."""
+    for i in range(len(entries)):
+        bucket = entries[i, 0] >> f.HASH_BITS - bits
+        buckets[bucket, 1] |= filter_bits(entries[i, 0])
+        buckets[bucket + 1, 0] += 1
+    return 0
