@@ -24,6 +24,12 @@ repos:
         language: system
         types: [python]
         pass_filenames: false
+      - id: generated-parser
+        name: generated parser tables
+        entry: python tests/generate_parser.py
+        language: system
+        files: ^checker/spectrace/spec/language/(parsing|building)/
+        pass_filenames: false
       - id: generated-docs
         name: generated docs
         entry: python tests/generate_docs.py

@@ -11,11 +11,11 @@ import typing
 from collections.abc import Callable, Iterable
 from functools import cache
 
-from lark import Lark, Token
+from lark import Lark
 
-from spectrace.spec.language.parsing.lalr import GRAMMAR
-from spectrace.spec.language.parsing.layout import IndentationLayout
+from spectrace.spec.language.parsing.lalr import GRAMMAR, IndentationLayout
 from spectrace.spec.language.syntax import MODALS
+from spectrace.spec.language.syntax.tokens import Token
 from spectrace.spec.typed import ir
 
 # Rules of the grammar, its keywords and signs in quotes, and its other terminals.

@@ -1,9 +1,13 @@
-"""The cached parser gives the same tokens, trees, spans and errors as a freshly built one."""
+"""The shipped tables and the cached parser read texts as a freshly built parser does."""
 
 from __future__ import annotations
 
+import json
+import random
+import re
 from dataclasses import fields
 from functools import cache
+from hashlib import sha256
 from types import SimpleNamespace
 from typing import Any
 
@@ -19,6 +23,8 @@ from spectrace.spec.language.building import Builder
 from spectrace.spec.language.load import load_model
 from spectrace.spec.language.parsing.lalr import build_parser, parser, read_grammar
 from spectrace.spec.language.parsing.layout import BadIndent
+from spectrace.spec.language.parsing.recover import chunks
+from spectrace.spec.language.parsing.tables import TABLES, try_parse
 
 TEXTS = [
     "assume a inb orc\n",  # where no name is expected, a keyword may be the start of a word
@@ -62,19 +68,7 @@ def read(lark: Lark, text: str) -> list[Any]:
     results: list[Any] = []
     try:
         for t in lark.parse_interactive(text, "start").iter_parse():
-            results.append(
-                (
-                    t.type,
-                    t.value,
-                    str(t),
-                    t.start_pos,
-                    t.end_pos,
-                    t.line,
-                    t.column,
-                    t.end_line,
-                    t.end_column,
-                )
-            )
+            results.append((t.type, str(t), t.line, t.column, t.end_line, t.end_column))
         results.append(with_spans(lark.parse(text, "start")))
     except UnexpectedInput as e:
         results += [
@@ -89,9 +83,40 @@ def read(lark: Lark, text: str) -> list[Any]:
     return results
 
 
+def compare_tables(text: str) -> bool:
+    """Asserts that the tables give Lark's tree, or none. Returns whether there is one."""
+    try:
+        expected = plain_lark().parse(text, "start")
+    except (UnexpectedInput, BadIndent):
+        expected = None
+    assert with_spans(try_parse(text, "start", Builder())) == with_spans(expected), text
+    return expected is not None
+
+
+def test_the_tables_are_up_to_date() -> None:
+    grammar = sha256(read_grammar().encode()).hexdigest()
+    assert json.loads(TABLES.read_text())["grammar"] == grammar, "run tests/generate_parser.py"
+
+
+@pytest.mark.parametrize("count", [300, pytest.param(5000, marks=pytest.mark.slow)])
+def test_the_tables_agree_with_lark_on_damaged_declarations(count: int) -> None:
+    dice = random.Random(count)
+    texts = [path.read_text(encoding="utf-8") for path in shipped_specs().values()]
+    declarations = ["\n".join(lines[:12]) + "\n" for text in texts for _, lines in chunks(text)]
+    literals = [t.pattern.value for t in plain_lark().terminals if t.pattern.type == "str"]
+    layout = ["", "", " ", "\n", "\n  ", "\r\n", "#", "...", "$", "steps ", "enabled "]
+    valid = 0
+    for declaration in dice.choices(declarations, k=count):
+        words = re.findall(r"\w+|\W", declaration)
+        words[dice.randrange(len(words))] = dice.choice(dice.choice([literals, layout]))
+        valid += compare_tables("".join(words))
+    assert 0.1 * count < valid < 0.9 * count
+
+
 @pytest.mark.parametrize("text", TEXTS)
 def test_odd_texts(text: str) -> None:
     assert read(parser(), text) == read(plain_lark(), text)
+    compare_tables(text)
 
 
 @pytest.mark.parametrize(
@@ -104,6 +129,7 @@ def test_odd_texts(text: str) -> None:
 def test_shipped_specs(name: str) -> None:
     text = shipped_specs()[name].read_text(encoding="utf-8")
     assert read(parser(), text) == read(plain_lark(), text)
+    compare_tables(text)
 
 
 def test_a_text_that_was_read_under_another_name() -> None:

@@ -99,7 +99,9 @@ def _removals(
         if rule.message in sent or reads(rule.useless) & written:
             by_variable.setdefault(rule.net.var, []).append(rule)
     for rules in by_variable.values():
-        shared.setdefault(tuple(rule.message for rule in rules), _remove(rules))
+        messages = tuple(rule.message for rule in rules)
+        if messages not in shared:
+            shared[messages] = _remove(rules)
     return [shared[tuple(rule.message for rule in rules)] for rules in by_variable.values()]
 
 

@@ -48,7 +48,7 @@ def code_version() -> str:
         folders += sorted(path for path, _, _ in os.walk(os.path.join(CHECKER_FOLDER, top)))
     for folder in folders:
         with os.scandir(folder) as files:
-            paths = sorted(f.path for f in files if f.name.endswith((".py", ".lark")))
+            paths = sorted(f.path for f in files if f.name.endswith((".py", ".lark", ".json")))
         for path in paths:
             with open(path, "rb") as file:
                 digest.update(file.read())

@@ -90,8 +90,10 @@ class PositionConverter:
         self.shifts: list[Shift] = []
         self.read = text
         if not text.isascii() or re.search(r"[\r\x0b\x0c\t]", text):
-            self._replace((m.start(), m.end(), "\n") for m in LINE_ENDS.finditer(text))
-            self._replace((m.start(), m.end(), replacement(m)) for m in PASTED.finditer(self.read))
+            self._replace((m.start(), m.end(), "\n") for m in re.finditer(LINE_ENDS, text))
+            self._replace(
+                (m.start(), m.end(), replacement(m)) for m in re.finditer(PASTED, self.read)
+            )
             self._replace(_expand_tabs(self.read))
         self.lines = [0, *(m.end() for m in re.finditer("\n", self.read))]
 

@@ -4,10 +4,9 @@ from __future__ import annotations
 
 from typing import Any, NamedTuple
 
-from lark import Token
-
 from spectrace.base.source import Span
 from spectrace.spec.language import syntax as s
+from spectrace.spec.language.syntax.tokens import Token
 
 Note = tuple[str, Span, str]  # the text of a warning, its place and its hint
 
@@ -25,7 +24,7 @@ class Problem(NamedTuple):
 def span_of(x: Any) -> Span:
     """The span of a token or a node."""
     if isinstance(x, Token):
-        return Span(x.line, x.column, x.end_line, x.end_column)  # type: ignore[arg-type]
+        return Span(x.line, x.column, x.end_line, x.end_column)
     return x.span  # type: ignore[no-any-return]
 
 

@@ -5,8 +5,6 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import Any
 
-from lark import Token
-
 from spectrace.base.source import Span
 from spectrace.spec.language import syntax as s
 from spectrace.spec.language.building.children import (
@@ -21,6 +19,7 @@ from spectrace.spec.language.building.children import (
     start_of,
 )
 from spectrace.spec.language.building.temporal import classify
+from spectrace.spec.language.syntax.tokens import Token
 
 
 @dataclass(slots=True)

@@ -7,8 +7,6 @@ from __future__ import annotations
 
 from typing import Any
 
-from lark import Token
-
 from spectrace.base.source import Span
 from spectrace.spec.language import syntax as s
 from spectrace.spec.language.building.children import (
@@ -23,6 +21,7 @@ from spectrace.spec.language.building.children import (
     start_of,
 )
 from spectrace.spec.language.building.temporal import build_leads_to, build_modal
+from spectrace.spec.language.syntax.tokens import Token
 from spectrace.spec.language.wording import no_method
 
 MAX_DIGITS = 4000  # maximum length of a number literal; Python's int() accepts 4,300 digits

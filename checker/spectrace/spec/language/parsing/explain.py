@@ -14,14 +14,14 @@ from typing import Any
 from lark import Token
 from lark.exceptions import UnexpectedCharacters, UnexpectedInput, UnexpectedToken
 
-from spectrace.base.errors import Diagnostic
+from spectrace.base.errors import Diagnostic, SpecErrors
 from spectrace.base.source import Source, Span
 from spectrace.spec.language import syntax as s
 from spectrace.spec.language.building.children import Problem, span_of
 from spectrace.spec.language.building.expressions import reserved_word_hint
 from spectrace.spec.language.hints import FixableDiagnostic, did_you_mean
 from spectrace.spec.language.parsing.common_errors import COMMON_ERRORS, IN_STEPS, SYNONYMS
-from spectrace.spec.language.parsing.lalr import parser
+from spectrace.spec.language.parsing.lalr import parser, run
 from spectrace.spec.language.parsing.layout import BadIndent
 from spectrace.spec.language.parsing.pasted import describe_character
 from spectrace.spec.language.parsing.raw_lines import open_before
@@ -29,6 +29,14 @@ from spectrace.spec.language.syntax import DECLARATIONS, MEMBERS, STATEMENTS
 
 OPERANDS = s.words("NAME NUMBER NOT LPAR FORALL EXISTS SELF SENT TRUE FALSE NONE")
 CONTINUE_HINT = "to continue on the next line, use brackets or indent it further"
+
+
+def parse_or_explain(source: Source, start: str) -> s.File | s.Expr:
+    """The tree of a text for a start symbol. Raises SpecErrors for the first error."""
+    try:
+        return run(source.text, start)[0]
+    except (UnexpectedInput, BadIndent) as error:
+        raise SpecErrors([explain(source, error)]) from None
 
 
 def explain(source: Source, error: UnexpectedInput | BadIndent) -> Diagnostic:

@@ -1,29 +1,36 @@
-"""The LALR parser: Lark's tables for the grammar, with the methods of Builder as callbacks."""
+"""Lark's LALR parser, with the methods of Builder as callbacks.
+
+It reads the texts that tables.py has rejected, since its errors say what was expected.
+"""
 
 from __future__ import annotations
 
 import io
 import sys
 import threading
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from functools import lru_cache
-from pathlib import Path
 from typing import Any
 
 import lark
 from lark import Lark, Tree
-from lark.exceptions import UnexpectedInput
+from lark.lark import PostLex
 
 from spectrace.base import cache
 from spectrace.spec.language import syntax as s
 from spectrace.spec.language.building import Builder
-from spectrace.spec.language.building.children import Note
-from spectrace.spec.language.parsing.layout import BadIndent, IndentationLayout
+from spectrace.spec.language.parsing.layout import apply_layout
+from spectrace.spec.language.parsing.tables import GRAMMAR
+from spectrace.spec.language.syntax.tokens import make_token_at
 
-GRAMMAR = Path(__file__).with_name("grammar")
 START = ("start", "expr")
 
-CleanParse = tuple[s.File, list[Note]]  # a tree and its warnings
+
+class IndentationLayout(PostLex):
+    always_accept = ("_NL",)
+
+    def process(self, stream: Iterator[Any]) -> Iterator[Any]:
+        return apply_layout(make_token_at(token.type, token, token) for token in stream)
 
 
 class _CurrentParse(threading.local):
@@ -54,8 +61,8 @@ class _Transformer:
 def parser() -> Lark:
     """The shared parser. It is cached on disk, since building it takes most of a second."""
     grammar = read_grammar()
-    # The saved parser refers to classes of this package by name, hence the module in the key.
-    key = f"parser {__name__} {lark.__version__} {sys.version_info[:2]} {grammar}"
+    # The saved parser refers to classes of this package by name, hence one of them in the key.
+    key = f"parser {IndentationLayout} {lark.__version__} {sys.version_info[:2]} {grammar}"
     saved = cache.read(key)
     if saved is None:
         buffer = io.BytesIO()
@@ -91,13 +98,3 @@ def run(text: str, start: str = "start") -> tuple[s.File | s.Expr, Builder]:
     builder = Builder()
     CURRENT.builder = builder
     return parser().parse(text, start=start), builder  # type: ignore[return-value]
-
-
-def parse_cleanly(text: str, first_line: int = 1) -> CleanParse | None:
-    """Parses declarations that begin at this line, without recovery; None if there is an error."""
-    try:
-        tree, builder = run("\n" * (first_line - 1) + text.removesuffix("\n") + "\n")
-    except (UnexpectedInput, BadIndent):
-        return None
-    assert isinstance(tree, s.File)
-    return None if builder.problems else (tree, builder.notes)

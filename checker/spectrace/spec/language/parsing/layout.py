@@ -9,11 +9,9 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from lark import Token
-from lark.lark import PostLex
-
 from spectrace.base.source import Span
 from spectrace.spec.language.syntax import DECLARATIONS, MEMBERS, MODALS
+from spectrace.spec.language.syntax.tokens import Token, make_token_at
 
 STATEMENT_HEADS = frozenset(
     ["DEF", "ACTION", "ON", "IF", "ELIF", "ELSE", "FOR", "JOINTLY", "STRONGLY", "FAIR"]
@@ -41,40 +39,36 @@ class BadIndent(Exception):
         self.wanted = wanted
 
 
-class IndentationLayout(PostLex):
-    """Turns the line breaks of one text into _NL, _INDENT and _DEDENT."""
-
-    always_accept = ("_NL",)
-
-    def process(self, stream: Iterator[Token]) -> Iterator[Token]:
-        levels = [0]
-        heads = [""]
-        depth = 0
-        first = ""
-        valued = False
-        previous = ""
-        for token in stream:
-            if token.type != "_NL":
-                if not first and token.type in DECLARATION_WORDS and heads[-1] in NAMING_HEADS:
-                    token = token.update(type="NAME")  # a variable may be called `step`
-                if first == "LIVENESS" and token in MODALS and previous not in BEFORE_NAME:
-                    token = token.update(type=token.upper())  # elsewhere these words are names
-                previous = token.type
-                first = first or token.type
-                first = "STEPS" if token.type == "STEPS" else first
-                valued = valued or token.value == "="
-                depth += BRACKETS.get(token.value, 0)
-                yield token
-            elif depth <= 0:
-                indent = len(token) - token.rindex("\n") - 1
-                opens = first in BLOCK_HEADS or (first == "DEF" and not valued)
-                if indent <= levels[-1] or opens or not first:
-                    inner = "STEPS" if heads[-1] == "STEPS" and first in CONTROL_HEADS else first
-                    yield from _line_end(token, indent, levels)
-                    heads[len(levels) :] = []
-                    heads += [inner] * (len(levels) - len(heads))
-                    first = ""
-                    valued = False
+def apply_layout(stream: Iterator[Token]) -> Iterator[Token]:
+    """Turns the line breaks of one text into _NL, _INDENT and _DEDENT. Raises BadIndent."""
+    levels = [0]
+    heads = [""]
+    depth = 0
+    first = ""
+    valued = False
+    previous = ""
+    for token in stream:
+        if token.type != "_NL":
+            if not first and token.type in DECLARATION_WORDS and heads[-1] in NAMING_HEADS:
+                token.type = "NAME"  # a variable may be called `step`
+            if first == "LIVENESS" and token in MODALS and previous not in BEFORE_NAME:
+                token.type = token.upper()  # elsewhere these words are names
+            previous = token.type
+            first = first or token.type
+            first = "STEPS" if token.type == "STEPS" else first
+            valued = valued or token == "="
+            depth += BRACKETS.get(token, 0)
+            yield token
+        elif depth <= 0:
+            indent = len(token) - token.rindex("\n") - 1
+            opens = first in BLOCK_HEADS or (first == "DEF" and not valued)
+            if indent <= levels[-1] or opens or not first:
+                inner = "STEPS" if heads[-1] == "STEPS" and first in CONTROL_HEADS else first
+                yield from _line_end(token, indent, levels)
+                heads[len(levels) :] = []
+                heads += [inner] * (len(levels) - len(heads))
+                first = ""
+                valued = False
 
 
 def _line_end(token: Token, indent: int, levels: list[int]) -> Iterator[Token]:
@@ -85,10 +79,10 @@ def _line_end(token: Token, indent: int, levels: list[int]) -> Iterator[Token]:
     yield token
     if indent > levels[-1]:
         levels.append(indent)
-        yield Token.new_borrow_pos("_INDENT", "", token)
+        yield make_token_at("_INDENT", "", token)
     if indent not in levels:
-        line = token.end_line or 1
+        line = token.end_line
         raise BadIndent(Span(line, 1, line, indent + 1), levels)
     while indent < levels[-1]:
         levels.pop()
-        yield Token.new_borrow_pos("_DEDENT", "", token)
+        yield make_token_at("_DEDENT", "", token)

@@ -10,15 +10,13 @@ from contextlib import contextmanager
 from dataclasses import dataclass
 from functools import lru_cache
 
-from lark.exceptions import UnexpectedInput
-
 from spectrace.base.errors import Diagnostic, SpecErrors
 from spectrace.base.source import Source, Span
 from spectrace.spec.language import syntax as s
+from spectrace.spec.language.building import Builder
 from spectrace.spec.language.building.children import Note
-from spectrace.spec.language.parsing.lalr import CleanParse, parse_cleanly, run
-from spectrace.spec.language.parsing.layout import BadIndent
 from spectrace.spec.language.parsing.pasted import normalize, without_tabs
+from spectrace.spec.language.parsing.tables import CleanParse, parse_cleanly, try_parse
 from spectrace.spec.typed.depth import READ_DEPTH, limit_call_depth
 
 
@@ -90,11 +88,10 @@ def read_once(source: Source) -> Parsed:
 def parse_expression(source: Source) -> s.Expr:
     """One expression on its own. Raises SpecErrors."""
     source = normalize(source)
-    try:
-        tree, _ = run(source.text, "expr")
-    except (UnexpectedInput, BadIndent) as error:
-        from spectrace.spec.language.parsing.explain import explain
+    tree = try_parse(source.text, "expr", Builder())
+    if tree is None:
+        from spectrace.spec.language.parsing.explain import parse_or_explain
 
-        raise SpecErrors([explain(source, error)]) from None
+        tree = parse_or_explain(source, "expr")
     assert isinstance(tree, s.Expr)
     return tree

@@ -7,10 +7,10 @@ from functools import lru_cache
 from spectrace.base.errors import Diagnostic
 from spectrace.base.source import Source
 from spectrace.spec.language import syntax as s
-from spectrace.spec.language.parsing.lalr import CleanParse, parse_cleanly
 from spectrace.spec.language.parsing.parse import Parsed, make_warnings, parse_all
 from spectrace.spec.language.parsing.pasted import normalize, without_tabs
 from spectrace.spec.language.parsing.recover import Chunk, chunks
+from spectrace.spec.language.parsing.tables import CleanParse, parse_cleanly
 from spectrace.spec.language.syntax.trees import shift_lines
 
 CACHE_SIZE = 4096  # in declarations

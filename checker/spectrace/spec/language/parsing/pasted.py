@@ -20,8 +20,9 @@ DASHES = "\u2010-\u2015\u2212\ufe58\ufe63\uff0d"
 # the look-alikes are intentional
 DOUBLE_QUOTES = "“”„‟«»″＂"
 SINGLE_QUOTES = "‘’‚‛′´＇"
-LINE_ENDS = re.compile("\r\n?|[\x0b\x0c\x85\u2028\u2029]")
-PASTED = re.compile(
+# These take long to compile, and few texts need them.
+LINE_ENDS = "\r\n?|[\x0b\x0c\x85\u2028\u2029]"
+PASTED = (
     f'(?P<kept>"[^"\n]*"|#[^\n]*)'
     f'|[{DOUBLE_QUOTES}](?P<text>[^"{DOUBLE_QUOTES}\n]*)[{DOUBLE_QUOTES}]'
     f"|(?P<blank>[{BLANKS}])|(?P<unseen>[{INVISIBLE}])"
@@ -56,7 +57,7 @@ def normalize(source: Source) -> Source:
     text = source.text
     if text.isascii() and "\r" not in text and "\x0b" not in text and "\x0c" not in text:
         return source
-    text = PASTED.sub(replacement, LINE_ENDS.sub("\n", text))
+    text = re.sub(PASTED, replacement, re.sub(LINE_ENDS, "\n", text))
     return source if text == source.text else Source(source.name, text)
 
 

@@ -19,9 +19,10 @@ from spectrace.base.source import Source, Span
 from spectrace.spec.language import syntax as s
 from spectrace.spec.language.building import Builder
 from spectrace.spec.language.parsing.explain import explain
-from spectrace.spec.language.parsing.lalr import CURRENT, parse_cleanly, run
+from spectrace.spec.language.parsing.lalr import CURRENT, run
 from spectrace.spec.language.parsing.layout import BadIndent
 from spectrace.spec.language.parsing.raw_lines import code
+from spectrace.spec.language.parsing.tables import parse_cleanly
 from spectrace.spec.language.syntax import DECLARATIONS, MEMBERS
 
 BLOCK_HEAD = re.compile(
