@@ -3,14 +3,17 @@
 The standard decorator compiles up to six methods per class at every start, and `frozen` slows down
 construction. Here only `__init__` is generated, the other methods are shared, and only the type
 checker enforces `frozen`. Public classes that must reject assignments use the standard one. The
-standard one makes a short check take about a tenth longer.
+standard one makes a short check take noticeably longer.
 """
 
 from __future__ import annotations
 
 import dataclasses
 from collections.abc import Callable
+from dataclasses import MISSING
+from functools import cache
 from operator import attrgetter
+from types import CodeType, FunctionType
 from typing import TYPE_CHECKING, Any, Generic, TypeVar
 
 T = TypeVar("T")
@@ -31,7 +34,9 @@ else:
             members = vars(cls)
             # otherwise `dataclass` generates one from the signature
             cls.__doc__ = cls.__doc__ or cls.__name__
-            result = dataclasses.dataclass(eq=False, repr=False, **options)(cls)
+            result = dataclasses.dataclass(init=False, eq=False, repr=False, **options)(cls)
+            if "__init__" not in members:
+                result.__init__ = _make_init(result)
             if eq and "__eq__" not in members:
                 result.__eq__ = _eq
                 if "__hash__" not in members:
@@ -49,6 +54,45 @@ else:
             if name not in changes:
                 changes[name] = getattr(record, name)
         return cls(**changes)
+
+
+def _make_init(cls: type) -> FunctionType:
+    """Generates `__init__` with numbered names, so that similar classes share its compilation."""
+    fields = {f"x{i}": f for i, f in enumerate(dataclasses.fields(cls))}
+    scope: dict[str, Any] = {"__name__": cls.__module__, "MISSING": MISSING}
+    defaults: dict[str, object] = {}
+    body = []
+    for x, field in fields.items():
+        if field.default_factory is not MISSING:
+            scope[f"make_{x}"] = field.default_factory
+            defaults[x] = MISSING
+            body.append(f"self.{x} = make_{x}() if {x} is MISSING else {x}")
+        elif field.default is not MISSING:
+            defaults[x] = field.default
+            body.append(f"self.{x} = {x}")
+        elif field.init:
+            body.append(f"self.{x} = {x}")
+        if not field.init and x in defaults:  # a global stands in for the parameter
+            scope[field.name] = defaults[x]
+    body.append("self.__post_init__()" if hasattr(cls, "__post_init__") else "pass")
+    positional = [x for x, field in fields.items() if field.init and not field.kw_only]
+    keywords = [x for x, field in fields.items() if field.init and field.kw_only]
+    parameters = ", ".join([*positional, "*", *keywords] if keywords else positional)
+    code = _compile_function(f"def __init__(self, {parameters}): {'; '.join(body)}")
+
+    def rename(names: tuple[str, ...]) -> tuple[str, ...]:
+        return tuple(fields[x].name if x in fields else x for x in names)
+
+    code = code.replace(co_varnames=rename(code.co_varnames), co_names=rename(code.co_names))
+    init = FunctionType(code, scope, None, tuple(defaults[x] for x in positional if x in defaults))
+    init.__kwdefaults__ = {fields[x].name: defaults[x] for x in keywords if x in defaults}
+    init.__qualname__ = f"{cls.__qualname__}.__init__"
+    return init
+
+
+@cache
+def _compile_function(source: str) -> CodeType:
+    return next(x for x in compile(source, "<string>", "exec").co_consts if isinstance(x, CodeType))
 
 
 def _init_fields(cls: type) -> tuple[str, ...]:

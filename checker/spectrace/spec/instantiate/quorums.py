@@ -5,10 +5,11 @@ The quorums of a small sort stay a constant set, in which the engines look a val
 
 from __future__ import annotations
 
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from itertools import chain, takewhile
 from typing import Any
 
+from spectrace.base.fast_dataclass import dataclass
 from spectrace.spec.instantiate.recursion import find_recursive_definitions
 from spectrace.spec.instantiate.subsets import least_size
 from spectrace.spec.typed import ir, types

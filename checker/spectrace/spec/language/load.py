@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from pathlib import Path, PurePath
 
 from spectrace.base import spec_files
 from spectrace.base.errors import Diagnostic, SpecErrors
+from spectrace.base.fast_dataclass import dataclass
 from spectrace.base.source import Source, Span
 from spectrace.spec.language import syntax as s
 from spectrace.spec.language.actions.bodies import ActionReader

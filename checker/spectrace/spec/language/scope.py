@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, field
+from dataclasses import field
 
+from spectrace.base.fast_dataclass import dataclass
 from spectrace.base.source import Span
 from spectrace.spec.language.names import Footprint, Process
 from spectrace.spec.typed import ir

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
 from typing import Any
 
+from spectrace.base.fast_dataclass import dataclass
 from spectrace.base.source import Span
 from spectrace.spec.language import syntax as s
 from spectrace.spec.language.building.children import (

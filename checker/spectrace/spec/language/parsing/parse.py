@@ -7,10 +7,10 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
-from dataclasses import dataclass
 from functools import lru_cache
 
 from spectrace.base.errors import Diagnostic, SpecErrors
+from spectrace.base.fast_dataclass import dataclass
 from spectrace.base.source import Source, Span
 from spectrace.spec.language import syntax as s
 from spectrace.spec.language.building import Builder
