@@ -45,8 +45,7 @@ def miscompile(monkeypatch):
         monkeypatch.setattr(
             compilation, "lower", lambda instance, *rest: lower(change(instance), *rest)
         )
-        monkeypatch.setattr(compilation.program_cache, "read", lambda *_: None)
-        monkeypatch.setattr(compilation.program_cache, "write", lambda *_: None)
+        monkeypatch.setattr(compilation.program_cache, "get_cache_key", lambda _: None)
 
     return install
 
@@ -274,8 +273,7 @@ def test_code_that_differs_from_the_spec(write, miscompile, right, wrong, findin
 
 def test_a_property_that_the_search_skips_in_one_state(write, monkeypatch):
     monkeypatch.setattr(compiler, "emit_touched", lambda fn, *_: fn.ret_default())
-    monkeypatch.setattr(compilation.program_cache, "read", lambda *_: None)
-    monkeypatch.setattr(compilation.program_cache, "write", lambda *_: None)
+    monkeypatch.setattr(compilation.program_cache, "get_cache_key", lambda _: None)
     assert_stopped(write(LINE.format(more="invariant Lucky: x != 31313")), "Lucky is false")
 
 

@@ -64,8 +64,7 @@ def skip_every_property(monkeypatch):
 def test_a_planted_bug_is_noticed(plant, invariant, tmp_path, monkeypatch):
     spec = tmp_path / "notes.spec"
     spec.write_text(SPEC.format(invariant=invariant))
-    monkeypatch.setattr(compilation.program_cache, "read", lambda *_: None)
-    monkeypatch.setattr(compilation.program_cache, "write", lambda *_: None)
+    monkeypatch.setattr(compilation.program_cache, "get_cache_key", lambda _: None)
     plant(monkeypatch)
     with pytest.raises(spectrace.AuditError):
         spectrace.check(spec)

@@ -86,8 +86,7 @@ def miscompile(tmp_path, monkeypatch):
         monkeypatch.setattr(
             compilation, "lower", lambda instance, _: replace(program, instance=instance)
         )
-        monkeypatch.setattr(compilation.program_cache, "read", lambda *_: None)
-        monkeypatch.setattr(compilation.program_cache, "write", lambda *_: None)
+        monkeypatch.setattr(compilation.program_cache, "get_cache_key", lambda _: None)
         return tmp_path / "grid.spec"
 
     return install

@@ -43,6 +43,7 @@ from spectrace.spec.typed.capacities import (
     record_needs,
 )
 from spectrace.spec.typed.ir import ErrorKind
+from spectrace.spec.typed.relocation import move_capacities
 
 if TYPE_CHECKING:
     from spectrace.base.source import Source
@@ -129,15 +130,22 @@ class BindArguments:
     @property
     def cache_key(self) -> str:
         sizes = sorted(self.sizes.items(), key=repr)
-        return (
-            f"capacities {code_version()} {self.instance!r} {sizes!r} "
-            f"{self.source.name}\0{self.source.text}"
-        )
+        code = model_cache.describe_code(self.source)
+        return f"capacities {code_version()} {self.instance!r} {sizes!r} {code}"
+
+    def encode(self, capacities: Capacities) -> str:
+        """JSON that does not change with the comments, though capacities are named by line."""
+        ranks = model_cache.rank_lines(self.source)
+        return json.dumps(move_capacities(capacities, self.source.name, ranks), sort_keys=True)
+
+    def decode(self, data: bytes) -> Capacities:
+        lines = {rank: line for line, rank in model_cache.rank_lines(self.source).items()}
+        return move_capacities(json.loads(data), self.source.name, lines)
 
     def with_capacities(self, capacities: Capacities) -> Instance:
         sizes = dict(self.sizes)
         if capacities:  # under a name that no size has, to make them part of the model cache's key
-            sizes[""] = json.dumps(capacities, sort_keys=True)
+            sizes[""] = self.encode(capacities)
         assert self.bind
         instance = model_cache.instance_of(
             self.source, self.instance, sizes, partial(self.bind, capacities)
@@ -155,7 +163,7 @@ def bind_with_cached_capacities(
     """Binds an instance with the capacities cached from earlier runs."""
     arguments = BindArguments(source, instance, dict(sizes), bind)
     cached = cache.read(arguments.cache_key)
-    return arguments.with_capacities(json.loads(cached) if cached else {})
+    return arguments.with_capacities(arguments.decode(cached) if cached else {})
 
 
 def widen(instance: Instance, needed: Capacities, times: float = 1.5) -> Instance:
@@ -181,7 +189,7 @@ def _rebind_and_cache(instance: Instance, capacities: Capacities) -> Instance:
     if arguments and arguments.bind and get_cache_key(instance):
         # With a view, results may depend on the capacities, so every run must start afresh.
         if not instance.view:
-            cache.write(arguments.cache_key, json.dumps(capacities).encode())
+            cache.write(arguments.cache_key, arguments.encode(capacities).encode())
         return arguments.with_capacities(capacities)
     return rebind(instance, capacities)
 

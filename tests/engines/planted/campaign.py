@@ -76,7 +76,7 @@ def plant(bug):
 
 def isolate(optimised):
     """Compiles afresh, and keeps the clock out of the search and the audit."""
-    compilation.program_cache.read = lambda *_: None
+    compilation.program_cache.get_cache_key = lambda _: None
     run.Exploration._plan_upgrade = lambda _: None
     run.Exploration.predicts_long_search = lambda _: optimised
     run.Exploration.is_long = property(lambda _: optimised, lambda *_: None)

@@ -104,7 +104,8 @@ class NativeInstance(SearchRunner):
         if code is None:
             recipe, modules = self._generate_ir(unoptimised=not self.is_long)
             effort = Effort.QUICK if self.is_long else Effort.NONE
-            loaded = [build_module(ir, effort) for ir in modules]
+            loaded = [build_module(modules[0], effort, linked=recipe.linked)]
+            loaded += [build_module(ir, effort) for ir in modules[1:]]
             code = recipe.link(loaded, generate_for_optimisation)
             if self.is_long:
                 code.ir = modules
@@ -118,6 +119,7 @@ class NativeInstance(SearchRunner):
         self, unoptimised: bool = False, symmetry: bool | None = None
     ) -> tuple[Recipe, list[str]]:
         from spectrace.engines.native.codegen.compile import generate_ir
+        from spectrace.engines.native.codegen.incremental import IncrementalCompiler
 
         conditions = {}  # further functions, each of which evaluates a list of conditions
         for i, word in enumerate(split_into_words(self.antecedents)):
@@ -127,16 +129,12 @@ class NativeInstance(SearchRunner):
         if self.forgetting and not self.forgetting.exact and self.program.steps:
             steps = merge_properties(self.program).steps
             conditions["idle"] = [_fails_on_stuttering(step) for step in steps]
+        symmetry = self.symmetry if symmetry is None else symmetry
         try:
-            return generate_ir(
-                self.program,
-                self.symmetry if symmetry is None else symmetry,
-                conditions,
-                self.shortcuts,
-                self._make_layout(),
-                self.walking,
-                unoptimised,
-            )
+            settings = self.shortcuts, self._make_layout(), self.walking
+            if unoptimised and program_cache.is_cacheable(self.instance):
+                return IncrementalCompiler(self.program, symmetry, *settings).generate(conditions)
+            return generate_ir(self.program, symmetry, conditions, *settings, unoptimised)
         except TooWide as error:
             location = f" ({format_location(self.instance, error.span)})" if error.span else ""
             raise TooWide(f"{error}{location}") from None

@@ -12,9 +12,11 @@ from typing import TYPE_CHECKING, Any
 from spectrace.base import cache
 from spectrace.base.errors import UsageError
 from spectrace.base.spec_files import find_abstract_spec, find_module, read
+from spectrace.spec.language.parsing.pasted import normalize
 from spectrace.spec.typed.cache_keys import code_version, set_cache_key
 from spectrace.spec.typed.depth import READ_DEPTH, limit_call_depth
 from spectrace.spec.typed.operators.table import advance_name_counter
+from spectrace.spec.typed.relocation import find_code, pickle_movable, unpickle_moved
 
 if TYPE_CHECKING:
     from spectrace.base.source import Source
@@ -49,20 +51,35 @@ def _stored_model(source: Source, refined: bool) -> Model:
     It is cached, as every node of a cluster loads it.
     """
     name = f"stored model {code_version()} {refined} {source.name}\0{source.packed}"
-    if (pickled := cache.read(name)) is not None:
-        cached: Model = unpickle_spec(pickled)
+    cached: Model | None = _read(name, source)
+    if cached:
         return cached
     from spectrace.spec.language.load import load_model
 
     model = load_model(source, refined=refined)
     if not model.refinements and model.source.imported == source.imported:  # it depends on no file
-        _write(name, model)
+        _write(name, model, model)
     return model
 
 
-def _write(name: str, value: object) -> None:
+def describe_code(source: Source) -> str:
+    """A spec's part of a cache key. Edits of comments and blank lines do not change it."""
+    return f"{source.name}\0" + "\n".join(find_code(normalize(source).text).values())
+
+
+def rank_lines(source: Source) -> dict[int, int]:
+    """The position of each line among those with code."""
+    return {line: i for i, line in enumerate(find_code(normalize(source).text))}
+
+
+def _read(name: str, source: Source) -> Any:
+    data = cache.read(name)
+    return unpickle_moved(data, normalize(source)) if data else None
+
+
+def _write(name: str, value: object, model: Model) -> None:
     with suppress(RecursionError):
-        cache.write(name, pickle_spec(value))
+        cache.write(name, pickle_movable(value, model))
 
 
 def pickle_spec(value: object) -> bytes:
@@ -83,18 +100,17 @@ def unpickle_spec(data: bytes) -> Any:
 
 @lru_cache(maxsize=MODELS_IN_MEMORY)
 def _cached_model(source: Source) -> Model:
-    return _read_or_load(f"model {code_version()} {source.name}\0{source.text}", source)
+    return _read_or_load(f"model {code_version()} {describe_code(source)}", source)
 
 
 def _read_or_load(name: str, source: Source) -> Model:
-    if (pickled := cache.read(name)) is not None:
-        cached: Model = unpickle_spec(pickled)
-        if _is_current(cached):
-            return cached
+    cached: Model | None = _read(name, source)
+    if cached and _is_current(cached):
+        return cached
     from spectrace.spec.language.load import load_model
 
     model = load_model(source)
-    _write(name, model)
+    _write(name, model, model)
     return model
 
 
@@ -121,12 +137,11 @@ def instance_of(
     given = sorted(sizes.items(), key=repr)
     if not all(type(x) in (int, bool, str) for item in given for x in item):
         return bind()
-    name = f"instance {code_version()} {instance!r} {given!r} {source.name}\0{source.text}"
-    pickled = cache.read(name)
-    bound: Instance | None = unpickle_spec(pickled) if pickled is not None else None
+    name = f"instance {code_version()} {instance!r} {given!r} {describe_code(source)}"
+    bound: Instance | None = _read(name, source)
     if bound is None or not _is_current(bound.model):
         bound = bind()
-        _write(name, bound)
+        _write(name, bound, bound.model)
     files = [f"{d.source.name}\0{d.source.text}" for d in bound.model.dependencies]
     set_cache_key(bound, sha256("\0".join((name, *files)).encode()).hexdigest())
     return bound

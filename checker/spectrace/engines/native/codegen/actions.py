@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable
 from functools import cached_property
 
-from spectrace.base.fast_dataclass import dataclass
+from spectrace.base.fast_dataclass import dataclass, replace
 from spectrace.engines.native.codegen import repeats
 from spectrace.engines.native.codegen.costs import (
     ACTION_BUDGET,
@@ -27,7 +27,7 @@ from spectrace.engines.native.codegen.expressions import Env, ExpressionEmitter
 from spectrace.engines.native.codegen.filters import get_filter_function, is_filter
 from spectrace.engines.native.codegen.llvm.emit import UNROLLED_WORDS, Bit, Num, signed
 from spectrace.engines.native.codegen.memos import memoise_guard
-from spectrace.engines.native.codegen.unaffected import is_unaffected
+from spectrace.engines.native.codegen.unaffected import find_affected, is_unaffected
 from spectrace.engines.native.codegen.values.compounds import get_part
 from spectrace.engines.native.codegen.values.operands import Val, element_type, locate_variable
 from spectrace.engines.native.codegen.values.packed import as_word, load_if_small, snapshot, store
@@ -49,7 +49,7 @@ Continuation = Callable[[Env], None]  # emits the code that follows a block
 class ActionOptions:
     """What the function of an action does besides computing successors."""
 
-    steps: tuple[StepCheck, ...] = ()  # the step properties to check
+    steps: tuple[StepCheck, ...] = ()  # the step properties to check, if it may violate one
     bound: ir.Expr | None = None  # successors in which it is false are cut
     # The filters that remove nothing from the source state.
     redundant_filters: frozenset[ir.Assign] = frozenset()
@@ -73,7 +73,7 @@ class ActionEmitter:
         self.state = gen.state
         self.body = body
         self.sites = sites
-        self.options = options
+        self.options = replace(options, steps=find_affected(options.steps, body))
         self._count = gen.fn.alloca()  # the number of successors so far
         self._writable = False  # `gen.row` is the copy in the output buffer, which may be changed
         self._written_by_others: dict[str, set[str]] = {}  # see `_get_other_writes`
@@ -285,7 +285,7 @@ class ActionEmitter:
         """Calls the function of a filter, unless it cannot remove anything."""
         gen = self.gen
         fn = self.fn
-        name = get_filter_function(gen, s, self.options.has_memo).name
+        name = get_filter_function(gen, s, self.options.has_memo)
         after = fn.fresh("after")
         # If the action writes the set itself, comparing it would cost as much as filtering it.
         if s in self.options.redundant_filters and s.var not in self._get_other_writes(s):
@@ -386,7 +386,8 @@ class ActionEmitter:
         if estimate_step_property_cost(self.options.steps, gen.costs) > STEP_BUDGET:
             inputs = self._step_inputs
             with fn.only_if(inputs is None or self._has_changed(inputs)):
-                fn.emit_void(f"call void @check_step(ptr %src, ptr {successor}, ptr %event)")
+                name = gen.module.step_function
+                fn.emit_void(f"call void @{name}(ptr %src, ptr {successor}, ptr %event)")
             return
         tables = gen.tables
         gen.tables = {}  # the properties lie outside the scope of the action

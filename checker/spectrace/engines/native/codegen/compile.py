@@ -25,7 +25,12 @@ from spectrace.engines.native.codegen.costs import (
     CostModel,
     estimate_step_property_cost,
 )
-from spectrace.engines.native.codegen.events import STEP_COUNT, emit_step_checks, merge_into_result
+from spectrace.engines.native.codegen.events import (
+    STEP_COUNT,
+    SiteNumbers,
+    emit_step_checks,
+    merge_into_result,
+)
 from spectrace.engines.native.codegen.expressions import ExpressionEmitter
 from spectrace.engines.native.codegen.filters import find_redundant_filters
 from spectrace.engines.native.codegen.llvm.emit import FunctionBuilder, Num, format_num
@@ -39,7 +44,6 @@ from spectrace.engines.native.codegen.memos import (
 )
 from spectrace.engines.native.codegen.predicates import emit_check, emit_touched
 from spectrace.engines.native.codegen.property_bits import merge_properties
-from spectrace.engines.native.codegen.unaffected import find_affected
 from spectrace.engines.native.jit.compiled import REPLACEABLE_FUNCTIONS, MachineCode, Recipe
 from spectrace.engines.native.jit.machine import Effort, has_fast_bmi2
 from spectrace.engines.native.jit.objects import build_module, hash_module
@@ -101,6 +105,22 @@ class ProgramCompiler:
         """The LLVM IR of the functions that were added to the current module."""
         return self.module.render(*self.functions)
 
+    def generate(self, extra: dict[str, list[ir.Expr]]) -> tuple[Recipe, list[str]]:
+        """The recipe and the modules, with a further function like `check` for each of `extra`."""
+        for name, predicates in extra.items():
+            self.add_check(name, predicates)
+        modules = self.build()
+        recipe = Recipe(
+            layout=self.layout,
+            sites=list(self.sites),
+            sorts=tuple(self.sorts.values()),
+            functions=("initial", *REPLACEABLE_FUNCTIONS, *extra),
+            modules=tuple(map(hash_module, modules)),
+            lines=tuple(text.count("\n") for text in modules),
+            unoptimised=self.unoptimised,
+        )
+        return recipe, modules
+
     def build(self) -> list[str]:
         """Adds all functions, and returns the modules as LLVM IR."""
         program = self.program
@@ -118,9 +138,7 @@ class ProgramCompiler:
         emit_touched(self._add_function("touched", TOUCHED), self.layout, predicates)
         modules = [self.render()]
         if self.sorts:
-            self._start_module(self.module.shortcuts)
-            self._add_symmetry()
-            modules.append(self.render())
+            modules.append(self._build_symmetry())
         return modules
 
     def _add_function(
@@ -143,11 +161,16 @@ class ProgramCompiler:
 
     def add_step_check(self) -> None:
         """Adds the function for the step properties, if they are too large to be inlined."""
-        if estimate_step_property_cost(self.program.steps, self.costs) <= STEP_BUDGET:
-            return
-        gen = self._make_emitter(self._add_function("check_step", CHECK_STEP, "void", "internal"))
+        if estimate_step_property_cost(self.program.steps, self.costs) > STEP_BUDGET:
+            self._add_step_function()
+
+    def _add_step_function(self) -> None:
+        fn = self._add_function(self.module.step_function, CHECK_STEP, "void", "internal")
+        self._emit_step_function(self._make_emitter(fn), self.sites)
+
+    def _emit_step_function(self, gen: ExpressionEmitter, sites: SiteNumbers) -> None:
         gen.next_row = "%row"
-        emit_step_checks(gen, self.sites, self.program.steps)
+        emit_step_checks(gen, sites, self.program.steps)
         gen.fn.ret("void")
 
     def _add_screen(self, predicates: list[ir.Expr], lines: list[int]) -> None:
@@ -164,7 +187,7 @@ class ProgramCompiler:
         """Adds the function `act{i}` for action i of the program."""
         body = self.program.actions[i].body
         options = ActionOptions(
-            steps=find_affected(self.program.steps, body),
+            steps=self.program.steps,
             bound=self.program.bound,
             redundant_filters=self.redundant_filters,
             has_memo=has_memo,
@@ -231,7 +254,8 @@ class ProgramCompiler:
 
     # symmetry
 
-    def _add_symmetry(self) -> None:
+    def _build_symmetry(self) -> str:
+        self._start_module(self.module.shortcuts)
         functions = [("refine", REFINE, emit_refine), ("permute", PERMUTE, emit_permute)]
         if has_exact_keys(self.program.vars, self.sorts):
             functions.append(("key", KEY, emit_key))
@@ -239,6 +263,7 @@ class ProgramCompiler:
             fn = self._add_function(name, params, "void")
             emit_body(Emitter(fn, self.module), self.layout, Identities(self.sorts))
             fn.ret("void")
+        return self.module.render(*self.functions)
 
 
 @dataclass
@@ -342,18 +367,5 @@ def generate_ir(
     walking: for random walks. `expand` drops self-loops, and overwrites the statistics.
     unoptimised: LLVM will not optimise the modules, so less is unrolled and nothing is memoised.
     """
-    extra = extra or {}
     compiler = ProgramCompiler(program, symmetry, shortcuts, layout, unoptimised, walking)
-    for name, predicates in extra.items():
-        compiler.add_check(name, predicates)
-    modules = compiler.build()
-    recipe = Recipe(
-        layout=compiler.layout,
-        sites=list(compiler.sites),
-        sorts=tuple(compiler.sorts.values()),
-        functions=("initial", *REPLACEABLE_FUNCTIONS, *extra),
-        modules=tuple(map(hash_module, modules)),
-        lines=tuple(text.count("\n") for text in modules),
-        unoptimised=unoptimised,
-    )
-    return recipe, modules
+    return compiler.generate(extra or {})

@@ -101,23 +101,28 @@ def _stays_redundant(filter_: ir.Assign, body: tuple[ir.Stmt, ...]) -> bool:
 # code
 
 
-def get_filter_function(caller: ExpressionEmitter, s: ir.Assign, has_memo: bool) -> FunctionBuilder:
-    """The function `filter(row, memo)` for an assignment. All actions share it."""
+def get_filter_function(caller: ExpressionEmitter, s: ir.Assign, has_memo: bool) -> str:
+    """The name of the function `filter(row, memo)` for an assignment. All actions share it."""
     module = caller.module
+    if s in module.linked_filters:
+        return module.linked_filters[s]
     if s not in module.filters:
         name = f"filter{len(module.filters)}"
         fn = FunctionBuilder(name, FILTER_PARAMETERS, "void", "nounwind", "internal")
         module.filters[s] = fn
-        gen = ExpressionEmitter(fn, module, caller.state, caller.costs)
-        gen.row = "%row"
-        assert isinstance(s.value, ir.SetOf)
-        target = Val(s.value.type, mem=locate_variable(gen.state, s.var, "%row").mem)
-        if is_mask(s.value.type):
-            _filter_mask(gen, s.value, target, has_memo)
-        else:
-            _filter_slots(gen, s.value, target, has_memo)
-        fn.ret("void")
-    return module.filters[s]
+        emit_filter(ExpressionEmitter(fn, module, caller.state, caller.costs), s, has_memo)
+    return module.filters[s].name
+
+
+def emit_filter(gen: ExpressionEmitter, s: ir.Assign, has_memo: bool) -> None:
+    gen.row = "%row"
+    assert isinstance(s.value, ir.SetOf)
+    target = Val(s.value.type, mem=locate_variable(gen.state, s.var, "%row").mem)
+    if is_mask(s.value.type):
+        _filter_mask(gen, s.value, target, has_memo)
+    else:
+        _filter_slots(gen, s.value, target, has_memo)
+    gen.fn.ret("void")
 
 
 def _filter_mask(gen: ExpressionEmitter, e: ir.SetOf, target: Val, has_memo: bool) -> None:

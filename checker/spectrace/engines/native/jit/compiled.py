@@ -12,7 +12,7 @@ from typing import Any
 
 from spectrace.base.fast_dataclass import dataclass
 from spectrace.engines.native.jit.machine import Effort
-from spectrace.engines.native.jit.objects import Loaded, build_module, load_cached_module
+from spectrace.engines.native.jit.objects import Loaded, Objects, build_module, load_cached_module
 from spectrace.spec.lower.packing import StateLayout
 from spectrace.spec.lower.program import ErrorSite
 
@@ -102,6 +102,7 @@ class Recipe:
     modules: tuple[str, ...]  # the names of the modules in the cache
     lines: tuple[int, ...]  # the length of their IR
     unoptimised: bool  # that IR was generated for an unoptimised build
+    linked: Objects = ()  # what the first module calls, until it is optimised
 
     @property
     def optimised_lines(self) -> tuple[int, ...]:
@@ -144,8 +145,8 @@ class Recipe:
     def load(self, generate_ir: IrGenerator) -> MachineCode | None:
         """The machine code, if it is in the cache."""
         loaded = []
-        for name in self.modules:
-            cached = load_cached_module(name, self.choose_effort())
+        for i, name in enumerate(self.modules):
+            cached = load_cached_module(name, self.choose_effort(), () if i else self.linked)
             if cached is None:
                 return None
             loaded.append(cached)

@@ -87,7 +87,7 @@ def emit_object_code(ir: str) -> bytes:
     return bytes(create_target_machine(opt=3).emit_object(module))
 
 
-def create_engine(code: bytes) -> Any:
+def create_engine(*objects: bytes) -> Any:
     """An engine with this object code; None if it is damaged."""
     # it only links, so any processor will do
     target = _target().create_target_machine()
@@ -95,7 +95,8 @@ def create_engine(code: bytes) -> Any:
     try:
         engine = llvm.create_mcjit_compiler(empty, target)
         engine.remove_module(empty)  # compiling it would take longer than linking
-        engine.add_object_file(llvm.ObjectFileRef.from_data(code))
+        for code in objects:
+            engine.add_object_file(llvm.ObjectFileRef.from_data(code))
         engine.finalize_object()
     except RuntimeError:
         return None

@@ -13,24 +13,26 @@ from spectrace.engines.native.jit.child_process import compile_in_subprocess
 from spectrace.engines.native.jit.machine import Effort, create_engine, machine_key
 from spectrace.spec.typed.cache_keys import code_version
 
+Objects = tuple[bytes, ...]
 Loaded = tuple[Any, Effort]  # an engine that owns machine code, and the effort that went into it
 
 
-def build_module(ir: str, effort: Effort, name: str | None = None) -> Loaded:
+def build_module(ir: str, effort: Effort, name: str | None = None, linked: Objects = ()) -> Loaded:
     """Loads a module with at least this effort. Keep the engine as long as its addresses are used.
 
     name: the name in the cache, so that optimised code can be stored under the name of its
         unoptimised version.
+    linked: object code with functions that the unoptimised version calls.
     """
     name = name or hash_module(ir)
-    cached = load_cached_module(name, effort)
-    return cached or store_module(name, effort, compile_in_subprocess(ir, effort))
+    cached = load_cached_module(name, effort, linked)
+    return cached or store_module(name, effort, compile_in_subprocess(ir, effort), linked)
 
 
-def store_module(name: str, effort: Effort, code: bytes) -> Loaded:
+def store_module(name: str, effort: Effort, code: bytes, linked: Objects = ()) -> Loaded:
     """Caches the object code of a module, and loads it."""
     cache.write(make_key(name, effort), code)
-    engine = create_engine(code)
+    engine = create_engine(code, *linked)
     assert engine is not None
     return engine, effort
 
@@ -40,11 +42,14 @@ def hash_module(ir: str) -> str:
     return hashlib.sha256(ir.encode()).hexdigest()
 
 
-def load_cached_module(name: str, least: Effort = Effort.NONE) -> Loaded | None:
+def load_cached_module(
+    name: str, least: Effort = Effort.NONE, linked: Objects = ()
+) -> Loaded | None:
     """The best cached code for the module of this name, if it had at least this effort."""
     for effort in reversed(Effort):
         code = cache.read(make_key(name, effort)) if effort >= least else None
-        engine = create_engine(code) if code else None
+        others = linked if effort is Effort.NONE else ()
+        engine = create_engine(code, *others) if code else None
         if engine is not None:
             return engine, effort
     return None

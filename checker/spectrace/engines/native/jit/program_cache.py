@@ -6,7 +6,6 @@ take most of the time of a small check.
 
 from __future__ import annotations
 
-import pickle
 from contextlib import suppress
 from dataclasses import replace
 from typing import Any
@@ -17,10 +16,9 @@ from spectrace.engines.native.jit.compiled import Recipe
 from spectrace.engines.native.jit.machine import machine_key
 from spectrace.spec.lower.program import Program
 from spectrace.spec.typed.cache_keys import code_version, get_cache_key
-from spectrace.spec.typed.depth import READ_DEPTH, limit_call_depth
 from spectrace.spec.typed.instance import Instance
 from spectrace.spec.typed.ir import Expr
-from spectrace.spec.typed.operators.table import advance_name_counter
+from spectrace.spec.typed.relocation import pickle_movable, unpickle_moved
 
 
 @dataclass
@@ -34,19 +32,20 @@ def read(instance: Instance, settings: object) -> CachedProgram | None:
     """The cached data for an instance explored with these settings, if any."""
     key = _make_key(instance, settings)
     data = cache.read(key) if key else None
-    if not data:
-        return None
-    cached, name_count = pickle.loads(data)
-    advance_name_counter(at_least=name_count)  # new names must differ from those in the program
-    return _with_instance(instance, cached)
+    cached = unpickle_moved(data, instance.model.source) if data else None
+    return _with_instance(instance, cached) if cached else None
 
 
 def write(instance: Instance, settings: object, cached: CachedProgram) -> None:
     if key := _make_key(instance, settings):
-        with suppress(RecursionError), limit_call_depth(2 * READ_DEPTH):
+        with suppress(RecursionError):
             # The instance is kept elsewhere.
-            entry = _with_instance(None, cached), advance_name_counter()
-            cache.write(key, pickle.dumps(entry, pickle.HIGHEST_PROTOCOL))
+            cache.write(key, pickle_movable(_with_instance(None, cached), instance.model))
+
+
+def is_cacheable(instance: Instance) -> bool:
+    """Is it as it was bound from a file?"""
+    return get_cache_key(instance) is not None
 
 
 def _with_instance(instance: Any, cached: CachedProgram) -> CachedProgram:

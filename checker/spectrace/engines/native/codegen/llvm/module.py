@@ -25,6 +25,11 @@ class ModuleBuilder:
     shortcuts: Shortcuts = ALL
     unoptimised: bool = False  # LLVM will not optimise the module
 
+    # What another module may define; see ../incremental.py.
+    defines_halt: bool = True
+    step_function: str = "check_step"
+    linked_filters: dict[ir.Assign, str] = field(default_factory=dict)
+
     constants: dict[str, str] = field(default_factory=dict)  # names of global arrays, by their text
     helpers: dict[tuple[str, Any], FunctionBuilder] = field(default_factory=dict)  # made on demand
     filters: dict[ir.Assign, FunctionBuilder] = field(default_factory=dict)  # see filters.py
@@ -50,7 +55,8 @@ class ModuleBuilder:
         for text, name in self.constants.items():
             parts.append(f"{name} = internal constant {text}, align 8")
         if self.polls_halt:
-            parts.append("@halt = global i64 0, align 8")
+            halt = "global i64 0" if self.defines_halt else "external global i64"
+            parts.append(f"@halt = {halt}, align 8")
         parts += [fn.text() for fn in (*self.helpers.values(), *self.filters.values())]
         return "\n".join(parts)
 
