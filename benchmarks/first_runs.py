@@ -1,9 +1,10 @@
 """The time to a verdict as users meet it: the first run of a spec, later runs, and symmetry.
 
     python benchmarks/first_runs.py [CASE …] [--repeat N] [--threads N]
+    python benchmarks/first_runs.py --edits [--repeat N] [--baseline OTHER/bin/spectrace]
 
-A first run has a cache with the parser and the search loops, but nothing of its spec, as after an
-edit. Times are those of the whole process, unless the column says otherwise.
+A first run has a cache with the parser and the search loops, but nothing of its spec.
+Times are those of the whole process, unless the column says otherwise.
 """
 
 from __future__ import annotations
@@ -11,10 +12,14 @@ from __future__ import annotations
 import argparse
 import json
 import os
+import re
 import shlex
 import shutil
+import signal
+import subprocess
 import sys
 import tempfile
+import time
 from pathlib import Path
 from statistics import median
 
@@ -31,6 +36,10 @@ CASES = {
 DEFAULT = ["paxos-3", "raft-6", "two_phase_commit-9"]
 RUNS = ("first", "second", "third")
 UNRELATED = ("peterson", "chang_roberts")  # their checks put the shared parts into the cache
+SPECS = Path(__file__).resolve().parent.parent / "specs"
+EDITED = ("raft", "paxos", "two_phase_commit")
+STAGES = ("first ever", "unchanged", "comment edited", "rule edited")
+GUARD = re.compile(r"^( +require )([^#\n]*[^#\s])", re.MULTILINE)
 
 
 def empty_cache(folder: Path) -> None:
@@ -75,12 +84,76 @@ def print_case(name: str, options: argparse.Namespace, folder: Path) -> None:
         print("| " + " | ".join(cells) + " |", flush=True)
 
 
+def edit_rule(text: str, number: int) -> str:
+    """Makes a guard evaluate its condition twice: the code changes, and the states do not."""
+    guards = list(GUARD.finditer(text))
+    guard = guards[number % len(guards)]
+    return text[: guard.start()] + guard.expand(r"\1(\2) and (\2)") + text[guard.end() :]
+
+
+def measure_edits(programs: list[list[str]], name: str, number: int) -> list[list[float]]:
+    """The CPU seconds of each program at each of STAGES. The programs take turns."""
+    text = (SPECS / name / f"{name}.spec").read_text()
+    seconds: list[list[float]] = [[] for _ in programs]
+    with tempfile.TemporaryDirectory() as folder:
+        spec = Path(folder, f"{name}.spec")
+        for version in (text, text, f"# a new line\n{text}", edit_rule(text, number)):
+            spec.write_text(version)
+            for i, program in enumerate(programs):
+                os.environ["SPECTRACE_CACHE_DIR"] = f"{folder}/cache{i}"
+                run = measure([*program, "check", str(spec)])
+                if run.exit_code:
+                    sys.exit(f"{name}: exit code {run.exit_code}\n{run.stderr}")
+                seconds[i].append(run.cpu)
+    return seconds
+
+
+def measure_saves(folder: Path, repeat: int) -> list[float]:
+    """The wall seconds from saving a rule of the tutorial's spec to the answer of `--follow`."""
+    os.environ["SPECTRACE_CACHE_DIR"] = str(folder / "cache")
+    measure([*spectrace_command(), "new", "lock"], folder)
+    spec = folder / "lock.spec"
+    command = [*spectrace_command(), "check", str(spec), "--follow", "--json"]
+    seconds = []
+    with subprocess.Popen(command, stdout=subprocess.PIPE) as process:
+        process.stdout.readline()
+        for number in range(repeat):
+            time.sleep(0.5)
+            start = time.perf_counter()
+            spec.write_text(edit_rule(spec.read_text(), number))
+            assert json.loads(process.stdout.readline())["verdict"] == "holds"
+            seconds.append(time.perf_counter() - start)
+        process.send_signal(signal.SIGINT)
+    return seconds
+
+
+def print_edits(options: argparse.Namespace) -> None:
+    programs = {"": spectrace_command()}
+    if options.baseline:
+        programs[", baseline"] = [options.baseline]
+    print("| CPU s | " + " | ".join(STAGES) + " |\n|---|" + "--:|" * len(STAGES))
+    for name in EDITED:
+        series = [measure_edits([*programs.values()], name, i) for i in range(options.repeat)]
+        for label, runs in zip(programs, zip(*series)):
+            cells = [f"{median(stage):.2f}" for stage in zip(*runs)]
+            print(f"| {name}{label} | " + " | ".join(cells) + " |", flush=True)
+    starts = [measure([sys.executable, "-c", "import numpy"]).cpu for _ in range(options.repeat)]
+    print(f"\nPython and NumPy: {median(starts):.2f} s of CPU")
+    with tempfile.TemporaryDirectory() as folder:
+        print(f"--follow: {median(measure_saves(Path(folder), options.repeat)):.2f} s after a save")
+
+
 def main() -> None:
     parser = argparse.ArgumentParser(description="Measure first runs, and the gain by symmetry.")
     parser.add_argument("cases", nargs="*", default=DEFAULT, help=f"any of {', '.join(CASES)}")
     parser.add_argument("--repeat", type=int, default=1, metavar="N", help="medians of N series")
     parser.add_argument("--threads", type=int, metavar="N", help="default: all cores")
+    parser.add_argument("--edits", action="store_true", help="measure short checks after edits")
+    parser.add_argument("--baseline", metavar="PROGRAM", help="another spectrace, for --edits")
     options = parser.parse_args()
+    if options.edits:
+        print_edits(options)
+        return
     if unknown := set(options.cases) - CASES.keys():
         parser.error(f"unknown cases: {', '.join(sorted(unknown))}")
     header = ["case", "symmetry", "states", *(f"{run} s" for run in RUNS)]

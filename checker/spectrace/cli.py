@@ -27,7 +27,6 @@ from spectrace.commands.help import GroupedCommand
 from spectrace.report.output import (
     StdoutError,
     prepare_streams,
-    print_json,
     run_and_flush,
     write_stdout,
 )
@@ -202,19 +201,9 @@ def run(argv: list[str]) -> int:
     except BrokenPipeError as error:
         raise StdoutError(error) from None
     except BaseException as error:
-        from spectrace.report.failures import failure_from, wrap_for_terminal
+        from spectrace.report.failures import print_failure
 
-        failure = failure_from(error)
-        brief = "--brief" in argv
-        if "--json" in argv:
-            print_json(failure.data(brief=brief))
-            return failure.exit
-        text = "".join(f"{line}\n" for line in failure.brief()) if brief else failure.text()
-        if sys.stderr.isatty():
-            columns = os.get_terminal_size(sys.stderr.fileno()).columns or 80
-            text = wrap_for_terminal(text, columns)
-        sys.stderr.write(text)
-        return failure.exit
+        return print_failure(error, "--json" in argv, "--brief" in argv)
 
 
 def _complete(argv: list[str]) -> int:

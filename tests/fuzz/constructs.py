@@ -75,6 +75,7 @@ OTHER_FLAGS = {  # those of `check` and `prove` that no mode stands for
     "--ray": "a cluster takes seconds to start; tests/engines/test_spread.py compares the search",
     "--no-swarm": "the walks of `check` start by the clock; the mode `swarm` runs them alone",
     "--seed": "as for --no-swarm",
+    "--follow": "it repeats the check; test_edits.py draws the edits",
     "--verbose": "it only adds lines to the report",
     "--show": "it prints a graph and gives no verdict",
     "--config": "only for TLA+",

@@ -52,6 +52,7 @@ METHODS = {  # flags that correspond to a method of the result, or to another fu
     "validate --history": spectrace.linearizable,
 }
 ONLY_IN_A_TERMINAL = {
+    "check --follow",
     "explore --no-open",
     "explore --port",
     "explore --terminal",

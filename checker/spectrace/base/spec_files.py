@@ -13,7 +13,7 @@ import os
 import re
 import shlex
 import sys
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from dataclasses import field
 from functools import cache
 from pathlib import Path
@@ -46,6 +46,14 @@ TEXT_FOR_PATH = (
     "this is the text of a spec, not the name of its file",
     "write the text to a file, and pass its path",
 )
+INPUT_OBSERVERS: list[Callable[[Path], None]] = []  # see `note_inputs`
+
+
+def note_inputs(*paths: Path) -> None:
+    """Tells `check --follow` of files that are about to be read, or would be if they existed."""
+    for observe in INPUT_OBSERVERS:
+        for path in paths:
+            observe(path)
 
 
 def shipped_folder() -> Path | None:
@@ -171,7 +179,9 @@ def find_module(of: str, name: str) -> Path | None:
 def _find_beside(spec: str, name: str) -> Path | None:
     folder = Path(spec).parent
     if is_named_spec(Path(name)):
+        note_inputs(folder / name)
         return folder / name if (folder / name).is_file() else None
+    note_inputs(*(folder / f"{name}{ending}" for ending in ENDINGS))
     return next((path for path in specs_in(folder) if path.stem == name), None)
 
 
@@ -334,6 +344,7 @@ def _display_path(path: Path) -> str:
 
 def load_bytes(path: Path) -> bytes:
     """The content of a file. Raises UsageError."""
+    note_inputs(path)
     try:
         return path.read_bytes()
     except OSError as error:

@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+from functools import partial
 from pathlib import Path
 from typing import Annotated
 
 from typer import Option
 
 from spectrace.base.arguments import MAX_THREADS
+from spectrace.base.errors import UsageError
 from spectrace.checking.api import check
 from spectrace.commands import options
 from spectrace.spec.language.settings import parse_definitions
@@ -22,6 +24,9 @@ def command(
     library: options.Library = None,
     allow_writes: options.AllowWrites = False,
     pluscal: options.PlusCal = None,
+    follow: Annotated[
+        bool, Option("--follow", "-f", help="Check again whenever a file of the spec is saved.")
+    ] = False,
     no_symmetry: Annotated[
         bool, Option("--no-symmetry", help="Disable symmetry reduction.")
     ] = False,
@@ -140,7 +145,8 @@ def command(
     contradicts the search, 75 spec fault, 130 interrupted.
     """
     max_bytes, seconds = options.parse_limits(max_memory, time_limit)
-    return options.run_and_print(
+    run = partial(
+        options.run_and_print,
         lambda progress: check(
             spec,
             instance,
@@ -181,3 +187,11 @@ def command(
         brief,
         verbose,
     )
+    if not follow:
+        return run()
+    if save or resume or ray:
+        raise UsageError("--follow cannot be combined with --save, --resume or --ray")
+    from spectrace.report.failures import print_failure
+    from spectrace.tools import following
+
+    return following.follow(spec, run, partial(print_failure, json=json, brief=brief))

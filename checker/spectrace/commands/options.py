@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
+from contextlib import AbstractContextManager, nullcontext
 from pathlib import Path
 from typing import Annotated, Literal
 
@@ -156,15 +157,17 @@ def run_and_print(
     html: Path | None = None,
     brief: bool = False,
     verbose: bool = False,
+    context: AbstractContextManager[None] | None = None,
 ) -> int:
-    """Calls `run` with a progress line, prints its result, and returns the exit code."""
+    """Calls `run` in the context with a progress line, prints its result, returns the exit code."""
     is_stdout(html, json)  # rejects `--html -` with --json before the work starts
     progress = ProgressLine()
     progress.first_run()
-    try:
-        result = run(progress)
-    finally:
-        progress.done()
+    with context or nullcontext():
+        try:
+            result = run(progress)
+        finally:
+            progress.done()
     return print_result(result, json, html=html, brief=brief, verbose=verbose)
 
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import sys
 from ctypes import ArgumentError
 from dataclasses import dataclass, field
 from typing import Any
@@ -10,6 +11,7 @@ from typing import Any
 from spectrace.base.command_result import CommandResult, fit_to_page
 from spectrace.base.errors import BindError, Diagnostic, Error, SpecErrors
 from spectrace.base.exits import Exit, system_error
+from spectrace.report.output import print_json
 
 MAX_BRIEF_DIAGNOSTICS = 10  # in the JSON of `--brief`
 LIMIT_KINDS = ("time", "memory")  # these failures have the verdict `unknown`
@@ -153,3 +155,17 @@ def _diagnostics_data(diagnostics: list[Diagnostic]) -> list[dict[str, Any]]:
         }
         for diagnostic, fix in zip(diagnostics, suggest_fixes(diagnostics), strict=True)
     ]
+
+
+def print_failure(error: BaseException, json: bool, brief: bool) -> int:
+    """Reports the error that has ended a command, and returns its exit code."""
+    failure = failure_from(error)
+    if json:
+        print_json(failure.data(brief=brief))
+        return failure.exit
+    text = "".join(f"{line}\n" for line in failure.brief()) if brief else failure.text()
+    if sys.stderr.isatty():
+        columns = os.get_terminal_size(sys.stderr.fileno()).columns or 80
+        text = wrap_for_terminal(text, columns)
+    sys.stderr.write(text)
+    return failure.exit

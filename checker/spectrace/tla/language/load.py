@@ -11,7 +11,7 @@ from pathlib import Path
 from spectrace.base.arguments import suggest_name
 from spectrace.base.errors import UsageError
 from spectrace.base.source import Source
-from spectrace.base.spec_files import find_configs
+from spectrace.base.spec_files import find_configs, note_inputs
 from spectrace.base.thread_stack import with_deep_stack
 from spectrace.tla.language import errors, formulas, syntax
 from spectrace.tla.language.config import (
@@ -70,6 +70,7 @@ def load(
     with _limit_nesting(source):
         root = loader.load_root()
         own_config = path.with_suffix(".cfg")
+        note_inputs(path.parent / config if config else own_config)
         is_own = config is None or Path(config).name in (own_config.name, own_config.stem)
         if root.implied and not (config or config_text or _has_config(path, source)):
             config_text = ""

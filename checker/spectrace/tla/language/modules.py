@@ -8,6 +8,7 @@ from pathlib import Path
 
 from spectrace.base.arguments import suggest_name
 from spectrace.base.source import Source
+from spectrace.base.spec_files import note_inputs
 from spectrace.tla.language import errors, syntax, text
 from spectrace.tla.language.levels import LevelChecker
 from spectrace.tla.language.parse import parse_module
@@ -83,7 +84,8 @@ class ModuleLoader:
         raise errors.error(errors.UNKNOWN_MODULE, message, reference.location, hint)
 
     def _read(self, name: str) -> Source | None:
-        paths = (folder / f"{name}.tla" for folder in self.folders)
+        paths = [folder / f"{name}.tla" for folder in self.folders]
+        note_inputs(*paths)
         return next((text.read_source(path) for path in paths if os.path.isfile(path)), None)
 
     def _load(self, source: Source, start: int, wanted: Reference | None) -> Module:

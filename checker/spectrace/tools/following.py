@@ -1,0 +1,212 @@
+"""`check --follow`: repeats a check whenever one of its files is saved.
+
+This process only imports code and polls files. Each check runs in a fork of it, and so starts at
+once, returns its memory, and leaves nothing behind that could affect the next. The fork reports the
+files that it reads through a socket, and gives up when that is closed.
+"""
+
+from __future__ import annotations
+
+import os
+import signal
+import sys
+import threading
+import time
+from collections.abc import Callable, Iterable, Iterator
+from contextlib import AbstractContextManager, contextmanager, suppress
+from importlib import import_module
+from multiprocessing.connection import Connection, Pipe
+from pathlib import Path
+from typing import NamedTuple, NoReturn
+
+from spectrace.base import spec_files
+from spectrace.base.errors import UsageError
+from spectrace.base.exits import Exit
+from spectrace.base.signals import handle_signal
+from spectrace.report import output
+from spectrace.spec.typed.cache_keys import code_version
+
+POLL_SECONDS = 0.02
+SETTLE_SECONDS = 0.01  # a save is complete when nothing has changed for this long,
+ABSENT_SECONDS = 0.5  # or for this long if the file is missing or empty
+CLEANUP_SECONDS = 3.0  # for a cancelled check to remove its temporary files
+
+# What a check needs after an edit, though the first one may find everything in the cache.
+SPEC_COMPILER = (
+    "spectrace.spec.language.load",
+    "spectrace.spec.instantiate.bind",
+    "spectrace.spec.lower.lowering",
+    "spectrace.engines.native.codegen.incremental",
+    "spectrace.engines.native.run",
+)
+
+# Checks within the given context, in which it can be cancelled, and prints the result after it.
+Check = Callable[[AbstractContextManager[None]], object]
+
+
+class Version(NamedTuple):
+    """Of a file. Its time alone is too coarse to tell quick saves apart."""
+
+    changed: int = 0
+    content: bytes = b""
+
+
+def follow(spec: str, check: Check, print_error: Callable[[BaseException], object]) -> int:
+    """Checks after every save, until Ctrl-C or until stdout is closed. Returns the exit code."""
+    if spec == "-" or not spec_files.find(spec).is_file():
+        raise UsageError("--follow needs a spec in a regular file")
+    if not spec_files.is_tla(spec):
+        from spectrace.spec.language.parsing.tables import load_tables
+
+        _import_all(SPEC_COMPILER)
+        load_tables()
+    code_version()
+    interrupts: list[int] = []
+    with handle_signal(signal.SIGINT, lambda number, _: interrupts.append(number)):
+        while not interrupts:
+            fork = _Fork(check, print_error, spec)
+            saved = None
+            while not (saved or interrupts):
+                fork.receive()
+                if fork.has_lost_stdout:
+                    return Exit.USAGE
+                saved = fork.find_saved()
+            if saved:
+                fork.cancel()
+                _wait_until_written(saved)
+                output.print_lines(["", f"{time.strftime('%X')} {saved} has changed"], aside=True)
+            while fork.is_running:  # Ctrl-C shows what the check has found so far
+                fork.forward(interrupts)
+                fork.receive()
+    return Exit.INTERRUPTED
+
+
+class _Fork:
+    """One check, as the resident process sees it."""
+
+    def __init__(
+        self, check: Check, print_error: Callable[[BaseException], object], spec: str
+    ) -> None:
+        self.is_running = True
+        self.has_lost_stdout = False
+        self._print_error = print_error
+        self._forwarded = 0
+        self._versions = {Path(spec): _read_version(Path(spec))}
+        self._connection, theirs = Pipe()
+        self._pid = os.fork()
+        if not self._pid:
+            self._connection.close()
+            _run_in_fork(check, print_error, theirs)
+        theirs.close()
+
+    def receive(self) -> None:
+        """Waits for a moment, or handles the next message."""
+        if not self.is_running:
+            time.sleep(POLL_SECONDS)
+        elif self._connection.poll(POLL_SECONDS):
+            try:
+                message = self._connection.recv()
+            except (EOFError, OSError):
+                if (code := self.cancel()) < 0:
+                    self._print_error(UsageError(f"the check was killed by signal {-code}"))
+                self.has_lost_stdout = code == Exit.USAGE
+                return
+            if isinstance(message, list):
+                _import_all(message)
+            else:
+                self._versions.setdefault(*message)
+
+    def find_saved(self) -> Path | None:
+        """A file that is no longer as the check has read it."""
+        versions = self._versions.items()
+        return next((path for path, version in versions if _read_version(path) != version), None)
+
+    def forward(self, signals: list[int]) -> None:
+        """Sends those of the signals that are new."""
+        for number in signals[self._forwarded :]:
+            os.kill(self._pid, number)
+            self._forwarded += 1
+
+    def cancel(self) -> int:
+        """Ends the check, unless it is printing its result, and returns its exit code."""
+        if not self.is_running:
+            return 0
+        self.is_running = False
+        self._connection.close()
+        return os.waitstatus_to_exitcode(os.waitpid(self._pid, 0)[1])
+
+
+def _run_in_fork(
+    check: Check, print_error: Callable[[BaseException], object], connection: Connection
+) -> NoReturn:
+    """Exits with 0, unless stdout cannot be written."""
+
+    def send(message: object) -> None:
+        with suppress(OSError):  # the check is cancelled
+            connection.send(message)
+
+    def answer() -> int:
+        try:
+            check(_cancel_at_close(connection))
+        except output.StdoutError:
+            raise
+        except BaseException as error:
+            print_error(error)
+        return 0
+
+    code = 0
+    try:
+        os.setpgid(0, 0)  # or it would get Ctrl-C twice: from the terminal, and forwarded
+        signal.signal(signal.SIGTTOU, signal.SIG_IGN)  # it still writes to the terminal
+        signal.signal(signal.SIGINT, signal.default_int_handler)
+        output.STARTED = time.time()
+        spec_files.INPUT_OBSERVERS.append(lambda path: send((path, _read_version(path))))
+        known = set(sys.modules)
+        code = output.run_and_flush(answer)
+        send([name for name in sys.modules if name not in known])
+    finally:
+        os._exit(code)
+
+
+@contextmanager
+def _cancel_at_close(connection: Connection) -> Iterator[None]:
+    """If the other end is closed during the block, interrupts it and exits in silence."""
+    decision = threading.Lock()  # taken once: to cancel, or to print the result
+
+    def wait() -> None:
+        signal.pthread_sigmask(signal.SIG_BLOCK, signal.valid_signals())
+        connection.poll(None)
+        if decision.acquire(blocking=False):
+            os.kill(os.getpid(), signal.SIGINT)
+            time.sleep(CLEANUP_SECONDS)
+            os.killpg(0, signal.SIGKILL)
+
+    try:
+        threading.Thread(target=wait, daemon=True).start()
+        yield
+    finally:
+        if not decision.acquire(blocking=False):
+            os._exit(0)
+
+
+def _read_version(path: Path) -> Version:
+    try:
+        return Version(path.stat().st_mtime_ns, path.read_bytes()) if path.is_file() else Version()
+    except OSError:
+        return Version()
+
+
+def _wait_until_written(path: Path) -> None:
+    """Editors empty a file or move it away before they write it."""
+    end = time.monotonic() + ABSENT_SECONDS
+    while time.monotonic() < end:
+        version = _read_version(path)
+        time.sleep(SETTLE_SECONDS)
+        if version.content and version == _read_version(path):
+            return
+
+
+def _import_all(modules: Iterable[str]) -> None:
+    for name in modules:
+        with suppress(ImportError):  # some modules are made by others, and have no file
+            import_module(name)

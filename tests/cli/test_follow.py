@@ -1,0 +1,128 @@
+"""`check --follow` as a process, with files that are saved as editors save them."""
+
+import json
+import os
+import signal
+import subprocess
+import time
+from pathlib import Path
+
+import pytest
+from called import command, environment
+
+COUNTER = "protocol p\nvar n: 0..{0} = 0\naction Add\n    n := (n + 1) % {0}\n"
+ENDLESS = COUNTER.format(10**15)
+MODULE = """---- MODULE M ----
+EXTENDS Naturals, Sizes
+VARIABLE n
+Init == n = 0
+Next == n' = (n + 1) % Size
+Small == n < 2
+====
+"""
+needs_proc = pytest.mark.skipif(not os.path.exists("/proc/thread-self/children"), reason="no /proc")
+
+
+@pytest.fixture
+def follow(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    processes = []
+
+    def start(name, text):
+        save(name, text)
+        arguments = command("check", name, "--follow", "--json")
+        pipes = {"stdout": subprocess.PIPE, "stderr": subprocess.PIPE}
+        processes.append(subprocess.Popen(arguments, env=environment(), text=True, **pipes))
+        return processes[-1]
+
+    yield start
+    for process in processes:
+        with process:
+            process.kill()
+            assert "Traceback" not in process.stderr.read()  # which ends when the fork has ended
+
+
+def save(name, text):
+    Path("new").write_text(text)
+    os.replace("new", name)
+
+
+def answer(process):
+    data = json.loads(process.stdout.readline())
+    return data.get("error") or data
+
+
+def wait_for_search(process):
+    """The id of the fork, once it has used half a second."""
+    while True:
+        for pid in Path(f"/proc/{process.pid}/task/{process.pid}/children").read_text().split():
+            if int(Path(f"/proc/{pid}/stat").read_text().split()[13]) > 50:
+                return int(pid)
+        time.sleep(0.02)
+
+
+def test_a_spec_with_errors_and_a_module(follow):
+    process = follow("p.spec", COUNTER.format(3))
+    assert answer(process)["distinct_states"] == 3
+    save("p.spec", COUNTER.format("sizes.most") + "import sizes\n")
+    assert answer(process)["exit"] == 2
+    for most in (4, 5):
+        save("sizes.spec", f"def most = {most}\n")
+        assert answer(process)["distinct_states"] == most
+    os.rename("p.spec", "p.spec~")
+    assert answer(process)["exit"] == 1
+    Path("p.spec").write_text(COUNTER.format(6))
+    assert answer(process)["distinct_states"] == 6
+    process.send_signal(signal.SIGINT)
+    assert (process.stdout.read(), process.wait()) == ("", 130)
+
+
+@pytest.mark.slow
+def test_tla_with_a_module_and_a_configuration(follow):
+    process = follow("M.tla", MODULE)
+    assert answer(process)["exit"] == 2
+    for name, text, code in [
+        ("Sizes.tla", "---- MODULE Sizes ----\nSize == 3\n====\n", 1),
+        ("M.cfg", "INIT Init NEXT Next", 0),
+        ("M.cfg", "INIT Init NEXT Next INVARIANT Small", 12),
+        ("Sizes.tla", "---- MODULE Sizes ----\nSize == 2\n====\n", 0),
+    ]:
+        save(name, text)
+        assert answer(process)["exit"] == code
+
+
+@needs_proc
+@pytest.mark.slow
+def test_a_long_check_ends_by_a_save_a_kill_or_ctrl_c(follow):
+    process = follow("p.spec", ENDLESS)
+    os.kill(wait_for_search(process), signal.SIGKILL)
+    assert answer(process)["exit"] == 1
+    save("p.spec", ENDLESS)
+    wait_for_search(process)
+    save("p.spec", COUNTER.format(3))
+    assert answer(process)["distinct_states"] == 3
+    process = follow("q.spec", ENDLESS)
+    wait_for_search(process)
+    process.send_signal(signal.SIGINT)
+    assert answer(process)["exit"] == process.wait() == 130
+
+
+@needs_proc
+@pytest.mark.slow
+def test_a_check_ends_with_the_resident_process(follow):
+    process = follow("p.spec", ENDLESS)
+    wait_for_search(process)
+    process.kill()
+    assert process.stdout.read() == ""
+
+
+@pytest.mark.slow
+def test_it_ends_when_nobody_reads(follow):
+    process = follow("p.spec", COUNTER.format(3))
+    process.stdout.close()
+    assert process.wait() == 1
+
+
+@pytest.mark.parametrize("arguments", [["-"], ["nowhere.spec"], ["raft", "--save", "folder"]])
+def test_what_cannot_be_followed(cli, arguments):
+    assert cli("check", *arguments, "--follow").code == 1
