@@ -64,10 +64,10 @@ def wait_for_search(process):
 def test_a_spec_with_errors_and_a_module(follow):
     process = follow("p.spec", COUNTER.format(3))
     assert answer(process)["distinct_states"] == 3
-    save("p.spec", COUNTER.format("sizes.most") + "import sizes\n")
+    save("p.spec", COUNTER.format(9).replace("% 9", "% sizes.most()") + "import sizes\n")
     assert answer(process)["exit"] == 2
     for most in (4, 5):
-        save("sizes.spec", f"def most = {most}\n")
+        save("sizes.spec", f"def most() = {most}\n")
         assert answer(process)["distinct_states"] == most
     os.rename("p.spec", "p.spec~")
     assert answer(process)["exit"] == 1
@@ -81,14 +81,15 @@ def test_a_spec_with_errors_and_a_module(follow):
 def test_tla_with_a_module_and_a_configuration(follow):
     process = follow("M.tla", MODULE)
     assert answer(process)["exit"] == 2
-    for name, text, code in [
-        ("Sizes.tla", "---- MODULE Sizes ----\nSize == 3\n====\n", 1),
-        ("M.cfg", "INIT Init NEXT Next", 0),
-        ("M.cfg", "INIT Init NEXT Next INVARIANT Small", 12),
-        ("Sizes.tla", "---- MODULE Sizes ----\nSize == 2\n====\n", 0),
+    save("Sizes.tla", "---- MODULE Sizes ----\nSize == 3\n====\n")
+    assert "no configuration" in answer(process)["message"]
+    for name, text, verdict in [
+        ("M.cfg", "INIT Init NEXT Next", "holds"),
+        ("M.cfg", "INIT Init NEXT Next INVARIANT Small", "violated"),
+        ("Sizes.tla", "---- MODULE Sizes ----\nSize == 2\n====\n", "holds"),
     ]:
         save(name, text)
-        assert answer(process)["exit"] == code
+        assert answer(process)["verdict"] == verdict
 
 
 @needs_proc
@@ -104,7 +105,7 @@ def test_a_long_check_ends_by_a_save_a_kill_or_ctrl_c(follow):
     process = follow("q.spec", ENDLESS)
     wait_for_search(process)
     process.send_signal(signal.SIGINT)
-    assert answer(process)["exit"] == process.wait() == 130
+    assert (answer(process)["verdict"], process.wait()) == ("unknown", 130)
 
 
 @needs_proc

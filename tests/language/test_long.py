@@ -67,15 +67,12 @@ def test_a_text_that_is_not_a_spec(monkeypatch: pytest.MonkeyPatch) -> None:
     parser few times.
     """
     read = Counter[str]()
-    run = import_module("spectrace.spec.language.parsing.parse").run
+    run = import_module("spectrace.spec.language.parsing.lalr").run
 
     def counting_parse(text: str, start: str = "start") -> Any:
         read["times"] += 1
         return run(text, start)
 
-    monkeypatch.setattr(
-        import_module("spectrace.spec.language.parsing.parse"), "run", counting_parse
-    )
     monkeypatch.setattr("spectrace.spec.language.parsing.recover.run", counting_parse)
     lines = [
         f"2031-04-05 07:{i % 60:02} server {i % 5}: vote granted, term={i}" for i in range(20_000)

@@ -256,6 +256,10 @@ class ProgramCompiler:
 
     def _build_symmetry(self) -> str:
         self._start_module(self.module.shortcuts)
+        self._add_symmetry()
+        return self.module.render(*self.functions)
+
+    def _add_symmetry(self) -> None:
         functions = [("refine", REFINE, emit_refine), ("permute", PERMUTE, emit_permute)]
         if has_exact_keys(self.program.vars, self.sorts):
             functions.append(("key", KEY, emit_key))
@@ -263,7 +267,6 @@ class ProgramCompiler:
             fn = self._add_function(name, params, "void")
             emit_body(Emitter(fn, self.module), self.layout, Identities(self.sorts))
             fn.ret("void")
-        return self.module.render(*self.functions)
 
 
 @dataclass

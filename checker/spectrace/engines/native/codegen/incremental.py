@@ -21,7 +21,8 @@ from spectrace.engines.native.codegen.compile import ACTION, CHECK, CHECK_STEP, 
 from spectrace.engines.native.codegen.costs import PREDICATE_BUDGET, CostModel
 from spectrace.engines.native.codegen.events import SiteNumbers
 from spectrace.engines.native.codegen.expressions import ExpressionEmitter
-from spectrace.engines.native.codegen.filters import FILTER_PARAMETERS, emit_filter, is_filter
+from spectrace.engines.native.codegen.filter_memos import FILTER_PARAMETERS
+from spectrace.engines.native.codegen.filters import emit_filter, is_filter
 from spectrace.engines.native.codegen.llvm.emit import FunctionBuilder
 from spectrace.engines.native.codegen.llvm.module import ModuleBuilder
 from spectrace.engines.native.codegen.llvm.shortcuts import Shortcuts

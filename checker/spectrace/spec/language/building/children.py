@@ -23,9 +23,9 @@ class Problem(NamedTuple):
 
 def span_of(x: Any) -> Span:
     """The span of a token or a node."""
-    if isinstance(x, Token):
-        return Span(x.line, x.column, x.end_line, x.end_column)
-    return x.span  # type: ignore[no-any-return]
+    if hasattr(x, "span"):
+        return x.span  # type: ignore[no-any-return]
+    return Span(x.line, x.column, x.end_line, x.end_column)  # errors hold Lark's own tokens
 
 
 def span_over(c: list[Any]) -> Span:
