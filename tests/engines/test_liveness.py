@@ -50,6 +50,8 @@ def strict_kernels(monkeypatch: pytest.MonkeyPatch) -> None:
     for module in (properties, lassos):
         monkeypatch.setattr(module, "CYCLE_KERNELS", TypedKernels("liveness/cycles"))
     monkeypatch.setattr(search, "PARALLEL_LEVEL", 2)  # so that threads share small levels, too
+    monkeypatch.setattr("spectrace.engines.native.liveness.chunks.MIN_CHUNK", 2)
+    monkeypatch.setattr("spectrace.engines.native.liveness.chunks.ROUND_BYTES", 300)
 
 
 FAIR = ["", "", "fair ", "fair ", "strongly fair ", "jointly fair ", "jointly strongly fair "]
@@ -251,9 +253,19 @@ def agree(text: str, threads: int = 1) -> dict[str, bool] | None:
                         f"{t.name} with{'' if symmetry else 'out'} symmetry: {meant[t.name]}"
                     )
                     assert trace is None or is_counterexample(instance, t, trace), t.name
+                if threads > 1:
+                    shared = list_edges(checker.edges)
+                    exploration.search.partition.pool.threads = 1
+                    assert shared == list_edges(edges.LivenessGraph(exploration))
         finally:
             exploration.close()
     return meant
+
+
+def list_edges(graph: edges.LivenessGraph) -> list[list]:
+    arrays = graph.ends, graph.targets, graph.idle, graph.permutations[graph.edge_perms]
+    labels = graph.labels.rows[: graph.labels.count]
+    return [*(array.tolist() for array in arrays), sorted(labels.tolist())]
 
 
 def reference_verdicts(instance: Instance) -> dict[str, bool]:
@@ -274,7 +286,7 @@ def compare(numbers: range, make: Callable[[int], str]) -> None:
     for n in numbers:
         text = make(n)
         try:
-            for holds in (agree(text, 1 + n % 2) or {}).values():
+            for holds in (agree(text, 1 + n % 2 * 6) or {}).values():
                 tally[holds] = tally.get(holds, 0) + 1
         except Exception as why:
             raise AssertionError(f"{n}: {type(why).__name__}: {why}\n\n{text}") from why

@@ -24,6 +24,8 @@ THREADS: Values = {
     f"{SEARCH}.partition.SHARED_GROUPS": 1,
     f"{SEARCH}.external.PARALLEL_LEVEL": 2,
     "engines.native.refinement.SHARED_STATES": 2,
+    "engines.native.liveness.chunks.MIN_CHUNK": 3,
+    "engines.native.liveness.chunks.ROUND_BYTES": 1000,
 }
 COMPRESSED: Values = {
     f"{SEARCH}.arena.MIN_WORDS": 1,

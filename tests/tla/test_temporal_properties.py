@@ -11,6 +11,7 @@ import pytest
 from random_tla import RandomTla
 
 import spectrace
+from spectrace.engines.native.liveness import chunks
 from spectrace.engines.native.liveness.formula_search import FormulaSearch
 from spectrace.engines.native.tla.graph import TlaGraph
 
@@ -256,12 +257,15 @@ def draw_temporal_spec(rng: random.Random) -> tuple[str, str]:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", range(int(os.environ.get("SPECTRACE_TEMPORAL_SPECS", "55"))))
-def test_the_native_graph_gives_the_verdict_of_the_reference_graph(tmp_path, seed):
+def test_the_native_graph_gives_the_verdict_of_the_reference_graph(tmp_path, monkeypatch, seed):
+    monkeypatch.setattr(chunks, "MIN_CHUNK", 2)
+    monkeypatch.setattr(chunks, "ROUND_BYTES", 200)
     module, config = draw_temporal_spec(random.Random(seed))
     (tmp_path / "Random.tla").write_text(module)
     (tmp_path / "Random.cfg").write_text(config)
     reference, native = (
-        spectrace.check(tmp_path / "Random.tla", engine=name) for name in ("python", "compiled")
+        spectrace.check(tmp_path / "Random.tla", engine=name, threads=threads)
+        for name, threads in (("python", 1), ("compiled", 1 + seed % 3 * 3))
     )
     assert native.exit == reference.exit
     if reference.exit in (0, 13):

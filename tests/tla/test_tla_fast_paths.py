@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import random
 import re
+from unittest.mock import patch
 
 import pytest
 from test_tla_machine_code import compare, explore
@@ -15,6 +16,8 @@ from tiers import chunks
 from tla_text import module_text
 
 from spectrace.engines.native.kernels.heap import heap_fields as h
+from spectrace.engines.native.searching import search
+from spectrace.engines.native.tla import machine
 from spectrace.engines.native.tla.machine import Tuning
 
 # `<name>` is replaced by one of the forms of that name. The node `n` is bound everywhere.
@@ -70,6 +73,8 @@ FORMS = {
         r"(\A m \in sent : <test of m>) /\ turn' = 0",
         r"(\E m \in sent : <test of m> /\ <test of m> /\ turn' = 1 - m.value)",
         r"(\E m \in sent : m.from = n /\ turn' = m.value)",
+        r"(\E m \in DOMAIN bag : <guard> /\ m.from = n /\ <test of m> /\ turn' = m.value)",
+        r"Cardinality({m \in sent : <guard> /\ m.value = turn}) < 2 /\ turn' = 1",
         r"(\E m \in DOMAIN bag : bag[m] > 0 /\ <test of m> /\ turn' = bag[m])",
         r"(\E s \in SUBSET sent : <test of s> /\ <test of s> /\ turn' = Cardinality(s) % 2)",
         r"(\E i, j \in 0..turn + 1 : <test of i and j> /\ <test of i and j> /\ turn' = i % 2)",
@@ -125,7 +130,13 @@ def compare_random_specs(seeds: range) -> None:
         config = "CONSTANT Nodes = {n1, n2} INIT Init NEXT Next INVARIANT Inv CHECK_DEADLOCK FALSE"
         config += " CONSTRAINT Shallow"
         config += rng.choice(["", " SYMMETRY Swaps"]) + rng.choice(["", " VIEW View"])
-        compare(module_text(fill(SPEC, rng)), config, Tuning(memos=rng.random() < 0.8))
+        module = module_text(fill(SPEC, rng))
+        tuning = Tuning(memos=rng.random() < 0.8)
+        with (
+            patch.object(search, "PARALLEL_LEVEL", 2),
+            patch.object(machine, "SHARED_MEMO_BYTES", rng.choice([16, 1 << 12])),
+        ):
+            compare(module, config, tuning, threads=rng.choice([1, 7]))
 
 
 def test_some_random_protocols() -> None:
@@ -136,6 +147,22 @@ def test_some_random_protocols() -> None:
 @pytest.mark.parametrize("chunk", chunks(3))
 def test_random_protocols(chunk: int) -> None:
     compare_random_specs(range(30 * chunk + 3, 30 * chunk + 33))
+
+
+@pytest.mark.parametrize("threads", [2, 9])
+def test_threads_that_miss_their_memos_agree(monkeypatch: pytest.MonkeyPatch, threads: int) -> None:
+    """Many keys compete for a few shared entries. Two threads optimise in the background."""
+    monkeypatch.setattr(search, "PARALLEL_LEVEL", 2)
+    monkeypatch.setattr(machine, "SHARED_MEMO_BYTES", 16)
+    module = module_text(r"""
+VARIABLES x, y, sum
+Init == x \in 0..299 /\ y = 0 /\ sum = x
+Next == y < 199 /\ y' = y + 1 /\ x' = x /\ sum' = CHOOSE k \in 0..500 : k > x + y
+Inv == \E k \in {y} : sum - k = x
+""")
+    config = "INIT Init NEXT Next INVARIANT Inv CHECK_DEADLOCK FALSE"
+    with explore(module, config, Tuning(busy_runs=10), threads=threads) as (_, outcome):
+        assert (outcome.kind, outcome.levels) == (None, [300] * 200)
 
 
 def test_a_memo_without_hits_rests_and_keeps_its_results() -> None:

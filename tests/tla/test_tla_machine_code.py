@@ -29,12 +29,16 @@ MAX_STATES = 3000
 
 @contextmanager
 def explore(
-    module: str, config: str, tuning: Tuning | None = None, limits: Limits | None = None
+    module: str,
+    config: str,
+    tuning: Tuning | None = None,
+    limits: Limits | None = None,
+    threads: int = 1,
 ) -> Iterator[tuple[TlaExploration, TlaOutcome]]:
     evaluator = evaluator_for(module, config)
     exploration = TlaExploration(evaluator.model, evaluator, evaluator.model.check_deadlock, tuning)
     try:
-        yield exploration, exploration.run(limits)
+        yield exploration, exploration.run(limits, threads)
     finally:
         exploration.close()
 
@@ -44,12 +48,14 @@ def expand(exploration: TlaExploration, state: tuple):
         return exploration.expand_row(exploration.machine.encode_row(state, 1), context)
 
 
-def compare(module: str, config: str, tuning: Tuning | None = None) -> TlaExploration | None:
+def compare(
+    module: str, config: str, tuning: Tuning | None = None, threads: int = 1
+) -> TlaExploration | None:
     """Both searches store the same states in the same order, or find the same failure."""
     expected = search(evaluator_for(module, config), TlaSearchOptions(max_states=MAX_STATES))
     if expected.outcome == "limit":
         return None
-    with explore(module, config, tuning) as (exploration, outcome):
+    with explore(module, config, tuning, threads=threads) as (exploration, outcome):
         if expected.outcome != "complete":
             assert outcome.kind, module + config
             inspector = Inspector(exploration.model, exploration.evaluator)

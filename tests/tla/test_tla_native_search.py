@@ -16,6 +16,7 @@ from spectrace.base.deadline import TimeLimitExceeded
 from spectrace.base.errors import UsageError
 from spectrace.base.limits import Limits
 from spectrace.checking.tla.model import TlaModel
+from spectrace.engines.native.liveness import chunks
 from spectrace.engines.native.searching import parallel
 from spectrace.engines.native.searching import search as searching
 from spectrace.engines.native.searching.checkpoint import CheckpointError, SearchFolder
@@ -81,6 +82,8 @@ def run() -> Iterator[Run]:
 def early_threads(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(searching, "PARALLEL_LEVEL", 64)
     monkeypatch.setattr(parallel, "STAGED_BYTES", 2048)
+    monkeypatch.setattr(chunks, "MIN_CHUNK", 5)
+    monkeypatch.setattr(chunks, "ROUND_BYTES", 500)
 
 
 def counts(outcome: TlaOutcome) -> tuple[Any, ...]:
@@ -188,7 +191,7 @@ def test_the_time_limit_ends_a_long_step(run: Run, step: str) -> None:
 
 
 @pytest.mark.usefixtures("early_threads")
-@pytest.mark.parametrize("threads", [1, 2])
+@pytest.mark.parametrize("threads", [1, 9])
 def test_the_graph_and_its_atoms(threads: int) -> None:
     loaded = load("Test.tla", text=SUBSETS, config_text=configure(4))
     can_take, grows, fails = map(loaded.expression, ("CanTake", "Grows", "Fails"))
@@ -214,6 +217,18 @@ def test_the_graph_and_its_atoms(threads: int) -> None:
     assert truths == [evaluator.holds(grows, *step) for step in steps]
     with pytest.raises(EvaluationError):
         graph.state_truth(1, numbers)
+    exploration.close()
+
+
+@pytest.mark.usefixtures("early_threads")
+def test_the_graph_of_a_state_with_many_successors() -> None:
+    module = module_text("VARIABLE x\nInit == x \\in 0..999\nNext == x = 900 /\\ x' \\in 0..2999")
+    evaluator = evaluator_for(module, "INIT Init NEXT Next")
+    exploration = TlaExploration(evaluator.model, evaluator, deadlock=False)
+    exploration.run(threads=9)
+    graph = exploration.build_graph([], [])
+    assert graph.ends.tolist() == [0] * 901 + [2999] * 2100
+    assert graph.targets.tolist() == [n for n in range(3000) if n != 900]
     exploration.close()
 
 

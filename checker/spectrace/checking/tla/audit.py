@@ -15,7 +15,6 @@ from spectrace.checking.auditing.interface import Path
 from spectrace.checking.auditing.search import SearchAudit
 from spectrace.checking.tla.audit_reference import TlaReference
 from spectrace.engines.native.kernels.heap import heap_fields as h
-from spectrace.engines.native.searching.memory import address_of
 from spectrace.engines.native.searching.partition import Rows
 from spectrace.engines.native.tla.heap import STEPS
 from spectrace.engines.results import Limits, Result
@@ -95,16 +94,13 @@ class TlaEngine:
         return None if is_deadlock or words[h.VIOLATED] else rows
 
     def evaluate(self, rows: Rows, wanted: int) -> int:
-        fields = self.search.describe_rows(rows)
-        parts = np.array([address_of(fields)], np.int64)
-        firsts = np.array([0, len(rows)], np.int64)
         states = np.arange(len(rows), dtype=np.int32)
         no_steps = np.zeros(0, np.int64)
         holds = np.zeros(len(rows), np.bool_)  # it stays false from an evaluation error on
         unit = self._machine.heap.words[h.INVARIANT]
         with self._charging_fallbacks():
             context = self._context.address
-            STEPS.evaluate_formula(context, unit, parts, firsts, states, no_steps, holds)
+            STEPS.evaluate_formula(context, unit, rows, states, no_steps, holds)
             self._machine.raise_error()
         return wanted & (not holds.all())
 

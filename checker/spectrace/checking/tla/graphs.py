@@ -98,7 +98,7 @@ class ReferenceGraph(EvaluatedGraph):
 
 
 class MixedGraph(EvaluatedGraph):
-    """The graph of a native search with one thread. Only atoms with effects are not compiled."""
+    """The graph of a native search. Only atoms with effects are not compiled."""
 
     def __init__(self, native: TlaGraph, translator: Translator) -> None:
         super().__init__(translator, native.list_parents())

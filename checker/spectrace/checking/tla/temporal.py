@@ -288,25 +288,22 @@ class TemporalCheck:
 
     def _build_native_graph(self, searched: TlaSearchResult | TlaExploration | None) -> ModelGraph:
         translator = self.translator
-        # What `TLCGet` gives depends on TLC's order of states, which is that of a single thread.
         has_effects = any(
             term.has_effects for term in (*translator.state_terms, *translator.action_terms)
         )
         if self.has_symmetry or searched is None or isinstance(searched, TlaSearchResult):
-            searched = self._explore_natively(1 if has_effects else self.threads)
-        elif has_effects and searched.search and len(searched.search.partitions) > 1:
-            searched = self._explore_natively(1)
+            searched = self._explore_natively()
         assert searched.search
         graph = searched.build_graph(translator.state_terms, translator.action_terms)
         return MixedGraph(graph, translator) if has_effects else graph
 
-    def _explore_natively(self, threads: int) -> TlaExploration:
+    def _explore_natively(self) -> TlaExploration:
         from spectrace.engines.native.tla.run import TlaExploration
 
         exploration = TlaExploration(self.model, self.evaluator, deadlock=False)
         self.resources.callback(exploration.close)
         limits = replace(self.limits, time_limit=cap_timeout(self.end, None))
-        outcome = exploration.run(limits, threads)
+        outcome = exploration.run(limits, self.threads)
         if outcome.kind is not None:  # an error that a symmetric state does not have
             failure = Inspector(self.model, self.evaluator).find_failure(outcome.states)
             raise _SearchStopped(TemporalOutcome(failure))

@@ -103,7 +103,7 @@ class RefinementChecker:
 
     def counterexample(self) -> Trace | None:
         """A shortest behaviour whose last step the abstract spec does not allow."""
-        (part,) = self.search.partitions
+        part = self.search.plain_partition
         initial = np.flatnonzero(part.parent_ids() == NO_PARENT).astype(np.int64)
         with self.search.halting():
             images = self.images(part, RefinementFunctions(self), initial)

@@ -73,12 +73,6 @@ def hash_row(row, words):
 
 
 @njit(**INLINED)
-def find_owner(hashed, parts):
-    """The partition of a hash, by its lower half: independent of the group in the table."""
-    return np.int64(((hashed & LOW) * np.uint64(parts)) >> HALF)
-
-
-@njit(**INLINED)
 def differ(a, b, words):
     """0 if two rows are equal."""
     different = np.int64(0)

@@ -78,11 +78,8 @@ class AbstractFairnessChecker:
         self.conditions = AbstractFairness(refinement)
         check = RefinementChecker(edges.exploration, refinement)
         functions = RefinementFunctions(check)
-        images = [
-            check.images(part, functions, np.arange(part.count, dtype=np.int64))
-            for part in edges.partitions
-        ]
-        rows, self.image = np.unique(np.concatenate(images), axis=0, return_inverse=True)
+        images = check.images(edges.partition, functions, np.arange(edges.count, dtype=np.int64))
+        rows, self.image = np.unique(images, axis=0, return_inverse=True)
         self.image = self.image.reshape(-1)
         self.states = [unpack_row(check.abstract.layout, row) for row in rows]
         sources = self.image[edges.sources]

@@ -1,18 +1,21 @@
-"""Recomputes the outgoing edges of the states of one partition (kernels/liveness/graph.py).
-
-Each partition can have its own thread.
-"""
+"""Recomputes the outgoing edges of states, in one thread (kernels/liveness/graph.py)."""
 
 from __future__ import annotations
 
+import threading
+
 import numpy as np
 
+from spectrace.engines.native.kernels import fields as k
 from spectrace.engines.native.kernels.event_fields import EVENT_WORDS
 from spectrace.engines.native.kernels.kernel_code import get_kernels
 from spectrace.engines.native.kernels.liveness import graph_fields as g
+from spectrace.engines.native.liveness.chunks import EdgeChunk, enlarge
 from spectrace.engines.native.liveness.graph import NO_MOVES, Array
 from spectrace.engines.native.searching.calls import KernelArguments, allocate_successors
-from spectrace.engines.native.searching.memory import Region, address_of
+from spectrace.engines.native.searching.memory import address_of, allocate_private
+from spectrace.engines.native.searching.plan import CanonicalPlan
+from spectrace.engines.native.searching.states import StateStore
 from spectrace.spec.lower.packing import StateLayout
 
 GRAPH_KERNELS = get_kernels("liveness/graph")
@@ -32,6 +35,7 @@ class RowTable:
     def __init__(self, words: int) -> None:
         self.words = words
         self.count = 0
+        self._merging = threading.Lock()
         self._allocate(FIRST_TABLE_ROWS)
 
     def _allocate(self, rows: int) -> None:
@@ -48,11 +52,13 @@ class RowTable:
         self.count = 0
         self._add(rows)
 
-    def merge(self, other: RowTable) -> Array:
-        """Enters the rows of another table; returns the numbers that they have here."""
-        while len(self.rows) < self.count + other.count:
-            self.grow()
-        return self._add(other.rows[: other.count])
+    def merge(self, other: RowTable, first: int = 0) -> Array:
+        """Enters the rows of another table from `first` on; returns their numbers here."""
+        rows = other.rows[first : other.count]
+        with self._merging:
+            while len(self.rows) < self.count + len(rows):
+                self.grow()
+            return self._add(rows)
 
     def _add(self, rows: Array) -> Array:
         numbers = np.zeros(len(rows), np.int32)
@@ -73,6 +79,7 @@ class LabelledActions(KernelArguments):
         super().__init__(g.Q_FIELDS)
         self.layout = layout
         self.words = words
+        self.label_words = layout.words - layout.slots[LABEL].word
         self.symmetric = symmetric
         self.set(
             {
@@ -80,7 +87,7 @@ class LabelledActions(KernelArguments):
                 g.WIDTH: layout.words,
                 g.FAIR: layout.slots[FAIR].word,
                 g.LABEL: layout.slots[LABEL].word,
-                g.ROW: np.zeros(layout.words, np.uint64),
+                g.ROW: allocate_private(layout.words).view(np.uint64),
                 g.RECENT_MASK: RECENT_ROWS - 1,
             }
         )
@@ -94,38 +101,58 @@ class LabelledActions(KernelArguments):
 
 
 class EdgeCollector:
-    """The edges from the states of one partition, indexed by global state number."""
+    """What one thread needs to collect edges. Its `labels` are those that it has seen.
 
-    def __init__(self, caller: LabelledActions, states: int, max_edges: int, elements: int) -> None:
+    permutations: the table of all threads.
+    degree: about how many edges a state has.
+    """
+
+    def __init__(
+        self, caller: LabelledActions, search: StateStore, permutations: RowTable, degree: int
+    ) -> None:
+        self.labels = RowTable(caller.label_words)
         self.caller = caller
-        self.ends = np.zeros(states + 1, np.int64)
-        self.memory = [
-            Region(4 * (max_edges + 1), 4 * (max_edges + 1)) for _ in range(1 + caller.symmetric)
-        ]
-        self.targets, *edge_perms = (m.view(np.int32, max_edges + 1) for m in self.memory)
-        self.edge_perms = edge_perms[0] if edge_perms else np.zeros(0, np.int32)
-        self.labels = RowTable(caller.layout.words - caller.layout.slots[LABEL].word)
-        self.permutations = RowTable(max(1, elements))
+        self._degree = degree
+        self._all_permutations = permutations
+        self._permutations = RowTable(permutations.words)
+        self._numbers = np.zeros(0, np.int32)  # of its permutations among all
+        self._progress = allocate_private(g.AT_FIELDS)
+        self._p = search.partition.p.copy()
+        if caller.symmetric:
+            kernel = search.kernel
+            functions = kernel.refine, kernel.permute, kernel.key, kernel.forget
+            self._plan = CanonicalPlan(kernel.words, kernel.sorts, *functions)
+            self._p[k.PLAN] = self._plan.address
 
-    def run(self, parts: Array, firsts: Array, part: int, idle: Array) -> None:
-        """Computes the edges. Ends early if the search is halted."""
-        at = np.zeros(g.AT_FIELDS, np.int64)
-        at[g.AT] = firsts[part]
-        graph = g.Graph(self.ends, self.targets, self.edge_perms, NO_MOVES)
+    def collect(self, first: int, idle: Array) -> EdgeChunk:
+        """The targets, and with symmetry the perms, of as many states as `idle` has entries.
+
+        They are fewer if the search is halted.
+        """
+        caller = self.caller
+        at = self._progress
+        at[g.AT] = 0
+        ends = np.zeros(len(idle) + 1, np.int64)
+        columns = list(np.empty((1 + caller.symmetric, self._degree * len(idle)), np.int32))
+        if caller.symmetric:
+            caller.buffers[g.RECENT].fill(0)  # it refers to the edges of the last chunk
         while True:
-            tables = self.labels.arrays, self.permutations.arrays
-            q = self.caller.q
-            status = GRAPH_KERNELS.find_edges(parts, firsts, q, part, graph, idle, *tables, at)
+            graph = g.Graph(ends, columns[0], columns[-1], NO_MOVES)
+            tables = self.labels.arrays, self._permutations.arrays
+            status = GRAPH_KERNELS.find_edges(self._p, caller.q, first, graph, idle, *tables, at)
             self.labels.count = int(at[g.LABELS])
-            self.permutations.count = int(at[g.PERMUTATIONS])
-            if status == g.DONE:
+            self._permutations.count = int(at[g.PERMUTATIONS])
+            if status in (g.DONE, g.HALTED):
                 break
-            if status == g.HALTED:
-                return
             if status == g.BUFFER_FULL:
-                self.caller.enlarge(2 * int(at[g.NEED]))
+                caller.enlarge(2 * int(at[g.NEED]))
+            elif status == g.EDGES_FULL:
+                columns = enlarge(columns, 2 * len(columns[0]))
             else:
-                (self.labels if status == g.LABELS_FULL else self.permutations).grow()
-        last = self.ends[firsts[part + 1]]
-        self.targets = self.targets[:last]
-        self.edge_perms = self.edge_perms[:last]
+                (self.labels if status == g.LABELS_FULL else self._permutations).grow()
+        ends = ends[: at[g.AT] + 1]
+        if caller.symmetric:
+            new = self._all_permutations.merge(self._permutations, len(self._numbers))
+            self._numbers = np.append(self._numbers, new)
+            columns[1] = self._numbers.take(columns[1][: ends[-1]])
+        return EdgeChunk(ends, columns)

@@ -7,28 +7,28 @@ each successor's state.
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-from contextlib import nullcontext
+from collections.abc import Callable, Iterator
 from dataclasses import replace
-from functools import cached_property
+from functools import cached_property, partial
 from itertools import accumulate
 
 import numpy as np
 
 from spectrace.base.deadline import MemoryLimitExceeded
-from spectrace.engines.native.kernels import fields as k
 from spectrace.engines.native.kernels.liveness import graph_fields as g
+from spectrace.engines.native.liveness.chunks import EdgeChunk, join_edges
 from spectrace.engines.native.liveness.edge_collector import (
     FAIR,
     GRAPH_KERNELS,
     LABEL,
     EdgeCollector,
     LabelledActions,
+    RowTable,
 )
 from spectrace.engines.native.liveness.graph import Array
 from spectrace.engines.native.programs import strip_program
 from spectrace.engines.native.run import Exploration
-from spectrace.engines.native.searching.calls import start_pool
+from spectrace.engines.native.searching.memory import Region
 from spectrace.engines.native.traces import unpack_row
 from spectrace.spec.lower.layout import Slot, layout
 from spectrace.spec.lower.lowering import Program, ProgramAction
@@ -87,9 +87,8 @@ def label_fair_steps(program: Program) -> tuple[Program, StateLayout, list[tuple
 class LivenessGraph:
     """The graph of the states that a search has found.
 
-    See kernels/liveness/graph.py for what the arrays mean. After a limit, the search must have had
-    one thread, and only the expanded states belong to the graph. A step that leaves it still counts
-    as enabled.
+    See kernels/liveness/graph.py for what the arrays mean. After a limit, only the expanded states
+    belong to the graph. A step that leaves it still counts as enabled.
     """
 
     def __init__(self, exploration: Exploration, without_faults: bool = False) -> None:
@@ -98,13 +97,10 @@ class LivenessGraph:
         self.exploration = exploration
         self.search = exploration.search
         self.instance = exploration.instance
-        self.partitions = exploration.search.partitions
-        self.parts = np.stack([part.p for part in self.partitions])
+        self.partition = exploration.search.plain_partition
         is_whole = exploration.outcome.exhausted
-        counts = [p.count for p in self.partitions] if is_whole else [self.search.partition.source]
-        self.firsts = np.array([0, *accumulate(counts)], np.int64)
-        self.count = int(self.firsts[-1])
-        self.words = self.partitions[0].words
+        self.count = self.partition.count if is_whole else self.partition.source
+        self.words = self.partition.words
         self.program = exploration.program
         program, self.row_layout, self.kinds = label_fair_steps(self.program)
         self._labels: dict[bytes, Rec] = {}
@@ -116,15 +112,10 @@ class LivenessGraph:
             raise TooManyPermutations
         self.size = self.peak = 0  # bytes of the edges; the most bytes in use at one time
         expand = exploration.compile_further(program, self.row_layout).addresses["expand"]
-        callers = [
-            LabelledActions(
-                expand, len(program.actions), self.row_layout, self.words, self.symmetric
-            )
-            for _ in self.partitions
-        ]
-        self.caller = callers[0]
+        settings = expand, len(program.actions), self.row_layout, self.words, self.symmetric
+        make_caller = partial(LabelledActions, *settings)
         max_labels = max([1, *(len(a.fair) for a in self.instance.actions)])
-        self._build(callers, exploration.outcome.transitions * max_labels)
+        self._build(make_caller, exploration.outcome.transitions * max_labels)
         if not is_whole:
             self.targets[self.targets >= self.count] = -1
 
@@ -137,44 +128,36 @@ class LivenessGraph:
     def reserve_memory(self, size: int) -> None:
         """Raises MemoryLimitExceeded if `size` bytes do not fit beside the states and the edges."""
         size += self.size
-        if size > sum(part.memory - part.used_bytes for part in self.partitions):
+        if size > self.partition.memory - self.partition.used_bytes:
             raise MemoryLimitExceeded
         self.peak = max(self.peak, size)
 
-    def _build(self, callers: list[LabelledActions], max_edges: int) -> None:
-        """Collects the edges of each partition, and joins them."""
-        several = len(callers) > 1
-        bytes_per_state = 17 if several else 9
-        bytes_per_edge = 8 if self.symmetric else 4  # the target and the perm
-        if several:  # joining copies them
-            bytes_per_edge *= 2
-        self.reserve_memory(bytes_per_state * self.count + bytes_per_edge * max_edges)
+    def _build(self, make_caller: Callable[[], LabelledActions], max_edges: int) -> None:
+        size = 4 * (max_edges + 1)  # of the targets, and of the perms
+        self.reserve_memory(9 * self.count + size * (1 + self.symmetric))
         self.idle = np.zeros(self.count, np.uint8)
-        collectors = [
-            EdgeCollector(caller, self.count, max_edges, len(self.elements)) for caller in callers
-        ]
+        self.ends = np.zeros(self.count + 1, np.int64)
+        columns = [Region(size, size).view(np.int32, size // 4) for _ in range(1 + self.symmetric)]
+        permutations = RowTable(max(1, len(self.elements)))
+        degree = 1 + 2 * max_edges // max(1, self.count)
+        collectors: dict[int, EdgeCollector] = {}
 
-        def run(part: int) -> None:
-            collectors[part].run(self.parts, self.firsts, part, self.idle)
+        def collect(thread: int, states: range) -> EdgeChunk:
+            if thread not in collectors:
+                collectors[thread] = EdgeCollector(make_caller(), self.search, permutations, degree)
+            return collectors[thread].collect(states.start, self.idle[states.start : states.stop])
 
-        with start_pool(len(collectors)) if several else nullcontext() as pool:
-            list((pool.map if pool else map)(run, range(len(collectors))))
-        self.search.check_halt(True)
-        first, *others = collectors
-        self.labels = first.labels
-        permutations = first.permutations
-        self.ends = first.ends
-        self.targets = first.targets
-        self.edge_perms = first.edge_perms
-        if others:
-            for part, other in enumerate(others, 1):
-                self.labels.merge(other.labels)
-                numbers = permutations.merge(other.permutations)
-                begin, end = self.firsts[part : part + 2] + 1
-                self.ends[begin:end] = other.ends[begin:end] + self.ends[begin - 1]
-                other.edge_perms = numbers[other.edge_perms]
-            self.targets = np.concatenate([collector.targets for collector in collectors])
-            self.edge_perms = np.concatenate([collector.edge_perms for collector in collectors])
+        whole = EdgeChunk(self.ends, columns)
+        done = join_edges(self.partition.pool, whole, collect, lambda: self.search.check_halt(True))
+        assert done == self.count
+        self.targets = columns[0][: self.ends[-1]]
+        self.edge_perms = columns[-1][: self.ends[-1] if self.symmetric else 0]
+        self.caller = make_caller()
+        self.labels = RowTable(self.caller.label_words)
+        for collector in collectors.values():
+            self.labels.merge(collector.labels)
+            if collector.caller.q[g.CAP] > self.caller.q[g.CAP]:  # `steps` needs room for any state
+                self.caller = collector.caller
         self.size = self.peak = sum(
             x.nbytes for x in (self.ends, self.idle, self.targets, self.edge_perms)
         )
@@ -196,44 +179,25 @@ class LivenessGraph:
 
     # ── the states ──
 
-    def locate(self, state: int) -> tuple[int, int]:
-        """The partition of a state, and its number there."""
-        part = int(np.searchsorted(self.firsts, state, "right")) - 1
-        return part, state - int(self.firsts[part])
-
-    def search_id(self, state: int) -> int:
-        """The search's id for the state with this number in the graph."""
-        part, local = self.locate(state)
-        return local * len(self.partitions) + part
-
     def state(self, state: int) -> State:
         """The values of the variables."""
-        part, local = self.locate(state)
-        return unpack_row(self.exploration.compiled.layout, self.partitions[part].rows()[local])
+        return unpack_row(self.exploration.compiled.layout, self.partition.rows()[state])
 
     @property
     def sources(self) -> Array:
         """The source state of each edge."""
         return np.repeat(np.arange(self.count, dtype=np.int32), np.diff(self.ends))
 
-    @cached_property
+    @property
     def parents(self) -> Array:
         """The state from which the search found each one, or NO_PARENT."""
-        parents = np.concatenate([part.parent_ids() for part in self.partitions]).astype(np.int64)
-        n = len(self.partitions)
-        if n == 1:
-            return parents[: self.count]
-        return np.where(parents == k.NO_PARENT, parents, self.firsts[parents % n] + parents // n)
+        return self.partition.parent_ids()[: self.count]
 
-    @cached_property
-    def order(self) -> tuple[Array, Array]:
-        """The states sorted by depth, and the index at which each level ends."""
-        if len(self.partitions) == 1:
-            ends = np.cumsum(self.search.level_sizes).clip(max=self.count)
-            return np.arange(self.count, dtype=np.int32), ends
-        depth = np.zeros(self.count, np.int32)
-        GRAPH_KERNELS.find_depths(self.parents, self.firsts, self.firsts[:-1].copy(), depth)
-        return np.argsort(depth, kind="stable").astype(np.int32), np.cumsum(np.bincount(depth))
+    @property
+    def level_ends(self) -> Array:
+        """Where the states of each depth end."""
+        ends: Array = np.cumsum(self.search.level_sizes).clip(max=self.count)
+        return ends
 
     # ── identities and labels ──
 
@@ -283,8 +247,7 @@ class LivenessGraph:
 
     def steps(self, state: int) -> Iterator[tuple[int, Rec | None]]:
         """The edges from a state, each with the fair label that it takes."""
-        part, local = self.locate(state)
-        count = GRAPH_KERNELS.successors(self.partitions[part].p, self.caller.q, local)
+        count = GRAPH_KERNELS.successors(self.partition.p, self.caller.q, state)
         fair = self.row_layout.slots[FAIR].word
         label = self.row_layout.slots[LABEL].word
         rows = self.caller.buffers[g.OUT][:count]

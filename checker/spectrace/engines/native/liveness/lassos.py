@@ -117,7 +117,7 @@ class LassoFinder:
         )
         graph = edges.make_graph(targets, moves)
         labels = edges.labels
-        steps = Steps(edges.parts, edges.firsts, edges.caller.q, labels.rows, labels.slots, strong)
+        steps = Steps(edges.partition.p, edges.caller.q, labels.rows, labels.slots, strong)
         todo = np.flatnonzero(zone == 1).astype(np.int32)
         generation = 1
         at = np.zeros(g.AT_FIELDS, np.int64)
@@ -148,7 +148,7 @@ class LassoFinder:
         queue = np.empty(n, np.int32)
         starts = np.zeros(MAX_EXHAUSTIVE_STEPS, np.int64)
         graph = edges.make_graph(targets, moves)
-        count = CYCLE_KERNELS.nearest(graph, marks, *edges.order, before, queue, starts)
+        count = CYCLE_KERNELS.nearest(graph, marks, edges.level_ends, before, queue, starts)
         for end in starts[:count]:
             node = int(end)
             path: list[int] = []
@@ -161,11 +161,8 @@ class LassoFinder:
 
     def _early_stems(self, marks: Array, walk: GraphWalk) -> Iterator[list[int]]:
         """Shortest paths, through any nodes, to those that a fair behaviour can visit forever."""
-        order, _ = self.edges.order
-        is_recurrent = marks.reshape(-1, walk.cases)[order] & g.RECURRENT
-        for position in np.flatnonzero(is_recurrent)[:MAX_EXHAUSTIVE_STEPS]:
-            rank, case = divmod(int(position), walk.cases)
-            yield self._stem(int(order[rank]) * walk.cases + case, [], walk)
+        for node in np.flatnonzero(marks & g.RECURRENT)[:MAX_EXHAUSTIVE_STEPS]:
+            yield self._stem(int(node), [], walk)
 
     def _stem(self, node: int, path: list[int], walk: GraphWalk) -> list[int]:
         """A shortest path to a node, continued by `path`: edges in reverse order."""

@@ -5,7 +5,6 @@ from __future__ import annotations
 import time
 from collections.abc import Iterator
 from functools import cache, cached_property
-from itertools import pairwise
 
 import numpy as np
 
@@ -22,6 +21,7 @@ from spectrace.engines.native.codegen.property_bits import split_into_words
 from spectrace.engines.native.jit.compiled import MAX_PREDICATES
 from spectrace.engines.native.kernels.fields import NO_PARENT
 from spectrace.engines.native.kernels.liveness import graph_fields as g
+from spectrace.engines.native.liveness.chunks import run_in_chunks
 from spectrace.engines.native.liveness.edge_collector import CYCLE_KERNELS, GRAPH_KERNELS
 from spectrace.engines.native.liveness.edges import LivenessGraph, TooManyPermutations
 from spectrace.engines.native.liveness.graph import NO_MOVES, Array
@@ -30,7 +30,7 @@ from spectrace.engines.native.liveness.nested import NestedSearch
 from spectrace.engines.native.liveness.walk import GraphWalk
 from spectrace.engines.native.programs import strip_program
 from spectrace.engines.native.run import Exploration
-from spectrace.engines.native.searching.memory import address_of
+from spectrace.engines.native.searching.memory import address_of, allocate_private
 from spectrace.engines.results import Result, Trace
 from spectrace.spec.lower.layout import Slot, layout
 from spectrace.spec.lower.lowering import Lowering
@@ -159,17 +159,18 @@ class LivenessChecker:
                 var = f"{name} of {prop.name}"
                 packed = pack(row_layout.types[var], value)
                 values[case, row_layout.slots[var].word - first_word :][: len(packed)] = packed
-        row = np.zeros(row_layout.words, np.uint64)
         truth = np.zeros((self.edges.count, len(envs)), np.uint8)
         word, bit = divmod(self._first_bits[prop.name] + index, MAX_PREDICATES)
-        for part, (first, last) in zip(
-            self.edges.partitions, pairwise(self.edges.firsts), strict=True
-        ):
-            evaluated = GRAPH_KERNELS.evaluate_cases(
-                part.p, functions[f"truths{word}"], bit, address_of(row), first_word,
-                values.view(np.int64), truth[first:last],
+        part = self.edges.partition
+
+        def evaluate(_thread: int, states: range) -> int:
+            row = allocate_private(row_layout.words)
+            return states.start + GRAPH_KERNELS.evaluate_cases(
+                part.p, states.start, functions[f"truths{word}"], bit, address_of(row), first_word,
+                values.view(np.int64), truth[states.start : states.stop],
             )  # fmt: skip
-            self.search.check_halt(evaluated == last - first)
+
+        self.search.check_halt(run_in_chunks(part.pool, range(len(truth)), evaluate) == len(truth))
         return truth
 
     def marks(self, prop: Temporal, envs: list[Env]) -> Array:
@@ -270,9 +271,8 @@ class LivenessChecker:
         )
         if reaching == edges.count:
             return None
-        order, _ = edges.order
-        nearest = order[np.flatnonzero(marks[order] & g.RECURRENT == 0)[0]]
-        return self.exploration.trace(edges.search_id(int(nearest)))
+        nearest = np.flatnonzero(marks & g.RECURRENT == 0)[0]
+        return self.exploration.trace(int(nearest))
 
 
 def _list_conditions(prop: Temporal) -> list[ir.Expr]:

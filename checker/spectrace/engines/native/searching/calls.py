@@ -10,7 +10,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from spectrace.engines.native.kernels.event_fields import EVENT_WORDS
-from spectrace.engines.native.searching.memory import address_of
+from spectrace.engines.native.searching.memory import address_of, allocate_private
 from spectrace.engines.native.searching.partition import Rows, first_cap
 
 if TYPE_CHECKING:
@@ -46,7 +46,7 @@ class KernelArguments:
 
     def allocate(self, sizes: Mapping[int, int]) -> None:
         """Gives each of these fields a buffer of so many words."""
-        self.set({index: np.zeros(size + 1, np.int64) for index, size in sizes.items()})
+        self.set({index: allocate_private(size + 1) for index, size in sizes.items()})
 
 
 def allocate_successors(cap: int, words: int) -> Rows:

@@ -178,10 +178,10 @@ class StateStore:
     # -- used by code that loops over the states itself
 
     @property
-    def partitions(self) -> list[Partition]:
+    def plain_partition(self) -> Partition:
         """For kernels that read the arena."""
         assert not self.partition.compressed
-        return self._parts
+        return self.partition
 
     @property
     def used_bytes(self) -> int:

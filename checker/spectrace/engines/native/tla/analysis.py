@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from functools import cache
-from itertools import takewhile
+from itertools import dropwhile, takewhile
 
 from spectrace.tla.semantics.terms import (
     BINDERS,
@@ -135,15 +135,18 @@ class Analysis:
     def _is_index(self, term: Term) -> bool:
         return term.kind in LITERALS or self.is_path(term)
 
-    def _narrow(self, binder: Term) -> Term:
-        """The set of a binder, or a selection without the elements that cannot matter."""
+    def _narrow(self, binder: Term, passed: tuple[Term, ...] = ()) -> Term:
+        """The set of a binder, or a selection without the elements that cannot matter.
+
+        passed: tests that are known to be true.
+        """
         elements, formula = binder.operands
         name = binder.data
         if binder.kind is Kind.FORALL:
             formula = _premise(formula)
         if binder.kind in (Kind.MAP, Kind.FUNCTION) or binder.has_effects:
             return elements
-        for test in conjuncts(formula):
+        for test in dropwhile(passed.__contains__, conjuncts(formula)):
             sides = test.operands if test.kind is Kind.EQUAL else ()
             fields = [side for side in sides if _is_field_of(side, name)]
             values = [side for side in sides if name not in side.free and self._is_index(side)]

@@ -172,15 +172,17 @@ class Emitter(Writer):
         """
         elements = self.value(binder.operands[0])
         size = self.call("count_elements", elements)
-        selection = self.analysis.narrow(binder)
+        preconditions = self.analysis.preconditions(binder, missing)
+        if preconditions:
+            tests = [partial(self.test, test) for test in preconditions]
+            is_needed = self.all_of([partial(self.compare, "ne", size, 0), *tests])
+        selection = self.analysis.narrow(binder, preconditions)
         while not selection.free.isdisjoint(missing):
             selection = selection.operands[0]
         if selection is not binder.operands[0]:
             elements = self.compute(f"and i64 {self._peek(selection)}, -2")
             size = self.call("count_elements", elements)
-        if preconditions := self.analysis.preconditions(binder, missing):
-            tests = [partial(self.test, test) for test in preconditions]
-            is_needed = self.all_of([partial(self.compare, "ne", size, 0), *tests])
+        if preconditions:
             size = self.select(is_needed, size, 0)
         return elements, size
 

@@ -2,12 +2,21 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
-from contextlib import nullcontext
+from collections.abc import Sequence
+from contextlib import AbstractContextManager, nullcontext
 
 import numpy as np
 from numpy.typing import NDArray
 
+from spectrace.engines.native.kernels.heap import heap_fields as h
+from spectrace.engines.native.liveness.chunks import (
+    EdgeChunk,
+    Work,
+    enlarge,
+    join_edges,
+    run_in_chunks,
+)
+from spectrace.engines.native.liveness.graph import Array
 from spectrace.engines.native.searching.memory import address_of
 from spectrace.engines.native.searching.partition import Rows
 from spectrace.engines.native.searching.running import SearchOutcome
@@ -17,7 +26,7 @@ from spectrace.engines.native.tla.search import TlaMemorySearch
 from spectrace.tla.semantics.terms import Term
 from spectrace.tla.semantics.values import State
 
-CHUNK = 1 << 16  # states or steps between two chances to optimise the code
+ROUND = 1 << 16  # states or steps for each thread, between two chances to optimise the code
 SAMPLE = 1 << 11  # so few states or steps are not worth interrupting
 
 Numbers = NDArray[np.int32]
@@ -26,7 +35,7 @@ NO_EDGES: Edges = np.zeros(0, np.int64)
 
 
 class TlaGraph:
-    """A `StateGraph` (../liveness/graph.py). States are numbered partition by partition.
+    """A `StateGraph` (../liveness/graph.py).
 
     state_atoms, action_atoms: formulas without free bound names, each list numbered from 0. Those
         with effects are not compiled, and cannot be evaluated here.
@@ -49,14 +58,12 @@ class TlaGraph:
         self._since_optimising = 0  # states and steps
         self._atoms = [*state_atoms, *action_atoms]
         self._first_action = len(state_atoms)
-        pure = [atom for atom in self._atoms if not atom.has_effects]
-        self._units = dict(zip(pure, machine.add_formulas(pure), strict=True))
-        partitions = search.partitions
-        self._parts = np.array([address_of(part.p) for part in partitions], np.int64)
-        self._firsts = np.cumsum([0, *(part.count for part in partitions)], dtype=np.int64)
-        initial = zip(self._firsts, search.initial_counts, strict=False)
-        self.initial = np.concatenate([np.arange(n, dtype=np.int32) + int(at) for at, n in initial])
-        self.ends = np.zeros(self._firsts[-1] + 1, np.int64)
+        self._units: dict[Term, int] = {}
+        self._compile(state_atoms)
+        self._partition = search.plain_partition
+        self._rows = self._partition.rows()
+        self.initial = np.arange(sum(search.level_sizes[:1]), dtype=np.int32)
+        self.ends = np.zeros(len(self._rows) + 1, np.int64)
         self._arrivals: Rows | None = None  # the successor of each edge, if a view may hide it
         if machine.model.view and action_atoms:
             size = (max_edges + 1) * machine.state_words
@@ -64,7 +71,7 @@ class TlaGraph:
         self.targets = self._collect_edges(max_edges, searched.exhausted)
 
     def state(self, number: int) -> State:
-        return self._machine.decode_row(self._row(number))
+        return self._machine.decode_row(self._rows[number])
 
     def successor(self, edge: int) -> State:
         if self._arrivals is None:
@@ -73,50 +80,46 @@ class TlaGraph:
         return self._machine.decode_row(np.concatenate([key, self._arrivals[edge]]))
 
     def list_parents(self) -> list[int]:
-        """The state from which each was first reached, or -1. It needs a single partition."""
-        (partition,) = self._search.partitions
-        parents: list[int] = partition.parent_ids()[: partition.count].tolist()
+        """The state from which each was first reached, or -1."""
+        parents: list[int] = self._partition.parent_ids().tolist()
         return [-1] * len(self.initial) + parents[len(self.initial) :]
 
     def state_truth(self, atom: int, states: Numbers) -> NDArray[np.bool_]:
         return self._evaluate(atom, states, NO_EDGES)
 
     def step_truth(self, atom: int, sources: Numbers, edges: Edges) -> NDArray[np.bool_]:
+        if self._atoms[self._first_action + atom] not in self._units:  # only cycles may need them
+            self._compile(self._atoms[self._first_action :])
         return self._evaluate(self._first_action + atom, sources, edges)
 
-    def _row(self, number: int) -> Rows:
-        part = int(np.searchsorted(self._firsts, number, side="right")) - 1
-        return np.array(self._search.partitions[part].rows()[number - self._firsts[part]])
+    def _compile(self, atoms: Sequence[Term]) -> None:
+        pure = [atom for atom in atoms if not atom.has_effects]
+        self._units.update(zip(pure, self._machine.add_formulas(pure), strict=True))
 
     def _locate_successors(self, edges: Edges) -> NDArray[np.int64]:
         machine = self._machine
         if self._arrivals is not None:
             return address_of(self._arrivals) + 8 * machine.state_words * edges.astype(np.int64)
-        arenas = np.array([address_of(part.rows()) for part in self._search.partitions], np.int64)
-        origins = arenas + 8 * (machine.key_words - machine.words * self._firsts[:-1])
         targets = self.targets[edges].astype(np.int64)
-        owners = np.searchsorted(self._firsts, targets, side="right") - 1
-        addresses: NDArray[np.int64] = origins[owners] + 8 * machine.words * targets
-        return addresses
+        return address_of(self._rows) + 8 * machine.key_words + 8 * machine.words * targets
 
     def _collect_edges(self, max_edges: int, is_whole: bool) -> Numbers:
         targets = reserve(4 * max_edges + 4).view(np.int32, max_edges + 1)
-        cap = max(part.cap for part in self._search.partitions)
-        buffer = np.zeros((cap, self._machine.words), np.uint64)
-        arrivals = 0 if self._arrivals is None else address_of(self._arrivals)
+        columns = [targets] if self._arrivals is None else [targets, self._arrivals]
+        degree = 1 + 2 * max_edges // len(self.ends)
 
-        def collect(context: int, first: int, last: int) -> int:
-            ends = self.ends[: last + 1]
-            return STEPS.collect_edges(
-                context, self._parts, self._firsts, buffer, first, ends, targets, arrivals
-            )
+        def collect(_thread: int, states: range) -> EdgeChunk:
+            empty = [column[:0] for column in columns]
+            return self._collect_chunk(states, enlarge(empty, degree * len(states)))
 
         # The steps were taken before, so they print and write nothing now.
         fallback = self._machine.fallback
         evaluator = fallback.evaluator
         fallback.evaluator = evaluator.copy(quiet=True) if self._machine.has_effects else evaluator
         try:
-            done = self._run_in_chunks(collect, len(self.ends) - 1)
+            with self._watching(len(self._rows)):
+                whole = EdgeChunk(self.ends, columns)
+                done = join_edges(self._partition.pool, whole, collect, self._end_round)
         finally:
             fallback.evaluator = evaluator
         if is_whole and done < len(self.ends) - 1:
@@ -124,17 +127,36 @@ class TlaGraph:
         self.ends[done:] = self.ends[done]
         return targets[: self.ends[-1]]
 
+    def _collect_chunk(self, states: range, columns: list[Array]) -> EdgeChunk:
+        ends = np.zeros(len(states) + 1, np.int64)
+        buffer = np.empty((self._partition.cap, self._machine.words), np.uint64)
+        done = 0
+        with self._machine.borrow() as context:
+            while True:
+                arrivals = 0 if self._arrivals is None else address_of(columns[1])
+                rest = states.start + done, ends[done:], columns[0], arrivals
+                done += STEPS.collect_edges(context.address, self._partition.p, buffer, *rest)
+                rows = context.words[h.ROWS] if done < len(states) else 0
+                if rows > len(buffer):
+                    (buffer,) = enlarge([buffer], 2 * rows)
+                elif ends[done] + rows > len(columns[0]):
+                    columns = enlarge(columns, 2 * (ends[done] + rows))
+                else:
+                    return EdgeChunk(ends[: done + 1], columns)
+
     def _evaluate(self, atom: int, sources: Numbers, edges: Edges) -> NDArray[np.bool_]:
         sources = np.ascontiguousarray(sources, np.int32)
         results = np.zeros(len(sources), np.bool_)
+        unit = self._units[self._atoms[atom]]
 
-        def evaluate(context: int, first: int, last: int) -> int:
-            targets = self._locate_successors(edges[first:last]) if len(edges) else NO_EDGES
-            chunks = sources[first:last], targets, results[first:last]
-            unit = self._units[self._atoms[atom]]
-            return first + STEPS.evaluate_formula(context, unit, self._parts, self._firsts, *chunks)
+        def evaluate(_thread: int, chunk: range) -> int:
+            part = slice(chunk.start, chunk.stop)
+            targets = self._locate_successors(edges[part]) if len(edges) else NO_EDGES
+            arrays = self._rows, sources[part], targets, results[part]
+            with self._machine.borrow() as context:
+                return chunk.start + STEPS.evaluate_formula(context.address, unit, *arrays)
 
-        done = self._run_in_chunks(evaluate, len(sources))
+        done = self._run_in_rounds(evaluate, len(sources))
         if done < len(sources):
             following = self.successor(edges[done]) if len(edges) else None
             evaluator = self._machine.fallback.evaluator
@@ -142,21 +164,28 @@ class TlaGraph:
             raise NotCompilable("a temporal formula does not have the same value each time")
         return results
 
-    def _run_in_chunks(self, work: Callable[[int, int, int], int], count: int) -> int:
-        """Calls `work(context, first, last)`, which returns how far it got. Returns the same."""
+    def _run_in_rounds(self, work: Work, count: int) -> int:
+        """Returns how many items are done."""
+        pool = self._partition.pool
         done = 0
-        # Many calls are for a small sample, and watching for a halt costs a thread.
-        watching = self._search.halting() if count > SAMPLE else nullcontext()
-        with self._machine.borrow() as context, watching:
-            for first in range(0, count, CHUNK):
-                last = min(count, first + CHUNK)
-                done = work(context.address, first, last)
-                self._machine.raise_error()
-                self._search.check_halt(True)
-                if done < last:
+        with self._watching(count):
+            while done < count:
+                # Early rounds are short, so that optimised code is soon used.
+                items = range(done, count)[: min(ROUND * pool.threads, ROUND + done)]
+                done = run_in_chunks(pool, items, work)
+                self._end_round(len(items))
+                if done < items.stop:
                     break
-                self._since_optimising += last - first
-                if self._since_optimising >= CHUNK:
-                    self._since_optimising = 0
-                    self._machine.optimise()
         return done
+
+    def _watching(self, count: int) -> AbstractContextManager[object]:
+        """Many calls are for a small sample, and watching for a halt costs a thread."""
+        return self._search.halting() if count > SAMPLE else nullcontext()
+
+    def _end_round(self, items: int = ROUND) -> None:
+        self._machine.raise_error()
+        self._search.check_halt(True)
+        self._since_optimising += items
+        if self._since_optimising >= ROUND:
+            self._since_optimising = 0
+            self._machine.optimise()

@@ -16,7 +16,7 @@ from spectrace.base.deadline import MemoryLimitExceeded
 from spectrace.base.exits import Error, Exit
 from spectrace.engines.native.kernels.heap import heap_fields as h
 from spectrace.engines.native.kernels.kernel_code import get_kernels
-from spectrace.engines.native.searching.memory import Region, address_of
+from spectrace.engines.native.searching.memory import Region, address_of, allocate_private
 from spectrace.tla.semantics.order import Order
 from spectrace.tla.semantics.values import (
     FALSE,
@@ -39,6 +39,7 @@ MAX_RANK = (1 << 32 - h.RANK_SHIFT) - 1
 STACK_BYTES = 1 << 26  # from here on no unit starts; a running one may need several times as much
 STACK_SLACK_BYTES = 32 * h.MAX_ITEMS
 CONTEXT_BYTES = h.MEMOS + STACK_BYTES + STACK_SLACK_BYTES  # its address space without memos
+THRIFTY_MEMO_BYTES = 1 << 19
 MAX_CONVERTED = 1 << 17  # entries in each cache of conversions
 
 
@@ -62,9 +63,9 @@ def _find_c_function(name: str) -> int:
     return ctypes.cast(getattr(ctypes.CDLL(None), name), ctypes.c_void_p).value or 0
 
 
-def reserve(size: int) -> Region:
+def reserve(size: int, huge_pages: bool = True) -> Region:
     """Zeroed memory that never moves, and costs nothing until it is used."""
-    region = Region(size, scattered=True)
+    region = Region(size, scattered=huge_pages)
     if not region.fixed:
         raise MemoryLimitExceeded
     return region
@@ -81,15 +82,20 @@ def _make_locks() -> NDArray[np.int64]:
 
 
 class Context:
-    """What one thread needs to run machine code: its stack, memos and buffers."""
+    """What one thread needs to run machine code: its stack, memos and buffers.
 
-    def __init__(self, heap: Heap, state_words: int, actions: int, memo_bytes: int) -> None:
+    is_thrifty: it is one of many, and keeps its memory small.
+    """
+
+    def __init__(
+        self, heap: Heap, state_words: int, actions: int, memo_bytes: int, is_thrifty: bool = False
+    ) -> None:
         # Replaced tables are not reused, but they have only a third of the size of the others.
         end = h.MEMOS + 2 * memo_bytes
-        self._memory = reserve(end)
+        self._memory = reserve(end, huge_pages=not is_thrifty)
         self._stack = reserve(STACK_BYTES + STACK_SLACK_BYTES)
-        self._states = np.zeros((3, state_words + 1), np.uint64)
-        self._fired = np.zeros(actions + 1, np.int64)
+        self._states = allocate_private(3 * (state_words + 1)).reshape(3, -1)
+        self._fired = allocate_private(actions + 1)
         self.fired = self._fired[1:actions]
         """The steps of each action from the state that was expanded last."""
         self.address = self._memory.address
@@ -110,6 +116,8 @@ class Context:
             h.SEARCH: OPERATORS.address("search"),
             h.CHECK_PAIR: OPERATORS.address("check_pair"),
             h.CHECK_ABSENT: OPERATORS.address("check_absent"),
+            h.LOOK_UP: ACCESS.address("look_up"),
+            h.MEMO_BUDGET: THRIFTY_MEMO_BYTES if is_thrifty else end,
             h.MEMO_TOP: h.MEMOS,
             h.MEMO_END: end,
             h.SUCCESSOR: address_of(self._states[0]),

@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 import re
+import threading
 from collections.abc import Iterable
+from contextlib import suppress
 from functools import cache
 from typing import Any
 
@@ -36,13 +38,18 @@ _DEFINITION = re.compile(r"^define i64 @(\w+)(\(.*?\)) nounwind \{$(.*?)^\}$", r
 
 
 class Linker:
-    """The table of the functions of a model's units."""
+    """The table of the functions of a model's units.
 
-    def __init__(self, units: Units, rules: Rules) -> None:
+    in_background: optimise in a thread of its own, so that those of the search need not wait.
+    """
+
+    def __init__(self, units: Units, rules: Rules, in_background: bool) -> None:
         self.functions = np.zeros(h.MAX_UNITS, np.int64)
         """The address of each unit's code."""
         self._units = units
         self._rules = rules
+        self._in_background = in_background
+        self._optimising: threading.Thread | None = None
         self._engines: list[Any] = []  # they own the code
         self._unoptimised: list[Unit] = []
 
@@ -62,6 +69,8 @@ class Linker:
 
         records: the sums of the records of the units over all threads.
         """
+        if self._optimising and self._optimising.is_alive():
+            return
         runs = records[:, h.RUNS].tolist()
         hits = records[:, h.HITS].tolist()
 
@@ -77,8 +86,17 @@ class Linker:
         busy = [unit for unit in self._unoptimised if weigh(unit) >= busy_runs]
         module = self._write_module(busy, inline=True)
         self.compile_pending()
-        self._install(_compile(module, optimise=True), busy)
         self._unoptimised = [unit for unit in self._unoptimised if unit not in busy]
+
+        def install() -> None:
+            self._install(_compile(module, optimise=True), busy)
+
+        if self._in_background:
+            self._optimising = threading.Thread(target=install)
+            with suppress(RuntimeError):  # the system allows no more threads
+                self._optimising.start()
+                return
+        install()
 
     def _install(self, engine: Any, units: Iterable[Unit]) -> None:
         self._engines.append(engine)

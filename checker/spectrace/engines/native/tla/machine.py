@@ -12,6 +12,7 @@ from typing import Any
 
 import numpy as np
 
+from spectrace.base.cores import count_cores
 from spectrace.base.deadline import MemoryLimitExceeded
 from spectrace.engines.native.kernels.heap import heap_fields as h
 from spectrace.engines.native.searching.memory import UNLIMITED, address_of, address_space_left
@@ -26,6 +27,7 @@ from spectrace.engines.native.tla.heap import (
     Heap,
     NotCompilable,
     encode_number,
+    reserve,
 )
 from spectrace.engines.native.tla.layout import plan_layout, plan_layout_with_action
 from spectrace.engines.native.tla.linker import BUSY_RUNS, RULES, Linker
@@ -45,6 +47,8 @@ MEMO_SHARE = 16  # the memos of all threads get one part in this many of the mem
 CONSTANT_SHARE = 8  # when the heap is emptied, one part in this many may stay for constants
 MANY_INITIAL_STATES = 1 << 20
 MAX_MEMO_BYTES = 1 << 29  # of one thread
+GENEROUS_CONTEXTS = 2  # further ones are thrifty, and rely on the shared memo
+SHARED_MEMO_BYTES = 1 << 19  # for each thread
 
 _GENERATE = ctypes.CFUNCTYPE(*[ctypes.c_int64] * 6)
 # Constants that are built from these are evaluated at compile time.
@@ -134,13 +138,18 @@ class Machine:
         self.fallback = Fallback(
             evaluator, self.heap, self.units, level if self.has_level else None
         )
-        self._linker = Linker(self.units, RULES.without(tuning.interpreted))
+        # With more threads than cores, one more would hardly get to run.
+        in_background = 1 < threads <= count_cores()
+        self._linker = Linker(self.units, RULES.without(tuning.interpreted), in_background)
         # the states in the middle of compositions, and then the steps of each action
         self._counters = 1 + len(model.actions)
         self._constants = np.zeros(h.MAX_UNITS, np.int64)
         self._known_constants: dict[Term, int] = {}
         self._variable_order = np.array(self._rank_variables(), np.int64)
         self._memo_bytes = min(MAX_MEMO_BYTES, memory // (MEMO_SHARE * threads))
+        is_shared = threads > GENEROUS_CONTEXTS
+        self._shared_bytes = is_shared * threads * min(SHARED_MEMO_BYTES, self._memo_bytes // 2)
+        self._shared_memo = reserve(self._shared_bytes)
         self._expected_initial = min(MANY_INITIAL_STATES, memory // (64 * self.words))
         self._idle: list[Context] = []
         self._leases: weakref.WeakKeyDictionary[Worker, Context] = weakref.WeakKeyDictionary()
@@ -298,7 +307,8 @@ class Machine:
     def optimise(self) -> None:
         """Optimises the code that has been busy, if there is enough of it."""
         count = len(self.units.by_number) + 1
-        records = [context.records[:count] for context in list(self.fallback.contexts.values())]
+        contexts = list(self.fallback.contexts.values())
+        records = [context.records[:count, : h.RUNS + 1] for context in contexts]
         with self.fallback.lock:
             self._linker.optimise(np.sum(records, axis=0), self.tuning.busy_runs)
 
@@ -308,17 +318,22 @@ class Machine:
     def used_bytes(self) -> int:
         """The memory of the heap and the memos."""
         contexts = list(self.fallback.contexts.values())
-        return self.heap.used_bytes + sum(context.words[h.MEMO_BYTES] for context in contexts)
+        own_bytes = sum(context.words[h.MEMO_BYTES] for context in contexts)
+        return self.heap.used_bytes + self._shared_bytes + own_bytes
 
     def _take_context(self) -> Context:
         try:
             return self._idle.pop()
         except IndexError:
-            return self.make_context()
+            context = self.make_context(is_thrifty=len(self.fallback.contexts) >= GENEROUS_CONTEXTS)
+        context.words[h.SHARED_MEMO] = self._shared_memo.address
+        context.words[h.SHARED_ENTRIES] = self._shared_bytes // h.SHARED_ENTRY_BYTES
+        return context
 
-    def make_context(self, has_memos: bool = True) -> Context:
-        """A new context. Without space for memos, it evaluates each unit every time."""
-        context = Context(self.heap, self.state_words, self._counters, self._memo_bytes * has_memos)
+    def make_context(self, has_memos: bool = True, is_thrifty: bool = False) -> Context:
+        """A new context that shares no memo. Without memos, it evaluates each unit every time."""
+        memo_bytes = self._memo_bytes * has_memos
+        context = Context(self.heap, self.state_words, self._counters, memo_bytes, is_thrifty)
         self.fallback.contexts[context.address] = context
         return context
 
@@ -357,6 +372,7 @@ class Machine:
         early = ends[ends < heap.words[h.LIMIT] // CONSTANT_SHARE].tolist()
         end = max(kept_bytes, *map(heap.end_of, in_code), *early)
         self._constants[units[ends > end]] = 0
+        self._shared_memo.clear(0, self._shared_bytes)
         for context in self.fallback.contexts.values():
             context.forget_ids()
             context.records[units, h.TABLE] = 0

@@ -83,7 +83,6 @@ class _Timer:
         self._context.words[h.UNCHECKED] = 1
         self.states = self._search.sample(SAMPLE)
         self._fields = self._search.describe_rows(self.states)
-        self._partitions = np.array([address_of(self._fields)]), np.array([0, len(self.states)])
 
     def measure_parts(self, steps_per_state: float) -> Iterator[tuple[str, str, float]]:
         """Yields the kind and the name of each part, and its seconds for one stored state."""
@@ -125,7 +124,7 @@ class _Timer:
     def _expand(self, count: int) -> None:
         buffer = np.zeros((1, self._machine.words), np.uint64)
         edges = np.zeros(count + 1, np.int64), np.zeros(1, np.int32)
-        STEPS.collect_edges(self._context.address, *self._partitions, buffer, 0, *edges, 0)
+        STEPS.collect_edges(self._context.address, self._fields, buffer, 0, *edges, 0)
 
     def _sample_steps(self) -> tuple[np.ndarray, Rows]:
         """The positions of some states in the sample, and a successor for each."""
@@ -152,7 +151,7 @@ class _Timer:
 
         def evaluate(count: int) -> None:
             steps = sources[:count], targets, results
-            STEPS.evaluate_formula(self._context.address, unit, *self._partitions, *steps)
+            STEPS.evaluate_formula(self._context.address, unit, self.states, *steps)
 
         return self._time(evaluate, len(sources))
 

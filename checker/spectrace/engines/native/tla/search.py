@@ -37,11 +37,6 @@ class TlaMemorySearch(MemorySearch):
         """Follows the parents. The order of rows would not make the path unique, as ids vary."""
         return self.follow_parents(state_id)
 
-    @property
-    def initial_counts(self) -> list[int]:
-        """The number of initial states in each partition."""
-        return self._ends[:1] or [self._distinct]
-
     def count_steps(self) -> list[int]:
         """The steps of each action so far."""
         return list(self._sum_counters()[3:].tolist())

@@ -1,4 +1,4 @@
-; made from 0ab070d0279e0a72390a3c774ee4867d8b18fd3292f790b6a610929e41cba363
+; made from a869c70e318a36025cc7e086a991d037a012de7e20634851161c12d9f616b214
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 declare i64 @llvm.cttz.i64(i64, i1 immarg)
 define i64 @split_groups(ptr readonly %0, i64 %1, i64 %2, i64 %3) nounwind {

@@ -52,11 +52,10 @@ def truth(c, value):
 
 @kernel(BINARY)
 def equal(c, left, right):
-    if left == right:
-        return 1
-    if (left | right) & 3 == 0:  # sets or functions, whose parts may be incomparable
-        return call_at(load(c, h.CHECK_PAIR), c, left, right)
-    return 0 if are_comparable(class_of(left), class_of(right)) else raise_doubt(c)
+    are_like_atoms = (left ^ right) & h.CLASS_MASK | ~left & 2 == 0
+    if not ((left == right) | (left & right & 1 != 0) | are_like_atoms):
+        call_at(load(c, h.CHECK_PAIR), c, left, right)
+    return np.int64(left == right)
 
 
 @kernel(BINARY)
@@ -228,13 +227,30 @@ def check_absent_value(c, elements, value):
     return 0 if are_comparable(element_class(c, elements), class_of(value)) else raise_doubt(c)
 
 
+@kernel("int64(int64, int64, int64, int64)")
+def look_up(c, function, key, is_strict):
+    """`function[key]`. If there is none, 0, and a doubt if it `is_strict`."""
+    if is_function(function):
+        position = find_key(c, function, key)
+        if position >= 0:
+            return get32(items_of(c, function), position)
+    return raise_doubt(c) if is_strict else 0
+
+
+@njit(**INLINED)
+def look_up_early_key(c, function, key, is_strict):
+    """`look_up` with only the usual case in line: LLVM's time grows with the branches."""
+    if is_function(function):
+        matches = match_id(items_of(c, domain_of(c, function)), key)
+        if matches and lowest_bit(matches) < length_of(c, function):
+            return get32(items_of(c, function), lowest_bit(matches))
+    return call_at(load(c, h.LOOK_UP), c, function, key, is_strict)
+
+
 @kernel(BINARY)
 def peek(c, function, key):
     """`function[key]`, or 0 if there is none. For the keys of memos."""
-    if not is_function(function):
-        return 0
-    position = find_key(c, function, key)
-    return get32(items_of(c, function), position) if position >= 0 else 0
+    return look_up_early_key(c, function, key, 0)
 
 
 @kernel(UNARY)
@@ -244,11 +260,7 @@ def peek_domain(c, function):
 
 @kernel(BINARY)
 def apply(c, function, key):
-    if is_function(function):
-        position = find_key(c, function, key)
-        if position >= 0:
-            return get32(items_of(c, function), position)
-    return raise_doubt(c)
+    return look_up_early_key(c, function, key, 1)
 
 
 @kernel(BINARY)

@@ -143,6 +143,13 @@ REPORTED = next(_context)  # the events that were reported: each kind only once,
 # more addresses of kernels, for values that may be incomparable
 CHECK_PAIR = next(_context)
 CHECK_ABSENT = next(_context)
+LOOK_UP = next(_context)  # and for the rare cases of a function application
+
+# the memo that threads share (memos.py)
+SHARED_MEMO = next(_context)  # its address
+SHARED_ENTRIES = next(_context)  # their number; 0 if this context does not use it
+MEMO_BUDGET = next(_context)  # the MEMO_BYTES from which on a table grows only for a large gain
+SHARED_ENTRY_BYTES = 40
 
 # the unused part of the thread's block of the heap
 BLOCK_TOP = next(_context)
@@ -161,7 +168,7 @@ QUICK_CACHE = CACHE + CACHE_BYTES  # of the cache of quick operators
 QUICK_CACHE_BYTES = 1 << 15
 ABSENT = 70  # its tag for a value that can be compared with a set; operators.py has the lower ones
 RENAME_CACHE = QUICK_CACHE + QUICK_CACHE_BYTES  # of the cache of permuted values
-RENAME_CACHE_BYTES = 1 << 20
+RENAME_CACHE_BYTES = 1 << 19
 LEAST_CACHE = RENAME_CACHE + RENAME_CACHE_BYTES  # of the cache of least permutations
 LEAST_CACHE_BYTES = 1 << 18
 MEMOS = LEAST_CACHE + LEAST_CACHE_BYTES  # the offset of the tables of memos
@@ -176,6 +183,8 @@ REPEATED = 5  # the sampled ones among them that a larger table would have avoid
 DURATION = 6  # the nanoseconds that the timed ones among them took
 RESTING_MASK = 7  # while the memo uses only its first entry, the mask of its table; else 0
 EARLIER_HITS = 8  # HITS when the size was last considered
+COST = 9  # a moving average of the nanoseconds of its timed runs; 0 before the first
+CREDIT = 10  # the nanoseconds that the shared memo has saved lately
 
 # STATUS. While it is not 0, values are meaningless, and no unit runs.
 DOUBT = 1  # the reference evaluator has to evaluate the current unit

@@ -312,6 +312,8 @@ def select(c, elements, field, wanted, is_chained):
     """
     if not is_set(elements) or elements == 0:
         return elements if elements & 7 == 1 and is_chained else 0
+    if length_of(c, elements) == 0:
+        return elements
     entry = cache_entry(c, elements, wanted, field)
     result = read_cache(entry, elements, wanted, field)
     if result:

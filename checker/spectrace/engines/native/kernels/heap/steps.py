@@ -11,10 +11,20 @@ from .. import event_fields as e
 from .. import fields as f
 from ..instructions import acquire, call_at, get, get32, load, prefetch, put, put32, store
 from ..kernel_code import kernel
-from ..table import CALLED, INLINED, copy, differ, find_owner, hash_row, home_group, seek
+from ..table import CALLED, INLINED, copy, differ, hash_row, home_group, seek
 from . import heap_fields as h
 from .intrinsics import frame_address, release
-from .memos import MAX_DURATION, MISSES_PER_ENTRY, TIMING, read_clock, review_memo, sample_miss
+from .memos import (
+    TIMING,
+    choose_shared_entry,
+    needs_review,
+    note_duration,
+    read_clock,
+    read_shared,
+    review_memo,
+    sample_miss,
+    write_shared,
+)
 from .values import from_number, hash_four_words, hash_words, memo_entry, unit_record
 
 FRAME_BYTES = 1 << 21  # of the processor's stack; deeper recursion is left to the reference
@@ -82,20 +92,24 @@ def remember(c, unit, words, first, second, third, fourth):
     if misses > 0 and misses % TIMING == 0:
         before = read_clock(c)
         started = 2 * read_clock(c) - before  # so the time of one reading does not count
-    value = run_unit(c, unit)
-    if load(c, h.STATUS):
-        return 0
-    if started:
-        duration = min(max(read_clock(c) - started, 0), MAX_DURATION)
-        store(record, h.DURATION, load(record, h.DURATION) + duration)
-    store(record, h.MISSES, load(record, h.MISSES) + 1)
-    if load(record, h.MISSES) * 8 * words > MISSES_PER_ENTRY * load(record, h.MASK):
-        review_memo(c, record, 8 * words)
-        if load(record, h.TABLE) == 0:
-            return value
+    key = first, second, third, fourth
     hashed = (
         hash_four_words(first, second, third, fourth) if words == 4 else hash_words(first, second)
     )
+    shared = choose_shared_entry(c, record, unit, hashed)
+    known = read_shared(shared, record, unit, key) if shared else 0
+    value = known or run_unit(c, unit)
+    if load(c, h.STATUS):
+        return 0
+    if started:
+        note_duration(record, read_clock(c) - started, known == 0)
+    if shared and not known:
+        write_shared(shared, unit, key, value)
+    store(record, h.MISSES, load(record, h.MISSES) + 1)
+    if needs_review(c, record, 8 * words):
+        review_memo(c, record, 8 * words)
+        if load(record, h.TABLE) == 0:
+            return value
     if load(record, h.MASK):
         sample_miss(c, record, 8 * words, hashed)
     entry = memo_entry(c, record, hashed)
@@ -342,81 +356,67 @@ def complete_row(c, row):
     return load(c, h.STATUS)
 
 
-# the graph of the stored states, which are numbered partition by partition
+# the graph of the stored states
 
 
-@njit(**INLINED)
-def find_row(parts, firsts, state):
-    """The address of a state's row. `parts` has the addresses of the partitions' fields."""
-    part = 0
-    while state >= firsts[part + 1]:
-        part += 1
-    p = parts[part]
-    return load(p, f.ARENA) + 8 * load(p, f.WORDS) * (state - firsts[part])
+@kernel("int64(int64, int64[::1], uint64[:, ::1], int64, int64[::1], int32[::1], int64)")
+def collect_edges(c, p, buffer, first, ends, targets, arrivals):
+    """Writes the edges of the states from `first` on. Those of the first begin at ends[0].
 
+    Returns how many states are done.
 
-@kernel(
-    "int64(int64, int64[::1], int64[::1], uint64[:, ::1], int64, int64[::1], int32[::1], int64)"
-)
-def collect_edges(c, parts, firsts, buffer, first, ends, targets, arrivals):
-    """Writes the edges of the states from `first` on, as far as `ends` reaches.
-
-    Returns the first state that is not done.
-
-    buffer: holds the successors of any state.
+    p: the fields of the search.
+    buffer: for the successors of one state.
     arrivals: 0, or the address of an array that gets the successor of each edge. Under a view,
         that may differ from the state that is stored for its target.
     """
     words = buffer.shape[1]
     key_bytes = 8 * load(load(c, h.HEAP), h.KEY_WORDS)
     state_words = load(load(c, h.HEAP), h.STATE_WORDS)
-    compared = load(parts[0], f.COMPARED)
+    compared = p[f.COMPARED]
     out = np.int64(buffer.ctypes.data)
-    edges = ends[first]
-    for state in range(first, len(ends) - 1):
-        if not generate(c, find_row(parts, firsts, state), out, len(buffer)):
-            return state
+    edges = ends[0]
+    for done in range(len(ends) - 1):
+        state = first + done
+        source = p[f.ARENA] + 8 * words * state
+        prefetch_values(c, source)
+        if not generate(c, source, out, len(buffer)):
+            return done
         rows = load(c, h.ROWS)
         if rows > len(buffer) or edges + rows > len(targets):
-            return state
+            return done
         hashes = load(c, h.STACK_START)
         for index in range(rows):
             hashed = hash_row(out + 8 * words * index, compared)
             put(hashes, index, hashed)
-            p = parts[find_owner(hashed, len(parts))]
-            prefetch(load(p, f.TABLE) + home_group(hashed, load(p, f.BITS)))
+            prefetch(p[f.TABLE] + home_group(hashed, p[f.BITS]))
         for index in range(rows):
             hashed = get(hashes, index)
-            part = find_owner(hashed, len(parts))
-            p = parts[part]
             row = out + 8 * words * index
-            local = seek(
-                load(p, f.TABLE), load(p, f.BITS), load(p, f.ARENA), words, compared, row, hashed
-            )
-            if local < 0:
-                return state
-            targets[edges] = firsts[part] + local
+            targets[edges] = seek(p[f.TABLE], p[f.BITS], p[f.ARENA], words, compared, row, hashed)
+            if targets[edges] < 0:
+                return done
             is_step = targets[edges] != state
             if arrivals:
                 copy(row + key_bytes, arrivals + 8 * state_words * edges, state_words)
                 is_step = differ(row + key_bytes, load(c, h.SOURCE), state_words) != 0
             edges += is_step
-        ends[state + 1] = edges
+        ends[done + 1] = edges
     return len(ends) - 1
 
 
-@kernel("int64(int64, int64, int64[::1], int64[::1], int32[::1], int64[::1], uint8[::1])")
-def evaluate_formula(c, unit, parts, firsts, sources, targets, results):
+@kernel("int64(int64, int64, uint64[:, ::1], int32[::1], int64[::1], uint8[::1])")
+def evaluate_formula(c, unit, rows, sources, targets, results):
     """Evaluates a formula in states, or on steps if `targets` has the addresses of next states.
 
     Returns how many are done: fewer after an error.
     """
     heap = load(c, h.HEAP)
-    key_bytes = 8 * load(heap, h.KEY_WORDS)
+    first_state = np.int64(rows.ctypes.data) + 8 * load(heap, h.KEY_WORDS)
     spare = load(c, h.SPARE)
     begin(c)
     for index in range(len(sources)):
-        use_states(c, find_row(parts, firsts, sources[index]) + key_bytes, spare)
+        use_states(c, first_state + 8 * rows.shape[1] * sources[index], spare)
         if len(targets):
             copy(targets[index], spare, load(heap, h.STATE_WORDS))
         results[index] = holds(c, unit)

@@ -257,14 +257,6 @@ def find_classes(graph, found, label_classes, nodes, component):
         facts[find_class(facts, label), g.SIZE] += 1
 
 
-@njit(**INLINED)
-def find_partition(firsts, state):
-    k = 0
-    while state >= firsts[k + 1]:
-        k += 1
-    return k
-
-
 @njit(**CALLED)
 def count_enabled(graph, found, steps, classes, nodes, progress):
     """Counts where each class of labels is enabled in a component, and notes whether it is taken.
@@ -274,10 +266,10 @@ def count_enabled(graph, found, steps, classes, nodes, progress):
     """
     ends, targets, edge_perms, moves = graph
     zone, low, _, _ = found
-    parts, firsts, q, labels, slots, strong = steps
+    p, q, labels, slots, strong = steps
     facts, _, exchanged, _, frames, _, _, scratch = classes
     cases = moves.shape[1]
-    words = parts[0, WORDS]
+    words = p[WORDS]
     component = progress[g.EXAMINED]
     missed = 0
     has_symmetry = frames.shape[1] > 1
@@ -289,11 +281,9 @@ def count_enabled(graph, found, steps, classes, nodes, progress):
         node = np.int64(nodes[i])
         state = node // cases
         case = node % cases
-        k = find_partition(firsts, state)
-        p = parts[k]
         if load(p[HALT], 0):
             return g.HALTED
-        n = expand(p, q, state - firsts[k], 0)
+        n = expand(p, q, state, 0)
         if n > q[g.CAP]:
             progress[g.NEED] = n
             return g.BUFFER_FULL
@@ -346,9 +336,9 @@ def remove_unfair(cases, zone, steps, classes, nodes, next_zone, remaining, prog
 
     The other nodes of the component are listed in `remaining`.
     """
-    parts, firsts, q, labels, slots, _ = steps
+    p, q, labels, slots, _ = steps
     facts, _, exchanged, _, frames, _, _, scratch = classes
-    words = parts[0, WORDS]
+    words = p[WORDS]
     has_symmetry = frames.shape[1] > 1
     sorting = scratch[1]
     swaps = scratch[2]
@@ -357,8 +347,7 @@ def remove_unfair(cases, zone, steps, classes, nodes, next_zone, remaining, prog
         node = np.int64(nodes[i])
         is_unfair = False
         state = node // cases
-        k = find_partition(firsts, state)
-        n = expand(parts[k], q, state - firsts[k], 0)
+        n = expand(p, q, state, 0)
         if has_symmetry:
             count = to_swaps(frames[node, : frames.shape[1] - 1], sorting, swaps)
         for row in range(q[g.OUT], q[g.OUT] + 8 * q[g.WIDTH] * n, 8 * q[g.WIDTH]):
@@ -434,14 +423,13 @@ def rename_all(permutations, exchanged, scratch, moves):
 # paths to components
 
 
-@kernel("int64(Graph, uint8[::1], int32[::1], int64[::1], int32[::1], int32[::1], int64[::1])")
-def nearest(graph, marks, order, levels, predecessors, queue, nearest_nodes):
+@kernel("int64(Graph, uint8[::1], int64[::1], int32[::1], int32[::1], int64[::1])")
+def nearest(graph, marks, levels, predecessors, queue, nearest_nodes):
     """Finds the nearest nodes marked STOPS or RECURRENT, by paths from BEGINS within STAYS.
 
     Returns their number.
 
-    order: the states, sorted by depth.
-    levels: where each depth ends in `order`.
+    levels: where the states of each depth end.
     predecessors: gets the predecessor + 1 of each node, or -1 at the start of a path.
     """
     ends, targets, edge_perms, moves = graph
@@ -453,8 +441,7 @@ def nearest(graph, marks, order, levels, predecessors, queue, nearest_nodes):
     cases = moves.shape[1]
     while level < len(levels) or head < tail:
         if level < len(levels):
-            for i in range(first * cases, levels[level] * cases):
-                node = order[i // cases] * cases + i % cases
+            for node in range(first * cases, levels[level] * cases):
                 if marks[node] & g.BEGINS and marks[node] & g.STAYS and not predecessors[node]:
                     predecessors[node] = -1
                     queue[tail] = node

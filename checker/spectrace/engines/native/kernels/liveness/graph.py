@@ -14,20 +14,20 @@ import numpy as np
 from numba import njit
 
 from ..event_fields import ERROR_SITE
-from ..fields import ARENA, BITS, CANON, HALT, NO_PARENT, PLAN, TABLE, WORDS
+from ..fields import ARENA, BITS, CANON, HALT, PLAN, TABLE, WORDS
 from ..instructions import call_at, get, load, lowest_bit, match_tag, prefetch, put, store
 from ..kernel_code import kernel
 from ..search.canon import last_permutation
-from ..table import CALLED, LOW, SEED, copy, differ, find_owner, hash_row, home_group, seek
+from ..table import CALLED, LOW, SEED, copy, differ, hash_row, home_group, seek
 from . import graph_fields as g
 from .graph_fields import Graph, Table  # noqa: F401  # signatures
 
 # what is true in the states
 
 
-@kernel("int64(int64[::1], int64, int64, int64, int64, int64[:, ::1], uint8[:, ::1])")
-def evaluate_cases(p, check, bit, row, case_word, cases, results):
-    """Evaluates the predicates `bit` and `bit + 1` of `check` for each state and case.
+@kernel("int64(int64[::1], int64, int64, int64, int64, int64, int64[:, ::1], uint8[:, ::1])")
+def evaluate_cases(p, first, check, bit, row, case_word, cases, results):
+    """Evaluates the predicates `bit` and `bit + 1` of `check` for each case and state from `first`.
 
     The state is copied to the address `row`, and the case is written into that copy at `case_word`.
     Returns the number of states done.
@@ -35,7 +35,7 @@ def evaluate_cases(p, check, bit, row, case_word, cases, results):
     for state in range(len(results)):
         if load(p[HALT], 0):
             return state
-        copy(p[ARENA] + 8 * p[WORDS] * state, row, p[WORDS])
+        copy(p[ARENA] + 8 * p[WORDS] * (first + state), row, p[WORDS])
         for case in range(len(cases)):
             for i in range(cases.shape[1]):
                 store(row, case_word + i, cases[case, i])
@@ -132,15 +132,14 @@ def canonise(p, q, row, edge, slot, edge_perms, permutations, progress):
 
 
 @njit(**CALLED)
-def find_targets(parts, firsts, q, first, last, targets, edge_perms):
+def find_targets(p, q, first, last, targets, edge_perms):
     """Looks up the targets of the edges first..last-1, whose hashes and rows are in the buffers."""
-    words = parts[0, WORDS]
+    words = p[WORDS]
     for slot in range(last - first):  # their groups were prefetched
         hashed = get(q[g.HASHES], slot)
-        k = find_owner(hashed, len(parts))
-        group = parts[k, TABLE] + home_group(hashed, parts[k, BITS])
+        group = p[TABLE] + home_group(hashed, p[BITS])
         entry = get(group, lowest_bit(match_tag(group, hashed)) & 7)
-        prefetch(parts[k, ARENA] + (np.int64(entry & LOW) - 1) * 8 * words)
+        prefetch(p[ARENA] + (np.int64(entry & LOW) - 1) * 8 * words)
     for slot in range(last - first):
         edge = first + slot
         row = load(q[g.ROWS], slot)
@@ -149,42 +148,38 @@ def find_targets(parts, firsts, q, first, last, targets, edge_perms):
             edge_perms[edge] = edge_perms[-1 - row]
             continue
         hashed = get(q[g.HASHES], slot)
-        k = find_owner(hashed, len(parts))
-        state = seek(parts[k, TABLE], parts[k, BITS], parts[k, ARENA], words, words, row, hashed)
-        targets[edge] = -1 if state < 0 else firsts[k] + state
+        state = seek(p[TABLE], p[BITS], p[ARENA], words, words, row, hashed)
+        targets[edge] = max(state, -1)
 
 
-@kernel(
-    "int64(int64[:, ::1], int64[::1], int64[::1], int64, Graph, uint8[::1], Table, Table,"
-    " int64[::1])"
-)
-def find_edges(parts, firsts, q, k, graph, idle, labels, permutations, progress):
-    """Computes the edges from the states of partition k, and returns a status.
+@kernel("int64(int64[::1], int64[::1], int64, Graph, uint8[::1], Table, Table, int64[::1])")
+def find_edges(p, q, begin, graph, idle, labels, permutations, progress):
+    """Computes the edges of the states from `begin` on, which has the index 0. Returns a status.
 
     It also marks in `idle` the states without a fair step, and collects the labels of fair steps.
     """
     ends, targets, edge_perms, _ = graph
-    p = parts[k]
-    begin = firsts[k]
     words = p[WORDS]
     width = 8 * q[g.WIDTH]
     symmetric = p[CANON] != 0
     state = progress[g.AT]
-    while state < firsts[k + 1]:
+    while state < len(idle):
         progress[g.AT] = state
         first = ends[state]
         edge = ends[state]
         filled = 0
-        while state < firsts[k + 1] and filled < g.BATCH:
+        while state < len(idle) and filled < g.BATCH:
             if load(p[HALT], 0):
                 return g.HALTED
-            n = expand(p, q, state - begin, filled)
+            n = expand(p, q, begin + state, filled)
             is_idle = True
             if n > q[g.CAP] - filled:
                 if filled:
                     break
                 progress[g.NEED] = n
                 return g.BUFFER_FULL
+            if edge + n > len(targets):
+                return g.EDGES_FULL
             for row in range(q[g.OUT] + width * filled, q[g.OUT] + width * (filled + n), width):
                 if not differ(row, q[g.ROW], words):
                     continue
@@ -205,42 +200,18 @@ def find_edges(parts, firsts, q, k, graph, idle, labels, permutations, progress)
                     hashed = hash_row(form, words)
                     put(q[g.HASHES], edge - first, hashed)
                     store(q[g.ROWS], edge - first, form)
-                    home = find_owner(hashed, len(parts))
-                    prefetch(parts[home, TABLE] + home_group(hashed, parts[home, BITS]))
+                    prefetch(p[TABLE] + home_group(hashed, p[BITS]))
                 edge += 1
             idle[state] = is_idle
             filled += n
             state += 1
             ends[state] = edge
-        find_targets(parts, firsts, q, first, edge, targets, edge_perms)
+        find_targets(p, q, first, edge, targets, edge_perms)
     progress[g.AT] = state
     return g.DONE
 
 
 # paths
-
-
-@kernel("int64(int64[::1], int64[::1], int64[::1], int32[::1])")
-def find_depths(parents, firsts, heads, depth):
-    """Computes the depth of all states.
-
-    The states of each partition are sorted by depth, and `heads` has the next one of each.
-    """
-    left = len(depth)
-    while left:
-        for k in range(len(heads)):
-            while heads[k] < firsts[k + 1]:
-                parent = parents[heads[k]]
-                home = 0
-                if parent != NO_PARENT:
-                    while parent >= firsts[home + 1]:
-                        home += 1
-                    if parent >= heads[home]:
-                        break
-                    depth[heads[k]] = depth[parent] + 1
-                heads[k] += 1
-                left -= 1
-    return 0
 
 
 @kernel("int64(int64[::1], int32[::1], uint8[::1], int64[::1], int32[::1], int32[::1])")

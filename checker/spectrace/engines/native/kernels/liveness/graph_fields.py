@@ -61,7 +61,7 @@ LISTED = next(_index)  # a list of those that are enabled in all nodes so far, a
 COLUMNS = next(_index)  # the number of columns
 
 # why a kernel returned
-DONE, HALTED, BUFFER_FULL, LABELS_FULL, PERMUTATIONS_FULL = range(0, -5, -1)
+DONE, HALTED, BUFFER_FULL, LABELS_FULL, PERMUTATIONS_FULL, EDGES_FULL = range(0, -6, -1)
 
 BATCH = 512  # successors that are looked up together, to overlap cache misses
 MERGED_ROWS = 1 << 10  # entries of the cache of permutations whose classes were merged
@@ -116,8 +116,7 @@ class Stack(NamedTuple):
 class Steps(NamedTuple):
     """What computes the steps of a stored state again, with their labels (see graph.py)."""
 
-    parts: LongTable
-    firsts: Longs
+    p: Longs
     q: Longs
     labels: LongTable
     slots: Longs

@@ -1,4 +1,4 @@
-; made from ba145352f24817fc057b9348182e95250a29242b976568f9b8710d0e26fc2054
+; made from 2164244a54f779c6ac2da6794a7f450d5f57635f46a829f4209f6487ee97c55f
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @truth(i64 %0, i64 %1) nounwind {
   %3 = and i64 %1, -257
@@ -19,51 +19,29 @@ define i64 @truth(i64 %0, i64 %1) nounwind {
   ret i64 %13
 }
 define i64 @equal(i64 %0, i64 %1, i64 %2) nounwind {
-  %4 = icmp eq i64 %1, %2
-  br i1 %4, label %40, label %5
-5:
-  %6 = or i64 %2, %1
-  %7 = and i64 %6, 3
-  %8 = icmp eq i64 %7, 0
-  br i1 %8, label %9, label %15
-9:
-  %10 = add i64 %0, 296
-  %11 = inttoptr i64 %10 to ptr
-  %12 = load i64, ptr %11, align 8
-  %13 = inttoptr i64 %12 to ptr
-  %14 = tail call i64 %13(i64 %0, i64 %1, i64 %2)
-  br label %40
-15:
-  %16 = and i64 %1, 1
-  %17 = icmp eq i64 %16, 0
-  %18 = and i64 %1, 2
-  %19 = icmp eq i64 %18, 0
-  %20 = select i1 %19, i64 4, i64 255
-  %21 = and i64 %20, %1
-  %22 = select i1 %17, i64 %21, i64 1
-  %23 = and i64 %2, 1
-  %24 = icmp eq i64 %23, 0
-  %25 = and i64 %2, 2
-  %26 = icmp eq i64 %25, 0
-  %27 = select i1 %26, i64 4, i64 255
-  %28 = and i64 %27, %2
-  %29 = select i1 %24, i64 %28, i64 1
-  %30 = icmp eq i64 %22, %29
-  %31 = icmp eq i64 %22, 14
-  %32 = or i1 %31, %30
-  %33 = icmp eq i64 %29, 14
-  %34 = or i1 %33, %32
-  br i1 %34, label %40, label %35
-35:
-  %36 = add i64 %0, 40
-  %37 = inttoptr i64 %36 to ptr
-  %38 = load i64, ptr %37, align 8
-  %39 = or i64 %38, 1
-  store i64 %39, ptr %37, align 8
-  br label %40
-40:
-  %41 = phi i64 [ 1, %3 ], [ %14, %9 ], [ 0, %15 ], [ 0, %35 ]
-  ret i64 %41
+  %4 = xor i64 %2, %1
+  %5 = and i64 %4, 255
+  %6 = and i64 %1, 2
+  %7 = xor i64 %6, 2
+  %8 = or i64 %5, %7
+  %9 = icmp eq i64 %8, 0
+  %10 = icmp eq i64 %1, %2
+  %11 = and i64 %1, 1
+  %12 = and i64 %11, %2
+  %13 = icmp ne i64 %12, 0
+  %14 = or i1 %13, %9
+  %15 = or i1 %10, %14
+  br i1 %15, label %22, label %16
+16:
+  %17 = add i64 %0, 296
+  %18 = inttoptr i64 %17 to ptr
+  %19 = load i64, ptr %18, align 8
+  %20 = inttoptr i64 %19 to ptr
+  %21 = tail call i64 %20(i64 %0, i64 %1, i64 %2)
+  br label %22
+22:
+  %23 = zext i1 %10 to i64
+  ret i64 %23
 }
 define i64 @equal_empty(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = xor i64 %2, %1
@@ -623,86 +601,150 @@ define i64 @is_between(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %28 = phi i64 [ %26, %19 ], [ 0, %9 ], [ 0, %14 ]
   ret i64 %28
 }
+define i64 @look_up(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
+  %5 = and i64 %1, 7
+  %6 = icmp eq i64 %5, 4
+  br i1 %6, label %7, label %57
+7:
+  %8 = add i64 %0, 32
+  %9 = inttoptr i64 %8 to ptr
+  %10 = load i64, ptr %9, align 8
+  %11 = shl nsw i64 %1, 1
+  %12 = add nsw i64 %10, %11
+  %13 = inttoptr i64 %12 to ptr
+  %14 = load i32, ptr %13, align 4
+  %15 = zext i32 %14 to i64
+  %16 = and i64 %2, 1
+  %17 = icmp eq i64 %16, 0
+  %18 = and i64 %15, 1
+  %19 = icmp eq i64 %18, 0
+  %20 = select i1 %17, i1 true, i1 %19
+  br i1 %20, label %26, label %21
+21:
+  %22 = ashr i64 %2, 1
+  %23 = lshr i64 %15, 1
+  %24 = icmp sgt i64 %22, %23
+  %25 = add nsw i64 %22, -1
+  br i1 %24, label %57, label %64
+26:
+  %27 = add i64 %12, 4
+  %28 = inttoptr i64 %27 to ptr
+  %29 = load i32, ptr %28, align 4
+  %30 = zext i32 %29 to i64
+  %31 = shl nuw nsw i64 %30, 1
+  %32 = add nsw i64 %31, %10
+  %33 = inttoptr i64 %32 to ptr
+  %34 = load i32, ptr %33, align 4
+  %35 = icmp ugt i32 %34, 17
+  br i1 %35, label %36, label %42
+36:
+  %37 = add i64 %0, 104
+  %38 = inttoptr i64 %37 to ptr
+  %39 = load i64, ptr %38, align 8
+  %40 = inttoptr i64 %39 to ptr
+  %41 = tail call i64 %40(i64 %0, i64 %30, i64 %2)
+  br label %64
+42:
+  %43 = lshr i32 %34, 1
+  %44 = zext nneg i32 %43 to i64
+  %45 = add nsw i64 %32, 8
+  %46 = trunc i64 %2 to i32
+  %47 = insertelement <8 x i32> poison, i32 %46, i64 0
+  %48 = shufflevector <8 x i32> %47, <8 x i32> poison, <8 x i32> zeroinitializer
+  %49 = inttoptr i64 %45 to ptr
+  %50 = load <8 x i32>, ptr %49, align 4
+  %51 = icmp eq <8 x i32> %50, %48
+  %52 = bitcast <8 x i1> %51 to i8
+  %53 = zext i8 %52 to i64
+  %54 = or disjoint i64 %53, 256
+  %55 = tail call i64 @llvm.cttz.i64(i64 %54, i1 true)
+  %56 = icmp samesign ult i64 %55, %44
+  br i1 %56, label %69, label %57
+57:
+  %58 = icmp eq i64 %3, 0
+  br i1 %58, label %79, label %59
+59:
+  %60 = add i64 %0, 40
+  %61 = inttoptr i64 %60 to ptr
+  %62 = load i64, ptr %61, align 8
+  %63 = or i64 %62, 1
+  store i64 %63, ptr %61, align 8
+  br label %79
+64:
+  %65 = phi i64 [ %25, %21 ], [ %41, %36 ]
+  %66 = icmp sgt i64 %65, -1
+  br i1 %66, label %67, label %57
+67:
+  %68 = load i64, ptr %9, align 8
+  br label %69
+69:
+  %70 = phi i64 [ %68, %67 ], [ %10, %42 ]
+  %71 = phi i64 [ %65, %67 ], [ %55, %42 ]
+  %72 = shl i64 %71, 2
+  %73 = add i64 %11, 8
+  %74 = add i64 %73, %70
+  %75 = add i64 %74, %72
+  %76 = inttoptr i64 %75 to ptr
+  %77 = load i32, ptr %76, align 4
+  %78 = zext i32 %77 to i64
+  br label %79
+79:
+  %80 = phi i64 [ %78, %69 ], [ 0, %57 ], [ 0, %59 ]
+  ret i64 %80
+}
 define i64 @peek(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = and i64 %1, 7
   %5 = icmp eq i64 %4, 4
-  br i1 %5, label %6, label %71
+  br i1 %5, label %6, label %42
 6:
   %7 = add i64 %0, 32
   %8 = inttoptr i64 %7 to ptr
   %9 = load i64, ptr %8, align 8
   %10 = shl nsw i64 %1, 1
   %11 = add nsw i64 %9, %10
-  %12 = inttoptr i64 %11 to ptr
-  %13 = load i32, ptr %12, align 4
-  %14 = zext i32 %13 to i64
-  %15 = and i64 %2, 1
-  %16 = icmp eq i64 %15, 0
-  %17 = and i64 %14, 1
-  %18 = icmp eq i64 %17, 0
-  %19 = select i1 %16, i1 true, i1 %18
-  br i1 %19, label %25, label %20
-20:
-  %21 = ashr i64 %2, 1
-  %22 = lshr i64 %14, 1
-  %23 = icmp sgt i64 %21, %22
-  %24 = add nsw i64 %21, -1
-  br i1 %23, label %71, label %56
-25:
-  %26 = add i64 %11, 4
-  %27 = inttoptr i64 %26 to ptr
-  %28 = load i32, ptr %27, align 4
-  %29 = zext i32 %28 to i64
-  %30 = shl nuw nsw i64 %29, 1
-  %31 = add nsw i64 %30, %9
-  %32 = inttoptr i64 %31 to ptr
-  %33 = load i32, ptr %32, align 4
-  %34 = icmp ugt i32 %33, 17
-  br i1 %34, label %35, label %41
-35:
-  %36 = add i64 %0, 104
-  %37 = inttoptr i64 %36 to ptr
-  %38 = load i64, ptr %37, align 8
+  %12 = add i64 %11, 4
+  %13 = inttoptr i64 %12 to ptr
+  %14 = load i32, ptr %13, align 4
+  %15 = zext i32 %14 to i64
+  %16 = shl nuw nsw i64 %15, 1
+  %17 = add i64 %9, 8
+  %18 = add i64 %17, %16
+  %19 = trunc i64 %2 to i32
+  %20 = insertelement <8 x i32> poison, i32 %19, i64 0
+  %21 = shufflevector <8 x i32> %20, <8 x i32> poison, <8 x i32> zeroinitializer
+  %22 = inttoptr i64 %18 to ptr
+  %23 = load <8 x i32>, ptr %22, align 4
+  %24 = icmp eq <8 x i32> %23, %21
+  %25 = bitcast <8 x i1> %24 to i8
+  %26 = icmp eq i8 %25, 0
+  br i1 %26, label %42, label %27
+27:
+  %28 = tail call i8 @llvm.cttz.i8(i8 %25, i1 true)
+  %29 = inttoptr i64 %11 to ptr
+  %30 = load i32, ptr %29, align 4
+  %31 = lshr i32 %30, 1
+  %32 = zext nneg i8 %28 to i32
+  %33 = icmp samesign ugt i32 %31, %32
+  br i1 %33, label %34, label %42
+34:
+  %35 = add nsw i64 %11, 8
+  %36 = shl nuw nsw i8 %28, 2
+  %37 = zext nneg i8 %36 to i64
+  %38 = add i64 %35, %37
   %39 = inttoptr i64 %38 to ptr
-  %40 = tail call i64 %39(i64 %0, i64 %29, i64 %2)
-  br label %56
-41:
-  %42 = lshr i32 %33, 1
-  %43 = zext nneg i32 %42 to i64
-  %44 = add nsw i64 %31, 8
-  %45 = trunc i64 %2 to i32
-  %46 = insertelement <8 x i32> poison, i32 %45, i64 0
-  %47 = shufflevector <8 x i32> %46, <8 x i32> poison, <8 x i32> zeroinitializer
-  %48 = inttoptr i64 %44 to ptr
-  %49 = load <8 x i32>, ptr %48, align 4
-  %50 = icmp eq <8 x i32> %49, %47
-  %51 = bitcast <8 x i1> %50 to i8
-  %52 = zext i8 %51 to i64
-  %53 = or disjoint i64 %52, 256
-  %54 = tail call i64 @llvm.cttz.i64(i64 %53, i1 true)
-  %55 = icmp samesign ult i64 %54, %43
-  br i1 %55, label %61, label %71
-56:
-  %57 = phi i64 [ %24, %20 ], [ %40, %35 ]
-  %58 = icmp sgt i64 %57, -1
-  br i1 %58, label %59, label %71
-59:
-  %60 = load i64, ptr %8, align 8
-  br label %61
-61:
-  %62 = phi i64 [ %60, %59 ], [ %9, %41 ]
-  %63 = phi i64 [ %57, %59 ], [ %54, %41 ]
-  %64 = shl i64 %63, 2
-  %65 = add i64 %10, 8
-  %66 = add i64 %65, %62
-  %67 = add i64 %66, %64
-  %68 = inttoptr i64 %67 to ptr
-  %69 = load i32, ptr %68, align 4
-  %70 = zext i32 %69 to i64
-  br label %71
-71:
-  %72 = phi i64 [ 0, %3 ], [ %70, %61 ], [ 0, %56 ], [ 0, %41 ], [ 0, %20 ]
-  ret i64 %72
+  %40 = load i32, ptr %39, align 4
+  %41 = zext i32 %40 to i64
+  br label %48
+42:
+  %43 = add i64 %0, 312
+  %44 = inttoptr i64 %43 to ptr
+  %45 = load i64, ptr %44, align 8
+  %46 = inttoptr i64 %45 to ptr
+  %47 = tail call i64 %46(i64 %0, i64 %1, i64 %2, i64 0)
+  br label %48
+48:
+  %49 = phi i64 [ %41, %34 ], [ %47, %42 ]
+  ret i64 %49
 }
 define i64 @peek_domain(i64 %0, i64 %1) nounwind {
   %3 = and i64 %1, 7
@@ -726,90 +768,56 @@ define i64 @peek_domain(i64 %0, i64 %1) nounwind {
 define i64 @apply(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = and i64 %1, 7
   %5 = icmp eq i64 %4, 4
-  br i1 %5, label %6, label %56
+  br i1 %5, label %6, label %42
 6:
   %7 = add i64 %0, 32
   %8 = inttoptr i64 %7 to ptr
   %9 = load i64, ptr %8, align 8
   %10 = shl nsw i64 %1, 1
   %11 = add nsw i64 %9, %10
-  %12 = inttoptr i64 %11 to ptr
-  %13 = load i32, ptr %12, align 4
-  %14 = zext i32 %13 to i64
-  %15 = and i64 %2, 1
-  %16 = icmp eq i64 %15, 0
-  %17 = and i64 %14, 1
-  %18 = icmp eq i64 %17, 0
-  %19 = select i1 %16, i1 true, i1 %18
-  br i1 %19, label %25, label %20
-20:
-  %21 = ashr i64 %2, 1
-  %22 = lshr i64 %14, 1
-  %23 = icmp sgt i64 %21, %22
-  %24 = add nsw i64 %21, -1
-  br i1 %23, label %56, label %61
-25:
-  %26 = add i64 %11, 4
-  %27 = inttoptr i64 %26 to ptr
-  %28 = load i32, ptr %27, align 4
-  %29 = zext i32 %28 to i64
-  %30 = shl nuw nsw i64 %29, 1
-  %31 = add nsw i64 %30, %9
-  %32 = inttoptr i64 %31 to ptr
-  %33 = load i32, ptr %32, align 4
-  %34 = icmp ugt i32 %33, 17
-  br i1 %34, label %35, label %41
-35:
-  %36 = add i64 %0, 104
-  %37 = inttoptr i64 %36 to ptr
-  %38 = load i64, ptr %37, align 8
+  %12 = add i64 %11, 4
+  %13 = inttoptr i64 %12 to ptr
+  %14 = load i32, ptr %13, align 4
+  %15 = zext i32 %14 to i64
+  %16 = shl nuw nsw i64 %15, 1
+  %17 = add i64 %9, 8
+  %18 = add i64 %17, %16
+  %19 = trunc i64 %2 to i32
+  %20 = insertelement <8 x i32> poison, i32 %19, i64 0
+  %21 = shufflevector <8 x i32> %20, <8 x i32> poison, <8 x i32> zeroinitializer
+  %22 = inttoptr i64 %18 to ptr
+  %23 = load <8 x i32>, ptr %22, align 4
+  %24 = icmp eq <8 x i32> %23, %21
+  %25 = bitcast <8 x i1> %24 to i8
+  %26 = icmp eq i8 %25, 0
+  br i1 %26, label %42, label %27
+27:
+  %28 = tail call i8 @llvm.cttz.i8(i8 %25, i1 true)
+  %29 = inttoptr i64 %11 to ptr
+  %30 = load i32, ptr %29, align 4
+  %31 = lshr i32 %30, 1
+  %32 = zext nneg i8 %28 to i32
+  %33 = icmp samesign ugt i32 %31, %32
+  br i1 %33, label %34, label %42
+34:
+  %35 = add nsw i64 %11, 8
+  %36 = shl nuw nsw i8 %28, 2
+  %37 = zext nneg i8 %36 to i64
+  %38 = add i64 %35, %37
   %39 = inttoptr i64 %38 to ptr
-  %40 = tail call i64 %39(i64 %0, i64 %29, i64 %2)
-  br label %61
-41:
-  %42 = lshr i32 %33, 1
-  %43 = zext nneg i32 %42 to i64
-  %44 = add nsw i64 %31, 8
-  %45 = trunc i64 %2 to i32
-  %46 = insertelement <8 x i32> poison, i32 %45, i64 0
-  %47 = shufflevector <8 x i32> %46, <8 x i32> poison, <8 x i32> zeroinitializer
-  %48 = inttoptr i64 %44 to ptr
-  %49 = load <8 x i32>, ptr %48, align 4
-  %50 = icmp eq <8 x i32> %49, %47
-  %51 = bitcast <8 x i1> %50 to i8
-  %52 = zext i8 %51 to i64
-  %53 = or disjoint i64 %52, 256
-  %54 = tail call i64 @llvm.cttz.i64(i64 %53, i1 true)
-  %55 = icmp samesign ult i64 %54, %43
-  br i1 %55, label %66, label %56
-56:
-  %57 = add i64 %0, 40
-  %58 = inttoptr i64 %57 to ptr
-  %59 = load i64, ptr %58, align 8
-  %60 = or i64 %59, 1
-  store i64 %60, ptr %58, align 8
-  br label %76
-61:
-  %62 = phi i64 [ %24, %20 ], [ %40, %35 ]
-  %63 = icmp sgt i64 %62, -1
-  br i1 %63, label %64, label %56
-64:
-  %65 = load i64, ptr %8, align 8
-  br label %66
-66:
-  %67 = phi i64 [ %65, %64 ], [ %9, %41 ]
-  %68 = phi i64 [ %62, %64 ], [ %54, %41 ]
-  %69 = shl i64 %68, 2
-  %70 = add i64 %10, 8
-  %71 = add i64 %70, %67
-  %72 = add i64 %71, %69
-  %73 = inttoptr i64 %72 to ptr
-  %74 = load i32, ptr %73, align 4
-  %75 = zext i32 %74 to i64
-  br label %76
-76:
-  %77 = phi i64 [ 0, %56 ], [ %75, %66 ]
-  ret i64 %77
+  %40 = load i32, ptr %39, align 4
+  %41 = zext i32 %40 to i64
+  br label %48
+42:
+  %43 = add i64 %0, 312
+  %44 = inttoptr i64 %43 to ptr
+  %45 = load i64, ptr %44, align 8
+  %46 = inttoptr i64 %45 to ptr
+  %47 = tail call i64 %46(i64 %0, i64 %1, i64 %2, i64 1)
+  br label %48
+48:
+  %49 = phi i64 [ %41, %34 ], [ %47, %42 ]
+  ret i64 %49
 }
 define i64 @locate(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = and i64 %1, 7

@@ -1,4 +1,4 @@
-; made from e7211a4df9e7e900efb65df7a21f6444751f398f73411c42ff0f6fda3eed1a5a
+; made from 412338f3155eba4978cb9ff5d39dfce8b0885049f5a2c9b27f5c4664268ed776
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
@@ -812,7 +812,7 @@ define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br i1 %142, label %143, label %240
 143:
   %144 = phi i64 [ %3, %140 ], [ %252, %240 ]
-  %145 = add i64 %1, 312
+  %145 = add i64 %1, 344
   %146 = inttoptr i64 %145 to ptr
   %147 = load i64, ptr %146, align 8
   %148 = icmp eq i64 %3, 0
@@ -821,13 +821,13 @@ define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %151 = xor i64 %150, %149
   %152 = add nsw i64 %151, %147
   %153 = add nsw i64 %152, %103
-  %154 = add i64 %1, 320
+  %154 = add i64 %1, 352
   %155 = inttoptr i64 %154 to ptr
   %156 = load i64, ptr %155, align 8
   %157 = icmp sgt i64 %153, %156
   br i1 %157, label %166, label %158
 158:
-  %159 = add i64 %1, 328
+  %159 = add i64 %1, 360
   %160 = inttoptr i64 %159 to ptr
   %161 = load i64, ptr %160, align 8
   %162 = add i64 %141, 128
@@ -912,7 +912,7 @@ define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %231 = add i64 %141, 128
   %232 = inttoptr i64 %231 to ptr
   %233 = load i64, ptr %232, align 8
-  %234 = add i64 %1, 328
+  %234 = add i64 %1, 360
   %235 = inttoptr i64 %234 to ptr
   store i64 %233, ptr %235, align 8
   %236 = add nsw i64 %230, %103
@@ -1225,7 +1225,7 @@ define internal fastcc void @4(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %75 = lshr i128 %74, 64
   %76 = xor i128 %75, %74
   %77 = trunc i128 %76 to i64
-  %78 = and i64 %77, 1048560
+  %78 = and i64 %77, 524272
   %79 = add nsw i64 %38, %78
   %80 = inttoptr i64 %79 to ptr
   %81 = load i64, ptr %80, align 8
@@ -1397,7 +1397,7 @@ define internal fastcc void @4(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %211 = lshr i128 %210, 64
   %212 = xor i128 %211, %210
   %213 = trunc i128 %212 to i64
-  %214 = and i64 %213, 1048560
+  %214 = and i64 %213, 524272
   %215 = add nsw i64 %158, %214
   %216 = inttoptr i64 %215 to ptr
   %217 = load i64, ptr %216, align 8
@@ -1545,7 +1545,7 @@ define internal fastcc void @4(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %333 = lshr i128 %332, 64
   %334 = xor i128 %333, %332
   %335 = trunc i128 %334 to i64
-  %336 = and i64 %335, 1048560
+  %336 = and i64 %335, 524272
   %337 = add nsw i64 %327, %336
   %338 = inttoptr i64 %337 to ptr
   %339 = load i64, ptr %338, align 8
@@ -1636,7 +1636,7 @@ define internal fastcc void @4(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %413 = lshr i128 %412, 64
   %414 = xor i128 %413, %412
   %415 = trunc i128 %414 to i64
-  %416 = and i64 %415, 1048560
+  %416 = and i64 %415, 524272
   %417 = add nsw i64 %158, %416
   %418 = inttoptr i64 %417 to ptr
   %419 = load i64, ptr %418, align 8
@@ -1699,7 +1699,7 @@ define internal fastcc void @4(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %467 = lshr i128 %466, 64
   %468 = xor i128 %467, %466
   %469 = trunc i128 %468 to i64
-  %470 = and i64 %469, 1048560
+  %470 = and i64 %469, 524272
   %471 = add nsw i64 %461, %470
   %472 = shl nuw i64 %3, 32
   %473 = or disjoint i64 %472, %2
@@ -2379,7 +2379,7 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %37 = add i64 %25, 352
   %38 = inttoptr i64 %37 to ptr
   %39 = icmp eq i64 %3, 0
-  %40 = add nsw i64 %0, 36995584
+  %40 = add nsw i64 %0, 36471296
   %41 = add nsw i64 %0, 35947008
   %42 = add i64 %0, 40
   %43 = inttoptr i64 %42 to ptr
@@ -2649,7 +2649,7 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %259 = lshr i128 %258, 64
   %260 = xor i128 %259, %258
   %261 = trunc i128 %260 to i64
-  %262 = and i64 %261, 1048560
+  %262 = and i64 %261, 524272
   %263 = add nsw i64 %262, %41
   %264 = inttoptr i64 %263 to ptr
   %265 = load i64, ptr %264, align 8
@@ -2909,7 +2909,7 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %456 = lshr i128 %455, 64
   %457 = xor i128 %456, %455
   %458 = trunc i128 %457 to i64
-  %459 = and i64 %458, 1048560
+  %459 = and i64 %458, 524272
   %460 = add nsw i64 %459, %41
   %461 = inttoptr i64 %460 to ptr
   %462 = load i64, ptr %461, align 8
@@ -3007,7 +3007,7 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %539 = lshr i128 %538, 64
   %540 = xor i128 %539, %538
   %541 = trunc i128 %540 to i64
-  %542 = and i64 %541, 1048560
+  %542 = and i64 %541, 524272
   %543 = add nsw i64 %542, %41
   %544 = inttoptr i64 %543 to ptr
   %545 = load i64, ptr %544, align 8
@@ -3076,7 +3076,7 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %594 = select i1 %592, i1 true, i1 %593
   br i1 %594, label %1173, label %595
 595:
-  %596 = add nsw i64 %0, 36995584
+  %596 = add nsw i64 %0, 36471296
   %597 = add nsw i64 %0, 35947008
   %598 = icmp eq i64 %3, 0
   %599 = add i64 %0, 40
@@ -3314,7 +3314,7 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %790 = lshr i128 %789, 64
   %791 = xor i128 %790, %789
   %792 = trunc i128 %791 to i64
-  %793 = and i64 %792, 1048560
+  %793 = and i64 %792, 524272
   %794 = add nsw i64 %793, %597
   %795 = inttoptr i64 %794 to ptr
   %796 = load i64, ptr %795, align 8
@@ -3573,7 +3573,7 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %987 = lshr i128 %986, 64
   %988 = xor i128 %987, %986
   %989 = trunc i128 %988 to i64
-  %990 = and i64 %989, 1048560
+  %990 = and i64 %989, 524272
   %991 = add nsw i64 %990, %597
   %992 = inttoptr i64 %991 to ptr
   %993 = load i64, ptr %992, align 8
@@ -3673,7 +3673,7 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %1072 = lshr i128 %1071, 64
   %1073 = xor i128 %1072, %1071
   %1074 = trunc i128 %1073 to i64
-  %1075 = and i64 %1074, 1048560
+  %1075 = and i64 %1074, 524272
   %1076 = add nsw i64 %1075, %597
   %1077 = inttoptr i64 %1076 to ptr
   %1078 = load i64, ptr %1077, align 8
@@ -5114,77 +5114,77 @@ define i64 @select(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %14 = icmp eq i64 %4, 0
   %15 = select i1 %13, i1 true, i1 %14
   %16 = select i1 %15, i64 0, i64 %1
-  br label %193
+  br label %188
 17:
-  %18 = shl i64 %3, 32
-  %19 = or i64 %18, %1
-  %20 = add nsw i64 %0, 35652096
-  %21 = xor i64 %19, -7046029254386353131
-  %22 = zext i64 %21 to i128
-  %23 = xor i64 %2, -2960836687051489901
-  %24 = zext i64 %23 to i128
-  %25 = mul nuw i128 %22, %24
-  %26 = lshr i128 %25, 64
-  %27 = xor i128 %26, %25
-  %28 = trunc i128 %27 to i64
-  %29 = and i64 %28, 262128
-  %30 = add nsw i64 %20, %29
-  %31 = add i64 %30, 8
-  %32 = inttoptr i64 %31 to ptr
-  %33 = load i64, ptr %32, align 8
-  %34 = inttoptr i64 %30 to ptr
-  %35 = load i64, ptr %34, align 8
-  %36 = and i64 %33, 4294967295
-  %37 = icmp ne i64 %35, %19
-  %38 = icmp ne i64 %36, %2
-  %39 = or i1 %37, %38
-  %40 = lshr i64 %33, 32
-  %41 = icmp eq i64 %40, 0
-  %42 = or i1 %41, %39
-  br i1 %42, label %43, label %193
-43:
-  %44 = add i64 %0, 48
-  %45 = inttoptr i64 %44 to ptr
-  %46 = load i64, ptr %45, align 8
-  %47 = and i64 %3, 1
-  %48 = icmp eq i64 %47, 0
-  %49 = and i64 %3, 2
+  %18 = add i64 %0, 32
+  %19 = inttoptr i64 %18 to ptr
+  %20 = shl nsw i64 %1, 1
+  %21 = load i64, ptr %19, align 8
+  %22 = add nsw i64 %21, %20
+  %23 = inttoptr i64 %22 to ptr
+  %24 = load i32, ptr %23, align 4
+  %25 = icmp ult i32 %24, 2
+  br i1 %25, label %188, label %26
+26:
+  %27 = shl i64 %3, 32
+  %28 = or i64 %27, %1
+  %29 = add nsw i64 %0, 35652096
+  %30 = xor i64 %28, -7046029254386353131
+  %31 = zext i64 %30 to i128
+  %32 = xor i64 %2, -2960836687051489901
+  %33 = zext i64 %32 to i128
+  %34 = mul nuw i128 %31, %33
+  %35 = lshr i128 %34, 64
+  %36 = xor i128 %35, %34
+  %37 = trunc i128 %36 to i64
+  %38 = and i64 %37, 262128
+  %39 = add nsw i64 %29, %38
+  %40 = add i64 %39, 8
+  %41 = inttoptr i64 %40 to ptr
+  %42 = load i64, ptr %41, align 8
+  %43 = inttoptr i64 %39 to ptr
+  %44 = load i64, ptr %43, align 8
+  %45 = and i64 %42, 4294967295
+  %46 = icmp ne i64 %44, %28
+  %47 = icmp ne i64 %45, %2
+  %48 = or i1 %46, %47
+  %49 = lshr i64 %42, 32
   %50 = icmp eq i64 %49, 0
-  %51 = select i1 %50, i64 4, i64 255
-  %52 = and i64 %51, %3
-  %53 = select i1 %48, i64 %52, i64 1
-  %54 = add i64 %0, 32
-  %55 = inttoptr i64 %54 to ptr
-  %56 = load i64, ptr %55, align 8
-  %57 = shl nsw i64 %1, 1
-  %58 = add nsw i64 %56, %57
-  %59 = add nsw i64 %58, 8
-  %60 = inttoptr i64 %58 to ptr
-  %61 = load i32, ptr %60, align 4
-  %62 = lshr i32 %61, 1
-  %63 = zext nneg i32 %62 to i64
-  %64 = icmp eq i32 %62, 0
-  br i1 %64, label %156, label %65
-65:
+  %51 = or i1 %50, %48
+  br i1 %51, label %52, label %188
+52:
+  %53 = add i64 %0, 48
+  %54 = inttoptr i64 %53 to ptr
+  %55 = load i64, ptr %54, align 8
+  %56 = and i64 %3, 1
+  %57 = icmp eq i64 %56, 0
+  %58 = and i64 %3, 2
+  %59 = icmp eq i64 %58, 0
+  %60 = select i1 %59, i64 4, i64 255
+  %61 = and i64 %60, %3
+  %62 = select i1 %57, i64 %61, i64 1
+  %63 = add nsw i64 %22, 8
+  %64 = lshr i32 %24, 1
+  %65 = zext nneg i32 %64 to i64
   %66 = trunc i64 %2 to i32
   %67 = insertelement <8 x i32> poison, i32 %66, i64 0
   %68 = shufflevector <8 x i32> %67, <8 x i32> poison, <8 x i32> zeroinitializer
   %69 = icmp eq i64 %3, 0
-  %70 = icmp eq i64 %53, 14
+  %70 = icmp eq i64 %62, 14
   %71 = and i64 %3, 3
   %72 = icmp eq i64 %71, 0
   %73 = add i64 %0, 40
   %74 = inttoptr i64 %73 to ptr
-  br label %175
+  br label %170
 75:
-  %76 = add i64 %187, 4
+  %76 = add i64 %182, 4
   %77 = inttoptr i64 %76 to ptr
   %78 = load i32, ptr %77, align 4
   %79 = zext i32 %78 to i64
-  %80 = icmp eq i64 %178, %79
+  %80 = icmp eq i64 %173, %79
   br i1 %80, label %109, label %81
 81:
-  %82 = load i64, ptr %55, align 8
+  %82 = load i64, ptr %19, align 8
   %83 = shl nuw nsw i64 %79, 1
   %84 = add nsw i64 %82, %83
   %85 = add nsw i64 %84, 8
@@ -5217,12 +5217,12 @@ define i64 @select(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %108 = icmp slt i64 %107, %89
   br i1 %108, label %109, label %139
 109:
-  %110 = phi i64 [ %178, %75 ], [ %79, %106 ]
-  %111 = phi i64 [ %177, %75 ], [ %107, %106 ]
+  %110 = phi i64 [ %173, %75 ], [ %79, %106 ]
+  %111 = phi i64 [ %172, %75 ], [ %107, %106 ]
   %112 = icmp sgt i64 %111, -1
   br i1 %112, label %113, label %139
 113:
-  %114 = add nsw i64 %187, 8
+  %114 = add nsw i64 %182, 8
   %115 = shl i64 %111, 2
   %116 = add i64 %114, %115
   %117 = inttoptr i64 %116 to ptr
@@ -5239,7 +5239,7 @@ define i64 @select(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %127 = select i1 %126, i64 4, i64 255
   %128 = and i64 %127, %119
   %129 = select i1 %124, i64 %128, i64 1
-  %130 = icmp eq i64 %129, %53
+  %130 = icmp eq i64 %129, %62
   %131 = icmp eq i64 %129, 14
   %132 = or i1 %130, %131
   %133 = or i1 %70, %132
@@ -5261,76 +5261,71 @@ define i64 @select(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %142 = phi i64 [ %140, %139 ], [ %136, %135 ]
   %143 = or disjoint i64 %1, 1
   %144 = icmp eq i64 %142, 0
-  br i1 %144, label %145, label %193
+  br i1 %144, label %145, label %188
 145:
-  store i64 %19, ptr %34, align 8
+  store i64 %28, ptr %43, align 8
   %146 = shl i64 %143, 32
   %147 = or i64 %146, %2
-  store i64 %147, ptr %32, align 8
-  br label %193
+  store i64 %147, ptr %41, align 8
+  br label %188
 148:
-  %149 = shl i64 %176, 2
-  %150 = add i64 %149, %46
+  %149 = shl i64 %171, 2
+  %150 = add i64 %149, %55
   %151 = inttoptr i64 %150 to ptr
-  store i32 %184, ptr %151, align 4
+  store i32 %179, ptr %151, align 4
   %152 = icmp eq i64 %3, %119
   %153 = zext i1 %152 to i64
-  %154 = add nuw nsw i64 %176, %153
-  %155 = icmp eq i64 %180, %63
-  br i1 %155, label %156, label %175
+  %154 = add nuw nsw i64 %171, %153
+  %155 = icmp eq i64 %175, %65
+  br i1 %155, label %156, label %170
 156:
-  %157 = phi i64 [ 0, %43 ], [ %154, %148 ]
-  %158 = icmp eq i64 %157, %63
-  br i1 %158, label %159, label %167
-159:
-  %160 = add i64 %0, 40
-  %161 = inttoptr i64 %160 to ptr
-  %162 = load i64, ptr %161, align 8
-  %163 = icmp eq i64 %162, 0
-  br i1 %163, label %164, label %193
+  %157 = icmp eq i64 %154, %65
+  br i1 %157, label %158, label %164
+158:
+  %159 = load i64, ptr %74, align 8
+  %160 = icmp eq i64 %159, 0
+  br i1 %160, label %161, label %188
+161:
+  store i64 %28, ptr %43, align 8
+  %162 = shl i64 %1, 32
+  %163 = or i64 %2, %162
+  store i64 %163, ptr %41, align 8
+  br label %188
 164:
-  store i64 %19, ptr %34, align 8
-  %165 = shl i64 %1, 32
-  %166 = or i64 %2, %165
-  store i64 %166, ptr %32, align 8
-  br label %193
-167:
-  %168 = shl nsw i64 %157, 2
-  %169 = add nsw i64 %168, %46
-  store i64 %169, ptr %45, align 8
+  %165 = shl nsw i64 %154, 2
+  %166 = add nsw i64 %165, %55
+  store i64 %166, ptr %54, align 8
   store i64 0, ptr %7, align 8
-  call fastcc void @3(ptr %7, i64 %0, i64 %46, i64 0)
-  %170 = load i64, ptr %7, align 8
-  %171 = add i64 %0, 40
-  %172 = inttoptr i64 %171 to ptr
-  %173 = load i64, ptr %172, align 8
-  %174 = icmp eq i64 %173, 0
-  br i1 %174, label %190, label %193
-175:
-  %176 = phi i64 [ 0, %65 ], [ %154, %148 ]
-  %177 = phi i64 [ -1, %65 ], [ %111, %148 ]
-  %178 = phi i64 [ 0, %65 ], [ %110, %148 ]
-  %179 = phi i64 [ 0, %65 ], [ %180, %148 ]
-  %180 = add nuw nsw i64 %179, 1
-  %181 = shl i64 %179, 2
-  %182 = add i64 %59, %181
-  %183 = inttoptr i64 %182 to ptr
-  %184 = load i32, ptr %183, align 4
-  %185 = zext i32 %184 to i64
-  %186 = shl nuw nsw i64 %185, 1
-  %187 = add nsw i64 %186, %56
-  %188 = and i64 %185, 7
-  %189 = icmp eq i64 %188, 4
-  br i1 %189, label %75, label %139
-190:
-  store i64 %19, ptr %34, align 8
-  %191 = shl i64 %170, 32
-  %192 = or i64 %191, %2
-  store i64 %192, ptr %32, align 8
-  br label %193
-193:
-  %194 = phi i64 [ %1, %164 ], [ %143, %145 ], [ %40, %17 ], [ %16, %12 ], [ %143, %141 ], [ %1, %159 ], [ %170, %167 ], [ %170, %190 ]
-  ret i64 %194
+  call fastcc void @3(ptr %7, i64 %0, i64 %55, i64 0)
+  %167 = load i64, ptr %7, align 8
+  %168 = load i64, ptr %74, align 8
+  %169 = icmp eq i64 %168, 0
+  br i1 %169, label %185, label %188
+170:
+  %171 = phi i64 [ 0, %52 ], [ %154, %148 ]
+  %172 = phi i64 [ -1, %52 ], [ %111, %148 ]
+  %173 = phi i64 [ 0, %52 ], [ %110, %148 ]
+  %174 = phi i64 [ 0, %52 ], [ %175, %148 ]
+  %175 = add nuw nsw i64 %174, 1
+  %176 = shl i64 %174, 2
+  %177 = add i64 %63, %176
+  %178 = inttoptr i64 %177 to ptr
+  %179 = load i32, ptr %178, align 4
+  %180 = zext i32 %179 to i64
+  %181 = shl nuw nsw i64 %180, 1
+  %182 = add nsw i64 %181, %21
+  %183 = and i64 %180, 7
+  %184 = icmp eq i64 %183, 4
+  br i1 %184, label %75, label %139
+185:
+  store i64 %28, ptr %43, align 8
+  %186 = shl i64 %167, 32
+  %187 = or i64 %186, %2
+  store i64 %187, ptr %41, align 8
+  br label %188
+188:
+  %189 = phi i64 [ %1, %161 ], [ %143, %145 ], [ %49, %26 ], [ %1, %17 ], [ %16, %12 ], [ %143, %141 ], [ %1, %158 ], [ %167, %164 ], [ %167, %185 ]
+  ret i64 %189
 }
 define i64 @flatten(i64 %0, i64 %1) nounwind {
   %3 = alloca i64, align 8

@@ -1,4 +1,4 @@
-; made from 8f270bb6fa3ecef84594ccb63948547bc27fa82cd85b72d1d71fd77842c6d552
+; made from c847ff7bbee6e727830e22968383a92397e4cbc5aded731fa313f1244934d7aa
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define noundef i64 @index_entries(i64 %0, i64 %1) nounwind {
   %3 = add i64 %0, 64
@@ -841,11 +841,11 @@ define internal fastcc void @1(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %15 = inttoptr i64 %14 to ptr
   %16 = add i64 %1, 32
   %17 = inttoptr i64 %16 to ptr
-  %18 = add i64 %1, 312
+  %18 = add i64 %1, 344
   %19 = inttoptr i64 %18 to ptr
-  %20 = add i64 %1, 320
+  %20 = add i64 %1, 352
   %21 = inttoptr i64 %20 to ptr
-  %22 = add i64 %1, 328
+  %22 = add i64 %1, 360
   %23 = inttoptr i64 %22 to ptr
   %24 = add i64 %2, 24
   %25 = inttoptr i64 %24 to ptr

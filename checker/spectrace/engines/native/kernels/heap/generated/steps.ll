@@ -1,4 +1,4 @@
-; made from 0ba106fb858ce6f45be8e501943385d5968bfb74ac3c5ee443604440698456de
+; made from 14f84eeb34d6aea134b6192f602322489f38999d7f1b799453910c02d3ede9d5
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 declare ptr @llvm.frameaddress.p0(i32 immarg)
 define i64 @run(i64 %0, i64 %1) nounwind {
@@ -100,7 +100,7 @@ define i64 @remember(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nou
   %28 = inttoptr i64 %27 to ptr
   %29 = load i64, ptr %28, align 8
   %30 = icmp eq i64 %29, 0
-  br i1 %30, label %31, label %422
+  br i1 %30, label %31, label %575
 31:
   store atomic i64 %26, ptr %18 release, align 8
   br label %32
@@ -111,7 +111,7 @@ define i64 @remember(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nou
   %36 = add nsw i64 %34, %35
   %37 = inttoptr i64 %36 to ptr
   store i64 %33, ptr %37, align 8
-  br label %422
+  br label %575
 38:
   %39 = add nsw i64 %0, 2097664
   %40 = shl nsw i64 %1, 7
@@ -162,422 +162,600 @@ define i64 @remember(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nou
   br label %84
 84:
   %85 = phi i64 [ %83, %49 ], [ 0, %38 ]
-  %86 = add i64 %0, 40
-  %87 = inttoptr i64 %86 to ptr
-  %88 = load i64, ptr %87, align 8
-  %89 = icmp eq i64 %88, 0
-  br i1 %89, label %90, label %422
-90:
-  %91 = add i64 %0, 32
-  %92 = inttoptr i64 %91 to ptr
-  %93 = load i64, ptr %92, align 8
-  %94 = add i64 %93, 64
+  %86 = icmp eq i64 %2, 4
+  %87 = xor i64 %3, -7046029254386353131
+  %88 = zext i64 %87 to i128
+  %89 = xor i64 %4, -2960836687051489901
+  %90 = zext i64 %89 to i128
+  %91 = mul nuw i128 %90, %88
+  br i1 %86, label %533, label %544
+92:
+  %93 = phi i64 [ %547, %544 ], [ %543, %533 ]
+  %94 = add i64 %0, 328
   %95 = inttoptr i64 %94 to ptr
   %96 = load i64, ptr %95, align 8
   %97 = icmp eq i64 %96, 0
-  br i1 %97, label %99, label %98
+  br i1 %97, label %155, label %98
 98:
-  store i64 2, ptr %87, align 8
-  br label %422
-99:
-  %100 = add i64 %41, 24
-  %101 = inttoptr i64 %100 to ptr
-  %102 = load i64, ptr %101, align 8
-  %103 = add nsw i64 %102, 1
-  store i64 %103, ptr %101, align 8
-  %104 = add i64 %93, 192
-  %105 = inttoptr i64 %104 to ptr
-  %106 = load i64, ptr %105, align 8
-  %107 = shl i64 %1, 3
-  %108 = add i64 %106, %107
-  %109 = inttoptr i64 %108 to ptr
-  %110 = load i64, ptr %109, align 8
-  %111 = add i64 %0, 48
-  %112 = inttoptr i64 %111 to ptr
-  %113 = load i64, ptr %112, align 8
-  %114 = icmp eq i64 %110, 0
-  br i1 %114, label %133, label %115
-115:
-  %116 = add i64 %0, 120
-  %117 = inttoptr i64 %116 to ptr
-  %118 = load i64, ptr %117, align 8
-  %119 = icmp slt i64 %113, %118
-  br i1 %119, label %120, label %133
-120:
-  %121 = tail call ptr @llvm.frameaddress.p0(i32 0)
-  %122 = ptrtoint ptr %121 to i64
-  %123 = add i64 %0, 128
-  %124 = inttoptr i64 %123 to ptr
-  %125 = load i64, ptr %124, align 8
-  %126 = icmp slt i64 %125, %122
-  br i1 %126, label %127, label %133
-127:
-  %128 = inttoptr i64 %110 to ptr
-  %129 = tail call i64 %128(i64 %0)
-  %130 = load i64, ptr %87, align 8
-  %131 = icmp eq i64 %130, 1
-  br i1 %131, label %132, label %403
-132:
-  store i64 %113, ptr %112, align 8
-  br label %133
-133:
-  store i64 2, ptr %87, align 8
-  %134 = add i64 %93, 208
-  %135 = inttoptr i64 %134 to ptr
-  %136 = load i64, ptr %135, align 8
-  %137 = inttoptr i64 %136 to ptr
-  %138 = tail call i64 %137(i64 %0, i64 %1)
-  %139 = load i64, ptr %87, align 8
-  br label %403
-140:
-  %141 = icmp eq i64 %85, 0
-  br i1 %141, label %167, label %142
-142:
-  %143 = load i64, ptr %92, align 8
-  %144 = add i64 %143, 168
-  %145 = inttoptr i64 %144 to ptr
-  %146 = load i64, ptr %145, align 8
-  %147 = add i64 %143, 176
-  %148 = inttoptr i64 %147 to ptr
-  %149 = load i64, ptr %148, align 8
-  %150 = add i64 %0, 160
-  %151 = inttoptr i64 %146 to ptr
-  %152 = tail call i64 %151(i64 %149, i64 %150)
-  %153 = inttoptr i64 %150 to ptr
-  %154 = load i64, ptr %153, align 8
-  %155 = mul nsw i64 %154, 1000000000
-  %156 = add i64 %0, 168
-  %157 = inttoptr i64 %156 to ptr
-  %158 = load i64, ptr %157, align 8
-  %159 = sub i64 %158, %85
-  %160 = add i64 %159, %155
-  %161 = tail call i64 @llvm.smax.i64(i64 %160, i64 0)
-  %162 = tail call i64 @llvm.umin.i64(i64 %161, i64 20000)
-  %163 = add i64 %41, 48
+  %99 = add i64 %41, 80
+  %100 = inttoptr i64 %99 to ptr
+  %101 = load i64, ptr %100, align 8
+  %102 = icmp sgt i64 %101, -1
+  %103 = and i64 %93, 139611588448485376
+  %104 = icmp eq i64 %103, 0
+  %105 = select i1 %102, i1 true, i1 %104
+  br i1 %105, label %548, label %155
+106:
+  %107 = inttoptr i64 %564 to ptr
+  %108 = load atomic i64, ptr %107 acquire, align 8
+  %109 = add i64 %564, 32
+  %110 = inttoptr i64 %109 to ptr
+  %111 = load atomic i64, ptr %110 acquire, align 8
+  %112 = and i64 %108, 524287
+  %113 = xor i64 %112, %1
+  %114 = and i64 %111, 4294967295
+  %115 = xor i64 %114, %6
+  %116 = or i64 %115, %113
+  %117 = add i64 %564, 8
+  %118 = inttoptr i64 %117 to ptr
+  %119 = load atomic i64, ptr %118 acquire, align 8
+  %120 = xor i64 %119, %3
+  %121 = or i64 %116, %120
+  %122 = add i64 %564, 16
+  %123 = inttoptr i64 %122 to ptr
+  %124 = load atomic i64, ptr %123 acquire, align 8
+  %125 = xor i64 %124, %4
+  %126 = or i64 %121, %125
+  %127 = add i64 %564, 24
+  %128 = inttoptr i64 %127 to ptr
+  %129 = load atomic i64, ptr %128 acquire, align 8
+  %130 = xor i64 %129, %5
+  %131 = or i64 %126, %130
+  %132 = load atomic i64, ptr %107 acquire, align 8
+  %133 = xor i64 %132, %108
+  %134 = or i64 %131, %133
+  %135 = add i64 %41, 72
+  %136 = inttoptr i64 %135 to ptr
+  %137 = load i64, ptr %136, align 8
+  %138 = icmp eq i64 %137, 0
+  br i1 %138, label %147, label %139
+139:
+  %140 = icmp eq i64 %134, 0
+  %141 = add nsw i64 %137, -80
+  %142 = select i1 %140, i64 %141, i64 -80
+  %143 = load i64, ptr %100, align 8
+  %144 = add nsw i64 %143, %142
+  %145 = tail call i64 @llvm.smax.i64(i64 %144, i64 -8192)
+  %146 = tail call i64 @llvm.smin.i64(i64 %145, i64 8192)
+  store i64 %146, ptr %100, align 8
+  br label %147
+147:
+  %148 = icmp ne i64 %134, 0
+  %149 = lshr i64 %111, 32
+  %150 = icmp eq i64 %149, 0
+  %151 = select i1 %148, i1 true, i1 %150
+  br i1 %151, label %155, label %152
+152:
+  %153 = add i64 %0, 40
+  %154 = inttoptr i64 %153 to ptr
+  br label %211
+155:
+  %156 = phi i1 [ true, %92 ], [ false, %147 ], [ true, %548 ], [ true, %98 ]
+  %157 = phi i64 [ 0, %92 ], [ %564, %147 ], [ 0, %548 ], [ 0, %98 ]
+  %158 = add i64 %0, 40
+  %159 = inttoptr i64 %158 to ptr
+  %160 = load i64, ptr %159, align 8
+  %161 = icmp eq i64 %160, 0
+  br i1 %161, label %162, label %575
+162:
+  %163 = add i64 %0, 32
   %164 = inttoptr i64 %163 to ptr
   %165 = load i64, ptr %164, align 8
-  %166 = add nsw i64 %162, %165
-  store i64 %166, ptr %164, align 8
-  br label %167
-167:
-  %168 = load i64, ptr %43, align 8
-  %169 = add nsw i64 %168, 1
-  store i64 %169, ptr %43, align 8
-  %170 = shl i64 %2, 3
-  %171 = mul i64 %169, %170
-  %172 = add i64 %41, 8
+  %166 = add i64 %165, 64
+  %167 = inttoptr i64 %166 to ptr
+  %168 = load i64, ptr %167, align 8
+  %169 = icmp eq i64 %168, 0
+  br i1 %169, label %171, label %170
+170:
+  store i64 2, ptr %159, align 8
+  br label %575
+171:
+  %172 = add i64 %41, 24
   %173 = inttoptr i64 %172 to ptr
   %174 = load i64, ptr %173, align 8
-  %175 = shl nsw i64 %174, 1
-  %176 = icmp sgt i64 %171, %175
-  br i1 %176, label %276, label %331
-177:
-  %178 = load i64, ptr %92, align 8
-  %179 = load i64, ptr %173, align 8
-  %180 = add nsw i64 %179, %170
-  %181 = shl nsw i64 %2, 9
-  %182 = tail call i64 @llvm.smin.i64(i64 %181, i64 65536)
-  %183 = add i64 %0, 136
+  %175 = add nsw i64 %174, 1
+  store i64 %175, ptr %173, align 8
+  %176 = add i64 %165, 192
+  %177 = inttoptr i64 %176 to ptr
+  %178 = load i64, ptr %177, align 8
+  %179 = shl i64 %1, 3
+  %180 = add i64 %178, %179
+  %181 = inttoptr i64 %180 to ptr
+  %182 = load i64, ptr %181, align 8
+  %183 = add i64 %0, 48
   %184 = inttoptr i64 %183 to ptr
   %185 = load i64, ptr %184, align 8
-  %186 = add i64 %182, -1
-  %187 = add i64 %186, %185
-  %188 = sub i64 0, %182
-  %189 = and i64 %187, %188
-  %190 = or disjoint i64 %181, 64
-  %191 = add i64 %189, %190
-  %192 = add i64 %0, 144
-  %193 = inttoptr i64 %192 to ptr
-  %194 = load i64, ptr %193, align 8
-  %195 = icmp sgt i64 %191, %194
-  br i1 %195, label %328, label %196
-196:
-  store i64 %191, ptr %184, align 8
-  %197 = add i64 %0, 152
-  %198 = inttoptr i64 %197 to ptr
-  %199 = load i64, ptr %198, align 8
-  %200 = add i64 %199, %190
-  store i64 %200, ptr %198, align 8
-  store i64 %189, ptr %321, align 8
-  %201 = mul i64 %2, 504
-  store i64 %201, ptr %173, align 8
-  %202 = icmp sgt i64 %180, 65535
-  br i1 %202, label %203, label %328
-203:
-  %204 = add i64 %178, 152
-  %205 = inttoptr i64 %204 to ptr
-  %206 = load i64, ptr %205, align 8
-  %207 = add i64 %178, 160
-  %208 = inttoptr i64 %207 to ptr
-  %209 = load i64, ptr %208, align 8
-  %210 = inttoptr i64 %206 to ptr
-  %211 = tail call i64 %210(i64 %0, i64 %180, i64 %209)
-  %212 = load i64, ptr %198, align 8
-  %213 = sub nsw i64 %212, %180
-  store i64 %213, ptr %198, align 8
-  br label %328
-214:
-  %215 = add i64 %41, 56
-  %216 = inttoptr i64 %215 to ptr
-  %217 = load i64, ptr %216, align 8
-  %218 = icmp eq i64 %217, 0
-  br i1 %218, label %220, label %219
-219:
-  store i64 %217, ptr %173, align 8
-  store i64 0, ptr %216, align 8
-  br label %328
-220:
-  %221 = icmp slt i64 %285, 1024
-  %222 = select i1 %221, i1 true, i1 %319
-  br i1 %222, label %223, label %264
-223:
-  %224 = shl nsw i64 %285, 2
-  %225 = load i64, ptr %92, align 8
-  %226 = load i64, ptr %173, align 8
-  %227 = add nsw i64 %226, %170
-  %228 = mul nsw i64 %224, %170
-  %229 = tail call i64 @llvm.smin.i64(i64 %228, i64 65536)
-  %230 = add i64 %0, 136
-  %231 = inttoptr i64 %230 to ptr
-  %232 = load i64, ptr %231, align 8
-  %233 = add i64 %229, -1
-  %234 = add i64 %233, %232
-  %235 = sub i64 0, %229
-  %236 = and i64 %234, %235
-  %237 = add i64 %228, %224
-  %238 = add i64 %236, %237
-  %239 = icmp sgt i64 %285, 1048576
-  br i1 %239, label %328, label %240
-240:
-  %241 = add i64 %0, 144
-  %242 = inttoptr i64 %241 to ptr
-  %243 = load i64, ptr %242, align 8
-  %244 = icmp sgt i64 %238, %243
-  br i1 %244, label %328, label %245
-245:
-  store i64 %238, ptr %231, align 8
-  %246 = add i64 %0, 152
-  %247 = inttoptr i64 %246 to ptr
-  %248 = load i64, ptr %247, align 8
-  %249 = add i64 %248, %237
-  store i64 %249, ptr %247, align 8
-  store i64 %236, ptr %321, align 8
-  %250 = sub nsw i64 %228, %170
-  store i64 %250, ptr %173, align 8
-  %251 = icmp sgt i64 %227, 65535
-  br i1 %251, label %252, label %328
-252:
-  %253 = add i64 %225, 152
-  %254 = inttoptr i64 %253 to ptr
-  %255 = load i64, ptr %254, align 8
-  %256 = add nsw i64 %322, %0
-  %257 = add i64 %225, 160
-  %258 = inttoptr i64 %257 to ptr
-  %259 = load i64, ptr %258, align 8
-  %260 = inttoptr i64 %255 to ptr
-  %261 = tail call i64 %260(i64 %256, i64 %227, i64 %259)
-  %262 = load i64, ptr %247, align 8
-  %263 = sub nsw i64 %262, %227
-  store i64 %263, ptr %247, align 8
-  br label %328
+  %186 = icmp eq i64 %182, 0
+  br i1 %186, label %205, label %187
+187:
+  %188 = add i64 %0, 120
+  %189 = inttoptr i64 %188 to ptr
+  %190 = load i64, ptr %189, align 8
+  %191 = icmp slt i64 %185, %190
+  br i1 %191, label %192, label %205
+192:
+  %193 = tail call ptr @llvm.frameaddress.p0(i32 0)
+  %194 = ptrtoint ptr %193 to i64
+  %195 = add i64 %0, 128
+  %196 = inttoptr i64 %195 to ptr
+  %197 = load i64, ptr %196, align 8
+  %198 = icmp slt i64 %197, %194
+  br i1 %198, label %199, label %205
+199:
+  %200 = inttoptr i64 %182 to ptr
+  %201 = tail call i64 %200(i64 %0)
+  %202 = load i64, ptr %159, align 8
+  %203 = icmp eq i64 %202, 1
+  br i1 %203, label %204, label %218
+204:
+  store i64 %185, ptr %184, align 8
+  br label %205
+205:
+  store i64 2, ptr %159, align 8
+  %206 = add i64 %165, 208
+  %207 = inttoptr i64 %206 to ptr
+  %208 = load i64, ptr %207, align 8
+  %209 = inttoptr i64 %208 to ptr
+  %210 = tail call i64 %209(i64 %0, i64 %1)
+  br label %211
+211:
+  %212 = phi ptr [ %159, %205 ], [ %154, %152 ]
+  %213 = phi i1 [ %156, %205 ], [ false, %152 ]
+  %214 = phi i64 [ %157, %205 ], [ %564, %152 ]
+  %215 = phi i1 [ true, %205 ], [ false, %152 ]
+  %216 = phi i64 [ %210, %205 ], [ %149, %152 ]
+  %217 = load i64, ptr %212, align 8
+  br label %218
+218:
+  %219 = phi i64 [ %217, %211 ], [ %202, %199 ]
+  %220 = phi i1 [ %213, %211 ], [ %156, %199 ]
+  %221 = phi i64 [ %214, %211 ], [ %157, %199 ]
+  %222 = phi i1 [ %215, %211 ], [ true, %199 ]
+  %223 = phi i64 [ %216, %211 ], [ %201, %199 ]
+  %224 = icmp eq i64 %219, 0
+  br i1 %224, label %225, label %575
+225:
+  %226 = icmp eq i64 %85, 0
+  br i1 %226, label %254, label %227
+227:
+  %228 = add i64 %0, 32
+  %229 = inttoptr i64 %228 to ptr
+  %230 = load i64, ptr %229, align 8
+  %231 = add i64 %230, 168
+  %232 = inttoptr i64 %231 to ptr
+  %233 = load i64, ptr %232, align 8
+  %234 = add i64 %230, 176
+  %235 = inttoptr i64 %234 to ptr
+  %236 = load i64, ptr %235, align 8
+  %237 = add i64 %0, 160
+  %238 = inttoptr i64 %233 to ptr
+  %239 = tail call i64 %238(i64 %236, i64 %237)
+  %240 = inttoptr i64 %237 to ptr
+  %241 = load i64, ptr %240, align 8
+  %242 = mul nsw i64 %241, 1000000000
+  %243 = add i64 %0, 168
+  %244 = inttoptr i64 %243 to ptr
+  %245 = load i64, ptr %244, align 8
+  %246 = sub i64 %245, %85
+  %247 = add i64 %246, %242
+  %248 = tail call i64 @llvm.smax.i64(i64 %247, i64 1)
+  %249 = tail call i64 @llvm.umin.i64(i64 %248, i64 20000)
+  %250 = add i64 %41, 48
+  %251 = inttoptr i64 %250 to ptr
+  %252 = load i64, ptr %251, align 8
+  %253 = add nsw i64 %249, %252
+  store i64 %253, ptr %251, align 8
+  br i1 %222, label %566, label %278
+254:
+  %255 = xor i1 %222, true
+  %256 = or i1 %220, %255
+  br i1 %256, label %278, label %257
+257:
+  %258 = inttoptr i64 %221 to ptr
+  %259 = load atomic i64, ptr %258 acquire, align 8
+  %260 = and i64 %259, -262145
+  %261 = or i64 %259, 262144
+  %262 = cmpxchg ptr %258, i64 %260, i64 %261 acq_rel acquire, align 8
+  %263 = extractvalue { i64, i1 } %262, 1
+  br i1 %263, label %264, label %278
 264:
-  %265 = mul nsw i64 %301, %292
-  %266 = add nsw i64 %292, %169
-  %267 = icmp slt i64 %277, 32769
-  br i1 %267, label %324, label %268
-268:
-  %269 = icmp samesign ult i64 %277, 131073
-  br i1 %269, label %324, label %270
-270:
-  %271 = icmp samesign ult i64 %277, 524289
-  %272 = select i1 %271, i64 90, i64 180
-  br label %324
-273:
-  %274 = load i64, ptr %173, align 8
-  store i64 %274, ptr %216, align 8
-  store i64 0, ptr %173, align 8
-  %275 = mul nsw i64 %169, -32
-  store i64 %275, ptr %43, align 8
-  br label %328
-276:
-  %277 = add nsw i64 %174, %170
-  %278 = sdiv i64 %277, %170
-  %279 = srem i64 %277, %170
-  %280 = xor i64 %279, %170
-  %281 = icmp slt i64 %280, 0
-  %282 = icmp ne i64 %279, 0
-  %283 = and i1 %282, %281
-  %284 = sext i1 %283 to i64
-  %285 = add i64 %278, %284
-  %286 = add i64 %41, 16
-  %287 = inttoptr i64 %286 to ptr
-  %288 = load i64, ptr %287, align 8
-  %289 = add i64 %41, 64
-  %290 = inttoptr i64 %289 to ptr
-  %291 = load i64, ptr %290, align 8
-  %292 = sub nsw i64 %288, %291
-  %293 = add i64 %41, 48
+  %265 = add i64 %221, 8
+  %266 = inttoptr i64 %265 to ptr
+  store atomic i64 %3, ptr %266 release, align 8
+  %267 = add i64 %221, 16
+  %268 = inttoptr i64 %267 to ptr
+  store atomic i64 %4, ptr %268 release, align 8
+  %269 = add i64 %221, 24
+  %270 = inttoptr i64 %269 to ptr
+  store atomic i64 %5, ptr %270 release, align 8
+  %271 = shl i64 %223, 32
+  %272 = or i64 %271, %6
+  %273 = add i64 %221, 32
+  %274 = inttoptr i64 %273 to ptr
+  store atomic i64 %272, ptr %274 release, align 8
+  %275 = and i64 %259, -524288
+  %276 = add nsw i64 %275, 524288
+  %277 = or i64 %276, %1
+  store atomic i64 %277, ptr %258 release, align 8
+  br label %278
+278:
+  %279 = load i64, ptr %43, align 8
+  %280 = add nsw i64 %279, 1
+  store i64 %280, ptr %43, align 8
+  %281 = shl nsw i64 %2, 3
+  %282 = mul nsw i64 %280, %281
+  %283 = add i64 %41, 8
+  %284 = inttoptr i64 %283 to ptr
+  %285 = load i64, ptr %284, align 8
+  %286 = shl nsw i64 %285, 1
+  %287 = icmp sgt i64 %282, %286
+  br i1 %287, label %288, label %469
+288:
+  %289 = icmp sgt i64 %279, 8190
+  %290 = icmp eq i64 %285, 0
+  %291 = or i1 %289, %290
+  br i1 %291, label %410, label %292
+292:
+  %293 = add i64 %0, 152
   %294 = inttoptr i64 %293 to ptr
   %295 = load i64, ptr %294, align 8
-  %296 = shl nsw i64 %295, 6
-  %297 = tail call i64 @llvm.smax.i64(i64 %169, i64 1)
-  %298 = sdiv i64 %296, %297
-  %299 = srem i64 %296, %297
-  %300 = ashr i64 %299, 63
-  %301 = add i64 %300, %298
-  %302 = add i64 %41, 40
-  %303 = inttoptr i64 %302 to ptr
-  %304 = load i64, ptr %303, align 8
-  %305 = shl nsw i64 %304, 5
-  %306 = tail call i64 @llvm.smin.i64(i64 %169, i64 %305)
-  %307 = ashr i64 %292, 4
-  %308 = add nsw i64 %307, %169
-  %309 = mul nsw i64 %306, %301
-  %310 = icmp slt i64 %277, 8193
-  br i1 %310, label %316, label %311
-311:
-  %312 = icmp samesign ult i64 %277, 32769
-  br i1 %312, label %316, label %313
-313:
-  %314 = icmp samesign ult i64 %277, 131073
-  %315 = select i1 %314, i64 90, i64 180
-  br label %316
-316:
-  %317 = phi i64 [ %315, %313 ], [ 12, %276 ], [ 30, %311 ]
-  %318 = mul nsw i64 %317, %308
-  %319 = icmp sge i64 %309, %318
+  %296 = add i64 %0, 336
+  %297 = inttoptr i64 %296 to ptr
+  %298 = load i64, ptr %297, align 8
+  %299 = icmp slt i64 %295, %298
+  br i1 %299, label %410, label %469
+300:
+  %301 = shl nsw i64 %452, 2
+  %302 = icmp sge i64 %443, %301
+  br label %307
+303:
+  %304 = icmp sge i64 %443, %452
+  %305 = icmp slt i64 %419, 1024
+  %306 = select i1 %304, i1 true, i1 %305
+  br label %307
+307:
+  %308 = phi i1 [ %302, %300 ], [ %306, %303 ]
   store i64 0, ptr %43, align 8
-  store i64 0, ptr %303, align 8
-  store i64 0, ptr %294, align 8
-  %320 = load i64, ptr %287, align 8
-  store i64 %320, ptr %290, align 8
-  %321 = inttoptr i64 %41 to ptr
-  %322 = load i64, ptr %321, align 8
-  %323 = icmp eq i64 %322, 0
-  br i1 %323, label %177, label %214
-324:
-  %325 = phi i64 [ %272, %270 ], [ 12, %264 ], [ 30, %268 ]
-  %326 = mul nsw i64 %325, %266
-  %327 = icmp slt i64 %265, %326
-  br i1 %327, label %273, label %328
-328:
-  %329 = load i64, ptr %321, align 8
-  %330 = icmp eq i64 %329, 0
-  br i1 %330, label %422, label %331
-331:
-  %332 = icmp eq i64 %2, 4
-  %333 = xor i64 %3, -7046029254386353131
-  %334 = zext i64 %333 to i128
-  %335 = xor i64 %4, -2960836687051489901
-  %336 = zext i64 %335 to i128
-  %337 = mul nuw i128 %336, %334
-  br i1 %332, label %407, label %418
-338:
-  %339 = phi i64 [ %421, %418 ], [ %417, %407 ]
-  %340 = load i64, ptr %173, align 8
-  %341 = icmp ne i64 %340, 0
-  %342 = and i64 %339, 8935141660703064064
-  %343 = icmp eq i64 %342, 0
-  %344 = select i1 %341, i1 %343, i1 false
-  br i1 %344, label %347, label %345
-345:
-  %346 = inttoptr i64 %41 to ptr
-  br label %378
-347:
-  %348 = add nsw i64 %340, %170
-  %349 = inttoptr i64 %41 to ptr
-  %350 = load i64, ptr %349, align 8
-  %351 = ashr i64 %339, 32
-  %352 = shl nsw i64 %2, 5
-  %353 = sdiv i64 %348, %352
-  %354 = srem i64 %348, %352
-  %355 = xor i64 %354, %352
-  %356 = icmp slt i64 %355, 0
-  %357 = icmp ne i64 %354, 0
-  %358 = and i1 %357, %356
-  %359 = sext i1 %358 to i64
-  %360 = add i64 %353, 4611686018427387903
-  %361 = add i64 %360, %359
-  %362 = and i64 %361, %351
-  %363 = shl i64 %362, 2
-  %364 = add i64 %348, %0
-  %365 = add i64 %364, %350
-  %366 = add i64 %365, %363
+  store i64 0, ptr %437, align 8
+  store i64 0, ptr %428, align 8
+  %309 = load i64, ptr %421, align 8
+  store i64 %309, ptr %424, align 8
+  %310 = inttoptr i64 %41 to ptr
+  %311 = load i64, ptr %310, align 8
+  %312 = icmp eq i64 %311, 0
+  br i1 %312, label %313, label %350
+313:
+  %314 = add i64 %0, 32
+  %315 = inttoptr i64 %314 to ptr
+  %316 = load i64, ptr %315, align 8
+  %317 = load i64, ptr %284, align 8
+  %318 = add nsw i64 %317, %281
+  %319 = shl nsw i64 %2, 9
+  %320 = tail call i64 @llvm.smin.i64(i64 %319, i64 65536)
+  %321 = add i64 %0, 136
+  %322 = inttoptr i64 %321 to ptr
+  %323 = load i64, ptr %322, align 8
+  %324 = add i64 %320, -1
+  %325 = add i64 %324, %323
+  %326 = sub i64 0, %320
+  %327 = and i64 %325, %326
+  %328 = or disjoint i64 %319, 64
+  %329 = add i64 %327, %328
+  %330 = add i64 %0, 144
+  %331 = inttoptr i64 %330 to ptr
+  %332 = load i64, ptr %331, align 8
+  %333 = icmp sgt i64 %329, %332
+  br i1 %333, label %464, label %334
+334:
+  store i64 %329, ptr %322, align 8
+  %335 = load i64, ptr %454, align 8
+  %336 = add i64 %335, %328
+  store i64 %336, ptr %454, align 8
+  store i64 %327, ptr %310, align 8
+  %337 = mul i64 %2, 504
+  store i64 %337, ptr %284, align 8
+  %338 = icmp sgt i64 %318, 65535
+  br i1 %338, label %339, label %464
+339:
+  %340 = add i64 %316, 152
+  %341 = inttoptr i64 %340 to ptr
+  %342 = load i64, ptr %341, align 8
+  %343 = add i64 %316, 160
+  %344 = inttoptr i64 %343 to ptr
+  %345 = load i64, ptr %344, align 8
+  %346 = inttoptr i64 %342 to ptr
+  %347 = tail call i64 %346(i64 %0, i64 %318, i64 %345)
+  %348 = load i64, ptr %454, align 8
+  %349 = sub nsw i64 %348, %318
+  store i64 %349, ptr %454, align 8
+  br label %464
+350:
+  %351 = add i64 %41, 56
+  %352 = inttoptr i64 %351 to ptr
+  %353 = load i64, ptr %352, align 8
+  %354 = icmp eq i64 %353, 0
+  br i1 %354, label %356, label %355
+355:
+  store i64 %353, ptr %284, align 8
+  store i64 0, ptr %352, align 8
+  br label %464
+356:
+  br i1 %308, label %357, label %398
+357:
+  %358 = shl nsw i64 %419, 2
+  %359 = add i64 %0, 32
+  %360 = inttoptr i64 %359 to ptr
+  %361 = load i64, ptr %360, align 8
+  %362 = load i64, ptr %284, align 8
+  %363 = add nsw i64 %362, %281
+  %364 = mul nsw i64 %358, %281
+  %365 = tail call i64 @llvm.smin.i64(i64 %364, i64 65536)
+  %366 = add i64 %0, 136
   %367 = inttoptr i64 %366 to ptr
-  %368 = load i32, ptr %367, align 4
-  %369 = trunc i64 %339 to i32
-  %370 = icmp eq i32 %368, %369
-  br i1 %370, label %371, label %376
-371:
-  %372 = add i64 %41, 40
-  %373 = inttoptr i64 %372 to ptr
-  %374 = load i64, ptr %373, align 8
-  %375 = add nsw i64 %374, 1
-  store i64 %375, ptr %373, align 8
-  br label %376
+  %368 = load i64, ptr %367, align 8
+  %369 = add i64 %365, -1
+  %370 = add i64 %369, %368
+  %371 = sub i64 0, %365
+  %372 = and i64 %370, %371
+  %373 = add i64 %364, %358
+  %374 = add i64 %372, %373
+  %375 = icmp sgt i64 %419, 1048576
+  br i1 %375, label %464, label %376
 376:
-  store i32 %369, ptr %367, align 4
-  %377 = load i64, ptr %173, align 8
-  br label %378
-378:
-  %379 = phi ptr [ %346, %345 ], [ %349, %376 ]
-  %380 = phi i64 [ %340, %345 ], [ %377, %376 ]
-  %381 = load i64, ptr %379, align 8
-  %382 = add nsw i64 %381, %0
-  %383 = and i64 %380, %339
-  %384 = add nsw i64 %382, %383
-  br i1 %332, label %385, label %391
-385:
-  %386 = add i64 %384, 8
-  %387 = inttoptr i64 %386 to ptr
-  store i64 %4, ptr %387, align 8
-  %388 = add i64 %384, 16
-  %389 = inttoptr i64 %388 to ptr
-  store i64 %5, ptr %389, align 8
-  %390 = add i64 %384, 24
-  br label %394
-391:
-  %392 = add i64 %170, -8
-  %393 = add i64 %392, %384
-  br label %394
-394:
-  %395 = phi i64 [ %393, %391 ], [ %390, %385 ]
-  %396 = phi i64 [ %4, %391 ], [ %6, %385 ]
-  %397 = inttoptr i64 %395 to ptr
-  store i64 %396, ptr %397, align 8
-  %398 = inttoptr i64 %384 to ptr
-  store i64 %3, ptr %398, align 8
-  %399 = trunc i64 %405 to i32
-  %400 = add i64 %170, -4
-  %401 = add i64 %400, %384
-  %402 = inttoptr i64 %401 to ptr
-  store i32 %399, ptr %402, align 4
-  br label %422
-403:
-  %404 = phi i64 [ %130, %127 ], [ %139, %133 ]
-  %405 = phi i64 [ %129, %127 ], [ %138, %133 ]
-  %406 = icmp eq i64 %404, 0
-  br i1 %406, label %140, label %422
+  %377 = add i64 %0, 144
+  %378 = inttoptr i64 %377 to ptr
+  %379 = load i64, ptr %378, align 8
+  %380 = icmp sgt i64 %374, %379
+  br i1 %380, label %464, label %381
+381:
+  store i64 %374, ptr %367, align 8
+  %382 = load i64, ptr %454, align 8
+  %383 = add i64 %382, %373
+  store i64 %383, ptr %454, align 8
+  store i64 %372, ptr %310, align 8
+  %384 = sub nsw i64 %364, %281
+  store i64 %384, ptr %284, align 8
+  %385 = icmp sgt i64 %363, 65535
+  br i1 %385, label %386, label %464
+386:
+  %387 = add i64 %361, 152
+  %388 = inttoptr i64 %387 to ptr
+  %389 = load i64, ptr %388, align 8
+  %390 = add nsw i64 %311, %0
+  %391 = add i64 %361, 160
+  %392 = inttoptr i64 %391 to ptr
+  %393 = load i64, ptr %392, align 8
+  %394 = inttoptr i64 %389 to ptr
+  %395 = tail call i64 %394(i64 %390, i64 %363, i64 %393)
+  %396 = load i64, ptr %454, align 8
+  %397 = sub nsw i64 %396, %363
+  store i64 %397, ptr %454, align 8
+  br label %464
+398:
+  %399 = mul nsw i64 %435, %426
+  %400 = add nsw i64 %426, %280
+  %401 = icmp slt i64 %411, 32769
+  br i1 %401, label %460, label %402
+402:
+  %403 = icmp samesign ult i64 %411, 131073
+  br i1 %403, label %460, label %404
+404:
+  %405 = icmp samesign ult i64 %411, 524289
+  %406 = select i1 %405, i64 90, i64 180
+  br label %460
 407:
-  %408 = xor i64 %5, -6884282663029611473
-  %409 = zext i64 %408 to i128
-  %410 = xor i64 %6, -7046029254386353131
-  %411 = zext i64 %410 to i128
-  %412 = mul nuw i128 %411, %409
-  %413 = xor i128 %412, %337
-  %414 = lshr i128 %413, 64
-  %415 = xor i128 %337, %414
-  %416 = xor i128 %415, %412
-  %417 = trunc i128 %416 to i64
-  br label %338
-418:
-  %419 = lshr i128 %337, 64
-  %420 = xor i128 %419, %337
-  %421 = trunc i128 %420 to i64
-  br label %338
-422:
-  %423 = phi i64 [ %405, %328 ], [ %405, %394 ], [ 0, %403 ], [ 0, %84 ], [ 0, %98 ], [ %33, %32 ], [ 0, %21 ]
-  ret i64 %423
+  %408 = load i64, ptr %284, align 8
+  store i64 %408, ptr %352, align 8
+  store i64 0, ptr %284, align 8
+  %409 = mul nsw i64 %280, -32
+  store i64 %409, ptr %43, align 8
+  br label %464
+410:
+  %411 = add nsw i64 %285, %281
+  %412 = sdiv i64 %411, %281
+  %413 = srem i64 %411, %281
+  %414 = xor i64 %413, %281
+  %415 = icmp slt i64 %414, 0
+  %416 = icmp ne i64 %413, 0
+  %417 = and i1 %416, %415
+  %418 = sext i1 %417 to i64
+  %419 = add i64 %412, %418
+  %420 = add i64 %41, 16
+  %421 = inttoptr i64 %420 to ptr
+  %422 = load i64, ptr %421, align 8
+  %423 = add i64 %41, 64
+  %424 = inttoptr i64 %423 to ptr
+  %425 = load i64, ptr %424, align 8
+  %426 = sub nsw i64 %422, %425
+  %427 = add i64 %41, 48
+  %428 = inttoptr i64 %427 to ptr
+  %429 = load i64, ptr %428, align 8
+  %430 = shl nsw i64 %429, 6
+  %431 = tail call i64 @llvm.smax.i64(i64 %280, i64 1)
+  %432 = sdiv i64 %430, %431
+  %433 = srem i64 %430, %431
+  %434 = ashr i64 %433, 63
+  %435 = add i64 %434, %432
+  %436 = add i64 %41, 40
+  %437 = inttoptr i64 %436 to ptr
+  %438 = load i64, ptr %437, align 8
+  %439 = shl nsw i64 %438, 5
+  %440 = tail call i64 @llvm.smin.i64(i64 %280, i64 %439)
+  %441 = ashr i64 %426, 4
+  %442 = add nsw i64 %441, %280
+  %443 = mul nsw i64 %440, %435
+  %444 = icmp slt i64 %411, 8193
+  br i1 %444, label %450, label %445
+445:
+  %446 = icmp samesign ult i64 %411, 32769
+  br i1 %446, label %450, label %447
+447:
+  %448 = icmp samesign ult i64 %411, 131073
+  %449 = select i1 %448, i64 90, i64 180
+  br label %450
+450:
+  %451 = phi i64 [ %449, %447 ], [ 12, %410 ], [ 30, %445 ]
+  %452 = mul nsw i64 %451, %442
+  %453 = add i64 %0, 152
+  %454 = inttoptr i64 %453 to ptr
+  %455 = load i64, ptr %454, align 8
+  %456 = add i64 %0, 336
+  %457 = inttoptr i64 %456 to ptr
+  %458 = load i64, ptr %457, align 8
+  %459 = icmp slt i64 %455, %458
+  br i1 %459, label %303, label %300
+460:
+  %461 = phi i64 [ %406, %404 ], [ 12, %398 ], [ 30, %402 ]
+  %462 = mul nsw i64 %461, %400
+  %463 = icmp slt i64 %399, %462
+  br i1 %463, label %407, label %464
+464:
+  %465 = load i64, ptr %310, align 8
+  %466 = icmp eq i64 %465, 0
+  br i1 %466, label %575, label %467
+467:
+  %468 = load i64, ptr %284, align 8
+  br label %469
+469:
+  %470 = phi i64 [ %468, %467 ], [ %285, %278 ], [ %285, %292 ]
+  %471 = icmp ne i64 %470, 0
+  %472 = and i64 %93, 8935141660703064064
+  %473 = icmp eq i64 %472, 0
+  %474 = select i1 %471, i1 %473, i1 false
+  br i1 %474, label %477, label %475
+475:
+  %476 = inttoptr i64 %41 to ptr
+  br label %508
+477:
+  %478 = add nsw i64 %470, %281
+  %479 = inttoptr i64 %41 to ptr
+  %480 = load i64, ptr %479, align 8
+  %481 = ashr i64 %93, 32
+  %482 = shl nsw i64 %2, 5
+  %483 = sdiv i64 %478, %482
+  %484 = srem i64 %478, %482
+  %485 = xor i64 %484, %482
+  %486 = icmp slt i64 %485, 0
+  %487 = icmp ne i64 %484, 0
+  %488 = and i1 %487, %486
+  %489 = sext i1 %488 to i64
+  %490 = add i64 %483, 4611686018427387903
+  %491 = add i64 %490, %489
+  %492 = and i64 %491, %481
+  %493 = shl i64 %492, 2
+  %494 = add i64 %478, %0
+  %495 = add i64 %494, %480
+  %496 = add i64 %495, %493
+  %497 = inttoptr i64 %496 to ptr
+  %498 = load i32, ptr %497, align 4
+  %499 = trunc i64 %93 to i32
+  %500 = icmp eq i32 %498, %499
+  br i1 %500, label %501, label %506
+501:
+  %502 = add i64 %41, 40
+  %503 = inttoptr i64 %502 to ptr
+  %504 = load i64, ptr %503, align 8
+  %505 = add nsw i64 %504, 1
+  store i64 %505, ptr %503, align 8
+  br label %506
+506:
+  store i32 %499, ptr %497, align 4
+  %507 = load i64, ptr %284, align 8
+  br label %508
+508:
+  %509 = phi ptr [ %476, %475 ], [ %479, %506 ]
+  %510 = phi i64 [ %470, %475 ], [ %507, %506 ]
+  %511 = load i64, ptr %509, align 8
+  %512 = add nsw i64 %511, %0
+  %513 = and i64 %510, %93
+  %514 = add nsw i64 %512, %513
+  br i1 %86, label %515, label %521
+515:
+  %516 = add i64 %514, 8
+  %517 = inttoptr i64 %516 to ptr
+  store i64 %4, ptr %517, align 8
+  %518 = add i64 %514, 16
+  %519 = inttoptr i64 %518 to ptr
+  store i64 %5, ptr %519, align 8
+  %520 = add i64 %514, 24
+  br label %524
+521:
+  %522 = add i64 %281, -8
+  %523 = add i64 %522, %514
+  br label %524
+524:
+  %525 = phi i64 [ %523, %521 ], [ %520, %515 ]
+  %526 = phi i64 [ %4, %521 ], [ %6, %515 ]
+  %527 = inttoptr i64 %525 to ptr
+  store i64 %526, ptr %527, align 8
+  %528 = inttoptr i64 %514 to ptr
+  store i64 %3, ptr %528, align 8
+  %529 = trunc i64 %223 to i32
+  %530 = add i64 %281, -4
+  %531 = add i64 %530, %514
+  %532 = inttoptr i64 %531 to ptr
+  store i32 %529, ptr %532, align 4
+  br label %575
+533:
+  %534 = xor i64 %5, -6884282663029611473
+  %535 = zext i64 %534 to i128
+  %536 = xor i64 %6, -7046029254386353131
+  %537 = zext i64 %536 to i128
+  %538 = mul nuw i128 %537, %535
+  %539 = xor i128 %538, %91
+  %540 = lshr i128 %539, 64
+  %541 = xor i128 %91, %540
+  %542 = xor i128 %541, %538
+  %543 = trunc i128 %542 to i64
+  br label %92
+544:
+  %545 = lshr i128 %91, 64
+  %546 = xor i128 %545, %91
+  %547 = trunc i128 %546 to i64
+  br label %92
+548:
+  %549 = xor i64 %93, -7046029254386353131
+  %550 = xor i64 %1, -2960836687051489901
+  %551 = zext i64 %549 to i128
+  %552 = zext i64 %550 to i128
+  %553 = mul nuw i128 %551, %552
+  %554 = lshr i128 %553, 64
+  %555 = xor i128 %554, %553
+  %556 = trunc i128 %555 to i64
+  %557 = and i64 %556, 4294967295
+  %558 = mul nsw i64 %557, %96
+  %559 = ashr i64 %558, 32
+  %560 = add i64 %0, 320
+  %561 = inttoptr i64 %560 to ptr
+  %562 = load i64, ptr %561, align 8
+  %563 = mul nsw i64 %559, 40
+  %564 = add nsw i64 %562, %563
+  %565 = icmp eq i64 %564, 0
+  br i1 %565, label %155, label %106
+566:
+  %567 = add i64 %41, 72
+  %568 = inttoptr i64 %567 to ptr
+  %569 = load i64, ptr %568, align 8
+  %570 = icmp eq i64 %569, 0
+  %571 = select i1 %570, i64 %249, i64 %569
+  %572 = mul nsw i64 %571, 3
+  %573 = add nsw i64 %572, %249
+  %574 = ashr i64 %573, 2
+  store i64 %574, ptr %568, align 8
+  br label %254
+575:
+  %576 = phi i64 [ %223, %464 ], [ %223, %524 ], [ 0, %218 ], [ 0, %170 ], [ 0, %155 ], [ %33, %32 ], [ 0, %21 ]
+  ret i64 %576
 }
 define noundef i64 @emit(i64 %0) nounwind {
   %2 = add i64 %0, 40
@@ -1765,652 +1943,649 @@ define i64 @complete_row(i64 %0, i64 %1) nounwind {
   ret i64 %99
 }
 declare i64 @llvm.cttz.i64(i64, i1 immarg)
-define i64 @collect_edges(i64 %0, ptr readonly %1, i64 %2, ptr readonly %3, i64 %4, ptr %5, i64 %6, i64 %7, i64 %8, ptr %9, i64 %10, ptr writeonly %11, i64 %12, i64 %13) nounwind {
-  %15 = alloca i8, align 1
-  %16 = add i64 %0, 32
-  %17 = inttoptr i64 %16 to ptr
-  %18 = load i64, ptr %17, align 8
-  %19 = add i64 %18, 304
-  %20 = inttoptr i64 %19 to ptr
-  %21 = load i64, ptr %20, align 8
-  %22 = shl nsw i64 %21, 3
-  %23 = add i64 %18, 296
-  %24 = inttoptr i64 %23 to ptr
-  %25 = load i64, ptr %24, align 8
-  %26 = ptrtoint ptr %5 to i64
-  %27 = add nsw i64 %10, -1
-  %28 = sub i64 %27, %8
-  %29 = icmp slt i64 %28, 1
-  br i1 %29, label %590, label %30
-30:
-  %31 = getelementptr i64, ptr %9, i64 %8
-  %32 = icmp slt i64 %8, 0
-  %33 = select i1 %32, i64 %10, i64 0
-  %34 = getelementptr i64, ptr %31, i64 %33
-  %35 = load i64, ptr %34, align 8
-  %36 = load i64, ptr %1, align 8
-  %37 = add i64 %36, 424
+define i64 @collect_edges(i64 %0, ptr readonly %1, i64 %2, ptr %3, i64 %4, i64 %5, i64 %6, ptr %7, i64 %8, ptr writeonly %9, i64 %10, i64 %11) nounwind {
+  %13 = alloca i8, align 1
+  %14 = add i64 %0, 32
+  %15 = inttoptr i64 %14 to ptr
+  %16 = load i64, ptr %15, align 8
+  %17 = add i64 %16, 304
+  %18 = inttoptr i64 %17 to ptr
+  %19 = load i64, ptr %18, align 8
+  %20 = shl nsw i64 %19, 3
+  %21 = add i64 %16, 296
+  %22 = inttoptr i64 %21 to ptr
+  %23 = load i64, ptr %22, align 8
+  %24 = ptrtoint ptr %3 to i64
+  %25 = add nsw i64 %8, -1
+  %26 = icmp slt i64 %8, 2
+  %27 = select i1 %26, i64 0, i64 %25
+  %28 = icmp sgt i64 %27, 0
+  br i1 %28, label %29, label %579
+29:
+  %30 = load i64, ptr %7, align 8
+  %31 = getelementptr i8, ptr %1, i64 424
+  %32 = load i64, ptr %31, align 8
+  %33 = getelementptr i8, ptr %1, i64 64
+  %34 = shl nsw i64 %5, 3
+  %35 = add i64 %0, 232
+  %36 = inttoptr i64 %35 to ptr
+  %37 = add i64 %0, 112
   %38 = inttoptr i64 %37 to ptr
-  %39 = load i64, ptr %38, align 8
-  %40 = getelementptr i8, ptr %3, i64 8
-  %41 = add i64 %0, 232
-  %42 = inttoptr i64 %41 to ptr
-  %43 = add i64 %0, 112
-  %44 = inttoptr i64 %43 to ptr
-  %45 = shl nsw i64 %7, 3
-  %46 = icmp sgt i64 %39, 4
-  %47 = add nsw i64 %39, -1
-  %48 = icmp slt i64 %39, 2
-  %49 = and i64 %47, -9223372036854775807
-  %50 = icmp eq i64 %49, 1
-  %51 = icmp ugt i64 %47, 1
-  %52 = zext i1 %51 to i64
-  %53 = zext i1 %50 to i64
-  %54 = add nuw nsw i64 %53, %52
-  %55 = and i64 %39, 1
-  %56 = icmp eq i64 %55, 0
-  %57 = shl i64 %47, 3
-  %58 = tail call i64 @llvm.usub.sat.i64(i64 %39, i64 12)
-  %59 = icmp sgt i64 %58, 0
-  %60 = shl nsw i64 %58, 3
-  %61 = sub nsw i64 %39, %58
-  %62 = shl i64 %61, 2
-  %63 = and i64 %62, -8
-  %64 = add i64 %63, -16
-  %65 = shl i64 %39, 3
-  %66 = add i64 %65, -32
-  %67 = icmp sgt i64 %39, 3
-  %68 = and i64 %39, 2
-  %69 = icmp eq i64 %68, 0
-  %70 = add nsw i64 %61, -4
-  %71 = shl i64 %70, 2
-  %72 = and i64 %71, -8
-  %73 = shl i64 %70, 3
-  %74 = icmp eq i64 %13, 0
-  %75 = shl nsw i64 %25, 3
-  %76 = icmp sgt i64 %25, 3
-  %77 = and i64 %25, 2
-  %78 = icmp eq i64 %77, 0
-  %79 = and i64 %25, 1
-  %80 = icmp eq i64 %79, 0
-  %81 = add i64 %0, 200
-  %82 = inttoptr i64 %81 to ptr
-  %83 = tail call i64 @llvm.usub.sat.i64(i64 %25, i64 12)
-  %84 = icmp sgt i64 %83, 0
-  %85 = shl nsw i64 %83, 3
-  %86 = sub nsw i64 %25, %83
-  %87 = add nsw i64 %86, -4
-  %88 = shl i64 %87, 2
-  %89 = and i64 %88, -8
-  %90 = shl i64 %87, 3
-  %91 = icmp eq i64 %54, 0
-  %92 = select i1 %48, i1 true, i1 %91
-  br label %93
-93:
-  %94 = phi i64 [ %35, %30 ], [ %332, %331 ]
-  %95 = phi i64 [ %28, %30 ], [ %97, %331 ]
-  %96 = phi i64 [ %8, %30 ], [ %98, %331 ]
-  %97 = add nsw i64 %95, -1
-  %98 = add i64 %96, 1
-  %99 = load i64, ptr %40, align 8
-  %100 = icmp slt i64 %96, %99
-  br i1 %100, label %108, label %101
-101:
-  %102 = phi i64 [ %103, %101 ], [ 0, %93 ]
-  %103 = add nuw nsw i64 %102, 1
-  %104 = getelementptr i64, ptr %3, i64 %102
-  %105 = getelementptr i8, ptr %104, i64 16
-  %106 = load i64, ptr %105, align 8
-  %107 = icmp slt i64 %96, %106
-  br i1 %107, label %108, label %101
-108:
-  %109 = phi i64 [ 0, %93 ], [ %103, %101 ]
-  %110 = getelementptr i64, ptr %1, i64 %109
-  %111 = load i64, ptr %110, align 8
-  %112 = add i64 %111, 64
-  %113 = inttoptr i64 %112 to ptr
-  %114 = load i64, ptr %113, align 8
-  %115 = inttoptr i64 %111 to ptr
-  %116 = load i64, ptr %115, align 8
-  %117 = getelementptr i64, ptr %3, i64 %109
-  %118 = load i64, ptr %117, align 8
-  %119 = shl nsw i64 %116, 3
-  %120 = sub nsw i64 %96, %118
-  %121 = mul nsw i64 %119, %120
-  %122 = add nsw i64 %121, %114
-  store i8 0, ptr %15, align 1
-  call fastcc void @0(ptr %15, i64 %0, i64 %122, i64 %26, i64 %6)
-  %123 = load i8, ptr %15, align 1
-  %124 = icmp eq i8 %123, 0
-  br i1 %124, label %590, label %125
-125:
-  %126 = load i64, ptr %42, align 8
-  %127 = icmp sgt i64 %126, %6
-  %128 = add nsw i64 %126, %94
-  %129 = icmp sgt i64 %128, %12
-  %130 = select i1 %127, i1 true, i1 %129
-  br i1 %130, label %590, label %131
-131:
-  %132 = load i64, ptr %44, align 8
-  %133 = icmp slt i64 %126, 1
-  br i1 %133, label %331, label %339
-134:
-  br i1 %59, label %135, label %177
-135:
-  %136 = phi i64 [ %175, %135 ], [ 0, %134 ]
-  %137 = phi i64 [ %174, %135 ], [ -7046029254386353131, %134 ]
-  %138 = shl nsw i64 %136, 3
-  %139 = add nsw i64 %138, %343
-  %140 = inttoptr i64 %139 to ptr
-  %141 = load <8 x i32>, ptr %140, align 8
-  %142 = add i64 %139, 32
-  %143 = inttoptr i64 %142 to ptr
-  %144 = load <8 x i32>, ptr %143, align 8
-  %145 = add i64 %139, 64
-  %146 = inttoptr i64 %145 to ptr
-  %147 = load <8 x i32>, ptr %146, align 8
-  %148 = add <8 x i32> %141, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
-  %149 = bitcast <8 x i32> %148 to <4 x i64>
-  %150 = bitcast <8 x i32> %148 to <4 x i64>
-  %151 = and <4 x i64> %150, splat (i64 4294967295)
-  %152 = lshr <4 x i64> %149, splat (i64 32)
-  %153 = mul nuw <4 x i64> %151, %152
-  %154 = add <8 x i32> %144, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
-  %155 = bitcast <8 x i32> %154 to <4 x i64>
-  %156 = bitcast <8 x i32> %154 to <4 x i64>
-  %157 = and <4 x i64> %156, splat (i64 4294967295)
-  %158 = lshr <4 x i64> %155, splat (i64 32)
-  %159 = mul nuw <4 x i64> %157, %158
-  %160 = add <8 x i32> %147, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
-  %161 = bitcast <8 x i32> %160 to <4 x i64>
-  %162 = bitcast <8 x i32> %160 to <4 x i64>
-  %163 = and <4 x i64> %162, splat (i64 4294967295)
-  %164 = lshr <4 x i64> %161, splat (i64 32)
-  %165 = mul nuw <4 x i64> %163, %164
-  %166 = add <4 x i64> %159, %153
-  %167 = add <4 x i64> %166, %165
-  %168 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %167)
-  %169 = xor i64 %168, %137
-  %170 = zext i64 %169 to i128
-  %171 = mul nuw i128 %170, 15485907386658061715
-  %172 = lshr i128 %171, 64
-  %173 = xor i128 %172, %171
-  %174 = trunc i128 %173 to i64
-  %175 = add nuw nsw i64 %136, 12
-  %176 = icmp slt i64 %175, %58
-  br i1 %176, label %135, label %177
-177:
-  %178 = phi i64 [ -7046029254386353131, %134 ], [ %174, %135 ]
-  %179 = add nsw i64 %343, %60
-  %180 = inttoptr i64 %179 to ptr
-  %181 = load <8 x i32>, ptr %180, align 8
-  %182 = add i64 %64, %179
-  %183 = inttoptr i64 %182 to ptr
-  %184 = load <8 x i32>, ptr %183, align 8
-  %185 = add i64 %66, %343
-  %186 = inttoptr i64 %185 to ptr
-  %187 = load <8 x i32>, ptr %186, align 8
-  %188 = add <8 x i32> %181, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
-  %189 = bitcast <8 x i32> %188 to <4 x i64>
-  %190 = bitcast <8 x i32> %188 to <4 x i64>
-  %191 = and <4 x i64> %190, splat (i64 4294967295)
-  %192 = lshr <4 x i64> %189, splat (i64 32)
-  %193 = mul nuw <4 x i64> %191, %192
-  %194 = add <8 x i32> %184, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
-  %195 = bitcast <8 x i32> %194 to <4 x i64>
-  %196 = bitcast <8 x i32> %194 to <4 x i64>
-  %197 = and <4 x i64> %196, splat (i64 4294967295)
-  %198 = lshr <4 x i64> %195, splat (i64 32)
-  %199 = mul nuw <4 x i64> %197, %198
-  %200 = add <8 x i32> %187, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
-  %201 = bitcast <8 x i32> %200 to <4 x i64>
-  %202 = bitcast <8 x i32> %200 to <4 x i64>
-  %203 = and <4 x i64> %202, splat (i64 4294967295)
-  %204 = lshr <4 x i64> %201, splat (i64 32)
-  %205 = mul nuw <4 x i64> %203, %204
-  %206 = add <4 x i64> %199, %193
-  %207 = add <4 x i64> %206, %205
-  %208 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %207)
-  %209 = xor i64 %208, %178
-  %210 = zext i64 %209 to i128
-  %211 = mul nuw i128 %210, 15485907386658061715
-  %212 = lshr i128 %211, 64
-  %213 = xor i128 %212, %211
-  %214 = trunc i128 %213 to i64
-  br label %257
-215:
-  br i1 %92, label %216, label %233
-216:
-  %217 = phi i64 [ -7046029254386353131, %215 ], [ %255, %235 ]
-  br i1 %56, label %223, label %218
-218:
-  %219 = add i64 %343, %57
-  %220 = inttoptr i64 %219 to ptr
-  %221 = load i64, ptr %220, align 8
-  %222 = xor i64 %221, %217
-  br label %223
+  %39 = icmp sgt i64 %32, 4
+  %40 = add nsw i64 %32, -1
+  %41 = icmp slt i64 %32, 2
+  %42 = and i64 %40, -9223372036854775807
+  %43 = icmp eq i64 %42, 1
+  %44 = icmp ugt i64 %40, 1
+  %45 = zext i1 %44 to i64
+  %46 = zext i1 %43 to i64
+  %47 = add nuw nsw i64 %46, %45
+  %48 = and i64 %32, 1
+  %49 = icmp eq i64 %48, 0
+  %50 = shl i64 %40, 3
+  %51 = tail call i64 @llvm.usub.sat.i64(i64 %32, i64 12)
+  %52 = icmp sgt i64 %51, 0
+  %53 = shl nsw i64 %51, 3
+  %54 = sub nsw i64 %32, %51
+  %55 = shl i64 %54, 2
+  %56 = and i64 %55, -8
+  %57 = add i64 %56, -16
+  %58 = shl i64 %32, 3
+  %59 = add i64 %58, -32
+  %60 = getelementptr i8, ptr %1, i64 104
+  %61 = getelementptr i8, ptr %1, i64 96
+  %62 = icmp sgt i64 %32, 3
+  %63 = and i64 %32, 2
+  %64 = icmp eq i64 %63, 0
+  %65 = add nsw i64 %54, -4
+  %66 = shl i64 %65, 2
+  %67 = and i64 %66, -8
+  %68 = shl i64 %65, 3
+  %69 = icmp eq i64 %11, 0
+  %70 = shl nsw i64 %23, 3
+  %71 = icmp sgt i64 %23, 3
+  %72 = and i64 %23, 2
+  %73 = icmp eq i64 %72, 0
+  %74 = and i64 %23, 1
+  %75 = icmp eq i64 %74, 0
+  %76 = add i64 %0, 200
+  %77 = inttoptr i64 %76 to ptr
+  %78 = tail call i64 @llvm.usub.sat.i64(i64 %23, i64 12)
+  %79 = icmp sgt i64 %78, 0
+  %80 = shl nsw i64 %78, 3
+  %81 = sub nsw i64 %23, %78
+  %82 = add nsw i64 %81, -4
+  %83 = shl i64 %82, 2
+  %84 = and i64 %83, -8
+  %85 = shl i64 %82, 3
+  %86 = icmp eq i64 %47, 0
+  %87 = select i1 %41, i1 true, i1 %86
+  br label %88
+88:
+  %89 = phi i64 [ %30, %29 ], [ %306, %305 ]
+  %90 = phi i64 [ 0, %29 ], [ %91, %305 ]
+  %91 = add nuw nsw i64 %90, 1
+  %92 = add nsw i64 %90, %6
+  %93 = load i64, ptr %33, align 8
+  %94 = mul nsw i64 %92, %34
+  %95 = add nsw i64 %94, %93
+  %96 = load i64, ptr %15, align 8
+  %97 = add i64 %96, 296
+  %98 = inttoptr i64 %97 to ptr
+  %99 = load i64, ptr %98, align 8
+  %100 = shl nsw i64 %99, 3
+  %101 = add i64 %96, 304
+  %102 = inttoptr i64 %101 to ptr
+  %103 = load i64, ptr %102, align 8
+  %104 = shl nsw i64 %103, 4
+  %105 = add i64 %100, %95
+  %106 = add i64 %105, %104
+  %107 = add nsw i64 %106, %100
+  %108 = xor i64 %107, %95
+  %109 = icmp slt i64 %108, 4096
+  br i1 %109, label %110, label %310
+110:
+  %111 = add i64 %96, 288
+  %112 = inttoptr i64 %111 to ptr
+  %113 = load i64, ptr %112, align 8
+  %114 = icmp slt i64 %113, 1
+  br i1 %114, label %310, label %115
+115:
+  %116 = phi i64 [ %117, %115 ], [ 0, %110 ]
+  %117 = add nuw nsw i64 %116, 1
+  %118 = shl i64 %116, 2
+  %119 = add i64 %118, %106
+  %120 = inttoptr i64 %119 to ptr
+  %121 = load i32, ptr %120, align 4
+  %122 = zext i32 %121 to i64
+  %123 = and i64 %122, 3
+  %124 = icmp eq i64 %123, 0
+  %125 = shl nuw nsw i64 %122, 1
+  %126 = select i1 %124, i64 %125, i64 0
+  %127 = add nsw i64 %126, %96
+  %128 = inttoptr i64 %127 to ptr
+  tail call void @llvm.prefetch.p0(ptr %128, i32 0, i32 3, i32 1)
+  %129 = add nsw i64 %127, 56
+  %130 = inttoptr i64 %129 to ptr
+  tail call void @llvm.prefetch.p0(ptr %130, i32 0, i32 3, i32 1)
+  %131 = icmp eq i64 %113, %117
+  br i1 %131, label %310, label %115
+132:
+  %133 = load i64, ptr %36, align 8
+  %134 = icmp sgt i64 %133, %4
+  %135 = add nsw i64 %133, %89
+  %136 = icmp sgt i64 %135, %10
+  %137 = select i1 %134, i1 true, i1 %136
+  br i1 %137, label %579, label %138
+138:
+  %139 = load i64, ptr %38, align 8
+  %140 = icmp slt i64 %133, 1
+  br i1 %140, label %305, label %313
+141:
+  br i1 %52, label %142, label %184
+142:
+  %143 = phi i64 [ %182, %142 ], [ 0, %141 ]
+  %144 = phi i64 [ %181, %142 ], [ -7046029254386353131, %141 ]
+  %145 = shl nsw i64 %143, 3
+  %146 = add nsw i64 %145, %317
+  %147 = inttoptr i64 %146 to ptr
+  %148 = load <8 x i32>, ptr %147, align 8
+  %149 = add i64 %146, 32
+  %150 = inttoptr i64 %149 to ptr
+  %151 = load <8 x i32>, ptr %150, align 8
+  %152 = add i64 %146, 64
+  %153 = inttoptr i64 %152 to ptr
+  %154 = load <8 x i32>, ptr %153, align 8
+  %155 = add <8 x i32> %148, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
+  %156 = bitcast <8 x i32> %155 to <4 x i64>
+  %157 = bitcast <8 x i32> %155 to <4 x i64>
+  %158 = and <4 x i64> %157, splat (i64 4294967295)
+  %159 = lshr <4 x i64> %156, splat (i64 32)
+  %160 = mul nuw <4 x i64> %158, %159
+  %161 = add <8 x i32> %151, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
+  %162 = bitcast <8 x i32> %161 to <4 x i64>
+  %163 = bitcast <8 x i32> %161 to <4 x i64>
+  %164 = and <4 x i64> %163, splat (i64 4294967295)
+  %165 = lshr <4 x i64> %162, splat (i64 32)
+  %166 = mul nuw <4 x i64> %164, %165
+  %167 = add <8 x i32> %154, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
+  %168 = bitcast <8 x i32> %167 to <4 x i64>
+  %169 = bitcast <8 x i32> %167 to <4 x i64>
+  %170 = and <4 x i64> %169, splat (i64 4294967295)
+  %171 = lshr <4 x i64> %168, splat (i64 32)
+  %172 = mul nuw <4 x i64> %170, %171
+  %173 = add <4 x i64> %166, %160
+  %174 = add <4 x i64> %173, %172
+  %175 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %174)
+  %176 = xor i64 %175, %144
+  %177 = zext i64 %176 to i128
+  %178 = mul nuw i128 %177, 15485907386658061715
+  %179 = lshr i128 %178, 64
+  %180 = xor i128 %179, %178
+  %181 = trunc i128 %180 to i64
+  %182 = add nuw nsw i64 %143, 12
+  %183 = icmp slt i64 %182, %51
+  br i1 %183, label %142, label %184
+184:
+  %185 = phi i64 [ -7046029254386353131, %141 ], [ %181, %142 ]
+  %186 = add nsw i64 %317, %53
+  %187 = inttoptr i64 %186 to ptr
+  %188 = load <8 x i32>, ptr %187, align 8
+  %189 = add i64 %57, %186
+  %190 = inttoptr i64 %189 to ptr
+  %191 = load <8 x i32>, ptr %190, align 8
+  %192 = add i64 %59, %317
+  %193 = inttoptr i64 %192 to ptr
+  %194 = load <8 x i32>, ptr %193, align 8
+  %195 = add <8 x i32> %188, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
+  %196 = bitcast <8 x i32> %195 to <4 x i64>
+  %197 = bitcast <8 x i32> %195 to <4 x i64>
+  %198 = and <4 x i64> %197, splat (i64 4294967295)
+  %199 = lshr <4 x i64> %196, splat (i64 32)
+  %200 = mul nuw <4 x i64> %198, %199
+  %201 = add <8 x i32> %191, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
+  %202 = bitcast <8 x i32> %201 to <4 x i64>
+  %203 = bitcast <8 x i32> %201 to <4 x i64>
+  %204 = and <4 x i64> %203, splat (i64 4294967295)
+  %205 = lshr <4 x i64> %202, splat (i64 32)
+  %206 = mul nuw <4 x i64> %204, %205
+  %207 = add <8 x i32> %194, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
+  %208 = bitcast <8 x i32> %207 to <4 x i64>
+  %209 = bitcast <8 x i32> %207 to <4 x i64>
+  %210 = and <4 x i64> %209, splat (i64 4294967295)
+  %211 = lshr <4 x i64> %208, splat (i64 32)
+  %212 = mul nuw <4 x i64> %210, %211
+  %213 = add <4 x i64> %206, %200
+  %214 = add <4 x i64> %213, %212
+  %215 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %214)
+  %216 = xor i64 %215, %185
+  %217 = zext i64 %216 to i128
+  %218 = mul nuw i128 %217, 15485907386658061715
+  %219 = lshr i128 %218, 64
+  %220 = xor i128 %219, %218
+  %221 = trunc i128 %220 to i64
+  br label %318
+222:
+  br i1 %87, label %223, label %240
 223:
-  %224 = phi i64 [ %222, %218 ], [ %217, %216 ]
-  %225 = lshr i64 %224, 32
-  %226 = xor i64 %225, %224
-  %227 = mul i64 %226, -2960836687051489901
-  %228 = lshr i64 %227, 32
-  %229 = xor i64 %228, %227
-  %230 = mul i64 %229, -2960836687051489901
-  %231 = lshr i64 %230, 32
-  %232 = xor i64 %231, %230
-  br label %257
-233:
-  %234 = add i64 %343, 8
-  br label %235
-235:
-  %236 = phi i64 [ -7046029254386353131, %233 ], [ %255, %235 ]
-  %237 = phi i64 [ 0, %233 ], [ %240, %235 ]
-  %238 = phi i64 [ %54, %233 ], [ %239, %235 ]
-  %239 = add nsw i64 %238, -1
-  %240 = add nuw nsw i64 %237, 2
-  %241 = shl i64 %237, 3
-  %242 = add i64 %241, %343
-  %243 = inttoptr i64 %242 to ptr
-  %244 = load i64, ptr %243, align 8
-  %245 = xor i64 %244, -2960836687051489901
-  %246 = add i64 %234, %241
-  %247 = inttoptr i64 %246 to ptr
-  %248 = load i64, ptr %247, align 8
-  %249 = xor i64 %248, %236
-  %250 = zext i64 %245 to i128
-  %251 = zext i64 %249 to i128
-  %252 = mul nuw i128 %251, %250
-  %253 = lshr i128 %252, 64
-  %254 = xor i128 %253, %252
-  %255 = trunc i128 %254 to i64
-  %256 = icmp sgt i64 %238, 1
-  br i1 %256, label %235, label %216
-257:
-  %258 = phi i64 [ %214, %177 ], [ %232, %223 ]
-  %259 = or i64 %258, 4294967296
-  %260 = shl i64 %340, 3
-  %261 = add i64 %260, %132
-  %262 = inttoptr i64 %261 to ptr
-  store i64 %259, ptr %262, align 8
-  %263 = and i64 %258, 4294967295
-  %264 = mul i64 %263, %2
-  %265 = lshr i64 %264, 32
-  %266 = getelementptr i64, ptr %1, i64 %265
-  %267 = load i64, ptr %266, align 8
-  %268 = add i64 %267, 104
-  %269 = inttoptr i64 %268 to ptr
-  %270 = load i64, ptr %269, align 8
-  %271 = sub nsw i64 64, %270
-  %272 = lshr i64 %259, %271
-  %273 = shl nsw i64 %272, 6
-  %274 = add i64 %267, 96
-  %275 = inttoptr i64 %274 to ptr
-  %276 = load i64, ptr %275, align 8
-  %277 = add nsw i64 %273, %276
-  %278 = inttoptr i64 %277 to ptr
-  tail call void @llvm.prefetch.p0(ptr %278, i32 0, i32 3, i32 1)
-  %279 = icmp eq i64 %126, %341
-  br i1 %279, label %344, label %339
-280:
-  %281 = getelementptr i64, ptr %3, i64 %354
-  %282 = load i64, ptr %281, align 8
-  %283 = add nsw i64 %282, %403
-  %284 = icmp slt i64 %345, 0
-  %285 = select i1 %284, i64 %12, i64 0
-  %286 = getelementptr i32, ptr %11, i64 %345
-  %287 = getelementptr i32, ptr %286, i64 %285
-  %288 = trunc i64 %283 to i32
-  store i32 %288, ptr %287, align 4
-  %289 = shl i64 %283, 32
-  %290 = ashr exact i64 %289, 32
-  %291 = icmp ne i64 %290, %96
-  br i1 %74, label %326, label %292
-292:
-  %293 = add nsw i64 %358, %22
-  %294 = mul nsw i64 %75, %345
-  %295 = add nsw i64 %294, %13
-  br i1 %76, label %296, label %307
-296:
-  %297 = phi i64 [ %304, %296 ], [ 0, %292 ]
-  %298 = shl nsw i64 %297, 3
-  %299 = add nsw i64 %298, %293
-  %300 = add nsw i64 %298, %295
-  %301 = inttoptr i64 %299 to ptr
-  %302 = load <4 x i64>, ptr %301, align 8
-  %303 = inttoptr i64 %300 to ptr
-  store <4 x i64> %302, ptr %303, align 8
-  %304 = add nuw nsw i64 %297, 4
-  %305 = add nuw nsw i64 %297, 8
-  %306 = icmp sgt i64 %305, %25
-  br i1 %306, label %307, label %296
-307:
-  %308 = phi i64 [ 0, %292 ], [ %304, %296 ]
-  br i1 %78, label %317, label %309
-309:
-  %310 = shl nsw i64 %308, 3
-  %311 = add nsw i64 %310, %293
-  %312 = add nsw i64 %310, %295
-  %313 = inttoptr i64 %311 to ptr
-  %314 = load <2 x i64>, ptr %313, align 8
-  %315 = inttoptr i64 %312 to ptr
-  store <2 x i64> %314, ptr %315, align 8
-  %316 = add nsw i64 %308, 2
-  br label %317
-317:
-  %318 = phi i64 [ %316, %309 ], [ %308, %307 ]
-  br i1 %80, label %500, label %319
-319:
-  %320 = shl i64 %318, 3
-  %321 = add i64 %320, %293
-  %322 = inttoptr i64 %321 to ptr
-  %323 = load i64, ptr %322, align 8
-  %324 = add i64 %320, %295
-  %325 = inttoptr i64 %324 to ptr
-  store i64 %323, ptr %325, align 8
-  br label %500
-326:
-  %327 = phi i1 [ %589, %587 ], [ %291, %280 ]
-  %328 = zext i1 %327 to i64
-  %329 = add nsw i64 %345, %328
-  %330 = icmp eq i64 %126, %347
-  br i1 %330, label %331, label %344
-331:
-  %332 = phi i64 [ %94, %131 ], [ %329, %326 ]
-  %333 = icmp slt i64 %96, -1
-  %334 = select i1 %333, i64 %10, i64 0
-  %335 = getelementptr i64, ptr %9, i64 %96
-  %336 = getelementptr i8, ptr %335, i64 8
-  %337 = getelementptr i64, ptr %336, i64 %334
-  store i64 %332, ptr %337, align 8
-  %338 = icmp sgt i64 %95, 1
-  br i1 %338, label %93, label %590
-339:
-  %340 = phi i64 [ %341, %257 ], [ 0, %131 ]
-  %341 = add nuw nsw i64 %340, 1
-  %342 = mul nsw i64 %340, %45
-  %343 = add nsw i64 %342, %26
-  br i1 %46, label %134, label %215
-344:
-  %345 = phi i64 [ %329, %326 ], [ %94, %257 ]
-  %346 = phi i64 [ %347, %326 ], [ 0, %257 ]
-  %347 = add nuw nsw i64 %346, 1
-  %348 = shl i64 %346, 3
-  %349 = add i64 %348, %132
-  %350 = inttoptr i64 %349 to ptr
-  %351 = load i64, ptr %350, align 8
-  %352 = and i64 %351, 4294967295
-  %353 = mul i64 %352, %2
-  %354 = lshr i64 %353, 32
-  %355 = getelementptr i64, ptr %1, i64 %354
-  %356 = load i64, ptr %355, align 8
-  %357 = mul nsw i64 %346, %45
-  %358 = add nsw i64 %357, %26
-  %359 = add i64 %356, 96
+  %224 = phi i64 [ -7046029254386353131, %222 ], [ %262, %242 ]
+  br i1 %49, label %230, label %225
+225:
+  %226 = add i64 %317, %50
+  %227 = inttoptr i64 %226 to ptr
+  %228 = load i64, ptr %227, align 8
+  %229 = xor i64 %228, %224
+  br label %230
+230:
+  %231 = phi i64 [ %229, %225 ], [ %224, %223 ]
+  %232 = lshr i64 %231, 32
+  %233 = xor i64 %232, %231
+  %234 = mul i64 %233, -2960836687051489901
+  %235 = lshr i64 %234, 32
+  %236 = xor i64 %235, %234
+  %237 = mul i64 %236, -2960836687051489901
+  %238 = lshr i64 %237, 32
+  %239 = xor i64 %238, %237
+  br label %318
+240:
+  %241 = add i64 %317, 8
+  br label %242
+242:
+  %243 = phi i64 [ -7046029254386353131, %240 ], [ %262, %242 ]
+  %244 = phi i64 [ 0, %240 ], [ %247, %242 ]
+  %245 = phi i64 [ %47, %240 ], [ %246, %242 ]
+  %246 = add nsw i64 %245, -1
+  %247 = add nuw nsw i64 %244, 2
+  %248 = shl i64 %244, 3
+  %249 = add i64 %248, %317
+  %250 = inttoptr i64 %249 to ptr
+  %251 = load i64, ptr %250, align 8
+  %252 = xor i64 %251, -2960836687051489901
+  %253 = add i64 %241, %248
+  %254 = inttoptr i64 %253 to ptr
+  %255 = load i64, ptr %254, align 8
+  %256 = xor i64 %255, %243
+  %257 = zext i64 %252 to i128
+  %258 = zext i64 %256 to i128
+  %259 = mul nuw i128 %258, %257
+  %260 = lshr i128 %259, 64
+  %261 = xor i128 %260, %259
+  %262 = trunc i128 %261 to i64
+  %263 = icmp sgt i64 %245, 1
+  br i1 %263, label %242, label %223
+264:
+  %265 = icmp ne i64 %487, %92
+  br i1 %69, label %300, label %266
+266:
+  %267 = add nsw i64 %341, %20
+  %268 = mul nsw i64 %70, %333
+  %269 = add nsw i64 %268, %11
+  br i1 %71, label %270, label %281
+270:
+  %271 = phi i64 [ %278, %270 ], [ 0, %266 ]
+  %272 = shl nsw i64 %271, 3
+  %273 = add nsw i64 %272, %267
+  %274 = add nsw i64 %272, %269
+  %275 = inttoptr i64 %273 to ptr
+  %276 = load <4 x i64>, ptr %275, align 8
+  %277 = inttoptr i64 %274 to ptr
+  store <4 x i64> %276, ptr %277, align 8
+  %278 = add nuw nsw i64 %271, 4
+  %279 = add nuw nsw i64 %271, 8
+  %280 = icmp sgt i64 %279, %23
+  br i1 %280, label %281, label %270
+281:
+  %282 = phi i64 [ 0, %266 ], [ %278, %270 ]
+  br i1 %73, label %291, label %283
+283:
+  %284 = shl nsw i64 %282, 3
+  %285 = add nsw i64 %284, %267
+  %286 = add nsw i64 %284, %269
+  %287 = inttoptr i64 %285 to ptr
+  %288 = load <2 x i64>, ptr %287, align 8
+  %289 = inttoptr i64 %286 to ptr
+  store <2 x i64> %288, ptr %289, align 8
+  %290 = add nsw i64 %282, 2
+  br label %291
+291:
+  %292 = phi i64 [ %290, %283 ], [ %282, %281 ]
+  br i1 %75, label %489, label %293
+293:
+  %294 = shl i64 %292, 3
+  %295 = add i64 %294, %267
+  %296 = inttoptr i64 %295 to ptr
+  %297 = load i64, ptr %296, align 8
+  %298 = add i64 %294, %269
+  %299 = inttoptr i64 %298 to ptr
+  store i64 %297, ptr %299, align 8
+  br label %489
+300:
+  %301 = phi i1 [ %578, %576 ], [ %265, %264 ]
+  %302 = zext i1 %301 to i64
+  %303 = add nsw i64 %333, %302
+  %304 = icmp eq i64 %133, %335
+  br i1 %304, label %305, label %332
+305:
+  %306 = phi i64 [ %89, %138 ], [ %303, %300 ]
+  %307 = getelementptr i64, ptr %7, i64 %90
+  %308 = getelementptr i8, ptr %307, i64 8
+  store i64 %306, ptr %308, align 8
+  %309 = icmp eq i64 %91, %27
+  br i1 %309, label %579, label %88
+310:
+  store i8 0, ptr %13, align 1
+  call fastcc void @0(ptr %13, i64 %0, i64 %95, i64 %24, i64 %4)
+  %311 = load i8, ptr %13, align 1
+  %312 = icmp eq i8 %311, 0
+  br i1 %312, label %579, label %132
+313:
+  %314 = phi i64 [ %315, %318 ], [ 0, %138 ]
+  %315 = add nuw nsw i64 %314, 1
+  %316 = mul nsw i64 %314, %34
+  %317 = add nsw i64 %316, %24
+  br i1 %39, label %141, label %222
+318:
+  %319 = phi i64 [ %221, %184 ], [ %239, %230 ]
+  %320 = or i64 %319, 4294967296
+  %321 = shl i64 %314, 3
+  %322 = add i64 %321, %139
+  %323 = inttoptr i64 %322 to ptr
+  store i64 %320, ptr %323, align 8
+  %324 = load i64, ptr %60, align 8
+  %325 = sub nsw i64 64, %324
+  %326 = lshr i64 %320, %325
+  %327 = shl nsw i64 %326, 6
+  %328 = load i64, ptr %61, align 8
+  %329 = add nsw i64 %327, %328
+  %330 = inttoptr i64 %329 to ptr
+  tail call void @llvm.prefetch.p0(ptr %330, i32 0, i32 3, i32 1)
+  %331 = icmp eq i64 %133, %315
+  br i1 %331, label %332, label %313
+332:
+  %333 = phi i64 [ %303, %300 ], [ %89, %318 ]
+  %334 = phi i64 [ %335, %300 ], [ 0, %318 ]
+  %335 = add nuw nsw i64 %334, 1
+  %336 = shl i64 %334, 3
+  %337 = add i64 %336, %139
+  %338 = inttoptr i64 %337 to ptr
+  %339 = load i64, ptr %338, align 8
+  %340 = mul nsw i64 %334, %34
+  %341 = add nsw i64 %340, %24
+  %342 = load i64, ptr %61, align 8
+  %343 = load i64, ptr %60, align 8
+  %344 = load i64, ptr %33, align 8
+  %345 = shl i64 64, %343
+  %346 = add nsw i64 %345, -1
+  %347 = sub nsw i64 64, %343
+  %348 = lshr i64 %339, %347
+  %349 = shl nsw i64 %348, 6
+  %350 = lshr i64 %339, 32
+  %351 = trunc nuw i64 %350 to i32
+  %352 = insertelement <8 x i32> poison, i32 %351, i64 0
+  %353 = shufflevector <8 x i32> %352, <8 x i32> poison, <8 x i32> zeroinitializer
+  %354 = inttoptr i64 %341 to ptr
+  %355 = add nsw i64 %341, %53
+  %356 = inttoptr i64 %355 to ptr
+  %357 = add i64 %355, %67
+  %358 = inttoptr i64 %357 to ptr
+  %359 = add i64 %355, %68
   %360 = inttoptr i64 %359 to ptr
-  %361 = load i64, ptr %360, align 8
-  %362 = add i64 %356, 104
-  %363 = inttoptr i64 %362 to ptr
-  %364 = load i64, ptr %363, align 8
-  %365 = add i64 %356, 64
-  %366 = inttoptr i64 %365 to ptr
-  %367 = load i64, ptr %366, align 8
-  %368 = shl i64 64, %364
-  %369 = add nsw i64 %368, -1
-  %370 = sub nsw i64 64, %364
-  %371 = lshr i64 %351, %370
-  %372 = shl nsw i64 %371, 6
-  %373 = lshr i64 %351, 32
-  %374 = trunc nuw i64 %373 to i32
-  %375 = insertelement <8 x i32> poison, i32 %374, i64 0
-  %376 = shufflevector <8 x i32> %375, <8 x i32> poison, <8 x i32> zeroinitializer
-  %377 = inttoptr i64 %358 to ptr
-  %378 = add nsw i64 %358, %60
-  %379 = inttoptr i64 %378 to ptr
-  %380 = add i64 %378, %72
-  %381 = inttoptr i64 %380 to ptr
-  %382 = add i64 %378, %73
-  %383 = inttoptr i64 %382 to ptr
-  br label %384
+  br label %361
+361:
+  %362 = phi i64 [ %349, %332 ], [ %476, %474 ]
+  %363 = add nsw i64 %362, %342
+  %364 = inttoptr i64 %363 to ptr
+  %365 = load <16 x i32>, ptr %364, align 64
+  %366 = shufflevector <16 x i32> %365, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
+  %367 = icmp eq <8 x i32> %366, %353
+  %368 = bitcast <8 x i1> %367 to i8
+  %369 = icmp eq i8 %368, 0
+  br i1 %369, label %465, label %370
+370:
+  %371 = zext i8 %368 to i64
+  br label %372
+372:
+  %373 = phi i64 [ %463, %461 ], [ %371, %370 ]
+  %374 = tail call i64 @llvm.cttz.i64(i64 %373, i1 false)
+  %375 = shl nuw nsw i64 %374, 3
+  %376 = add i64 %375, %363
+  %377 = inttoptr i64 %376 to ptr
+  %378 = load i64, ptr %377, align 8
+  %379 = and i64 %378, 4294967295
+  %380 = add nsw i64 %379, -1
+  %381 = mul nsw i64 %380, %34
+  %382 = add nsw i64 %381, %344
+  br i1 %62, label %383, label %440
+383:
+  br i1 %52, label %384, label %417
 384:
-  %385 = phi i64 [ %372, %344 ], [ %494, %492 ]
-  %386 = add nsw i64 %385, %361
-  %387 = inttoptr i64 %386 to ptr
-  %388 = load <16 x i32>, ptr %387, align 64
-  %389 = shufflevector <16 x i32> %388, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
-  %390 = icmp eq <8 x i32> %389, %376
-  %391 = bitcast <8 x i1> %390 to i8
-  %392 = icmp eq i8 %391, 0
-  br i1 %392, label %488, label %393
-393:
-  %394 = zext i8 %391 to i64
-  br label %395
-395:
-  %396 = phi i64 [ %486, %484 ], [ %394, %393 ]
-  %397 = tail call i64 @llvm.cttz.i64(i64 %396, i1 false)
-  %398 = shl nuw nsw i64 %397, 3
-  %399 = add i64 %398, %386
-  %400 = inttoptr i64 %399 to ptr
-  %401 = load i64, ptr %400, align 8
-  %402 = and i64 %401, 4294967295
-  %403 = add nsw i64 %402, -1
-  %404 = mul nsw i64 %403, %45
-  %405 = add nsw i64 %404, %367
-  br i1 %67, label %406, label %463
-406:
-  br i1 %59, label %407, label %440
-407:
-  %408 = phi i64 [ %437, %407 ], [ 0, %406 ]
-  %409 = phi i64 [ %438, %407 ], [ 0, %406 ]
-  %410 = shl nsw i64 %409, 3
-  %411 = add nsw i64 %410, %405
-  %412 = add nsw i64 %410, %358
-  %413 = inttoptr i64 %411 to ptr
-  %414 = load <4 x i64>, ptr %413, align 8
-  %415 = add i64 %411, 32
-  %416 = inttoptr i64 %415 to ptr
-  %417 = load <4 x i64>, ptr %416, align 8
-  %418 = add i64 %411, 64
-  %419 = inttoptr i64 %418 to ptr
-  %420 = load <4 x i64>, ptr %419, align 8
-  %421 = inttoptr i64 %412 to ptr
-  %422 = load <4 x i64>, ptr %421, align 8
-  %423 = add i64 %412, 32
-  %424 = inttoptr i64 %423 to ptr
-  %425 = load <4 x i64>, ptr %424, align 8
-  %426 = add i64 %412, 64
-  %427 = inttoptr i64 %426 to ptr
-  %428 = load <4 x i64>, ptr %427, align 8
-  %429 = icmp ne <4 x i64> %414, %422
-  %430 = icmp ne <4 x i64> %417, %425
-  %431 = or <4 x i1> %429, %430
-  %432 = icmp ne <4 x i64> %420, %428
+  %385 = phi i64 [ %414, %384 ], [ 0, %383 ]
+  %386 = phi i64 [ %415, %384 ], [ 0, %383 ]
+  %387 = shl nsw i64 %386, 3
+  %388 = add nsw i64 %387, %382
+  %389 = add nsw i64 %387, %341
+  %390 = inttoptr i64 %388 to ptr
+  %391 = load <4 x i64>, ptr %390, align 8
+  %392 = add i64 %388, 32
+  %393 = inttoptr i64 %392 to ptr
+  %394 = load <4 x i64>, ptr %393, align 8
+  %395 = add i64 %388, 64
+  %396 = inttoptr i64 %395 to ptr
+  %397 = load <4 x i64>, ptr %396, align 8
+  %398 = inttoptr i64 %389 to ptr
+  %399 = load <4 x i64>, ptr %398, align 8
+  %400 = add i64 %389, 32
+  %401 = inttoptr i64 %400 to ptr
+  %402 = load <4 x i64>, ptr %401, align 8
+  %403 = add i64 %389, 64
+  %404 = inttoptr i64 %403 to ptr
+  %405 = load <4 x i64>, ptr %404, align 8
+  %406 = icmp ne <4 x i64> %391, %399
+  %407 = icmp ne <4 x i64> %394, %402
+  %408 = or <4 x i1> %406, %407
+  %409 = icmp ne <4 x i64> %397, %405
+  %410 = or <4 x i1> %408, %409
+  %411 = bitcast <4 x i1> %410 to i4
+  %412 = icmp ne i4 %411, 0
+  %413 = zext i1 %412 to i64
+  %414 = or i64 %385, %413
+  %415 = add nuw nsw i64 %386, 12
+  %416 = icmp slt i64 %415, %51
+  br i1 %416, label %384, label %417
+417:
+  %418 = phi i64 [ 0, %383 ], [ %414, %384 ]
+  %419 = add nsw i64 %382, %53
+  %420 = inttoptr i64 %419 to ptr
+  %421 = load <4 x i64>, ptr %420, align 8
+  %422 = add i64 %419, %67
+  %423 = inttoptr i64 %422 to ptr
+  %424 = load <4 x i64>, ptr %423, align 8
+  %425 = add i64 %419, %68
+  %426 = inttoptr i64 %425 to ptr
+  %427 = load <4 x i64>, ptr %426, align 8
+  %428 = load <4 x i64>, ptr %356, align 8
+  %429 = load <4 x i64>, ptr %358, align 8
+  %430 = load <4 x i64>, ptr %360, align 8
+  %431 = icmp ne <4 x i64> %421, %428
+  %432 = icmp ne <4 x i64> %424, %429
   %433 = or <4 x i1> %431, %432
-  %434 = bitcast <4 x i1> %433 to i4
-  %435 = icmp ne i4 %434, 0
-  %436 = zext i1 %435 to i64
-  %437 = or i64 %408, %436
-  %438 = add nuw nsw i64 %409, 12
-  %439 = icmp slt i64 %438, %58
-  br i1 %439, label %407, label %440
+  %434 = icmp ne <4 x i64> %427, %430
+  %435 = or <4 x i1> %433, %434
+  %436 = bitcast <4 x i1> %435 to i4
+  %437 = icmp ne i4 %436, 0
+  %438 = zext i1 %437 to i64
+  %439 = or i64 %418, %438
+  br label %477
 440:
-  %441 = phi i64 [ 0, %406 ], [ %437, %407 ]
-  %442 = add nsw i64 %405, %60
-  %443 = inttoptr i64 %442 to ptr
-  %444 = load <4 x i64>, ptr %443, align 8
-  %445 = add i64 %442, %72
-  %446 = inttoptr i64 %445 to ptr
-  %447 = load <4 x i64>, ptr %446, align 8
-  %448 = add i64 %442, %73
-  %449 = inttoptr i64 %448 to ptr
-  %450 = load <4 x i64>, ptr %449, align 8
-  %451 = load <4 x i64>, ptr %379, align 8
-  %452 = load <4 x i64>, ptr %381, align 8
-  %453 = load <4 x i64>, ptr %383, align 8
-  %454 = icmp ne <4 x i64> %444, %451
-  %455 = icmp ne <4 x i64> %447, %452
-  %456 = or <4 x i1> %454, %455
-  %457 = icmp ne <4 x i64> %450, %453
-  %458 = or <4 x i1> %456, %457
-  %459 = bitcast <4 x i1> %458 to i4
-  %460 = icmp ne i4 %459, 0
-  %461 = zext i1 %460 to i64
-  %462 = or i64 %441, %461
-  br label %495
-463:
-  br i1 %69, label %471, label %464
-464:
-  %465 = inttoptr i64 %405 to ptr
-  %466 = load <2 x i64>, ptr %465, align 8
-  %467 = load <2 x i64>, ptr %377, align 8
-  %468 = icmp ne <2 x i64> %466, %467
-  %469 = bitcast <2 x i1> %468 to i2
-  %470 = zext i2 %469 to i64
-  br label %471
-471:
-  %472 = phi i64 [ %470, %464 ], [ 0, %463 ]
-  %473 = phi i64 [ 16, %464 ], [ 0, %463 ]
-  br i1 %56, label %495, label %474
+  br i1 %64, label %448, label %441
+441:
+  %442 = inttoptr i64 %382 to ptr
+  %443 = load <2 x i64>, ptr %442, align 8
+  %444 = load <2 x i64>, ptr %354, align 8
+  %445 = icmp ne <2 x i64> %443, %444
+  %446 = bitcast <2 x i1> %445 to i2
+  %447 = zext i2 %446 to i64
+  br label %448
+448:
+  %449 = phi i64 [ %447, %441 ], [ 0, %440 ]
+  %450 = phi i64 [ 16, %441 ], [ 0, %440 ]
+  br i1 %49, label %477, label %451
+451:
+  %452 = add i64 %450, %382
+  %453 = inttoptr i64 %452 to ptr
+  %454 = load i64, ptr %453, align 8
+  %455 = add i64 %450, %341
+  %456 = inttoptr i64 %455 to ptr
+  %457 = load i64, ptr %456, align 8
+  %458 = icmp ne i64 %454, %457
+  %459 = zext i1 %458 to i64
+  %460 = or i64 %449, %459
+  br label %477
+461:
+  %462 = add nsw i64 %373, -1
+  %463 = and i64 %462, %373
+  %464 = icmp eq i64 %463, 0
+  br i1 %464, label %465, label %372
+465:
+  %466 = icmp eq <8 x i32> %366, zeroinitializer
+  %467 = bitcast <8 x i1> %466 to i8
+  %468 = icmp eq i8 %467, 0
+  br i1 %468, label %474, label %469
+469:
+  %470 = icmp slt i64 %333, 0
+  %471 = select i1 %470, i64 %10, i64 0
+  %472 = getelementptr i32, ptr %9, i64 %333
+  %473 = getelementptr i32, ptr %472, i64 %471
+  store i32 -1, ptr %473, align 4
+  br label %579
 474:
-  %475 = add i64 %473, %405
-  %476 = inttoptr i64 %475 to ptr
-  %477 = load i64, ptr %476, align 8
-  %478 = add i64 %473, %358
-  %479 = inttoptr i64 %478 to ptr
-  %480 = load i64, ptr %479, align 8
-  %481 = icmp ne i64 %477, %480
-  %482 = zext i1 %481 to i64
-  %483 = or i64 %472, %482
-  br label %495
-484:
-  %485 = add nsw i64 %396, -1
-  %486 = and i64 %485, %396
-  %487 = icmp eq i64 %486, 0
-  br i1 %487, label %488, label %395
-488:
-  %489 = icmp eq <8 x i32> %389, zeroinitializer
-  %490 = bitcast <8 x i1> %489 to i8
-  %491 = icmp eq i8 %490, 0
-  br i1 %491, label %492, label %590
+  %475 = add nsw i64 %362, 64
+  %476 = and i64 %475, %346
+  br label %361
+477:
+  %478 = phi i64 [ %439, %417 ], [ %460, %451 ], [ %449, %448 ]
+  %479 = icmp eq i64 %478, 0
+  br i1 %479, label %480, label %461
+480:
+  %481 = icmp slt i64 %333, 0
+  %482 = select i1 %481, i64 %10, i64 0
+  %483 = getelementptr i32, ptr %9, i64 %333
+  %484 = getelementptr i32, ptr %483, i64 %482
+  %485 = trunc i64 %380 to i32
+  store i32 %485, ptr %484, align 4
+  %486 = shl i64 %380, 32
+  %487 = ashr exact i64 %486, 32
+  %488 = icmp slt i64 %487, 0
+  br i1 %488, label %579, label %264
+489:
+  %490 = load i64, ptr %77, align 8
+  br i1 %71, label %491, label %554
+491:
+  br i1 %79, label %492, label %525
 492:
-  %493 = add nsw i64 %385, 64
-  %494 = and i64 %493, %369
-  br label %384
-495:
-  %496 = phi i64 [ %462, %440 ], [ %483, %474 ], [ %472, %471 ]
-  %497 = icmp eq i64 %496, 0
-  br i1 %497, label %498, label %484
-498:
-  %499 = icmp eq i64 %402, 0
-  br i1 %499, label %590, label %280
-500:
-  %501 = load i64, ptr %82, align 8
-  br i1 %76, label %502, label %565
-502:
-  br i1 %84, label %503, label %536
-503:
-  %504 = phi i64 [ %534, %503 ], [ 0, %502 ]
-  %505 = phi i64 [ %533, %503 ], [ 0, %502 ]
-  %506 = shl nsw i64 %504, 3
-  %507 = add nsw i64 %506, %293
-  %508 = add nsw i64 %506, %501
-  %509 = inttoptr i64 %507 to ptr
+  %493 = phi i64 [ %523, %492 ], [ 0, %491 ]
+  %494 = phi i64 [ %522, %492 ], [ 0, %491 ]
+  %495 = shl nsw i64 %493, 3
+  %496 = add nsw i64 %495, %267
+  %497 = add nsw i64 %495, %490
+  %498 = inttoptr i64 %496 to ptr
+  %499 = load <4 x i64>, ptr %498, align 8
+  %500 = add i64 %496, 32
+  %501 = inttoptr i64 %500 to ptr
+  %502 = load <4 x i64>, ptr %501, align 8
+  %503 = add i64 %496, 64
+  %504 = inttoptr i64 %503 to ptr
+  %505 = load <4 x i64>, ptr %504, align 8
+  %506 = inttoptr i64 %497 to ptr
+  %507 = load <4 x i64>, ptr %506, align 8
+  %508 = add i64 %497, 32
+  %509 = inttoptr i64 %508 to ptr
   %510 = load <4 x i64>, ptr %509, align 8
-  %511 = add i64 %507, 32
+  %511 = add i64 %497, 64
   %512 = inttoptr i64 %511 to ptr
   %513 = load <4 x i64>, ptr %512, align 8
-  %514 = add i64 %507, 64
-  %515 = inttoptr i64 %514 to ptr
-  %516 = load <4 x i64>, ptr %515, align 8
-  %517 = inttoptr i64 %508 to ptr
-  %518 = load <4 x i64>, ptr %517, align 8
-  %519 = add i64 %508, 32
-  %520 = inttoptr i64 %519 to ptr
-  %521 = load <4 x i64>, ptr %520, align 8
-  %522 = add i64 %508, 64
-  %523 = inttoptr i64 %522 to ptr
-  %524 = load <4 x i64>, ptr %523, align 8
-  %525 = icmp ne <4 x i64> %510, %518
-  %526 = icmp ne <4 x i64> %513, %521
-  %527 = or <4 x i1> %525, %526
-  %528 = icmp ne <4 x i64> %516, %524
-  %529 = or <4 x i1> %527, %528
-  %530 = bitcast <4 x i1> %529 to i4
-  %531 = icmp ne i4 %530, 0
-  %532 = zext i1 %531 to i64
-  %533 = or i64 %505, %532
-  %534 = add nuw nsw i64 %504, 12
-  %535 = icmp slt i64 %534, %83
-  br i1 %535, label %503, label %536
-536:
-  %537 = phi i64 [ 0, %502 ], [ %533, %503 ]
-  %538 = add nsw i64 %293, %85
-  %539 = add nsw i64 %501, %85
-  %540 = inttoptr i64 %538 to ptr
+  %514 = icmp ne <4 x i64> %499, %507
+  %515 = icmp ne <4 x i64> %502, %510
+  %516 = or <4 x i1> %514, %515
+  %517 = icmp ne <4 x i64> %505, %513
+  %518 = or <4 x i1> %516, %517
+  %519 = bitcast <4 x i1> %518 to i4
+  %520 = icmp ne i4 %519, 0
+  %521 = zext i1 %520 to i64
+  %522 = or i64 %494, %521
+  %523 = add nuw nsw i64 %493, 12
+  %524 = icmp slt i64 %523, %78
+  br i1 %524, label %492, label %525
+525:
+  %526 = phi i64 [ 0, %491 ], [ %522, %492 ]
+  %527 = add nsw i64 %267, %80
+  %528 = add nsw i64 %490, %80
+  %529 = inttoptr i64 %527 to ptr
+  %530 = load <4 x i64>, ptr %529, align 8
+  %531 = add i64 %527, %84
+  %532 = inttoptr i64 %531 to ptr
+  %533 = load <4 x i64>, ptr %532, align 8
+  %534 = add i64 %527, %85
+  %535 = inttoptr i64 %534 to ptr
+  %536 = load <4 x i64>, ptr %535, align 8
+  %537 = inttoptr i64 %528 to ptr
+  %538 = load <4 x i64>, ptr %537, align 8
+  %539 = add i64 %528, %84
+  %540 = inttoptr i64 %539 to ptr
   %541 = load <4 x i64>, ptr %540, align 8
-  %542 = add i64 %538, %89
+  %542 = add i64 %528, %85
   %543 = inttoptr i64 %542 to ptr
   %544 = load <4 x i64>, ptr %543, align 8
-  %545 = add i64 %538, %90
-  %546 = inttoptr i64 %545 to ptr
-  %547 = load <4 x i64>, ptr %546, align 8
-  %548 = inttoptr i64 %539 to ptr
-  %549 = load <4 x i64>, ptr %548, align 8
-  %550 = add i64 %539, %89
-  %551 = inttoptr i64 %550 to ptr
-  %552 = load <4 x i64>, ptr %551, align 8
-  %553 = add i64 %539, %90
-  %554 = inttoptr i64 %553 to ptr
-  %555 = load <4 x i64>, ptr %554, align 8
-  %556 = icmp ne <4 x i64> %541, %549
-  %557 = icmp ne <4 x i64> %544, %552
-  %558 = or <4 x i1> %556, %557
-  %559 = icmp ne <4 x i64> %547, %555
-  %560 = or <4 x i1> %558, %559
-  %561 = bitcast <4 x i1> %560 to i4
-  %562 = icmp ne i4 %561, 0
-  %563 = zext i1 %562 to i64
-  %564 = or i64 %537, %563
-  br label %587
-565:
-  br i1 %78, label %574, label %566
+  %545 = icmp ne <4 x i64> %530, %538
+  %546 = icmp ne <4 x i64> %533, %541
+  %547 = or <4 x i1> %545, %546
+  %548 = icmp ne <4 x i64> %536, %544
+  %549 = or <4 x i1> %547, %548
+  %550 = bitcast <4 x i1> %549 to i4
+  %551 = icmp ne i4 %550, 0
+  %552 = zext i1 %551 to i64
+  %553 = or i64 %526, %552
+  br label %576
+554:
+  br i1 %73, label %563, label %555
+555:
+  %556 = inttoptr i64 %267 to ptr
+  %557 = load <2 x i64>, ptr %556, align 8
+  %558 = inttoptr i64 %490 to ptr
+  %559 = load <2 x i64>, ptr %558, align 8
+  %560 = icmp ne <2 x i64> %557, %559
+  %561 = bitcast <2 x i1> %560 to i2
+  %562 = zext i2 %561 to i64
+  br label %563
+563:
+  %564 = phi i64 [ 16, %555 ], [ 0, %554 ]
+  %565 = phi i64 [ %562, %555 ], [ 0, %554 ]
+  br i1 %75, label %576, label %566
 566:
-  %567 = inttoptr i64 %293 to ptr
-  %568 = load <2 x i64>, ptr %567, align 8
-  %569 = inttoptr i64 %501 to ptr
-  %570 = load <2 x i64>, ptr %569, align 8
-  %571 = icmp ne <2 x i64> %568, %570
-  %572 = bitcast <2 x i1> %571 to i2
-  %573 = zext i2 %572 to i64
-  br label %574
-574:
-  %575 = phi i64 [ 16, %566 ], [ 0, %565 ]
-  %576 = phi i64 [ %573, %566 ], [ 0, %565 ]
-  br i1 %80, label %587, label %577
-577:
-  %578 = add i64 %575, %293
-  %579 = inttoptr i64 %578 to ptr
-  %580 = load i64, ptr %579, align 8
-  %581 = add i64 %575, %501
-  %582 = inttoptr i64 %581 to ptr
-  %583 = load i64, ptr %582, align 8
-  %584 = icmp ne i64 %580, %583
-  %585 = zext i1 %584 to i64
-  %586 = or i64 %576, %585
-  br label %587
-587:
-  %588 = phi i64 [ %564, %536 ], [ %586, %577 ], [ %576, %574 ]
-  %589 = icmp ne i64 %588, 0
-  br label %326
-590:
-  %591 = phi i64 [ %96, %498 ], [ %27, %14 ], [ %96, %488 ], [ %27, %331 ], [ %96, %108 ], [ %96, %125 ]
-  ret i64 %591
+  %567 = add i64 %564, %267
+  %568 = inttoptr i64 %567 to ptr
+  %569 = load i64, ptr %568, align 8
+  %570 = add i64 %564, %490
+  %571 = inttoptr i64 %570 to ptr
+  %572 = load i64, ptr %571, align 8
+  %573 = icmp ne i64 %569, %572
+  %574 = zext i1 %573 to i64
+  %575 = or i64 %565, %574
+  br label %576
+576:
+  %577 = phi i64 [ %553, %525 ], [ %575, %566 ], [ %565, %563 ]
+  %578 = icmp ne i64 %577, 0
+  br label %300
+579:
+  %580 = phi i64 [ %25, %12 ], [ %90, %469 ], [ %90, %480 ], [ %25, %305 ], [ %90, %310 ], [ %90, %132 ]
+  ret i64 %580
 }
-define i64 @evaluate_formula(i64 %0, i64 %1, ptr readonly %2, i64 %3, ptr readonly %4, i64 %5, ptr readonly %6, i64 %7, ptr readonly %8, i64 %9, ptr writeonly %10, i64 %11) nounwind {
-  %13 = add i64 %0, 32
-  %14 = inttoptr i64 %13 to ptr
-  %15 = load i64, ptr %14, align 8
-  %16 = add i64 %15, 304
+define i64 @evaluate_formula(i64 %0, i64 %1, ptr %2, i64 %3, i64 %4, ptr readonly %5, i64 %6, ptr readonly %7, i64 %8, ptr writeonly %9, i64 %10) nounwind {
+  %12 = add i64 %0, 32
+  %13 = inttoptr i64 %12 to ptr
+  %14 = load i64, ptr %13, align 8
+  %15 = ptrtoint ptr %2 to i64
+  %16 = add i64 %14, 304
   %17 = inttoptr i64 %16 to ptr
   %18 = load i64, ptr %17, align 8
   %19 = add i64 %0, 184
@@ -2431,135 +2606,111 @@ define i64 @evaluate_formula(i64 %0, i64 %1, ptr readonly %2, i64 %3, ptr readon
   %32 = add i64 %0, 128
   %33 = inttoptr i64 %32 to ptr
   store i64 %31, ptr %33, align 8
-  %34 = tail call i64 @llvm.smax.i64(i64 %7, i64 0)
-  %35 = getelementptr i8, ptr %4, i64 8
-  %36 = add i64 %0, 56
-  %37 = inttoptr i64 %36 to ptr
-  %38 = add i64 %0, 64
-  %39 = inttoptr i64 %38 to ptr
-  %40 = icmp eq i64 %9, 0
-  %41 = add i64 %15, 296
-  %42 = inttoptr i64 %41 to ptr
-  %43 = icmp eq i64 %1, 0
-  %44 = add i64 %0, 88
-  %45 = inttoptr i64 %44 to ptr
-  br label %46
-46:
-  %47 = phi i64 [ 0, %12 ], [ %50, %129 ]
-  %48 = icmp eq i64 %47, %34
-  br i1 %48, label %134, label %49
-49:
-  %50 = add nuw i64 %47, 1
-  %51 = getelementptr i32, ptr %6, i64 %47
-  %52 = load i32, ptr %51, align 4
-  %53 = load i64, ptr %35, align 8
-  %54 = sext i32 %52 to i64
-  %55 = icmp sgt i64 %53, %54
-  br i1 %55, label %63, label %56
-56:
-  %57 = phi i64 [ %58, %56 ], [ 0, %49 ]
-  %58 = add nuw nsw i64 %57, 1
-  %59 = getelementptr i64, ptr %4, i64 %57
-  %60 = getelementptr i8, ptr %59, i64 16
-  %61 = load i64, ptr %60, align 8
-  %62 = icmp sgt i64 %61, %54
-  br i1 %62, label %63, label %56
-63:
-  %64 = phi i64 [ 0, %49 ], [ %58, %56 ]
-  %65 = getelementptr i64, ptr %2, i64 %64
-  %66 = load i64, ptr %65, align 8
-  %67 = add i64 %66, 64
-  %68 = inttoptr i64 %67 to ptr
-  %69 = load i64, ptr %68, align 8
-  %70 = inttoptr i64 %66 to ptr
-  %71 = load i64, ptr %70, align 8
-  %72 = getelementptr i64, ptr %4, i64 %64
-  %73 = load i64, ptr %72, align 8
-  %74 = sub nsw i64 %54, %73
-  %75 = mul i64 %74, %71
-  %76 = add i64 %75, %18
-  %77 = shl i64 %76, 3
-  %78 = add i64 %77, %69
-  store i64 %78, ptr %37, align 8
-  store i64 %21, ptr %39, align 8
-  br i1 %40, label %118, label %79
-79:
-  %80 = getelementptr i64, ptr %8, i64 %47
-  %81 = load i64, ptr %80, align 8
-  %82 = load i64, ptr %42, align 8
-  %83 = icmp sgt i64 %82, 3
-  br i1 %83, label %84, label %95
-84:
-  %85 = phi i64 [ %92, %84 ], [ 0, %79 ]
-  %86 = shl nsw i64 %85, 3
-  %87 = add nsw i64 %86, %81
-  %88 = add nsw i64 %86, %21
-  %89 = inttoptr i64 %87 to ptr
-  %90 = load <4 x i64>, ptr %89, align 8
-  %91 = inttoptr i64 %88 to ptr
-  store <4 x i64> %90, ptr %91, align 8
-  %92 = add nuw nsw i64 %85, 4
-  %93 = add nuw nsw i64 %85, 8
-  %94 = icmp sgt i64 %93, %82
-  br i1 %94, label %95, label %84
-95:
-  %96 = phi i64 [ 0, %79 ], [ %92, %84 ]
-  %97 = and i64 %82, 2
-  %98 = icmp eq i64 %97, 0
-  br i1 %98, label %107, label %99
-99:
-  %100 = shl nsw i64 %96, 3
-  %101 = add nsw i64 %100, %81
-  %102 = add nsw i64 %100, %21
-  %103 = inttoptr i64 %101 to ptr
-  %104 = load <2 x i64>, ptr %103, align 8
-  %105 = inttoptr i64 %102 to ptr
-  store <2 x i64> %104, ptr %105, align 8
-  %106 = add nsw i64 %96, 2
+  %34 = tail call i64 @llvm.smax.i64(i64 %6, i64 0)
+  %35 = add i64 %0, 56
+  %36 = inttoptr i64 %35 to ptr
+  %37 = add i64 %0, 64
+  %38 = inttoptr i64 %37 to ptr
+  %39 = icmp eq i64 %8, 0
+  %40 = add i64 %14, 296
+  %41 = inttoptr i64 %40 to ptr
+  %42 = icmp eq i64 %1, 0
+  %43 = add i64 %0, 88
+  %44 = inttoptr i64 %43 to ptr
+  br label %45
+45:
+  %46 = phi i64 [ 0, %11 ], [ %49, %107 ]
+  %47 = icmp eq i64 %46, %34
+  br i1 %47, label %112, label %48
+48:
+  %49 = add nuw i64 %46, 1
+  %50 = getelementptr i32, ptr %5, i64 %46
+  %51 = load i32, ptr %50, align 4
+  %52 = sext i32 %51 to i64
+  %53 = mul i64 %4, %52
+  %54 = add i64 %53, %18
+  %55 = shl i64 %54, 3
+  %56 = add i64 %55, %15
+  store i64 %56, ptr %36, align 8
+  store i64 %21, ptr %38, align 8
+  br i1 %39, label %96, label %57
+57:
+  %58 = getelementptr i64, ptr %7, i64 %46
+  %59 = load i64, ptr %58, align 8
+  %60 = load i64, ptr %41, align 8
+  %61 = icmp sgt i64 %60, 3
+  br i1 %61, label %62, label %73
+62:
+  %63 = phi i64 [ %70, %62 ], [ 0, %57 ]
+  %64 = shl nsw i64 %63, 3
+  %65 = add nsw i64 %64, %59
+  %66 = add nsw i64 %64, %21
+  %67 = inttoptr i64 %65 to ptr
+  %68 = load <4 x i64>, ptr %67, align 8
+  %69 = inttoptr i64 %66 to ptr
+  store <4 x i64> %68, ptr %69, align 8
+  %70 = add nuw nsw i64 %63, 4
+  %71 = add nuw nsw i64 %63, 8
+  %72 = icmp sgt i64 %71, %60
+  br i1 %72, label %73, label %62
+73:
+  %74 = phi i64 [ 0, %57 ], [ %70, %62 ]
+  %75 = and i64 %60, 2
+  %76 = icmp eq i64 %75, 0
+  br i1 %76, label %85, label %77
+77:
+  %78 = shl nsw i64 %74, 3
+  %79 = add nsw i64 %78, %59
+  %80 = add nsw i64 %78, %21
+  %81 = inttoptr i64 %79 to ptr
+  %82 = load <2 x i64>, ptr %81, align 8
+  %83 = inttoptr i64 %80 to ptr
+  store <2 x i64> %82, ptr %83, align 8
+  %84 = add nsw i64 %74, 2
+  br label %85
+85:
+  %86 = phi i64 [ %84, %77 ], [ %74, %73 ]
+  %87 = and i64 %60, 1
+  %88 = icmp eq i64 %87, 0
+  br i1 %88, label %96, label %89
+89:
+  %90 = shl i64 %86, 3
+  %91 = add i64 %90, %59
+  %92 = inttoptr i64 %91 to ptr
+  %93 = load i64, ptr %92, align 8
+  %94 = add i64 %90, %21
+  %95 = inttoptr i64 %94 to ptr
+  store i64 %93, ptr %95, align 8
+  br label %96
+96:
+  br i1 %42, label %107, label %97
+97:
+  %98 = load i64, ptr %44, align 8
+  %99 = inttoptr i64 %98 to ptr
+  %100 = tail call i64 %99(i64 %0, i64 %1)
+  %101 = and i64 %100, -257
+  %102 = icmp eq i64 %101, 2
+  br i1 %102, label %104, label %103
+103:
+  store i64 2, ptr %23, align 8
+  br label %104
+104:
+  %105 = icmp eq i64 %100, 258
+  %106 = zext i1 %105 to i8
   br label %107
 107:
-  %108 = phi i64 [ %106, %99 ], [ %96, %95 ]
-  %109 = and i64 %82, 1
-  %110 = icmp eq i64 %109, 0
-  br i1 %110, label %118, label %111
-111:
-  %112 = shl i64 %108, 3
-  %113 = add i64 %112, %81
-  %114 = inttoptr i64 %113 to ptr
-  %115 = load i64, ptr %114, align 8
-  %116 = add i64 %112, %21
-  %117 = inttoptr i64 %116 to ptr
-  store i64 %115, ptr %117, align 8
-  br label %118
-118:
-  br i1 %43, label %129, label %119
-119:
-  %120 = load i64, ptr %45, align 8
-  %121 = inttoptr i64 %120 to ptr
-  %122 = tail call i64 %121(i64 %0, i64 %1)
-  %123 = and i64 %122, -257
-  %124 = icmp eq i64 %123, 2
-  br i1 %124, label %126, label %125
-125:
-  store i64 2, ptr %23, align 8
-  br label %126
-126:
-  %127 = icmp eq i64 %122, 258
-  %128 = zext i1 %127 to i8
-  br label %129
-129:
-  %130 = phi i8 [ %128, %126 ], [ 1, %118 ]
-  %131 = getelementptr i8, ptr %10, i64 %47
-  store i8 %130, ptr %131, align 1
-  %132 = load i64, ptr %23, align 8
-  %133 = icmp eq i64 %132, 0
-  br i1 %133, label %46, label %134
-134:
-  %135 = phi i64 [ %47, %129 ], [ %7, %46 ]
-  ret i64 %135
+  %108 = phi i8 [ %106, %104 ], [ 1, %96 ]
+  %109 = getelementptr i8, ptr %9, i64 %46
+  store i8 %108, ptr %109, align 1
+  %110 = load i64, ptr %23, align 8
+  %111 = icmp eq i64 %110, 0
+  br i1 %111, label %45, label %112
+112:
+  %113 = phi i64 [ %46, %107 ], [ %6, %45 ]
+  ret i64 %113
 }
-declare i64 @llvm.smin.i64(i64, i64)
 declare i64 @llvm.smax.i64(i64, i64)
+declare i64 @llvm.smin.i64(i64, i64)
 declare i64 @llvm.umin.i64(i64, i64)
 declare i64 @llvm.usub.sat.i64(i64, i64)
 declare i64 @llvm.vector.reduce.add.v4i64(<4 x i64>)

@@ -1,4 +1,4 @@
-; made from 79b9142678d2ff2d9c612ef8f5729dde47dfca12d6459b12814a888a27ab440f
+; made from 78694a8c18d2c2788897e4ca70aa33d4c493407682e33636e17486a0a18763d1
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define noundef i64 @evaluate_gates(ptr readonly %0, i64 %1, ptr %2, i64 %3, i64 %4, i64 %5) nounwind {
   %7 = ptrtoint ptr %2 to i64

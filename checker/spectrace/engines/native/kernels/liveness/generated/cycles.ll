@@ -1,4 +1,4 @@
-; made from d7a9471056a10c79d72e436b66ae72b69ea2b6ac5472ff0d924e7d5ed3aaba18
+; made from c2a7b103770816d3d2190baf60f962171c20bd980f1bafec0d744d22c4ca4e39
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr %0) nounwind {
   %2 = icmp eq ptr %0, null
@@ -644,14 +644,14 @@ define i64 @components(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr rea
   tail call fastcc void @1(ptr null)
   ret i64 %426
 }
-define internal fastcc void @2(ptr noalias nonnull writeonly %0, ptr noalias nonnull writeonly %1, ptr readonly %2, i64 %3, ptr readonly %4, i64 %5, ptr readonly %6, i64 %7, ptr readonly %8, i64 %9, i64 %10, ptr %11, i64 %12, ptr readonly %13, i64 %14, ptr readonly %15, i64 %16, ptr readonly %17, i64 %18, ptr readonly %19, i64 %20, ptr readonly %21, ptr readonly %22, ptr %23, i64 %24, i64 %25, ptr %26, i64 %27, i64 %28, ptr %29, i64 %30, i64 %31, ptr readonly %32, i64 %33, i64 %34, ptr readonly %35, i64 %36, i64 %37, i64 %38, ptr %39, i64 %40, i64 %41, ptr %42, i64 %43, i64 %44, ptr %45, i64 %46, ptr %47, i64 %48, ptr %49, i64 %50, i64 %51, i32 %52, ptr writeonly %53, i64 %54, ptr %55) nounwind {
+define internal fastcc void @2(ptr noalias nonnull writeonly %0, ptr noalias nonnull writeonly %1, ptr readonly %2, i64 %3, ptr readonly %4, i64 %5, ptr readonly %6, i64 %7, ptr readonly %8, i64 %9, i64 %10, ptr %11, i64 %12, ptr readonly %13, i64 %14, ptr readonly %15, i64 %16, ptr readonly %17, i64 %18, ptr readonly %19, ptr readonly %20, ptr %21, i64 %22, i64 %23, ptr %24, i64 %25, i64 %26, ptr %27, i64 %28, i64 %29, ptr readonly %30, i64 %31, i64 %32, ptr readonly %33, i64 %34, i64 %35, i64 %36, ptr %37, i64 %38, i64 %39, ptr %40, i64 %41, i64 %42, ptr %43, i64 %44, ptr %45, i64 %46, ptr %47, i64 %48, i64 %49, i32 %50, ptr writeonly %51, i64 %52, ptr %53) nounwind {
+  %55 = alloca i64, align 8
+  %56 = alloca i64, align 8
   %57 = alloca i64, align 8
   %58 = alloca i64, align 8
   %59 = alloca i64, align 8
   %60 = alloca i64, align 8
   %61 = alloca i64, align 8
-  %62 = alloca i64, align 8
-  %63 = alloca i64, align 8
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
@@ -687,9 +687,8 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, ptr noalias non
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  %64 = load i64, ptr %55, align 8
-  %65 = sub i64 %51, %64
+  %62 = load i64, ptr %53, align 8
+  %63 = sub i64 %49, %62
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
@@ -703,470 +702,468 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, ptr noalias non
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
-  %66 = icmp slt i64 %65, 1
-  br i1 %66, label %1237, label %67
-67:
-  %68 = getelementptr i8, ptr %55, i64 40
-  %69 = icmp sgt i64 %41, 1
-  %70 = icmp slt i64 %48, 1
-  %71 = icmp slt i64 %34, 0
-  %72 = select i1 %71, i64 %48, i64 0
-  %73 = add i64 %72, %34
-  %74 = icmp slt i64 %73, 0
-  %75 = icmp slt i64 %73, %48
-  %76 = getelementptr i32, ptr %47, i64 %48
-  %77 = shl i64 %48, 3
-  %78 = getelementptr i8, ptr %47, i64 %77
-  %79 = icmp sgt i64 %30, 0
-  %80 = getelementptr i8, ptr %39, i64 %34
-  %81 = select i1 %71, i64 %41, i64 0
-  %82 = getelementptr i8, ptr %80, i64 %81
-  %83 = icmp slt i64 %34, 1
-  %84 = add i64 %81, %34
-  %85 = getelementptr i8, ptr %39, i64 %84
-  %86 = icmp eq i64 %10, 0
-  %87 = icmp eq i64 %10, 1
-  %88 = add nsw i64 %43, -1
-  %89 = icmp slt i64 %30, 1
-  %90 = getelementptr i8, ptr %55, i64 56
-  %91 = getelementptr i8, ptr %21, i64 8
-  %92 = getelementptr i8, ptr %22, i64 24
-  %93 = add nsw i64 %41, -1
-  %94 = getelementptr i8, ptr %22, i64 48
-  %95 = getelementptr i8, ptr %22, i64 16
-  %96 = getelementptr i8, ptr %22, i64 8
-  %97 = getelementptr i8, ptr %22, i64 56
-  %98 = getelementptr i8, ptr %22, i64 64
-  %99 = icmp ne i64 %28, 0
-  %100 = getelementptr i8, ptr %55, i64 64
-  %101 = getelementptr i8, ptr %55, i64 48
-  %102 = getelementptr i8, ptr %55, i64 32
-  br label %1241
-103:
+  %64 = icmp slt i64 %63, 1
+  br i1 %64, label %1202, label %65
+65:
+  %66 = getelementptr i8, ptr %53, i64 40
+  %67 = icmp sgt i64 %39, 1
+  %68 = icmp slt i64 %46, 1
+  %69 = icmp slt i64 %32, 0
+  %70 = select i1 %69, i64 %46, i64 0
+  %71 = add i64 %70, %32
+  %72 = icmp slt i64 %71, 0
+  %73 = icmp slt i64 %71, %46
+  %74 = getelementptr i32, ptr %45, i64 %46
+  %75 = shl i64 %46, 3
+  %76 = getelementptr i8, ptr %45, i64 %75
+  %77 = icmp sgt i64 %28, 0
+  %78 = getelementptr i8, ptr %37, i64 %32
+  %79 = select i1 %69, i64 %39, i64 0
+  %80 = getelementptr i8, ptr %78, i64 %79
+  %81 = icmp slt i64 %32, 1
+  %82 = add i64 %79, %32
+  %83 = getelementptr i8, ptr %37, i64 %82
+  %84 = icmp eq i64 %10, 0
+  %85 = icmp eq i64 %10, 1
+  %86 = add nsw i64 %41, -1
+  %87 = icmp slt i64 %28, 1
+  %88 = getelementptr i8, ptr %53, i64 56
+  %89 = getelementptr i8, ptr %19, i64 384
+  %90 = getelementptr i8, ptr %20, i64 24
+  %91 = add nsw i64 %39, -1
+  %92 = getelementptr i8, ptr %20, i64 48
+  %93 = getelementptr i8, ptr %20, i64 16
+  %94 = getelementptr i8, ptr %20, i64 8
+  %95 = getelementptr i8, ptr %20, i64 56
+  %96 = getelementptr i8, ptr %20, i64 64
+  %97 = icmp ne i64 %26, 0
+  %98 = getelementptr i8, ptr %53, i64 64
+  %99 = getelementptr i8, ptr %53, i64 48
+  %100 = getelementptr i8, ptr %53, i64 32
+  br label %1206
+101:
   tail call fastcc void @1(ptr null)
-  br i1 %1297, label %104, label %1239
-104:
-  %105 = load i64, ptr %68, align 8
-  %106 = add nsw i64 %105, 1
-  store i64 %106, ptr %68, align 8
+  br i1 %1262, label %102, label %1204
+102:
+  %103 = load i64, ptr %66, align 8
+  %104 = add nsw i64 %103, 1
+  store i64 %104, ptr %66, align 8
   tail call fastcc void @0(ptr null)
   tail call fastcc void @1(ptr null)
-  br i1 %69, label %107, label %546
+  br i1 %67, label %105, label %544
+105:
+  %106 = load i64, ptr %66, align 8
+  store i64 0, ptr %61, align 8
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  br i1 %68, label %363, label %364
 107:
-  %108 = load i64, ptr %68, align 8
-  store i64 0, ptr %63, align 8
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
+  br label %380
+108:
   tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  br i1 %70, label %365, label %366
+  br i1 %81, label %109, label %393
 109:
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
+  %110 = load i32, ptr %1229, align 4
+  %111 = sext i32 %110 to i64
+  %112 = icmp slt i32 %110, 0
+  %113 = select i1 %112, i64 %38, i64 0
+  %114 = add i64 %113, %111
+  %115 = mul i64 %114, %39
+  %116 = getelementptr i8, ptr %83, i64 %115
+  store i8 1, ptr %116, align 1
+  %117 = load i32, ptr %1229, align 4
   tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  br label %382
-110:
-  tail call fastcc void @1(ptr null)
-  br i1 %83, label %111, label %395
-111:
-  %112 = load i32, ptr %1264, align 4
-  %113 = sext i32 %112 to i64
-  %114 = icmp slt i32 %112, 0
-  %115 = select i1 %114, i64 %40, i64 0
-  %116 = add i64 %115, %113
-  %117 = mul i64 %116, %41
-  %118 = getelementptr i8, ptr %85, i64 %117
-  store i8 1, ptr %118, align 1
-  %119 = load i32, ptr %1264, align 4
-  tail call fastcc void @1(ptr null)
-  store i32 %119, ptr %45, align 4
-  %120 = icmp sgt i64 %362, 16
-  %121 = icmp slt i64 %362, 1
-  br label %122
-122:
-  %123 = phi i64 [ %30, %111 ], [ %317, %316 ]
-  %124 = phi i64 [ 0, %111 ], [ %129, %316 ]
-  %125 = phi i64 [ 1, %111 ], [ %318, %316 ]
-  %126 = getelementptr i32, ptr %45, i64 %124
-  %127 = load i32, ptr %126, align 4
-  %128 = sext i32 %127 to i64
-  %129 = add nuw nsw i64 %124, 1
-  br i1 %86, label %430, label %408
-130:
-  %131 = getelementptr i32, ptr %11, i64 %498
-  %132 = load i32, ptr %131, align 4
-  %133 = load i32, ptr %445, align 4
-  %134 = icmp eq i32 %132, %133
-  br i1 %134, label %135, label %356
-135:
-  %136 = getelementptr i32, ptr %13, i64 %498
-  %137 = load i32, ptr %136, align 4
-  %138 = load i32, ptr %447, align 4
-  %139 = icmp eq i32 %137, %138
-  br i1 %139, label %140, label %356
-140:
-  %141 = select i1 %461, i64 %7, i64 0
-  %142 = getelementptr i32, ptr %6, i64 %456
-  %143 = getelementptr i32, ptr %142, i64 %141
-  %144 = load i32, ptr %143, align 4
-  %145 = mul i64 %498, %41
-  %146 = getelementptr i8, ptr %39, i64 %145
-  %147 = getelementptr i8, ptr %146, i64 %84
-  %148 = load i8, ptr %147, align 1
-  %149 = icmp eq i8 %148, 0
-  br i1 %149, label %150, label %165
-150:
-  br i1 %83, label %158, label %151
-151:
-  %152 = sext i32 %144 to i64
-  %153 = icmp slt i32 %144, 0
-  %154 = select i1 %153, i64 %33, i64 0
-  %155 = add i64 %154, %152
-  %156 = mul i64 %155, %34
-  %157 = getelementptr i32, ptr %32, i64 %156
-  br label %500
-158:
-  store i8 1, ptr %147, align 1
-  %159 = icmp slt i64 %453, 0
-  %160 = select i1 %159, i64 %46, i64 0
-  %161 = getelementptr i32, ptr %45, i64 %453
-  %162 = getelementptr i32, ptr %161, i64 %160
-  %163 = trunc i64 %498 to i32
-  store i32 %163, ptr %162, align 4
-  %164 = add nsw i64 %453, 1
-  br label %356
+  store i32 %117, ptr %43, align 4
+  %118 = icmp sgt i64 %360, 16
+  %119 = icmp slt i64 %360, 1
+  br label %120
+120:
+  %121 = phi i64 [ %28, %109 ], [ %315, %314 ]
+  %122 = phi i64 [ 0, %109 ], [ %127, %314 ]
+  %123 = phi i64 [ 1, %109 ], [ %316, %314 ]
+  %124 = getelementptr i32, ptr %43, i64 %122
+  %125 = load i32, ptr %124, align 4
+  %126 = sext i32 %125 to i64
+  %127 = add nuw nsw i64 %122, 1
+  br i1 %84, label %428, label %406
+128:
+  %129 = getelementptr i32, ptr %11, i64 %496
+  %130 = load i32, ptr %129, align 4
+  %131 = load i32, ptr %443, align 4
+  %132 = icmp eq i32 %130, %131
+  br i1 %132, label %133, label %354
+133:
+  %134 = getelementptr i32, ptr %13, i64 %496
+  %135 = load i32, ptr %134, align 4
+  %136 = load i32, ptr %445, align 4
+  %137 = icmp eq i32 %135, %136
+  br i1 %137, label %138, label %354
+138:
+  %139 = select i1 %459, i64 %7, i64 0
+  %140 = getelementptr i32, ptr %6, i64 %454
+  %141 = getelementptr i32, ptr %140, i64 %139
+  %142 = load i32, ptr %141, align 4
+  %143 = mul i64 %496, %39
+  %144 = getelementptr i8, ptr %37, i64 %143
+  %145 = getelementptr i8, ptr %144, i64 %82
+  %146 = load i8, ptr %145, align 1
+  %147 = icmp eq i8 %146, 0
+  br i1 %147, label %148, label %163
+148:
+  br i1 %81, label %156, label %149
+149:
+  %150 = sext i32 %142 to i64
+  %151 = icmp slt i32 %142, 0
+  %152 = select i1 %151, i64 %31, i64 0
+  %153 = add i64 %152, %150
+  %154 = mul i64 %153, %32
+  %155 = getelementptr i32, ptr %30, i64 %154
+  br label %498
+156:
+  store i8 1, ptr %145, align 1
+  %157 = icmp slt i64 %451, 0
+  %158 = select i1 %157, i64 %44, i64 0
+  %159 = getelementptr i32, ptr %43, i64 %451
+  %160 = getelementptr i32, ptr %159, i64 %158
+  %161 = trunc i64 %496 to i32
+  store i32 %161, ptr %160, align 4
+  %162 = add nsw i64 %451, 1
+  br label %354
+163:
+  %164 = icmp sgt i64 %452, %36
+  br i1 %164, label %165, label %354
 165:
-  %166 = icmp sgt i64 %454, %38
-  br i1 %166, label %167, label %356
-167:
-  br i1 %83, label %175, label %168
-168:
-  %169 = sext i32 %144 to i64
-  %170 = icmp slt i32 %144, 0
-  %171 = select i1 %170, i64 %33, i64 0
-  %172 = add i64 %171, %169
-  %173 = mul i64 %172, %34
-  %174 = getelementptr i32, ptr %32, i64 %173
-  br label %513
+  br i1 %81, label %173, label %166
+166:
+  %167 = sext i32 %142 to i64
+  %168 = icmp slt i32 %142, 0
+  %169 = select i1 %168, i64 %31, i64 0
+  %170 = add i64 %169, %167
+  %171 = mul i64 %170, %32
+  %172 = getelementptr i32, ptr %30, i64 %171
+  br label %511
+173:
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  br i1 %118, label %174, label %175
+174:
+  tail call fastcc void @1(ptr null)
+  br label %202
 175:
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
-  br i1 %120, label %176, label %177
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  br i1 %119, label %176, label %189
 176:
+  %177 = phi i64 [ 0, %175 ], [ %198, %189 ]
   tail call fastcc void @1(ptr null)
-  br label %204
-177:
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
+  %178 = mul i64 %177, -7046029254386353131
+  %179 = lshr i64 %178, 40
+  %180 = and i64 %179, %86
+  %181 = mul i64 %180, %42
+  %182 = getelementptr i64, ptr %40, i64 %181
+  %183 = load i64, ptr %182, align 8
+  %184 = icmp eq i64 %183, %106
+  br i1 %184, label %185, label %200
+185:
+  %186 = getelementptr i8, ptr %182, i64 8
+  %187 = load i64, ptr %186, align 8
+  %188 = icmp eq i64 %187, %177
+  store i64 %177, ptr %186, align 8
   tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  br i1 %121, label %178, label %191
-178:
-  %179 = phi i64 [ 0, %177 ], [ %200, %191 ]
-  tail call fastcc void @1(ptr null)
-  %180 = mul i64 %179, -7046029254386353131
-  %181 = lshr i64 %180, 40
-  %182 = and i64 %181, %88
-  %183 = mul i64 %182, %44
-  %184 = getelementptr i64, ptr %42, i64 %183
-  %185 = load i64, ptr %184, align 8
-  %186 = icmp eq i64 %185, %108
-  br i1 %186, label %187, label %202
-187:
-  %188 = getelementptr i8, ptr %184, i64 8
-  %189 = load i64, ptr %188, align 8
-  %190 = icmp eq i64 %189, %179
-  store i64 %179, ptr %188, align 8
-  tail call fastcc void @1(ptr null)
-  br i1 %190, label %356, label %205
-191:
-  %192 = phi i64 [ %200, %191 ], [ 0, %177 ]
-  %193 = phi i64 [ %197, %191 ], [ 0, %177 ]
-  %194 = shl i64 %193, 2
-  %195 = getelementptr i8, ptr %364, i64 %194
-  %196 = load i32, ptr %195, align 4
-  %197 = add nuw nsw i64 %193, 1
-  %198 = sext i32 %196 to i64
-  %199 = shl i64 %192, 4
-  %200 = or i64 %199, %198
-  %201 = icmp eq i64 %362, %197
-  br i1 %201, label %178, label %191
+  br i1 %188, label %354, label %203
+189:
+  %190 = phi i64 [ %198, %189 ], [ 0, %175 ]
+  %191 = phi i64 [ %195, %189 ], [ 0, %175 ]
+  %192 = shl i64 %191, 2
+  %193 = getelementptr i8, ptr %362, i64 %192
+  %194 = load i32, ptr %193, align 4
+  %195 = add nuw nsw i64 %191, 1
+  %196 = sext i32 %194 to i64
+  %197 = shl i64 %190, 4
+  %198 = or i64 %197, %196
+  %199 = icmp eq i64 %360, %195
+  br i1 %199, label %176, label %189
+200:
+  store i64 %106, ptr %182, align 8
+  %201 = getelementptr i8, ptr %182, i64 8
+  store i64 %177, ptr %201, align 8
+  br label %202
 202:
-  store i64 %108, ptr %184, align 8
-  %203 = getelementptr i8, ptr %184, i64 8
-  store i64 %179, ptr %203, align 8
-  br label %204
-204:
   tail call fastcc void @1(ptr null)
-  br label %205
+  br label %203
+203:
+  store i64 0, ptr %61, align 8
+  call fastcc void @6(ptr %61, ptr null, ptr %362, i64 %361, ptr null, ptr %74, i64 %46, ptr null, ptr %76, i64 %46)
+  %204 = load i64, ptr %61, align 8
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  br i1 %77, label %205, label %311
 205:
-  store i64 0, ptr %63, align 8
-  call fastcc void @6(ptr %63, ptr null, ptr %364, i64 %363, ptr null, ptr %76, i64 %48, ptr null, ptr %78, i64 %48)
-  %206 = load i64, ptr %63, align 8
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  br i1 %79, label %207, label %313
+  %206 = icmp slt i64 %204, 1
+  br label %246
 207:
-  %208 = icmp slt i64 %206, 1
-  br label %248
-209:
-  %210 = phi i64 [ %224, %209 ], [ %250, %248 ]
-  %211 = icmp slt i64 %210, 0
-  %212 = select i1 %211, i64 %30, i64 0
-  %213 = add i64 %212, %210
-  %214 = mul i64 %213, %31
-  %215 = getelementptr i64, ptr %29, i64 %214
-  %216 = getelementptr i8, ptr %215, i64 8
-  %217 = load i64, ptr %216, align 8
-  %218 = icmp slt i64 %217, 0
-  %219 = select i1 %218, i64 %30, i64 0
-  %220 = add i64 %219, %217
-  %221 = mul i64 %220, %31
-  %222 = getelementptr i64, ptr %29, i64 %221
-  %223 = getelementptr i8, ptr %222, i64 8
-  %224 = load i64, ptr %223, align 8
-  store i64 %224, ptr %216, align 8
-  %225 = icmp slt i64 %224, 0
-  %226 = select i1 %225, i64 %30, i64 0
-  %227 = add i64 %226, %224
-  %228 = mul i64 %227, %31
-  %229 = getelementptr i64, ptr %29, i64 %228
-  %230 = getelementptr i8, ptr %229, i64 8
-  %231 = load i64, ptr %230, align 8
-  %232 = icmp eq i64 %231, %224
-  br i1 %232, label %233, label %209
+  %208 = phi i64 [ %222, %207 ], [ %248, %246 ]
+  %209 = icmp slt i64 %208, 0
+  %210 = select i1 %209, i64 %28, i64 0
+  %211 = add i64 %210, %208
+  %212 = mul i64 %211, %29
+  %213 = getelementptr i64, ptr %27, i64 %212
+  %214 = getelementptr i8, ptr %213, i64 8
+  %215 = load i64, ptr %214, align 8
+  %216 = icmp slt i64 %215, 0
+  %217 = select i1 %216, i64 %28, i64 0
+  %218 = add i64 %217, %215
+  %219 = mul i64 %218, %29
+  %220 = getelementptr i64, ptr %27, i64 %219
+  %221 = getelementptr i8, ptr %220, i64 8
+  %222 = load i64, ptr %221, align 8
+  store i64 %222, ptr %214, align 8
+  %223 = icmp slt i64 %222, 0
+  %224 = select i1 %223, i64 %28, i64 0
+  %225 = add i64 %224, %222
+  %226 = mul i64 %225, %29
+  %227 = getelementptr i64, ptr %27, i64 %226
+  %228 = getelementptr i8, ptr %227, i64 8
+  %229 = load i64, ptr %228, align 8
+  %230 = icmp eq i64 %229, %222
+  br i1 %230, label %231, label %207
+231:
+  %232 = phi i64 [ %248, %246 ], [ %222, %207 ]
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  br i1 %206, label %255, label %265
 233:
-  %234 = phi i64 [ %250, %248 ], [ %224, %209 ]
-  tail call fastcc void @1(ptr null)
+  %234 = tail call i64 @llvm.smin.i64(i64 %309, i64 %232)
+  %235 = tail call i64 @llvm.smax.i64(i64 %309, i64 %232)
+  %236 = icmp slt i64 %235, 0
+  %237 = select i1 %236, i64 %28, i64 0
+  %238 = add i64 %237, %235
+  %239 = mul i64 %238, %29
+  %240 = getelementptr i64, ptr %27, i64 %239
+  %241 = getelementptr i8, ptr %240, i64 8
+  store i64 %234, ptr %241, align 8
+  %242 = add nsw i64 %247, 1
+  br label %243
+243:
+  %244 = phi i64 [ %242, %233 ], [ %247, %308 ]
+  %245 = icmp eq i64 %249, %28
+  br i1 %245, label %311, label %246
+246:
+  %247 = phi i64 [ 0, %205 ], [ %244, %243 ]
+  %248 = phi i64 [ 0, %205 ], [ %249, %243 ]
+  %249 = add nuw nsw i64 %248, 1
   tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  br i1 %208, label %257, label %267
-235:
-  %236 = tail call i64 @llvm.smin.i64(i64 %311, i64 %234)
-  %237 = tail call i64 @llvm.smax.i64(i64 %311, i64 %234)
-  %238 = icmp slt i64 %237, 0
-  %239 = select i1 %238, i64 %30, i64 0
-  %240 = add i64 %239, %237
-  %241 = mul i64 %240, %31
-  %242 = getelementptr i64, ptr %29, i64 %241
-  %243 = getelementptr i8, ptr %242, i64 8
-  store i64 %236, ptr %243, align 8
-  %244 = add nsw i64 %249, 1
-  br label %245
-245:
-  %246 = phi i64 [ %244, %235 ], [ %249, %310 ]
-  %247 = icmp eq i64 %251, %30
-  br i1 %247, label %313, label %248
-248:
-  %249 = phi i64 [ 0, %207 ], [ %246, %245 ]
-  %250 = phi i64 [ 0, %207 ], [ %251, %245 ]
-  %251 = add nuw nsw i64 %250, 1
-  tail call fastcc void @0(ptr null)
-  %252 = mul i64 %250, %31
-  %253 = getelementptr i64, ptr %29, i64 %252
-  %254 = getelementptr i8, ptr %253, i64 8
-  %255 = load i64, ptr %254, align 8
-  %256 = icmp eq i64 %255, %250
-  br i1 %256, label %233, label %209
-257:
-  %258 = phi i64 [ %250, %233 ], [ %284, %267 ]
+  %250 = mul i64 %248, %29
+  %251 = getelementptr i64, ptr %27, i64 %250
+  %252 = getelementptr i8, ptr %251, i64 8
+  %253 = load i64, ptr %252, align 8
+  %254 = icmp eq i64 %253, %248
+  br i1 %254, label %231, label %207
+255:
+  %256 = phi i64 [ %248, %231 ], [ %282, %265 ]
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @0(ptr null)
-  %259 = icmp slt i64 %258, 0
-  %260 = select i1 %259, i64 %30, i64 0
-  %261 = add i64 %260, %258
-  %262 = mul i64 %261, %31
-  %263 = getelementptr i64, ptr %29, i64 %262
-  %264 = getelementptr i8, ptr %263, i64 8
-  %265 = load i64, ptr %264, align 8
-  %266 = icmp eq i64 %265, %258
-  br i1 %266, label %310, label %286
-267:
-  %268 = phi i64 [ %284, %267 ], [ %250, %233 ]
-  %269 = phi i64 [ %270, %267 ], [ 0, %233 ]
-  %270 = add nuw nsw i64 %269, 1
-  %271 = getelementptr i32, ptr %78, i64 %269
-  %272 = load i32, ptr %271, align 4
-  %273 = sext i32 %272 to i64
-  %274 = icmp slt i64 %268, 0
-  %275 = select i1 %274, i64 %36, i64 0
-  %276 = add i64 %275, %268
-  %277 = icmp slt i32 %272, 0
-  %278 = select i1 %277, i64 %37, i64 0
-  %279 = mul i64 %276, %37
-  %280 = getelementptr i32, ptr %35, i64 %279
-  %281 = getelementptr i32, ptr %280, i64 %278
-  %282 = getelementptr i32, ptr %281, i64 %273
-  %283 = load i32, ptr %282, align 4
-  %284 = sext i32 %283 to i64
-  %285 = icmp eq i64 %206, %270
-  br i1 %285, label %257, label %267
-286:
-  %287 = phi i64 [ %301, %286 ], [ %258, %257 ]
-  %288 = icmp slt i64 %287, 0
-  %289 = select i1 %288, i64 %30, i64 0
-  %290 = add i64 %289, %287
-  %291 = mul i64 %290, %31
-  %292 = getelementptr i64, ptr %29, i64 %291
-  %293 = getelementptr i8, ptr %292, i64 8
-  %294 = load i64, ptr %293, align 8
-  %295 = icmp slt i64 %294, 0
-  %296 = select i1 %295, i64 %30, i64 0
-  %297 = add i64 %296, %294
-  %298 = mul i64 %297, %31
-  %299 = getelementptr i64, ptr %29, i64 %298
-  %300 = getelementptr i8, ptr %299, i64 8
-  %301 = load i64, ptr %300, align 8
-  store i64 %301, ptr %293, align 8
-  %302 = icmp slt i64 %301, 0
-  %303 = select i1 %302, i64 %30, i64 0
-  %304 = add i64 %303, %301
-  %305 = mul i64 %304, %31
-  %306 = getelementptr i64, ptr %29, i64 %305
-  %307 = getelementptr i8, ptr %306, i64 8
-  %308 = load i64, ptr %307, align 8
-  %309 = icmp eq i64 %308, %301
-  br i1 %309, label %310, label %286
-310:
-  %311 = phi i64 [ %258, %257 ], [ %301, %286 ]
+  %257 = icmp slt i64 %256, 0
+  %258 = select i1 %257, i64 %28, i64 0
+  %259 = add i64 %258, %256
+  %260 = mul i64 %259, %29
+  %261 = getelementptr i64, ptr %27, i64 %260
+  %262 = getelementptr i8, ptr %261, i64 8
+  %263 = load i64, ptr %262, align 8
+  %264 = icmp eq i64 %263, %256
+  br i1 %264, label %308, label %284
+265:
+  %266 = phi i64 [ %282, %265 ], [ %248, %231 ]
+  %267 = phi i64 [ %268, %265 ], [ 0, %231 ]
+  %268 = add nuw nsw i64 %267, 1
+  %269 = getelementptr i32, ptr %76, i64 %267
+  %270 = load i32, ptr %269, align 4
+  %271 = sext i32 %270 to i64
+  %272 = icmp slt i64 %266, 0
+  %273 = select i1 %272, i64 %34, i64 0
+  %274 = add i64 %273, %266
+  %275 = icmp slt i32 %270, 0
+  %276 = select i1 %275, i64 %35, i64 0
+  %277 = mul i64 %274, %35
+  %278 = getelementptr i32, ptr %33, i64 %277
+  %279 = getelementptr i32, ptr %278, i64 %276
+  %280 = getelementptr i32, ptr %279, i64 %271
+  %281 = load i32, ptr %280, align 4
+  %282 = sext i32 %281 to i64
+  %283 = icmp eq i64 %204, %268
+  br i1 %283, label %255, label %265
+284:
+  %285 = phi i64 [ %299, %284 ], [ %256, %255 ]
+  %286 = icmp slt i64 %285, 0
+  %287 = select i1 %286, i64 %28, i64 0
+  %288 = add i64 %287, %285
+  %289 = mul i64 %288, %29
+  %290 = getelementptr i64, ptr %27, i64 %289
+  %291 = getelementptr i8, ptr %290, i64 8
+  %292 = load i64, ptr %291, align 8
+  %293 = icmp slt i64 %292, 0
+  %294 = select i1 %293, i64 %28, i64 0
+  %295 = add i64 %294, %292
+  %296 = mul i64 %295, %29
+  %297 = getelementptr i64, ptr %27, i64 %296
+  %298 = getelementptr i8, ptr %297, i64 8
+  %299 = load i64, ptr %298, align 8
+  store i64 %299, ptr %291, align 8
+  %300 = icmp slt i64 %299, 0
+  %301 = select i1 %300, i64 %28, i64 0
+  %302 = add i64 %301, %299
+  %303 = mul i64 %302, %29
+  %304 = getelementptr i64, ptr %27, i64 %303
+  %305 = getelementptr i8, ptr %304, i64 8
+  %306 = load i64, ptr %305, align 8
+  %307 = icmp eq i64 %306, %299
+  br i1 %307, label %308, label %284
+308:
+  %309 = phi i64 [ %256, %255 ], [ %299, %284 ]
   tail call fastcc void @1(ptr null)
-  %312 = icmp eq i64 %234, %311
-  br i1 %312, label %245, label %235
-313:
-  %314 = phi i64 [ 0, %205 ], [ %246, %245 ]
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  %315 = sub nsw i64 %454, %314
-  br label %356
-316:
-  %317 = phi i64 [ %123, %430 ], [ %357, %356 ]
-  %318 = phi i64 [ %125, %430 ], [ %358, %356 ]
-  %319 = icmp slt i64 %129, %318
-  br i1 %319, label %122, label %320
-320:
+  %310 = icmp eq i64 %232, %309
+  br i1 %310, label %243, label %233
+311:
+  %312 = phi i64 [ 0, %203 ], [ %244, %243 ]
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  %313 = sub nsw i64 %452, %312
+  br label %354
+314:
+  %315 = phi i64 [ %121, %428 ], [ %355, %354 ]
+  %316 = phi i64 [ %123, %428 ], [ %356, %354 ]
+  %317 = icmp slt i64 %127, %316
+  br i1 %317, label %120, label %318
+318:
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
@@ -1179,57 +1176,59 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, ptr noalias non
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
-  br i1 %89, label %545, label %530
-321:
-  %322 = phi i64 [ %336, %321 ], [ %538, %537 ]
-  %323 = icmp slt i64 %322, 0
-  %324 = select i1 %323, i64 %30, i64 0
-  %325 = add i64 %324, %322
-  %326 = mul i64 %325, %31
-  %327 = getelementptr i64, ptr %29, i64 %326
-  %328 = getelementptr i8, ptr %327, i64 8
-  %329 = load i64, ptr %328, align 8
-  %330 = icmp slt i64 %329, 0
-  %331 = select i1 %330, i64 %30, i64 0
-  %332 = add i64 %331, %329
-  %333 = mul i64 %332, %31
-  %334 = getelementptr i64, ptr %29, i64 %333
-  %335 = getelementptr i8, ptr %334, i64 8
-  %336 = load i64, ptr %335, align 8
-  store i64 %336, ptr %328, align 8
-  %337 = icmp slt i64 %336, 0
-  %338 = select i1 %337, i64 %30, i64 0
-  %339 = add i64 %338, %336
-  %340 = mul i64 %339, %31
-  %341 = getelementptr i64, ptr %29, i64 %340
-  %342 = getelementptr i8, ptr %341, i64 8
-  %343 = load i64, ptr %342, align 8
-  %344 = icmp eq i64 %343, %336
-  br i1 %344, label %345, label %321
-345:
-  %346 = phi i64 [ %538, %537 ], [ %336, %321 ]
   tail call fastcc void @1(ptr null)
-  %347 = icmp slt i64 %346, 0
-  %348 = select i1 %347, i64 %30, i64 0
-  %349 = add i64 %348, %346
-  %350 = mul i64 %349, %31
-  %351 = getelementptr i64, ptr %29, i64 %350
-  %352 = getelementptr i8, ptr %351, i64 24
-  %353 = load i64, ptr %352, align 8
-  %354 = add nsw i64 %353, 1
-  store i64 %354, ptr %352, align 8
-  %355 = icmp eq i64 %30, %539
-  br i1 %355, label %545, label %537
-356:
-  %357 = phi i64 [ %454, %158 ], [ %454, %130 ], [ %454, %497 ], [ %454, %135 ], [ %454, %187 ], [ %315, %313 ], [ %454, %165 ]
-  %358 = phi i64 [ %164, %158 ], [ %453, %130 ], [ %453, %497 ], [ %453, %135 ], [ %453, %187 ], [ %453, %313 ], [ %453, %165 ]
-  %359 = icmp sgt i64 %455, 1
-  br i1 %359, label %452, label %316
-360:
-  %361 = phi i64 [ %48, %371 ], [ %370, %369 ]
-  %362 = sub i64 %361, %367
-  %363 = tail call i64 @llvm.smax.i64(i64 %362, i64 0)
-  %364 = getelementptr i32, ptr %47, i64 %367
+  tail call fastcc void @1(ptr null)
+  br i1 %87, label %543, label %528
+319:
+  %320 = phi i64 [ %334, %319 ], [ %536, %535 ]
+  %321 = icmp slt i64 %320, 0
+  %322 = select i1 %321, i64 %28, i64 0
+  %323 = add i64 %322, %320
+  %324 = mul i64 %323, %29
+  %325 = getelementptr i64, ptr %27, i64 %324
+  %326 = getelementptr i8, ptr %325, i64 8
+  %327 = load i64, ptr %326, align 8
+  %328 = icmp slt i64 %327, 0
+  %329 = select i1 %328, i64 %28, i64 0
+  %330 = add i64 %329, %327
+  %331 = mul i64 %330, %29
+  %332 = getelementptr i64, ptr %27, i64 %331
+  %333 = getelementptr i8, ptr %332, i64 8
+  %334 = load i64, ptr %333, align 8
+  store i64 %334, ptr %326, align 8
+  %335 = icmp slt i64 %334, 0
+  %336 = select i1 %335, i64 %28, i64 0
+  %337 = add i64 %336, %334
+  %338 = mul i64 %337, %29
+  %339 = getelementptr i64, ptr %27, i64 %338
+  %340 = getelementptr i8, ptr %339, i64 8
+  %341 = load i64, ptr %340, align 8
+  %342 = icmp eq i64 %341, %334
+  br i1 %342, label %343, label %319
+343:
+  %344 = phi i64 [ %536, %535 ], [ %334, %319 ]
+  tail call fastcc void @1(ptr null)
+  %345 = icmp slt i64 %344, 0
+  %346 = select i1 %345, i64 %28, i64 0
+  %347 = add i64 %346, %344
+  %348 = mul i64 %347, %29
+  %349 = getelementptr i64, ptr %27, i64 %348
+  %350 = getelementptr i8, ptr %349, i64 24
+  %351 = load i64, ptr %350, align 8
+  %352 = add nsw i64 %351, 1
+  store i64 %352, ptr %350, align 8
+  %353 = icmp eq i64 %28, %537
+  br i1 %353, label %543, label %535
+354:
+  %355 = phi i64 [ %452, %156 ], [ %452, %128 ], [ %452, %495 ], [ %452, %133 ], [ %452, %185 ], [ %313, %311 ], [ %452, %163 ]
+  %356 = phi i64 [ %162, %156 ], [ %451, %128 ], [ %451, %495 ], [ %451, %133 ], [ %451, %185 ], [ %451, %311 ], [ %451, %163 ]
+  %357 = icmp sgt i64 %453, 1
+  br i1 %357, label %450, label %314
+358:
+  %359 = phi i64 [ %46, %369 ], [ %368, %367 ]
+  %360 = sub i64 %359, %365
+  %361 = tail call i64 @llvm.smax.i64(i64 %360, i64 0)
+  %362 = getelementptr i32, ptr %45, i64 %365
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
@@ -1237,232 +1236,232 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, ptr noalias non
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
-  br i1 %79, label %372, label %109
-365:
-  br label %366
+  br i1 %77, label %370, label %107
+363:
+  br label %364
+364:
+  %365 = phi i64 [ %46, %363 ], [ 0, %105 ]
+  br i1 %72, label %366, label %367
 366:
-  %367 = phi i64 [ %48, %365 ], [ 0, %107 ]
-  br i1 %74, label %368, label %369
-368:
-  br label %369
+  br label %367
+367:
+  %368 = phi i64 [ 0, %366 ], [ %71, %364 ]
+  br i1 %73, label %358, label %369
 369:
-  %370 = phi i64 [ 0, %368 ], [ %73, %366 ]
-  br i1 %75, label %360, label %371
-371:
-  br label %360
-372:
-  %373 = phi i64 [ %374, %372 ], [ 0, %360 ]
-  %374 = add nuw nsw i64 %373, 1
-  %375 = mul i64 %373, %31
-  %376 = getelementptr i64, ptr %29, i64 %375
-  store i64 %108, ptr %376, align 8
-  %377 = getelementptr i8, ptr %376, i64 8
-  store i64 %373, ptr %377, align 8
-  %378 = getelementptr i8, ptr %376, i64 16
-  store i64 -1, ptr %378, align 8
-  %379 = getelementptr i8, ptr %376, i64 24
-  store i64 1, ptr %379, align 8
-  %380 = getelementptr i8, ptr %376, i64 40
-  %381 = icmp eq i64 %30, %374
-  tail call void @llvm.memset.p0.i64(ptr noundef nonnull align 8 dereferenceable(16) %380, i8 0, i64 16, i1 false)
-  br i1 %381, label %109, label %372
-382:
-  %383 = phi i64 [ %387, %382 ], [ 0, %109 ]
-  %384 = shl i64 %383, 2
-  %385 = getelementptr i8, ptr %1264, i64 %384
-  %386 = load i32, ptr %385, align 4
-  %387 = add nuw nsw i64 %383, 1
-  %388 = sext i32 %386 to i64
-  %389 = icmp slt i32 %386, 0
-  %390 = select i1 %389, i64 %40, i64 0
-  %391 = add i64 %390, %388
-  %392 = mul i64 %391, %41
-  %393 = getelementptr i8, ptr %82, i64 %392
-  store i8 0, ptr %393, align 1
-  %394 = icmp eq i64 %1262, %387
-  br i1 %394, label %110, label %382
-395:
-  %396 = phi i64 [ %397, %395 ], [ 0, %110 ]
-  %397 = add nuw nsw i64 %396, 1
-  %398 = load i32, ptr %1264, align 4
-  %399 = sext i32 %398 to i64
-  %400 = icmp slt i32 %398, 0
-  %401 = select i1 %400, i64 %40, i64 0
-  %402 = add i64 %401, %399
-  %403 = mul i64 %402, %41
-  %404 = getelementptr i8, ptr %39, i64 %403
-  %405 = getelementptr i8, ptr %404, i64 %396
-  %406 = trunc i64 %396 to i8
-  store i8 %406, ptr %405, align 1
-  %407 = icmp eq i64 %34, %397
-  br i1 %407, label %111, label %395
-408:
-  %409 = sdiv i64 %128, %10
-  %410 = srem i64 %128, %10
-  %411 = xor i64 %410, %10
-  %412 = icmp slt i64 %411, 0
-  %413 = icmp ne i64 %410, 0
-  %414 = and i1 %413, %412
-  %415 = sext i1 %414 to i64
-  %416 = add nsw i64 %409, %415
-  %417 = freeze i64 %416
-  %418 = icmp slt i64 %417, 0
-  %419 = select i1 %418, i64 %3, i64 0
-  %420 = getelementptr i64, ptr %2, i64 %417
-  %421 = getelementptr i64, ptr %420, i64 %419
-  %422 = icmp sgt i64 %411, -1
-  %423 = icmp eq i64 %410, 0
-  %424 = or i1 %423, %422
-  %425 = zext i1 %424 to i64
-  %426 = add nsw i64 %409, %425
-  %427 = freeze i64 %426
-  %428 = icmp slt i64 %427, 0
-  %429 = select i1 %428, i64 %3, i64 0
-  br label %430
-430:
-  %431 = phi i64 [ %427, %408 ], [ 1, %122 ]
-  %432 = phi ptr [ %421, %408 ], [ %2, %122 ]
-  %433 = phi i64 [ %429, %408 ], [ 0, %122 ]
-  %434 = load i64, ptr %432, align 8
-  %435 = getelementptr i64, ptr %2, i64 %431
-  %436 = getelementptr i64, ptr %435, i64 %433
-  %437 = load i64, ptr %436, align 8
-  %438 = sub i64 %437, %434
-  %439 = icmp slt i64 %438, 1
-  br i1 %439, label %316, label %440
-440:
-  %441 = getelementptr i32, ptr %13, i64 %128
-  %442 = getelementptr i32, ptr %11, i64 %128
-  %443 = icmp slt i32 %127, 0
-  %444 = select i1 %443, i64 %12, i64 0
-  %445 = getelementptr i32, ptr %442, i64 %444
-  %446 = select i1 %443, i64 %14, i64 0
-  %447 = getelementptr i32, ptr %441, i64 %446
-  %448 = select i1 %443, i64 %40, i64 0
-  %449 = add i64 %448, %128
-  %450 = mul i64 %449, %41
-  %451 = getelementptr i8, ptr %39, i64 %450
-  br label %452
-452:
-  %453 = phi i64 [ %125, %440 ], [ %358, %356 ]
-  %454 = phi i64 [ %123, %440 ], [ %357, %356 ]
-  %455 = phi i64 [ %438, %440 ], [ %457, %356 ]
-  %456 = phi i64 [ %434, %440 ], [ %458, %356 ]
-  %457 = add nsw i64 %455, -1
-  %458 = add i64 %456, 1
-  br i1 %86, label %459, label %489
-459:
-  %460 = phi i64 [ %496, %489 ], [ 0, %452 ]
+  br label %358
+370:
+  %371 = phi i64 [ %372, %370 ], [ 0, %358 ]
+  %372 = add nuw nsw i64 %371, 1
+  %373 = mul i64 %371, %29
+  %374 = getelementptr i64, ptr %27, i64 %373
+  store i64 %106, ptr %374, align 8
+  %375 = getelementptr i8, ptr %374, i64 8
+  store i64 %371, ptr %375, align 8
+  %376 = getelementptr i8, ptr %374, i64 16
+  store i64 -1, ptr %376, align 8
+  %377 = getelementptr i8, ptr %374, i64 24
+  store i64 1, ptr %377, align 8
+  %378 = getelementptr i8, ptr %374, i64 40
+  %379 = icmp eq i64 %28, %372
+  tail call void @llvm.memset.p0.i64(ptr noundef nonnull align 8 dereferenceable(16) %378, i8 0, i64 16, i1 false)
+  br i1 %379, label %107, label %370
+380:
+  %381 = phi i64 [ %385, %380 ], [ 0, %107 ]
+  %382 = shl i64 %381, 2
+  %383 = getelementptr i8, ptr %1229, i64 %382
+  %384 = load i32, ptr %383, align 4
+  %385 = add nuw nsw i64 %381, 1
+  %386 = sext i32 %384 to i64
+  %387 = icmp slt i32 %384, 0
+  %388 = select i1 %387, i64 %38, i64 0
+  %389 = add i64 %388, %386
+  %390 = mul i64 %389, %39
+  %391 = getelementptr i8, ptr %80, i64 %390
+  store i8 0, ptr %391, align 1
+  %392 = icmp eq i64 %1227, %385
+  br i1 %392, label %108, label %380
+393:
+  %394 = phi i64 [ %395, %393 ], [ 0, %108 ]
+  %395 = add nuw nsw i64 %394, 1
+  %396 = load i32, ptr %1229, align 4
+  %397 = sext i32 %396 to i64
+  %398 = icmp slt i32 %396, 0
+  %399 = select i1 %398, i64 %38, i64 0
+  %400 = add i64 %399, %397
+  %401 = mul i64 %400, %39
+  %402 = getelementptr i8, ptr %37, i64 %401
+  %403 = getelementptr i8, ptr %402, i64 %394
+  %404 = trunc i64 %394 to i8
+  store i8 %404, ptr %403, align 1
+  %405 = icmp eq i64 %32, %395
+  br i1 %405, label %109, label %393
+406:
+  %407 = sdiv i64 %126, %10
+  %408 = srem i64 %126, %10
+  %409 = xor i64 %408, %10
+  %410 = icmp slt i64 %409, 0
+  %411 = icmp ne i64 %408, 0
+  %412 = and i1 %411, %410
+  %413 = sext i1 %412 to i64
+  %414 = add nsw i64 %407, %413
+  %415 = freeze i64 %414
+  %416 = icmp slt i64 %415, 0
+  %417 = select i1 %416, i64 %3, i64 0
+  %418 = getelementptr i64, ptr %2, i64 %415
+  %419 = getelementptr i64, ptr %418, i64 %417
+  %420 = icmp sgt i64 %409, -1
+  %421 = icmp eq i64 %408, 0
+  %422 = or i1 %421, %420
+  %423 = zext i1 %422 to i64
+  %424 = add nsw i64 %407, %423
+  %425 = freeze i64 %424
+  %426 = icmp slt i64 %425, 0
+  %427 = select i1 %426, i64 %3, i64 0
+  br label %428
+428:
+  %429 = phi i64 [ %425, %406 ], [ 1, %120 ]
+  %430 = phi ptr [ %419, %406 ], [ %2, %120 ]
+  %431 = phi i64 [ %427, %406 ], [ 0, %120 ]
+  %432 = load i64, ptr %430, align 8
+  %433 = getelementptr i64, ptr %2, i64 %429
+  %434 = getelementptr i64, ptr %433, i64 %431
+  %435 = load i64, ptr %434, align 8
+  %436 = sub i64 %435, %432
+  %437 = icmp slt i64 %436, 1
+  br i1 %437, label %314, label %438
+438:
+  %439 = getelementptr i32, ptr %13, i64 %126
+  %440 = getelementptr i32, ptr %11, i64 %126
+  %441 = icmp slt i32 %125, 0
+  %442 = select i1 %441, i64 %12, i64 0
+  %443 = getelementptr i32, ptr %440, i64 %442
+  %444 = select i1 %441, i64 %14, i64 0
+  %445 = getelementptr i32, ptr %439, i64 %444
+  %446 = select i1 %441, i64 %38, i64 0
+  %447 = add i64 %446, %126
+  %448 = mul i64 %447, %39
+  %449 = getelementptr i8, ptr %37, i64 %448
+  br label %450
+450:
+  %451 = phi i64 [ %123, %438 ], [ %356, %354 ]
+  %452 = phi i64 [ %121, %438 ], [ %355, %354 ]
+  %453 = phi i64 [ %436, %438 ], [ %455, %354 ]
+  %454 = phi i64 [ %432, %438 ], [ %456, %354 ]
+  %455 = add nsw i64 %453, -1
+  %456 = add i64 %454, 1
+  br i1 %84, label %457, label %487
+457:
+  %458 = phi i64 [ %494, %487 ], [ 0, %450 ]
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
-  %461 = icmp slt i64 %456, 0
-  %462 = select i1 %461, i64 %5, i64 0
-  %463 = getelementptr i32, ptr %4, i64 %456
-  %464 = getelementptr i32, ptr %463, i64 %462
-  %465 = load i32, ptr %464, align 4
-  %466 = sext i32 %465 to i64
-  %467 = icmp slt i32 %465, 0
-  %468 = select i1 %87, i1 true, i1 %467
-  br i1 %468, label %469, label %470
-469:
+  %459 = icmp slt i64 %454, 0
+  %460 = select i1 %459, i64 %5, i64 0
+  %461 = getelementptr i32, ptr %4, i64 %454
+  %462 = getelementptr i32, ptr %461, i64 %460
+  %463 = load i32, ptr %462, align 4
+  %464 = sext i32 %463 to i64
+  %465 = icmp slt i32 %463, 0
+  %466 = select i1 %85, i1 true, i1 %465
+  br i1 %466, label %467, label %468
+467:
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
-  br label %497
-470:
-  %471 = mul nsw i64 %10, %466
-  %472 = select i1 %461, i64 %7, i64 0
-  %473 = getelementptr i32, ptr %6, i64 %456
-  %474 = getelementptr i32, ptr %473, i64 %472
-  %475 = load i32, ptr %474, align 4
+  br label %495
+468:
+  %469 = mul nsw i64 %10, %464
+  %470 = select i1 %459, i64 %7, i64 0
+  %471 = getelementptr i32, ptr %6, i64 %454
+  %472 = getelementptr i32, ptr %471, i64 %470
+  %473 = load i32, ptr %472, align 4
   tail call fastcc void @1(ptr null)
-  %476 = sext i32 %475 to i64
-  %477 = icmp slt i32 %475, 0
-  %478 = select i1 %477, i64 %9, i64 0
-  %479 = add i64 %478, %476
-  %480 = icmp slt i64 %460, 0
-  %481 = select i1 %480, i64 %10, i64 0
-  %482 = mul i64 %479, %10
-  %483 = getelementptr i32, ptr %8, i64 %482
-  %484 = getelementptr i32, ptr %483, i64 %460
-  %485 = getelementptr i32, ptr %484, i64 %481
-  %486 = load i32, ptr %485, align 4
+  %474 = sext i32 %473 to i64
+  %475 = icmp slt i32 %473, 0
+  %476 = select i1 %475, i64 %9, i64 0
+  %477 = add i64 %476, %474
+  %478 = icmp slt i64 %458, 0
+  %479 = select i1 %478, i64 %10, i64 0
+  %480 = mul i64 %477, %10
+  %481 = getelementptr i32, ptr %8, i64 %480
+  %482 = getelementptr i32, ptr %481, i64 %458
+  %483 = getelementptr i32, ptr %482, i64 %479
+  %484 = load i32, ptr %483, align 4
   tail call fastcc void @1(ptr null)
-  %487 = sext i32 %486 to i64
-  %488 = add nsw i64 %471, %487
-  br label %497
-489:
-  %490 = srem i64 %128, %10
-  %491 = xor i64 %490, %10
-  %492 = icmp slt i64 %491, 0
-  %493 = icmp ne i64 %490, 0
-  %494 = and i1 %493, %492
-  %495 = select i1 %494, i64 %10, i64 0
-  %496 = add i64 %495, %490
-  br label %459
-497:
-  %498 = phi i64 [ %466, %469 ], [ %488, %470 ]
-  %499 = icmp slt i64 %498, 0
-  br i1 %499, label %356, label %130
-500:
-  %501 = phi i64 [ 0, %151 ], [ %502, %500 ]
-  %502 = add nuw nsw i64 %501, 1
-  %503 = getelementptr i8, ptr %451, i64 %501
-  %504 = load i8, ptr %503, align 1
-  %505 = getelementptr i32, ptr %157, i64 %501
-  %506 = load i32, ptr %505, align 4
-  %507 = sext i32 %506 to i64
-  %508 = icmp slt i32 %506, 0
-  %509 = select i1 %508, i64 %41, i64 0
-  %510 = getelementptr i8, ptr %146, i64 %509
-  %511 = getelementptr i8, ptr %510, i64 %507
-  store i8 %504, ptr %511, align 1
-  %512 = icmp eq i64 %34, %502
-  br i1 %512, label %158, label %500
-513:
-  %514 = phi i64 [ 0, %168 ], [ %515, %513 ]
-  %515 = add nuw nsw i64 %514, 1
-  %516 = getelementptr i32, ptr %174, i64 %514
-  %517 = load i32, ptr %516, align 4
-  %518 = sext i32 %517 to i64
-  %519 = icmp slt i32 %517, 0
-  %520 = select i1 %519, i64 %41, i64 0
-  %521 = getelementptr i8, ptr %146, i64 %520
-  %522 = getelementptr i8, ptr %521, i64 %518
+  %485 = sext i32 %484 to i64
+  %486 = add nsw i64 %469, %485
+  br label %495
+487:
+  %488 = srem i64 %126, %10
+  %489 = xor i64 %488, %10
+  %490 = icmp slt i64 %489, 0
+  %491 = icmp ne i64 %488, 0
+  %492 = and i1 %491, %490
+  %493 = select i1 %492, i64 %10, i64 0
+  %494 = add i64 %493, %488
+  br label %457
+495:
+  %496 = phi i64 [ %464, %467 ], [ %486, %468 ]
+  %497 = icmp slt i64 %496, 0
+  br i1 %497, label %354, label %128
+498:
+  %499 = phi i64 [ 0, %149 ], [ %500, %498 ]
+  %500 = add nuw nsw i64 %499, 1
+  %501 = getelementptr i8, ptr %449, i64 %499
+  %502 = load i8, ptr %501, align 1
+  %503 = getelementptr i32, ptr %155, i64 %499
+  %504 = load i32, ptr %503, align 4
+  %505 = sext i32 %504 to i64
+  %506 = icmp slt i32 %504, 0
+  %507 = select i1 %506, i64 %39, i64 0
+  %508 = getelementptr i8, ptr %144, i64 %507
+  %509 = getelementptr i8, ptr %508, i64 %505
+  store i8 %502, ptr %509, align 1
+  %510 = icmp eq i64 %32, %500
+  br i1 %510, label %156, label %498
+511:
+  %512 = phi i64 [ 0, %166 ], [ %513, %511 ]
+  %513 = add nuw nsw i64 %512, 1
+  %514 = getelementptr i32, ptr %172, i64 %512
+  %515 = load i32, ptr %514, align 4
+  %516 = sext i32 %515 to i64
+  %517 = icmp slt i32 %515, 0
+  %518 = select i1 %517, i64 %39, i64 0
+  %519 = getelementptr i8, ptr %144, i64 %518
+  %520 = getelementptr i8, ptr %519, i64 %516
+  %521 = load i8, ptr %520, align 1
+  %522 = getelementptr i8, ptr %449, i64 %512
   %523 = load i8, ptr %522, align 1
-  %524 = getelementptr i8, ptr %451, i64 %514
-  %525 = load i8, ptr %524, align 1
-  %526 = zext i8 %525 to i64
-  %527 = getelementptr i32, ptr %364, i64 %526
-  %528 = zext i8 %523 to i32
-  store i32 %528, ptr %527, align 4
-  %529 = icmp eq i64 %34, %515
-  br i1 %529, label %175, label %513
-530:
-  %531 = phi i64 [ %532, %530 ], [ 0, %320 ]
-  %532 = add nuw nsw i64 %531, 1
-  %533 = mul i64 %531, %31
-  %534 = getelementptr i64, ptr %29, i64 %533
-  %535 = getelementptr i8, ptr %534, i64 24
-  store i64 0, ptr %535, align 8
-  %536 = icmp eq i64 %30, %532
-  br i1 %536, label %537, label %530
-537:
-  %538 = phi i64 [ %539, %345 ], [ 0, %530 ]
-  %539 = add nuw nsw i64 %538, 1
+  %524 = zext i8 %523 to i64
+  %525 = getelementptr i32, ptr %362, i64 %524
+  %526 = zext i8 %521 to i32
+  store i32 %526, ptr %525, align 4
+  %527 = icmp eq i64 %32, %513
+  br i1 %527, label %173, label %511
+528:
+  %529 = phi i64 [ %530, %528 ], [ 0, %318 ]
+  %530 = add nuw nsw i64 %529, 1
+  %531 = mul i64 %529, %29
+  %532 = getelementptr i64, ptr %27, i64 %531
+  %533 = getelementptr i8, ptr %532, i64 24
+  store i64 0, ptr %533, align 8
+  %534 = icmp eq i64 %28, %530
+  br i1 %534, label %535, label %528
+535:
+  %536 = phi i64 [ %537, %343 ], [ 0, %528 ]
+  %537 = add nuw nsw i64 %536, 1
   tail call fastcc void @0(ptr null)
-  %540 = mul i64 %538, %31
-  %541 = getelementptr i64, ptr %29, i64 %540
-  %542 = getelementptr i8, ptr %541, i64 8
-  %543 = load i64, ptr %542, align 8
-  %544 = icmp eq i64 %543, %538
-  br i1 %544, label %345, label %321
-545:
+  %538 = mul i64 %536, %29
+  %539 = getelementptr i64, ptr %27, i64 %538
+  %540 = getelementptr i8, ptr %539, i64 8
+  %541 = load i64, ptr %540, align 8
+  %542 = icmp eq i64 %541, %536
+  br i1 %542, label %343, label %319
+543:
   tail call fastcc void @1(ptr null)
-  br label %546
-546:
+  br label %544
+544:
+  store i64 0, ptr %58, align 8
+  store i64 0, ptr %59, align 8
   store i64 0, ptr %60, align 8
-  store i64 0, ptr %61, align 8
-  store i64 0, ptr %62, align 8
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
@@ -1541,19 +1540,11 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, ptr noalias non
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
+  %545 = load i64, ptr %19, align 8
+  %546 = load i64, ptr %66, align 8
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  %547 = load i64, ptr %19, align 8
-  %548 = load i64, ptr %68, align 8
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  store i64 0, ptr %90, align 8
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
+  store i64 0, ptr %88, align 8
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
@@ -1632,33 +1623,33 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, ptr noalias non
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
-  %549 = icmp sgt i64 %547, 3
-  %550 = and i64 %547, 2
+  %547 = icmp sgt i64 %545, 3
+  %548 = and i64 %545, 2
+  %549 = icmp eq i64 %548, 0
+  %550 = and i64 %545, 1
   %551 = icmp eq i64 %550, 0
-  %552 = and i64 %547, 1
-  %553 = icmp eq i64 %552, 0
-  %554 = tail call i64 @llvm.usub.sat.i64(i64 %547, i64 12)
-  %555 = icmp sgt i64 %554, 0
-  %556 = shl nsw i64 %554, 3
-  %557 = sub nsw i64 %547, %554
-  %558 = add nsw i64 %557, -4
-  %559 = shl i64 %558, 2
-  %560 = and i64 %559, -8
-  %561 = shl i64 %558, 3
-  br label %562
-562:
-  %563 = phi i64 [ 0, %546 ], [ %568, %825 ]
-  %564 = phi i64 [ 0, %546 ], [ %826, %825 ]
-  %565 = phi i64 [ 0, %546 ], [ %591, %825 ]
-  %566 = icmp eq i64 %563, %1263
-  br i1 %566, label %954, label %567
-567:
-  %568 = add nuw i64 %563, 1
-  %569 = getelementptr i32, ptr %1264, i64 %563
-  %570 = load i32, ptr %569, align 4
-  %571 = sext i32 %570 to i64
-  br i1 %86, label %833, label %854
-572:
+  %552 = tail call i64 @llvm.usub.sat.i64(i64 %545, i64 12)
+  %553 = icmp sgt i64 %552, 0
+  %554 = shl nsw i64 %552, 3
+  %555 = sub nsw i64 %545, %552
+  %556 = add nsw i64 %555, -4
+  %557 = shl i64 %556, 2
+  %558 = and i64 %557, -8
+  %559 = shl i64 %556, 3
+  br label %560
+560:
+  %561 = phi i64 [ 0, %544 ], [ %566, %820 ]
+  %562 = phi i64 [ 0, %544 ], [ %821, %820 ]
+  %563 = phi i64 [ 0, %544 ], [ %586, %820 ]
+  %564 = icmp eq i64 %561, %1228
+  br i1 %564, label %935, label %565
+565:
+  %566 = add nuw i64 %561, 1
+  %567 = getelementptr i32, ptr %1229, i64 %561
+  %568 = load i32, ptr %567, align 4
+  %569 = sext i32 %568 to i64
+  br i1 %84, label %828, label %835
+570:
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
@@ -1675,21 +1666,15 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, ptr noalias non
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  br label %952
-573:
-  %574 = getelementptr i64, ptr %21, i64 %846
-  %575 = load i64, ptr %574, align 8
-  %576 = sub nsw i64 %834, %575
-  store i64 0, ptr %60, align 8
-  call fastcc void @4(ptr %60, ptr readonly %848, ptr readonly %22, i64 %576)
-  %577 = load i64, ptr %60, align 8
-  tail call fastcc void @1(ptr null)
-  %578 = load i64, ptr %92, align 8
-  %579 = icmp sgt i64 %577, %578
-  br i1 %579, label %580, label %582
-580:
+  br label %933
+571:
+  store i64 0, ptr %58, align 8
+  call fastcc void @4(ptr %58, ptr nonnull readonly %19, ptr readonly %20, i64 %829)
+  %572 = load i64, ptr %58, align 8
+  %573 = load i64, ptr %90, align 8
+  %574 = icmp sgt i64 %572, %573
+  br i1 %574, label %575, label %577
+575:
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
@@ -1706,486 +1691,589 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, ptr noalias non
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  %581 = getelementptr i8, ptr %55, i64 24
-  store i64 %577, ptr %581, align 8
-  br label %952
-582:
-  br i1 %69, label %583, label %590
-583:
-  %584 = icmp slt i32 %570, 0
-  %585 = select i1 %584, i64 %40, i64 0
-  %586 = add i64 %585, %571
-  %587 = mul i64 %586, %41
-  %588 = getelementptr i8, ptr %39, i64 %587
+  %576 = getelementptr i8, ptr %53, i64 24
+  store i64 %572, ptr %576, align 8
+  br label %933
+577:
+  br i1 %67, label %578, label %585
+578:
+  %579 = icmp slt i32 %568, 0
+  %580 = select i1 %579, i64 %38, i64 0
+  %581 = add i64 %580, %569
+  %582 = mul i64 %581, %39
+  %583 = getelementptr i8, ptr %37, i64 %582
   tail call fastcc void @0(ptr null)
-  store i64 0, ptr %61, align 8
-  call fastcc void @5(ptr %61, ptr null, ptr readonly %588, i64 %93, ptr null, ptr %76, i64 %48, ptr null, ptr %78, i64 %48)
-  %589 = load i64, ptr %61, align 8
+  store i64 0, ptr %59, align 8
+  call fastcc void @5(ptr %59, ptr null, ptr readonly %583, i64 %91, ptr null, ptr %74, i64 %46, ptr null, ptr %76, i64 %46)
+  %584 = load i64, ptr %59, align 8
   tail call fastcc void @1(ptr null)
-  br label %590
+  br label %585
+585:
+  %586 = phi i64 [ %584, %578 ], [ %563, %577 ]
+  %587 = load i64, ptr %92, align 8
+  %588 = shl nsw i64 %587, 3
+  %589 = icmp eq i64 %587, 0
+  br i1 %589, label %1264, label %846
 590:
-  %591 = phi i64 [ %589, %583 ], [ %565, %582 ]
-  %592 = load i64, ptr %94, align 8
-  %593 = shl nsw i64 %592, 3
-  %594 = icmp eq i64 %592, 0
-  br i1 %594, label %1299, label %865
-595:
-  br i1 %555, label %596, label %629
-596:
-  %597 = phi i64 [ %626, %596 ], [ 0, %595 ]
-  %598 = phi i64 [ %627, %596 ], [ 0, %595 ]
-  %599 = shl nsw i64 %598, 3
-  %600 = add nsw i64 %599, %895
-  %601 = add nsw i64 %599, %898
-  %602 = inttoptr i64 %600 to ptr
-  %603 = load <4 x i64>, ptr %602, align 8
-  %604 = add i64 %600, 32
-  %605 = inttoptr i64 %604 to ptr
+  br i1 %553, label %591, label %624
+591:
+  %592 = phi i64 [ %621, %591 ], [ 0, %590 ]
+  %593 = phi i64 [ %622, %591 ], [ 0, %590 ]
+  %594 = shl nsw i64 %593, 3
+  %595 = add nsw i64 %594, %876
+  %596 = add nsw i64 %594, %879
+  %597 = inttoptr i64 %595 to ptr
+  %598 = load <4 x i64>, ptr %597, align 8
+  %599 = add i64 %595, 32
+  %600 = inttoptr i64 %599 to ptr
+  %601 = load <4 x i64>, ptr %600, align 8
+  %602 = add i64 %595, 64
+  %603 = inttoptr i64 %602 to ptr
+  %604 = load <4 x i64>, ptr %603, align 8
+  %605 = inttoptr i64 %596 to ptr
   %606 = load <4 x i64>, ptr %605, align 8
-  %607 = add i64 %600, 64
+  %607 = add i64 %596, 32
   %608 = inttoptr i64 %607 to ptr
   %609 = load <4 x i64>, ptr %608, align 8
-  %610 = inttoptr i64 %601 to ptr
-  %611 = load <4 x i64>, ptr %610, align 8
-  %612 = add i64 %601, 32
-  %613 = inttoptr i64 %612 to ptr
-  %614 = load <4 x i64>, ptr %613, align 8
-  %615 = add i64 %601, 64
-  %616 = inttoptr i64 %615 to ptr
-  %617 = load <4 x i64>, ptr %616, align 8
-  %618 = icmp ne <4 x i64> %603, %611
-  %619 = icmp ne <4 x i64> %606, %614
-  %620 = or <4 x i1> %618, %619
-  %621 = icmp ne <4 x i64> %609, %617
-  %622 = or <4 x i1> %620, %621
-  %623 = bitcast <4 x i1> %622 to i4
-  %624 = icmp ne i4 %623, 0
-  %625 = zext i1 %624 to i64
-  %626 = or i64 %597, %625
-  %627 = add nuw nsw i64 %598, 12
-  %628 = icmp slt i64 %627, %554
-  br i1 %628, label %596, label %629
-629:
-  %630 = phi i64 [ 0, %595 ], [ %626, %596 ]
-  %631 = add nsw i64 %895, %556
-  %632 = add nsw i64 %898, %556
-  %633 = inttoptr i64 %631 to ptr
-  %634 = load <4 x i64>, ptr %633, align 8
-  %635 = add i64 %631, %560
-  %636 = inttoptr i64 %635 to ptr
+  %610 = add i64 %596, 64
+  %611 = inttoptr i64 %610 to ptr
+  %612 = load <4 x i64>, ptr %611, align 8
+  %613 = icmp ne <4 x i64> %598, %606
+  %614 = icmp ne <4 x i64> %601, %609
+  %615 = or <4 x i1> %613, %614
+  %616 = icmp ne <4 x i64> %604, %612
+  %617 = or <4 x i1> %615, %616
+  %618 = bitcast <4 x i1> %617 to i4
+  %619 = icmp ne i4 %618, 0
+  %620 = zext i1 %619 to i64
+  %621 = or i64 %592, %620
+  %622 = add nuw nsw i64 %593, 12
+  %623 = icmp slt i64 %622, %552
+  br i1 %623, label %591, label %624
+624:
+  %625 = phi i64 [ 0, %590 ], [ %621, %591 ]
+  %626 = add nsw i64 %876, %554
+  %627 = add nsw i64 %879, %554
+  %628 = inttoptr i64 %626 to ptr
+  %629 = load <4 x i64>, ptr %628, align 8
+  %630 = add i64 %626, %558
+  %631 = inttoptr i64 %630 to ptr
+  %632 = load <4 x i64>, ptr %631, align 8
+  %633 = add i64 %626, %559
+  %634 = inttoptr i64 %633 to ptr
+  %635 = load <4 x i64>, ptr %634, align 8
+  %636 = inttoptr i64 %627 to ptr
   %637 = load <4 x i64>, ptr %636, align 8
-  %638 = add i64 %631, %561
+  %638 = add i64 %627, %558
   %639 = inttoptr i64 %638 to ptr
   %640 = load <4 x i64>, ptr %639, align 8
-  %641 = inttoptr i64 %632 to ptr
-  %642 = load <4 x i64>, ptr %641, align 8
-  %643 = add i64 %632, %560
-  %644 = inttoptr i64 %643 to ptr
-  %645 = load <4 x i64>, ptr %644, align 8
-  %646 = add i64 %632, %561
-  %647 = inttoptr i64 %646 to ptr
-  %648 = load <4 x i64>, ptr %647, align 8
-  %649 = icmp ne <4 x i64> %634, %642
-  %650 = icmp ne <4 x i64> %637, %645
-  %651 = or <4 x i1> %649, %650
-  %652 = icmp ne <4 x i64> %640, %648
-  %653 = or <4 x i1> %651, %652
-  %654 = bitcast <4 x i1> %653 to i4
-  %655 = icmp ne i4 %654, 0
-  %656 = zext i1 %655 to i64
-  %657 = or i64 %630, %656
-  br label %899
-658:
-  br i1 %551, label %667, label %659
-659:
-  %660 = inttoptr i64 %895 to ptr
-  %661 = load <2 x i64>, ptr %660, align 8
-  %662 = inttoptr i64 %898 to ptr
-  %663 = load <2 x i64>, ptr %662, align 8
-  %664 = icmp ne <2 x i64> %661, %663
-  %665 = bitcast <2 x i1> %664 to i2
-  %666 = zext i2 %665 to i64
-  br label %667
-667:
-  %668 = phi i64 [ %666, %659 ], [ 0, %658 ]
-  %669 = phi i64 [ 16, %659 ], [ 0, %658 ]
-  br i1 %553, label %899, label %670
-670:
-  %671 = add i64 %669, %895
-  %672 = inttoptr i64 %671 to ptr
-  %673 = load i64, ptr %672, align 8
-  %674 = add i64 %669, %898
-  %675 = inttoptr i64 %674 to ptr
-  %676 = load i64, ptr %675, align 8
-  %677 = icmp ne i64 %673, %676
-  %678 = zext i1 %677 to i64
-  %679 = or i64 %668, %678
-  br label %899
-680:
-  %681 = add nsw i64 %893, 1
-  %682 = load i64, ptr %97, align 8
-  %683 = shl i64 %682, 3
-  %684 = add i64 %683, %895
-  %685 = inttoptr i64 %684 to ptr
-  %686 = load i64, ptr %685, align 8
-  %687 = icmp eq i64 %686, 0
-  br i1 %687, label %830, label %688
+  %641 = add i64 %627, %559
+  %642 = inttoptr i64 %641 to ptr
+  %643 = load <4 x i64>, ptr %642, align 8
+  %644 = icmp ne <4 x i64> %629, %637
+  %645 = icmp ne <4 x i64> %632, %640
+  %646 = or <4 x i1> %644, %645
+  %647 = icmp ne <4 x i64> %635, %643
+  %648 = or <4 x i1> %646, %647
+  %649 = bitcast <4 x i1> %648 to i4
+  %650 = icmp ne i4 %649, 0
+  %651 = zext i1 %650 to i64
+  %652 = or i64 %625, %651
+  br label %880
+653:
+  br i1 %549, label %662, label %654
+654:
+  %655 = inttoptr i64 %876 to ptr
+  %656 = load <2 x i64>, ptr %655, align 8
+  %657 = inttoptr i64 %879 to ptr
+  %658 = load <2 x i64>, ptr %657, align 8
+  %659 = icmp ne <2 x i64> %656, %658
+  %660 = bitcast <2 x i1> %659 to i2
+  %661 = zext i2 %660 to i64
+  br label %662
+662:
+  %663 = phi i64 [ %661, %654 ], [ 0, %653 ]
+  %664 = phi i64 [ 16, %654 ], [ 0, %653 ]
+  br i1 %551, label %880, label %665
+665:
+  %666 = add i64 %664, %876
+  %667 = inttoptr i64 %666 to ptr
+  %668 = load i64, ptr %667, align 8
+  %669 = add i64 %664, %879
+  %670 = inttoptr i64 %669 to ptr
+  %671 = load i64, ptr %670, align 8
+  %672 = icmp ne i64 %668, %671
+  %673 = zext i1 %672 to i64
+  %674 = or i64 %663, %673
+  br label %880
+675:
+  %676 = add nsw i64 %874, 1
+  %677 = load i64, ptr %95, align 8
+  %678 = shl i64 %677, 3
+  %679 = add i64 %678, %876
+  %680 = inttoptr i64 %679 to ptr
+  %681 = load i64, ptr %680, align 8
+  %682 = icmp eq i64 %681, 0
+  br i1 %682, label %825, label %683
+683:
+  %684 = load i64, ptr %96, align 8
+  %685 = shl nsw i64 %684, 3
+  %686 = add nsw i64 %685, %876
+  store i64 0, ptr %60, align 8
+  call fastcc void @3(ptr %60, i64 %686, ptr %21, i64 %22, i64 %23, ptr %24, i64 %25, i64 %22)
+  %687 = load i64, ptr %60, align 8
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  br i1 %864, label %883, label %892
 688:
-  %689 = load i64, ptr %98, align 8
-  %690 = shl nsw i64 %689, 3
-  %691 = add nsw i64 %690, %895
-  store i64 0, ptr %62, align 8
-  call fastcc void @3(ptr %62, i64 %691, ptr %23, i64 %24, i64 %25, ptr %26, i64 %27, i64 %24)
-  %692 = load i64, ptr %62, align 8
+  store i64 %546, ptr %889, align 8
+  %689 = getelementptr i8, ptr %889, i64 8
+  store i64 %884, ptr %689, align 8
+  %690 = getelementptr i8, ptr %889, i64 16
+  store i64 -1, ptr %690, align 8
+  %691 = getelementptr i8, ptr %889, i64 24
+  store i64 1, ptr %691, align 8
+  %692 = getelementptr i8, ptr %889, i64 40
+  tail call void @llvm.memset.p0.i64(ptr noundef nonnull align 8 dereferenceable(16) %692, i8 0, i64 16, i1 false)
   tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  br i1 %883, label %902, label %911
+  br label %721
 693:
-  store i64 %548, ptr %908, align 8
-  %694 = getelementptr i8, ptr %908, i64 8
-  store i64 %903, ptr %694, align 8
-  %695 = getelementptr i8, ptr %908, i64 16
-  store i64 -1, ptr %695, align 8
-  %696 = getelementptr i8, ptr %908, i64 24
-  store i64 1, ptr %696, align 8
-  %697 = getelementptr i8, ptr %908, i64 40
-  tail call void @llvm.memset.p0.i64(ptr noundef nonnull align 8 dereferenceable(16) %697, i8 0, i64 16, i1 false)
+  %694 = getelementptr i8, ptr %889, i64 8
+  %695 = load i64, ptr %694, align 8
+  %696 = icmp eq i64 %695, %884
   tail call fastcc void @0(ptr null)
-  br label %726
-698:
-  %699 = getelementptr i8, ptr %908, i64 8
-  %700 = load i64, ptr %699, align 8
-  %701 = icmp eq i64 %700, %903
-  tail call fastcc void @0(ptr null)
-  br i1 %701, label %726, label %702
-702:
-  %703 = phi i64 [ %717, %702 ], [ %903, %698 ]
-  %704 = icmp slt i64 %703, 0
-  %705 = select i1 %704, i64 %30, i64 0
-  %706 = add i64 %705, %703
-  %707 = mul i64 %706, %31
-  %708 = getelementptr i64, ptr %29, i64 %707
-  %709 = getelementptr i8, ptr %708, i64 8
-  %710 = load i64, ptr %709, align 8
-  %711 = icmp slt i64 %710, 0
-  %712 = select i1 %711, i64 %30, i64 0
-  %713 = add i64 %712, %710
-  %714 = mul i64 %713, %31
-  %715 = getelementptr i64, ptr %29, i64 %714
-  %716 = getelementptr i8, ptr %715, i64 8
-  %717 = load i64, ptr %716, align 8
-  store i64 %717, ptr %709, align 8
-  %718 = icmp slt i64 %717, 0
-  %719 = select i1 %718, i64 %30, i64 0
-  %720 = add i64 %719, %717
-  %721 = mul i64 %720, %31
-  %722 = getelementptr i64, ptr %29, i64 %721
-  %723 = getelementptr i8, ptr %722, i64 8
-  %724 = load i64, ptr %723, align 8
-  %725 = icmp eq i64 %724, %717
-  br i1 %725, label %726, label %702
-726:
-  %727 = phi i64 [ %907, %693 ], [ %907, %698 ], [ %721, %702 ]
-  %728 = phi i64 [ %903, %693 ], [ %903, %698 ], [ %717, %702 ]
+  br i1 %696, label %721, label %697
+697:
+  %698 = phi i64 [ %712, %697 ], [ %884, %693 ]
+  %699 = icmp slt i64 %698, 0
+  %700 = select i1 %699, i64 %28, i64 0
+  %701 = add i64 %700, %698
+  %702 = mul i64 %701, %29
+  %703 = getelementptr i64, ptr %27, i64 %702
+  %704 = getelementptr i8, ptr %703, i64 8
+  %705 = load i64, ptr %704, align 8
+  %706 = icmp slt i64 %705, 0
+  %707 = select i1 %706, i64 %28, i64 0
+  %708 = add i64 %707, %705
+  %709 = mul i64 %708, %29
+  %710 = getelementptr i64, ptr %27, i64 %709
+  %711 = getelementptr i8, ptr %710, i64 8
+  %712 = load i64, ptr %711, align 8
+  store i64 %712, ptr %704, align 8
+  %713 = icmp slt i64 %712, 0
+  %714 = select i1 %713, i64 %28, i64 0
+  %715 = add i64 %714, %712
+  %716 = mul i64 %715, %29
+  %717 = getelementptr i64, ptr %27, i64 %716
+  %718 = getelementptr i8, ptr %717, i64 8
+  %719 = load i64, ptr %718, align 8
+  %720 = icmp eq i64 %719, %712
+  br i1 %720, label %721, label %697
+721:
+  %722 = phi i64 [ %888, %688 ], [ %888, %693 ], [ %716, %697 ]
+  %723 = phi i64 [ %884, %688 ], [ %884, %693 ], [ %712, %697 ]
   tail call fastcc void @1(ptr null)
-  %729 = getelementptr i64, ptr %29, i64 %727
-  %730 = getelementptr i8, ptr %729, i64 48
+  %724 = getelementptr i64, ptr %27, i64 %722
+  %725 = getelementptr i8, ptr %724, i64 48
+  %726 = load i64, ptr %725, align 8
+  %727 = icmp eq i64 %726, 0
+  br i1 %727, label %728, label %825
+728:
+  %729 = icmp eq i64 %681, 1
+  %730 = getelementptr i8, ptr %724, i64 40
   %731 = load i64, ptr %730, align 8
-  %732 = icmp eq i64 %731, 0
-  br i1 %732, label %733, label %830
-733:
-  %734 = icmp eq i64 %686, 1
-  %735 = getelementptr i8, ptr %729, i64 40
-  %736 = load i64, ptr %735, align 8
-  br i1 %734, label %737, label %742
+  br i1 %729, label %732, label %737
+732:
+  %733 = getelementptr i8, ptr %724, i64 24
+  %734 = load i64, ptr %733, align 8
+  %735 = mul nsw i64 %734, %561
+  %736 = icmp slt i64 %731, %735
+  br i1 %736, label %825, label %737
 737:
-  %738 = getelementptr i8, ptr %729, i64 24
-  %739 = load i64, ptr %738, align 8
-  %740 = mul nsw i64 %739, %563
-  %741 = icmp slt i64 %736, %740
-  br i1 %741, label %830, label %742
-742:
-  %743 = icmp eq i64 %736, 0
-  br i1 %743, label %744, label %755
-744:
-  %745 = getelementptr i8, ptr %729, i64 32
-  store i64 %686, ptr %745, align 8
-  %746 = load i64, ptr %90, align 8
-  %747 = icmp slt i64 %746, 0
-  %748 = select i1 %747, i64 %30, i64 0
-  %749 = add i64 %748, %746
-  %750 = mul i64 %749, %31
-  %751 = getelementptr i64, ptr %29, i64 %750
-  %752 = getelementptr i8, ptr %751, i64 56
-  store i64 %728, ptr %752, align 8
-  %753 = load i64, ptr %90, align 8
-  %754 = add nsw i64 %753, 1
-  store i64 %754, ptr %90, align 8
-  br label %755
-755:
-  %756 = getelementptr i8, ptr %908, i64 16
-  %757 = load i64, ptr %756, align 8
-  %758 = icmp eq i64 %757, %571
-  br i1 %758, label %762, label %759
-759:
-  store i64 %571, ptr %756, align 8
-  %760 = load i64, ptr %735, align 8
-  %761 = add nsw i64 %760, 1
-  store i64 %761, ptr %735, align 8
-  br label %762
-762:
+  %738 = icmp eq i64 %731, 0
+  br i1 %738, label %739, label %750
+739:
+  %740 = getelementptr i8, ptr %724, i64 32
+  store i64 %681, ptr %740, align 8
+  %741 = load i64, ptr %88, align 8
+  %742 = icmp slt i64 %741, 0
+  %743 = select i1 %742, i64 %28, i64 0
+  %744 = add i64 %743, %741
+  %745 = mul i64 %744, %29
+  %746 = getelementptr i64, ptr %27, i64 %745
+  %747 = getelementptr i8, ptr %746, i64 56
+  store i64 %723, ptr %747, align 8
+  %748 = load i64, ptr %88, align 8
+  %749 = add nsw i64 %748, 1
+  store i64 %749, ptr %88, align 8
+  br label %750
+750:
+  %751 = getelementptr i8, ptr %889, i64 16
+  %752 = load i64, ptr %751, align 8
+  %753 = icmp eq i64 %752, %569
+  br i1 %753, label %757, label %754
+754:
+  store i64 %569, ptr %751, align 8
+  %755 = load i64, ptr %730, align 8
+  %756 = add nsw i64 %755, 1
+  store i64 %756, ptr %730, align 8
+  br label %757
+757:
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
-  %763 = icmp slt i64 %893, -1
-  %764 = select i1 %763, i64 %5, i64 0
-  %765 = getelementptr i32, ptr %4, i64 %681
-  %766 = getelementptr i32, ptr %765, i64 %764
-  %767 = load i32, ptr %766, align 4
-  %768 = sext i32 %767 to i64
-  %769 = icmp slt i32 %767, 0
-  %770 = select i1 %87, i1 true, i1 %769
-  br i1 %770, label %771, label %772
-771:
+  %758 = icmp slt i64 %874, -1
+  %759 = select i1 %758, i64 %5, i64 0
+  %760 = getelementptr i32, ptr %4, i64 %676
+  %761 = getelementptr i32, ptr %760, i64 %759
+  %762 = load i32, ptr %761, align 4
+  %763 = sext i32 %762 to i64
+  %764 = icmp slt i32 %762, 0
+  %765 = select i1 %85, i1 true, i1 %764
+  br i1 %765, label %766, label %767
+766:
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
-  br label %930
-772:
-  %773 = mul nsw i64 %10, %768
-  %774 = select i1 %763, i64 %7, i64 0
-  %775 = getelementptr i32, ptr %6, i64 %681
-  %776 = getelementptr i32, ptr %775, i64 %774
-  %777 = load i32, ptr %776, align 4
+  br label %911
+767:
+  %768 = mul nsw i64 %10, %763
+  %769 = select i1 %758, i64 %7, i64 0
+  %770 = getelementptr i32, ptr %6, i64 %676
+  %771 = getelementptr i32, ptr %770, i64 %769
+  %772 = load i32, ptr %771, align 4
   tail call fastcc void @1(ptr null)
-  %778 = sext i32 %777 to i64
-  %779 = icmp slt i32 %777, 0
-  %780 = select i1 %779, i64 %9, i64 0
-  %781 = add i64 %780, %778
-  %782 = mul i64 %781, %10
-  %783 = getelementptr i32, ptr %886, i64 %782
+  %773 = sext i32 %772 to i64
+  %774 = icmp slt i32 %772, 0
+  %775 = select i1 %774, i64 %9, i64 0
+  %776 = add i64 %775, %773
+  %777 = mul i64 %776, %10
+  %778 = getelementptr i32, ptr %867, i64 %777
+  %779 = load i32, ptr %778, align 4
+  tail call fastcc void @1(ptr null)
+  %780 = sext i32 %779 to i64
+  %781 = add nsw i64 %768, %780
+  br label %911
+782:
+  %783 = getelementptr i32, ptr %11, i64 %912
   %784 = load i32, ptr %783, align 4
-  tail call fastcc void @1(ptr null)
-  %785 = sext i32 %784 to i64
-  %786 = add nsw i64 %773, %785
-  br label %930
+  %785 = load i32, ptr %870, align 4
+  %786 = icmp eq i32 %784, %785
+  br i1 %786, label %787, label %793
 787:
-  %788 = getelementptr i32, ptr %11, i64 %931
+  %788 = getelementptr i32, ptr %13, i64 %912
   %789 = load i32, ptr %788, align 4
-  %790 = load i32, ptr %889, align 4
+  %790 = load i32, ptr %872, align 4
   %791 = icmp eq i32 %789, %790
-  br i1 %791, label %792, label %798
-792:
-  %793 = getelementptr i32, ptr %13, i64 %931
-  %794 = load i32, ptr %793, align 4
-  %795 = load i32, ptr %891, align 4
-  %796 = icmp eq i32 %794, %795
-  %797 = zext i1 %796 to i64
-  br label %798
-798:
-  %799 = phi i64 [ %797, %792 ], [ 0, %787 ], [ 0, %930 ]
-  store i64 %799, ptr %730, align 8
-  br label %830
-800:
-  %801 = icmp eq i64 %563, 0
-  br i1 %801, label %802, label %804
+  %792 = zext i1 %791 to i64
+  br label %793
+793:
+  %794 = phi i64 [ %792, %787 ], [ 0, %782 ], [ 0, %911 ]
+  store i64 %794, ptr %725, align 8
+  br label %825
+795:
+  %796 = icmp eq i64 %561, 0
+  br i1 %796, label %797, label %799
+797:
+  %798 = load i64, ptr %88, align 8
+  br label %799
+799:
+  %800 = phi i64 [ %798, %797 ], [ %562, %795 ]
+  %801 = icmp slt i64 %800, 1
+  br i1 %801, label %820, label %802
 802:
-  %803 = load i64, ptr %90, align 8
-  br label %804
-804:
-  %805 = phi i64 [ %803, %802 ], [ %564, %800 ]
-  %806 = icmp slt i64 %805, 1
-  br i1 %806, label %825, label %807
-807:
-  %808 = select i1 %801, i64 56, i64 64
-  %809 = getelementptr i8, ptr %29, i64 %808
-  br label %933
-810:
-  %811 = getelementptr i8, ptr %944, i64 48
-  %812 = load i64, ptr %811, align 8
-  %813 = icmp eq i64 %812, 0
-  br i1 %813, label %814, label %822
-814:
-  %815 = icmp slt i64 %934, 0
-  %816 = select i1 %815, i64 %30, i64 0
-  %817 = add i64 %816, %934
-  %818 = mul i64 %817, %31
-  %819 = getelementptr i64, ptr %29, i64 %818
-  %820 = getelementptr i8, ptr %819, i64 64
-  store i64 %939, ptr %820, align 8
-  %821 = add nsw i64 %934, 1
-  br label %822
-822:
-  %823 = phi i64 [ %934, %810 ], [ %821, %814 ], [ %934, %933 ]
-  %824 = icmp eq i64 %936, %805
-  br i1 %824, label %825, label %933
+  %803 = select i1 %796, i64 56, i64 64
+  %804 = getelementptr i8, ptr %27, i64 %803
+  br label %914
+805:
+  %806 = getelementptr i8, ptr %925, i64 48
+  %807 = load i64, ptr %806, align 8
+  %808 = icmp eq i64 %807, 0
+  br i1 %808, label %809, label %817
+809:
+  %810 = icmp slt i64 %915, 0
+  %811 = select i1 %810, i64 %28, i64 0
+  %812 = add i64 %811, %915
+  %813 = mul i64 %812, %29
+  %814 = getelementptr i64, ptr %27, i64 %813
+  %815 = getelementptr i8, ptr %814, i64 64
+  store i64 %920, ptr %815, align 8
+  %816 = add nsw i64 %915, 1
+  br label %817
+817:
+  %818 = phi i64 [ %915, %805 ], [ %816, %809 ], [ %915, %914 ]
+  %819 = icmp eq i64 %917, %800
+  br i1 %819, label %820, label %914
+820:
+  %821 = phi i64 [ 0, %799 ], [ %818, %817 ]
+  %822 = icmp ne i64 %821, 0
+  %823 = select i1 %822, i1 true, i1 %97
+  br i1 %823, label %560, label %824
+824:
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  br label %935
 825:
-  %826 = phi i64 [ 0, %804 ], [ %823, %822 ]
-  %827 = icmp ne i64 %826, 0
-  %828 = select i1 %827, i1 true, i1 %99
-  br i1 %828, label %562, label %829
-829:
+  %826 = phi i64 [ %676, %675 ], [ %676, %793 ], [ %874, %880 ], [ %676, %721 ], [ %676, %732 ]
+  %827 = icmp samesign ugt i64 %875, 1
+  br i1 %827, label %873, label %795
+828:
+  %829 = phi i64 [ %843, %835 ], [ 0, %565 ]
+  %830 = phi i64 [ %845, %835 ], [ 0, %565 ]
+  %831 = load i64, ptr %89, align 8
+  %832 = inttoptr i64 %831 to ptr
+  %833 = load i64, ptr %832, align 8
+  %834 = icmp eq i64 %833, 0
+  br i1 %834, label %571, label %570
+835:
+  %836 = sdiv i64 %569, %10
+  %837 = srem i64 %569, %10
+  %838 = xor i64 %837, %10
+  %839 = icmp slt i64 %838, 0
+  %840 = icmp ne i64 %837, 0
+  %841 = and i1 %840, %839
+  %842 = sext i1 %841 to i64
+  %843 = add nsw i64 %836, %842
+  %844 = select i1 %841, i64 %10, i64 0
+  %845 = add i64 %844, %837
+  br label %828
+846:
+  %847 = mul nsw i64 %588, %572
+  %848 = icmp sgt i64 %587, 0
+  %849 = icmp sgt i64 %572, 0
+  %850 = icmp slt i64 %847, 1
+  %851 = xor i1 %848, %850
+  %852 = and i1 %849, %851
+  br i1 %852, label %853, label %795
+853:
+  %854 = getelementptr i32, ptr %13, i64 %569
+  %855 = getelementptr i32, ptr %11, i64 %569
+  %856 = getelementptr i32, ptr %8, i64 %830
+  %857 = getelementptr i64, ptr %2, i64 %829
+  %858 = icmp slt i64 %829, 0
+  %859 = select i1 %858, i64 %3, i64 0
+  %860 = getelementptr i64, ptr %857, i64 %859
+  %861 = load i64, ptr %860, align 8
+  %862 = add nsw i64 %861, -1
+  %863 = load i64, ptr %93, align 8
+  %864 = icmp slt i64 %586, 1
+  %865 = icmp slt i64 %830, 0
+  %866 = select i1 %865, i64 %10, i64 0
+  %867 = getelementptr i32, ptr %856, i64 %866
+  %868 = icmp slt i32 %568, 0
+  %869 = select i1 %868, i64 %12, i64 0
+  %870 = getelementptr i32, ptr %855, i64 %869
+  %871 = select i1 %868, i64 %14, i64 0
+  %872 = getelementptr i32, ptr %854, i64 %871
+  br label %873
+873:
+  %874 = phi i64 [ %862, %853 ], [ %826, %825 ]
+  %875 = phi i64 [ %572, %853 ], [ %877, %825 ]
+  %876 = phi i64 [ %863, %853 ], [ %878, %825 ]
+  %877 = add nsw i64 %875, -1
+  %878 = add i64 %876, %588
+  %879 = load i64, ptr %94, align 8
+  br i1 %547, label %590, label %653
+880:
+  %881 = phi i64 [ %652, %624 ], [ %674, %665 ], [ %663, %662 ]
+  %882 = icmp eq i64 %881, 0
+  br i1 %882, label %825, label %675
+883:
+  %884 = phi i64 [ %687, %683 ], [ %909, %892 ]
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  br label %954
-830:
-  %831 = phi i64 [ %681, %680 ], [ %681, %798 ], [ %893, %899 ], [ %681, %726 ], [ %681, %737 ]
-  %832 = icmp samesign ugt i64 %894, 1
-  br i1 %832, label %892, label %800
-833:
-  %834 = phi i64 [ %862, %854 ], [ 0, %567 ]
-  %835 = phi i64 [ %864, %854 ], [ 0, %567 ]
-  tail call fastcc void @0(ptr null)
-  %836 = load i64, ptr %91, align 8
-  %837 = icmp slt i64 %834, %836
-  br i1 %837, label %845, label %838
-838:
-  %839 = phi i64 [ %840, %838 ], [ 0, %833 ]
-  %840 = add nuw nsw i64 %839, 1
-  %841 = getelementptr i64, ptr %21, i64 %839
-  %842 = getelementptr i8, ptr %841, i64 16
-  %843 = load i64, ptr %842, align 8
-  %844 = icmp slt i64 %834, %843
-  br i1 %844, label %845, label %838
-845:
-  %846 = phi i64 [ 0, %833 ], [ %840, %838 ]
-  tail call fastcc void @1(ptr null)
-  %847 = mul i64 %846, %20
-  %848 = getelementptr i64, ptr %19, i64 %847
-  tail call fastcc void @0(ptr null)
-  %849 = getelementptr i8, ptr %848, i64 384
-  %850 = load i64, ptr %849, align 8
-  %851 = inttoptr i64 %850 to ptr
-  %852 = load i64, ptr %851, align 8
-  %853 = icmp eq i64 %852, 0
-  tail call fastcc void @1(ptr null)
-  br i1 %853, label %573, label %572
-854:
-  %855 = sdiv i64 %571, %10
-  %856 = srem i64 %571, %10
-  %857 = xor i64 %856, %10
-  %858 = icmp slt i64 %857, 0
-  %859 = icmp ne i64 %856, 0
-  %860 = and i1 %859, %858
-  %861 = sext i1 %860 to i64
-  %862 = add nsw i64 %855, %861
-  %863 = select i1 %860, i64 %10, i64 0
-  %864 = add i64 %863, %856
-  br label %833
-865:
-  %866 = mul nsw i64 %593, %577
-  %867 = icmp sgt i64 %592, 0
-  %868 = icmp sgt i64 %577, 0
-  %869 = icmp slt i64 %866, 1
-  %870 = xor i1 %867, %869
-  %871 = and i1 %868, %870
-  br i1 %871, label %872, label %800
-872:
-  %873 = getelementptr i32, ptr %13, i64 %571
-  %874 = getelementptr i32, ptr %11, i64 %571
-  %875 = getelementptr i32, ptr %8, i64 %835
-  %876 = getelementptr i64, ptr %2, i64 %834
-  %877 = icmp slt i64 %834, 0
-  %878 = select i1 %877, i64 %3, i64 0
-  %879 = getelementptr i64, ptr %876, i64 %878
-  %880 = load i64, ptr %879, align 8
-  %881 = add nsw i64 %880, -1
-  %882 = load i64, ptr %95, align 8
-  %883 = icmp slt i64 %591, 1
-  %884 = icmp slt i64 %835, 0
-  %885 = select i1 %884, i64 %10, i64 0
-  %886 = getelementptr i32, ptr %875, i64 %885
-  %887 = icmp slt i32 %570, 0
-  %888 = select i1 %887, i64 %12, i64 0
-  %889 = getelementptr i32, ptr %874, i64 %888
-  %890 = select i1 %887, i64 %14, i64 0
-  %891 = getelementptr i32, ptr %873, i64 %890
-  br label %892
+  %885 = icmp slt i64 %884, 0
+  %886 = select i1 %885, i64 %28, i64 0
+  %887 = add i64 %886, %884
+  %888 = mul i64 %887, %29
+  %889 = getelementptr i64, ptr %27, i64 %888
+  %890 = load i64, ptr %889, align 8
+  %891 = icmp eq i64 %890, %546
+  br i1 %891, label %693, label %688
 892:
-  %893 = phi i64 [ %881, %872 ], [ %831, %830 ]
-  %894 = phi i64 [ %577, %872 ], [ %896, %830 ]
-  %895 = phi i64 [ %882, %872 ], [ %897, %830 ]
-  %896 = add nsw i64 %894, -1
-  %897 = add i64 %895, %593
-  %898 = load i64, ptr %96, align 8
-  br i1 %549, label %595, label %658
-899:
-  %900 = phi i64 [ %657, %629 ], [ %679, %670 ], [ %668, %667 ]
-  %901 = icmp eq i64 %900, 0
-  br i1 %901, label %830, label %680
-902:
-  %903 = phi i64 [ %692, %688 ], [ %928, %911 ]
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  %904 = icmp slt i64 %903, 0
-  %905 = select i1 %904, i64 %30, i64 0
-  %906 = add i64 %905, %903
-  %907 = mul i64 %906, %31
-  %908 = getelementptr i64, ptr %29, i64 %907
-  %909 = load i64, ptr %908, align 8
-  %910 = icmp eq i64 %909, %548
-  br i1 %910, label %698, label %693
+  %893 = phi i64 [ %909, %892 ], [ %687, %683 ]
+  %894 = phi i64 [ %895, %892 ], [ 0, %683 ]
+  %895 = add nuw nsw i64 %894, 1
+  %896 = getelementptr i32, ptr %76, i64 %894
+  %897 = load i32, ptr %896, align 4
+  %898 = sext i32 %897 to i64
+  %899 = icmp slt i64 %893, 0
+  %900 = select i1 %899, i64 %34, i64 0
+  %901 = add i64 %900, %893
+  %902 = icmp slt i32 %897, 0
+  %903 = select i1 %902, i64 %35, i64 0
+  %904 = mul i64 %901, %35
+  %905 = getelementptr i32, ptr %33, i64 %904
+  %906 = getelementptr i32, ptr %905, i64 %903
+  %907 = getelementptr i32, ptr %906, i64 %898
+  %908 = load i32, ptr %907, align 4
+  %909 = sext i32 %908 to i64
+  %910 = icmp eq i64 %586, %895
+  br i1 %910, label %883, label %892
 911:
-  %912 = phi i64 [ %928, %911 ], [ %692, %688 ]
-  %913 = phi i64 [ %914, %911 ], [ 0, %688 ]
-  %914 = add nuw nsw i64 %913, 1
-  %915 = getelementptr i32, ptr %78, i64 %913
-  %916 = load i32, ptr %915, align 4
-  %917 = sext i32 %916 to i64
-  %918 = icmp slt i64 %912, 0
-  %919 = select i1 %918, i64 %36, i64 0
-  %920 = add i64 %919, %912
-  %921 = icmp slt i32 %916, 0
-  %922 = select i1 %921, i64 %37, i64 0
-  %923 = mul i64 %920, %37
-  %924 = getelementptr i32, ptr %35, i64 %923
-  %925 = getelementptr i32, ptr %924, i64 %922
-  %926 = getelementptr i32, ptr %925, i64 %917
-  %927 = load i32, ptr %926, align 4
-  %928 = sext i32 %927 to i64
-  %929 = icmp eq i64 %591, %914
-  br i1 %929, label %902, label %911
-930:
-  %931 = phi i64 [ %768, %771 ], [ %786, %772 ]
-  %932 = icmp sgt i64 %931, -1
-  br i1 %932, label %787, label %798
-933:
-  %934 = phi i64 [ %823, %822 ], [ 0, %807 ]
-  %935 = phi i64 [ %936, %822 ], [ 0, %807 ]
-  %936 = add nuw nsw i64 %935, 1
-  %937 = mul i64 %935, %31
-  %938 = getelementptr i64, ptr %809, i64 %937
-  %939 = load i64, ptr %938, align 8
-  %940 = icmp slt i64 %939, 0
-  %941 = select i1 %940, i64 %30, i64 0
-  %942 = add i64 %941, %939
-  %943 = mul i64 %942, %31
-  %944 = getelementptr i64, ptr %29, i64 %943
-  %945 = getelementptr i8, ptr %944, i64 40
-  %946 = load i64, ptr %945, align 8
-  %947 = getelementptr i8, ptr %944, i64 24
-  %948 = load i64, ptr %947, align 8
-  %949 = mul nsw i64 %948, %568
-  %950 = icmp eq i64 %946, %949
-  br i1 %950, label %810, label %822
-951:
+  %912 = phi i64 [ %763, %766 ], [ %781, %767 ]
+  %913 = icmp sgt i64 %912, -1
+  br i1 %913, label %782, label %793
+914:
+  %915 = phi i64 [ %818, %817 ], [ 0, %802 ]
+  %916 = phi i64 [ %917, %817 ], [ 0, %802 ]
+  %917 = add nuw nsw i64 %916, 1
+  %918 = mul i64 %916, %29
+  %919 = getelementptr i64, ptr %804, i64 %918
+  %920 = load i64, ptr %919, align 8
+  %921 = icmp slt i64 %920, 0
+  %922 = select i1 %921, i64 %28, i64 0
+  %923 = add i64 %922, %920
+  %924 = mul i64 %923, %29
+  %925 = getelementptr i64, ptr %27, i64 %924
+  %926 = getelementptr i8, ptr %925, i64 40
+  %927 = load i64, ptr %926, align 8
+  %928 = getelementptr i8, ptr %925, i64 24
+  %929 = load i64, ptr %928, align 8
+  %930 = mul nsw i64 %929, %566
+  %931 = icmp eq i64 %927, %930
+  br i1 %931, label %805, label %817
+932:
   ret void
-952:
-  %953 = phi i64 [ -1, %572 ], [ -2, %580 ]
+933:
+  %934 = phi i64 [ -1, %570 ], [ -2, %575 ]
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  store i64 %934, ptr %0, align 8
+  br label %932
+935:
+  %936 = phi i64 [ 0, %824 ], [ %562, %560 ]
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  store i64 %936, ptr %98, align 8
+  tail call fastcc void @1(ptr null)
+  %937 = load i64, ptr %98, align 8
+  %938 = icmp eq i64 %937, 0
+  br i1 %938, label %939, label %1204
+939:
+  %940 = load i64, ptr %88, align 8
+  %941 = icmp slt i64 %940, 1
+  br i1 %941, label %1198, label %1265
+942:
+  %943 = getelementptr i8, ptr %1277, i64 48
+  %944 = load i64, ptr %943, align 8
+  %945 = icmp eq i64 %944, 0
+  br label %946
+946:
+  %947 = phi i1 [ %945, %942 ], [ false, %1265 ]
+  %948 = or i1 %1266, %947
+  %949 = icmp eq i64 %940, %1268
+  br i1 %949, label %950, label %1265
+950:
+  br i1 %948, label %951, label %1198
+951:
+  tail call fastcc void @0(ptr null)
+  store i64 0, ptr %55, align 8
+  store i64 0, ptr %56, align 8
+  store i64 0, ptr %57, align 8
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
+  %952 = load i64, ptr %19, align 8
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @0(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
@@ -2215,10 +2303,6 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, ptr noalias non
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
-  store i64 %953, ptr %0, align 8
-  br label %951
-954:
-  %955 = phi i64 [ 0, %829 ], [ %564, %562 ]
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
@@ -2236,464 +2320,310 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, ptr noalias non
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
-  store i64 %955, ptr %100, align 8
-  tail call fastcc void @1(ptr null)
-  %956 = load i64, ptr %100, align 8
+  %953 = icmp sgt i64 %952, 3
+  %954 = and i64 %952, 2
+  %955 = icmp eq i64 %954, 0
+  %956 = and i64 %952, 1
   %957 = icmp eq i64 %956, 0
-  br i1 %957, label %958, label %1239
-958:
-  %959 = load i64, ptr %90, align 8
-  %960 = icmp slt i64 %959, 1
-  br i1 %960, label %1233, label %1300
-961:
-  %962 = getelementptr i8, ptr %1312, i64 48
-  %963 = load i64, ptr %962, align 8
-  %964 = icmp eq i64 %963, 0
-  br label %965
-965:
-  %966 = phi i1 [ %964, %961 ], [ false, %1300 ]
-  %967 = or i1 %1301, %966
-  %968 = icmp eq i64 %959, %1303
-  br i1 %968, label %969, label %1300
-969:
-  br i1 %967, label %970, label %1233
-970:
+  %958 = tail call i64 @llvm.usub.sat.i64(i64 %952, i64 12)
+  %959 = icmp sgt i64 %958, 0
+  %960 = shl nsw i64 %958, 3
+  %961 = sub nsw i64 %952, %958
+  %962 = add nsw i64 %961, -4
+  %963 = shl i64 %962, 2
+  %964 = and i64 %963, -8
+  %965 = shl i64 %962, 3
+  br label %1094
+966:
+  %967 = icmp slt i32 %1099, 0
+  %968 = select i1 %967, i64 %38, i64 0
+  %969 = add i64 %968, %1100
+  %970 = mul i64 %969, %39
+  %971 = getelementptr i8, ptr %37, i64 %970
   tail call fastcc void @0(ptr null)
+  store i64 0, ptr %56, align 8
+  call fastcc void @5(ptr %56, ptr null, ptr readonly %971, i64 %91, ptr null, ptr %74, i64 %46, ptr null, ptr %76, i64 %46)
+  %972 = load i64, ptr %56, align 8
+  tail call fastcc void @1(ptr null)
+  br label %973
+973:
+  %974 = phi i64 [ %972, %966 ], [ %1095, %1101 ]
+  %975 = load i64, ptr %92, align 8
+  %976 = shl nsw i64 %975, 3
+  %977 = icmp eq i64 %975, 0
+  br i1 %977, label %1281, label %1113
+978:
+  %979 = load i64, ptr %94, align 8
+  br i1 %953, label %980, label %1043
+980:
+  br i1 %959, label %981, label %1014
+981:
+  %982 = phi i64 [ %1011, %981 ], [ 0, %980 ]
+  %983 = phi i64 [ %1012, %981 ], [ 0, %980 ]
+  %984 = shl nsw i64 %983, 3
+  %985 = add nsw i64 %984, %1126
+  %986 = add nsw i64 %984, %979
+  %987 = inttoptr i64 %985 to ptr
+  %988 = load <4 x i64>, ptr %987, align 8
+  %989 = add i64 %985, 32
+  %990 = inttoptr i64 %989 to ptr
+  %991 = load <4 x i64>, ptr %990, align 8
+  %992 = add i64 %985, 64
+  %993 = inttoptr i64 %992 to ptr
+  %994 = load <4 x i64>, ptr %993, align 8
+  %995 = inttoptr i64 %986 to ptr
+  %996 = load <4 x i64>, ptr %995, align 8
+  %997 = add i64 %986, 32
+  %998 = inttoptr i64 %997 to ptr
+  %999 = load <4 x i64>, ptr %998, align 8
+  %1000 = add i64 %986, 64
+  %1001 = inttoptr i64 %1000 to ptr
+  %1002 = load <4 x i64>, ptr %1001, align 8
+  %1003 = icmp ne <4 x i64> %988, %996
+  %1004 = icmp ne <4 x i64> %991, %999
+  %1005 = or <4 x i1> %1003, %1004
+  %1006 = icmp ne <4 x i64> %994, %1002
+  %1007 = or <4 x i1> %1005, %1006
+  %1008 = bitcast <4 x i1> %1007 to i4
+  %1009 = icmp ne i4 %1008, 0
+  %1010 = zext i1 %1009 to i64
+  %1011 = or i64 %982, %1010
+  %1012 = add nuw nsw i64 %983, 12
+  %1013 = icmp slt i64 %1012, %958
+  br i1 %1013, label %981, label %1014
+1014:
+  %1015 = phi i64 [ 0, %980 ], [ %1011, %981 ]
+  %1016 = add nsw i64 %1126, %960
+  %1017 = add nsw i64 %979, %960
+  %1018 = inttoptr i64 %1016 to ptr
+  %1019 = load <4 x i64>, ptr %1018, align 8
+  %1020 = add i64 %1016, %964
+  %1021 = inttoptr i64 %1020 to ptr
+  %1022 = load <4 x i64>, ptr %1021, align 8
+  %1023 = add i64 %1016, %965
+  %1024 = inttoptr i64 %1023 to ptr
+  %1025 = load <4 x i64>, ptr %1024, align 8
+  %1026 = inttoptr i64 %1017 to ptr
+  %1027 = load <4 x i64>, ptr %1026, align 8
+  %1028 = add i64 %1017, %964
+  %1029 = inttoptr i64 %1028 to ptr
+  %1030 = load <4 x i64>, ptr %1029, align 8
+  %1031 = add i64 %1017, %965
+  %1032 = inttoptr i64 %1031 to ptr
+  %1033 = load <4 x i64>, ptr %1032, align 8
+  %1034 = icmp ne <4 x i64> %1019, %1027
+  %1035 = icmp ne <4 x i64> %1022, %1030
+  %1036 = or <4 x i1> %1034, %1035
+  %1037 = icmp ne <4 x i64> %1025, %1033
+  %1038 = or <4 x i1> %1036, %1037
+  %1039 = bitcast <4 x i1> %1038 to i4
+  %1040 = icmp ne i4 %1039, 0
+  %1041 = zext i1 %1040 to i64
+  %1042 = or i64 %1015, %1041
+  br label %1135
+1043:
+  br i1 %955, label %1052, label %1044
+1044:
+  %1045 = inttoptr i64 %1126 to ptr
+  %1046 = load <2 x i64>, ptr %1045, align 8
+  %1047 = inttoptr i64 %979 to ptr
+  %1048 = load <2 x i64>, ptr %1047, align 8
+  %1049 = icmp ne <2 x i64> %1046, %1048
+  %1050 = bitcast <2 x i1> %1049 to i2
+  %1051 = zext i2 %1050 to i64
+  br label %1052
+1052:
+  %1053 = phi i64 [ %1051, %1044 ], [ 0, %1043 ]
+  %1054 = phi i64 [ 16, %1044 ], [ 0, %1043 ]
+  br i1 %957, label %1135, label %1055
+1055:
+  %1056 = add i64 %1054, %1126
+  %1057 = inttoptr i64 %1056 to ptr
+  %1058 = load i64, ptr %1057, align 8
+  %1059 = add i64 %1054, %979
+  %1060 = inttoptr i64 %1059 to ptr
+  %1061 = load i64, ptr %1060, align 8
+  %1062 = icmp ne i64 %1058, %1061
+  %1063 = zext i1 %1062 to i64
+  %1064 = or i64 %1053, %1063
+  br label %1135
+1065:
+  %1066 = load i64, ptr %96, align 8
+  %1067 = shl nsw i64 %1066, 3
+  %1068 = add nsw i64 %1067, %1126
   store i64 0, ptr %57, align 8
-  store i64 0, ptr %58, align 8
-  store i64 0, ptr %59, align 8
+  call fastcc void @3(ptr %57, i64 %1068, ptr %21, i64 %22, i64 %23, ptr %24, i64 %25, i64 %22)
+  %1069 = load i64, ptr %57, align 8
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  %971 = load i64, ptr %19, align 8
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  %972 = icmp sgt i64 %971, 3
-  %973 = and i64 %971, 2
-  %974 = icmp eq i64 %973, 0
-  %975 = and i64 %971, 1
-  %976 = icmp eq i64 %975, 0
-  %977 = tail call i64 @llvm.usub.sat.i64(i64 %971, i64 12)
-  %978 = icmp sgt i64 %977, 0
-  %979 = shl nsw i64 %977, 3
-  %980 = sub nsw i64 %971, %977
-  %981 = add nsw i64 %980, -4
-  %982 = shl i64 %981, 2
-  %983 = and i64 %982, -8
-  %984 = shl i64 %981, 3
-  br label %1113
-985:
-  %986 = icmp slt i32 %1118, 0
-  %987 = select i1 %986, i64 %40, i64 0
-  %988 = add i64 %987, %1119
-  %989 = mul i64 %988, %41
-  %990 = getelementptr i8, ptr %39, i64 %989
-  tail call fastcc void @0(ptr null)
-  store i64 0, ptr %58, align 8
-  call fastcc void @5(ptr %58, ptr null, ptr readonly %990, i64 %93, ptr null, ptr %76, i64 %48, ptr null, ptr %78, i64 %48)
-  %991 = load i64, ptr %58, align 8
-  tail call fastcc void @1(ptr null)
-  br label %992
-992:
-  %993 = phi i64 [ %991, %985 ], [ %1114, %1131 ]
-  %994 = load i64, ptr %94, align 8
-  %995 = shl nsw i64 %994, 3
-  %996 = icmp eq i64 %994, 0
-  br i1 %996, label %1316, label %1148
-997:
-  %998 = load i64, ptr %96, align 8
-  br i1 %972, label %999, label %1062
-999:
-  br i1 %978, label %1000, label %1033
-1000:
-  %1001 = phi i64 [ %1030, %1000 ], [ 0, %999 ]
-  %1002 = phi i64 [ %1031, %1000 ], [ 0, %999 ]
-  %1003 = shl nsw i64 %1002, 3
-  %1004 = add nsw i64 %1003, %1161
-  %1005 = add nsw i64 %1003, %998
-  %1006 = inttoptr i64 %1004 to ptr
-  %1007 = load <4 x i64>, ptr %1006, align 8
-  %1008 = add i64 %1004, 32
-  %1009 = inttoptr i64 %1008 to ptr
-  %1010 = load <4 x i64>, ptr %1009, align 8
-  %1011 = add i64 %1004, 64
-  %1012 = inttoptr i64 %1011 to ptr
-  %1013 = load <4 x i64>, ptr %1012, align 8
-  %1014 = inttoptr i64 %1005 to ptr
-  %1015 = load <4 x i64>, ptr %1014, align 8
-  %1016 = add i64 %1005, 32
-  %1017 = inttoptr i64 %1016 to ptr
-  %1018 = load <4 x i64>, ptr %1017, align 8
-  %1019 = add i64 %1005, 64
-  %1020 = inttoptr i64 %1019 to ptr
-  %1021 = load <4 x i64>, ptr %1020, align 8
-  %1022 = icmp ne <4 x i64> %1007, %1015
-  %1023 = icmp ne <4 x i64> %1010, %1018
-  %1024 = or <4 x i1> %1022, %1023
-  %1025 = icmp ne <4 x i64> %1013, %1021
-  %1026 = or <4 x i1> %1024, %1025
-  %1027 = bitcast <4 x i1> %1026 to i4
-  %1028 = icmp ne i4 %1027, 0
-  %1029 = zext i1 %1028 to i64
-  %1030 = or i64 %1001, %1029
-  %1031 = add nuw nsw i64 %1002, 12
-  %1032 = icmp slt i64 %1031, %977
-  br i1 %1032, label %1000, label %1033
-1033:
-  %1034 = phi i64 [ 0, %999 ], [ %1030, %1000 ]
-  %1035 = add nsw i64 %1161, %979
-  %1036 = add nsw i64 %998, %979
-  %1037 = inttoptr i64 %1035 to ptr
-  %1038 = load <4 x i64>, ptr %1037, align 8
-  %1039 = add i64 %1035, %983
-  %1040 = inttoptr i64 %1039 to ptr
-  %1041 = load <4 x i64>, ptr %1040, align 8
-  %1042 = add i64 %1035, %984
-  %1043 = inttoptr i64 %1042 to ptr
-  %1044 = load <4 x i64>, ptr %1043, align 8
-  %1045 = inttoptr i64 %1036 to ptr
-  %1046 = load <4 x i64>, ptr %1045, align 8
-  %1047 = add i64 %1036, %983
-  %1048 = inttoptr i64 %1047 to ptr
-  %1049 = load <4 x i64>, ptr %1048, align 8
-  %1050 = add i64 %1036, %984
-  %1051 = inttoptr i64 %1050 to ptr
-  %1052 = load <4 x i64>, ptr %1051, align 8
-  %1053 = icmp ne <4 x i64> %1038, %1046
-  %1054 = icmp ne <4 x i64> %1041, %1049
-  %1055 = or <4 x i1> %1053, %1054
-  %1056 = icmp ne <4 x i64> %1044, %1052
-  %1057 = or <4 x i1> %1055, %1056
-  %1058 = bitcast <4 x i1> %1057 to i4
-  %1059 = icmp ne i4 %1058, 0
-  %1060 = zext i1 %1059 to i64
-  %1061 = or i64 %1034, %1060
-  br label %1170
-1062:
-  br i1 %974, label %1071, label %1063
-1063:
-  %1064 = inttoptr i64 %1161 to ptr
-  %1065 = load <2 x i64>, ptr %1064, align 8
-  %1066 = inttoptr i64 %998 to ptr
-  %1067 = load <2 x i64>, ptr %1066, align 8
-  %1068 = icmp ne <2 x i64> %1065, %1067
-  %1069 = bitcast <2 x i1> %1068 to i2
-  %1070 = zext i2 %1069 to i64
-  br label %1071
-1071:
-  %1072 = phi i64 [ %1070, %1063 ], [ 0, %1062 ]
-  %1073 = phi i64 [ 16, %1063 ], [ 0, %1062 ]
-  br i1 %976, label %1170, label %1074
-1074:
-  %1075 = add i64 %1073, %1161
-  %1076 = inttoptr i64 %1075 to ptr
-  %1077 = load i64, ptr %1076, align 8
-  %1078 = add i64 %1073, %998
-  %1079 = inttoptr i64 %1078 to ptr
-  %1080 = load i64, ptr %1079, align 8
-  %1081 = icmp ne i64 %1077, %1080
-  %1082 = zext i1 %1081 to i64
-  %1083 = or i64 %1072, %1082
-  br label %1170
+  br i1 %1122, label %1138, label %1148
+1070:
+  %1071 = phi i1 [ %1197, %1191 ], [ %1124, %1135 ], [ %1124, %1123 ]
+  %1072 = icmp samesign ugt i64 %1125, 1
+  br i1 %1072, label %1123, label %1073
+1073:
+  %1074 = select i1 %1071, i32 -1, i32 %50
+  %1075 = icmp slt i32 %1099, 0
+  %1076 = select i1 %1075, i64 %12, i64 0
+  %1077 = getelementptr i32, ptr %11, i64 %1076
+  %1078 = getelementptr i32, ptr %1077, i64 %1100
+  store i32 %1074, ptr %1078, align 4
+  br i1 %1071, label %1092, label %1084
+1079:
+  %1080 = icmp slt i32 %1099, 0
+  %1081 = select i1 %1080, i64 %12, i64 0
+  %1082 = getelementptr i32, ptr %11, i64 %1081
+  %1083 = getelementptr i32, ptr %1082, i64 %1100
+  store i32 %50, ptr %1083, align 4
+  br label %1084
 1084:
-  %1085 = load i64, ptr %98, align 8
-  %1086 = shl nsw i64 %1085, 3
-  %1087 = add nsw i64 %1086, %1161
-  store i64 0, ptr %59, align 8
-  call fastcc void @3(ptr %59, i64 %1087, ptr %23, i64 %24, i64 %25, ptr %26, i64 %27, i64 %24)
-  %1088 = load i64, ptr %59, align 8
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  br i1 %1157, label %1173, label %1183
-1089:
-  %1090 = phi i1 [ %1232, %1226 ], [ %1159, %1170 ], [ %1159, %1158 ]
-  %1091 = icmp samesign ugt i64 %1160, 1
-  br i1 %1091, label %1158, label %1092
+  %1085 = load i64, ptr %100, align 8
+  %1086 = icmp slt i64 %1085, 0
+  %1087 = select i1 %1086, i64 %52, i64 0
+  %1088 = getelementptr i32, ptr %51, i64 %1085
+  %1089 = getelementptr i32, ptr %1088, i64 %1087
+  store i32 %1099, ptr %1089, align 4
+  %1090 = load i64, ptr %100, align 8
+  %1091 = add nsw i64 %1090, 1
+  store i64 %1091, ptr %100, align 8
+  br label %1092
 1092:
-  %1093 = select i1 %1090, i32 -1, i32 %52
-  %1094 = icmp slt i32 %1118, 0
-  %1095 = select i1 %1094, i64 %12, i64 0
-  %1096 = getelementptr i32, ptr %11, i64 %1095
-  %1097 = getelementptr i32, ptr %1096, i64 %1119
-  store i32 %1093, ptr %1097, align 4
-  br i1 %1090, label %1111, label %1103
-1098:
-  %1099 = icmp slt i32 %1118, 0
-  %1100 = select i1 %1099, i64 %12, i64 0
-  %1101 = getelementptr i32, ptr %11, i64 %1100
-  %1102 = getelementptr i32, ptr %1101, i64 %1119
-  store i32 %52, ptr %1102, align 4
-  br label %1103
-1103:
-  %1104 = load i64, ptr %102, align 8
-  %1105 = icmp slt i64 %1104, 0
-  %1106 = select i1 %1105, i64 %54, i64 0
-  %1107 = getelementptr i32, ptr %53, i64 %1104
-  %1108 = getelementptr i32, ptr %1107, i64 %1106
-  store i32 %1118, ptr %1108, align 4
-  %1109 = load i64, ptr %102, align 8
-  %1110 = add nsw i64 %1109, 1
-  store i64 %1110, ptr %102, align 8
-  br label %1111
-1111:
-  %1112 = icmp eq i64 %1262, %1116
-  br i1 %1112, label %1317, label %1113
+  %1093 = icmp eq i64 %1227, %1097
+  br i1 %1093, label %1282, label %1094
+1094:
+  %1095 = phi i64 [ 0, %951 ], [ %974, %1092 ]
+  %1096 = phi i64 [ 0, %951 ], [ %1097, %1092 ]
+  %1097 = add nuw nsw i64 %1096, 1
+  %1098 = getelementptr i32, ptr %1229, i64 %1096
+  %1099 = load i32, ptr %1098, align 4
+  %1100 = sext i32 %1099 to i64
+  br i1 %84, label %1101, label %1104
+1101:
+  %1102 = phi i64 [ %1112, %1104 ], [ 0, %1094 ]
+  store i64 0, ptr %55, align 8
+  call fastcc void @4(ptr %55, ptr nonnull readonly %19, ptr readonly %20, i64 %1102)
+  %1103 = load i64, ptr %55, align 8
+  br i1 %67, label %966, label %973
+1104:
+  %1105 = sdiv i64 %1100, %10
+  %1106 = srem i64 %1100, %10
+  %1107 = xor i64 %1106, %10
+  %1108 = icmp slt i64 %1107, 0
+  %1109 = icmp ne i64 %1106, 0
+  %1110 = and i1 %1109, %1108
+  %1111 = sext i1 %1110 to i64
+  %1112 = add nsw i64 %1105, %1111
+  br label %1101
 1113:
-  %1114 = phi i64 [ 0, %970 ], [ %993, %1111 ]
-  %1115 = phi i64 [ 0, %970 ], [ %1116, %1111 ]
-  %1116 = add nuw nsw i64 %1115, 1
-  %1117 = getelementptr i32, ptr %1264, i64 %1115
-  %1118 = load i32, ptr %1117, align 4
-  %1119 = sext i32 %1118 to i64
-  br i1 %86, label %1120, label %1139
+  %1114 = mul nsw i64 %976, %1103
+  %1115 = icmp sgt i64 %975, 0
+  %1116 = icmp sgt i64 %1103, 0
+  %1117 = icmp slt i64 %1114, 1
+  %1118 = xor i1 %1115, %1117
+  %1119 = select i1 %1118, i1 %1116, i1 false
+  br i1 %1119, label %1120, label %1079
 1120:
-  %1121 = phi i64 [ %1147, %1139 ], [ 0, %1113 ]
-  tail call fastcc void @0(ptr null)
-  %1122 = load i64, ptr %91, align 8
-  %1123 = icmp slt i64 %1121, %1122
-  br i1 %1123, label %1131, label %1124
-1124:
-  %1125 = phi i64 [ %1126, %1124 ], [ 0, %1120 ]
-  %1126 = add nuw nsw i64 %1125, 1
-  %1127 = getelementptr i64, ptr %21, i64 %1125
-  %1128 = getelementptr i8, ptr %1127, i64 16
-  %1129 = load i64, ptr %1128, align 8
-  %1130 = icmp slt i64 %1121, %1129
-  br i1 %1130, label %1131, label %1124
-1131:
-  %1132 = phi i64 [ 0, %1120 ], [ %1126, %1124 ]
+  %1121 = load i64, ptr %93, align 8
+  %1122 = icmp slt i64 %974, 1
+  br label %1123
+1123:
+  %1124 = phi i1 [ false, %1120 ], [ %1071, %1070 ]
+  %1125 = phi i64 [ %1103, %1120 ], [ %1127, %1070 ]
+  %1126 = phi i64 [ %1121, %1120 ], [ %1128, %1070 ]
+  %1127 = add nsw i64 %1125, -1
+  %1128 = add i64 %1126, %976
+  %1129 = load i64, ptr %95, align 8
+  %1130 = shl i64 %1129, 3
+  %1131 = add i64 %1130, %1126
+  %1132 = inttoptr i64 %1131 to ptr
+  %1133 = load i64, ptr %1132, align 8
+  %1134 = icmp eq i64 %1133, 2
+  br i1 %1134, label %978, label %1070
+1135:
+  %1136 = phi i64 [ %1042, %1014 ], [ %1064, %1055 ], [ %1053, %1052 ]
+  %1137 = icmp eq i64 %1136, 0
+  br i1 %1137, label %1070, label %1065
+1138:
+  %1139 = phi i64 [ %1069, %1065 ], [ %1165, %1148 ]
   tail call fastcc void @1(ptr null)
-  %1133 = mul i64 %1132, %20
-  %1134 = getelementptr i64, ptr %19, i64 %1133
-  tail call fastcc void @0(ptr null)
-  %1135 = getelementptr i64, ptr %21, i64 %1132
-  %1136 = load i64, ptr %1135, align 8
-  %1137 = sub nsw i64 %1121, %1136
-  store i64 0, ptr %57, align 8
-  call fastcc void @4(ptr %57, ptr readonly %1134, ptr readonly %22, i64 %1137)
-  %1138 = load i64, ptr %57, align 8
   tail call fastcc void @1(ptr null)
-  br i1 %69, label %985, label %992
-1139:
-  %1140 = sdiv i64 %1119, %10
-  %1141 = srem i64 %1119, %10
-  %1142 = xor i64 %1141, %10
-  %1143 = icmp slt i64 %1142, 0
-  %1144 = icmp ne i64 %1141, 0
-  %1145 = and i1 %1144, %1143
-  %1146 = sext i1 %1145 to i64
-  %1147 = add nsw i64 %1140, %1146
-  br label %1120
+  tail call fastcc void @0(ptr null)
+  %1140 = icmp slt i64 %1139, 0
+  %1141 = select i1 %1140, i64 %28, i64 0
+  %1142 = add i64 %1141, %1139
+  %1143 = mul i64 %1142, %29
+  %1144 = getelementptr i64, ptr %27, i64 %1143
+  %1145 = getelementptr i8, ptr %1144, i64 8
+  %1146 = load i64, ptr %1145, align 8
+  %1147 = icmp eq i64 %1146, %1139
+  br i1 %1147, label %1191, label %1167
 1148:
-  %1149 = mul nsw i64 %995, %1138
-  %1150 = icmp sgt i64 %994, 0
-  %1151 = icmp sgt i64 %1138, 0
-  %1152 = icmp slt i64 %1149, 1
-  %1153 = xor i1 %1150, %1152
-  %1154 = select i1 %1153, i1 %1151, i1 false
-  br i1 %1154, label %1155, label %1098
-1155:
-  %1156 = load i64, ptr %95, align 8
-  %1157 = icmp slt i64 %993, 1
-  br label %1158
-1158:
-  %1159 = phi i1 [ false, %1155 ], [ %1090, %1089 ]
-  %1160 = phi i64 [ %1138, %1155 ], [ %1162, %1089 ]
-  %1161 = phi i64 [ %1156, %1155 ], [ %1163, %1089 ]
-  %1162 = add nsw i64 %1160, -1
-  %1163 = add i64 %1161, %995
-  %1164 = load i64, ptr %97, align 8
-  %1165 = shl i64 %1164, 3
-  %1166 = add i64 %1165, %1161
-  %1167 = inttoptr i64 %1166 to ptr
-  %1168 = load i64, ptr %1167, align 8
-  %1169 = icmp eq i64 %1168, 2
-  br i1 %1169, label %997, label %1089
-1170:
-  %1171 = phi i64 [ %1061, %1033 ], [ %1083, %1074 ], [ %1072, %1071 ]
-  %1172 = icmp eq i64 %1171, 0
-  br i1 %1172, label %1089, label %1084
-1173:
-  %1174 = phi i64 [ %1088, %1084 ], [ %1200, %1183 ]
+  %1149 = phi i64 [ %1165, %1148 ], [ %1069, %1065 ]
+  %1150 = phi i64 [ %1151, %1148 ], [ 0, %1065 ]
+  %1151 = add nuw nsw i64 %1150, 1
+  %1152 = getelementptr i32, ptr %76, i64 %1150
+  %1153 = load i32, ptr %1152, align 4
+  %1154 = sext i32 %1153 to i64
+  %1155 = icmp slt i64 %1149, 0
+  %1156 = select i1 %1155, i64 %34, i64 0
+  %1157 = add i64 %1156, %1149
+  %1158 = icmp slt i32 %1153, 0
+  %1159 = select i1 %1158, i64 %35, i64 0
+  %1160 = mul i64 %1157, %35
+  %1161 = getelementptr i32, ptr %33, i64 %1160
+  %1162 = getelementptr i32, ptr %1161, i64 %1159
+  %1163 = getelementptr i32, ptr %1162, i64 %1154
+  %1164 = load i32, ptr %1163, align 4
+  %1165 = sext i32 %1164 to i64
+  %1166 = icmp eq i64 %974, %1151
+  br i1 %1166, label %1138, label %1148
+1167:
+  %1168 = phi i64 [ %1182, %1167 ], [ %1139, %1138 ]
+  %1169 = icmp slt i64 %1168, 0
+  %1170 = select i1 %1169, i64 %28, i64 0
+  %1171 = add i64 %1170, %1168
+  %1172 = mul i64 %1171, %29
+  %1173 = getelementptr i64, ptr %27, i64 %1172
+  %1174 = getelementptr i8, ptr %1173, i64 8
+  %1175 = load i64, ptr %1174, align 8
+  %1176 = icmp slt i64 %1175, 0
+  %1177 = select i1 %1176, i64 %28, i64 0
+  %1178 = add i64 %1177, %1175
+  %1179 = mul i64 %1178, %29
+  %1180 = getelementptr i64, ptr %27, i64 %1179
+  %1181 = getelementptr i8, ptr %1180, i64 8
+  %1182 = load i64, ptr %1181, align 8
+  store i64 %1182, ptr %1174, align 8
+  %1183 = icmp slt i64 %1182, 0
+  %1184 = select i1 %1183, i64 %28, i64 0
+  %1185 = add i64 %1184, %1182
+  %1186 = mul i64 %1185, %29
+  %1187 = getelementptr i64, ptr %27, i64 %1186
+  %1188 = getelementptr i8, ptr %1187, i64 8
+  %1189 = load i64, ptr %1188, align 8
+  %1190 = icmp eq i64 %1189, %1182
+  br i1 %1190, label %1191, label %1167
+1191:
+  %1192 = phi i64 [ %1143, %1138 ], [ %1186, %1167 ]
   tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
+  %1193 = getelementptr i64, ptr %27, i64 %1192
+  %1194 = getelementptr i8, ptr %1193, i64 48
+  %1195 = load i64, ptr %1194, align 8
+  %1196 = icmp eq i64 %1195, 0
+  %1197 = or i1 %1124, %1196
+  br label %1070
+1198:
+  %1199 = load i64, ptr %99, align 8
+  %1200 = add nsw i64 %1199, 1
+  store i64 %1200, ptr %99, align 8
   tail call fastcc void @0(ptr null)
-  %1175 = icmp slt i64 %1174, 0
-  %1176 = select i1 %1175, i64 %30, i64 0
-  %1177 = add i64 %1176, %1174
-  %1178 = mul i64 %1177, %31
-  %1179 = getelementptr i64, ptr %29, i64 %1178
-  %1180 = getelementptr i8, ptr %1179, i64 8
-  %1181 = load i64, ptr %1180, align 8
-  %1182 = icmp eq i64 %1181, %1174
-  br i1 %1182, label %1226, label %1202
-1183:
-  %1184 = phi i64 [ %1200, %1183 ], [ %1088, %1084 ]
-  %1185 = phi i64 [ %1186, %1183 ], [ 0, %1084 ]
-  %1186 = add nuw nsw i64 %1185, 1
-  %1187 = getelementptr i32, ptr %78, i64 %1185
-  %1188 = load i32, ptr %1187, align 4
-  %1189 = sext i32 %1188 to i64
-  %1190 = icmp slt i64 %1184, 0
-  %1191 = select i1 %1190, i64 %36, i64 0
-  %1192 = add i64 %1191, %1184
-  %1193 = icmp slt i32 %1188, 0
-  %1194 = select i1 %1193, i64 %37, i64 0
-  %1195 = mul i64 %1192, %37
-  %1196 = getelementptr i32, ptr %35, i64 %1195
-  %1197 = getelementptr i32, ptr %1196, i64 %1194
-  %1198 = getelementptr i32, ptr %1197, i64 %1189
-  %1199 = load i32, ptr %1198, align 4
-  %1200 = sext i32 %1199 to i64
-  %1201 = icmp eq i64 %993, %1186
-  br i1 %1201, label %1173, label %1183
+  tail call fastcc void @0(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  %1201 = tail call i64 @llvm.smax.i64(i64 %1227, i64 1)
+  br label %1283
 1202:
-  %1203 = phi i64 [ %1217, %1202 ], [ %1174, %1173 ]
-  %1204 = icmp slt i64 %1203, 0
-  %1205 = select i1 %1204, i64 %30, i64 0
-  %1206 = add i64 %1205, %1203
-  %1207 = mul i64 %1206, %31
-  %1208 = getelementptr i64, ptr %29, i64 %1207
-  %1209 = getelementptr i8, ptr %1208, i64 8
-  %1210 = load i64, ptr %1209, align 8
-  %1211 = icmp slt i64 %1210, 0
-  %1212 = select i1 %1211, i64 %30, i64 0
-  %1213 = add i64 %1212, %1210
-  %1214 = mul i64 %1213, %31
-  %1215 = getelementptr i64, ptr %29, i64 %1214
-  %1216 = getelementptr i8, ptr %1215, i64 8
-  %1217 = load i64, ptr %1216, align 8
-  store i64 %1217, ptr %1209, align 8
-  %1218 = icmp slt i64 %1217, 0
-  %1219 = select i1 %1218, i64 %30, i64 0
-  %1220 = add i64 %1219, %1217
-  %1221 = mul i64 %1220, %31
-  %1222 = getelementptr i64, ptr %29, i64 %1221
-  %1223 = getelementptr i8, ptr %1222, i64 8
-  %1224 = load i64, ptr %1223, align 8
-  %1225 = icmp eq i64 %1224, %1217
-  br i1 %1225, label %1226, label %1202
-1226:
-  %1227 = phi i64 [ %1178, %1173 ], [ %1221, %1202 ]
-  tail call fastcc void @1(ptr null)
-  %1228 = getelementptr i64, ptr %29, i64 %1227
-  %1229 = getelementptr i8, ptr %1228, i64 48
-  %1230 = load i64, ptr %1229, align 8
-  %1231 = icmp eq i64 %1230, 0
-  %1232 = or i1 %1159, %1231
-  br label %1089
-1233:
-  %1234 = load i64, ptr %101, align 8
-  %1235 = add nsw i64 %1234, 1
-  store i64 %1235, ptr %101, align 8
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  %1236 = tail call i64 @llvm.smax.i64(i64 %1262, i64 1)
-  br label %1318
-1237:
-  tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
@@ -2721,152 +2651,151 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, ptr noalias non
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   store i64 0, ptr %0, align 8
-  br label %951
-1238:
+  br label %932
+1203:
   tail call fastcc void @1(ptr null)
-  br label %1239
-1239:
+  br label %1204
+1204:
   tail call fastcc void @1(ptr null)
-  %1240 = icmp sgt i64 %1243, 1
-  br i1 %1240, label %1241, label %1237
-1241:
-  %1242 = phi i64 [ %64, %67 ], [ %1245, %1239 ]
-  %1243 = phi i64 [ %65, %67 ], [ %1244, %1239 ]
-  %1244 = add nsw i64 %1243, -1
-  %1245 = add i64 %1242, 1
-  store i64 %1242, ptr %55, align 8
-  %1246 = icmp slt i64 %1242, -1
-  %1247 = select i1 %1246, i64 %18, i64 0
-  %1248 = getelementptr i64, ptr %17, i64 %1242
-  %1249 = getelementptr i8, ptr %1248, i64 8
-  %1250 = getelementptr i64, ptr %1249, i64 %1247
-  %1251 = load i64, ptr %1250, align 8
-  %1252 = icmp slt i64 %1242, 0
-  %1253 = select i1 %1252, i64 %18, i64 0
-  %1254 = getelementptr i64, ptr %1248, i64 %1253
-  %1255 = load i64, ptr %1254, align 8
-  %1256 = icmp slt i64 %1255, 0
-  %1257 = select i1 %1256, i64 %16, i64 0
-  %1258 = add i64 %1257, %1255
-  %1259 = icmp slt i64 %1258, 0
-  br i1 %1259, label %1266, label %1267
-1260:
-  %1261 = phi i64 [ %16, %1281 ], [ %1279, %1278 ]
-  %1262 = sub i64 %1261, %1272
-  %1263 = tail call i64 @llvm.smax.i64(i64 %1262, i64 0)
-  %1264 = getelementptr i32, ptr %15, i64 %1272
+  %1205 = icmp sgt i64 %1208, 1
+  br i1 %1205, label %1206, label %1202
+1206:
+  %1207 = phi i64 [ %62, %65 ], [ %1210, %1204 ]
+  %1208 = phi i64 [ %63, %65 ], [ %1209, %1204 ]
+  %1209 = add nsw i64 %1208, -1
+  %1210 = add i64 %1207, 1
+  store i64 %1207, ptr %53, align 8
+  %1211 = icmp slt i64 %1207, -1
+  %1212 = select i1 %1211, i64 %18, i64 0
+  %1213 = getelementptr i64, ptr %17, i64 %1207
+  %1214 = getelementptr i8, ptr %1213, i64 8
+  %1215 = getelementptr i64, ptr %1214, i64 %1212
+  %1216 = load i64, ptr %1215, align 8
+  %1217 = icmp slt i64 %1207, 0
+  %1218 = select i1 %1217, i64 %18, i64 0
+  %1219 = getelementptr i64, ptr %1213, i64 %1218
+  %1220 = load i64, ptr %1219, align 8
+  %1221 = icmp slt i64 %1220, 0
+  %1222 = select i1 %1221, i64 %16, i64 0
+  %1223 = add i64 %1222, %1220
+  %1224 = icmp slt i64 %1223, 0
+  br i1 %1224, label %1231, label %1232
+1225:
+  %1226 = phi i64 [ %16, %1246 ], [ %1244, %1243 ]
+  %1227 = sub i64 %1226, %1237
+  %1228 = tail call i64 @llvm.smax.i64(i64 %1227, i64 0)
+  %1229 = getelementptr i32, ptr %15, i64 %1237
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
-  %1265 = icmp sgt i64 %1262, 0
-  br i1 %1265, label %1282, label %1238
-1266:
-  br label %1267
-1267:
-  %1268 = phi i64 [ 0, %1266 ], [ %1258, %1241 ]
-  %1269 = icmp slt i64 %1258, %16
-  br i1 %1269, label %1271, label %1270
-1270:
-  br label %1271
-1271:
-  %1272 = phi i64 [ %16, %1270 ], [ %1268, %1267 ]
-  %1273 = icmp slt i64 %1251, 0
-  %1274 = select i1 %1273, i64 %16, i64 0
-  %1275 = add i64 %1274, %1251
-  %1276 = icmp slt i64 %1275, 0
-  br i1 %1276, label %1277, label %1278
-1277:
-  br label %1278
-1278:
-  %1279 = phi i64 [ 0, %1277 ], [ %1275, %1271 ]
-  %1280 = icmp slt i64 %1275, %16
-  br i1 %1280, label %1260, label %1281
+  %1230 = icmp sgt i64 %1227, 0
+  br i1 %1230, label %1247, label %1203
+1231:
+  br label %1232
+1232:
+  %1233 = phi i64 [ 0, %1231 ], [ %1223, %1206 ]
+  %1234 = icmp slt i64 %1223, %16
+  br i1 %1234, label %1236, label %1235
+1235:
+  br label %1236
+1236:
+  %1237 = phi i64 [ %16, %1235 ], [ %1233, %1232 ]
+  %1238 = icmp slt i64 %1216, 0
+  %1239 = select i1 %1238, i64 %16, i64 0
+  %1240 = add i64 %1239, %1216
+  %1241 = icmp slt i64 %1240, 0
+  br i1 %1241, label %1242, label %1243
+1242:
+  br label %1243
+1243:
+  %1244 = phi i64 [ 0, %1242 ], [ %1240, %1236 ]
+  %1245 = icmp slt i64 %1240, %16
+  br i1 %1245, label %1225, label %1246
+1246:
+  br label %1225
+1247:
+  %1248 = phi i1 [ %1262, %1247 ], [ false, %1225 ]
+  %1249 = phi i64 [ %1253, %1247 ], [ 0, %1225 ]
+  %1250 = shl i64 %1249, 2
+  %1251 = getelementptr i8, ptr %1229, i64 %1250
+  %1252 = load i32, ptr %1251, align 4
+  %1253 = add nuw nsw i64 %1249, 1
+  %1254 = sext i32 %1252 to i64
+  %1255 = icmp slt i32 %1252, 0
+  %1256 = select i1 %1255, i64 %48, i64 0
+  %1257 = getelementptr i8, ptr %47, i64 %1254
+  %1258 = getelementptr i8, ptr %1257, i64 %1256
+  %1259 = load i8, ptr %1258, align 1
+  %1260 = and i8 %1259, 4
+  %1261 = icmp ne i8 %1260, 0
+  %1262 = or i1 %1248, %1261
+  %1263 = icmp eq i64 %1253, %1227
+  br i1 %1263, label %101, label %1247
+1264:
+  store ptr null, ptr %1, align 8
+  br label %932
+1265:
+  %1266 = phi i1 [ %948, %946 ], [ false, %939 ]
+  %1267 = phi i64 [ %1268, %946 ], [ 0, %939 ]
+  %1268 = add nuw nsw i64 %1267, 1
+  %1269 = mul i64 %1267, %29
+  %1270 = getelementptr i64, ptr %27, i64 %1269
+  %1271 = getelementptr i8, ptr %1270, i64 56
+  %1272 = load i64, ptr %1271, align 8
+  %1273 = icmp slt i64 %1272, 0
+  %1274 = select i1 %1273, i64 %28, i64 0
+  %1275 = add i64 %1274, %1272
+  %1276 = mul i64 %1275, %29
+  %1277 = getelementptr i64, ptr %27, i64 %1276
+  %1278 = getelementptr i8, ptr %1277, i64 32
+  %1279 = load i64, ptr %1278, align 8
+  %1280 = icmp eq i64 %1279, 2
+  br i1 %1280, label %942, label %946
 1281:
-  br label %1260
+  tail call fastcc void @1(ptr null)
+  store ptr null, ptr %1, align 8
+  br label %932
 1282:
-  %1283 = phi i1 [ %1297, %1282 ], [ false, %1260 ]
-  %1284 = phi i64 [ %1288, %1282 ], [ 0, %1260 ]
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  br label %1203
+1283:
+  %1284 = phi i64 [ %1288, %1283 ], [ 0, %1198 ]
   %1285 = shl i64 %1284, 2
-  %1286 = getelementptr i8, ptr %1264, i64 %1285
+  %1286 = getelementptr i8, ptr %1229, i64 %1285
   %1287 = load i32, ptr %1286, align 4
   %1288 = add nuw nsw i64 %1284, 1
   %1289 = sext i32 %1287 to i64
   %1290 = icmp slt i32 %1287, 0
-  %1291 = select i1 %1290, i64 %50, i64 0
-  %1292 = getelementptr i8, ptr %49, i64 %1289
+  %1291 = select i1 %1290, i64 %48, i64 0
+  %1292 = getelementptr i8, ptr %47, i64 %1289
   %1293 = getelementptr i8, ptr %1292, i64 %1291
   %1294 = load i8, ptr %1293, align 1
-  %1295 = and i8 %1294, 4
-  %1296 = icmp ne i8 %1295, 0
-  %1297 = or i1 %1283, %1296
-  %1298 = icmp eq i64 %1288, %1262
-  br i1 %1298, label %103, label %1282
-1299:
-  store ptr null, ptr %1, align 8
-  br label %951
-1300:
-  %1301 = phi i1 [ %967, %965 ], [ false, %958 ]
-  %1302 = phi i64 [ %1303, %965 ], [ 0, %958 ]
-  %1303 = add nuw nsw i64 %1302, 1
-  %1304 = mul i64 %1302, %31
-  %1305 = getelementptr i64, ptr %29, i64 %1304
-  %1306 = getelementptr i8, ptr %1305, i64 56
-  %1307 = load i64, ptr %1306, align 8
-  %1308 = icmp slt i64 %1307, 0
-  %1309 = select i1 %1308, i64 %30, i64 0
-  %1310 = add i64 %1309, %1307
-  %1311 = mul i64 %1310, %31
-  %1312 = getelementptr i64, ptr %29, i64 %1311
-  %1313 = getelementptr i8, ptr %1312, i64 32
-  %1314 = load i64, ptr %1313, align 8
-  %1315 = icmp eq i64 %1314, 2
-  br i1 %1315, label %961, label %965
-1316:
-  tail call fastcc void @1(ptr null)
-  store ptr null, ptr %1, align 8
-  br label %951
-1317:
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  br label %1238
-1318:
-  %1319 = phi i64 [ %1323, %1318 ], [ 0, %1233 ]
-  %1320 = shl i64 %1319, 2
-  %1321 = getelementptr i8, ptr %1264, i64 %1320
-  %1322 = load i32, ptr %1321, align 4
-  %1323 = add nuw nsw i64 %1319, 1
-  %1324 = sext i32 %1322 to i64
-  %1325 = icmp slt i32 %1322, 0
-  %1326 = select i1 %1325, i64 %50, i64 0
-  %1327 = getelementptr i8, ptr %49, i64 %1324
-  %1328 = getelementptr i8, ptr %1327, i64 %1326
-  %1329 = load i8, ptr %1328, align 1
-  %1330 = or i8 %1329, 16
-  store i8 %1330, ptr %1328, align 1
-  %1331 = load i64, ptr %101, align 8
-  %1332 = select i1 %1325, i64 %12, i64 0
-  %1333 = getelementptr i32, ptr %11, i64 %1324
-  %1334 = getelementptr i32, ptr %1333, i64 %1332
-  %1335 = trunc i64 %1331 to i32
-  %1336 = xor i32 %1335, -1
-  store i32 %1336, ptr %1334, align 4
-  %1337 = icmp eq i64 %1323, %1236
-  br i1 %1337, label %1239, label %1318
+  %1295 = or i8 %1294, 16
+  store i8 %1295, ptr %1293, align 1
+  %1296 = load i64, ptr %99, align 8
+  %1297 = select i1 %1290, i64 %12, i64 0
+  %1298 = getelementptr i32, ptr %11, i64 %1289
+  %1299 = getelementptr i32, ptr %1298, i64 %1297
+  %1300 = trunc i64 %1296 to i32
+  %1301 = xor i32 %1300, -1
+  store i32 %1301, ptr %1299, align 4
+  %1302 = icmp eq i64 %1288, %1201
+  br i1 %1302, label %1204, label %1283
 }
 define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, ptr %2, i64 %3, i64 %4, ptr %5, i64 %6, i64 %7) nounwind {
   tail call fastcc void @0(ptr null)
@@ -2995,7 +2924,7 @@ define internal fastcc void @4(ptr noalias nonnull writeonly %0, ptr readonly %1
   %5 = getelementptr i8, ptr %1, i64 64
   %6 = load i64, ptr %5, align 8
   %7 = load i64, ptr %1, align 8
-  %8 = shl i64 %3, 3
+  %8 = shl nsw i64 %3, 3
   %9 = mul i64 %8, %7
   %10 = add nsw i64 %9, %6
   %11 = getelementptr i8, ptr %2, i64 8
@@ -3217,13 +3146,13 @@ define internal fastcc void @6(ptr noalias nonnull writeonly %0, ptr %1, ptr rea
   %64 = icmp eq i64 %3, %60
   br i1 %64, label %12, label %58
 }
-define i64 @mark_fair(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr readonly %4, i64 %5, ptr readonly %6, i64 %7, i64 %8, ptr %9, i64 %10, ptr readonly %11, i64 %12, ptr readonly %13, i64 %14, ptr readonly %15, i64 %16, ptr readonly %17, i64 %18, i64 %19, ptr readonly %20, i64 %21, ptr readonly %22, i64 %23, ptr %24, i64 %25, i64 %26, ptr %27, i64 %28, i64 %29, ptr %30, i64 %31, i64 %32, ptr readonly %33, i64 %34, i64 %35, ptr readonly %36, i64 %37, i64 %38, i64 %39, ptr %40, i64 %41, i64 %42, ptr %43, i64 %44, i64 %45, ptr %46, i64 %47, ptr %48, i64 %49, i64 %50, ptr %51, i64 %52, i64 %53, i64 %54, ptr writeonly %55, i64 %56, ptr %57, i64 %58) nounwind {
-  %60 = alloca i64, align 8
-  %61 = alloca ptr, align 8
-  %62 = trunc i64 %54 to i32
-  call fastcc void @2(ptr %60, ptr %61, ptr %0, i64 %1, ptr %2, i64 %3, ptr %4, i64 %5, ptr %6, i64 %7, i64 %8, ptr %9, i64 %10, ptr %11, i64 %12, ptr %13, i64 %14, ptr %15, i64 %16, ptr %17, i64 %19, ptr %20, ptr %22, ptr %24, i64 %25, i64 %26, ptr %27, i64 %28, i64 %29, ptr %30, i64 %31, i64 %32, ptr %33, i64 %34, i64 %35, ptr %36, i64 %37, i64 %38, i64 %39, ptr %40, i64 %41, i64 %42, ptr %43, i64 %44, i64 %45, ptr %46, i64 %47, ptr %48, i64 %50, ptr %51, i64 %52, i64 %53, i32 %62, ptr %55, i64 %56, ptr %57)
-  %63 = load i64, ptr %60, align 8
-  ret i64 %63
+define i64 @mark_fair(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr readonly %4, i64 %5, ptr readonly %6, i64 %7, i64 %8, ptr %9, i64 %10, ptr readonly %11, i64 %12, ptr readonly %13, i64 %14, ptr readonly %15, i64 %16, ptr readonly %17, i64 %18, ptr readonly %19, i64 %20, ptr %21, i64 %22, i64 %23, ptr %24, i64 %25, i64 %26, ptr %27, i64 %28, i64 %29, ptr readonly %30, i64 %31, i64 %32, ptr readonly %33, i64 %34, i64 %35, i64 %36, ptr %37, i64 %38, i64 %39, ptr %40, i64 %41, i64 %42, ptr %43, i64 %44, ptr %45, i64 %46, i64 %47, ptr %48, i64 %49, i64 %50, i64 %51, ptr writeonly %52, i64 %53, ptr %54, i64 %55) nounwind {
+  %57 = alloca i64, align 8
+  %58 = alloca ptr, align 8
+  %59 = trunc i64 %51 to i32
+  call fastcc void @2(ptr %57, ptr %58, ptr %0, i64 %1, ptr %2, i64 %3, ptr %4, i64 %5, ptr %6, i64 %7, i64 %8, ptr %9, i64 %10, ptr %11, i64 %12, ptr %13, i64 %14, ptr %15, i64 %16, ptr %17, ptr %19, ptr %21, i64 %22, i64 %23, ptr %24, i64 %25, i64 %26, ptr %27, i64 %28, i64 %29, ptr %30, i64 %31, i64 %32, ptr %33, i64 %34, i64 %35, i64 %36, ptr %37, i64 %38, i64 %39, ptr %40, i64 %41, i64 %42, ptr %43, i64 %44, ptr %45, i64 %47, ptr %48, i64 %49, i64 %50, i32 %59, ptr %52, i64 %53, ptr %54)
+  %60 = load i64, ptr %57, align 8
+  ret i64 %60
 }
 define noundef i64 @rename_all(ptr readonly %0, i64 %1, i64 %2, ptr readonly %3, i64 %4, i64 %5, ptr %6, i64 %7, i64 %8, ptr writeonly %9, i64 %10, i64 %11) nounwind {
   %13 = alloca i64, align 8
@@ -3306,7 +3235,7 @@ define noundef i64 @rename_all(ptr readonly %0, i64 %1, i64 %2, ptr readonly %3,
   tail call fastcc void @1(ptr null)
   ret i64 0
 }
-define i64 @nearest(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr readonly %4, i64 %5, ptr readonly %6, i64 %7, i64 %8, ptr readonly %9, i64 %10, ptr readonly %11, i64 %12, ptr readonly %13, i64 %14, ptr %15, i64 %16, ptr %17, i64 %18, ptr writeonly %19, i64 %20) nounwind {
+define i64 @nearest(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr readonly %4, i64 %5, ptr readonly %6, i64 %7, i64 %8, ptr readonly %9, i64 %10, ptr readonly %11, i64 %12, ptr %13, i64 %14, ptr %15, i64 %16, ptr writeonly %17, i64 %18) nounwind {
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
@@ -3328,8 +3257,7 @@ define i64 @nearest(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr readon
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  %22 = icmp sgt i64 %14, 0
+  %20 = icmp sgt i64 %12, 0
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
@@ -3346,13 +3274,12 @@ define i64 @nearest(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr readon
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
-  br i1 %22, label %23, label %27
-23:
-  %24 = icmp eq i64 %8, 0
-  %25 = icmp ne i64 %8, -1
-  %26 = icmp eq i64 %8, 1
-  br label %28
-27:
+  br i1 %20, label %21, label %24
+21:
+  %22 = icmp eq i64 %8, 0
+  %23 = icmp eq i64 %8, 1
+  br label %25
+24:
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
@@ -3362,270 +3289,232 @@ define i64 @nearest(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr readon
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  br label %243
-28:
-  %29 = phi i64 [ %112, %111 ], [ 0, %23 ]
-  %30 = phi i64 [ %113, %111 ], [ 0, %23 ]
-  %31 = phi i64 [ %63, %111 ], [ 0, %23 ]
-  %32 = phi i64 [ %115, %111 ], [ 0, %23 ]
-  %33 = phi i64 [ %114, %111 ], [ 0, %23 ]
-  %34 = icmp slt i64 %32, %14
-  br i1 %34, label %35, label %61
-35:
-  %36 = getelementptr i64, ptr %13, i64 %32
-  %37 = load i64, ptr %36, align 8
-  %38 = sub i64 %37, %31
-  %39 = mul i64 %38, %8
-  %40 = icmp slt i64 %39, 1
-  br i1 %40, label %61, label %41
-41:
-  %42 = mul nsw i64 %31, %8
-  br label %119
-43:
-  %44 = select i1 %136, i64 %16, i64 0
-  %45 = getelementptr i32, ptr %15, i64 %135
-  %46 = getelementptr i32, ptr %45, i64 %44
-  %47 = load i32, ptr %46, align 4
-  %48 = icmp eq i32 %47, 0
-  br i1 %48, label %49, label %56
-49:
-  store i32 -1, ptr %46, align 4
-  %50 = icmp slt i64 %120, 0
-  %51 = select i1 %50, i64 %18, i64 0
-  %52 = getelementptr i32, ptr %17, i64 %120
-  %53 = getelementptr i32, ptr %52, i64 %51
-  %54 = trunc i64 %135 to i32
-  store i32 %54, ptr %53, align 4
-  %55 = add nsw i64 %120, 1
-  br label %56
+  br label %210
+25:
+  %26 = phi i64 [ %109, %108 ], [ 0, %21 ]
+  %27 = phi i64 [ %110, %108 ], [ 0, %21 ]
+  %28 = phi i64 [ %60, %108 ], [ 0, %21 ]
+  %29 = phi i64 [ %112, %108 ], [ 0, %21 ]
+  %30 = phi i64 [ %111, %108 ], [ 0, %21 ]
+  %31 = icmp slt i64 %29, %12
+  br i1 %31, label %32, label %58
+32:
+  %33 = getelementptr i64, ptr %11, i64 %29
+  %34 = load i64, ptr %33, align 8
+  %35 = sub i64 %34, %28
+  %36 = mul i64 %35, %8
+  %37 = icmp slt i64 %36, 1
+  br i1 %37, label %58, label %38
+38:
+  %39 = mul nsw i64 %28, %8
+  br label %116
+40:
+  %41 = select i1 %122, i64 %14, i64 0
+  %42 = getelementptr i32, ptr %13, i64 %119
+  %43 = getelementptr i32, ptr %42, i64 %41
+  %44 = load i32, ptr %43, align 4
+  %45 = icmp eq i32 %44, 0
+  br i1 %45, label %46, label %53
+46:
+  store i32 -1, ptr %43, align 4
+  %47 = icmp slt i64 %117, 0
+  %48 = select i1 %47, i64 %16, i64 0
+  %49 = getelementptr i32, ptr %15, i64 %117
+  %50 = getelementptr i32, ptr %49, i64 %48
+  %51 = trunc i64 %119 to i32
+  store i32 %51, ptr %50, align 4
+  %52 = add nsw i64 %117, 1
+  br label %53
+53:
+  %54 = phi i64 [ %117, %40 ], [ %52, %46 ], [ %117, %116 ]
+  %55 = icmp samesign ugt i64 %118, 1
+  br i1 %55, label %116, label %56
 56:
-  %57 = phi i64 [ %120, %43 ], [ %55, %49 ], [ %120, %132 ]
-  %58 = icmp samesign ugt i64 %121, 1
-  br i1 %58, label %119, label %59
-59:
-  %60 = load i64, ptr %36, align 8
-  br label %61
-61:
-  %62 = phi i64 [ %30, %28 ], [ %30, %35 ], [ %57, %59 ]
-  %63 = phi i64 [ %31, %28 ], [ %37, %35 ], [ %60, %59 ]
-  %64 = icmp slt i64 %29, %62
-  br i1 %64, label %65, label %111
-65:
-  %66 = phi i64 [ %75, %108 ], [ %29, %61 ]
-  %67 = phi i64 [ %109, %108 ], [ %62, %61 ]
-  %68 = phi i64 [ %91, %108 ], [ %33, %61 ]
-  %69 = icmp slt i64 %66, 0
-  %70 = select i1 %69, i64 %18, i64 0
-  %71 = getelementptr i32, ptr %17, i64 %66
-  %72 = getelementptr i32, ptr %71, i64 %70
-  %73 = load i32, ptr %72, align 4
-  %74 = sext i32 %73 to i64
-  %75 = add i64 %66, 1
-  %76 = icmp slt i32 %73, 0
-  %77 = select i1 %76, i64 %10, i64 0
-  %78 = getelementptr i8, ptr %9, i64 %77
-  %79 = getelementptr i8, ptr %78, i64 %74
-  %80 = load i8, ptr %79, align 1
-  %81 = and i8 %80, 24
-  %82 = icmp eq i8 %81, 0
-  br i1 %82, label %90, label %83
-83:
-  %84 = icmp slt i64 %68, 0
-  %85 = select i1 %84, i64 %20, i64 0
-  %86 = getelementptr i64, ptr %19, i64 %68
-  %87 = getelementptr i64, ptr %86, i64 %85
-  store i64 %74, ptr %87, align 8
-  %88 = add nsw i64 %68, 1
-  %89 = icmp eq i64 %88, %20
-  br i1 %89, label %243, label %90
-90:
-  %91 = phi i64 [ %88, %83 ], [ %68, %65 ]
-  br i1 %24, label %184, label %162
-92:
-  %93 = getelementptr i8, ptr %9, i64 %241
-  %94 = load i8, ptr %93, align 1
-  %95 = and i8 %94, 1
-  %96 = icmp eq i8 %95, 0
-  br i1 %96, label %105, label %97
-97:
-  %98 = getelementptr i32, ptr %15, i64 %241
-  %99 = load i32, ptr %98, align 4
-  %100 = icmp eq i32 %99, 0
-  br i1 %100, label %101, label %105
-101:
-  store i32 %195, ptr %98, align 4
-  %102 = getelementptr i32, ptr %17, i64 %197
-  %103 = trunc i64 %241 to i32
-  store i32 %103, ptr %102, align 4
-  %104 = add nuw nsw i64 %197, 1
-  br label %105
+  %57 = load i64, ptr %33, align 8
+  br label %58
+58:
+  %59 = phi i64 [ %27, %25 ], [ %27, %32 ], [ %54, %56 ]
+  %60 = phi i64 [ %28, %25 ], [ %34, %32 ], [ %57, %56 ]
+  %61 = icmp slt i64 %26, %59
+  br i1 %61, label %62, label %108
+62:
+  %63 = phi i64 [ %72, %105 ], [ %26, %58 ]
+  %64 = phi i64 [ %106, %105 ], [ %59, %58 ]
+  %65 = phi i64 [ %88, %105 ], [ %30, %58 ]
+  %66 = icmp slt i64 %63, 0
+  %67 = select i1 %66, i64 %16, i64 0
+  %68 = getelementptr i32, ptr %15, i64 %63
+  %69 = getelementptr i32, ptr %68, i64 %67
+  %70 = load i32, ptr %69, align 4
+  %71 = sext i32 %70 to i64
+  %72 = add i64 %63, 1
+  %73 = icmp slt i32 %70, 0
+  %74 = select i1 %73, i64 %10, i64 0
+  %75 = getelementptr i8, ptr %9, i64 %74
+  %76 = getelementptr i8, ptr %75, i64 %71
+  %77 = load i8, ptr %76, align 1
+  %78 = and i8 %77, 24
+  %79 = icmp eq i8 %78, 0
+  br i1 %79, label %87, label %80
+80:
+  %81 = icmp slt i64 %65, 0
+  %82 = select i1 %81, i64 %18, i64 0
+  %83 = getelementptr i64, ptr %17, i64 %65
+  %84 = getelementptr i64, ptr %83, i64 %82
+  store i64 %71, ptr %84, align 8
+  %85 = add nsw i64 %65, 1
+  %86 = icmp eq i64 %85, %18
+  br i1 %86, label %210, label %87
+87:
+  %88 = phi i64 [ %85, %80 ], [ %65, %62 ]
+  br i1 %22, label %151, label %129
+89:
+  %90 = getelementptr i8, ptr %9, i64 %208
+  %91 = load i8, ptr %90, align 1
+  %92 = and i8 %91, 1
+  %93 = icmp eq i8 %92, 0
+  br i1 %93, label %102, label %94
+94:
+  %95 = getelementptr i32, ptr %13, i64 %208
+  %96 = load i32, ptr %95, align 4
+  %97 = icmp eq i32 %96, 0
+  br i1 %97, label %98, label %102
+98:
+  store i32 %162, ptr %95, align 4
+  %99 = getelementptr i32, ptr %15, i64 %164
+  %100 = trunc i64 %208 to i32
+  store i32 %100, ptr %99, align 4
+  %101 = add nuw nsw i64 %164, 1
+  br label %102
+102:
+  %103 = phi i64 [ %164, %94 ], [ %101, %98 ], [ %164, %89 ], [ %164, %207 ]
+  %104 = icmp samesign ugt i64 %165, 1
+  br i1 %104, label %163, label %105
 105:
-  %106 = phi i64 [ %197, %97 ], [ %104, %101 ], [ %197, %92 ], [ %197, %240 ]
-  %107 = icmp samesign ugt i64 %198, 1
-  br i1 %107, label %196, label %108
+  %106 = phi i64 [ %64, %151 ], [ %103, %102 ]
+  %107 = icmp eq i64 %72, %59
+  br i1 %107, label %108, label %62
 108:
-  %109 = phi i64 [ %67, %184 ], [ %106, %105 ]
-  %110 = icmp eq i64 %75, %62
-  br i1 %110, label %111, label %65
-111:
-  %112 = phi i64 [ %29, %61 ], [ %62, %108 ]
-  %113 = phi i64 [ %62, %61 ], [ %109, %108 ]
-  %114 = phi i64 [ %33, %61 ], [ %91, %108 ]
-  %115 = add nuw nsw i64 %32, 1
-  %116 = icmp slt i64 %115, %14
-  %117 = icmp slt i64 %112, %113
-  %118 = select i1 %116, i1 true, i1 %117
-  br i1 %118, label %28, label %243
-119:
-  %120 = phi i64 [ %57, %56 ], [ %30, %41 ]
-  %121 = phi i64 [ %123, %56 ], [ %39, %41 ]
-  %122 = phi i64 [ %124, %56 ], [ %42, %41 ]
-  %123 = add nsw i64 %121, -1
-  %124 = add i64 %122, 1
-  br i1 %24, label %132, label %125
-125:
-  %126 = icmp ne i64 %122, -9223372036854775808
-  %127 = or i1 %25, %126
-  br i1 %127, label %143, label %128
-128:
-  %129 = load i32, ptr %11, align 4
-  %130 = sext i32 %129 to i64
-  %131 = sub nsw i64 0, %130
-  br label %132
-132:
-  %133 = phi i64 [ %131, %128 ], [ %159, %143 ], [ 0, %119 ]
-  %134 = phi i64 [ 0, %128 ], [ %161, %143 ], [ 0, %119 ]
-  %135 = add nsw i64 %134, %133
-  %136 = icmp slt i64 %135, 0
-  %137 = select i1 %136, i64 %10, i64 0
-  %138 = getelementptr i8, ptr %9, i64 %135
-  %139 = getelementptr i8, ptr %138, i64 %137
-  %140 = load i8, ptr %139, align 1
-  %141 = and i8 %140, 3
-  %142 = icmp eq i8 %141, 3
-  br i1 %142, label %43, label %56
-143:
-  %144 = sdiv i64 %122, %8
-  %145 = srem i64 %122, %8
-  %146 = xor i64 %145, %8
-  %147 = icmp slt i64 %146, 0
-  %148 = icmp ne i64 %145, 0
-  %149 = and i1 %148, %147
-  %150 = sext i1 %149 to i64
-  %151 = add i64 %144, %150
-  %152 = freeze i64 %151
-  %153 = icmp slt i64 %152, 0
-  %154 = select i1 %153, i64 %12, i64 0
-  %155 = getelementptr i32, ptr %11, i64 %152
-  %156 = getelementptr i32, ptr %155, i64 %154
-  %157 = load i32, ptr %156, align 4
-  %158 = sext i32 %157 to i64
-  %159 = mul nsw i64 %8, %158
-  %160 = select i1 %149, i64 %8, i64 0
-  %161 = add i64 %160, %145
-  br label %132
-162:
-  %163 = sdiv i64 %74, %8
-  %164 = srem i64 %74, %8
-  %165 = xor i64 %164, %8
-  %166 = icmp slt i64 %165, 0
-  %167 = icmp ne i64 %164, 0
-  %168 = and i1 %167, %166
-  %169 = sext i1 %168 to i64
-  %170 = add nsw i64 %163, %169
-  %171 = freeze i64 %170
-  %172 = icmp slt i64 %171, 0
-  %173 = select i1 %172, i64 %1, i64 0
-  %174 = getelementptr i64, ptr %0, i64 %171
-  %175 = getelementptr i64, ptr %174, i64 %173
-  %176 = icmp sgt i64 %165, -1
-  %177 = icmp eq i64 %164, 0
-  %178 = or i1 %177, %176
-  %179 = zext i1 %178 to i64
-  %180 = add nsw i64 %163, %179
-  %181 = freeze i64 %180
-  %182 = icmp slt i64 %181, 0
-  %183 = select i1 %182, i64 %1, i64 0
-  br label %184
-184:
-  %185 = phi i64 [ %181, %162 ], [ 1, %90 ]
-  %186 = phi ptr [ %175, %162 ], [ %0, %90 ]
-  %187 = phi i64 [ %183, %162 ], [ 0, %90 ]
-  %188 = load i64, ptr %186, align 8
-  %189 = getelementptr i64, ptr %0, i64 %185
-  %190 = getelementptr i64, ptr %189, i64 %187
-  %191 = load i64, ptr %190, align 8
-  %192 = sub i64 %191, %188
-  %193 = icmp slt i64 %192, 1
-  br i1 %193, label %108, label %194
-194:
-  %195 = add i32 %73, 1
-  br label %196
-196:
-  %197 = phi i64 [ %67, %194 ], [ %106, %105 ]
-  %198 = phi i64 [ %192, %194 ], [ %200, %105 ]
-  %199 = phi i64 [ %188, %194 ], [ %201, %105 ]
-  %200 = add nsw i64 %198, -1
-  %201 = add i64 %199, 1
-  br i1 %24, label %202, label %232
-202:
-  %203 = phi i64 [ %239, %232 ], [ 0, %196 ]
+  %109 = phi i64 [ %26, %58 ], [ %59, %105 ]
+  %110 = phi i64 [ %59, %58 ], [ %106, %105 ]
+  %111 = phi i64 [ %30, %58 ], [ %88, %105 ]
+  %112 = add nuw nsw i64 %29, 1
+  %113 = icmp slt i64 %112, %12
+  %114 = icmp slt i64 %109, %110
+  %115 = select i1 %113, i1 true, i1 %114
+  br i1 %115, label %25, label %210
+116:
+  %117 = phi i64 [ %54, %53 ], [ %27, %38 ]
+  %118 = phi i64 [ %120, %53 ], [ %36, %38 ]
+  %119 = phi i64 [ %121, %53 ], [ %39, %38 ]
+  %120 = add nsw i64 %118, -1
+  %121 = add i64 %119, 1
+  %122 = icmp slt i64 %119, 0
+  %123 = select i1 %122, i64 %10, i64 0
+  %124 = getelementptr i8, ptr %9, i64 %119
+  %125 = getelementptr i8, ptr %124, i64 %123
+  %126 = load i8, ptr %125, align 1
+  %127 = and i8 %126, 3
+  %128 = icmp eq i8 %127, 3
+  br i1 %128, label %40, label %53
+129:
+  %130 = sdiv i64 %71, %8
+  %131 = srem i64 %71, %8
+  %132 = xor i64 %131, %8
+  %133 = icmp slt i64 %132, 0
+  %134 = icmp ne i64 %131, 0
+  %135 = and i1 %134, %133
+  %136 = sext i1 %135 to i64
+  %137 = add nsw i64 %130, %136
+  %138 = freeze i64 %137
+  %139 = icmp slt i64 %138, 0
+  %140 = select i1 %139, i64 %1, i64 0
+  %141 = getelementptr i64, ptr %0, i64 %138
+  %142 = getelementptr i64, ptr %141, i64 %140
+  %143 = icmp sgt i64 %132, -1
+  %144 = icmp eq i64 %131, 0
+  %145 = or i1 %144, %143
+  %146 = zext i1 %145 to i64
+  %147 = add nsw i64 %130, %146
+  %148 = freeze i64 %147
+  %149 = icmp slt i64 %148, 0
+  %150 = select i1 %149, i64 %1, i64 0
+  br label %151
+151:
+  %152 = phi i64 [ %148, %129 ], [ 1, %87 ]
+  %153 = phi ptr [ %142, %129 ], [ %0, %87 ]
+  %154 = phi i64 [ %150, %129 ], [ 0, %87 ]
+  %155 = load i64, ptr %153, align 8
+  %156 = getelementptr i64, ptr %0, i64 %152
+  %157 = getelementptr i64, ptr %156, i64 %154
+  %158 = load i64, ptr %157, align 8
+  %159 = sub i64 %158, %155
+  %160 = icmp slt i64 %159, 1
+  br i1 %160, label %105, label %161
+161:
+  %162 = add i32 %70, 1
+  br label %163
+163:
+  %164 = phi i64 [ %64, %161 ], [ %103, %102 ]
+  %165 = phi i64 [ %159, %161 ], [ %167, %102 ]
+  %166 = phi i64 [ %155, %161 ], [ %168, %102 ]
+  %167 = add nsw i64 %165, -1
+  %168 = add i64 %166, 1
+  br i1 %22, label %169, label %199
+169:
+  %170 = phi i64 [ %206, %199 ], [ 0, %163 ]
   tail call fastcc void @0(ptr null)
   tail call fastcc void @0(ptr null)
-  %204 = icmp slt i64 %199, 0
-  %205 = select i1 %204, i64 %3, i64 0
-  %206 = getelementptr i32, ptr %2, i64 %199
-  %207 = getelementptr i32, ptr %206, i64 %205
-  %208 = load i32, ptr %207, align 4
-  %209 = sext i32 %208 to i64
-  %210 = icmp slt i32 %208, 0
-  %211 = select i1 %26, i1 true, i1 %210
-  br i1 %211, label %212, label %213
-212:
+  %171 = icmp slt i64 %166, 0
+  %172 = select i1 %171, i64 %3, i64 0
+  %173 = getelementptr i32, ptr %2, i64 %166
+  %174 = getelementptr i32, ptr %173, i64 %172
+  %175 = load i32, ptr %174, align 4
+  %176 = sext i32 %175 to i64
+  %177 = icmp slt i32 %175, 0
+  %178 = select i1 %23, i1 true, i1 %177
+  br i1 %178, label %179, label %180
+179:
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
-  br label %240
-213:
-  %214 = mul nsw i64 %8, %209
-  %215 = select i1 %204, i64 %5, i64 0
-  %216 = getelementptr i32, ptr %4, i64 %199
-  %217 = getelementptr i32, ptr %216, i64 %215
-  %218 = load i32, ptr %217, align 4
+  br label %207
+180:
+  %181 = mul nsw i64 %8, %176
+  %182 = select i1 %171, i64 %5, i64 0
+  %183 = getelementptr i32, ptr %4, i64 %166
+  %184 = getelementptr i32, ptr %183, i64 %182
+  %185 = load i32, ptr %184, align 4
   tail call fastcc void @1(ptr null)
-  %219 = sext i32 %218 to i64
-  %220 = icmp slt i32 %218, 0
-  %221 = select i1 %220, i64 %7, i64 0
-  %222 = add i64 %221, %219
-  %223 = icmp slt i64 %203, 0
-  %224 = select i1 %223, i64 %8, i64 0
-  %225 = mul i64 %222, %8
-  %226 = getelementptr i32, ptr %6, i64 %225
-  %227 = getelementptr i32, ptr %226, i64 %203
-  %228 = getelementptr i32, ptr %227, i64 %224
-  %229 = load i32, ptr %228, align 4
+  %186 = sext i32 %185 to i64
+  %187 = icmp slt i32 %185, 0
+  %188 = select i1 %187, i64 %7, i64 0
+  %189 = add i64 %188, %186
+  %190 = icmp slt i64 %170, 0
+  %191 = select i1 %190, i64 %8, i64 0
+  %192 = mul i64 %189, %8
+  %193 = getelementptr i32, ptr %6, i64 %192
+  %194 = getelementptr i32, ptr %193, i64 %170
+  %195 = getelementptr i32, ptr %194, i64 %191
+  %196 = load i32, ptr %195, align 4
   tail call fastcc void @1(ptr null)
-  %230 = sext i32 %229 to i64
-  %231 = add nsw i64 %214, %230
-  br label %240
-232:
-  %233 = srem i64 %74, %8
-  %234 = xor i64 %233, %8
-  %235 = icmp slt i64 %234, 0
-  %236 = icmp ne i64 %233, 0
-  %237 = and i1 %236, %235
-  %238 = select i1 %237, i64 %8, i64 0
-  %239 = add i64 %238, %233
-  br label %202
-240:
-  %241 = phi i64 [ %209, %212 ], [ %231, %213 ]
-  %242 = icmp sgt i64 %241, -1
-  br i1 %242, label %92, label %105
-243:
-  %244 = phi i64 [ %20, %83 ], [ 0, %27 ], [ %114, %111 ]
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
+  %197 = sext i32 %196 to i64
+  %198 = add nsw i64 %181, %197
+  br label %207
+199:
+  %200 = srem i64 %71, %8
+  %201 = xor i64 %200, %8
+  %202 = icmp slt i64 %201, 0
+  %203 = icmp ne i64 %200, 0
+  %204 = and i1 %203, %202
+  %205 = select i1 %204, i64 %8, i64 0
+  %206 = add i64 %205, %200
+  br label %169
+207:
+  %208 = phi i64 [ %176, %179 ], [ %198, %180 ]
+  %209 = icmp sgt i64 %208, -1
+  br i1 %209, label %89, label %102
+210:
+  %211 = phi i64 [ %18, %80 ], [ 0, %24 ], [ %111, %108 ]
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
@@ -3633,7 +3522,9 @@ define i64 @nearest(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr readon
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
   tail call fastcc void @1(ptr null)
-  ret i64 %244
+  tail call fastcc void @1(ptr null)
+  tail call fastcc void @1(ptr null)
+  ret i64 %211
 }
 declare i64 @llvm.smax.i64(i64, i64)
 declare i64 @llvm.smin.i64(i64, i64)

@@ -1,114 +1,115 @@
-; made from 51737d9bfbc11503df9df099fe8d6f90a44793d7979661edb127c421dcdb98c0
+; made from 5b9c70fef0d2828de1dd65b83105833241407b4ce6483ea7231edd202431d89e
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
-define i64 @evaluate_cases(ptr readonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, ptr readonly %6, i64 %7, i64 %8, ptr writeonly %9, i64 %10, i64 %11) nounwind {
-  %13 = icmp slt i64 %10, 1
-  br i1 %13, label %97, label %14
-14:
-  %15 = getelementptr i8, ptr %0, i64 384
-  %16 = getelementptr i8, ptr %0, i64 64
-  %17 = icmp slt i64 %7, 1
+define i64 @evaluate_cases(ptr readonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6, ptr readonly %7, i64 %8, i64 %9, ptr writeonly %10, i64 %11, i64 %12) nounwind {
+  %14 = icmp slt i64 %11, 1
+  br i1 %14, label %99, label %15
+15:
+  %16 = getelementptr i8, ptr %0, i64 384
+  %17 = getelementptr i8, ptr %0, i64 64
   %18 = icmp slt i64 %8, 1
-  %19 = shl i64 3, %3
-  %20 = inttoptr i64 %2 to ptr
-  br label %23
-21:
-  %22 = icmp eq i64 %25, %10
-  br i1 %22, label %97, label %23
-23:
-  %24 = phi i64 [ 0, %14 ], [ %25, %21 ]
-  %25 = add nuw nsw i64 %24, 1
-  %26 = load i64, ptr %15, align 8
-  %27 = inttoptr i64 %26 to ptr
-  %28 = load i64, ptr %27, align 8
-  %29 = icmp eq i64 %28, 0
-  br i1 %29, label %30, label %97
-30:
-  %31 = load i64, ptr %16, align 8
-  %32 = load i64, ptr %0, align 8
-  %33 = shl i64 %24, 3
-  %34 = mul i64 %33, %32
-  %35 = add nsw i64 %34, %31
-  %36 = icmp sgt i64 %32, 3
-  br i1 %36, label %37, label %48
-37:
-  %38 = phi i64 [ %45, %37 ], [ 0, %30 ]
-  %39 = shl nsw i64 %38, 3
-  %40 = add nsw i64 %39, %35
-  %41 = add nsw i64 %39, %4
-  %42 = inttoptr i64 %40 to ptr
-  %43 = load <4 x i64>, ptr %42, align 8
-  %44 = inttoptr i64 %41 to ptr
-  store <4 x i64> %43, ptr %44, align 8
-  %45 = add nuw nsw i64 %38, 4
-  %46 = add nuw nsw i64 %38, 8
-  %47 = icmp sgt i64 %46, %32
-  br i1 %47, label %48, label %37
-48:
-  %49 = phi i64 [ 0, %30 ], [ %45, %37 ]
-  %50 = and i64 %32, 2
-  %51 = icmp eq i64 %50, 0
-  br i1 %51, label %60, label %52
-52:
-  %53 = shl nsw i64 %49, 3
-  %54 = add nsw i64 %53, %35
-  %55 = add nsw i64 %53, %4
-  %56 = inttoptr i64 %54 to ptr
-  %57 = load <2 x i64>, ptr %56, align 8
-  %58 = inttoptr i64 %55 to ptr
-  store <2 x i64> %57, ptr %58, align 8
-  %59 = add nsw i64 %49, 2
-  br label %60
-60:
-  %61 = phi i64 [ %59, %52 ], [ %49, %48 ]
-  %62 = and i64 %32, 1
-  %63 = icmp eq i64 %62, 0
-  br i1 %63, label %77, label %64
-64:
-  %65 = shl i64 %61, 3
-  %66 = add i64 %65, %35
-  %67 = inttoptr i64 %66 to ptr
-  %68 = load i64, ptr %67, align 8
-  %69 = add i64 %65, %4
-  %70 = inttoptr i64 %69 to ptr
-  store i64 %68, ptr %70, align 8
-  br label %77
-71:
-  %72 = tail call i64 %20(i64 %4, i64 0, i64 %19)
-  %73 = ashr i64 %72, %3
-  %74 = getelementptr i8, ptr %80, i64 %82
-  %75 = trunc i64 %73 to i8
-  store i8 %75, ptr %74, align 1
-  %76 = icmp eq i64 %7, %83
-  br i1 %76, label %21, label %81
-77:
-  br i1 %17, label %21, label %78
-78:
-  %79 = mul i64 %24, %11
-  %80 = getelementptr i8, ptr %9, i64 %79
-  br label %81
-81:
-  %82 = phi i64 [ 0, %78 ], [ %83, %71 ]
-  %83 = add nuw nsw i64 %82, 1
-  br i1 %18, label %71, label %84
-84:
-  %85 = mul i64 %82, %8
-  %86 = getelementptr i64, ptr %6, i64 %85
-  br label %87
-87:
-  %88 = phi i64 [ 0, %84 ], [ %89, %87 ]
-  %89 = add nuw nsw i64 %88, 1
-  %90 = add nsw i64 %88, %5
-  %91 = getelementptr i64, ptr %86, i64 %88
-  %92 = load i64, ptr %91, align 8
-  %93 = shl i64 %90, 3
-  %94 = add i64 %93, %4
-  %95 = inttoptr i64 %94 to ptr
-  store i64 %92, ptr %95, align 8
-  %96 = icmp eq i64 %8, %89
-  br i1 %96, label %71, label %87
-97:
-  %98 = phi i64 [ %10, %12 ], [ %24, %23 ], [ %10, %21 ]
-  ret i64 %98
+  %19 = icmp slt i64 %9, 1
+  %20 = shl i64 3, %4
+  %21 = inttoptr i64 %3 to ptr
+  br label %24
+22:
+  %23 = icmp eq i64 %26, %11
+  br i1 %23, label %99, label %24
+24:
+  %25 = phi i64 [ 0, %15 ], [ %26, %22 ]
+  %26 = add nuw nsw i64 %25, 1
+  %27 = load i64, ptr %16, align 8
+  %28 = inttoptr i64 %27 to ptr
+  %29 = load i64, ptr %28, align 8
+  %30 = icmp eq i64 %29, 0
+  br i1 %30, label %31, label %99
+31:
+  %32 = load i64, ptr %17, align 8
+  %33 = load i64, ptr %0, align 8
+  %34 = add nsw i64 %25, %2
+  %35 = shl i64 %34, 3
+  %36 = mul i64 %35, %33
+  %37 = add nsw i64 %36, %32
+  %38 = icmp sgt i64 %33, 3
+  br i1 %38, label %39, label %50
+39:
+  %40 = phi i64 [ %47, %39 ], [ 0, %31 ]
+  %41 = shl nsw i64 %40, 3
+  %42 = add nsw i64 %41, %37
+  %43 = add nsw i64 %41, %5
+  %44 = inttoptr i64 %42 to ptr
+  %45 = load <4 x i64>, ptr %44, align 8
+  %46 = inttoptr i64 %43 to ptr
+  store <4 x i64> %45, ptr %46, align 8
+  %47 = add nuw nsw i64 %40, 4
+  %48 = add nuw nsw i64 %40, 8
+  %49 = icmp sgt i64 %48, %33
+  br i1 %49, label %50, label %39
+50:
+  %51 = phi i64 [ 0, %31 ], [ %47, %39 ]
+  %52 = and i64 %33, 2
+  %53 = icmp eq i64 %52, 0
+  br i1 %53, label %62, label %54
+54:
+  %55 = shl nsw i64 %51, 3
+  %56 = add nsw i64 %55, %37
+  %57 = add nsw i64 %55, %5
+  %58 = inttoptr i64 %56 to ptr
+  %59 = load <2 x i64>, ptr %58, align 8
+  %60 = inttoptr i64 %57 to ptr
+  store <2 x i64> %59, ptr %60, align 8
+  %61 = add nsw i64 %51, 2
+  br label %62
+62:
+  %63 = phi i64 [ %61, %54 ], [ %51, %50 ]
+  %64 = and i64 %33, 1
+  %65 = icmp eq i64 %64, 0
+  br i1 %65, label %79, label %66
+66:
+  %67 = shl i64 %63, 3
+  %68 = add i64 %67, %37
+  %69 = inttoptr i64 %68 to ptr
+  %70 = load i64, ptr %69, align 8
+  %71 = add i64 %67, %5
+  %72 = inttoptr i64 %71 to ptr
+  store i64 %70, ptr %72, align 8
+  br label %79
+73:
+  %74 = tail call i64 %21(i64 %5, i64 0, i64 %20)
+  %75 = ashr i64 %74, %4
+  %76 = getelementptr i8, ptr %82, i64 %84
+  %77 = trunc i64 %75 to i8
+  store i8 %77, ptr %76, align 1
+  %78 = icmp eq i64 %8, %85
+  br i1 %78, label %22, label %83
+79:
+  br i1 %18, label %22, label %80
+80:
+  %81 = mul i64 %25, %12
+  %82 = getelementptr i8, ptr %10, i64 %81
+  br label %83
+83:
+  %84 = phi i64 [ 0, %80 ], [ %85, %73 ]
+  %85 = add nuw nsw i64 %84, 1
+  br i1 %19, label %73, label %86
+86:
+  %87 = mul i64 %84, %9
+  %88 = getelementptr i64, ptr %7, i64 %87
+  br label %89
+89:
+  %90 = phi i64 [ 0, %86 ], [ %91, %89 ]
+  %91 = add nuw nsw i64 %90, 1
+  %92 = add nsw i64 %90, %6
+  %93 = getelementptr i64, ptr %88, i64 %90
+  %94 = load i64, ptr %93, align 8
+  %95 = shl i64 %92, 3
+  %96 = add i64 %95, %5
+  %97 = inttoptr i64 %96 to ptr
+  store i64 %94, ptr %97, align 8
+  %98 = icmp eq i64 %9, %91
+  br i1 %98, label %73, label %89
+99:
+  %100 = phi i64 [ %11, %13 ], [ %25, %24 ], [ %11, %22 ]
+  ret i64 %100
 }
 define i64 @successors(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, i64 %4) nounwind {
   %6 = getelementptr i8, ptr %0, i64 64
@@ -320,1498 +321,1377 @@ define i64 @merge(i64 %0, ptr %1, i64 %2, i64 %3, ptr %4, i64 %5, i64 %6, ptr wr
 }
 declare void @llvm.prefetch.p0(ptr readonly, i32 immarg, i32 immarg, i32 immarg)
 declare i64 @llvm.cttz.i64(i64, i1 immarg)
-define i64 @find_edges(ptr readonly %0, i64 %1, i64 %2, ptr readonly %3, i64 %4, ptr readonly %5, i64 %6, i64 %7, ptr %8, i64 %9, ptr %10, i64 %11, ptr %12, i64 %13, ptr readnone %14, i64 %15, i64 %16, ptr writeonly %17, i64 %18, ptr %19, i64 %20, i64 %21, ptr %22, i64 %23, ptr %24, i64 %25, i64 %26, ptr %27, i64 %28, ptr %29, i64 %30) nounwind {
-  %32 = icmp slt i64 %7, 0
-  %33 = select i1 %32, i64 %1, i64 0
-  %34 = add i64 %33, %7
-  %35 = mul i64 %34, %2
-  %36 = getelementptr i64, ptr %0, i64 %35
-  %37 = select i1 %32, i64 %4, i64 0
-  %38 = getelementptr i64, ptr %3, i64 %7
-  %39 = getelementptr i64, ptr %38, i64 %37
-  %40 = load i64, ptr %39, align 8
-  %41 = getelementptr i8, ptr %5, i64 48
-  %42 = load i64, ptr %41, align 8
-  %43 = shl nsw i64 %42, 3
-  %44 = getelementptr i8, ptr %36, i64 32
-  %45 = load i64, ptr %44, align 8
-  %46 = icmp eq i64 %45, 0
-  %47 = load i64, ptr %29, align 8
-  %48 = icmp slt i64 %7, -1
-  %49 = select i1 %48, i64 %4, i64 0
-  %50 = getelementptr i8, ptr %38, i64 8
-  %51 = getelementptr i64, ptr %50, i64 %49
-  %52 = load i64, ptr %51, align 8
-  %53 = icmp slt i64 %47, %52
-  br i1 %53, label %54, label %1252
-54:
-  %55 = load i64, ptr %36, align 8
-  %56 = getelementptr i8, ptr %36, i64 384
-  %57 = getelementptr i8, ptr %36, i64 64
-  %58 = getelementptr i8, ptr %5, i64 8
-  %59 = getelementptr i8, ptr %5, i64 40
-  %60 = getelementptr i8, ptr %5, i64 16
-  %61 = getelementptr i8, ptr %5, i64 24
-  %62 = getelementptr i8, ptr %5, i64 32
-  %63 = icmp eq i64 %42, 0
-  %64 = icmp sgt i64 %42, 0
-  %65 = icmp sgt i64 %55, 3
-  %66 = and i64 %55, 2
-  %67 = icmp eq i64 %66, 0
-  %68 = and i64 %55, 1
-  %69 = icmp eq i64 %68, 0
-  %70 = tail call i64 @llvm.usub.sat.i64(i64 %55, i64 12)
-  %71 = icmp sgt i64 %70, 0
-  %72 = shl nsw i64 %70, 3
-  %73 = sub nsw i64 %55, %70
-  %74 = add nsw i64 %73, -4
-  %75 = shl i64 %74, 2
-  %76 = and i64 %75, -8
-  %77 = shl i64 %74, 3
-  %78 = getelementptr i8, ptr %5, i64 56
-  %79 = getelementptr i8, ptr %5, i64 64
-  %80 = getelementptr i8, ptr %29, i64 8
-  %81 = icmp slt i64 %21, 1
-  %82 = add nsw i64 %23, -1
-  %83 = getelementptr i8, ptr %5, i64 96
-  %84 = getelementptr i8, ptr %5, i64 104
-  %85 = getelementptr i8, ptr %5, i64 80
-  %86 = getelementptr i8, ptr %5, i64 88
-  %87 = getelementptr i8, ptr %36, i64 40
-  %88 = getelementptr i8, ptr %29, i64 16
-  %89 = icmp slt i64 %26, 1
-  %90 = add nsw i64 %28, -1
-  %91 = icmp sgt i64 %55, 4
-  %92 = add nsw i64 %55, -1
-  %93 = icmp slt i64 %55, 2
-  %94 = and i64 %92, -9223372036854775807
-  %95 = icmp eq i64 %94, 1
-  %96 = icmp ugt i64 %92, 1
-  %97 = zext i1 %96 to i64
-  %98 = zext i1 %95 to i64
-  %99 = add nuw nsw i64 %98, %97
-  %100 = shl i64 %92, 3
-  %101 = shl i64 %73, 2
-  %102 = and i64 %101, -8
-  %103 = add i64 %102, -16
-  %104 = shl i64 %55, 3
-  %105 = add i64 %104, -32
-  %106 = getelementptr i8, ptr %5, i64 72
-  %107 = icmp eq i64 %99, 0
-  %108 = select i1 %93, i1 true, i1 %107
-  br label %109
-109:
-  %110 = phi i64 [ %997, %1249 ], [ %47, %54 ]
-  store i64 %110, ptr %29, align 8
-  %111 = icmp slt i64 %110, 0
-  %112 = select i1 %111, i64 %9, i64 0
-  %113 = getelementptr i64, ptr %8, i64 %110
-  %114 = getelementptr i64, ptr %113, i64 %112
-  %115 = load i64, ptr %114, align 8
-  %116 = load i64, ptr %51, align 8
-  %117 = icmp slt i64 %110, %116
-  br i1 %117, label %118, label %996
-118:
-  %119 = phi i64 [ %987, %980 ], [ %110, %109 ]
-  %120 = phi i64 [ %981, %980 ], [ %115, %109 ]
-  %121 = phi i64 [ %197, %980 ], [ 0, %109 ]
-  %122 = load i64, ptr %56, align 8
-  %123 = inttoptr i64 %122 to ptr
-  %124 = load i64, ptr %123, align 8
-  %125 = icmp eq i64 %124, 0
-  br i1 %125, label %126, label %1280
-126:
-  %127 = sub nsw i64 %119, %40
-  %128 = load i64, ptr %57, align 8
-  %129 = load i64, ptr %36, align 8
-  %130 = shl i64 %127, 3
-  %131 = mul i64 %130, %129
-  %132 = add nsw i64 %131, %128
-  %133 = load i64, ptr %58, align 8
-  %134 = icmp sgt i64 %129, 3
-  br i1 %134, label %135, label %146
-135:
-  %136 = phi i64 [ %143, %135 ], [ 0, %126 ]
-  %137 = shl nsw i64 %136, 3
-  %138 = add nsw i64 %137, %132
-  %139 = add nsw i64 %137, %133
-  %140 = inttoptr i64 %138 to ptr
-  %141 = load <4 x i64>, ptr %140, align 8
-  %142 = inttoptr i64 %139 to ptr
-  store <4 x i64> %141, ptr %142, align 8
-  %143 = add nuw nsw i64 %136, 4
-  %144 = add nuw nsw i64 %136, 8
-  %145 = icmp sgt i64 %144, %129
-  br i1 %145, label %146, label %135
+define i64 @find_edges(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, i64 %4, ptr %5, i64 %6, ptr %7, i64 %8, ptr %9, i64 %10, ptr readnone %11, i64 %12, i64 %13, ptr writeonly %14, i64 %15, ptr %16, i64 %17, i64 %18, ptr %19, i64 %20, ptr %21, i64 %22, i64 %23, ptr %24, i64 %25, ptr %26, i64 %27) nounwind {
+  %29 = getelementptr i8, ptr %2, i64 48
+  %30 = load i64, ptr %29, align 8
+  %31 = shl nsw i64 %30, 3
+  %32 = getelementptr i8, ptr %0, i64 32
+  %33 = load i64, ptr %32, align 8
+  %34 = icmp eq i64 %33, 0
+  %35 = load i64, ptr %26, align 8
+  %36 = icmp slt i64 %35, %15
+  br i1 %36, label %37, label %1191
+37:
+  %38 = load i64, ptr %0, align 8
+  %39 = getelementptr i8, ptr %0, i64 384
+  %40 = getelementptr i8, ptr %0, i64 64
+  %41 = getelementptr i8, ptr %2, i64 8
+  %42 = getelementptr i8, ptr %2, i64 40
+  %43 = getelementptr i8, ptr %2, i64 16
+  %44 = getelementptr i8, ptr %2, i64 24
+  %45 = getelementptr i8, ptr %2, i64 32
+  %46 = icmp eq i64 %30, 0
+  %47 = icmp sgt i64 %30, 0
+  %48 = icmp sgt i64 %38, 3
+  %49 = and i64 %38, 2
+  %50 = icmp eq i64 %49, 0
+  %51 = and i64 %38, 1
+  %52 = icmp eq i64 %51, 0
+  %53 = tail call i64 @llvm.usub.sat.i64(i64 %38, i64 12)
+  %54 = icmp sgt i64 %53, 0
+  %55 = shl nsw i64 %53, 3
+  %56 = sub nsw i64 %38, %53
+  %57 = add nsw i64 %56, -4
+  %58 = shl i64 %57, 2
+  %59 = and i64 %58, -8
+  %60 = shl i64 %57, 3
+  %61 = getelementptr i8, ptr %2, i64 56
+  %62 = getelementptr i8, ptr %2, i64 64
+  %63 = getelementptr i8, ptr %26, i64 8
+  %64 = icmp slt i64 %18, 1
+  %65 = add nsw i64 %20, -1
+  %66 = getelementptr i8, ptr %2, i64 96
+  %67 = getelementptr i8, ptr %2, i64 104
+  %68 = getelementptr i8, ptr %2, i64 80
+  %69 = getelementptr i8, ptr %2, i64 88
+  %70 = getelementptr i8, ptr %0, i64 40
+  %71 = getelementptr i8, ptr %26, i64 16
+  %72 = icmp slt i64 %23, 1
+  %73 = add nsw i64 %25, -1
+  %74 = icmp sgt i64 %38, 4
+  %75 = add nsw i64 %38, -1
+  %76 = icmp slt i64 %38, 2
+  %77 = and i64 %75, -9223372036854775807
+  %78 = icmp eq i64 %77, 1
+  %79 = icmp ugt i64 %75, 1
+  %80 = zext i1 %79 to i64
+  %81 = zext i1 %78 to i64
+  %82 = add nuw nsw i64 %81, %80
+  %83 = shl i64 %75, 3
+  %84 = shl i64 %56, 2
+  %85 = and i64 %84, -8
+  %86 = add i64 %85, -16
+  %87 = shl i64 %38, 3
+  %88 = add i64 %87, -32
+  %89 = getelementptr i8, ptr %2, i64 72
+  %90 = getelementptr i8, ptr %0, i64 104
+  %91 = getelementptr i8, ptr %0, i64 96
+  %92 = icmp eq i64 %82, 0
+  %93 = select i1 %76, i1 true, i1 %92
+  br label %94
+94:
+  %95 = phi i64 [ %958, %1189 ], [ %35, %37 ]
+  store i64 %95, ptr %26, align 8
+  %96 = icmp slt i64 %95, 0
+  %97 = select i1 %96, i64 %6, i64 0
+  %98 = getelementptr i64, ptr %5, i64 %95
+  %99 = getelementptr i64, ptr %98, i64 %97
+  %100 = load i64, ptr %99, align 8
+  %101 = icmp slt i64 %95, %15
+  br i1 %101, label %102, label %957
+102:
+  %103 = phi i64 [ %949, %942 ], [ %95, %94 ]
+  %104 = phi i64 [ %943, %942 ], [ %100, %94 ]
+  %105 = phi i64 [ %184, %942 ], [ 0, %94 ]
+  %106 = load i64, ptr %39, align 8
+  %107 = inttoptr i64 %106 to ptr
+  %108 = load i64, ptr %107, align 8
+  %109 = icmp eq i64 %108, 0
+  br i1 %109, label %110, label %1237
+110:
+  %111 = add nsw i64 %103, %4
+  %112 = load i64, ptr %40, align 8
+  %113 = load i64, ptr %0, align 8
+  %114 = shl i64 %111, 3
+  %115 = mul i64 %114, %113
+  %116 = add nsw i64 %115, %112
+  %117 = load i64, ptr %41, align 8
+  %118 = icmp sgt i64 %113, 3
+  br i1 %118, label %119, label %130
+119:
+  %120 = phi i64 [ %127, %119 ], [ 0, %110 ]
+  %121 = shl nsw i64 %120, 3
+  %122 = add nsw i64 %121, %116
+  %123 = add nsw i64 %121, %117
+  %124 = inttoptr i64 %122 to ptr
+  %125 = load <4 x i64>, ptr %124, align 8
+  %126 = inttoptr i64 %123 to ptr
+  store <4 x i64> %125, ptr %126, align 8
+  %127 = add nuw nsw i64 %120, 4
+  %128 = add nuw nsw i64 %120, 8
+  %129 = icmp sgt i64 %128, %113
+  br i1 %129, label %130, label %119
+130:
+  %131 = phi i64 [ 0, %110 ], [ %127, %119 ]
+  %132 = and i64 %113, 2
+  %133 = icmp eq i64 %132, 0
+  br i1 %133, label %142, label %134
+134:
+  %135 = shl nsw i64 %131, 3
+  %136 = add nsw i64 %135, %116
+  %137 = add nsw i64 %135, %117
+  %138 = inttoptr i64 %136 to ptr
+  %139 = load <2 x i64>, ptr %138, align 8
+  %140 = inttoptr i64 %137 to ptr
+  store <2 x i64> %139, ptr %140, align 8
+  %141 = add nsw i64 %131, 2
+  br label %142
+142:
+  %143 = phi i64 [ %141, %134 ], [ %131, %130 ]
+  %144 = and i64 %113, 1
+  %145 = icmp eq i64 %144, 0
+  br i1 %145, label %153, label %146
 146:
-  %147 = phi i64 [ 0, %126 ], [ %143, %135 ]
-  %148 = and i64 %129, 2
-  %149 = icmp eq i64 %148, 0
-  br i1 %149, label %158, label %150
-150:
-  %151 = shl nsw i64 %147, 3
-  %152 = add nsw i64 %151, %132
-  %153 = add nsw i64 %151, %133
-  %154 = inttoptr i64 %152 to ptr
-  %155 = load <2 x i64>, ptr %154, align 8
-  %156 = inttoptr i64 %153 to ptr
-  store <2 x i64> %155, ptr %156, align 8
-  %157 = add nsw i64 %147, 2
-  br label %158
-158:
-  %159 = phi i64 [ %157, %150 ], [ %147, %146 ]
-  %160 = and i64 %129, 1
-  %161 = icmp eq i64 %160, 0
-  br i1 %161, label %169, label %162
-162:
-  %163 = shl i64 %159, 3
-  %164 = add i64 %163, %132
-  %165 = inttoptr i64 %164 to ptr
-  %166 = load i64, ptr %165, align 8
-  %167 = add i64 %163, %133
-  %168 = inttoptr i64 %167 to ptr
-  store i64 %166, ptr %168, align 8
-  br label %169
-169:
-  %170 = load i64, ptr %59, align 8
-  %171 = add i64 %170, 8
-  %172 = inttoptr i64 %171 to ptr
-  store i64 0, ptr %172, align 8
-  %173 = load i64, ptr %5, align 8
-  %174 = load i64, ptr %58, align 8
-  %175 = load i64, ptr %60, align 8
-  %176 = load i64, ptr %41, align 8
-  %177 = shl i64 %121, 3
-  %178 = mul i64 %177, %176
-  %179 = add nsw i64 %178, %175
-  %180 = load i64, ptr %61, align 8
-  %181 = sub nsw i64 %180, %121
-  %182 = load i64, ptr %62, align 8
-  %183 = load i64, ptr %59, align 8
-  %184 = inttoptr i64 %173 to ptr
-  %185 = tail call i64 %184(i64 %174, i64 %179, i64 %181, i64 %182, i64 %183)
-  %186 = load i64, ptr %61, align 8
-  %187 = sub nsw i64 %186, %121
-  %188 = icmp sgt i64 %185, %187
-  br i1 %188, label %189, label %193
-189:
-  %190 = icmp eq i64 %121, 0
-  br i1 %190, label %191, label %996
-191:
-  %192 = getelementptr i8, ptr %29, i64 24
-  store i64 %185, ptr %192, align 8
-  br label %1280
-193:
-  %194 = load i64, ptr %60, align 8
-  %195 = mul nsw i64 %121, %43
-  %196 = add nsw i64 %194, %195
-  %197 = add nsw i64 %185, %121
-  %198 = mul i64 %185, %43
-  %199 = icmp sgt i64 %198, 0
-  br i1 %63, label %1280, label %1258
-200:
-  br i1 %71, label %201, label %234
-201:
-  %202 = phi i64 [ %232, %201 ], [ 0, %200 ]
-  %203 = phi i64 [ %231, %201 ], [ 0, %200 ]
-  %204 = shl nsw i64 %202, 3
-  %205 = add nsw i64 %204, %1272
-  %206 = add nsw i64 %204, %1276
-  %207 = inttoptr i64 %205 to ptr
-  %208 = load <4 x i64>, ptr %207, align 8
-  %209 = add i64 %205, 32
-  %210 = inttoptr i64 %209 to ptr
-  %211 = load <4 x i64>, ptr %210, align 8
-  %212 = add i64 %205, 64
-  %213 = inttoptr i64 %212 to ptr
-  %214 = load <4 x i64>, ptr %213, align 8
-  %215 = inttoptr i64 %206 to ptr
-  %216 = load <4 x i64>, ptr %215, align 8
-  %217 = add i64 %206, 32
-  %218 = inttoptr i64 %217 to ptr
-  %219 = load <4 x i64>, ptr %218, align 8
-  %220 = add i64 %206, 64
-  %221 = inttoptr i64 %220 to ptr
-  %222 = load <4 x i64>, ptr %221, align 8
-  %223 = icmp ne <4 x i64> %208, %216
-  %224 = icmp ne <4 x i64> %211, %219
-  %225 = or <4 x i1> %223, %224
-  %226 = icmp ne <4 x i64> %214, %222
-  %227 = or <4 x i1> %225, %226
-  %228 = bitcast <4 x i1> %227 to i4
-  %229 = icmp ne i4 %228, 0
-  %230 = zext i1 %229 to i64
-  %231 = or i64 %203, %230
-  %232 = add nuw nsw i64 %202, 12
-  %233 = icmp slt i64 %232, %70
-  br i1 %233, label %201, label %234
-234:
-  %235 = phi i64 [ 0, %200 ], [ %231, %201 ]
-  %236 = add nsw i64 %1272, %72
-  %237 = add nsw i64 %1276, %72
-  %238 = inttoptr i64 %236 to ptr
-  %239 = load <4 x i64>, ptr %238, align 8
-  %240 = add i64 %236, %76
-  %241 = inttoptr i64 %240 to ptr
-  %242 = load <4 x i64>, ptr %241, align 8
-  %243 = add i64 %236, %77
-  %244 = inttoptr i64 %243 to ptr
-  %245 = load <4 x i64>, ptr %244, align 8
-  %246 = inttoptr i64 %237 to ptr
-  %247 = load <4 x i64>, ptr %246, align 8
-  %248 = add i64 %237, %76
-  %249 = inttoptr i64 %248 to ptr
-  %250 = load <4 x i64>, ptr %249, align 8
-  %251 = add i64 %237, %77
-  %252 = inttoptr i64 %251 to ptr
-  %253 = load <4 x i64>, ptr %252, align 8
-  %254 = icmp ne <4 x i64> %239, %247
-  %255 = icmp ne <4 x i64> %242, %250
-  %256 = or <4 x i1> %254, %255
-  %257 = icmp ne <4 x i64> %245, %253
-  %258 = or <4 x i1> %256, %257
-  %259 = bitcast <4 x i1> %258 to i4
-  %260 = icmp ne i4 %259, 0
-  %261 = zext i1 %260 to i64
-  %262 = or i64 %235, %261
-  br label %1277
-263:
-  br i1 %67, label %272, label %264
-264:
-  %265 = inttoptr i64 %1272 to ptr
-  %266 = load <2 x i64>, ptr %265, align 8
-  %267 = inttoptr i64 %1276 to ptr
-  %268 = load <2 x i64>, ptr %267, align 8
-  %269 = icmp ne <2 x i64> %266, %268
-  %270 = bitcast <2 x i1> %269 to i2
-  %271 = zext i2 %270 to i64
-  br label %272
+  %147 = shl i64 %143, 3
+  %148 = add i64 %147, %116
+  %149 = inttoptr i64 %148 to ptr
+  %150 = load i64, ptr %149, align 8
+  %151 = add i64 %147, %117
+  %152 = inttoptr i64 %151 to ptr
+  store i64 %150, ptr %152, align 8
+  br label %153
+153:
+  %154 = load i64, ptr %42, align 8
+  %155 = add i64 %154, 8
+  %156 = inttoptr i64 %155 to ptr
+  store i64 0, ptr %156, align 8
+  %157 = load i64, ptr %2, align 8
+  %158 = load i64, ptr %41, align 8
+  %159 = load i64, ptr %43, align 8
+  %160 = load i64, ptr %29, align 8
+  %161 = shl i64 %105, 3
+  %162 = mul i64 %161, %160
+  %163 = add nsw i64 %162, %159
+  %164 = load i64, ptr %44, align 8
+  %165 = sub nsw i64 %164, %105
+  %166 = load i64, ptr %45, align 8
+  %167 = load i64, ptr %42, align 8
+  %168 = inttoptr i64 %157 to ptr
+  %169 = tail call i64 %168(i64 %158, i64 %163, i64 %165, i64 %166, i64 %167)
+  %170 = load i64, ptr %44, align 8
+  %171 = sub nsw i64 %170, %105
+  %172 = icmp sgt i64 %169, %171
+  br i1 %172, label %173, label %177
+173:
+  %174 = icmp eq i64 %105, 0
+  br i1 %174, label %175, label %957
+175:
+  %176 = getelementptr i8, ptr %26, i64 24
+  store i64 %169, ptr %176, align 8
+  br label %1237
+177:
+  %178 = add nsw i64 %169, %104
+  %179 = icmp sgt i64 %178, %8
+  br i1 %179, label %1237, label %180
+180:
+  %181 = load i64, ptr %43, align 8
+  %182 = mul nsw i64 %105, %31
+  %183 = add nsw i64 %181, %182
+  %184 = add nsw i64 %169, %105
+  %185 = mul i64 %169, %31
+  %186 = icmp sgt i64 %185, 0
+  br i1 %46, label %1237, label %1197
+187:
+  br i1 %54, label %188, label %221
+188:
+  %189 = phi i64 [ %218, %188 ], [ 0, %187 ]
+  %190 = phi i64 [ %219, %188 ], [ 0, %187 ]
+  %191 = shl nsw i64 %190, 3
+  %192 = add nsw i64 %191, %1211
+  %193 = add nsw i64 %191, %1215
+  %194 = inttoptr i64 %192 to ptr
+  %195 = load <4 x i64>, ptr %194, align 8
+  %196 = add i64 %192, 32
+  %197 = inttoptr i64 %196 to ptr
+  %198 = load <4 x i64>, ptr %197, align 8
+  %199 = add i64 %192, 64
+  %200 = inttoptr i64 %199 to ptr
+  %201 = load <4 x i64>, ptr %200, align 8
+  %202 = inttoptr i64 %193 to ptr
+  %203 = load <4 x i64>, ptr %202, align 8
+  %204 = add i64 %193, 32
+  %205 = inttoptr i64 %204 to ptr
+  %206 = load <4 x i64>, ptr %205, align 8
+  %207 = add i64 %193, 64
+  %208 = inttoptr i64 %207 to ptr
+  %209 = load <4 x i64>, ptr %208, align 8
+  %210 = icmp ne <4 x i64> %195, %203
+  %211 = icmp ne <4 x i64> %198, %206
+  %212 = or <4 x i1> %210, %211
+  %213 = icmp ne <4 x i64> %201, %209
+  %214 = or <4 x i1> %212, %213
+  %215 = bitcast <4 x i1> %214 to i4
+  %216 = icmp ne i4 %215, 0
+  %217 = zext i1 %216 to i64
+  %218 = or i64 %189, %217
+  %219 = add nuw nsw i64 %190, 12
+  %220 = icmp slt i64 %219, %53
+  br i1 %220, label %188, label %221
+221:
+  %222 = phi i64 [ 0, %187 ], [ %218, %188 ]
+  %223 = add nsw i64 %1211, %55
+  %224 = add nsw i64 %1215, %55
+  %225 = inttoptr i64 %223 to ptr
+  %226 = load <4 x i64>, ptr %225, align 8
+  %227 = add i64 %223, %59
+  %228 = inttoptr i64 %227 to ptr
+  %229 = load <4 x i64>, ptr %228, align 8
+  %230 = add i64 %223, %60
+  %231 = inttoptr i64 %230 to ptr
+  %232 = load <4 x i64>, ptr %231, align 8
+  %233 = inttoptr i64 %224 to ptr
+  %234 = load <4 x i64>, ptr %233, align 8
+  %235 = add i64 %224, %59
+  %236 = inttoptr i64 %235 to ptr
+  %237 = load <4 x i64>, ptr %236, align 8
+  %238 = add i64 %224, %60
+  %239 = inttoptr i64 %238 to ptr
+  %240 = load <4 x i64>, ptr %239, align 8
+  %241 = icmp ne <4 x i64> %226, %234
+  %242 = icmp ne <4 x i64> %229, %237
+  %243 = or <4 x i1> %241, %242
+  %244 = icmp ne <4 x i64> %232, %240
+  %245 = or <4 x i1> %243, %244
+  %246 = bitcast <4 x i1> %245 to i4
+  %247 = icmp ne i4 %246, 0
+  %248 = zext i1 %247 to i64
+  %249 = or i64 %222, %248
+  br label %1216
+250:
+  br i1 %50, label %259, label %251
+251:
+  %252 = inttoptr i64 %1211 to ptr
+  %253 = load <2 x i64>, ptr %252, align 8
+  %254 = inttoptr i64 %1215 to ptr
+  %255 = load <2 x i64>, ptr %254, align 8
+  %256 = icmp ne <2 x i64> %253, %255
+  %257 = bitcast <2 x i1> %256 to i2
+  %258 = zext i2 %257 to i64
+  br label %259
+259:
+  %260 = phi i64 [ %258, %251 ], [ 0, %250 ]
+  %261 = phi i64 [ 16, %251 ], [ 0, %250 ]
+  br i1 %52, label %1216, label %262
+262:
+  %263 = add i64 %261, %1211
+  %264 = inttoptr i64 %263 to ptr
+  %265 = load i64, ptr %264, align 8
+  %266 = add i64 %261, %1215
+  %267 = inttoptr i64 %266 to ptr
+  %268 = load i64, ptr %267, align 8
+  %269 = icmp ne i64 %265, %268
+  %270 = zext i1 %269 to i64
+  %271 = or i64 %260, %270
+  br label %1216
 272:
-  %273 = phi i64 [ 16, %264 ], [ 0, %263 ]
-  %274 = phi i64 [ %271, %264 ], [ 0, %263 ]
-  br i1 %69, label %1277, label %275
-275:
-  %276 = add i64 %273, %1272
-  %277 = inttoptr i64 %276 to ptr
-  %278 = load i64, ptr %277, align 8
-  %279 = add i64 %273, %1276
-  %280 = inttoptr i64 %279 to ptr
-  %281 = load i64, ptr %280, align 8
-  %282 = icmp ne i64 %278, %281
-  %283 = zext i1 %282 to i64
-  %284 = or i64 %274, %283
-  br label %1277
-285:
-  %286 = load i64, ptr %78, align 8
-  %287 = shl i64 %286, 3
-  %288 = add i64 %287, %1272
-  %289 = inttoptr i64 %288 to ptr
-  %290 = load i64, ptr %289, align 8
-  %291 = icmp eq i64 %290, 0
-  br i1 %291, label %395, label %292
-292:
-  %293 = load i64, ptr %79, align 8
-  %294 = load i64, ptr %80, align 8
-  br i1 %81, label %300, label %350
-295:
-  %296 = and i64 %362, %82
-  %297 = freeze i64 %296
-  %298 = icmp slt i64 %297, 0
-  %299 = select i1 %298, i64 %23, i64 0
-  br label %300
-300:
-  %301 = phi i64 [ 0, %292 ], [ %297, %295 ]
-  %302 = phi i64 [ 0, %292 ], [ %299, %295 ]
-  %303 = getelementptr i64, ptr %22, i64 %301
-  %304 = getelementptr i64, ptr %303, i64 %302
-  %305 = load i64, ptr %304, align 8
-  %306 = icmp eq i64 %305, 0
-  br i1 %306, label %331, label %307
-307:
-  %308 = phi i64 [ %324, %322 ], [ %301, %300 ]
-  %309 = icmp slt i64 %308, 0
-  %310 = select i1 %309, i64 %23, i64 0
-  %311 = getelementptr i64, ptr %22, i64 %308
-  %312 = getelementptr i64, ptr %311, i64 %310
-  %313 = load i64, ptr %312, align 8
-  %314 = add nsw i64 %313, -1
-  br i1 %81, label %388, label %315
-315:
-  %316 = icmp sgt i64 %313, 0
-  %317 = select i1 %316, i64 0, i64 %20
-  %318 = add i64 %317, %314
-  %319 = mul i64 %318, %21
-  %320 = getelementptr i64, ptr %19, i64 %319
-  br label %364
-321:
-  br i1 %376, label %388, label %322
+  %273 = load i64, ptr %61, align 8
+  %274 = shl i64 %273, 3
+  %275 = add i64 %274, %1211
+  %276 = inttoptr i64 %275 to ptr
+  %277 = load i64, ptr %276, align 8
+  %278 = icmp eq i64 %277, 0
+  br i1 %278, label %382, label %279
+279:
+  %280 = load i64, ptr %62, align 8
+  %281 = load i64, ptr %63, align 8
+  br i1 %64, label %287, label %337
+282:
+  %283 = and i64 %349, %65
+  %284 = freeze i64 %283
+  %285 = icmp slt i64 %284, 0
+  %286 = select i1 %285, i64 %20, i64 0
+  br label %287
+287:
+  %288 = phi i64 [ 0, %279 ], [ %284, %282 ]
+  %289 = phi i64 [ 0, %279 ], [ %286, %282 ]
+  %290 = getelementptr i64, ptr %19, i64 %288
+  %291 = getelementptr i64, ptr %290, i64 %289
+  %292 = load i64, ptr %291, align 8
+  %293 = icmp eq i64 %292, 0
+  br i1 %293, label %318, label %294
+294:
+  %295 = phi i64 [ %311, %309 ], [ %288, %287 ]
+  %296 = icmp slt i64 %295, 0
+  %297 = select i1 %296, i64 %20, i64 0
+  %298 = getelementptr i64, ptr %19, i64 %295
+  %299 = getelementptr i64, ptr %298, i64 %297
+  %300 = load i64, ptr %299, align 8
+  %301 = add nsw i64 %300, -1
+  br i1 %64, label %375, label %302
+302:
+  %303 = icmp sgt i64 %300, 0
+  %304 = select i1 %303, i64 0, i64 %17
+  %305 = add i64 %304, %301
+  %306 = mul i64 %305, %18
+  %307 = getelementptr i64, ptr %16, i64 %306
+  br label %351
+308:
+  br i1 %363, label %375, label %309
+309:
+  %310 = add nsw i64 %295, 1
+  %311 = and i64 %310, %65
+  %312 = icmp slt i64 %311, 0
+  %313 = select i1 %312, i64 %20, i64 0
+  %314 = getelementptr i64, ptr %19, i64 %311
+  %315 = getelementptr i64, ptr %314, i64 %313
+  %316 = load i64, ptr %315, align 8
+  %317 = icmp eq i64 %316, 0
+  br i1 %317, label %320, label %294
+318:
+  %319 = icmp eq i64 %281, %17
+  br i1 %319, label %1237, label %322
+320:
+  %321 = icmp eq i64 %281, %17
+  br i1 %321, label %1237, label %323
 322:
-  %323 = add nsw i64 %308, 1
-  %324 = and i64 %323, %82
-  %325 = icmp slt i64 %324, 0
-  %326 = select i1 %325, i64 %23, i64 0
-  %327 = getelementptr i64, ptr %22, i64 %324
-  %328 = getelementptr i64, ptr %327, i64 %326
-  %329 = load i64, ptr %328, align 8
-  %330 = icmp eq i64 %329, 0
-  br i1 %330, label %333, label %307
-331:
-  %332 = icmp eq i64 %294, %20
-  br i1 %332, label %1280, label %335
-333:
-  %334 = icmp eq i64 %294, %20
-  br i1 %334, label %1280, label %336
-335:
-  br i1 %81, label %343, label %336
-336:
-  %337 = phi i64 [ %301, %335 ], [ %324, %333 ]
-  %338 = icmp slt i64 %294, 0
-  %339 = select i1 %338, i64 %20, i64 0
-  %340 = add i64 %339, %294
-  %341 = mul i64 %340, %21
-  %342 = getelementptr i64, ptr %19, i64 %341
-  br label %378
-343:
-  %344 = phi i64 [ %301, %335 ], [ %337, %378 ]
-  %345 = add nsw i64 %294, 1
-  %346 = icmp slt i64 %344, 0
-  %347 = select i1 %346, i64 %23, i64 0
-  %348 = getelementptr i64, ptr %22, i64 %344
-  %349 = getelementptr i64, ptr %348, i64 %347
-  store i64 %345, ptr %349, align 8
-  br label %388
-350:
-  %351 = phi i64 [ %362, %350 ], [ 0, %292 ]
-  %352 = phi i64 [ %353, %350 ], [ 0, %292 ]
-  %353 = add nuw nsw i64 %352, 1
-  %354 = add i64 %352, %293
-  %355 = shl i64 %354, 3
-  %356 = add i64 %355, %1272
-  %357 = inttoptr i64 %356 to ptr
-  %358 = load i64, ptr %357, align 8
-  %359 = xor i64 %358, %351
-  %360 = mul i64 %359, -7046029254386353131
-  %361 = lshr i64 %360, 29
-  %362 = xor i64 %361, %360
-  %363 = icmp eq i64 %21, %353
-  br i1 %363, label %295, label %350
-364:
-  %365 = phi i1 [ true, %315 ], [ %376, %364 ]
-  %366 = phi i64 [ 0, %315 ], [ %367, %364 ]
+  br i1 %64, label %330, label %323
+323:
+  %324 = phi i64 [ %288, %322 ], [ %311, %320 ]
+  %325 = icmp slt i64 %281, 0
+  %326 = select i1 %325, i64 %17, i64 0
+  %327 = add i64 %326, %281
+  %328 = mul i64 %327, %18
+  %329 = getelementptr i64, ptr %16, i64 %328
+  br label %365
+330:
+  %331 = phi i64 [ %288, %322 ], [ %324, %365 ]
+  %332 = add nsw i64 %281, 1
+  %333 = icmp slt i64 %331, 0
+  %334 = select i1 %333, i64 %20, i64 0
+  %335 = getelementptr i64, ptr %19, i64 %331
+  %336 = getelementptr i64, ptr %335, i64 %334
+  store i64 %332, ptr %336, align 8
+  br label %375
+337:
+  %338 = phi i64 [ %349, %337 ], [ 0, %279 ]
+  %339 = phi i64 [ %340, %337 ], [ 0, %279 ]
+  %340 = add nuw nsw i64 %339, 1
+  %341 = add i64 %339, %280
+  %342 = shl i64 %341, 3
+  %343 = add i64 %342, %1211
+  %344 = inttoptr i64 %343 to ptr
+  %345 = load i64, ptr %344, align 8
+  %346 = xor i64 %345, %338
+  %347 = mul i64 %346, -7046029254386353131
+  %348 = lshr i64 %347, 29
+  %349 = xor i64 %348, %347
+  %350 = icmp eq i64 %18, %340
+  br i1 %350, label %282, label %337
+351:
+  %352 = phi i1 [ true, %302 ], [ %363, %351 ]
+  %353 = phi i64 [ 0, %302 ], [ %354, %351 ]
+  %354 = add nuw nsw i64 %353, 1
+  %355 = getelementptr i64, ptr %307, i64 %353
+  %356 = load i64, ptr %355, align 8
+  %357 = add i64 %353, %280
+  %358 = shl i64 %357, 3
+  %359 = add i64 %358, %1211
+  %360 = inttoptr i64 %359 to ptr
+  %361 = load i64, ptr %360, align 8
+  %362 = icmp eq i64 %356, %361
+  %363 = and i1 %352, %362
+  %364 = icmp eq i64 %18, %354
+  br i1 %364, label %308, label %351
+365:
+  %366 = phi i64 [ 0, %323 ], [ %367, %365 ]
   %367 = add nuw nsw i64 %366, 1
-  %368 = getelementptr i64, ptr %320, i64 %366
-  %369 = load i64, ptr %368, align 8
-  %370 = add i64 %366, %293
-  %371 = shl i64 %370, 3
-  %372 = add i64 %371, %1272
-  %373 = inttoptr i64 %372 to ptr
-  %374 = load i64, ptr %373, align 8
-  %375 = icmp eq i64 %369, %374
-  %376 = and i1 %365, %375
-  %377 = icmp eq i64 %21, %367
-  br i1 %377, label %321, label %364
+  %368 = add i64 %366, %280
+  %369 = shl i64 %368, 3
+  %370 = add i64 %369, %1211
+  %371 = inttoptr i64 %370 to ptr
+  %372 = load i64, ptr %371, align 8
+  %373 = getelementptr i64, ptr %329, i64 %366
+  store i64 %372, ptr %373, align 8
+  %374 = icmp eq i64 %18, %367
+  br i1 %374, label %330, label %365
+375:
+  %376 = phi i64 [ %281, %330 ], [ %301, %294 ], [ %301, %308 ]
+  %377 = icmp slt i64 %376, 0
+  br i1 %377, label %1237, label %378
 378:
-  %379 = phi i64 [ 0, %336 ], [ %380, %378 ]
-  %380 = add nuw nsw i64 %379, 1
-  %381 = add i64 %379, %293
-  %382 = shl i64 %381, 3
-  %383 = add i64 %382, %1272
-  %384 = inttoptr i64 %383 to ptr
-  %385 = load i64, ptr %384, align 8
-  %386 = getelementptr i64, ptr %342, i64 %379
-  store i64 %385, ptr %386, align 8
-  %387 = icmp eq i64 %21, %380
-  br i1 %387, label %343, label %378
-388:
-  %389 = phi i64 [ %294, %343 ], [ %314, %307 ], [ %314, %321 ]
-  %390 = icmp slt i64 %389, 0
-  br i1 %390, label %1280, label %391
-391:
-  %392 = load i64, ptr %80, align 8
-  %393 = add nuw nsw i64 %389, 1
-  %394 = tail call i64 @llvm.smax.i64(i64 %393, i64 %392)
-  store i64 %394, ptr %80, align 8
-  br label %395
-395:
-  %396 = phi i1 [ false, %391 ], [ %1270, %285 ]
-  br i1 %46, label %824, label %397
-397:
-  %398 = sub nsw i64 %1271, %115
-  %399 = load i64, ptr %36, align 8
-  %400 = load i64, ptr %83, align 8
-  %401 = icmp sgt i64 %399, 4
-  br i1 %401, label %402, label %492
-402:
-  %403 = tail call i64 @llvm.usub.sat.i64(i64 %399, i64 12)
-  %404 = icmp samesign ult i64 %399, 13
-  br i1 %404, label %447, label %405
-405:
-  %406 = phi i64 [ %444, %405 ], [ -7046029254386353131, %402 ]
-  %407 = phi i64 [ %445, %405 ], [ 0, %402 ]
-  %408 = shl nsw i64 %407, 3
-  %409 = add nsw i64 %408, %1272
-  %410 = inttoptr i64 %409 to ptr
-  %411 = load <8 x i32>, ptr %410, align 8
-  %412 = add i64 %409, 32
-  %413 = inttoptr i64 %412 to ptr
-  %414 = load <8 x i32>, ptr %413, align 8
-  %415 = add i64 %409, 64
-  %416 = inttoptr i64 %415 to ptr
-  %417 = load <8 x i32>, ptr %416, align 8
-  %418 = add <8 x i32> %411, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
-  %419 = bitcast <8 x i32> %418 to <4 x i64>
-  %420 = bitcast <8 x i32> %418 to <4 x i64>
-  %421 = and <4 x i64> %420, splat (i64 4294967295)
-  %422 = lshr <4 x i64> %419, splat (i64 32)
-  %423 = mul nuw <4 x i64> %421, %422
-  %424 = add <8 x i32> %414, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
-  %425 = bitcast <8 x i32> %424 to <4 x i64>
-  %426 = bitcast <8 x i32> %424 to <4 x i64>
-  %427 = and <4 x i64> %426, splat (i64 4294967295)
-  %428 = lshr <4 x i64> %425, splat (i64 32)
-  %429 = mul nuw <4 x i64> %427, %428
-  %430 = add <8 x i32> %417, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
-  %431 = bitcast <8 x i32> %430 to <4 x i64>
-  %432 = bitcast <8 x i32> %430 to <4 x i64>
-  %433 = and <4 x i64> %432, splat (i64 4294967295)
-  %434 = lshr <4 x i64> %431, splat (i64 32)
-  %435 = mul nuw <4 x i64> %433, %434
-  %436 = add <4 x i64> %429, %423
-  %437 = add <4 x i64> %436, %435
-  %438 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %437)
-  %439 = xor i64 %438, %406
-  %440 = zext i64 %439 to i128
-  %441 = mul nuw i128 %440, 15485907386658061715
-  %442 = lshr i128 %441, 64
-  %443 = xor i128 %442, %441
-  %444 = trunc i128 %443 to i64
-  %445 = add nuw nsw i64 %407, 12
-  %446 = icmp slt i64 %445, %403
-  br i1 %446, label %405, label %447
-447:
-  %448 = phi i64 [ -7046029254386353131, %402 ], [ %444, %405 ]
-  %449 = shl nsw i64 %403, 3
-  %450 = add nsw i64 %449, %1272
-  %451 = sub nsw i64 %399, %403
-  %452 = inttoptr i64 %450 to ptr
-  %453 = load <8 x i32>, ptr %452, align 8
-  %454 = shl i64 %451, 2
-  %455 = and i64 %454, -8
-  %456 = add i64 %450, -16
-  %457 = add i64 %456, %455
-  %458 = inttoptr i64 %457 to ptr
-  %459 = load <8 x i32>, ptr %458, align 8
-  %460 = shl i64 %399, 3
-  %461 = add i64 %1272, -32
-  %462 = add i64 %461, %460
-  %463 = inttoptr i64 %462 to ptr
-  %464 = load <8 x i32>, ptr %463, align 8
-  %465 = add <8 x i32> %453, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
-  %466 = bitcast <8 x i32> %465 to <4 x i64>
-  %467 = bitcast <8 x i32> %465 to <4 x i64>
-  %468 = and <4 x i64> %467, splat (i64 4294967295)
-  %469 = lshr <4 x i64> %466, splat (i64 32)
-  %470 = mul nuw <4 x i64> %468, %469
-  %471 = add <8 x i32> %459, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
-  %472 = bitcast <8 x i32> %471 to <4 x i64>
-  %473 = bitcast <8 x i32> %471 to <4 x i64>
-  %474 = and <4 x i64> %473, splat (i64 4294967295)
-  %475 = lshr <4 x i64> %472, splat (i64 32)
-  %476 = mul nuw <4 x i64> %474, %475
-  %477 = add <8 x i32> %464, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
-  %478 = bitcast <8 x i32> %477 to <4 x i64>
-  %479 = bitcast <8 x i32> %477 to <4 x i64>
-  %480 = and <4 x i64> %479, splat (i64 4294967295)
-  %481 = lshr <4 x i64> %478, splat (i64 32)
-  %482 = mul nuw <4 x i64> %480, %481
-  %483 = add <4 x i64> %476, %470
-  %484 = add <4 x i64> %483, %482
-  %485 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %484)
-  %486 = xor i64 %485, %448
-  %487 = zext i64 %486 to i128
-  %488 = mul nuw i128 %487, 15485907386658061715
-  %489 = lshr i128 %488, 64
-  %490 = xor i128 %489, %488
-  %491 = trunc i128 %490 to i64
-  br label %769
-492:
-  %493 = add nsw i64 %399, -1
-  %494 = icmp slt i64 %399, 2
-  br i1 %494, label %495, label %516
-495:
-  %496 = phi i64 [ -7046029254386353131, %516 ], [ -7046029254386353131, %492 ], [ %546, %526 ]
-  %497 = and i64 %399, 1
-  %498 = icmp eq i64 %497, 0
-  br i1 %498, label %505, label %499
-499:
-  %500 = shl i64 %493, 3
-  %501 = add i64 %500, %1272
-  %502 = inttoptr i64 %501 to ptr
-  %503 = load i64, ptr %502, align 8
-  %504 = xor i64 %503, %496
-  br label %505
-505:
-  %506 = phi i64 [ %504, %499 ], [ %496, %495 ]
-  %507 = lshr i64 %506, 32
-  %508 = xor i64 %507, %506
-  %509 = mul i64 %508, -2960836687051489901
-  %510 = lshr i64 %509, 32
-  %511 = xor i64 %510, %509
-  %512 = mul i64 %511, -2960836687051489901
-  %513 = lshr i64 %512, 32
-  %514 = xor i64 %513, %512
-  %515 = shl i64 %399, 3
-  br label %769
-516:
-  %517 = and i64 %493, -9223372036854775807
-  %518 = icmp eq i64 %517, 1
-  %519 = icmp ne i64 %399, 2
-  %520 = zext i1 %519 to i64
-  %521 = zext i1 %518 to i64
-  %522 = add nuw nsw i64 %521, %520
-  %523 = icmp eq i64 %522, 0
-  br i1 %523, label %495, label %524
-524:
-  %525 = add i64 %1272, 8
-  br label %526
-526:
-  %527 = phi i64 [ -7046029254386353131, %524 ], [ %546, %526 ]
-  %528 = phi i64 [ 0, %524 ], [ %531, %526 ]
-  %529 = phi i64 [ %522, %524 ], [ %530, %526 ]
-  %530 = add nsw i64 %529, -1
-  %531 = add nuw nsw i64 %528, 2
-  %532 = shl i64 %528, 3
-  %533 = add i64 %532, %1272
-  %534 = inttoptr i64 %533 to ptr
-  %535 = load i64, ptr %534, align 8
-  %536 = xor i64 %535, -2960836687051489901
-  %537 = add i64 %525, %532
-  %538 = inttoptr i64 %537 to ptr
-  %539 = load i64, ptr %538, align 8
-  %540 = xor i64 %539, %527
-  %541 = zext i64 %536 to i128
-  %542 = zext i64 %540 to i128
-  %543 = mul nuw i128 %542, %541
-  %544 = lshr i128 %543, 64
-  %545 = xor i128 %544, %543
-  %546 = trunc i128 %545 to i64
-  %547 = icmp samesign ugt i64 %529, 1
-  br i1 %547, label %526, label %495
-548:
-  %549 = icmp sgt i64 %399, 3
-  br i1 %549, label %550, label %621
-550:
-  %551 = tail call i64 @llvm.usub.sat.i64(i64 %399, i64 12)
-  %552 = icmp samesign ult i64 %399, 13
-  br i1 %552, label %586, label %553
-553:
-  %554 = phi i64 [ %584, %553 ], [ 0, %550 ]
-  %555 = phi i64 [ %583, %553 ], [ 0, %550 ]
-  %556 = shl nsw i64 %554, 3
-  %557 = add nsw i64 %556, %1272
-  %558 = add nsw i64 %556, %777
-  %559 = inttoptr i64 %557 to ptr
-  %560 = load <4 x i64>, ptr %559, align 8
-  %561 = add i64 %557, 32
-  %562 = inttoptr i64 %561 to ptr
-  %563 = load <4 x i64>, ptr %562, align 8
-  %564 = add i64 %557, 64
-  %565 = inttoptr i64 %564 to ptr
-  %566 = load <4 x i64>, ptr %565, align 8
-  %567 = inttoptr i64 %558 to ptr
-  %568 = load <4 x i64>, ptr %567, align 8
-  %569 = add i64 %558, 32
-  %570 = inttoptr i64 %569 to ptr
-  %571 = load <4 x i64>, ptr %570, align 8
-  %572 = add i64 %558, 64
-  %573 = inttoptr i64 %572 to ptr
-  %574 = load <4 x i64>, ptr %573, align 8
-  %575 = icmp ne <4 x i64> %560, %568
-  %576 = icmp ne <4 x i64> %563, %571
-  %577 = or <4 x i1> %575, %576
-  %578 = icmp ne <4 x i64> %566, %574
-  %579 = or <4 x i1> %577, %578
-  %580 = bitcast <4 x i1> %579 to i4
-  %581 = icmp ne i4 %580, 0
-  %582 = zext i1 %581 to i64
-  %583 = or i64 %555, %582
-  %584 = add nuw nsw i64 %554, 12
-  %585 = icmp slt i64 %584, %551
-  br i1 %585, label %553, label %586
-586:
-  %587 = phi i64 [ 0, %550 ], [ %583, %553 ]
-  %588 = shl nsw i64 %551, 3
-  %589 = add nsw i64 %588, %1272
-  %590 = add nsw i64 %777, %588
-  %591 = sub nsw i64 %399, %551
-  %592 = add nsw i64 %591, -4
-  %593 = inttoptr i64 %589 to ptr
-  %594 = load <4 x i64>, ptr %593, align 8
-  %595 = shl i64 %592, 2
-  %596 = and i64 %595, -8
-  %597 = add i64 %596, %589
-  %598 = inttoptr i64 %597 to ptr
-  %599 = load <4 x i64>, ptr %598, align 8
-  %600 = shl i64 %592, 3
-  %601 = add i64 %600, %589
-  %602 = inttoptr i64 %601 to ptr
-  %603 = load <4 x i64>, ptr %602, align 8
-  %604 = inttoptr i64 %590 to ptr
-  %605 = load <4 x i64>, ptr %604, align 8
-  %606 = add i64 %590, %596
-  %607 = inttoptr i64 %606 to ptr
-  %608 = load <4 x i64>, ptr %607, align 8
-  %609 = add i64 %590, %600
-  %610 = inttoptr i64 %609 to ptr
-  %611 = load <4 x i64>, ptr %610, align 8
-  %612 = icmp ne <4 x i64> %594, %605
-  %613 = icmp ne <4 x i64> %599, %608
-  %614 = or <4 x i1> %612, %613
-  %615 = icmp ne <4 x i64> %603, %611
-  %616 = or <4 x i1> %614, %615
-  %617 = bitcast <4 x i1> %616 to i4
-  %618 = icmp ne i4 %617, 0
-  %619 = zext i1 %618 to i64
-  %620 = or i64 %587, %619
-  br label %784
-621:
-  %622 = and i64 %399, 2
-  %623 = icmp eq i64 %622, 0
-  br i1 %623, label %632, label %624
-624:
-  %625 = inttoptr i64 %1272 to ptr
-  %626 = load <2 x i64>, ptr %625, align 8
-  %627 = inttoptr i64 %777 to ptr
-  %628 = load <2 x i64>, ptr %627, align 8
-  %629 = icmp ne <2 x i64> %626, %628
-  %630 = bitcast <2 x i1> %629 to i2
-  %631 = zext i2 %630 to i64
-  br label %632
-632:
-  %633 = phi i64 [ 16, %624 ], [ 0, %621 ]
-  %634 = phi i64 [ %631, %624 ], [ 0, %621 ]
-  %635 = and i64 %399, 1
-  %636 = icmp eq i64 %635, 0
-  br i1 %636, label %784, label %637
-637:
-  %638 = add i64 %633, %1272
-  %639 = inttoptr i64 %638 to ptr
-  %640 = load i64, ptr %639, align 8
-  %641 = add i64 %633, %777
-  %642 = inttoptr i64 %641 to ptr
-  %643 = load i64, ptr %642, align 8
-  %644 = icmp ne i64 %640, %643
-  %645 = zext i1 %644 to i64
-  %646 = or i64 %634, %645
-  br label %784
-647:
-  %648 = load i64, ptr %85, align 8
-  %649 = sub nsw i64 0, %780
-  %650 = shl i64 %398, 3
-  %651 = add i64 %648, %650
-  %652 = inttoptr i64 %651 to ptr
-  store i64 %649, ptr %652, align 8
-  br label %976
-653:
-  %654 = load i64, ptr %86, align 8
-  %655 = mul nsw i64 %770, %398
-  %656 = add nsw i64 %654, %655
-  %657 = load i64, ptr %44, align 8
-  %658 = load i64, ptr %87, align 8
-  %659 = inttoptr i64 %657 to ptr
-  %660 = tail call i64 %659(i64 %1272, i64 %656, i64 %658)
-  %661 = load i64, ptr %87, align 8
-  %662 = add i64 %661, 80
-  %663 = inttoptr i64 %662 to ptr
-  %664 = load i64, ptr %663, align 8
-  %665 = load i64, ptr %88, align 8
-  br i1 %89, label %671, label %721
-666:
-  %667 = and i64 %732, %90
-  %668 = freeze i64 %667
-  %669 = icmp slt i64 %668, 0
-  %670 = select i1 %669, i64 %28, i64 0
-  br label %671
-671:
-  %672 = phi i64 [ 0, %653 ], [ %668, %666 ]
-  %673 = phi i64 [ 0, %653 ], [ %670, %666 ]
-  %674 = getelementptr i64, ptr %27, i64 %672
-  %675 = getelementptr i64, ptr %674, i64 %673
-  %676 = load i64, ptr %675, align 8
-  %677 = icmp eq i64 %676, 0
-  br i1 %677, label %702, label %678
-678:
-  %679 = phi i64 [ %695, %693 ], [ %672, %671 ]
-  %680 = icmp slt i64 %679, 0
-  %681 = select i1 %680, i64 %28, i64 0
-  %682 = getelementptr i64, ptr %27, i64 %679
-  %683 = getelementptr i64, ptr %682, i64 %681
-  %684 = load i64, ptr %683, align 8
-  %685 = add nsw i64 %684, -1
-  br i1 %89, label %756, label %686
-686:
-  %687 = icmp sgt i64 %684, 0
-  %688 = select i1 %687, i64 0, i64 %25
-  %689 = add i64 %688, %685
-  %690 = mul i64 %689, %26
-  %691 = getelementptr i64, ptr %24, i64 %690
-  br label %734
-692:
-  br i1 %745, label %756, label %693
-693:
-  %694 = add nsw i64 %679, 1
-  %695 = and i64 %694, %90
-  %696 = icmp slt i64 %695, 0
-  %697 = select i1 %696, i64 %28, i64 0
-  %698 = getelementptr i64, ptr %27, i64 %695
-  %699 = getelementptr i64, ptr %698, i64 %697
-  %700 = load i64, ptr %699, align 8
-  %701 = icmp eq i64 %700, 0
-  br i1 %701, label %704, label %678
-702:
-  %703 = icmp eq i64 %665, %25
-  br i1 %703, label %1280, label %706
-704:
-  %705 = icmp eq i64 %665, %25
-  br i1 %705, label %1280, label %707
-706:
-  br i1 %89, label %714, label %707
-707:
-  %708 = phi i64 [ %672, %706 ], [ %695, %704 ]
-  %709 = icmp slt i64 %665, 0
-  %710 = select i1 %709, i64 %25, i64 0
-  %711 = add i64 %710, %665
-  %712 = mul i64 %711, %26
-  %713 = getelementptr i64, ptr %24, i64 %712
-  br label %747
-714:
-  %715 = phi i64 [ %672, %706 ], [ %708, %747 ]
-  %716 = add nsw i64 %665, 1
-  %717 = icmp slt i64 %715, 0
-  %718 = select i1 %717, i64 %28, i64 0
-  %719 = getelementptr i64, ptr %27, i64 %715
-  %720 = getelementptr i64, ptr %719, i64 %718
-  store i64 %716, ptr %720, align 8
+  %379 = load i64, ptr %63, align 8
+  %380 = add nuw nsw i64 %376, 1
+  %381 = tail call i64 @llvm.smax.i64(i64 %380, i64 %379)
+  store i64 %381, ptr %63, align 8
+  br label %382
+382:
+  %383 = phi i1 [ false, %378 ], [ %1209, %272 ]
+  br i1 %34, label %811, label %384
+384:
+  %385 = sub nsw i64 %1210, %100
+  %386 = load i64, ptr %0, align 8
+  %387 = load i64, ptr %66, align 8
+  %388 = icmp sgt i64 %386, 4
+  br i1 %388, label %389, label %479
+389:
+  %390 = tail call i64 @llvm.usub.sat.i64(i64 %386, i64 12)
+  %391 = icmp samesign ult i64 %386, 13
+  br i1 %391, label %434, label %392
+392:
+  %393 = phi i64 [ %431, %392 ], [ -7046029254386353131, %389 ]
+  %394 = phi i64 [ %432, %392 ], [ 0, %389 ]
+  %395 = shl nsw i64 %394, 3
+  %396 = add nsw i64 %395, %1211
+  %397 = inttoptr i64 %396 to ptr
+  %398 = load <8 x i32>, ptr %397, align 8
+  %399 = add i64 %396, 32
+  %400 = inttoptr i64 %399 to ptr
+  %401 = load <8 x i32>, ptr %400, align 8
+  %402 = add i64 %396, 64
+  %403 = inttoptr i64 %402 to ptr
+  %404 = load <8 x i32>, ptr %403, align 8
+  %405 = add <8 x i32> %398, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
+  %406 = bitcast <8 x i32> %405 to <4 x i64>
+  %407 = bitcast <8 x i32> %405 to <4 x i64>
+  %408 = and <4 x i64> %407, splat (i64 4294967295)
+  %409 = lshr <4 x i64> %406, splat (i64 32)
+  %410 = mul nuw <4 x i64> %408, %409
+  %411 = add <8 x i32> %401, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
+  %412 = bitcast <8 x i32> %411 to <4 x i64>
+  %413 = bitcast <8 x i32> %411 to <4 x i64>
+  %414 = and <4 x i64> %413, splat (i64 4294967295)
+  %415 = lshr <4 x i64> %412, splat (i64 32)
+  %416 = mul nuw <4 x i64> %414, %415
+  %417 = add <8 x i32> %404, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
+  %418 = bitcast <8 x i32> %417 to <4 x i64>
+  %419 = bitcast <8 x i32> %417 to <4 x i64>
+  %420 = and <4 x i64> %419, splat (i64 4294967295)
+  %421 = lshr <4 x i64> %418, splat (i64 32)
+  %422 = mul nuw <4 x i64> %420, %421
+  %423 = add <4 x i64> %416, %410
+  %424 = add <4 x i64> %423, %422
+  %425 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %424)
+  %426 = xor i64 %425, %393
+  %427 = zext i64 %426 to i128
+  %428 = mul nuw i128 %427, 15485907386658061715
+  %429 = lshr i128 %428, 64
+  %430 = xor i128 %429, %428
+  %431 = trunc i128 %430 to i64
+  %432 = add nuw nsw i64 %394, 12
+  %433 = icmp slt i64 %432, %390
+  br i1 %433, label %392, label %434
+434:
+  %435 = phi i64 [ -7046029254386353131, %389 ], [ %431, %392 ]
+  %436 = shl nsw i64 %390, 3
+  %437 = add nsw i64 %436, %1211
+  %438 = sub nsw i64 %386, %390
+  %439 = inttoptr i64 %437 to ptr
+  %440 = load <8 x i32>, ptr %439, align 8
+  %441 = shl i64 %438, 2
+  %442 = and i64 %441, -8
+  %443 = add i64 %437, -16
+  %444 = add i64 %443, %442
+  %445 = inttoptr i64 %444 to ptr
+  %446 = load <8 x i32>, ptr %445, align 8
+  %447 = shl i64 %386, 3
+  %448 = add i64 %1211, -32
+  %449 = add i64 %448, %447
+  %450 = inttoptr i64 %449 to ptr
+  %451 = load <8 x i32>, ptr %450, align 8
+  %452 = add <8 x i32> %440, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
+  %453 = bitcast <8 x i32> %452 to <4 x i64>
+  %454 = bitcast <8 x i32> %452 to <4 x i64>
+  %455 = and <4 x i64> %454, splat (i64 4294967295)
+  %456 = lshr <4 x i64> %453, splat (i64 32)
+  %457 = mul nuw <4 x i64> %455, %456
+  %458 = add <8 x i32> %446, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
+  %459 = bitcast <8 x i32> %458 to <4 x i64>
+  %460 = bitcast <8 x i32> %458 to <4 x i64>
+  %461 = and <4 x i64> %460, splat (i64 4294967295)
+  %462 = lshr <4 x i64> %459, splat (i64 32)
+  %463 = mul nuw <4 x i64> %461, %462
+  %464 = add <8 x i32> %451, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
+  %465 = bitcast <8 x i32> %464 to <4 x i64>
+  %466 = bitcast <8 x i32> %464 to <4 x i64>
+  %467 = and <4 x i64> %466, splat (i64 4294967295)
+  %468 = lshr <4 x i64> %465, splat (i64 32)
+  %469 = mul nuw <4 x i64> %467, %468
+  %470 = add <4 x i64> %463, %457
+  %471 = add <4 x i64> %470, %469
+  %472 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %471)
+  %473 = xor i64 %472, %435
+  %474 = zext i64 %473 to i128
+  %475 = mul nuw i128 %474, 15485907386658061715
+  %476 = lshr i128 %475, 64
+  %477 = xor i128 %476, %475
+  %478 = trunc i128 %477 to i64
   br label %756
+479:
+  %480 = add nsw i64 %386, -1
+  %481 = icmp slt i64 %386, 2
+  br i1 %481, label %482, label %503
+482:
+  %483 = phi i64 [ -7046029254386353131, %503 ], [ -7046029254386353131, %479 ], [ %533, %513 ]
+  %484 = and i64 %386, 1
+  %485 = icmp eq i64 %484, 0
+  br i1 %485, label %492, label %486
+486:
+  %487 = shl i64 %480, 3
+  %488 = add i64 %487, %1211
+  %489 = inttoptr i64 %488 to ptr
+  %490 = load i64, ptr %489, align 8
+  %491 = xor i64 %490, %483
+  br label %492
+492:
+  %493 = phi i64 [ %491, %486 ], [ %483, %482 ]
+  %494 = lshr i64 %493, 32
+  %495 = xor i64 %494, %493
+  %496 = mul i64 %495, -2960836687051489901
+  %497 = lshr i64 %496, 32
+  %498 = xor i64 %497, %496
+  %499 = mul i64 %498, -2960836687051489901
+  %500 = lshr i64 %499, 32
+  %501 = xor i64 %500, %499
+  %502 = shl i64 %386, 3
+  br label %756
+503:
+  %504 = and i64 %480, -9223372036854775807
+  %505 = icmp eq i64 %504, 1
+  %506 = icmp ne i64 %386, 2
+  %507 = zext i1 %506 to i64
+  %508 = zext i1 %505 to i64
+  %509 = add nuw nsw i64 %508, %507
+  %510 = icmp eq i64 %509, 0
+  br i1 %510, label %482, label %511
+511:
+  %512 = add i64 %1211, 8
+  br label %513
+513:
+  %514 = phi i64 [ -7046029254386353131, %511 ], [ %533, %513 ]
+  %515 = phi i64 [ 0, %511 ], [ %518, %513 ]
+  %516 = phi i64 [ %509, %511 ], [ %517, %513 ]
+  %517 = add nsw i64 %516, -1
+  %518 = add nuw nsw i64 %515, 2
+  %519 = shl i64 %515, 3
+  %520 = add i64 %519, %1211
+  %521 = inttoptr i64 %520 to ptr
+  %522 = load i64, ptr %521, align 8
+  %523 = xor i64 %522, -2960836687051489901
+  %524 = add i64 %512, %519
+  %525 = inttoptr i64 %524 to ptr
+  %526 = load i64, ptr %525, align 8
+  %527 = xor i64 %526, %514
+  %528 = zext i64 %523 to i128
+  %529 = zext i64 %527 to i128
+  %530 = mul nuw i128 %529, %528
+  %531 = lshr i128 %530, 64
+  %532 = xor i128 %531, %530
+  %533 = trunc i128 %532 to i64
+  %534 = icmp samesign ugt i64 %516, 1
+  br i1 %534, label %513, label %482
+535:
+  %536 = icmp sgt i64 %386, 3
+  br i1 %536, label %537, label %608
+537:
+  %538 = tail call i64 @llvm.usub.sat.i64(i64 %386, i64 12)
+  %539 = icmp samesign ult i64 %386, 13
+  br i1 %539, label %573, label %540
+540:
+  %541 = phi i64 [ %571, %540 ], [ 0, %537 ]
+  %542 = phi i64 [ %570, %540 ], [ 0, %537 ]
+  %543 = shl nsw i64 %541, 3
+  %544 = add nsw i64 %543, %1211
+  %545 = add nsw i64 %543, %764
+  %546 = inttoptr i64 %544 to ptr
+  %547 = load <4 x i64>, ptr %546, align 8
+  %548 = add i64 %544, 32
+  %549 = inttoptr i64 %548 to ptr
+  %550 = load <4 x i64>, ptr %549, align 8
+  %551 = add i64 %544, 64
+  %552 = inttoptr i64 %551 to ptr
+  %553 = load <4 x i64>, ptr %552, align 8
+  %554 = inttoptr i64 %545 to ptr
+  %555 = load <4 x i64>, ptr %554, align 8
+  %556 = add i64 %545, 32
+  %557 = inttoptr i64 %556 to ptr
+  %558 = load <4 x i64>, ptr %557, align 8
+  %559 = add i64 %545, 64
+  %560 = inttoptr i64 %559 to ptr
+  %561 = load <4 x i64>, ptr %560, align 8
+  %562 = icmp ne <4 x i64> %547, %555
+  %563 = icmp ne <4 x i64> %550, %558
+  %564 = or <4 x i1> %562, %563
+  %565 = icmp ne <4 x i64> %553, %561
+  %566 = or <4 x i1> %564, %565
+  %567 = bitcast <4 x i1> %566 to i4
+  %568 = icmp ne i4 %567, 0
+  %569 = zext i1 %568 to i64
+  %570 = or i64 %542, %569
+  %571 = add nuw nsw i64 %541, 12
+  %572 = icmp slt i64 %571, %538
+  br i1 %572, label %540, label %573
+573:
+  %574 = phi i64 [ 0, %537 ], [ %570, %540 ]
+  %575 = shl nsw i64 %538, 3
+  %576 = add nsw i64 %575, %1211
+  %577 = add nsw i64 %764, %575
+  %578 = sub nsw i64 %386, %538
+  %579 = add nsw i64 %578, -4
+  %580 = inttoptr i64 %576 to ptr
+  %581 = load <4 x i64>, ptr %580, align 8
+  %582 = shl i64 %579, 2
+  %583 = and i64 %582, -8
+  %584 = add i64 %583, %576
+  %585 = inttoptr i64 %584 to ptr
+  %586 = load <4 x i64>, ptr %585, align 8
+  %587 = shl i64 %579, 3
+  %588 = add i64 %587, %576
+  %589 = inttoptr i64 %588 to ptr
+  %590 = load <4 x i64>, ptr %589, align 8
+  %591 = inttoptr i64 %577 to ptr
+  %592 = load <4 x i64>, ptr %591, align 8
+  %593 = add i64 %577, %583
+  %594 = inttoptr i64 %593 to ptr
+  %595 = load <4 x i64>, ptr %594, align 8
+  %596 = add i64 %577, %587
+  %597 = inttoptr i64 %596 to ptr
+  %598 = load <4 x i64>, ptr %597, align 8
+  %599 = icmp ne <4 x i64> %581, %592
+  %600 = icmp ne <4 x i64> %586, %595
+  %601 = or <4 x i1> %599, %600
+  %602 = icmp ne <4 x i64> %590, %598
+  %603 = or <4 x i1> %601, %602
+  %604 = bitcast <4 x i1> %603 to i4
+  %605 = icmp ne i4 %604, 0
+  %606 = zext i1 %605 to i64
+  %607 = or i64 %574, %606
+  br label %771
+608:
+  %609 = and i64 %386, 2
+  %610 = icmp eq i64 %609, 0
+  br i1 %610, label %619, label %611
+611:
+  %612 = inttoptr i64 %1211 to ptr
+  %613 = load <2 x i64>, ptr %612, align 8
+  %614 = inttoptr i64 %764 to ptr
+  %615 = load <2 x i64>, ptr %614, align 8
+  %616 = icmp ne <2 x i64> %613, %615
+  %617 = bitcast <2 x i1> %616 to i2
+  %618 = zext i2 %617 to i64
+  br label %619
+619:
+  %620 = phi i64 [ 16, %611 ], [ 0, %608 ]
+  %621 = phi i64 [ %618, %611 ], [ 0, %608 ]
+  %622 = and i64 %386, 1
+  %623 = icmp eq i64 %622, 0
+  br i1 %623, label %771, label %624
+624:
+  %625 = add i64 %620, %1211
+  %626 = inttoptr i64 %625 to ptr
+  %627 = load i64, ptr %626, align 8
+  %628 = add i64 %620, %764
+  %629 = inttoptr i64 %628 to ptr
+  %630 = load i64, ptr %629, align 8
+  %631 = icmp ne i64 %627, %630
+  %632 = zext i1 %631 to i64
+  %633 = or i64 %621, %632
+  br label %771
+634:
+  %635 = load i64, ptr %68, align 8
+  %636 = sub nsw i64 0, %767
+  %637 = shl i64 %385, 3
+  %638 = add i64 %635, %637
+  %639 = inttoptr i64 %638 to ptr
+  store i64 %636, ptr %639, align 8
+  br label %938
+640:
+  %641 = load i64, ptr %69, align 8
+  %642 = mul nsw i64 %757, %385
+  %643 = add nsw i64 %641, %642
+  %644 = load i64, ptr %32, align 8
+  %645 = load i64, ptr %70, align 8
+  %646 = inttoptr i64 %644 to ptr
+  %647 = tail call i64 %646(i64 %1211, i64 %643, i64 %645)
+  %648 = load i64, ptr %70, align 8
+  %649 = add i64 %648, 80
+  %650 = inttoptr i64 %649 to ptr
+  %651 = load i64, ptr %650, align 8
+  %652 = load i64, ptr %71, align 8
+  br i1 %72, label %658, label %708
+653:
+  %654 = and i64 %719, %73
+  %655 = freeze i64 %654
+  %656 = icmp slt i64 %655, 0
+  %657 = select i1 %656, i64 %25, i64 0
+  br label %658
+658:
+  %659 = phi i64 [ 0, %640 ], [ %655, %653 ]
+  %660 = phi i64 [ 0, %640 ], [ %657, %653 ]
+  %661 = getelementptr i64, ptr %24, i64 %659
+  %662 = getelementptr i64, ptr %661, i64 %660
+  %663 = load i64, ptr %662, align 8
+  %664 = icmp eq i64 %663, 0
+  br i1 %664, label %689, label %665
+665:
+  %666 = phi i64 [ %682, %680 ], [ %659, %658 ]
+  %667 = icmp slt i64 %666, 0
+  %668 = select i1 %667, i64 %25, i64 0
+  %669 = getelementptr i64, ptr %24, i64 %666
+  %670 = getelementptr i64, ptr %669, i64 %668
+  %671 = load i64, ptr %670, align 8
+  %672 = add nsw i64 %671, -1
+  br i1 %72, label %743, label %673
+673:
+  %674 = icmp sgt i64 %671, 0
+  %675 = select i1 %674, i64 0, i64 %22
+  %676 = add i64 %675, %672
+  %677 = mul i64 %676, %23
+  %678 = getelementptr i64, ptr %21, i64 %677
+  br label %721
+679:
+  br i1 %732, label %743, label %680
+680:
+  %681 = add nsw i64 %666, 1
+  %682 = and i64 %681, %73
+  %683 = icmp slt i64 %682, 0
+  %684 = select i1 %683, i64 %25, i64 0
+  %685 = getelementptr i64, ptr %24, i64 %682
+  %686 = getelementptr i64, ptr %685, i64 %684
+  %687 = load i64, ptr %686, align 8
+  %688 = icmp eq i64 %687, 0
+  br i1 %688, label %691, label %665
+689:
+  %690 = icmp eq i64 %652, %22
+  br i1 %690, label %1237, label %693
+691:
+  %692 = icmp eq i64 %652, %22
+  br i1 %692, label %1237, label %694
+693:
+  br i1 %72, label %701, label %694
+694:
+  %695 = phi i64 [ %659, %693 ], [ %682, %691 ]
+  %696 = icmp slt i64 %652, 0
+  %697 = select i1 %696, i64 %22, i64 0
+  %698 = add i64 %697, %652
+  %699 = mul i64 %698, %23
+  %700 = getelementptr i64, ptr %21, i64 %699
+  br label %734
+701:
+  %702 = phi i64 [ %659, %693 ], [ %695, %734 ]
+  %703 = add nsw i64 %652, 1
+  %704 = icmp slt i64 %702, 0
+  %705 = select i1 %704, i64 %25, i64 0
+  %706 = getelementptr i64, ptr %24, i64 %702
+  %707 = getelementptr i64, ptr %706, i64 %705
+  store i64 %703, ptr %707, align 8
+  br label %743
+708:
+  %709 = phi i64 [ %719, %708 ], [ 0, %640 ]
+  %710 = phi i64 [ %711, %708 ], [ 0, %640 ]
+  %711 = add nuw nsw i64 %710, 1
+  %712 = shl i64 %710, 3
+  %713 = add i64 %712, %651
+  %714 = inttoptr i64 %713 to ptr
+  %715 = load i64, ptr %714, align 8
+  %716 = xor i64 %715, %709
+  %717 = mul i64 %716, -7046029254386353131
+  %718 = lshr i64 %717, 29
+  %719 = xor i64 %718, %717
+  %720 = icmp eq i64 %23, %711
+  br i1 %720, label %653, label %708
 721:
-  %722 = phi i64 [ %732, %721 ], [ 0, %653 ]
-  %723 = phi i64 [ %724, %721 ], [ 0, %653 ]
+  %722 = phi i1 [ true, %673 ], [ %732, %721 ]
+  %723 = phi i64 [ 0, %673 ], [ %724, %721 ]
   %724 = add nuw nsw i64 %723, 1
-  %725 = shl i64 %723, 3
-  %726 = add i64 %725, %664
-  %727 = inttoptr i64 %726 to ptr
-  %728 = load i64, ptr %727, align 8
-  %729 = xor i64 %728, %722
-  %730 = mul i64 %729, -7046029254386353131
-  %731 = lshr i64 %730, 29
-  %732 = xor i64 %731, %730
-  %733 = icmp eq i64 %26, %724
-  br i1 %733, label %666, label %721
+  %725 = getelementptr i64, ptr %678, i64 %723
+  %726 = load i64, ptr %725, align 8
+  %727 = shl i64 %723, 3
+  %728 = add i64 %727, %651
+  %729 = inttoptr i64 %728 to ptr
+  %730 = load i64, ptr %729, align 8
+  %731 = icmp eq i64 %726, %730
+  %732 = and i1 %722, %731
+  %733 = icmp eq i64 %23, %724
+  br i1 %733, label %679, label %721
 734:
-  %735 = phi i1 [ true, %686 ], [ %745, %734 ]
-  %736 = phi i64 [ 0, %686 ], [ %737, %734 ]
-  %737 = add nuw nsw i64 %736, 1
-  %738 = getelementptr i64, ptr %691, i64 %736
-  %739 = load i64, ptr %738, align 8
-  %740 = shl i64 %736, 3
-  %741 = add i64 %740, %664
-  %742 = inttoptr i64 %741 to ptr
-  %743 = load i64, ptr %742, align 8
-  %744 = icmp eq i64 %739, %743
-  %745 = and i1 %735, %744
-  %746 = icmp eq i64 %26, %737
-  br i1 %746, label %692, label %734
-747:
-  %748 = phi i64 [ 0, %707 ], [ %749, %747 ]
-  %749 = add nuw nsw i64 %748, 1
-  %750 = shl i64 %748, 3
-  %751 = add i64 %750, %664
-  %752 = inttoptr i64 %751 to ptr
-  %753 = load i64, ptr %752, align 8
-  %754 = getelementptr i64, ptr %713, i64 %748
-  store i64 %753, ptr %754, align 8
-  %755 = icmp eq i64 %26, %749
-  br i1 %755, label %714, label %747
+  %735 = phi i64 [ 0, %694 ], [ %736, %734 ]
+  %736 = add nuw nsw i64 %735, 1
+  %737 = shl i64 %735, 3
+  %738 = add i64 %737, %651
+  %739 = inttoptr i64 %738 to ptr
+  %740 = load i64, ptr %739, align 8
+  %741 = getelementptr i64, ptr %700, i64 %735
+  store i64 %740, ptr %741, align 8
+  %742 = icmp eq i64 %23, %736
+  br i1 %742, label %701, label %734
+743:
+  %744 = phi i64 [ %652, %701 ], [ %672, %665 ], [ %672, %679 ]
+  %745 = icmp slt i64 %744, 0
+  br i1 %745, label %1237, label %746
+746:
+  %747 = load i64, ptr %71, align 8
+  %748 = add nuw nsw i64 %744, 1
+  %749 = tail call i64 @llvm.smax.i64(i64 %748, i64 %747)
+  store i64 %749, ptr %71, align 8
+  %750 = icmp slt i64 %1210, 0
+  %751 = select i1 %750, i64 %10, i64 0
+  %752 = getelementptr i32, ptr %9, i64 %1210
+  %753 = getelementptr i32, ptr %752, i64 %751
+  %754 = trunc i64 %744 to i32
+  store i32 %754, ptr %753, align 4
+  %755 = icmp sgt i64 %386, 3
+  br i1 %755, label %774, label %785
 756:
-  %757 = phi i64 [ %665, %714 ], [ %685, %678 ], [ %685, %692 ]
-  %758 = icmp slt i64 %757, 0
-  br i1 %758, label %1280, label %759
-759:
-  %760 = load i64, ptr %88, align 8
-  %761 = add nuw nsw i64 %757, 1
-  %762 = tail call i64 @llvm.smax.i64(i64 %761, i64 %760)
-  store i64 %762, ptr %88, align 8
-  %763 = icmp slt i64 %1271, 0
-  %764 = select i1 %763, i64 %13, i64 0
-  %765 = getelementptr i32, ptr %12, i64 %1271
-  %766 = getelementptr i32, ptr %765, i64 %764
-  %767 = trunc i64 %757 to i32
-  store i32 %767, ptr %766, align 4
-  %768 = icmp sgt i64 %399, 3
-  br i1 %768, label %787, label %798
-769:
-  %770 = phi i64 [ %460, %447 ], [ %515, %505 ]
-  %771 = phi i64 [ %491, %447 ], [ %514, %505 ]
-  %772 = or i64 %771, 4294967296
-  %773 = load i64, ptr %84, align 8
-  %774 = and i64 %772, %773
-  %775 = add i64 %770, 8
-  %776 = mul i64 %774, %775
-  %777 = add nsw i64 %776, %400
-  %778 = add i64 %777, %770
-  %779 = inttoptr i64 %778 to ptr
-  %780 = load i64, ptr %779, align 8
-  %781 = icmp slt i64 %780, 1
-  %782 = icmp sgt i64 %780, %1271
-  %783 = select i1 %781, i1 true, i1 %782
-  br i1 %783, label %653, label %548
-784:
-  %785 = phi i64 [ %620, %586 ], [ %646, %637 ], [ %634, %632 ]
-  %786 = icmp eq i64 %785, 0
-  br i1 %786, label %647, label %653
-787:
-  %788 = phi i64 [ %795, %787 ], [ 0, %759 ]
-  %789 = shl nsw i64 %788, 3
-  %790 = add nsw i64 %789, %1272
-  %791 = add nsw i64 %789, %777
-  %792 = inttoptr i64 %790 to ptr
-  %793 = load <4 x i64>, ptr %792, align 8
-  %794 = inttoptr i64 %791 to ptr
-  store <4 x i64> %793, ptr %794, align 8
-  %795 = add nuw nsw i64 %788, 4
-  %796 = add nuw nsw i64 %788, 8
-  %797 = icmp sgt i64 %796, %399
-  br i1 %797, label %798, label %787
-798:
-  %799 = phi i64 [ 0, %759 ], [ %795, %787 ]
-  %800 = and i64 %399, 2
-  %801 = icmp eq i64 %800, 0
-  br i1 %801, label %810, label %802
-802:
-  %803 = shl nsw i64 %799, 3
-  %804 = add nsw i64 %803, %1272
-  %805 = add nsw i64 %803, %777
-  %806 = inttoptr i64 %804 to ptr
-  %807 = load <2 x i64>, ptr %806, align 8
-  %808 = inttoptr i64 %805 to ptr
-  store <2 x i64> %807, ptr %808, align 8
-  %809 = add nsw i64 %799, 2
-  br label %810
-810:
-  %811 = phi i64 [ %809, %802 ], [ %799, %798 ]
-  %812 = and i64 %399, 1
+  %757 = phi i64 [ %447, %434 ], [ %502, %492 ]
+  %758 = phi i64 [ %478, %434 ], [ %501, %492 ]
+  %759 = or i64 %758, 4294967296
+  %760 = load i64, ptr %67, align 8
+  %761 = and i64 %759, %760
+  %762 = add i64 %757, 8
+  %763 = mul i64 %761, %762
+  %764 = add nsw i64 %763, %387
+  %765 = add i64 %764, %757
+  %766 = inttoptr i64 %765 to ptr
+  %767 = load i64, ptr %766, align 8
+  %768 = icmp slt i64 %767, 1
+  %769 = icmp sgt i64 %767, %1210
+  %770 = select i1 %768, i1 true, i1 %769
+  br i1 %770, label %640, label %535
+771:
+  %772 = phi i64 [ %607, %573 ], [ %633, %624 ], [ %621, %619 ]
+  %773 = icmp eq i64 %772, 0
+  br i1 %773, label %634, label %640
+774:
+  %775 = phi i64 [ %782, %774 ], [ 0, %746 ]
+  %776 = shl nsw i64 %775, 3
+  %777 = add nsw i64 %776, %1211
+  %778 = add nsw i64 %776, %764
+  %779 = inttoptr i64 %777 to ptr
+  %780 = load <4 x i64>, ptr %779, align 8
+  %781 = inttoptr i64 %778 to ptr
+  store <4 x i64> %780, ptr %781, align 8
+  %782 = add nuw nsw i64 %775, 4
+  %783 = add nuw nsw i64 %775, 8
+  %784 = icmp sgt i64 %783, %386
+  br i1 %784, label %785, label %774
+785:
+  %786 = phi i64 [ 0, %746 ], [ %782, %774 ]
+  %787 = and i64 %386, 2
+  %788 = icmp eq i64 %787, 0
+  br i1 %788, label %797, label %789
+789:
+  %790 = shl nsw i64 %786, 3
+  %791 = add nsw i64 %790, %1211
+  %792 = add nsw i64 %790, %764
+  %793 = inttoptr i64 %791 to ptr
+  %794 = load <2 x i64>, ptr %793, align 8
+  %795 = inttoptr i64 %792 to ptr
+  store <2 x i64> %794, ptr %795, align 8
+  %796 = add nsw i64 %786, 2
+  br label %797
+797:
+  %798 = phi i64 [ %796, %789 ], [ %786, %785 ]
+  %799 = and i64 %386, 1
+  %800 = icmp eq i64 %799, 0
+  br i1 %800, label %808, label %801
+801:
+  %802 = shl i64 %798, 3
+  %803 = add i64 %802, %1211
+  %804 = inttoptr i64 %803 to ptr
+  %805 = load i64, ptr %804, align 8
+  %806 = add i64 %802, %764
+  %807 = inttoptr i64 %806 to ptr
+  store i64 %805, ptr %807, align 8
+  br label %808
+808:
+  %809 = add nsw i64 %1210, 1
+  store i64 %809, ptr %766, align 8
+  %810 = icmp slt i64 %643, 0
+  br i1 %810, label %1237, label %811
+811:
+  %812 = phi i64 [ %643, %808 ], [ %1211, %382 ]
   %813 = icmp eq i64 %812, 0
-  br i1 %813, label %821, label %814
+  br i1 %813, label %938, label %814
 814:
-  %815 = shl i64 %811, 3
-  %816 = add i64 %815, %1272
-  %817 = inttoptr i64 %816 to ptr
-  %818 = load i64, ptr %817, align 8
-  %819 = add i64 %815, %777
-  %820 = inttoptr i64 %819 to ptr
-  store i64 %818, ptr %820, align 8
-  br label %821
-821:
-  %822 = add nsw i64 %1271, 1
-  store i64 %822, ptr %779, align 8
-  %823 = icmp slt i64 %656, 0
-  br i1 %823, label %1280, label %824
-824:
-  %825 = phi i64 [ %656, %821 ], [ %1272, %395 ]
-  %826 = icmp eq i64 %825, 0
-  br i1 %826, label %976, label %827
-827:
-  br i1 %91, label %828, label %909
-828:
-  br i1 %71, label %829, label %871
-829:
-  %830 = phi i64 [ %869, %829 ], [ 0, %828 ]
-  %831 = phi i64 [ %868, %829 ], [ -7046029254386353131, %828 ]
-  %832 = shl nsw i64 %830, 3
-  %833 = add nsw i64 %832, %825
-  %834 = inttoptr i64 %833 to ptr
-  %835 = load <8 x i32>, ptr %834, align 8
-  %836 = add i64 %833, 32
-  %837 = inttoptr i64 %836 to ptr
-  %838 = load <8 x i32>, ptr %837, align 8
-  %839 = add i64 %833, 64
-  %840 = inttoptr i64 %839 to ptr
-  %841 = load <8 x i32>, ptr %840, align 8
-  %842 = add <8 x i32> %835, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
-  %843 = bitcast <8 x i32> %842 to <4 x i64>
-  %844 = bitcast <8 x i32> %842 to <4 x i64>
-  %845 = and <4 x i64> %844, splat (i64 4294967295)
-  %846 = lshr <4 x i64> %843, splat (i64 32)
-  %847 = mul nuw <4 x i64> %845, %846
-  %848 = add <8 x i32> %838, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
-  %849 = bitcast <8 x i32> %848 to <4 x i64>
-  %850 = bitcast <8 x i32> %848 to <4 x i64>
-  %851 = and <4 x i64> %850, splat (i64 4294967295)
-  %852 = lshr <4 x i64> %849, splat (i64 32)
-  %853 = mul nuw <4 x i64> %851, %852
-  %854 = add <8 x i32> %841, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
-  %855 = bitcast <8 x i32> %854 to <4 x i64>
-  %856 = bitcast <8 x i32> %854 to <4 x i64>
-  %857 = and <4 x i64> %856, splat (i64 4294967295)
-  %858 = lshr <4 x i64> %855, splat (i64 32)
-  %859 = mul nuw <4 x i64> %857, %858
-  %860 = add <4 x i64> %853, %847
-  %861 = add <4 x i64> %860, %859
-  %862 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %861)
-  %863 = xor i64 %862, %831
-  %864 = zext i64 %863 to i128
-  %865 = mul nuw i128 %864, 15485907386658061715
-  %866 = lshr i128 %865, 64
-  %867 = xor i128 %866, %865
-  %868 = trunc i128 %867 to i64
-  %869 = add nuw nsw i64 %830, 12
-  %870 = icmp slt i64 %869, %70
-  br i1 %870, label %829, label %871
-871:
-  %872 = phi i64 [ -7046029254386353131, %828 ], [ %868, %829 ]
-  %873 = add nsw i64 %825, %72
-  %874 = inttoptr i64 %873 to ptr
-  %875 = load <8 x i32>, ptr %874, align 8
-  %876 = add i64 %103, %873
-  %877 = inttoptr i64 %876 to ptr
-  %878 = load <8 x i32>, ptr %877, align 8
-  %879 = add i64 %105, %825
-  %880 = inttoptr i64 %879 to ptr
-  %881 = load <8 x i32>, ptr %880, align 8
-  %882 = add <8 x i32> %875, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
-  %883 = bitcast <8 x i32> %882 to <4 x i64>
-  %884 = bitcast <8 x i32> %882 to <4 x i64>
-  %885 = and <4 x i64> %884, splat (i64 4294967295)
-  %886 = lshr <4 x i64> %883, splat (i64 32)
-  %887 = mul nuw <4 x i64> %885, %886
-  %888 = add <8 x i32> %878, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
-  %889 = bitcast <8 x i32> %888 to <4 x i64>
-  %890 = bitcast <8 x i32> %888 to <4 x i64>
-  %891 = and <4 x i64> %890, splat (i64 4294967295)
-  %892 = lshr <4 x i64> %889, splat (i64 32)
-  %893 = mul nuw <4 x i64> %891, %892
-  %894 = add <8 x i32> %881, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
-  %895 = bitcast <8 x i32> %894 to <4 x i64>
-  %896 = bitcast <8 x i32> %894 to <4 x i64>
-  %897 = and <4 x i64> %896, splat (i64 4294967295)
-  %898 = lshr <4 x i64> %895, splat (i64 32)
-  %899 = mul nuw <4 x i64> %897, %898
-  %900 = add <4 x i64> %893, %887
-  %901 = add <4 x i64> %900, %899
-  %902 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %901)
-  %903 = xor i64 %902, %872
-  %904 = zext i64 %903 to i128
-  %905 = mul nuw i128 %904, 15485907386658061715
-  %906 = lshr i128 %905, 64
-  %907 = xor i128 %906, %905
-  %908 = trunc i128 %907 to i64
-  br label %951
-909:
-  br i1 %108, label %910, label %927
-910:
-  %911 = phi i64 [ -7046029254386353131, %909 ], [ %949, %929 ]
-  br i1 %69, label %917, label %912
-912:
-  %913 = add i64 %825, %100
-  %914 = inttoptr i64 %913 to ptr
-  %915 = load i64, ptr %914, align 8
-  %916 = xor i64 %915, %911
-  br label %917
-917:
-  %918 = phi i64 [ %916, %912 ], [ %911, %910 ]
-  %919 = lshr i64 %918, 32
-  %920 = xor i64 %919, %918
-  %921 = mul i64 %920, -2960836687051489901
-  %922 = lshr i64 %921, 32
-  %923 = xor i64 %922, %921
-  %924 = mul i64 %923, -2960836687051489901
-  %925 = lshr i64 %924, 32
-  %926 = xor i64 %925, %924
-  br label %951
-927:
-  %928 = add i64 %825, 8
-  br label %929
-929:
-  %930 = phi i64 [ -7046029254386353131, %927 ], [ %949, %929 ]
-  %931 = phi i64 [ 0, %927 ], [ %934, %929 ]
-  %932 = phi i64 [ %99, %927 ], [ %933, %929 ]
-  %933 = add nsw i64 %932, -1
-  %934 = add nuw nsw i64 %931, 2
-  %935 = shl i64 %931, 3
-  %936 = add i64 %935, %825
-  %937 = inttoptr i64 %936 to ptr
-  %938 = load i64, ptr %937, align 8
-  %939 = xor i64 %938, -2960836687051489901
-  %940 = add i64 %928, %935
-  %941 = inttoptr i64 %940 to ptr
-  %942 = load i64, ptr %941, align 8
-  %943 = xor i64 %942, %930
-  %944 = zext i64 %939 to i128
-  %945 = zext i64 %943 to i128
-  %946 = mul nuw i128 %945, %944
-  %947 = lshr i128 %946, 64
-  %948 = xor i128 %947, %946
-  %949 = trunc i128 %948 to i64
-  %950 = icmp sgt i64 %932, 1
-  br i1 %950, label %929, label %910
-951:
-  %952 = phi i64 [ %908, %871 ], [ %926, %917 ]
-  %953 = or i64 %952, 4294967296
-  %954 = load i64, ptr %106, align 8
-  %955 = sub nsw i64 %1271, %115
-  %956 = shl i64 %955, 3
-  %957 = add i64 %954, %956
-  %958 = inttoptr i64 %957 to ptr
-  store i64 %953, ptr %958, align 8
-  %959 = load i64, ptr %85, align 8
-  %960 = add i64 %959, %956
-  %961 = inttoptr i64 %960 to ptr
-  store i64 %825, ptr %961, align 8
-  %962 = and i64 %952, 4294967295
-  %963 = mul i64 %962, %1
-  %964 = lshr i64 %963, 32
-  %965 = mul i64 %964, %2
-  %966 = getelementptr i64, ptr %0, i64 %965
-  %967 = getelementptr i8, ptr %966, i64 104
-  %968 = load i64, ptr %967, align 8
-  %969 = sub nsw i64 64, %968
-  %970 = lshr i64 %953, %969
-  %971 = shl nsw i64 %970, 6
-  %972 = getelementptr i8, ptr %966, i64 96
-  %973 = load i64, ptr %972, align 8
-  %974 = add nsw i64 %971, %973
-  %975 = inttoptr i64 %974 to ptr
-  tail call void @llvm.prefetch.p0(ptr %975, i32 0, i32 3, i32 1)
-  br label %976
-976:
-  %977 = add nsw i64 %1271, 1
-  br label %1254
-978:
-  %979 = zext i1 %1256 to i8
-  br label %980
-980:
-  %981 = phi i64 [ %120, %1260 ], [ %1255, %978 ], [ %120, %1258 ]
-  %982 = phi i8 [ 1, %1260 ], [ %979, %978 ], [ 1, %1258 ]
-  %983 = icmp slt i64 %119, 0
-  %984 = select i1 %983, i64 %18, i64 0
-  %985 = getelementptr i8, ptr %17, i64 %119
-  %986 = getelementptr i8, ptr %985, i64 %984
-  store i8 %982, ptr %986, align 1
-  %987 = add nsw i64 %119, 1
-  %988 = icmp slt i64 %119, -1
-  %989 = select i1 %988, i64 %9, i64 0
-  %990 = getelementptr i64, ptr %8, i64 %987
-  %991 = getelementptr i64, ptr %990, i64 %989
-  store i64 %981, ptr %991, align 8
-  %992 = load i64, ptr %51, align 8
-  %993 = icmp slt i64 %987, %992
-  %994 = icmp slt i64 %197, 512
-  %995 = select i1 %993, i1 %994, i1 false
-  br i1 %995, label %118, label %996
-996:
-  %997 = phi i64 [ %110, %109 ], [ %119, %189 ], [ %987, %980 ]
-  %998 = phi i64 [ %115, %109 ], [ %120, %189 ], [ %981, %980 ]
-  %999 = load i64, ptr %0, align 8
-  %1000 = sub nsw i64 %998, %115
-  %1001 = icmp slt i64 %1000, 1
-  br i1 %1001, label %1249, label %1002
-1002:
-  %1003 = load i64, ptr %106, align 8
-  br label %1194
-1004:
-  %1005 = shl nsw i64 %999, 3
-  %1006 = icmp sgt i64 %999, 3
-  %1007 = and i64 %999, 2
-  %1008 = icmp eq i64 %1007, 0
-  %1009 = and i64 %999, 1
-  %1010 = icmp eq i64 %1009, 0
-  %1011 = tail call i64 @llvm.usub.sat.i64(i64 %999, i64 12)
-  %1012 = icmp sgt i64 %1011, 0
-  %1013 = shl nsw i64 %1011, 3
-  %1014 = sub nsw i64 %999, %1011
-  %1015 = add nsw i64 %1014, -4
-  %1016 = shl i64 %1015, 2
-  %1017 = and i64 %1016, -8
-  %1018 = shl i64 %1015, 3
-  br label %1239
+  br i1 %74, label %815, label %896
+815:
+  br i1 %54, label %816, label %858
+816:
+  %817 = phi i64 [ %856, %816 ], [ 0, %815 ]
+  %818 = phi i64 [ %855, %816 ], [ -7046029254386353131, %815 ]
+  %819 = shl nsw i64 %817, 3
+  %820 = add nsw i64 %819, %812
+  %821 = inttoptr i64 %820 to ptr
+  %822 = load <8 x i32>, ptr %821, align 8
+  %823 = add i64 %820, 32
+  %824 = inttoptr i64 %823 to ptr
+  %825 = load <8 x i32>, ptr %824, align 8
+  %826 = add i64 %820, 64
+  %827 = inttoptr i64 %826 to ptr
+  %828 = load <8 x i32>, ptr %827, align 8
+  %829 = add <8 x i32> %822, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
+  %830 = bitcast <8 x i32> %829 to <4 x i64>
+  %831 = bitcast <8 x i32> %829 to <4 x i64>
+  %832 = and <4 x i64> %831, splat (i64 4294967295)
+  %833 = lshr <4 x i64> %830, splat (i64 32)
+  %834 = mul nuw <4 x i64> %832, %833
+  %835 = add <8 x i32> %825, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
+  %836 = bitcast <8 x i32> %835 to <4 x i64>
+  %837 = bitcast <8 x i32> %835 to <4 x i64>
+  %838 = and <4 x i64> %837, splat (i64 4294967295)
+  %839 = lshr <4 x i64> %836, splat (i64 32)
+  %840 = mul nuw <4 x i64> %838, %839
+  %841 = add <8 x i32> %828, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
+  %842 = bitcast <8 x i32> %841 to <4 x i64>
+  %843 = bitcast <8 x i32> %841 to <4 x i64>
+  %844 = and <4 x i64> %843, splat (i64 4294967295)
+  %845 = lshr <4 x i64> %842, splat (i64 32)
+  %846 = mul nuw <4 x i64> %844, %845
+  %847 = add <4 x i64> %840, %834
+  %848 = add <4 x i64> %847, %846
+  %849 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %848)
+  %850 = xor i64 %849, %818
+  %851 = zext i64 %850 to i128
+  %852 = mul nuw i128 %851, 15485907386658061715
+  %853 = lshr i128 %852, 64
+  %854 = xor i128 %853, %852
+  %855 = trunc i128 %854 to i64
+  %856 = add nuw nsw i64 %817, 12
+  %857 = icmp slt i64 %856, %53
+  br i1 %857, label %816, label %858
+858:
+  %859 = phi i64 [ -7046029254386353131, %815 ], [ %855, %816 ]
+  %860 = add nsw i64 %812, %55
+  %861 = inttoptr i64 %860 to ptr
+  %862 = load <8 x i32>, ptr %861, align 8
+  %863 = add i64 %86, %860
+  %864 = inttoptr i64 %863 to ptr
+  %865 = load <8 x i32>, ptr %864, align 8
+  %866 = add i64 %88, %812
+  %867 = inttoptr i64 %866 to ptr
+  %868 = load <8 x i32>, ptr %867, align 8
+  %869 = add <8 x i32> %862, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
+  %870 = bitcast <8 x i32> %869 to <4 x i64>
+  %871 = bitcast <8 x i32> %869 to <4 x i64>
+  %872 = and <4 x i64> %871, splat (i64 4294967295)
+  %873 = lshr <4 x i64> %870, splat (i64 32)
+  %874 = mul nuw <4 x i64> %872, %873
+  %875 = add <8 x i32> %865, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
+  %876 = bitcast <8 x i32> %875 to <4 x i64>
+  %877 = bitcast <8 x i32> %875 to <4 x i64>
+  %878 = and <4 x i64> %877, splat (i64 4294967295)
+  %879 = lshr <4 x i64> %876, splat (i64 32)
+  %880 = mul nuw <4 x i64> %878, %879
+  %881 = add <8 x i32> %868, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
+  %882 = bitcast <8 x i32> %881 to <4 x i64>
+  %883 = bitcast <8 x i32> %881 to <4 x i64>
+  %884 = and <4 x i64> %883, splat (i64 4294967295)
+  %885 = lshr <4 x i64> %882, splat (i64 32)
+  %886 = mul nuw <4 x i64> %884, %885
+  %887 = add <4 x i64> %880, %874
+  %888 = add <4 x i64> %887, %886
+  %889 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %888)
+  %890 = xor i64 %889, %859
+  %891 = zext i64 %890 to i128
+  %892 = mul nuw i128 %891, 15485907386658061715
+  %893 = lshr i128 %892, 64
+  %894 = xor i128 %893, %892
+  %895 = trunc i128 %894 to i64
+  br label %1219
+896:
+  br i1 %93, label %897, label %914
+897:
+  %898 = phi i64 [ -7046029254386353131, %896 ], [ %936, %916 ]
+  br i1 %52, label %904, label %899
+899:
+  %900 = add i64 %812, %83
+  %901 = inttoptr i64 %900 to ptr
+  %902 = load i64, ptr %901, align 8
+  %903 = xor i64 %902, %898
+  br label %904
+904:
+  %905 = phi i64 [ %903, %899 ], [ %898, %897 ]
+  %906 = lshr i64 %905, 32
+  %907 = xor i64 %906, %905
+  %908 = mul i64 %907, -2960836687051489901
+  %909 = lshr i64 %908, 32
+  %910 = xor i64 %909, %908
+  %911 = mul i64 %910, -2960836687051489901
+  %912 = lshr i64 %911, 32
+  %913 = xor i64 %912, %911
+  br label %1219
+914:
+  %915 = add i64 %812, 8
+  br label %916
+916:
+  %917 = phi i64 [ -7046029254386353131, %914 ], [ %936, %916 ]
+  %918 = phi i64 [ 0, %914 ], [ %921, %916 ]
+  %919 = phi i64 [ %82, %914 ], [ %920, %916 ]
+  %920 = add nsw i64 %919, -1
+  %921 = add nuw nsw i64 %918, 2
+  %922 = shl i64 %918, 3
+  %923 = add i64 %922, %812
+  %924 = inttoptr i64 %923 to ptr
+  %925 = load i64, ptr %924, align 8
+  %926 = xor i64 %925, -2960836687051489901
+  %927 = add i64 %915, %922
+  %928 = inttoptr i64 %927 to ptr
+  %929 = load i64, ptr %928, align 8
+  %930 = xor i64 %929, %917
+  %931 = zext i64 %926 to i128
+  %932 = zext i64 %930 to i128
+  %933 = mul nuw i128 %932, %931
+  %934 = lshr i128 %933, 64
+  %935 = xor i128 %934, %933
+  %936 = trunc i128 %935 to i64
+  %937 = icmp sgt i64 %919, 1
+  br i1 %937, label %916, label %897
+938:
+  %939 = add nsw i64 %1210, 1
+  br label %1193
+940:
+  %941 = zext i1 %1195 to i8
+  br label %942
+942:
+  %943 = phi i64 [ %104, %1199 ], [ %1194, %940 ], [ %104, %1197 ]
+  %944 = phi i8 [ 1, %1199 ], [ %941, %940 ], [ 1, %1197 ]
+  %945 = icmp slt i64 %103, 0
+  %946 = select i1 %945, i64 %15, i64 0
+  %947 = getelementptr i8, ptr %14, i64 %103
+  %948 = getelementptr i8, ptr %947, i64 %946
+  store i8 %944, ptr %948, align 1
+  %949 = add nsw i64 %103, 1
+  %950 = icmp slt i64 %103, -1
+  %951 = select i1 %950, i64 %6, i64 0
+  %952 = getelementptr i64, ptr %5, i64 %949
+  %953 = getelementptr i64, ptr %952, i64 %951
+  store i64 %943, ptr %953, align 8
+  %954 = icmp slt i64 %949, %15
+  %955 = icmp slt i64 %184, 512
+  %956 = select i1 %954, i1 %955, i1 false
+  br i1 %956, label %102, label %957
+957:
+  %958 = phi i64 [ %95, %94 ], [ %103, %173 ], [ %949, %942 ]
+  %959 = phi i64 [ %100, %94 ], [ %104, %173 ], [ %943, %942 ]
+  %960 = load i64, ptr %0, align 8
+  %961 = sub nsw i64 %959, %100
+  %962 = icmp slt i64 %961, 1
+  br i1 %962, label %1189, label %963
+963:
+  %964 = load i64, ptr %89, align 8
+  %965 = load i64, ptr %90, align 8
+  %966 = sub nsw i64 64, %965
+  %967 = load i64, ptr %91, align 8
+  %968 = load i64, ptr %40, align 8
+  br label %1146
+969:
+  %970 = shl nsw i64 %960, 3
+  %971 = icmp sgt i64 %960, 3
+  %972 = and i64 %960, 2
+  %973 = icmp eq i64 %972, 0
+  %974 = and i64 %960, 1
+  %975 = icmp eq i64 %974, 0
+  %976 = tail call i64 @llvm.usub.sat.i64(i64 %960, i64 12)
+  %977 = icmp sgt i64 %976, 0
+  %978 = shl nsw i64 %976, 3
+  %979 = sub nsw i64 %960, %976
+  %980 = add nsw i64 %979, -4
+  %981 = shl i64 %980, 2
+  %982 = and i64 %981, -8
+  %983 = shl i64 %980, 3
+  br label %1179
+984:
+  %985 = xor i64 %1187, -1
+  %986 = getelementptr i32, ptr %7, i64 %985
+  %987 = load i32, ptr %986, align 4
+  %988 = icmp slt i64 %1182, 0
+  %989 = select i1 %988, i64 %8, i64 0
+  %990 = getelementptr i32, ptr %7, i64 %1182
+  %991 = getelementptr i32, ptr %990, i64 %989
+  store i32 %987, ptr %991, align 4
+  %992 = getelementptr i32, ptr %9, i64 %985
+  %993 = load i32, ptr %992, align 4
+  %994 = select i1 %988, i64 %10, i64 0
+  br label %1139
+995:
+  %996 = load i64, ptr %89, align 8
+  %997 = add i64 %996, %1184
+  %998 = inttoptr i64 %997 to ptr
+  %999 = load i64, ptr %998, align 8
+  %1000 = load i64, ptr %91, align 8
+  %1001 = load i64, ptr %90, align 8
+  %1002 = load i64, ptr %40, align 8
+  %1003 = shl i64 64, %1001
+  %1004 = add nsw i64 %1003, -1
+  %1005 = sub nsw i64 64, %1001
+  %1006 = lshr i64 %999, %1005
+  %1007 = shl nsw i64 %1006, 6
+  %1008 = lshr i64 %999, 32
+  %1009 = trunc nuw i64 %1008 to i32
+  %1010 = insertelement <8 x i32> poison, i32 %1009, i64 0
+  %1011 = shufflevector <8 x i32> %1010, <8 x i32> poison, <8 x i32> zeroinitializer
+  %1012 = inttoptr i64 %1187 to ptr
+  %1013 = add nuw nsw i64 %1187, %978
+  %1014 = inttoptr i64 %1013 to ptr
+  %1015 = add i64 %1013, %982
+  %1016 = inttoptr i64 %1015 to ptr
+  %1017 = add i64 %1013, %983
+  %1018 = inttoptr i64 %1017 to ptr
+  br label %1019
 1019:
-  %1020 = xor i64 %1247, -1
-  %1021 = getelementptr i32, ptr %10, i64 %1020
-  %1022 = load i32, ptr %1021, align 4
-  %1023 = icmp slt i64 %1242, 0
-  %1024 = select i1 %1023, i64 %11, i64 0
-  %1025 = getelementptr i32, ptr %10, i64 %1242
-  %1026 = getelementptr i32, ptr %1025, i64 %1024
-  store i32 %1022, ptr %1026, align 4
-  %1027 = getelementptr i32, ptr %12, i64 %1020
-  %1028 = load i32, ptr %1027, align 4
-  %1029 = select i1 %1023, i64 %13, i64 0
-  br label %1187
+  %1020 = phi i64 [ %1007, %995 ], [ %1129, %1127 ]
+  %1021 = add nsw i64 %1020, %1000
+  %1022 = inttoptr i64 %1021 to ptr
+  %1023 = load <16 x i32>, ptr %1022, align 64
+  %1024 = shufflevector <16 x i32> %1023, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
+  %1025 = icmp eq <8 x i32> %1024, %1011
+  %1026 = bitcast <8 x i1> %1025 to i8
+  %1027 = icmp eq i8 %1026, 0
+  br i1 %1027, label %1123, label %1028
+1028:
+  %1029 = zext i8 %1026 to i64
+  br label %1030
 1030:
-  %1031 = load i64, ptr %106, align 8
-  %1032 = add i64 %1031, %1244
-  %1033 = inttoptr i64 %1032 to ptr
-  %1034 = load i64, ptr %1033, align 8
-  %1035 = and i64 %1034, 4294967295
-  %1036 = mul i64 %1035, %1
-  %1037 = lshr i64 %1036, 32
-  %1038 = mul i64 %1037, %2
-  %1039 = getelementptr i64, ptr %0, i64 %1038
-  %1040 = getelementptr i8, ptr %1039, i64 96
-  %1041 = load i64, ptr %1040, align 8
-  %1042 = getelementptr i8, ptr %1039, i64 104
-  %1043 = load i64, ptr %1042, align 8
-  %1044 = getelementptr i8, ptr %1039, i64 64
-  %1045 = load i64, ptr %1044, align 8
-  %1046 = shl i64 64, %1043
-  %1047 = add nsw i64 %1046, -1
-  %1048 = sub nsw i64 64, %1043
-  %1049 = lshr i64 %1034, %1048
-  %1050 = shl nsw i64 %1049, 6
-  %1051 = lshr i64 %1034, 32
-  %1052 = trunc nuw i64 %1051 to i32
-  %1053 = insertelement <8 x i32> poison, i32 %1052, i64 0
-  %1054 = shufflevector <8 x i32> %1053, <8 x i32> poison, <8 x i32> zeroinitializer
-  %1055 = inttoptr i64 %1247 to ptr
-  %1056 = add nuw nsw i64 %1247, %1013
-  %1057 = inttoptr i64 %1056 to ptr
-  %1058 = add i64 %1056, %1017
+  %1031 = phi i64 [ %1121, %1119 ], [ %1029, %1028 ]
+  %1032 = tail call i64 @llvm.cttz.i64(i64 %1031, i1 false)
+  %1033 = shl nuw nsw i64 %1032, 3
+  %1034 = add i64 %1033, %1021
+  %1035 = inttoptr i64 %1034 to ptr
+  %1036 = load i64, ptr %1035, align 8
+  %1037 = and i64 %1036, 4294967295
+  %1038 = add nsw i64 %1037, -1
+  %1039 = mul nsw i64 %970, %1038
+  %1040 = add nsw i64 %1039, %1002
+  br i1 %971, label %1041, label %1098
+1041:
+  br i1 %977, label %1042, label %1075
+1042:
+  %1043 = phi i64 [ %1072, %1042 ], [ 0, %1041 ]
+  %1044 = phi i64 [ %1073, %1042 ], [ 0, %1041 ]
+  %1045 = shl nsw i64 %1044, 3
+  %1046 = add nsw i64 %1045, %1040
+  %1047 = add nuw nsw i64 %1045, %1187
+  %1048 = inttoptr i64 %1046 to ptr
+  %1049 = load <4 x i64>, ptr %1048, align 8
+  %1050 = add i64 %1046, 32
+  %1051 = inttoptr i64 %1050 to ptr
+  %1052 = load <4 x i64>, ptr %1051, align 8
+  %1053 = add i64 %1046, 64
+  %1054 = inttoptr i64 %1053 to ptr
+  %1055 = load <4 x i64>, ptr %1054, align 8
+  %1056 = inttoptr i64 %1047 to ptr
+  %1057 = load <4 x i64>, ptr %1056, align 8
+  %1058 = add nuw i64 %1047, 32
   %1059 = inttoptr i64 %1058 to ptr
-  %1060 = add i64 %1056, %1018
-  %1061 = inttoptr i64 %1060 to ptr
-  br label %1062
-1062:
-  %1063 = phi i64 [ %1050, %1030 ], [ %1172, %1170 ]
-  %1064 = add nsw i64 %1063, %1041
-  %1065 = inttoptr i64 %1064 to ptr
-  %1066 = load <16 x i32>, ptr %1065, align 64
-  %1067 = shufflevector <16 x i32> %1066, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
-  %1068 = icmp eq <8 x i32> %1067, %1054
-  %1069 = bitcast <8 x i1> %1068 to i8
-  %1070 = icmp eq i8 %1069, 0
-  br i1 %1070, label %1166, label %1071
-1071:
-  %1072 = zext i8 %1069 to i64
-  br label %1073
-1073:
-  %1074 = phi i64 [ %1164, %1162 ], [ %1072, %1071 ]
-  %1075 = tail call i64 @llvm.cttz.i64(i64 %1074, i1 false)
-  %1076 = shl nuw nsw i64 %1075, 3
-  %1077 = add i64 %1076, %1064
+  %1060 = load <4 x i64>, ptr %1059, align 8
+  %1061 = add nuw i64 %1047, 64
+  %1062 = inttoptr i64 %1061 to ptr
+  %1063 = load <4 x i64>, ptr %1062, align 8
+  %1064 = icmp ne <4 x i64> %1049, %1057
+  %1065 = icmp ne <4 x i64> %1052, %1060
+  %1066 = or <4 x i1> %1064, %1065
+  %1067 = icmp ne <4 x i64> %1055, %1063
+  %1068 = or <4 x i1> %1066, %1067
+  %1069 = bitcast <4 x i1> %1068 to i4
+  %1070 = icmp ne i4 %1069, 0
+  %1071 = zext i1 %1070 to i64
+  %1072 = or i64 %1043, %1071
+  %1073 = add nuw nsw i64 %1044, 12
+  %1074 = icmp slt i64 %1073, %976
+  br i1 %1074, label %1042, label %1075
+1075:
+  %1076 = phi i64 [ 0, %1041 ], [ %1072, %1042 ]
+  %1077 = add nsw i64 %1040, %978
   %1078 = inttoptr i64 %1077 to ptr
-  %1079 = load i64, ptr %1078, align 8
-  %1080 = and i64 %1079, 4294967295
-  %1081 = add nsw i64 %1080, -1
-  %1082 = mul nsw i64 %1005, %1081
-  %1083 = add nsw i64 %1082, %1045
-  br i1 %1006, label %1084, label %1141
-1084:
-  br i1 %1012, label %1085, label %1118
-1085:
-  %1086 = phi i64 [ %1115, %1085 ], [ 0, %1084 ]
-  %1087 = phi i64 [ %1116, %1085 ], [ 0, %1084 ]
-  %1088 = shl nsw i64 %1087, 3
-  %1089 = add nsw i64 %1088, %1083
-  %1090 = add nuw nsw i64 %1088, %1247
-  %1091 = inttoptr i64 %1089 to ptr
-  %1092 = load <4 x i64>, ptr %1091, align 8
-  %1093 = add i64 %1089, 32
-  %1094 = inttoptr i64 %1093 to ptr
-  %1095 = load <4 x i64>, ptr %1094, align 8
-  %1096 = add i64 %1089, 64
-  %1097 = inttoptr i64 %1096 to ptr
-  %1098 = load <4 x i64>, ptr %1097, align 8
-  %1099 = inttoptr i64 %1090 to ptr
-  %1100 = load <4 x i64>, ptr %1099, align 8
-  %1101 = add nuw i64 %1090, 32
-  %1102 = inttoptr i64 %1101 to ptr
-  %1103 = load <4 x i64>, ptr %1102, align 8
-  %1104 = add nuw i64 %1090, 64
-  %1105 = inttoptr i64 %1104 to ptr
-  %1106 = load <4 x i64>, ptr %1105, align 8
-  %1107 = icmp ne <4 x i64> %1092, %1100
-  %1108 = icmp ne <4 x i64> %1095, %1103
-  %1109 = or <4 x i1> %1107, %1108
-  %1110 = icmp ne <4 x i64> %1098, %1106
-  %1111 = or <4 x i1> %1109, %1110
-  %1112 = bitcast <4 x i1> %1111 to i4
-  %1113 = icmp ne i4 %1112, 0
-  %1114 = zext i1 %1113 to i64
-  %1115 = or i64 %1086, %1114
-  %1116 = add nuw nsw i64 %1087, 12
-  %1117 = icmp slt i64 %1116, %1011
-  br i1 %1117, label %1085, label %1118
-1118:
-  %1119 = phi i64 [ 0, %1084 ], [ %1115, %1085 ]
-  %1120 = add nsw i64 %1083, %1013
-  %1121 = inttoptr i64 %1120 to ptr
-  %1122 = load <4 x i64>, ptr %1121, align 8
-  %1123 = add i64 %1120, %1017
-  %1124 = inttoptr i64 %1123 to ptr
-  %1125 = load <4 x i64>, ptr %1124, align 8
-  %1126 = add i64 %1120, %1018
-  %1127 = inttoptr i64 %1126 to ptr
-  %1128 = load <4 x i64>, ptr %1127, align 8
-  %1129 = load <4 x i64>, ptr %1057, align 8
-  %1130 = load <4 x i64>, ptr %1059, align 8
-  %1131 = load <4 x i64>, ptr %1061, align 8
-  %1132 = icmp ne <4 x i64> %1122, %1129
-  %1133 = icmp ne <4 x i64> %1125, %1130
-  %1134 = or <4 x i1> %1132, %1133
-  %1135 = icmp ne <4 x i64> %1128, %1131
-  %1136 = or <4 x i1> %1134, %1135
-  %1137 = bitcast <4 x i1> %1136 to i4
-  %1138 = icmp ne i4 %1137, 0
-  %1139 = zext i1 %1138 to i64
-  %1140 = or i64 %1119, %1139
-  br label %1173
-1141:
-  br i1 %1008, label %1149, label %1142
-1142:
-  %1143 = inttoptr i64 %1083 to ptr
-  %1144 = load <2 x i64>, ptr %1143, align 8
-  %1145 = load <2 x i64>, ptr %1055, align 8
-  %1146 = icmp ne <2 x i64> %1144, %1145
-  %1147 = bitcast <2 x i1> %1146 to i2
-  %1148 = zext i2 %1147 to i64
-  br label %1149
-1149:
-  %1150 = phi i64 [ %1148, %1142 ], [ 0, %1141 ]
-  %1151 = phi i64 [ 16, %1142 ], [ 0, %1141 ]
-  br i1 %1010, label %1173, label %1152
-1152:
-  %1153 = add i64 %1151, %1083
-  %1154 = inttoptr i64 %1153 to ptr
-  %1155 = load i64, ptr %1154, align 8
-  %1156 = add nuw i64 %1151, %1247
-  %1157 = inttoptr i64 %1156 to ptr
-  %1158 = load i64, ptr %1157, align 8
-  %1159 = icmp ne i64 %1155, %1158
-  %1160 = zext i1 %1159 to i64
-  %1161 = or i64 %1150, %1160
-  br label %1173
-1162:
-  %1163 = add nsw i64 %1074, -1
-  %1164 = and i64 %1163, %1074
-  %1165 = icmp eq i64 %1164, 0
-  br i1 %1165, label %1166, label %1073
-1166:
-  %1167 = icmp eq <8 x i32> %1067, zeroinitializer
-  %1168 = bitcast <8 x i1> %1167 to i8
-  %1169 = icmp eq i8 %1168, 0
-  br i1 %1169, label %1170, label %1183
-1170:
-  %1171 = add nsw i64 %1063, 64
-  %1172 = and i64 %1171, %1047
-  br label %1062
-1173:
-  %1174 = phi i64 [ %1140, %1118 ], [ %1161, %1152 ], [ %1150, %1149 ]
-  %1175 = icmp eq i64 %1174, 0
-  br i1 %1175, label %1176, label %1162
-1176:
-  %1177 = icmp eq i64 %1080, 0
-  br i1 %1177, label %1183, label %1178
-1178:
-  %1179 = getelementptr i64, ptr %3, i64 %1037
-  %1180 = load i64, ptr %1179, align 8
-  %1181 = add nsw i64 %1180, %1081
-  %1182 = trunc i64 %1181 to i32
-  br label %1183
-1183:
-  %1184 = phi i32 [ %1182, %1178 ], [ -1, %1176 ], [ -1, %1166 ]
-  %1185 = icmp slt i64 %1242, 0
-  %1186 = select i1 %1185, i64 %11, i64 0
-  br label %1187
-1187:
-  %1188 = phi ptr [ %10, %1183 ], [ %12, %1019 ]
-  %1189 = phi i64 [ %1186, %1183 ], [ %1029, %1019 ]
-  %1190 = phi i32 [ %1184, %1183 ], [ %1028, %1019 ]
-  %1191 = getelementptr i32, ptr %1188, i64 %1242
-  %1192 = getelementptr i32, ptr %1191, i64 %1189
-  store i32 %1190, ptr %1192, align 4
-  %1193 = icmp eq i64 %1000, %1241
-  br i1 %1193, label %1249, label %1239
-1194:
-  %1195 = phi i64 [ 0, %1002 ], [ %1196, %1194 ]
-  %1196 = add nuw nsw i64 %1195, 1
-  %1197 = shl i64 %1195, 3
-  %1198 = add i64 %1197, %1003
-  %1199 = inttoptr i64 %1198 to ptr
-  %1200 = load i64, ptr %1199, align 8
-  %1201 = and i64 %1200, 4294967295
-  %1202 = mul i64 %1201, %1
-  %1203 = lshr i64 %1202, 32
-  %1204 = mul i64 %1203, %2
-  %1205 = getelementptr i64, ptr %0, i64 %1204
-  %1206 = getelementptr i8, ptr %1205, i64 104
-  %1207 = load i64, ptr %1206, align 8
-  %1208 = sub nsw i64 64, %1207
-  %1209 = lshr i64 %1200, %1208
-  %1210 = shl nsw i64 %1209, 6
-  %1211 = getelementptr i8, ptr %1205, i64 96
-  %1212 = load i64, ptr %1211, align 8
-  %1213 = add nsw i64 %1210, %1212
-  %1214 = inttoptr i64 %1213 to ptr
-  %1215 = load <16 x i32>, ptr %1214, align 64
-  %1216 = shufflevector <16 x i32> %1215, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
-  %1217 = lshr i64 %1200, 32
-  %1218 = trunc nuw i64 %1217 to i32
-  %1219 = insertelement <8 x i32> poison, i32 %1218, i64 0
-  %1220 = shufflevector <8 x i32> %1219, <8 x i32> poison, <8 x i32> zeroinitializer
-  %1221 = icmp eq <8 x i32> %1216, %1220
-  %1222 = bitcast <8 x i1> %1221 to i8
-  %1223 = zext i8 %1222 to i64
-  %1224 = tail call i64 @llvm.cttz.i64(i64 %1223, i1 false)
-  %1225 = shl nuw nsw i64 %1224, 3
-  %1226 = and i64 %1225, 56
-  %1227 = add i64 %1226, %1213
-  %1228 = inttoptr i64 %1227 to ptr
-  %1229 = load i64, ptr %1228, align 8
-  %1230 = getelementptr i8, ptr %1205, i64 64
-  %1231 = load i64, ptr %1230, align 8
-  %1232 = shl i64 %1229, 3
-  %1233 = and i64 %1232, 34359738360
-  %1234 = add nsw i64 %1233, -8
-  %1235 = mul nsw i64 %1234, %999
-  %1236 = add nsw i64 %1235, %1231
-  %1237 = inttoptr i64 %1236 to ptr
-  tail call void @llvm.prefetch.p0(ptr %1237, i32 0, i32 3, i32 1)
-  %1238 = icmp eq i64 %1000, %1196
-  br i1 %1238, label %1004, label %1194
-1239:
-  %1240 = phi i64 [ 0, %1004 ], [ %1241, %1187 ]
-  %1241 = add nuw nsw i64 %1240, 1
-  %1242 = add nsw i64 %1240, %115
-  %1243 = load i64, ptr %85, align 8
-  %1244 = shl i64 %1240, 3
-  %1245 = add i64 %1243, %1244
-  %1246 = inttoptr i64 %1245 to ptr
-  %1247 = load i64, ptr %1246, align 8
-  %1248 = icmp slt i64 %1247, 0
-  br i1 %1248, label %1019, label %1030
-1249:
-  %1250 = load i64, ptr %51, align 8
-  %1251 = icmp slt i64 %997, %1250
-  br i1 %1251, label %109, label %1252
-1252:
-  %1253 = phi i64 [ %47, %31 ], [ %997, %1249 ]
-  store i64 %1253, ptr %29, align 8
-  br label %1280
-1254:
-  %1255 = phi i64 [ %977, %976 ], [ %1271, %1277 ]
-  %1256 = phi i1 [ %396, %976 ], [ %1270, %1277 ]
-  %1257 = icmp sgt i64 %1273, 1
-  br i1 %1257, label %1269, label %978
-1258:
-  %1259 = xor i1 %64, %199
-  br i1 %1259, label %980, label %1260
-1260:
-  %1261 = srem i64 %198, %43
-  %1262 = sub nsw i64 0, %1261
-  %1263 = select i1 %199, i64 %1261, i64 %1262
-  %1264 = icmp sgt i64 %1263, 0
-  %1265 = sdiv i64 %198, %43
-  %1266 = zext i1 %1264 to i64
-  %1267 = add i64 %1265, %1266
-  %1268 = icmp sgt i64 %1267, 0
-  br i1 %1268, label %1269, label %980
-1269:
-  %1270 = phi i1 [ %1256, %1254 ], [ true, %1260 ]
-  %1271 = phi i64 [ %1255, %1254 ], [ %120, %1260 ]
-  %1272 = phi i64 [ %1275, %1254 ], [ %196, %1260 ]
-  %1273 = phi i64 [ %1274, %1254 ], [ %1267, %1260 ]
-  %1274 = add nsw i64 %1273, -1
-  %1275 = add i64 %1272, %43
-  %1276 = load i64, ptr %58, align 8
-  br i1 %65, label %200, label %263
-1277:
-  %1278 = phi i64 [ %262, %234 ], [ %284, %275 ], [ %274, %272 ]
-  %1279 = icmp eq i64 %1278, 0
-  br i1 %1279, label %1254, label %285
-1280:
-  %1281 = phi i64 [ -3, %388 ], [ 0, %1252 ], [ -2, %191 ], [ -4, %821 ], [ -4, %702 ], [ -4, %704 ], [ -4, %756 ], [ -3, %333 ], [ -3, %331 ], [ -1, %193 ], [ -1, %118 ]
-  ret i64 %1281
-}
-define noundef i64 @find_depths(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr %4, i64 %5, ptr %6, i64 %7) nounwind {
-  %9 = icmp eq i64 %7, 0
-  br i1 %9, label %72, label %10
-10:
-  %11 = icmp slt i64 %5, 1
-  %12 = getelementptr i8, ptr %2, i64 8
-  br label %13
-13:
-  %14 = phi i64 [ %60, %59 ], [ %7, %10 ]
-  br i1 %11, label %59, label %62
-15:
-  %16 = phi i64 [ %52, %50 ], [ %67, %62 ]
-  %17 = phi i64 [ %53, %50 ], [ %63, %62 ]
-  %18 = icmp slt i64 %16, 0
-  %19 = select i1 %18, i64 %1, i64 0
-  %20 = getelementptr i64, ptr %0, i64 %16
-  %21 = getelementptr i64, ptr %20, i64 %19
-  %22 = load i64, ptr %21, align 8
-  %23 = icmp eq i64 %22, 4294967295
-  br i1 %23, label %50, label %24
-24:
-  %25 = load i64, ptr %12, align 8
-  %26 = icmp slt i64 %22, %25
-  br i1 %26, label %34, label %27
-27:
-  %28 = phi i64 [ %29, %27 ], [ 0, %24 ]
-  %29 = add nuw nsw i64 %28, 1
-  %30 = getelementptr i64, ptr %2, i64 %28
-  %31 = getelementptr i8, ptr %30, i64 16
-  %32 = load i64, ptr %31, align 8
-  %33 = icmp slt i64 %22, %32
-  br i1 %33, label %34, label %27
-34:
-  %35 = phi i64 [ 0, %24 ], [ %29, %27 ]
-  %36 = getelementptr i64, ptr %4, i64 %35
-  %37 = load i64, ptr %36, align 8
-  %38 = icmp slt i64 %22, %37
-  br i1 %38, label %39, label %56
-39:
-  %40 = icmp slt i64 %22, 0
-  %41 = select i1 %40, i64 %7, i64 0
-  %42 = getelementptr i32, ptr %6, i64 %22
-  %43 = getelementptr i32, ptr %42, i64 %41
-  %44 = load i32, ptr %43, align 4
-  %45 = add i32 %44, 1
-  %46 = select i1 %18, i64 %7, i64 0
-  %47 = getelementptr i32, ptr %6, i64 %16
-  %48 = getelementptr i32, ptr %47, i64 %46
-  store i32 %45, ptr %48, align 4
-  %49 = load i64, ptr %66, align 8
-  br label %50
-50:
-  %51 = phi i64 [ %49, %39 ], [ %16, %15 ]
-  %52 = add nsw i64 %51, 1
-  store i64 %52, ptr %66, align 8
-  %53 = add nsw i64 %17, -1
-  %54 = load i64, ptr %69, align 8
-  %55 = icmp slt i64 %52, %54
-  br i1 %55, label %15, label %56
-56:
-  %57 = phi i64 [ %63, %62 ], [ %53, %50 ], [ %17, %34 ]
-  %58 = icmp eq i64 %5, %65
-  br i1 %58, label %59, label %62
-59:
-  %60 = phi i64 [ %14, %13 ], [ %57, %56 ]
-  %61 = icmp eq i64 %60, 0
-  br i1 %61, label %72, label %13
-62:
-  %63 = phi i64 [ %57, %56 ], [ %14, %13 ]
-  %64 = phi i64 [ %65, %56 ], [ 0, %13 ]
-  %65 = add nuw nsw i64 %64, 1
-  %66 = getelementptr i64, ptr %4, i64 %64
-  %67 = load i64, ptr %66, align 8
-  %68 = getelementptr i64, ptr %2, i64 %64
-  %69 = getelementptr i8, ptr %68, i64 8
-  %70 = load i64, ptr %69, align 8
-  %71 = icmp slt i64 %67, %70
-  br i1 %71, label %15, label %56
-72:
-  ret i64 0
+  %1079 = load <4 x i64>, ptr %1078, align 8
+  %1080 = add i64 %1077, %982
+  %1081 = inttoptr i64 %1080 to ptr
+  %1082 = load <4 x i64>, ptr %1081, align 8
+  %1083 = add i64 %1077, %983
+  %1084 = inttoptr i64 %1083 to ptr
+  %1085 = load <4 x i64>, ptr %1084, align 8
+  %1086 = load <4 x i64>, ptr %1014, align 8
+  %1087 = load <4 x i64>, ptr %1016, align 8
+  %1088 = load <4 x i64>, ptr %1018, align 8
+  %1089 = icmp ne <4 x i64> %1079, %1086
+  %1090 = icmp ne <4 x i64> %1082, %1087
+  %1091 = or <4 x i1> %1089, %1090
+  %1092 = icmp ne <4 x i64> %1085, %1088
+  %1093 = or <4 x i1> %1091, %1092
+  %1094 = bitcast <4 x i1> %1093 to i4
+  %1095 = icmp ne i4 %1094, 0
+  %1096 = zext i1 %1095 to i64
+  %1097 = or i64 %1076, %1096
+  br label %1130
+1098:
+  br i1 %973, label %1106, label %1099
+1099:
+  %1100 = inttoptr i64 %1040 to ptr
+  %1101 = load <2 x i64>, ptr %1100, align 8
+  %1102 = load <2 x i64>, ptr %1012, align 8
+  %1103 = icmp ne <2 x i64> %1101, %1102
+  %1104 = bitcast <2 x i1> %1103 to i2
+  %1105 = zext i2 %1104 to i64
+  br label %1106
+1106:
+  %1107 = phi i64 [ %1105, %1099 ], [ 0, %1098 ]
+  %1108 = phi i64 [ 16, %1099 ], [ 0, %1098 ]
+  br i1 %975, label %1130, label %1109
+1109:
+  %1110 = add i64 %1108, %1040
+  %1111 = inttoptr i64 %1110 to ptr
+  %1112 = load i64, ptr %1111, align 8
+  %1113 = add nuw i64 %1108, %1187
+  %1114 = inttoptr i64 %1113 to ptr
+  %1115 = load i64, ptr %1114, align 8
+  %1116 = icmp ne i64 %1112, %1115
+  %1117 = zext i1 %1116 to i64
+  %1118 = or i64 %1107, %1117
+  br label %1130
+1119:
+  %1120 = add nsw i64 %1031, -1
+  %1121 = and i64 %1120, %1031
+  %1122 = icmp eq i64 %1121, 0
+  br i1 %1122, label %1123, label %1030
+1123:
+  %1124 = icmp eq <8 x i32> %1024, zeroinitializer
+  %1125 = bitcast <8 x i1> %1124 to i8
+  %1126 = icmp eq i8 %1125, 0
+  br i1 %1126, label %1127, label %1135
+1127:
+  %1128 = add nsw i64 %1020, 64
+  %1129 = and i64 %1128, %1004
+  br label %1019
+1130:
+  %1131 = phi i64 [ %1097, %1075 ], [ %1118, %1109 ], [ %1107, %1106 ]
+  %1132 = icmp eq i64 %1131, 0
+  br i1 %1132, label %1133, label %1119
+1133:
+  %1134 = trunc i64 %1038 to i32
+  br label %1135
+1135:
+  %1136 = phi i32 [ %1134, %1133 ], [ -1, %1123 ]
+  %1137 = icmp slt i64 %1182, 0
+  %1138 = select i1 %1137, i64 %8, i64 0
+  br label %1139
+1139:
+  %1140 = phi ptr [ %7, %1135 ], [ %9, %984 ]
+  %1141 = phi i64 [ %1138, %1135 ], [ %994, %984 ]
+  %1142 = phi i32 [ %1136, %1135 ], [ %993, %984 ]
+  %1143 = getelementptr i32, ptr %1140, i64 %1182
+  %1144 = getelementptr i32, ptr %1143, i64 %1141
+  store i32 %1142, ptr %1144, align 4
+  %1145 = icmp eq i64 %961, %1181
+  br i1 %1145, label %1189, label %1179
+1146:
+  %1147 = phi i64 [ 0, %963 ], [ %1148, %1146 ]
+  %1148 = add nuw nsw i64 %1147, 1
+  %1149 = shl i64 %1147, 3
+  %1150 = add i64 %1149, %964
+  %1151 = inttoptr i64 %1150 to ptr
+  %1152 = load i64, ptr %1151, align 8
+  %1153 = lshr i64 %1152, %966
+  %1154 = shl nsw i64 %1153, 6
+  %1155 = add nsw i64 %1154, %967
+  %1156 = inttoptr i64 %1155 to ptr
+  %1157 = load <16 x i32>, ptr %1156, align 64
+  %1158 = shufflevector <16 x i32> %1157, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
+  %1159 = lshr i64 %1152, 32
+  %1160 = trunc nuw i64 %1159 to i32
+  %1161 = insertelement <8 x i32> poison, i32 %1160, i64 0
+  %1162 = shufflevector <8 x i32> %1161, <8 x i32> poison, <8 x i32> zeroinitializer
+  %1163 = icmp eq <8 x i32> %1158, %1162
+  %1164 = bitcast <8 x i1> %1163 to i8
+  %1165 = zext i8 %1164 to i64
+  %1166 = tail call i64 @llvm.cttz.i64(i64 %1165, i1 false)
+  %1167 = shl nuw nsw i64 %1166, 3
+  %1168 = and i64 %1167, 56
+  %1169 = add i64 %1168, %1155
+  %1170 = inttoptr i64 %1169 to ptr
+  %1171 = load i64, ptr %1170, align 8
+  %1172 = shl i64 %1171, 3
+  %1173 = and i64 %1172, 34359738360
+  %1174 = add nsw i64 %1173, -8
+  %1175 = mul nsw i64 %1174, %960
+  %1176 = add nsw i64 %1175, %968
+  %1177 = inttoptr i64 %1176 to ptr
+  tail call void @llvm.prefetch.p0(ptr %1177, i32 0, i32 3, i32 1)
+  %1178 = icmp eq i64 %961, %1148
+  br i1 %1178, label %969, label %1146
+1179:
+  %1180 = phi i64 [ 0, %969 ], [ %1181, %1139 ]
+  %1181 = add nuw nsw i64 %1180, 1
+  %1182 = add nsw i64 %1180, %100
+  %1183 = load i64, ptr %68, align 8
+  %1184 = shl i64 %1180, 3
+  %1185 = add i64 %1183, %1184
+  %1186 = inttoptr i64 %1185 to ptr
+  %1187 = load i64, ptr %1186, align 8
+  %1188 = icmp slt i64 %1187, 0
+  br i1 %1188, label %984, label %995
+1189:
+  %1190 = icmp slt i64 %958, %15
+  br i1 %1190, label %94, label %1191
+1191:
+  %1192 = phi i64 [ %35, %28 ], [ %958, %1189 ]
+  store i64 %1192, ptr %26, align 8
+  br label %1237
+1193:
+  %1194 = phi i64 [ %939, %938 ], [ %1210, %1216 ]
+  %1195 = phi i1 [ %383, %938 ], [ %1209, %1216 ]
+  %1196 = icmp sgt i64 %1212, 1
+  br i1 %1196, label %1208, label %940
+1197:
+  %1198 = xor i1 %47, %186
+  br i1 %1198, label %942, label %1199
+1199:
+  %1200 = srem i64 %185, %31
+  %1201 = sub nsw i64 0, %1200
+  %1202 = select i1 %186, i64 %1200, i64 %1201
+  %1203 = icmp sgt i64 %1202, 0
+  %1204 = sdiv i64 %185, %31
+  %1205 = zext i1 %1203 to i64
+  %1206 = add i64 %1204, %1205
+  %1207 = icmp sgt i64 %1206, 0
+  br i1 %1207, label %1208, label %942
+1208:
+  %1209 = phi i1 [ %1195, %1193 ], [ true, %1199 ]
+  %1210 = phi i64 [ %1194, %1193 ], [ %104, %1199 ]
+  %1211 = phi i64 [ %1214, %1193 ], [ %183, %1199 ]
+  %1212 = phi i64 [ %1213, %1193 ], [ %1206, %1199 ]
+  %1213 = add nsw i64 %1212, -1
+  %1214 = add i64 %1211, %31
+  %1215 = load i64, ptr %41, align 8
+  br i1 %48, label %187, label %250
+1216:
+  %1217 = phi i64 [ %249, %221 ], [ %271, %262 ], [ %260, %259 ]
+  %1218 = icmp eq i64 %1217, 0
+  br i1 %1218, label %1193, label %272
+1219:
+  %1220 = phi i64 [ %895, %858 ], [ %913, %904 ]
+  %1221 = or i64 %1220, 4294967296
+  %1222 = load i64, ptr %89, align 8
+  %1223 = sub nsw i64 %1210, %100
+  %1224 = shl i64 %1223, 3
+  %1225 = add i64 %1222, %1224
+  %1226 = inttoptr i64 %1225 to ptr
+  store i64 %1221, ptr %1226, align 8
+  %1227 = load i64, ptr %68, align 8
+  %1228 = add i64 %1227, %1224
+  %1229 = inttoptr i64 %1228 to ptr
+  store i64 %812, ptr %1229, align 8
+  %1230 = load i64, ptr %90, align 8
+  %1231 = sub nsw i64 64, %1230
+  %1232 = lshr i64 %1221, %1231
+  %1233 = shl nsw i64 %1232, 6
+  %1234 = load i64, ptr %91, align 8
+  %1235 = add nsw i64 %1233, %1234
+  %1236 = inttoptr i64 %1235 to ptr
+  tail call void @llvm.prefetch.p0(ptr %1236, i32 0, i32 3, i32 1)
+  br label %938
+1237:
+  %1238 = phi i64 [ -3, %375 ], [ 0, %1191 ], [ -2, %175 ], [ -4, %808 ], [ -4, %689 ], [ -4, %691 ], [ -4, %743 ], [ -3, %320 ], [ -3, %318 ], [ -1, %102 ], [ -5, %177 ], [ undef, %180 ]
+  ret i64 %1238
 }
 define i64 @mark_reaching(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr %4, i64 %5, ptr %6, i64 %7, ptr %8, i64 %9, ptr %10, i64 %11) nounwind {
   %13 = icmp slt i64 %5, 0

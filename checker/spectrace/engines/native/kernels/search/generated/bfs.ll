@@ -1,4 +1,4 @@
-; made from 02c424bab7da4ad78a45716cc74d81f46e2f8664c4e323e5d2eb565d25899350
+; made from cadf11dba171d2eaeee8acedcb6320590845fb561ae52de014f32524a7a6ebb1
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @sweep(ptr readonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
   %7 = sub i64 %5, %4

@@ -1,4 +1,4 @@
-; made from 2f57daeb2e6cc42cf4e49712011fedb4325255d8e1e4e156558d55e477cf5180
+; made from 9a11c9823e710f29ab0f37d4b528b2eb9b304f6aef5b147608bd76e9f008ca26
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %6 = shl nsw i64 %3, 3

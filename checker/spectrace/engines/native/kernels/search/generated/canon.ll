@@ -1,4 +1,4 @@
-; made from ee4af88370b687fc108aaeb0f3a5a7f98c33ab447fed15ff0253c531e6a31391
+; made from 3eb44db02579cfd2e97a1aff8a6f31d417680b3b41d9d50288d39aa5c15b2b8d
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = add i64 %1, 8

@@ -1,4 +1,4 @@
-; made from b2394907bcac9a3ed43d838932fd161f0cc39ec9d59a2bd4a5206a796b3638d7
+; made from e681585ed5f03a97bf190bafe783bd3f216f2375ce176614ff9dfb660ac3cbce
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define noundef i64 @forget(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = inttoptr i64 %2 to ptr

@@ -1,4 +1,4 @@
-; made from e0b6f94044507c88cfa081a6b87cce6c941afb0cfd16c51b78935f5ab6c068d9
+; made from 33e28cf1ecb1fecd365e3612e895af13647b812122869b0e719ba02741509619
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2) nounwind {
   %4 = inttoptr i64 %2 to ptr

@@ -1,4 +1,4 @@
-; made from f930a834ae9c8f60f97dfd43dcc445a5271f22d715171f73ccd0c505d4d01e1c
+; made from cd9245138587b436712bf24adeb727d1be46f2144745aa35b9704e9851b6c1a3
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 declare i64 @llvm.cttz.i64(i64, i1 immarg)
 define i64 @expand_bits(ptr %0, i64 %1, i64 %2) nounwind {

@@ -1,4 +1,4 @@
-; made from 7e34a89fc0743b77807d340c9fb7333be6f25a1368341f499f882236099fc7b1
+; made from 7df672a67a674a1f7247a1ce388a8060f7909bc08d44dcf54b1f3721bc95d803
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @expand_ids(ptr %0, i64 %1, i64 %2) nounwind {
   %4 = getelementptr i8, ptr %0, i64 192
