@@ -108,14 +108,11 @@ def measure_edits(programs: list[list[str]], name: str, number: int) -> list[lis
     return seconds
 
 
-def measure_saves(folder: Path, repeat: int) -> list[float]:
-    """The wall seconds from saving a rule of the tutorial's spec to the answer of `--follow`."""
-    os.environ["SPECTRACE_CACHE_DIR"] = str(folder / "cache")
-    measure([*spectrace_command(), "new", "lock"], folder)
-    spec = folder / "lock.spec"
+def measure_saves(spec: Path, repeat: int) -> list[float]:
+    """The wall seconds from saving an edited rule to the answer of `--follow`."""
     command = [*spectrace_command(), "check", str(spec), "--follow", "--json"]
     seconds = []
-    with subprocess.Popen(command, stdout=subprocess.PIPE) as process:
+    with subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL) as process:
         process.stdout.readline()
         for number in range(repeat):
             time.sleep(0.5)
@@ -140,7 +137,12 @@ def print_edits(options: argparse.Namespace) -> None:
     starts = [measure([sys.executable, "-c", "import numpy"]).cpu for _ in range(options.repeat)]
     print(f"\nPython and NumPy: {median(starts):.2f} s of CPU")
     with tempfile.TemporaryDirectory() as folder:
-        print(f"--follow: {median(measure_saves(Path(folder), options.repeat)):.2f} s after a save")
+        os.environ["SPECTRACE_CACHE_DIR"] = f"{folder}/cache"
+        measure([*spectrace_command(), "new", "lock"], Path(folder))  # the tutorial's spec
+        shutil.copy(SPECS / "raft" / "raft.spec", folder)
+        for spec in sorted(Path(folder).glob("*.spec")):
+            seconds = median(measure_saves(spec, options.repeat))
+            print(f"{spec.name} --follow: {seconds:.2f} s after a save")
 
 
 def main() -> None:

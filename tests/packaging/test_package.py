@@ -78,6 +78,7 @@ def test_the_contents_of_the_wheel(python: Path) -> None:
         "specs/raft/raft.spec",
         "traces/etcd_raft/binding.toml",
         "spec/language/parsing/grammar/expressions.lark",
+        "spec/language/parsing/grammar/tables.json",
         "docs/how-to/prove.md",
     ):
         assert f"spectrace/{name}" in names

@@ -68,8 +68,8 @@ def describe_code(source: Source) -> str:
 
 
 def rank_lines(source: Source) -> dict[int, int]:
-    """The position of each line among those with code."""
-    return {line: i for i, line in enumerate(find_code(normalize(source).text))}
+    """The position of each line among those with code; negated, to differ from line numbers."""
+    return {line: -i for i, line in enumerate(find_code(normalize(source).text))}
 
 
 def _read(name: str, source: Source) -> Any:

@@ -21,6 +21,7 @@ from spectrace.spec.typed.model import Model
 from spectrace.spec.typed.operators.table import advance_name_counter
 
 CODE = re.compile(r'(?:[^"#]+|"[^"]*"?)*')  # a line up to its comment
+CAPACITY_NAME = re.compile(r"(.*):(-?\d{1,18}):(\d+)", re.DOTALL)
 # Finished messages cannot be changed. These name a line, or quote one to its end.
 NAMED_LINE = re.compile(rb"line \d")
 QUOTED_LINE = " …".encode()
@@ -44,10 +45,10 @@ def move_capacities(
 
 
 def _move_name(name: str, file: str, lines: Mapping[int, int]) -> str:
-    head, *place = name.rsplit(":", 2)
-    if len(place) < 2 or head not in (file, LOWER_PREFIX + file, UPPER_PREFIX + file):
+    match = CAPACITY_NAME.fullmatch(name)
+    if not match or match[1] not in (file, LOWER_PREFIX + file, UPPER_PREFIX + file):
         return name
-    line, column = place
+    head, line, column = match.groups()
     return f"{head}:{lines.get(int(line), line)}:{column}"
 
 
