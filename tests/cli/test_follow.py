@@ -124,6 +124,8 @@ def test_it_ends_when_nobody_reads(follow):
     assert process.wait() == 1
 
 
-@pytest.mark.parametrize("arguments", [["-"], ["nowhere.spec"], ["raft", "--save", "folder"]])
+@pytest.mark.parametrize(
+    "arguments", [["-"], ["nowhere.spec"], ["raft", "--save", "x"], ["raft", "--disk", "x"]]
+)
 def test_what_cannot_be_followed(cli, arguments):
     assert cli("check", *arguments, "--follow").code == 1

@@ -4,10 +4,13 @@ condition.
 
 from __future__ import annotations
 
+from contextlib import closing
+
 import pytest
 from agreement import instance_of
 from machine import compile_search
 
+import spectrace
 from spectrace import simulate
 from spectrace.engines.native.jit import child_process
 from spectrace.engines.native.run import Exploration
@@ -72,6 +75,16 @@ def test_the_time_limit_stops_a_slow_condition() -> None:
         "time",
         False,
     )
+
+
+def test_the_time_limit_stops_code_that_was_compiled_before_an_edit(tmp_path) -> None:
+    compile_search()
+    path = tmp_path / "p.spec"
+    for more in ("", "action Idle\n    pass\n"):
+        path.write_text(f"protocol p\n{more}{LONG_CONDITION}")
+        with closing(Exploration(spectrace.bind(path))) as exploration:
+            assert exploration.compiled.halts
+            assert exploration.run(Limits(time_limit=0.1)).stopped_by == "time"
 
 
 def test_no_time_at_all() -> None:

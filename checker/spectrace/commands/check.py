@@ -189,8 +189,10 @@ def command(
     )
     if not follow:
         return run()
-    if save or resume or ray:
-        raise UsageError("--follow cannot be combined with --save, --resume or --ray")
+    if save or resume or ray or disk not in (None, "none"):
+        raise UsageError(
+            "--follow cannot be combined with --save, --resume, --disk FOLDER or --ray"
+        )
     from spectrace.report.failures import print_failure
     from spectrace.tools import following
 
