@@ -18,7 +18,7 @@ NO_PERMS = np.zeros(1, np.int32)  # not empty, so that the kernel `components` c
 
 UNKNOWN = 0  # the entries of a cache of truth values
 IS_FALSE = 1
-IS_TRUE = 2
+IS_TRUE = IS_FALSE + 1
 
 
 class StateGraph(Protocol):
@@ -50,7 +50,8 @@ def evaluate_in_bulk(
     neutral = isinstance(proposition, And)
     values = np.full(len(places), neutral)
     for operand in proposition.operands:
-        undecided = np.flatnonzero(values == neutral)
+        is_undecided = values == neutral
+        undecided = slice(None) if is_undecided.all() else np.flatnonzero(is_undecided)
         values[undecided] = evaluate_in_bulk(operand, places[undecided], truth)
     return values
 
@@ -87,14 +88,16 @@ class Truths:
             size = len(self.graph.targets) if atom.is_action else self.count
             self._known[atom] = np.zeros(size, np.uint8)
         known = self._known[atom]
-        missing = places[known[places] == UNKNOWN]
-        if len(missing):
-            # the sources of consecutive edges repeat
-            missing = missing[np.diff(missing, prepend=-1) != 0]
+        entries = known.take(places)
+        is_missing = entries == UNKNOWN
+        if is_missing.any():
+            is_missing[1:] &= places[1:] != places[:-1]  # the sources of consecutive edges repeat
+            missing = places if is_missing.all() else places[is_missing]
             if atom.is_action:
                 values = self.graph.step_truth(atom.number, self.sources[missing], missing)
             else:
                 values = self.graph.state_truth(atom.number, missing.astype(np.int32))
-            known[missing] = np.where(values, IS_TRUE, IS_FALSE)
-        values_here: Array = known[places] == IS_TRUE
+            known[missing] = IS_FALSE + values.astype(np.uint8)
+            entries = known.take(places)
+        values_here: Array = entries == IS_TRUE
         return values_here

@@ -12,7 +12,7 @@ from ..kernel_code import kernel
 from ..table import INLINED
 from . import heap_fields as h
 from .intrinsics import SCAN_IDS, match_id
-from .store import first_difference, quick_entry, read_cache
+from .store import MAX_SCANNED, first_difference, quick_entry, read_cache
 from .values import (
     address_of,
     are_comparable,
@@ -30,6 +30,7 @@ from .values import (
     memo_entry,
     push_id,
     raise_doubt,
+    scan,
     to_number,
     unit_record,
     upper_id,
@@ -52,10 +53,11 @@ def truth(c, value):
 
 @kernel(BINARY)
 def equal(c, left, right):
-    are_like_atoms = (left ^ right) & h.CLASS_MASK | ~left & 2 == 0
-    if not ((left == right) | (left & right & 1 != 0) | are_like_atoms):
-        call_at(load(c, h.CHECK_PAIR), c, left, right)
-    return np.int64(left == right)
+    if left == right:
+        return 1
+    if (left | right) & 3 == 0:  # sets or functions, whose parts may be incomparable
+        return call_at(load(c, h.CHECK_PAIR), c, left, right)
+    return 0 if are_comparable(class_of(left), class_of(right)) else raise_doubt(c)
 
 
 @kernel(BINARY)
@@ -231,26 +233,34 @@ def check_absent_value(c, elements, value):
 def look_up(c, function, key, is_strict):
     """`function[key]`. If there is none, 0, and a doubt if it `is_strict`."""
     if is_function(function):
-        position = find_key(c, function, key)
-        if position >= 0:
+        keys = domain_of(c, function)
+        n = length_of(c, keys)
+        position = (
+            scan(items_of(c, keys), n, key) if n <= MAX_SCANNED else find_key(c, function, key)
+        )
+        if 0 <= position < n:
             return get32(items_of(c, function), position)
     return raise_doubt(c) if is_strict else 0
 
 
 @njit(**INLINED)
-def look_up_early_key(c, function, key, is_strict):
-    """`look_up` with only the usual case in line: LLVM's time grows with the branches."""
+def look_up_quickly(c, function, key, is_strict):
+    """`look_up` with only the usual cases in line: LLVM's time grows with the branches."""
     if is_function(function):
-        matches = match_id(items_of(c, domain_of(c, function)), key)
-        if matches and lowest_bit(matches) < length_of(c, function):
-            return get32(items_of(c, function), lowest_bit(matches))
+        if key & 1 and is_sequence(c, function):
+            position = (key >> 1) - 1
+        else:
+            matches = match_id(items_of(c, domain_of(c, function)), key)
+            position = lowest_bit(matches) if matches else -1
+        if np.uint64(position) < np.uint64(length_of(c, function)):
+            return get32(items_of(c, function), position)
     return call_at(load(c, h.LOOK_UP), c, function, key, is_strict)
 
 
 @kernel(BINARY)
 def peek(c, function, key):
     """`function[key]`, or 0 if there is none. For the keys of memos."""
-    return look_up_early_key(c, function, key, 0)
+    return look_up_quickly(c, function, key, 0)
 
 
 @kernel(UNARY)
@@ -260,7 +270,7 @@ def peek_domain(c, function):
 
 @kernel(BINARY)
 def apply(c, function, key):
-    return look_up_early_key(c, function, key, 1)
+    return look_up_quickly(c, function, key, 1)
 
 
 @kernel(BINARY)

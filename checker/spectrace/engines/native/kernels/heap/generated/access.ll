@@ -1,4 +1,4 @@
-; made from 2164244a54f779c6ac2da6794a7f450d5f57635f46a829f4209f6487ee97c55f
+; made from 5fc6e856c04560b0fbce39d9acc695e86489d25f5c99345a569565b6298d7a37
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @truth(i64 %0, i64 %1) nounwind {
   %3 = and i64 %1, -257
@@ -19,29 +19,51 @@ define i64 @truth(i64 %0, i64 %1) nounwind {
   ret i64 %13
 }
 define i64 @equal(i64 %0, i64 %1, i64 %2) nounwind {
-  %4 = xor i64 %2, %1
-  %5 = and i64 %4, 255
-  %6 = and i64 %1, 2
-  %7 = xor i64 %6, 2
-  %8 = or i64 %5, %7
-  %9 = icmp eq i64 %8, 0
-  %10 = icmp eq i64 %1, %2
-  %11 = and i64 %1, 1
-  %12 = and i64 %11, %2
-  %13 = icmp ne i64 %12, 0
-  %14 = or i1 %13, %9
-  %15 = or i1 %10, %14
-  br i1 %15, label %22, label %16
-16:
-  %17 = add i64 %0, 296
-  %18 = inttoptr i64 %17 to ptr
-  %19 = load i64, ptr %18, align 8
-  %20 = inttoptr i64 %19 to ptr
-  %21 = tail call i64 %20(i64 %0, i64 %1, i64 %2)
-  br label %22
-22:
-  %23 = zext i1 %10 to i64
-  ret i64 %23
+  %4 = icmp eq i64 %1, %2
+  br i1 %4, label %40, label %5
+5:
+  %6 = or i64 %2, %1
+  %7 = and i64 %6, 3
+  %8 = icmp eq i64 %7, 0
+  br i1 %8, label %9, label %15
+9:
+  %10 = add i64 %0, 296
+  %11 = inttoptr i64 %10 to ptr
+  %12 = load i64, ptr %11, align 8
+  %13 = inttoptr i64 %12 to ptr
+  %14 = tail call i64 %13(i64 %0, i64 %1, i64 %2)
+  br label %40
+15:
+  %16 = and i64 %1, 1
+  %17 = icmp eq i64 %16, 0
+  %18 = and i64 %1, 2
+  %19 = icmp eq i64 %18, 0
+  %20 = select i1 %19, i64 4, i64 255
+  %21 = and i64 %20, %1
+  %22 = select i1 %17, i64 %21, i64 1
+  %23 = and i64 %2, 1
+  %24 = icmp eq i64 %23, 0
+  %25 = and i64 %2, 2
+  %26 = icmp eq i64 %25, 0
+  %27 = select i1 %26, i64 4, i64 255
+  %28 = and i64 %27, %2
+  %29 = select i1 %24, i64 %28, i64 1
+  %30 = icmp eq i64 %22, %29
+  %31 = icmp eq i64 %22, 14
+  %32 = or i1 %31, %30
+  %33 = icmp eq i64 %29, 14
+  %34 = or i1 %33, %32
+  br i1 %34, label %40, label %35
+35:
+  %36 = add i64 %0, 40
+  %37 = inttoptr i64 %36 to ptr
+  %38 = load i64, ptr %37, align 8
+  %39 = or i64 %38, 1
+  store i64 %39, ptr %37, align 8
+  br label %40
+40:
+  %41 = phi i64 [ 1, %3 ], [ %14, %9 ], [ 0, %15 ], [ 0, %35 ]
+  ret i64 %41
 }
 define i64 @equal_empty(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = xor i64 %2, %1
@@ -604,147 +626,185 @@ define i64 @is_between(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
 define i64 @look_up(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = and i64 %1, 7
   %6 = icmp eq i64 %5, 4
-  br i1 %6, label %7, label %57
+  br i1 %6, label %7, label %55
 7:
   %8 = add i64 %0, 32
   %9 = inttoptr i64 %8 to ptr
-  %10 = load i64, ptr %9, align 8
-  %11 = shl nsw i64 %1, 1
-  %12 = add nsw i64 %10, %11
-  %13 = inttoptr i64 %12 to ptr
-  %14 = load i32, ptr %13, align 4
-  %15 = zext i32 %14 to i64
-  %16 = and i64 %2, 1
-  %17 = icmp eq i64 %16, 0
-  %18 = and i64 %15, 1
-  %19 = icmp eq i64 %18, 0
-  %20 = select i1 %17, i1 true, i1 %19
-  br i1 %20, label %26, label %21
-21:
-  %22 = ashr i64 %2, 1
-  %23 = lshr i64 %15, 1
-  %24 = icmp sgt i64 %22, %23
-  %25 = add nsw i64 %22, -1
-  br i1 %24, label %57, label %64
-26:
-  %27 = add i64 %12, 4
-  %28 = inttoptr i64 %27 to ptr
-  %29 = load i32, ptr %28, align 4
-  %30 = zext i32 %29 to i64
-  %31 = shl nuw nsw i64 %30, 1
-  %32 = add nsw i64 %31, %10
-  %33 = inttoptr i64 %32 to ptr
-  %34 = load i32, ptr %33, align 4
-  %35 = icmp ugt i32 %34, 17
-  br i1 %35, label %36, label %42
-36:
-  %37 = add i64 %0, 104
-  %38 = inttoptr i64 %37 to ptr
-  %39 = load i64, ptr %38, align 8
-  %40 = inttoptr i64 %39 to ptr
-  %41 = tail call i64 %40(i64 %0, i64 %30, i64 %2)
-  br label %64
-42:
-  %43 = lshr i32 %34, 1
-  %44 = zext nneg i32 %43 to i64
-  %45 = add nsw i64 %32, 8
-  %46 = trunc i64 %2 to i32
-  %47 = insertelement <8 x i32> poison, i32 %46, i64 0
-  %48 = shufflevector <8 x i32> %47, <8 x i32> poison, <8 x i32> zeroinitializer
-  %49 = inttoptr i64 %45 to ptr
-  %50 = load <8 x i32>, ptr %49, align 4
-  %51 = icmp eq <8 x i32> %50, %48
-  %52 = bitcast <8 x i1> %51 to i8
-  %53 = zext i8 %52 to i64
-  %54 = or disjoint i64 %53, 256
-  %55 = tail call i64 @llvm.cttz.i64(i64 %54, i1 true)
-  %56 = icmp samesign ult i64 %55, %44
-  br i1 %56, label %69, label %57
+  %10 = shl nsw i64 %1, 1
+  %11 = load i64, ptr %9, align 8
+  %12 = add nsw i64 %11, %10
+  %13 = add i64 %12, 4
+  %14 = inttoptr i64 %13 to ptr
+  %15 = load i32, ptr %14, align 4
+  %16 = zext i32 %15 to i64
+  %17 = shl nuw nsw i64 %16, 1
+  %18 = add nsw i64 %17, %11
+  %19 = inttoptr i64 %18 to ptr
+  %20 = load i32, ptr %19, align 4
+  %21 = lshr i32 %20, 1
+  %22 = zext nneg i32 %21 to i64
+  %23 = icmp ult i32 %20, 258
+  br i1 %23, label %24, label %29
+24:
+  %25 = add nsw i64 %18, 8
+  %26 = trunc i64 %2 to i32
+  %27 = insertelement <8 x i32> poison, i32 %26, i64 0
+  %28 = shufflevector <8 x i32> %27, <8 x i32> poison, <8 x i32> zeroinitializer
+  br label %62
+29:
+  %30 = inttoptr i64 %12 to ptr
+  %31 = load i32, ptr %30, align 4
+  %32 = zext i32 %31 to i64
+  %33 = and i64 %2, 1
+  %34 = icmp eq i64 %33, 0
+  %35 = and i64 %32, 1
+  %36 = icmp eq i64 %35, 0
+  %37 = select i1 %34, i1 true, i1 %36
+  br i1 %37, label %44, label %38
+38:
+  %39 = ashr i64 %2, 1
+  %40 = lshr i64 %32, 1
+  %41 = icmp sgt i64 %39, %40
+  %42 = add nsw i64 %39, -1
+  %43 = select i1 %41, i64 -1, i64 %42
+  br label %50
+44:
+  %45 = add i64 %0, 104
+  %46 = inttoptr i64 %45 to ptr
+  %47 = load i64, ptr %46, align 8
+  %48 = inttoptr i64 %47 to ptr
+  %49 = tail call i64 %48(i64 %0, i64 %16, i64 %2)
+  br label %50
+50:
+  %51 = phi i64 [ %49, %44 ], [ %74, %71 ], [ %43, %38 ], [ %76, %75 ]
+  %52 = icmp sgt i64 %51, -1
+  %53 = icmp slt i64 %51, %22
+  %54 = select i1 %52, i1 %53, i1 false
+  br i1 %54, label %78, label %55
+55:
+  %56 = icmp eq i64 %3, 0
+  br i1 %56, label %87, label %57
 57:
-  %58 = icmp eq i64 %3, 0
-  br i1 %58, label %79, label %59
-59:
-  %60 = add i64 %0, 40
-  %61 = inttoptr i64 %60 to ptr
-  %62 = load i64, ptr %61, align 8
-  %63 = or i64 %62, 1
-  store i64 %63, ptr %61, align 8
-  br label %79
-64:
-  %65 = phi i64 [ %25, %21 ], [ %41, %36 ]
-  %66 = icmp sgt i64 %65, -1
-  br i1 %66, label %67, label %57
-67:
-  %68 = load i64, ptr %9, align 8
-  br label %69
-69:
-  %70 = phi i64 [ %68, %67 ], [ %10, %42 ]
-  %71 = phi i64 [ %65, %67 ], [ %55, %42 ]
-  %72 = shl i64 %71, 2
-  %73 = add i64 %11, 8
-  %74 = add i64 %73, %70
-  %75 = add i64 %74, %72
-  %76 = inttoptr i64 %75 to ptr
-  %77 = load i32, ptr %76, align 4
-  %78 = zext i32 %77 to i64
-  br label %79
-79:
-  %80 = phi i64 [ %78, %69 ], [ 0, %57 ], [ 0, %59 ]
-  ret i64 %80
+  %58 = add i64 %0, 40
+  %59 = inttoptr i64 %58 to ptr
+  %60 = load i64, ptr %59, align 8
+  %61 = or i64 %60, 1
+  store i64 %61, ptr %59, align 8
+  br label %87
+62:
+  %63 = phi i64 [ 0, %24 ], [ %76, %75 ]
+  %64 = shl nsw i64 %63, 2
+  %65 = add nsw i64 %25, %64
+  %66 = inttoptr i64 %65 to ptr
+  %67 = load <8 x i32>, ptr %66, align 4
+  %68 = icmp eq <8 x i32> %67, %28
+  %69 = bitcast <8 x i1> %68 to i8
+  %70 = icmp eq i8 %69, 0
+  br i1 %70, label %75, label %71
+71:
+  %72 = tail call i8 @llvm.cttz.i8(i8 %69, i1 true)
+  %73 = zext nneg i8 %72 to i64
+  %74 = or disjoint i64 %63, %73
+  br label %50
+75:
+  %76 = add nuw nsw i64 %63, 8
+  %77 = icmp samesign ult i64 %76, %22
+  br i1 %77, label %62, label %50
+78:
+  %79 = load i64, ptr %9, align 8
+  %80 = shl nuw nsw i64 %51, 2
+  %81 = add i64 %10, 8
+  %82 = add i64 %81, %80
+  %83 = add i64 %82, %79
+  %84 = inttoptr i64 %83 to ptr
+  %85 = load i32, ptr %84, align 4
+  %86 = zext i32 %85 to i64
+  br label %87
+87:
+  %88 = phi i64 [ %86, %78 ], [ 0, %55 ], [ 0, %57 ]
+  ret i64 %88
 }
 define i64 @peek(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = and i64 %1, 7
   %5 = icmp eq i64 %4, 4
-  br i1 %5, label %6, label %42
+  br i1 %5, label %6, label %66
 6:
-  %7 = add i64 %0, 32
-  %8 = inttoptr i64 %7 to ptr
-  %9 = load i64, ptr %8, align 8
-  %10 = shl nsw i64 %1, 1
-  %11 = add nsw i64 %9, %10
-  %12 = add i64 %11, 4
-  %13 = inttoptr i64 %12 to ptr
-  %14 = load i32, ptr %13, align 4
-  %15 = zext i32 %14 to i64
-  %16 = shl nuw nsw i64 %15, 1
-  %17 = add i64 %9, 8
-  %18 = add i64 %17, %16
-  %19 = trunc i64 %2 to i32
-  %20 = insertelement <8 x i32> poison, i32 %19, i64 0
-  %21 = shufflevector <8 x i32> %20, <8 x i32> poison, <8 x i32> zeroinitializer
-  %22 = inttoptr i64 %18 to ptr
-  %23 = load <8 x i32>, ptr %22, align 4
-  %24 = icmp eq <8 x i32> %23, %21
-  %25 = bitcast <8 x i1> %24 to i8
-  %26 = icmp eq i8 %25, 0
-  br i1 %26, label %42, label %27
+  %7 = and i64 %2, 1
+  %8 = icmp eq i64 %7, 0
+  %9 = add i64 %0, 32
+  %10 = inttoptr i64 %9 to ptr
+  br i1 %8, label %11, label %16
+11:
+  %12 = shl nsw i64 %1, 1
+  %13 = load i64, ptr %10, align 8
+  %14 = add nsw i64 %13, %12
+  %15 = inttoptr i64 %14 to ptr
+  br label %27
+16:
+  %17 = load i64, ptr %10, align 8
+  %18 = shl nsw i64 %1, 1
+  %19 = add nsw i64 %17, %18
+  %20 = inttoptr i64 %19 to ptr
+  %21 = load i32, ptr %20, align 4
+  %22 = and i32 %21, 1
+  %23 = icmp eq i32 %22, 0
+  br i1 %23, label %27, label %24
+24:
+  %25 = ashr i64 %2, 1
+  %26 = add nsw i64 %25, -1
+  br label %51
 27:
-  %28 = tail call i8 @llvm.cttz.i8(i8 %25, i1 true)
-  %29 = inttoptr i64 %11 to ptr
-  %30 = load i32, ptr %29, align 4
-  %31 = lshr i32 %30, 1
-  %32 = zext nneg i8 %28 to i32
-  %33 = icmp samesign ugt i32 %31, %32
-  br i1 %33, label %34, label %42
-34:
-  %35 = add nsw i64 %11, 8
-  %36 = shl nuw nsw i8 %28, 2
-  %37 = zext nneg i8 %36 to i64
-  %38 = add i64 %35, %37
-  %39 = inttoptr i64 %38 to ptr
-  %40 = load i32, ptr %39, align 4
-  %41 = zext i32 %40 to i64
-  br label %48
-42:
-  %43 = add i64 %0, 312
-  %44 = inttoptr i64 %43 to ptr
-  %45 = load i64, ptr %44, align 8
-  %46 = inttoptr i64 %45 to ptr
-  %47 = tail call i64 %46(i64 %0, i64 %1, i64 %2, i64 0)
-  br label %48
-48:
-  %49 = phi i64 [ %41, %34 ], [ %47, %42 ]
-  ret i64 %49
+  %28 = phi ptr [ %20, %16 ], [ %15, %11 ]
+  %29 = phi i64 [ %19, %16 ], [ %14, %11 ]
+  %30 = phi i64 [ %17, %16 ], [ %13, %11 ]
+  %31 = phi i64 [ %18, %16 ], [ %12, %11 ]
+  %32 = add nuw nsw i64 %31, 4
+  %33 = add i64 %32, %30
+  %34 = inttoptr i64 %33 to ptr
+  %35 = load i32, ptr %34, align 4
+  %36 = zext i32 %35 to i64
+  %37 = shl nuw nsw i64 %36, 1
+  %38 = add i64 %30, 8
+  %39 = add i64 %38, %37
+  %40 = trunc i64 %2 to i32
+  %41 = insertelement <8 x i32> poison, i32 %40, i64 0
+  %42 = shufflevector <8 x i32> %41, <8 x i32> poison, <8 x i32> zeroinitializer
+  %43 = inttoptr i64 %39 to ptr
+  %44 = load <8 x i32>, ptr %43, align 4
+  %45 = icmp eq <8 x i32> %44, %42
+  %46 = bitcast <8 x i1> %45 to i8
+  %47 = icmp eq i8 %46, 0
+  %48 = tail call i8 @llvm.cttz.i8(i8 %46, i1 true)
+  %49 = zext nneg i8 %48 to i64
+  %50 = select i1 %47, i64 -1, i64 %49
+  br label %51
+51:
+  %52 = phi ptr [ %28, %27 ], [ %20, %24 ]
+  %53 = phi i64 [ %29, %27 ], [ %19, %24 ]
+  %54 = phi i64 [ %50, %27 ], [ %26, %24 ]
+  %55 = load i32, ptr %52, align 4
+  %56 = lshr i32 %55, 1
+  %57 = zext nneg i32 %56 to i64
+  %58 = icmp ult i64 %54, %57
+  br i1 %58, label %59, label %66
+59:
+  %60 = shl nuw nsw i64 %54, 2
+  %61 = add nuw nsw i64 %60, 8
+  %62 = add i64 %61, %53
+  %63 = inttoptr i64 %62 to ptr
+  %64 = load i32, ptr %63, align 4
+  %65 = zext i32 %64 to i64
+  br label %72
+66:
+  %67 = add i64 %0, 312
+  %68 = inttoptr i64 %67 to ptr
+  %69 = load i64, ptr %68, align 8
+  %70 = inttoptr i64 %69 to ptr
+  %71 = tail call i64 %70(i64 %0, i64 %1, i64 %2, i64 0)
+  br label %72
+72:
+  %73 = phi i64 [ %65, %59 ], [ %71, %66 ]
+  ret i64 %73
 }
 define i64 @peek_domain(i64 %0, i64 %1) nounwind {
   %3 = and i64 %1, 7
@@ -768,56 +828,84 @@ define i64 @peek_domain(i64 %0, i64 %1) nounwind {
 define i64 @apply(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = and i64 %1, 7
   %5 = icmp eq i64 %4, 4
-  br i1 %5, label %6, label %42
+  br i1 %5, label %6, label %66
 6:
-  %7 = add i64 %0, 32
-  %8 = inttoptr i64 %7 to ptr
-  %9 = load i64, ptr %8, align 8
-  %10 = shl nsw i64 %1, 1
-  %11 = add nsw i64 %9, %10
-  %12 = add i64 %11, 4
-  %13 = inttoptr i64 %12 to ptr
-  %14 = load i32, ptr %13, align 4
-  %15 = zext i32 %14 to i64
-  %16 = shl nuw nsw i64 %15, 1
-  %17 = add i64 %9, 8
-  %18 = add i64 %17, %16
-  %19 = trunc i64 %2 to i32
-  %20 = insertelement <8 x i32> poison, i32 %19, i64 0
-  %21 = shufflevector <8 x i32> %20, <8 x i32> poison, <8 x i32> zeroinitializer
-  %22 = inttoptr i64 %18 to ptr
-  %23 = load <8 x i32>, ptr %22, align 4
-  %24 = icmp eq <8 x i32> %23, %21
-  %25 = bitcast <8 x i1> %24 to i8
-  %26 = icmp eq i8 %25, 0
-  br i1 %26, label %42, label %27
+  %7 = and i64 %2, 1
+  %8 = icmp eq i64 %7, 0
+  %9 = add i64 %0, 32
+  %10 = inttoptr i64 %9 to ptr
+  br i1 %8, label %11, label %16
+11:
+  %12 = shl nsw i64 %1, 1
+  %13 = load i64, ptr %10, align 8
+  %14 = add nsw i64 %13, %12
+  %15 = inttoptr i64 %14 to ptr
+  br label %27
+16:
+  %17 = load i64, ptr %10, align 8
+  %18 = shl nsw i64 %1, 1
+  %19 = add nsw i64 %17, %18
+  %20 = inttoptr i64 %19 to ptr
+  %21 = load i32, ptr %20, align 4
+  %22 = and i32 %21, 1
+  %23 = icmp eq i32 %22, 0
+  br i1 %23, label %27, label %24
+24:
+  %25 = ashr i64 %2, 1
+  %26 = add nsw i64 %25, -1
+  br label %51
 27:
-  %28 = tail call i8 @llvm.cttz.i8(i8 %25, i1 true)
-  %29 = inttoptr i64 %11 to ptr
-  %30 = load i32, ptr %29, align 4
-  %31 = lshr i32 %30, 1
-  %32 = zext nneg i8 %28 to i32
-  %33 = icmp samesign ugt i32 %31, %32
-  br i1 %33, label %34, label %42
-34:
-  %35 = add nsw i64 %11, 8
-  %36 = shl nuw nsw i8 %28, 2
-  %37 = zext nneg i8 %36 to i64
-  %38 = add i64 %35, %37
-  %39 = inttoptr i64 %38 to ptr
-  %40 = load i32, ptr %39, align 4
-  %41 = zext i32 %40 to i64
-  br label %48
-42:
-  %43 = add i64 %0, 312
-  %44 = inttoptr i64 %43 to ptr
-  %45 = load i64, ptr %44, align 8
-  %46 = inttoptr i64 %45 to ptr
-  %47 = tail call i64 %46(i64 %0, i64 %1, i64 %2, i64 1)
-  br label %48
-48:
-  %49 = phi i64 [ %41, %34 ], [ %47, %42 ]
-  ret i64 %49
+  %28 = phi ptr [ %20, %16 ], [ %15, %11 ]
+  %29 = phi i64 [ %19, %16 ], [ %14, %11 ]
+  %30 = phi i64 [ %17, %16 ], [ %13, %11 ]
+  %31 = phi i64 [ %18, %16 ], [ %12, %11 ]
+  %32 = add nuw nsw i64 %31, 4
+  %33 = add i64 %32, %30
+  %34 = inttoptr i64 %33 to ptr
+  %35 = load i32, ptr %34, align 4
+  %36 = zext i32 %35 to i64
+  %37 = shl nuw nsw i64 %36, 1
+  %38 = add i64 %30, 8
+  %39 = add i64 %38, %37
+  %40 = trunc i64 %2 to i32
+  %41 = insertelement <8 x i32> poison, i32 %40, i64 0
+  %42 = shufflevector <8 x i32> %41, <8 x i32> poison, <8 x i32> zeroinitializer
+  %43 = inttoptr i64 %39 to ptr
+  %44 = load <8 x i32>, ptr %43, align 4
+  %45 = icmp eq <8 x i32> %44, %42
+  %46 = bitcast <8 x i1> %45 to i8
+  %47 = icmp eq i8 %46, 0
+  %48 = tail call i8 @llvm.cttz.i8(i8 %46, i1 true)
+  %49 = zext nneg i8 %48 to i64
+  %50 = select i1 %47, i64 -1, i64 %49
+  br label %51
+51:
+  %52 = phi ptr [ %28, %27 ], [ %20, %24 ]
+  %53 = phi i64 [ %29, %27 ], [ %19, %24 ]
+  %54 = phi i64 [ %50, %27 ], [ %26, %24 ]
+  %55 = load i32, ptr %52, align 4
+  %56 = lshr i32 %55, 1
+  %57 = zext nneg i32 %56 to i64
+  %58 = icmp ult i64 %54, %57
+  br i1 %58, label %59, label %66
+59:
+  %60 = shl nuw nsw i64 %54, 2
+  %61 = add nuw nsw i64 %60, 8
+  %62 = add i64 %61, %53
+  %63 = inttoptr i64 %62 to ptr
+  %64 = load i32, ptr %63, align 4
+  %65 = zext i32 %64 to i64
+  br label %72
+66:
+  %67 = add i64 %0, 312
+  %68 = inttoptr i64 %67 to ptr
+  %69 = load i64, ptr %68, align 8
+  %70 = inttoptr i64 %69 to ptr
+  %71 = tail call i64 %70(i64 %0, i64 %1, i64 %2, i64 1)
+  br label %72
+72:
+  %73 = phi i64 [ %65, %59 ], [ %71, %66 ]
+  ret i64 %73
 }
 define i64 @locate(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = and i64 %1, 7
