@@ -200,6 +200,25 @@ def test_psycopg2_has_waits_deadlocks_and_copy(drive, counter, postgresql, updat
     assert psycopg2.extensions.get_wait_callback() is None
 
 
+@pytest.mark.parametrize("autocommit", [False, True])
+def test_the_rows_of_a_batch_can_deadlock(drive, counter, psycopg, autocommit: bool) -> None:
+    class Crossing(counter):
+        aborts = (psycopg.errors.DeadlockDetected,)
+
+        @action
+        def Add(self, first):
+            db = self.idle.pop()
+            db.autocommit = autocommit
+            try:
+                update_many(db, (first, 1 - first))
+            finally:
+                db.commit()
+                self.idle.append(db)
+
+    result = drive(Crossing, threads=2, schedules=50)
+    assert result.verdict == "accept" and result.aborted_calls, result
+
+
 def test_a_serialization_failure_is_forbidden_by_default(drive, counter) -> None:
     class Strict(counter):
         def add(self, db, first):

@@ -168,6 +168,85 @@ def test_a_client_of_the_user(drive):
     assert not hasattr(Store.get, "__wrapped__")
 
 
+def test_a_client_may_have_static_and_class_methods(drive):
+    class Store:
+        get = staticmethod(lambda key: None)
+        put = classmethod(lambda cls, key: None)
+
+    before = dict(vars(Store))
+    clients = [lambda: switch_at(Store, "get", "put")]
+    members = {"pause": lambda self: Store().put(Store().get("x")), "clients": clients}
+    assert {"get('x')", "put(None)"} <= {x.text for x in drive(Tickets, members).lanes}
+    assert vars(Store) == before
+
+
+class Atomic(Tickets):
+    def pause(self):
+        pass
+
+
+def test_a_line_switches_between_its_calls(drive):
+    code = {"__name__": "shop"}
+    exec("def buy(x): return [x.sold < 3, setattr(x, 'sold', min(x.sold + 1, 3))][0]", code)
+    assert drive(Tickets, {"Buy": code["buy"], "switch_in": ["shop"]}).inputs == ["Buy", "Buy"]
+
+
+@pytest.mark.parametrize(
+    ("acquire", "verdict"),
+    [
+        (lambda lock: lock.acquire(blocking=False), "reject"),
+        (lambda lock: not lock.locked() and lock.acquire(), "reject"),
+        (lambda lock: lock.acquire(timeout=0.1), "reject"),
+        (lambda lock: lock.acquire(timeout=Driver.patience), "accept"),
+    ],
+)
+def test_a_call_can_give_up_on_a_lock(drive, acquire, verdict):
+    def buy(self):
+        if not acquire(EARLY_LOCK):
+            return False
+        result = Tickets.Buy(self)
+        EARLY_LOCK.release()
+        return result
+
+    assert drive(Atomic, {"Buy": buy}, shrink=False).verdict == verdict
+
+
+@pytest.mark.parametrize(
+    "is_busy", [lambda thread, done: thread.is_alive(), lambda thread, done: not done.is_set()]
+)
+def test_polling_lets_other_threads_run(drive, is_busy):
+    def pause(self):
+        done = threading.Event()
+        thread = threading.Thread(target=done.set)
+        thread.start()
+        while is_busy(thread, done):
+            pass
+
+    members = {"pause": pause, "guard": lambda self: EARLY_LOCK}
+    assert drive(Tickets, members, schedules=6).verdict == "accept"
+
+
+@pytest.mark.parametrize("source", ["sqlite", "client"])
+def test_an_answer_is_stale_when_the_code_uses_it(drive, source):
+    class Stale(Tickets):
+        clients = (lambda: switch_at(Stale, "read"),) * (source == "client")
+
+        def setup(self):
+            super().setup()
+            db.create_function("read", 0, self.read)
+
+        def read(self):
+            return self.sold
+
+        def Buy(self):
+            sold = self.read() if self.clients else db.execute("select read()").fetchone()[0]
+            self.sold = min(sold + 1, 3)
+            return sold < 3
+
+    with closing(sqlite3.connect(":memory:", check_same_thread=False)) as db:
+        assert drive(Stale).failure.actual == "1"
+
+
 def test_sleeping_takes_no_real_time(drive):
     assert drive(Tickets, {"pause": lambda self: sleep(3600)}).inputs == ["Buy", "Buy"]
 
@@ -332,6 +411,22 @@ def test_sqlite_waits_and_fails_as_it_does_with_real_timeouts(drive, tmp_path, m
     assert run(begin="begin immediate").verdict == "accept"
 
 
+@pytest.mark.parametrize(("level", "verdict"), [(None, "reject"), ("DEFERRED", "accept")])
+def test_sqlite_commits_each_row_of_a_batch_in_autocommit_mode(drive, tmp_path, level, verdict):
+    class Batch(Database, Atomic):
+        observe = Driver.observe
+        sold = 0
+
+        def Buy(self):
+            with closing(sqlite3.connect(self.file, isolation_level=level)) as db, db:
+                db.execute("pragma synchronous = off")
+                assert db.executemany("update t set sold = sold + ?", [(1,), (-1,)]).rowcount == 2
+                return db.execute("select sold from t").fetchall() == [(0,)] and Tickets.Buy(self)
+
+    result = drive(Batch, fixtures={"file": tmp_path / "db"}, schedules=20, shrink=False)
+    assert result.verdict == verdict and "AssertionError" not in str(result)
+
+
 class AsyncTickets(Tickets):
     async def Buy(self):
         async with self.guard():
@@ -357,6 +452,15 @@ def test_async_calls_cannot_show_races_between_jobs(drive, pool, verdict):
         return await asyncio.get_running_loop().run_in_executor(pool, Tickets.Buy, self)
 
     assert drive(AsyncTickets, {"Buy": buy}, schedules=20).verdict == verdict
+
+
+@pytest.mark.parametrize(("seconds", "verdict"), [(0.1, "reject"), (Driver.patience, "accept")])
+def test_a_short_async_timeout_may_pass(drive, seconds, verdict):
+    async def buy(self):
+        async with asyncio.timeout(seconds), vars(self).setdefault("lock", asyncio.Lock()):
+            return await AsyncTickets.Buy(self)
+
+    assert drive(AsyncTickets, {"Buy": buy, "delay": 0}, shrink=False).verdict == verdict
 
 
 def test_an_async_call_that_never_ends_is_a_failure(drive):

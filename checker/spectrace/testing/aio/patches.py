@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import inspect
 import threading
 from collections.abc import Callable, Iterator
 from contextlib import AbstractContextManager, ExitStack, contextmanager
@@ -33,15 +34,22 @@ class SharedContext:
 @contextmanager
 def wrapping(owner: object, name: str, wrapper: Callable[..., Any]) -> Iterator[None]:
     """Replaces a function by `wrapper`, which gets the original as its first argument."""
-    original = getattr(owner, name)
+    original = member = getattr(owner, name)
+    if isinstance(owner, type):
+        member = inspect.getattr_static(owner, name, member)
+    is_decorated = isinstance(member, staticmethod | classmethod)
+    if is_decorated:
+        original = member.__func__
 
     def call(*args: Any, **kwargs: Any) -> Any:
         return wrapper(original, *args, **kwargs)
 
     vars(call)["__wrapped__"] = original
-    setattr(owner, name, call)
+    patched = type(member)(call) if is_decorated else call
+    setattr(owner, name, patched)
     try:
         yield
     finally:
-        if getattr(owner, name) is call:  # else the code under test has put its own there
-            setattr(owner, name, original)
+        current = vars(owner).get(name) if is_decorated else getattr(owner, name)
+        if current is patched:  # else the code under test has put its own there
+            setattr(owner, name, member)

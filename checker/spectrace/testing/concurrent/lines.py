@@ -3,63 +3,108 @@
 from __future__ import annotations
 
 import dis
-from collections.abc import Sequence
+import sys
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
 from types import CodeType, FrameType
 from typing import Any
 
 from spectrace.testing.concurrent.scheduler import local
+from spectrace.testing.errors import DriverError
 
 STORES = ("STORE_ATTR", "STORE_SUBSCR", "STORE_GLOBAL", "STORE_DEREF")
-COMPUTATIONS = ("BINARY_OP", "CALL")
+CALLS = ("CALL", "CALL_KW", "CALL_FUNCTION_EX")
+# Python 3.11 has only `settrace`. With that, 3.12 crashes when a thread is stopped at an opcode.
+MONITORING: Any = getattr(sys, "monitoring", None)
+TOOL_IDS = (3, 4, 5, 2)  # not those of debuggers and coverage
 
 
 class LineTracer:
-    """A line that computes a value and stores it, as `self.n += 1` does, has two switches.
+    """A line also switches before it stores or passes on what it has computed, as in `self.n += 1`.
 
     modules: names of modules or packages.
     """
 
     def __init__(self, modules: Sequence[str]) -> None:
         self._modules = modules
-        self._tracers: dict[int, _CodeTracer | None] = {}
+        self._points: dict[int, _Points | None] = {}  # by id, since the hash of code is slow
         self._codes: list[CodeType] = []  # so that no other one gets their ids
         self.unused = set(modules)
         """The modules of which no line has run."""
 
-    def trace_call(self, frame: FrameType, event: str, argument: object) -> Any:
+    def _find_points(self, frame: FrameType) -> _Points | None:
         code = frame.f_code
-        key = id(code)  # its hash is slow
-        if key not in self._tracers:
+        if id(code) not in self._points:
+            module = f"{frame.f_globals.get('__name__')}."
+            names = [name for name in self._modules if module.startswith(f"{name}.")]
+            is_named = names and code.co_name != "<module>" and not module.startswith("spectrace.")
             self._codes.append(code)
-            self._tracers[key] = _CodeTracer(code) if self._is_named(frame) else None
-        tracer = self._tracers[key]
-        if tracer is None:
-            return None
-        frame.f_trace_opcodes = bool(tracer.stores)
-        return tracer.trace_step
+            self._points[id(code)] = _Points(code, names) if is_named else None
+        return self._points[id(code)]
 
-    def _is_named(self, frame: FrameType) -> bool:
-        module = f"{frame.f_globals.get('__name__')}."
-        names = [name for name in self._modules if module.startswith(f"{name}.")]
-        if frame.f_code.co_name == "<module>" or module.startswith("spectrace."):
-            return False
-        self.unused.difference_update(names)
-        return bool(names)
-
-
-class _CodeTracer:
-    def __init__(self, code: CodeType) -> None:
-        self.stores = _find_stores(code)
-        self._exits = _find_exits(code)
-        self._file = code.co_filename
-
-    def trace_step(self, frame: FrameType, event: str, argument: object) -> Any:
-        if event == "opcode":
-            if frame.f_lasti in self.stores and local.task:
-                local.task.switch("store", (self._file, frame.f_lineno))
-        elif event == "line" and frame.f_lasti not in self._exits and local.task:
-            local.task.switch("", (self._file, frame.f_lineno))
+    def _trace_step(self, frame: FrameType, event: str, argument: object = None) -> Any:
+        points = self._points[id(frame.f_code)]
+        task = local.task
+        if points and task and task.scheduler.tracer is self and frame.f_lasti not in points.exits:
+            if event == "line" and task is not task.scheduler.main:
+                self.unused.difference_update(points.modules)
+                task.switch("", (frame.f_code.co_filename, frame.f_lineno))
+            elif event == "opcode" and (text := points.uses.get(frame.f_lasti)):
+                task.switch(text, (frame.f_code.co_filename, frame.f_lineno))
         return frame.f_trace
+
+    def enter_thread(self) -> None:
+        if not MONITORING:
+            sys.settrace(self._trace_call)
+
+    def _trace_call(self, frame: FrameType, event: str, argument: object) -> Any:
+        if points := self._find_points(frame):
+            frame.f_trace_opcodes = bool(points.uses)
+            return self._trace_step
+        return None
+
+    @contextmanager
+    def monitoring(self) -> Iterator[None]:
+        if not MONITORING:
+            yield
+            return
+        tool = next((number for number in TOOL_IDS if not MONITORING.get_tool(number)), None)
+        if tool is None:
+            raise DriverError("`switch_in` needs a tool id of `sys.monitoring`, but all are in use")
+        events = MONITORING.events
+
+        def enter(code: CodeType, offset: int) -> Any:
+            if self._find_points(sys._getframe(1)):
+                MONITORING.set_local_events(tool, code, events.LINE | events.INSTRUCTION)
+            return MONITORING.DISABLE
+
+        callbacks = {
+            events.PY_START: enter,
+            events.PY_RESUME: enter,
+            events.LINE: lambda *_: self._trace_step(sys._getframe(1), "line"),
+            events.INSTRUCTION: lambda *_: self._trace_step(sys._getframe(1), "opcode"),
+        }
+        MONITORING.use_tool_id(tool, "spectrace")
+        try:
+            for event, callback in callbacks.items():
+                MONITORING.register_callback(tool, event, callback)
+            MONITORING.set_events(tool, events.PY_START | events.PY_RESUME)
+            MONITORING.restart_events()  # an earlier run has disabled them
+            yield
+        finally:
+            MONITORING.set_events(tool, 0)
+            for code in self._codes:
+                MONITORING.set_local_events(tool, code, 0)
+            for event in callbacks:
+                MONITORING.register_callback(tool, event, None)
+            MONITORING.free_tool_id(tool)
+
+
+class _Points:
+    def __init__(self, code: CodeType, modules: Sequence[str]) -> None:
+        self.modules = modules
+        self.uses = _find_uses(code)
+        self.exits = _find_exits(code)
 
 
 def _find_exits(code: CodeType) -> frozenset[int]:
@@ -70,22 +115,21 @@ def _find_exits(code: CodeType) -> frozenset[int]:
         line = step.positions and step.positions.lineno
         if step.opname in ("BEFORE_WITH", "LOAD_SPECIAL"):
             entered.add(line)
-        elif line in entered:
+        elif line in entered and step.opname not in STORES:
             exits.add(step.offset)
     return frozenset(exits)
 
 
-def _find_stores(code: CodeType) -> frozenset[int]:
-    """The offsets at which a line stores what it has computed, other than in a local variable."""
-    offsets = set()
+def _find_uses(code: CodeType) -> dict[int, str]:
+    """The offsets of calls and non-local stores that follow a computation in their line."""
+    uses = {}
     computed = set()
-    previous = None
+    is_extended = False
     for step in dis.get_instructions(code):
         line = step.positions and step.positions.lineno
-        if step.opname in COMPUTATIONS:
+        if line and line in computed and step.opname in (*STORES, *CALLS):
+            uses[step.offset - 2 * is_extended] = "call" if step.opname in CALLS else "store"
+        if step.opname in ("BINARY_OP", *CALLS):
             computed.add(line)
-        elif step.opname in STORES and line in computed:
-            is_extended = previous is not None and previous.opname == "EXTENDED_ARG"
-            offsets.add(step.offset - 2 * is_extended)
-        previous = step
-    return frozenset(offsets)
+        is_extended = step.opname == "EXTENDED_ARG"
+    return uses

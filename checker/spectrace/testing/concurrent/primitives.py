@@ -33,6 +33,7 @@ QUIET_FUNCTIONS = ("wait", "notify", "_is_owned", "_release_save", "_acquire_res
 BOUND_BY_CONDITION = ("acquire", "release", "_release_save", "_acquire_restore")
 
 _ORIGINALS = {kind: dict(vars(kind)) for kind in (_thread.LockType, RLock)}
+_locked = _thread.LockType.locked
 
 
 @contextmanager
@@ -86,7 +87,7 @@ def _find_site(operation: str) -> tuple[str, Place, bool]:
 
 def _is_free(lock: Any) -> bool:
     if type(lock) is _thread.LockType:
-        return not lock.locked()
+        return not _locked(lock)
     if lock._is_owned() or not lock.acquire(False):  # it may be the owner that asks
         return False
     lock.release()
@@ -107,14 +108,20 @@ def _acquire(task: Task, _: object, lock: Any, blocking: bool = True, timeout: f
         if not task.wait_until(partial(_is_free, lock), text, limit, place):
             return False
     task.scheduler.held[lock] = task
+    task.acquired_at = task.points
     return True
 
 
 def _release(task: Task, original: Callable[..., Any], lock: Any, *exception: object) -> None:
-    original(lock, *exception)
-    if not (isinstance(lock, RLock) and lock._is_owned()):
-        task.scheduler.held.pop(lock, None)
     text, place, may_switch = _find_site("release")
+    try:
+        # Others must get to see it held, since they may only try it. Nobody tries that of a queue.
+        if may_switch and text == "release" and task.acquired_at == task.points:
+            task.switch(None)
+    finally:
+        original(lock, *exception)
+        if not (isinstance(lock, RLock) and lock._is_owned()):
+            task.scheduler.held.pop(lock, None)
     if may_switch:
         task.note("step", text, place)
         task.switch(None)
@@ -161,7 +168,7 @@ def _rebinding_conditions() -> Iterator[None]:
                 delattr(threading.Condition, name)
 
 
-# `queue.SimpleQueue`
+# `queue.SimpleQueue`, and questions that take no lock
 
 
 def _get(
@@ -177,12 +184,20 @@ def _get(
     task.switch(text, place)
     if block and timeout != 0 and items.empty():
         task.wait_until(items.qsize, text, timeout, place)
-    return original(items, False)
+    item = original(items, False)
+    task.switch(None)
+    return item
 
 
-def _use_queue(task: Task, original: Callable[..., Any], /, *args: Any, **kwargs: Any) -> Any:
-    task.switch(*_find_site(original.__qualname__)[:2])
-    return original(*args, **kwargs)
+def _use(task: Task, original: Callable[..., Any], /, *args: Any, **kwargs: Any) -> Any:
+    text, place, _ = _find_site(original.__qualname__)
+    return task.switch_around(partial(original, *args, **kwargs), text, place)
+
+
+def _is_set(original: Callable[..., Any], event: threading.Event) -> Any:
+    if local.task is None or sys._getframe(2).f_globals is vars(threading):
+        return original(event)
+    return _use(local.task, original, event)
 
 
 # threads
@@ -221,8 +236,9 @@ def _join(original: Callable[..., Any], thread: Any, timeout: float | None = Non
 
 
 def _is_alive(original: Callable[..., Any], thread: threading.Thread) -> bool:
-    if task := _find_task(thread):
-        return not task.is_done
+    if local.task and (other := _find_task(thread)):
+        text, place, _ = _find_site("Thread.is_alive")
+        return not local.task.switch_around(lambda: other.is_done, text, place)
     with uncontrolled():
         return bool(original(thread))
 
@@ -303,9 +319,11 @@ def _patch() -> ExitStack:
         (RLock, ("release", "__exit__"), _release),
         (RLock, ("_acquire_restore",), _acquire_restore),
         (queue.SimpleQueue, ("get",), _get),
-        (queue.SimpleQueue, ("put", "put_nowait", "get_nowait", "empty", "qsize"), _use_queue),
+        (queue.SimpleQueue, ("put", "put_nowait", "get_nowait", "empty", "qsize"), _use),
+        (_thread.LockType, ("locked",), _use),
     ]
     functions: list[tuple[object, str, Callable[..., Any]]] = [
+        (threading.Event, "is_set", _is_set),
         (threading.Thread, "start", _start),
         (threading.Thread, "join", _join),
         (threading.Thread, "is_alive", _is_alive),

@@ -1,12 +1,14 @@
 """Runs real threads one at a time. Each waits at its own gate until another one opens it.
 
-Time is virtual: it passes when no thread can run, or when a sleeping one is chosen.
+Time is virtual: it passes when no thread can run, or when one is chosen that sleeps or has a
+timeout shorter than the patience.
 """
 
 from __future__ import annotations
 
 import _thread
 import ctypes
+import inspect
 import reprlib
 import sys
 import threading
@@ -68,12 +70,16 @@ class Task:
     due: float | None = None
     """When its wait times out."""
     is_sleeping: bool = False
+    is_impatient: bool = False
+    """May its wait time out while other threads can still run?"""
     is_inside: bool = True
     """False for a caller between its calls."""
     is_stopped: bool = False
     is_done: bool = False
     call: int = NO_CALL
     points: int = 0
+    acquired_at: int = -1
+    """Its `points` when it last took a lock."""
     cleanups: dict[Hashable, Callable[[], object]] = field(default_factory=dict)
 
     def switch(self, text: str | None, place: Place = None) -> None:
@@ -83,6 +89,13 @@ class Task:
             scheduler.hand_over(self)
             if text is not None:
                 self.note("step", text, place)
+
+    def switch_around(self, operation: Callable[[], Any], text: str, place: Place = None) -> Any:
+        """The answer may be stale by the time the code uses it, such as for a cache in memory."""
+        self.switch(text, place)
+        result = operation()
+        self.switch(None)
+        return result
 
     def note(self, kind: str, text: str, place: Place = None) -> None:
         if self.number != MAIN and not self.is_stopped:
@@ -95,6 +108,8 @@ class Task:
             raise Stop
         self.ready = ready
         self.due = None if timeout is None else scheduler.now + max(timeout, MIN_DELAY)
+        is_short = timeout is not None and timeout < scheduler.patience
+        self.is_impatient = self.is_sleeping or (is_short and self.number != MAIN)
         try:
             scheduler.hand_over(self)
             local.task = None
@@ -156,15 +171,15 @@ class Scheduler:
         """Those of executors whose outcome nobody has read."""
         self.held: dict[Any, Task] = {}
         """The locks that were taken, with their holders."""
-        self.trace: Callable[..., Any] | None = None
-        """The trace function of new threads."""
+        self.tracer: Any = None
+        """The `LineTracer`, if the driver names modules."""
         self.has_calls = False
         """Is there a call that has not ended?"""
         self.is_spinning = False
         self.was_helped = False
         """Has a thread outside the scheduler ended a wait?"""
         self._watchdog = watchdog
-        self._patience = patience
+        self.patience = patience
         self._grace = grace
         self._is_settling = False
         self._is_over = False
@@ -200,9 +215,8 @@ class Scheduler:
         try:
             try:
                 local.task = task
-                if self.trace:
-                    sys._getframe().f_trace_opcodes = True  # Python 3.12 must know that in advance
-                    sys.settrace(self.trace)
+                if self.tracer:
+                    self.tracer.enter_thread()
                 if not task.is_stopped:
                     body()
             finally:
@@ -272,8 +286,8 @@ class Scheduler:
         sleeping = []
         if timed:
             first = min(timed, key=_get_due)
-            is_soon = _get_due(first) <= self._progress_at + self._patience
-            if first.is_sleeping and is_soon and first.number not in ready:
+            is_soon = _get_due(first) <= self._progress_at + self.patience
+            if first.is_impatient and is_soon and first.number not in ready:
                 sleeping.append(first.number)
         point = (last.number, last.call, last.points)
         return self.tasks[self.schedule.choose(point, ready, sleeping, last.is_inside)]
@@ -301,7 +315,7 @@ class Scheduler:
         """The first thread whose wait ends by itself, or else the main one."""
         is_awaited = self.has_calls or not self._is_settling
         may_sleep = self._sleeps < MAX_SLEEPS
-        limit = self._progress_at + self._patience
+        limit = self._progress_at + self.patience
         for task in timed:
             is_soon = _get_due(task) <= limit
             wakes = task.is_sleeping and may_sleep and (is_soon or task.call != NO_CALL)
@@ -413,16 +427,17 @@ def uncontrolled() -> Iterator[None]:
 
 @contextmanager
 def switch_at(owner: object, *names: str) -> Iterator[None]:
-    """Lets other threads run before each call of these functions of a class or module."""
+    """Lets other threads run before and after each call of these functions of a class or module."""
 
     def call(name: str, original: Callable[..., Any], /, *args: Any, **kwargs: Any) -> Any:
-        if is_controlled():
-            shown = args[1:] if isinstance(owner, type) else args
-            with uncontrolled():
-                text = f"{name}({', '.join(map(reprlib.repr, shown))})"
-            switch(text)
-        return original(*args, **kwargs)
+        if (task := local.task) is None:
+            return original(*args, **kwargs)
+        is_method = isinstance(owner, type) and not isinstance(members[name], staticmethod)
+        with uncontrolled():
+            text = f"{name}({', '.join(map(reprlib.repr, args[is_method:]))})"
+        return task.switch_around(partial(original, *args, **kwargs), text)
 
+    members = {name: inspect.getattr_static(owner, name, None) for name in names}
     with ExitStack() as stack:
         for name in names:
             stack.enter_context(wrapping(owner, name, partial(call, name)))

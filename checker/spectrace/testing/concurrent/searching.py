@@ -88,6 +88,8 @@ class Searcher:
             for_threads = (runtime.watchdog, PRIMITIVES, SQLITE, CLIENTS)
             for context in (runtime,) if self.is_async else for_threads:
                 stack.enter_context(context)
+            if self.tracer:
+                stack.enter_context(self.tracer.monitoring())
             for client in self._driver.clients:
                 try:
                     stack.enter_context(client())

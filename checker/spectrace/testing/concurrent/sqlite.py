@@ -1,4 +1,4 @@
-"""Lets other threads run before each statement of `sqlite3`, and while the database is locked.
+"""Lets other threads run around each statement of `sqlite3`, and while the database is locked.
 
 SQLite would sleep until a lock is free. Here its timeout is 0 during a statement, and the statement
 is tried again whenever another thread has moved.
@@ -7,7 +7,6 @@ is tried again whenever another thread has moved.
 from __future__ import annotations
 
 import re
-import reprlib
 import sqlite3
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack
@@ -15,6 +14,7 @@ from functools import partial
 from typing import Any
 
 from spectrace.testing.aio.patches import SharedContext
+from spectrace.testing.concurrent.clients.statements import describe, switch_at_rows
 from spectrace.testing.concurrent.primitives import wrapping_builtin
 from spectrace.testing.concurrent.scheduler import Task, uncontrolled
 
@@ -27,13 +27,18 @@ _rollback = sqlite3.Connection.rollback
 
 def _ask(connection: sqlite3.Connection, sql: str) -> Any:
     """The first row, without the connection's own factories."""
-    return _execute(sqlite3.Cursor(connection), sql).fetchone()
+    return next(_execute(sqlite3.Cursor(connection), sql), None)
 
 
 def _run(
     task: Task, connection: sqlite3.Connection, text: str, statement: Callable[[], Any]
 ) -> Any:
-    task.switch(text)
+    return task.switch_around(partial(_retry, task, connection, text, statement), text)
+
+
+def _retry(
+    task: Task, connection: sqlite3.Connection, text: str, statement: Callable[[], Any]
+) -> Any:
     scheduler = task.scheduler
     (milliseconds,) = _ask(connection, "pragma busy_timeout")
     deadline = scheduler.now + milliseconds / 1000
@@ -98,16 +103,44 @@ def _find_connection(owner: Any) -> sqlite3.Connection:
 def _run_statement(
     task: Task, original: Callable[..., Any], owner: Any, sql: Any, *rest: Any
 ) -> Any:
-    text = " ".join(str(sql).split())
+    connection = _find_connection(owner)
+    text = describe(sql)
     if text.lower().startswith("pragma busy_timeout"):
         with uncontrolled():
             return original(owner, sql, *rest)
     if rest and original.__name__ == "executemany":
+        if _commits_each_row(connection):
+            return original(owner, sql, _list_rows(task, connection, text, rest[0]), *rest[1:])
         rest = (list(rest[0]), *rest[1:])  # an iterator cannot be tried again
-    if rest and rest[0]:
-        with uncontrolled():
-            text += f"  {reprlib.repr(rest[0])}"
-    return _run(task, _find_connection(owner), text, partial(original, owner, sql, *rest))
+    text = describe(text, *rest[:1])
+    return _run(task, connection, text, partial(original, owner, sql, *rest))
+
+
+def _commits_each_row(connection: sqlite3.Connection) -> bool:
+    is_automatic = getattr(connection, "autocommit", -1) is True
+    return (is_automatic or connection.isolation_level is None) and not connection.in_transaction
+
+
+def _list_rows(task: Task, connection: sqlite3.Connection, text: str, rows: Any) -> Iterator[Any]:
+    """A row cannot be tried again, so it is held back until the database is free."""
+
+    def probe() -> None:
+        if not connection.in_transaction:
+            _ask(connection, "begin exclusive")
+            _ask(connection, "commit")
+
+    for row in switch_at_rows(text, rows):
+        _retry(task, connection, text, probe)
+        yield row
+    task.switch(None)
+
+
+def _finish(task: Task, original: Callable[..., Any], /, *args: Any, **kwargs: Any) -> Any:
+    """A query holds its lock until its last row is fetched."""
+    with uncontrolled():
+        result = original(*args, **kwargs)
+    task.switch(None)
+    return result
 
 
 def _run_script(task: Task, original: Callable[..., Any], owner: Any, script: str) -> Any:
@@ -165,6 +198,8 @@ def _patch() -> ExitStack:
         (both[:1], "commit", _end_transaction),
         (both[:1], "rollback", _end_transaction),
         (both[:1], "__exit__", _leave),
+        (both, "close", _finish),
+        *((both[1:], name, _finish) for name in ("fetchone", "fetchmany", "fetchall")),
     ]
     stack = ExitStack()
     for kinds, name, wrapper in wrappers:

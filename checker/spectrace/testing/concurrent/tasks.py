@@ -82,7 +82,8 @@ class TaskRun(Run):
             points[current] += 1
             if ready:
                 point = (current, positions.get(current, NO_CALL), points[current])
-                early = [CLOCK] if is_soon and is_sleep else []
+                is_short = timer and timer.when() < timer.created + self.driver.patience
+                early = [CLOCK] if is_soon and (is_sleep or is_short) else []
                 current = self.schedule.choose(point, ready, early, current in busy)
             elif is_soon or (is_sleep and sleeps < MAX_SLEEPS):
                 current = CLOCK

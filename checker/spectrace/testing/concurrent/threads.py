@@ -51,7 +51,7 @@ class ThreadRun(Run):
         self._watchdog = player.runtime.watchdog
         patience = player.graph.methods.driver.patience
         self._scheduler = Scheduler(schedule, self._watchdog, patience, grace)
-        self._scheduler.trace = tracer.trace_call if tracer else None
+        self._scheduler.tracer = tracer
         self._callers: list[Task] = []
 
     def _play(self) -> None:

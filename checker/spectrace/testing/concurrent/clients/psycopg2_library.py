@@ -15,7 +15,7 @@ from spectrace.testing.concurrent.clients.postgresql import (
     IDLE,
     Library,
 )
-from spectrace.testing.concurrent.clients.statements import describe
+from spectrace.testing.concurrent.clients.statements import describe, switch_at_rows
 from spectrace.testing.concurrent.primitives import wrapping_builtin
 from spectrace.testing.concurrent.scheduler import Task, is_controlled, switch, uncontrolled
 
@@ -60,24 +60,16 @@ class _Psycopg2(Library):
     def execute(
         self, task: Task, original: Callable[..., Any], cursor: Any, /, *args: Any, **kwargs: Any
     ) -> Any:
-        with uncontrolled():
-            statement, values, *_ = *args, *kwargs.values(), None, None
-            text = describe(statement, values, cursor.connection)
+        statement, values, *_ = *args, *kwargs.values(), None, None
+        text = describe(statement, values, cursor.connection)
         return self._run(task, cursor.connection, text, partial(original, cursor, *args, **kwargs))
 
     def execute_many(
         self, task: Task, original: Callable[..., Any], cursor: Any, query: Any, vars_list: Any
     ) -> Any:
         """Each row is a round trip of its own."""
-
-        def list_rows() -> Iterator[Any]:
-            for row in vars_list:
-                with uncontrolled():
-                    text = describe(query, row, cursor.connection)
-                switch(text)
-                yield row
-
-        statements = partial(original, cursor, query, list_rows())
+        rows = switch_at_rows(query, vars_list, cursor.connection)
+        statements = partial(original, cursor, query, rows)
         return self._run(task, cursor.connection, None, statements)
 
     def fetch(

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Generator, Iterator
-from contextlib import closing, contextmanager, suppress
+from contextlib import closing, contextmanager, nullcontext, suppress
 from typing import Any
 
 from spectrace.testing.aio.patches import wrapping
@@ -14,7 +14,7 @@ from spectrace.testing.concurrent.clients.postgresql import (
     IDLE,
     Library,
 )
-from spectrace.testing.concurrent.clients.statements import describe
+from spectrace.testing.concurrent.clients.statements import describe, switch_at_rows
 from spectrace.testing.concurrent.scheduler import local, switch, uncontrolled
 
 READ = 1  # what a generator of psycopg yields when it waits for an answer
@@ -22,8 +22,26 @@ READ = 1  # what a generator of psycopg yields when it waits for an answer
 
 @contextmanager
 def patch(psycopg: Any) -> Iterator[None]:
-    with closing(_Psycopg(psycopg)) as library, wrapping(psycopg.Connection, "wait", library.wait):
+    with (
+        closing(_Psycopg(psycopg)) as library,
+        wrapping(psycopg.Connection, "wait", library.wait),
+        wrapping(psycopg.Cursor, "executemany", _execute_many),
+    ):
         yield
+
+
+def _execute_many(
+    original: Callable[..., Any], cursor: Any, query: Any, params_seq: Any, returning: bool = False
+) -> None:
+    """psycopg sends all rows at once, but other sessions run while the server works on them."""
+    connection = cursor.connection
+    if local.task is None or connection._pipeline:
+        original(cursor, query, params_seq, returning=returning)
+        return
+    rows = switch_at_rows(query, params_seq, connection)
+    is_implicit = connection.autocommit and connection.pgconn.transaction_status == IDLE
+    with connection.transaction() if is_implicit else nullcontext(), connection.lock:
+        connection.wait(cursor._executemany_gen_no_pipeline(query, rows, returning))
 
 
 class _Psycopg(Library):
@@ -44,9 +62,7 @@ class _Psycopg(Library):
         if task is None or connection.closed:
             return original(connection, steps, *args, **kwargs)
         self.note_user(connection, task)
-        with uncontrolled():
-            text = _describe(connection, steps)
-        if text is not None:
+        if text := _describe(connection, steps):
             switch(text)
         try:
             return original(connection, self._supervise(connection, steps), *args, **kwargs)
@@ -77,7 +93,7 @@ class _Psycopg(Library):
 def _describe(connection: Any, steps: Any) -> str | None:
     """The statement that a generator will send, if other sessions can notice it."""
     frame = getattr(steps, "gi_frame", None)
-    if frame is None:
+    if frame is None or frame.f_code.co_name == "_executemany_gen_no_pipeline":
         return None
     name = frame.f_code.co_name
     arguments = frame.f_locals

@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 import reprlib
+from collections.abc import Iterable, Iterator
 
 from spectrace.testing.concurrent.scheduler import is_controlled, switch, uncontrolled
 
 PATCHED = ("psycopg", "psycopg2", "sqlite3")
 
 
+@uncontrolled()
 def describe(statement: object, values: object = None, connection: object = None) -> str:
     if isinstance(statement, bytes):
         statement = statement.decode(errors="replace")
@@ -18,9 +20,15 @@ def describe(statement: object, values: object = None, connection: object = None
     return f"{text}  {reprlib.repr(values)}" if values else text
 
 
+def switch_at_rows(
+    statement: object, rows: Iterable[object], connection: object = None
+) -> Iterator[object]:
+    for row in rows:
+        switch(describe(statement, row, connection))
+        yield row
+
+
 def switch_unless_patched(library: str, statement: object, values: object = None) -> None:
     """For an ORM above a library that does not switch by itself, such as pg8000."""
     if is_controlled() and library.partition(".")[0] not in PATCHED:
-        with uncontrolled():
-            text = describe(statement, values)
-        switch(text)
+        switch(describe(statement, values))
