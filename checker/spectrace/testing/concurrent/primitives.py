@@ -25,8 +25,8 @@ from spectrace.testing.aio.patches import SharedContext, wrapping
 from spectrace.testing.concurrent.scheduler import Place, Stop, Task, local, uncontrolled
 
 RLock: Any = type(threading.RLock())
-LIBRARY = ("threading", "queue", "concurrent.futures._base", "concurrent.futures.thread")
-OWN = (__name__, wrapping.__module__)
+LIBRARY = {"threading", "queue", "concurrent.futures._base", "concurrent.futures.thread"}
+INNER = {*LIBRARY, __name__, wrapping.__module__}
 # A switch at their locks shows nothing, or would happen only in the first schedule.
 QUIET_MODULES = ("logging", "importlib._bootstrap", "_frozen_importlib")
 QUIET_FUNCTIONS = ("wait", "notify", "_is_owned", "_release_save", "_acquire_restore")
@@ -63,23 +63,27 @@ def wrapping_builtin(kind: type, name: str, wrapper: Callable[..., Any]) -> Iter
         install(original)
 
 
-def _find_site(operation: str) -> tuple[str, Place, bool]:
-    """What the code has called and where, and whether other threads may run there."""
+def _find_site(operation: str) -> tuple[str, Place]:
+    """What the code has called, and where."""
     frame: FrameType = sys._getframe(2)
-    is_quiet = None
-    while frame.f_back:
-        module = frame.f_globals.get("__name__")
+    module = frame.f_globals.get("__name__")
+    while module in INNER and (outer := frame.f_back):
         if module in LIBRARY:
             operation = frame.f_code.co_qualname
-            if is_quiet is None:
-                is_quiet = frame.f_code.co_name in QUIET_FUNCTIONS
-        elif module not in OWN:
-            is_quiet = is_quiet or module in QUIET_MODULES
+        module = outer.f_globals.get("__name__")
+        if module == Task.__module__:  # a pool's own thread
             break
-        if frame.f_back.f_globals.get("__name__") == Task.__module__:  # a pool's own thread
-            break
-        frame = frame.f_back
-    return operation, (frame.f_code.co_filename, frame.f_lineno), not is_quiet
+        frame = outer
+    return operation, (frame.f_code.co_filename, frame.f_lineno)
+
+
+def _may_switch() -> bool:
+    """May other threads run at the method of a lock whose wrapper asks this?"""
+    frame = sys._getframe(3)
+    module = frame.f_globals.get("__name__")
+    if module in LIBRARY:
+        return frame.f_code.co_name not in QUIET_FUNCTIONS
+    return module not in QUIET_MODULES
 
 
 # locks
@@ -88,23 +92,20 @@ def _find_site(operation: str) -> tuple[str, Place, bool]:
 def _is_free(lock: Any) -> bool:
     if type(lock) is _thread.LockType:
         return not _locked(lock)
-    if lock._is_owned() or not lock.acquire(False):  # it may be the owner that asks
-        return False
-    lock.release()
-    return True
+    return str(RLock.__repr__(lock)).startswith("<unlocked")  # `locked` is new in Python 3.14
 
 
 def _acquire(task: Task, _: object, lock: Any, blocking: bool = True, timeout: float = -1) -> bool:
     acquire = _ORIGINALS[RLock if isinstance(lock, RLock) else type(lock)]["acquire"]
     if timeout != -1 and (timeout < 0 or not blocking):
         return bool(acquire(lock, blocking, timeout))  # raises ValueError
-    text, place, may_switch = _find_site("acquire")
-    if may_switch:
-        task.switch(text, place)
+    if _may_switch():
+        task.switch(*_find_site("acquire"))
     while not acquire(lock, False):
         limit = None if timeout < 0 else timeout
         if not blocking or timeout == 0:
             return False
+        text, place = _find_site("acquire")
         if not task.wait_until(partial(_is_free, lock), text, limit, place):
             return False
     task.scheduler.held[lock] = task
@@ -113,25 +114,23 @@ def _acquire(task: Task, _: object, lock: Any, blocking: bool = True, timeout: f
 
 
 def _release(task: Task, original: Callable[..., Any], lock: Any, *exception: object) -> None:
-    text, place, may_switch = _find_site("release")
+    text, place = _find_site("release") if _may_switch() else ("", None)
     try:
         # Others must get to see it held, since they may only try it. Nobody tries that of a queue.
-        if may_switch and text == "release" and task.acquired_at == task.points:
+        if text == "release" and task.acquired_at == task.points:
             task.switch(None)
     finally:
         original(lock, *exception)
         if not (isinstance(lock, RLock) and lock._is_owned()):
             task.scheduler.held.pop(lock, None)
-    if may_switch:
+    if text:
         task.note("step", text, place)
         task.switch(None)
 
 
 def _acquire_restore(task: Task, original: Callable[..., Any], lock: Any, state: object) -> None:
-    with uncontrolled():
-        is_free = _is_free(lock)
-    if not is_free:
-        text, place, _ = _find_site("acquire")
+    if not _is_free(lock):
+        text, place = _find_site("acquire")
         task.wait_until(partial(_is_free, lock), text, None, place)
     original(lock, state)
 
@@ -180,7 +179,7 @@ def _get(
 ) -> Any:
     if timeout is not None and timeout < 0:
         return original(items, block, timeout)  # raises ValueError
-    text, place, _ = _find_site("SimpleQueue.get")
+    text, place = _find_site("SimpleQueue.get")
     task.switch(text, place)
     if block and timeout != 0 and items.empty():
         task.wait_until(items.qsize, text, timeout, place)
@@ -190,7 +189,7 @@ def _get(
 
 
 def _use(task: Task, original: Callable[..., Any], /, *args: Any, **kwargs: Any) -> Any:
-    text, place, _ = _find_site(original.__qualname__)
+    text, place = _find_site(original.__qualname__)
     return task.switch_around(partial(original, *args, **kwargs), text, place)
 
 
@@ -209,7 +208,7 @@ def _start(original: Callable[..., Any], thread: threading.Thread) -> None:
         original(thread)
         return
     task.scheduler.start(thread)
-    task.note("step", *_find_site("Thread.start")[:2])
+    task.note("step", *_find_site("Thread.start"))
     task.switch(None)
 
 
@@ -227,7 +226,7 @@ def _join(original: Callable[..., Any], thread: Any, timeout: float | None = Non
     def has_ended() -> bool:
         return other.is_done if other else not thread.is_alive()
 
-    text, place, _ = _find_site("Thread.join")
+    text, place = _find_site("Thread.join")
     with uncontrolled():
         is_over = has_ended()
     if is_over or task.wait_until(has_ended, text, timeout, place):
@@ -237,7 +236,7 @@ def _join(original: Callable[..., Any], thread: Any, timeout: float | None = Non
 
 def _is_alive(original: Callable[..., Any], thread: threading.Thread) -> bool:
     if local.task and (other := _find_task(thread)):
-        text, place, _ = _find_site("Thread.is_alive")
+        text, place = _find_site("Thread.is_alive")
         return not local.task.switch_around(lambda: other.is_done, text, place)
     with uncontrolled():
         return bool(original(thread))

@@ -74,6 +74,7 @@ class Task:
     """May its wait time out while other threads can still run?"""
     is_inside: bool = True
     """False for a caller between its calls."""
+    is_started: bool = False
     is_stopped: bool = False
     is_done: bool = False
     call: int = NO_CALL
@@ -159,6 +160,7 @@ class Scheduler:
     ) -> None:
         self.schedule = schedule
         self.main = self.running = Task(self, MAIN, threading.current_thread(), is_inside=False)
+        self.main.is_started = True
         _acquire(self.main.gate)
         self.tasks = {MAIN: self.main}
         self.now = 0.0
@@ -194,7 +196,7 @@ class Scheduler:
         self._has_grace = self._grace > 0
 
     def start(self, thread: threading.Thread, number: int | None = None) -> Task:
-        """Starts a thread, which waits until it is chosen."""
+        """Starts a thread, which waits until it is chosen. A caller really starts only then."""
         if number is None:
             number = FIRST_BACKGROUND + self._started
             self._started += 1
@@ -202,6 +204,10 @@ class Scheduler:
         _acquire(task.gate)
         vars(thread).update(run=partial(self._run, task, thread.run), _daemonic=True)
         self.tasks[number] = task
+        if number < FIRST_BACKGROUND:
+            vars(thread)["_started"].wait = bool  # waiting for it would cost two more switches
+            return task
+        task.is_started = True
         try:
             with uncontrolled():
                 _start(thread)
@@ -233,8 +239,18 @@ class Scheduler:
         task.is_done, task.is_inside = True, False
         self.moves += 1
         if not task.is_stopped:
-            self.running = self._pick_or_fail(task)
-            _release(self.running.gate)
+            self._resume(self._pick_or_fail(task))
+
+    def _resume(self, task: Task) -> None:
+        self.running = task
+        _release(task.gate)
+        if not task.is_started:
+            task.is_started = True
+            try:
+                _start(task.thread)
+            except RuntimeError as error:  # no further thread can be started
+                self.errors.append(error)
+                self._resume(self.main)
 
     def _release_locks(self, task: Task) -> None:
         """A lock may outlive the schedule, and the code had no chance to release it."""
@@ -251,8 +267,7 @@ class Scheduler:
         try:
             chosen = self._pick_or_fail(task)
             if chosen is not task and not task.is_stopped:
-                self.running = chosen
-                _release(chosen.gate)
+                self._resume(chosen)
                 # With a timeout, the watchdog can interrupt any thread that calls `drive`.
                 while not _acquire(task.gate, True, POLL_SECONDS if task is self.main else -1):
                     pass
@@ -334,8 +349,8 @@ class Scheduler:
             self._is_settling = False
             self.note_progress()
 
-    def stop(self, tasks: list[Task]) -> list[Task]:
-        """Unwinds threads, one at a time. Returns those that block outside the scheduler."""
+    def stop(self, tasks: list[Task]) -> None:
+        """Unwinds threads, one at a time."""
         tasks = [task for task in tasks if task is not self.main]
         if self.running is not self.main:  # it was interrupted, so no thread can be scheduled
             tasks = [task for task in self.tasks.values() if task is not self.main]
@@ -347,7 +362,6 @@ class Scheduler:
                 self._unwind(task)
             self.running = self.main
             _acquire(self.main.gate, False)
-            return [task for task in tasks if _is_alive(task.thread)]
 
     def _unwind(self, task: Task) -> None:
         with suppress(RuntimeError):  # it is open already
@@ -355,19 +369,21 @@ class Scheduler:
         if not _is_alive(task.thread):
             return
         _join(task.thread, POLL_SECONDS if task is self.running else STOP_SECONDS)
-        if _is_alive(task.thread) and not task.is_done:
-            ident = ctypes.c_ulong(task.thread.ident or 0)
-            ctypes.pythonapi.PyThreadState_SetAsyncExc(ident, ctypes.py_object(Stop))
-        _join(task.thread, STOP_SECONDS)
+        if _is_alive(task.thread):
+            if not task.is_done:
+                ident = ctypes.c_ulong(task.thread.ident or 0)
+                ctypes.pythonapi.PyThreadState_SetAsyncExc(ident, ctypes.py_object(Stop))
+            _join(task.thread, STOP_SECONDS)
 
     def close(self) -> list[Task]:
-        """Stops all threads, also those that they start meanwhile."""
+        """Stops all threads, also those that they start meanwhile. Returns those that block."""
         self._is_over = True
-        left = self.stop(list(self.tasks.values()))
-        for task in list(self.tasks.values()):
-            if task is not self.main and not task.is_done and task not in left:
-                self._unwind(task)
-        return [task for task in self.tasks.values() if task in left and _is_alive(task.thread)]
+        count = len(self.tasks)
+        self.stop(list(self.tasks.values()))
+        for task in list(self.tasks.values())[count:]:
+            self._unwind(task)
+        others = list(self.tasks.values())[1:]
+        return [task for task in others if not task.is_done and _is_alive(task.thread)]
 
 
 def _get_due(task: Task) -> float:

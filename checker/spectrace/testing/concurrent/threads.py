@@ -7,8 +7,8 @@ import inspect
 import itertools
 import threading
 import traceback
-from collections.abc import Callable, Iterator, Mapping
-from contextlib import contextmanager, suppress
+from collections.abc import Callable, Mapping
+from contextlib import suppress
 from functools import partial
 from typing import Any, NoReturn, cast
 
@@ -82,14 +82,13 @@ class ThreadRun(Run):
             traceback.clear_frames(error.__traceback__)
             error = error.__cause__ if error.__cause__ is not self.error else None
 
-    @contextmanager
-    def _controlling(self) -> Iterator[None]:
+    def _control(self, function: Callable[[], Any]) -> Any:
         scheduler = self._scheduler
         try:
             try:
                 self._watchdog.call = next(_calls)
                 local.task = scheduler.main
-                yield
+                return function()
             finally:
                 local.task = None
                 self._watchdog.call = 0
@@ -103,8 +102,7 @@ class ThreadRun(Run):
 
     def _evaluate(self, function: Callable[[], Any]) -> Any:
         try:
-            with self._controlling():
-                return _refuse_awaitable(function())
+            return _refuse_awaitable(self._control(function))
         except Stuck as stuck:
             self._raise_errors()
             name = getattr(function, "func", function).__name__
@@ -122,8 +120,7 @@ class ThreadRun(Run):
             task = scheduler.start(thread, number)
             task.ready = partial(self._may_begin, positions[0])
             self._callers.append(task)
-        with self._controlling():
-            scheduler.settle()
+        self._control(scheduler.settle)
         self._raise_errors()
         observation: Mapping[str, Any] = {}
         waiting = self.waiting
