@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 import subprocess
 import sys
 import threading
@@ -254,7 +255,7 @@ def test_a_lock_of_another_program_is_reported_with_the_stack(
     with psycopg.connect(postgresql) as other:
         other.execute("SELECT pg_advisory_xact_lock(1)")
         result = drive(Blocked, step_timeout=1)
-    assert result.verdict == "reject" and "pg_advisory_xact_lock" in result.failure.traceback
+    assert result.verdict == "reject" and "pg_advisory_xact_lock" in result.failure.text
 
 
 @pytest.mark.parametrize(
@@ -375,6 +376,185 @@ def test_the_timeout_of_a_redis_command_is_virtual(drive, client) -> None:
 
     assert drive(Polled, POLLED).verdict == "accept"
     assert answers == {False, True}
+
+
+@pytest.fixture(params=["asyncpg", "psycopg", "sqlalchemy+asyncpg", "sqlalchemy+psycopg"])
+def async_counter(request, postgresql, admin):
+    """A driver whose `add` gets a function that runs a statement, and returns its one value."""
+    for name in (*request.param.split("+"), "psycopg_pool", "greenlet"):
+        pytest.importorskip(name)
+
+    class Counter(Driver):
+        async def setup(self):
+            admin.execute("DELETE FROM counts; INSERT INTO counts VALUES (0, 0), (1, 0)")
+            self.pool = await self.open()
+
+        def observe(self):
+            return {"count": admin.execute("SELECT n % 8 FROM counts WHERE id = 0").fetchone()[0]}
+
+        async def teardown(self):
+            await self.pool.close()
+
+    class Asyncpg(Counter):
+        async def open(self):
+            return await sys.modules["asyncpg"].create_pool(postgresql, min_size=0, max_size=2)
+
+        @action
+        async def Add(self, first):
+            async with self.pool.acquire() as db, db.transaction():
+                await self.add(db.fetchval, first)
+
+    class Psycopg(Counter):
+        async def open(self):
+            pool = sys.modules["psycopg_pool"].AsyncConnectionPool(
+                postgresql, min_size=2, open=False
+            )
+            await pool.open(wait=True)
+            return pool
+
+        @action
+        async def Add(self, first):
+            async def run(statement):
+                return (await (await db.execute(statement)).fetchone())[0]
+
+            async with self.pool.connection() as db, db.transaction():
+                await self.add(run, first)
+
+    class SQLAlchemy(Counter):
+        async def open(self):
+            from sqlalchemy.ext.asyncio import create_async_engine
+
+            scheme = request.param.replace("sqlalchemy", "postgresql")
+            return create_async_engine(postgresql.replace("postgresql", scheme, 1))
+
+        @action
+        async def Add(self, first):
+            async with self.pool.begin() as db:
+                await self.add(lambda sql: db.scalar(sys.modules["sqlalchemy"].text(sql)), first)
+
+        async def teardown(self):
+            await self.pool.dispose()
+
+    yield {"asyncpg": Asyncpg, "psycopg": Psycopg}.get(request.param, SQLAlchemy)
+    admin.execute("BEGIN; LOCK counts IN SHARE MODE NOWAIT; COMMIT")
+
+
+def test_async_callers_race_and_wait_in_postgresql(drive, async_counter) -> None:
+    class Racy(async_counter):
+        lock = ""
+
+        async def add(self, run, first):
+            n = await run(f"SELECT n FROM counts WHERE id = 0{self.lock}")
+            await run(f"UPDATE counts SET n = {n + 1} WHERE id = 0 RETURNING n")
+
+    result = drive(Racy)
+    assert "`count` differs" in str(result) and "UPDATE counts SET n" in str(result), result
+    Racy.lock = " FOR UPDATE"
+    first, second = (drive(Racy, schedules=6, threads=2) for _ in range(2))
+    assert (first.verdict, first.warnings, first.switches) == ("accept", [], second.switches), first
+
+
+def test_async_callers_deadlock_in_postgresql(drive, async_counter, psycopg) -> None:
+    class Crossing(async_counter):
+        async def add(self, run, first):
+            for row in (first, 1 - first):
+                await run(f"UPDATE counts SET n = n + 1 WHERE id = {row} RETURNING n")
+
+    found = drive(Crossing, threads=2, schedules=200)
+    assert "deadlock detected" in found.failure.text and not found.warnings, found
+    asyncpg = pytest.importorskip("asyncpg")
+    Crossing.aborts = (psycopg.errors.DeadlockDetected, asyncpg.DeadlockDetectedError)
+    result = drive(Crossing, threads=2, schedules=found.schedules + 3)
+    assert result.verdict == "accept" and result.aborted_calls, result
+
+
+@pytest.mark.parametrize(
+    ("begin", "outcome"),
+    [("select 1", "`count` differs"), ("begin", "OperationalError"), ("begin immediate", "ACCEPT")],
+)
+def test_async_callers_race_and_wait_in_sqlite(drive, tmp_path, begin: str, outcome: str) -> None:
+    aiosqlite = pytest.importorskip("aiosqlite")
+
+    class Counter(Driver):
+        async def setup(self):
+            self.db = await aiosqlite.connect(tmp_path / "db")
+            await self.db.execute("pragma synchronous = off")
+            await self.db.executescript("drop table if exists t; create table t as select 0 as n")
+
+        @action
+        async def Add(self, first):
+            async with aiosqlite.connect(tmp_path / "db") as db:
+                await db.execute("pragma synchronous = off")
+                await db.execute(begin)
+                [(n,)] = await db.execute_fetchall("select n from t")
+                await db.execute("update t set n = ?", [n + 1])
+                await db.commit()
+
+        async def observe(self):
+            return {"count": (await self.db.execute_fetchall("select n % 8 from t"))[0][0]}
+
+        async def teardown(self):
+            await self.db.close()
+
+    assert outcome in str(drive(Counter, schedules=12))
+
+
+@pytest.fixture
+def async_redis(client, redis_url):
+    from redis.asyncio import Redis
+
+    class Connected(Driver):
+        async def setup(self):
+            self.redis = Redis.from_url(redis_url)
+            self.room = asyncio.Semaphore(2)
+            await self.redis.delete("n")
+
+        async def teardown(self):
+            await self.redis.aclose()
+
+    return Connected
+
+
+@pytest.mark.parametrize(("watched", "verdict"), [("other", "reject"), ("n", "accept")])
+def test_async_callers_race_in_redis(drive, async_redis, watched: str, verdict: str) -> None:
+    async def add(pipeline):
+        n = int(await pipeline.get("n") or 0)
+        pipeline.multi()
+        pipeline.set("n", n + 1)
+
+    class Counter(async_redis):
+        @action
+        async def Add(self, first):
+            await self.redis.transaction(add, watched)
+
+        async def observe(self):
+            return {"count": int(await self.redis.get("n") or 0) % 8}
+
+    result = drive(Counter, schedules=12)
+    assert result.verdict == verdict, result
+    assert result.failure is None or "`count` differs" in result.failure.text
+
+
+@pytest.mark.parametrize(("key", "timeout"), [("n", 0), ("n", 0.6), ("misspelt", 0)])
+def test_async_callers_wait_in_redis(drive, async_redis, key: str, timeout: float) -> None:
+    class Tokens(async_redis):
+        @action
+        async def Put(self):
+            await self.room.acquire()
+            await self.redis.rpush("n", 1)
+
+        @action
+        async def Take(self):
+            while not await self.redis.blpop(key, timeout):
+                pass
+            self.room.release()
+
+        async def observe(self):
+            return {"count": await self.redis.llen("n")}
+
+    result = drive(Tokens, TOKENS)
+    assert result.verdict == ("accept" if key == "n" else "reject"), result
+    assert key == "n" or "waits: data in Redis" in str(result)
 
 
 PATCHING = """

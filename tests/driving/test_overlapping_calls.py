@@ -5,6 +5,7 @@ import json
 import os
 import queue
 import signal
+import socket
 import sqlite3
 import threading
 import time
@@ -461,6 +462,26 @@ def test_a_short_async_timeout_may_pass(drive, seconds, verdict):
             return await AsyncTickets.Buy(self)
 
     assert drive(AsyncTickets, {"Buy": buy, "delay": 0}, shrink=False).verdict == verdict
+
+
+def test_an_async_client_of_the_user_may_use_sockets(drive):
+    class Echo(Tickets):
+        async def echo(self, number):
+            left, right = socket.socketpair()
+            with left, right:
+                left.send(bytes([number]))
+                right.setblocking(False)
+                return (await asyncio.get_running_loop().sock_recv(right, 1))[0]
+
+        async def Buy(self):
+            sold = await self.echo(self.sold)
+            self.sold = min(sold + 1, 3)
+            return sold < 3
+
+    result = drive(Echo, {"clients": [lambda: switch_at(Echo, "echo")]})
+    assert [x.text for x in result.lanes if x.kind == "step"] == ["echo(0)", "echo(0)"]
+    with pytest.raises(DriverError, match="uses a socket"):
+        drive(Echo)
 
 
 def test_an_async_call_that_never_ends_is_a_failure(drive):

@@ -292,7 +292,8 @@ class VirtualLoop(asyncio.BaseEventLoop):
     def _refuse_io(self, *args: Any, **options: Any) -> NoReturn:
         raise DriverError(
             "the code uses a socket, a pipe or a subprocess through the driver's event loop",
-            "give it a stand-in such as `self.gated(...)`, or use `spectrace drive -- COMMAND`",
+            "give it a stand-in such as `self.gated(...)`, or use `spectrace drive -- COMMAND`; "
+            "with `threads`, name its async functions in `clients`",
         )
 
     add_reader = add_writer = _refuse_io  # type: ignore[assignment]

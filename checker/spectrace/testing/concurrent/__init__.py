@@ -6,8 +6,9 @@ patches the library for one run of `drive`. A driver lists its own in `clients`:
     class Mine(Driver, spec="store.spec"):
         clients = [lambda: switch_at(Store, "get", "put")]
 
-A client that can block calls `wait_until` instead of blocking. `wrapping(owner, name, wrapper)`
-replaces a function by `wrapper(original, *args, **kwargs)` until its context ends.
+With threads, a client that can block calls `wait_until` instead of blocking.
+`wrapping(owner, name, wrapper)` replaces a function by `wrapper(original, *args, **kwargs)` until
+its context ends.
 """
 
 from spectrace.testing.aio.patches import wrapping

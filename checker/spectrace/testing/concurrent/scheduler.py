@@ -23,6 +23,7 @@ from typing import Any
 
 from spectrace.testing.aio.patches import wrapping
 from spectrace.testing.aio.watchdog import POLL_SECONDS, Watchdog
+from spectrace.testing.concurrent.round_trips import find_round_trips
 from spectrace.testing.concurrent.schedules import MAX_POINTS, NO_CALL, Event, Schedule
 
 MAIN = 0  # the thread that calls `drive`; it runs `setup`, `observe` and `teardown`
@@ -443,15 +444,19 @@ def uncontrolled() -> Iterator[None]:
 
 @contextmanager
 def switch_at(owner: object, *names: str) -> Iterator[None]:
-    """Lets other threads run before and after each call of these functions of a class or module."""
+    """Lets other threads run before and after each call of these functions of a class or module.
+
+    Async functions run in one piece on a real event loop, so they may use sockets.
+    """
 
     def call(name: str, original: Callable[..., Any], /, *args: Any, **kwargs: Any) -> Any:
-        if (task := local.task) is None:
+        is_async = inspect.iscoroutinefunction(original)
+        if (switcher := find_round_trips() if is_async else local.task) is None:
             return original(*args, **kwargs)
         is_method = isinstance(owner, type) and not isinstance(members[name], staticmethod)
         with uncontrolled():
             text = f"{name}({', '.join(map(reprlib.repr, args[is_method:]))})"
-        return task.switch_around(partial(original, *args, **kwargs), text)
+        return switcher.switch_around(partial(original, *args, **kwargs), text)
 
     members = {name: inspect.getattr_static(owner, name, None) for name in names}
     with ExitStack() as stack:

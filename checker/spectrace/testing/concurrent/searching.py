@@ -10,11 +10,12 @@ from contextlib import ExitStack, contextmanager
 from types import ModuleType
 
 from spectrace.testing.aio.background import OWN_MARK
-from spectrace.testing.concurrent.clients import CLIENTS
+from spectrace.testing.concurrent.clients import ASYNC_CLIENTS, CLIENTS
 from spectrace.testing.concurrent.judge import MissingWait
 from spectrace.testing.concurrent.lines import LineTracer
 from spectrace.testing.concurrent.playing import Run
 from spectrace.testing.concurrent.primitives import PRIMITIVES
+from spectrace.testing.concurrent.round_trips import RoundTrips
 from spectrace.testing.concurrent.scenarios import Scenario, Scenarios
 from spectrace.testing.concurrent.schedules import Point, Schedule
 from spectrace.testing.concurrent.sqlite import SQLITE
@@ -48,8 +49,8 @@ class Searcher:
         self.tracer = LineTracer(modules) if modules else None
         steps = [n for n, x in list_members(driver) if n == "perform" or hasattr(x, MARKS)]
         self.is_async = any(inspect.iscoroutinefunction(getattr(driver, n)) for n in steps)
-        if self.is_async and (modules or driver.clients):
-            raise self._error("async calls switch only at `await`: no `switch_in` or `clients`")
+        if self.is_async and modules:
+            raise self._error("async calls switch only at `await`: no `switch_in`")
         self.grace = 0.0
         self._has_tried_grace = False
         self.not_waiting: set[str] = set()
@@ -86,7 +87,7 @@ class Searcher:
         runtime = self.player.runtime
         with ExitStack() as stack:
             for_threads = (runtime.watchdog, PRIMITIVES, SQLITE, CLIENTS)
-            for context in (runtime,) if self.is_async else for_threads:
+            for context in (runtime, ASYNC_CLIENTS, RoundTrips()) if self.is_async else for_threads:
                 stack.enter_context(context)
             if self.tracer:
                 stack.enter_context(self.tracer.monitoring())

@@ -30,6 +30,10 @@ def _ask(connection: sqlite3.Connection, sql: str) -> Any:
     return next(_execute(sqlite3.Cursor(connection), sql), None)
 
 
+def read_timeout(connection: sqlite3.Connection) -> int:
+    return int(_ask(connection, "pragma busy_timeout")[0])
+
+
 def _run(
     task: Task, connection: sqlite3.Connection, text: str, statement: Callable[[], Any]
 ) -> Any:
@@ -40,15 +44,15 @@ def _retry(
     task: Task, connection: sqlite3.Connection, text: str, statement: Callable[[], Any]
 ) -> Any:
     scheduler = task.scheduler
-    (milliseconds,) = _ask(connection, "pragma busy_timeout")
+    milliseconds = read_timeout(connection)
     deadline = scheduler.now + milliseconds / 1000
     is_first = True
     while True:
         try:
             with uncontrolled():
-                return _run_without_waiting(connection, statement, milliseconds)
+                return run_without_waiting(connection, statement, milliseconds)
         except sqlite3.OperationalError as error:
-            if scheduler.now >= deadline or not _would_wait(connection, text, error):
+            if scheduler.now >= deadline or not would_wait(connection, text, error):
                 raise
         finally:
             _track_transaction(task, connection)
@@ -63,7 +67,7 @@ def _has_moved(task: Task, moves: int) -> bool:
     return task.scheduler.moves != moves
 
 
-def _run_without_waiting(
+def run_without_waiting(
     connection: sqlite3.Connection, statement: Callable[[], Any], milliseconds: int
 ) -> Any:
     _ask(connection, "pragma busy_timeout = 0")
@@ -73,16 +77,16 @@ def _run_without_waiting(
         _ask(connection, f"pragma busy_timeout = {milliseconds}")
 
 
-def _would_wait(connection: sqlite3.Connection, text: str, error: sqlite3.Error) -> bool:
+def would_wait(connection: sqlite3.Connection, text: str, error: sqlite3.Error) -> bool:
     """SQLite fails at once if a reader wants to write, since waiting could be a deadlock."""
     if getattr(error, "sqlite_errorcode", 0) & 0xFF != sqlite3.SQLITE_BUSY:
         return False
     if ENDS_TRANSACTION.match(text):
         return True
-    (milliseconds,) = _ask(connection, "pragma busy_timeout")
+    milliseconds = read_timeout(connection)
     try:  # it is refused exactly if this connection holds a lock
         checkpoint = partial(_ask, connection, "pragma wal_checkpoint(passive)")
-        _run_without_waiting(connection, checkpoint, milliseconds)
+        run_without_waiting(connection, checkpoint, milliseconds)
     except sqlite3.OperationalError as refusal:
         return refusal.sqlite_errorcode & 0xFF != sqlite3.SQLITE_LOCKED
     return True

@@ -15,7 +15,9 @@ from contextvars import ContextVar, copy_context
 from typing import Any
 
 from spectrace.testing.aio.patches import wrapping
+from spectrace.testing.aio.runtime import CLEANUP_TURNS
 from spectrace.testing.concurrent.playing import Run
+from spectrace.testing.concurrent.round_trips import get_round_trips
 from spectrace.testing.concurrent.scheduler import FIRST_BACKGROUND, MAX_SLEEPS
 from spectrace.testing.concurrent.schedules import MAX_POINTS, NO_CALL, Event
 from spectrace.testing.driver import Input
@@ -28,21 +30,41 @@ CLOCK = 0  # stands for letting time pass, where a caller would be chosen
 class TaskRun(Run):
     def _play(self) -> None:
         runtime = self.player.runtime
-        self._is_over = False
+        self._is_over = self._is_calling = False
         self._jobs: list[asyncio.Future[Any]] = []
+        self._callers: list[asyncio.Future[Any]] = []
+        self._trips = get_round_trips()
+        self._trips.note = self._note
         with runtime.behaviour(self.driver):
             runtime.scope.behaviour = self
             try:
                 with self._catching_failure():
                     self._set_up()
+                    self._trips.cleanups.clear()  # the transactions of `setup` are its own
                     self.driver.settle = False  # calls that spin would keep the loop busy
                     with wrapping(self.driver._scheduler.loop, "run_in_executor", self._submit):
                         runtime.step(self._make_calls)
+                    self._is_calling = False
                     self._judge(self._observe())
             finally:
-                self._is_over = True
-                with self._catching_failure(), suppress(*[Exception] * bool(self.waiting)):
-                    self._evaluate(self.driver.teardown)
+                self._is_over, self._is_calling = True, False
+                for end in (self._stop_callers, self.driver.teardown):
+                    with self._catching_failure(), suppress(*[Exception] * bool(self.waiting)):
+                        self._evaluate(end)
+
+    def _stop_callers(self) -> None:
+        """`teardown` may need the connections and locks that they hold."""
+        for task in self._callers:
+            task.cancel()
+        for _ in range(CLEANUP_TURNS):
+            if all(task.done() for task in self._callers):
+                break
+            self.driver._scheduler.loop.turn()
+        self._trips.clean_up()
+
+    def _note(self, kind: str, text: str) -> None:
+        if self._is_calling:
+            self.schedule.events.append(Event(CALLER.get(FIRST_BACKGROUND), kind, text))
 
     def _evaluate(self, function: Callable[[], Any]) -> Any:
         return self.player.runtime.evaluate(function)
@@ -63,6 +85,7 @@ class TaskRun(Run):
         points: Counter[int] = Counter()
         current = CLOCK
         clock = -1
+        self._is_calling = True
         while not errors:
             if clock != self._clock:  # a call has begun or ended
                 clock, limit = self._clock, loop.now + self.driver.patience
@@ -70,6 +93,7 @@ class TaskRun(Run):
             steps += 1
             if steps > MAX_POINTS:
                 return
+            self._trips.wake()
             handles: dict[int, Any] = {}
             for handle in loop.list_ready():
                 handles.setdefault(handle.context.get(CALLER, FIRST_BACKGROUND), handle)
@@ -107,6 +131,8 @@ class TaskRun(Run):
         while inspect.iscoroutine(awaited) and (frame := awaited.cr_frame):
             if not frame.f_code.co_filename.startswith((ASYNCIO_FOLDER, OWN_FOLDER)):
                 place = (frame.f_code.co_filename, frame.f_lineno)
+            elif frame.f_globals["__name__"] == get_round_trips.__module__:
+                return  # its statement says more than a line of the library
             awaited = awaited.cr_await
         if place:
             self.schedule.events.append(Event(caller, "step", "after", place))
@@ -116,6 +142,7 @@ class TaskRun(Run):
         step = self._begin(position)
         scheduler = self.driver._scheduler
         task = scheduler.loop.start_at_once(self._call(position, step))
+        self._callers.append(task)
         actor = [step.actor] * bool(step.process)
         scheduler.name_task(task, (step.action, *actor, *step.arguments.values()))
 

@@ -25,14 +25,20 @@ MODULES = {
     "sqlalchemy": "sqlalchemy_orm",
     "django.db.backends.base.base": "django_orm",
 }
+ASYNC_MODULES = {
+    "aiosqlite": "sqlite_async",
+    "asyncpg": "postgresql_async",
+    "psycopg": "postgresql_async",
+    "redis.asyncio.connection": "redis_async",
+}
 
 
 @contextmanager
-def _patch_clients() -> Iterator[None]:
+def _patch_clients(modules: dict[str, str]) -> Iterator[None]:
     """Patches the libraries that are imported, now or during the block."""
     with ExitStack() as patches:
-        finder = _PatchingFinder(patches)
-        for name in MODULES:
+        finder = _PatchingFinder(modules, patches)
+        for name in modules:
             if module := sys.modules.get(name):
                 finder.patch(module)
         sys.meta_path.insert(0, finder)
@@ -43,17 +49,18 @@ def _patch_clients() -> Iterator[None]:
 class _PatchingFinder:
     """Code may import a library on its first use, as Django does with psycopg."""
 
-    def __init__(self, patches: ExitStack) -> None:
+    def __init__(self, modules: dict[str, str], patches: ExitStack) -> None:
+        self._modules = modules
         self._patches = patches
 
     def patch(self, module: ModuleType) -> None:
-        client = import_module(f"{__name__}.{MODULES[module.__name__]}")
+        client = import_module(f"{__name__}.{self._modules[module.__name__]}")
         self._patches.enter_context(client.patch(module))
 
     def find_spec(
         self, name: str, path: Sequence[str] | None, target: ModuleType | None = None
     ) -> ModuleSpec | None:
-        if name not in MODULES:
+        if name not in self._modules:
             return None
         for finder in sys.meta_path[sys.meta_path.index(self) + 1 :]:
             if spec := finder.find_spec(name, path, target):
@@ -68,4 +75,5 @@ class _PatchingFinder:
             self.patch(module)
 
 
-CLIENTS = SharedContext(_patch_clients)
+CLIENTS = SharedContext(partial(_patch_clients, MODULES))
+ASYNC_CLIENTS = SharedContext(partial(_patch_clients, ASYNC_MODULES))

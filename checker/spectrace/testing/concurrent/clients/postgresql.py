@@ -13,7 +13,8 @@ from __future__ import annotations
 
 import select
 from abc import ABC, abstractmethod
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
+from contextlib import ExitStack, closing
 from functools import partial
 from typing import Any
 from weakref import WeakKeyDictionary, WeakSet
@@ -53,7 +54,7 @@ class Library(ABC):
         self.victims: WeakSet[Any] = WeakSet()
         """The connections whose statement was cancelled to end a deadlock."""
         self._users: WeakKeyDictionary[Any, int | None] = WeakKeyDictionary()
-        self._servers: dict[tuple[str, int], _Server] = {}
+        self._servers: dict[tuple[str, int], Server] = {}
 
     @abstractmethod
     def connect_beside(self, connection: Any) -> Any:
@@ -61,6 +62,15 @@ class Library(ABC):
 
     @abstractmethod
     def roll_back(self, connection: Any) -> None: ...
+
+    def open_monitor(self, model: Any, opened: ExitStack) -> Callable[[str], Any]:
+        cursor = opened.enter_context(closing(self.connect_beside(model))).cursor()
+
+        def query(text: str) -> Any:
+            cursor.execute(text)
+            return cursor.fetchall()
+
+        return query
 
     def close(self) -> None:
         for server in self._servers.values():
@@ -92,7 +102,7 @@ class Library(ABC):
         if connection in self.victims or _has_answer([connection], POLL_MILLISECONDS):
             return
         info = connection.info
-        server = self._servers.setdefault((info.host, info.port), _Server(self))
+        server = self._servers.setdefault((info.host, info.port), _SyncServer(self))
         pid = info.backend_pid
         server.pending[pid] = connection
         try:
@@ -118,16 +128,28 @@ def _has_answer(connections: Iterable[Any], milliseconds: int = 0) -> bool:
     return bool(sockets.poll(milliseconds))
 
 
-class _Server:
-    def __init__(self, library: Library) -> None:
+class Server(ABC):
+    """Finds out which statements wait for each other."""
+
+    def __init__(self) -> None:
         self.pending: dict[int, Any] = {}
-        """The connections that wait for an answer, by the pid of their backend."""
-        self._library = library
-        self._monitor: Any = None
+        """What waits for an answer, by the pid of its backend."""
+        self._opened = ExitStack()
+        self._monitor: Callable[[str], Any] | None = None
+
+    @abstractmethod
+    def _open_monitor(self, opened: ExitStack) -> Callable[[str], Any]:
+        """A further connection, as a function from a query to its rows."""
+
+    @abstractmethod
+    def _list_backends(self) -> set[int]:
+        """Those of the code under test."""
+
+    def _has_answer(self, pending: Iterable[Any], milliseconds: int = 0) -> bool:
+        return _has_answer(pending, milliseconds)
 
     def close(self) -> None:
-        if self._monitor is not None:
-            self._monitor.close()
+        self._opened.close()
 
     def can_go_on(self, pid: int) -> bool:
         waits = self._settle()
@@ -146,17 +168,17 @@ class _Server:
             previous = waits
             # The server ends a cycle without a victim, by reordering a queue.
             if waits is None or (_find_cycles(waits) and not self._find_victims(waits)):
-                silent = [each for each in self.pending.values() if not _has_answer([each])]
-                _has_answer(silent, POLL_MILLISECONDS)
+                silent = [each for each in self.pending.values() if not self._has_answer([each])]
+                self._has_answer(silent, POLL_MILLISECONDS)
             elif is_stable:
                 return waits
 
     def _read_waits(self) -> Waits | None:
         """None while a backend is working."""
-        answered = {pid for pid, each in self.pending.items() if _has_answer([each])}
+        answered = {pid for pid, each in self.pending.items() if self._has_answer([each])}
         if len(answered) == len(self.pending):
             return {}
-        ours = self._library.list_backends()
+        ours = self._list_backends()
         waits = {}
         for pid, (blockers, is_working) in self._ask(ASK_ACTIVITY).items():
             holders = ours.intersection(blockers)
@@ -180,13 +202,27 @@ class _Server:
 
     def _ask(self, query: str) -> dict[int, list[Any]]:
         """The row for each pending backend."""
+        return {pid: rest for pid, *rest in self.query(query % ",".join(map(str, self.pending)))}
+
+    def query(self, text: str) -> Any:
         with uncontrolled():
-            if self._monitor is None:
-                model = next(each for each in self.pending.values() if not each.closed)
-                self._monitor = self._library.connect_beside(model)
-            with self._monitor.cursor() as cursor:
-                cursor.execute(query % ",".join(map(str, self.pending)))
-                return {pid: rest for pid, *rest in cursor}
+            self._monitor = self._monitor or self._open_monitor(self._opened)
+            return self._monitor(text)
+
+
+class _SyncServer(Server):
+    """What is pending are connections."""
+
+    def __init__(self, library: Library) -> None:
+        super().__init__()
+        self._library = library
+
+    def _open_monitor(self, opened: ExitStack) -> Callable[[str], Any]:
+        model = next(each for each in self.pending.values() if not each.closed)
+        return self._library.open_monitor(model, opened)
+
+    def _list_backends(self) -> set[int]:
+        return self._library.list_backends()
 
 
 def _find_cycles(waits: Waits) -> set[int]:

@@ -23,7 +23,7 @@ READ = 1  # what a generator of psycopg yields when it waits for an answer
 @contextmanager
 def patch(psycopg: Any) -> Iterator[None]:
     with (
-        closing(_Psycopg(psycopg)) as library,
+        closing(Psycopg(psycopg)) as library,
         wrapping(psycopg.Connection, "wait", library.wait),
         wrapping(psycopg.Cursor, "executemany", _execute_many),
     ):
@@ -44,7 +44,7 @@ def _execute_many(
         connection.wait(cursor._executemany_gen_no_pipeline(query, rows, returning))
 
 
-class _Psycopg(Library):
+class Psycopg(Library):
     def connect_beside(self, connection: Any) -> Any:
         info = connection.info
         address = {"host": info.host, "hostaddr": info.hostaddr or None, "port": info.port}
@@ -54,6 +54,10 @@ class _Psycopg(Library):
         connection._num_transactions = 0  # it may have been stopped at the end of a block
         connection.pgconn.exec_(b"ROLLBACK")
 
+    def make_deadlock(self) -> Any:
+        info = {self.module.pq.DiagnosticField.SQLSTATE: DEADLOCK_CODE.encode()}
+        return self.module.errors.DeadlockDetected(DEADLOCK_TEXT, info=info)
+
     def wait(
         self, original: Callable[..., Any], connection: Any, steps: Any, *args: Any, **kwargs: Any
     ) -> Any:
@@ -62,15 +66,13 @@ class _Psycopg(Library):
         if task is None or connection.closed:
             return original(connection, steps, *args, **kwargs)
         self.note_user(connection, task)
-        if text := _describe(connection, steps):
+        if text := describe_steps(connection, steps):
             switch(text)
         try:
             return original(connection, self._supervise(connection, steps), *args, **kwargs)
         except Exception as error:
             if connection in self.victims and isinstance(error, self.module.errors.QueryCanceled):
-                field = self.module.pq.DiagnosticField
-                info = {field.SQLSTATE: DEADLOCK_CODE.encode()}
-                raise self.module.errors.DeadlockDetected(DEADLOCK_TEXT, info=info) from None
+                raise self.make_deadlock() from None
             raise
         except BaseException:  # the schedule has ended; a pool may use the connection again
             if connection.pgconn.transaction_status == ACTIVE:
@@ -90,7 +92,7 @@ class _Psycopg(Library):
             return end.value
 
 
-def _describe(connection: Any, steps: Any) -> str | None:
+def describe_steps(connection: Any, steps: Any) -> str | None:
     """The statement that a generator will send, if other sessions can notice it."""
     frame = getattr(steps, "gi_frame", None)
     if frame is None or frame.f_code.co_name == "_executemany_gen_no_pipeline":

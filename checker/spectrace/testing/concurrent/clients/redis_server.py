@@ -49,10 +49,10 @@ class _Client:
     ) -> Any:
         if not is_controlled():
             return original(connection, packed, *args, **kwargs)
-        commands = _unpack(packed)
-        if any(command[0].upper() not in HANDSHAKE for command in commands):
-            switch("; ".join(map(_describe, commands)))
-        timeout = _find_timeout(commands[0]) if len(commands) == 1 else None
+        commands = unpack(packed)
+        if text := describe_commands(commands):
+            switch(text)
+        timeout = find_timeout(commands)
         if timeout is None:
             return original(connection, packed, *args, **kwargs)
         with uncontrolled():
@@ -105,7 +105,7 @@ def _exchange(monitor: Any, command: Command) -> bytes:
     return answer
 
 
-def _unpack(packed: Any) -> list[Command]:
+def unpack(packed: Any) -> list[Command]:
     data = b"".join(packed) if isinstance(packed, list | tuple) else packed
     commands: list[Command] = []
     position = 0
@@ -120,14 +120,19 @@ def _unpack(packed: Any) -> list[Command]:
     return commands
 
 
+def describe_commands(commands: list[Command]) -> str:
+    """Empty if other clients cannot notice them."""
+    return "; ".join(_describe(each) for each in commands if each[0].upper() not in HANDSHAKE)
+
+
 def _describe(command: Command) -> str:
     words = (" ".join(word.decode(errors="backslashreplace").split()) for word in command)
     return " ".join(word if len(word) <= MAX_SHOWN else word[:MAX_SHOWN] + "…" for word in words)
 
 
-def _find_timeout(command: Command) -> float | None:
-    """In seconds, where 0 is for ever. None if the command cannot block."""
-    words = [word.upper() for word in command]
+def find_timeout(commands: list[Command]) -> float | None:
+    """In seconds, where 0 is for ever. None unless it is one command that can block."""
+    words = [word.upper() for word in commands[0]] if len(commands) == 1 else []
     try:
         if words[0] in (b"XREAD", b"XREADGROUP"):
             return float(words[words.index(b"BLOCK", 1, words.index(b"STREAMS")) + 1]) / 1000

@@ -1,0 +1,77 @@
+"""aiosqlite: switches around each job of a connection's thread, and waits as in `sqlite`."""
+
+from __future__ import annotations
+
+import asyncio
+import sqlite3
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager, suppress
+from functools import partial
+from typing import Any
+
+from spectrace.testing.aio.patches import wrapping
+from spectrace.testing.concurrent.clients.statements import describe
+from spectrace.testing.concurrent.round_trips import find_round_trips, run_at_once
+from spectrace.testing.concurrent.sqlite import read_timeout, run_without_waiting, would_wait
+
+
+@contextmanager
+def patch(aiosqlite: Any) -> Iterator[None]:
+    client = _Client()
+    with (
+        wrapping(aiosqlite.Connection, "_connect", run_at_once),
+        wrapping(aiosqlite.Connection, "_execute", client.execute),
+        wrapping(aiosqlite.Connection, "close", client.close),
+    ):
+        yield
+
+
+class _Client:
+    _moves = 0  # the jobs that may have released a lock
+
+    def _has_moved(self, moves: int) -> bool:
+        return self._moves != moves
+
+    async def close(self, original: Callable[..., Any], connection: Any) -> None:
+        await run_at_once(original, connection)
+        self._moves += 1
+        if trips := find_round_trips():
+            await trips.switch()
+
+    async def execute(
+        self, original: Callable[..., Any], connection: Any, job: Any, /, *args: Any, **kwargs: Any
+    ) -> Any:
+        if (trips := find_round_trips()) is None:
+            return await original(connection, job, *args, **kwargs)
+        name = getattr(job, "__name__", "")
+        text = describe(*args[:2]) if "execute" in name else name
+        database, statement = connection._conn, partial(job, *args, **kwargs)
+
+        def run(*call: Any) -> Any:
+            return trips.finish(original(connection, *call))
+
+        async def retry() -> Any:
+            if text.lower().startswith("pragma busy_timeout"):
+                return run(statement)
+            milliseconds = run(read_timeout, database)
+            attempt = partial(run, run_without_waiting, database, statement, milliseconds)
+            with suppress(TimeoutError):
+                async with asyncio.timeout(milliseconds / 1000):
+                    while milliseconds:
+                        try:
+                            return attempt()
+                        except sqlite3.OperationalError as error:
+                            if not run(would_wait, database, text, error):
+                                raise
+                        has_moved = partial(self._has_moved, self._moves)
+                        await trips.wait_until(has_moved, "the database is locked")
+            return attempt()
+
+        async def move() -> Any:
+            trips.cleanups[connection] = partial(run, database.rollback)
+            try:
+                return await retry()
+            finally:
+                self._moves += 1
+
+        return await trips.exchange(move, text)
