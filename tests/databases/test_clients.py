@@ -454,6 +454,17 @@ def test_async_callers_race_and_wait_in_postgresql(drive, async_counter) -> None
     assert (first.verdict, first.warnings, first.switches) == ("accept", [], second.switches), first
 
 
+@pytest.mark.parametrize("async_counter", ["asyncpg", "psycopg"], indirect=True)
+def test_an_async_wait_for_another_program_is_a_hang(drive, async_counter, admin) -> None:
+    class Blocked(async_counter):
+        async def add(self, run, first):
+            await run("SELECT pg_advisory_xact_lock(1)")
+
+    admin.execute("SELECT pg_advisory_lock(1)")
+    assert "the code hangs" in drive(Blocked, step_timeout=1).failure.text
+    assert not admin.execute("SELECT 1 FROM pg_locks WHERE NOT granted").fetchall()
+
+
 def test_async_callers_deadlock_in_postgresql(drive, async_counter, psycopg) -> None:
     class Crossing(async_counter):
         async def add(self, run, first):

@@ -14,9 +14,9 @@ from functools import partial
 from typing import Any
 
 from spectrace.testing.aio.patches import SharedContext
-from spectrace.testing.concurrent.clients.statements import describe, switch_at_rows
 from spectrace.testing.concurrent.primitives import wrapping_builtin
 from spectrace.testing.concurrent.scheduler import Task, uncontrolled
+from spectrace.testing.concurrent.statements import describe, switch_at_rows
 
 ENDS_TRANSACTION = re.compile(r"\s*(commit|end|release)\b", re.IGNORECASE)
 

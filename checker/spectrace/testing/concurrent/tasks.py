@@ -21,6 +21,7 @@ from spectrace.testing.concurrent.round_trips import get_round_trips
 from spectrace.testing.concurrent.scheduler import FIRST_BACKGROUND, MAX_SLEEPS
 from spectrace.testing.concurrent.schedules import MAX_POINTS, NO_CALL, Event
 from spectrace.testing.driver import Input
+from spectrace.testing.errors import Malfunction
 from spectrace.testing.result import ASYNCIO_FOLDER, OWN_FOLDER
 
 CALLER: ContextVar[int] = ContextVar("caller")
@@ -43,7 +44,7 @@ class TaskRun(Run):
                     self._trips.cleanups.clear()  # the transactions of `setup` are its own
                     self.driver.settle = False  # calls that spin would keep the loop busy
                     with wrapping(self.driver._scheduler.loop, "run_in_executor", self._submit):
-                        runtime.step(self._make_calls)
+                        self._watch_calls()
                     self._is_calling = False
                     self._judge(self._observe())
             finally:
@@ -51,6 +52,17 @@ class TaskRun(Run):
                 for end in (self._stop_callers, self.driver.teardown):
                     with self._catching_failure(), suppress(*[Exception] * bool(self.waiting)):
                         self._evaluate(end)
+
+    def _watch_calls(self) -> None:
+        runtime = self.player.runtime
+        late_call = runtime.watchdog.late_call
+        try:
+            runtime.step(self._make_calls)
+        except Exception as error:
+            self.is_hanging = runtime.watchdog.late_call != late_call
+            if self.is_hanging and not isinstance(error, Malfunction):  # a library's reaction
+                raise runtime.describe_hang() from error
+            raise
 
     def _stop_callers(self) -> None:
         """`teardown` may need the connections and locks that they hold."""

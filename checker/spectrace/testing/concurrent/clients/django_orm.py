@@ -8,8 +8,8 @@ from functools import partial
 from typing import Any
 
 from spectrace.testing.aio.patches import wrapping
-from spectrace.testing.concurrent.clients.statements import switch_unless_patched
 from spectrace.testing.concurrent.scheduler import MAIN, local, on_exit
+from spectrace.testing.concurrent.statements import switch_unless_patched
 
 
 @contextmanager

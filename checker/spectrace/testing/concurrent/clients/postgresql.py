@@ -206,8 +206,11 @@ class Server(ABC):
 
     def query(self, text: str) -> Any:
         with uncontrolled():
-            self._monitor = self._monitor or self._open_monitor(self._opened)
-            return self._monitor(text)
+            monitor = self._monitor or self._open_monitor(self._opened)
+            self._monitor = None  # it is of no further use if the watchdog interrupts the query
+            rows = monitor(text)
+            self._monitor = monitor
+            return rows
 
 
 class _SyncServer(Server):

@@ -17,7 +17,6 @@ from spectrace.testing.concurrent.clients.postgresql import (
     Server,
 )
 from spectrace.testing.concurrent.clients.psycopg3_library import Psycopg, describe_steps
-from spectrace.testing.concurrent.clients.statements import describe
 from spectrace.testing.concurrent.round_trips import (
     CANCEL_SECONDS,
     POLL_SECONDS,
@@ -26,6 +25,7 @@ from spectrace.testing.concurrent.round_trips import (
     find_round_trips,
     run_at_once,
 )
+from spectrace.testing.concurrent.statements import describe
 from spectrace.testing.errors import DriverError
 
 # The methods of asyncpg's protocol. What its caches may save is no switch, for the sake of replays.
@@ -82,6 +82,7 @@ class _AsyncServer(Server):
     async def _wait(self, backend: _Backend, job: Job) -> None:
         pid = backend.pid
         self.pending[pid] = job
+        self._trips.cleanups[job] = partial(self._abort, pid, job)  # `finally` may be interrupted
         try:
             while True:
                 await self._trips.wait_until(partial(self.can_go_on, pid), "a lock in PostgreSQL")
@@ -92,10 +93,13 @@ class _AsyncServer(Server):
                     raise backend.make_deadlock()
         finally:
             del self.pending[pid]
-            if not job.done():  # it is the victim, or its caller is cancelled
-                self.query(f"SELECT pg_cancel_backend({pid})")
-                self._trips.poll([job], CANCEL_SECONDS)
-            self._trips.cancel(job)
+            self._abort(pid, job)
+
+    def _abort(self, pid: int, job: Job) -> None:
+        if not job.done():  # it is the victim, or its caller is cancelled
+            self.query(f"SELECT pg_cancel_backend({pid})")
+            self._trips.poll([job], CANCEL_SECONDS)
+        self._trips.cancel(job)
 
 
 class _Client:

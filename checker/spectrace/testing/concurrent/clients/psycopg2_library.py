@@ -15,9 +15,9 @@ from spectrace.testing.concurrent.clients.postgresql import (
     IDLE,
     Library,
 )
-from spectrace.testing.concurrent.clients.statements import describe, switch_at_rows
 from spectrace.testing.concurrent.primitives import wrapping_builtin
 from spectrace.testing.concurrent.scheduler import Task, is_controlled, switch, uncontrolled
+from spectrace.testing.concurrent.statements import describe, switch_at_rows
 
 
 @contextmanager

@@ -14,8 +14,8 @@ from spectrace.testing.concurrent.clients.postgresql import (
     IDLE,
     Library,
 )
-from spectrace.testing.concurrent.clients.statements import describe, switch_at_rows
 from spectrace.testing.concurrent.scheduler import local, switch, uncontrolled
+from spectrace.testing.concurrent.statements import describe, switch_at_rows
 
 READ = 1  # what a generator of psycopg yields when it waits for an answer
 

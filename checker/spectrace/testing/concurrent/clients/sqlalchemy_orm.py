@@ -8,7 +8,7 @@ from functools import partial
 from typing import Any
 
 from spectrace.testing.aio.patches import wrapping
-from spectrace.testing.concurrent.clients.statements import switch_unless_patched
+from spectrace.testing.concurrent.statements import switch_unless_patched
 
 
 @contextmanager

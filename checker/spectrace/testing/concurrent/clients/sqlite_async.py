@@ -10,9 +10,9 @@ from functools import partial
 from typing import Any
 
 from spectrace.testing.aio.patches import wrapping
-from spectrace.testing.concurrent.clients.statements import describe
 from spectrace.testing.concurrent.round_trips import find_round_trips, run_at_once
 from spectrace.testing.concurrent.sqlite import read_timeout, run_without_waiting, would_wait
+from spectrace.testing.concurrent.statements import describe
 
 
 @contextmanager
