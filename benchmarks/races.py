@@ -8,7 +8,8 @@ process, without the servers.
 
 The part `frontrun` has to run as `frontrun python benchmarks/races.py frontrun`. That tool has no
 spec. It gets the same code, with the smallest scenario for each race and an invariant for it.
-Its search is not random, so it runs once.
+Its search is not random, so it runs once. Give it one driver at a time, with `--only`: after an
+inconclusive search, its threads may block the next one. It has no scenario for django-treebeard.
 """
 
 from __future__ import annotations
@@ -30,7 +31,8 @@ EXAMPLES = ROOT / "examples" / "threads"
 sys.path.insert(0, str(ROOT / "tests" / "support"))
 
 SECONDS = 10  # for each search
-CORRECT = ["drive_cookbook.py:PipelineFixed", "drive_sqlalchemy_pool.py:NoOverflow"]
+REPEATS = 3
+CORRECT = ["drive_sqlalchemy_pool.py:NoOverflow", "drive_cookbook.py:PipelineFixed"]
 CORRECT += ["drive_cookbook.py:PaymentFixed", "drive_quota.py:QuotaFixed"]
 RACY = ["drive_cookbook.py:Payment", "drive_quota.py:Quota"]
 RACY += ["drive_limits.py", "drive_sqlalchemy_pool.py:Pool"]
@@ -44,13 +46,17 @@ def run(driver: Any, **options: Any) -> tuple[Any, float, float]:
 
 
 def measure_speed(targets: list[str]) -> None:
-    print("| driver | schedules a CPU second | a wall second |")
+    print("| driver | schedules a CPU second | a wall second | switches in each |")
     for target in targets:
         with load_driver(str(EXAMPLES / target)) as driver:
             run(driver, schedules=20)  # compiles and connects
-            result, cpu, wall = run(driver, schedules=300)
-        assert result.verdict == "accept", result
-        print(f"| {target} | {result.schedules / cpu:.0f} | {result.schedules / wall:.0f} |")
+            runs = [run(driver, seed=seed, time_limit=3) for seed in range(REPEATS)]
+        assert all(result.verdict == "accept" for result, _, _ in runs), runs
+        rows = [
+            (x.schedules / cpu, x.schedules / wall, x.switches / x.schedules)
+            for x, cpu, wall in runs
+        ]
+        print(f"| {target} | {' | '.join(f'{median(column):.0f}' for column in zip(*rows))} |")
 
 
 def measure_bugs(targets: list[str], seeds: int) -> None:
@@ -81,6 +87,12 @@ SCENARIOS = {
     RACY[1]: ({"limit": 2}, [call("Request")] * 3, lambda code: sum(code.results) == 2),
     RACY[2]: ({"limit": 2}, [call("Request")] * 3, lambda code: sum(code.results) == 2),
     RACY[3]: ({"size": 2}, [partial(use_pool, client=c) for c in "abcd"], lambda code: True),
+    "drive_redis_pool.py": (
+        {"limit": 1},
+        [call("Request")] * 2,
+        lambda code: sum(code.results) == 1,
+    ),
+    "drive_psycopg_pool.py": ({}, [call("Open")] * 2, lambda code: code.observe()["workers"] == 1),
 }
 
 
@@ -93,7 +105,7 @@ def measure_frontrun(targets: list[str]) -> None:
         code.setup()
         return code
 
-    print("| driver | frontrun: found | schedules | CPU s |")
+    print("| driver | frontrun | schedules | CPU s |")
     for target in targets:
         params, workers, invariant = SCENARIOS[target]
         with load_driver(str(EXAMPLES / target)) as driver:
@@ -105,11 +117,12 @@ def measure_frontrun(targets: list[str]) -> None:
                 total_timeout=SECONDS,
                 reproduce_on_failure=0,
                 warn_nondeterministic_sql=False,
-                trace_packages=["limits.*", "sqlalchemy.pool.*"],
+                trace_packages=["limits.*", "sqlalchemy.pool.*", *driver.switch_in],
             )
         cpu = time.process_time() - start
-        found = result.property_holds is False
-        print(f"| {target} | {found} | {result.num_explored} | {cpu:.2f} |", flush=True)
+        verdict = {False: "found", True: "holds", None: "inconclusive"}[result.property_holds]
+        print(f"| {target} | {verdict} | {result.num_explored} | {cpu:.2f} |", flush=True)
+        print(result.explanation or result.inconclusive_reason or "", file=sys.stderr)
 
 
 def main() -> None:
