@@ -102,7 +102,7 @@ def explore(
 
 
 def compare(module: str, config: str, rng: random.Random, path: Path) -> bool:
-    """Returns whether the model was large enough to reach the disk."""
+    """Returns whether the model was neither too small nor too large."""
     coverage = rng.random() < 0.2
     expected = explore(module, config, None, coverage, limits=Limits(max_states=50_000))
     levels = expected["counts"][0]

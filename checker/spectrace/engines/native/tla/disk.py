@@ -17,7 +17,7 @@ import threading
 import time
 from bisect import bisect_right
 from collections.abc import Callable, Generator, Iterator
-from concurrent.futures import ThreadPoolExecutor, wait
+from concurrent.futures import Future, ThreadPoolExecutor, wait
 from contextlib import closing, suppress
 from dataclasses import dataclass, field
 from functools import partial
@@ -128,6 +128,7 @@ class TlaDiskSearch(SpilledSearch):
         self._unexpanded = 0
         self._max_chunk = max(1, min(MAX_CHUNK, partition_memory // (256 * kernel.words)))
         self._chunk = 1
+        self._futures: list[Future[Batch]] = []
         # A partition drops the successors that it has seen, so it must get its chunks in order.
         self._own = own = threading.local()
         unowned = list(self._parts)
@@ -171,6 +172,7 @@ class TlaDiskSearch(SpilledSearch):
         self._start_afresh()
         with self._halt(self._end):
             stopped = catch_limits(self._explore_levels)
+        self._stop_threads()  # a second Ctrl-C does not wait for them
         for index, state in sorted(self._events.items()):
             self._findings.add(index, state, len(self._ends) - 1)
         outcome = self._make_outcome(stopped, self._disk_bytes)
@@ -271,11 +273,15 @@ class TlaDiskSearch(SpilledSearch):
         def run(first: int, last: int) -> Batch:
             return work(self._own.part, first, last)
 
-        futures = [self._pool.submit(run, *chunk) for chunk in pairwise(bounds)]
+        self._futures = [self._pool.submit(run, *chunk) for chunk in pairwise(bounds)]
         try:
-            yield from (future.result() for future in futures)
+            yield from (future.result() for future in self._futures)
         finally:
-            wait([future for future in futures if not future.cancel()])
+            self._stop_threads()
+
+    def _stop_threads(self) -> None:
+        wait([future for future in self._futures if not future.cancel()])
+        self._futures = []
 
     def _store(self, batch: Batch) -> bool:
         """False if the keys need more room."""

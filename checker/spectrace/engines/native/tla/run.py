@@ -268,7 +268,8 @@ class TlaExploration(SearchRunner):
             TlaMemorySearch(machine, self._make_kernel(), Limits()).initial_states()
         initial = machine.initial_generated or 0
         self._searched = searched
-        peak = max(self._peak_bytes, searched.peak_memory_bytes + machine.used_bytes)
+        uncounted = 0 if self._serialised else machine.used_bytes
+        peak = max(self._peak_bytes, searched.peak_memory_bytes + uncounted)
         outcome = TlaOutcome(
             replace(searched, peak_memory_bytes=peak),
             generated=initial + searched.transitions + int(searched.stats[0]),
