@@ -3,8 +3,8 @@
     python benchmarks/tla.py FOLDER [--tlc tla2tools.jar] [--only TEXT] [--time-limit SECONDS]
 
 The models are those of the manifests in a checkout of tlaplus/Examples, the rows of `--answers`,
-or else every `.cfg` beside a module of the same name. Each is checked in a new process, with one
-thread, on a temporary copy of the folder. The exit code is 1 if an answer differs from TLC's.
+the tables of `--models`, or else every `.cfg` beside a module of the same name. Each is checked in
+a new process, on a copy of the folder. The exit code is 1 if an answer differs from TLC's.
 """
 
 from __future__ import annotations
@@ -20,6 +20,7 @@ import signal
 import statistics
 import sys
 import tempfile
+import tomllib
 from collections import Counter
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
@@ -54,6 +55,7 @@ SYNONYMS = {
 }
 TLC_COUNTS = re.compile(r"([\d,]+) states generated, ([\d,]+) distinct states found")
 STARTS_PROGRAMS = re.compile(r"\bIO(Env)?Exec")
+COLUMNS = "   distinct   CPU s   TLC s  ratio   wall TLC wall   MiB TLC MiB model"
 GRACE_SECONDS = 20  # after its time limit, until a process is killed
 # the CPU seconds of TLC that divide the models into groups
 SPEED_GROUPS = {"over 5 minutes": 300, "30 s to 5 minutes": 30, "under 30 s": 0}
@@ -69,6 +71,7 @@ class Answer:
     cpu: float | None = None  # seconds of the whole process
     peak_mib: float | None = None
     remark: str = ""
+    wall: float | None = None
 
 
 @dataclass(frozen=True)
@@ -138,6 +141,29 @@ def read_answers(path: Path) -> Iterator[Model]:
             yield Model(row["module"], row["cfg"], answer, row.get("check_deadlock") != "no")
 
 
+def write_models(folder: Path, listing: Path, only: list[str]) -> Iterator[Model]:
+    """Adds a module and a config for each table of the listing to the checkouts in the folder."""
+    for name, entry in tomllib.loads(listing.read_text(encoding="utf-8")).items():
+        checkout = folder / entry["repository"].partition("/")[2]
+        original = checkout / entry["module"]
+        module = original.with_stem(f"Timed{name}")
+        config = module.with_suffix(".cfg")
+        paths = str(module.relative_to(folder)), str(config.relative_to(folder))
+        if not any(text in paths[1] for text in only):
+            continue
+        if not original.is_file():
+            sys.exit(f"{name} needs a checkout of {entry['repository']} at {entry['commit']}")
+        given = checkout / entry["config"] if "config" in entry else original.with_suffix(".cfg")
+        text = given.read_text(encoding="utf-8") if given.is_file() else ""
+        for constant, value in entry.get("constants", {}).items():
+            text = re.sub(rf"\b{constant}\s*=.*", f"{constant} = {value}", text)
+        config.write_text(f"{text}\n{entry.get('settings', '')}\n", encoding="utf-8")
+        header = f"---- MODULE {module.stem} ----\nEXTENDS {original.stem}"
+        module.write_text(f"{header}\n{entry.get('definitions', '')}\n====\n", encoding="utf-8")
+        recorded = Answer("success", entry.get("distinct"), entry.get("generated"))
+        yield Model(*paths, recorded, deadlock=False)
+
+
 def pair_files(folder: Path) -> Iterator[Model]:
     for config in sorted(folder.rglob("*.cfg")):
         if config.with_suffix(".tla").is_file():
@@ -175,7 +201,7 @@ def starts_programs(module: Path, seen: set[Path]) -> bool:
 def run_spectrace(model: Model, folder: Path, options: argparse.Namespace) -> Answer:
     command = [*spectrace_command(), "check", model.module, "--config", model.config, "--json"]
     command += ["--allow-writes", "--time-limit", f"{options.time_limit}s", "--disk", "none"]
-    command += ["--threads", "1"]
+    command += ["--threads", str(options.threads)]
     if not model.deadlock:
         command.append("--no-deadlock")
     for library in options.library:
@@ -201,7 +227,8 @@ def run_tlc(model: Model, folder: Path, options: argparse.Namespace) -> Answer:
         return model.recorded
     with tempfile.TemporaryDirectory() as scratch:
         command = _make_tlc_command(options, Path(scratch))
-        command += ["-workers", "1", "-metadir", scratch, "-config", str(folder / model.config)]
+        command += ["-workers", str(options.threads), "-metadir", scratch]
+        command += ["-config", str(folder / model.config)]
         if not model.deadlock:
             command.append("-deadlock")
         run = measure([*command, str(module)], folder, options.tlc_time_limit)
@@ -222,14 +249,14 @@ def _make_tlc_command(options: argparse.Namespace, home: Path) -> list[str]:
     (home / ".tlaplus" / "esc.txt").write_text("NO_STATISTICS\n")
     paths = [*options.tlc.split(os.pathsep), *options.library]
     class_path = os.pathsep.join(str(Path(path).resolve()) for path in paths)
-    settings = ["-XX:+UseSerialGC", f"-Duser.home={home}", "-Dtlc2.tool.impl.Tool.cdot=true"]
+    settings = [*options.jvm, f"-Duser.home={home}", "-Dtlc2.tool.impl.Tool.cdot=true"]
     return ["java", *settings, "-cp", class_path, "tlc2.TLC", "-lncheck", "final"]
 
 
 def _start_answer(run: Measurement, verdicts: dict[int, str]) -> Answer:
     was_killed = run.exit_code == -signal.SIGKILL
     verdict = "unknown" if was_killed else verdicts.get(run.exit_code, f"exit {run.exit_code}")
-    return Answer(verdict, cpu=run.cpu, peak_mib=run.peak_mib)
+    return Answer(verdict, cpu=run.cpu, peak_mib=run.peak_mib, wall=run.wall)
 
 
 # ── the report ──
@@ -246,6 +273,8 @@ def format_row(comparison: Comparison) -> str:
         _format_number(ours.cpu, ".2f", 7),
         _format_number(tlc.cpu, ".2f", 7),
         _format_number(comparison.speedup, ".1f", 6),
+        _format_number(ours.wall, ".1f", 6),
+        _format_number(tlc.wall, ".1f", 8),
         _format_number(ours.peak_mib, ".0f", 5),
         _format_number(tlc.peak_mib, ".0f", 7),
         comparison.model.config.removeprefix("specifications/"),
@@ -287,6 +316,9 @@ def parse_options() -> argparse.Namespace:
     parser.add_argument("folder", type=Path, metavar="FOLDER")
     parser.add_argument("--tlc", metavar="JAR|COMMAND", help="also run TLC; jars as a class path")
     parser.add_argument("--answers", type=Path, metavar="TSV", help="TLC's recorded answers")
+    parser.add_argument("--models", type=Path, metavar="TOML", help="as tla/industrial.toml")
+    parser.add_argument("--threads", type=int, default=1, help="for each of the two checkers")
+    parser.add_argument("--jvm", action="append", default=[], metavar="OPTION", help="for TLC")
     parser.add_argument("--only", action="append", metavar="TEXT", help="paths with this text")
     parser.add_argument("--library", action="append", type=Path, default=[], metavar="FOLDER")
     parser.add_argument("--time-limit", type=float, default=60, metavar="SECONDS")
@@ -296,15 +328,19 @@ def parse_options() -> argparse.Namespace:
 
 def main() -> int:
     options = parse_options()
-    models = find_models(options.folder, options.answers)
-    models = [m for m in models if any(text in m.config for text in options.only or [""])]
-    if not models:
-        sys.exit(f"there are no such models in {options.folder}")
-    print(f"{'':<12} {'verdict':<18}    distinct   CPU s   TLC s  ratio   MiB TLC MiB model")
+    only = options.only or [""]
     comparisons = []
     with tempfile.TemporaryDirectory() as scratch:
         folder = Path(scratch) / "models"
         shutil.copytree(options.folder, folder, ignore=shutil.ignore_patterns(".git", "*.pdf"))
+        if options.models:
+            models = list(write_models(folder, options.models, only))
+        else:
+            found = find_models(folder, options.answers)
+            models = [model for model in found if any(text in model.config for text in only)]
+        if not models:
+            sys.exit(f"there are no such models in {options.folder}")
+        print(f"{'':<12} {'verdict':<18} {COLUMNS}")
         os.environ["SPECTRACE_CACHE_DIR"] = str(Path(scratch) / "cache")  # times are of first runs
         for model in models:
             ours = run_spectrace(model, folder, options)

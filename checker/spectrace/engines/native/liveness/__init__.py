@@ -3,7 +3,7 @@
 The search stores no edges, so edges.py recomputes them. properties.py and abstract_fairness.py mark
 the states for each property, lassos.py looks for a fair cycle through the marks, and walk.py turns
 it into a trace. Before a lasso is shown, the formula and the fairness conditions are evaluated on
-it by their definitions.
+it by their definitions. Edges and predicates use all threads (chunks.py), and components one.
 
 Any other temporal formula goes through its tableau (base/temporal/), and product.py finds the stems
 of its lassos. For a spec, nested.py then finds the cycles with lassos.py. For any `StateGraph`

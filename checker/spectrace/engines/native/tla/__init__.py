@@ -33,6 +33,7 @@ Most TLA+ specs do not fit fixed types: they mix kinds of values, or keep bags a
   whether a larger table would have had them. A table grows only if that saves more than the slower
   lookups cost, and a memo with too few hits rests for a while. Reading main memory takes longer
   than most operators, so the caches of operators are small too. None of this affects a result.
+  Many threads keep their memos small, and share one table behind them (../kernels/heap/memos.py).
 - Shortcuts are taken where the code is written, and not by changing terms. Guards that do not
   depend on a quantified name are tested before its loop, and guards on `SUBSET S` become a filter
   with a memo. If such code fails where TLC would not, the reference evaluator still gets the
