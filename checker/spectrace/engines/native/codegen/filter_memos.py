@@ -4,6 +4,9 @@ The bits that a receiver's verdict depends on are the index into its table, so e
 and are never replaced. A look-up has no branch that depends on the elements. If a verdict is still
 unknown, or `%memo` is null, a second function evaluates the condition and fills the entries.
 
+All threads share the tables. Each bit that is set states a fact, so a lost update only causes
+another miss.
+
 Lists of messages are not used as keys: their tables would not fit the processor's cache.
 """
 
@@ -29,8 +32,9 @@ from spectrace.engines.native.codegen.values.operands import Val, element_type
 from spectrace.engines.native.codegen.values.packed import as_word, decode, get_address, store
 from spectrace.engines.native.codegen.values.ranks import from_rank, look_up_rank, to_rank
 from spectrace.engines.native.codegen.values.updates import set_bit
-from spectrace.engines.native.kernels.fields import FILTER_MEMO_BYTES, MEMO_WORDS
+from spectrace.engines.native.kernels.fields import FILTER_MEMO_BYTES
 from spectrace.engines.native.searching.memory import CACHE_LINE
+from spectrace.engines.native.searching.partition import MEMO_FILTERS
 from spectrace.spec.lower.layout import WORD, Array, layout
 from spectrace.spec.typed import ir, types
 from spectrace.spec.typed.traversal import parts
@@ -55,7 +59,7 @@ class MemoTables:
     """The tables of one filter. At first all entries are 0."""
 
     receivers: Receivers
-    starts: list[int]  # the offset of each table in the memo, in bytes
+    starts: list[int]  # the offset of each table, in bytes
     log_entry_bytes: int
 
     def locate_entries(self, gen: ExpressionEmitter) -> str:
@@ -72,11 +76,14 @@ class MemoTables:
             fn.store(offset, entries, receiver)
         return entries
 
-    def combine(self, fn: FunctionBuilder, entries: str, word: int, op: str) -> Num:
+    def combine(
+        self, fn: FunctionBuilder, entries: str, word: int, op: str, order: str = "unordered"
+    ) -> Num:
         """Combines one word of all entries from `locate_entries` by the instruction `op`."""
         words: list[Num] = []
         for receiver in range(len(self.starts)):
-            words.append(fn.load(_address_in_memo(fn, fn.load(entries, receiver)), word))
+            offset = fn.add(fn.load(entries, receiver), 8 * word)
+            words.append(_load_shared(fn, _address_in_memo(fn, offset), order))
         return reduce(partial(fn.bin, op), words)
 
 
@@ -87,7 +94,7 @@ def reserve_tables(gen: Emitter, receivers: Receivers, log_entry_bytes: int) -> 
         return None
     starts = []
     for table_bytes in sizes:
-        starts.append(8 * MEMO_WORDS + gen.module.filter_bytes)
+        starts.append(gen.module.filter_bytes)
         gen.module.filter_bytes += table_bytes
     return MemoTables(receivers, starts, log_entry_bytes)
 
@@ -113,14 +120,25 @@ def _find_runs(mask: int) -> Iterator[tuple[int, int]]:
         mask ^= run
 
 
-def _address_in_memo(fn: FunctionBuilder, offset: Num) -> str:
-    return fn.emit(f"getelementptr i8, ptr %memo, i64 {offset}")  # not `inbounds`: it may be null
+def _address_in_memo(fn: FunctionBuilder, offset: Num, memo: str = "%memo") -> str:
+    tables = fn.emit(f"inttoptr i64 {fn.load(memo, MEMO_FILTERS)} to ptr")
+    return fn.emit(f"getelementptr i8, ptr {tables}, i64 {offset}")
 
 
 def _writable_address(fn: FunctionBuilder, offset: Num) -> str:
-    """The address of a word in the memo; without a memo, that of a dummy on the stack."""
+    """The address of a word in the tables; without a memo, that of a dummy on the stack."""
     has_memo = fn.emit("icmp ne ptr %memo, null")
-    return fn.emit(f"select i1 {has_memo}, ptr {_address_in_memo(fn, offset)}, ptr {fn.alloca()}")
+    dummy = fn.alloca(MEMO_FILTERS + 1)
+    memo = fn.emit(f"select i1 {has_memo}, ptr %memo, ptr {dummy}")
+    return fn.emit(f"select i1 {has_memo}, ptr {_address_in_memo(fn, offset, memo)}, ptr {dummy}")
+
+
+def _load_shared(fn: FunctionBuilder, address: str, order: str = "unordered") -> Num:
+    return fn.emit(f"load atomic i64, ptr {address} {order}, align 8")
+
+
+def _store_shared(fn: FunctionBuilder, word: Num, address: str) -> None:
+    fn.emit_void(f"store atomic i64 {format_num(word)}, ptr {address} release, align 8")
 
 
 def create_helper(
@@ -270,7 +288,8 @@ def _filter_mask_on_miss(
         def record(entry: Num, stays: bool) -> None:
             word = fn.add(fn.lshr(i, 6), 0 if stays else shape.words)
             address = _writable_address(fn, fn.add(entry, fn.shl(word, 3)))
-            fn.store(fn.or_(fn.load(address), fn.shl(1, fn.and_(i, 63))), address)
+            bit = fn.shl(1, fn.and_(i, 63))
+            _store_shared(fn, fn.or_(_load_shared(fn, address), bit), address)
 
         element = look_up_rank(gen, i, e.body.type)
         goes = fn.fresh("goes")
@@ -302,14 +321,14 @@ def memoise_union(
         union: Num = 0
         for receiver, mask in enumerate(compute_masks(helper)):
             entry = fn.load(entries, receiver)
-            fn.store(mask, _writable_address(fn, entry))
-            fn.store(1, _writable_address(fn, fn.add(entry, 8)))
+            _store_shared(fn, mask, _writable_address(fn, entry))
+            _store_shared(fn, 1, _writable_address(fn, fn.add(entry, 8)))
             union = fn.or_(union, mask)
         return union
 
     def look_up() -> tuple[Bit, Callable[[], Num]]:
         entries = tables.locate_entries(gen)
-        all_known = gen.fn.is_nonzero(tables.combine(gen.fn, entries, 1, "and"))
+        all_known = gen.fn.is_nonzero(tables.combine(gen.fn, entries, 1, "and", "acquire"))
         return all_known, lambda: tables.combine(gen.fn, entries, 0, "or")
 
     return _look_up_or_call(gen.fn, look_up, _create_miss_handler(gen, on_miss))
@@ -337,7 +356,8 @@ class ElementMemo:
                 raw = fn.bit_field(slots, shift, array.bits)
                 receiver = _get_receiver(gen, self.tables.receivers, decode(gen, raw, array.elem))
                 offset = fn.add(fn.load(entries, receiver), _extract_bits(gen, raw, self.read_bits))
-                verdict = fn.emit(f"load i8, ptr {_address_in_memo(fn, offset)}")
+                address = _address_in_memo(fn, offset)
+                verdict = fn.emit(f"load atomic i8, ptr {address} unordered, align 1")
                 verdicts = fn.or_(verdicts, fn.shl(fn.resize(verdict, 8, WORD, sign=False), shift))
             used = fn.and_(fn.lshr(-1, fn.sub(WORD, fn.mul(count, array.bits))), lowest_bits(array))
             all_known = fn.icmp("eq", fn.and_(verdicts, used), used)
@@ -374,7 +394,8 @@ def _find_kept_on_miss(
 
         def record(entry: Num, stays: bool) -> None:
             address = _writable_address(fn, fn.add(entry, _extract_bits(gen, raw, read_bits)))
-            fn.emit_void(f"store i8 {KEPT if stays else DROPPED}, ptr {address}")
+            verdict = KEPT if stays else DROPPED
+            fn.emit_void(f"store atomic i8 {verdict}, ptr {address} unordered, align 1")
 
         element = decode(gen, raw, array.elem)
         stays = fn.fresh("stays")

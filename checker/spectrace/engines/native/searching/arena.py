@@ -6,6 +6,7 @@ it is compressed; then its page goes back to the system.
 
 from __future__ import annotations
 
+import time
 from collections.abc import Iterator
 
 import numpy as np
@@ -29,6 +30,7 @@ MAX_RATIO = 32  # of the compression; the address space is reserved for it
 MAX_RESERVED = 1 << 42
 BLOCK_BITS = 11  # log2 of the rows in a block; fewer if they would exceed BLOCK_BYTES
 BLOCK_BYTES = 1 << 19
+REGION_BYTES = 1 << 28  # of address space for blocks
 READ_BYTES = 1 << 19  # that are decompressed at once
 
 
@@ -43,6 +45,7 @@ class Arena(Region):
         self.is_compressible = is_wide and self.fixed
         self.compressed = 0
         self.saved_bytes = 0
+        self.seconds = 0.0  # of CPU, for compressing
         self._block_bits = min(BLOCK_BITS, max(4, (BLOCK_BYTES // (16 * words)).bit_length()))
         self.directory = np.zeros(b.ADDRESSES, np.int64)
         self.directory[b.BLOCK_BITS] = self._block_bits
@@ -57,15 +60,18 @@ class Arena(Region):
         head_words = b.COLUMNS + self.words + (self.words << bits)
         self._reserve_blocks(numbers.stop, len(numbers) * 16 * head_words)
 
-        def pack(share: range) -> None:
+        def pack(share: range) -> float:
+            began = time.thread_time()
             head = np.empty(head_words, np.uint64)
             codes = np.empty((self.words, 1 << bits), np.uint16)
             slots = np.empty(4 << bits, np.uint16)
             blocks = address_of(self.directory), self.address, share.start, share.stop
             PACKING_KERNELS.pack(*blocks, address_of(head), codes, slots)
+            return time.thread_time() - began
 
         top = self.directory[b.TOP]
-        pool.map(pack, pool.split(numbers))
+        PACKING_KERNELS.load()
+        self.seconds += sum(pool.map(pack, pool.split(numbers, 2)))
         block_bytes = 8 * self.words << bits
         self.compressed = numbers.stop << bits
         self.saved_bytes += len(numbers) * block_bytes - int(self.directory[b.TOP] - top)
@@ -76,8 +82,8 @@ class Arena(Region):
             self.directory = np.pad(self.directory, (0, count))
         last = self._blocks[-1] if self._blocks else None
         if not last or self.directory[b.TOP] + more_bytes > last.address + last.size:
-            size = 2 * max(more_bytes, last.size if last else 1)
-            self._blocks.append(Region(size, size))
+            size = max(2 * more_bytes, REGION_BYTES)
+            self._blocks.append(Region(size, size, scattered=True))
             self.directory[b.TOP] = self._blocks[-1].address
 
     def read(self, states: range) -> NDArray[np.uint64]:

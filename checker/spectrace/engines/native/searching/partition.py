@@ -44,6 +44,7 @@ RECENT_BYTES = 1 << 17
 SHARED_GROUPS = 1 << 13  # the least groups of the table that a thread gets when it is doubled
 HELD_ENTRIES = 1 << 10  # entries set aside while the table is doubled; usually enough
 MAX_IDS = k.NO_PARENT - 1
+MEMO_FILTERS = 2  # the word of a memo that has the address of the tables for filters
 NO_LIMIT = (1 << 62) - 1
 INDICES = {name.lower(): index for index, name in enumerate(k.FIELDS)}
 
@@ -111,9 +112,13 @@ def recent_rows(words: int) -> int:
 
 
 class Worker:
-    """What one thread needs to expand states. `p`: the fields that describe it to the kernels."""
+    """What one thread needs to expand states. `p`: the fields that describe it to the kernels.
 
-    def __init__(self, kernel: Kernel, halt: Cells | None = None) -> None:
+    first: the worker whose tables for filters this one shares. It must get new functions first.
+    """
+
+    def __init__(self, kernel: Kernel, halt: Cells | None, first: Worker | None = None) -> None:
+        self._first = first
         self.words = kernel.words
         self.p = allocate_private(len(k.FIELDS))
         self.stats = allocate_private(max(1, kernel.actions))
@@ -174,8 +179,10 @@ class Worker:
         self._reset_memo()
 
     def _reset_memo(self) -> None:
-        size = 8 * k.MEMO_WORDS + k.FILTER_MEMO_BYTES
-        self.memo = Region(size, size)
+        size = k.FILTER_MEMO_BYTES
+        self._filters: Region = self._first._filters if self._first else Region(size, size)
+        self.memo = Region(8 * k.MEMO_WORDS, 8 * k.MEMO_WORDS)
+        self.memo.view(np.int64, k.MEMO_WORDS)[MEMO_FILTERS] = self._filters.address
         self.put(MEMO=self.memo.address)
         if self._prepare_memo:
             self._prepare_memo(self)

@@ -55,11 +55,9 @@ THREAD_SECONDS = 0.002  # the least work for which another thread is woken
 NARROW_SECONDS = 1.0  # of a search, after which costly narrow levels get threads, too
 SCANNED_ROWS = 1 << 17  # the least rows that a thread gets when all are read
 COMPRESS_FROM_BYTES = 1 << 23  # of expanded rows
-COMPRESSED_BYTES = 1 << 19  # that a thread compresses at once, at least
-# Rough costs of compression. While memory is ample, they must stay below a share of the time.
-SECONDS_PER_WORD = 1e-8
-SECONDS_PER_READ = 2e-7
-COMPRESSION_SHARE = 0.2
+COMPRESSED_BYTES = 1 << 19  # that are compressed at once, at least
+COMPRESSION_SHARE = 0.2  # of the time, at most, while memory is ample
+READ_COST = 0.3  # of a compressed row, relative to compressing it
 PENDING_FACTOR = 6  # a guess of the states still to come, for each that waits to be expanded
 
 
@@ -287,13 +285,12 @@ class MemorySearch(MemoryLevels):
         if (
             not (self.may_compress and part.arena.is_compressible)
             or end * width < COMPRESS_FROM_BYTES
-            or (end - part.compressed) * width < COMPRESSED_BYTES * len(self._workers)
+            or (end - part.compressed) * width < COMPRESSED_BYTES
             # the kernels compare the sources of equal events
             or any(w.has_event and w.event_states[k.STEPS :].any() for w in self._workers)
         ):
             return
-        cost = part.compressed * part.words * SECONDS_PER_WORD
-        cost += part.compressed_reads * SECONDS_PER_READ
+        cost = part.arena.seconds * (1 + READ_COST * part.compressed_reads / (part.compressed or 1))
         is_cheap = cost <= COMPRESSION_SHARE * (time.process_time() - self._cpu)
         if is_cheap or 2 * self.used_bytes > self.memory:
             self._update_peak()

@@ -11,6 +11,7 @@ from ..event_fields import ERROR_SITE, NO_DEADLOCK, VIOLATED
 from ..instructions import (
     BLOCK_WORDS,
     call_at,
+    count_bits,
     differ_block,
     get,
     get32,
@@ -25,7 +26,7 @@ from ..instructions import (
     store,
 )
 from ..table import CALLED, HIGH, INLINED, LOW, copy, differ, hash_row, home_group, is_less
-from .packed_rows import equals_packed
+from .packed_rows import equals_packed, locate_row
 
 # Common row sizes, for which the innermost loop is specialised. Typed, or Numba would compile a
 # function for each literal.
@@ -144,6 +145,30 @@ def prefetch_rows(p, n):
         prefetch(row + width - 8)
 
 
+@njit(**CALLED)
+def match_compressed(p, rows, n):
+    """Makes each row its own candidate in PLACES if it equals the compressed row of its slot."""
+    slots = p[f.SLOTS]
+    places = p[f.PLACES]
+    blocks = p[f.BLOCKS]
+    for start in range(0, n, MASK_ROWS):
+        compressed = 0
+        for j in range(start, min(start + MASK_ROWS, n)):
+            number = get32(load(slots, j), 0)
+            compressed |= np.int64((number > 0) & (number <= p[f.COMPRESSED])) << (j - start)
+        left = compressed
+        while left:
+            prefetch(locate_row(blocks, get32(load(slots, start + lowest_bit(left)), 0) - 1)[1])
+            left &= left - 1
+        p[f.COMPRESSED_READS] += count_bits(compressed)
+        while compressed:
+            j = start + lowest_bit(compressed)
+            compressed &= compressed - 1
+            row = rows + 8 * p[f.WORDS] * j
+            if equals_packed(blocks, get32(load(slots, j), 0) - 1, row, p[f.COMPARED]):
+                store(places, j, row)
+
+
 @njit(**INLINED)
 def is_state(p, state, row):
     """Is this the row of a stored state?"""
@@ -257,6 +282,8 @@ def insert_batch(p, rows, parents, n):
     """Inserts a batch of rows, and evaluates the predicates in those that were new."""
     first = p[f.COUNT]
     prefetch_rows(p, n)
+    if p[f.COMPRESSED]:
+        match_compressed(p, rows, n)
     if p[f.WORDS] > 3 or p[f.COMPARED] < p[f.WORDS]:
         insert(p, rows, parents, n, p[f.WORDS], p[f.COMPARED])
     elif p[f.WORDS] == 1:

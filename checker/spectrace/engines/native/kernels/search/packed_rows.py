@@ -10,7 +10,7 @@ import numpy as np
 from numba import njit
 
 from ..instructions import get, get_unaligned, load
-from ..table import CALLED, INLINED
+from ..table import INLINED
 from .packed_fields import (
     ADDRESSES,
     BLOCK_BITS,
@@ -39,7 +39,7 @@ def read_word(block, row, column):
     return get(block, (descriptor >> DICTIONARY_SHIFT) + code)
 
 
-@njit(**CALLED)
+@njit(**INLINED)
 def equals_packed(directory, state, row, words):
     """Does a compressed state have the first words of this row?"""
     block, packed = locate_row(directory, state)

@@ -32,7 +32,7 @@ from ..kernel_code import kernel
 from ..table import CALLED, INLINED, copy, differ, home_group
 from . import round_fields as s
 from .expansion import expand_batch
-from .insertion import MASK_ROWS, W1, W2, W3, evaluate, hash_all, is_state
+from .insertion import MASK_ROWS, W1, W2, W3, evaluate, hash_all, is_state, match_compressed
 
 NUMBER = (1 << 32) - 1  # the lower half of an entry
 TAG = ~NUMBER
@@ -165,6 +165,8 @@ def stage(p, r, words, compared):
 @njit(**CALLED)
 def stage_batch(p, r):
     prefetch_candidates(p, r, p[f.BATCH_FILL])
+    if p[f.COMPRESSED]:
+        match_compressed(p, p[f.BATCH_BUFFER], p[f.BATCH_FILL])
     if p[f.WORDS] > 3 or p[f.COMPARED] < p[f.WORDS]:
         stage(p, r, p[f.WORDS], p[f.COMPARED])
     elif p[f.WORDS] == 1:

@@ -1,4 +1,4 @@
-; made from cadf11dba171d2eaeee8acedcb6320590845fb561ae52de014f32524a7a6ebb1
+; made from 55963c4346363e7a9836c78d1921e5b25484b9c77f0d822d2ca1531dddc90e7f
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @sweep(ptr readonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
   %7 = sub i64 %5, %4
@@ -56,7 +56,7 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2,
   %20 = getelementptr i8, ptr %1, i64 72
   %21 = load i64, ptr %20, align 8
   %22 = icmp slt i64 %4, 1
-  br i1 %22, label %78, label %23
+  br i1 %22, label %246, label %23
 23:
   %24 = getelementptr i8, ptr %1, i64 104
   %25 = load i64, ptr %24, align 8
@@ -119,1932 +119,2120 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2,
   %75 = icmp eq i64 %31, %4
   br i1 %75, label %76, label %29
 76:
-  %77 = load i64, ptr %1, align 8
-  br label %78
-78:
-  %79 = phi i64 [ %77, %76 ], [ %14, %5 ]
-  %80 = icmp sgt i64 %79, 3
-  %81 = getelementptr i8, ptr %1, i64 424
-  %82 = load i64, ptr %81, align 8
-  %83 = icmp slt i64 %82, %79
-  %84 = select i1 %80, i1 true, i1 %83
-  br i1 %84, label %85, label %609
+  %77 = load i64, ptr %20, align 8
+  %78 = icmp eq i64 %77, 0
+  br i1 %78, label %246, label %199
+79:
+  %80 = icmp eq i64 %244, 0
+  br i1 %80, label %197, label %81
+81:
+  %82 = load i64, ptr %211, align 8
+  %83 = shl nsw i64 -1, %82
+  %84 = xor i64 %83, -1
+  br label %85
 85:
-  %86 = getelementptr i8, ptr %1, i64 424
-  %87 = load i64, ptr %8, align 8
-  %88 = load i64, ptr %6, align 8
-  %89 = getelementptr i8, ptr %1, i64 128
-  %90 = load i64, ptr %89, align 8
-  %91 = shl nsw i64 %79, 3
-  %92 = load i64, ptr %12, align 8
-  %93 = load i64, ptr %16, align 8
-  %94 = load i64, ptr %18, align 8
-  %95 = getelementptr i8, ptr %1, i64 88
-  %96 = load i64, ptr %95, align 8
-  br i1 %22, label %1628, label %514
-97:
-  %98 = phi i64 [ %88, %521 ], [ %509, %508 ]
-  %99 = phi i64 [ %519, %521 ], [ %101, %508 ]
-  %100 = phi i64 [ 0, %521 ], [ %102, %508 ]
-  %101 = add nsw i64 %99, -1
-  %102 = add i64 %100, 60
-  %103 = tail call i64 @llvm.smin.i64(i64 %102, i64 %4)
-  br i1 %523, label %104, label %109
-104:
-  %105 = sub i64 %100, %103
-  %106 = icmp slt i64 %105, 0
-  br i1 %106, label %107, label %508
-107:
-  %108 = sub nsw i64 0, %105
-  br label %550
-109:
-  %110 = sub i64 %103, %100
-  %111 = icmp slt i64 %110, 1
-  br i1 %111, label %508, label %591
-112:
-  %113 = phi i64 [ %589, %550 ], [ %207, %200 ]
+  %86 = phi i64 [ %113, %85 ], [ %244, %81 ]
+  %87 = tail call i64 @llvm.cttz.i64(i64 %86, i1 true)
+  %88 = add nsw i64 %87, %217
+  %89 = shl i64 %88, 3
+  %90 = add i64 %89, %200
+  %91 = inttoptr i64 %90 to ptr
+  %92 = load i64, ptr %91, align 8
+  %93 = inttoptr i64 %92 to ptr
+  %94 = load i32, ptr %93, align 4
+  %95 = zext i32 %94 to i64
+  %96 = add nsw i64 %95, -1
+  %97 = ashr i64 %96, %82
+  %98 = shl nsw i64 %97, 3
+  %99 = add i64 %98, %212
+  %100 = inttoptr i64 %99 to ptr
+  %101 = load i64, ptr %100, align 8
+  %102 = add i64 %101, 8
+  %103 = inttoptr i64 %102 to ptr
+  %104 = load i64, ptr %103, align 8
+  %105 = add nsw i64 %104, %101
+  %106 = and i64 %96, %84
+  %107 = inttoptr i64 %101 to ptr
+  %108 = load i64, ptr %107, align 8
+  %109 = mul nsw i64 %108, %106
+  %110 = add nsw i64 %105, %109
+  %111 = inttoptr i64 %110 to ptr
+  tail call void @llvm.prefetch.p0(ptr %111, i32 0, i32 3, i32 1)
+  %112 = add nsw i64 %86, -1
+  %113 = and i64 %112, %86
   %114 = icmp eq i64 %113, 0
-  br i1 %114, label %508, label %209
+  br i1 %114, label %115, label %85
 115:
-  br i1 %530, label %116, label %149
-116:
-  %117 = phi i64 [ %146, %116 ], [ 0, %115 ]
-  %118 = phi i64 [ %147, %116 ], [ 0, %115 ]
-  %119 = shl nsw i64 %118, 3
-  %120 = add nsw i64 %119, %600
-  %121 = add nsw i64 %119, %603
-  %122 = inttoptr i64 %120 to ptr
-  %123 = load <4 x i64>, ptr %122, align 8
-  %124 = add i64 %120, 32
-  %125 = inttoptr i64 %124 to ptr
-  %126 = load <4 x i64>, ptr %125, align 8
-  %127 = add i64 %120, 64
-  %128 = inttoptr i64 %127 to ptr
-  %129 = load <4 x i64>, ptr %128, align 8
-  %130 = inttoptr i64 %121 to ptr
-  %131 = load <4 x i64>, ptr %130, align 8
-  %132 = add i64 %121, 32
+  %116 = load i64, ptr %213, align 8
+  %117 = tail call i64 @llvm.ctpop.i64(i64 %244)
+  %118 = add nsw i64 %116, %117
+  store i64 %118, ptr %213, align 8
+  br label %119
+119:
+  %120 = phi i64 [ %244, %115 ], [ %124, %195 ]
+  %121 = tail call i64 @llvm.cttz.i64(i64 %120, i1 true)
+  %122 = add nsw i64 %121, %217
+  %123 = add nsw i64 %120, -1
+  %124 = and i64 %123, %120
+  %125 = load i64, ptr %1, align 8
+  %126 = shl nsw i64 %125, 3
+  %127 = mul nsw i64 %126, %122
+  %128 = add nsw i64 %127, %2
+  %129 = shl i64 %122, 3
+  %130 = add i64 %129, %200
+  %131 = inttoptr i64 %130 to ptr
+  %132 = load i64, ptr %131, align 8
   %133 = inttoptr i64 %132 to ptr
-  %134 = load <4 x i64>, ptr %133, align 8
-  %135 = add i64 %121, 64
-  %136 = inttoptr i64 %135 to ptr
-  %137 = load <4 x i64>, ptr %136, align 8
-  %138 = icmp ne <4 x i64> %123, %131
-  %139 = icmp ne <4 x i64> %126, %134
-  %140 = or <4 x i1> %138, %139
-  %141 = icmp ne <4 x i64> %129, %137
-  %142 = or <4 x i1> %140, %141
-  %143 = bitcast <4 x i1> %142 to i4
-  %144 = icmp ne i4 %143, 0
-  %145 = zext i1 %144 to i64
-  %146 = or i64 %117, %145
-  %147 = add nuw nsw i64 %118, 12
-  %148 = icmp slt i64 %147, %529
-  br i1 %148, label %116, label %149
-149:
-  %150 = phi i64 [ 0, %115 ], [ %146, %116 ]
-  %151 = add nsw i64 %600, %531
-  %152 = add nsw i64 %603, %531
-  %153 = inttoptr i64 %151 to ptr
-  %154 = load <4 x i64>, ptr %153, align 8
-  %155 = add i64 %151, %535
-  %156 = inttoptr i64 %155 to ptr
-  %157 = load <4 x i64>, ptr %156, align 8
-  %158 = add i64 %151, %536
-  %159 = inttoptr i64 %158 to ptr
-  %160 = load <4 x i64>, ptr %159, align 8
-  %161 = inttoptr i64 %152 to ptr
-  %162 = load <4 x i64>, ptr %161, align 8
-  %163 = add i64 %152, %535
+  %134 = load i32, ptr %133, align 4
+  %135 = zext i32 %134 to i64
+  %136 = add nsw i64 %135, -1
+  %137 = load i64, ptr %214, align 8
+  %138 = load i64, ptr %211, align 8
+  %139 = ashr i64 %136, %138
+  %140 = shl nsw i64 %139, 3
+  %141 = add i64 %140, %212
+  %142 = inttoptr i64 %141 to ptr
+  %143 = load i64, ptr %142, align 8
+  %144 = add i64 %143, 8
+  %145 = inttoptr i64 %144 to ptr
+  %146 = load i64, ptr %145, align 8
+  %147 = add nsw i64 %146, %143
+  %148 = shl nsw i64 -1, %138
+  %149 = xor i64 %148, -1
+  %150 = and i64 %136, %149
+  %151 = inttoptr i64 %143 to ptr
+  %152 = load i64, ptr %151, align 8
+  %153 = mul nsw i64 %152, %150
+  %154 = add nsw i64 %147, %153
+  %155 = icmp slt i64 %137, 1
+  br i1 %155, label %192, label %156
+156:
+  %157 = add i64 %143, 16
+  br label %158
+158:
+  %159 = phi i64 [ 0, %156 ], [ %188, %158 ]
+  %160 = phi i64 [ 0, %156 ], [ %161, %158 ]
+  %161 = add nuw nsw i64 %160, 1
+  %162 = shl i64 %160, 3
+  %163 = add i64 %157, %162
   %164 = inttoptr i64 %163 to ptr
-  %165 = load <4 x i64>, ptr %164, align 8
-  %166 = add i64 %152, %536
-  %167 = inttoptr i64 %166 to ptr
-  %168 = load <4 x i64>, ptr %167, align 8
-  %169 = icmp ne <4 x i64> %154, %162
-  %170 = icmp ne <4 x i64> %157, %165
-  %171 = or <4 x i1> %169, %170
-  %172 = icmp ne <4 x i64> %160, %168
-  %173 = or <4 x i1> %171, %172
-  %174 = bitcast <4 x i1> %173 to i4
-  %175 = icmp ne i4 %174, 0
-  %176 = zext i1 %175 to i64
-  %177 = or i64 %150, %176
-  br label %200
-178:
-  br i1 %526, label %187, label %179
-179:
-  %180 = inttoptr i64 %600 to ptr
-  %181 = load <2 x i64>, ptr %180, align 8
-  %182 = inttoptr i64 %603 to ptr
-  %183 = load <2 x i64>, ptr %182, align 8
-  %184 = icmp ne <2 x i64> %181, %183
-  %185 = bitcast <2 x i1> %184 to i2
-  %186 = zext i2 %185 to i64
-  br label %187
-187:
-  %188 = phi i64 [ %186, %179 ], [ 0, %178 ]
-  %189 = phi i64 [ 16, %179 ], [ 0, %178 ]
-  br i1 %528, label %200, label %190
+  %165 = load i64, ptr %164, align 8
+  %166 = and i64 %165, 15
+  %167 = lshr i64 %165, 4
+  %168 = lshr i64 %165, 7
+  %169 = and i64 %168, 33554431
+  %170 = add nsw i64 %154, %169
+  %171 = inttoptr i64 %170 to ptr
+  %172 = load i64, ptr %171, align 1
+  %173 = and i64 %167, 7
+  %174 = ashr i64 %172, %173
+  %175 = shl nsw i64 -1, %166
+  %176 = xor i64 %175, -1
+  %177 = and i64 %174, %176
+  %178 = ashr i64 %165, 32
+  %179 = add nsw i64 %177, %178
+  %180 = shl nsw i64 %179, 3
+  %181 = add i64 %180, %143
+  %182 = inttoptr i64 %181 to ptr
+  %183 = load i64, ptr %182, align 8
+  %184 = add i64 %162, %128
+  %185 = inttoptr i64 %184 to ptr
+  %186 = load i64, ptr %185, align 8
+  %187 = xor i64 %186, %183
+  %188 = or i64 %187, %159
+  %189 = icmp eq i64 %161, %137
+  br i1 %189, label %190, label %158
 190:
-  %191 = add i64 %189, %600
-  %192 = inttoptr i64 %191 to ptr
-  %193 = load i64, ptr %192, align 8
-  %194 = add i64 %189, %603
-  %195 = inttoptr i64 %194 to ptr
-  %196 = load i64, ptr %195, align 8
-  %197 = icmp ne i64 %193, %196
-  %198 = zext i1 %197 to i64
-  %199 = or i64 %188, %198
-  br label %200
-200:
-  %201 = phi i64 [ %177, %149 ], [ %199, %190 ], [ %188, %187 ]
-  %202 = icmp ne i64 %201, 0
-  %203 = or i1 %601, %202
-  %204 = zext i1 %203 to i64
-  %205 = sub nsw i64 %594, %100
-  %206 = shl nuw i64 %204, %205
-  %207 = or i64 %206, %592
-  %208 = icmp samesign ugt i64 %593, 1
-  br i1 %208, label %591, label %112
-209:
-  %210 = phi i64 [ %507, %506 ], [ %98, %112 ]
-  %211 = phi i64 [ %215, %506 ], [ %113, %112 ]
-  %212 = tail call i64 @llvm.cttz.i64(i64 %211, i1 true)
-  %213 = add nsw i64 %212, %100
-  %214 = add nsw i64 %211, -1
-  %215 = and i64 %214, %211
-  %216 = shl i64 %213, 3
-  %217 = add i64 %216, %92
-  %218 = inttoptr i64 %217 to ptr
-  %219 = load i64, ptr %218, align 8
-  %220 = mul nsw i64 %213, %91
-  %221 = add nsw i64 %220, %2
-  %222 = add i64 %216, %94
-  %223 = inttoptr i64 %222 to ptr
-  %224 = load i64, ptr %223, align 8
-  %225 = inttoptr i64 %224 to ptr
-  %226 = load i64, ptr %225, align 8
-  %227 = icmp eq i64 %226, 0
-  br i1 %227, label %456, label %228
-228:
-  %229 = load i64, ptr %10, align 8
-  %230 = load i64, ptr %541, align 8
-  %231 = shl i64 64, %230
-  %232 = add nsw i64 %231, -1
-  %233 = sub nsw i64 64, %230
-  %234 = lshr i64 %219, %233
-  %235 = shl nsw i64 %234, 6
-  %236 = lshr i64 %219, 32
-  %237 = trunc nuw i64 %236 to i32
-  %238 = insertelement <8 x i32> poison, i32 %237, i64 0
-  %239 = shufflevector <8 x i32> %238, <8 x i32> poison, <8 x i32> zeroinitializer
-  %240 = inttoptr i64 %221 to ptr
-  br label %241
-241:
-  %242 = phi i64 [ %235, %228 ], [ %454, %452 ]
-  %243 = phi i64 [ 0, %228 ], [ %455, %452 ]
-  %244 = add nsw i64 %242, %229
-  %245 = inttoptr i64 %244 to ptr
-  %246 = load <16 x i32>, ptr %245, align 64
-  %247 = shufflevector <16 x i32> %246, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
-  %248 = icmp eq <8 x i32> %247, %239
-  %249 = bitcast <8 x i1> %248 to i8
-  %250 = icmp eq i8 %249, 0
-  br i1 %250, label %439, label %251
-251:
-  %252 = zext i8 %249 to i64
-  %253 = load i64, ptr %20, align 8
-  br label %254
-254:
-  %255 = phi i64 [ %434, %432 ], [ %252, %251 ]
-  %256 = tail call i64 @llvm.cttz.i64(i64 %255, i1 false)
-  %257 = shl nuw nsw i64 %256, 3
-  %258 = add nsw i64 %257, %244
-  %259 = inttoptr i64 %258 to ptr
-  %260 = load i64, ptr %259, align 8
-  %261 = and i64 %260, 4294967295
-  %262 = add nsw i64 %261, -1
-  %263 = icmp sgt i64 %261, %253
-  br i1 %263, label %264, label %371
-264:
-  %265 = load i64, ptr %8, align 8
-  %266 = load i64, ptr %1, align 8
-  %267 = shl nsw i64 %262, 3
-  %268 = mul i64 %267, %266
-  %269 = add nsw i64 %268, %265
-  %270 = load i64, ptr %86, align 8
-  %271 = icmp sgt i64 %270, 3
-  br i1 %271, label %272, label %343
+  %191 = icmp eq i64 %188, 0
+  br i1 %191, label %192, label %195
+192:
+  %193 = add i64 %129, %201
+  %194 = inttoptr i64 %193 to ptr
+  store i64 %128, ptr %194, align 8
+  br label %195
+195:
+  %196 = icmp eq i64 %124, 0
+  br i1 %196, label %197, label %119
+197:
+  %198 = icmp sgt i64 %216, 1
+  br i1 %198, label %215, label %246
+199:
+  %200 = load i64, ptr %18, align 8
+  %201 = load i64, ptr %16, align 8
+  %202 = urem i64 %4, 60
+  %203 = icmp ne i64 %202, 0
+  %204 = udiv i64 %4, 60
+  %205 = zext i1 %203 to i64
+  %206 = add nuw nsw i64 %204, %205
+  %207 = icmp eq i64 %206, 0
+  br i1 %207, label %246, label %208
+208:
+  %209 = getelementptr i8, ptr %1, i64 80
+  %210 = load i64, ptr %209, align 8
+  %211 = inttoptr i64 %210 to ptr
+  %212 = add i64 %210, 16
+  %213 = getelementptr i8, ptr %1, i64 152
+  %214 = getelementptr i8, ptr %1, i64 424
+  br label %215
+215:
+  %216 = phi i64 [ %206, %208 ], [ %218, %197 ]
+  %217 = phi i64 [ 0, %208 ], [ %219, %197 ]
+  %218 = add nsw i64 %216, -1
+  %219 = add i64 %217, 60
+  %220 = tail call i64 @llvm.smin.i64(i64 %4, i64 %219)
+  %221 = sub i64 %220, %217
+  %222 = icmp slt i64 %221, 1
+  br i1 %222, label %197, label %223
+223:
+  %224 = load i64, ptr %20, align 8
+  br label %225
+225:
+  %226 = phi i64 [ 0, %223 ], [ %244, %225 ]
+  %227 = phi i64 [ %221, %223 ], [ %229, %225 ]
+  %228 = phi i64 [ %217, %223 ], [ %230, %225 ]
+  %229 = add nsw i64 %227, -1
+  %230 = add i64 %228, 1
+  %231 = shl i64 %228, 3
+  %232 = add i64 %231, %200
+  %233 = inttoptr i64 %232 to ptr
+  %234 = load i64, ptr %233, align 8
+  %235 = inttoptr i64 %234 to ptr
+  %236 = load i32, ptr %235, align 4
+  %237 = zext i32 %236 to i64
+  %238 = icmp ne i32 %236, 0
+  %239 = icmp sge i64 %224, %237
+  %240 = and i1 %238, %239
+  %241 = zext i1 %240 to i64
+  %242 = sub nsw i64 %228, %217
+  %243 = shl nuw i64 %241, %242
+  %244 = or i64 %243, %226
+  %245 = icmp samesign ugt i64 %227, 1
+  br i1 %245, label %225, label %79
+246:
+  %247 = load i64, ptr %1, align 8
+  %248 = icmp sgt i64 %247, 3
+  %249 = getelementptr i8, ptr %1, i64 424
+  %250 = load i64, ptr %249, align 8
+  %251 = icmp slt i64 %250, %247
+  %252 = select i1 %248, i1 true, i1 %251
+  br i1 %252, label %253, label %777
+253:
+  %254 = getelementptr i8, ptr %1, i64 424
+  %255 = load i64, ptr %8, align 8
+  %256 = load i64, ptr %6, align 8
+  %257 = getelementptr i8, ptr %1, i64 128
+  %258 = load i64, ptr %257, align 8
+  %259 = shl nsw i64 %247, 3
+  %260 = load i64, ptr %12, align 8
+  %261 = load i64, ptr %16, align 8
+  %262 = load i64, ptr %18, align 8
+  %263 = getelementptr i8, ptr %1, i64 88
+  %264 = load i64, ptr %263, align 8
+  br i1 %22, label %1796, label %682
+265:
+  %266 = phi i64 [ %256, %689 ], [ %677, %676 ]
+  %267 = phi i64 [ %687, %689 ], [ %269, %676 ]
+  %268 = phi i64 [ 0, %689 ], [ %270, %676 ]
+  %269 = add nsw i64 %267, -1
+  %270 = add i64 %268, 60
+  %271 = tail call i64 @llvm.smin.i64(i64 %270, i64 %4)
+  br i1 %691, label %272, label %277
 272:
-  %273 = tail call i64 @llvm.usub.sat.i64(i64 %270, i64 12)
-  %274 = icmp ult i64 %270, 13
-  br i1 %274, label %308, label %275
+  %273 = sub i64 %268, %271
+  %274 = icmp slt i64 %273, 0
+  br i1 %274, label %275, label %676
 275:
-  %276 = phi i64 [ %305, %275 ], [ 0, %272 ]
-  %277 = phi i64 [ %306, %275 ], [ 0, %272 ]
-  %278 = shl nsw i64 %277, 3
-  %279 = add nsw i64 %278, %269
-  %280 = add nsw i64 %278, %221
-  %281 = inttoptr i64 %279 to ptr
-  %282 = load <4 x i64>, ptr %281, align 8
-  %283 = add i64 %279, 32
-  %284 = inttoptr i64 %283 to ptr
-  %285 = load <4 x i64>, ptr %284, align 8
-  %286 = add i64 %279, 64
-  %287 = inttoptr i64 %286 to ptr
-  %288 = load <4 x i64>, ptr %287, align 8
-  %289 = inttoptr i64 %280 to ptr
-  %290 = load <4 x i64>, ptr %289, align 8
-  %291 = add i64 %280, 32
-  %292 = inttoptr i64 %291 to ptr
-  %293 = load <4 x i64>, ptr %292, align 8
-  %294 = add i64 %280, 64
-  %295 = inttoptr i64 %294 to ptr
-  %296 = load <4 x i64>, ptr %295, align 8
-  %297 = icmp ne <4 x i64> %282, %290
-  %298 = icmp ne <4 x i64> %285, %293
-  %299 = or <4 x i1> %297, %298
-  %300 = icmp ne <4 x i64> %288, %296
-  %301 = or <4 x i1> %299, %300
-  %302 = bitcast <4 x i1> %301 to i4
-  %303 = icmp ne i4 %302, 0
-  %304 = zext i1 %303 to i64
-  %305 = or i64 %276, %304
-  %306 = add nuw nsw i64 %277, 12
-  %307 = icmp slt i64 %306, %273
-  br i1 %307, label %275, label %308
-308:
-  %309 = phi i64 [ 0, %272 ], [ %305, %275 ]
-  %310 = shl nsw i64 %273, 3
-  %311 = add nsw i64 %269, %310
-  %312 = add nsw i64 %310, %221
-  %313 = sub nsw i64 %270, %273
-  %314 = add nsw i64 %313, -4
-  %315 = inttoptr i64 %311 to ptr
-  %316 = load <4 x i64>, ptr %315, align 8
-  %317 = shl i64 %314, 2
-  %318 = and i64 %317, -8
-  %319 = add i64 %318, %311
-  %320 = inttoptr i64 %319 to ptr
-  %321 = load <4 x i64>, ptr %320, align 8
-  %322 = shl i64 %314, 3
-  %323 = add i64 %322, %311
+  %276 = sub nsw i64 0, %273
+  br label %718
+277:
+  %278 = sub i64 %271, %268
+  %279 = icmp slt i64 %278, 1
+  br i1 %279, label %676, label %759
+280:
+  %281 = phi i64 [ %757, %718 ], [ %375, %368 ]
+  %282 = icmp eq i64 %281, 0
+  br i1 %282, label %676, label %377
+283:
+  br i1 %698, label %284, label %317
+284:
+  %285 = phi i64 [ %314, %284 ], [ 0, %283 ]
+  %286 = phi i64 [ %315, %284 ], [ 0, %283 ]
+  %287 = shl nsw i64 %286, 3
+  %288 = add nsw i64 %287, %768
+  %289 = add nsw i64 %287, %771
+  %290 = inttoptr i64 %288 to ptr
+  %291 = load <4 x i64>, ptr %290, align 8
+  %292 = add i64 %288, 32
+  %293 = inttoptr i64 %292 to ptr
+  %294 = load <4 x i64>, ptr %293, align 8
+  %295 = add i64 %288, 64
+  %296 = inttoptr i64 %295 to ptr
+  %297 = load <4 x i64>, ptr %296, align 8
+  %298 = inttoptr i64 %289 to ptr
+  %299 = load <4 x i64>, ptr %298, align 8
+  %300 = add i64 %289, 32
+  %301 = inttoptr i64 %300 to ptr
+  %302 = load <4 x i64>, ptr %301, align 8
+  %303 = add i64 %289, 64
+  %304 = inttoptr i64 %303 to ptr
+  %305 = load <4 x i64>, ptr %304, align 8
+  %306 = icmp ne <4 x i64> %291, %299
+  %307 = icmp ne <4 x i64> %294, %302
+  %308 = or <4 x i1> %306, %307
+  %309 = icmp ne <4 x i64> %297, %305
+  %310 = or <4 x i1> %308, %309
+  %311 = bitcast <4 x i1> %310 to i4
+  %312 = icmp ne i4 %311, 0
+  %313 = zext i1 %312 to i64
+  %314 = or i64 %285, %313
+  %315 = add nuw nsw i64 %286, 12
+  %316 = icmp slt i64 %315, %697
+  br i1 %316, label %284, label %317
+317:
+  %318 = phi i64 [ 0, %283 ], [ %314, %284 ]
+  %319 = add nsw i64 %768, %699
+  %320 = add nsw i64 %771, %699
+  %321 = inttoptr i64 %319 to ptr
+  %322 = load <4 x i64>, ptr %321, align 8
+  %323 = add i64 %319, %703
   %324 = inttoptr i64 %323 to ptr
   %325 = load <4 x i64>, ptr %324, align 8
-  %326 = inttoptr i64 %312 to ptr
-  %327 = load <4 x i64>, ptr %326, align 8
-  %328 = add i64 %318, %312
-  %329 = inttoptr i64 %328 to ptr
+  %326 = add i64 %319, %704
+  %327 = inttoptr i64 %326 to ptr
+  %328 = load <4 x i64>, ptr %327, align 8
+  %329 = inttoptr i64 %320 to ptr
   %330 = load <4 x i64>, ptr %329, align 8
-  %331 = add i64 %322, %312
+  %331 = add i64 %320, %703
   %332 = inttoptr i64 %331 to ptr
   %333 = load <4 x i64>, ptr %332, align 8
-  %334 = icmp ne <4 x i64> %316, %327
-  %335 = icmp ne <4 x i64> %321, %330
-  %336 = or <4 x i1> %334, %335
-  %337 = icmp ne <4 x i64> %325, %333
-  %338 = or <4 x i1> %336, %337
-  %339 = bitcast <4 x i1> %338 to i4
-  %340 = icmp ne i4 %339, 0
-  %341 = zext i1 %340 to i64
-  %342 = or i64 %309, %341
+  %334 = add i64 %320, %704
+  %335 = inttoptr i64 %334 to ptr
+  %336 = load <4 x i64>, ptr %335, align 8
+  %337 = icmp ne <4 x i64> %322, %330
+  %338 = icmp ne <4 x i64> %325, %333
+  %339 = or <4 x i1> %337, %338
+  %340 = icmp ne <4 x i64> %328, %336
+  %341 = or <4 x i1> %339, %340
+  %342 = bitcast <4 x i1> %341 to i4
+  %343 = icmp ne i4 %342, 0
+  %344 = zext i1 %343 to i64
+  %345 = or i64 %318, %344
   br label %368
-343:
-  %344 = and i64 %270, 2
-  %345 = icmp eq i64 %344, 0
-  br i1 %345, label %353, label %346
 346:
-  %347 = inttoptr i64 %269 to ptr
-  %348 = load <2 x i64>, ptr %347, align 8
-  %349 = load <2 x i64>, ptr %240, align 8
-  %350 = icmp ne <2 x i64> %348, %349
-  %351 = bitcast <2 x i1> %350 to i2
-  %352 = zext i2 %351 to i64
-  br label %353
-353:
-  %354 = phi i64 [ %352, %346 ], [ 0, %343 ]
-  %355 = phi i64 [ 16, %346 ], [ 0, %343 ]
-  %356 = and i64 %270, 1
-  %357 = icmp eq i64 %356, 0
-  br i1 %357, label %368, label %358
+  br i1 %694, label %355, label %347
+347:
+  %348 = inttoptr i64 %768 to ptr
+  %349 = load <2 x i64>, ptr %348, align 8
+  %350 = inttoptr i64 %771 to ptr
+  %351 = load <2 x i64>, ptr %350, align 8
+  %352 = icmp ne <2 x i64> %349, %351
+  %353 = bitcast <2 x i1> %352 to i2
+  %354 = zext i2 %353 to i64
+  br label %355
+355:
+  %356 = phi i64 [ %354, %347 ], [ 0, %346 ]
+  %357 = phi i64 [ 16, %347 ], [ 0, %346 ]
+  br i1 %696, label %368, label %358
 358:
-  %359 = add i64 %355, %269
+  %359 = add i64 %357, %768
   %360 = inttoptr i64 %359 to ptr
   %361 = load i64, ptr %360, align 8
-  %362 = add i64 %355, %221
+  %362 = add i64 %357, %771
   %363 = inttoptr i64 %362 to ptr
   %364 = load i64, ptr %363, align 8
   %365 = icmp ne i64 %361, %364
   %366 = zext i1 %365 to i64
-  %367 = or i64 %354, %366
+  %367 = or i64 %356, %366
   br label %368
 368:
-  %369 = phi i64 [ %342, %308 ], [ %367, %358 ], [ %354, %353 ]
-  %370 = icmp eq i64 %369, 0
-  br i1 %370, label %604, label %432
-371:
-  %372 = load i64, ptr %542, align 8
-  %373 = add nsw i64 %372, 1
-  store i64 %373, ptr %542, align 8
-  %374 = load i64, ptr %543, align 8
-  %375 = load i64, ptr %86, align 8
-  %376 = inttoptr i64 %374 to ptr
-  %377 = load i64, ptr %376, align 8
-  %378 = ashr i64 %262, %377
-  %379 = shl nsw i64 %378, 3
-  %380 = add i64 %374, 16
-  %381 = add i64 %380, %379
-  %382 = inttoptr i64 %381 to ptr
-  %383 = load i64, ptr %382, align 8
-  %384 = add i64 %383, 8
-  %385 = inttoptr i64 %384 to ptr
-  %386 = load i64, ptr %385, align 8
-  %387 = add nsw i64 %386, %383
-  %388 = shl nsw i64 -1, %377
-  %389 = xor i64 %388, -1
-  %390 = and i64 %262, %389
-  %391 = inttoptr i64 %383 to ptr
+  %369 = phi i64 [ %345, %317 ], [ %367, %358 ], [ %356, %355 ]
+  %370 = icmp ne i64 %369, 0
+  %371 = or i1 %769, %370
+  %372 = zext i1 %371 to i64
+  %373 = sub nsw i64 %762, %268
+  %374 = shl nuw i64 %372, %373
+  %375 = or i64 %374, %760
+  %376 = icmp samesign ugt i64 %761, 1
+  br i1 %376, label %759, label %280
+377:
+  %378 = phi i64 [ %675, %674 ], [ %266, %280 ]
+  %379 = phi i64 [ %383, %674 ], [ %281, %280 ]
+  %380 = tail call i64 @llvm.cttz.i64(i64 %379, i1 true)
+  %381 = add nsw i64 %380, %268
+  %382 = add nsw i64 %379, -1
+  %383 = and i64 %382, %379
+  %384 = shl i64 %381, 3
+  %385 = add i64 %384, %260
+  %386 = inttoptr i64 %385 to ptr
+  %387 = load i64, ptr %386, align 8
+  %388 = mul nsw i64 %381, %259
+  %389 = add nsw i64 %388, %2
+  %390 = add i64 %384, %262
+  %391 = inttoptr i64 %390 to ptr
   %392 = load i64, ptr %391, align 8
-  %393 = mul nsw i64 %392, %390
-  %394 = add nsw i64 %387, %393
-  %395 = icmp slt i64 %375, 1
-  br i1 %395, label %604, label %396
+  %393 = inttoptr i64 %392 to ptr
+  %394 = load i64, ptr %393, align 8
+  %395 = icmp eq i64 %394, 0
+  br i1 %395, label %624, label %396
 396:
-  %397 = add i64 %383, 16
-  br label %398
-398:
-  %399 = phi i64 [ 0, %396 ], [ %428, %398 ]
-  %400 = phi i64 [ 0, %396 ], [ %401, %398 ]
-  %401 = add nuw nsw i64 %400, 1
-  %402 = shl i64 %400, 3
-  %403 = add i64 %397, %402
-  %404 = inttoptr i64 %403 to ptr
-  %405 = load i64, ptr %404, align 8
-  %406 = and i64 %405, 15
-  %407 = lshr i64 %405, 4
-  %408 = lshr i64 %405, 7
-  %409 = and i64 %408, 33554431
-  %410 = add nsw i64 %394, %409
-  %411 = inttoptr i64 %410 to ptr
-  %412 = load i64, ptr %411, align 1
-  %413 = and i64 %407, 7
-  %414 = ashr i64 %412, %413
-  %415 = shl nsw i64 -1, %406
-  %416 = xor i64 %415, -1
-  %417 = and i64 %414, %416
-  %418 = ashr i64 %405, 32
-  %419 = add nsw i64 %417, %418
-  %420 = shl nsw i64 %419, 3
-  %421 = add i64 %420, %383
-  %422 = inttoptr i64 %421 to ptr
-  %423 = load i64, ptr %422, align 8
-  %424 = add i64 %402, %221
-  %425 = inttoptr i64 %424 to ptr
-  %426 = load i64, ptr %425, align 8
-  %427 = xor i64 %426, %423
-  %428 = or i64 %427, %399
-  %429 = icmp eq i64 %401, %375
-  br i1 %429, label %430, label %398
-430:
-  %431 = icmp eq i64 %428, 0
-  br i1 %431, label %604, label %432
+  %397 = load i64, ptr %10, align 8
+  %398 = load i64, ptr %709, align 8
+  %399 = shl i64 64, %398
+  %400 = add nsw i64 %399, -1
+  %401 = sub nsw i64 64, %398
+  %402 = lshr i64 %387, %401
+  %403 = shl nsw i64 %402, 6
+  %404 = lshr i64 %387, 32
+  %405 = trunc nuw i64 %404 to i32
+  %406 = insertelement <8 x i32> poison, i32 %405, i64 0
+  %407 = shufflevector <8 x i32> %406, <8 x i32> poison, <8 x i32> zeroinitializer
+  %408 = inttoptr i64 %389 to ptr
+  br label %409
+409:
+  %410 = phi i64 [ %403, %396 ], [ %622, %620 ]
+  %411 = phi i64 [ 0, %396 ], [ %623, %620 ]
+  %412 = add nsw i64 %410, %397
+  %413 = inttoptr i64 %412 to ptr
+  %414 = load <16 x i32>, ptr %413, align 64
+  %415 = shufflevector <16 x i32> %414, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
+  %416 = icmp eq <8 x i32> %415, %407
+  %417 = bitcast <8 x i1> %416 to i8
+  %418 = icmp eq i8 %417, 0
+  br i1 %418, label %607, label %419
+419:
+  %420 = zext i8 %417 to i64
+  %421 = load i64, ptr %20, align 8
+  br label %422
+422:
+  %423 = phi i64 [ %602, %600 ], [ %420, %419 ]
+  %424 = tail call i64 @llvm.cttz.i64(i64 %423, i1 false)
+  %425 = shl nuw nsw i64 %424, 3
+  %426 = add nsw i64 %425, %412
+  %427 = inttoptr i64 %426 to ptr
+  %428 = load i64, ptr %427, align 8
+  %429 = and i64 %428, 4294967295
+  %430 = add nsw i64 %429, -1
+  %431 = icmp sgt i64 %429, %421
+  br i1 %431, label %432, label %539
 432:
-  %433 = add nsw i64 %255, -1
-  %434 = and i64 %433, %255
-  %435 = icmp eq i64 %434, 0
-  br i1 %435, label %436, label %254
-436:
-  %437 = load <16 x i32>, ptr %245, align 64
-  %438 = shufflevector <16 x i32> %437, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
-  br label %439
-439:
-  %440 = phi <8 x i32> [ %438, %436 ], [ %247, %241 ]
-  %441 = icmp eq <8 x i32> %440, zeroinitializer
-  %442 = bitcast <8 x i1> %441 to i8
-  %443 = icmp eq i8 %442, 0
-  br i1 %443, label %452, label %444
-444:
-  %445 = load i64, ptr %544, align 8
-  %446 = tail call i64 @llvm.smax.i64(i64 %243, i64 %445)
-  store i64 %446, ptr %544, align 8
-  %447 = tail call i8 @llvm.cttz.i8(i8 %442, i1 true)
-  %448 = shl nuw nsw i8 %447, 3
-  %449 = zext nneg i8 %448 to i64
-  %450 = add nsw i64 %244, %449
-  %451 = inttoptr i64 %450 to ptr
-  br label %604
-452:
-  %453 = add nsw i64 %242, 64
-  %454 = and i64 %453, %232
-  %455 = add nuw nsw i64 %243, 1
-  br label %241
-456:
-  %457 = phi i64 [ %606, %604 ], [ %224, %209 ]
-  %458 = icmp eq i64 %210, %90
-  br i1 %458, label %459, label %460
-459:
-  store i64 1, ptr %549, align 8
-  br label %511
-460:
-  %461 = mul nsw i64 %210, %91
-  %462 = add nsw i64 %461, %87
-  br i1 %80, label %463, label %474
-463:
-  %464 = phi i64 [ %471, %463 ], [ 0, %460 ]
-  %465 = shl nsw i64 %464, 3
-  %466 = add nsw i64 %465, %221
-  %467 = add nsw i64 %465, %462
-  %468 = inttoptr i64 %466 to ptr
-  %469 = load <4 x i64>, ptr %468, align 8
-  %470 = inttoptr i64 %467 to ptr
-  store <4 x i64> %469, ptr %470, align 8
-  %471 = add nuw nsw i64 %464, 4
-  %472 = add nuw nsw i64 %464, 8
-  %473 = icmp sgt i64 %472, %79
-  br i1 %473, label %474, label %463
-474:
-  %475 = phi i64 [ 0, %460 ], [ %471, %463 ]
-  br i1 %546, label %484, label %476
+  %433 = load i64, ptr %8, align 8
+  %434 = load i64, ptr %1, align 8
+  %435 = shl nsw i64 %430, 3
+  %436 = mul i64 %435, %434
+  %437 = add nsw i64 %436, %433
+  %438 = load i64, ptr %254, align 8
+  %439 = icmp sgt i64 %438, 3
+  br i1 %439, label %440, label %511
+440:
+  %441 = tail call i64 @llvm.usub.sat.i64(i64 %438, i64 12)
+  %442 = icmp ult i64 %438, 13
+  br i1 %442, label %476, label %443
+443:
+  %444 = phi i64 [ %473, %443 ], [ 0, %440 ]
+  %445 = phi i64 [ %474, %443 ], [ 0, %440 ]
+  %446 = shl nsw i64 %445, 3
+  %447 = add nsw i64 %446, %437
+  %448 = add nsw i64 %446, %389
+  %449 = inttoptr i64 %447 to ptr
+  %450 = load <4 x i64>, ptr %449, align 8
+  %451 = add i64 %447, 32
+  %452 = inttoptr i64 %451 to ptr
+  %453 = load <4 x i64>, ptr %452, align 8
+  %454 = add i64 %447, 64
+  %455 = inttoptr i64 %454 to ptr
+  %456 = load <4 x i64>, ptr %455, align 8
+  %457 = inttoptr i64 %448 to ptr
+  %458 = load <4 x i64>, ptr %457, align 8
+  %459 = add i64 %448, 32
+  %460 = inttoptr i64 %459 to ptr
+  %461 = load <4 x i64>, ptr %460, align 8
+  %462 = add i64 %448, 64
+  %463 = inttoptr i64 %462 to ptr
+  %464 = load <4 x i64>, ptr %463, align 8
+  %465 = icmp ne <4 x i64> %450, %458
+  %466 = icmp ne <4 x i64> %453, %461
+  %467 = or <4 x i1> %465, %466
+  %468 = icmp ne <4 x i64> %456, %464
+  %469 = or <4 x i1> %467, %468
+  %470 = bitcast <4 x i1> %469 to i4
+  %471 = icmp ne i4 %470, 0
+  %472 = zext i1 %471 to i64
+  %473 = or i64 %444, %472
+  %474 = add nuw nsw i64 %445, 12
+  %475 = icmp slt i64 %474, %441
+  br i1 %475, label %443, label %476
 476:
-  %477 = shl nsw i64 %475, 3
-  %478 = add nsw i64 %477, %221
-  %479 = add nsw i64 %477, %462
-  %480 = inttoptr i64 %478 to ptr
-  %481 = load <2 x i64>, ptr %480, align 8
-  %482 = inttoptr i64 %479 to ptr
-  store <2 x i64> %481, ptr %482, align 8
-  %483 = add nsw i64 %475, 2
-  br label %484
-484:
-  %485 = phi i64 [ %483, %476 ], [ %475, %474 ]
-  br i1 %548, label %493, label %486
-486:
-  %487 = shl i64 %485, 3
-  %488 = add i64 %487, %221
-  %489 = inttoptr i64 %488 to ptr
-  %490 = load i64, ptr %489, align 8
-  %491 = add i64 %487, %462
+  %477 = phi i64 [ 0, %440 ], [ %473, %443 ]
+  %478 = shl nsw i64 %441, 3
+  %479 = add nsw i64 %437, %478
+  %480 = add nsw i64 %478, %389
+  %481 = sub nsw i64 %438, %441
+  %482 = add nsw i64 %481, -4
+  %483 = inttoptr i64 %479 to ptr
+  %484 = load <4 x i64>, ptr %483, align 8
+  %485 = shl i64 %482, 2
+  %486 = and i64 %485, -8
+  %487 = add i64 %486, %479
+  %488 = inttoptr i64 %487 to ptr
+  %489 = load <4 x i64>, ptr %488, align 8
+  %490 = shl i64 %482, 3
+  %491 = add i64 %490, %479
   %492 = inttoptr i64 %491 to ptr
-  store i64 %490, ptr %492, align 8
-  br label %493
-493:
-  %494 = shl i64 %213, 2
-  %495 = add i64 %494, %3
-  %496 = inttoptr i64 %495 to ptr
-  %497 = load i32, ptr %496, align 4
-  %498 = shl i64 %210, 2
-  %499 = add i64 %498, %96
+  %493 = load <4 x i64>, ptr %492, align 8
+  %494 = inttoptr i64 %480 to ptr
+  %495 = load <4 x i64>, ptr %494, align 8
+  %496 = add i64 %486, %480
+  %497 = inttoptr i64 %496 to ptr
+  %498 = load <4 x i64>, ptr %497, align 8
+  %499 = add i64 %490, %480
   %500 = inttoptr i64 %499 to ptr
-  store i32 %497, ptr %500, align 4
-  %501 = add nsw i64 %210, 1
-  %502 = and i64 %219, -4294967296
-  %503 = or i64 %502, %501
-  %504 = inttoptr i64 %457 to ptr
-  store i64 %503, ptr %504, align 8
-  %505 = icmp eq i64 %215, 0
-  br i1 %505, label %508, label %506
-506:
-  %507 = phi i64 [ %501, %493 ], [ %512, %511 ]
-  br label %209
-508:
-  %509 = phi i64 [ %98, %104 ], [ %98, %112 ], [ %98, %109 ], [ %512, %511 ], [ %501, %493 ]
-  %510 = icmp sgt i64 %99, 1
-  br i1 %510, label %97, label %1628
+  %501 = load <4 x i64>, ptr %500, align 8
+  %502 = icmp ne <4 x i64> %484, %495
+  %503 = icmp ne <4 x i64> %489, %498
+  %504 = or <4 x i1> %502, %503
+  %505 = icmp ne <4 x i64> %493, %501
+  %506 = or <4 x i1> %504, %505
+  %507 = bitcast <4 x i1> %506 to i4
+  %508 = icmp ne i4 %507, 0
+  %509 = zext i1 %508 to i64
+  %510 = or i64 %477, %509
+  br label %536
 511:
-  %512 = phi i64 [ %90, %459 ], [ %210, %604 ]
-  %513 = icmp eq i64 %215, 0
-  br i1 %513, label %508, label %506
+  %512 = and i64 %438, 2
+  %513 = icmp eq i64 %512, 0
+  br i1 %513, label %521, label %514
 514:
-  %515 = urem i64 %4, 60
-  %516 = icmp ne i64 %515, 0
-  %517 = udiv i64 %4, 60
-  %518 = zext i1 %516 to i64
-  %519 = add nuw nsw i64 %517, %518
-  %520 = icmp eq i64 %519, 0
-  br i1 %520, label %1628, label %521
+  %515 = inttoptr i64 %437 to ptr
+  %516 = load <2 x i64>, ptr %515, align 8
+  %517 = load <2 x i64>, ptr %408, align 8
+  %518 = icmp ne <2 x i64> %516, %517
+  %519 = bitcast <2 x i1> %518 to i2
+  %520 = zext i2 %519 to i64
+  br label %521
 521:
-  %522 = add i64 %82, -5
-  %523 = icmp ult i64 %522, 8
-  %524 = icmp sgt i64 %82, 3
-  %525 = and i64 %82, 2
-  %526 = icmp eq i64 %525, 0
-  %527 = and i64 %82, 1
-  %528 = icmp eq i64 %527, 0
-  %529 = tail call i64 @llvm.usub.sat.i64(i64 %82, i64 12)
-  %530 = icmp sgt i64 %529, 0
-  %531 = shl nsw i64 %529, 3
-  %532 = sub nsw i64 %82, %529
-  %533 = add nsw i64 %532, -4
-  %534 = shl i64 %533, 2
-  %535 = and i64 %534, -8
-  %536 = shl i64 %533, 3
-  %537 = add nsw i64 %82, -4
-  %538 = shl nuw nsw i64 %537, 2
-  %539 = and i64 %538, 9223372036854775800
-  %540 = shl nuw nsw i64 %537, 3
-  %541 = getelementptr i8, ptr %1, i64 104
-  %542 = getelementptr i8, ptr %1, i64 152
-  %543 = getelementptr i8, ptr %1, i64 80
-  %544 = getelementptr i8, ptr %1, i64 144
-  %545 = and i64 %79, 2
-  %546 = icmp eq i64 %545, 0
-  %547 = and i64 %79, 1
-  %548 = icmp eq i64 %547, 0
-  %549 = getelementptr i8, ptr %1, i64 136
-  br label %97
-550:
-  %551 = phi i64 [ %589, %550 ], [ 0, %107 ]
-  %552 = phi i64 [ %555, %550 ], [ %108, %107 ]
-  %553 = phi i64 [ %554, %550 ], [ %103, %107 ]
-  %554 = add i64 %553, -1
-  %555 = add nsw i64 %552, -1
-  %556 = shl i64 %554, 3
-  %557 = add i64 %556, %93
-  %558 = inttoptr i64 %557 to ptr
-  %559 = load i64, ptr %558, align 8
-  %560 = icmp eq i64 %559, %87
-  %561 = mul nsw i64 %554, %91
-  %562 = add nsw i64 %561, %2
-  %563 = inttoptr i64 %559 to ptr
-  %564 = load <4 x i64>, ptr %563, align 8
-  %565 = add i64 %559, %539
-  %566 = inttoptr i64 %565 to ptr
-  %567 = load <4 x i64>, ptr %566, align 8
-  %568 = add i64 %559, %540
-  %569 = inttoptr i64 %568 to ptr
-  %570 = load <4 x i64>, ptr %569, align 8
-  %571 = inttoptr i64 %562 to ptr
-  %572 = load <4 x i64>, ptr %571, align 8
-  %573 = add i64 %562, %539
-  %574 = inttoptr i64 %573 to ptr
-  %575 = load <4 x i64>, ptr %574, align 8
-  %576 = add i64 %562, %540
-  %577 = inttoptr i64 %576 to ptr
-  %578 = load <4 x i64>, ptr %577, align 8
-  %579 = icmp ne <4 x i64> %564, %572
-  %580 = icmp ne <4 x i64> %567, %575
-  %581 = or <4 x i1> %579, %580
-  %582 = icmp ne <4 x i64> %570, %578
-  %583 = or <4 x i1> %581, %582
-  %584 = bitcast <4 x i1> %583 to i4
-  %585 = icmp ne i4 %584, 0
-  %586 = or i1 %560, %585
-  %587 = zext i1 %586 to i64
-  %588 = shl i64 %551, 1
-  %589 = or disjoint i64 %588, %587
-  %590 = icmp samesign ugt i64 %552, 1
-  br i1 %590, label %550, label %112
-591:
-  %592 = phi i64 [ %207, %200 ], [ 0, %109 ]
-  %593 = phi i64 [ %595, %200 ], [ %110, %109 ]
-  %594 = phi i64 [ %596, %200 ], [ %100, %109 ]
-  %595 = add nsw i64 %593, -1
-  %596 = add i64 %594, 1
-  %597 = shl i64 %594, 3
-  %598 = add i64 %597, %93
-  %599 = inttoptr i64 %598 to ptr
-  %600 = load i64, ptr %599, align 8
-  %601 = icmp eq i64 %600, %87
-  %602 = mul nsw i64 %594, %91
-  %603 = add nsw i64 %602, %2
-  br i1 %524, label %115, label %178
+  %522 = phi i64 [ %520, %514 ], [ 0, %511 ]
+  %523 = phi i64 [ 16, %514 ], [ 0, %511 ]
+  %524 = and i64 %438, 1
+  %525 = icmp eq i64 %524, 0
+  br i1 %525, label %536, label %526
+526:
+  %527 = add i64 %523, %437
+  %528 = inttoptr i64 %527 to ptr
+  %529 = load i64, ptr %528, align 8
+  %530 = add i64 %523, %389
+  %531 = inttoptr i64 %530 to ptr
+  %532 = load i64, ptr %531, align 8
+  %533 = icmp ne i64 %529, %532
+  %534 = zext i1 %533 to i64
+  %535 = or i64 %522, %534
+  br label %536
+536:
+  %537 = phi i64 [ %510, %476 ], [ %535, %526 ], [ %522, %521 ]
+  %538 = icmp eq i64 %537, 0
+  br i1 %538, label %772, label %600
+539:
+  %540 = load i64, ptr %710, align 8
+  %541 = add nsw i64 %540, 1
+  store i64 %541, ptr %710, align 8
+  %542 = load i64, ptr %711, align 8
+  %543 = load i64, ptr %254, align 8
+  %544 = inttoptr i64 %542 to ptr
+  %545 = load i64, ptr %544, align 8
+  %546 = ashr i64 %430, %545
+  %547 = shl nsw i64 %546, 3
+  %548 = add i64 %542, 16
+  %549 = add i64 %548, %547
+  %550 = inttoptr i64 %549 to ptr
+  %551 = load i64, ptr %550, align 8
+  %552 = add i64 %551, 8
+  %553 = inttoptr i64 %552 to ptr
+  %554 = load i64, ptr %553, align 8
+  %555 = add nsw i64 %554, %551
+  %556 = shl nsw i64 -1, %545
+  %557 = xor i64 %556, -1
+  %558 = and i64 %430, %557
+  %559 = inttoptr i64 %551 to ptr
+  %560 = load i64, ptr %559, align 8
+  %561 = mul nsw i64 %560, %558
+  %562 = add nsw i64 %555, %561
+  %563 = icmp slt i64 %543, 1
+  br i1 %563, label %772, label %564
+564:
+  %565 = add i64 %551, 16
+  br label %566
+566:
+  %567 = phi i64 [ 0, %564 ], [ %596, %566 ]
+  %568 = phi i64 [ 0, %564 ], [ %569, %566 ]
+  %569 = add nuw nsw i64 %568, 1
+  %570 = shl i64 %568, 3
+  %571 = add i64 %565, %570
+  %572 = inttoptr i64 %571 to ptr
+  %573 = load i64, ptr %572, align 8
+  %574 = and i64 %573, 15
+  %575 = lshr i64 %573, 4
+  %576 = lshr i64 %573, 7
+  %577 = and i64 %576, 33554431
+  %578 = add nsw i64 %562, %577
+  %579 = inttoptr i64 %578 to ptr
+  %580 = load i64, ptr %579, align 1
+  %581 = and i64 %575, 7
+  %582 = ashr i64 %580, %581
+  %583 = shl nsw i64 -1, %574
+  %584 = xor i64 %583, -1
+  %585 = and i64 %582, %584
+  %586 = ashr i64 %573, 32
+  %587 = add nsw i64 %585, %586
+  %588 = shl nsw i64 %587, 3
+  %589 = add i64 %588, %551
+  %590 = inttoptr i64 %589 to ptr
+  %591 = load i64, ptr %590, align 8
+  %592 = add i64 %570, %389
+  %593 = inttoptr i64 %592 to ptr
+  %594 = load i64, ptr %593, align 8
+  %595 = xor i64 %594, %591
+  %596 = or i64 %595, %567
+  %597 = icmp eq i64 %569, %543
+  br i1 %597, label %598, label %566
+598:
+  %599 = icmp eq i64 %596, 0
+  br i1 %599, label %772, label %600
+600:
+  %601 = add nsw i64 %423, -1
+  %602 = and i64 %601, %423
+  %603 = icmp eq i64 %602, 0
+  br i1 %603, label %604, label %422
 604:
-  %605 = phi ptr [ %451, %444 ], [ %259, %368 ], [ %259, %430 ], [ %259, %371 ]
-  %606 = phi i64 [ %450, %444 ], [ %258, %368 ], [ %258, %430 ], [ %258, %371 ]
-  %607 = load i64, ptr %605, align 8
-  %608 = icmp eq i64 %607, 0
-  br i1 %608, label %456, label %511
-609:
-  %610 = load i64, ptr %8, align 8
-  %611 = load i64, ptr %6, align 8
-  %612 = getelementptr i8, ptr %1, i64 128
-  %613 = load i64, ptr %612, align 8
-  %614 = load i64, ptr %12, align 8
-  %615 = load i64, ptr %16, align 8
-  %616 = load i64, ptr %18, align 8
-  %617 = getelementptr i8, ptr %1, i64 88
-  %618 = load i64, ptr %617, align 8
-  switch i64 %79, label %1281 [
-    i64 1, label %619
-    i64 2, label %948
-  ]
-619:
-  br i1 %22, label %1628, label %907
+  %605 = load <16 x i32>, ptr %413, align 64
+  %606 = shufflevector <16 x i32> %605, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
+  br label %607
+607:
+  %608 = phi <8 x i32> [ %606, %604 ], [ %415, %409 ]
+  %609 = icmp eq <8 x i32> %608, zeroinitializer
+  %610 = bitcast <8 x i1> %609 to i8
+  %611 = icmp eq i8 %610, 0
+  br i1 %611, label %620, label %612
+612:
+  %613 = load i64, ptr %712, align 8
+  %614 = tail call i64 @llvm.smax.i64(i64 %411, i64 %613)
+  store i64 %614, ptr %712, align 8
+  %615 = tail call i8 @llvm.cttz.i8(i8 %610, i1 true)
+  %616 = shl nuw nsw i8 %615, 3
+  %617 = zext nneg i8 %616 to i64
+  %618 = add nsw i64 %412, %617
+  %619 = inttoptr i64 %618 to ptr
+  br label %772
 620:
-  %621 = phi i64 [ %611, %914 ], [ %902, %901 ]
-  %622 = phi i64 [ %912, %914 ], [ %624, %901 ]
-  %623 = phi i64 [ 0, %914 ], [ %625, %901 ]
-  %624 = add nsw i64 %622, -1
-  %625 = add i64 %623, 60
-  %626 = tail call i64 @llvm.smin.i64(i64 %625, i64 %4)
-  %627 = sub i64 %626, %623
-  %628 = icmp slt i64 %627, 1
-  br i1 %628, label %901, label %920
-629:
-  %630 = icmp eq i64 %941, 0
-  br i1 %630, label %901, label %631
+  %621 = add nsw i64 %410, 64
+  %622 = and i64 %621, %400
+  %623 = add nuw nsw i64 %411, 1
+  br label %409
+624:
+  %625 = phi i64 [ %774, %772 ], [ %392, %377 ]
+  %626 = icmp eq i64 %378, %258
+  br i1 %626, label %627, label %628
+627:
+  store i64 1, ptr %717, align 8
+  br label %679
+628:
+  %629 = mul nsw i64 %378, %259
+  %630 = add nsw i64 %629, %255
+  br i1 %248, label %631, label %642
 631:
-  %632 = phi i64 [ %900, %899 ], [ %621, %629 ]
-  %633 = phi i64 [ %637, %899 ], [ %941, %629 ]
-  %634 = tail call i64 @llvm.cttz.i64(i64 %633, i1 true)
-  %635 = add nsw i64 %634, %623
-  %636 = add nsw i64 %633, -1
-  %637 = and i64 %636, %633
-  %638 = shl i64 %635, 3
-  %639 = add i64 %638, %614
-  %640 = inttoptr i64 %639 to ptr
-  %641 = load i64, ptr %640, align 8
-  %642 = add nsw i64 %638, %2
-  %643 = add i64 %638, %616
-  %644 = inttoptr i64 %643 to ptr
-  %645 = load i64, ptr %644, align 8
-  %646 = inttoptr i64 %645 to ptr
-  %647 = load i64, ptr %646, align 8
-  %648 = icmp eq i64 %647, 0
-  br i1 %648, label %877, label %649
-649:
-  %650 = load i64, ptr %10, align 8
-  %651 = load i64, ptr %915, align 8
-  %652 = shl i64 64, %651
-  %653 = add nsw i64 %652, -1
-  %654 = sub nsw i64 64, %651
-  %655 = lshr i64 %641, %654
-  %656 = shl nsw i64 %655, 6
-  %657 = lshr i64 %641, 32
-  %658 = trunc nuw i64 %657 to i32
-  %659 = insertelement <8 x i32> poison, i32 %658, i64 0
-  %660 = shufflevector <8 x i32> %659, <8 x i32> poison, <8 x i32> zeroinitializer
-  %661 = inttoptr i64 %642 to ptr
-  br label %662
-662:
-  %663 = phi i64 [ %656, %649 ], [ %875, %873 ]
-  %664 = phi i64 [ 0, %649 ], [ %876, %873 ]
-  %665 = add nsw i64 %663, %650
-  %666 = inttoptr i64 %665 to ptr
-  %667 = load <16 x i32>, ptr %666, align 64
-  %668 = shufflevector <16 x i32> %667, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
-  %669 = icmp eq <8 x i32> %668, %660
-  %670 = bitcast <8 x i1> %669 to i8
-  %671 = icmp eq i8 %670, 0
-  br i1 %671, label %860, label %672
-672:
-  %673 = zext i8 %670 to i64
-  %674 = load i64, ptr %20, align 8
-  br label %675
-675:
-  %676 = phi i64 [ %855, %853 ], [ %673, %672 ]
-  %677 = tail call i64 @llvm.cttz.i64(i64 %676, i1 false)
-  %678 = shl nuw nsw i64 %677, 3
-  %679 = add nsw i64 %678, %665
-  %680 = inttoptr i64 %679 to ptr
-  %681 = load i64, ptr %680, align 8
-  %682 = and i64 %681, 4294967295
-  %683 = add nsw i64 %682, -1
-  %684 = icmp sgt i64 %682, %674
-  br i1 %684, label %685, label %792
-685:
-  %686 = load i64, ptr %8, align 8
-  %687 = load i64, ptr %1, align 8
-  %688 = shl nsw i64 %683, 3
-  %689 = mul i64 %688, %687
-  %690 = add nsw i64 %689, %686
-  %691 = load i64, ptr %81, align 8
-  %692 = icmp sgt i64 %691, 3
-  br i1 %692, label %693, label %764
-693:
-  %694 = tail call i64 @llvm.usub.sat.i64(i64 %691, i64 12)
-  %695 = icmp ult i64 %691, 13
-  br i1 %695, label %729, label %696
-696:
-  %697 = phi i64 [ %726, %696 ], [ 0, %693 ]
-  %698 = phi i64 [ %727, %696 ], [ 0, %693 ]
-  %699 = shl nsw i64 %698, 3
-  %700 = add nsw i64 %699, %690
-  %701 = add nsw i64 %699, %642
-  %702 = inttoptr i64 %700 to ptr
-  %703 = load <4 x i64>, ptr %702, align 8
-  %704 = add i64 %700, 32
-  %705 = inttoptr i64 %704 to ptr
-  %706 = load <4 x i64>, ptr %705, align 8
-  %707 = add i64 %700, 64
-  %708 = inttoptr i64 %707 to ptr
-  %709 = load <4 x i64>, ptr %708, align 8
-  %710 = inttoptr i64 %701 to ptr
-  %711 = load <4 x i64>, ptr %710, align 8
-  %712 = add i64 %701, 32
-  %713 = inttoptr i64 %712 to ptr
-  %714 = load <4 x i64>, ptr %713, align 8
-  %715 = add i64 %701, 64
-  %716 = inttoptr i64 %715 to ptr
-  %717 = load <4 x i64>, ptr %716, align 8
-  %718 = icmp ne <4 x i64> %703, %711
-  %719 = icmp ne <4 x i64> %706, %714
-  %720 = or <4 x i1> %718, %719
-  %721 = icmp ne <4 x i64> %709, %717
-  %722 = or <4 x i1> %720, %721
-  %723 = bitcast <4 x i1> %722 to i4
-  %724 = icmp ne i4 %723, 0
-  %725 = zext i1 %724 to i64
-  %726 = or i64 %697, %725
-  %727 = add nuw nsw i64 %698, 12
-  %728 = icmp slt i64 %727, %694
-  br i1 %728, label %696, label %729
-729:
-  %730 = phi i64 [ 0, %693 ], [ %726, %696 ]
-  %731 = shl nsw i64 %694, 3
-  %732 = add nsw i64 %690, %731
-  %733 = add nsw i64 %731, %642
-  %734 = sub nsw i64 %691, %694
-  %735 = add nsw i64 %734, -4
-  %736 = inttoptr i64 %732 to ptr
-  %737 = load <4 x i64>, ptr %736, align 8
-  %738 = shl i64 %735, 2
-  %739 = and i64 %738, -8
-  %740 = add i64 %739, %732
-  %741 = inttoptr i64 %740 to ptr
-  %742 = load <4 x i64>, ptr %741, align 8
-  %743 = shl i64 %735, 3
-  %744 = add i64 %743, %732
+  %632 = phi i64 [ %639, %631 ], [ 0, %628 ]
+  %633 = shl nsw i64 %632, 3
+  %634 = add nsw i64 %633, %389
+  %635 = add nsw i64 %633, %630
+  %636 = inttoptr i64 %634 to ptr
+  %637 = load <4 x i64>, ptr %636, align 8
+  %638 = inttoptr i64 %635 to ptr
+  store <4 x i64> %637, ptr %638, align 8
+  %639 = add nuw nsw i64 %632, 4
+  %640 = add nuw nsw i64 %632, 8
+  %641 = icmp sgt i64 %640, %247
+  br i1 %641, label %642, label %631
+642:
+  %643 = phi i64 [ 0, %628 ], [ %639, %631 ]
+  br i1 %714, label %652, label %644
+644:
+  %645 = shl nsw i64 %643, 3
+  %646 = add nsw i64 %645, %389
+  %647 = add nsw i64 %645, %630
+  %648 = inttoptr i64 %646 to ptr
+  %649 = load <2 x i64>, ptr %648, align 8
+  %650 = inttoptr i64 %647 to ptr
+  store <2 x i64> %649, ptr %650, align 8
+  %651 = add nsw i64 %643, 2
+  br label %652
+652:
+  %653 = phi i64 [ %651, %644 ], [ %643, %642 ]
+  br i1 %716, label %661, label %654
+654:
+  %655 = shl i64 %653, 3
+  %656 = add i64 %655, %389
+  %657 = inttoptr i64 %656 to ptr
+  %658 = load i64, ptr %657, align 8
+  %659 = add i64 %655, %630
+  %660 = inttoptr i64 %659 to ptr
+  store i64 %658, ptr %660, align 8
+  br label %661
+661:
+  %662 = shl i64 %381, 2
+  %663 = add i64 %662, %3
+  %664 = inttoptr i64 %663 to ptr
+  %665 = load i32, ptr %664, align 4
+  %666 = shl i64 %378, 2
+  %667 = add i64 %666, %264
+  %668 = inttoptr i64 %667 to ptr
+  store i32 %665, ptr %668, align 4
+  %669 = add nsw i64 %378, 1
+  %670 = and i64 %387, -4294967296
+  %671 = or i64 %670, %669
+  %672 = inttoptr i64 %625 to ptr
+  store i64 %671, ptr %672, align 8
+  %673 = icmp eq i64 %383, 0
+  br i1 %673, label %676, label %674
+674:
+  %675 = phi i64 [ %669, %661 ], [ %680, %679 ]
+  br label %377
+676:
+  %677 = phi i64 [ %266, %272 ], [ %266, %280 ], [ %266, %277 ], [ %680, %679 ], [ %669, %661 ]
+  %678 = icmp sgt i64 %267, 1
+  br i1 %678, label %265, label %1796
+679:
+  %680 = phi i64 [ %258, %627 ], [ %378, %772 ]
+  %681 = icmp eq i64 %383, 0
+  br i1 %681, label %676, label %674
+682:
+  %683 = urem i64 %4, 60
+  %684 = icmp ne i64 %683, 0
+  %685 = udiv i64 %4, 60
+  %686 = zext i1 %684 to i64
+  %687 = add nuw nsw i64 %685, %686
+  %688 = icmp eq i64 %687, 0
+  br i1 %688, label %1796, label %689
+689:
+  %690 = add i64 %250, -5
+  %691 = icmp ult i64 %690, 8
+  %692 = icmp sgt i64 %250, 3
+  %693 = and i64 %250, 2
+  %694 = icmp eq i64 %693, 0
+  %695 = and i64 %250, 1
+  %696 = icmp eq i64 %695, 0
+  %697 = tail call i64 @llvm.usub.sat.i64(i64 %250, i64 12)
+  %698 = icmp sgt i64 %697, 0
+  %699 = shl nsw i64 %697, 3
+  %700 = sub nsw i64 %250, %697
+  %701 = add nsw i64 %700, -4
+  %702 = shl i64 %701, 2
+  %703 = and i64 %702, -8
+  %704 = shl i64 %701, 3
+  %705 = add nsw i64 %250, -4
+  %706 = shl nuw nsw i64 %705, 2
+  %707 = and i64 %706, 9223372036854775800
+  %708 = shl nuw nsw i64 %705, 3
+  %709 = getelementptr i8, ptr %1, i64 104
+  %710 = getelementptr i8, ptr %1, i64 152
+  %711 = getelementptr i8, ptr %1, i64 80
+  %712 = getelementptr i8, ptr %1, i64 144
+  %713 = and i64 %247, 2
+  %714 = icmp eq i64 %713, 0
+  %715 = and i64 %247, 1
+  %716 = icmp eq i64 %715, 0
+  %717 = getelementptr i8, ptr %1, i64 136
+  br label %265
+718:
+  %719 = phi i64 [ %757, %718 ], [ 0, %275 ]
+  %720 = phi i64 [ %723, %718 ], [ %276, %275 ]
+  %721 = phi i64 [ %722, %718 ], [ %271, %275 ]
+  %722 = add i64 %721, -1
+  %723 = add nsw i64 %720, -1
+  %724 = shl i64 %722, 3
+  %725 = add i64 %724, %261
+  %726 = inttoptr i64 %725 to ptr
+  %727 = load i64, ptr %726, align 8
+  %728 = icmp eq i64 %727, %255
+  %729 = mul nsw i64 %722, %259
+  %730 = add nsw i64 %729, %2
+  %731 = inttoptr i64 %727 to ptr
+  %732 = load <4 x i64>, ptr %731, align 8
+  %733 = add i64 %727, %707
+  %734 = inttoptr i64 %733 to ptr
+  %735 = load <4 x i64>, ptr %734, align 8
+  %736 = add i64 %727, %708
+  %737 = inttoptr i64 %736 to ptr
+  %738 = load <4 x i64>, ptr %737, align 8
+  %739 = inttoptr i64 %730 to ptr
+  %740 = load <4 x i64>, ptr %739, align 8
+  %741 = add i64 %730, %707
+  %742 = inttoptr i64 %741 to ptr
+  %743 = load <4 x i64>, ptr %742, align 8
+  %744 = add i64 %730, %708
   %745 = inttoptr i64 %744 to ptr
   %746 = load <4 x i64>, ptr %745, align 8
-  %747 = inttoptr i64 %733 to ptr
-  %748 = load <4 x i64>, ptr %747, align 8
-  %749 = add i64 %739, %733
-  %750 = inttoptr i64 %749 to ptr
-  %751 = load <4 x i64>, ptr %750, align 8
-  %752 = add i64 %743, %733
-  %753 = inttoptr i64 %752 to ptr
-  %754 = load <4 x i64>, ptr %753, align 8
-  %755 = icmp ne <4 x i64> %737, %748
-  %756 = icmp ne <4 x i64> %742, %751
-  %757 = or <4 x i1> %755, %756
-  %758 = icmp ne <4 x i64> %746, %754
-  %759 = or <4 x i1> %757, %758
-  %760 = bitcast <4 x i1> %759 to i4
-  %761 = icmp ne i4 %760, 0
-  %762 = zext i1 %761 to i64
-  %763 = or i64 %730, %762
-  br label %789
-764:
-  %765 = and i64 %691, 2
-  %766 = icmp eq i64 %765, 0
-  br i1 %766, label %774, label %767
-767:
-  %768 = inttoptr i64 %690 to ptr
-  %769 = load <2 x i64>, ptr %768, align 8
-  %770 = load <2 x i64>, ptr %661, align 8
-  %771 = icmp ne <2 x i64> %769, %770
-  %772 = bitcast <2 x i1> %771 to i2
-  %773 = zext i2 %772 to i64
-  br label %774
-774:
-  %775 = phi i64 [ %773, %767 ], [ 0, %764 ]
-  %776 = phi i64 [ 16, %767 ], [ 0, %764 ]
-  %777 = and i64 %691, 1
-  %778 = icmp eq i64 %777, 0
-  br i1 %778, label %789, label %779
-779:
-  %780 = add i64 %776, %690
-  %781 = inttoptr i64 %780 to ptr
-  %782 = load i64, ptr %781, align 8
-  %783 = add i64 %776, %642
-  %784 = inttoptr i64 %783 to ptr
-  %785 = load i64, ptr %784, align 8
-  %786 = icmp ne i64 %782, %785
-  %787 = zext i1 %786 to i64
-  %788 = or i64 %775, %787
-  br label %789
-789:
-  %790 = phi i64 [ %763, %729 ], [ %788, %779 ], [ %775, %774 ]
-  %791 = icmp eq i64 %790, 0
-  br i1 %791, label %943, label %853
-792:
-  %793 = load i64, ptr %916, align 8
-  %794 = add nsw i64 %793, 1
-  store i64 %794, ptr %916, align 8
-  %795 = load i64, ptr %917, align 8
-  %796 = load i64, ptr %81, align 8
-  %797 = inttoptr i64 %795 to ptr
-  %798 = load i64, ptr %797, align 8
-  %799 = ashr i64 %683, %798
-  %800 = shl nsw i64 %799, 3
-  %801 = add i64 %795, 16
-  %802 = add i64 %801, %800
-  %803 = inttoptr i64 %802 to ptr
-  %804 = load i64, ptr %803, align 8
-  %805 = add i64 %804, 8
-  %806 = inttoptr i64 %805 to ptr
-  %807 = load i64, ptr %806, align 8
-  %808 = add nsw i64 %807, %804
-  %809 = shl nsw i64 -1, %798
-  %810 = xor i64 %809, -1
-  %811 = and i64 %683, %810
-  %812 = inttoptr i64 %804 to ptr
+  %747 = icmp ne <4 x i64> %732, %740
+  %748 = icmp ne <4 x i64> %735, %743
+  %749 = or <4 x i1> %747, %748
+  %750 = icmp ne <4 x i64> %738, %746
+  %751 = or <4 x i1> %749, %750
+  %752 = bitcast <4 x i1> %751 to i4
+  %753 = icmp ne i4 %752, 0
+  %754 = or i1 %728, %753
+  %755 = zext i1 %754 to i64
+  %756 = shl i64 %719, 1
+  %757 = or disjoint i64 %756, %755
+  %758 = icmp samesign ugt i64 %720, 1
+  br i1 %758, label %718, label %280
+759:
+  %760 = phi i64 [ %375, %368 ], [ 0, %277 ]
+  %761 = phi i64 [ %763, %368 ], [ %278, %277 ]
+  %762 = phi i64 [ %764, %368 ], [ %268, %277 ]
+  %763 = add nsw i64 %761, -1
+  %764 = add i64 %762, 1
+  %765 = shl i64 %762, 3
+  %766 = add i64 %765, %261
+  %767 = inttoptr i64 %766 to ptr
+  %768 = load i64, ptr %767, align 8
+  %769 = icmp eq i64 %768, %255
+  %770 = mul nsw i64 %762, %259
+  %771 = add nsw i64 %770, %2
+  br i1 %692, label %283, label %346
+772:
+  %773 = phi ptr [ %619, %612 ], [ %427, %536 ], [ %427, %598 ], [ %427, %539 ]
+  %774 = phi i64 [ %618, %612 ], [ %426, %536 ], [ %426, %598 ], [ %426, %539 ]
+  %775 = load i64, ptr %773, align 8
+  %776 = icmp eq i64 %775, 0
+  br i1 %776, label %624, label %679
+777:
+  %778 = load i64, ptr %8, align 8
+  %779 = load i64, ptr %6, align 8
+  %780 = getelementptr i8, ptr %1, i64 128
+  %781 = load i64, ptr %780, align 8
+  %782 = load i64, ptr %12, align 8
+  %783 = load i64, ptr %16, align 8
+  %784 = load i64, ptr %18, align 8
+  %785 = getelementptr i8, ptr %1, i64 88
+  %786 = load i64, ptr %785, align 8
+  switch i64 %247, label %1449 [
+    i64 1, label %787
+    i64 2, label %1116
+  ]
+787:
+  br i1 %22, label %1796, label %1075
+788:
+  %789 = phi i64 [ %779, %1082 ], [ %1070, %1069 ]
+  %790 = phi i64 [ %1080, %1082 ], [ %792, %1069 ]
+  %791 = phi i64 [ 0, %1082 ], [ %793, %1069 ]
+  %792 = add nsw i64 %790, -1
+  %793 = add i64 %791, 60
+  %794 = tail call i64 @llvm.smin.i64(i64 %793, i64 %4)
+  %795 = sub i64 %794, %791
+  %796 = icmp slt i64 %795, 1
+  br i1 %796, label %1069, label %1088
+797:
+  %798 = icmp eq i64 %1109, 0
+  br i1 %798, label %1069, label %799
+799:
+  %800 = phi i64 [ %1068, %1067 ], [ %789, %797 ]
+  %801 = phi i64 [ %805, %1067 ], [ %1109, %797 ]
+  %802 = tail call i64 @llvm.cttz.i64(i64 %801, i1 true)
+  %803 = add nsw i64 %802, %791
+  %804 = add nsw i64 %801, -1
+  %805 = and i64 %804, %801
+  %806 = shl i64 %803, 3
+  %807 = add i64 %806, %782
+  %808 = inttoptr i64 %807 to ptr
+  %809 = load i64, ptr %808, align 8
+  %810 = add nsw i64 %806, %2
+  %811 = add i64 %806, %784
+  %812 = inttoptr i64 %811 to ptr
   %813 = load i64, ptr %812, align 8
-  %814 = mul nsw i64 %813, %811
-  %815 = add nsw i64 %808, %814
-  %816 = icmp slt i64 %796, 1
-  br i1 %816, label %943, label %817
+  %814 = inttoptr i64 %813 to ptr
+  %815 = load i64, ptr %814, align 8
+  %816 = icmp eq i64 %815, 0
+  br i1 %816, label %1045, label %817
 817:
-  %818 = add i64 %804, 16
-  br label %819
-819:
-  %820 = phi i64 [ 0, %817 ], [ %849, %819 ]
-  %821 = phi i64 [ 0, %817 ], [ %822, %819 ]
-  %822 = add nuw nsw i64 %821, 1
-  %823 = shl i64 %821, 3
-  %824 = add i64 %818, %823
-  %825 = inttoptr i64 %824 to ptr
-  %826 = load i64, ptr %825, align 8
-  %827 = and i64 %826, 15
-  %828 = lshr i64 %826, 4
-  %829 = lshr i64 %826, 7
-  %830 = and i64 %829, 33554431
-  %831 = add nsw i64 %815, %830
-  %832 = inttoptr i64 %831 to ptr
-  %833 = load i64, ptr %832, align 1
-  %834 = and i64 %828, 7
-  %835 = ashr i64 %833, %834
-  %836 = shl nsw i64 -1, %827
-  %837 = xor i64 %836, -1
-  %838 = and i64 %835, %837
-  %839 = ashr i64 %826, 32
-  %840 = add nsw i64 %838, %839
-  %841 = shl nsw i64 %840, 3
-  %842 = add i64 %841, %804
-  %843 = inttoptr i64 %842 to ptr
-  %844 = load i64, ptr %843, align 8
-  %845 = add i64 %823, %642
-  %846 = inttoptr i64 %845 to ptr
-  %847 = load i64, ptr %846, align 8
-  %848 = xor i64 %847, %844
-  %849 = or i64 %848, %820
-  %850 = icmp eq i64 %822, %796
-  br i1 %850, label %851, label %819
-851:
-  %852 = icmp eq i64 %849, 0
-  br i1 %852, label %943, label %853
+  %818 = load i64, ptr %10, align 8
+  %819 = load i64, ptr %1083, align 8
+  %820 = shl i64 64, %819
+  %821 = add nsw i64 %820, -1
+  %822 = sub nsw i64 64, %819
+  %823 = lshr i64 %809, %822
+  %824 = shl nsw i64 %823, 6
+  %825 = lshr i64 %809, 32
+  %826 = trunc nuw i64 %825 to i32
+  %827 = insertelement <8 x i32> poison, i32 %826, i64 0
+  %828 = shufflevector <8 x i32> %827, <8 x i32> poison, <8 x i32> zeroinitializer
+  %829 = inttoptr i64 %810 to ptr
+  br label %830
+830:
+  %831 = phi i64 [ %824, %817 ], [ %1043, %1041 ]
+  %832 = phi i64 [ 0, %817 ], [ %1044, %1041 ]
+  %833 = add nsw i64 %831, %818
+  %834 = inttoptr i64 %833 to ptr
+  %835 = load <16 x i32>, ptr %834, align 64
+  %836 = shufflevector <16 x i32> %835, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
+  %837 = icmp eq <8 x i32> %836, %828
+  %838 = bitcast <8 x i1> %837 to i8
+  %839 = icmp eq i8 %838, 0
+  br i1 %839, label %1028, label %840
+840:
+  %841 = zext i8 %838 to i64
+  %842 = load i64, ptr %20, align 8
+  br label %843
+843:
+  %844 = phi i64 [ %1023, %1021 ], [ %841, %840 ]
+  %845 = tail call i64 @llvm.cttz.i64(i64 %844, i1 false)
+  %846 = shl nuw nsw i64 %845, 3
+  %847 = add nsw i64 %846, %833
+  %848 = inttoptr i64 %847 to ptr
+  %849 = load i64, ptr %848, align 8
+  %850 = and i64 %849, 4294967295
+  %851 = add nsw i64 %850, -1
+  %852 = icmp sgt i64 %850, %842
+  br i1 %852, label %853, label %960
 853:
-  %854 = add nsw i64 %676, -1
-  %855 = and i64 %854, %676
-  %856 = icmp eq i64 %855, 0
-  br i1 %856, label %857, label %675
-857:
-  %858 = load <16 x i32>, ptr %666, align 64
-  %859 = shufflevector <16 x i32> %858, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
-  br label %860
-860:
-  %861 = phi <8 x i32> [ %859, %857 ], [ %668, %662 ]
-  %862 = icmp eq <8 x i32> %861, zeroinitializer
-  %863 = bitcast <8 x i1> %862 to i8
-  %864 = icmp eq i8 %863, 0
-  br i1 %864, label %873, label %865
-865:
-  %866 = load i64, ptr %918, align 8
-  %867 = tail call i64 @llvm.smax.i64(i64 %664, i64 %866)
-  store i64 %867, ptr %918, align 8
-  %868 = tail call i8 @llvm.cttz.i8(i8 %863, i1 true)
-  %869 = shl nuw nsw i8 %868, 3
-  %870 = zext nneg i8 %869 to i64
-  %871 = add nsw i64 %665, %870
-  %872 = inttoptr i64 %871 to ptr
-  br label %943
-873:
-  %874 = add nsw i64 %663, 64
-  %875 = and i64 %874, %653
-  %876 = add nuw nsw i64 %664, 1
-  br label %662
-877:
-  %878 = phi i64 [ %945, %943 ], [ %645, %631 ]
-  %879 = icmp eq i64 %632, %613
-  br i1 %879, label %880, label %881
-880:
-  store i64 1, ptr %919, align 8
-  br label %904
-881:
-  %882 = shl nsw i64 %632, 3
-  %883 = add nsw i64 %882, %610
-  %884 = inttoptr i64 %642 to ptr
-  %885 = load i64, ptr %884, align 8
-  %886 = inttoptr i64 %883 to ptr
-  store i64 %885, ptr %886, align 8
-  %887 = shl i64 %635, 2
-  %888 = add i64 %887, %3
-  %889 = inttoptr i64 %888 to ptr
-  %890 = load i32, ptr %889, align 4
-  %891 = shl i64 %632, 2
-  %892 = add i64 %891, %618
-  %893 = inttoptr i64 %892 to ptr
-  store i32 %890, ptr %893, align 4
-  %894 = add nsw i64 %632, 1
-  %895 = and i64 %641, -4294967296
-  %896 = or i64 %895, %894
-  %897 = inttoptr i64 %878 to ptr
-  store i64 %896, ptr %897, align 8
-  %898 = icmp eq i64 %637, 0
-  br i1 %898, label %901, label %899
-899:
-  %900 = phi i64 [ %894, %881 ], [ %905, %904 ]
-  br label %631
-901:
-  %902 = phi i64 [ %621, %620 ], [ %621, %629 ], [ %905, %904 ], [ %894, %881 ]
-  %903 = icmp sgt i64 %622, 1
-  br i1 %903, label %620, label %1628
-904:
-  %905 = phi i64 [ %613, %880 ], [ %632, %943 ]
-  %906 = icmp eq i64 %637, 0
-  br i1 %906, label %901, label %899
-907:
-  %908 = urem i64 %4, 60
-  %909 = icmp ne i64 %908, 0
-  %910 = udiv i64 %4, 60
-  %911 = zext i1 %909 to i64
-  %912 = add nuw nsw i64 %910, %911
-  %913 = icmp eq i64 %912, 0
-  br i1 %913, label %1628, label %914
-914:
-  %915 = getelementptr i8, ptr %1, i64 104
-  %916 = getelementptr i8, ptr %1, i64 152
-  %917 = getelementptr i8, ptr %1, i64 80
-  %918 = getelementptr i8, ptr %1, i64 144
-  %919 = getelementptr i8, ptr %1, i64 136
-  br label %620
-920:
-  %921 = phi i64 [ %941, %920 ], [ 0, %620 ]
-  %922 = phi i64 [ %924, %920 ], [ %627, %620 ]
-  %923 = phi i64 [ %925, %920 ], [ %623, %620 ]
-  %924 = add nsw i64 %922, -1
-  %925 = add i64 %923, 1
-  %926 = shl i64 %923, 3
-  %927 = add i64 %926, %615
-  %928 = inttoptr i64 %927 to ptr
-  %929 = load i64, ptr %928, align 8
-  %930 = icmp eq i64 %929, %610
-  %931 = add nsw i64 %926, %2
-  %932 = inttoptr i64 %929 to ptr
-  %933 = load i64, ptr %932, align 8
-  %934 = inttoptr i64 %931 to ptr
-  %935 = load i64, ptr %934, align 8
-  %936 = icmp ne i64 %933, %935
-  %937 = or i1 %930, %936
-  %938 = zext i1 %937 to i64
-  %939 = sub nsw i64 %923, %623
-  %940 = shl nuw i64 %938, %939
-  %941 = or i64 %940, %921
-  %942 = icmp samesign ugt i64 %922, 1
-  br i1 %942, label %920, label %629
-943:
-  %944 = phi ptr [ %872, %865 ], [ %680, %789 ], [ %680, %851 ], [ %680, %792 ]
-  %945 = phi i64 [ %871, %865 ], [ %679, %789 ], [ %679, %851 ], [ %679, %792 ]
-  %946 = load i64, ptr %944, align 8
-  %947 = icmp eq i64 %946, 0
-  br i1 %947, label %877, label %904
-948:
-  br i1 %22, label %1628, label %1237
-949:
-  %950 = phi i64 [ %611, %1244 ], [ %1232, %1231 ]
-  %951 = phi i64 [ %1242, %1244 ], [ %953, %1231 ]
-  %952 = phi i64 [ 0, %1244 ], [ %954, %1231 ]
-  %953 = add nsw i64 %951, -1
-  %954 = add i64 %952, 60
-  %955 = tail call i64 @llvm.smin.i64(i64 %954, i64 %4)
-  %956 = sub i64 %955, %952
-  %957 = icmp slt i64 %956, 1
-  br i1 %957, label %1231, label %1250
-958:
-  %959 = icmp eq i64 %1274, 0
-  br i1 %959, label %1231, label %960
+  %854 = load i64, ptr %8, align 8
+  %855 = load i64, ptr %1, align 8
+  %856 = shl nsw i64 %851, 3
+  %857 = mul i64 %856, %855
+  %858 = add nsw i64 %857, %854
+  %859 = load i64, ptr %249, align 8
+  %860 = icmp sgt i64 %859, 3
+  br i1 %860, label %861, label %932
+861:
+  %862 = tail call i64 @llvm.usub.sat.i64(i64 %859, i64 12)
+  %863 = icmp ult i64 %859, 13
+  br i1 %863, label %897, label %864
+864:
+  %865 = phi i64 [ %894, %864 ], [ 0, %861 ]
+  %866 = phi i64 [ %895, %864 ], [ 0, %861 ]
+  %867 = shl nsw i64 %866, 3
+  %868 = add nsw i64 %867, %858
+  %869 = add nsw i64 %867, %810
+  %870 = inttoptr i64 %868 to ptr
+  %871 = load <4 x i64>, ptr %870, align 8
+  %872 = add i64 %868, 32
+  %873 = inttoptr i64 %872 to ptr
+  %874 = load <4 x i64>, ptr %873, align 8
+  %875 = add i64 %868, 64
+  %876 = inttoptr i64 %875 to ptr
+  %877 = load <4 x i64>, ptr %876, align 8
+  %878 = inttoptr i64 %869 to ptr
+  %879 = load <4 x i64>, ptr %878, align 8
+  %880 = add i64 %869, 32
+  %881 = inttoptr i64 %880 to ptr
+  %882 = load <4 x i64>, ptr %881, align 8
+  %883 = add i64 %869, 64
+  %884 = inttoptr i64 %883 to ptr
+  %885 = load <4 x i64>, ptr %884, align 8
+  %886 = icmp ne <4 x i64> %871, %879
+  %887 = icmp ne <4 x i64> %874, %882
+  %888 = or <4 x i1> %886, %887
+  %889 = icmp ne <4 x i64> %877, %885
+  %890 = or <4 x i1> %888, %889
+  %891 = bitcast <4 x i1> %890 to i4
+  %892 = icmp ne i4 %891, 0
+  %893 = zext i1 %892 to i64
+  %894 = or i64 %865, %893
+  %895 = add nuw nsw i64 %866, 12
+  %896 = icmp slt i64 %895, %862
+  br i1 %896, label %864, label %897
+897:
+  %898 = phi i64 [ 0, %861 ], [ %894, %864 ]
+  %899 = shl nsw i64 %862, 3
+  %900 = add nsw i64 %858, %899
+  %901 = add nsw i64 %899, %810
+  %902 = sub nsw i64 %859, %862
+  %903 = add nsw i64 %902, -4
+  %904 = inttoptr i64 %900 to ptr
+  %905 = load <4 x i64>, ptr %904, align 8
+  %906 = shl i64 %903, 2
+  %907 = and i64 %906, -8
+  %908 = add i64 %907, %900
+  %909 = inttoptr i64 %908 to ptr
+  %910 = load <4 x i64>, ptr %909, align 8
+  %911 = shl i64 %903, 3
+  %912 = add i64 %911, %900
+  %913 = inttoptr i64 %912 to ptr
+  %914 = load <4 x i64>, ptr %913, align 8
+  %915 = inttoptr i64 %901 to ptr
+  %916 = load <4 x i64>, ptr %915, align 8
+  %917 = add i64 %907, %901
+  %918 = inttoptr i64 %917 to ptr
+  %919 = load <4 x i64>, ptr %918, align 8
+  %920 = add i64 %911, %901
+  %921 = inttoptr i64 %920 to ptr
+  %922 = load <4 x i64>, ptr %921, align 8
+  %923 = icmp ne <4 x i64> %905, %916
+  %924 = icmp ne <4 x i64> %910, %919
+  %925 = or <4 x i1> %923, %924
+  %926 = icmp ne <4 x i64> %914, %922
+  %927 = or <4 x i1> %925, %926
+  %928 = bitcast <4 x i1> %927 to i4
+  %929 = icmp ne i4 %928, 0
+  %930 = zext i1 %929 to i64
+  %931 = or i64 %898, %930
+  br label %957
+932:
+  %933 = and i64 %859, 2
+  %934 = icmp eq i64 %933, 0
+  br i1 %934, label %942, label %935
+935:
+  %936 = inttoptr i64 %858 to ptr
+  %937 = load <2 x i64>, ptr %936, align 8
+  %938 = load <2 x i64>, ptr %829, align 8
+  %939 = icmp ne <2 x i64> %937, %938
+  %940 = bitcast <2 x i1> %939 to i2
+  %941 = zext i2 %940 to i64
+  br label %942
+942:
+  %943 = phi i64 [ %941, %935 ], [ 0, %932 ]
+  %944 = phi i64 [ 16, %935 ], [ 0, %932 ]
+  %945 = and i64 %859, 1
+  %946 = icmp eq i64 %945, 0
+  br i1 %946, label %957, label %947
+947:
+  %948 = add i64 %944, %858
+  %949 = inttoptr i64 %948 to ptr
+  %950 = load i64, ptr %949, align 8
+  %951 = add i64 %944, %810
+  %952 = inttoptr i64 %951 to ptr
+  %953 = load i64, ptr %952, align 8
+  %954 = icmp ne i64 %950, %953
+  %955 = zext i1 %954 to i64
+  %956 = or i64 %943, %955
+  br label %957
+957:
+  %958 = phi i64 [ %931, %897 ], [ %956, %947 ], [ %943, %942 ]
+  %959 = icmp eq i64 %958, 0
+  br i1 %959, label %1111, label %1021
 960:
-  %961 = phi i64 [ %1230, %1229 ], [ %950, %958 ]
-  %962 = phi i64 [ %966, %1229 ], [ %1274, %958 ]
-  %963 = tail call i64 @llvm.cttz.i64(i64 %962, i1 true)
-  %964 = add nsw i64 %963, %952
-  %965 = add nsw i64 %962, -1
-  %966 = and i64 %965, %962
-  %967 = shl i64 %964, 3
-  %968 = add i64 %967, %614
-  %969 = inttoptr i64 %968 to ptr
-  %970 = load i64, ptr %969, align 8
-  %971 = shl nsw i64 %964, 4
-  %972 = add nsw i64 %971, %2
-  %973 = add i64 %967, %616
+  %961 = load i64, ptr %1084, align 8
+  %962 = add nsw i64 %961, 1
+  store i64 %962, ptr %1084, align 8
+  %963 = load i64, ptr %1085, align 8
+  %964 = load i64, ptr %249, align 8
+  %965 = inttoptr i64 %963 to ptr
+  %966 = load i64, ptr %965, align 8
+  %967 = ashr i64 %851, %966
+  %968 = shl nsw i64 %967, 3
+  %969 = add i64 %963, 16
+  %970 = add i64 %969, %968
+  %971 = inttoptr i64 %970 to ptr
+  %972 = load i64, ptr %971, align 8
+  %973 = add i64 %972, 8
   %974 = inttoptr i64 %973 to ptr
   %975 = load i64, ptr %974, align 8
-  %976 = inttoptr i64 %975 to ptr
-  %977 = load i64, ptr %976, align 8
-  %978 = icmp eq i64 %977, 0
-  br i1 %978, label %1207, label %979
-979:
-  %980 = load i64, ptr %10, align 8
-  %981 = load i64, ptr %1245, align 8
-  %982 = shl i64 64, %981
-  %983 = add nsw i64 %982, -1
-  %984 = sub nsw i64 64, %981
-  %985 = lshr i64 %970, %984
-  %986 = shl nsw i64 %985, 6
-  %987 = lshr i64 %970, 32
-  %988 = trunc nuw i64 %987 to i32
-  %989 = insertelement <8 x i32> poison, i32 %988, i64 0
-  %990 = shufflevector <8 x i32> %989, <8 x i32> poison, <8 x i32> zeroinitializer
-  %991 = inttoptr i64 %972 to ptr
-  br label %992
-992:
-  %993 = phi i64 [ %986, %979 ], [ %1205, %1203 ]
-  %994 = phi i64 [ 0, %979 ], [ %1206, %1203 ]
-  %995 = add nsw i64 %993, %980
-  %996 = inttoptr i64 %995 to ptr
-  %997 = load <16 x i32>, ptr %996, align 64
-  %998 = shufflevector <16 x i32> %997, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
-  %999 = icmp eq <8 x i32> %998, %990
-  %1000 = bitcast <8 x i1> %999 to i8
-  %1001 = icmp eq i8 %1000, 0
-  br i1 %1001, label %1190, label %1002
-1002:
-  %1003 = zext i8 %1000 to i64
-  %1004 = load i64, ptr %20, align 8
-  br label %1005
-1005:
-  %1006 = phi i64 [ %1185, %1183 ], [ %1003, %1002 ]
-  %1007 = tail call i64 @llvm.cttz.i64(i64 %1006, i1 false)
-  %1008 = shl nuw nsw i64 %1007, 3
-  %1009 = add nsw i64 %1008, %995
-  %1010 = inttoptr i64 %1009 to ptr
-  %1011 = load i64, ptr %1010, align 8
-  %1012 = and i64 %1011, 4294967295
-  %1013 = add nsw i64 %1012, -1
-  %1014 = icmp sgt i64 %1012, %1004
-  br i1 %1014, label %1015, label %1122
-1015:
-  %1016 = load i64, ptr %8, align 8
-  %1017 = load i64, ptr %1, align 8
-  %1018 = shl nsw i64 %1013, 3
-  %1019 = mul i64 %1018, %1017
-  %1020 = add nsw i64 %1019, %1016
-  %1021 = load i64, ptr %81, align 8
-  %1022 = icmp sgt i64 %1021, 3
-  br i1 %1022, label %1023, label %1094
-1023:
-  %1024 = tail call i64 @llvm.usub.sat.i64(i64 %1021, i64 12)
-  %1025 = icmp ult i64 %1021, 13
-  br i1 %1025, label %1059, label %1026
-1026:
-  %1027 = phi i64 [ %1056, %1026 ], [ 0, %1023 ]
-  %1028 = phi i64 [ %1057, %1026 ], [ 0, %1023 ]
-  %1029 = shl nsw i64 %1028, 3
-  %1030 = add nsw i64 %1029, %1020
-  %1031 = add nsw i64 %1029, %972
-  %1032 = inttoptr i64 %1030 to ptr
-  %1033 = load <4 x i64>, ptr %1032, align 8
-  %1034 = add i64 %1030, 32
-  %1035 = inttoptr i64 %1034 to ptr
-  %1036 = load <4 x i64>, ptr %1035, align 8
-  %1037 = add i64 %1030, 64
-  %1038 = inttoptr i64 %1037 to ptr
-  %1039 = load <4 x i64>, ptr %1038, align 8
-  %1040 = inttoptr i64 %1031 to ptr
-  %1041 = load <4 x i64>, ptr %1040, align 8
-  %1042 = add i64 %1031, 32
-  %1043 = inttoptr i64 %1042 to ptr
-  %1044 = load <4 x i64>, ptr %1043, align 8
-  %1045 = add i64 %1031, 64
-  %1046 = inttoptr i64 %1045 to ptr
-  %1047 = load <4 x i64>, ptr %1046, align 8
-  %1048 = icmp ne <4 x i64> %1033, %1041
-  %1049 = icmp ne <4 x i64> %1036, %1044
-  %1050 = or <4 x i1> %1048, %1049
-  %1051 = icmp ne <4 x i64> %1039, %1047
-  %1052 = or <4 x i1> %1050, %1051
-  %1053 = bitcast <4 x i1> %1052 to i4
-  %1054 = icmp ne i4 %1053, 0
-  %1055 = zext i1 %1054 to i64
-  %1056 = or i64 %1027, %1055
-  %1057 = add nuw nsw i64 %1028, 12
-  %1058 = icmp slt i64 %1057, %1024
-  br i1 %1058, label %1026, label %1059
-1059:
-  %1060 = phi i64 [ 0, %1023 ], [ %1056, %1026 ]
-  %1061 = shl nsw i64 %1024, 3
-  %1062 = add nsw i64 %1020, %1061
-  %1063 = add nsw i64 %1061, %972
-  %1064 = sub nsw i64 %1021, %1024
-  %1065 = add nsw i64 %1064, -4
-  %1066 = inttoptr i64 %1062 to ptr
-  %1067 = load <4 x i64>, ptr %1066, align 8
-  %1068 = shl i64 %1065, 2
-  %1069 = and i64 %1068, -8
-  %1070 = add i64 %1069, %1062
-  %1071 = inttoptr i64 %1070 to ptr
-  %1072 = load <4 x i64>, ptr %1071, align 8
-  %1073 = shl i64 %1065, 3
-  %1074 = add i64 %1073, %1062
-  %1075 = inttoptr i64 %1074 to ptr
-  %1076 = load <4 x i64>, ptr %1075, align 8
-  %1077 = inttoptr i64 %1063 to ptr
-  %1078 = load <4 x i64>, ptr %1077, align 8
-  %1079 = add i64 %1069, %1063
-  %1080 = inttoptr i64 %1079 to ptr
-  %1081 = load <4 x i64>, ptr %1080, align 8
-  %1082 = add i64 %1073, %1063
-  %1083 = inttoptr i64 %1082 to ptr
-  %1084 = load <4 x i64>, ptr %1083, align 8
-  %1085 = icmp ne <4 x i64> %1067, %1078
-  %1086 = icmp ne <4 x i64> %1072, %1081
-  %1087 = or <4 x i1> %1085, %1086
-  %1088 = icmp ne <4 x i64> %1076, %1084
-  %1089 = or <4 x i1> %1087, %1088
-  %1090 = bitcast <4 x i1> %1089 to i4
-  %1091 = icmp ne i4 %1090, 0
-  %1092 = zext i1 %1091 to i64
-  %1093 = or i64 %1060, %1092
-  br label %1119
-1094:
-  %1095 = and i64 %1021, 2
-  %1096 = icmp eq i64 %1095, 0
-  br i1 %1096, label %1104, label %1097
-1097:
-  %1098 = inttoptr i64 %1020 to ptr
-  %1099 = load <2 x i64>, ptr %1098, align 8
-  %1100 = load <2 x i64>, ptr %991, align 8
-  %1101 = icmp ne <2 x i64> %1099, %1100
-  %1102 = bitcast <2 x i1> %1101 to i2
-  %1103 = zext i2 %1102 to i64
-  br label %1104
-1104:
-  %1105 = phi i64 [ %1103, %1097 ], [ 0, %1094 ]
-  %1106 = phi i64 [ 16, %1097 ], [ 0, %1094 ]
-  %1107 = and i64 %1021, 1
-  %1108 = icmp eq i64 %1107, 0
-  br i1 %1108, label %1119, label %1109
-1109:
-  %1110 = add i64 %1106, %1020
-  %1111 = inttoptr i64 %1110 to ptr
-  %1112 = load i64, ptr %1111, align 8
-  %1113 = add i64 %1106, %972
-  %1114 = inttoptr i64 %1113 to ptr
-  %1115 = load i64, ptr %1114, align 8
-  %1116 = icmp ne i64 %1112, %1115
-  %1117 = zext i1 %1116 to i64
-  %1118 = or i64 %1105, %1117
-  br label %1119
-1119:
-  %1120 = phi i64 [ %1093, %1059 ], [ %1118, %1109 ], [ %1105, %1104 ]
-  %1121 = icmp eq i64 %1120, 0
-  br i1 %1121, label %1276, label %1183
-1122:
-  %1123 = load i64, ptr %1246, align 8
-  %1124 = add nsw i64 %1123, 1
-  store i64 %1124, ptr %1246, align 8
-  %1125 = load i64, ptr %1247, align 8
-  %1126 = load i64, ptr %81, align 8
-  %1127 = inttoptr i64 %1125 to ptr
-  %1128 = load i64, ptr %1127, align 8
-  %1129 = ashr i64 %1013, %1128
-  %1130 = shl nsw i64 %1129, 3
-  %1131 = add i64 %1125, 16
-  %1132 = add i64 %1131, %1130
-  %1133 = inttoptr i64 %1132 to ptr
-  %1134 = load i64, ptr %1133, align 8
-  %1135 = add i64 %1134, 8
-  %1136 = inttoptr i64 %1135 to ptr
-  %1137 = load i64, ptr %1136, align 8
-  %1138 = add nsw i64 %1137, %1134
-  %1139 = shl nsw i64 -1, %1128
-  %1140 = xor i64 %1139, -1
-  %1141 = and i64 %1013, %1140
-  %1142 = inttoptr i64 %1134 to ptr
+  %976 = add nsw i64 %975, %972
+  %977 = shl nsw i64 -1, %966
+  %978 = xor i64 %977, -1
+  %979 = and i64 %851, %978
+  %980 = inttoptr i64 %972 to ptr
+  %981 = load i64, ptr %980, align 8
+  %982 = mul nsw i64 %981, %979
+  %983 = add nsw i64 %976, %982
+  %984 = icmp slt i64 %964, 1
+  br i1 %984, label %1111, label %985
+985:
+  %986 = add i64 %972, 16
+  br label %987
+987:
+  %988 = phi i64 [ 0, %985 ], [ %1017, %987 ]
+  %989 = phi i64 [ 0, %985 ], [ %990, %987 ]
+  %990 = add nuw nsw i64 %989, 1
+  %991 = shl i64 %989, 3
+  %992 = add i64 %986, %991
+  %993 = inttoptr i64 %992 to ptr
+  %994 = load i64, ptr %993, align 8
+  %995 = and i64 %994, 15
+  %996 = lshr i64 %994, 4
+  %997 = lshr i64 %994, 7
+  %998 = and i64 %997, 33554431
+  %999 = add nsw i64 %983, %998
+  %1000 = inttoptr i64 %999 to ptr
+  %1001 = load i64, ptr %1000, align 1
+  %1002 = and i64 %996, 7
+  %1003 = ashr i64 %1001, %1002
+  %1004 = shl nsw i64 -1, %995
+  %1005 = xor i64 %1004, -1
+  %1006 = and i64 %1003, %1005
+  %1007 = ashr i64 %994, 32
+  %1008 = add nsw i64 %1006, %1007
+  %1009 = shl nsw i64 %1008, 3
+  %1010 = add i64 %1009, %972
+  %1011 = inttoptr i64 %1010 to ptr
+  %1012 = load i64, ptr %1011, align 8
+  %1013 = add i64 %991, %810
+  %1014 = inttoptr i64 %1013 to ptr
+  %1015 = load i64, ptr %1014, align 8
+  %1016 = xor i64 %1015, %1012
+  %1017 = or i64 %1016, %988
+  %1018 = icmp eq i64 %990, %964
+  br i1 %1018, label %1019, label %987
+1019:
+  %1020 = icmp eq i64 %1017, 0
+  br i1 %1020, label %1111, label %1021
+1021:
+  %1022 = add nsw i64 %844, -1
+  %1023 = and i64 %1022, %844
+  %1024 = icmp eq i64 %1023, 0
+  br i1 %1024, label %1025, label %843
+1025:
+  %1026 = load <16 x i32>, ptr %834, align 64
+  %1027 = shufflevector <16 x i32> %1026, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
+  br label %1028
+1028:
+  %1029 = phi <8 x i32> [ %1027, %1025 ], [ %836, %830 ]
+  %1030 = icmp eq <8 x i32> %1029, zeroinitializer
+  %1031 = bitcast <8 x i1> %1030 to i8
+  %1032 = icmp eq i8 %1031, 0
+  br i1 %1032, label %1041, label %1033
+1033:
+  %1034 = load i64, ptr %1086, align 8
+  %1035 = tail call i64 @llvm.smax.i64(i64 %832, i64 %1034)
+  store i64 %1035, ptr %1086, align 8
+  %1036 = tail call i8 @llvm.cttz.i8(i8 %1031, i1 true)
+  %1037 = shl nuw nsw i8 %1036, 3
+  %1038 = zext nneg i8 %1037 to i64
+  %1039 = add nsw i64 %833, %1038
+  %1040 = inttoptr i64 %1039 to ptr
+  br label %1111
+1041:
+  %1042 = add nsw i64 %831, 64
+  %1043 = and i64 %1042, %821
+  %1044 = add nuw nsw i64 %832, 1
+  br label %830
+1045:
+  %1046 = phi i64 [ %1113, %1111 ], [ %813, %799 ]
+  %1047 = icmp eq i64 %800, %781
+  br i1 %1047, label %1048, label %1049
+1048:
+  store i64 1, ptr %1087, align 8
+  br label %1072
+1049:
+  %1050 = shl nsw i64 %800, 3
+  %1051 = add nsw i64 %1050, %778
+  %1052 = inttoptr i64 %810 to ptr
+  %1053 = load i64, ptr %1052, align 8
+  %1054 = inttoptr i64 %1051 to ptr
+  store i64 %1053, ptr %1054, align 8
+  %1055 = shl i64 %803, 2
+  %1056 = add i64 %1055, %3
+  %1057 = inttoptr i64 %1056 to ptr
+  %1058 = load i32, ptr %1057, align 4
+  %1059 = shl i64 %800, 2
+  %1060 = add i64 %1059, %786
+  %1061 = inttoptr i64 %1060 to ptr
+  store i32 %1058, ptr %1061, align 4
+  %1062 = add nsw i64 %800, 1
+  %1063 = and i64 %809, -4294967296
+  %1064 = or i64 %1063, %1062
+  %1065 = inttoptr i64 %1046 to ptr
+  store i64 %1064, ptr %1065, align 8
+  %1066 = icmp eq i64 %805, 0
+  br i1 %1066, label %1069, label %1067
+1067:
+  %1068 = phi i64 [ %1062, %1049 ], [ %1073, %1072 ]
+  br label %799
+1069:
+  %1070 = phi i64 [ %789, %788 ], [ %789, %797 ], [ %1073, %1072 ], [ %1062, %1049 ]
+  %1071 = icmp sgt i64 %790, 1
+  br i1 %1071, label %788, label %1796
+1072:
+  %1073 = phi i64 [ %781, %1048 ], [ %800, %1111 ]
+  %1074 = icmp eq i64 %805, 0
+  br i1 %1074, label %1069, label %1067
+1075:
+  %1076 = urem i64 %4, 60
+  %1077 = icmp ne i64 %1076, 0
+  %1078 = udiv i64 %4, 60
+  %1079 = zext i1 %1077 to i64
+  %1080 = add nuw nsw i64 %1078, %1079
+  %1081 = icmp eq i64 %1080, 0
+  br i1 %1081, label %1796, label %1082
+1082:
+  %1083 = getelementptr i8, ptr %1, i64 104
+  %1084 = getelementptr i8, ptr %1, i64 152
+  %1085 = getelementptr i8, ptr %1, i64 80
+  %1086 = getelementptr i8, ptr %1, i64 144
+  %1087 = getelementptr i8, ptr %1, i64 136
+  br label %788
+1088:
+  %1089 = phi i64 [ %1109, %1088 ], [ 0, %788 ]
+  %1090 = phi i64 [ %1092, %1088 ], [ %795, %788 ]
+  %1091 = phi i64 [ %1093, %1088 ], [ %791, %788 ]
+  %1092 = add nsw i64 %1090, -1
+  %1093 = add i64 %1091, 1
+  %1094 = shl i64 %1091, 3
+  %1095 = add i64 %1094, %783
+  %1096 = inttoptr i64 %1095 to ptr
+  %1097 = load i64, ptr %1096, align 8
+  %1098 = icmp eq i64 %1097, %778
+  %1099 = add nsw i64 %1094, %2
+  %1100 = inttoptr i64 %1097 to ptr
+  %1101 = load i64, ptr %1100, align 8
+  %1102 = inttoptr i64 %1099 to ptr
+  %1103 = load i64, ptr %1102, align 8
+  %1104 = icmp ne i64 %1101, %1103
+  %1105 = or i1 %1098, %1104
+  %1106 = zext i1 %1105 to i64
+  %1107 = sub nsw i64 %1091, %791
+  %1108 = shl nuw i64 %1106, %1107
+  %1109 = or i64 %1108, %1089
+  %1110 = icmp samesign ugt i64 %1090, 1
+  br i1 %1110, label %1088, label %797
+1111:
+  %1112 = phi ptr [ %1040, %1033 ], [ %848, %957 ], [ %848, %1019 ], [ %848, %960 ]
+  %1113 = phi i64 [ %1039, %1033 ], [ %847, %957 ], [ %847, %1019 ], [ %847, %960 ]
+  %1114 = load i64, ptr %1112, align 8
+  %1115 = icmp eq i64 %1114, 0
+  br i1 %1115, label %1045, label %1072
+1116:
+  br i1 %22, label %1796, label %1405
+1117:
+  %1118 = phi i64 [ %779, %1412 ], [ %1400, %1399 ]
+  %1119 = phi i64 [ %1410, %1412 ], [ %1121, %1399 ]
+  %1120 = phi i64 [ 0, %1412 ], [ %1122, %1399 ]
+  %1121 = add nsw i64 %1119, -1
+  %1122 = add i64 %1120, 60
+  %1123 = tail call i64 @llvm.smin.i64(i64 %1122, i64 %4)
+  %1124 = sub i64 %1123, %1120
+  %1125 = icmp slt i64 %1124, 1
+  br i1 %1125, label %1399, label %1418
+1126:
+  %1127 = icmp eq i64 %1442, 0
+  br i1 %1127, label %1399, label %1128
+1128:
+  %1129 = phi i64 [ %1398, %1397 ], [ %1118, %1126 ]
+  %1130 = phi i64 [ %1134, %1397 ], [ %1442, %1126 ]
+  %1131 = tail call i64 @llvm.cttz.i64(i64 %1130, i1 true)
+  %1132 = add nsw i64 %1131, %1120
+  %1133 = add nsw i64 %1130, -1
+  %1134 = and i64 %1133, %1130
+  %1135 = shl i64 %1132, 3
+  %1136 = add i64 %1135, %782
+  %1137 = inttoptr i64 %1136 to ptr
+  %1138 = load i64, ptr %1137, align 8
+  %1139 = shl nsw i64 %1132, 4
+  %1140 = add nsw i64 %1139, %2
+  %1141 = add i64 %1135, %784
+  %1142 = inttoptr i64 %1141 to ptr
   %1143 = load i64, ptr %1142, align 8
-  %1144 = mul nsw i64 %1143, %1141
-  %1145 = add nsw i64 %1138, %1144
-  %1146 = icmp slt i64 %1126, 1
-  br i1 %1146, label %1276, label %1147
+  %1144 = inttoptr i64 %1143 to ptr
+  %1145 = load i64, ptr %1144, align 8
+  %1146 = icmp eq i64 %1145, 0
+  br i1 %1146, label %1375, label %1147
 1147:
-  %1148 = add i64 %1134, 16
-  br label %1149
-1149:
-  %1150 = phi i64 [ 0, %1147 ], [ %1179, %1149 ]
-  %1151 = phi i64 [ 0, %1147 ], [ %1152, %1149 ]
-  %1152 = add nuw nsw i64 %1151, 1
-  %1153 = shl i64 %1151, 3
-  %1154 = add i64 %1148, %1153
-  %1155 = inttoptr i64 %1154 to ptr
-  %1156 = load i64, ptr %1155, align 8
-  %1157 = and i64 %1156, 15
-  %1158 = lshr i64 %1156, 4
-  %1159 = lshr i64 %1156, 7
-  %1160 = and i64 %1159, 33554431
-  %1161 = add nsw i64 %1145, %1160
-  %1162 = inttoptr i64 %1161 to ptr
-  %1163 = load i64, ptr %1162, align 1
-  %1164 = and i64 %1158, 7
-  %1165 = ashr i64 %1163, %1164
-  %1166 = shl nsw i64 -1, %1157
-  %1167 = xor i64 %1166, -1
-  %1168 = and i64 %1165, %1167
-  %1169 = ashr i64 %1156, 32
-  %1170 = add nsw i64 %1168, %1169
-  %1171 = shl nsw i64 %1170, 3
-  %1172 = add i64 %1171, %1134
-  %1173 = inttoptr i64 %1172 to ptr
-  %1174 = load i64, ptr %1173, align 8
-  %1175 = add i64 %1153, %972
-  %1176 = inttoptr i64 %1175 to ptr
-  %1177 = load i64, ptr %1176, align 8
-  %1178 = xor i64 %1177, %1174
-  %1179 = or i64 %1178, %1150
-  %1180 = icmp eq i64 %1152, %1126
-  br i1 %1180, label %1181, label %1149
-1181:
-  %1182 = icmp eq i64 %1179, 0
-  br i1 %1182, label %1276, label %1183
+  %1148 = load i64, ptr %10, align 8
+  %1149 = load i64, ptr %1413, align 8
+  %1150 = shl i64 64, %1149
+  %1151 = add nsw i64 %1150, -1
+  %1152 = sub nsw i64 64, %1149
+  %1153 = lshr i64 %1138, %1152
+  %1154 = shl nsw i64 %1153, 6
+  %1155 = lshr i64 %1138, 32
+  %1156 = trunc nuw i64 %1155 to i32
+  %1157 = insertelement <8 x i32> poison, i32 %1156, i64 0
+  %1158 = shufflevector <8 x i32> %1157, <8 x i32> poison, <8 x i32> zeroinitializer
+  %1159 = inttoptr i64 %1140 to ptr
+  br label %1160
+1160:
+  %1161 = phi i64 [ %1154, %1147 ], [ %1373, %1371 ]
+  %1162 = phi i64 [ 0, %1147 ], [ %1374, %1371 ]
+  %1163 = add nsw i64 %1161, %1148
+  %1164 = inttoptr i64 %1163 to ptr
+  %1165 = load <16 x i32>, ptr %1164, align 64
+  %1166 = shufflevector <16 x i32> %1165, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
+  %1167 = icmp eq <8 x i32> %1166, %1158
+  %1168 = bitcast <8 x i1> %1167 to i8
+  %1169 = icmp eq i8 %1168, 0
+  br i1 %1169, label %1358, label %1170
+1170:
+  %1171 = zext i8 %1168 to i64
+  %1172 = load i64, ptr %20, align 8
+  br label %1173
+1173:
+  %1174 = phi i64 [ %1353, %1351 ], [ %1171, %1170 ]
+  %1175 = tail call i64 @llvm.cttz.i64(i64 %1174, i1 false)
+  %1176 = shl nuw nsw i64 %1175, 3
+  %1177 = add nsw i64 %1176, %1163
+  %1178 = inttoptr i64 %1177 to ptr
+  %1179 = load i64, ptr %1178, align 8
+  %1180 = and i64 %1179, 4294967295
+  %1181 = add nsw i64 %1180, -1
+  %1182 = icmp sgt i64 %1180, %1172
+  br i1 %1182, label %1183, label %1290
 1183:
-  %1184 = add nsw i64 %1006, -1
-  %1185 = and i64 %1184, %1006
-  %1186 = icmp eq i64 %1185, 0
-  br i1 %1186, label %1187, label %1005
-1187:
-  %1188 = load <16 x i32>, ptr %996, align 64
-  %1189 = shufflevector <16 x i32> %1188, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
-  br label %1190
-1190:
-  %1191 = phi <8 x i32> [ %1189, %1187 ], [ %998, %992 ]
-  %1192 = icmp eq <8 x i32> %1191, zeroinitializer
-  %1193 = bitcast <8 x i1> %1192 to i8
-  %1194 = icmp eq i8 %1193, 0
-  br i1 %1194, label %1203, label %1195
-1195:
-  %1196 = load i64, ptr %1248, align 8
-  %1197 = tail call i64 @llvm.smax.i64(i64 %994, i64 %1196)
-  store i64 %1197, ptr %1248, align 8
-  %1198 = tail call i8 @llvm.cttz.i8(i8 %1193, i1 true)
-  %1199 = shl nuw nsw i8 %1198, 3
-  %1200 = zext nneg i8 %1199 to i64
-  %1201 = add nsw i64 %995, %1200
-  %1202 = inttoptr i64 %1201 to ptr
-  br label %1276
-1203:
-  %1204 = add nsw i64 %993, 64
-  %1205 = and i64 %1204, %983
-  %1206 = add nuw nsw i64 %994, 1
-  br label %992
-1207:
-  %1208 = phi i64 [ %1278, %1276 ], [ %975, %960 ]
-  %1209 = icmp eq i64 %961, %613
-  br i1 %1209, label %1210, label %1211
-1210:
-  store i64 1, ptr %1249, align 8
-  br label %1234
-1211:
-  %1212 = shl nsw i64 %961, 4
-  %1213 = add nsw i64 %1212, %610
-  %1214 = inttoptr i64 %972 to ptr
-  %1215 = load <2 x i64>, ptr %1214, align 8
-  %1216 = inttoptr i64 %1213 to ptr
-  store <2 x i64> %1215, ptr %1216, align 8
-  %1217 = shl i64 %964, 2
-  %1218 = add i64 %1217, %3
-  %1219 = inttoptr i64 %1218 to ptr
-  %1220 = load i32, ptr %1219, align 4
-  %1221 = shl i64 %961, 2
-  %1222 = add i64 %1221, %618
-  %1223 = inttoptr i64 %1222 to ptr
-  store i32 %1220, ptr %1223, align 4
-  %1224 = add nsw i64 %961, 1
-  %1225 = and i64 %970, -4294967296
-  %1226 = or i64 %1225, %1224
-  %1227 = inttoptr i64 %1208 to ptr
-  store i64 %1226, ptr %1227, align 8
-  %1228 = icmp eq i64 %966, 0
-  br i1 %1228, label %1231, label %1229
-1229:
-  %1230 = phi i64 [ %1224, %1211 ], [ %1235, %1234 ]
-  br label %960
-1231:
-  %1232 = phi i64 [ %950, %949 ], [ %950, %958 ], [ %1235, %1234 ], [ %1224, %1211 ]
-  %1233 = icmp sgt i64 %951, 1
-  br i1 %1233, label %949, label %1628
-1234:
-  %1235 = phi i64 [ %613, %1210 ], [ %961, %1276 ]
-  %1236 = icmp eq i64 %966, 0
-  br i1 %1236, label %1231, label %1229
-1237:
-  %1238 = urem i64 %4, 60
-  %1239 = icmp ne i64 %1238, 0
-  %1240 = udiv i64 %4, 60
-  %1241 = zext i1 %1239 to i64
-  %1242 = add nuw nsw i64 %1240, %1241
-  %1243 = icmp eq i64 %1242, 0
-  br i1 %1243, label %1628, label %1244
-1244:
-  %1245 = getelementptr i8, ptr %1, i64 104
-  %1246 = getelementptr i8, ptr %1, i64 152
-  %1247 = getelementptr i8, ptr %1, i64 80
-  %1248 = getelementptr i8, ptr %1, i64 144
-  %1249 = getelementptr i8, ptr %1, i64 136
-  br label %949
-1250:
-  %1251 = phi i64 [ %1274, %1250 ], [ 0, %949 ]
-  %1252 = phi i64 [ %1254, %1250 ], [ %956, %949 ]
-  %1253 = phi i64 [ %1255, %1250 ], [ %952, %949 ]
-  %1254 = add nsw i64 %1252, -1
-  %1255 = add i64 %1253, 1
-  %1256 = shl i64 %1253, 3
-  %1257 = add i64 %1256, %615
-  %1258 = inttoptr i64 %1257 to ptr
-  %1259 = load i64, ptr %1258, align 8
-  %1260 = icmp eq i64 %1259, %610
-  %1261 = shl nsw i64 %1253, 4
-  %1262 = add nsw i64 %1261, %2
-  %1263 = inttoptr i64 %1259 to ptr
-  %1264 = load <2 x i64>, ptr %1263, align 8
-  %1265 = inttoptr i64 %1262 to ptr
-  %1266 = load <2 x i64>, ptr %1265, align 8
-  %1267 = icmp ne <2 x i64> %1264, %1266
-  %1268 = bitcast <2 x i1> %1267 to i2
-  %1269 = icmp ne i2 %1268, 0
-  %1270 = or i1 %1260, %1269
-  %1271 = zext i1 %1270 to i64
-  %1272 = sub nsw i64 %1253, %952
-  %1273 = shl nuw i64 %1271, %1272
-  %1274 = or i64 %1273, %1251
-  %1275 = icmp samesign ugt i64 %1252, 1
-  br i1 %1275, label %1250, label %958
-1276:
-  %1277 = phi ptr [ %1202, %1195 ], [ %1010, %1119 ], [ %1010, %1181 ], [ %1010, %1122 ]
-  %1278 = phi i64 [ %1201, %1195 ], [ %1009, %1119 ], [ %1009, %1181 ], [ %1009, %1122 ]
-  %1279 = load i64, ptr %1277, align 8
-  %1280 = icmp eq i64 %1279, 0
-  br i1 %1280, label %1207, label %1234
-1281:
-  br i1 %22, label %1628, label %1575
-1282:
-  %1283 = phi i64 [ %611, %1582 ], [ %1570, %1569 ]
-  %1284 = phi i64 [ %1580, %1582 ], [ %1286, %1569 ]
-  %1285 = phi i64 [ 0, %1582 ], [ %1287, %1569 ]
-  %1286 = add nsw i64 %1284, -1
-  %1287 = add i64 %1285, 60
-  %1288 = tail call i64 @llvm.smin.i64(i64 %1287, i64 %4)
-  %1289 = sub i64 %1288, %1285
-  %1290 = icmp slt i64 %1289, 1
-  br i1 %1290, label %1569, label %1588
-1291:
-  %1292 = icmp eq i64 %1621, 0
-  br i1 %1292, label %1569, label %1293
-1293:
-  %1294 = phi i64 [ %1568, %1567 ], [ %1283, %1291 ]
-  %1295 = phi i64 [ %1299, %1567 ], [ %1621, %1291 ]
-  %1296 = tail call i64 @llvm.cttz.i64(i64 %1295, i1 true)
-  %1297 = add nsw i64 %1296, %1285
-  %1298 = add nsw i64 %1295, -1
-  %1299 = and i64 %1298, %1295
-  %1300 = shl i64 %1297, 3
-  %1301 = add i64 %1300, %614
-  %1302 = inttoptr i64 %1301 to ptr
-  %1303 = load i64, ptr %1302, align 8
-  %1304 = mul nsw i64 %1297, 24
-  %1305 = add nsw i64 %1304, %2
-  %1306 = add i64 %1300, %616
-  %1307 = inttoptr i64 %1306 to ptr
-  %1308 = load i64, ptr %1307, align 8
-  %1309 = inttoptr i64 %1308 to ptr
-  %1310 = load i64, ptr %1309, align 8
-  %1311 = icmp eq i64 %1310, 0
-  br i1 %1311, label %1540, label %1312
-1312:
-  %1313 = load i64, ptr %10, align 8
-  %1314 = load i64, ptr %1583, align 8
-  %1315 = shl i64 64, %1314
-  %1316 = add nsw i64 %1315, -1
-  %1317 = sub nsw i64 64, %1314
-  %1318 = lshr i64 %1303, %1317
-  %1319 = shl nsw i64 %1318, 6
-  %1320 = lshr i64 %1303, 32
-  %1321 = trunc nuw i64 %1320 to i32
-  %1322 = insertelement <8 x i32> poison, i32 %1321, i64 0
-  %1323 = shufflevector <8 x i32> %1322, <8 x i32> poison, <8 x i32> zeroinitializer
-  %1324 = inttoptr i64 %1305 to ptr
-  br label %1325
-1325:
-  %1326 = phi i64 [ 0, %1312 ], [ %1539, %1536 ]
-  %1327 = phi i64 [ %1319, %1312 ], [ %1538, %1536 ]
-  %1328 = add nsw i64 %1327, %1313
-  %1329 = inttoptr i64 %1328 to ptr
-  %1330 = load <16 x i32>, ptr %1329, align 64
-  %1331 = shufflevector <16 x i32> %1330, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
-  %1332 = icmp eq <8 x i32> %1331, %1323
-  %1333 = bitcast <8 x i1> %1332 to i8
-  %1334 = icmp eq i8 %1333, 0
-  br i1 %1334, label %1523, label %1335
-1335:
-  %1336 = zext i8 %1333 to i64
-  %1337 = load i64, ptr %20, align 8
-  br label %1338
-1338:
-  %1339 = phi i64 [ %1518, %1516 ], [ %1336, %1335 ]
-  %1340 = tail call i64 @llvm.cttz.i64(i64 %1339, i1 false)
-  %1341 = shl nuw nsw i64 %1340, 3
-  %1342 = add nsw i64 %1341, %1328
-  %1343 = inttoptr i64 %1342 to ptr
-  %1344 = load i64, ptr %1343, align 8
-  %1345 = and i64 %1344, 4294967295
-  %1346 = add nsw i64 %1345, -1
-  %1347 = icmp sgt i64 %1345, %1337
-  br i1 %1347, label %1348, label %1455
-1348:
-  %1349 = load i64, ptr %8, align 8
-  %1350 = load i64, ptr %1, align 8
-  %1351 = shl nsw i64 %1346, 3
-  %1352 = mul i64 %1351, %1350
-  %1353 = add nsw i64 %1352, %1349
-  %1354 = load i64, ptr %81, align 8
-  %1355 = icmp sgt i64 %1354, 3
-  br i1 %1355, label %1356, label %1427
-1356:
-  %1357 = tail call i64 @llvm.usub.sat.i64(i64 %1354, i64 12)
-  %1358 = icmp ult i64 %1354, 13
-  br i1 %1358, label %1392, label %1359
-1359:
-  %1360 = phi i64 [ %1390, %1359 ], [ 0, %1356 ]
-  %1361 = phi i64 [ %1389, %1359 ], [ 0, %1356 ]
-  %1362 = shl nsw i64 %1360, 3
-  %1363 = add nsw i64 %1362, %1353
-  %1364 = add nsw i64 %1362, %1305
-  %1365 = inttoptr i64 %1363 to ptr
-  %1366 = load <4 x i64>, ptr %1365, align 8
-  %1367 = add i64 %1363, 32
-  %1368 = inttoptr i64 %1367 to ptr
-  %1369 = load <4 x i64>, ptr %1368, align 8
-  %1370 = add i64 %1363, 64
-  %1371 = inttoptr i64 %1370 to ptr
-  %1372 = load <4 x i64>, ptr %1371, align 8
-  %1373 = inttoptr i64 %1364 to ptr
-  %1374 = load <4 x i64>, ptr %1373, align 8
-  %1375 = add i64 %1364, 32
-  %1376 = inttoptr i64 %1375 to ptr
-  %1377 = load <4 x i64>, ptr %1376, align 8
-  %1378 = add i64 %1364, 64
-  %1379 = inttoptr i64 %1378 to ptr
-  %1380 = load <4 x i64>, ptr %1379, align 8
-  %1381 = icmp ne <4 x i64> %1366, %1374
-  %1382 = icmp ne <4 x i64> %1369, %1377
-  %1383 = or <4 x i1> %1381, %1382
-  %1384 = icmp ne <4 x i64> %1372, %1380
-  %1385 = or <4 x i1> %1383, %1384
-  %1386 = bitcast <4 x i1> %1385 to i4
-  %1387 = icmp ne i4 %1386, 0
-  %1388 = zext i1 %1387 to i64
-  %1389 = or i64 %1361, %1388
-  %1390 = add nuw nsw i64 %1360, 12
-  %1391 = icmp slt i64 %1390, %1357
-  br i1 %1391, label %1359, label %1392
-1392:
-  %1393 = phi i64 [ 0, %1356 ], [ %1389, %1359 ]
-  %1394 = shl nsw i64 %1357, 3
-  %1395 = add nsw i64 %1353, %1394
-  %1396 = add nsw i64 %1394, %1305
-  %1397 = sub nsw i64 %1354, %1357
-  %1398 = add nsw i64 %1397, -4
-  %1399 = inttoptr i64 %1395 to ptr
-  %1400 = load <4 x i64>, ptr %1399, align 8
-  %1401 = shl i64 %1398, 2
-  %1402 = and i64 %1401, -8
-  %1403 = add i64 %1402, %1395
-  %1404 = inttoptr i64 %1403 to ptr
-  %1405 = load <4 x i64>, ptr %1404, align 8
-  %1406 = shl i64 %1398, 3
-  %1407 = add i64 %1406, %1395
-  %1408 = inttoptr i64 %1407 to ptr
-  %1409 = load <4 x i64>, ptr %1408, align 8
-  %1410 = inttoptr i64 %1396 to ptr
-  %1411 = load <4 x i64>, ptr %1410, align 8
-  %1412 = add i64 %1402, %1396
-  %1413 = inttoptr i64 %1412 to ptr
-  %1414 = load <4 x i64>, ptr %1413, align 8
-  %1415 = add i64 %1406, %1396
-  %1416 = inttoptr i64 %1415 to ptr
-  %1417 = load <4 x i64>, ptr %1416, align 8
-  %1418 = icmp ne <4 x i64> %1400, %1411
-  %1419 = icmp ne <4 x i64> %1405, %1414
-  %1420 = or <4 x i1> %1418, %1419
-  %1421 = icmp ne <4 x i64> %1409, %1417
-  %1422 = or <4 x i1> %1420, %1421
-  %1423 = bitcast <4 x i1> %1422 to i4
-  %1424 = icmp ne i4 %1423, 0
-  %1425 = zext i1 %1424 to i64
-  %1426 = or i64 %1393, %1425
-  br label %1452
-1427:
-  %1428 = and i64 %1354, 2
-  %1429 = icmp eq i64 %1428, 0
-  br i1 %1429, label %1437, label %1430
-1430:
-  %1431 = inttoptr i64 %1353 to ptr
+  %1184 = load i64, ptr %8, align 8
+  %1185 = load i64, ptr %1, align 8
+  %1186 = shl nsw i64 %1181, 3
+  %1187 = mul i64 %1186, %1185
+  %1188 = add nsw i64 %1187, %1184
+  %1189 = load i64, ptr %249, align 8
+  %1190 = icmp sgt i64 %1189, 3
+  br i1 %1190, label %1191, label %1262
+1191:
+  %1192 = tail call i64 @llvm.usub.sat.i64(i64 %1189, i64 12)
+  %1193 = icmp ult i64 %1189, 13
+  br i1 %1193, label %1227, label %1194
+1194:
+  %1195 = phi i64 [ %1224, %1194 ], [ 0, %1191 ]
+  %1196 = phi i64 [ %1225, %1194 ], [ 0, %1191 ]
+  %1197 = shl nsw i64 %1196, 3
+  %1198 = add nsw i64 %1197, %1188
+  %1199 = add nsw i64 %1197, %1140
+  %1200 = inttoptr i64 %1198 to ptr
+  %1201 = load <4 x i64>, ptr %1200, align 8
+  %1202 = add i64 %1198, 32
+  %1203 = inttoptr i64 %1202 to ptr
+  %1204 = load <4 x i64>, ptr %1203, align 8
+  %1205 = add i64 %1198, 64
+  %1206 = inttoptr i64 %1205 to ptr
+  %1207 = load <4 x i64>, ptr %1206, align 8
+  %1208 = inttoptr i64 %1199 to ptr
+  %1209 = load <4 x i64>, ptr %1208, align 8
+  %1210 = add i64 %1199, 32
+  %1211 = inttoptr i64 %1210 to ptr
+  %1212 = load <4 x i64>, ptr %1211, align 8
+  %1213 = add i64 %1199, 64
+  %1214 = inttoptr i64 %1213 to ptr
+  %1215 = load <4 x i64>, ptr %1214, align 8
+  %1216 = icmp ne <4 x i64> %1201, %1209
+  %1217 = icmp ne <4 x i64> %1204, %1212
+  %1218 = or <4 x i1> %1216, %1217
+  %1219 = icmp ne <4 x i64> %1207, %1215
+  %1220 = or <4 x i1> %1218, %1219
+  %1221 = bitcast <4 x i1> %1220 to i4
+  %1222 = icmp ne i4 %1221, 0
+  %1223 = zext i1 %1222 to i64
+  %1224 = or i64 %1195, %1223
+  %1225 = add nuw nsw i64 %1196, 12
+  %1226 = icmp slt i64 %1225, %1192
+  br i1 %1226, label %1194, label %1227
+1227:
+  %1228 = phi i64 [ 0, %1191 ], [ %1224, %1194 ]
+  %1229 = shl nsw i64 %1192, 3
+  %1230 = add nsw i64 %1188, %1229
+  %1231 = add nsw i64 %1229, %1140
+  %1232 = sub nsw i64 %1189, %1192
+  %1233 = add nsw i64 %1232, -4
+  %1234 = inttoptr i64 %1230 to ptr
+  %1235 = load <4 x i64>, ptr %1234, align 8
+  %1236 = shl i64 %1233, 2
+  %1237 = and i64 %1236, -8
+  %1238 = add i64 %1237, %1230
+  %1239 = inttoptr i64 %1238 to ptr
+  %1240 = load <4 x i64>, ptr %1239, align 8
+  %1241 = shl i64 %1233, 3
+  %1242 = add i64 %1241, %1230
+  %1243 = inttoptr i64 %1242 to ptr
+  %1244 = load <4 x i64>, ptr %1243, align 8
+  %1245 = inttoptr i64 %1231 to ptr
+  %1246 = load <4 x i64>, ptr %1245, align 8
+  %1247 = add i64 %1237, %1231
+  %1248 = inttoptr i64 %1247 to ptr
+  %1249 = load <4 x i64>, ptr %1248, align 8
+  %1250 = add i64 %1241, %1231
+  %1251 = inttoptr i64 %1250 to ptr
+  %1252 = load <4 x i64>, ptr %1251, align 8
+  %1253 = icmp ne <4 x i64> %1235, %1246
+  %1254 = icmp ne <4 x i64> %1240, %1249
+  %1255 = or <4 x i1> %1253, %1254
+  %1256 = icmp ne <4 x i64> %1244, %1252
+  %1257 = or <4 x i1> %1255, %1256
+  %1258 = bitcast <4 x i1> %1257 to i4
+  %1259 = icmp ne i4 %1258, 0
+  %1260 = zext i1 %1259 to i64
+  %1261 = or i64 %1228, %1260
+  br label %1287
+1262:
+  %1263 = and i64 %1189, 2
+  %1264 = icmp eq i64 %1263, 0
+  br i1 %1264, label %1272, label %1265
+1265:
+  %1266 = inttoptr i64 %1188 to ptr
+  %1267 = load <2 x i64>, ptr %1266, align 8
+  %1268 = load <2 x i64>, ptr %1159, align 8
+  %1269 = icmp ne <2 x i64> %1267, %1268
+  %1270 = bitcast <2 x i1> %1269 to i2
+  %1271 = zext i2 %1270 to i64
+  br label %1272
+1272:
+  %1273 = phi i64 [ %1271, %1265 ], [ 0, %1262 ]
+  %1274 = phi i64 [ 16, %1265 ], [ 0, %1262 ]
+  %1275 = and i64 %1189, 1
+  %1276 = icmp eq i64 %1275, 0
+  br i1 %1276, label %1287, label %1277
+1277:
+  %1278 = add i64 %1274, %1188
+  %1279 = inttoptr i64 %1278 to ptr
+  %1280 = load i64, ptr %1279, align 8
+  %1281 = add i64 %1274, %1140
+  %1282 = inttoptr i64 %1281 to ptr
+  %1283 = load i64, ptr %1282, align 8
+  %1284 = icmp ne i64 %1280, %1283
+  %1285 = zext i1 %1284 to i64
+  %1286 = or i64 %1273, %1285
+  br label %1287
+1287:
+  %1288 = phi i64 [ %1261, %1227 ], [ %1286, %1277 ], [ %1273, %1272 ]
+  %1289 = icmp eq i64 %1288, 0
+  br i1 %1289, label %1444, label %1351
+1290:
+  %1291 = load i64, ptr %1414, align 8
+  %1292 = add nsw i64 %1291, 1
+  store i64 %1292, ptr %1414, align 8
+  %1293 = load i64, ptr %1415, align 8
+  %1294 = load i64, ptr %249, align 8
+  %1295 = inttoptr i64 %1293 to ptr
+  %1296 = load i64, ptr %1295, align 8
+  %1297 = ashr i64 %1181, %1296
+  %1298 = shl nsw i64 %1297, 3
+  %1299 = add i64 %1293, 16
+  %1300 = add i64 %1299, %1298
+  %1301 = inttoptr i64 %1300 to ptr
+  %1302 = load i64, ptr %1301, align 8
+  %1303 = add i64 %1302, 8
+  %1304 = inttoptr i64 %1303 to ptr
+  %1305 = load i64, ptr %1304, align 8
+  %1306 = add nsw i64 %1305, %1302
+  %1307 = shl nsw i64 -1, %1296
+  %1308 = xor i64 %1307, -1
+  %1309 = and i64 %1181, %1308
+  %1310 = inttoptr i64 %1302 to ptr
+  %1311 = load i64, ptr %1310, align 8
+  %1312 = mul nsw i64 %1311, %1309
+  %1313 = add nsw i64 %1306, %1312
+  %1314 = icmp slt i64 %1294, 1
+  br i1 %1314, label %1444, label %1315
+1315:
+  %1316 = add i64 %1302, 16
+  br label %1317
+1317:
+  %1318 = phi i64 [ 0, %1315 ], [ %1347, %1317 ]
+  %1319 = phi i64 [ 0, %1315 ], [ %1320, %1317 ]
+  %1320 = add nuw nsw i64 %1319, 1
+  %1321 = shl i64 %1319, 3
+  %1322 = add i64 %1316, %1321
+  %1323 = inttoptr i64 %1322 to ptr
+  %1324 = load i64, ptr %1323, align 8
+  %1325 = and i64 %1324, 15
+  %1326 = lshr i64 %1324, 4
+  %1327 = lshr i64 %1324, 7
+  %1328 = and i64 %1327, 33554431
+  %1329 = add nsw i64 %1313, %1328
+  %1330 = inttoptr i64 %1329 to ptr
+  %1331 = load i64, ptr %1330, align 1
+  %1332 = and i64 %1326, 7
+  %1333 = ashr i64 %1331, %1332
+  %1334 = shl nsw i64 -1, %1325
+  %1335 = xor i64 %1334, -1
+  %1336 = and i64 %1333, %1335
+  %1337 = ashr i64 %1324, 32
+  %1338 = add nsw i64 %1336, %1337
+  %1339 = shl nsw i64 %1338, 3
+  %1340 = add i64 %1339, %1302
+  %1341 = inttoptr i64 %1340 to ptr
+  %1342 = load i64, ptr %1341, align 8
+  %1343 = add i64 %1321, %1140
+  %1344 = inttoptr i64 %1343 to ptr
+  %1345 = load i64, ptr %1344, align 8
+  %1346 = xor i64 %1345, %1342
+  %1347 = or i64 %1346, %1318
+  %1348 = icmp eq i64 %1320, %1294
+  br i1 %1348, label %1349, label %1317
+1349:
+  %1350 = icmp eq i64 %1347, 0
+  br i1 %1350, label %1444, label %1351
+1351:
+  %1352 = add nsw i64 %1174, -1
+  %1353 = and i64 %1352, %1174
+  %1354 = icmp eq i64 %1353, 0
+  br i1 %1354, label %1355, label %1173
+1355:
+  %1356 = load <16 x i32>, ptr %1164, align 64
+  %1357 = shufflevector <16 x i32> %1356, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
+  br label %1358
+1358:
+  %1359 = phi <8 x i32> [ %1357, %1355 ], [ %1166, %1160 ]
+  %1360 = icmp eq <8 x i32> %1359, zeroinitializer
+  %1361 = bitcast <8 x i1> %1360 to i8
+  %1362 = icmp eq i8 %1361, 0
+  br i1 %1362, label %1371, label %1363
+1363:
+  %1364 = load i64, ptr %1416, align 8
+  %1365 = tail call i64 @llvm.smax.i64(i64 %1162, i64 %1364)
+  store i64 %1365, ptr %1416, align 8
+  %1366 = tail call i8 @llvm.cttz.i8(i8 %1361, i1 true)
+  %1367 = shl nuw nsw i8 %1366, 3
+  %1368 = zext nneg i8 %1367 to i64
+  %1369 = add nsw i64 %1163, %1368
+  %1370 = inttoptr i64 %1369 to ptr
+  br label %1444
+1371:
+  %1372 = add nsw i64 %1161, 64
+  %1373 = and i64 %1372, %1151
+  %1374 = add nuw nsw i64 %1162, 1
+  br label %1160
+1375:
+  %1376 = phi i64 [ %1446, %1444 ], [ %1143, %1128 ]
+  %1377 = icmp eq i64 %1129, %781
+  br i1 %1377, label %1378, label %1379
+1378:
+  store i64 1, ptr %1417, align 8
+  br label %1402
+1379:
+  %1380 = shl nsw i64 %1129, 4
+  %1381 = add nsw i64 %1380, %778
+  %1382 = inttoptr i64 %1140 to ptr
+  %1383 = load <2 x i64>, ptr %1382, align 8
+  %1384 = inttoptr i64 %1381 to ptr
+  store <2 x i64> %1383, ptr %1384, align 8
+  %1385 = shl i64 %1132, 2
+  %1386 = add i64 %1385, %3
+  %1387 = inttoptr i64 %1386 to ptr
+  %1388 = load i32, ptr %1387, align 4
+  %1389 = shl i64 %1129, 2
+  %1390 = add i64 %1389, %786
+  %1391 = inttoptr i64 %1390 to ptr
+  store i32 %1388, ptr %1391, align 4
+  %1392 = add nsw i64 %1129, 1
+  %1393 = and i64 %1138, -4294967296
+  %1394 = or i64 %1393, %1392
+  %1395 = inttoptr i64 %1376 to ptr
+  store i64 %1394, ptr %1395, align 8
+  %1396 = icmp eq i64 %1134, 0
+  br i1 %1396, label %1399, label %1397
+1397:
+  %1398 = phi i64 [ %1392, %1379 ], [ %1403, %1402 ]
+  br label %1128
+1399:
+  %1400 = phi i64 [ %1118, %1117 ], [ %1118, %1126 ], [ %1403, %1402 ], [ %1392, %1379 ]
+  %1401 = icmp sgt i64 %1119, 1
+  br i1 %1401, label %1117, label %1796
+1402:
+  %1403 = phi i64 [ %781, %1378 ], [ %1129, %1444 ]
+  %1404 = icmp eq i64 %1134, 0
+  br i1 %1404, label %1399, label %1397
+1405:
+  %1406 = urem i64 %4, 60
+  %1407 = icmp ne i64 %1406, 0
+  %1408 = udiv i64 %4, 60
+  %1409 = zext i1 %1407 to i64
+  %1410 = add nuw nsw i64 %1408, %1409
+  %1411 = icmp eq i64 %1410, 0
+  br i1 %1411, label %1796, label %1412
+1412:
+  %1413 = getelementptr i8, ptr %1, i64 104
+  %1414 = getelementptr i8, ptr %1, i64 152
+  %1415 = getelementptr i8, ptr %1, i64 80
+  %1416 = getelementptr i8, ptr %1, i64 144
+  %1417 = getelementptr i8, ptr %1, i64 136
+  br label %1117
+1418:
+  %1419 = phi i64 [ %1442, %1418 ], [ 0, %1117 ]
+  %1420 = phi i64 [ %1422, %1418 ], [ %1124, %1117 ]
+  %1421 = phi i64 [ %1423, %1418 ], [ %1120, %1117 ]
+  %1422 = add nsw i64 %1420, -1
+  %1423 = add i64 %1421, 1
+  %1424 = shl i64 %1421, 3
+  %1425 = add i64 %1424, %783
+  %1426 = inttoptr i64 %1425 to ptr
+  %1427 = load i64, ptr %1426, align 8
+  %1428 = icmp eq i64 %1427, %778
+  %1429 = shl nsw i64 %1421, 4
+  %1430 = add nsw i64 %1429, %2
+  %1431 = inttoptr i64 %1427 to ptr
   %1432 = load <2 x i64>, ptr %1431, align 8
-  %1433 = load <2 x i64>, ptr %1324, align 8
-  %1434 = icmp ne <2 x i64> %1432, %1433
-  %1435 = bitcast <2 x i1> %1434 to i2
-  %1436 = zext i2 %1435 to i64
-  br label %1437
-1437:
-  %1438 = phi i64 [ 16, %1430 ], [ 0, %1427 ]
-  %1439 = phi i64 [ %1436, %1430 ], [ 0, %1427 ]
-  %1440 = and i64 %1354, 1
-  %1441 = icmp eq i64 %1440, 0
-  br i1 %1441, label %1452, label %1442
-1442:
-  %1443 = add i64 %1438, %1353
-  %1444 = inttoptr i64 %1443 to ptr
-  %1445 = load i64, ptr %1444, align 8
-  %1446 = add i64 %1438, %1305
-  %1447 = inttoptr i64 %1446 to ptr
-  %1448 = load i64, ptr %1447, align 8
-  %1449 = icmp ne i64 %1445, %1448
-  %1450 = zext i1 %1449 to i64
-  %1451 = or i64 %1439, %1450
-  br label %1452
-1452:
-  %1453 = phi i64 [ %1426, %1392 ], [ %1451, %1442 ], [ %1439, %1437 ]
-  %1454 = icmp eq i64 %1453, 0
-  br i1 %1454, label %1623, label %1516
-1455:
-  %1456 = load i64, ptr %1584, align 8
-  %1457 = add nsw i64 %1456, 1
-  store i64 %1457, ptr %1584, align 8
-  %1458 = load i64, ptr %1585, align 8
-  %1459 = load i64, ptr %81, align 8
-  %1460 = inttoptr i64 %1458 to ptr
-  %1461 = load i64, ptr %1460, align 8
-  %1462 = ashr i64 %1346, %1461
-  %1463 = shl nsw i64 %1462, 3
-  %1464 = add i64 %1458, 16
-  %1465 = add i64 %1464, %1463
-  %1466 = inttoptr i64 %1465 to ptr
-  %1467 = load i64, ptr %1466, align 8
-  %1468 = add i64 %1467, 8
-  %1469 = inttoptr i64 %1468 to ptr
-  %1470 = load i64, ptr %1469, align 8
-  %1471 = add nsw i64 %1470, %1467
-  %1472 = shl nsw i64 -1, %1461
-  %1473 = xor i64 %1472, -1
-  %1474 = and i64 %1346, %1473
-  %1475 = inttoptr i64 %1467 to ptr
+  %1433 = inttoptr i64 %1430 to ptr
+  %1434 = load <2 x i64>, ptr %1433, align 8
+  %1435 = icmp ne <2 x i64> %1432, %1434
+  %1436 = bitcast <2 x i1> %1435 to i2
+  %1437 = icmp ne i2 %1436, 0
+  %1438 = or i1 %1428, %1437
+  %1439 = zext i1 %1438 to i64
+  %1440 = sub nsw i64 %1421, %1120
+  %1441 = shl nuw i64 %1439, %1440
+  %1442 = or i64 %1441, %1419
+  %1443 = icmp samesign ugt i64 %1420, 1
+  br i1 %1443, label %1418, label %1126
+1444:
+  %1445 = phi ptr [ %1370, %1363 ], [ %1178, %1287 ], [ %1178, %1349 ], [ %1178, %1290 ]
+  %1446 = phi i64 [ %1369, %1363 ], [ %1177, %1287 ], [ %1177, %1349 ], [ %1177, %1290 ]
+  %1447 = load i64, ptr %1445, align 8
+  %1448 = icmp eq i64 %1447, 0
+  br i1 %1448, label %1375, label %1402
+1449:
+  br i1 %22, label %1796, label %1743
+1450:
+  %1451 = phi i64 [ %779, %1750 ], [ %1738, %1737 ]
+  %1452 = phi i64 [ %1748, %1750 ], [ %1454, %1737 ]
+  %1453 = phi i64 [ 0, %1750 ], [ %1455, %1737 ]
+  %1454 = add nsw i64 %1452, -1
+  %1455 = add i64 %1453, 60
+  %1456 = tail call i64 @llvm.smin.i64(i64 %1455, i64 %4)
+  %1457 = sub i64 %1456, %1453
+  %1458 = icmp slt i64 %1457, 1
+  br i1 %1458, label %1737, label %1756
+1459:
+  %1460 = icmp eq i64 %1789, 0
+  br i1 %1460, label %1737, label %1461
+1461:
+  %1462 = phi i64 [ %1736, %1735 ], [ %1451, %1459 ]
+  %1463 = phi i64 [ %1467, %1735 ], [ %1789, %1459 ]
+  %1464 = tail call i64 @llvm.cttz.i64(i64 %1463, i1 true)
+  %1465 = add nsw i64 %1464, %1453
+  %1466 = add nsw i64 %1463, -1
+  %1467 = and i64 %1466, %1463
+  %1468 = shl i64 %1465, 3
+  %1469 = add i64 %1468, %782
+  %1470 = inttoptr i64 %1469 to ptr
+  %1471 = load i64, ptr %1470, align 8
+  %1472 = mul nsw i64 %1465, 24
+  %1473 = add nsw i64 %1472, %2
+  %1474 = add i64 %1468, %784
+  %1475 = inttoptr i64 %1474 to ptr
   %1476 = load i64, ptr %1475, align 8
-  %1477 = mul nsw i64 %1476, %1474
-  %1478 = add nsw i64 %1471, %1477
-  %1479 = icmp slt i64 %1459, 1
-  br i1 %1479, label %1623, label %1480
+  %1477 = inttoptr i64 %1476 to ptr
+  %1478 = load i64, ptr %1477, align 8
+  %1479 = icmp eq i64 %1478, 0
+  br i1 %1479, label %1708, label %1480
 1480:
-  %1481 = add i64 %1467, 16
-  br label %1482
-1482:
-  %1483 = phi i64 [ 0, %1480 ], [ %1512, %1482 ]
-  %1484 = phi i64 [ 0, %1480 ], [ %1485, %1482 ]
-  %1485 = add nuw nsw i64 %1484, 1
-  %1486 = shl i64 %1484, 3
-  %1487 = add i64 %1481, %1486
-  %1488 = inttoptr i64 %1487 to ptr
-  %1489 = load i64, ptr %1488, align 8
-  %1490 = and i64 %1489, 15
-  %1491 = lshr i64 %1489, 4
-  %1492 = lshr i64 %1489, 7
-  %1493 = and i64 %1492, 33554431
-  %1494 = add nsw i64 %1478, %1493
-  %1495 = inttoptr i64 %1494 to ptr
-  %1496 = load i64, ptr %1495, align 1
-  %1497 = and i64 %1491, 7
-  %1498 = ashr i64 %1496, %1497
-  %1499 = shl nsw i64 -1, %1490
-  %1500 = xor i64 %1499, -1
-  %1501 = and i64 %1498, %1500
-  %1502 = ashr i64 %1489, 32
-  %1503 = add nsw i64 %1501, %1502
-  %1504 = shl nsw i64 %1503, 3
-  %1505 = add i64 %1504, %1467
-  %1506 = inttoptr i64 %1505 to ptr
-  %1507 = load i64, ptr %1506, align 8
-  %1508 = add i64 %1486, %1305
-  %1509 = inttoptr i64 %1508 to ptr
-  %1510 = load i64, ptr %1509, align 8
-  %1511 = xor i64 %1510, %1507
-  %1512 = or i64 %1511, %1483
-  %1513 = icmp eq i64 %1485, %1459
-  br i1 %1513, label %1514, label %1482
-1514:
-  %1515 = icmp eq i64 %1512, 0
-  br i1 %1515, label %1623, label %1516
+  %1481 = load i64, ptr %10, align 8
+  %1482 = load i64, ptr %1751, align 8
+  %1483 = shl i64 64, %1482
+  %1484 = add nsw i64 %1483, -1
+  %1485 = sub nsw i64 64, %1482
+  %1486 = lshr i64 %1471, %1485
+  %1487 = shl nsw i64 %1486, 6
+  %1488 = lshr i64 %1471, 32
+  %1489 = trunc nuw i64 %1488 to i32
+  %1490 = insertelement <8 x i32> poison, i32 %1489, i64 0
+  %1491 = shufflevector <8 x i32> %1490, <8 x i32> poison, <8 x i32> zeroinitializer
+  %1492 = inttoptr i64 %1473 to ptr
+  br label %1493
+1493:
+  %1494 = phi i64 [ 0, %1480 ], [ %1707, %1704 ]
+  %1495 = phi i64 [ %1487, %1480 ], [ %1706, %1704 ]
+  %1496 = add nsw i64 %1495, %1481
+  %1497 = inttoptr i64 %1496 to ptr
+  %1498 = load <16 x i32>, ptr %1497, align 64
+  %1499 = shufflevector <16 x i32> %1498, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
+  %1500 = icmp eq <8 x i32> %1499, %1491
+  %1501 = bitcast <8 x i1> %1500 to i8
+  %1502 = icmp eq i8 %1501, 0
+  br i1 %1502, label %1691, label %1503
+1503:
+  %1504 = zext i8 %1501 to i64
+  %1505 = load i64, ptr %20, align 8
+  br label %1506
+1506:
+  %1507 = phi i64 [ %1686, %1684 ], [ %1504, %1503 ]
+  %1508 = tail call i64 @llvm.cttz.i64(i64 %1507, i1 false)
+  %1509 = shl nuw nsw i64 %1508, 3
+  %1510 = add nsw i64 %1509, %1496
+  %1511 = inttoptr i64 %1510 to ptr
+  %1512 = load i64, ptr %1511, align 8
+  %1513 = and i64 %1512, 4294967295
+  %1514 = add nsw i64 %1513, -1
+  %1515 = icmp sgt i64 %1513, %1505
+  br i1 %1515, label %1516, label %1623
 1516:
-  %1517 = add nsw i64 %1339, -1
-  %1518 = and i64 %1517, %1339
-  %1519 = icmp eq i64 %1518, 0
-  br i1 %1519, label %1520, label %1338
-1520:
-  %1521 = load <16 x i32>, ptr %1329, align 64
-  %1522 = shufflevector <16 x i32> %1521, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
-  br label %1523
-1523:
-  %1524 = phi <8 x i32> [ %1522, %1520 ], [ %1331, %1325 ]
-  %1525 = icmp eq <8 x i32> %1524, zeroinitializer
-  %1526 = bitcast <8 x i1> %1525 to i8
-  %1527 = icmp eq i8 %1526, 0
-  br i1 %1527, label %1536, label %1528
-1528:
-  %1529 = load i64, ptr %1586, align 8
-  %1530 = tail call i64 @llvm.smax.i64(i64 %1326, i64 %1529)
-  store i64 %1530, ptr %1586, align 8
-  %1531 = tail call i8 @llvm.cttz.i8(i8 %1526, i1 true)
-  %1532 = shl nuw nsw i8 %1531, 3
-  %1533 = zext nneg i8 %1532 to i64
-  %1534 = add nsw i64 %1328, %1533
-  %1535 = inttoptr i64 %1534 to ptr
-  br label %1623
-1536:
-  %1537 = add nsw i64 %1327, 64
-  %1538 = and i64 %1537, %1316
-  %1539 = add nuw nsw i64 %1326, 1
-  br label %1325
-1540:
-  %1541 = phi i64 [ %1625, %1623 ], [ %1308, %1293 ]
-  %1542 = icmp eq i64 %1294, %613
-  br i1 %1542, label %1543, label %1544
-1543:
-  store i64 1, ptr %1587, align 8
-  br label %1572
-1544:
-  %1545 = mul nsw i64 %1294, 24
-  %1546 = add nsw i64 %1545, %610
-  %1547 = inttoptr i64 %1305 to ptr
-  %1548 = load <2 x i64>, ptr %1547, align 8
-  %1549 = inttoptr i64 %1546 to ptr
-  store <2 x i64> %1548, ptr %1549, align 8
-  %1550 = add i64 %1305, 16
-  %1551 = inttoptr i64 %1550 to ptr
-  %1552 = load i64, ptr %1551, align 8
-  %1553 = add i64 %1546, 16
-  %1554 = inttoptr i64 %1553 to ptr
-  store i64 %1552, ptr %1554, align 8
-  %1555 = shl i64 %1297, 2
-  %1556 = add i64 %1555, %3
-  %1557 = inttoptr i64 %1556 to ptr
-  %1558 = load i32, ptr %1557, align 4
-  %1559 = shl i64 %1294, 2
-  %1560 = add i64 %1559, %618
-  %1561 = inttoptr i64 %1560 to ptr
-  store i32 %1558, ptr %1561, align 4
-  %1562 = add nsw i64 %1294, 1
-  %1563 = and i64 %1303, -4294967296
-  %1564 = or i64 %1563, %1562
-  %1565 = inttoptr i64 %1541 to ptr
-  store i64 %1564, ptr %1565, align 8
-  %1566 = icmp eq i64 %1299, 0
-  br i1 %1566, label %1569, label %1567
-1567:
-  %1568 = phi i64 [ %1562, %1544 ], [ %1573, %1572 ]
-  br label %1293
-1569:
-  %1570 = phi i64 [ %1283, %1282 ], [ %1283, %1291 ], [ %1573, %1572 ], [ %1562, %1544 ]
-  %1571 = icmp sgt i64 %1284, 1
-  br i1 %1571, label %1282, label %1628
-1572:
-  %1573 = phi i64 [ %613, %1543 ], [ %1294, %1623 ]
-  %1574 = icmp eq i64 %1299, 0
-  br i1 %1574, label %1569, label %1567
-1575:
-  %1576 = urem i64 %4, 60
-  %1577 = icmp ne i64 %1576, 0
-  %1578 = udiv i64 %4, 60
-  %1579 = zext i1 %1577 to i64
-  %1580 = add nuw nsw i64 %1578, %1579
-  %1581 = icmp eq i64 %1580, 0
-  br i1 %1581, label %1628, label %1582
-1582:
-  %1583 = getelementptr i8, ptr %1, i64 104
-  %1584 = getelementptr i8, ptr %1, i64 152
-  %1585 = getelementptr i8, ptr %1, i64 80
-  %1586 = getelementptr i8, ptr %1, i64 144
-  %1587 = getelementptr i8, ptr %1, i64 136
-  br label %1282
-1588:
-  %1589 = phi i64 [ %1621, %1588 ], [ 0, %1282 ]
-  %1590 = phi i64 [ %1592, %1588 ], [ %1289, %1282 ]
-  %1591 = phi i64 [ %1593, %1588 ], [ %1285, %1282 ]
-  %1592 = add nsw i64 %1590, -1
-  %1593 = add i64 %1591, 1
-  %1594 = shl i64 %1591, 3
-  %1595 = add i64 %1594, %615
-  %1596 = inttoptr i64 %1595 to ptr
-  %1597 = load i64, ptr %1596, align 8
-  %1598 = icmp eq i64 %1597, %610
-  %1599 = mul nsw i64 %1591, 24
-  %1600 = add nsw i64 %1599, %2
-  %1601 = inttoptr i64 %1597 to ptr
-  %1602 = load <2 x i64>, ptr %1601, align 8
-  %1603 = inttoptr i64 %1600 to ptr
-  %1604 = load <2 x i64>, ptr %1603, align 8
-  %1605 = icmp ne <2 x i64> %1602, %1604
-  %1606 = bitcast <2 x i1> %1605 to i2
-  %1607 = add i64 %1597, 16
-  %1608 = inttoptr i64 %1607 to ptr
-  %1609 = load i64, ptr %1608, align 8
-  %1610 = add i64 %1600, 16
-  %1611 = inttoptr i64 %1610 to ptr
-  %1612 = load i64, ptr %1611, align 8
-  %1613 = icmp ne i64 %1609, %1612
-  %1614 = zext i1 %1613 to i2
-  %1615 = or i2 %1614, %1606
-  %1616 = icmp ne i2 %1615, 0
-  %1617 = or i1 %1598, %1616
+  %1517 = load i64, ptr %8, align 8
+  %1518 = load i64, ptr %1, align 8
+  %1519 = shl nsw i64 %1514, 3
+  %1520 = mul i64 %1519, %1518
+  %1521 = add nsw i64 %1520, %1517
+  %1522 = load i64, ptr %249, align 8
+  %1523 = icmp sgt i64 %1522, 3
+  br i1 %1523, label %1524, label %1595
+1524:
+  %1525 = tail call i64 @llvm.usub.sat.i64(i64 %1522, i64 12)
+  %1526 = icmp ult i64 %1522, 13
+  br i1 %1526, label %1560, label %1527
+1527:
+  %1528 = phi i64 [ %1558, %1527 ], [ 0, %1524 ]
+  %1529 = phi i64 [ %1557, %1527 ], [ 0, %1524 ]
+  %1530 = shl nsw i64 %1528, 3
+  %1531 = add nsw i64 %1530, %1521
+  %1532 = add nsw i64 %1530, %1473
+  %1533 = inttoptr i64 %1531 to ptr
+  %1534 = load <4 x i64>, ptr %1533, align 8
+  %1535 = add i64 %1531, 32
+  %1536 = inttoptr i64 %1535 to ptr
+  %1537 = load <4 x i64>, ptr %1536, align 8
+  %1538 = add i64 %1531, 64
+  %1539 = inttoptr i64 %1538 to ptr
+  %1540 = load <4 x i64>, ptr %1539, align 8
+  %1541 = inttoptr i64 %1532 to ptr
+  %1542 = load <4 x i64>, ptr %1541, align 8
+  %1543 = add i64 %1532, 32
+  %1544 = inttoptr i64 %1543 to ptr
+  %1545 = load <4 x i64>, ptr %1544, align 8
+  %1546 = add i64 %1532, 64
+  %1547 = inttoptr i64 %1546 to ptr
+  %1548 = load <4 x i64>, ptr %1547, align 8
+  %1549 = icmp ne <4 x i64> %1534, %1542
+  %1550 = icmp ne <4 x i64> %1537, %1545
+  %1551 = or <4 x i1> %1549, %1550
+  %1552 = icmp ne <4 x i64> %1540, %1548
+  %1553 = or <4 x i1> %1551, %1552
+  %1554 = bitcast <4 x i1> %1553 to i4
+  %1555 = icmp ne i4 %1554, 0
+  %1556 = zext i1 %1555 to i64
+  %1557 = or i64 %1529, %1556
+  %1558 = add nuw nsw i64 %1528, 12
+  %1559 = icmp slt i64 %1558, %1525
+  br i1 %1559, label %1527, label %1560
+1560:
+  %1561 = phi i64 [ 0, %1524 ], [ %1557, %1527 ]
+  %1562 = shl nsw i64 %1525, 3
+  %1563 = add nsw i64 %1521, %1562
+  %1564 = add nsw i64 %1562, %1473
+  %1565 = sub nsw i64 %1522, %1525
+  %1566 = add nsw i64 %1565, -4
+  %1567 = inttoptr i64 %1563 to ptr
+  %1568 = load <4 x i64>, ptr %1567, align 8
+  %1569 = shl i64 %1566, 2
+  %1570 = and i64 %1569, -8
+  %1571 = add i64 %1570, %1563
+  %1572 = inttoptr i64 %1571 to ptr
+  %1573 = load <4 x i64>, ptr %1572, align 8
+  %1574 = shl i64 %1566, 3
+  %1575 = add i64 %1574, %1563
+  %1576 = inttoptr i64 %1575 to ptr
+  %1577 = load <4 x i64>, ptr %1576, align 8
+  %1578 = inttoptr i64 %1564 to ptr
+  %1579 = load <4 x i64>, ptr %1578, align 8
+  %1580 = add i64 %1570, %1564
+  %1581 = inttoptr i64 %1580 to ptr
+  %1582 = load <4 x i64>, ptr %1581, align 8
+  %1583 = add i64 %1574, %1564
+  %1584 = inttoptr i64 %1583 to ptr
+  %1585 = load <4 x i64>, ptr %1584, align 8
+  %1586 = icmp ne <4 x i64> %1568, %1579
+  %1587 = icmp ne <4 x i64> %1573, %1582
+  %1588 = or <4 x i1> %1586, %1587
+  %1589 = icmp ne <4 x i64> %1577, %1585
+  %1590 = or <4 x i1> %1588, %1589
+  %1591 = bitcast <4 x i1> %1590 to i4
+  %1592 = icmp ne i4 %1591, 0
+  %1593 = zext i1 %1592 to i64
+  %1594 = or i64 %1561, %1593
+  br label %1620
+1595:
+  %1596 = and i64 %1522, 2
+  %1597 = icmp eq i64 %1596, 0
+  br i1 %1597, label %1605, label %1598
+1598:
+  %1599 = inttoptr i64 %1521 to ptr
+  %1600 = load <2 x i64>, ptr %1599, align 8
+  %1601 = load <2 x i64>, ptr %1492, align 8
+  %1602 = icmp ne <2 x i64> %1600, %1601
+  %1603 = bitcast <2 x i1> %1602 to i2
+  %1604 = zext i2 %1603 to i64
+  br label %1605
+1605:
+  %1606 = phi i64 [ 16, %1598 ], [ 0, %1595 ]
+  %1607 = phi i64 [ %1604, %1598 ], [ 0, %1595 ]
+  %1608 = and i64 %1522, 1
+  %1609 = icmp eq i64 %1608, 0
+  br i1 %1609, label %1620, label %1610
+1610:
+  %1611 = add i64 %1606, %1521
+  %1612 = inttoptr i64 %1611 to ptr
+  %1613 = load i64, ptr %1612, align 8
+  %1614 = add i64 %1606, %1473
+  %1615 = inttoptr i64 %1614 to ptr
+  %1616 = load i64, ptr %1615, align 8
+  %1617 = icmp ne i64 %1613, %1616
   %1618 = zext i1 %1617 to i64
-  %1619 = sub nsw i64 %1591, %1285
-  %1620 = shl nuw i64 %1618, %1619
-  %1621 = or i64 %1620, %1589
-  %1622 = icmp samesign ugt i64 %1590, 1
-  br i1 %1622, label %1588, label %1291
+  %1619 = or i64 %1607, %1618
+  br label %1620
+1620:
+  %1621 = phi i64 [ %1594, %1560 ], [ %1619, %1610 ], [ %1607, %1605 ]
+  %1622 = icmp eq i64 %1621, 0
+  br i1 %1622, label %1791, label %1684
 1623:
-  %1624 = phi ptr [ %1535, %1528 ], [ %1343, %1452 ], [ %1343, %1514 ], [ %1343, %1455 ]
-  %1625 = phi i64 [ %1534, %1528 ], [ %1342, %1452 ], [ %1342, %1514 ], [ %1342, %1455 ]
-  %1626 = load i64, ptr %1624, align 8
-  %1627 = icmp eq i64 %1626, 0
-  br i1 %1627, label %1540, label %1572
-1628:
-  %1629 = phi i64 [ %902, %901 ], [ %1570, %1569 ], [ %509, %508 ], [ %88, %514 ], [ %88, %85 ], [ %611, %907 ], [ %611, %619 ], [ %611, %1237 ], [ %611, %948 ], [ %611, %1575 ], [ %611, %1281 ], [ %1232, %1231 ]
-  store i64 %1629, ptr %6, align 8
-  %1630 = getelementptr i8, ptr %1, i64 56
-  %1631 = load i64, ptr %1630, align 8
-  %1632 = icmp eq i64 %1631, 0
-  br i1 %1632, label %1773, label %1633
-1633:
-  %1634 = load i64, ptr %1, align 8
-  %1635 = shl nsw i64 %1634, 3
-  %1636 = sub i64 %1629, %7
-  %1637 = icmp slt i64 %1636, 1
-  br i1 %1637, label %1773, label %1757
-1638:
-  %1639 = phi i64 [ %1762, %1764 ], [ %1641, %1755 ]
-  %1640 = phi i64 [ %7, %1764 ], [ %1642, %1755 ]
-  %1641 = add nsw i64 %1639, -1
-  %1642 = add i64 %1640, 60
-  %1643 = icmp slt i64 %1642, %1629
-  %1644 = sub nsw i64 %1629, %1640
-  %1645 = select i1 %1643, i64 60, i64 %1644
-  %1646 = load i64, ptr %1765, align 8
-  %1647 = icmp eq i64 %1646, 0
-  br i1 %1647, label %1656, label %1648
+  %1624 = load i64, ptr %1752, align 8
+  %1625 = add nsw i64 %1624, 1
+  store i64 %1625, ptr %1752, align 8
+  %1626 = load i64, ptr %1753, align 8
+  %1627 = load i64, ptr %249, align 8
+  %1628 = inttoptr i64 %1626 to ptr
+  %1629 = load i64, ptr %1628, align 8
+  %1630 = ashr i64 %1514, %1629
+  %1631 = shl nsw i64 %1630, 3
+  %1632 = add i64 %1626, 16
+  %1633 = add i64 %1632, %1631
+  %1634 = inttoptr i64 %1633 to ptr
+  %1635 = load i64, ptr %1634, align 8
+  %1636 = add i64 %1635, 8
+  %1637 = inttoptr i64 %1636 to ptr
+  %1638 = load i64, ptr %1637, align 8
+  %1639 = add nsw i64 %1638, %1635
+  %1640 = shl nsw i64 -1, %1629
+  %1641 = xor i64 %1640, -1
+  %1642 = and i64 %1514, %1641
+  %1643 = inttoptr i64 %1635 to ptr
+  %1644 = load i64, ptr %1643, align 8
+  %1645 = mul nsw i64 %1644, %1642
+  %1646 = add nsw i64 %1639, %1645
+  %1647 = icmp slt i64 %1627, 1
+  br i1 %1647, label %1791, label %1648
 1648:
-  %1649 = load i64, ptr %8, align 8
-  %1650 = mul nsw i64 %1640, %1635
-  %1651 = add nsw i64 %1649, %1650
-  %1652 = load i64, ptr %1630, align 8
-  %1653 = load i64, ptr %1766, align 8
-  %1654 = inttoptr i64 %1646 to ptr
-  %1655 = tail call i64 %1654(i64 %1651, i64 %1645, i64 %1652, i64 %1653)
-  br label %1659
-1656:
-  %1657 = shl nsw i64 -1, %1645
-  %1658 = xor i64 %1657, -1
-  br label %1659
-1659:
-  %1660 = phi i64 [ %1655, %1648 ], [ %1658, %1656 ]
-  %1661 = icmp eq i64 %1660, 0
-  br i1 %1661, label %1755, label %1662
-1662:
-  %1663 = phi i64 [ %1667, %1753 ], [ %1660, %1659 ]
-  %1664 = tail call i64 @llvm.cttz.i64(i64 %1663, i1 true)
-  %1665 = add nsw i64 %1664, %1640
-  %1666 = add nsw i64 %1663, -1
-  %1667 = and i64 %1666, %1663
-  %1668 = load i64, ptr %8, align 8
-  %1669 = mul nsw i64 %1665, %1635
-  %1670 = add nsw i64 %1669, %1668
-  %1671 = load i64, ptr %1767, align 8
-  %1672 = shl i64 %1665, 2
-  %1673 = add i64 %1672, %1671
+  %1649 = add i64 %1635, 16
+  br label %1650
+1650:
+  %1651 = phi i64 [ 0, %1648 ], [ %1680, %1650 ]
+  %1652 = phi i64 [ 0, %1648 ], [ %1653, %1650 ]
+  %1653 = add nuw nsw i64 %1652, 1
+  %1654 = shl i64 %1652, 3
+  %1655 = add i64 %1649, %1654
+  %1656 = inttoptr i64 %1655 to ptr
+  %1657 = load i64, ptr %1656, align 8
+  %1658 = and i64 %1657, 15
+  %1659 = lshr i64 %1657, 4
+  %1660 = lshr i64 %1657, 7
+  %1661 = and i64 %1660, 33554431
+  %1662 = add nsw i64 %1646, %1661
+  %1663 = inttoptr i64 %1662 to ptr
+  %1664 = load i64, ptr %1663, align 1
+  %1665 = and i64 %1659, 7
+  %1666 = ashr i64 %1664, %1665
+  %1667 = shl nsw i64 -1, %1658
+  %1668 = xor i64 %1667, -1
+  %1669 = and i64 %1666, %1668
+  %1670 = ashr i64 %1657, 32
+  %1671 = add nsw i64 %1669, %1670
+  %1672 = shl nsw i64 %1671, 3
+  %1673 = add i64 %1672, %1635
   %1674 = inttoptr i64 %1673 to ptr
-  %1675 = load i32, ptr %1674, align 4
-  %1676 = load i64, ptr %1768, align 8
-  %1677 = icmp eq i64 %1676, 0
-  %1678 = icmp eq i32 %1675, -1
-  %1679 = select i1 %1677, i1 true, i1 %1678
-  br i1 %1679, label %1680, label %1682
-1680:
-  %1681 = load i64, ptr %1630, align 8
-  br label %1698
+  %1675 = load i64, ptr %1674, align 8
+  %1676 = add i64 %1654, %1473
+  %1677 = inttoptr i64 %1676 to ptr
+  %1678 = load i64, ptr %1677, align 8
+  %1679 = xor i64 %1678, %1675
+  %1680 = or i64 %1679, %1651
+  %1681 = icmp eq i64 %1653, %1627
+  br i1 %1681, label %1682, label %1650
 1682:
-  %1683 = zext i32 %1675 to i64
-  %1684 = shl nuw nsw i64 %1683, 3
-  %1685 = load i64, ptr %1, align 8
-  %1686 = mul nsw i64 %1684, %1685
-  %1687 = add nsw i64 %1686, %1668
-  %1688 = load i64, ptr %1630, align 8
-  %1689 = icmp eq i64 %1687, 0
-  br i1 %1689, label %1698, label %1690
-1690:
-  %1691 = load i64, ptr %1769, align 8
-  %1692 = load i64, ptr %1770, align 8
-  %1693 = icmp eq i64 %1691, %1692
-  br i1 %1693, label %1694, label %1698
-1694:
-  %1695 = inttoptr i64 %1676 to ptr
-  %1696 = tail call i64 %1695(i64 %1670, i64 %1687)
-  %1697 = and i64 %1696, %1688
-  br label %1698
-1698:
-  %1699 = phi i64 [ %1687, %1694 ], [ %1687, %1690 ], [ 0, %1682 ], [ 0, %1680 ]
-  %1700 = phi i64 [ %1697, %1694 ], [ %1688, %1690 ], [ %1688, %1682 ], [ %1681, %1680 ]
-  %1701 = icmp eq i64 %1700, 0
-  br i1 %1701, label %1753, label %1702
-1702:
-  %1703 = load i64, ptr %1769, align 8
-  %1704 = load i64, ptr %1766, align 8
-  %1705 = inttoptr i64 %1703 to ptr
-  %1706 = tail call i64 %1705(i64 %1670, i64 %1699, i64 %1700, i64 %1704)
-  %1707 = icmp eq i64 %1706, 0
-  br i1 %1707, label %1753, label %1708
+  %1683 = icmp eq i64 %1680, 0
+  br i1 %1683, label %1791, label %1684
+1684:
+  %1685 = add nsw i64 %1507, -1
+  %1686 = and i64 %1685, %1507
+  %1687 = icmp eq i64 %1686, 0
+  br i1 %1687, label %1688, label %1506
+1688:
+  %1689 = load <16 x i32>, ptr %1497, align 64
+  %1690 = shufflevector <16 x i32> %1689, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
+  br label %1691
+1691:
+  %1692 = phi <8 x i32> [ %1690, %1688 ], [ %1499, %1493 ]
+  %1693 = icmp eq <8 x i32> %1692, zeroinitializer
+  %1694 = bitcast <8 x i1> %1693 to i8
+  %1695 = icmp eq i8 %1694, 0
+  br i1 %1695, label %1704, label %1696
+1696:
+  %1697 = load i64, ptr %1754, align 8
+  %1698 = tail call i64 @llvm.smax.i64(i64 %1494, i64 %1697)
+  store i64 %1698, ptr %1754, align 8
+  %1699 = tail call i8 @llvm.cttz.i8(i8 %1694, i1 true)
+  %1700 = shl nuw nsw i8 %1699, 3
+  %1701 = zext nneg i8 %1700 to i64
+  %1702 = add nsw i64 %1496, %1701
+  %1703 = inttoptr i64 %1702 to ptr
+  br label %1791
+1704:
+  %1705 = add nsw i64 %1495, 64
+  %1706 = and i64 %1705, %1484
+  %1707 = add nuw nsw i64 %1494, 1
+  br label %1493
 1708:
-  %1709 = add nsw i64 %1665, 1
-  br label %1710
-1710:
-  %1711 = phi i64 [ %1750, %1749 ], [ %1706, %1708 ]
-  %1712 = phi i64 [ %1751, %1749 ], [ 0, %1708 ]
-  %1713 = and i64 %1711, 1
-  %1714 = icmp eq i64 %1713, 0
-  br i1 %1714, label %1749, label %1715
-1715:
-  %1716 = load i64, ptr %1771, align 8
-  %1717 = shl i64 %1712, 3
-  %1718 = add i64 %1716, %1717
+  %1709 = phi i64 [ %1793, %1791 ], [ %1476, %1461 ]
+  %1710 = icmp eq i64 %1462, %781
+  br i1 %1710, label %1711, label %1712
+1711:
+  store i64 1, ptr %1755, align 8
+  br label %1740
+1712:
+  %1713 = mul nsw i64 %1462, 24
+  %1714 = add nsw i64 %1713, %778
+  %1715 = inttoptr i64 %1473 to ptr
+  %1716 = load <2 x i64>, ptr %1715, align 8
+  %1717 = inttoptr i64 %1714 to ptr
+  store <2 x i64> %1716, ptr %1717, align 8
+  %1718 = add i64 %1473, 16
   %1719 = inttoptr i64 %1718 to ptr
   %1720 = load i64, ptr %1719, align 8
-  %1721 = icmp slt i64 %1720, 1
-  br i1 %1721, label %1747, label %1722
-1722:
-  %1723 = add nsw i64 %1720, -1
-  %1724 = load i64, ptr %8, align 8
-  %1725 = load i64, ptr %1, align 8
-  %1726 = shl nsw i64 %1725, 3
-  %1727 = mul nsw i64 %1726, %1665
-  %1728 = add nsw i64 %1727, %1724
-  %1729 = mul nsw i64 %1726, %1723
-  %1730 = add nsw i64 %1729, %1724
-  %1731 = tail call i64 @llvm.smax.i64(i64 %1725, i64 0)
-  br label %1732
-1732:
-  %1733 = phi i64 [ 0, %1722 ], [ %1738, %1737 ]
-  %1734 = icmp eq i64 %1733, %1731
-  br i1 %1734, label %1748, label %1737
+  %1721 = add i64 %1714, 16
+  %1722 = inttoptr i64 %1721 to ptr
+  store i64 %1720, ptr %1722, align 8
+  %1723 = shl i64 %1465, 2
+  %1724 = add i64 %1723, %3
+  %1725 = inttoptr i64 %1724 to ptr
+  %1726 = load i32, ptr %1725, align 4
+  %1727 = shl i64 %1462, 2
+  %1728 = add i64 %1727, %786
+  %1729 = inttoptr i64 %1728 to ptr
+  store i32 %1726, ptr %1729, align 4
+  %1730 = add nsw i64 %1462, 1
+  %1731 = and i64 %1471, -4294967296
+  %1732 = or i64 %1731, %1730
+  %1733 = inttoptr i64 %1709 to ptr
+  store i64 %1732, ptr %1733, align 8
+  %1734 = icmp eq i64 %1467, 0
+  br i1 %1734, label %1737, label %1735
 1735:
-  %1736 = icmp ult i64 %1742, %1745
-  br i1 %1736, label %1747, label %1748
+  %1736 = phi i64 [ %1730, %1712 ], [ %1741, %1740 ]
+  br label %1461
 1737:
-  %1738 = add nuw i64 %1733, 1
-  %1739 = shl i64 %1733, 3
-  %1740 = add i64 %1728, %1739
-  %1741 = inttoptr i64 %1740 to ptr
-  %1742 = load i64, ptr %1741, align 8
-  %1743 = add i64 %1730, %1739
-  %1744 = inttoptr i64 %1743 to ptr
-  %1745 = load i64, ptr %1744, align 8
-  %1746 = icmp eq i64 %1742, %1745
-  br i1 %1746, label %1732, label %1735
-1747:
-  store i64 %1709, ptr %1719, align 8
-  br label %1748
-1748:
-  store i64 1, ptr %1772, align 8
-  br label %1749
-1749:
-  %1750 = ashr i64 %1711, 1
-  %1751 = add nuw nsw i64 %1712, 1
-  %1752 = icmp eq i64 %1750, 0
-  br i1 %1752, label %1753, label %1710
-1753:
-  %1754 = icmp eq i64 %1667, 0
-  br i1 %1754, label %1755, label %1662
-1755:
-  %1756 = icmp sgt i64 %1639, 1
-  br i1 %1756, label %1638, label %1773
-1757:
-  %1758 = urem i64 %1636, 60
-  %1759 = icmp ne i64 %1758, 0
-  %1760 = udiv i64 %1636, 60
-  %1761 = zext i1 %1759 to i64
-  %1762 = add nuw nsw i64 %1760, %1761
-  %1763 = icmp eq i64 %1762, 0
-  br i1 %1763, label %1773, label %1764
-1764:
-  %1765 = getelementptr i8, ptr %1, i64 408
-  %1766 = getelementptr i8, ptr %1, i64 416
-  %1767 = getelementptr i8, ptr %1, i64 88
-  %1768 = getelementptr i8, ptr %1, i64 24
-  %1769 = getelementptr i8, ptr %1, i64 400
-  %1770 = getelementptr i8, ptr %1, i64 16
-  %1771 = getelementptr i8, ptr %1, i64 336
-  %1772 = getelementptr i8, ptr %1, i64 344
-  br label %1638
-1773:
+  %1738 = phi i64 [ %1451, %1450 ], [ %1451, %1459 ], [ %1741, %1740 ], [ %1730, %1712 ]
+  %1739 = icmp sgt i64 %1452, 1
+  br i1 %1739, label %1450, label %1796
+1740:
+  %1741 = phi i64 [ %781, %1711 ], [ %1462, %1791 ]
+  %1742 = icmp eq i64 %1467, 0
+  br i1 %1742, label %1737, label %1735
+1743:
+  %1744 = urem i64 %4, 60
+  %1745 = icmp ne i64 %1744, 0
+  %1746 = udiv i64 %4, 60
+  %1747 = zext i1 %1745 to i64
+  %1748 = add nuw nsw i64 %1746, %1747
+  %1749 = icmp eq i64 %1748, 0
+  br i1 %1749, label %1796, label %1750
+1750:
+  %1751 = getelementptr i8, ptr %1, i64 104
+  %1752 = getelementptr i8, ptr %1, i64 152
+  %1753 = getelementptr i8, ptr %1, i64 80
+  %1754 = getelementptr i8, ptr %1, i64 144
+  %1755 = getelementptr i8, ptr %1, i64 136
+  br label %1450
+1756:
+  %1757 = phi i64 [ %1789, %1756 ], [ 0, %1450 ]
+  %1758 = phi i64 [ %1760, %1756 ], [ %1457, %1450 ]
+  %1759 = phi i64 [ %1761, %1756 ], [ %1453, %1450 ]
+  %1760 = add nsw i64 %1758, -1
+  %1761 = add i64 %1759, 1
+  %1762 = shl i64 %1759, 3
+  %1763 = add i64 %1762, %783
+  %1764 = inttoptr i64 %1763 to ptr
+  %1765 = load i64, ptr %1764, align 8
+  %1766 = icmp eq i64 %1765, %778
+  %1767 = mul nsw i64 %1759, 24
+  %1768 = add nsw i64 %1767, %2
+  %1769 = inttoptr i64 %1765 to ptr
+  %1770 = load <2 x i64>, ptr %1769, align 8
+  %1771 = inttoptr i64 %1768 to ptr
+  %1772 = load <2 x i64>, ptr %1771, align 8
+  %1773 = icmp ne <2 x i64> %1770, %1772
+  %1774 = bitcast <2 x i1> %1773 to i2
+  %1775 = add i64 %1765, 16
+  %1776 = inttoptr i64 %1775 to ptr
+  %1777 = load i64, ptr %1776, align 8
+  %1778 = add i64 %1768, 16
+  %1779 = inttoptr i64 %1778 to ptr
+  %1780 = load i64, ptr %1779, align 8
+  %1781 = icmp ne i64 %1777, %1780
+  %1782 = zext i1 %1781 to i2
+  %1783 = or i2 %1782, %1774
+  %1784 = icmp ne i2 %1783, 0
+  %1785 = or i1 %1766, %1784
+  %1786 = zext i1 %1785 to i64
+  %1787 = sub nsw i64 %1759, %1453
+  %1788 = shl nuw i64 %1786, %1787
+  %1789 = or i64 %1788, %1757
+  %1790 = icmp samesign ugt i64 %1758, 1
+  br i1 %1790, label %1756, label %1459
+1791:
+  %1792 = phi ptr [ %1703, %1696 ], [ %1511, %1620 ], [ %1511, %1682 ], [ %1511, %1623 ]
+  %1793 = phi i64 [ %1702, %1696 ], [ %1510, %1620 ], [ %1510, %1682 ], [ %1510, %1623 ]
+  %1794 = load i64, ptr %1792, align 8
+  %1795 = icmp eq i64 %1794, 0
+  br i1 %1795, label %1708, label %1740
+1796:
+  %1797 = phi i64 [ %1070, %1069 ], [ %1738, %1737 ], [ %677, %676 ], [ %256, %682 ], [ %256, %253 ], [ %779, %1075 ], [ %779, %787 ], [ %779, %1405 ], [ %779, %1116 ], [ %779, %1743 ], [ %779, %1449 ], [ %1400, %1399 ]
+  store i64 %1797, ptr %6, align 8
+  %1798 = getelementptr i8, ptr %1, i64 56
+  %1799 = load i64, ptr %1798, align 8
+  %1800 = icmp eq i64 %1799, 0
+  br i1 %1800, label %1941, label %1801
+1801:
+  %1802 = load i64, ptr %1, align 8
+  %1803 = shl nsw i64 %1802, 3
+  %1804 = sub i64 %1797, %7
+  %1805 = icmp slt i64 %1804, 1
+  br i1 %1805, label %1941, label %1925
+1806:
+  %1807 = phi i64 [ %1930, %1932 ], [ %1809, %1923 ]
+  %1808 = phi i64 [ %7, %1932 ], [ %1810, %1923 ]
+  %1809 = add nsw i64 %1807, -1
+  %1810 = add i64 %1808, 60
+  %1811 = icmp slt i64 %1810, %1797
+  %1812 = sub nsw i64 %1797, %1808
+  %1813 = select i1 %1811, i64 60, i64 %1812
+  %1814 = load i64, ptr %1933, align 8
+  %1815 = icmp eq i64 %1814, 0
+  br i1 %1815, label %1824, label %1816
+1816:
+  %1817 = load i64, ptr %8, align 8
+  %1818 = mul nsw i64 %1808, %1803
+  %1819 = add nsw i64 %1817, %1818
+  %1820 = load i64, ptr %1798, align 8
+  %1821 = load i64, ptr %1934, align 8
+  %1822 = inttoptr i64 %1814 to ptr
+  %1823 = tail call i64 %1822(i64 %1819, i64 %1813, i64 %1820, i64 %1821)
+  br label %1827
+1824:
+  %1825 = shl nsw i64 -1, %1813
+  %1826 = xor i64 %1825, -1
+  br label %1827
+1827:
+  %1828 = phi i64 [ %1823, %1816 ], [ %1826, %1824 ]
+  %1829 = icmp eq i64 %1828, 0
+  br i1 %1829, label %1923, label %1830
+1830:
+  %1831 = phi i64 [ %1835, %1921 ], [ %1828, %1827 ]
+  %1832 = tail call i64 @llvm.cttz.i64(i64 %1831, i1 true)
+  %1833 = add nsw i64 %1832, %1808
+  %1834 = add nsw i64 %1831, -1
+  %1835 = and i64 %1834, %1831
+  %1836 = load i64, ptr %8, align 8
+  %1837 = mul nsw i64 %1833, %1803
+  %1838 = add nsw i64 %1837, %1836
+  %1839 = load i64, ptr %1935, align 8
+  %1840 = shl i64 %1833, 2
+  %1841 = add i64 %1840, %1839
+  %1842 = inttoptr i64 %1841 to ptr
+  %1843 = load i32, ptr %1842, align 4
+  %1844 = load i64, ptr %1936, align 8
+  %1845 = icmp eq i64 %1844, 0
+  %1846 = icmp eq i32 %1843, -1
+  %1847 = select i1 %1845, i1 true, i1 %1846
+  br i1 %1847, label %1848, label %1850
+1848:
+  %1849 = load i64, ptr %1798, align 8
+  br label %1866
+1850:
+  %1851 = zext i32 %1843 to i64
+  %1852 = shl nuw nsw i64 %1851, 3
+  %1853 = load i64, ptr %1, align 8
+  %1854 = mul nsw i64 %1852, %1853
+  %1855 = add nsw i64 %1854, %1836
+  %1856 = load i64, ptr %1798, align 8
+  %1857 = icmp eq i64 %1855, 0
+  br i1 %1857, label %1866, label %1858
+1858:
+  %1859 = load i64, ptr %1937, align 8
+  %1860 = load i64, ptr %1938, align 8
+  %1861 = icmp eq i64 %1859, %1860
+  br i1 %1861, label %1862, label %1866
+1862:
+  %1863 = inttoptr i64 %1844 to ptr
+  %1864 = tail call i64 %1863(i64 %1838, i64 %1855)
+  %1865 = and i64 %1864, %1856
+  br label %1866
+1866:
+  %1867 = phi i64 [ %1855, %1862 ], [ %1855, %1858 ], [ 0, %1850 ], [ 0, %1848 ]
+  %1868 = phi i64 [ %1865, %1862 ], [ %1856, %1858 ], [ %1856, %1850 ], [ %1849, %1848 ]
+  %1869 = icmp eq i64 %1868, 0
+  br i1 %1869, label %1921, label %1870
+1870:
+  %1871 = load i64, ptr %1937, align 8
+  %1872 = load i64, ptr %1934, align 8
+  %1873 = inttoptr i64 %1871 to ptr
+  %1874 = tail call i64 %1873(i64 %1838, i64 %1867, i64 %1868, i64 %1872)
+  %1875 = icmp eq i64 %1874, 0
+  br i1 %1875, label %1921, label %1876
+1876:
+  %1877 = add nsw i64 %1833, 1
+  br label %1878
+1878:
+  %1879 = phi i64 [ %1918, %1917 ], [ %1874, %1876 ]
+  %1880 = phi i64 [ %1919, %1917 ], [ 0, %1876 ]
+  %1881 = and i64 %1879, 1
+  %1882 = icmp eq i64 %1881, 0
+  br i1 %1882, label %1917, label %1883
+1883:
+  %1884 = load i64, ptr %1939, align 8
+  %1885 = shl i64 %1880, 3
+  %1886 = add i64 %1884, %1885
+  %1887 = inttoptr i64 %1886 to ptr
+  %1888 = load i64, ptr %1887, align 8
+  %1889 = icmp slt i64 %1888, 1
+  br i1 %1889, label %1915, label %1890
+1890:
+  %1891 = add nsw i64 %1888, -1
+  %1892 = load i64, ptr %8, align 8
+  %1893 = load i64, ptr %1, align 8
+  %1894 = shl nsw i64 %1893, 3
+  %1895 = mul nsw i64 %1894, %1833
+  %1896 = add nsw i64 %1895, %1892
+  %1897 = mul nsw i64 %1894, %1891
+  %1898 = add nsw i64 %1897, %1892
+  %1899 = tail call i64 @llvm.smax.i64(i64 %1893, i64 0)
+  br label %1900
+1900:
+  %1901 = phi i64 [ 0, %1890 ], [ %1906, %1905 ]
+  %1902 = icmp eq i64 %1901, %1899
+  br i1 %1902, label %1916, label %1905
+1903:
+  %1904 = icmp ult i64 %1910, %1913
+  br i1 %1904, label %1915, label %1916
+1905:
+  %1906 = add nuw i64 %1901, 1
+  %1907 = shl i64 %1901, 3
+  %1908 = add i64 %1896, %1907
+  %1909 = inttoptr i64 %1908 to ptr
+  %1910 = load i64, ptr %1909, align 8
+  %1911 = add i64 %1898, %1907
+  %1912 = inttoptr i64 %1911 to ptr
+  %1913 = load i64, ptr %1912, align 8
+  %1914 = icmp eq i64 %1910, %1913
+  br i1 %1914, label %1900, label %1903
+1915:
+  store i64 %1877, ptr %1887, align 8
+  br label %1916
+1916:
+  store i64 1, ptr %1940, align 8
+  br label %1917
+1917:
+  %1918 = ashr i64 %1879, 1
+  %1919 = add nuw nsw i64 %1880, 1
+  %1920 = icmp eq i64 %1918, 0
+  br i1 %1920, label %1921, label %1878
+1921:
+  %1922 = icmp eq i64 %1835, 0
+  br i1 %1922, label %1923, label %1830
+1923:
+  %1924 = icmp sgt i64 %1807, 1
+  br i1 %1924, label %1806, label %1941
+1925:
+  %1926 = urem i64 %1804, 60
+  %1927 = icmp ne i64 %1926, 0
+  %1928 = udiv i64 %1804, 60
+  %1929 = zext i1 %1927 to i64
+  %1930 = add nuw nsw i64 %1928, %1929
+  %1931 = icmp eq i64 %1930, 0
+  br i1 %1931, label %1941, label %1932
+1932:
+  %1933 = getelementptr i8, ptr %1, i64 408
+  %1934 = getelementptr i8, ptr %1, i64 416
+  %1935 = getelementptr i8, ptr %1, i64 88
+  %1936 = getelementptr i8, ptr %1, i64 24
+  %1937 = getelementptr i8, ptr %1, i64 400
+  %1938 = getelementptr i8, ptr %1, i64 16
+  %1939 = getelementptr i8, ptr %1, i64 336
+  %1940 = getelementptr i8, ptr %1, i64 344
+  br label %1806
+1941:
   store ptr null, ptr %0, align 8
   ret void
 }
 declare i64 @llvm.cttz.i64(i64, i1 immarg)
+declare i64 @llvm.ctpop.i64(i64)
 declare void @llvm.prefetch.p0(ptr readonly, i32 immarg, i32 immarg, i32 immarg)
 define internal fastcc void @1(ptr noalias nonnull writeonly %0, ptr readonly %1, i64 %2, i64 %3) nounwind {
   %5 = load i64, ptr %1, align 8

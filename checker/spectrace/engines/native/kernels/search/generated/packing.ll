@@ -1,4 +1,4 @@
-; made from 528d656739ea10cecad14bfaf91fd99b827da48cd309fffa439ebd6f7cbe5405
+; made from 8c42bbf57fc9587245620dc68a66a50982984de4bd8eff82102832390d737e47
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define noundef i64 @pack(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, ptr %5, i64 %6, i64 %7, ptr %8, i64 %9) nounwind {
   %11 = sub i64 %3, %2

@@ -1,4 +1,4 @@
-; made from 33e28cf1ecb1fecd365e3612e895af13647b812122869b0e719ba02741509619
+; made from 334def2094e1bca3c5fb053ce3e7d570afd8a9ae6c330f7ba7c3f3aeb56d303e
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2) nounwind {
   %4 = inttoptr i64 %2 to ptr
@@ -51,12 +51,12 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2)
   %50 = getelementptr i8, ptr %1, i64 72
   %51 = add i64 %2, 24
   %52 = inttoptr i64 %51 to ptr
-  %53 = add i64 %2, 32
-  %54 = inttoptr i64 %53 to ptr
-  %55 = add i64 %2, 40
+  %53 = getelementptr i8, ptr %1, i64 80
+  %54 = getelementptr i8, ptr %1, i64 152
+  %55 = add i64 %2, 32
   %56 = inttoptr i64 %55 to ptr
-  %57 = getelementptr i8, ptr %1, i64 152
-  %58 = getelementptr i8, ptr %1, i64 80
+  %57 = add i64 %2, 40
+  %58 = inttoptr i64 %57 to ptr
   %59 = getelementptr i8, ptr %1, i64 144
   br label %70
 60:
@@ -82,7 +82,7 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2)
   %77 = icmp sgt i64 %75, %76
   br i1 %77, label %78, label %80
 78:
-  %79 = phi i64 [ 3, %95 ], [ 0, %80 ], [ 0, %74 ], [ %1915, %4117 ]
+  %79 = phi i64 [ 3, %95 ], [ 0, %80 ], [ 0, %74 ], [ %1915, %4288 ]
   store i64 %79, ptr %0, align 8
   ret void
 80:
@@ -2277,2393 +2277,2586 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2)
   %1988 = icmp eq i64 %1935, %1914
   br i1 %1988, label %1989, label %1933
 1989:
-  %1990 = load i64, ptr %1, align 8
+  %1990 = load i64, ptr %50, align 8
   br label %1991
 1991:
-  %1992 = phi i64 [ %1990, %1989 ], [ %1922, %1913 ]
-  %1993 = icmp sgt i64 %1992, 3
-  %1994 = load i64, ptr %40, align 8
-  %1995 = icmp slt i64 %1994, %1992
-  %1996 = select i1 %1993, i1 true, i1 %1995
-  %1997 = load i64, ptr %29, align 8
-  %1998 = load i64, ptr %27, align 8
-  %1999 = load i64, ptr %28, align 8
-  %2000 = load i64, ptr %43, align 8
-  %2001 = load i64, ptr %52, align 8
-  %2002 = load i64, ptr %54, align 8
-  %2003 = shl nuw i64 1, %2002
-  br i1 %1996, label %2004, label %2625
-2004:
-  %2005 = shl nsw i64 %1992, 3
-  %2006 = load i64, ptr %18, align 8
-  %2007 = load i64, ptr %39, align 8
-  %2008 = icmp slt i64 %2007, 1
-  br i1 %2008, label %2569, label %2572
-2009:
-  %2010 = phi i64 [ %2006, %2579 ], [ %2567, %2566 ]
-  %2011 = phi i64 [ %2577, %2579 ], [ %2013, %2566 ]
-  %2012 = phi i64 [ 0, %2579 ], [ %2014, %2566 ]
-  %2013 = add nsw i64 %2011, -1
-  %2014 = add i64 %2012, 60
-  %2015 = load i64, ptr %39, align 8
-  %2016 = tail call i64 @llvm.smin.i64(i64 %2015, i64 %2014)
-  %2017 = sub i64 %2016, %2012
-  %2018 = icmp slt i64 %2017, 1
-  br i1 %2018, label %2566, label %2599
-2019:
-  br i1 %2586, label %2020, label %2053
-2020:
-  %2021 = phi i64 [ %2050, %2020 ], [ 0, %2019 ]
-  %2022 = phi i64 [ %2051, %2020 ], [ 0, %2019 ]
-  %2023 = shl nsw i64 %2022, 3
-  %2024 = add nsw i64 %2023, %2609
-  %2025 = add nsw i64 %2023, %2624
-  %2026 = inttoptr i64 %2024 to ptr
-  %2027 = load <4 x i64>, ptr %2026, align 8
-  %2028 = add i64 %2024, 32
-  %2029 = inttoptr i64 %2028 to ptr
-  %2030 = load <4 x i64>, ptr %2029, align 8
-  %2031 = add i64 %2024, 64
-  %2032 = inttoptr i64 %2031 to ptr
-  %2033 = load <4 x i64>, ptr %2032, align 8
-  %2034 = inttoptr i64 %2025 to ptr
-  %2035 = load <4 x i64>, ptr %2034, align 8
-  %2036 = add i64 %2025, 32
-  %2037 = inttoptr i64 %2036 to ptr
-  %2038 = load <4 x i64>, ptr %2037, align 8
-  %2039 = add i64 %2025, 64
-  %2040 = inttoptr i64 %2039 to ptr
-  %2041 = load <4 x i64>, ptr %2040, align 8
-  %2042 = icmp ne <4 x i64> %2027, %2035
-  %2043 = icmp ne <4 x i64> %2030, %2038
-  %2044 = or <4 x i1> %2042, %2043
-  %2045 = icmp ne <4 x i64> %2033, %2041
-  %2046 = or <4 x i1> %2044, %2045
-  %2047 = bitcast <4 x i1> %2046 to i4
-  %2048 = icmp ne i4 %2047, 0
-  %2049 = zext i1 %2048 to i64
-  %2050 = or i64 %2021, %2049
-  %2051 = add nuw nsw i64 %2022, 12
-  %2052 = icmp slt i64 %2051, %2585
-  br i1 %2052, label %2020, label %2053
-2053:
-  %2054 = phi i64 [ 0, %2019 ], [ %2050, %2020 ]
-  %2055 = add nsw i64 %2609, %2587
-  %2056 = add nsw i64 %2624, %2587
-  %2057 = inttoptr i64 %2055 to ptr
-  %2058 = load <4 x i64>, ptr %2057, align 8
-  %2059 = add i64 %2055, %2591
-  %2060 = inttoptr i64 %2059 to ptr
-  %2061 = load <4 x i64>, ptr %2060, align 8
-  %2062 = add i64 %2055, %2592
-  %2063 = inttoptr i64 %2062 to ptr
-  %2064 = load <4 x i64>, ptr %2063, align 8
-  %2065 = inttoptr i64 %2056 to ptr
-  %2066 = load <4 x i64>, ptr %2065, align 8
-  %2067 = add i64 %2056, %2591
-  %2068 = inttoptr i64 %2067 to ptr
-  %2069 = load <4 x i64>, ptr %2068, align 8
-  %2070 = add i64 %2056, %2592
-  %2071 = inttoptr i64 %2070 to ptr
-  %2072 = load <4 x i64>, ptr %2071, align 8
-  %2073 = icmp ne <4 x i64> %2058, %2066
-  %2074 = icmp ne <4 x i64> %2061, %2069
-  %2075 = or <4 x i1> %2073, %2074
-  %2076 = icmp ne <4 x i64> %2064, %2072
-  %2077 = or <4 x i1> %2075, %2076
-  %2078 = bitcast <4 x i1> %2077 to i4
-  %2079 = icmp ne i4 %2078, 0
-  %2080 = zext i1 %2079 to i64
-  %2081 = or i64 %2054, %2080
-  br label %2104
-2082:
-  br i1 %2582, label %2091, label %2083
-2083:
-  %2084 = inttoptr i64 %2609 to ptr
-  %2085 = load <2 x i64>, ptr %2084, align 8
-  %2086 = inttoptr i64 %2624 to ptr
-  %2087 = load <2 x i64>, ptr %2086, align 8
-  %2088 = icmp ne <2 x i64> %2085, %2087
-  %2089 = bitcast <2 x i1> %2088 to i2
-  %2090 = zext i2 %2089 to i64
-  br label %2091
-2091:
-  %2092 = phi i64 [ %2090, %2083 ], [ 0, %2082 ]
-  %2093 = phi i64 [ 16, %2083 ], [ 0, %2082 ]
-  br i1 %2584, label %2104, label %2094
-2094:
-  %2095 = add i64 %2093, %2609
-  %2096 = inttoptr i64 %2095 to ptr
-  %2097 = load i64, ptr %2096, align 8
-  %2098 = add i64 %2093, %2624
-  %2099 = inttoptr i64 %2098 to ptr
-  %2100 = load i64, ptr %2099, align 8
-  %2101 = icmp ne i64 %2097, %2100
-  %2102 = zext i1 %2101 to i64
-  %2103 = or i64 %2092, %2102
-  br label %2104
-2104:
-  %2105 = phi i64 [ %2081, %2053 ], [ %2103, %2094 ], [ %2092, %2091 ]
-  %2106 = icmp ne i64 %2105, 0
-  %2107 = or i1 %2622, %2106
-  %2108 = zext i1 %2107 to i64
-  %2109 = or i64 %2621, %2108
-  %2110 = sub nsw i64 %2602, %2012
-  %2111 = shl nuw i64 %2109, %2110
-  %2112 = or i64 %2111, %2600
-  %2113 = icmp samesign ugt i64 %2601, 1
-  br i1 %2113, label %2599, label %2114
+  %1992 = phi i64 [ %1990, %1989 ], [ %1921, %1913 ]
+  %1993 = icmp eq i64 %1992, 0
+  br i1 %1993, label %2162, label %1994
+1994:
+  %1995 = load i64, ptr %27, align 8
+  %1996 = load i64, ptr %39, align 8
+  %1997 = load i64, ptr %49, align 8
+  %1998 = load i64, ptr %43, align 8
+  %1999 = load i64, ptr %53, align 8
+  %2000 = icmp slt i64 %1996, 1
+  br i1 %2000, label %2162, label %2121
+2001:
+  %2002 = icmp eq i64 %2160, 0
+  br i1 %2002, label %2119, label %2003
+2003:
+  %2004 = load i64, ptr %2129, align 8
+  %2005 = shl nsw i64 -1, %2004
+  %2006 = xor i64 %2005, -1
+  br label %2007
+2007:
+  %2008 = phi i64 [ %2035, %2007 ], [ %2160, %2003 ]
+  %2009 = tail call i64 @llvm.cttz.i64(i64 %2008, i1 true)
+  %2010 = add nsw i64 %2009, %2133
+  %2011 = shl i64 %2010, 3
+  %2012 = add i64 %2011, %1997
+  %2013 = inttoptr i64 %2012 to ptr
+  %2014 = load i64, ptr %2013, align 8
+  %2015 = inttoptr i64 %2014 to ptr
+  %2016 = load i32, ptr %2015, align 4
+  %2017 = zext i32 %2016 to i64
+  %2018 = add nsw i64 %2017, -1
+  %2019 = ashr i64 %2018, %2004
+  %2020 = shl nsw i64 %2019, 3
+  %2021 = add i64 %2020, %2130
+  %2022 = inttoptr i64 %2021 to ptr
+  %2023 = load i64, ptr %2022, align 8
+  %2024 = add i64 %2023, 8
+  %2025 = inttoptr i64 %2024 to ptr
+  %2026 = load i64, ptr %2025, align 8
+  %2027 = add nsw i64 %2026, %2023
+  %2028 = and i64 %2018, %2006
+  %2029 = inttoptr i64 %2023 to ptr
+  %2030 = load i64, ptr %2029, align 8
+  %2031 = mul nsw i64 %2030, %2028
+  %2032 = add nsw i64 %2027, %2031
+  %2033 = inttoptr i64 %2032 to ptr
+  tail call void @llvm.prefetch.p0(ptr %2033, i32 0, i32 3, i32 1)
+  %2034 = add nsw i64 %2008, -1
+  %2035 = and i64 %2034, %2008
+  %2036 = icmp eq i64 %2035, 0
+  br i1 %2036, label %2037, label %2007
+2037:
+  %2038 = load i64, ptr %54, align 8
+  %2039 = tail call i64 @llvm.ctpop.i64(i64 %2160)
+  %2040 = add nsw i64 %2038, %2039
+  store i64 %2040, ptr %54, align 8
+  br label %2041
+2041:
+  %2042 = phi i64 [ %2160, %2037 ], [ %2046, %2117 ]
+  %2043 = tail call i64 @llvm.cttz.i64(i64 %2042, i1 true)
+  %2044 = add nsw i64 %2043, %2133
+  %2045 = add nsw i64 %2042, -1
+  %2046 = and i64 %2045, %2042
+  %2047 = load i64, ptr %1, align 8
+  %2048 = shl nsw i64 %2047, 3
+  %2049 = mul nsw i64 %2048, %2044
+  %2050 = add nsw i64 %2049, %1995
+  %2051 = shl i64 %2044, 3
+  %2052 = add i64 %2051, %1997
+  %2053 = inttoptr i64 %2052 to ptr
+  %2054 = load i64, ptr %2053, align 8
+  %2055 = inttoptr i64 %2054 to ptr
+  %2056 = load i32, ptr %2055, align 4
+  %2057 = zext i32 %2056 to i64
+  %2058 = add nsw i64 %2057, -1
+  %2059 = load i64, ptr %40, align 8
+  %2060 = load i64, ptr %2129, align 8
+  %2061 = ashr i64 %2058, %2060
+  %2062 = shl nsw i64 %2061, 3
+  %2063 = add i64 %2062, %2130
+  %2064 = inttoptr i64 %2063 to ptr
+  %2065 = load i64, ptr %2064, align 8
+  %2066 = add i64 %2065, 8
+  %2067 = inttoptr i64 %2066 to ptr
+  %2068 = load i64, ptr %2067, align 8
+  %2069 = add nsw i64 %2068, %2065
+  %2070 = shl nsw i64 -1, %2060
+  %2071 = xor i64 %2070, -1
+  %2072 = and i64 %2058, %2071
+  %2073 = inttoptr i64 %2065 to ptr
+  %2074 = load i64, ptr %2073, align 8
+  %2075 = mul nsw i64 %2074, %2072
+  %2076 = add nsw i64 %2069, %2075
+  %2077 = icmp slt i64 %2059, 1
+  br i1 %2077, label %2114, label %2078
+2078:
+  %2079 = add i64 %2065, 16
+  br label %2080
+2080:
+  %2081 = phi i64 [ 0, %2078 ], [ %2110, %2080 ]
+  %2082 = phi i64 [ 0, %2078 ], [ %2083, %2080 ]
+  %2083 = add nuw nsw i64 %2082, 1
+  %2084 = shl i64 %2082, 3
+  %2085 = add i64 %2079, %2084
+  %2086 = inttoptr i64 %2085 to ptr
+  %2087 = load i64, ptr %2086, align 8
+  %2088 = and i64 %2087, 15
+  %2089 = lshr i64 %2087, 4
+  %2090 = lshr i64 %2087, 7
+  %2091 = and i64 %2090, 33554431
+  %2092 = add nsw i64 %2076, %2091
+  %2093 = inttoptr i64 %2092 to ptr
+  %2094 = load i64, ptr %2093, align 1
+  %2095 = and i64 %2089, 7
+  %2096 = ashr i64 %2094, %2095
+  %2097 = shl nsw i64 -1, %2088
+  %2098 = xor i64 %2097, -1
+  %2099 = and i64 %2096, %2098
+  %2100 = ashr i64 %2087, 32
+  %2101 = add nsw i64 %2099, %2100
+  %2102 = shl nsw i64 %2101, 3
+  %2103 = add i64 %2102, %2065
+  %2104 = inttoptr i64 %2103 to ptr
+  %2105 = load i64, ptr %2104, align 8
+  %2106 = add i64 %2084, %2050
+  %2107 = inttoptr i64 %2106 to ptr
+  %2108 = load i64, ptr %2107, align 8
+  %2109 = xor i64 %2108, %2105
+  %2110 = or i64 %2109, %2081
+  %2111 = icmp eq i64 %2083, %2059
+  br i1 %2111, label %2112, label %2080
+2112:
+  %2113 = icmp eq i64 %2110, 0
+  br i1 %2113, label %2114, label %2117
 2114:
-  %2115 = icmp eq i64 %2112, 0
-  br i1 %2115, label %2566, label %2116
-2116:
-  %2117 = phi i64 [ %2564, %2563 ], [ %2010, %2114 ]
-  %2118 = phi i64 [ %2122, %2563 ], [ %2112, %2114 ]
-  %2119 = tail call i64 @llvm.cttz.i64(i64 %2118, i1 true)
-  %2120 = add nsw i64 %2119, %2012
-  %2121 = add nsw i64 %2118, -1
-  %2122 = and i64 %2121, %2118
-  %2123 = icmp slt i64 %2117, 0
-  br i1 %2123, label %2128, label %2124
-2124:
-  %2125 = shl i64 %2120, 2
-  %2126 = add i64 %2125, %1999
-  %2127 = inttoptr i64 %2126 to ptr
-  br label %2142
+  %2115 = add i64 %2051, %1998
+  %2116 = inttoptr i64 %2115 to ptr
+  store i64 %2050, ptr %2116, align 8
+  br label %2117
+2117:
+  %2118 = icmp eq i64 %2046, 0
+  br i1 %2118, label %2119, label %2041
+2119:
+  %2120 = icmp sgt i64 %2132, 1
+  br i1 %2120, label %2131, label %2162
+2121:
+  %2122 = urem i64 %1996, 60
+  %2123 = icmp ne i64 %2122, 0
+  %2124 = udiv i64 %1996, 60
+  %2125 = zext i1 %2123 to i64
+  %2126 = add nuw nsw i64 %2124, %2125
+  %2127 = icmp eq i64 %2126, 0
+  br i1 %2127, label %2162, label %2128
 2128:
-  %2129 = atomicrmw add ptr %9, i64 1 acq_rel, align 8
-  %2130 = shl i64 %2129, %2002
-  %2131 = load i64, ptr %56, align 8
-  %2132 = load i64, ptr %54, align 8
-  %2133 = ashr i64 %2130, %2132
-  %2134 = shl nsw i64 %2133, 6
-  %2135 = add nsw i64 %2134, %2131
-  %2136 = shl i64 %2120, 2
-  %2137 = add i64 %2136, %1999
-  %2138 = inttoptr i64 %2137 to ptr
-  %2139 = load i32, ptr %2138, align 4
-  %2140 = zext i32 %2139 to i64
-  %2141 = inttoptr i64 %2135 to ptr
-  store i64 %2140, ptr %2141, align 8
-  br label %2142
-2142:
-  %2143 = phi ptr [ %2127, %2124 ], [ %2138, %2128 ]
-  %2144 = phi i64 [ %2117, %2124 ], [ %2130, %2128 ]
-  %2145 = load i64, ptr %42, align 8
-  %2146 = shl i64 %2120, 3
-  %2147 = add i64 %2145, %2146
-  %2148 = inttoptr i64 %2147 to ptr
-  %2149 = load i64, ptr %2148, align 8
-  %2150 = and i64 %2149, -4294967296
-  %2151 = mul nsw i64 %2144, %2593
-  %2152 = add nsw i64 %2151, %2001
-  %2153 = load i32, ptr %2143, align 4
-  %2154 = zext i32 %2153 to i64
-  %2155 = or disjoint i64 %2150, %2154
-  %2156 = inttoptr i64 %2152 to ptr
-  store i64 %2155, ptr %2156, align 8
-  %2157 = mul nsw i64 %2120, %2005
-  %2158 = add nsw i64 %2157, %1998
-  %2159 = add nsw i64 %2152, 8
-  br i1 %1993, label %2160, label %2171
-2160:
-  %2161 = phi i64 [ %2168, %2160 ], [ 0, %2142 ]
-  %2162 = shl nsw i64 %2161, 3
-  %2163 = add nsw i64 %2162, %2158
-  %2164 = add nsw i64 %2162, %2159
-  %2165 = inttoptr i64 %2163 to ptr
-  %2166 = load <4 x i64>, ptr %2165, align 8
-  %2167 = inttoptr i64 %2164 to ptr
-  store <4 x i64> %2166, ptr %2167, align 8
-  %2168 = add nuw nsw i64 %2161, 4
-  %2169 = add nuw nsw i64 %2161, 8
-  %2170 = icmp sgt i64 %2169, %1992
-  br i1 %2170, label %2171, label %2160
-2171:
-  %2172 = phi i64 [ 0, %2142 ], [ %2168, %2160 ]
-  br i1 %2595, label %2181, label %2173
-2173:
-  %2174 = shl nsw i64 %2172, 3
-  %2175 = add nsw i64 %2174, %2158
-  %2176 = add nsw i64 %2174, %2159
-  %2177 = inttoptr i64 %2175 to ptr
-  %2178 = load <2 x i64>, ptr %2177, align 8
-  %2179 = inttoptr i64 %2176 to ptr
-  store <2 x i64> %2178, ptr %2179, align 8
-  %2180 = add nsw i64 %2172, 2
-  br label %2181
-2181:
-  %2182 = phi i64 [ %2180, %2173 ], [ %2172, %2171 ]
-  br i1 %2597, label %2190, label %2183
-2183:
-  %2184 = shl i64 %2182, 3
-  %2185 = add i64 %2184, %2158
-  %2186 = inttoptr i64 %2185 to ptr
-  %2187 = load i64, ptr %2186, align 8
-  %2188 = add i64 %2184, %2159
-  %2189 = inttoptr i64 %2188 to ptr
-  store i64 %2187, ptr %2189, align 8
-  br label %2190
+  %2129 = inttoptr i64 %1999 to ptr
+  %2130 = add i64 %1999, 16
+  br label %2131
+2131:
+  %2132 = phi i64 [ %2126, %2128 ], [ %2134, %2119 ]
+  %2133 = phi i64 [ 0, %2128 ], [ %2135, %2119 ]
+  %2134 = add nsw i64 %2132, -1
+  %2135 = add i64 %2133, 60
+  %2136 = tail call i64 @llvm.smin.i64(i64 %1996, i64 %2135)
+  %2137 = sub i64 %2136, %2133
+  %2138 = icmp slt i64 %2137, 1
+  br i1 %2138, label %2119, label %2139
+2139:
+  %2140 = load i64, ptr %50, align 8
+  br label %2141
+2141:
+  %2142 = phi i64 [ 0, %2139 ], [ %2160, %2141 ]
+  %2143 = phi i64 [ %2137, %2139 ], [ %2145, %2141 ]
+  %2144 = phi i64 [ %2133, %2139 ], [ %2146, %2141 ]
+  %2145 = add nsw i64 %2143, -1
+  %2146 = add i64 %2144, 1
+  %2147 = shl i64 %2144, 3
+  %2148 = add i64 %2147, %1997
+  %2149 = inttoptr i64 %2148 to ptr
+  %2150 = load i64, ptr %2149, align 8
+  %2151 = inttoptr i64 %2150 to ptr
+  %2152 = load i32, ptr %2151, align 4
+  %2153 = zext i32 %2152 to i64
+  %2154 = icmp ne i32 %2152, 0
+  %2155 = icmp sge i64 %2140, %2153
+  %2156 = and i1 %2154, %2155
+  %2157 = zext i1 %2156 to i64
+  %2158 = sub nsw i64 %2144, %2133
+  %2159 = shl nuw i64 %2157, %2158
+  %2160 = or i64 %2159, %2142
+  %2161 = icmp samesign ugt i64 %2143, 1
+  br i1 %2161, label %2141, label %2001
+2162:
+  %2163 = load i64, ptr %1, align 8
+  %2164 = icmp sgt i64 %2163, 3
+  %2165 = load i64, ptr %40, align 8
+  %2166 = icmp slt i64 %2165, %2163
+  %2167 = select i1 %2164, i1 true, i1 %2166
+  %2168 = load i64, ptr %29, align 8
+  %2169 = load i64, ptr %27, align 8
+  %2170 = load i64, ptr %28, align 8
+  %2171 = load i64, ptr %43, align 8
+  %2172 = load i64, ptr %52, align 8
+  %2173 = load i64, ptr %56, align 8
+  %2174 = shl nuw i64 1, %2173
+  br i1 %2167, label %2175, label %2796
+2175:
+  %2176 = shl nsw i64 %2163, 3
+  %2177 = load i64, ptr %18, align 8
+  %2178 = load i64, ptr %39, align 8
+  %2179 = icmp slt i64 %2178, 1
+  br i1 %2179, label %2740, label %2743
+2180:
+  %2181 = phi i64 [ %2177, %2750 ], [ %2738, %2737 ]
+  %2182 = phi i64 [ %2748, %2750 ], [ %2184, %2737 ]
+  %2183 = phi i64 [ 0, %2750 ], [ %2185, %2737 ]
+  %2184 = add nsw i64 %2182, -1
+  %2185 = add i64 %2183, 60
+  %2186 = load i64, ptr %39, align 8
+  %2187 = tail call i64 @llvm.smin.i64(i64 %2186, i64 %2185)
+  %2188 = sub i64 %2187, %2183
+  %2189 = icmp slt i64 %2188, 1
+  br i1 %2189, label %2737, label %2770
 2190:
-  %2191 = load i64, ptr %49, align 8
-  %2192 = add i64 %2191, %2146
-  %2193 = inttoptr i64 %2192 to ptr
-  %2194 = load i64, ptr %2193, align 8
-  %2195 = add nsw i64 %2144, 4026531841
-  %2196 = or i64 %2150, %2195
-  %2197 = inttoptr i64 %2194 to ptr
-  %2198 = load atomic i64, ptr %2197 acquire, align 8
-  %2199 = icmp eq i64 %2198, 0
-  br i1 %2199, label %2200, label %2203
-2200:
-  %2201 = cmpxchg ptr %2197, i64 0, i64 %2196 acq_rel acquire, align 8
-  %2202 = extractvalue { i64, i1 } %2201, 1
-  br i1 %2202, label %2551, label %2203
-2203:
-  %2204 = inttoptr i64 %2159 to ptr
-  br label %2205
-2205:
-  %2206 = phi i64 [ %2194, %2203 ], [ %2527, %2526 ]
-  %2207 = inttoptr i64 %2206 to ptr
-  %2208 = load atomic i64, ptr %2207 acquire, align 8
-  %2209 = icmp eq i64 %2208, 0
-  br i1 %2209, label %2210, label %2229
-2210:
-  %2211 = phi i64 [ %2206, %2205 ], [ %2547, %2539 ]
-  %2212 = phi ptr [ %2207, %2205 ], [ %2548, %2539 ]
-  %2213 = cmpxchg ptr %2212, i64 0, i64 %2196 acq_rel acquire, align 8
-  %2214 = extractvalue { i64, i1 } %2213, 1
-  br i1 %2214, label %2215, label %2526
-2215:
-  %2216 = load i64, ptr %45, align 8
-  %2217 = load i64, ptr %46, align 8
-  %2218 = sub nsw i64 64, %2217
-  %2219 = lshr i64 %2196, %2218
-  %2220 = shl i64 %2219, 6
-  %2221 = add i64 %2216, %2220
-  %2222 = sub i64 %2211, %2221
-  %2223 = shl i64 64, %2217
-  %2224 = add nsw i64 %2223, -1
-  %2225 = and i64 %2222, %2224
-  %2226 = ashr i64 %2225, 6
-  %2227 = load i64, ptr %59, align 8
-  %2228 = tail call i64 @llvm.smax.i64(i64 %2226, i64 %2227)
-  store i64 %2228, ptr %59, align 8
-  br label %2551
-2229:
-  %2230 = phi i64 [ %2549, %2539 ], [ %2208, %2205 ]
-  %2231 = phi ptr [ %2548, %2539 ], [ %2207, %2205 ]
-  %2232 = phi i64 [ %2547, %2539 ], [ %2206, %2205 ]
-  %2233 = and i64 %2230, 4294967295
-  %2234 = xor i64 %2230, %2196
-  %2235 = icmp ult i64 %2234, 4294967296
-  br i1 %2235, label %2236, label %2539
-2236:
-  %2237 = load i64, ptr %52, align 8
-  %2238 = load i64, ptr %1, align 8
-  %2239 = shl i64 %2238, 3
-  %2240 = add i64 %2239, 8
-  %2241 = add nsw i64 %2233, -4026531841
-  %2242 = mul nsw i64 %2240, %2241
-  %2243 = add nsw i64 %2242, %2237
-  %2244 = icmp samesign ult i64 %2233, 4026531841
-  br i1 %2244, label %2245, label %2415
-2245:
-  %2246 = add nsw i64 %2233, -1
-  %2247 = load i64, ptr %50, align 8
-  %2248 = icmp sgt i64 %2233, %2247
-  br i1 %2248, label %2249, label %2354
-2249:
-  %2250 = load i64, ptr %29, align 8
-  %2251 = mul nsw i64 %2239, %2246
-  %2252 = add nsw i64 %2250, %2251
-  %2253 = load i64, ptr %40, align 8
-  %2254 = icmp sgt i64 %2253, 3
-  br i1 %2254, label %2255, label %2326
-2255:
-  %2256 = tail call i64 @llvm.usub.sat.i64(i64 %2253, i64 12)
-  %2257 = icmp samesign ult i64 %2253, 13
-  br i1 %2257, label %2291, label %2258
-2258:
-  %2259 = phi i64 [ %2288, %2258 ], [ 0, %2255 ]
-  %2260 = phi i64 [ %2289, %2258 ], [ 0, %2255 ]
-  %2261 = shl nsw i64 %2260, 3
-  %2262 = add nsw i64 %2261, %2252
-  %2263 = add nsw i64 %2261, %2159
-  %2264 = inttoptr i64 %2262 to ptr
-  %2265 = load <4 x i64>, ptr %2264, align 8
-  %2266 = add i64 %2262, 32
+  br i1 %2757, label %2191, label %2224
+2191:
+  %2192 = phi i64 [ %2221, %2191 ], [ 0, %2190 ]
+  %2193 = phi i64 [ %2222, %2191 ], [ 0, %2190 ]
+  %2194 = shl nsw i64 %2193, 3
+  %2195 = add nsw i64 %2194, %2780
+  %2196 = add nsw i64 %2194, %2795
+  %2197 = inttoptr i64 %2195 to ptr
+  %2198 = load <4 x i64>, ptr %2197, align 8
+  %2199 = add i64 %2195, 32
+  %2200 = inttoptr i64 %2199 to ptr
+  %2201 = load <4 x i64>, ptr %2200, align 8
+  %2202 = add i64 %2195, 64
+  %2203 = inttoptr i64 %2202 to ptr
+  %2204 = load <4 x i64>, ptr %2203, align 8
+  %2205 = inttoptr i64 %2196 to ptr
+  %2206 = load <4 x i64>, ptr %2205, align 8
+  %2207 = add i64 %2196, 32
+  %2208 = inttoptr i64 %2207 to ptr
+  %2209 = load <4 x i64>, ptr %2208, align 8
+  %2210 = add i64 %2196, 64
+  %2211 = inttoptr i64 %2210 to ptr
+  %2212 = load <4 x i64>, ptr %2211, align 8
+  %2213 = icmp ne <4 x i64> %2198, %2206
+  %2214 = icmp ne <4 x i64> %2201, %2209
+  %2215 = or <4 x i1> %2213, %2214
+  %2216 = icmp ne <4 x i64> %2204, %2212
+  %2217 = or <4 x i1> %2215, %2216
+  %2218 = bitcast <4 x i1> %2217 to i4
+  %2219 = icmp ne i4 %2218, 0
+  %2220 = zext i1 %2219 to i64
+  %2221 = or i64 %2192, %2220
+  %2222 = add nuw nsw i64 %2193, 12
+  %2223 = icmp slt i64 %2222, %2756
+  br i1 %2223, label %2191, label %2224
+2224:
+  %2225 = phi i64 [ 0, %2190 ], [ %2221, %2191 ]
+  %2226 = add nsw i64 %2780, %2758
+  %2227 = add nsw i64 %2795, %2758
+  %2228 = inttoptr i64 %2226 to ptr
+  %2229 = load <4 x i64>, ptr %2228, align 8
+  %2230 = add i64 %2226, %2762
+  %2231 = inttoptr i64 %2230 to ptr
+  %2232 = load <4 x i64>, ptr %2231, align 8
+  %2233 = add i64 %2226, %2763
+  %2234 = inttoptr i64 %2233 to ptr
+  %2235 = load <4 x i64>, ptr %2234, align 8
+  %2236 = inttoptr i64 %2227 to ptr
+  %2237 = load <4 x i64>, ptr %2236, align 8
+  %2238 = add i64 %2227, %2762
+  %2239 = inttoptr i64 %2238 to ptr
+  %2240 = load <4 x i64>, ptr %2239, align 8
+  %2241 = add i64 %2227, %2763
+  %2242 = inttoptr i64 %2241 to ptr
+  %2243 = load <4 x i64>, ptr %2242, align 8
+  %2244 = icmp ne <4 x i64> %2229, %2237
+  %2245 = icmp ne <4 x i64> %2232, %2240
+  %2246 = or <4 x i1> %2244, %2245
+  %2247 = icmp ne <4 x i64> %2235, %2243
+  %2248 = or <4 x i1> %2246, %2247
+  %2249 = bitcast <4 x i1> %2248 to i4
+  %2250 = icmp ne i4 %2249, 0
+  %2251 = zext i1 %2250 to i64
+  %2252 = or i64 %2225, %2251
+  br label %2275
+2253:
+  br i1 %2753, label %2262, label %2254
+2254:
+  %2255 = inttoptr i64 %2780 to ptr
+  %2256 = load <2 x i64>, ptr %2255, align 8
+  %2257 = inttoptr i64 %2795 to ptr
+  %2258 = load <2 x i64>, ptr %2257, align 8
+  %2259 = icmp ne <2 x i64> %2256, %2258
+  %2260 = bitcast <2 x i1> %2259 to i2
+  %2261 = zext i2 %2260 to i64
+  br label %2262
+2262:
+  %2263 = phi i64 [ %2261, %2254 ], [ 0, %2253 ]
+  %2264 = phi i64 [ 16, %2254 ], [ 0, %2253 ]
+  br i1 %2755, label %2275, label %2265
+2265:
+  %2266 = add i64 %2264, %2780
   %2267 = inttoptr i64 %2266 to ptr
-  %2268 = load <4 x i64>, ptr %2267, align 8
-  %2269 = add i64 %2262, 64
+  %2268 = load i64, ptr %2267, align 8
+  %2269 = add i64 %2264, %2795
   %2270 = inttoptr i64 %2269 to ptr
-  %2271 = load <4 x i64>, ptr %2270, align 8
-  %2272 = inttoptr i64 %2263 to ptr
-  %2273 = load <4 x i64>, ptr %2272, align 8
-  %2274 = add i64 %2263, 32
-  %2275 = inttoptr i64 %2274 to ptr
-  %2276 = load <4 x i64>, ptr %2275, align 8
-  %2277 = add i64 %2263, 64
-  %2278 = inttoptr i64 %2277 to ptr
-  %2279 = load <4 x i64>, ptr %2278, align 8
-  %2280 = icmp ne <4 x i64> %2265, %2273
-  %2281 = icmp ne <4 x i64> %2268, %2276
-  %2282 = or <4 x i1> %2280, %2281
-  %2283 = icmp ne <4 x i64> %2271, %2279
-  %2284 = or <4 x i1> %2282, %2283
-  %2285 = bitcast <4 x i1> %2284 to i4
-  %2286 = icmp ne i4 %2285, 0
-  %2287 = zext i1 %2286 to i64
-  %2288 = or i64 %2259, %2287
-  %2289 = add nuw nsw i64 %2260, 12
-  %2290 = icmp slt i64 %2289, %2256
-  br i1 %2290, label %2258, label %2291
-2291:
-  %2292 = phi i64 [ 0, %2255 ], [ %2288, %2258 ]
-  %2293 = shl nsw i64 %2256, 3
-  %2294 = add nsw i64 %2293, %2252
-  %2295 = add nsw i64 %2293, %2159
-  %2296 = sub nsw i64 %2253, %2256
-  %2297 = add nsw i64 %2296, -4
-  %2298 = inttoptr i64 %2294 to ptr
-  %2299 = load <4 x i64>, ptr %2298, align 8
-  %2300 = shl i64 %2297, 2
-  %2301 = and i64 %2300, -8
-  %2302 = add i64 %2301, %2294
-  %2303 = inttoptr i64 %2302 to ptr
-  %2304 = load <4 x i64>, ptr %2303, align 8
-  %2305 = shl i64 %2297, 3
-  %2306 = add i64 %2305, %2294
-  %2307 = inttoptr i64 %2306 to ptr
-  %2308 = load <4 x i64>, ptr %2307, align 8
-  %2309 = inttoptr i64 %2295 to ptr
-  %2310 = load <4 x i64>, ptr %2309, align 8
-  %2311 = add i64 %2301, %2295
-  %2312 = inttoptr i64 %2311 to ptr
-  %2313 = load <4 x i64>, ptr %2312, align 8
-  %2314 = add i64 %2305, %2295
-  %2315 = inttoptr i64 %2314 to ptr
-  %2316 = load <4 x i64>, ptr %2315, align 8
-  %2317 = icmp ne <4 x i64> %2299, %2310
-  %2318 = icmp ne <4 x i64> %2304, %2313
-  %2319 = or <4 x i1> %2317, %2318
-  %2320 = icmp ne <4 x i64> %2308, %2316
-  %2321 = or <4 x i1> %2319, %2320
-  %2322 = bitcast <4 x i1> %2321 to i4
-  %2323 = icmp ne i4 %2322, 0
-  %2324 = zext i1 %2323 to i64
-  %2325 = or i64 %2292, %2324
-  br label %2351
-2326:
-  %2327 = and i64 %2253, 2
-  %2328 = icmp eq i64 %2327, 0
-  br i1 %2328, label %2336, label %2329
-2329:
-  %2330 = inttoptr i64 %2252 to ptr
-  %2331 = load <2 x i64>, ptr %2330, align 8
-  %2332 = load <2 x i64>, ptr %2204, align 8
-  %2333 = icmp ne <2 x i64> %2331, %2332
-  %2334 = bitcast <2 x i1> %2333 to i2
-  %2335 = zext i2 %2334 to i64
-  br label %2336
-2336:
-  %2337 = phi i64 [ %2335, %2329 ], [ 0, %2326 ]
-  %2338 = phi i64 [ 16, %2329 ], [ 0, %2326 ]
-  %2339 = and i64 %2253, 1
-  %2340 = icmp eq i64 %2339, 0
-  br i1 %2340, label %2351, label %2341
-2341:
-  %2342 = add i64 %2338, %2252
-  %2343 = inttoptr i64 %2342 to ptr
-  %2344 = load i64, ptr %2343, align 8
-  %2345 = add i64 %2338, %2159
-  %2346 = inttoptr i64 %2345 to ptr
-  %2347 = load i64, ptr %2346, align 8
-  %2348 = icmp ne i64 %2344, %2347
-  %2349 = zext i1 %2348 to i64
-  %2350 = or i64 %2337, %2349
-  br label %2351
-2351:
-  %2352 = phi i64 [ %2325, %2291 ], [ %2350, %2341 ], [ %2337, %2336 ]
-  %2353 = icmp eq i64 %2352, 0
-  br i1 %2353, label %2563, label %2539
+  %2271 = load i64, ptr %2270, align 8
+  %2272 = icmp ne i64 %2268, %2271
+  %2273 = zext i1 %2272 to i64
+  %2274 = or i64 %2263, %2273
+  br label %2275
+2275:
+  %2276 = phi i64 [ %2252, %2224 ], [ %2274, %2265 ], [ %2263, %2262 ]
+  %2277 = icmp ne i64 %2276, 0
+  %2278 = or i1 %2793, %2277
+  %2279 = zext i1 %2278 to i64
+  %2280 = or i64 %2792, %2279
+  %2281 = sub nsw i64 %2773, %2183
+  %2282 = shl nuw i64 %2280, %2281
+  %2283 = or i64 %2282, %2771
+  %2284 = icmp samesign ugt i64 %2772, 1
+  br i1 %2284, label %2770, label %2285
+2285:
+  %2286 = icmp eq i64 %2283, 0
+  br i1 %2286, label %2737, label %2287
+2287:
+  %2288 = phi i64 [ %2735, %2734 ], [ %2181, %2285 ]
+  %2289 = phi i64 [ %2293, %2734 ], [ %2283, %2285 ]
+  %2290 = tail call i64 @llvm.cttz.i64(i64 %2289, i1 true)
+  %2291 = add nsw i64 %2290, %2183
+  %2292 = add nsw i64 %2289, -1
+  %2293 = and i64 %2292, %2289
+  %2294 = icmp slt i64 %2288, 0
+  br i1 %2294, label %2299, label %2295
+2295:
+  %2296 = shl i64 %2291, 2
+  %2297 = add i64 %2296, %2170
+  %2298 = inttoptr i64 %2297 to ptr
+  br label %2313
+2299:
+  %2300 = atomicrmw add ptr %9, i64 1 acq_rel, align 8
+  %2301 = shl i64 %2300, %2173
+  %2302 = load i64, ptr %58, align 8
+  %2303 = load i64, ptr %56, align 8
+  %2304 = ashr i64 %2301, %2303
+  %2305 = shl nsw i64 %2304, 6
+  %2306 = add nsw i64 %2305, %2302
+  %2307 = shl i64 %2291, 2
+  %2308 = add i64 %2307, %2170
+  %2309 = inttoptr i64 %2308 to ptr
+  %2310 = load i32, ptr %2309, align 4
+  %2311 = zext i32 %2310 to i64
+  %2312 = inttoptr i64 %2306 to ptr
+  store i64 %2311, ptr %2312, align 8
+  br label %2313
+2313:
+  %2314 = phi ptr [ %2298, %2295 ], [ %2309, %2299 ]
+  %2315 = phi i64 [ %2288, %2295 ], [ %2301, %2299 ]
+  %2316 = load i64, ptr %42, align 8
+  %2317 = shl i64 %2291, 3
+  %2318 = add i64 %2316, %2317
+  %2319 = inttoptr i64 %2318 to ptr
+  %2320 = load i64, ptr %2319, align 8
+  %2321 = and i64 %2320, -4294967296
+  %2322 = mul nsw i64 %2315, %2764
+  %2323 = add nsw i64 %2322, %2172
+  %2324 = load i32, ptr %2314, align 4
+  %2325 = zext i32 %2324 to i64
+  %2326 = or disjoint i64 %2321, %2325
+  %2327 = inttoptr i64 %2323 to ptr
+  store i64 %2326, ptr %2327, align 8
+  %2328 = mul nsw i64 %2291, %2176
+  %2329 = add nsw i64 %2328, %2169
+  %2330 = add nsw i64 %2323, 8
+  br i1 %2164, label %2331, label %2342
+2331:
+  %2332 = phi i64 [ %2339, %2331 ], [ 0, %2313 ]
+  %2333 = shl nsw i64 %2332, 3
+  %2334 = add nsw i64 %2333, %2329
+  %2335 = add nsw i64 %2333, %2330
+  %2336 = inttoptr i64 %2334 to ptr
+  %2337 = load <4 x i64>, ptr %2336, align 8
+  %2338 = inttoptr i64 %2335 to ptr
+  store <4 x i64> %2337, ptr %2338, align 8
+  %2339 = add nuw nsw i64 %2332, 4
+  %2340 = add nuw nsw i64 %2332, 8
+  %2341 = icmp sgt i64 %2340, %2163
+  br i1 %2341, label %2342, label %2331
+2342:
+  %2343 = phi i64 [ 0, %2313 ], [ %2339, %2331 ]
+  br i1 %2766, label %2352, label %2344
+2344:
+  %2345 = shl nsw i64 %2343, 3
+  %2346 = add nsw i64 %2345, %2329
+  %2347 = add nsw i64 %2345, %2330
+  %2348 = inttoptr i64 %2346 to ptr
+  %2349 = load <2 x i64>, ptr %2348, align 8
+  %2350 = inttoptr i64 %2347 to ptr
+  store <2 x i64> %2349, ptr %2350, align 8
+  %2351 = add nsw i64 %2343, 2
+  br label %2352
+2352:
+  %2353 = phi i64 [ %2351, %2344 ], [ %2343, %2342 ]
+  br i1 %2768, label %2361, label %2354
 2354:
-  %2355 = load i64, ptr %57, align 8
-  %2356 = add nsw i64 %2355, 1
-  store i64 %2356, ptr %57, align 8
-  %2357 = load i64, ptr %58, align 8
-  %2358 = load i64, ptr %40, align 8
-  %2359 = inttoptr i64 %2357 to ptr
-  %2360 = load i64, ptr %2359, align 8
-  %2361 = ashr i64 %2246, %2360
-  %2362 = shl nsw i64 %2361, 3
-  %2363 = add i64 %2357, 16
-  %2364 = add i64 %2363, %2362
-  %2365 = inttoptr i64 %2364 to ptr
-  %2366 = load i64, ptr %2365, align 8
-  %2367 = add i64 %2366, 8
-  %2368 = inttoptr i64 %2367 to ptr
-  %2369 = load i64, ptr %2368, align 8
-  %2370 = add nsw i64 %2369, %2366
-  %2371 = shl nsw i64 -1, %2360
-  %2372 = xor i64 %2371, -1
-  %2373 = and i64 %2246, %2372
-  %2374 = inttoptr i64 %2366 to ptr
-  %2375 = load i64, ptr %2374, align 8
-  %2376 = mul nsw i64 %2375, %2373
-  %2377 = add nsw i64 %2370, %2376
-  %2378 = icmp slt i64 %2358, 1
-  br i1 %2378, label %2563, label %2379
-2379:
-  %2380 = add i64 %2366, 16
-  br label %2381
+  %2355 = shl i64 %2353, 3
+  %2356 = add i64 %2355, %2329
+  %2357 = inttoptr i64 %2356 to ptr
+  %2358 = load i64, ptr %2357, align 8
+  %2359 = add i64 %2355, %2330
+  %2360 = inttoptr i64 %2359 to ptr
+  store i64 %2358, ptr %2360, align 8
+  br label %2361
+2361:
+  %2362 = load i64, ptr %49, align 8
+  %2363 = add i64 %2362, %2317
+  %2364 = inttoptr i64 %2363 to ptr
+  %2365 = load i64, ptr %2364, align 8
+  %2366 = add nsw i64 %2315, 4026531841
+  %2367 = or i64 %2321, %2366
+  %2368 = inttoptr i64 %2365 to ptr
+  %2369 = load atomic i64, ptr %2368 acquire, align 8
+  %2370 = icmp eq i64 %2369, 0
+  br i1 %2370, label %2371, label %2374
+2371:
+  %2372 = cmpxchg ptr %2368, i64 0, i64 %2367 acq_rel acquire, align 8
+  %2373 = extractvalue { i64, i1 } %2372, 1
+  br i1 %2373, label %2722, label %2374
+2374:
+  %2375 = inttoptr i64 %2330 to ptr
+  br label %2376
+2376:
+  %2377 = phi i64 [ %2365, %2374 ], [ %2698, %2697 ]
+  %2378 = inttoptr i64 %2377 to ptr
+  %2379 = load atomic i64, ptr %2378 acquire, align 8
+  %2380 = icmp eq i64 %2379, 0
+  br i1 %2380, label %2381, label %2400
 2381:
-  %2382 = phi i64 [ 0, %2379 ], [ %2411, %2381 ]
-  %2383 = phi i64 [ 0, %2379 ], [ %2384, %2381 ]
-  %2384 = add nuw nsw i64 %2383, 1
-  %2385 = shl i64 %2383, 3
-  %2386 = add i64 %2380, %2385
-  %2387 = inttoptr i64 %2386 to ptr
-  %2388 = load i64, ptr %2387, align 8
-  %2389 = and i64 %2388, 15
-  %2390 = lshr i64 %2388, 4
-  %2391 = lshr i64 %2388, 7
-  %2392 = and i64 %2391, 33554431
-  %2393 = add nsw i64 %2377, %2392
-  %2394 = inttoptr i64 %2393 to ptr
-  %2395 = load i64, ptr %2394, align 1
-  %2396 = and i64 %2390, 7
-  %2397 = ashr i64 %2395, %2396
-  %2398 = shl nsw i64 -1, %2389
-  %2399 = xor i64 %2398, -1
-  %2400 = and i64 %2397, %2399
-  %2401 = ashr i64 %2388, 32
-  %2402 = add nsw i64 %2400, %2401
-  %2403 = shl nsw i64 %2402, 3
-  %2404 = add i64 %2403, %2366
-  %2405 = inttoptr i64 %2404 to ptr
-  %2406 = load i64, ptr %2405, align 8
-  %2407 = add i64 %2385, %2159
-  %2408 = inttoptr i64 %2407 to ptr
-  %2409 = load i64, ptr %2408, align 8
-  %2410 = xor i64 %2409, %2406
-  %2411 = or i64 %2410, %2382
-  %2412 = icmp eq i64 %2384, %2358
-  br i1 %2412, label %2413, label %2381
-2413:
-  %2414 = icmp eq i64 %2411, 0
-  br i1 %2414, label %2563, label %2539
-2415:
-  %2416 = add nsw i64 %2243, 8
-  %2417 = load i64, ptr %40, align 8
-  %2418 = icmp sgt i64 %2417, 3
-  br i1 %2418, label %2419, label %2490
-2419:
-  %2420 = tail call i64 @llvm.usub.sat.i64(i64 %2417, i64 12)
-  %2421 = icmp samesign ult i64 %2417, 13
-  br i1 %2421, label %2455, label %2422
-2422:
-  %2423 = phi i64 [ %2452, %2422 ], [ 0, %2419 ]
-  %2424 = phi i64 [ %2453, %2422 ], [ 0, %2419 ]
-  %2425 = shl nsw i64 %2424, 3
-  %2426 = add nsw i64 %2425, %2416
-  %2427 = add nsw i64 %2425, %2159
-  %2428 = inttoptr i64 %2426 to ptr
-  %2429 = load <4 x i64>, ptr %2428, align 8
-  %2430 = add i64 %2426, 32
-  %2431 = inttoptr i64 %2430 to ptr
-  %2432 = load <4 x i64>, ptr %2431, align 8
-  %2433 = add i64 %2426, 64
-  %2434 = inttoptr i64 %2433 to ptr
-  %2435 = load <4 x i64>, ptr %2434, align 8
-  %2436 = inttoptr i64 %2427 to ptr
-  %2437 = load <4 x i64>, ptr %2436, align 8
-  %2438 = add i64 %2427, 32
-  %2439 = inttoptr i64 %2438 to ptr
-  %2440 = load <4 x i64>, ptr %2439, align 8
-  %2441 = add i64 %2427, 64
-  %2442 = inttoptr i64 %2441 to ptr
-  %2443 = load <4 x i64>, ptr %2442, align 8
-  %2444 = icmp ne <4 x i64> %2429, %2437
-  %2445 = icmp ne <4 x i64> %2432, %2440
-  %2446 = or <4 x i1> %2444, %2445
-  %2447 = icmp ne <4 x i64> %2435, %2443
-  %2448 = or <4 x i1> %2446, %2447
-  %2449 = bitcast <4 x i1> %2448 to i4
-  %2450 = icmp ne i4 %2449, 0
-  %2451 = zext i1 %2450 to i64
-  %2452 = or i64 %2423, %2451
-  %2453 = add nuw nsw i64 %2424, 12
-  %2454 = icmp slt i64 %2453, %2420
-  br i1 %2454, label %2422, label %2455
-2455:
-  %2456 = phi i64 [ 0, %2419 ], [ %2452, %2422 ]
-  %2457 = shl nsw i64 %2420, 3
-  %2458 = add nsw i64 %2457, %2416
-  %2459 = add nsw i64 %2457, %2159
-  %2460 = sub nsw i64 %2417, %2420
-  %2461 = add nsw i64 %2460, -4
-  %2462 = inttoptr i64 %2458 to ptr
-  %2463 = load <4 x i64>, ptr %2462, align 8
-  %2464 = shl i64 %2461, 2
-  %2465 = and i64 %2464, -8
-  %2466 = add i64 %2465, %2458
-  %2467 = inttoptr i64 %2466 to ptr
-  %2468 = load <4 x i64>, ptr %2467, align 8
-  %2469 = shl i64 %2461, 3
-  %2470 = add i64 %2469, %2458
-  %2471 = inttoptr i64 %2470 to ptr
-  %2472 = load <4 x i64>, ptr %2471, align 8
-  %2473 = inttoptr i64 %2459 to ptr
-  %2474 = load <4 x i64>, ptr %2473, align 8
-  %2475 = add i64 %2465, %2459
-  %2476 = inttoptr i64 %2475 to ptr
-  %2477 = load <4 x i64>, ptr %2476, align 8
-  %2478 = add i64 %2469, %2459
-  %2479 = inttoptr i64 %2478 to ptr
-  %2480 = load <4 x i64>, ptr %2479, align 8
-  %2481 = icmp ne <4 x i64> %2463, %2474
-  %2482 = icmp ne <4 x i64> %2468, %2477
-  %2483 = or <4 x i1> %2481, %2482
-  %2484 = icmp ne <4 x i64> %2472, %2480
-  %2485 = or <4 x i1> %2483, %2484
-  %2486 = bitcast <4 x i1> %2485 to i4
-  %2487 = icmp ne i4 %2486, 0
-  %2488 = zext i1 %2487 to i64
-  %2489 = or i64 %2456, %2488
-  br label %2515
-2490:
-  %2491 = and i64 %2417, 2
-  %2492 = icmp eq i64 %2491, 0
-  br i1 %2492, label %2500, label %2493
-2493:
-  %2494 = inttoptr i64 %2416 to ptr
-  %2495 = load <2 x i64>, ptr %2494, align 8
-  %2496 = load <2 x i64>, ptr %2204, align 8
-  %2497 = icmp ne <2 x i64> %2495, %2496
-  %2498 = bitcast <2 x i1> %2497 to i2
-  %2499 = zext i2 %2498 to i64
-  br label %2500
+  %2382 = phi i64 [ %2377, %2376 ], [ %2718, %2710 ]
+  %2383 = phi ptr [ %2378, %2376 ], [ %2719, %2710 ]
+  %2384 = cmpxchg ptr %2383, i64 0, i64 %2367 acq_rel acquire, align 8
+  %2385 = extractvalue { i64, i1 } %2384, 1
+  br i1 %2385, label %2386, label %2697
+2386:
+  %2387 = load i64, ptr %45, align 8
+  %2388 = load i64, ptr %46, align 8
+  %2389 = sub nsw i64 64, %2388
+  %2390 = lshr i64 %2367, %2389
+  %2391 = shl i64 %2390, 6
+  %2392 = add i64 %2387, %2391
+  %2393 = sub i64 %2382, %2392
+  %2394 = shl i64 64, %2388
+  %2395 = add nsw i64 %2394, -1
+  %2396 = and i64 %2393, %2395
+  %2397 = ashr i64 %2396, 6
+  %2398 = load i64, ptr %59, align 8
+  %2399 = tail call i64 @llvm.smax.i64(i64 %2397, i64 %2398)
+  store i64 %2399, ptr %59, align 8
+  br label %2722
+2400:
+  %2401 = phi i64 [ %2720, %2710 ], [ %2379, %2376 ]
+  %2402 = phi ptr [ %2719, %2710 ], [ %2378, %2376 ]
+  %2403 = phi i64 [ %2718, %2710 ], [ %2377, %2376 ]
+  %2404 = and i64 %2401, 4294967295
+  %2405 = xor i64 %2401, %2367
+  %2406 = icmp ult i64 %2405, 4294967296
+  br i1 %2406, label %2407, label %2710
+2407:
+  %2408 = load i64, ptr %52, align 8
+  %2409 = load i64, ptr %1, align 8
+  %2410 = shl i64 %2409, 3
+  %2411 = add i64 %2410, 8
+  %2412 = add nsw i64 %2404, -4026531841
+  %2413 = mul nsw i64 %2411, %2412
+  %2414 = add nsw i64 %2413, %2408
+  %2415 = icmp samesign ult i64 %2404, 4026531841
+  br i1 %2415, label %2416, label %2586
+2416:
+  %2417 = add nsw i64 %2404, -1
+  %2418 = load i64, ptr %50, align 8
+  %2419 = icmp sgt i64 %2404, %2418
+  br i1 %2419, label %2420, label %2525
+2420:
+  %2421 = load i64, ptr %29, align 8
+  %2422 = mul nsw i64 %2410, %2417
+  %2423 = add nsw i64 %2421, %2422
+  %2424 = load i64, ptr %40, align 8
+  %2425 = icmp sgt i64 %2424, 3
+  br i1 %2425, label %2426, label %2497
+2426:
+  %2427 = tail call i64 @llvm.usub.sat.i64(i64 %2424, i64 12)
+  %2428 = icmp samesign ult i64 %2424, 13
+  br i1 %2428, label %2462, label %2429
+2429:
+  %2430 = phi i64 [ %2459, %2429 ], [ 0, %2426 ]
+  %2431 = phi i64 [ %2460, %2429 ], [ 0, %2426 ]
+  %2432 = shl nsw i64 %2431, 3
+  %2433 = add nsw i64 %2432, %2423
+  %2434 = add nsw i64 %2432, %2330
+  %2435 = inttoptr i64 %2433 to ptr
+  %2436 = load <4 x i64>, ptr %2435, align 8
+  %2437 = add i64 %2433, 32
+  %2438 = inttoptr i64 %2437 to ptr
+  %2439 = load <4 x i64>, ptr %2438, align 8
+  %2440 = add i64 %2433, 64
+  %2441 = inttoptr i64 %2440 to ptr
+  %2442 = load <4 x i64>, ptr %2441, align 8
+  %2443 = inttoptr i64 %2434 to ptr
+  %2444 = load <4 x i64>, ptr %2443, align 8
+  %2445 = add i64 %2434, 32
+  %2446 = inttoptr i64 %2445 to ptr
+  %2447 = load <4 x i64>, ptr %2446, align 8
+  %2448 = add i64 %2434, 64
+  %2449 = inttoptr i64 %2448 to ptr
+  %2450 = load <4 x i64>, ptr %2449, align 8
+  %2451 = icmp ne <4 x i64> %2436, %2444
+  %2452 = icmp ne <4 x i64> %2439, %2447
+  %2453 = or <4 x i1> %2451, %2452
+  %2454 = icmp ne <4 x i64> %2442, %2450
+  %2455 = or <4 x i1> %2453, %2454
+  %2456 = bitcast <4 x i1> %2455 to i4
+  %2457 = icmp ne i4 %2456, 0
+  %2458 = zext i1 %2457 to i64
+  %2459 = or i64 %2430, %2458
+  %2460 = add nuw nsw i64 %2431, 12
+  %2461 = icmp slt i64 %2460, %2427
+  br i1 %2461, label %2429, label %2462
+2462:
+  %2463 = phi i64 [ 0, %2426 ], [ %2459, %2429 ]
+  %2464 = shl nsw i64 %2427, 3
+  %2465 = add nsw i64 %2464, %2423
+  %2466 = add nsw i64 %2464, %2330
+  %2467 = sub nsw i64 %2424, %2427
+  %2468 = add nsw i64 %2467, -4
+  %2469 = inttoptr i64 %2465 to ptr
+  %2470 = load <4 x i64>, ptr %2469, align 8
+  %2471 = shl i64 %2468, 2
+  %2472 = and i64 %2471, -8
+  %2473 = add i64 %2472, %2465
+  %2474 = inttoptr i64 %2473 to ptr
+  %2475 = load <4 x i64>, ptr %2474, align 8
+  %2476 = shl i64 %2468, 3
+  %2477 = add i64 %2476, %2465
+  %2478 = inttoptr i64 %2477 to ptr
+  %2479 = load <4 x i64>, ptr %2478, align 8
+  %2480 = inttoptr i64 %2466 to ptr
+  %2481 = load <4 x i64>, ptr %2480, align 8
+  %2482 = add i64 %2472, %2466
+  %2483 = inttoptr i64 %2482 to ptr
+  %2484 = load <4 x i64>, ptr %2483, align 8
+  %2485 = add i64 %2476, %2466
+  %2486 = inttoptr i64 %2485 to ptr
+  %2487 = load <4 x i64>, ptr %2486, align 8
+  %2488 = icmp ne <4 x i64> %2470, %2481
+  %2489 = icmp ne <4 x i64> %2475, %2484
+  %2490 = or <4 x i1> %2488, %2489
+  %2491 = icmp ne <4 x i64> %2479, %2487
+  %2492 = or <4 x i1> %2490, %2491
+  %2493 = bitcast <4 x i1> %2492 to i4
+  %2494 = icmp ne i4 %2493, 0
+  %2495 = zext i1 %2494 to i64
+  %2496 = or i64 %2463, %2495
+  br label %2522
+2497:
+  %2498 = and i64 %2424, 2
+  %2499 = icmp eq i64 %2498, 0
+  br i1 %2499, label %2507, label %2500
 2500:
-  %2501 = phi i64 [ %2499, %2493 ], [ 0, %2490 ]
-  %2502 = phi i64 [ 16, %2493 ], [ 0, %2490 ]
-  %2503 = and i64 %2417, 1
-  %2504 = icmp eq i64 %2503, 0
-  br i1 %2504, label %2515, label %2505
-2505:
-  %2506 = add i64 %2502, %2416
-  %2507 = inttoptr i64 %2506 to ptr
-  %2508 = load i64, ptr %2507, align 8
-  %2509 = add i64 %2502, %2159
-  %2510 = inttoptr i64 %2509 to ptr
-  %2511 = load i64, ptr %2510, align 8
-  %2512 = icmp ne i64 %2508, %2511
-  %2513 = zext i1 %2512 to i64
-  %2514 = or i64 %2501, %2513
-  br label %2515
-2515:
-  %2516 = phi i64 [ %2489, %2455 ], [ %2514, %2505 ], [ %2501, %2500 ]
-  %2517 = icmp eq i64 %2516, 0
-  br i1 %2517, label %2518, label %2539
-2518:
-  %2519 = inttoptr i64 %2243 to ptr
-  %2520 = load i32, ptr %2519, align 4
-  %2521 = load i32, ptr %2156, align 4
-  %2522 = icmp ugt i32 %2520, %2521
-  br i1 %2522, label %2523, label %2563
-2523:
-  %2524 = cmpxchg ptr %2231, i64 %2230, i64 %2196 acq_rel acquire, align 8
-  %2525 = extractvalue { i64, i1 } %2524, 1
-  br i1 %2525, label %2528, label %2526
-2526:
-  %2527 = phi i64 [ %2232, %2523 ], [ %2211, %2210 ]
-  br label %2205
-2528:
-  %2529 = add i64 %2243, 4
-  %2530 = inttoptr i64 %2529 to ptr
-  store i32 0, ptr %2530, align 4
-  %2531 = load i64, ptr %56, align 8
-  %2532 = load i64, ptr %54, align 8
-  %2533 = lshr i64 %2241, %2532
-  %2534 = shl nuw nsw i64 %2533, 6
-  %2535 = add i64 %2531, 16
-  %2536 = add i64 %2535, %2534
-  %2537 = inttoptr i64 %2536 to ptr
-  %2538 = atomicrmw add ptr %2537, i64 1 acq_rel, align 8
-  br label %2551
-2539:
-  %2540 = load i64, ptr %45, align 8
-  %2541 = add nsw i64 %2232, 8
-  %2542 = sub i64 %2541, %2540
-  %2543 = load i64, ptr %46, align 8
-  %2544 = shl i64 64, %2543
-  %2545 = add nsw i64 %2544, -1
-  %2546 = and i64 %2545, %2542
-  %2547 = add nsw i64 %2546, %2540
-  %2548 = inttoptr i64 %2547 to ptr
-  %2549 = load atomic i64, ptr %2548 acquire, align 8
-  %2550 = icmp eq i64 %2549, 0
-  br i1 %2550, label %2210, label %2229
-2551:
-  %2552 = add nsw i64 %2144, 1
-  %2553 = and i64 %2552, %2598
-  %2554 = icmp eq i64 %2553, 0
-  br i1 %2554, label %2555, label %2563
-2555:
-  %2556 = load i64, ptr %56, align 8
-  %2557 = load i64, ptr %54, align 8
-  %2558 = ashr i64 %2144, %2557
-  %2559 = shl nsw i64 %2558, 6
-  %2560 = add i64 %2556, 8
-  %2561 = add i64 %2560, %2559
-  %2562 = inttoptr i64 %2561 to ptr
-  store i64 %2003, ptr %2562, align 8
-  br label %2563
-2563:
-  %2564 = phi i64 [ -1, %2555 ], [ %2552, %2551 ], [ %2144, %2413 ], [ %2144, %2351 ], [ %2144, %2354 ], [ %2144, %2518 ]
-  %2565 = icmp eq i64 %2122, 0
-  br i1 %2565, label %2566, label %2116
-2566:
-  %2567 = phi i64 [ %2010, %2114 ], [ %2010, %2009 ], [ %2564, %2563 ]
-  %2568 = icmp sgt i64 %2011, 1
-  br i1 %2568, label %2009, label %2569
-2569:
-  %2570 = phi i64 [ %2006, %2572 ], [ %2006, %2004 ], [ %2567, %2566 ]
-  %2571 = icmp sgt i64 %2570, -1
-  br i1 %2571, label %4106, label %4117
-2572:
-  %2573 = urem i64 %2007, 60
-  %2574 = icmp ne i64 %2573, 0
-  %2575 = udiv i64 %2007, 60
-  %2576 = zext i1 %2574 to i64
-  %2577 = add nuw nsw i64 %2575, %2576
-  %2578 = icmp eq i64 %2577, 0
-  br i1 %2578, label %2569, label %2579
-2579:
-  %2580 = icmp sgt i64 %1994, 3
-  %2581 = and i64 %1994, 2
-  %2582 = icmp eq i64 %2581, 0
-  %2583 = and i64 %1994, 1
-  %2584 = icmp eq i64 %2583, 0
-  %2585 = tail call i64 @llvm.usub.sat.i64(i64 %1994, i64 12)
-  %2586 = icmp sgt i64 %2585, 0
-  %2587 = shl nsw i64 %2585, 3
-  %2588 = sub nsw i64 %1994, %2585
-  %2589 = add nsw i64 %2588, -4
-  %2590 = shl i64 %2589, 2
-  %2591 = and i64 %2590, -8
-  %2592 = shl i64 %2589, 3
-  %2593 = add nsw i64 %2005, 8
-  %2594 = and i64 %1992, 2
-  %2595 = icmp eq i64 %2594, 0
-  %2596 = and i64 %1992, 1
-  %2597 = icmp eq i64 %2596, 0
-  %2598 = add nsw i64 %2003, -1
-  br label %2009
-2599:
-  %2600 = phi i64 [ %2112, %2104 ], [ 0, %2009 ]
-  %2601 = phi i64 [ %2603, %2104 ], [ %2017, %2009 ]
-  %2602 = phi i64 [ %2604, %2104 ], [ %2012, %2009 ]
-  %2603 = add nsw i64 %2601, -1
-  %2604 = add i64 %2602, 1
-  %2605 = shl i64 %2602, 3
-  %2606 = add i64 %2605, %2000
-  %2607 = inttoptr i64 %2606 to ptr
-  %2608 = load i64, ptr %2607, align 8
-  %2609 = and i64 %2608, -2
-  %2610 = shl i64 %2602, 2
-  %2611 = add i64 %2610, %1999
-  %2612 = inttoptr i64 %2611 to ptr
-  %2613 = load i32, ptr %2612, align 4
-  %2614 = shl i64 %2608, 3
-  %2615 = and i64 %2614, 8
-  %2616 = sub nsw i64 %2609, %2615
-  %2617 = inttoptr i64 %2616 to ptr
-  %2618 = load i32, ptr %2617, align 4
-  %2619 = icmp ult i32 %2613, %2618
-  %2620 = and i64 %2608, 1
-  %2621 = select i1 %2619, i64 %2620, i64 0
-  %2622 = icmp eq i64 %2609, %1997
-  %2623 = mul nsw i64 %2602, %2005
-  %2624 = add nsw i64 %2623, %1998
-  br i1 %2580, label %2019, label %2082
-2625:
-  %2626 = load i64, ptr %18, align 8
-  %2627 = load i64, ptr %39, align 8
-  %2628 = icmp slt i64 %2627, 1
-  switch i64 %1992, label %3603 [
-    i64 1, label %2629
-    i64 2, label %3114
-  ]
-2629:
-  br i1 %2628, label %3065, label %3068
-2630:
-  %2631 = phi i64 [ %2626, %3075 ], [ %3063, %3062 ]
-  %2632 = phi i64 [ %3073, %3075 ], [ %2634, %3062 ]
-  %2633 = phi i64 [ 0, %3075 ], [ %2635, %3062 ]
-  %2634 = add nsw i64 %2632, -1
-  %2635 = add i64 %2633, 60
-  %2636 = load i64, ptr %39, align 8
-  %2637 = tail call i64 @llvm.smin.i64(i64 %2636, i64 %2635)
-  %2638 = sub i64 %2637, %2633
-  %2639 = icmp slt i64 %2638, 1
-  br i1 %2639, label %3062, label %3077
-2640:
-  %2641 = icmp eq i64 %3112, 0
-  br i1 %2641, label %3062, label %2642
-2642:
-  %2643 = phi i64 [ %3060, %3059 ], [ %2631, %2640 ]
-  %2644 = phi i64 [ %2648, %3059 ], [ %3112, %2640 ]
-  %2645 = tail call i64 @llvm.cttz.i64(i64 %2644, i1 true)
-  %2646 = add nsw i64 %2645, %2633
-  %2647 = add nsw i64 %2644, -1
-  %2648 = and i64 %2647, %2644
-  %2649 = icmp slt i64 %2643, 0
-  br i1 %2649, label %2654, label %2650
-2650:
-  %2651 = shl i64 %2646, 2
-  %2652 = add i64 %2651, %1999
-  %2653 = inttoptr i64 %2652 to ptr
-  br label %2668
-2654:
-  %2655 = atomicrmw add ptr %9, i64 1 acq_rel, align 8
-  %2656 = shl i64 %2655, %2002
-  %2657 = load i64, ptr %56, align 8
-  %2658 = load i64, ptr %54, align 8
-  %2659 = ashr i64 %2656, %2658
-  %2660 = shl nsw i64 %2659, 6
-  %2661 = add nsw i64 %2660, %2657
-  %2662 = shl i64 %2646, 2
-  %2663 = add i64 %2662, %1999
-  %2664 = inttoptr i64 %2663 to ptr
-  %2665 = load i32, ptr %2664, align 4
-  %2666 = zext i32 %2665 to i64
-  %2667 = inttoptr i64 %2661 to ptr
-  store i64 %2666, ptr %2667, align 8
-  br label %2668
-2668:
-  %2669 = phi ptr [ %2653, %2650 ], [ %2664, %2654 ]
-  %2670 = phi i64 [ %2643, %2650 ], [ %2656, %2654 ]
-  %2671 = load i64, ptr %42, align 8
-  %2672 = shl i64 %2646, 3
-  %2673 = add i64 %2671, %2672
-  %2674 = inttoptr i64 %2673 to ptr
-  %2675 = load i64, ptr %2674, align 8
-  %2676 = and i64 %2675, -4294967296
-  %2677 = shl nsw i64 %2670, 4
-  %2678 = add nsw i64 %2677, %2001
-  %2679 = load i32, ptr %2669, align 4
-  %2680 = zext i32 %2679 to i64
-  %2681 = or disjoint i64 %2676, %2680
-  %2682 = inttoptr i64 %2678 to ptr
-  store i64 %2681, ptr %2682, align 8
-  %2683 = add nsw i64 %2672, %1998
-  %2684 = add nsw i64 %2678, 8
-  %2685 = inttoptr i64 %2683 to ptr
-  %2686 = load i64, ptr %2685, align 8
-  %2687 = inttoptr i64 %2684 to ptr
-  store i64 %2686, ptr %2687, align 8
-  %2688 = load i64, ptr %49, align 8
-  %2689 = add i64 %2688, %2672
-  %2690 = inttoptr i64 %2689 to ptr
-  %2691 = load i64, ptr %2690, align 8
-  %2692 = add nsw i64 %2670, 4026531841
-  %2693 = or i64 %2676, %2692
-  %2694 = inttoptr i64 %2691 to ptr
-  %2695 = load atomic i64, ptr %2694 acquire, align 8
-  %2696 = icmp eq i64 %2695, 0
-  br i1 %2696, label %2697, label %2700
+  %2501 = inttoptr i64 %2423 to ptr
+  %2502 = load <2 x i64>, ptr %2501, align 8
+  %2503 = load <2 x i64>, ptr %2375, align 8
+  %2504 = icmp ne <2 x i64> %2502, %2503
+  %2505 = bitcast <2 x i1> %2504 to i2
+  %2506 = zext i2 %2505 to i64
+  br label %2507
+2507:
+  %2508 = phi i64 [ %2506, %2500 ], [ 0, %2497 ]
+  %2509 = phi i64 [ 16, %2500 ], [ 0, %2497 ]
+  %2510 = and i64 %2424, 1
+  %2511 = icmp eq i64 %2510, 0
+  br i1 %2511, label %2522, label %2512
+2512:
+  %2513 = add i64 %2509, %2423
+  %2514 = inttoptr i64 %2513 to ptr
+  %2515 = load i64, ptr %2514, align 8
+  %2516 = add i64 %2509, %2330
+  %2517 = inttoptr i64 %2516 to ptr
+  %2518 = load i64, ptr %2517, align 8
+  %2519 = icmp ne i64 %2515, %2518
+  %2520 = zext i1 %2519 to i64
+  %2521 = or i64 %2508, %2520
+  br label %2522
+2522:
+  %2523 = phi i64 [ %2496, %2462 ], [ %2521, %2512 ], [ %2508, %2507 ]
+  %2524 = icmp eq i64 %2523, 0
+  br i1 %2524, label %2734, label %2710
+2525:
+  %2526 = load i64, ptr %54, align 8
+  %2527 = add nsw i64 %2526, 1
+  store i64 %2527, ptr %54, align 8
+  %2528 = load i64, ptr %53, align 8
+  %2529 = load i64, ptr %40, align 8
+  %2530 = inttoptr i64 %2528 to ptr
+  %2531 = load i64, ptr %2530, align 8
+  %2532 = ashr i64 %2417, %2531
+  %2533 = shl nsw i64 %2532, 3
+  %2534 = add i64 %2528, 16
+  %2535 = add i64 %2534, %2533
+  %2536 = inttoptr i64 %2535 to ptr
+  %2537 = load i64, ptr %2536, align 8
+  %2538 = add i64 %2537, 8
+  %2539 = inttoptr i64 %2538 to ptr
+  %2540 = load i64, ptr %2539, align 8
+  %2541 = add nsw i64 %2540, %2537
+  %2542 = shl nsw i64 -1, %2531
+  %2543 = xor i64 %2542, -1
+  %2544 = and i64 %2417, %2543
+  %2545 = inttoptr i64 %2537 to ptr
+  %2546 = load i64, ptr %2545, align 8
+  %2547 = mul nsw i64 %2546, %2544
+  %2548 = add nsw i64 %2541, %2547
+  %2549 = icmp slt i64 %2529, 1
+  br i1 %2549, label %2734, label %2550
+2550:
+  %2551 = add i64 %2537, 16
+  br label %2552
+2552:
+  %2553 = phi i64 [ 0, %2550 ], [ %2582, %2552 ]
+  %2554 = phi i64 [ 0, %2550 ], [ %2555, %2552 ]
+  %2555 = add nuw nsw i64 %2554, 1
+  %2556 = shl i64 %2554, 3
+  %2557 = add i64 %2551, %2556
+  %2558 = inttoptr i64 %2557 to ptr
+  %2559 = load i64, ptr %2558, align 8
+  %2560 = and i64 %2559, 15
+  %2561 = lshr i64 %2559, 4
+  %2562 = lshr i64 %2559, 7
+  %2563 = and i64 %2562, 33554431
+  %2564 = add nsw i64 %2548, %2563
+  %2565 = inttoptr i64 %2564 to ptr
+  %2566 = load i64, ptr %2565, align 1
+  %2567 = and i64 %2561, 7
+  %2568 = ashr i64 %2566, %2567
+  %2569 = shl nsw i64 -1, %2560
+  %2570 = xor i64 %2569, -1
+  %2571 = and i64 %2568, %2570
+  %2572 = ashr i64 %2559, 32
+  %2573 = add nsw i64 %2571, %2572
+  %2574 = shl nsw i64 %2573, 3
+  %2575 = add i64 %2574, %2537
+  %2576 = inttoptr i64 %2575 to ptr
+  %2577 = load i64, ptr %2576, align 8
+  %2578 = add i64 %2556, %2330
+  %2579 = inttoptr i64 %2578 to ptr
+  %2580 = load i64, ptr %2579, align 8
+  %2581 = xor i64 %2580, %2577
+  %2582 = or i64 %2581, %2553
+  %2583 = icmp eq i64 %2555, %2529
+  br i1 %2583, label %2584, label %2552
+2584:
+  %2585 = icmp eq i64 %2582, 0
+  br i1 %2585, label %2734, label %2710
+2586:
+  %2587 = add nsw i64 %2414, 8
+  %2588 = load i64, ptr %40, align 8
+  %2589 = icmp sgt i64 %2588, 3
+  br i1 %2589, label %2590, label %2661
+2590:
+  %2591 = tail call i64 @llvm.usub.sat.i64(i64 %2588, i64 12)
+  %2592 = icmp samesign ult i64 %2588, 13
+  br i1 %2592, label %2626, label %2593
+2593:
+  %2594 = phi i64 [ %2623, %2593 ], [ 0, %2590 ]
+  %2595 = phi i64 [ %2624, %2593 ], [ 0, %2590 ]
+  %2596 = shl nsw i64 %2595, 3
+  %2597 = add nsw i64 %2596, %2587
+  %2598 = add nsw i64 %2596, %2330
+  %2599 = inttoptr i64 %2597 to ptr
+  %2600 = load <4 x i64>, ptr %2599, align 8
+  %2601 = add i64 %2597, 32
+  %2602 = inttoptr i64 %2601 to ptr
+  %2603 = load <4 x i64>, ptr %2602, align 8
+  %2604 = add i64 %2597, 64
+  %2605 = inttoptr i64 %2604 to ptr
+  %2606 = load <4 x i64>, ptr %2605, align 8
+  %2607 = inttoptr i64 %2598 to ptr
+  %2608 = load <4 x i64>, ptr %2607, align 8
+  %2609 = add i64 %2598, 32
+  %2610 = inttoptr i64 %2609 to ptr
+  %2611 = load <4 x i64>, ptr %2610, align 8
+  %2612 = add i64 %2598, 64
+  %2613 = inttoptr i64 %2612 to ptr
+  %2614 = load <4 x i64>, ptr %2613, align 8
+  %2615 = icmp ne <4 x i64> %2600, %2608
+  %2616 = icmp ne <4 x i64> %2603, %2611
+  %2617 = or <4 x i1> %2615, %2616
+  %2618 = icmp ne <4 x i64> %2606, %2614
+  %2619 = or <4 x i1> %2617, %2618
+  %2620 = bitcast <4 x i1> %2619 to i4
+  %2621 = icmp ne i4 %2620, 0
+  %2622 = zext i1 %2621 to i64
+  %2623 = or i64 %2594, %2622
+  %2624 = add nuw nsw i64 %2595, 12
+  %2625 = icmp slt i64 %2624, %2591
+  br i1 %2625, label %2593, label %2626
+2626:
+  %2627 = phi i64 [ 0, %2590 ], [ %2623, %2593 ]
+  %2628 = shl nsw i64 %2591, 3
+  %2629 = add nsw i64 %2628, %2587
+  %2630 = add nsw i64 %2628, %2330
+  %2631 = sub nsw i64 %2588, %2591
+  %2632 = add nsw i64 %2631, -4
+  %2633 = inttoptr i64 %2629 to ptr
+  %2634 = load <4 x i64>, ptr %2633, align 8
+  %2635 = shl i64 %2632, 2
+  %2636 = and i64 %2635, -8
+  %2637 = add i64 %2636, %2629
+  %2638 = inttoptr i64 %2637 to ptr
+  %2639 = load <4 x i64>, ptr %2638, align 8
+  %2640 = shl i64 %2632, 3
+  %2641 = add i64 %2640, %2629
+  %2642 = inttoptr i64 %2641 to ptr
+  %2643 = load <4 x i64>, ptr %2642, align 8
+  %2644 = inttoptr i64 %2630 to ptr
+  %2645 = load <4 x i64>, ptr %2644, align 8
+  %2646 = add i64 %2636, %2630
+  %2647 = inttoptr i64 %2646 to ptr
+  %2648 = load <4 x i64>, ptr %2647, align 8
+  %2649 = add i64 %2640, %2630
+  %2650 = inttoptr i64 %2649 to ptr
+  %2651 = load <4 x i64>, ptr %2650, align 8
+  %2652 = icmp ne <4 x i64> %2634, %2645
+  %2653 = icmp ne <4 x i64> %2639, %2648
+  %2654 = or <4 x i1> %2652, %2653
+  %2655 = icmp ne <4 x i64> %2643, %2651
+  %2656 = or <4 x i1> %2654, %2655
+  %2657 = bitcast <4 x i1> %2656 to i4
+  %2658 = icmp ne i4 %2657, 0
+  %2659 = zext i1 %2658 to i64
+  %2660 = or i64 %2627, %2659
+  br label %2686
+2661:
+  %2662 = and i64 %2588, 2
+  %2663 = icmp eq i64 %2662, 0
+  br i1 %2663, label %2671, label %2664
+2664:
+  %2665 = inttoptr i64 %2587 to ptr
+  %2666 = load <2 x i64>, ptr %2665, align 8
+  %2667 = load <2 x i64>, ptr %2375, align 8
+  %2668 = icmp ne <2 x i64> %2666, %2667
+  %2669 = bitcast <2 x i1> %2668 to i2
+  %2670 = zext i2 %2669 to i64
+  br label %2671
+2671:
+  %2672 = phi i64 [ %2670, %2664 ], [ 0, %2661 ]
+  %2673 = phi i64 [ 16, %2664 ], [ 0, %2661 ]
+  %2674 = and i64 %2588, 1
+  %2675 = icmp eq i64 %2674, 0
+  br i1 %2675, label %2686, label %2676
+2676:
+  %2677 = add i64 %2673, %2587
+  %2678 = inttoptr i64 %2677 to ptr
+  %2679 = load i64, ptr %2678, align 8
+  %2680 = add i64 %2673, %2330
+  %2681 = inttoptr i64 %2680 to ptr
+  %2682 = load i64, ptr %2681, align 8
+  %2683 = icmp ne i64 %2679, %2682
+  %2684 = zext i1 %2683 to i64
+  %2685 = or i64 %2672, %2684
+  br label %2686
+2686:
+  %2687 = phi i64 [ %2660, %2626 ], [ %2685, %2676 ], [ %2672, %2671 ]
+  %2688 = icmp eq i64 %2687, 0
+  br i1 %2688, label %2689, label %2710
+2689:
+  %2690 = inttoptr i64 %2414 to ptr
+  %2691 = load i32, ptr %2690, align 4
+  %2692 = load i32, ptr %2327, align 4
+  %2693 = icmp ugt i32 %2691, %2692
+  br i1 %2693, label %2694, label %2734
+2694:
+  %2695 = cmpxchg ptr %2402, i64 %2401, i64 %2367 acq_rel acquire, align 8
+  %2696 = extractvalue { i64, i1 } %2695, 1
+  br i1 %2696, label %2699, label %2697
 2697:
-  %2698 = cmpxchg ptr %2694, i64 0, i64 %2693 acq_rel acquire, align 8
-  %2699 = extractvalue { i64, i1 } %2698, 1
-  br i1 %2699, label %3047, label %2700
-2700:
-  br label %2701
-2701:
-  %2702 = phi i64 [ %2691, %2700 ], [ %3023, %3022 ]
-  %2703 = inttoptr i64 %2702 to ptr
-  %2704 = load atomic i64, ptr %2703 acquire, align 8
-  %2705 = icmp eq i64 %2704, 0
-  br i1 %2705, label %2706, label %2725
-2706:
-  %2707 = phi i64 [ %2702, %2701 ], [ %3043, %3035 ]
-  %2708 = phi ptr [ %2703, %2701 ], [ %3044, %3035 ]
-  %2709 = cmpxchg ptr %2708, i64 0, i64 %2693 acq_rel acquire, align 8
-  %2710 = extractvalue { i64, i1 } %2709, 1
-  br i1 %2710, label %2711, label %3022
-2711:
-  %2712 = load i64, ptr %45, align 8
-  %2713 = load i64, ptr %46, align 8
-  %2714 = sub nsw i64 64, %2713
-  %2715 = lshr i64 %2693, %2714
-  %2716 = shl i64 %2715, 6
-  %2717 = add i64 %2712, %2716
-  %2718 = sub i64 %2707, %2717
-  %2719 = shl i64 64, %2713
-  %2720 = add nsw i64 %2719, -1
-  %2721 = and i64 %2718, %2720
-  %2722 = ashr i64 %2721, 6
-  %2723 = load i64, ptr %59, align 8
-  %2724 = tail call i64 @llvm.smax.i64(i64 %2722, i64 %2723)
-  store i64 %2724, ptr %59, align 8
-  br label %3047
-2725:
-  %2726 = phi i64 [ %3045, %3035 ], [ %2704, %2701 ]
-  %2727 = phi ptr [ %3044, %3035 ], [ %2703, %2701 ]
-  %2728 = phi i64 [ %3043, %3035 ], [ %2702, %2701 ]
-  %2729 = and i64 %2726, 4294967295
-  %2730 = xor i64 %2726, %2693
-  %2731 = icmp ult i64 %2730, 4294967296
-  br i1 %2731, label %2732, label %3035
-2732:
-  %2733 = load i64, ptr %52, align 8
-  %2734 = load i64, ptr %1, align 8
-  %2735 = shl i64 %2734, 3
-  %2736 = add i64 %2735, 8
-  %2737 = add nsw i64 %2729, -4026531841
-  %2738 = mul nsw i64 %2736, %2737
-  %2739 = add nsw i64 %2738, %2733
-  %2740 = icmp samesign ult i64 %2729, 4026531841
-  br i1 %2740, label %2741, label %2911
-2741:
-  %2742 = add nsw i64 %2729, -1
-  %2743 = load i64, ptr %50, align 8
-  %2744 = icmp sgt i64 %2729, %2743
-  br i1 %2744, label %2745, label %2850
-2745:
-  %2746 = load i64, ptr %29, align 8
-  %2747 = mul nsw i64 %2735, %2742
-  %2748 = add nsw i64 %2746, %2747
-  %2749 = load i64, ptr %40, align 8
-  %2750 = icmp sgt i64 %2749, 3
-  br i1 %2750, label %2751, label %2822
-2751:
-  %2752 = tail call i64 @llvm.usub.sat.i64(i64 %2749, i64 12)
-  %2753 = icmp samesign ult i64 %2749, 13
-  br i1 %2753, label %2787, label %2754
-2754:
-  %2755 = phi i64 [ %2784, %2754 ], [ 0, %2751 ]
-  %2756 = phi i64 [ %2785, %2754 ], [ 0, %2751 ]
-  %2757 = shl nsw i64 %2756, 3
-  %2758 = add nsw i64 %2757, %2748
-  %2759 = add nsw i64 %2757, %2684
-  %2760 = inttoptr i64 %2758 to ptr
-  %2761 = load <4 x i64>, ptr %2760, align 8
-  %2762 = add i64 %2758, 32
-  %2763 = inttoptr i64 %2762 to ptr
-  %2764 = load <4 x i64>, ptr %2763, align 8
-  %2765 = add i64 %2758, 64
-  %2766 = inttoptr i64 %2765 to ptr
-  %2767 = load <4 x i64>, ptr %2766, align 8
-  %2768 = inttoptr i64 %2759 to ptr
-  %2769 = load <4 x i64>, ptr %2768, align 8
-  %2770 = add i64 %2759, 32
-  %2771 = inttoptr i64 %2770 to ptr
-  %2772 = load <4 x i64>, ptr %2771, align 8
-  %2773 = add i64 %2759, 64
-  %2774 = inttoptr i64 %2773 to ptr
-  %2775 = load <4 x i64>, ptr %2774, align 8
-  %2776 = icmp ne <4 x i64> %2761, %2769
-  %2777 = icmp ne <4 x i64> %2764, %2772
-  %2778 = or <4 x i1> %2776, %2777
-  %2779 = icmp ne <4 x i64> %2767, %2775
-  %2780 = or <4 x i1> %2778, %2779
-  %2781 = bitcast <4 x i1> %2780 to i4
-  %2782 = icmp ne i4 %2781, 0
-  %2783 = zext i1 %2782 to i64
-  %2784 = or i64 %2755, %2783
-  %2785 = add nuw nsw i64 %2756, 12
-  %2786 = icmp slt i64 %2785, %2752
-  br i1 %2786, label %2754, label %2787
-2787:
-  %2788 = phi i64 [ 0, %2751 ], [ %2784, %2754 ]
-  %2789 = shl nsw i64 %2752, 3
-  %2790 = add nsw i64 %2789, %2748
-  %2791 = add nsw i64 %2789, %2684
-  %2792 = sub nsw i64 %2749, %2752
-  %2793 = add nsw i64 %2792, -4
-  %2794 = inttoptr i64 %2790 to ptr
-  %2795 = load <4 x i64>, ptr %2794, align 8
-  %2796 = shl i64 %2793, 2
-  %2797 = and i64 %2796, -8
-  %2798 = add i64 %2797, %2790
-  %2799 = inttoptr i64 %2798 to ptr
-  %2800 = load <4 x i64>, ptr %2799, align 8
-  %2801 = shl i64 %2793, 3
-  %2802 = add i64 %2801, %2790
-  %2803 = inttoptr i64 %2802 to ptr
-  %2804 = load <4 x i64>, ptr %2803, align 8
-  %2805 = inttoptr i64 %2791 to ptr
-  %2806 = load <4 x i64>, ptr %2805, align 8
-  %2807 = add i64 %2797, %2791
-  %2808 = inttoptr i64 %2807 to ptr
-  %2809 = load <4 x i64>, ptr %2808, align 8
-  %2810 = add i64 %2801, %2791
-  %2811 = inttoptr i64 %2810 to ptr
-  %2812 = load <4 x i64>, ptr %2811, align 8
-  %2813 = icmp ne <4 x i64> %2795, %2806
-  %2814 = icmp ne <4 x i64> %2800, %2809
-  %2815 = or <4 x i1> %2813, %2814
-  %2816 = icmp ne <4 x i64> %2804, %2812
-  %2817 = or <4 x i1> %2815, %2816
-  %2818 = bitcast <4 x i1> %2817 to i4
-  %2819 = icmp ne i4 %2818, 0
-  %2820 = zext i1 %2819 to i64
-  %2821 = or i64 %2788, %2820
-  br label %2847
-2822:
-  %2823 = and i64 %2749, 2
-  %2824 = icmp eq i64 %2823, 0
-  br i1 %2824, label %2832, label %2825
+  %2698 = phi i64 [ %2403, %2694 ], [ %2382, %2381 ]
+  br label %2376
+2699:
+  %2700 = add i64 %2414, 4
+  %2701 = inttoptr i64 %2700 to ptr
+  store i32 0, ptr %2701, align 4
+  %2702 = load i64, ptr %58, align 8
+  %2703 = load i64, ptr %56, align 8
+  %2704 = lshr i64 %2412, %2703
+  %2705 = shl nuw nsw i64 %2704, 6
+  %2706 = add i64 %2702, 16
+  %2707 = add i64 %2706, %2705
+  %2708 = inttoptr i64 %2707 to ptr
+  %2709 = atomicrmw add ptr %2708, i64 1 acq_rel, align 8
+  br label %2722
+2710:
+  %2711 = load i64, ptr %45, align 8
+  %2712 = add nsw i64 %2403, 8
+  %2713 = sub i64 %2712, %2711
+  %2714 = load i64, ptr %46, align 8
+  %2715 = shl i64 64, %2714
+  %2716 = add nsw i64 %2715, -1
+  %2717 = and i64 %2716, %2713
+  %2718 = add nsw i64 %2717, %2711
+  %2719 = inttoptr i64 %2718 to ptr
+  %2720 = load atomic i64, ptr %2719 acquire, align 8
+  %2721 = icmp eq i64 %2720, 0
+  br i1 %2721, label %2381, label %2400
+2722:
+  %2723 = add nsw i64 %2315, 1
+  %2724 = and i64 %2723, %2769
+  %2725 = icmp eq i64 %2724, 0
+  br i1 %2725, label %2726, label %2734
+2726:
+  %2727 = load i64, ptr %58, align 8
+  %2728 = load i64, ptr %56, align 8
+  %2729 = ashr i64 %2315, %2728
+  %2730 = shl nsw i64 %2729, 6
+  %2731 = add i64 %2727, 8
+  %2732 = add i64 %2731, %2730
+  %2733 = inttoptr i64 %2732 to ptr
+  store i64 %2174, ptr %2733, align 8
+  br label %2734
+2734:
+  %2735 = phi i64 [ -1, %2726 ], [ %2723, %2722 ], [ %2315, %2584 ], [ %2315, %2522 ], [ %2315, %2525 ], [ %2315, %2689 ]
+  %2736 = icmp eq i64 %2293, 0
+  br i1 %2736, label %2737, label %2287
+2737:
+  %2738 = phi i64 [ %2181, %2285 ], [ %2181, %2180 ], [ %2735, %2734 ]
+  %2739 = icmp sgt i64 %2182, 1
+  br i1 %2739, label %2180, label %2740
+2740:
+  %2741 = phi i64 [ %2177, %2743 ], [ %2177, %2175 ], [ %2738, %2737 ]
+  %2742 = icmp sgt i64 %2741, -1
+  br i1 %2742, label %4277, label %4288
+2743:
+  %2744 = urem i64 %2178, 60
+  %2745 = icmp ne i64 %2744, 0
+  %2746 = udiv i64 %2178, 60
+  %2747 = zext i1 %2745 to i64
+  %2748 = add nuw nsw i64 %2746, %2747
+  %2749 = icmp eq i64 %2748, 0
+  br i1 %2749, label %2740, label %2750
+2750:
+  %2751 = icmp sgt i64 %2165, 3
+  %2752 = and i64 %2165, 2
+  %2753 = icmp eq i64 %2752, 0
+  %2754 = and i64 %2165, 1
+  %2755 = icmp eq i64 %2754, 0
+  %2756 = tail call i64 @llvm.usub.sat.i64(i64 %2165, i64 12)
+  %2757 = icmp sgt i64 %2756, 0
+  %2758 = shl nsw i64 %2756, 3
+  %2759 = sub nsw i64 %2165, %2756
+  %2760 = add nsw i64 %2759, -4
+  %2761 = shl i64 %2760, 2
+  %2762 = and i64 %2761, -8
+  %2763 = shl i64 %2760, 3
+  %2764 = add nsw i64 %2176, 8
+  %2765 = and i64 %2163, 2
+  %2766 = icmp eq i64 %2765, 0
+  %2767 = and i64 %2163, 1
+  %2768 = icmp eq i64 %2767, 0
+  %2769 = add nsw i64 %2174, -1
+  br label %2180
+2770:
+  %2771 = phi i64 [ %2283, %2275 ], [ 0, %2180 ]
+  %2772 = phi i64 [ %2774, %2275 ], [ %2188, %2180 ]
+  %2773 = phi i64 [ %2775, %2275 ], [ %2183, %2180 ]
+  %2774 = add nsw i64 %2772, -1
+  %2775 = add i64 %2773, 1
+  %2776 = shl i64 %2773, 3
+  %2777 = add i64 %2776, %2171
+  %2778 = inttoptr i64 %2777 to ptr
+  %2779 = load i64, ptr %2778, align 8
+  %2780 = and i64 %2779, -2
+  %2781 = shl i64 %2773, 2
+  %2782 = add i64 %2781, %2170
+  %2783 = inttoptr i64 %2782 to ptr
+  %2784 = load i32, ptr %2783, align 4
+  %2785 = shl i64 %2779, 3
+  %2786 = and i64 %2785, 8
+  %2787 = sub nsw i64 %2780, %2786
+  %2788 = inttoptr i64 %2787 to ptr
+  %2789 = load i32, ptr %2788, align 4
+  %2790 = icmp ult i32 %2784, %2789
+  %2791 = and i64 %2779, 1
+  %2792 = select i1 %2790, i64 %2791, i64 0
+  %2793 = icmp eq i64 %2780, %2168
+  %2794 = mul nsw i64 %2773, %2176
+  %2795 = add nsw i64 %2794, %2169
+  br i1 %2751, label %2190, label %2253
+2796:
+  %2797 = load i64, ptr %18, align 8
+  %2798 = load i64, ptr %39, align 8
+  %2799 = icmp slt i64 %2798, 1
+  switch i64 %2163, label %3774 [
+    i64 1, label %2800
+    i64 2, label %3285
+  ]
+2800:
+  br i1 %2799, label %3236, label %3239
+2801:
+  %2802 = phi i64 [ %2797, %3246 ], [ %3234, %3233 ]
+  %2803 = phi i64 [ %3244, %3246 ], [ %2805, %3233 ]
+  %2804 = phi i64 [ 0, %3246 ], [ %2806, %3233 ]
+  %2805 = add nsw i64 %2803, -1
+  %2806 = add i64 %2804, 60
+  %2807 = load i64, ptr %39, align 8
+  %2808 = tail call i64 @llvm.smin.i64(i64 %2807, i64 %2806)
+  %2809 = sub i64 %2808, %2804
+  %2810 = icmp slt i64 %2809, 1
+  br i1 %2810, label %3233, label %3248
+2811:
+  %2812 = icmp eq i64 %3283, 0
+  br i1 %2812, label %3233, label %2813
+2813:
+  %2814 = phi i64 [ %3231, %3230 ], [ %2802, %2811 ]
+  %2815 = phi i64 [ %2819, %3230 ], [ %3283, %2811 ]
+  %2816 = tail call i64 @llvm.cttz.i64(i64 %2815, i1 true)
+  %2817 = add nsw i64 %2816, %2804
+  %2818 = add nsw i64 %2815, -1
+  %2819 = and i64 %2818, %2815
+  %2820 = icmp slt i64 %2814, 0
+  br i1 %2820, label %2825, label %2821
+2821:
+  %2822 = shl i64 %2817, 2
+  %2823 = add i64 %2822, %2170
+  %2824 = inttoptr i64 %2823 to ptr
+  br label %2839
 2825:
-  %2826 = inttoptr i64 %2748 to ptr
-  %2827 = load <2 x i64>, ptr %2826, align 8
-  %2828 = load <2 x i64>, ptr %2687, align 8
-  %2829 = icmp ne <2 x i64> %2827, %2828
-  %2830 = bitcast <2 x i1> %2829 to i2
-  %2831 = zext i2 %2830 to i64
-  br label %2832
-2832:
-  %2833 = phi i64 [ %2831, %2825 ], [ 0, %2822 ]
-  %2834 = phi i64 [ 16, %2825 ], [ 0, %2822 ]
-  %2835 = and i64 %2749, 1
-  %2836 = icmp eq i64 %2835, 0
-  br i1 %2836, label %2847, label %2837
-2837:
-  %2838 = add i64 %2834, %2748
-  %2839 = inttoptr i64 %2838 to ptr
-  %2840 = load i64, ptr %2839, align 8
-  %2841 = add i64 %2834, %2684
-  %2842 = inttoptr i64 %2841 to ptr
-  %2843 = load i64, ptr %2842, align 8
-  %2844 = icmp ne i64 %2840, %2843
-  %2845 = zext i1 %2844 to i64
-  %2846 = or i64 %2833, %2845
-  br label %2847
-2847:
-  %2848 = phi i64 [ %2821, %2787 ], [ %2846, %2837 ], [ %2833, %2832 ]
-  %2849 = icmp eq i64 %2848, 0
-  br i1 %2849, label %3059, label %3035
-2850:
-  %2851 = load i64, ptr %57, align 8
-  %2852 = add nsw i64 %2851, 1
-  store i64 %2852, ptr %57, align 8
-  %2853 = load i64, ptr %58, align 8
-  %2854 = load i64, ptr %40, align 8
-  %2855 = inttoptr i64 %2853 to ptr
-  %2856 = load i64, ptr %2855, align 8
-  %2857 = ashr i64 %2742, %2856
-  %2858 = shl nsw i64 %2857, 3
-  %2859 = add i64 %2853, 16
-  %2860 = add i64 %2859, %2858
+  %2826 = atomicrmw add ptr %9, i64 1 acq_rel, align 8
+  %2827 = shl i64 %2826, %2173
+  %2828 = load i64, ptr %58, align 8
+  %2829 = load i64, ptr %56, align 8
+  %2830 = ashr i64 %2827, %2829
+  %2831 = shl nsw i64 %2830, 6
+  %2832 = add nsw i64 %2831, %2828
+  %2833 = shl i64 %2817, 2
+  %2834 = add i64 %2833, %2170
+  %2835 = inttoptr i64 %2834 to ptr
+  %2836 = load i32, ptr %2835, align 4
+  %2837 = zext i32 %2836 to i64
+  %2838 = inttoptr i64 %2832 to ptr
+  store i64 %2837, ptr %2838, align 8
+  br label %2839
+2839:
+  %2840 = phi ptr [ %2824, %2821 ], [ %2835, %2825 ]
+  %2841 = phi i64 [ %2814, %2821 ], [ %2827, %2825 ]
+  %2842 = load i64, ptr %42, align 8
+  %2843 = shl i64 %2817, 3
+  %2844 = add i64 %2842, %2843
+  %2845 = inttoptr i64 %2844 to ptr
+  %2846 = load i64, ptr %2845, align 8
+  %2847 = and i64 %2846, -4294967296
+  %2848 = shl nsw i64 %2841, 4
+  %2849 = add nsw i64 %2848, %2172
+  %2850 = load i32, ptr %2840, align 4
+  %2851 = zext i32 %2850 to i64
+  %2852 = or disjoint i64 %2847, %2851
+  %2853 = inttoptr i64 %2849 to ptr
+  store i64 %2852, ptr %2853, align 8
+  %2854 = add nsw i64 %2843, %2169
+  %2855 = add nsw i64 %2849, 8
+  %2856 = inttoptr i64 %2854 to ptr
+  %2857 = load i64, ptr %2856, align 8
+  %2858 = inttoptr i64 %2855 to ptr
+  store i64 %2857, ptr %2858, align 8
+  %2859 = load i64, ptr %49, align 8
+  %2860 = add i64 %2859, %2843
   %2861 = inttoptr i64 %2860 to ptr
   %2862 = load i64, ptr %2861, align 8
-  %2863 = add i64 %2862, 8
-  %2864 = inttoptr i64 %2863 to ptr
-  %2865 = load i64, ptr %2864, align 8
-  %2866 = add nsw i64 %2865, %2862
-  %2867 = shl nsw i64 -1, %2856
-  %2868 = xor i64 %2867, -1
-  %2869 = and i64 %2742, %2868
-  %2870 = inttoptr i64 %2862 to ptr
-  %2871 = load i64, ptr %2870, align 8
-  %2872 = mul nsw i64 %2871, %2869
-  %2873 = add nsw i64 %2866, %2872
-  %2874 = icmp slt i64 %2854, 1
-  br i1 %2874, label %3059, label %2875
-2875:
-  %2876 = add i64 %2862, 16
-  br label %2877
+  %2863 = add nsw i64 %2841, 4026531841
+  %2864 = or i64 %2847, %2863
+  %2865 = inttoptr i64 %2862 to ptr
+  %2866 = load atomic i64, ptr %2865 acquire, align 8
+  %2867 = icmp eq i64 %2866, 0
+  br i1 %2867, label %2868, label %2871
+2868:
+  %2869 = cmpxchg ptr %2865, i64 0, i64 %2864 acq_rel acquire, align 8
+  %2870 = extractvalue { i64, i1 } %2869, 1
+  br i1 %2870, label %3218, label %2871
+2871:
+  br label %2872
+2872:
+  %2873 = phi i64 [ %2862, %2871 ], [ %3194, %3193 ]
+  %2874 = inttoptr i64 %2873 to ptr
+  %2875 = load atomic i64, ptr %2874 acquire, align 8
+  %2876 = icmp eq i64 %2875, 0
+  br i1 %2876, label %2877, label %2896
 2877:
-  %2878 = phi i64 [ 0, %2875 ], [ %2907, %2877 ]
-  %2879 = phi i64 [ 0, %2875 ], [ %2880, %2877 ]
-  %2880 = add nuw nsw i64 %2879, 1
-  %2881 = shl i64 %2879, 3
-  %2882 = add i64 %2876, %2881
-  %2883 = inttoptr i64 %2882 to ptr
-  %2884 = load i64, ptr %2883, align 8
-  %2885 = and i64 %2884, 15
-  %2886 = lshr i64 %2884, 4
-  %2887 = lshr i64 %2884, 7
-  %2888 = and i64 %2887, 33554431
-  %2889 = add nsw i64 %2873, %2888
-  %2890 = inttoptr i64 %2889 to ptr
-  %2891 = load i64, ptr %2890, align 1
-  %2892 = and i64 %2886, 7
-  %2893 = ashr i64 %2891, %2892
-  %2894 = shl nsw i64 -1, %2885
-  %2895 = xor i64 %2894, -1
-  %2896 = and i64 %2893, %2895
-  %2897 = ashr i64 %2884, 32
-  %2898 = add nsw i64 %2896, %2897
-  %2899 = shl nsw i64 %2898, 3
-  %2900 = add i64 %2899, %2862
-  %2901 = inttoptr i64 %2900 to ptr
-  %2902 = load i64, ptr %2901, align 8
-  %2903 = add i64 %2881, %2684
-  %2904 = inttoptr i64 %2903 to ptr
-  %2905 = load i64, ptr %2904, align 8
-  %2906 = xor i64 %2905, %2902
-  %2907 = or i64 %2906, %2878
-  %2908 = icmp eq i64 %2880, %2854
-  br i1 %2908, label %2909, label %2877
-2909:
-  %2910 = icmp eq i64 %2907, 0
-  br i1 %2910, label %3059, label %3035
-2911:
-  %2912 = add nsw i64 %2739, 8
-  %2913 = load i64, ptr %40, align 8
-  %2914 = icmp sgt i64 %2913, 3
-  br i1 %2914, label %2915, label %2986
-2915:
-  %2916 = tail call i64 @llvm.usub.sat.i64(i64 %2913, i64 12)
-  %2917 = icmp samesign ult i64 %2913, 13
-  br i1 %2917, label %2951, label %2918
-2918:
-  %2919 = phi i64 [ %2948, %2918 ], [ 0, %2915 ]
-  %2920 = phi i64 [ %2949, %2918 ], [ 0, %2915 ]
-  %2921 = shl nsw i64 %2920, 3
-  %2922 = add nsw i64 %2921, %2912
-  %2923 = add nsw i64 %2921, %2684
-  %2924 = inttoptr i64 %2922 to ptr
-  %2925 = load <4 x i64>, ptr %2924, align 8
-  %2926 = add i64 %2922, 32
-  %2927 = inttoptr i64 %2926 to ptr
-  %2928 = load <4 x i64>, ptr %2927, align 8
-  %2929 = add i64 %2922, 64
-  %2930 = inttoptr i64 %2929 to ptr
-  %2931 = load <4 x i64>, ptr %2930, align 8
-  %2932 = inttoptr i64 %2923 to ptr
-  %2933 = load <4 x i64>, ptr %2932, align 8
-  %2934 = add i64 %2923, 32
-  %2935 = inttoptr i64 %2934 to ptr
-  %2936 = load <4 x i64>, ptr %2935, align 8
-  %2937 = add i64 %2923, 64
-  %2938 = inttoptr i64 %2937 to ptr
-  %2939 = load <4 x i64>, ptr %2938, align 8
-  %2940 = icmp ne <4 x i64> %2925, %2933
-  %2941 = icmp ne <4 x i64> %2928, %2936
-  %2942 = or <4 x i1> %2940, %2941
-  %2943 = icmp ne <4 x i64> %2931, %2939
-  %2944 = or <4 x i1> %2942, %2943
-  %2945 = bitcast <4 x i1> %2944 to i4
-  %2946 = icmp ne i4 %2945, 0
-  %2947 = zext i1 %2946 to i64
-  %2948 = or i64 %2919, %2947
-  %2949 = add nuw nsw i64 %2920, 12
-  %2950 = icmp slt i64 %2949, %2916
-  br i1 %2950, label %2918, label %2951
-2951:
-  %2952 = phi i64 [ 0, %2915 ], [ %2948, %2918 ]
-  %2953 = shl nsw i64 %2916, 3
-  %2954 = add nsw i64 %2953, %2912
-  %2955 = add nsw i64 %2953, %2684
-  %2956 = sub nsw i64 %2913, %2916
-  %2957 = add nsw i64 %2956, -4
-  %2958 = inttoptr i64 %2954 to ptr
-  %2959 = load <4 x i64>, ptr %2958, align 8
-  %2960 = shl i64 %2957, 2
-  %2961 = and i64 %2960, -8
-  %2962 = add i64 %2961, %2954
-  %2963 = inttoptr i64 %2962 to ptr
-  %2964 = load <4 x i64>, ptr %2963, align 8
-  %2965 = shl i64 %2957, 3
-  %2966 = add i64 %2965, %2954
-  %2967 = inttoptr i64 %2966 to ptr
-  %2968 = load <4 x i64>, ptr %2967, align 8
-  %2969 = inttoptr i64 %2955 to ptr
-  %2970 = load <4 x i64>, ptr %2969, align 8
-  %2971 = add i64 %2961, %2955
-  %2972 = inttoptr i64 %2971 to ptr
-  %2973 = load <4 x i64>, ptr %2972, align 8
-  %2974 = add i64 %2965, %2955
-  %2975 = inttoptr i64 %2974 to ptr
-  %2976 = load <4 x i64>, ptr %2975, align 8
-  %2977 = icmp ne <4 x i64> %2959, %2970
-  %2978 = icmp ne <4 x i64> %2964, %2973
-  %2979 = or <4 x i1> %2977, %2978
-  %2980 = icmp ne <4 x i64> %2968, %2976
-  %2981 = or <4 x i1> %2979, %2980
-  %2982 = bitcast <4 x i1> %2981 to i4
-  %2983 = icmp ne i4 %2982, 0
-  %2984 = zext i1 %2983 to i64
-  %2985 = or i64 %2952, %2984
-  br label %3011
-2986:
-  %2987 = and i64 %2913, 2
-  %2988 = icmp eq i64 %2987, 0
-  br i1 %2988, label %2996, label %2989
-2989:
-  %2990 = inttoptr i64 %2912 to ptr
-  %2991 = load <2 x i64>, ptr %2990, align 8
-  %2992 = load <2 x i64>, ptr %2687, align 8
-  %2993 = icmp ne <2 x i64> %2991, %2992
-  %2994 = bitcast <2 x i1> %2993 to i2
-  %2995 = zext i2 %2994 to i64
-  br label %2996
+  %2878 = phi i64 [ %2873, %2872 ], [ %3214, %3206 ]
+  %2879 = phi ptr [ %2874, %2872 ], [ %3215, %3206 ]
+  %2880 = cmpxchg ptr %2879, i64 0, i64 %2864 acq_rel acquire, align 8
+  %2881 = extractvalue { i64, i1 } %2880, 1
+  br i1 %2881, label %2882, label %3193
+2882:
+  %2883 = load i64, ptr %45, align 8
+  %2884 = load i64, ptr %46, align 8
+  %2885 = sub nsw i64 64, %2884
+  %2886 = lshr i64 %2864, %2885
+  %2887 = shl i64 %2886, 6
+  %2888 = add i64 %2883, %2887
+  %2889 = sub i64 %2878, %2888
+  %2890 = shl i64 64, %2884
+  %2891 = add nsw i64 %2890, -1
+  %2892 = and i64 %2889, %2891
+  %2893 = ashr i64 %2892, 6
+  %2894 = load i64, ptr %59, align 8
+  %2895 = tail call i64 @llvm.smax.i64(i64 %2893, i64 %2894)
+  store i64 %2895, ptr %59, align 8
+  br label %3218
+2896:
+  %2897 = phi i64 [ %3216, %3206 ], [ %2875, %2872 ]
+  %2898 = phi ptr [ %3215, %3206 ], [ %2874, %2872 ]
+  %2899 = phi i64 [ %3214, %3206 ], [ %2873, %2872 ]
+  %2900 = and i64 %2897, 4294967295
+  %2901 = xor i64 %2897, %2864
+  %2902 = icmp ult i64 %2901, 4294967296
+  br i1 %2902, label %2903, label %3206
+2903:
+  %2904 = load i64, ptr %52, align 8
+  %2905 = load i64, ptr %1, align 8
+  %2906 = shl i64 %2905, 3
+  %2907 = add i64 %2906, 8
+  %2908 = add nsw i64 %2900, -4026531841
+  %2909 = mul nsw i64 %2907, %2908
+  %2910 = add nsw i64 %2909, %2904
+  %2911 = icmp samesign ult i64 %2900, 4026531841
+  br i1 %2911, label %2912, label %3082
+2912:
+  %2913 = add nsw i64 %2900, -1
+  %2914 = load i64, ptr %50, align 8
+  %2915 = icmp sgt i64 %2900, %2914
+  br i1 %2915, label %2916, label %3021
+2916:
+  %2917 = load i64, ptr %29, align 8
+  %2918 = mul nsw i64 %2906, %2913
+  %2919 = add nsw i64 %2917, %2918
+  %2920 = load i64, ptr %40, align 8
+  %2921 = icmp sgt i64 %2920, 3
+  br i1 %2921, label %2922, label %2993
+2922:
+  %2923 = tail call i64 @llvm.usub.sat.i64(i64 %2920, i64 12)
+  %2924 = icmp samesign ult i64 %2920, 13
+  br i1 %2924, label %2958, label %2925
+2925:
+  %2926 = phi i64 [ %2955, %2925 ], [ 0, %2922 ]
+  %2927 = phi i64 [ %2956, %2925 ], [ 0, %2922 ]
+  %2928 = shl nsw i64 %2927, 3
+  %2929 = add nsw i64 %2928, %2919
+  %2930 = add nsw i64 %2928, %2855
+  %2931 = inttoptr i64 %2929 to ptr
+  %2932 = load <4 x i64>, ptr %2931, align 8
+  %2933 = add i64 %2929, 32
+  %2934 = inttoptr i64 %2933 to ptr
+  %2935 = load <4 x i64>, ptr %2934, align 8
+  %2936 = add i64 %2929, 64
+  %2937 = inttoptr i64 %2936 to ptr
+  %2938 = load <4 x i64>, ptr %2937, align 8
+  %2939 = inttoptr i64 %2930 to ptr
+  %2940 = load <4 x i64>, ptr %2939, align 8
+  %2941 = add i64 %2930, 32
+  %2942 = inttoptr i64 %2941 to ptr
+  %2943 = load <4 x i64>, ptr %2942, align 8
+  %2944 = add i64 %2930, 64
+  %2945 = inttoptr i64 %2944 to ptr
+  %2946 = load <4 x i64>, ptr %2945, align 8
+  %2947 = icmp ne <4 x i64> %2932, %2940
+  %2948 = icmp ne <4 x i64> %2935, %2943
+  %2949 = or <4 x i1> %2947, %2948
+  %2950 = icmp ne <4 x i64> %2938, %2946
+  %2951 = or <4 x i1> %2949, %2950
+  %2952 = bitcast <4 x i1> %2951 to i4
+  %2953 = icmp ne i4 %2952, 0
+  %2954 = zext i1 %2953 to i64
+  %2955 = or i64 %2926, %2954
+  %2956 = add nuw nsw i64 %2927, 12
+  %2957 = icmp slt i64 %2956, %2923
+  br i1 %2957, label %2925, label %2958
+2958:
+  %2959 = phi i64 [ 0, %2922 ], [ %2955, %2925 ]
+  %2960 = shl nsw i64 %2923, 3
+  %2961 = add nsw i64 %2960, %2919
+  %2962 = add nsw i64 %2960, %2855
+  %2963 = sub nsw i64 %2920, %2923
+  %2964 = add nsw i64 %2963, -4
+  %2965 = inttoptr i64 %2961 to ptr
+  %2966 = load <4 x i64>, ptr %2965, align 8
+  %2967 = shl i64 %2964, 2
+  %2968 = and i64 %2967, -8
+  %2969 = add i64 %2968, %2961
+  %2970 = inttoptr i64 %2969 to ptr
+  %2971 = load <4 x i64>, ptr %2970, align 8
+  %2972 = shl i64 %2964, 3
+  %2973 = add i64 %2972, %2961
+  %2974 = inttoptr i64 %2973 to ptr
+  %2975 = load <4 x i64>, ptr %2974, align 8
+  %2976 = inttoptr i64 %2962 to ptr
+  %2977 = load <4 x i64>, ptr %2976, align 8
+  %2978 = add i64 %2968, %2962
+  %2979 = inttoptr i64 %2978 to ptr
+  %2980 = load <4 x i64>, ptr %2979, align 8
+  %2981 = add i64 %2972, %2962
+  %2982 = inttoptr i64 %2981 to ptr
+  %2983 = load <4 x i64>, ptr %2982, align 8
+  %2984 = icmp ne <4 x i64> %2966, %2977
+  %2985 = icmp ne <4 x i64> %2971, %2980
+  %2986 = or <4 x i1> %2984, %2985
+  %2987 = icmp ne <4 x i64> %2975, %2983
+  %2988 = or <4 x i1> %2986, %2987
+  %2989 = bitcast <4 x i1> %2988 to i4
+  %2990 = icmp ne i4 %2989, 0
+  %2991 = zext i1 %2990 to i64
+  %2992 = or i64 %2959, %2991
+  br label %3018
+2993:
+  %2994 = and i64 %2920, 2
+  %2995 = icmp eq i64 %2994, 0
+  br i1 %2995, label %3003, label %2996
 2996:
-  %2997 = phi i64 [ %2995, %2989 ], [ 0, %2986 ]
-  %2998 = phi i64 [ 16, %2989 ], [ 0, %2986 ]
-  %2999 = and i64 %2913, 1
-  %3000 = icmp eq i64 %2999, 0
-  br i1 %3000, label %3011, label %3001
-3001:
-  %3002 = add i64 %2998, %2912
-  %3003 = inttoptr i64 %3002 to ptr
-  %3004 = load i64, ptr %3003, align 8
-  %3005 = add i64 %2998, %2684
-  %3006 = inttoptr i64 %3005 to ptr
-  %3007 = load i64, ptr %3006, align 8
-  %3008 = icmp ne i64 %3004, %3007
-  %3009 = zext i1 %3008 to i64
-  %3010 = or i64 %2997, %3009
-  br label %3011
-3011:
-  %3012 = phi i64 [ %2985, %2951 ], [ %3010, %3001 ], [ %2997, %2996 ]
-  %3013 = icmp eq i64 %3012, 0
-  br i1 %3013, label %3014, label %3035
-3014:
-  %3015 = inttoptr i64 %2739 to ptr
-  %3016 = load i32, ptr %3015, align 4
-  %3017 = load i32, ptr %2682, align 4
-  %3018 = icmp ugt i32 %3016, %3017
-  br i1 %3018, label %3019, label %3059
-3019:
-  %3020 = cmpxchg ptr %2727, i64 %2726, i64 %2693 acq_rel acquire, align 8
-  %3021 = extractvalue { i64, i1 } %3020, 1
-  br i1 %3021, label %3024, label %3022
-3022:
-  %3023 = phi i64 [ %2728, %3019 ], [ %2707, %2706 ]
-  br label %2701
-3024:
-  %3025 = add i64 %2739, 4
-  %3026 = inttoptr i64 %3025 to ptr
-  store i32 0, ptr %3026, align 4
-  %3027 = load i64, ptr %56, align 8
-  %3028 = load i64, ptr %54, align 8
-  %3029 = lshr i64 %2737, %3028
-  %3030 = shl nuw nsw i64 %3029, 6
-  %3031 = add i64 %3027, 16
-  %3032 = add i64 %3031, %3030
-  %3033 = inttoptr i64 %3032 to ptr
-  %3034 = atomicrmw add ptr %3033, i64 1 acq_rel, align 8
-  br label %3047
-3035:
-  %3036 = load i64, ptr %45, align 8
-  %3037 = add nsw i64 %2728, 8
-  %3038 = sub i64 %3037, %3036
-  %3039 = load i64, ptr %46, align 8
-  %3040 = shl i64 64, %3039
-  %3041 = add nsw i64 %3040, -1
-  %3042 = and i64 %3041, %3038
-  %3043 = add nsw i64 %3042, %3036
-  %3044 = inttoptr i64 %3043 to ptr
-  %3045 = load atomic i64, ptr %3044 acquire, align 8
-  %3046 = icmp eq i64 %3045, 0
-  br i1 %3046, label %2706, label %2725
-3047:
-  %3048 = add nsw i64 %2670, 1
-  %3049 = and i64 %3048, %3076
-  %3050 = icmp eq i64 %3049, 0
-  br i1 %3050, label %3051, label %3059
-3051:
-  %3052 = load i64, ptr %56, align 8
-  %3053 = load i64, ptr %54, align 8
-  %3054 = ashr i64 %2670, %3053
-  %3055 = shl nsw i64 %3054, 6
-  %3056 = add i64 %3052, 8
-  %3057 = add i64 %3056, %3055
-  %3058 = inttoptr i64 %3057 to ptr
-  store i64 %2003, ptr %3058, align 8
-  br label %3059
-3059:
-  %3060 = phi i64 [ -1, %3051 ], [ %3048, %3047 ], [ %2670, %2909 ], [ %2670, %2847 ], [ %2670, %2850 ], [ %2670, %3014 ]
-  %3061 = icmp eq i64 %2648, 0
-  br i1 %3061, label %3062, label %2642
-3062:
-  %3063 = phi i64 [ %2631, %2640 ], [ %2631, %2630 ], [ %3060, %3059 ]
-  %3064 = icmp sgt i64 %2632, 1
-  br i1 %3064, label %2630, label %3065
-3065:
-  %3066 = phi i64 [ %2626, %3068 ], [ %2626, %2629 ], [ %3063, %3062 ]
-  %3067 = icmp sgt i64 %3066, -1
-  br i1 %3067, label %4106, label %4117
-3068:
-  %3069 = urem i64 %2627, 60
-  %3070 = icmp ne i64 %3069, 0
-  %3071 = udiv i64 %2627, 60
-  %3072 = zext i1 %3070 to i64
-  %3073 = add nuw nsw i64 %3071, %3072
-  %3074 = icmp eq i64 %3073, 0
-  br i1 %3074, label %3065, label %3075
-3075:
-  %3076 = add nsw i64 %2003, -1
-  br label %2630
-3077:
-  %3078 = phi i64 [ %3112, %3077 ], [ 0, %2630 ]
-  %3079 = phi i64 [ %3081, %3077 ], [ %2638, %2630 ]
-  %3080 = phi i64 [ %3082, %3077 ], [ %2633, %2630 ]
-  %3081 = add nsw i64 %3079, -1
-  %3082 = add i64 %3080, 1
-  %3083 = shl i64 %3080, 3
-  %3084 = add i64 %3083, %2000
-  %3085 = inttoptr i64 %3084 to ptr
-  %3086 = load i64, ptr %3085, align 8
-  %3087 = and i64 %3086, -2
-  %3088 = shl i64 %3080, 2
-  %3089 = add i64 %3088, %1999
-  %3090 = inttoptr i64 %3089 to ptr
-  %3091 = load i32, ptr %3090, align 4
-  %3092 = shl i64 %3086, 3
-  %3093 = and i64 %3092, 8
-  %3094 = sub nsw i64 %3087, %3093
-  %3095 = inttoptr i64 %3094 to ptr
-  %3096 = load i32, ptr %3095, align 4
-  %3097 = icmp ult i32 %3091, %3096
-  %3098 = and i64 %3086, 1
-  %3099 = select i1 %3097, i64 %3098, i64 0
-  %3100 = icmp eq i64 %3087, %1997
-  %3101 = add nsw i64 %3083, %1998
-  %3102 = inttoptr i64 %3087 to ptr
-  %3103 = load i64, ptr %3102, align 8
-  %3104 = inttoptr i64 %3101 to ptr
-  %3105 = load i64, ptr %3104, align 8
-  %3106 = icmp ne i64 %3103, %3105
-  %3107 = or i1 %3100, %3106
-  %3108 = zext i1 %3107 to i64
-  %3109 = or i64 %3099, %3108
-  %3110 = sub nsw i64 %3080, %2633
-  %3111 = shl nuw i64 %3109, %3110
-  %3112 = or i64 %3111, %3078
-  %3113 = icmp samesign ugt i64 %3079, 1
-  br i1 %3113, label %3077, label %2640
-3114:
-  br i1 %2628, label %3551, label %3554
-3115:
-  %3116 = phi i64 [ %2626, %3561 ], [ %3549, %3548 ]
-  %3117 = phi i64 [ %3559, %3561 ], [ %3119, %3548 ]
-  %3118 = phi i64 [ 0, %3561 ], [ %3120, %3548 ]
-  %3119 = add nsw i64 %3117, -1
-  %3120 = add i64 %3118, 60
-  %3121 = load i64, ptr %39, align 8
-  %3122 = tail call i64 @llvm.smin.i64(i64 %3121, i64 %3120)
-  %3123 = sub i64 %3122, %3118
-  %3124 = icmp slt i64 %3123, 1
-  br i1 %3124, label %3548, label %3563
-3125:
-  %3126 = icmp eq i64 %3601, 0
-  br i1 %3126, label %3548, label %3127
-3127:
-  %3128 = phi i64 [ %3546, %3545 ], [ %3116, %3125 ]
-  %3129 = phi i64 [ %3133, %3545 ], [ %3601, %3125 ]
-  %3130 = tail call i64 @llvm.cttz.i64(i64 %3129, i1 true)
-  %3131 = add nsw i64 %3130, %3118
-  %3132 = add nsw i64 %3129, -1
-  %3133 = and i64 %3132, %3129
-  %3134 = icmp slt i64 %3128, 0
-  br i1 %3134, label %3139, label %3135
-3135:
-  %3136 = shl i64 %3131, 2
-  %3137 = add i64 %3136, %1999
+  %2997 = inttoptr i64 %2919 to ptr
+  %2998 = load <2 x i64>, ptr %2997, align 8
+  %2999 = load <2 x i64>, ptr %2858, align 8
+  %3000 = icmp ne <2 x i64> %2998, %2999
+  %3001 = bitcast <2 x i1> %3000 to i2
+  %3002 = zext i2 %3001 to i64
+  br label %3003
+3003:
+  %3004 = phi i64 [ %3002, %2996 ], [ 0, %2993 ]
+  %3005 = phi i64 [ 16, %2996 ], [ 0, %2993 ]
+  %3006 = and i64 %2920, 1
+  %3007 = icmp eq i64 %3006, 0
+  br i1 %3007, label %3018, label %3008
+3008:
+  %3009 = add i64 %3005, %2919
+  %3010 = inttoptr i64 %3009 to ptr
+  %3011 = load i64, ptr %3010, align 8
+  %3012 = add i64 %3005, %2855
+  %3013 = inttoptr i64 %3012 to ptr
+  %3014 = load i64, ptr %3013, align 8
+  %3015 = icmp ne i64 %3011, %3014
+  %3016 = zext i1 %3015 to i64
+  %3017 = or i64 %3004, %3016
+  br label %3018
+3018:
+  %3019 = phi i64 [ %2992, %2958 ], [ %3017, %3008 ], [ %3004, %3003 ]
+  %3020 = icmp eq i64 %3019, 0
+  br i1 %3020, label %3230, label %3206
+3021:
+  %3022 = load i64, ptr %54, align 8
+  %3023 = add nsw i64 %3022, 1
+  store i64 %3023, ptr %54, align 8
+  %3024 = load i64, ptr %53, align 8
+  %3025 = load i64, ptr %40, align 8
+  %3026 = inttoptr i64 %3024 to ptr
+  %3027 = load i64, ptr %3026, align 8
+  %3028 = ashr i64 %2913, %3027
+  %3029 = shl nsw i64 %3028, 3
+  %3030 = add i64 %3024, 16
+  %3031 = add i64 %3030, %3029
+  %3032 = inttoptr i64 %3031 to ptr
+  %3033 = load i64, ptr %3032, align 8
+  %3034 = add i64 %3033, 8
+  %3035 = inttoptr i64 %3034 to ptr
+  %3036 = load i64, ptr %3035, align 8
+  %3037 = add nsw i64 %3036, %3033
+  %3038 = shl nsw i64 -1, %3027
+  %3039 = xor i64 %3038, -1
+  %3040 = and i64 %2913, %3039
+  %3041 = inttoptr i64 %3033 to ptr
+  %3042 = load i64, ptr %3041, align 8
+  %3043 = mul nsw i64 %3042, %3040
+  %3044 = add nsw i64 %3037, %3043
+  %3045 = icmp slt i64 %3025, 1
+  br i1 %3045, label %3230, label %3046
+3046:
+  %3047 = add i64 %3033, 16
+  br label %3048
+3048:
+  %3049 = phi i64 [ 0, %3046 ], [ %3078, %3048 ]
+  %3050 = phi i64 [ 0, %3046 ], [ %3051, %3048 ]
+  %3051 = add nuw nsw i64 %3050, 1
+  %3052 = shl i64 %3050, 3
+  %3053 = add i64 %3047, %3052
+  %3054 = inttoptr i64 %3053 to ptr
+  %3055 = load i64, ptr %3054, align 8
+  %3056 = and i64 %3055, 15
+  %3057 = lshr i64 %3055, 4
+  %3058 = lshr i64 %3055, 7
+  %3059 = and i64 %3058, 33554431
+  %3060 = add nsw i64 %3044, %3059
+  %3061 = inttoptr i64 %3060 to ptr
+  %3062 = load i64, ptr %3061, align 1
+  %3063 = and i64 %3057, 7
+  %3064 = ashr i64 %3062, %3063
+  %3065 = shl nsw i64 -1, %3056
+  %3066 = xor i64 %3065, -1
+  %3067 = and i64 %3064, %3066
+  %3068 = ashr i64 %3055, 32
+  %3069 = add nsw i64 %3067, %3068
+  %3070 = shl nsw i64 %3069, 3
+  %3071 = add i64 %3070, %3033
+  %3072 = inttoptr i64 %3071 to ptr
+  %3073 = load i64, ptr %3072, align 8
+  %3074 = add i64 %3052, %2855
+  %3075 = inttoptr i64 %3074 to ptr
+  %3076 = load i64, ptr %3075, align 8
+  %3077 = xor i64 %3076, %3073
+  %3078 = or i64 %3077, %3049
+  %3079 = icmp eq i64 %3051, %3025
+  br i1 %3079, label %3080, label %3048
+3080:
+  %3081 = icmp eq i64 %3078, 0
+  br i1 %3081, label %3230, label %3206
+3082:
+  %3083 = add nsw i64 %2910, 8
+  %3084 = load i64, ptr %40, align 8
+  %3085 = icmp sgt i64 %3084, 3
+  br i1 %3085, label %3086, label %3157
+3086:
+  %3087 = tail call i64 @llvm.usub.sat.i64(i64 %3084, i64 12)
+  %3088 = icmp samesign ult i64 %3084, 13
+  br i1 %3088, label %3122, label %3089
+3089:
+  %3090 = phi i64 [ %3119, %3089 ], [ 0, %3086 ]
+  %3091 = phi i64 [ %3120, %3089 ], [ 0, %3086 ]
+  %3092 = shl nsw i64 %3091, 3
+  %3093 = add nsw i64 %3092, %3083
+  %3094 = add nsw i64 %3092, %2855
+  %3095 = inttoptr i64 %3093 to ptr
+  %3096 = load <4 x i64>, ptr %3095, align 8
+  %3097 = add i64 %3093, 32
+  %3098 = inttoptr i64 %3097 to ptr
+  %3099 = load <4 x i64>, ptr %3098, align 8
+  %3100 = add i64 %3093, 64
+  %3101 = inttoptr i64 %3100 to ptr
+  %3102 = load <4 x i64>, ptr %3101, align 8
+  %3103 = inttoptr i64 %3094 to ptr
+  %3104 = load <4 x i64>, ptr %3103, align 8
+  %3105 = add i64 %3094, 32
+  %3106 = inttoptr i64 %3105 to ptr
+  %3107 = load <4 x i64>, ptr %3106, align 8
+  %3108 = add i64 %3094, 64
+  %3109 = inttoptr i64 %3108 to ptr
+  %3110 = load <4 x i64>, ptr %3109, align 8
+  %3111 = icmp ne <4 x i64> %3096, %3104
+  %3112 = icmp ne <4 x i64> %3099, %3107
+  %3113 = or <4 x i1> %3111, %3112
+  %3114 = icmp ne <4 x i64> %3102, %3110
+  %3115 = or <4 x i1> %3113, %3114
+  %3116 = bitcast <4 x i1> %3115 to i4
+  %3117 = icmp ne i4 %3116, 0
+  %3118 = zext i1 %3117 to i64
+  %3119 = or i64 %3090, %3118
+  %3120 = add nuw nsw i64 %3091, 12
+  %3121 = icmp slt i64 %3120, %3087
+  br i1 %3121, label %3089, label %3122
+3122:
+  %3123 = phi i64 [ 0, %3086 ], [ %3119, %3089 ]
+  %3124 = shl nsw i64 %3087, 3
+  %3125 = add nsw i64 %3124, %3083
+  %3126 = add nsw i64 %3124, %2855
+  %3127 = sub nsw i64 %3084, %3087
+  %3128 = add nsw i64 %3127, -4
+  %3129 = inttoptr i64 %3125 to ptr
+  %3130 = load <4 x i64>, ptr %3129, align 8
+  %3131 = shl i64 %3128, 2
+  %3132 = and i64 %3131, -8
+  %3133 = add i64 %3132, %3125
+  %3134 = inttoptr i64 %3133 to ptr
+  %3135 = load <4 x i64>, ptr %3134, align 8
+  %3136 = shl i64 %3128, 3
+  %3137 = add i64 %3136, %3125
   %3138 = inttoptr i64 %3137 to ptr
-  br label %3153
-3139:
-  %3140 = atomicrmw add ptr %9, i64 1 acq_rel, align 8
-  %3141 = shl i64 %3140, %2002
-  %3142 = load i64, ptr %56, align 8
-  %3143 = load i64, ptr %54, align 8
-  %3144 = ashr i64 %3141, %3143
-  %3145 = shl nsw i64 %3144, 6
-  %3146 = add nsw i64 %3145, %3142
-  %3147 = shl i64 %3131, 2
-  %3148 = add i64 %3147, %1999
-  %3149 = inttoptr i64 %3148 to ptr
-  %3150 = load i32, ptr %3149, align 4
-  %3151 = zext i32 %3150 to i64
-  %3152 = inttoptr i64 %3146 to ptr
-  store i64 %3151, ptr %3152, align 8
-  br label %3153
-3153:
-  %3154 = phi ptr [ %3138, %3135 ], [ %3149, %3139 ]
-  %3155 = phi i64 [ %3128, %3135 ], [ %3141, %3139 ]
-  %3156 = load i64, ptr %42, align 8
-  %3157 = shl i64 %3131, 3
-  %3158 = add i64 %3156, %3157
-  %3159 = inttoptr i64 %3158 to ptr
-  %3160 = load i64, ptr %3159, align 8
-  %3161 = and i64 %3160, -4294967296
-  %3162 = mul nsw i64 %3155, 24
-  %3163 = add nsw i64 %3162, %2001
-  %3164 = load i32, ptr %3154, align 4
-  %3165 = zext i32 %3164 to i64
-  %3166 = or disjoint i64 %3161, %3165
-  %3167 = inttoptr i64 %3163 to ptr
-  store i64 %3166, ptr %3167, align 8
-  %3168 = shl nsw i64 %3131, 4
-  %3169 = add nsw i64 %3168, %1998
-  %3170 = add nsw i64 %3163, 8
-  %3171 = inttoptr i64 %3169 to ptr
-  %3172 = load <2 x i64>, ptr %3171, align 8
-  %3173 = inttoptr i64 %3170 to ptr
-  store <2 x i64> %3172, ptr %3173, align 8
-  %3174 = load i64, ptr %49, align 8
-  %3175 = add i64 %3174, %3157
-  %3176 = inttoptr i64 %3175 to ptr
-  %3177 = load i64, ptr %3176, align 8
-  %3178 = add nsw i64 %3155, 4026531841
-  %3179 = or i64 %3161, %3178
-  %3180 = inttoptr i64 %3177 to ptr
-  %3181 = load atomic i64, ptr %3180 acquire, align 8
-  %3182 = icmp eq i64 %3181, 0
-  br i1 %3182, label %3183, label %3186
-3183:
-  %3184 = cmpxchg ptr %3180, i64 0, i64 %3179 acq_rel acquire, align 8
-  %3185 = extractvalue { i64, i1 } %3184, 1
-  br i1 %3185, label %3533, label %3186
-3186:
-  br label %3187
-3187:
-  %3188 = phi i64 [ %3177, %3186 ], [ %3509, %3508 ]
-  %3189 = inttoptr i64 %3188 to ptr
-  %3190 = load atomic i64, ptr %3189 acquire, align 8
-  %3191 = icmp eq i64 %3190, 0
-  br i1 %3191, label %3192, label %3211
-3192:
-  %3193 = phi i64 [ %3188, %3187 ], [ %3529, %3521 ]
-  %3194 = phi ptr [ %3189, %3187 ], [ %3530, %3521 ]
-  %3195 = cmpxchg ptr %3194, i64 0, i64 %3179 acq_rel acquire, align 8
-  %3196 = extractvalue { i64, i1 } %3195, 1
-  br i1 %3196, label %3197, label %3508
-3197:
-  %3198 = load i64, ptr %45, align 8
-  %3199 = load i64, ptr %46, align 8
-  %3200 = sub nsw i64 64, %3199
-  %3201 = lshr i64 %3179, %3200
-  %3202 = shl i64 %3201, 6
-  %3203 = add i64 %3198, %3202
-  %3204 = sub i64 %3193, %3203
-  %3205 = shl i64 64, %3199
-  %3206 = add nsw i64 %3205, -1
-  %3207 = and i64 %3204, %3206
-  %3208 = ashr i64 %3207, 6
-  %3209 = load i64, ptr %59, align 8
-  %3210 = tail call i64 @llvm.smax.i64(i64 %3208, i64 %3209)
-  store i64 %3210, ptr %59, align 8
-  br label %3533
-3211:
-  %3212 = phi i64 [ %3531, %3521 ], [ %3190, %3187 ]
-  %3213 = phi ptr [ %3530, %3521 ], [ %3189, %3187 ]
-  %3214 = phi i64 [ %3529, %3521 ], [ %3188, %3187 ]
-  %3215 = and i64 %3212, 4294967295
-  %3216 = xor i64 %3212, %3179
-  %3217 = icmp ult i64 %3216, 4294967296
-  br i1 %3217, label %3218, label %3521
+  %3139 = load <4 x i64>, ptr %3138, align 8
+  %3140 = inttoptr i64 %3126 to ptr
+  %3141 = load <4 x i64>, ptr %3140, align 8
+  %3142 = add i64 %3132, %3126
+  %3143 = inttoptr i64 %3142 to ptr
+  %3144 = load <4 x i64>, ptr %3143, align 8
+  %3145 = add i64 %3136, %3126
+  %3146 = inttoptr i64 %3145 to ptr
+  %3147 = load <4 x i64>, ptr %3146, align 8
+  %3148 = icmp ne <4 x i64> %3130, %3141
+  %3149 = icmp ne <4 x i64> %3135, %3144
+  %3150 = or <4 x i1> %3148, %3149
+  %3151 = icmp ne <4 x i64> %3139, %3147
+  %3152 = or <4 x i1> %3150, %3151
+  %3153 = bitcast <4 x i1> %3152 to i4
+  %3154 = icmp ne i4 %3153, 0
+  %3155 = zext i1 %3154 to i64
+  %3156 = or i64 %3123, %3155
+  br label %3182
+3157:
+  %3158 = and i64 %3084, 2
+  %3159 = icmp eq i64 %3158, 0
+  br i1 %3159, label %3167, label %3160
+3160:
+  %3161 = inttoptr i64 %3083 to ptr
+  %3162 = load <2 x i64>, ptr %3161, align 8
+  %3163 = load <2 x i64>, ptr %2858, align 8
+  %3164 = icmp ne <2 x i64> %3162, %3163
+  %3165 = bitcast <2 x i1> %3164 to i2
+  %3166 = zext i2 %3165 to i64
+  br label %3167
+3167:
+  %3168 = phi i64 [ %3166, %3160 ], [ 0, %3157 ]
+  %3169 = phi i64 [ 16, %3160 ], [ 0, %3157 ]
+  %3170 = and i64 %3084, 1
+  %3171 = icmp eq i64 %3170, 0
+  br i1 %3171, label %3182, label %3172
+3172:
+  %3173 = add i64 %3169, %3083
+  %3174 = inttoptr i64 %3173 to ptr
+  %3175 = load i64, ptr %3174, align 8
+  %3176 = add i64 %3169, %2855
+  %3177 = inttoptr i64 %3176 to ptr
+  %3178 = load i64, ptr %3177, align 8
+  %3179 = icmp ne i64 %3175, %3178
+  %3180 = zext i1 %3179 to i64
+  %3181 = or i64 %3168, %3180
+  br label %3182
+3182:
+  %3183 = phi i64 [ %3156, %3122 ], [ %3181, %3172 ], [ %3168, %3167 ]
+  %3184 = icmp eq i64 %3183, 0
+  br i1 %3184, label %3185, label %3206
+3185:
+  %3186 = inttoptr i64 %2910 to ptr
+  %3187 = load i32, ptr %3186, align 4
+  %3188 = load i32, ptr %2853, align 4
+  %3189 = icmp ugt i32 %3187, %3188
+  br i1 %3189, label %3190, label %3230
+3190:
+  %3191 = cmpxchg ptr %2898, i64 %2897, i64 %2864 acq_rel acquire, align 8
+  %3192 = extractvalue { i64, i1 } %3191, 1
+  br i1 %3192, label %3195, label %3193
+3193:
+  %3194 = phi i64 [ %2899, %3190 ], [ %2878, %2877 ]
+  br label %2872
+3195:
+  %3196 = add i64 %2910, 4
+  %3197 = inttoptr i64 %3196 to ptr
+  store i32 0, ptr %3197, align 4
+  %3198 = load i64, ptr %58, align 8
+  %3199 = load i64, ptr %56, align 8
+  %3200 = lshr i64 %2908, %3199
+  %3201 = shl nuw nsw i64 %3200, 6
+  %3202 = add i64 %3198, 16
+  %3203 = add i64 %3202, %3201
+  %3204 = inttoptr i64 %3203 to ptr
+  %3205 = atomicrmw add ptr %3204, i64 1 acq_rel, align 8
+  br label %3218
+3206:
+  %3207 = load i64, ptr %45, align 8
+  %3208 = add nsw i64 %2899, 8
+  %3209 = sub i64 %3208, %3207
+  %3210 = load i64, ptr %46, align 8
+  %3211 = shl i64 64, %3210
+  %3212 = add nsw i64 %3211, -1
+  %3213 = and i64 %3212, %3209
+  %3214 = add nsw i64 %3213, %3207
+  %3215 = inttoptr i64 %3214 to ptr
+  %3216 = load atomic i64, ptr %3215 acquire, align 8
+  %3217 = icmp eq i64 %3216, 0
+  br i1 %3217, label %2877, label %2896
 3218:
-  %3219 = load i64, ptr %52, align 8
-  %3220 = load i64, ptr %1, align 8
-  %3221 = shl i64 %3220, 3
-  %3222 = add i64 %3221, 8
-  %3223 = add nsw i64 %3215, -4026531841
-  %3224 = mul nsw i64 %3222, %3223
-  %3225 = add nsw i64 %3224, %3219
-  %3226 = icmp samesign ult i64 %3215, 4026531841
-  br i1 %3226, label %3227, label %3397
-3227:
-  %3228 = add nsw i64 %3215, -1
-  %3229 = load i64, ptr %50, align 8
-  %3230 = icmp sgt i64 %3215, %3229
-  br i1 %3230, label %3231, label %3336
-3231:
-  %3232 = load i64, ptr %29, align 8
-  %3233 = mul nsw i64 %3221, %3228
-  %3234 = add nsw i64 %3232, %3233
-  %3235 = load i64, ptr %40, align 8
-  %3236 = icmp sgt i64 %3235, 3
-  br i1 %3236, label %3237, label %3308
-3237:
-  %3238 = tail call i64 @llvm.usub.sat.i64(i64 %3235, i64 12)
-  %3239 = icmp samesign ult i64 %3235, 13
-  br i1 %3239, label %3273, label %3240
-3240:
-  %3241 = phi i64 [ %3271, %3240 ], [ 0, %3237 ]
-  %3242 = phi i64 [ %3270, %3240 ], [ 0, %3237 ]
-  %3243 = shl nsw i64 %3241, 3
-  %3244 = add nsw i64 %3243, %3234
-  %3245 = add nsw i64 %3243, %3170
-  %3246 = inttoptr i64 %3244 to ptr
-  %3247 = load <4 x i64>, ptr %3246, align 8
-  %3248 = add i64 %3244, 32
-  %3249 = inttoptr i64 %3248 to ptr
-  %3250 = load <4 x i64>, ptr %3249, align 8
-  %3251 = add i64 %3244, 64
-  %3252 = inttoptr i64 %3251 to ptr
-  %3253 = load <4 x i64>, ptr %3252, align 8
-  %3254 = inttoptr i64 %3245 to ptr
-  %3255 = load <4 x i64>, ptr %3254, align 8
-  %3256 = add i64 %3245, 32
-  %3257 = inttoptr i64 %3256 to ptr
-  %3258 = load <4 x i64>, ptr %3257, align 8
-  %3259 = add i64 %3245, 64
-  %3260 = inttoptr i64 %3259 to ptr
-  %3261 = load <4 x i64>, ptr %3260, align 8
-  %3262 = icmp ne <4 x i64> %3247, %3255
-  %3263 = icmp ne <4 x i64> %3250, %3258
-  %3264 = or <4 x i1> %3262, %3263
-  %3265 = icmp ne <4 x i64> %3253, %3261
-  %3266 = or <4 x i1> %3264, %3265
-  %3267 = bitcast <4 x i1> %3266 to i4
-  %3268 = icmp ne i4 %3267, 0
-  %3269 = zext i1 %3268 to i64
-  %3270 = or i64 %3242, %3269
-  %3271 = add nuw nsw i64 %3241, 12
-  %3272 = icmp slt i64 %3271, %3238
-  br i1 %3272, label %3240, label %3273
-3273:
-  %3274 = phi i64 [ 0, %3237 ], [ %3270, %3240 ]
-  %3275 = shl nsw i64 %3238, 3
-  %3276 = add nsw i64 %3275, %3234
-  %3277 = add nsw i64 %3275, %3170
-  %3278 = sub nsw i64 %3235, %3238
-  %3279 = add nsw i64 %3278, -4
-  %3280 = inttoptr i64 %3276 to ptr
-  %3281 = load <4 x i64>, ptr %3280, align 8
-  %3282 = shl i64 %3279, 2
-  %3283 = and i64 %3282, -8
-  %3284 = add i64 %3283, %3276
-  %3285 = inttoptr i64 %3284 to ptr
-  %3286 = load <4 x i64>, ptr %3285, align 8
-  %3287 = shl i64 %3279, 3
-  %3288 = add i64 %3287, %3276
-  %3289 = inttoptr i64 %3288 to ptr
-  %3290 = load <4 x i64>, ptr %3289, align 8
-  %3291 = inttoptr i64 %3277 to ptr
-  %3292 = load <4 x i64>, ptr %3291, align 8
-  %3293 = add i64 %3283, %3277
-  %3294 = inttoptr i64 %3293 to ptr
-  %3295 = load <4 x i64>, ptr %3294, align 8
-  %3296 = add i64 %3287, %3277
-  %3297 = inttoptr i64 %3296 to ptr
-  %3298 = load <4 x i64>, ptr %3297, align 8
-  %3299 = icmp ne <4 x i64> %3281, %3292
-  %3300 = icmp ne <4 x i64> %3286, %3295
-  %3301 = or <4 x i1> %3299, %3300
-  %3302 = icmp ne <4 x i64> %3290, %3298
-  %3303 = or <4 x i1> %3301, %3302
-  %3304 = bitcast <4 x i1> %3303 to i4
-  %3305 = icmp ne i4 %3304, 0
-  %3306 = zext i1 %3305 to i64
-  %3307 = or i64 %3274, %3306
-  br label %3333
-3308:
-  %3309 = and i64 %3235, 2
-  %3310 = icmp eq i64 %3309, 0
-  br i1 %3310, label %3318, label %3311
-3311:
-  %3312 = inttoptr i64 %3234 to ptr
-  %3313 = load <2 x i64>, ptr %3312, align 8
-  %3314 = load <2 x i64>, ptr %3173, align 8
-  %3315 = icmp ne <2 x i64> %3313, %3314
-  %3316 = bitcast <2 x i1> %3315 to i2
-  %3317 = zext i2 %3316 to i64
-  br label %3318
-3318:
-  %3319 = phi i64 [ 16, %3311 ], [ 0, %3308 ]
-  %3320 = phi i64 [ %3317, %3311 ], [ 0, %3308 ]
-  %3321 = and i64 %3235, 1
-  %3322 = icmp eq i64 %3321, 0
-  br i1 %3322, label %3333, label %3323
-3323:
-  %3324 = add i64 %3319, %3234
-  %3325 = inttoptr i64 %3324 to ptr
-  %3326 = load i64, ptr %3325, align 8
-  %3327 = add i64 %3319, %3170
-  %3328 = inttoptr i64 %3327 to ptr
-  %3329 = load i64, ptr %3328, align 8
-  %3330 = icmp ne i64 %3326, %3329
-  %3331 = zext i1 %3330 to i64
-  %3332 = or i64 %3320, %3331
-  br label %3333
-3333:
-  %3334 = phi i64 [ %3307, %3273 ], [ %3332, %3323 ], [ %3320, %3318 ]
-  %3335 = icmp eq i64 %3334, 0
-  br i1 %3335, label %3545, label %3521
-3336:
-  %3337 = load i64, ptr %57, align 8
-  %3338 = add nsw i64 %3337, 1
-  store i64 %3338, ptr %57, align 8
-  %3339 = load i64, ptr %58, align 8
-  %3340 = load i64, ptr %40, align 8
-  %3341 = inttoptr i64 %3339 to ptr
-  %3342 = load i64, ptr %3341, align 8
-  %3343 = ashr i64 %3228, %3342
-  %3344 = shl nsw i64 %3343, 3
-  %3345 = add i64 %3339, 16
-  %3346 = add i64 %3345, %3344
+  %3219 = add nsw i64 %2841, 1
+  %3220 = and i64 %3219, %3247
+  %3221 = icmp eq i64 %3220, 0
+  br i1 %3221, label %3222, label %3230
+3222:
+  %3223 = load i64, ptr %58, align 8
+  %3224 = load i64, ptr %56, align 8
+  %3225 = ashr i64 %2841, %3224
+  %3226 = shl nsw i64 %3225, 6
+  %3227 = add i64 %3223, 8
+  %3228 = add i64 %3227, %3226
+  %3229 = inttoptr i64 %3228 to ptr
+  store i64 %2174, ptr %3229, align 8
+  br label %3230
+3230:
+  %3231 = phi i64 [ -1, %3222 ], [ %3219, %3218 ], [ %2841, %3080 ], [ %2841, %3018 ], [ %2841, %3021 ], [ %2841, %3185 ]
+  %3232 = icmp eq i64 %2819, 0
+  br i1 %3232, label %3233, label %2813
+3233:
+  %3234 = phi i64 [ %2802, %2811 ], [ %2802, %2801 ], [ %3231, %3230 ]
+  %3235 = icmp sgt i64 %2803, 1
+  br i1 %3235, label %2801, label %3236
+3236:
+  %3237 = phi i64 [ %2797, %3239 ], [ %2797, %2800 ], [ %3234, %3233 ]
+  %3238 = icmp sgt i64 %3237, -1
+  br i1 %3238, label %4277, label %4288
+3239:
+  %3240 = urem i64 %2798, 60
+  %3241 = icmp ne i64 %3240, 0
+  %3242 = udiv i64 %2798, 60
+  %3243 = zext i1 %3241 to i64
+  %3244 = add nuw nsw i64 %3242, %3243
+  %3245 = icmp eq i64 %3244, 0
+  br i1 %3245, label %3236, label %3246
+3246:
+  %3247 = add nsw i64 %2174, -1
+  br label %2801
+3248:
+  %3249 = phi i64 [ %3283, %3248 ], [ 0, %2801 ]
+  %3250 = phi i64 [ %3252, %3248 ], [ %2809, %2801 ]
+  %3251 = phi i64 [ %3253, %3248 ], [ %2804, %2801 ]
+  %3252 = add nsw i64 %3250, -1
+  %3253 = add i64 %3251, 1
+  %3254 = shl i64 %3251, 3
+  %3255 = add i64 %3254, %2171
+  %3256 = inttoptr i64 %3255 to ptr
+  %3257 = load i64, ptr %3256, align 8
+  %3258 = and i64 %3257, -2
+  %3259 = shl i64 %3251, 2
+  %3260 = add i64 %3259, %2170
+  %3261 = inttoptr i64 %3260 to ptr
+  %3262 = load i32, ptr %3261, align 4
+  %3263 = shl i64 %3257, 3
+  %3264 = and i64 %3263, 8
+  %3265 = sub nsw i64 %3258, %3264
+  %3266 = inttoptr i64 %3265 to ptr
+  %3267 = load i32, ptr %3266, align 4
+  %3268 = icmp ult i32 %3262, %3267
+  %3269 = and i64 %3257, 1
+  %3270 = select i1 %3268, i64 %3269, i64 0
+  %3271 = icmp eq i64 %3258, %2168
+  %3272 = add nsw i64 %3254, %2169
+  %3273 = inttoptr i64 %3258 to ptr
+  %3274 = load i64, ptr %3273, align 8
+  %3275 = inttoptr i64 %3272 to ptr
+  %3276 = load i64, ptr %3275, align 8
+  %3277 = icmp ne i64 %3274, %3276
+  %3278 = or i1 %3271, %3277
+  %3279 = zext i1 %3278 to i64
+  %3280 = or i64 %3270, %3279
+  %3281 = sub nsw i64 %3251, %2804
+  %3282 = shl nuw i64 %3280, %3281
+  %3283 = or i64 %3282, %3249
+  %3284 = icmp samesign ugt i64 %3250, 1
+  br i1 %3284, label %3248, label %2811
+3285:
+  br i1 %2799, label %3722, label %3725
+3286:
+  %3287 = phi i64 [ %2797, %3732 ], [ %3720, %3719 ]
+  %3288 = phi i64 [ %3730, %3732 ], [ %3290, %3719 ]
+  %3289 = phi i64 [ 0, %3732 ], [ %3291, %3719 ]
+  %3290 = add nsw i64 %3288, -1
+  %3291 = add i64 %3289, 60
+  %3292 = load i64, ptr %39, align 8
+  %3293 = tail call i64 @llvm.smin.i64(i64 %3292, i64 %3291)
+  %3294 = sub i64 %3293, %3289
+  %3295 = icmp slt i64 %3294, 1
+  br i1 %3295, label %3719, label %3734
+3296:
+  %3297 = icmp eq i64 %3772, 0
+  br i1 %3297, label %3719, label %3298
+3298:
+  %3299 = phi i64 [ %3717, %3716 ], [ %3287, %3296 ]
+  %3300 = phi i64 [ %3304, %3716 ], [ %3772, %3296 ]
+  %3301 = tail call i64 @llvm.cttz.i64(i64 %3300, i1 true)
+  %3302 = add nsw i64 %3301, %3289
+  %3303 = add nsw i64 %3300, -1
+  %3304 = and i64 %3303, %3300
+  %3305 = icmp slt i64 %3299, 0
+  br i1 %3305, label %3310, label %3306
+3306:
+  %3307 = shl i64 %3302, 2
+  %3308 = add i64 %3307, %2170
+  %3309 = inttoptr i64 %3308 to ptr
+  br label %3324
+3310:
+  %3311 = atomicrmw add ptr %9, i64 1 acq_rel, align 8
+  %3312 = shl i64 %3311, %2173
+  %3313 = load i64, ptr %58, align 8
+  %3314 = load i64, ptr %56, align 8
+  %3315 = ashr i64 %3312, %3314
+  %3316 = shl nsw i64 %3315, 6
+  %3317 = add nsw i64 %3316, %3313
+  %3318 = shl i64 %3302, 2
+  %3319 = add i64 %3318, %2170
+  %3320 = inttoptr i64 %3319 to ptr
+  %3321 = load i32, ptr %3320, align 4
+  %3322 = zext i32 %3321 to i64
+  %3323 = inttoptr i64 %3317 to ptr
+  store i64 %3322, ptr %3323, align 8
+  br label %3324
+3324:
+  %3325 = phi ptr [ %3309, %3306 ], [ %3320, %3310 ]
+  %3326 = phi i64 [ %3299, %3306 ], [ %3312, %3310 ]
+  %3327 = load i64, ptr %42, align 8
+  %3328 = shl i64 %3302, 3
+  %3329 = add i64 %3327, %3328
+  %3330 = inttoptr i64 %3329 to ptr
+  %3331 = load i64, ptr %3330, align 8
+  %3332 = and i64 %3331, -4294967296
+  %3333 = mul nsw i64 %3326, 24
+  %3334 = add nsw i64 %3333, %2172
+  %3335 = load i32, ptr %3325, align 4
+  %3336 = zext i32 %3335 to i64
+  %3337 = or disjoint i64 %3332, %3336
+  %3338 = inttoptr i64 %3334 to ptr
+  store i64 %3337, ptr %3338, align 8
+  %3339 = shl nsw i64 %3302, 4
+  %3340 = add nsw i64 %3339, %2169
+  %3341 = add nsw i64 %3334, 8
+  %3342 = inttoptr i64 %3340 to ptr
+  %3343 = load <2 x i64>, ptr %3342, align 8
+  %3344 = inttoptr i64 %3341 to ptr
+  store <2 x i64> %3343, ptr %3344, align 8
+  %3345 = load i64, ptr %49, align 8
+  %3346 = add i64 %3345, %3328
   %3347 = inttoptr i64 %3346 to ptr
   %3348 = load i64, ptr %3347, align 8
-  %3349 = add i64 %3348, 8
-  %3350 = inttoptr i64 %3349 to ptr
-  %3351 = load i64, ptr %3350, align 8
-  %3352 = add nsw i64 %3351, %3348
-  %3353 = shl nsw i64 -1, %3342
-  %3354 = xor i64 %3353, -1
-  %3355 = and i64 %3228, %3354
-  %3356 = inttoptr i64 %3348 to ptr
-  %3357 = load i64, ptr %3356, align 8
-  %3358 = mul nsw i64 %3357, %3355
-  %3359 = add nsw i64 %3352, %3358
-  %3360 = icmp slt i64 %3340, 1
-  br i1 %3360, label %3545, label %3361
-3361:
-  %3362 = add i64 %3348, 16
-  br label %3363
+  %3349 = add nsw i64 %3326, 4026531841
+  %3350 = or i64 %3332, %3349
+  %3351 = inttoptr i64 %3348 to ptr
+  %3352 = load atomic i64, ptr %3351 acquire, align 8
+  %3353 = icmp eq i64 %3352, 0
+  br i1 %3353, label %3354, label %3357
+3354:
+  %3355 = cmpxchg ptr %3351, i64 0, i64 %3350 acq_rel acquire, align 8
+  %3356 = extractvalue { i64, i1 } %3355, 1
+  br i1 %3356, label %3704, label %3357
+3357:
+  br label %3358
+3358:
+  %3359 = phi i64 [ %3348, %3357 ], [ %3680, %3679 ]
+  %3360 = inttoptr i64 %3359 to ptr
+  %3361 = load atomic i64, ptr %3360 acquire, align 8
+  %3362 = icmp eq i64 %3361, 0
+  br i1 %3362, label %3363, label %3382
 3363:
-  %3364 = phi i64 [ 0, %3361 ], [ %3393, %3363 ]
-  %3365 = phi i64 [ 0, %3361 ], [ %3366, %3363 ]
-  %3366 = add nuw nsw i64 %3365, 1
-  %3367 = shl i64 %3365, 3
-  %3368 = add i64 %3362, %3367
-  %3369 = inttoptr i64 %3368 to ptr
-  %3370 = load i64, ptr %3369, align 8
-  %3371 = and i64 %3370, 15
-  %3372 = lshr i64 %3370, 4
-  %3373 = lshr i64 %3370, 7
-  %3374 = and i64 %3373, 33554431
-  %3375 = add nsw i64 %3359, %3374
-  %3376 = inttoptr i64 %3375 to ptr
-  %3377 = load i64, ptr %3376, align 1
-  %3378 = and i64 %3372, 7
-  %3379 = ashr i64 %3377, %3378
-  %3380 = shl nsw i64 -1, %3371
-  %3381 = xor i64 %3380, -1
-  %3382 = and i64 %3379, %3381
-  %3383 = ashr i64 %3370, 32
-  %3384 = add nsw i64 %3382, %3383
-  %3385 = shl nsw i64 %3384, 3
-  %3386 = add i64 %3385, %3348
-  %3387 = inttoptr i64 %3386 to ptr
-  %3388 = load i64, ptr %3387, align 8
-  %3389 = add i64 %3367, %3170
-  %3390 = inttoptr i64 %3389 to ptr
-  %3391 = load i64, ptr %3390, align 8
-  %3392 = xor i64 %3391, %3388
-  %3393 = or i64 %3392, %3364
-  %3394 = icmp eq i64 %3366, %3340
-  br i1 %3394, label %3395, label %3363
-3395:
-  %3396 = icmp eq i64 %3393, 0
-  br i1 %3396, label %3545, label %3521
-3397:
-  %3398 = add nsw i64 %3225, 8
-  %3399 = load i64, ptr %40, align 8
-  %3400 = icmp sgt i64 %3399, 3
-  br i1 %3400, label %3401, label %3472
-3401:
-  %3402 = tail call i64 @llvm.usub.sat.i64(i64 %3399, i64 12)
-  %3403 = icmp samesign ult i64 %3399, 13
-  br i1 %3403, label %3437, label %3404
-3404:
-  %3405 = phi i64 [ %3435, %3404 ], [ 0, %3401 ]
-  %3406 = phi i64 [ %3434, %3404 ], [ 0, %3401 ]
-  %3407 = shl nsw i64 %3405, 3
-  %3408 = add nsw i64 %3407, %3398
-  %3409 = add nsw i64 %3407, %3170
-  %3410 = inttoptr i64 %3408 to ptr
-  %3411 = load <4 x i64>, ptr %3410, align 8
-  %3412 = add i64 %3408, 32
-  %3413 = inttoptr i64 %3412 to ptr
-  %3414 = load <4 x i64>, ptr %3413, align 8
-  %3415 = add i64 %3408, 64
-  %3416 = inttoptr i64 %3415 to ptr
-  %3417 = load <4 x i64>, ptr %3416, align 8
-  %3418 = inttoptr i64 %3409 to ptr
-  %3419 = load <4 x i64>, ptr %3418, align 8
-  %3420 = add i64 %3409, 32
-  %3421 = inttoptr i64 %3420 to ptr
-  %3422 = load <4 x i64>, ptr %3421, align 8
-  %3423 = add i64 %3409, 64
-  %3424 = inttoptr i64 %3423 to ptr
-  %3425 = load <4 x i64>, ptr %3424, align 8
-  %3426 = icmp ne <4 x i64> %3411, %3419
-  %3427 = icmp ne <4 x i64> %3414, %3422
-  %3428 = or <4 x i1> %3426, %3427
-  %3429 = icmp ne <4 x i64> %3417, %3425
-  %3430 = or <4 x i1> %3428, %3429
-  %3431 = bitcast <4 x i1> %3430 to i4
-  %3432 = icmp ne i4 %3431, 0
-  %3433 = zext i1 %3432 to i64
-  %3434 = or i64 %3406, %3433
-  %3435 = add nuw nsw i64 %3405, 12
-  %3436 = icmp slt i64 %3435, %3402
-  br i1 %3436, label %3404, label %3437
-3437:
-  %3438 = phi i64 [ 0, %3401 ], [ %3434, %3404 ]
-  %3439 = shl nsw i64 %3402, 3
-  %3440 = add nsw i64 %3439, %3398
-  %3441 = add nsw i64 %3439, %3170
-  %3442 = sub nsw i64 %3399, %3402
-  %3443 = add nsw i64 %3442, -4
-  %3444 = inttoptr i64 %3440 to ptr
-  %3445 = load <4 x i64>, ptr %3444, align 8
-  %3446 = shl i64 %3443, 2
-  %3447 = and i64 %3446, -8
-  %3448 = add i64 %3447, %3440
-  %3449 = inttoptr i64 %3448 to ptr
-  %3450 = load <4 x i64>, ptr %3449, align 8
-  %3451 = shl i64 %3443, 3
-  %3452 = add i64 %3451, %3440
-  %3453 = inttoptr i64 %3452 to ptr
-  %3454 = load <4 x i64>, ptr %3453, align 8
-  %3455 = inttoptr i64 %3441 to ptr
-  %3456 = load <4 x i64>, ptr %3455, align 8
-  %3457 = add i64 %3447, %3441
-  %3458 = inttoptr i64 %3457 to ptr
-  %3459 = load <4 x i64>, ptr %3458, align 8
-  %3460 = add i64 %3451, %3441
-  %3461 = inttoptr i64 %3460 to ptr
-  %3462 = load <4 x i64>, ptr %3461, align 8
-  %3463 = icmp ne <4 x i64> %3445, %3456
-  %3464 = icmp ne <4 x i64> %3450, %3459
-  %3465 = or <4 x i1> %3463, %3464
-  %3466 = icmp ne <4 x i64> %3454, %3462
-  %3467 = or <4 x i1> %3465, %3466
-  %3468 = bitcast <4 x i1> %3467 to i4
-  %3469 = icmp ne i4 %3468, 0
-  %3470 = zext i1 %3469 to i64
-  %3471 = or i64 %3438, %3470
-  br label %3497
-3472:
-  %3473 = and i64 %3399, 2
-  %3474 = icmp eq i64 %3473, 0
-  br i1 %3474, label %3482, label %3475
-3475:
-  %3476 = inttoptr i64 %3398 to ptr
-  %3477 = load <2 x i64>, ptr %3476, align 8
-  %3478 = load <2 x i64>, ptr %3173, align 8
-  %3479 = icmp ne <2 x i64> %3477, %3478
-  %3480 = bitcast <2 x i1> %3479 to i2
-  %3481 = zext i2 %3480 to i64
-  br label %3482
+  %3364 = phi i64 [ %3359, %3358 ], [ %3700, %3692 ]
+  %3365 = phi ptr [ %3360, %3358 ], [ %3701, %3692 ]
+  %3366 = cmpxchg ptr %3365, i64 0, i64 %3350 acq_rel acquire, align 8
+  %3367 = extractvalue { i64, i1 } %3366, 1
+  br i1 %3367, label %3368, label %3679
+3368:
+  %3369 = load i64, ptr %45, align 8
+  %3370 = load i64, ptr %46, align 8
+  %3371 = sub nsw i64 64, %3370
+  %3372 = lshr i64 %3350, %3371
+  %3373 = shl i64 %3372, 6
+  %3374 = add i64 %3369, %3373
+  %3375 = sub i64 %3364, %3374
+  %3376 = shl i64 64, %3370
+  %3377 = add nsw i64 %3376, -1
+  %3378 = and i64 %3375, %3377
+  %3379 = ashr i64 %3378, 6
+  %3380 = load i64, ptr %59, align 8
+  %3381 = tail call i64 @llvm.smax.i64(i64 %3379, i64 %3380)
+  store i64 %3381, ptr %59, align 8
+  br label %3704
+3382:
+  %3383 = phi i64 [ %3702, %3692 ], [ %3361, %3358 ]
+  %3384 = phi ptr [ %3701, %3692 ], [ %3360, %3358 ]
+  %3385 = phi i64 [ %3700, %3692 ], [ %3359, %3358 ]
+  %3386 = and i64 %3383, 4294967295
+  %3387 = xor i64 %3383, %3350
+  %3388 = icmp ult i64 %3387, 4294967296
+  br i1 %3388, label %3389, label %3692
+3389:
+  %3390 = load i64, ptr %52, align 8
+  %3391 = load i64, ptr %1, align 8
+  %3392 = shl i64 %3391, 3
+  %3393 = add i64 %3392, 8
+  %3394 = add nsw i64 %3386, -4026531841
+  %3395 = mul nsw i64 %3393, %3394
+  %3396 = add nsw i64 %3395, %3390
+  %3397 = icmp samesign ult i64 %3386, 4026531841
+  br i1 %3397, label %3398, label %3568
+3398:
+  %3399 = add nsw i64 %3386, -1
+  %3400 = load i64, ptr %50, align 8
+  %3401 = icmp sgt i64 %3386, %3400
+  br i1 %3401, label %3402, label %3507
+3402:
+  %3403 = load i64, ptr %29, align 8
+  %3404 = mul nsw i64 %3392, %3399
+  %3405 = add nsw i64 %3403, %3404
+  %3406 = load i64, ptr %40, align 8
+  %3407 = icmp sgt i64 %3406, 3
+  br i1 %3407, label %3408, label %3479
+3408:
+  %3409 = tail call i64 @llvm.usub.sat.i64(i64 %3406, i64 12)
+  %3410 = icmp samesign ult i64 %3406, 13
+  br i1 %3410, label %3444, label %3411
+3411:
+  %3412 = phi i64 [ %3442, %3411 ], [ 0, %3408 ]
+  %3413 = phi i64 [ %3441, %3411 ], [ 0, %3408 ]
+  %3414 = shl nsw i64 %3412, 3
+  %3415 = add nsw i64 %3414, %3405
+  %3416 = add nsw i64 %3414, %3341
+  %3417 = inttoptr i64 %3415 to ptr
+  %3418 = load <4 x i64>, ptr %3417, align 8
+  %3419 = add i64 %3415, 32
+  %3420 = inttoptr i64 %3419 to ptr
+  %3421 = load <4 x i64>, ptr %3420, align 8
+  %3422 = add i64 %3415, 64
+  %3423 = inttoptr i64 %3422 to ptr
+  %3424 = load <4 x i64>, ptr %3423, align 8
+  %3425 = inttoptr i64 %3416 to ptr
+  %3426 = load <4 x i64>, ptr %3425, align 8
+  %3427 = add i64 %3416, 32
+  %3428 = inttoptr i64 %3427 to ptr
+  %3429 = load <4 x i64>, ptr %3428, align 8
+  %3430 = add i64 %3416, 64
+  %3431 = inttoptr i64 %3430 to ptr
+  %3432 = load <4 x i64>, ptr %3431, align 8
+  %3433 = icmp ne <4 x i64> %3418, %3426
+  %3434 = icmp ne <4 x i64> %3421, %3429
+  %3435 = or <4 x i1> %3433, %3434
+  %3436 = icmp ne <4 x i64> %3424, %3432
+  %3437 = or <4 x i1> %3435, %3436
+  %3438 = bitcast <4 x i1> %3437 to i4
+  %3439 = icmp ne i4 %3438, 0
+  %3440 = zext i1 %3439 to i64
+  %3441 = or i64 %3413, %3440
+  %3442 = add nuw nsw i64 %3412, 12
+  %3443 = icmp slt i64 %3442, %3409
+  br i1 %3443, label %3411, label %3444
+3444:
+  %3445 = phi i64 [ 0, %3408 ], [ %3441, %3411 ]
+  %3446 = shl nsw i64 %3409, 3
+  %3447 = add nsw i64 %3446, %3405
+  %3448 = add nsw i64 %3446, %3341
+  %3449 = sub nsw i64 %3406, %3409
+  %3450 = add nsw i64 %3449, -4
+  %3451 = inttoptr i64 %3447 to ptr
+  %3452 = load <4 x i64>, ptr %3451, align 8
+  %3453 = shl i64 %3450, 2
+  %3454 = and i64 %3453, -8
+  %3455 = add i64 %3454, %3447
+  %3456 = inttoptr i64 %3455 to ptr
+  %3457 = load <4 x i64>, ptr %3456, align 8
+  %3458 = shl i64 %3450, 3
+  %3459 = add i64 %3458, %3447
+  %3460 = inttoptr i64 %3459 to ptr
+  %3461 = load <4 x i64>, ptr %3460, align 8
+  %3462 = inttoptr i64 %3448 to ptr
+  %3463 = load <4 x i64>, ptr %3462, align 8
+  %3464 = add i64 %3454, %3448
+  %3465 = inttoptr i64 %3464 to ptr
+  %3466 = load <4 x i64>, ptr %3465, align 8
+  %3467 = add i64 %3458, %3448
+  %3468 = inttoptr i64 %3467 to ptr
+  %3469 = load <4 x i64>, ptr %3468, align 8
+  %3470 = icmp ne <4 x i64> %3452, %3463
+  %3471 = icmp ne <4 x i64> %3457, %3466
+  %3472 = or <4 x i1> %3470, %3471
+  %3473 = icmp ne <4 x i64> %3461, %3469
+  %3474 = or <4 x i1> %3472, %3473
+  %3475 = bitcast <4 x i1> %3474 to i4
+  %3476 = icmp ne i4 %3475, 0
+  %3477 = zext i1 %3476 to i64
+  %3478 = or i64 %3445, %3477
+  br label %3504
+3479:
+  %3480 = and i64 %3406, 2
+  %3481 = icmp eq i64 %3480, 0
+  br i1 %3481, label %3489, label %3482
 3482:
-  %3483 = phi i64 [ 16, %3475 ], [ 0, %3472 ]
-  %3484 = phi i64 [ %3481, %3475 ], [ 0, %3472 ]
-  %3485 = and i64 %3399, 1
-  %3486 = icmp eq i64 %3485, 0
-  br i1 %3486, label %3497, label %3487
-3487:
-  %3488 = add i64 %3483, %3398
-  %3489 = inttoptr i64 %3488 to ptr
-  %3490 = load i64, ptr %3489, align 8
-  %3491 = add i64 %3483, %3170
-  %3492 = inttoptr i64 %3491 to ptr
-  %3493 = load i64, ptr %3492, align 8
-  %3494 = icmp ne i64 %3490, %3493
-  %3495 = zext i1 %3494 to i64
-  %3496 = or i64 %3484, %3495
-  br label %3497
-3497:
-  %3498 = phi i64 [ %3471, %3437 ], [ %3496, %3487 ], [ %3484, %3482 ]
-  %3499 = icmp eq i64 %3498, 0
-  br i1 %3499, label %3500, label %3521
-3500:
-  %3501 = inttoptr i64 %3225 to ptr
-  %3502 = load i32, ptr %3501, align 4
-  %3503 = load i32, ptr %3167, align 4
-  %3504 = icmp ugt i32 %3502, %3503
-  br i1 %3504, label %3505, label %3545
-3505:
-  %3506 = cmpxchg ptr %3213, i64 %3212, i64 %3179 acq_rel acquire, align 8
-  %3507 = extractvalue { i64, i1 } %3506, 1
-  br i1 %3507, label %3510, label %3508
-3508:
-  %3509 = phi i64 [ %3214, %3505 ], [ %3193, %3192 ]
-  br label %3187
-3510:
-  %3511 = add i64 %3225, 4
-  %3512 = inttoptr i64 %3511 to ptr
-  store i32 0, ptr %3512, align 4
-  %3513 = load i64, ptr %56, align 8
-  %3514 = load i64, ptr %54, align 8
-  %3515 = lshr i64 %3223, %3514
-  %3516 = shl nuw nsw i64 %3515, 6
-  %3517 = add i64 %3513, 16
-  %3518 = add i64 %3517, %3516
-  %3519 = inttoptr i64 %3518 to ptr
-  %3520 = atomicrmw add ptr %3519, i64 1 acq_rel, align 8
-  br label %3533
-3521:
-  %3522 = load i64, ptr %45, align 8
-  %3523 = add nsw i64 %3214, 8
-  %3524 = sub i64 %3523, %3522
-  %3525 = load i64, ptr %46, align 8
-  %3526 = shl i64 64, %3525
-  %3527 = add nsw i64 %3526, -1
-  %3528 = and i64 %3527, %3524
-  %3529 = add nsw i64 %3528, %3522
-  %3530 = inttoptr i64 %3529 to ptr
-  %3531 = load atomic i64, ptr %3530 acquire, align 8
-  %3532 = icmp eq i64 %3531, 0
-  br i1 %3532, label %3192, label %3211
-3533:
-  %3534 = add nsw i64 %3155, 1
-  %3535 = and i64 %3534, %3562
-  %3536 = icmp eq i64 %3535, 0
-  br i1 %3536, label %3537, label %3545
-3537:
-  %3538 = load i64, ptr %56, align 8
-  %3539 = load i64, ptr %54, align 8
-  %3540 = ashr i64 %3155, %3539
-  %3541 = shl nsw i64 %3540, 6
-  %3542 = add i64 %3538, 8
-  %3543 = add i64 %3542, %3541
-  %3544 = inttoptr i64 %3543 to ptr
-  store i64 %2003, ptr %3544, align 8
-  br label %3545
-3545:
-  %3546 = phi i64 [ -1, %3537 ], [ %3534, %3533 ], [ %3155, %3395 ], [ %3155, %3333 ], [ %3155, %3336 ], [ %3155, %3500 ]
-  %3547 = icmp eq i64 %3133, 0
-  br i1 %3547, label %3548, label %3127
-3548:
-  %3549 = phi i64 [ %3116, %3125 ], [ %3116, %3115 ], [ %3546, %3545 ]
-  %3550 = icmp sgt i64 %3117, 1
-  br i1 %3550, label %3115, label %3551
-3551:
-  %3552 = phi i64 [ %2626, %3554 ], [ %2626, %3114 ], [ %3549, %3548 ]
-  %3553 = icmp sgt i64 %3552, -1
-  br i1 %3553, label %4106, label %4117
-3554:
-  %3555 = urem i64 %2627, 60
-  %3556 = icmp ne i64 %3555, 0
-  %3557 = udiv i64 %2627, 60
-  %3558 = zext i1 %3556 to i64
-  %3559 = add nuw nsw i64 %3557, %3558
-  %3560 = icmp eq i64 %3559, 0
-  br i1 %3560, label %3551, label %3561
-3561:
-  %3562 = add nsw i64 %2003, -1
-  br label %3115
-3563:
-  %3564 = phi i64 [ %3601, %3563 ], [ 0, %3115 ]
-  %3565 = phi i64 [ %3567, %3563 ], [ %3123, %3115 ]
-  %3566 = phi i64 [ %3568, %3563 ], [ %3118, %3115 ]
-  %3567 = add nsw i64 %3565, -1
-  %3568 = add i64 %3566, 1
-  %3569 = shl i64 %3566, 3
-  %3570 = add i64 %3569, %2000
-  %3571 = inttoptr i64 %3570 to ptr
-  %3572 = load i64, ptr %3571, align 8
-  %3573 = and i64 %3572, -2
-  %3574 = shl i64 %3566, 2
-  %3575 = add i64 %3574, %1999
-  %3576 = inttoptr i64 %3575 to ptr
-  %3577 = load i32, ptr %3576, align 4
-  %3578 = shl i64 %3572, 3
-  %3579 = and i64 %3578, 8
-  %3580 = sub nsw i64 %3573, %3579
-  %3581 = inttoptr i64 %3580 to ptr
-  %3582 = load i32, ptr %3581, align 4
-  %3583 = icmp ult i32 %3577, %3582
-  %3584 = and i64 %3572, 1
-  %3585 = select i1 %3583, i64 %3584, i64 0
-  %3586 = icmp eq i64 %3573, %1997
-  %3587 = shl nsw i64 %3566, 4
-  %3588 = add nsw i64 %3587, %1998
-  %3589 = inttoptr i64 %3573 to ptr
-  %3590 = load <2 x i64>, ptr %3589, align 8
-  %3591 = inttoptr i64 %3588 to ptr
-  %3592 = load <2 x i64>, ptr %3591, align 8
-  %3593 = icmp ne <2 x i64> %3590, %3592
-  %3594 = bitcast <2 x i1> %3593 to i2
-  %3595 = icmp ne i2 %3594, 0
-  %3596 = or i1 %3586, %3595
-  %3597 = zext i1 %3596 to i64
-  %3598 = or i64 %3585, %3597
-  %3599 = sub nsw i64 %3566, %3118
-  %3600 = shl nuw i64 %3598, %3599
-  %3601 = or i64 %3600, %3564
-  %3602 = icmp samesign ugt i64 %3565, 1
-  br i1 %3602, label %3563, label %3125
-3603:
-  br i1 %2628, label %4045, label %4048
-3604:
-  %3605 = phi i64 [ %2626, %4055 ], [ %4043, %4042 ]
-  %3606 = phi i64 [ %4053, %4055 ], [ %3608, %4042 ]
-  %3607 = phi i64 [ 0, %4055 ], [ %3609, %4042 ]
-  %3608 = add nsw i64 %3606, -1
-  %3609 = add i64 %3607, 60
-  %3610 = load i64, ptr %39, align 8
-  %3611 = tail call i64 @llvm.smin.i64(i64 %3610, i64 %3609)
-  %3612 = sub i64 %3611, %3607
-  %3613 = icmp slt i64 %3612, 1
-  br i1 %3613, label %4042, label %4057
-3614:
-  %3615 = icmp eq i64 %4104, 0
-  br i1 %3615, label %4042, label %3616
-3616:
-  %3617 = phi i64 [ %3622, %4039 ], [ %4104, %3614 ]
-  %3618 = phi i64 [ %4040, %4039 ], [ %3605, %3614 ]
-  %3619 = tail call i64 @llvm.cttz.i64(i64 %3617, i1 true)
-  %3620 = add nsw i64 %3619, %3607
-  %3621 = add nsw i64 %3617, -1
-  %3622 = and i64 %3621, %3617
-  %3623 = icmp slt i64 %3618, 0
-  br i1 %3623, label %3628, label %3624
-3624:
-  %3625 = shl i64 %3620, 2
-  %3626 = add i64 %3625, %1999
-  %3627 = inttoptr i64 %3626 to ptr
-  br label %3642
-3628:
-  %3629 = atomicrmw add ptr %9, i64 1 acq_rel, align 8
-  %3630 = shl i64 %3629, %2002
-  %3631 = load i64, ptr %56, align 8
-  %3632 = load i64, ptr %54, align 8
-  %3633 = ashr i64 %3630, %3632
-  %3634 = shl nsw i64 %3633, 6
-  %3635 = add nsw i64 %3634, %3631
-  %3636 = shl i64 %3620, 2
-  %3637 = add i64 %3636, %1999
-  %3638 = inttoptr i64 %3637 to ptr
-  %3639 = load i32, ptr %3638, align 4
-  %3640 = zext i32 %3639 to i64
-  %3641 = inttoptr i64 %3635 to ptr
-  store i64 %3640, ptr %3641, align 8
-  br label %3642
-3642:
-  %3643 = phi ptr [ %3627, %3624 ], [ %3638, %3628 ]
-  %3644 = phi i64 [ %3618, %3624 ], [ %3630, %3628 ]
-  %3645 = load i64, ptr %42, align 8
-  %3646 = shl i64 %3620, 3
-  %3647 = add i64 %3645, %3646
-  %3648 = inttoptr i64 %3647 to ptr
-  %3649 = load i64, ptr %3648, align 8
-  %3650 = and i64 %3649, -4294967296
-  %3651 = shl nsw i64 %3644, 5
-  %3652 = add nsw i64 %3651, %2001
-  %3653 = load i32, ptr %3643, align 4
-  %3654 = zext i32 %3653 to i64
-  %3655 = or disjoint i64 %3650, %3654
-  %3656 = inttoptr i64 %3652 to ptr
-  store i64 %3655, ptr %3656, align 8
-  %3657 = mul nsw i64 %3620, 24
-  %3658 = add nsw i64 %3657, %1998
-  %3659 = add nsw i64 %3652, 8
-  %3660 = inttoptr i64 %3658 to ptr
-  %3661 = load <2 x i64>, ptr %3660, align 8
-  %3662 = inttoptr i64 %3659 to ptr
-  store <2 x i64> %3661, ptr %3662, align 8
-  %3663 = add i64 %3658, 16
-  %3664 = inttoptr i64 %3663 to ptr
-  %3665 = load i64, ptr %3664, align 8
-  %3666 = add i64 %3652, 24
-  %3667 = inttoptr i64 %3666 to ptr
-  store i64 %3665, ptr %3667, align 8
-  %3668 = load i64, ptr %49, align 8
-  %3669 = add i64 %3668, %3646
-  %3670 = inttoptr i64 %3669 to ptr
-  %3671 = load i64, ptr %3670, align 8
-  %3672 = add nsw i64 %3644, 4026531841
-  %3673 = or i64 %3650, %3672
-  %3674 = inttoptr i64 %3671 to ptr
-  %3675 = load atomic i64, ptr %3674 acquire, align 8
-  %3676 = icmp eq i64 %3675, 0
-  br i1 %3676, label %3677, label %3680
-3677:
-  %3678 = cmpxchg ptr %3674, i64 0, i64 %3673 acq_rel acquire, align 8
-  %3679 = extractvalue { i64, i1 } %3678, 1
-  br i1 %3679, label %4027, label %3680
-3680:
-  br label %3681
+  %3483 = inttoptr i64 %3405 to ptr
+  %3484 = load <2 x i64>, ptr %3483, align 8
+  %3485 = load <2 x i64>, ptr %3344, align 8
+  %3486 = icmp ne <2 x i64> %3484, %3485
+  %3487 = bitcast <2 x i1> %3486 to i2
+  %3488 = zext i2 %3487 to i64
+  br label %3489
+3489:
+  %3490 = phi i64 [ 16, %3482 ], [ 0, %3479 ]
+  %3491 = phi i64 [ %3488, %3482 ], [ 0, %3479 ]
+  %3492 = and i64 %3406, 1
+  %3493 = icmp eq i64 %3492, 0
+  br i1 %3493, label %3504, label %3494
+3494:
+  %3495 = add i64 %3490, %3405
+  %3496 = inttoptr i64 %3495 to ptr
+  %3497 = load i64, ptr %3496, align 8
+  %3498 = add i64 %3490, %3341
+  %3499 = inttoptr i64 %3498 to ptr
+  %3500 = load i64, ptr %3499, align 8
+  %3501 = icmp ne i64 %3497, %3500
+  %3502 = zext i1 %3501 to i64
+  %3503 = or i64 %3491, %3502
+  br label %3504
+3504:
+  %3505 = phi i64 [ %3478, %3444 ], [ %3503, %3494 ], [ %3491, %3489 ]
+  %3506 = icmp eq i64 %3505, 0
+  br i1 %3506, label %3716, label %3692
+3507:
+  %3508 = load i64, ptr %54, align 8
+  %3509 = add nsw i64 %3508, 1
+  store i64 %3509, ptr %54, align 8
+  %3510 = load i64, ptr %53, align 8
+  %3511 = load i64, ptr %40, align 8
+  %3512 = inttoptr i64 %3510 to ptr
+  %3513 = load i64, ptr %3512, align 8
+  %3514 = ashr i64 %3399, %3513
+  %3515 = shl nsw i64 %3514, 3
+  %3516 = add i64 %3510, 16
+  %3517 = add i64 %3516, %3515
+  %3518 = inttoptr i64 %3517 to ptr
+  %3519 = load i64, ptr %3518, align 8
+  %3520 = add i64 %3519, 8
+  %3521 = inttoptr i64 %3520 to ptr
+  %3522 = load i64, ptr %3521, align 8
+  %3523 = add nsw i64 %3522, %3519
+  %3524 = shl nsw i64 -1, %3513
+  %3525 = xor i64 %3524, -1
+  %3526 = and i64 %3399, %3525
+  %3527 = inttoptr i64 %3519 to ptr
+  %3528 = load i64, ptr %3527, align 8
+  %3529 = mul nsw i64 %3528, %3526
+  %3530 = add nsw i64 %3523, %3529
+  %3531 = icmp slt i64 %3511, 1
+  br i1 %3531, label %3716, label %3532
+3532:
+  %3533 = add i64 %3519, 16
+  br label %3534
+3534:
+  %3535 = phi i64 [ 0, %3532 ], [ %3564, %3534 ]
+  %3536 = phi i64 [ 0, %3532 ], [ %3537, %3534 ]
+  %3537 = add nuw nsw i64 %3536, 1
+  %3538 = shl i64 %3536, 3
+  %3539 = add i64 %3533, %3538
+  %3540 = inttoptr i64 %3539 to ptr
+  %3541 = load i64, ptr %3540, align 8
+  %3542 = and i64 %3541, 15
+  %3543 = lshr i64 %3541, 4
+  %3544 = lshr i64 %3541, 7
+  %3545 = and i64 %3544, 33554431
+  %3546 = add nsw i64 %3530, %3545
+  %3547 = inttoptr i64 %3546 to ptr
+  %3548 = load i64, ptr %3547, align 1
+  %3549 = and i64 %3543, 7
+  %3550 = ashr i64 %3548, %3549
+  %3551 = shl nsw i64 -1, %3542
+  %3552 = xor i64 %3551, -1
+  %3553 = and i64 %3550, %3552
+  %3554 = ashr i64 %3541, 32
+  %3555 = add nsw i64 %3553, %3554
+  %3556 = shl nsw i64 %3555, 3
+  %3557 = add i64 %3556, %3519
+  %3558 = inttoptr i64 %3557 to ptr
+  %3559 = load i64, ptr %3558, align 8
+  %3560 = add i64 %3538, %3341
+  %3561 = inttoptr i64 %3560 to ptr
+  %3562 = load i64, ptr %3561, align 8
+  %3563 = xor i64 %3562, %3559
+  %3564 = or i64 %3563, %3535
+  %3565 = icmp eq i64 %3537, %3511
+  br i1 %3565, label %3566, label %3534
+3566:
+  %3567 = icmp eq i64 %3564, 0
+  br i1 %3567, label %3716, label %3692
+3568:
+  %3569 = add nsw i64 %3396, 8
+  %3570 = load i64, ptr %40, align 8
+  %3571 = icmp sgt i64 %3570, 3
+  br i1 %3571, label %3572, label %3643
+3572:
+  %3573 = tail call i64 @llvm.usub.sat.i64(i64 %3570, i64 12)
+  %3574 = icmp samesign ult i64 %3570, 13
+  br i1 %3574, label %3608, label %3575
+3575:
+  %3576 = phi i64 [ %3606, %3575 ], [ 0, %3572 ]
+  %3577 = phi i64 [ %3605, %3575 ], [ 0, %3572 ]
+  %3578 = shl nsw i64 %3576, 3
+  %3579 = add nsw i64 %3578, %3569
+  %3580 = add nsw i64 %3578, %3341
+  %3581 = inttoptr i64 %3579 to ptr
+  %3582 = load <4 x i64>, ptr %3581, align 8
+  %3583 = add i64 %3579, 32
+  %3584 = inttoptr i64 %3583 to ptr
+  %3585 = load <4 x i64>, ptr %3584, align 8
+  %3586 = add i64 %3579, 64
+  %3587 = inttoptr i64 %3586 to ptr
+  %3588 = load <4 x i64>, ptr %3587, align 8
+  %3589 = inttoptr i64 %3580 to ptr
+  %3590 = load <4 x i64>, ptr %3589, align 8
+  %3591 = add i64 %3580, 32
+  %3592 = inttoptr i64 %3591 to ptr
+  %3593 = load <4 x i64>, ptr %3592, align 8
+  %3594 = add i64 %3580, 64
+  %3595 = inttoptr i64 %3594 to ptr
+  %3596 = load <4 x i64>, ptr %3595, align 8
+  %3597 = icmp ne <4 x i64> %3582, %3590
+  %3598 = icmp ne <4 x i64> %3585, %3593
+  %3599 = or <4 x i1> %3597, %3598
+  %3600 = icmp ne <4 x i64> %3588, %3596
+  %3601 = or <4 x i1> %3599, %3600
+  %3602 = bitcast <4 x i1> %3601 to i4
+  %3603 = icmp ne i4 %3602, 0
+  %3604 = zext i1 %3603 to i64
+  %3605 = or i64 %3577, %3604
+  %3606 = add nuw nsw i64 %3576, 12
+  %3607 = icmp slt i64 %3606, %3573
+  br i1 %3607, label %3575, label %3608
+3608:
+  %3609 = phi i64 [ 0, %3572 ], [ %3605, %3575 ]
+  %3610 = shl nsw i64 %3573, 3
+  %3611 = add nsw i64 %3610, %3569
+  %3612 = add nsw i64 %3610, %3341
+  %3613 = sub nsw i64 %3570, %3573
+  %3614 = add nsw i64 %3613, -4
+  %3615 = inttoptr i64 %3611 to ptr
+  %3616 = load <4 x i64>, ptr %3615, align 8
+  %3617 = shl i64 %3614, 2
+  %3618 = and i64 %3617, -8
+  %3619 = add i64 %3618, %3611
+  %3620 = inttoptr i64 %3619 to ptr
+  %3621 = load <4 x i64>, ptr %3620, align 8
+  %3622 = shl i64 %3614, 3
+  %3623 = add i64 %3622, %3611
+  %3624 = inttoptr i64 %3623 to ptr
+  %3625 = load <4 x i64>, ptr %3624, align 8
+  %3626 = inttoptr i64 %3612 to ptr
+  %3627 = load <4 x i64>, ptr %3626, align 8
+  %3628 = add i64 %3618, %3612
+  %3629 = inttoptr i64 %3628 to ptr
+  %3630 = load <4 x i64>, ptr %3629, align 8
+  %3631 = add i64 %3622, %3612
+  %3632 = inttoptr i64 %3631 to ptr
+  %3633 = load <4 x i64>, ptr %3632, align 8
+  %3634 = icmp ne <4 x i64> %3616, %3627
+  %3635 = icmp ne <4 x i64> %3621, %3630
+  %3636 = or <4 x i1> %3634, %3635
+  %3637 = icmp ne <4 x i64> %3625, %3633
+  %3638 = or <4 x i1> %3636, %3637
+  %3639 = bitcast <4 x i1> %3638 to i4
+  %3640 = icmp ne i4 %3639, 0
+  %3641 = zext i1 %3640 to i64
+  %3642 = or i64 %3609, %3641
+  br label %3668
+3643:
+  %3644 = and i64 %3570, 2
+  %3645 = icmp eq i64 %3644, 0
+  br i1 %3645, label %3653, label %3646
+3646:
+  %3647 = inttoptr i64 %3569 to ptr
+  %3648 = load <2 x i64>, ptr %3647, align 8
+  %3649 = load <2 x i64>, ptr %3344, align 8
+  %3650 = icmp ne <2 x i64> %3648, %3649
+  %3651 = bitcast <2 x i1> %3650 to i2
+  %3652 = zext i2 %3651 to i64
+  br label %3653
+3653:
+  %3654 = phi i64 [ 16, %3646 ], [ 0, %3643 ]
+  %3655 = phi i64 [ %3652, %3646 ], [ 0, %3643 ]
+  %3656 = and i64 %3570, 1
+  %3657 = icmp eq i64 %3656, 0
+  br i1 %3657, label %3668, label %3658
+3658:
+  %3659 = add i64 %3654, %3569
+  %3660 = inttoptr i64 %3659 to ptr
+  %3661 = load i64, ptr %3660, align 8
+  %3662 = add i64 %3654, %3341
+  %3663 = inttoptr i64 %3662 to ptr
+  %3664 = load i64, ptr %3663, align 8
+  %3665 = icmp ne i64 %3661, %3664
+  %3666 = zext i1 %3665 to i64
+  %3667 = or i64 %3655, %3666
+  br label %3668
+3668:
+  %3669 = phi i64 [ %3642, %3608 ], [ %3667, %3658 ], [ %3655, %3653 ]
+  %3670 = icmp eq i64 %3669, 0
+  br i1 %3670, label %3671, label %3692
+3671:
+  %3672 = inttoptr i64 %3396 to ptr
+  %3673 = load i32, ptr %3672, align 4
+  %3674 = load i32, ptr %3338, align 4
+  %3675 = icmp ugt i32 %3673, %3674
+  br i1 %3675, label %3676, label %3716
+3676:
+  %3677 = cmpxchg ptr %3384, i64 %3383, i64 %3350 acq_rel acquire, align 8
+  %3678 = extractvalue { i64, i1 } %3677, 1
+  br i1 %3678, label %3681, label %3679
+3679:
+  %3680 = phi i64 [ %3385, %3676 ], [ %3364, %3363 ]
+  br label %3358
 3681:
-  %3682 = phi i64 [ %3671, %3680 ], [ %4003, %4002 ]
+  %3682 = add i64 %3396, 4
   %3683 = inttoptr i64 %3682 to ptr
-  %3684 = load atomic i64, ptr %3683 acquire, align 8
-  %3685 = icmp eq i64 %3684, 0
-  br i1 %3685, label %3686, label %3705
-3686:
-  %3687 = phi i64 [ %3682, %3681 ], [ %4023, %4015 ]
-  %3688 = phi ptr [ %3683, %3681 ], [ %4024, %4015 ]
-  %3689 = cmpxchg ptr %3688, i64 0, i64 %3673 acq_rel acquire, align 8
-  %3690 = extractvalue { i64, i1 } %3689, 1
-  br i1 %3690, label %3691, label %4002
-3691:
-  %3692 = load i64, ptr %45, align 8
-  %3693 = load i64, ptr %46, align 8
-  %3694 = sub nsw i64 64, %3693
-  %3695 = lshr i64 %3673, %3694
-  %3696 = shl i64 %3695, 6
-  %3697 = add i64 %3692, %3696
-  %3698 = sub i64 %3687, %3697
-  %3699 = shl i64 64, %3693
-  %3700 = add nsw i64 %3699, -1
-  %3701 = and i64 %3698, %3700
-  %3702 = ashr i64 %3701, 6
-  %3703 = load i64, ptr %59, align 8
-  %3704 = tail call i64 @llvm.smax.i64(i64 %3702, i64 %3703)
-  store i64 %3704, ptr %59, align 8
-  br label %4027
-3705:
-  %3706 = phi i64 [ %4025, %4015 ], [ %3684, %3681 ]
-  %3707 = phi ptr [ %4024, %4015 ], [ %3683, %3681 ]
-  %3708 = phi i64 [ %4023, %4015 ], [ %3682, %3681 ]
-  %3709 = and i64 %3706, 4294967295
-  %3710 = xor i64 %3706, %3673
-  %3711 = icmp ult i64 %3710, 4294967296
-  br i1 %3711, label %3712, label %4015
-3712:
-  %3713 = load i64, ptr %52, align 8
-  %3714 = load i64, ptr %1, align 8
-  %3715 = shl i64 %3714, 3
-  %3716 = add i64 %3715, 8
-  %3717 = add nsw i64 %3709, -4026531841
-  %3718 = mul nsw i64 %3716, %3717
-  %3719 = add nsw i64 %3718, %3713
-  %3720 = icmp samesign ult i64 %3709, 4026531841
-  br i1 %3720, label %3721, label %3891
-3721:
-  %3722 = add nsw i64 %3709, -1
-  %3723 = load i64, ptr %50, align 8
-  %3724 = icmp sgt i64 %3709, %3723
-  br i1 %3724, label %3725, label %3830
+  store i32 0, ptr %3683, align 4
+  %3684 = load i64, ptr %58, align 8
+  %3685 = load i64, ptr %56, align 8
+  %3686 = lshr i64 %3394, %3685
+  %3687 = shl nuw nsw i64 %3686, 6
+  %3688 = add i64 %3684, 16
+  %3689 = add i64 %3688, %3687
+  %3690 = inttoptr i64 %3689 to ptr
+  %3691 = atomicrmw add ptr %3690, i64 1 acq_rel, align 8
+  br label %3704
+3692:
+  %3693 = load i64, ptr %45, align 8
+  %3694 = add nsw i64 %3385, 8
+  %3695 = sub i64 %3694, %3693
+  %3696 = load i64, ptr %46, align 8
+  %3697 = shl i64 64, %3696
+  %3698 = add nsw i64 %3697, -1
+  %3699 = and i64 %3698, %3695
+  %3700 = add nsw i64 %3699, %3693
+  %3701 = inttoptr i64 %3700 to ptr
+  %3702 = load atomic i64, ptr %3701 acquire, align 8
+  %3703 = icmp eq i64 %3702, 0
+  br i1 %3703, label %3363, label %3382
+3704:
+  %3705 = add nsw i64 %3326, 1
+  %3706 = and i64 %3705, %3733
+  %3707 = icmp eq i64 %3706, 0
+  br i1 %3707, label %3708, label %3716
+3708:
+  %3709 = load i64, ptr %58, align 8
+  %3710 = load i64, ptr %56, align 8
+  %3711 = ashr i64 %3326, %3710
+  %3712 = shl nsw i64 %3711, 6
+  %3713 = add i64 %3709, 8
+  %3714 = add i64 %3713, %3712
+  %3715 = inttoptr i64 %3714 to ptr
+  store i64 %2174, ptr %3715, align 8
+  br label %3716
+3716:
+  %3717 = phi i64 [ -1, %3708 ], [ %3705, %3704 ], [ %3326, %3566 ], [ %3326, %3504 ], [ %3326, %3507 ], [ %3326, %3671 ]
+  %3718 = icmp eq i64 %3304, 0
+  br i1 %3718, label %3719, label %3298
+3719:
+  %3720 = phi i64 [ %3287, %3296 ], [ %3287, %3286 ], [ %3717, %3716 ]
+  %3721 = icmp sgt i64 %3288, 1
+  br i1 %3721, label %3286, label %3722
+3722:
+  %3723 = phi i64 [ %2797, %3725 ], [ %2797, %3285 ], [ %3720, %3719 ]
+  %3724 = icmp sgt i64 %3723, -1
+  br i1 %3724, label %4277, label %4288
 3725:
-  %3726 = load i64, ptr %29, align 8
-  %3727 = mul nsw i64 %3715, %3722
-  %3728 = add nsw i64 %3726, %3727
-  %3729 = load i64, ptr %40, align 8
-  %3730 = icmp sgt i64 %3729, 3
-  br i1 %3730, label %3731, label %3802
-3731:
-  %3732 = tail call i64 @llvm.usub.sat.i64(i64 %3729, i64 12)
-  %3733 = icmp samesign ult i64 %3729, 13
-  br i1 %3733, label %3767, label %3734
+  %3726 = urem i64 %2798, 60
+  %3727 = icmp ne i64 %3726, 0
+  %3728 = udiv i64 %2798, 60
+  %3729 = zext i1 %3727 to i64
+  %3730 = add nuw nsw i64 %3728, %3729
+  %3731 = icmp eq i64 %3730, 0
+  br i1 %3731, label %3722, label %3732
+3732:
+  %3733 = add nsw i64 %2174, -1
+  br label %3286
 3734:
-  %3735 = phi i64 [ %3765, %3734 ], [ 0, %3731 ]
-  %3736 = phi i64 [ %3764, %3734 ], [ 0, %3731 ]
-  %3737 = shl nsw i64 %3735, 3
-  %3738 = add nsw i64 %3737, %3728
-  %3739 = add nsw i64 %3737, %3659
-  %3740 = inttoptr i64 %3738 to ptr
-  %3741 = load <4 x i64>, ptr %3740, align 8
-  %3742 = add i64 %3738, 32
-  %3743 = inttoptr i64 %3742 to ptr
-  %3744 = load <4 x i64>, ptr %3743, align 8
-  %3745 = add i64 %3738, 64
-  %3746 = inttoptr i64 %3745 to ptr
-  %3747 = load <4 x i64>, ptr %3746, align 8
-  %3748 = inttoptr i64 %3739 to ptr
-  %3749 = load <4 x i64>, ptr %3748, align 8
-  %3750 = add i64 %3739, 32
-  %3751 = inttoptr i64 %3750 to ptr
-  %3752 = load <4 x i64>, ptr %3751, align 8
-  %3753 = add i64 %3739, 64
-  %3754 = inttoptr i64 %3753 to ptr
-  %3755 = load <4 x i64>, ptr %3754, align 8
-  %3756 = icmp ne <4 x i64> %3741, %3749
-  %3757 = icmp ne <4 x i64> %3744, %3752
-  %3758 = or <4 x i1> %3756, %3757
-  %3759 = icmp ne <4 x i64> %3747, %3755
-  %3760 = or <4 x i1> %3758, %3759
-  %3761 = bitcast <4 x i1> %3760 to i4
-  %3762 = icmp ne i4 %3761, 0
-  %3763 = zext i1 %3762 to i64
-  %3764 = or i64 %3736, %3763
-  %3765 = add nuw nsw i64 %3735, 12
-  %3766 = icmp slt i64 %3765, %3732
-  br i1 %3766, label %3734, label %3767
-3767:
-  %3768 = phi i64 [ 0, %3731 ], [ %3764, %3734 ]
-  %3769 = shl nsw i64 %3732, 3
-  %3770 = add nsw i64 %3769, %3728
-  %3771 = add nsw i64 %3769, %3659
-  %3772 = sub nsw i64 %3729, %3732
-  %3773 = add nsw i64 %3772, -4
-  %3774 = inttoptr i64 %3770 to ptr
-  %3775 = load <4 x i64>, ptr %3774, align 8
-  %3776 = shl i64 %3773, 2
-  %3777 = and i64 %3776, -8
-  %3778 = add i64 %3777, %3770
-  %3779 = inttoptr i64 %3778 to ptr
-  %3780 = load <4 x i64>, ptr %3779, align 8
-  %3781 = shl i64 %3773, 3
-  %3782 = add i64 %3781, %3770
-  %3783 = inttoptr i64 %3782 to ptr
-  %3784 = load <4 x i64>, ptr %3783, align 8
-  %3785 = inttoptr i64 %3771 to ptr
-  %3786 = load <4 x i64>, ptr %3785, align 8
-  %3787 = add i64 %3777, %3771
-  %3788 = inttoptr i64 %3787 to ptr
-  %3789 = load <4 x i64>, ptr %3788, align 8
-  %3790 = add i64 %3781, %3771
-  %3791 = inttoptr i64 %3790 to ptr
-  %3792 = load <4 x i64>, ptr %3791, align 8
-  %3793 = icmp ne <4 x i64> %3775, %3786
-  %3794 = icmp ne <4 x i64> %3780, %3789
-  %3795 = or <4 x i1> %3793, %3794
-  %3796 = icmp ne <4 x i64> %3784, %3792
-  %3797 = or <4 x i1> %3795, %3796
-  %3798 = bitcast <4 x i1> %3797 to i4
-  %3799 = icmp ne i4 %3798, 0
-  %3800 = zext i1 %3799 to i64
-  %3801 = or i64 %3768, %3800
-  br label %3827
-3802:
-  %3803 = and i64 %3729, 2
-  %3804 = icmp eq i64 %3803, 0
-  br i1 %3804, label %3812, label %3805
-3805:
-  %3806 = inttoptr i64 %3728 to ptr
-  %3807 = load <2 x i64>, ptr %3806, align 8
-  %3808 = load <2 x i64>, ptr %3662, align 8
-  %3809 = icmp ne <2 x i64> %3807, %3808
-  %3810 = bitcast <2 x i1> %3809 to i2
-  %3811 = zext i2 %3810 to i64
-  br label %3812
-3812:
-  %3813 = phi i64 [ 16, %3805 ], [ 0, %3802 ]
-  %3814 = phi i64 [ %3811, %3805 ], [ 0, %3802 ]
-  %3815 = and i64 %3729, 1
-  %3816 = icmp eq i64 %3815, 0
-  br i1 %3816, label %3827, label %3817
-3817:
-  %3818 = add i64 %3813, %3728
+  %3735 = phi i64 [ %3772, %3734 ], [ 0, %3286 ]
+  %3736 = phi i64 [ %3738, %3734 ], [ %3294, %3286 ]
+  %3737 = phi i64 [ %3739, %3734 ], [ %3289, %3286 ]
+  %3738 = add nsw i64 %3736, -1
+  %3739 = add i64 %3737, 1
+  %3740 = shl i64 %3737, 3
+  %3741 = add i64 %3740, %2171
+  %3742 = inttoptr i64 %3741 to ptr
+  %3743 = load i64, ptr %3742, align 8
+  %3744 = and i64 %3743, -2
+  %3745 = shl i64 %3737, 2
+  %3746 = add i64 %3745, %2170
+  %3747 = inttoptr i64 %3746 to ptr
+  %3748 = load i32, ptr %3747, align 4
+  %3749 = shl i64 %3743, 3
+  %3750 = and i64 %3749, 8
+  %3751 = sub nsw i64 %3744, %3750
+  %3752 = inttoptr i64 %3751 to ptr
+  %3753 = load i32, ptr %3752, align 4
+  %3754 = icmp ult i32 %3748, %3753
+  %3755 = and i64 %3743, 1
+  %3756 = select i1 %3754, i64 %3755, i64 0
+  %3757 = icmp eq i64 %3744, %2168
+  %3758 = shl nsw i64 %3737, 4
+  %3759 = add nsw i64 %3758, %2169
+  %3760 = inttoptr i64 %3744 to ptr
+  %3761 = load <2 x i64>, ptr %3760, align 8
+  %3762 = inttoptr i64 %3759 to ptr
+  %3763 = load <2 x i64>, ptr %3762, align 8
+  %3764 = icmp ne <2 x i64> %3761, %3763
+  %3765 = bitcast <2 x i1> %3764 to i2
+  %3766 = icmp ne i2 %3765, 0
+  %3767 = or i1 %3757, %3766
+  %3768 = zext i1 %3767 to i64
+  %3769 = or i64 %3756, %3768
+  %3770 = sub nsw i64 %3737, %3289
+  %3771 = shl nuw i64 %3769, %3770
+  %3772 = or i64 %3771, %3735
+  %3773 = icmp samesign ugt i64 %3736, 1
+  br i1 %3773, label %3734, label %3296
+3774:
+  br i1 %2799, label %4216, label %4219
+3775:
+  %3776 = phi i64 [ %2797, %4226 ], [ %4214, %4213 ]
+  %3777 = phi i64 [ %4224, %4226 ], [ %3779, %4213 ]
+  %3778 = phi i64 [ 0, %4226 ], [ %3780, %4213 ]
+  %3779 = add nsw i64 %3777, -1
+  %3780 = add i64 %3778, 60
+  %3781 = load i64, ptr %39, align 8
+  %3782 = tail call i64 @llvm.smin.i64(i64 %3781, i64 %3780)
+  %3783 = sub i64 %3782, %3778
+  %3784 = icmp slt i64 %3783, 1
+  br i1 %3784, label %4213, label %4228
+3785:
+  %3786 = icmp eq i64 %4275, 0
+  br i1 %3786, label %4213, label %3787
+3787:
+  %3788 = phi i64 [ %3793, %4210 ], [ %4275, %3785 ]
+  %3789 = phi i64 [ %4211, %4210 ], [ %3776, %3785 ]
+  %3790 = tail call i64 @llvm.cttz.i64(i64 %3788, i1 true)
+  %3791 = add nsw i64 %3790, %3778
+  %3792 = add nsw i64 %3788, -1
+  %3793 = and i64 %3792, %3788
+  %3794 = icmp slt i64 %3789, 0
+  br i1 %3794, label %3799, label %3795
+3795:
+  %3796 = shl i64 %3791, 2
+  %3797 = add i64 %3796, %2170
+  %3798 = inttoptr i64 %3797 to ptr
+  br label %3813
+3799:
+  %3800 = atomicrmw add ptr %9, i64 1 acq_rel, align 8
+  %3801 = shl i64 %3800, %2173
+  %3802 = load i64, ptr %58, align 8
+  %3803 = load i64, ptr %56, align 8
+  %3804 = ashr i64 %3801, %3803
+  %3805 = shl nsw i64 %3804, 6
+  %3806 = add nsw i64 %3805, %3802
+  %3807 = shl i64 %3791, 2
+  %3808 = add i64 %3807, %2170
+  %3809 = inttoptr i64 %3808 to ptr
+  %3810 = load i32, ptr %3809, align 4
+  %3811 = zext i32 %3810 to i64
+  %3812 = inttoptr i64 %3806 to ptr
+  store i64 %3811, ptr %3812, align 8
+  br label %3813
+3813:
+  %3814 = phi ptr [ %3798, %3795 ], [ %3809, %3799 ]
+  %3815 = phi i64 [ %3789, %3795 ], [ %3801, %3799 ]
+  %3816 = load i64, ptr %42, align 8
+  %3817 = shl i64 %3791, 3
+  %3818 = add i64 %3816, %3817
   %3819 = inttoptr i64 %3818 to ptr
   %3820 = load i64, ptr %3819, align 8
-  %3821 = add i64 %3813, %3659
-  %3822 = inttoptr i64 %3821 to ptr
-  %3823 = load i64, ptr %3822, align 8
-  %3824 = icmp ne i64 %3820, %3823
-  %3825 = zext i1 %3824 to i64
-  %3826 = or i64 %3814, %3825
-  br label %3827
-3827:
-  %3828 = phi i64 [ %3801, %3767 ], [ %3826, %3817 ], [ %3814, %3812 ]
-  %3829 = icmp eq i64 %3828, 0
-  br i1 %3829, label %4039, label %4015
-3830:
-  %3831 = load i64, ptr %57, align 8
-  %3832 = add nsw i64 %3831, 1
-  store i64 %3832, ptr %57, align 8
-  %3833 = load i64, ptr %58, align 8
-  %3834 = load i64, ptr %40, align 8
-  %3835 = inttoptr i64 %3833 to ptr
+  %3821 = and i64 %3820, -4294967296
+  %3822 = shl nsw i64 %3815, 5
+  %3823 = add nsw i64 %3822, %2172
+  %3824 = load i32, ptr %3814, align 4
+  %3825 = zext i32 %3824 to i64
+  %3826 = or disjoint i64 %3821, %3825
+  %3827 = inttoptr i64 %3823 to ptr
+  store i64 %3826, ptr %3827, align 8
+  %3828 = mul nsw i64 %3791, 24
+  %3829 = add nsw i64 %3828, %2169
+  %3830 = add nsw i64 %3823, 8
+  %3831 = inttoptr i64 %3829 to ptr
+  %3832 = load <2 x i64>, ptr %3831, align 8
+  %3833 = inttoptr i64 %3830 to ptr
+  store <2 x i64> %3832, ptr %3833, align 8
+  %3834 = add i64 %3829, 16
+  %3835 = inttoptr i64 %3834 to ptr
   %3836 = load i64, ptr %3835, align 8
-  %3837 = ashr i64 %3722, %3836
-  %3838 = shl nsw i64 %3837, 3
-  %3839 = add i64 %3833, 16
-  %3840 = add i64 %3839, %3838
+  %3837 = add i64 %3823, 24
+  %3838 = inttoptr i64 %3837 to ptr
+  store i64 %3836, ptr %3838, align 8
+  %3839 = load i64, ptr %49, align 8
+  %3840 = add i64 %3839, %3817
   %3841 = inttoptr i64 %3840 to ptr
   %3842 = load i64, ptr %3841, align 8
-  %3843 = add i64 %3842, 8
-  %3844 = inttoptr i64 %3843 to ptr
-  %3845 = load i64, ptr %3844, align 8
-  %3846 = add nsw i64 %3845, %3842
-  %3847 = shl nsw i64 -1, %3836
-  %3848 = xor i64 %3847, -1
-  %3849 = and i64 %3722, %3848
-  %3850 = inttoptr i64 %3842 to ptr
-  %3851 = load i64, ptr %3850, align 8
-  %3852 = mul nsw i64 %3851, %3849
-  %3853 = add nsw i64 %3846, %3852
-  %3854 = icmp slt i64 %3834, 1
-  br i1 %3854, label %4039, label %3855
-3855:
-  %3856 = add i64 %3842, 16
-  br label %3857
+  %3843 = add nsw i64 %3815, 4026531841
+  %3844 = or i64 %3821, %3843
+  %3845 = inttoptr i64 %3842 to ptr
+  %3846 = load atomic i64, ptr %3845 acquire, align 8
+  %3847 = icmp eq i64 %3846, 0
+  br i1 %3847, label %3848, label %3851
+3848:
+  %3849 = cmpxchg ptr %3845, i64 0, i64 %3844 acq_rel acquire, align 8
+  %3850 = extractvalue { i64, i1 } %3849, 1
+  br i1 %3850, label %4198, label %3851
+3851:
+  br label %3852
+3852:
+  %3853 = phi i64 [ %3842, %3851 ], [ %4174, %4173 ]
+  %3854 = inttoptr i64 %3853 to ptr
+  %3855 = load atomic i64, ptr %3854 acquire, align 8
+  %3856 = icmp eq i64 %3855, 0
+  br i1 %3856, label %3857, label %3876
 3857:
-  %3858 = phi i64 [ 0, %3855 ], [ %3887, %3857 ]
-  %3859 = phi i64 [ 0, %3855 ], [ %3860, %3857 ]
-  %3860 = add nuw nsw i64 %3859, 1
-  %3861 = shl i64 %3859, 3
-  %3862 = add i64 %3856, %3861
-  %3863 = inttoptr i64 %3862 to ptr
-  %3864 = load i64, ptr %3863, align 8
-  %3865 = and i64 %3864, 15
-  %3866 = lshr i64 %3864, 4
-  %3867 = lshr i64 %3864, 7
-  %3868 = and i64 %3867, 33554431
-  %3869 = add nsw i64 %3853, %3868
-  %3870 = inttoptr i64 %3869 to ptr
-  %3871 = load i64, ptr %3870, align 1
-  %3872 = and i64 %3866, 7
-  %3873 = ashr i64 %3871, %3872
-  %3874 = shl nsw i64 -1, %3865
-  %3875 = xor i64 %3874, -1
-  %3876 = and i64 %3873, %3875
-  %3877 = ashr i64 %3864, 32
-  %3878 = add nsw i64 %3876, %3877
-  %3879 = shl nsw i64 %3878, 3
-  %3880 = add i64 %3879, %3842
-  %3881 = inttoptr i64 %3880 to ptr
-  %3882 = load i64, ptr %3881, align 8
-  %3883 = add i64 %3861, %3659
-  %3884 = inttoptr i64 %3883 to ptr
-  %3885 = load i64, ptr %3884, align 8
-  %3886 = xor i64 %3885, %3882
-  %3887 = or i64 %3886, %3858
-  %3888 = icmp eq i64 %3860, %3834
-  br i1 %3888, label %3889, label %3857
-3889:
-  %3890 = icmp eq i64 %3887, 0
-  br i1 %3890, label %4039, label %4015
-3891:
-  %3892 = add nsw i64 %3719, 8
-  %3893 = load i64, ptr %40, align 8
-  %3894 = icmp sgt i64 %3893, 3
-  br i1 %3894, label %3895, label %3966
-3895:
-  %3896 = tail call i64 @llvm.usub.sat.i64(i64 %3893, i64 12)
-  %3897 = icmp samesign ult i64 %3893, 13
-  br i1 %3897, label %3931, label %3898
-3898:
-  %3899 = phi i64 [ %3929, %3898 ], [ 0, %3895 ]
-  %3900 = phi i64 [ %3928, %3898 ], [ 0, %3895 ]
-  %3901 = shl nsw i64 %3899, 3
-  %3902 = add nsw i64 %3901, %3892
-  %3903 = add nsw i64 %3901, %3659
-  %3904 = inttoptr i64 %3902 to ptr
-  %3905 = load <4 x i64>, ptr %3904, align 8
-  %3906 = add i64 %3902, 32
-  %3907 = inttoptr i64 %3906 to ptr
-  %3908 = load <4 x i64>, ptr %3907, align 8
-  %3909 = add i64 %3902, 64
-  %3910 = inttoptr i64 %3909 to ptr
-  %3911 = load <4 x i64>, ptr %3910, align 8
-  %3912 = inttoptr i64 %3903 to ptr
-  %3913 = load <4 x i64>, ptr %3912, align 8
-  %3914 = add i64 %3903, 32
-  %3915 = inttoptr i64 %3914 to ptr
-  %3916 = load <4 x i64>, ptr %3915, align 8
-  %3917 = add i64 %3903, 64
-  %3918 = inttoptr i64 %3917 to ptr
-  %3919 = load <4 x i64>, ptr %3918, align 8
-  %3920 = icmp ne <4 x i64> %3905, %3913
-  %3921 = icmp ne <4 x i64> %3908, %3916
-  %3922 = or <4 x i1> %3920, %3921
-  %3923 = icmp ne <4 x i64> %3911, %3919
-  %3924 = or <4 x i1> %3922, %3923
-  %3925 = bitcast <4 x i1> %3924 to i4
-  %3926 = icmp ne i4 %3925, 0
-  %3927 = zext i1 %3926 to i64
-  %3928 = or i64 %3900, %3927
-  %3929 = add nuw nsw i64 %3899, 12
-  %3930 = icmp slt i64 %3929, %3896
-  br i1 %3930, label %3898, label %3931
-3931:
-  %3932 = phi i64 [ 0, %3895 ], [ %3928, %3898 ]
-  %3933 = shl nsw i64 %3896, 3
-  %3934 = add nsw i64 %3933, %3892
-  %3935 = add nsw i64 %3933, %3659
-  %3936 = sub nsw i64 %3893, %3896
-  %3937 = add nsw i64 %3936, -4
-  %3938 = inttoptr i64 %3934 to ptr
-  %3939 = load <4 x i64>, ptr %3938, align 8
-  %3940 = shl i64 %3937, 2
-  %3941 = and i64 %3940, -8
-  %3942 = add i64 %3941, %3934
-  %3943 = inttoptr i64 %3942 to ptr
-  %3944 = load <4 x i64>, ptr %3943, align 8
-  %3945 = shl i64 %3937, 3
-  %3946 = add i64 %3945, %3934
-  %3947 = inttoptr i64 %3946 to ptr
-  %3948 = load <4 x i64>, ptr %3947, align 8
-  %3949 = inttoptr i64 %3935 to ptr
-  %3950 = load <4 x i64>, ptr %3949, align 8
-  %3951 = add i64 %3941, %3935
-  %3952 = inttoptr i64 %3951 to ptr
-  %3953 = load <4 x i64>, ptr %3952, align 8
-  %3954 = add i64 %3945, %3935
-  %3955 = inttoptr i64 %3954 to ptr
-  %3956 = load <4 x i64>, ptr %3955, align 8
-  %3957 = icmp ne <4 x i64> %3939, %3950
-  %3958 = icmp ne <4 x i64> %3944, %3953
-  %3959 = or <4 x i1> %3957, %3958
-  %3960 = icmp ne <4 x i64> %3948, %3956
-  %3961 = or <4 x i1> %3959, %3960
-  %3962 = bitcast <4 x i1> %3961 to i4
-  %3963 = icmp ne i4 %3962, 0
-  %3964 = zext i1 %3963 to i64
-  %3965 = or i64 %3932, %3964
-  br label %3991
-3966:
-  %3967 = and i64 %3893, 2
-  %3968 = icmp eq i64 %3967, 0
-  br i1 %3968, label %3976, label %3969
-3969:
-  %3970 = inttoptr i64 %3892 to ptr
-  %3971 = load <2 x i64>, ptr %3970, align 8
-  %3972 = load <2 x i64>, ptr %3662, align 8
-  %3973 = icmp ne <2 x i64> %3971, %3972
-  %3974 = bitcast <2 x i1> %3973 to i2
-  %3975 = zext i2 %3974 to i64
-  br label %3976
+  %3858 = phi i64 [ %3853, %3852 ], [ %4194, %4186 ]
+  %3859 = phi ptr [ %3854, %3852 ], [ %4195, %4186 ]
+  %3860 = cmpxchg ptr %3859, i64 0, i64 %3844 acq_rel acquire, align 8
+  %3861 = extractvalue { i64, i1 } %3860, 1
+  br i1 %3861, label %3862, label %4173
+3862:
+  %3863 = load i64, ptr %45, align 8
+  %3864 = load i64, ptr %46, align 8
+  %3865 = sub nsw i64 64, %3864
+  %3866 = lshr i64 %3844, %3865
+  %3867 = shl i64 %3866, 6
+  %3868 = add i64 %3863, %3867
+  %3869 = sub i64 %3858, %3868
+  %3870 = shl i64 64, %3864
+  %3871 = add nsw i64 %3870, -1
+  %3872 = and i64 %3869, %3871
+  %3873 = ashr i64 %3872, 6
+  %3874 = load i64, ptr %59, align 8
+  %3875 = tail call i64 @llvm.smax.i64(i64 %3873, i64 %3874)
+  store i64 %3875, ptr %59, align 8
+  br label %4198
+3876:
+  %3877 = phi i64 [ %4196, %4186 ], [ %3855, %3852 ]
+  %3878 = phi ptr [ %4195, %4186 ], [ %3854, %3852 ]
+  %3879 = phi i64 [ %4194, %4186 ], [ %3853, %3852 ]
+  %3880 = and i64 %3877, 4294967295
+  %3881 = xor i64 %3877, %3844
+  %3882 = icmp ult i64 %3881, 4294967296
+  br i1 %3882, label %3883, label %4186
+3883:
+  %3884 = load i64, ptr %52, align 8
+  %3885 = load i64, ptr %1, align 8
+  %3886 = shl i64 %3885, 3
+  %3887 = add i64 %3886, 8
+  %3888 = add nsw i64 %3880, -4026531841
+  %3889 = mul nsw i64 %3887, %3888
+  %3890 = add nsw i64 %3889, %3884
+  %3891 = icmp samesign ult i64 %3880, 4026531841
+  br i1 %3891, label %3892, label %4062
+3892:
+  %3893 = add nsw i64 %3880, -1
+  %3894 = load i64, ptr %50, align 8
+  %3895 = icmp sgt i64 %3880, %3894
+  br i1 %3895, label %3896, label %4001
+3896:
+  %3897 = load i64, ptr %29, align 8
+  %3898 = mul nsw i64 %3886, %3893
+  %3899 = add nsw i64 %3897, %3898
+  %3900 = load i64, ptr %40, align 8
+  %3901 = icmp sgt i64 %3900, 3
+  br i1 %3901, label %3902, label %3973
+3902:
+  %3903 = tail call i64 @llvm.usub.sat.i64(i64 %3900, i64 12)
+  %3904 = icmp samesign ult i64 %3900, 13
+  br i1 %3904, label %3938, label %3905
+3905:
+  %3906 = phi i64 [ %3936, %3905 ], [ 0, %3902 ]
+  %3907 = phi i64 [ %3935, %3905 ], [ 0, %3902 ]
+  %3908 = shl nsw i64 %3906, 3
+  %3909 = add nsw i64 %3908, %3899
+  %3910 = add nsw i64 %3908, %3830
+  %3911 = inttoptr i64 %3909 to ptr
+  %3912 = load <4 x i64>, ptr %3911, align 8
+  %3913 = add i64 %3909, 32
+  %3914 = inttoptr i64 %3913 to ptr
+  %3915 = load <4 x i64>, ptr %3914, align 8
+  %3916 = add i64 %3909, 64
+  %3917 = inttoptr i64 %3916 to ptr
+  %3918 = load <4 x i64>, ptr %3917, align 8
+  %3919 = inttoptr i64 %3910 to ptr
+  %3920 = load <4 x i64>, ptr %3919, align 8
+  %3921 = add i64 %3910, 32
+  %3922 = inttoptr i64 %3921 to ptr
+  %3923 = load <4 x i64>, ptr %3922, align 8
+  %3924 = add i64 %3910, 64
+  %3925 = inttoptr i64 %3924 to ptr
+  %3926 = load <4 x i64>, ptr %3925, align 8
+  %3927 = icmp ne <4 x i64> %3912, %3920
+  %3928 = icmp ne <4 x i64> %3915, %3923
+  %3929 = or <4 x i1> %3927, %3928
+  %3930 = icmp ne <4 x i64> %3918, %3926
+  %3931 = or <4 x i1> %3929, %3930
+  %3932 = bitcast <4 x i1> %3931 to i4
+  %3933 = icmp ne i4 %3932, 0
+  %3934 = zext i1 %3933 to i64
+  %3935 = or i64 %3907, %3934
+  %3936 = add nuw nsw i64 %3906, 12
+  %3937 = icmp slt i64 %3936, %3903
+  br i1 %3937, label %3905, label %3938
+3938:
+  %3939 = phi i64 [ 0, %3902 ], [ %3935, %3905 ]
+  %3940 = shl nsw i64 %3903, 3
+  %3941 = add nsw i64 %3940, %3899
+  %3942 = add nsw i64 %3940, %3830
+  %3943 = sub nsw i64 %3900, %3903
+  %3944 = add nsw i64 %3943, -4
+  %3945 = inttoptr i64 %3941 to ptr
+  %3946 = load <4 x i64>, ptr %3945, align 8
+  %3947 = shl i64 %3944, 2
+  %3948 = and i64 %3947, -8
+  %3949 = add i64 %3948, %3941
+  %3950 = inttoptr i64 %3949 to ptr
+  %3951 = load <4 x i64>, ptr %3950, align 8
+  %3952 = shl i64 %3944, 3
+  %3953 = add i64 %3952, %3941
+  %3954 = inttoptr i64 %3953 to ptr
+  %3955 = load <4 x i64>, ptr %3954, align 8
+  %3956 = inttoptr i64 %3942 to ptr
+  %3957 = load <4 x i64>, ptr %3956, align 8
+  %3958 = add i64 %3948, %3942
+  %3959 = inttoptr i64 %3958 to ptr
+  %3960 = load <4 x i64>, ptr %3959, align 8
+  %3961 = add i64 %3952, %3942
+  %3962 = inttoptr i64 %3961 to ptr
+  %3963 = load <4 x i64>, ptr %3962, align 8
+  %3964 = icmp ne <4 x i64> %3946, %3957
+  %3965 = icmp ne <4 x i64> %3951, %3960
+  %3966 = or <4 x i1> %3964, %3965
+  %3967 = icmp ne <4 x i64> %3955, %3963
+  %3968 = or <4 x i1> %3966, %3967
+  %3969 = bitcast <4 x i1> %3968 to i4
+  %3970 = icmp ne i4 %3969, 0
+  %3971 = zext i1 %3970 to i64
+  %3972 = or i64 %3939, %3971
+  br label %3998
+3973:
+  %3974 = and i64 %3900, 2
+  %3975 = icmp eq i64 %3974, 0
+  br i1 %3975, label %3983, label %3976
 3976:
-  %3977 = phi i64 [ 16, %3969 ], [ 0, %3966 ]
-  %3978 = phi i64 [ %3975, %3969 ], [ 0, %3966 ]
-  %3979 = and i64 %3893, 1
-  %3980 = icmp eq i64 %3979, 0
-  br i1 %3980, label %3991, label %3981
-3981:
-  %3982 = add i64 %3977, %3892
-  %3983 = inttoptr i64 %3982 to ptr
-  %3984 = load i64, ptr %3983, align 8
-  %3985 = add i64 %3977, %3659
-  %3986 = inttoptr i64 %3985 to ptr
-  %3987 = load i64, ptr %3986, align 8
-  %3988 = icmp ne i64 %3984, %3987
-  %3989 = zext i1 %3988 to i64
-  %3990 = or i64 %3978, %3989
-  br label %3991
-3991:
-  %3992 = phi i64 [ %3965, %3931 ], [ %3990, %3981 ], [ %3978, %3976 ]
-  %3993 = icmp eq i64 %3992, 0
-  br i1 %3993, label %3994, label %4015
-3994:
-  %3995 = inttoptr i64 %3719 to ptr
-  %3996 = load i32, ptr %3995, align 4
-  %3997 = load i32, ptr %3656, align 4
-  %3998 = icmp ugt i32 %3996, %3997
-  br i1 %3998, label %3999, label %4039
-3999:
-  %4000 = cmpxchg ptr %3707, i64 %3706, i64 %3673 acq_rel acquire, align 8
-  %4001 = extractvalue { i64, i1 } %4000, 1
-  br i1 %4001, label %4004, label %4002
-4002:
-  %4003 = phi i64 [ %3708, %3999 ], [ %3687, %3686 ]
-  br label %3681
-4004:
-  %4005 = add i64 %3719, 4
-  %4006 = inttoptr i64 %4005 to ptr
-  store i32 0, ptr %4006, align 4
-  %4007 = load i64, ptr %56, align 8
-  %4008 = load i64, ptr %54, align 8
-  %4009 = lshr i64 %3717, %4008
-  %4010 = shl nuw nsw i64 %4009, 6
-  %4011 = add i64 %4007, 16
-  %4012 = add i64 %4011, %4010
-  %4013 = inttoptr i64 %4012 to ptr
-  %4014 = atomicrmw add ptr %4013, i64 1 acq_rel, align 8
-  br label %4027
-4015:
-  %4016 = load i64, ptr %45, align 8
-  %4017 = add nsw i64 %3708, 8
-  %4018 = sub i64 %4017, %4016
-  %4019 = load i64, ptr %46, align 8
-  %4020 = shl i64 64, %4019
-  %4021 = add nsw i64 %4020, -1
-  %4022 = and i64 %4021, %4018
-  %4023 = add nsw i64 %4022, %4016
-  %4024 = inttoptr i64 %4023 to ptr
-  %4025 = load atomic i64, ptr %4024 acquire, align 8
-  %4026 = icmp eq i64 %4025, 0
-  br i1 %4026, label %3686, label %3705
-4027:
-  %4028 = add nsw i64 %3644, 1
-  %4029 = and i64 %4028, %4056
-  %4030 = icmp eq i64 %4029, 0
-  br i1 %4030, label %4031, label %4039
-4031:
-  %4032 = load i64, ptr %56, align 8
-  %4033 = load i64, ptr %54, align 8
-  %4034 = ashr i64 %3644, %4033
-  %4035 = shl nsw i64 %4034, 6
-  %4036 = add i64 %4032, 8
-  %4037 = add i64 %4036, %4035
-  %4038 = inttoptr i64 %4037 to ptr
-  store i64 %2003, ptr %4038, align 8
-  br label %4039
-4039:
-  %4040 = phi i64 [ -1, %4031 ], [ %4028, %4027 ], [ %3644, %3889 ], [ %3644, %3827 ], [ %3644, %3830 ], [ %3644, %3994 ]
-  %4041 = icmp eq i64 %3622, 0
-  br i1 %4041, label %4042, label %3616
-4042:
-  %4043 = phi i64 [ %3605, %3614 ], [ %3605, %3604 ], [ %4040, %4039 ]
-  %4044 = icmp sgt i64 %3606, 1
-  br i1 %4044, label %3604, label %4045
-4045:
-  %4046 = phi i64 [ %2626, %4048 ], [ %2626, %3603 ], [ %4043, %4042 ]
-  %4047 = icmp sgt i64 %4046, -1
-  br i1 %4047, label %4106, label %4117
-4048:
-  %4049 = urem i64 %2627, 60
-  %4050 = icmp ne i64 %4049, 0
-  %4051 = udiv i64 %2627, 60
-  %4052 = zext i1 %4050 to i64
-  %4053 = add nuw nsw i64 %4051, %4052
-  %4054 = icmp eq i64 %4053, 0
-  br i1 %4054, label %4045, label %4055
-4055:
-  %4056 = add nsw i64 %2003, -1
-  br label %3604
-4057:
-  %4058 = phi i64 [ %4104, %4057 ], [ 0, %3604 ]
-  %4059 = phi i64 [ %4061, %4057 ], [ %3612, %3604 ]
-  %4060 = phi i64 [ %4062, %4057 ], [ %3607, %3604 ]
-  %4061 = add nsw i64 %4059, -1
-  %4062 = add i64 %4060, 1
-  %4063 = shl i64 %4060, 3
-  %4064 = add i64 %4063, %2000
-  %4065 = inttoptr i64 %4064 to ptr
-  %4066 = load i64, ptr %4065, align 8
-  %4067 = and i64 %4066, -2
-  %4068 = shl i64 %4060, 2
-  %4069 = add i64 %4068, %1999
-  %4070 = inttoptr i64 %4069 to ptr
-  %4071 = load i32, ptr %4070, align 4
-  %4072 = shl i64 %4066, 3
-  %4073 = and i64 %4072, 8
-  %4074 = sub nsw i64 %4067, %4073
-  %4075 = inttoptr i64 %4074 to ptr
-  %4076 = load i32, ptr %4075, align 4
-  %4077 = icmp ult i32 %4071, %4076
-  %4078 = and i64 %4066, 1
-  %4079 = select i1 %4077, i64 %4078, i64 0
-  %4080 = icmp eq i64 %4067, %1997
-  %4081 = mul nsw i64 %4060, 24
-  %4082 = add nsw i64 %4081, %1998
-  %4083 = inttoptr i64 %4067 to ptr
-  %4084 = load <2 x i64>, ptr %4083, align 8
-  %4085 = inttoptr i64 %4082 to ptr
-  %4086 = load <2 x i64>, ptr %4085, align 8
-  %4087 = icmp ne <2 x i64> %4084, %4086
-  %4088 = bitcast <2 x i1> %4087 to i2
-  %4089 = add i64 %4067, 16
-  %4090 = inttoptr i64 %4089 to ptr
-  %4091 = load i64, ptr %4090, align 8
-  %4092 = add i64 %4082, 16
-  %4093 = inttoptr i64 %4092 to ptr
-  %4094 = load i64, ptr %4093, align 8
-  %4095 = icmp ne i64 %4091, %4094
-  %4096 = zext i1 %4095 to i2
-  %4097 = or i2 %4096, %4088
-  %4098 = icmp ne i2 %4097, 0
-  %4099 = or i1 %4080, %4098
-  %4100 = zext i1 %4099 to i64
-  %4101 = or i64 %4079, %4100
-  %4102 = sub nsw i64 %4060, %3607
-  %4103 = shl nuw i64 %4101, %4102
-  %4104 = or i64 %4103, %4058
-  %4105 = icmp samesign ugt i64 %4059, 1
-  br i1 %4105, label %4057, label %3614
-4106:
-  %4107 = phi i64 [ %3552, %3551 ], [ %3066, %3065 ], [ %2570, %2569 ], [ %4046, %4045 ]
-  %4108 = load i64, ptr %56, align 8
-  %4109 = load i64, ptr %54, align 8
-  %4110 = lshr i64 %4107, %4109
-  %4111 = shl nsw i64 %4110, 6
-  %4112 = add nsw i64 %2003, -1
-  %4113 = and i64 %4107, %4112
-  %4114 = add i64 %4108, 8
-  %4115 = add i64 %4114, %4111
-  %4116 = inttoptr i64 %4115 to ptr
-  store i64 %4113, ptr %4116, align 8
-  br label %4117
-4117:
-  %4118 = phi i64 [ %3552, %3551 ], [ %2570, %2569 ], [ %3066, %3065 ], [ %4046, %4045 ], [ %4107, %4106 ]
-  store i64 %4118, ptr %18, align 8
-  %4119 = icmp eq i64 %1915, 0
-  br i1 %4119, label %70, label %78
+  %3977 = inttoptr i64 %3899 to ptr
+  %3978 = load <2 x i64>, ptr %3977, align 8
+  %3979 = load <2 x i64>, ptr %3833, align 8
+  %3980 = icmp ne <2 x i64> %3978, %3979
+  %3981 = bitcast <2 x i1> %3980 to i2
+  %3982 = zext i2 %3981 to i64
+  br label %3983
+3983:
+  %3984 = phi i64 [ 16, %3976 ], [ 0, %3973 ]
+  %3985 = phi i64 [ %3982, %3976 ], [ 0, %3973 ]
+  %3986 = and i64 %3900, 1
+  %3987 = icmp eq i64 %3986, 0
+  br i1 %3987, label %3998, label %3988
+3988:
+  %3989 = add i64 %3984, %3899
+  %3990 = inttoptr i64 %3989 to ptr
+  %3991 = load i64, ptr %3990, align 8
+  %3992 = add i64 %3984, %3830
+  %3993 = inttoptr i64 %3992 to ptr
+  %3994 = load i64, ptr %3993, align 8
+  %3995 = icmp ne i64 %3991, %3994
+  %3996 = zext i1 %3995 to i64
+  %3997 = or i64 %3985, %3996
+  br label %3998
+3998:
+  %3999 = phi i64 [ %3972, %3938 ], [ %3997, %3988 ], [ %3985, %3983 ]
+  %4000 = icmp eq i64 %3999, 0
+  br i1 %4000, label %4210, label %4186
+4001:
+  %4002 = load i64, ptr %54, align 8
+  %4003 = add nsw i64 %4002, 1
+  store i64 %4003, ptr %54, align 8
+  %4004 = load i64, ptr %53, align 8
+  %4005 = load i64, ptr %40, align 8
+  %4006 = inttoptr i64 %4004 to ptr
+  %4007 = load i64, ptr %4006, align 8
+  %4008 = ashr i64 %3893, %4007
+  %4009 = shl nsw i64 %4008, 3
+  %4010 = add i64 %4004, 16
+  %4011 = add i64 %4010, %4009
+  %4012 = inttoptr i64 %4011 to ptr
+  %4013 = load i64, ptr %4012, align 8
+  %4014 = add i64 %4013, 8
+  %4015 = inttoptr i64 %4014 to ptr
+  %4016 = load i64, ptr %4015, align 8
+  %4017 = add nsw i64 %4016, %4013
+  %4018 = shl nsw i64 -1, %4007
+  %4019 = xor i64 %4018, -1
+  %4020 = and i64 %3893, %4019
+  %4021 = inttoptr i64 %4013 to ptr
+  %4022 = load i64, ptr %4021, align 8
+  %4023 = mul nsw i64 %4022, %4020
+  %4024 = add nsw i64 %4017, %4023
+  %4025 = icmp slt i64 %4005, 1
+  br i1 %4025, label %4210, label %4026
+4026:
+  %4027 = add i64 %4013, 16
+  br label %4028
+4028:
+  %4029 = phi i64 [ 0, %4026 ], [ %4058, %4028 ]
+  %4030 = phi i64 [ 0, %4026 ], [ %4031, %4028 ]
+  %4031 = add nuw nsw i64 %4030, 1
+  %4032 = shl i64 %4030, 3
+  %4033 = add i64 %4027, %4032
+  %4034 = inttoptr i64 %4033 to ptr
+  %4035 = load i64, ptr %4034, align 8
+  %4036 = and i64 %4035, 15
+  %4037 = lshr i64 %4035, 4
+  %4038 = lshr i64 %4035, 7
+  %4039 = and i64 %4038, 33554431
+  %4040 = add nsw i64 %4024, %4039
+  %4041 = inttoptr i64 %4040 to ptr
+  %4042 = load i64, ptr %4041, align 1
+  %4043 = and i64 %4037, 7
+  %4044 = ashr i64 %4042, %4043
+  %4045 = shl nsw i64 -1, %4036
+  %4046 = xor i64 %4045, -1
+  %4047 = and i64 %4044, %4046
+  %4048 = ashr i64 %4035, 32
+  %4049 = add nsw i64 %4047, %4048
+  %4050 = shl nsw i64 %4049, 3
+  %4051 = add i64 %4050, %4013
+  %4052 = inttoptr i64 %4051 to ptr
+  %4053 = load i64, ptr %4052, align 8
+  %4054 = add i64 %4032, %3830
+  %4055 = inttoptr i64 %4054 to ptr
+  %4056 = load i64, ptr %4055, align 8
+  %4057 = xor i64 %4056, %4053
+  %4058 = or i64 %4057, %4029
+  %4059 = icmp eq i64 %4031, %4005
+  br i1 %4059, label %4060, label %4028
+4060:
+  %4061 = icmp eq i64 %4058, 0
+  br i1 %4061, label %4210, label %4186
+4062:
+  %4063 = add nsw i64 %3890, 8
+  %4064 = load i64, ptr %40, align 8
+  %4065 = icmp sgt i64 %4064, 3
+  br i1 %4065, label %4066, label %4137
+4066:
+  %4067 = tail call i64 @llvm.usub.sat.i64(i64 %4064, i64 12)
+  %4068 = icmp samesign ult i64 %4064, 13
+  br i1 %4068, label %4102, label %4069
+4069:
+  %4070 = phi i64 [ %4100, %4069 ], [ 0, %4066 ]
+  %4071 = phi i64 [ %4099, %4069 ], [ 0, %4066 ]
+  %4072 = shl nsw i64 %4070, 3
+  %4073 = add nsw i64 %4072, %4063
+  %4074 = add nsw i64 %4072, %3830
+  %4075 = inttoptr i64 %4073 to ptr
+  %4076 = load <4 x i64>, ptr %4075, align 8
+  %4077 = add i64 %4073, 32
+  %4078 = inttoptr i64 %4077 to ptr
+  %4079 = load <4 x i64>, ptr %4078, align 8
+  %4080 = add i64 %4073, 64
+  %4081 = inttoptr i64 %4080 to ptr
+  %4082 = load <4 x i64>, ptr %4081, align 8
+  %4083 = inttoptr i64 %4074 to ptr
+  %4084 = load <4 x i64>, ptr %4083, align 8
+  %4085 = add i64 %4074, 32
+  %4086 = inttoptr i64 %4085 to ptr
+  %4087 = load <4 x i64>, ptr %4086, align 8
+  %4088 = add i64 %4074, 64
+  %4089 = inttoptr i64 %4088 to ptr
+  %4090 = load <4 x i64>, ptr %4089, align 8
+  %4091 = icmp ne <4 x i64> %4076, %4084
+  %4092 = icmp ne <4 x i64> %4079, %4087
+  %4093 = or <4 x i1> %4091, %4092
+  %4094 = icmp ne <4 x i64> %4082, %4090
+  %4095 = or <4 x i1> %4093, %4094
+  %4096 = bitcast <4 x i1> %4095 to i4
+  %4097 = icmp ne i4 %4096, 0
+  %4098 = zext i1 %4097 to i64
+  %4099 = or i64 %4071, %4098
+  %4100 = add nuw nsw i64 %4070, 12
+  %4101 = icmp slt i64 %4100, %4067
+  br i1 %4101, label %4069, label %4102
+4102:
+  %4103 = phi i64 [ 0, %4066 ], [ %4099, %4069 ]
+  %4104 = shl nsw i64 %4067, 3
+  %4105 = add nsw i64 %4104, %4063
+  %4106 = add nsw i64 %4104, %3830
+  %4107 = sub nsw i64 %4064, %4067
+  %4108 = add nsw i64 %4107, -4
+  %4109 = inttoptr i64 %4105 to ptr
+  %4110 = load <4 x i64>, ptr %4109, align 8
+  %4111 = shl i64 %4108, 2
+  %4112 = and i64 %4111, -8
+  %4113 = add i64 %4112, %4105
+  %4114 = inttoptr i64 %4113 to ptr
+  %4115 = load <4 x i64>, ptr %4114, align 8
+  %4116 = shl i64 %4108, 3
+  %4117 = add i64 %4116, %4105
+  %4118 = inttoptr i64 %4117 to ptr
+  %4119 = load <4 x i64>, ptr %4118, align 8
+  %4120 = inttoptr i64 %4106 to ptr
+  %4121 = load <4 x i64>, ptr %4120, align 8
+  %4122 = add i64 %4112, %4106
+  %4123 = inttoptr i64 %4122 to ptr
+  %4124 = load <4 x i64>, ptr %4123, align 8
+  %4125 = add i64 %4116, %4106
+  %4126 = inttoptr i64 %4125 to ptr
+  %4127 = load <4 x i64>, ptr %4126, align 8
+  %4128 = icmp ne <4 x i64> %4110, %4121
+  %4129 = icmp ne <4 x i64> %4115, %4124
+  %4130 = or <4 x i1> %4128, %4129
+  %4131 = icmp ne <4 x i64> %4119, %4127
+  %4132 = or <4 x i1> %4130, %4131
+  %4133 = bitcast <4 x i1> %4132 to i4
+  %4134 = icmp ne i4 %4133, 0
+  %4135 = zext i1 %4134 to i64
+  %4136 = or i64 %4103, %4135
+  br label %4162
+4137:
+  %4138 = and i64 %4064, 2
+  %4139 = icmp eq i64 %4138, 0
+  br i1 %4139, label %4147, label %4140
+4140:
+  %4141 = inttoptr i64 %4063 to ptr
+  %4142 = load <2 x i64>, ptr %4141, align 8
+  %4143 = load <2 x i64>, ptr %3833, align 8
+  %4144 = icmp ne <2 x i64> %4142, %4143
+  %4145 = bitcast <2 x i1> %4144 to i2
+  %4146 = zext i2 %4145 to i64
+  br label %4147
+4147:
+  %4148 = phi i64 [ 16, %4140 ], [ 0, %4137 ]
+  %4149 = phi i64 [ %4146, %4140 ], [ 0, %4137 ]
+  %4150 = and i64 %4064, 1
+  %4151 = icmp eq i64 %4150, 0
+  br i1 %4151, label %4162, label %4152
+4152:
+  %4153 = add i64 %4148, %4063
+  %4154 = inttoptr i64 %4153 to ptr
+  %4155 = load i64, ptr %4154, align 8
+  %4156 = add i64 %4148, %3830
+  %4157 = inttoptr i64 %4156 to ptr
+  %4158 = load i64, ptr %4157, align 8
+  %4159 = icmp ne i64 %4155, %4158
+  %4160 = zext i1 %4159 to i64
+  %4161 = or i64 %4149, %4160
+  br label %4162
+4162:
+  %4163 = phi i64 [ %4136, %4102 ], [ %4161, %4152 ], [ %4149, %4147 ]
+  %4164 = icmp eq i64 %4163, 0
+  br i1 %4164, label %4165, label %4186
+4165:
+  %4166 = inttoptr i64 %3890 to ptr
+  %4167 = load i32, ptr %4166, align 4
+  %4168 = load i32, ptr %3827, align 4
+  %4169 = icmp ugt i32 %4167, %4168
+  br i1 %4169, label %4170, label %4210
+4170:
+  %4171 = cmpxchg ptr %3878, i64 %3877, i64 %3844 acq_rel acquire, align 8
+  %4172 = extractvalue { i64, i1 } %4171, 1
+  br i1 %4172, label %4175, label %4173
+4173:
+  %4174 = phi i64 [ %3879, %4170 ], [ %3858, %3857 ]
+  br label %3852
+4175:
+  %4176 = add i64 %3890, 4
+  %4177 = inttoptr i64 %4176 to ptr
+  store i32 0, ptr %4177, align 4
+  %4178 = load i64, ptr %58, align 8
+  %4179 = load i64, ptr %56, align 8
+  %4180 = lshr i64 %3888, %4179
+  %4181 = shl nuw nsw i64 %4180, 6
+  %4182 = add i64 %4178, 16
+  %4183 = add i64 %4182, %4181
+  %4184 = inttoptr i64 %4183 to ptr
+  %4185 = atomicrmw add ptr %4184, i64 1 acq_rel, align 8
+  br label %4198
+4186:
+  %4187 = load i64, ptr %45, align 8
+  %4188 = add nsw i64 %3879, 8
+  %4189 = sub i64 %4188, %4187
+  %4190 = load i64, ptr %46, align 8
+  %4191 = shl i64 64, %4190
+  %4192 = add nsw i64 %4191, -1
+  %4193 = and i64 %4192, %4189
+  %4194 = add nsw i64 %4193, %4187
+  %4195 = inttoptr i64 %4194 to ptr
+  %4196 = load atomic i64, ptr %4195 acquire, align 8
+  %4197 = icmp eq i64 %4196, 0
+  br i1 %4197, label %3857, label %3876
+4198:
+  %4199 = add nsw i64 %3815, 1
+  %4200 = and i64 %4199, %4227
+  %4201 = icmp eq i64 %4200, 0
+  br i1 %4201, label %4202, label %4210
+4202:
+  %4203 = load i64, ptr %58, align 8
+  %4204 = load i64, ptr %56, align 8
+  %4205 = ashr i64 %3815, %4204
+  %4206 = shl nsw i64 %4205, 6
+  %4207 = add i64 %4203, 8
+  %4208 = add i64 %4207, %4206
+  %4209 = inttoptr i64 %4208 to ptr
+  store i64 %2174, ptr %4209, align 8
+  br label %4210
+4210:
+  %4211 = phi i64 [ -1, %4202 ], [ %4199, %4198 ], [ %3815, %4060 ], [ %3815, %3998 ], [ %3815, %4001 ], [ %3815, %4165 ]
+  %4212 = icmp eq i64 %3793, 0
+  br i1 %4212, label %4213, label %3787
+4213:
+  %4214 = phi i64 [ %3776, %3785 ], [ %3776, %3775 ], [ %4211, %4210 ]
+  %4215 = icmp sgt i64 %3777, 1
+  br i1 %4215, label %3775, label %4216
+4216:
+  %4217 = phi i64 [ %2797, %4219 ], [ %2797, %3774 ], [ %4214, %4213 ]
+  %4218 = icmp sgt i64 %4217, -1
+  br i1 %4218, label %4277, label %4288
+4219:
+  %4220 = urem i64 %2798, 60
+  %4221 = icmp ne i64 %4220, 0
+  %4222 = udiv i64 %2798, 60
+  %4223 = zext i1 %4221 to i64
+  %4224 = add nuw nsw i64 %4222, %4223
+  %4225 = icmp eq i64 %4224, 0
+  br i1 %4225, label %4216, label %4226
+4226:
+  %4227 = add nsw i64 %2174, -1
+  br label %3775
+4228:
+  %4229 = phi i64 [ %4275, %4228 ], [ 0, %3775 ]
+  %4230 = phi i64 [ %4232, %4228 ], [ %3783, %3775 ]
+  %4231 = phi i64 [ %4233, %4228 ], [ %3778, %3775 ]
+  %4232 = add nsw i64 %4230, -1
+  %4233 = add i64 %4231, 1
+  %4234 = shl i64 %4231, 3
+  %4235 = add i64 %4234, %2171
+  %4236 = inttoptr i64 %4235 to ptr
+  %4237 = load i64, ptr %4236, align 8
+  %4238 = and i64 %4237, -2
+  %4239 = shl i64 %4231, 2
+  %4240 = add i64 %4239, %2170
+  %4241 = inttoptr i64 %4240 to ptr
+  %4242 = load i32, ptr %4241, align 4
+  %4243 = shl i64 %4237, 3
+  %4244 = and i64 %4243, 8
+  %4245 = sub nsw i64 %4238, %4244
+  %4246 = inttoptr i64 %4245 to ptr
+  %4247 = load i32, ptr %4246, align 4
+  %4248 = icmp ult i32 %4242, %4247
+  %4249 = and i64 %4237, 1
+  %4250 = select i1 %4248, i64 %4249, i64 0
+  %4251 = icmp eq i64 %4238, %2168
+  %4252 = mul nsw i64 %4231, 24
+  %4253 = add nsw i64 %4252, %2169
+  %4254 = inttoptr i64 %4238 to ptr
+  %4255 = load <2 x i64>, ptr %4254, align 8
+  %4256 = inttoptr i64 %4253 to ptr
+  %4257 = load <2 x i64>, ptr %4256, align 8
+  %4258 = icmp ne <2 x i64> %4255, %4257
+  %4259 = bitcast <2 x i1> %4258 to i2
+  %4260 = add i64 %4238, 16
+  %4261 = inttoptr i64 %4260 to ptr
+  %4262 = load i64, ptr %4261, align 8
+  %4263 = add i64 %4253, 16
+  %4264 = inttoptr i64 %4263 to ptr
+  %4265 = load i64, ptr %4264, align 8
+  %4266 = icmp ne i64 %4262, %4265
+  %4267 = zext i1 %4266 to i2
+  %4268 = or i2 %4267, %4259
+  %4269 = icmp ne i2 %4268, 0
+  %4270 = or i1 %4251, %4269
+  %4271 = zext i1 %4270 to i64
+  %4272 = or i64 %4250, %4271
+  %4273 = sub nsw i64 %4231, %3778
+  %4274 = shl nuw i64 %4272, %4273
+  %4275 = or i64 %4274, %4229
+  %4276 = icmp samesign ugt i64 %4230, 1
+  br i1 %4276, label %4228, label %3785
+4277:
+  %4278 = phi i64 [ %3723, %3722 ], [ %3237, %3236 ], [ %2741, %2740 ], [ %4217, %4216 ]
+  %4279 = load i64, ptr %58, align 8
+  %4280 = load i64, ptr %56, align 8
+  %4281 = lshr i64 %4278, %4280
+  %4282 = shl nsw i64 %4281, 6
+  %4283 = add nsw i64 %2174, -1
+  %4284 = and i64 %4278, %4283
+  %4285 = add i64 %4279, 8
+  %4286 = add i64 %4285, %4282
+  %4287 = inttoptr i64 %4286 to ptr
+  store i64 %4284, ptr %4287, align 8
+  br label %4288
+4288:
+  %4289 = phi i64 [ %3723, %3722 ], [ %2741, %2740 ], [ %3237, %3236 ], [ %4217, %4216 ], [ %4278, %4277 ]
+  store i64 %4289, ptr %18, align 8
+  %4290 = icmp eq i64 %1915, 0
+  br i1 %4290, label %70, label %78
 }
 declare i64 @llvm.cttz.i64(i64, i1 immarg)
+declare i64 @llvm.ctpop.i64(i64)
 declare void @llvm.prefetch.p0(ptr readonly, i32 immarg, i32 immarg, i32 immarg)
 define i64 @expand_chunks(ptr %0, i64 %1, i64 %2) nounwind {
   %4 = alloca i64, align 8
