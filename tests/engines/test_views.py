@@ -43,10 +43,7 @@ def test_unbounded_clocks_have_few_views() -> None:
     assert [(r.verdict, r.distinct_states, r.exhaustive) for r in results] == [
         ("holds", n, False) for n in (152, 152, 36)
     ]
-    assert (
-        results[2].data()["view"].startswith("view, {n: clock[n] - ")
-        and "one thread" in results[2].warnings[0]
-    )
+    assert results[2].data()["view"].startswith("view, {n: clock[n] - ") and not results[2].warnings
     assert "up to the view" in str(results[0]) and "(without tries)" in str(results[0])
 
 

@@ -17,6 +17,7 @@ from dataclasses import dataclass, replace
 from queue import Empty, SimpleQueue
 from typing import TYPE_CHECKING, Any, Self
 
+from spectrace.base.cores import count_cores
 from spectrace.base.limits import Limits, Progress
 from spectrace.base.signals import handle_signal
 from spectrace.checking.interface import CheckedModel, Discovery
@@ -141,7 +142,7 @@ class BackgroundWalks:
         remaining = estimate_seconds_to_end(progress)
         if seconds + remaining < NEAR_END_SECONDS:
             return
-        work = seconds * self.options.threads
+        work = seconds * min(self.options.threads, count_cores())
         if remaining < ENDLESS_SECONDS:
             work *= ENDING_FACTOR
         first_work = min(work, FIRST_SECONDS / FIRST_SHARE)

@@ -22,7 +22,8 @@ from spectrace.engines.native.searching.partition import Kernel, Partition, Rows
 
 PARALLEL_KERNELS = get_kernels("search/parallel")
 
-STAGED_BYTES = 1 << 20  # that a thread should stage in a round
+STAGED_BYTES = 1 << 19  # that a thread should stage in a round
+LEAST_SHARES = 8  # of that size in a round, or its serial part would weigh too much
 MEMORY_SHARE = 1 / 16  # of the limit, for the buffers of the threads; as much again for staging
 HALVINGS = 6  # of the size of chunks within a phase
 
@@ -58,7 +59,8 @@ class Rounds:
 
     def plan_rows(self, threads: int) -> int:
         """How many new states a round should have. Near a limit they are few, or none."""
-        staged = min(threads * STAGED_BYTES, self._max_staged_bytes) // self._record_bytes
+        size = max(threads, LEAST_SHARES) * STAGED_BYTES
+        staged = min(size, self._max_staged_bytes) // self._record_bytes
         return min(max(1, staged), self.store.rows_left // 3)
 
     def run(self, workers: list[Worker], sources: int, expected: int) -> int | None:
