@@ -510,6 +510,22 @@ def test_async_callers_race_and_wait_in_sqlite(drive, tmp_path, begin: str, outc
     assert outcome in str(drive(Counter, schedules=12))
 
 
+def test_an_async_batch_keeps_its_rows_while_sqlite_is_locked(drive, tmp_path) -> None:
+    aiosqlite = pytest.importorskip("aiosqlite")
+
+    class Batch(Driver):
+        @action
+        async def Add(self, first):
+            async with aiosqlite.connect(tmp_path / "db") as db:
+                await db.execute("create table if not exists t (n)")
+                cursor = await db.executemany("insert into t values (?)", iter([[1], [2]]))
+                await db.commit()
+                assert cursor.rowcount == 2
+
+    result = drive(Batch, schedules=12)
+    assert result.schedules == 12 and not result.failure, result
+
+
 @pytest.fixture
 def async_redis(client, redis_url):
     from redis.asyncio import Redis

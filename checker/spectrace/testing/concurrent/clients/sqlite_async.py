@@ -44,6 +44,8 @@ class _Client:
         if (trips := find_round_trips()) is None:
             return await original(connection, job, *args, **kwargs)
         name = getattr(job, "__name__", "")
+        if name == "executemany":  # an iterator cannot be tried again
+            args = (args[0], list(args[1]))
         text = describe(*args[:2]) if "execute" in name else name
         database, statement = connection._conn, partial(job, *args, **kwargs)
 
