@@ -10,7 +10,7 @@ import sqlite3
 import threading
 import time
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import closing, nullcontext
+from contextlib import closing, nullcontext, suppress
 from time import sleep
 
 import pytest
@@ -246,6 +246,53 @@ def test_an_answer_is_stale_when_the_code_uses_it(drive, source):
 
     with closing(sqlite3.connect(":memory:", check_same_thread=False)) as db:
         assert drive(Stale).failure.actual == "1"
+
+
+@pytest.mark.parametrize("source", ["get_nowait", "get", "lock"])
+def test_a_refusal_is_stale_when_the_code_uses_it(drive, source):
+    def pause(self):
+        items, lock, given = queue.SimpleQueue(), threading.Lock(), []
+        lock.acquire()
+        take, give = {
+            "get_nowait": (items.get_nowait, lambda: items.put(True)),
+            "get": (lambda: items.get(False), lambda: items.put(True)),
+            "lock": (lambda: lock.acquire(False), lock.release),
+        }[source]
+        threading.Thread(target=lambda: given.append(give())).start()
+        with suppress(queue.Empty):
+            if take():
+                return
+        assert not given, "lost wake-up"
+
+    members = {"pause": pause, "guard": lambda self: EARLY_LOCK}
+    assert "lost wake-up" in str(drive(Tickets, members, shrink=False))
+
+
+def test_an_async_error_is_stale_when_the_code_uses_it(drive):
+    class Refused(Tickets):
+        clients = (lambda: switch_at(Refused, "read"),)
+
+        async def read(self):
+            raise LookupError(self.sold)
+
+        async def Buy(self):
+            try:
+                await self.read()
+            except LookupError as error:
+                self.sold = min(error.args[0] + 1, 3)
+                return error.args[0] < 3
+
+    assert drive(Refused).inputs == ["Buy", "Buy"]
+
+
+def test_a_loop_within_a_line_switches(drive):
+    code = {"__name__": "shop"}
+    exec("def read(x): return {x.sold for _ in 'ab'}", code)
+
+    def buy(self):
+        return len(code["read"](self)) == 1 and Tickets.Buy(self)
+
+    assert drive(Atomic, {"Buy": buy, "switch_in": ["shop"]}).inputs == ["Buy", "Buy"]
 
 
 def test_sleeping_takes_no_real_time(drive):

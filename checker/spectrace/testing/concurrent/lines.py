@@ -75,12 +75,20 @@ class LineTracer:
 
         def enter(code: CodeType, offset: int) -> Any:
             if self._find_points(sys._getframe(1)):
-                MONITORING.set_local_events(tool, code, events.LINE | events.INSTRUCTION)
+                steps = events.LINE | events.INSTRUCTION | events.JUMP
+                MONITORING.set_local_events(tool, code, steps)
             return MONITORING.DISABLE
+
+        def jump(code: CodeType, source: int, target: int) -> Any:
+            """Unlike `settrace`, LINE does not report the turns of a loop within one line."""
+            if target > source or _find_line(code, target) != _find_line(code, source):
+                return MONITORING.DISABLE
+            return self._trace_step(sys._getframe(1), "line")
 
         callbacks = {
             events.PY_START: enter,
             events.PY_RESUME: enter,
+            events.JUMP: jump,
             events.LINE: lambda *_: self._trace_step(sys._getframe(1), "line"),
             events.INSTRUCTION: lambda *_: self._trace_step(sys._getframe(1), "opcode"),
         }
@@ -105,6 +113,10 @@ class _Points:
         self.modules = modules
         self.uses = _find_uses(code)
         self.exits = _find_exits(code)
+
+
+def _find_line(code: CodeType, offset: int) -> int | None:
+    return next(line for _, end, line in code.co_lines() if offset < end)
 
 
 def _find_exits(code: CodeType) -> frozenset[int]:

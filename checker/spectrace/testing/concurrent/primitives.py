@@ -103,11 +103,13 @@ def _acquire(task: Task, _: object, lock: Any, blocking: bool = True, timeout: f
         task.switch(*_find_site("acquire"))
     while not acquire(lock, False):
         limit = None if timeout < 0 else timeout
-        if not blocking or timeout == 0:
-            return False
-        text, place = _find_site("acquire")
-        if not task.wait_until(partial(_is_free, lock), text, limit, place):
-            return False
+        if blocking and timeout != 0:
+            text, place = _find_site("acquire")
+            if task.wait_until(partial(_is_free, lock), text, limit, place):
+                continue
+        if _may_switch():  # the holder may be gone by the time the code relies on it
+            task.switch(None)
+        return False
     task.scheduler.held[lock] = task
     task.acquired_at = task.points
     return True
@@ -183,9 +185,7 @@ def _get(
     task.switch(text, place)
     if block and timeout != 0 and items.empty():
         task.wait_until(items.qsize, text, timeout, place)
-    item = original(items, False)
-    task.switch(None)
-    return item
+    return task.switch_after(partial(original, items, False))
 
 
 def _use(task: Task, original: Callable[..., Any], /, *args: Any, **kwargs: Any) -> Any:

@@ -85,7 +85,11 @@ class RoundTrips:
                 async with asyncio.timeout(0):
                     await request()
             raise
-        result = await request()
+        try:
+            result = await request()
+        except Exception:
+            await self.switch()
+            raise
         await self.switch()
         return result
 

@@ -93,9 +93,16 @@ class Task:
                 self.note("step", text, place)
 
     def switch_around(self, operation: Callable[[], Any], text: str, place: Place = None) -> Any:
-        """The answer may be stale by the time the code uses it, such as for a cache in memory."""
         self.switch(text, place)
-        result = operation()
+        return self.switch_after(operation)
+
+    def switch_after(self, operation: Callable[[], Any]) -> Any:
+        """An answer or an error may be stale by the time the code uses it, as for a cache."""
+        try:
+            result = operation()
+        except Exception:
+            self.switch(None)
+            raise
         self.switch(None)
         return result
 
