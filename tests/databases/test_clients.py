@@ -526,6 +526,23 @@ def test_an_async_batch_keeps_its_rows_while_sqlite_is_locked(drive, tmp_path) -
     assert result.schedules == 12 and not result.failure, result
 
 
+@pytest.mark.parametrize("is_atomic", [False, True])
+def test_async_callers_switch_within_a_script(drive, tmp_path, is_atomic: bool) -> None:
+    aiosqlite = pytest.importorskip("aiosqlite")
+    script = "insert into t values (1); create temp table seen as select * from t; delete from t;"
+
+    class Script(Driver):
+        @action
+        async def Add(self, first):
+            async with aiosqlite.connect(tmp_path / "db") as db:
+                await db.execute("create table if not exists t (n)")
+                await db.executescript(f"begin immediate; {script} commit" if is_atomic else script)
+                assert await db.execute_fetchall("select * from seen") == [(1,)]
+
+    result = drive(Script, schedules=12)
+    assert bool(result.failure) != is_atomic, result
+
+
 @pytest.fixture
 def async_redis(client, redis_url):
     from redis.asyncio import Redis

@@ -156,7 +156,7 @@ def _run_script(task: Task, original: Callable[..., Any], owner: Any, script: st
         cursor = original(owner, "")
         connection.isolation_level = None  # a script begins no transaction by itself
     try:
-        for sql in _split_script(script):
+        for sql in split_script(script):
             _run_statement(task, _execute, sqlite3.Cursor(connection), sql).fetchall()
     finally:
         if level is not None:
@@ -164,7 +164,7 @@ def _run_script(task: Task, original: Callable[..., Any], owner: Any, script: st
     return cursor
 
 
-def _split_script(script: str) -> Iterator[str]:
+def split_script(script: str) -> Iterator[str]:
     start = 0
     for semicolon in re.finditer(";", script):
         if sqlite3.complete_statement(script[start : semicolon.end()]):

@@ -62,13 +62,21 @@ class _Client:
         job = trips.start(original(connection, *args, **kwargs))
         if (blocking := self._sent.pop(connection)) and not trips.poll([job], POLL_SECONDS):
             await _wait(trips, connection, job, *blocking)
-        answer = trips.finish(job)
         try:
-            await trips.switch()
-        except asyncio.CancelledError:  # as redis-py does, since further answers may be unread
-            await connection.disconnect()
+            answer = trips.finish(job)
+        except Exception:  # an error reply can be stale, too
+            await _switch_after_reply(trips, connection)
             raise
+        await _switch_after_reply(trips, connection)
         return answer
+
+
+async def _switch_after_reply(trips: RoundTrips, connection: Any) -> None:
+    try:
+        await trips.switch()
+    except asyncio.CancelledError:  # as redis-py does, since further answers may be unread
+        await connection.disconnect()
+        raise
 
 
 async def _wait(trips: RoundTrips, connection: Any, job: Job, client: int, timeout: float) -> None:

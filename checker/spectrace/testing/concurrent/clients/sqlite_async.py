@@ -11,7 +11,12 @@ from typing import Any
 
 from spectrace.testing.aio.patches import wrapping
 from spectrace.testing.concurrent.round_trips import find_round_trips, run_at_once
-from spectrace.testing.concurrent.sqlite import read_timeout, run_without_waiting, would_wait
+from spectrace.testing.concurrent.sqlite import (
+    read_timeout,
+    run_without_waiting,
+    split_script,
+    would_wait,
+)
 from spectrace.testing.concurrent.statements import describe
 
 
@@ -38,12 +43,33 @@ class _Client:
         if trips := find_round_trips():
             await trips.switch()
 
+    async def _run_script(
+        self, original: Callable[..., Any], connection: Any, job: Any, script: str
+    ) -> Any:
+        """Runs the statements one by one, so that others can come between, and none is repeated."""
+        database = connection._conn
+        at_once = partial(run_at_once, original, connection)
+        if await at_once(getattr, database, "autocommit", -1) == -1 and database.in_transaction:
+            await connection.commit()
+        level = database.isolation_level
+        cursor = await at_once(job, "")
+        await at_once(setattr, database, "isolation_level", None)  # a script begins no transaction
+        try:
+            for sql in split_script(script):
+                await connection.execute_fetchall(sql)
+        finally:
+            if level is not None:
+                await at_once(setattr, database, "isolation_level", level)
+        return cursor
+
     async def execute(
         self, original: Callable[..., Any], connection: Any, job: Any, /, *args: Any, **kwargs: Any
     ) -> Any:
         if (trips := find_round_trips()) is None:
             return await original(connection, job, *args, **kwargs)
         name = getattr(job, "__name__", "")
+        if name == "executescript":
+            return await self._run_script(original, connection, job, *args)
         if name == "executemany":  # an iterator cannot be tried again
             args = (args[0], list(args[1]))
         text = describe(*args[:2]) if "execute" in name else name
