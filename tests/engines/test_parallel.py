@@ -4,6 +4,7 @@ The models are random arithmetic graphs. Their views lose behaviours and their s
 so a state that wins its slot too early or too late changes everything after it.
 """
 
+import errno
 import random
 from contextlib import closing
 
@@ -15,7 +16,7 @@ from tla_text import evaluator_for, module_text
 
 import spectrace
 from spectrace.base.limits import Limits
-from spectrace.engines.native.searching import arena
+from spectrace.engines.native.searching import arena, blockfile
 from spectrace.engines.native.searching.checkpoint import SearchFolder
 from spectrace.engines.native.searching.pool import Pool
 from spectrace.engines.native.tla.run import TlaExploration
@@ -130,6 +131,25 @@ def test_a_view_does_not_depend_on_threads(seed, tmp_path):
     assert shared["threads"] == 9
     for name in ("verdict", "distinct_states", "transitions", "depth", "trace"):
         assert shared[name] == alone[name]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", ["graph.spec", "Test.tla"])
+def test_a_full_disk_stops_the_move_of_saved_levels(name, tmp_path, monkeypatch):
+    def refuse(*_):
+        raise OSError(errno.ENOSPC, "full")
+
+    graph = {"a": 7, "size": 200_003, "fan": 4, "burst": 1, "bad": 0}
+    (tmp_path / "graph.spec").write_text(SPEC.format(**graph).removesuffix("    view x, last\n"))
+    (tmp_path / "Test.tla").write_text(module_text(MODULE.format(**graph)))
+    (tmp_path / "Test.cfg").write_text("CONSTANT Nodes = {a, b} INIT Init NEXT Next")
+    saved = tmp_path / "saved"
+    spectrace.check(tmp_path / name, save=saved, max_states=700_000)
+    monkeypatch.setattr(blockfile, "write", refuse)
+    result = spectrace.check(
+        tmp_path / name, resume=saved, disk=True, max_memory=4 << 20, profile=True
+    )
+    assert (result.stopped_by, result.depth) == ("disk", 0)
 
 
 @pytest.mark.parametrize("words", [5, 11, 300])

@@ -171,17 +171,17 @@ class MemoryLevels(Search):
 
     def hand_over(self) -> Iterator[Iterable[Rows]]:
         """Yields the states of each finished level, in pieces. Then frees the memory."""
+        part = self.partition
+        freed_bytes = part.table.size
+        part.keep_rows()
         if self._ends:
-            part = self.partition
-            freed_bytes = part.table.size
-            part.keep_rows()
             for first, last in pairwise([0, *self._ends]):
                 yield part.arena.read_pieces(range(first, last), freed_bytes // 2)
-            return self.close()
-        # saved levels that do not fit into memory
-        assert self._checkpoint and self._checkpoint.saved
+        else:  # saved levels that do not fit into memory
+            assert self._checkpoint and self._checkpoint.saved
+            part.keep_first_row()  # if the move is stopped, the report still reads this search
+            yield from self._checkpoint.levels()
         self.close()
-        yield from self._checkpoint.levels()
 
     def counters(self) -> SearchCounters:
         """The counters and witnesses at the end of the last finished level."""

@@ -351,6 +351,15 @@ class Partition(Worker):
         """Frees the hash table and the parents. From now on the rows can only be read."""
         del self.table, self.parents
 
+    def keep_first_row(self) -> None:
+        """Frees the other rows, after `keep_rows`."""
+        kept = range(min(1, self.count))
+        rows = self.arena.read(kept)
+        self.arena = Arena(self.words, 1, rows.nbytes)
+        self.arena.grow(rows.nbytes)
+        self.arena.read(kept)[:] = rows
+        self.put(ARENA=self.arena.address, COUNT=len(kept), COMPRESSED=0)
+
     def _double_table(self) -> None:
         """The threads move the upper half of the groups, then half of the rest, and so on."""
         groups = 1 << self.bits
