@@ -82,6 +82,8 @@ def compare_tla(seed, folder):
         ):
             saved = SearchFolder(folder, bool(resumes), {}, {}, "test") if stops else None
             outcome = exploration.run(Limits(max_states=most), rng.choice([2, 5, 16]), None, saved)
+            search = exploration.search
+            assert all(worker.cap <= search.partition.cap for worker in search._workers)
             stored = [state[0] for state in exploration.states()]
             assert all(
                 exploration.search.contains(x[:50]).all() for x in exploration.search.states()

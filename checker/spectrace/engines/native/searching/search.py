@@ -188,6 +188,8 @@ class MemorySearch(MemoryLevels):
             if stopped != "disk":
                 self._save_all()
             self._collect_events(self._depth if self._ends else -1)
+        if (cap := max(worker.cap for worker in self._workers)) > self.partition.cap:
+            self.partition.make_buffers(cap)  # later queries expand any state with these
         stored = self.partition.used_bytes - self.partition.buffer_bytes
         outcome = self._make_outcome(stopped, stored)
         self._durations = outcome.seconds, outcome.cpu_seconds
