@@ -111,6 +111,15 @@ def hash_all(p, rows, n, words, compared):
         prefetch(table + home_group(get(hashes, j), bits))
 
 
+@njit(**INLINED)
+def mask_if_less(a, b):
+    """-1 if a < b, else 0, for numbers of 32 bits.
+
+    LLVM would turn a comparison, or a shift by 63, into a branch that is often mispredicted.
+    """
+    return a - b >> 32
+
+
 @njit(**CALLED)
 def prefetch_rows(p, n):
     """Finds and prefetches the stored row that each of the `n` hashes in HASHES probably matches.
@@ -138,7 +147,7 @@ def prefetch_rows(p, n):
         slot = group + 8 * (position & f.GROUP - 1)
         number = np.int64(get(slot, 0) & LOW)
         store(slots, j, slot)
-        row = arena + (number - 1 & compressed - number >> 63) * width
+        row = arena + (number - 1 & mask_if_less(compressed, number)) * width
         store(places, j, row)
         prefetch(row)  # a row may span several cache lines
         prefetch(row + (width >> 1))

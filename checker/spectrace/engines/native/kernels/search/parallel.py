@@ -32,7 +32,17 @@ from ..kernel_code import kernel
 from ..table import CALLED, INLINED, copy, differ, home_group
 from . import round_fields as s
 from .expansion import expand_batch
-from .insertion import MASK_ROWS, W1, W2, W3, evaluate, hash_all, is_state, match_compressed
+from .insertion import (
+    MASK_ROWS,
+    W1,
+    W2,
+    W3,
+    evaluate,
+    hash_all,
+    is_state,
+    mask_if_less,
+    match_compressed,
+)
 
 NUMBER = (1 << 32) - 1  # the lower half of an entry
 TAG = ~NUMBER
@@ -74,6 +84,7 @@ def prefetch_candidates(p, r, n):
     slots = p[f.SLOTS]
     bits = p[f.BITS]
     compressed = p[f.COMPRESSED]
+    count = p[f.COUNT]
     width = 8 * p[f.WORDS]
     first_staged = load(r, s.RECORDS) + 8 + 1
     for j in range(n):
@@ -81,11 +92,11 @@ def prefetch_candidates(p, r, n):
         group = table + home_group(hashed, bits)
         position = lowest_bit(match_tag_or_vacant(group, hashed) | 1 << f.GROUP)
         prefetch(group + 8 * position)
-        slot = group + 8 * min(position, f.GROUP - 1)
+        slot = group + 8 * (position - position // f.GROUP)  # the last, if none was found
         number = acquire(slot, 0) & NUMBER
-        stored = arena + (number - 1 & compressed - number >> 63) * width
+        stored = arena + (number - 1 & mask_if_less(compressed, number)) * width
         staged = first_staged + (number - s.FIRST_RECORD) * (width + 8)
-        row = staged ^ (staged ^ stored) & number - s.FIRST_RECORD >> 63  # without a branch
+        row = stored ^ (staged ^ stored) & mask_if_less(count, number)
         store(slots, j, slot)
         store(places, j, row)
         prefetch(row - 8 * (row & 1))

@@ -1,4 +1,4 @@
-; made from 55963c4346363e7a9836c78d1921e5b25484b9c77f0d822d2ca1531dddc90e7f
+; made from a5543d7d0ed7d6aabac256165a4253cf70b7bcae4b5a054ca165b2988b87d67e
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @sweep(ptr readonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
   %7 = sub i64 %5, %4
@@ -56,7 +56,7 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2,
   %20 = getelementptr i8, ptr %1, i64 72
   %21 = load i64, ptr %20, align 8
   %22 = icmp slt i64 %4, 1
-  br i1 %22, label %246, label %23
+  br i1 %22, label %247, label %23
 23:
   %24 = getelementptr i8, ptr %1, i64 104
   %25 = load i64, ptr %24, align 8
@@ -96,2138 +96,2139 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2,
   %57 = add nsw i64 %56, %38
   %58 = inttoptr i64 %57 to ptr
   %59 = load i64, ptr %58, align 8
-  %60 = and i64 %59, 4294967295
-  %61 = add i64 %32, %19
-  %62 = inttoptr i64 %61 to ptr
-  store i64 %57, ptr %62, align 8
-  %63 = add nsw i64 %60, -1
-  %64 = icmp slt i64 %21, %60
-  %65 = select i1 %64, i64 %63, i64 0
-  %66 = mul nsw i64 %65, %15
-  %67 = add nsw i64 %66, %9
-  %68 = add i64 %32, %17
-  %69 = inttoptr i64 %68 to ptr
-  store i64 %67, ptr %69, align 8
-  %70 = inttoptr i64 %67 to ptr
-  tail call void @llvm.prefetch.p0(ptr %70, i32 0, i32 3, i32 1)
-  %71 = add nsw i64 %67, %27
-  %72 = inttoptr i64 %71 to ptr
-  tail call void @llvm.prefetch.p0(ptr %72, i32 0, i32 3, i32 1)
-  %73 = add i64 %28, %67
-  %74 = inttoptr i64 %73 to ptr
-  tail call void @llvm.prefetch.p0(ptr %74, i32 0, i32 3, i32 1)
-  %75 = icmp eq i64 %31, %4
-  br i1 %75, label %76, label %29
-76:
-  %77 = load i64, ptr %20, align 8
-  %78 = icmp eq i64 %77, 0
-  br i1 %78, label %246, label %199
-79:
-  %80 = icmp eq i64 %244, 0
-  br i1 %80, label %197, label %81
-81:
-  %82 = load i64, ptr %211, align 8
-  %83 = shl nsw i64 -1, %82
-  %84 = xor i64 %83, -1
-  br label %85
-85:
-  %86 = phi i64 [ %113, %85 ], [ %244, %81 ]
-  %87 = tail call i64 @llvm.cttz.i64(i64 %86, i1 true)
-  %88 = add nsw i64 %87, %217
-  %89 = shl i64 %88, 3
-  %90 = add i64 %89, %200
-  %91 = inttoptr i64 %90 to ptr
-  %92 = load i64, ptr %91, align 8
-  %93 = inttoptr i64 %92 to ptr
-  %94 = load i32, ptr %93, align 4
-  %95 = zext i32 %94 to i64
-  %96 = add nsw i64 %95, -1
-  %97 = ashr i64 %96, %82
-  %98 = shl nsw i64 %97, 3
-  %99 = add i64 %98, %212
-  %100 = inttoptr i64 %99 to ptr
-  %101 = load i64, ptr %100, align 8
-  %102 = add i64 %101, 8
-  %103 = inttoptr i64 %102 to ptr
-  %104 = load i64, ptr %103, align 8
-  %105 = add nsw i64 %104, %101
-  %106 = and i64 %96, %84
-  %107 = inttoptr i64 %101 to ptr
-  %108 = load i64, ptr %107, align 8
-  %109 = mul nsw i64 %108, %106
-  %110 = add nsw i64 %105, %109
-  %111 = inttoptr i64 %110 to ptr
-  tail call void @llvm.prefetch.p0(ptr %111, i32 0, i32 3, i32 1)
-  %112 = add nsw i64 %86, -1
-  %113 = and i64 %112, %86
-  %114 = icmp eq i64 %113, 0
-  br i1 %114, label %115, label %85
-115:
-  %116 = load i64, ptr %213, align 8
-  %117 = tail call i64 @llvm.ctpop.i64(i64 %244)
-  %118 = add nsw i64 %116, %117
-  store i64 %118, ptr %213, align 8
-  br label %119
-119:
-  %120 = phi i64 [ %244, %115 ], [ %124, %195 ]
-  %121 = tail call i64 @llvm.cttz.i64(i64 %120, i1 true)
-  %122 = add nsw i64 %121, %217
-  %123 = add nsw i64 %120, -1
-  %124 = and i64 %123, %120
-  %125 = load i64, ptr %1, align 8
-  %126 = shl nsw i64 %125, 3
-  %127 = mul nsw i64 %126, %122
-  %128 = add nsw i64 %127, %2
-  %129 = shl i64 %122, 3
-  %130 = add i64 %129, %200
-  %131 = inttoptr i64 %130 to ptr
-  %132 = load i64, ptr %131, align 8
-  %133 = inttoptr i64 %132 to ptr
-  %134 = load i32, ptr %133, align 4
-  %135 = zext i32 %134 to i64
-  %136 = add nsw i64 %135, -1
-  %137 = load i64, ptr %214, align 8
-  %138 = load i64, ptr %211, align 8
-  %139 = ashr i64 %136, %138
-  %140 = shl nsw i64 %139, 3
-  %141 = add i64 %140, %212
-  %142 = inttoptr i64 %141 to ptr
-  %143 = load i64, ptr %142, align 8
-  %144 = add i64 %143, 8
-  %145 = inttoptr i64 %144 to ptr
-  %146 = load i64, ptr %145, align 8
-  %147 = add nsw i64 %146, %143
-  %148 = shl nsw i64 -1, %138
-  %149 = xor i64 %148, -1
-  %150 = and i64 %136, %149
-  %151 = inttoptr i64 %143 to ptr
-  %152 = load i64, ptr %151, align 8
-  %153 = mul nsw i64 %152, %150
-  %154 = add nsw i64 %147, %153
-  %155 = icmp slt i64 %137, 1
-  br i1 %155, label %192, label %156
-156:
-  %157 = add i64 %143, 16
-  br label %158
-158:
-  %159 = phi i64 [ 0, %156 ], [ %188, %158 ]
-  %160 = phi i64 [ 0, %156 ], [ %161, %158 ]
-  %161 = add nuw nsw i64 %160, 1
-  %162 = shl i64 %160, 3
-  %163 = add i64 %157, %162
-  %164 = inttoptr i64 %163 to ptr
-  %165 = load i64, ptr %164, align 8
-  %166 = and i64 %165, 15
-  %167 = lshr i64 %165, 4
-  %168 = lshr i64 %165, 7
-  %169 = and i64 %168, 33554431
-  %170 = add nsw i64 %154, %169
-  %171 = inttoptr i64 %170 to ptr
-  %172 = load i64, ptr %171, align 1
-  %173 = and i64 %167, 7
-  %174 = ashr i64 %172, %173
-  %175 = shl nsw i64 -1, %166
-  %176 = xor i64 %175, -1
-  %177 = and i64 %174, %176
-  %178 = ashr i64 %165, 32
-  %179 = add nsw i64 %177, %178
-  %180 = shl nsw i64 %179, 3
-  %181 = add i64 %180, %143
-  %182 = inttoptr i64 %181 to ptr
-  %183 = load i64, ptr %182, align 8
-  %184 = add i64 %162, %128
-  %185 = inttoptr i64 %184 to ptr
-  %186 = load i64, ptr %185, align 8
-  %187 = xor i64 %186, %183
-  %188 = or i64 %187, %159
-  %189 = icmp eq i64 %161, %137
-  br i1 %189, label %190, label %158
-190:
-  %191 = icmp eq i64 %188, 0
-  br i1 %191, label %192, label %195
-192:
-  %193 = add i64 %129, %201
-  %194 = inttoptr i64 %193 to ptr
-  store i64 %128, ptr %194, align 8
-  br label %195
-195:
-  %196 = icmp eq i64 %124, 0
-  br i1 %196, label %197, label %119
-197:
-  %198 = icmp sgt i64 %216, 1
-  br i1 %198, label %215, label %246
-199:
-  %200 = load i64, ptr %18, align 8
-  %201 = load i64, ptr %16, align 8
-  %202 = urem i64 %4, 60
-  %203 = icmp ne i64 %202, 0
-  %204 = udiv i64 %4, 60
-  %205 = zext i1 %203 to i64
-  %206 = add nuw nsw i64 %204, %205
-  %207 = icmp eq i64 %206, 0
-  br i1 %207, label %246, label %208
-208:
-  %209 = getelementptr i8, ptr %1, i64 80
-  %210 = load i64, ptr %209, align 8
-  %211 = inttoptr i64 %210 to ptr
-  %212 = add i64 %210, 16
-  %213 = getelementptr i8, ptr %1, i64 152
-  %214 = getelementptr i8, ptr %1, i64 424
-  br label %215
-215:
-  %216 = phi i64 [ %206, %208 ], [ %218, %197 ]
-  %217 = phi i64 [ 0, %208 ], [ %219, %197 ]
-  %218 = add nsw i64 %216, -1
-  %219 = add i64 %217, 60
-  %220 = tail call i64 @llvm.smin.i64(i64 %4, i64 %219)
-  %221 = sub i64 %220, %217
-  %222 = icmp slt i64 %221, 1
-  br i1 %222, label %197, label %223
-223:
-  %224 = load i64, ptr %20, align 8
-  br label %225
-225:
-  %226 = phi i64 [ 0, %223 ], [ %244, %225 ]
-  %227 = phi i64 [ %221, %223 ], [ %229, %225 ]
-  %228 = phi i64 [ %217, %223 ], [ %230, %225 ]
-  %229 = add nsw i64 %227, -1
-  %230 = add i64 %228, 1
-  %231 = shl i64 %228, 3
-  %232 = add i64 %231, %200
-  %233 = inttoptr i64 %232 to ptr
-  %234 = load i64, ptr %233, align 8
-  %235 = inttoptr i64 %234 to ptr
-  %236 = load i32, ptr %235, align 4
-  %237 = zext i32 %236 to i64
-  %238 = icmp ne i32 %236, 0
-  %239 = icmp sge i64 %224, %237
-  %240 = and i1 %238, %239
-  %241 = zext i1 %240 to i64
-  %242 = sub nsw i64 %228, %217
-  %243 = shl nuw i64 %241, %242
-  %244 = or i64 %243, %226
-  %245 = icmp samesign ugt i64 %227, 1
-  br i1 %245, label %225, label %79
-246:
-  %247 = load i64, ptr %1, align 8
-  %248 = icmp sgt i64 %247, 3
-  %249 = getelementptr i8, ptr %1, i64 424
-  %250 = load i64, ptr %249, align 8
-  %251 = icmp slt i64 %250, %247
-  %252 = select i1 %248, i1 true, i1 %251
-  br i1 %252, label %253, label %777
-253:
-  %254 = getelementptr i8, ptr %1, i64 424
-  %255 = load i64, ptr %8, align 8
-  %256 = load i64, ptr %6, align 8
-  %257 = getelementptr i8, ptr %1, i64 128
-  %258 = load i64, ptr %257, align 8
-  %259 = shl nsw i64 %247, 3
-  %260 = load i64, ptr %12, align 8
-  %261 = load i64, ptr %16, align 8
-  %262 = load i64, ptr %18, align 8
-  %263 = getelementptr i8, ptr %1, i64 88
-  %264 = load i64, ptr %263, align 8
-  br i1 %22, label %1796, label %682
-265:
-  %266 = phi i64 [ %256, %689 ], [ %677, %676 ]
-  %267 = phi i64 [ %687, %689 ], [ %269, %676 ]
-  %268 = phi i64 [ 0, %689 ], [ %270, %676 ]
-  %269 = add nsw i64 %267, -1
-  %270 = add i64 %268, 60
-  %271 = tail call i64 @llvm.smin.i64(i64 %270, i64 %4)
-  br i1 %691, label %272, label %277
-272:
-  %273 = sub i64 %268, %271
-  %274 = icmp slt i64 %273, 0
-  br i1 %274, label %275, label %676
-275:
-  %276 = sub nsw i64 0, %273
-  br label %718
-277:
-  %278 = sub i64 %271, %268
-  %279 = icmp slt i64 %278, 1
-  br i1 %279, label %676, label %759
-280:
-  %281 = phi i64 [ %757, %718 ], [ %375, %368 ]
-  %282 = icmp eq i64 %281, 0
-  br i1 %282, label %676, label %377
-283:
-  br i1 %698, label %284, label %317
+  %60 = add i64 %32, %19
+  %61 = inttoptr i64 %60 to ptr
+  store i64 %57, ptr %61, align 8
+  %62 = and i64 %59, 4294967295
+  %63 = sub nsw i64 %21, %62
+  %64 = ashr i64 %63, 32
+  %65 = add nsw i64 %62, -1
+  %66 = and i64 %64, %65
+  %67 = mul nsw i64 %66, %15
+  %68 = add nsw i64 %67, %9
+  %69 = add i64 %32, %17
+  %70 = inttoptr i64 %69 to ptr
+  store i64 %68, ptr %70, align 8
+  %71 = inttoptr i64 %68 to ptr
+  tail call void @llvm.prefetch.p0(ptr %71, i32 0, i32 3, i32 1)
+  %72 = add nsw i64 %68, %27
+  %73 = inttoptr i64 %72 to ptr
+  tail call void @llvm.prefetch.p0(ptr %73, i32 0, i32 3, i32 1)
+  %74 = add i64 %28, %68
+  %75 = inttoptr i64 %74 to ptr
+  tail call void @llvm.prefetch.p0(ptr %75, i32 0, i32 3, i32 1)
+  %76 = icmp eq i64 %31, %4
+  br i1 %76, label %77, label %29
+77:
+  %78 = load i64, ptr %20, align 8
+  %79 = icmp eq i64 %78, 0
+  br i1 %79, label %247, label %200
+80:
+  %81 = icmp eq i64 %245, 0
+  br i1 %81, label %198, label %82
+82:
+  %83 = load i64, ptr %212, align 8
+  %84 = shl nsw i64 -1, %83
+  %85 = xor i64 %84, -1
+  br label %86
+86:
+  %87 = phi i64 [ %114, %86 ], [ %245, %82 ]
+  %88 = tail call i64 @llvm.cttz.i64(i64 %87, i1 true)
+  %89 = add nsw i64 %88, %218
+  %90 = shl i64 %89, 3
+  %91 = add i64 %90, %201
+  %92 = inttoptr i64 %91 to ptr
+  %93 = load i64, ptr %92, align 8
+  %94 = inttoptr i64 %93 to ptr
+  %95 = load i32, ptr %94, align 4
+  %96 = zext i32 %95 to i64
+  %97 = add nsw i64 %96, -1
+  %98 = ashr i64 %97, %83
+  %99 = shl nsw i64 %98, 3
+  %100 = add i64 %99, %213
+  %101 = inttoptr i64 %100 to ptr
+  %102 = load i64, ptr %101, align 8
+  %103 = add i64 %102, 8
+  %104 = inttoptr i64 %103 to ptr
+  %105 = load i64, ptr %104, align 8
+  %106 = add nsw i64 %105, %102
+  %107 = and i64 %97, %85
+  %108 = inttoptr i64 %102 to ptr
+  %109 = load i64, ptr %108, align 8
+  %110 = mul nsw i64 %109, %107
+  %111 = add nsw i64 %106, %110
+  %112 = inttoptr i64 %111 to ptr
+  tail call void @llvm.prefetch.p0(ptr %112, i32 0, i32 3, i32 1)
+  %113 = add nsw i64 %87, -1
+  %114 = and i64 %113, %87
+  %115 = icmp eq i64 %114, 0
+  br i1 %115, label %116, label %86
+116:
+  %117 = load i64, ptr %214, align 8
+  %118 = tail call i64 @llvm.ctpop.i64(i64 %245)
+  %119 = add nsw i64 %117, %118
+  store i64 %119, ptr %214, align 8
+  br label %120
+120:
+  %121 = phi i64 [ %245, %116 ], [ %125, %196 ]
+  %122 = tail call i64 @llvm.cttz.i64(i64 %121, i1 true)
+  %123 = add nsw i64 %122, %218
+  %124 = add nsw i64 %121, -1
+  %125 = and i64 %124, %121
+  %126 = load i64, ptr %1, align 8
+  %127 = shl nsw i64 %126, 3
+  %128 = mul nsw i64 %127, %123
+  %129 = add nsw i64 %128, %2
+  %130 = shl i64 %123, 3
+  %131 = add i64 %130, %201
+  %132 = inttoptr i64 %131 to ptr
+  %133 = load i64, ptr %132, align 8
+  %134 = inttoptr i64 %133 to ptr
+  %135 = load i32, ptr %134, align 4
+  %136 = zext i32 %135 to i64
+  %137 = add nsw i64 %136, -1
+  %138 = load i64, ptr %215, align 8
+  %139 = load i64, ptr %212, align 8
+  %140 = ashr i64 %137, %139
+  %141 = shl nsw i64 %140, 3
+  %142 = add i64 %141, %213
+  %143 = inttoptr i64 %142 to ptr
+  %144 = load i64, ptr %143, align 8
+  %145 = add i64 %144, 8
+  %146 = inttoptr i64 %145 to ptr
+  %147 = load i64, ptr %146, align 8
+  %148 = add nsw i64 %147, %144
+  %149 = shl nsw i64 -1, %139
+  %150 = xor i64 %149, -1
+  %151 = and i64 %137, %150
+  %152 = inttoptr i64 %144 to ptr
+  %153 = load i64, ptr %152, align 8
+  %154 = mul nsw i64 %153, %151
+  %155 = add nsw i64 %148, %154
+  %156 = icmp slt i64 %138, 1
+  br i1 %156, label %193, label %157
+157:
+  %158 = add i64 %144, 16
+  br label %159
+159:
+  %160 = phi i64 [ 0, %157 ], [ %189, %159 ]
+  %161 = phi i64 [ 0, %157 ], [ %162, %159 ]
+  %162 = add nuw nsw i64 %161, 1
+  %163 = shl i64 %161, 3
+  %164 = add i64 %158, %163
+  %165 = inttoptr i64 %164 to ptr
+  %166 = load i64, ptr %165, align 8
+  %167 = and i64 %166, 15
+  %168 = lshr i64 %166, 4
+  %169 = lshr i64 %166, 7
+  %170 = and i64 %169, 33554431
+  %171 = add nsw i64 %155, %170
+  %172 = inttoptr i64 %171 to ptr
+  %173 = load i64, ptr %172, align 1
+  %174 = and i64 %168, 7
+  %175 = ashr i64 %173, %174
+  %176 = shl nsw i64 -1, %167
+  %177 = xor i64 %176, -1
+  %178 = and i64 %175, %177
+  %179 = ashr i64 %166, 32
+  %180 = add nsw i64 %178, %179
+  %181 = shl nsw i64 %180, 3
+  %182 = add i64 %181, %144
+  %183 = inttoptr i64 %182 to ptr
+  %184 = load i64, ptr %183, align 8
+  %185 = add i64 %163, %129
+  %186 = inttoptr i64 %185 to ptr
+  %187 = load i64, ptr %186, align 8
+  %188 = xor i64 %187, %184
+  %189 = or i64 %188, %160
+  %190 = icmp eq i64 %162, %138
+  br i1 %190, label %191, label %159
+191:
+  %192 = icmp eq i64 %189, 0
+  br i1 %192, label %193, label %196
+193:
+  %194 = add i64 %130, %202
+  %195 = inttoptr i64 %194 to ptr
+  store i64 %129, ptr %195, align 8
+  br label %196
+196:
+  %197 = icmp eq i64 %125, 0
+  br i1 %197, label %198, label %120
+198:
+  %199 = icmp sgt i64 %217, 1
+  br i1 %199, label %216, label %247
+200:
+  %201 = load i64, ptr %18, align 8
+  %202 = load i64, ptr %16, align 8
+  %203 = urem i64 %4, 60
+  %204 = icmp ne i64 %203, 0
+  %205 = udiv i64 %4, 60
+  %206 = zext i1 %204 to i64
+  %207 = add nuw nsw i64 %205, %206
+  %208 = icmp eq i64 %207, 0
+  br i1 %208, label %247, label %209
+209:
+  %210 = getelementptr i8, ptr %1, i64 80
+  %211 = load i64, ptr %210, align 8
+  %212 = inttoptr i64 %211 to ptr
+  %213 = add i64 %211, 16
+  %214 = getelementptr i8, ptr %1, i64 152
+  %215 = getelementptr i8, ptr %1, i64 424
+  br label %216
+216:
+  %217 = phi i64 [ %207, %209 ], [ %219, %198 ]
+  %218 = phi i64 [ 0, %209 ], [ %220, %198 ]
+  %219 = add nsw i64 %217, -1
+  %220 = add i64 %218, 60
+  %221 = tail call i64 @llvm.smin.i64(i64 %4, i64 %220)
+  %222 = sub i64 %221, %218
+  %223 = icmp slt i64 %222, 1
+  br i1 %223, label %198, label %224
+224:
+  %225 = load i64, ptr %20, align 8
+  br label %226
+226:
+  %227 = phi i64 [ 0, %224 ], [ %245, %226 ]
+  %228 = phi i64 [ %222, %224 ], [ %230, %226 ]
+  %229 = phi i64 [ %218, %224 ], [ %231, %226 ]
+  %230 = add nsw i64 %228, -1
+  %231 = add i64 %229, 1
+  %232 = shl i64 %229, 3
+  %233 = add i64 %232, %201
+  %234 = inttoptr i64 %233 to ptr
+  %235 = load i64, ptr %234, align 8
+  %236 = inttoptr i64 %235 to ptr
+  %237 = load i32, ptr %236, align 4
+  %238 = zext i32 %237 to i64
+  %239 = icmp ne i32 %237, 0
+  %240 = icmp sge i64 %225, %238
+  %241 = and i1 %239, %240
+  %242 = zext i1 %241 to i64
+  %243 = sub nsw i64 %229, %218
+  %244 = shl nuw i64 %242, %243
+  %245 = or i64 %244, %227
+  %246 = icmp samesign ugt i64 %228, 1
+  br i1 %246, label %226, label %80
+247:
+  %248 = load i64, ptr %1, align 8
+  %249 = icmp sgt i64 %248, 3
+  %250 = getelementptr i8, ptr %1, i64 424
+  %251 = load i64, ptr %250, align 8
+  %252 = icmp slt i64 %251, %248
+  %253 = select i1 %249, i1 true, i1 %252
+  br i1 %253, label %254, label %778
+254:
+  %255 = getelementptr i8, ptr %1, i64 424
+  %256 = load i64, ptr %8, align 8
+  %257 = load i64, ptr %6, align 8
+  %258 = getelementptr i8, ptr %1, i64 128
+  %259 = load i64, ptr %258, align 8
+  %260 = shl nsw i64 %248, 3
+  %261 = load i64, ptr %12, align 8
+  %262 = load i64, ptr %16, align 8
+  %263 = load i64, ptr %18, align 8
+  %264 = getelementptr i8, ptr %1, i64 88
+  %265 = load i64, ptr %264, align 8
+  br i1 %22, label %1797, label %683
+266:
+  %267 = phi i64 [ %257, %690 ], [ %678, %677 ]
+  %268 = phi i64 [ %688, %690 ], [ %270, %677 ]
+  %269 = phi i64 [ 0, %690 ], [ %271, %677 ]
+  %270 = add nsw i64 %268, -1
+  %271 = add i64 %269, 60
+  %272 = tail call i64 @llvm.smin.i64(i64 %271, i64 %4)
+  br i1 %692, label %273, label %278
+273:
+  %274 = sub i64 %269, %272
+  %275 = icmp slt i64 %274, 0
+  br i1 %275, label %276, label %677
+276:
+  %277 = sub nsw i64 0, %274
+  br label %719
+278:
+  %279 = sub i64 %272, %269
+  %280 = icmp slt i64 %279, 1
+  br i1 %280, label %677, label %760
+281:
+  %282 = phi i64 [ %758, %719 ], [ %376, %369 ]
+  %283 = icmp eq i64 %282, 0
+  br i1 %283, label %677, label %378
 284:
-  %285 = phi i64 [ %314, %284 ], [ 0, %283 ]
-  %286 = phi i64 [ %315, %284 ], [ 0, %283 ]
-  %287 = shl nsw i64 %286, 3
-  %288 = add nsw i64 %287, %768
-  %289 = add nsw i64 %287, %771
-  %290 = inttoptr i64 %288 to ptr
-  %291 = load <4 x i64>, ptr %290, align 8
-  %292 = add i64 %288, 32
-  %293 = inttoptr i64 %292 to ptr
-  %294 = load <4 x i64>, ptr %293, align 8
-  %295 = add i64 %288, 64
-  %296 = inttoptr i64 %295 to ptr
-  %297 = load <4 x i64>, ptr %296, align 8
-  %298 = inttoptr i64 %289 to ptr
-  %299 = load <4 x i64>, ptr %298, align 8
-  %300 = add i64 %289, 32
-  %301 = inttoptr i64 %300 to ptr
-  %302 = load <4 x i64>, ptr %301, align 8
-  %303 = add i64 %289, 64
-  %304 = inttoptr i64 %303 to ptr
-  %305 = load <4 x i64>, ptr %304, align 8
-  %306 = icmp ne <4 x i64> %291, %299
-  %307 = icmp ne <4 x i64> %294, %302
-  %308 = or <4 x i1> %306, %307
-  %309 = icmp ne <4 x i64> %297, %305
-  %310 = or <4 x i1> %308, %309
-  %311 = bitcast <4 x i1> %310 to i4
-  %312 = icmp ne i4 %311, 0
-  %313 = zext i1 %312 to i64
-  %314 = or i64 %285, %313
-  %315 = add nuw nsw i64 %286, 12
-  %316 = icmp slt i64 %315, %697
-  br i1 %316, label %284, label %317
-317:
-  %318 = phi i64 [ 0, %283 ], [ %314, %284 ]
-  %319 = add nsw i64 %768, %699
-  %320 = add nsw i64 %771, %699
-  %321 = inttoptr i64 %319 to ptr
-  %322 = load <4 x i64>, ptr %321, align 8
-  %323 = add i64 %319, %703
-  %324 = inttoptr i64 %323 to ptr
-  %325 = load <4 x i64>, ptr %324, align 8
-  %326 = add i64 %319, %704
-  %327 = inttoptr i64 %326 to ptr
-  %328 = load <4 x i64>, ptr %327, align 8
-  %329 = inttoptr i64 %320 to ptr
-  %330 = load <4 x i64>, ptr %329, align 8
-  %331 = add i64 %320, %703
-  %332 = inttoptr i64 %331 to ptr
-  %333 = load <4 x i64>, ptr %332, align 8
-  %334 = add i64 %320, %704
-  %335 = inttoptr i64 %334 to ptr
-  %336 = load <4 x i64>, ptr %335, align 8
-  %337 = icmp ne <4 x i64> %322, %330
-  %338 = icmp ne <4 x i64> %325, %333
-  %339 = or <4 x i1> %337, %338
-  %340 = icmp ne <4 x i64> %328, %336
-  %341 = or <4 x i1> %339, %340
-  %342 = bitcast <4 x i1> %341 to i4
-  %343 = icmp ne i4 %342, 0
-  %344 = zext i1 %343 to i64
-  %345 = or i64 %318, %344
-  br label %368
-346:
-  br i1 %694, label %355, label %347
+  br i1 %699, label %285, label %318
+285:
+  %286 = phi i64 [ %315, %285 ], [ 0, %284 ]
+  %287 = phi i64 [ %316, %285 ], [ 0, %284 ]
+  %288 = shl nsw i64 %287, 3
+  %289 = add nsw i64 %288, %769
+  %290 = add nsw i64 %288, %772
+  %291 = inttoptr i64 %289 to ptr
+  %292 = load <4 x i64>, ptr %291, align 8
+  %293 = add i64 %289, 32
+  %294 = inttoptr i64 %293 to ptr
+  %295 = load <4 x i64>, ptr %294, align 8
+  %296 = add i64 %289, 64
+  %297 = inttoptr i64 %296 to ptr
+  %298 = load <4 x i64>, ptr %297, align 8
+  %299 = inttoptr i64 %290 to ptr
+  %300 = load <4 x i64>, ptr %299, align 8
+  %301 = add i64 %290, 32
+  %302 = inttoptr i64 %301 to ptr
+  %303 = load <4 x i64>, ptr %302, align 8
+  %304 = add i64 %290, 64
+  %305 = inttoptr i64 %304 to ptr
+  %306 = load <4 x i64>, ptr %305, align 8
+  %307 = icmp ne <4 x i64> %292, %300
+  %308 = icmp ne <4 x i64> %295, %303
+  %309 = or <4 x i1> %307, %308
+  %310 = icmp ne <4 x i64> %298, %306
+  %311 = or <4 x i1> %309, %310
+  %312 = bitcast <4 x i1> %311 to i4
+  %313 = icmp ne i4 %312, 0
+  %314 = zext i1 %313 to i64
+  %315 = or i64 %286, %314
+  %316 = add nuw nsw i64 %287, 12
+  %317 = icmp slt i64 %316, %698
+  br i1 %317, label %285, label %318
+318:
+  %319 = phi i64 [ 0, %284 ], [ %315, %285 ]
+  %320 = add nsw i64 %769, %700
+  %321 = add nsw i64 %772, %700
+  %322 = inttoptr i64 %320 to ptr
+  %323 = load <4 x i64>, ptr %322, align 8
+  %324 = add i64 %320, %704
+  %325 = inttoptr i64 %324 to ptr
+  %326 = load <4 x i64>, ptr %325, align 8
+  %327 = add i64 %320, %705
+  %328 = inttoptr i64 %327 to ptr
+  %329 = load <4 x i64>, ptr %328, align 8
+  %330 = inttoptr i64 %321 to ptr
+  %331 = load <4 x i64>, ptr %330, align 8
+  %332 = add i64 %321, %704
+  %333 = inttoptr i64 %332 to ptr
+  %334 = load <4 x i64>, ptr %333, align 8
+  %335 = add i64 %321, %705
+  %336 = inttoptr i64 %335 to ptr
+  %337 = load <4 x i64>, ptr %336, align 8
+  %338 = icmp ne <4 x i64> %323, %331
+  %339 = icmp ne <4 x i64> %326, %334
+  %340 = or <4 x i1> %338, %339
+  %341 = icmp ne <4 x i64> %329, %337
+  %342 = or <4 x i1> %340, %341
+  %343 = bitcast <4 x i1> %342 to i4
+  %344 = icmp ne i4 %343, 0
+  %345 = zext i1 %344 to i64
+  %346 = or i64 %319, %345
+  br label %369
 347:
-  %348 = inttoptr i64 %768 to ptr
-  %349 = load <2 x i64>, ptr %348, align 8
-  %350 = inttoptr i64 %771 to ptr
-  %351 = load <2 x i64>, ptr %350, align 8
-  %352 = icmp ne <2 x i64> %349, %351
-  %353 = bitcast <2 x i1> %352 to i2
-  %354 = zext i2 %353 to i64
-  br label %355
-355:
-  %356 = phi i64 [ %354, %347 ], [ 0, %346 ]
-  %357 = phi i64 [ 16, %347 ], [ 0, %346 ]
-  br i1 %696, label %368, label %358
-358:
-  %359 = add i64 %357, %768
-  %360 = inttoptr i64 %359 to ptr
-  %361 = load i64, ptr %360, align 8
-  %362 = add i64 %357, %771
-  %363 = inttoptr i64 %362 to ptr
-  %364 = load i64, ptr %363, align 8
-  %365 = icmp ne i64 %361, %364
-  %366 = zext i1 %365 to i64
-  %367 = or i64 %356, %366
-  br label %368
-368:
-  %369 = phi i64 [ %345, %317 ], [ %367, %358 ], [ %356, %355 ]
-  %370 = icmp ne i64 %369, 0
-  %371 = or i1 %769, %370
-  %372 = zext i1 %371 to i64
-  %373 = sub nsw i64 %762, %268
-  %374 = shl nuw i64 %372, %373
-  %375 = or i64 %374, %760
-  %376 = icmp samesign ugt i64 %761, 1
-  br i1 %376, label %759, label %280
-377:
-  %378 = phi i64 [ %675, %674 ], [ %266, %280 ]
-  %379 = phi i64 [ %383, %674 ], [ %281, %280 ]
-  %380 = tail call i64 @llvm.cttz.i64(i64 %379, i1 true)
-  %381 = add nsw i64 %380, %268
-  %382 = add nsw i64 %379, -1
-  %383 = and i64 %382, %379
-  %384 = shl i64 %381, 3
-  %385 = add i64 %384, %260
-  %386 = inttoptr i64 %385 to ptr
-  %387 = load i64, ptr %386, align 8
-  %388 = mul nsw i64 %381, %259
-  %389 = add nsw i64 %388, %2
-  %390 = add i64 %384, %262
-  %391 = inttoptr i64 %390 to ptr
-  %392 = load i64, ptr %391, align 8
-  %393 = inttoptr i64 %392 to ptr
-  %394 = load i64, ptr %393, align 8
-  %395 = icmp eq i64 %394, 0
-  br i1 %395, label %624, label %396
-396:
-  %397 = load i64, ptr %10, align 8
-  %398 = load i64, ptr %709, align 8
-  %399 = shl i64 64, %398
-  %400 = add nsw i64 %399, -1
-  %401 = sub nsw i64 64, %398
-  %402 = lshr i64 %387, %401
-  %403 = shl nsw i64 %402, 6
-  %404 = lshr i64 %387, 32
-  %405 = trunc nuw i64 %404 to i32
-  %406 = insertelement <8 x i32> poison, i32 %405, i64 0
-  %407 = shufflevector <8 x i32> %406, <8 x i32> poison, <8 x i32> zeroinitializer
-  %408 = inttoptr i64 %389 to ptr
-  br label %409
-409:
-  %410 = phi i64 [ %403, %396 ], [ %622, %620 ]
-  %411 = phi i64 [ 0, %396 ], [ %623, %620 ]
-  %412 = add nsw i64 %410, %397
-  %413 = inttoptr i64 %412 to ptr
-  %414 = load <16 x i32>, ptr %413, align 64
-  %415 = shufflevector <16 x i32> %414, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
-  %416 = icmp eq <8 x i32> %415, %407
-  %417 = bitcast <8 x i1> %416 to i8
-  %418 = icmp eq i8 %417, 0
-  br i1 %418, label %607, label %419
-419:
-  %420 = zext i8 %417 to i64
-  %421 = load i64, ptr %20, align 8
-  br label %422
-422:
-  %423 = phi i64 [ %602, %600 ], [ %420, %419 ]
-  %424 = tail call i64 @llvm.cttz.i64(i64 %423, i1 false)
-  %425 = shl nuw nsw i64 %424, 3
-  %426 = add nsw i64 %425, %412
-  %427 = inttoptr i64 %426 to ptr
-  %428 = load i64, ptr %427, align 8
-  %429 = and i64 %428, 4294967295
-  %430 = add nsw i64 %429, -1
-  %431 = icmp sgt i64 %429, %421
-  br i1 %431, label %432, label %539
-432:
-  %433 = load i64, ptr %8, align 8
-  %434 = load i64, ptr %1, align 8
-  %435 = shl nsw i64 %430, 3
-  %436 = mul i64 %435, %434
-  %437 = add nsw i64 %436, %433
-  %438 = load i64, ptr %254, align 8
-  %439 = icmp sgt i64 %438, 3
-  br i1 %439, label %440, label %511
-440:
-  %441 = tail call i64 @llvm.usub.sat.i64(i64 %438, i64 12)
-  %442 = icmp ult i64 %438, 13
-  br i1 %442, label %476, label %443
-443:
-  %444 = phi i64 [ %473, %443 ], [ 0, %440 ]
-  %445 = phi i64 [ %474, %443 ], [ 0, %440 ]
-  %446 = shl nsw i64 %445, 3
-  %447 = add nsw i64 %446, %437
-  %448 = add nsw i64 %446, %389
-  %449 = inttoptr i64 %447 to ptr
-  %450 = load <4 x i64>, ptr %449, align 8
-  %451 = add i64 %447, 32
-  %452 = inttoptr i64 %451 to ptr
-  %453 = load <4 x i64>, ptr %452, align 8
-  %454 = add i64 %447, 64
-  %455 = inttoptr i64 %454 to ptr
-  %456 = load <4 x i64>, ptr %455, align 8
-  %457 = inttoptr i64 %448 to ptr
-  %458 = load <4 x i64>, ptr %457, align 8
-  %459 = add i64 %448, 32
-  %460 = inttoptr i64 %459 to ptr
-  %461 = load <4 x i64>, ptr %460, align 8
-  %462 = add i64 %448, 64
-  %463 = inttoptr i64 %462 to ptr
-  %464 = load <4 x i64>, ptr %463, align 8
-  %465 = icmp ne <4 x i64> %450, %458
-  %466 = icmp ne <4 x i64> %453, %461
-  %467 = or <4 x i1> %465, %466
-  %468 = icmp ne <4 x i64> %456, %464
-  %469 = or <4 x i1> %467, %468
-  %470 = bitcast <4 x i1> %469 to i4
-  %471 = icmp ne i4 %470, 0
-  %472 = zext i1 %471 to i64
-  %473 = or i64 %444, %472
-  %474 = add nuw nsw i64 %445, 12
-  %475 = icmp slt i64 %474, %441
-  br i1 %475, label %443, label %476
-476:
-  %477 = phi i64 [ 0, %440 ], [ %473, %443 ]
-  %478 = shl nsw i64 %441, 3
-  %479 = add nsw i64 %437, %478
-  %480 = add nsw i64 %478, %389
-  %481 = sub nsw i64 %438, %441
-  %482 = add nsw i64 %481, -4
-  %483 = inttoptr i64 %479 to ptr
-  %484 = load <4 x i64>, ptr %483, align 8
-  %485 = shl i64 %482, 2
-  %486 = and i64 %485, -8
-  %487 = add i64 %486, %479
-  %488 = inttoptr i64 %487 to ptr
-  %489 = load <4 x i64>, ptr %488, align 8
-  %490 = shl i64 %482, 3
-  %491 = add i64 %490, %479
-  %492 = inttoptr i64 %491 to ptr
-  %493 = load <4 x i64>, ptr %492, align 8
-  %494 = inttoptr i64 %480 to ptr
-  %495 = load <4 x i64>, ptr %494, align 8
-  %496 = add i64 %486, %480
-  %497 = inttoptr i64 %496 to ptr
-  %498 = load <4 x i64>, ptr %497, align 8
-  %499 = add i64 %490, %480
-  %500 = inttoptr i64 %499 to ptr
-  %501 = load <4 x i64>, ptr %500, align 8
-  %502 = icmp ne <4 x i64> %484, %495
-  %503 = icmp ne <4 x i64> %489, %498
-  %504 = or <4 x i1> %502, %503
-  %505 = icmp ne <4 x i64> %493, %501
-  %506 = or <4 x i1> %504, %505
-  %507 = bitcast <4 x i1> %506 to i4
-  %508 = icmp ne i4 %507, 0
-  %509 = zext i1 %508 to i64
-  %510 = or i64 %477, %509
-  br label %536
-511:
-  %512 = and i64 %438, 2
-  %513 = icmp eq i64 %512, 0
-  br i1 %513, label %521, label %514
-514:
-  %515 = inttoptr i64 %437 to ptr
-  %516 = load <2 x i64>, ptr %515, align 8
-  %517 = load <2 x i64>, ptr %408, align 8
-  %518 = icmp ne <2 x i64> %516, %517
-  %519 = bitcast <2 x i1> %518 to i2
-  %520 = zext i2 %519 to i64
-  br label %521
-521:
-  %522 = phi i64 [ %520, %514 ], [ 0, %511 ]
-  %523 = phi i64 [ 16, %514 ], [ 0, %511 ]
-  %524 = and i64 %438, 1
-  %525 = icmp eq i64 %524, 0
-  br i1 %525, label %536, label %526
-526:
-  %527 = add i64 %523, %437
-  %528 = inttoptr i64 %527 to ptr
-  %529 = load i64, ptr %528, align 8
-  %530 = add i64 %523, %389
-  %531 = inttoptr i64 %530 to ptr
-  %532 = load i64, ptr %531, align 8
-  %533 = icmp ne i64 %529, %532
-  %534 = zext i1 %533 to i64
-  %535 = or i64 %522, %534
-  br label %536
-536:
-  %537 = phi i64 [ %510, %476 ], [ %535, %526 ], [ %522, %521 ]
-  %538 = icmp eq i64 %537, 0
-  br i1 %538, label %772, label %600
-539:
-  %540 = load i64, ptr %710, align 8
-  %541 = add nsw i64 %540, 1
-  store i64 %541, ptr %710, align 8
-  %542 = load i64, ptr %711, align 8
-  %543 = load i64, ptr %254, align 8
-  %544 = inttoptr i64 %542 to ptr
-  %545 = load i64, ptr %544, align 8
-  %546 = ashr i64 %430, %545
-  %547 = shl nsw i64 %546, 3
-  %548 = add i64 %542, 16
-  %549 = add i64 %548, %547
-  %550 = inttoptr i64 %549 to ptr
-  %551 = load i64, ptr %550, align 8
-  %552 = add i64 %551, 8
-  %553 = inttoptr i64 %552 to ptr
-  %554 = load i64, ptr %553, align 8
-  %555 = add nsw i64 %554, %551
-  %556 = shl nsw i64 -1, %545
-  %557 = xor i64 %556, -1
-  %558 = and i64 %430, %557
-  %559 = inttoptr i64 %551 to ptr
-  %560 = load i64, ptr %559, align 8
-  %561 = mul nsw i64 %560, %558
-  %562 = add nsw i64 %555, %561
-  %563 = icmp slt i64 %543, 1
-  br i1 %563, label %772, label %564
-564:
-  %565 = add i64 %551, 16
-  br label %566
-566:
-  %567 = phi i64 [ 0, %564 ], [ %596, %566 ]
-  %568 = phi i64 [ 0, %564 ], [ %569, %566 ]
-  %569 = add nuw nsw i64 %568, 1
-  %570 = shl i64 %568, 3
-  %571 = add i64 %565, %570
-  %572 = inttoptr i64 %571 to ptr
-  %573 = load i64, ptr %572, align 8
-  %574 = and i64 %573, 15
-  %575 = lshr i64 %573, 4
-  %576 = lshr i64 %573, 7
-  %577 = and i64 %576, 33554431
-  %578 = add nsw i64 %562, %577
-  %579 = inttoptr i64 %578 to ptr
-  %580 = load i64, ptr %579, align 1
-  %581 = and i64 %575, 7
-  %582 = ashr i64 %580, %581
-  %583 = shl nsw i64 -1, %574
-  %584 = xor i64 %583, -1
-  %585 = and i64 %582, %584
-  %586 = ashr i64 %573, 32
-  %587 = add nsw i64 %585, %586
-  %588 = shl nsw i64 %587, 3
-  %589 = add i64 %588, %551
-  %590 = inttoptr i64 %589 to ptr
-  %591 = load i64, ptr %590, align 8
-  %592 = add i64 %570, %389
-  %593 = inttoptr i64 %592 to ptr
-  %594 = load i64, ptr %593, align 8
-  %595 = xor i64 %594, %591
-  %596 = or i64 %595, %567
-  %597 = icmp eq i64 %569, %543
-  br i1 %597, label %598, label %566
-598:
-  %599 = icmp eq i64 %596, 0
-  br i1 %599, label %772, label %600
-600:
-  %601 = add nsw i64 %423, -1
-  %602 = and i64 %601, %423
-  %603 = icmp eq i64 %602, 0
-  br i1 %603, label %604, label %422
-604:
-  %605 = load <16 x i32>, ptr %413, align 64
-  %606 = shufflevector <16 x i32> %605, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
-  br label %607
-607:
-  %608 = phi <8 x i32> [ %606, %604 ], [ %415, %409 ]
-  %609 = icmp eq <8 x i32> %608, zeroinitializer
-  %610 = bitcast <8 x i1> %609 to i8
-  %611 = icmp eq i8 %610, 0
-  br i1 %611, label %620, label %612
-612:
-  %613 = load i64, ptr %712, align 8
-  %614 = tail call i64 @llvm.smax.i64(i64 %411, i64 %613)
-  store i64 %614, ptr %712, align 8
-  %615 = tail call i8 @llvm.cttz.i8(i8 %610, i1 true)
-  %616 = shl nuw nsw i8 %615, 3
-  %617 = zext nneg i8 %616 to i64
-  %618 = add nsw i64 %412, %617
-  %619 = inttoptr i64 %618 to ptr
-  br label %772
-620:
-  %621 = add nsw i64 %410, 64
-  %622 = and i64 %621, %400
-  %623 = add nuw nsw i64 %411, 1
-  br label %409
-624:
-  %625 = phi i64 [ %774, %772 ], [ %392, %377 ]
-  %626 = icmp eq i64 %378, %258
-  br i1 %626, label %627, label %628
-627:
-  store i64 1, ptr %717, align 8
-  br label %679
+  br i1 %695, label %356, label %348
+348:
+  %349 = inttoptr i64 %769 to ptr
+  %350 = load <2 x i64>, ptr %349, align 8
+  %351 = inttoptr i64 %772 to ptr
+  %352 = load <2 x i64>, ptr %351, align 8
+  %353 = icmp ne <2 x i64> %350, %352
+  %354 = bitcast <2 x i1> %353 to i2
+  %355 = zext i2 %354 to i64
+  br label %356
+356:
+  %357 = phi i64 [ %355, %348 ], [ 0, %347 ]
+  %358 = phi i64 [ 16, %348 ], [ 0, %347 ]
+  br i1 %697, label %369, label %359
+359:
+  %360 = add i64 %358, %769
+  %361 = inttoptr i64 %360 to ptr
+  %362 = load i64, ptr %361, align 8
+  %363 = add i64 %358, %772
+  %364 = inttoptr i64 %363 to ptr
+  %365 = load i64, ptr %364, align 8
+  %366 = icmp ne i64 %362, %365
+  %367 = zext i1 %366 to i64
+  %368 = or i64 %357, %367
+  br label %369
+369:
+  %370 = phi i64 [ %346, %318 ], [ %368, %359 ], [ %357, %356 ]
+  %371 = icmp ne i64 %370, 0
+  %372 = or i1 %770, %371
+  %373 = zext i1 %372 to i64
+  %374 = sub nsw i64 %763, %269
+  %375 = shl nuw i64 %373, %374
+  %376 = or i64 %375, %761
+  %377 = icmp samesign ugt i64 %762, 1
+  br i1 %377, label %760, label %281
+378:
+  %379 = phi i64 [ %676, %675 ], [ %267, %281 ]
+  %380 = phi i64 [ %384, %675 ], [ %282, %281 ]
+  %381 = tail call i64 @llvm.cttz.i64(i64 %380, i1 true)
+  %382 = add nsw i64 %381, %269
+  %383 = add nsw i64 %380, -1
+  %384 = and i64 %383, %380
+  %385 = shl i64 %382, 3
+  %386 = add i64 %385, %261
+  %387 = inttoptr i64 %386 to ptr
+  %388 = load i64, ptr %387, align 8
+  %389 = mul nsw i64 %382, %260
+  %390 = add nsw i64 %389, %2
+  %391 = add i64 %385, %263
+  %392 = inttoptr i64 %391 to ptr
+  %393 = load i64, ptr %392, align 8
+  %394 = inttoptr i64 %393 to ptr
+  %395 = load i64, ptr %394, align 8
+  %396 = icmp eq i64 %395, 0
+  br i1 %396, label %625, label %397
+397:
+  %398 = load i64, ptr %10, align 8
+  %399 = load i64, ptr %710, align 8
+  %400 = shl i64 64, %399
+  %401 = add nsw i64 %400, -1
+  %402 = sub nsw i64 64, %399
+  %403 = lshr i64 %388, %402
+  %404 = shl nsw i64 %403, 6
+  %405 = lshr i64 %388, 32
+  %406 = trunc nuw i64 %405 to i32
+  %407 = insertelement <8 x i32> poison, i32 %406, i64 0
+  %408 = shufflevector <8 x i32> %407, <8 x i32> poison, <8 x i32> zeroinitializer
+  %409 = inttoptr i64 %390 to ptr
+  br label %410
+410:
+  %411 = phi i64 [ %404, %397 ], [ %623, %621 ]
+  %412 = phi i64 [ 0, %397 ], [ %624, %621 ]
+  %413 = add nsw i64 %411, %398
+  %414 = inttoptr i64 %413 to ptr
+  %415 = load <16 x i32>, ptr %414, align 64
+  %416 = shufflevector <16 x i32> %415, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
+  %417 = icmp eq <8 x i32> %416, %408
+  %418 = bitcast <8 x i1> %417 to i8
+  %419 = icmp eq i8 %418, 0
+  br i1 %419, label %608, label %420
+420:
+  %421 = zext i8 %418 to i64
+  %422 = load i64, ptr %20, align 8
+  br label %423
+423:
+  %424 = phi i64 [ %603, %601 ], [ %421, %420 ]
+  %425 = tail call i64 @llvm.cttz.i64(i64 %424, i1 false)
+  %426 = shl nuw nsw i64 %425, 3
+  %427 = add nsw i64 %426, %413
+  %428 = inttoptr i64 %427 to ptr
+  %429 = load i64, ptr %428, align 8
+  %430 = and i64 %429, 4294967295
+  %431 = add nsw i64 %430, -1
+  %432 = icmp sgt i64 %430, %422
+  br i1 %432, label %433, label %540
+433:
+  %434 = load i64, ptr %8, align 8
+  %435 = load i64, ptr %1, align 8
+  %436 = shl nsw i64 %431, 3
+  %437 = mul i64 %436, %435
+  %438 = add nsw i64 %437, %434
+  %439 = load i64, ptr %255, align 8
+  %440 = icmp sgt i64 %439, 3
+  br i1 %440, label %441, label %512
+441:
+  %442 = tail call i64 @llvm.usub.sat.i64(i64 %439, i64 12)
+  %443 = icmp ult i64 %439, 13
+  br i1 %443, label %477, label %444
+444:
+  %445 = phi i64 [ %474, %444 ], [ 0, %441 ]
+  %446 = phi i64 [ %475, %444 ], [ 0, %441 ]
+  %447 = shl nsw i64 %446, 3
+  %448 = add nsw i64 %447, %438
+  %449 = add nsw i64 %447, %390
+  %450 = inttoptr i64 %448 to ptr
+  %451 = load <4 x i64>, ptr %450, align 8
+  %452 = add i64 %448, 32
+  %453 = inttoptr i64 %452 to ptr
+  %454 = load <4 x i64>, ptr %453, align 8
+  %455 = add i64 %448, 64
+  %456 = inttoptr i64 %455 to ptr
+  %457 = load <4 x i64>, ptr %456, align 8
+  %458 = inttoptr i64 %449 to ptr
+  %459 = load <4 x i64>, ptr %458, align 8
+  %460 = add i64 %449, 32
+  %461 = inttoptr i64 %460 to ptr
+  %462 = load <4 x i64>, ptr %461, align 8
+  %463 = add i64 %449, 64
+  %464 = inttoptr i64 %463 to ptr
+  %465 = load <4 x i64>, ptr %464, align 8
+  %466 = icmp ne <4 x i64> %451, %459
+  %467 = icmp ne <4 x i64> %454, %462
+  %468 = or <4 x i1> %466, %467
+  %469 = icmp ne <4 x i64> %457, %465
+  %470 = or <4 x i1> %468, %469
+  %471 = bitcast <4 x i1> %470 to i4
+  %472 = icmp ne i4 %471, 0
+  %473 = zext i1 %472 to i64
+  %474 = or i64 %445, %473
+  %475 = add nuw nsw i64 %446, 12
+  %476 = icmp slt i64 %475, %442
+  br i1 %476, label %444, label %477
+477:
+  %478 = phi i64 [ 0, %441 ], [ %474, %444 ]
+  %479 = shl nsw i64 %442, 3
+  %480 = add nsw i64 %438, %479
+  %481 = add nsw i64 %479, %390
+  %482 = sub nsw i64 %439, %442
+  %483 = add nsw i64 %482, -4
+  %484 = inttoptr i64 %480 to ptr
+  %485 = load <4 x i64>, ptr %484, align 8
+  %486 = shl i64 %483, 2
+  %487 = and i64 %486, -8
+  %488 = add i64 %487, %480
+  %489 = inttoptr i64 %488 to ptr
+  %490 = load <4 x i64>, ptr %489, align 8
+  %491 = shl i64 %483, 3
+  %492 = add i64 %491, %480
+  %493 = inttoptr i64 %492 to ptr
+  %494 = load <4 x i64>, ptr %493, align 8
+  %495 = inttoptr i64 %481 to ptr
+  %496 = load <4 x i64>, ptr %495, align 8
+  %497 = add i64 %487, %481
+  %498 = inttoptr i64 %497 to ptr
+  %499 = load <4 x i64>, ptr %498, align 8
+  %500 = add i64 %491, %481
+  %501 = inttoptr i64 %500 to ptr
+  %502 = load <4 x i64>, ptr %501, align 8
+  %503 = icmp ne <4 x i64> %485, %496
+  %504 = icmp ne <4 x i64> %490, %499
+  %505 = or <4 x i1> %503, %504
+  %506 = icmp ne <4 x i64> %494, %502
+  %507 = or <4 x i1> %505, %506
+  %508 = bitcast <4 x i1> %507 to i4
+  %509 = icmp ne i4 %508, 0
+  %510 = zext i1 %509 to i64
+  %511 = or i64 %478, %510
+  br label %537
+512:
+  %513 = and i64 %439, 2
+  %514 = icmp eq i64 %513, 0
+  br i1 %514, label %522, label %515
+515:
+  %516 = inttoptr i64 %438 to ptr
+  %517 = load <2 x i64>, ptr %516, align 8
+  %518 = load <2 x i64>, ptr %409, align 8
+  %519 = icmp ne <2 x i64> %517, %518
+  %520 = bitcast <2 x i1> %519 to i2
+  %521 = zext i2 %520 to i64
+  br label %522
+522:
+  %523 = phi i64 [ %521, %515 ], [ 0, %512 ]
+  %524 = phi i64 [ 16, %515 ], [ 0, %512 ]
+  %525 = and i64 %439, 1
+  %526 = icmp eq i64 %525, 0
+  br i1 %526, label %537, label %527
+527:
+  %528 = add i64 %524, %438
+  %529 = inttoptr i64 %528 to ptr
+  %530 = load i64, ptr %529, align 8
+  %531 = add i64 %524, %390
+  %532 = inttoptr i64 %531 to ptr
+  %533 = load i64, ptr %532, align 8
+  %534 = icmp ne i64 %530, %533
+  %535 = zext i1 %534 to i64
+  %536 = or i64 %523, %535
+  br label %537
+537:
+  %538 = phi i64 [ %511, %477 ], [ %536, %527 ], [ %523, %522 ]
+  %539 = icmp eq i64 %538, 0
+  br i1 %539, label %773, label %601
+540:
+  %541 = load i64, ptr %711, align 8
+  %542 = add nsw i64 %541, 1
+  store i64 %542, ptr %711, align 8
+  %543 = load i64, ptr %712, align 8
+  %544 = load i64, ptr %255, align 8
+  %545 = inttoptr i64 %543 to ptr
+  %546 = load i64, ptr %545, align 8
+  %547 = ashr i64 %431, %546
+  %548 = shl nsw i64 %547, 3
+  %549 = add i64 %543, 16
+  %550 = add i64 %549, %548
+  %551 = inttoptr i64 %550 to ptr
+  %552 = load i64, ptr %551, align 8
+  %553 = add i64 %552, 8
+  %554 = inttoptr i64 %553 to ptr
+  %555 = load i64, ptr %554, align 8
+  %556 = add nsw i64 %555, %552
+  %557 = shl nsw i64 -1, %546
+  %558 = xor i64 %557, -1
+  %559 = and i64 %431, %558
+  %560 = inttoptr i64 %552 to ptr
+  %561 = load i64, ptr %560, align 8
+  %562 = mul nsw i64 %561, %559
+  %563 = add nsw i64 %556, %562
+  %564 = icmp slt i64 %544, 1
+  br i1 %564, label %773, label %565
+565:
+  %566 = add i64 %552, 16
+  br label %567
+567:
+  %568 = phi i64 [ 0, %565 ], [ %597, %567 ]
+  %569 = phi i64 [ 0, %565 ], [ %570, %567 ]
+  %570 = add nuw nsw i64 %569, 1
+  %571 = shl i64 %569, 3
+  %572 = add i64 %566, %571
+  %573 = inttoptr i64 %572 to ptr
+  %574 = load i64, ptr %573, align 8
+  %575 = and i64 %574, 15
+  %576 = lshr i64 %574, 4
+  %577 = lshr i64 %574, 7
+  %578 = and i64 %577, 33554431
+  %579 = add nsw i64 %563, %578
+  %580 = inttoptr i64 %579 to ptr
+  %581 = load i64, ptr %580, align 1
+  %582 = and i64 %576, 7
+  %583 = ashr i64 %581, %582
+  %584 = shl nsw i64 -1, %575
+  %585 = xor i64 %584, -1
+  %586 = and i64 %583, %585
+  %587 = ashr i64 %574, 32
+  %588 = add nsw i64 %586, %587
+  %589 = shl nsw i64 %588, 3
+  %590 = add i64 %589, %552
+  %591 = inttoptr i64 %590 to ptr
+  %592 = load i64, ptr %591, align 8
+  %593 = add i64 %571, %390
+  %594 = inttoptr i64 %593 to ptr
+  %595 = load i64, ptr %594, align 8
+  %596 = xor i64 %595, %592
+  %597 = or i64 %596, %568
+  %598 = icmp eq i64 %570, %544
+  br i1 %598, label %599, label %567
+599:
+  %600 = icmp eq i64 %597, 0
+  br i1 %600, label %773, label %601
+601:
+  %602 = add nsw i64 %424, -1
+  %603 = and i64 %602, %424
+  %604 = icmp eq i64 %603, 0
+  br i1 %604, label %605, label %423
+605:
+  %606 = load <16 x i32>, ptr %414, align 64
+  %607 = shufflevector <16 x i32> %606, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
+  br label %608
+608:
+  %609 = phi <8 x i32> [ %607, %605 ], [ %416, %410 ]
+  %610 = icmp eq <8 x i32> %609, zeroinitializer
+  %611 = bitcast <8 x i1> %610 to i8
+  %612 = icmp eq i8 %611, 0
+  br i1 %612, label %621, label %613
+613:
+  %614 = load i64, ptr %713, align 8
+  %615 = tail call i64 @llvm.smax.i64(i64 %412, i64 %614)
+  store i64 %615, ptr %713, align 8
+  %616 = tail call i8 @llvm.cttz.i8(i8 %611, i1 true)
+  %617 = shl nuw nsw i8 %616, 3
+  %618 = zext nneg i8 %617 to i64
+  %619 = add nsw i64 %413, %618
+  %620 = inttoptr i64 %619 to ptr
+  br label %773
+621:
+  %622 = add nsw i64 %411, 64
+  %623 = and i64 %622, %401
+  %624 = add nuw nsw i64 %412, 1
+  br label %410
+625:
+  %626 = phi i64 [ %775, %773 ], [ %393, %378 ]
+  %627 = icmp eq i64 %379, %259
+  br i1 %627, label %628, label %629
 628:
-  %629 = mul nsw i64 %378, %259
-  %630 = add nsw i64 %629, %255
-  br i1 %248, label %631, label %642
-631:
-  %632 = phi i64 [ %639, %631 ], [ 0, %628 ]
-  %633 = shl nsw i64 %632, 3
-  %634 = add nsw i64 %633, %389
-  %635 = add nsw i64 %633, %630
-  %636 = inttoptr i64 %634 to ptr
-  %637 = load <4 x i64>, ptr %636, align 8
-  %638 = inttoptr i64 %635 to ptr
-  store <4 x i64> %637, ptr %638, align 8
-  %639 = add nuw nsw i64 %632, 4
-  %640 = add nuw nsw i64 %632, 8
-  %641 = icmp sgt i64 %640, %247
-  br i1 %641, label %642, label %631
-642:
-  %643 = phi i64 [ 0, %628 ], [ %639, %631 ]
-  br i1 %714, label %652, label %644
-644:
-  %645 = shl nsw i64 %643, 3
-  %646 = add nsw i64 %645, %389
-  %647 = add nsw i64 %645, %630
-  %648 = inttoptr i64 %646 to ptr
-  %649 = load <2 x i64>, ptr %648, align 8
-  %650 = inttoptr i64 %647 to ptr
-  store <2 x i64> %649, ptr %650, align 8
-  %651 = add nsw i64 %643, 2
-  br label %652
-652:
-  %653 = phi i64 [ %651, %644 ], [ %643, %642 ]
-  br i1 %716, label %661, label %654
-654:
-  %655 = shl i64 %653, 3
-  %656 = add i64 %655, %389
-  %657 = inttoptr i64 %656 to ptr
-  %658 = load i64, ptr %657, align 8
-  %659 = add i64 %655, %630
-  %660 = inttoptr i64 %659 to ptr
-  store i64 %658, ptr %660, align 8
-  br label %661
-661:
-  %662 = shl i64 %381, 2
-  %663 = add i64 %662, %3
-  %664 = inttoptr i64 %663 to ptr
-  %665 = load i32, ptr %664, align 4
-  %666 = shl i64 %378, 2
-  %667 = add i64 %666, %264
-  %668 = inttoptr i64 %667 to ptr
-  store i32 %665, ptr %668, align 4
-  %669 = add nsw i64 %378, 1
-  %670 = and i64 %387, -4294967296
-  %671 = or i64 %670, %669
-  %672 = inttoptr i64 %625 to ptr
-  store i64 %671, ptr %672, align 8
-  %673 = icmp eq i64 %383, 0
-  br i1 %673, label %676, label %674
-674:
-  %675 = phi i64 [ %669, %661 ], [ %680, %679 ]
-  br label %377
-676:
-  %677 = phi i64 [ %266, %272 ], [ %266, %280 ], [ %266, %277 ], [ %680, %679 ], [ %669, %661 ]
-  %678 = icmp sgt i64 %267, 1
-  br i1 %678, label %265, label %1796
-679:
-  %680 = phi i64 [ %258, %627 ], [ %378, %772 ]
-  %681 = icmp eq i64 %383, 0
-  br i1 %681, label %676, label %674
-682:
-  %683 = urem i64 %4, 60
-  %684 = icmp ne i64 %683, 0
-  %685 = udiv i64 %4, 60
-  %686 = zext i1 %684 to i64
-  %687 = add nuw nsw i64 %685, %686
-  %688 = icmp eq i64 %687, 0
-  br i1 %688, label %1796, label %689
-689:
-  %690 = add i64 %250, -5
-  %691 = icmp ult i64 %690, 8
-  %692 = icmp sgt i64 %250, 3
-  %693 = and i64 %250, 2
-  %694 = icmp eq i64 %693, 0
-  %695 = and i64 %250, 1
-  %696 = icmp eq i64 %695, 0
-  %697 = tail call i64 @llvm.usub.sat.i64(i64 %250, i64 12)
-  %698 = icmp sgt i64 %697, 0
-  %699 = shl nsw i64 %697, 3
-  %700 = sub nsw i64 %250, %697
-  %701 = add nsw i64 %700, -4
-  %702 = shl i64 %701, 2
-  %703 = and i64 %702, -8
-  %704 = shl i64 %701, 3
-  %705 = add nsw i64 %250, -4
-  %706 = shl nuw nsw i64 %705, 2
-  %707 = and i64 %706, 9223372036854775800
-  %708 = shl nuw nsw i64 %705, 3
-  %709 = getelementptr i8, ptr %1, i64 104
-  %710 = getelementptr i8, ptr %1, i64 152
-  %711 = getelementptr i8, ptr %1, i64 80
-  %712 = getelementptr i8, ptr %1, i64 144
-  %713 = and i64 %247, 2
-  %714 = icmp eq i64 %713, 0
-  %715 = and i64 %247, 1
-  %716 = icmp eq i64 %715, 0
-  %717 = getelementptr i8, ptr %1, i64 136
-  br label %265
-718:
-  %719 = phi i64 [ %757, %718 ], [ 0, %275 ]
-  %720 = phi i64 [ %723, %718 ], [ %276, %275 ]
-  %721 = phi i64 [ %722, %718 ], [ %271, %275 ]
-  %722 = add i64 %721, -1
-  %723 = add nsw i64 %720, -1
-  %724 = shl i64 %722, 3
-  %725 = add i64 %724, %261
-  %726 = inttoptr i64 %725 to ptr
-  %727 = load i64, ptr %726, align 8
-  %728 = icmp eq i64 %727, %255
-  %729 = mul nsw i64 %722, %259
-  %730 = add nsw i64 %729, %2
-  %731 = inttoptr i64 %727 to ptr
-  %732 = load <4 x i64>, ptr %731, align 8
-  %733 = add i64 %727, %707
-  %734 = inttoptr i64 %733 to ptr
-  %735 = load <4 x i64>, ptr %734, align 8
-  %736 = add i64 %727, %708
-  %737 = inttoptr i64 %736 to ptr
-  %738 = load <4 x i64>, ptr %737, align 8
-  %739 = inttoptr i64 %730 to ptr
-  %740 = load <4 x i64>, ptr %739, align 8
-  %741 = add i64 %730, %707
-  %742 = inttoptr i64 %741 to ptr
-  %743 = load <4 x i64>, ptr %742, align 8
-  %744 = add i64 %730, %708
-  %745 = inttoptr i64 %744 to ptr
-  %746 = load <4 x i64>, ptr %745, align 8
-  %747 = icmp ne <4 x i64> %732, %740
-  %748 = icmp ne <4 x i64> %735, %743
-  %749 = or <4 x i1> %747, %748
-  %750 = icmp ne <4 x i64> %738, %746
-  %751 = or <4 x i1> %749, %750
-  %752 = bitcast <4 x i1> %751 to i4
-  %753 = icmp ne i4 %752, 0
-  %754 = or i1 %728, %753
-  %755 = zext i1 %754 to i64
-  %756 = shl i64 %719, 1
-  %757 = or disjoint i64 %756, %755
-  %758 = icmp samesign ugt i64 %720, 1
-  br i1 %758, label %718, label %280
-759:
-  %760 = phi i64 [ %375, %368 ], [ 0, %277 ]
-  %761 = phi i64 [ %763, %368 ], [ %278, %277 ]
-  %762 = phi i64 [ %764, %368 ], [ %268, %277 ]
-  %763 = add nsw i64 %761, -1
-  %764 = add i64 %762, 1
-  %765 = shl i64 %762, 3
-  %766 = add i64 %765, %261
-  %767 = inttoptr i64 %766 to ptr
-  %768 = load i64, ptr %767, align 8
-  %769 = icmp eq i64 %768, %255
-  %770 = mul nsw i64 %762, %259
-  %771 = add nsw i64 %770, %2
-  br i1 %692, label %283, label %346
-772:
-  %773 = phi ptr [ %619, %612 ], [ %427, %536 ], [ %427, %598 ], [ %427, %539 ]
-  %774 = phi i64 [ %618, %612 ], [ %426, %536 ], [ %426, %598 ], [ %426, %539 ]
-  %775 = load i64, ptr %773, align 8
-  %776 = icmp eq i64 %775, 0
-  br i1 %776, label %624, label %679
-777:
-  %778 = load i64, ptr %8, align 8
-  %779 = load i64, ptr %6, align 8
-  %780 = getelementptr i8, ptr %1, i64 128
-  %781 = load i64, ptr %780, align 8
-  %782 = load i64, ptr %12, align 8
-  %783 = load i64, ptr %16, align 8
-  %784 = load i64, ptr %18, align 8
-  %785 = getelementptr i8, ptr %1, i64 88
-  %786 = load i64, ptr %785, align 8
-  switch i64 %247, label %1449 [
-    i64 1, label %787
-    i64 2, label %1116
+  store i64 1, ptr %718, align 8
+  br label %680
+629:
+  %630 = mul nsw i64 %379, %260
+  %631 = add nsw i64 %630, %256
+  br i1 %249, label %632, label %643
+632:
+  %633 = phi i64 [ %640, %632 ], [ 0, %629 ]
+  %634 = shl nsw i64 %633, 3
+  %635 = add nsw i64 %634, %390
+  %636 = add nsw i64 %634, %631
+  %637 = inttoptr i64 %635 to ptr
+  %638 = load <4 x i64>, ptr %637, align 8
+  %639 = inttoptr i64 %636 to ptr
+  store <4 x i64> %638, ptr %639, align 8
+  %640 = add nuw nsw i64 %633, 4
+  %641 = add nuw nsw i64 %633, 8
+  %642 = icmp sgt i64 %641, %248
+  br i1 %642, label %643, label %632
+643:
+  %644 = phi i64 [ 0, %629 ], [ %640, %632 ]
+  br i1 %715, label %653, label %645
+645:
+  %646 = shl nsw i64 %644, 3
+  %647 = add nsw i64 %646, %390
+  %648 = add nsw i64 %646, %631
+  %649 = inttoptr i64 %647 to ptr
+  %650 = load <2 x i64>, ptr %649, align 8
+  %651 = inttoptr i64 %648 to ptr
+  store <2 x i64> %650, ptr %651, align 8
+  %652 = add nsw i64 %644, 2
+  br label %653
+653:
+  %654 = phi i64 [ %652, %645 ], [ %644, %643 ]
+  br i1 %717, label %662, label %655
+655:
+  %656 = shl i64 %654, 3
+  %657 = add i64 %656, %390
+  %658 = inttoptr i64 %657 to ptr
+  %659 = load i64, ptr %658, align 8
+  %660 = add i64 %656, %631
+  %661 = inttoptr i64 %660 to ptr
+  store i64 %659, ptr %661, align 8
+  br label %662
+662:
+  %663 = shl i64 %382, 2
+  %664 = add i64 %663, %3
+  %665 = inttoptr i64 %664 to ptr
+  %666 = load i32, ptr %665, align 4
+  %667 = shl i64 %379, 2
+  %668 = add i64 %667, %265
+  %669 = inttoptr i64 %668 to ptr
+  store i32 %666, ptr %669, align 4
+  %670 = add nsw i64 %379, 1
+  %671 = and i64 %388, -4294967296
+  %672 = or i64 %671, %670
+  %673 = inttoptr i64 %626 to ptr
+  store i64 %672, ptr %673, align 8
+  %674 = icmp eq i64 %384, 0
+  br i1 %674, label %677, label %675
+675:
+  %676 = phi i64 [ %670, %662 ], [ %681, %680 ]
+  br label %378
+677:
+  %678 = phi i64 [ %267, %273 ], [ %267, %281 ], [ %267, %278 ], [ %681, %680 ], [ %670, %662 ]
+  %679 = icmp sgt i64 %268, 1
+  br i1 %679, label %266, label %1797
+680:
+  %681 = phi i64 [ %259, %628 ], [ %379, %773 ]
+  %682 = icmp eq i64 %384, 0
+  br i1 %682, label %677, label %675
+683:
+  %684 = urem i64 %4, 60
+  %685 = icmp ne i64 %684, 0
+  %686 = udiv i64 %4, 60
+  %687 = zext i1 %685 to i64
+  %688 = add nuw nsw i64 %686, %687
+  %689 = icmp eq i64 %688, 0
+  br i1 %689, label %1797, label %690
+690:
+  %691 = add i64 %251, -5
+  %692 = icmp ult i64 %691, 8
+  %693 = icmp sgt i64 %251, 3
+  %694 = and i64 %251, 2
+  %695 = icmp eq i64 %694, 0
+  %696 = and i64 %251, 1
+  %697 = icmp eq i64 %696, 0
+  %698 = tail call i64 @llvm.usub.sat.i64(i64 %251, i64 12)
+  %699 = icmp sgt i64 %698, 0
+  %700 = shl nsw i64 %698, 3
+  %701 = sub nsw i64 %251, %698
+  %702 = add nsw i64 %701, -4
+  %703 = shl i64 %702, 2
+  %704 = and i64 %703, -8
+  %705 = shl i64 %702, 3
+  %706 = add nsw i64 %251, -4
+  %707 = shl nuw nsw i64 %706, 2
+  %708 = and i64 %707, 9223372036854775800
+  %709 = shl nuw nsw i64 %706, 3
+  %710 = getelementptr i8, ptr %1, i64 104
+  %711 = getelementptr i8, ptr %1, i64 152
+  %712 = getelementptr i8, ptr %1, i64 80
+  %713 = getelementptr i8, ptr %1, i64 144
+  %714 = and i64 %248, 2
+  %715 = icmp eq i64 %714, 0
+  %716 = and i64 %248, 1
+  %717 = icmp eq i64 %716, 0
+  %718 = getelementptr i8, ptr %1, i64 136
+  br label %266
+719:
+  %720 = phi i64 [ %758, %719 ], [ 0, %276 ]
+  %721 = phi i64 [ %724, %719 ], [ %277, %276 ]
+  %722 = phi i64 [ %723, %719 ], [ %272, %276 ]
+  %723 = add i64 %722, -1
+  %724 = add nsw i64 %721, -1
+  %725 = shl i64 %723, 3
+  %726 = add i64 %725, %262
+  %727 = inttoptr i64 %726 to ptr
+  %728 = load i64, ptr %727, align 8
+  %729 = icmp eq i64 %728, %256
+  %730 = mul nsw i64 %723, %260
+  %731 = add nsw i64 %730, %2
+  %732 = inttoptr i64 %728 to ptr
+  %733 = load <4 x i64>, ptr %732, align 8
+  %734 = add i64 %728, %708
+  %735 = inttoptr i64 %734 to ptr
+  %736 = load <4 x i64>, ptr %735, align 8
+  %737 = add i64 %728, %709
+  %738 = inttoptr i64 %737 to ptr
+  %739 = load <4 x i64>, ptr %738, align 8
+  %740 = inttoptr i64 %731 to ptr
+  %741 = load <4 x i64>, ptr %740, align 8
+  %742 = add i64 %731, %708
+  %743 = inttoptr i64 %742 to ptr
+  %744 = load <4 x i64>, ptr %743, align 8
+  %745 = add i64 %731, %709
+  %746 = inttoptr i64 %745 to ptr
+  %747 = load <4 x i64>, ptr %746, align 8
+  %748 = icmp ne <4 x i64> %733, %741
+  %749 = icmp ne <4 x i64> %736, %744
+  %750 = or <4 x i1> %748, %749
+  %751 = icmp ne <4 x i64> %739, %747
+  %752 = or <4 x i1> %750, %751
+  %753 = bitcast <4 x i1> %752 to i4
+  %754 = icmp ne i4 %753, 0
+  %755 = or i1 %729, %754
+  %756 = zext i1 %755 to i64
+  %757 = shl i64 %720, 1
+  %758 = or disjoint i64 %757, %756
+  %759 = icmp samesign ugt i64 %721, 1
+  br i1 %759, label %719, label %281
+760:
+  %761 = phi i64 [ %376, %369 ], [ 0, %278 ]
+  %762 = phi i64 [ %764, %369 ], [ %279, %278 ]
+  %763 = phi i64 [ %765, %369 ], [ %269, %278 ]
+  %764 = add nsw i64 %762, -1
+  %765 = add i64 %763, 1
+  %766 = shl i64 %763, 3
+  %767 = add i64 %766, %262
+  %768 = inttoptr i64 %767 to ptr
+  %769 = load i64, ptr %768, align 8
+  %770 = icmp eq i64 %769, %256
+  %771 = mul nsw i64 %763, %260
+  %772 = add nsw i64 %771, %2
+  br i1 %693, label %284, label %347
+773:
+  %774 = phi ptr [ %620, %613 ], [ %428, %537 ], [ %428, %599 ], [ %428, %540 ]
+  %775 = phi i64 [ %619, %613 ], [ %427, %537 ], [ %427, %599 ], [ %427, %540 ]
+  %776 = load i64, ptr %774, align 8
+  %777 = icmp eq i64 %776, 0
+  br i1 %777, label %625, label %680
+778:
+  %779 = load i64, ptr %8, align 8
+  %780 = load i64, ptr %6, align 8
+  %781 = getelementptr i8, ptr %1, i64 128
+  %782 = load i64, ptr %781, align 8
+  %783 = load i64, ptr %12, align 8
+  %784 = load i64, ptr %16, align 8
+  %785 = load i64, ptr %18, align 8
+  %786 = getelementptr i8, ptr %1, i64 88
+  %787 = load i64, ptr %786, align 8
+  switch i64 %248, label %1450 [
+    i64 1, label %788
+    i64 2, label %1117
   ]
-787:
-  br i1 %22, label %1796, label %1075
 788:
-  %789 = phi i64 [ %779, %1082 ], [ %1070, %1069 ]
-  %790 = phi i64 [ %1080, %1082 ], [ %792, %1069 ]
-  %791 = phi i64 [ 0, %1082 ], [ %793, %1069 ]
-  %792 = add nsw i64 %790, -1
-  %793 = add i64 %791, 60
-  %794 = tail call i64 @llvm.smin.i64(i64 %793, i64 %4)
-  %795 = sub i64 %794, %791
-  %796 = icmp slt i64 %795, 1
-  br i1 %796, label %1069, label %1088
-797:
-  %798 = icmp eq i64 %1109, 0
-  br i1 %798, label %1069, label %799
-799:
-  %800 = phi i64 [ %1068, %1067 ], [ %789, %797 ]
-  %801 = phi i64 [ %805, %1067 ], [ %1109, %797 ]
-  %802 = tail call i64 @llvm.cttz.i64(i64 %801, i1 true)
-  %803 = add nsw i64 %802, %791
-  %804 = add nsw i64 %801, -1
-  %805 = and i64 %804, %801
-  %806 = shl i64 %803, 3
-  %807 = add i64 %806, %782
-  %808 = inttoptr i64 %807 to ptr
-  %809 = load i64, ptr %808, align 8
-  %810 = add nsw i64 %806, %2
-  %811 = add i64 %806, %784
-  %812 = inttoptr i64 %811 to ptr
-  %813 = load i64, ptr %812, align 8
-  %814 = inttoptr i64 %813 to ptr
-  %815 = load i64, ptr %814, align 8
-  %816 = icmp eq i64 %815, 0
-  br i1 %816, label %1045, label %817
-817:
-  %818 = load i64, ptr %10, align 8
-  %819 = load i64, ptr %1083, align 8
-  %820 = shl i64 64, %819
-  %821 = add nsw i64 %820, -1
-  %822 = sub nsw i64 64, %819
-  %823 = lshr i64 %809, %822
-  %824 = shl nsw i64 %823, 6
-  %825 = lshr i64 %809, 32
-  %826 = trunc nuw i64 %825 to i32
-  %827 = insertelement <8 x i32> poison, i32 %826, i64 0
-  %828 = shufflevector <8 x i32> %827, <8 x i32> poison, <8 x i32> zeroinitializer
-  %829 = inttoptr i64 %810 to ptr
-  br label %830
-830:
-  %831 = phi i64 [ %824, %817 ], [ %1043, %1041 ]
-  %832 = phi i64 [ 0, %817 ], [ %1044, %1041 ]
-  %833 = add nsw i64 %831, %818
-  %834 = inttoptr i64 %833 to ptr
-  %835 = load <16 x i32>, ptr %834, align 64
-  %836 = shufflevector <16 x i32> %835, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
-  %837 = icmp eq <8 x i32> %836, %828
-  %838 = bitcast <8 x i1> %837 to i8
-  %839 = icmp eq i8 %838, 0
-  br i1 %839, label %1028, label %840
-840:
-  %841 = zext i8 %838 to i64
-  %842 = load i64, ptr %20, align 8
-  br label %843
-843:
-  %844 = phi i64 [ %1023, %1021 ], [ %841, %840 ]
-  %845 = tail call i64 @llvm.cttz.i64(i64 %844, i1 false)
-  %846 = shl nuw nsw i64 %845, 3
-  %847 = add nsw i64 %846, %833
-  %848 = inttoptr i64 %847 to ptr
-  %849 = load i64, ptr %848, align 8
-  %850 = and i64 %849, 4294967295
-  %851 = add nsw i64 %850, -1
-  %852 = icmp sgt i64 %850, %842
-  br i1 %852, label %853, label %960
-853:
-  %854 = load i64, ptr %8, align 8
-  %855 = load i64, ptr %1, align 8
-  %856 = shl nsw i64 %851, 3
-  %857 = mul i64 %856, %855
-  %858 = add nsw i64 %857, %854
-  %859 = load i64, ptr %249, align 8
-  %860 = icmp sgt i64 %859, 3
-  br i1 %860, label %861, label %932
-861:
-  %862 = tail call i64 @llvm.usub.sat.i64(i64 %859, i64 12)
-  %863 = icmp ult i64 %859, 13
-  br i1 %863, label %897, label %864
-864:
-  %865 = phi i64 [ %894, %864 ], [ 0, %861 ]
-  %866 = phi i64 [ %895, %864 ], [ 0, %861 ]
-  %867 = shl nsw i64 %866, 3
-  %868 = add nsw i64 %867, %858
-  %869 = add nsw i64 %867, %810
-  %870 = inttoptr i64 %868 to ptr
-  %871 = load <4 x i64>, ptr %870, align 8
-  %872 = add i64 %868, 32
-  %873 = inttoptr i64 %872 to ptr
-  %874 = load <4 x i64>, ptr %873, align 8
-  %875 = add i64 %868, 64
-  %876 = inttoptr i64 %875 to ptr
-  %877 = load <4 x i64>, ptr %876, align 8
-  %878 = inttoptr i64 %869 to ptr
-  %879 = load <4 x i64>, ptr %878, align 8
-  %880 = add i64 %869, 32
-  %881 = inttoptr i64 %880 to ptr
-  %882 = load <4 x i64>, ptr %881, align 8
-  %883 = add i64 %869, 64
-  %884 = inttoptr i64 %883 to ptr
-  %885 = load <4 x i64>, ptr %884, align 8
-  %886 = icmp ne <4 x i64> %871, %879
-  %887 = icmp ne <4 x i64> %874, %882
-  %888 = or <4 x i1> %886, %887
-  %889 = icmp ne <4 x i64> %877, %885
-  %890 = or <4 x i1> %888, %889
-  %891 = bitcast <4 x i1> %890 to i4
-  %892 = icmp ne i4 %891, 0
-  %893 = zext i1 %892 to i64
-  %894 = or i64 %865, %893
-  %895 = add nuw nsw i64 %866, 12
-  %896 = icmp slt i64 %895, %862
-  br i1 %896, label %864, label %897
-897:
-  %898 = phi i64 [ 0, %861 ], [ %894, %864 ]
-  %899 = shl nsw i64 %862, 3
-  %900 = add nsw i64 %858, %899
-  %901 = add nsw i64 %899, %810
-  %902 = sub nsw i64 %859, %862
-  %903 = add nsw i64 %902, -4
-  %904 = inttoptr i64 %900 to ptr
-  %905 = load <4 x i64>, ptr %904, align 8
-  %906 = shl i64 %903, 2
-  %907 = and i64 %906, -8
-  %908 = add i64 %907, %900
-  %909 = inttoptr i64 %908 to ptr
-  %910 = load <4 x i64>, ptr %909, align 8
-  %911 = shl i64 %903, 3
-  %912 = add i64 %911, %900
-  %913 = inttoptr i64 %912 to ptr
-  %914 = load <4 x i64>, ptr %913, align 8
-  %915 = inttoptr i64 %901 to ptr
-  %916 = load <4 x i64>, ptr %915, align 8
-  %917 = add i64 %907, %901
-  %918 = inttoptr i64 %917 to ptr
-  %919 = load <4 x i64>, ptr %918, align 8
-  %920 = add i64 %911, %901
-  %921 = inttoptr i64 %920 to ptr
-  %922 = load <4 x i64>, ptr %921, align 8
-  %923 = icmp ne <4 x i64> %905, %916
-  %924 = icmp ne <4 x i64> %910, %919
-  %925 = or <4 x i1> %923, %924
-  %926 = icmp ne <4 x i64> %914, %922
-  %927 = or <4 x i1> %925, %926
-  %928 = bitcast <4 x i1> %927 to i4
-  %929 = icmp ne i4 %928, 0
-  %930 = zext i1 %929 to i64
-  %931 = or i64 %898, %930
-  br label %957
-932:
-  %933 = and i64 %859, 2
-  %934 = icmp eq i64 %933, 0
-  br i1 %934, label %942, label %935
-935:
-  %936 = inttoptr i64 %858 to ptr
-  %937 = load <2 x i64>, ptr %936, align 8
-  %938 = load <2 x i64>, ptr %829, align 8
-  %939 = icmp ne <2 x i64> %937, %938
-  %940 = bitcast <2 x i1> %939 to i2
-  %941 = zext i2 %940 to i64
-  br label %942
-942:
-  %943 = phi i64 [ %941, %935 ], [ 0, %932 ]
-  %944 = phi i64 [ 16, %935 ], [ 0, %932 ]
-  %945 = and i64 %859, 1
-  %946 = icmp eq i64 %945, 0
-  br i1 %946, label %957, label %947
-947:
-  %948 = add i64 %944, %858
-  %949 = inttoptr i64 %948 to ptr
-  %950 = load i64, ptr %949, align 8
-  %951 = add i64 %944, %810
-  %952 = inttoptr i64 %951 to ptr
-  %953 = load i64, ptr %952, align 8
-  %954 = icmp ne i64 %950, %953
-  %955 = zext i1 %954 to i64
-  %956 = or i64 %943, %955
-  br label %957
-957:
-  %958 = phi i64 [ %931, %897 ], [ %956, %947 ], [ %943, %942 ]
-  %959 = icmp eq i64 %958, 0
-  br i1 %959, label %1111, label %1021
-960:
-  %961 = load i64, ptr %1084, align 8
-  %962 = add nsw i64 %961, 1
-  store i64 %962, ptr %1084, align 8
-  %963 = load i64, ptr %1085, align 8
-  %964 = load i64, ptr %249, align 8
-  %965 = inttoptr i64 %963 to ptr
-  %966 = load i64, ptr %965, align 8
-  %967 = ashr i64 %851, %966
-  %968 = shl nsw i64 %967, 3
-  %969 = add i64 %963, 16
-  %970 = add i64 %969, %968
-  %971 = inttoptr i64 %970 to ptr
-  %972 = load i64, ptr %971, align 8
-  %973 = add i64 %972, 8
-  %974 = inttoptr i64 %973 to ptr
-  %975 = load i64, ptr %974, align 8
-  %976 = add nsw i64 %975, %972
-  %977 = shl nsw i64 -1, %966
-  %978 = xor i64 %977, -1
-  %979 = and i64 %851, %978
-  %980 = inttoptr i64 %972 to ptr
-  %981 = load i64, ptr %980, align 8
-  %982 = mul nsw i64 %981, %979
-  %983 = add nsw i64 %976, %982
-  %984 = icmp slt i64 %964, 1
-  br i1 %984, label %1111, label %985
-985:
-  %986 = add i64 %972, 16
-  br label %987
-987:
-  %988 = phi i64 [ 0, %985 ], [ %1017, %987 ]
-  %989 = phi i64 [ 0, %985 ], [ %990, %987 ]
-  %990 = add nuw nsw i64 %989, 1
-  %991 = shl i64 %989, 3
-  %992 = add i64 %986, %991
-  %993 = inttoptr i64 %992 to ptr
-  %994 = load i64, ptr %993, align 8
-  %995 = and i64 %994, 15
-  %996 = lshr i64 %994, 4
-  %997 = lshr i64 %994, 7
-  %998 = and i64 %997, 33554431
-  %999 = add nsw i64 %983, %998
-  %1000 = inttoptr i64 %999 to ptr
-  %1001 = load i64, ptr %1000, align 1
-  %1002 = and i64 %996, 7
-  %1003 = ashr i64 %1001, %1002
-  %1004 = shl nsw i64 -1, %995
-  %1005 = xor i64 %1004, -1
-  %1006 = and i64 %1003, %1005
-  %1007 = ashr i64 %994, 32
-  %1008 = add nsw i64 %1006, %1007
-  %1009 = shl nsw i64 %1008, 3
-  %1010 = add i64 %1009, %972
-  %1011 = inttoptr i64 %1010 to ptr
-  %1012 = load i64, ptr %1011, align 8
-  %1013 = add i64 %991, %810
-  %1014 = inttoptr i64 %1013 to ptr
-  %1015 = load i64, ptr %1014, align 8
-  %1016 = xor i64 %1015, %1012
-  %1017 = or i64 %1016, %988
-  %1018 = icmp eq i64 %990, %964
-  br i1 %1018, label %1019, label %987
-1019:
-  %1020 = icmp eq i64 %1017, 0
-  br i1 %1020, label %1111, label %1021
-1021:
-  %1022 = add nsw i64 %844, -1
-  %1023 = and i64 %1022, %844
-  %1024 = icmp eq i64 %1023, 0
-  br i1 %1024, label %1025, label %843
-1025:
-  %1026 = load <16 x i32>, ptr %834, align 64
-  %1027 = shufflevector <16 x i32> %1026, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
-  br label %1028
-1028:
-  %1029 = phi <8 x i32> [ %1027, %1025 ], [ %836, %830 ]
-  %1030 = icmp eq <8 x i32> %1029, zeroinitializer
-  %1031 = bitcast <8 x i1> %1030 to i8
-  %1032 = icmp eq i8 %1031, 0
-  br i1 %1032, label %1041, label %1033
-1033:
-  %1034 = load i64, ptr %1086, align 8
-  %1035 = tail call i64 @llvm.smax.i64(i64 %832, i64 %1034)
-  store i64 %1035, ptr %1086, align 8
-  %1036 = tail call i8 @llvm.cttz.i8(i8 %1031, i1 true)
-  %1037 = shl nuw nsw i8 %1036, 3
-  %1038 = zext nneg i8 %1037 to i64
-  %1039 = add nsw i64 %833, %1038
-  %1040 = inttoptr i64 %1039 to ptr
-  br label %1111
-1041:
-  %1042 = add nsw i64 %831, 64
-  %1043 = and i64 %1042, %821
-  %1044 = add nuw nsw i64 %832, 1
-  br label %830
-1045:
-  %1046 = phi i64 [ %1113, %1111 ], [ %813, %799 ]
-  %1047 = icmp eq i64 %800, %781
-  br i1 %1047, label %1048, label %1049
-1048:
-  store i64 1, ptr %1087, align 8
-  br label %1072
+  br i1 %22, label %1797, label %1076
+789:
+  %790 = phi i64 [ %780, %1083 ], [ %1071, %1070 ]
+  %791 = phi i64 [ %1081, %1083 ], [ %793, %1070 ]
+  %792 = phi i64 [ 0, %1083 ], [ %794, %1070 ]
+  %793 = add nsw i64 %791, -1
+  %794 = add i64 %792, 60
+  %795 = tail call i64 @llvm.smin.i64(i64 %794, i64 %4)
+  %796 = sub i64 %795, %792
+  %797 = icmp slt i64 %796, 1
+  br i1 %797, label %1070, label %1089
+798:
+  %799 = icmp eq i64 %1110, 0
+  br i1 %799, label %1070, label %800
+800:
+  %801 = phi i64 [ %1069, %1068 ], [ %790, %798 ]
+  %802 = phi i64 [ %806, %1068 ], [ %1110, %798 ]
+  %803 = tail call i64 @llvm.cttz.i64(i64 %802, i1 true)
+  %804 = add nsw i64 %803, %792
+  %805 = add nsw i64 %802, -1
+  %806 = and i64 %805, %802
+  %807 = shl i64 %804, 3
+  %808 = add i64 %807, %783
+  %809 = inttoptr i64 %808 to ptr
+  %810 = load i64, ptr %809, align 8
+  %811 = add nsw i64 %807, %2
+  %812 = add i64 %807, %785
+  %813 = inttoptr i64 %812 to ptr
+  %814 = load i64, ptr %813, align 8
+  %815 = inttoptr i64 %814 to ptr
+  %816 = load i64, ptr %815, align 8
+  %817 = icmp eq i64 %816, 0
+  br i1 %817, label %1046, label %818
+818:
+  %819 = load i64, ptr %10, align 8
+  %820 = load i64, ptr %1084, align 8
+  %821 = shl i64 64, %820
+  %822 = add nsw i64 %821, -1
+  %823 = sub nsw i64 64, %820
+  %824 = lshr i64 %810, %823
+  %825 = shl nsw i64 %824, 6
+  %826 = lshr i64 %810, 32
+  %827 = trunc nuw i64 %826 to i32
+  %828 = insertelement <8 x i32> poison, i32 %827, i64 0
+  %829 = shufflevector <8 x i32> %828, <8 x i32> poison, <8 x i32> zeroinitializer
+  %830 = inttoptr i64 %811 to ptr
+  br label %831
+831:
+  %832 = phi i64 [ %825, %818 ], [ %1044, %1042 ]
+  %833 = phi i64 [ 0, %818 ], [ %1045, %1042 ]
+  %834 = add nsw i64 %832, %819
+  %835 = inttoptr i64 %834 to ptr
+  %836 = load <16 x i32>, ptr %835, align 64
+  %837 = shufflevector <16 x i32> %836, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
+  %838 = icmp eq <8 x i32> %837, %829
+  %839 = bitcast <8 x i1> %838 to i8
+  %840 = icmp eq i8 %839, 0
+  br i1 %840, label %1029, label %841
+841:
+  %842 = zext i8 %839 to i64
+  %843 = load i64, ptr %20, align 8
+  br label %844
+844:
+  %845 = phi i64 [ %1024, %1022 ], [ %842, %841 ]
+  %846 = tail call i64 @llvm.cttz.i64(i64 %845, i1 false)
+  %847 = shl nuw nsw i64 %846, 3
+  %848 = add nsw i64 %847, %834
+  %849 = inttoptr i64 %848 to ptr
+  %850 = load i64, ptr %849, align 8
+  %851 = and i64 %850, 4294967295
+  %852 = add nsw i64 %851, -1
+  %853 = icmp sgt i64 %851, %843
+  br i1 %853, label %854, label %961
+854:
+  %855 = load i64, ptr %8, align 8
+  %856 = load i64, ptr %1, align 8
+  %857 = shl nsw i64 %852, 3
+  %858 = mul i64 %857, %856
+  %859 = add nsw i64 %858, %855
+  %860 = load i64, ptr %250, align 8
+  %861 = icmp sgt i64 %860, 3
+  br i1 %861, label %862, label %933
+862:
+  %863 = tail call i64 @llvm.usub.sat.i64(i64 %860, i64 12)
+  %864 = icmp ult i64 %860, 13
+  br i1 %864, label %898, label %865
+865:
+  %866 = phi i64 [ %895, %865 ], [ 0, %862 ]
+  %867 = phi i64 [ %896, %865 ], [ 0, %862 ]
+  %868 = shl nsw i64 %867, 3
+  %869 = add nsw i64 %868, %859
+  %870 = add nsw i64 %868, %811
+  %871 = inttoptr i64 %869 to ptr
+  %872 = load <4 x i64>, ptr %871, align 8
+  %873 = add i64 %869, 32
+  %874 = inttoptr i64 %873 to ptr
+  %875 = load <4 x i64>, ptr %874, align 8
+  %876 = add i64 %869, 64
+  %877 = inttoptr i64 %876 to ptr
+  %878 = load <4 x i64>, ptr %877, align 8
+  %879 = inttoptr i64 %870 to ptr
+  %880 = load <4 x i64>, ptr %879, align 8
+  %881 = add i64 %870, 32
+  %882 = inttoptr i64 %881 to ptr
+  %883 = load <4 x i64>, ptr %882, align 8
+  %884 = add i64 %870, 64
+  %885 = inttoptr i64 %884 to ptr
+  %886 = load <4 x i64>, ptr %885, align 8
+  %887 = icmp ne <4 x i64> %872, %880
+  %888 = icmp ne <4 x i64> %875, %883
+  %889 = or <4 x i1> %887, %888
+  %890 = icmp ne <4 x i64> %878, %886
+  %891 = or <4 x i1> %889, %890
+  %892 = bitcast <4 x i1> %891 to i4
+  %893 = icmp ne i4 %892, 0
+  %894 = zext i1 %893 to i64
+  %895 = or i64 %866, %894
+  %896 = add nuw nsw i64 %867, 12
+  %897 = icmp slt i64 %896, %863
+  br i1 %897, label %865, label %898
+898:
+  %899 = phi i64 [ 0, %862 ], [ %895, %865 ]
+  %900 = shl nsw i64 %863, 3
+  %901 = add nsw i64 %859, %900
+  %902 = add nsw i64 %900, %811
+  %903 = sub nsw i64 %860, %863
+  %904 = add nsw i64 %903, -4
+  %905 = inttoptr i64 %901 to ptr
+  %906 = load <4 x i64>, ptr %905, align 8
+  %907 = shl i64 %904, 2
+  %908 = and i64 %907, -8
+  %909 = add i64 %908, %901
+  %910 = inttoptr i64 %909 to ptr
+  %911 = load <4 x i64>, ptr %910, align 8
+  %912 = shl i64 %904, 3
+  %913 = add i64 %912, %901
+  %914 = inttoptr i64 %913 to ptr
+  %915 = load <4 x i64>, ptr %914, align 8
+  %916 = inttoptr i64 %902 to ptr
+  %917 = load <4 x i64>, ptr %916, align 8
+  %918 = add i64 %908, %902
+  %919 = inttoptr i64 %918 to ptr
+  %920 = load <4 x i64>, ptr %919, align 8
+  %921 = add i64 %912, %902
+  %922 = inttoptr i64 %921 to ptr
+  %923 = load <4 x i64>, ptr %922, align 8
+  %924 = icmp ne <4 x i64> %906, %917
+  %925 = icmp ne <4 x i64> %911, %920
+  %926 = or <4 x i1> %924, %925
+  %927 = icmp ne <4 x i64> %915, %923
+  %928 = or <4 x i1> %926, %927
+  %929 = bitcast <4 x i1> %928 to i4
+  %930 = icmp ne i4 %929, 0
+  %931 = zext i1 %930 to i64
+  %932 = or i64 %899, %931
+  br label %958
+933:
+  %934 = and i64 %860, 2
+  %935 = icmp eq i64 %934, 0
+  br i1 %935, label %943, label %936
+936:
+  %937 = inttoptr i64 %859 to ptr
+  %938 = load <2 x i64>, ptr %937, align 8
+  %939 = load <2 x i64>, ptr %830, align 8
+  %940 = icmp ne <2 x i64> %938, %939
+  %941 = bitcast <2 x i1> %940 to i2
+  %942 = zext i2 %941 to i64
+  br label %943
+943:
+  %944 = phi i64 [ %942, %936 ], [ 0, %933 ]
+  %945 = phi i64 [ 16, %936 ], [ 0, %933 ]
+  %946 = and i64 %860, 1
+  %947 = icmp eq i64 %946, 0
+  br i1 %947, label %958, label %948
+948:
+  %949 = add i64 %945, %859
+  %950 = inttoptr i64 %949 to ptr
+  %951 = load i64, ptr %950, align 8
+  %952 = add i64 %945, %811
+  %953 = inttoptr i64 %952 to ptr
+  %954 = load i64, ptr %953, align 8
+  %955 = icmp ne i64 %951, %954
+  %956 = zext i1 %955 to i64
+  %957 = or i64 %944, %956
+  br label %958
+958:
+  %959 = phi i64 [ %932, %898 ], [ %957, %948 ], [ %944, %943 ]
+  %960 = icmp eq i64 %959, 0
+  br i1 %960, label %1112, label %1022
+961:
+  %962 = load i64, ptr %1085, align 8
+  %963 = add nsw i64 %962, 1
+  store i64 %963, ptr %1085, align 8
+  %964 = load i64, ptr %1086, align 8
+  %965 = load i64, ptr %250, align 8
+  %966 = inttoptr i64 %964 to ptr
+  %967 = load i64, ptr %966, align 8
+  %968 = ashr i64 %852, %967
+  %969 = shl nsw i64 %968, 3
+  %970 = add i64 %964, 16
+  %971 = add i64 %970, %969
+  %972 = inttoptr i64 %971 to ptr
+  %973 = load i64, ptr %972, align 8
+  %974 = add i64 %973, 8
+  %975 = inttoptr i64 %974 to ptr
+  %976 = load i64, ptr %975, align 8
+  %977 = add nsw i64 %976, %973
+  %978 = shl nsw i64 -1, %967
+  %979 = xor i64 %978, -1
+  %980 = and i64 %852, %979
+  %981 = inttoptr i64 %973 to ptr
+  %982 = load i64, ptr %981, align 8
+  %983 = mul nsw i64 %982, %980
+  %984 = add nsw i64 %977, %983
+  %985 = icmp slt i64 %965, 1
+  br i1 %985, label %1112, label %986
+986:
+  %987 = add i64 %973, 16
+  br label %988
+988:
+  %989 = phi i64 [ 0, %986 ], [ %1018, %988 ]
+  %990 = phi i64 [ 0, %986 ], [ %991, %988 ]
+  %991 = add nuw nsw i64 %990, 1
+  %992 = shl i64 %990, 3
+  %993 = add i64 %987, %992
+  %994 = inttoptr i64 %993 to ptr
+  %995 = load i64, ptr %994, align 8
+  %996 = and i64 %995, 15
+  %997 = lshr i64 %995, 4
+  %998 = lshr i64 %995, 7
+  %999 = and i64 %998, 33554431
+  %1000 = add nsw i64 %984, %999
+  %1001 = inttoptr i64 %1000 to ptr
+  %1002 = load i64, ptr %1001, align 1
+  %1003 = and i64 %997, 7
+  %1004 = ashr i64 %1002, %1003
+  %1005 = shl nsw i64 -1, %996
+  %1006 = xor i64 %1005, -1
+  %1007 = and i64 %1004, %1006
+  %1008 = ashr i64 %995, 32
+  %1009 = add nsw i64 %1007, %1008
+  %1010 = shl nsw i64 %1009, 3
+  %1011 = add i64 %1010, %973
+  %1012 = inttoptr i64 %1011 to ptr
+  %1013 = load i64, ptr %1012, align 8
+  %1014 = add i64 %992, %811
+  %1015 = inttoptr i64 %1014 to ptr
+  %1016 = load i64, ptr %1015, align 8
+  %1017 = xor i64 %1016, %1013
+  %1018 = or i64 %1017, %989
+  %1019 = icmp eq i64 %991, %965
+  br i1 %1019, label %1020, label %988
+1020:
+  %1021 = icmp eq i64 %1018, 0
+  br i1 %1021, label %1112, label %1022
+1022:
+  %1023 = add nsw i64 %845, -1
+  %1024 = and i64 %1023, %845
+  %1025 = icmp eq i64 %1024, 0
+  br i1 %1025, label %1026, label %844
+1026:
+  %1027 = load <16 x i32>, ptr %835, align 64
+  %1028 = shufflevector <16 x i32> %1027, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
+  br label %1029
+1029:
+  %1030 = phi <8 x i32> [ %1028, %1026 ], [ %837, %831 ]
+  %1031 = icmp eq <8 x i32> %1030, zeroinitializer
+  %1032 = bitcast <8 x i1> %1031 to i8
+  %1033 = icmp eq i8 %1032, 0
+  br i1 %1033, label %1042, label %1034
+1034:
+  %1035 = load i64, ptr %1087, align 8
+  %1036 = tail call i64 @llvm.smax.i64(i64 %833, i64 %1035)
+  store i64 %1036, ptr %1087, align 8
+  %1037 = tail call i8 @llvm.cttz.i8(i8 %1032, i1 true)
+  %1038 = shl nuw nsw i8 %1037, 3
+  %1039 = zext nneg i8 %1038 to i64
+  %1040 = add nsw i64 %834, %1039
+  %1041 = inttoptr i64 %1040 to ptr
+  br label %1112
+1042:
+  %1043 = add nsw i64 %832, 64
+  %1044 = and i64 %1043, %822
+  %1045 = add nuw nsw i64 %833, 1
+  br label %831
+1046:
+  %1047 = phi i64 [ %1114, %1112 ], [ %814, %800 ]
+  %1048 = icmp eq i64 %801, %782
+  br i1 %1048, label %1049, label %1050
 1049:
-  %1050 = shl nsw i64 %800, 3
-  %1051 = add nsw i64 %1050, %778
-  %1052 = inttoptr i64 %810 to ptr
-  %1053 = load i64, ptr %1052, align 8
-  %1054 = inttoptr i64 %1051 to ptr
-  store i64 %1053, ptr %1054, align 8
-  %1055 = shl i64 %803, 2
-  %1056 = add i64 %1055, %3
-  %1057 = inttoptr i64 %1056 to ptr
-  %1058 = load i32, ptr %1057, align 4
-  %1059 = shl i64 %800, 2
-  %1060 = add i64 %1059, %786
-  %1061 = inttoptr i64 %1060 to ptr
-  store i32 %1058, ptr %1061, align 4
-  %1062 = add nsw i64 %800, 1
-  %1063 = and i64 %809, -4294967296
-  %1064 = or i64 %1063, %1062
-  %1065 = inttoptr i64 %1046 to ptr
-  store i64 %1064, ptr %1065, align 8
-  %1066 = icmp eq i64 %805, 0
-  br i1 %1066, label %1069, label %1067
-1067:
-  %1068 = phi i64 [ %1062, %1049 ], [ %1073, %1072 ]
-  br label %799
-1069:
-  %1070 = phi i64 [ %789, %788 ], [ %789, %797 ], [ %1073, %1072 ], [ %1062, %1049 ]
-  %1071 = icmp sgt i64 %790, 1
-  br i1 %1071, label %788, label %1796
-1072:
-  %1073 = phi i64 [ %781, %1048 ], [ %800, %1111 ]
-  %1074 = icmp eq i64 %805, 0
-  br i1 %1074, label %1069, label %1067
-1075:
-  %1076 = urem i64 %4, 60
-  %1077 = icmp ne i64 %1076, 0
-  %1078 = udiv i64 %4, 60
-  %1079 = zext i1 %1077 to i64
-  %1080 = add nuw nsw i64 %1078, %1079
-  %1081 = icmp eq i64 %1080, 0
-  br i1 %1081, label %1796, label %1082
-1082:
-  %1083 = getelementptr i8, ptr %1, i64 104
-  %1084 = getelementptr i8, ptr %1, i64 152
-  %1085 = getelementptr i8, ptr %1, i64 80
-  %1086 = getelementptr i8, ptr %1, i64 144
-  %1087 = getelementptr i8, ptr %1, i64 136
-  br label %788
-1088:
-  %1089 = phi i64 [ %1109, %1088 ], [ 0, %788 ]
-  %1090 = phi i64 [ %1092, %1088 ], [ %795, %788 ]
-  %1091 = phi i64 [ %1093, %1088 ], [ %791, %788 ]
-  %1092 = add nsw i64 %1090, -1
-  %1093 = add i64 %1091, 1
-  %1094 = shl i64 %1091, 3
-  %1095 = add i64 %1094, %783
-  %1096 = inttoptr i64 %1095 to ptr
-  %1097 = load i64, ptr %1096, align 8
-  %1098 = icmp eq i64 %1097, %778
-  %1099 = add nsw i64 %1094, %2
-  %1100 = inttoptr i64 %1097 to ptr
-  %1101 = load i64, ptr %1100, align 8
-  %1102 = inttoptr i64 %1099 to ptr
-  %1103 = load i64, ptr %1102, align 8
-  %1104 = icmp ne i64 %1101, %1103
-  %1105 = or i1 %1098, %1104
-  %1106 = zext i1 %1105 to i64
-  %1107 = sub nsw i64 %1091, %791
-  %1108 = shl nuw i64 %1106, %1107
-  %1109 = or i64 %1108, %1089
-  %1110 = icmp samesign ugt i64 %1090, 1
-  br i1 %1110, label %1088, label %797
-1111:
-  %1112 = phi ptr [ %1040, %1033 ], [ %848, %957 ], [ %848, %1019 ], [ %848, %960 ]
-  %1113 = phi i64 [ %1039, %1033 ], [ %847, %957 ], [ %847, %1019 ], [ %847, %960 ]
-  %1114 = load i64, ptr %1112, align 8
-  %1115 = icmp eq i64 %1114, 0
-  br i1 %1115, label %1045, label %1072
-1116:
-  br i1 %22, label %1796, label %1405
+  store i64 1, ptr %1088, align 8
+  br label %1073
+1050:
+  %1051 = shl nsw i64 %801, 3
+  %1052 = add nsw i64 %1051, %779
+  %1053 = inttoptr i64 %811 to ptr
+  %1054 = load i64, ptr %1053, align 8
+  %1055 = inttoptr i64 %1052 to ptr
+  store i64 %1054, ptr %1055, align 8
+  %1056 = shl i64 %804, 2
+  %1057 = add i64 %1056, %3
+  %1058 = inttoptr i64 %1057 to ptr
+  %1059 = load i32, ptr %1058, align 4
+  %1060 = shl i64 %801, 2
+  %1061 = add i64 %1060, %787
+  %1062 = inttoptr i64 %1061 to ptr
+  store i32 %1059, ptr %1062, align 4
+  %1063 = add nsw i64 %801, 1
+  %1064 = and i64 %810, -4294967296
+  %1065 = or i64 %1064, %1063
+  %1066 = inttoptr i64 %1047 to ptr
+  store i64 %1065, ptr %1066, align 8
+  %1067 = icmp eq i64 %806, 0
+  br i1 %1067, label %1070, label %1068
+1068:
+  %1069 = phi i64 [ %1063, %1050 ], [ %1074, %1073 ]
+  br label %800
+1070:
+  %1071 = phi i64 [ %790, %789 ], [ %790, %798 ], [ %1074, %1073 ], [ %1063, %1050 ]
+  %1072 = icmp sgt i64 %791, 1
+  br i1 %1072, label %789, label %1797
+1073:
+  %1074 = phi i64 [ %782, %1049 ], [ %801, %1112 ]
+  %1075 = icmp eq i64 %806, 0
+  br i1 %1075, label %1070, label %1068
+1076:
+  %1077 = urem i64 %4, 60
+  %1078 = icmp ne i64 %1077, 0
+  %1079 = udiv i64 %4, 60
+  %1080 = zext i1 %1078 to i64
+  %1081 = add nuw nsw i64 %1079, %1080
+  %1082 = icmp eq i64 %1081, 0
+  br i1 %1082, label %1797, label %1083
+1083:
+  %1084 = getelementptr i8, ptr %1, i64 104
+  %1085 = getelementptr i8, ptr %1, i64 152
+  %1086 = getelementptr i8, ptr %1, i64 80
+  %1087 = getelementptr i8, ptr %1, i64 144
+  %1088 = getelementptr i8, ptr %1, i64 136
+  br label %789
+1089:
+  %1090 = phi i64 [ %1110, %1089 ], [ 0, %789 ]
+  %1091 = phi i64 [ %1093, %1089 ], [ %796, %789 ]
+  %1092 = phi i64 [ %1094, %1089 ], [ %792, %789 ]
+  %1093 = add nsw i64 %1091, -1
+  %1094 = add i64 %1092, 1
+  %1095 = shl i64 %1092, 3
+  %1096 = add i64 %1095, %784
+  %1097 = inttoptr i64 %1096 to ptr
+  %1098 = load i64, ptr %1097, align 8
+  %1099 = icmp eq i64 %1098, %779
+  %1100 = add nsw i64 %1095, %2
+  %1101 = inttoptr i64 %1098 to ptr
+  %1102 = load i64, ptr %1101, align 8
+  %1103 = inttoptr i64 %1100 to ptr
+  %1104 = load i64, ptr %1103, align 8
+  %1105 = icmp ne i64 %1102, %1104
+  %1106 = or i1 %1099, %1105
+  %1107 = zext i1 %1106 to i64
+  %1108 = sub nsw i64 %1092, %792
+  %1109 = shl nuw i64 %1107, %1108
+  %1110 = or i64 %1109, %1090
+  %1111 = icmp samesign ugt i64 %1091, 1
+  br i1 %1111, label %1089, label %798
+1112:
+  %1113 = phi ptr [ %1041, %1034 ], [ %849, %958 ], [ %849, %1020 ], [ %849, %961 ]
+  %1114 = phi i64 [ %1040, %1034 ], [ %848, %958 ], [ %848, %1020 ], [ %848, %961 ]
+  %1115 = load i64, ptr %1113, align 8
+  %1116 = icmp eq i64 %1115, 0
+  br i1 %1116, label %1046, label %1073
 1117:
-  %1118 = phi i64 [ %779, %1412 ], [ %1400, %1399 ]
-  %1119 = phi i64 [ %1410, %1412 ], [ %1121, %1399 ]
-  %1120 = phi i64 [ 0, %1412 ], [ %1122, %1399 ]
-  %1121 = add nsw i64 %1119, -1
-  %1122 = add i64 %1120, 60
-  %1123 = tail call i64 @llvm.smin.i64(i64 %1122, i64 %4)
-  %1124 = sub i64 %1123, %1120
-  %1125 = icmp slt i64 %1124, 1
-  br i1 %1125, label %1399, label %1418
-1126:
-  %1127 = icmp eq i64 %1442, 0
-  br i1 %1127, label %1399, label %1128
-1128:
-  %1129 = phi i64 [ %1398, %1397 ], [ %1118, %1126 ]
-  %1130 = phi i64 [ %1134, %1397 ], [ %1442, %1126 ]
-  %1131 = tail call i64 @llvm.cttz.i64(i64 %1130, i1 true)
-  %1132 = add nsw i64 %1131, %1120
-  %1133 = add nsw i64 %1130, -1
-  %1134 = and i64 %1133, %1130
-  %1135 = shl i64 %1132, 3
-  %1136 = add i64 %1135, %782
-  %1137 = inttoptr i64 %1136 to ptr
-  %1138 = load i64, ptr %1137, align 8
-  %1139 = shl nsw i64 %1132, 4
-  %1140 = add nsw i64 %1139, %2
-  %1141 = add i64 %1135, %784
-  %1142 = inttoptr i64 %1141 to ptr
-  %1143 = load i64, ptr %1142, align 8
-  %1144 = inttoptr i64 %1143 to ptr
-  %1145 = load i64, ptr %1144, align 8
-  %1146 = icmp eq i64 %1145, 0
-  br i1 %1146, label %1375, label %1147
-1147:
-  %1148 = load i64, ptr %10, align 8
-  %1149 = load i64, ptr %1413, align 8
-  %1150 = shl i64 64, %1149
-  %1151 = add nsw i64 %1150, -1
-  %1152 = sub nsw i64 64, %1149
-  %1153 = lshr i64 %1138, %1152
-  %1154 = shl nsw i64 %1153, 6
-  %1155 = lshr i64 %1138, 32
-  %1156 = trunc nuw i64 %1155 to i32
-  %1157 = insertelement <8 x i32> poison, i32 %1156, i64 0
-  %1158 = shufflevector <8 x i32> %1157, <8 x i32> poison, <8 x i32> zeroinitializer
-  %1159 = inttoptr i64 %1140 to ptr
-  br label %1160
-1160:
-  %1161 = phi i64 [ %1154, %1147 ], [ %1373, %1371 ]
-  %1162 = phi i64 [ 0, %1147 ], [ %1374, %1371 ]
-  %1163 = add nsw i64 %1161, %1148
-  %1164 = inttoptr i64 %1163 to ptr
-  %1165 = load <16 x i32>, ptr %1164, align 64
-  %1166 = shufflevector <16 x i32> %1165, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
-  %1167 = icmp eq <8 x i32> %1166, %1158
-  %1168 = bitcast <8 x i1> %1167 to i8
-  %1169 = icmp eq i8 %1168, 0
-  br i1 %1169, label %1358, label %1170
-1170:
-  %1171 = zext i8 %1168 to i64
-  %1172 = load i64, ptr %20, align 8
-  br label %1173
-1173:
-  %1174 = phi i64 [ %1353, %1351 ], [ %1171, %1170 ]
-  %1175 = tail call i64 @llvm.cttz.i64(i64 %1174, i1 false)
-  %1176 = shl nuw nsw i64 %1175, 3
-  %1177 = add nsw i64 %1176, %1163
-  %1178 = inttoptr i64 %1177 to ptr
-  %1179 = load i64, ptr %1178, align 8
-  %1180 = and i64 %1179, 4294967295
-  %1181 = add nsw i64 %1180, -1
-  %1182 = icmp sgt i64 %1180, %1172
-  br i1 %1182, label %1183, label %1290
-1183:
-  %1184 = load i64, ptr %8, align 8
-  %1185 = load i64, ptr %1, align 8
-  %1186 = shl nsw i64 %1181, 3
-  %1187 = mul i64 %1186, %1185
-  %1188 = add nsw i64 %1187, %1184
-  %1189 = load i64, ptr %249, align 8
-  %1190 = icmp sgt i64 %1189, 3
-  br i1 %1190, label %1191, label %1262
-1191:
-  %1192 = tail call i64 @llvm.usub.sat.i64(i64 %1189, i64 12)
-  %1193 = icmp ult i64 %1189, 13
-  br i1 %1193, label %1227, label %1194
-1194:
-  %1195 = phi i64 [ %1224, %1194 ], [ 0, %1191 ]
-  %1196 = phi i64 [ %1225, %1194 ], [ 0, %1191 ]
-  %1197 = shl nsw i64 %1196, 3
-  %1198 = add nsw i64 %1197, %1188
-  %1199 = add nsw i64 %1197, %1140
-  %1200 = inttoptr i64 %1198 to ptr
-  %1201 = load <4 x i64>, ptr %1200, align 8
-  %1202 = add i64 %1198, 32
-  %1203 = inttoptr i64 %1202 to ptr
-  %1204 = load <4 x i64>, ptr %1203, align 8
-  %1205 = add i64 %1198, 64
-  %1206 = inttoptr i64 %1205 to ptr
-  %1207 = load <4 x i64>, ptr %1206, align 8
-  %1208 = inttoptr i64 %1199 to ptr
-  %1209 = load <4 x i64>, ptr %1208, align 8
-  %1210 = add i64 %1199, 32
-  %1211 = inttoptr i64 %1210 to ptr
-  %1212 = load <4 x i64>, ptr %1211, align 8
-  %1213 = add i64 %1199, 64
-  %1214 = inttoptr i64 %1213 to ptr
-  %1215 = load <4 x i64>, ptr %1214, align 8
-  %1216 = icmp ne <4 x i64> %1201, %1209
-  %1217 = icmp ne <4 x i64> %1204, %1212
-  %1218 = or <4 x i1> %1216, %1217
-  %1219 = icmp ne <4 x i64> %1207, %1215
-  %1220 = or <4 x i1> %1218, %1219
-  %1221 = bitcast <4 x i1> %1220 to i4
-  %1222 = icmp ne i4 %1221, 0
-  %1223 = zext i1 %1222 to i64
-  %1224 = or i64 %1195, %1223
-  %1225 = add nuw nsw i64 %1196, 12
-  %1226 = icmp slt i64 %1225, %1192
-  br i1 %1226, label %1194, label %1227
-1227:
-  %1228 = phi i64 [ 0, %1191 ], [ %1224, %1194 ]
-  %1229 = shl nsw i64 %1192, 3
-  %1230 = add nsw i64 %1188, %1229
-  %1231 = add nsw i64 %1229, %1140
-  %1232 = sub nsw i64 %1189, %1192
-  %1233 = add nsw i64 %1232, -4
-  %1234 = inttoptr i64 %1230 to ptr
-  %1235 = load <4 x i64>, ptr %1234, align 8
-  %1236 = shl i64 %1233, 2
-  %1237 = and i64 %1236, -8
-  %1238 = add i64 %1237, %1230
-  %1239 = inttoptr i64 %1238 to ptr
-  %1240 = load <4 x i64>, ptr %1239, align 8
-  %1241 = shl i64 %1233, 3
-  %1242 = add i64 %1241, %1230
-  %1243 = inttoptr i64 %1242 to ptr
-  %1244 = load <4 x i64>, ptr %1243, align 8
-  %1245 = inttoptr i64 %1231 to ptr
-  %1246 = load <4 x i64>, ptr %1245, align 8
-  %1247 = add i64 %1237, %1231
-  %1248 = inttoptr i64 %1247 to ptr
-  %1249 = load <4 x i64>, ptr %1248, align 8
-  %1250 = add i64 %1241, %1231
-  %1251 = inttoptr i64 %1250 to ptr
-  %1252 = load <4 x i64>, ptr %1251, align 8
-  %1253 = icmp ne <4 x i64> %1235, %1246
-  %1254 = icmp ne <4 x i64> %1240, %1249
-  %1255 = or <4 x i1> %1253, %1254
-  %1256 = icmp ne <4 x i64> %1244, %1252
-  %1257 = or <4 x i1> %1255, %1256
-  %1258 = bitcast <4 x i1> %1257 to i4
-  %1259 = icmp ne i4 %1258, 0
-  %1260 = zext i1 %1259 to i64
-  %1261 = or i64 %1228, %1260
-  br label %1287
-1262:
-  %1263 = and i64 %1189, 2
-  %1264 = icmp eq i64 %1263, 0
-  br i1 %1264, label %1272, label %1265
-1265:
-  %1266 = inttoptr i64 %1188 to ptr
-  %1267 = load <2 x i64>, ptr %1266, align 8
-  %1268 = load <2 x i64>, ptr %1159, align 8
-  %1269 = icmp ne <2 x i64> %1267, %1268
-  %1270 = bitcast <2 x i1> %1269 to i2
-  %1271 = zext i2 %1270 to i64
-  br label %1272
-1272:
-  %1273 = phi i64 [ %1271, %1265 ], [ 0, %1262 ]
-  %1274 = phi i64 [ 16, %1265 ], [ 0, %1262 ]
-  %1275 = and i64 %1189, 1
-  %1276 = icmp eq i64 %1275, 0
-  br i1 %1276, label %1287, label %1277
-1277:
-  %1278 = add i64 %1274, %1188
-  %1279 = inttoptr i64 %1278 to ptr
-  %1280 = load i64, ptr %1279, align 8
-  %1281 = add i64 %1274, %1140
-  %1282 = inttoptr i64 %1281 to ptr
-  %1283 = load i64, ptr %1282, align 8
-  %1284 = icmp ne i64 %1280, %1283
-  %1285 = zext i1 %1284 to i64
-  %1286 = or i64 %1273, %1285
-  br label %1287
-1287:
-  %1288 = phi i64 [ %1261, %1227 ], [ %1286, %1277 ], [ %1273, %1272 ]
-  %1289 = icmp eq i64 %1288, 0
-  br i1 %1289, label %1444, label %1351
-1290:
-  %1291 = load i64, ptr %1414, align 8
-  %1292 = add nsw i64 %1291, 1
-  store i64 %1292, ptr %1414, align 8
-  %1293 = load i64, ptr %1415, align 8
-  %1294 = load i64, ptr %249, align 8
-  %1295 = inttoptr i64 %1293 to ptr
-  %1296 = load i64, ptr %1295, align 8
-  %1297 = ashr i64 %1181, %1296
-  %1298 = shl nsw i64 %1297, 3
-  %1299 = add i64 %1293, 16
-  %1300 = add i64 %1299, %1298
-  %1301 = inttoptr i64 %1300 to ptr
-  %1302 = load i64, ptr %1301, align 8
-  %1303 = add i64 %1302, 8
-  %1304 = inttoptr i64 %1303 to ptr
-  %1305 = load i64, ptr %1304, align 8
-  %1306 = add nsw i64 %1305, %1302
-  %1307 = shl nsw i64 -1, %1296
-  %1308 = xor i64 %1307, -1
-  %1309 = and i64 %1181, %1308
-  %1310 = inttoptr i64 %1302 to ptr
-  %1311 = load i64, ptr %1310, align 8
-  %1312 = mul nsw i64 %1311, %1309
-  %1313 = add nsw i64 %1306, %1312
-  %1314 = icmp slt i64 %1294, 1
-  br i1 %1314, label %1444, label %1315
-1315:
-  %1316 = add i64 %1302, 16
-  br label %1317
-1317:
-  %1318 = phi i64 [ 0, %1315 ], [ %1347, %1317 ]
-  %1319 = phi i64 [ 0, %1315 ], [ %1320, %1317 ]
-  %1320 = add nuw nsw i64 %1319, 1
-  %1321 = shl i64 %1319, 3
-  %1322 = add i64 %1316, %1321
-  %1323 = inttoptr i64 %1322 to ptr
-  %1324 = load i64, ptr %1323, align 8
-  %1325 = and i64 %1324, 15
-  %1326 = lshr i64 %1324, 4
-  %1327 = lshr i64 %1324, 7
-  %1328 = and i64 %1327, 33554431
-  %1329 = add nsw i64 %1313, %1328
-  %1330 = inttoptr i64 %1329 to ptr
-  %1331 = load i64, ptr %1330, align 1
-  %1332 = and i64 %1326, 7
-  %1333 = ashr i64 %1331, %1332
-  %1334 = shl nsw i64 -1, %1325
-  %1335 = xor i64 %1334, -1
-  %1336 = and i64 %1333, %1335
-  %1337 = ashr i64 %1324, 32
-  %1338 = add nsw i64 %1336, %1337
-  %1339 = shl nsw i64 %1338, 3
-  %1340 = add i64 %1339, %1302
-  %1341 = inttoptr i64 %1340 to ptr
-  %1342 = load i64, ptr %1341, align 8
-  %1343 = add i64 %1321, %1140
-  %1344 = inttoptr i64 %1343 to ptr
-  %1345 = load i64, ptr %1344, align 8
-  %1346 = xor i64 %1345, %1342
-  %1347 = or i64 %1346, %1318
-  %1348 = icmp eq i64 %1320, %1294
-  br i1 %1348, label %1349, label %1317
-1349:
-  %1350 = icmp eq i64 %1347, 0
-  br i1 %1350, label %1444, label %1351
-1351:
-  %1352 = add nsw i64 %1174, -1
-  %1353 = and i64 %1352, %1174
-  %1354 = icmp eq i64 %1353, 0
-  br i1 %1354, label %1355, label %1173
-1355:
-  %1356 = load <16 x i32>, ptr %1164, align 64
-  %1357 = shufflevector <16 x i32> %1356, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
-  br label %1358
-1358:
-  %1359 = phi <8 x i32> [ %1357, %1355 ], [ %1166, %1160 ]
-  %1360 = icmp eq <8 x i32> %1359, zeroinitializer
-  %1361 = bitcast <8 x i1> %1360 to i8
-  %1362 = icmp eq i8 %1361, 0
-  br i1 %1362, label %1371, label %1363
-1363:
-  %1364 = load i64, ptr %1416, align 8
-  %1365 = tail call i64 @llvm.smax.i64(i64 %1162, i64 %1364)
-  store i64 %1365, ptr %1416, align 8
-  %1366 = tail call i8 @llvm.cttz.i8(i8 %1361, i1 true)
-  %1367 = shl nuw nsw i8 %1366, 3
-  %1368 = zext nneg i8 %1367 to i64
-  %1369 = add nsw i64 %1163, %1368
-  %1370 = inttoptr i64 %1369 to ptr
-  br label %1444
-1371:
-  %1372 = add nsw i64 %1161, 64
-  %1373 = and i64 %1372, %1151
-  %1374 = add nuw nsw i64 %1162, 1
-  br label %1160
-1375:
-  %1376 = phi i64 [ %1446, %1444 ], [ %1143, %1128 ]
-  %1377 = icmp eq i64 %1129, %781
-  br i1 %1377, label %1378, label %1379
-1378:
-  store i64 1, ptr %1417, align 8
-  br label %1402
+  br i1 %22, label %1797, label %1406
+1118:
+  %1119 = phi i64 [ %780, %1413 ], [ %1401, %1400 ]
+  %1120 = phi i64 [ %1411, %1413 ], [ %1122, %1400 ]
+  %1121 = phi i64 [ 0, %1413 ], [ %1123, %1400 ]
+  %1122 = add nsw i64 %1120, -1
+  %1123 = add i64 %1121, 60
+  %1124 = tail call i64 @llvm.smin.i64(i64 %1123, i64 %4)
+  %1125 = sub i64 %1124, %1121
+  %1126 = icmp slt i64 %1125, 1
+  br i1 %1126, label %1400, label %1419
+1127:
+  %1128 = icmp eq i64 %1443, 0
+  br i1 %1128, label %1400, label %1129
+1129:
+  %1130 = phi i64 [ %1399, %1398 ], [ %1119, %1127 ]
+  %1131 = phi i64 [ %1135, %1398 ], [ %1443, %1127 ]
+  %1132 = tail call i64 @llvm.cttz.i64(i64 %1131, i1 true)
+  %1133 = add nsw i64 %1132, %1121
+  %1134 = add nsw i64 %1131, -1
+  %1135 = and i64 %1134, %1131
+  %1136 = shl i64 %1133, 3
+  %1137 = add i64 %1136, %783
+  %1138 = inttoptr i64 %1137 to ptr
+  %1139 = load i64, ptr %1138, align 8
+  %1140 = shl nsw i64 %1133, 4
+  %1141 = add nsw i64 %1140, %2
+  %1142 = add i64 %1136, %785
+  %1143 = inttoptr i64 %1142 to ptr
+  %1144 = load i64, ptr %1143, align 8
+  %1145 = inttoptr i64 %1144 to ptr
+  %1146 = load i64, ptr %1145, align 8
+  %1147 = icmp eq i64 %1146, 0
+  br i1 %1147, label %1376, label %1148
+1148:
+  %1149 = load i64, ptr %10, align 8
+  %1150 = load i64, ptr %1414, align 8
+  %1151 = shl i64 64, %1150
+  %1152 = add nsw i64 %1151, -1
+  %1153 = sub nsw i64 64, %1150
+  %1154 = lshr i64 %1139, %1153
+  %1155 = shl nsw i64 %1154, 6
+  %1156 = lshr i64 %1139, 32
+  %1157 = trunc nuw i64 %1156 to i32
+  %1158 = insertelement <8 x i32> poison, i32 %1157, i64 0
+  %1159 = shufflevector <8 x i32> %1158, <8 x i32> poison, <8 x i32> zeroinitializer
+  %1160 = inttoptr i64 %1141 to ptr
+  br label %1161
+1161:
+  %1162 = phi i64 [ %1155, %1148 ], [ %1374, %1372 ]
+  %1163 = phi i64 [ 0, %1148 ], [ %1375, %1372 ]
+  %1164 = add nsw i64 %1162, %1149
+  %1165 = inttoptr i64 %1164 to ptr
+  %1166 = load <16 x i32>, ptr %1165, align 64
+  %1167 = shufflevector <16 x i32> %1166, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
+  %1168 = icmp eq <8 x i32> %1167, %1159
+  %1169 = bitcast <8 x i1> %1168 to i8
+  %1170 = icmp eq i8 %1169, 0
+  br i1 %1170, label %1359, label %1171
+1171:
+  %1172 = zext i8 %1169 to i64
+  %1173 = load i64, ptr %20, align 8
+  br label %1174
+1174:
+  %1175 = phi i64 [ %1354, %1352 ], [ %1172, %1171 ]
+  %1176 = tail call i64 @llvm.cttz.i64(i64 %1175, i1 false)
+  %1177 = shl nuw nsw i64 %1176, 3
+  %1178 = add nsw i64 %1177, %1164
+  %1179 = inttoptr i64 %1178 to ptr
+  %1180 = load i64, ptr %1179, align 8
+  %1181 = and i64 %1180, 4294967295
+  %1182 = add nsw i64 %1181, -1
+  %1183 = icmp sgt i64 %1181, %1173
+  br i1 %1183, label %1184, label %1291
+1184:
+  %1185 = load i64, ptr %8, align 8
+  %1186 = load i64, ptr %1, align 8
+  %1187 = shl nsw i64 %1182, 3
+  %1188 = mul i64 %1187, %1186
+  %1189 = add nsw i64 %1188, %1185
+  %1190 = load i64, ptr %250, align 8
+  %1191 = icmp sgt i64 %1190, 3
+  br i1 %1191, label %1192, label %1263
+1192:
+  %1193 = tail call i64 @llvm.usub.sat.i64(i64 %1190, i64 12)
+  %1194 = icmp ult i64 %1190, 13
+  br i1 %1194, label %1228, label %1195
+1195:
+  %1196 = phi i64 [ %1225, %1195 ], [ 0, %1192 ]
+  %1197 = phi i64 [ %1226, %1195 ], [ 0, %1192 ]
+  %1198 = shl nsw i64 %1197, 3
+  %1199 = add nsw i64 %1198, %1189
+  %1200 = add nsw i64 %1198, %1141
+  %1201 = inttoptr i64 %1199 to ptr
+  %1202 = load <4 x i64>, ptr %1201, align 8
+  %1203 = add i64 %1199, 32
+  %1204 = inttoptr i64 %1203 to ptr
+  %1205 = load <4 x i64>, ptr %1204, align 8
+  %1206 = add i64 %1199, 64
+  %1207 = inttoptr i64 %1206 to ptr
+  %1208 = load <4 x i64>, ptr %1207, align 8
+  %1209 = inttoptr i64 %1200 to ptr
+  %1210 = load <4 x i64>, ptr %1209, align 8
+  %1211 = add i64 %1200, 32
+  %1212 = inttoptr i64 %1211 to ptr
+  %1213 = load <4 x i64>, ptr %1212, align 8
+  %1214 = add i64 %1200, 64
+  %1215 = inttoptr i64 %1214 to ptr
+  %1216 = load <4 x i64>, ptr %1215, align 8
+  %1217 = icmp ne <4 x i64> %1202, %1210
+  %1218 = icmp ne <4 x i64> %1205, %1213
+  %1219 = or <4 x i1> %1217, %1218
+  %1220 = icmp ne <4 x i64> %1208, %1216
+  %1221 = or <4 x i1> %1219, %1220
+  %1222 = bitcast <4 x i1> %1221 to i4
+  %1223 = icmp ne i4 %1222, 0
+  %1224 = zext i1 %1223 to i64
+  %1225 = or i64 %1196, %1224
+  %1226 = add nuw nsw i64 %1197, 12
+  %1227 = icmp slt i64 %1226, %1193
+  br i1 %1227, label %1195, label %1228
+1228:
+  %1229 = phi i64 [ 0, %1192 ], [ %1225, %1195 ]
+  %1230 = shl nsw i64 %1193, 3
+  %1231 = add nsw i64 %1189, %1230
+  %1232 = add nsw i64 %1230, %1141
+  %1233 = sub nsw i64 %1190, %1193
+  %1234 = add nsw i64 %1233, -4
+  %1235 = inttoptr i64 %1231 to ptr
+  %1236 = load <4 x i64>, ptr %1235, align 8
+  %1237 = shl i64 %1234, 2
+  %1238 = and i64 %1237, -8
+  %1239 = add i64 %1238, %1231
+  %1240 = inttoptr i64 %1239 to ptr
+  %1241 = load <4 x i64>, ptr %1240, align 8
+  %1242 = shl i64 %1234, 3
+  %1243 = add i64 %1242, %1231
+  %1244 = inttoptr i64 %1243 to ptr
+  %1245 = load <4 x i64>, ptr %1244, align 8
+  %1246 = inttoptr i64 %1232 to ptr
+  %1247 = load <4 x i64>, ptr %1246, align 8
+  %1248 = add i64 %1238, %1232
+  %1249 = inttoptr i64 %1248 to ptr
+  %1250 = load <4 x i64>, ptr %1249, align 8
+  %1251 = add i64 %1242, %1232
+  %1252 = inttoptr i64 %1251 to ptr
+  %1253 = load <4 x i64>, ptr %1252, align 8
+  %1254 = icmp ne <4 x i64> %1236, %1247
+  %1255 = icmp ne <4 x i64> %1241, %1250
+  %1256 = or <4 x i1> %1254, %1255
+  %1257 = icmp ne <4 x i64> %1245, %1253
+  %1258 = or <4 x i1> %1256, %1257
+  %1259 = bitcast <4 x i1> %1258 to i4
+  %1260 = icmp ne i4 %1259, 0
+  %1261 = zext i1 %1260 to i64
+  %1262 = or i64 %1229, %1261
+  br label %1288
+1263:
+  %1264 = and i64 %1190, 2
+  %1265 = icmp eq i64 %1264, 0
+  br i1 %1265, label %1273, label %1266
+1266:
+  %1267 = inttoptr i64 %1189 to ptr
+  %1268 = load <2 x i64>, ptr %1267, align 8
+  %1269 = load <2 x i64>, ptr %1160, align 8
+  %1270 = icmp ne <2 x i64> %1268, %1269
+  %1271 = bitcast <2 x i1> %1270 to i2
+  %1272 = zext i2 %1271 to i64
+  br label %1273
+1273:
+  %1274 = phi i64 [ %1272, %1266 ], [ 0, %1263 ]
+  %1275 = phi i64 [ 16, %1266 ], [ 0, %1263 ]
+  %1276 = and i64 %1190, 1
+  %1277 = icmp eq i64 %1276, 0
+  br i1 %1277, label %1288, label %1278
+1278:
+  %1279 = add i64 %1275, %1189
+  %1280 = inttoptr i64 %1279 to ptr
+  %1281 = load i64, ptr %1280, align 8
+  %1282 = add i64 %1275, %1141
+  %1283 = inttoptr i64 %1282 to ptr
+  %1284 = load i64, ptr %1283, align 8
+  %1285 = icmp ne i64 %1281, %1284
+  %1286 = zext i1 %1285 to i64
+  %1287 = or i64 %1274, %1286
+  br label %1288
+1288:
+  %1289 = phi i64 [ %1262, %1228 ], [ %1287, %1278 ], [ %1274, %1273 ]
+  %1290 = icmp eq i64 %1289, 0
+  br i1 %1290, label %1445, label %1352
+1291:
+  %1292 = load i64, ptr %1415, align 8
+  %1293 = add nsw i64 %1292, 1
+  store i64 %1293, ptr %1415, align 8
+  %1294 = load i64, ptr %1416, align 8
+  %1295 = load i64, ptr %250, align 8
+  %1296 = inttoptr i64 %1294 to ptr
+  %1297 = load i64, ptr %1296, align 8
+  %1298 = ashr i64 %1182, %1297
+  %1299 = shl nsw i64 %1298, 3
+  %1300 = add i64 %1294, 16
+  %1301 = add i64 %1300, %1299
+  %1302 = inttoptr i64 %1301 to ptr
+  %1303 = load i64, ptr %1302, align 8
+  %1304 = add i64 %1303, 8
+  %1305 = inttoptr i64 %1304 to ptr
+  %1306 = load i64, ptr %1305, align 8
+  %1307 = add nsw i64 %1306, %1303
+  %1308 = shl nsw i64 -1, %1297
+  %1309 = xor i64 %1308, -1
+  %1310 = and i64 %1182, %1309
+  %1311 = inttoptr i64 %1303 to ptr
+  %1312 = load i64, ptr %1311, align 8
+  %1313 = mul nsw i64 %1312, %1310
+  %1314 = add nsw i64 %1307, %1313
+  %1315 = icmp slt i64 %1295, 1
+  br i1 %1315, label %1445, label %1316
+1316:
+  %1317 = add i64 %1303, 16
+  br label %1318
+1318:
+  %1319 = phi i64 [ 0, %1316 ], [ %1348, %1318 ]
+  %1320 = phi i64 [ 0, %1316 ], [ %1321, %1318 ]
+  %1321 = add nuw nsw i64 %1320, 1
+  %1322 = shl i64 %1320, 3
+  %1323 = add i64 %1317, %1322
+  %1324 = inttoptr i64 %1323 to ptr
+  %1325 = load i64, ptr %1324, align 8
+  %1326 = and i64 %1325, 15
+  %1327 = lshr i64 %1325, 4
+  %1328 = lshr i64 %1325, 7
+  %1329 = and i64 %1328, 33554431
+  %1330 = add nsw i64 %1314, %1329
+  %1331 = inttoptr i64 %1330 to ptr
+  %1332 = load i64, ptr %1331, align 1
+  %1333 = and i64 %1327, 7
+  %1334 = ashr i64 %1332, %1333
+  %1335 = shl nsw i64 -1, %1326
+  %1336 = xor i64 %1335, -1
+  %1337 = and i64 %1334, %1336
+  %1338 = ashr i64 %1325, 32
+  %1339 = add nsw i64 %1337, %1338
+  %1340 = shl nsw i64 %1339, 3
+  %1341 = add i64 %1340, %1303
+  %1342 = inttoptr i64 %1341 to ptr
+  %1343 = load i64, ptr %1342, align 8
+  %1344 = add i64 %1322, %1141
+  %1345 = inttoptr i64 %1344 to ptr
+  %1346 = load i64, ptr %1345, align 8
+  %1347 = xor i64 %1346, %1343
+  %1348 = or i64 %1347, %1319
+  %1349 = icmp eq i64 %1321, %1295
+  br i1 %1349, label %1350, label %1318
+1350:
+  %1351 = icmp eq i64 %1348, 0
+  br i1 %1351, label %1445, label %1352
+1352:
+  %1353 = add nsw i64 %1175, -1
+  %1354 = and i64 %1353, %1175
+  %1355 = icmp eq i64 %1354, 0
+  br i1 %1355, label %1356, label %1174
+1356:
+  %1357 = load <16 x i32>, ptr %1165, align 64
+  %1358 = shufflevector <16 x i32> %1357, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
+  br label %1359
+1359:
+  %1360 = phi <8 x i32> [ %1358, %1356 ], [ %1167, %1161 ]
+  %1361 = icmp eq <8 x i32> %1360, zeroinitializer
+  %1362 = bitcast <8 x i1> %1361 to i8
+  %1363 = icmp eq i8 %1362, 0
+  br i1 %1363, label %1372, label %1364
+1364:
+  %1365 = load i64, ptr %1417, align 8
+  %1366 = tail call i64 @llvm.smax.i64(i64 %1163, i64 %1365)
+  store i64 %1366, ptr %1417, align 8
+  %1367 = tail call i8 @llvm.cttz.i8(i8 %1362, i1 true)
+  %1368 = shl nuw nsw i8 %1367, 3
+  %1369 = zext nneg i8 %1368 to i64
+  %1370 = add nsw i64 %1164, %1369
+  %1371 = inttoptr i64 %1370 to ptr
+  br label %1445
+1372:
+  %1373 = add nsw i64 %1162, 64
+  %1374 = and i64 %1373, %1152
+  %1375 = add nuw nsw i64 %1163, 1
+  br label %1161
+1376:
+  %1377 = phi i64 [ %1447, %1445 ], [ %1144, %1129 ]
+  %1378 = icmp eq i64 %1130, %782
+  br i1 %1378, label %1379, label %1380
 1379:
-  %1380 = shl nsw i64 %1129, 4
-  %1381 = add nsw i64 %1380, %778
-  %1382 = inttoptr i64 %1140 to ptr
-  %1383 = load <2 x i64>, ptr %1382, align 8
-  %1384 = inttoptr i64 %1381 to ptr
-  store <2 x i64> %1383, ptr %1384, align 8
-  %1385 = shl i64 %1132, 2
-  %1386 = add i64 %1385, %3
-  %1387 = inttoptr i64 %1386 to ptr
-  %1388 = load i32, ptr %1387, align 4
-  %1389 = shl i64 %1129, 2
-  %1390 = add i64 %1389, %786
-  %1391 = inttoptr i64 %1390 to ptr
-  store i32 %1388, ptr %1391, align 4
-  %1392 = add nsw i64 %1129, 1
-  %1393 = and i64 %1138, -4294967296
-  %1394 = or i64 %1393, %1392
-  %1395 = inttoptr i64 %1376 to ptr
-  store i64 %1394, ptr %1395, align 8
-  %1396 = icmp eq i64 %1134, 0
-  br i1 %1396, label %1399, label %1397
-1397:
-  %1398 = phi i64 [ %1392, %1379 ], [ %1403, %1402 ]
-  br label %1128
-1399:
-  %1400 = phi i64 [ %1118, %1117 ], [ %1118, %1126 ], [ %1403, %1402 ], [ %1392, %1379 ]
-  %1401 = icmp sgt i64 %1119, 1
-  br i1 %1401, label %1117, label %1796
-1402:
-  %1403 = phi i64 [ %781, %1378 ], [ %1129, %1444 ]
-  %1404 = icmp eq i64 %1134, 0
-  br i1 %1404, label %1399, label %1397
-1405:
-  %1406 = urem i64 %4, 60
-  %1407 = icmp ne i64 %1406, 0
-  %1408 = udiv i64 %4, 60
-  %1409 = zext i1 %1407 to i64
-  %1410 = add nuw nsw i64 %1408, %1409
-  %1411 = icmp eq i64 %1410, 0
-  br i1 %1411, label %1796, label %1412
-1412:
-  %1413 = getelementptr i8, ptr %1, i64 104
-  %1414 = getelementptr i8, ptr %1, i64 152
-  %1415 = getelementptr i8, ptr %1, i64 80
-  %1416 = getelementptr i8, ptr %1, i64 144
-  %1417 = getelementptr i8, ptr %1, i64 136
-  br label %1117
-1418:
-  %1419 = phi i64 [ %1442, %1418 ], [ 0, %1117 ]
-  %1420 = phi i64 [ %1422, %1418 ], [ %1124, %1117 ]
-  %1421 = phi i64 [ %1423, %1418 ], [ %1120, %1117 ]
-  %1422 = add nsw i64 %1420, -1
-  %1423 = add i64 %1421, 1
-  %1424 = shl i64 %1421, 3
-  %1425 = add i64 %1424, %783
-  %1426 = inttoptr i64 %1425 to ptr
-  %1427 = load i64, ptr %1426, align 8
-  %1428 = icmp eq i64 %1427, %778
-  %1429 = shl nsw i64 %1421, 4
-  %1430 = add nsw i64 %1429, %2
-  %1431 = inttoptr i64 %1427 to ptr
-  %1432 = load <2 x i64>, ptr %1431, align 8
-  %1433 = inttoptr i64 %1430 to ptr
-  %1434 = load <2 x i64>, ptr %1433, align 8
-  %1435 = icmp ne <2 x i64> %1432, %1434
-  %1436 = bitcast <2 x i1> %1435 to i2
-  %1437 = icmp ne i2 %1436, 0
-  %1438 = or i1 %1428, %1437
-  %1439 = zext i1 %1438 to i64
-  %1440 = sub nsw i64 %1421, %1120
-  %1441 = shl nuw i64 %1439, %1440
-  %1442 = or i64 %1441, %1419
-  %1443 = icmp samesign ugt i64 %1420, 1
-  br i1 %1443, label %1418, label %1126
-1444:
-  %1445 = phi ptr [ %1370, %1363 ], [ %1178, %1287 ], [ %1178, %1349 ], [ %1178, %1290 ]
-  %1446 = phi i64 [ %1369, %1363 ], [ %1177, %1287 ], [ %1177, %1349 ], [ %1177, %1290 ]
-  %1447 = load i64, ptr %1445, align 8
-  %1448 = icmp eq i64 %1447, 0
-  br i1 %1448, label %1375, label %1402
-1449:
-  br i1 %22, label %1796, label %1743
+  store i64 1, ptr %1418, align 8
+  br label %1403
+1380:
+  %1381 = shl nsw i64 %1130, 4
+  %1382 = add nsw i64 %1381, %779
+  %1383 = inttoptr i64 %1141 to ptr
+  %1384 = load <2 x i64>, ptr %1383, align 8
+  %1385 = inttoptr i64 %1382 to ptr
+  store <2 x i64> %1384, ptr %1385, align 8
+  %1386 = shl i64 %1133, 2
+  %1387 = add i64 %1386, %3
+  %1388 = inttoptr i64 %1387 to ptr
+  %1389 = load i32, ptr %1388, align 4
+  %1390 = shl i64 %1130, 2
+  %1391 = add i64 %1390, %787
+  %1392 = inttoptr i64 %1391 to ptr
+  store i32 %1389, ptr %1392, align 4
+  %1393 = add nsw i64 %1130, 1
+  %1394 = and i64 %1139, -4294967296
+  %1395 = or i64 %1394, %1393
+  %1396 = inttoptr i64 %1377 to ptr
+  store i64 %1395, ptr %1396, align 8
+  %1397 = icmp eq i64 %1135, 0
+  br i1 %1397, label %1400, label %1398
+1398:
+  %1399 = phi i64 [ %1393, %1380 ], [ %1404, %1403 ]
+  br label %1129
+1400:
+  %1401 = phi i64 [ %1119, %1118 ], [ %1119, %1127 ], [ %1404, %1403 ], [ %1393, %1380 ]
+  %1402 = icmp sgt i64 %1120, 1
+  br i1 %1402, label %1118, label %1797
+1403:
+  %1404 = phi i64 [ %782, %1379 ], [ %1130, %1445 ]
+  %1405 = icmp eq i64 %1135, 0
+  br i1 %1405, label %1400, label %1398
+1406:
+  %1407 = urem i64 %4, 60
+  %1408 = icmp ne i64 %1407, 0
+  %1409 = udiv i64 %4, 60
+  %1410 = zext i1 %1408 to i64
+  %1411 = add nuw nsw i64 %1409, %1410
+  %1412 = icmp eq i64 %1411, 0
+  br i1 %1412, label %1797, label %1413
+1413:
+  %1414 = getelementptr i8, ptr %1, i64 104
+  %1415 = getelementptr i8, ptr %1, i64 152
+  %1416 = getelementptr i8, ptr %1, i64 80
+  %1417 = getelementptr i8, ptr %1, i64 144
+  %1418 = getelementptr i8, ptr %1, i64 136
+  br label %1118
+1419:
+  %1420 = phi i64 [ %1443, %1419 ], [ 0, %1118 ]
+  %1421 = phi i64 [ %1423, %1419 ], [ %1125, %1118 ]
+  %1422 = phi i64 [ %1424, %1419 ], [ %1121, %1118 ]
+  %1423 = add nsw i64 %1421, -1
+  %1424 = add i64 %1422, 1
+  %1425 = shl i64 %1422, 3
+  %1426 = add i64 %1425, %784
+  %1427 = inttoptr i64 %1426 to ptr
+  %1428 = load i64, ptr %1427, align 8
+  %1429 = icmp eq i64 %1428, %779
+  %1430 = shl nsw i64 %1422, 4
+  %1431 = add nsw i64 %1430, %2
+  %1432 = inttoptr i64 %1428 to ptr
+  %1433 = load <2 x i64>, ptr %1432, align 8
+  %1434 = inttoptr i64 %1431 to ptr
+  %1435 = load <2 x i64>, ptr %1434, align 8
+  %1436 = icmp ne <2 x i64> %1433, %1435
+  %1437 = bitcast <2 x i1> %1436 to i2
+  %1438 = icmp ne i2 %1437, 0
+  %1439 = or i1 %1429, %1438
+  %1440 = zext i1 %1439 to i64
+  %1441 = sub nsw i64 %1422, %1121
+  %1442 = shl nuw i64 %1440, %1441
+  %1443 = or i64 %1442, %1420
+  %1444 = icmp samesign ugt i64 %1421, 1
+  br i1 %1444, label %1419, label %1127
+1445:
+  %1446 = phi ptr [ %1371, %1364 ], [ %1179, %1288 ], [ %1179, %1350 ], [ %1179, %1291 ]
+  %1447 = phi i64 [ %1370, %1364 ], [ %1178, %1288 ], [ %1178, %1350 ], [ %1178, %1291 ]
+  %1448 = load i64, ptr %1446, align 8
+  %1449 = icmp eq i64 %1448, 0
+  br i1 %1449, label %1376, label %1403
 1450:
-  %1451 = phi i64 [ %779, %1750 ], [ %1738, %1737 ]
-  %1452 = phi i64 [ %1748, %1750 ], [ %1454, %1737 ]
-  %1453 = phi i64 [ 0, %1750 ], [ %1455, %1737 ]
-  %1454 = add nsw i64 %1452, -1
-  %1455 = add i64 %1453, 60
-  %1456 = tail call i64 @llvm.smin.i64(i64 %1455, i64 %4)
-  %1457 = sub i64 %1456, %1453
-  %1458 = icmp slt i64 %1457, 1
-  br i1 %1458, label %1737, label %1756
-1459:
-  %1460 = icmp eq i64 %1789, 0
-  br i1 %1460, label %1737, label %1461
-1461:
-  %1462 = phi i64 [ %1736, %1735 ], [ %1451, %1459 ]
-  %1463 = phi i64 [ %1467, %1735 ], [ %1789, %1459 ]
-  %1464 = tail call i64 @llvm.cttz.i64(i64 %1463, i1 true)
-  %1465 = add nsw i64 %1464, %1453
-  %1466 = add nsw i64 %1463, -1
-  %1467 = and i64 %1466, %1463
-  %1468 = shl i64 %1465, 3
-  %1469 = add i64 %1468, %782
-  %1470 = inttoptr i64 %1469 to ptr
-  %1471 = load i64, ptr %1470, align 8
-  %1472 = mul nsw i64 %1465, 24
-  %1473 = add nsw i64 %1472, %2
-  %1474 = add i64 %1468, %784
-  %1475 = inttoptr i64 %1474 to ptr
-  %1476 = load i64, ptr %1475, align 8
-  %1477 = inttoptr i64 %1476 to ptr
-  %1478 = load i64, ptr %1477, align 8
-  %1479 = icmp eq i64 %1478, 0
-  br i1 %1479, label %1708, label %1480
-1480:
-  %1481 = load i64, ptr %10, align 8
-  %1482 = load i64, ptr %1751, align 8
-  %1483 = shl i64 64, %1482
-  %1484 = add nsw i64 %1483, -1
-  %1485 = sub nsw i64 64, %1482
-  %1486 = lshr i64 %1471, %1485
-  %1487 = shl nsw i64 %1486, 6
-  %1488 = lshr i64 %1471, 32
-  %1489 = trunc nuw i64 %1488 to i32
-  %1490 = insertelement <8 x i32> poison, i32 %1489, i64 0
-  %1491 = shufflevector <8 x i32> %1490, <8 x i32> poison, <8 x i32> zeroinitializer
-  %1492 = inttoptr i64 %1473 to ptr
-  br label %1493
-1493:
-  %1494 = phi i64 [ 0, %1480 ], [ %1707, %1704 ]
-  %1495 = phi i64 [ %1487, %1480 ], [ %1706, %1704 ]
-  %1496 = add nsw i64 %1495, %1481
-  %1497 = inttoptr i64 %1496 to ptr
-  %1498 = load <16 x i32>, ptr %1497, align 64
-  %1499 = shufflevector <16 x i32> %1498, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
-  %1500 = icmp eq <8 x i32> %1499, %1491
-  %1501 = bitcast <8 x i1> %1500 to i8
-  %1502 = icmp eq i8 %1501, 0
-  br i1 %1502, label %1691, label %1503
-1503:
-  %1504 = zext i8 %1501 to i64
-  %1505 = load i64, ptr %20, align 8
-  br label %1506
-1506:
-  %1507 = phi i64 [ %1686, %1684 ], [ %1504, %1503 ]
-  %1508 = tail call i64 @llvm.cttz.i64(i64 %1507, i1 false)
-  %1509 = shl nuw nsw i64 %1508, 3
-  %1510 = add nsw i64 %1509, %1496
-  %1511 = inttoptr i64 %1510 to ptr
-  %1512 = load i64, ptr %1511, align 8
-  %1513 = and i64 %1512, 4294967295
-  %1514 = add nsw i64 %1513, -1
-  %1515 = icmp sgt i64 %1513, %1505
-  br i1 %1515, label %1516, label %1623
-1516:
-  %1517 = load i64, ptr %8, align 8
-  %1518 = load i64, ptr %1, align 8
-  %1519 = shl nsw i64 %1514, 3
-  %1520 = mul i64 %1519, %1518
-  %1521 = add nsw i64 %1520, %1517
-  %1522 = load i64, ptr %249, align 8
-  %1523 = icmp sgt i64 %1522, 3
-  br i1 %1523, label %1524, label %1595
-1524:
-  %1525 = tail call i64 @llvm.usub.sat.i64(i64 %1522, i64 12)
-  %1526 = icmp ult i64 %1522, 13
-  br i1 %1526, label %1560, label %1527
-1527:
-  %1528 = phi i64 [ %1558, %1527 ], [ 0, %1524 ]
-  %1529 = phi i64 [ %1557, %1527 ], [ 0, %1524 ]
-  %1530 = shl nsw i64 %1528, 3
-  %1531 = add nsw i64 %1530, %1521
-  %1532 = add nsw i64 %1530, %1473
-  %1533 = inttoptr i64 %1531 to ptr
-  %1534 = load <4 x i64>, ptr %1533, align 8
-  %1535 = add i64 %1531, 32
-  %1536 = inttoptr i64 %1535 to ptr
-  %1537 = load <4 x i64>, ptr %1536, align 8
-  %1538 = add i64 %1531, 64
-  %1539 = inttoptr i64 %1538 to ptr
-  %1540 = load <4 x i64>, ptr %1539, align 8
-  %1541 = inttoptr i64 %1532 to ptr
-  %1542 = load <4 x i64>, ptr %1541, align 8
-  %1543 = add i64 %1532, 32
-  %1544 = inttoptr i64 %1543 to ptr
-  %1545 = load <4 x i64>, ptr %1544, align 8
-  %1546 = add i64 %1532, 64
-  %1547 = inttoptr i64 %1546 to ptr
-  %1548 = load <4 x i64>, ptr %1547, align 8
-  %1549 = icmp ne <4 x i64> %1534, %1542
-  %1550 = icmp ne <4 x i64> %1537, %1545
-  %1551 = or <4 x i1> %1549, %1550
-  %1552 = icmp ne <4 x i64> %1540, %1548
-  %1553 = or <4 x i1> %1551, %1552
-  %1554 = bitcast <4 x i1> %1553 to i4
-  %1555 = icmp ne i4 %1554, 0
-  %1556 = zext i1 %1555 to i64
-  %1557 = or i64 %1529, %1556
-  %1558 = add nuw nsw i64 %1528, 12
-  %1559 = icmp slt i64 %1558, %1525
-  br i1 %1559, label %1527, label %1560
-1560:
-  %1561 = phi i64 [ 0, %1524 ], [ %1557, %1527 ]
-  %1562 = shl nsw i64 %1525, 3
-  %1563 = add nsw i64 %1521, %1562
-  %1564 = add nsw i64 %1562, %1473
-  %1565 = sub nsw i64 %1522, %1525
-  %1566 = add nsw i64 %1565, -4
-  %1567 = inttoptr i64 %1563 to ptr
-  %1568 = load <4 x i64>, ptr %1567, align 8
-  %1569 = shl i64 %1566, 2
-  %1570 = and i64 %1569, -8
-  %1571 = add i64 %1570, %1563
-  %1572 = inttoptr i64 %1571 to ptr
-  %1573 = load <4 x i64>, ptr %1572, align 8
-  %1574 = shl i64 %1566, 3
-  %1575 = add i64 %1574, %1563
-  %1576 = inttoptr i64 %1575 to ptr
-  %1577 = load <4 x i64>, ptr %1576, align 8
-  %1578 = inttoptr i64 %1564 to ptr
-  %1579 = load <4 x i64>, ptr %1578, align 8
-  %1580 = add i64 %1570, %1564
-  %1581 = inttoptr i64 %1580 to ptr
-  %1582 = load <4 x i64>, ptr %1581, align 8
-  %1583 = add i64 %1574, %1564
-  %1584 = inttoptr i64 %1583 to ptr
-  %1585 = load <4 x i64>, ptr %1584, align 8
-  %1586 = icmp ne <4 x i64> %1568, %1579
-  %1587 = icmp ne <4 x i64> %1573, %1582
-  %1588 = or <4 x i1> %1586, %1587
-  %1589 = icmp ne <4 x i64> %1577, %1585
-  %1590 = or <4 x i1> %1588, %1589
-  %1591 = bitcast <4 x i1> %1590 to i4
-  %1592 = icmp ne i4 %1591, 0
-  %1593 = zext i1 %1592 to i64
-  %1594 = or i64 %1561, %1593
-  br label %1620
-1595:
-  %1596 = and i64 %1522, 2
-  %1597 = icmp eq i64 %1596, 0
-  br i1 %1597, label %1605, label %1598
-1598:
-  %1599 = inttoptr i64 %1521 to ptr
-  %1600 = load <2 x i64>, ptr %1599, align 8
-  %1601 = load <2 x i64>, ptr %1492, align 8
-  %1602 = icmp ne <2 x i64> %1600, %1601
-  %1603 = bitcast <2 x i1> %1602 to i2
-  %1604 = zext i2 %1603 to i64
-  br label %1605
-1605:
-  %1606 = phi i64 [ 16, %1598 ], [ 0, %1595 ]
-  %1607 = phi i64 [ %1604, %1598 ], [ 0, %1595 ]
-  %1608 = and i64 %1522, 1
-  %1609 = icmp eq i64 %1608, 0
-  br i1 %1609, label %1620, label %1610
-1610:
-  %1611 = add i64 %1606, %1521
-  %1612 = inttoptr i64 %1611 to ptr
-  %1613 = load i64, ptr %1612, align 8
-  %1614 = add i64 %1606, %1473
-  %1615 = inttoptr i64 %1614 to ptr
-  %1616 = load i64, ptr %1615, align 8
-  %1617 = icmp ne i64 %1613, %1616
-  %1618 = zext i1 %1617 to i64
-  %1619 = or i64 %1607, %1618
-  br label %1620
-1620:
-  %1621 = phi i64 [ %1594, %1560 ], [ %1619, %1610 ], [ %1607, %1605 ]
-  %1622 = icmp eq i64 %1621, 0
-  br i1 %1622, label %1791, label %1684
-1623:
-  %1624 = load i64, ptr %1752, align 8
-  %1625 = add nsw i64 %1624, 1
-  store i64 %1625, ptr %1752, align 8
-  %1626 = load i64, ptr %1753, align 8
-  %1627 = load i64, ptr %249, align 8
-  %1628 = inttoptr i64 %1626 to ptr
-  %1629 = load i64, ptr %1628, align 8
-  %1630 = ashr i64 %1514, %1629
-  %1631 = shl nsw i64 %1630, 3
-  %1632 = add i64 %1626, 16
-  %1633 = add i64 %1632, %1631
-  %1634 = inttoptr i64 %1633 to ptr
-  %1635 = load i64, ptr %1634, align 8
-  %1636 = add i64 %1635, 8
-  %1637 = inttoptr i64 %1636 to ptr
-  %1638 = load i64, ptr %1637, align 8
-  %1639 = add nsw i64 %1638, %1635
-  %1640 = shl nsw i64 -1, %1629
-  %1641 = xor i64 %1640, -1
-  %1642 = and i64 %1514, %1641
-  %1643 = inttoptr i64 %1635 to ptr
-  %1644 = load i64, ptr %1643, align 8
-  %1645 = mul nsw i64 %1644, %1642
-  %1646 = add nsw i64 %1639, %1645
-  %1647 = icmp slt i64 %1627, 1
-  br i1 %1647, label %1791, label %1648
-1648:
-  %1649 = add i64 %1635, 16
-  br label %1650
-1650:
-  %1651 = phi i64 [ 0, %1648 ], [ %1680, %1650 ]
-  %1652 = phi i64 [ 0, %1648 ], [ %1653, %1650 ]
-  %1653 = add nuw nsw i64 %1652, 1
-  %1654 = shl i64 %1652, 3
-  %1655 = add i64 %1649, %1654
-  %1656 = inttoptr i64 %1655 to ptr
-  %1657 = load i64, ptr %1656, align 8
-  %1658 = and i64 %1657, 15
-  %1659 = lshr i64 %1657, 4
-  %1660 = lshr i64 %1657, 7
-  %1661 = and i64 %1660, 33554431
-  %1662 = add nsw i64 %1646, %1661
-  %1663 = inttoptr i64 %1662 to ptr
-  %1664 = load i64, ptr %1663, align 1
-  %1665 = and i64 %1659, 7
-  %1666 = ashr i64 %1664, %1665
-  %1667 = shl nsw i64 -1, %1658
-  %1668 = xor i64 %1667, -1
-  %1669 = and i64 %1666, %1668
-  %1670 = ashr i64 %1657, 32
-  %1671 = add nsw i64 %1669, %1670
-  %1672 = shl nsw i64 %1671, 3
-  %1673 = add i64 %1672, %1635
-  %1674 = inttoptr i64 %1673 to ptr
-  %1675 = load i64, ptr %1674, align 8
-  %1676 = add i64 %1654, %1473
-  %1677 = inttoptr i64 %1676 to ptr
-  %1678 = load i64, ptr %1677, align 8
-  %1679 = xor i64 %1678, %1675
-  %1680 = or i64 %1679, %1651
-  %1681 = icmp eq i64 %1653, %1627
-  br i1 %1681, label %1682, label %1650
-1682:
-  %1683 = icmp eq i64 %1680, 0
-  br i1 %1683, label %1791, label %1684
-1684:
-  %1685 = add nsw i64 %1507, -1
-  %1686 = and i64 %1685, %1507
-  %1687 = icmp eq i64 %1686, 0
-  br i1 %1687, label %1688, label %1506
-1688:
-  %1689 = load <16 x i32>, ptr %1497, align 64
-  %1690 = shufflevector <16 x i32> %1689, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
-  br label %1691
-1691:
-  %1692 = phi <8 x i32> [ %1690, %1688 ], [ %1499, %1493 ]
-  %1693 = icmp eq <8 x i32> %1692, zeroinitializer
-  %1694 = bitcast <8 x i1> %1693 to i8
-  %1695 = icmp eq i8 %1694, 0
-  br i1 %1695, label %1704, label %1696
-1696:
-  %1697 = load i64, ptr %1754, align 8
-  %1698 = tail call i64 @llvm.smax.i64(i64 %1494, i64 %1697)
-  store i64 %1698, ptr %1754, align 8
-  %1699 = tail call i8 @llvm.cttz.i8(i8 %1694, i1 true)
-  %1700 = shl nuw nsw i8 %1699, 3
-  %1701 = zext nneg i8 %1700 to i64
-  %1702 = add nsw i64 %1496, %1701
-  %1703 = inttoptr i64 %1702 to ptr
-  br label %1791
-1704:
-  %1705 = add nsw i64 %1495, 64
-  %1706 = and i64 %1705, %1484
-  %1707 = add nuw nsw i64 %1494, 1
-  br label %1493
-1708:
-  %1709 = phi i64 [ %1793, %1791 ], [ %1476, %1461 ]
-  %1710 = icmp eq i64 %1462, %781
-  br i1 %1710, label %1711, label %1712
-1711:
-  store i64 1, ptr %1755, align 8
-  br label %1740
+  br i1 %22, label %1797, label %1744
+1451:
+  %1452 = phi i64 [ %780, %1751 ], [ %1739, %1738 ]
+  %1453 = phi i64 [ %1749, %1751 ], [ %1455, %1738 ]
+  %1454 = phi i64 [ 0, %1751 ], [ %1456, %1738 ]
+  %1455 = add nsw i64 %1453, -1
+  %1456 = add i64 %1454, 60
+  %1457 = tail call i64 @llvm.smin.i64(i64 %1456, i64 %4)
+  %1458 = sub i64 %1457, %1454
+  %1459 = icmp slt i64 %1458, 1
+  br i1 %1459, label %1738, label %1757
+1460:
+  %1461 = icmp eq i64 %1790, 0
+  br i1 %1461, label %1738, label %1462
+1462:
+  %1463 = phi i64 [ %1737, %1736 ], [ %1452, %1460 ]
+  %1464 = phi i64 [ %1468, %1736 ], [ %1790, %1460 ]
+  %1465 = tail call i64 @llvm.cttz.i64(i64 %1464, i1 true)
+  %1466 = add nsw i64 %1465, %1454
+  %1467 = add nsw i64 %1464, -1
+  %1468 = and i64 %1467, %1464
+  %1469 = shl i64 %1466, 3
+  %1470 = add i64 %1469, %783
+  %1471 = inttoptr i64 %1470 to ptr
+  %1472 = load i64, ptr %1471, align 8
+  %1473 = mul nsw i64 %1466, 24
+  %1474 = add nsw i64 %1473, %2
+  %1475 = add i64 %1469, %785
+  %1476 = inttoptr i64 %1475 to ptr
+  %1477 = load i64, ptr %1476, align 8
+  %1478 = inttoptr i64 %1477 to ptr
+  %1479 = load i64, ptr %1478, align 8
+  %1480 = icmp eq i64 %1479, 0
+  br i1 %1480, label %1709, label %1481
+1481:
+  %1482 = load i64, ptr %10, align 8
+  %1483 = load i64, ptr %1752, align 8
+  %1484 = shl i64 64, %1483
+  %1485 = add nsw i64 %1484, -1
+  %1486 = sub nsw i64 64, %1483
+  %1487 = lshr i64 %1472, %1486
+  %1488 = shl nsw i64 %1487, 6
+  %1489 = lshr i64 %1472, 32
+  %1490 = trunc nuw i64 %1489 to i32
+  %1491 = insertelement <8 x i32> poison, i32 %1490, i64 0
+  %1492 = shufflevector <8 x i32> %1491, <8 x i32> poison, <8 x i32> zeroinitializer
+  %1493 = inttoptr i64 %1474 to ptr
+  br label %1494
+1494:
+  %1495 = phi i64 [ 0, %1481 ], [ %1708, %1705 ]
+  %1496 = phi i64 [ %1488, %1481 ], [ %1707, %1705 ]
+  %1497 = add nsw i64 %1496, %1482
+  %1498 = inttoptr i64 %1497 to ptr
+  %1499 = load <16 x i32>, ptr %1498, align 64
+  %1500 = shufflevector <16 x i32> %1499, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
+  %1501 = icmp eq <8 x i32> %1500, %1492
+  %1502 = bitcast <8 x i1> %1501 to i8
+  %1503 = icmp eq i8 %1502, 0
+  br i1 %1503, label %1692, label %1504
+1504:
+  %1505 = zext i8 %1502 to i64
+  %1506 = load i64, ptr %20, align 8
+  br label %1507
+1507:
+  %1508 = phi i64 [ %1687, %1685 ], [ %1505, %1504 ]
+  %1509 = tail call i64 @llvm.cttz.i64(i64 %1508, i1 false)
+  %1510 = shl nuw nsw i64 %1509, 3
+  %1511 = add nsw i64 %1510, %1497
+  %1512 = inttoptr i64 %1511 to ptr
+  %1513 = load i64, ptr %1512, align 8
+  %1514 = and i64 %1513, 4294967295
+  %1515 = add nsw i64 %1514, -1
+  %1516 = icmp sgt i64 %1514, %1506
+  br i1 %1516, label %1517, label %1624
+1517:
+  %1518 = load i64, ptr %8, align 8
+  %1519 = load i64, ptr %1, align 8
+  %1520 = shl nsw i64 %1515, 3
+  %1521 = mul i64 %1520, %1519
+  %1522 = add nsw i64 %1521, %1518
+  %1523 = load i64, ptr %250, align 8
+  %1524 = icmp sgt i64 %1523, 3
+  br i1 %1524, label %1525, label %1596
+1525:
+  %1526 = tail call i64 @llvm.usub.sat.i64(i64 %1523, i64 12)
+  %1527 = icmp ult i64 %1523, 13
+  br i1 %1527, label %1561, label %1528
+1528:
+  %1529 = phi i64 [ %1559, %1528 ], [ 0, %1525 ]
+  %1530 = phi i64 [ %1558, %1528 ], [ 0, %1525 ]
+  %1531 = shl nsw i64 %1529, 3
+  %1532 = add nsw i64 %1531, %1522
+  %1533 = add nsw i64 %1531, %1474
+  %1534 = inttoptr i64 %1532 to ptr
+  %1535 = load <4 x i64>, ptr %1534, align 8
+  %1536 = add i64 %1532, 32
+  %1537 = inttoptr i64 %1536 to ptr
+  %1538 = load <4 x i64>, ptr %1537, align 8
+  %1539 = add i64 %1532, 64
+  %1540 = inttoptr i64 %1539 to ptr
+  %1541 = load <4 x i64>, ptr %1540, align 8
+  %1542 = inttoptr i64 %1533 to ptr
+  %1543 = load <4 x i64>, ptr %1542, align 8
+  %1544 = add i64 %1533, 32
+  %1545 = inttoptr i64 %1544 to ptr
+  %1546 = load <4 x i64>, ptr %1545, align 8
+  %1547 = add i64 %1533, 64
+  %1548 = inttoptr i64 %1547 to ptr
+  %1549 = load <4 x i64>, ptr %1548, align 8
+  %1550 = icmp ne <4 x i64> %1535, %1543
+  %1551 = icmp ne <4 x i64> %1538, %1546
+  %1552 = or <4 x i1> %1550, %1551
+  %1553 = icmp ne <4 x i64> %1541, %1549
+  %1554 = or <4 x i1> %1552, %1553
+  %1555 = bitcast <4 x i1> %1554 to i4
+  %1556 = icmp ne i4 %1555, 0
+  %1557 = zext i1 %1556 to i64
+  %1558 = or i64 %1530, %1557
+  %1559 = add nuw nsw i64 %1529, 12
+  %1560 = icmp slt i64 %1559, %1526
+  br i1 %1560, label %1528, label %1561
+1561:
+  %1562 = phi i64 [ 0, %1525 ], [ %1558, %1528 ]
+  %1563 = shl nsw i64 %1526, 3
+  %1564 = add nsw i64 %1522, %1563
+  %1565 = add nsw i64 %1563, %1474
+  %1566 = sub nsw i64 %1523, %1526
+  %1567 = add nsw i64 %1566, -4
+  %1568 = inttoptr i64 %1564 to ptr
+  %1569 = load <4 x i64>, ptr %1568, align 8
+  %1570 = shl i64 %1567, 2
+  %1571 = and i64 %1570, -8
+  %1572 = add i64 %1571, %1564
+  %1573 = inttoptr i64 %1572 to ptr
+  %1574 = load <4 x i64>, ptr %1573, align 8
+  %1575 = shl i64 %1567, 3
+  %1576 = add i64 %1575, %1564
+  %1577 = inttoptr i64 %1576 to ptr
+  %1578 = load <4 x i64>, ptr %1577, align 8
+  %1579 = inttoptr i64 %1565 to ptr
+  %1580 = load <4 x i64>, ptr %1579, align 8
+  %1581 = add i64 %1571, %1565
+  %1582 = inttoptr i64 %1581 to ptr
+  %1583 = load <4 x i64>, ptr %1582, align 8
+  %1584 = add i64 %1575, %1565
+  %1585 = inttoptr i64 %1584 to ptr
+  %1586 = load <4 x i64>, ptr %1585, align 8
+  %1587 = icmp ne <4 x i64> %1569, %1580
+  %1588 = icmp ne <4 x i64> %1574, %1583
+  %1589 = or <4 x i1> %1587, %1588
+  %1590 = icmp ne <4 x i64> %1578, %1586
+  %1591 = or <4 x i1> %1589, %1590
+  %1592 = bitcast <4 x i1> %1591 to i4
+  %1593 = icmp ne i4 %1592, 0
+  %1594 = zext i1 %1593 to i64
+  %1595 = or i64 %1562, %1594
+  br label %1621
+1596:
+  %1597 = and i64 %1523, 2
+  %1598 = icmp eq i64 %1597, 0
+  br i1 %1598, label %1606, label %1599
+1599:
+  %1600 = inttoptr i64 %1522 to ptr
+  %1601 = load <2 x i64>, ptr %1600, align 8
+  %1602 = load <2 x i64>, ptr %1493, align 8
+  %1603 = icmp ne <2 x i64> %1601, %1602
+  %1604 = bitcast <2 x i1> %1603 to i2
+  %1605 = zext i2 %1604 to i64
+  br label %1606
+1606:
+  %1607 = phi i64 [ 16, %1599 ], [ 0, %1596 ]
+  %1608 = phi i64 [ %1605, %1599 ], [ 0, %1596 ]
+  %1609 = and i64 %1523, 1
+  %1610 = icmp eq i64 %1609, 0
+  br i1 %1610, label %1621, label %1611
+1611:
+  %1612 = add i64 %1607, %1522
+  %1613 = inttoptr i64 %1612 to ptr
+  %1614 = load i64, ptr %1613, align 8
+  %1615 = add i64 %1607, %1474
+  %1616 = inttoptr i64 %1615 to ptr
+  %1617 = load i64, ptr %1616, align 8
+  %1618 = icmp ne i64 %1614, %1617
+  %1619 = zext i1 %1618 to i64
+  %1620 = or i64 %1608, %1619
+  br label %1621
+1621:
+  %1622 = phi i64 [ %1595, %1561 ], [ %1620, %1611 ], [ %1608, %1606 ]
+  %1623 = icmp eq i64 %1622, 0
+  br i1 %1623, label %1792, label %1685
+1624:
+  %1625 = load i64, ptr %1753, align 8
+  %1626 = add nsw i64 %1625, 1
+  store i64 %1626, ptr %1753, align 8
+  %1627 = load i64, ptr %1754, align 8
+  %1628 = load i64, ptr %250, align 8
+  %1629 = inttoptr i64 %1627 to ptr
+  %1630 = load i64, ptr %1629, align 8
+  %1631 = ashr i64 %1515, %1630
+  %1632 = shl nsw i64 %1631, 3
+  %1633 = add i64 %1627, 16
+  %1634 = add i64 %1633, %1632
+  %1635 = inttoptr i64 %1634 to ptr
+  %1636 = load i64, ptr %1635, align 8
+  %1637 = add i64 %1636, 8
+  %1638 = inttoptr i64 %1637 to ptr
+  %1639 = load i64, ptr %1638, align 8
+  %1640 = add nsw i64 %1639, %1636
+  %1641 = shl nsw i64 -1, %1630
+  %1642 = xor i64 %1641, -1
+  %1643 = and i64 %1515, %1642
+  %1644 = inttoptr i64 %1636 to ptr
+  %1645 = load i64, ptr %1644, align 8
+  %1646 = mul nsw i64 %1645, %1643
+  %1647 = add nsw i64 %1640, %1646
+  %1648 = icmp slt i64 %1628, 1
+  br i1 %1648, label %1792, label %1649
+1649:
+  %1650 = add i64 %1636, 16
+  br label %1651
+1651:
+  %1652 = phi i64 [ 0, %1649 ], [ %1681, %1651 ]
+  %1653 = phi i64 [ 0, %1649 ], [ %1654, %1651 ]
+  %1654 = add nuw nsw i64 %1653, 1
+  %1655 = shl i64 %1653, 3
+  %1656 = add i64 %1650, %1655
+  %1657 = inttoptr i64 %1656 to ptr
+  %1658 = load i64, ptr %1657, align 8
+  %1659 = and i64 %1658, 15
+  %1660 = lshr i64 %1658, 4
+  %1661 = lshr i64 %1658, 7
+  %1662 = and i64 %1661, 33554431
+  %1663 = add nsw i64 %1647, %1662
+  %1664 = inttoptr i64 %1663 to ptr
+  %1665 = load i64, ptr %1664, align 1
+  %1666 = and i64 %1660, 7
+  %1667 = ashr i64 %1665, %1666
+  %1668 = shl nsw i64 -1, %1659
+  %1669 = xor i64 %1668, -1
+  %1670 = and i64 %1667, %1669
+  %1671 = ashr i64 %1658, 32
+  %1672 = add nsw i64 %1670, %1671
+  %1673 = shl nsw i64 %1672, 3
+  %1674 = add i64 %1673, %1636
+  %1675 = inttoptr i64 %1674 to ptr
+  %1676 = load i64, ptr %1675, align 8
+  %1677 = add i64 %1655, %1474
+  %1678 = inttoptr i64 %1677 to ptr
+  %1679 = load i64, ptr %1678, align 8
+  %1680 = xor i64 %1679, %1676
+  %1681 = or i64 %1680, %1652
+  %1682 = icmp eq i64 %1654, %1628
+  br i1 %1682, label %1683, label %1651
+1683:
+  %1684 = icmp eq i64 %1681, 0
+  br i1 %1684, label %1792, label %1685
+1685:
+  %1686 = add nsw i64 %1508, -1
+  %1687 = and i64 %1686, %1508
+  %1688 = icmp eq i64 %1687, 0
+  br i1 %1688, label %1689, label %1507
+1689:
+  %1690 = load <16 x i32>, ptr %1498, align 64
+  %1691 = shufflevector <16 x i32> %1690, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
+  br label %1692
+1692:
+  %1693 = phi <8 x i32> [ %1691, %1689 ], [ %1500, %1494 ]
+  %1694 = icmp eq <8 x i32> %1693, zeroinitializer
+  %1695 = bitcast <8 x i1> %1694 to i8
+  %1696 = icmp eq i8 %1695, 0
+  br i1 %1696, label %1705, label %1697
+1697:
+  %1698 = load i64, ptr %1755, align 8
+  %1699 = tail call i64 @llvm.smax.i64(i64 %1495, i64 %1698)
+  store i64 %1699, ptr %1755, align 8
+  %1700 = tail call i8 @llvm.cttz.i8(i8 %1695, i1 true)
+  %1701 = shl nuw nsw i8 %1700, 3
+  %1702 = zext nneg i8 %1701 to i64
+  %1703 = add nsw i64 %1497, %1702
+  %1704 = inttoptr i64 %1703 to ptr
+  br label %1792
+1705:
+  %1706 = add nsw i64 %1496, 64
+  %1707 = and i64 %1706, %1485
+  %1708 = add nuw nsw i64 %1495, 1
+  br label %1494
+1709:
+  %1710 = phi i64 [ %1794, %1792 ], [ %1477, %1462 ]
+  %1711 = icmp eq i64 %1463, %782
+  br i1 %1711, label %1712, label %1713
 1712:
-  %1713 = mul nsw i64 %1462, 24
-  %1714 = add nsw i64 %1713, %778
-  %1715 = inttoptr i64 %1473 to ptr
-  %1716 = load <2 x i64>, ptr %1715, align 8
-  %1717 = inttoptr i64 %1714 to ptr
-  store <2 x i64> %1716, ptr %1717, align 8
-  %1718 = add i64 %1473, 16
-  %1719 = inttoptr i64 %1718 to ptr
-  %1720 = load i64, ptr %1719, align 8
-  %1721 = add i64 %1714, 16
-  %1722 = inttoptr i64 %1721 to ptr
-  store i64 %1720, ptr %1722, align 8
-  %1723 = shl i64 %1465, 2
-  %1724 = add i64 %1723, %3
-  %1725 = inttoptr i64 %1724 to ptr
-  %1726 = load i32, ptr %1725, align 4
-  %1727 = shl i64 %1462, 2
-  %1728 = add i64 %1727, %786
-  %1729 = inttoptr i64 %1728 to ptr
-  store i32 %1726, ptr %1729, align 4
-  %1730 = add nsw i64 %1462, 1
-  %1731 = and i64 %1471, -4294967296
-  %1732 = or i64 %1731, %1730
-  %1733 = inttoptr i64 %1709 to ptr
-  store i64 %1732, ptr %1733, align 8
-  %1734 = icmp eq i64 %1467, 0
-  br i1 %1734, label %1737, label %1735
-1735:
-  %1736 = phi i64 [ %1730, %1712 ], [ %1741, %1740 ]
-  br label %1461
-1737:
-  %1738 = phi i64 [ %1451, %1450 ], [ %1451, %1459 ], [ %1741, %1740 ], [ %1730, %1712 ]
-  %1739 = icmp sgt i64 %1452, 1
-  br i1 %1739, label %1450, label %1796
-1740:
-  %1741 = phi i64 [ %781, %1711 ], [ %1462, %1791 ]
-  %1742 = icmp eq i64 %1467, 0
-  br i1 %1742, label %1737, label %1735
-1743:
-  %1744 = urem i64 %4, 60
-  %1745 = icmp ne i64 %1744, 0
-  %1746 = udiv i64 %4, 60
-  %1747 = zext i1 %1745 to i64
-  %1748 = add nuw nsw i64 %1746, %1747
-  %1749 = icmp eq i64 %1748, 0
-  br i1 %1749, label %1796, label %1750
-1750:
-  %1751 = getelementptr i8, ptr %1, i64 104
-  %1752 = getelementptr i8, ptr %1, i64 152
-  %1753 = getelementptr i8, ptr %1, i64 80
-  %1754 = getelementptr i8, ptr %1, i64 144
-  %1755 = getelementptr i8, ptr %1, i64 136
-  br label %1450
-1756:
-  %1757 = phi i64 [ %1789, %1756 ], [ 0, %1450 ]
-  %1758 = phi i64 [ %1760, %1756 ], [ %1457, %1450 ]
-  %1759 = phi i64 [ %1761, %1756 ], [ %1453, %1450 ]
-  %1760 = add nsw i64 %1758, -1
-  %1761 = add i64 %1759, 1
-  %1762 = shl i64 %1759, 3
-  %1763 = add i64 %1762, %783
-  %1764 = inttoptr i64 %1763 to ptr
-  %1765 = load i64, ptr %1764, align 8
-  %1766 = icmp eq i64 %1765, %778
-  %1767 = mul nsw i64 %1759, 24
-  %1768 = add nsw i64 %1767, %2
-  %1769 = inttoptr i64 %1765 to ptr
-  %1770 = load <2 x i64>, ptr %1769, align 8
-  %1771 = inttoptr i64 %1768 to ptr
-  %1772 = load <2 x i64>, ptr %1771, align 8
-  %1773 = icmp ne <2 x i64> %1770, %1772
-  %1774 = bitcast <2 x i1> %1773 to i2
-  %1775 = add i64 %1765, 16
-  %1776 = inttoptr i64 %1775 to ptr
-  %1777 = load i64, ptr %1776, align 8
-  %1778 = add i64 %1768, 16
-  %1779 = inttoptr i64 %1778 to ptr
-  %1780 = load i64, ptr %1779, align 8
-  %1781 = icmp ne i64 %1777, %1780
-  %1782 = zext i1 %1781 to i2
-  %1783 = or i2 %1782, %1774
-  %1784 = icmp ne i2 %1783, 0
-  %1785 = or i1 %1766, %1784
-  %1786 = zext i1 %1785 to i64
-  %1787 = sub nsw i64 %1759, %1453
-  %1788 = shl nuw i64 %1786, %1787
-  %1789 = or i64 %1788, %1757
-  %1790 = icmp samesign ugt i64 %1758, 1
-  br i1 %1790, label %1756, label %1459
-1791:
-  %1792 = phi ptr [ %1703, %1696 ], [ %1511, %1620 ], [ %1511, %1682 ], [ %1511, %1623 ]
-  %1793 = phi i64 [ %1702, %1696 ], [ %1510, %1620 ], [ %1510, %1682 ], [ %1510, %1623 ]
-  %1794 = load i64, ptr %1792, align 8
-  %1795 = icmp eq i64 %1794, 0
-  br i1 %1795, label %1708, label %1740
-1796:
-  %1797 = phi i64 [ %1070, %1069 ], [ %1738, %1737 ], [ %677, %676 ], [ %256, %682 ], [ %256, %253 ], [ %779, %1075 ], [ %779, %787 ], [ %779, %1405 ], [ %779, %1116 ], [ %779, %1743 ], [ %779, %1449 ], [ %1400, %1399 ]
-  store i64 %1797, ptr %6, align 8
-  %1798 = getelementptr i8, ptr %1, i64 56
-  %1799 = load i64, ptr %1798, align 8
-  %1800 = icmp eq i64 %1799, 0
-  br i1 %1800, label %1941, label %1801
-1801:
-  %1802 = load i64, ptr %1, align 8
-  %1803 = shl nsw i64 %1802, 3
-  %1804 = sub i64 %1797, %7
-  %1805 = icmp slt i64 %1804, 1
-  br i1 %1805, label %1941, label %1925
-1806:
-  %1807 = phi i64 [ %1930, %1932 ], [ %1809, %1923 ]
-  %1808 = phi i64 [ %7, %1932 ], [ %1810, %1923 ]
-  %1809 = add nsw i64 %1807, -1
-  %1810 = add i64 %1808, 60
-  %1811 = icmp slt i64 %1810, %1797
-  %1812 = sub nsw i64 %1797, %1808
-  %1813 = select i1 %1811, i64 60, i64 %1812
-  %1814 = load i64, ptr %1933, align 8
-  %1815 = icmp eq i64 %1814, 0
-  br i1 %1815, label %1824, label %1816
-1816:
-  %1817 = load i64, ptr %8, align 8
-  %1818 = mul nsw i64 %1808, %1803
-  %1819 = add nsw i64 %1817, %1818
-  %1820 = load i64, ptr %1798, align 8
-  %1821 = load i64, ptr %1934, align 8
-  %1822 = inttoptr i64 %1814 to ptr
-  %1823 = tail call i64 %1822(i64 %1819, i64 %1813, i64 %1820, i64 %1821)
-  br label %1827
-1824:
-  %1825 = shl nsw i64 -1, %1813
-  %1826 = xor i64 %1825, -1
-  br label %1827
-1827:
-  %1828 = phi i64 [ %1823, %1816 ], [ %1826, %1824 ]
-  %1829 = icmp eq i64 %1828, 0
-  br i1 %1829, label %1923, label %1830
-1830:
-  %1831 = phi i64 [ %1835, %1921 ], [ %1828, %1827 ]
-  %1832 = tail call i64 @llvm.cttz.i64(i64 %1831, i1 true)
-  %1833 = add nsw i64 %1832, %1808
-  %1834 = add nsw i64 %1831, -1
-  %1835 = and i64 %1834, %1831
-  %1836 = load i64, ptr %8, align 8
-  %1837 = mul nsw i64 %1833, %1803
-  %1838 = add nsw i64 %1837, %1836
-  %1839 = load i64, ptr %1935, align 8
-  %1840 = shl i64 %1833, 2
-  %1841 = add i64 %1840, %1839
-  %1842 = inttoptr i64 %1841 to ptr
-  %1843 = load i32, ptr %1842, align 4
-  %1844 = load i64, ptr %1936, align 8
-  %1845 = icmp eq i64 %1844, 0
-  %1846 = icmp eq i32 %1843, -1
-  %1847 = select i1 %1845, i1 true, i1 %1846
-  br i1 %1847, label %1848, label %1850
-1848:
-  %1849 = load i64, ptr %1798, align 8
-  br label %1866
-1850:
-  %1851 = zext i32 %1843 to i64
-  %1852 = shl nuw nsw i64 %1851, 3
-  %1853 = load i64, ptr %1, align 8
-  %1854 = mul nsw i64 %1852, %1853
-  %1855 = add nsw i64 %1854, %1836
-  %1856 = load i64, ptr %1798, align 8
-  %1857 = icmp eq i64 %1855, 0
-  br i1 %1857, label %1866, label %1858
-1858:
-  %1859 = load i64, ptr %1937, align 8
+  store i64 1, ptr %1756, align 8
+  br label %1741
+1713:
+  %1714 = mul nsw i64 %1463, 24
+  %1715 = add nsw i64 %1714, %779
+  %1716 = inttoptr i64 %1474 to ptr
+  %1717 = load <2 x i64>, ptr %1716, align 8
+  %1718 = inttoptr i64 %1715 to ptr
+  store <2 x i64> %1717, ptr %1718, align 8
+  %1719 = add i64 %1474, 16
+  %1720 = inttoptr i64 %1719 to ptr
+  %1721 = load i64, ptr %1720, align 8
+  %1722 = add i64 %1715, 16
+  %1723 = inttoptr i64 %1722 to ptr
+  store i64 %1721, ptr %1723, align 8
+  %1724 = shl i64 %1466, 2
+  %1725 = add i64 %1724, %3
+  %1726 = inttoptr i64 %1725 to ptr
+  %1727 = load i32, ptr %1726, align 4
+  %1728 = shl i64 %1463, 2
+  %1729 = add i64 %1728, %787
+  %1730 = inttoptr i64 %1729 to ptr
+  store i32 %1727, ptr %1730, align 4
+  %1731 = add nsw i64 %1463, 1
+  %1732 = and i64 %1472, -4294967296
+  %1733 = or i64 %1732, %1731
+  %1734 = inttoptr i64 %1710 to ptr
+  store i64 %1733, ptr %1734, align 8
+  %1735 = icmp eq i64 %1468, 0
+  br i1 %1735, label %1738, label %1736
+1736:
+  %1737 = phi i64 [ %1731, %1713 ], [ %1742, %1741 ]
+  br label %1462
+1738:
+  %1739 = phi i64 [ %1452, %1451 ], [ %1452, %1460 ], [ %1742, %1741 ], [ %1731, %1713 ]
+  %1740 = icmp sgt i64 %1453, 1
+  br i1 %1740, label %1451, label %1797
+1741:
+  %1742 = phi i64 [ %782, %1712 ], [ %1463, %1792 ]
+  %1743 = icmp eq i64 %1468, 0
+  br i1 %1743, label %1738, label %1736
+1744:
+  %1745 = urem i64 %4, 60
+  %1746 = icmp ne i64 %1745, 0
+  %1747 = udiv i64 %4, 60
+  %1748 = zext i1 %1746 to i64
+  %1749 = add nuw nsw i64 %1747, %1748
+  %1750 = icmp eq i64 %1749, 0
+  br i1 %1750, label %1797, label %1751
+1751:
+  %1752 = getelementptr i8, ptr %1, i64 104
+  %1753 = getelementptr i8, ptr %1, i64 152
+  %1754 = getelementptr i8, ptr %1, i64 80
+  %1755 = getelementptr i8, ptr %1, i64 144
+  %1756 = getelementptr i8, ptr %1, i64 136
+  br label %1451
+1757:
+  %1758 = phi i64 [ %1790, %1757 ], [ 0, %1451 ]
+  %1759 = phi i64 [ %1761, %1757 ], [ %1458, %1451 ]
+  %1760 = phi i64 [ %1762, %1757 ], [ %1454, %1451 ]
+  %1761 = add nsw i64 %1759, -1
+  %1762 = add i64 %1760, 1
+  %1763 = shl i64 %1760, 3
+  %1764 = add i64 %1763, %784
+  %1765 = inttoptr i64 %1764 to ptr
+  %1766 = load i64, ptr %1765, align 8
+  %1767 = icmp eq i64 %1766, %779
+  %1768 = mul nsw i64 %1760, 24
+  %1769 = add nsw i64 %1768, %2
+  %1770 = inttoptr i64 %1766 to ptr
+  %1771 = load <2 x i64>, ptr %1770, align 8
+  %1772 = inttoptr i64 %1769 to ptr
+  %1773 = load <2 x i64>, ptr %1772, align 8
+  %1774 = icmp ne <2 x i64> %1771, %1773
+  %1775 = bitcast <2 x i1> %1774 to i2
+  %1776 = add i64 %1766, 16
+  %1777 = inttoptr i64 %1776 to ptr
+  %1778 = load i64, ptr %1777, align 8
+  %1779 = add i64 %1769, 16
+  %1780 = inttoptr i64 %1779 to ptr
+  %1781 = load i64, ptr %1780, align 8
+  %1782 = icmp ne i64 %1778, %1781
+  %1783 = zext i1 %1782 to i2
+  %1784 = or i2 %1783, %1775
+  %1785 = icmp ne i2 %1784, 0
+  %1786 = or i1 %1767, %1785
+  %1787 = zext i1 %1786 to i64
+  %1788 = sub nsw i64 %1760, %1454
+  %1789 = shl nuw i64 %1787, %1788
+  %1790 = or i64 %1789, %1758
+  %1791 = icmp samesign ugt i64 %1759, 1
+  br i1 %1791, label %1757, label %1460
+1792:
+  %1793 = phi ptr [ %1704, %1697 ], [ %1512, %1621 ], [ %1512, %1683 ], [ %1512, %1624 ]
+  %1794 = phi i64 [ %1703, %1697 ], [ %1511, %1621 ], [ %1511, %1683 ], [ %1511, %1624 ]
+  %1795 = load i64, ptr %1793, align 8
+  %1796 = icmp eq i64 %1795, 0
+  br i1 %1796, label %1709, label %1741
+1797:
+  %1798 = phi i64 [ %1071, %1070 ], [ %1739, %1738 ], [ %678, %677 ], [ %257, %683 ], [ %257, %254 ], [ %780, %1076 ], [ %780, %788 ], [ %780, %1406 ], [ %780, %1117 ], [ %780, %1744 ], [ %780, %1450 ], [ %1401, %1400 ]
+  store i64 %1798, ptr %6, align 8
+  %1799 = getelementptr i8, ptr %1, i64 56
+  %1800 = load i64, ptr %1799, align 8
+  %1801 = icmp eq i64 %1800, 0
+  br i1 %1801, label %1942, label %1802
+1802:
+  %1803 = load i64, ptr %1, align 8
+  %1804 = shl nsw i64 %1803, 3
+  %1805 = sub i64 %1798, %7
+  %1806 = icmp slt i64 %1805, 1
+  br i1 %1806, label %1942, label %1926
+1807:
+  %1808 = phi i64 [ %1931, %1933 ], [ %1810, %1924 ]
+  %1809 = phi i64 [ %7, %1933 ], [ %1811, %1924 ]
+  %1810 = add nsw i64 %1808, -1
+  %1811 = add i64 %1809, 60
+  %1812 = icmp slt i64 %1811, %1798
+  %1813 = sub nsw i64 %1798, %1809
+  %1814 = select i1 %1812, i64 60, i64 %1813
+  %1815 = load i64, ptr %1934, align 8
+  %1816 = icmp eq i64 %1815, 0
+  br i1 %1816, label %1825, label %1817
+1817:
+  %1818 = load i64, ptr %8, align 8
+  %1819 = mul nsw i64 %1809, %1804
+  %1820 = add nsw i64 %1818, %1819
+  %1821 = load i64, ptr %1799, align 8
+  %1822 = load i64, ptr %1935, align 8
+  %1823 = inttoptr i64 %1815 to ptr
+  %1824 = tail call i64 %1823(i64 %1820, i64 %1814, i64 %1821, i64 %1822)
+  br label %1828
+1825:
+  %1826 = shl nsw i64 -1, %1814
+  %1827 = xor i64 %1826, -1
+  br label %1828
+1828:
+  %1829 = phi i64 [ %1824, %1817 ], [ %1827, %1825 ]
+  %1830 = icmp eq i64 %1829, 0
+  br i1 %1830, label %1924, label %1831
+1831:
+  %1832 = phi i64 [ %1836, %1922 ], [ %1829, %1828 ]
+  %1833 = tail call i64 @llvm.cttz.i64(i64 %1832, i1 true)
+  %1834 = add nsw i64 %1833, %1809
+  %1835 = add nsw i64 %1832, -1
+  %1836 = and i64 %1835, %1832
+  %1837 = load i64, ptr %8, align 8
+  %1838 = mul nsw i64 %1834, %1804
+  %1839 = add nsw i64 %1838, %1837
+  %1840 = load i64, ptr %1936, align 8
+  %1841 = shl i64 %1834, 2
+  %1842 = add i64 %1841, %1840
+  %1843 = inttoptr i64 %1842 to ptr
+  %1844 = load i32, ptr %1843, align 4
+  %1845 = load i64, ptr %1937, align 8
+  %1846 = icmp eq i64 %1845, 0
+  %1847 = icmp eq i32 %1844, -1
+  %1848 = select i1 %1846, i1 true, i1 %1847
+  br i1 %1848, label %1849, label %1851
+1849:
+  %1850 = load i64, ptr %1799, align 8
+  br label %1867
+1851:
+  %1852 = zext i32 %1844 to i64
+  %1853 = shl nuw nsw i64 %1852, 3
+  %1854 = load i64, ptr %1, align 8
+  %1855 = mul nsw i64 %1853, %1854
+  %1856 = add nsw i64 %1855, %1837
+  %1857 = load i64, ptr %1799, align 8
+  %1858 = icmp eq i64 %1856, 0
+  br i1 %1858, label %1867, label %1859
+1859:
   %1860 = load i64, ptr %1938, align 8
-  %1861 = icmp eq i64 %1859, %1860
-  br i1 %1861, label %1862, label %1866
-1862:
-  %1863 = inttoptr i64 %1844 to ptr
-  %1864 = tail call i64 %1863(i64 %1838, i64 %1855)
-  %1865 = and i64 %1864, %1856
-  br label %1866
-1866:
-  %1867 = phi i64 [ %1855, %1862 ], [ %1855, %1858 ], [ 0, %1850 ], [ 0, %1848 ]
-  %1868 = phi i64 [ %1865, %1862 ], [ %1856, %1858 ], [ %1856, %1850 ], [ %1849, %1848 ]
-  %1869 = icmp eq i64 %1868, 0
-  br i1 %1869, label %1921, label %1870
-1870:
-  %1871 = load i64, ptr %1937, align 8
-  %1872 = load i64, ptr %1934, align 8
-  %1873 = inttoptr i64 %1871 to ptr
-  %1874 = tail call i64 %1873(i64 %1838, i64 %1867, i64 %1868, i64 %1872)
-  %1875 = icmp eq i64 %1874, 0
-  br i1 %1875, label %1921, label %1876
-1876:
-  %1877 = add nsw i64 %1833, 1
-  br label %1878
-1878:
-  %1879 = phi i64 [ %1918, %1917 ], [ %1874, %1876 ]
-  %1880 = phi i64 [ %1919, %1917 ], [ 0, %1876 ]
-  %1881 = and i64 %1879, 1
-  %1882 = icmp eq i64 %1881, 0
-  br i1 %1882, label %1917, label %1883
-1883:
-  %1884 = load i64, ptr %1939, align 8
-  %1885 = shl i64 %1880, 3
-  %1886 = add i64 %1884, %1885
-  %1887 = inttoptr i64 %1886 to ptr
-  %1888 = load i64, ptr %1887, align 8
-  %1889 = icmp slt i64 %1888, 1
-  br i1 %1889, label %1915, label %1890
-1890:
-  %1891 = add nsw i64 %1888, -1
-  %1892 = load i64, ptr %8, align 8
-  %1893 = load i64, ptr %1, align 8
-  %1894 = shl nsw i64 %1893, 3
-  %1895 = mul nsw i64 %1894, %1833
-  %1896 = add nsw i64 %1895, %1892
-  %1897 = mul nsw i64 %1894, %1891
-  %1898 = add nsw i64 %1897, %1892
-  %1899 = tail call i64 @llvm.smax.i64(i64 %1893, i64 0)
-  br label %1900
-1900:
-  %1901 = phi i64 [ 0, %1890 ], [ %1906, %1905 ]
-  %1902 = icmp eq i64 %1901, %1899
-  br i1 %1902, label %1916, label %1905
-1903:
-  %1904 = icmp ult i64 %1910, %1913
-  br i1 %1904, label %1915, label %1916
-1905:
-  %1906 = add nuw i64 %1901, 1
-  %1907 = shl i64 %1901, 3
-  %1908 = add i64 %1896, %1907
-  %1909 = inttoptr i64 %1908 to ptr
-  %1910 = load i64, ptr %1909, align 8
-  %1911 = add i64 %1898, %1907
-  %1912 = inttoptr i64 %1911 to ptr
-  %1913 = load i64, ptr %1912, align 8
-  %1914 = icmp eq i64 %1910, %1913
-  br i1 %1914, label %1900, label %1903
-1915:
-  store i64 %1877, ptr %1887, align 8
-  br label %1916
+  %1861 = load i64, ptr %1939, align 8
+  %1862 = icmp eq i64 %1860, %1861
+  br i1 %1862, label %1863, label %1867
+1863:
+  %1864 = inttoptr i64 %1845 to ptr
+  %1865 = tail call i64 %1864(i64 %1839, i64 %1856)
+  %1866 = and i64 %1865, %1857
+  br label %1867
+1867:
+  %1868 = phi i64 [ %1856, %1863 ], [ %1856, %1859 ], [ 0, %1851 ], [ 0, %1849 ]
+  %1869 = phi i64 [ %1866, %1863 ], [ %1857, %1859 ], [ %1857, %1851 ], [ %1850, %1849 ]
+  %1870 = icmp eq i64 %1869, 0
+  br i1 %1870, label %1922, label %1871
+1871:
+  %1872 = load i64, ptr %1938, align 8
+  %1873 = load i64, ptr %1935, align 8
+  %1874 = inttoptr i64 %1872 to ptr
+  %1875 = tail call i64 %1874(i64 %1839, i64 %1868, i64 %1869, i64 %1873)
+  %1876 = icmp eq i64 %1875, 0
+  br i1 %1876, label %1922, label %1877
+1877:
+  %1878 = add nsw i64 %1834, 1
+  br label %1879
+1879:
+  %1880 = phi i64 [ %1919, %1918 ], [ %1875, %1877 ]
+  %1881 = phi i64 [ %1920, %1918 ], [ 0, %1877 ]
+  %1882 = and i64 %1880, 1
+  %1883 = icmp eq i64 %1882, 0
+  br i1 %1883, label %1918, label %1884
+1884:
+  %1885 = load i64, ptr %1940, align 8
+  %1886 = shl i64 %1881, 3
+  %1887 = add i64 %1885, %1886
+  %1888 = inttoptr i64 %1887 to ptr
+  %1889 = load i64, ptr %1888, align 8
+  %1890 = icmp slt i64 %1889, 1
+  br i1 %1890, label %1916, label %1891
+1891:
+  %1892 = add nsw i64 %1889, -1
+  %1893 = load i64, ptr %8, align 8
+  %1894 = load i64, ptr %1, align 8
+  %1895 = shl nsw i64 %1894, 3
+  %1896 = mul nsw i64 %1895, %1834
+  %1897 = add nsw i64 %1896, %1893
+  %1898 = mul nsw i64 %1895, %1892
+  %1899 = add nsw i64 %1898, %1893
+  %1900 = tail call i64 @llvm.smax.i64(i64 %1894, i64 0)
+  br label %1901
+1901:
+  %1902 = phi i64 [ 0, %1891 ], [ %1907, %1906 ]
+  %1903 = icmp eq i64 %1902, %1900
+  br i1 %1903, label %1917, label %1906
+1904:
+  %1905 = icmp ult i64 %1911, %1914
+  br i1 %1905, label %1916, label %1917
+1906:
+  %1907 = add nuw i64 %1902, 1
+  %1908 = shl i64 %1902, 3
+  %1909 = add i64 %1897, %1908
+  %1910 = inttoptr i64 %1909 to ptr
+  %1911 = load i64, ptr %1910, align 8
+  %1912 = add i64 %1899, %1908
+  %1913 = inttoptr i64 %1912 to ptr
+  %1914 = load i64, ptr %1913, align 8
+  %1915 = icmp eq i64 %1911, %1914
+  br i1 %1915, label %1901, label %1904
 1916:
-  store i64 1, ptr %1940, align 8
+  store i64 %1878, ptr %1888, align 8
   br label %1917
 1917:
-  %1918 = ashr i64 %1879, 1
-  %1919 = add nuw nsw i64 %1880, 1
-  %1920 = icmp eq i64 %1918, 0
-  br i1 %1920, label %1921, label %1878
-1921:
-  %1922 = icmp eq i64 %1835, 0
-  br i1 %1922, label %1923, label %1830
-1923:
-  %1924 = icmp sgt i64 %1807, 1
-  br i1 %1924, label %1806, label %1941
-1925:
-  %1926 = urem i64 %1804, 60
-  %1927 = icmp ne i64 %1926, 0
-  %1928 = udiv i64 %1804, 60
-  %1929 = zext i1 %1927 to i64
-  %1930 = add nuw nsw i64 %1928, %1929
-  %1931 = icmp eq i64 %1930, 0
-  br i1 %1931, label %1941, label %1932
-1932:
-  %1933 = getelementptr i8, ptr %1, i64 408
-  %1934 = getelementptr i8, ptr %1, i64 416
-  %1935 = getelementptr i8, ptr %1, i64 88
-  %1936 = getelementptr i8, ptr %1, i64 24
-  %1937 = getelementptr i8, ptr %1, i64 400
-  %1938 = getelementptr i8, ptr %1, i64 16
-  %1939 = getelementptr i8, ptr %1, i64 336
-  %1940 = getelementptr i8, ptr %1, i64 344
-  br label %1806
-1941:
+  store i64 1, ptr %1941, align 8
+  br label %1918
+1918:
+  %1919 = ashr i64 %1880, 1
+  %1920 = add nuw nsw i64 %1881, 1
+  %1921 = icmp eq i64 %1919, 0
+  br i1 %1921, label %1922, label %1879
+1922:
+  %1923 = icmp eq i64 %1836, 0
+  br i1 %1923, label %1924, label %1831
+1924:
+  %1925 = icmp sgt i64 %1808, 1
+  br i1 %1925, label %1807, label %1942
+1926:
+  %1927 = urem i64 %1805, 60
+  %1928 = icmp ne i64 %1927, 0
+  %1929 = udiv i64 %1805, 60
+  %1930 = zext i1 %1928 to i64
+  %1931 = add nuw nsw i64 %1929, %1930
+  %1932 = icmp eq i64 %1931, 0
+  br i1 %1932, label %1942, label %1933
+1933:
+  %1934 = getelementptr i8, ptr %1, i64 408
+  %1935 = getelementptr i8, ptr %1, i64 416
+  %1936 = getelementptr i8, ptr %1, i64 88
+  %1937 = getelementptr i8, ptr %1, i64 24
+  %1938 = getelementptr i8, ptr %1, i64 400
+  %1939 = getelementptr i8, ptr %1, i64 16
+  %1940 = getelementptr i8, ptr %1, i64 336
+  %1941 = getelementptr i8, ptr %1, i64 344
+  br label %1807
+1942:
   store ptr null, ptr %0, align 8
   ret void
 }
