@@ -16,9 +16,6 @@ from spectrace.spec.language import settings
 
 DEFAULT_SECONDS = 0.05
 DEFAULT_SHARE = 0.05  # of the audited search or proof, if that is more than DEFAULT_SECONDS
-# The audit has one thread, so its full share of a long search would take longer than 20 cores do.
-LONG_SEARCH_SECONDS = 10.0
-LATER_WEIGHT = 0.2  # of the seconds after those
 UNITS_PER_SECOND = 1_000_000  # what the reference interpreter does on an ordinary machine
 FINISHING_FACTOR = 2  # the budget is stretched by this much if that completes a comparison
 
@@ -47,10 +44,6 @@ class Budget:
         if self.seconds is None:
             return max(DEFAULT_SECONDS, DEFAULT_SHARE * audited_seconds) * UNITS_PER_SECOND
         return self.seconds * UNITS_PER_SECOND
-
-    def units_for_search(self, seconds: float) -> float:
-        later = max(0.0, seconds - LONG_SEARCH_SECONDS)
-        return self.units(seconds - later + LATER_WEIGHT * later)
 
     def text(self) -> str | None:
         """The value of `--audit` for this budget; None for the default."""

@@ -50,7 +50,7 @@ def audit_instance(
     """
     words = exploration.compiled.layout.words
     seconds = result.transitions * (SECONDS_PER_TRANSITION + SECONDS_PER_WORD * words)
-    meter = Meter(budget.units_for_search(seconds))
+    meter = Meter(budget.units(seconds))
     plain = widening.with_unlimited_capacities(instance)
     if result.verdict is not Verdict.HOLDS:  # the search has not come to these
         plain = replace(plain, temporal=(), refinements=())

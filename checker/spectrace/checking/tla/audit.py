@@ -41,7 +41,7 @@ def audit_model(
     limits: Limits,
 ) -> Result:
     """Audits `holds`. Raises AuditError."""
-    meter = Meter(budget.units_for_search(result.transitions * SECONDS_PER_TRANSITION))
+    meter = Meter(budget.units(result.transitions * SECONDS_PER_TRANSITION))
     engine = TlaEngine(exploration, reference.inspector, meter)
     with rehearse(reference.evaluator):
         return SearchAudit(reference, engine, result, meter).run(exploration.end, limits.max_memory)
