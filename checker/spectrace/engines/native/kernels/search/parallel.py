@@ -1,9 +1,9 @@
 """The inner loops of the search with several threads (../../searching/parallel.py).
 
 All threads share one table, which they fill by compare-and-swap (Laarman, van de Pol and Weber,
-2010). A new row is first *staged* as a record: a word with its tag and its parent, and then the
-row. If an earlier parent reaches the same state, its record takes the slot, and the other one loses
-its tag. So a slot keeps its tag and its state for ever, and ends with the first step to that state.
+2010). A new row is first *staged* as a record: a word with its parent and its slot, and then the
+row. If an earlier parent reaches the same state, its record takes the slot, and the other one gets
+NO_PARENT. So a slot keeps its tag and its state, and ends with the first step to that state.
 
 A thread takes chunks of sources in increasing order, and writes records to pages that belong to one
 chunk. So its caches of recent rows only drop steps that come after an equal one.
@@ -22,14 +22,13 @@ from ..instructions import (
     get32,
     load,
     lowest_bit,
-    match_tag,
     match_tag_or_vacant,
     prefetch,
     put32,
     store,
 )
 from ..kernel_code import kernel
-from ..table import CALLED, INLINED, copy, differ, home_group
+from ..table import CALLED, INLINED, copy, differ, hash_row, home_group
 from . import round_fields as s
 from .expansion import expand_batch
 from .insertion import (
@@ -46,6 +45,7 @@ from .insertion import (
 
 NUMBER = (1 << 32) - 1  # the lower half of an entry
 TAG = ~NUMBER
+AHEAD = 16  # records, for prefetches
 
 
 @njit(**INLINED)
@@ -110,6 +110,7 @@ def claim_slot(p, r, slot, record, entry):
     while True:
         found = acquire(slot, 0)
         number = found & NUMBER
+        put32(record, 1, slot - p[f.TABLE] >> 3)
         if found == 0:
             if compare_and_swap(slot, 0, 0, entry) == 0:
                 update_max_probe(p, slot, entry)
@@ -125,7 +126,7 @@ def claim_slot(p, r, slot, record, entry):
                     return False
                 if compare_and_swap(slot, 0, found, entry) != found:
                     continue
-                put32(rival, 1, 0)
+                put32(rival, 0, f.NO_PARENT)
                 fetch_add(page_of(r, number - s.FIRST_RECORD), s.REPLACED, 1)
                 return True
         slot = next_slot(p, slot)
@@ -158,9 +159,10 @@ def stage(p, r, words, compared):
                 store(page_of(r, number), s.FIRST_PARENT, get32(parents, j))
             tag = load(p[f.HASHES], j) & TAG
             record = records + number * (width + 8)
-            store(record, 0, tag | get32(parents, j))
-            copy(rows + j * width, record + 8, words)
             slot = load(p[f.SLOTS], j)
+            prefetch(record + AHEAD * (width + 8))  # a compare-and-swap waits for earlier stores
+            store(record, 0, (slot - p[f.TABLE] >> 3) << 32 | get32(parents, j))
+            copy(rows + j * width, record + 8, words)
             entry = tag | s.FIRST_RECORD + number
             is_new = acquire(slot, 0) == 0 and compare_and_swap(slot, 0, 0, entry) == 0
             if is_new or claim_slot(p, r, slot, record, entry):
@@ -217,38 +219,48 @@ def expand_chunks(p, r):
 
 
 @njit(**CALLED)
+def find_record(p, record, number):
+    """The slot of a record, after the table was doubled."""
+    slot = p[f.TABLE] + home_group(hash_row(record + 8, p[f.COMPARED]), p[f.BITS])
+    while get32(slot, 0) != s.FIRST_RECORD + number:
+        slot = next_slot(p, slot)
+    return slot
+
+
+@njit(**CALLED)
 def commit_page(p, r, first):
     """Moves the rows of the page that begins at a record to the arena, and evaluates them."""
     words = p[f.WORDS]
     table = p[f.TABLE]
-    bits = p[f.BITS]
     arena = p[f.ARENA]
     parents = p[f.PARENTS]
     quota = p[f.QUOTA]
     records = load(r, s.RECORDS)
+    width = 8 * (words + 1)
     live = p[f.PLACES]
     page = page_of(r, first)
     n = 0
     for number in range(first, first + load(page, s.FILL)):
-        header = get(records, number * (words + 1))
-        prefetch(table + home_group(header, bits))
         store(live, n, number)
-        n += np.int64(header) & TAG != 0
+        n += get32(records + width * number, 0) != f.NO_PARENT
+    for i in range(min(n, AHEAD)):
+        prefetch(table + 8 * get32(records + width * load(live, i), 1))
     target = load(page, s.TARGET)
-    for state in range(target, target + n):
-        number = load(live, state - target)
-        record = records + 8 * (words + 1) * number
-        tag = load(record, 0) & TAG
-        group = table + home_group(np.uint64(tag), bits)
-        slot = group + 8 * lowest_bit(match_tag(group, np.uint64(tag)) | 1 << f.GROUP - 1)
-        while load(slot, 0) != tag | s.FIRST_RECORD + number:
-            slot = next_slot(p, slot)
+    for i in range(n):
+        if i + AHEAD < n:
+            prefetch(table + 8 * get32(records + width * load(live, i + AHEAD), 1))
+        state = target + i
+        number = load(live, i)
+        record = records + width * number
+        slot = table + 8 * get32(record, 1)
+        if get32(slot, 0) != s.FIRST_RECORD + number:
+            slot = find_record(p, record, number)
         if state < quota:
-            store(slot, 0, tag | state + 1)
+            put32(slot, 0, state + 1)
             copy(record + 8, arena + 8 * words * state, words)
             put32(parents, state, get32(record, 0))
         else:  # a vacant slot would hide those behind it, but any other state does no harm
-            store(slot, 0, tag | 1)
+            put32(slot, 0, 1)
     if p[f.WANT] and not load(p[f.HALT], 0):
         evaluate(p, target, min(target + n, quota))
 

@@ -1,4 +1,4 @@
-; made from e183a4994ec6db960a443323216fd85c1db2dd77ae80f204bb59747b2ae86e26
+; made from 2b159262181fe871e58eb0f8b17f7c865a6f92c10593e43cb2c857e369ac0a78
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2) nounwind {
   %4 = inttoptr i64 %2 to ptr
@@ -83,7 +83,7 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2)
   %78 = icmp sgt i64 %76, %77
   br i1 %78, label %79, label %81
 79:
-  %80 = phi i64 [ 3, %96 ], [ 0, %81 ], [ 0, %75 ], [ %1916, %4295 ]
+  %80 = phi i64 [ 3, %96 ], [ 0, %81 ], [ 0, %75 ], [ %1916, %4352 ]
   store i64 %80, ptr %0, align 8
   ret void
 81:
@@ -2491,32 +2491,32 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2)
   %2179 = load i64, ptr %53, align 8
   %2180 = load i64, ptr %57, align 8
   %2181 = shl nuw i64 1, %2180
-  br i1 %2174, label %2182, label %2803
+  br i1 %2174, label %2182, label %2818
 2182:
   %2183 = shl nsw i64 %2170, 3
   %2184 = load i64, ptr %18, align 8
   %2185 = load i64, ptr %39, align 8
   %2186 = icmp slt i64 %2185, 1
-  br i1 %2186, label %2747, label %2750
+  br i1 %2186, label %2761, label %2764
 2187:
-  %2188 = phi i64 [ %2184, %2757 ], [ %2745, %2744 ]
-  %2189 = phi i64 [ %2755, %2757 ], [ %2191, %2744 ]
-  %2190 = phi i64 [ 0, %2757 ], [ %2192, %2744 ]
+  %2188 = phi i64 [ %2184, %2771 ], [ %2759, %2758 ]
+  %2189 = phi i64 [ %2769, %2771 ], [ %2191, %2758 ]
+  %2190 = phi i64 [ 0, %2771 ], [ %2192, %2758 ]
   %2191 = add nsw i64 %2189, -1
   %2192 = add i64 %2190, 60
   %2193 = load i64, ptr %39, align 8
   %2194 = tail call i64 @llvm.smin.i64(i64 %2193, i64 %2192)
   %2195 = sub i64 %2194, %2190
   %2196 = icmp slt i64 %2195, 1
-  br i1 %2196, label %2744, label %2777
+  br i1 %2196, label %2758, label %2792
 2197:
-  br i1 %2764, label %2198, label %2231
+  br i1 %2778, label %2198, label %2231
 2198:
   %2199 = phi i64 [ %2228, %2198 ], [ 0, %2197 ]
   %2200 = phi i64 [ %2229, %2198 ], [ 0, %2197 ]
   %2201 = shl nsw i64 %2200, 3
-  %2202 = add nsw i64 %2201, %2787
-  %2203 = add nsw i64 %2201, %2802
+  %2202 = add nsw i64 %2201, %2802
+  %2203 = add nsw i64 %2201, %2817
   %2204 = inttoptr i64 %2202 to ptr
   %2205 = load <4 x i64>, ptr %2204, align 8
   %2206 = add i64 %2202, 32
@@ -2543,26 +2543,26 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2)
   %2227 = zext i1 %2226 to i64
   %2228 = or i64 %2199, %2227
   %2229 = add nuw nsw i64 %2200, 12
-  %2230 = icmp slt i64 %2229, %2763
+  %2230 = icmp slt i64 %2229, %2777
   br i1 %2230, label %2198, label %2231
 2231:
   %2232 = phi i64 [ 0, %2197 ], [ %2228, %2198 ]
-  %2233 = add nsw i64 %2787, %2765
-  %2234 = add nsw i64 %2802, %2765
+  %2233 = add nsw i64 %2802, %2779
+  %2234 = add nsw i64 %2817, %2779
   %2235 = inttoptr i64 %2233 to ptr
   %2236 = load <4 x i64>, ptr %2235, align 8
-  %2237 = add i64 %2233, %2769
+  %2237 = add i64 %2233, %2783
   %2238 = inttoptr i64 %2237 to ptr
   %2239 = load <4 x i64>, ptr %2238, align 8
-  %2240 = add i64 %2233, %2770
+  %2240 = add i64 %2233, %2784
   %2241 = inttoptr i64 %2240 to ptr
   %2242 = load <4 x i64>, ptr %2241, align 8
   %2243 = inttoptr i64 %2234 to ptr
   %2244 = load <4 x i64>, ptr %2243, align 8
-  %2245 = add i64 %2234, %2769
+  %2245 = add i64 %2234, %2783
   %2246 = inttoptr i64 %2245 to ptr
   %2247 = load <4 x i64>, ptr %2246, align 8
-  %2248 = add i64 %2234, %2770
+  %2248 = add i64 %2234, %2784
   %2249 = inttoptr i64 %2248 to ptr
   %2250 = load <4 x i64>, ptr %2249, align 8
   %2251 = icmp ne <4 x i64> %2236, %2244
@@ -2576,11 +2576,11 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2)
   %2259 = or i64 %2232, %2258
   br label %2282
 2260:
-  br i1 %2760, label %2269, label %2261
+  br i1 %2774, label %2269, label %2261
 2261:
-  %2262 = inttoptr i64 %2787 to ptr
+  %2262 = inttoptr i64 %2802 to ptr
   %2263 = load <2 x i64>, ptr %2262, align 8
-  %2264 = inttoptr i64 %2802 to ptr
+  %2264 = inttoptr i64 %2817 to ptr
   %2265 = load <2 x i64>, ptr %2264, align 8
   %2266 = icmp ne <2 x i64> %2263, %2265
   %2267 = bitcast <2 x i1> %2266 to i2
@@ -2589,12 +2589,12 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2)
 2269:
   %2270 = phi i64 [ %2268, %2261 ], [ 0, %2260 ]
   %2271 = phi i64 [ 16, %2261 ], [ 0, %2260 ]
-  br i1 %2762, label %2282, label %2272
+  br i1 %2776, label %2282, label %2272
 2272:
-  %2273 = add i64 %2271, %2787
+  %2273 = add i64 %2271, %2802
   %2274 = inttoptr i64 %2273 to ptr
   %2275 = load i64, ptr %2274, align 8
-  %2276 = add i64 %2271, %2802
+  %2276 = add i64 %2271, %2817
   %2277 = inttoptr i64 %2276 to ptr
   %2278 = load i64, ptr %2277, align 8
   %2279 = icmp ne i64 %2275, %2278
@@ -2604,20 +2604,20 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2)
 2282:
   %2283 = phi i64 [ %2259, %2231 ], [ %2281, %2272 ], [ %2270, %2269 ]
   %2284 = icmp ne i64 %2283, 0
-  %2285 = or i1 %2800, %2284
+  %2285 = or i1 %2815, %2284
   %2286 = zext i1 %2285 to i64
-  %2287 = or i64 %2799, %2286
-  %2288 = sub nsw i64 %2780, %2190
+  %2287 = or i64 %2814, %2286
+  %2288 = sub nsw i64 %2795, %2190
   %2289 = shl nuw i64 %2287, %2288
-  %2290 = or i64 %2289, %2778
-  %2291 = icmp samesign ugt i64 %2779, 1
-  br i1 %2291, label %2777, label %2292
+  %2290 = or i64 %2289, %2793
+  %2291 = icmp samesign ugt i64 %2794, 1
+  br i1 %2291, label %2792, label %2292
 2292:
   %2293 = icmp eq i64 %2290, 0
-  br i1 %2293, label %2744, label %2294
+  br i1 %2293, label %2758, label %2294
 2294:
-  %2295 = phi i64 [ %2742, %2741 ], [ %2188, %2292 ]
-  %2296 = phi i64 [ %2300, %2741 ], [ %2290, %2292 ]
+  %2295 = phi i64 [ %2756, %2755 ], [ %2188, %2292 ]
+  %2296 = phi i64 [ %2300, %2755 ], [ %2290, %2292 ]
   %2297 = tail call i64 @llvm.cttz.i64(i64 %2296, i1 true)
   %2298 = add nsw i64 %2297, %2190
   %2299 = add nsw i64 %2296, -1
@@ -2654,2217 +2654,2286 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2)
   %2326 = inttoptr i64 %2325 to ptr
   %2327 = load i64, ptr %2326, align 8
   %2328 = and i64 %2327, -4294967296
-  %2329 = mul nsw i64 %2322, %2771
+  %2329 = mul nsw i64 %2322, %2785
   %2330 = add nsw i64 %2329, %2179
-  %2331 = load i32, ptr %2321, align 4
-  %2332 = zext i32 %2331 to i64
-  %2333 = or disjoint i64 %2328, %2332
-  %2334 = inttoptr i64 %2330 to ptr
-  store i64 %2333, ptr %2334, align 8
-  %2335 = mul nsw i64 %2298, %2183
-  %2336 = add nsw i64 %2335, %2176
-  %2337 = add nsw i64 %2330, 8
-  br i1 %2171, label %2338, label %2349
-2338:
-  %2339 = phi i64 [ %2346, %2338 ], [ 0, %2320 ]
-  %2340 = shl nsw i64 %2339, 3
-  %2341 = add nsw i64 %2340, %2336
-  %2342 = add nsw i64 %2340, %2337
-  %2343 = inttoptr i64 %2341 to ptr
-  %2344 = load <4 x i64>, ptr %2343, align 8
-  %2345 = inttoptr i64 %2342 to ptr
-  store <4 x i64> %2344, ptr %2345, align 8
-  %2346 = add nuw nsw i64 %2339, 4
-  %2347 = add nuw nsw i64 %2339, 8
-  %2348 = icmp sgt i64 %2347, %2170
-  br i1 %2348, label %2349, label %2338
-2349:
-  %2350 = phi i64 [ 0, %2320 ], [ %2346, %2338 ]
-  br i1 %2773, label %2359, label %2351
-2351:
-  %2352 = shl nsw i64 %2350, 3
-  %2353 = add nsw i64 %2352, %2336
-  %2354 = add nsw i64 %2352, %2337
-  %2355 = inttoptr i64 %2353 to ptr
-  %2356 = load <2 x i64>, ptr %2355, align 8
-  %2357 = inttoptr i64 %2354 to ptr
-  store <2 x i64> %2356, ptr %2357, align 8
-  %2358 = add nsw i64 %2350, 2
-  br label %2359
+  %2331 = load i64, ptr %49, align 8
+  %2332 = add i64 %2331, %2324
+  %2333 = inttoptr i64 %2332 to ptr
+  %2334 = load i64, ptr %2333, align 8
+  %2335 = add nsw i64 %2330, %2786
+  %2336 = inttoptr i64 %2335 to ptr
+  tail call void @llvm.prefetch.p0(ptr %2336, i32 0, i32 3, i32 1)
+  %2337 = load i64, ptr %45, align 8
+  %2338 = sub nsw i64 %2334, %2337
+  %2339 = shl i64 %2338, 29
+  %2340 = and i64 %2339, -4294967296
+  %2341 = load i32, ptr %2321, align 4
+  %2342 = zext i32 %2341 to i64
+  %2343 = or disjoint i64 %2340, %2342
+  %2344 = inttoptr i64 %2330 to ptr
+  store i64 %2343, ptr %2344, align 8
+  %2345 = mul nsw i64 %2298, %2183
+  %2346 = add nsw i64 %2345, %2176
+  %2347 = add nsw i64 %2330, 8
+  br i1 %2171, label %2348, label %2359
+2348:
+  %2349 = phi i64 [ %2356, %2348 ], [ 0, %2320 ]
+  %2350 = shl nsw i64 %2349, 3
+  %2351 = add nsw i64 %2350, %2346
+  %2352 = add nsw i64 %2350, %2347
+  %2353 = inttoptr i64 %2351 to ptr
+  %2354 = load <4 x i64>, ptr %2353, align 8
+  %2355 = inttoptr i64 %2352 to ptr
+  store <4 x i64> %2354, ptr %2355, align 8
+  %2356 = add nuw nsw i64 %2349, 4
+  %2357 = add nuw nsw i64 %2349, 8
+  %2358 = icmp sgt i64 %2357, %2170
+  br i1 %2358, label %2359, label %2348
 2359:
-  %2360 = phi i64 [ %2358, %2351 ], [ %2350, %2349 ]
-  br i1 %2775, label %2368, label %2361
+  %2360 = phi i64 [ 0, %2320 ], [ %2356, %2348 ]
+  br i1 %2788, label %2369, label %2361
 2361:
-  %2362 = shl i64 %2360, 3
-  %2363 = add i64 %2362, %2336
-  %2364 = inttoptr i64 %2363 to ptr
-  %2365 = load i64, ptr %2364, align 8
-  %2366 = add i64 %2362, %2337
-  %2367 = inttoptr i64 %2366 to ptr
-  store i64 %2365, ptr %2367, align 8
-  br label %2368
-2368:
-  %2369 = load i64, ptr %49, align 8
-  %2370 = add i64 %2369, %2324
-  %2371 = inttoptr i64 %2370 to ptr
-  %2372 = load i64, ptr %2371, align 8
-  %2373 = add nsw i64 %2322, 4026531841
-  %2374 = or i64 %2328, %2373
-  %2375 = inttoptr i64 %2372 to ptr
-  %2376 = load atomic i64, ptr %2375 acquire, align 8
-  %2377 = icmp eq i64 %2376, 0
-  br i1 %2377, label %2378, label %2381
+  %2362 = shl nsw i64 %2360, 3
+  %2363 = add nsw i64 %2362, %2346
+  %2364 = add nsw i64 %2362, %2347
+  %2365 = inttoptr i64 %2363 to ptr
+  %2366 = load <2 x i64>, ptr %2365, align 8
+  %2367 = inttoptr i64 %2364 to ptr
+  store <2 x i64> %2366, ptr %2367, align 8
+  %2368 = add nsw i64 %2360, 2
+  br label %2369
+2369:
+  %2370 = phi i64 [ %2368, %2361 ], [ %2360, %2359 ]
+  br i1 %2790, label %2378, label %2371
+2371:
+  %2372 = shl i64 %2370, 3
+  %2373 = add i64 %2372, %2346
+  %2374 = inttoptr i64 %2373 to ptr
+  %2375 = load i64, ptr %2374, align 8
+  %2376 = add i64 %2372, %2347
+  %2377 = inttoptr i64 %2376 to ptr
+  store i64 %2375, ptr %2377, align 8
+  br label %2378
 2378:
-  %2379 = cmpxchg ptr %2375, i64 0, i64 %2374 acq_rel acquire, align 8
-  %2380 = extractvalue { i64, i1 } %2379, 1
-  br i1 %2380, label %2729, label %2381
-2381:
-  %2382 = inttoptr i64 %2337 to ptr
-  br label %2383
-2383:
-  %2384 = phi i64 [ %2372, %2381 ], [ %2705, %2704 ]
-  %2385 = inttoptr i64 %2384 to ptr
-  %2386 = load atomic i64, ptr %2385 acquire, align 8
-  %2387 = icmp eq i64 %2386, 0
-  br i1 %2387, label %2388, label %2407
-2388:
-  %2389 = phi i64 [ %2384, %2383 ], [ %2725, %2717 ]
-  %2390 = phi ptr [ %2385, %2383 ], [ %2726, %2717 ]
-  %2391 = cmpxchg ptr %2390, i64 0, i64 %2374 acq_rel acquire, align 8
-  %2392 = extractvalue { i64, i1 } %2391, 1
-  br i1 %2392, label %2393, label %2704
-2393:
-  %2394 = load i64, ptr %45, align 8
-  %2395 = load i64, ptr %46, align 8
-  %2396 = sub nsw i64 64, %2395
-  %2397 = lshr i64 %2374, %2396
-  %2398 = shl i64 %2397, 6
-  %2399 = add i64 %2394, %2398
-  %2400 = sub i64 %2389, %2399
-  %2401 = shl i64 64, %2395
-  %2402 = add nsw i64 %2401, -1
-  %2403 = and i64 %2400, %2402
-  %2404 = ashr i64 %2403, 6
-  %2405 = load i64, ptr %60, align 8
-  %2406 = tail call i64 @llvm.smax.i64(i64 %2404, i64 %2405)
-  store i64 %2406, ptr %60, align 8
-  br label %2729
-2407:
-  %2408 = phi i64 [ %2727, %2717 ], [ %2386, %2383 ]
-  %2409 = phi ptr [ %2726, %2717 ], [ %2385, %2383 ]
-  %2410 = phi i64 [ %2725, %2717 ], [ %2384, %2383 ]
-  %2411 = and i64 %2408, 4294967295
-  %2412 = xor i64 %2408, %2374
-  %2413 = icmp ult i64 %2412, 4294967296
-  br i1 %2413, label %2414, label %2717
-2414:
-  %2415 = load i64, ptr %53, align 8
-  %2416 = load i64, ptr %1, align 8
-  %2417 = shl i64 %2416, 3
-  %2418 = add i64 %2417, 8
-  %2419 = add nsw i64 %2411, -4026531841
-  %2420 = mul nsw i64 %2418, %2419
-  %2421 = add nsw i64 %2420, %2415
-  %2422 = icmp samesign ult i64 %2411, 4026531841
-  br i1 %2422, label %2423, label %2593
-2423:
-  %2424 = add nsw i64 %2411, -1
-  %2425 = load i64, ptr %50, align 8
-  %2426 = icmp sgt i64 %2411, %2425
-  br i1 %2426, label %2427, label %2532
-2427:
-  %2428 = load i64, ptr %29, align 8
-  %2429 = mul nsw i64 %2417, %2424
-  %2430 = add nsw i64 %2428, %2429
-  %2431 = load i64, ptr %40, align 8
-  %2432 = icmp sgt i64 %2431, 3
-  br i1 %2432, label %2433, label %2504
-2433:
-  %2434 = tail call i64 @llvm.usub.sat.i64(i64 %2431, i64 12)
-  %2435 = icmp samesign ult i64 %2431, 13
-  br i1 %2435, label %2469, label %2436
-2436:
-  %2437 = phi i64 [ %2466, %2436 ], [ 0, %2433 ]
-  %2438 = phi i64 [ %2467, %2436 ], [ 0, %2433 ]
-  %2439 = shl nsw i64 %2438, 3
-  %2440 = add nsw i64 %2439, %2430
-  %2441 = add nsw i64 %2439, %2337
-  %2442 = inttoptr i64 %2440 to ptr
-  %2443 = load <4 x i64>, ptr %2442, align 8
-  %2444 = add i64 %2440, 32
-  %2445 = inttoptr i64 %2444 to ptr
-  %2446 = load <4 x i64>, ptr %2445, align 8
-  %2447 = add i64 %2440, 64
-  %2448 = inttoptr i64 %2447 to ptr
-  %2449 = load <4 x i64>, ptr %2448, align 8
-  %2450 = inttoptr i64 %2441 to ptr
-  %2451 = load <4 x i64>, ptr %2450, align 8
-  %2452 = add i64 %2441, 32
-  %2453 = inttoptr i64 %2452 to ptr
-  %2454 = load <4 x i64>, ptr %2453, align 8
-  %2455 = add i64 %2441, 64
-  %2456 = inttoptr i64 %2455 to ptr
-  %2457 = load <4 x i64>, ptr %2456, align 8
-  %2458 = icmp ne <4 x i64> %2443, %2451
-  %2459 = icmp ne <4 x i64> %2446, %2454
-  %2460 = or <4 x i1> %2458, %2459
-  %2461 = icmp ne <4 x i64> %2449, %2457
-  %2462 = or <4 x i1> %2460, %2461
-  %2463 = bitcast <4 x i1> %2462 to i4
-  %2464 = icmp ne i4 %2463, 0
-  %2465 = zext i1 %2464 to i64
-  %2466 = or i64 %2437, %2465
-  %2467 = add nuw nsw i64 %2438, 12
-  %2468 = icmp slt i64 %2467, %2434
-  br i1 %2468, label %2436, label %2469
-2469:
-  %2470 = phi i64 [ 0, %2433 ], [ %2466, %2436 ]
-  %2471 = shl nsw i64 %2434, 3
-  %2472 = add nsw i64 %2471, %2430
-  %2473 = add nsw i64 %2471, %2337
-  %2474 = sub nsw i64 %2431, %2434
-  %2475 = add nsw i64 %2474, -4
-  %2476 = inttoptr i64 %2472 to ptr
-  %2477 = load <4 x i64>, ptr %2476, align 8
-  %2478 = shl i64 %2475, 2
-  %2479 = and i64 %2478, -8
-  %2480 = add i64 %2479, %2472
-  %2481 = inttoptr i64 %2480 to ptr
-  %2482 = load <4 x i64>, ptr %2481, align 8
-  %2483 = shl i64 %2475, 3
-  %2484 = add i64 %2483, %2472
-  %2485 = inttoptr i64 %2484 to ptr
-  %2486 = load <4 x i64>, ptr %2485, align 8
-  %2487 = inttoptr i64 %2473 to ptr
-  %2488 = load <4 x i64>, ptr %2487, align 8
-  %2489 = add i64 %2479, %2473
-  %2490 = inttoptr i64 %2489 to ptr
-  %2491 = load <4 x i64>, ptr %2490, align 8
-  %2492 = add i64 %2483, %2473
+  %2379 = add nsw i64 %2322, 4026531841
+  %2380 = or i64 %2328, %2379
+  %2381 = inttoptr i64 %2334 to ptr
+  %2382 = load atomic i64, ptr %2381 acquire, align 8
+  %2383 = icmp eq i64 %2382, 0
+  br i1 %2383, label %2384, label %2387
+2384:
+  %2385 = cmpxchg ptr %2381, i64 0, i64 %2380 acq_rel acquire, align 8
+  %2386 = extractvalue { i64, i1 } %2385, 1
+  br i1 %2386, label %2743, label %2387
+2387:
+  %2388 = add i64 %2330, 4
+  %2389 = inttoptr i64 %2388 to ptr
+  %2390 = inttoptr i64 %2347 to ptr
+  br label %2391
+2391:
+  %2392 = phi i64 [ %2334, %2387 ], [ %2717, %2716 ]
+  %2393 = inttoptr i64 %2392 to ptr
+  %2394 = load atomic i64, ptr %2393 acquire, align 8
+  %2395 = load i64, ptr %45, align 8
+  %2396 = sub nsw i64 %2392, %2395
+  %2397 = lshr i64 %2396, 3
+  %2398 = trunc i64 %2397 to i32
+  store i32 %2398, ptr %2389, align 4
+  %2399 = icmp eq i64 %2394, 0
+  br i1 %2399, label %2400, label %2419
+2400:
+  %2401 = phi i64 [ %2392, %2391 ], [ %2735, %2727 ]
+  %2402 = phi ptr [ %2393, %2391 ], [ %2736, %2727 ]
+  %2403 = cmpxchg ptr %2402, i64 0, i64 %2380 acq_rel acquire, align 8
+  %2404 = extractvalue { i64, i1 } %2403, 1
+  br i1 %2404, label %2405, label %2716
+2405:
+  %2406 = load i64, ptr %45, align 8
+  %2407 = load i64, ptr %46, align 8
+  %2408 = sub nsw i64 64, %2407
+  %2409 = lshr i64 %2380, %2408
+  %2410 = shl i64 %2409, 6
+  %2411 = add i64 %2406, %2410
+  %2412 = sub i64 %2401, %2411
+  %2413 = shl i64 64, %2407
+  %2414 = add nsw i64 %2413, -1
+  %2415 = and i64 %2412, %2414
+  %2416 = ashr i64 %2415, 6
+  %2417 = load i64, ptr %60, align 8
+  %2418 = tail call i64 @llvm.smax.i64(i64 %2416, i64 %2417)
+  store i64 %2418, ptr %60, align 8
+  br label %2743
+2419:
+  %2420 = phi i64 [ %2737, %2727 ], [ %2394, %2391 ]
+  %2421 = phi ptr [ %2736, %2727 ], [ %2393, %2391 ]
+  %2422 = phi i64 [ %2735, %2727 ], [ %2392, %2391 ]
+  %2423 = and i64 %2420, 4294967295
+  %2424 = xor i64 %2420, %2380
+  %2425 = icmp ult i64 %2424, 4294967296
+  br i1 %2425, label %2426, label %2727
+2426:
+  %2427 = load i64, ptr %53, align 8
+  %2428 = load i64, ptr %1, align 8
+  %2429 = shl i64 %2428, 3
+  %2430 = add i64 %2429, 8
+  %2431 = add nsw i64 %2423, -4026531841
+  %2432 = mul nsw i64 %2430, %2431
+  %2433 = add nsw i64 %2432, %2427
+  %2434 = icmp samesign ult i64 %2423, 4026531841
+  br i1 %2434, label %2435, label %2605
+2435:
+  %2436 = add nsw i64 %2423, -1
+  %2437 = load i64, ptr %50, align 8
+  %2438 = icmp sgt i64 %2423, %2437
+  br i1 %2438, label %2439, label %2544
+2439:
+  %2440 = load i64, ptr %29, align 8
+  %2441 = mul nsw i64 %2429, %2436
+  %2442 = add nsw i64 %2440, %2441
+  %2443 = load i64, ptr %40, align 8
+  %2444 = icmp sgt i64 %2443, 3
+  br i1 %2444, label %2445, label %2516
+2445:
+  %2446 = tail call i64 @llvm.usub.sat.i64(i64 %2443, i64 12)
+  %2447 = icmp samesign ult i64 %2443, 13
+  br i1 %2447, label %2481, label %2448
+2448:
+  %2449 = phi i64 [ %2478, %2448 ], [ 0, %2445 ]
+  %2450 = phi i64 [ %2479, %2448 ], [ 0, %2445 ]
+  %2451 = shl nsw i64 %2450, 3
+  %2452 = add nsw i64 %2451, %2442
+  %2453 = add nsw i64 %2451, %2347
+  %2454 = inttoptr i64 %2452 to ptr
+  %2455 = load <4 x i64>, ptr %2454, align 8
+  %2456 = add i64 %2452, 32
+  %2457 = inttoptr i64 %2456 to ptr
+  %2458 = load <4 x i64>, ptr %2457, align 8
+  %2459 = add i64 %2452, 64
+  %2460 = inttoptr i64 %2459 to ptr
+  %2461 = load <4 x i64>, ptr %2460, align 8
+  %2462 = inttoptr i64 %2453 to ptr
+  %2463 = load <4 x i64>, ptr %2462, align 8
+  %2464 = add i64 %2453, 32
+  %2465 = inttoptr i64 %2464 to ptr
+  %2466 = load <4 x i64>, ptr %2465, align 8
+  %2467 = add i64 %2453, 64
+  %2468 = inttoptr i64 %2467 to ptr
+  %2469 = load <4 x i64>, ptr %2468, align 8
+  %2470 = icmp ne <4 x i64> %2455, %2463
+  %2471 = icmp ne <4 x i64> %2458, %2466
+  %2472 = or <4 x i1> %2470, %2471
+  %2473 = icmp ne <4 x i64> %2461, %2469
+  %2474 = or <4 x i1> %2472, %2473
+  %2475 = bitcast <4 x i1> %2474 to i4
+  %2476 = icmp ne i4 %2475, 0
+  %2477 = zext i1 %2476 to i64
+  %2478 = or i64 %2449, %2477
+  %2479 = add nuw nsw i64 %2450, 12
+  %2480 = icmp slt i64 %2479, %2446
+  br i1 %2480, label %2448, label %2481
+2481:
+  %2482 = phi i64 [ 0, %2445 ], [ %2478, %2448 ]
+  %2483 = shl nsw i64 %2446, 3
+  %2484 = add nsw i64 %2483, %2442
+  %2485 = add nsw i64 %2483, %2347
+  %2486 = sub nsw i64 %2443, %2446
+  %2487 = add nsw i64 %2486, -4
+  %2488 = inttoptr i64 %2484 to ptr
+  %2489 = load <4 x i64>, ptr %2488, align 8
+  %2490 = shl i64 %2487, 2
+  %2491 = and i64 %2490, -8
+  %2492 = add i64 %2491, %2484
   %2493 = inttoptr i64 %2492 to ptr
   %2494 = load <4 x i64>, ptr %2493, align 8
-  %2495 = icmp ne <4 x i64> %2477, %2488
-  %2496 = icmp ne <4 x i64> %2482, %2491
-  %2497 = or <4 x i1> %2495, %2496
-  %2498 = icmp ne <4 x i64> %2486, %2494
-  %2499 = or <4 x i1> %2497, %2498
-  %2500 = bitcast <4 x i1> %2499 to i4
-  %2501 = icmp ne i4 %2500, 0
-  %2502 = zext i1 %2501 to i64
-  %2503 = or i64 %2470, %2502
-  br label %2529
-2504:
-  %2505 = and i64 %2431, 2
-  %2506 = icmp eq i64 %2505, 0
-  br i1 %2506, label %2514, label %2507
-2507:
-  %2508 = inttoptr i64 %2430 to ptr
-  %2509 = load <2 x i64>, ptr %2508, align 8
-  %2510 = load <2 x i64>, ptr %2382, align 8
-  %2511 = icmp ne <2 x i64> %2509, %2510
-  %2512 = bitcast <2 x i1> %2511 to i2
-  %2513 = zext i2 %2512 to i64
-  br label %2514
-2514:
-  %2515 = phi i64 [ %2513, %2507 ], [ 0, %2504 ]
-  %2516 = phi i64 [ 16, %2507 ], [ 0, %2504 ]
-  %2517 = and i64 %2431, 1
+  %2495 = shl i64 %2487, 3
+  %2496 = add i64 %2495, %2484
+  %2497 = inttoptr i64 %2496 to ptr
+  %2498 = load <4 x i64>, ptr %2497, align 8
+  %2499 = inttoptr i64 %2485 to ptr
+  %2500 = load <4 x i64>, ptr %2499, align 8
+  %2501 = add i64 %2491, %2485
+  %2502 = inttoptr i64 %2501 to ptr
+  %2503 = load <4 x i64>, ptr %2502, align 8
+  %2504 = add i64 %2495, %2485
+  %2505 = inttoptr i64 %2504 to ptr
+  %2506 = load <4 x i64>, ptr %2505, align 8
+  %2507 = icmp ne <4 x i64> %2489, %2500
+  %2508 = icmp ne <4 x i64> %2494, %2503
+  %2509 = or <4 x i1> %2507, %2508
+  %2510 = icmp ne <4 x i64> %2498, %2506
+  %2511 = or <4 x i1> %2509, %2510
+  %2512 = bitcast <4 x i1> %2511 to i4
+  %2513 = icmp ne i4 %2512, 0
+  %2514 = zext i1 %2513 to i64
+  %2515 = or i64 %2482, %2514
+  br label %2541
+2516:
+  %2517 = and i64 %2443, 2
   %2518 = icmp eq i64 %2517, 0
-  br i1 %2518, label %2529, label %2519
+  br i1 %2518, label %2526, label %2519
 2519:
-  %2520 = add i64 %2516, %2430
-  %2521 = inttoptr i64 %2520 to ptr
-  %2522 = load i64, ptr %2521, align 8
-  %2523 = add i64 %2516, %2337
-  %2524 = inttoptr i64 %2523 to ptr
-  %2525 = load i64, ptr %2524, align 8
-  %2526 = icmp ne i64 %2522, %2525
-  %2527 = zext i1 %2526 to i64
-  %2528 = or i64 %2515, %2527
-  br label %2529
-2529:
-  %2530 = phi i64 [ %2503, %2469 ], [ %2528, %2519 ], [ %2515, %2514 ]
-  %2531 = icmp eq i64 %2530, 0
-  br i1 %2531, label %2741, label %2717
-2532:
-  %2533 = load i64, ptr %55, align 8
-  %2534 = add nsw i64 %2533, 1
-  store i64 %2534, ptr %55, align 8
-  %2535 = load i64, ptr %54, align 8
-  %2536 = load i64, ptr %40, align 8
-  %2537 = inttoptr i64 %2535 to ptr
-  %2538 = load i64, ptr %2537, align 8
-  %2539 = ashr i64 %2424, %2538
-  %2540 = shl nsw i64 %2539, 3
-  %2541 = add i64 %2535, 16
-  %2542 = add i64 %2541, %2540
-  %2543 = inttoptr i64 %2542 to ptr
-  %2544 = load i64, ptr %2543, align 8
-  %2545 = add i64 %2544, 8
-  %2546 = inttoptr i64 %2545 to ptr
-  %2547 = load i64, ptr %2546, align 8
-  %2548 = add nsw i64 %2547, %2544
-  %2549 = shl nsw i64 -1, %2538
-  %2550 = xor i64 %2549, -1
-  %2551 = and i64 %2424, %2550
-  %2552 = inttoptr i64 %2544 to ptr
-  %2553 = load i64, ptr %2552, align 8
-  %2554 = mul nsw i64 %2553, %2551
-  %2555 = add nsw i64 %2548, %2554
-  %2556 = icmp slt i64 %2536, 1
-  br i1 %2556, label %2741, label %2557
-2557:
-  %2558 = add i64 %2544, 16
-  br label %2559
-2559:
-  %2560 = phi i64 [ 0, %2557 ], [ %2589, %2559 ]
-  %2561 = phi i64 [ 0, %2557 ], [ %2562, %2559 ]
-  %2562 = add nuw nsw i64 %2561, 1
-  %2563 = shl i64 %2561, 3
-  %2564 = add i64 %2558, %2563
-  %2565 = inttoptr i64 %2564 to ptr
-  %2566 = load i64, ptr %2565, align 8
-  %2567 = and i64 %2566, 15
-  %2568 = lshr i64 %2566, 4
-  %2569 = lshr i64 %2566, 7
-  %2570 = and i64 %2569, 33554431
-  %2571 = add nsw i64 %2555, %2570
-  %2572 = inttoptr i64 %2571 to ptr
-  %2573 = load i64, ptr %2572, align 1
-  %2574 = and i64 %2568, 7
-  %2575 = ashr i64 %2573, %2574
-  %2576 = shl nsw i64 -1, %2567
-  %2577 = xor i64 %2576, -1
-  %2578 = and i64 %2575, %2577
-  %2579 = ashr i64 %2566, 32
-  %2580 = add nsw i64 %2578, %2579
-  %2581 = shl nsw i64 %2580, 3
-  %2582 = add i64 %2581, %2544
-  %2583 = inttoptr i64 %2582 to ptr
-  %2584 = load i64, ptr %2583, align 8
-  %2585 = add i64 %2563, %2337
-  %2586 = inttoptr i64 %2585 to ptr
-  %2587 = load i64, ptr %2586, align 8
-  %2588 = xor i64 %2587, %2584
-  %2589 = or i64 %2588, %2560
-  %2590 = icmp eq i64 %2562, %2536
-  br i1 %2590, label %2591, label %2559
-2591:
-  %2592 = icmp eq i64 %2589, 0
-  br i1 %2592, label %2741, label %2717
-2593:
-  %2594 = add nsw i64 %2421, 8
-  %2595 = load i64, ptr %40, align 8
-  %2596 = icmp sgt i64 %2595, 3
-  br i1 %2596, label %2597, label %2668
-2597:
-  %2598 = tail call i64 @llvm.usub.sat.i64(i64 %2595, i64 12)
-  %2599 = icmp samesign ult i64 %2595, 13
-  br i1 %2599, label %2633, label %2600
-2600:
-  %2601 = phi i64 [ %2630, %2600 ], [ 0, %2597 ]
-  %2602 = phi i64 [ %2631, %2600 ], [ 0, %2597 ]
-  %2603 = shl nsw i64 %2602, 3
-  %2604 = add nsw i64 %2603, %2594
-  %2605 = add nsw i64 %2603, %2337
-  %2606 = inttoptr i64 %2604 to ptr
-  %2607 = load <4 x i64>, ptr %2606, align 8
-  %2608 = add i64 %2604, 32
-  %2609 = inttoptr i64 %2608 to ptr
-  %2610 = load <4 x i64>, ptr %2609, align 8
-  %2611 = add i64 %2604, 64
-  %2612 = inttoptr i64 %2611 to ptr
-  %2613 = load <4 x i64>, ptr %2612, align 8
-  %2614 = inttoptr i64 %2605 to ptr
-  %2615 = load <4 x i64>, ptr %2614, align 8
-  %2616 = add i64 %2605, 32
-  %2617 = inttoptr i64 %2616 to ptr
-  %2618 = load <4 x i64>, ptr %2617, align 8
-  %2619 = add i64 %2605, 64
-  %2620 = inttoptr i64 %2619 to ptr
-  %2621 = load <4 x i64>, ptr %2620, align 8
-  %2622 = icmp ne <4 x i64> %2607, %2615
-  %2623 = icmp ne <4 x i64> %2610, %2618
-  %2624 = or <4 x i1> %2622, %2623
-  %2625 = icmp ne <4 x i64> %2613, %2621
-  %2626 = or <4 x i1> %2624, %2625
-  %2627 = bitcast <4 x i1> %2626 to i4
-  %2628 = icmp ne i4 %2627, 0
-  %2629 = zext i1 %2628 to i64
-  %2630 = or i64 %2601, %2629
-  %2631 = add nuw nsw i64 %2602, 12
-  %2632 = icmp slt i64 %2631, %2598
-  br i1 %2632, label %2600, label %2633
-2633:
-  %2634 = phi i64 [ 0, %2597 ], [ %2630, %2600 ]
-  %2635 = shl nsw i64 %2598, 3
-  %2636 = add nsw i64 %2635, %2594
-  %2637 = add nsw i64 %2635, %2337
-  %2638 = sub nsw i64 %2595, %2598
-  %2639 = add nsw i64 %2638, -4
-  %2640 = inttoptr i64 %2636 to ptr
-  %2641 = load <4 x i64>, ptr %2640, align 8
-  %2642 = shl i64 %2639, 2
-  %2643 = and i64 %2642, -8
-  %2644 = add i64 %2643, %2636
-  %2645 = inttoptr i64 %2644 to ptr
-  %2646 = load <4 x i64>, ptr %2645, align 8
-  %2647 = shl i64 %2639, 3
-  %2648 = add i64 %2647, %2636
-  %2649 = inttoptr i64 %2648 to ptr
-  %2650 = load <4 x i64>, ptr %2649, align 8
-  %2651 = inttoptr i64 %2637 to ptr
-  %2652 = load <4 x i64>, ptr %2651, align 8
-  %2653 = add i64 %2643, %2637
-  %2654 = inttoptr i64 %2653 to ptr
-  %2655 = load <4 x i64>, ptr %2654, align 8
-  %2656 = add i64 %2647, %2637
+  %2520 = inttoptr i64 %2442 to ptr
+  %2521 = load <2 x i64>, ptr %2520, align 8
+  %2522 = load <2 x i64>, ptr %2390, align 8
+  %2523 = icmp ne <2 x i64> %2521, %2522
+  %2524 = bitcast <2 x i1> %2523 to i2
+  %2525 = zext i2 %2524 to i64
+  br label %2526
+2526:
+  %2527 = phi i64 [ %2525, %2519 ], [ 0, %2516 ]
+  %2528 = phi i64 [ 16, %2519 ], [ 0, %2516 ]
+  %2529 = and i64 %2443, 1
+  %2530 = icmp eq i64 %2529, 0
+  br i1 %2530, label %2541, label %2531
+2531:
+  %2532 = add i64 %2528, %2442
+  %2533 = inttoptr i64 %2532 to ptr
+  %2534 = load i64, ptr %2533, align 8
+  %2535 = add i64 %2528, %2347
+  %2536 = inttoptr i64 %2535 to ptr
+  %2537 = load i64, ptr %2536, align 8
+  %2538 = icmp ne i64 %2534, %2537
+  %2539 = zext i1 %2538 to i64
+  %2540 = or i64 %2527, %2539
+  br label %2541
+2541:
+  %2542 = phi i64 [ %2515, %2481 ], [ %2540, %2531 ], [ %2527, %2526 ]
+  %2543 = icmp eq i64 %2542, 0
+  br i1 %2543, label %2755, label %2727
+2544:
+  %2545 = load i64, ptr %55, align 8
+  %2546 = add nsw i64 %2545, 1
+  store i64 %2546, ptr %55, align 8
+  %2547 = load i64, ptr %54, align 8
+  %2548 = load i64, ptr %40, align 8
+  %2549 = inttoptr i64 %2547 to ptr
+  %2550 = load i64, ptr %2549, align 8
+  %2551 = ashr i64 %2436, %2550
+  %2552 = shl nsw i64 %2551, 3
+  %2553 = add i64 %2547, 16
+  %2554 = add i64 %2553, %2552
+  %2555 = inttoptr i64 %2554 to ptr
+  %2556 = load i64, ptr %2555, align 8
+  %2557 = add i64 %2556, 8
+  %2558 = inttoptr i64 %2557 to ptr
+  %2559 = load i64, ptr %2558, align 8
+  %2560 = add nsw i64 %2559, %2556
+  %2561 = shl nsw i64 -1, %2550
+  %2562 = xor i64 %2561, -1
+  %2563 = and i64 %2436, %2562
+  %2564 = inttoptr i64 %2556 to ptr
+  %2565 = load i64, ptr %2564, align 8
+  %2566 = mul nsw i64 %2565, %2563
+  %2567 = add nsw i64 %2560, %2566
+  %2568 = icmp slt i64 %2548, 1
+  br i1 %2568, label %2755, label %2569
+2569:
+  %2570 = add i64 %2556, 16
+  br label %2571
+2571:
+  %2572 = phi i64 [ 0, %2569 ], [ %2601, %2571 ]
+  %2573 = phi i64 [ 0, %2569 ], [ %2574, %2571 ]
+  %2574 = add nuw nsw i64 %2573, 1
+  %2575 = shl i64 %2573, 3
+  %2576 = add i64 %2570, %2575
+  %2577 = inttoptr i64 %2576 to ptr
+  %2578 = load i64, ptr %2577, align 8
+  %2579 = and i64 %2578, 15
+  %2580 = lshr i64 %2578, 4
+  %2581 = lshr i64 %2578, 7
+  %2582 = and i64 %2581, 33554431
+  %2583 = add nsw i64 %2567, %2582
+  %2584 = inttoptr i64 %2583 to ptr
+  %2585 = load i64, ptr %2584, align 1
+  %2586 = and i64 %2580, 7
+  %2587 = ashr i64 %2585, %2586
+  %2588 = shl nsw i64 -1, %2579
+  %2589 = xor i64 %2588, -1
+  %2590 = and i64 %2587, %2589
+  %2591 = ashr i64 %2578, 32
+  %2592 = add nsw i64 %2590, %2591
+  %2593 = shl nsw i64 %2592, 3
+  %2594 = add i64 %2593, %2556
+  %2595 = inttoptr i64 %2594 to ptr
+  %2596 = load i64, ptr %2595, align 8
+  %2597 = add i64 %2575, %2347
+  %2598 = inttoptr i64 %2597 to ptr
+  %2599 = load i64, ptr %2598, align 8
+  %2600 = xor i64 %2599, %2596
+  %2601 = or i64 %2600, %2572
+  %2602 = icmp eq i64 %2574, %2548
+  br i1 %2602, label %2603, label %2571
+2603:
+  %2604 = icmp eq i64 %2601, 0
+  br i1 %2604, label %2755, label %2727
+2605:
+  %2606 = add nsw i64 %2433, 8
+  %2607 = load i64, ptr %40, align 8
+  %2608 = icmp sgt i64 %2607, 3
+  br i1 %2608, label %2609, label %2680
+2609:
+  %2610 = tail call i64 @llvm.usub.sat.i64(i64 %2607, i64 12)
+  %2611 = icmp samesign ult i64 %2607, 13
+  br i1 %2611, label %2645, label %2612
+2612:
+  %2613 = phi i64 [ %2642, %2612 ], [ 0, %2609 ]
+  %2614 = phi i64 [ %2643, %2612 ], [ 0, %2609 ]
+  %2615 = shl nsw i64 %2614, 3
+  %2616 = add nsw i64 %2615, %2606
+  %2617 = add nsw i64 %2615, %2347
+  %2618 = inttoptr i64 %2616 to ptr
+  %2619 = load <4 x i64>, ptr %2618, align 8
+  %2620 = add i64 %2616, 32
+  %2621 = inttoptr i64 %2620 to ptr
+  %2622 = load <4 x i64>, ptr %2621, align 8
+  %2623 = add i64 %2616, 64
+  %2624 = inttoptr i64 %2623 to ptr
+  %2625 = load <4 x i64>, ptr %2624, align 8
+  %2626 = inttoptr i64 %2617 to ptr
+  %2627 = load <4 x i64>, ptr %2626, align 8
+  %2628 = add i64 %2617, 32
+  %2629 = inttoptr i64 %2628 to ptr
+  %2630 = load <4 x i64>, ptr %2629, align 8
+  %2631 = add i64 %2617, 64
+  %2632 = inttoptr i64 %2631 to ptr
+  %2633 = load <4 x i64>, ptr %2632, align 8
+  %2634 = icmp ne <4 x i64> %2619, %2627
+  %2635 = icmp ne <4 x i64> %2622, %2630
+  %2636 = or <4 x i1> %2634, %2635
+  %2637 = icmp ne <4 x i64> %2625, %2633
+  %2638 = or <4 x i1> %2636, %2637
+  %2639 = bitcast <4 x i1> %2638 to i4
+  %2640 = icmp ne i4 %2639, 0
+  %2641 = zext i1 %2640 to i64
+  %2642 = or i64 %2613, %2641
+  %2643 = add nuw nsw i64 %2614, 12
+  %2644 = icmp slt i64 %2643, %2610
+  br i1 %2644, label %2612, label %2645
+2645:
+  %2646 = phi i64 [ 0, %2609 ], [ %2642, %2612 ]
+  %2647 = shl nsw i64 %2610, 3
+  %2648 = add nsw i64 %2647, %2606
+  %2649 = add nsw i64 %2647, %2347
+  %2650 = sub nsw i64 %2607, %2610
+  %2651 = add nsw i64 %2650, -4
+  %2652 = inttoptr i64 %2648 to ptr
+  %2653 = load <4 x i64>, ptr %2652, align 8
+  %2654 = shl i64 %2651, 2
+  %2655 = and i64 %2654, -8
+  %2656 = add i64 %2655, %2648
   %2657 = inttoptr i64 %2656 to ptr
   %2658 = load <4 x i64>, ptr %2657, align 8
-  %2659 = icmp ne <4 x i64> %2641, %2652
-  %2660 = icmp ne <4 x i64> %2646, %2655
-  %2661 = or <4 x i1> %2659, %2660
-  %2662 = icmp ne <4 x i64> %2650, %2658
-  %2663 = or <4 x i1> %2661, %2662
-  %2664 = bitcast <4 x i1> %2663 to i4
-  %2665 = icmp ne i4 %2664, 0
-  %2666 = zext i1 %2665 to i64
-  %2667 = or i64 %2634, %2666
-  br label %2693
-2668:
-  %2669 = and i64 %2595, 2
-  %2670 = icmp eq i64 %2669, 0
-  br i1 %2670, label %2678, label %2671
-2671:
-  %2672 = inttoptr i64 %2594 to ptr
-  %2673 = load <2 x i64>, ptr %2672, align 8
-  %2674 = load <2 x i64>, ptr %2382, align 8
-  %2675 = icmp ne <2 x i64> %2673, %2674
-  %2676 = bitcast <2 x i1> %2675 to i2
-  %2677 = zext i2 %2676 to i64
-  br label %2678
-2678:
-  %2679 = phi i64 [ %2677, %2671 ], [ 0, %2668 ]
-  %2680 = phi i64 [ 16, %2671 ], [ 0, %2668 ]
-  %2681 = and i64 %2595, 1
+  %2659 = shl i64 %2651, 3
+  %2660 = add i64 %2659, %2648
+  %2661 = inttoptr i64 %2660 to ptr
+  %2662 = load <4 x i64>, ptr %2661, align 8
+  %2663 = inttoptr i64 %2649 to ptr
+  %2664 = load <4 x i64>, ptr %2663, align 8
+  %2665 = add i64 %2655, %2649
+  %2666 = inttoptr i64 %2665 to ptr
+  %2667 = load <4 x i64>, ptr %2666, align 8
+  %2668 = add i64 %2659, %2649
+  %2669 = inttoptr i64 %2668 to ptr
+  %2670 = load <4 x i64>, ptr %2669, align 8
+  %2671 = icmp ne <4 x i64> %2653, %2664
+  %2672 = icmp ne <4 x i64> %2658, %2667
+  %2673 = or <4 x i1> %2671, %2672
+  %2674 = icmp ne <4 x i64> %2662, %2670
+  %2675 = or <4 x i1> %2673, %2674
+  %2676 = bitcast <4 x i1> %2675 to i4
+  %2677 = icmp ne i4 %2676, 0
+  %2678 = zext i1 %2677 to i64
+  %2679 = or i64 %2646, %2678
+  br label %2705
+2680:
+  %2681 = and i64 %2607, 2
   %2682 = icmp eq i64 %2681, 0
-  br i1 %2682, label %2693, label %2683
+  br i1 %2682, label %2690, label %2683
 2683:
-  %2684 = add i64 %2680, %2594
-  %2685 = inttoptr i64 %2684 to ptr
-  %2686 = load i64, ptr %2685, align 8
-  %2687 = add i64 %2680, %2337
-  %2688 = inttoptr i64 %2687 to ptr
-  %2689 = load i64, ptr %2688, align 8
-  %2690 = icmp ne i64 %2686, %2689
-  %2691 = zext i1 %2690 to i64
-  %2692 = or i64 %2679, %2691
-  br label %2693
-2693:
-  %2694 = phi i64 [ %2667, %2633 ], [ %2692, %2683 ], [ %2679, %2678 ]
-  %2695 = icmp eq i64 %2694, 0
-  br i1 %2695, label %2696, label %2717
-2696:
-  %2697 = inttoptr i64 %2421 to ptr
-  %2698 = load i32, ptr %2697, align 4
-  %2699 = load i32, ptr %2334, align 4
-  %2700 = icmp ugt i32 %2698, %2699
-  br i1 %2700, label %2701, label %2741
-2701:
-  %2702 = cmpxchg ptr %2409, i64 %2408, i64 %2374 acq_rel acquire, align 8
-  %2703 = extractvalue { i64, i1 } %2702, 1
-  br i1 %2703, label %2706, label %2704
-2704:
-  %2705 = phi i64 [ %2410, %2701 ], [ %2389, %2388 ]
-  br label %2383
-2706:
-  %2707 = add i64 %2421, 4
-  %2708 = inttoptr i64 %2707 to ptr
-  store i32 0, ptr %2708, align 4
-  %2709 = load i64, ptr %59, align 8
-  %2710 = load i64, ptr %57, align 8
-  %2711 = lshr i64 %2419, %2710
-  %2712 = shl nuw nsw i64 %2711, 6
-  %2713 = add i64 %2709, 16
-  %2714 = add i64 %2713, %2712
-  %2715 = inttoptr i64 %2714 to ptr
-  %2716 = atomicrmw add ptr %2715, i64 1 acq_rel, align 8
-  br label %2729
-2717:
-  %2718 = load i64, ptr %45, align 8
-  %2719 = add nsw i64 %2410, 8
-  %2720 = sub i64 %2719, %2718
-  %2721 = load i64, ptr %46, align 8
-  %2722 = shl i64 64, %2721
-  %2723 = add nsw i64 %2722, -1
-  %2724 = and i64 %2723, %2720
-  %2725 = add nsw i64 %2724, %2718
-  %2726 = inttoptr i64 %2725 to ptr
-  %2727 = load atomic i64, ptr %2726 acquire, align 8
-  %2728 = icmp eq i64 %2727, 0
-  br i1 %2728, label %2388, label %2407
-2729:
-  %2730 = add nsw i64 %2322, 1
-  %2731 = and i64 %2730, %2776
-  %2732 = icmp eq i64 %2731, 0
-  br i1 %2732, label %2733, label %2741
-2733:
-  %2734 = load i64, ptr %59, align 8
-  %2735 = load i64, ptr %57, align 8
-  %2736 = ashr i64 %2322, %2735
-  %2737 = shl nsw i64 %2736, 6
-  %2738 = add i64 %2734, 8
-  %2739 = add i64 %2738, %2737
-  %2740 = inttoptr i64 %2739 to ptr
-  store i64 %2181, ptr %2740, align 8
-  br label %2741
-2741:
-  %2742 = phi i64 [ -1, %2733 ], [ %2730, %2729 ], [ %2322, %2591 ], [ %2322, %2529 ], [ %2322, %2532 ], [ %2322, %2696 ]
-  %2743 = icmp eq i64 %2300, 0
-  br i1 %2743, label %2744, label %2294
-2744:
-  %2745 = phi i64 [ %2188, %2292 ], [ %2188, %2187 ], [ %2742, %2741 ]
-  %2746 = icmp sgt i64 %2189, 1
-  br i1 %2746, label %2187, label %2747
+  %2684 = inttoptr i64 %2606 to ptr
+  %2685 = load <2 x i64>, ptr %2684, align 8
+  %2686 = load <2 x i64>, ptr %2390, align 8
+  %2687 = icmp ne <2 x i64> %2685, %2686
+  %2688 = bitcast <2 x i1> %2687 to i2
+  %2689 = zext i2 %2688 to i64
+  br label %2690
+2690:
+  %2691 = phi i64 [ %2689, %2683 ], [ 0, %2680 ]
+  %2692 = phi i64 [ 16, %2683 ], [ 0, %2680 ]
+  %2693 = and i64 %2607, 1
+  %2694 = icmp eq i64 %2693, 0
+  br i1 %2694, label %2705, label %2695
+2695:
+  %2696 = add i64 %2692, %2606
+  %2697 = inttoptr i64 %2696 to ptr
+  %2698 = load i64, ptr %2697, align 8
+  %2699 = add i64 %2692, %2347
+  %2700 = inttoptr i64 %2699 to ptr
+  %2701 = load i64, ptr %2700, align 8
+  %2702 = icmp ne i64 %2698, %2701
+  %2703 = zext i1 %2702 to i64
+  %2704 = or i64 %2691, %2703
+  br label %2705
+2705:
+  %2706 = phi i64 [ %2679, %2645 ], [ %2704, %2695 ], [ %2691, %2690 ]
+  %2707 = icmp eq i64 %2706, 0
+  br i1 %2707, label %2708, label %2727
+2708:
+  %2709 = inttoptr i64 %2433 to ptr
+  %2710 = load i32, ptr %2709, align 4
+  %2711 = load i32, ptr %2344, align 4
+  %2712 = icmp ugt i32 %2710, %2711
+  br i1 %2712, label %2713, label %2755
+2713:
+  %2714 = cmpxchg ptr %2421, i64 %2420, i64 %2380 acq_rel acquire, align 8
+  %2715 = extractvalue { i64, i1 } %2714, 1
+  br i1 %2715, label %2718, label %2716
+2716:
+  %2717 = phi i64 [ %2422, %2713 ], [ %2401, %2400 ]
+  br label %2391
+2718:
+  store i32 -1, ptr %2709, align 4
+  %2719 = load i64, ptr %59, align 8
+  %2720 = load i64, ptr %57, align 8
+  %2721 = lshr i64 %2431, %2720
+  %2722 = shl nuw nsw i64 %2721, 6
+  %2723 = add i64 %2719, 16
+  %2724 = add i64 %2723, %2722
+  %2725 = inttoptr i64 %2724 to ptr
+  %2726 = atomicrmw add ptr %2725, i64 1 acq_rel, align 8
+  br label %2743
+2727:
+  %2728 = load i64, ptr %45, align 8
+  %2729 = add nsw i64 %2422, 8
+  %2730 = sub i64 %2729, %2728
+  %2731 = load i64, ptr %46, align 8
+  %2732 = shl i64 64, %2731
+  %2733 = add nsw i64 %2732, -1
+  %2734 = and i64 %2733, %2730
+  %2735 = add nsw i64 %2734, %2728
+  %2736 = inttoptr i64 %2735 to ptr
+  %2737 = load atomic i64, ptr %2736 acquire, align 8
+  %2738 = load i64, ptr %45, align 8
+  %2739 = sub nsw i64 %2735, %2738
+  %2740 = lshr i64 %2739, 3
+  %2741 = trunc i64 %2740 to i32
+  store i32 %2741, ptr %2389, align 4
+  %2742 = icmp eq i64 %2737, 0
+  br i1 %2742, label %2400, label %2419
+2743:
+  %2744 = add nsw i64 %2322, 1
+  %2745 = and i64 %2744, %2791
+  %2746 = icmp eq i64 %2745, 0
+  br i1 %2746, label %2747, label %2755
 2747:
-  %2748 = phi i64 [ %2184, %2750 ], [ %2184, %2182 ], [ %2745, %2744 ]
-  %2749 = icmp sgt i64 %2748, -1
-  br i1 %2749, label %4284, label %4295
-2750:
-  %2751 = urem i64 %2185, 60
-  %2752 = icmp ne i64 %2751, 0
-  %2753 = udiv i64 %2185, 60
-  %2754 = zext i1 %2752 to i64
-  %2755 = add nuw nsw i64 %2753, %2754
-  %2756 = icmp eq i64 %2755, 0
-  br i1 %2756, label %2747, label %2757
-2757:
-  %2758 = icmp sgt i64 %2172, 3
-  %2759 = and i64 %2172, 2
-  %2760 = icmp eq i64 %2759, 0
-  %2761 = and i64 %2172, 1
-  %2762 = icmp eq i64 %2761, 0
-  %2763 = tail call i64 @llvm.usub.sat.i64(i64 %2172, i64 12)
-  %2764 = icmp sgt i64 %2763, 0
-  %2765 = shl nsw i64 %2763, 3
-  %2766 = sub nsw i64 %2172, %2763
-  %2767 = add nsw i64 %2766, -4
-  %2768 = shl i64 %2767, 2
-  %2769 = and i64 %2768, -8
-  %2770 = shl i64 %2767, 3
-  %2771 = add nsw i64 %2183, 8
-  %2772 = and i64 %2170, 2
-  %2773 = icmp eq i64 %2772, 0
-  %2774 = and i64 %2170, 1
-  %2775 = icmp eq i64 %2774, 0
-  %2776 = add nsw i64 %2181, -1
+  %2748 = load i64, ptr %59, align 8
+  %2749 = load i64, ptr %57, align 8
+  %2750 = ashr i64 %2322, %2749
+  %2751 = shl nsw i64 %2750, 6
+  %2752 = add i64 %2748, 8
+  %2753 = add i64 %2752, %2751
+  %2754 = inttoptr i64 %2753 to ptr
+  store i64 %2181, ptr %2754, align 8
+  br label %2755
+2755:
+  %2756 = phi i64 [ -1, %2747 ], [ %2744, %2743 ], [ %2322, %2603 ], [ %2322, %2541 ], [ %2322, %2544 ], [ %2322, %2708 ]
+  %2757 = icmp eq i64 %2300, 0
+  br i1 %2757, label %2758, label %2294
+2758:
+  %2759 = phi i64 [ %2188, %2292 ], [ %2188, %2187 ], [ %2756, %2755 ]
+  %2760 = icmp sgt i64 %2189, 1
+  br i1 %2760, label %2187, label %2761
+2761:
+  %2762 = phi i64 [ %2184, %2764 ], [ %2184, %2182 ], [ %2759, %2758 ]
+  %2763 = icmp sgt i64 %2762, -1
+  br i1 %2763, label %4341, label %4352
+2764:
+  %2765 = urem i64 %2185, 60
+  %2766 = icmp ne i64 %2765, 0
+  %2767 = udiv i64 %2185, 60
+  %2768 = zext i1 %2766 to i64
+  %2769 = add nuw nsw i64 %2767, %2768
+  %2770 = icmp eq i64 %2769, 0
+  br i1 %2770, label %2761, label %2771
+2771:
+  %2772 = icmp sgt i64 %2172, 3
+  %2773 = and i64 %2172, 2
+  %2774 = icmp eq i64 %2773, 0
+  %2775 = and i64 %2172, 1
+  %2776 = icmp eq i64 %2775, 0
+  %2777 = tail call i64 @llvm.usub.sat.i64(i64 %2172, i64 12)
+  %2778 = icmp sgt i64 %2777, 0
+  %2779 = shl nsw i64 %2777, 3
+  %2780 = sub nsw i64 %2172, %2777
+  %2781 = add nsw i64 %2780, -4
+  %2782 = shl i64 %2781, 2
+  %2783 = and i64 %2782, -8
+  %2784 = shl i64 %2781, 3
+  %2785 = add nsw i64 %2183, 8
+  %2786 = shl nsw i64 %2785, 4
+  %2787 = and i64 %2170, 2
+  %2788 = icmp eq i64 %2787, 0
+  %2789 = and i64 %2170, 1
+  %2790 = icmp eq i64 %2789, 0
+  %2791 = add nsw i64 %2181, -1
   br label %2187
-2777:
-  %2778 = phi i64 [ %2290, %2282 ], [ 0, %2187 ]
-  %2779 = phi i64 [ %2781, %2282 ], [ %2195, %2187 ]
-  %2780 = phi i64 [ %2782, %2282 ], [ %2190, %2187 ]
-  %2781 = add nsw i64 %2779, -1
-  %2782 = add i64 %2780, 1
-  %2783 = shl i64 %2780, 3
-  %2784 = add i64 %2783, %2178
-  %2785 = inttoptr i64 %2784 to ptr
-  %2786 = load i64, ptr %2785, align 8
-  %2787 = and i64 %2786, -2
-  %2788 = shl i64 %2780, 2
-  %2789 = add i64 %2788, %2177
-  %2790 = inttoptr i64 %2789 to ptr
-  %2791 = load i32, ptr %2790, align 4
-  %2792 = shl i64 %2786, 3
-  %2793 = and i64 %2792, 8
-  %2794 = sub nsw i64 %2787, %2793
-  %2795 = inttoptr i64 %2794 to ptr
-  %2796 = load i32, ptr %2795, align 4
-  %2797 = icmp ult i32 %2791, %2796
-  %2798 = and i64 %2786, 1
-  %2799 = select i1 %2797, i64 %2798, i64 0
-  %2800 = icmp eq i64 %2787, %2175
-  %2801 = mul nsw i64 %2780, %2183
-  %2802 = add nsw i64 %2801, %2176
-  br i1 %2758, label %2197, label %2260
-2803:
-  %2804 = load i64, ptr %18, align 8
-  %2805 = load i64, ptr %39, align 8
-  %2806 = icmp slt i64 %2805, 1
-  switch i64 %2170, label %3781 [
-    i64 1, label %2807
-    i64 2, label %3292
-  ]
-2807:
-  br i1 %2806, label %3243, label %3246
-2808:
-  %2809 = phi i64 [ %2804, %3253 ], [ %3241, %3240 ]
-  %2810 = phi i64 [ %3251, %3253 ], [ %2812, %3240 ]
-  %2811 = phi i64 [ 0, %3253 ], [ %2813, %3240 ]
-  %2812 = add nsw i64 %2810, -1
-  %2813 = add i64 %2811, 60
-  %2814 = load i64, ptr %39, align 8
-  %2815 = tail call i64 @llvm.smin.i64(i64 %2814, i64 %2813)
-  %2816 = sub i64 %2815, %2811
-  %2817 = icmp slt i64 %2816, 1
-  br i1 %2817, label %3240, label %3255
+2792:
+  %2793 = phi i64 [ %2290, %2282 ], [ 0, %2187 ]
+  %2794 = phi i64 [ %2796, %2282 ], [ %2195, %2187 ]
+  %2795 = phi i64 [ %2797, %2282 ], [ %2190, %2187 ]
+  %2796 = add nsw i64 %2794, -1
+  %2797 = add i64 %2795, 1
+  %2798 = shl i64 %2795, 3
+  %2799 = add i64 %2798, %2178
+  %2800 = inttoptr i64 %2799 to ptr
+  %2801 = load i64, ptr %2800, align 8
+  %2802 = and i64 %2801, -2
+  %2803 = shl i64 %2795, 2
+  %2804 = add i64 %2803, %2177
+  %2805 = inttoptr i64 %2804 to ptr
+  %2806 = load i32, ptr %2805, align 4
+  %2807 = shl i64 %2801, 3
+  %2808 = and i64 %2807, 8
+  %2809 = sub nsw i64 %2802, %2808
+  %2810 = inttoptr i64 %2809 to ptr
+  %2811 = load i32, ptr %2810, align 4
+  %2812 = icmp ult i32 %2806, %2811
+  %2813 = and i64 %2801, 1
+  %2814 = select i1 %2812, i64 %2813, i64 0
+  %2815 = icmp eq i64 %2802, %2175
+  %2816 = mul nsw i64 %2795, %2183
+  %2817 = add nsw i64 %2816, %2176
+  br i1 %2772, label %2197, label %2260
 2818:
-  %2819 = icmp eq i64 %3290, 0
-  br i1 %2819, label %3240, label %2820
-2820:
-  %2821 = phi i64 [ %3238, %3237 ], [ %2809, %2818 ]
-  %2822 = phi i64 [ %2826, %3237 ], [ %3290, %2818 ]
-  %2823 = tail call i64 @llvm.cttz.i64(i64 %2822, i1 true)
-  %2824 = add nsw i64 %2823, %2811
-  %2825 = add nsw i64 %2822, -1
-  %2826 = and i64 %2825, %2822
-  %2827 = icmp slt i64 %2821, 0
-  br i1 %2827, label %2832, label %2828
-2828:
-  %2829 = shl i64 %2824, 2
-  %2830 = add i64 %2829, %2177
-  %2831 = inttoptr i64 %2830 to ptr
-  br label %2846
-2832:
-  %2833 = atomicrmw add ptr %9, i64 1 acq_rel, align 8
-  %2834 = shl i64 %2833, %2180
-  %2835 = load i64, ptr %59, align 8
-  %2836 = load i64, ptr %57, align 8
-  %2837 = ashr i64 %2834, %2836
-  %2838 = shl nsw i64 %2837, 6
-  %2839 = add nsw i64 %2838, %2835
-  %2840 = shl i64 %2824, 2
-  %2841 = add i64 %2840, %2177
-  %2842 = inttoptr i64 %2841 to ptr
-  %2843 = load i32, ptr %2842, align 4
-  %2844 = zext i32 %2843 to i64
-  %2845 = inttoptr i64 %2839 to ptr
-  store i64 %2844, ptr %2845, align 8
-  br label %2846
-2846:
-  %2847 = phi ptr [ %2831, %2828 ], [ %2842, %2832 ]
-  %2848 = phi i64 [ %2821, %2828 ], [ %2834, %2832 ]
-  %2849 = load i64, ptr %42, align 8
-  %2850 = shl i64 %2824, 3
-  %2851 = add i64 %2849, %2850
-  %2852 = inttoptr i64 %2851 to ptr
-  %2853 = load i64, ptr %2852, align 8
-  %2854 = and i64 %2853, -4294967296
-  %2855 = shl nsw i64 %2848, 4
-  %2856 = add nsw i64 %2855, %2179
-  %2857 = load i32, ptr %2847, align 4
-  %2858 = zext i32 %2857 to i64
-  %2859 = or disjoint i64 %2854, %2858
-  %2860 = inttoptr i64 %2856 to ptr
+  %2819 = load i64, ptr %18, align 8
+  %2820 = load i64, ptr %39, align 8
+  %2821 = icmp slt i64 %2820, 1
+  switch i64 %2170, label %3824 [
+    i64 1, label %2822
+    i64 2, label %3321
+  ]
+2822:
+  br i1 %2821, label %3272, label %3275
+2823:
+  %2824 = phi i64 [ %2819, %3282 ], [ %3270, %3269 ]
+  %2825 = phi i64 [ %3280, %3282 ], [ %2827, %3269 ]
+  %2826 = phi i64 [ 0, %3282 ], [ %2828, %3269 ]
+  %2827 = add nsw i64 %2825, -1
+  %2828 = add i64 %2826, 60
+  %2829 = load i64, ptr %39, align 8
+  %2830 = tail call i64 @llvm.smin.i64(i64 %2829, i64 %2828)
+  %2831 = sub i64 %2830, %2826
+  %2832 = icmp slt i64 %2831, 1
+  br i1 %2832, label %3269, label %3284
+2833:
+  %2834 = icmp eq i64 %3319, 0
+  br i1 %2834, label %3269, label %2835
+2835:
+  %2836 = phi i64 [ %3267, %3266 ], [ %2824, %2833 ]
+  %2837 = phi i64 [ %2841, %3266 ], [ %3319, %2833 ]
+  %2838 = tail call i64 @llvm.cttz.i64(i64 %2837, i1 true)
+  %2839 = add nsw i64 %2838, %2826
+  %2840 = add nsw i64 %2837, -1
+  %2841 = and i64 %2840, %2837
+  %2842 = icmp slt i64 %2836, 0
+  br i1 %2842, label %2847, label %2843
+2843:
+  %2844 = shl i64 %2839, 2
+  %2845 = add i64 %2844, %2177
+  %2846 = inttoptr i64 %2845 to ptr
+  br label %2861
+2847:
+  %2848 = atomicrmw add ptr %9, i64 1 acq_rel, align 8
+  %2849 = shl i64 %2848, %2180
+  %2850 = load i64, ptr %59, align 8
+  %2851 = load i64, ptr %57, align 8
+  %2852 = ashr i64 %2849, %2851
+  %2853 = shl nsw i64 %2852, 6
+  %2854 = add nsw i64 %2853, %2850
+  %2855 = shl i64 %2839, 2
+  %2856 = add i64 %2855, %2177
+  %2857 = inttoptr i64 %2856 to ptr
+  %2858 = load i32, ptr %2857, align 4
+  %2859 = zext i32 %2858 to i64
+  %2860 = inttoptr i64 %2854 to ptr
   store i64 %2859, ptr %2860, align 8
-  %2861 = add nsw i64 %2850, %2176
-  %2862 = add nsw i64 %2856, 8
-  %2863 = inttoptr i64 %2861 to ptr
-  %2864 = load i64, ptr %2863, align 8
-  %2865 = inttoptr i64 %2862 to ptr
-  store i64 %2864, ptr %2865, align 8
-  %2866 = load i64, ptr %49, align 8
-  %2867 = add i64 %2866, %2850
-  %2868 = inttoptr i64 %2867 to ptr
-  %2869 = load i64, ptr %2868, align 8
-  %2870 = add nsw i64 %2848, 4026531841
-  %2871 = or i64 %2854, %2870
-  %2872 = inttoptr i64 %2869 to ptr
-  %2873 = load atomic i64, ptr %2872 acquire, align 8
-  %2874 = icmp eq i64 %2873, 0
-  br i1 %2874, label %2875, label %2878
-2875:
-  %2876 = cmpxchg ptr %2872, i64 0, i64 %2871 acq_rel acquire, align 8
-  %2877 = extractvalue { i64, i1 } %2876, 1
-  br i1 %2877, label %3225, label %2878
-2878:
-  br label %2879
-2879:
-  %2880 = phi i64 [ %2869, %2878 ], [ %3201, %3200 ]
-  %2881 = inttoptr i64 %2880 to ptr
-  %2882 = load atomic i64, ptr %2881 acquire, align 8
-  %2883 = icmp eq i64 %2882, 0
-  br i1 %2883, label %2884, label %2903
-2884:
-  %2885 = phi i64 [ %2880, %2879 ], [ %3221, %3213 ]
-  %2886 = phi ptr [ %2881, %2879 ], [ %3222, %3213 ]
-  %2887 = cmpxchg ptr %2886, i64 0, i64 %2871 acq_rel acquire, align 8
-  %2888 = extractvalue { i64, i1 } %2887, 1
-  br i1 %2888, label %2889, label %3200
-2889:
-  %2890 = load i64, ptr %45, align 8
-  %2891 = load i64, ptr %46, align 8
-  %2892 = sub nsw i64 64, %2891
-  %2893 = lshr i64 %2871, %2892
-  %2894 = shl i64 %2893, 6
-  %2895 = add i64 %2890, %2894
-  %2896 = sub i64 %2885, %2895
-  %2897 = shl i64 64, %2891
-  %2898 = add nsw i64 %2897, -1
-  %2899 = and i64 %2896, %2898
-  %2900 = ashr i64 %2899, 6
-  %2901 = load i64, ptr %60, align 8
-  %2902 = tail call i64 @llvm.smax.i64(i64 %2900, i64 %2901)
-  store i64 %2902, ptr %60, align 8
-  br label %3225
-2903:
-  %2904 = phi i64 [ %3223, %3213 ], [ %2882, %2879 ]
-  %2905 = phi ptr [ %3222, %3213 ], [ %2881, %2879 ]
-  %2906 = phi i64 [ %3221, %3213 ], [ %2880, %2879 ]
-  %2907 = and i64 %2904, 4294967295
-  %2908 = xor i64 %2904, %2871
-  %2909 = icmp ult i64 %2908, 4294967296
-  br i1 %2909, label %2910, label %3213
-2910:
-  %2911 = load i64, ptr %53, align 8
-  %2912 = load i64, ptr %1, align 8
-  %2913 = shl i64 %2912, 3
-  %2914 = add i64 %2913, 8
-  %2915 = add nsw i64 %2907, -4026531841
-  %2916 = mul nsw i64 %2914, %2915
-  %2917 = add nsw i64 %2916, %2911
-  %2918 = icmp samesign ult i64 %2907, 4026531841
-  br i1 %2918, label %2919, label %3089
-2919:
-  %2920 = add nsw i64 %2907, -1
-  %2921 = load i64, ptr %50, align 8
-  %2922 = icmp sgt i64 %2907, %2921
-  br i1 %2922, label %2923, label %3028
-2923:
-  %2924 = load i64, ptr %29, align 8
-  %2925 = mul nsw i64 %2913, %2920
-  %2926 = add nsw i64 %2924, %2925
-  %2927 = load i64, ptr %40, align 8
-  %2928 = icmp sgt i64 %2927, 3
-  br i1 %2928, label %2929, label %3000
-2929:
-  %2930 = tail call i64 @llvm.usub.sat.i64(i64 %2927, i64 12)
-  %2931 = icmp samesign ult i64 %2927, 13
-  br i1 %2931, label %2965, label %2932
-2932:
-  %2933 = phi i64 [ %2962, %2932 ], [ 0, %2929 ]
-  %2934 = phi i64 [ %2963, %2932 ], [ 0, %2929 ]
-  %2935 = shl nsw i64 %2934, 3
-  %2936 = add nsw i64 %2935, %2926
-  %2937 = add nsw i64 %2935, %2862
-  %2938 = inttoptr i64 %2936 to ptr
-  %2939 = load <4 x i64>, ptr %2938, align 8
-  %2940 = add i64 %2936, 32
-  %2941 = inttoptr i64 %2940 to ptr
-  %2942 = load <4 x i64>, ptr %2941, align 8
-  %2943 = add i64 %2936, 64
-  %2944 = inttoptr i64 %2943 to ptr
-  %2945 = load <4 x i64>, ptr %2944, align 8
-  %2946 = inttoptr i64 %2937 to ptr
-  %2947 = load <4 x i64>, ptr %2946, align 8
-  %2948 = add i64 %2937, 32
-  %2949 = inttoptr i64 %2948 to ptr
-  %2950 = load <4 x i64>, ptr %2949, align 8
-  %2951 = add i64 %2937, 64
-  %2952 = inttoptr i64 %2951 to ptr
-  %2953 = load <4 x i64>, ptr %2952, align 8
-  %2954 = icmp ne <4 x i64> %2939, %2947
-  %2955 = icmp ne <4 x i64> %2942, %2950
-  %2956 = or <4 x i1> %2954, %2955
-  %2957 = icmp ne <4 x i64> %2945, %2953
-  %2958 = or <4 x i1> %2956, %2957
-  %2959 = bitcast <4 x i1> %2958 to i4
-  %2960 = icmp ne i4 %2959, 0
-  %2961 = zext i1 %2960 to i64
-  %2962 = or i64 %2933, %2961
-  %2963 = add nuw nsw i64 %2934, 12
-  %2964 = icmp slt i64 %2963, %2930
-  br i1 %2964, label %2932, label %2965
-2965:
-  %2966 = phi i64 [ 0, %2929 ], [ %2962, %2932 ]
-  %2967 = shl nsw i64 %2930, 3
-  %2968 = add nsw i64 %2967, %2926
-  %2969 = add nsw i64 %2967, %2862
-  %2970 = sub nsw i64 %2927, %2930
-  %2971 = add nsw i64 %2970, -4
-  %2972 = inttoptr i64 %2968 to ptr
-  %2973 = load <4 x i64>, ptr %2972, align 8
-  %2974 = shl i64 %2971, 2
-  %2975 = and i64 %2974, -8
-  %2976 = add i64 %2975, %2968
-  %2977 = inttoptr i64 %2976 to ptr
-  %2978 = load <4 x i64>, ptr %2977, align 8
-  %2979 = shl i64 %2971, 3
-  %2980 = add i64 %2979, %2968
-  %2981 = inttoptr i64 %2980 to ptr
-  %2982 = load <4 x i64>, ptr %2981, align 8
-  %2983 = inttoptr i64 %2969 to ptr
-  %2984 = load <4 x i64>, ptr %2983, align 8
-  %2985 = add i64 %2975, %2969
-  %2986 = inttoptr i64 %2985 to ptr
-  %2987 = load <4 x i64>, ptr %2986, align 8
-  %2988 = add i64 %2979, %2969
-  %2989 = inttoptr i64 %2988 to ptr
-  %2990 = load <4 x i64>, ptr %2989, align 8
-  %2991 = icmp ne <4 x i64> %2973, %2984
-  %2992 = icmp ne <4 x i64> %2978, %2987
-  %2993 = or <4 x i1> %2991, %2992
-  %2994 = icmp ne <4 x i64> %2982, %2990
-  %2995 = or <4 x i1> %2993, %2994
-  %2996 = bitcast <4 x i1> %2995 to i4
-  %2997 = icmp ne i4 %2996, 0
-  %2998 = zext i1 %2997 to i64
-  %2999 = or i64 %2966, %2998
-  br label %3025
-3000:
-  %3001 = and i64 %2927, 2
-  %3002 = icmp eq i64 %3001, 0
-  br i1 %3002, label %3010, label %3003
-3003:
-  %3004 = inttoptr i64 %2926 to ptr
-  %3005 = load <2 x i64>, ptr %3004, align 8
-  %3006 = load <2 x i64>, ptr %2865, align 8
-  %3007 = icmp ne <2 x i64> %3005, %3006
-  %3008 = bitcast <2 x i1> %3007 to i2
-  %3009 = zext i2 %3008 to i64
-  br label %3010
-3010:
-  %3011 = phi i64 [ %3009, %3003 ], [ 0, %3000 ]
-  %3012 = phi i64 [ 16, %3003 ], [ 0, %3000 ]
-  %3013 = and i64 %2927, 1
-  %3014 = icmp eq i64 %3013, 0
-  br i1 %3014, label %3025, label %3015
-3015:
-  %3016 = add i64 %3012, %2926
-  %3017 = inttoptr i64 %3016 to ptr
-  %3018 = load i64, ptr %3017, align 8
-  %3019 = add i64 %3012, %2862
-  %3020 = inttoptr i64 %3019 to ptr
-  %3021 = load i64, ptr %3020, align 8
-  %3022 = icmp ne i64 %3018, %3021
-  %3023 = zext i1 %3022 to i64
-  %3024 = or i64 %3011, %3023
-  br label %3025
-3025:
-  %3026 = phi i64 [ %2999, %2965 ], [ %3024, %3015 ], [ %3011, %3010 ]
-  %3027 = icmp eq i64 %3026, 0
-  br i1 %3027, label %3237, label %3213
-3028:
-  %3029 = load i64, ptr %55, align 8
-  %3030 = add nsw i64 %3029, 1
-  store i64 %3030, ptr %55, align 8
-  %3031 = load i64, ptr %54, align 8
-  %3032 = load i64, ptr %40, align 8
-  %3033 = inttoptr i64 %3031 to ptr
-  %3034 = load i64, ptr %3033, align 8
-  %3035 = ashr i64 %2920, %3034
-  %3036 = shl nsw i64 %3035, 3
-  %3037 = add i64 %3031, 16
-  %3038 = add i64 %3037, %3036
-  %3039 = inttoptr i64 %3038 to ptr
-  %3040 = load i64, ptr %3039, align 8
-  %3041 = add i64 %3040, 8
-  %3042 = inttoptr i64 %3041 to ptr
-  %3043 = load i64, ptr %3042, align 8
-  %3044 = add nsw i64 %3043, %3040
-  %3045 = shl nsw i64 -1, %3034
-  %3046 = xor i64 %3045, -1
-  %3047 = and i64 %2920, %3046
-  %3048 = inttoptr i64 %3040 to ptr
-  %3049 = load i64, ptr %3048, align 8
-  %3050 = mul nsw i64 %3049, %3047
-  %3051 = add nsw i64 %3044, %3050
-  %3052 = icmp slt i64 %3032, 1
-  br i1 %3052, label %3237, label %3053
-3053:
-  %3054 = add i64 %3040, 16
-  br label %3055
+  br label %2861
+2861:
+  %2862 = phi ptr [ %2846, %2843 ], [ %2857, %2847 ]
+  %2863 = phi i64 [ %2836, %2843 ], [ %2849, %2847 ]
+  %2864 = load i64, ptr %42, align 8
+  %2865 = shl i64 %2839, 3
+  %2866 = add i64 %2864, %2865
+  %2867 = inttoptr i64 %2866 to ptr
+  %2868 = load i64, ptr %2867, align 8
+  %2869 = and i64 %2868, -4294967296
+  %2870 = shl nsw i64 %2863, 4
+  %2871 = add nsw i64 %2870, %2179
+  %2872 = load i64, ptr %49, align 8
+  %2873 = add i64 %2872, %2865
+  %2874 = inttoptr i64 %2873 to ptr
+  %2875 = load i64, ptr %2874, align 8
+  %2876 = add nsw i64 %2871, 256
+  %2877 = inttoptr i64 %2876 to ptr
+  tail call void @llvm.prefetch.p0(ptr %2877, i32 0, i32 3, i32 1)
+  %2878 = load i64, ptr %45, align 8
+  %2879 = sub nsw i64 %2875, %2878
+  %2880 = shl i64 %2879, 29
+  %2881 = and i64 %2880, -4294967296
+  %2882 = load i32, ptr %2862, align 4
+  %2883 = zext i32 %2882 to i64
+  %2884 = or disjoint i64 %2881, %2883
+  %2885 = inttoptr i64 %2871 to ptr
+  store i64 %2884, ptr %2885, align 8
+  %2886 = add nsw i64 %2865, %2176
+  %2887 = add nsw i64 %2871, 8
+  %2888 = inttoptr i64 %2886 to ptr
+  %2889 = load i64, ptr %2888, align 8
+  %2890 = inttoptr i64 %2887 to ptr
+  store i64 %2889, ptr %2890, align 8
+  %2891 = add nsw i64 %2863, 4026531841
+  %2892 = or i64 %2869, %2891
+  %2893 = inttoptr i64 %2875 to ptr
+  %2894 = load atomic i64, ptr %2893 acquire, align 8
+  %2895 = icmp eq i64 %2894, 0
+  br i1 %2895, label %2896, label %2899
+2896:
+  %2897 = cmpxchg ptr %2893, i64 0, i64 %2892 acq_rel acquire, align 8
+  %2898 = extractvalue { i64, i1 } %2897, 1
+  br i1 %2898, label %3254, label %2899
+2899:
+  %2900 = add i64 %2871, 4
+  %2901 = inttoptr i64 %2900 to ptr
+  br label %2902
+2902:
+  %2903 = phi i64 [ %2875, %2899 ], [ %3228, %3227 ]
+  %2904 = inttoptr i64 %2903 to ptr
+  %2905 = load atomic i64, ptr %2904 acquire, align 8
+  %2906 = load i64, ptr %45, align 8
+  %2907 = sub nsw i64 %2903, %2906
+  %2908 = lshr i64 %2907, 3
+  %2909 = trunc i64 %2908 to i32
+  store i32 %2909, ptr %2901, align 4
+  %2910 = icmp eq i64 %2905, 0
+  br i1 %2910, label %2911, label %2930
+2911:
+  %2912 = phi i64 [ %2903, %2902 ], [ %3246, %3238 ]
+  %2913 = phi ptr [ %2904, %2902 ], [ %3247, %3238 ]
+  %2914 = cmpxchg ptr %2913, i64 0, i64 %2892 acq_rel acquire, align 8
+  %2915 = extractvalue { i64, i1 } %2914, 1
+  br i1 %2915, label %2916, label %3227
+2916:
+  %2917 = load i64, ptr %45, align 8
+  %2918 = load i64, ptr %46, align 8
+  %2919 = sub nsw i64 64, %2918
+  %2920 = lshr i64 %2892, %2919
+  %2921 = shl i64 %2920, 6
+  %2922 = add i64 %2917, %2921
+  %2923 = sub i64 %2912, %2922
+  %2924 = shl i64 64, %2918
+  %2925 = add nsw i64 %2924, -1
+  %2926 = and i64 %2923, %2925
+  %2927 = ashr i64 %2926, 6
+  %2928 = load i64, ptr %60, align 8
+  %2929 = tail call i64 @llvm.smax.i64(i64 %2927, i64 %2928)
+  store i64 %2929, ptr %60, align 8
+  br label %3254
+2930:
+  %2931 = phi i64 [ %3248, %3238 ], [ %2905, %2902 ]
+  %2932 = phi ptr [ %3247, %3238 ], [ %2904, %2902 ]
+  %2933 = phi i64 [ %3246, %3238 ], [ %2903, %2902 ]
+  %2934 = and i64 %2931, 4294967295
+  %2935 = xor i64 %2931, %2892
+  %2936 = icmp ult i64 %2935, 4294967296
+  br i1 %2936, label %2937, label %3238
+2937:
+  %2938 = load i64, ptr %53, align 8
+  %2939 = load i64, ptr %1, align 8
+  %2940 = shl i64 %2939, 3
+  %2941 = add i64 %2940, 8
+  %2942 = add nsw i64 %2934, -4026531841
+  %2943 = mul nsw i64 %2941, %2942
+  %2944 = add nsw i64 %2943, %2938
+  %2945 = icmp samesign ult i64 %2934, 4026531841
+  br i1 %2945, label %2946, label %3116
+2946:
+  %2947 = add nsw i64 %2934, -1
+  %2948 = load i64, ptr %50, align 8
+  %2949 = icmp sgt i64 %2934, %2948
+  br i1 %2949, label %2950, label %3055
+2950:
+  %2951 = load i64, ptr %29, align 8
+  %2952 = mul nsw i64 %2940, %2947
+  %2953 = add nsw i64 %2951, %2952
+  %2954 = load i64, ptr %40, align 8
+  %2955 = icmp sgt i64 %2954, 3
+  br i1 %2955, label %2956, label %3027
+2956:
+  %2957 = tail call i64 @llvm.usub.sat.i64(i64 %2954, i64 12)
+  %2958 = icmp samesign ult i64 %2954, 13
+  br i1 %2958, label %2992, label %2959
+2959:
+  %2960 = phi i64 [ %2989, %2959 ], [ 0, %2956 ]
+  %2961 = phi i64 [ %2990, %2959 ], [ 0, %2956 ]
+  %2962 = shl nsw i64 %2961, 3
+  %2963 = add nsw i64 %2962, %2953
+  %2964 = add nsw i64 %2962, %2887
+  %2965 = inttoptr i64 %2963 to ptr
+  %2966 = load <4 x i64>, ptr %2965, align 8
+  %2967 = add i64 %2963, 32
+  %2968 = inttoptr i64 %2967 to ptr
+  %2969 = load <4 x i64>, ptr %2968, align 8
+  %2970 = add i64 %2963, 64
+  %2971 = inttoptr i64 %2970 to ptr
+  %2972 = load <4 x i64>, ptr %2971, align 8
+  %2973 = inttoptr i64 %2964 to ptr
+  %2974 = load <4 x i64>, ptr %2973, align 8
+  %2975 = add i64 %2964, 32
+  %2976 = inttoptr i64 %2975 to ptr
+  %2977 = load <4 x i64>, ptr %2976, align 8
+  %2978 = add i64 %2964, 64
+  %2979 = inttoptr i64 %2978 to ptr
+  %2980 = load <4 x i64>, ptr %2979, align 8
+  %2981 = icmp ne <4 x i64> %2966, %2974
+  %2982 = icmp ne <4 x i64> %2969, %2977
+  %2983 = or <4 x i1> %2981, %2982
+  %2984 = icmp ne <4 x i64> %2972, %2980
+  %2985 = or <4 x i1> %2983, %2984
+  %2986 = bitcast <4 x i1> %2985 to i4
+  %2987 = icmp ne i4 %2986, 0
+  %2988 = zext i1 %2987 to i64
+  %2989 = or i64 %2960, %2988
+  %2990 = add nuw nsw i64 %2961, 12
+  %2991 = icmp slt i64 %2990, %2957
+  br i1 %2991, label %2959, label %2992
+2992:
+  %2993 = phi i64 [ 0, %2956 ], [ %2989, %2959 ]
+  %2994 = shl nsw i64 %2957, 3
+  %2995 = add nsw i64 %2994, %2953
+  %2996 = add nsw i64 %2994, %2887
+  %2997 = sub nsw i64 %2954, %2957
+  %2998 = add nsw i64 %2997, -4
+  %2999 = inttoptr i64 %2995 to ptr
+  %3000 = load <4 x i64>, ptr %2999, align 8
+  %3001 = shl i64 %2998, 2
+  %3002 = and i64 %3001, -8
+  %3003 = add i64 %3002, %2995
+  %3004 = inttoptr i64 %3003 to ptr
+  %3005 = load <4 x i64>, ptr %3004, align 8
+  %3006 = shl i64 %2998, 3
+  %3007 = add i64 %3006, %2995
+  %3008 = inttoptr i64 %3007 to ptr
+  %3009 = load <4 x i64>, ptr %3008, align 8
+  %3010 = inttoptr i64 %2996 to ptr
+  %3011 = load <4 x i64>, ptr %3010, align 8
+  %3012 = add i64 %3002, %2996
+  %3013 = inttoptr i64 %3012 to ptr
+  %3014 = load <4 x i64>, ptr %3013, align 8
+  %3015 = add i64 %3006, %2996
+  %3016 = inttoptr i64 %3015 to ptr
+  %3017 = load <4 x i64>, ptr %3016, align 8
+  %3018 = icmp ne <4 x i64> %3000, %3011
+  %3019 = icmp ne <4 x i64> %3005, %3014
+  %3020 = or <4 x i1> %3018, %3019
+  %3021 = icmp ne <4 x i64> %3009, %3017
+  %3022 = or <4 x i1> %3020, %3021
+  %3023 = bitcast <4 x i1> %3022 to i4
+  %3024 = icmp ne i4 %3023, 0
+  %3025 = zext i1 %3024 to i64
+  %3026 = or i64 %2993, %3025
+  br label %3052
+3027:
+  %3028 = and i64 %2954, 2
+  %3029 = icmp eq i64 %3028, 0
+  br i1 %3029, label %3037, label %3030
+3030:
+  %3031 = inttoptr i64 %2953 to ptr
+  %3032 = load <2 x i64>, ptr %3031, align 8
+  %3033 = load <2 x i64>, ptr %2890, align 8
+  %3034 = icmp ne <2 x i64> %3032, %3033
+  %3035 = bitcast <2 x i1> %3034 to i2
+  %3036 = zext i2 %3035 to i64
+  br label %3037
+3037:
+  %3038 = phi i64 [ %3036, %3030 ], [ 0, %3027 ]
+  %3039 = phi i64 [ 16, %3030 ], [ 0, %3027 ]
+  %3040 = and i64 %2954, 1
+  %3041 = icmp eq i64 %3040, 0
+  br i1 %3041, label %3052, label %3042
+3042:
+  %3043 = add i64 %3039, %2953
+  %3044 = inttoptr i64 %3043 to ptr
+  %3045 = load i64, ptr %3044, align 8
+  %3046 = add i64 %3039, %2887
+  %3047 = inttoptr i64 %3046 to ptr
+  %3048 = load i64, ptr %3047, align 8
+  %3049 = icmp ne i64 %3045, %3048
+  %3050 = zext i1 %3049 to i64
+  %3051 = or i64 %3038, %3050
+  br label %3052
+3052:
+  %3053 = phi i64 [ %3026, %2992 ], [ %3051, %3042 ], [ %3038, %3037 ]
+  %3054 = icmp eq i64 %3053, 0
+  br i1 %3054, label %3266, label %3238
 3055:
-  %3056 = phi i64 [ 0, %3053 ], [ %3085, %3055 ]
-  %3057 = phi i64 [ 0, %3053 ], [ %3058, %3055 ]
-  %3058 = add nuw nsw i64 %3057, 1
-  %3059 = shl i64 %3057, 3
-  %3060 = add i64 %3054, %3059
-  %3061 = inttoptr i64 %3060 to ptr
-  %3062 = load i64, ptr %3061, align 8
-  %3063 = and i64 %3062, 15
-  %3064 = lshr i64 %3062, 4
-  %3065 = lshr i64 %3062, 7
-  %3066 = and i64 %3065, 33554431
-  %3067 = add nsw i64 %3051, %3066
-  %3068 = inttoptr i64 %3067 to ptr
-  %3069 = load i64, ptr %3068, align 1
-  %3070 = and i64 %3064, 7
-  %3071 = ashr i64 %3069, %3070
-  %3072 = shl nsw i64 -1, %3063
+  %3056 = load i64, ptr %55, align 8
+  %3057 = add nsw i64 %3056, 1
+  store i64 %3057, ptr %55, align 8
+  %3058 = load i64, ptr %54, align 8
+  %3059 = load i64, ptr %40, align 8
+  %3060 = inttoptr i64 %3058 to ptr
+  %3061 = load i64, ptr %3060, align 8
+  %3062 = ashr i64 %2947, %3061
+  %3063 = shl nsw i64 %3062, 3
+  %3064 = add i64 %3058, 16
+  %3065 = add i64 %3064, %3063
+  %3066 = inttoptr i64 %3065 to ptr
+  %3067 = load i64, ptr %3066, align 8
+  %3068 = add i64 %3067, 8
+  %3069 = inttoptr i64 %3068 to ptr
+  %3070 = load i64, ptr %3069, align 8
+  %3071 = add nsw i64 %3070, %3067
+  %3072 = shl nsw i64 -1, %3061
   %3073 = xor i64 %3072, -1
-  %3074 = and i64 %3071, %3073
-  %3075 = ashr i64 %3062, 32
-  %3076 = add nsw i64 %3074, %3075
-  %3077 = shl nsw i64 %3076, 3
-  %3078 = add i64 %3077, %3040
-  %3079 = inttoptr i64 %3078 to ptr
-  %3080 = load i64, ptr %3079, align 8
-  %3081 = add i64 %3059, %2862
-  %3082 = inttoptr i64 %3081 to ptr
-  %3083 = load i64, ptr %3082, align 8
-  %3084 = xor i64 %3083, %3080
-  %3085 = or i64 %3084, %3056
-  %3086 = icmp eq i64 %3058, %3032
-  br i1 %3086, label %3087, label %3055
-3087:
-  %3088 = icmp eq i64 %3085, 0
-  br i1 %3088, label %3237, label %3213
-3089:
-  %3090 = add nsw i64 %2917, 8
-  %3091 = load i64, ptr %40, align 8
-  %3092 = icmp sgt i64 %3091, 3
-  br i1 %3092, label %3093, label %3164
-3093:
-  %3094 = tail call i64 @llvm.usub.sat.i64(i64 %3091, i64 12)
-  %3095 = icmp samesign ult i64 %3091, 13
-  br i1 %3095, label %3129, label %3096
-3096:
-  %3097 = phi i64 [ %3126, %3096 ], [ 0, %3093 ]
-  %3098 = phi i64 [ %3127, %3096 ], [ 0, %3093 ]
-  %3099 = shl nsw i64 %3098, 3
-  %3100 = add nsw i64 %3099, %3090
-  %3101 = add nsw i64 %3099, %2862
-  %3102 = inttoptr i64 %3100 to ptr
-  %3103 = load <4 x i64>, ptr %3102, align 8
-  %3104 = add i64 %3100, 32
-  %3105 = inttoptr i64 %3104 to ptr
-  %3106 = load <4 x i64>, ptr %3105, align 8
-  %3107 = add i64 %3100, 64
-  %3108 = inttoptr i64 %3107 to ptr
-  %3109 = load <4 x i64>, ptr %3108, align 8
-  %3110 = inttoptr i64 %3101 to ptr
-  %3111 = load <4 x i64>, ptr %3110, align 8
-  %3112 = add i64 %3101, 32
-  %3113 = inttoptr i64 %3112 to ptr
-  %3114 = load <4 x i64>, ptr %3113, align 8
-  %3115 = add i64 %3101, 64
-  %3116 = inttoptr i64 %3115 to ptr
-  %3117 = load <4 x i64>, ptr %3116, align 8
-  %3118 = icmp ne <4 x i64> %3103, %3111
-  %3119 = icmp ne <4 x i64> %3106, %3114
-  %3120 = or <4 x i1> %3118, %3119
-  %3121 = icmp ne <4 x i64> %3109, %3117
-  %3122 = or <4 x i1> %3120, %3121
-  %3123 = bitcast <4 x i1> %3122 to i4
-  %3124 = icmp ne i4 %3123, 0
-  %3125 = zext i1 %3124 to i64
-  %3126 = or i64 %3097, %3125
-  %3127 = add nuw nsw i64 %3098, 12
-  %3128 = icmp slt i64 %3127, %3094
-  br i1 %3128, label %3096, label %3129
-3129:
-  %3130 = phi i64 [ 0, %3093 ], [ %3126, %3096 ]
-  %3131 = shl nsw i64 %3094, 3
-  %3132 = add nsw i64 %3131, %3090
-  %3133 = add nsw i64 %3131, %2862
-  %3134 = sub nsw i64 %3091, %3094
-  %3135 = add nsw i64 %3134, -4
-  %3136 = inttoptr i64 %3132 to ptr
-  %3137 = load <4 x i64>, ptr %3136, align 8
-  %3138 = shl i64 %3135, 2
-  %3139 = and i64 %3138, -8
-  %3140 = add i64 %3139, %3132
-  %3141 = inttoptr i64 %3140 to ptr
-  %3142 = load <4 x i64>, ptr %3141, align 8
-  %3143 = shl i64 %3135, 3
-  %3144 = add i64 %3143, %3132
-  %3145 = inttoptr i64 %3144 to ptr
-  %3146 = load <4 x i64>, ptr %3145, align 8
-  %3147 = inttoptr i64 %3133 to ptr
-  %3148 = load <4 x i64>, ptr %3147, align 8
-  %3149 = add i64 %3139, %3133
-  %3150 = inttoptr i64 %3149 to ptr
-  %3151 = load <4 x i64>, ptr %3150, align 8
-  %3152 = add i64 %3143, %3133
-  %3153 = inttoptr i64 %3152 to ptr
-  %3154 = load <4 x i64>, ptr %3153, align 8
-  %3155 = icmp ne <4 x i64> %3137, %3148
-  %3156 = icmp ne <4 x i64> %3142, %3151
-  %3157 = or <4 x i1> %3155, %3156
-  %3158 = icmp ne <4 x i64> %3146, %3154
-  %3159 = or <4 x i1> %3157, %3158
-  %3160 = bitcast <4 x i1> %3159 to i4
-  %3161 = icmp ne i4 %3160, 0
-  %3162 = zext i1 %3161 to i64
-  %3163 = or i64 %3130, %3162
-  br label %3189
-3164:
-  %3165 = and i64 %3091, 2
-  %3166 = icmp eq i64 %3165, 0
-  br i1 %3166, label %3174, label %3167
-3167:
-  %3168 = inttoptr i64 %3090 to ptr
-  %3169 = load <2 x i64>, ptr %3168, align 8
-  %3170 = load <2 x i64>, ptr %2865, align 8
-  %3171 = icmp ne <2 x i64> %3169, %3170
-  %3172 = bitcast <2 x i1> %3171 to i2
-  %3173 = zext i2 %3172 to i64
-  br label %3174
-3174:
-  %3175 = phi i64 [ %3173, %3167 ], [ 0, %3164 ]
-  %3176 = phi i64 [ 16, %3167 ], [ 0, %3164 ]
-  %3177 = and i64 %3091, 1
-  %3178 = icmp eq i64 %3177, 0
-  br i1 %3178, label %3189, label %3179
-3179:
-  %3180 = add i64 %3176, %3090
-  %3181 = inttoptr i64 %3180 to ptr
-  %3182 = load i64, ptr %3181, align 8
-  %3183 = add i64 %3176, %2862
-  %3184 = inttoptr i64 %3183 to ptr
-  %3185 = load i64, ptr %3184, align 8
-  %3186 = icmp ne i64 %3182, %3185
-  %3187 = zext i1 %3186 to i64
-  %3188 = or i64 %3175, %3187
-  br label %3189
-3189:
-  %3190 = phi i64 [ %3163, %3129 ], [ %3188, %3179 ], [ %3175, %3174 ]
-  %3191 = icmp eq i64 %3190, 0
-  br i1 %3191, label %3192, label %3213
-3192:
-  %3193 = inttoptr i64 %2917 to ptr
-  %3194 = load i32, ptr %3193, align 4
-  %3195 = load i32, ptr %2860, align 4
-  %3196 = icmp ugt i32 %3194, %3195
-  br i1 %3196, label %3197, label %3237
-3197:
-  %3198 = cmpxchg ptr %2905, i64 %2904, i64 %2871 acq_rel acquire, align 8
-  %3199 = extractvalue { i64, i1 } %3198, 1
-  br i1 %3199, label %3202, label %3200
-3200:
-  %3201 = phi i64 [ %2906, %3197 ], [ %2885, %2884 ]
-  br label %2879
-3202:
-  %3203 = add i64 %2917, 4
-  %3204 = inttoptr i64 %3203 to ptr
-  store i32 0, ptr %3204, align 4
-  %3205 = load i64, ptr %59, align 8
-  %3206 = load i64, ptr %57, align 8
-  %3207 = lshr i64 %2915, %3206
-  %3208 = shl nuw nsw i64 %3207, 6
-  %3209 = add i64 %3205, 16
-  %3210 = add i64 %3209, %3208
+  %3074 = and i64 %2947, %3073
+  %3075 = inttoptr i64 %3067 to ptr
+  %3076 = load i64, ptr %3075, align 8
+  %3077 = mul nsw i64 %3076, %3074
+  %3078 = add nsw i64 %3071, %3077
+  %3079 = icmp slt i64 %3059, 1
+  br i1 %3079, label %3266, label %3080
+3080:
+  %3081 = add i64 %3067, 16
+  br label %3082
+3082:
+  %3083 = phi i64 [ 0, %3080 ], [ %3112, %3082 ]
+  %3084 = phi i64 [ 0, %3080 ], [ %3085, %3082 ]
+  %3085 = add nuw nsw i64 %3084, 1
+  %3086 = shl i64 %3084, 3
+  %3087 = add i64 %3081, %3086
+  %3088 = inttoptr i64 %3087 to ptr
+  %3089 = load i64, ptr %3088, align 8
+  %3090 = and i64 %3089, 15
+  %3091 = lshr i64 %3089, 4
+  %3092 = lshr i64 %3089, 7
+  %3093 = and i64 %3092, 33554431
+  %3094 = add nsw i64 %3078, %3093
+  %3095 = inttoptr i64 %3094 to ptr
+  %3096 = load i64, ptr %3095, align 1
+  %3097 = and i64 %3091, 7
+  %3098 = ashr i64 %3096, %3097
+  %3099 = shl nsw i64 -1, %3090
+  %3100 = xor i64 %3099, -1
+  %3101 = and i64 %3098, %3100
+  %3102 = ashr i64 %3089, 32
+  %3103 = add nsw i64 %3101, %3102
+  %3104 = shl nsw i64 %3103, 3
+  %3105 = add i64 %3104, %3067
+  %3106 = inttoptr i64 %3105 to ptr
+  %3107 = load i64, ptr %3106, align 8
+  %3108 = add i64 %3086, %2887
+  %3109 = inttoptr i64 %3108 to ptr
+  %3110 = load i64, ptr %3109, align 8
+  %3111 = xor i64 %3110, %3107
+  %3112 = or i64 %3111, %3083
+  %3113 = icmp eq i64 %3085, %3059
+  br i1 %3113, label %3114, label %3082
+3114:
+  %3115 = icmp eq i64 %3112, 0
+  br i1 %3115, label %3266, label %3238
+3116:
+  %3117 = add nsw i64 %2944, 8
+  %3118 = load i64, ptr %40, align 8
+  %3119 = icmp sgt i64 %3118, 3
+  br i1 %3119, label %3120, label %3191
+3120:
+  %3121 = tail call i64 @llvm.usub.sat.i64(i64 %3118, i64 12)
+  %3122 = icmp samesign ult i64 %3118, 13
+  br i1 %3122, label %3156, label %3123
+3123:
+  %3124 = phi i64 [ %3153, %3123 ], [ 0, %3120 ]
+  %3125 = phi i64 [ %3154, %3123 ], [ 0, %3120 ]
+  %3126 = shl nsw i64 %3125, 3
+  %3127 = add nsw i64 %3126, %3117
+  %3128 = add nsw i64 %3126, %2887
+  %3129 = inttoptr i64 %3127 to ptr
+  %3130 = load <4 x i64>, ptr %3129, align 8
+  %3131 = add i64 %3127, 32
+  %3132 = inttoptr i64 %3131 to ptr
+  %3133 = load <4 x i64>, ptr %3132, align 8
+  %3134 = add i64 %3127, 64
+  %3135 = inttoptr i64 %3134 to ptr
+  %3136 = load <4 x i64>, ptr %3135, align 8
+  %3137 = inttoptr i64 %3128 to ptr
+  %3138 = load <4 x i64>, ptr %3137, align 8
+  %3139 = add i64 %3128, 32
+  %3140 = inttoptr i64 %3139 to ptr
+  %3141 = load <4 x i64>, ptr %3140, align 8
+  %3142 = add i64 %3128, 64
+  %3143 = inttoptr i64 %3142 to ptr
+  %3144 = load <4 x i64>, ptr %3143, align 8
+  %3145 = icmp ne <4 x i64> %3130, %3138
+  %3146 = icmp ne <4 x i64> %3133, %3141
+  %3147 = or <4 x i1> %3145, %3146
+  %3148 = icmp ne <4 x i64> %3136, %3144
+  %3149 = or <4 x i1> %3147, %3148
+  %3150 = bitcast <4 x i1> %3149 to i4
+  %3151 = icmp ne i4 %3150, 0
+  %3152 = zext i1 %3151 to i64
+  %3153 = or i64 %3124, %3152
+  %3154 = add nuw nsw i64 %3125, 12
+  %3155 = icmp slt i64 %3154, %3121
+  br i1 %3155, label %3123, label %3156
+3156:
+  %3157 = phi i64 [ 0, %3120 ], [ %3153, %3123 ]
+  %3158 = shl nsw i64 %3121, 3
+  %3159 = add nsw i64 %3158, %3117
+  %3160 = add nsw i64 %3158, %2887
+  %3161 = sub nsw i64 %3118, %3121
+  %3162 = add nsw i64 %3161, -4
+  %3163 = inttoptr i64 %3159 to ptr
+  %3164 = load <4 x i64>, ptr %3163, align 8
+  %3165 = shl i64 %3162, 2
+  %3166 = and i64 %3165, -8
+  %3167 = add i64 %3166, %3159
+  %3168 = inttoptr i64 %3167 to ptr
+  %3169 = load <4 x i64>, ptr %3168, align 8
+  %3170 = shl i64 %3162, 3
+  %3171 = add i64 %3170, %3159
+  %3172 = inttoptr i64 %3171 to ptr
+  %3173 = load <4 x i64>, ptr %3172, align 8
+  %3174 = inttoptr i64 %3160 to ptr
+  %3175 = load <4 x i64>, ptr %3174, align 8
+  %3176 = add i64 %3166, %3160
+  %3177 = inttoptr i64 %3176 to ptr
+  %3178 = load <4 x i64>, ptr %3177, align 8
+  %3179 = add i64 %3170, %3160
+  %3180 = inttoptr i64 %3179 to ptr
+  %3181 = load <4 x i64>, ptr %3180, align 8
+  %3182 = icmp ne <4 x i64> %3164, %3175
+  %3183 = icmp ne <4 x i64> %3169, %3178
+  %3184 = or <4 x i1> %3182, %3183
+  %3185 = icmp ne <4 x i64> %3173, %3181
+  %3186 = or <4 x i1> %3184, %3185
+  %3187 = bitcast <4 x i1> %3186 to i4
+  %3188 = icmp ne i4 %3187, 0
+  %3189 = zext i1 %3188 to i64
+  %3190 = or i64 %3157, %3189
+  br label %3216
+3191:
+  %3192 = and i64 %3118, 2
+  %3193 = icmp eq i64 %3192, 0
+  br i1 %3193, label %3201, label %3194
+3194:
+  %3195 = inttoptr i64 %3117 to ptr
+  %3196 = load <2 x i64>, ptr %3195, align 8
+  %3197 = load <2 x i64>, ptr %2890, align 8
+  %3198 = icmp ne <2 x i64> %3196, %3197
+  %3199 = bitcast <2 x i1> %3198 to i2
+  %3200 = zext i2 %3199 to i64
+  br label %3201
+3201:
+  %3202 = phi i64 [ %3200, %3194 ], [ 0, %3191 ]
+  %3203 = phi i64 [ 16, %3194 ], [ 0, %3191 ]
+  %3204 = and i64 %3118, 1
+  %3205 = icmp eq i64 %3204, 0
+  br i1 %3205, label %3216, label %3206
+3206:
+  %3207 = add i64 %3203, %3117
+  %3208 = inttoptr i64 %3207 to ptr
+  %3209 = load i64, ptr %3208, align 8
+  %3210 = add i64 %3203, %2887
   %3211 = inttoptr i64 %3210 to ptr
-  %3212 = atomicrmw add ptr %3211, i64 1 acq_rel, align 8
-  br label %3225
-3213:
-  %3214 = load i64, ptr %45, align 8
-  %3215 = add nsw i64 %2906, 8
-  %3216 = sub i64 %3215, %3214
-  %3217 = load i64, ptr %46, align 8
-  %3218 = shl i64 64, %3217
-  %3219 = add nsw i64 %3218, -1
-  %3220 = and i64 %3219, %3216
-  %3221 = add nsw i64 %3220, %3214
-  %3222 = inttoptr i64 %3221 to ptr
-  %3223 = load atomic i64, ptr %3222 acquire, align 8
-  %3224 = icmp eq i64 %3223, 0
-  br i1 %3224, label %2884, label %2903
-3225:
-  %3226 = add nsw i64 %2848, 1
-  %3227 = and i64 %3226, %3254
-  %3228 = icmp eq i64 %3227, 0
-  br i1 %3228, label %3229, label %3237
+  %3212 = load i64, ptr %3211, align 8
+  %3213 = icmp ne i64 %3209, %3212
+  %3214 = zext i1 %3213 to i64
+  %3215 = or i64 %3202, %3214
+  br label %3216
+3216:
+  %3217 = phi i64 [ %3190, %3156 ], [ %3215, %3206 ], [ %3202, %3201 ]
+  %3218 = icmp eq i64 %3217, 0
+  br i1 %3218, label %3219, label %3238
+3219:
+  %3220 = inttoptr i64 %2944 to ptr
+  %3221 = load i32, ptr %3220, align 4
+  %3222 = load i32, ptr %2885, align 4
+  %3223 = icmp ugt i32 %3221, %3222
+  br i1 %3223, label %3224, label %3266
+3224:
+  %3225 = cmpxchg ptr %2932, i64 %2931, i64 %2892 acq_rel acquire, align 8
+  %3226 = extractvalue { i64, i1 } %3225, 1
+  br i1 %3226, label %3229, label %3227
+3227:
+  %3228 = phi i64 [ %2933, %3224 ], [ %2912, %2911 ]
+  br label %2902
 3229:
+  store i32 -1, ptr %3220, align 4
   %3230 = load i64, ptr %59, align 8
   %3231 = load i64, ptr %57, align 8
-  %3232 = ashr i64 %2848, %3231
-  %3233 = shl nsw i64 %3232, 6
-  %3234 = add i64 %3230, 8
+  %3232 = lshr i64 %2942, %3231
+  %3233 = shl nuw nsw i64 %3232, 6
+  %3234 = add i64 %3230, 16
   %3235 = add i64 %3234, %3233
   %3236 = inttoptr i64 %3235 to ptr
-  store i64 %2181, ptr %3236, align 8
-  br label %3237
-3237:
-  %3238 = phi i64 [ -1, %3229 ], [ %3226, %3225 ], [ %2848, %3087 ], [ %2848, %3025 ], [ %2848, %3028 ], [ %2848, %3192 ]
-  %3239 = icmp eq i64 %2826, 0
-  br i1 %3239, label %3240, label %2820
-3240:
-  %3241 = phi i64 [ %2809, %2818 ], [ %2809, %2808 ], [ %3238, %3237 ]
-  %3242 = icmp sgt i64 %2810, 1
-  br i1 %3242, label %2808, label %3243
-3243:
-  %3244 = phi i64 [ %2804, %3246 ], [ %2804, %2807 ], [ %3241, %3240 ]
-  %3245 = icmp sgt i64 %3244, -1
-  br i1 %3245, label %4284, label %4295
-3246:
-  %3247 = urem i64 %2805, 60
-  %3248 = icmp ne i64 %3247, 0
-  %3249 = udiv i64 %2805, 60
-  %3250 = zext i1 %3248 to i64
-  %3251 = add nuw nsw i64 %3249, %3250
-  %3252 = icmp eq i64 %3251, 0
-  br i1 %3252, label %3243, label %3253
-3253:
-  %3254 = add nsw i64 %2181, -1
-  br label %2808
-3255:
-  %3256 = phi i64 [ %3290, %3255 ], [ 0, %2808 ]
-  %3257 = phi i64 [ %3259, %3255 ], [ %2816, %2808 ]
-  %3258 = phi i64 [ %3260, %3255 ], [ %2811, %2808 ]
-  %3259 = add nsw i64 %3257, -1
-  %3260 = add i64 %3258, 1
-  %3261 = shl i64 %3258, 3
-  %3262 = add i64 %3261, %2178
-  %3263 = inttoptr i64 %3262 to ptr
-  %3264 = load i64, ptr %3263, align 8
-  %3265 = and i64 %3264, -2
-  %3266 = shl i64 %3258, 2
-  %3267 = add i64 %3266, %2177
-  %3268 = inttoptr i64 %3267 to ptr
-  %3269 = load i32, ptr %3268, align 4
-  %3270 = shl i64 %3264, 3
-  %3271 = and i64 %3270, 8
-  %3272 = sub nsw i64 %3265, %3271
-  %3273 = inttoptr i64 %3272 to ptr
-  %3274 = load i32, ptr %3273, align 4
-  %3275 = icmp ult i32 %3269, %3274
-  %3276 = and i64 %3264, 1
-  %3277 = select i1 %3275, i64 %3276, i64 0
-  %3278 = icmp eq i64 %3265, %2175
-  %3279 = add nsw i64 %3261, %2176
-  %3280 = inttoptr i64 %3265 to ptr
-  %3281 = load i64, ptr %3280, align 8
-  %3282 = inttoptr i64 %3279 to ptr
-  %3283 = load i64, ptr %3282, align 8
-  %3284 = icmp ne i64 %3281, %3283
-  %3285 = or i1 %3278, %3284
-  %3286 = zext i1 %3285 to i64
-  %3287 = or i64 %3277, %3286
-  %3288 = sub nsw i64 %3258, %2811
-  %3289 = shl nuw i64 %3287, %3288
-  %3290 = or i64 %3289, %3256
-  %3291 = icmp samesign ugt i64 %3257, 1
-  br i1 %3291, label %3255, label %2818
-3292:
-  br i1 %2806, label %3729, label %3732
-3293:
-  %3294 = phi i64 [ %2804, %3739 ], [ %3727, %3726 ]
-  %3295 = phi i64 [ %3737, %3739 ], [ %3297, %3726 ]
-  %3296 = phi i64 [ 0, %3739 ], [ %3298, %3726 ]
-  %3297 = add nsw i64 %3295, -1
-  %3298 = add i64 %3296, 60
-  %3299 = load i64, ptr %39, align 8
-  %3300 = tail call i64 @llvm.smin.i64(i64 %3299, i64 %3298)
-  %3301 = sub i64 %3300, %3296
-  %3302 = icmp slt i64 %3301, 1
-  br i1 %3302, label %3726, label %3741
-3303:
-  %3304 = icmp eq i64 %3779, 0
-  br i1 %3304, label %3726, label %3305
-3305:
-  %3306 = phi i64 [ %3724, %3723 ], [ %3294, %3303 ]
-  %3307 = phi i64 [ %3311, %3723 ], [ %3779, %3303 ]
-  %3308 = tail call i64 @llvm.cttz.i64(i64 %3307, i1 true)
-  %3309 = add nsw i64 %3308, %3296
-  %3310 = add nsw i64 %3307, -1
-  %3311 = and i64 %3310, %3307
-  %3312 = icmp slt i64 %3306, 0
-  br i1 %3312, label %3317, label %3313
-3313:
-  %3314 = shl i64 %3309, 2
-  %3315 = add i64 %3314, %2177
-  %3316 = inttoptr i64 %3315 to ptr
-  br label %3331
-3317:
-  %3318 = atomicrmw add ptr %9, i64 1 acq_rel, align 8
-  %3319 = shl i64 %3318, %2180
-  %3320 = load i64, ptr %59, align 8
-  %3321 = load i64, ptr %57, align 8
-  %3322 = ashr i64 %3319, %3321
-  %3323 = shl nsw i64 %3322, 6
-  %3324 = add nsw i64 %3323, %3320
-  %3325 = shl i64 %3309, 2
-  %3326 = add i64 %3325, %2177
-  %3327 = inttoptr i64 %3326 to ptr
-  %3328 = load i32, ptr %3327, align 4
-  %3329 = zext i32 %3328 to i64
-  %3330 = inttoptr i64 %3324 to ptr
-  store i64 %3329, ptr %3330, align 8
-  br label %3331
-3331:
-  %3332 = phi ptr [ %3316, %3313 ], [ %3327, %3317 ]
-  %3333 = phi i64 [ %3306, %3313 ], [ %3319, %3317 ]
-  %3334 = load i64, ptr %42, align 8
-  %3335 = shl i64 %3309, 3
-  %3336 = add i64 %3334, %3335
-  %3337 = inttoptr i64 %3336 to ptr
-  %3338 = load i64, ptr %3337, align 8
-  %3339 = and i64 %3338, -4294967296
-  %3340 = mul nsw i64 %3333, 24
-  %3341 = add nsw i64 %3340, %2179
-  %3342 = load i32, ptr %3332, align 4
-  %3343 = zext i32 %3342 to i64
-  %3344 = or disjoint i64 %3339, %3343
-  %3345 = inttoptr i64 %3341 to ptr
-  store i64 %3344, ptr %3345, align 8
-  %3346 = shl nsw i64 %3309, 4
-  %3347 = add nsw i64 %3346, %2176
-  %3348 = add nsw i64 %3341, 8
-  %3349 = inttoptr i64 %3347 to ptr
-  %3350 = load <2 x i64>, ptr %3349, align 8
-  %3351 = inttoptr i64 %3348 to ptr
-  store <2 x i64> %3350, ptr %3351, align 8
-  %3352 = load i64, ptr %49, align 8
-  %3353 = add i64 %3352, %3335
-  %3354 = inttoptr i64 %3353 to ptr
-  %3355 = load i64, ptr %3354, align 8
-  %3356 = add nsw i64 %3333, 4026531841
-  %3357 = or i64 %3339, %3356
-  %3358 = inttoptr i64 %3355 to ptr
-  %3359 = load atomic i64, ptr %3358 acquire, align 8
-  %3360 = icmp eq i64 %3359, 0
-  br i1 %3360, label %3361, label %3364
-3361:
-  %3362 = cmpxchg ptr %3358, i64 0, i64 %3357 acq_rel acquire, align 8
-  %3363 = extractvalue { i64, i1 } %3362, 1
-  br i1 %3363, label %3711, label %3364
-3364:
-  br label %3365
-3365:
-  %3366 = phi i64 [ %3355, %3364 ], [ %3687, %3686 ]
-  %3367 = inttoptr i64 %3366 to ptr
-  %3368 = load atomic i64, ptr %3367 acquire, align 8
-  %3369 = icmp eq i64 %3368, 0
-  br i1 %3369, label %3370, label %3389
-3370:
-  %3371 = phi i64 [ %3366, %3365 ], [ %3707, %3699 ]
-  %3372 = phi ptr [ %3367, %3365 ], [ %3708, %3699 ]
-  %3373 = cmpxchg ptr %3372, i64 0, i64 %3357 acq_rel acquire, align 8
-  %3374 = extractvalue { i64, i1 } %3373, 1
-  br i1 %3374, label %3375, label %3686
-3375:
-  %3376 = load i64, ptr %45, align 8
-  %3377 = load i64, ptr %46, align 8
-  %3378 = sub nsw i64 64, %3377
-  %3379 = lshr i64 %3357, %3378
-  %3380 = shl i64 %3379, 6
-  %3381 = add i64 %3376, %3380
-  %3382 = sub i64 %3371, %3381
-  %3383 = shl i64 64, %3377
-  %3384 = add nsw i64 %3383, -1
-  %3385 = and i64 %3382, %3384
-  %3386 = ashr i64 %3385, 6
-  %3387 = load i64, ptr %60, align 8
-  %3388 = tail call i64 @llvm.smax.i64(i64 %3386, i64 %3387)
-  store i64 %3388, ptr %60, align 8
-  br label %3711
-3389:
-  %3390 = phi i64 [ %3709, %3699 ], [ %3368, %3365 ]
-  %3391 = phi ptr [ %3708, %3699 ], [ %3367, %3365 ]
-  %3392 = phi i64 [ %3707, %3699 ], [ %3366, %3365 ]
-  %3393 = and i64 %3390, 4294967295
-  %3394 = xor i64 %3390, %3357
-  %3395 = icmp ult i64 %3394, 4294967296
-  br i1 %3395, label %3396, label %3699
+  %3237 = atomicrmw add ptr %3236, i64 1 acq_rel, align 8
+  br label %3254
+3238:
+  %3239 = load i64, ptr %45, align 8
+  %3240 = add nsw i64 %2933, 8
+  %3241 = sub i64 %3240, %3239
+  %3242 = load i64, ptr %46, align 8
+  %3243 = shl i64 64, %3242
+  %3244 = add nsw i64 %3243, -1
+  %3245 = and i64 %3244, %3241
+  %3246 = add nsw i64 %3245, %3239
+  %3247 = inttoptr i64 %3246 to ptr
+  %3248 = load atomic i64, ptr %3247 acquire, align 8
+  %3249 = load i64, ptr %45, align 8
+  %3250 = sub nsw i64 %3246, %3249
+  %3251 = lshr i64 %3250, 3
+  %3252 = trunc i64 %3251 to i32
+  store i32 %3252, ptr %2901, align 4
+  %3253 = icmp eq i64 %3248, 0
+  br i1 %3253, label %2911, label %2930
+3254:
+  %3255 = add nsw i64 %2863, 1
+  %3256 = and i64 %3255, %3283
+  %3257 = icmp eq i64 %3256, 0
+  br i1 %3257, label %3258, label %3266
+3258:
+  %3259 = load i64, ptr %59, align 8
+  %3260 = load i64, ptr %57, align 8
+  %3261 = ashr i64 %2863, %3260
+  %3262 = shl nsw i64 %3261, 6
+  %3263 = add i64 %3259, 8
+  %3264 = add i64 %3263, %3262
+  %3265 = inttoptr i64 %3264 to ptr
+  store i64 %2181, ptr %3265, align 8
+  br label %3266
+3266:
+  %3267 = phi i64 [ -1, %3258 ], [ %3255, %3254 ], [ %2863, %3114 ], [ %2863, %3052 ], [ %2863, %3055 ], [ %2863, %3219 ]
+  %3268 = icmp eq i64 %2841, 0
+  br i1 %3268, label %3269, label %2835
+3269:
+  %3270 = phi i64 [ %2824, %2833 ], [ %2824, %2823 ], [ %3267, %3266 ]
+  %3271 = icmp sgt i64 %2825, 1
+  br i1 %3271, label %2823, label %3272
+3272:
+  %3273 = phi i64 [ %2819, %3275 ], [ %2819, %2822 ], [ %3270, %3269 ]
+  %3274 = icmp sgt i64 %3273, -1
+  br i1 %3274, label %4341, label %4352
+3275:
+  %3276 = urem i64 %2820, 60
+  %3277 = icmp ne i64 %3276, 0
+  %3278 = udiv i64 %2820, 60
+  %3279 = zext i1 %3277 to i64
+  %3280 = add nuw nsw i64 %3278, %3279
+  %3281 = icmp eq i64 %3280, 0
+  br i1 %3281, label %3272, label %3282
+3282:
+  %3283 = add nsw i64 %2181, -1
+  br label %2823
+3284:
+  %3285 = phi i64 [ %3319, %3284 ], [ 0, %2823 ]
+  %3286 = phi i64 [ %3288, %3284 ], [ %2831, %2823 ]
+  %3287 = phi i64 [ %3289, %3284 ], [ %2826, %2823 ]
+  %3288 = add nsw i64 %3286, -1
+  %3289 = add i64 %3287, 1
+  %3290 = shl i64 %3287, 3
+  %3291 = add i64 %3290, %2178
+  %3292 = inttoptr i64 %3291 to ptr
+  %3293 = load i64, ptr %3292, align 8
+  %3294 = and i64 %3293, -2
+  %3295 = shl i64 %3287, 2
+  %3296 = add i64 %3295, %2177
+  %3297 = inttoptr i64 %3296 to ptr
+  %3298 = load i32, ptr %3297, align 4
+  %3299 = shl i64 %3293, 3
+  %3300 = and i64 %3299, 8
+  %3301 = sub nsw i64 %3294, %3300
+  %3302 = inttoptr i64 %3301 to ptr
+  %3303 = load i32, ptr %3302, align 4
+  %3304 = icmp ult i32 %3298, %3303
+  %3305 = and i64 %3293, 1
+  %3306 = select i1 %3304, i64 %3305, i64 0
+  %3307 = icmp eq i64 %3294, %2175
+  %3308 = add nsw i64 %3290, %2176
+  %3309 = inttoptr i64 %3294 to ptr
+  %3310 = load i64, ptr %3309, align 8
+  %3311 = inttoptr i64 %3308 to ptr
+  %3312 = load i64, ptr %3311, align 8
+  %3313 = icmp ne i64 %3310, %3312
+  %3314 = or i1 %3307, %3313
+  %3315 = zext i1 %3314 to i64
+  %3316 = or i64 %3306, %3315
+  %3317 = sub nsw i64 %3287, %2826
+  %3318 = shl nuw i64 %3316, %3317
+  %3319 = or i64 %3318, %3285
+  %3320 = icmp samesign ugt i64 %3286, 1
+  br i1 %3320, label %3284, label %2833
+3321:
+  br i1 %2821, label %3772, label %3775
+3322:
+  %3323 = phi i64 [ %2819, %3782 ], [ %3770, %3769 ]
+  %3324 = phi i64 [ %3780, %3782 ], [ %3326, %3769 ]
+  %3325 = phi i64 [ 0, %3782 ], [ %3327, %3769 ]
+  %3326 = add nsw i64 %3324, -1
+  %3327 = add i64 %3325, 60
+  %3328 = load i64, ptr %39, align 8
+  %3329 = tail call i64 @llvm.smin.i64(i64 %3328, i64 %3327)
+  %3330 = sub i64 %3329, %3325
+  %3331 = icmp slt i64 %3330, 1
+  br i1 %3331, label %3769, label %3784
+3332:
+  %3333 = icmp eq i64 %3822, 0
+  br i1 %3333, label %3769, label %3334
+3334:
+  %3335 = phi i64 [ %3767, %3766 ], [ %3323, %3332 ]
+  %3336 = phi i64 [ %3340, %3766 ], [ %3822, %3332 ]
+  %3337 = tail call i64 @llvm.cttz.i64(i64 %3336, i1 true)
+  %3338 = add nsw i64 %3337, %3325
+  %3339 = add nsw i64 %3336, -1
+  %3340 = and i64 %3339, %3336
+  %3341 = icmp slt i64 %3335, 0
+  br i1 %3341, label %3346, label %3342
+3342:
+  %3343 = shl i64 %3338, 2
+  %3344 = add i64 %3343, %2177
+  %3345 = inttoptr i64 %3344 to ptr
+  br label %3360
+3346:
+  %3347 = atomicrmw add ptr %9, i64 1 acq_rel, align 8
+  %3348 = shl i64 %3347, %2180
+  %3349 = load i64, ptr %59, align 8
+  %3350 = load i64, ptr %57, align 8
+  %3351 = ashr i64 %3348, %3350
+  %3352 = shl nsw i64 %3351, 6
+  %3353 = add nsw i64 %3352, %3349
+  %3354 = shl i64 %3338, 2
+  %3355 = add i64 %3354, %2177
+  %3356 = inttoptr i64 %3355 to ptr
+  %3357 = load i32, ptr %3356, align 4
+  %3358 = zext i32 %3357 to i64
+  %3359 = inttoptr i64 %3353 to ptr
+  store i64 %3358, ptr %3359, align 8
+  br label %3360
+3360:
+  %3361 = phi ptr [ %3345, %3342 ], [ %3356, %3346 ]
+  %3362 = phi i64 [ %3335, %3342 ], [ %3348, %3346 ]
+  %3363 = load i64, ptr %42, align 8
+  %3364 = shl i64 %3338, 3
+  %3365 = add i64 %3363, %3364
+  %3366 = inttoptr i64 %3365 to ptr
+  %3367 = load i64, ptr %3366, align 8
+  %3368 = and i64 %3367, -4294967296
+  %3369 = mul nsw i64 %3362, 24
+  %3370 = add nsw i64 %3369, %2179
+  %3371 = load i64, ptr %49, align 8
+  %3372 = add i64 %3371, %3364
+  %3373 = inttoptr i64 %3372 to ptr
+  %3374 = load i64, ptr %3373, align 8
+  %3375 = add nsw i64 %3370, 384
+  %3376 = inttoptr i64 %3375 to ptr
+  tail call void @llvm.prefetch.p0(ptr %3376, i32 0, i32 3, i32 1)
+  %3377 = load i64, ptr %45, align 8
+  %3378 = sub nsw i64 %3374, %3377
+  %3379 = shl i64 %3378, 29
+  %3380 = and i64 %3379, -4294967296
+  %3381 = load i32, ptr %3361, align 4
+  %3382 = zext i32 %3381 to i64
+  %3383 = or disjoint i64 %3380, %3382
+  %3384 = inttoptr i64 %3370 to ptr
+  store i64 %3383, ptr %3384, align 8
+  %3385 = shl nsw i64 %3338, 4
+  %3386 = add nsw i64 %3385, %2176
+  %3387 = add nsw i64 %3370, 8
+  %3388 = inttoptr i64 %3386 to ptr
+  %3389 = load <2 x i64>, ptr %3388, align 8
+  %3390 = inttoptr i64 %3387 to ptr
+  store <2 x i64> %3389, ptr %3390, align 8
+  %3391 = add nsw i64 %3362, 4026531841
+  %3392 = or i64 %3368, %3391
+  %3393 = inttoptr i64 %3374 to ptr
+  %3394 = load atomic i64, ptr %3393 acquire, align 8
+  %3395 = icmp eq i64 %3394, 0
+  br i1 %3395, label %3396, label %3399
 3396:
-  %3397 = load i64, ptr %53, align 8
-  %3398 = load i64, ptr %1, align 8
-  %3399 = shl i64 %3398, 3
-  %3400 = add i64 %3399, 8
-  %3401 = add nsw i64 %3393, -4026531841
-  %3402 = mul nsw i64 %3400, %3401
-  %3403 = add nsw i64 %3402, %3397
-  %3404 = icmp samesign ult i64 %3393, 4026531841
-  br i1 %3404, label %3405, label %3575
-3405:
-  %3406 = add nsw i64 %3393, -1
-  %3407 = load i64, ptr %50, align 8
-  %3408 = icmp sgt i64 %3393, %3407
-  br i1 %3408, label %3409, label %3514
-3409:
-  %3410 = load i64, ptr %29, align 8
-  %3411 = mul nsw i64 %3399, %3406
-  %3412 = add nsw i64 %3410, %3411
-  %3413 = load i64, ptr %40, align 8
-  %3414 = icmp sgt i64 %3413, 3
-  br i1 %3414, label %3415, label %3486
-3415:
-  %3416 = tail call i64 @llvm.usub.sat.i64(i64 %3413, i64 12)
-  %3417 = icmp samesign ult i64 %3413, 13
-  br i1 %3417, label %3451, label %3418
-3418:
-  %3419 = phi i64 [ %3449, %3418 ], [ 0, %3415 ]
-  %3420 = phi i64 [ %3448, %3418 ], [ 0, %3415 ]
-  %3421 = shl nsw i64 %3419, 3
-  %3422 = add nsw i64 %3421, %3412
-  %3423 = add nsw i64 %3421, %3348
-  %3424 = inttoptr i64 %3422 to ptr
-  %3425 = load <4 x i64>, ptr %3424, align 8
-  %3426 = add i64 %3422, 32
-  %3427 = inttoptr i64 %3426 to ptr
-  %3428 = load <4 x i64>, ptr %3427, align 8
-  %3429 = add i64 %3422, 64
-  %3430 = inttoptr i64 %3429 to ptr
-  %3431 = load <4 x i64>, ptr %3430, align 8
-  %3432 = inttoptr i64 %3423 to ptr
-  %3433 = load <4 x i64>, ptr %3432, align 8
-  %3434 = add i64 %3423, 32
-  %3435 = inttoptr i64 %3434 to ptr
-  %3436 = load <4 x i64>, ptr %3435, align 8
-  %3437 = add i64 %3423, 64
-  %3438 = inttoptr i64 %3437 to ptr
-  %3439 = load <4 x i64>, ptr %3438, align 8
-  %3440 = icmp ne <4 x i64> %3425, %3433
-  %3441 = icmp ne <4 x i64> %3428, %3436
-  %3442 = or <4 x i1> %3440, %3441
-  %3443 = icmp ne <4 x i64> %3431, %3439
-  %3444 = or <4 x i1> %3442, %3443
-  %3445 = bitcast <4 x i1> %3444 to i4
-  %3446 = icmp ne i4 %3445, 0
-  %3447 = zext i1 %3446 to i64
-  %3448 = or i64 %3420, %3447
-  %3449 = add nuw nsw i64 %3419, 12
-  %3450 = icmp slt i64 %3449, %3416
-  br i1 %3450, label %3418, label %3451
-3451:
-  %3452 = phi i64 [ 0, %3415 ], [ %3448, %3418 ]
-  %3453 = shl nsw i64 %3416, 3
-  %3454 = add nsw i64 %3453, %3412
-  %3455 = add nsw i64 %3453, %3348
-  %3456 = sub nsw i64 %3413, %3416
-  %3457 = add nsw i64 %3456, -4
-  %3458 = inttoptr i64 %3454 to ptr
-  %3459 = load <4 x i64>, ptr %3458, align 8
-  %3460 = shl i64 %3457, 2
-  %3461 = and i64 %3460, -8
-  %3462 = add i64 %3461, %3454
-  %3463 = inttoptr i64 %3462 to ptr
-  %3464 = load <4 x i64>, ptr %3463, align 8
-  %3465 = shl i64 %3457, 3
-  %3466 = add i64 %3465, %3454
-  %3467 = inttoptr i64 %3466 to ptr
-  %3468 = load <4 x i64>, ptr %3467, align 8
-  %3469 = inttoptr i64 %3455 to ptr
-  %3470 = load <4 x i64>, ptr %3469, align 8
-  %3471 = add i64 %3461, %3455
-  %3472 = inttoptr i64 %3471 to ptr
-  %3473 = load <4 x i64>, ptr %3472, align 8
-  %3474 = add i64 %3465, %3455
-  %3475 = inttoptr i64 %3474 to ptr
-  %3476 = load <4 x i64>, ptr %3475, align 8
-  %3477 = icmp ne <4 x i64> %3459, %3470
-  %3478 = icmp ne <4 x i64> %3464, %3473
-  %3479 = or <4 x i1> %3477, %3478
-  %3480 = icmp ne <4 x i64> %3468, %3476
-  %3481 = or <4 x i1> %3479, %3480
-  %3482 = bitcast <4 x i1> %3481 to i4
-  %3483 = icmp ne i4 %3482, 0
-  %3484 = zext i1 %3483 to i64
-  %3485 = or i64 %3452, %3484
-  br label %3511
-3486:
-  %3487 = and i64 %3413, 2
-  %3488 = icmp eq i64 %3487, 0
-  br i1 %3488, label %3496, label %3489
-3489:
-  %3490 = inttoptr i64 %3412 to ptr
-  %3491 = load <2 x i64>, ptr %3490, align 8
-  %3492 = load <2 x i64>, ptr %3351, align 8
-  %3493 = icmp ne <2 x i64> %3491, %3492
-  %3494 = bitcast <2 x i1> %3493 to i2
-  %3495 = zext i2 %3494 to i64
-  br label %3496
-3496:
-  %3497 = phi i64 [ 16, %3489 ], [ 0, %3486 ]
-  %3498 = phi i64 [ %3495, %3489 ], [ 0, %3486 ]
-  %3499 = and i64 %3413, 1
-  %3500 = icmp eq i64 %3499, 0
-  br i1 %3500, label %3511, label %3501
-3501:
-  %3502 = add i64 %3497, %3412
-  %3503 = inttoptr i64 %3502 to ptr
-  %3504 = load i64, ptr %3503, align 8
-  %3505 = add i64 %3497, %3348
-  %3506 = inttoptr i64 %3505 to ptr
-  %3507 = load i64, ptr %3506, align 8
-  %3508 = icmp ne i64 %3504, %3507
-  %3509 = zext i1 %3508 to i64
-  %3510 = or i64 %3498, %3509
-  br label %3511
-3511:
-  %3512 = phi i64 [ %3485, %3451 ], [ %3510, %3501 ], [ %3498, %3496 ]
-  %3513 = icmp eq i64 %3512, 0
-  br i1 %3513, label %3723, label %3699
-3514:
-  %3515 = load i64, ptr %55, align 8
-  %3516 = add nsw i64 %3515, 1
-  store i64 %3516, ptr %55, align 8
-  %3517 = load i64, ptr %54, align 8
-  %3518 = load i64, ptr %40, align 8
-  %3519 = inttoptr i64 %3517 to ptr
-  %3520 = load i64, ptr %3519, align 8
-  %3521 = ashr i64 %3406, %3520
-  %3522 = shl nsw i64 %3521, 3
-  %3523 = add i64 %3517, 16
-  %3524 = add i64 %3523, %3522
-  %3525 = inttoptr i64 %3524 to ptr
-  %3526 = load i64, ptr %3525, align 8
-  %3527 = add i64 %3526, 8
-  %3528 = inttoptr i64 %3527 to ptr
-  %3529 = load i64, ptr %3528, align 8
-  %3530 = add nsw i64 %3529, %3526
-  %3531 = shl nsw i64 -1, %3520
-  %3532 = xor i64 %3531, -1
-  %3533 = and i64 %3406, %3532
-  %3534 = inttoptr i64 %3526 to ptr
-  %3535 = load i64, ptr %3534, align 8
-  %3536 = mul nsw i64 %3535, %3533
-  %3537 = add nsw i64 %3530, %3536
-  %3538 = icmp slt i64 %3518, 1
-  br i1 %3538, label %3723, label %3539
-3539:
-  %3540 = add i64 %3526, 16
-  br label %3541
-3541:
-  %3542 = phi i64 [ 0, %3539 ], [ %3571, %3541 ]
-  %3543 = phi i64 [ 0, %3539 ], [ %3544, %3541 ]
-  %3544 = add nuw nsw i64 %3543, 1
-  %3545 = shl i64 %3543, 3
-  %3546 = add i64 %3540, %3545
+  %3397 = cmpxchg ptr %3393, i64 0, i64 %3392 acq_rel acquire, align 8
+  %3398 = extractvalue { i64, i1 } %3397, 1
+  br i1 %3398, label %3754, label %3399
+3399:
+  %3400 = add i64 %3370, 4
+  %3401 = inttoptr i64 %3400 to ptr
+  br label %3402
+3402:
+  %3403 = phi i64 [ %3374, %3399 ], [ %3728, %3727 ]
+  %3404 = inttoptr i64 %3403 to ptr
+  %3405 = load atomic i64, ptr %3404 acquire, align 8
+  %3406 = load i64, ptr %45, align 8
+  %3407 = sub nsw i64 %3403, %3406
+  %3408 = lshr i64 %3407, 3
+  %3409 = trunc i64 %3408 to i32
+  store i32 %3409, ptr %3401, align 4
+  %3410 = icmp eq i64 %3405, 0
+  br i1 %3410, label %3411, label %3430
+3411:
+  %3412 = phi i64 [ %3403, %3402 ], [ %3746, %3738 ]
+  %3413 = phi ptr [ %3404, %3402 ], [ %3747, %3738 ]
+  %3414 = cmpxchg ptr %3413, i64 0, i64 %3392 acq_rel acquire, align 8
+  %3415 = extractvalue { i64, i1 } %3414, 1
+  br i1 %3415, label %3416, label %3727
+3416:
+  %3417 = load i64, ptr %45, align 8
+  %3418 = load i64, ptr %46, align 8
+  %3419 = sub nsw i64 64, %3418
+  %3420 = lshr i64 %3392, %3419
+  %3421 = shl i64 %3420, 6
+  %3422 = add i64 %3417, %3421
+  %3423 = sub i64 %3412, %3422
+  %3424 = shl i64 64, %3418
+  %3425 = add nsw i64 %3424, -1
+  %3426 = and i64 %3423, %3425
+  %3427 = ashr i64 %3426, 6
+  %3428 = load i64, ptr %60, align 8
+  %3429 = tail call i64 @llvm.smax.i64(i64 %3427, i64 %3428)
+  store i64 %3429, ptr %60, align 8
+  br label %3754
+3430:
+  %3431 = phi i64 [ %3748, %3738 ], [ %3405, %3402 ]
+  %3432 = phi ptr [ %3747, %3738 ], [ %3404, %3402 ]
+  %3433 = phi i64 [ %3746, %3738 ], [ %3403, %3402 ]
+  %3434 = and i64 %3431, 4294967295
+  %3435 = xor i64 %3431, %3392
+  %3436 = icmp ult i64 %3435, 4294967296
+  br i1 %3436, label %3437, label %3738
+3437:
+  %3438 = load i64, ptr %53, align 8
+  %3439 = load i64, ptr %1, align 8
+  %3440 = shl i64 %3439, 3
+  %3441 = add i64 %3440, 8
+  %3442 = add nsw i64 %3434, -4026531841
+  %3443 = mul nsw i64 %3441, %3442
+  %3444 = add nsw i64 %3443, %3438
+  %3445 = icmp samesign ult i64 %3434, 4026531841
+  br i1 %3445, label %3446, label %3616
+3446:
+  %3447 = add nsw i64 %3434, -1
+  %3448 = load i64, ptr %50, align 8
+  %3449 = icmp sgt i64 %3434, %3448
+  br i1 %3449, label %3450, label %3555
+3450:
+  %3451 = load i64, ptr %29, align 8
+  %3452 = mul nsw i64 %3440, %3447
+  %3453 = add nsw i64 %3451, %3452
+  %3454 = load i64, ptr %40, align 8
+  %3455 = icmp sgt i64 %3454, 3
+  br i1 %3455, label %3456, label %3527
+3456:
+  %3457 = tail call i64 @llvm.usub.sat.i64(i64 %3454, i64 12)
+  %3458 = icmp samesign ult i64 %3454, 13
+  br i1 %3458, label %3492, label %3459
+3459:
+  %3460 = phi i64 [ %3489, %3459 ], [ 0, %3456 ]
+  %3461 = phi i64 [ %3490, %3459 ], [ 0, %3456 ]
+  %3462 = shl nsw i64 %3461, 3
+  %3463 = add nsw i64 %3462, %3453
+  %3464 = add nsw i64 %3462, %3387
+  %3465 = inttoptr i64 %3463 to ptr
+  %3466 = load <4 x i64>, ptr %3465, align 8
+  %3467 = add i64 %3463, 32
+  %3468 = inttoptr i64 %3467 to ptr
+  %3469 = load <4 x i64>, ptr %3468, align 8
+  %3470 = add i64 %3463, 64
+  %3471 = inttoptr i64 %3470 to ptr
+  %3472 = load <4 x i64>, ptr %3471, align 8
+  %3473 = inttoptr i64 %3464 to ptr
+  %3474 = load <4 x i64>, ptr %3473, align 8
+  %3475 = add i64 %3464, 32
+  %3476 = inttoptr i64 %3475 to ptr
+  %3477 = load <4 x i64>, ptr %3476, align 8
+  %3478 = add i64 %3464, 64
+  %3479 = inttoptr i64 %3478 to ptr
+  %3480 = load <4 x i64>, ptr %3479, align 8
+  %3481 = icmp ne <4 x i64> %3466, %3474
+  %3482 = icmp ne <4 x i64> %3469, %3477
+  %3483 = or <4 x i1> %3481, %3482
+  %3484 = icmp ne <4 x i64> %3472, %3480
+  %3485 = or <4 x i1> %3483, %3484
+  %3486 = bitcast <4 x i1> %3485 to i4
+  %3487 = icmp ne i4 %3486, 0
+  %3488 = zext i1 %3487 to i64
+  %3489 = or i64 %3460, %3488
+  %3490 = add nuw nsw i64 %3461, 12
+  %3491 = icmp slt i64 %3490, %3457
+  br i1 %3491, label %3459, label %3492
+3492:
+  %3493 = phi i64 [ 0, %3456 ], [ %3489, %3459 ]
+  %3494 = shl nsw i64 %3457, 3
+  %3495 = add nsw i64 %3494, %3453
+  %3496 = add nsw i64 %3494, %3387
+  %3497 = sub nsw i64 %3454, %3457
+  %3498 = add nsw i64 %3497, -4
+  %3499 = inttoptr i64 %3495 to ptr
+  %3500 = load <4 x i64>, ptr %3499, align 8
+  %3501 = shl i64 %3498, 2
+  %3502 = and i64 %3501, -8
+  %3503 = add i64 %3502, %3495
+  %3504 = inttoptr i64 %3503 to ptr
+  %3505 = load <4 x i64>, ptr %3504, align 8
+  %3506 = shl i64 %3498, 3
+  %3507 = add i64 %3506, %3495
+  %3508 = inttoptr i64 %3507 to ptr
+  %3509 = load <4 x i64>, ptr %3508, align 8
+  %3510 = inttoptr i64 %3496 to ptr
+  %3511 = load <4 x i64>, ptr %3510, align 8
+  %3512 = add i64 %3502, %3496
+  %3513 = inttoptr i64 %3512 to ptr
+  %3514 = load <4 x i64>, ptr %3513, align 8
+  %3515 = add i64 %3506, %3496
+  %3516 = inttoptr i64 %3515 to ptr
+  %3517 = load <4 x i64>, ptr %3516, align 8
+  %3518 = icmp ne <4 x i64> %3500, %3511
+  %3519 = icmp ne <4 x i64> %3505, %3514
+  %3520 = or <4 x i1> %3518, %3519
+  %3521 = icmp ne <4 x i64> %3509, %3517
+  %3522 = or <4 x i1> %3520, %3521
+  %3523 = bitcast <4 x i1> %3522 to i4
+  %3524 = icmp ne i4 %3523, 0
+  %3525 = zext i1 %3524 to i64
+  %3526 = or i64 %3493, %3525
+  br label %3552
+3527:
+  %3528 = and i64 %3454, 2
+  %3529 = icmp eq i64 %3528, 0
+  br i1 %3529, label %3537, label %3530
+3530:
+  %3531 = inttoptr i64 %3453 to ptr
+  %3532 = load <2 x i64>, ptr %3531, align 8
+  %3533 = load <2 x i64>, ptr %3390, align 8
+  %3534 = icmp ne <2 x i64> %3532, %3533
+  %3535 = bitcast <2 x i1> %3534 to i2
+  %3536 = zext i2 %3535 to i64
+  br label %3537
+3537:
+  %3538 = phi i64 [ %3536, %3530 ], [ 0, %3527 ]
+  %3539 = phi i64 [ 16, %3530 ], [ 0, %3527 ]
+  %3540 = and i64 %3454, 1
+  %3541 = icmp eq i64 %3540, 0
+  br i1 %3541, label %3552, label %3542
+3542:
+  %3543 = add i64 %3539, %3453
+  %3544 = inttoptr i64 %3543 to ptr
+  %3545 = load i64, ptr %3544, align 8
+  %3546 = add i64 %3539, %3387
   %3547 = inttoptr i64 %3546 to ptr
   %3548 = load i64, ptr %3547, align 8
-  %3549 = and i64 %3548, 15
-  %3550 = lshr i64 %3548, 4
-  %3551 = lshr i64 %3548, 7
-  %3552 = and i64 %3551, 33554431
-  %3553 = add nsw i64 %3537, %3552
-  %3554 = inttoptr i64 %3553 to ptr
-  %3555 = load i64, ptr %3554, align 1
-  %3556 = and i64 %3550, 7
-  %3557 = ashr i64 %3555, %3556
-  %3558 = shl nsw i64 -1, %3549
-  %3559 = xor i64 %3558, -1
-  %3560 = and i64 %3557, %3559
-  %3561 = ashr i64 %3548, 32
-  %3562 = add nsw i64 %3560, %3561
+  %3549 = icmp ne i64 %3545, %3548
+  %3550 = zext i1 %3549 to i64
+  %3551 = or i64 %3538, %3550
+  br label %3552
+3552:
+  %3553 = phi i64 [ %3526, %3492 ], [ %3551, %3542 ], [ %3538, %3537 ]
+  %3554 = icmp eq i64 %3553, 0
+  br i1 %3554, label %3766, label %3738
+3555:
+  %3556 = load i64, ptr %55, align 8
+  %3557 = add nsw i64 %3556, 1
+  store i64 %3557, ptr %55, align 8
+  %3558 = load i64, ptr %54, align 8
+  %3559 = load i64, ptr %40, align 8
+  %3560 = inttoptr i64 %3558 to ptr
+  %3561 = load i64, ptr %3560, align 8
+  %3562 = ashr i64 %3447, %3561
   %3563 = shl nsw i64 %3562, 3
-  %3564 = add i64 %3563, %3526
-  %3565 = inttoptr i64 %3564 to ptr
-  %3566 = load i64, ptr %3565, align 8
-  %3567 = add i64 %3545, %3348
-  %3568 = inttoptr i64 %3567 to ptr
-  %3569 = load i64, ptr %3568, align 8
-  %3570 = xor i64 %3569, %3566
-  %3571 = or i64 %3570, %3542
-  %3572 = icmp eq i64 %3544, %3518
-  br i1 %3572, label %3573, label %3541
-3573:
-  %3574 = icmp eq i64 %3571, 0
-  br i1 %3574, label %3723, label %3699
-3575:
-  %3576 = add nsw i64 %3403, 8
-  %3577 = load i64, ptr %40, align 8
-  %3578 = icmp sgt i64 %3577, 3
-  br i1 %3578, label %3579, label %3650
-3579:
-  %3580 = tail call i64 @llvm.usub.sat.i64(i64 %3577, i64 12)
-  %3581 = icmp samesign ult i64 %3577, 13
-  br i1 %3581, label %3615, label %3582
+  %3564 = add i64 %3558, 16
+  %3565 = add i64 %3564, %3563
+  %3566 = inttoptr i64 %3565 to ptr
+  %3567 = load i64, ptr %3566, align 8
+  %3568 = add i64 %3567, 8
+  %3569 = inttoptr i64 %3568 to ptr
+  %3570 = load i64, ptr %3569, align 8
+  %3571 = add nsw i64 %3570, %3567
+  %3572 = shl nsw i64 -1, %3561
+  %3573 = xor i64 %3572, -1
+  %3574 = and i64 %3447, %3573
+  %3575 = inttoptr i64 %3567 to ptr
+  %3576 = load i64, ptr %3575, align 8
+  %3577 = mul nsw i64 %3576, %3574
+  %3578 = add nsw i64 %3571, %3577
+  %3579 = icmp slt i64 %3559, 1
+  br i1 %3579, label %3766, label %3580
+3580:
+  %3581 = add i64 %3567, 16
+  br label %3582
 3582:
-  %3583 = phi i64 [ %3613, %3582 ], [ 0, %3579 ]
-  %3584 = phi i64 [ %3612, %3582 ], [ 0, %3579 ]
-  %3585 = shl nsw i64 %3583, 3
-  %3586 = add nsw i64 %3585, %3576
-  %3587 = add nsw i64 %3585, %3348
-  %3588 = inttoptr i64 %3586 to ptr
-  %3589 = load <4 x i64>, ptr %3588, align 8
-  %3590 = add i64 %3586, 32
-  %3591 = inttoptr i64 %3590 to ptr
-  %3592 = load <4 x i64>, ptr %3591, align 8
-  %3593 = add i64 %3586, 64
-  %3594 = inttoptr i64 %3593 to ptr
-  %3595 = load <4 x i64>, ptr %3594, align 8
-  %3596 = inttoptr i64 %3587 to ptr
-  %3597 = load <4 x i64>, ptr %3596, align 8
-  %3598 = add i64 %3587, 32
-  %3599 = inttoptr i64 %3598 to ptr
-  %3600 = load <4 x i64>, ptr %3599, align 8
-  %3601 = add i64 %3587, 64
-  %3602 = inttoptr i64 %3601 to ptr
-  %3603 = load <4 x i64>, ptr %3602, align 8
-  %3604 = icmp ne <4 x i64> %3589, %3597
-  %3605 = icmp ne <4 x i64> %3592, %3600
-  %3606 = or <4 x i1> %3604, %3605
-  %3607 = icmp ne <4 x i64> %3595, %3603
-  %3608 = or <4 x i1> %3606, %3607
-  %3609 = bitcast <4 x i1> %3608 to i4
-  %3610 = icmp ne i4 %3609, 0
-  %3611 = zext i1 %3610 to i64
-  %3612 = or i64 %3584, %3611
-  %3613 = add nuw nsw i64 %3583, 12
-  %3614 = icmp slt i64 %3613, %3580
-  br i1 %3614, label %3582, label %3615
-3615:
-  %3616 = phi i64 [ 0, %3579 ], [ %3612, %3582 ]
-  %3617 = shl nsw i64 %3580, 3
-  %3618 = add nsw i64 %3617, %3576
-  %3619 = add nsw i64 %3617, %3348
-  %3620 = sub nsw i64 %3577, %3580
-  %3621 = add nsw i64 %3620, -4
-  %3622 = inttoptr i64 %3618 to ptr
-  %3623 = load <4 x i64>, ptr %3622, align 8
-  %3624 = shl i64 %3621, 2
-  %3625 = and i64 %3624, -8
-  %3626 = add i64 %3625, %3618
-  %3627 = inttoptr i64 %3626 to ptr
-  %3628 = load <4 x i64>, ptr %3627, align 8
-  %3629 = shl i64 %3621, 3
-  %3630 = add i64 %3629, %3618
-  %3631 = inttoptr i64 %3630 to ptr
-  %3632 = load <4 x i64>, ptr %3631, align 8
-  %3633 = inttoptr i64 %3619 to ptr
-  %3634 = load <4 x i64>, ptr %3633, align 8
-  %3635 = add i64 %3625, %3619
-  %3636 = inttoptr i64 %3635 to ptr
-  %3637 = load <4 x i64>, ptr %3636, align 8
-  %3638 = add i64 %3629, %3619
-  %3639 = inttoptr i64 %3638 to ptr
-  %3640 = load <4 x i64>, ptr %3639, align 8
-  %3641 = icmp ne <4 x i64> %3623, %3634
-  %3642 = icmp ne <4 x i64> %3628, %3637
-  %3643 = or <4 x i1> %3641, %3642
-  %3644 = icmp ne <4 x i64> %3632, %3640
-  %3645 = or <4 x i1> %3643, %3644
-  %3646 = bitcast <4 x i1> %3645 to i4
-  %3647 = icmp ne i4 %3646, 0
-  %3648 = zext i1 %3647 to i64
-  %3649 = or i64 %3616, %3648
-  br label %3675
-3650:
-  %3651 = and i64 %3577, 2
-  %3652 = icmp eq i64 %3651, 0
-  br i1 %3652, label %3660, label %3653
-3653:
-  %3654 = inttoptr i64 %3576 to ptr
-  %3655 = load <2 x i64>, ptr %3654, align 8
-  %3656 = load <2 x i64>, ptr %3351, align 8
-  %3657 = icmp ne <2 x i64> %3655, %3656
-  %3658 = bitcast <2 x i1> %3657 to i2
-  %3659 = zext i2 %3658 to i64
-  br label %3660
-3660:
-  %3661 = phi i64 [ 16, %3653 ], [ 0, %3650 ]
-  %3662 = phi i64 [ %3659, %3653 ], [ 0, %3650 ]
-  %3663 = and i64 %3577, 1
-  %3664 = icmp eq i64 %3663, 0
-  br i1 %3664, label %3675, label %3665
-3665:
-  %3666 = add i64 %3661, %3576
-  %3667 = inttoptr i64 %3666 to ptr
-  %3668 = load i64, ptr %3667, align 8
-  %3669 = add i64 %3661, %3348
-  %3670 = inttoptr i64 %3669 to ptr
-  %3671 = load i64, ptr %3670, align 8
-  %3672 = icmp ne i64 %3668, %3671
-  %3673 = zext i1 %3672 to i64
-  %3674 = or i64 %3662, %3673
-  br label %3675
-3675:
-  %3676 = phi i64 [ %3649, %3615 ], [ %3674, %3665 ], [ %3662, %3660 ]
-  %3677 = icmp eq i64 %3676, 0
-  br i1 %3677, label %3678, label %3699
-3678:
-  %3679 = inttoptr i64 %3403 to ptr
-  %3680 = load i32, ptr %3679, align 4
-  %3681 = load i32, ptr %3345, align 4
-  %3682 = icmp ugt i32 %3680, %3681
-  br i1 %3682, label %3683, label %3723
-3683:
-  %3684 = cmpxchg ptr %3391, i64 %3390, i64 %3357 acq_rel acquire, align 8
-  %3685 = extractvalue { i64, i1 } %3684, 1
-  br i1 %3685, label %3688, label %3686
-3686:
-  %3687 = phi i64 [ %3392, %3683 ], [ %3371, %3370 ]
-  br label %3365
-3688:
-  %3689 = add i64 %3403, 4
-  %3690 = inttoptr i64 %3689 to ptr
-  store i32 0, ptr %3690, align 4
-  %3691 = load i64, ptr %59, align 8
-  %3692 = load i64, ptr %57, align 8
-  %3693 = lshr i64 %3401, %3692
-  %3694 = shl nuw nsw i64 %3693, 6
-  %3695 = add i64 %3691, 16
-  %3696 = add i64 %3695, %3694
-  %3697 = inttoptr i64 %3696 to ptr
-  %3698 = atomicrmw add ptr %3697, i64 1 acq_rel, align 8
-  br label %3711
-3699:
-  %3700 = load i64, ptr %45, align 8
-  %3701 = add nsw i64 %3392, 8
-  %3702 = sub i64 %3701, %3700
-  %3703 = load i64, ptr %46, align 8
-  %3704 = shl i64 64, %3703
-  %3705 = add nsw i64 %3704, -1
-  %3706 = and i64 %3705, %3702
-  %3707 = add nsw i64 %3706, %3700
+  %3583 = phi i64 [ 0, %3580 ], [ %3612, %3582 ]
+  %3584 = phi i64 [ 0, %3580 ], [ %3585, %3582 ]
+  %3585 = add nuw nsw i64 %3584, 1
+  %3586 = shl i64 %3584, 3
+  %3587 = add i64 %3581, %3586
+  %3588 = inttoptr i64 %3587 to ptr
+  %3589 = load i64, ptr %3588, align 8
+  %3590 = and i64 %3589, 15
+  %3591 = lshr i64 %3589, 4
+  %3592 = lshr i64 %3589, 7
+  %3593 = and i64 %3592, 33554431
+  %3594 = add nsw i64 %3578, %3593
+  %3595 = inttoptr i64 %3594 to ptr
+  %3596 = load i64, ptr %3595, align 1
+  %3597 = and i64 %3591, 7
+  %3598 = ashr i64 %3596, %3597
+  %3599 = shl nsw i64 -1, %3590
+  %3600 = xor i64 %3599, -1
+  %3601 = and i64 %3598, %3600
+  %3602 = ashr i64 %3589, 32
+  %3603 = add nsw i64 %3601, %3602
+  %3604 = shl nsw i64 %3603, 3
+  %3605 = add i64 %3604, %3567
+  %3606 = inttoptr i64 %3605 to ptr
+  %3607 = load i64, ptr %3606, align 8
+  %3608 = add i64 %3586, %3387
+  %3609 = inttoptr i64 %3608 to ptr
+  %3610 = load i64, ptr %3609, align 8
+  %3611 = xor i64 %3610, %3607
+  %3612 = or i64 %3611, %3583
+  %3613 = icmp eq i64 %3585, %3559
+  br i1 %3613, label %3614, label %3582
+3614:
+  %3615 = icmp eq i64 %3612, 0
+  br i1 %3615, label %3766, label %3738
+3616:
+  %3617 = add nsw i64 %3444, 8
+  %3618 = load i64, ptr %40, align 8
+  %3619 = icmp sgt i64 %3618, 3
+  br i1 %3619, label %3620, label %3691
+3620:
+  %3621 = tail call i64 @llvm.usub.sat.i64(i64 %3618, i64 12)
+  %3622 = icmp samesign ult i64 %3618, 13
+  br i1 %3622, label %3656, label %3623
+3623:
+  %3624 = phi i64 [ %3654, %3623 ], [ 0, %3620 ]
+  %3625 = phi i64 [ %3653, %3623 ], [ 0, %3620 ]
+  %3626 = shl nsw i64 %3624, 3
+  %3627 = add nsw i64 %3626, %3617
+  %3628 = add nsw i64 %3626, %3387
+  %3629 = inttoptr i64 %3627 to ptr
+  %3630 = load <4 x i64>, ptr %3629, align 8
+  %3631 = add i64 %3627, 32
+  %3632 = inttoptr i64 %3631 to ptr
+  %3633 = load <4 x i64>, ptr %3632, align 8
+  %3634 = add i64 %3627, 64
+  %3635 = inttoptr i64 %3634 to ptr
+  %3636 = load <4 x i64>, ptr %3635, align 8
+  %3637 = inttoptr i64 %3628 to ptr
+  %3638 = load <4 x i64>, ptr %3637, align 8
+  %3639 = add i64 %3628, 32
+  %3640 = inttoptr i64 %3639 to ptr
+  %3641 = load <4 x i64>, ptr %3640, align 8
+  %3642 = add i64 %3628, 64
+  %3643 = inttoptr i64 %3642 to ptr
+  %3644 = load <4 x i64>, ptr %3643, align 8
+  %3645 = icmp ne <4 x i64> %3630, %3638
+  %3646 = icmp ne <4 x i64> %3633, %3641
+  %3647 = or <4 x i1> %3645, %3646
+  %3648 = icmp ne <4 x i64> %3636, %3644
+  %3649 = or <4 x i1> %3647, %3648
+  %3650 = bitcast <4 x i1> %3649 to i4
+  %3651 = icmp ne i4 %3650, 0
+  %3652 = zext i1 %3651 to i64
+  %3653 = or i64 %3625, %3652
+  %3654 = add nuw nsw i64 %3624, 12
+  %3655 = icmp slt i64 %3654, %3621
+  br i1 %3655, label %3623, label %3656
+3656:
+  %3657 = phi i64 [ 0, %3620 ], [ %3653, %3623 ]
+  %3658 = shl nsw i64 %3621, 3
+  %3659 = add nsw i64 %3658, %3617
+  %3660 = add nsw i64 %3658, %3387
+  %3661 = sub nsw i64 %3618, %3621
+  %3662 = add nsw i64 %3661, -4
+  %3663 = inttoptr i64 %3659 to ptr
+  %3664 = load <4 x i64>, ptr %3663, align 8
+  %3665 = shl i64 %3662, 2
+  %3666 = and i64 %3665, -8
+  %3667 = add i64 %3666, %3659
+  %3668 = inttoptr i64 %3667 to ptr
+  %3669 = load <4 x i64>, ptr %3668, align 8
+  %3670 = shl i64 %3662, 3
+  %3671 = add i64 %3670, %3659
+  %3672 = inttoptr i64 %3671 to ptr
+  %3673 = load <4 x i64>, ptr %3672, align 8
+  %3674 = inttoptr i64 %3660 to ptr
+  %3675 = load <4 x i64>, ptr %3674, align 8
+  %3676 = add i64 %3666, %3660
+  %3677 = inttoptr i64 %3676 to ptr
+  %3678 = load <4 x i64>, ptr %3677, align 8
+  %3679 = add i64 %3670, %3660
+  %3680 = inttoptr i64 %3679 to ptr
+  %3681 = load <4 x i64>, ptr %3680, align 8
+  %3682 = icmp ne <4 x i64> %3664, %3675
+  %3683 = icmp ne <4 x i64> %3669, %3678
+  %3684 = or <4 x i1> %3682, %3683
+  %3685 = icmp ne <4 x i64> %3673, %3681
+  %3686 = or <4 x i1> %3684, %3685
+  %3687 = bitcast <4 x i1> %3686 to i4
+  %3688 = icmp ne i4 %3687, 0
+  %3689 = zext i1 %3688 to i64
+  %3690 = or i64 %3657, %3689
+  br label %3716
+3691:
+  %3692 = and i64 %3618, 2
+  %3693 = icmp eq i64 %3692, 0
+  br i1 %3693, label %3701, label %3694
+3694:
+  %3695 = inttoptr i64 %3617 to ptr
+  %3696 = load <2 x i64>, ptr %3695, align 8
+  %3697 = load <2 x i64>, ptr %3390, align 8
+  %3698 = icmp ne <2 x i64> %3696, %3697
+  %3699 = bitcast <2 x i1> %3698 to i2
+  %3700 = zext i2 %3699 to i64
+  br label %3701
+3701:
+  %3702 = phi i64 [ 16, %3694 ], [ 0, %3691 ]
+  %3703 = phi i64 [ %3700, %3694 ], [ 0, %3691 ]
+  %3704 = and i64 %3618, 1
+  %3705 = icmp eq i64 %3704, 0
+  br i1 %3705, label %3716, label %3706
+3706:
+  %3707 = add i64 %3702, %3617
   %3708 = inttoptr i64 %3707 to ptr
-  %3709 = load atomic i64, ptr %3708 acquire, align 8
-  %3710 = icmp eq i64 %3709, 0
-  br i1 %3710, label %3370, label %3389
-3711:
-  %3712 = add nsw i64 %3333, 1
-  %3713 = and i64 %3712, %3740
-  %3714 = icmp eq i64 %3713, 0
-  br i1 %3714, label %3715, label %3723
-3715:
-  %3716 = load i64, ptr %59, align 8
-  %3717 = load i64, ptr %57, align 8
-  %3718 = ashr i64 %3333, %3717
-  %3719 = shl nsw i64 %3718, 6
-  %3720 = add i64 %3716, 8
-  %3721 = add i64 %3720, %3719
-  %3722 = inttoptr i64 %3721 to ptr
-  store i64 %2181, ptr %3722, align 8
-  br label %3723
-3723:
-  %3724 = phi i64 [ -1, %3715 ], [ %3712, %3711 ], [ %3333, %3573 ], [ %3333, %3511 ], [ %3333, %3514 ], [ %3333, %3678 ]
-  %3725 = icmp eq i64 %3311, 0
-  br i1 %3725, label %3726, label %3305
-3726:
-  %3727 = phi i64 [ %3294, %3303 ], [ %3294, %3293 ], [ %3724, %3723 ]
-  %3728 = icmp sgt i64 %3295, 1
-  br i1 %3728, label %3293, label %3729
+  %3709 = load i64, ptr %3708, align 8
+  %3710 = add i64 %3702, %3387
+  %3711 = inttoptr i64 %3710 to ptr
+  %3712 = load i64, ptr %3711, align 8
+  %3713 = icmp ne i64 %3709, %3712
+  %3714 = zext i1 %3713 to i64
+  %3715 = or i64 %3703, %3714
+  br label %3716
+3716:
+  %3717 = phi i64 [ %3690, %3656 ], [ %3715, %3706 ], [ %3703, %3701 ]
+  %3718 = icmp eq i64 %3717, 0
+  br i1 %3718, label %3719, label %3738
+3719:
+  %3720 = inttoptr i64 %3444 to ptr
+  %3721 = load i32, ptr %3720, align 4
+  %3722 = load i32, ptr %3384, align 4
+  %3723 = icmp ugt i32 %3721, %3722
+  br i1 %3723, label %3724, label %3766
+3724:
+  %3725 = cmpxchg ptr %3432, i64 %3431, i64 %3392 acq_rel acquire, align 8
+  %3726 = extractvalue { i64, i1 } %3725, 1
+  br i1 %3726, label %3729, label %3727
+3727:
+  %3728 = phi i64 [ %3433, %3724 ], [ %3412, %3411 ]
+  br label %3402
 3729:
-  %3730 = phi i64 [ %2804, %3732 ], [ %2804, %3292 ], [ %3727, %3726 ]
-  %3731 = icmp sgt i64 %3730, -1
-  br i1 %3731, label %4284, label %4295
-3732:
-  %3733 = urem i64 %2805, 60
-  %3734 = icmp ne i64 %3733, 0
-  %3735 = udiv i64 %2805, 60
-  %3736 = zext i1 %3734 to i64
-  %3737 = add nuw nsw i64 %3735, %3736
-  %3738 = icmp eq i64 %3737, 0
-  br i1 %3738, label %3729, label %3739
-3739:
-  %3740 = add nsw i64 %2181, -1
-  br label %3293
-3741:
-  %3742 = phi i64 [ %3779, %3741 ], [ 0, %3293 ]
-  %3743 = phi i64 [ %3745, %3741 ], [ %3301, %3293 ]
-  %3744 = phi i64 [ %3746, %3741 ], [ %3296, %3293 ]
-  %3745 = add nsw i64 %3743, -1
-  %3746 = add i64 %3744, 1
-  %3747 = shl i64 %3744, 3
-  %3748 = add i64 %3747, %2178
-  %3749 = inttoptr i64 %3748 to ptr
-  %3750 = load i64, ptr %3749, align 8
-  %3751 = and i64 %3750, -2
-  %3752 = shl i64 %3744, 2
-  %3753 = add i64 %3752, %2177
-  %3754 = inttoptr i64 %3753 to ptr
-  %3755 = load i32, ptr %3754, align 4
-  %3756 = shl i64 %3750, 3
-  %3757 = and i64 %3756, 8
-  %3758 = sub nsw i64 %3751, %3757
-  %3759 = inttoptr i64 %3758 to ptr
-  %3760 = load i32, ptr %3759, align 4
-  %3761 = icmp ult i32 %3755, %3760
-  %3762 = and i64 %3750, 1
-  %3763 = select i1 %3761, i64 %3762, i64 0
-  %3764 = icmp eq i64 %3751, %2175
-  %3765 = shl nsw i64 %3744, 4
-  %3766 = add nsw i64 %3765, %2176
-  %3767 = inttoptr i64 %3751 to ptr
-  %3768 = load <2 x i64>, ptr %3767, align 8
-  %3769 = inttoptr i64 %3766 to ptr
-  %3770 = load <2 x i64>, ptr %3769, align 8
-  %3771 = icmp ne <2 x i64> %3768, %3770
-  %3772 = bitcast <2 x i1> %3771 to i2
-  %3773 = icmp ne i2 %3772, 0
-  %3774 = or i1 %3764, %3773
-  %3775 = zext i1 %3774 to i64
-  %3776 = or i64 %3763, %3775
-  %3777 = sub nsw i64 %3744, %3296
-  %3778 = shl nuw i64 %3776, %3777
-  %3779 = or i64 %3778, %3742
-  %3780 = icmp samesign ugt i64 %3743, 1
-  br i1 %3780, label %3741, label %3303
-3781:
-  br i1 %2806, label %4223, label %4226
+  store i32 -1, ptr %3720, align 4
+  %3730 = load i64, ptr %59, align 8
+  %3731 = load i64, ptr %57, align 8
+  %3732 = lshr i64 %3442, %3731
+  %3733 = shl nuw nsw i64 %3732, 6
+  %3734 = add i64 %3730, 16
+  %3735 = add i64 %3734, %3733
+  %3736 = inttoptr i64 %3735 to ptr
+  %3737 = atomicrmw add ptr %3736, i64 1 acq_rel, align 8
+  br label %3754
+3738:
+  %3739 = load i64, ptr %45, align 8
+  %3740 = add nsw i64 %3433, 8
+  %3741 = sub i64 %3740, %3739
+  %3742 = load i64, ptr %46, align 8
+  %3743 = shl i64 64, %3742
+  %3744 = add nsw i64 %3743, -1
+  %3745 = and i64 %3744, %3741
+  %3746 = add nsw i64 %3745, %3739
+  %3747 = inttoptr i64 %3746 to ptr
+  %3748 = load atomic i64, ptr %3747 acquire, align 8
+  %3749 = load i64, ptr %45, align 8
+  %3750 = sub nsw i64 %3746, %3749
+  %3751 = lshr i64 %3750, 3
+  %3752 = trunc i64 %3751 to i32
+  store i32 %3752, ptr %3401, align 4
+  %3753 = icmp eq i64 %3748, 0
+  br i1 %3753, label %3411, label %3430
+3754:
+  %3755 = add nsw i64 %3362, 1
+  %3756 = and i64 %3755, %3783
+  %3757 = icmp eq i64 %3756, 0
+  br i1 %3757, label %3758, label %3766
+3758:
+  %3759 = load i64, ptr %59, align 8
+  %3760 = load i64, ptr %57, align 8
+  %3761 = ashr i64 %3362, %3760
+  %3762 = shl nsw i64 %3761, 6
+  %3763 = add i64 %3759, 8
+  %3764 = add i64 %3763, %3762
+  %3765 = inttoptr i64 %3764 to ptr
+  store i64 %2181, ptr %3765, align 8
+  br label %3766
+3766:
+  %3767 = phi i64 [ -1, %3758 ], [ %3755, %3754 ], [ %3362, %3614 ], [ %3362, %3552 ], [ %3362, %3555 ], [ %3362, %3719 ]
+  %3768 = icmp eq i64 %3340, 0
+  br i1 %3768, label %3769, label %3334
+3769:
+  %3770 = phi i64 [ %3323, %3332 ], [ %3323, %3322 ], [ %3767, %3766 ]
+  %3771 = icmp sgt i64 %3324, 1
+  br i1 %3771, label %3322, label %3772
+3772:
+  %3773 = phi i64 [ %2819, %3775 ], [ %2819, %3321 ], [ %3770, %3769 ]
+  %3774 = icmp sgt i64 %3773, -1
+  br i1 %3774, label %4341, label %4352
+3775:
+  %3776 = urem i64 %2820, 60
+  %3777 = icmp ne i64 %3776, 0
+  %3778 = udiv i64 %2820, 60
+  %3779 = zext i1 %3777 to i64
+  %3780 = add nuw nsw i64 %3778, %3779
+  %3781 = icmp eq i64 %3780, 0
+  br i1 %3781, label %3772, label %3782
 3782:
-  %3783 = phi i64 [ %2804, %4233 ], [ %4221, %4220 ]
-  %3784 = phi i64 [ %4231, %4233 ], [ %3786, %4220 ]
-  %3785 = phi i64 [ 0, %4233 ], [ %3787, %4220 ]
-  %3786 = add nsw i64 %3784, -1
-  %3787 = add i64 %3785, 60
-  %3788 = load i64, ptr %39, align 8
-  %3789 = tail call i64 @llvm.smin.i64(i64 %3788, i64 %3787)
-  %3790 = sub i64 %3789, %3785
-  %3791 = icmp slt i64 %3790, 1
-  br i1 %3791, label %4220, label %4235
-3792:
-  %3793 = icmp eq i64 %4282, 0
-  br i1 %3793, label %4220, label %3794
-3794:
-  %3795 = phi i64 [ %3800, %4217 ], [ %4282, %3792 ]
-  %3796 = phi i64 [ %4218, %4217 ], [ %3783, %3792 ]
-  %3797 = tail call i64 @llvm.cttz.i64(i64 %3795, i1 true)
-  %3798 = add nsw i64 %3797, %3785
-  %3799 = add nsw i64 %3795, -1
-  %3800 = and i64 %3799, %3795
-  %3801 = icmp slt i64 %3796, 0
-  br i1 %3801, label %3806, label %3802
-3802:
-  %3803 = shl i64 %3798, 2
-  %3804 = add i64 %3803, %2177
-  %3805 = inttoptr i64 %3804 to ptr
-  br label %3820
-3806:
-  %3807 = atomicrmw add ptr %9, i64 1 acq_rel, align 8
-  %3808 = shl i64 %3807, %2180
-  %3809 = load i64, ptr %59, align 8
-  %3810 = load i64, ptr %57, align 8
-  %3811 = ashr i64 %3808, %3810
-  %3812 = shl nsw i64 %3811, 6
-  %3813 = add nsw i64 %3812, %3809
-  %3814 = shl i64 %3798, 2
-  %3815 = add i64 %3814, %2177
-  %3816 = inttoptr i64 %3815 to ptr
-  %3817 = load i32, ptr %3816, align 4
-  %3818 = zext i32 %3817 to i64
-  %3819 = inttoptr i64 %3813 to ptr
-  store i64 %3818, ptr %3819, align 8
-  br label %3820
-3820:
-  %3821 = phi ptr [ %3805, %3802 ], [ %3816, %3806 ]
-  %3822 = phi i64 [ %3796, %3802 ], [ %3808, %3806 ]
-  %3823 = load i64, ptr %42, align 8
-  %3824 = shl i64 %3798, 3
-  %3825 = add i64 %3823, %3824
-  %3826 = inttoptr i64 %3825 to ptr
-  %3827 = load i64, ptr %3826, align 8
-  %3828 = and i64 %3827, -4294967296
-  %3829 = shl nsw i64 %3822, 5
-  %3830 = add nsw i64 %3829, %2179
-  %3831 = load i32, ptr %3821, align 4
-  %3832 = zext i32 %3831 to i64
-  %3833 = or disjoint i64 %3828, %3832
-  %3834 = inttoptr i64 %3830 to ptr
-  store i64 %3833, ptr %3834, align 8
-  %3835 = mul nsw i64 %3798, 24
-  %3836 = add nsw i64 %3835, %2176
-  %3837 = add nsw i64 %3830, 8
-  %3838 = inttoptr i64 %3836 to ptr
-  %3839 = load <2 x i64>, ptr %3838, align 8
-  %3840 = inttoptr i64 %3837 to ptr
-  store <2 x i64> %3839, ptr %3840, align 8
-  %3841 = add i64 %3836, 16
-  %3842 = inttoptr i64 %3841 to ptr
-  %3843 = load i64, ptr %3842, align 8
-  %3844 = add i64 %3830, 24
-  %3845 = inttoptr i64 %3844 to ptr
-  store i64 %3843, ptr %3845, align 8
-  %3846 = load i64, ptr %49, align 8
-  %3847 = add i64 %3846, %3824
+  %3783 = add nsw i64 %2181, -1
+  br label %3322
+3784:
+  %3785 = phi i64 [ %3822, %3784 ], [ 0, %3322 ]
+  %3786 = phi i64 [ %3788, %3784 ], [ %3330, %3322 ]
+  %3787 = phi i64 [ %3789, %3784 ], [ %3325, %3322 ]
+  %3788 = add nsw i64 %3786, -1
+  %3789 = add i64 %3787, 1
+  %3790 = shl i64 %3787, 3
+  %3791 = add i64 %3790, %2178
+  %3792 = inttoptr i64 %3791 to ptr
+  %3793 = load i64, ptr %3792, align 8
+  %3794 = and i64 %3793, -2
+  %3795 = shl i64 %3787, 2
+  %3796 = add i64 %3795, %2177
+  %3797 = inttoptr i64 %3796 to ptr
+  %3798 = load i32, ptr %3797, align 4
+  %3799 = shl i64 %3793, 3
+  %3800 = and i64 %3799, 8
+  %3801 = sub nsw i64 %3794, %3800
+  %3802 = inttoptr i64 %3801 to ptr
+  %3803 = load i32, ptr %3802, align 4
+  %3804 = icmp ult i32 %3798, %3803
+  %3805 = and i64 %3793, 1
+  %3806 = select i1 %3804, i64 %3805, i64 0
+  %3807 = icmp eq i64 %3794, %2175
+  %3808 = shl nsw i64 %3787, 4
+  %3809 = add nsw i64 %3808, %2176
+  %3810 = inttoptr i64 %3794 to ptr
+  %3811 = load <2 x i64>, ptr %3810, align 8
+  %3812 = inttoptr i64 %3809 to ptr
+  %3813 = load <2 x i64>, ptr %3812, align 8
+  %3814 = icmp ne <2 x i64> %3811, %3813
+  %3815 = bitcast <2 x i1> %3814 to i2
+  %3816 = icmp ne i2 %3815, 0
+  %3817 = or i1 %3807, %3816
+  %3818 = zext i1 %3817 to i64
+  %3819 = or i64 %3806, %3818
+  %3820 = sub nsw i64 %3787, %3325
+  %3821 = shl nuw i64 %3819, %3820
+  %3822 = or i64 %3821, %3785
+  %3823 = icmp samesign ugt i64 %3786, 1
+  br i1 %3823, label %3784, label %3332
+3824:
+  br i1 %2821, label %4280, label %4283
+3825:
+  %3826 = phi i64 [ %2819, %4290 ], [ %4278, %4277 ]
+  %3827 = phi i64 [ %4288, %4290 ], [ %3829, %4277 ]
+  %3828 = phi i64 [ 0, %4290 ], [ %3830, %4277 ]
+  %3829 = add nsw i64 %3827, -1
+  %3830 = add i64 %3828, 60
+  %3831 = load i64, ptr %39, align 8
+  %3832 = tail call i64 @llvm.smin.i64(i64 %3831, i64 %3830)
+  %3833 = sub i64 %3832, %3828
+  %3834 = icmp slt i64 %3833, 1
+  br i1 %3834, label %4277, label %4292
+3835:
+  %3836 = icmp eq i64 %4339, 0
+  br i1 %3836, label %4277, label %3837
+3837:
+  %3838 = phi i64 [ %3843, %4274 ], [ %4339, %3835 ]
+  %3839 = phi i64 [ %4275, %4274 ], [ %3826, %3835 ]
+  %3840 = tail call i64 @llvm.cttz.i64(i64 %3838, i1 true)
+  %3841 = add nsw i64 %3840, %3828
+  %3842 = add nsw i64 %3838, -1
+  %3843 = and i64 %3842, %3838
+  %3844 = icmp slt i64 %3839, 0
+  br i1 %3844, label %3849, label %3845
+3845:
+  %3846 = shl i64 %3841, 2
+  %3847 = add i64 %3846, %2177
   %3848 = inttoptr i64 %3847 to ptr
-  %3849 = load i64, ptr %3848, align 8
-  %3850 = add nsw i64 %3822, 4026531841
-  %3851 = or i64 %3828, %3850
-  %3852 = inttoptr i64 %3849 to ptr
-  %3853 = load atomic i64, ptr %3852 acquire, align 8
-  %3854 = icmp eq i64 %3853, 0
-  br i1 %3854, label %3855, label %3858
-3855:
-  %3856 = cmpxchg ptr %3852, i64 0, i64 %3851 acq_rel acquire, align 8
-  %3857 = extractvalue { i64, i1 } %3856, 1
-  br i1 %3857, label %4205, label %3858
-3858:
-  br label %3859
-3859:
-  %3860 = phi i64 [ %3849, %3858 ], [ %4181, %4180 ]
-  %3861 = inttoptr i64 %3860 to ptr
-  %3862 = load atomic i64, ptr %3861 acquire, align 8
-  %3863 = icmp eq i64 %3862, 0
-  br i1 %3863, label %3864, label %3883
-3864:
-  %3865 = phi i64 [ %3860, %3859 ], [ %4201, %4193 ]
-  %3866 = phi ptr [ %3861, %3859 ], [ %4202, %4193 ]
-  %3867 = cmpxchg ptr %3866, i64 0, i64 %3851 acq_rel acquire, align 8
-  %3868 = extractvalue { i64, i1 } %3867, 1
-  br i1 %3868, label %3869, label %4180
-3869:
-  %3870 = load i64, ptr %45, align 8
-  %3871 = load i64, ptr %46, align 8
-  %3872 = sub nsw i64 64, %3871
-  %3873 = lshr i64 %3851, %3872
-  %3874 = shl i64 %3873, 6
-  %3875 = add i64 %3870, %3874
-  %3876 = sub i64 %3865, %3875
-  %3877 = shl i64 64, %3871
-  %3878 = add nsw i64 %3877, -1
-  %3879 = and i64 %3876, %3878
-  %3880 = ashr i64 %3879, 6
-  %3881 = load i64, ptr %60, align 8
-  %3882 = tail call i64 @llvm.smax.i64(i64 %3880, i64 %3881)
-  store i64 %3882, ptr %60, align 8
-  br label %4205
-3883:
-  %3884 = phi i64 [ %4203, %4193 ], [ %3862, %3859 ]
-  %3885 = phi ptr [ %4202, %4193 ], [ %3861, %3859 ]
-  %3886 = phi i64 [ %4201, %4193 ], [ %3860, %3859 ]
-  %3887 = and i64 %3884, 4294967295
-  %3888 = xor i64 %3884, %3851
-  %3889 = icmp ult i64 %3888, 4294967296
-  br i1 %3889, label %3890, label %4193
-3890:
-  %3891 = load i64, ptr %53, align 8
-  %3892 = load i64, ptr %1, align 8
-  %3893 = shl i64 %3892, 3
-  %3894 = add i64 %3893, 8
-  %3895 = add nsw i64 %3887, -4026531841
-  %3896 = mul nsw i64 %3894, %3895
-  %3897 = add nsw i64 %3896, %3891
-  %3898 = icmp samesign ult i64 %3887, 4026531841
-  br i1 %3898, label %3899, label %4069
-3899:
-  %3900 = add nsw i64 %3887, -1
-  %3901 = load i64, ptr %50, align 8
-  %3902 = icmp sgt i64 %3887, %3901
-  br i1 %3902, label %3903, label %4008
-3903:
-  %3904 = load i64, ptr %29, align 8
-  %3905 = mul nsw i64 %3893, %3900
-  %3906 = add nsw i64 %3904, %3905
-  %3907 = load i64, ptr %40, align 8
-  %3908 = icmp sgt i64 %3907, 3
-  br i1 %3908, label %3909, label %3980
-3909:
-  %3910 = tail call i64 @llvm.usub.sat.i64(i64 %3907, i64 12)
-  %3911 = icmp samesign ult i64 %3907, 13
-  br i1 %3911, label %3945, label %3912
-3912:
-  %3913 = phi i64 [ %3943, %3912 ], [ 0, %3909 ]
-  %3914 = phi i64 [ %3942, %3912 ], [ 0, %3909 ]
-  %3915 = shl nsw i64 %3913, 3
-  %3916 = add nsw i64 %3915, %3906
-  %3917 = add nsw i64 %3915, %3837
-  %3918 = inttoptr i64 %3916 to ptr
-  %3919 = load <4 x i64>, ptr %3918, align 8
-  %3920 = add i64 %3916, 32
-  %3921 = inttoptr i64 %3920 to ptr
-  %3922 = load <4 x i64>, ptr %3921, align 8
-  %3923 = add i64 %3916, 64
-  %3924 = inttoptr i64 %3923 to ptr
-  %3925 = load <4 x i64>, ptr %3924, align 8
-  %3926 = inttoptr i64 %3917 to ptr
-  %3927 = load <4 x i64>, ptr %3926, align 8
-  %3928 = add i64 %3917, 32
-  %3929 = inttoptr i64 %3928 to ptr
-  %3930 = load <4 x i64>, ptr %3929, align 8
-  %3931 = add i64 %3917, 64
-  %3932 = inttoptr i64 %3931 to ptr
-  %3933 = load <4 x i64>, ptr %3932, align 8
-  %3934 = icmp ne <4 x i64> %3919, %3927
-  %3935 = icmp ne <4 x i64> %3922, %3930
-  %3936 = or <4 x i1> %3934, %3935
-  %3937 = icmp ne <4 x i64> %3925, %3933
-  %3938 = or <4 x i1> %3936, %3937
-  %3939 = bitcast <4 x i1> %3938 to i4
-  %3940 = icmp ne i4 %3939, 0
-  %3941 = zext i1 %3940 to i64
-  %3942 = or i64 %3914, %3941
-  %3943 = add nuw nsw i64 %3913, 12
-  %3944 = icmp slt i64 %3943, %3910
-  br i1 %3944, label %3912, label %3945
+  br label %3863
+3849:
+  %3850 = atomicrmw add ptr %9, i64 1 acq_rel, align 8
+  %3851 = shl i64 %3850, %2180
+  %3852 = load i64, ptr %59, align 8
+  %3853 = load i64, ptr %57, align 8
+  %3854 = ashr i64 %3851, %3853
+  %3855 = shl nsw i64 %3854, 6
+  %3856 = add nsw i64 %3855, %3852
+  %3857 = shl i64 %3841, 2
+  %3858 = add i64 %3857, %2177
+  %3859 = inttoptr i64 %3858 to ptr
+  %3860 = load i32, ptr %3859, align 4
+  %3861 = zext i32 %3860 to i64
+  %3862 = inttoptr i64 %3856 to ptr
+  store i64 %3861, ptr %3862, align 8
+  br label %3863
+3863:
+  %3864 = phi ptr [ %3848, %3845 ], [ %3859, %3849 ]
+  %3865 = phi i64 [ %3839, %3845 ], [ %3851, %3849 ]
+  %3866 = load i64, ptr %42, align 8
+  %3867 = shl i64 %3841, 3
+  %3868 = add i64 %3866, %3867
+  %3869 = inttoptr i64 %3868 to ptr
+  %3870 = load i64, ptr %3869, align 8
+  %3871 = and i64 %3870, -4294967296
+  %3872 = shl nsw i64 %3865, 5
+  %3873 = add nsw i64 %3872, %2179
+  %3874 = load i64, ptr %49, align 8
+  %3875 = add i64 %3874, %3867
+  %3876 = inttoptr i64 %3875 to ptr
+  %3877 = load i64, ptr %3876, align 8
+  %3878 = add nsw i64 %3873, 512
+  %3879 = inttoptr i64 %3878 to ptr
+  tail call void @llvm.prefetch.p0(ptr %3879, i32 0, i32 3, i32 1)
+  %3880 = load i64, ptr %45, align 8
+  %3881 = sub nsw i64 %3877, %3880
+  %3882 = shl i64 %3881, 29
+  %3883 = and i64 %3882, -4294967296
+  %3884 = load i32, ptr %3864, align 4
+  %3885 = zext i32 %3884 to i64
+  %3886 = or disjoint i64 %3883, %3885
+  %3887 = inttoptr i64 %3873 to ptr
+  store i64 %3886, ptr %3887, align 8
+  %3888 = mul nsw i64 %3841, 24
+  %3889 = add nsw i64 %3888, %2176
+  %3890 = add nsw i64 %3873, 8
+  %3891 = inttoptr i64 %3889 to ptr
+  %3892 = load <2 x i64>, ptr %3891, align 8
+  %3893 = inttoptr i64 %3890 to ptr
+  store <2 x i64> %3892, ptr %3893, align 8
+  %3894 = add i64 %3889, 16
+  %3895 = inttoptr i64 %3894 to ptr
+  %3896 = load i64, ptr %3895, align 8
+  %3897 = add i64 %3873, 24
+  %3898 = inttoptr i64 %3897 to ptr
+  store i64 %3896, ptr %3898, align 8
+  %3899 = add nsw i64 %3865, 4026531841
+  %3900 = or i64 %3871, %3899
+  %3901 = inttoptr i64 %3877 to ptr
+  %3902 = load atomic i64, ptr %3901 acquire, align 8
+  %3903 = icmp eq i64 %3902, 0
+  br i1 %3903, label %3904, label %3907
+3904:
+  %3905 = cmpxchg ptr %3901, i64 0, i64 %3900 acq_rel acquire, align 8
+  %3906 = extractvalue { i64, i1 } %3905, 1
+  br i1 %3906, label %4262, label %3907
+3907:
+  %3908 = add i64 %3873, 4
+  %3909 = inttoptr i64 %3908 to ptr
+  br label %3910
+3910:
+  %3911 = phi i64 [ %3877, %3907 ], [ %4236, %4235 ]
+  %3912 = inttoptr i64 %3911 to ptr
+  %3913 = load atomic i64, ptr %3912 acquire, align 8
+  %3914 = load i64, ptr %45, align 8
+  %3915 = sub nsw i64 %3911, %3914
+  %3916 = lshr i64 %3915, 3
+  %3917 = trunc i64 %3916 to i32
+  store i32 %3917, ptr %3909, align 4
+  %3918 = icmp eq i64 %3913, 0
+  br i1 %3918, label %3919, label %3938
+3919:
+  %3920 = phi i64 [ %3911, %3910 ], [ %4254, %4246 ]
+  %3921 = phi ptr [ %3912, %3910 ], [ %4255, %4246 ]
+  %3922 = cmpxchg ptr %3921, i64 0, i64 %3900 acq_rel acquire, align 8
+  %3923 = extractvalue { i64, i1 } %3922, 1
+  br i1 %3923, label %3924, label %4235
+3924:
+  %3925 = load i64, ptr %45, align 8
+  %3926 = load i64, ptr %46, align 8
+  %3927 = sub nsw i64 64, %3926
+  %3928 = lshr i64 %3900, %3927
+  %3929 = shl i64 %3928, 6
+  %3930 = add i64 %3925, %3929
+  %3931 = sub i64 %3920, %3930
+  %3932 = shl i64 64, %3926
+  %3933 = add nsw i64 %3932, -1
+  %3934 = and i64 %3931, %3933
+  %3935 = ashr i64 %3934, 6
+  %3936 = load i64, ptr %60, align 8
+  %3937 = tail call i64 @llvm.smax.i64(i64 %3935, i64 %3936)
+  store i64 %3937, ptr %60, align 8
+  br label %4262
+3938:
+  %3939 = phi i64 [ %4256, %4246 ], [ %3913, %3910 ]
+  %3940 = phi ptr [ %4255, %4246 ], [ %3912, %3910 ]
+  %3941 = phi i64 [ %4254, %4246 ], [ %3911, %3910 ]
+  %3942 = and i64 %3939, 4294967295
+  %3943 = xor i64 %3939, %3900
+  %3944 = icmp ult i64 %3943, 4294967296
+  br i1 %3944, label %3945, label %4246
 3945:
-  %3946 = phi i64 [ 0, %3909 ], [ %3942, %3912 ]
-  %3947 = shl nsw i64 %3910, 3
-  %3948 = add nsw i64 %3947, %3906
-  %3949 = add nsw i64 %3947, %3837
-  %3950 = sub nsw i64 %3907, %3910
-  %3951 = add nsw i64 %3950, -4
-  %3952 = inttoptr i64 %3948 to ptr
-  %3953 = load <4 x i64>, ptr %3952, align 8
-  %3954 = shl i64 %3951, 2
-  %3955 = and i64 %3954, -8
-  %3956 = add i64 %3955, %3948
-  %3957 = inttoptr i64 %3956 to ptr
-  %3958 = load <4 x i64>, ptr %3957, align 8
-  %3959 = shl i64 %3951, 3
-  %3960 = add i64 %3959, %3948
-  %3961 = inttoptr i64 %3960 to ptr
-  %3962 = load <4 x i64>, ptr %3961, align 8
-  %3963 = inttoptr i64 %3949 to ptr
-  %3964 = load <4 x i64>, ptr %3963, align 8
-  %3965 = add i64 %3955, %3949
-  %3966 = inttoptr i64 %3965 to ptr
-  %3967 = load <4 x i64>, ptr %3966, align 8
-  %3968 = add i64 %3959, %3949
-  %3969 = inttoptr i64 %3968 to ptr
-  %3970 = load <4 x i64>, ptr %3969, align 8
-  %3971 = icmp ne <4 x i64> %3953, %3964
-  %3972 = icmp ne <4 x i64> %3958, %3967
-  %3973 = or <4 x i1> %3971, %3972
-  %3974 = icmp ne <4 x i64> %3962, %3970
-  %3975 = or <4 x i1> %3973, %3974
-  %3976 = bitcast <4 x i1> %3975 to i4
-  %3977 = icmp ne i4 %3976, 0
-  %3978 = zext i1 %3977 to i64
-  %3979 = or i64 %3946, %3978
-  br label %4005
-3980:
-  %3981 = and i64 %3907, 2
-  %3982 = icmp eq i64 %3981, 0
-  br i1 %3982, label %3990, label %3983
-3983:
-  %3984 = inttoptr i64 %3906 to ptr
-  %3985 = load <2 x i64>, ptr %3984, align 8
-  %3986 = load <2 x i64>, ptr %3840, align 8
-  %3987 = icmp ne <2 x i64> %3985, %3986
-  %3988 = bitcast <2 x i1> %3987 to i2
-  %3989 = zext i2 %3988 to i64
-  br label %3990
-3990:
-  %3991 = phi i64 [ 16, %3983 ], [ 0, %3980 ]
-  %3992 = phi i64 [ %3989, %3983 ], [ 0, %3980 ]
-  %3993 = and i64 %3907, 1
-  %3994 = icmp eq i64 %3993, 0
-  br i1 %3994, label %4005, label %3995
-3995:
-  %3996 = add i64 %3991, %3906
-  %3997 = inttoptr i64 %3996 to ptr
-  %3998 = load i64, ptr %3997, align 8
-  %3999 = add i64 %3991, %3837
-  %4000 = inttoptr i64 %3999 to ptr
-  %4001 = load i64, ptr %4000, align 8
-  %4002 = icmp ne i64 %3998, %4001
-  %4003 = zext i1 %4002 to i64
-  %4004 = or i64 %3992, %4003
-  br label %4005
-4005:
-  %4006 = phi i64 [ %3979, %3945 ], [ %4004, %3995 ], [ %3992, %3990 ]
-  %4007 = icmp eq i64 %4006, 0
-  br i1 %4007, label %4217, label %4193
-4008:
-  %4009 = load i64, ptr %55, align 8
-  %4010 = add nsw i64 %4009, 1
-  store i64 %4010, ptr %55, align 8
-  %4011 = load i64, ptr %54, align 8
-  %4012 = load i64, ptr %40, align 8
-  %4013 = inttoptr i64 %4011 to ptr
-  %4014 = load i64, ptr %4013, align 8
-  %4015 = ashr i64 %3900, %4014
-  %4016 = shl nsw i64 %4015, 3
-  %4017 = add i64 %4011, 16
-  %4018 = add i64 %4017, %4016
-  %4019 = inttoptr i64 %4018 to ptr
-  %4020 = load i64, ptr %4019, align 8
-  %4021 = add i64 %4020, 8
-  %4022 = inttoptr i64 %4021 to ptr
-  %4023 = load i64, ptr %4022, align 8
-  %4024 = add nsw i64 %4023, %4020
-  %4025 = shl nsw i64 -1, %4014
-  %4026 = xor i64 %4025, -1
-  %4027 = and i64 %3900, %4026
-  %4028 = inttoptr i64 %4020 to ptr
-  %4029 = load i64, ptr %4028, align 8
-  %4030 = mul nsw i64 %4029, %4027
-  %4031 = add nsw i64 %4024, %4030
-  %4032 = icmp slt i64 %4012, 1
-  br i1 %4032, label %4217, label %4033
-4033:
-  %4034 = add i64 %4020, 16
-  br label %4035
+  %3946 = load i64, ptr %53, align 8
+  %3947 = load i64, ptr %1, align 8
+  %3948 = shl i64 %3947, 3
+  %3949 = add i64 %3948, 8
+  %3950 = add nsw i64 %3942, -4026531841
+  %3951 = mul nsw i64 %3949, %3950
+  %3952 = add nsw i64 %3951, %3946
+  %3953 = icmp samesign ult i64 %3942, 4026531841
+  br i1 %3953, label %3954, label %4124
+3954:
+  %3955 = add nsw i64 %3942, -1
+  %3956 = load i64, ptr %50, align 8
+  %3957 = icmp sgt i64 %3942, %3956
+  br i1 %3957, label %3958, label %4063
+3958:
+  %3959 = load i64, ptr %29, align 8
+  %3960 = mul nsw i64 %3948, %3955
+  %3961 = add nsw i64 %3959, %3960
+  %3962 = load i64, ptr %40, align 8
+  %3963 = icmp sgt i64 %3962, 3
+  br i1 %3963, label %3964, label %4035
+3964:
+  %3965 = tail call i64 @llvm.usub.sat.i64(i64 %3962, i64 12)
+  %3966 = icmp samesign ult i64 %3962, 13
+  br i1 %3966, label %4000, label %3967
+3967:
+  %3968 = phi i64 [ %3998, %3967 ], [ 0, %3964 ]
+  %3969 = phi i64 [ %3997, %3967 ], [ 0, %3964 ]
+  %3970 = shl nsw i64 %3968, 3
+  %3971 = add nsw i64 %3970, %3961
+  %3972 = add nsw i64 %3970, %3890
+  %3973 = inttoptr i64 %3971 to ptr
+  %3974 = load <4 x i64>, ptr %3973, align 8
+  %3975 = add i64 %3971, 32
+  %3976 = inttoptr i64 %3975 to ptr
+  %3977 = load <4 x i64>, ptr %3976, align 8
+  %3978 = add i64 %3971, 64
+  %3979 = inttoptr i64 %3978 to ptr
+  %3980 = load <4 x i64>, ptr %3979, align 8
+  %3981 = inttoptr i64 %3972 to ptr
+  %3982 = load <4 x i64>, ptr %3981, align 8
+  %3983 = add i64 %3972, 32
+  %3984 = inttoptr i64 %3983 to ptr
+  %3985 = load <4 x i64>, ptr %3984, align 8
+  %3986 = add i64 %3972, 64
+  %3987 = inttoptr i64 %3986 to ptr
+  %3988 = load <4 x i64>, ptr %3987, align 8
+  %3989 = icmp ne <4 x i64> %3974, %3982
+  %3990 = icmp ne <4 x i64> %3977, %3985
+  %3991 = or <4 x i1> %3989, %3990
+  %3992 = icmp ne <4 x i64> %3980, %3988
+  %3993 = or <4 x i1> %3991, %3992
+  %3994 = bitcast <4 x i1> %3993 to i4
+  %3995 = icmp ne i4 %3994, 0
+  %3996 = zext i1 %3995 to i64
+  %3997 = or i64 %3969, %3996
+  %3998 = add nuw nsw i64 %3968, 12
+  %3999 = icmp slt i64 %3998, %3965
+  br i1 %3999, label %3967, label %4000
+4000:
+  %4001 = phi i64 [ 0, %3964 ], [ %3997, %3967 ]
+  %4002 = shl nsw i64 %3965, 3
+  %4003 = add nsw i64 %4002, %3961
+  %4004 = add nsw i64 %4002, %3890
+  %4005 = sub nsw i64 %3962, %3965
+  %4006 = add nsw i64 %4005, -4
+  %4007 = inttoptr i64 %4003 to ptr
+  %4008 = load <4 x i64>, ptr %4007, align 8
+  %4009 = shl i64 %4006, 2
+  %4010 = and i64 %4009, -8
+  %4011 = add i64 %4010, %4003
+  %4012 = inttoptr i64 %4011 to ptr
+  %4013 = load <4 x i64>, ptr %4012, align 8
+  %4014 = shl i64 %4006, 3
+  %4015 = add i64 %4014, %4003
+  %4016 = inttoptr i64 %4015 to ptr
+  %4017 = load <4 x i64>, ptr %4016, align 8
+  %4018 = inttoptr i64 %4004 to ptr
+  %4019 = load <4 x i64>, ptr %4018, align 8
+  %4020 = add i64 %4010, %4004
+  %4021 = inttoptr i64 %4020 to ptr
+  %4022 = load <4 x i64>, ptr %4021, align 8
+  %4023 = add i64 %4014, %4004
+  %4024 = inttoptr i64 %4023 to ptr
+  %4025 = load <4 x i64>, ptr %4024, align 8
+  %4026 = icmp ne <4 x i64> %4008, %4019
+  %4027 = icmp ne <4 x i64> %4013, %4022
+  %4028 = or <4 x i1> %4026, %4027
+  %4029 = icmp ne <4 x i64> %4017, %4025
+  %4030 = or <4 x i1> %4028, %4029
+  %4031 = bitcast <4 x i1> %4030 to i4
+  %4032 = icmp ne i4 %4031, 0
+  %4033 = zext i1 %4032 to i64
+  %4034 = or i64 %4001, %4033
+  br label %4060
 4035:
-  %4036 = phi i64 [ 0, %4033 ], [ %4065, %4035 ]
-  %4037 = phi i64 [ 0, %4033 ], [ %4038, %4035 ]
-  %4038 = add nuw nsw i64 %4037, 1
-  %4039 = shl i64 %4037, 3
-  %4040 = add i64 %4034, %4039
-  %4041 = inttoptr i64 %4040 to ptr
-  %4042 = load i64, ptr %4041, align 8
-  %4043 = and i64 %4042, 15
-  %4044 = lshr i64 %4042, 4
-  %4045 = lshr i64 %4042, 7
-  %4046 = and i64 %4045, 33554431
-  %4047 = add nsw i64 %4031, %4046
-  %4048 = inttoptr i64 %4047 to ptr
-  %4049 = load i64, ptr %4048, align 1
-  %4050 = and i64 %4044, 7
-  %4051 = ashr i64 %4049, %4050
-  %4052 = shl nsw i64 -1, %4043
-  %4053 = xor i64 %4052, -1
-  %4054 = and i64 %4051, %4053
-  %4055 = ashr i64 %4042, 32
-  %4056 = add nsw i64 %4054, %4055
-  %4057 = shl nsw i64 %4056, 3
-  %4058 = add i64 %4057, %4020
-  %4059 = inttoptr i64 %4058 to ptr
-  %4060 = load i64, ptr %4059, align 8
-  %4061 = add i64 %4039, %3837
-  %4062 = inttoptr i64 %4061 to ptr
-  %4063 = load i64, ptr %4062, align 8
-  %4064 = xor i64 %4063, %4060
-  %4065 = or i64 %4064, %4036
-  %4066 = icmp eq i64 %4038, %4012
-  br i1 %4066, label %4067, label %4035
-4067:
-  %4068 = icmp eq i64 %4065, 0
-  br i1 %4068, label %4217, label %4193
-4069:
-  %4070 = add nsw i64 %3897, 8
-  %4071 = load i64, ptr %40, align 8
-  %4072 = icmp sgt i64 %4071, 3
-  br i1 %4072, label %4073, label %4144
-4073:
-  %4074 = tail call i64 @llvm.usub.sat.i64(i64 %4071, i64 12)
-  %4075 = icmp samesign ult i64 %4071, 13
-  br i1 %4075, label %4109, label %4076
-4076:
-  %4077 = phi i64 [ %4107, %4076 ], [ 0, %4073 ]
-  %4078 = phi i64 [ %4106, %4076 ], [ 0, %4073 ]
-  %4079 = shl nsw i64 %4077, 3
-  %4080 = add nsw i64 %4079, %4070
-  %4081 = add nsw i64 %4079, %3837
-  %4082 = inttoptr i64 %4080 to ptr
-  %4083 = load <4 x i64>, ptr %4082, align 8
-  %4084 = add i64 %4080, 32
-  %4085 = inttoptr i64 %4084 to ptr
-  %4086 = load <4 x i64>, ptr %4085, align 8
-  %4087 = add i64 %4080, 64
-  %4088 = inttoptr i64 %4087 to ptr
-  %4089 = load <4 x i64>, ptr %4088, align 8
-  %4090 = inttoptr i64 %4081 to ptr
-  %4091 = load <4 x i64>, ptr %4090, align 8
-  %4092 = add i64 %4081, 32
-  %4093 = inttoptr i64 %4092 to ptr
-  %4094 = load <4 x i64>, ptr %4093, align 8
-  %4095 = add i64 %4081, 64
+  %4036 = and i64 %3962, 2
+  %4037 = icmp eq i64 %4036, 0
+  br i1 %4037, label %4045, label %4038
+4038:
+  %4039 = inttoptr i64 %3961 to ptr
+  %4040 = load <2 x i64>, ptr %4039, align 8
+  %4041 = load <2 x i64>, ptr %3893, align 8
+  %4042 = icmp ne <2 x i64> %4040, %4041
+  %4043 = bitcast <2 x i1> %4042 to i2
+  %4044 = zext i2 %4043 to i64
+  br label %4045
+4045:
+  %4046 = phi i64 [ 16, %4038 ], [ 0, %4035 ]
+  %4047 = phi i64 [ %4044, %4038 ], [ 0, %4035 ]
+  %4048 = and i64 %3962, 1
+  %4049 = icmp eq i64 %4048, 0
+  br i1 %4049, label %4060, label %4050
+4050:
+  %4051 = add i64 %4046, %3961
+  %4052 = inttoptr i64 %4051 to ptr
+  %4053 = load i64, ptr %4052, align 8
+  %4054 = add i64 %4046, %3890
+  %4055 = inttoptr i64 %4054 to ptr
+  %4056 = load i64, ptr %4055, align 8
+  %4057 = icmp ne i64 %4053, %4056
+  %4058 = zext i1 %4057 to i64
+  %4059 = or i64 %4047, %4058
+  br label %4060
+4060:
+  %4061 = phi i64 [ %4034, %4000 ], [ %4059, %4050 ], [ %4047, %4045 ]
+  %4062 = icmp eq i64 %4061, 0
+  br i1 %4062, label %4274, label %4246
+4063:
+  %4064 = load i64, ptr %55, align 8
+  %4065 = add nsw i64 %4064, 1
+  store i64 %4065, ptr %55, align 8
+  %4066 = load i64, ptr %54, align 8
+  %4067 = load i64, ptr %40, align 8
+  %4068 = inttoptr i64 %4066 to ptr
+  %4069 = load i64, ptr %4068, align 8
+  %4070 = ashr i64 %3955, %4069
+  %4071 = shl nsw i64 %4070, 3
+  %4072 = add i64 %4066, 16
+  %4073 = add i64 %4072, %4071
+  %4074 = inttoptr i64 %4073 to ptr
+  %4075 = load i64, ptr %4074, align 8
+  %4076 = add i64 %4075, 8
+  %4077 = inttoptr i64 %4076 to ptr
+  %4078 = load i64, ptr %4077, align 8
+  %4079 = add nsw i64 %4078, %4075
+  %4080 = shl nsw i64 -1, %4069
+  %4081 = xor i64 %4080, -1
+  %4082 = and i64 %3955, %4081
+  %4083 = inttoptr i64 %4075 to ptr
+  %4084 = load i64, ptr %4083, align 8
+  %4085 = mul nsw i64 %4084, %4082
+  %4086 = add nsw i64 %4079, %4085
+  %4087 = icmp slt i64 %4067, 1
+  br i1 %4087, label %4274, label %4088
+4088:
+  %4089 = add i64 %4075, 16
+  br label %4090
+4090:
+  %4091 = phi i64 [ 0, %4088 ], [ %4120, %4090 ]
+  %4092 = phi i64 [ 0, %4088 ], [ %4093, %4090 ]
+  %4093 = add nuw nsw i64 %4092, 1
+  %4094 = shl i64 %4092, 3
+  %4095 = add i64 %4089, %4094
   %4096 = inttoptr i64 %4095 to ptr
-  %4097 = load <4 x i64>, ptr %4096, align 8
-  %4098 = icmp ne <4 x i64> %4083, %4091
-  %4099 = icmp ne <4 x i64> %4086, %4094
-  %4100 = or <4 x i1> %4098, %4099
-  %4101 = icmp ne <4 x i64> %4089, %4097
-  %4102 = or <4 x i1> %4100, %4101
-  %4103 = bitcast <4 x i1> %4102 to i4
-  %4104 = icmp ne i4 %4103, 0
-  %4105 = zext i1 %4104 to i64
-  %4106 = or i64 %4078, %4105
-  %4107 = add nuw nsw i64 %4077, 12
-  %4108 = icmp slt i64 %4107, %4074
-  br i1 %4108, label %4076, label %4109
-4109:
-  %4110 = phi i64 [ 0, %4073 ], [ %4106, %4076 ]
-  %4111 = shl nsw i64 %4074, 3
-  %4112 = add nsw i64 %4111, %4070
-  %4113 = add nsw i64 %4111, %3837
-  %4114 = sub nsw i64 %4071, %4074
-  %4115 = add nsw i64 %4114, -4
-  %4116 = inttoptr i64 %4112 to ptr
-  %4117 = load <4 x i64>, ptr %4116, align 8
-  %4118 = shl i64 %4115, 2
-  %4119 = and i64 %4118, -8
-  %4120 = add i64 %4119, %4112
-  %4121 = inttoptr i64 %4120 to ptr
-  %4122 = load <4 x i64>, ptr %4121, align 8
-  %4123 = shl i64 %4115, 3
-  %4124 = add i64 %4123, %4112
-  %4125 = inttoptr i64 %4124 to ptr
-  %4126 = load <4 x i64>, ptr %4125, align 8
-  %4127 = inttoptr i64 %4113 to ptr
-  %4128 = load <4 x i64>, ptr %4127, align 8
-  %4129 = add i64 %4119, %4113
-  %4130 = inttoptr i64 %4129 to ptr
-  %4131 = load <4 x i64>, ptr %4130, align 8
-  %4132 = add i64 %4123, %4113
-  %4133 = inttoptr i64 %4132 to ptr
-  %4134 = load <4 x i64>, ptr %4133, align 8
-  %4135 = icmp ne <4 x i64> %4117, %4128
-  %4136 = icmp ne <4 x i64> %4122, %4131
-  %4137 = or <4 x i1> %4135, %4136
-  %4138 = icmp ne <4 x i64> %4126, %4134
-  %4139 = or <4 x i1> %4137, %4138
-  %4140 = bitcast <4 x i1> %4139 to i4
-  %4141 = icmp ne i4 %4140, 0
-  %4142 = zext i1 %4141 to i64
-  %4143 = or i64 %4110, %4142
-  br label %4169
-4144:
-  %4145 = and i64 %4071, 2
-  %4146 = icmp eq i64 %4145, 0
-  br i1 %4146, label %4154, label %4147
-4147:
-  %4148 = inttoptr i64 %4070 to ptr
-  %4149 = load <2 x i64>, ptr %4148, align 8
-  %4150 = load <2 x i64>, ptr %3840, align 8
-  %4151 = icmp ne <2 x i64> %4149, %4150
-  %4152 = bitcast <2 x i1> %4151 to i2
-  %4153 = zext i2 %4152 to i64
-  br label %4154
-4154:
-  %4155 = phi i64 [ 16, %4147 ], [ 0, %4144 ]
-  %4156 = phi i64 [ %4153, %4147 ], [ 0, %4144 ]
-  %4157 = and i64 %4071, 1
-  %4158 = icmp eq i64 %4157, 0
-  br i1 %4158, label %4169, label %4159
-4159:
-  %4160 = add i64 %4155, %4070
-  %4161 = inttoptr i64 %4160 to ptr
-  %4162 = load i64, ptr %4161, align 8
-  %4163 = add i64 %4155, %3837
-  %4164 = inttoptr i64 %4163 to ptr
-  %4165 = load i64, ptr %4164, align 8
-  %4166 = icmp ne i64 %4162, %4165
-  %4167 = zext i1 %4166 to i64
-  %4168 = or i64 %4156, %4167
-  br label %4169
-4169:
-  %4170 = phi i64 [ %4143, %4109 ], [ %4168, %4159 ], [ %4156, %4154 ]
-  %4171 = icmp eq i64 %4170, 0
-  br i1 %4171, label %4172, label %4193
-4172:
-  %4173 = inttoptr i64 %3897 to ptr
-  %4174 = load i32, ptr %4173, align 4
-  %4175 = load i32, ptr %3834, align 4
-  %4176 = icmp ugt i32 %4174, %4175
-  br i1 %4176, label %4177, label %4217
-4177:
-  %4178 = cmpxchg ptr %3885, i64 %3884, i64 %3851 acq_rel acquire, align 8
-  %4179 = extractvalue { i64, i1 } %4178, 1
-  br i1 %4179, label %4182, label %4180
-4180:
-  %4181 = phi i64 [ %3886, %4177 ], [ %3865, %3864 ]
-  br label %3859
-4182:
-  %4183 = add i64 %3897, 4
-  %4184 = inttoptr i64 %4183 to ptr
-  store i32 0, ptr %4184, align 4
-  %4185 = load i64, ptr %59, align 8
-  %4186 = load i64, ptr %57, align 8
-  %4187 = lshr i64 %3895, %4186
-  %4188 = shl nuw nsw i64 %4187, 6
-  %4189 = add i64 %4185, 16
-  %4190 = add i64 %4189, %4188
-  %4191 = inttoptr i64 %4190 to ptr
-  %4192 = atomicrmw add ptr %4191, i64 1 acq_rel, align 8
-  br label %4205
-4193:
-  %4194 = load i64, ptr %45, align 8
-  %4195 = add nsw i64 %3886, 8
-  %4196 = sub i64 %4195, %4194
-  %4197 = load i64, ptr %46, align 8
-  %4198 = shl i64 64, %4197
-  %4199 = add nsw i64 %4198, -1
-  %4200 = and i64 %4199, %4196
-  %4201 = add nsw i64 %4200, %4194
-  %4202 = inttoptr i64 %4201 to ptr
-  %4203 = load atomic i64, ptr %4202 acquire, align 8
-  %4204 = icmp eq i64 %4203, 0
-  br i1 %4204, label %3864, label %3883
-4205:
-  %4206 = add nsw i64 %3822, 1
-  %4207 = and i64 %4206, %4234
-  %4208 = icmp eq i64 %4207, 0
-  br i1 %4208, label %4209, label %4217
+  %4097 = load i64, ptr %4096, align 8
+  %4098 = and i64 %4097, 15
+  %4099 = lshr i64 %4097, 4
+  %4100 = lshr i64 %4097, 7
+  %4101 = and i64 %4100, 33554431
+  %4102 = add nsw i64 %4086, %4101
+  %4103 = inttoptr i64 %4102 to ptr
+  %4104 = load i64, ptr %4103, align 1
+  %4105 = and i64 %4099, 7
+  %4106 = ashr i64 %4104, %4105
+  %4107 = shl nsw i64 -1, %4098
+  %4108 = xor i64 %4107, -1
+  %4109 = and i64 %4106, %4108
+  %4110 = ashr i64 %4097, 32
+  %4111 = add nsw i64 %4109, %4110
+  %4112 = shl nsw i64 %4111, 3
+  %4113 = add i64 %4112, %4075
+  %4114 = inttoptr i64 %4113 to ptr
+  %4115 = load i64, ptr %4114, align 8
+  %4116 = add i64 %4094, %3890
+  %4117 = inttoptr i64 %4116 to ptr
+  %4118 = load i64, ptr %4117, align 8
+  %4119 = xor i64 %4118, %4115
+  %4120 = or i64 %4119, %4091
+  %4121 = icmp eq i64 %4093, %4067
+  br i1 %4121, label %4122, label %4090
+4122:
+  %4123 = icmp eq i64 %4120, 0
+  br i1 %4123, label %4274, label %4246
+4124:
+  %4125 = add nsw i64 %3952, 8
+  %4126 = load i64, ptr %40, align 8
+  %4127 = icmp sgt i64 %4126, 3
+  br i1 %4127, label %4128, label %4199
+4128:
+  %4129 = tail call i64 @llvm.usub.sat.i64(i64 %4126, i64 12)
+  %4130 = icmp samesign ult i64 %4126, 13
+  br i1 %4130, label %4164, label %4131
+4131:
+  %4132 = phi i64 [ %4162, %4131 ], [ 0, %4128 ]
+  %4133 = phi i64 [ %4161, %4131 ], [ 0, %4128 ]
+  %4134 = shl nsw i64 %4132, 3
+  %4135 = add nsw i64 %4134, %4125
+  %4136 = add nsw i64 %4134, %3890
+  %4137 = inttoptr i64 %4135 to ptr
+  %4138 = load <4 x i64>, ptr %4137, align 8
+  %4139 = add i64 %4135, 32
+  %4140 = inttoptr i64 %4139 to ptr
+  %4141 = load <4 x i64>, ptr %4140, align 8
+  %4142 = add i64 %4135, 64
+  %4143 = inttoptr i64 %4142 to ptr
+  %4144 = load <4 x i64>, ptr %4143, align 8
+  %4145 = inttoptr i64 %4136 to ptr
+  %4146 = load <4 x i64>, ptr %4145, align 8
+  %4147 = add i64 %4136, 32
+  %4148 = inttoptr i64 %4147 to ptr
+  %4149 = load <4 x i64>, ptr %4148, align 8
+  %4150 = add i64 %4136, 64
+  %4151 = inttoptr i64 %4150 to ptr
+  %4152 = load <4 x i64>, ptr %4151, align 8
+  %4153 = icmp ne <4 x i64> %4138, %4146
+  %4154 = icmp ne <4 x i64> %4141, %4149
+  %4155 = or <4 x i1> %4153, %4154
+  %4156 = icmp ne <4 x i64> %4144, %4152
+  %4157 = or <4 x i1> %4155, %4156
+  %4158 = bitcast <4 x i1> %4157 to i4
+  %4159 = icmp ne i4 %4158, 0
+  %4160 = zext i1 %4159 to i64
+  %4161 = or i64 %4133, %4160
+  %4162 = add nuw nsw i64 %4132, 12
+  %4163 = icmp slt i64 %4162, %4129
+  br i1 %4163, label %4131, label %4164
+4164:
+  %4165 = phi i64 [ 0, %4128 ], [ %4161, %4131 ]
+  %4166 = shl nsw i64 %4129, 3
+  %4167 = add nsw i64 %4166, %4125
+  %4168 = add nsw i64 %4166, %3890
+  %4169 = sub nsw i64 %4126, %4129
+  %4170 = add nsw i64 %4169, -4
+  %4171 = inttoptr i64 %4167 to ptr
+  %4172 = load <4 x i64>, ptr %4171, align 8
+  %4173 = shl i64 %4170, 2
+  %4174 = and i64 %4173, -8
+  %4175 = add i64 %4174, %4167
+  %4176 = inttoptr i64 %4175 to ptr
+  %4177 = load <4 x i64>, ptr %4176, align 8
+  %4178 = shl i64 %4170, 3
+  %4179 = add i64 %4178, %4167
+  %4180 = inttoptr i64 %4179 to ptr
+  %4181 = load <4 x i64>, ptr %4180, align 8
+  %4182 = inttoptr i64 %4168 to ptr
+  %4183 = load <4 x i64>, ptr %4182, align 8
+  %4184 = add i64 %4174, %4168
+  %4185 = inttoptr i64 %4184 to ptr
+  %4186 = load <4 x i64>, ptr %4185, align 8
+  %4187 = add i64 %4178, %4168
+  %4188 = inttoptr i64 %4187 to ptr
+  %4189 = load <4 x i64>, ptr %4188, align 8
+  %4190 = icmp ne <4 x i64> %4172, %4183
+  %4191 = icmp ne <4 x i64> %4177, %4186
+  %4192 = or <4 x i1> %4190, %4191
+  %4193 = icmp ne <4 x i64> %4181, %4189
+  %4194 = or <4 x i1> %4192, %4193
+  %4195 = bitcast <4 x i1> %4194 to i4
+  %4196 = icmp ne i4 %4195, 0
+  %4197 = zext i1 %4196 to i64
+  %4198 = or i64 %4165, %4197
+  br label %4224
+4199:
+  %4200 = and i64 %4126, 2
+  %4201 = icmp eq i64 %4200, 0
+  br i1 %4201, label %4209, label %4202
+4202:
+  %4203 = inttoptr i64 %4125 to ptr
+  %4204 = load <2 x i64>, ptr %4203, align 8
+  %4205 = load <2 x i64>, ptr %3893, align 8
+  %4206 = icmp ne <2 x i64> %4204, %4205
+  %4207 = bitcast <2 x i1> %4206 to i2
+  %4208 = zext i2 %4207 to i64
+  br label %4209
 4209:
-  %4210 = load i64, ptr %59, align 8
-  %4211 = load i64, ptr %57, align 8
-  %4212 = ashr i64 %3822, %4211
-  %4213 = shl nsw i64 %4212, 6
-  %4214 = add i64 %4210, 8
-  %4215 = add i64 %4214, %4213
+  %4210 = phi i64 [ 16, %4202 ], [ 0, %4199 ]
+  %4211 = phi i64 [ %4208, %4202 ], [ 0, %4199 ]
+  %4212 = and i64 %4126, 1
+  %4213 = icmp eq i64 %4212, 0
+  br i1 %4213, label %4224, label %4214
+4214:
+  %4215 = add i64 %4210, %4125
   %4216 = inttoptr i64 %4215 to ptr
-  store i64 %2181, ptr %4216, align 8
-  br label %4217
-4217:
-  %4218 = phi i64 [ -1, %4209 ], [ %4206, %4205 ], [ %3822, %4067 ], [ %3822, %4005 ], [ %3822, %4008 ], [ %3822, %4172 ]
-  %4219 = icmp eq i64 %3800, 0
-  br i1 %4219, label %4220, label %3794
-4220:
-  %4221 = phi i64 [ %3783, %3792 ], [ %3783, %3782 ], [ %4218, %4217 ]
-  %4222 = icmp sgt i64 %3784, 1
-  br i1 %4222, label %3782, label %4223
-4223:
-  %4224 = phi i64 [ %2804, %4226 ], [ %2804, %3781 ], [ %4221, %4220 ]
-  %4225 = icmp sgt i64 %4224, -1
-  br i1 %4225, label %4284, label %4295
-4226:
-  %4227 = urem i64 %2805, 60
-  %4228 = icmp ne i64 %4227, 0
-  %4229 = udiv i64 %2805, 60
-  %4230 = zext i1 %4228 to i64
-  %4231 = add nuw nsw i64 %4229, %4230
-  %4232 = icmp eq i64 %4231, 0
-  br i1 %4232, label %4223, label %4233
-4233:
-  %4234 = add nsw i64 %2181, -1
-  br label %3782
+  %4217 = load i64, ptr %4216, align 8
+  %4218 = add i64 %4210, %3890
+  %4219 = inttoptr i64 %4218 to ptr
+  %4220 = load i64, ptr %4219, align 8
+  %4221 = icmp ne i64 %4217, %4220
+  %4222 = zext i1 %4221 to i64
+  %4223 = or i64 %4211, %4222
+  br label %4224
+4224:
+  %4225 = phi i64 [ %4198, %4164 ], [ %4223, %4214 ], [ %4211, %4209 ]
+  %4226 = icmp eq i64 %4225, 0
+  br i1 %4226, label %4227, label %4246
+4227:
+  %4228 = inttoptr i64 %3952 to ptr
+  %4229 = load i32, ptr %4228, align 4
+  %4230 = load i32, ptr %3887, align 4
+  %4231 = icmp ugt i32 %4229, %4230
+  br i1 %4231, label %4232, label %4274
+4232:
+  %4233 = cmpxchg ptr %3940, i64 %3939, i64 %3900 acq_rel acquire, align 8
+  %4234 = extractvalue { i64, i1 } %4233, 1
+  br i1 %4234, label %4237, label %4235
 4235:
-  %4236 = phi i64 [ %4282, %4235 ], [ 0, %3782 ]
-  %4237 = phi i64 [ %4239, %4235 ], [ %3790, %3782 ]
-  %4238 = phi i64 [ %4240, %4235 ], [ %3785, %3782 ]
-  %4239 = add nsw i64 %4237, -1
-  %4240 = add i64 %4238, 1
-  %4241 = shl i64 %4238, 3
-  %4242 = add i64 %4241, %2178
-  %4243 = inttoptr i64 %4242 to ptr
-  %4244 = load i64, ptr %4243, align 8
-  %4245 = and i64 %4244, -2
-  %4246 = shl i64 %4238, 2
-  %4247 = add i64 %4246, %2177
-  %4248 = inttoptr i64 %4247 to ptr
-  %4249 = load i32, ptr %4248, align 4
-  %4250 = shl i64 %4244, 3
-  %4251 = and i64 %4250, 8
-  %4252 = sub nsw i64 %4245, %4251
-  %4253 = inttoptr i64 %4252 to ptr
-  %4254 = load i32, ptr %4253, align 4
-  %4255 = icmp ult i32 %4249, %4254
-  %4256 = and i64 %4244, 1
-  %4257 = select i1 %4255, i64 %4256, i64 0
-  %4258 = icmp eq i64 %4245, %2175
-  %4259 = mul nsw i64 %4238, 24
-  %4260 = add nsw i64 %4259, %2176
-  %4261 = inttoptr i64 %4245 to ptr
-  %4262 = load <2 x i64>, ptr %4261, align 8
-  %4263 = inttoptr i64 %4260 to ptr
-  %4264 = load <2 x i64>, ptr %4263, align 8
-  %4265 = icmp ne <2 x i64> %4262, %4264
-  %4266 = bitcast <2 x i1> %4265 to i2
-  %4267 = add i64 %4245, 16
-  %4268 = inttoptr i64 %4267 to ptr
-  %4269 = load i64, ptr %4268, align 8
-  %4270 = add i64 %4260, 16
-  %4271 = inttoptr i64 %4270 to ptr
-  %4272 = load i64, ptr %4271, align 8
-  %4273 = icmp ne i64 %4269, %4272
-  %4274 = zext i1 %4273 to i2
-  %4275 = or i2 %4274, %4266
-  %4276 = icmp ne i2 %4275, 0
-  %4277 = or i1 %4258, %4276
-  %4278 = zext i1 %4277 to i64
-  %4279 = or i64 %4257, %4278
-  %4280 = sub nsw i64 %4238, %3785
-  %4281 = shl nuw i64 %4279, %4280
-  %4282 = or i64 %4281, %4236
-  %4283 = icmp samesign ugt i64 %4237, 1
-  br i1 %4283, label %4235, label %3792
-4284:
-  %4285 = phi i64 [ %3730, %3729 ], [ %3244, %3243 ], [ %2748, %2747 ], [ %4224, %4223 ]
-  %4286 = load i64, ptr %59, align 8
-  %4287 = load i64, ptr %57, align 8
-  %4288 = lshr i64 %4285, %4287
-  %4289 = shl nsw i64 %4288, 6
-  %4290 = add nsw i64 %2181, -1
-  %4291 = and i64 %4285, %4290
-  %4292 = add i64 %4286, 8
-  %4293 = add i64 %4292, %4289
-  %4294 = inttoptr i64 %4293 to ptr
-  store i64 %4291, ptr %4294, align 8
-  br label %4295
-4295:
-  %4296 = phi i64 [ %3730, %3729 ], [ %2748, %2747 ], [ %3244, %3243 ], [ %4224, %4223 ], [ %4285, %4284 ]
-  store i64 %4296, ptr %18, align 8
-  %4297 = icmp eq i64 %1916, 0
-  br i1 %4297, label %71, label %79
+  %4236 = phi i64 [ %3941, %4232 ], [ %3920, %3919 ]
+  br label %3910
+4237:
+  store i32 -1, ptr %4228, align 4
+  %4238 = load i64, ptr %59, align 8
+  %4239 = load i64, ptr %57, align 8
+  %4240 = lshr i64 %3950, %4239
+  %4241 = shl nuw nsw i64 %4240, 6
+  %4242 = add i64 %4238, 16
+  %4243 = add i64 %4242, %4241
+  %4244 = inttoptr i64 %4243 to ptr
+  %4245 = atomicrmw add ptr %4244, i64 1 acq_rel, align 8
+  br label %4262
+4246:
+  %4247 = load i64, ptr %45, align 8
+  %4248 = add nsw i64 %3941, 8
+  %4249 = sub i64 %4248, %4247
+  %4250 = load i64, ptr %46, align 8
+  %4251 = shl i64 64, %4250
+  %4252 = add nsw i64 %4251, -1
+  %4253 = and i64 %4252, %4249
+  %4254 = add nsw i64 %4253, %4247
+  %4255 = inttoptr i64 %4254 to ptr
+  %4256 = load atomic i64, ptr %4255 acquire, align 8
+  %4257 = load i64, ptr %45, align 8
+  %4258 = sub nsw i64 %4254, %4257
+  %4259 = lshr i64 %4258, 3
+  %4260 = trunc i64 %4259 to i32
+  store i32 %4260, ptr %3909, align 4
+  %4261 = icmp eq i64 %4256, 0
+  br i1 %4261, label %3919, label %3938
+4262:
+  %4263 = add nsw i64 %3865, 1
+  %4264 = and i64 %4263, %4291
+  %4265 = icmp eq i64 %4264, 0
+  br i1 %4265, label %4266, label %4274
+4266:
+  %4267 = load i64, ptr %59, align 8
+  %4268 = load i64, ptr %57, align 8
+  %4269 = ashr i64 %3865, %4268
+  %4270 = shl nsw i64 %4269, 6
+  %4271 = add i64 %4267, 8
+  %4272 = add i64 %4271, %4270
+  %4273 = inttoptr i64 %4272 to ptr
+  store i64 %2181, ptr %4273, align 8
+  br label %4274
+4274:
+  %4275 = phi i64 [ -1, %4266 ], [ %4263, %4262 ], [ %3865, %4122 ], [ %3865, %4060 ], [ %3865, %4063 ], [ %3865, %4227 ]
+  %4276 = icmp eq i64 %3843, 0
+  br i1 %4276, label %4277, label %3837
+4277:
+  %4278 = phi i64 [ %3826, %3835 ], [ %3826, %3825 ], [ %4275, %4274 ]
+  %4279 = icmp sgt i64 %3827, 1
+  br i1 %4279, label %3825, label %4280
+4280:
+  %4281 = phi i64 [ %2819, %4283 ], [ %2819, %3824 ], [ %4278, %4277 ]
+  %4282 = icmp sgt i64 %4281, -1
+  br i1 %4282, label %4341, label %4352
+4283:
+  %4284 = urem i64 %2820, 60
+  %4285 = icmp ne i64 %4284, 0
+  %4286 = udiv i64 %2820, 60
+  %4287 = zext i1 %4285 to i64
+  %4288 = add nuw nsw i64 %4286, %4287
+  %4289 = icmp eq i64 %4288, 0
+  br i1 %4289, label %4280, label %4290
+4290:
+  %4291 = add nsw i64 %2181, -1
+  br label %3825
+4292:
+  %4293 = phi i64 [ %4339, %4292 ], [ 0, %3825 ]
+  %4294 = phi i64 [ %4296, %4292 ], [ %3833, %3825 ]
+  %4295 = phi i64 [ %4297, %4292 ], [ %3828, %3825 ]
+  %4296 = add nsw i64 %4294, -1
+  %4297 = add i64 %4295, 1
+  %4298 = shl i64 %4295, 3
+  %4299 = add i64 %4298, %2178
+  %4300 = inttoptr i64 %4299 to ptr
+  %4301 = load i64, ptr %4300, align 8
+  %4302 = and i64 %4301, -2
+  %4303 = shl i64 %4295, 2
+  %4304 = add i64 %4303, %2177
+  %4305 = inttoptr i64 %4304 to ptr
+  %4306 = load i32, ptr %4305, align 4
+  %4307 = shl i64 %4301, 3
+  %4308 = and i64 %4307, 8
+  %4309 = sub nsw i64 %4302, %4308
+  %4310 = inttoptr i64 %4309 to ptr
+  %4311 = load i32, ptr %4310, align 4
+  %4312 = icmp ult i32 %4306, %4311
+  %4313 = and i64 %4301, 1
+  %4314 = select i1 %4312, i64 %4313, i64 0
+  %4315 = icmp eq i64 %4302, %2175
+  %4316 = mul nsw i64 %4295, 24
+  %4317 = add nsw i64 %4316, %2176
+  %4318 = inttoptr i64 %4302 to ptr
+  %4319 = load <2 x i64>, ptr %4318, align 8
+  %4320 = inttoptr i64 %4317 to ptr
+  %4321 = load <2 x i64>, ptr %4320, align 8
+  %4322 = icmp ne <2 x i64> %4319, %4321
+  %4323 = bitcast <2 x i1> %4322 to i2
+  %4324 = add i64 %4302, 16
+  %4325 = inttoptr i64 %4324 to ptr
+  %4326 = load i64, ptr %4325, align 8
+  %4327 = add i64 %4317, 16
+  %4328 = inttoptr i64 %4327 to ptr
+  %4329 = load i64, ptr %4328, align 8
+  %4330 = icmp ne i64 %4326, %4329
+  %4331 = zext i1 %4330 to i2
+  %4332 = or i2 %4331, %4323
+  %4333 = icmp ne i2 %4332, 0
+  %4334 = or i1 %4315, %4333
+  %4335 = zext i1 %4334 to i64
+  %4336 = or i64 %4314, %4335
+  %4337 = sub nsw i64 %4295, %3828
+  %4338 = shl nuw i64 %4336, %4337
+  %4339 = or i64 %4338, %4293
+  %4340 = icmp samesign ugt i64 %4294, 1
+  br i1 %4340, label %4292, label %3835
+4341:
+  %4342 = phi i64 [ %3773, %3772 ], [ %3273, %3272 ], [ %2762, %2761 ], [ %4281, %4280 ]
+  %4343 = load i64, ptr %59, align 8
+  %4344 = load i64, ptr %57, align 8
+  %4345 = lshr i64 %4342, %4344
+  %4346 = shl nsw i64 %4345, 6
+  %4347 = add nsw i64 %2181, -1
+  %4348 = and i64 %4342, %4347
+  %4349 = add i64 %4343, 8
+  %4350 = add i64 %4349, %4346
+  %4351 = inttoptr i64 %4350 to ptr
+  store i64 %4348, ptr %4351, align 8
+  br label %4352
+4352:
+  %4353 = phi i64 [ %3773, %3772 ], [ %2762, %2761 ], [ %3273, %3272 ], [ %4281, %4280 ], [ %4342, %4341 ]
+  store i64 %4353, ptr %18, align 8
+  %4354 = icmp eq i64 %1916, 0
+  br i1 %4354, label %71, label %79
 }
 declare i64 @llvm.cttz.i64(i64, i1 immarg)
-declare i64 @llvm.ctpop.i64(i64)
 declare void @llvm.prefetch.p0(ptr readonly, i32 immarg, i32 immarg, i32 immarg)
+declare i64 @llvm.ctpop.i64(i64)
 define i64 @expand_chunks(ptr %0, i64 %1, i64 %2) nounwind {
   %4 = alloca i64, align 8
   call fastcc void @0(ptr %4, ptr %0, i64 %2)
@@ -4873,7 +4942,7 @@ define i64 @expand_chunks(ptr %0, i64 %1, i64 %2) nounwind {
 }
 define noundef i64 @commit_chunks(ptr %0, i64 %1, i64 %2) nounwind {
   %4 = inttoptr i64 %2 to ptr
-  br label %41
+  br label %42
 5:
   %6 = add i64 %2, 8
   %7 = inttoptr i64 %6 to ptr
@@ -4885,7 +4954,7 @@ define noundef i64 @commit_chunks(ptr %0, i64 %1, i64 %2) nounwind {
   %13 = atomicrmw add ptr %10, i64 1 acq_rel, align 8
   %14 = load i64, ptr %12, align 8
   %15 = icmp slt i64 %13, %14
-  br i1 %15, label %16, label %377
+  br i1 %15, label %16, label %556
 16:
   %17 = add i64 %8, 8
   %18 = add i64 %2, 48
@@ -4893,423 +4962,616 @@ define noundef i64 @commit_chunks(ptr %0, i64 %1, i64 %2) nounwind {
   %20 = add i64 %2, 32
   %21 = inttoptr i64 %20 to ptr
   %22 = getelementptr i8, ptr %0, i64 96
-  %23 = getelementptr i8, ptr %0, i64 104
-  %24 = getelementptr i8, ptr %0, i64 64
-  %25 = getelementptr i8, ptr %0, i64 88
-  %26 = getelementptr i8, ptr %0, i64 128
-  %27 = add i64 %2, 24
-  %28 = inttoptr i64 %27 to ptr
-  %29 = getelementptr i8, ptr %0, i64 432
-  %30 = add i64 %2, 40
-  %31 = inttoptr i64 %30 to ptr
-  %32 = getelementptr i8, ptr %0, i64 56
-  %33 = getelementptr i8, ptr %0, i64 384
-  %34 = getelementptr i8, ptr %0, i64 408
-  %35 = getelementptr i8, ptr %0, i64 416
-  %36 = getelementptr i8, ptr %0, i64 24
-  %37 = getelementptr i8, ptr %0, i64 400
-  %38 = getelementptr i8, ptr %0, i64 16
-  %39 = getelementptr i8, ptr %0, i64 336
-  %40 = getelementptr i8, ptr %0, i64 344
-  br label %55
-41:
-  %42 = phi i64 [ 7, %3 ], [ %43, %41 ]
-  %43 = add nuw nsw i64 %42, 1
-  %44 = load i64, ptr %4, align 8
-  %45 = shl i64 %42, 3
-  %46 = add i64 %44, %45
-  %47 = inttoptr i64 %46 to ptr
-  %48 = load i64, ptr %47, align 8
-  %49 = getelementptr i64, ptr %0, i64 %42
-  store i64 %48, ptr %49, align 8
-  %50 = icmp eq i64 %43, 17
-  br i1 %50, label %5, label %41
-51:
-  %52 = atomicrmw add ptr %10, i64 1 acq_rel, align 8
-  %53 = load i64, ptr %12, align 8
-  %54 = icmp slt i64 %52, %53
-  br i1 %54, label %55, label %377
-55:
-  %56 = phi i64 [ %13, %16 ], [ %52, %51 ]
-  %57 = shl i64 %56, 3
-  %58 = add i64 %57, %8
-  %59 = inttoptr i64 %58 to ptr
-  %60 = load i64, ptr %59, align 8
-  %61 = add i64 %17, %57
-  %62 = inttoptr i64 %61 to ptr
-  %63 = load i64, ptr %62, align 8
-  %64 = sub i64 %63, %60
-  %65 = icmp slt i64 %64, 1
-  br i1 %65, label %51, label %66
-66:
-  %67 = phi i64 [ %69, %375 ], [ %64, %55 ]
-  %68 = phi i64 [ %70, %375 ], [ %60, %55 ]
-  %69 = add nsw i64 %67, -1
-  %70 = add i64 %68, 1
-  %71 = shl i64 %68, 3
-  %72 = load i64, ptr %19, align 8
-  %73 = add i64 %72, %71
-  %74 = inttoptr i64 %73 to ptr
-  %75 = load i64, ptr %74, align 8
-  %76 = load i64, ptr %21, align 8
-  %77 = shl i64 %75, %76
-  %78 = load i64, ptr %0, align 8
-  %79 = load i64, ptr %22, align 8
-  %80 = load i64, ptr %24, align 8
-  %81 = load i64, ptr %25, align 8
-  %82 = load i64, ptr %26, align 8
-  %83 = load i64, ptr %28, align 8
-  %84 = load i64, ptr %29, align 8
-  %85 = load i64, ptr %31, align 8
-  %86 = ashr exact i64 %77, %76
-  %87 = shl nsw i64 %86, 6
-  %88 = add nsw i64 %85, %87
-  %89 = add i64 %88, 8
-  %90 = inttoptr i64 %89 to ptr
-  %91 = load i64, ptr %90, align 8
-  %92 = icmp slt i64 %91, 1
-  br i1 %92, label %93, label %97
-93:
-  %94 = add i64 %88, 24
-  %95 = inttoptr i64 %94 to ptr
-  %96 = load i64, ptr %95, align 8
-  br label %163
-97:
-  %98 = load i64, ptr %23, align 8
-  %99 = shl i64 %78, 3
-  %100 = add i64 %99, 8
-  %101 = sub nsw i64 64, %98
-  br label %181
-102:
-  %103 = add i64 %88, 24
-  %104 = inttoptr i64 %103 to ptr
-  %105 = load i64, ptr %104, align 8
-  %106 = add nsw i64 %105, %200
-  %107 = icmp eq i64 %200, 0
-  br i1 %107, label %163, label %108
-108:
-  %109 = icmp sgt i64 %78, 3
-  %110 = and i64 %78, 2
+  %23 = getelementptr i8, ptr %0, i64 64
+  %24 = getelementptr i8, ptr %0, i64 88
+  %25 = getelementptr i8, ptr %0, i64 128
+  %26 = add i64 %2, 24
+  %27 = inttoptr i64 %26 to ptr
+  %28 = getelementptr i8, ptr %0, i64 432
+  %29 = add i64 %2, 40
+  %30 = inttoptr i64 %29 to ptr
+  %31 = getelementptr i8, ptr %0, i64 424
+  %32 = getelementptr i8, ptr %0, i64 104
+  %33 = getelementptr i8, ptr %0, i64 56
+  %34 = getelementptr i8, ptr %0, i64 384
+  %35 = getelementptr i8, ptr %0, i64 408
+  %36 = getelementptr i8, ptr %0, i64 416
+  %37 = getelementptr i8, ptr %0, i64 24
+  %38 = getelementptr i8, ptr %0, i64 400
+  %39 = getelementptr i8, ptr %0, i64 16
+  %40 = getelementptr i8, ptr %0, i64 336
+  %41 = getelementptr i8, ptr %0, i64 344
+  br label %56
+42:
+  %43 = phi i64 [ 7, %3 ], [ %44, %42 ]
+  %44 = add nuw nsw i64 %43, 1
+  %45 = load i64, ptr %4, align 8
+  %46 = shl i64 %43, 3
+  %47 = add i64 %45, %46
+  %48 = inttoptr i64 %47 to ptr
+  %49 = load i64, ptr %48, align 8
+  %50 = getelementptr i64, ptr %0, i64 %43
+  store i64 %49, ptr %50, align 8
+  %51 = icmp eq i64 %44, 17
+  br i1 %51, label %5, label %42
+52:
+  %53 = atomicrmw add ptr %10, i64 1 acq_rel, align 8
+  %54 = load i64, ptr %12, align 8
+  %55 = icmp slt i64 %53, %54
+  br i1 %55, label %56, label %556
+56:
+  %57 = phi i64 [ %13, %16 ], [ %53, %52 ]
+  %58 = shl i64 %57, 3
+  %59 = add i64 %58, %8
+  %60 = inttoptr i64 %59 to ptr
+  %61 = load i64, ptr %60, align 8
+  %62 = add i64 %17, %58
+  %63 = inttoptr i64 %62 to ptr
+  %64 = load i64, ptr %63, align 8
+  %65 = sub i64 %64, %61
+  %66 = icmp slt i64 %65, 1
+  br i1 %66, label %52, label %67
+67:
+  %68 = phi i64 [ %70, %554 ], [ %65, %56 ]
+  %69 = phi i64 [ %71, %554 ], [ %61, %56 ]
+  %70 = add nsw i64 %68, -1
+  %71 = add i64 %69, 1
+  %72 = shl i64 %69, 3
+  %73 = load i64, ptr %19, align 8
+  %74 = add i64 %73, %72
+  %75 = inttoptr i64 %74 to ptr
+  %76 = load i64, ptr %75, align 8
+  %77 = load i64, ptr %21, align 8
+  %78 = shl i64 %76, %77
+  %79 = load i64, ptr %0, align 8
+  %80 = load i64, ptr %22, align 8
+  %81 = load i64, ptr %23, align 8
+  %82 = load i64, ptr %24, align 8
+  %83 = load i64, ptr %25, align 8
+  %84 = load i64, ptr %27, align 8
+  %85 = shl i64 %79, 3
+  %86 = add i64 %85, 8
+  %87 = load i64, ptr %28, align 8
+  %88 = load i64, ptr %30, align 8
+  %89 = ashr exact i64 %78, %77
+  %90 = shl nsw i64 %89, 6
+  %91 = add nsw i64 %88, %90
+  %92 = add i64 %91, 8
+  %93 = inttoptr i64 %92 to ptr
+  %94 = load i64, ptr %93, align 8
+  %95 = icmp slt i64 %94, 1
+  br i1 %95, label %101, label %383
+96:
+  %97 = icmp eq i64 %398, 0
+  br i1 %97, label %101, label %98
+98:
+  %99 = tail call i64 @llvm.umin.i64(i64 %398, i64 16)
+  %100 = add i64 %84, 4
+  br label %400
+101:
+  %102 = add i64 %91, 24
+  %103 = inttoptr i64 %102 to ptr
+  %104 = load i64, ptr %103, align 8
+  br label %361
+105:
+  %106 = add i64 %91, 24
+  %107 = inttoptr i64 %106 to ptr
+  %108 = load i64, ptr %107, align 8
+  %109 = icmp sgt i64 %79, 3
+  %110 = and i64 %79, 2
   %111 = icmp eq i64 %110, 0
-  %112 = and i64 %78, 1
+  %112 = and i64 %79, 1
   %113 = icmp eq i64 %112, 0
-  br label %202
+  br label %418
 114:
-  %115 = phi i64 [ %119, %114 ], [ %233, %239 ]
-  %116 = sub i64 %115, %240
-  %117 = add i64 %116, 8
-  %118 = and i64 %117, %243
-  %119 = add nsw i64 %118, %240
-  %120 = inttoptr i64 %119 to ptr
-  %121 = load i64, ptr %120, align 8
-  %122 = icmp eq i64 %121, %237
-  br i1 %122, label %123, label %114
-123:
-  %124 = phi ptr [ %234, %202 ], [ %120, %114 ]
-  %125 = icmp slt i64 %204, %82
-  br i1 %125, label %126, label %161
-126:
-  %127 = or i64 %216, %206
-  store i64 %127, ptr %124, align 8
-  %128 = add nsw i64 %213, 8
-  %129 = mul nsw i64 %204, %99
-  %130 = add nsw i64 %129, %80
-  br i1 %109, label %131, label %142
-131:
-  %132 = phi i64 [ %139, %131 ], [ 0, %126 ]
-  %133 = shl nsw i64 %132, 3
-  %134 = add nsw i64 %133, %128
-  %135 = add nsw i64 %133, %130
-  %136 = inttoptr i64 %134 to ptr
-  %137 = load <4 x i64>, ptr %136, align 8
-  %138 = inttoptr i64 %135 to ptr
-  store <4 x i64> %137, ptr %138, align 8
-  %139 = add nuw nsw i64 %132, 4
-  %140 = add nuw nsw i64 %132, 8
-  %141 = icmp sgt i64 %140, %78
-  br i1 %141, label %142, label %131
-142:
-  %143 = phi i64 [ 0, %126 ], [ %139, %131 ]
-  br i1 %111, label %152, label %144
-144:
-  %145 = shl nsw i64 %143, 3
-  %146 = add nsw i64 %145, %128
-  %147 = add nsw i64 %145, %130
-  %148 = inttoptr i64 %146 to ptr
-  %149 = load <2 x i64>, ptr %148, align 8
-  %150 = inttoptr i64 %147 to ptr
-  store <2 x i64> %149, ptr %150, align 8
-  %151 = add nsw i64 %143, 2
-  br label %152
-152:
-  %153 = phi i64 [ %151, %144 ], [ %143, %142 ]
-  br i1 %113, label %244, label %154
+  %115 = shl i64 %421, 3
+  %116 = add i64 %115, %87
+  %117 = inttoptr i64 %116 to ptr
+  %118 = load i64, ptr %117, align 8
+  %119 = mul nsw i64 %118, %86
+  %120 = add i64 %119, %100
+  %121 = inttoptr i64 %120 to ptr
+  %122 = load i32, ptr %121, align 4
+  %123 = zext i32 %122 to i64
+  %124 = shl nuw nsw i64 %123, 3
+  %125 = add nsw i64 %124, %80
+  %126 = inttoptr i64 %125 to ptr
+  tail call void @llvm.prefetch.p0(ptr %126, i32 0, i32 3, i32 1)
+  br label %127
+127:
+  %128 = add nsw i64 %419, %108
+  %129 = shl i64 %419, 3
+  %130 = add i64 %129, %87
+  %131 = inttoptr i64 %130 to ptr
+  %132 = load i64, ptr %131, align 8
+  %133 = mul nsw i64 %132, %86
+  %134 = add nsw i64 %133, %84
+  %135 = add i64 %134, 4
+  %136 = inttoptr i64 %135 to ptr
+  %137 = load i32, ptr %136, align 4
+  %138 = zext i32 %137 to i64
+  %139 = shl nuw nsw i64 %138, 3
+  %140 = add nsw i64 %139, %80
+  %141 = inttoptr i64 %140 to ptr
+  %142 = load i32, ptr %141, align 4
+  %143 = zext i32 %142 to i64
+  %144 = add nsw i64 %132, 4026531841
+  %145 = icmp eq i64 %144, %143
+  br i1 %145, label %321, label %146
+146:
+  %147 = load i64, ptr %22, align 8
+  %148 = add nsw i64 %134, 8
+  %149 = load i64, ptr %31, align 8
+  %150 = icmp sgt i64 %149, 4
+  br i1 %150, label %151, label %241
+151:
+  %152 = tail call i64 @llvm.usub.sat.i64(i64 %149, i64 12)
+  %153 = icmp samesign ult i64 %149, 13
+  br i1 %153, label %196, label %154
 154:
-  %155 = shl i64 %153, 3
-  %156 = add i64 %155, %128
-  %157 = inttoptr i64 %156 to ptr
-  %158 = load i64, ptr %157, align 8
-  %159 = add i64 %155, %130
-  %160 = inttoptr i64 %159 to ptr
-  store i64 %158, ptr %160, align 8
-  br label %244
-161:
-  %162 = or disjoint i64 %216, 1
-  store i64 %162, ptr %124, align 8
-  br label %179
-163:
-  %164 = phi i64 [ %96, %93 ], [ %106, %102 ], [ %106, %179 ]
-  %165 = phi i64 [ %96, %93 ], [ %105, %102 ], [ %105, %179 ]
-  %166 = load i64, ptr %32, align 8
-  %167 = icmp eq i64 %166, 0
-  br i1 %167, label %375, label %168
-168:
-  %169 = load i64, ptr %33, align 8
-  %170 = inttoptr i64 %169 to ptr
-  %171 = load i64, ptr %170, align 8
-  %172 = icmp eq i64 %171, 0
-  br i1 %172, label %173, label %375
-173:
-  %174 = tail call i64 @llvm.smin.i64(i64 %82, i64 %164)
-  %175 = load i64, ptr %0, align 8
-  %176 = shl nsw i64 %175, 3
-  %177 = sub i64 %174, %165
-  %178 = icmp slt i64 %177, 1
-  br i1 %178, label %375, label %368
-179:
-  %180 = icmp samesign ugt i64 %203, 1
-  br i1 %180, label %202, label %163
-181:
-  %182 = phi i64 [ 0, %97 ], [ %200, %181 ]
-  %183 = phi i64 [ %91, %97 ], [ %185, %181 ]
-  %184 = phi i64 [ %77, %97 ], [ %186, %181 ]
-  %185 = add nsw i64 %183, -1
-  %186 = add i64 %184, 1
-  %187 = mul i64 %184, %100
-  %188 = add i64 %187, %83
-  %189 = inttoptr i64 %188 to ptr
-  %190 = load i64, ptr %189, align 8
-  %191 = lshr i64 %190, %101
-  %192 = shl nsw i64 %191, 6
-  %193 = add nsw i64 %192, %79
-  %194 = inttoptr i64 %193 to ptr
-  tail call void @llvm.prefetch.p0(ptr %194, i32 0, i32 3, i32 1)
-  %195 = shl i64 %182, 3
-  %196 = add i64 %195, %84
-  %197 = inttoptr i64 %196 to ptr
-  store i64 %184, ptr %197, align 8
-  %198 = icmp ugt i64 %190, 4294967295
-  %199 = zext i1 %198 to i64
-  %200 = add nuw nsw i64 %182, %199
-  %201 = icmp samesign ugt i64 %183, 1
-  br i1 %201, label %181, label %102
-202:
-  %203 = phi i64 [ %200, %108 ], [ %205, %179 ]
-  %204 = phi i64 [ %105, %108 ], [ %206, %179 ]
-  %205 = add nsw i64 %203, -1
-  %206 = add i64 %204, 1
-  %207 = sub nsw i64 %204, %105
-  %208 = shl i64 %207, 3
-  %209 = add i64 %208, %84
-  %210 = inttoptr i64 %209 to ptr
-  %211 = load i64, ptr %210, align 8
-  %212 = mul nsw i64 %211, %100
-  %213 = add nsw i64 %212, %83
-  %214 = inttoptr i64 %213 to ptr
-  %215 = load i64, ptr %214, align 8
-  %216 = and i64 %215, -4294967296
-  %217 = lshr i64 %216, %101
-  %218 = shl nsw i64 %217, 6
-  %219 = add nsw i64 %218, %79
-  %220 = inttoptr i64 %219 to ptr
-  %221 = load <16 x i32>, ptr %220, align 64
-  %222 = shufflevector <16 x i32> %221, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
-  %223 = lshr i64 %215, 32
-  %224 = trunc nuw i64 %223 to i32
-  %225 = insertelement <8 x i32> poison, i32 %224, i64 0
-  %226 = shufflevector <8 x i32> %225, <8 x i32> poison, <8 x i32> zeroinitializer
-  %227 = icmp eq <8 x i32> %222, %226
-  %228 = bitcast <8 x i1> %227 to i8
-  %229 = or i8 %228, -128
-  %230 = tail call i8 @llvm.cttz.i8(i8 %229, i1 true)
-  %231 = shl nuw nsw i8 %230, 3
-  %232 = zext nneg i8 %231 to i64
-  %233 = add nsw i64 %219, %232
-  %234 = inttoptr i64 %233 to ptr
-  %235 = load i64, ptr %234, align 8
-  %236 = add nsw i64 %211, 4026531841
-  %237 = or i64 %216, %236
-  %238 = icmp eq i64 %235, %237
-  br i1 %238, label %123, label %239
-239:
-  %240 = load i64, ptr %22, align 8
-  %241 = load i64, ptr %23, align 8
-  %242 = shl i64 64, %241
-  %243 = add nsw i64 %242, -1
-  br label %114
+  %155 = phi i64 [ %194, %154 ], [ 0, %151 ]
+  %156 = phi i64 [ %193, %154 ], [ -7046029254386353131, %151 ]
+  %157 = shl nsw i64 %155, 3
+  %158 = add nsw i64 %157, %148
+  %159 = inttoptr i64 %158 to ptr
+  %160 = load <8 x i32>, ptr %159, align 8
+  %161 = add i64 %158, 32
+  %162 = inttoptr i64 %161 to ptr
+  %163 = load <8 x i32>, ptr %162, align 8
+  %164 = add i64 %158, 64
+  %165 = inttoptr i64 %164 to ptr
+  %166 = load <8 x i32>, ptr %165, align 8
+  %167 = add <8 x i32> %160, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
+  %168 = bitcast <8 x i32> %167 to <4 x i64>
+  %169 = bitcast <8 x i32> %167 to <4 x i64>
+  %170 = and <4 x i64> %169, splat (i64 4294967295)
+  %171 = lshr <4 x i64> %168, splat (i64 32)
+  %172 = mul nuw <4 x i64> %170, %171
+  %173 = add <8 x i32> %163, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
+  %174 = bitcast <8 x i32> %173 to <4 x i64>
+  %175 = bitcast <8 x i32> %173 to <4 x i64>
+  %176 = and <4 x i64> %175, splat (i64 4294967295)
+  %177 = lshr <4 x i64> %174, splat (i64 32)
+  %178 = mul nuw <4 x i64> %176, %177
+  %179 = add <8 x i32> %166, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
+  %180 = bitcast <8 x i32> %179 to <4 x i64>
+  %181 = bitcast <8 x i32> %179 to <4 x i64>
+  %182 = and <4 x i64> %181, splat (i64 4294967295)
+  %183 = lshr <4 x i64> %180, splat (i64 32)
+  %184 = mul nuw <4 x i64> %182, %183
+  %185 = add <4 x i64> %178, %172
+  %186 = add <4 x i64> %185, %184
+  %187 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %186)
+  %188 = xor i64 %187, %156
+  %189 = zext i64 %188 to i128
+  %190 = mul nuw i128 %189, 15485907386658061715
+  %191 = lshr i128 %190, 64
+  %192 = xor i128 %191, %190
+  %193 = trunc i128 %192 to i64
+  %194 = add nuw nsw i64 %155, 12
+  %195 = icmp slt i64 %194, %152
+  br i1 %195, label %154, label %196
+196:
+  %197 = phi i64 [ -7046029254386353131, %151 ], [ %193, %154 ]
+  %198 = shl nsw i64 %152, 3
+  %199 = add nsw i64 %198, %148
+  %200 = sub nsw i64 %149, %152
+  %201 = inttoptr i64 %199 to ptr
+  %202 = load <8 x i32>, ptr %201, align 8
+  %203 = shl i64 %200, 2
+  %204 = and i64 %203, -8
+  %205 = add i64 %199, -16
+  %206 = add i64 %205, %204
+  %207 = inttoptr i64 %206 to ptr
+  %208 = load <8 x i32>, ptr %207, align 8
+  %209 = shl i64 %149, 3
+  %210 = add i64 %134, -24
+  %211 = add i64 %210, %209
+  %212 = inttoptr i64 %211 to ptr
+  %213 = load <8 x i32>, ptr %212, align 8
+  %214 = add <8 x i32> %202, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
+  %215 = bitcast <8 x i32> %214 to <4 x i64>
+  %216 = bitcast <8 x i32> %214 to <4 x i64>
+  %217 = and <4 x i64> %216, splat (i64 4294967295)
+  %218 = lshr <4 x i64> %215, splat (i64 32)
+  %219 = mul nuw <4 x i64> %217, %218
+  %220 = add <8 x i32> %208, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
+  %221 = bitcast <8 x i32> %220 to <4 x i64>
+  %222 = bitcast <8 x i32> %220 to <4 x i64>
+  %223 = and <4 x i64> %222, splat (i64 4294967295)
+  %224 = lshr <4 x i64> %221, splat (i64 32)
+  %225 = mul nuw <4 x i64> %223, %224
+  %226 = add <8 x i32> %213, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
+  %227 = bitcast <8 x i32> %226 to <4 x i64>
+  %228 = bitcast <8 x i32> %226 to <4 x i64>
+  %229 = and <4 x i64> %228, splat (i64 4294967295)
+  %230 = lshr <4 x i64> %227, splat (i64 32)
+  %231 = mul nuw <4 x i64> %229, %230
+  %232 = add <4 x i64> %225, %219
+  %233 = add <4 x i64> %232, %231
+  %234 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %233)
+  %235 = xor i64 %234, %197
+  %236 = zext i64 %235 to i128
+  %237 = mul nuw i128 %236, 15485907386658061715
+  %238 = lshr i128 %237, 64
+  %239 = xor i128 %238, %237
+  %240 = trunc i128 %239 to i64
+  br label %306
+241:
+  %242 = add nsw i64 %149, -1
+  %243 = icmp slt i64 %149, 2
+  br i1 %243, label %244, label %264
 244:
-  %245 = load i32, ptr %214, align 4
-  %246 = shl i64 %204, 2
-  %247 = add i64 %246, %81
-  %248 = inttoptr i64 %247 to ptr
-  store i32 %245, ptr %248, align 4
-  br label %179
-249:
-  %250 = phi i64 [ %252, %366 ], [ %373, %368 ]
-  %251 = phi i64 [ %253, %366 ], [ %165, %368 ]
-  %252 = add nsw i64 %250, -1
-  %253 = add i64 %251, 60
-  %254 = icmp slt i64 %253, %174
-  %255 = sub nsw i64 %174, %251
-  %256 = select i1 %254, i64 60, i64 %255
-  %257 = load i64, ptr %34, align 8
-  %258 = icmp eq i64 %257, 0
-  br i1 %258, label %267, label %259
-259:
-  %260 = load i64, ptr %24, align 8
-  %261 = mul nsw i64 %251, %176
-  %262 = add nsw i64 %260, %261
-  %263 = load i64, ptr %32, align 8
-  %264 = load i64, ptr %35, align 8
-  %265 = inttoptr i64 %257 to ptr
-  %266 = tail call i64 %265(i64 %262, i64 %256, i64 %263, i64 %264)
-  br label %270
-267:
-  %268 = shl nsw i64 -1, %256
-  %269 = xor i64 %268, -1
-  br label %270
-270:
-  %271 = phi i64 [ %266, %259 ], [ %269, %267 ]
-  %272 = icmp eq i64 %271, 0
-  br i1 %272, label %366, label %273
-273:
-  %274 = phi i64 [ %278, %364 ], [ %271, %270 ]
-  %275 = tail call i64 @llvm.cttz.i64(i64 %274, i1 true)
-  %276 = add nsw i64 %275, %251
-  %277 = add nsw i64 %274, -1
-  %278 = and i64 %277, %274
-  %279 = load i64, ptr %24, align 8
-  %280 = mul nsw i64 %276, %176
-  %281 = add nsw i64 %280, %279
-  %282 = load i64, ptr %25, align 8
-  %283 = shl i64 %276, 2
-  %284 = add i64 %283, %282
-  %285 = inttoptr i64 %284 to ptr
-  %286 = load i32, ptr %285, align 4
-  %287 = load i64, ptr %36, align 8
-  %288 = icmp eq i64 %287, 0
-  %289 = icmp eq i32 %286, -1
-  %290 = select i1 %288, i1 true, i1 %289
-  br i1 %290, label %291, label %293
-291:
-  %292 = load i64, ptr %32, align 8
-  br label %309
-293:
-  %294 = zext i32 %286 to i64
-  %295 = shl nuw nsw i64 %294, 3
-  %296 = load i64, ptr %0, align 8
-  %297 = mul nsw i64 %295, %296
-  %298 = add nsw i64 %297, %279
-  %299 = load i64, ptr %32, align 8
-  %300 = icmp eq i64 %298, 0
-  br i1 %300, label %309, label %301
-301:
-  %302 = load i64, ptr %37, align 8
-  %303 = load i64, ptr %38, align 8
-  %304 = icmp eq i64 %302, %303
-  br i1 %304, label %305, label %309
-305:
-  %306 = inttoptr i64 %287 to ptr
-  %307 = tail call i64 %306(i64 %281, i64 %298)
-  %308 = and i64 %307, %299
-  br label %309
-309:
-  %310 = phi i64 [ %298, %305 ], [ %298, %301 ], [ 0, %293 ], [ 0, %291 ]
-  %311 = phi i64 [ %308, %305 ], [ %299, %301 ], [ %299, %293 ], [ %292, %291 ]
-  %312 = icmp eq i64 %311, 0
-  br i1 %312, label %364, label %313
-313:
-  %314 = load i64, ptr %37, align 8
-  %315 = load i64, ptr %35, align 8
-  %316 = inttoptr i64 %314 to ptr
-  %317 = tail call i64 %316(i64 %281, i64 %310, i64 %311, i64 %315)
-  %318 = icmp eq i64 %317, 0
-  br i1 %318, label %364, label %319
-319:
-  %320 = add nsw i64 %276, 1
-  br label %321
+  %245 = phi i64 [ -7046029254386353131, %264 ], [ -7046029254386353131, %241 ], [ %294, %274 ]
+  %246 = and i64 %149, 1
+  %247 = icmp eq i64 %246, 0
+  br i1 %247, label %254, label %248
+248:
+  %249 = shl i64 %242, 3
+  %250 = add i64 %249, %148
+  %251 = inttoptr i64 %250 to ptr
+  %252 = load i64, ptr %251, align 8
+  %253 = xor i64 %252, %245
+  br label %254
+254:
+  %255 = phi i64 [ %253, %248 ], [ %245, %244 ]
+  %256 = lshr i64 %255, 32
+  %257 = xor i64 %256, %255
+  %258 = mul i64 %257, -2960836687051489901
+  %259 = lshr i64 %258, 32
+  %260 = xor i64 %259, %258
+  %261 = mul i64 %260, -2960836687051489901
+  %262 = lshr i64 %261, 32
+  %263 = xor i64 %262, %261
+  br label %306
+264:
+  %265 = and i64 %242, -9223372036854775807
+  %266 = icmp eq i64 %265, 1
+  %267 = icmp ne i64 %149, 2
+  %268 = zext i1 %267 to i64
+  %269 = zext i1 %266 to i64
+  %270 = add nuw nsw i64 %269, %268
+  %271 = icmp eq i64 %270, 0
+  br i1 %271, label %244, label %272
+272:
+  %273 = add i64 %134, 16
+  br label %274
+274:
+  %275 = phi i64 [ -7046029254386353131, %272 ], [ %294, %274 ]
+  %276 = phi i64 [ %270, %272 ], [ %278, %274 ]
+  %277 = phi i64 [ 0, %272 ], [ %279, %274 ]
+  %278 = add nsw i64 %276, -1
+  %279 = add nuw nsw i64 %277, 2
+  %280 = shl i64 %277, 3
+  %281 = add i64 %280, %148
+  %282 = inttoptr i64 %281 to ptr
+  %283 = load i64, ptr %282, align 8
+  %284 = xor i64 %283, -2960836687051489901
+  %285 = add i64 %273, %280
+  %286 = inttoptr i64 %285 to ptr
+  %287 = load i64, ptr %286, align 8
+  %288 = xor i64 %287, %275
+  %289 = zext i64 %284 to i128
+  %290 = zext i64 %288 to i128
+  %291 = mul nuw i128 %290, %289
+  %292 = lshr i128 %291, 64
+  %293 = xor i128 %292, %291
+  %294 = trunc i128 %293 to i64
+  %295 = icmp samesign ugt i64 %276, 1
+  br i1 %295, label %274, label %244
+296:
+  %297 = phi i64 [ %301, %296 ], [ %313, %318 ]
+  %298 = sub i64 %297, %147
+  %299 = add i64 %298, 8
+  %300 = and i64 %299, %320
+  %301 = add nsw i64 %300, %147
+  %302 = inttoptr i64 %301 to ptr
+  %303 = load i32, ptr %302, align 4
+  %304 = zext i32 %303 to i64
+  %305 = icmp eq i64 %144, %304
+  br i1 %305, label %321, label %296
+306:
+  %307 = phi i64 [ %240, %196 ], [ %263, %254 ]
+  %308 = or i64 %307, 4294967296
+  %309 = load i64, ptr %32, align 8
+  %310 = sub nsw i64 64, %309
+  %311 = lshr i64 %308, %310
+  %312 = shl nsw i64 %311, 6
+  %313 = add nsw i64 %312, %147
+  %314 = inttoptr i64 %313 to ptr
+  %315 = load i32, ptr %314, align 4
+  %316 = zext i32 %315 to i64
+  %317 = icmp eq i64 %144, %316
+  br i1 %317, label %321, label %318
+318:
+  %319 = shl i64 64, %309
+  %320 = add nsw i64 %319, -1
+  br label %296
 321:
-  %322 = phi i64 [ %361, %360 ], [ %317, %319 ]
-  %323 = phi i64 [ %362, %360 ], [ 0, %319 ]
-  %324 = and i64 %322, 1
-  %325 = icmp eq i64 %324, 0
-  br i1 %325, label %360, label %326
-326:
-  %327 = load i64, ptr %39, align 8
-  %328 = shl i64 %323, 3
-  %329 = add i64 %327, %328
-  %330 = inttoptr i64 %329 to ptr
-  %331 = load i64, ptr %330, align 8
-  %332 = icmp slt i64 %331, 1
-  br i1 %332, label %358, label %333
-333:
-  %334 = add nsw i64 %331, -1
-  %335 = load i64, ptr %24, align 8
-  %336 = load i64, ptr %0, align 8
-  %337 = shl nsw i64 %336, 3
-  %338 = mul nsw i64 %337, %276
-  %339 = add nsw i64 %338, %335
-  %340 = mul nsw i64 %337, %334
-  %341 = add nsw i64 %340, %335
-  %342 = tail call i64 @llvm.smax.i64(i64 %336, i64 0)
-  br label %343
-343:
-  %344 = phi i64 [ 0, %333 ], [ %349, %348 ]
-  %345 = icmp eq i64 %344, %342
-  br i1 %345, label %359, label %348
-346:
-  %347 = icmp ult i64 %353, %356
-  br i1 %347, label %358, label %359
-348:
-  %349 = add nuw i64 %344, 1
-  %350 = shl i64 %344, 3
-  %351 = add i64 %339, %350
-  %352 = inttoptr i64 %351 to ptr
-  %353 = load i64, ptr %352, align 8
-  %354 = add i64 %341, %350
-  %355 = inttoptr i64 %354 to ptr
-  %356 = load i64, ptr %355, align 8
-  %357 = icmp eq i64 %353, %356
-  br i1 %357, label %343, label %346
-358:
-  store i64 %320, ptr %330, align 8
-  br label %359
-359:
-  store i64 1, ptr %40, align 8
-  br label %360
-360:
-  %361 = ashr i64 %322, 1
-  %362 = add nuw nsw i64 %323, 1
-  %363 = icmp eq i64 %361, 0
-  br i1 %363, label %364, label %321
-364:
-  %365 = icmp eq i64 %278, 0
-  br i1 %365, label %366, label %273
+  %322 = phi i64 [ %140, %127 ], [ %313, %306 ], [ %301, %296 ]
+  %323 = icmp slt i64 %128, %83
+  br i1 %323, label %324, label %378
+324:
+  %325 = trunc i64 %128 to i32
+  %326 = add i32 %325, 1
+  %327 = inttoptr i64 %322 to ptr
+  store i32 %326, ptr %327, align 4
+  %328 = add nsw i64 %134, 8
+  %329 = mul nsw i64 %128, %85
+  %330 = add nsw i64 %329, %81
+  br i1 %109, label %331, label %342
+331:
+  %332 = phi i64 [ %339, %331 ], [ 0, %324 ]
+  %333 = shl nsw i64 %332, 3
+  %334 = add nsw i64 %333, %328
+  %335 = add nsw i64 %333, %330
+  %336 = inttoptr i64 %334 to ptr
+  %337 = load <4 x i64>, ptr %336, align 8
+  %338 = inttoptr i64 %335 to ptr
+  store <4 x i64> %337, ptr %338, align 8
+  %339 = add nuw nsw i64 %332, 4
+  %340 = add nuw nsw i64 %332, 8
+  %341 = icmp sgt i64 %340, %79
+  br i1 %341, label %342, label %331
+342:
+  %343 = phi i64 [ 0, %324 ], [ %339, %331 ]
+  br i1 %111, label %352, label %344
+344:
+  %345 = shl nsw i64 %343, 3
+  %346 = add nsw i64 %345, %328
+  %347 = add nsw i64 %345, %330
+  %348 = inttoptr i64 %346 to ptr
+  %349 = load <2 x i64>, ptr %348, align 8
+  %350 = inttoptr i64 %347 to ptr
+  store <2 x i64> %349, ptr %350, align 8
+  %351 = add nsw i64 %343, 2
+  br label %352
+352:
+  %353 = phi i64 [ %351, %344 ], [ %343, %342 ]
+  br i1 %113, label %423, label %354
+354:
+  %355 = shl i64 %353, 3
+  %356 = add i64 %355, %328
+  %357 = inttoptr i64 %356 to ptr
+  %358 = load i64, ptr %357, align 8
+  %359 = add i64 %355, %330
+  %360 = inttoptr i64 %359 to ptr
+  store i64 %358, ptr %360, align 8
+  br label %423
+361:
+  %362 = phi i64 [ %104, %101 ], [ %108, %378 ]
+  %363 = phi i64 [ 0, %101 ], [ %398, %378 ]
+  %364 = load i64, ptr %33, align 8
+  %365 = icmp eq i64 %364, 0
+  br i1 %365, label %554, label %366
 366:
-  %367 = icmp sgt i64 %250, 1
-  br i1 %367, label %249, label %375
-368:
-  %369 = urem i64 %177, 60
-  %370 = icmp ne i64 %369, 0
-  %371 = udiv i64 %177, 60
-  %372 = zext i1 %370 to i64
-  %373 = add nuw nsw i64 %371, %372
-  %374 = icmp eq i64 %373, 0
-  br i1 %374, label %375, label %249
-375:
-  %376 = icmp sgt i64 %67, 1
-  br i1 %376, label %66, label %51
-377:
+  %367 = load i64, ptr %34, align 8
+  %368 = inttoptr i64 %367 to ptr
+  %369 = load i64, ptr %368, align 8
+  %370 = icmp eq i64 %369, 0
+  br i1 %370, label %371, label %554
+371:
+  %372 = add nsw i64 %363, %362
+  %373 = tail call i64 @llvm.smin.i64(i64 %83, i64 %372)
+  %374 = load i64, ptr %0, align 8
+  %375 = shl nsw i64 %374, 3
+  %376 = sub i64 %373, %362
+  %377 = icmp slt i64 %376, 1
+  br i1 %377, label %554, label %547
+378:
+  %379 = phi i64 [ %427, %423 ], [ %322, %321 ]
+  %380 = phi i32 [ %425, %423 ], [ 1, %321 ]
+  %381 = inttoptr i64 %379 to ptr
+  store i32 %380, ptr %381, align 4
+  %382 = icmp eq i64 %420, %398
+  br i1 %382, label %361, label %418
+383:
+  %384 = phi i64 [ %398, %383 ], [ 0, %67 ]
+  %385 = phi i64 [ %387, %383 ], [ %94, %67 ]
+  %386 = phi i64 [ %388, %383 ], [ %78, %67 ]
+  %387 = add nsw i64 %385, -1
+  %388 = add i64 %386, 1
+  %389 = shl i64 %384, 3
+  %390 = add i64 %389, %87
+  %391 = inttoptr i64 %390 to ptr
+  store i64 %386, ptr %391, align 8
+  %392 = mul nsw i64 %386, %86
+  %393 = add nsw i64 %392, %84
+  %394 = inttoptr i64 %393 to ptr
+  %395 = load i32, ptr %394, align 4
+  %396 = icmp ne i32 %395, -1
+  %397 = zext i1 %396 to i64
+  %398 = add nuw nsw i64 %384, %397
+  %399 = icmp samesign ugt i64 %385, 1
+  br i1 %399, label %383, label %96
+400:
+  %401 = phi i64 [ %99, %98 ], [ %403, %400 ]
+  %402 = phi i64 [ 0, %98 ], [ %404, %400 ]
+  %403 = add nsw i64 %401, -1
+  %404 = add nuw nsw i64 %402, 1
+  %405 = shl i64 %402, 3
+  %406 = add i64 %405, %87
+  %407 = inttoptr i64 %406 to ptr
+  %408 = load i64, ptr %407, align 8
+  %409 = mul nsw i64 %408, %86
+  %410 = add i64 %409, %100
+  %411 = inttoptr i64 %410 to ptr
+  %412 = load i32, ptr %411, align 4
+  %413 = zext i32 %412 to i64
+  %414 = shl nuw nsw i64 %413, 3
+  %415 = add nsw i64 %414, %80
+  %416 = inttoptr i64 %415 to ptr
+  tail call void @llvm.prefetch.p0(ptr %416, i32 0, i32 3, i32 1)
+  %417 = icmp samesign ugt i64 %401, 1
+  br i1 %417, label %400, label %105
+418:
+  %419 = phi i64 [ 0, %105 ], [ %420, %378 ]
+  %420 = add nuw nsw i64 %419, 1
+  %421 = add nuw nsw i64 %419, 16
+  %422 = icmp samesign ult i64 %421, %398
+  br i1 %422, label %114, label %127
+423:
+  %424 = inttoptr i64 %134 to ptr
+  %425 = load i32, ptr %424, align 4
+  %426 = shl i64 %128, 2
+  %427 = add i64 %426, %82
+  br label %378
+428:
+  %429 = phi i64 [ %432, %545 ], [ %362, %547 ]
+  %430 = phi i64 [ %431, %545 ], [ %552, %547 ]
+  %431 = add nsw i64 %430, -1
+  %432 = add i64 %429, 60
+  %433 = icmp slt i64 %432, %373
+  %434 = sub nsw i64 %373, %429
+  %435 = select i1 %433, i64 60, i64 %434
+  %436 = load i64, ptr %35, align 8
+  %437 = icmp eq i64 %436, 0
+  br i1 %437, label %446, label %438
+438:
+  %439 = load i64, ptr %23, align 8
+  %440 = mul nsw i64 %429, %375
+  %441 = add nsw i64 %439, %440
+  %442 = load i64, ptr %33, align 8
+  %443 = load i64, ptr %36, align 8
+  %444 = inttoptr i64 %436 to ptr
+  %445 = tail call i64 %444(i64 %441, i64 %435, i64 %442, i64 %443)
+  br label %449
+446:
+  %447 = shl nsw i64 -1, %435
+  %448 = xor i64 %447, -1
+  br label %449
+449:
+  %450 = phi i64 [ %445, %438 ], [ %448, %446 ]
+  %451 = icmp eq i64 %450, 0
+  br i1 %451, label %545, label %452
+452:
+  %453 = phi i64 [ %457, %543 ], [ %450, %449 ]
+  %454 = tail call i64 @llvm.cttz.i64(i64 %453, i1 true)
+  %455 = add nsw i64 %454, %429
+  %456 = add nsw i64 %453, -1
+  %457 = and i64 %456, %453
+  %458 = load i64, ptr %23, align 8
+  %459 = mul nsw i64 %455, %375
+  %460 = add nsw i64 %459, %458
+  %461 = load i64, ptr %24, align 8
+  %462 = shl i64 %455, 2
+  %463 = add i64 %462, %461
+  %464 = inttoptr i64 %463 to ptr
+  %465 = load i32, ptr %464, align 4
+  %466 = load i64, ptr %37, align 8
+  %467 = icmp eq i64 %466, 0
+  %468 = icmp eq i32 %465, -1
+  %469 = select i1 %467, i1 true, i1 %468
+  br i1 %469, label %470, label %472
+470:
+  %471 = load i64, ptr %33, align 8
+  br label %488
+472:
+  %473 = zext i32 %465 to i64
+  %474 = shl nuw nsw i64 %473, 3
+  %475 = load i64, ptr %0, align 8
+  %476 = mul nsw i64 %474, %475
+  %477 = add nsw i64 %476, %458
+  %478 = load i64, ptr %33, align 8
+  %479 = icmp eq i64 %477, 0
+  br i1 %479, label %488, label %480
+480:
+  %481 = load i64, ptr %38, align 8
+  %482 = load i64, ptr %39, align 8
+  %483 = icmp eq i64 %481, %482
+  br i1 %483, label %484, label %488
+484:
+  %485 = inttoptr i64 %466 to ptr
+  %486 = tail call i64 %485(i64 %460, i64 %477)
+  %487 = and i64 %486, %478
+  br label %488
+488:
+  %489 = phi i64 [ %477, %484 ], [ %477, %480 ], [ 0, %472 ], [ 0, %470 ]
+  %490 = phi i64 [ %487, %484 ], [ %478, %480 ], [ %478, %472 ], [ %471, %470 ]
+  %491 = icmp eq i64 %490, 0
+  br i1 %491, label %543, label %492
+492:
+  %493 = load i64, ptr %38, align 8
+  %494 = load i64, ptr %36, align 8
+  %495 = inttoptr i64 %493 to ptr
+  %496 = tail call i64 %495(i64 %460, i64 %489, i64 %490, i64 %494)
+  %497 = icmp eq i64 %496, 0
+  br i1 %497, label %543, label %498
+498:
+  %499 = add nsw i64 %455, 1
+  br label %500
+500:
+  %501 = phi i64 [ %540, %539 ], [ %496, %498 ]
+  %502 = phi i64 [ %541, %539 ], [ 0, %498 ]
+  %503 = and i64 %501, 1
+  %504 = icmp eq i64 %503, 0
+  br i1 %504, label %539, label %505
+505:
+  %506 = load i64, ptr %40, align 8
+  %507 = shl i64 %502, 3
+  %508 = add i64 %506, %507
+  %509 = inttoptr i64 %508 to ptr
+  %510 = load i64, ptr %509, align 8
+  %511 = icmp slt i64 %510, 1
+  br i1 %511, label %537, label %512
+512:
+  %513 = add nsw i64 %510, -1
+  %514 = load i64, ptr %23, align 8
+  %515 = load i64, ptr %0, align 8
+  %516 = shl nsw i64 %515, 3
+  %517 = mul nsw i64 %516, %455
+  %518 = add nsw i64 %517, %514
+  %519 = mul nsw i64 %516, %513
+  %520 = add nsw i64 %519, %514
+  %521 = tail call i64 @llvm.smax.i64(i64 %515, i64 0)
+  br label %522
+522:
+  %523 = phi i64 [ 0, %512 ], [ %528, %527 ]
+  %524 = icmp eq i64 %523, %521
+  br i1 %524, label %538, label %527
+525:
+  %526 = icmp ult i64 %532, %535
+  br i1 %526, label %537, label %538
+527:
+  %528 = add nuw i64 %523, 1
+  %529 = shl i64 %523, 3
+  %530 = add i64 %518, %529
+  %531 = inttoptr i64 %530 to ptr
+  %532 = load i64, ptr %531, align 8
+  %533 = add i64 %520, %529
+  %534 = inttoptr i64 %533 to ptr
+  %535 = load i64, ptr %534, align 8
+  %536 = icmp eq i64 %532, %535
+  br i1 %536, label %522, label %525
+537:
+  store i64 %499, ptr %509, align 8
+  br label %538
+538:
+  store i64 1, ptr %41, align 8
+  br label %539
+539:
+  %540 = ashr i64 %501, 1
+  %541 = add nuw nsw i64 %502, 1
+  %542 = icmp eq i64 %540, 0
+  br i1 %542, label %543, label %500
+543:
+  %544 = icmp eq i64 %457, 0
+  br i1 %544, label %545, label %452
+545:
+  %546 = icmp sgt i64 %430, 1
+  br i1 %546, label %428, label %554
+547:
+  %548 = urem i64 %376, 60
+  %549 = icmp ne i64 %548, 0
+  %550 = udiv i64 %376, 60
+  %551 = zext i1 %549 to i64
+  %552 = add nuw nsw i64 %550, %551
+  %553 = icmp eq i64 %552, 0
+  br i1 %553, label %554, label %428
+554:
+  %555 = icmp sgt i64 %68, 1
+  br i1 %555, label %67, label %52
+556:
   ret i64 0
 }
 define noundef i64 @append(ptr %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nounwind {
@@ -5831,6 +6093,6 @@ define noundef i64 @collect_counters(ptr %0, i64 %1, ptr %2, i64 %3) nounwind {
 }
 declare i64 @llvm.smin.i64(i64, i64)
 declare i64 @llvm.smax.i64(i64, i64)
-declare i8 @llvm.cttz.i8(i8, i1 immarg)
 declare i64 @llvm.usub.sat.i64(i64, i64)
+declare i64 @llvm.umin.i64(i64, i64)
 declare i64 @llvm.vector.reduce.add.v4i64(<4 x i64>)
