@@ -343,7 +343,7 @@ class Exploration(NativeInstance):
         """The number of distinct canonical forms of these rows."""
         search = MemorySearch(self._make_kernel(), Limits())
         try:
-            return len({search.canonical(row).tobytes() for row in rows})
+            return len({row.tobytes() for row in search.canonical(rows)})
         finally:
             search.close()
 

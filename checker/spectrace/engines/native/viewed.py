@@ -21,11 +21,9 @@ from spectrace.engines.native.codegen.views import generate_view_ir
 from spectrace.engines.native.jit.compiled import MachineCode, Recipe, find_halt_flags
 from spectrace.engines.native.jit.machine import Effort
 from spectrace.engines.native.jit.objects import build_module
-from spectrace.engines.native.kernels import fields as k
 from spectrace.engines.native.kernels.kernel_code import get_kernels
 from spectrace.engines.native.programs import join_layouts, strip_program
 from spectrace.engines.native.run import Exploration
-from spectrace.engines.native.searching.calls import wrap_function
 from spectrace.engines.native.searching.memory import address_of
 from spectrace.engines.native.searching.partition import Kernel, Rows, Worker
 from spectrace.engines.native.searching.plan import CanonicalPlan
@@ -49,16 +47,6 @@ class ViewSearch(MemorySearch):
     It calls the compiled function `look(row, out, canonisation)`, whose last argument points to the
     addresses of `canonical` and of its plan.
     """
-
-    def _canonical(self, rows: Rows) -> Rows:
-        viewed = np.array(rows, np.uint64)
-        p = self.partition.p
-        view_function = wrap_function(int(p[k.CANON]), 3)
-        for row in viewed:
-            if self._halt.cell[0]:
-                break
-            view_function(address_of(row), address_of(row), int(p[k.PLAN]))
-        return viewed
 
     def path(self, state_id: int) -> Rows:
         """Follows the parents, since another predecessor may reach another state with this view."""

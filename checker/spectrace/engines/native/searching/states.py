@@ -31,12 +31,6 @@ T = TypeVar("T")
 SWEPT_ROWS = 1 << 14  # after so many, a thread looks at what the others have found
 
 
-def _list_addresses(rows: Rows) -> range:
-    """The address of each of these contiguous rows."""
-    first = address_of(rows)
-    return range(first, first + rows.nbytes, 8 * rows.shape[1])
-
-
 class StateStore:
     """The states found so far. The searches extend this class."""
 
@@ -80,8 +74,10 @@ class StateStore:
     def contains(self, rows: Rows) -> NDArray[np.bool_]:
         """For each of these canonical rows, whether it is stored."""
         rows = np.ascontiguousarray(rows)
+        first = address_of(rows)
+        addresses = range(first, first + rows.nbytes, 8 * rows.shape[1])
         p = self.partition.p
-        return np.array([KERNELS.lookup(p, at) >= 0 for at in _list_addresses(rows)], np.bool_)
+        return np.array([KERNELS.lookup(p, address) >= 0 for address in addresses], np.bool_)
 
     def sample(self, count: int) -> Rows:
         """Up to `count` stored states, the same for any number of threads and from disk."""
@@ -165,14 +161,10 @@ class StateStore:
         return self._canonical(rows.reshape(-1, self.kernel.words)).reshape(rows.shape)
 
     def _canonical(self, rows: Rows) -> Rows:
-        if not self.kernel.merges:
+        if not self._parts[0].canon:
             return rows
         canonical = np.array(rows, np.uint64, order="C")
-        plan = self._parts[0].plan
-        for address in _list_addresses(canonical):
-            if self._halt.cell[0]:
-                break
-            plan.apply_at(address)
+        KERNELS.canonise_rows(self._parts[0].p, address_of(canonical), len(canonical))
         return canonical
 
     # -- used by code that loops over the states itself

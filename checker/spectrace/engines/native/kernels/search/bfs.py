@@ -167,3 +167,14 @@ def absorb(p, rows, parents, count):
 def lookup(p, row):
     """The number of a row, or -1."""
     return np.int64(get(find_slot(p, row, hash_row(row, p[f.COMPARED])), 0) & LOW) - 1
+
+
+@kernel("int64(int64[::1], int64, int64)")
+def canonise_rows(p, rows, count):
+    """Replaces the rows at an address by their canonical forms."""
+    for i in range(count):
+        if load(p[f.HALT], 0):
+            break
+        row = rows + 8 * p[f.WORDS] * i
+        call_at(p[f.CANON], row, row, p[f.PLAN])
+    return 0

@@ -1,4 +1,4 @@
-; made from a5543d7d0ed7d6aabac256165a4253cf70b7bcae4b5a054ca165b2988b87d67e
+; made from 62fc86eef49aa3dc48dc906c5f51a798e52f23e0536f5d75ae53bd33a4aea509
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @sweep(ptr readonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
   %7 = sub i64 %5, %4
@@ -5621,6 +5621,36 @@ define i64 @lookup(ptr %0, i64 %1, i64 %2) nounwind {
   %396 = and i64 %395, 4294967295
   %397 = add nsw i64 %396, -1
   ret i64 %397
+}
+define noundef i64 @canonise_rows(ptr readonly %0, i64 %1, i64 %2, i64 %3) nounwind {
+  %5 = getelementptr i8, ptr %0, i64 384
+  %6 = icmp slt i64 %3, 1
+  br i1 %6, label %27, label %7
+7:
+  %8 = getelementptr i8, ptr %0, i64 32
+  %9 = getelementptr i8, ptr %0, i64 40
+  br label %21
+10:
+  %11 = add nuw nsw i64 %22, 1
+  %12 = load i64, ptr %0, align 8
+  %13 = shl i64 %22, 3
+  %14 = mul i64 %13, %12
+  %15 = add nsw i64 %14, %2
+  %16 = load i64, ptr %8, align 8
+  %17 = load i64, ptr %9, align 8
+  %18 = inttoptr i64 %16 to ptr
+  %19 = tail call i64 %18(i64 %15, i64 %15, i64 %17)
+  %20 = icmp eq i64 %11, %3
+  br i1 %20, label %27, label %21
+21:
+  %22 = phi i64 [ 0, %7 ], [ %11, %10 ]
+  %23 = load i64, ptr %5, align 8
+  %24 = inttoptr i64 %23 to ptr
+  %25 = load i64, ptr %24, align 8
+  %26 = icmp eq i64 %25, 0
+  br i1 %26, label %10, label %27
+27:
+  ret i64 0
 }
 declare i8 @llvm.cttz.i8(i8, i1 immarg)
 declare i64 @llvm.smin.i64(i64, i64)
