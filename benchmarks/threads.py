@@ -12,6 +12,7 @@ import sys
 import time
 from collections.abc import Callable, Iterable
 from concurrent.futures import ThreadPoolExecutor
+from operator import call
 from statistics import median
 from typing import Any
 
@@ -42,8 +43,12 @@ def compare_threads(case: list[str]) -> dict[str, float]:
 
 
 def measure_serial_share(case: list[str]) -> None:
-    """Times the tasks that run side by side. All other CPU time of this process is serial."""
+    """Times the tasks that run side by side. All other CPU time of this process is serial.
+
+    The audit has fewer parts than there are cores, so its longest one counts as serial.
+    """
     from spectrace import cli
+    from spectrace.base import forking
     from spectrace.engines.native.searching.pool import Pool
 
     run_tasks = Pool.map
@@ -61,7 +66,15 @@ def measure_serial_share(case: list[str]) -> None:
 
         return run_tasks(pool, run, *arguments)
 
+    def time_parts(parts: list[Callable[[], Any]], processes: int, _end: float | None) -> Any:
+        results = time_tasks(Pool(), call, parts)
+        seconds = phases.pop()
+        if processes > 1:
+            phases.append(sorted(seconds)[:-1])
+        return results
+
     Pool.map = time_tasks
+    forking.run_forked = time_parts
     cli.run(["check", *case, "--no-swarm", "--threads", str(PREDICTED_CORES)])
     total = time.process_time()
     serial = 1 - sum(sum(tasks) for tasks in phases if len(tasks) > 1) / total

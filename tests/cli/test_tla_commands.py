@@ -13,6 +13,7 @@ import numpy as np
 import pytest
 from called import HERE, REPO, Command
 from code_blocks import read_blocks
+from fuzz import thresholds
 
 import spectrace
 from spectrace.base.meter import Meter
@@ -310,6 +311,9 @@ def test_the_audit_notices_a_missed_violation(
         monkeypatch.setattr(SearchAudit, "_search_breadth_first", lambda self: None)
     outcome = cli("check", "LockCareless.cfg", "--engine", "compiled")
     assert outcome.code == 71 and "Exclusive is violated" in outcome.err
+    with thresholds.lowered(thresholds.DIVIDED_AUDIT):
+        outcome = cli("check", "LockCareless.cfg", "--engine", "compiled", "--threads", "7")
+    assert outcome.code == 71 and "Exclusive is violated" in outcome.err
 
 
 @pytest.mark.parametrize("merging", ["VIEW Seen", "SYMMETRY Both"])
@@ -331,6 +335,8 @@ Both == Permutations(P)
     result = spectrace.check("Pick.tla", engine="compiled")
     warning = f"the {merging.split()[0]} hides a violation: without it, First is violated"
     assert result.verdict == "holds" and warning in result.warnings
+    with thresholds.lowered(thresholds.DIVIDED_AUDIT):
+        assert warning in spectrace.check("Pick.tla", engine="compiled", threads=7).warnings
 
 
 def test_a_false_counterexample_is_not_shown(cli: Command, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -8,6 +8,7 @@ from textwrap import dedent
 
 import numpy as np
 import pytest
+from fuzz import thresholds
 
 import spectrace
 from spectrace.checking.auditing.budget import Budget, parse_budget
@@ -62,6 +63,12 @@ def assert_stopped(spec, finding, **options):
     with pytest.raises(spectrace.AuditError, match=finding) as refusal:
         spectrace.check(spec, **options)
     assert refusal.value.exit == 71
+    with (
+        thresholds.lowered(thresholds.DIVIDED_AUDIT),
+        pytest.raises(spectrace.AuditError, match=finding) as divided,
+    ):
+        spectrace.check(spec, threads=7, **options)
+    assert divided.value.reproducer.replace(" --threads 7", "") == refusal.value.reproducer
     return refusal.value
 
 
@@ -96,6 +103,18 @@ def test_the_audit_is_the_same_for_threads_and_disk(monkeypatch, tmp_path):
 
 
 @pytest.mark.slow(drafts=True)
+def test_a_divided_audit_covers_as_much_with_any_number_of_processes():
+    def audit(threads):
+        return spectrace.check("paxos", symmetry=False, audit=0.1, threads=threads).audit
+
+    whole = audit(1)
+    with thresholds.lowered(thresholds.DIVIDED_AUDIT):
+        divided = audit(1)
+        assert audit(2) == audit(7) == divided != whole
+    for count in ("states", "walks", "sampled", "spliced", "rechecked"):
+        assert getattr(divided, count) >= 0.9 * getattr(whole, count) > 0
+
+
 def test_the_budget_can_be_raised_or_switched_off():
     def audit(budget):
         return spectrace.check("two_phase_commit", audit=budget).audit

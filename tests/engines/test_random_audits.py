@@ -9,6 +9,7 @@ from contextlib import suppress
 from random import Random
 
 import pytest
+from fuzz import thresholds
 from models import Writer
 from phrases import Dice, Impossible
 from random_tla import RandomTla
@@ -20,13 +21,13 @@ from spectrace.checking.auditing.search import SearchAudit
 
 SEEDS = range(*map(int, os.environ.get("SPECTRACE_AUDIT_SEEDS", "0:10").split(":")))
 # With `every`, the search is repeated without the false properties, until the others hold.
-OPTIONS = {"every": True, "deadlock": False, "max_states": 3000, "threads": 1, "audit": "20ms"}
+OPTIONS = {"every": True, "deadlock": False, "max_states": 3000, "threads": 3, "audit": "20ms"}
 
 pytestmark = pytest.mark.slow(drafts=True)
 
 
-@pytest.fixture
-def audits(monkeypatch):
+@pytest.fixture(params=[{}, thresholds.DIVIDED_AUDIT], ids=["whole", "divided"])
+def audits(monkeypatch, request):
     """The summaries of all audits."""
     summaries = []
     run = SearchAudit.run
@@ -38,7 +39,8 @@ def audits(monkeypatch):
 
     monkeypatch.setattr(SearchAudit, "run", run_and_record)
     monkeypatch.setattr(SearchAudit, "_search_breadth_first", lambda _: None)
-    return summaries
+    with thresholds.lowered(request.param):
+        yield summaries
 
 
 @pytest.mark.parametrize(

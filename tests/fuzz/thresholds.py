@@ -53,6 +53,12 @@ OPTIMISED: Values = {
     f"{CODE}.lanes.UNOPTIMISED_SPLITS": 1000,
     "engines.native.viewed.IMPROVED_AFTER": 0.0,
 }
+DIVIDED_AUDIT: Values = {
+    "checking.auditing.division.MIN_UNITS": 0,
+    "checking.auditing.division.UNITS_PER_STATE": 1 << 60,
+    "checking.auditing.division.PROCESS_BYTES": 1,
+    "checking.auditing.division.count_cores": lambda: 64,
+}
 # The values of a group belong together.  A trial takes a random half of the groups.
 GROUPS: list[Values] = [
     THREADS,
@@ -105,6 +111,7 @@ GROUPS: list[Values] = [
     {"engines.smt.terms.MASK_DOMAIN": 1},
     {"engines.smt.cells.MAX_CASES": 2},
     {"proving.lemmas.search.MAX_STATES": 1, "proving.lemmas.pool.FIRST_ROWS": 64},
+    DIVIDED_AUDIT,
 ]
 
 

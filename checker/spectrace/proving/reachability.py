@@ -3,18 +3,17 @@
 from __future__ import annotations
 
 import os
-import threading
 import time
 from contextlib import suppress
-from multiprocessing import get_all_start_methods, get_context
+from multiprocessing import get_context
 
 from spectrace.base.deadline import TimeLimitExceeded, cap_timeout, suspend_limits
 from spectrace.base.errors import UnsupportedError
+from spectrace.base.forking import can_fork, exit_with_parent
 from spectrace.engines.replay import evaluate_property
 from spectrace.engines.results import Limits, LocatedError, Result, Trace, Verdict
 from spectrace.engines.smt import plan as p
 from spectrace.engines.smt.cti import Cti, find_property
-from spectrace.engines.smt.solve import exit_with_parent
 from spectrace.proving.proof import Proof, Reachability, Settings
 from spectrace.report.spec import SpecReport
 from spectrace.sizing.exploring import explore_with
@@ -74,14 +73,8 @@ def precompile(instance: Instance, settings: Settings) -> None:
 
     Compilation cannot be interrupted otherwise. Raises TimeLimitExceeded.
     """
-    if (
-        settings.end is None
-        or settings.end - time.perf_counter() > KILLABLE_FROM
-        or "fork" not in get_all_start_methods()
-    ):
+    if settings.end is None or settings.end - time.perf_counter() > KILLABLE_FROM or not can_fork():
         return
-    if any(not t.daemon and t is not threading.current_thread() for t in threading.enumerate()):
-        return  # a child could inherit the compiler's lock from a thread that it does not have
     import spectrace.engines.native.run  # noqa: F401  imported once, not in every child
 
     child = get_context("fork").Process(

@@ -38,7 +38,7 @@ from spectrace.checking.auditing.reference import ReferenceSearch
 from spectrace.engines.native.searching.partition import Rows
 from spectrace.engines.results import AuditSummary, Result, Verdict
 
-BREADTH_FIRST_SHARE = 0.2  # of the budget; the weights in `_check_parts` divide the rest
+BREADTH_FIRST_SHARE = 0.2  # of the budget; the weights in `_list_checks` divide the rest
 FINISHING_SHARE = 1.25  # it continues if it is expected to finish within this
 REPRESENTATIVES_SHARE = 0.05  # in addition, after it has finished
 
@@ -57,6 +57,7 @@ MIN_WALK_STEPS = 20
 SEED = 0
 
 T = TypeVar("T")
+Check = Callable[[float], None]
 
 
 class SearchAudit(ReferenceSearch):
@@ -124,17 +125,24 @@ class SearchAudit(ReferenceSearch):
                 self.search()
 
     def _check_parts(self) -> None:
-        """Runs the other checks. Each gets its part of the work that remains when it begins."""
+        """Runs the other checks."""
         meter = self.meter
         units = self.units
         if units == math.inf:  # what has no end of its own takes as long as the search did
             units = max(Budget().units(), meter.spent)
-        parts: list[tuple[Callable[[float], None], int]]
         if self.complete:
-            parts = [(self._check_representatives, 1)]
             meter.limit = meter.spent + units * (1 if self.engine.hider else REPRESENTATIVES_SHARE)
         else:
-            parts = [
+            meter.limit = max(units, meter.spent + units / 2)
+        self._run_checks(self._list_checks(), meter.limit)
+
+    def _list_checks(self) -> list[tuple[Check, int]]:
+        """The checks after the breadth-first search, with their weights."""
+        checks: list[tuple[Check, int]]
+        if self.complete:
+            checks = [(self._check_representatives, 1)]
+        else:
+            checks = [
                 (self._check_witnesses, 0),
                 (self._check_canonical, 0),
                 (self._check_closure, 2),
@@ -143,15 +151,18 @@ class SearchAudit(ReferenceSearch):
                 (self._expand_sample, 6),
                 (self._check_representatives, 2),
             ]
-            meter.limit = max(units, meter.spent + units / 2)
         if self.engine.hider:
-            parts.append((self._look_for_hidden, 3))
+            checks.append((self._look_for_hidden, 3))
         elif not (self.complete or self.engine.keeps_first):
-            parts.append((self._walk_until, 2))
+            checks.append((self._walk_until, 2))
+        return checks
+
+    def _run_checks(self, checks: list[tuple[Check, int]], until: float) -> None:
+        """Each gets its share of the work that remains when it begins."""
         with suppress(WorkLimitExceeded):
-            for i, (check, weight) in enumerate(parts):
-                share = weight / sum(weight for _, weight in parts[i:])
-                check(meter.spent + share * (meter.limit - meter.spent))
+            for i, (check, weight) in enumerate(checks):
+                share = weight / max(1, sum(weight for _, weight in checks[i:]))
+                check(self.meter.spent + share * (until - self.meter.spent))
 
     # What is added to each step of the reference search
 

@@ -13,8 +13,8 @@ import numpy as np
 
 from spectrace.base.meter import Meter
 from spectrace.checking.auditing.budget import Budget
+from spectrace.checking.auditing.division import make_audit
 from spectrace.checking.auditing.interface import Path
-from spectrace.checking.auditing.search import SearchAudit
 from spectrace.checking.spec.audit_reference import SpecReference
 from spectrace.engines.native.codegen.property_bits import predicate_bits
 from spectrace.engines.native.kernels import event_fields as e
@@ -56,7 +56,7 @@ def audit_instance(
         plain = replace(plain, temporal=(), refinements=())
     # The reduction drops useless messages, so they do not count against a declared capacity.
     reference = SpecReference(plain, meter, exploration.deadlock, result.reduced)
-    audit = SearchAudit(reference, SpecEngine(exploration, meter), result, meter)
+    audit = make_audit(reference, SpecEngine(exploration, meter), result, meter)
     return audit.run(exploration.end, limits.max_memory)
 
 

@@ -11,8 +11,8 @@ import numpy as np
 
 from spectrace.base.meter import Meter
 from spectrace.checking.auditing.budget import Budget
+from spectrace.checking.auditing.division import make_audit
 from spectrace.checking.auditing.interface import Path
-from spectrace.checking.auditing.search import SearchAudit
 from spectrace.checking.tla.audit_reference import TlaReference
 from spectrace.engines.native.kernels.heap import heap_fields as h
 from spectrace.engines.native.searching.partition import Rows
@@ -44,7 +44,7 @@ def audit_model(
     meter = Meter(budget.units(result.transitions * SECONDS_PER_TRANSITION))
     engine = TlaEngine(exploration, reference.inspector, meter)
     with rehearse(reference.evaluator):
-        return SearchAudit(reference, engine, result, meter).run(exploration.end, limits.max_memory)
+        return make_audit(reference, engine, result, meter).run(exploration.end, limits.max_memory)
 
 
 class TlaEngine:

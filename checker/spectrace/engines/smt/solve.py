@@ -19,6 +19,7 @@ from typing import Any
 import z3
 
 from spectrace.base.deadline import memory_in_use, memory_limit, suspend_limits
+from spectrace.base.forking import exit_with_parent
 from spectrace.engines.smt.plan import Answered, Query
 
 Ask = Callable[[Query], Answered]
@@ -144,21 +145,6 @@ def interrupt_beyond(memory: int | None) -> Iterator[None]:
     finally:
         finished.set()
         watcher.join()  # it must not interrupt the next proof
-
-
-def exit_with_parent(parent: int, memory: int | None = None) -> None:
-    """Makes this process exit when its parent does, or when it has grown by `memory` bytes.
-
-    A parent that is killed cannot stop its children.
-    """
-    limit = memory_limit(memory)
-
-    def watch() -> None:
-        while os.getppid() == parent and (limit is None or memory_in_use() <= limit):
-            time.sleep(POLL_SECONDS)
-        os._exit(1)
-
-    threading.Thread(target=watch, daemon=True).start()
 
 
 def _serve(pipe: Connection, ask: Ask, parent: int, memory: int | None) -> None:
