@@ -159,6 +159,23 @@ def test_random_configurations_and_specs(chunk: int, tmp_path: Path) -> None:
     assert compared
 
 
+@pytest.mark.parametrize("threads", [1, 5])
+@pytest.mark.parametrize("is_sorted", [False, True])
+def test_the_counts_after_an_error(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, is_sorted: bool, threads: int
+) -> None:
+    module = module_text(r"""
+VARIABLE x
+Init == x = 0
+Next == IF x = 0 THEN x' \in 1..3000 ELSE Assert(x < 1500 \/ x % 100 # 0, x) /\ x' = x + 3000
+""")
+    monkeypatch.setattr(run, "SMALL_HEAP", int(is_sorted))
+    found = explore(module, "INIT Init NEXT Next", tmp_path, threads=threads)
+    assert found["is serialised"] != is_sorted
+    assert (found["stopped by"], found["failure"]) == ("event", ("error", [(0,), (1500,)]))
+    assert found["counts"][:2] == (([1, 3000], 3001) if is_sorted else ([1, 3000, 1499], 4500))
+
+
 @pytest.mark.slow
 @pytest.mark.parametrize("threads", [1, 3])
 def test_sorted_levels_are_serialised_when_the_heap_is_full(tmp_path: Path, threads: int) -> None:

@@ -54,6 +54,15 @@ Next == \/ a' = <<(a[1] + 1) % N>> /\ UNCHANGED <<b, c>>
         \/ c' = (c + 1) % N /\ UNCHANGED <<a, b>>
 Inv == a[1] + c < 2 * N - 2 \/ b # {N - 1}
 """)
+# Only the reference evaluator can take the second kind of step.
+FAULTY = module_text(r"""
+CONSTANTS Fault, Wrong
+VARIABLE x
+Init == x \in 0..2999
+Next == \/ Assert(x < Fault \/ x % 100 # 0, x) /\ x' = x + 3000
+        \/ x % 50 = 1 /\ \E s \in {Nat} : x \in s /\ x' = x + 6000
+Inv == x # Wrong
+""")
 
 Run = Callable[..., tuple[TlaExploration, TlaOutcome]]
 
@@ -104,6 +113,22 @@ def test_threads_share_the_heap(run: Run, more: str) -> None:
     assert shared.states == alone.states
     if not more:
         assert shared.search.distinct == 2 * 2**12
+
+
+@pytest.mark.usefixtures("early_threads")
+@pytest.mark.parametrize(("fault", "wrong"), [(0, 3001), (1200, 4199), (1200, 4210), (2900, 9999)])
+def test_the_counts_end_at_the_first_error(run: Run, fault: int, wrong: int) -> None:
+    config = f"CONSTANTS Fault = {fault} Wrong = {wrong} INIT Init NEXT Next INVARIANT Inv"
+    expected = search(
+        evaluator_for(FAULTY, config.replace("INVARIANT Inv", "")), TlaSearchOptions()
+    )
+    is_violated = wrong - 3000 < fault
+    for threads in (1, 2, 9):
+        exploration, outcome = run(FAULTY, config, threads=threads)
+        assert outcome.kind == ("invariant" if is_violated else "error")
+        assert outcome.states == ([(wrong - 3000,), (wrong,)] if is_violated else [(fault,)])
+        assert list(exploration.states()) == expected.states
+        assert outcome.generated == 3000 + sum(outcome.fired) == len(expected.states)
 
 
 @pytest.mark.usefixtures("early_threads")

@@ -93,6 +93,18 @@ class _ParentFound(Exception):
 Work = Callable[[Partition, int, int], Batch]
 
 
+class SortedSearch(DiskSearch):
+    """A level of sorted ids has no first error, so the counts end before a level with one."""
+
+    def _expand(self, level: int) -> None:
+        counters = self._sum_counters()
+        super()._expand(level)
+        if failed := self._event_rows.get(int(k.FAULTS)):
+            self._base_counters += counters - self._sum_counters()
+            self._findings.add(int(k.FAULTS), self._new_id(failed, level), level)
+            raise LimitReached("event")
+
+
 class TlaDiskSearch(SpilledSearch):
     """The id of a state is its number. The arguments are those of `DiskSearch`."""
 
@@ -302,6 +314,8 @@ class TlaDiskSearch(SpilledSearch):
         self._events = batch.events | self._events
         if self.limits.max_states is not None and self._distinct > self.limits.max_states:
             raise LimitReached("states")
+        if k.FAULTS in self._events:  # the counts end here, though other threads have gone on
+            raise LimitReached("event")
         return True
 
     @property

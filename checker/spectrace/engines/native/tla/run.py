@@ -224,19 +224,21 @@ class TlaExploration(SearchRunner):
     ) -> SpilledSearch:
         """Sorted levels are far smaller, but they lose the order, and keep the heap in memory."""
         from spectrace.engines.native.searching.external import SearchClock
-        from spectrace.engines.native.tla.disk import TlaDiskSearch
+        from spectrace.engines.native.searching.levels import DiskLevels
+        from spectrace.engines.native.tla.disk import SortedSearch, TlaDiskSearch
         from spectrace.engines.native.tla.levels import SerialLevels
 
         heap = self.machine.heap
         heap.words[h.LIMIT] = min(heap.words[h.LIMIT], max(MIN_HEAP_BYTES, self._memory // 2))
         is_small = heap.used_bytes < SMALL_HEAP * heap.words[h.LIMIT] and not heap.words[h.FULL]
-        if saved[0] == SORTED if saved else is_small and not kernel.compared:
-            return super()._open_disk_search(folder, kernel, self._memory // 2, counters, saved)
         limits, threads, progress, _, clock = self._disk_settings
-        levels = SerialLevels(
-            folder, self._hash_layout(), self._memory, saved[1] if saved else None
-        )
-        settings = limits, threads, self._memory, levels, counters, SearchClock(*clock), progress
+        data = saved[1] if saved else None
+        start = counters, SearchClock(*clock), progress
+        if saved[0] == SORTED if saved else is_small and not kernel.compared:
+            sorted_levels = DiskLevels(folder, kernel.words, self._hash_layout(), data)
+            return SortedSearch(kernel, limits, threads, self._memory // 2, sorted_levels, *start)
+        levels = SerialLevels(folder, self._hash_layout(), self._memory, data)
+        settings = limits, threads, self._memory, levels, *start
         self._serialised = TlaDiskSearch(self.machine, kernel, *settings)
         return self._serialised
 

@@ -2,10 +2,13 @@
 
 from __future__ import annotations
 
+from bisect import bisect_left
 from typing import Any
 
 import numpy as np
 
+from spectrace.engines.native.kernels import fields as k
+from spectrace.engines.native.kernels.event_fields import CUT
 from spectrace.engines.native.kernels.heap import heap_fields as h
 from spectrace.engines.native.searching.partition import Rows
 from spectrace.engines.native.searching.search import MemorySearch
@@ -28,6 +31,28 @@ class TlaMemorySearch(MemorySearch):
         if machine.heap.words[h.FULL] or self.used_bytes + machine.used_bytes > self.memory:
             return super()._halt_reason() or "memory"
         return super()._halt_reason()
+
+    def _run_round(self) -> int | None:
+        """The counts end at the first error, so one thread repeats a round that has gone beyond."""
+        if self._list_failed():
+            return None
+        part = self.partition
+        source, count, counters = part.source, part.count, part.counters
+        status = super()._run_round()
+        failed = self._list_failed()
+        if not failed or part.source == source:  # a limit has left gaps in the round
+            return status
+        count = bisect_left(part.parent_ids(), min(failed), count)
+        part.put(SOURCE=source, COUNT=count, TRANSITIONS=counters[0])
+        part.event[CUT], part.stats[:] = counters[1], counters[2:]
+        for worker in self._workers:
+            worker.event_states[worker.event_states > count] = 0
+        self._machine.context_of(part).words[h.REPORTED] &= ~h.ERROR_EVENT
+        return k.BUDGET_SPENT
+
+    def _list_failed(self) -> list[int]:
+        """The states in which the threads have found an error."""
+        return [int(n) - 1 for worker in self._workers if (n := worker.event_states[k.FAULTS])]
 
     def _choose_state(self, states: list[int]) -> int:
         """The first, as for TLC. Each thread reports only its first event of a kind."""

@@ -272,7 +272,7 @@ def generate(c, row, out, cap):
     call_unit(c, load(heap, h.STEPS if row else h.INIT))
     if load(c, h.STATUS) == 0 or load(c, h.STATUS) & h.STOPPED:
         return True
-    if load(heap, h.HALT) or load(c, h.REPORTED) & h.ERROR_EVENT:
+    if load(heap, h.HALT):
         return False
     restart(c)
     store(c, h.STATUS, h.FAILED)  # until the evaluator has the steps
@@ -310,11 +310,11 @@ def prefetch_values(c, row):
 
 @kernel("int64(int64, int64, int64, int64, int64, int64)")
 def successors(row, out, cap, stats, event, memo):
-    """`Kernel.successors` of the search."""
+    """`Kernel.successors` of the search. It takes no steps after an error, as errors are slow."""
     c = load(memo, h.MEMO_CONTEXT)
     store(memo, 0, 0)
     prefetch_values(c, row)
-    if not generate(c, row, out, cap):
+    if load(c, h.REPORTED) & h.ERROR_EVENT or not generate(c, row, out, cap):
         store(event, e.NO_DEADLOCK, 1)
         store(event, e.ERROR_SITE, np.int64(is_first(c, h.ERROR_EVENT)))
         return 0

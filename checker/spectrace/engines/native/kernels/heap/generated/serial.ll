@@ -1,4 +1,4 @@
-; made from c847ff7bbee6e727830e22968383a92397e4cbc5aded731fa313f1244934d7aa
+; made from c1cdaaf0825dfb9701a9f643a4b30ad93f3b4eb7bda69e0df205f80a7c044627
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define noundef i64 @index_entries(i64 %0, i64 %1) nounwind {
   %3 = add i64 %0, 64

@@ -1,4 +1,4 @@
-; made from 14f84eeb34d6aea134b6192f602322489f38999d7f1b799453910c02d3ede9d5
+; made from 0f7c32ffebc174d13455a378134b3b5966cc17aafcd4fdd7e38829b6f12fae78
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 declare ptr @llvm.frameaddress.p0(i32 immarg)
 define i64 @run(i64 %0, i64 %1) nounwind {
@@ -1421,7 +1421,7 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %98 = inttoptr i64 %97 to ptr
   %99 = load i64, ptr %98, align 8
   %100 = icmp slt i64 %99, 1
-  br i1 %100, label %187, label %101
+  br i1 %100, label %181, label %101
 101:
   %102 = add i64 %1, 272
   %103 = inttoptr i64 %102 to ptr
@@ -1435,9 +1435,9 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %110 = inttoptr i64 %109 to ptr
   store i64 0, ptr %110, align 8
   %111 = icmp eq i64 %106, %99
-  br i1 %111, label %187, label %104
+  br i1 %111, label %181, label %104
 112:
-  %113 = phi i8 [ %211, %202 ], [ 1, %187 ], [ 0, %119 ], [ 0, %114 ]
+  %113 = phi i8 [ %205, %196 ], [ 1, %181 ], [ 0, %114 ]
   store i8 %113, ptr %0, align 1
   ret void
 114:
@@ -1447,73 +1447,66 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %118 = icmp eq i64 %117, 0
   br i1 %118, label %119, label %112
 119:
-  %120 = add i64 %1, 288
-  %121 = inttoptr i64 %120 to ptr
-  %122 = load i64, ptr %121, align 8
-  %123 = and i64 %122, 4
-  %124 = icmp eq i64 %123, 0
-  br i1 %124, label %125, label %112
-125:
   store i64 0, ptr %25, align 8
-  %126 = load i64, ptr %27, align 8
-  store i64 %126, ptr %30, align 8
+  %120 = load i64, ptr %27, align 8
+  store i64 %120, ptr %30, align 8
   store i64 %33, ptr %35, align 8
-  %127 = load i64, ptr %7, align 8
-  %128 = load i64, ptr %19, align 8
-  %129 = load i64, ptr %39, align 8
-  %130 = icmp eq i64 %128, 0
-  br i1 %130, label %131, label %143
-131:
-  %132 = add i64 %1, 184
-  %133 = inttoptr i64 %132 to ptr
-  %134 = load i64, ptr %133, align 8
-  %135 = add i64 %1, 56
-  %136 = inttoptr i64 %135 to ptr
-  store i64 %129, ptr %136, align 8
-  %137 = add i64 %1, 64
-  %138 = inttoptr i64 %137 to ptr
-  store i64 %134, ptr %138, align 8
-  %139 = add i64 %127, 312
-  %140 = inttoptr i64 %139 to ptr
-  %141 = load i64, ptr %140, align 8
-  %142 = icmp eq i64 %141, 0
-  br i1 %142, label %171, label %152
-143:
-  %144 = add i64 %1, 56
-  %145 = inttoptr i64 %144 to ptr
-  store i64 %128, ptr %145, align 8
-  %146 = add i64 %1, 64
-  %147 = inttoptr i64 %146 to ptr
-  store i64 %129, ptr %147, align 8
-  %148 = add i64 %127, 312
-  %149 = inttoptr i64 %148 to ptr
-  %150 = load i64, ptr %149, align 8
-  %151 = icmp eq i64 %150, 0
-  br i1 %151, label %171, label %157
-152:
-  %153 = add i64 %127, 288
-  %154 = inttoptr i64 %153 to ptr
-  %155 = load i64, ptr %154, align 8
-  %156 = shl i64 %155, 2
-  br label %166
-157:
-  %158 = add i64 %127, 288
-  %159 = inttoptr i64 %158 to ptr
-  %160 = load i64, ptr %159, align 8
-  %161 = shl i64 %160, 2
-  %162 = add i64 %161, %128
-  %163 = inttoptr i64 %162 to ptr
-  %164 = load i32, ptr %163, align 4
-  %165 = add i32 %164, 2
-  br label %166
-166:
-  %167 = phi i64 [ %156, %152 ], [ %161, %157 ]
-  %168 = phi i32 [ 3, %152 ], [ %165, %157 ]
-  %169 = add i64 %167, %129
-  %170 = inttoptr i64 %169 to ptr
-  store i32 %168, ptr %170, align 4
-  br label %171
-171:
+  %121 = load i64, ptr %7, align 8
+  %122 = load i64, ptr %19, align 8
+  %123 = load i64, ptr %39, align 8
+  %124 = icmp eq i64 %122, 0
+  br i1 %124, label %125, label %137
+125:
+  %126 = add i64 %1, 184
+  %127 = inttoptr i64 %126 to ptr
+  %128 = load i64, ptr %127, align 8
+  %129 = add i64 %1, 56
+  %130 = inttoptr i64 %129 to ptr
+  store i64 %123, ptr %130, align 8
+  %131 = add i64 %1, 64
+  %132 = inttoptr i64 %131 to ptr
+  store i64 %128, ptr %132, align 8
+  %133 = add i64 %121, 312
+  %134 = inttoptr i64 %133 to ptr
+  %135 = load i64, ptr %134, align 8
+  %136 = icmp eq i64 %135, 0
+  br i1 %136, label %165, label %146
+137:
+  %138 = add i64 %1, 56
+  %139 = inttoptr i64 %138 to ptr
+  store i64 %122, ptr %139, align 8
+  %140 = add i64 %1, 64
+  %141 = inttoptr i64 %140 to ptr
+  store i64 %123, ptr %141, align 8
+  %142 = add i64 %121, 312
+  %143 = inttoptr i64 %142 to ptr
+  %144 = load i64, ptr %143, align 8
+  %145 = icmp eq i64 %144, 0
+  br i1 %145, label %165, label %151
+146:
+  %147 = add i64 %121, 288
+  %148 = inttoptr i64 %147 to ptr
+  %149 = load i64, ptr %148, align 8
+  %150 = shl i64 %149, 2
+  br label %160
+151:
+  %152 = add i64 %121, 288
+  %153 = inttoptr i64 %152 to ptr
+  %154 = load i64, ptr %153, align 8
+  %155 = shl i64 %154, 2
+  %156 = add i64 %155, %122
+  %157 = inttoptr i64 %156 to ptr
+  %158 = load i32, ptr %157, align 4
+  %159 = add i32 %158, 2
+  br label %160
+160:
+  %161 = phi i64 [ %150, %146 ], [ %155, %151 ]
+  %162 = phi i32 [ 3, %146 ], [ %159, %151 ]
+  %163 = add i64 %161, %123
+  %164 = inttoptr i64 %163 to ptr
+  store i32 %162, ptr %164, align 4
+  br label %165
+165:
   store i64 1, ptr %84, align 8
   store i64 0, ptr %86, align 8
   store i64 0, ptr %88, align 8
@@ -1521,52 +1514,52 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   store i64 0, ptr %92, align 8
   store i64 0, ptr %94, align 8
   store i64 0, ptr %96, align 8
-  %172 = add i64 %127, 368
-  %173 = inttoptr i64 %172 to ptr
-  %174 = load i64, ptr %173, align 8
-  %175 = icmp slt i64 %174, 1
-  br i1 %175, label %202, label %176
-176:
-  %177 = add i64 %1, 272
-  %178 = inttoptr i64 %177 to ptr
-  br label %179
-179:
-  %180 = phi i64 [ 0, %176 ], [ %181, %179 ]
-  %181 = add nuw nsw i64 %180, 1
-  %182 = shl i64 %180, 3
-  %183 = load i64, ptr %178, align 8
-  %184 = add i64 %183, %182
-  %185 = inttoptr i64 %184 to ptr
-  store i64 0, ptr %185, align 8
-  %186 = icmp eq i64 %181, %174
-  br i1 %186, label %202, label %179
-187:
-  %188 = select i1 %9, i64 224, i64 232
-  %189 = add i64 %8, %188
-  %190 = inttoptr i64 %189 to ptr
-  %191 = load i64, ptr %190, align 8
-  %192 = add i64 %1, 88
-  %193 = inttoptr i64 %192 to ptr
-  %194 = load i64, ptr %193, align 8
-  %195 = inttoptr i64 %194 to ptr
-  %196 = tail call i64 %195(i64 %1, i64 %191)
-  %197 = load i64, ptr %25, align 8
-  %198 = icmp ne i64 %197, 0
-  %199 = and i64 %197, 4
-  %200 = icmp eq i64 %199, 0
-  %201 = and i1 %198, %200
-  br i1 %201, label %114, label %112
-202:
+  %166 = add i64 %121, 368
+  %167 = inttoptr i64 %166 to ptr
+  %168 = load i64, ptr %167, align 8
+  %169 = icmp slt i64 %168, 1
+  br i1 %169, label %196, label %170
+170:
+  %171 = add i64 %1, 272
+  %172 = inttoptr i64 %171 to ptr
+  br label %173
+173:
+  %174 = phi i64 [ 0, %170 ], [ %175, %173 ]
+  %175 = add nuw nsw i64 %174, 1
+  %176 = shl i64 %174, 3
+  %177 = load i64, ptr %172, align 8
+  %178 = add i64 %177, %176
+  %179 = inttoptr i64 %178 to ptr
+  store i64 0, ptr %179, align 8
+  %180 = icmp eq i64 %175, %168
+  br i1 %180, label %196, label %173
+181:
+  %182 = select i1 %9, i64 224, i64 232
+  %183 = add i64 %8, %182
+  %184 = inttoptr i64 %183 to ptr
+  %185 = load i64, ptr %184, align 8
+  %186 = add i64 %1, 88
+  %187 = inttoptr i64 %186 to ptr
+  %188 = load i64, ptr %187, align 8
+  %189 = inttoptr i64 %188 to ptr
+  %190 = tail call i64 %189(i64 %1, i64 %185)
+  %191 = load i64, ptr %25, align 8
+  %192 = icmp ne i64 %191, 0
+  %193 = and i64 %191, 4
+  %194 = icmp eq i64 %193, 0
+  %195 = and i1 %192, %194
+  br i1 %195, label %114, label %112
+196:
   store i64 2, ptr %25, align 8
-  %203 = add i64 %8, 216
-  %204 = inttoptr i64 %203 to ptr
-  %205 = load i64, ptr %204, align 8
-  %206 = inttoptr i64 %205 to ptr
-  %207 = tail call i64 %206(i64 %1)
-  %208 = load i64, ptr %25, align 8
-  %209 = and i64 %208, 3
-  %210 = icmp eq i64 %209, 0
-  %211 = zext i1 %210 to i8
+  %197 = add i64 %8, 216
+  %198 = inttoptr i64 %197 to ptr
+  %199 = load i64, ptr %198, align 8
+  %200 = inttoptr i64 %199 to ptr
+  %201 = tail call i64 %200(i64 %1)
+  %202 = load i64, ptr %25, align 8
+  %203 = and i64 %202, 3
+  %204 = icmp eq i64 %203, 0
+  %205 = zext i1 %204 to i8
   br label %112
 }
 define i64 @list_steps(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
@@ -1609,13 +1602,13 @@ define i64 @successors(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind 
   %25 = add nsw i64 %24, %18
   %26 = xor i64 %25, %0
   %27 = icmp slt i64 %26, 4096
-  br i1 %27, label %28, label %117
+  br i1 %27, label %28, label %114
 28:
   %29 = add i64 %14, 288
   %30 = inttoptr i64 %29 to ptr
   %31 = load i64, ptr %30, align 8
   %32 = icmp slt i64 %31, 1
-  br i1 %32, label %117, label %33
+  br i1 %32, label %114, label %33
 33:
   %34 = phi i64 [ %35, %33 ], [ 0, %28 ]
   %35 = add nuw nsw i64 %34, 1
@@ -1635,115 +1628,116 @@ define i64 @successors(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind 
   %48 = inttoptr i64 %47 to ptr
   tail call void @llvm.prefetch.p0(ptr %48, i32 0, i32 3, i32 1)
   %49 = icmp eq i64 %31, %35
-  br i1 %49, label %117, label %33
+  br i1 %49, label %114, label %33
 50:
-  %51 = add i64 %4, 24
-  %52 = inttoptr i64 %51 to ptr
-  store i64 1, ptr %52, align 8
-  %53 = add i64 %10, 288
-  %54 = inttoptr i64 %53 to ptr
-  %55 = load i64, ptr %54, align 8
-  %56 = or i64 %55, 4
-  store i64 %56, ptr %54, align 8
-  %57 = lshr i64 %55, 2
-  %58 = and i64 %57, 1
-  %59 = xor i64 %58, 1
-  br label %65
-60:
-  %61 = add i64 %10, 232
-  %62 = inttoptr i64 %61 to ptr
-  %63 = load i64, ptr %62, align 8
-  %64 = icmp sgt i64 %63, %2
-  br i1 %64, label %133, label %71
-65:
-  %66 = phi i64 [ 8, %50 ], [ 24, %110 ]
-  %67 = phi i64 [ %59, %50 ], [ 1, %110 ]
-  %68 = phi i64 [ 0, %50 ], [ %63, %110 ]
-  %69 = add i64 %66, %4
-  %70 = inttoptr i64 %69 to ptr
-  store i64 %67, ptr %70, align 8
-  br label %133
-71:
-  %72 = add i64 %10, 240
-  %73 = inttoptr i64 %72 to ptr
-  %74 = load i64, ptr %73, align 8
-  %75 = add i64 %10, 248
-  %76 = inttoptr i64 %75 to ptr
-  %77 = load i64, ptr %76, align 8
-  %78 = add i64 %63, %77
-  %79 = sub i64 %74, %78
-  store i64 %79, ptr %11, align 8
-  %80 = inttoptr i64 %4 to ptr
-  %81 = load i64, ptr %80, align 8
-  %82 = load i64, ptr %76, align 8
-  %83 = add nsw i64 %82, %81
-  store i64 %83, ptr %80, align 8
-  %84 = load i64, ptr %13, align 8
-  %85 = add i64 %84, 368
-  %86 = inttoptr i64 %85 to ptr
-  %87 = load i64, ptr %86, align 8
-  %88 = icmp slt i64 %87, 1
-  br i1 %88, label %92, label %89
-89:
-  %90 = add i64 %10, 272
-  %91 = inttoptr i64 %90 to ptr
-  br label %120
-92:
-  %93 = add i64 %10, 256
-  %94 = inttoptr i64 %93 to ptr
-  %95 = load i64, ptr %94, align 8
-  %96 = icmp eq i64 %95, 0
-  br i1 %96, label %107, label %97
-97:
-  %98 = add i64 %10, 288
-  %99 = inttoptr i64 %98 to ptr
-  %100 = load i64, ptr %99, align 8
-  %101 = or i64 %100, 2
-  store i64 %101, ptr %99, align 8
-  %102 = and i64 %100, 2
-  %103 = icmp eq i64 %102, 0
-  br i1 %103, label %104, label %107
-104:
-  %105 = add i64 %4, 16
-  %106 = inttoptr i64 %105 to ptr
-  store i64 1, ptr %106, align 8
-  br label %107
-107:
-  %108 = load i64, ptr %73, align 8
-  %109 = icmp eq i64 %108, 0
-  br i1 %109, label %110, label %133
-110:
-  %111 = add i64 %10, 288
-  %112 = inttoptr i64 %111 to ptr
-  %113 = load i64, ptr %112, align 8
-  %114 = or i64 %113, 8
-  store i64 %114, ptr %112, align 8
-  %115 = and i64 %113, 8
-  %116 = icmp eq i64 %115, 0
-  br i1 %116, label %133, label %65
-117:
   store i8 0, ptr %7, align 1
   call fastcc void @0(ptr %7, i64 %10, i64 %0, i64 %1, i64 %2)
-  %118 = load i8, ptr %7, align 1
-  %119 = icmp eq i8 %118, 0
-  br i1 %119, label %50, label %60
+  %51 = load i8, ptr %7, align 1
+  %52 = icmp eq i8 %51, 0
+  br i1 %52, label %53, label %61
+53:
+  %54 = add i64 %4, 24
+  %55 = inttoptr i64 %54 to ptr
+  store i64 1, ptr %55, align 8
+  %56 = load i64, ptr %116, align 8
+  %57 = or i64 %56, 4
+  store i64 %57, ptr %116, align 8
+  %58 = lshr i64 %56, 2
+  %59 = and i64 %58, 1
+  %60 = xor i64 %59, 1
+  br label %66
+61:
+  %62 = add i64 %10, 232
+  %63 = inttoptr i64 %62 to ptr
+  %64 = load i64, ptr %63, align 8
+  %65 = icmp sgt i64 %64, %2
+  br i1 %65, label %133, label %72
+66:
+  %67 = phi i64 [ 8, %53 ], [ 24, %109 ]
+  %68 = phi i64 [ %60, %53 ], [ 1, %109 ]
+  %69 = phi i64 [ 0, %53 ], [ %64, %109 ]
+  %70 = add i64 %67, %4
+  %71 = inttoptr i64 %70 to ptr
+  store i64 %68, ptr %71, align 8
+  br label %133
+72:
+  %73 = add i64 %10, 240
+  %74 = inttoptr i64 %73 to ptr
+  %75 = load i64, ptr %74, align 8
+  %76 = add i64 %10, 248
+  %77 = inttoptr i64 %76 to ptr
+  %78 = load i64, ptr %77, align 8
+  %79 = add i64 %64, %78
+  %80 = sub i64 %75, %79
+  store i64 %80, ptr %11, align 8
+  %81 = inttoptr i64 %4 to ptr
+  %82 = load i64, ptr %81, align 8
+  %83 = load i64, ptr %77, align 8
+  %84 = add nsw i64 %83, %82
+  store i64 %84, ptr %81, align 8
+  %85 = load i64, ptr %13, align 8
+  %86 = add i64 %85, 368
+  %87 = inttoptr i64 %86 to ptr
+  %88 = load i64, ptr %87, align 8
+  %89 = icmp slt i64 %88, 1
+  br i1 %89, label %93, label %90
+90:
+  %91 = add i64 %10, 272
+  %92 = inttoptr i64 %91 to ptr
+  br label %120
+93:
+  %94 = add i64 %10, 256
+  %95 = inttoptr i64 %94 to ptr
+  %96 = load i64, ptr %95, align 8
+  %97 = icmp eq i64 %96, 0
+  br i1 %97, label %106, label %98
+98:
+  %99 = load i64, ptr %116, align 8
+  %100 = or i64 %99, 2
+  store i64 %100, ptr %116, align 8
+  %101 = and i64 %99, 2
+  %102 = icmp eq i64 %101, 0
+  br i1 %102, label %103, label %106
+103:
+  %104 = add i64 %4, 16
+  %105 = inttoptr i64 %104 to ptr
+  store i64 1, ptr %105, align 8
+  br label %106
+106:
+  %107 = load i64, ptr %74, align 8
+  %108 = icmp eq i64 %107, 0
+  br i1 %108, label %109, label %133
+109:
+  %110 = load i64, ptr %116, align 8
+  %111 = or i64 %110, 8
+  store i64 %111, ptr %116, align 8
+  %112 = and i64 %110, 8
+  %113 = icmp eq i64 %112, 0
+  br i1 %113, label %133, label %66
+114:
+  %115 = add i64 %10, 288
+  %116 = inttoptr i64 %115 to ptr
+  %117 = load i64, ptr %116, align 8
+  %118 = and i64 %117, 4
+  %119 = icmp eq i64 %118, 0
+  br i1 %119, label %50, label %53
 120:
-  %121 = phi i64 [ 0, %89 ], [ %122, %120 ]
+  %121 = phi i64 [ 0, %90 ], [ %122, %120 ]
   %122 = add nuw nsw i64 %121, 1
   %123 = shl i64 %121, 3
   %124 = add i64 %123, %3
   %125 = inttoptr i64 %124 to ptr
   %126 = load i64, ptr %125, align 8
-  %127 = load i64, ptr %91, align 8
+  %127 = load i64, ptr %92, align 8
   %128 = add i64 %127, %123
   %129 = inttoptr i64 %128 to ptr
   %130 = load i64, ptr %129, align 8
   %131 = add nsw i64 %130, %126
   store i64 %131, ptr %125, align 8
-  %132 = icmp eq i64 %122, %87
-  br i1 %132, label %92, label %120
+  %132 = icmp eq i64 %122, %88
+  br i1 %132, label %93, label %120
 133:
-  %134 = phi i64 [ %63, %107 ], [ %63, %60 ], [ %63, %110 ], [ %68, %65 ]
+  %134 = phi i64 [ %64, %106 ], [ %64, %61 ], [ %64, %109 ], [ %69, %66 ]
   ret i64 %134
 }
 define i64 @screen(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
