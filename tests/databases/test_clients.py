@@ -6,7 +6,7 @@ import asyncio
 import subprocess
 import sys
 import threading
-from contextlib import closing
+from contextlib import closing, suppress
 from io import StringIO
 from itertools import product
 
@@ -541,6 +541,48 @@ def test_async_callers_switch_within_a_script(drive, tmp_path, is_atomic: bool) 
 
     result = drive(Script, schedules=12)
     assert bool(result.failure) != is_atomic, result
+
+
+@pytest.mark.parametrize("timeout", [None, 0.1])
+def test_a_script_keeps_its_async_connection_to_its_end(drive, timeout: float | None) -> None:
+    aiosqlite = pytest.importorskip("aiosqlite")
+
+    class Shared(Driver):
+        async def setup(self):
+            self.db = await aiosqlite.connect(":memory:")
+            await self.db.execute("create table t (n)")
+
+        @action
+        async def Add(self, first):
+            script = "begin; insert into t values (1); delete from t; commit"
+            with suppress(TimeoutError):
+                await asyncio.wait_for(self.db.executescript(script), timeout)
+            assert not await self.db.execute_fetchall("select * from t")
+
+        async def teardown(self):
+            await self.db.close()
+
+    result = drive(Shared)
+    assert result.schedules == 30 and not result.failure, result
+
+
+@pytest.mark.parametrize("async_counter", ["asyncpg"], indirect=True)
+@pytest.mark.parametrize("is_default", [False, True])
+def test_a_timeout_of_asyncpg_is_virtual(drive, async_counter, postgresql, is_default) -> None:
+    class Hasty(async_counter):
+        patience = 100
+
+        async def open(self):
+            limits = {"min_size": 0, "command_timeout": 50 if is_default else None}
+            return await sys.modules["asyncpg"].create_pool(postgresql, **limits)
+
+        async def add(self, run, first):
+            await run("UPDATE counts SET n = n + 1", timeout=None if is_default else 50)
+
+    assert "TimeoutError" in str(drive(Hasty))
+    Hasty.aborts = (TimeoutError,)
+    result = drive(Hasty)
+    assert result.verdict == "accept" and result.aborted_calls, result
 
 
 @pytest.fixture

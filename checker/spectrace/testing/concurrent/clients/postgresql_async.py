@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 from collections.abc import Awaitable, Callable, Iterable, Iterator
 from contextlib import ExitStack, closing, contextmanager
 from dataclasses import dataclass
@@ -43,6 +44,8 @@ class _Backend:
     """Returns a function from a query to its rows."""
     roll_back: Callable[[], object]
     make_deadlock: Callable[[], Exception]
+    timeout: float | None = None
+    """The virtual seconds for which its statement may wait."""
 
 
 class _AsyncServer(Server):
@@ -76,7 +79,8 @@ class _AsyncServer(Server):
         trips.cleanups[self, backend.pid] = backend.roll_back
         job = trips.start(statement())
         if not trips.poll([job], POLL_SECONDS):
-            await self._wait(backend, job)
+            async with asyncio.timeout(backend.timeout):
+                await self._wait(backend, job)
         return job.result()
 
     async def _wait(self, backend: _Backend, job: Job) -> None:
@@ -167,7 +171,11 @@ class _Asyncpg(_Client):
 
         deadlock = partial(self._module.DeadlockDetectedError, DEADLOCK_TEXT)
         address, pid = connect.keywords["addr"], protocol.get_server_pid()
-        backend = _Backend(address, pid, open_monitor, roll_back, deadlock)
+        given = kwargs["timeout"] if "timeout" in kwargs else args[-1]
+        timeout = (
+            None if given is self._module.protocol.NO_TIMEOUT else protocol._get_timeout(given)
+        )
+        backend = _Backend(address, pid, open_monitor, roll_back, deadlock, timeout)
         text = None
         if name in STATEMENTS:
             query, values, *_ = *args, *kwargs.values()

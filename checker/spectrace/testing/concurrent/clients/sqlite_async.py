@@ -4,13 +4,13 @@ from __future__ import annotations
 
 import asyncio
 import sqlite3
-from collections.abc import Callable, Iterator
+from collections.abc import Awaitable, Callable, Iterator
 from contextlib import contextmanager, suppress
 from functools import partial
 from typing import Any
 
 from spectrace.testing.aio.patches import wrapping
-from spectrace.testing.concurrent.round_trips import find_round_trips, run_at_once
+from spectrace.testing.concurrent.round_trips import find_round_trips, get_round_trips, run_at_once
 from spectrace.testing.concurrent.sqlite import (
     read_timeout,
     run_without_waiting,
@@ -32,15 +32,34 @@ def patch(aiosqlite: Any) -> Iterator[None]:
 
 
 class _Client:
-    _moves = 0  # the jobs that may have released a lock
+    def __init__(self) -> None:
+        self._moves = 0  # the jobs that may have released a lock
+        self._users: dict[Any, object] = {}  # the task whose job a connection has begun
+
+    async def _run_alone(self, connection: Any, job: Callable[[], Awaitable[Any]]) -> Any:
+        """The thread of a connection ends one job before it begins the next."""
+        task = asyncio.current_task()
+        if self._users.get(connection) is task:
+            return await job()
+        while connection in self._users:
+            await get_round_trips().wait_until(
+                lambda: connection not in self._users, "its connection"
+            )
+        self._users[connection] = task
+        try:
+            return await job()
+        finally:
+            del self._users[connection]
 
     def _has_moved(self, moves: int) -> bool:
         return self._moves != moves
 
     async def close(self, original: Callable[..., Any], connection: Any) -> None:
-        await run_at_once(original, connection)
+        close = partial(run_at_once, original, connection)
+        trips = find_round_trips()
+        await (self._run_alone(connection, close) if trips else close())
         self._moves += 1
-        if trips := find_round_trips():
+        if trips:
             await trips.switch()
 
     async def _run_script(
@@ -69,7 +88,9 @@ class _Client:
             return await original(connection, job, *args, **kwargs)
         name = getattr(job, "__name__", "")
         if name == "executescript":
-            return await self._run_script(original, connection, job, *args)
+            script = partial(self._run_script, original, connection, job, *args)
+            # It goes on if its caller is cancelled.
+            return await asyncio.shield(self._run_alone(connection, script))
         if name == "executemany":  # an iterator cannot be tried again
             args = (args[0], list(args[1]))
         text = describe(*args[:2]) if "execute" in name else name
@@ -102,4 +123,4 @@ class _Client:
             finally:
                 self._moves += 1
 
-        return await trips.exchange(move, text)
+        return await trips.exchange(partial(self._run_alone, connection, move), text)
