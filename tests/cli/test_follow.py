@@ -28,11 +28,13 @@ def follow(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     processes = []
 
-    def start(name, text):
+    def start(name, text, *flags):
         save(name, text)
-        arguments = command("check", name, "--follow", "--json")
+        arguments = command("check", name, "--follow", "--json", *flags)
         pipes = {"stdout": subprocess.PIPE, "stderr": subprocess.PIPE}
-        processes.append(subprocess.Popen(arguments, env=environment(), text=True, **pipes))
+        processes.append(  # in a group of its own, as in a shell
+            subprocess.Popen(arguments, env=environment(), text=True, process_group=0, **pipes)
+        )
         return processes[-1]
 
     yield start
@@ -90,6 +92,48 @@ def test_tla_with_a_module_and_a_configuration(follow):
     ]:
         save(name, text)
         assert answer(process)["verdict"] == verdict
+
+
+def follow_with_size(follow, size, *flags):
+    save("M.cfg", "INIT Init NEXT Next")
+    module = MODULE.replace("Sizes", f"Json, CSV\nSize == {size}")
+    return follow("M.tla", module, *flags)
+
+
+@pytest.mark.slow
+def test_data_files_of_tla(follow):
+    process = follow_with_size(follow, 'JsonDeserialize("a.json").size + CSVRecords("b.csv")')
+    assert "cannot read" in str(answer(process))
+    for name, text, states in [
+        ("a.json", '{"size": 2}', 2),
+        ("a.json", '{"size": 3}', 3),
+        ("b.csv", "x\ny\n", 5),
+    ]:
+        save(name, text)
+        assert answer(process)["distinct_states"] == states
+
+
+@pytest.mark.slow
+def test_what_the_spec_writes_is_not_a_save(follow):
+    size = 'IF CSVRecords("a.csv") >= 0 /\\ CSVWrite("x", <<>>, "./a.csv") THEN 2 ELSE 1'
+    process = follow_with_size(follow, size, "--allow-writes")
+    assert answer(process)["distinct_states"] == 2
+    assert Path("a.csv").exists()
+    save("M.cfg", "INIT Init NEXT Next INVARIANT Small")
+    assert "M.cfg" in next(line for line in process.stderr if "has changed" in line)
+
+
+@needs_proc
+@pytest.mark.slow
+def test_ctrl_z_suspends_the_check(follow):
+    process = follow("p.spec", ENDLESS)
+    stats = [Path(f"/proc/{pid}/stat") for pid in (process.pid, wait_for_search(process))]
+    for number, is_stopped in [(signal.SIGTSTP, True), (signal.SIGCONT, False)] * 2:
+        os.killpg(process.pid, number)
+        while any((stat.read_text().split()[2] == "T") != is_stopped for stat in stats):
+            time.sleep(0.02)
+    save("p.spec", COUNTER.format(3))
+    assert answer(process)["distinct_states"] == 3
 
 
 @needs_proc

@@ -47,6 +47,7 @@ TEXT_FOR_PATH = (
     "write the text to a file, and pass its path",
 )
 INPUT_OBSERVERS: list[Callable[[Path], None]] = []  # see `note_inputs`
+OUTPUT_OBSERVERS: list[Callable[[Path], None]] = []  # see `note_output`
 
 
 def note_inputs(*paths: Path) -> None:
@@ -54,6 +55,12 @@ def note_inputs(*paths: Path) -> None:
     for observe in INPUT_OBSERVERS:
         for path in paths:
             observe(path)
+
+
+def note_output(path: Path) -> None:
+    """Tells `check --follow` of a file that the spec is about to write, which is not a save."""
+    for observe in OUTPUT_OBSERVERS:
+        observe(path)
 
 
 def shipped_folder() -> Path | None:

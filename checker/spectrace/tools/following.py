@@ -14,6 +14,7 @@ import threading
 import time
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import AbstractContextManager, contextmanager, suppress
+from functools import cache
 from importlib import import_module
 from multiprocessing.connection import Connection, Pipe
 from pathlib import Path
@@ -30,6 +31,7 @@ POLL_SECONDS = 0.02
 SETTLE_SECONDS = 0.01  # a save is complete when nothing has changed for this long,
 ABSENT_SECONDS = 0.5  # or for this long if the file is missing or empty
 CLEANUP_SECONDS = 3.0  # for a cancelled check to remove its temporary files
+COMPARED_BYTES = 1 << 18  # of each file at each poll; data files can be huge
 
 # What a check needs after an edit, though the first one may find everything in the cache.
 SPEC_COMPILER = (
@@ -49,6 +51,7 @@ class Version(NamedTuple):
 
     changed: int = 0
     content: bytes = b""
+    size: int = 0
 
 
 def follow(spec: str, check: Check, print_error: Callable[[BaseException], object]) -> int:
@@ -62,15 +65,21 @@ def follow(spec: str, check: Check, print_error: Callable[[BaseException], objec
         load_tables()
     code_version()
     interrupts: list[int] = []
-    with handle_signal(signal.SIGINT, lambda number, _: interrupts.append(number)):
+    fork = None
+    with (
+        handle_signal(signal.SIGINT, lambda number, _: interrupts.append(number)),
+        handle_signal(signal.SIGTSTP, lambda *_: _suspend(fork)),
+    ):
         while not interrupts:
+            signal.pthread_sigmask(signal.SIG_BLOCK, {signal.SIGTSTP})  # until the fork is known
             fork = _Fork(check, print_error, spec)
+            signal.pthread_sigmask(signal.SIG_UNBLOCK, {signal.SIGTSTP})
             saved = None
             while not (saved or interrupts):
                 fork.receive()
+                saved = fork.find_saved()
                 if fork.has_lost_stdout:
                     return Exit.USAGE
-                saved = fork.find_saved()
             if saved:
                 fork.cancel()
                 _wait_until_written(saved)
@@ -92,12 +101,15 @@ class _Fork:
         self._print_error = print_error
         self._forwarded = 0
         self._versions = {Path(spec): _read_version(Path(spec))}
+        self._outputs: set[str] = set()
         self._connection, theirs = Pipe()
         self._pid = os.fork()
         if not self._pid:
             self._connection.close()
             _run_in_fork(check, print_error, theirs)
         theirs.close()
+        with suppress(OSError):  # the fork does so too, but perhaps too late for `signal_group`
+            os.setpgid(self._pid, self._pid)
 
     def receive(self) -> None:
         """Waits for a moment, or handles the next message."""
@@ -113,13 +125,23 @@ class _Fork:
                 return
             if isinstance(message, list):
                 _import_all(message)
+            elif isinstance(message, str):
+                self._outputs.add(message)
             else:
                 self._versions.setdefault(*message)
 
     def find_saved(self) -> Path | None:
-        """A file that is no longer as the check has read it."""
-        versions = self._versions.items()
-        return next((path for path, version in versions if _read_version(path) != version), None)
+        """A file that is no longer as the check has read it, and that the check does not write."""
+        changed = [path for path, old in self._versions.items() if _read_version(path) != old]
+        while self.is_running and self._connection.poll():
+            self.receive()  # it may say that the check has written one of them
+        return next((path for path in changed if os.path.realpath(path) not in self._outputs), None)
+
+    def signal_group(self, number: int) -> None:
+        """Signals the check and the processes that it has started."""
+        if self.is_running:
+            with suppress(OSError):  # it has just ended
+                os.killpg(self._pid, number)
 
     def forward(self, signals: list[int]) -> None:
         """Sends those of the signals that are new."""
@@ -136,13 +158,25 @@ class _Fork:
         return os.waitstatus_to_exitcode(os.waitpid(self._pid, 0)[1])
 
 
+def _suspend(fork: _Fork | None) -> None:
+    """Handles Ctrl-Z, which the terminal does not send to the check. Returns after `fg`."""
+    if fork:
+        fork.signal_group(signal.SIGSTOP)
+    handler = signal.signal(signal.SIGTSTP, signal.SIG_DFL)
+    signal.raise_signal(signal.SIGTSTP)
+    signal.signal(signal.SIGTSTP, handler)
+    if fork:
+        fork.signal_group(signal.SIGCONT)
+
+
 def _run_in_fork(
     check: Check, print_error: Callable[[BaseException], object], connection: Connection
 ) -> NoReturn:
     """Exits with 0, unless stdout cannot be written."""
+    sending = threading.Lock()  # any thread of a search may read a file
 
     def send(message: object) -> None:
-        with suppress(OSError):  # the check is cancelled
+        with sending, suppress(OSError):  # the check is cancelled
             connection.send(message)
 
     def answer() -> int:
@@ -160,7 +194,9 @@ def _run_in_fork(
         signal.signal(signal.SIGTTOU, signal.SIG_IGN)  # it still writes to the terminal
         signal.signal(signal.SIGINT, signal.default_int_handler)
         output.STARTED = time.time()
-        spec_files.INPUT_OBSERVERS.append(lambda path: send((path, _read_version(path))))
+        # Each file is reported once, though a model may use it in every state.
+        spec_files.INPUT_OBSERVERS.append(cache(lambda path: send((path, _read_version(path)))))
+        spec_files.OUTPUT_OBSERVERS.append(cache(lambda path: send(os.path.realpath(path))))
         known = set(sys.modules)
         code = output.run_and_flush(answer)
         send([name for name in sys.modules if name not in known])
@@ -190,10 +226,12 @@ def _cancel_at_close(connection: Connection) -> Iterator[None]:
 
 
 def _read_version(path: Path) -> Version:
-    try:
-        return Version(path.stat().st_mtime_ns, path.read_bytes()) if path.is_file() else Version()
-    except OSError:
-        return Version()
+    with suppress(OSError):
+        if path.is_file():
+            status = path.stat()
+            with path.open("rb") as file:
+                return Version(status.st_mtime_ns, file.read(COMPARED_BYTES), status.st_size)
+    return Version()
 
 
 def _wait_until_written(path: Path) -> None:

@@ -9,6 +9,7 @@ from pathlib import Path
 from typing import Any
 
 from spectrace.base.source import decode_text
+from spectrace.base.spec_files import note_inputs, note_output
 from spectrace.tla.semantics.context import Context
 from spectrace.tla.semantics.errors import EvaluationError, UnsupportedOperator
 from spectrace.tla.semantics.library.registry import define, refuse
@@ -52,6 +53,7 @@ def _locate(context: Context, path: Value) -> Path:
 
 def _read(context: Context, path: Value) -> str:
     file = _locate(context, path)
+    note_inputs(file)
     try:
         if file.exists() and not file.is_file():
             raise EvaluationError(f"cannot read {file}: it is not a regular file")
@@ -75,6 +77,7 @@ def write_file(context: Context, path: Value, text: str, append: bool = False) -
         )
     if context.options.quiet:
         return TRUE
+    note_output(file)
     try:
         file.parent.mkdir(parents=True, exist_ok=True)
         with file.open("a" if append else "w", encoding="utf-8", errors="replace") as stream:
@@ -213,7 +216,9 @@ def write_record(
 
 
 def _read_rows(context: Context, path: Value) -> list[str]:
-    return _split_lines(_read(context, path)) if os.path.exists(_locate(context, path)) else []
+    file = _locate(context, path)
+    note_inputs(file)
+    return _split_lines(_read(context, path)) if os.path.exists(file) else []
 
 
 define("CSV!CSVRecords")(lambda context, path: len(_read_rows(context, path)))
