@@ -17,12 +17,13 @@ from __future__ import annotations
 
 from contextlib import suppress
 from dataclasses import field
+from functools import lru_cache
 from math import gcd
 
 from spectrace.base.fast_dataclass import dataclass
 from spectrace.spec.typed.ir import Apply, Const, Expr, Fit, If, Let, Local, Quant, SetOf
 from spectrace.spec.typed.operators.table import TRUE
-from spectrace.spec.typed.traversal import map_parts, parts, reads, subst
+from spectrace.spec.typed.traversal import LEAVES, map_parts, parts, reads, subst
 from spectrace.spec.typed.types import BOOL, Int
 
 MAX_NODES = 2000  # the most nodes of a condition, after its names are replaced by their values
@@ -113,6 +114,8 @@ def substitute_names(e: Expr, names: dict[str, Expr]) -> Expr:
             raise ProofTooLong
         if type(x) is Local:
             return inside.get(x.name, x)
+        if type(x) in LEAVES:
+            return x
         if type(x) is Let:
             value = substitute(x.value)
             shadowed = inside.pop(x.name, None)
@@ -133,12 +136,13 @@ def substitute_names(e: Expr, names: dict[str, Expr]) -> Expr:
 
 
 def _has_more_nodes(e: Expr, n: int) -> bool:
-    stack = [e]
-    seen = 0
-    while stack and seen <= n:
-        seen += 1
-        stack += parts(stack.pop())
-    return seen > n
+    nodes = [e]
+    for node in nodes:
+        if type(node) not in LEAVES:
+            nodes += parts(node)
+            if len(nodes) > n:
+                return True
+    return False
 
 
 class Prover:
@@ -297,12 +301,18 @@ class LinearTerms:
         system = {_normalize(r) for r in rows}
         for t in {t for terms, _ in system for t, _ in terms}:
             system |= set(self.ranges[t])
-        while not any(c > 0 and not terms for terms, c in system):
-            system = {r for r in system if r[0]}
-            if not system or len(system) > MAX_ROWS:
-                return False
-            system = _eliminate(_cheapest_term(system), system)
-        return True
+        return _is_contradictory(frozenset(system))
+
+
+@lru_cache(maxsize=1024)  # the calls of a definition mostly lead to the same systems
+def _is_contradictory(rows: frozenset[Row]) -> bool:
+    system = set(rows)
+    while not any(c > 0 and not terms for terms, c in system):
+        system = {r for r in system if r[0]}
+        if not system or len(system) > MAX_ROWS:
+            return False
+        system = _eliminate(_cheapest_term(system), system)
+    return True
 
 
 def _are_integers(*es: Expr) -> bool:
@@ -333,11 +343,15 @@ def _eliminate(t: int, system: set[Row]) -> set[Row]:
     out = {r for r, k in coefficients.items() if k == 0}
     above = [(r, k) for r, k in coefficients.items() if k > 0]
     below = [(r, k) for r, k in coefficients.items() if k < 0]
-    for p, a in above:
-        for q, b in below:
-            terms = _plus({x: -b * k for x, k in p[0]}, dict(q[0]), a)
-            out.add(_normalize((frozenset(terms.items()), -b * p[1] + a * q[1])))
+    out.update(_combine(p, -b, q, a) for p, a in above for q, b in below)
     return out
+
+
+@lru_cache(maxsize=4096)  # the checks of a block share most of their assumptions
+def _combine(p: Row, m: int, q: Row, n: int) -> Row:
+    """m * p + n * q"""
+    terms = _plus({x: m * k for x, k in p[0]}, dict(q[0]), n)
+    return _normalize((frozenset(terms.items()), m * p[1] + n * q[1]))
 
 
 def _normalize(r: Row) -> Row:
