@@ -4,8 +4,9 @@ rebuilds them.
 
 from __future__ import annotations
 
+import pickle
 import re
-from dataclasses import replace
+from dataclasses import fields, replace
 from itertools import count
 from pathlib import Path
 from typing import Any
@@ -19,7 +20,7 @@ from spectrace.base.spec_files import read
 from spectrace.engines.native import compilation, run
 from spectrace.engines.native.codegen import compile
 from spectrace.spec.language import model_cache
-from spectrace.spec.typed import cache_keys
+from spectrace.spec.typed import cache_keys, ir
 from spectrace.spec.typed.model import Model
 from spectrace.spec.typed.recent import RecentCache
 
@@ -154,16 +155,28 @@ def test_a_changed_instance_has_no_name_in_the_cache() -> None:
     assert cache_keys.get_cache_key(bound) is None
 
 
+def test_every_kind_of_node_is_pickled_with_its_fields_only() -> None:
+    kinds = [ir.Node]
+    for kind in kinds:
+        kinds += kind.__subclasses__()
+        values: dict[str, Any] = {f.name: f.name for f in fields(kind)}
+        node = kind(**values)
+        hash(node)  # is cached in the node, and differs between processes
+        copy = pickle.loads(pickle.dumps(node))
+        assert (type(copy), vars(copy)) == (kind, values)
+
+
 def test_changed_code_has_another_version(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     for folder in cache_keys.FOLDERS:
         (tmp_path / folder).mkdir(parents=True, exist_ok=True)
     monkeypatch.setattr(cache_keys, "CHECKER_FOLDER", str(tmp_path))
     versions = set()
-    for folder in (None, *cache_keys.FOLDERS):
+    for folder in (None, *cache_keys.FOLDERS, "engines", "engines/native/codegen/llvm"):
         if folder is not None:
+            (tmp_path / folder).mkdir(parents=True, exist_ok=True)
             (tmp_path / folder / "code.py").write_text("changed")
         versions.add(cache_keys.code_version.__wrapped__())
-    assert len(versions) == 1 + len(cache_keys.FOLDERS)
+    assert len(versions) == 3 + len(cache_keys.FOLDERS)
 
 
 def test_a_stored_text_is_read_once_for_each_text_of_its_modules(

@@ -43,13 +43,13 @@ def _snapshot(instance: Instance) -> dict[str, Any]:
 def code_version() -> str:
     """A hash of the code that reads, binds, lowers and compiles specs."""
     digest = sha256(repr(sys.version_info[:2]).encode())
-    folders = [os.path.join(CHECKER_FOLDER, "engines")]
-    for top in FOLDERS:
-        folders += sorted(path for path, _, _ in os.walk(os.path.join(CHECKER_FOLDER, top)))
+    engines = os.path.join(CHECKER_FOLDER, "engines")  # without its subfolders
+    folders = [engines, *(os.path.join(CHECKER_FOLDER, top) for top in FOLDERS)]
     for folder in folders:
-        with os.scandir(folder) as files:
-            paths = sorted(f.path for f in files if f.name.endswith((".py", ".lark", ".json")))
-        for path in paths:
-            with open(path, "rb") as file:
-                digest.update(file.read())
+        for entry in sorted(os.scandir(folder), key=os.fspath):
+            if entry.name.endswith((".py", ".lark", ".json")):
+                with open(entry, "rb", buffering=0) as file:
+                    digest.update(file.read())
+            elif folder != engines and entry.name != "__pycache__" and entry.is_dir():
+                folders.append(entry.path)
     return digest.hexdigest()

@@ -15,8 +15,11 @@ fails if its body fails for any element, so no order of evaluation can be observ
 
 from __future__ import annotations
 
-from dataclasses import field
+from collections.abc import Callable
+from dataclasses import field, fields
 from enum import Enum, auto
+from functools import cache
+from operator import attrgetter
 from typing import Any
 
 from spectrace.base.fast_dataclass import dataclass
@@ -43,6 +46,20 @@ class Node(Tree):
     """Base of nodes. `span`: the location in the source, if there is one; equality ignores it."""
 
     span: Span | None = field(default=None, compare=False, repr=False)
+
+    def __reduce_ex__(self, protocol: object) -> tuple[Any, ...]:
+        """The default would create `__dict__`, which is slow and slows down every later access."""
+        cls: type = type(self)
+        return _rebuild, _rebuild_arguments(cls)(self)
+
+
+@cache
+def _rebuild_arguments(cls: Any) -> Callable[[Node], Any]:
+    return attrgetter("__class__", *(f.name for f in fields(cls)))
+
+
+def _rebuild(cls: Callable[..., Node], span: Span | None, *values: object) -> Node:
+    return cls(*values, span=span)
 
 
 # expressions
