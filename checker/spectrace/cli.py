@@ -94,6 +94,8 @@ class Commands(TyperGroup):
 def _command(name: str) -> Any:
     package = "spectrace_impl" if name in CLUSTER_COMMANDS else "spectrace"
     module = import_module(f"{package}.commands.{name}")
+    # Evaluated once here, and not again each time that typer asks.
+    module.command.__annotations__ = get_type_hints(module.command, include_extras=True)
     single = typer.Typer(add_completion=False, rich_markup_mode=None, context_settings=HELP)
     single.command(name, cls=getattr(module, "Command", GroupedCommand))(module.command)
     return _with_fast_conversion(typer.main.get_command(single), module.command)

@@ -36,7 +36,7 @@ else:
             cls.__doc__ = cls.__doc__ or cls.__name__
             result = dataclasses.dataclass(init=False, eq=False, repr=False, **options)(cls)
             if "__init__" not in members:
-                result.__init__ = _make_init(result)
+                result.__init__ = _LazyInit(result)
             if eq and "__eq__" not in members:
                 result.__eq__ = _eq
                 if "__hash__" not in members:
@@ -54,6 +54,17 @@ else:
             if name not in changes:
                 changes[name] = getattr(record, name)
         return cls(**changes)
+
+
+class _LazyInit:
+    """Replaces itself by `__init__` at its first use. A run never instantiates most classes."""
+
+    def __init__(self, cls: Any) -> None:
+        self._class = cls
+
+    def __get__(self, instance: object, owner: type | None = None) -> Any:
+        init = self._class.__init__ = _make_init(self._class)
+        return init.__get__(instance, owner)
 
 
 def _make_init(cls: type) -> FunctionType:

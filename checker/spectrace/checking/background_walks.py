@@ -13,11 +13,12 @@ import struct
 import threading
 import time
 from contextlib import suppress
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from queue import Empty, SimpleQueue
 from typing import TYPE_CHECKING, Any, Self
 
 from spectrace.base.cores import count_cores
+from spectrace.base.fast_dataclass import dataclass
 from spectrace.base.limits import Limits, Progress
 from spectrace.base.signals import handle_signal
 from spectrace.checking.interface import CheckedModel, Discovery

@@ -8,10 +8,11 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import contextmanager
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from itertools import pairwise
 from typing import Literal
 
+from spectrace.base.fast_dataclass import dataclass
 from spectrace.tla.semantics.errors import EvaluationError, SetTooLarge
 from spectrace.tla.semantics.evaluator import Evaluator, Step
 from spectrace.tla.semantics.model import Formula, Model

@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
-
+from spectrace.base.fast_dataclass import dataclass
 from spectrace.checking.interface import Conclusion
 from spectrace.engines.results import Verdict
 from spectrace.tla.replay import Failure

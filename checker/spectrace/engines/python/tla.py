@@ -5,9 +5,10 @@ from __future__ import annotations
 import time
 from collections import Counter, deque
 from collections.abc import Callable, Hashable, Iterable
-from dataclasses import dataclass, field, replace
+from dataclasses import field, replace
 
 from spectrace.base.deadline import MemoryLimitExceeded, TimeLimitExceeded, memory_in_use
+from spectrace.base.fast_dataclass import dataclass
 from spectrace.base.limits import Progress
 from spectrace.base.meter import WorkLimitExceeded
 from spectrace.tla.semantics.errors import EvaluationError

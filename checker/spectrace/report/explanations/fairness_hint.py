@@ -17,7 +17,6 @@ from itertools import islice
 from spectrace.base.meter import Meter, WorkLimitExceeded
 from spectrace.engines.results import Trace
 from spectrace.spec.semantics import liveness
-from spectrace.spec.semantics.formulas import find_formula_violations
 from spectrace.spec.semantics.initial import initial_states
 from spectrace.spec.semantics.liveness import FairnessCondition, ReferenceGraph
 from spectrace.spec.semantics.refinement import fairness_violations
@@ -100,6 +99,8 @@ class _Experiment:
                 continue
             for env in liveness.quantifier_cases(temporal):
                 if temporal.kind == "nested":
+                    from spectrace.spec.semantics.formulas import find_formula_violations
+
                     for nested in find_formula_violations(self.instance, declared, temporal, env):
                         yield declared, nested.components, nested.visits
                 elif violation := liveness.find_violation(self.instance, declared, temporal, env):

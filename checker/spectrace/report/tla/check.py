@@ -5,7 +5,7 @@ from __future__ import annotations
 import time
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import dataclass, field
+from dataclasses import field
 from functools import cached_property
 from typing import TYPE_CHECKING, Any
 
@@ -13,6 +13,7 @@ from rich.text import Text
 
 from spectrace.base.deadline import TimeLimitExceeded, enforce_deadline
 from spectrace.base.exits import VERDICTS, Exit
+from spectrace.base.fast_dataclass import dataclass
 from spectrace.base.meter import Meter, WorkLimitExceeded
 from spectrace.engines.results import Limits, Result, Trace, Verdict
 from spectrace.report import text

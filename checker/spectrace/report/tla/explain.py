@@ -5,9 +5,10 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import dataclass, field, replace
+from dataclasses import field, replace
 from itertools import accumulate, islice
 
+from spectrace.base.fast_dataclass import dataclass
 from spectrace.report.explanations.explain import (
     MAX_SNIPPET_LENGTH,
     Pair,

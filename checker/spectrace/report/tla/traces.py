@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import field
 from functools import cached_property
 from pathlib import PurePath
 from typing import TYPE_CHECKING, Any
 
 from rich.text import Text
 
+from spectrace.base.fast_dataclass import dataclass
 from spectrace.base.source import line_name
 from spectrace.engines import results
 from spectrace.report.display import compare_texts

@@ -6,8 +6,9 @@
 from __future__ import annotations
 
 import re
-from dataclasses import dataclass
 from functools import cache
+
+from spectrace.base.fast_dataclass import dataclass
 
 
 @dataclass(frozen=True)

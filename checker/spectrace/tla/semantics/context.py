@@ -5,9 +5,10 @@ from __future__ import annotations
 import random
 import time
 from collections.abc import Callable, Iterable, Iterator
-from dataclasses import dataclass, field
+from dataclasses import field
 from pathlib import Path
 
+from spectrace.base.fast_dataclass import dataclass
 from spectrace.base.meter import Meter
 from spectrace.tla.semantics import sets
 from spectrace.tla.semantics.model import Model

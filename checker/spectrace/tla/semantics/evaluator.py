@@ -5,9 +5,10 @@ from __future__ import annotations
 import copy
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import contextmanager
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from typing import Any, TypeVar
 
+from spectrace.base.fast_dataclass import dataclass
 from spectrace.base.meter import active_meter
 from spectrace.base.thread_stack import limit_call_depth
 from spectrace.tla.semantics.actions import ACTION, TARGETS, Actions, incomplete_state

@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass, field
+from dataclasses import field
 from typing import TYPE_CHECKING, Literal
 
+from spectrace.base.fast_dataclass import dataclass
 from spectrace.base.source import Source
 from spectrace.tla.semantics.terms import Location, Term, Variable
 

@@ -9,10 +9,11 @@ from __future__ import annotations
 import itertools
 import weakref
 from collections.abc import Callable, Iterable, Iterator
-from dataclasses import dataclass, field
+from dataclasses import field
 from enum import Enum, IntEnum, auto
 from typing import Any
 
+from spectrace.base.fast_dataclass import dataclass
 from spectrace.base.source import Source, Span
 
 

@@ -12,7 +12,6 @@ from itertools import pairwise
 
 from spectrace.base.fast_dataclass import dataclass
 from spectrace.engines.native.codegen.actions import ActionEmitter, ActionOptions, Block
-from spectrace.engines.native.codegen.canonical.signatures import emit_refine
 from spectrace.engines.native.codegen.canonical.symmetry import (
     Identities,
     emit_key,
@@ -260,6 +259,9 @@ class ProgramCompiler:
         return self.module.render(*self.functions)
 
     def _add_symmetry(self) -> None:
+        # After an edit of a rule, this module is in the cache.
+        from spectrace.engines.native.codegen.canonical.signatures import emit_refine
+
         functions = [("refine", REFINE, emit_refine), ("permute", PERMUTE, emit_permute)]
         if has_exact_keys(self.program.vars, self.sorts):
             functions.append(("key", KEY, emit_key))

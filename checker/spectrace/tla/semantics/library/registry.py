@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from dataclasses import dataclass
 from typing import TypeVar
 
+from spectrace.base.fast_dataclass import dataclass
 from spectrace.tla.semantics.errors import UnsupportedOperator
 from spectrace.tla.semantics.values import Value
 
