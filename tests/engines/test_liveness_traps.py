@@ -4,6 +4,7 @@ from the semantics.
 
 from __future__ import annotations
 
+import signal
 from dataclasses import replace
 
 import pytest
@@ -11,6 +12,7 @@ from endless import is_counterexample
 
 from spectrace import Limits, Result, Verdict, bind, explore
 from spectrace.base.source import Source
+from spectrace.engines.native.liveness import chunks, lassos
 from spectrace.spec.language.load import load_model
 
 CLIMB = (
@@ -107,3 +109,20 @@ def test_edges_count_against_the_memory_limit() -> None:
             verdict,
             "memory" if verdict is Verdict.UNKNOWN else None,
         )
+
+
+def test_ctrl_c_in_the_last_component_gives_no_verdict(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Halted actions have no valid successors, and the kernel may end without noticing."""
+
+    def interrupt(*_: object) -> int:
+        signal.raise_signal(signal.SIGINT)
+        return 0
+
+    monkeypatch.setattr(lassos.CYCLE_KERNELS, "mark_fair", interrupt)
+    assert result(TRAPS["something has to"][0], "native").stopped_by == "interrupt"
+
+
+@pytest.mark.parametrize("module", [chunks, lassos])
+def test_too_many_nodes_give_no_verdict(monkeypatch: pytest.MonkeyPatch, module: object) -> None:
+    monkeypatch.setattr(module, "MAX_NODES", 1)
+    assert result(TRAPS["something has to"][0], "native").stopped_by == "memory"

@@ -9,7 +9,8 @@ from typing import NamedTuple
 
 import numpy as np
 
-from spectrace.engines.native.liveness.graph import Array
+from spectrace.base.deadline import MemoryLimitExceeded
+from spectrace.engines.native.liveness.graph import MAX_NODES, Array
 from spectrace.engines.native.searching.pool import Pool
 
 MIN_CHUNK = 1 << 11  # fewer states or steps are not worth waking a thread
@@ -63,6 +64,8 @@ def join_edges(
     """
     ends, columns = whole
     count = len(ends) - 1
+    if count > MAX_NODES:
+        raise MemoryLimitExceeded
     size = ends.nbytes + sum(column.nbytes for column in columns)
     step = pool.threads * max(MIN_CHUNK, ROUND_BYTES * count // size)
     chunks: dict[int, EdgeChunk] = {}

@@ -13,6 +13,7 @@ from spectrace.base.temporal.formulas import And, Atom, Formula, Not, Or
 
 Array = NDArray[Any]
 
+MAX_NODES = 2**31 - 2  # they are numbered with 32 bits, and a negative one is outside the graph
 NO_MOVES = np.zeros((1, 1), np.int32)  # `moves` for a single case, which no edge changes
 NO_PERMS = np.zeros(1, np.int32)  # not empty, so that the kernel `components` counts self-loops
 

@@ -8,6 +8,7 @@ from itertools import pairwise
 
 import numpy as np
 
+from spectrace.base.deadline import MemoryLimitExceeded
 from spectrace.engines.native.kernels.fields import NO_PARENT
 from spectrace.engines.native.kernels.liveness import graph_fields as g
 from spectrace.engines.native.kernels.liveness.graph_fields import (
@@ -18,7 +19,7 @@ from spectrace.engines.native.kernels.liveness.graph_fields import (
 )
 from spectrace.engines.native.liveness.edge_collector import CYCLE_KERNELS
 from spectrace.engines.native.liveness.edges import LivenessGraph
-from spectrace.engines.native.liveness.graph import NO_MOVES, Array
+from spectrace.engines.native.liveness.graph import MAX_NODES, NO_MOVES, Array
 from spectrace.engines.native.liveness.walk import GraphWalk
 from spectrace.engines.native.searching.memory import Region
 from spectrace.spec.semantics.lasso import (
@@ -95,6 +96,8 @@ class LassoFinder:
         """
         edges = self.edges
         n = len(zone)
+        if n > MAX_NODES:
+            raise MemoryLimitExceeded
         exchanged, orbit_count = self._exchanged
         strong = any(f.strong for _, f in edges.kinds)
         tracks_identities = orbit_count < len(exchanged)
@@ -130,6 +133,7 @@ class LassoFinder:
             ):
                 self.search.check_halt(status == g.BUFFER_FULL)
                 edges.caller.enlarge(2 * int(at[g.NEED]))
+            self.search.check_halt(True)  # the kernel misses a halt in its last steps
             todo = unresolved[: at[g.REMAINING]]
             generation += 1
 
