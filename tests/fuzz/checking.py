@@ -35,7 +35,8 @@ class CheckTrial:
         self.workspace = run.workspace
         self.survey = survey
         reduces = "reduce" in self.modes and run.rng("reduce").random() < 0.8  # or it would not
-        if reduces or self.modes & {"view", "disk"}:
+        sorts = "disk" in self.modes and run.rng("disk").random() < 0.5  # or it may be paged
+        if reduces or sorts or "view" in self.modes:
             run.common |= {SAFETY_ONLY}
         self.base = run.base_text()
         self.text = run.text()

@@ -75,7 +75,7 @@ INCOMPATIBLE: list[tuple[Iterable[str], Iterable[str], str]] = [
     (["global action"], PROCESSES, "a generated spec has processes or global actions"),
     (["initial choice"], PROCESSES, "a process cannot read a global variable"),
     ([*PROOFS, *PROOF_MODES], TEMPORAL, "`prove` looks at safety only"),
-    (["view", "disk"], TEMPORAL, "these need all states and steps, in memory"),
+    (["view"], TEMPORAL, "these need all states and steps"),
     (["view"], ["reduce", "disk", "resume"], "refused: a view merges nothing else, in memory"),
     (["resume"], ["reduce", "python engine"], "refused: only the plain native search is saved"),
     (

@@ -43,6 +43,10 @@ DISK: Values = {
     f"{SEARCH}.partition.FIRST_CAP": 64,
     f"{SEARCH}.partition.MAX_IDS": 3000,
 }
+PAGED: Values = {
+    f"{SEARCH}.memory.UNPAGED_SHARE": 0,
+    f"{SEARCH}.paging.MIN_BYTES": 256,
+}
 GROWING: Values = {
     "spec.typed.capacities.FIRST_ELEMENTS": 1,
     "spec.typed.capacities.FIRST_MAGNITUDE": 1,
@@ -63,6 +67,7 @@ DIVIDED_AUDIT: Values = {
 GROUPS: list[Values] = [
     THREADS,
     COMPRESSED,
+    PAGED,
     {f"{SEARCH}.parallel.STAGED_BYTES": 64, f"{SEARCH}.partition.BATCH_BYTES": 0},
     {f"{SEARCH}.partition.FIRST_CAP": 2},
     {f"{SEARCH}.partition.FIRST_BITS": 1, f"{SEARCH}.partition.HELD_ENTRIES": 0},

@@ -18,6 +18,7 @@ import threading
 import time
 from collections.abc import Iterator
 from contextlib import AbstractContextManager, ExitStack, contextmanager, suppress
+from contextvars import ContextVar
 from inspect import CO_GENERATOR, currentframe
 from itertools import islice
 from pathlib import Path
@@ -86,6 +87,7 @@ class BlockLimits:
 
 ACTIVE_LIMITS: list[BlockLimits] = []  # the limits that hold now, the outermost first
 DEFERRED_INTERRUPTS: list[KeyboardInterrupt] = []
+IGNORES_FILE_PAGES = ContextVar("ignores_file_pages", default=False)  # while a search is paged
 
 
 def seconds_left(end: float | None) -> float:
@@ -179,11 +181,18 @@ def suspend_limits() -> Iterator[None]:
         _set_timer()
 
 
+def measure_resident() -> tuple[int, int]:
+    """The resident bytes of the process, and those of them that belong to files. Only on Linux."""
+    pages = Path("/proc/self/statm").read_text(encoding="ascii").split()
+    page = os.sysconf("SC_PAGE_SIZE")
+    return int(pages[1]) * page, int(pages[2]) * page
+
+
 def memory_in_use() -> int:
     """The bytes that the process uses; on systems without /proc, its peak."""
     with suppress(OSError, ValueError, IndexError):
-        pages = Path("/proc/self/statm").read_text(encoding="ascii").split()[1]
-        return int(pages) * os.sysconf("SC_PAGE_SIZE")
+        total, mapped = measure_resident()
+        return total - mapped if IGNORES_FILE_PAGES.get() else total
     import resource
 
     unit = 1 if sys.platform == "darwin" else 1024

@@ -24,6 +24,7 @@ from spectrace.checking.auditing.search import (
     Check,
     SearchAudit,
 )
+from spectrace.engines.native.searching.memory import is_paging
 from spectrace.engines.native.searching.search import MemorySearch
 from spectrace.engines.results import AuditSummary, Result
 
@@ -74,6 +75,8 @@ class DividedAudit(SearchAudit):
         search = self.store
         assert isinstance(search, MemorySearch)
         if sys.platform != "linux":  # the system libraries of macOS do not survive a fork
+            return 1
+        if is_paging():  # a child would write to the same files
             return 1
         children = max(0, search.memory - search.used_bytes) // PROCESS_BYTES
         return min(search.threads, count_cores(), 1 + children)

@@ -20,6 +20,7 @@ from spectrace.base.deadline import (
 from spectrace.base.errors import AuditError
 from spectrace.checking.interface import CheckedModel, Discovery, SwarmFailure
 from spectrace.checking.options import SearchOptions, shorten_limits
+from spectrace.checking.paging import repeat_with_paging
 from spectrace.checking.spec.conclusion import SpecConclusion, SpecReporter, copy_failure
 from spectrace.engines.results import Limits, Result, Trace, Verdict
 from spectrace.report.names import TraceNamer
@@ -64,8 +65,14 @@ class SpecModel(CheckedModel[SpecConclusion]):
     def search(self, options: SearchOptions, end: float | None) -> SpecConclusion:
         from spectrace.checking.spec.search import run_search
 
-        instance, result = run_search(self.instance, options, end)
-        return SpecConclusion(result, instance, end=end)
+        def run(options: SearchOptions) -> SpecConclusion:
+            instance, result = run_search(self.instance, options, end)
+            return SpecConclusion(result, instance, end=end)
+
+        if self.instance.view:
+            return run(options)
+        needs_graph = bool(self.instance.temporal or self.instance.refinements)
+        return repeat_with_paging(run(options), run, options, needs_graph)
 
     def complete(
         self, conclusion: SpecConclusion, options: SearchOptions, end: float | None

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from contextlib import suppress
+from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from spectrace.base.deadline import (
@@ -17,6 +18,7 @@ from spectrace.checking.auditing.budget import FINISHING_FACTOR, deadline
 from spectrace.checking.auditing.disagreement import report_bug
 from spectrace.checking.auditing.interface import Refuted
 from spectrace.checking.options import SearchOptions, shorten_limits
+from spectrace.checking.paging import may_page
 from spectrace.checking.tla.conclusion import TlaConclusion
 from spectrace.engines.results import AuditSummary
 from spectrace.tla.replay import Inspector, ReplayError, rehearse
@@ -40,6 +42,10 @@ def check_liveness(
     from spectrace.checking.tla.temporal import check_temporal
 
     limits = shorten_limits(options.limits, end)
+    if limits.max_memory is None and may_page(options):  # or the system would end the process
+        from spectrace.engines.native.searching.search import memory_budget
+
+        limits = replace(limits, max_memory=memory_budget(limits))
     try:
         with rehearse(evaluator):
             may_compile = options.engine != "python"

@@ -8,7 +8,7 @@ from dataclasses import replace
 from functools import partial
 
 from spectrace.base.deadline import MemoryLimitExceeded, TimeLimitExceeded, seconds_left
-from spectrace.base.errors import Disagreement, UsageError
+from spectrace.base.errors import Disagreement
 from spectrace.checking.options import SearchOptions
 from spectrace.checking.tla.audit import audit_model
 from spectrace.checking.tla.audit_reference import TlaReference
@@ -35,16 +35,13 @@ class NativeModelSearch:
         self.evaluator = inspector.evaluator
         self.options = options
         self.end = end
+        self.needs_all_states = False  # known after `run`
 
     def run(
         self, checkpoints: SearchFolder | None, spill: Callable[[], SearchFolder] | None
     ) -> TlaConclusion:
         """Raises UsageError, AuditError, and NotCompilable if it needs the reference search."""
         options = self.options
-        if not isinstance(options.disk, bool) and self.model.temporal_properties:
-            raise UsageError(
-                "--disk does not work with a temporal property", "it needs all states in memory"
-            )
         exploration = TlaExploration(self.model, self.evaluator, self.model.check_deadlock)
         exploration.on_actions = options.on_actions
         conclusion = TlaConclusion(Result(Verdict.UNKNOWN, generated_states=0))
@@ -54,6 +51,7 @@ class NativeModelSearch:
                 limits = replace(limits, time_limit=seconds_left(self.end))
             outcome = exploration.run(limits, options.threads, options.progress, checkpoints, spill)
             conclusion = self._record(outcome, exploration.disk_obstacle)
+            self.needs_all_states = exploration.disk_obstacle is not None
             self._confirm(exploration, outcome, conclusion)
             if options.profile:
                 from spectrace.engines.native.tla.profiling import measure_profile

@@ -17,6 +17,7 @@ from spectrace.base.deadline import enforce_limits, memory_limit
 from spectrace.base.errors import UsageError
 from spectrace.base.meter import Meter, WorkLimitExceeded
 from spectrace.checking.options import SearchOptions
+from spectrace.checking.paging import repeat_with_paging
 from spectrace.checking.saving import join_settings, open_folders
 from spectrace.checking.tla.conclusion import TlaConclusion
 from spectrace.checking.tla.liveness import audit_liveness, check_liveness
@@ -64,9 +65,23 @@ class ModelSearch:
         self.inspector = Inspector(self.model, self.evaluator)
         self.options = options
         self.end = end
+        self._needs_all_states = bool(self.model.temporal_properties)
 
     def run(self) -> TlaConclusion:
         """Raises UsageError, AuditError."""
+        context = self.evaluator.context
+        registers = dict(context.registers)
+
+        def repeat(options: SearchOptions) -> TlaConclusion:
+            context.registers = registers
+            return ModelSearch(self.opened, replace(options, engine="compiled"), self.end).run()
+
+        first = self._run_once()
+        if self._may_write:
+            return first
+        return repeat_with_paging(first, repeat, self.options, self._needs_all_states)
+
+    def _run_once(self) -> TlaConclusion:
         if self.model.init is None:
             return TlaConclusion(Result(Verdict.HOLDS, generated_states=0, engine="python"))
         options = self.options
@@ -81,9 +96,13 @@ class ModelSearch:
         context = self.evaluator.context
         registers = dict(context.registers)
         try:
-            return NativeModelSearch(self.inspector, options, self.end).run(*folders)
+            native = NativeModelSearch(self.inspector, options, self.end)
+            conclusion = native.run(*folders)
+            self._needs_all_states = native.needs_all_states
+            return conclusion
         except NotCompilable as error:
             obstacle = str(error)
+        self._needs_all_states = False  # the states of Python cannot be paged
         if self._is_saved:
             raise UsageError(f"this search cannot be saved: {obstacle}")
         context.registers = registers
@@ -95,17 +114,20 @@ class ModelSearch:
     def _is_saved(self) -> bool:
         return self.options.save is not None or self.options.resume is not None
 
+    @property
+    def _may_write(self) -> bool:
+        """A search that is abandoned must leave nothing behind."""
+        return self.opened.options.allow_writes and self.inspector.writes_files()
+
     def _describe(self) -> dict[str, object]:
         return join_settings({"spec": self.model.name}, self.opened.options.constants, self.options)
 
     # ── the reference search ──
 
     def _may_try_reference(self) -> bool:
-        # A search that is abandoned must leave nothing behind.
-        may_write = self.opened.options.allow_writes and self.inspector.writes_files()
         has_folder = self._is_saved or not isinstance(self.options.disk, bool)
         needs_code = has_folder or self.options.profile
-        return self.options.engine == "native" and not needs_code and not may_write
+        return self.options.engine == "native" and not needs_code and not self._may_write
 
     def _try_reference(self) -> TlaConclusion | None:
         """The conclusion of the reference search, unless that takes longer than compiling."""

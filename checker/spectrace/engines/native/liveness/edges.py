@@ -28,7 +28,6 @@ from spectrace.engines.native.liveness.edge_collector import (
 from spectrace.engines.native.liveness.graph import Array
 from spectrace.engines.native.programs import strip_program
 from spectrace.engines.native.run import Exploration
-from spectrace.engines.native.searching.memory import Region
 from spectrace.engines.native.traces import unpack_row
 from spectrace.spec.lower.layout import Slot, layout
 from spectrace.spec.lower.lowering import Program, ProgramAction
@@ -137,7 +136,7 @@ class LivenessGraph:
         self.reserve_memory(9 * self.count + size * (1 + self.symmetric))
         self.idle = np.zeros(self.count, np.uint8)
         self.ends = np.zeros(self.count + 1, np.int64)
-        columns = [Region(size, size).view(np.int32, size // 4) for _ in range(1 + self.symmetric)]
+        columns = [np.zeros(size // 4, np.int32) for _ in range(1 + self.symmetric)]
         permutations = RowTable(max(1, len(self.elements)))
         degree = 1 + 2 * max_edges // max(1, self.count)
         collectors: dict[int, EdgeCollector] = {}

@@ -21,7 +21,7 @@ from spectrace.engines.native.liveness.edge_collector import CYCLE_KERNELS
 from spectrace.engines.native.liveness.edges import LivenessGraph
 from spectrace.engines.native.liveness.graph import MAX_NODES, NO_MOVES, Array
 from spectrace.engines.native.liveness.walk import GraphWalk
-from spectrace.engines.native.searching.memory import Region
+from spectrace.engines.native.searching.memory import Region, is_paging
 from spectrace.spec.semantics.lasso import (
     MAX_EXHAUSTIVE_STEPS,
     Lasso,
@@ -107,7 +107,7 @@ class LassoFinder:
         stack = Stack(pending, path, indices, next_edges=np.empty(n, np.int64))
         width = 1 + len(edges.elements) if tracks_identities else 1
         edges.reserve_memory((NODE_BYTES + width) * n)
-        memory = Region(n * width, n * width)
+        memory = Region(n * width, n * width, scattered=is_paging())
         classes = Classes(
             facts=np.zeros((len(exchanged), g.COLUMNS), np.int64),
             permutations=edges.permutations,

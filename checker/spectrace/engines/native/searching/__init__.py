@@ -12,6 +12,9 @@ end of the level they are sorted, merged, and compared with the blocks of all ea
 (delayed duplicate detection: Korf, 2003). Parents are not stored, so a counterexample is found
 backwards, level by level.
 
+A check that needs all states at once, as for liveness, starts again instead (checking/paging.py).
+It is the same search as in memory, but its large arrays are mapped files (paging.py).
+
 Terms:
 
 - row: a state packed into 64-bit words.

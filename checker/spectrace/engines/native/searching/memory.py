@@ -10,9 +10,10 @@ import os
 import resource
 import sys
 from contextlib import suppress
+from contextvars import ContextVar
 from itertools import product
 from pathlib import Path
-from typing import Any
+from typing import Any, Protocol
 
 import numpy as np
 from numpy.typing import NDArray
@@ -24,6 +25,25 @@ CACHE_LINE = 64
 # lets a reservation exceed the memory; Python has it from 3.13 on
 MAP_NORESERVE = getattr(mmap, "MAP_NORESERVE", 0x4000 if sys.platform == "linux" else 0)
 UNLIMITED = 1 << 62  # cgroup v1 reports "no limit" as a number above this
+UNPAGED_SHARE = 1 / 16  # of the memory, for the beginning of each region that continues in files
+HOT_FACTOR = 8
+
+
+class Backing(Protocol):
+    """See `Pager` in paging.py."""
+
+    memory: int
+    room: int
+
+    def back(self, area: mmap.mmap, start: int, end: int) -> None: ...
+
+
+PAGER: ContextVar[Backing | None] = ContextVar("pager", default=None)
+
+
+def is_paging() -> bool:
+    """Is the memory of this thread's search in files? A fork would share it, and not copy it."""
+    return PAGER.get() is not None
 
 
 class Region:
@@ -32,16 +52,24 @@ class Region:
     It never moves if the system can reserve address space. Otherwise `grow` copies it.
 
     reserve: its greatest size in bytes.
-    scattered: accesses are random, so huge pages pay off once it is large.
+    scattered: accesses are random, so huge pages pay off once it is large. With a pager, such a
+        region grows into files, so nothing may be written beyond its size before it grows.
+    is_hot: all of it is written all the time, so more of it stays out of the files.
     """
 
-    def __init__(self, reserve: int, size: int = 0, scattered: bool = False) -> None:
+    def __init__(
+        self, reserve: int, size: int = 0, scattered: bool = False, is_hot: bool = False
+    ) -> None:
         self.reserved = max(mmap.PAGESIZE, reserve)
         self.size = 0
         self._map = _reserve(self.reserved, huge_pages=scattered)
         self._bytes = (
             _allocate_aligned(0) if self._map is None else np.frombuffer(self._map, np.uint8)
         )
+        self._pager = PAGER.get() if scattered else None
+        share = UNPAGED_SHARE * (HOT_FACTOR if is_hot else 1)
+        unpaged = int(self._pager.memory * share) if self._pager else 0
+        self._backed = unpaged - unpaged % mmap.PAGESIZE  # where the next file begins
         self.grow(size)
 
     @property
@@ -61,6 +89,11 @@ class Region:
             grown = _allocate_aligned(size)
             grown[: self.size] = self._bytes[: self.size]
             self._bytes = grown
+        if self._pager and self._map and size > self._backed:
+            end = max(size, self._backed * 9 // 8)  # so that the files are few
+            end = min(end + -end % mmap.PAGESIZE, self.reserved)
+            self._pager.back(self._map, self._backed, end)
+            self._backed = end
         self.size = max(self.size, size)
 
     def release(self, start: int, end: int) -> None:
@@ -74,7 +107,7 @@ class Region:
         """Zeroes a range, and gives its pages back to the system if that zeroes them."""
         first = start + -start % mmap.PAGESIZE
         last = end - end % mmap.PAGESIZE
-        if self.fixed and sys.platform == "linux" and first < last:
+        if self.fixed and not self._pager and sys.platform == "linux" and first < last:
             self.release(first, last)
             self._bytes[start:first] = 0
             start = last

@@ -255,7 +255,7 @@ class Partition(Worker):
         self.parents = Region(min(memory, MAX_IDS * 4), scattered=True)
         first_bytes = k.GROUP_BYTES << FIRST_BITS
         max_bytes = max(min(memory, k.GROUP_BYTES << MAX_BITS), first_bytes)
-        self.table = Region(max_bytes, first_bytes, scattered=True)
+        self.table = Region(max_bytes, first_bytes, scattered=True, is_hot=True)
         self.put(QUOTA=NO_LIMIT, BITS=FIRST_BITS, LAST=NO_LIMIT, WIDE_LEVEL=NO_LIMIT)
         self.put(ENDS=address_of(self.ends), LEVEL_COUNTERS=address_of(self.level_counters))
         self._resize()

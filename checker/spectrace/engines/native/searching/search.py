@@ -29,7 +29,7 @@ from spectrace.engines.native.kernels.event_fields import CUT, ERROR_SITE
 from spectrace.engines.native.searching.checkpoint import Checkpoint, Ids, SavedLevels
 from spectrace.engines.native.searching.findings import SearchEvent
 from spectrace.engines.native.searching.finished import CarriedLevels, CarryFailed
-from spectrace.engines.native.searching.memory import address_of, available_memory
+from spectrace.engines.native.searching.memory import PAGER, address_of, available_memory
 from spectrace.engines.native.searching.memory_levels import LIMITS, MemoryLevels
 from spectrace.engines.native.searching.parallel import Rounds, count_workers
 from spectrace.engines.native.searching.partition import (
@@ -63,6 +63,8 @@ PENDING_FACTOR = 6  # a guess of the states still to come, for each that waits t
 
 def memory_budget(limits: Limits) -> int:
     """How many bytes a search may use."""
+    if pager := PAGER.get():  # more than there is: the pager notices when the disk is full
+        return 4 * (pager.memory + pager.room)
     if limits.max_memory is not None:
         return limits.max_memory
     return int(available_memory() * MEMORY_SHARE)

@@ -23,8 +23,7 @@ def make_temporary_folder(
     base: Path | None = None,
 ) -> SearchFolder:
     """Makes a temporary folder in `base` or the cache, and removes those of dead processes."""
-    bases = (base,) if base else (cache.user_folder(), Path(tempfile.gettempdir()))
-    parent = _first_writable([base / "spectrace" / "searches" for base in bases if base])
+    parent = find_parent_folder(base)
     for path in filter(_is_orphan, parent.iterdir()):
         orphan = SearchFolder(path, False, {}, {}, version, owns_folder=True)
         with suppress(CheckpointError, OSError):
@@ -35,6 +34,12 @@ def make_temporary_folder(
     return SearchFolder(
         path, False, settings, input_hashes, version, spare, temporary=True, owns_folder=True
     )
+
+
+def find_parent_folder(base: Path | None) -> Path:
+    """The folder of all temporary searches, in `base` or the cache. Raises OSError."""
+    bases = (base,) if base else (cache.user_folder(), Path(tempfile.gettempdir()))
+    return _first_writable([base / "spectrace" / "searches" for base in bases if base])
 
 
 def _is_orphan(path: Path) -> bool:

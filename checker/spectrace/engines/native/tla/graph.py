@@ -34,6 +34,12 @@ Edges = NDArray[np.int64]
 NO_EDGES: Edges = np.zeros(0, np.int64)
 
 
+def _allocate(dtype: type[np.integer], count: int) -> Array:
+    region = reserve(count * np.dtype(dtype).itemsize)
+    region.grow(region.reserved)
+    return region.view(dtype, count)
+
+
 class TlaGraph:
     """A `StateGraph` (../liveness/graph.py).
 
@@ -67,7 +73,7 @@ class TlaGraph:
         self._arrivals: Rows | None = None  # the successor of each edge, if a view may hide it
         if machine.model.view and action_atoms:
             size = (max_edges + 1) * machine.state_words
-            self._arrivals = reserve(8 * size).view(np.uint64, size).reshape(max_edges + 1, -1)
+            self._arrivals = _allocate(np.uint64, size).reshape(max_edges + 1, -1)
         self.targets = self._collect_edges(max_edges, searched.exhausted)
 
     def state(self, number: int) -> State:
@@ -104,7 +110,7 @@ class TlaGraph:
         return address_of(self._rows) + 8 * machine.key_words + 8 * machine.words * targets
 
     def _collect_edges(self, max_edges: int, is_whole: bool) -> Numbers:
-        targets = reserve(4 * max_edges + 4).view(np.int32, max_edges + 1)
+        targets = _allocate(np.int32, max_edges + 1)
         columns = [targets] if self._arrivals is None else [targets, self._arrivals]
         degree = 1 + 2 * max_edges // len(self.ends)
 
@@ -185,6 +191,7 @@ class TlaGraph:
     def _end_round(self, items: int = ROUND) -> None:
         self._machine.raise_error()
         self._search.check_halt(True)
+        self._machine.heap.make_room()
         self._since_optimising += items
         if self._since_optimising >= ROUND:
             self._since_optimising = 0

@@ -16,7 +16,7 @@ from spectrace.base.deadline import MemoryLimitExceeded
 from spectrace.base.exits import Error, Exit
 from spectrace.engines.native.kernels.heap import heap_fields as h
 from spectrace.engines.native.kernels.kernel_code import get_kernels
-from spectrace.engines.native.searching.memory import Region, address_of, allocate_private
+from spectrace.engines.native.searching.memory import PAGER, Region, address_of, allocate_private
 from spectrace.tla.semantics.order import Order
 from spectrace.tla.semantics.values import (
     FALSE,
@@ -34,6 +34,7 @@ OPERATORS = get_kernels("heap/operators")
 STEPS = get_kernels("heap/steps")
 
 MIN_HEAP_BYTES = 1 << 20
+PAGED_HEADROOM = 1 / 64  # of the disk: the least that a paged heap can grow within a kernel
 SLACK_BYTES = 1 << 20  # kernels read a little beyond the last object
 MAX_RANK = (1 << 32 - h.RANK_SHIFT) - 1
 STACK_BYTES = 1 << 26  # from here on no unit starts; a running one may need several times as much
@@ -166,6 +167,7 @@ class Heap:
             limit //= 2
             self._tables = Region(2 * limit + SLACK_BYTES, scattered=True)
         self._objects = reserve(limit + SLACK_BYTES)
+        self._objects.grow(h.FIRST_OBJECT)
         self._big_numbers = reserve(8 * (MAX_RANK + 1))
         self.address = self._objects.address
         self.bytes = self._objects.view(np.uint8, limit)
@@ -189,6 +191,7 @@ class Heap:
         self.words[h.BIG_NUMBERS] = self._big_numbers.address
         self.words[h.TOP] = h.FIRST_OBJECT
         self.words[h.LIMIT] = limit
+        self.make_room()
         self.atoms: dict[int, Value] = {h.FALSE: FALSE, h.TRUE: TRUE}
         """The value of each atom, in the order in which they were first seen."""
         self._atom_ids: dict[Value, int] = {FALSE: h.FALSE, TRUE: h.TRUE}
@@ -201,6 +204,15 @@ class Heap:
     def used_bytes(self) -> int:
         # While the shards move, two tables are in use.
         return self.words[h.TOP] + sum(8 << bits for bits in set(self._shard_bits.tolist()))
+
+    def make_room(self, more: int = 0) -> None:
+        """Keeps the files of a paged heap ahead of it, since the kernels cannot extend them."""
+        if pager := PAGER.get():
+            headroom = max(MIN_HEAP_BYTES, int(pager.room * PAGED_HEADROOM))
+            limit = min(2 * (self.used_bytes + more) + headroom, len(self.bytes))
+            self._objects.grow(limit + SLACK_BYTES)
+            self._tables.grow(2 * limit + SLACK_BYTES)
+            self.words[h.LIMIT] = limit
 
     def close_blocks(self) -> int:
         """Returns the bytes in use, and ensures that no thread will add an object within them."""

@@ -15,7 +15,12 @@ import numpy as np
 from spectrace.base.cores import count_cores
 from spectrace.base.deadline import MemoryLimitExceeded
 from spectrace.engines.native.kernels.heap import heap_fields as h
-from spectrace.engines.native.searching.memory import UNLIMITED, address_of, address_space_left
+from spectrace.engines.native.searching.memory import (
+    PAGER,
+    UNLIMITED,
+    address_of,
+    address_space_left,
+)
 from spectrace.engines.native.searching.partition import Kernel, Rows, Worker
 from spectrace.engines.native.tla.analysis import Analysis, operator_of
 from spectrace.engines.native.tla.fallback import Fallback
@@ -105,6 +110,8 @@ class Machine:
         if address_space < 3 * CONTEXT_BYTES:
             raise NotCompilable("`ulimit -v` leaves too little address space")
         self.heap = Heap(evaluator.order, memory)
+        if pager := PAGER.get():  # memos stay in memory
+            memory = min(memory, pager.memory)
         self.heap.words[h.IS_SHARED] = int(threads > 1)
         self.initial_generated: int | None = None
         """How many initial states TLC generates, once they have been listed."""

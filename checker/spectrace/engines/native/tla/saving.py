@@ -52,6 +52,7 @@ class HeapFile:
         too_large = CheckpointError(
             f"the values in {path} do not fit into memory", "raise --max-memory"
         )
+        heap.make_room(2 * end)  # with its table
         if end > heap.words[h.LIMIT]:
             raise too_large
         with path.open("rb") as file:

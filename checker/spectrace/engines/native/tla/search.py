@@ -28,6 +28,7 @@ class TlaMemorySearch(MemorySearch):
         machine = self._machine
         if machine.fallback.error:
             return "interrupt"
+        machine.heap.make_room()
         if machine.heap.words[h.FULL] or self.used_bytes + machine.used_bytes > self.memory:
             return super()._halt_reason() or "memory"
         return super()._halt_reason()
