@@ -417,7 +417,9 @@ def test_a_recorded_history_and_one_with_a_stale_read(capsys: Any, snapshot: Any
     report = linearizable(str(TRACES / "stale_read.ndjson"), "register")
     line = json.loads((TRACES / "stale_read.ndjson").read_text().split("\n")[0])["line"]
     assert report.witness and report.witness.operation["return"] == line
-    lines = [re.sub(r", [\d.]+ s$", "", x.replace(str(TRACES), "…")) for x in report.lines()]
+    lines = [
+        re.sub(r", (\d+ min )?[\d.]+ s$", "", x.replace(str(TRACES), "…")) for x in report.lines()
+    ]
     assert len(lines) <= 40
     assert "\n".join(lines) == snapshot
 

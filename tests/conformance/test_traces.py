@@ -76,7 +76,7 @@ def test_rejected(path: Path, snapshot: Any) -> None:
     lines = result.lines(False)
     assert len(lines) <= 40
     report = "\n".join(lines).replace(str(TRACES.parent) + "/", "")
-    report = re.sub(r", [\d.]+ s$", "", report, flags=re.M)
+    report = re.sub(r", (\d+ min )?[\d.]+ s$", "", report, flags=re.M)
     # edits of a spec shift its line numbers
     assert re.sub(r": line \d+: ", ": line N: ", report) == snapshot
 
