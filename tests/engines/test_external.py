@@ -15,7 +15,7 @@ import numpy as np
 import pytest
 from test_search import LATTICE, lattice, successors, summary, two_phase, two_phase_kernel
 
-from spectrace.engines.native.searching import blockfile, external, partition
+from spectrace.engines.native.searching import blockfile, external, partition, worker
 from spectrace.engines.native.searching.checkpoint import SearchFolder
 from spectrace.engines.native.searching.external import DiskSearch, SearchClock
 from spectrace.engines.native.searching.levels import DiskLevels
@@ -35,7 +35,7 @@ def threads(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch) -> 
     monkeypatch.setattr(external, "MERGE_STATES", 100)
     monkeypatch.setattr(external, "PARALLEL_LEVEL", 2)
     monkeypatch.setattr("spectrace.engines.native.searching.search.PARALLEL_LEVEL", 6)
-    monkeypatch.setattr(partition, "FIRST_CAP", 64)
+    monkeypatch.setattr(worker, "FIRST_CAP", 64)
     return int(request.param)
 
 

@@ -20,7 +20,7 @@ import pytest
 from machine import System
 from system_fields import ABORTED, LATTICE_SETTINGS, MANAGERS
 
-from spectrace.engines.native.searching import parallel, partition, running
+from spectrace.engines.native.searching import parallel, partition, running, worker
 from spectrace.engines.native.searching import search as native
 from spectrace.engines.native.searching.memory import address_of
 from spectrace.engines.native.searching.search import Kernel, Limits, MemorySearch, SearchOutcome
@@ -151,7 +151,7 @@ def test_words_counts_and_levels_of_the_lattice(threads: int) -> None:
 
 
 def test_a_state_of_many_successors_gets_a_larger_buffer(threads: int) -> None:
-    copies = 3 * partition.FIRST_CAP
+    copies = 3 * worker.FIRST_CAP
     with lattice(COPIES=copies) as kernel:
         outcome = explore(kernel(), threads)
     assert (outcome.distinct, outcome.transitions) == (216, 540 * copies)
@@ -159,7 +159,7 @@ def test_a_state_of_many_successors_gets_a_larger_buffer(threads: int) -> None:
 
 
 def test_more_initial_states_than_the_buffer_holds(threads: int) -> None:
-    first = 2 * partition.FIRST_CAP + 7
+    first = 2 * worker.FIRST_CAP + 7
     with lattice(SIDE=first, FIRST=first) as kernel:
         outcome = explore(kernel(), threads, max_depth=0)
     assert (outcome.distinct, outcome.transitions, outcome.stopped_by) == (first, 0, "depth")

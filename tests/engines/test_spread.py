@@ -20,7 +20,7 @@ from spectrace.checking.distributed import search as distributed
 from spectrace.checking.distributed.copies import ShareCopy, repartition
 from spectrace.checking.distributed.search import DistributedSearch, ShareLost
 from spectrace.checking.distributed.share import Share, reopen_levels, split_by_owner
-from spectrace.engines.native.searching import blockfile, external, partition
+from spectrace.engines.native.searching import blockfile, external, worker
 from spectrace.engines.native.searching.checkpoint import SearchFolder
 from spectrace.engines.native.searching.external import SearchClock
 from spectrace.engines.native.searching.findings import SearchCounters
@@ -101,7 +101,7 @@ def narrow(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(external, "CHUNK", 64)
     monkeypatch.setattr(external, "MERGE_STATES", 100)
     monkeypatch.setattr(external, "PARALLEL_LEVEL", 2)
-    monkeypatch.setattr(partition, "FIRST_CAP", 64)
+    monkeypatch.setattr(worker, "FIRST_CAP", 64)
 
 
 def spread(

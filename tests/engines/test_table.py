@@ -9,7 +9,8 @@ from machine import compile_search
 
 from spectrace.engines.native.kernels import fields
 from spectrace.engines.native.searching.memory import address_of
-from spectrace.engines.native.searching.partition import KERNELS, Kernel, Partition
+from spectrace.engines.native.searching.partition import KERNELS, Partition
+from spectrace.engines.native.searching.worker import Kernel
 
 
 def partition_with(rows):

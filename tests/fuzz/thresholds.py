@@ -40,7 +40,7 @@ DISK: Values = {
     f"{SEARCH}.blockfile.BLOCK_ROWS": 8,
     f"{SEARCH}.external.CHUNK": 64,
     f"{SEARCH}.external.MERGE_STATES": 100,
-    f"{SEARCH}.partition.FIRST_CAP": 64,
+    f"{SEARCH}.worker.FIRST_CAP": 64,
     f"{SEARCH}.partition.MAX_IDS": 3000,
 }
 PAGED: Values = {
@@ -68,8 +68,8 @@ GROUPS: list[Values] = [
     THREADS,
     COMPRESSED,
     PAGED,
-    {f"{SEARCH}.parallel.STAGED_BYTES": 64, f"{SEARCH}.partition.BATCH_BYTES": 0},
-    {f"{SEARCH}.partition.FIRST_CAP": 2},
+    {f"{SEARCH}.parallel.STAGED_BYTES": 64, f"{SEARCH}.worker.BATCH_BYTES": 0},
+    {f"{SEARCH}.worker.FIRST_CAP": 2},
     {f"{SEARCH}.partition.FIRST_BITS": 1, f"{SEARCH}.partition.HELD_ENTRIES": 0},
     {f"{SEARCH}.checkpoint.FIRST_SAVE_SECONDS": 0.0, f"{SEARCH}.checkpoint.CHUNK": 5},
     {f"{SEARCH}.memory_levels.RESTORE_CHUNK": 3, f"{SEARCH}.finished.PIECE_BYTES": 400},

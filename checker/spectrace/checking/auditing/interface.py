@@ -10,8 +10,8 @@ from spectrace.base.fast_dataclass import dataclass
 
 if TYPE_CHECKING:
     from spectrace.base.errors import AuditError
-    from spectrace.engines.native.searching.partition import Rows
     from spectrace.engines.native.searching.states import StateStore
+    from spectrace.engines.native.searching.worker import Rows
     from spectrace.engines.results import Trace
 
 

@@ -35,7 +35,7 @@ from spectrace.base.meter import Meter, WorkLimitExceeded
 from spectrace.checking.auditing.budget import FINISHING_FACTOR, Budget, deadline
 from spectrace.checking.auditing.interface import Engine, Path, Reference, Refuted
 from spectrace.checking.auditing.reference import ReferenceSearch
-from spectrace.engines.native.searching.partition import Rows
+from spectrace.engines.native.searching.worker import Rows
 from spectrace.engines.results import AuditSummary, Result, Verdict
 
 BREADTH_FIRST_SHARE = 0.2  # of the budget; the weights in `_list_checks` divide the rest

@@ -18,7 +18,7 @@ from spectrace.base.files import flush, replace
 from spectrace.checking.distributed.share import reopen_levels, split_by_owner
 from spectrace.engines.native.searching.checkpoint import SearchFolder
 from spectrace.engines.native.searching.levels import DiskLevels
-from spectrace.engines.native.searching.partition import Rows
+from spectrace.engines.native.searching.worker import Rows
 
 APPEND_ONLY = ("sorted", "index")
 MANIFEST = "checkpoint.json"  # records how much of the append-only files is valid

@@ -24,7 +24,6 @@ from spectrace.engines.native.kernels import fields as k
 from spectrace.engines.native.searching.blockfile import pack_rows, sort
 from spectrace.engines.native.searching.external import LimitReached, SearchClock
 from spectrace.engines.native.searching.findings import Findings, SearchCounters
-from spectrace.engines.native.searching.partition import Cells, Kernel, Rows
 from spectrace.engines.native.searching.running import PROGRESS_SECONDS
 from spectrace.engines.native.searching.sampling import sample_rows
 from spectrace.engines.native.searching.search import (
@@ -33,6 +32,7 @@ from spectrace.engines.native.searching.search import (
     path_backwards,
 )
 from spectrace.engines.native.searching.states import StateStore
+from spectrace.engines.native.searching.worker import Cells, Kernel, Rows
 
 OWN_MEMORY = 64 << 20  # bytes for the kernels that the coordinator calls; it stores no states
 ATTEMPTS = 3  # retries of a level in which shares are lost

@@ -27,8 +27,9 @@ from spectrace.engines.native.searching.external import (
 )
 from spectrace.engines.native.searching.findings import SearchCounters
 from spectrace.engines.native.searching.levels import DiskLevels
-from spectrace.engines.native.searching.partition import FIRST_BITS, Cells, Kernel, Rows
+from spectrace.engines.native.searching.partition import FIRST_BITS
 from spectrace.engines.native.searching.running import Upgrade
+from spectrace.engines.native.searching.worker import Cells, Kernel, Rows
 
 MULTIPLIER = np.uint64(0x9E3779B97F4A7C15)
 HALF = np.uint64(32)

@@ -24,8 +24,8 @@ from spectrace.engines.native.run import Exploration
 from spectrace.engines.native.searching.checkpoint import CheckpointError, SearchFolder
 from spectrace.engines.native.searching.levels import DiskLevels
 from spectrace.engines.native.searching.memory import available_memory
-from spectrace.engines.native.searching.partition import Rows
 from spectrace.engines.native.searching.temporary import make_temporary_folder
+from spectrace.engines.native.searching.worker import Rows
 from spectrace.spec.typed.instance import Instance
 
 # the fraction of a machine's available memory that its workers use, if no limit is given

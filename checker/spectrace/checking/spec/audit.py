@@ -19,7 +19,7 @@ from spectrace.checking.spec.audit_reference import SpecReference
 from spectrace.engines.native.codegen.property_bits import predicate_bits
 from spectrace.engines.native.kernels import event_fields as e
 from spectrace.engines.native.searching.memory import address_of
-from spectrace.engines.native.searching.partition import Rows
+from spectrace.engines.native.searching.worker import Rows
 from spectrace.engines.replay import evaluate_property
 from spectrace.engines.results import Limits, Result, Verdict
 from spectrace.sizing import widening

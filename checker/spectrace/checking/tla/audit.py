@@ -15,7 +15,7 @@ from spectrace.checking.auditing.division import make_audit
 from spectrace.checking.auditing.interface import Path
 from spectrace.checking.tla.audit_reference import TlaReference
 from spectrace.engines.native.kernels.heap import heap_fields as h
-from spectrace.engines.native.searching.partition import Rows
+from spectrace.engines.native.searching.worker import Rows
 from spectrace.engines.native.tla.heap import STEPS
 from spectrace.engines.results import Limits, Result
 from spectrace.tla.replay import Inspector, rehearse

@@ -21,9 +21,9 @@ from spectrace.engines.native.run import Exploration
 from spectrace.engines.native.searching.calls import allocate_successors, wrap_function
 from spectrace.engines.native.searching.halt import HaltFlag
 from spectrace.engines.native.searching.memory import address_of
-from spectrace.engines.native.searching.partition import Rows, first_cap
 from spectrace.engines.native.searching.plan import CanonicalPlan
 from spectrace.engines.native.searching.projections import share_variables
+from spectrace.engines.native.searching.worker import Rows, first_cap
 from spectrace.engines.profiles import (
     MAX_SECONDS,
     SAMPLE,

@@ -34,8 +34,8 @@ from spectrace.engines.native.kernels.walks import random_fields as k
 from spectrace.engines.native.run import Exploration
 from spectrace.engines.native.searching.calls import Expander, KernelArguments, allocate_successors
 from spectrace.engines.native.searching.halt import HaltFlag
-from spectrace.engines.native.searching.partition import Rows
 from spectrace.engines.native.searching.search import MemorySearch, SearchEvent
+from spectrace.engines.native.searching.worker import Rows
 from spectrace.engines.native.traces import pack_row
 from spectrace.engines.results import Limits, Result, Trace, Verdict
 from spectrace.spec.semantics.interpreter import State

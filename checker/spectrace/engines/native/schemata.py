@@ -22,8 +22,8 @@ from spectrace.engines.native.codegen.llvm.module import ModuleBuilder
 from spectrace.engines.native.jit.machine import Effort
 from spectrace.engines.native.jit.objects import build_module
 from spectrace.engines.native.searching.calls import wrap_function
-from spectrace.engines.native.searching.partition import Rows, first_cap
 from spectrace.engines.native.searching.search import MemorySearch, SearchEvent
+from spectrace.engines.native.searching.worker import Rows, first_cap
 from spectrace.engines.native.variants import Variants
 from spectrace.engines.results import Limits
 from spectrace.spec.lower.packing import StateLayout

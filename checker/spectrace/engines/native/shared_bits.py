@@ -23,9 +23,9 @@ from spectrace.engines.native.jit.compiled import MachineCode
 from spectrace.engines.native.programs import strip_program
 from spectrace.engines.native.searching.calls import wrap_function
 from spectrace.engines.native.searching.findings import SearchEvent
-from spectrace.engines.native.searching.partition import Kernel, Rows
 from spectrace.engines.native.searching.search import MemorySearch, SearchOutcome
 from spectrace.engines.native.searching.states import StateStore
+from spectrace.engines.native.searching.worker import Kernel, Rows
 from spectrace.engines.native.traces import unpack_row
 from spectrace.engines.replay import Disagreement, evaluate_property, next_states
 from spectrace.spec.lower.packing import StateLayout

@@ -25,10 +25,10 @@ from spectrace.engines.native.kernels.kernel_code import get_kernels
 from spectrace.engines.native.programs import join_layouts, strip_program
 from spectrace.engines.native.run import Exploration
 from spectrace.engines.native.searching.memory import address_of
-from spectrace.engines.native.searching.partition import Kernel, Rows, Worker
 from spectrace.engines.native.searching.plan import CanonicalPlan
 from spectrace.engines.native.searching.running import Upgrade
 from spectrace.engines.native.searching.search import MemorySearch
+from spectrace.engines.native.searching.worker import Kernel, Rows, Worker
 from spectrace.spec.lower.lowering import Lowering
 from spectrace.spec.lower.packing import StateLayout, state_layout
 from spectrace.spec.typed import view

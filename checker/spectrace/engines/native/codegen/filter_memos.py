@@ -34,7 +34,7 @@ from spectrace.engines.native.codegen.values.ranks import from_rank, look_up_ran
 from spectrace.engines.native.codegen.values.updates import set_bit
 from spectrace.engines.native.kernels.fields import FILTER_MEMO_BYTES
 from spectrace.engines.native.searching.memory import CACHE_LINE
-from spectrace.engines.native.searching.partition import MEMO_FILTERS
+from spectrace.engines.native.searching.worker import MEMO_FILTERS
 from spectrace.spec.lower.layout import WORD, Array, layout
 from spectrace.spec.typed import ir, types
 from spectrace.spec.typed.traversal import parts

@@ -21,7 +21,7 @@ from spectrace.engines.native.kernels.kernel_code import get_kernels
 from spectrace.engines.native.kernels.search import block_fields as b
 from spectrace.engines.native.searching.checksums import damage_error
 from spectrace.engines.native.searching.memory import address_of
-from spectrace.engines.native.searching.partition import Rows
+from spectrace.engines.native.searching.worker import Rows
 
 BLOCK_KERNELS = get_kernels("search/blocks")
 

@@ -11,7 +11,7 @@ from numpy.typing import NDArray
 
 from spectrace.engines.native.kernels.event_fields import EVENT_WORDS
 from spectrace.engines.native.searching.memory import address_of, allocate_private
-from spectrace.engines.native.searching.partition import Rows, first_cap
+from spectrace.engines.native.searching.worker import Rows, first_cap
 
 if TYPE_CHECKING:
     from concurrent.futures import ThreadPoolExecutor

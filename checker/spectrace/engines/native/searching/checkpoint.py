@@ -32,7 +32,8 @@ from spectrace.engines.native.searching.calls import start_pool
 from spectrace.engines.native.searching.checksums import CheckpointError as CheckpointError
 from spectrace.engines.native.searching.checksums import checksum_of_json, damage_error, verify_file
 from spectrace.engines.native.searching.findings import SearchCounters
-from spectrace.engines.native.searching.partition import Partition, Rows
+from spectrace.engines.native.searching.partition import Partition
+from spectrace.engines.native.searching.worker import Rows
 
 if TYPE_CHECKING:
     from concurrent.futures import Future

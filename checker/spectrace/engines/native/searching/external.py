@@ -42,9 +42,7 @@ from spectrace.engines.native.searching.partition import (
     FIRST_BITS,
     FORGET_KERNELS,
     KERNELS,
-    Kernel,
     Partition,
-    Rows,
 )
 from spectrace.engines.native.searching.running import (
     PROGRESS_SECONDS,
@@ -54,6 +52,7 @@ from spectrace.engines.native.searching.running import (
     Upgrade,
 )
 from spectrace.engines.native.searching.search import MemorySearch, path_backwards
+from spectrace.engines.native.searching.worker import Kernel, Rows
 
 CHUNK = 1 << 16  # states that a thread reads at once; fewer with little memory
 MERGE_STATES = 1 << 21  # states that a thread merges at once; fewer with little memory

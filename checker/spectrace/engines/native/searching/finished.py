@@ -12,8 +12,9 @@ from spectrace.engines.native.searching.arena import Arena
 from spectrace.engines.native.searching.calls import wrap_function
 from spectrace.engines.native.searching.checkpoint import Ids, SavedLevels
 from spectrace.engines.native.searching.memory import address_of
-from spectrace.engines.native.searching.partition import Partition, Rows, Worker
+from spectrace.engines.native.searching.partition import Partition
 from spectrace.engines.native.searching.pool import Pool
+from spectrace.engines.native.searching.worker import Rows, Worker
 
 PIECE_BYTES = 1 << 20  # size of the rows that a thread converts at once
 # bytes for a state beside its row, at most: its parent, and its share of the table

@@ -26,8 +26,8 @@ from spectrace.engines.native.searching.blockfile import (
 )
 from spectrace.engines.native.searching.checkpoint import SearchFolder
 from spectrace.engines.native.searching.memory import Region, address_of
-from spectrace.engines.native.searching.partition import Cells, Rows
 from spectrace.engines.native.searching.records import KEY_KERNELS, Records
+from spectrace.engines.native.searching.worker import Cells, Rows
 
 MERGE_LOAD = 0.7
 MAX_LOAD = 0.9

@@ -25,8 +25,9 @@ from spectrace.engines.native.searching.checkpoint import (
 from spectrace.engines.native.searching.findings import SearchCounters
 from spectrace.engines.native.searching.finished import FinishedLevels
 from spectrace.engines.native.searching.memory import address_of
-from spectrace.engines.native.searching.partition import NO_LIMIT, Cells, Rows, first_cap
+from spectrace.engines.native.searching.partition import NO_LIMIT
 from spectrace.engines.native.searching.running import Search
+from spectrace.engines.native.searching.worker import Cells, Rows, first_cap
 
 RESTORE_CHUNK = 1 << 18  # states that are read at once
 LIMITS = {k.ARENA_FULL: "memory", k.STATE_LIMIT: "states"}  # by the status of a kernel

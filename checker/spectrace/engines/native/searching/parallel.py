@@ -18,7 +18,8 @@ from spectrace.engines.native.kernels import fields as k
 from spectrace.engines.native.kernels.kernel_code import get_kernels
 from spectrace.engines.native.kernels.search import round_fields as s
 from spectrace.engines.native.searching.memory import Region, address_of, allocate_private
-from spectrace.engines.native.searching.partition import Kernel, Partition, Rows, Worker
+from spectrace.engines.native.searching.partition import Partition
+from spectrace.engines.native.searching.worker import Kernel, Rows, Worker
 
 PARALLEL_KERNELS = get_kernels("search/parallel")
 

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Mapping, Sequence
 
 import numpy as np
 
-from spectrace.engines.native.searching.partition import Rows
+from spectrace.engines.native.searching.worker import Rows
 from spectrace.engines.profiles import VariableShare
 
 KEPT_HASHES = 1 << 16  # up to this many values a count is exact; beyond, its error is 0.4%

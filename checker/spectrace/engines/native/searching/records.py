@@ -12,7 +12,7 @@ from spectrace.engines.native.searching.blockfile import PADDING, AppendFile
 from spectrace.engines.native.searching.checkpoint import SearchFolder
 from spectrace.engines.native.searching.checksums import damage_error
 from spectrace.engines.native.searching.memory import address_of
-from spectrace.engines.native.searching.partition import Cells
+from spectrace.engines.native.searching.worker import Cells
 
 KEY_KERNELS = get_kernels("search/keys")
 

@@ -15,8 +15,8 @@ from spectrace.base.fast_dataclass import dataclass
 from spectrace.base.limits import Limits, Progress
 from spectrace.engines.native.searching.checkpoint import SavedLevels
 from spectrace.engines.native.searching.findings import Findings, SearchCounters, SearchEvent
-from spectrace.engines.native.searching.partition import Cells, Kernel, Worker
 from spectrace.engines.native.searching.states import StateStore
+from spectrace.engines.native.searching.worker import Cells, Kernel, Worker
 
 PROGRESS_SECONDS = 0.2
 REPORTED_LEVELS = 8  # levels whose sizes are in a progress report

@@ -6,7 +6,7 @@ from collections.abc import Iterable
 
 import numpy as np
 
-from spectrace.engines.native.searching.partition import Rows
+from spectrace.engines.native.searching.worker import Rows
 
 CHUNK = 1 << 15  # rows that are hashed at once, so that the hashes stay in the processor's cache
 MAX_NARROW_WORDS = 4

@@ -32,16 +32,10 @@ from spectrace.engines.native.searching.finished import CarriedLevels, CarryFail
 from spectrace.engines.native.searching.memory import PAGER, address_of, available_memory
 from spectrace.engines.native.searching.memory_levels import LIMITS, MemoryLevels
 from spectrace.engines.native.searching.parallel import Rounds, count_workers
-from spectrace.engines.native.searching.partition import (
-    KERNELS,
-    NO_LIMIT,
-    TABLE_KERNELS,
-    Kernel,
-    Rows,
-    Worker,
-)
+from spectrace.engines.native.searching.partition import KERNELS, NO_LIMIT, TABLE_KERNELS
 from spectrace.engines.native.searching.running import REPORTED_LEVELS, SearchOutcome, Upgrade
 from spectrace.engines.native.searching.states import T
+from spectrace.engines.native.searching.worker import Kernel, Rows, Worker
 
 __all__ = ["Kernel", "Limits", "MemorySearch", "Progress", "SearchEvent", "SearchOutcome"]
 

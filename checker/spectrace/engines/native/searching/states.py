@@ -17,15 +17,9 @@ from spectrace.engines.native.kernels import fields as k
 from spectrace.engines.native.kernels.event_fields import EVENT_WORDS
 from spectrace.engines.native.searching.halt import HaltFlag
 from spectrace.engines.native.searching.memory import address_of
-from spectrace.engines.native.searching.partition import (
-    FORGET_KERNELS,
-    KERNELS,
-    Cells,
-    Kernel,
-    Partition,
-    Rows,
-)
+from spectrace.engines.native.searching.partition import FORGET_KERNELS, KERNELS, Partition
 from spectrace.engines.native.searching.sampling import sample_rows
+from spectrace.engines.native.searching.worker import Cells, Kernel, Rows
 
 T = TypeVar("T")
 SWEPT_ROWS = 1 << 14  # after so many, a thread looks at what the others have found

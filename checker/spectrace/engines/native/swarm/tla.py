@@ -12,7 +12,7 @@ from spectrace.engines.native.kernels.heap import heap_fields as h
 from spectrace.engines.native.kernels.kernel_code import get_kernels
 from spectrace.engines.native.kernels.walks import swarm_fields as f
 from spectrace.engines.native.searching.memory import address_of
-from spectrace.engines.native.searching.partition import first_cap
+from spectrace.engines.native.searching.worker import first_cap
 from spectrace.engines.native.swarm.space import (
     Feature,
     Fields,

@@ -13,7 +13,7 @@ from spectrace.engines.native.kernels.kernel_code import get_kernels
 from spectrace.engines.native.kernels.walks import swarm_fields as f
 from spectrace.engines.native.searching.calls import KernelArguments
 from spectrace.engines.native.searching.memory import address_of
-from spectrace.engines.native.searching.partition import first_cap
+from spectrace.engines.native.searching.worker import first_cap
 from spectrace.engines.native.swarm.space import Cells, Rows, StateSpace
 from spectrace.engines.replay import Disagreement
 from spectrace.engines.results import Result, SwarmSummary

@@ -41,7 +41,7 @@ from spectrace.engines.native.searching.external import (
 )
 from spectrace.engines.native.searching.findings import SearchCounters
 from spectrace.engines.native.searching.keyset import KeySet
-from spectrace.engines.native.searching.partition import NO_LIMIT, Cells, Kernel, Partition, Rows
+from spectrace.engines.native.searching.partition import NO_LIMIT, Partition
 from spectrace.engines.native.searching.records import Records
 from spectrace.engines.native.searching.running import (
     PROGRESS_SECONDS,
@@ -49,6 +49,7 @@ from spectrace.engines.native.searching.running import (
     SearchOutcome,
 )
 from spectrace.engines.native.searching.search import MemorySearch
+from spectrace.engines.native.searching.worker import Cells, Kernel, Rows
 from spectrace.engines.native.tla.heap import Context
 from spectrace.engines.native.tla.levels import SerialLevels
 from spectrace.engines.native.tla.machine import Machine

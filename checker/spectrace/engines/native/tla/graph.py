@@ -18,8 +18,8 @@ from spectrace.engines.native.liveness.chunks import (
 )
 from spectrace.engines.native.liveness.graph import Array
 from spectrace.engines.native.searching.memory import address_of
-from spectrace.engines.native.searching.partition import Rows
 from spectrace.engines.native.searching.running import SearchOutcome
+from spectrace.engines.native.searching.worker import Rows
 from spectrace.engines.native.tla.heap import STEPS, NotCompilable, reserve
 from spectrace.engines.native.tla.machine import Machine
 from spectrace.engines.native.tla.search import TlaMemorySearch

@@ -21,7 +21,7 @@ from spectrace.engines.native.searching.memory import (
     address_of,
     address_space_left,
 )
-from spectrace.engines.native.searching.partition import Kernel, Rows, Worker
+from spectrace.engines.native.searching.worker import Kernel, Rows, Worker
 from spectrace.engines.native.tla.analysis import Analysis, operator_of
 from spectrace.engines.native.tla.fallback import Fallback
 from spectrace.engines.native.tla.heap import (

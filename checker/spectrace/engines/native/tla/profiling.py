@@ -15,8 +15,8 @@ from spectrace.base.deadline import MemoryLimitExceeded, TimeLimitExceeded
 from spectrace.base.thread_stack import with_deep_stack
 from spectrace.engines.native.kernels.heap import heap_fields as h
 from spectrace.engines.native.searching.memory import address_of
-from spectrace.engines.native.searching.partition import Rows
 from spectrace.engines.native.searching.projections import share_variables
+from spectrace.engines.native.searching.worker import Rows
 from spectrace.engines.native.tla.heap import STEPS, NotCompilable
 from spectrace.engines.native.tla.machine import Machine
 from spectrace.engines.native.tla.run import TlaExploration

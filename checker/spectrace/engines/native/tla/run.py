@@ -22,8 +22,8 @@ from spectrace.engines.native.search_runner import SearchRunner, seconds_until
 from spectrace.engines.native.searching.checkpoint import SORTED, SearchFolder
 from spectrace.engines.native.searching.findings import SearchCounters, SearchEvent
 from spectrace.engines.native.searching.memory import address_of
-from spectrace.engines.native.searching.partition import Kernel, Rows
 from spectrace.engines.native.searching.search import MemorySearch, SearchOutcome, memory_budget
+from spectrace.engines.native.searching.worker import Kernel, Rows
 from spectrace.engines.native.tla.graph import TlaGraph
 from spectrace.engines.native.tla.heap import MIN_HEAP_BYTES, STEPS, Context
 from spectrace.engines.native.tla.heap import NotCompilable as NotCompilable

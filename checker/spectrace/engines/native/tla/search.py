@@ -10,9 +10,9 @@ import numpy as np
 from spectrace.engines.native.kernels import fields as k
 from spectrace.engines.native.kernels.event_fields import CUT
 from spectrace.engines.native.kernels.heap import heap_fields as h
-from spectrace.engines.native.searching.partition import Rows
 from spectrace.engines.native.searching.search import MemorySearch
 from spectrace.engines.native.searching.states import StateStore
+from spectrace.engines.native.searching.worker import Rows
 from spectrace.engines.native.tla.machine import Machine
 from spectrace.engines.profiles import ActionCounts
 

@@ -14,8 +14,8 @@ from spectrace.engines.native.kernels.kernel_code import get_kernels
 from spectrace.engines.native.searching.blockfile import PADDING
 from spectrace.engines.native.searching.calls import KernelArguments
 from spectrace.engines.native.searching.memory import address_of
-from spectrace.engines.native.searching.partition import Rows
 from spectrace.engines.native.searching.records import Records
+from spectrace.engines.native.searching.worker import Rows
 from spectrace.engines.native.tla.heap import Context
 
 SERIAL = get_kernels("heap/serial")
