@@ -11,7 +11,7 @@ from unittest.mock import Mock, patch
 
 import numpy as np
 import pytest
-from fuzz.thresholds import PAGED, THREADS, lowered, memory_full_after
+from fuzz.thresholds import DIVIDED_AUDIT, PAGED, THREADS, lowered, memory_full_after
 
 import spectrace
 from spectrace.engines.native.searching import paging
@@ -91,6 +91,19 @@ def test_a_spec_gives_the_result_of_ample_memory(tmp_path: Path, symmetry: bool)
     with lowered(THREADS), memory_full_after(1):
         paged = spectrace.check("peterson", "served", symmetry=symmetry, threads=5, disk=tmp_path)
     assert summarise(paged) == summarise(expected)
+
+
+def test_the_audit_of_a_paged_search_does_not_fork(tmp_path: Path) -> None:
+    with (
+        lowered(DIVIDED_AUDIT),
+        patch("spectrace.base.forking.can_fork", return_value=True),
+        patch("os.fork", side_effect=OSError) as fork,
+    ):
+        with memory_full_after(1):
+            paged = spectrace.check("peterson", "served", threads=5, disk=tmp_path)
+        assert not fork.called
+        assert spectrace.check("peterson", "served", threads=5).audit == paged.audit
+        assert fork.called
 
 
 @pytest.mark.mostly_slow(every=3)
