@@ -330,6 +330,7 @@ def test_liveness_disables_the_reduction() -> None:
 def test_a_long_search_says_what_merging_would_save(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("spectrace.checking.spec.search.ADVICE_AFTER_SECONDS", 0.0)
     monkeypatch.setattr("spectrace.engines.reduction.explore.ADVICE_SECONDS", 300.0)
+    monkeypatch.setattr("spectrace.engines.reduction.explore.ADVICE_SHARE", 1e9)
     assert (
         "--reduce would explore 4 times fewer states"
         in spectrace.check(load("paxos"), "four_acceptors").advice

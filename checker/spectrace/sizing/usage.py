@@ -6,7 +6,8 @@ descends into a part of a value only for the rows in which that part is present.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable
+from collections.abc import Iterable
+from typing import TYPE_CHECKING
 
 import numpy as np
 from numpy.typing import NDArray
@@ -16,28 +17,33 @@ from spectrace.spec.lower.packing import StateLayout, unrank
 from spectrace.spec.typed import types
 from spectrace.spec.typed.capacities import Capacity, has_capacities, record_needs
 
+if TYPE_CHECKING:
+    from spectrace.engines.native.searching.partition import Partition
+
 Rows = NDArray[np.uint64]
 MAX_ROWS = 1 << 22  # with more rows, only the last ones and a sample of the others are read
 CHUNK = 1 << 15
+MIN_CHUNKS = 8  # for a thread; more threads would only wait for Python's lock
 
 
-def measure_sizes(
-    state_layout: StateLayout, read: Callable[[range], Rows], count: int
-) -> dict[str, int]:
+def measure_sizes(state_layout: StateLayout, stored: Partition, count: int) -> dict[str, int]:
     """The largest value for each capacity (the smallest for a lower bound) in the first rows."""
-    collector = SizeCollector()
     share = MAX_ROWS // 2
     step = max(1, (count - share) // share)
-    for sample in (range(count)[:-share:step], range(count)[-share:]):
-        for first in range(0, len(sample), CHUNK):
-            rows = read(sample[first : first + CHUNK])
-            for name, t in state_layout.types.items():
-                at = state_layout.slots[name]
-                own = rows[:, at.word : at.word + max(1, layout(t).words)]
-                # Column-major, as each column is read many times.
-                if has_capacities(t):
-                    collector.scan(np.asfortranarray(own), t, Slot(0, at.shift))
-    return dict.fromkeys(collector.empty - collector.filled, 0) | collector.sizes
+    samples = range(count)[:-share:step], range(count)[-share:]
+    chunks = [rows[at : at + CHUNK] for rows in samples for at in range(0, len(rows), CHUNK)]
+
+    def collect(numbers: range) -> SizeCollector:
+        collector = SizeCollector()
+        for number in numbers:
+            collector.scan_states(stored.arena.read(chunks[number]), state_layout)
+        return collector
+
+    shares = stored.pool.split(range(len(chunks)), MIN_CHUNKS)
+    first, *others = stored.pool.map(collect, shares)
+    for other in others:
+        first.merge(other)
+    return dict.fromkeys(first.empty - first.filled, 0) | first.sizes
 
 
 class SizeCollector:
@@ -52,6 +58,20 @@ class SizeCollector:
         # is better stored as a list.
         self.empty = set[str]()
         self.filled = set[str]()
+
+    def merge(self, other: SizeCollector) -> None:
+        for name, size in other.sizes.items():
+            Capacity(size, name).note(self.sizes, size)
+        self.empty |= other.empty
+        self.filled |= other.filled
+
+    def scan_states(self, rows: Rows, state_layout: StateLayout) -> None:
+        for name, t in state_layout.types.items():
+            at = state_layout.slots[name]
+            own = rows[:, at.word : at.word + max(1, layout(t).words)]
+            # Column-major, as each column is read many times.
+            if has_capacities(t):
+                self.scan(np.asfortranarray(own), t, Slot(0, at.shift))
 
     def scan(self, rows: Rows, t: types.Type, slot: Slot) -> None:
         """Records the sizes in the value of type t that each row holds at `slot`."""

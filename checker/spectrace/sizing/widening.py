@@ -257,10 +257,10 @@ def measure_usage(
 
     layout = exploration.compiled.layout
     stored = exploration.search.partition
-    sizes = measure_sizes(layout, stored.arena.read, stored.count)
+    sizes = measure_sizes(layout, stored, stored.count)
     if result.verdict is not Verdict.UNKNOWN:
         return sizes, {}
-    before = measure_sizes(layout, stored.arena.read, stored.count // 4)
+    before = measure_sizes(layout, stored, stored.count // 4)
     return sizes, {name: n for name, n in sizes.items() if n != before.get(name)}
 
 

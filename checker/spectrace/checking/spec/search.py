@@ -279,7 +279,7 @@ class NativeSearch:
         if exploration.in_memory:
             result.needed, result.growing = widening.measure_usage(exploration, result)
         was_slow = result.seconds["explore"] > ADVICE_AFTER_SECONDS
-        if was_slow and not options.reduce and not instance.view:
+        if was_slow and not (options.reduce or instance.view or widening.has_overflowed(result)):
             from spectrace.engines.reduction.explore import estimate_gain
 
             result.advice = estimate_gain(exploration)

@@ -23,6 +23,7 @@ from spectrace.engines.results import Result, Verdict
 from spectrace.spec.typed.instance import Instance
 
 ADVICE_SECONDS = 3.0
+ADVICE_SHARE = 0.1  # of the duration of the search, at most: the analysis has only one thread
 SAMPLE = 100_000  # states merged to estimate the gain
 
 
@@ -32,8 +33,9 @@ def estimate_gain(exploration: Exploration) -> str:
     search = exploration.search
     if search is None or instance.temporal or instance.refinements:
         return ""
+    seconds = min(ADVICE_SECONDS, ADVICE_SHARE * exploration.seconds)
     try:
-        with enforce_limits(time.perf_counter() + ADVICE_SECONDS, None):
+        with enforce_limits(time.perf_counter() + seconds, None):
             reduction, _ = build_reduction(instance)
             reduced = Exploration(instance, exploration.symmetry, False, forgetting=reduction)
             blocks = search.states()
