@@ -94,6 +94,31 @@ def test_tla_with_a_module_and_a_configuration(follow):
         assert answer(process)["verdict"] == verdict
 
 
+@pytest.mark.mostly_slow(every=4)
+@pytest.mark.parametrize(
+    ("arguments", "missing"),
+    [
+        (["sub/M.tla", "--instance", "MSmall"], "sub/MSmall.cfg"),
+        (["sub/M.tla", "--config", "MSmall"], "sub/MSmall.cfg"),
+        (["sub/MSmall.cfg"], "sub/M.tla"),
+        (["sub/p.lemmas"], "sub/p.spec"),
+    ],
+)
+def test_a_file_that_is_searched_for_appears(follow, arguments, missing):
+    files = {
+        "sub/M.tla": MODULE.replace(", Sizes", "\nSize == 3"),
+        "sub/MSmall.cfg": "INIT Init NEXT Next",
+        "sub/p.spec": COUNTER.format(3),
+        "sub/p.lemmas": "",
+    }
+    name, *flags = arguments
+    Path("sub").mkdir()
+    process = follow(name, files[name], *flags)
+    assert answer(process)["exit"] == 1
+    save(missing, files[missing])
+    assert answer(process)["distinct_states"] == 3
+
+
 def follow_with_size(follow, size, *flags):
     save("M.cfg", "INIT Init NEXT Next")
     module = MODULE.replace("Sizes", f"Json, CSV\nSize == {size}")

@@ -57,6 +57,12 @@ def note_inputs(*paths: Path) -> None:
             observe(path)
 
 
+def probe_input(path: str | Path) -> bool:
+    """Is it a file? If not, `check --follow` waits for it to appear."""
+    note_inputs(Path(path))
+    return os.path.isfile(path)
+
+
 def note_output(path: Path) -> None:
     """Tells `check --follow` of a file that the spec is about to write, which is not a save."""
     for observe in OUTPUT_OBSERVERS:
@@ -107,11 +113,13 @@ def is_tla(spec: object) -> bool:
     return isinstance(spec, str | Path) and Path(spec).suffix.lower() in TLA_ENDINGS
 
 
-def find_configured_module(config: Path) -> Path | None:
+def find_configured_module(
+    config: Path, is_file: Callable[[Path], bool] = os.path.isfile
+) -> Path | None:
     """The module beside a configuration with the longest name that begins the configuration's."""
     prefixes = [config.stem[:length] for length in range(len(config.stem), 0, -1)]
     modules = (config.with_name(f"{prefix}.tla") for prefix in prefixes)
-    return next(filter(os.path.isfile, modules), None)
+    return next(filter(is_file, modules), None)
 
 
 def find_configs(module: Path) -> list[Path]:
@@ -322,7 +330,7 @@ def read_with_lemmas(spec: str) -> Source:
     if not spec.endswith(LEMMAS_ENDING):
         return read(spec)
     stem = spec.removesuffix(LEMMAS_ENDING)
-    name = next(filter(os.path.isfile, (stem + ending for ending in ENDINGS)), None)
+    name = next(filter(probe_input, (stem + ending for ending in ENDINGS)), None)
     if name is None and (os.path.lexists(spec) or stem not in shipped_specs()):
         find(spec)
         raise UsageError(f"{spec} has no spec beside it", f"it belongs to {stem}{ENDINGS[0]}")

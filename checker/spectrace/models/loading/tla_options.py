@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import Literal
 
 from spectrace.base.errors import UsageError
-from spectrace.base.spec_files import find_configured_module, is_tla
+from spectrace.base.spec_files import find_configured_module, is_tla, probe_input
 
 PlusCalChoice = Literal["algorithm", "translation"]
 LIBRARY_VARIABLE = "TLA_PATH"
@@ -98,12 +98,12 @@ def find_tla_options(
         raise UsageError("--config and --instance both select a configuration")
     if instance:
         beside = module.parent / f"{instance}.cfg"
-        config = beside if os.path.isfile(beside) else instance
+        config = beside if probe_input(beside) else instance
     if module.suffix.lower() == ".cfg":
         if config:
             raise UsageError(f"{spec} is a configuration", "name the module, which ends in .tla")
         config = module
-        module = find_configured_module(module) or module.with_suffix(".tla")
+        module = find_configured_module(module, probe_input) or module.with_suffix(".tla")
     return TlaOptions(
         module=module,
         config=Path(config) if config else None,

@@ -11,7 +11,7 @@ from pathlib import Path
 from spectrace.base.arguments import suggest_name
 from spectrace.base.errors import UsageError
 from spectrace.base.source import Source
-from spectrace.base.spec_files import find_configs, note_inputs
+from spectrace.base.spec_files import find_configs, note_inputs, probe_input
 from spectrace.base.thread_stack import with_deep_stack
 from spectrace.tla.language import errors, formulas, syntax
 from spectrace.tla.language.config import (
@@ -70,7 +70,7 @@ def load(
     with _limit_nesting(source):
         root = loader.load_root()
         own_config = path.with_suffix(".cfg")
-        note_inputs(path.parent / config if config else own_config)
+        note_inputs(Path(config or own_config))
         is_own = config is None or Path(config).name in (own_config.name, own_config.stem)
         if root.implied and not (config or config_text or _has_config(path, source)):
             config_text = ""
@@ -108,7 +108,7 @@ def _read_config(spec: Path, source: Source, path: Path | None) -> Config:
             raise UsageError(f"there is no configuration {path}", hint)
     if not path.suffix and not os.path.exists(path):
         path = path.with_name(f"{path.name}.cfg")
-    if not os.path.exists(path) and os.path.exists(spec.parent / path):
+    if not os.path.exists(path) and probe_input(spec.parent / path):
         path = spec.parent / path
     config = read_source(path)
     if path.suffix != ".tla":
