@@ -164,6 +164,15 @@ def test_an_edit_of_comments_builds_nothing(path, line_end):
     assert cache.count_writes() == writes
 
 
+def test_an_abstract_spec_with_crlf_is_cached(path):
+    path.with_name("a.spec").write_text(SPEC, newline="\r\n")
+    path.write_text(f"{SPEC}refines a\n    n = n\n    log = log\n")
+    run_afresh(spectrace.bind, path)
+    writes = cache.count_writes()
+    run_afresh(spectrace.bind, path)
+    assert cache.count_writes() == writes
+
+
 def test_a_search_that_is_saved_after_an_edit_of_comments_resumes_without_the_cache(path):
     path.write_text(f"# new\n{SPEC}")
     run_afresh(spectrace.check, path, max_depth=3, save=path.parent / "saved")

@@ -120,9 +120,12 @@ def _is_current(model: Model) -> bool:
         find = find_module if dependency.word == "import" else find_abstract_spec
         path = find(dependency.user, dependency.written)
         try:
-            if path is None or read(str(path)) != dependency.source:
-                return False
+            source = read(str(path)) if path else None
         except UsageError:  # loading reports it, with its place
+            return False
+        if source and dependency.word == "refines":  # its model holds the normalized text
+            source = normalize(source)
+        if source != dependency.source:
             return False
     return True
 
