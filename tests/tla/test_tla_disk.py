@@ -101,6 +101,13 @@ def explore(
         }
 
 
+def check(folder: Path, module: str, more: str = "", **options: Any) -> spectrace.Result:
+    (folder / "Test.tla").write_text(module)
+    (folder / "Test.cfg").write_text(f"INIT Init NEXT Next CHECK_DEADLOCK FALSE {more}")
+    defaults = {"engine": "compiled", "disk": True, "audit": False}
+    return spectrace.check(folder / "Test.tla", **defaults | options)
+
+
 def compare(module: str, config: str, rng: random.Random, path: Path) -> bool:
     """Returns whether the model was neither too small nor too large."""
     coverage = rng.random() < 0.2
@@ -218,6 +225,13 @@ def test_a_stopped_search_resumes(tmp_path: Path, cause: str, writes: int) -> No
     assert (outcome.search.stopped_by, outcome.resumable) == (cause, tmp_path)
     expected = explore(MESSAGES, REDUCED) | {"is serialised": True}
     assert explore(MESSAGES, REDUCED, tmp_path) == expected
+
+
+def test_a_search_resumes_with_too_little_memory_for_its_initial_states(tmp_path: Path) -> None:
+    module = module_text("VARIABLE x\nInit == x \\in 1..200000\nNext == x' = 0")
+    check(tmp_path, module, save=tmp_path / "saved", max_depth=1)
+    result = check(tmp_path, module, resume=tmp_path / "saved", max_memory=2 << 20)
+    assert (result.levels, result.generated_states) == ([200_000, 1], 400_001)
 
 
 @pytest.mark.slow

@@ -431,7 +431,8 @@ class Machine:
             rows = STEPS.list_steps(context.address, 0, out, cap)
             fields = (ctypes.c_int64 * 2).from_address(event)
             fields[:] = [context.words[h.CUT], rows < 0 or context.words[h.VIOLATED]]
-            self.initial_generated = context.words[h.GENERATED]
+            # A saved count stays, since memory may not allow this search to list them all.
+            self.initial_generated = max(self.initial_generated or 0, context.words[h.GENERATED])
             if context.words[h.VIOLATED]:
                 self.failed_initial = self.fallback.read_state(context, h.SUCCESSOR)
             # Listing stops at the first row too many, and starts again with as much room as this.
