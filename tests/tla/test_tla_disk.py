@@ -234,6 +234,16 @@ def test_a_search_resumes_with_too_little_memory_for_its_initial_states(tmp_path
     assert (result.levels, result.generated_states) == ([200_000, 1], 400_001)
 
 
+def test_a_search_resumes_with_strings_that_no_state_holds(tmp_path: Path) -> None:
+    module = module_text(r"""
+VARIABLES x, name
+Init == x = 0 /\ name = ""
+Next == x < 9 /\ x' = x + 1 /\ name' = "a" \o ToString(x) \o "b"
+""")
+    check(tmp_path, module, save=tmp_path / "saved", max_depth=3)
+    assert check(tmp_path, module, resume=tmp_path / "saved").distinct_states == 10
+
+
 @pytest.mark.slow
 def test_damage_is_noticed(tmp_path: Path) -> None:
     explore(MESSAGES, REDUCED, tmp_path, limits=Limits(max_depth=4))

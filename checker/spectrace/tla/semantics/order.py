@@ -56,6 +56,10 @@ class Order:
         """The position of a string. One that has not been seen comes after all others."""
         return self._ranks.setdefault(text, len(self._ranks))
 
+    def list_texts(self) -> list[str]:
+        """The strings and names that have been seen, in their order."""
+        return list(self._ranks)
+
     def key(self, value: Value) -> Any:
         """What to sort by."""
         if type(value) is int:

@@ -70,8 +70,10 @@ class HeapFile:
             if type(value) is not Boolean
         ]
 
-    def load_atoms(self, folder: SearchFolder, atoms: list[list[Any]]) -> None:
+    def load_atoms(self, folder: SearchFolder, atoms: list[list[Any]], texts: list[str]) -> None:
         """Raises CheckpointError."""
+        for text in texts:  # the evaluator has also ranked strings that never got an id
+            self.machine.fallback.evaluator.order.rank(text)
         for atom, written in atoms:
             if self.machine.heap.encode_atom(_read_atom(atom, written)) != atom:
                 raise CheckpointError(
@@ -99,7 +101,7 @@ class FolderWithHeap(SearchFolder):
         saved = super().read(layout_hash)
         if saved:
             values = saved[1].pop(FILE)
-            self.heap_file.load_atoms(self, values["atoms"])
+            self.heap_file.load_atoms(self, values["atoms"], values.get("texts", []))
             self.heap_file.machine.initial_generated = values.get("initial")
             if saved[0] != SERIALISED:
                 self.heap_file.load(self, values)
@@ -108,5 +110,6 @@ class FolderWithHeap(SearchFolder):
     def write(self, version: int, layout_hash: str, search: dict[str, Any]) -> None:
         values = {} if version == SERIALISED else self.heap_file.save(self)
         values["atoms"] = self.heap_file.list_atoms()
+        values["texts"] = self.heap_file.machine.fallback.evaluator.order.list_texts()
         values["initial"] = self.heap_file.machine.initial_generated
         super().write(version, layout_hash, {**search, FILE: values})
