@@ -183,6 +183,17 @@ Next == IF x = 0 THEN x' \in 1..3000 ELSE Assert(x < 1500 \/ x % 100 # 0, x) /\ 
     assert found["counts"][:2] == (([1, 3000], 3001) if is_sorted else ([1, 3000, 1499], 4500))
 
 
+def test_a_path_with_random_steps_is_found(tmp_path: Path) -> None:
+    module = module_text(r"""
+VARIABLES x, drawn
+Init == x = 0 /\ drawn = 0
+Next == x' = x + 1 /\ drawn' = RandomElement(1..1000)
+Inv == x < 70
+""")
+    kind, states = explore(module, "INIT Init NEXT Next INVARIANT Inv", tmp_path)["failure"]
+    assert (kind, [x for x, _ in states]) == ("invariant", [*range(71)])
+
+
 @pytest.mark.slow
 @pytest.mark.parametrize("threads", [1, 3])
 def test_sorted_levels_are_serialised_when_the_heap_is_full(tmp_path: Path, threads: int) -> None:

@@ -234,7 +234,9 @@ class TlaExploration(SearchRunner):
         limits, threads, progress, _, clock = self._disk_settings
         data = saved[1] if saved else None
         start = counters, SearchClock(*clock), progress
-        if saved[0] == SORTED if saved else is_small and not kernel.compared:
+        # Without parents a path is found by taking steps again, which effects may change.
+        needs_order = kernel.compared or self.machine.has_effects
+        if saved[0] == SORTED if saved else is_small and not needs_order:
             sorted_levels = DiskLevels(folder, kernel.words, self._hash_layout(), data)
             return SortedSearch(kernel, limits, threads, self._memory // 2, sorted_levels, *start)
         levels = SerialLevels(folder, self._hash_layout(), self._memory, data)
