@@ -43,6 +43,13 @@ CONFIGS = {
     "registers": "INIT Counting NEXT Next POSTCONDITION CountedOnce",
     "initial states": "INIT Everywhere NEXT Next",
 }
+WIDE = r"""---- MODULE Wide ----
+EXTENDS Integers
+VARIABLES x, y
+Init == x = 0 /\ y = 0
+Grows == x < 100 /\ x' = x + 1 /\ y' = {x + n : n \in 1..8000}
+====
+"""
 LITTLE_MEMORY = 12 << 20
 
 
@@ -83,6 +90,22 @@ def test_a_saved_search_is_resumed_in_files(tmp_path: Path) -> None:
     for how in ("save", "resume"):
         options = {how: tmp_path / "saved", "max_memory": LITTLE_MEMORY, "disk": True}
         assert summarise(check_grid(tmp_path, "lasso", **options)) == expected
+
+
+def check_wide(folder: Path, config: str, **options) -> spectrace.Result:
+    (folder / "Wide.tla").write_text(WIDE)
+    (folder / "Wide.cfg").write_text(f"INIT Init {config} CHECK_DEADLOCK FALSE")
+    options = {"engine": "compiled", "disk": True, "max_memory": 2 << 20, "threads": 3} | options
+    with patch.object(paging, "MIN_BYTES", 1 << 18):
+        return spectrace.check(folder / "Wide.tla", audit=False, **options)
+
+
+def test_saved_values_that_exceed_the_memory_are_resumed(tmp_path: Path) -> None:
+    saved = tmp_path / "saved"
+    check_wide(tmp_path, "NEXT Grows", save=saved, max_depth=90, max_memory=None)
+    assert check_wide(tmp_path, "NEXT Grows", resume=saved, disk=False).stopped_by == "memory"
+    result = check_wide(tmp_path, "NEXT Grows", resume=saved)
+    assert (result.verdict, result.distinct_states) == ("holds", 101)
 
 
 @pytest.mark.parametrize("symmetry", [False, True])

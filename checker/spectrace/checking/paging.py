@@ -38,7 +38,7 @@ def repeat_with_paging(
     result = first.result
     if result.stopped_by != "memory" or not may_page(options):
         return first
-    has_begun = result.peak_memory_bytes or result.distinct_states
+    has_begun = result.peak_memory_bytes or result.distinct_states or options.resume
     if not has_begun or (result.levels and not needs_all_states):
         return first
     saved = options.resume or options.save

@@ -10,6 +10,7 @@ import zlib
 from dataclasses import dataclass, field, fields
 from typing import Any
 
+from spectrace.base.deadline import MemoryLimitExceeded
 from spectrace.base.files import flush
 from spectrace.engines.native.kernels.heap import heap_fields as h
 from spectrace.engines.native.searching.checkpoint import SERIALISED, SearchFolder
@@ -43,24 +44,21 @@ class HeapFile:
         return {"bytes": self._size, "checksum": self._checksum}
 
     def load(self, folder: SearchFolder, saved: dict[str, Any]) -> None:
-        """Fills an empty heap. Raises CheckpointError, OSError."""
+        """Fills an empty heap. Raises CheckpointError, MemoryLimitExceeded, OSError."""
         heap = self.machine.heap
         path = folder.path / FILE
         self._size = saved["bytes"]
         self._checksum = verify_file(path, self._size, saved["checksum"])
         end = h.FIRST_OBJECT + self._size
-        too_large = CheckpointError(
-            f"the values in {path} do not fit into memory", "raise --max-memory"
-        )
         heap.make_room(2 * end)  # with its table
         if end > heap.words[h.LIMIT]:
-            raise too_large
+            raise MemoryLimitExceeded
         with path.open("rb") as file:
             file.readinto(heap.bytes[h.FIRST_OBJECT : end].data)
         with self.machine.borrow() as context:
             if not OPERATORS.index_objects(context.address, end):
                 if heap.words[h.FULL]:
-                    raise too_large
+                    raise MemoryLimitExceeded
                 raise damage_error(path, "it does not hold values")
 
     def list_atoms(self) -> list[list[Any]]:
