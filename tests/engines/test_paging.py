@@ -48,6 +48,8 @@ EXTENDS Integers
 VARIABLES x, y
 Init == x = 0 /\ y = 0
 Grows == x < 100 /\ x' = x + 1 /\ y' = {x + n : n \in 1..8000}
+Fans == x < 3 /\ x' = x + 1 /\ IF x = 1 THEN y' \in 1..60000 ELSE y' = 0
+View == <<x, -y>>
 ====
 """
 LITTLE_MEMORY = 12 << 20
@@ -106,6 +108,14 @@ def test_saved_values_that_exceed_the_memory_are_resumed(tmp_path: Path) -> None
     assert check_wide(tmp_path, "NEXT Grows", resume=saved, disk=False).stopped_by == "memory"
     result = check_wide(tmp_path, "NEXT Grows", resume=saved)
     assert (result.verdict, result.distinct_states) == ("holds", 101)
+
+
+@pytest.mark.mostly_slow(every=2)
+@pytest.mark.parametrize("view", ["VIEW View", ""])
+def test_the_steps_of_one_state_may_exceed_the_memory(tmp_path: Path, view: str) -> None:
+    result = check_wide(tmp_path, f"NEXT Fans {view}", disk=tmp_path / "disk")
+    assert (result.verdict, result.levels) == ("holds", [1, 1, 60_000, 1])
+    assert result.generated_states == 120_002 and not (tmp_path / "disk").exists()
 
 
 @pytest.mark.parametrize("symmetry", [False, True])

@@ -35,7 +35,9 @@ class NativeModelSearch:
         self.evaluator = inspector.evaluator
         self.options = options
         self.end = end
-        self.needs_all_states = False  # known after `run`
+        self.needs_paging = False  # if memory has ended it; known after `run`
+        self.overflowed: SearchFolder | None = None
+        """The folder of a search on disk in which the steps of one state have filled the memory."""
 
     def run(
         self, checkpoints: SearchFolder | None, spill: Callable[[], SearchFolder] | None
@@ -51,7 +53,10 @@ class NativeModelSearch:
                 limits = replace(limits, time_limit=seconds_left(self.end))
             outcome = exploration.run(limits, options.threads, options.progress, checkpoints, spill)
             conclusion = self._record(outcome, exploration.disk_obstacle)
-            self.needs_all_states = exploration.disk_obstacle is not None
+            is_full = conclusion.result.stopped_by == "memory"
+            self.needs_paging = is_full or exploration.disk_obstacle is not None
+            if is_full and outcome.resumable:
+                self.overflowed = exploration.disk_folder
             self._confirm(exploration, outcome, conclusion)
             if options.profile:
                 from spectrace.engines.native.tla.profiling import measure_profile

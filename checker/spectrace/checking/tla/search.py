@@ -11,7 +11,7 @@ import time
 from collections.abc import Iterator
 from contextlib import nullcontext
 from dataclasses import replace
-from typing import cast
+from typing import TYPE_CHECKING, cast
 
 from spectrace.base.deadline import enforce_limits, memory_limit
 from spectrace.base.errors import UsageError
@@ -28,6 +28,9 @@ from spectrace.tla.replay import Behaviour, Failure, FailureKind, Inspector, reh
 from spectrace.tla.semantics.context import Statistics
 from spectrace.tla.semantics.errors import EvaluationError
 from spectrace.tla.semantics.evaluator import Evaluator
+
+if TYPE_CHECKING:
+    from spectrace.engines.native.searching.checkpoint import SearchFolder
 
 TRIAL_SECONDS = 0.25  # of CPU time for the reference search: about what compiling costs at least
 TRIAL_STATES = 5  # with fewer expanded states, its speed is not extrapolated
@@ -66,6 +69,7 @@ class ModelSearch:
         self.options = options
         self.end = end
         self._needs_all_states = bool(self.model.temporal_properties)
+        self._overflowed: SearchFolder | None = None
 
     def run(self) -> TlaConclusion:
         """Raises UsageError, AuditError."""
@@ -74,12 +78,18 @@ class ModelSearch:
 
         def repeat(options: SearchOptions) -> TlaConclusion:
             context.registers = registers
-            return ModelSearch(self.opened, replace(options, engine="compiled"), self.end).run()
+            resume = self._overflowed.path if self._overflowed else options.resume
+            options = replace(options, engine="compiled", resume=resume)
+            return ModelSearch(self.opened, options, self.end).run()
 
         first = self._run_once()
         if self._may_write:
             return first
-        return repeat_with_paging(first, repeat, self.options, self._needs_all_states)
+        conclusion = repeat_with_paging(first, repeat, self.options, self._needs_all_states)
+        folder = self._overflowed
+        if folder and folder.temporary and conclusion.result.stopped_by in (None, "event"):
+            folder.remove()
+        return conclusion
 
     def _run_once(self) -> TlaConclusion:
         if self.model.init is None:
@@ -98,7 +108,8 @@ class ModelSearch:
         try:
             native = NativeModelSearch(self.inspector, options, self.end)
             conclusion = native.run(*folders)
-            self._needs_all_states = native.needs_all_states
+            self._overflowed = native.overflowed
+            self._needs_all_states = native.needs_paging
             return conclusion
         except NotCompilable as error:
             obstacle = str(error)

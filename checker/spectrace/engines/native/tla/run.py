@@ -97,6 +97,7 @@ class TlaExploration(SearchRunner):
         self._compile_seconds = 0.0
         self._is_compiled = False
         self._serialised: TlaDiskSearch | None = None
+        self.disk_folder: SearchFolder | None = None  # once the search has run there
         self._peak_bytes = 0  # before the search moved to disk
 
     @with_deep_stack
@@ -248,10 +249,10 @@ class TlaExploration(SearchRunner):
         """If the heap fills up beside sorted levels, they are serialised."""
         from spectrace.engines.native.searching.external import DiskSearch
 
+        self.disk_folder = folder = search.levels.folder
         outcome = super()._run_from_disk(search)
         if not (isinstance(search, DiskSearch) and self.machine.heap.words[h.FULL]):
             return outcome
-        folder = search.levels.folder
         try:
             on_disk = self._open_disk_search(folder, search.kernel, self._memory, search.counters())
         except OSError:
