@@ -52,6 +52,22 @@ Fans == x < 3 /\ x' = x + 1 /\ IF x = 1 THEN y' \in 1..60000 ELSE y' = 0
 View == <<x, -y>>
 ====
 """
+VIEWED = """protocol viewed
+var x: 0..599 = 0
+var y: 0..599 = 0
+var last: bool = false
+action Right
+    require x < 599
+    x := x + 1
+    last := true
+action Up
+    require y < 599
+    y := y + 1
+    last := false
+invariant Near: x + y < {}
+instance main:
+    view x, y
+"""
 LITTLE_MEMORY = 12 << 20
 
 
@@ -123,6 +139,19 @@ def test_a_spec_gives_the_result_of_ample_memory(tmp_path: Path, symmetry: bool)
     expected = spectrace.check("peterson", "served", symmetry=symmetry)
     with lowered(THREADS), memory_full_after(1):
         paged = spectrace.check("peterson", "served", symmetry=symmetry, threads=5, disk=tmp_path)
+    assert summarise(paged) == summarise(expected)
+
+
+@pytest.mark.mostly_slow(every=2)
+@pytest.mark.parametrize("bound", [1199, 1198])
+def test_a_view_gives_the_result_of_ample_memory(tmp_path: Path, bound: int) -> None:
+    path = tmp_path / "viewed.spec"
+    path.write_text(VIEWED.format(bound))
+    options = {"deadlock": False, "threads": 5}
+    expected = spectrace.check(path, **options)
+    assert spectrace.check(path, max_memory=4 << 20, **options).stopped_by == "memory"
+    with patch.object(paging, "MIN_BYTES", 1 << 18):
+        paged = spectrace.check(path, max_memory=4 << 20, disk=True, **options)
     assert summarise(paged) == summarise(expected)
 
 

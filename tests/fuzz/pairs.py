@@ -76,7 +76,7 @@ INCOMPATIBLE: list[tuple[Iterable[str], Iterable[str], str]] = [
     (["initial choice"], PROCESSES, "a process cannot read a global variable"),
     ([*PROOFS, *PROOF_MODES], TEMPORAL, "`prove` looks at safety only"),
     (["view"], TEMPORAL, "these need all states and steps"),
-    (["view"], ["reduce", "disk", "resume"], "refused: a view merges nothing else, in memory"),
+    (["view"], ["reduce", "resume"], "refused: a view merges nothing else, and is not saved"),
     (["resume"], ["reduce", "python engine"], "refused: only the plain native search is saved"),
     (
         ["python engine"],

@@ -11,6 +11,7 @@ from unittest.mock import patch
 
 from spectrace import Limits
 from spectrace.engines.native.run import Exploration
+from spectrace.engines.native.searching.memory import is_paging
 from spectrace.engines.native.searching.search import MemorySearch
 
 Values = dict[str, object]  # by module and name, below spectrace
@@ -156,7 +157,8 @@ def memory_full_after(depth: int) -> Iterator[None]:
         return replace(outcome, stopped_by="memory") if outcome.stopped_by == "depth" else outcome
 
     def search(exploration: Exploration, limits, threads, progress, folder, disk, *rest) -> object:
-        with patch.object(MemorySearch, "run", run_until_full if disk else run):
+        will_page = exploration.instance.view and not is_paging()
+        with patch.object(MemorySearch, "run", run_until_full if disk or will_page else run):
             return search_all(exploration, limits, threads, progress, folder, disk, *rest)
 
     with patch.object(Exploration, "_run_search", search):

@@ -69,10 +69,8 @@ class SpecModel(CheckedModel[SpecConclusion]):
             instance, result = run_search(self.instance, options, end)
             return SpecConclusion(result, instance, end=end)
 
-        if self.instance.view:
-            return run(options)
-        needs_graph = bool(self.instance.temporal or self.instance.refinements)
-        return repeat_with_paging(run(options), run, options, needs_graph)
+        needs_all = bool(self.instance.temporal or self.instance.refinements or self.instance.view)
+        return repeat_with_paging(run(options), run, options, needs_all)
 
     def complete(
         self, conclusion: SpecConclusion, options: SearchOptions, end: float | None
