@@ -10,9 +10,11 @@ from contextlib import closing
 from dataclasses import replace
 from pathlib import Path
 from typing import Any
+from unittest import mock
 
 import numpy as np
 import pytest
+from fuzz.thresholds import COMPRESSED, THREADS, lowered
 from random_tla import RandomTla
 from tiers import chunks
 from tla_text import evaluator_for, module_text
@@ -22,6 +24,7 @@ from spectrace.base.errors import AuditError
 from spectrace.base.limits import Limits
 from spectrace.engines.native.kernels.heap import heap_fields as h
 from spectrace.engines.native.searching import blockfile, keyset
+from spectrace.engines.native.searching.arena import Arena
 from spectrace.engines.native.searching.checkpoint import CheckpointError, SearchFolder
 from spectrace.engines.native.searching.records import Records
 from spectrace.engines.native.tla import disk, run, serialiser
@@ -56,7 +59,8 @@ Steps == [][Size < 3 \/ last' # K \/ last # 6]_last
 Bound == Size < 3 \/ last # K + 1
 Shallow == TLCGet("level") < 7
 """)
-PLAIN = "CONSTANTS Nodes = {a, b, c} N = 3 K = 2 INIT Init NEXT Next CHECK_DEADLOCK FALSE "
+BARE = "INIT Init NEXT Next CHECK_DEADLOCK FALSE "
+PLAIN = "CONSTANTS Nodes = {a, b, c} N = 3 K = 2 " + BARE
 REDUCED = PLAIN + "SYMMETRY Swaps VIEW Listed INVARIANT Sent"
 
 
@@ -86,7 +90,7 @@ def explore(
     kind = Cramped if path else run.TlaExploration
     if path:
         folder = SearchFolder(path, (path / "checkpoint.json").exists(), {}, {}, "test")
-        settings |= {"folder": folder, "disk": lambda: folder}
+        settings = {"folder": folder, "disk": lambda: folder} | settings
     tallies: list[Any] = []
     with closing(kind(evaluator.model, evaluator, evaluator.model.check_deadlock)) as exploration:
         exploration.on_actions = tallies.append if coverage else None
@@ -101,9 +105,9 @@ def explore(
         }
 
 
-def check(folder: Path, module: str, more: str = "", **options: Any) -> spectrace.Result:
+def check(folder: Path, module: str, config: str = BARE, **options: Any) -> spectrace.Result:
     (folder / "Test.tla").write_text(module)
-    (folder / "Test.cfg").write_text(f"INIT Init NEXT Next CHECK_DEADLOCK FALSE {more}")
+    (folder / "Test.cfg").write_text(config)
     defaults = {"engine": "compiled", "disk": True, "audit": False}
     return spectrace.check(folder / "Test.tla", **defaults | options)
 
@@ -147,6 +151,22 @@ def compare_messages(seed: int, path: Path) -> None:
         "CHECK_DEADLOCK FALSE" * (rng.random() < 0.8),
     ]
     assert compare(MESSAGES, "\n".join(lines), rng, path / f"messages{seed}")
+
+
+def test_compressed_rows_are_searched_audited_and_moved_to_disk(tmp_path: Path) -> None:
+    config = REDUCED.replace("N = 3", "N = 2")
+    expected = explore(MESSAGES, config)
+    with (
+        lowered(THREADS | COMPRESSED),
+        mock.patch.object(Arena, "compress", autospec=True, side_effect=Arena.compress) as spy,
+    ):
+        result = check(tmp_path, MESSAGES, config, threads=9, audit=True)
+        assert result.audit.rechecked and spy.call_args.args[0].compressed
+        assert (result.levels, result.generated_states) == expected["counts"][:2]
+        spy.reset_mock()
+        with mock.patch.object(Cramped, "kept", result.distinct_states - 1):
+            found = explore(MESSAGES, config, tmp_path / "disk", threads=9, folder=None)
+        assert found == expected | {"is serialised": True} and spy.call_args.args[0].compressed
 
 
 def test_a_random_configuration(tmp_path: Path) -> None:
