@@ -49,9 +49,11 @@ def measure_serial_share(case: list[str]) -> None:
     """
     from spectrace import cli
     from spectrace.base import forking
-    from spectrace.engines.native.searching.pool import Pool
+    from spectrace.engines.native.searching.pool import POOL_KERNELS, Pool
 
     run_tasks = Pool.map
+    call_kernels = Pool.call
+    run_kernels = POOL_KERNELS.run
     phases: list[list[float]] = []
 
     def time_tasks(pool: Pool, function: Callable[..., Any], *arguments: Iterable[Any]) -> Any:
@@ -66,6 +68,15 @@ def measure_serial_share(case: list[str]) -> None:
 
         return run_tasks(pool, run, *arguments)
 
+    def time_kernels(pool: Pool, kernel: int, calls: list[Any]) -> Any:
+        def run(address: int) -> None:
+            began = time.process_time()
+            run_kernels(address)
+            phases.append([(time.process_time() - began) / len(calls)] * len(calls))
+
+        POOL_KERNELS.run = run
+        return call_kernels(pool, kernel, calls)
+
     def time_parts(parts: list[Callable[[], Any]], processes: int, _end: float | None) -> Any:
         results = time_tasks(Pool(), call, parts)
         seconds = phases.pop()
@@ -74,6 +85,7 @@ def measure_serial_share(case: list[str]) -> None:
         return results
 
     Pool.map = time_tasks
+    Pool.call = time_kernels
     forking.run_forked = time_parts
     cli.run(["check", *case, "--no-swarm", "--threads", str(PREDICTED_CORES)])
     total = time.process_time()

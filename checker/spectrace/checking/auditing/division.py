@@ -28,7 +28,7 @@ from spectrace.engines.native.searching.memory import is_paging
 from spectrace.engines.native.searching.search import MemorySearch
 from spectrace.engines.results import AuditSummary, Result
 
-MIN_UNITS = 400_000  # of an audit that is divided
+MIN_UNITS = 100_000  # of an audit that is divided
 PROCESS_BYTES = 1 << 28  # of unused memory, for each further process
 
 # So many parts share the sample. The others each have a check that cannot be divided.

@@ -67,14 +67,14 @@ def kernel(signature: str) -> Callable[[Callable[..., Any]], KernelDefinition]:
     return lambda function: KernelDefinition(function, signature)
 
 
-def _to_words(arguments: tuple[Any, ...]) -> list[int]:
+def to_words(arguments: tuple[Any, ...]) -> list[int]:
     """An array is passed as its address and shape, and a named tuple as its fields."""
     words: list[int] = []
     for argument in arguments:
         if isinstance(argument, np.ndarray):
             words += (argument.ctypes.data, *argument.shape)
         elif isinstance(argument, tuple):
-            words += _to_words(argument)
+            words += to_words(argument)
         else:
             words.append(int(argument))
     return words
@@ -93,7 +93,7 @@ class KernelModule:
         function = ctypes.CFUNCTYPE(ctypes.c_int64)(self.address(name))
 
         def call(*args: Any) -> int:
-            return int(function(*map(ctypes.c_int64, _to_words(args))))
+            return int(function(*map(ctypes.c_int64, to_words(args))))
 
         setattr(self, name, call)
         return call

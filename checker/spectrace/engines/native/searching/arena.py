@@ -59,19 +59,18 @@ class Arena(Region):
             return
         head_words = b.COLUMNS + self.words + (self.words << bits)
         self._reserve_blocks(numbers.stop, len(numbers) * 16 * head_words)
-
-        def pack(share: range) -> float:
-            began = time.thread_time()
+        calls = []
+        for share in pool.split(numbers):
             head = np.empty(head_words, np.uint64)
             codes = np.empty((self.words, 1 << bits), np.uint16)
             slots = np.empty(4 << bits, np.uint16)
             blocks = address_of(self.directory), self.address, share.start, share.stop
-            PACKING_KERNELS.pack(*blocks, address_of(head), codes, slots)
-            return time.thread_time() - began
-
+            calls.append((*blocks, head, codes, slots))
         top = self.directory[b.TOP]
-        PACKING_KERNELS.load()
-        self.seconds += sum(pool.map(pack, pool.split(numbers, 2)))
+        pack = PACKING_KERNELS.address("pack")
+        began = time.process_time()
+        pool.call(pack, calls)
+        self.seconds += time.process_time() - began
         block_bytes = 8 * self.words << bits
         self.compressed = numbers.stop << bits
         self.saved_bytes += len(numbers) * block_bytes - int(self.directory[b.TOP] - top)

@@ -9,8 +9,6 @@ The sizes of rounds and chunks depend on measured times, but the order of the st
 
 from __future__ import annotations
 
-from collections.abc import Callable
-
 import numpy as np
 from numpy.typing import NDArray
 
@@ -100,11 +98,9 @@ class Rounds:
         if not store.grow(len(rows)):
             return k.ARENA_FULL
         arrays = address_of(self._r), address_of(rows), address_of(parents)
-
-        def append(worker: Worker, share: range) -> None:
-            PARALLEL_KERNELS.append(worker.p, *arrays, share.start, share.stop)
-
-        store.pool.map(append, workers, store.pool.split(range(len(rows))))
+        shares = zip(workers, store.pool.split(range(len(rows))), strict=False)
+        calls = [(worker.p, *arrays, share.start, share.stop) for worker, share in shares]
+        store.pool.call(PARALLEL_KERNELS.address("append"), calls)
         store.put(COUNT=store.count + len(rows))
         self._collect_counters(workers)
         return k.RUNNING
@@ -119,15 +115,22 @@ class Rounds:
         self._r[s.CHUNKS] = len(bounds) - 1
         self._r[s.NEXT_CHUNK] = 0
 
-    def _run_phase(self, kernel: Callable[..., int], workers: list[Worker]) -> list[int]:
+    def _run_phase(self, kernel: str, workers: list[Worker]) -> list[int]:
+        """As `Worker.call`, for all at once."""
         shared = address_of(self._r)
-        return self.store.pool.map(lambda worker: worker.call(kernel, shared), workers)
+        calls = [(worker.p, shared) for worker in workers]
+        before = [worker.copy_events() for worker in workers]
+        try:
+            return self.store.pool.call(PARALLEL_KERNELS.address(kernel), calls)
+        finally:
+            for worker, events in zip(workers, before, strict=True):
+                worker.undo_if_halted(events)
 
     def _expand(self, workers: list[Worker]) -> int:
         """Returns RUNNING if each chunk that was begun is finished."""
         store = self.store
         while True:
-            statuses = self._run_phase(PARALLEL_KERNELS.expand_chunks, workers)
+            statuses = self._run_phase("expand_chunks", workers)
             if store.halt[0]:
                 return k.BUDGET_SPENT
             if not any(statuses):
@@ -181,7 +184,7 @@ class Rounds:
         self._r[s.ORDER] = address_of(order)
         self._divide(range(len(pages)), len(workers))
         try:
-            self._run_phase(PARALLEL_KERNELS.commit_chunks, workers)
+            self._run_phase("commit_chunks", workers)
         finally:
             store.put(COUNT=min(targets[-1], store.quota), FULL=targets[-1] > store.quota)
             self._collect_counters(workers)

@@ -6,7 +6,7 @@ entries when it grows.
 
 from __future__ import annotations
 
-from functools import partial
+from itertools import pairwise
 
 import numpy as np
 from numpy.typing import NDArray
@@ -160,7 +160,6 @@ class Partition(Worker):
         """The threads move the upper half of the groups, then half of the rest, and so on."""
         groups = 1 << self.bits
         last_slots = self.table.view(np.uint64, k.GROUP * groups)[k.GROUP - 1 :: k.GROUP]
-        split_groups = partial(TABLE_KERNELS.split_groups, self.p)
         distances = []
         while len(shares := self.pool.split(range(-(-groups // 2), groups), SHARED_GROUPS)) > 1:
             bounds = [
@@ -169,7 +168,8 @@ class Partition(Worker):
             ]
             if bounds[0] == groups:
                 break
-            distances += self.pool.map(split_groups, bounds, [*bounds[1:], groups])
+            calls = [(self.p, *part) for part in pairwise([*bounds, groups])]
+            distances += self.pool.call(TABLE_KERNELS.address("split_groups"), calls)
             groups = bounds[0]
         held = np.zeros(HELD_ENTRIES, np.uint64)
         while need := TABLE_KERNELS.double_table(self.p, groups, address_of(held), len(held)):

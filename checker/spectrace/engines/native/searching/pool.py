@@ -2,82 +2,151 @@
 
 from __future__ import annotations
 
+import ctypes
 import threading
 import weakref
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Sequence
+from functools import partial
 from itertools import pairwise
-from queue import SimpleQueue
 from typing import Any, TypeVar
 
+import numpy as np
+
+from spectrace.engines.native.kernels.kernel_code import get_kernels, to_words
+from spectrace.engines.native.kernels.search import pool_fields as d
+from spectrace.engines.native.searching.memory import address_of
+
+POOL_KERNELS = get_kernels("search/pool")
+UNARY = ctypes.CFUNCTYPE(ctypes.c_int64, ctypes.c_int64)
+
 T = TypeVar("T")
-Inbox = SimpleQueue[Callable[[int], None] | None]
 
 
 class Pool:
     """The calling thread and `threads - 1` others, which start when they are first needed.
 
     Unlike with an executor, item i always goes to thread i, whose cache has the data of that item.
+    Only one thread at a time may use a pool, and not from within one of its calls.
     """
 
     def __init__(self, threads: int = 1) -> None:
         self.threads = threads
-        self._inboxes: list[Inbox] = []
-        self.close = weakref.finalize(self, _dismiss, self._inboxes)
+        self._team: Team | None = None
+        self._dismiss: Callable[[], object] = lambda: None
+
+    def close(self) -> None:
+        self._dismiss()
+        self._team = None
 
     def split(self, items: range, least: int = 1) -> list[range]:
         """Equal parts of a range: one for each thread, if each has at least `least` items."""
         parts = max(1, min(self.threads, len(items) // least))
         return [items[a:b] for a, b in pairwise(len(items) * i // parts for i in range(parts + 1))]
 
+    def call(self, kernel: int, calls: Sequence[tuple[Any, ...]]) -> list[int]:
+        """Calls the kernel at an address with each tuple of arguments. No thread needs the GIL."""
+        team = self._prepare(kernel, calls)
+        POOL_KERNELS.run(team.address)
+        results: list[int] = team.tasks[:, 0].tolist()
+        return results
+
     def map(self, function: Callable[..., T], *arguments: Iterable[Any]) -> list[T]:
         """As `map`. All calls have ended when it returns or raises, also after Ctrl-C."""
         items = list(zip(*arguments, strict=False))
-        threads = self._start(min(self.threads, len(items)))
+        if min(self.threads, len(items)) < 2:
+            return [function(*item) for item in items]
         results: list[Any] = [None] * len(items)
         errors: list[BaseException] = []
-        running = set(range(threads))
-        finished: SimpleQueue[None] = SimpleQueue()
 
-        def run(thread: int) -> None:
+        def run(i: int) -> int:
             try:
-                for i in range(thread, len(items), threads):
+                if not errors:
                     results[i] = function(*items[i])
             except BaseException as error:
                 errors.append(error)
-            running.remove(thread)
-            if not running:
-                finished.put(None)
+            return 0
 
-        for inbox in self._inboxes[: threads - 1]:
-            inbox.put(run)
-        run(0)
-        while running:
-            try:
-                finished.get()
-            except BaseException as error:  # the others still use the caller's memory
-                errors.append(error)
+        callback = UNARY(run)
+        team = self._prepare(_address_of_function(callback), [(i,) for i in range(len(items))])
+        try:
+            POOL_KERNELS.start(team.address)
+            for i in range(0, len(items), team.words[d.THREADS]):  # a callback would lose Ctrl-C
+                run(i)
+        finally:  # the others still use the caller's memory
+            team.wait()
         if errors:
             raise errors[0]
         return results
 
-    def _start(self, threads: int) -> int:
-        """Returns how many threads there are, of those that are wanted."""
-        for thread in range(len(self._inboxes) + 1, threads):
-            inbox: Inbox = SimpleQueue()
-            try:
-                threading.Thread(target=_serve, args=(inbox, thread), daemon=True).start()
-            except RuntimeError:  # the system allows no more
-                return thread
-            self._inboxes.append(inbox)
-        return max(1, threads)
+    def _prepare(self, function: int, calls: Sequence[tuple[Any, ...]]) -> Team:
+        if self._team is None or self._team.capacity < self.threads:
+            self.close()
+            self._team = Team(self.threads)
+            self._dismiss = weakref.finalize(self, self._team.dismiss)
+            self._dismiss.atexit = False
+        self._team.assign(function, calls, min(self.threads, len(calls)))
+        return self._team
 
 
-def _serve(inbox: Inbox, thread: int) -> None:
-    while run := inbox.get():
-        run(thread)
-        del run  # or it would keep the search alive
+class Team:
+    """The threads of a pool, which keep this object alive, and what they share."""
+
+    def __init__(self, capacity: int) -> None:
+        self.capacity = capacity
+        self.words = np.zeros(d.LOCKS + capacity, np.int64)
+        self.address = address_of(self.words)
+        self.tasks = np.zeros((0, d.TASK_WORDS), np.int64)
+        # It runs no Python code, in which a signal could raise an exception before the wait.
+        self.wait = partial(UNARY(POOL_KERNELS.address("wait")), self.address)
+        # Python's own locks are portable, and need no GIL.
+        self.words[d.ACQUIRE] = _address_of_function(ctypes.pythonapi.PyThread_acquire_lock)
+        self.words[d.RELEASE] = _address_of_function(ctypes.pythonapi.PyThread_release_lock)
+        self._size = 1
+        self._add_lock(0)
+
+    def assign(self, function: int, calls: Sequence[tuple[Any, ...]], threads: int) -> None:
+        """Describes the next work. It starts threads as far as they are wanted and allowed."""
+        while self._size < threads and self._add_thread():
+            self._size += 1
+        self.tasks = np.zeros((len(calls), d.TASK_WORDS), np.int64)
+        for task, arguments in zip(self.tasks, map(to_words, calls), strict=True):
+            task[: len(arguments)] = arguments
+        self.words[d.FUNCTION] = function
+        self.words[d.TASKS] = address_of(self.tasks)
+        self.words[d.COUNT] = len(calls)
+        self.words[d.THREADS] = max(1, min(threads, self._size))
+
+    def dismiss(self) -> None:
+        self.words[d.FUNCTION] = 0
+        self.words[d.THREADS] = self._size
+        POOL_KERNELS.start(self.address)
+
+    def _add_thread(self) -> bool:
+        self._add_lock(self._size)
+        try:
+            threading.Thread(target=self._serve, args=(self._size,), daemon=True).start()
+        except RuntimeError:  # the system allows no more
+            return False
+        return True
+
+    def _serve(self, thread: int) -> None:
+        POOL_KERNELS.serve(self.address, thread)
+
+    def _add_lock(self, thread: int) -> None:
+        """Gives a thread a lock that is already taken."""
+        lock = _call_python("PyThread_allocate_lock")
+        if not lock:
+            raise MemoryError
+        weakref.finalize(self, _call_python, "PyThread_free_lock", lock).atexit = False
+        _call_python("PyThread_acquire_lock", lock, 1)
+        self.words[d.LOCKS + thread] = lock
 
 
-def _dismiss(inboxes: list[Inbox]) -> None:
-    while inboxes:
-        inboxes.pop().put(None)
+def _address_of_function(function: Any) -> int:
+    """Unlike `ctypes.cast`, it makes no cycle of references."""
+    return ctypes.c_void_p.from_address(ctypes.addressof(function)).value or 0
+
+
+def _call_python(name: str, *words: int) -> int:
+    kind = ctypes.PYFUNCTYPE(ctypes.c_int64, *[ctypes.c_int64] * len(words))
+    return int(kind((name, ctypes.pythonapi))(*words))

@@ -43,13 +43,14 @@ PARALLEL_LEVEL = 1 << 14  # least states of a level for which several threads ar
 SERIAL_LEVELS = 16  # a search that is limited to so many such levels keeps to one thread
 MEMORY_SHARE = 0.85  # fraction of the available memory that is used if no limit is given
 SLICE_SECONDS = 0.04  # about how long a kernel runs before it returns
+ROUND_SECONDS = 0.15  # the same for a round, at most
 FIRST_SLICE = 1 << 14  # transitions
 MAX_RETRACED = 1 << 20  # most states that are searched again to find a path through carried levels
 THREAD_SECONDS = 0.002  # the least work for which another thread is woken
 NARROW_SECONDS = 0.3  # of a search, after which costly narrow levels get threads, too
 SCANNED_ROWS = 1 << 17  # the least rows that a thread gets when all are read
 COMPRESS_FROM_BYTES = 1 << 23  # of expanded rows
-COMPRESSED_BYTES = 1 << 19  # that are compressed at once, at least
+COMPRESSED_BYTES = 1 << 22  # that are compressed at once, at least, so that threads can share them
 COMPRESSION_SHARE = 0.2  # of the time, at most, while memory is ample
 READ_COST = 0.3  # of a compressed row, relative to compressing it
 PENDING_FACTOR = 6  # a guess of the states still to come, for each that waits to be expanded
@@ -383,7 +384,7 @@ class MemorySearch(MemoryLevels):
         if frontier < PARALLEL_LEVEL and len(self._workers) == 1 and spent < NARROW_SECONDS:
             return None
         # Early rounds are short, so that optimised code is soon used.
-        seconds = min(self.threads * SLICE_SECONDS, 2 * SLICE_SECONDS + spent / 8)
+        seconds = min(self.threads * ROUND_SECONDS, 2 * SLICE_SECONDS + spent / 8)
         by_time = seconds / self._seconds_per_state if self._seconds_per_state else PARALLEL_LEVEL
         by_memory = self._rounds.plan_rows(self.threads) / self._new_per_state
         rounds = math.ceil(frontier / max(1, min(by_memory, max(by_time, 4 * self.threads))))

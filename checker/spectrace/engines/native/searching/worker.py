@@ -193,13 +193,20 @@ class Worker:
 
     def call(self, kernel: Callable[..., int], *arguments: int) -> int:
         """Calls a kernel. If the spec's functions are halted, the events of this call are void."""
-        before = self.event_states.copy() if self.p[k.HAS_EVENT] else None
+        before = self.copy_events()
         status = kernel(self.p, *arguments)
-        if self.halt[0]:
-            self.event_states[:] = 0 if before is None else before
-            self.put(HAS_EVENT=before is not None)
-            self._reset_memo()
+        self.undo_if_halted(before)
         return status
+
+    def copy_events(self) -> Rows | None:
+        return self.event_states.copy() if self.p[k.HAS_EVENT] else None
+
+    def undo_if_halted(self, events: Rows | None) -> None:
+        """After a halt, goes back to these events, and forgets what the memo has learnt."""
+        if self.halt[0]:
+            self.event_states[:] = 0 if events is None else events
+            self.put(HAS_EVENT=events is not None)
+            self._reset_memo()
 
     @property
     def counters(self) -> Cells:

@@ -33,14 +33,15 @@ def encode_column(column, words, dictionary, codes, slots):
     return count
 
 
-@kernel("int64(int64, int64, int64, int64, int64, uint16[:, ::1], uint16[::1])")
-def pack(directory, arena, first, last, head, codes, slots):
+@kernel("int64(int64, int64, int64, int64, uint64[::1], uint16[:, ::1], uint16[::1])")
+def pack(directory, arena, first, last, buffer, codes, slots):
     """Compresses the blocks first..last-1 into zeroed memory.
 
-    head: the address of a buffer for all of a block but its rows.
+    buffer: for all of a block but its rows.
     codes: a buffer for each column.
     """
     words, n = codes.shape
+    head = np.int64(buffer.ctypes.data)
     for number in range(first, last):
         size = b.COLUMNS + words
         position = 0

@@ -1,256 +1,256 @@
-; made from 8c42bbf57fc9587245620dc68a66a50982984de4bd8eff82102832390d737e47
+; made from 41fa9e005178a39b404a54fdf08af5c1809bc96d4b3f04bb3a57bc2557fb470a
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
-define noundef i64 @pack(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, ptr %5, i64 %6, i64 %7, ptr %8, i64 %9) nounwind {
-  %11 = sub i64 %3, %2
-  %12 = icmp slt i64 %11, 1
-  br i1 %12, label %218, label %13
-13:
-  %14 = add nsw i64 %6, 2
-  %15 = icmp slt i64 %6, 1
-  %16 = icmp slt i64 %9, 1
-  %17 = add nsw i64 %9, -1
-  %18 = icmp slt i64 %7, 1
-  %19 = add i64 %4, -8
-  %20 = add i64 %4, 16
-  %21 = inttoptr i64 %4 to ptr
-  %22 = add i64 %4, 8
-  %23 = inttoptr i64 %22 to ptr
-  %24 = add i64 %0, 8
-  %25 = inttoptr i64 %24 to ptr
-  %26 = add i64 %0, 16
-  %27 = shl nuw i64 %9, 1
-  br label %100
-28:
-  %29 = icmp sgt i64 %102, 1
-  br i1 %29, label %100, label %218
-30:
-  %31 = phi i64 [ %32, %30 ], [ 0, %185 ]
-  %32 = add nuw nsw i64 %31, 1
-  %33 = shl nuw i64 2, %31
-  %34 = icmp slt i64 %33, %155
-  br i1 %34, label %30, label %35
-35:
-  %36 = phi i64 [ 0, %115 ], [ %155, %185 ], [ %155, %30 ]
-  %37 = phi i64 [ 0, %115 ], [ 0, %185 ], [ %32, %30 ]
-  %38 = shl i64 %109, 32
-  %39 = shl i64 %108, 4
-  %40 = or i64 %38, %39
-  %41 = or i64 %40, %37
-  %42 = shl i64 %110, 3
-  %43 = add i64 %42, %20
-  %44 = inttoptr i64 %43 to ptr
-  store i64 %41, ptr %44, align 8
-  %45 = add nsw i64 %36, %109
-  %46 = add nsw i64 %37, %108
-  %47 = icmp eq i64 %6, %111
-  br i1 %47, label %48, label %107
-48:
-  %49 = add nsw i64 %46, 7
-  %50 = ashr i64 %49, 3
-  br label %51
-51:
-  %52 = phi i64 [ %14, %100 ], [ %45, %48 ]
-  %53 = phi i64 [ 0, %100 ], [ %50, %48 ]
-  store i64 %53, ptr %21, align 8
-  %54 = shl nsw i64 %52, 3
-  store i64 %54, ptr %23, align 8
-  %55 = mul nsw i64 %53, %7
-  %56 = add nsw i64 %55, 15
-  %57 = and i64 %56, -8
-  %58 = add nsw i64 %57, %54
-  %59 = atomicrmw add ptr %25, i64 %58 acq_rel, align 8
-  %60 = shl i64 %101, 3
-  %61 = add i64 %26, %60
-  %62 = inttoptr i64 %61 to ptr
-  store i64 %59, ptr %62, align 8
-  %63 = icmp sgt i64 %52, 3
-  br i1 %63, label %64, label %75
-64:
-  %65 = phi i64 [ %72, %64 ], [ 0, %51 ]
-  %66 = shl nsw i64 %65, 3
-  %67 = add nsw i64 %66, %4
-  %68 = add nsw i64 %66, %59
-  %69 = inttoptr i64 %67 to ptr
-  %70 = load <4 x i64>, ptr %69, align 8
-  %71 = inttoptr i64 %68 to ptr
-  store <4 x i64> %70, ptr %71, align 8
-  %72 = add nuw nsw i64 %65, 4
-  %73 = add nuw nsw i64 %65, 8
-  %74 = icmp sgt i64 %73, %52
-  br i1 %74, label %75, label %64
-75:
-  %76 = phi i64 [ 0, %51 ], [ %72, %64 ]
-  %77 = and i64 %52, 2
-  %78 = icmp eq i64 %77, 0
-  br i1 %78, label %87, label %79
-79:
-  %80 = shl nsw i64 %76, 3
-  %81 = add nsw i64 %80, %4
-  %82 = add nsw i64 %80, %59
-  %83 = inttoptr i64 %81 to ptr
-  %84 = load <2 x i64>, ptr %83, align 8
-  %85 = inttoptr i64 %82 to ptr
-  store <2 x i64> %84, ptr %85, align 8
-  %86 = add nsw i64 %76, 2
-  br label %87
-87:
-  %88 = phi i64 [ %86, %79 ], [ %76, %75 ]
-  %89 = and i64 %52, 1
-  %90 = icmp eq i64 %89, 0
-  br i1 %90, label %187, label %91
-91:
-  %92 = shl i64 %88, 3
-  %93 = add i64 %92, %4
-  %94 = inttoptr i64 %93 to ptr
-  %95 = load i64, ptr %94, align 8
-  %96 = add i64 %92, %59
-  %97 = inttoptr i64 %96 to ptr
-  store i64 %95, ptr %97, align 8
-  br label %187
-98:
-  %99 = icmp eq i64 %6, %192
-  br i1 %99, label %28, label %190
-100:
-  %101 = phi i64 [ %2, %13 ], [ %104, %28 ]
-  %102 = phi i64 [ %11, %13 ], [ %103, %28 ]
-  %103 = add nsw i64 %102, -1
-  %104 = add i64 %101, 1
-  br i1 %15, label %51, label %105
-105:
-  %106 = mul i64 %101, %7
-  br label %107
-107:
-  %108 = phi i64 [ 0, %105 ], [ %46, %35 ]
-  %109 = phi i64 [ %14, %105 ], [ %45, %35 ]
-  %110 = phi i64 [ 0, %105 ], [ %111, %35 ]
-  %111 = add nuw nsw i64 %110, 1
-  %112 = mul i64 %110, %7
-  %113 = getelementptr i16, ptr %5, i64 %112
-  br i1 %16, label %115, label %114
-114:
-  tail call void @llvm.memset.p0.i64(ptr align 2 %8, i8 0, i64 %27, i1 false)
-  br label %115
+define noundef i64 @pack(i64 %0, i64 %1, i64 %2, i64 %3, ptr %4, i64 %5, ptr %6, i64 %7, i64 %8, ptr %9, i64 %10) nounwind {
+  %12 = ptrtoint ptr %4 to i64
+  %13 = sub i64 %3, %2
+  %14 = icmp slt i64 %13, 1
+  br i1 %14, label %219, label %15
+15:
+  %16 = add nsw i64 %7, 2
+  %17 = icmp slt i64 %7, 1
+  %18 = icmp slt i64 %10, 1
+  %19 = add nsw i64 %10, -1
+  %20 = icmp slt i64 %8, 1
+  %21 = add i64 %12, -8
+  %22 = add i64 %12, 16
+  %23 = add i64 %12, 8
+  %24 = inttoptr i64 %23 to ptr
+  %25 = add i64 %0, 8
+  %26 = inttoptr i64 %25 to ptr
+  %27 = add i64 %0, 16
+  %28 = shl nuw i64 %10, 1
+  br label %101
+29:
+  %30 = icmp sgt i64 %103, 1
+  br i1 %30, label %101, label %219
+31:
+  %32 = phi i64 [ %33, %31 ], [ 0, %186 ]
+  %33 = add nuw nsw i64 %32, 1
+  %34 = shl nuw i64 2, %32
+  %35 = icmp slt i64 %34, %156
+  br i1 %35, label %31, label %36
+36:
+  %37 = phi i64 [ 0, %116 ], [ %156, %186 ], [ %156, %31 ]
+  %38 = phi i64 [ 0, %116 ], [ 0, %186 ], [ %33, %31 ]
+  %39 = shl i64 %110, 32
+  %40 = shl i64 %109, 4
+  %41 = or i64 %39, %40
+  %42 = or i64 %41, %38
+  %43 = shl i64 %111, 3
+  %44 = add i64 %43, %22
+  %45 = inttoptr i64 %44 to ptr
+  store i64 %42, ptr %45, align 8
+  %46 = add nsw i64 %37, %110
+  %47 = add nsw i64 %38, %109
+  %48 = icmp eq i64 %7, %112
+  br i1 %48, label %49, label %108
+49:
+  %50 = add nsw i64 %47, 7
+  %51 = ashr i64 %50, 3
+  br label %52
+52:
+  %53 = phi i64 [ %16, %101 ], [ %46, %49 ]
+  %54 = phi i64 [ 0, %101 ], [ %51, %49 ]
+  store i64 %54, ptr %4, align 8
+  %55 = shl nsw i64 %53, 3
+  store i64 %55, ptr %24, align 8
+  %56 = mul nsw i64 %54, %8
+  %57 = add nsw i64 %56, 15
+  %58 = and i64 %57, -8
+  %59 = add nsw i64 %58, %55
+  %60 = atomicrmw add ptr %26, i64 %59 acq_rel, align 8
+  %61 = shl i64 %102, 3
+  %62 = add i64 %27, %61
+  %63 = inttoptr i64 %62 to ptr
+  store i64 %60, ptr %63, align 8
+  %64 = icmp sgt i64 %53, 3
+  br i1 %64, label %65, label %76
+65:
+  %66 = phi i64 [ %73, %65 ], [ 0, %52 ]
+  %67 = shl nsw i64 %66, 3
+  %68 = add nsw i64 %67, %12
+  %69 = add nsw i64 %67, %60
+  %70 = inttoptr i64 %68 to ptr
+  %71 = load <4 x i64>, ptr %70, align 8
+  %72 = inttoptr i64 %69 to ptr
+  store <4 x i64> %71, ptr %72, align 8
+  %73 = add nuw nsw i64 %66, 4
+  %74 = add nuw nsw i64 %66, 8
+  %75 = icmp sgt i64 %74, %53
+  br i1 %75, label %76, label %65
+76:
+  %77 = phi i64 [ 0, %52 ], [ %73, %65 ]
+  %78 = and i64 %53, 2
+  %79 = icmp eq i64 %78, 0
+  br i1 %79, label %88, label %80
+80:
+  %81 = shl nsw i64 %77, 3
+  %82 = add nsw i64 %81, %12
+  %83 = add nsw i64 %81, %60
+  %84 = inttoptr i64 %82 to ptr
+  %85 = load <2 x i64>, ptr %84, align 8
+  %86 = inttoptr i64 %83 to ptr
+  store <2 x i64> %85, ptr %86, align 8
+  %87 = add nsw i64 %77, 2
+  br label %88
+88:
+  %89 = phi i64 [ %87, %80 ], [ %77, %76 ]
+  %90 = and i64 %53, 1
+  %91 = icmp eq i64 %90, 0
+  br i1 %91, label %188, label %92
+92:
+  %93 = shl i64 %89, 3
+  %94 = add i64 %93, %12
+  %95 = inttoptr i64 %94 to ptr
+  %96 = load i64, ptr %95, align 8
+  %97 = add i64 %93, %60
+  %98 = inttoptr i64 %97 to ptr
+  store i64 %96, ptr %98, align 8
+  br label %188
+99:
+  %100 = icmp eq i64 %7, %193
+  br i1 %100, label %29, label %191
+101:
+  %102 = phi i64 [ %2, %15 ], [ %105, %29 ]
+  %103 = phi i64 [ %13, %15 ], [ %104, %29 ]
+  %104 = add nsw i64 %103, -1
+  %105 = add i64 %102, 1
+  br i1 %17, label %52, label %106
+106:
+  %107 = mul i64 %102, %8
+  br label %108
+108:
+  %109 = phi i64 [ 0, %106 ], [ %47, %36 ]
+  %110 = phi i64 [ %16, %106 ], [ %46, %36 ]
+  %111 = phi i64 [ 0, %106 ], [ %112, %36 ]
+  %112 = add nuw nsw i64 %111, 1
+  %113 = mul i64 %111, %8
+  %114 = getelementptr i16, ptr %6, i64 %113
+  br i1 %18, label %116, label %115
 115:
-  br i1 %18, label %35, label %159
+  tail call void @llvm.memset.p0.i64(ptr align 2 %9, i8 0, i64 %28, i1 false)
+  br label %116
 116:
-  %117 = zext i16 %183 to i64
-  %118 = add i64 %109, %117
-  %119 = shl i64 %118, 3
-  %120 = add i64 %119, %19
-  %121 = inttoptr i64 %120 to ptr
-  %122 = load i64, ptr %121, align 8
-  %123 = icmp eq i64 %122, %169
-  br i1 %123, label %153, label %124
-124:
-  %125 = phi i64 [ %127, %134 ], [ %178, %116 ]
-  %126 = add nsw i64 %125, 1
-  %127 = and i64 %126, %17
-  %128 = icmp slt i64 %127, 0
-  %129 = select i1 %128, i64 %9, i64 0
-  %130 = getelementptr i16, ptr %8, i64 %127
-  %131 = getelementptr i16, ptr %130, i64 %129
-  %132 = load i16, ptr %131, align 2
-  %133 = icmp eq i16 %132, 0
-  br i1 %133, label %142, label %134
-134:
-  %135 = zext i16 %132 to i64
-  %136 = add i64 %109, %135
-  %137 = shl i64 %136, 3
-  %138 = add i64 %137, %19
-  %139 = inttoptr i64 %138 to ptr
-  %140 = load i64, ptr %139, align 8
-  %141 = icmp eq i64 %140, %169
-  br i1 %141, label %153, label %124
-142:
-  %143 = phi i64 [ %180, %159 ], [ %129, %124 ]
-  %144 = phi i64 [ %178, %159 ], [ %127, %124 ]
-  %145 = getelementptr i16, ptr %8, i64 %144
-  %146 = getelementptr i16, ptr %145, i64 %143
-  %147 = add i64 %160, %109
-  %148 = shl i64 %147, 3
-  %149 = add i64 %148, %4
-  %150 = inttoptr i64 %149 to ptr
-  store i64 %169, ptr %150, align 8
-  %151 = add nsw i64 %160, 1
-  %152 = trunc i64 %151 to i16
-  store i16 %152, ptr %146, align 2
-  br label %153
-153:
-  %154 = phi i16 [ %152, %142 ], [ %183, %116 ], [ %132, %134 ]
-  %155 = phi i64 [ %151, %142 ], [ %160, %116 ], [ %160, %134 ]
-  %156 = add i16 %154, -1
-  %157 = getelementptr i16, ptr %113, i64 %161
-  store i16 %156, ptr %157, align 2
-  %158 = icmp eq i64 %162, %7
-  br i1 %158, label %185, label %159
-159:
-  %160 = phi i64 [ %155, %153 ], [ 0, %115 ]
-  %161 = phi i64 [ %162, %153 ], [ 0, %115 ]
-  %162 = add nuw nsw i64 %161, 1
-  %163 = add i64 %161, %106
-  %164 = mul i64 %163, %6
-  %165 = add i64 %164, %110
-  %166 = shl i64 %165, 3
-  %167 = add i64 %166, %1
-  %168 = inttoptr i64 %167 to ptr
-  %169 = load i64, ptr %168, align 8
-  %170 = lshr i64 %169, 32
-  %171 = xor i64 %170, %169
-  %172 = mul i64 %171, -2960836687051489901
-  %173 = lshr i64 %172, 32
-  %174 = xor i64 %173, %172
-  %175 = mul i64 %174, -2960836687051489901
-  %176 = lshr i64 %175, 32
-  %177 = xor i64 %176, %175
-  %178 = and i64 %177, %17
-  %179 = icmp slt i64 %178, 0
-  %180 = select i1 %179, i64 %9, i64 0
-  %181 = getelementptr i16, ptr %8, i64 %178
-  %182 = getelementptr i16, ptr %181, i64 %180
-  %183 = load i16, ptr %182, align 2
-  %184 = icmp eq i16 %183, 0
-  br i1 %184, label %142, label %116
-185:
-  %186 = icmp sgt i64 %155, 1
-  br i1 %186, label %30, label %35
-187:
-  br i1 %15, label %28, label %188
+  br i1 %20, label %36, label %160
+117:
+  %118 = zext i16 %184 to i64
+  %119 = add i64 %110, %118
+  %120 = shl i64 %119, 3
+  %121 = add i64 %120, %21
+  %122 = inttoptr i64 %121 to ptr
+  %123 = load i64, ptr %122, align 8
+  %124 = icmp eq i64 %123, %170
+  br i1 %124, label %154, label %125
+125:
+  %126 = phi i64 [ %128, %135 ], [ %179, %117 ]
+  %127 = add nsw i64 %126, 1
+  %128 = and i64 %127, %19
+  %129 = icmp slt i64 %128, 0
+  %130 = select i1 %129, i64 %10, i64 0
+  %131 = getelementptr i16, ptr %9, i64 %128
+  %132 = getelementptr i16, ptr %131, i64 %130
+  %133 = load i16, ptr %132, align 2
+  %134 = icmp eq i16 %133, 0
+  br i1 %134, label %143, label %135
+135:
+  %136 = zext i16 %133 to i64
+  %137 = add i64 %110, %136
+  %138 = shl i64 %137, 3
+  %139 = add i64 %138, %21
+  %140 = inttoptr i64 %139 to ptr
+  %141 = load i64, ptr %140, align 8
+  %142 = icmp eq i64 %141, %170
+  br i1 %142, label %154, label %125
+143:
+  %144 = phi i64 [ %181, %160 ], [ %130, %125 ]
+  %145 = phi i64 [ %179, %160 ], [ %128, %125 ]
+  %146 = getelementptr i16, ptr %9, i64 %145
+  %147 = getelementptr i16, ptr %146, i64 %144
+  %148 = add i64 %161, %110
+  %149 = shl i64 %148, 3
+  %150 = add i64 %149, %12
+  %151 = inttoptr i64 %150 to ptr
+  store i64 %170, ptr %151, align 8
+  %152 = add nsw i64 %161, 1
+  %153 = trunc i64 %152 to i16
+  store i16 %153, ptr %147, align 2
+  br label %154
+154:
+  %155 = phi i16 [ %153, %143 ], [ %184, %117 ], [ %133, %135 ]
+  %156 = phi i64 [ %152, %143 ], [ %161, %117 ], [ %161, %135 ]
+  %157 = add i16 %155, -1
+  %158 = getelementptr i16, ptr %114, i64 %162
+  store i16 %157, ptr %158, align 2
+  %159 = icmp eq i64 %163, %8
+  br i1 %159, label %186, label %160
+160:
+  %161 = phi i64 [ %156, %154 ], [ 0, %116 ]
+  %162 = phi i64 [ %163, %154 ], [ 0, %116 ]
+  %163 = add nuw nsw i64 %162, 1
+  %164 = add i64 %162, %107
+  %165 = mul i64 %164, %7
+  %166 = add i64 %165, %111
+  %167 = shl i64 %166, 3
+  %168 = add i64 %167, %1
+  %169 = inttoptr i64 %168 to ptr
+  %170 = load i64, ptr %169, align 8
+  %171 = lshr i64 %170, 32
+  %172 = xor i64 %171, %170
+  %173 = mul i64 %172, -2960836687051489901
+  %174 = lshr i64 %173, 32
+  %175 = xor i64 %174, %173
+  %176 = mul i64 %175, -2960836687051489901
+  %177 = lshr i64 %176, 32
+  %178 = xor i64 %177, %176
+  %179 = and i64 %178, %19
+  %180 = icmp slt i64 %179, 0
+  %181 = select i1 %180, i64 %10, i64 0
+  %182 = getelementptr i16, ptr %9, i64 %179
+  %183 = getelementptr i16, ptr %182, i64 %181
+  %184 = load i16, ptr %183, align 2
+  %185 = icmp eq i16 %184, 0
+  br i1 %185, label %143, label %117
+186:
+  %187 = icmp sgt i64 %156, 1
+  br i1 %187, label %31, label %36
 188:
-  %189 = add nsw i64 %59, %54
-  br label %190
-190:
-  %191 = phi i64 [ 0, %188 ], [ %192, %98 ]
-  %192 = add nuw nsw i64 %191, 1
-  br i1 %18, label %98, label %193
-193:
-  %194 = shl i64 %191, 3
-  %195 = add i64 %194, %20
-  %196 = inttoptr i64 %195 to ptr
-  %197 = load i64, ptr %196, align 8
-  %198 = lshr i64 %197, 4
-  %199 = lshr i64 %197, 7
-  %200 = and i64 %199, 33554431
-  %201 = add i64 %189, %200
-  %202 = mul i64 %191, %7
-  %203 = getelementptr i16, ptr %5, i64 %202
-  %204 = and i64 %198, 7
-  br label %205
-205:
-  %206 = phi i64 [ 0, %193 ], [ %207, %205 ]
-  %207 = add nuw nsw i64 %206, 1
-  %208 = mul nsw i64 %206, %53
-  %209 = add i64 %201, %208
-  %210 = getelementptr i16, ptr %203, i64 %206
-  %211 = load i16, ptr %210, align 2
-  %212 = zext i16 %211 to i64
-  %213 = shl nuw nsw i64 %212, %204
-  %214 = inttoptr i64 %209 to ptr
-  %215 = load i64, ptr %214, align 1
-  %216 = or i64 %213, %215
-  store i64 %216, ptr %214, align 1
-  %217 = icmp eq i64 %7, %207
-  br i1 %217, label %98, label %205
-218:
+  br i1 %17, label %29, label %189
+189:
+  %190 = add nsw i64 %60, %55
+  br label %191
+191:
+  %192 = phi i64 [ 0, %189 ], [ %193, %99 ]
+  %193 = add nuw nsw i64 %192, 1
+  br i1 %20, label %99, label %194
+194:
+  %195 = shl i64 %192, 3
+  %196 = add i64 %195, %22
+  %197 = inttoptr i64 %196 to ptr
+  %198 = load i64, ptr %197, align 8
+  %199 = lshr i64 %198, 4
+  %200 = lshr i64 %198, 7
+  %201 = and i64 %200, 33554431
+  %202 = add i64 %190, %201
+  %203 = mul i64 %192, %8
+  %204 = getelementptr i16, ptr %6, i64 %203
+  %205 = and i64 %199, 7
+  br label %206
+206:
+  %207 = phi i64 [ 0, %194 ], [ %208, %206 ]
+  %208 = add nuw nsw i64 %207, 1
+  %209 = mul nsw i64 %207, %54
+  %210 = add i64 %202, %209
+  %211 = getelementptr i16, ptr %204, i64 %207
+  %212 = load i16, ptr %211, align 2
+  %213 = zext i16 %212 to i64
+  %214 = shl nuw nsw i64 %213, %205
+  %215 = inttoptr i64 %210 to ptr
+  %216 = load i64, ptr %215, align 1
+  %217 = or i64 %214, %216
+  store i64 %217, ptr %215, align 1
+  %218 = icmp eq i64 %8, %208
+  br i1 %218, label %99, label %206
+219:
   ret i64 0
 }
 define noundef i64 @unpack(i64 %0, i64 %1, i64 %2, ptr writeonly %3, i64 %4, i64 %5) nounwind {

@@ -1,0 +1,16 @@
+"""The words that the threads of a pool share (pool.py); `b` there is their address."""
+
+from itertools import count
+
+_index = count()
+ACQUIRE = next(_index)  # the address of a function that takes a lock
+RELEASE = next(_index)  # of one that releases it, in any thread
+FUNCTION = next(_index)  # of the function to call; 0 if the threads are to end
+TASKS = next(_index)  # of TASK_WORDS words for each call: its arguments, and later its result
+COUNT = next(_index)  # the number of these calls
+THREADS = next(_index)  # how many threads share them
+RUNNING = next(_index)  # how many of those have not finished, apart from the first
+IS_STARTED = next(_index)  # 1 until the first thread has waited for the others
+LOCKS = next(_index)  # the lock on which the first thread sleeps; those of the others follow
+
+TASK_WORDS = 12
