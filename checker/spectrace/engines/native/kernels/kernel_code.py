@@ -86,6 +86,7 @@ class KernelModule:
     def __init__(self, source: Path) -> None:
         self._source = source
         self._loaded: Any = None
+        self._addresses: dict[str, int] = {}
         self._lock = threading.Lock()
 
     def __getattr__(self, name: str) -> Callable[..., int]:
@@ -104,10 +105,11 @@ class KernelModule:
 
     def address(self, name: str) -> int:
         """The address of the C function, or of a global variable."""
-        address = int(self._engine.get_function_address(name))
-        if not address:
+        if name not in self._addresses:  # LLVM's lock may be held by a thread that compiles
+            self._addresses[name] = int(self._engine.get_function_address(name))
+        if not self._addresses[name]:
             raise AttributeError(name)
-        return address
+        return self._addresses[name]
 
     def defines(self, name: str) -> bool:
         return bool(self._engine.get_function_address(name))
