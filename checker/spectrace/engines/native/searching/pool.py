@@ -6,6 +6,7 @@ import ctypes
 import threading
 import weakref
 from collections.abc import Callable, Iterable, Sequence
+from contextlib import suppress
 from functools import partial
 from itertools import pairwise
 from typing import Any, TypeVar
@@ -17,7 +18,11 @@ from spectrace.engines.native.kernels.search import pool_fields as d
 from spectrace.engines.native.searching.memory import address_of
 
 POOL_KERNELS = get_kernels("search/pool")
-UNARY = ctypes.CFUNCTYPE(ctypes.c_int64, ctypes.c_int64)
+WORD = ctypes.c_int64
+UNARY = ctypes.CFUNCTYPE(WORD, WORD)
+ALLOCATE_LOCK = ctypes.PYFUNCTYPE(WORD)(("PyThread_allocate_lock", ctypes.pythonapi))
+ACQUIRE_LOCK = ctypes.PYFUNCTYPE(None, WORD, WORD)(("PyThread_acquire_lock", ctypes.pythonapi))
+FREE_LOCK = ctypes.PYFUNCTYPE(None, WORD)(("PyThread_free_lock", ctypes.pythonapi))
 
 T = TypeVar("T")
 
@@ -35,8 +40,8 @@ class Pool:
         self._dismiss: Callable[[], object] = lambda: None
 
     def close(self) -> None:
-        self._dismiss()
         self._team = None
+        self._dismiss()
 
     def split(self, items: range, least: int = 1) -> list[range]:
         """Equal parts of a range: one for each thread, if each has at least `least` items."""
@@ -55,7 +60,7 @@ class Pool:
         items = list(zip(*arguments, strict=False))
         if min(self.threads, len(items)) < 2:
             return [function(*item) for item in items]
-        results: list[Any] = [None] * len(items)
+        results: dict[int, T] = {}
         errors: list[BaseException] = []
 
         def run(i: int) -> int:
@@ -69,18 +74,17 @@ class Pool:
         callback = UNARY(run)
         team = self._prepare(_address_of_function(callback), [(i,) for i in range(len(items))])
         try:
-            POOL_KERNELS.start(team.address)
+            team.start()
             for i in range(0, len(items), team.words[d.THREADS]):  # a callback would lose Ctrl-C
                 run(i)
         finally:  # the others still use the caller's memory
             team.wait()
-        if errors:
-            raise errors[0]
-        return results
+        if errors or len(results) < len(items):  # a callback may lack the memory to note its error
+            raise errors[0] if errors else MemoryError
+        return [results[i] for i in range(len(items))]
 
     def _prepare(self, function: int, calls: Sequence[tuple[Any, ...]]) -> Team:
-        if self._team is None or self._team.capacity < self.threads:
-            self.close()
+        if self._team is None:
             self._team = Team(self.threads)
             self._dismiss = weakref.finalize(self, self._team.dismiss)
             self._dismiss.atexit = False
@@ -92,22 +96,25 @@ class Team:
     """The threads of a pool, which keep this object alive, and what they share."""
 
     def __init__(self, capacity: int) -> None:
-        self.capacity = capacity
+        self._capacity = capacity
+        self._size = 1
         self.words = np.zeros(d.LOCKS + capacity, np.int64)
         self.address = address_of(self.words)
         self.tasks = np.zeros((0, d.TASK_WORDS), np.int64)
-        # It runs no Python code, in which a signal could raise an exception before the wait.
+        # These run no Python code, in which a signal could raise an exception.
+        self.start = partial(UNARY(POOL_KERNELS.address("start")), self.address)
         self.wait = partial(UNARY(POOL_KERNELS.address("wait")), self.address)
         # Python's own locks are portable, and need no GIL.
-        self.words[d.ACQUIRE] = _address_of_function(ctypes.pythonapi.PyThread_acquire_lock)
+        self.words[d.ACQUIRE] = _address_of_function(ACQUIRE_LOCK)
         self.words[d.RELEASE] = _address_of_function(ctypes.pythonapi.PyThread_release_lock)
-        self._size = 1
-        self._add_lock(0)
+        self.words[d.LOCKS :] = [self._make_taken_lock() for _ in range(capacity)]
 
     def assign(self, function: int, calls: Sequence[tuple[Any, ...]], threads: int) -> None:
         """Describes the next work. It starts threads as far as they are wanted and allowed."""
-        while self._size < threads and self._add_thread():
-            self._size += 1
+        with suppress(RuntimeError):  # the system allows no more
+            while self._size < min(threads, self._capacity):
+                threading.Thread(target=self._serve, args=(self._size,), daemon=True).start()
+                self._size += 1
         self.tasks = np.zeros((len(calls), d.TASK_WORDS), np.int64)
         for task, arguments in zip(self.tasks, map(to_words, calls), strict=True):
             task[: len(arguments)] = arguments
@@ -118,35 +125,21 @@ class Team:
 
     def dismiss(self) -> None:
         self.words[d.FUNCTION] = 0
-        self.words[d.THREADS] = self._size
-        POOL_KERNELS.start(self.address)
-
-    def _add_thread(self) -> bool:
-        self._add_lock(self._size)
-        try:
-            threading.Thread(target=self._serve, args=(self._size,), daemon=True).start()
-        except RuntimeError:  # the system allows no more
-            return False
-        return True
+        self.words[d.THREADS] = self._capacity  # Ctrl-C may have left a thread uncounted
+        self.start()
 
     def _serve(self, thread: int) -> None:
         POOL_KERNELS.serve(self.address, thread)
 
-    def _add_lock(self, thread: int) -> None:
-        """Gives a thread a lock that is already taken."""
-        lock = _call_python("PyThread_allocate_lock")
+    def _make_taken_lock(self) -> int:
+        lock = int(ALLOCATE_LOCK())
         if not lock:
             raise MemoryError
-        weakref.finalize(self, _call_python, "PyThread_free_lock", lock).atexit = False
-        _call_python("PyThread_acquire_lock", lock, 1)
-        self.words[d.LOCKS + thread] = lock
+        weakref.finalize(self, FREE_LOCK, lock).atexit = False
+        ACQUIRE_LOCK(lock, 1)
+        return lock
 
 
 def _address_of_function(function: Any) -> int:
     """Unlike `ctypes.cast`, it makes no cycle of references."""
     return ctypes.c_void_p.from_address(ctypes.addressof(function)).value or 0
-
-
-def _call_python(name: str, *words: int) -> int:
-    kind = ctypes.PYFUNCTYPE(ctypes.c_int64, *[ctypes.c_int64] * len(words))
-    return int(kind((name, ctypes.pythonapi))(*words))
