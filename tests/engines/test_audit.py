@@ -107,7 +107,8 @@ def test_a_divided_audit_covers_as_much_with_any_number_of_processes():
     def audit(threads):
         return spectrace.check("paxos", symmetry=False, audit=0.1, threads=threads).audit
 
-    whole = audit(1)
+    with thresholds.lowered({"checking.auditing.division.MIN_UNITS": 1 << 60}):
+        whole = audit(1)
     with thresholds.lowered(thresholds.DIVIDED_AUDIT):
         divided = audit(1)
         assert audit(2) == audit(7) == divided != whole
