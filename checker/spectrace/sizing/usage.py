@@ -23,7 +23,7 @@ if TYPE_CHECKING:
 Rows = NDArray[np.uint64]
 MAX_ROWS = 1 << 22  # with more rows, only the last ones and a sample of the others are read
 CHUNK = 1 << 15
-MIN_CHUNKS = 8  # for a thread; more threads would only wait for Python's lock
+MIN_CHUNKS = 16  # for a thread; more threads would take memory, and wait for the GIL
 
 
 def measure_sizes(state_layout: StateLayout, stored: Partition, count: int) -> dict[str, int]:
