@@ -135,6 +135,19 @@ def test_a_view_does_not_depend_on_threads(seed, tmp_path):
         assert shared[name] == alone[name]
 
 
+def test_the_measured_sizes_do_not_depend_on_threads(tmp_path):
+    path = tmp_path / "sizes.spec"
+    path.write_text(
+        "protocol sizes\nvar low: int = 0\nvar high: int = 0\n"
+        "action Down\n    require low > -9\n    low := low - 1\n"
+        "action Up\n    require high < 7\n    high := high + 1\n"
+    )
+    with thresholds.lowered({"sizing.usage.CHUNK": 4, "sizing.usage.MIN_CHUNKS": 1}):
+        for threads in (1, 9):
+            result = spectrace.check(path, deadlock=False, threads=threads)
+            assert sorted(result.needed.values()) == [-9, 0, 0, 7]
+
+
 @pytest.mark.slow
 @pytest.mark.parametrize("name", ["graph.spec", "Test.tla"])
 def test_a_full_disk_stops_the_move_of_saved_levels(name, tmp_path, monkeypatch):
