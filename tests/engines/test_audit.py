@@ -471,3 +471,26 @@ def test_a_refinement_that_is_not_checked(write, monkeypatch):
         lambda _exploration, result, *_, **__: result,
     )
     assert_stopped(spec, "tour does not allow the last step")
+
+
+def test_optional_sets_and_maps_are_spliced(write):
+    spec = write("""
+        protocol optional_parts
+        sort Key
+        var ticks: 0..400 = 0
+        var held: map Key -> set[Key]? = {k: none for k in Key}
+        type Flags = map Key -> bool
+        var flags: Flags? = none
+        action Hold(k: Key)
+            held[k] := {k}
+            flags := {other: other == k for other in Key}
+        action Drop(k: Key)
+            held[k] := none
+            flags := none
+            ticks := (ticks + 1) % 401
+        invariant Own: forall k: Key. held[k] == none or k in the(held[k])
+        instance two: Key = 2
+        """)
+    result = spectrace.check(spec)
+    assert result.verdict == "holds"
+    assert result.audit.spliced > 3

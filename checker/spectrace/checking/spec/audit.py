@@ -157,6 +157,8 @@ class SpecEngine:
 
     def splice(self, first: State, second: State, random: Random) -> State:
         def mix(one: Value, other: Value) -> Value:
+            if one is None or other is None:  # of an optional type
+                return random.choice((one, other))
             if type(one) is Map and random.random() < 0.5:
                 return Map({key: mix(value, other[key]) for key, value in one.items()})
             if type(one) is frozenset and random.random() < 0.5:
