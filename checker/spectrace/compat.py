@@ -31,6 +31,8 @@ MOVED = {
     "spectrace.checking.scenarios": "spectrace.models.spec_scenarios",
     "spectrace.checking.violations": "spectrace.models.spec_violations",
     "spectrace.checking.weights": "spectrace.checking.walk_options",
+    "spectrace.conformance.monitor": "spectrace.models.compiled",
+    "spectrace.conformance.records": "spectrace.conformance.spec.records",
     "spectrace.conformance.validation.history": "spectrace.conformance.diagnosis.message_history",
     "spectrace.core": "spectrace.spec",
     "spectrace.core.semantics.meter": "spectrace.base.meter",
@@ -70,6 +72,7 @@ SPLIT = {
         "engines.smt.unbounded.terms",
         "engines.smt.unbounded.theories",
     ],
+    "models.compiled": ["conformance.spec.records"],
     "report": ["report.explanations"],
     "report.tla": ["report.export"],
     "spec.language": [

@@ -6,9 +6,9 @@ import random
 import pytest
 
 import spectrace
-from spectrace.conformance.monitor import clauses, keyed
-from spectrace.conformance.monitor.properties import PropertyChecker
-from spectrace.conformance.monitor.steps import Valuations
+from spectrace.models.compiled import clauses, keyed
+from spectrace.models.compiled.properties import PropertyChecker
+from spectrace.models.compiled.steps import Valuations
 from spectrace.spec.semantics.initial import initial_states
 from spectrace.spec.semantics.interpreter import (
     EvaluationError,

@@ -12,7 +12,7 @@ from spectrace.conformance.events.causality import CausalOrder
 from spectrace.conformance.events.event import LogEvent
 from spectrace.conformance.events.expressions import MISSING
 from spectrace.conformance.logs.lines import LogLine
-from spectrace.conformance.monitor.layered import MIN_LAYERED_KEYS, LayeredMap, layer_large_maps
+from spectrace.models.compiled.layered import MIN_LAYERED_KEYS, LayeredMap, layer_large_maps
 from spectrace.spec.typed.values import Map
 
 

@@ -10,8 +10,8 @@ from typing import Any
 
 import pytest
 
-from spectrace.conformance.monitor.clauses import common_prefix_length
-from spectrace.conformance.monitor.shared import SharedSequence, new_root
+from spectrace.models.compiled.clauses import common_prefix_length
+from spectrace.models.compiled.shared import SharedSequence, new_root
 from spectrace.spec.typed.sequences import _common
 
 

@@ -19,7 +19,7 @@ from spectrace.conformance.api.validate import validate
 from spectrace.conformance.api.validation_results import RecordAnswer
 from spectrace.conformance.events.binding import load_binding
 from spectrace.conformance.logs.lines import Log
-from spectrace.conformance.records.record import is_record
+from spectrace.conformance.spec.records.record import is_record
 from spectrace.conformance.validation.validate import find_binding
 
 TRACES = Path(__file__).parents[2] / "traces"

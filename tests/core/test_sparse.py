@@ -17,7 +17,7 @@ from hypothesis import strategies as st
 from shipped import load
 
 from spectrace import bind
-from spectrace.conformance.records.values import NotAValue, PlainReader
+from spectrace.conformance.spec.records.values import NotAValue, PlainReader
 from spectrace.engines.python.compiled import CompiledInstance
 from spectrace.report.display import Display
 from spectrace.report.trace import ItfCodec, JsonEncoder

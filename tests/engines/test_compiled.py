@@ -20,7 +20,7 @@ from spectrace import bind
 from spectrace.base.errors import BindError
 from spectrace.base.source import Source
 from spectrace.base.spec_files import shipped_specs
-from spectrace.conformance.monitor.follower import MessageLog
+from spectrace.conformance.spec.records.follower import MessageLog
 from spectrace.engines.python.compiled import CompiledInstance
 from spectrace.engines.python.node import (
     BlockedStep,

@@ -16,7 +16,7 @@ import msgspec
 import pytest
 
 from spectrace.base.errors import NoReplyError, UsageError
-from spectrace.conformance.records.clients import began
+from spectrace.conformance.spec.records.clients import began
 from spectrace.models.loading.api import load
 from spectrace_impl.runtime.folder import ClusterConfig
 from spectrace_impl.runtime.node.clients import ClientHandler

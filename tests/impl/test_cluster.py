@@ -18,7 +18,7 @@ from shipped import load
 from spectrace.base.spec_files import shipped_specs
 from spectrace.cli import run
 from spectrace.conformance.logs.lines import Log
-from spectrace.conformance.records.record import validate_record
+from spectrace.conformance.spec.records.record import validate_record
 from spectrace_impl.runtime.protocol import protocol_of
 from spectrace_impl.runtime.store.client import Session
 from spectrace_impl.runtime.store.locks import acquire, fencing_condition, release

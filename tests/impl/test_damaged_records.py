@@ -11,7 +11,7 @@ from shipped import load
 
 from spectrace import Error
 from spectrace.conformance.logs.lines import Log
-from spectrace.conformance.records.record import RecordResult, validate_record
+from spectrace.conformance.spec.records.record import RecordResult, validate_record
 
 Lines = list[dict[str, Any]]
 SERVICE = {"process": "TM", "param": "v", "log": "ready", "until": None, "part": None}

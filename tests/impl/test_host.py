@@ -27,8 +27,8 @@ from shipped import load
 from spectrace.base.errors import UsageError
 from spectrace.base.source import Source
 from spectrace.conformance.logs.lines import Log
-from spectrace.conformance.records.clients import began
-from spectrace.conformance.records.record import validate_record
+from spectrace.conformance.spec.records.clients import began
+from spectrace.conformance.spec.records.record import validate_record
 from spectrace.spec.language.load import load_model
 from spectrace.spec.typed.types import (
     BagOf,

@@ -13,7 +13,7 @@ import spectrace
 from spectrace.base.source import Source
 from spectrace.cli import run
 from spectrace.conformance.logs.lines import Log
-from spectrace.conformance.records.record import validate_record
+from spectrace.conformance.spec.records.record import validate_record
 from spectrace.spec.language.load import load_model
 
 # `flying` counts the messages in the network by hand.

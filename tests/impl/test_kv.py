@@ -16,7 +16,7 @@ from shipped import load
 from tiers import long
 
 from spectrace.base.spec_files import shipped_specs
-from spectrace.conformance.records.clients import Clients, began
+from spectrace.conformance.spec.records.clients import Clients, began
 from spectrace_impl.runtime.plan import make_plan
 from spectrace_impl.runtime.protocol import protocol_of
 from spectrace_impl.runtime.simulation.clients import (

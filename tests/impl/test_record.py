@@ -19,7 +19,7 @@ from spectrace.base.spec_files import shipped_specs
 from spectrace.conformance.api.validate import validate
 from spectrace.conformance.api.validation_results import RecordAnswer
 from spectrace.conformance.logs.lines import Log
-from spectrace.conformance.records.record import is_record, validate_record
+from spectrace.conformance.spec.records.record import is_record, validate_record
 from spectrace.spec.language.load import load_model
 from spectrace_impl.runtime.cluster import ClusterOptions, run_cluster
 from spectrace_impl.runtime.plan import make_plan
@@ -455,9 +455,9 @@ def test_an_invariant_that_is_only_sampled_is_named(
 ) -> None:
     file = tmp_path / "run.ndjson"
     recorded(simulate, file, "paxos", 0)
-    monkeypatch.setattr("spectrace.conformance.monitor.follower.STEPS_PER_RATE", 1 << 30)
+    monkeypatch.setattr("spectrace.conformance.spec.records.follower.STEPS_PER_RATE", 1 << 30)
     assert validate("paxos", file).data()["sampled"] == []
-    monkeypatch.setattr("spectrace.conformance.monitor.follower.STEPS_PER_RATE", 2)
+    monkeypatch.setattr("spectrace.conformance.spec.records.follower.STEPS_PER_RATE", 2)
     answer = validate("paxos", file)
     sampled = answer.data()["sampled"]
     assert sampled and f"only some states, as it is costly: {sampled[0]}" in str(answer)

@@ -9,7 +9,7 @@ import json
 import msgspec
 
 from spectrace.base.source import Source
-from spectrace.conformance.records.values import PlainReader
+from spectrace.conformance.spec.records.values import PlainReader
 from spectrace.report.trace import JsonEncoder
 from spectrace.spec.instantiate.bind import bind
 from spectrace.spec.language.load import load_model

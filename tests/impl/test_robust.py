@@ -26,7 +26,7 @@ from test_host import hosts, run_until
 
 from spectrace.cli import run
 from spectrace.conformance.logs.lines import Log
-from spectrace.conformance.records.record import validate_record
+from spectrace.conformance.spec.records.record import validate_record
 from spectrace_impl.runtime.cluster import ClusterOptions, run_cluster
 from spectrace_impl.runtime.plan import make_plan
 from spectrace_impl.runtime.store.client import Session

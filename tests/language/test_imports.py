@@ -13,7 +13,7 @@ import spectrace
 from spectrace.base.errors import SpecErrors
 from spectrace.base.source import Span
 from spectrace.base.spec_files import shipped_modules
-from spectrace.conformance.records.versions import load_stored_model
+from spectrace.conformance.spec.records.versions import load_stored_model
 from spectrace.spec.semantics.initial import initial_states
 from spectrace.tools.lsp.completion import complete
 from spectrace.tools.lsp.document import Document

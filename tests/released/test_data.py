@@ -15,8 +15,8 @@ from archives import DATA, unpack
 
 from spectrace import load
 from spectrace.conformance.logs.lines import Log
-from spectrace.conformance.records.record import validate_record
-from spectrace.conformance.records.versions import load_stored_model, texts_of_format_0
+from spectrace.conformance.spec.records.record import validate_record
+from spectrace.conformance.spec.records.versions import load_stored_model, texts_of_format_0
 from spectrace_impl.runtime.cluster import ClusterOptions, run_cluster
 from spectrace_impl.runtime.plan import make_plan
 

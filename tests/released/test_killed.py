@@ -14,7 +14,7 @@ import pytest
 
 from spectrace import load
 from spectrace.conformance.logs.lines import Log
-from spectrace.conformance.records.record import RecordResult, validate_record
+from spectrace.conformance.spec.records.record import RecordResult, validate_record
 
 DATA = Path(__file__).parent / "data" / "killed"
 

@@ -4,11 +4,10 @@ Each subpackage imports only those listed before it:
 
 logs        log files: encodings, layouts, lines
 events      lines as events in one order, as a binding or a file of rules describes them
-monitor     a spec that runs along with given steps, and its properties
 objects     histories of clients against a sequential object: linearizability
 isolation   histories of transactions against an isolation level
 validation  logs against a spec, by a binding
-records     records of `spectrace run` against a spec, without a binding
+spec        what only `.spec` offers, such as the records of `spectrace run`
 diagnosis   why a log is rejected
 guessing    a first binding for a log
 mutation    small changes of a log: how many are rejected

@@ -95,7 +95,7 @@ def _list_unused(spec: str | Path | Model) -> TextDocument:
 def _read_record(path: Path) -> Diagram | None:
     """The run in a record of `spectrace run`; None if the file is something else."""
     from spectrace.conformance.logs.lines import Log
-    from spectrace.conformance.records.record import is_record, read_in_order
+    from spectrace.conformance.spec.records.record import is_record, read_in_order
     from spectrace.report.diagrams.records import diagram_from_record
 
     log = Log(str(path))

@@ -7,7 +7,7 @@ commands clients send. Ballots, slots and commands are not bounded.
 from random import Random
 from typing import Any
 
-from spectrace.conformance.records.clients import Entries
+from spectrace.conformance.spec.records.clients import Entries
 from spectrace.spec.typed.values import Id
 from spectrace_impl.runtime.protocol import COMMANDS, UNBOUNDED, Protocol, Service, Snapshot, Timer
 

@@ -7,7 +7,7 @@ soon as it can. Epochs, transactions and elections are not bounded.
 from random import Random
 from typing import Any
 
-from spectrace.conformance.records.clients import Entries
+from spectrace.conformance.spec.records.clients import Entries
 from spectrace_impl.runtime.protocol import (
     COMMANDS,
     EAGER,

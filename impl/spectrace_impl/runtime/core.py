@@ -19,8 +19,8 @@ from itertools import chain, islice
 from typing import Any
 
 from spectrace.base.fast_dataclass import dataclass
-from spectrace.conformance.monitor.start import no_initial_state
 from spectrace.engines.python.node import BlockedStep, LocalAction, LocalStep, State
+from spectrace.models.compiled.start import no_initial_state
 from spectrace.spec.semantics.interpreter import EvaluationError
 from spectrace.spec.typed.traversal import guard_variables
 from spectrace.spec.typed.types import Sort, Type

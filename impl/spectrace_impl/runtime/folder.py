@@ -21,7 +21,7 @@ import msgspec
 
 from spectrace.base.errors import UsageError
 from spectrace.base.files import replace as replace_file
-from spectrace.conformance.records.versions import (
+from spectrace.conformance.spec.records.versions import (
     FORMAT,
     check_format,
     is_shipped,

@@ -12,7 +12,7 @@ from random import Random
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from spectrace.base.fast_dataclass import dataclass
-from spectrace.conformance.records.clients import Entries
+from spectrace.conformance.spec.records.clients import Entries
 from spectrace.spec.language.settings import parse_duration
 
 if TYPE_CHECKING:

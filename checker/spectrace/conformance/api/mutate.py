@@ -17,8 +17,8 @@ from spectrace.conformance.logs.lines import Log, LogLine, no_lines_error
 from spectrace.conformance.mutation.mutants import KINDS, Sampler
 from spectrace.conformance.mutation.mutate import MutantOutcome, Mutation, run_mutants
 from spectrace.conformance.mutation.validators import LogValidator, RecordValidator, Validator
-from spectrace.conformance.records.record import first_line, is_record, order_lines
-from spectrace.conformance.records.replay import Replay, is_header
+from spectrace.conformance.spec.records.record import first_line, is_record, order_lines
+from spectrace.conformance.spec.records.replay import Replay, is_header
 from spectrace.conformance.validation.itf import is_itf
 from spectrace.conformance.validation.validate import Validation, find_binding
 from spectrace.models.loading.api import model_of

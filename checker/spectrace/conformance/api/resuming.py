@@ -10,10 +10,10 @@ from typing import NamedTuple
 from spectrace.base.errors import BindError, UsageError
 from spectrace.conformance.events.binding import Binding, load_binding
 from spectrace.conformance.logs.lines import Log
-from spectrace.conformance.records.checks import LineRejected
-from spectrace.conformance.records.record import is_record, read_in_order
-from spectrace.conformance.records.replay import Replay
-from spectrace.conformance.records.versions import sizes_from_json
+from spectrace.conformance.spec.records.checks import LineRejected
+from spectrace.conformance.spec.records.record import is_record, read_in_order
+from spectrace.conformance.spec.records.replay import Replay
+from spectrace.conformance.spec.records.versions import sizes_from_json
 from spectrace.conformance.validation.instance import without_capacity
 from spectrace.conformance.validation.validate import Validation, find_binding
 from spectrace.engines.results import State

@@ -32,7 +32,7 @@ from spectrace.conformance.events.regex import limit_search_time
 from spectrace.conformance.logs import otlp
 from spectrace.conformance.logs.following import FollowedLog, is_stdin_ndjson
 from spectrace.conformance.logs.lines import Log
-from spectrace.conformance.records.record import is_record, validate_record
+from spectrace.conformance.spec.records.record import is_record, validate_record
 from spectrace.conformance.validation.itf import ItfValidation, is_itf
 from spectrace.conformance.validation.validate import LogResult, Validation, find_binding
 from spectrace.conformance.watching.independence import check_sort

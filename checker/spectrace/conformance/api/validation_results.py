@@ -12,7 +12,7 @@ from spectrace.base.exits import Exit
 from spectrace.conformance.api.text import Report, ReportedResult, all_of, section
 from spectrace.conformance.diagnosis.diagnose import Diagnosis
 from spectrace.conformance.logs.lines import Log, json_text
-from spectrace.conformance.records import record
+from spectrace.conformance.spec.records import record
 from spectrace.conformance.validation.coverage import Coverage
 from spectrace.conformance.validation.validate import LogResult
 from spectrace.report.units import format_count, format_seconds

@@ -16,7 +16,6 @@ from spectrace.base.source import line_name
 from spectrace.conformance.diagnosis.message_history import MessageHistory
 from spectrace.conformance.events.event import LogEvent
 from spectrace.conformance.events.expressions import MISSING
-from spectrace.conformance.monitor.steps import StepRunner, TooManyOpenValues, fault_text
 from spectrace.conformance.validation.configs import Config, RejectionNote
 from spectrace.conformance.validation.messages import WantedMessage, fits_any
 from spectrace.conformance.validation.plans import ActionCall
@@ -25,6 +24,7 @@ from spectrace.conformance.validation.search import LogSearch
 from spectrace.conformance.validation.state_expressions import overlap
 from spectrace.conformance.validation.validate import StopPoint
 from spectrace.engines.results import Step
+from spectrace.models.compiled.steps import CompiledMachine, TooManyOpenValues, fault_text
 from spectrace.report.display import Display
 from spectrace.report.explanations.explain import Explainer
 from spectrace.report.explanations.stuck import obstacle, run
@@ -332,7 +332,7 @@ class Reasons:
         try:
             other = _with_other_faults(Same(self.instance))
             with_faults = Reasons(self.search, other)
-            with_faults.machine = StepRunner(other, self.search.machine.network_outside)
+            with_faults.machine = CompiledMachine(other, self.search.machine.network_outside)
         except (BindError, UsageError):
             return
         extra = {

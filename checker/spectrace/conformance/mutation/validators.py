@@ -16,8 +16,8 @@ from typing import Any, Protocol
 from spectrace.base.errors import UsageError
 from spectrace.conformance.events.event import LogEvent
 from spectrace.conformance.events.order import Ordering
-from spectrace.conformance.records.checks import LineRejected
-from spectrace.conformance.records.replay import Replay
+from spectrace.conformance.spec.records.checks import LineRejected
+from spectrace.conformance.spec.records.replay import Replay
 from spectrace.conformance.validation.configs import Config
 from spectrace.conformance.validation.failures import EventFailures
 from spectrace.conformance.validation.rules import BindingRules, DecodedEvent

@@ -17,7 +17,6 @@ from spectrace.base.arguments import suggest_name
 from spectrace.base.errors import UsageError
 from spectrace.conformance.events.expressions import MISSING
 from spectrace.conformance.events.values import Decoder
-from spectrace.conformance.monitor.steps import TooManyOpenValues
 from spectrace.conformance.objects import results
 from spectrace.conformance.objects.fields import action_key, old_and_new, possible_actions
 from spectrace.conformance.objects.json_values import (
@@ -30,6 +29,7 @@ from spectrace.conformance.objects.json_values import (
 from spectrace.conformance.objects.operations import ClientOperation
 from spectrace.conformance.objects.single_value import Call
 from spectrace.engines.python.compiled import CompiledInstance
+from spectrace.models.compiled.steps import TooManyOpenValues
 from spectrace.models.plain.reader import Converter, UnreadableValue
 from spectrace.models.plain.scalars import ConversionError
 from spectrace.spec.instantiate.bind import bind

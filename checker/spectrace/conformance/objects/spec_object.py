@@ -13,9 +13,6 @@ from typing import Any
 import msgspec
 
 from spectrace.base.errors import UsageError
-from spectrace.conformance.monitor.clauses import reads_at
-from spectrace.conformance.monitor.start import start_states
-from spectrace.conformance.monitor.steps import fault_text, is_overflow
 from spectrace.conformance.objects.json_values import (
     parts_of,
     value_text,
@@ -30,6 +27,9 @@ from spectrace.conformance.objects.single_value import (
     SingleValue,
 )
 from spectrace.conformance.objects.spec_calls import CallReader, is_text
+from spectrace.models.compiled.clauses import reads_at
+from spectrace.models.compiled.start import start_states
+from spectrace.models.compiled.steps import fault_text, is_overflow
 from spectrace.models.plain.reader import UnreadableValue
 from spectrace.report.trace import JsonEncoder
 from spectrace.spec.semantics.interpreter import EvaluationError, State

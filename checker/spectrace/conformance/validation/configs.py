@@ -72,7 +72,7 @@ class Config:
     waiting: Waiting = ()  # events that were postponed
     killed: tuple[KilledProcess, ...] = ()  # processes whose last step may have left no line
     consumed: tuple[Rec, ...] = ()  # messages that such steps took from a bag, under whichever id
-    covered: int = 0  # the actions and branches on the way here; see `StepRunner.action_bits`
+    covered: int = 0  # the actions and branches on the way here; see `CompiledMachine.action_bits`
 
 
 @dataclass(slots=True)

@@ -7,7 +7,6 @@ from typing import Any
 
 from spectrace.base.errors import UsageError
 from spectrace.conformance.events.expressions import MISSING
-from spectrace.conformance.monitor.steps import StepRunner
 from spectrace.conformance.validation.configs import Attempt, Config, EventProgress
 from spectrace.conformance.validation.duplicates import Duplicates
 from spectrace.conformance.validation.in_flight import (
@@ -29,6 +28,7 @@ from spectrace.conformance.validation.messages import (
 )
 from spectrace.conformance.validation.plans import ActionCall
 from spectrace.conformance.validation.rules import BindingRules, DecodedEvent, calls_in
+from spectrace.models.compiled.steps import CompiledMachine
 from spectrace.spec.semantics.interpreter import Env, State, sort_elements
 from spectrace.spec.typed.values import Rec, Value
 
@@ -39,7 +39,9 @@ class Delivery:
     `note`: is called with the fields of a `RejectionNote` when a message does not match.
     """
 
-    def __init__(self, rules: BindingRules, machine: StepRunner, note: Callable[..., None]) -> None:
+    def __init__(
+        self, rules: BindingRules, machine: CompiledMachine, note: Callable[..., None]
+    ) -> None:
         self.rules = rules
         self.machine = machine
         self.note = note

@@ -13,14 +13,14 @@ from typing import Any
 from spectrace.base.fast_dataclass import dataclass
 from spectrace.conformance.events.expressions import MISSING
 from spectrace.conformance.events.values import ForeignValue
-from spectrace.conformance.monitor.layered import layer_large_maps
-from spectrace.conformance.monitor.properties import PropertyChecker
 from spectrace.conformance.validation.configs import Config, EventProgress, SearchStatistics
 from spectrace.conformance.validation.delivery import Delivery
 from spectrace.conformance.validation.in_flight import MessagesById, MessagesInFlight
 from spectrace.conformance.validation.messages import AddressedMessage, SentLine, fits_any
 from spectrace.conformance.validation.plans import ActionCall
 from spectrace.conformance.validation.rules import DecodedEvent, EventRule, StateComparison
+from spectrace.models.compiled.layered import layer_large_maps
+from spectrace.models.compiled.properties import PropertyChecker
 from spectrace.spec.semantics.interpreter import EvaluationError, State
 from spectrace.spec.typed.ir import base_name
 from spectrace.spec.typed.types import Type, is_member

@@ -10,10 +10,10 @@ from collections.abc import Iterable
 from typing import Any
 
 from spectrace.conformance.events.expressions import MISSING
-from spectrace.conformance.monitor.steps import StepRunner
 from spectrace.conformance.validation.configs import Config, EventProgress
 from spectrace.conformance.validation.in_flight import Delivered, MessagesById
 from spectrace.conformance.validation.messages import WantedMessage
+from spectrace.models.compiled.steps import CompiledMachine
 from spectrace.spec.semantics.interpreter import State, sort_elements
 from spectrace.spec.typed.instance import Transition
 from spectrace.spec.typed.traversal import assigned_variables
@@ -24,7 +24,7 @@ from spectrace.spec.typed.values import Rec
 class Duplicates:
     """The duplicates that these fault actions allow."""
 
-    def __init__(self, machine: StepRunner, actions: list[Transition]) -> None:
+    def __init__(self, machine: CompiledMachine, actions: list[Transition]) -> None:
         self.machine = machine
         self.instance = machine.instance
         # the variable that counts a fault → its message, "" for all

@@ -20,7 +20,6 @@ from spectrace.conformance.events.expressions import FieldCompiler
 from spectrace.conformance.events.order import Ordering
 from spectrace.conformance.logs.encodings import DAMAGED
 from spectrace.conformance.logs.lines import Log, LogLine
-from spectrace.conformance.monitor.steps import StepRunner
 from spectrace.conformance.validation.plans import ActionCall, PlanItem
 from spectrace.conformance.validation.rules import (
     BindingRules,
@@ -30,6 +29,7 @@ from spectrace.conformance.validation.rules import (
 )
 from spectrace.conformance.validation.search import LogSearch
 from spectrace.conformance.validation.validate import LogResult, Validation
+from spectrace.models.compiled.steps import CompiledMachine
 from spectrace.report.trace import (
     begins_log,
     is_trace,
@@ -185,6 +185,6 @@ class ItfValidation(Validation):
         return result
 
     def search(self, thorough: bool) -> LogSearch:
-        machine = StepRunner(self.instance, network_outside=False)
+        machine = CompiledMachine(self.instance, network_outside=False)
         order = Ordering(self.binding, self.reader)
         return LogSearch(ItfRules(self), machine, order, thorough)

@@ -14,14 +14,6 @@ from spectrace.base.errors import UsageError
 from spectrace.base.fast_dataclass import replace
 from spectrace.conformance.events.expressions import MISSING
 from spectrace.conformance.events.values import ForeignValue
-from spectrace.conformance.monitor.properties import PropertyChecker
-from spectrace.conformance.monitor.steps import (
-    StepOutcome,
-    StepRunner,
-    TooManyOpenValues,
-    fault_text,
-    is_overflow,
-)
 from spectrace.conformance.validation.configs import (
     Attempt,
     Config,
@@ -35,6 +27,14 @@ from spectrace.conformance.validation.messages import WantedMessage, fits_any
 from spectrace.conformance.validation.plans import ActionCall, PlanItem
 from spectrace.conformance.validation.rules import BindingRules, DecodedEvent, calls_in
 from spectrace.conformance.validation.state_expressions import put
+from spectrace.models.compiled.properties import PropertyChecker
+from spectrace.models.compiled.steps import (
+    CompiledMachine,
+    StepOutcome,
+    TooManyOpenValues,
+    fault_text,
+    is_overflow,
+)
 from spectrace.spec.semantics.interpreter import Env, EvaluationError, State
 from spectrace.spec.typed.instance import Transition
 from spectrace.spec.typed.values import Rec
@@ -49,7 +49,7 @@ class TooManyInstances(UsageError):
 class PlanRunner:
     """Runs the plans of a binding. `LogSearch` adds hidden steps and the order of events."""
 
-    def __init__(self, rules: BindingRules, machine: StepRunner) -> None:
+    def __init__(self, rules: BindingRules, machine: CompiledMachine) -> None:
         self.rules = rules
         self.machine = machine
         self.properties = PropertyChecker(machine, rules.binding.skip)

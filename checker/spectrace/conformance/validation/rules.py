@@ -25,10 +25,10 @@ from spectrace.conformance.events.event import LogEvent
 from spectrace.conformance.events.expressions import MISSING, FieldCompiler, Getter, Round
 from spectrace.conformance.events.values import FieldReader
 from spectrace.conformance.logs.lines import json_text
-from spectrace.conformance.monitor.steps import Valuation
 from spectrace.conformance.validation.messages import MessageReader, ReceivedLine, SentLine
 from spectrace.conformance.validation.plans import ActionCall, PlanItem, PlanParser
 from spectrace.conformance.validation.state_expressions import StateExpressionReader, StatePath
+from spectrace.models.compiled.steps import Valuation
 from spectrace.report.units import truncate
 from spectrace.spec.language.load import Phrases
 from spectrace.spec.semantics.interpreter import State

@@ -18,9 +18,6 @@ from spectrace.conformance.events.event import LogEvent
 from spectrace.conformance.events.expressions import MISSING
 from spectrace.conformance.events.order import Ordering
 from spectrace.conformance.events.values import ForeignValue
-from spectrace.conformance.monitor.steps import (
-    StepRunner,
-)
 from spectrace.conformance.validation.configs import (
     Attempt,
     Config,
@@ -45,6 +42,9 @@ from spectrace.conformance.validation.unlogged import (
     last_step_before,
     with_restart,
 )
+from spectrace.models.compiled.steps import (
+    CompiledMachine,
+)
 from spectrace.spec.typed.types import card
 from spectrace.spec.typed.values import Rec
 
@@ -56,7 +56,7 @@ class LogSearch(PlanRunner):
     """Explains events by the steps of one instance."""
 
     def __init__(
-        self, rules: BindingRules, machine: StepRunner, order: Ordering, thorough: bool
+        self, rules: BindingRules, machine: CompiledMachine, order: Ordering, thorough: bool
     ) -> None:
         super().__init__(rules, machine)
         self.order = order

@@ -16,7 +16,7 @@ from spectrace.conformance.events.binding import Binding
 from spectrace.conformance.events.event import LogEvent
 from spectrace.conformance.events.expressions import MISSING, FieldCompiler, Getter
 from spectrace.conformance.events.values import Decoder, FieldReader, ForeignValue
-from spectrace.conformance.monitor.steps import Valuations
+from spectrace.models.compiled.steps import Valuations
 from spectrace.spec.instantiate.binder import Binder
 from spectrace.spec.language.load import Phrases
 from spectrace.spec.semantics.interpreter import Env, State

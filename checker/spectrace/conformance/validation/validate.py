@@ -25,10 +25,6 @@ from spectrace.conformance.events.expressions import FieldCompiler
 from spectrace.conformance.events.order import Ordering
 from spectrace.conformance.events.toml_file import TomlFile, read_toml
 from spectrace.conformance.logs.lines import Log, LogLine, MemoryLog, no_lines_error
-from spectrace.conformance.monitor.layered import layer_large_maps
-from spectrace.conformance.monitor.properties import reads_network
-from spectrace.conformance.monitor.start import start_states
-from spectrace.conformance.monitor.steps import StepRunner
 from spectrace.conformance.validation import footprints
 from spectrace.conformance.validation.configs import Config
 from spectrace.conformance.validation.duplicates import Duplicates
@@ -37,6 +33,10 @@ from spectrace.conformance.validation.instance import instance_for
 from spectrace.conformance.validation.lookahead import Lookahead
 from spectrace.conformance.validation.rules import BindingRules, EventRule
 from spectrace.conformance.validation.search import LogSearch
+from spectrace.models.compiled.layered import layer_large_maps
+from spectrace.models.compiled.properties import reads_network
+from spectrace.models.compiled.start import start_states
+from spectrace.models.compiled.steps import CompiledMachine
 from spectrace.spec.language.load import Phrases
 from spectrace.spec.typed.instance import Instance
 from spectrace.spec.typed.model import Model
@@ -211,7 +211,7 @@ class Validation:
         infers_duplicates = bool(duplications) and "duplication" not in called
         if infers_duplicates and network_is_read:  # then it matters when the copy is made
             rules.add_silent_rule(duplications)
-        machine = StepRunner(
+        machine = CompiledMachine(
             self.instance, outside and not (network_is_read or duplications or "loss" in called)
         )
         order = Ordering(self.binding, self.reader, len(self.logs))

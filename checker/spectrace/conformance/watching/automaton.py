@@ -11,7 +11,7 @@ from dataclasses import dataclass
 from typing import Any
 from weakref import WeakValueDictionary
 
-from spectrace.conformance.monitor.steps import StepRunner
+from spectrace.models.compiled.steps import CompiledMachine
 from spectrace.spec.typed.instance import Transition
 
 MAX_CACHED_STATES = 50_000  # in the edges that are remembered
@@ -32,7 +32,7 @@ class Edge:
 
     event: Any
     target: Node | None  # None: no candidate explains the event
-    covered: int = 0  # the actions and branches that can explain it; see `StepRunner.action_bits`
+    covered: int = 0  # the actions and branches that can explain it
 
 
 class Automaton:
@@ -70,7 +70,9 @@ class Automaton:
         self._cached_states += 1 + len(edge.target.candidates if edge.target else ())
 
 
-def count_actions(runner: StepRunner, edges: Mapping[int, int]) -> Iterator[tuple[Transition, int]]:
+def count_actions(
+    runner: CompiledMachine, edges: Mapping[int, int]
+) -> Iterator[tuple[Transition, int]]:
     """How often each action was taken, given the number of edges with each value of `covered`."""
     for action in runner.instance.actions:
         bit = runner.action_bits[id(action)]

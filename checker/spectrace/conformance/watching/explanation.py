@@ -8,13 +8,13 @@ from dataclasses import replace
 from itertools import islice
 
 from spectrace.base.thread_stack import with_deep_stack
-from spectrace.conformance.monitor.steps import TooManyOpenValues, fault_text
 from spectrace.conformance.watching.automaton import Node
 from spectrace.conformance.watching.key_types import is_key
 from spectrace.conformance.watching.keys import KeyRecord
 from spectrace.conformance.watching.rejection import Rejection, UnreadableReport
 from spectrace.conformance.watching.reports import Observation, Step
 from spectrace.conformance.watching.stepper import ANY_STEPS, LimitReached, Stepper, look_up
+from spectrace.models.compiled.steps import TooManyOpenValues, fault_text
 from spectrace.report.display import Display
 from spectrace.report.explanations.explain import Explainer
 from spectrace.report.explanations.stuck import obstacle, run

@@ -8,15 +8,6 @@ from itertools import islice
 
 from spectrace.base.errors import UsageError
 from spectrace.base.thread_stack import with_deep_stack
-from spectrace.conformance.monitor.properties import PropertyChecker
-from spectrace.conformance.monitor.start import start_states
-from spectrace.conformance.monitor.steps import (
-    StepOutcome,
-    StepRunner,
-    TooManyOpenValues,
-    fault_text,
-    is_overflow,
-)
 from spectrace.conformance.watching.automaton import Automaton, Edge, Node
 from spectrace.conformance.watching.dependence import SharedStateError
 from spectrace.conformance.watching.options import WatchOptions
@@ -27,6 +18,15 @@ from spectrace.conformance.watching.stuttering import (
     all_successors,
     explore,
     identify,
+)
+from spectrace.models.compiled.properties import PropertyChecker
+from spectrace.models.compiled.start import start_states
+from spectrace.models.compiled.steps import (
+    CompiledMachine,
+    StepOutcome,
+    TooManyOpenValues,
+    fault_text,
+    is_overflow,
 )
 from spectrace.spec.semantics.interpreter import ActionOutcome, EvaluationError, State
 from spectrace.spec.typed.instance import Instance, Transition
@@ -52,7 +52,7 @@ class Stepper:
         self.instance = instance
         self.reader = reader
         self.max_states = options.max_states
-        self.runner = StepRunner(instance, network_outside=False)
+        self.runner = CompiledMachine(instance, network_outside=False)
         self.properties = PropertyChecker(self.runner, options.skip)
         self.silent = [a for name in options.silent for a in reader.signature(name).actions]
         self.automaton = Automaton(self._compute)

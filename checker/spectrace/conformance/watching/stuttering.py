@@ -8,8 +8,8 @@ from __future__ import annotations
 
 from collections.abc import Collection, Hashable, Iterable, Iterator
 
-from spectrace.conformance.monitor.steps import StepRunner, TooManyOpenValues, is_overflow
 from spectrace.conformance.watching.independence import WHOLE_HINT, shared_state_error
+from spectrace.models.compiled.steps import CompiledMachine, TooManyOpenValues, is_overflow
 from spectrace.spec.semantics.interpreter import EvaluationError, State
 
 MAX_STATES = 1_000  # that are explored
@@ -22,7 +22,7 @@ def identify(state: State) -> Hashable:
     return tuple(state.values())
 
 
-def all_successors(runner: StepRunner, state: State) -> Iterator[State | None]:
+def all_successors(runner: CompiledMachine, state: State) -> Iterator[State | None]:
     """The states after each step; None stands for those that cannot be computed."""
     for action in runner.instance.actions:
         try:
@@ -33,7 +33,7 @@ def all_successors(runner: StepRunner, state: State) -> Iterator[State | None]:
             yield None
 
 
-def explore(runner: StepRunner, initial: Iterable[State]) -> tuple[States, bool]:
+def explore(runner: CompiledMachine, initial: Iterable[State]) -> tuple[States, bool]:
     """The states nearest to the initial ones, and whether there are no others."""
     seen = {identify(state): state for state in initial}
     queue = list(seen.values())
@@ -55,7 +55,7 @@ def explore(runner: StepRunner, initial: Iterable[State]) -> tuple[States, bool]
 class StutterCheck:
     """Checks that the step properties allow a key to stand still."""
 
-    def __init__(self, runner: StepRunner, sort: str, skip: Collection[str]) -> None:
+    def __init__(self, runner: CompiledMachine, sort: str, skip: Collection[str]) -> None:
         self.runner = runner
         self.sort = sort
         self.properties = [

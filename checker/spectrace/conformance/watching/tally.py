@@ -8,9 +8,9 @@ from operator import or_
 from typing import Any
 
 from spectrace.base.command_result import CommandResult
-from spectrace.conformance.monitor.steps import StepRunner
 from spectrace.conformance.watching.automaton import count_actions
 from spectrace.conformance.watching.rejection import Rejection
+from spectrace.models.compiled.steps import CompiledMachine
 from spectrace.report.coverage import SpecCoverage
 from spectrace.report.units import format_count
 
@@ -23,7 +23,7 @@ OTHERS = "other reasons"
 class Seen(CommandResult):
     """Counts of the reported steps, and the coverage of the spec. They grow as steps arrive."""
 
-    def __init__(self, runner: StepRunner) -> None:
+    def __init__(self, runner: CompiledMachine) -> None:
         self.spec = runner.instance.model.name
         self.steps = 0  # that were checked or given up on
         self.rejected = 0

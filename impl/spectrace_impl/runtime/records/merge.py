@@ -9,8 +9,8 @@ from pathlib import Path
 import msgspec
 
 from spectrace.conformance.logs.lines import Log, LogLine
-from spectrace.conformance.records.lines import read_record
-from spectrace.conformance.records.merge import merge_lines
+from spectrace.conformance.spec.records.lines import read_record
+from spectrace.conformance.spec.records.merge import merge_lines
 from spectrace_impl.runtime.records.journal import list_pieces
 
 

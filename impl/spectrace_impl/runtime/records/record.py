@@ -10,7 +10,7 @@
      "persisted": ["promised"], "clock": {"Acceptor1": 2, "Proposer-0": 2},
      "state": {"promised": 0}}
 
-The first line describes the run; checker/spectrace/conformance/records/ validates the others
+The first line describes the run; checker/spectrace/conformance/spec/records/ validates the others
 against the spec. `clients` in it names the action that accepts commands of clients, and `service`
 says where the committed commands are.
 
@@ -43,7 +43,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any, NamedTuple
 
-from spectrace.conformance.records.versions import FORMAT, sizes_to_json
+from spectrace.conformance.spec.records.versions import FORMAT, sizes_to_json
 from spectrace.report.trace import JsonEncoder
 from spectrace.spec.typed.ir import base_name
 from spectrace.spec.typed.types import MapOf

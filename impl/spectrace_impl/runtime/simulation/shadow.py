@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections import deque
 
-from spectrace.conformance.monitor.follower import Follower, NotEnabled, PropertyFinding
+from spectrace.conformance.spec.records.follower import Follower, NotEnabled, PropertyFinding
 from spectrace.engines.results import Step, Trace
 from spectrace.report.display import Display
 from spectrace.spec.semantics.interpreter import EvaluationError, State

@@ -25,7 +25,7 @@ from typing import Any
 import msgspec
 
 from spectrace.base.fast_dataclass import dataclass
-from spectrace.conformance.records.clients import began
+from spectrace.conformance.spec.records.clients import began
 from spectrace.engines.python.node import CompiledProcess
 from spectrace.spec.typed.values import Id, Value
 from spectrace_impl.runtime.core import Core, Ready

@@ -11,14 +11,14 @@ from collections.abc import Iterable
 from typing import Any
 
 from spectrace.base.fast_dataclass import dataclass
-from spectrace.conformance.monitor.clauses import (
+from spectrace.models.compiled.clauses import (
     Evaluate,
     PropertyClause,
     reads_at,
     split_into_clauses,
 )
-from spectrace.conformance.monitor.keyed import KeyedClause
-from spectrace.conformance.monitor.steps import Valuation, Valuations, is_overflow
+from spectrace.models.compiled.keyed import KeyedClause
+from spectrace.models.compiled.steps import Valuation, Valuations, is_overflow
 from spectrace.spec.semantics.interpreter import EvaluationError, State
 from spectrace.spec.typed.instance import Instance
 from spectrace.spec.typed.ir import Expr, base_name

@@ -13,11 +13,11 @@ from spectrace.conformance.events.event import LogEvent
 from spectrace.conformance.events.expressions import FieldCompiler
 from spectrace.conformance.events.order import Ordering
 from spectrace.conformance.logs.lines import Log, LogLine
-from spectrace.conformance.records.checks import LineRejected
-from spectrace.conformance.records.lines import read_record
-from spectrace.conformance.records.merge import merge_lines
-from spectrace.conformance.records.replay import Replay, is_header
-from spectrace.conformance.records.versions import is_shipped
+from spectrace.conformance.spec.records.checks import LineRejected
+from spectrace.conformance.spec.records.lines import read_record
+from spectrace.conformance.spec.records.merge import merge_lines
+from spectrace.conformance.spec.records.replay import Replay, is_header
+from spectrace.conformance.spec.records.versions import is_shipped
 from spectrace.report.coverage import SpecCoverage
 from spectrace.spec.typed.instance import Instance
 from spectrace.spec.typed.model import Model

@@ -14,10 +14,14 @@ import msgspec
 from spectrace.base.errors import BindError, UsageError
 from spectrace.base.fast_dataclass import Same
 from spectrace.conformance.logs.lines import LogLine
-from spectrace.conformance.records.checks import RecordedNode
-from spectrace.conformance.records.clients import Clients
-from spectrace.conformance.records.values import NotAValue, PlainReader
-from spectrace.conformance.records.versions import check_format, model_as_recorded, sizes_from_json
+from spectrace.conformance.spec.records.checks import RecordedNode
+from spectrace.conformance.spec.records.clients import Clients
+from spectrace.conformance.spec.records.values import NotAValue, PlainReader
+from spectrace.conformance.spec.records.versions import (
+    check_format,
+    model_as_recorded,
+    sizes_from_json,
+)
 from spectrace.spec.instantiate.local import bind_local
 from spectrace.spec.typed.instance import Instance
 from spectrace.spec.typed.model import Model

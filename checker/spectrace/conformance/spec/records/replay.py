@@ -26,17 +26,17 @@ from typing import Any
 from spectrace.base.errors import UsageError
 from spectrace.conformance.events.event import LogEvent
 from spectrace.conformance.logs.lines import LogLine
-from spectrace.conformance.monitor.follower import Follower, NotEnabled, PropertyFinding
-from spectrace.conformance.monitor.steps import fault_text
 from spectrace.conformance.objects.transactions import from_store_operation
-from spectrace.conformance.records.checks import LineChecks, LineRejected, RecordedNode, same
-from spectrace.conformance.records.clients import ClientMismatch
-from spectrace.conformance.records.header import clients_of, instance_of, nodes_of
-from spectrace.conformance.records.partial import EarlierMessages, without_history
-from spectrace.conformance.records.sent_messages import SentMessage, SentMessages
-from spectrace.conformance.records.values import PlainReader
+from spectrace.conformance.spec.records.checks import LineChecks, LineRejected, RecordedNode, same
+from spectrace.conformance.spec.records.clients import ClientMismatch
+from spectrace.conformance.spec.records.follower import Follower, NotEnabled, PropertyFinding
+from spectrace.conformance.spec.records.header import clients_of, instance_of, nodes_of
+from spectrace.conformance.spec.records.partial import EarlierMessages, without_history
+from spectrace.conformance.spec.records.sent_messages import SentMessage, SentMessages
+from spectrace.conformance.spec.records.values import PlainReader
 from spectrace.engines.python.compiled import CompiledAction
 from spectrace.engines.python.module import DomainTooLarge
+from spectrace.models.compiled.steps import fault_text
 from spectrace.report.display import Display
 from spectrace.report.explanations.explain import Explainer
 from spectrace.report.explanations.stuck import obstacle, run

@@ -18,12 +18,7 @@ from functools import lru_cache
 from typing import Any
 
 from spectrace.base.fast_dataclass import Same, dataclass
-from spectrace.conformance.monitor.clauses import is_cheap, split_into_clauses
-from spectrace.conformance.monitor.discarded import DiscardedMessages
-from spectrace.conformance.monitor.properties import PropertyChecker
-from spectrace.conformance.monitor.shared import new_root
-from spectrace.conformance.monitor.start import start_states
-from spectrace.conformance.monitor.steps import Valuations
+from spectrace.conformance.spec.records.discarded import DiscardedMessages
 from spectrace.engines.python.choices import Disabled, unwrap_choice
 from spectrace.engines.python.compiled import (
     CompiledAction,
@@ -31,6 +26,11 @@ from spectrace.engines.python.compiled import (
     CompiledProperty,
 )
 from spectrace.engines.python.module import DomainTooLarge
+from spectrace.models.compiled.clauses import is_cheap, split_into_clauses
+from spectrace.models.compiled.properties import PropertyChecker
+from spectrace.models.compiled.shared import new_root
+from spectrace.models.compiled.start import start_states
+from spectrace.models.compiled.steps import Valuations
 from spectrace.spec.instantiate.local import IN_FLIGHT
 from spectrace.spec.semantics.interpreter import EvaluationError, State
 from spectrace.spec.typed.instance import Instance

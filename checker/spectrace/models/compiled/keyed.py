@@ -10,8 +10,8 @@ from __future__ import annotations
 from collections.abc import Collection, Iterator
 from itertools import product
 
-from spectrace.conformance.monitor.clauses import Cells, PropertyClause, find_cells
-from spectrace.conformance.monitor.steps import Valuations
+from spectrace.models.compiled.clauses import Cells, PropertyClause, find_cells
+from spectrace.models.compiled.steps import Valuations
 from spectrace.spec.semantics.interpreter import EvaluationError, State
 from spectrace.spec.typed import ir
 from spectrace.spec.typed.traversal import conjuncts, free_names

@@ -1,8 +1,7 @@
 """Runs actions with the parameters, choices and received message that an event gives.
 
-The search accesses the spec only through `StepRunner`, which compiles the instance (engines/python)
-and the expressions of the binding. Parameters that an event does not give are enumerated if they
-have few values.
+`CompiledMachine` compiles the instance (engines/python) and expressions over it. Parameters that an
+event does not give are enumerated if they have few values.
 """
 
 from __future__ import annotations
@@ -17,10 +16,10 @@ from math import prod
 from spectrace.base.errors import UsageError
 from spectrace.base.fast_dataclass import Same, dataclass
 from spectrace.base.source import line_name
-from spectrace.conformance.monitor.layered import MIN_LAYERED_KEYS, layer_large_maps
 from spectrace.engines.python.compiled import CompiledInstance
 from spectrace.engines.python.module import INDENT, DomainTooLarge, GeneratedModule
 from spectrace.engines.python.source import StatementWriter
+from spectrace.models.compiled.layered import MIN_LAYERED_KEYS, layer_large_maps
 from spectrace.spec.semantics.interpreter import ActionOutcome, Env, EvaluationError, State
 from spectrace.spec.typed.capacities import with_capacities_of
 from spectrace.spec.typed.instance import Instance, MessageType, Transition
@@ -129,7 +128,7 @@ def _compile_actions(instance: Same[Instance], network_outside: bool) -> Compile
     )
 
 
-class StepRunner(Valuations):
+class CompiledMachine(Valuations):
     """An instance that can be run.
 
     `network_outside`: messages are kept outside of the state, whose network stays empty.

@@ -11,14 +11,14 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field
 from typing import Any
 
-from spectrace.conformance.monitor.clauses import common_prefix_length
-from spectrace.conformance.monitor.follower import Follower
-from spectrace.conformance.records.clients import Clients
-from spectrace.conformance.records.merge import number_of
-from spectrace.conformance.records.partial import EarlierMessages
-from spectrace.conformance.records.sent_messages import SentMessage, SentMessages
-from spectrace.conformance.records.values import READ_ERRORS, NotAValue, PlainReader
+from spectrace.conformance.spec.records.clients import Clients
+from spectrace.conformance.spec.records.follower import Follower
+from spectrace.conformance.spec.records.merge import number_of
+from spectrace.conformance.spec.records.partial import EarlierMessages
+from spectrace.conformance.spec.records.sent_messages import SentMessage, SentMessages
+from spectrace.conformance.spec.records.values import READ_ERRORS, NotAValue, PlainReader
 from spectrace.engines.python.compiled import CompiledAction
+from spectrace.models.compiled.clauses import common_prefix_length
 from spectrace.report.display import Display
 from spectrace.report.trace.plain import field_key
 from spectrace.spec.typed.instance import Instance

@@ -13,7 +13,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field, replace
 
-from spectrace.conformance.monitor.clauses import reads_messages
+from spectrace.models.compiled.clauses import reads_messages
 from spectrace.spec.instantiate.local import IN_FLIGHT
 from spectrace.spec.typed.instance import Instance
 from spectrace.spec.typed.ir import Assign, ForAll, IfStmt, LetStmt, Stmt

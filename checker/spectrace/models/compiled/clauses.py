@@ -19,8 +19,8 @@ from itertools import product
 from typing import Any
 
 from spectrace.base.fast_dataclass import dataclass
-from spectrace.conformance.monitor.shared import SharedSequence
-from spectrace.conformance.monitor.shared import common_prefix as shared_prefix
+from spectrace.models.compiled.shared import SharedSequence
+from spectrace.models.compiled.shared import common_prefix as shared_prefix
 from spectrace.spec.typed import ir
 from spectrace.spec.typed.instance import Instance
 from spectrace.spec.typed.model import Property

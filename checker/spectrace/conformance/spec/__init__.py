@@ -1,0 +1,1 @@
+"""What only the `.spec` language offers to conformance checking."""
