@@ -88,12 +88,16 @@ class ReplayError(Exception):
     """The reference evaluator does not confirm what an engine found."""
 
 
+def is_level(term: Term) -> bool:
+    """Is it `TLCGet("level")`?"""
+    is_get = term.kind is Kind.EFFECT and term.data == "TLC!TLCGet"
+    return is_get and term.operands[0] is string("level")
+
+
 def _reads_history(effect: Term) -> bool:
     """May its value depend on more than the state and its level?"""
     name = effect.data.partition("!")[2]
-    if name == "TLCGet":
-        return effect.operands[0] is not string("level")
-    return not (name in OUTPUT_OPERATORS or _writes_file(effect))
+    return not (is_level(effect) or name in OUTPUT_OPERATORS or _writes_file(effect))
 
 
 def _writes_file(effect: Term) -> bool:

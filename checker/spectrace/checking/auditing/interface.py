@@ -62,8 +62,8 @@ class Reference(Protocol):
     witnessed: set[str]
     """The `reachable` properties that were true in a state that was checked."""
 
-    def key(self, state: Any) -> Hashable:
-        """Is equal for equal states."""
+    def key(self, path: Path) -> Hashable:
+        """The last state, with anything else of the path that the model can read."""
 
     def list_initial(self, random: Random | None) -> Iterator[Any]:
         """The initial states; with `random`, at most one."""

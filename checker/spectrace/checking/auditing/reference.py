@@ -80,7 +80,7 @@ class ReferenceSearch:
     def check_state(self, path: Path) -> bool:
         """Checks the last state. Returns whether to continue from it."""
         self.meter.spend(1 + UNITS_PER_VARIABLE * len(path.state))
-        key = self.reference.key(path.state)
+        key = self.reference.key(path)
         if key not in self.checked:
             self.reference.check_state(path)
             self.checked.add(key)
@@ -89,7 +89,7 @@ class ReferenceSearch:
         return True
 
     def _enqueue(self, path: Path) -> None:
-        key = self.reference.key(path.state)
+        key = self.reference.key(path)
         if key not in self._queued:
             self._queued.add(key)
             self._queue.append(path)

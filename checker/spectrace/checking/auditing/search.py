@@ -207,7 +207,7 @@ class SearchAudit(ReferenceSearch):
 
     def _record(self, path: Path) -> Rows:
         """The row of the last state, which must turn out to be stored."""
-        key = self.reference.key(path.state), path.depth if self.engine.keeps_first else 0
+        key = self.reference.key(path)
         if key not in self._recorded:
             row = self._encode(path)
             self._recorded[key] = row, path

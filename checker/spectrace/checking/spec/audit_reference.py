@@ -47,8 +47,8 @@ class SpecReference:
         self._state_properties = [prop for prop, _ in instance.asked() if prop.kind != "bound"]
         self._step_properties = [prop for prop in instance.properties if prop.kind == "step"]
 
-    def key(self, state: State) -> Hashable:
-        return frozenset(state.items())
+    def key(self, path: Path) -> Hashable:
+        return frozenset(path.state.items())
 
     def list_initial(self, random: Random | None) -> Iterator[State]:
         def pick_one(_variable: object, _process: object, values: list[Value]) -> list[Value]:

@@ -11,7 +11,7 @@ from spectrace.base.meter import WorkLimitExceeded
 from spectrace.checking.auditing.disagreement import report_bug
 from spectrace.checking.auditing.interface import Path, Refuted
 from spectrace.report.tla.traces import ShownBehaviour
-from spectrace.tla.replay import Behaviour, Inspector
+from spectrace.tla.replay import Behaviour, Inspector, is_level
 from spectrace.tla.semantics.errors import EvaluationError, SetTooLarge
 from spectrace.tla.semantics.model import Formula
 from spectrace.tla.semantics.values import State
@@ -27,9 +27,10 @@ class TlaReference:
         self.check_temporal = check_temporal
         self.witnessed: set[str] = set()
         self._initial: list[State] = []  # as far as they have been listed
+        self._reads_level = any(map(is_level, inspector.walk_terms()))
 
-    def key(self, state: State) -> Hashable:
-        return state
+    def key(self, path: Path) -> Hashable:
+        return (path.state, path.depth) if self._reads_level else path.state
 
     def list_initial(self, random: Random | None) -> Iterator[State]:
         if random:

@@ -80,9 +80,14 @@ class ReferenceGraph(EvaluatedGraph):
     def __init__(self, searched: TlaSearchResult, translator: Translator) -> None:
         super().__init__(translator, searched.parents)
         self._states = searched.states
+        # With the level in the VIEW, even a step that changes nothing leads to another node.
         edges = [
-            dict.fromkeys((target, step.state) for target, step in steps if step.state != state)
-            for state, steps in zip(searched.states, searched.edges, strict=False)
+            dict.fromkeys(
+                (target, step.state)
+                for target, step in steps
+                if target != source or step.state != searched.states[source]
+            )
+            for source, steps in enumerate(searched.edges)
         ]
         edges += [{}] * (searched.distinct - len(edges))
         self.ends = np.array([0, *accumulate(map(len, edges))], np.int64)

@@ -19,10 +19,10 @@ from spectrace.models.loading.tla import OpenModel, reject_unsupported
 from spectrace.models.loading.tla_options import TlaOptions
 from spectrace.report.tla.check import TlaReport
 from spectrace.report.tla.traces import ShownBehaviour
-from spectrace.tla.replay import Inspector, ReplayError, rehearse, silence
+from spectrace.tla.replay import Inspector, ReplayError, is_level, rehearse, silence
 from spectrace.tla.semantics.evaluator import Evaluator
 from spectrace.tla.semantics.model import Formula, Model
-from spectrace.tla.semantics.terms import Term
+from spectrace.tla.semantics.terms import Term, walk
 from spectrace.tla.semantics.values import State
 
 if TYPE_CHECKING:
@@ -158,8 +158,12 @@ class TlaModel(CheckedModel[TlaConclusion]):
         """None if its steps write files, or depend on chance or registers."""
         if self.opened.options.allow_writes or not self._inspector.is_repeatable():
             return None
+        model = self.opened.model
+        properties = [each.term for each in (*model.invariants, *model.action_properties)]
+        if any(map(is_level, walk(properties))):  # a walk reaches a state later than the search
+            return None
         options = replace(self.opened.options, on_print=None)
-        return partial(_reload, options, self.opened.model.check_deadlock, self._dropped)
+        return partial(_reload, options, model.check_deadlock, self._dropped)
 
     def run_swarm(
         self, options: WalkOptions, pace: Pace, on_draft: Callable[[SwarmFailure], None]

@@ -378,14 +378,19 @@ class TemporalCheck:
     def _replay(self, stored: list[State], loop: int | None, chooser: StepChooser) -> Behaviour:
         """A behaviour whose states have the same VIEW as these. Raises ReplayError."""
         inspector = Inspector(self.model, self.evaluator)
-        key = Canonicalizer(self.evaluator).key
+        canonicalizer = Canonicalizer(self.evaluator)
+
+        def key(state: State, level: int) -> object:
+            self.evaluator.level = level
+            return canonicalizer.key(state)
+
         state = inspector.replay(stored[:1]).initial
         steps: list[Step] = []
         for level, wanted in enumerate(stored[1:], 1):
             matches = [
                 step
                 for step in inspector.list_steps(state, level)
-                if key(step.state) == key(wanted)
+                if key(step.state, level + 1) == key(wanted, level + 1)
                 and inspector.allows_step(state, step.state, level)
             ]
             if not matches:
