@@ -1,4 +1,4 @@
-"""Failures of drivers that 0.3.0 has saved, without a version, are replayed and kept."""
+"""Failures of drivers that releases have saved are replayed and kept. 0.3.0 wrote no version."""
 
 from __future__ import annotations
 
@@ -28,3 +28,22 @@ def test_saved_failures_are_replayed_and_kept(name: str, tmp_path: Path) -> None
         kept = json.loads(file.read_text())
         assert all(any(old.items() < new.items() for new in kept) for old in released)
         assert {entry["version"] for entry in kept} == {1}
+
+
+@pytest.mark.parametrize("name", ["Typed", "Untyped"])
+def test_failures_of_version_1_are_replayed(name: str, tmp_path: Path) -> None:
+    shutil.copytree(DATA / "v1", tmp_path, dirs_exist_ok=True)
+    (file,) = tmp_path.glob(f"{name}-*.json")
+    released = json.loads(file.read_text())
+
+    driver = f"{DATA}/turnstiles.py:{name}"
+    result = spectrace.drive(driver, saved=tmp_path, fixtures={"bug": "free ride"}, shrink=False)
+    assert (result.found_by, result.inputs) == ("saved", released[0]["steps"])
+    assert all(entry in json.loads(file.read_text()) for entry in released)
+
+
+def test_a_saved_schedule_is_replayed(tmp_path: Path) -> None:
+    shutil.copytree(DATA / "v1", tmp_path, dirs_exist_ok=True)
+    driver = f"{Path(__file__).parent}/specs/tickets_driver.py:Racy"
+    result = spectrace.drive(driver, threads=2, saved=tmp_path)
+    assert (result.found_by, result.inputs) == ("saved", ["Buy", "Buy"])

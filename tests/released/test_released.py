@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import re
 from functools import cache
 from pathlib import Path
 from typing import Any
@@ -30,17 +31,29 @@ def load_recording(release: str, name: str) -> dict[str, Any]:
     return recording
 
 
+@cache
+def load_commands() -> dict[str, list[Any]]:
+    """Each command line with its recordings, so that it runs once for all releases."""
+    commands: dict[str, list[Any]] = {}
+    for release in RELEASES:
+        for line in recorded.lines(release):
+            has_fewer_kinds = line.startswith("spectrace weaken ") and release < "0.3.0"
+            command = f"{line} --kinds {RELEASED_KINDS}" if has_fewer_kinds else line
+            recording = load_recording(release, "commands.json")[line]
+            commands.setdefault(command, []).append(recording)
+    return commands
+
+
 @pytest.mark.mostly_slow(every=4)
-@pytest.mark.parametrize(
-    ("release", "line"), [(r, line) for r in RELEASES for line in recorded.lines(r)]
-)
-def test_a_command_line(release: str, line: str, tmp_path: Path, ask: recorded.Ask):
-    before = load_recording(release, "commands.json")[line]
-    if line.startswith("spectrace weaken ") and release < "0.3.0":
-        line += f" --kinds {RELEASED_KINDS}"
+@pytest.mark.parametrize("line", load_commands())
+def test_a_command_line(line: str, tmp_path: Path, ask: recorded.Ask):
     now = ask("run_line", line, tmp_path)
-    assert len(before) == len(now)
-    may_differ = recorded.RANDOM_KEYS if line.startswith("spectrace simulate ") else set()
+    is_random = re.match(r"spectrace (simulate|drive .* --threads) ", line)
+    for before in load_commands()[line]:
+        _compare(before, now, recorded.RANDOM_KEYS if is_random else set())
+
+
+def _compare(before: list[Any], now: list[Any], may_differ: set[str]) -> None:
     for old, new in zip(before, now, strict=True):
         assert new["exit"] == old["exit"]
         assert new.get("says") == old.get("says")

@@ -47,6 +47,17 @@ SEARCHES |= {
     "v3_tla": (4, {"spec": "Turns.tla"}, ("holds", 31, 57)),
     "v3_shipped": (4, {"spec": "raft"}, ("holds", 7562, 33277)),
 }
+# saved by 0.4.0
+REDUCED_MAIL = ({"spec": "Mail.tla", "instance": "MailReduced"}, ("holds", 127, 342))
+SEARCHES |= {
+    "v4_symmetric": (4, *SEARCHES["symmetric"][1:]),
+    "v4_disk": (5, *SEARCHES["disk"][1:]),
+    "v4_shipped": (4, {"spec": "paxos"}, ("holds", 1582, 7017)),
+    "v4_pluscal": (4, {"spec": "Adders.tla"}, ("holds", 9, 10)),
+    "v4_tla_reduced": (4, *REDUCED_MAIL),
+    "v4_tla_disk": (7, {"spec": "Mail.tla"}, ("holds", 1187, 2910)),
+    "v4_tla_disk_reduced": (7, *REDUCED_MAIL),
+}
 
 
 def manifest(folder):
@@ -71,6 +82,7 @@ def resume_in_two_steps(name, where):
     assert (result.verdict, result.distinct_states, result.transitions) == expected
 
 
+@pytest.mark.mostly_slow(every=2)
 @pytest.mark.parametrize("name", [name for name in SEARCHES if "machines" not in name])
 def test_a_saved_search_resumes(name, tmp_path):
     resume_in_two_steps(name, tmp_path)
