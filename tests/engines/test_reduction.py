@@ -339,11 +339,12 @@ def test_a_long_search_says_what_merging_would_save(monkeypatch: pytest.MonkeyPa
 
 
 @pytest.mark.slow(drafts=True)
-def test_large_instances_are_merged_if_no_counts_are_expected(
+def test_large_instances_are_merged_only_for_an_expected_counterexample(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     monkeypatch.setattr("spectrace.checking.testing.MIN_STATES_TO_REDUCE", 100)
     model = load("paxos")
     found = run_case(make_test(model, replace(model.instances["small"], expect=None)))
+    assert (found.status, found.orbits) == ("ok", 1582)
+    found = run_case(make_test(model, model.instances["unraised"]))
     assert (found.status, found.orbits) == ("ok", None)
-    assert run_case(make_test(model, model.instances["small"])).orbits == 1582

@@ -12,8 +12,8 @@ from collections.abc import Callable, Collection, Iterator, Sequence
 from contextlib import contextmanager
 from typing import TYPE_CHECKING, Any, Generic, NamedTuple, TypeVar, cast
 
-from spectrace.base.deadline import MemoryLimitExceeded, TimeLimitExceeded
 from spectrace.base.fast_dataclass import dataclass
+from spectrace.base.stops import STOPS, name_stop
 from spectrace.engines.results import Limits, Result, SwarmSummary, Trace, Verdict
 
 if TYPE_CHECKING:
@@ -46,10 +46,8 @@ class Conclusion(ABC):
         """Records a limit or Ctrl-C that ends the block, in place of raising it."""
         try:
             yield
-        except KeyboardInterrupt:
-            self.stop("interrupt")
-        except (TimeLimitExceeded, MemoryLimitExceeded) as limit:
-            self.stop(limit.kind)
+        except STOPS as stop:
+            self.stop(name_stop(stop))
 
 
 C = TypeVar("C", bound=Conclusion)
@@ -80,7 +78,8 @@ class CheckedModel(ABC, Generic[C]):
     faults: Sequence[str] = ()
     """Those that the checker adds to the actions, as text."""
     is_reducible = False
-    """May it be searched with `reduce`?"""
+    """Does `reduce` keep its verdict? It can hide the overflow of a declared capacity."""
+    has_view = False
     has_liveness = False
     """Has it a property whose counterexamples are lassos?"""
 

@@ -42,6 +42,7 @@ def _find_further_failures(
     disk = options.disk is not False  # the given folder may be in use by the first search
     options = replace(options, save=None, resume=None, disk=disk)
     options = replace(options, witnesses=(), profile=False, crosscheck=False)
+    errors = result.internal_errors
     was_interrupted = False
     # An evaluation error would only come again.
     while result.verdict in (Verdict.VIOLATED, Verdict.DEADLOCK) and not was_interrupted:
@@ -50,5 +51,7 @@ def _find_further_failures(
         model = model.drop_failure(conclusion)
         conclusion, was_interrupted = _search(model, options, end)
         result = model.report(conclusion, options)
+        errors.update(result.internal_errors)
+        result.internal_errors = errors  # shared, since its explanation comes later
         if result.verdict is not Verdict.HOLDS:
             yield result

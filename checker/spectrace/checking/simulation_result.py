@@ -12,7 +12,9 @@ from rich.text import Text
 
 from spectrace.base import arguments
 from spectrace.base.command_result import CommandResult, to_lines
+from spectrace.base.exits import Exit
 from spectrace.base.spec_files import write
+from spectrace.base.stops import format_bugs
 from spectrace.engines.results import Result, Trace, Verdict
 from spectrace.report import text as report
 from spectrace.report.search import SearchReport
@@ -34,6 +36,7 @@ SHARED_KEYS = (
     "trace",
     "reason",
     "stopped_by",
+    "internal_errors",
 )
 
 
@@ -114,6 +117,8 @@ class Simulation(CommandResult):
 
     @property
     def exit(self) -> int:
+        if self.result.internal_errors:
+            return Exit.BUG
         if self.wrong or self.result.stopped_by or self.result.message:
             return self.report.exit
         return 0
@@ -153,6 +158,8 @@ class Simulation(CommandResult):
             details.append("deadlocks were not checked")
         if verbose:
             details.append(f"{report.format_seconds(self.total)}, {result.engine} engine")
+        why = self.report.why()
+        details += format_bugs(result.internal_errors)
         lines = self.report.format_heading(headline, verbose)
         lines += [Text(f"  {line}") for line in details]
         lines += report.format_warnings(self.report.list_warnings())
@@ -161,7 +168,7 @@ class Simulation(CommandResult):
             lines.append(Text(f"  wrote {files[0]}{last}"))
         if result.trace is not None:
             lines += [Text(""), *self.report.behaviour()]
-        return to_lines(lines + self.report.why() + self.report.format_footer())
+        return to_lines(lines + why + self.report.format_footer())
 
     def data(self) -> dict[str, Any]:
         common = self.report.data()

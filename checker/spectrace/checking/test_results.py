@@ -52,6 +52,8 @@ class Tests(CommandResult):
     def exit(self) -> int:
         if any(case.refuted for case in self.cases):
             return Exit.DISAGREE
+        if any(case.has_crashed for case in self.cases):
+            return Exit.BUG
         codes = {"interrupted": Exit.INTERRUPTED, "unexpected": Exit.USAGE, "unknown": Exit.UNKNOWN}
         return codes.get(self.verdict, Exit.OK)
 

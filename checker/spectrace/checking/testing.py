@@ -16,6 +16,7 @@ from typing import TYPE_CHECKING, Any
 from spectrace.base.deadline import MemoryLimitExceeded, TimeLimitExceeded, seconds_left
 from spectrace.base.errors import AuditError, Diagnostic, SpecErrors, UsageError
 from spectrace.base.spec_files import is_tla
+from spectrace.base.stops import STOPS, format_bugs
 from spectrace.base.thread_stack import with_deep_stack
 from spectrace.checking.auditing.budget import Budget
 from spectrace.checking.interface import CheckedModel, ModelTest, make_report
@@ -35,7 +36,7 @@ if TYPE_CHECKING:
 ProgressCallback = Callable[[Progress], None]
 MIN_STATES_TO_REDUCE = 1 << 18  # from this many states on, `reduce` pays off
 LIMIT_ERRORS = (TimeLimitExceeded, MemoryLimitExceeded)
-NOT_IN_JSON = ("interrupted", "refuted", "diagnostics", "steps")  # fields of a Case
+NOT_IN_JSON = ("interrupted", "refuted", "has_crashed", "diagnostics", "steps")  # fields of a Case
 
 
 @dataclass
@@ -78,6 +79,8 @@ class Case:
     """Does the audit contradict the search?"""
     caveat: str | None = None
     """What the result is for, if that is not what the user may take it for."""
+    has_crashed: bool = False
+    """Has spectrace had an internal error?"""
 
     @property
     def title(self) -> str:
@@ -130,7 +133,7 @@ def load_tests(
             tests = loader.list_tests()
     except UsageError as error:
         case.problems = [error.text]
-    except Exception as error:  # the other specs are still tested
+    except (Exception, KeyboardInterrupt) as error:  # the other specs are still tested
         _record_error(case, error)
     else:
         if tests:
@@ -209,20 +212,19 @@ def run_case(
         case.status = "skipped"
         return case
     started = time.perf_counter()
-    # There are no walks beside the search: a test must not depend on the speed of the machine.
     options = SearchOptions(limits or Limits(), threads=threads, audit=Budget(), progress=progress)
     end = find_end(options.limits)
     try:
         with loading_within(options.limits, end):
             model = test.loader.load_for_search(options)
         case.faults = list(model.faults)
-        for symmetry in symmetry_settings(expect):
+        for symmetry in symmetry_settings(expect, model.has_view):
             seconds_left(end)
             result = _search_for_test(model, expect, replace(options, symmetry=symmetry), end)
             _record_result(case, expect, make_report(result))
             if case.interrupted or case.status == "unknown":
                 break
-    except Exception as error:  # the other instances are still tested
+    except (Exception, KeyboardInterrupt) as error:  # the other instances are still tested
         if not (case.problems and isinstance(error, LIMIT_ERRORS)):
             _record_error(case, error)
     case.seconds = time.perf_counter() - started
@@ -232,7 +234,12 @@ def run_case(
 def _search_for_test(
     model: CheckedModel[Any], expect: Expect, options: SearchOptions, end: float | None
 ) -> Result:
-    """A large search restarts with `reduce`, unless its counts matter."""
+    """A large search for an expected counterexample restarts with `reduce`, unless counts matter.
+
+    An expected `holds` gets the search of `check`, whose walks may find what a view hides.
+    """
+    if expect.verdict == "holds":
+        return check_model(model, replace(options, swarm=True, early_liveness=True), end)
     is_small = (options.limits.max_states or math.inf) <= MIN_STATES_TO_REDUCE
     if is_small or not model.is_reducible or expect.counts.keys() - {"length"}:
         return check_model(model, options, end)
@@ -243,12 +250,15 @@ def _search_for_test(
     return check_model(model, replace(options, reduce=True), end)
 
 
-def symmetry_settings(expect: Expect) -> list[bool]:
-    """One item for each exploration that the expected counts need: whether it uses symmetry."""
+def symmetry_settings(expect: Expect, has_view: bool = False) -> list[bool]:
+    """One item for each exploration that the expected counts need: whether it uses symmetry.
+
+    What a view hides depends on the symmetry, which `check` uses.
+    """
     needs_plain_counts = bool(expect.counts.keys() & {"states", "transitions"})
     if not needs_plain_counts:
         return [True]
-    return [False, True] if "orbits" in expect.counts else [False]
+    return [False, True] if "orbits" in expect.counts or has_view else [False]
 
 
 def _record_result(case: Case, expect: Expect, checked: SearchReport) -> None:
@@ -266,9 +276,10 @@ def _record_result(case: Case, expect: Expect, checked: SearchReport) -> None:
     else:
         case.states = result.distinct_states
         case.transitions = result.transitions
+    case.interrupted = result.stopped_by == "interrupt"
     if (
         result.verdict is Verdict.UNKNOWN
-        and result.stopped_by in ("time", "memory")
+        and result.stopped_by in ("time", "memory", "interrupt")
         and not case.problems
     ):
         case.status = "unknown"
@@ -277,11 +288,11 @@ def _record_result(case: Case, expect: Expect, checked: SearchReport) -> None:
     case.problems += [p for p in find_mismatches(expect, result) if p not in case.problems]
     if result.verdict is Verdict.UNKNOWN and result.stopped_by is None:
         case.problems.append(report.format_unknown(result, checked.format_states()))
-    if result.stopped_by == "interrupt":
-        case.interrupted = True
-    if case.problems:
+    if case.problems or result.internal_errors:
         case.status = "FAIL"
         _explain(case, checked)
+        case.problems += format_bugs(result.internal_errors)
+        case.has_crashed |= bool(result.internal_errors)
 
 
 def _explain(case: Case, checked: SearchReport) -> None:
@@ -296,14 +307,15 @@ def _explain(case: Case, checked: SearchReport) -> None:
         case.steps = checked.list_steps()
 
 
-def _record_error(case: Case, error: Exception) -> None:
+def _record_error(case: Case, error: BaseException) -> None:
     """Records an error or a limit that has prevented a result."""
     failure = failure_from(error)
     case.status = "FAIL"
     case.refuted = isinstance(error, AuditError)
     summary, *case.counterexample = failure.message.splitlines()
     case.problems = [f"{failure.place}: {summary}" if failure.place else summary]
-    if isinstance(error, LIMIT_ERRORS):
+    case.interrupted = isinstance(error, KeyboardInterrupt)
+    if isinstance(error, STOPS):
         case.status = case.found = "unknown"
     if isinstance(error, SpecErrors):
         case.diagnostics = error.diagnostics

@@ -11,7 +11,7 @@ from typing import Any, ClassVar, NamedTuple, overload
 from spectrace.base import fast_dataclass
 from spectrace.base.arguments import InvalidArgumentError
 from spectrace.base.command_result import CommandResult, embed_page
-from spectrace.base.exits import VERDICTS
+from spectrace.base.exits import VERDICTS, Exit
 from spectrace.base.limits import Limits as Limits
 from spectrace.base.limits import Progress as Progress
 from spectrace.engines.profiles import Profile
@@ -117,6 +117,7 @@ class LazilyReported(CommandResult):
 
     reporter: Callable[[Any], CommandResult] | None
     seconds: dict[str, float]
+    internal_errors: dict[str, str]
     is_prose = True
 
     @cached_property
@@ -127,6 +128,8 @@ class LazilyReported(CommandResult):
 
     @property
     def exit(self) -> int:
+        if self.internal_errors:
+            return Exit.BUG
         return self._report.exit if self.reporter else VERDICTS[self.verdict]
 
     def lines(self) -> list[str]:
@@ -287,6 +290,10 @@ class Result(LazilyReported):
     """
     depth_first: bool = field(default=False, repr=False)
     """Was the search depth first? Then `depth` and the counterexample need not be the least."""
+    internal_errors: dict[str, str] = field(default_factory=dict, repr=False)
+    """Bugs of spectrace that have left the verdict without its "audit", "explanation", "hint",
+    "warnings" or "profile". With one, the exit code is 70.
+    """
 
     def __str__(self) -> str:
         return super().__str__() if self.reporter else repr(self)

@@ -11,6 +11,7 @@ from typing import Any
 from spectrace.base.command_result import CommandResult, fit_to_page
 from spectrace.base.errors import BindError, Diagnostic, Error, SpecErrors
 from spectrace.base.exits import Exit, system_error
+from spectrace.base.stops import describe_bug
 from spectrace.report.output import print_json
 
 MAX_BRIEF_DIAGNOSTICS = 10  # in the JSON of `--brief`
@@ -124,13 +125,8 @@ def _from_error(error: Error) -> CommandFailure:
 
 
 def _from_bug(error: BaseException) -> CommandFailure:
-    if os.environ.get("SPECTRACE_DEBUG"):
-        import traceback
-
-        traceback.print_exception(error)
-    message = f"a bug in spectrace: {type(error).__name__}: {error}".split("\n")[0]
     hint = "please report it, with the spec; SPECTRACE_DEBUG=1 shows where it happened"
-    return CommandFailure(Exit.BUG, "internal", message, hint)
+    return CommandFailure(Exit.BUG, "internal", describe_bug(error), hint)
 
 
 def _diagnostics_data(diagnostics: list[Diagnostic]) -> list[dict[str, Any]]:

@@ -16,6 +16,7 @@ from rich.text import Text
 
 from spectrace.base.command_result import CommandResult, to_lines
 from spectrace.base.source import LINES_PER_MODULE
+from spectrace.base.stops import format_bugs, recording_bugs
 from spectrace.engines.results import Limits, Result, Trace, Verdict
 from spectrace.report import text
 from spectrace.report.audit import format_audit
@@ -150,17 +151,18 @@ class SearchReport(CommandResult, ABC):
     def _format(self, verbose: bool) -> text.Lines:
         others = [other.reporter(other) for other in self.result.others if other.reporter]
         reports = [report for report in others if isinstance(report, SearchReport)]
-        lines = self.format_heading(self.headline(), verbose)
-        lines += [Text(f"  {line}") for line in self._list_details(verbose)]
-        lines += text.format_warnings(self.list_warnings())
-        lines += [Text("  also ") + report.headline() for report in reports]
-        lines += paragraph(self.behaviour()) + self.why() + self.format_appendix()
-        lines += self.format_footer()
+        body = paragraph(self.behaviour()) + self.why() + self.format_appendix()
+        body += self.format_footer()
         for report in reports:
             if report.result.trace is not None:
-                lines += paragraph([report.headline()])
-                lines += paragraph(report.behaviour()) + report.why() + report.format_footer()
-        return lines
+                body += paragraph([report.headline()])
+                body += paragraph(report.behaviour()) + report.why() + report.format_footer()
+        details = [*self._list_details(verbose), *format_bugs(self.result.internal_errors)]
+        lines = self.format_heading(self.headline(), verbose)
+        lines += [Text(f"  {line}") for line in details]
+        lines += text.format_warnings(self.list_warnings())
+        lines += [Text("  also ") + report.headline() for report in reports]
+        return lines + body
 
     def title(self, defaults: bool = True) -> Text:
         """`two_phase_commit · small (RM = 3)`"""
@@ -183,7 +185,9 @@ class SearchReport(CommandResult, ABC):
 
     def why(self) -> text.Lines:
         """The explanation after an empty line, or nothing if there is none."""
-        return paragraph(self.format_explanation())
+        with recording_bugs(self.result.internal_errors, "explanation"):
+            return paragraph(self.format_explanation())
+        return []
 
     def format_footer(self) -> text.Lines:
         """`commit.spec:16: violated: Unanimous` after an empty line; nothing without a failure."""
@@ -225,7 +229,9 @@ class SearchReport(CommandResult, ABC):
             yield f"no violation in {self.format_states()}{depth}"
             if result.message:
                 yield result.message
-            estimate = forecast(result.levels, result.bytes_per_state)
+            estimate = None
+            with recording_bugs(result.internal_errors, "hint"):
+                estimate = forecast(result.levels, result.bytes_per_state)
             if estimate and result.stopped_by != "view":
                 yield str(estimate)
         yield from verdicts.format_origin(result)
@@ -298,6 +304,7 @@ class SearchReport(CommandResult, ABC):
             "audit": asdict(result.audit) if result.audit else None,
             "profile": asdict(result.profile) if result.profile else None,
             **self.model_data(),
+            "internal_errors": result.internal_errors,
         }
 
 

@@ -14,6 +14,7 @@ from spectrace.base.deadline import TimeLimitExceeded, enforce_deadline
 from spectrace.base.exits import VERDICTS, Exit
 from spectrace.base.fast_dataclass import dataclass
 from spectrace.base.source import LINES_PER_MODULE
+from spectrace.base.stops import recording_bugs
 from spectrace.engines.results import Limits, Result, Trace, Verdict
 from spectrace.report import text
 from spectrace.report.advice import suggest_next_step
@@ -114,7 +115,11 @@ class SpecReport(SearchReport):
             if deadline is not None:
                 deadline = max(deadline, time.perf_counter() + EXPLAIN_SECONDS)
             self.explained = True
-            with suppress(TimeLimitExceeded), enforce_deadline(deadline):
+            with (
+                recording_bugs(self.result.internal_errors, "explanation"),
+                suppress(TimeLimitExceeded, KeyboardInterrupt),
+                enforce_deadline(deadline),
+            ):
                 self._explain(self.result.trace)
         return self
 
@@ -230,9 +235,14 @@ class SpecReport(SearchReport):
         for name in self.witnesses:
             lines += paragraph(self._format_witness(name))
         lines += super().format_appendix()
-        if hint := suggest_next_step(self.instance, self.result):
+        if hint := self._find_hint():
             lines += paragraph([Text(f"hint: {hint}")])
         return lines
+
+    def _find_hint(self) -> str | None:
+        with recording_bugs(self.result.internal_errors, "hint"):
+            return suggest_next_step(self.instance, self.result)
+        return None
 
     def describe_walks(self) -> list[str]:
         return text.describe_walks(self.instance, self.result)
@@ -287,7 +297,7 @@ class SpecReport(SearchReport):
         result = self.result
         heading = self.make_captions()
         if result.trace is not None and result.stopped_by == "event":
-            why = [line.plain for line in self.format_explanation()]
+            why = [line.plain for line in self.why()[1:]]
             return diagram_from_trace(instance, result.trace, **heading, wrong=True, why=why)
         for name in self.witnesses:
             if (trace := result.witness_traces.get(name)) is not None:
@@ -312,18 +322,21 @@ class SpecReport(SearchReport):
         encoder = JsonEncoder(instance)
         witness = result.witness_traces.get(self.witnesses[0]) if self.witnesses else None
         is_comparable = instance.expect is not None and result.verdict is not Verdict.UNKNOWN
+        fairness = []
+        with recording_bugs(result.internal_errors, "explanation"):
+            fairness = explain_fairness(instance, result.trace) if result.trace else []
         return {
             "file": instance.model.source.name,
             "beyond_bound": "not checked" if result.cut or result.excluded else None,
             "needed": needed_sizes_data(instance, result.needed),
             "faults": text.format_faults(instance),
             "symmetric_sorts": text.symmetric_sorts(instance) if result.symmetry else [],
-            "hint": suggest_next_step(instance, result),
+            "hint": self._find_hint(),
             "expected": expectation_data(instance.expect),
             "as_expected": not self.problems if is_comparable else None,
             "problems": self.problems,
             "trace": encoder.trace(result.trace),
-            "fairness": explain_fairness(instance, result.trace) if result.trace else [],
+            "fairness": fairness,
             "witness": encoder.trace(witness),
             "reason": self.reason_data(),
             "crosscheck": self.cross.data(encoder) if self.cross else None,

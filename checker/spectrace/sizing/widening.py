@@ -296,8 +296,8 @@ def explore_with_widening(
         if needed := needed_capacities(instance, result):
             unbounded = {name: size for name, size in needed.items() if _is_unbounded(name, size)}
             if unbounded:
-                return instance, _give_up(result, "size", unbounded)
-            overflowed = instance, _give_up(result, "time", needed)
+                return instance, give_up(result, "size", unbounded)
+            overflowed = instance, give_up(result, "time", needed)
             if limits.time_limit == 0:
                 return overflowed
             if is_trial:
@@ -329,7 +329,7 @@ def _is_unbounded(name: str, size: int) -> bool:
     return abs(size) > (MAX_MAGNITUDE if is_number else MAX_ELEMENTS)
 
 
-def _give_up(result: Result, stopped_by: str, growing: dict[str, int]) -> Result:
+def give_up(result: Result, stopped_by: str, growing: dict[str, int]) -> Result:
     """Turns the result of a search that overflowed into `unknown`."""
     return result.with_(
         verdict=Verdict.UNKNOWN,
@@ -346,7 +346,7 @@ def _choose_result(
     instance: Instance, result: Result, overflowed: tuple[Instance, Result] | None
 ) -> tuple[Instance, Result]:
     """The last search, or the one that overflowed if a limit kept the last from getting as far."""
-    hit_limit = result.stopped_by in ("time", "memory", "disk")
+    hit_limit = result.stopped_by in ("time", "memory", "disk", "interrupt")
     if not overflowed or result.verdict is not Verdict.UNKNOWN or not hit_limit:
         return instance, result
     earlier_instance, earlier = overflowed

@@ -54,7 +54,7 @@ class Checker:
         }
         declared = None if sizes else choose_loader(spec, instance, **files).read_expectation()
         expect = declared or Expect("holds")
-        if wrong := find_mismatches(expect, result):
+        if (wrong := find_mismatches(expect, result)) or result.internal_errors:
             pytest.fail("\n".join([*wrong, *result.lines()]))
         if (caveat := make_report(result).caveat) and not options.get("pluscal"):
             warnings.warn(f"{spec}: {result.verdict}: {caveat}", stacklevel=2)

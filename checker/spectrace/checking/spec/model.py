@@ -11,13 +11,12 @@ from functools import partial
 from typing import TYPE_CHECKING
 
 from spectrace.base.deadline import (
-    MemoryLimitExceeded,
-    TimeLimitExceeded,
     enforce_limits,
     memory_limit,
     raise_if_stopped,
 )
 from spectrace.base.errors import AuditError
+from spectrace.base.stops import STOPS, name_stop
 from spectrace.checking.interface import CheckedModel, Discovery, SwarmFailure
 from spectrace.checking.options import SearchOptions, shorten_limits
 from spectrace.checking.paging import repeat_with_paging
@@ -28,6 +27,7 @@ from spectrace.report.text import format_faults
 from spectrace.report.text.verdicts import claim_failure
 from spectrace.spec.language.model_cache import pickle_spec, unpickle_spec
 from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.ir import ErrorKind
 
 if TYPE_CHECKING:
     from spectrace.checking.walk_options import WalkOptions
@@ -49,11 +49,13 @@ class SpecModel(CheckedModel[SpecConclusion]):
         self.name = instance.model.name
         self.actions = {action.name for action in instance.actions}
         self.faults = format_faults(instance)
-        self.is_reducible = not instance.view
+        self.has_view = bool(instance.view)
+        self.is_reducible = not (instance.view or instance.model.limited)
         self.has_liveness = any(prop.kind != "recoverable" for prop in instance.temporal)
         self._for_lassos: Instance | None = None  # with the capacities that `find_lasso` has needed
         self.watched: WatchedExpressions | None = None
         self.warnings: list[str] = []
+        self._removes_messages = False
 
     def flags(self) -> list[str]:
         from spectrace.checking.spec.audit_reference import instance_flags
@@ -70,6 +72,8 @@ class SpecModel(CheckedModel[SpecConclusion]):
             return SpecConclusion(result, instance, end=end)
 
         needs_all = bool(self.instance.temporal or self.instance.refinements or self.instance.view)
+        is_reduced = options.reduce and not needs_all
+        self._removes_messages = is_reduced and self.instance.network == "set"
         return repeat_with_paging(run(options), run, options, needs_all)
 
     def complete(
@@ -87,8 +91,8 @@ class SpecModel(CheckedModel[SpecConclusion]):
             try:
                 with enforce_limits(end, memory_limit(limits.max_memory)):
                     result = check_scenarios(conclusion.instance, result, limits)
-            except (TimeLimitExceeded, MemoryLimitExceeded) as limit:
-                result = result.with_(verdict=Verdict.UNKNOWN, stopped_by=limit.kind)
+            except STOPS as stop:
+                result = result.with_(verdict=Verdict.UNKNOWN, stopped_by=name_stop(stop))
         if result.stopped_by:
             result.audit = None  # it says nothing about a failed scenario
         return replace(conclusion, result=result)
@@ -177,9 +181,12 @@ class SpecModel(CheckedModel[SpecConclusion]):
         result = swarm.run(lambda draft: on_draft(pack_failure(draft)))
         return None if result.trace is None else pack_failure(result)
 
-    def confirm_walk(self, content: bytes) -> Discovery:
+    def confirm_walk(self, content: bytes) -> Discovery | None:
         """The process of the walks has replayed it in the reference interpreter."""
         instance, result = unpickle_spec(content)
+        # The walks keep the messages that a reduction removes, so their network is fuller.
+        if self._removes_messages and result.error_kind is ErrorKind.NETWORK_FULL:
+            return None
         return Discovery((instance, result), claim_failure(result), len(result.trace))
 
     def adopt_walk(self, conclusion: SpecConclusion, discovery: Discovery) -> SpecConclusion:

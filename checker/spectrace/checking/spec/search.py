@@ -13,8 +13,8 @@ from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from spectrace.base.deadline import MemoryLimitExceeded, TimeLimitExceeded
 from spectrace.base.errors import UsageError
+from spectrace.base.stops import STOPS, name_stop, recording_bugs
 from spectrace.checking.options import SearchOptions, shorten_limits
 from spectrace.checking.saving import SPEC_HASH, hash_text, join_settings, open_folders
 from spectrace.engines.results import Limits, Result, Verdict
@@ -153,6 +153,14 @@ def _connect(options: SearchOptions) -> AbstractContextManager[RayCluster | None
     return connect(options.ray, options.threads)
 
 
+def _interrupt(result: Result) -> Result:
+    """The result of a search after which Ctrl-C has ended the remaining checks."""
+    if result.trace is not None and not widening.has_overflowed(result):
+        return result
+    message = "" if result.verdict is not Verdict.UNKNOWN else result.message
+    return widening.give_up(result, "interrupt", {}).with_(property=None, message=message)
+
+
 class PythonSearch:
     """A search by the reference interpreter, which needs no audit."""
 
@@ -195,11 +203,13 @@ class NativeSearch:
                 exploration, result = self._explore(instance, limits, restarted)
                 try:
                     return self._conclude(instance, exploration, result, limits)
+                except KeyboardInterrupt:
+                    return _interrupt(result)
                 finally:
                     exploration.close()
-        except (TimeLimitExceeded, MemoryLimitExceeded) as limit:
+        except STOPS as stop:
             # before the search began, as in the analysis for `reduce`
-            return Result(Verdict.UNKNOWN, exhaustive=False, stopped_by=limit.kind)
+            return Result(Verdict.UNKNOWN, exhaustive=False, stopped_by=name_stop(stop))
 
     def _explore(
         self, instance: Instance, limits: Limits, restarted: bool
@@ -277,12 +287,14 @@ class NativeSearch:
             return result
         self._is_long = exploration.predicts_long_search()
         if exploration.in_memory:
-            result.needed, result.growing = widening.measure_usage(exploration, result)
+            with recording_bugs(result.internal_errors, "hint"):
+                result.needed, result.growing = widening.measure_usage(exploration, result)
         was_slow = result.seconds["explore"] > ADVICE_AFTER_SECONDS
         if was_slow and not (options.reduce or instance.view or widening.has_overflowed(result)):
             from spectrace.engines.reduction.explore import estimate_gain
 
-            result.advice = estimate_gain(exploration)
+            with recording_bugs(result.internal_errors, "hint"):
+                result.advice = estimate_gain(exploration)
         result.witness_traces = {
             name: exploration.witness(name)
             for name in options.witnesses
@@ -293,11 +305,13 @@ class NativeSearch:
         if options.audit and (result.verdict is Verdict.HOLDS or is_unreached):
             from spectrace.checking.spec.audit import audit_instance
 
-            result = audit_instance(instance, exploration, result, options.audit, limits)
+            with recording_bugs(result.internal_errors, "audit"):
+                result = audit_instance(instance, exploration, result, options.audit, limits)
         if options.profile and not widening.has_overflowed(result):
             from spectrace.engines.native.profiling import measure_profile
 
-            result.profile = measure_profile(exploration, result)
+            with recording_bugs(result.internal_errors, "profile"):
+                result.profile = measure_profile(exploration, result)
         if options.deepest and result.trace is None and result.distinct_states:
             result.trace = exploration.trace(result.distinct_states - 1)
         if widening.has_overflowed(result) and not options.reduce and not self.cluster:

@@ -8,11 +8,10 @@ from dataclasses import replace
 from functools import partial
 
 from spectrace.base.deadline import (
-    MemoryLimitExceeded,
-    TimeLimitExceeded,
     enforce_limits,
     memory_limit,
 )
+from spectrace.base.stops import STOPS, name_stop
 from spectrace.checking.spec.reference_walks import sample_initial
 from spectrace.checking.walk_options import NO_START, WalkOptions
 from spectrace.engines.native.kernels.walks import swarm_fields as f
@@ -55,11 +54,11 @@ class InstanceSwarm:
             self.instance = widening.rebind(self.instance, {})
         try:
             return self._find_failure(on_draft)
-        except (TimeLimitExceeded, MemoryLimitExceeded) as limit:  # while compiling
+        except STOPS as stop:  # while compiling
             if self.space is None:
                 raise
             self.instance = self.space.exploration.instance
-            return self._result.with_(stopped_by=limit.kind)
+            return self._result.with_(stopped_by=name_stop(stop))
         finally:
             if self.space:
                 self.space.close()

@@ -8,7 +8,6 @@ from __future__ import annotations
 
 import time
 from collections.abc import Callable, Iterator, Sequence
-from contextlib import suppress
 from dataclasses import replace
 from functools import cached_property
 from typing import TYPE_CHECKING, Any
@@ -17,13 +16,13 @@ import numpy as np
 from numpy.typing import NDArray
 
 from spectrace.base.deadline import (
-    MemoryLimitExceeded,
     TimeLimitExceeded,
     enforce_deadline,
     enforce_limits,
     memory_limit,
     seconds_left,
 )
+from spectrace.base.stops import STOPS, name_stop, recording_bugs
 from spectrace.engines.native import vacuous
 from spectrace.engines.native.codegen.property_bits import (
     has_shared_bits,
@@ -115,12 +114,12 @@ class Exploration(NativeInstance):
                 carried = self._carry_levels()
             if self.end is not None:
                 limits = replace(limits, time_limit=seconds_left(self.end))
-        except (TimeLimitExceeded, MemoryLimitExceeded) as limit:
+        except STOPS as stop:
             seconds = time.perf_counter() - started
             return Result(
                 Verdict.UNKNOWN,
                 exhaustive=False,
-                stopped_by=limit.kind,
+                stopped_by=name_stop(stop),
                 symmetry=self.symmetry,
                 seconds={"compile": seconds, "explore": 0.0, "total": seconds},
             )
@@ -238,8 +237,13 @@ class Exploration(NativeInstance):
             return self._report_events(result, outcome.events)
         # After a reduction the warnings could be false.
         if outcome.exhausted and outcome.distinct and not self.forgetting:
-            with suppress(TimeLimitExceeded), enforce_deadline(self.end):
-                self._add_warnings(result)
+            try:
+                with recording_bugs(result.internal_errors, "warnings"), enforce_deadline(self.end):
+                    self._add_warnings(result)
+            except TimeLimitExceeded:
+                pass
+            except KeyboardInterrupt:
+                result = result.with_(stopped_by="interrupt", exhaustive=False)
         return result.concluded(p.name for p in predicates if p.kind == "reachable")
 
     def _collect_statistics(self, outcome: SearchOutcome) -> Result:

@@ -16,6 +16,7 @@ from spectrace.base.deadline import (
     seconds_left,
 )
 from spectrace.base.limits import Limits, Progress
+from spectrace.base.stops import STOPS, name_stop
 from spectrace.engines.native.run import Exploration
 from spectrace.engines.native.searching.checkpoint import SearchFolder
 from spectrace.engines.reduction.build import build_reduction
@@ -86,7 +87,7 @@ def explore_reduced(
         try:
             if not exploration.needs_stuttering_steps(depth):
                 break
-        except TimeLimitExceeded:
-            return exploration, result.with_(verdict=Verdict.UNKNOWN, stopped_by="time")
+        except STOPS as stop:
+            return exploration, result.with_(verdict=Verdict.UNKNOWN, stopped_by=name_stop(stop))
         exploration.close()
     return exploration, result

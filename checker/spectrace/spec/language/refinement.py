@@ -189,7 +189,7 @@ class Mapping:
 
     def _param(self, name: str, p: m.ParamDecl) -> None:
         line = self.lines.get(name)
-        if line or name in self.names.params:
+        if line or name in self.names.params or name in self.names.defs:
             e = line.value if line else s.Name(self.d.spec.span, name)
             infer = MappingTyping(
                 self.names, self.reader, Scope("constant", what="the value of a parameter")

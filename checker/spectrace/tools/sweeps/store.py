@@ -15,6 +15,7 @@ from importlib.metadata import PackageNotFoundError, version
 from pathlib import Path
 
 from spectrace.base.errors import UsageError
+from spectrace.base.exits import Exit
 from spectrace.base.version import __version__
 from spectrace.tools.sweeps.kind import FAILED, Row, SweepRun
 
@@ -191,7 +192,7 @@ def is_done(run: SweepRun, row: Row | None, retry: bool) -> bool:
 
     Not if it hit a limit that has since been raised, nor, with `retry`, if it failed.
     """
-    if row is None or (retry and row["verdict"] in FAILED):
+    if row is None or (retry and (row["verdict"] in FAILED or row["exit"] == Exit.BUG)):
         return False
     if row["stopped_by"] == "time":
         return not _is_raised(row["time_limit"], run.time_limit)

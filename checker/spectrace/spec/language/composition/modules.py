@@ -34,7 +34,11 @@ def instantiate_module(
 
 def find_shared_names(d: s.ImportDecl, module: s.File, importer: s.File) -> list[str]:
     """The sorts and parameters that have no line, and take the importer's of the same name."""
-    available = set(declared_names(importer.decls)) - {line.name.name for line in d.items}
+    available = set(declared_names(importer.decls))
+    for process in each(importer, s.ProcessDecl):
+        if any(member is d for member in process.members):
+            available.update(x.name.name for x in process.members if isinstance(x, s.DefDecl))
+    available -= {line.name.name for line in d.items}
     settable = declared_names([*each(module, s.SortDecl), *each(module, s.ParamDecl)])
     return [name for name in settable if name in available]
 
