@@ -111,7 +111,7 @@ def test_interrupt_during_imports(begin: str):
     assert (done.returncode, done.stdout, done.stderr) == (130, "", "error: interrupted\n")
 
 
-def test_interrupt_before_a_verdict_is_an_error():
+def test_interrupt_before_the_search_is_reported_like_a_limit():
     late = EARLY.replace("spectrace.cli", "spectrace.engines.native.searching.search")
     made = [
         sys.executable,
@@ -124,7 +124,7 @@ def test_interrupt_before_a_verdict_is_an_error():
     done = subprocess.run(
         made, capture_output=True, text=True, env=environment(), cwd=HERE / "specs", timeout=60
     )
-    assert done.returncode == 130 and json.loads(done.stdout)["error"]["kind"] == "interrupted"
+    assert done.returncode == 130 and json.loads(done.stdout)["stopped_by"] == "interrupt"
 
 
 def test_a_closed_pipe_prints_no_error():
