@@ -43,6 +43,8 @@ class TlaLoader(ModelLoader):
         arguments.check_numbers(1, arguments.MAX_THREADS, threads=options.threads)
         opened = self.open_model(symmetry=options.symmetry, deadlock=options.deadlock)
         watched = {text: opened.parse(text) for text in options.watch}
+        if options.resume is not None and opened.model.may_read_data:
+            _adapt_to_released(opened, Path(options.resume))
         opened.check_assumptions()
         return TlaModel(opened, watched)
 
@@ -83,6 +85,22 @@ class TlaLoader(ModelLoader):
             file=str(config),
             line=1,
         )
+
+
+def _adapt_to_released(opened: OpenModel, folder: Path) -> None:
+    """Earlier releases recorded no data, and gave every string of the environment a rank."""
+    from spectrace.engines.native.tla.saving import read_released_texts
+
+    texts = read_released_texts(folder)
+    if texts is None:
+        return
+    for text in texts:
+        opened.evaluator.order.rank(text)
+    warning = (
+        f"{folder} does not record the data files and environment variables that the spec has "
+        "read: the verdict is valid only if they have not changed"
+    )
+    opened.model = replace(opened.model, warnings=(*opened.model.warnings, warning))
 
 
 def _read_config(config: Path) -> str:

@@ -131,7 +131,14 @@ class ModelSearch:
         return self.opened.options.allow_writes and self.inspector.writes_files()
 
     def _describe(self) -> dict[str, object]:
-        return join_settings({"spec": self.model.name}, self.opened.options.constants, self.options)
+        options = self.opened.options
+        settings = join_settings({"spec": self.model.name}, options.constants, self.options)
+        # What TLC's command line adds to the model. Other properties only tune the run.
+        settings["-inv"] = ", ".join(options.invariants) or "none"
+        for name in self.model.strings:
+            if name.startswith("-D"):
+                settings[name] = str(self.evaluator.context.registers.get(name, "none"))
+        return settings
 
     # ── the reference search ──
 

@@ -164,6 +164,7 @@ class LoadedSpec:
         }
         self._strings = order_strings(config, root, loader.modules)
         declarations = Model(root.name, tuple(loader.sources), self._variables, self._strings)
+        self._data_hashes = declarations.data_hashes
         folder = ConstantFolder(declarations, self._finish)
         self._expander = Expander(values, collect_overrides(config, root, loader), folder.fold)
         self._view = StateView.of_step(self._variables)
@@ -371,6 +372,7 @@ class LoadedSpec:
             periodic=self._single("_PERIODIC", Level.CONSTANT),
             check_deadlock=all(word.text == "TRUE" for word in config.names("CHECK_DEADLOCK")),
             warnings=tuple(self._loader.warnings),
+            data_hashes=self._data_hashes,
         )
 
 

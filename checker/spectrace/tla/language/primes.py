@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from spectrace.tla.language import errors
+from spectrace.tla.language.environment import restrict_environment
 from spectrace.tla.semantics import terms
 from spectrace.tla.semantics.terms import Function, Kind, Location, Term, Variable, make
 
@@ -65,7 +66,7 @@ class StateView:
         if kind is Kind.EFFECT and is_level and self.following is None:
             one = terms.number(1)
             return make(Kind.BUILTIN, result, one, data="Naturals!+", location=term.location)
-        return result
+        return restrict_environment(result)
 
     def _translate_function(self, old: Function) -> Function:
         if old not in self._functions:

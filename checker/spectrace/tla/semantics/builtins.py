@@ -180,6 +180,8 @@ OVERRIDDEN = frozenset(
 
 SUBSETS_IN_ORDER = "FiniteSetsExt!kSubset in order"
 """The elements of a `kSubset` as a sequence, in TLC's order. No spec can name this operator."""
+ENVIRONMENT_ENTRY = "IOUtils!IOEnv entry"
+"""Likewise, `IOEnv` without the variables other than its argument."""
 
 
 @cache

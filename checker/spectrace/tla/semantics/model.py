@@ -117,12 +117,20 @@ class Model:
     periodic: Formula | None = None
     """Is evaluated now and then during a long run, and must not be false."""
     algorithms: tuple[Algorithm, ...] = ()
+    data_hashes: dict[str, str] = field(default_factory=dict, compare=False)
+    """Of the files and environment variables that have been read so far. Copies share it."""
 
     @property
     def texts(self) -> list[str]:
         """Those of the files, and the translations that were made in memory."""
         translations = [algorithm.text for algorithm in self.algorithms if algorithm.text]
         return [*(source.text for source in self.sources), *translations]
+
+    @property
+    def may_read_data(self) -> bool:
+        """Does it mention an operator that reads a file or the environment?"""
+        words = ("Deserialize", "CSVRead", "CSVRecords", "IOEnv")
+        return any(word in source.text for source in self.sources for word in words)
 
     @property
     def bounds(self) -> tuple[Formula, ...]:

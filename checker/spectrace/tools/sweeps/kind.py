@@ -11,6 +11,7 @@ from spectrace.base.errors import UsageError
 from spectrace.spec.language.settings import parse_duration, parse_memory
 from spectrace.spec.typed.model import Model
 
+DATA = "data_hashes"  # among the stored figures: the files and variables that a run has read
 FAILED = ("error", "crashed")  # verdicts of runs that have no result
 Row = dict[str, Any]
 # The columns that every run has: what was run and its verdict come first, its provenance last.

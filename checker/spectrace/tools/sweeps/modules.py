@@ -9,7 +9,7 @@ from spectrace.base.errors import UsageError
 from spectrace.base.spec_files import find, find_configs
 from spectrace.models.loading.tla_options import find_tla_options
 from spectrace.spec.typed.model import Model
-from spectrace.tools.sweeps.kind import quote_value
+from spectrace.tools.sweeps.kind import DATA, quote_value
 
 
 class SweptModule:
@@ -29,6 +29,11 @@ class SweptModule:
         self.instances = [config.stem for config in configs]
         self.params = list(dict.fromkeys(c.name for model in models for c in model.constants))
         self.texts = list(dict.fromkeys(s.text for model in models for s in model.sources))
+        config_texts = [model.texts[1:2] for model in models]
+        if any(config_texts.count(text) > 1 for text in config_texts):
+            self.texts.append(repr(config_texts))  # it matters which of them are equal
+        if any(model.may_read_data for model in models):
+            self.texts.append(DATA)  # the runs of earlier releases do not say what they have read
 
     def find_config(self, name: str) -> str:
         """The name of a configuration, which is given with or without `.cfg`."""

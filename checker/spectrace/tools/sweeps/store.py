@@ -14,10 +14,11 @@ from collections.abc import Iterable, Iterator
 from importlib.metadata import PackageNotFoundError, version
 from pathlib import Path
 
+from spectrace.base.data_inputs import find_changed_data
 from spectrace.base.errors import UsageError
 from spectrace.base.exits import Exit
 from spectrace.base.version import __version__
-from spectrace.tools.sweeps.kind import FAILED, Row, SweepRun
+from spectrace.tools.sweeps.kind import DATA, FAILED, Row, SweepRun
 
 FORMAT = 1
 COLUMNS = {
@@ -127,9 +128,9 @@ class RunStore:
         for values in stored:
             row = dict(zip(COLUMNS, values, strict=True))
             if row["key"] in wanted:
-                rows[row["key"]] = row | {
-                    name: json.loads(row[name]) for name in ("sizes", "settings", "figures")
-                }
+                row |= {name: json.loads(row[name]) for name in ("sizes", "settings", "figures")}
+                row[DATA] = row["figures"].pop(DATA, {})
+                rows[row["key"]] = row
         return rows
 
     def add(self, key: str, run: SweepRun, spec: str, measured: Row, repeated_by: str) -> None:
@@ -190,9 +191,11 @@ class RunStore:
 def is_done(run: SweepRun, row: Row | None, retry: bool) -> bool:
     """Can the stored row be reused for this run?
 
-    Not if it hit a limit that has since been raised, nor, with `retry`, if it failed.
+    Not if its data has changed, if a limit that it hit was raised, or, with `retry`, if it failed.
     """
     if row is None or (retry and (row["verdict"] in FAILED or row["exit"] == Exit.BUG)):
+        return False
+    if find_changed_data(row.get(DATA, {})):
         return False
     if row["stopped_by"] == "time":
         return not _is_raised(row["time_limit"], run.time_limit)

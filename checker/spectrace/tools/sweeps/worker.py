@@ -18,6 +18,7 @@ from pathlib import Path
 
 import msgspec
 
+from spectrace.base.data_inputs import record_data
 from spectrace.base.deadline import MemoryLimitExceeded, TimeLimitExceeded
 from spectrace.base.errors import AssumptionFails
 from spectrace.base.source import Source
@@ -26,7 +27,7 @@ from spectrace.base.thread_stack import with_deep_stack
 from spectrace.report.failures import failure_from
 from spectrace.spec.language.model_cache import model_of
 from spectrace.spec.typed.model import Model
-from spectrace.tools.sweeps.kind import Row, SweepRun
+from spectrace.tools.sweeps.kind import DATA, Row, SweepRun
 from spectrace.tools.sweeps.registry import kind_of
 
 
@@ -68,10 +69,13 @@ def measure_run(model: Model | Path, run: SweepRun) -> Row:
     """Executes a run and returns its figures. An exception becomes a verdict."""
     started = time.perf_counter()
     when = time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime())
-    try:
-        figures = kind_of(run.command).measure(model, run)
-    except Exception as error:
-        figures = _row_for_error(error)
+    with record_data() as hashes:
+        try:
+            figures = kind_of(run.command).measure(model, run)
+        except Exception as error:
+            figures = _row_for_error(error)
+    if hashes:
+        figures[DATA] = hashes
     return {**figures, "seconds": time.perf_counter() - started, "started": when}
 
 

@@ -6,10 +6,14 @@ the atoms are a part of checkpoint.json. Serialised states (levels.py) need only
 
 from __future__ import annotations
 
+import json
 import zlib
+from contextlib import suppress
 from dataclasses import dataclass, field, fields
+from pathlib import Path
 from typing import Any
 
+from spectrace.base.data_inputs import find_changed_data
 from spectrace.base.deadline import MemoryLimitExceeded
 from spectrace.base.files import flush
 from spectrace.engines.native.kernels.heap import heap_fields as h
@@ -80,6 +84,15 @@ class HeapFile:
                 )
 
 
+def read_released_texts(path: Path) -> list[str] | None:
+    """The ordered strings of a search that was saved without hashes of its data; else None."""
+    with suppress(OSError, ValueError, LookupError, TypeError, AttributeError):
+        values = json.loads((path / "checkpoint.json").read_bytes())["search"][FILE]
+        if "data" not in values:
+            return list(map(str, values.get("texts", [])))
+    return None
+
+
 def _read_atom(atom: int, written: Any) -> Value:
     return ModelValue(written) if atom & h.CLASS_MASK >= h.MODEL_VALUE else written
 
@@ -99,6 +112,13 @@ class FolderWithHeap(SearchFolder):
         saved = super().read(layout_hash)
         if saved:
             values = saved[1].pop(FILE)
+            hashes = values.get("data", {})
+            if name := find_changed_data(hashes):
+                raise CheckpointError(
+                    f"{name} has changed since {self.path} was saved",
+                    "the spec has read it; restore it, or start the search again in a new folder",
+                )
+            self.heap_file.machine.model.data_hashes.update(hashes)
             self.heap_file.load_atoms(self, values["atoms"], values.get("texts", []))
             self.heap_file.machine.initial_generated = values.get("initial")
             if saved[0] != SERIALISED:
@@ -110,4 +130,5 @@ class FolderWithHeap(SearchFolder):
         values["atoms"] = self.heap_file.list_atoms()
         values["texts"] = self.heap_file.machine.fallback.evaluator.order.list_texts()
         values["initial"] = self.heap_file.machine.initial_generated
+        values["data"] = self.heap_file.machine.model.data_hashes.copy()
         super().write(version, layout_hash, {**search, FILE: values})

@@ -8,8 +8,10 @@ import re
 from pathlib import Path
 from typing import Any
 
+from spectrace.base.data_inputs import FILE, VARIABLE, VARIABLE_NAMES, note_data
 from spectrace.base.source import decode_text
 from spectrace.base.spec_files import note_inputs, note_output
+from spectrace.tla.semantics.builtins import ENVIRONMENT_ENTRY
 from spectrace.tla.semantics.context import Context
 from spectrace.tla.semantics.errors import EvaluationError, UnsupportedOperator
 from spectrace.tla.semantics.library.registry import define, refuse
@@ -51,9 +53,15 @@ def _locate(context: Context, path: Value) -> Path:
     return context.options.folder / as_string(path)
 
 
-def _read(context: Context, path: Value) -> str:
+def _locate_input(context: Context, path: Value) -> Path:
     file = _locate(context, path)
     note_inputs(file)
+    note_data(context.model.data_hashes, f"{FILE}{file}")
+    return file
+
+
+def _read(context: Context, path: Value) -> str:
+    file = _locate_input(context, path)
     try:
         if file.exists() and not file.is_file():
             raise EvaluationError(f"cannot read {file}: it is not a regular file")
@@ -216,8 +224,7 @@ def write_record(
 
 
 def _read_rows(context: Context, path: Value) -> list[str]:
-    file = _locate(context, path)
-    note_inputs(file)
+    file = _locate_input(context, path)
     return _split_lines(_read(context, path)) if os.path.exists(file) else []
 
 
@@ -274,8 +281,24 @@ def deserialize(context: Context, path: Value, options: Value) -> Value:
 
 @define("IOUtils!IOEnv")
 def environment(context: Context) -> Value:
-    note = context.note_string
-    return make_function({note(name): note(text) for name, text in sorted(os.environ.items())})
+    variables = _read_variables(context, sorted(os.environ))
+    note_data(context.model.data_hashes, VARIABLE_NAMES)
+    return variables
+
+
+@define(ENVIRONMENT_ENTRY)
+def environment_entry(context: Context, name: Value) -> Value:
+    return _read_variables(context, [name] if type(name) is str else [])
+
+
+def _read_variables(context: Context, names: list[str]) -> Value:
+    variables = {}
+    for name in names:
+        note_data(context.model.data_hashes, VARIABLE + name)
+        if name in os.environ:
+            context.note_string(name)
+            variables[name] = context.note_string(os.environ[name])
+    return make_function(variables)
 
 
 @define("IOUtils!atoi")
