@@ -45,9 +45,9 @@ if TYPE_CHECKING:  # for type checkers and editors; a test compares this with _E
     from spectrace.checking.scenario_api import scenario as scenario
     from spectrace.checking.simulation import Simulation as Simulation
     from spectrace.checking.simulation import simulate as simulate
-    from spectrace.checking.spec.state_space import graph as graph
-    from spectrace.checking.spec.state_space import state_space as state_space
     from spectrace.checking.spec.unused import unused as unused
+    from spectrace.checking.state_space import graph as graph
+    from spectrace.checking.state_space import state_space as state_space
     from spectrace.checking.test_results import test as test
     from spectrace.conformance.api.extract import extract as extract
     from spectrace.conformance.api.linearizable import linearizable as linearizable
@@ -105,7 +105,7 @@ _EXPORTS = {  # the public names of each module, which is imported when one is f
     "spectrace.checking.mutants.api": ["weaken"],
     "spectrace.checking.scenario_api": ["scenario"],
     "spectrace.checking.simulation": ["Simulation", "simulate"],
-    "spectrace.checking.spec.state_space": ["graph", "state_space"],
+    "spectrace.checking.state_space": ["graph", "state_space"],
     "spectrace.checking.test_results": ["test"],
     "spectrace.checking.spec.unused": ["unused"],
     "spectrace.conformance.api.extract": ["extract"],

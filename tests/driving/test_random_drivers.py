@@ -13,7 +13,8 @@ from reference_code import BACKGROUND_FAULTS, Reference, freeze, make_blind_driv
 from tiers import chunks
 
 import spectrace
-from spectrace.sizing.transitions import TransitionSystem
+from spectrace.models.opening import make_table
+from spectrace.models.spec_presenter import present_instance
 from spectrace.spec.semantics.initial import NoInitialValue
 from spectrace.spec.semantics.interpreter import EvaluationError
 from spectrace.testing import DriverError
@@ -35,7 +36,7 @@ def draw_spec(seed, folder):
 
 
 def compare_steps(instance, reference, states):
-    system = TransitionSystem(instance)
+    system = make_table(present_instance(instance))
     for state in states:
         found = Counter()
         for number, target in system.expand(system.key(state)):
@@ -43,7 +44,7 @@ def compare_steps(instance, reference, states):
             sent = frozenset(Counter(step.sent).items())
             after = freeze(system.state(target))
             beyond = system.labels[number].beyond
-            found[step.action, step.binders, step.received, sent, after, beyond] += 1
+            found[step.action.name, step.arguments, step.received, sent, after, beyond] += 1
         wanted = Counter()
         for step, after in reference.steps(state):
             sent = set(step.sent) if instance.network == "set" else step.sent

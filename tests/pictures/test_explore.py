@@ -99,7 +99,7 @@ def test_text_is_escaped(open_explorer: Callable[..., Browser]) -> None:
     """The name of a log, which labels the first state, is escaped too."""
     run = spectrace.explorer("two_phase_commit")
     for text in HOSTILE_TEXTS[:6]:
-        b = open_explorer(Explorer(run.machine, run.starts, f"after line 1 of {text}"))
+        b = open_explorer(Explorer(run.presenter, run.starts, f"after line 1 of {text}"))
         assert isolate_rtl(escape_invisible(text)).strip()[:20] in b.run(
             "document.querySelector('tr .b').parentElement.textContent"
         )

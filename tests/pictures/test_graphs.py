@@ -18,7 +18,7 @@ from pictured import HOSTILE_TEXTS, Page
 
 import spectrace
 from spectrace.models.graph import ExploredGraph
-from spectrace.models.spec import SpecMachine
+from spectrace.models.spec_presenter import present_instance
 from spectrace.report.diagrams import state_graph
 from spectrace.report.diagrams.graph_layout import GraphLayout, Point, Route
 from spectrace.report.diagrams.layout import SMALL_LINE_HEIGHT
@@ -127,7 +127,9 @@ def test_states_that_look_alike_are_one_node() -> None:
     """A large graph has one node for each combination of values of the variables that the
     properties read.
     """
-    graph = ExploredGraph(SpecMachine(spectrace.bind("two_phase_commit", "hasty"), compiled=True))
+    graph = ExploredGraph(
+        present_instance(spectrace.bind("two_phase_commit", "hasty"), compiled=True)
+    )
     small = graph.drawing()
     whole = graph.drawing(whole=True)
     wanted = {s["rm_state"] for s in graph.states}
@@ -147,7 +149,7 @@ def test_states_that_look_alike_are_one_node() -> None:
 def test_labels_tell_states_apart() -> None:
     """Also by the order of messages in a fifo network."""
     nodes = (
-        ExploredGraph(SpecMachine(spectrace.bind("chandy_lamport", "forgotten")))
+        ExploredGraph(present_instance(spectrace.bind("chandy_lamport", "forgotten")))
         .drawing(whole=True)
         .nodes
     )

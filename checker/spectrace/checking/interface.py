@@ -20,8 +20,8 @@ if TYPE_CHECKING:
     from spectrace.checking.options import SearchOptions
     from spectrace.checking.walk_options import WalkOptions
     from spectrace.engines.native.swarm.crew import Pace
-    from spectrace.models.machine import StateMachine
     from spectrace.models.outcomes import ScenarioOutcome
+    from spectrace.models.presenter import Presenter
     from spectrace.report.search import SearchReport
     from spectrace.spec.typed.model import Expect
 
@@ -179,7 +179,7 @@ class ModelLoader(ABC):
     def load_for_walks(self, options: WalkOptions) -> CheckedModel[Any]: ...
 
     @abstractmethod
-    def open_machine(self, compiled: bool = False) -> StateMachine:
+    def open_presenter(self, compiled: bool = False) -> Presenter:
         """The model for tools that follow its steps in Python.
 
         compiled: many states will be expanded, so a faster start does not matter.
@@ -197,9 +197,7 @@ class ModelLoader(ABC):
     def list_tests(self) -> list[ModelTest]:
         """All instances or configurations of the spec."""
 
-    def follow_declared(
-        self, name: str, limits: Limits
-    ) -> list[tuple[StateMachine, ScenarioOutcome]]:
+    def follow_declared(self, name: str, limits: Limits) -> list[tuple[Presenter, ScenarioOutcome]]:
         """Follows the spec's own scenario of this name, if there is one; without a name, all."""
         return []
 

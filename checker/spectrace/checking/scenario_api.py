@@ -17,8 +17,8 @@ from spectrace.base.exits import Exit
 from spectrace.checking.loading import PlusCalChoice, choose_loader
 from spectrace.checking.options import find_end, loading_within, shorten_limits
 from spectrace.engines.results import Limits, Trace
-from spectrace.models.machine import StateMachine
 from spectrace.models.outcomes import ScenarioOutcome
+from spectrace.models.presenter import Presenter
 from spectrace.report import text as report
 
 if TYPE_CHECKING:
@@ -40,16 +40,16 @@ class Scenarios(CommandResult):
     is_prose = True
 
     def __init__(
-        self, results: Sequence[tuple[StateMachine, ScenarioOutcome]], seconds: float = 0.0
+        self, results: Sequence[tuple[Presenter, ScenarioOutcome]], seconds: float = 0.0
     ) -> None:
-        self.machines = [machine for machine, _ in results]
+        self.presenters = [presenter for presenter, _ in results]
         self.found = [outcome for _, outcome in results]
         self.total = seconds
 
     @property
     def trace(self) -> Trace | None:
         trace = self.found[0].trace
-        return None if trace is None else self.machines[0].show(trace).trace()
+        return None if trace is None else self.presenters[0].show(trace).trace()
 
     @property
     def verdict(self) -> str:  # type: ignore[override]
@@ -78,14 +78,14 @@ class Scenarios(CommandResult):
     def _format(self, verbose: bool) -> list[str]:
         lines: report.Lines = []
         is_single = len(self.found) == 1
-        for machine, outcome in zip(self.machines, self.found, strict=True):
+        for presenter, outcome in zip(self.presenters, self.found, strict=True):
             lines += [Text("")] if lines else []
-            lines.append(report.make_title(*machine.names, machine.format_sizes(verbose)))
-            lines += _format_verdict(outcome, machine.file, verbose)
-            if machine.caveat:
-                lines.append(Text(f"  {machine.caveat}"))
+            lines.append(report.make_title(*presenter.names, presenter.format_sizes(verbose)))
+            lines += _format_verdict(outcome, presenter.file, verbose)
+            if presenter.caveat:
+                lines.append(Text(f"  {presenter.caveat}"))
             if is_single or not outcome.expected:
-                lines += _format_trace(machine, outcome)
+                lines += _format_trace(presenter, outcome)
         if not is_single:
             expected = sum(outcome.expected for outcome in self.found)
             summary = f"{expected} of {len(self.found)} scenarios as declared"
@@ -93,11 +93,11 @@ class Scenarios(CommandResult):
         return to_lines(lines)
 
     def data(self) -> dict[str, Any]:
-        pairs = zip(self.machines, self.found, strict=True)
+        pairs = zip(self.presenters, self.found, strict=True)
         return {
             "verdict": self.verdict,
             "ok": not self.exit,
-            "scenarios": [_to_json(machine, outcome) for machine, outcome in pairs],
+            "scenarios": [_to_json(presenter, outcome) for presenter, outcome in pairs],
             "seconds": self.total,
         }
 
@@ -108,15 +108,15 @@ class Scenarios(CommandResult):
         from spectrace.report.diagrams.diagram import Diagram
         from spectrace.report.diagrams.formats import render_diagram
 
-        machine = self.machines[0]
+        presenter = self.presenters[0]
         outcome = self.found[0]
         captions: dict[str, Any] = {
-            "title": machine.title,
+            "title": presenter.title,
             "claim": f"{outcome.status}: {_format_claim(outcome)}",
             "why": [outcome.message] if outcome.status == "impossible" else [],
         }
         if outcome.trace:
-            return render_diagram(machine.show(outcome.trace).diagram(**captions), form)
+            return render_diagram(presenter.show(outcome.trace).diagram(**captions), form)
         return render_diagram(Diagram(**captions), form)
 
 
@@ -146,11 +146,11 @@ def _format_verdict(outcome: ScenarioOutcome, file: str, verbose: bool) -> repor
     return lines
 
 
-def _format_trace(machine: StateMachine, outcome: ScenarioOutcome) -> report.Lines:
+def _format_trace(presenter: Presenter, outcome: ScenarioOutcome) -> report.Lines:
     """The steps that are possible, and what blocks the next one."""
     if outcome.trace is None:
         return []
-    lines = [Text(""), *machine.show(outcome.trace).lines()]
+    lines = [Text(""), *presenter.show(outcome.trace).lines()]
     if outcome.status == "impossible":
         lines += [Text(""), Text(outcome.message)]
         if not outcome.loose and not outcome.text.startswith("expect "):
@@ -158,12 +158,12 @@ def _format_trace(machine: StateMachine, outcome: ScenarioOutcome) -> report.Lin
     return lines
 
 
-def _to_json(machine: StateMachine, outcome: ScenarioOutcome) -> dict[str, Any]:
-    spec, instance = machine.names
+def _to_json(presenter: Presenter, outcome: ScenarioOutcome) -> dict[str, Any]:
+    spec, instance = presenter.names
     span = outcome.scenario.span
     return {
         "spec": spec,
-        "file": machine.file,
+        "file": presenter.file,
         "instance": instance,
         "scenario": outcome.scenario.name or None,
         "line": span.line if span and outcome.scenario.name else None,
@@ -172,14 +172,14 @@ def _to_json(machine: StateMachine, outcome: ScenarioOutcome) -> dict[str, Any]:
         "message": outcome.message,
         "step": outcome.at + 1 if outcome.status == "impossible" else None,
         "why": outcome.why or None,
-        **({"caveat": machine.caveat} if machine.caveat else {}),
+        **({"caveat": presenter.caveat} if presenter.caveat else {}),
         "violations": [
             {"property": v.property, "step": v.step, "message": v.message}
             for v in outcome.violations
         ],
         "states": outcome.states,
         "stopped_by": outcome.stopped_by,
-        "trace": None if outcome.trace is None else machine.show(outcome.trace).data(),
+        "trace": None if outcome.trace is None else presenter.show(outcome.trace).data(),
     }
 
 
@@ -224,8 +224,8 @@ def scenario(
     if not results:
         end = find_end(limits)
         with loading_within(limits, end):
-            machine = loader.open_machine()
-        results = [(machine, machine.follow(text, shorten_limits(limits, end)))]
+            presenter = loader.open_presenter()
+        results = [(presenter, presenter.follow(text, shorten_limits(limits, end)))]
     return Scenarios(results, time.perf_counter() - started)
 
 

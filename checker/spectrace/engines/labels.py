@@ -22,3 +22,5 @@ class StepLabel(NamedTuple):
     """Does it lead outside the bound?"""
     branches: tuple[bool, ...] | None = None
     """For each arm of each `if` of the action, whether it runs; None if the engine cannot tell."""
+    outcome: int = 0
+    """Counts the steps from one state that agree in all else, which only TLA+ has."""

@@ -8,7 +8,7 @@ agree on all variables that the properties read.
 from __future__ import annotations
 
 import time
-from collections.abc import Hashable
+from collections.abc import Hashable, Iterator
 from contextlib import suppress
 from functools import cached_property
 
@@ -17,7 +17,8 @@ from spectrace.base.command_result import embed_page
 from spectrace.base.deadline import TimeLimitExceeded, enforce_deadline
 from spectrace.base.errors import UsageError
 from spectrace.engines.results import State
-from spectrace.models.machine import StateMachine
+from spectrace.models.presenter import Presenter
+from spectrace.models.search import Path, search_breadth_first
 from spectrace.report.diagrams.state_graph import FORMATS
 from spectrace.report.graph import GraphDrawing, GraphEdge, GraphNode
 
@@ -35,8 +36,9 @@ class ExploredGraph:
     Raises UsageError if there are too many states, and at an evaluation error.
     """
 
-    def __init__(self, machine: StateMachine) -> None:
-        self.machine = machine
+    def __init__(self, presenter: Presenter) -> None:
+        self.presenter = presenter
+        self.machine = presenter.machine
         self.states: list[State] = []
         self.levels: list[int] = []
         self.numbers: dict[Hashable, int] = {}
@@ -52,34 +54,32 @@ class ExploredGraph:
     # ── exploration ──
 
     def _explore(self) -> None:
-        for state in filter(self.machine.is_within_bound, self.machine.iterate_initial()):
-            self._add(state, None)
-        for source, state in enumerate(self.states):
-            self.without_successors.add(source)
-            for successor in self.machine.iterate_successors(state, self.levels[source]):
-                if successor.error:
-                    raise successor.error
-                self.without_successors.discard(source)
-                if successor.step and not successor.beyond:
-                    target = self._add(successor.step.state, source)
-                    self.edges.setdefault((source, target), {})[successor.label] = None
+        machine = self.machine
+        starts = (Path(s) for s in machine.initial_states() if machine.is_within_bound(None, s))
+        for n, path in enumerate(search_breadth_first(starts, self._expand, self._number)):
+            if n == MAX_STATES or (n == FAST_COUNT_FROM and self.presenter.exceeds(MAX_STATES)):
+                raise UsageError(
+                    f"{self.presenter.title} has more than {MAX_STATES:,} states, too many to draw",
+                    "use a smaller instance (-i) or smaller sizes (-D)",
+                )
+            self.states.append(path.state)
+            self.levels.append(path.level)
+            if path.previous:
+                self.parents[n] = self._number(path.previous)
 
-    def _add(self, state: State, parent: int | None) -> int:
-        """Adds a state if it is new, and returns its number."""
-        count = len(self.states)
-        number = self.numbers.setdefault(self.machine.key(state), count)
-        if number < count:
-            return number
-        if count == MAX_STATES or (count == FAST_COUNT_FROM and self.machine.exceeds(MAX_STATES)):
-            raise UsageError(
-                f"{self.machine.title} has more than {MAX_STATES:,} states, too many to draw",
-                "use a smaller instance (-i) or smaller sizes (-D)",
-            )
-        self.states.append(state)
-        self.levels.append(1 if parent is None else self.levels[parent] + 1)
-        if parent is not None:
-            self.parents[number] = parent
-        return number
+    def _number(self, path: Path) -> int:
+        return self.numbers.setdefault(self.machine.key(path.state), len(self.numbers))
+
+    def _expand(self, path: Path) -> Iterator[Path]:
+        source = self._number(path)
+        self.without_successors.add(source)
+        for step in self.machine.steps(path.state, level=path.level):
+            self.without_successors.discard(source)
+            longer = path.then(step)
+            if self.machine.is_within_bound(path.state, longer.state, longer.level):
+                label = self.presenter.label(path.state, step, path.level)
+                self.edges.setdefault((source, self._number(longer)), {})[label] = None
+                yield longer
 
     # ── violations ──
 
@@ -90,7 +90,7 @@ class ExploredGraph:
                 kinds = ["invariant", "lemma"] + ([] if n in self.parents else ["initial"])
                 if violation := self._describe_violation(kinds, state, self.levels[n], None):
                     self.bad_states[n] = violation
-                if n in self.without_successors and not self.machine.may_stop(state):
+                if n in self.without_successors and not self.machine.terminal.holds(None, state, 1):
                     self.bad_states.setdefault(n, "deadlock")
             for source, target in self.edges:
                 after = self.states[target]
@@ -105,7 +105,7 @@ class ExploredGraph:
         self, kinds: list[str], state: State, level: int, before: State | None
     ) -> str:
         properties = [p for p in self.machine.properties if p.kind in kinds]
-        violated = [p.name for p in properties if not self.machine.holds(p, state, level, before)]
+        violated = [p.name for p in properties if not p.holds(before, state, level)]
         return f"violates {', '.join(dict.fromkeys(violated))}" if violated else ""
 
     def _shortest_path_to_violation(self) -> set[EdgeId]:
@@ -150,7 +150,7 @@ class ExploredGraph:
             edge.wrong = edge.wrong or violation
             edge.marked = edge.marked or step in path
         merged = len(states) if merge else 0
-        return GraphDrawing(self.machine.title, nodes, list(edges.values()), merged, self.checked)
+        return GraphDrawing(self.presenter.title, nodes, list(edges.values()), merged, self.checked)
 
     def _merge_states(self, states: list[State]) -> list[int]:
         """For each state, the number of the node that it is merged into."""
@@ -161,22 +161,22 @@ class ExploredGraph:
 
     @cached_property
     def _observed(self) -> set[str]:
-        return self.machine.find_observed()
+        return self.presenter.find_observed()
 
     def _describe_state(self, state: State, first: State, merge: bool) -> tuple[str, ...]:
         """The values in a node. With `merge`, only those that the properties read."""
-        machine = self.machine
+        presenter = self.presenter
         only = self._observed if merge else None
         if state is first:
-            lines = [f"{name} = {value}" for name, value in machine.format_state(state, only)]
+            lines = [f"{name} = {value}" for name, value in presenter.format_state(state, only)]
         else:
             lines = [
                 f"{change.path} = {change.new}"
-                for change in machine.list_changes(first, state)
+                for change in presenter.list_changes(first, state)
                 if only is None or change.path.partition("[")[0].partition(".")[0] in only
             ]
-        unchanged = [] if merge else machine.format_network(first)
-        network = [row for row in machine.format_network(state, only) if row not in unchanged]
+        unchanged = [] if merge else presenter.format_network(first)
+        network = [row for row in presenter.format_network(state, only) if row not in unchanged]
         return (*lines, *(f"{name}: {value}" for name, value in network))
 
 
@@ -184,12 +184,12 @@ class StateGraph:
     """The state graph of a small model.
 
     Args:
-        machine: The model to explore.
+        presenter: That of the model to explore.
         every: Draw every state, even if there are so many that similar ones would be merged.
     """
 
-    def __init__(self, machine: StateMachine, every: bool = False) -> None:
-        graph = ExploredGraph(machine)
+    def __init__(self, presenter: Presenter, every: bool = False) -> None:
+        graph = ExploredGraph(presenter)
         self.states = len(graph.states)
         self.drawing = graph.drawing(every)
 

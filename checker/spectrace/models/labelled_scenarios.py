@@ -20,9 +20,11 @@ from spectrace.base.deadline import (
     memory_limit,
 )
 from spectrace.base.errors import UsageError
-from spectrace.engines.results import Limits, State, Step, Trace
-from spectrace.models.machine import Property, StateMachine, Successor
-from spectrace.models.outcomes import UNDECLARED, ScenarioOutcome, Violation
+from spectrace.engines.results import Limits, State
+from spectrace.models.machine import Property
+from spectrace.models.outcomes import UNDECLARED, ScenarioOutcome, list_violations
+from spectrace.models.presenter import Presenter
+from spectrace.models.search import Path, search_breadth_first
 from spectrace.report.units import format_count
 
 MAX_NAMED_STEPS = 5  # of those that are enabled where a line is not
@@ -40,26 +42,13 @@ class Line:
 
 
 class Node(NamedTuple):
-    """A state, with the way to it."""
-
-    state: State
-    level: int
+    path: Path
     done: int
     """The number of lines that have been followed."""
-    parent: Node | None = None
-    step: Step | None = None
-
-    def make_trace(self) -> Trace:
-        steps = []
-        node = self
-        while node.parent and node.step:
-            steps.append(node.step)
-            node = node.parent
-        return Trace(node.state, tuple(reversed(steps)))
 
 
 def follow_labels(
-    machine: StateMachine,
+    presenter: Presenter,
     text: str,
     actions: Collection[str],
     parse_condition: Callable[[str], Property],
@@ -67,8 +56,8 @@ def follow_labels(
     start: State | None,
     level: int,
 ) -> ScenarioOutcome:
-    """See `StateMachine.follow`. actions: the names with which a label can begin."""
-    search = LabelSearch(machine, _parse_lines(text, actions, parse_condition))
+    """See `Presenter.follow`. actions: the names with which a label can begin."""
+    search = LabelSearch(presenter, _parse_lines(text, actions, parse_condition))
     end = None if limits.time_limit is None else time.perf_counter() + limits.time_limit
     try:
         with enforce_limits(end, memory_limit(limits.max_memory)):
@@ -111,15 +100,16 @@ def _compact(label: str) -> list[str]:
 class LabelSearch:
     """A search of the pairs of a state and a position in the scenario."""
 
-    def __init__(self, machine: StateMachine, lines: list[Line]) -> None:
-        self.machine = machine
+    def __init__(self, presenter: Presenter, lines: list[Line]) -> None:
+        self.presenter = presenter
+        self.machine = presenter.machine
         self.lines = lines
         self.nodes: list[Node] = []
-        self.seen: set[tuple[Hashable, int]] = set()
         self.cut = False
 
     def run(self, start: State | None, level: int, max_states: int | None) -> ScenarioOutcome:
-        for node in self._explore(start, level):
+        for node in search_breadth_first(self._begin(start, level), self._expand, self._identify):
+            self.nodes.append(node)
             if node.done == len(self.lines):
                 return self._with_trace(self._make_outcome("possible"), node)
             if len(self.nodes) == max_states:
@@ -134,7 +124,7 @@ class LabelSearch:
             text=line.text,
             loose=line.loose,
             cut=self.cut,
-            why="" if line.loose else self._explain(line, closest),
+            why="" if line.loose else self._explain(line, closest.path),
         )
         return self._with_trace(outcome, closest)
 
@@ -145,73 +135,58 @@ class LabelSearch:
     def _make_outcome(self, status: str) -> ScenarioOutcome:
         return ScenarioOutcome(UNDECLARED, status, states=len(self.nodes))
 
-    def _explore(self, start: State | None, level: int) -> Iterator[Node]:
-        """Yields each new node, in the order of their distance."""
-        for state in self.machine.iterate_initial() if start is None else [start]:
-            if start is None and not self.machine.is_within_bound(state):
+    def _identify(self, node: Node) -> Hashable:
+        return self.machine.key(node.path.state), node.done
+
+    def _begin(self, start: State | None, level: int) -> Iterator[Node]:
+        for state in self.machine.initial_states() if start is None else [start]:
+            if start is None and not self.machine.is_within_bound(None, state):
                 self.cut = True
             else:
-                yield from self._add(Node(state, level, 0))
-        for node in self.nodes:
-            line = self.lines[node.done]
-            if line.condition and not line.loose:
-                continue
-            for successor in self._list_successors(node):
-                assert successor.step
-                is_match = not line.condition and line.matches(successor.label)
-                if successor.beyond:
-                    self.cut |= is_match or line.loose
-                    continue
-                child = Node(successor.step.state, node.level + 1, node.done, node, successor.step)
-                if is_match:
-                    yield from self._add(child._replace(done=node.done + 1))
-                if line.loose:
-                    yield from self._add(child)
+                yield from self._pass_conditions(Path(state, depth=level - 1), 0)
 
-    def _list_successors(self, node: Node) -> Iterator[Successor]:
+    def _expand(self, node: Node) -> Iterator[Node]:
         """Raises ModelError, since the step that fails might be the one that is wanted."""
-        for successor in self.machine.iterate_successors(node.state, node.level):
-            if successor.error:
-                raise successor.error
-            yield successor
+        path, done = node
+        line = self.lines[done]
+        if line.condition and not line.loose:
+            return
+        for step in self.machine.steps(path.state, level=path.level):
+            longer = path.then(step)
+            is_match = not line.condition and line.matches(
+                self.presenter.label(path.state, step, path.level)
+            )
+            if not self.machine.is_within_bound(path.state, longer.state, longer.level):
+                self.cut |= is_match or line.loose
+                continue
+            if is_match:
+                yield from self._pass_conditions(longer, done + 1)
+            if line.loose:
+                yield from self._pass_conditions(longer, done)
 
-    def _add(self, node: Node) -> Iterator[Node]:
-        """Yields a node if it is new, and again for each condition that it then satisfies."""
-        while (key := (self.machine.key(node.state), node.done)) not in self.seen:
-            self.seen.add(key)
-            self.nodes.append(node)
-            yield node
-            condition = self.lines[node.done].condition
-            if not condition or not self.machine.holds(condition, node.state, node.level, None):
-                return
-            node = node._replace(done=node.done + 1)
+    def _pass_conditions(self, path: Path, done: int) -> Iterator[Node]:
+        """Yields a node, and again for each condition that it then satisfies."""
+        yield Node(path, done)
+        condition = self.lines[done].condition
+        if condition and condition.holds(None, path.state, path.level):
+            yield from self._pass_conditions(path, done + 1)
 
-    def _explain(self, line: Line, node: Node) -> str:
+    def _explain(self, line: Line, path: Path) -> str:
+        presenter = self.presenter
         if line.condition:
-            reason = self.machine.explain(line.condition, node.make_trace())
+            reason = presenter.explain(line.condition, presenter.make_trace(path))
             values = reason.leaf_values() if reason else ()
             return ", ".join(f"{text} = {value}" for text, value in values)
-        for row in self.machine.list_blocked(node.state, node.level):
+        for row in presenter.list_blocked(path.state, path.level):
             if line.text in row.action:
                 return row.why
-        labels = list(dict.fromkeys(successor.label for successor in self._list_successors(node)))
+        steps = self.machine.steps(path.state, level=path.level)
+        labels = list(dict.fromkeys(presenter.label(path.state, s, path.level) for s in steps))
         more = " …" if len(labels) > MAX_NAMED_STEPS else ""
         return f"enabled: {', '.join(labels[:MAX_NAMED_STEPS]) or 'nothing'}{more}"
 
     def _with_trace(self, outcome: ScenarioOutcome, last: Node) -> ScenarioOutcome:
-        trace = last.make_trace()
-        first: dict[str, Violation] = {}
-        before = None
-        for step, state in enumerate(trace.states):
-            level = last.level - len(trace) + step
-            skipped = "initial" if step else "step"
-            for prop in self.machine.properties:
-                if prop.kind == skipped or prop.name in first:
-                    continue
-                if not self.machine.holds(
-                    prop, state, level, before if prop.kind == "step" else None
-                ):
-                    where = f"after step {step}" if step else "in the initial state"
-                    first[prop.name] = Violation(prop.name, step, f"{prop.name} is false {where}")
-            before = state
-        return replace(outcome, trace=trace, violations=tuple(first.values()))
+        trace = self.presenter.make_trace(last.path)
+        states = list(map(self.presenter.import_state, trace.states))
+        violations = list_violations(self.machine, states, last.path.level - len(trace))
+        return replace(outcome, trace=trace, violations=violations)

@@ -1,175 +1,224 @@
-"""A model as a state machine: its initial states, labelled steps and properties, and their texts.
+"""The one way to take a step in a model of either language.
 
-The explorer, state graphs and scenarios are written against this class, and each language
-implements it with its reference interpreter. A state is a dict of the variables. A *level* is the
-position of a state in its trace, from 1, which TLA+ specs can read.
+    state = next(machine.initial_states())
+    for step in machine.steps(state):                       # all steps, as a search needs them
+        ...
+    (prepare,) = machine.named_actions["Prepare"]
+    rm = machine.read(prepare.types["self"], "RM1")
+    for step in machine.steps(state, prepare, {"self": rm}):  # one action, as a log names it
+        ...
+
+Values and types are those of the language; other code only compares them and passes them on.
+A *level* is the position of a state in its trace, from 1, which TLA+ specs can read. Nothing here
+makes text: that is the job of a `Presenter`.
 """
 
 from __future__ import annotations
 
 from abc import ABC, abstractmethod
-from collections.abc import Hashable, Iterator, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from contextlib import AbstractContextManager, nullcontext
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Any, NamedTuple, Protocol
+from types import MappingProxyType
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 from spectrace.base.errors import UsageError
-from spectrace.base.limits import Limits
-from spectrace.engines.results import State, Step, Trace
-from spectrace.models.outcomes import ScenarioOutcome
-from spectrace.report.display import StateChange
-from spectrace.report.explanations.explain import Reason
-from spectrace.report.explanations.stuck import BlockedAction
-from spectrace.report.text import Lines
 
 if TYPE_CHECKING:
-    from spectrace.report.diagrams.diagram import Diagram
+    from random import Random
+
+Value = Any
+Type = Any  # None in a language without types
+State = dict[str, Value]  # it is never changed in place
+
+EMPTY: Mapping[str, Any] = MappingProxyType({})
 
 
 class ModelError(UsageError):
-    """An evaluation error in the model."""
+    """An evaluation error in the model.
 
-    def __init__(self, message: str, place: str | None) -> None:
-        text = f"{place}: a spec fault: {message}" if place else f"a spec fault: {message}"
+    where: the file and the line.
+    cause: the error of the language's interpreter.
+    is_limit: a value is too large for this program, so the spec is not at fault.
+    """
+
+    def __init__(
+        self, message: str, where: str | None, cause: Any = None, is_limit: bool = False
+    ) -> None:
+        text = f"{where}: a spec fault: {message}" if where else f"a spec fault: {message}"
         super().__init__(text, "`spectrace check` shows a trace that leads to it")
         self.message = message
+        self.where = where
+        self.cause = cause
+        self.is_limit = is_limit
 
 
-class Successor(NamedTuple):
-    """A step from a state, or the evaluation error in its place."""
+class TooManyOpenValues(Exception):
+    """The parameter `name` is not given, and has too many values to try them all."""
 
-    label: str
-    step: Step | None = None
+    def __init__(self, text: str, name: str) -> None:
+        super().__init__(text)
+        self.name = name
+
+
+@dataclass(frozen=True, eq=False)
+class Action:
+    """The signature of an action, a handler or a fault."""
+
+    name: str
+    parameters: tuple[str, ...]
+    """The process as `self`, then the parameters or the fields of the message."""
+    types: Mapping[str, Type]
+    """Of all arguments that can be given: the parameters, the sender as `from`, and choices."""
+    kind: str = "action"
+    process: str | None = None
+    origin: Any = None
+    """The action as the language has it."""
+
+
+@dataclass(slots=True, eq=False)
+class Step:
+    """A step from some state, or the evaluation error in its place."""
+
+    action: Action
+    arguments: tuple[tuple[str, Value], ...]
+    state: State | None
+    """The state after it; None if there is an error."""
     error: ModelError | None = None
-    beyond: bool = False
-    """Does it leave the bound?"""
+    received: Value = None
+    sent: tuple[Value, ...] = ()
+    covered: int = 0
+    """A bit for its action and each of its branches, if the machine measures coverage."""
+    origin: Any = None
+    """The step as the language has it."""
+
+    def require_state(self) -> State:
+        """The state after it. Raises its error."""
+        if self.state is None:
+            assert self.error
+            raise self.error
+        return self.state
 
 
-@dataclass(frozen=True)
-class Property:
-    """A condition on one state, or on one step."""
+class Property(NamedTuple):
+    """A condition on one state, or on the step to it."""
 
     kind: str
-    """One of "invariant", "lemma", "reachable", "initial" and "step"."""
     name: str
-    formula: Any
-    """What the language needs to evaluate it."""
+    place: str
+    holds: Callable[[State | None, State, int], bool]
+    """Takes the state before, if any, the state, and its level."""
+    origin: Any = None
+
+    def is_required(self, is_initial: bool) -> bool:
+        """Must it hold in an initial state, or else after a step?"""
+        return self.kind in ("invariant", "lemma", "initial" if is_initial else "step")
 
 
-class ShownTrace(Protocol):
-    """A trace in the forms in which it is shown."""
+class Violation(NamedTuple):
+    """A property that is false, or has an evaluation error."""
 
-    @property
-    def labels(self) -> list[str]: ...
-    def trace(self) -> Trace: ...
-    def lines(self) -> Lines: ...
-    def data(self) -> Any: ...
-    def itf(self) -> dict[str, Any]: ...
-    def diagram(self, **fields: Any) -> Diagram: ...
+    property: Property
+    error: ModelError | None = None
+    bindings: tuple[tuple[str, Value], ...] = ()
+    """The values of its quantified variables, if they are known."""
+
+
+class Expression(NamedTuple):
+    """An expression that a user has written outside the spec."""
+
+    evaluate: Callable[[State, State | None, Mapping[str, Value]], Value]
+    """Takes a state, the next state for primed variables, and the values of the names."""
+    type: Type
+    names: frozenset[str]
+    """Those of the additional names that it uses."""
+    origin: Any = None
 
 
 class StateMachine(ABC):
-    """One finite instance of a spec. Methods that evaluate it raise ModelError."""
+    """One instance of a spec. Whatever evaluates it raises ModelError, except `steps`."""
 
-    names: tuple[str, str]
-    """Of the spec, and of its instance or configuration."""
-    file: str
+    name: str
+    variables: Mapping[str, Type]
+    actions: Sequence[Action]
+    """Each step belongs to one of them."""
+    named_actions: Mapping[str, Sequence[Action]]
+    """What each name stands for that a user may give to a step."""
     properties: Sequence[Property]
-    caveat: str | None = None
-    """As `SearchReport.caveat`."""
+    """Of the kinds "invariant", "lemma", "reachable", "initial" and "step"."""
+    reads_level = False
 
-    # ── states and steps ──
-
-    @abstractmethod
-    def iterate_initial(self) -> Iterator[State]:
-        """The initial states, also those beyond the bound."""
-
-    @abstractmethod
-    def is_within_bound(self, initial: State) -> bool: ...
-
-    @abstractmethod
-    def iterate_successors(self, state: State, level: int) -> Iterator[Successor]: ...
+    # Only searches have these. A real run exceeds the bounds, and may stop anywhere.
+    bounds: Sequence[Property] = ()
+    checks_beyond_bound = False
+    """Must the invariants hold in the first state outside the bounds?"""
+    terminal: Property
+    """Where it holds, a state without steps is no deadlock."""
+    refinements: Sequence[Property] = ()
+    conditions: Sequence[Property] = ()
+    """They need not hold, but must have a value in each state."""
 
     @abstractmethod
-    def key(self, state: State) -> Hashable:
+    def initial_states(self, random: Random | None = None) -> Iterator[State]:
+        """The initial states, also those beyond the bound; with `random`, at most one."""
+
+    def key(self, state: State) -> tuple[Value, ...]:
         """Equal for equal states."""
+        return tuple(map(state.__getitem__, self.variables))
 
-    def exceeds(self, states: int) -> bool:
-        """Does a fast count find more reachable states? False if there is no fast count."""
-        return False
-
-    # ── properties ──
+    def make_state(self, key: Sequence[Value]) -> State:
+        return dict(zip(self.variables, key))
 
     @abstractmethod
-    def holds(self, prop: Property, state: State, level: int, before: State | None) -> bool:
-        """Evaluates a property in a state, or on the step to it from `before`."""
+    def steps(
+        self,
+        state: State,
+        action: Action | None = None,
+        arguments: Mapping[str, Value] = EMPTY,
+        level: int = 1,
+    ) -> Iterator[Step]:
+        """The steps from a state: all, or those of one action that have these arguments.
 
-    @abstractmethod
-    def may_stop(self, state: State) -> bool:
-        """Is it no deadlock if there is no step from this state?"""
-
-    @abstractmethod
-    def find_observed(self) -> set[str]:
-        """The variables that the properties read."""
-
-    @abstractmethod
-    def explain(self, prop: Property, trace: Trace) -> Reason | None:
-        """Why a property is false at the end of a trace."""
-
-    @abstractmethod
-    def list_blocked(self, state: State, level: int) -> list[BlockedAction]:
-        """For each disabled action, the first guard that is false."""
-
-    # ── what users type ──
-
-    @abstractmethod
-    def follow(
-        self, text: str, limits: Limits, start: State | None = None, level: int = 1
-    ) -> ScenarioOutcome:
-        """Searches for a shortest trace that follows the lines of a scenario.
-
-        Raises SpecErrors, UsageError and UnsupportedError.
+        They may leave the bound, and one may come several times. Raises TooManyOpenValues.
         """
 
-    @abstractmethod
-    def read_states(self, itf: dict[str, Any]) -> list[State]:
-        """The states of an ITF object, which may lack variables. Raises UsageError."""
+    def distinct_steps(self, state: State, level: int = 1) -> Iterator[Step]:
+        """All steps from a state, each once."""
+        seen = set[object]()
+        for step in self.steps(state, level=level):
+            target = None if step.state is None else self.key(step.state)
+            count = len(seen)
+            seen.add((step.action, step.arguments, step.received, target))
+            if len(seen) > count:
+                yield step
 
-    def read_trace(self, trace: Trace) -> Trace:
-        """A trace that the library has returned, with the values of this machine's states."""
-        return trace
+    def find_violation(
+        self, before: State | None, state: State, level: int = 1
+    ) -> Violation | None:
+        """The first property that a step violates, or an initial state if `before` is None."""
+        for prop in self.properties:
+            try:
+                if prop.is_required(before is None) and not prop.holds(before, state, level):
+                    return Violation(prop)
+            except ModelError as error:
+                return Violation(prop, error)
+        return None
 
-    # ── display ──
-
-    @property
-    def title(self) -> str:
-        return " · ".join(self.names)
-
-    @abstractmethod
-    def format_sizes(self, defaults: bool = True) -> str:
-        """`RM = 3, max_ballot = 2`. defaults: also the parameters that have their default."""
-
-    @abstractmethod
-    def format_state(self, state: State, only: set[str] | None = None) -> list[tuple[str, str]]:
-        """The variables, or only some, with their values."""
-
-    def format_network(self, state: State, only: set[str] | None = None) -> list[tuple[str, str]]:
-        """The messages in transit and the budgets of faults, if the language has them."""
-        return []
-
-    @abstractmethod
-    def list_changes(self, before: State, after: State) -> list[StateChange]: ...
-
-    def list_sends(self, step: Step) -> list[str]:
-        """The messages that a step sends, unless its label says so."""
-        return []
+    def is_within_bound(self, before: State | None, state: State, level: int = 1) -> bool:
+        return all(bound.holds(before, state, level) for bound in self.bounds)
 
     @abstractmethod
-    def name_state(self, state: State) -> State:
-        """A state as the library returns it."""
+    def compile(self, text: str, names: Mapping[str, Type] = EMPTY) -> Expression:
+        """An expression over the variables and some additional names. Raises SpecErrors."""
 
     @abstractmethod
-    def encode_state(self, state: State) -> dict[str, Any]:
-        """A state as JSON."""
+    def read(self, type: Type, plain: Any) -> Value:
+        """The value that a plain one from a log stands for. Raises UnreadableValue.
 
-    @abstractmethod
-    def show(self, trace: Trace) -> ShownTrace: ...
+        Without types, `[1]` may be a set or a sequence. The result is then a pattern, which equals
+        each value that it may stand for, and can be an argument of `steps`.
+        """
+
+    def session(self) -> AbstractContextManager[None]:
+        """A block in which many calls are cheaper."""
+        return nullcontext()

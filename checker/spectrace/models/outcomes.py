@@ -1,10 +1,12 @@
-"""The outcome of following a scenario."""
+"""The outcome of following a scenario, and the properties that fail on its trace."""
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 
 from spectrace.engines.results import Trace
+from spectrace.models.machine import ModelError, Property, State, StateMachine
 from spectrace.spec.typed.model import Scenario
 
 UNDECLARED = Scenario("", ())  # stands for steps that a user has typed
@@ -68,3 +70,33 @@ class ScenarioOutcome:
         if self.cut:
             message += " within the bound"
         return f"{message}: {self.why}" if self.why else message
+
+
+def list_violations(
+    machine: StateMachine, states: Sequence[State], level: int = 1
+) -> tuple[Violation, ...]:
+    """The properties that fail along a trace from this level, each once, the earliest first."""
+    properties = sorted(machine.properties, key=lambda prop: prop.kind == "step")
+    first: dict[str, Violation] = {}
+    for step, state in enumerate(states):
+        before = states[step - 1] if step else None
+        required = [prop for prop in properties if prop.is_required(step == 0)]
+        for prop in (*required, *machine.refinements):
+            try:
+                if prop.name not in first and not prop.holds(before, state, level + step):
+                    first[prop.name] = Violation(prop.name, step, _describe(prop, step, None))
+            except ModelError as error:
+                first[prop.name] = Violation(prop.name, step, _describe(prop, step, error), True)
+    return tuple(first.values())
+
+
+def _describe(prop: Property, step: int, error: ModelError | None) -> str:
+    what = f"step {step}" if step else "the initial state"
+    if prop.kind == "refinement" and error:
+        return f"the mapping to {prop.name} has no value at {what}: {error.message}"
+    if prop.kind == "refinement":
+        return f"{prop.name} does not allow {what}"
+    where = f"after {what}" if step and prop.kind != "step" else f"in {what}"
+    if error:
+        return f"{prop.name} has no value {where}: {error.message}"
+    return f"{prop.name} is false {where}"

@@ -1,241 +1,184 @@
-"""An instance of a `.spec` file as a `StateMachine`."""
+"""An instance of a `.spec` file as a `StateMachine`, run by the reference interpreter."""
 
 from __future__ import annotations
 
-from collections.abc import Hashable, Iterator
-from contextlib import suppress
-from dataclasses import dataclass, replace
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from functools import cached_property, partial
 from typing import TYPE_CHECKING, Any
 
-from spectrace.base.errors import UnsupportedError
-from spectrace.engines.replay import as_step
-from spectrace.engines.results import Limits, State, Step, Trace
-from spectrace.models.loading.instances import locating_errors
-from spectrace.models.machine import ModelError, Property, StateMachine, Successor
-from spectrace.models.outcomes import ScenarioOutcome
-from spectrace.report import text
-from spectrace.report.display import Display, StateChange
-from spectrace.report.explanations.explain import Explainer, Reason
-from spectrace.report.explanations.stuck import BlockedAction, StuckStateExplainer
-from spectrace.report.named_values import strip_names
-from spectrace.report.names import TraceNamer
-from spectrace.report.trace import JsonEncoder, states_from_itf, to_itf
-from spectrace.sizing.exploring import reporting_unsupported
-from spectrace.sizing.widening import with_unlimited_capacities
+from spectrace.base.meter import active_meter
+from spectrace.models.machine import (
+    EMPTY,
+    Action,
+    Expression,
+    ModelError,
+    Property,
+    State,
+    StateMachine,
+    Step,
+    Type,
+    Value,
+)
 from spectrace.spec.semantics.bounds import is_within_bound
 from spectrace.spec.semantics.initial import initial_states
 from spectrace.spec.semantics.interpreter import (
+    ActionOutcome,
     EvaluationError,
     EvaluationScope,
     evaluate,
     successors,
 )
-from spectrace.spec.typed.instance import Instance
-from spectrace.spec.typed.ir import Expr, Sent
-from spectrace.spec.typed.operators.table import TRUE
-from spectrace.spec.typed.traversal import parts, reads
+from spectrace.spec.semantics.refinement import is_abstract_step
+from spectrace.spec.typed import ir, model
+from spectrace.spec.typed.instance import BoundRefinement, Instance, Transition
+from spectrace.spec.typed.traversal import free_names, statements
 
 if TYPE_CHECKING:
-    from spectrace.report.diagrams.diagram import Diagram
+    from random import Random
+
+    from spectrace.models.plain.reader import PlainReader
+    from spectrace.spec.language.load import Phrases
 
 MESSAGE_FAULTS = ("loss", "duplication")
+UNITS_PER_ACTION = 3  # the work of trying an action, beside that of its statements
 
 
 class SpecMachine(StateMachine):
     """compiled: compute the steps with generated Python, and not with the interpreter."""
 
-    def __init__(self, bound: Instance, compiled: bool = False) -> None:
-        self.bound = bound
-        self.instance = instance = with_unlimited_capacities(bound)
-        self.names = instance.model.name, instance.name
-        self.file = instance.model.source.name
-        self.properties = [Property(p.kind, p.name, p.expr) for p in instance.properties]
-        self._display = Display(instance)
-        self._labels: dict[tuple[object, ...], str] = {}
-        self._successors: Any = partial(successors, instance)
+    def __init__(self, instance: Instance, compiled: bool = False) -> None:
+        self.instance = instance
+        self.name = instance.model.name
+        self.variables = {name: var.type for name, var in instance.vars.items()}
+        self.actions = [_make_action(instance, action) for action in instance.actions]
+        self.named_actions = _name_actions(self.actions)
+        self.properties = [self._make_property(prop) for prop in instance.properties]
+        asked = [self._make_property(prop) for prop, _ in instance.asked()]
+        self.bounds = [prop for prop in asked if prop.kind == "bound"]
+        self.conditions = [prop for prop in asked if prop.kind in ("terminal", "temporal")]
+        self.terminal = self.conditions[0]
+        self.refinements = [self._make_refinement(claim) for claim in instance.refinements]
+        self._successors: Callable[..., Iterator[ActionOutcome]] = partial(successors, instance)
         if compiled:
             from spectrace.engines.python.compiled import CompiledInstance
 
             self._successors = CompiledInstance(instance).successors
 
-    # ── states and steps ──
+    def initial_states(self, random: Random | None = None) -> Iterator[State]:
+        """Raises BindError at an evaluation error."""
 
-    def iterate_initial(self) -> Iterator[State]:
-        try:
-            yield from initial_states(self.instance)
-        except EvaluationError as error:
-            raise self._convert(error) from None
+        def pick_one(_variable: object, _process: object, values: list[Value]) -> list[Value]:
+            return [random.choice(values)] if random and values else []
 
-    def is_within_bound(self, initial: State) -> bool:
-        try:
-            return is_within_bound(self.instance, initial)
-        except EvaluationError as error:
-            raise self._convert(error) from None
+        return initial_states(self.instance, pick_one if random else None)
 
-    def iterate_successors(self, state: State, level: int) -> Iterator[Successor]:
-        for action in self.instance.actions:
-            for outcome in self._successors(action, state):
-                if outcome.state is None:
-                    effects = (outcome.choices, outcome.received, outcome.sent)
-                    step = Step(action.name, action.kind, action.process, *effects, state)
-                    yield Successor(self._label(step, state), error=self._convert(outcome.fault))
-                else:
-                    step = as_step(action, outcome)
-                    beyond = not self.is_within_bound(outcome.state)
-                    yield Successor(self._label(step, state), step, beyond=beyond)
+    def steps(
+        self,
+        state: State,
+        action: Action | None = None,
+        arguments: Mapping[str, Value] = EMPTY,
+        level: int = 1,
+    ) -> Iterator[Step]:
+        meter = active_meter()
+        for each in [action] if action else self.actions:
+            if meter:
+                meter.spend(UNITS_PER_ACTION)
+            for outcome in self._successors(each.origin, state):
+                if not arguments or self._has_arguments(outcome, arguments):
+                    error = self.convert_error(outcome.fault) if outcome.fault else None
+                    messages = outcome.received, outcome.sent
+                    yield Step(each, outcome.choices, outcome.state, error, *messages)
 
-    def _label(self, step: Step, before: State) -> str:
-        """It is cached, since most steps occur in many states."""
-        if step.kind in MESSAGE_FAULTS:  # their labels depend on the state
-            return self._display.label(step, before)
-        key = (step.action, step.process, step.kind, step.binders, step.received, step.sent)
-        if key not in self._labels:
-            self._labels[key] = self._display.label(step, before)
-        return self._labels[key]
+    def _has_arguments(self, outcome: ActionOutcome, arguments: Mapping[str, Value]) -> bool:
+        values = [(ir.base_name(name), value) for name, value in outcome.choices]
+        if message := outcome.received:
+            values += zip(dict(self.instance.messages[message.name].full.fields), message.values)
+        return all(arguments.get(name, value) == value for name, value in values)
 
-    def _convert(self, error: EvaluationError) -> ModelError:
-        return ModelError(error.text, self.instance.model.place(error.node))
+    def is_within_bound(self, before: State | None, state: State, level: int = 1) -> bool:
+        """Also where the bound has no value, so that the trace of that error can be followed."""
+        return is_within_bound(self.instance, state)
 
-    def key(self, state: State) -> Hashable:
-        return frozenset(state.items())
+    def compile(self, text: str, names: Mapping[str, Type] = EMPTY) -> Expression:
+        from spectrace.spec.instantiate.binder import Binder
 
-    def exceeds(self, states: int) -> bool:
-        from spectrace.engines.native.run import Exploration
+        binder = Binder(self.instance.model, self.instance.sizes)
+        binder.vars = dict(self.variables)
+        binder.messages = self.instance.messages
+        phrase = self._phrases.read(text, "property", names=dict(names))
+        e = binder.expr(phrase, {name: binder.type(t) for name, t in names.items()})
+        return Expression(partial(self._evaluate, e), e.type, free_names(e) & frozenset(names), e)
 
-        without_properties = replace(
-            self.bound, properties=(), temporal=(), refinements=(), scenarios=(), terminal=TRUE
-        )
-        with suppress(UnsupportedError), reporting_unsupported():
-            exploration = Exploration(without_properties, symmetry=False, deadlock=False)
-            try:
-                return exploration.run(Limits(max_states=states + 1)).distinct_states > states
-            finally:
-                exploration.close()
-        return False
-
-    # ── properties ──
-
-    def holds(self, prop: Property, state: State, level: int, before: State | None) -> bool:
-        states = (state,) if before is None else (before, state)
-        return self._evaluate(prop.formula, *states)
-
-    def may_stop(self, state: State) -> bool:
-        return self._evaluate(self.instance.terminal, state)
-
-    def _evaluate(self, condition: Expr, *states: State) -> bool:
-        try:
-            return bool(evaluate(condition, {}, EvaluationScope(self.instance, *states)))
-        except EvaluationError as error:
-            raise self._convert(error) from None
-
-    def find_observed(self) -> set[str]:
-        instance = self.instance
-        expressions = [p.expr for p in instance.properties if p.kind != "lemma"]
-        for temporal in instance.temporal:
-            expressions += [e for e in (temporal.first, temporal.then) if e is not None]
-            expressions += [domain for _, domain in temporal.binders if domain is not None]
-        variables: set[str] = set()
-        for e in expressions:
-            variables.update(reads(e))
-            variables.update(instance.messages[name].var for name in _find_messages(e))
-        return variables
-
-    def explain(self, prop: Property, trace: Trace) -> Reason | None:
-        return Explainer(self.instance).property(prop.name, trace)
-
-    def list_blocked(self, state: State, level: int) -> list[BlockedAction]:
-        return StuckStateExplainer(self.instance).blocked(state)
-
-    # ── what users type ──
-
-    def follow(
-        self, text: str, limits: Limits, start: State | None = None, level: int = 1
-    ) -> ScenarioOutcome:
-        # Slow to import, and drivers rarely need them.
-        from spectrace.models.spec_scenarios import follow_scenario
-        from spectrace.spec.language.load import parse_steps
-
-        bound = self.bound
-        extended, scenario = parse_steps(bound.model, text, bound.names)
-        with locating_errors(extended, False):
-            bound = replace(bound, model=replace(bound.model, source=extended.source))
-            return follow_scenario(bound, scenario, limits, start)
-
-    def read_states(self, itf: dict[str, Any]) -> list[State]:
-        return states_from_itf(self.instance, itf)
-
-    def read_trace(self, trace: Trace) -> Trace:
-        return strip_names(trace)
-
-    # ── display ──
-
-    def format_sizes(self, defaults: bool = True) -> str:
-        return text.format_sizes(self.instance, defaults)
-
-    def format_state(self, state: State, only: set[str] | None = None) -> list[tuple[str, str]]:
-        return self._display.state({name: state[name] for name in only or state})
-
-    def format_network(self, state: State, only: set[str] | None = None) -> list[tuple[str, str]]:
-        if only is None:
-            return self._display.hidden(state)
-        kinds = [name for name, message in self.instance.messages.items() if message.var in only]
-        return [("in the network", self._display.network(state, kinds))] if kinds else []
-
-    def list_changes(self, before: State, after: State) -> list[StateChange]:
-        return list(self._display.changes(before, after))
-
-    def list_sends(self, step: Step) -> list[str]:
-        if step.kind in (*MESSAGE_FAULTS, "byzantine"):
-            return []
-        return [self._display.sent(message) for message in step.sent]
+    def read(self, type: Type, plain: Any) -> Value:
+        return self._reader.read(type, plain)
 
     @cached_property
-    def namer(self) -> TraceNamer:
-        return TraceNamer(self.instance)
+    def _phrases(self) -> Phrases:
+        from spectrace.spec.language.load import Phrases  # an audit does not need the parser
 
-    def name_state(self, state: State) -> State:
-        return self.namer.state(state)
+        return Phrases(self.instance.model)
 
-    def encode_state(self, state: State) -> dict[str, Any]:
-        return JsonEncoder(self.instance).state(state)
+    @cached_property
+    def _reader(self) -> PlainReader:
+        from spectrace.models.plain.reader import PlainReader
+        from spectrace.report.display import Display
 
-    def show(self, trace: Trace) -> SpecTrace:
-        return SpecTrace(self, trace)
+        return PlainReader(Display(self.instance))
+
+    def convert_error(self, error: EvaluationError) -> ModelError:
+        place = self.instance.model.place(error.node)
+        return ModelError(error.text, place, error, is_limit=bool(error.needs))
+
+    def _evaluate(
+        self, e: ir.Expr, state: State, after: State | None = None, env: Mapping[str, Value] = EMPTY
+    ) -> Value:
+        try:
+            return evaluate(
+                e, dict(env) if env else {}, EvaluationScope(self.instance, state, after)
+            )
+        except EvaluationError as error:
+            raise self.convert_error(error) from None
+
+    def _make_property(self, prop: model.Property) -> Property:
+        def holds(before: State | None, state: State, _level: int) -> bool:
+            if prop.kind == "step":
+                return before is None or bool(self._evaluate(prop.expr, before, state))
+            return bool(self._evaluate(prop.expr, state))
+
+        return Property(prop.kind, prop.name, self.instance.model.place(prop), holds, prop)
+
+    def _make_refinement(self, claim: BoundRefinement) -> Property:
+        def map_state(state: State) -> State:
+            return {name: self._evaluate(e, state) for name, e in claim.mapping.items()}
+
+        def holds(before: State | None, state: State, _level: int) -> bool:
+            source = None if before is None else map_state(before)
+            return is_abstract_step(claim, source, map_state(state))
+
+        return Property("refinement", claim.name, self.instance.model.place(claim), holds, claim)
 
 
-@dataclass(frozen=True)
-class SpecTrace:
-    """Implements `ShownTrace`."""
-
-    machine: SpecMachine
-    plain: Trace
-
-    @property
-    def labels(self) -> list[str]:
-        return list(map(self.machine._label, self.plain.steps, self.plain.states))
-
-    def trace(self) -> Trace:
-        return self.machine.namer.trace(self.plain)
-
-    def lines(self) -> text.Lines:
-        return text.format_trace(self.machine.instance, self.plain)
-
-    def data(self) -> Any:
-        return JsonEncoder(self.machine.instance).trace(self.plain)
-
-    def itf(self) -> dict[str, Any]:
-        return to_itf(self.machine.instance, self.plain)
-
-    def diagram(self, **fields: Any) -> Diagram:
-        from spectrace.report.diagrams.diagram import diagram_from_trace
-
-        return diagram_from_trace(self.machine.instance, self.plain, **fields)
+def _make_action(instance: Instance, action: Transition) -> Action:
+    types = {ir.base_name(name): t for name, t in action.params}
+    message = instance.messages[action.receive.message] if action.receive else None
+    if message:
+        types.update(message.payload.fields)
+    parameters = tuple(types)
+    if message and message.sender:
+        types.setdefault("from", message.sender)
+    for statement in statements(action.body):
+        if isinstance(statement, ir.Choose):
+            types.setdefault(ir.base_name(statement.name), statement.type)
+    return Action(action.name, parameters, types, action.kind, action.process, action)
 
 
-def _find_messages(e: Expr) -> Iterator[str]:
-    """The kinds of messages that an expression looks for in the network."""
-    if isinstance(e, Sent):
-        yield e.message
-    for part in parts(e):
-        yield from _find_messages(part)
+def _name_actions(actions: Sequence[Action]) -> dict[str, list[Action]]:
+    """A handler has the names `on Vote`, `Vote`, `Node.on Vote` and `Node.Vote`."""
+    named: dict[str, list[Action]] = {}
+    for action in actions:
+        name = ir.base_name(action.name)
+        spellings = [name, name.removeprefix("on ")]
+        spellings += [f"{action.process}.{x}" for x in spellings if action.process]
+        for spelling in dict.fromkeys(spellings):
+            named.setdefault(spelling, []).append(action)
+    return {name: [a for a in found if a.name == name] or found for name, found in named.items()}

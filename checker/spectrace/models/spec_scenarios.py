@@ -16,8 +16,8 @@ from typing import Any
 from spectrace.base.deadline import TimeLimitExceeded, enforce_deadline
 from spectrace.engines.python.explore import ReferenceSearch
 from spectrace.engines.results import Limits, Result, State, Step, Trace, Verdict
-from spectrace.models.outcomes import ScenarioOutcome
-from spectrace.models.spec_violations import find_violations
+from spectrace.models.outcomes import ScenarioOutcome, Violation, list_violations
+from spectrace.models.spec import SpecMachine
 from spectrace.report.explanations.explain import snippet
 from spectrace.report.explanations.scenario_diagnosis import ScenarioDiagnosis, StepObstacle
 from spectrace.report.units import format_count
@@ -36,7 +36,8 @@ from spectrace.spec.instantiate.scenario import (
     bind_lines,
     build_scenario_instance,
 )
-from spectrace.spec.semantics.interpreter import EvaluationError
+from spectrace.spec.semantics.bounds import describes_cut
+from spectrace.spec.semantics.interpreter import EvaluationError, evaluate
 from spectrace.spec.typed.capacities import UNLIMITED_CAPACITIES
 from spectrace.spec.typed.instance import Instance
 from spectrace.spec.typed.model import Scenario
@@ -239,6 +240,12 @@ def _find_closest_state(
 def _with_trace(instance: Instance, outcome: ScenarioOutcome, of_product: Trace) -> ScenarioOutcome:
     trace = strip_bookkeeping(of_product)
     return replace(outcome, trace=trace, violations=find_violations(instance, trace))
+
+
+def find_violations(instance: Instance, trace: Trace) -> tuple[Violation, ...]:
+    # A search with smaller capacities may have done without these variables.
+    uncut = {name: evaluate(v.init, {}) for name, v in instance.vars.items() if describes_cut(name)}
+    return list_violations(SpecMachine(instance), [uncut | state for state in trace.states])
 
 
 def _has_no_initial_state(result: Result) -> bool:

@@ -14,7 +14,7 @@ from spectrace.base import arguments
 from spectrace.base.command_result import CommandResult
 from spectrace.base.errors import UsageError
 from spectrace.engines.results import Trace
-from spectrace.models.driving.machine import DrivenMachine
+from spectrace.models.driving.machine import DrivenModel
 from spectrace.models.driving.opening import open_driven, open_origin
 from spectrace.models.driving.shapes import SCALARS
 from spectrace.testing.aio.runtime import Runtime
@@ -160,7 +160,7 @@ def _load_spec(
     sizes: Mapping[str, int | bool | str] | None,
     faults: str | Sequence[str],
     replay: object,
-) -> DrivenMachine:
+) -> DrivenModel:
     target = driver._target
     if not (instance or sizes or faults) and (origin := open_origin(replay)):
         return origin

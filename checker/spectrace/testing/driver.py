@@ -16,7 +16,8 @@ from spectrace.testing.errors import DriverError, suggest
 from spectrace.testing.values import snapshot
 
 if TYPE_CHECKING:
-    from spectrace.models.driving.machine import DrivenMachine, Key
+    from spectrace.models.driving.machine import DrivenModel
+    from spectrace.models.step_table import Key
     from spectrace.testing.network import Mailbox, Network
 
 F = TypeVar("F", bound=Callable[..., Any])
@@ -94,7 +95,7 @@ class Target:
 class Session:
     """The connection between a driver and the runner, for one behaviour."""
 
-    spec: DrivenMachine
+    spec: DrivenModel
     start: Key
     """The initial state that the test wants."""
     mailbox: Mailbox
@@ -240,7 +241,7 @@ class Driver(AsyncControls):
     # what a subclass uses
 
     @cached_property
-    def spec(self) -> DrivenMachine:
+    def spec(self) -> DrivenModel:
         """The names in the spec: `actions`, `variables`, `messages`, `sorts` and `params`."""
         return self._session.spec
 

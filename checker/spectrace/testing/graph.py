@@ -13,7 +13,8 @@ from itertools import islice
 from typing import Any
 
 from spectrace.base.errors import UnsupportedError, UsageError
-from spectrace.models.driving.machine import Key, Move, Signature
+from spectrace.models.driving.machine import Move, Signature
+from spectrace.models.step_table import Key
 from spectrace.testing.methods import DriverMethods
 
 MAX_INITIAL_STATES = 100_000
@@ -103,7 +104,7 @@ class StimulusGraph:
     def __init__(self, methods: DriverMethods) -> None:
         self.spec = spec = methods.spec
         self.methods = methods
-        self.starts = list(dict.fromkeys(islice(spec.initial(), MAX_INITIAL_STATES + 1)))
+        self.starts = list(dict.fromkeys(islice(spec.table.initial(), MAX_INITIAL_STATES + 1)))
         if not self.starts:
             raise UsageError(f"{spec.name} has no initial state")
         if len(self.starts) > MAX_INITIAL_STATES:
@@ -159,7 +160,7 @@ class StimulusGraph:
         inputs: dict[Stimulus, tuple[Edge, ...]] = {}
         outputs = []
         roles = self._roles
-        edges = self.spec.expand(node.key)
+        edges = self.spec.table.expand(node.key)
         for label, target in edges:
             move, stimulus = roles.get(label) or self.classify(label)
             if stimulus is None:
@@ -217,7 +218,7 @@ class StimulusGraph:
         count = 0
         roles = self._roles
         for key in queue:
-            for label, target in self.spec.expand(key):
+            for label, target in self.spec.table.expand(key):
                 move, _ = roles.get(label) or self.classify(label)
                 if move.is_beyond:
                     continue

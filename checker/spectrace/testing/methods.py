@@ -10,7 +10,7 @@ from inspect import Parameter
 from keyword import iskeyword
 from typing import Any
 
-from spectrace.models.driving.machine import DrivenMachine, Signature
+from spectrace.models.driving.machine import DrivenModel, Signature
 from spectrace.models.driving.shapes import SCALARS
 from spectrace.testing.driver import MARKS, Driver, Input
 from spectrace.testing.errors import DriverError, suggest
@@ -42,7 +42,7 @@ class DriverMethods:
     """
 
     def __init__(
-        self, driver: type[Driver], spec: DrivenMachine, is_concurrent: bool = False
+        self, driver: type[Driver], spec: DrivenModel, is_concurrent: bool = False
     ) -> None:
         self.driver = driver
         self.spec = spec

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Sequence
 from typing import Any, NamedTuple
 
-from spectrace.models.driving.machine import DrivenMachine, Message, MessageKind, Move
+from spectrace.models.driving.machine import DrivenModel, Message, MessageKind, Move
 from spectrace.models.driving.shapes import Record, Value
 from spectrace.models.plain.reader import TYPE, convert_fields, split_tagged
 from spectrace.models.plain.scalars import ConversionError, show_plain
@@ -53,7 +53,7 @@ class Mailbox:
     """
 
     def __init__(
-        self, spec: DrivenMachine, translate: Callable[[Any], Any], ignored: Collection[str]
+        self, spec: DrivenModel, translate: Callable[[Any], Any], ignored: Collection[str]
     ) -> None:
         self.spec = spec
         self.translate = translate
@@ -202,7 +202,7 @@ class Mailbox:
         return snapshot(originals.pop(0))
 
 
-def _make_message(spec: DrivenMachine, message: Message) -> Record:
+def _make_message(spec: DrivenModel, message: Message) -> Record:
     """A message of the spec as a plain value."""
     fields = zip(spec.messages[message.name].fields.items(), message.values)
     return Record({TYPE: message.name, **{n: shape.to_plain(x) for (n, shape), x in fields}})

@@ -10,9 +10,10 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from spectrace.models.driving.machine import DrivenMachine, Key, Variable
+from spectrace.models.driving.machine import DrivenModel, Variable
 from spectrace.models.driving.shapes import Value
 from spectrace.models.plain.scalars import ConversionError, show_plain
+from spectrace.models.step_table import Key
 from spectrace.testing.errors import DriverError, Mismatch, suggest
 from spectrace.testing.values import fingerprint, is_blank, is_plain
 
@@ -23,7 +24,7 @@ _NEW = object()
 class Observer:
     """For all behaviours of a run."""
 
-    def __init__(self, spec: DrivenMachine) -> None:
+    def __init__(self, spec: DrivenModel) -> None:
         self.spec = spec
         self.observed: dict[str, tuple[Variable, dict[Value, Any]]] = {}
         """For each variable that was observed, the fingerprints of values that are not blank."""

@@ -7,7 +7,7 @@ import os
 from collections.abc import Iterator
 from pathlib import Path
 
-from spectrace.models.driving.machine import DrivenMachine, Signature
+from spectrace.models.driving.machine import DrivenModel, Signature
 from spectrace.models.driving.opening import open_driven
 from spectrace.testing.driver import Driver
 from spectrace.testing.methods import format_definition, python_name
@@ -53,7 +53,7 @@ def _quote(text: str) -> str:
     return json.dumps(text, ensure_ascii=False) if text.isprintable() else ascii(text)
 
 
-def _write_setup(spec: DrivenMachine) -> list[str]:
+def _write_setup(spec: DrivenModel) -> list[str]:
     lines = ["def setup(self):", "    # Make new objects here, for each behaviour."]
     lines += [f"    # self.sort({_quote(sort)}) lists the identities." for sort in spec.sorts]
     for name, variable in spec.variables.items():
@@ -76,7 +76,7 @@ def _write_action(signature: Signature) -> list[str]:
     return [*lines, UNWRITTEN]
 
 
-def _write_handlers(spec: DrivenMachine, signatures: list[Signature]) -> Iterator[list[str]]:
+def _write_handlers(spec: DrivenModel, signatures: list[Signature]) -> Iterator[list[str]]:
     names = list(dict.fromkeys(s.name for s in signatures if s.kind == "handler"))
     if not names:
         return
@@ -94,7 +94,7 @@ def _write_restart(signatures: list[Signature]) -> Iterator[list[str]]:
         yield ["def restart(self, process):", comment, UNWRITTEN]
 
 
-def _write_observe(spec: DrivenMachine) -> list[str]:
+def _write_observe(spec: DrivenModel) -> list[str]:
     lines = [
         "def observe(self):",
         "    # Any of the variables, as the code has them.",

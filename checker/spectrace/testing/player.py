@@ -14,8 +14,9 @@ from functools import partial
 from typing import Any
 
 from spectrace.base.errors import Error
-from spectrace.models.driving.machine import Key, Move
+from spectrace.models.driving.machine import Move
 from spectrace.models.plain.scalars import show_plain
+from spectrace.models.step_table import Key
 from spectrace.testing.aio.loop import INCARNATION
 from spectrace.testing.aio.runtime import Runtime
 from spectrace.testing.calls import Calls, WaitingCall

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import os
 from collections.abc import Sequence
-from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path as FilePath
 from typing import Any
@@ -13,8 +12,9 @@ from spectrace.base.errors import UsageError
 from spectrace.base.exits import Exit
 from spectrace.base.spec_files import load_bytes
 from spectrace.engines.results import Limits, Result, State, Step, Trace
-from spectrace.models.driving.machine import DrivenMachine, Key, Path
-from spectrace.models.machine import ModelError
+from spectrace.models.driving.machine import DrivenModel, Path
+from spectrace.models.outcomes import list_violations
+from spectrace.models.step_table import Key
 from spectrace.report.trace import read_itf
 from spectrace.testing.graph import TURN, Plan, Situation, Stimulus
 from spectrace.testing.player import Behaviour, Player
@@ -33,19 +33,20 @@ class Script:
     """The exit code of `check` for that."""
 
 
-def read_script(spec: DrivenMachine, source: Any) -> Script:
+def read_script(spec: DrivenModel, source: Any) -> Script:
     """The path of a result, a trace, a file or the lines of a scenario. Raises UsageError."""
     if _names_file(source):
-        states = spec.read_states(read_itf(load_bytes(FilePath(source)), str(source)))
+        states = spec.presenter.read_states(read_itf(load_bytes(FilePath(source)), str(source)))
         if not states:
             raise UsageError(f"{source} has no states")
         path = _find_path(spec, states, [None] * (len(states) - 1))
     else:
         trace = _find_trace(spec, source)
-        path = _find_path(spec, spec.read_trace(trace).states, trace.steps)
+        path = _find_path(spec, spec.presenter.read_trace(trace).states, trace.steps)
     if isinstance(source, Result) and source.verdict in ("violated", "deadlock"):
         return Script(path, source.property or "deadlock", source.exit)
-    violation = _find_violation(spec, [spec.make_state(key) for key in _list_keys(path)])
+    found = list_violations(spec.machine, list(map(spec.table.state, _list_keys(path))))
+    violation = next((each.property for each in found if not each.is_fault), None)
     return Script(path, violation, Exit.VIOLATED if violation else Exit.OK)
 
 
@@ -55,7 +56,7 @@ def _names_file(source: object) -> bool:
     return isinstance(source, FilePath)
 
 
-def _find_trace(spec: DrivenMachine, source: Any) -> Trace:
+def _find_trace(spec: DrivenModel, source: Any) -> Trace:
     """A trace as the library returns it."""
     if isinstance(source, str | list | tuple):
         return _follow_scenario(spec, source)
@@ -69,28 +70,28 @@ def _find_trace(spec: DrivenMachine, source: Any) -> Trace:
     )
 
 
-def _follow_scenario(spec: DrivenMachine, steps: str | Sequence[str]) -> Trace:
+def _follow_scenario(spec: DrivenModel, steps: str | Sequence[str]) -> Trace:
     from spectrace.checking.scenario_api import join_steps
 
     lines = map(str.strip, join_steps(steps).splitlines())
     text = "\n".join(line for line in lines if not line.startswith("scenario "))
-    outcome = spec.follow(text, Limits())
+    outcome = spec.presenter.follow(text, Limits())
     if outcome.status != "possible" or outcome.trace is None:
         hint = "`spectrace scenario` says why"
         raise UsageError(f"these steps are not possible in the instance {spec.instance_name}", hint)
-    return spec.show(outcome.trace).trace()
+    return spec.presenter.show(outcome.trace).trace()
 
 
-def _find_path(spec: DrivenMachine, states: Sequence[State], steps: Sequence[Step | None]) -> Path:
+def _find_path(spec: DrivenModel, states: Sequence[State], steps: Sequence[Step | None]) -> Path:
     """The path through these states, by these steps if possible."""
     hint = "is it from another spec or instance?"
-    first = next((key for key in spec.initial() if spec.has_values(key, states[0])), None)
-    if first is None or not states[0].keys() & spec.make_state(first).keys():
+    first = next((key for key in spec.table.initial() if spec.has_values(key, states[0])), None)
+    if first is None or not states[0].keys() & spec.machine.variables.keys():
         raise UsageError(f"the trace does not begin in an initial state of {spec.title}", hint)
     edges: list[tuple[int, Key]] = []
     key = first
     for step, state in zip(steps, states[1:], strict=True):
-        found = [edge for edge in spec.expand(key) if spec.has_values(edge[1], state)]
+        found = [edge for edge in spec.table.expand(key) if spec.has_values(edge[1], state)]
         if not found:
             raise UsageError(f"step {len(edges) + 1} is not possible in {spec.title}", hint)
         if step and len(found) > 1:
@@ -100,9 +101,9 @@ def _find_path(spec: DrivenMachine, states: Sequence[State], steps: Sequence[Ste
     return first, edges
 
 
-def _is_step(spec: DrivenMachine, path: Path, step: Step) -> bool:
+def _is_step(spec: DrivenModel, path: Path, step: Step) -> bool:
     """Is this the one step of the path?"""
-    (own,) = spec.show(spec.make_trace(path)).trace().steps
+    (own,) = spec.presenter.show(spec.make_trace(path)).trace().steps
     return _identify(own) == _identify(step)
 
 
@@ -114,20 +115,6 @@ def _identify(step: Step) -> tuple[object, ...]:
 def _list_keys(path: Path) -> list[Key]:
     first, edges = path
     return [first, *(key for _, key in edges)]
-
-
-def _find_violation(spec: DrivenMachine, states: Sequence[State]) -> str | None:
-    """The first property that is false in one of these states, or on a step between them."""
-    for level, state in enumerate(states, 1):
-        kinds = ("invariant", "lemma", "initial" if level == 1 else "step")
-        for prop in spec.properties:
-            if prop.kind not in kinds:
-                continue
-            before = states[level - 2] if prop.kind == "step" else None
-            with suppress(ModelError):
-                if not spec.holds(prop, state, level, before):
-                    return prop.name
-    return None
 
 
 def play_script(player: Player, script: Script) -> tuple[Behaviour, bool]:

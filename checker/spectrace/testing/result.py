@@ -16,8 +16,7 @@ from spectrace.base.command_result import CommandResult, to_lines
 from spectrace.base.errors import UsageError
 from spectrace.base.exits import VERDICTS, Exit
 from spectrace.engines.results import Trace
-from spectrace.models.driving.machine import Coverage
-from spectrace.models.machine import ShownTrace
+from spectrace.models.presenter import Coverage, ShownTrace
 from spectrace.report.text import BAD, DOUBT, GOOD, Lines, format_warnings
 from spectrace.report.units import format_count, format_seconds
 from spectrace.testing.errors import Mismatch, describe_exception

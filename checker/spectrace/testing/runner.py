@@ -194,7 +194,7 @@ class Runner:
         result.inputs = [stimulus.text for stimulus in behaviour.plan.stimuli]
         spec = self.graph.spec
         trace = spec.make_trace(behaviour.links[0].path())
-        result.report = spec.show(trace)
+        result.report = spec.presenter.show(trace)
         result.scenario = spec.format_scenario(trace)
         if behaviour.error is not None:
             result.verdict = "reject"

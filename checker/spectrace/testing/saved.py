@@ -19,7 +19,7 @@ from pathlib import Path
 import msgspec
 
 from spectrace.base import files
-from spectrace.models.driving.machine import DrivenMachine
+from spectrace.models.driving.machine import DrivenModel
 from spectrace.testing.graph import TURN, Plan, Situation, Stimulus
 from spectrace.testing.player import Behaviour, Player
 
@@ -64,7 +64,7 @@ class FailureStore:
     settings: what tells this test from others with the same driver, besides its name in pytest.
     """
 
-    def __init__(self, folder: Path, driver: type, spec: DrivenMachine, settings: object) -> None:
+    def __init__(self, folder: Path, driver: type, spec: DrivenModel, settings: object) -> None:
         name = re.sub(r"[^A-Za-z0-9_]", "_", driver.__name__)[:60]
         identity = (driver.__module__, driver.__qualname__, spec.name, spec.instance_name)
         self._folder = folder.absolute()

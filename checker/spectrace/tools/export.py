@@ -212,9 +212,9 @@ def export(
     warnings: list[str] = []
     selection: dict[str, Any] = {"config": config, "library": library, "pluscal": pluscal}
     if to in GRAPHS:
-        machine = choose_loader(spec, instance, sizes, **selection).open_machine(compiled=True)
-        warnings += [f"the graph is {machine.caveat}"] if machine.caveat else []
-        files = {f"{machine.names[0]}.{to}": StateGraph(machine, every_state).draw(to)}
+        presenter = choose_loader(spec, instance, sizes, **selection).open_presenter(compiled=True)
+        warnings += [f"the graph is {presenter.caveat}"] if presenter.caveat else []
+        files = {f"{presenter.names[0]}.{to}": StateGraph(presenter, every_state).draw(to)}
     elif find_tla_options(spec, **selection, witnesses=witness):
         if to != "itf":
             raise UsageError(f"--to {to} does not work for TLA+", "graphs and ITF traces do")

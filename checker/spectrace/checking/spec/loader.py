@@ -22,8 +22,8 @@ from spectrace.spec.typed.model import Expect, InstanceDecl, Model, Scenario
 
 if TYPE_CHECKING:
     from spectrace.checking.walk_options import WalkOptions
-    from spectrace.models.machine import StateMachine
     from spectrace.models.outcomes import ScenarioOutcome
+    from spectrace.models.presenter import Presenter
 
 
 class SpecLoader(ModelLoader):
@@ -79,10 +79,10 @@ class SpecLoader(ModelLoader):
     def load_for_walks(self, options: WalkOptions) -> SpecModel:
         return SpecModel(self._bind())
 
-    def open_machine(self, compiled: bool = False) -> StateMachine:
-        from spectrace.models.spec import SpecMachine
+    def open_presenter(self, compiled: bool = False) -> Presenter:
+        from spectrace.models.spec_presenter import present_instance
 
-        return SpecMachine(self._bind(), compiled)
+        return present_instance(self._bind(), compiled)
 
     def load_outline(self) -> dict[str, Any]:
         from spectrace.report.outline import Outline
@@ -98,15 +98,13 @@ class SpecLoader(ModelLoader):
         model = self._load()
         return [make_test(model, declaration) for declaration in model.instances.values()]
 
-    def follow_declared(
-        self, name: str, limits: Limits
-    ) -> list[tuple[StateMachine, ScenarioOutcome]]:
+    def follow_declared(self, name: str, limits: Limits) -> list[tuple[Presenter, ScenarioOutcome]]:
         from spectrace.models.loading.instances import locating_errors
-        from spectrace.models.spec import SpecMachine
+        from spectrace.models.spec_presenter import present_instance
         from spectrace.models.spec_scenarios import follow_scenario
 
         model = self._load()
-        results: list[tuple[StateMachine, ScenarioOutcome]] = []
+        results: list[tuple[Presenter, ScenarioOutcome]] = []
         for scenario in model.scenarios:
             if name not in ("", scenario.name):
                 continue
@@ -116,7 +114,7 @@ class SpecLoader(ModelLoader):
                 bound, remaining = bind_within(shown, instance, self.sizes, limits, self.faults)
                 with locating_errors(model, bool(self.sizes or self.instance)):
                     outcome = follow_scenario(bound, scenario, remaining)
-                    results.append((SpecMachine(bound), outcome))
+                    results.append((present_instance(bound), outcome))
         return results
 
 

@@ -25,7 +25,7 @@ from spectrace.spec.typed.model import Expect
 from spectrace.tla.replay import silence
 
 if TYPE_CHECKING:
-    from spectrace.models.tla import TlaMachine
+    from spectrace.models.tla_presenter import TlaPresenter
 
 EXPECT_LINE = re.compile(r"^\s*\\\*\s*expect\s+(holds|deadlock|fault|violates\s+\S+)\s*$", re.M)
 SLOW_LINE = re.compile(r"^\s*\\\*\s*slow\s*$", re.M)
@@ -56,13 +56,13 @@ class TlaLoader(ModelLoader):
             silence(opened.evaluator)
         return TlaModel(opened, {})
 
-    def open_machine(self, compiled: bool = False) -> TlaMachine:
-        from spectrace.models.tla import TlaMachine  # a check does not need it
+    def open_presenter(self, compiled: bool = False) -> TlaPresenter:
+        from spectrace.models.tla_presenter import present_module  # a check does not need it
 
-        return TlaMachine(self.options)
+        return present_module(self.options)
 
     def load_outline(self) -> dict[str, Any]:
-        return self.open_machine().outline()
+        return self.open_presenter().outline()
 
     def read_expectation(self) -> Expect:
         opened = OpenModel(self.options)  # only loading finds the file of the configuration

@@ -17,7 +17,7 @@ from spectrace.conformance.spec.records.versions import sizes_from_json
 from spectrace.conformance.validation.instance import without_capacity
 from spectrace.conformance.validation.validate import Validation, find_binding
 from spectrace.engines.results import State
-from spectrace.models.spec import SpecMachine
+from spectrace.models.spec_presenter import SpecPresenter, present_instance
 from spectrace.spec.instantiate.bind import bind
 from spectrace.spec.semantics.initial import initial_states
 from spectrace.spec.typed import types
@@ -30,7 +30,7 @@ MAX_PARAMETER = 64  # a larger parameter value is taken to mean "no limit"
 
 
 class Resumption(NamedTuple):
-    machine: SpecMachine
+    presenter: SpecPresenter
     states: list[State]
     """All that match the log so far."""
     position: str
@@ -63,7 +63,7 @@ def resume_log(
     states = [dict(config.state) for config in result.search.frontier]
     distinct = list({frozenset(state.items()): state for state in states}.values())
     return Resumption(
-        SpecMachine(validation.instance), distinct, _describe_start(log, last_line, rejected)
+        present_instance(validation.instance), distinct, _describe_start(log, last_line, rejected)
     )
 
 
@@ -99,7 +99,9 @@ def _resume_record(model: Model, log: Log, line: int | None) -> Resumption:
         name = None
     sizes = sizes_from_json(model, header.data["sizes"])
     instance, state = _shrink_instance(model, name, sizes, replay)
-    return Resumption(SpecMachine(instance), [state], _describe_start(log, last_line, rejected))
+    return Resumption(
+        present_instance(instance), [state], _describe_start(log, last_line, rejected)
+    )
 
 
 def _shrink_instance(

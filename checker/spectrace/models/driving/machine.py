@@ -1,25 +1,25 @@
-"""What drivers need of a model, beyond its being a `StateMachine`.
+"""A model as a driver sees it: its names, and the shapes that convert its values for the code.
 
-A driver takes many steps, and cannot afford a dict for each state or a text for each step. It knows
-a state by its `key`, and a step by a number, its *label*. `make_move` describes a label once, and
-`make_trace` turns a path back into the states and steps of the machine.
+The steps come from a `StepTable`. `make_move` describes each of its labels once.
 """
 
 from __future__ import annotations
 
-from abc import abstractmethod
-from collections.abc import Callable, Hashable, Iterator, Mapping, Sequence
+from abc import ABC, abstractmethod
+from collections.abc import Callable, Hashable, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import dataclass
-from typing import Any, ClassVar, NamedTuple, Protocol
+from typing import Any, NamedTuple
 
-from spectrace.base.errors import Error
-from spectrace.engines.results import State, Step, Trace
+from spectrace.engines.results import State, Trace
+from spectrace.models import search
 from spectrace.models.driving.shapes import Shape, Value
-from spectrace.models.machine import ModelError, StateMachine
+from spectrace.models.plain.reader import UnreadableValue
+from spectrace.models.presenter import Coverage, Presenter
+from spectrace.models.step_table import Key, StepTable
 from spectrace.report.text import make_title
 from spectrace.spec.typed.values import Rec
 
-Key = Any  # what `StateMachine.key` returns
 Path = tuple[Key, Sequence[tuple[int, Key]]]  # a first state, then labels and targets
 Message = Rec  # its values are the fields, then the receiver and the sender if the spec has them
 
@@ -99,17 +99,7 @@ class Move:
     """Does it lead outside the bound?"""
 
 
-class Coverage(Protocol):
-    """The parts of a spec that were exercised."""
-
-    @property
-    def never_taken(self) -> list[str]: ...
-    def lines(self) -> list[str]: ...
-    def data(self) -> dict[str, Any]: ...
-    def draw(self) -> str: ...
-
-
-class DrivenMachine(StateMachine):
+class DrivenModel(ABC):
     """Drivers read its attributes as `self.spec`."""
 
     actions: Sequence[Signature]
@@ -122,34 +112,17 @@ class DrivenMachine(StateMachine):
     """One of "set", "bag" and "fifo"."""
     selection: Mapping[str, str]
     """The keyword that selects this model in the head of a driver's class, if one is needed."""
-    evaluation_error: ClassVar[type[Error]]
-    """What `initial` and `expand` raise if the spec is at fault."""
 
-    @property
-    def name(self) -> str:
-        return self.names[0]
-
-    @property
-    def instance_name(self) -> str:
-        return self.names[1]
-
-    @property
-    def title(self) -> str:
+    def __init__(self, presenter: Presenter, table: StepTable, signatures: list[Signature]) -> None:
+        """signatures: one for each action of the machine."""
+        self.presenter = presenter
+        self.machine = presenter.machine
+        self.table = table
+        self.actions = list(dict.fromkeys(signatures))
+        self.name, self.instance_name = presenter.names
+        self.title = make_title(*presenter.names, presenter.format_sizes(defaults=False)).plain
         """With the sizes, which tell the tests of one driver apart."""
-        return make_title(*self.names, self.format_sizes(defaults=False)).plain
-
-    # ── keys and labels ──
-
-    def initial(self) -> Iterator[Key]:
-        """The initial states within the bound, always in the same order."""
-        try:
-            yield from map(self.key, filter(self.is_within_bound, self.iterate_initial()))
-        except ModelError as error:
-            raise self.evaluation_error(error.text, error.hint) from None
-
-    @abstractmethod
-    def expand(self, key: Key) -> Sequence[tuple[int, Key]]:
-        """The steps of `iterate_successors` as labels and targets, always in the same order."""
+        self._signatures = signatures
 
     @abstractmethod
     def make_move(self, label: int) -> Move: ...
@@ -158,25 +131,17 @@ class DrivenMachine(StateMachine):
         """False for a state beyond the bound whose values are not the true ones."""
         return True
 
-    @abstractmethod
     def has_values(self, key: Key, values: State) -> bool:
         """Does a state agree with one from `read_states` or `read_trace`?"""
-
-    @abstractmethod
-    def make_state(self, key: Key) -> State: ...
-
-    @abstractmethod
-    def make_step(self, before: State, label: int, after: State) -> Step:
-        """A step as the reference interpreter takes it."""
+        return values.items() <= self.presenter.export_state(self.table.state(key)).items()
 
     def make_trace(self, path: Path) -> Trace:
         first, edges = path
-        initial = self.make_state(first)
-        steps: list[Step] = []
+        table = self.table
+        end = search.Path(table.state(first))
         for label, key in edges:
-            before = steps[-1].state if steps else initial
-            steps.append(self.make_step(before, label, self.make_state(key)))
-        return Trace(initial, tuple(steps))
+            end = end.then(table.confirm_step(end.state, label, table.state(key)))
+        return self.presenter.make_trace(end)
 
     # ── coverage ──
 
@@ -197,9 +162,20 @@ class DrivenMachine(StateMachine):
     def describe_message(self, message: Message, with_sender: bool) -> str:
         return message.name
 
-    @abstractmethod
-    def explain_disabled(self, key: Key, signature: Signature, given: Any) -> str | None:
+    def explain_disabled(
+        self, key: Key, signature: Signature, given: Mapping[str, Any]
+    ) -> str | None:
         """Why an action is disabled, if that can be said. `given`: plain arguments by name."""
+        machine = self.machine
+        state = self.table.state(key)
+        action = machine.actions[self._signatures.index(signature)]
+        arguments = {}
+        for name in given.keys() & action.parameters:
+            with suppress(UnreadableValue):
+                arguments[name] = machine.read(action.types[name], given[name])
+        if any(machine.steps(state, action, arguments, self.table.levels.get(key, 1))):
+            return None
+        return next(iter(self.presenter.explain_disabled(state, action, arguments)), None)
 
     def format_scenario(self, trace: Trace) -> str | None:
         """A trace as a declaration for the spec, if the language has one."""

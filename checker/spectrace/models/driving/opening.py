@@ -1,4 +1,4 @@
-"""Loads a model of either language as a `DrivenMachine`."""
+"""Loads a model of either language as a `DrivenModel`."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from spectrace.base.limits import Limits
-from spectrace.models.driving.machine import DrivenMachine
+from spectrace.models.driving.machine import DrivenModel
 from spectrace.models.driving.spec import DrivenSpec
 from spectrace.models.loading.api import bind_within
 from spectrace.models.loading.tla_options import find_tla_options
@@ -19,7 +19,7 @@ def open_driven(
     sizes: Mapping[str, int | bool | str] | None = None,
     faults: Sequence[str] = (),
     native: bool = True,
-) -> DrivenMachine:
+) -> DrivenModel:
     """Raises what `bind` does. native: states will be expanded, so machine code pays off."""
     if tla := find_tla_options(spec, instance, sizes, faults=faults):
         from spectrace.models.driving.tla import DrivenTla  # slow to import
@@ -29,7 +29,7 @@ def open_driven(
     return DrivenSpec(bound, native)
 
 
-def open_origin(source: object) -> DrivenMachine | None:
+def open_origin(source: object) -> DrivenModel | None:
     """The instance that a result or a trace comes from, if it is known."""
     trace = getattr(source, "trace", source)
     instance = getattr(getattr(trace, "drawer", None), "instance", None)

@@ -1,19 +1,18 @@
-"""An instance of a `.spec` file as a `DrivenMachine`."""
+"""An instance of a `.spec` file as a `DrivenModel`."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from functools import cached_property
 from itertools import islice
 from typing import TYPE_CHECKING, Any
 
 from spectrace.engines.labels import StepLabel
-from spectrace.engines.results import Limits, State, Step, Trace
+from spectrace.engines.results import State, Trace
 from spectrace.models.driving.machine import (
     Argument,
-    DrivenMachine,
-    Key,
+    DrivenModel,
     MessageKind,
     Move,
     Signature,
@@ -21,12 +20,11 @@ from spectrace.models.driving.machine import (
 )
 from spectrace.models.driving.shapes import Shape
 from spectrace.models.driving.spec_shapes import SingleProcessShape, TypedShape
-from spectrace.models.outcomes import ScenarioOutcome
-from spectrace.models.plain.scalars import ConversionError
-from spectrace.models.spec import SpecMachine
-from spectrace.report.explanations.explain import Explainer
-from spectrace.report.explanations.stuck import obstacle, run_action
-from spectrace.sizing.transitions import MESSAGE_FAULTS, SpecFaultError, TransitionSystem
+from spectrace.models.native_table import SpecFaultError
+from spectrace.models.opening import make_table
+from spectrace.models.spec import MESSAGE_FAULTS
+from spectrace.models.spec_presenter import present_instance
+from spectrace.models.step_table import Key, StepTable
 from spectrace.spec.instantiate.switches import find_disabled_actions
 from spectrace.spec.semantics.bounds import BEYOND, describes_cut
 from spectrace.spec.typed import ir, types
@@ -69,29 +67,27 @@ def _identify(instance: Instance, action: Transition) -> tuple[str, str, str | N
     return action.kind, name, action.process
 
 
-class DrivenSpec(SpecMachine, DrivenMachine):
-    """native: expand states with machine code, where it can represent them."""
-
-    evaluation_error = SpecFaultError
+class DrivenSpec(DrivenModel):
+    """native: False if only the names are needed, and no state will be expanded."""
 
     def __init__(self, bound: Instance, native: bool = True) -> None:
-        self.system = TransitionSystem(bound, native)
-        super().__init__(self.system.instance)
-        instance = self.instance
+        presenter = present_instance(bound)
+        self.instance = instance = presenter.instance
+        table = make_table(presenter) if native else StepTable(presenter.machine, SpecFaultError)
+        super().__init__(presenter, table, list_signatures(instance))
+        self._display = presenter.display
         self.network = instance.network
         is_declared = instance.name in instance.model.instances
         self.selection = {"instance": instance.name} if is_declared else {}
         self._shapes: dict[types.Type, TypedShape] = {}
-        self._signatures = list_signatures(instance)
         self._recorded: set[int] = set()
         self._uncounted = [0] * len(instance.actions)  # transitions that the coverage lacks
-        self.actions = list(dict.fromkeys(self._signatures))
         self.params = {n: x for n, x in instance.sizes.items() if n not in instance.sorts}
         self.sorts = self._list_identities()
         self.messages = {name: self._message_kind(m) for name, m in instance.messages.items()}
         self.variables = {
             name: Variable(
-                self.system.readers[name],
+                self.table.readers[name],
                 self._shape(var.type),
                 is_hidden=bool(var.hidden),
                 is_ghost=bool(var.ghost),
@@ -143,28 +139,16 @@ class DrivenSpec(SpecMachine, DrivenMachine):
 
     # ── keys and labels ──
 
-    def key(self, state: State) -> Key:
-        return self.system.key(state)
-
-    def expand(self, key: Key) -> Sequence[tuple[int, Key]]:
-        return self.system.expand(key)
-
     def has_values(self, key: Key, values: State) -> bool:
-        readers = self.system.readers
+        readers = self.table.readers
         names = [name for name in values if name in readers and not describes_cut(name)]
         return all(readers[name](key) == values[name] for name in names)
 
-    def make_state(self, key: Key) -> State:
-        return self.system.state(key)
-
-    def make_step(self, before: State, label: int, after: State) -> Step:
-        return self.system.confirm_step(before, label, after)
-
     def is_known(self, key: Key) -> bool:
-        return BEYOND not in self.system.readers or not self.system.readers[BEYOND](key)
+        return BEYOND not in self.table.readers or not self.table.readers[BEYOND](key)
 
     def make_move(self, label: int) -> Move:
-        found = self.system.labels[label]
+        found = self.table.labels[label]
         action = self.instance.actions[found.action]
         signature = self._signatures[found.action]
         move = Move(
@@ -237,7 +221,7 @@ class DrivenSpec(SpecMachine, DrivenMachine):
         return SpecCoverage(self.instance)
 
     def record(self, source: Key, label: int) -> None:
-        found = self.system.labels[label]
+        found = self.table.labels[label]
         action = self.instance.actions[found.action]
         if label in self._recorded:
             self._uncounted[found.action] += 1
@@ -245,13 +229,13 @@ class DrivenSpec(SpecMachine, DrivenMachine):
         if found.branches is not None:  # so the label says all about the way through the action
             self._recorded.add(label)
         received = found.message if action.receive else None
-        self._coverage.record(action, self.system.state(source), dict(found.choices), received)
+        self._coverage.record(action, self.table.state(source), dict(found.choices), received)
 
     # ── text ──
 
     def describe(self, move: Move, choices: Sequence[str]) -> str:
-        label = self.system.labels[move.label]
-        step = self.system.make_step(move.label, {})
+        label = self.table.labels[move.label]
+        step = self.presenter.export_step(self.table.make_step(move.label, {}))
         if step.kind in MESSAGE_FAULTS:
             text = self._display.label(replace(step, choices=(("message", label.message),)))
             position = step.chosen.get("at")
@@ -263,47 +247,15 @@ class DrivenSpec(SpecMachine, DrivenMachine):
     def describe_message(self, message: Rec, with_sender: bool) -> str:
         return self._display.message(message) if with_sender else self._display.sent(message)
 
-    def explain_disabled(self, key: Key, signature: Signature, given: Any) -> str | None:
-        state = self.system.state(key)
-        actions = zip(self.instance.actions, self._signatures)
-        for action in (action for action, own in actions if own is signature):
-            ends = [
-                end
-                for arguments, end in run_action(self.instance, action, state)
-                if all(self._is_given(given, n, t, arguments[n]) for n, t in action.params)
-            ]
-            if ends and all(end.kind == "blocked" for end in ends):
-                return obstacle(Explainer(self.instance), ends[0])
-        return None
-
-    def _is_given(self, given: Mapping[str, Any], name: str, t: types.Type, value: Value) -> bool:
-        """Is a parameter left out, or given with this value?"""
-        try:
-            return bool(self._shape(t).from_plain(given.get(ir.base_name(name), ...)) == value)
-        except ConversionError:
-            return False
-
-    # ── scenarios ──
-
-    def follow(
-        self, text: str, limits: Limits, start: State | None = None, level: int = 1
-    ) -> ScenarioOutcome:
-        """Also takes the name of a scenario in the spec."""
-        from spectrace.models.spec_scenarios import follow_scenario  # slow to import
-
-        for scenario in self.instance.model.scenarios:
-            if scenario.name == text:
-                return follow_scenario(self.instance, scenario, limits, start)
-        return super().follow(text, limits, start, level)
-
     def format_scenario(self, trace: Trace) -> str | None:
-        lines = [*self._describe_start(trace.initial), *self.show(trace).labels] or ["expect true"]
+        labels = self.presenter.show(trace).labels
+        lines = [*self._describe_start(trace.initial), *labels] or ["expect true"]
         head = f"scenario found in {self.instance.name}" if self.selection else "scenario found"
         return "\n".join([head, *(f"    {line}" for line in lines)])
 
     def _describe_start(self, initial: State) -> Iterator[str]:
         """An `expect` for each location whose initial value is chosen."""
-        if len(list(islice(self.initial(), 2))) == 1:
+        if len(list(islice(self.table.initial(), 2))) == 1:
             return
         for var in self.instance.vars.values():
             if var.hidden or not var.choice:

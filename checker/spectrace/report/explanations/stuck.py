@@ -6,7 +6,7 @@ control flow itself, to see where the others end.
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from itertools import product
 
@@ -83,25 +83,38 @@ class RunEnd:
 
 
 def run_action(
-    instance: Instance, action: Transition, state: State
+    instance: Instance, action: Transition, state: State, given: Mapping[str, Value] | None = None
 ) -> Iterator[tuple[Env, RunEnd]]:
-    """Runs an action with all arguments and messages. Yields the arguments and end of each run."""
+    """Runs an action with all arguments and messages. Yields the arguments and end of each run.
+
+    given: some parameters and fields of the message, by their names in the spec.
+    """
+    given = given or {}
     world = EvaluationScope(instance, state)
     names = [name for name, _ in action.params]
-    for values in product(*(types.values(t) for _, t in action.params)):
+    parameters = [(ir.base_name(name), t) for name, t in action.params]
+    for values in product(*([given[n]] if n in given else types.values(t) for n, t in parameters)):
         arguments = dict(zip(names, values, strict=True))
-        for end in _run_with_arguments(instance, action, arguments, world):
+        for end in _run_with_arguments(instance, action, arguments, world, given):
             yield arguments, end
 
 
 def _run_with_arguments(
-    instance: Instance, action: Transition, env: Env, world: EvaluationScope
+    instance: Instance,
+    action: Transition,
+    env: Env,
+    world: EvaluationScope,
+    given: Mapping[str, Value],
 ) -> Iterator[RunEnd]:
     if action.receive is None:
         yield from run(action.body, env, world)
         return
     declaration = instance.messages[action.receive.message]
-    messages = list(deliverable_messages(world, declaration, env.get("self")))
+    messages = [
+        message
+        for message in deliverable_messages(world, declaration, env.get("self"))
+        if all(given.get(n, x) == x for (n, _), x in zip(declaration.full.fields, message.values))
+    ]
     if not messages:
         yield RunEnd("nothing to receive", None, env, world)
     for message in messages:

@@ -12,7 +12,7 @@ from spectrace.base.spec_files import load_bytes
 from spectrace.checking.loading import AnySpec, PlusCalChoice, choose_loader
 from spectrace.engines.results import Trace
 from spectrace.models.loading.instances import locating_errors
-from spectrace.models.spec import SpecMachine
+from spectrace.models.spec_presenter import SpecPresenter
 from spectrace.report.trace import read_itf
 from spectrace.tools.explorer.session import Explorer
 
@@ -57,7 +57,7 @@ def explorer(
     """
     if step is not None and (start is None or step < 0):
         raise UsageError(f"step={step!r}: it must be the number of a step or line of `start`")
-    machine = choose_loader(
+    presenter = choose_loader(
         spec,
         instance,
         sizes,
@@ -66,22 +66,22 @@ def explorer(
         faults=faults,
         binding=binding,
         pluscal=pluscal,
-    ).open_machine()
+    ).open_presenter()
     if start is None:
-        return Explorer(machine)
+        return Explorer(presenter)
     if isinstance(start, Trace):
-        return _follow_trace(Explorer(machine), machine.read_trace(start), step)
+        return _follow_trace(Explorer(presenter), presenter.read_trace(start), step)
     from spectrace.conformance.logs.lines import Log
     from spectrace.conformance.validation.itf import is_itf
 
-    if not isinstance(machine, SpecMachine) or (binding is None and is_itf(Log(str(start)))):
+    if not isinstance(presenter, SpecPresenter) or (binding is None and is_itf(Log(str(start)))):
         data = read_itf(load_bytes(Path(start)), str(start))
         if step is not None:
             data["states"] = data["states"][: step + 1]
-        return Explorer(machine).replay(data)
+        return Explorer(presenter).replay(data)
     from spectrace.conformance.api.resuming import resume_log
 
-    model = machine.bound.model
+    model = presenter.bound.model
     with locating_errors(model, given=True):
         return Explorer(*resume_log(model, str(start), step, binding, instance))
 

@@ -23,8 +23,10 @@ from spectrace.base.deadline import (
 from spectrace.base.errors import Error, SpecErrors, UsageError
 from spectrace.base.spec_files import write
 from spectrace.base.thread_stack import deepen_methods
-from spectrace.engines.results import Limits, State, Step, Trace
-from spectrace.models.machine import ModelError, Property, ShownTrace, StateMachine, Successor
+from spectrace.engines import results
+from spectrace.engines.results import Limits, State, Trace
+from spectrace.models.machine import ModelError, Property, Step
+from spectrace.models.presenter import Presenter, ShownTrace
 from spectrace.models.spec import SpecMachine
 from spectrace.report.display import StateChange
 from spectrace.report.explanations.stuck import BlockedAction
@@ -50,7 +52,7 @@ class EnabledStep:
     label: str
     changes: tuple[StateChange, ...] = ()
     sends: tuple[str, ...] = ()
-    step: Step | None = None
+    step: results.Step | None = None
     """None if it causes an evaluation error."""
     fault: str = ""
     """The text of that error."""
@@ -85,19 +87,23 @@ class Explorer:
     """
 
     def __init__(
-        self, machine: StateMachine, starts: Sequence[State] | None = None, begin: str = "initially"
+        self, presenter: Presenter, starts: Sequence[State] | None = None, begin: str = "initially"
     ) -> None:
-        self.machine = machine
+        self.presenter = presenter
+        self.machine = presenter.machine
         self.begin = begin
         if starts is None:
-            starts = list(islice(machine.iterate_initial(), MAX_LISTED))
+            starts = list(islice(self._iterate_initial(), MAX_LISTED))
         self.starts = list(starts)
         if not self.starts:
-            raise UsageError(f"{self.machine.title} has no initial state")
+            raise UsageError(f"{self.presenter.title} has no initial state")
         self.choices: list[int] = [0]
         self._states = [self.starts[0]]
-        self._steps: list[Step] = []
+        self._steps: list[results.Step] = []
         self._enabled_cache: dict[tuple[int, ...], tuple[list[EnabledStep], bool]] = {}
+
+    def _iterate_initial(self) -> Iterator[State]:
+        return map(self.presenter.export_state, self.machine.initial_states())
 
     # ── the trace so far ──
 
@@ -107,7 +113,7 @@ class Explorer:
     @property
     def state(self) -> State:
         """The values of all variables, with identities by their names."""
-        return self.machine.name_state(self._state)
+        return dict(self.presenter.name_state(self._state))
 
     @property
     def trace(self) -> Trace:
@@ -121,7 +127,7 @@ class Explorer:
 
     @property
     def _state(self) -> State:
-        return self._states[-1]
+        return self.presenter.import_state(self._states[-1])
 
     @property
     def _trace(self) -> Trace:
@@ -130,7 +136,7 @@ class Explorer:
     @property
     def names(self) -> tuple[str, str]:
         """The names of the spec and of the instance."""
-        return self.machine.names
+        return self.presenter.names
 
     @property
     def instance(self) -> Any:
@@ -139,7 +145,7 @@ class Explorer:
 
     @property
     def _shown(self) -> ShownTrace:
-        return self.machine.show(self._trace)
+        return self.presenter.show(self._trace)
 
     # ── next steps and properties ──
 
@@ -166,28 +172,33 @@ class Explorer:
             steps: list[EnabledStep] = []
             complete = False
             with _stopping_at_limits():
-                successors = self.machine.iterate_successors(self._state, len(self) + 1)
-                for successor in islice(successors, MAX_LISTED):
-                    steps.append(self._describe_step(successor))
+                found = self.machine.distinct_steps(self._state, len(self) + 1)
+                for step in islice(found, MAX_LISTED):
+                    steps.append(self._describe_step(step))
                 complete = len(steps) < MAX_LISTED
             self._enabled_cache[key] = (steps, complete)
         return self._enabled_cache[key]
 
-    def _describe_step(self, successor: Successor) -> EnabledStep:
-        label, step, error, beyond = successor
-        if step is None:
-            assert error
+    def _describe_step(self, step: Step) -> EnabledStep:
+        presenter = self.presenter
+        before = self._state
+        label = presenter.label(before, step, len(self) + 1)
+        try:
+            beyond = not self.machine.is_within_bound(before, step.require_state(), len(self) + 2)
+        except ModelError as error:
             return EnabledStep(label, fault=error.message)
-        is_plain = step.kind not in ("loss", "duplication")  # their labels say it all
-        changes = self.machine.list_changes(self._state, step.state) if is_plain else []
-        sends = self.machine.list_sends(step)
-        return EnabledStep(label, tuple(changes), tuple(sends), step, beyond=beyond)
+        exported = presenter.export_step(step)
+        changes = []
+        if exported.kind not in ("loss", "duplication"):  # their labels say it all
+            changes = presenter.list_changes(before, presenter.import_state(exported.state))
+        sends = presenter.list_sends(step)
+        return EnabledStep(label, tuple(changes), tuple(sends), exported, beyond=beyond)
 
     @property
     def blocked(self) -> list[BlockedAction]:
         """For each disabled action, the first guard that is false."""
         with _stopping_at_limits():
-            return self.machine.list_blocked(self._state, len(self) + 1)
+            return self.presenter.list_blocked(self._state, len(self) + 1)
         return []
 
     @property
@@ -209,12 +220,12 @@ class Explorer:
         return values
 
     def _evaluate_property(self, prop: Property) -> PropertyValue:
-        before = self._states[-2] if prop.kind == "step" else None
+        before = self.presenter.import_state(self._states[-2]) if prop.kind == "step" else None
         try:
-            holds = self.machine.holds(prop, self._state, len(self) + 1, before)
+            holds = prop.holds(before, self._state, len(self) + 1)
         except ModelError as error:
             return PropertyValue(prop.kind, prop.name, None, (error.message,))
-        reason = None if holds else self.machine.explain(prop, self._trace)
+        reason = None if holds else self.presenter.explain(prop, self._trace)
         why = tuple(line.plain for line in format_reason(reason)) if reason else ()
         return PropertyValue(prop.kind, prop.name, holds, why)
 
@@ -222,7 +233,7 @@ class Explorer:
         if self.moves or not self.complete:
             return False
         try:
-            return not self.machine.may_stop(self._state)
+            return not self.machine.terminal.holds(None, self._state, len(self) + 1)
         except ModelError:
             return False
 
@@ -302,14 +313,14 @@ class Explorer:
         and at the time limit UsageError.
         """
         text = f"...\nexpect {condition}"
-        outcome = self.machine.follow(
+        outcome = self.presenter.follow(
             text, Limits(time_limit=time_limit), self._state, len(self) + 1
         )
         if outcome.status == "unknown":
             raise UsageError(f"no path was found: {outcome.message}")
         if outcome.trace is None or outcome.status != "possible":
             return False
-        labels = self.machine.show(outcome.trace).labels
+        labels = self.presenter.show(outcome.trace).labels
         for step, label in zip(outcome.trace.steps, labels, strict=True):
             self._follow(step.state, label)
         return True
@@ -318,7 +329,7 @@ class Explorer:
     def replay(self, data: dict[str, Any]) -> Explorer:
         """Takes the steps of an ITF object. Raises UsageError if the instance has no such trace."""
         arguments.convert_argument('data["states"]', data.get("states"), list[dict[str, Any]])
-        states = self.machine.read_states(data)
+        states = self.presenter.read_states(data)
         self._begin(states[0] if states else {})
         for state, encoded in zip(states[1:], data["states"][1:], strict=True):
             meta = encoded.get("#meta")
@@ -345,7 +356,7 @@ class Explorer:
                 )
         if len(self.starts) == MAX_LISTED and not any(_has_values(s, values) for s in self.starts):
             with _stopping_at_limits():
-                unlisted = (s for s in self.machine.iterate_initial() if _has_values(s, values))
+                unlisted = (s for s in self._iterate_initial() if _has_values(s, values))
                 self.starts.extend(islice(unlisted, 1))
         for index, start in enumerate(self.starts):
             if _has_values(start, values):
@@ -358,7 +369,7 @@ class Explorer:
 
     def sizes_text(self) -> str:
         """`RM = 3, max_ballot = 2`"""
-        return self.machine.format_sizes()
+        return self.presenter.format_sizes()
 
     def diagram(self, **fields: Any) -> Diagram:
         """The diagram of the trace so far. `fields` are further fields of the `Diagram`."""
@@ -366,7 +377,7 @@ class Explorer:
 
     def network(self) -> list[tuple[str, str]]:
         """The messages in transit and the budgets of faults, as text."""
-        return self.machine.format_network(self._state)
+        return self.presenter.format_network(self._state)
 
     @arguments.validate_arguments
     def save(self, file: str | Path) -> None:
@@ -386,7 +397,7 @@ class Explorer:
             "instance": instance,
             "choices": self.choices,
             "steps": self.labels,
-            "state": self.machine.encode_state(self._state),
+            "state": self.presenter.encode_state(self._state),
             "next": [
                 {
                     "step": index,
@@ -408,9 +419,9 @@ class Explorer:
     def lines(self) -> list[str]:
         """The state, its violations, the enabled steps, and why the other actions are disabled."""
         sizes = self.sizes_text()
-        lines = [f"{self.machine.title} ({sizes})" if sizes else self.machine.title]
+        lines = [f"{self.presenter.title} ({sizes})" if sizes else self.presenter.title]
         lines.append(f"after {format_count(len(self), 'step')}" if self._steps else self.begin)
-        for name, value in (*self.machine.format_state(self._state), *self.network()):
+        for name, value in (*self.presenter.format_state(self._state), *self.network()):
             lines.append(f"    {name}: {value}")
 
         violated = [p for p in self.properties if p.kind != "reachable" and not p.holds]
@@ -435,13 +446,13 @@ class Explorer:
         """A page that shows the trace so far."""
         from spectrace.report.diagrams.page import render_html
 
-        return render_html(self.diagram(title=self.machine.title))
+        return render_html(self.diagram(title=self.presenter.title))
 
     def __str__(self) -> str:
         return "\n".join(self.lines())
 
     def __repr__(self) -> str:
-        return f"<Explorer of {self.machine.title} after {format_count(len(self), 'step')}>"
+        return f"<Explorer of {self.presenter.title} after {format_count(len(self), 'step')}>"
 
     def _repr_html_(self) -> str:
         """The representation in notebooks."""

@@ -6,29 +6,25 @@ from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, fields, replace
 from functools import cached_property
+from itertools import islice
 from pathlib import Path
 from typing import Any, NamedTuple, overload
 
 from spectrace.base import arguments
 from spectrace.base.errors import UsageError
 from spectrace.base.thread_stack import deepen_methods
-from spectrace.engines.results import Limits, State, Step
+from spectrace.checking.loading import AnySpec, PlusCalChoice, choose_loader
+from spectrace.engines.results import State, Step
 from spectrace.models.graph import StateGraph
-from spectrace.models.loading.api import bind_within
-from spectrace.models.spec import SpecMachine
-from spectrace.report.named_values import TraceCopier
-from spectrace.report.names import TraceNamer
-from spectrace.sizing.transitions import MESSAGE_FAULTS, Key, TransitionSystem
-from spectrace.spec.typed.instance import Instance
-from spectrace.spec.typed.model import Model
-from spectrace.spec.typed.types import is_member
-
-MAX_COPIES = 100_000  # named values that are kept for reuse
+from spectrace.models.opening import make_table
+from spectrace.models.presenter import Presenter
+from spectrace.models.search import search_breadth_first
+from spectrace.models.step_table import Key
 
 
 @dataclass(frozen=True)
 class Successor(Step):
-    """A step from a given state."""
+    """A step with its label."""
 
     label: str = ""
     """The step as a trace shows it, and as a scenario takes it."""
@@ -64,74 +60,75 @@ class StateSpace:
     Nothing is explored in advance, so the instance may be of any size. Properties are not checked.
     """
 
-    def __init__(self, instance: Instance) -> None:
-        self._system = TransitionSystem(instance)
-        self._namer = TraceNamer(self._system.instance)
+    def __init__(self, presenter: Presenter) -> None:
+        self._presenter = presenter
+        self._table = make_table(presenter)
         self._steps: dict[int, Successor] = {}  # by label, without their states
 
     def __repr__(self) -> str:
-        instance = self._system.instance
-        return f"<StateSpace of {instance.model.name} · {instance.name}>"
+        return f"<StateSpace of {self._presenter.title}>"
 
     @cached_property
     def initial(self) -> list[State]:
         """The initial states."""
-        return [self._name_state(key) for key in self._system.initial()]
+        return [self._name_state(key) for key in dict.fromkeys(self._table.initial())]
 
     def successors(self, state: Mapping[str, Any]) -> list[Successor]:
         """The steps from a state that the library has returned; each has its next `state`."""
-        steps = []
-        for label, target in self._list_steps(self._find_key(state)):
-            step = self._describe(label)
-            steps.append(replace(step, choices=step.binders, state=self._name_state(target)))
-        return steps
+        return [
+            replace(step, choices=step.binders, state=self._name_state(target))
+            for step, target in self._list_steps(self._find_key(state))
+        ]
 
     @arguments.validate_arguments
     def graph(self, max_states: int = 1_000_000) -> Graph:
         """Explores all states. Raises UsageError if there are more than `max_states`."""
         arguments.check_numbers(1, max_states=max_states)
-        numbers: dict[Key, int] = {}
-        keys: list[Key] = []
-
-        def add(key: Key) -> int:
-            if key not in numbers:
-                if len(keys) == max_states:
-                    hint = "raise `max_states`, or follow `successors` as far as you need"
-                    raise UsageError(f"there are more than {max_states:,} states", hint)
-                numbers[key] = len(keys)
-                keys.append(key)
-            return numbers[key]
-
-        initial = list(dict.fromkeys(map(add, self._system.initial())))
+        distinct = search_breadth_first(self._table.initial(), lambda _: ())
+        starts = list(islice(distinct, max_states + 1))
+        numbers = {key: number for number, key in enumerate(starts)}
         edges = []
-        for source, key in enumerate(keys):
-            for label, target in self._list_steps(key):
-                step = self._describe(label)
-                edges.append(Edge(source, add(target), step.label, step.action))
-        return Graph(_States(self, keys), initial, edges)
 
-    def _list_steps(self, key: Key) -> list[tuple[int, Key]]:
-        labels = self._system.labels
-        return [step for step in self._system.expand(key) if not labels[step[0]].beyond]
+        def expand(key: Key) -> Iterator[Key]:
+            source = numbers[key]
+            for step, target in self._list_steps(key):
+                if target not in numbers:
+                    numbers[target] = len(numbers)
+                    yield target
+                edges.append(Edge(source, numbers[target], step.label, step.action))
 
-    def _describe(self, label: int) -> Successor:
-        if label not in self._steps:
-            step = shown = self._system.make_step(label, {})
-            if step.kind in MESSAGE_FAULTS:
-                shown = replace(step, choices=(("message", self._system.labels[label].message),))
-            named = self._namer.step(step)
-            given = {field.name: getattr(named, field.name) for field in fields(Step) if field.init}
-            given["choices"] = named.binders
-            self._steps[label] = Successor(**given, label=self._namer.display.label(shown))
-        return self._steps[label]
+        keys = list(islice(search_breadth_first(starts, expand), max_states + 1))
+        if len(keys) > max_states:
+            hint = "raise `max_states`, or follow `successors` as far as you need"
+            raise UsageError(f"there are more than {max_states:,} states", hint)
+        return Graph(_States(self, keys), list(range(len(starts))), edges)
+
+    def _list_steps(self, key: Key) -> list[tuple[Successor, Key]]:
+        labels = self._table.labels
+        return [
+            (self._steps.get(number) or self._describe(key, number, target), target)
+            for number, target in self._table.expand(key)
+            if not labels[number].beyond
+        ]
+
+    def _describe(self, source: Key, number: int, target: Key) -> Successor:
+        table = self._table
+        before = table.state(source)
+        step = table.make_step(number, table.state(target))
+        level = table.levels.get(source, 1)
+        named = self._presenter.name_step(before, step, level)
+        given = {field.name: getattr(named, field.name) for field in fields(Step) if field.init}
+        given["choices"] = named.binders
+        described = Successor(**given, label=self._presenter.label(before, step, level))
+        if table.has_fixed_texts:
+            self._steps[number] = described
+        return described
 
     def _name_state(self, key: Key) -> State:
-        if len(self._namer.copies) > MAX_COPIES:
-            self._namer.copies.clear()
-        return self._namer.state(self._system.state(key))
+        return self._presenter.name_state(self._table.state(key))
 
     def _find_key(self, state: Mapping[str, Any]) -> Key:
-        variables = self._system.instance.vars
+        variables = self._table.readers
         hint = "take a state from `initial`, `successors`, `graph` or a trace of this instance"
         if not isinstance(state, Mapping):
             raise UsageError(f"a state is a dict, not {type(state).__name__}", hint)
@@ -140,10 +137,9 @@ class StateSpace:
             raise UsageError(f"the state {problem} `{name}`", hint)
         # A value of another type fails somewhere on the way, or comes back changed.
         with suppress(AttributeError, TypeError, ValueError, LookupError):
-            plain = TraceCopier().state(dict(state))
-            if all(is_member(plain[name], var.type) for name, var in variables.items()):
-                key = self._system.key(plain)
-                if self._system.state(key) == plain:
+            if (plain := self._presenter.read_state(state)) is not None:
+                key = self._table.key(plain)
+                if self._table.state(key) == plain:
                     return key
         raise UsageError("the state has a value that does not fit its variable", hint)
 
@@ -175,13 +171,13 @@ class _States(Sequence[State]):
 class StateGraphWithEdges(StateGraph):
     """The drawing of a small instance, and its states and steps. `states` is their number."""
 
-    def __init__(self, instance: Instance, every: bool = False) -> None:
-        super().__init__(SpecMachine(instance, compiled=True), every)
-        self._instance = instance
+    def __init__(self, presenter: Presenter, every: bool = False) -> None:
+        super().__init__(presenter, every)
+        self._presenter = presenter
 
     @cached_property
     def _space(self) -> StateSpace:
-        return StateSpace(self._instance)
+        return StateSpace(self._presenter)
 
     @cached_property
     def _graph(self) -> Graph:
@@ -209,11 +205,14 @@ class StateGraphWithEdges(StateGraph):
 
 @arguments.validate_arguments
 def state_space(
-    spec: str | Path | Model | Instance,
+    spec: AnySpec,
     instance: str | None = None,
     sizes: Mapping[str, int | bool | str] | None = None,
     *,
     faults: str | Sequence[str] = "",
+    config: str | Path | None = None,
+    library: str | Path | Sequence[str | Path] = (),
+    pluscal: PlusCalChoice | None = None,
 ) -> StateSpace:
     """The states and steps of an instance, computed as far as they are asked for.
 
@@ -222,25 +221,33 @@ def state_space(
         assert "RM1: Prepare" in [step.label for step in steps]
         print(len(space.graph().edges))
 
-    Raises what `bind` does.
+    config, library, pluscal: for TLA+, as for `check`. Raises what `bind` does.
     """
-    return StateSpace(bind_within(spec, instance, sizes, Limits(), faults)[0])
+    loader = choose_loader(
+        spec, instance, sizes, faults=faults, config=config, library=library, pluscal=pluscal
+    )
+    return StateSpace(loader.open_presenter())
 
 
 @arguments.validate_arguments
 def graph(
-    spec: str | Path | Model | Instance,
+    spec: AnySpec,
     instance: str | None = None,
     sizes: Mapping[str, int | bool | str] | None = None,
     *,
     every: bool = False,
+    config: str | Path | None = None,
+    library: str | Path | Sequence[str | Path] = (),
+    pluscal: PlusCalChoice | None = None,
 ) -> StateGraphWithEdges:
     """The state graph of a small instance, which a notebook shows. It has `nodes` and `edges`.
 
         page = spectrace.graph("die_hard").html()
 
     every: each state is a node; by default, those of a large graph that look alike to the
-    properties are merged. Raises what `bind` does, and UsageError if there are too many states to
-    draw.
+    properties are merged. config, library, pluscal: for TLA+, as for `check`.
+
+    Raises what `bind` does, and UsageError if there are too many states to draw.
     """
-    return StateGraphWithEdges(bind_within(spec, instance, sizes, Limits())[0], every)
+    loader = choose_loader(spec, instance, sizes, config=config, library=library, pluscal=pluscal)
+    return StateGraphWithEdges(loader.open_presenter(compiled=True), every)

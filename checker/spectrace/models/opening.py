@@ -1,0 +1,30 @@
+"""Chooses the presenter and the step table for the language of a machine."""
+
+from __future__ import annotations
+
+from typing import cast
+
+from spectrace.models.machine import StateMachine
+from spectrace.models.presenter import Presenter
+from spectrace.models.spec import SpecMachine
+from spectrace.models.spec_presenter import SpecPresenter
+from spectrace.models.step_table import StepTable
+
+
+def make_presenter(machine: StateMachine) -> Presenter:
+    if isinstance(machine, SpecMachine):
+        return SpecPresenter(machine)
+    from spectrace.models.tla import TlaMachine  # slow to import
+    from spectrace.models.tla_presenter import TlaPresenter
+
+    return TlaPresenter(cast(TlaMachine, machine))
+
+
+def make_table(presenter: Presenter) -> StepTable:
+    if isinstance(presenter, SpecPresenter):
+        from spectrace.models.native_table import NativeStepTable
+
+        return NativeStepTable(presenter.machine, presenter.bound)
+    from spectrace.tla.semantics.errors import EvaluationError
+
+    return StepTable(presenter.machine, EvaluationError)

@@ -1,0 +1,244 @@
+"""The `Presenter` for a TLA+ module with its configuration."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field, replace
+from typing import Any
+
+from spectrace.base.errors import UsageError
+from spectrace.engines import results
+from spectrace.engines.results import Limits, Result, Trace, Verdict
+from spectrace.models.labelled_scenarios import follow_labels
+from spectrace.models.loading.tla import OpenModel
+from spectrace.models.loading.tla_options import TlaOptions
+from spectrace.models.machine import Action, Property, State, Step, Type, Value
+from spectrace.models.outcomes import ScenarioOutcome
+from spectrace.models.presenter import Presenter
+from spectrace.models.tla import TlaMachine
+from spectrace.report.display import StateChange
+from spectrace.report.explanations.explain import Reason
+from spectrace.report.explanations.stuck import BlockedAction
+from spectrace.report.tla.calls import Call, name_step
+from spectrace.report.tla.check import TlaReport
+from spectrace.report.tla.coverage import ActionCoverage
+from spectrace.report.tla.explain import Scope, TlaExplainer
+from spectrace.report.tla.traces import ShownBehaviour
+from spectrace.report.tla.values import states_from_itf, to_json, to_python
+from spectrace.tla.replay import Behaviour
+from spectrace.tla.semantics import evaluator, values
+from spectrace.tla.semantics.model import Formula
+from spectrace.tla.semantics.terms import Level, Variable, walk
+
+
+class TlaState(dict[str, Any]):
+    """The variables in plain Python values, beside the state as the evaluator has it."""
+
+    row: values.State
+
+
+@dataclass(frozen=True)
+class TlaStep(results.Step):
+    origin: evaluator.Step = field(kw_only=True, compare=False)
+    """The step as the evaluator gave it."""
+
+
+def present_module(options: TlaOptions) -> TlaPresenter:
+    """The presenter of a new machine. Raises UsageError, SpecErrors and AssumptionFails."""
+    opened = OpenModel(options)
+    opened.check_assumptions()
+    return TlaPresenter(TlaMachine(opened.evaluator, opened))
+
+
+class TlaPresenter(Presenter):
+    machine: TlaMachine
+
+    def __init__(self, machine: TlaMachine) -> None:
+        self.machine = machine
+        self._model = model = machine.model
+        self._evaluator = machine.evaluator
+        self._explainer = TlaExplainer(model, self._evaluator)
+        self.report = TlaReport(model, self._evaluator, Result(Verdict.UNKNOWN))
+        self.display = self.report.display
+        self.names = self.report.names
+        self.caveat = self.report.caveat
+        self.file = model.sources[0].name
+
+    # ── traces ──
+
+    def export_state(self, state: State) -> TlaState:
+        exported = TlaState({name: to_python(value) for name, value in state.items()})
+        exported.row = self.machine.key(state)
+        return exported
+
+    def import_state(self, exported: State) -> State:
+        return self.machine.make_state(_unwrap(exported))
+
+    def export_step(self, step: Step) -> TlaStep:
+        assert step.state is not None
+        state = self.export_state(step.state)
+        origin = replace(step.origin, state=state.row)
+        return TlaStep(step.action.name, "action", None, (), None, (), state, origin=origin)
+
+    def label(self, before: State, step: Step, level: int = 1) -> str:
+        return step.action.name if step.error else self._find_call(before, step, level).label
+
+    def name_step(self, before: State, step: Step, level: int = 1) -> results.Step:
+        call = self._find_call(before, step, level)
+        choices = tuple((name, to_python(value)) for name, value in call.arguments.items())
+        return results.Step(call.action, "action", None, choices, None, (), {})
+
+    def _find_call(self, before: State, step: Step, level: int) -> Call:
+        assert step.state is not None
+        self._evaluator.level = level
+        origin = replace(step.origin, state=self.machine.key(step.state))
+        return name_step(self.display, self._evaluator, self.machine.key(before), origin)
+
+    # ── graphs and explanations ──
+
+    def find_observed(self) -> set[str]:
+        formulas = [
+            *(prop.origin for prop in self.machine.properties),
+            *self._model.temporal_properties,
+        ]
+        terms = walk(formula.term for formula in formulas)
+        return {term.data.name for term in terms if isinstance(term.data, Variable)}
+
+    def explain(self, prop: Property, trace: Trace) -> Reason | None:
+        rows = [_unwrap(state) for state in trace.states[-2 if prop.kind == "step" else -1 :]]
+        self._evaluator.level = len(trace.states) + 1 - len(rows)
+        return self._explainer.explain(prop.origin, Scope(rows[0], rows[1] if rows[1:] else None))
+
+    def list_blocked(self, state: State, level: int) -> list[BlockedAction]:
+        self._evaluator.level = level
+        return self._explainer.list_blocked(self.machine.key(state))
+
+    def explain_disabled(
+        self, state: State, action: Action, arguments: Mapping[str, Value]
+    ) -> list[str]:
+        rows = self.list_blocked(state, 1)
+        return [f"{r.action}: {r.why}" for r in rows if r.action.partition("(")[0] == action.name]
+
+    def make_coverage(self, counts: Mapping[int, int]) -> ActionCoverage:
+        coverage = ActionCoverage(self.title, self._model.actions)
+        for bit, action in enumerate(self.machine.actions):
+            coverage.steps[action.name] = sum(n for bits, n in counts.items() if bits >> bit & 1)
+        return coverage
+
+    # ── what users type ──
+
+    def follow(
+        self, text: str, limits: Limits, start: State | None = None, level: int = 1
+    ) -> ScenarioOutcome:
+        with self._evaluator.session():
+            actions = self._list_action_names()
+            return follow_labels(self, text, actions, self._parse_condition, limits, start, level)
+
+    def _list_action_names(self) -> set[str]:
+        """The names with which a label can begin; see `name_step`."""
+        model = self._model
+        names = {action.name for action in model.actions}
+        whole = model.next and model.next.location and model.next.location.definition
+        for action in model.actions:
+            if not action.arguments and (len(model.actions) == 1 or action.name == whole):
+                parts = [term for term in walk([action.term]) if term.level is Level.ACTION]
+                names |= {part.location.definition for part in parts if part.location}
+        return names
+
+    def _parse_condition(self, text: str) -> Property:
+        assert self.machine.opened
+        term = self.machine.opened.parse(text)
+        assert term.location
+        return self.machine.make_property("reachable", Formula(text, term, term.location))
+
+    def read_states(self, itf: dict[str, Any]) -> list[State]:
+        return states_from_itf(itf)
+
+    def read_state(self, named: Mapping[str, Any]) -> State | None:
+        if isinstance(named, TlaState) and self.name_state(self.import_state(named)) == named:
+            return self.import_state(named)
+        return {name: self._read_value(named[name]) for name in self.machine.variables}
+
+    def _read_value(self, named: Any) -> Value:
+        """The inverse of `to_python`. Raises TypeError and UsageError."""
+        read = self._read_value
+        match named:
+            case bool():
+                return values.TRUE if named else values.FALSE
+            case str() if named in self._model.model_values:
+                if any(f'"{named}"' in text for text in self._model.texts):
+                    text = f'"{named}" may be the string or the model value'
+                    raise UsageError(text, "take the state from `initial`, `successors` or `graph`")
+                return values.ModelValue(named)
+            case int() | str() | values.LazySet() | values.LazyFunction():
+                return named
+            case tuple():
+                return tuple(map(read, named))
+            case frozenset() | set():
+                return frozenset(map(read, named))
+            case dict():
+                return values.make_function({read(key): read(x) for key, x in named.items()})
+        raise TypeError
+
+    # ── display ──
+
+    def format_value(self, value: Value, type: Type = None) -> str:
+        return self.display.value(value)
+
+    def format_sizes(self, defaults: bool = True) -> str:
+        return self.report.format_sizes()
+
+    def outline(self) -> dict[str, Any]:
+        """The declarations, with the keys of `Outline.data` that apply."""
+        model = self._model
+        constants = self.report.constants
+        properties = [(prop.kind, prop.origin) for prop in self.machine.properties]
+        properties += [("liveness", formula) for formula in model.temporal_properties]
+        lines = {(kind, formula.name): formula.location.span.line for kind, formula in properties}
+        actions = {action.name: action for action in model.actions}
+        return {
+            "spec": model.name,
+            "file": self.file,
+            "config": self.display.config_file,
+            "params": {
+                c.name: {
+                    "default": self.display.value(constants[c.name])
+                    if c.name in constants
+                    else None
+                }
+                for c in model.constants
+            },
+            "variables": [{"name": variable.name, "kind": "var"} for variable in model.variables],
+            "actions": [
+                {"name": name, "params": dict.fromkeys(a.parameters), "line": a.location.span.line}
+                for name, a in actions.items()
+            ],
+            "properties": [
+                {"kind": kind, "name": name, "line": line} for (kind, name), line in lines.items()
+            ],
+        }
+
+    def format_state(self, state: State, only: set[str] | None = None) -> list[tuple[str, str]]:
+        rows = self.display.state(state)
+        return [(name, value) for name, value in rows if only is None or name in only]
+
+    def list_changes(self, before: State, after: State) -> list[StateChange]:
+        return self.display.changes(before, after)
+
+    def name_state(self, state: State) -> State:
+        return self.export_state(state)
+
+    def encode_state(self, state: State) -> dict[str, Any]:
+        order = self._evaluator.order
+        return {name: to_json(value, order) for name, value in state.items()}
+
+    def show(self, trace: Trace) -> ShownBehaviour:
+        steps = tuple(step.origin for step in trace.steps if isinstance(step, TlaStep))
+        return ShownBehaviour(
+            self._model, self._evaluator, Behaviour(_unwrap(trace.initial), steps)
+        )
+
+
+def _unwrap(state: State) -> values.State:
+    assert isinstance(state, TlaState)
+    return state.row

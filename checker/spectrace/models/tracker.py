@@ -1,0 +1,89 @@
+"""Tracks the states of a spec in which some code may be, for `validate`, `watch` and drivers.
+
+Code rarely reports all that it does. Suppose it reports `Put` without the value, which may be 1
+or 2. Then there are two *candidates*, x = 1 and x = 2. If it next reports `Get(2)`, the first has
+no such step and is dropped. Steps that the code never reports are *silent*: any number of them may
+come before a reported one. The code is wrong once no candidate is left.
+
+A candidate is a state with whatever its user adds, such as the messages in flight or its path.
+"""
+
+from __future__ import annotations
+
+from collections import deque
+from collections.abc import Callable, Hashable, Iterable, Sequence
+from dataclasses import dataclass
+from typing import Generic, TypeVar
+
+C = TypeVar("C")
+
+
+@dataclass
+class Tracker(Generic[C]):
+    """Computes the next candidates from the last ones, which its user keeps."""
+
+    key: Callable[[C], Hashable]
+    limit: int
+    on_limit: Callable[[], None]
+    """Is called if there are more candidates. Unless it raises, the others are dropped."""
+    subsumes: Callable[[C, C], bool] | None = None
+    """Of two candidates with one key, does the first make the second needless? By default, yes."""
+    on_merge: Callable[[C, C], None] | None = None
+    """Gets each new candidate that is needless, and the one that stands for it."""
+    most: int = 1
+    """The largest number of candidates so far."""
+
+    def advance(
+        self,
+        candidates: Sequence[C],
+        step: Callable[[C], Iterable[C]],
+        silent: Callable[[C], Iterable[C]] | None = None,
+    ) -> list[C]:
+        """The candidates after a reported step. `step` gives the outcomes that fit the report."""
+        starts = self.close(candidates, silent) if silent else candidates
+        return self.distinct([after for start in starts for after in step(start)])
+
+    def distinct(self, candidates: list[C]) -> list[C]:
+        if len(candidates) < 2:  # the key of a large state is costly
+            return candidates
+        kept: dict[Hashable, list[C]] = {}
+        for candidate in candidates:
+            self._add(kept, candidate)
+        return self._list_within_limit(kept)
+
+    def close(self, candidates: Sequence[C], silent: Callable[[C], Iterable[C]]) -> list[C]:
+        """The candidates after any number of silent steps, nearest first."""
+        kept: dict[Hashable, list[C]] = {}
+        size = 0
+        queue = deque(candidates)
+        while queue and size <= self.limit:
+            for after in silent(queue.popleft()):
+                if not kept:  # mostly there is no silent step, and no key is needed
+                    size = sum(self._add(kept, candidate) or 0 for candidate in candidates)
+                if (growth := self._add(kept, after)) is not None:
+                    size += growth
+                    queue.append(after)
+        return self._list_within_limit(kept) if kept else list(candidates)
+
+    def _add(self, kept: dict[Hashable, list[C]], new: C) -> int | None:
+        """Returns by how much the number of candidates grows, or None if this one is needless."""
+        subsumes = self.subsumes
+        rivals = kept.setdefault(self.key(new), [])
+        for rival in rivals:
+            if subsumes is None or subsumes(rival, new):
+                if self.on_merge:
+                    self.on_merge(new, rival)
+                return None
+        count = len(rivals)
+        if subsumes and rivals:
+            rivals[:] = [rival for rival in rivals if not subsumes(new, rival)]
+        rivals.append(new)
+        return len(rivals) - count
+
+    def _list_within_limit(self, kept: dict[Hashable, list[C]]) -> list[C]:
+        candidates = [candidate for rivals in kept.values() for candidate in rivals]
+        self.most = max(self.most, len(candidates))
+        if len(candidates) > self.limit:
+            self.on_limit()
+            del candidates[self.limit :]
+        return candidates
