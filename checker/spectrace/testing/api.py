@@ -21,7 +21,7 @@ from spectrace.testing.aio.runtime import Runtime
 from spectrace.testing.driver import Driver
 from spectrace.testing.errors import DriverError
 from spectrace.testing.graph import StimulusGraph
-from spectrace.testing.methods import VARIADIC, DriverMethods
+from spectrace.testing.methods import VARIADIC, DriverMethods, read_signature
 from spectrace.testing.player import Player
 from spectrace.testing.process.opening import open_driver
 from spectrace.testing.replay import read_script
@@ -170,7 +170,7 @@ def _load_spec(
 
 
 def _list_parameters(method: Callable[..., Any]) -> list[inspect.Parameter]:
-    parameters = list(inspect.signature(method).parameters.values())[1:]
+    parameters = list(read_signature(method).parameters.values())[1:]
     return [parameter for parameter in parameters if parameter.kind not in VARIADIC]
 
 
@@ -191,7 +191,7 @@ def _select_fixtures(driver: type[Driver], given: Mapping[str, Any]) -> dict[str
                 f"use the pytest fixture `spectrace`, or pass `fixtures={{{name!r}: ...}}`",
             )
     try:
-        inspect.signature(driver.setup).bind(None, **given)
+        read_signature(driver.setup).bind(None, **given)
     except TypeError as error:
         raise DriverError(f"{driver.__name__}: `setup` {error}") from None
     return dict(given)

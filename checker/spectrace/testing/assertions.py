@@ -23,7 +23,7 @@ def has_assertions(driver: type[Driver]) -> bool:
     seen = set()
     while todo:
         code, function = todo.pop()
-        if code in seen:
+        if code in seen or _is_annotation(code):
             continue
         seen.add(code)
         if any(map(CHECKING_NAME.match, code.co_names)):
@@ -33,6 +33,11 @@ def has_assertions(driver: type[Driver]) -> bool:
         todo += _list_nested(code, function)
         todo += _list_helpers(code, function)
     return False
+
+
+def _is_annotation(code: CodeType) -> bool:
+    """Python 3.14 compiles annotations and type aliases to hidden functions with a `raise`."""
+    return code.co_name == "__annotate__" or ".format" in code.co_varnames
 
 
 def _list_methods(driver: type[Driver]) -> Iterator[Code]:

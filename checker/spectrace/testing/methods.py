@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import inspect
+import sys
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from difflib import get_close_matches
@@ -164,7 +165,7 @@ class DriverMethods:
                 "either the test takes a step, or the code takes it by itself",
             )
         self._refuse_generator(method)
-        parameters = list(inspect.signature(getattr(self.driver, method)).parameters.values())
+        parameters = list(read_signature(getattr(self.driver, method)).parameters.values())
         if not isinstance(inspect.getattr_static(self.driver, method), staticmethod | classmethod):
             parameters = parameters[1:]
         binding = None
@@ -245,6 +246,15 @@ class DriverMethods:
         if step.kind == "crash" and inspect.iscoroutine(crashing := hook("crash")(step.actor)):
             return _restart_after(crashing, method, step.actor)
         return method(step.actor)
+
+
+def read_signature(function: Callable[..., Any]) -> inspect.Signature:
+    """Does not evaluate the annotations, whose names may exist only for a type checker."""
+    if sys.version_info >= (3, 14):
+        from annotationlib import Format
+
+        return inspect.signature(function, annotation_format=Format.STRING)
+    return inspect.signature(function)
 
 
 def list_members(driver: type[Driver]) -> Iterator[tuple[str, Any]]:

@@ -24,8 +24,14 @@ def fingerprint(value: Any) -> object:
         return frozenset(value)  # marshal would sort it
     try:
         return marshal.dumps(value, 2)  # later versions also depend on which objects are shared
-    except ValueError:  # it has an instance of a subclass
-        return (repr(value),)
+    except ValueError:  # it has an instance of a subclass, whose `repr` may omit the contents
+        if isinstance(value, Enum):
+            return type(value), value
+        if isinstance(value, dict):
+            return type(value), fingerprint(list(value)), fingerprint(list(value.values()))
+        if isinstance(value, list | tuple | set | frozenset):
+            return type(value), *map(fingerprint, value)
+        return object()
 
 
 def is_plain(value: Any) -> bool:

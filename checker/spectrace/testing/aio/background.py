@@ -17,10 +17,11 @@ import traceback
 import warnings
 from collections.abc import Callable, Iterable, Iterator
 from concurrent.futures import Future, wait
-from contextlib import AbstractContextManager, contextmanager, nullcontext
+from contextlib import contextmanager
 from functools import partial
-from importlib import import_module
+from multiprocessing.pool import ApplyResult
 from time import monotonic
+from types import CoroutineType
 from typing import Any
 
 from spectrace.testing.aio.patches import SharedContext, wrapping
@@ -55,6 +56,8 @@ class Background:
         self.is_in_code = is_in_code
         self.thread = threading.current_thread()
         self.is_over = False
+        self.follows_threads = True
+        """False if a scheduler runs the threads and jobs, and sees their exceptions."""
         self.failed: list[Scope] = []
         """The behaviours with an error. It may come long after their end."""
         self.warnings: dict[str, str] = {}
@@ -145,6 +148,9 @@ class Scope:
         self.failed_jobs: list[_Job] = []
         self.started: list[Work] = []
 
+    def enter_thread(self) -> None:
+        _local.scope = self
+
     def allows(self, error: BaseException) -> bool:
         return isinstance(error, tuple(self.list_allowed()))
 
@@ -192,7 +198,9 @@ def _find_scope() -> Scope | None:
 def _find_starter() -> Scope | None:
     """Like `_find_scope`, but None while the spec runs, whose compiler has threads, too."""
     scope = _find_scope()
-    if scope and threading.current_thread() is scope.background.thread:
+    if scope is None or not scope.background.follows_threads:
+        return None
+    if threading.current_thread() is scope.background.thread:
         return scope if scope.background.is_in_code() else None
     return scope
 
@@ -214,7 +222,7 @@ def _only_prints(hook: Any) -> bool:
 
 def _run_in_scope(scope: Scope, run: Callable[[], object], get_hook: Callable[[], object]) -> None:
     """The body of a thread. get_hook: returns the function that Python passes its exception to."""
-    _local.scope = scope
+    scope.enter_thread()
     try:
         run()
     except SystemExit as error:
@@ -289,6 +297,10 @@ class _Job(Future[Any]):
     def exception(self, timeout: float | None = None) -> Any:
         return self.read(super().exception, timeout)
 
+    def _get_snapshot(self) -> Any:
+        """How asyncio reads it from Python 3.15 on."""
+        return self.read(super()._get_snapshot)  # type: ignore[misc]
+
     def read(self, method: Callable[..., Any], *args: Any, **kwargs: Any) -> Any:
         """Calls a method through which the code learns of the exception."""
         try:
@@ -333,14 +345,6 @@ def _create_pool_result(
     scope.track(result)
 
 
-def _watching_pools() -> AbstractContextManager[None]:
-    if "multiprocessing" not in sys.modules:  # slow to import, and rarely needed
-        return nullcontext()
-    return wrapping(
-        import_module("multiprocessing.pool").ApplyResult, "__init__", _create_pool_result
-    )
-
-
 # event loops and finalizers
 
 
@@ -378,11 +382,16 @@ def _handle_unraisable(hook: Callable[[Any], object], unraisable: Any) -> None:
     is_taken = False
     if scope and isinstance(error, RuntimeWarning) and str(error).endswith(NEVER_AWAITED):
         is_taken = _add_never_awaited(scope, error)
-    elif scope and "coroutine" not in f"{unraisable.err_msg} {type(unraisable.object)}":
-        # A coroutine is closed like this only if its task has outlived the loop.
+    elif scope and not _is_of_coroutine(unraisable):
         is_taken = error is not None and _add_unless_foreign(scope, error)
     if not (is_taken and _only_prints(hook)):
         hook(unraisable)
+
+
+def _is_of_coroutine(unraisable: Any) -> bool:
+    """A coroutine is finalized while it waits only if its task has outlived the loop."""
+    is_named = "<coroutine object" in str(unraisable.err_msg)  # from Python 3.14 on
+    return is_named or type(unraisable.object) is CoroutineType
 
 
 def _add_never_awaited(scope: Scope, warning: RuntimeWarning) -> bool:
@@ -457,7 +466,7 @@ def _install_hooks() -> Iterator[None]:
         _raising_never_awaited(),
         wrapping(threading.Thread, "start", _start_thread),
         wrapping(_thread, "start_new_thread", _start_raw_thread),
-        _watching_pools(),
+        wrapping(ApplyResult, "__init__", _create_pool_result),
         wrapping(Future, "__init__", _create_future),
         wrapping(asyncio.BaseEventLoop, "call_exception_handler", _handle_loop_error),
         wrapping(sys, "unraisablehook", _handle_unraisable),

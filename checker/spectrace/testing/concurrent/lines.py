@@ -12,8 +12,9 @@ from typing import Any
 from spectrace.testing.concurrent.scheduler import local
 from spectrace.testing.errors import DriverError
 
-STORES = ("STORE_ATTR", "STORE_SUBSCR", "STORE_GLOBAL", "STORE_DEREF")
+STORES = ("STORE_ATTR", "STORE_SUBSCR", "STORE_SLICE", "STORE_GLOBAL", "STORE_DEREF")
 CALLS = ("CALL", "CALL_KW", "CALL_FUNCTION_EX")
+ENTRIES = ("BEFORE_WITH", "BEFORE_ASYNC_WITH", "LOAD_SPECIAL")  # of a `with` statement
 # Python 3.11 has only `settrace`. With that, 3.12 crashes when a thread is stopped at an opcode.
 MONITORING: Any = getattr(sys, "monitoring", None)
 TOOL_IDS = (3, 4, 5, 2)  # not those of debuggers and coverage
@@ -125,7 +126,7 @@ def _find_exits(code: CodeType) -> frozenset[int]:
     exits = set()
     for step in dis.get_instructions(code):
         line = step.positions and step.positions.lineno
-        if step.opname in ("BEFORE_WITH", "LOAD_SPECIAL"):
+        if step.opname in ENTRIES:
             entered.add(line)
         elif line in entered and step.opname not in STORES:
             exits.add(step.offset)

@@ -78,7 +78,8 @@ class Run(ABC):
             yield
         except BaseException as error:  # also `SystemExit` and `pytest.fail`
             failure = as_failure(error)
-            self.error = self.error or failure
+            if self.error is None:
+                self.error = failure
 
     def _set_up(self) -> None:
         driver = self.driver
@@ -159,6 +160,8 @@ def _is_caused_by(error: BaseException | None, kinds: tuple[type[BaseException],
     while error is not None and error not in seen and not isinstance(error, DriverError):
         if isinstance(error, kinds):
             return True
+        if isinstance(error, AssertionError):  # the driver objects to the abort
+            return False
         seen.append(error)
         error = error.__cause__
     return False

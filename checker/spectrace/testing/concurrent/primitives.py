@@ -16,7 +16,7 @@ import threading
 import time
 from collections.abc import Callable, Iterator
 from concurrent.futures import Future, ThreadPoolExecutor
-from contextlib import ExitStack, contextmanager
+from contextlib import AbstractContextManager, ExitStack, contextmanager
 from functools import partial
 from types import FrameType
 from typing import Any
@@ -30,25 +30,35 @@ INNER = {*LIBRARY, __name__, wrapping.__module__}
 # A switch at their locks shows nothing, or would happen only in the first schedule.
 QUIET_MODULES = ("logging", "importlib._bootstrap", "_frozen_importlib")
 QUIET_FUNCTIONS = ("wait", "notify", "_is_owned", "_release_save", "_acquire_restore")
-BOUND_BY_CONDITION = ("acquire", "release", "_release_save", "_acquire_restore")
+LOCKED = ("locked",) if hasattr(RLock, "locked") else ()  # new in Python 3.14
+BOUND_BY_CONDITION = ("acquire", "release", *LOCKED, "_release_save", "_acquire_restore")
+JOB_READERS = ("result", "exception", "_get_snapshot")  # asyncio uses the last from Python 3.15 on
 
 _ORIGINALS = {kind: dict(vars(kind)) for kind in (_thread.LockType, RLock)}
 _locked = _thread.LockType.locked
 
 
-@contextmanager
-def wrapping_builtin(kind: type, name: str, wrapper: Callable[..., Any]) -> Iterator[None]:
+def wrapping_builtin(
+    kind: type, name: str, wrapper: Callable[..., Any]
+) -> AbstractContextManager[None]:
     """As `wrapping`, for a class written in C. `wrapper` also gets the task, before the original.
 
     It is called only in controlled threads.
     """
-    members = gc.get_referents(vars(kind))[0]  # the dict behind the read-only view
-    original = members[name]
+    original = vars(kind)[name]
 
     def call(*args: Any, **kwargs: Any) -> Any:
         if (task := local.task) is None:
             return original(*args, **kwargs)
         return wrapper(task, original, *args, **kwargs)
+
+    return replacing_builtin(kind, name, call)
+
+
+@contextmanager
+def replacing_builtin(kind: type, name: str, replacement: object) -> Iterator[None]:
+    members = gc.get_referents(vars(kind))[0]  # the dict behind the read-only view
+    original = members[name]
 
     def install(member: object) -> None:
         previous = members[name]  # the interpreter's caches point to it until they are cleared
@@ -57,7 +67,7 @@ def wrapping_builtin(kind: type, name: str, wrapper: Callable[..., Any]) -> Iter
         del previous
 
     try:
-        install(call)
+        install(replacement)
         yield
     finally:
         install(original)
@@ -251,10 +261,26 @@ def _submit(original: Callable[..., Any], pool: Any, /, *args: Any, **kwargs: An
     return job
 
 
-def _read_job(original: Callable[..., Any], job: Any, timeout: float | None = None) -> Any:
-    if local.task:
-        local.task.scheduler.jobs.pop(job, None)
-    return original(job, timeout)
+def _read_job(original: Callable[..., Any], job: Any, /, *args: Any, **kwargs: Any) -> Any:
+    try:
+        return original(job, *args, **kwargs)
+    finally:
+        if local.task and job._exception is not None:  # after a timeout, it may yet fail
+            local.task.scheduler.jobs.pop(job, None)
+
+
+def _add_callback(original: Callable[..., Any], job: Any, fn: Callable[[Any], object]) -> None:
+    """A future only logs the exceptions of its callbacks."""
+    task = local.task
+
+    def call(job: Any) -> None:
+        try:
+            fn(job)
+        except Exception as error:
+            if not (task and task.scheduler.scope.add(error)):
+                raise
+
+    original(job, call if task else fn)
 
 
 def _forget_workers(pool: Any) -> None:
@@ -312,14 +338,15 @@ def _replace_in_modules(aliases: set[str], new_by_id: dict[int, Any]) -> None:
 
 def _patch() -> ExitStack:
     builtins: list[tuple[type, tuple[str, ...], Callable[..., Any]]] = [
-        (_thread.LockType, ("acquire", "__enter__"), _acquire),
-        (_thread.LockType, ("release", "__exit__"), _release),
+        (_thread.LockType, ("acquire", "acquire_lock", "__enter__"), _acquire),
+        (_thread.LockType, ("release", "release_lock", "__exit__"), _release),
         (RLock, ("acquire", "__enter__"), _acquire),
         (RLock, ("release", "__exit__"), _release),
         (RLock, ("_acquire_restore",), _acquire_restore),
         (queue.SimpleQueue, ("get",), _get),
         (queue.SimpleQueue, ("put", "put_nowait", "get_nowait", "empty", "qsize"), _use),
-        (_thread.LockType, ("locked",), _use),
+        (_thread.LockType, ("locked", "locked_lock"), _use),
+        (RLock, LOCKED, _use),
     ]
     functions: list[tuple[object, str, Callable[..., Any]]] = [
         (threading.Event, "is_set", _is_set),
@@ -327,12 +354,12 @@ def _patch() -> ExitStack:
         (threading.Thread, "join", _join),
         (threading.Thread, "is_alive", _is_alive),
         (ThreadPoolExecutor, "submit", _submit),
-        (Future, "result", _read_job),
-        (Future, "exception", _read_job),
+        *((Future, name, _read_job) for name in JOB_READERS if hasattr(Future, name)),
+        (Future, "add_done_callback", _add_callback),
     ]
     with ExitStack() as stack:
         for kind, names, wrapper in builtins:
-            for name in names:
+            for name in vars(kind).keys() & names:  # the aliases are obsolete
                 stack.enter_context(wrapping_builtin(kind, name, wrapper))
         for owner, name, wrapper in functions:
             stack.enter_context(wrapping(owner, name, wrapper))

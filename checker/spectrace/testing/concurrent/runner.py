@@ -18,7 +18,7 @@ from spectrace.testing.concurrent.shrinking import RANDOM_SCHEDULES, ScheduleShr
 from spectrace.testing.errors import DriverError
 from spectrace.testing.graph import Plan
 from spectrace.testing.judging import add_evidence
-from spectrace.testing.player import Player
+from spectrace.testing.player import Player, as_failure
 from spectrace.testing.result import DriveResult, describe_failure
 from spectrace.testing.runner import SHRINK_SECONDS, DriveOptions, Stopwatch
 from spectrace.testing.saved import FailureStore, SavedSchedule
@@ -61,7 +61,7 @@ class ConcurrentRunner:
     def search(self, store: FailureStore | None) -> DriveResult:
         result = self.result
         with self.searcher.patching():
-            failure = self._find_failure(store)
+            failure = self._find_failure(store) or self._find_late_failure()
             self._stopwatch.end_phase("search")
             add_evidence(result, self.player)
             result.unfinished_calls = dict(self._waiting)
@@ -88,6 +88,20 @@ class ConcurrentRunner:
                 if phase != "saved" and self._stopwatch.has_run_out():
                     result.stopped_by = "time"
                     return None
+        return None
+
+    def _find_late_failure(self) -> Run | None:
+        """A run of async calls whose thread, job or finalizer has failed after it was judged."""
+        if not self.searcher.is_async:
+            return None
+        background = self.player.runtime.background
+        background.wait()
+        for scope in background.failed:
+            run: Run = scope.behaviour
+            if scope.errors and run.order and not run.waiting:
+                run.error = as_failure(scope.errors[0])
+                self.result.found_by = "schedules"
+                return run
         return None
 
     def _play_saved(self, store: FailureStore | None) -> Iterator[Run]:
@@ -123,6 +137,7 @@ class ConcurrentRunner:
     def _count(self, run: Run) -> None:
         result = self.result
         result.behaviours += 1
+        result.warnings = result.warnings or list(run.warnings)
         if run.order is None and run.error is None:
             return
         result.schedules += 1
@@ -178,7 +193,7 @@ class ConcurrentRunner:
         result.inputs = [call.stimulus.text for call in calls]
         result.lanes = describe_events(run.schedule.events)
         result.failure_switches = run.schedule.switches
-        result.warnings += run.warnings
+        result.warnings += [text for text in run.warnings if text not in result.warnings]
         method = self.graph.methods.locate(calls[-1].stimulus.signature if calls else None)
         result.failure = describe_failure(run.error, method)
 
@@ -215,6 +230,7 @@ class ConcurrentRunner:
                 "`blocking`; if callers never compete for the guard, in `preconditions`. If the "
                 "code refuses such a call, let the spec say so, with `if` or a `result`"
             )
+        result.warnings += self.player.runtime.background.warnings.values()
         for name in unused:
             warn(f"`switch_in` has `{name}`, but no call has run a line of it")
         if searcher.grace:

@@ -21,6 +21,7 @@ from dataclasses import dataclass, field
 from functools import partial
 from typing import Any
 
+from spectrace.testing.aio.background import Scope
 from spectrace.testing.aio.patches import wrapping
 from spectrace.testing.aio.watchdog import POLL_SECONDS, Watchdog
 from spectrace.testing.concurrent.round_trips import find_round_trips
@@ -164,7 +165,12 @@ class Scheduler:
     """
 
     def __init__(
-        self, schedule: Schedule, watchdog: Watchdog, patience: float, grace: float = 0.0
+        self,
+        schedule: Schedule,
+        watchdog: Watchdog,
+        scope: Scope,
+        patience: float,
+        grace: float = 0.0,
     ) -> None:
         self.schedule = schedule
         self.main = self.running = Task(self, MAIN, threading.current_thread(), is_inside=False)
@@ -174,8 +180,9 @@ class Scheduler:
         self.now = 0.0
         self.moves = 0
         """Grows whenever a thread may have done something that another one waits for."""
-        self.errors: list[BaseException] = []
-        """The exceptions that have ended threads."""
+        self.scope = scope
+        self.errors = scope.errors
+        """The exceptions of threads, callbacks and finalizers."""
         self.allowed_errors: tuple[type[BaseException], ...] = ()
         self.jobs: dict[Future[Any], None] = {}
         """Those of executors whose outcome nobody has read."""
@@ -229,6 +236,7 @@ class Scheduler:
         try:
             try:
                 local.task = task
+                self.scope.enter_thread()
                 if self.tracer:
                     self.tracer.enter_thread()
                 if not task.is_stopped:

@@ -85,9 +85,10 @@ class Searcher:
     @contextmanager
     def patching(self) -> Iterator[None]:
         runtime = self.player.runtime
-        with ExitStack() as stack:
-            for_threads = (runtime.watchdog, PRIMITIVES, SQLITE, CLIENTS)
-            for context in (runtime, ASYNC_CLIENTS, RoundTrips()) if self.is_async else for_threads:
+        runtime.background.follows_threads = self.is_async
+        with runtime, ExitStack() as stack:
+            for_threads = (PRIMITIVES, SQLITE, CLIENTS)
+            for context in (ASYNC_CLIENTS, RoundTrips()) if self.is_async else for_threads:
                 stack.enter_context(context)
             if self.tracer:
                 stack.enter_context(self.tracer.monitoring())

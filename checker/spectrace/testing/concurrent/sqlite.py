@@ -14,11 +14,13 @@ from functools import partial
 from typing import Any
 
 from spectrace.testing.aio.patches import SharedContext
-from spectrace.testing.concurrent.primitives import wrapping_builtin
-from spectrace.testing.concurrent.scheduler import Task, uncontrolled
+from spectrace.testing.concurrent.primitives import replacing_builtin, wrapping_builtin
+from spectrace.testing.concurrent.scheduler import Task, local, uncontrolled
 from spectrace.testing.concurrent.statements import describe, switch_at_rows
 
 ENDS_TRANSACTION = re.compile(r"\s*(commit|end|release)\b", re.IGNORECASE)
+LEGACY = -1  # sqlite3.LEGACY_TRANSACTION_CONTROL
+COMMITTING_VALUES = {"isolation_level": None, "autocommit": True}  # to assign them commits
 
 _execute = sqlite3.Cursor.execute
 _commit = sqlite3.Connection.commit
@@ -95,9 +97,26 @@ def would_wait(connection: sqlite3.Connection, text: str, error: sqlite3.Error) 
 def _track_transaction(task: Task, connection: sqlite3.Connection) -> None:
     """A transaction that a caller leaves open must not lock out the next schedule."""
     if connection.in_transaction and task is not task.scheduler.main:
-        task.cleanups[id(connection)] = partial(_rollback, connection)
+        task.cleanups[id(connection)] = partial(abandon_transaction, connection)
     else:
         task.cleanups.pop(id(connection), None)
+
+
+def abandon_transaction(connection: sqlite3.Connection) -> None:
+    if getattr(connection, "autocommit", LEGACY) is not True:
+        _rollback(connection)
+    elif connection.in_transaction:  # `rollback()` does nothing in this mode
+        _ask(connection, "rollback")
+
+
+def is_legacy(connection: sqlite3.Connection) -> bool:
+    """Does `isolation_level` control the transactions, as it always does before Python 3.12?"""
+    return getattr(connection, "autocommit", LEGACY) == LEGACY
+
+
+def find_implicit_level(connection: sqlite3.Connection) -> Any:
+    """The kind of transaction that a write begins by itself; None if it begins none."""
+    return connection.isolation_level if is_legacy(connection) else None
 
 
 def _find_connection(owner: Any) -> sqlite3.Connection:
@@ -121,8 +140,7 @@ def _run_statement(
 
 
 def _commits_each_row(connection: sqlite3.Connection) -> bool:
-    is_automatic = getattr(connection, "autocommit", -1) is True
-    return (is_automatic or connection.isolation_level is None) and not connection.in_transaction
+    return find_implicit_level(connection) is None and not connection.in_transaction
 
 
 def _list_rows(task: Task, connection: sqlite3.Connection, text: str, rows: Any) -> Iterator[Any]:
@@ -149,12 +167,13 @@ def _finish(task: Task, original: Callable[..., Any], /, *args: Any, **kwargs: A
 
 def _run_script(task: Task, original: Callable[..., Any], owner: Any, script: str) -> Any:
     connection = _find_connection(owner)
-    if getattr(connection, "autocommit", -1) == -1:  # the only mode before Python 3.12
+    if is_legacy(connection):
         _end_transaction(task, _commit, connection)
-    level = connection.isolation_level
+    level = find_implicit_level(connection)
     with uncontrolled():
         cursor = original(owner, "")
-        connection.isolation_level = None  # a script begins no transaction by itself
+        if level is not None:
+            connection.isolation_level = None  # a script begins no transaction by itself
     try:
         for sql in split_script(script):
             _run_statement(task, _execute, sqlite3.Cursor(connection), sql).fetchall()
@@ -193,6 +212,28 @@ def _leave(task: Task, original: Callable[..., Any], connection: Any, *exception
     return False
 
 
+def _assign(attribute: Any, connection: sqlite3.Connection, value: object) -> None:
+    assign = partial(attribute.__set__, connection, value)
+    if local.task and value is COMMITTING_VALUES[attribute.__name__] and connection.in_transaction:
+        _run(local.task, connection, "commit", assign)
+    else:
+        assign()
+
+
+def _open_blob(task: Task, original: Callable[..., Any], /, *args: Any, **kwargs: Any) -> Any:
+    return _run(task, args[0], describe("blobopen", args[1:]), partial(original, *args, **kwargs))
+
+
+def _copy(task: Task, original: Callable[..., Any], /, *args: Any, **kwargs: Any) -> Any:
+    """`backup` and `serialize` do not report a locked database, so a query waits for it."""
+
+    def copy() -> Any:
+        _ask(args[0], "pragma schema_version")
+        return original(*args, **kwargs)
+
+    return _run(task, args[0], original.__name__, copy)
+
+
 def _patch() -> ExitStack:
     both = (sqlite3.Connection, sqlite3.Cursor)
     wrappers: list[tuple[tuple[type, ...], str, Callable[..., Any]]] = [
@@ -202,13 +243,22 @@ def _patch() -> ExitStack:
         (both[:1], "commit", _end_transaction),
         (both[:1], "rollback", _end_transaction),
         (both[:1], "__exit__", _leave),
+        (both[:1], "blobopen", _open_blob),
+        (both[:1], "backup", _copy),
+        (both[:1], "serialize", _copy),
         (both, "close", _finish),
+        *(((sqlite3.Blob,), name, _finish) for name in ("read", "write", "close", "__exit__")),
         *((both[1:], name, _finish) for name in ("fetchone", "fetchmany", "fetchall")),
     ]
     stack = ExitStack()
     for kinds, name, wrapper in wrappers:
         for kind in kinds:
-            stack.enter_context(wrapping_builtin(kind, name, wrapper))
+            if hasattr(kind, name):  # SQLite can be built without `serialize`
+                stack.enter_context(wrapping_builtin(kind, name, wrapper))
+    for name in COMMITTING_VALUES:
+        if attribute := getattr(sqlite3.Connection, name, None):
+            patched = property(attribute.__get__, partial(_assign, attribute))
+            stack.enter_context(replacing_builtin(sqlite3.Connection, name, patched))
     return stack
 
 

@@ -15,7 +15,7 @@ from contextvars import ContextVar, copy_context
 from typing import Any
 
 from spectrace.testing.aio.patches import wrapping
-from spectrace.testing.aio.runtime import CLEANUP_TURNS
+from spectrace.testing.aio.runtime import CLEANUP_TURNS, refuse_generator
 from spectrace.testing.concurrent.playing import Run
 from spectrace.testing.concurrent.round_trips import get_round_trips
 from spectrace.testing.concurrent.scheduler import FIRST_BACKGROUND, MAX_SLEEPS
@@ -163,6 +163,7 @@ class TaskRun(Run):
             result = self.driver.perform(step)
             if inspect.isawaitable(result):
                 result = await result
+            refuse_generator(result)
         except BaseException as error:
             if self._is_over or isinstance(error, KeyboardInterrupt | GeneratorExit):
                 raise

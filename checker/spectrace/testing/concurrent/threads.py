@@ -50,7 +50,8 @@ class ThreadRun(Run):
         super().__init__(player, scenario, schedule)
         self._watchdog = player.runtime.watchdog
         patience = player.graph.methods.driver.patience
-        self._scheduler = Scheduler(schedule, self._watchdog, patience, grace)
+        scope = player.runtime.background.begin(_list_allowed)
+        self._scheduler = Scheduler(schedule, self._watchdog, scope, patience, grace)
         self._scheduler.tracer = tracer
         self._callers: list[Task] = []
 
@@ -112,6 +113,12 @@ class ThreadRun(Run):
         if self._scheduler.errors:
             raise self._scheduler.errors[0]
 
+    def _raise_unread(self) -> None:
+        for job in () if self.waiting else self._scheduler.jobs:  # a call that waits may read it
+            error = job._exception  # its methods take a lock, which a thread may hold
+            if error is not None and not isinstance(error, self._scheduler.allowed_errors):
+                raise error
+
     def _make_calls(self) -> None:
         scheduler = self._scheduler
         for number, positions in sorted(self._list_positions().items()):
@@ -123,17 +130,13 @@ class ThreadRun(Run):
         self._control(scheduler.settle)
         self._raise_errors()
         observation: Mapping[str, Any] = {}
-        waiting = self.waiting
         try:
             observation = self._observe()
         except Stall:
-            if not waiting:  # else one of them may rightly hold a lock
+            if not self.waiting:  # else one of them may rightly hold a lock
                 raise
         self._raise_errors()
-        for job in () if waiting else scheduler.jobs:  # a call that waits may yet read it
-            error = job._exception  # its methods take a lock, which a thread may hold
-            if error and not isinstance(error, scheduler.allowed_errors):
-                raise error
+        self._raise_unread()
         try:
             self._judge(observation)
         except Stall as stall:
@@ -176,9 +179,9 @@ class ThreadRun(Run):
         if task.is_stopped:
             raise Stop
         local.task = None
-        if not self._end(position, result, error) and error:
+        if not self._end(position, result, error) and error is not None:
             raise error
-        if error:
+        if error is not None:
             traceback.clear_frames(error.__traceback__)
         local.task = task
         scheduler.has_calls = len(self.calls) > self._ended
@@ -189,6 +192,13 @@ class ThreadRun(Run):
         with self._catching_failure(), suppress(*[Exception] * bool(self.waiting)):
             self._evaluate(self.driver.teardown)
             self._raise_errors()
+            self._raise_unread()
+
+
+def _list_allowed() -> tuple[type[BaseException], ...]:
+    """Once its threads are stopped, the code may be in any state."""
+    task = local.task
+    return task.scheduler.allowed_errors if task and not task.is_stopped else (BaseException,)
 
 
 def _refuse_awaitable(result: Any) -> Any:

@@ -12,6 +12,9 @@ from typing import Any
 from spectrace.testing.aio.patches import wrapping
 from spectrace.testing.concurrent.round_trips import find_round_trips, get_round_trips, run_at_once
 from spectrace.testing.concurrent.sqlite import (
+    abandon_transaction,
+    find_implicit_level,
+    is_legacy,
     read_timeout,
     run_without_waiting,
     split_script,
@@ -68,11 +71,12 @@ class _Client:
         """Runs the statements one by one, so that others can come between, and none is repeated."""
         database = connection._conn
         at_once = partial(run_at_once, original, connection)
-        if await at_once(getattr, database, "autocommit", -1) == -1 and database.in_transaction:
+        if await at_once(is_legacy, database) and database.in_transaction:
             await connection.commit()
-        level = database.isolation_level
+        level = await at_once(find_implicit_level, database)
         cursor = await at_once(job, "")
-        await at_once(setattr, database, "isolation_level", None)  # a script begins no transaction
+        if level is not None:  # a script begins no transaction
+            await at_once(setattr, database, "isolation_level", None)
         try:
             for sql in split_script(script):
                 await connection.execute_fetchall(sql)
@@ -117,7 +121,7 @@ class _Client:
             return attempt()
 
         async def move() -> Any:
-            trips.cleanups[connection] = partial(run, database.rollback)
+            trips.cleanups[connection] = partial(run, abandon_transaction, database)
             try:
                 return await retry()
             finally:
