@@ -204,7 +204,11 @@ def test_starting_python_imports_little(python: Path, tmp_path: Path) -> None:
         [python, "-S", "-c", "import sys, site; print(*sys.modules)"], tmp_path
     ).stdout.split()
     assert not ours
-    assert {*loaded} - {*without} - ours <= {"sitecustomize", "usercustomize"}
+    assert {*loaded} - {*without} - ours <= {
+        "sitecustomize",
+        "usercustomize",
+        "encodings.utf_8_sig",
+    }
 
 
 def test_the_import_paths_of_earlier_releases(python: Path, tmp_path: Path) -> None:

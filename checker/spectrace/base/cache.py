@@ -20,6 +20,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 from spectrace.base.exits import describe_error
+from spectrace.base.files import exists
 
 MAX_FILES = 4096  # per folder; above this, the least recently used eighth is deleted
 WRITABLE_BY_OTHERS = stat.S_IWGRP | stat.S_IWOTH
@@ -69,7 +70,7 @@ def lock_entry(name: str) -> Iterator[None]:
 
 def is_new() -> bool:
     """Has nothing been stored yet?"""
-    return not any(folder.is_dir() for folder in _folders())
+    return not any(map(os.path.isdir, _folders()))
 
 
 def count_writes() -> int:
@@ -104,7 +105,7 @@ def _folders() -> Iterator[Path]:
     if folder := user_folder():
         yield folder / "spectrace" / "compiled"
     temporary = Path(os.environ.get("TMPDIR") or "/tmp")
-    if temporary.is_dir():
+    if os.path.isdir(temporary):
         yield temporary / f"spectrace-{os.getuid()}"
 
 
@@ -116,7 +117,7 @@ def user_folder() -> Path | None:
         home = Path.home()
     except RuntimeError:  # in containers the user may not be in /etc/passwd
         return None
-    return home / ".cache" if home.is_dir() else None
+    return home / ".cache" if os.path.isdir(home) else None
 
 
 def _read_trusted(path: Path) -> bytes:
@@ -169,7 +170,7 @@ def _is_private_group(group_id: int) -> bool:
 def _make_folder(folder: Path) -> None:
     """Creates a folder if it is missing. Raises PermissionError if others could write to it."""
     missing = []
-    if not folder.exists():
+    if not exists(folder):
         missing = [path for path in (folder, *folder.parents) if not path.exists()]
     _check_folder(missing[-1].parent if missing else folder)
     for path in reversed(missing):

@@ -1,4 +1,4 @@
-"""Atomic writes of users' files.
+"""Tests of users' paths, and atomic writes of their files.
 
 The new content is written to a file in the same folder, synced, and moved over the old file. So a
 full disk, a killed process or a power cut leaves either the old file or the new one. A file that
@@ -17,9 +17,41 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import IO, BinaryIO, cast
 
+from spectrace.base.exits import system_error
+
 # With these errors a file can only be written in place: its folder is read-only, or the file is a
 # mount point.
 IN_PLACE = {errno.EACCES, errno.EPERM, errno.EROFS, errno.EBUSY, errno.EXDEV}
+MISSING = {errno.ENOENT, errno.ENOTDIR, errno.ELOOP}
+
+
+def exists(path: str | Path) -> bool:
+    """Raises SystemCallError if that is unknown, as in a folder without permission.
+
+    `os.path` answers False then, and so does pathlib from Python 3.14 on.
+    """
+    return _read_mode(path) != 0
+
+
+def is_file(path: str | Path) -> bool:
+    """Raises as `exists` does."""
+    return stat.S_ISREG(_read_mode(path))
+
+
+def is_dir(path: str | Path) -> bool:
+    """Raises as `exists` does."""
+    return stat.S_ISDIR(_read_mode(path))
+
+
+def _read_mode(path: str | Path) -> int:
+    try:
+        return os.stat(path).st_mode
+    except ValueError:  # no file has such a name
+        return 0
+    except OSError as error:
+        if error.errno in MISSING:
+            return 0
+        raise system_error(error) from None
 
 
 def replace(path: Path, content: str | bytes, *, sync: bool = True) -> None:

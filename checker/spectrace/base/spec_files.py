@@ -22,7 +22,7 @@ from spectrace.base.arguments import suggest_name
 from spectrace.base.errors import UsageError
 from spectrace.base.exits import describe_error, not_a_file, system_error
 from spectrace.base.fast_dataclass import dataclass
-from spectrace.base.files import replace
+from spectrace.base.files import exists, is_dir, is_file, replace
 from spectrace.base.source import LEMMAS_ENDING, Source, decode_text
 
 PACKAGE = Path(__file__).resolve().parent.parent
@@ -94,7 +94,7 @@ def run_file(spec: str) -> Path | None:
     """The file beside a spec with its timers and sizes for `run` and `compare`, if any."""
     path = Path(spec)
     beside = path.with_name(path.stem + RUN_FILE) if path.name else path
-    return beside if is_named_spec(path) and beside.is_file() else None
+    return beside if is_named_spec(path) and is_file(beside) else None
 
 
 def shipped_binding(name: str) -> Path | None:
@@ -142,7 +142,7 @@ def find(spec: str) -> Path:
     """The file of SPEC. Raises UsageError."""
     path = Path(spec)
     try:
-        if path.is_file() or (path.exists() and not path.is_dir()):
+        if exists(path) and not is_dir(path):
             return path
     except OSError as error:
         raise (
@@ -195,9 +195,11 @@ def _find_beside(spec: str, name: str) -> Path | None:
     folder = Path(spec).parent
     if is_named_spec(Path(name)):
         note_inputs(folder / name)
-        return folder / name if (folder / name).is_file() else None
-    note_inputs(*(folder / f"{name}{ending}" for ending in ENDINGS))
-    return next((path for path in specs_in(folder) if path.stem == name), None)
+        return folder / name if is_file(folder / name) else None
+    usual = [folder / f"{name}{ending}" for ending in ENDINGS]
+    note_inputs(*usual)
+    specs = specs_in(folder) or filter(os.path.isfile, usual)  # a folder may forbid only listing
+    return next((path for path in specs if path.stem == name), None)
 
 
 def specs_in(folder: Path) -> list[Path]:
@@ -236,6 +238,7 @@ def specs_to_test(specs: list[str]) -> SpecSelection:
     for spec in specs:
         # unlike Path.is_dir, this never raises
         if os.path.isdir(spec or os.curdir) and spec not in shipped:
+            os.scandir(spec or os.curdir).close()  # raises if it cannot be read
             inside = list(_find_specs_below(Path(spec)))
             ours = [path for path in inside if is_spec(path)]
             others = [str(path) for path in inside if path not in ours]
@@ -270,12 +273,13 @@ def _find_specs_below(folder: Path) -> Iterator[Path]:
     """The spec files below a folder, sorted; without hidden ones and those in environments."""
     try:
         inside = sorted(folder.iterdir())
-    except OSError:  # e.g. no permission
+    except OSError as error:  # often the volume of a container, but it may have specs
+        print(f"warning: {folder} is left out: {describe_error(error)}", file=sys.stderr)
         return
     for path in inside:
         if path.name.startswith(".") or path.name in SKIPPED_FOLDERS:
             continue
-        if path.is_dir():
+        if is_dir(path):
             if not path.is_symlink() and not _is_environment(path):
                 yield from _find_specs_below(path)
         elif is_named_spec(path) or is_tla_model(path):
@@ -283,7 +287,7 @@ def _find_specs_below(folder: Path) -> Iterator[Path]:
 
 
 def _is_environment(folder: Path) -> bool:
-    return any((folder / name).exists() for name in ENVIRONMENT_MARKERS)
+    return any(os.path.exists(folder / name) for name in ENVIRONMENT_MARKERS)
 
 
 def is_spec(path: Path) -> bool:
@@ -292,7 +296,7 @@ def is_spec(path: Path) -> bool:
     A `.spec` file must begin with `protocol`, after comments and blank lines. An unreadable file
     counts as a spec, so that the error is reported.
     """
-    if path.suffix.lower() != ENDINGS[0] or not path.is_file():
+    if path.suffix.lower() != ENDINGS[0] or not is_file(path):
         return path.is_file() or path.is_symlink()
     try:
         return SPEC_BEGINNING.match(decode_text(path.read_bytes(), errors="replace")) is not None

@@ -7,6 +7,7 @@ from typing import Annotated
 from typer import Option
 
 from spectrace.base.errors import UsageError
+from spectrace.base.installing import suggest_install
 from spectrace.spec.language.settings import parse_duration
 
 
@@ -26,7 +27,5 @@ def command(
     except ImportError as error:
         if error.name not in ("pygls", "lsprotocol"):
             raise
-        raise UsageError(
-            "the language server needs pygls", "python -m pip install 'spectrace[lsp]'"
-        ) from None
+        raise UsageError("the language server needs pygls", suggest_install("pygls>=3")) from None
     return serve(seconds)

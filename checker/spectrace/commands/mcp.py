@@ -7,6 +7,7 @@ from typing import Annotated
 from typer import Option
 
 from spectrace.base.errors import UsageError
+from spectrace.base.installing import suggest_install
 from spectrace.spec.language.settings import parse_duration
 
 
@@ -26,7 +27,7 @@ def command(
         if (error.name or "").partition(".")[0] not in ("mcp", "anyio"):
             raise
         raise UsageError(
-            "`spectrace mcp` needs the package mcp", "python -m pip install 'spectrace[mcp]'"
+            "`spectrace mcp` needs the package mcp", suggest_install("mcp>=2")
         ) from None
     create_server(time_limit).run()
     return 0

@@ -9,6 +9,7 @@ from typing import Annotated
 from typer import Argument, Option
 
 from spectrace.base.errors import UsageError
+from spectrace.base.files import exists
 from spectrace.commands import linearizable, options
 from spectrace.conformance.api.validate import validate
 from spectrace.report.output import is_stdout, write_output
@@ -75,7 +76,7 @@ def command(
             verbose=verbose,
             json=json,
         )
-    if follow and not Path(traces[0]).exists() and traces != ["-"]:
+    if follow and not exists(traces[0]) and traces != ["-"]:
         sys.stderr.write(f"waiting for {traces[0]}\n")
     max_bytes, seconds = options.parse_limits(max_memory, time_limit)
     answer = validate(

@@ -10,6 +10,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any, ClassVar, TypeVar, overload
 
 from spectrace.base.arguments import suggest_name
+from spectrace.base.files import is_file
 from spectrace.base.pytest_session import offer_fixture
 from spectrace.testing.aio.controls import AsyncControls
 from spectrace.testing.errors import DriverError, suggest
@@ -286,4 +287,4 @@ def _find_beside(cls: type, spec: str | Path) -> str | Path:
         functions = (getattr(member, "__globals__", {}) for member in vars(cls).values())
         file = next((names["__file__"] for names in functions if "__file__" in names), None)
     beside = Path(file).parent / spec if file else None
-    return beside.absolute() if beside and beside.is_file() else spec
+    return beside.absolute() if beside and is_file(beside) else spec

@@ -10,6 +10,8 @@ from typing import TYPE_CHECKING, Any
 
 import pytest
 
+from spectrace.base.files import is_file
+
 if TYPE_CHECKING:
     from spectrace.base.command_result import CommandResult
     from spectrace.conformance.watching.tally import Seen
@@ -147,7 +149,7 @@ class Checker:
 
     def _find(self, file: str | Path) -> str | Path:
         beside = self.folder / file
-        return beside if beside.is_file() else file
+        return beside if is_file(beside) else file
 
 
 @pytest.hookimpl(wrapper=True)

@@ -19,6 +19,7 @@ from importlib import import_module
 from typing import Any
 
 from spectrace.base.errors import UsageError
+from spectrace.base.installing import suggest_install
 from spectrace.checking.distributed import installed
 
 LOCAL = "local"
@@ -28,7 +29,8 @@ STORE_BYTES = 256 << 20  # bytes in the object store of a private cluster
 CONNECT_SECONDS = 10.0  # timeout for connecting to a cluster
 READY_SECONDS = 60.0  # timeout for its machines to respond
 MAX_FOLDER_BYTES = 39  # Ray adds 64 for its sockets, whose paths have at most 103 on macOS
-RAY_MISSING = UsageError("Ray is not installed", "python -m pip install 'spectrace[ray]'")
+INSTALL_RAY = suggest_install("ray>=2.61,<2.62")
+RAY_MISSING = UsageError("Ray is not installed", INSTALL_RAY)
 # the dashboard with its reports, and the autoscaler
 DISABLED_METHODS = ("start_api_server", "start_monitor")
 _CONNECTION_LOCK = threading.RLock()  # a process has one connection to Ray, so threads take turns
@@ -181,7 +183,7 @@ def without_reports(node: Any) -> Iterator[None]:
     if not all(originals.values()):
         raise UsageError(
             "this version of Ray cannot be started without its usage reports",
-            "python -m pip install ray==2.61",
+            INSTALL_RAY,
         )
     for name in DISABLED_METHODS:
         setattr(node, name, _do_nothing)

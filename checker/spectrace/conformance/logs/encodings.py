@@ -15,6 +15,7 @@ from pathlib import Path
 from typing import Any, BinaryIO
 
 from spectrace.base.errors import UsageError
+from spectrace.base.installing import suggest_install
 from spectrace.base.source import MARKS
 
 LATIN = "spectrace-latin"
@@ -55,7 +56,7 @@ def _zstd(path: Path) -> Any:
             continue
     raise UsageError(
         f"{path} is compressed with Zstandard",
-        "`python -m pip install zstandard`, or decompress it with `zstd -d`",
+        f"`{suggest_install('zstandard')}`, or decompress it with `zstd -d`",
     )
 
 

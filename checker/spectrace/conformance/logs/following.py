@@ -16,6 +16,7 @@ from itertools import count
 from pathlib import Path
 
 from spectrace.base.errors import UsageError
+from spectrace.base.files import exists
 from spectrace.conformance.logs import otlp
 from spectrace.conformance.logs.encodings import DECOMPRESSORS, ZSTD, encoding_of
 from spectrace.conformance.logs.layouts import FRAME
@@ -77,7 +78,7 @@ class FollowedLog(Log):
         if name == "-":
             return Pipe(sys.stdin.buffer, has_peeked)
         path = Path(name)
-        while not path.exists():
+        while not exists(path):
             time.sleep(POLL_SECONDS)
         if path.is_dir():
             raise UsageError(f"{name}: is a directory", "--follow takes one file, or `-`")

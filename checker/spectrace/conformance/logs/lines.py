@@ -22,6 +22,7 @@ import msgspec
 
 from spectrace.base.errors import UsageError
 from spectrace.base.exits import not_a_file
+from spectrace.base.files import is_file
 from spectrace.conformance.logs import otlp
 from spectrace.conformance.logs.encodings import (
     DAMAGED,
@@ -87,7 +88,7 @@ class Log(metaclass=_LogType):
         self.gaps = Counter[str]()  # what the spans and log records of OTLP lack
         self.name = "<stdin>" if name == "-" else name
         self.path = self._locate(name)
-        if not self.path.is_file():
+        if not is_file(self.path):
             what = "is a directory" if self.path.is_dir() else "no such file"
             raise UsageError(
                 f"{name}: {what}",

@@ -42,12 +42,12 @@ class Pipe:
         self._has_buffered_data = has_buffered_data
 
     def _is_ready(self, seconds: float) -> bool:
+        pipe = select.poll()  # `select` fails in a process with more than 1024 open files
         try:
-            return self._has_buffered_data or bool(
-                select.select([self._stream], [], [], seconds)[0]
-            )
+            pipe.register(self._stream, select.POLLIN)
         except io.UnsupportedOperation:  # a stream in memory
             return True
+        return self._has_buffered_data or bool(pipe.poll(1000 * seconds))
 
     def wait(self) -> None:
         self._is_ready(POLL_SECONDS)

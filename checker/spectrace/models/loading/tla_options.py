@@ -9,6 +9,7 @@ from pathlib import Path
 from typing import Literal
 
 from spectrace.base.errors import UsageError
+from spectrace.base.files import is_dir
 from spectrace.base.spec_files import find_configured_module, is_tla, probe_input
 
 PlusCalChoice = Literal["algorithm", "translation"]
@@ -119,7 +120,7 @@ def _list_library(given: str | Path | Sequence[str | Path]) -> tuple[Path, ...]:
     entries = [given] if isinstance(given, str | Path) else given
     folders = [part for entry in entries for part in str(entry).split(os.pathsep) if part]
     for folder in folders:
-        if not os.path.isdir(folder):
+        if not is_dir(folder):
             hint = "unpack the modules of a jar into a folder" if folder.endswith(".jar") else None
             raise UsageError(f"--library {folder}: it is not a folder", hint)
     folders += filter(os.path.isdir, os.environ.get(LIBRARY_VARIABLE, "").split(os.pathsep))

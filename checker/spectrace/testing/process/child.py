@@ -83,9 +83,8 @@ class Child:
                 raise self._ended()
             if monotonic() > deadline:
                 raise self._late()
-            writing = [self._stdin] if unwritten else []
-            readable, writable, _ = select.select(self._open, writing, [], POLL_SECONDS)
-            if writable:
+            readable = self._wait(is_writing=bool(unwritten))
+            if unwritten:
                 unwritten = self._write(unwritten)
             for pipe in readable:
                 self._read(pipe)
@@ -98,6 +97,15 @@ class Child:
 
     def forget_stderr(self) -> None:
         self._errors = b""
+
+    def _wait(self, is_writing: bool) -> list[int]:
+        """Waits briefly until a pipe is ready, and returns those that can be read."""
+        pipes = select.poll()  # `select` fails in a process with more than 1024 open files
+        for pipe in self._open:
+            pipes.register(pipe, select.POLLIN)
+        if is_writing:
+            pipes.register(self._stdin, select.POLLOUT)
+        return [pipe for pipe, _ in pipes.poll(1000 * POLL_SECONDS) if pipe != self._stdin]
 
     def _write(self, data: bytes) -> bytes:
         """Writes as much as the pipe takes, and returns the rest."""

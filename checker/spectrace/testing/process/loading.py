@@ -13,6 +13,7 @@ from pathlib import Path
 from types import ModuleType
 
 from spectrace.base.errors import Error
+from spectrace.base.files import is_file
 from spectrace.testing.driver import Driver
 from spectrace.testing.errors import DriverError, suggest
 
@@ -34,7 +35,7 @@ def load_driver(target: str) -> Iterator[type[Driver]]:
     match = TARGET.fullmatch(target)
     assert match is not None
     file = Path(match["file"])
-    if not file.is_file():
+    if not is_file(file):
         raise DriverError(f"{file}: there is no such file")
     with _importing_from([file.absolute().parent, Path.cwd()]):
         yield _find_driver(_run_file(file), file, match["name"])

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
+import ctypes
 import re
 import unicodedata
-import warnings
 from functools import cache, partial
 
 import tree_sitter
@@ -17,6 +17,7 @@ from spectrace.tla.language import errors
 from spectrace.tla.language.text import STRING, Code, locate_offset
 from spectrace.tla.semantics.terms import Location
 
+_CAPSULE_NAME = b"tree_sitter.Language"  # a capsule keeps only the address of its name
 _BRACKETS = {"(": ")", "[": "]", "{": "}", "<<": ">>", "⟨": "⟩"}
 _BRACKET = re.compile(rf'{STRING}|!<<|!>>|<<|>>|[()\[\]{{}}⟨⟩"]')
 # The grammar lacks `I!+` as an operator argument.
@@ -42,10 +43,11 @@ _GENERAL_HINT = "look for a missing operator, operand or comma here or just befo
 
 @cache
 def _load_language() -> tree_sitter.Language:
-    with warnings.catch_warnings():
-        # The grammar's binding returns an address, which newer releases of tree-sitter deprecate.
-        warnings.simplefilter("ignore", DeprecationWarning)
-        return tree_sitter.Language(tree_sitter_tlaplus.language())
+    language: object = tree_sitter_tlaplus.language()
+    if isinstance(language, int):  # an address, which tree-sitter has deprecated for a capsule
+        signature = ctypes.PYFUNCTYPE(ctypes.py_object, *[ctypes.c_void_p] * 3)
+        language = signature(("PyCapsule_New", ctypes.pythonapi))(language, _CAPSULE_NAME, None)
+    return tree_sitter.Language(language)
 
 
 def parse_tree(code: Code) -> Node:

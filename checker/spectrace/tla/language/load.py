@@ -10,6 +10,7 @@ from pathlib import Path
 
 from spectrace.base.arguments import suggest_name
 from spectrace.base.errors import UsageError
+from spectrace.base.files import exists, is_dir
 from spectrace.base.source import Source
 from spectrace.base.spec_files import find_configs, note_inputs, probe_input
 from spectrace.base.thread_stack import with_deep_stack
@@ -64,7 +65,7 @@ def load(
     path = Path(path)
     source = read_source(path) if text is None else make_source(str(path), text)
     for folder in library:
-        if not os.path.isdir(folder):
+        if not is_dir(folder):
             raise UsageError(f"the library {folder} is not a folder")
     loader = ModuleLoader(source, [path.parent, *map(Path, library)], read)
     with _limit_nesting(source):
@@ -91,14 +92,14 @@ def load(
 
 
 def _has_config(spec: Path, source: Source) -> bool:
-    is_beside = os.path.exists(spec.with_suffix(".cfg"))
+    is_beside = exists(spec.with_suffix(".cfg"))
     return bool(is_beside or find_embedded_config(source, spec.stem) or find_configs(spec))
 
 
 def _read_config(spec: Path, source: Source, path: Path | None) -> Config:
     if path is None:
         path = spec.with_suffix(".cfg")
-        if not os.path.exists(path):
+        if not exists(path):
             if part := find_embedded_config(source, spec.stem):
                 return parse_config(source, part)
             others = ", ".join(sorted(other.name for other in spec.parent.glob("*.cfg")))
@@ -106,9 +107,9 @@ def _read_config(spec: Path, source: Source, path: Path | None) -> Config:
             if others:
                 hint = f"choose one with --config: {others}"
             raise UsageError(f"there is no configuration {path}", hint)
-    if not path.suffix and not os.path.exists(path):
+    if not path.suffix and not exists(path):
         path = path.with_name(f"{path.name}.cfg")
-    if not os.path.exists(path) and probe_input(spec.parent / path):
+    if not exists(path) and probe_input(spec.parent / path):
         path = spec.parent / path
     config = read_source(path)
     if path.suffix != ".tla":

@@ -7,6 +7,7 @@ from collections.abc import Callable, Sequence
 from pathlib import Path
 
 from spectrace.base.arguments import suggest_name
+from spectrace.base.files import is_file
 from spectrace.base.source import Source
 from spectrace.base.spec_files import note_inputs
 from spectrace.tla.language import errors, syntax, text
@@ -86,7 +87,7 @@ class ModuleLoader:
     def _read(self, name: str) -> Source | None:
         paths = [folder / f"{name}.tla" for folder in self.folders]
         note_inputs(*paths)
-        return next((text.read_source(path) for path in paths if os.path.isfile(path)), None)
+        return next((text.read_source(path) for path in paths if is_file(path)), None)
 
     def _load(self, source: Source, start: int, wanted: Reference | None) -> Module:
         self.sources.append(source)

@@ -16,6 +16,7 @@ import msgspec
 
 from spectrace.base.arguments import suggest_name
 from spectrace.base.errors import Error, UsageError
+from spectrace.base.files import is_file
 from spectrace.base.spec_files import is_tla, run_file
 from spectrace.conformance.events.toml_file import TomlFile, read_toml
 from spectrace.models.loading.api import load
@@ -267,7 +268,7 @@ class PlanReader:
     def _resolve_spec(self, spec: str) -> str:
         """Resolves a spec's path against the folder of the sweep file, if it exists there."""
         sibling = self.folder / spec
-        return str(sibling) if sibling.is_file() else spec
+        return str(sibling) if is_file(sibling) else spec
 
     def _load(self, path: KeyPath, spec: str) -> tuple[str, SweptSpec] | None:
         """The hash of a spec's texts, and its model; None if it cannot be loaded."""

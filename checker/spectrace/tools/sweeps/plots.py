@@ -15,6 +15,7 @@ from importlib.util import find_spec
 from typing import Any
 
 from spectrace.base.errors import UsageError
+from spectrace.base.installing import suggest_install
 from spectrace.tools.sweeps.kind import Figure, Row, format_label
 from spectrace.tools.sweeps.plan import Plot
 from spectrace.tools.sweeps.registry import figures_of_commands
@@ -65,7 +66,7 @@ def is_installed() -> bool:
 def check_installed() -> None:
     """Raises UsageError if matplotlib is missing."""
     if not is_installed():
-        raise UsageError("plots need matplotlib", "python -m pip install 'spectrace[sweep]'")
+        raise UsageError("plots need matplotlib", suggest_install("matplotlib>=3.8"))
 
 
 def draw(plot: Plot, rows: Sequence[Row], ending: str) -> bytes:

@@ -11,6 +11,7 @@ import msgspec
 
 from spectrace.base.command_result import CommandResult
 from spectrace.base.errors import UsageError
+from spectrace.base.files import is_dir
 from spectrace.base.spec_files import write
 from spectrace.report.text import format_count
 from spectrace.tools.sweeps import table
@@ -145,7 +146,7 @@ def validate_output(output: str | Path, plan: SweepPlan) -> Path:
     Raises UsageError.
     """
     path = Path(output)
-    if not path.parent.is_dir():
+    if not is_dir(path.parent):
         raise UsageError(f"cannot write {output}: there is no folder {path.parent}")
     if path.suffix not in FORMATS and str(path) != "-":
         raise UsageError(

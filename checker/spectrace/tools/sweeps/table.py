@@ -11,6 +11,7 @@ from statistics import fmean, stdev
 from typing import Any
 
 from spectrace.base.errors import UsageError
+from spectrace.base.installing import suggest_install
 from spectrace.tools.sweeps.kind import (
     LEADING_COLUMNS,
     TRAILING_COLUMNS,
@@ -262,7 +263,7 @@ def to_parquet(columns: Mapping[str, list[Any]]) -> bytes:
         except ImportError:
             raise UsageError(
                 "writing Parquet needs pyarrow or polars",
-                "python -m pip install 'spectrace[sweep]'",
+                suggest_install("pyarrow>=15"),
             ) from None
         polars.DataFrame(columns).write_parquet(file)
     return file.getvalue()

@@ -9,6 +9,7 @@ from collections.abc import Callable, Sequence
 from pathlib import Path
 
 from spectrace.base.errors import SpecErrors, UsageError
+from spectrace.base.files import is_file
 from spectrace.base.source import detect_encoding
 from spectrace.base.spec_files import load_bytes, write
 from spectrace.base.thread_stack import with_deep_stack
@@ -69,7 +70,7 @@ def _find_file(arguments: Sequence[str]) -> Path:
     if path.suffix not in ("", ".tla"):
         raise UsageError("Command-line error: Input file has extension other than tla")
     path = path if path.suffix else Path(f"{path}.tla")
-    if not os.path.isfile(path):
+    if not is_file(path):
         raise UsageError(f"Input file {path} not found")
     return path
 

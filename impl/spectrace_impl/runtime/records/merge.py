@@ -8,6 +8,7 @@ from pathlib import Path
 
 import msgspec
 
+from spectrace.base.files import exists
 from spectrace.conformance.logs.lines import Log, LogLine
 from spectrace.conformance.spec.records.lines import read_record
 from spectrace.conformance.spec.records.merge import merge_lines
@@ -16,7 +17,7 @@ from spectrace_impl.runtime.records.journal import list_pieces
 
 def merge_records(files: list[Path]) -> Iterator[bytes]:
     """Merges records: first the header line, then all events in a causal order."""
-    existing = [f for f in files if f.exists()]
+    existing = [f for f in files if exists(f)]
     headers = [next((x.data for x in _read_lines(f)), {}) for f in existing]
     n = 0
     if header := next((h for h in headers if h.get("event") == "run"), None):

@@ -24,6 +24,7 @@ import numpy as np
 from spectrace.base import cache
 from spectrace.base.exits import Error
 from spectrace.base.fast_dataclass import dataclass
+from spectrace.base.installing import suggest_install
 from spectrace.base.python_process import python_command
 from spectrace.engines.native.jit.machine import create_engine, emit_object_code, machine_key
 
@@ -190,7 +191,7 @@ def compile_with_numba(source: Path) -> str:
     """Compiles a file with kernels to LLVM IR. Raises Error if Numba is not installed."""
     if importlib.util.find_spec("numba") is None:
         raise Error(
-            f"{source} was changed, and only Numba can compile it: python -m pip install numba"
+            f"{source} was changed, and only Numba can compile it: {suggest_install('numba')}"
         )
     command = python_command(CHILD_SCRIPT, str(source))
     return subprocess.run(

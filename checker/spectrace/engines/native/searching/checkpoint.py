@@ -27,7 +27,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from spectrace.base.exits import system_error
-from spectrace.base.files import flush, replace
+from spectrace.base.files import exists, flush, replace
 from spectrace.engines.native.searching.calls import start_pool
 from spectrace.engines.native.searching.checksums import CheckpointError as CheckpointError
 from spectrace.engines.native.searching.checksums import checksum_of_json, damage_error, verify_file
@@ -178,7 +178,7 @@ class SearchFolder:
 
     def check_unused(self) -> None:
         """Raises CheckpointError if there is a saved search."""
-        if self.file.exists():
+        if exists(self.file):
             hint = f"--resume {self.path} continues it; a new search needs another folder"
             raise CheckpointError(f"{self.path} holds a saved search", hint)
 
@@ -195,7 +195,7 @@ class SearchFolder:
 
         Raises CheckpointError, OSError.
         """
-        if self.resumes and not self.path.exists():
+        if self.resumes and not exists(self.path):
             missing = FileNotFoundError(errno.ENOENT, os.strerror(errno.ENOENT), str(self.path))
             raise system_error(missing, f"there is no folder {self.path}")
         self.path.mkdir(parents=True, exist_ok=True)
@@ -220,7 +220,7 @@ class SearchFolder:
         size = lock.stat().st_size if lock.is_file() else None
         if size == len(LOCK_CONTENT) and lock.read_bytes() == LOCK_CONTENT:
             return
-        if self.resumes and not self.file.exists():
+        if self.resumes and not exists(self.file):
             raise CheckpointError(f"{self.path} holds no saved search", "--save FOLDER makes one")
         for name in ("lock",) if self.resumes else FILES:
             if os.path.lexists(self.path / name) and (name, size) != ("lock", 0):

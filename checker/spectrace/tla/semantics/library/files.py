@@ -5,10 +5,12 @@ from __future__ import annotations
 import json
 import os
 import re
+from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
 from spectrace.base.data_inputs import FILE, VARIABLE, VARIABLE_NAMES, note_data
+from spectrace.base.files import exists
 from spectrace.base.source import decode_text
 from spectrace.base.spec_files import note_inputs, note_output
 from spectrace.tla.semantics.builtins import ENVIRONMENT_ENTRY
@@ -225,7 +227,10 @@ def write_record(
 
 def _read_rows(context: Context, path: Value) -> list[str]:
     file = _locate_input(context, path)
-    return _split_lines(_read(context, path)) if os.path.exists(file) else []
+    with suppress(OSError):  # reading reports it
+        if not exists(file):
+            return []
+    return _split_lines(_read(context, path))
 
 
 define("CSV!CSVRecords")(lambda context, path: len(_read_rows(context, path)))
