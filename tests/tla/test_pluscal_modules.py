@@ -13,6 +13,7 @@ import pytest
 
 import spectrace
 from spectrace.base.errors import SpecErrors, UsageError
+from spectrace.tools.tlc.sany import run_parser
 from spectrace.tools.tlc.translate import run_translator
 
 COUNT = """---- MODULE Count ----
@@ -235,7 +236,17 @@ def test_fairness_from_a_flag_is_named(module: Path) -> None:
     result = spectrace.check(module)
     assert states_of(result) == [("matches", "algorithm")] and not result.warnings
     assert result.lines()[1].startswith("holds: with the fairness that -wf has added")
+    assert "fairness that the PlusCal algorithm lacks" in str(
+        spectrace.tlc(["-nowarning", "Count"])
+    )
     assert spectrace.check(module, pluscal="algorithm").property == "Termination"
+
+
+def test_parsing_alone_shows_an_error_in_the_algorithm(stale: Path) -> None:
+    edit(stale, "total := total", "total = total")
+    lines: list[str] = []
+    assert run_parser([str(stale)], lines.append) == (0, True)
+    assert any("`:=`" in text and "at line 6," in text for text in lines)
 
 
 def test_an_error_mentions_the_stale_translation(stale: Path) -> None:

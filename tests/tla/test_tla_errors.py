@@ -18,6 +18,7 @@ COUNTER = "Step(n) == n\nVARIABLE count\n"
 # code, part of the message, body of the module, configuration
 CASES = [
     ("E103", "never closed", "A == »(1 + 2\nB == 3", ""),
+    ("E103", "but found `->`", "A == [n \\in {1} »-> n]", ""),
     ("E103", "closes nothing", "A == 1 + 2»)", ""),
     ("E103", "string is never closed", 'A == »"text', ""),
     ("E103", "comment is never closed", "»(* a (* b *)", ""),

@@ -81,7 +81,11 @@ def run(config: str, flags: str = "") -> TlcResult:
         ("SPECIFICATION Fair PROPERTY Settles", "", 13, "\nBack to state 5: <Reset line 6,"),
         ("SPECIFICATION Fair PROPERTY Settles", "-tool", 13, "2122:4 @!@!@\n5: Back to state: <"),
         ("INIT Init NEXT Asserts", "", 14, 'the second argument was:\n<<"large", 1>>\n'),
-        (BEHAVIOUR + "INVARIANT Broken", "", 75, "1. Line 13, column 20 to line 13, column 26 in"),
+        (BEHAVIOUR + "INVARIANT Broken ACTION_CONSTRAINT Reset", "", 75, "invariant Broken failed"),
+        (BEHAVIOUR + "INVARIANT Broken", "-generate num=1", 76, "invariant Broken failed"),
+        (BEHAVIOUR + "CONSTANT n = 5", "", 0, "`n` is a VARIABLE, so this value is ignored"),
+        (BEHAVIOUR + "CONSTANT n <- Small", "", 151, "`n` is a VARIABLE, and cannot be replaced"),
+        (BEHAVIOUR + "INVARIANT Broken", "", 76, "1. Line 13, column 20 to line 13, column 26 in"),
         ("INIT Init NEXT Forgets", "", 75, "The following variable is not defined: seen."),
         (BEHAVIOUR + "INVARIANT Reset", "", 76, "The invariant Reset is not a state predicate"),
         (BEHAVIOUR, "-postCondition Test!Deep", 10, "Postcondition Deep at line 22, col 9 to"),
@@ -99,6 +103,14 @@ def test_outcomes(config: str, flags: str, status: int, text: str) -> None:
     assert (result.exit, text in str(result)) == (status, True), result
     assert (SUCCESS in str(result)) == (status == 0) == (result.verdict == "holds")
     assert "spectrace" in result.lines()["-tool" in flags]
+
+
+def test_of_two_extended_definitions_the_first_is_used() -> None:
+    Path("One.tla").write_text("---- MODULE One ----\nPick(a) == a\n====")
+    Path("Two.tla").write_text("---- MODULE Two ----\nPick(a, b) == b\n====")
+    Path("Test.tla").write_text(module_text("ASSUME Pick(TRUE)", "One, Two"))
+    result = run("")
+    assert result.exit == 0 and "`Pick` is defined both" in str(result)
 
 
 def test_difftrace_shows_what_changes_and_the_whole_last_state() -> None:

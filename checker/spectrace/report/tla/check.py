@@ -45,7 +45,6 @@ if TYPE_CHECKING:
 EXPLAIN_SECONDS = 10.0
 CONSTANT_UNITS = 2_000  # of work, for the value of a constant
 MAX_TITLE_CONSTANTS = 120  # characters
-FAIRNESS_FLAGS = ("-wf", "-sf", "-wfNext")
 EXITS = {  # as TLC's, by the kind of failure
     "initial_property": Exit.NEVER,
     "action_property": Exit.NEVER,
@@ -151,7 +150,7 @@ class TlaReport(SearchReport):
             return "only for a stale translation, not for the PlusCal algorithm"
         if not all(each.is_checked for each in algorithms):
             return "only for the TLA+ in the file, not for the PlusCal algorithm"
-        flags = [flag for each in algorithms for flag in each.flags if flag in FAIRNESS_FLAGS]
+        flags = [each.added_fairness for each in algorithms if each.added_fairness]
         if flags and self.has_liveness:
             return f"with the fairness that {flags[0]} has added to the PlusCal translation"
         return None

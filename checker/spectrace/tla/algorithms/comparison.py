@@ -7,6 +7,7 @@ grouping, the order of variables, and the positions in the messages of assertion
 from __future__ import annotations
 
 from collections.abc import Hashable, Iterator
+from dataclasses import replace
 from itertools import product
 
 from spectrace.base.errors import SpecErrors
@@ -31,24 +32,31 @@ def compare_translation(source: Source, location: Location, module: Module) -> A
     """The algorithm in `source`, beside the unresolved module that has some translation."""
     written = _Forms(module)
     try:
-        flags, translation = _translate_with_labels(source)
+        flags, translation = translate_with_labels(source)
         differences = written.list_differences(translation)
     except SpecErrors as error:
         first = error.diagnostics[0]
-        return Algorithm(location, "stale", f"the algorithm has an error: {first.message}")
+        place = f" in line {first.span.line}" if first.source is source else ""
+        hint = f"; {first.hint}" if first.hint else ""
+        problem = f"the algorithm has an error{place}: {first.message}{hint}"
+        return Algorithm(location, "stale", problem)
+    matching = Algorithm(
+        location, "matches", labels=translation.labels, warnings=translation.warnings
+    )
     if not differences:
-        return Algorithm(location, "matches", flags=flags, labels=translation.labels)
+        return replace(matching, flags=flags)
     if set(differences) <= {"Spec", "Next"}:
         endings = _ENDINGS if "Next" in differences else _ENDINGS[:1]
         for ending, fairness in product(endings, _FAIRNESS):
             more = (*flags, *fairness, *ending)
             if _matches_with(source, more, written):
-                return Algorithm(location, "matches", flags=more, labels=translation.labels)
+                return replace(matching, flags=more)
     names = ", ".join(differences[:_MOST_NAMES]) + (", …" if differences[_MOST_NAMES:] else "")
     return Algorithm(location, "stale", f"they differ in {names}")
 
 
-def _translate_with_labels(source: Source) -> tuple[tuple[str, ...], Translation]:
+def translate_with_labels(source: Source) -> tuple[tuple[str, ...], Translation]:
+    """The flags that the algorithm needs, and its translation. Raises SpecErrors."""
     flags: tuple[str, ...] = ()
     try:
         translation = translate(source)

@@ -56,6 +56,7 @@ class _Reader:
             hint = "; ".join(filter(None, [first.hint, *unchecked]))
             raise SpecErrors([replace(first, hint=hint), *others]) from None
         warnings = [_describe(each) for each in self.algorithms if each.problem and each.text]
+        warnings += [warning for each in self.algorithms for warning in each.warnings]
         if not is_chosen:
             unchecked = [_describe(each) for each in self.algorithms if not each.is_checked]
             warnings += [f"{description}; {CHOICES}" for description in unchecked]

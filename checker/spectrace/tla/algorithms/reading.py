@@ -55,7 +55,13 @@ def read_with_algorithm(
         module.implied["SPECIFICATION"] = "Spec"
         if "termination" in translation.options.switches:
             module.implied["PROPERTY"] = "Termination"
-    return module, replace(algorithm, flags=(), labels=translation.labels, text=translation.text)
+    return module, replace(
+        algorithm,
+        flags=(),
+        labels=translation.labels,
+        text=translation.text,
+        warnings=translation.warnings,
+    )
 
 
 def _find_end(source: Source, code: str) -> int:

@@ -28,6 +28,7 @@ _SELECTED_SYMBOL = re.compile(
 _PREDEFINED_NAME = re.compile(rb"(?<![\w\\])(?:Nat|Int|Real|BOOLEAN|STRING|TRUE|FALSE)\b")
 _UNUSUAL = re.compile(rf"{STRING}|[^ -~\t\n]")
 _MATHEMATICAL = re.compile("[¬×÷‥…‖‼⁇⁺ℕℤℝ〈〉\u2190-\u22ff\u25a0-\u25ff\u27c0-\u2aff]")
+ARROW_HINT = "functions and records are written with `|->`; `[S -> T]` is a set of functions"
 _HINTS = {
     r"!=": "write `#` or `/=` for inequality",
     r"^\s*\w+(\([\w\s,]*\))?\s*=[^=<>|]": "a definition needs `==`",
@@ -36,6 +37,7 @@ _HINTS = {
     r"\bLET\b(?!.*\bIN\b)": "every LET needs IN",
     r"\bEXCEPT\b(?!\s*!)": "an update is written `[f EXCEPT ![x] = e]`",
     r"\\[AE]\b[^:]*$": "a quantifier is written `\\A x \\in S : P`",
+    r"\[\s*\w+\s*(,|\\in|\|->)(?!.*CASE)[^\[\]]*[^|]->|\[\s*\w+\s*->[^\[\]{(<]*,": ARROW_HINT,
     r"//|/\*": "comments are written `\\* ...` or `(* ... *)`",
 }
 _GENERAL_HINT = "look for a missing operator, operand or comma here or just before"

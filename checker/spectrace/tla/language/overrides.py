@@ -45,8 +45,15 @@ def collect_overrides(config: Config, root: Module, loader: ModuleLoader) -> Ove
             continue
         symbol = find_symbol(module, name)
         is_variable = isinstance(symbol, syntax.Declaration) and symbol.is_variable
+        if is_variable and isinstance(value, Term):
+            loader.warnings.append(
+                f"{name.location}: `{name.text}` is a VARIABLE, so this value is ignored, as in "
+                "TLC; did you mean to declare it as a CONSTANT?"
+            )
+            continue
         if is_variable or isinstance(symbol, syntax.Primitive):
-            message = f"`{name.text}` cannot be replaced"
+            kind = "a VARIABLE" if is_variable else "a part of TLA+"
+            message = f"`{name.text}` is {kind}, and cannot be replaced"
             hint = "only constants and definitions can"
             raise errors.error(errors.CONFIGURATION, message, name.location, hint)
         replacements = overrides.by_name

@@ -9,7 +9,7 @@ from tree_sitter import Node
 
 from spectrace.base.source import Source
 from spectrace.tla.language import errors, syntax
-from spectrace.tla.language.grammar import parse_tree
+from spectrace.tla.language.grammar import ARROW_HINT, parse_tree
 from spectrace.tla.language.operators import OPERATORS, SYNONYMS
 from spectrace.tla.language.precedence import Occurrence, Operand, group
 from spectrace.tla.language.syntax import Construct, Expression, Parameter, Reference
@@ -272,7 +272,17 @@ class _Reader:
         return syntax.Selector(location, _POSITIONS.get(node.type) or self.name_of(node), [])
 
     def read_construct(self, node: Node) -> Expression:
+        if node.type == "set_of_functions":
+            self.check_arrow(node)
         return Construct(self.locate(node), _CONSTRUCTS[node.type], self.read_all(_children(node)))
+
+    def check_arrow(self, node: Node) -> None:
+        """The grammar takes the `x \\in S` of `[x \\in S -> e]` for a set."""
+        symbol = _children(node)[0].child_by_field_name("symbol")
+        if symbol is not None and symbol.type == "in":
+            arrow = next(child for child in node.children if child.type == "maps_to")
+            message = "expected `|->`, but found `->`"
+            raise errors.error(errors.SYNTAX, message, self.locate(arrow), ARROW_HINT)
 
     def read_fairness(self, node: Node) -> Expression:
         kind = Kind.WEAK_FAIRNESS if self.text_of(node).startswith("W") else Kind.STRONG_FAIRNESS

@@ -68,7 +68,7 @@ class Resolver:
         for name in module.extends:
             extended = self.lookup_module(name)
             for symbol in extended.exports.values():
-                self.add_import(symbol, name.location, is_local=False)
+                self.add_import(symbol, name.location, is_local=False, any_arity=True)
             module.assumptions += [a for a in extended.assumptions if a not in module.assumptions]
             module.parameter_free |= extended.parameter_free
             module.fixed_modules |= extended.fixed_modules
@@ -127,8 +127,13 @@ class Resolver:
         if not is_local:
             self.module.exports[symbol.name] = symbol
 
-    def add_import(self, symbol: Symbol, location: Location | None, is_local: bool) -> None:
-        """Of two symbols with the same name and form, the first stays, as in SANY."""
+    def add_import(
+        self, symbol: Symbol, location: Location | None, is_local: bool, any_arity: bool = False
+    ) -> None:
+        """Of two symbols with the same name and form, the first stays, as in SANY.
+
+        For EXTENDS, SANY does not compare their parameters.
+        """
         assert location is not None
         known = self.scope.get(symbol.name)
         if known is None or (_may_be_shadowed(known) and not _may_be_shadowed(symbol)):
@@ -137,7 +142,7 @@ class Resolver:
             origins = f"{_describe_origin(known)} and {_describe_origin(symbol)}"
             message = f"`{symbol.name}` is defined both {origins}"
             is_same_sort = isinstance(known, Declaration) == isinstance(symbol, Declaration)
-            if known.arities != symbol.arities or not is_same_sort:
+            if not (is_same_sort and (any_arity or known.arities == symbol.arities)):
                 raise errors.error(errors.DECLARED_TWICE, message, location, "rename one")
             self.warnings.append(f"{location}: {message}; the first is used")
         if not is_local:
@@ -337,6 +342,8 @@ class Resolver:
             hint = "`@` stands for the old value, in the new value of an EXCEPT"
         elif any(isinstance(unit, Symbol) and unit.name == name for unit in self.module.units):
             hint = "a name must be defined before it is used; recursion needs `RECURSIVE Op(_)`"
+        elif not providers and _precedes_arrow(reference.location):
+            hint = suggest_name(name, self.scope) or f"declare it; a record is `[{name} |-> e]`"
         elif providers:
             hint = f"add {providers[0]} to EXTENDS"
         else:
@@ -344,6 +351,14 @@ class Resolver:
         return errors.error(
             errors.UNKNOWN_NAME, f"unknown name `{shown}`", reference.location, hint
         )
+
+
+def _precedes_arrow(location: Location) -> bool:
+    """Is it the `a` of `[a -> ...`?"""
+    span = location.span
+    line = location.source.line(span.line)
+    is_first = line[: span.column - 1].rstrip().endswith("[")
+    return is_first and line[span.end_column - 1 :].lstrip().startswith("->")
 
 
 def _check_recursive_sections(units: list[syntax.Unit]) -> None:

@@ -35,7 +35,7 @@ def _write_process(algorithm: Algorithm, process: Routine, strength: str, width:
         prefix = stack(join("LET self == ", process.identity), "IN ")
     else:
         identity = process.identity[0].text
-    routines = [process, *_find_callees(algorithm, process)]
+    routines = [process, *find_callees(algorithm, process)]
     groups = [_list_conditions(routine, strength, identity) for routine in routines]
     conditions = [condition for group in groups for condition in group]
     if len(conditions) == 1 or len("".join(conditions)) <= width:
@@ -63,7 +63,7 @@ def _list_conditions(routine: Routine, strength: str, identity: str) -> list[str
     return conditions
 
 
-def _find_callees(algorithm: Algorithm, process: Routine) -> list[Routine]:
+def find_callees(algorithm: Algorithm, process: Routine) -> list[Routine]:
     """The procedures that it calls, and then those that each of them can reach."""
     procedures = {procedure.name: procedure for procedure in algorithm.procedures}
     names = list(process.calls)

@@ -121,6 +121,15 @@ def substitute(text: Text, replacements: Mapping[str, Text]) -> Text:
     return tuple(result)
 
 
+def find_names(text: Text) -> set[str]:
+    """The tokens that `substitute` could replace, except those with a prime."""
+    words = ["", *split_tokens(text), ""]
+    triples = zip(words, words[1:], words[2:], strict=False)
+    return {
+        word for before, word, after in triples if after != "'" and not _is_field(before, after)
+    }
+
+
 def _find_shift(shifts: list[dict[int, int]], column: int) -> int:
     for line in reversed(shifts):
         if starts := [start for start in line if start <= column]:

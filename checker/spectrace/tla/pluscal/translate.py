@@ -14,6 +14,7 @@ from spectrace.tla.pluscal.options import Options, read_options
 from spectrace.tla.pluscal.parse import parse_algorithm
 from spectrace.tla.pluscal.specification import SpecificationWriter
 from spectrace.tla.pluscal.tokens import TOO_DEEP, find_algorithm, make_token
+from spectrace.tla.pluscal.warnings import list_captures, list_mistranslations
 
 
 @dataclass(frozen=True)
@@ -41,6 +42,8 @@ class Translation:
     options: Options
     has_default_value: bool
     """Does it declare the constant `defaultInitValue`?"""
+    warnings: tuple[str, ...]
+    """Where it does not mean what the algorithm says, each with its location."""
 
 
 def translate(source: Source, flags: Sequence[str] = ()) -> Translation | None:
@@ -60,6 +63,7 @@ def translate(source: Source, flags: Sequence[str] = ()) -> Translation | None:
 
 def _translate_algorithm(source: Source, start: int, options: Options) -> Translation:
     algorithm = parse_algorithm(source, start, options)
+    warnings = list_captures(algorithm)
     expand_macros(algorithm)
     add_labels(algorithm, options)
     comments = rename_clashes(algorithm)
@@ -79,4 +83,6 @@ def _translate_algorithm(source: Source, start: int, options: Options) -> Transl
     }
     text = "".join(line.text + "\n" for line in lines)
     origins = tuple(line.origin for line in lines)
-    return Translation(text, origins, labels, start, options, algorithm.has_default_value)
+    warnings += list_mistranslations(algorithm, options)
+    distinct = tuple(dict.fromkeys(warnings))
+    return Translation(text, origins, labels, start, options, algorithm.has_default_value, distinct)

@@ -59,6 +59,13 @@ class Algorithm:
     """By the names of their actions; none unless the algorithm is checked."""
     text: str = ""
     """The translation that is checked, if it was made in memory."""
+    warnings: tuple[str, ...] = ()
+    """Where the translation that is checked does not mean what the algorithm says."""
+
+    @property
+    def added_fairness(self) -> str | None:
+        """The flag that explains fairness which only the translation has."""
+        return next((flag for flag in self.flags if flag in ("-wf", "-sf", "-wfNext")), None)
 
     @property
     def is_checked(self) -> bool:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
+from contextlib import suppress
 from enum import IntEnum
 from typing import NamedTuple
 
@@ -17,7 +18,7 @@ from spectrace.base.errors import (
 from spectrace.base.exits import Exit
 from spectrace.report.failures import failure_from
 from spectrace.tla.language import errors
-from spectrace.tla.replay import Behaviour, Failure
+from spectrace.tla.replay import Behaviour, Failure, Inspector
 from spectrace.tla.semantics.errors import AssertionFailed, EvaluationError, IncompleteState
 from spectrace.tla.semantics.evaluator import Step
 from spectrace.tla.semantics.model import Formula, Model
@@ -75,7 +76,7 @@ class Status(IntEnum):
     LIVENESS = 13
     ASSERT = 14
     EVALUATION = 75
-    INVARIANT_LEVEL = 76
+    INVARIANT_ERROR = 76
     MODULE = 150
     CONFIGURATION = 151
     ERROR = 255
@@ -172,7 +173,7 @@ def _describe_error(failure: Failure, error: EvaluationError, printer: TracePrin
     text = _explain(error, printer)
     is_assert = isinstance(error, AssertionFailed)
     is_at_start = is_initial(failure, model)
-    status = Status.ASSERT if is_assert and not is_at_start else Status.EVALUATION
+    status = _choose_status(failure, printer)
     if behaviour and is_at_start:
         state = printer.format_state(behaviour.initial)
         text += f"\nWhile working on the initial state:\n{state}"
@@ -188,11 +189,39 @@ def _describe_error(failure: Failure, error: EvaluationError, printer: TracePrin
         message = make_error(Code.ASSERT_FAILED, text)
     else:
         message = make_error(Code.GENERAL, UNEXPECTED + text)
-    is_temporal = formula in (*model.temporal_properties, *model.fairness)
-    if is_temporal or (printer.settings.mode != "bfs" and formula is None):
-        status = Status.ERROR
     shown = _show_behaviour(behaviour, printer) if behaviour else ()
     return Outcome(status, [message, *shown, _list_positions(error)])
+
+
+def _choose_status(failure: Failure, printer: TracePrinter) -> Status:
+    """The exit code of an evaluation error.
+
+    TLC's search repeats the step to find the positions, and ends with the code of that second
+    error. An invariant is not evaluated again in a state that was stored, and keeps its own code.
+    """
+    model = printer.model
+    formula = failure.formula
+    is_search = printer.settings.mode == "bfs"
+    if is_initial(failure, model):
+        return Status.EVALUATION if is_search else Status.ERROR
+    if formula in model.invariants and not (is_search and _is_cut(failure, printer)):
+        return Status.INVARIANT_ERROR
+    if not is_search:
+        return Status.LIVENESS if formula in model.action_properties else Status.ERROR
+    if isinstance(failure.error, AssertionFailed):
+        return Status.ASSERT
+    is_temporal = formula in (*model.temporal_properties, *model.fairness)
+    return Status.ERROR if is_temporal else Status.EVALUATION
+
+
+def _is_cut(failure: Failure, printer: TracePrinter) -> bool:
+    """Does a constraint exclude its last step?"""
+    assert failure.behaviour
+    *_, before, after = failure.behaviour.states
+    inspector = Inspector(printer.model, printer.evaluator)
+    with suppress(EvaluationError):
+        return not inspector.allows_step(before, after, len(failure.behaviour.steps))
+    return False
 
 
 def _say_failed(kind: str, formula: Formula | None, reason: str) -> str:
@@ -263,7 +292,7 @@ def describe_configuration(diagnostic: Diagnostic) -> Outcome:
         if match := re.fullmatch(pattern, diagnostic.message):
             is_level = code == Code.INVARIANT_LEVEL
             message = make_error(code, f"{match.expand(wording)}\n{text}")
-            return Outcome(Status.INVARIANT_LEVEL if is_level else Status.CONFIGURATION, [message])
+            return Outcome(Status.INVARIANT_ERROR if is_level else Status.CONFIGURATION, [message])
     status = Status.CONFIGURATION
     if diagnostic.message.startswith("expected ") or diagnostic.message.endswith("given twice"):
         status = Status.ERROR

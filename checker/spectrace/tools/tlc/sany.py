@@ -17,6 +17,7 @@ from spectrace.tla.algorithms import markers
 from spectrace.tla.language import errors, text
 from spectrace.tla.language.diagnose import diagnose, is_syntax_error
 from spectrace.tla.language.modules import ModuleLoader
+from spectrace.tla.pluscal.tokens import find_algorithm
 from spectrace.tools.tlc.traces import format_span, name_module
 
 FAILURE = 255
@@ -129,6 +130,8 @@ def _parse_file(name: str, options: _Options, emit: Callable[[str], None]) -> in
         resolves=options.resolves,
         checks_levels=options.checks_levels,
     )
+    for each in dict.fromkeys(loader.sources):
+        _report_algorithm_errors(each, emit)
     warnings = [w for w in _list_warnings(loader) if int(w.code) not in options.suppressed]
     emit(render_parsing(loader.sources or [source], found, warnings))
     if any(map(is_syntax_error, found)):
@@ -139,6 +142,19 @@ def _parse_file(name: str, options: _Options, emit: Callable[[str], None]) -> in
     if not found and not escalated:
         return 0
     return SEMANTIC_FAILURE if found or min(escalated) < BOTH_CHANGED else ESCALATED_IN_PARSING
+
+
+def _report_algorithm_errors(source: Source, emit: Callable[[str], None]) -> None:
+    """As in SANY, they are printed if there is a translation, and do not change the exit code."""
+    if not markers.BEGIN.search(source.text) or find_algorithm(source.text) is None:
+        return
+    from spectrace.tla.algorithms.comparison import translate_with_labels  # slow to import
+    from spectrace.tools.tlc.translate import report_errors
+
+    try:
+        translate_with_labels(source)
+    except SpecErrors as error:
+        report_errors(error, emit)
 
 
 def _list_warnings(loader: ModuleLoader) -> Iterator[Diagnostic]:

@@ -106,12 +106,21 @@ class Session(TlaLoader):
         return opened
 
     def _write_warnings(self, model: Model) -> None:
-        """-nowarning does not hide a stale translation: the verdict is not on the algorithm."""
+        """-nowarning does not hide that the verdict may not be on the PlusCal algorithm."""
         algorithms = (each for each in model.algorithms if each.translation == "stale")
-        stale = tuple(f"{algorithm.location.place}: " for algorithm in algorithms)
+        urgent = tuple(f"{algorithm.location.place}: " for algorithm in algorithms)
+        for algorithm in model.algorithms:
+            urgent += algorithm.warnings
+            if algorithm.added_fairness and model.temporal_properties:
+                text = (
+                    f"{algorithm.location.place}: the translation has fairness that the PlusCal "
+                    f"algorithm lacks; unless it was made with {algorithm.added_fairness}, it is "
+                    "stale: use `spectrace tlc --translate`"
+                )
+                self.writer.write_warning(text, is_urgent=True)
         for warning in model.warnings:
             text = warning.replace(CHOICES, f"{CHOICES}, or use `spectrace tlc --translate`")
-            self.writer.write_warning(text, is_urgent=warning.startswith(stale))
+            self.writer.write_warning(text, is_urgent=warning.startswith(urgent))
 
     def describe_exception(self, error: Exception) -> Outcome:
         if isinstance(error, SpecErrors):

@@ -47,16 +47,18 @@ def run_translator(arguments: Sequence[str], emit: Emit = print) -> int:
     try:
         _translate_file(_find_file(arguments), arguments[:-1], emit)
     except SpecErrors as error:
-        for each in error.diagnostics:
-            message = f"{each.message}; {each.hint}" if each.hint else each.message
-            emit(
-                _format_error(f"{message}\n    at line {each.span.line}, column {each.span.column}")
-            )
+        report_errors(error, emit)
     except UsageError as error:
         emit(_format_error(f"{error.text}; {error.hint}" if error.hint else error.text))
     else:
         return 0
     return FAILED
+
+
+def report_errors(error: SpecErrors, emit: Emit) -> None:
+    for each in error.diagnostics:
+        message = f"{each.message}; {each.hint}" if each.hint else each.message
+        emit(_format_error(f"{message}\n    at line {each.span.line}, column {each.span.column}"))
 
 
 def _format_error(message: str) -> str:
@@ -86,6 +88,8 @@ def _translate_file(path: Path, flags: Sequence[str], emit: Emit) -> None:
     switches = translation.options.switches  # also those in the file
     if "reportLabels" in switches:
         _report_added_labels(translation, emit)
+    for warning in translation.warnings:
+        emit(f"Warning: {warning}")
     emit("Parsing completed.\nTranslation completed.")
     _insert(module, gap, translation.text.removesuffix("\n").split("\n"))
     if "noold" not in switches:
