@@ -310,10 +310,10 @@ def test_the_audit_notices_a_missed_violation(
     if sampled:
         monkeypatch.setattr(SearchAudit, "_search_breadth_first", lambda self: None)
     outcome = cli("check", "LockCareless.cfg", "--engine", "compiled")
-    assert outcome.code == 71 and "Exclusive is violated" in outcome.err
+    assert outcome.code == 71 and "Exclusive is false" in outcome.err
     with thresholds.lowered(thresholds.DIVIDED_AUDIT):
         outcome = cli("check", "LockCareless.cfg", "--engine", "compiled", "--threads", "7")
-    assert outcome.code == 71 and "Exclusive is violated" in outcome.err
+    assert outcome.code == 71 and "Exclusive is false" in outcome.err
 
 
 @pytest.mark.parametrize("merging", ["VIEW Seen", "SYMMETRY Both"])
@@ -333,7 +333,7 @@ Both == Permutations(P)
     config = f"CONSTANT P = {{a, b}} INIT Init NEXT Next INVARIANT First {merging}"
     Path("Pick.cfg").write_text(config)
     result = spectrace.check("Pick.tla", engine="compiled")
-    warning = f"the {merging.split()[0]} hides a violation: without it, First is violated"
+    warning = f"the {merging.split()[0]} hides a violation: without it, First is false"
     assert result.verdict == "holds" and warning in result.warnings
     with thresholds.lowered(thresholds.DIVIDED_AUDIT):
         assert warning in spectrace.check("Pick.tla", engine="compiled", threads=7).warnings

@@ -19,7 +19,7 @@ from spectrace.models.search import Path
 from spectrace.report.display import StateChange
 from spectrace.report.explanations.explain import Reason
 from spectrace.report.explanations.stuck import BlockedAction
-from spectrace.report.text import Lines
+from spectrace.report.text import Lines, make_title
 
 if TYPE_CHECKING:
     from spectrace.report.diagrams.diagram import Diagram
@@ -41,7 +41,7 @@ class ShownTrace(Protocol):
     @property
     def labels(self) -> list[str]: ...
     def trace(self) -> Trace: ...
-    def lines(self) -> Lines: ...
+    def lines(self, head: str = "initially") -> Lines: ...
     def data(self) -> Any: ...
     def itf(self) -> dict[str, Any]: ...
     def diagram(self, **fields: Any) -> Diagram: ...
@@ -138,6 +138,10 @@ class Presenter(ABC):
     @property
     def title(self) -> str:
         return " · ".join(self.names)
+
+    @property
+    def title_with_sizes(self) -> str:
+        return make_title(*self.names, self.format_sizes(defaults=False)).plain
 
     @abstractmethod
     def format_sizes(self, defaults: bool = True) -> str:

@@ -244,8 +244,8 @@ class SpecTrace:
     def trace(self) -> Trace:
         return self.presenter.namer.trace(self.plain)
 
-    def lines(self) -> text.Lines:
-        return text.format_trace(self.presenter.instance, self.plain)
+    def lines(self, head: str | None = None) -> text.Lines:
+        return text.format_trace(self.presenter.instance, self.plain, head)
 
     def data(self) -> Any:
         return JsonEncoder(self.presenter.instance).trace(self.plain)

@@ -20,13 +20,15 @@ from spectrace.base.deadline import (
 )
 from spectrace.base.meter import Meter, WorkLimitExceeded
 from spectrace.checking.auditing.budget import Budget, deadline
+from spectrace.checking.auditing.disagreement import report_refutation
 from spectrace.checking.auditing.interface import Refuted
 from spectrace.checking.auditing.reference import ReferenceSearch
-from spectrace.checking.spec.audit_reference import SpecReference, disagreement
+from spectrace.checking.spec.audit_reference import make_audited
 from spectrace.engines.results import AuditSummary
 from spectrace.engines.smt.plan import STEP_BOUND
 from spectrace.engines.smt.unbounded.consistency import Excluded
 from spectrace.engines.smt.unbounded.theories.defaults import assume_default_thresholds
+from spectrace.models.spec import SpecMachine
 from spectrace.proving.encoding_audit import EncodingAudit, EncodingAuditor
 from spectrace.proving.proof import Proof
 from spectrace.proving.sizes import LEVELS, Sizes, open_sizes, small_instances
@@ -127,10 +129,10 @@ def audit_claim(
     except (TimeLimitExceeded, MemoryLimitExceeded) as limit:
         stopped_by = limit.kind
     except Refuted as refuted:
-        raise disagreement(searches[-1].instance, refuted, "the proof") from None
+        raise report_refutation(searches[-1].machine, refuted, "the proof") from None
     except NoInitialValue as error:  # when a small instance is bound
-        raise disagreement(
-            claim.instance, Refuted(f"{error.text} ({error.hint})"), "the proof"
+        raise report_refutation(
+            SpecMachine(claim.instance), Refuted(f"{error.text} ({error.hint})"), "the proof"
         ) from None
     encoding = None
     if claim.proof is not None:
@@ -166,7 +168,7 @@ def _audit_encoding(
     except Excluded as excluded:
         finding = f"this trace is possible, while in the encoding {excluded}"
         refuted = Refuted(finding, excluded.trace)
-        raise disagreement(excluded.instance, refuted, "the proof") from None
+        raise report_refutation(SpecMachine(excluded.instance), refuted, "the proof") from None
     return auditor.summary, None
 
 
@@ -176,8 +178,8 @@ class ClaimSearch(ReferenceSearch):
     def __init__(self, instance: Instance, claim: Claim, units: float) -> None:
         meter = Meter(units)
         # A proof for any size says that it ignores the capacity of the network.
-        reference = SpecReference(instance, meter, claim.deadlock, claim.any_size)
-        super().__init__(reference, meter, claim.max_depth)
+        model = make_audited(instance, claim.deadlock, claim.any_size)
+        super().__init__(model, meter, claim.max_depth)
         self.instance = instance
         self.claim = claim
         self.walks = 0
@@ -209,7 +211,7 @@ class ClaimSearch(ReferenceSearch):
                 following
                 for following in self.expand(path)
                 if following.step
-                and following.step[0].kind in OWN_STEPS
+                and following.step.action.kind in OWN_STEPS
                 and following.state != path.state
             ]
             path = random.choice(choices) if choices else None

@@ -10,6 +10,8 @@ from spectrace.base.errors import AuditError
 from spectrace.base.version import __version__
 
 if TYPE_CHECKING:
+    from spectrace.checking.auditing.interface import Refuted
+    from spectrace.models.machine import StateMachine
     from spectrace.report.text import Lines
 
 
@@ -25,6 +27,22 @@ def report_bug(title: str, engine: str, finding: str, trace: Lines) -> AuditErro
     return AuditError(
         "\n".join(lines), "please report it with the spec; the same request gives the same result"
     )
+
+
+def report_refutation(machine: StateMachine, refuted: Refuted, engine: str) -> AuditError:
+    from spectrace.models.opening import make_presenter  # slow to import
+    from spectrace.models.search import Path
+
+    presenter = make_presenter(machine)
+    trace = refuted.trace
+    is_stored = isinstance(trace, Path) and not trace.from_start
+    if isinstance(trace, Path):
+        trace = presenter.make_trace(trace)
+    lines = []
+    if trace is not None:
+        shown = presenter.show(trace)
+        lines = shown.lines("from this stored state") if is_stored else shown.lines()
+    return report_bug(presenter.title_with_sizes, engine, refuted.finding, lines)
 
 
 def add_reproducer(error: AuditError, words: Iterable[str]) -> None:

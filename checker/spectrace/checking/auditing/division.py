@@ -16,7 +16,7 @@ from spectrace.base.deadline import TimeLimitExceeded, enforce_deadline
 from spectrace.base.errors import AuditError
 from spectrace.base.meter import Meter
 from spectrace.checking.auditing.budget import FINISHING_FACTOR
-from spectrace.checking.auditing.interface import Engine, Reference
+from spectrace.checking.auditing.interface import AuditedModel, Engine
 from spectrace.checking.auditing.search import (
     BREADTH_FIRST_SHARE,
     SEED,
@@ -36,12 +36,12 @@ SAMPLE_PARTS = 4
 BREADTH_FIRST, FLAGS, HIDDEN = range(SAMPLE_PARTS, SAMPLE_PARTS + 3)
 
 
-def make_audit(reference: Reference, engine: Engine, result: Result, meter: Meter) -> SearchAudit:
+def make_audit(model: AuditedModel, engine: Engine, result: Result, meter: Meter) -> SearchAudit:
     may_complete = result.distinct_states * UNITS_PER_STATE <= FINISHING_FACTOR * meter.limit
     # On disk, each part would read all states to look its own up.
     if may_complete or meter.limit < MIN_UNITS or not isinstance(engine.search, MemorySearch):
-        return SearchAudit(reference, engine, result, meter)
-    return DividedAudit(reference, engine, result, meter)
+        return SearchAudit(model, engine, result, meter)
+    return DividedAudit(model, engine, result, meter)
 
 
 class Coverage(NamedTuple):
@@ -115,7 +115,7 @@ class AuditPart(SearchAudit):
     """Its meter has the whole budget as its limit, so that it can finish a costly state."""
 
     def __init__(self, whole: DividedAudit, number: int) -> None:
-        super().__init__(whole.reference, whole.engine, whole.result, whole.meter)
+        super().__init__(whole.model, whole.engine, whole.result, whole.meter)
         self._number = number
         self._random = Random(SEED + number)
         self._sample = whole._sample[number::SAMPLE_PARTS]

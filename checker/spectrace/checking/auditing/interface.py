@@ -1,46 +1,17 @@
-"""What an audit needs of a language: its reference semantics, and a finished native search."""
+"""What an audit needs of a language: a state machine, and a finished native search."""
 
 from __future__ import annotations
 
-from collections.abc import Hashable, Iterator
+from collections.abc import Callable
 from random import Random
-from typing import TYPE_CHECKING, Any, Protocol
-
-from spectrace.base.fast_dataclass import dataclass
+from typing import TYPE_CHECKING, Any, NamedTuple, Protocol
 
 if TYPE_CHECKING:
-    from spectrace.base.errors import AuditError
     from spectrace.engines.native.searching.states import StateStore
     from spectrace.engines.native.searching.worker import Rows
     from spectrace.engines.results import Trace
-
-
-@dataclass(frozen=True, slots=True)
-class Path:
-    """A state and the steps that led to it. Each language has its own states and steps."""
-
-    state: Any
-    previous: Path | None = None
-    step: Any = None
-    depth: int = 0
-    from_start: bool = True
-    """False if it begins in a stored or a spliced state."""
-
-    def then(self, step: Any, state: Any) -> Path:
-        return Path(state, self, step, self.depth + 1, self.from_start)
-
-    def refute(self, finding: str) -> Refuted:
-        """The exception for a finding in the last state."""
-        return Refuted(finding, self)
-
-    def unwind(self) -> tuple[Any, list[Any]]:
-        """The first state, and the steps from there."""
-        steps = []
-        path = self
-        while path.previous:
-            steps.append(path.step)
-            path = path.previous
-        return path.state, steps[::-1]
+    from spectrace.models.machine import ModelError, StateMachine
+    from spectrace.models.search import Path
 
 
 class Refuted(Exception):
@@ -52,36 +23,19 @@ class Refuted(Exception):
         self.trace = trace
 
 
-class Reference(Protocol):
-    """A model as its reference interpreter runs it.
+class AuditedModel(NamedTuple):
+    """A model that an engine has found to be correct."""
 
-    The methods count their work on the active meter, and raise Refuted at a violation, a deadlock
-    or an evaluation error.
-    """
-
-    witnessed: set[str]
-    """The `reachable` properties that were true in a state that was checked."""
-
-    def key(self, path: Path) -> Hashable:
-        """The last state, with anything else of the path that the model can read."""
-
-    def list_initial(self, random: Random | None) -> Iterator[Any]:
-        """The initial states; with `random`, at most one."""
-
-    def list_steps(self, path: Path, random: Random | None) -> Iterator[list[Path]]:
-        """The steps of each action from the last state; with `random`, in a random order."""
-
-    def check_step(self, path: Path) -> bool:
-        """Checks the last step, or else the start. Returns whether it is within the bound."""
-
-    def check_state(self, path: Path) -> None:
-        """Checks the properties of the last state."""
-
-    def check_temporal(self) -> bool:
-        """Checks the properties of the whole graph. Returns whether any were decided."""
-
-    def report(self, refuted: Refuted) -> AuditError:
-        """The error that shows a refutation."""
+    machine: StateMachine
+    """It must run the reference interpreter."""
+    deadlock: bool
+    """Is a deadlock a failure?"""
+    excuses: Callable[[ModelError], bool] | None = None
+    """Does the verdict allow this error of a step?"""
+    has_lower_limits: bool = False
+    """May a value be too large for the interpreter, but not for the engine?"""
+    check_temporal: Callable[[], bool] | None = None
+    """Checks the properties of the whole graph. Returns whether any were decided."""
 
 
 class Engine(Protocol):

@@ -7,11 +7,14 @@ but the breadth-first search cannot continue.
 from __future__ import annotations
 
 from collections import deque
-from collections.abc import Hashable, Iterator
+from collections.abc import Hashable, Iterator, Sequence
 from random import Random
 
-from spectrace.base.meter import Meter
-from spectrace.checking.auditing.interface import Path, Reference
+from spectrace.base.errors import BindError
+from spectrace.base.meter import Meter, WorkLimitExceeded
+from spectrace.checking.auditing.interface import AuditedModel, Refuted
+from spectrace.models.machine import Action, ModelError, Property
+from spectrace.models.search import Path
 
 UNITS_PER_VARIABLE = 2  # the work of hashing and copying a state
 
@@ -19,15 +22,20 @@ UNITS_PER_VARIABLE = 2  # the work of hashing and copying a state
 class ReferenceSearch:
     """Reaches states breadth first and along random walks. Its methods raise `Refuted`."""
 
-    def __init__(self, reference: Reference, meter: Meter, max_depth: int | None = None) -> None:
+    def __init__(self, model: AuditedModel, meter: Meter, max_depth: int | None = None) -> None:
         """`max_depth`: the claim is only about traces of at most this many steps."""
-        self.reference = reference
+        self.model = model
+        self.machine = model.machine
         self.meter = meter
         self.max_depth = max_depth
         self.checked: set[Hashable] = set()
         self.depth = 0  # the most steps from an initial state that were checked
         self.transitions = 0  # from the states that were expanded
         self.complete = False  # has the breadth-first search checked every state?
+        self.witnessed: set[str] = set()  # the `reachable` properties that were true somewhere
+        self._properties: dict[str, list[Property]] = {"initial": [], "step": [], "state": []}
+        for prop in (*self.machine.properties, *self.machine.conditions):
+            self._properties.get(prop.kind, self._properties["state"]).append(prop)
         self._initial = self.initial_paths()
         self._queued: set[Hashable] = set()
         self._queue: deque[Path] = deque()
@@ -58,9 +66,14 @@ class ReferenceSearch:
 
     def initial_paths(self, random: Random | None = None) -> Iterator[Path]:
         """Checks and yields the initial states within the bound; with `random`, at most one."""
-        for path in map(Path, self.reference.list_initial(random)):
-            if self.check_step(path) and self.check_state(path):
-                yield path
+        try:
+            for path in map(Path, self.machine.initial_states(random)):
+                if self.check_step(path) and self.check_state(path):
+                    yield path
+        except ModelError as error:
+            raise self._blame("the initial state", error, None) from None
+        except BindError as error:
+            raise Refuted(error.text) from None
 
     def expand(self, path: Path) -> Iterator[Path]:
         """Checks the steps from a state and their targets, and yields those to continue from."""
@@ -69,27 +82,80 @@ class ReferenceSearch:
 
     def list_successors(self, path: Path) -> list[Path]:
         """Checks the steps from a state, and returns those that stay within the bound."""
-        steps = [step for steps in self.reference.list_steps(path, None) for step in steps]
+        steps = [step for steps in self._list_steps(path, [None]) for step in steps]
         self.transitions += len(steps)
         return list(filter(self.check_step, steps))
 
     def check_step(self, path: Path) -> bool:
-        """Checks the last step. Returns whether it stays within the bound."""
-        return self.reference.check_step(path)
+        """Checks the last step, or else the start. Returns whether it is within the bound."""
+        machine = self.machine
+        is_step = path.previous or path.from_start  # a stored state has no way that leads to it
+        for prop in self._properties["step" if path.previous else "initial"] if is_step else ():
+            if not self._holds(prop, path):
+                raise Refuted(f"{prop.name} is false of the {_name_end(path)}", path)
+        for bound in machine.bounds:
+            if not self._holds(bound, path):
+                if machine.checks_beyond_bound:
+                    self._check_properties(path)
+                return False
+        for claim in machine.refinements if is_step else ():
+            if not self._holds(claim, path):
+                raise Refuted(f"{claim.name} does not allow the {_name_end(path)}", path)
+        return True
 
     def check_state(self, path: Path) -> bool:
         """Checks the last state. Returns whether to continue from it."""
         self.meter.spend(1 + UNITS_PER_VARIABLE * len(path.state))
-        key = self.reference.key(path)
+        key = self.key(path)
         if key not in self.checked:
-            self.reference.check_state(path)
+            self._check_properties(path)
             self.checked.add(key)
             if path.from_start:
                 self.depth = max(self.depth, path.depth)
         return True
 
+    def key(self, path: Path) -> Hashable:
+        """The last state, with anything else of the path that the model can read."""
+        key = self.machine.key(path.state)
+        return (key, path.depth) if self.machine.reads_level else key
+
+    def _check_properties(self, path: Path) -> None:
+        for prop in self._properties["state"]:
+            holds = self._holds(prop, path)
+            if not holds and prop.kind in ("invariant", "lemma"):
+                raise Refuted(f"{prop.name} is false", path)
+            if holds and prop.kind == "reachable":
+                self.witnessed.add(prop.name)
+
+    def _holds(self, prop: Property, path: Path) -> bool:
+        try:
+            return prop.holds(path.before, path.state, path.depth + 1)
+        except ModelError as error:
+            raise self._blame(prop.name, error, path) from None
+
+    def _blame(self, name: str, error: ModelError, path: Path | None) -> BaseException:
+        if error.is_limit and self.model.has_lower_limits:
+            return WorkLimitExceeded()
+        where = f" ({error.where})" if error.where else ""
+        return Refuted(f"{name} has a spec fault: {error.message}{where}", path)
+
+    def _list_steps(self, path: Path, actions: Sequence[Action | None]) -> Iterator[list[Path]]:
+        """The steps of each action in turn. None stands for all actions at once."""
+        is_stuck = True
+        for action in actions:
+            paths = []
+            for step in self.machine.steps(path.state, action, level=path.level):
+                is_stuck = False
+                if not step.error:
+                    paths.append(path.then(step))
+                elif not (self.model.excuses and self.model.excuses(step.error)):
+                    raise self._blame(step.action.name, step.error, path)
+            yield paths
+        if is_stuck and self.model.deadlock and not self._holds(self.machine.terminal, path):
+            raise Refuted("there is a deadlock", path)
+
     def _enqueue(self, path: Path) -> None:
-        key = self.reference.key(path)
+        key = self.key(path)
         if key not in self._queued:
             self._queued.add(key)
             self._queue.append(path)
@@ -99,9 +165,14 @@ class ReferenceSearch:
 
         That is cheaper than trying all.
         """
-        for steps in self.reference.list_steps(path, random):
+        actions = self.machine.actions
+        for steps in self._list_steps(path, random.sample(actions, len(actions))):
             if changes := [step for step in steps if step.state != path.state]:
                 following = random.choice(changes)
                 if self.check_step(following) and self.check_state(following):
                     return following
         return None
+
+
+def _name_end(path: Path) -> str:
+    return "last step" if path.previous else "initial state"

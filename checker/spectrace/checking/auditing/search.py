@@ -33,10 +33,12 @@ from spectrace.base.deadline import (
 )
 from spectrace.base.meter import Meter, WorkLimitExceeded
 from spectrace.checking.auditing.budget import FINISHING_FACTOR, Budget, deadline
-from spectrace.checking.auditing.interface import Engine, Path, Reference, Refuted
+from spectrace.checking.auditing.disagreement import report_refutation
+from spectrace.checking.auditing.interface import AuditedModel, Engine, Refuted
 from spectrace.checking.auditing.reference import ReferenceSearch
 from spectrace.engines.native.searching.worker import Rows
 from spectrace.engines.results import AuditSummary, Result, Verdict
+from spectrace.models.search import Path
 
 BREADTH_FIRST_SHARE = 0.2  # of the budget; the weights in `_list_checks` divide the rest
 FINISHING_SHARE = 1.25  # it continues if it is expected to finish within this
@@ -63,8 +65,8 @@ Check = Callable[[float], None]
 class SearchAudit(ReferenceSearch):
     """Call `run` once. The limit of `meter` is the budget."""
 
-    def __init__(self, reference: Reference, engine: Engine, result: Result, meter: Meter) -> None:
-        super().__init__(reference, meter)
+    def __init__(self, model: AuditedModel, engine: Engine, result: Result, meter: Meter) -> None:
+        super().__init__(model, meter)
         self.engine = engine
         self.store = engine.search
         self.result = result
@@ -86,7 +88,7 @@ class SearchAudit(ReferenceSearch):
             self._check_within(deadline(self.units, end), max_memory)
             self._compare_totals()
         except Refuted as refuted:
-            raise self.reference.report(refuted) from None
+            raise report_refutation(self.machine, refuted, "the search") from None
         except KeyboardInterrupt:
             return result.with_(verdict=Verdict.UNKNOWN, stopped_by="interrupt", exhaustive=False)
         summary = AuditSummary(
@@ -108,11 +110,11 @@ class SearchAudit(ReferenceSearch):
                 with self.store.halting_at(end):
                     self._search_breadth_first()
                     self._check_parts()
-                if self.complete:
+                if self.complete and self.model.check_temporal:
                     # It builds the graph again, so it gets a budget of its own.
                     self.meter.limit = self.meter.spent + FINISHING_FACTOR * self.units
                     with suppress(WorkLimitExceeded):
-                        self._liveness = self.reference.check_temporal()
+                        self._liveness = self.model.check_temporal()
         except (TimeLimitExceeded, MemoryLimitExceeded) as limit:
             self._stopped_by = limit.kind
 
@@ -169,7 +171,7 @@ class SearchAudit(ReferenceSearch):
     def check_step(self, path: Path) -> bool:
         is_within = super().check_step(path)
         if not is_within and not (self.result.cut or self.result.excluded):
-            raise path.refute("the bound cuts this state, though the search has cut nothing")
+            raise Refuted("the bound cuts this state, though the search has cut nothing", path)
         return is_within
 
     def check_state(self, path: Path) -> bool:
@@ -178,8 +180,8 @@ class SearchAudit(ReferenceSearch):
             return False  # another state was explored in its place
         super().check_state(path)
         for name in self._unreached:
-            if name in self.reference.witnessed:
-                raise path.refute(f"{name} is reached")
+            if name in self.witnessed:
+                raise Refuted(f"{name} is reached", path)
         return True
 
     def list_successors(self, path: Path) -> list[Path]:
@@ -195,19 +197,19 @@ class SearchAudit(ReferenceSearch):
         """`row` stands for the last state, so it must have the same successors up to merging."""
         rows = self._expand_natively(row)
         if rows is None:
-            return path.refute("there is no failure where the machine code now reports one")
+            return Refuted("there is no failure where the machine code now reports one", path)
         found = {successor.tobytes() for successor in rows}
         for key, step in expected.items():
             if key not in found and key != row.tobytes():
-                return step.refute("there is a step that the machine code does not take")
+                return Refuted("there is a step that the machine code does not take", step)
         # A reduction makes room in a network that is full for the reference.
         if found - expected.keys() - {row.tobytes()} and not self.result.reduced:
-            return path.refute("the machine code takes a step from here that does not exist")
+            return Refuted("the machine code takes a step from here that does not exist", path)
         return None
 
     def _record(self, path: Path) -> Rows:
         """The row of the last state, which must turn out to be stored."""
-        key = self.reference.key(path)
+        key = self.key(path)
         if key not in self._recorded:
             row = self._encode(path)
             self._recorded[key] = row, path
@@ -292,7 +294,7 @@ class SearchAudit(ReferenceSearch):
             # An error that only the machine code has may be the overflow of a guessed capacity.
             if found != expected and not found & ~expected & engine.error_flags:
                 name = engine.flag_names[(found ^ expected).bit_length() - 1]
-                raise path.refute(f"{name} has another value in this state, which is made up")
+                raise Refuted(f"{name} has another value in this state, which is made up", path)
             self._spliced += 1
 
     def _expand_sample(self, until: float) -> None:
@@ -307,10 +309,10 @@ class SearchAudit(ReferenceSearch):
             if stored is None:  # `_compare_totals` reports it
                 return
             if not self.engine.is_equivalent(path, self._decode(stored)):
-                raise path.refute("the search has stored a different state in place of this one")
+                raise Refuted("the search has stored a different state in place of this one", path)
             renamed = replace(path, state=self.engine.rename(path.state, self._random))
             if self._identify(self._encode(renamed)) != self._identify(row):
-                raise path.refute("this state has another canonical form after a renaming")
+                raise Refuted("this state has another canonical form after a renaming", path)
             if self.meter.spent >= until:
                 return
 
@@ -323,7 +325,7 @@ class SearchAudit(ReferenceSearch):
 
     def _look_for_hidden(self, until: float) -> None:
         """A view may lose states by design, so a violation among those is only a warning."""
-        plain = ReferenceSearch(self.reference, self.meter)
+        plain = ReferenceSearch(self.model, self.meter)
         try:
             plain.search(pause_at=(self.meter.spent + until) / 2)
             if not plain.complete:
@@ -355,11 +357,11 @@ class SearchAudit(ReferenceSearch):
 
     def _require_stored(self) -> None:
         if path := self._find_missing(self._reached):
-            raise path.refute("a state is reachable that the search has not explored")
+            raise Refuted("a state is reachable that the search has not explored", path)
 
     def _require_witnesses(self, where: str) -> None:
         for name in self.result.witnesses:
-            if name not in self.reference.witnessed:
+            if name not in self.witnessed:
                 raise Refuted(f"{name} is false {where}")
 
     def _compare_counts(self) -> None:
@@ -388,8 +390,8 @@ class SearchAudit(ReferenceSearch):
 
     def _expand_stored(self, row: Rows) -> None:
         path = self._decode(row)
-        if not self.reference.check_step(path):
-            raise path.refute("this stored state is outside the bound")
+        if not super().check_step(path):
+            raise Refuted("this stored state is outside the bound", path)
         self.check_state(path)
         self.list_successors(path)
 
@@ -399,7 +401,7 @@ class SearchAudit(ReferenceSearch):
         with suppress(WorkLimitExceeded):
             self._expand_stored(row)
         self._require_stored()
-        raise self.engine.decode(row).refute(finding)
+        raise Refuted(finding, self.engine.decode(row))
 
     def _find_missing(self, wanted: dict[bytes, tuple[Rows, T]]) -> T | None:
         """What goes with the first of these different rows that is not stored.

@@ -14,14 +14,15 @@ import numpy as np
 from spectrace.base.meter import Meter
 from spectrace.checking.auditing.budget import Budget
 from spectrace.checking.auditing.division import make_audit
-from spectrace.checking.auditing.interface import Path
-from spectrace.checking.spec.audit_reference import SpecReference
+from spectrace.checking.auditing.interface import Refuted
+from spectrace.checking.spec.audit_reference import make_audited
 from spectrace.engines.native.codegen.property_bits import predicate_bits
 from spectrace.engines.native.kernels import event_fields as e
 from spectrace.engines.native.searching.memory import address_of
 from spectrace.engines.native.searching.worker import Rows
 from spectrace.engines.replay import evaluate_property
 from spectrace.engines.results import Limits, Result, Verdict
+from spectrace.models.search import Path
 from spectrace.sizing import widening
 from spectrace.spec.semantics.interpreter import EvaluationError, State
 from spectrace.spec.typed.capacities import has_capacities
@@ -55,8 +56,8 @@ def audit_instance(
     if result.verdict is not Verdict.HOLDS:  # the search has not come to these
         plain = replace(plain, temporal=(), refinements=())
     # The reduction drops useless messages, so they do not count against a declared capacity.
-    reference = SpecReference(plain, meter, exploration.deadlock, result.reduced)
-    audit = make_audit(reference, SpecEngine(exploration, meter), result, meter)
+    model = make_audited(plain, exploration.deadlock, result.reduced)
+    audit = make_audit(model, SpecEngine(exploration, meter), result, meter)
     return audit.run(exploration.end, limits.max_memory)
 
 
@@ -95,7 +96,7 @@ class SpecEngine:
         state = self._reduce(path.state)
         for name, t in self._guessed.items():
             if not is_member(state[name], t):
-                raise path.refute(f"`{name}` exceeds the capacity with which the search ended")
+                raise Refuted(f"`{name}` exceeds the capacity with which the search ended", path)
         return self.search.canonical(np.array(self._layout.pack(state), np.uint64))
 
     def decode(self, row: Rows) -> Path:
@@ -132,7 +133,7 @@ class SpecEngine:
                 if value.kind is ErrorKind.OVERFLOW:
                     return None
                 if index not in partial:
-                    raise path.refute(f"{prop.name} has a spec fault: {value.text}")
+                    raise Refuted(f"{prop.name} has a spec fault: {value.text}", path)
 
         def is_set(kind: str, value: bool | EvaluationError) -> bool:
             if isinstance(value, EvaluationError):

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from contextlib import contextmanager
+from functools import partial
 from random import Random
 from typing import TYPE_CHECKING
 
@@ -12,17 +13,19 @@ import numpy as np
 from spectrace.base.meter import Meter
 from spectrace.checking.auditing.budget import Budget
 from spectrace.checking.auditing.division import make_audit
-from spectrace.checking.auditing.interface import Path
-from spectrace.checking.tla.audit_reference import TlaReference
+from spectrace.checking.auditing.interface import AuditedModel, Refuted
+from spectrace.checking.tla.liveness import confirm_liveness
 from spectrace.engines.native.kernels.heap import heap_fields as h
 from spectrace.engines.native.searching.worker import Rows
 from spectrace.engines.native.tla.heap import STEPS
 from spectrace.engines.results import Limits, Result
+from spectrace.models.machine import ModelError, State
+from spectrace.models.search import Path
+from spectrace.models.tla import TlaMachine
 from spectrace.tla.replay import Inspector, rehearse
-from spectrace.tla.semantics.errors import EvaluationError
 from spectrace.tla.semantics.symmetry import permute
 from spectrace.tla.semantics.terms import Kind
-from spectrace.tla.semantics.values import Function, State, Value
+from spectrace.tla.semantics.values import Function, Value
 
 if TYPE_CHECKING:
     from spectrace.engines.native.tla.run import TlaExploration
@@ -34,7 +37,7 @@ UNITS_PER_FALLBACK = 30  # for each time that the machine code calls the referen
 
 
 def audit_model(
-    reference: TlaReference,
+    inspector: Inspector,
     exploration: TlaExploration,
     result: Result,
     budget: Budget,
@@ -42,15 +45,20 @@ def audit_model(
 ) -> Result:
     """Audits `holds`. Raises AuditError."""
     meter = Meter(budget.units(result.transitions * SECONDS_PER_TRANSITION))
-    engine = TlaEngine(exploration, reference.inspector, meter)
+    reference = TlaMachine(inspector.evaluator)
+    check_temporal = partial(confirm_liveness, inspector.evaluator)
+    model = AuditedModel(reference, True, has_lower_limits=True, check_temporal=check_temporal)
+    engine = TlaEngine(exploration, inspector, reference, meter)
     with rehearse(reference.evaluator):
-        return make_audit(reference, engine, result, meter).run(exploration.end, limits.max_memory)
+        return make_audit(model, engine, result, meter).run(exploration.end, limits.max_memory)
 
 
 class TlaEngine:
     """An `Engine` of the audit. Its only flag says that some invariant is not true."""
 
-    def __init__(self, exploration: TlaExploration, inspector: Inspector, meter: Meter) -> None:
+    def __init__(
+        self, exploration: TlaExploration, inspector: Inspector, reference: TlaMachine, meter: Meter
+    ) -> None:
         assert exploration.search
         self.search = exploration.search
         self._exploration = exploration
@@ -58,6 +66,7 @@ class TlaEngine:
         self._model = model = inspector.model
         self._evaluator = inspector.evaluator
         self._meter = meter
+        self._reference = reference
         self._permutations = machine.canonicalizer.permutations
         # Recursion may take exponential time without memos, so it gets empty ones.
         is_recursive = any(term.kind is Kind.CALL for term in inspector.walk_terms())
@@ -75,16 +84,17 @@ class TlaEngine:
             self.hider = None
 
     def encode(self, path: Path) -> Rows:
-        row = self._machine.encode_row(path.state, path.depth + 1)
+        row = self._machine.encode_row(self._reference.key(path.state), path.level)
         if row is None:
             self.search.check_halt(True)
-            raise path.refute("the VIEW has no value")
+            raise Refuted("the VIEW has no value", path)
         return row
 
     def decode(self, row: Rows) -> Path:
         search = self._exploration.ordered_search
         depth = search.depth_of(search.find(row) or 0) if search else 0
-        return Path(self._machine.decode_row(row), depth=depth, from_start=False)
+        state = self._reference.make_state(self._machine.decode_row(row))
+        return Path(state, depth=depth, from_start=False)
 
     def expand(self, row: Rows) -> Rows | None:
         with self._charging_fallbacks():
@@ -105,11 +115,10 @@ class TlaEngine:
         return wanted & (not holds.all())
 
     def predict(self, path: Path) -> int | None:
-        self._evaluator.level = path.depth + 1
-        invariants = self._model.invariants
+        invariants = [prop for prop in self._reference.properties if prop.kind == "invariant"]
         try:
-            return int(not all(self._evaluator.holds(each.term, path.state) for each in invariants))
-        except EvaluationError:  # the machine code leaves errors to the evaluator
+            return int(not all(prop.holds(None, path.state, path.level) for prop in invariants))
+        except ModelError:  # the machine code leaves errors to the evaluator
             return None
 
     def is_equivalent(self, path: Path, stored: Path) -> bool:
@@ -117,14 +126,14 @@ class TlaEngine:
         keys = []
         for each in (path, stored):
             self._evaluator.level = each.depth + 1
-            keys.append(self._machine.canonicalizer.key(each.state))
+            keys.append(self._machine.canonicalizer.key(self._reference.key(each.state)))
         return keys[0] == keys[1]
 
     def rename(self, state: State, random: Random) -> State:
         if not self._permutations:
             return state
         permutation = random.choice(self._permutations)
-        return tuple([permute(value, permutation, {}) for value in state])
+        return {name: permute(value, permutation, {}) for name, value in state.items()}
 
     def splice(self, first: State, second: State, random: Random) -> State:
         def mix(one: Value, other: Value) -> Value:
@@ -137,7 +146,8 @@ class TlaEngine:
                     return one | other
             return random.choice((one, other))
 
-        return tuple(map(mix, first, self.rename(second, random)))
+        second = self.rename(second, random)
+        return {name: mix(value, second[name]) for name, value in first.items()}
 
     @contextmanager
     def _charging_fallbacks(self) -> Iterator[None]:

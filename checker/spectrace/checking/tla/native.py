@@ -5,15 +5,13 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Callable
 from dataclasses import replace
-from functools import partial
 
 from spectrace.base.deadline import MemoryLimitExceeded, TimeLimitExceeded, seconds_left
 from spectrace.base.errors import Disagreement
 from spectrace.checking.options import SearchOptions
 from spectrace.checking.tla.audit import audit_model
-from spectrace.checking.tla.audit_reference import TlaReference
 from spectrace.checking.tla.conclusion import TlaConclusion
-from spectrace.checking.tla.liveness import check_liveness, confirm_liveness
+from spectrace.checking.tla.liveness import check_liveness
 from spectrace.engines.native.searching.checkpoint import SearchFolder
 from spectrace.engines.native.searching.memory import UNLIMITED, address_space_left
 from spectrace.engines.native.tla.run import NotCompilable as NotCompilable
@@ -122,10 +120,9 @@ class NativeModelSearch:
             check_liveness(self.evaluator, exploration, conclusion, self.options, self.end)
         budget = self.options.audit
         if conclusion.holds and budget and self.inspector.is_repeatable():
-            reference = TlaReference(self.inspector, partial(confirm_liveness, self.evaluator))
             with conclusion.catch_limits():
                 conclusion.result = audit_model(
-                    reference, exploration, conclusion.result, budget, self.options.limits
+                    self.inspector, exploration, conclusion.result, budget, self.options.limits
                 )
 
     def _replay(self, outcome: TlaOutcome) -> Failure:

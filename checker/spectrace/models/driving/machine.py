@@ -17,7 +17,6 @@ from spectrace.models.driving.shapes import Shape, Value
 from spectrace.models.plain.reader import UnreadableValue
 from spectrace.models.presenter import Coverage, Presenter
 from spectrace.models.step_table import Key, StepTable
-from spectrace.report.text import make_title
 from spectrace.spec.typed.values import Rec
 
 Path = tuple[Key, Sequence[tuple[int, Key]]]  # a first state, then labels and targets
@@ -120,8 +119,7 @@ class DrivenModel(ABC):
         self.table = table
         self.actions = list(dict.fromkeys(signatures))
         self.name, self.instance_name = presenter.names
-        self.title = make_title(*presenter.names, presenter.format_sizes(defaults=False)).plain
-        """With the sizes, which tell the tests of one driver apart."""
+        self.title = presenter.title_with_sizes  # which tell the tests of one driver apart
         self._signatures = signatures
 
     @abstractmethod
