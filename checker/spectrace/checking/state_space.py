@@ -23,7 +23,7 @@ from spectrace.models.step_table import Key
 
 
 @dataclass(frozen=True)
-class Successor(Step):
+class LabelledStep(Step):
     """A step with its label."""
 
     label: str = ""
@@ -63,7 +63,7 @@ class StateSpace:
     def __init__(self, presenter: Presenter) -> None:
         self._presenter = presenter
         self._table = make_table(presenter)
-        self._steps: dict[int, Successor] = {}  # by label, without their states
+        self._steps: dict[int, LabelledStep] = {}  # by label, without their states
 
     def __repr__(self) -> str:
         return f"<StateSpace of {self._presenter.title}>"
@@ -73,7 +73,7 @@ class StateSpace:
         """The initial states."""
         return [self._name_state(key) for key in dict.fromkeys(self._table.initial())]
 
-    def successors(self, state: Mapping[str, Any]) -> list[Successor]:
+    def successors(self, state: Mapping[str, Any]) -> list[LabelledStep]:
         """The steps from a state that the library has returned; each has its next `state`."""
         return [
             replace(step, choices=step.binders, state=self._name_state(target))
@@ -103,7 +103,7 @@ class StateSpace:
             raise UsageError(f"there are more than {max_states:,} states", hint)
         return Graph(_States(self, keys), list(range(len(starts))), edges)
 
-    def _list_steps(self, key: Key) -> list[tuple[Successor, Key]]:
+    def _list_steps(self, key: Key) -> list[tuple[LabelledStep, Key]]:
         labels = self._table.labels
         return [
             (self._steps.get(number) or self._describe(key, number, target), target)
@@ -111,7 +111,7 @@ class StateSpace:
             if not labels[number].beyond
         ]
 
-    def _describe(self, source: Key, number: int, target: Key) -> Successor:
+    def _describe(self, source: Key, number: int, target: Key) -> LabelledStep:
         table = self._table
         before = table.state(source)
         step = table.make_step(number, table.state(target))
@@ -119,7 +119,7 @@ class StateSpace:
         named = self._presenter.name_step(before, step, level)
         given = {field.name: getattr(named, field.name) for field in fields(Step) if field.init}
         given["choices"] = named.binders
-        described = Successor(**given, label=self._presenter.label(before, step, level))
+        described = LabelledStep(**given, label=self._presenter.label(before, step, level))
         if table.has_fixed_texts:
             self._steps[number] = described
         return described
@@ -198,7 +198,7 @@ class StateGraphWithEdges(StateGraph):
         """All steps, each with the positions of its two states in `nodes`."""
         return self._graph.edges
 
-    def successors(self, state: Mapping[str, Any]) -> list[Successor]:
+    def successors(self, state: Mapping[str, Any]) -> list[LabelledStep]:
         """The steps from a state."""
         return self._space.successors(state)
 

@@ -23,3 +23,5 @@ class Evidence:
     was_output_enabled: bool = False
     was_uncertain: bool = False
     """Was a step left out, since it was unknown what the code had chosen?"""
+    late_mismatch: str = ""
+    """The first output that the spec did not allow while timers fired after the last step."""

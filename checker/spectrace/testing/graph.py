@@ -1,8 +1,8 @@
 """The state graph of a spec as a driver meets it. It is built as far as the behaviours go.
 
-The test chooses a *stimulus*. The code decides the rest: the choices that its method does not
-name, and the outputs that follow. So the test may know only a set of states in which the code can
-be, which is a *situation*.
+The test chooses a *stimulus*, such as a call of `Take(w1)`. That stands for several steps if the
+code decides the rest, such as which job it takes. So the test may know only a set of states in
+which the code can be, which is a *situation*.
 """
 
 from __future__ import annotations
@@ -13,20 +13,21 @@ from itertools import islice
 from typing import Any
 
 from spectrace.base.errors import UnsupportedError, UsageError
-from spectrace.models.driving.machine import Move, Signature
+from spectrace.models.driving.machine import Label, Signature
+from spectrace.models.search import search_breadth_first
 from spectrace.models.step_table import Key
 from spectrace.testing.methods import DriverMethods
 
 MAX_INITIAL_STATES = 100_000
 
-Edge = tuple[Move, Key]
+Edge = tuple[Label, Key]
 
 
 @dataclass(eq=False, slots=True)
 class Stimulus:
-    """A step that the test can choose, apart from what the code decides in it."""
+    """The steps that differ only in what the code decides."""
 
-    move: Move | None
+    label: Label | None
     """One of its outcomes; None for a turn of the event loop."""
     choices: tuple[str, ...]
     """The choices that the test makes."""
@@ -51,13 +52,13 @@ class Node:
     inputs: dict[Stimulus, tuple[Edge, ...]] | None = None
     """The outcomes of each stimulus; None until the state is expanded."""
     outputs: Sequence[Edge] = ()
-    due: Sequence[Move] = ()
+    due: Sequence[Label] = ()
     """The fair outputs."""
     offered: tuple[Stimulus, ...] = ()
     """The stimuli that can stay within the bound."""
     situation: Situation | None = None
     """That of this state alone."""
-    taken: tuple[Move, ...] = ()
+    taken: tuple[Label, ...] = ()
 
 
 @dataclass(frozen=True, slots=True)
@@ -114,10 +115,10 @@ class StimulusGraph:
         self.situations: dict[Hashable, Situation] = {}
         self.stored_edges = 0
         self.has_bound = False
-        """Is there a move so far that leads outside the bound?"""
+        """Is there a label so far that leads outside the bound?"""
         self.taken = 0
         """The number of different transitions that the code has taken."""
-        self._roles: dict[int, tuple[Move, Stimulus | None]] = {}
+        self._roles: dict[int, tuple[Label, Stimulus | None]] = {}
         self._stimuli: dict[Hashable, Stimulus] = {}
 
     def node(self, key: Key) -> Node:
@@ -126,31 +127,31 @@ class StimulusGraph:
             node = self.nodes[key] = Node(key)
         return node
 
-    def classify(self, label: int) -> tuple[Move, Stimulus | None]:
-        """The move of a label, and its stimulus unless it is an output or skipped."""
-        if label not in self._roles:
-            move = self.spec.make_move(label)
-            self.has_bound |= move.is_beyond
-            self._roles[label] = (move, self._find_stimulus(move))
-        return self._roles[label]
+    def classify(self, number: int) -> tuple[Label, Stimulus | None]:
+        """The label with a number, and its stimulus unless it is an output or skipped."""
+        if number not in self._roles:
+            label = self.spec.make_label(number)
+            self.has_bound |= label.is_beyond
+            self._roles[number] = (label, self._find_stimulus(label))
+        return self._roles[number]
 
-    def _find_stimulus(self, move: Move) -> Stimulus | None:
-        signature = move.signature
+    def _find_stimulus(self, label: Label) -> Stimulus | None:
+        signature = label.signature
         is_skipped = signature in self.methods.skipped
-        is_skipped |= move.is_forged and "byzantine" in self.methods.driver.skip
+        is_skipped |= label.is_forged and "byzantine" in self.methods.driver.skip
         if is_skipped or signature in self.methods.outputs:
             return None
         choices = self.methods.list_dictated(signature)
         names = (*self.methods.list_given(signature), *choices)
-        given = [name for name in names if name in move.values]
-        values = tuple((name, move.values[name].value) for name in given)
-        key = (signature, move.actor, values, move.message, move.sender, move.is_forged)
+        given = [name for name in names if name in label.values]
+        values = tuple((name, label.values[name].value) for name in given)
+        key = (signature, label.actor, values, label.message, label.sender, label.is_forged)
         if key not in self._stimuli:
             if signature in self.methods.returning:
-                text = _describe_call(move, given)
+                text = _describe_call(label, given)
             else:
-                text = self.spec.describe(move, choices)
-            self._stimuli[key] = Stimulus(move, choices, text, signature)
+                text = self.spec.describe(label, choices)
+            self._stimuli[key] = Stimulus(label, choices, text, signature)
         return self._stimuli[key]
 
     def expand(self, node: Node) -> dict[Stimulus, tuple[Edge, ...]]:
@@ -161,15 +162,15 @@ class StimulusGraph:
         outputs = []
         roles = self._roles
         edges = self.spec.table.expand(node.key)
-        for label, target in edges:
-            move, stimulus = roles.get(label) or self.classify(label)
+        for number, target in edges:
+            label, stimulus = roles.get(number) or self.classify(number)
             if stimulus is None:
-                if move.signature in self.methods.outputs:
-                    outputs.append((move, target))
+                if label.signature in self.methods.outputs:
+                    outputs.append((label, target))
             elif stimulus in inputs:
-                inputs[stimulus] += ((move, target),)
+                inputs[stimulus] += ((label, target),)
             else:
-                inputs[stimulus] = ((move, target),)
+                inputs[stimulus] = ((label, target),)
         self.stored_edges += len(edges)
         node.inputs = inputs
         node.offered = tuple(inputs)
@@ -177,7 +178,7 @@ class StimulusGraph:
             node.offered = tuple(s for s in inputs if not all(m.is_beyond for m, _ in inputs[s]))
         if outputs:
             node.outputs = outputs
-            node.due = [move for move, _ in outputs if move.is_fair and not move.is_beyond]
+            node.due = [label for label, _ in outputs if label.is_fair and not label.is_beyond]
         return inputs
 
     def situation(self, nodes: tuple[Node, ...]) -> Situation:
@@ -198,11 +199,11 @@ class StimulusGraph:
             situation = self.situations[key] = Situation(nodes, stimuli, is_restricted, {})
         return situation
 
-    def mark(self, source: Node, move: Move) -> None:
+    def mark(self, source: Node, label: Label) -> None:
         """Notes that the code has taken a transition for the first time."""
-        source.taken += (move,)
-        self.taken += not move.is_beyond
-        self.spec.record(source.key, move.label)
+        source.taken += (label,)
+        self.taken += not label.is_beyond
+        self.spec.record(source.key, label.number)
 
     def has_untried(self) -> bool:
         """Is there an initial state, or a stimulus in a known situation, that was never tried?"""
@@ -213,22 +214,20 @@ class StimulusGraph:
 
     def count_transitions(self, limit: int) -> int | None:
         """The number of transitions of the spec within the bound; None if it exceeds `limit`."""
-        queue = list(self.starts)
-        seen = set(queue)
         count = 0
         roles = self._roles
-        for key in queue:
-            for label, target in self.spec.table.expand(key):
-                move, _ = roles.get(label) or self.classify(label)
-                if move.is_beyond:
-                    continue
-                count += 1
-                if target not in seen:
-                    seen.add(target)
-                    queue.append(target)
+
+        def expand(key: Key) -> list[Key]:
+            nonlocal count
+            edges = self.spec.table.expand(key) if count <= limit else ()
+            targets = [to for n, to in edges if not (roles.get(n) or self.classify(n))[0].is_beyond]
+            count += len(targets)
+            return targets
+
+        for _ in search_breadth_first(self.starts, expand):
             if count > limit:
-                return None
-        return count
+                break
+        return count if count <= limit else None
 
     def forget_steps(self) -> None:
         """Frees most of the memory. Only the transitions that were taken are remembered."""
@@ -239,8 +238,8 @@ class StimulusGraph:
             node.outputs = node.due = node.offered = ()
 
 
-def _describe_call(move: Move, names: Sequence[str]) -> str:
+def _describe_call(label: Label, names: Sequence[str]) -> str:
     """A step with only these arguments."""
-    arguments = ", ".join(move.values[name].shape.show(move.values[name].value) for name in names)
-    call = f"{move.signature.name}({arguments})" if arguments else move.signature.name
-    return f"{move.actor}: {call}" if move.signature.process else call
+    arguments = ", ".join(label.values[name].shape.show(label.values[name].value) for name in names)
+    call = f"{label.signature.name}({arguments})" if arguments else label.signature.name
+    return f"{label.actor}: {call}" if label.signature.process else call

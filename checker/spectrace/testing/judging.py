@@ -104,6 +104,8 @@ class Judge:
         self.result.warnings += player.runtime.background.warnings.values()
         if self.result.verdict != "inconclusive":
             self._judge_comparisons()
+        if mismatch := player.evidence.late_mismatch:
+            self.warn(f"while timers fire after the last step, {mismatch}; this was not judged")
         if player.evidence.was_uncertain:
             self.warn(
                 "some steps were not tried, since it was unknown what the code had chosen; let "

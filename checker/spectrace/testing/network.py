@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Sequence
 from typing import Any, NamedTuple
 
-from spectrace.models.driving.machine import DrivenModel, Message, MessageKind, Move
+from spectrace.models.driving.machine import DrivenModel, Label, Message, MessageKind
 from spectrace.models.driving.shapes import Record, Value
 from spectrace.models.plain.reader import TYPE, convert_fields, split_tagged
 from spectrace.models.plain.scalars import ConversionError, show_plain
@@ -67,7 +67,8 @@ class Mailbox:
         try:
             self._post(to, message, sender)
         except Exception as error:
-            self.error = self.error or error
+            if self.error is None:
+                self.error = error
 
     def close(self) -> None:
         """Drops later messages, and the reference to the driver."""
@@ -188,15 +189,15 @@ class Mailbox:
             self._in_transit.setdefault(message, []).append(original)
         self.outbox.clear()
 
-    def take(self, move: Move) -> Any:
-        """The code's own object for the message that a move receives, loses or duplicates."""
-        assert move.message is not None
-        originals = None if move.is_forged else self._in_transit.get(move.message)
+    def take(self, label: Label) -> Any:
+        """The code's own object for the message that a label receives, loses or duplicates."""
+        assert label.message is not None
+        originals = None if label.is_forged else self._in_transit.get(label.message)
         if not originals:
-            return _make_message(self.spec, move.message)
+            return _make_message(self.spec, label.message)
         if self.spec.network == "set":
             return snapshot(originals[-1])
-        if move.signature.kind == "duplication":
+        if label.signature.kind == "duplication":
             originals.append(originals[0])
             return snapshot(originals[0])
         return snapshot(originals.pop(0))

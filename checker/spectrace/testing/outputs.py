@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from spectrace.base.arguments import suggest_name
-from spectrace.models.driving.machine import Move, Signature
+from spectrace.models.driving.machine import Label, Signature
 from spectrace.models.plain.scalars import ConversionError, show_plain
 from spectrace.testing.errors import DriverError
 from spectrace.testing.methods import find_signatures
@@ -28,16 +28,16 @@ class ReportedStep:
         arguments += [f"{name}={show_plain(value)}" for name, value in self.named.items()]
         return f"{self.name}({', '.join(arguments)})" if arguments else self.name
 
-    def allows(self, move: Move) -> bool:
+    def allows(self, label: Label) -> bool:
         """Raises DriverError if an argument has the wrong shape."""
-        if move.signature not in self.signatures:
+        if label.signature not in self.signatures:
             return False
-        for name, given in self.name_arguments(move.signature):
-            if name not in move.values:  # a choice in a branch that is not taken
+        for name, given in self.name_arguments(label.signature):
+            if name not in label.values:  # a choice in a branch that is not taken
                 if given is not None:
                     return False
                 continue
-            value, shape = move.values[name]
+            value, shape = label.values[name]
             try:
                 if shape.from_plain(given, value) != value:
                     return False

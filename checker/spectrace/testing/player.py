@@ -1,12 +1,13 @@
 """Plays one behaviour on fresh objects of the code, and compares each step with the spec.
 
-The `Runtime` calls the code, the `Tracker` follows it in the spec, and a `Chooser` picks the steps.
+The `Runtime` calls the code, `Candidates` follows it in the spec, and a `Chooser` picks the steps.
 """
 
 from __future__ import annotations
 
 import inspect
 import random
+import sys
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
@@ -14,7 +15,7 @@ from functools import partial
 from typing import Any
 
 from spectrace.base.errors import Error
-from spectrace.models.driving.machine import Move
+from spectrace.models.driving.machine import Label
 from spectrace.models.plain.scalars import show_plain
 from spectrace.models.step_table import Key
 from spectrace.testing.aio.loop import INCARNATION
@@ -27,7 +28,7 @@ from spectrace.testing.graph import TURN, Node, Plan, Situation, Stimulus, Stimu
 from spectrace.testing.methods import DriverMethods
 from spectrace.testing.network import Mailbox
 from spectrace.testing.observing import Observer
-from spectrace.testing.tracking import CannotFollow, Link, SpecSideError, Tracker
+from spectrace.testing.tracking import Candidates, CannotFollow, Link, SpecSideError
 
 MAX_TIMERS = 1_000  # that may fire before a due output counts as lost
 PROBED_TIMERS = 100  # that fire after the last step, to see whether one raises an exception
@@ -58,32 +59,34 @@ class Behaviour:
 
 def as_failure(error: BaseException) -> BaseException:
     """Raises the errors that are no failures of the code."""
-    is_for_pytest = type(error).__name__ in ("Skipped", "XFailed", "Exit")
+    pytest = sys.modules.get("pytest")
+    outcomes = (pytest.skip, pytest.xfail, pytest.exit) if pytest else ()
+    is_for_pytest = any(isinstance(error, outcome.Exception) for outcome in outcomes)
     if is_for_pytest or isinstance(error, Error | KeyboardInterrupt | SpecSideError):
         raise error
     return error
 
 
-def make_input(methods: DriverMethods, session: Session, stimulus: Stimulus, move: Move) -> Input:
-    signature = move.signature
+def make_input(methods: DriverMethods, session: Session, stimulus: Stimulus, label: Label) -> Input:
+    signature = label.signature
     arguments = {}
     message = None
     name = signature.name
-    if move.message is not None:
-        message = session.mailbox.take(move)
-        name = move.message.name
+    if label.message is not None:
+        message = session.mailbox.take(label)
+        name = label.message.name
     if signature.kind not in ("loss", "duplication"):
         for given in methods.list_given(signature) + stimulus.choices:
-            if argument := move.values.get(given):
+            if argument := label.values.get(given):
                 arguments[given] = argument.shape.to_plain(argument.value)
     return Input(
         signature.kind,
         name,
         signature.process,
-        move.actor,
+        label.actor,
         arguments,
         message,
-        move.sender,
+        label.sender,
         stimulus.text,
     )
 
@@ -126,7 +129,7 @@ class Player:
             assert carrier.__cause__
             raise carrier.__cause__ from None
         if self.is_covering and run.behaviour.error is None:
-            run.tracker.mark_transitions()
+            run.candidates.mark_transitions()
         return run.behaviour
 
     def find_late_failure(self) -> Behaviour | None:
@@ -169,7 +172,9 @@ class _Run:
         self.stimuli: list[Stimulus] = []
         self.behaviour = Behaviour(Plan(plan.start, plan.seed, self.stimuli))
         self.start = graph.starts[plan.start]
-        self.tracker = Tracker(graph, player.observer, player.evidence, graph.node(self.start))
+        self.candidates = Candidates(
+            graph, player.observer, player.evidence, graph.node(self.start)
+        )
         self.waiting: list[WaitingCall] = []
         self.observes = graph.methods.driver.observe is not Driver.observe
         self.blind_steps: set[int] = set()  # by their numbers: `observe` has returned no value
@@ -198,7 +203,7 @@ class _Run:
             try:
                 self._catch_failure(self._run, choose)
             finally:
-                self.behaviour.links = self.tracker.links
+                self.behaviour.links = self.candidates.links
                 self._count_steps()
                 if methods.driver.teardown is not Driver.teardown:
                     self._catch_failure(self._tear_down)
@@ -245,14 +250,14 @@ class _Run:
         self._set_up()
         situation = self._compare()
         situations.append(situation)
-        self.tracker.is_first = False
-        self.player.observer.begin(self.tracker.links[0].node.key)
+        self.candidates.is_first = False
+        self.player.observer.begin(self.candidates.links[0].node.key)
         began = runtime.now
         while stimulus := choose(situation, not (driver.settle or runtime.at_rest)):
             self.stimuli.append(stimulus)
             self.player.steps += 1
             if stimulus is TURN:
-                self.tracker.forget_sent()
+                self.candidates.forget_sent()
                 runtime.turn()
                 situation = self._compare()
             else:
@@ -285,24 +290,24 @@ class _Run:
         self.runtime.evaluate(partial(driver.setup, **self.player.fixtures))
         starts = self.player.list_starts(self.start, self.session.dictated)
         self.behaviour.starts = starts
-        self.tracker.begin(starts)
+        self.candidates.begin(starts)
 
     def _perform(self, stimulus: Stimulus, before: Situation) -> None:
-        self.tracker.take(stimulus)
-        move = stimulus.move
-        assert move is not None
-        if move.signature.kind == "byzantine":
+        self.candidates.take(stimulus)
+        label = stimulus.label
+        assert label is not None
+        if label.signature.kind == "byzantine":
             return
-        self.runtime.act_as(move.actor if move.signature.process else None)
-        self.runtime.scope.step = move.signature.name
+        self.runtime.act_as(label.actor if label.signature.process else None)
+        self.runtime.scope.step = label.signature.name
         if stimulus.call:
             method, args = stimulus.call
             task = self.runtime.step(getattr(self.driver, method), *args)
-        elif move.signature in self.graph.methods.returning:
-            step = make_input(self.graph.methods, self.session, stimulus, move)
+        elif label.signature in self.graph.methods.returning:
+            step = make_input(self.graph.methods, self.session, stimulus, label)
             task = self.runtime.step(self._perform_with_result, step)
         else:
-            step = make_input(self.graph.methods, self.session, stimulus, move)
+            step = make_input(self.graph.methods, self.session, stimulus, label)
             stimulus.call = self.graph.methods.find_constant_call(step)
             task = self.runtime.step(self.driver.perform, step)
         if task is None:
@@ -320,7 +325,7 @@ class _Run:
             returned.close()
             text = f"`{step.action}` is async, so its `result` is compared only with `threads`"
             raise DriverError(text, "pass `threads=2`, or let the method take `result`")
-        self.tracker.select_by_result(returned)
+        self.candidates.select_by_result(returned)
         self.player.evidence.results += 1
 
     def _compare(self) -> Situation:
@@ -331,42 +336,42 @@ class _Run:
             observation = runtime.evaluate(self.driver.observe)
             if type(observation) is not dict:
                 check_observation(observation)
-            self.tracker.compare(self.session, observation)
+            self.candidates.compare(self.session, observation)
             observer = self.player.observer
             has_news = observer.converted or not observation
             if has_news and self.stimuli and observer.learn() == len(observation):
                 self.blind_steps.add(len(self.stimuli))
         else:
-            self.tracker.compare(self.session, None)
-        situation = self.tracker.find_situation()
+            self.candidates.compare(self.session, None)
+        situation = self.candidates.find_situation()
         if situation.nodes[0].outputs:
             self.player.evidence.was_output_enabled = True
-            if situation.nodes[0].due and runtime.at_rest and self.tracker.is_output_due():
+            if situation.nodes[0].due and runtime.at_rest and self.candidates.is_output_due():
                 if runtime.idle:
-                    raise self.tracker.describe_lost_wake_up("the code is idle")
+                    raise self.candidates.describe_lost_wake_up("the code is idle")
                 self.behaviour.waits.append((len(self.stimuli), situation))
         return situation
 
     def _finish(self) -> None:
         """Lets the loop come to rest, and waits for the outputs that only a timer can bring."""
         runtime = self.runtime
-        tracker = self.tracker
+        candidates = self.candidates
         if not runtime.at_rest:
-            tracker.forget_sent()
+            candidates.forget_sent()
             runtime.settle()
             self._compare()
-        due = tracker.list_due()
+        due = candidates.list_due()
         for _ in range(MAX_TIMERS):
             if not due:
                 return
             if runtime.idle:
-                raise tracker.describe_lost_wake_up("the code is idle")
-            tracker.forget_sent()
+                raise candidates.describe_lost_wake_up("the code is idle")
+            candidates.forget_sent()
             runtime.fire_next_timer()
             if self.session.reports:
-                tracker.follow_late_outputs(self.session)
-                due &= tracker.list_due()
-        raise tracker.describe_lost_wake_up(f"{MAX_TIMERS:,} timers have fired")
+                candidates.follow_late_outputs(self.session)
+                due &= candidates.list_due()
+        raise candidates.describe_lost_wake_up(f"{MAX_TIMERS:,} timers have fired")
 
 
 def check_observation(observation: object) -> None:

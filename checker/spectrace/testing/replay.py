@@ -46,8 +46,9 @@ def read_script(spec: DrivenModel, source: Any) -> Script:
     if isinstance(source, Result) and source.verdict in ("violated", "deadlock"):
         return Script(path, source.property or "deadlock", source.exit)
     found = list_violations(spec.machine, list(map(spec.table.state, _list_keys(path))))
-    violation = next((each.property for each in found if not each.is_fault), None)
-    return Script(path, violation, Exit.VIOLATED if violation else Exit.OK)
+    if not found:
+        return Script(path, None, Exit.OK)
+    return Script(path, found[0].property, Exit.FAULT if found[0].is_fault else Exit.VIOLATED)
 
 
 def _names_file(source: object) -> bool:
@@ -122,12 +123,12 @@ def play_script(player: Player, script: Script) -> tuple[Behaviour, bool]:
     graph = player.graph
     first, edges = script.path
     stimuli = []
-    for label, _ in edges:
-        move, stimulus = graph.classify(label)
+    for number, _ in edges:
+        label, stimulus = graph.classify(number)
         if stimulus:
             stimuli.append(stimulus)
-        elif move.signature not in graph.methods.outputs:
-            step = graph.spec.describe(move, ())
+        elif label.signature not in graph.methods.outputs:
+            step = graph.spec.describe(label, ())
             raise UsageError(f"the trace has the step `{step}`, which the driver skips")
     remaining = stimuli[::-1]
     turns = iter(range(MAX_TURNS))

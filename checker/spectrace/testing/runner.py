@@ -198,7 +198,7 @@ class Runner:
         result.scenario = spec.format_scenario(trace)
         if behaviour.error is not None:
             result.verdict = "reject"
-            steps = [stimulus.signature for stimulus in behaviour.plan.stimuli if stimulus.move]
+            steps = [stimulus.signature for stimulus in behaviour.plan.stimuli if stimulus.label]
             method = self.graph.methods.locate(steps[-1] if steps else None)
             result.failure = describe_failure(behaviour.error, method)
 

@@ -97,9 +97,9 @@ class Shrinker:
     def _list_deletions(self) -> Iterator[list[Stimulus]]:
         """Each candidate is made from the failure that is the best at that moment."""
         yield from self._without_cycles()
-        moves = [stimulus.move for stimulus in self._stimuli if stimulus.move]
-        for actor in dict.fromkeys(move.actor for move in moves):
-            yield [s for s in self._stimuli if not s.move or s.move.actor != actor]
+        labels = [stimulus.label for stimulus in self._stimuli if stimulus.label]
+        for actor in dict.fromkeys(label.actor for label in labels):
+            yield [s for s in self._stimuli if not s.label or s.label.actor != actor]
         for signature in dict.fromkeys(stimulus.signature for stimulus in self._stimuli):
             yield [s for s in self._stimuli if s.signature is not signature]
         size = len(self._stimuli) // 2
@@ -220,7 +220,7 @@ def _follow(stimuli: Sequence[Stimulus], is_lenient: bool) -> Chooser:
 def _find_similar(wanted: Stimulus, stimuli: Sequence[Stimulus]) -> Stimulus | None:
     same_kind = [other for other in stimuli if other.signature is wanted.signature]
     for other in same_kind:
-        if wanted.move and other.move and other.move.actor == wanted.move.actor:
+        if wanted.label and other.label and other.label.actor == wanted.label.actor:
             return other
     return same_kind[0] if same_kind else None
 

@@ -15,7 +15,7 @@ from collections.abc import Callable, Hashable, Iterator, Sequence, Sized
 from functools import lru_cache
 from typing import Any
 
-from spectrace.models.driving.machine import Move, Signature
+from spectrace.models.driving.machine import Label, Signature
 from spectrace.models.driving.shapes import Value
 from spectrace.testing.graph import TURN, Plan, Situation, Stimulus
 from spectrace.testing.player import Behaviour, Player
@@ -209,7 +209,7 @@ class Strategies:
     # large graphs
 
     def play_guided_walks(self, steps: int) -> Iterator[Behaviour]:
-        """Walks that prefer new steps. Most of them go on from a new move or value of another."""
+        """Walks that prefer new steps. Most of them go on from a new label or value of another."""
         seen = _Seen([v.read for v in self.graph.spec.variables.values() if not v.is_hidden])
         # By the variable with the new value, so that one with many values does not hide the others.
         corpus: dict[int, list[tuple[Plan, int]]] = {}
@@ -254,7 +254,7 @@ class _Seen:
     def __init__(self, readers: Sequence[Callable[[Any], Value]]) -> None:
         self.readers = readers
         self.counts: dict[Hashable, int] = {}
-        """How often each move and each effect was chosen."""
+        """How often each label and each effect was chosen."""
         self._features: set[Hashable] = set()
 
     def add_values(self, key: Hashable) -> Iterator[int]:
@@ -272,7 +272,7 @@ class _Seen:
 
 
 class _GuidedWalker(Walker):
-    """Prefers a new way through an action, then a new move, then a new transition."""
+    """Prefers a new way through an action, then a new label, then a new transition."""
 
     def __init__(
         self, rng: random.Random, length: int, seen: _Seen, prefix: Sequence[Stimulus]
@@ -283,7 +283,7 @@ class _GuidedWalker(Walker):
         self.prefix = deque(prefix)
         self.taken = 0
         self.discoveries: dict[int, int] = {}
-        """The length of the walk at the last new move, and each variable's last new value."""
+        """The length of the walk at the last new label, and each variable's last new value."""
 
     def __call__(self, situation: Situation, is_busy: bool) -> Stimulus | None:
         if not situation.results:
@@ -302,10 +302,10 @@ class _GuidedWalker(Walker):
         assert inputs is not None
         counts = self.counts
         rng = self.rng
-        moves = [(inputs[stimulus][0][0], stimulus) for stimulus in situation.stimuli]
-        new = [pair for pair in moves if pair[0] not in counts]
+        labels = [(inputs[stimulus][0][0], stimulus) for stimulus in situation.stimuli]
+        new = [pair for pair in labels if pair[0] not in counts]
         if new or rng.random() < RARE_CHANCE:
-            candidates = new or moves
+            candidates = new or labels
             rng.shuffle(candidates)
             _, stimulus = min(candidates, key=lambda pair: counts.get(pair[0].effect, 0))
         else:
@@ -314,8 +314,8 @@ class _GuidedWalker(Walker):
         self._count(inputs[stimulus][0][0])
         return stimulus
 
-    def _count(self, move: Move) -> None:
-        if move not in self.counts:
-            self.counts[move] = 1
+    def _count(self, label: Label) -> None:
+        if label not in self.counts:
+            self.counts[label] = 1
             self.discoveries[NEW_MOVE] = self.taken
-        self.counts[move.effect] = self.counts.get(move.effect, 0) + 1
+        self.counts[label.effect] = self.counts.get(label.effect, 0) + 1

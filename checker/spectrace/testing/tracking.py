@@ -1,17 +1,19 @@
-"""Tracks the states of the spec in which the code may be, and fails if none is left.
+"""Compares what the code of a driver does with its candidate states (see models/tracker.py).
 
-A step of the test may have several outcomes, so there is a list of candidates. Each output, message
-and observed variable of the code rules out those that do not fit it.
+Each output, message and observed variable rules out the candidates that do not fit it.
 """
 
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
+from operator import attrgetter
 from typing import Any, TypeVar
 
-from spectrace.models.driving.machine import Message, Move, Path
+from spectrace.models.driving.machine import Label, Message, Path
 from spectrace.models.plain.scalars import ConversionError, show_plain
+from spectrace.models.search import search_breadth_first
+from spectrace.models.tracker import Tracker
 from spectrace.testing.driver import Session
 from spectrace.testing.errors import Mismatch
 from spectrace.testing.evidence import Evidence
@@ -41,7 +43,7 @@ class Link:
     """The end of a path through the spec that explains what the code has done so far."""
 
     node: Node
-    move: Move | None = None
+    label: Label | None = None
     previous: Link | None = None
     sent: tuple[Message, ...] = ()
     """What the spec has sent in this step of the code: for a stimulus and the outputs so far."""
@@ -49,13 +51,13 @@ class Link:
     def path(self) -> Path:
         edges = []
         link = self
-        while link.previous and link.move:
-            edges.append((link.move.label, link.node.key))
+        while link.previous and link.label:
+            edges.append((link.label.number, link.node.key))
             link = link.previous
         return link.node.key, edges[::-1]
 
 
-class Tracker:
+class Candidates:
     """The candidates of one behaviour. Its methods raise Mismatch and CannotFollow."""
 
     def __init__(
@@ -68,7 +70,7 @@ class Tracker:
         self.is_first = True
         """Has the test taken no step yet?"""
         self._limit = MAX_CANDIDATES
-        self._merged: list[tuple[Link, Link]] = []  # a link that was dropped for another
+        self._merged: dict[Link, list[Link]] = {}  # the links that were dropped for each
 
     def begin(self, starts: Sequence[Node]) -> None:
         self.links = [Link(node) for node in starts]
@@ -86,24 +88,24 @@ class Tracker:
 
     def select_by_result(self, returned: Any) -> None:
         """Keeps the candidates in which the last step has this `result`."""
-        kept = [link for link in self.links if link.move and has_result(link.move, returned)]
+        kept = [link for link in self.links if link.label and has_result(link.label, returned)]
         if not kept:
-            results = (show_result(link.move) for link in self.links if link.move)
+            results = (show_result(link.label) for link in self.links if link.label)
             allowed = " or ".join(list(dict.fromkeys(results))[:MAX_SHOWN])
             raise Mismatch("the result differs", allowed, show_plain(returned))
         self.links = kept
 
     def forget_sent(self) -> None:
         """Begins a step of the code that is no step of the spec."""
-        cleared = [Link(link.node, link.move, link.previous) for link in self.links]
-        self._merged += zip(self.links, cleared)
+        cleared = [Link(link.node, link.label, link.previous) for link in self.links]
+        self._merged.update((new, [old]) for old, new in zip(self.links, cleared))
         self.links = cleared
 
     # the comparison
 
     def compare(self, session: Session, observation: Mapping[str, Any] | None) -> None:
         """Checks all that the code has done since the last stimulus."""
-        if session.mailbox.error:
+        if session.mailbox.error is not None:
             raise session.mailbox.error
         if session.reports:
             self._follow_reports(session)
@@ -125,14 +127,14 @@ class Tracker:
         if len(self.links) == 1:
             node = self.links[0].node
             return node.situation or _call_spec(graph.situation, (node,))
-        self._merge_links()
+        self.links = self._track_by("node").distinct(self.links)
         situation = _call_spec(graph.situation, tuple(link.node for link in self.links))
         self.evidence.was_uncertain |= situation.is_restricted
         return situation
 
     def _stop_if_beyond(self, only_unknown: bool = False) -> None:
         for link in self.links:
-            is_beyond = link.move is not None and link.move.is_beyond
+            is_beyond = link.label is not None and link.label.is_beyond
             if is_beyond and not (only_unknown and self.graph.spec.is_known(link.node.key)):
                 raise CannotFollow
 
@@ -143,22 +145,21 @@ class Tracker:
     def _follow_output(self, reported: ReportedStep) -> None:
         self._stop_if_beyond()
         graph = self.graph
-        followed: dict[tuple[Node, tuple[Message, ...]], Link] = {}
-        for link in self.links:
+
+        def take(link: Link) -> Iterator[Link]:
             _call_spec(graph.expand, link.node)
-            for move, target in link.node.outputs:
-                if reported.allows(move):
-                    new = Link(graph.node(target), move, link, link.sent + move.sent)
-                    if followed.setdefault((new.node, new.sent), new) is not new:
-                        self._merged.append((new, followed[new.node, new.sent]))
+            for label, target in link.node.outputs:
+                if reported.allows(label):
+                    yield Link(graph.node(target), label, link, link.sent + label.sent)
+
+        followed = self._track_by("node", "sent").advance(self.links, take)
         if not followed:
             raise self._describe_forbidden(reported)
-        self.links = list(followed.values())
+        self.links = followed
         if self.is_first:
             self.evidence.initial_outputs += 1
         else:
             self.evidence.outputs += 1
-        self._limit_links()
 
     def _describe_forbidden(self, reported: ReportedStep) -> Mismatch:
         spec = self.graph.spec
@@ -194,18 +195,15 @@ class Tracker:
             raise _combine(list(filter(None, results)))
         self.links = kept
 
-    def _merge_links(self) -> None:
-        by_node: dict[Node, Link] = {}
-        for link in self.links:
-            if by_node.setdefault(link.node, link) is not link:
-                self._merged.append((link, by_node[link.node]))
-        self.links = list(by_node.values())
-        self._limit_links()
+    def _track_by(self, *fields: str) -> Tracker[Link]:
+        return Tracker(attrgetter(*fields), self._limit, self._give_up, on_merge=self._note_merge)
 
-    def _limit_links(self) -> None:
-        if len(self.links) > self._limit:
-            self.evidence.was_uncertain = True
-            raise CannotFollow
+    def _note_merge(self, dropped: Link, kept: Link) -> None:
+        self._merged.setdefault(kept, []).append(dropped)
+
+    def _give_up(self) -> None:
+        self.evidence.was_uncertain = True
+        raise CannotFollow
 
     # fair outputs
 
@@ -219,7 +217,7 @@ class Tracker:
         return set.intersection(*due)
 
     def describe_lost_wake_up(self, circumstance: str) -> Mismatch:
-        due = dict.fromkeys(self.graph.spec.describe(move, ()) for move in self.links[0].node.due)
+        due = dict.fromkeys(self.graph.spec.describe(label, ()) for label in self.links[0].node.due)
         text = f"a wake-up is lost: {circumstance}, but a fair step is due"
         return Mismatch(text, " or ".join(due), "no step")
 
@@ -227,7 +225,8 @@ class Tracker:
         """The timers may take steps that only the test should take, so nothing is a failure."""
         try:
             self._follow_reports(session)
-        except Mismatch:
+        except Mismatch as mismatch:
+            self.evidence.late_mismatch = self.evidence.late_mismatch or mismatch.text
             raise CannotFollow from None
         self._stop_if_beyond()
         for link in self.links:
@@ -239,8 +238,8 @@ class Tracker:
         """Marks the transitions of all explanations that have lasted to the end."""
         mark = self.graph.mark
         for link in self._list_history():
-            if link.previous and link.move and link.move not in link.previous.node.taken:
-                mark(link.previous.node, link.move)
+            if link.previous and link.label and link.label not in link.previous.node.taken:
+                mark(link.previous.node, link.label)
 
     def _list_history(self) -> Iterator[Link]:
         if len(self.links) == 1 and not self._merged:  # the usual case, which needs no sets
@@ -249,31 +248,21 @@ class Tracker:
                 yield last
                 last = last.previous
             return
-        equivalents: dict[Link, list[Link]] = {}
-        for dropped, kept in self._merged:
-            equivalents.setdefault(kept, []).append(dropped)
-        seen = set()
-        todo = list(self.links)
-        while todo:
-            link = todo.pop()
-            if link not in seen:
-                seen.add(link)
-                yield link
-                todo += equivalents.get(link, ())
-                if link.previous:
-                    todo.append(link.previous)
+        yield from search_breadth_first(
+            self.links, lambda link: filter(None, (link.previous, *self._merged.get(link, ())))
+        )
 
 
-def has_result(move: Move, returned: Any) -> bool:
-    value, shape = move.values[RESULT]
+def has_result(label: Label, returned: Any) -> bool:
+    value, shape = label.values[RESULT]
     try:
         return returned is not ... and bool(shape.from_plain(returned, value) == value)
     except ConversionError:
         return False
 
 
-def show_result(move: Move) -> str:
-    value, shape = move.values[RESULT]
+def show_result(label: Label) -> str:
+    value, shape = label.values[RESULT]
     return shape.show(value)
 
 

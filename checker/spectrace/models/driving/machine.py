@@ -1,6 +1,6 @@
 """A model as a driver sees it: its names, and the shapes that convert its values for the code.
 
-The steps come from a `StepTable`. `make_move` describes each of its labels once.
+The steps come from a `StepTable`. `make_label` describes each of its labels once.
 """
 
 from __future__ import annotations
@@ -19,7 +19,7 @@ from spectrace.models.presenter import Coverage, Presenter
 from spectrace.models.step_table import Key, StepTable
 from spectrace.spec.typed.values import Rec
 
-Path = tuple[Key, Sequence[tuple[int, Key]]]  # a first state, then labels and targets
+Path = tuple[Key, Sequence[tuple[int, Key]]]  # a first state, then numbers of labels and targets
 Message = Rec  # its values are the fields, then the receiver and the sender if the spec has them
 
 
@@ -75,15 +75,15 @@ class Signature:
 
 
 @dataclass(eq=False, slots=True)
-class Move:
-    """A step of the spec without its two states."""
+class Label:
+    """A step of the spec without its two states: an entry of the step table, with shapes."""
 
-    label: int
+    number: int
     signature: Signature
     values: Mapping[str, Argument]
     """The parameters and choices, and the process as `self` if it has an identity."""
     effect: Hashable
-    """Equal for the moves that take the same way through an action."""
+    """Equal for the labels that take the same way through an action."""
     actor: Any = None
     """The plain identity or the name of the process; for a lost message, of its receiver."""
     message: Message | None = None
@@ -123,7 +123,7 @@ class DrivenModel(ABC):
         self._signatures = signatures
 
     @abstractmethod
-    def make_move(self, label: int) -> Move: ...
+    def make_label(self, number: int) -> Label: ...
 
     def is_known(self, key: Key) -> bool:
         """False for a state beyond the bound whose values are not the true ones."""
@@ -137,8 +137,8 @@ class DrivenModel(ABC):
         first, edges = path
         table = self.table
         end = search.Path(table.state(first))
-        for label, key in edges:
-            end = end.then(table.confirm_step(end.state, label, table.state(key)))
+        for number, key in edges:
+            end = end.then(table.confirm_step(end.state, number, table.state(key)))
         return self.presenter.make_trace(end)
 
     # ── coverage ──
@@ -148,14 +148,14 @@ class DrivenModel(ABC):
     def coverage(self) -> Coverage: ...
 
     @abstractmethod
-    def record(self, source: Key, label: int) -> None:
+    def record(self, source: Key, number: int) -> None:
         """Adds a transition to the coverage."""
 
     # ── text ──
 
     @abstractmethod
-    def describe(self, move: Move, choices: Sequence[str]) -> str:
-        """A move in one line, with only these choices."""
+    def describe(self, label: Label, choices: Sequence[str]) -> str:
+        """A label in one line, with only these choices."""
 
     def describe_message(self, message: Message, with_sender: bool) -> str:
         return message.name

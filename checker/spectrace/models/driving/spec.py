@@ -13,8 +13,8 @@ from spectrace.engines.results import State, Trace
 from spectrace.models.driving.machine import (
     Argument,
     DrivenModel,
+    Label,
     MessageKind,
-    Move,
     Signature,
     Variable,
 )
@@ -147,12 +147,12 @@ class DrivenSpec(DrivenModel):
     def is_known(self, key: Key) -> bool:
         return BEYOND not in self.table.readers or not self.table.readers[BEYOND](key)
 
-    def make_move(self, label: int) -> Move:
-        found = self.table.labels[label]
+    def make_label(self, number: int) -> Label:
+        found = self.table.labels[number]
         action = self.instance.actions[found.action]
         signature = self._signatures[found.action]
-        move = Move(
-            label=label,
+        label = Label(
+            number=number,
             signature=signature,
             values=self._list_arguments(action, found),
             effect=(found.action, found.branches),
@@ -163,47 +163,47 @@ class DrivenSpec(DrivenModel):
             is_beyond=found.beyond,
         )
         if signature.kind == "byzantine":
-            move.sent = ()  # no code sends it
+            label.sent = ()  # no code sends it
         elif action.kind == "byzantine":
-            self._add_forged_message(move, action, found)
-        if move.message:
-            self._add_message(move, move.message)
-        return move
+            self._add_forged_message(label, action, found)
+        if label.message:
+            self._add_message(label, label.message)
+        return label
 
-    def _list_arguments(self, action: Transition, label: StepLabel) -> dict[str, Argument]:
+    def _list_arguments(self, action: Transition, found: StepLabel) -> dict[str, Argument]:
         type_of = dict(action.params)
         type_of |= {s.name: s.type for s in statements(action.body) if isinstance(s, ir.Choose)}
         return {
             ir.base_name(name): Argument(value, self._shape(type_of[name]))
-            for name, value in label.choices
+            for name, value in found.choices
         }
 
-    def _add_forged_message(self, move: Move, action: Transition, label: StepLabel) -> None:
+    def _add_forged_message(self, label: Label, action: Transition, found: StepLabel) -> None:
         """The last parameters are the fields; the sender comes before them, if it is not single."""
         _, sender_kind, name = action.name.split()
         kind = self.instance.messages[name]
-        given = [value for _, value in label.choices[: len(action.params)]]
+        given = [value for _, value in found.choices[: len(action.params)]]
         first_field = len(given) - len(kind.payload.fields)
         is_single = self.instance.model.processes[sender_kind].ident is None
         sender = sender_kind if is_single else given[first_field - 1]
         values = given[first_field:]
         if kind.to:
-            values.append(dict(label.choices).get("self", kind.receiver))
+            values.append(dict(found.choices).get("self", kind.receiver))
         if kind.sender:
             values.append(sender)
-        move.message = Rec(name, tuple(values))
-        move.sender = self._plain(sender)
-        move.is_forged = True
+        label.message = Rec(name, tuple(values))
+        label.sender = self._plain(sender)
+        label.is_forged = True
 
-    def _add_message(self, move: Move, message: Rec) -> None:
+    def _add_message(self, label: Label, message: Rec) -> None:
         kind = self.messages[message.name]
         if kind.sender:
-            move.sender = self._plain(message.values[-1])
-        if move.signature.kind in MESSAGE_FAULTS:
-            move.actor = self._plain(message.values[len(kind.fields)])
+            label.sender = self._plain(message.values[-1])
+        if label.signature.kind in MESSAGE_FAULTS:
+            label.actor = self._plain(message.values[len(kind.fields)])
         else:
             fields = zip(kind.fields.items(), message.values)
-            move.values = {**move.values, **{n: Argument(x, shape) for (n, shape), x in fields}}
+            label.values = {**label.values, **{n: Argument(x, shape) for (n, shape), x in fields}}
 
     # ── coverage ──
 
@@ -220,29 +220,29 @@ class DrivenSpec(DrivenModel):
 
         return SpecCoverage(self.instance)
 
-    def record(self, source: Key, label: int) -> None:
-        found = self.table.labels[label]
+    def record(self, source: Key, number: int) -> None:
+        found = self.table.labels[number]
         action = self.instance.actions[found.action]
-        if label in self._recorded:
+        if number in self._recorded:
             self._uncounted[found.action] += 1
             return
         if found.branches is not None:  # so the label says all about the way through the action
-            self._recorded.add(label)
+            self._recorded.add(number)
         received = found.message if action.receive else None
         self._coverage.record(action, self.table.state(source), dict(found.choices), received)
 
     # ── text ──
 
-    def describe(self, move: Move, choices: Sequence[str]) -> str:
-        label = self.table.labels[move.label]
-        step = self.presenter.export_step(self.table.make_step(move.label, {}))
+    def describe(self, label: Label, choices: Sequence[str]) -> str:
+        found = self.table.labels[label.number]
+        step = self.presenter.export_step(self.table.make_step(label.number, {}))
         if step.kind in MESSAGE_FAULTS:
-            text = self._display.label(replace(step, choices=(("message", label.message),)))
+            text = self._display.label(replace(step, choices=(("message", found.message),)))
             position = step.chosen.get("at")
             return f"{text} (at position {position})" if position else text
-        count = len(self.instance.actions[label.action].params)
-        chosen = [pair for pair in label.choices[count:] if ir.base_name(pair[0]) in choices]
-        return self._display.label(replace(step, choices=(*label.choices[:count], *chosen)))
+        count = len(self.instance.actions[found.action].params)
+        chosen = [pair for pair in found.choices[count:] if ir.base_name(pair[0]) in choices]
+        return self._display.label(replace(step, choices=(*found.choices[:count], *chosen)))
 
     def describe_message(self, message: Rec, with_sender: bool) -> str:
         return self._display.message(message) if with_sender else self._display.sent(message)

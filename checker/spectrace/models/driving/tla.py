@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from spectrace.models.driving.machine import Argument, DrivenModel, Move, Signature, Variable
+from spectrace.models.driving.machine import Argument, DrivenModel, Label, Signature, Variable
 from spectrace.models.driving.tla_shapes import TlaShape
 from spectrace.models.loading.tla_options import TlaOptions
 from spectrace.models.opening import make_table
@@ -38,17 +38,19 @@ class DrivenTla(DrivenModel):
             if isinstance(self.params[name], set)
         }
 
-    def make_move(self, label: int) -> Move:
-        found = self.table.labels[label]
+    def make_label(self, number: int) -> Label:
+        found = self.table.labels[number]
         values = {name: Argument(value, self._shape) for name, value in found.choices}
-        return Move(label, self.actions[found.action], values, found.action, is_beyond=found.beyond)
+        return Label(
+            number, self.actions[found.action], values, found.action, is_beyond=found.beyond
+        )
 
     @property
     def coverage(self) -> ActionCoverage:
         return self._coverage
 
-    def record(self, source: Key, label: int) -> None:
-        self._coverage.steps[self.actions[self.table.labels[label].action].name] += 1
+    def record(self, source: Key, number: int) -> None:
+        self._coverage.steps[self.actions[self.table.labels[number].action].name] += 1
 
-    def describe(self, move: Move, choices: Sequence[str]) -> str:
-        return self._display.label(self.table.make_step(move.label, {}).origin)
+    def describe(self, label: Label, choices: Sequence[str]) -> str:
+        return self._display.label(self.table.make_step(label.number, {}).origin)

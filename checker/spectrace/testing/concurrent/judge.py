@@ -10,7 +10,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from spectrace.models.driving.machine import Move
+from spectrace.models.driving.machine import Label
 from spectrace.models.plain.scalars import show_plain
 from spectrace.testing.concurrent.scenarios import MAX_CONFIGURATIONS, list_next
 from spectrace.testing.errors import Mismatch
@@ -75,12 +75,12 @@ class OrderJudge:
             raise self._describe_state(differences)
         raise self._describe_results()
 
-    def _list_steps(self, done: int, node: Node) -> Iterator[tuple[int, Move, Node]]:
+    def _list_steps(self, done: int, node: Node) -> Iterator[tuple[int, Label, Node]]:
         inputs = self._graph.expand(node)
         for i in list_next(done, self._predecessors):
-            for move, target in inputs.get(self._calls[i].stimulus, ()):
+            for label, target in inputs.get(self._calls[i].stimulus, ()):
                 if self._graph.spec.is_known(target):
-                    yield i, move, self._graph.node(target)
+                    yield i, label, self._graph.node(target)
 
     def _list_ends(self) -> Iterator[Link]:
         """One order for each state in which the calls can end with their results."""
@@ -92,12 +92,12 @@ class OrderJudge:
             if done == self._all:
                 yield link
                 continue
-            for i, move, node in self._list_steps(done, link.node):
+            for i, label, node in self._list_steps(done, link.node):
                 if (done | 1 << i, node) in seen:
                     continue
-                if move.signature not in returning or has_result(move, self._calls[i].result):
+                if label.signature not in returning or has_result(label, self._calls[i].result):
                     seen.add((done | 1 << i, node))
-                    todo.append((done | 1 << i, Link(node, move, link)))
+                    todo.append((done | 1 << i, Link(node, label, link)))
 
     def _describe_state(self, differences: Sequence[Mismatch]) -> Mismatch:
         first = differences[0]
@@ -113,8 +113,8 @@ class OrderJudge:
         queue = [(0, node, ("",) * len(self._calls)) for node in self._starts]
         seen = set(queue)
         for done, node, results in queue:
-            for i, move, target in self._list_steps(done, node):
-                result = show_result(move) if i in shown else ""
+            for i, label, target in self._list_steps(done, node):
+                result = show_result(label) if i in shown else ""
                 following = (done | 1 << i, target, (*results[:i], result, *results[i + 1 :]))
                 if following not in seen and len(seen) < MAX_CONFIGURATIONS:
                     seen.add(following)

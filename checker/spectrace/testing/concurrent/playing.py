@@ -134,8 +134,8 @@ class Run(ABC):
         self._clock += 1
         self.calls[position] = Call(thread, stimulus, self._clock)
         self.schedule.events.append(Event(thread, "call", stimulus.text))
-        assert stimulus.move
-        return make_input(self.graph.methods, self.driver._session, stimulus, stimulus.move)
+        assert stimulus.label
+        return make_input(self.graph.methods, self.driver._session, stimulus, stimulus.label)
 
     def _end(self, position: int, result: Any = None, error: BaseException | None = None) -> bool:
         """False if the error is a failure."""

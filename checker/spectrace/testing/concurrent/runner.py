@@ -157,9 +157,9 @@ class ConcurrentRunner:
                 self._returned.add(call.stimulus.name)
                 evidence.results += call.stimulus.signature in self.graph.methods.returning
         link = run.order
-        while link and link.previous and link.move:
-            if link.move not in link.previous.node.taken:
-                self.graph.mark(link.previous.node, link.move)
+        while link and link.previous and link.label:
+            if link.label not in link.previous.node.taken:
+                self.graph.mark(link.previous.node, link.label)
             link = link.previous
 
     # a failure

@@ -138,16 +138,16 @@ class Scenarios:
 
     def _list_arguments(self, stimulus: Stimulus) -> list[Any]:
         if stimulus not in self._arguments:
-            assert stimulus.move
-            names = self._graph.methods.list_given(stimulus.move.signature)
-            given = [stimulus.move.values[name] for name in names if name in stimulus.move.values]
+            assert stimulus.label
+            names = self._graph.methods.list_given(stimulus.label.signature)
+            given = [stimulus.label.values[name] for name in names if name in stimulus.label.values]
             self._arguments[stimulus] = [shape.to_plain(value) for value, shape in given]
         return self._arguments[stimulus]
 
     def _find_actor(self, stimulus: Stimulus) -> Any:
-        assert stimulus.move
-        if stimulus.move.signature.has_identity:
-            return stimulus.move.signature.process, stimulus.move.actor
+        assert stimulus.label
+        if stimulus.label.signature.has_identity:
+            return stimulus.label.signature.process, stimulus.label.actor
         return next((x for x in self._list_arguments(stimulus) if x in self._callers), None)
 
     def explore(self, scenario: Scenario, starts: Sequence[Node]) -> Orders:
@@ -170,8 +170,8 @@ class Scenarios:
                     return Orders(is_excluded=True)
                 else:
                     orders.disabled.append(replace(scenario, calls=way, prefix=len(way)))
-                for move, target in edges:
-                    if move.is_beyond:
+                for label, target in edges:
+                    if label.is_beyond:
                         return Orders(is_excluded=True)
                     if len(queue) > MAX_CONFIGURATIONS:
                         return orders
