@@ -16,7 +16,7 @@ RULES = r"""line = '^(?P<time>\d+) (?P<text>.*)$'
 [fields]
 size = "int(n)"
 [[event]]
-match = { text = '^put (?P<n>\w+)$' }
+match = { text = '^put (?:(?P<n>\w+)|-)$' }
 give = { ev = "'put'", size = "size" }
 [[event]]
 match = { text = '^flush$' }
@@ -51,14 +51,14 @@ def test_every_line_is_counted(extract: Any, capsys: pytest.CaptureFixture[str])
 @pytest.mark.parametrize(
     ("old", "new", "line", "warning"),
     [
-        ("", "", "2 put x", "r.toml:4: events in which `size` has no value: 1 (first: a:2)"),
-        ('"size" }', '"[size]" }', "2 put x", "`size` has no value"),
+        ("", "", "2 put -", "r.toml:4: events in which `size` has no value: 1 (first: a:2)"),
+        ('"size" }', '"[size]" }', "2 put -", "`size` has no value"),
         ("", "", "2 flush\t", "only without the spaces around them: 1 (first: a:2)"),
         ("", "", "0 flush", "earlier than the one before"),
         (
             "give = { ev = \"'put'\"",
             'when = "size + 1"\ngive = { ev = "1"',
-            "2 put x",
+            "2 put -",
             "`when` has no value",
         ),
         ('size = "size"', 'at = "size"', "", "`at` is replaced"),
@@ -67,6 +67,16 @@ def test_every_line_is_counted(extract: Any, capsys: pytest.CaptureFixture[str])
 def test_warnings(extract: Any, old: str, new: str, line: str, warning: str) -> None:
     (only,) = extract(RULES.replace(old, new), f"1 put 5\n{line}\n").warnings
     assert warning in only
+
+
+def test_a_failing_expression_is_an_error(extract: Any) -> None:
+    with pytest.raises(UsageError, match=r'a:2: r.toml:3: `int\(n\)` fails where `n` is "x"'):
+        extract(RULES, "1 put 5\n2 put x\n")
+
+
+def test_an_optional_group_of_the_line_is_absent(extract: Any) -> None:
+    rules = "line = '^put(?: (?P<n>.+))?'\n[[event]]\ngive = { size = 'int(n)' }"
+    assert [event.get("size") for event in extract(rules, "put 1\nput\n").events] == [1, None]
 
 
 def test_warnings_for_json(extract: Any) -> None:

@@ -248,7 +248,7 @@ def test_generated_code_uses_only_known_names() -> None:
                 or node.id == "_line"
                 or ours.fullmatch(node.id)
             ), text
-        assert is_json_like(reader.read(text)(dict(LINE))), text
+        assert is_json_like(reader.read_leniently(text)(dict(LINE))), text
     assert taken > 300
 
 
@@ -320,9 +320,8 @@ def test_an_invalid_regular_expression(pattern: str, request: pytest.FixtureRequ
     sys.setrecursionlimit(1000)  # other tests raise it, and then the deep pattern is valid
     with pytest.raises(UsageError, match="regular expression"):
         FieldCompiler().read(f"matches(text, '{pattern}')")
-    assert (
-        FieldCompiler().read("matches(text, pattern)")({"text": "a", "pattern": pattern}) is False
-    )
+    with pytest.raises(UsageError, match="fails where"):
+        FieldCompiler().read("matches(text, pattern)")({"text": "a", "pattern": pattern})
 
 
 # ── values of valid expressions ──

@@ -27,7 +27,6 @@ from spectrace.conformance.api.validation_results import (
 )
 from spectrace.conformance.diagnosis.diagnose import diagnose
 from spectrace.conformance.events.binding import Binding, OrderSection, load_binding
-from spectrace.conformance.events.expressions import ExpressionTooCostly
 from spectrace.conformance.events.regex import limit_search_time
 from spectrace.conformance.logs import otlp
 from spectrace.conformance.logs.following import FollowedLog, is_stdin_ndjson
@@ -105,9 +104,6 @@ def validate(
             result = _validate(ValidateOptions(spec, names, binding, instance, follow, per))
             result.total = time.perf_counter() - started
             return result
-    except ExpressionTooCostly as costly:
-        at = f"{Log.latest.name}:{Log.latest.at}: " if Log.latest else ""
-        raise UsageError(f"{at}{costly.text}", costly.hint) from None
     except TimeLimitExceeded:
         why = f"the time limit of {seconds:g} s was reached"
     except MemoryLimitExceeded:
@@ -306,7 +302,7 @@ def _report(traces: list[str], logs: list[Log], result: LogResult) -> LogReport:
 
 
 def _reading_warnings(logs: list[Log]) -> list[str]:
-    warnings = []
+    warnings = [warning for log in logs for warning in log.warnings.values()]
     for log in logs:
         if log.truncated_line:
             place = f"{log.name}:{log.truncated_line}"

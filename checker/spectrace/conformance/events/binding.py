@@ -169,6 +169,9 @@ def parse_binding(text: str, file: str = "<binding>") -> Binding:
     """Parses a binding. Raises UsageError."""
     binding = Binding(file, text)
     _fill(binding, binding, binding.data(), "the binding")
+    for rule in binding.agree:
+        if "missing" in (rule.of, rule.field):
+            raise binding.error("[[agree]] needs both `of` and `field`", rule.at)
     return binding
 
 

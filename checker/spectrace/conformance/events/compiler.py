@@ -21,15 +21,18 @@ from spectrace.base.arguments import suggest_name
 from spectrace.base.errors import UsageError
 from spectrace.base.python_code import without_syntax_warnings
 from spectrace.conformance.events.regex import compile_pattern, shorten
+from spectrace.models.plain.scalars import DECIMAL
 
 MAX_LENGTH = 20_000  # characters of an expression
 MAX_DEPTH = 100  # levels of nesting
 WORDS = {"null": None, "none": None, "true": True, "false": False}
 COMPARISONS: set[type] = {ast.Eq, ast.NotEq, ast.Lt, ast.LtE, ast.Gt, ast.GtE}
 COMPARISONS |= {ast.In, ast.NotIn, ast.Is, ast.IsNot}
+COMPUTATIONS = (ast.Call, ast.BinOp, ast.UnaryOp, ast.Slice, ast.comprehension)
 # names in the generated code
 LINE = "_line"
 GET = "_get"
+FIND = "_find"  # an item of a comprehension, which may well be empty
 NAMED = "_named"
 MISSING_NAME = "_missing"
 
@@ -140,15 +143,14 @@ class Formula:
         # variables of the comprehensions around the current node → their new names
         self.bound: dict[str, str] = {}
         self.renamed_variables = 0
-        keys = keys_of(tree, names, self.bound)
-        self.body = _indexing(keys) if keys is not None else self.expr(tree)
+        self.body = self.expr(tree)
         calls = {
             n.func.id
             for n in ast.walk(self.body)
             if isinstance(n, ast.Call) and isinstance(n.func, ast.Name)
         }
         # It is costly if it does more than look up fields.
-        self.is_costly = bool(calls - {GET, "has", "get", "len", "abs"})
+        self.is_costly = bool(calls - {GET, "has", "get", "len", "abs", "_Eq", "_NotEq"})
 
     def code(self) -> Any:
         """The code of a function of a line."""
@@ -203,7 +205,9 @@ class Formula:
             ends = (e.slice.lower, e.slice.upper, e.slice.step)
             bounds = [ast.Constant(None) if x is None else self.expr(x) for x in ends]
             return _call("_part", self.expr(e.value), *bounds)
-        return _call(GET, self.expr(e.value), self.expr(e.slice))
+        base = self.names.trees.get(e.value.id) if isinstance(e.value, ast.Name) else e.value
+        select = FIND if isinstance(base, ast.ListComp) else GET
+        return _call(select, self.expr(e.value), self.expr(e.slice))
 
     # ── operators ──
 
@@ -220,6 +224,8 @@ class Formula:
         b = self.expr(e.right)
         plain = _is_number(a) or _is_number(b)  # the result is not much longer than an operand
         match e.op:
+            case ast.Add() if _is_text(a) or _is_text(b):
+                return _call("_join", a, b)
             case ast.Add():
                 return ast.BinOp(a, ast.Add(), b) if plain else _call("_plus", a, b)
             case ast.Sub() | ast.Div() | ast.FloorDiv():
@@ -234,11 +240,12 @@ class Formula:
         if not all(type(op) in COMPARISONS for op in e.ops):
             raise self.unsupported_error(e)
         sides = self.exprs((e.left, *e.comparators))
-        is_search = len(sides) == 2 and isinstance(e.ops[0], ast.In | ast.NotIn)
-        if self.bound and is_search and not _is_literal(sides[1]):
-            found = _call("_among", *sides)
-            return found if isinstance(e.ops[0], ast.In) else ast.UnaryOp(ast.Not(), found)
-        return ast.Compare(sides[0], [type(op)() for op in e.ops], sides[1:])
+        names = [f"_{type(op).__name__}" for op in e.ops]
+        if len(names) > 1:
+            return _call("_chain", ast.Tuple([*map(ast.Constant, names)], ast.Load()), *sides)
+        if _is_plain_comparison(e.ops[0], sides[1]):
+            return ast.Compare(sides[0], [type(e.ops[0])()], sides[1:])
+        return _call(names[0], *sides)
 
     def conditional(self, e: ast.IfExp) -> ast.expr:
         return ast.IfExp(self.expr(e.test), self.expr(e.body), self.expr(e.orelse))
@@ -256,7 +263,10 @@ class Formula:
         if name in ("any", "all") and len(e.args) == 1 and isinstance(e.args[0], ast.GeneratorExp):
             # a generator, so that it stops early
             return _call(name, self.comprehension(e.args[0], is_lazy=True))
-        return _call(name, *self.exprs(e.args))
+        arguments = self.exprs(e.args)
+        if name in ("has", "get") and e.args and not _only_selects(e.args[0]):
+            arguments[0] = _attempt(arguments[0])
+        return _call(name, *arguments)
 
     # ── lists, sets and dictionaries ──
 
@@ -265,7 +275,9 @@ class Formula:
         return ast.Set(items) if isinstance(e, ast.Set) else type(e)(items, ast.Load())
 
     def dict_(self, e: ast.Dict) -> ast.expr:
-        node = ast.Dict([None if k is None else self.expr(k) for k in e.keys], self.exprs(e.values))
+        keys = [None if k is None else self.expr(k) for k in e.keys]
+        values = [x if k else _call("_each", x) for k, x in zip(keys, self.exprs(e.values))]
+        node = ast.Dict(keys, values)
         return _call("_each", node) if None in e.keys else node
 
     def comprehension(self, e: Any, is_lazy: bool = False) -> ast.expr:
@@ -345,16 +357,20 @@ def keys_of(e: ast.expr, names: FieldDefinitions, bound: dict[str, str]) -> Keys
     return None if inner is None else (*inner, key)
 
 
-def _indexing(keys: Keys) -> ast.expr:
-    """Plain indexing for these keys; a missing part raises, which gives MISSING."""
-    node: ast.expr = _name(LINE)
-    for key in keys:
-        node = ast.Subscript(node, ast.Constant(key), ast.Load())
-    return node
+def _attempt(e: ast.expr) -> ast.expr:
+    """Keeps a missing operand from ending more than `e`, as in `get(len(queue), 0)`.
+
+    A generator of one item delays the evaluation.
+    """
+    once = ast.comprehension(ast.Name("v0", ast.Store()), ast.Constant("."), [], 0)
+    return _call("_attempt", ast.GeneratorExp(e, [once]))
+
+
+def _only_selects(e: ast.expr) -> bool:
+    return not any(isinstance(x, COMPUTATIONS) for x in ast.walk(e))
 
 
 def _lookup(keys: Keys) -> ast.expr:
-    """Like `_indexing`, but a missing part gives MISSING and does not raise."""
     node: ast.expr = _name(LINE)
     for key in keys:
         node = _call(GET, node, ast.Constant(key))
@@ -373,5 +389,21 @@ def _is_number(e: ast.expr) -> bool:
     return isinstance(e, ast.Constant) and isinstance(e.value, int | float)
 
 
-def _is_literal(e: ast.expr) -> bool:
-    return isinstance(e, ast.Constant | ast.List | ast.Tuple | ast.Set | ast.Dict)
+def _is_text(e: ast.expr) -> bool:
+    """Is this translated expression meant to be a text, even if it has only digits?"""
+    match e:
+        case ast.Constant(str()) | ast.Call(ast.Name("str" | "_join" | "_part" | "_rest")):
+            return True
+    return False
+
+
+def _is_plain_comparison(op: ast.cmpop, right: ast.expr) -> bool:
+    """Can Python's faster operator be used, because it cannot mistake a number in quotes?"""
+    if isinstance(op, ast.In | ast.NotIn):
+        return isinstance(right, ast.List | ast.Tuple | ast.Set) and all(map(is_word, right.elts))
+    return is_word(right) or (_is_number(right) and not isinstance(op, ast.Eq | ast.NotEq))
+
+
+def is_word(e: ast.expr) -> bool:
+    """Is this a constant that is no number in any notation?"""
+    return isinstance(e, ast.Constant) and not DECIMAL.fullmatch(str(e.value))

@@ -3,32 +3,46 @@
 They are a subset of Python's. Names are fields of the line (`_["in"]` for a field named like an
 operator), `.` and `[…]` select parts, `null`, `true` and `false` are as in JSON. A missing field
 is `missing`; so is anything computed from it, except that comparisons with it are false (`!=` and
-`not in`: true). `compiler` accepts this subset only, `functions` limits its cost.
+`not in`: true). What fails on a present field, as `len(null)` does, is an error: a missing value
+is not compared, so it would hide a bug.
+
+`compiler` accepts this subset only, `functions` limits its cost.
 """
 
 from __future__ import annotations
 
 import ast
-from collections.abc import Callable
-from functools import lru_cache
+from collections.abc import Callable, Iterator, Sequence
+from functools import cached_property, lru_cache, reduce
 from types import CodeType
 from typing import Any
 
 from spectrace.base.errors import UsageError
 from spectrace.conformance.events.compiler import (
+    FIND,
     GET,
     MISSING_NAME,
     NAMED,
     FieldDefinitions,
     Formula,
+    Keys,
+    is_word,
     keys_of,
     parse_expression,
 )
+from spectrace.conformance.events.expression_errors import ExpressionError, with_line
 from spectrace.conformance.events.functions import MISSING as MISSING
-from spectrace.conformance.events.functions import ExpressionBudget
+from spectrace.conformance.events.functions import (
+    ExpressionBudget,
+    Missing,
+    MissingOperand,
+    other_notation,
+)
 from spectrace.conformance.events.regex import TooCostly, shorten
 from spectrace.conformance.events.toml_file import TomlFile
+from spectrace.conformance.logs.lines import Log, json_text
 from spectrace.models.plain.scalars import ConversionError, name_of
+from spectrace.report.units import truncate
 
 Fields = dict[str, Any]
 Getter = Callable[[Fields], Any]
@@ -41,10 +55,25 @@ EVALUATION_ERRORS = (
     AttributeError,
     RecursionError,
 )
+FAILURE_HINT = (
+    "convert a text with `int(x)`; say what null means, as in `len(x or [])`; "
+    "or skip the comparison with `… if x != null else missing`"
+)
 
 
-class ExpressionTooCostly(UsageError):
-    """An expression costs too much on one line. The caller adds the place of the line."""
+class NoSuchPart(Missing):
+    """The result of selecting a part that a present value cannot have, such as `null.term`."""
+
+    def __init__(self, base: Any, key: Any) -> None:
+        self.base = base
+        self.key = key
+
+    @property
+    def is_out_of_range(self) -> bool:
+        return isinstance(self.base, list | tuple) and type(self.key) is int
+
+    def describe(self) -> str:
+        return f"{_show(self.base)} has no part {_show(self.key)}"
 
 
 class Round(dict[str, Any]):
@@ -66,10 +95,49 @@ def get(base: Any, key: Any) -> Any:
         return MISSING
     if type(base) is list and type(key) is int:
         return base[key] if -len(base) <= key < len(base) else MISSING
-    try:
+    for notation in (key, other_notation(key)):  # the keys of a JSON object are texts
+        try:
+            return base[notation]
+        except (KeyError, IndexError, TypeError):
+            continue
+    return MISSING
+
+
+def _get_or_explain(base: Any, key: Any) -> Any:
+    """Like `get`, but only a field that an object omits is plainly MISSING."""
+    if type(base) is dict and type(key) is str:
+        return base.get(key, MISSING)
+    if type(base) in (list, tuple) and type(key) is int and -len(base) <= key < len(base):
         return base[key]
-    except (KeyError, IndexError, TypeError):
-        return MISSING
+    if isinstance(base, Missing):
+        return base
+    if isinstance(key, Missing):
+        return key
+    part = get(base, key)
+    if part is not MISSING or (isinstance(base, dict) and type(key) in (str, int, tuple)):
+        return part
+    return NoSuchPart(base, key)
+
+
+def _make_selector(keys: Keys, select: Callable[[Any, Any], Any]) -> Getter:
+    """A fast function for `a.b.c`. Whatever is not the field of an object is left to `select`."""
+
+    def follow_keys(part: Any) -> Any:
+        for key in keys:
+            if type(part) is not dict or type(key) is not str:
+                part = select(part, key)
+            elif (part := part.get(key, MISSING)) is MISSING:
+                break
+        return part
+
+    return follow_keys
+
+
+def _show(value: Any) -> str:
+    try:
+        return truncate(json_text(value), 40)
+    except (TypeError, ValueError, RecursionError):  # built by an expression, and not JSON
+        return "a value"
 
 
 def key_of(x: Any) -> Any:
@@ -86,28 +154,41 @@ class FieldCompiler:
     """Compiles expressions.
 
     `defined`: names for other expressions (the binding's `[fields]`).
-    `file`: their source file. Raises UsageError.
+    `file`: their source file.
+    `logs`: those whose lines are read, to locate errors and to collect warnings.
+
+    Compiling raises UsageError, and the compiled functions raise ExpressionError.
     """
 
-    def __init__(self, defined: dict[str, str] | None = None, file: TomlFile | None = None) -> None:
+    def __init__(
+        self,
+        defined: dict[str, str] | None = None,
+        file: TomlFile | None = None,
+        logs: Sequence[Log] = (),
+    ) -> None:
+        self.defined = defined or {}
+        self.logs = logs
+        self.optional: set[str] = set()  # fields that are null where they are absent
+        self.has_missed_part = False  # until then, no missing value needs an explanation
         self.file = file
         self.budget = ExpressionBudget()
-        trees = {name: self._parse(text, None) for name, text in (defined or {}).items()}
+        trees = {name: self._parse(text, None) for name, text in self.defined.items()}
         try:
             self.names = FieldDefinitions(trees)
         except UsageError as why:
             raise self._locate_error(why, "[fields]") from None
         self.namespace = {
             "__builtins__": {},
-            GET: get,
+            GET: self._get_and_note,
+            FIND: lambda items, at: items if isinstance(items, Missing) else get(items, at),
             MISSING_NAME: MISSING,
             NAMED: self.evaluate_named,
             **self.budget.functions,
             **self.budget.operators,
         }
-        self.codes = _codes(repr(defined or {}))
+        self.codes = _codes(repr(self.defined))
         self.getters = {
-            name: self._guard(self._code(tree, (defined or {})[name], None)[0])
+            name: self._guard(self._code(tree, self.defined[name], None)[0], self.defined[name])
             for name, tree in trees.items()
         }
         # names that depend on the round
@@ -146,7 +227,7 @@ class FieldCompiler:
         code, is_costly = self.codes.get(text) or self._code(self._parse(text, near), text, near)
         if shortcut := self._shortcut(text):
             return shortcut
-        value = self._guard(code)
+        value = self._guard(code, text, near)
         if not is_costly:
             return value
         budget = self.budget
@@ -157,10 +238,73 @@ class FieldCompiler:
                 return value(fields)
             except TooCostly as why:
                 what = f"`{shorten(text)}` is too costly on this line: {why}"
-                error = self._locate_error(UsageError(what), near or text)
-                raise ExpressionTooCostly(error.text) from None
+                raise self._line_error(what, None, near or text, fields) from None
 
         return evaluate_within_budget
+
+    def read_value(self, text: Any, near: Any = None, only_warns: bool = False) -> Getter:
+        """Like `read`, for a value that is not checked if it is missing.
+
+        So `post.term` is an error if `post` is null or a number, and `queue[0]` gets a warning if
+        the queue is empty. In a condition, both are just missing, as lines differ in shape.
+        """
+        value = self.read(text, near)
+        if not isinstance(text, str):
+            return value
+        keys = keys_of(_parse_cached(text), self.names, {})
+        if text == "missing" or (keys is not None and len(keys) < 2):
+            return value
+        if keys:
+            value = _make_selector(keys, _get_or_explain)
+        explain = None if keys else self._explainer.read(text, near)
+
+        def read_checked(fields: Fields) -> Any:
+            result = value(fields)
+            if result is MISSING and explain and self.has_missed_part:
+                result = explain(fields)
+            if type(result) is not NoSuchPart:
+                return result
+            if not (only_warns or result.is_out_of_range):
+                what = f"`{shorten(text)}` fails on this line: {result.describe()}"
+                raise self._line_error(what, FAILURE_HINT, near or text, fields)
+            self.warn(fields, f"`{shorten(text)}` is not checked", result.describe())
+            return MISSING
+
+        return read_checked
+
+    def read_leniently(self, text: Any) -> Getter:
+        """Like `read`, but a failure is MISSING: for a survey of lines that decides no verdict."""
+        value = self.read(text)
+
+        def read_or_skip(fields: Fields) -> Any:
+            try:
+                return value(fields)
+            except ExpressionError as error:
+                if error.hint is None:  # it is too costly
+                    raise
+                return MISSING
+
+        return read_or_skip
+
+    def warn(self, fields: Fields, what: str, why: str) -> None:
+        """Adds a warning about a line to the result, once for each `what`."""
+        if self.logs and what not in self.logs[0].warnings:
+            self.logs[0].warnings[what] = with_line(f"{what}: {why}", fields, self.logs)
+
+    def _get_and_note(self, base: Any, key: Any) -> Any:
+        if type(base) is dict and type(key) is str:
+            return base.get(key, MISSING)
+        if type(part := _get_or_explain(base, key)) is not NoSuchPart:
+            return part
+        self.has_missed_part = True
+        return MISSING
+
+    @cached_property
+    def _explainer(self) -> FieldCompiler:
+        """A slower compiler, whose missing values may be a NoSuchPart."""
+        explainer = FieldCompiler(self.defined, self.file, self.logs)
+        explainer.namespace[GET] = _get_or_explain
+        return explainer
 
     def _shortcut(self, text: str) -> Getter | None:
         """A faster function for the commonest forms, such as `a.b` and `a == 'text'`."""
@@ -170,8 +314,10 @@ class FieldCompiler:
                 return lambda fields: fields.get(key, MISSING)
             case (str(key), str(part)):
                 return lambda fields: get(fields.get(key, MISSING), part)
+            case (_, _, *_) as keys:
+                return _make_selector(keys, get)
         match tree:
-            case ast.Compare(left, [ast.Eq()], [ast.Constant(str(wanted))]):
+            case ast.Compare(left, [ast.Eq()], [ast.Constant(wanted) as right]) if is_word(right):
                 match keys_of(left, self.names, {}):
                     case (str(key),):
                         return lambda fields: fields.get(key) == wanted
@@ -191,6 +337,20 @@ class FieldCompiler:
     def _locate_error(self, why: UsageError, near: Any) -> UsageError:
         return self.file.error(why.text, near, why.hint) if self.file else why
 
+    def _line_error(self, what: str, hint: str | None, near: Any, fields: Fields) -> UsageError:
+        problem = self._locate_error(UsageError(what), near).text
+        line = fields.line if isinstance(fields, Round) else fields
+        return ExpressionError(problem, hint, line, self.logs)
+
+    def _describe_inputs(self, e: ast.AST, fields: Fields) -> Iterator[str]:
+        """The fields that an expression reads, with their values."""
+        keys = keys_of(e, self.names, {}) if isinstance(e, ast.expr) else None
+        if keys and (value := reduce(get, keys, fields)) is not MISSING:
+            yield f"`{ast.unparse(e)}` is {_show(value)}"
+        else:
+            for part in e.args if isinstance(e, ast.Call) else ast.iter_child_nodes(e):
+                yield from self._describe_inputs(part, fields)
+
     def _parse(self, text: Any, near: Any) -> ast.expr:
         try:
             return parse_expression(text)
@@ -206,15 +366,22 @@ class FieldCompiler:
                 raise self._locate_error(why, near or text) from None
         return self.codes[text]
 
-    def _guard(self, code: CodeType) -> Getter:
-        """The compiled expression as a function that returns MISSING if evaluation fails."""
+    def _guard(self, code: CodeType, text: str, near: Any = None) -> Getter:
+        """The compiled expression as a function that raises ExpressionError if it fails."""
         run = eval(code, self.namespace)  # `Formula` built this code from allowed nodes only
 
         def value(fields: Fields) -> Any:
             try:
                 return run(fields)
-            except EVALUATION_ERRORS:
-                return MISSING
+            except MissingOperand as operand:
+                return operand.value
+            except EVALUATION_ERRORS as why:
+                if absent := {name for name in self.optional if fields.get(name, "") is None}:
+                    return value({k: x for k, x in fields.items() if k not in absent})
+                inputs = dict.fromkeys(self._describe_inputs(_parse_cached(text), fields))
+                where = f"where {truncate(', '.join(inputs), 150)}" if inputs else "on this line"
+                what = f"`{shorten(text)}` fails {where}: {truncate(str(why), 100)}"
+                raise self._line_error(what, FAILURE_HINT, near or text, fields) from None
 
         return value
 

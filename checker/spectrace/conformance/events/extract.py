@@ -22,7 +22,8 @@ from pathlib import Path
 from typing import Any
 
 from spectrace.base.errors import UsageError
-from spectrace.conformance.events.expressions import MISSING, ExpressionTooCostly, key_of
+from spectrace.conformance.events.expression_errors import ExpressionError
+from spectrace.conformance.events.expressions import MISSING, key_of
 from spectrace.conformance.events.extract_report import ExtractionReport
 from spectrace.conformance.events.extract_rules import ExtractionRule, ExtractionRules
 from spectrace.conformance.events.line_groups import (
@@ -79,7 +80,10 @@ def extract_events(
             raise UsageError(f"there is nothing in {', '.join(names)}")
         if not any(logs):
             raise NoLineMatches(rules, [(r.name, r.sample) for r in readers]).error()
-        _pair_messages(rules, [event for events in logs for event in events])
+        try:
+            _pair_messages(rules, [event for events in logs for event in events])
+        except ExpressionError as why:
+            raise UsageError(f"{why.fields['at']}: {why}", why.hint) from None
     named = {key_of(event.fields.get("node")) for events in logs for event in events}
     nodes = sorted(named - {MISSING}, key=str)
     yield {"i": 1, "ev": "meta", **rules.meta, "nodes": nodes}
@@ -165,7 +169,9 @@ class _LogReader:
                     self.sample.append((record.number, record.text))
                 yield from self._record_events(record, {**self.tables, **named})
                 WATCHDOG.pattern = ""
-        except (TooCostly, ExpressionTooCostly) as why:
+        except ExpressionError as why:
+            raise UsageError(f"{self.name}:{records.number}: {why}", why.hint) from None
+        except TooCostly as why:
             raise UsageError(
                 f"{self.name}:{records.number}: {self._pattern_place()}{why}"
             ) from None
@@ -341,6 +347,7 @@ def _pair_messages(rules: ExtractionRules, events: list[ExtractedEvent]) -> None
         receipts = [event for event in events if pair.receive(event.fields)]
         for event in sorted(sends, key=lambda event: event.moment):
             sent[key_of(pair.sent(event.fields))].append(event)
+        sent.pop(MISSING, None)  # without an id, no receipt is known to be theirs
         for event in sorted(receipts, key=lambda event: event.moment):
             queue = sent[key_of(pair.received(event.fields))]
             if queue and queue[0].time <= event.time:

@@ -235,6 +235,7 @@ class _RuleParser:
     def check_groups(self, rules: ExtractionRules) -> None:
         """Raises UsageError for an unknown group, and marks the rules that read whole lines."""
         of_line = {name for p in (*rules.line, rules.file) for name in p.groupindex}
+        self.reader.optional = set(of_line)  # a group that took no part in a match
         of_line |= {table for rule in rules.events for table in rule.learn}
         if not rules.line:
             of_line.add("line")

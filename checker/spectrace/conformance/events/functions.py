@@ -3,18 +3,25 @@
 Comprehensions, and operations that can build a large value, are charged to a budget; more than
 MAX_ITEMS for one expression on one line raises TooCostly. Nothing here reads attributes, so
 expressions only ever see JSON values.
+
+Logs often have numbers in quotes. As everywhere, "7" equals 7. Where Python would treat such a
+number as a text, as in `"1" * 2` or `"10" < "9"`, the expression fails.
 """
 
 from __future__ import annotations
 
 import json
+import operator
 import re
-from collections.abc import Callable
-from functools import lru_cache
-from typing import Any
+from collections.abc import Callable, Iterator
+from decimal import Decimal
+from functools import lru_cache, partial
+from itertools import pairwise
+from typing import Any, NoReturn
 
 from spectrace.base.errors import UsageError
 from spectrace.conformance.events.regex import TooCostly, compile_pattern, search
+from spectrace.models.plain.scalars import DECIMAL, normalize
 
 MAX_ITEMS = 20_000_000  # items visited or built by one expression on one line
 MAX_BITS = 20_000  # of a product
@@ -22,8 +29,22 @@ MAX_DIGITS = 20_000  # of a text that is converted to a number
 SEQUENCES = (list, tuple, str)
 
 
+class MissingOperand(Exception):
+    """Something is computed from a missing field, so the whole expression has that `value`."""
+
+    def __init__(self, value: Missing) -> None:
+        self.value = value
+
+
 class Missing:
     """The value of a missing field."""
+
+    def propagate(self, *_: object) -> NoReturn:
+        raise MissingOperand(self)
+
+    __add__ = __sub__ = __mul__ = __truediv__ = __floordiv__ = __mod__ = propagate
+    __radd__ = __rsub__ = __rmul__ = __rtruediv__ = __rfloordiv__ = __rmod__ = propagate
+    __neg__ = __abs__ = __iter__ = propagate
 
     def __bool__(self) -> bool:
         return False
@@ -52,26 +73,40 @@ class Missing:
 MISSING = Missing()
 
 
+def present(x: Any) -> Any:
+    """The value itself. Raises MissingOperand if it is missing."""
+    if isinstance(x, Missing):
+        raise MissingOperand(x)
+    return x
+
+
+def other_notation(x: Any) -> Any:
+    """7 for "7" and the reverse; any other value as it is."""
+    if type(x) is str:
+        return normalize(x)
+    return str(x) if type(x) in (int, float) else x
+
+
 class ExpressionBudget:
     """The budget of one expression on one line, and the functions and operators that draw on it."""
 
     def __init__(self) -> None:
         self.left = MAX_ITEMS
         self.functions: dict[str, Callable[..., Any]] = {
-            "len": len,
-            "min": self.with_charge(min),
-            "max": self.with_charge(max),
+            "len": lambda x: len(present(x)),
+            "min": self.with_charge(partial(_by_order, min)),
+            "max": self.with_charge(partial(_by_order, max)),
             "sum": self.sum,
             "any": any,
             "all": all,
-            "sorted": self.with_charge(sorted),
+            "sorted": self.with_charge(partial(_by_order, sorted)),
             "int": _int,
-            "float": float,
+            "float": lambda x: float(present(x)),
             "str": self.text,
             "abs": abs,
             "reversed": self.with_charge(lambda x: list(reversed(x))),
-            "has": lambda x: x is not MISSING,
-            "get": lambda x, default: default if x is MISSING else x,
+            "has": lambda x: not isinstance(x, Missing),
+            "get": lambda x, default: default if isinstance(x, Missing) else x,
             "matches": _matches,
             "split": self.with_charge(_split),
             "json": self.with_charge(_json),
@@ -81,7 +116,19 @@ class ExpressionBudget:
         }
         self.operators: dict[str, Callable[..., Any]] = {
             "_each": self.charge_iterable,
-            "_among": self.contains,
+            "_attempt": _attempt,
+            "_chain": self.compare_chain,
+            "_Eq": _is_equal,
+            "_NotEq": lambda a, b: not _is_equal(a, b),
+            "_Lt": partial(_compare, operator.lt),
+            "_LtE": partial(_compare, operator.le),
+            "_Gt": partial(_compare, operator.gt),
+            "_GtE": partial(_compare, operator.ge),
+            "_In": self.contains,
+            "_NotIn": lambda x, xs: not self.contains(x, xs),
+            "_Is": _is_identical,
+            "_IsNot": lambda a, b: not _is_identical(a, b),
+            "_join": self.join,
             "_plus": self.plus,
             "_times": self.product,
             "_rest": self.remainder,
@@ -102,27 +149,40 @@ class ExpressionBudget:
         def call_and_charge(first: Any, *rest: Any) -> Any:
             if isinstance(first, list | tuple | dict | set | str):
                 self.spend(len(first))
-            return function(first, *rest)
+            return function(first if rest else present(first), *rest)
 
         return call_and_charge
 
     def charge_iterable(self, xs: Any) -> Any:
         """The iterable of a comprehension."""
-        self.spend(len(xs))
+        self.spend(len(present(xs)))
         return xs
 
     def contains(self, x: Any, xs: Any) -> bool:
-        """`x in xs` inside a comprehension, which may run often."""
         if isinstance(xs, SEQUENCES):
             self.spend(len(xs))
-        return x in xs
+        if isinstance(xs, str):
+            return present(x) in xs
+        return x in xs or ((other := other_notation(x)) is not x and other in xs)
+
+    def compare_chain(self, names: tuple[str, ...], *values: Any) -> bool:
+        """`a < b <= c`, with the names of its operators."""
+        return all(self.operators[name](*pair) for name, pair in zip(names, pairwise(values)))
 
     def plus(self, a: Any, b: Any) -> Any:
+        if _is_quoted_number(a) and _is_quoted_number(b):
+            raise _quoted_number_error(a)
+        return self.join(a, b)
+
+    def join(self, a: Any, b: Any) -> Any:
         if isinstance(a, SEQUENCES) and isinstance(b, SEQUENCES):
             self.spend(len(a) + len(b))
         return a + b
 
     def product(self, a: Any, b: Any) -> Any:
+        for factor in (present(a), present(b)):
+            if _is_quoted_number(factor):
+                raise _quoted_number_error(factor)
         if isinstance(a, SEQUENCES) and isinstance(b, int):
             self.spend(len(a) * max(b, 0))
         elif isinstance(b, SEQUENCES) and isinstance(a, int):
@@ -139,13 +199,14 @@ class ExpressionBudget:
             return a % b
         if "*" in a or re.search(r"\d{4}", a):
             raise TooCostly("the string gets too long")
-        return self.charge_result(a % b)
+        values = tuple(map(present, b)) if isinstance(b, tuple) else present(b)
+        return self.charge_result(a % values)
 
     def slice_of(self, xs: Any, start: Any, end: Any, step: Any) -> Any:
-        return self.charge_result(xs[start:end:step])
+        return self.charge_result(present(xs)[present(start) : present(end) : present(step)])
 
-    def text(self, x: Any) -> str:
-        return str(self.charge_result(str(x)))
+    def text(self, x: Any) -> Any:
+        return x if isinstance(x, Missing) else self.charge_result(str(x))
 
     def charge_result(self, result: Any) -> Any:
         self.spend(len(result))
@@ -157,44 +218,86 @@ class ExpressionBudget:
             return sum(xs, start)
         out = list(start)
         for x in xs:
-            if not isinstance(x, list):
-                raise TypeError
+            if not isinstance(present(x), list):
+                raise TypeError("`sum` can join only lists to a list")
             out += self.charge_iterable(x)
         return out
 
     def zip(self, *xs: Any) -> list[Any]:
-        self.spend(min(map(len, xs), default=0))
+        self.spend(min((len(present(x)) for x in xs), default=0))
         return list(zip(*xs, strict=False))
+
+
+def _attempt(delayed: Iterator[Any]) -> Any:
+    try:
+        return next(delayed)
+    except MissingOperand as operand:
+        return operand.value
+
+
+def _is_quoted_number(x: Any) -> bool:
+    return type(x) is str and DECIMAL.fullmatch(x.strip()) is not None
+
+
+def _quoted_number_error(text: str) -> TypeError:
+    return TypeError(f'"{text}" is a text, and not a number')
+
+
+def _is_equal(a: Any, b: Any) -> Any:
+    return a == b or (type(a) is not type(b) and other_notation(a) == b)
+
+
+def _is_identical(a: Any, b: Any) -> bool:
+    return a is b or (isinstance(a, Missing) and isinstance(b, Missing))
+
+
+def _compare(holds: Callable[[Any, Any], bool], a: Any, b: Any) -> bool:
+    are_quoted = type(a) is str and _is_quoted_number(a) and _is_quoted_number(b)
+    if are_quoted and holds(a, b) != holds(Decimal(a), Decimal(b)):
+        raise _quoted_number_error(a)
+    return holds(a, b)
+
+
+def _by_order(function: Callable[..., Any], *arguments: Any) -> Any:
+    """Applies `min`, `max` or `sorted`, unless the result is wrong for numbers in quotes."""
+    result = function(*arguments)
+    items = arguments if len(arguments) > 1 else arguments[0]
+    if all(map(_is_quoted_number, items)) and result != function(items, key=Decimal):
+        raise _quoted_number_error(next(iter(items)))
+    return result
 
 
 def _int(x: Any, *base: Any) -> int:
     if isinstance(x, str) and len(x) > MAX_DIGITS:
-        raise ValueError
-    return int(x, *base)
+        raise ValueError("the number has too many digits")
+    return int(present(x), *map(present, base))
+
+
+def _text(x: Any) -> str:
+    if not isinstance(present(x), str):
+        raise TypeError("it needs a text")
+    return str(x)
 
 
 def _split(text: Any, by: Any) -> list[str]:
-    if not isinstance(text, str):
-        raise TypeError
-    return text.split(by)
+    return _text(text).split(present(by))
 
 
 def _json(text: Any) -> Any:
-    if not isinstance(text, str):
-        raise TypeError
-    return json.loads(text)
+    return json.loads(_text(text))
 
 
 @lru_cache(1000)
-def _pattern(text: Any) -> re.Pattern[str] | None:
+def _pattern(text: Any) -> re.Pattern[str]:
     try:
         return compile_pattern(text)
-    except UsageError:
-        return None  # built from fields; a constant pattern was checked when the binding was read
+    except UsageError as why:  # a constant pattern was checked when the binding was read
+        raise ValueError(why.text) from None
 
 
 def _matches(text: Any, pattern: Any) -> bool:
-    if not isinstance(text, str):
+    if type(text) is int:  # a table does not say whether 404 is a text
+        text = str(text)
+    if not isinstance(text, str) or isinstance(pattern, Missing):
         return False
-    compiled = _pattern(pattern)
-    return compiled is not None and search(compiled, text) is not None
+    return search(_pattern(pattern), text) is not None

@@ -10,7 +10,7 @@ from __future__ import annotations
 import heapq
 import re
 from collections.abc import Callable, Iterable, Iterator, Sequence
-from functools import cached_property
+from functools import cached_property, partial
 from math import inf, ulp
 from operator import attrgetter
 from typing import Any
@@ -291,7 +291,8 @@ class Agreement:
     """[[agree]], compiled: lines with the same key must have the same value."""
 
     def __init__(self, binding: Binding, reader: FieldCompiler) -> None:
-        self.rules = [(a, reader.read(a.of), reader.read(a.field)) for a in binding.agree]
+        read = partial(reader.read_value, only_warns=True)  # these apply to every kind of line
+        self.rules = [(a, read(a.of), read(a.field)) for a in binding.agree]
 
     def content(self, data: Fields) -> list[tuple[Any, Any]]:
         """The key and the value that each rule reads from a line."""

@@ -5,7 +5,9 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 from typing import Any
 
+from spectrace.base.arguments import suggest_name
 from spectrace.base.errors import UsageError
+from spectrace.conformance.events.toml_file import TomlFile
 from spectrace.conformance.logs.lines import json_text
 from spectrace.models.plain.reader import Converter, PlainReader, UnreadableValue
 from spectrace.models.plain.scalars import ConversionError, find_name, name_of
@@ -35,11 +37,34 @@ class Decoder(PlainReader):
 
     def __init__(self, instance: Instance, written: dict[str, dict[str, str]]) -> None:
         super().__init__(Display(instance))
+        self.instance = instance
         self.written = written
         # the fields that were readable at least once, each with the name of the type
         self.readable_fields: set[tuple[str, str | None]] = set()
         self.key_sort: str | None = None
         self.keys_read: set[str] = set()
+
+    def check_notations(self, binding: TomlFile) -> None:
+        """Raises UsageError if `[values.TYPE]` names an unknown type or value."""
+        model = self.instance.model
+        declared = (*model.types.values(), types.BOOL, types.INT)
+        named = {name: t for t in declared if (name := _type_name(t))}
+        known = [*named, *model.sorts, *model.processes]
+        for name, table in self.written.items():
+            if name not in known:
+                hint = suggest_name(name, known) or f"there are {', '.join(dict.fromkeys(known))}"
+                what = f"[values.{name}]: {model.name} has no such enum, sort or range"
+                raise binding.error(what, f"values.{name}", hint)
+            t = named.get(name)
+            t = t.elem if isinstance(t, types.Option) else t
+            if not isinstance(t, types.Enum | types.Bool | types.Int):
+                continue  # which identities there are may depend on the log
+            for text in table.values():
+                try:
+                    self._literal(types.Option(t), text)
+                except ConversionError as error:
+                    what = f"[values.{name}]: {self.show(text)} is not of type {name}"
+                    raise binding.error(what, str(text), super().suggest(t, error)) from None
 
     def read_as_keys(self, sort: str) -> None:
         """With one instance for each key, every name of this sort is the only identity."""
@@ -80,9 +105,9 @@ class Decoder(PlainReader):
     def _literal(self, t: types.Type, text: str) -> Value:
         if isinstance(t, types.Option):
             return None if text == "none" else self._literal(t.elem, text)
-        if isinstance(t, types.Bool):
+        if isinstance(t, types.Bool) and text in ("true", "false"):
             return text == "true"
-        return text if isinstance(t, types.Enum) else super().of(t)(text)
+        return super().of(t)(text)
 
     def field(self, event: Any, t: types.Type, encoded: Any, text: str) -> Value:
         """The value of a field of an event.
@@ -102,7 +127,7 @@ class Decoder(PlainReader):
     def field_reader(self, t: types.Type, text: str) -> FieldReader:
         """`field` for one field, as a faster function of the event and the JSON value."""
         cache: dict[Any, Value] = {}
-        is_number = isinstance(t, types.Int) and t.name not in self.written
+        is_number = isinstance(t, types.Int) and _type_name(t) not in self.written
         key = (text, _type_name(t))
 
         def read_field(event: Any, encoded: Any) -> Value:
@@ -122,4 +147,11 @@ class Decoder(PlainReader):
 
 
 def _type_name(t: types.Type) -> str | None:
-    return getattr(t.elem if isinstance(t, types.Option) else t, "name", None)
+    match t:
+        case types.Option(element):
+            return _type_name(element)
+        case types.Bool():
+            return "bool"
+        case types.Int(name=None):
+            return "int"
+    return getattr(t, "name", None)

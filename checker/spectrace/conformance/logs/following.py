@@ -10,7 +10,8 @@ import codecs
 import sys
 import tempfile
 import time
-from collections.abc import Callable, Iterator
+from collections import deque
+from collections.abc import Callable, Iterable, Iterator
 from contextlib import ExitStack, closing
 from itertools import count
 from pathlib import Path
@@ -32,6 +33,7 @@ from spectrace.conformance.logs.tail import POLL_SECONDS, Pipe, RotatingFile
 
 NEXT_FILE = b"\0\n"  # stands between the lines of two files; no line starts with a zero byte
 CATCH_UP_SECONDS = 0.25  # a pass that does not follow reads a pipe for at most so long
+RECENT_LINES = 256  # lines that a message can still be traced to
 
 
 def is_stdin_ndjson() -> bool:
@@ -58,6 +60,7 @@ class FollowedLog(Log):
         super().__init__(name)
         self.keeps_lines = True  # False: the next pass is the last one
         self.on_idle: Callable[[], bool] | None = None  # returns whether to end the pass
+        self._recent = deque[LogLine](maxlen=RECENT_LINES)
         self._partial = b""
         self._undecided: bytes | None = b""  # the first bytes of a file, which tell its encoding
         self._decoder: codecs.IncrementalDecoder | None = None
@@ -93,7 +96,15 @@ class FollowedLog(Log):
         """Spans may come later, so only a first line with log records rules them out."""
         return self.is_otlp() and not otlp.LOG_RECORDS.match(self.start())
 
+    def reread(self) -> Iterable[LogLine]:
+        return self._recent
+
     def _lines(self) -> Iterator[LogLine]:
+        for line in self._decode():
+            self._recent.append(line)
+            yield line
+
+    def _decode(self) -> Iterator[LogLine]:
         lines = self.decode_rows(self._numbered_rows())
         if not self.is_otlp():
             return lines

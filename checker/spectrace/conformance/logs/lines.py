@@ -14,6 +14,7 @@ import tempfile
 from collections import Counter
 from collections.abc import Iterable, Iterator
 from contextvars import ContextVar
+from copy import copy
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any, BinaryIO
@@ -86,6 +87,7 @@ class Log(metaclass=_LogType):
         self.decoder: msgspec.json.Decoder[Any] = DECODER
         self.truncated_line = 0  # number of a truncated last line: the writer was killed
         self.gaps = Counter[str]()  # what the spans and log records of OTLP lack
+        self.warnings: dict[str, str] = {}  # about what was not compared: cause → its first report
         self.name = "<stdin>" if name == "-" else name
         self.path = self._locate(name)
         if not is_file(self.path):
@@ -155,6 +157,15 @@ class Log(metaclass=_LogType):
 
     def __iter__(self) -> Iterator[LogLine]:
         Log.latest = self
+        return self._read()
+
+    def reread(self) -> Iterable[LogLine]:
+        """The lines again, without disturbing a pass that is under way. Raises UsageError."""
+        other = copy(self)
+        other.gaps = Counter()
+        return other._read()
+
+    def _read(self) -> Iterator[LogLine]:
         self.at = 0
         try:
             yield from self._lines()

@@ -156,7 +156,7 @@ def _sizes_from_logs(binding: Binding, logs: list[Log], reader: FieldCompiler) -
                     f"the size of `{key}` is found by `from` or `max` (and `plus` or `also`)", key
                 )
             texts = v[how] if isinstance(v[how], list) else [v[how]]
-            wanted[key] = how, [reader.read(t) for t in texts]
+            wanted[key] = how, [reader.read_leniently(t) for t in texts]
     out: dict[str, Any] = {}
     for key, (how, _) in wanted.items():
         also = binding.sizes[key].get("also", [])

@@ -150,7 +150,7 @@ class MessageReader:
         self.process_types = self._receiver_types(None)
         s = binding.send
         r = binding.receive
-        self.each = self.reader.read(s.each)
+        self.each = self.reader.read_value(s.each)
         self.sent_message = self.reader.read(s.message)
         self.lost = self.reader.read(s.lost)
         self.sent_id = self._optional(s.id)
@@ -178,7 +178,7 @@ class MessageReader:
         )
 
     def _optional(self, text: str | None) -> Getter | None:
-        return None if text is None else self.reader.read(text)
+        return None if text is None else self.reader.read_value(text)
 
     def _kind(
         self, name: str, m: MessageType
@@ -196,7 +196,9 @@ class MessageReader:
             )
         fields = []
         for i, (field, t) in enumerate(m.payload.fields):
-            getter = self.reader.read(given[field]) if field in given else self.reader.field(field)
+            getter = (
+                self.reader.read_value(given[field]) if field in given else self.reader.field(field)
+            )
             text = f"{given.get(field, field)} of {name}"
             fields.append((i, getter, self.decoder.field_reader(t, text)))
         return self.reader.read(when), fields

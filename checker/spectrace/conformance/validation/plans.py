@@ -94,7 +94,7 @@ class PlanParser:
         times = re.fullmatch(r"(\([^{]*\)|[^({]+)\{([^{}]*)\}(.*)", text)
         if times:
             kind = "n"
-            count = self.reader.read(times[2], near)
+            count = self.reader.read_value(times[2], near)
             text = times[1].strip() + times[3]
         elif text[-1] in "?*":
             kind = text[-1]
@@ -169,7 +169,9 @@ class PlanParser:
                 f"`{action.name}` has no parameter or choice `{min(unknown)}`", near, hint
             )
         used.update(given)
-        read = {n: (parameters[n], self.reader.read(x, near), str(x)) for n, x in given.items()}
+        read = {
+            n: (parameters[n], self.reader.read_value(x, near), str(x)) for n, x in given.items()
+        }
         indexed = any(isinstance(x, str) and re.search(r"\bi\b", x) for x in given.values())
         names = self.phrase_reader.names
         named = tuple(

@@ -236,7 +236,7 @@ class BindingRules:
                 raise self.binding.error(f"`{lhs}` is a field, or {{ update = FIELD }}", lhs)
             text = rhs["update"] if as_before else rhs
             e, names = self.phrase_reader.expr(lhs)
-            want = self.reader.read(text)
+            want = self.reader.read_value(text)
             read = self.decoder.field_reader(e.type, str(text))
             out.append(StateComparison(lhs, e, e.type, names, str(text), want, as_before, read))
         return out

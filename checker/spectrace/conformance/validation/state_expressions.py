@@ -83,6 +83,7 @@ class StateExpressionReader:
         self.binder.vars = {v.name: v.type for v in instance.vars.values()}
         self.binder.messages = instance.messages
         self.decoder = Decoder(instance, binding.values)
+        self.decoder.check_notations(binding)
         self.model_types: dict[str, Type] = {}
         self.names = {n: self._name(n, text, reader) for n, text in binding.names.items()}
 
@@ -92,7 +93,7 @@ class StateExpressionReader:
             raise self.binding.error(f"`{name}` of [names] is `TYPE = FIELD`, not `{text}`", text)
         t = self.type(kind, text)
         self.model_types[name] = t
-        return BoundName(self.binder.type(t), reader.read(want, text), want)
+        return BoundName(self.binder.type(t), reader.read_value(want, text, only_warns=True), want)
 
     def type(self, text: str, near: str) -> Type:
         """A type by its name; also `T?`, `set[T]` and `seq[T]`."""

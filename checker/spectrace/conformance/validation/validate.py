@@ -99,7 +99,7 @@ class Validation:
     def __init__(
         self, model: Model, binding: Binding, logs: list[Log], instance: str | None = None
     ) -> None:
-        self.reader = FieldCompiler(binding.fields, binding)
+        self.reader = FieldCompiler(binding.fields, binding, logs)
         self.binding = binding
         self.logs = logs
         self.following = False
@@ -398,7 +398,7 @@ def _matching_binding(file: Path, trace: str) -> Path | None:
         except UsageError:
             continue
         if isinstance(wanted, str) and any(
-            map(FieldCompiler().read(wanted), (line.data for line in first))
+            map(FieldCompiler().read_leniently(wanted), (line.data for line in first))
         ):
             return p
     return None

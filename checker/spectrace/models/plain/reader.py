@@ -363,8 +363,20 @@ class _MapConverter:
         if isinstance(given, list | tuple):
             are_pairs = all(isinstance(x, list | tuple) and len(x) == 2 for x in given)
             is_indexed = isinstance(self.type.key, types.Int) and self.type.key.lo == 0
-            if is_indexed and not (are_pairs and types.is_scalar(self.type.val)):
+            if is_indexed and not (are_pairs and self._are_entries(given)):
                 return enumerate(given)
             if are_pairs:
                 return given
         raise _WrongType(given, self.type, self.wanted)
+
+    def _are_entries(self, pairs: Sequence[Any]) -> bool:
+        """Are these pairs [key, value], and not the values of the keys 0, 1, …?"""
+        t = self.type.val
+        if types.is_scalar(t.elem if isinstance(t, types.Option) else t):
+            return True
+        try:
+            for pair in pairs:
+                self.convert_value(pair)
+        except ConversionError:
+            return all(key == REST or read_whole_number(key) is not None for key, _ in pairs)
+        return False

@@ -1,0 +1,173 @@
+"""What cannot be read or compared is never a silent ACCEPT."""
+
+from __future__ import annotations
+
+import json
+import random
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+import spectrace
+from spectrace.base.errors import UsageError
+from spectrace.conformance.events.expressions import MISSING, FieldCompiler
+
+SPEC = """protocol shop
+sort Cart
+enum Stage = open, full
+var size: map Cart -> 0..40 = {c: 0 for c in Cart}
+var stage: map Cart -> Stage = {c: open for c in Cart}
+action Add(c: Cart, n: 1..3)
+    size[c] += n
+    stage[c] := full if size[c] > 2 else open
+"""
+BINDING = """sizes = { Cart = { from = "cart" } }
+names = { c = "Cart = cart" }
+fields = { last = "index + 1" }
+event = [{ do = "Add", args = { n = "request.n" } }]
+[after]
+"size[c]" = "post.size"
+"size[c] + 0" = "last"
+"size[c] * 2" = "sum(x.n for x in items) * 2"
+"size[c] * 1" = "len(split(path, '/')) - 1"
+"size[c] - 0" = "by_shard[shard][-1]"
+"size[c] > 2" = "is_full"
+"stage[c]" = "json(body).stage"
+[values.Stage]
+F = "full"
+[values.bool]
+Y = true
+N = "false"
+"""
+OTHER_VALUES = [None, 37, -1, 2.5, "37", "other", "", [], [None], [[37]]]
+
+
+@pytest.fixture(autouse=True)
+def in_a_folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.chdir(tmp_path)
+
+
+def write(lines: list[Any], name: str = "log") -> str:
+    Path(name).write_text("".join(json.dumps(line) + "\n" for line in lines))
+    return name
+
+
+def validate(logs: Any, binding: str = BINDING, spec: str = SPEC, **options: Any) -> Any:
+    Path("s.spec").write_text(spec)
+    Path("b.toml").write_text(binding)
+    return spectrace.validate("s.spec", logs, "b.toml", **options)
+
+
+def draw_log(rng: random.Random) -> list[dict[str, Any]]:
+    lines = []
+    items: list[dict[str, int]] = []
+    for _ in range(3):
+        items = [*items, {"n": rng.randint(1, 3)}]
+        size = sum(item["n"] for item in items)
+        lines.append({
+            "cart": "a", "shard": 1, "request": items[-1], "post": {"size": size},
+            "index": size - 1, "items": items, "path": "/" * size, "by_shard": {"1": [size]},
+            "is_full": "NY"[size > 2], "body": json.dumps({"stage": "F" if size > 2 else "open"}),
+        })  # fmt: skip
+    return lines
+
+
+def list_changes(value: Any) -> Iterator[Any]:
+    """The value with itself or one part, at any depth, replaced."""
+    yield from (other for other in OTHER_VALUES if other != value)
+    if isinstance(value, dict):
+        yield from ({**value, k: x} for k in value for x in list_changes(value[k]))
+    elif isinstance(value, list):
+        for i, item in enumerate(value):
+            yield from ([*value[:i], x, *value[i + 1 :]] for x in list_changes(item))
+
+
+@pytest.mark.parametrize("per", [None, "Cart"])
+@pytest.mark.parametrize("seed", [0, pytest.param(1, marks=pytest.mark.slow)])
+def test_a_changed_field_of_a_log_is_noticed(seed: int, per: str | None) -> None:
+    rng = random.Random(seed)
+    lines = draw_log(rng)
+    original = validate(write(lines), per=per).data()
+    assert (original["verdict"], original["warnings"]) == ("accept", [])
+    changes = [
+        (at, {**line, name: value})
+        for at, line in enumerate(lines)
+        for name in list(line)[2:]
+        for value in list_changes(line[name])
+    ]
+    for at, line in rng.sample(changes, 200 if seed else 40):
+        try:
+            result = validate(write([*lines[:at], line, *lines[at + 1 :]]), per=per).data()
+        except UsageError as error:
+            assert str(error).startswith(f"log:{at + 1}: "), line
+        else:
+            assert result["verdict"] == "reject" or result["warnings"], line
+
+
+@pytest.mark.parametrize("section", ["[order]\nby = 'time'", "[group]\nby = 'ts'"])
+def test_the_error_has_its_line_although_others_were_read_ahead(section: str) -> None:
+    lines = [{**line, "ts": n} for n, line in enumerate(draw_log(random.Random(0)))]
+    lines[1]["index"] = "9"
+    logs = [write(lines, "one"), write([{"ts": 9}], "two")]
+    with pytest.raises(UsageError, match=r'^one:2: b.toml:3: `index . 1` .* `index` is "9"'):
+        validate(logs, BINDING + section)
+
+
+LINE = {"nine": "9", "ten": "10", "n": 9, "nothing": None, "by_id": {"9": "x"}}
+
+
+@pytest.mark.parametrize(
+    "text",
+    ["nine * 2", "nine + ten", "nine < ten", "'1' < nine < ten", "max(nine, ten)", "nine > 1",
+     "sorted([nine, ten])", "len(nothing)", "1 in nothing", "n // 0", "get(len(nothing), 0)"],
+)  # fmt: skip
+def test_expressions_that_fail(text: str) -> None:
+    with pytest.raises(UsageError, match="fails where"):
+        FieldCompiler().read(text)(LINE)
+
+
+@pytest.mark.parametrize(
+    "text",
+    ["nine == 9", "n == '9'", "n in by_id", "nine in [9]", "by_id[n] == 'x'", "matches(n, '9')",
+     "str(n) + ten == '910'", "get(len(absent), 3) == 3", "not has(absent + 1)", "1 < n < 10"],
+)  # fmt: skip
+def test_expressions_that_hold(text: str) -> None:
+    assert FieldCompiler().read(text)(LINE) is True
+
+
+@pytest.mark.parametrize(
+    "text",
+    ["x + 1", "'a' + x", "[1] * x", "-x", "abs(x)", "str(x)", "'%s' % x", "int(x)", "float(x)",
+     "x[1:]", "nine[x:]", "x in nine", "{**x}", "[y for y in x]", "sum([x])", "max(x)", "any(x)",
+     "zip(x, x)", "keys(x)", "split(x, ',')", "json(x)", "by_id[x]", "get(nothing.a, missing)",
+     "[a for a, b in [x]]"],
+)  # fmt: skip
+def test_what_is_computed_from_an_absent_field_is_missing(text: str) -> None:
+    assert FieldCompiler().read_value(text)(LINE) is MISSING
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "message"),
+    [
+        ('"full"', '"Full"', 'b.toml:14: .*"Full" is not of type Stage'),
+        ('"false"', '"no"', '"no" is not of type bool'),
+        ("values.Stage", "values.Stag", "b.toml:13: .*no such enum"),
+        ("[after]", "[[agree]]\nof = 'cart'\n[after]", "needs both"),
+    ],
+)
+def test_mistakes_in_a_binding(old: str, new: str, message: str) -> None:
+    with pytest.raises(UsageError, match=message):
+        validate(write([{"cart": "a"}]), BINDING.replace(old, new))
+
+
+@pytest.mark.parametrize(
+    ("kind", "value", "plain"),
+    [("bool?", "none", None), ("set[0..1]", "{0, 1}", [0, 1]), ("(0..1, 0..1)", "(0, 1)", [0, 1])],
+)
+def test_a_map_from_zero_as_pairs_or_values(kind: str, value: str, plain: Any) -> None:
+    spec = f"protocol p\nvar m: map 0..1 -> {kind} = {{i: {value} for i in 0..1}}\n"
+    log = write([{"m": [[1, plain], [0, plain]]}, {"m": [plain, plain]}])
+    result = validate(log, "event = [{ after = { m = 'm' } }]", spec + "action A\n    m := m\n")
+    assert result.verdict == "accept"
