@@ -20,10 +20,10 @@ from spectrace.base.meter import Meter
 from spectrace.checking.auditing.search import SearchAudit
 from spectrace.engines.native.tla.run import TlaExploration
 from spectrace.engines.native.tla.search import TlaMemorySearch
-from spectrace.models.driving.tla_shapes import stands_for
 from spectrace.models.loading.tla import OpenModel
 from spectrace.models.loading.tla_options import TlaOptions
 from spectrace.models.plain.scalars import ConversionError
+from spectrace.models.tla_plain import PlainReader
 from spectrace.testing import Driver, action
 
 ENGINES = ["python", "compiled"]
@@ -504,17 +504,19 @@ def test_the_forms_of_values_in_code(text: str, same: list, different: list) -> 
     module = write_counter("CONSTANT c1", "CONSTANT c1 = c1")
     opened = OpenModel(TlaOptions(Path(module)))
     value = opened.evaluator.evaluate(opened.parse(text))
+    stands_for = PlainReader(opened.evaluator, is_strict=True).matches
     assert all(stands_for(given, value) for given in same)
     assert not any(stands_for(given, value) for given in different)
 
 
 def test_a_member_of_an_enum_stands_for_one_string() -> None:
-    strings = frozenset({"red", "green", "Commit", "committed"})
-    assert stands_for(Enum("State", {"COMMIT": "committed"}).COMMIT, "committed", strings)
-    assert stands_for(Enum("Light", "RED GREEN").RED, "red", strings)
+    module = write_counter("CONSTANT S", 'CONSTANT S = {"red", "green", "Commit", "committed"}')
+    stands_for = PlainReader(OpenModel(TlaOptions(Path(module))).evaluator, is_strict=True).matches
+    assert stands_for(Enum("State", {"COMMIT": "committed"}).COMMIT, "committed")
+    assert stands_for(Enum("Light", "RED GREEN").RED, "red")
     for names in ({"red": "green"}, {"RED": "green", "GREEN": "red"}):
         with pytest.raises(ConversionError, match="unambiguous"):
-            stands_for(next(iter(Enum("Light", names))), "green", strings)
+            stands_for(next(iter(Enum("Light", names))), "green")
 
 
 # ── trace specs ──

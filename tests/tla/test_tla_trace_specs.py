@@ -173,6 +173,47 @@ def test_depth_first_needs_tla_and_the_reference_evaluator(tmp_path: Path) -> No
         spectrace.check(path, depth_first=True, save=tmp_path / "saved")
 
 
+# ── where a log cannot be followed ──
+
+IDIOMS = r"""
+Unfinished == line <= Len(Log)
+Goes == Unfinished => ENABLED Next
+Ends == <>(line > Len(Log))
+Fair == Spec /\ WF_line(Next)
+Free == line <= Len(Log) /\ count' \in count + 1 .. count + 4 /\ line' = line + 1
+Logged == count' % 2 = Log[line].parity
+"""
+LENIENT = "CHECK_DEADLOCK FALSE SPECIFICATION"
+
+
+@pytest.mark.parametrize(
+    ("config", "engine"),
+    [
+        ("SPECIFICATION Spec", "python"),
+        (f"{LENIENT} Spec POSTCONDITION Deep", "python"),
+        (f"{LENIENT} Spec PROPERTY Matched", "python"),
+        (f"{LENIENT} Fair PROPERTY Ends", "python"),
+        (f"{LENIENT} Spec INVARIANT Unfinished", "python"),
+        (f"{LENIENT} Spec INVARIANT Goes", "python"),
+        ("INIT Init NEXT Free ACTION_CONSTRAINT Logged POSTCONDITION Deep", "python"),
+        pytest.param(f"{LENIENT} Spec POSTCONDITION Reached", "compiled", marks=pytest.mark.slow),
+    ],
+)
+def test_the_deepest_state_is_explained(
+    config: str, engine: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    path = write(tmp_path, module_text(TRACE_SPEC + IDIOMS, TRACE_MODULES), config)
+    log = tmp_path / "log.ndjson"
+    monkeypatch.setenv("LOG", str(log))
+    log.write_text('{"parity": 1}\n' * 12 + '{"parity": 2}\n')
+    report = str(spectrace.check(path, engine=engine))
+    assert "entry 13 of 13 in the log: [parity |-> 2]" in report
+    assert "`count' % 2 = Log[line].parity` is false" in report
+    assert len(report.splitlines()) < 20
+    log.write_text('{"parity": 1}\n' * 2)
+    assert "deepest state" not in str(spectrace.check(path, engine="python"))
+
+
 # ── _PERIODIC ──
 
 

@@ -14,10 +14,10 @@ from spectrace.models.step_table import StepTable
 def make_presenter(machine: StateMachine) -> Presenter:
     if isinstance(machine, SpecMachine):
         return SpecPresenter(machine)
-    from spectrace.models.tla import TlaMachine  # slow to import
+    from spectrace.models.tla_named import NamedTlaMachine  # slow to import
     from spectrace.models.tla_presenter import TlaPresenter
 
-    return TlaPresenter(cast(TlaMachine, machine))
+    return TlaPresenter(cast(NamedTlaMachine, machine))
 
 
 def make_table(presenter: Presenter) -> StepTable:

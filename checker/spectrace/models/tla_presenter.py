@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from typing import Any
 
@@ -12,23 +13,30 @@ from spectrace.engines.results import Limits, Result, Trace, Verdict
 from spectrace.models.labelled_scenarios import follow_labels
 from spectrace.models.loading.tla import OpenModel
 from spectrace.models.loading.tla_options import TlaOptions
-from spectrace.models.machine import Action, Property, State, Step, Type, Value
+from spectrace.models.machine import EMPTY, Action, Expression, Property, State, Step, Type, Value
 from spectrace.models.outcomes import ScenarioOutcome
 from spectrace.models.presenter import Presenter
-from spectrace.models.tla import TlaMachine
+from spectrace.models.tla_mismatches import MismatchWriter
+from spectrace.models.tla_named import NamedTlaMachine, make_pattern
+from spectrace.models.tla_plain import Pattern
 from spectrace.report.display import StateChange
 from spectrace.report.explanations.explain import Reason
 from spectrace.report.explanations.stuck import BlockedAction
+from spectrace.report.text import format_reason
 from spectrace.report.tla.calls import Call, name_step
 from spectrace.report.tla.check import TlaReport
 from spectrace.report.tla.coverage import ActionCoverage
 from spectrace.report.tla.explain import Scope, TlaExplainer
 from spectrace.report.tla.traces import ShownBehaviour
 from spectrace.report.tla.values import states_from_itf, to_json, to_python
-from spectrace.tla.replay import Behaviour
+from spectrace.tla.replay import Behaviour, rehearse
 from spectrace.tla.semantics import evaluator, values
+from spectrace.tla.semantics.errors import EvaluationError
+from spectrace.tla.semantics.misses import NearestMisses
 from spectrace.tla.semantics.model import Formula
 from spectrace.tla.semantics.terms import Level, Variable, walk
+
+MAX_REASON_LINES = 10
 
 
 class TlaState(dict[str, Any]):
@@ -47,13 +55,13 @@ def present_module(options: TlaOptions) -> TlaPresenter:
     """The presenter of a new machine. Raises UsageError, SpecErrors and AssumptionFails."""
     opened = OpenModel(options)
     opened.check_assumptions()
-    return TlaPresenter(TlaMachine(opened.evaluator, opened))
+    return TlaPresenter(NamedTlaMachine(opened))
 
 
 class TlaPresenter(Presenter):
-    machine: TlaMachine
+    machine: NamedTlaMachine
 
-    def __init__(self, machine: TlaMachine) -> None:
+    def __init__(self, machine: NamedTlaMachine) -> None:
         self.machine = machine
         self._model = model = machine.model
         self._evaluator = machine.evaluator
@@ -113,11 +121,41 @@ class TlaPresenter(Presenter):
         self._evaluator.level = level
         return self._explainer.list_blocked(self.machine.key(state))
 
+    @property
+    def _mismatches(self) -> MismatchWriter:
+        return MismatchWriter(self.machine.reader, self.display)
+
     def explain_disabled(
-        self, state: State, action: Action, arguments: Mapping[str, Value]
+        self, state: State, action: Action, arguments: Mapping[str, Value], **query: Any
     ) -> list[str]:
-        rows = self.list_blocked(state, 1)
-        return [f"{r.action}: {r.why}" for r in rows if r.action.partition("(")[0] == action.name]
+        """`query`: the keywords of `NamedTlaMachine.steps`."""
+        nearest = NearestMisses(self._evaluator)
+        with rehearse(self._evaluator):
+            self.machine.steps(state, action, arguments, nearest=nearest, **query)
+            return self._explainer.format_misses(nearest, self._mismatches.describe)
+
+    def explain_false(
+        self,
+        condition: Expression | Property,
+        state: State,
+        after: State | None = None,
+        env: Mapping[str, Value] = EMPTY,
+    ) -> list[str]:
+        """Why a condition is false in a state, or on the step from it to `after`."""
+        row = self.machine.key(state)
+        next_row = None if after is None else self.machine.key(after)
+        nearest = NearestMisses(self._evaluator)
+        with rehearse(self._evaluator):
+            if isinstance(condition, Property):
+                reason = self._explainer.explain(condition.origin, Scope(row, next_row))
+                return [line.plain for line in format_reason(reason)][:MAX_REASON_LINES]
+            bound = self.machine.make_scope(condition.origin, state, after, env)
+            with suppress(EvaluationError):
+                nearest.search(condition.origin.term, row, next_row, bound)
+            return self._explainer.format_misses(nearest)
+
+    def explain_difference(self, text: str, logged: Value, value: Value) -> str:
+        return next(self._mismatches.list_differences(text, make_pattern(logged), value))
 
     def make_coverage(self, counts: Mapping[int, int]) -> ActionCoverage:
         coverage = ActionCoverage(self.title, self._model.actions)
@@ -183,6 +221,8 @@ class TlaPresenter(Presenter):
     # ── display ──
 
     def format_value(self, value: Value, type: Type = None) -> str:
+        if isinstance(value, Pattern):
+            return self._mismatches.show_given(value.plain)
         return self.display.value(value)
 
     def format_sizes(self, defaults: bool = True) -> str:

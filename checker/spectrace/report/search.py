@@ -151,7 +151,8 @@ class SearchReport(CommandResult, ABC):
     def _format(self, verbose: bool) -> text.Lines:
         others = [other.reporter(other) for other in self.result.others if other.reporter]
         reports = [report for report in others if isinstance(report, SearchReport)]
-        body = paragraph(self.behaviour()) + self.why() + self.format_appendix()
+        behaviour = self.behaviour() if verbose else self.summarise_behaviour()
+        body = paragraph(behaviour) + self.why() + self.format_appendix()
         body += self.format_footer()
         for report in reports:
             if report.result.trace is not None:
@@ -182,6 +183,10 @@ class SearchReport(CommandResult, ABC):
         if self.caveat and self.result.verdict is Verdict.HOLDS:
             claim = f"{self.caveat}: {claim}"
         return verdicts.with_verdict(self.result, claim)
+
+    def summarise_behaviour(self) -> text.Lines:
+        """What is shown of the counterexample without `--verbose`."""
+        return self.behaviour()
 
     def why(self) -> text.Lines:
         """The explanation after an empty line, or nothing if there is none."""

@@ -5,6 +5,7 @@ from __future__ import annotations
 from spectrace.base.fast_dataclass import dataclass
 from spectrace.checking.interface import Conclusion
 from spectrace.engines.results import Verdict
+from spectrace.report.tla.trace_specs import Deepest
 from spectrace.tla.replay import Failure
 
 
@@ -18,6 +19,8 @@ class TlaConclusion(Conclusion):
     """What limits the verdict on temporal properties."""
     fairness: tuple[str, ...] = ()
     """Why a lasso meets each fairness condition."""
+    deepest: Deepest = ()
+    """The last states of a complete search, if the model may be a trace spec."""
 
     @property
     def holds(self) -> bool:

@@ -102,6 +102,7 @@ class TlaModel(CheckedModel[TlaConclusion]):
             watched=self.watched,
             caveats=conclusion.caveats,
             fairness=conclusion.fairness,
+            deepest=conclusion.deepest,
         )
         warnings = [*model.warnings, *conclusion.result.warnings]
         result = conclusion.result.with_(

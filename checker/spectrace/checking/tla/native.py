@@ -17,6 +17,7 @@ from spectrace.engines.native.searching.memory import UNLIMITED, address_space_l
 from spectrace.engines.native.tla.run import NotCompilable as NotCompilable
 from spectrace.engines.native.tla.run import TlaExploration, TlaOutcome
 from spectrace.engines.results import Result, Verdict
+from spectrace.report.tla.trace_specs import MAX_DEEPEST, may_follow_log
 from spectrace.tla.replay import Failure, Inspector, ReplayError, rehearse
 from spectrace.tla.semantics.errors import EvaluationError
 
@@ -116,6 +117,8 @@ class NativeModelSearch:
         if outcome.kind:
             with conclusion.catch_limits():  # no limit hides what has been found
                 conclusion.failure = self._replay(outcome)
+        if conclusion.holds and may_follow_log(self.model):
+            conclusion.deepest = exploration.list_deepest(MAX_DEEPEST)
         if conclusion.holds:
             check_liveness(self.evaluator, exploration, conclusion, self.options, self.end)
         budget = self.options.audit

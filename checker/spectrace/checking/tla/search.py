@@ -24,6 +24,7 @@ from spectrace.checking.tla.liveness import audit_liveness, check_liveness
 from spectrace.engines.python import tla as reference
 from spectrace.engines.results import Limits, Result, Verdict
 from spectrace.models.loading.tla import OpenModel
+from spectrace.report.tla.trace_specs import MAX_DEEPEST, may_follow_log
 from spectrace.tla.replay import Behaviour, Failure, FailureKind, Inspector, rehearse
 from spectrace.tla.semantics.context import Statistics
 from spectrace.tla.semantics.errors import EvaluationError
@@ -188,6 +189,8 @@ class ModelSearch:
             with meter.running() if meter else nullcontext():
                 found = reference.search(self.evaluator, settings)
             self._record(conclusion, found)
+        if conclusion.holds and may_follow_log(self.model):
+            conclusion.deepest = found.list_deepest(MAX_DEEPEST)
         if conclusion.holds:
             check_liveness(self.evaluator, found, conclusion, self.options, self.end)
             audit_liveness(self.evaluator, found, conclusion, self.options, self.end)

@@ -6,6 +6,7 @@ import time
 from collections import Counter, deque
 from collections.abc import Callable, Hashable, Iterable
 from dataclasses import field, replace
+from heapq import nlargest
 
 from spectrace.base.deadline import MemoryLimitExceeded, TimeLimitExceeded, memory_in_use
 from spectrace.base.fast_dataclass import dataclass
@@ -84,6 +85,13 @@ class TlaSearchResult:
     @property
     def initial(self) -> list[int]:
         return [number for number in range(self.distinct) if self.parents[number] < 0]
+
+    def list_deepest(self, count: int) -> list[tuple[State, int]]:
+        """The states with the highest levels, and these."""
+        levels: list[int] = []
+        for parent in self.parents:
+            levels.append(1 if parent < 0 else levels[parent] + 1)
+        return nlargest(count, zip(self.states, levels), key=lambda pair: pair[1])
 
     def keep_expanded(self) -> TlaSearchResult:
         """The graph of the expanded states. `parents` stays whole, as it gives the queue."""

@@ -25,7 +25,7 @@ class DrivenTla(DrivenModel):
         signatures = [Signature("action", a.name, parameters=a.parameters) for a in machine.actions]
         super().__init__(presenter, make_table(presenter), signatures)
         self._display = presenter.display
-        self._shape = shape = TlaShape(self._display)
+        self._shape = shape = TlaShape(self._display, machine.evaluator)
         self._coverage = ActionCoverage(self.title, machine.model.actions)
         self.selection = {"config": str(options.config)} if options.config else {}
         self.messages = {}

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import replace
 from functools import partial
 
@@ -58,9 +59,9 @@ class OpenModel:
         if self.options.on_print:
             self.options.on_print(line)
 
-    def parse(self, expression: str) -> Term:
+    def parse(self, expression: str, names: Sequence[Term] = (), definitions: str = "") -> Term:
         """An expression in the scope of the root module. Raises SpecErrors."""
-        return self._module.expression(expression)
+        return self._module.expression(expression, names, definitions)
 
     def check_assumptions(self) -> None:
         """Raises AssumptionFails."""

@@ -53,15 +53,8 @@ def name_step(display: TlaDisplay, evaluator: Evaluator, before: State, step: St
 def _find_origin(model: Model, action: Term) -> Origin | None:
     """By its location, since an instance or the user may have given the action another name."""
     location = action.location
-    if location is None:
-        return None
-    file = location.source.name
-    here = [each for each in model.algorithms if each.location.source.name == file]
-    if here[1:]:  # in a file with several modules, it is the last one above the action
-        above = [each for each in here if each.location.span.line <= location.span.line]
-        here = sorted(above, key=lambda each: -each.location.span.line)
-    label = here[0].labels.get(location.definition) if here else None
-    return Origin(file, label) if label else None
+    label = model.find_label(location)
+    return Origin(location.source.name, label) if location and label else None
 
 
 def _find_call(

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import time
 from collections.abc import Iterator, Mapping, Sequence
-from contextlib import suppress
+from contextlib import contextmanager, suppress
 from dataclasses import field
 from functools import cached_property
 from typing import TYPE_CHECKING, Any
@@ -15,6 +15,7 @@ from spectrace.base.deadline import TimeLimitExceeded, enforce_deadline
 from spectrace.base.exits import VERDICTS, Exit
 from spectrace.base.fast_dataclass import dataclass
 from spectrace.base.meter import Meter, WorkLimitExceeded
+from spectrace.base.stops import recording_bugs
 from spectrace.engines.results import Limits, Result, Trace, Verdict
 from spectrace.report import text
 from spectrace.report.explanations.explain import Reason
@@ -29,6 +30,7 @@ from spectrace.report.text.verdicts import (
 )
 from spectrace.report.tla.display import TlaDisplay
 from spectrace.report.tla.explain import Scope, TlaExplainer
+from spectrace.report.tla.trace_specs import DeadEnd, Deepest, find_entries, reads_file
 from spectrace.report.tla.traces import ShownBehaviour
 from spectrace.report.tla.values import to_json
 from spectrace.report.units import truncate
@@ -69,6 +71,7 @@ class TlaReport(SearchReport):
     """What limits the verdict on temporal properties."""
     fairness: tuple[str, ...] = ()
     """Why a lasso meets each fairness condition."""
+    deepest: Deepest = ()
 
     @property
     def exit(self) -> int:
@@ -100,13 +103,31 @@ class TlaReport(SearchReport):
                         values[constant.name] = value
         return values
 
+    @contextmanager
+    def _explaining(self) -> Iterator[None]:
+        """The verdict stands if the block fails or takes too long."""
+        with (
+            recording_bugs(self.result.internal_errors, "explanation"),
+            suppress(TimeLimitExceeded, KeyboardInterrupt),
+            enforce_deadline(time.perf_counter() + EXPLAIN_SECONDS),
+            self.evaluator.session(),
+        ):
+            yield
+
     @cached_property
     def _reason(self) -> Reason | list[BlockedAction] | None:
         """Why a formula is false, or why each action is disabled."""
-        deadline = time.perf_counter() + EXPLAIN_SECONDS
-        with suppress(TimeLimitExceeded), enforce_deadline(deadline):
+        with self._explaining():
             return self._explain(self.failure) if self.failure else None
         return None
+
+    @cached_property
+    def _dead_end(self) -> list[str]:
+        """Why a trace spec cannot follow its log."""
+        if self.failure or self.deepest:
+            with self._explaining():
+                return DeadEnd(self.evaluator).explain(self.failure, self.deepest)
+        return []
 
     def _explain(self, failure: Failure) -> Reason | list[BlockedAction] | None:
         explainer = TlaExplainer(self.model, self.evaluator)
@@ -250,6 +271,12 @@ class TlaReport(SearchReport):
     def behaviour(self) -> text.Lines:
         return self.shown.lines() if self.shown else []
 
+    def summarise_behaviour(self) -> text.Lines:
+        """That of a trace spec only repeats the log."""
+        if self.shown and self._dead_end and reads_file(find_entries(self.model)):
+            return [Text("--verbose shows the steps")]
+        return self.behaviour()
+
     def list_steps(self) -> list[tuple[str, int | None]]:
         if self.shown is None:
             return []
@@ -263,6 +290,12 @@ class TlaReport(SearchReport):
         return steps
 
     def format_explanation(self) -> text.Lines:
+        dead_end = [Text(line) for line in self._dead_end]
+        if dead_end and reads_file(find_entries(self.model)):
+            return dead_end
+        return self._format_failure() + dead_end
+
+    def _format_failure(self) -> text.Lines:
         failure = self.failure
         if failure and failure.error:
             return self._format_error(failure.error)
@@ -368,6 +401,7 @@ class TlaReport(SearchReport):
             "fairness": list(self.fairness),
             "witness": None,
             "reason": self._reason_data(),
+            **({"dead_end": self._dead_end} if self._dead_end else {}),
             "crosscheck": None,
             **self._algorithms_data(),
         }

@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import field, replace
 from itertools import accumulate, islice
+from pathlib import PurePath
 
 from spectrace.base.fast_dataclass import dataclass
 from spectrace.report.explanations.explain import (
@@ -22,8 +23,10 @@ from spectrace.report.units import truncate
 from spectrace.tla.semantics import sets
 from spectrace.tla.semantics.errors import EvaluationError
 from spectrace.tla.semantics.evaluator import Evaluator
+from spectrace.tla.semantics.misses import DEFINITIONS, LEVEL, Mismatch, Miss, NearestMisses
 from spectrace.tla.semantics.model import Action, Formula, Model
-from spectrace.tla.semantics.terms import LITERALS, NAMES, Kind, Level, Location, Term, make
+from spectrace.tla.semantics.operands import as_mapping
+from spectrace.tla.semantics.terms import LITERALS, NAMES, Kind, Location, Term, sort_terms
 from spectrace.tla.semantics.values import Function, State, Value
 
 MAX_VALUE_LENGTH = 200
@@ -31,6 +34,10 @@ MAX_PARTS = 12  # of a disjunction, of which all are false
 MAX_BRANCHINGS = 2  # nested disjunctions whose parts are all explained
 MAX_INSTANCES = 200  # of one action, among which the guards are compared
 MAX_NAMED_INSTANCES = 4
+MAX_MISSES = 3
+MAX_MISS_VALUES = 4
+MAX_CALL = 70  # characters
+TRANSLATED = re.compile(r"[\s']|\[self\]")  # what the translator of PlusCal changes
 COMMENT = re.compile(r'("(?:[^"\\\n]|\\.)*")|\\\*[^\n]*|\(\*.*?\*\)', re.S)
 CONNECTIVES = (Kind.AND, Kind.OR, Kind.IMPLIES, Kind.FORALL, Kind.EXISTS, Kind.IF, Kind.NOT)
 
@@ -179,6 +186,9 @@ class TlaExplainer:
         if term.kind is Kind.IN and (outsider := self._find_outsider(term, scope)):
             yield outsider
             return
+        if term.kind is Kind.EQUAL and (difference := self._find_difference(term, scope)):
+            yield from difference
+            return
         yield from self._list_constants(term)
         for operand in dict.fromkeys(term.operands):
             if operand.kind in LITERALS or operand.kind is Kind.LAMBDA:
@@ -187,6 +197,26 @@ class TlaExplainer:
             if is_closed and (operand.free or operand.has_effects or scope.state is None):
                 with suppress(EvaluationError):
                     yield self._name(operand), self._show(self._evaluate(operand, scope))
+
+    def _find_difference(self, equation: Term, scope: Scope) -> list[Pair]:
+        """Of two values that are too long to show, the first parts that differ."""
+        left, right = (self._evaluate(side, scope) for side in equation.operands)
+        if left == right or len(self.display.value(left)) <= MAX_VALUE_LENGTH:
+            return []
+        names = [self._name(side) for side in equation.operands]
+        while type(left) is type(right) and type(left) in (tuple, Function):
+            entries = as_mapping(left), as_mapping(right)
+            if entries[0].keys() != entries[1].keys():
+                left, right = map(frozenset, entries)
+                names = [f"DOMAIN {name}" for name in names]
+                break
+            key = next(key for key, item in entries[0].items() if item != entries[1][key])
+            left, right = (each[key] for each in entries)
+            names = [self.display.path(name, key) for name in names]
+        if type(left) is type(right) is frozenset:
+            left, right = left - right, right - left
+            names = [f"only in {name}" for name in names]
+        return list(zip(names, map(self._show, (left, right))))
 
     def _list_constants(self, term: Term) -> Iterator[Pair]:
         """The numbers of the configuration that the text of a term names."""
@@ -282,22 +312,78 @@ class TlaExplainer:
         assert scope.state is not None
         return self.evaluator.enabled(formula, scope.state, scope.bound)
 
-    def _find_guard(self, formula: Term, scope: Scope, written: Location | None = None) -> Reason:
-        """The first conjunct of a disabled action with which it cannot go on."""
-        if formula.kind is Kind.AND:
-            for index, part in enumerate(formula.operands):
-                if self._is_enabled(make(Kind.AND, *formula.operands[: index + 1]), scope):
-                    continue
-                written = _locate_part(formula, index)
-                is_first_with_primes = all(x.level < Level.ACTION for x in formula.operands[:index])
-                if part.level < Level.ACTION or is_first_with_primes:
-                    return self._find_guard(part, scope, written)
-                return self._start(written or part.location, part, False)
-        if formula.level < Level.ACTION and formula.kind not in CONNECTIVES[:-1]:
-            guard = self._start(formula.location or written, formula, False)
-            relation = formula.operands[0] if formula.kind is Kind.NOT else formula
-            return replace(guard, values=tuple(self._list_values(relation, scope)))
-        return self._start(written or formula.location, formula, False)
+    def _find_guard(self, formula: Term, scope: Scope) -> Reason:
+        """The conjunct at which a disabled action comes nearest to a step."""
+        assert scope.state is not None
+        nearest = NearestMisses(self.evaluator)
+        nearest.search(formula, scope.state, None, scope.bound)
+        if len(nearest.misses) != 1:
+            return self._start(formula.location, formula, False)
+        return self._explain_miss(next(iter(nearest.misses.values())))
+
+    # ── nearest misses ──
+
+    def format_misses(
+        self, nearest: NearestMisses, describe: Callable[[Mismatch], list[str]] | None = None
+    ) -> list[str]:
+        """`Take(n1): Lock.tla:9: `free` is false`, with the values on the lines below."""
+        lines = []
+        for miss in islice(nearest.misses.values(), MAX_MISSES):
+            if miss.mismatch and describe:
+                claim, *details = describe(miss.mismatch)
+            else:
+                reason = self._explain_miss(miss, with_names=True)
+                claim = reason.claim
+                details = [format_pairs([pair]) for pair in reason.values[:MAX_MISS_VALUES]]
+            lines.append(": ".join(filter(None, [*self._locate_miss(miss), claim])))
+            lines += [f"    {detail}" for detail in details]
+        if len(nearest.misses) > MAX_MISSES:
+            lines.append(f"and {len(nearest.misses) - MAX_MISSES} more")
+        return lines
+
+    def _explain_miss(self, miss: Miss, with_names: bool = False) -> Reason:
+        term, truth = _strip_negation(miss.term)
+        scope = Scope((None,) * len(self.model.variables), None, miss.env)
+        self.evaluator.level = miss.env[LEVEL]
+        reason = self._start(term.location, term, truth)
+        with suppress(EvaluationError):
+            self._fill(reason, term, scope)
+        values = dict(reason.leaf_values())
+        words = re.findall(r"\w+", reason.text) if with_names else []
+        for name in sort_terms(term.free):
+            if name.kind is Kind.BOUND and repr(name) in words and name in miss.env:
+                values.setdefault(repr(name), self._show(miss.env[name]))
+        return replace(reason, parts=[], bindings=[], values=tuple(values.items()))
+
+    def _locate_miss(self, miss: Miss) -> tuple[str, str]:
+        """The innermost definition with its arguments, and the place."""
+        location = _strip_negation(miss.term)[0].location
+        call = ""
+        for definition in miss.env.get(DEFINITIONS, ())[-1:]:
+            location = location or definition.location
+            values = [self.evaluator.read_argument(x, miss.env) for x in definition.operands[1:]]
+            call = truncate(definition.data.names[0] + self.display.arguments(values), MAX_CALL)
+        if location is None or location.source.name.startswith("<"):
+            return call, ""
+        return call, f"{PurePath(location.source.name).name}:{self._find_line(location)}"
+
+    def _find_line(self, location: Location) -> int:
+        """For a translation of PlusCal, the line of the algorithm with that text, or the label."""
+        label = self.model.find_label(location)
+        if label is None or location.generated:
+            return location.span.line
+        labels = (x for each in self.model.algorithms for x in each.labels.values())
+        end = min((x.line for x in labels if x.line > label.line), default=location.span.line)
+        text = TRANSLATED.sub("", location.text)
+        numbers = range(label.line, min(end + 1, location.span.line))
+        found = (n for n in numbers if text in TRANSLATED.sub("", location.source.line(n)))
+        return next(found, label.line)
+
+
+def _strip_negation(term: Term) -> tuple[Term, bool]:
+    """A false term as written, and its truth: the route to an ELSE negates the condition."""
+    is_added = term.kind is Kind.NOT and term.location is None
+    return (term.operands[0], True) if is_added else (term, False)
 
 
 def _locate_part(term: Term, index: int) -> Location | None:

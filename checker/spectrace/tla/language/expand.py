@@ -2,7 +2,7 @@
 
 The terms still have the kinds that exist only during loading, and their recursive functions are
 not closed. Each definition that is an action leaves an ACTION term, whose data
-is its name and the names of its parameters.
+is its name, the names of its parameters and its `Context`.
 """
 
 from __future__ import annotations
@@ -67,11 +67,11 @@ class Expander:
         self._open_parameters: dict[Term, Symbol] = {}
         self._entries: Counter[Symbol] = Counter()
 
-    def expand_root(self, expression: Expression) -> Term:
-        """The term of an expression in the scope of the root module."""
+    def expand_root(self, expression: Expression, names: dict[Symbol, Value] | None = None) -> Term:
+        """The term of an expression in the scope of the root module, and of further names."""
         while True:
             try:
-                return self.expand(expression, self.root.top)
+                return self.expand(expression, self.root.top.bind(names or {}))
             except _ExpandAgainError:
                 self._reset()
             except BaseException:
@@ -197,7 +197,7 @@ class Expander:
             argument = new_bound(binding.names[0].name)
             body = self.expand(binding.body, frame.bind(_bind_point(factors, argument, location)))
             return make(kind, _product(factors, location), body, data=argument, location=location)
-        names = [new_bound(factor.names[0].name) for factor in factors]
+        names = [new_bound(factor.text) for factor in factors]
         values: dict[Symbol, Value] = {}
         for factor, bound in zip(factors, names, strict=True):
             values |= _bind_point([factor], bound, location)
@@ -355,7 +355,7 @@ class Expander:
             raise errors.error(errors.UNSUPPORTED, message, location, hint)
         if not definition.is_recursive:
             term = self.expand_body(definition, arguments, home)
-            term = self._calls[key] = _label(definition, arguments, term)
+            term = self._calls[key] = _label(definition, arguments, term, home)
         elif definition.is_function:
             term = self.define_recursive_function(definition, home)
         else:
@@ -436,7 +436,7 @@ class Expander:
             function.has_effects = function.body.has_effects
             self._open_parameters = outer
         call = make(Kind.CALL, *passed, data=self._functions[key], location=location)
-        return _label(definition, arguments, call)
+        return _label(definition, arguments, call, home)
 
     def require_names(self, term: Term, level: Level) -> None:
         """Notes that the parameters in a term cannot stand for values of this level or more."""
@@ -458,12 +458,17 @@ class _Factor:
     is_tuple: bool
     domain: Term
 
+    @property
+    def text(self) -> str:
+        listed = ", ".join(name.name for name in self.names)
+        return f"<<{listed}>>" if self.is_tuple else listed
+
 
 def _pair(parameters: Sequence[Symbol], arguments: Sequence[Value]) -> dict[Symbol, Value]:
     return dict(zip(parameters, arguments, strict=True))
 
 
-def _label(definition: Definition, arguments: tuple[Value, ...], body: Term) -> Term:
+def _label(definition: Definition, arguments: tuple[Value, ...], body: Term, home: Frame) -> Term:
     """Marks an action with its definition, for the names of steps."""
     if body.level is not Level.ACTION:
         return body
@@ -472,7 +477,7 @@ def _label(definition: Definition, arguments: tuple[Value, ...], body: Term) -> 
         for parameter, argument in zip(definition.parameters, arguments, strict=True)
         if isinstance(argument, Term) and argument.level <= Level.STATE
     }
-    data = (definition.name, tuple(shown))
+    data = (definition.name, tuple(shown), home.context)
     return make(Kind.ACTION, body, *shown.values(), data=data, location=definition.body.location)
 
 

@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import field, replace
+from functools import cache
 
 from spectrace.base.fast_dataclass import dataclass
 from spectrace.tla.language import errors
-from spectrace.tla.semantics.model import Action, Formula
+from spectrace.tla.semantics.model import Action, Definition, Formula
 from spectrace.tla.semantics.terms import (
     TRUE,
     Kind,
@@ -156,7 +157,7 @@ def split_actions(relation: Formula, finish: Callable[[Term], Term]) -> tuple[Te
             domain = finish(term.operands[0])
             body = split(term.operands[1], label, (*binders, (term.data, domain)))
             return with_operands(term, [domain, body])
-        name, parameters = label.data
+        name, parameters = label.data[:2]
         arguments = tuple(map(finish, label.operands[1:]))
         location = term.location or relation.location
         leaf = make(Kind.ACTION, finish(term), *arguments, data=name, location=location)
@@ -165,6 +166,61 @@ def split_actions(relation: Formula, finish: Callable[[Term], Term]) -> tuple[Te
 
     outermost = make(Kind.ACTION, relation.term, data=(relation.name, ()))
     return split(relation.term, outermost, ()), actions
+
+
+def mark_definitions(
+    relation: Formula,
+    actions: Sequence[Action],
+    finish: Callable[[Term], Term],
+    replaced: Mapping[str, str],
+) -> Term:
+    """See `Model.mark_definitions`. `replaced`: for `A <- B` in the configuration, A by B."""
+    leaves = iter(actions)
+
+    def mark_leaves(term: Term) -> Term:
+        if _names_an_action(term):
+            return rebuild(term, mark_leaves)
+        return make(Kind.ACTION, mark(term), data=next(leaves).term)
+
+    @cache
+    def mark(term: Term) -> Term:
+        return rebuild(term, mark) if term.level is Level.ACTION else finish(term)
+
+    def rebuild(term: Term, visit: Callable[[Term], Term]) -> Term:
+        operands = term.operands
+        match term.kind:
+            case Kind.AND | Kind.OR:
+                return with_operands(term, map(visit, operands))
+            case Kind.EXISTS | Kind.IF | Kind.IMPLIES:
+                return with_operands(term, [finish(operands[0]), *map(visit, operands[1:])])
+            case Kind.STEP_OR_STUTTER | Kind.CHANGING_STEP:
+                return with_operands(finish(term), [visit(operands[0]), finish(term).operands[1]])
+            case Kind.ACTION:
+                names, arguments = _qualify(term)
+                names += [replaced[name] for name in names if name in replaced]
+                parts = [visit(operands[0]), *map(finish, arguments.values())]
+                data = Definition(tuple(names), tuple(arguments))
+                return make(Kind.ACTION, *parts, data=data, location=term.location)
+        return finish(term)
+
+    term = relation.term
+    if term.kind is not Kind.ACTION:
+        term = make(Kind.ACTION, term, data=(relation.name, (), None), location=relation.location)
+    return mark_leaves(term)
+
+
+def _qualify(label: Term) -> tuple[list[str], dict[str, Term]]:
+    """For `Link(n)!Send(m)`: the names `Send` and `Link!Send`, and both arguments."""
+    name, parameters, context = label.data
+    names = [name]
+    arguments = dict(zip(parameters, label.operands[1:], strict=True))
+    while context and context.instance:
+        if context.instance.name:
+            names.append(f"{context.instance.name}!{names[-1]}")
+        values = {each.name: context.outer.values[each] for each in context.instance.parameters}
+        arguments = {key: x for key, x in values.items() if isinstance(x, Term)} | arguments
+        context = context.outer.context
+    return names, arguments
 
 
 def split_as_tlc(relation: Formula, finish: Callable[[Term], Term]) -> tuple[Term, list[Action]]:
@@ -192,7 +248,7 @@ def split_as_tlc(relation: Formula, finish: Callable[[Term], Term]) -> tuple[Ter
             inner = (*binders, (term.data, domain))
             body = split(operands[1], operands[1].location or location, label, inner)
             return with_operands(term, [domain, body])
-        name, parameters = label.data
+        name, parameters = label.data[:2]
         arguments = tuple(map(finish, label.operands[1:]))
         leaf = make(Kind.ACTION, finish(term), *arguments, data=name, location=location)
         actions.append(Action(name, binders, parameters, arguments, leaf, location, label.location))

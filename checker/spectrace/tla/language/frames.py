@@ -22,6 +22,7 @@ class Context:
     """The root module, or one instance of a module with given arguments."""
 
     def __init__(self, instance: syntax.Instance | None = None, outer: Frame | None = None) -> None:
+        self.instance = instance
         self.substitutions = instance.substitutions if instance else {}
         self.outer = outer
         """Where the substitutions are expanded."""

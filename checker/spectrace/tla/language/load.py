@@ -6,6 +6,7 @@ import os
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import replace
+from functools import cache
 from pathlib import Path
 
 from spectrace.base.arguments import suggest_name
@@ -34,7 +35,7 @@ from spectrace.tla.language.resolve import Resolver
 from spectrace.tla.language.text import locate_offset, make_source, read_source
 from spectrace.tla.language.tlc_order import order_strings, order_variables
 from spectrace.tla.semantics.model import Action, Formula, Model
-from spectrace.tla.semantics.terms import Kind, Level, Location, Term, Variable, make, walk
+from spectrace.tla.semantics.terms import FALSE, Kind, Level, Location, Term, Variable, make, walk
 
 PathName = str | os.PathLike[str]
 _DEFAULT_VALUE = "defaultInitValue"  # of a PlusCal variable without an initial value
@@ -147,6 +148,13 @@ def _assign_default_value(root: syntax.Module, config: Config) -> None:
         override_constant(config, _DEFAULT_VALUE, _DEFAULT_VALUE)
 
 
+class _ShadowingResolver(Resolver):
+    """For expressions outside of modules, whose local names may hide others."""
+
+    def add(self, symbol: syntax.Symbol, is_local: bool = True) -> None:
+        self.scope[symbol.name] = symbol
+
+
 class LoadedSpec:
     """A model, and the means to make further terms in the scope of its root module."""
 
@@ -173,14 +181,22 @@ class LoadedSpec:
         self.model = self._build_model()
 
     @with_deep_stack
-    def expression(self, text: str) -> Term:
-        """The term of an expression. Raises SpecErrors."""
+    def expression(self, text: str, names: Sequence[Term] = (), definitions: str = "") -> Term:
+        """An expression that may use these names and definitions. Raises SpecErrors."""
         source = make_source("<expression>", text)
         with _limit_nesting(source):
             expression = parse_expression(source)
-            Resolver(self._root, self._loader.find, []).resolve(expression)
+            if definitions.strip():
+                let = parse_expression(make_source("<definitions>", f"LET\n{definitions}\nIN 0"))
+                assert isinstance(let, syntax.Let)
+                expression = replace(let, body=expression)
+            symbols = [syntax.Parameter(x.data.text, expression.location, ()) for x in names]
+            _ShadowingResolver(self._root, self._loader.find, []).resolve_within(
+                symbols, expression
+            )
             self._loader.levels.estimate(expression)
-            return self._finish(self._expander.expand_root(expression))
+            term = self._expander.expand_root(expression, dict(zip(symbols, names, strict=True)))
+            return self._finish(term)
 
     def predicate(self, text: str) -> Formula:
         """A state predicate that is named by its text. Raises SpecErrors."""
@@ -206,6 +222,14 @@ class LoadedSpec:
         assert self._relation
         relation, actions = formulas.split_as_tlc(self._relation, self._finish)
         return replace(self.model, next=relation, actions=tuple(actions))
+
+    @with_deep_stack
+    def _mark_definitions(self) -> Term:
+        if self._relation is None or self.model.next is None:
+            return FALSE
+        overrides = self._expander.overrides.by_name.items()
+        replaced = {new.name: old.name for old, new in overrides if isinstance(new, syntax.Symbol)}
+        return formulas.mark_definitions(self._relation, self.model.actions, self._finish, replaced)
 
     def _finish(self, term: Term) -> Term:
         return self._closer.close(self._view.translate(term))
@@ -359,6 +383,7 @@ class LoadedSpec:
             init=init,
             next=relation,
             actions=tuple(actions),
+            mark_definitions=cache(self._mark_definitions),
             fairness=self._finish_all(spec.fairness),
             invariants=invariants + self._finish_all(properties.invariants),
             initial_properties=initial_properties,

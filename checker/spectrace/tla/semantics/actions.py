@@ -99,6 +99,10 @@ class Actions:
             return lambda env: not condition(env) or steps[0](env)
         return lambda env: steps[0](env) if condition(env) else steps[1](env)
 
+    def _condition(self, term: Term) -> Test:
+        """The test for a formula that has nothing left to assign."""
+        return self._expressions.test(term)
+
     def _assignment(self, term: Term) -> Test:
         name = term.operands[0]
         code = self._expressions.value(term.operands[1])
@@ -118,7 +122,7 @@ class Actions:
     def _step_forall(self, term: Term, body: Test) -> Test:
         name = term.data
         elements = self._elements(term, term.operands[0])
-        test = self._expressions.test(term)
+        test = self._condition(term)
 
         def for_all(env: Environment) -> bool:
             if env.keys() >= env[TARGETS]:
@@ -155,7 +159,7 @@ class Actions:
             nonlocal test
             if not env.keys() >= env[TARGETS]:
                 return solver(env)
-            test = test or self._expressions.test(term)
+            test = test or self._condition(term)
             return (env,) if test(env) else ()
 
         return solve
@@ -185,7 +189,7 @@ class Actions:
     def _solve_exists(self, term: Term) -> Solver:
         name = term.data
         elements = self._elements(term, term.operands[0])
-        body = self.solver(term.operands[1])
+        body = self._solve_body(term)
 
         def solve(env: Environment) -> Iterator[Environment]:
             outer = env.get(name)
@@ -198,6 +202,9 @@ class Actions:
                     yield solved
 
         return self._unless_complete(term, solve)
+
+    def _solve_body(self, quantifier: Term) -> Solver:
+        return self.solver(quantifier.operands[1])
 
     def _solve_forall(self, term: Term) -> Solver:
         name = term.data
@@ -235,7 +242,7 @@ class Actions:
     def _solve_in(self, term: Term) -> Solver:
         name = term.operands[0]
         elements = self._elements(term, term.operands[1])
-        test = self._expressions.test(term)
+        test = self._condition(term)
 
         def solve(env: Environment) -> Iterator[Environment]:
             if name not in env:

@@ -76,14 +76,14 @@ def once(code: Code) -> Code:
     return constant
 
 
-def memoize(names: frozenset[Term], code: Code, is_required: bool = False) -> Code:
+def memoize(
+    names: frozenset[Term], code: Code, memo: dict[Any, Value], is_required: bool = False
+) -> Code:
     """Keeps the results by the values of these names.
 
     is_required: without the memo, the time might be exponential, so it is never bypassed.
     """
     read_key = itemgetter(*names)
-    memo: dict[Any, Value] = {}
-
     hits = 0
     pause = 0  # the calls that still bypass a memo that has filled up without being of use
 

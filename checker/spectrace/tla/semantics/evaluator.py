@@ -55,12 +55,12 @@ class Evaluator:
         self.model = model
         self.order = order or Order(model.strings)
         self.context = Context(model, options or EvaluatorOptions(), self.order)
-        self._expressions = Expressions(self.context, lambda term: self._actions.search_test(term))
-        self._initial = Actions(self._expressions, Kind.VARIABLE)
-        self._actions: Actions = Actions(self._expressions, Kind.NEXT)
-        self._current = [make(Kind.VARIABLE, data=variable) for variable in model.variables]
-        self._next = [make(Kind.NEXT, data=variable) for variable in model.variables]
-        self._next_targets = frozenset(self._next)
+        self.expressions = Expressions(self.context, lambda term: self._actions.search_test(term))
+        self._initial = Actions(self.expressions, Kind.VARIABLE)
+        self._actions: Actions = Actions(self.expressions, Kind.NEXT)
+        self.unprimed = [make(Kind.VARIABLE, data=variable) for variable in model.variables]
+        self.primed = [make(Kind.NEXT, data=variable) for variable in model.variables]
+        self._next_targets = frozenset(self.primed)
         self._in_session = False
 
     @property
@@ -97,6 +97,12 @@ class Evaluator:
         finally:
             self._in_session = outer
 
+    def forget(self) -> None:
+        """Empties the caches, which along one long behaviour fill with values that never return."""
+        self.order.forget()
+        for memo in self.expressions.memos:
+            memo.clear()
+
     def evaluate(
         self,
         term: Term,
@@ -105,8 +111,8 @@ class Evaluator:
         bound: Bindings = None,
     ) -> Value:
         """The value of a term. In a partial state, None stands for a missing value."""
-        env = self._environment(state, next_state, bound)
-        return self._run(term, lambda: settle(self._expressions.value(term)(env)))
+        env = self.make_environment(state, next_state, bound)
+        return self.run(term, lambda: settle(self.expressions.value(term)(env)))
 
     def holds(
         self,
@@ -115,8 +121,8 @@ class Evaluator:
         next_state: State | None = None,
         bound: Bindings = None,
     ) -> bool:
-        env = self._environment(state, next_state, bound)
-        return self._run(term, lambda: self._expressions.test(term)(env))
+        env = self.make_environment(state, next_state, bound)
+        return self.run(term, lambda: self.expressions.test(term)(env))
 
     def elements(self, collection: Value) -> Iterable[Value]:
         """The elements of a set, least first."""
@@ -127,16 +133,16 @@ class Evaluator:
         init = self.model.init
         if init is None:
             return
-        env: Environment = {TARGETS: frozenset(self._current)}
+        env: Environment = {TARGETS: frozenset(self.unprimed)}
         self.level = 0
-        ways = self._run(init, lambda: iter(self._initial.solver(init)(env)))
+        ways = self.run(init, lambda: iter(self._initial.solver(init)(env)))
 
         def advance() -> State | None:
             self.level = 0
             solved = next(ways, None)
-            return None if solved is None else _read_state(self._current, solved)
+            return None if solved is None else read_state(self.unprimed, solved)
 
-        while (state := self._run(init, advance)) is not None:
+        while (state := self.run(init, advance)) is not None:
             yield state
 
     def successors(self, state: State) -> list[Step]:
@@ -150,34 +156,34 @@ class Evaluator:
         action = self.model.next
         if action is None:
             return
-        env = self._environment(state, None, None)
+        env = self.make_environment(state, None, None)
         env[TARGETS] = self._next_targets
 
         def run() -> None:
             for solved in self._actions.solver(action)(env):
-                visit(self._read_step(solved))
+                visit(self.read_step(solved))
 
-        self._run(None, run)
+        self.run(None, run)
 
     def solve(self, action: Term, state: State, bound: Bindings = None) -> list[State]:
         """The next states of any action, in TLC's order, with duplicates."""
-        env = self._environment(state, None, bound)
+        env = self.make_environment(state, None, bound)
         env[TARGETS] = self._next_targets
 
         def run() -> list[State]:
-            return [_read_state(self._next, way) for way in self._actions.solver(action)(env)]
+            return [read_state(self.primed, way) for way in self._actions.solver(action)(env)]
 
-        return self._run(action, run)
+        return self.run(action, run)
 
     def enabled(self, action: Term, state: State, bound: Bindings = None) -> bool:
-        env = self._environment(state, None, bound)
-        return self._run(action, lambda: self._actions.search_test(action)(env))
+        env = self.make_environment(state, None, bound)
+        return self.run(action, lambda: self._actions.search_test(action)(env))
 
-    def _environment(
+    def make_environment(
         self, state: State | None, next_state: State | None, bound: Bindings
     ) -> Environment:
         env: Environment = {}
-        for names, values in ((self._current, state), (self._next, next_state)):
+        for names, values in ((self.unprimed, state), (self.primed, next_state)):
             if values is not None:
                 for name, value in zip(names, values, strict=True):
                     if value is not None:
@@ -186,26 +192,27 @@ class Evaluator:
             env.update(bound)
         return env
 
-    def _read_step(self, env: Environment) -> Step:
-        state = _read_state(self._next, env)
+    def read_step(self, env: Environment) -> Step:
+        state = read_state(self.primed, env)
         term = env.get(ACTION)
         if term is None:
             return Step(state, "Next")
-        arguments = tuple([self._read_argument(argument, env) for argument in term.operands[1:]])
+        arguments = tuple([self.read_argument(argument, env) for argument in term.operands[1:]])
         return Step(state, term.data, arguments, term)
 
-    def _read_argument(self, argument: Term, env: Environment) -> Value:
+    def read_argument(self, argument: Term, env: Environment) -> Value:
         if argument.has_effects:
             return None
         try:
-            return self._expressions.item(argument)(env)
+            return self.expressions.item(argument)(env)
         except FAILURES:
             return None
 
-    def _run(self, term: Term | None, function: Callable[[], T]) -> T:
+    def run(self, term: Term | None, function: Callable[[], T]) -> T:
+        """Calls a function that evaluates closures, and locates its errors within a term."""
         if not self._in_session:
             with self.session():
-                return self._run(term, function)
+                return self.run(term, function)
         meter = self.context.meter = active_meter()
         if meter is not None:
             meter.spend(1)
@@ -220,7 +227,7 @@ class Evaluator:
             raise locate(too_deep, term or self.model.next) from None
 
 
-def _read_state(names: list[Term], env: dict[Any, Value]) -> State:
+def read_state(names: list[Term], env: dict[Any, Value]) -> State:
     try:
         return tuple([env[name] for name in names])
     except KeyError:

@@ -102,6 +102,7 @@ class Expressions:
     def __init__(self, context: Context, action_test: Callable[[Term], Test]) -> None:
         """`action_test` translates ENABLED and `\\cdot`, which search for states."""
         self.context = context
+        self.memos: list[dict[Any, Value]] = []
         self._action_test = action_test
         self._values: dict[Term, Code] = {}
         self._tests: dict[Term, Test] = {}
@@ -184,7 +185,11 @@ class Expressions:
             self._costs[term] = cost
             return code
         self._costs[term] = 3
-        return memoize(term.free, code)
+        return self._memoize(term, code)
+
+    def _memoize(self, term: Term, code: Code, is_required: bool = False) -> Code:
+        self.memos.append({})
+        return memoize(term.free, code, self.memos[-1], is_required)
 
     # Logic
 
@@ -517,7 +522,7 @@ class Expressions:
         if (body, is_applied) not in self._bodies:
             code = self.applied(body) if is_applied else self.value(body)
             if body.free and not body.has_effects:
-                code = memoize(body.free, code, is_required=True)
+                code = self._memoize(body, code, is_required=True)
             self._bodies[body, is_applied] = code
         return self._bodies[body, is_applied]
 

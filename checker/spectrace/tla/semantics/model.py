@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from dataclasses import field
-from typing import TYPE_CHECKING, Literal
+from typing import TYPE_CHECKING, Literal, NamedTuple
 
 from spectrace.base.fast_dataclass import dataclass
 from spectrace.base.source import Source
-from spectrace.tla.semantics.terms import Location, Term, Variable
+from spectrace.tla.semantics.terms import FALSE, Location, Term, Variable
 
 if TYPE_CHECKING:
     from spectrace.tla.pluscal.translate import ActionLabel
@@ -42,6 +42,16 @@ class Action:
     location: Location
     definition: Location | None = None
     """In TLC's division: the body of the definition that names it, if there is one."""
+
+
+class Definition(NamedTuple):
+    """The data of an ACTION term that marks the use of a definition in `Model.mark_definitions`."""
+
+    names: tuple[str, ...]
+    """Its own, then others such as `Instance!Name`."""
+    parameters: tuple[str, ...]
+    is_target: bool = False
+    """Is it the one that a route leads to?"""
 
 
 @dataclass(frozen=True)
@@ -126,6 +136,19 @@ class Model:
     algorithms: tuple[Algorithm, ...] = ()
     data_hashes: dict[str, str] = field(default_factory=dict, compare=False)
     """Of the files and environment variables that have been read so far. Copies share it."""
+    mark_definitions: Callable[[], Term] = lambda: FALSE
+    """Gives `next` with an ACTION term for every `Definition`. In place of each leaf of `next`, it
+    has an ACTION term whose data is that leaf."""
+
+    def find_label(self, location: Location | None) -> ActionLabel | None:
+        """The PlusCal label whose action contains a location."""
+        if location is None:
+            return None
+        here = [x for x in self.algorithms if x.location.source.name == location.source.name]
+        if here[1:]:  # in a file with several modules, it is the last one above the action
+            above = [each for each in here if each.location.span.line <= location.span.line]
+            here = sorted(above, key=lambda each: -each.location.span.line)
+        return here[0].labels.get(location.definition) if here else None
 
     @property
     def texts(self) -> list[str]:

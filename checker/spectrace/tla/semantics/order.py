@@ -18,6 +18,7 @@ from spectrace.tla.semantics.values import (
 )
 
 _CACHE_SIZE = 200_000
+_MANY_STRINGS = 20_000
 
 # TLC cannot compare values of two kinds, except that model values come first
 _MODEL_VALUE, _BOOLEAN, _NUMBER, _STRING, _FUNCTION, _SET, _INFINITE = range(7)
@@ -40,6 +41,7 @@ class Order:
         self._ranks: dict[str, int] = {}
         self._keys: dict[Value, Any] = {}
         self._sorted: dict[frozenset[Value], tuple[Value, ...]] = {}
+        self._is_closed = False
         for name in names:
             self.rank(name)
 
@@ -54,7 +56,15 @@ class Order:
 
     def rank(self, text: str) -> int:
         """The position of a string. One that has not been seen comes after all others."""
+        if self._is_closed and text not in self._ranks:
+            return len(self._ranks) + int.from_bytes(b"\1" + text.encode(errors="surrogatepass"))
         return self._ranks.setdefault(text, len(self._ranks))
+
+    def forget(self) -> None:
+        """Empties the caches. After very many strings, new ones are ordered by their text."""
+        self._keys.clear()
+        self._sorted.clear()
+        self._is_closed = len(self._ranks) > _MANY_STRINGS
 
     def list_texts(self) -> list[str]:
         """The strings and names that have been seen, in their order."""

@@ -317,6 +317,14 @@ class TlaExploration(SearchRunner):
         for block in self.search.states():
             yield from map(self.machine.decode_row, block)
 
+    def list_deepest(self, count: int) -> list[tuple[State, int]]:
+        """The last states of a search in memory, with their levels."""
+        search = self.search
+        if not isinstance(search, TlaMemorySearch):
+            return []
+        last = reversed(range(sum(search.level_sizes))[-count:])
+        return [(self.machine.decode_row(search.row(n)), search.depth_of(n) + 1) for n in last]
+
     def expand_row(self, row: Rows, context: Context) -> Rows | None:
         """The successors within the constraints, but perhaps not the state itself.
 

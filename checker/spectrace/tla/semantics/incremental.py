@@ -1,0 +1,70 @@
+r"""Tests an invariant along a behaviour, where most of it reads nothing that has changed.
+
+`\A i, j \in Node : Agree(log[i], log[j])` is split into one condition for each pair. Each keeps the
+values of `log[i]` and `log[j]` with which it was last true, and is evaluated only for others.
+"""
+
+from __future__ import annotations
+
+from spectrace.tla.semantics.closures import FAILURES, Environment, Test, conjoin
+from spectrace.tla.semantics.expressions import Expressions
+from spectrace.tla.semantics.terms import Kind, Term, make
+from spectrace.tla.semantics.values import Value
+
+MAX_INSTANCES = 10_000  # of one condition, whose values are kept
+
+
+def test_incrementally(expressions: Expressions, term: Term) -> Test:
+    """The same as `expressions.test(term)`."""
+    if term.has_effects:
+        return expressions.test(term)
+    test = _split(expressions, term)
+    names = [name for name in term.free if name.kind is Kind.BOUND]
+    reads = [expressions.value(part) for part in _list_reads(term)]
+    passed: dict[tuple[Value, ...], list[Value]] = {}
+
+    def test_if_changed(env: Environment) -> bool:
+        instance = tuple([env[name] for name in names]) if names else ()
+        try:
+            values = [read(env) for read in reads]
+        except FAILURES:  # a key is outside the domain, which the condition may test first
+            return test(env)
+        if passed.get(instance) != values:
+            if not test(env):
+                return False
+            if len(passed) < MAX_INSTANCES or instance in passed:
+                passed[instance] = values
+        return True
+
+    return test_if_changed
+
+
+def _split(expressions: Expressions, term: Term) -> Test:
+    if term.kind is Kind.AND:
+        return conjoin([test_incrementally(expressions, part) for part in term.operands])
+    if term.kind is not Kind.FORALL or term.operands[0].free:
+        return expressions.test(term)
+    collection = expressions.value(term.operands[0])
+    body = test_incrementally(expressions, term.operands[1])
+    elements = expressions.context.elements
+    return lambda env: all(body(env | {term.data: x}) for x in elements(collection(env)))
+
+
+def _list_reads(root: Term) -> set[Term]:
+    """Variables and their entries, which with the free bound names decide the value of a term."""
+    reads: set[Term] = set()
+    seen = set()
+    pending = [root]
+    while pending:
+        term = pending.pop()
+        if term in seen:
+            continue
+        seen.add(term)
+        kinds = (term.kind, *(operand.kind for operand in term.operands))
+        if kinds == (Kind.APPLY, Kind.VARIABLE, Kind.BOUND) and term.free <= root.free:
+            reads.add(make(Kind.APPLY, *term.operands))
+        elif term.kind in (Kind.VARIABLE, Kind.NEXT) and term in root.free:
+            reads.add(term)
+        else:
+            pending += [*term.operands, *(term.data.free if term.kind is Kind.CALL else ())]
+    return reads
