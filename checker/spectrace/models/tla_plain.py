@@ -44,6 +44,7 @@ from spectrace.tla.semantics.values import (
 
 SCALARS = frozenset({int, str, Boolean, ModelValue})
 JSON_SCALARS = frozenset({int, str, bool, float, type(None)})
+NULL_NAMES = ("null", "nil", "none", "nothing", "noval", "novalue", "defaultinitvalue")
 MAX_OPEN_VALUES = 200_000
 
 
@@ -152,11 +153,20 @@ class PlainReader:
         numbers = [boolean(given)] if is_bool(given) else [] if number is None else [number]
         if text in self._translations:  # with "0" for Nil, a count of 0 is still a number
             return (self._translations[text], *numbers)
-        if text is None or given is None or is_bool(given):
+        if given is None and not self._is_strict:
+            return self.find_named(NULL_NAMES)
+        if text is None or is_bool(given):
             return tuple(numbers)
         names = self._name(str(text))
         is_name = isinstance(given, str) and (text in self._strings or text != str(number))
         return (*names, *numbers) if is_name else (*numbers, *names)
+
+    def find_named(self, names: Collection[str]) -> tuple[Value, ...]:
+        """The strings and model values with such a text or constant, in any case."""
+        constants = [x.term for x in self._evaluator.model.constants if x.name.lower() in names]
+        texts = [x.data for x in constants if x.kind in (Kind.STRING, Kind.MODEL_VALUE)]
+        texts += sorted(text for text in self._strings if text.lower() in names)
+        return tuple(self._name(text)[0] for text in dict.fromkeys(texts))
 
     def _name(self, text: str) -> tuple[Value, ...]:
         return (ModelValue(text), text) if text in self._model_values else (text,)
