@@ -26,8 +26,8 @@ TOPICS = {
     "Locks and leases": r"(lease|lock)_\w+|redlock|mutual_exclusion|peterson|ricart_agrawala",
     "Rings, channels and snapshots": r"alternating_bit|chandy_lamport|chang_roberts|chord|ewd840"
     r"|ring_election",
-    "Sequential objects, for checking histories": r"(append_)?register|counter|element_set"
-    r"|fifo_queue|mutex",
+    "Sequential objects, for checking histories": r"(append_|deletable_)?register|counter|element_set"
+    r"|fifo_queue|lifo_stack|mutex",
     "Sketches from articles": r"article_\w+",
     "Others": r"\w+",
 }

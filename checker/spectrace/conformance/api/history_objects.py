@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+from collections.abc import Collection, Iterator
 from pathlib import Path
 
 from spectrace.base.errors import UsageError
 from spectrace.conformance.events.expressions import MISSING
-from spectrace.conformance.objects.fields import possible_actions
+from spectrace.conformance.objects import conventions
+from spectrace.conformance.objects.fields import action_key, possible_actions
 from spectrace.conformance.objects.history_values import are_transactions
 from spectrace.conformance.objects.initial_values import InitialValues
 from spectrace.conformance.objects.json_values import format_key, format_value, identity_name
@@ -14,7 +16,7 @@ from spectrace.conformance.objects.linearize import (
     Subhistory,
 )
 from spectrace.conformance.objects.operations import ClientOperation, History
-from spectrace.conformance.objects.queue import without_unobserved
+from spectrace.conformance.objects.queue import Queue, Stack, without_unobserved
 from spectrace.conformance.objects.replies import resolve_outer_keys
 from spectrace.conformance.objects.spec_calls import OBJECTS, has_operation
 from spectrace.conformance.objects.spec_object import SpecObject
@@ -26,7 +28,27 @@ from spectrace.models.plain.scalars import normalize
 from spectrace.spec.typed.model import Model
 
 READ_TYPES = {"counter": int, "element_set": list}  # the type that a read of these objects returns
-QUEUE = "fifo_queue"
+STACK = "lifo_stack"
+CONTAINERS = {"fifo_queue": Queue, STACK: Stack}
+STACK_OPERATIONS = {"push", "pop", "peek", "top"}
+STACK_WARNING = "`push` and `pop` are checked as a stack; --object takes lifo_stack or fifo_queue"
+
+
+def _list_objects_with(names: Collection[str]) -> Iterator[str]:
+    """The shipped objects that have all these operations."""
+    is_stack = bool(names) and STACK_OPERATIONS.issuperset(map(action_key, names))
+    candidates = (n for n in OBJECTS if (n == STACK) == is_stack)
+    return (n for n in candidates if all(has_operation(load(n), f) for f in names))
+
+
+def _apply_conventions(history: History, spec: str | Path | Model | None, whole: bool) -> None:
+    """Translates the operations for a shipped object. Raises UsageError."""
+    if spec in (None, "deletable_register", "register", "append_register", NAME):
+        conventions.read_deletes(history, None if spec is None else spec == "deletable_register")
+    if spec in (None, "mutex") and not whole:
+        conventions.read_lock_names(history)
+    if spec in (None, "counter"):
+        conventions.read_decrements(history)
 
 
 def _find_matching_object(operations: list[ClientOperation]) -> str | None:
@@ -34,7 +56,7 @@ def _find_matching_object(operations: list[ClientOperation]) -> str | None:
     names = {operation.f for operation in operations}
     if any(kind(f) == "txn" for f in names):
         return NAME
-    candidates = [n for n in OBJECTS if all(has_operation(load(n), f) for f in names)]
+    candidates = list(_list_objects_with(names))
     reads = [op for op in operations if op.known and "read" in possible_actions(op.f)]
     read = [normalize(op.answer) for op in reads if op.answer not in (None, MISSING)]
     # Without writes, only the type of the values read identifies the object.
@@ -61,7 +83,9 @@ def choose_objects(
     if spec in (None, NAME) and are_transactions(operations):
         for operation in operations:
             operation.f = operation.f if kind(operation.f) == "txn" else "txn"
-    spec = spec or _find_matching_object(operations)
+    _apply_conventions(history, spec, whole)
+    if spec is None and (spec := _find_matching_object(operations)) == STACK:
+        history.warnings.append(STACK_WARNING)
     if spec == NAME:
         history.warnings += resolve_outer_keys(operations, whole)
         store = StoreObject(operations, initial)
@@ -80,6 +104,8 @@ def choose_objects(
     for k, group in groups.items():
         name = _find_matching_object(group) or _find_object_by_names(group)
         by_object.setdefault(name, {})[k] = group
+    if STACK in by_object:
+        history.warnings.append(STACK_WARNING)
     objects: list[tuple[SpecObject | StoreObject, dict[str, list[ClientOperation]]]] = []
     for name, own_groups in by_object.items():
         own_operations = [operation for group in own_groups.values() for operation in group]
@@ -96,7 +122,13 @@ def _load_object(
     model = model_of(spec)
     with locating_errors(model, given=True):
         obj = SpecObject(model, operations, instance, initial.values)
-    obj.is_queue = instance is None and model.actions == load(QUEUE).actions
+    for name, container in CONTAINERS.items():
+        if (
+            instance is None
+            and has_operation(model, "push")
+            and model.actions == load(name).actions
+        ):
+            obj.container = container
     return obj
 
 
@@ -106,9 +138,8 @@ def _find_object_by_names(operations: list[ClientOperation]) -> str:
     Raises UsageError.
     """
     names = list(dict.fromkeys(operation.f for operation in operations))
-    for name in OBJECTS:
-        if all(has_operation(load(name), f) for f in names):
-            return name
+    if name := next(_list_objects_with(names), None):
+        return name
     unsupported = (
         op for op in operations if not any(has_operation(load(n), op.f) for n in OBJECTS)
     )
@@ -136,7 +167,8 @@ def make_subhistories(
     parts = {}
     for k, group in groups.items():
         value = initial.of(group[0].key)
-        if obj.is_queue and value is MISSING:
+        peeks = (op for op in group if "peek" in possible_actions(op.f))
+        if obj.container and value is MISSING and not any(peeks):
             enqueues = {op.f for op in group if "enqueue" in possible_actions(op.f)}
             group = without_unobserved(group, enqueues)
         if value is MISSING and initial.anything:

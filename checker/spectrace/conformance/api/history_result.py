@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any
 
 from spectrace.base.errors import UsageError
+from spectrace.base.exits import Exit
 from spectrace.conformance.api.text import Report, ReportedResult, section
 from spectrace.conformance.events.expressions import MISSING
 from spectrace.conformance.objects import caveats
@@ -53,6 +54,8 @@ class Witness:
     fitted: dict[str, Any] | None  # the last operation that led to a state that allows `operation`
     without: list[dict[str, Any]]  # removing any one of these lets the search get further
     first: str | None = None  # a value that was read but never written: perhaps the initial one
+    # reads of lists, perhaps much later ones, that leave no place for the pending appends
+    reads: list[dict[str, Any]] = field(default_factory=list)
 
 
 class HistoryResult(ReportedResult):
@@ -76,6 +79,7 @@ class HistoryResult(ReportedResult):
         seconds: float,
         max_states: int | None = MAX_STATES,
         initial: InitialValues | None = None,
+        interrupted: bool = False,
     ) -> None:
         self.history = history
         self.parts = parts
@@ -93,12 +97,18 @@ class HistoryResult(ReportedResult):
         self.reason = caveats.why_vacuous(history) if self.verdict == "accept" else None
         if self.reason:
             self.verdict = "inconclusive"
+        elif interrupted and self.verdict == "inconclusive":
+            self.reason = "interrupted"
         keys = [op.key for op in history.operations]
         keys += obj.spellings if isinstance(obj, StoreObject) else []
         self.warnings = [
             *caveats.reading_warnings(history, self.verdict, keys),
             *caveats.warnings(history, self.verdict),
         ]
+
+    @property
+    def exit(self) -> int:
+        return Exit.INTERRUPTED if self.reason == "interrupted" else super().exit
 
     # ── the witness ──
 
@@ -110,6 +120,10 @@ class HistoryResult(ReportedResult):
         order = part.order(ends[0][1])
         row = self._row
         self.object.look_at(part.classes[at.number])
+        reads = []
+        if isinstance(self.object, StoreObject):
+            classes = [c for _, c, _, _ in at.pending]
+            reads = self.object.find_contradicting_reads(dict(ends), classes, part.operations)
         return Witness(
             self._key(part),
             row(part, at.number),
@@ -124,6 +138,7 @@ class HistoryResult(ReportedResult):
             self._last_possible_after(part, order, at.number),
             [row(part, i) for i in self._blocking(part, result)],
             self._possible_initial(part, at.number),
+            [row(part, i) for i in reads if i != at.number],
         )
 
     def _possible_initial(self, part: Subhistory, number: int) -> str | None:
@@ -301,6 +316,8 @@ class HistoryResult(ReportedResult):
     def _claim(self) -> str:
         if witness := self.witness:
             operation = f"`{witness.operation['operation']}`{format_key(witness.key)}"
+            for read in witness.reads[:1]:
+                operation += f", given `{read['operation']}` of {_line_range(read)}"
             return f"cannot linearize {operation}"
         if self.verdict == "accept" or self.reason:
             return self.reason or "the history is linearizable"
@@ -326,6 +343,7 @@ class HistoryResult(ReportedResult):
             *section(
                 f"the operation that cannot be linearized against {self.object.name}:", rejected
             ),
+            *section("reads that fix the order of the appends:", _table(witness.reads)),
             *section("possible states of the object at that point:", [states]),
             *section(f"{longest} operations; it ends with:", _table(witness.prefix)),
             *section("concurrent operations, still pending:", pending),

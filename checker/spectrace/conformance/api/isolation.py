@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Any
 from spectrace.base.arguments import suggest_name
 from spectrace.base.deadline import TimeLimitExceeded, enforce_deadline
 from spectrace.base.errors import UsageError
+from spectrace.base.exits import Exit
 from spectrace.conformance.api.text import Report, ReportedResult, section
 from spectrace.conformance.isolation.anomalies import (
     LEVELS,
@@ -149,6 +150,10 @@ class IsolationResult(ReportedResult):
             report.place = anomaly.transactions[0].place
         return report
 
+    @property
+    def exit(self) -> int:
+        return Exit.INTERRUPTED if self.reason == "interrupted" else super().exit
+
     def data(self) -> dict[str, Any]:
         return {
             "history": self.history.name,
@@ -255,6 +260,8 @@ def check_isolation(
                 result.anomaly = find_anomaly(transactions, level, initial, deadline)
     except TimeLimitExceeded:
         result.reason = "time limit reached"
+    except KeyboardInterrupt:
+        result.reason = "interrupted"
     except TooManyOrders as limit:
         result.reason = str(limit)
     if not any(access.kind == "r" for t in transactions for access in t.accesses):

@@ -82,13 +82,19 @@ def linearizable(
         for obj, groups in objects:
             parts |= make_subhistories(obj, groups, first_values)
     results = {key: LinearizationResult("inconclusive", 0) for key in parts}
-    with suppress(TimeLimitExceeded), enforce_deadline(deadline):
-        _search(parts, max_states or arguments.MAX_COUNT, results)
+    interrupted = False
+    try:
+        with suppress(TimeLimitExceeded), enforce_deadline(deadline):
+            _search(parts, max_states or arguments.MAX_COUNT, results)
+    except KeyboardInterrupt:
+        interrupted = True
 
     now = time.perf_counter()
     limit = None if deadline is not None and now >= deadline else max_states
     first_object, _ = objects[0]
-    return HistoryResult(recorded, first_object, parts, results, now - started, limit, first_values)
+    return HistoryResult(
+        recorded, first_object, parts, results, now - started, limit, first_values, interrupted
+    )
 
 
 @contextmanager

@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from typing import Any, NamedTuple
 
 from spectrace.base.errors import UsageError
+from spectrace.conformance.objects.conventions import read_deletes
 from spectrace.conformance.objects.history_values import are_transactions
 from spectrace.conformance.objects.json_values import identity_name, value_text
 from spectrace.conformance.objects.operations import ClientOperation, History
@@ -76,6 +77,7 @@ def read_transactions(history: History, whole: bool) -> list[Transaction]:
     if any(kind(op.f) != "txn" for op in operations) and are_transactions(operations):
         for operation in operations:
             operation.f = "txn"
+    read_deletes(history, check_results=False)
     history.warnings += resolve_outer_keys(operations, whole)
     written = list_written(history.operations)
     return [_read(number, operation, written) for number, operation in enumerate(operations)]

@@ -48,6 +48,9 @@ def warnings(history: History, verdict: str) -> Iterator[str]:
         reads = [operation for operation in operations if "read" in possible_actions(operation.f)]
         if reads and not any(operation.known for operation in reads):
             yield "no read has a known outcome, so no value was checked"
+        answers = [operation.answer for operation in reads if operation.known]
+        if "" in answers and None in answers and all(op.given != "" for op in operations):
+            yield 'reads return both "" and null, which may both count as no value'
     if verdict == "reject":
         values = (x for operation in operations for x in (operation.given, operation.answer))
         if pair := _find_look_alikes(values):

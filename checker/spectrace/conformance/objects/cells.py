@@ -25,6 +25,7 @@ VALUES = {*fields.ARGUMENTS, *fields.ANSWERS, *fields.OLD, *fields.NEW}
 TIMES = {*fields.FIRST, *fields.LAST, *fields.LENGTHS, *fields.STAMPS} - VALUES
 COMPARED = {*VALUES, *fields.KEYS, *fields.CALL_IDS, *fields.CLIENTS}
 WITHOUT_ARGUMENT = {"read", "dequeue", "acquire", "release", "increment", "decrement"}
+WITHOUT_ARGUMENT |= {"remove", "peek"}
 DECIMAL_COMMA = re.compile(r" *-?\d+,\d+(?:[eE][+-]?\d+)? *", re.ASCII)
 
 

@@ -121,7 +121,8 @@ SYNONYMS = (  # the first name of each row is an action of a shipped object
     ("add", "incr", "incrby", "inc", "increment"),
     ("increment", "incr", "inc"),
     ("decrement", "decr", "dec"),
-    ("remove", "srem", "delete", "discard"),
+    ("remove", "srem", "delete", "del", "erase", "discard"),
+    ("peek", "top"),
     ("contains", "sismember", "has"),
 )
 

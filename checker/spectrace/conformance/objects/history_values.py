@@ -12,7 +12,13 @@ from spectrace.conformance.objects.envelopes import WrittenObjects, content, res
 from spectrace.conformance.objects.fields import parse_bool, parse_outcome, possible_actions
 from spectrace.conformance.objects.json_values import canonical, is_nan, value_text
 from spectrace.conformance.objects.operations import ClientOperation, TimedOperation
-from spectrace.conformance.objects.transactions import from_micro_operations, kind, transaction
+from spectrace.conformance.objects.results import is_echo
+from spectrace.conformance.objects.transactions import (
+    from_micro_operations,
+    is_delete,
+    kind,
+    transaction,
+)
 from spectrace.models.plain.scalars import is_same
 
 CHANGING = {"write", "append", "cas", "enqueue", "add", "remove", "acquire", "release"}
@@ -114,6 +120,7 @@ def split_keys(operations: list[ClientOperation], aborted: list[ClientOperation]
     """Splits [key, value] if all arguments are such pairs (Jepsen's independent keys)."""
     if any(map(_is_transaction, operations)) or are_transactions(operations):
         return
+    _pair_bare_keys([*operations, *aborted])
     if not all(op.key is None and _is_pair(op.given) for op in operations):
         return
     has_only_cas = all(kind(op.f) == "cas" for op in operations)
@@ -135,6 +142,24 @@ def split_keys(operations: list[ClientOperation], aborted: list[ClientOperation]
                 f"{operation.done.place}: {what}, "
                 f"but its call at {operation.at.place} has {value_text(operation.key):.60}"
             )
+
+
+def _pair_bare_keys(operations: list[ClientOperation]) -> None:
+    """Beside `put [key, value]`, reads `delete key` and `get [key]` as [key, null]."""
+    if not any(is_delete(op.f) for op in operations) or any(
+        op.key is not None for op in operations
+    ):
+        return
+    bare = [op for op in operations if not _is_pair(op.given)]
+    if not any(kind(op.f) == "w" for op in operations):
+        return
+    if not all(op.has_argument and (is_delete(op.f) or kind(op.f) == "r") for op in bare):
+        return
+    for operation in bare:
+        given = operation.given
+        if is_delete(operation.f) and is_echo(operation):
+            operation.answer = None
+        operation.given = [given[0] if isinstance(given, list) and len(given) == 1 else given, None]
 
 
 def _is_transaction(operation: ClientOperation) -> bool:

@@ -8,6 +8,7 @@ from typing import Any
 from spectrace.conformance.events.expressions import MISSING
 from spectrace.conformance.logs.lines import LogLine
 from spectrace.conformance.objects.fields import CHANGED, find_answer, is_blank
+from spectrace.models.plain.scalars import is_same
 
 NEVER = 1 << 62
 
@@ -32,10 +33,34 @@ class ClientOperation:
     envelope: dict[str, Any] | None = None  # the object from which `answer` was taken
     has_paired_key: bool = False  # its key is from Jepsen's [key, value], and not from a field
     parameters: tuple[str, ...] = ()  # of its action in a spec, with `result` if it is checked
+    written_as: str = ""  # its name in the history, if that is not `f`
 
     @property
     def known(self) -> bool:
         return self.ret != NEVER
+
+    @property
+    def title(self) -> str:
+        """Its name in messages."""
+        return self.written_as or self.f
+
+    @property
+    def has_argument(self) -> bool:
+        """Is anything given besides its key?"""
+        given = self.given
+        if given is MISSING or is_blank(given) or given in ([], {}):
+            return False
+        parts = list(given.values()) if isinstance(given, dict) else given
+        return not (is_same(given, self.key) or is_same(parts, [self.key]))
+
+    @property
+    def has_result_as_argument(self) -> bool:
+        """Is it one line, whose `value` may be either?"""
+        return self.done is self.at and not self.explicit and is_same(self.given, self.answer)
+
+    def rename(self, f: str) -> None:
+        self.written_as = self.title
+        self.f = f
 
 
 @dataclass

@@ -1,4 +1,4 @@
-"""Prunes the search for a FIFO queue by looking ahead at the results.
+"""Prunes the search for a FIFO queue or a stack by looking ahead at the results.
 
 Of two items, the one dequeued first was enqueued first, and an item stays until the operation that
 dequeues it is called. Without this, the search tries all orders of concurrent enqueues.
@@ -45,6 +45,20 @@ class Queue:
             _, answered = new
             if any(answered < self.taken[x][0] for x in items if x in self.taken):
                 return NEVER  # it is dequeued before an item that is ahead of it
+        return 0
+
+
+class Stack(Queue):
+    """The same for a stack: an item is popped before all that lie below it."""
+
+    def earliest(self, items: Items, after: Items) -> int:
+        if len(after) < len(items):
+            called, _ = self.taken.get(items[-1], (0, 0))
+            return called
+        if len(after) > len(items) and (new := self.taken.get(after[-1])):
+            called, _ = new
+            if any(self.taken[x][1] < called for x in items if x in self.taken):
+                return NEVER
         return 0
 
 

@@ -125,7 +125,7 @@ def _read_steps(operation: ClientOperation, txn: Txn) -> tuple[tuple[str, Any, A
     reply = content(operation.answer) if isinstance(operation.answer, dict) else operation.answer
     repeated = from_micro_operations(reply) if _has_micro_operations(operation) else None
     if repeated and len(reply) == len(txn.steps):
-        if any(len(step) < 3 for step in reply):
+        if any(len(step) < 3 and kind(step[0]) == "r" for step in reply):
             raise results.missing_result(operation)
         if all(map(_is_same_step, txn.steps, repeated.steps)):
             return repeated.steps

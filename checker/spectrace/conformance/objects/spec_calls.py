@@ -42,7 +42,16 @@ from spectrace.spec.typed.types import Bool, Int, MapOf, Option, Record, Seq, So
 from spectrace.spec.typed.values import Id, Value
 
 # in the order in which they are tried
-OBJECTS = ("register", "mutex", "append_register", "counter", "element_set", "fifo_queue")
+OBJECTS = (
+    "register",
+    "mutex",
+    "append_register",
+    "counter",
+    "element_set",
+    "fifo_queue",
+    "lifo_stack",
+    "deletable_register",
+)
 ARGUMENT_HINT = "name the field `value`, `arg`, `args` or `input`"
 MAX_RESULTS = 4096  # values to enumerate for an unknown result
 

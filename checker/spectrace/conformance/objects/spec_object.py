@@ -65,7 +65,7 @@ class SpecObject(CallReader):
         self.known: list[dict[int, tuple[int, ...]]] = []
         self.named: NamedValues | None = None
         self.other = -1  # the state for all values that no operation names
-        self.is_queue = False  # first in, first out: see `Queue`
+        self.container: type[Queue] | None = None  # what prunes the search, for a shipped one
         self.initial = [self._number(s) for s in start_states(with_free_parameters(self.instance))]
         all_values = [x for operation in operations for x in (operation.given, operation.answer)]
         longest = 2 * sum(map(_length, (*all_values, *initial)))
@@ -182,15 +182,15 @@ class SpecObject(CallReader):
         calls = [self.calls[c] for c in classes]
         name = self.shown[0]
         initial_values = [self.states[s][name] for s in first]
-        if self.is_queue:
+        if self.container:
             puts = [values["x"] for _, values in calls if "x" in values]
             times = zip(calls, since, answered, strict=True)
             taken = [
                 (values["result"], a, b)
-                for (_, values), a, b in times
-                if values.get("result") is not None and b is not None
+                for (action, values), a, b in times
+                if values.get("result") is not None and b is not None and action.name != "Peek"
             ]
-            queue = Queue(puts, taken, [x for items in initial_values for x in items])
+            queue = self.container(puts, taken, [x for items in initial_values for x in items])
             return lambda s, after: queue.earliest(self.states[s][name], self.states[after][name])
         if self.single_value is None:
             return None
@@ -235,7 +235,7 @@ class SpecObject(CallReader):
         _, values = self.calls[c]
         given = [self.value(v) for n, v in values.items() if n != "result"]
         answer = f" → {self.value(values['result'])}" if "result" in values else ""
-        return f"{operation.f}({', '.join(given)}){answer}"
+        return f"{operation.title}({'' if operation.written_as else ', '.join(given)}){answer}"
 
     def state(self, s: int) -> str:
         if s == self.other:

@@ -13,7 +13,9 @@ Invariant: two states have the same number if and only if all keys have the same
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from dataclasses import replace
+from itertools import product
 from typing import Any
 
 import msgspec
@@ -264,28 +266,47 @@ class StoreObject:
         """The state after an operation; none if it does not fit."""
         table = self.known[c]
         if s not in table:
-            table[s] = self._outcome(s, self.calls[c])
+            table[s] = self._outcome(s, self.calls[c], set())
         return table[s]
 
-    def _outcome(self, state: int, call: StoreCall) -> tuple[int, ...]:
+    def find_contradicting_reads(
+        self, states: Iterable[int], classes: Iterable[int], operations: list[ClientOperation]
+    ) -> list[int]:
+        """The indices of the operations whose reads forbid these appends in these states."""
+        keys = set[int]()
+        for state, c in product(states, classes):
+            self._outcome(state, self.calls[c], keys)
+        readers: dict[int, int] = {}
+        for index, operation in enumerate(operations):
+            call = self.call_of[id(operation)]
+            for (_, key, _), value in zip(call.txn.steps, call.read_values, strict=True):
+                if key in keys and value == self.required_prefixes[key][1]:
+                    readers.setdefault(key, index)
+        return sorted(set(readers.values()))
+
+    def _outcome(self, state: int, call: StoreCall, contradicted: set[int]) -> tuple[int, ...]:
+        """`contradicted` gets the keys whose lists would differ from what is read of them."""
         new: dict[int, int] = {}
-        contradicts = False  # a list differs from what was read of it
+        diverged = []
 
         def read(key: int) -> int:
             return new[key] if key in new else self.value_of(state, key)
 
         def append(key: int, item: int) -> None:
-            nonlocal contradicts
             before = read(key)
             after = new[key] = self._append(before, item)
             prefixes, last = self.required_prefixes.get(key, ((), NIL))
-            contradicts |= before in prefixes and before != last and after not in prefixes
+            if before in prefixes and before != last and after not in prefixes:
+                diverged.append(key)
 
         read_values = call.txn.run(read, new.__setitem__, append)
         if read_values is None:
             return () if call.done else (state,)
         reads = zip(call.read_values, read_values, strict=True)
-        if call.done is False or contradicts or any(x not in (None, got) for x, got in reads):
+        if call.done is False or any(x not in (None, got) for x, got in reads):
+            return ()
+        if diverged:
+            contradicted.update(diverged)
             return ()
         for key, v in new.items():
             state = self._put(state, key, v, self.depth)
@@ -332,7 +353,7 @@ class StoreObject:
             else:
                 value = "?" if x is None else self._value_text(x)
             parts.append(f"{k} {names[key]} {value}")
-        return f"{operation.f}({', '.join(parts)})" + (" → false" if call.done is False else "")
+        return f"{operation.title}({', '.join(parts)})" + (" → false" if call.done is False else "")
 
     def _value_text(self, v: int) -> str:
         return json_text(self._plain(v))

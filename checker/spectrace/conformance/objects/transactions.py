@@ -32,6 +32,7 @@ KINDS = {
     "txn": "txn",
     "transact": "txn",
 }
+DELETES = ("delete", "del", "remove", "erase", "unset", "d")
 # number of items in a micro-operation
 MICRO_OPERATION_LENGTHS = {"r": (2, 3), "w": (3,), "append": (3,)}
 
@@ -77,6 +78,10 @@ def kind(op: Any) -> str | None:
     return KINDS.get(op.lstrip(":").lower().replace("_", "")) if isinstance(op, str) else None
 
 
+def is_delete(op: Any) -> bool:
+    return isinstance(op, str) and op.lstrip(":").lower() in DELETES
+
+
 def transaction(op: Any, args: Any) -> Txn | None:
     """The transaction for an operation with these arguments; None if there is none."""
     match kind(op), args:
@@ -103,6 +108,8 @@ def _body(expects: tuple[tuple[Any, Any], ...], body: list[Any]) -> Txn | None:
     for part in body:
         if not isinstance(part, list) or not part:
             return None
+        if is_delete(part[0]) and len(part) > 1 and part[2:] in ([], [None]):
+            part = ["w", part[1], None]
         step_kind = kind(part[0]) or ""
         if len(part) not in MICRO_OPERATION_LENGTHS.get(step_kind, ()):
             return None

@@ -36,8 +36,22 @@ def list_unread_fields(history: History, verdict: str) -> Iterator[str]:
                 what = f"`{name}` is {value_text(line.data[name]):.40} and is not read"
                 yield f"{line.place}: {what}; {_suggest_place(name, operation)}"
                 break
+    if unread := next(filter(_has_unread_argument, operations), None):
+        what = f"the argument {value_text(unread.given):.40} of `{unread.f}` is not read"
+        yield f"{unread.at.place}: {what}; if it tells objects apart, name it `key`"
     if verdict == "accept":  # a rejection shows the keys, and names the likely fields itself
         yield from _list_unread_keys(operations)
+
+
+def _has_unread_argument(operation: ClientOperation) -> bool:
+    """Has it an argument, although its action takes none? Reads have a warning of their own."""
+    if kind(operation.f) or not set(operation.parameters) <= {"process", "result"}:
+        return False
+    if not (operation.known and operation.has_argument):
+        return False
+    if "process" in operation.parameters:  # as of a lock
+        return not (type(operation.given) is bool or is_same(operation.given, operation.process))
+    return "result" not in operation.parameters or not is_same(operation.given, operation.answer)
 
 
 def _suggest_place(name: str, operation: ClientOperation) -> str:
