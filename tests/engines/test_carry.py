@@ -13,7 +13,8 @@ import pytest
 import spectrace
 from spectrace.base.source import Source
 from spectrace.engines.native import carry
-from spectrace.engines.native.searching import finished, search
+from spectrace.engines.native.searching import converted, finished, search
+from spectrace.engines.native.searching.external import DiskSearch
 from spectrace.engines.results import Limits, Result
 from spectrace.spec.instantiate.bind import bind
 from spectrace.spec.language.load import load_model
@@ -189,7 +190,7 @@ def test_a_saved_search_is_carried_over(carried: list[int], tmp_path: Path, thre
         == "depth"
         and carried[-1]
     )
-    assert not list(tmp_path.glob("*.new"))
+    assert not list(tmp_path.glob("*/"))
     result = explore_text(LATE, resume=tmp_path, **settings)
     assert facts(result) == facts(
         explore_text(LATE, dict(result.reporter.instance.model.capacities), **settings)
@@ -209,3 +210,70 @@ def test_saved_levels_outlast_a_conversion_that_is_stopped(
         result = explore_text(LATE, resume=tmp_path)
     assert result.stopped_by == "interrupt" and result.message.startswith("--resume")
     assert explore_text(LATE, resume=tmp_path).property == "Little"
+
+
+@pytest.fixture
+def on_disk(carried: list[int], monkeypatch: pytest.MonkeyPatch) -> list[int]:
+    """Fills the memory after the initial states. Records the levels that are expanded on disk."""
+    monkeypatch.setattr(search.MemorySearch, "_explore_levels", lambda _: "memory")
+    levels = []
+    expand = DiskSearch._expand
+
+    def expand_and_record(self: DiskSearch, level: int) -> None:
+        levels.append(level)
+        expand(self, level)
+
+    monkeypatch.setattr(DiskSearch, "_expand", expand_and_record)
+    return levels
+
+
+@pytest.mark.parametrize("seed", [0, *(pytest.param(n, marks=pytest.mark.slow) for n in (1, 2, 3))])
+def test_random_specs_on_disk(request: pytest.FixtureRequest, tmp_path: Path, seed: int) -> None:
+    text = random_spec(seed)
+    expected = explore_text(text, audit=False)
+    request.getfixturevalue("on_disk")
+    result = explore_text(text, disk=tmp_path / "levels", witnesses=["Soon"], audit=False)
+    assert (facts(result)[:4], facts(result)[-1]) == (facts(expected)[:4], facts(expected)[-1])
+    assert len(result.witness_traces["Soon"]) == result.witnesses["Soon"]
+    assert not (tmp_path / "levels").exists()
+
+
+def test_a_spilled_search_is_converted_and_then_removed(on_disk: list[int]) -> None:
+    folder = explore_text(LATE, limits=Limits(max_depth=4), disk=True).message.split()[1]
+    assert explore_text(LATE, resume=folder, disk=True).property == "Little"
+    assert on_disk == sorted(on_disk) and len(on_disk) > len(set(on_disk))
+    assert not Path(folder).exists()
+
+
+def test_saved_levels_outlast_a_restart_that_ends_early(
+    on_disk: list[int], tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    def interrupt_restart(_: DiskSearch) -> None:
+        if on_disk.count(2) == 2:
+            raise KeyboardInterrupt
+
+    with monkeypatch.context() as patched:
+        patched.setattr(converted, "convert_rows", lambda *_: False)
+        patched.setattr(DiskSearch, "_upgrade_if_due", interrupt_restart)
+        stopped = explore_text(LATE, save=tmp_path, disk=True)
+    assert stopped.message == f"--resume {tmp_path} continues the search"
+    on_disk.clear()
+    assert explore_text(LATE, resume=tmp_path, disk=True).property == "Little"
+    assert min(on_disk) == 6
+
+
+@pytest.mark.parametrize("failing", ["sorted", "index", "checkpoint.json"])
+def test_a_crash_while_the_files_are_replaced(
+    on_disk: list[int], tmp_path: Path, monkeypatch: pytest.MonkeyPatch, failing: str
+) -> None:
+    def move(source: Path, target: Path) -> None:
+        if source.name == failing:
+            raise SystemExit
+        source.rename(target)
+
+    with monkeypatch.context() as patched, pytest.raises(SystemExit):
+        patched.setattr(Path, "replace", move)
+        explore_text(LATE, save=tmp_path, disk=True)
+    on_disk.clear()
+    assert explore_text(LATE, resume=tmp_path, disk=True).property == "Little"
+    assert min(on_disk) == 7

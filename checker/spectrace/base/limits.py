@@ -9,6 +9,8 @@ from dataclasses import dataclass
 
 from spectrace.base import arguments
 
+PROGRAM_BYTES = 100 << 20
+
 
 @dataclass(frozen=True)
 class Limits:
@@ -31,6 +33,11 @@ class Limits:
             object.__setattr__(self, name, count)
         seconds = arguments.validate_seconds(over=True, time_limit=self.time_limit)
         object.__setattr__(self, "time_limit", seconds)
+
+    @property
+    def setup_memory(self) -> int | None:
+        """The limit for loading and compiling, which a small limit for states must not prevent."""
+        return None if self.max_memory is None else max(self.max_memory, PROGRAM_BYTES)
 
 
 @dataclass(frozen=True)

@@ -7,7 +7,6 @@ from __future__ import annotations
 
 import time
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from dataclasses import replace
 from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Literal
@@ -163,10 +162,8 @@ def check(
         ray=ray,
     )
     end = find_end(options.limits)
-    # Reading a saved search imports NumPy, which alone would exceed a small limit.
-    loading_limits = replace(options.limits, max_memory=None) if resume else options.limits
     try:
-        with loading_within(loading_limits, end):
+        with loading_within(options.limits, end):
             model = loader.load_for_search(options)
     except (TimeLimitExceeded, MemoryLimitExceeded) as limit:
         return Result(

@@ -121,6 +121,6 @@ def shorten_limits(limits: Limits, end: float | None) -> Limits:
 @contextmanager
 def loading_within(limits: Limits, end: float | None) -> Iterator[None]:
     """Raises the error of a limit that is hit in a block, or if no time is left after it."""
-    with enforce_limits(end, memory_limit(limits.max_memory)):
+    with enforce_limits(end, memory_limit(limits.setup_memory)):
         yield
     seconds_left(end)

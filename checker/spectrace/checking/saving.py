@@ -35,7 +35,7 @@ def open_folders(
     Each is None if it is not wanted. Raises UsageError, CheckpointError.
     """
     from spectrace.engines.native.searching.checkpoint import SearchFolder
-    from spectrace.engines.native.searching.temporary import make_temporary_folder
+    from spectrace.engines.native.searching.temporary import is_temporary, make_temporary_folder
 
     save = options.save
     resume = options.resume
@@ -59,12 +59,15 @@ def open_folders(
         return None, None
     must_match = {SPEC_HASH: hash_text(text)}
     if saved_in is not None:
+        is_spilled = save is None and is_temporary(Path(saved_in))
         folder = SearchFolder(
             Path(saved_in),
             resume is not None,
             describe(),
             must_match,
             __version__,
+            temporary=is_spilled,
+            owns_folder=is_spilled,
             shared=options.ray is not None,
         )
         return folder, (lambda: folder) if disk else None

@@ -8,7 +8,7 @@ The first capacities are generous, since wide states cost nothing in a small sea
 the search restarts with 1.5 times what it has needed. The trial uses one thread, so the capacities
 do not depend on the machine. If one overflows later, all that are near their limit grow with it.
 
-Nothing is carried over if the old and new states do not fit in memory together; on disk, on several
+Nothing is carried over if the old and new states do not fit in memory together; on several
 machines or with `--reduce`; if a set overflows that had no capacity; or when capacities shrink
 after the trial, as they may be too small for intermediate values of earlier steps.
 """
@@ -123,6 +123,8 @@ class BindArguments:
     instance: str | None
     sizes: Mapping[str, int | bool | str]
     bind: Callable[[Capacities], Instance] | None
+    dependencies: tuple[str, ...] = ()
+    """The texts of its modules and abstract specs."""
 
     def __reduce__(self) -> tuple[Any, ...]:
         return type(self), (self.source, self.instance, self.sizes, None)
@@ -130,7 +132,7 @@ class BindArguments:
     @property
     def cache_key(self) -> str:
         sizes = sorted(self.sizes.items(), key=repr)
-        code = model_cache.describe_code(self.source)
+        code = model_cache.describe_code(self.source) + repr(self.dependencies)
         return f"capacities {code_version()} {self.instance!r} {sizes!r} {code}"
 
     def encode(self, capacities: Capacities) -> str:
@@ -161,7 +163,10 @@ def bind_with_cached_capacities(
     bind: Callable[[Capacities], Instance],
 ) -> Instance:
     """Binds an instance with the capacities cached from earlier runs."""
-    arguments = BindArguments(source, instance, dict(sizes), bind)
+    dependencies: tuple[str, ...] = ()
+    if re.search(r"\b(import|refines)\b", source.text):  # otherwise the model need not be loaded
+        dependencies = tuple(d.source.text for d in model_cache.model_of(source).dependencies)
+    arguments = BindArguments(source, instance, dict(sizes), bind, dependencies)
     cached = cache.read(arguments.cache_key)
     return arguments.with_capacities(arguments.decode(cached) if cached else {})
 
@@ -180,16 +185,26 @@ def _with_larger_capacities(
 
     enlarged = enlarge_capacities(capacities, needed, times)
     types = (v.type for v in instance.vars.values())
-    return _rebind_and_cache(instance, round_capacities(enlarged, needed, types))
+    return _rebind_cached(instance, round_capacities(enlarged, needed, types))
 
 
-def _rebind_and_cache(instance: Instance, capacities: Capacities) -> Instance:
-    """The same instance with these capacities, which are cached for later runs."""
+def cache_capacities(instance: Instance) -> None:
+    """Lets later runs start with the capacities of a search. Those of walks would be too large."""
+    arguments: BindArguments | None = vars(instance).get("_bind_arguments")
+    capacities = instance.model.capacities
+    # With a view, results may depend on the capacities, so every run must start afresh.
+    if instance.view or not capacities or DEFAULT_KEY in capacities:
+        return
+    if arguments and arguments.bind and get_cache_key(instance):
+        data = arguments.encode(capacities).encode()
+        if cache.read(arguments.cache_key) != data:
+            cache.write(arguments.cache_key, data)
+
+
+def _rebind_cached(instance: Instance, capacities: Capacities) -> Instance:
+    """As `rebind`, through the cache of instances."""
     arguments: BindArguments | None = vars(instance).get("_bind_arguments")
     if arguments and arguments.bind and get_cache_key(instance):
-        # With a view, results may depend on the capacities, so every run must start afresh.
-        if not instance.view:
-            cache.write(arguments.cache_key, arguments.encode(capacities).encode())
         return arguments.with_capacities(capacities)
     return rebind(instance, capacities)
 
@@ -204,10 +219,7 @@ def with_unlimited_capacities(instance: Instance) -> Instance:
         # A scenario may call a recursive definition that nothing else calls.
         if not find_recursive_definitions(instance.model.defs):
             return instance
-    arguments: BindArguments | None = vars(instance).get("_bind_arguments")
-    if arguments and arguments.bind and get_cache_key(instance):
-        return arguments.with_capacities(UNLIMITED_CAPACITIES)  # cached, as every audit needs it
-    return rebind(instance, UNLIMITED_CAPACITIES)
+    return _rebind_cached(instance, UNLIMITED_CAPACITIES)
 
 
 def _has_open_sizes(instance: Instance) -> bool:
@@ -408,7 +420,7 @@ def with_saved_capacities(instance: Instance, folder: Path) -> Instance:
             capacities[_relocate(name, paths)] = n
     if capacities == instance.model.capacities:
         return instance
-    return _rebind_and_cache(instance, capacities)
+    return _rebind_cached(instance, capacities)
 
 
 def _source_names(model: Model) -> Iterator[str]:

@@ -110,4 +110,5 @@ def _check_fair_behaviours(
         scenarios=(),
     )
     limits = replace(options.limits, max_states=max_states, max_depth=None)
-    return run_search(other, replace(options, limits=limits), end)
+    conclusion = run_search(other, replace(options, limits=limits), end)
+    return conclusion.instance, conclusion.result

@@ -19,7 +19,6 @@ from spectrace.base.errors import AuditError
 from spectrace.base.stops import STOPS, name_stop
 from spectrace.checking.interface import CheckedModel, Discovery, SwarmFailure
 from spectrace.checking.options import SearchOptions, shorten_limits
-from spectrace.checking.paging import repeat_with_paging
 from spectrace.checking.spec.conclusion import SpecConclusion, SpecReporter, copy_failure
 from spectrace.engines.results import Limits, Result, Trace, Verdict
 from spectrace.report.names import TraceNamer
@@ -67,14 +66,9 @@ class SpecModel(CheckedModel[SpecConclusion]):
     def search(self, options: SearchOptions, end: float | None) -> SpecConclusion:
         from spectrace.checking.spec.search import run_search
 
-        def run(options: SearchOptions) -> SpecConclusion:
-            instance, result = run_search(self.instance, options, end)
-            return SpecConclusion(result, instance, end=end)
-
-        needs_all = bool(self.instance.temporal or self.instance.refinements or self.instance.view)
-        is_reduced = options.reduce and not needs_all
+        is_reduced = options.reduce and not (self.instance.temporal or self.instance.refinements)
         self._removes_messages = is_reduced and self.instance.network == "set"
-        return repeat_with_paging(run(options), run, options, needs_all)
+        return run_search(self.instance, options, end)
 
     def complete(
         self, conclusion: SpecConclusion, options: SearchOptions, end: float | None

@@ -16,7 +16,9 @@ from typing import TYPE_CHECKING
 from spectrace.base.errors import UsageError
 from spectrace.base.stops import STOPS, name_stop, recording_bugs
 from spectrace.checking.options import SearchOptions, shorten_limits
+from spectrace.checking.paging import repeat_with_paging
 from spectrace.checking.saving import SPEC_HASH, hash_text, join_settings, open_folders
+from spectrace.checking.spec.conclusion import SpecConclusion
 from spectrace.engines.results import Limits, Result, Verdict
 from spectrace.report.text import format_faults
 from spectrace.sizing import widening
@@ -31,6 +33,7 @@ if TYPE_CHECKING:
     from spectrace.spec.typed.model import Model
 
 ADVICE_AFTER_SECONDS = 10.0  # after a longer search, check whether `reduce` would help
+RESUMABLE_STOPS = ("states", "depth", "memory", "time", "disk", "interrupt")
 
 
 def find_saved_model(model: Model, folder: str | Path) -> Model | None:
@@ -51,10 +54,31 @@ def find_saved_model(model: Model, folder: str | Path) -> Model | None:
     return None
 
 
-def run_search(
+def run_search(instance: Instance, options: SearchOptions, end: float | None) -> SpecConclusion:
+    """Searches in memory, then on disk, and then in mapped files. `end` is the deadline."""
+    spilled: SearchFolder | None = None
+
+    def search(options: SearchOptions) -> SpecConclusion:
+        nonlocal spilled
+        if spilled and spilled.file.exists():  # the successors of one state have filled the memory
+            options = replace(options, resume=spilled.path)
+        conclusion, folder = _search_once(instance, options, end)
+        spilled = spilled or folder
+        return conclusion
+
+    conclusion = repeat_with_paging(search(options), search, options, needs_all_states=True)
+    stopped_by = conclusion.result.stopped_by
+    if spilled and spilled.temporary and stopped_by not in RESUMABLE_STOPS:
+        spilled.remove()
+    if options.engine != "python" and stopped_by != "size":
+        widening.cache_capacities(conclusion.instance)
+    return conclusion
+
+
+def _search_once(
     instance: Instance, options: SearchOptions, end: float | None
-) -> tuple[Instance, Result]:
-    """The instance with the capacities that were needed, and the result. `end` is the deadline."""
+) -> tuple[SpecConclusion, SearchFolder | None]:
+    """Also returns the folder of the search, if it has one."""
     _reject_conflicts(instance, options)
     warnings = []
     if instance.view:
@@ -76,17 +100,16 @@ def run_search(
 
     with _connect(options) as cluster:
         limits = shorten_limits(options.limits, end)  # connecting may have taken a while
-        attempt: widening.Explore
+        native = NativeSearch(options, cluster, checkpoints, spill)
+        attempt: widening.Explore = native.attempt
         if options.engine == "python":
             instance = widening.with_unlimited_capacities(instance)
             attempt = PythonSearch(options).attempt
-        else:
-            attempt = NativeSearch(options, cluster, checkpoints, spill).attempt
         instance, result = widening.explore_with_widening(
             instance, limits, attempt, small=checkpoints is None
         )
     result.warnings += warnings
-    return instance, result
+    return SpecConclusion(result, instance, end=end), native.checkpoints
 
 
 def search_for_lasso(
@@ -120,7 +143,13 @@ def _describe_settings(instance: Instance, options: SearchOptions) -> dict[str, 
     encoder = JsonEncoder(instance)
     sizes = {name: encoder.value(value) for name, value in instance.sizes.items()}
     names = {"spec": instance.model.name, "instance": instance.name}
-    return join_settings(names, sizes, options, faults=", ".join(format_faults(instance)) or "none")
+    settings = join_settings(
+        names, sizes, options, faults=", ".join(format_faults(instance)) or "none"
+    )
+    for refinement in instance.model.refinements:  # its types decide whether a mapping has errors
+        digest = hash_text(refinement.spec.source.whole)[:16]
+        settings[f"- the hash of the abstract spec {refinement.name}"] = digest
+    return settings
 
 
 def _reject_conflicts(instance: Instance, options: SearchOptions) -> None:
@@ -196,11 +225,12 @@ class NativeSearch:
         # the finished levels of the attempt that overflowed
         self._earlier: PreviousSearch | None = None
         self._is_long = False  # what the last attempt predicts for the next
+        self._has_searched = False
 
-    def attempt(self, instance: Instance, limits: Limits, restarted: bool) -> Result:
+    def attempt(self, instance: Instance, limits: Limits, _restarted: bool) -> Result:
         try:
             with reporting_unsupported():
-                exploration, result = self._explore(instance, limits, restarted)
+                exploration, result = self._explore(instance, limits)
                 try:
                     return self._conclude(instance, exploration, result, limits)
                 except KeyboardInterrupt:
@@ -211,11 +241,9 @@ class NativeSearch:
             # before the search began, as in the analysis for `reduce`
             return Result(Verdict.UNKNOWN, exhaustive=False, stopped_by=name_stop(stop))
 
-    def _explore(
-        self, instance: Instance, limits: Limits, restarted: bool
-    ) -> tuple[Exploration, Result]:
+    def _explore(self, instance: Instance, limits: Limits) -> tuple[Exploration, Result]:
         options = self.options
-        checkpoints, spill = self._adapt_folders(instance, restarted)
+        checkpoints, spill = self._adapt_folders(instance)
         if instance.refinements:
             from spectrace.engines.native import refinement
 
@@ -237,23 +265,27 @@ class NativeSearch:
         exploration.is_long = self._is_long
         self._earlier = None
         result = exploration.run(limits, options.threads, options.progress, checkpoints, spill)
+        self.checkpoints = self.checkpoints or exploration.disk_folder
+        self._has_searched = True
         return exploration, result
 
     def _adapt_folders(
-        self, instance: Instance, restarted: bool
+        self, instance: Instance
     ) -> tuple[SearchFolder | None, Callable[[], SearchFolder] | None]:
         """The folders for an attempt with the capacities of this instance."""
+        from spectrace.engines.native.searching.checkpoint import REPLACEMENT
+
         capacities = dict(instance.model.capacities)
-        continues = self._earlier is not None
         checkpoints = self.checkpoints
         if checkpoints:
-            if restarted and not continues:  # the checkpoint has a narrower layout
-                checkpoints.remove()
+            checkpoints = replace(checkpoints, capacities=capacities)
+        if checkpoints and self._has_searched:  # its levels have another layout
             checkpoints = replace(
                 checkpoints,
-                resumes=checkpoints.resumes and not restarted,
-                capacities=capacities,
-                replaces=continues,
+                path=checkpoints.path / REPLACEMENT,
+                resumes=False,
+                temporary=False,
+                replaces=checkpoints,
             )
         spill = self.spill
         if spill is None:

@@ -92,7 +92,7 @@ class InstanceSwarm:
 
     def _compile(self) -> BitSpace:
         options = self.options
-        max_memory = memory_limit(options.limits.max_memory)
+        max_memory = memory_limit(options.limits.setup_memory)
         with enforce_limits(self.hunt.pace.end, max_memory), reporting_unsupported():
             while True:
                 try:

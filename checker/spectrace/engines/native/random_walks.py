@@ -143,7 +143,7 @@ class NativeWalker(WalkingExploration):
         MemoryLimitExceeded.
         """
         end = None if limits.time_limit is None else time.perf_counter() + limits.time_limit
-        with enforce_limits(end, memory_limit(limits.max_memory)):
+        with enforce_limits(end, memory_limit(limits.setup_memory)):
             result = Result(
                 Verdict.UNKNOWN, exhaustive=False, fired={a.name: 0 for a in self.program.actions}
             )

@@ -35,6 +35,7 @@ from spectrace.engines.native.jit.compiled import MachineCode, estimate_seconds
 from spectrace.engines.native.jit.machine import Effort
 from spectrace.engines.native.search_runner import seconds_until
 from spectrace.engines.native.searching.checkpoint import SearchFolder
+from spectrace.engines.native.searching.converted import ConvertedLevels
 from spectrace.engines.native.searching.finished import CarriedLevels
 from spectrace.engines.native.searching.running import Upgrade
 from spectrace.engines.native.searching.search import (
@@ -109,7 +110,7 @@ class Exploration(NativeInstance):
         started = time.perf_counter()
         self.end = None if limits.time_limit is None else started + limits.time_limit
         try:
-            with enforce_limits(self.end, memory_limit(limits.max_memory)):
+            with enforce_limits(self.end, memory_limit(limits.setup_memory)):
                 self.compiled  # noqa: B018
                 carried = self._carry_levels()
             if self.end is not None:
@@ -129,6 +130,8 @@ class Exploration(NativeInstance):
         except BaseException:
             self._cleanup.close()
             raise
+        if folder and folder.replaces and (self._resumable_folder or folder.replaces.file.exists()):
+            self._resumable_folder = folder.replaces.path
         return self._build_result(self.outcome)
 
     def _plan_upgrade(self) -> Upgrade:
@@ -167,25 +170,21 @@ class Exploration(NativeInstance):
             return self.instance.temporal[0].name
         return self.instance.refinements[0].name if self.instance.refinements else None
 
-    def _carry_levels(self) -> CarriedLevels | None:
+    def _carry_levels(self) -> CarriedLevels | ConvertedLevels | None:
         earlier = self.earlier
         self.earlier = None
-        if earlier is None:
-            return None
-        carried = earlier.carry_over(self.program, self.compiled.layout)
-        if not carried:
-            earlier.levels.close()
-        return carried
+        return earlier.carry_over(self.program, self.compiled.layout) if earlier else None
 
     def finished_levels(self) -> PreviousSearch | None:
-        """The finished levels, for a search with larger capacities. They outlive `close`.
-
-        None if the states are not in memory.
-        """
+        """The finished levels, for a search with larger capacities. They outlive `close`."""
         from spectrace.engines.native.carry import PreviousSearch
 
+        meaning = self.program, self.compiled.layout, self._hash_layout()
+        if folder := self.disk_folder:
+            self.keeps_folder = True
+            return PreviousSearch(folder.replaces or folder, *meaning)
         levels = self.search.export_levels() if isinstance(self.search, MemorySearch) else None
-        return PreviousSearch(levels, self.program, self.compiled.layout) if levels else None
+        return PreviousSearch(levels, *meaning) if levels else None
 
     @cached_property
     def shared_bits(self) -> SharedBits:

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import time
 from collections.abc import Callable
-from contextlib import ExitStack
+from contextlib import ExitStack, closing, suppress
 from dataclasses import replace
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import TYPE_CHECKING, Any, NamedTuple, cast
 
 from spectrace.base.limits import Limits, Progress
 from spectrace.engines.native.searching.checkpoint import (
@@ -16,6 +16,7 @@ from spectrace.engines.native.searching.checkpoint import (
     SavedLevels,
     SearchFolder,
 )
+from spectrace.engines.native.searching.converted import ConvertedLevels
 from spectrace.engines.native.searching.findings import SearchCounters
 from spectrace.engines.native.searching.finished import CarriedLevels, CarryFailed
 from spectrace.engines.native.searching.running import Upgrade
@@ -26,6 +27,7 @@ from spectrace.engines.native.searching.search import (
     memory_budget,
 )
 from spectrace.engines.native.searching.states import StateStore
+from spectrace.engines.native.searching.worker import Worker
 
 if TYPE_CHECKING:
     from spectrace.engines.native.searching.external import DiskSearch, SpilledSearch
@@ -50,6 +52,8 @@ class SearchRunner:
         self.end: float | None = None  # the time limit, as a time of perf_counter
         self._cleanup = ExitStack()  # releases the folders that are in use
         self._resumable_folder: Path | None = None
+        self.disk_folder: SearchFolder | None = None  # once the search has run there
+        self.keeps_folder = False  # even a temporary one, after `close`
 
     def close(self) -> None:
         """Frees the memory, and releases the folders."""
@@ -98,14 +102,14 @@ class SearchRunner:
         progress: Callable[[Progress], None] | None,
         folder: SearchFolder | None,
         disk: Callable[[], SearchFolder] | None,
-        carried: CarriedLevels | None,
+        carried: CarriedLevels | ConvertedLevels | None,
     ) -> SearchOutcome:
         """Searches in memory, and then from disk if that is necessary and allowed."""
         layout_hash = self._hash_layout()
         upgrade = self._plan_upgrade()
         saved = None
         if folder:
-            self._cleanup.callback(folder.hold())
+            self._hold(folder)
             saved = folder.read(layout_hash)
         clock = time.perf_counter(), time.process_time(), self.end
         self._disk_settings = DiskSettings(limits, threads, progress, upgrade, clock)
@@ -115,6 +119,13 @@ class SearchRunner:
             memory = memory_budget(limits)
             resumed = self._open_disk_search(folder, kernel, memory, counters, saved)
             return self._run_from_disk(resumed)
+        if isinstance(carried, ConvertedLevels):
+            assert folder
+            with closing(carried.levels), suppress(CarryFailed):
+                return self._run_converted(folder, kernel, carried)
+            self.close()  # start over, without the carried levels
+            limits = replace(limits, time_limit=seconds_until(self.end))
+            return self._run_search(limits, threads, progress, folder, disk, None)
         checkpoint = None
         if folder:
             levels = SavedLevels.of(saved[1]) if saved else None
@@ -134,13 +145,29 @@ class SearchRunner:
         try:
             target = disk()
             if target is not folder:
-                self._cleanup.callback(target.hold())
+                self._hold(target)
             on_disk = self._open_disk_search(
                 target, search.kernel, search.memory, search.counters()
             )
         except OSError:  # there is no usable folder
             return outcome
         return self._spill(search, outcome, on_disk)
+
+    def _hold(self, folder: SearchFolder) -> None:
+        from spectrace.engines.native.searching.temporary import removing_at_termination
+
+        self._cleanup.callback(folder.hold())
+        self._cleanup.enter_context(removing_at_termination(folder.replaces or folder))
+
+    def _run_converted(
+        self, folder: SearchFolder, kernel: Kernel, carried: ConvertedLevels
+    ) -> SearchOutcome:
+        """Continues a search on disk that had smaller capacities. Raises CarryFailed."""
+        worker = Worker(kernel, None)
+        memory = memory_budget(self._disk_settings.limits)
+        search = self._open_disk_search(folder, kernel, memory, carried.read_counters(worker))
+        cast("DiskSearch", search).first_levels = carried.read_levels(worker, memory)
+        return self._run_from_disk(search)
 
     def _spill(
         self, search: MemorySearch | DiskSearch, outcome: SearchOutcome, on_disk: SpilledSearch
@@ -171,12 +198,12 @@ class SearchRunner:
 
     def _run_from_disk(self, search: SpilledSearch) -> SearchOutcome:
         self.search = search
-        folder = search.levels.folder
+        self.disk_folder = folder = search.levels.folder
         outcome = search.run()
         if search.levels.committed and folder.resumable:
             self._resumable_folder = folder.path
         if folder.temporary and (outcome.stopped_by in (None, "event") or not folder.resumable):
-            self._cleanup.callback(folder.remove)
+            self._cleanup.callback(lambda: None if self.keeps_folder else folder.remove())
         return outcome
 
 

@@ -75,7 +75,7 @@ def explore_reduced(
         return exploration, exploration.run(limits, threads, progress).with_(obstacles=[obstacle])
     end = None if limits.time_limit is None else time.perf_counter() + limits.time_limit
     for strict in (False, True):
-        with enforce_limits(end, memory_limit(limits.max_memory)):
+        with enforce_limits(end, memory_limit(limits.setup_memory)):
             reduction, obstacles = build_reduction(instance, strict)
         exploration = Exploration(instance, symmetry, deadlock, forgetting=reduction)
         remaining_limits = limits if end is None else replace(limits, time_limit=seconds_left(end))

@@ -4,6 +4,10 @@ The files are `states`, the rows, level by level; `parents`, the number of each 
 `checkpoint.json`, which records how much of both is valid, and their checksums. The first two are
 append-only; the third is replaced atomically after they have been synced. So however the search
 ends, the folder holds the last levels that were committed.
+
+When a capacity grows, the search goes on in the subfolder REPLACEMENT. Its checkpoint counts as
+soon as it has as many levels as the old one, and only then are the old files removed. Its files
+move up when the search ends or, after a crash, when the folder is next used.
 """
 
 from __future__ import annotations
@@ -12,11 +16,12 @@ import errno
 import fcntl
 import json
 import os
+import shutil
 import time
 import zlib
 from collections import deque
 from collections.abc import Callable, Iterator
-from contextlib import suppress
+from contextlib import ExitStack, suppress
 from dataclasses import dataclass, field
 from functools import partial
 from itertools import pairwise
@@ -47,7 +52,7 @@ SERIALISED = 7
 FORMATS = (FORMAT, SORTED, SHARED, SERIALISED)
 # Earlier formats, which differ from the current ones only in lacking checksums.
 WITHOUT_CHECKSUMS = {1: FORMAT, 2: SORTED, 3: SHARED}
-NEW_SUFFIX = ".new"  # suffix of files that will replace those of a search with smaller capacities
+REPLACEMENT = "checkpoint.wider"
 FILES = (
     "checkpoint.json",
     "states",
@@ -71,6 +76,7 @@ FILES = (
 LOCK_CONTENT = b"spectrace\n"
 FIRST_SAVE_SECONDS = 0.1  # seconds until the first levels are saved
 CHUNK = 1 << 20  # states that are read at once
+UNREADABLE = (CheckpointError, OSError, ValueError, LookupError, TypeError)
 
 Ids = NDArray[np.uint32]
 
@@ -122,8 +128,8 @@ class SearchFolder:
     """Is the search distributed over several machines?"""
     capacities: dict[str, int] = field(default_factory=dict)
     """The capacities with which the states are stored."""
-    replaces: bool = False
-    """Does it hold this search with smaller capacities? That stays valid until the next commit."""
+    replaces: SearchFolder | None = None
+    """The folder above it, which holds this search with smaller capacities."""
 
     @property
     def file(self) -> Path:
@@ -134,8 +140,6 @@ class SearchFolder:
 
         Raises CheckpointError, OSError.
         """
-        if self.replaces:
-            return None
         if not self.resumes:
             self.check_unused()
             return None
@@ -178,12 +182,13 @@ class SearchFolder:
 
     def check_unused(self) -> None:
         """Raises CheckpointError if there is a saved search."""
-        if exists(self.file):
+        if exists(_find_manifest(self.path)):
             hint = f"--resume {self.path} continues it; a new search needs another folder"
             raise CheckpointError(f"{self.path} holds a saved search", hint)
 
     def remove(self) -> None:
         """Removes the files of the search, and the folder if `owns_folder` is set."""
+        shutil.rmtree(self.path / REPLACEMENT, ignore_errors=True)
         with suppress(OSError):
             for name in FILES:
                 (self.path / name).unlink(missing_ok=True)
@@ -195,6 +200,13 @@ class SearchFolder:
 
         Raises CheckpointError, OSError.
         """
+        if self.replaces:
+            with ExitStack() as held:
+                held.callback(self.replaces.hold())
+                self.path.mkdir()
+                held.enter_context(suppress(OSError))  # then the next search moves the files
+                held.callback(_settle_replacement, self.replaces.path)
+                return held.pop_all().close
         if self.resumes and not exists(self.path):
             missing = FileNotFoundError(errno.ENOENT, os.strerror(errno.ENOENT), str(self.path))
             raise system_error(missing, f"there is no folder {self.path}")
@@ -209,6 +221,11 @@ class SearchFolder:
             raise CheckpointError(f"another search uses {self.path}") from None
         except OSError:  # a file system without locks
             pass
+        try:
+            _settle_replacement(self.path)
+        except OSError:
+            os.close(file)
+            raise
         return partial(os.close, file)
 
     def _mark(self) -> None:
@@ -240,9 +257,49 @@ class SearchFolder:
             "rooms": self.capacities,
         }
         replace(self.file, json.dumps({**data, "checksum": checksum_of_json(data)}))
+        if self.replaces and _is_replaced(self.replaces.path):
+            _remove_replaced(self.replaces.path)
 
     def _all_hashes(self, layout_hash: str) -> dict[str, str]:
         return {**self.input_hashes, "the way that states are stored": layout_hash}
+
+
+def _count_levels(path: Path) -> int:
+    with suppress(*UNREADABLE):
+        search = _read_manifest(path / "checkpoint.json")["search"]
+        return len(search["sizes"] if "sizes" in search else search["ends"])
+    return 0
+
+
+def _is_replaced(path: Path) -> bool:
+    levels = 0 if (path / REPLACEMENT).is_symlink() else _count_levels(path / REPLACEMENT)
+    return levels > 0 and levels >= _count_levels(path)
+
+
+def _find_manifest(path: Path) -> Path:
+    return (path / REPLACEMENT if _is_replaced(path) else path) / "checkpoint.json"
+
+
+def _remove_replaced(path: Path) -> None:
+    """The manifest goes last: once it is gone, the files here may be those of the replacement."""
+    if (path / "checkpoint.json").exists():
+        for name in reversed(FILES):
+            if name != "lock":
+                (path / name).unlink(missing_ok=True)
+
+
+def _settle_replacement(path: Path) -> None:
+    """Moves the replacement up, or drops it if it has fewer levels. A crash here loses nothing."""
+    replacement = path / REPLACEMENT
+    if _is_replaced(path):
+        _remove_replaced(path)
+        for entry in sorted(replacement.iterdir(), key=lambda x: x.name == "checkpoint.json"):
+            if entry.match("[0-9]*-of-[0-9]*"):  # the share of one machine
+                shutil.rmtree(path / entry.name, ignore_errors=True)
+            elif entry.name not in FILES:
+                continue
+            entry.replace(path / entry.name)
+    shutil.rmtree(replacement, ignore_errors=True)
 
 
 def _read_manifest(file: Path) -> dict[str, Any]:
@@ -264,8 +321,8 @@ def _read_manifest(file: Path) -> dict[str, Any]:
 
 def _peek(path: Path, key: str) -> Any:
     """An entry of the manifest in a folder. None after an error; `SearchFolder.read` reports it."""
-    with suppress(CheckpointError, OSError, ValueError, LookupError, TypeError):
-        return _read_manifest(path / "checkpoint.json")[key]
+    with suppress(*UNREADABLE):
+        return _read_manifest(_find_manifest(path))[key]
     return None
 
 
@@ -301,15 +358,13 @@ class Checkpoint:
         self.layout_hash = layout_hash
         self.saved = saved
         # can a later search resume from here?
-        self.committed = saved is not None or (folder.replaces and folder.file.exists())
+        self.committed = saved is not None
         self.written = saved.ends[-1] if saved else 0
         self.witnesses = dict(saved.witnesses) if saved else {}
         self.copied = self.written  # the rows that the background thread no longer needs
         self._last = time.perf_counter()
         self._pause = FIRST_SAVE_SECONDS
-        suffix = NEW_SUFFIX if folder.replaces else ""
-        names = [folder.path / f"states{suffix}", folder.path / f"parents{suffix}"]
-        self._replacements = names if folder.replaces else []
+        names = [folder.path / "states", folder.path / "parents"]
         sizes = {"states": self.written * 8 * words, "parents": self.written * 4}
         self._checksums = dict.fromkeys(sizes, 0)
         if saved:
@@ -398,11 +453,6 @@ class Checkpoint:
         for file in self._files:
             file.flush()
             flush(file.fileno())
-        while self._replacements:
-            self.committed = False
-            self.folder.file.unlink(missing_ok=True)
-            replacement = self._replacements.pop()
-            os.replace(replacement, replacement.with_suffix(""))
         saved.checksums = dict(self._checksums)
         self.folder.write(FORMAT, self.layout_hash, vars(saved))
         self.committed = True
@@ -430,9 +480,8 @@ class Checkpoint:
         for file in self._files:
             with suppress(OSError):  # data that could not be written was not committed either
                 file.close()
-        for name in self._replacements:
-            name.unlink(missing_ok=True)
 
 
 def _format_setting(name: str, value: Any) -> str:
+    name = name.removeprefix("- ")  # it marks an entry that earlier releases lack
     return f"{name} = {str(value).lower() if isinstance(value, bool) else value}"

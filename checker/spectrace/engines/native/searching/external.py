@@ -14,6 +14,7 @@ from __future__ import annotations
 import threading
 from collections.abc import Callable, Iterable, Iterator
 from concurrent.futures import ThreadPoolExecutor, wait
+from contextlib import suppress
 from dataclasses import dataclass
 from functools import partial
 from itertools import islice, pairwise
@@ -59,6 +60,8 @@ MERGE_STATES = 1 << 21  # states that a thread merges at once; fewer with little
 SUCCESSOR_SHARE = 0.75  # fraction of the memory for successors; the rest is for merging
 # each thread needs this multiple of its buffers as memory; with less, fewer threads run
 BUFFER_FACTOR = 4
+# and room for this many chunks of one-word states, or its runs are too short to merge fast
+THREAD_CHUNKS = 16
 SLICE_TRANSITIONS = 1 << 20  # transitions between checks of the limits
 PARALLEL_LEVEL = 1 << 16  # level size from which several threads are faster
 
@@ -156,6 +159,9 @@ class DiskSearch(SpilledSearch):
     counters: the counters and witnesses from before the last level was expanded.
     """
 
+    first_levels: Iterable[Iterable[Rows]] = ()
+    """Levels that `run` stores before it goes on. They are saved only if they are complete."""
+
     def __init__(
         self,
         kernel: Kernel,
@@ -170,8 +176,8 @@ class DiskSearch(SpilledSearch):
     ) -> None:
         successor_memory = int(SUCCESSOR_SHARE * memory)
         super().__init__(kernel, successor_memory, limits, progress, upgrade)
-        max_threads = successor_memory // (BUFFER_FACTOR * self._parts[0].buffer_bytes)
-        threads = max(1, min(threads, max_threads))
+        thread_memory = max(BUFFER_FACTOR * self._parts[0].buffer_bytes, THREAD_CHUNKS * CHUNK * 8)
+        threads = max(1, min(threads, successor_memory // thread_memory))
         self._partition_memory = self._parts[0].memory = successor_memory // threads
         self.threads = threads
         self.levels: DiskLevels = levels
@@ -221,8 +227,9 @@ class DiskSearch(SpilledSearch):
 
     def run(self) -> SearchOutcome:
         with self._halt(self._end):
-            stopped = catch_limits(self._explore_levels)
-        if stopped not in ("done", "event"):
+            incomplete = catch_limits(partial(self._store_levels, self.first_levels))
+            stopped = incomplete or catch_limits(self._explore_levels)
+        if not incomplete and stopped not in ("done", "event"):
             self._collect_events(len(self.levels.sizes) - 1)
             self._save()
         self._runs.truncate()
@@ -249,6 +256,9 @@ class DiskSearch(SpilledSearch):
 
     def _end_level(self, level: int, index: Index) -> str | None:
         self._collect_events(level)
+        if self._findings.events:  # if it is an overflow, a wider search continues from here
+            with suppress(OSError):
+                self.levels.commit(vars(self._at_level_end))
         self._exhausted = not len(index)
         if len(index):
             self.levels.add(index)

@@ -25,6 +25,13 @@ class CarryFailed(Exception):
     """A search cannot continue from the states of the earlier one, so it has to start over."""
 
 
+def convert_rows(convert: int, worker: Worker, rows: Rows, out: Rows) -> bool:
+    """Calls the function of `CarriedLevels.convert`. Were all rows converted?"""
+    buffers = address_of(rows), len(rows), address_of(out)
+    canonical = int(worker.p[k.CANON]), int(worker.p[k.PLAN])
+    return wrap_function(convert, 6)(*buffers, *canonical, address_of(worker.halt)) == len(rows)
+
+
 class FinishedLevels:
     """The rows and parents of a search, without their hash table.
 
@@ -73,13 +80,9 @@ class CarriedLevels:
         arena, parents = self.levels.states
         words = workers[0].words
         halt = workers[0].halt
-        convert = wrap_function(self.convert, 6)
 
-        def convert_rows(worker: Worker, share: range, out: Rows) -> bool:
-            rows = arena.read(share)
-            buffers = address_of(rows), len(rows), address_of(out)
-            canonical = int(worker.p[k.CANON]), int(worker.p[k.PLAN])
-            return convert(*buffers, *canonical, address_of(halt)) == len(rows)
+        def convert_share(worker: Worker, share: range, out: Rows) -> bool:
+            return convert_rows(self.convert, worker, arena.read(share), out)
 
         step = len(workers) * max(1, PIECE_BYTES // (8 * words))
         for first in range(0, self.saved.ends[-1], step):
@@ -87,7 +90,7 @@ class CarriedLevels:
             out = np.empty((len(piece), words), np.uint64)
             shares = pool.split(piece) if len(workers) > 1 else [piece]
             targets = [out[share.start - first :] for share in shares]
-            completed = pool.map(convert_rows, workers, shares, targets)
+            completed = pool.map(convert_share, workers, shares, targets)
             if halt[0]:
                 return
             if not all(completed):

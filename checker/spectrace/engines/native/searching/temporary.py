@@ -4,12 +4,15 @@ from __future__ import annotations
 
 import os
 import shutil
+import signal
 import tempfile
-from contextlib import suppress
+from collections.abc import Iterator
+from contextlib import ExitStack, contextmanager, suppress
 from pathlib import Path
 from typing import Any
 
 from spectrace.base import cache
+from spectrace.base.signals import handle_signal
 from spectrace.engines.native.searching.checkpoint import CheckpointError, SearchFolder
 
 SPARE_DISK = 0.5  # fraction of the free disk space that a search in the cache folder leaves free
@@ -40,6 +43,30 @@ def find_parent_folder(base: Path | None) -> Path:
     """The folder of all temporary searches, in `base` or the cache. Raises OSError."""
     bases = (base,) if base else (cache.user_folder(), Path(tempfile.gettempdir()))
     return _first_writable([base / "spectrace" / "searches" for base in bases if base])
+
+
+def is_temporary(path: Path) -> bool:
+    """Has `make_temporary_folder` made this folder?"""
+    return path.resolve().match("spectrace/searches/*-[0-9]*-????????")
+
+
+@contextmanager
+def removing_at_termination(folder: SearchFolder) -> Iterator[None]:
+    """Removes a new temporary folder at SIGTERM or SIGHUP, since no report would give its name."""
+    owner = os.getpid()
+
+    def terminate(number: int, _: object) -> None:
+        if os.getpid() == owner:
+            folder.remove()
+        signal.signal(number, signal.SIG_DFL)
+        signal.raise_signal(number)
+
+    is_unnamed = folder.temporary and not folder.resumes and is_temporary(folder.path)
+    with ExitStack() as handlers:
+        for number in (signal.SIGTERM, signal.SIGHUP):
+            if is_unnamed and signal.getsignal(number) is signal.SIG_DFL:
+                handlers.enter_context(handle_signal(number, terminate))
+        yield
 
 
 def _is_orphan(path: Path) -> bool:
