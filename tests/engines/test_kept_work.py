@@ -1,7 +1,9 @@
 """Stored things depend on all their inputs, and no crash, signal or limit discards a result."""
 
 import json
+import os
 import signal
+import threading
 from pathlib import Path
 
 import pytest
@@ -156,3 +158,81 @@ def test_a_state_whose_successors_exceed_the_memory(write, tmp_path):
     result = spectrace.check(write("fan", text), max_memory=4 << 20, disk=disk, audit=False)
     assert (result.verdict, result.distinct_states) == ("holds", 200_001)
     assert not disk.exists()
+
+
+PAIR = """
+param n: int
+param k: 1..4
+assume n >= 1
+var a: 0..n = 0
+var b: 0..n = 0
+var spare: set[3..n + k] = {}
+action Up
+    require a < n
+    a += 1
+    b += 1
+terminal: true
+instance i: n = 3, k = 1
+"""
+
+
+def test_a_proof_lists_its_implicit_assumptions(write):
+    spec = write("pair", PAIR + "lemma Same: a == b\n")
+    proof = spectrace.prove(spec, unbounded=True, audit=False, jobs=1)
+    assumed = [line for line in proof.data()["scope"] if line.startswith("assuming")]
+    assert assumed == ["assuming n >= 1", "assuming k in 1..4", "assuming 3..n + k is not empty"]
+    assert all(line in str(proof) for line in assumed)
+
+
+@pytest.mark.parametrize(
+    ("target", "cause", "verdict", "code", "text"),
+    [
+        ("audit.audit_claim", crash, "holds", 70, "not audited"),
+        ("audit.audit_claim", interrupt, "holds", 130, "Ctrl-C"),
+        ("induction._ask_within", interrupt, "unknown", 130, "Ctrl-C"),
+    ],
+)
+def test_a_proof_outlasts_a_crash_or_ctrl_c(write, monkeypatch, target, cause, verdict, code, text):
+    monkeypatch.setattr(f"spectrace.proving.{target}", cause)
+    proof = spectrace.prove(write("pair", PAIR + "lemma Same: a == b\n"), jobs=1)
+    assert (proof.verdict, proof.exit) == (verdict, code) and text in str(proof)
+
+
+@pytest.mark.slow
+def test_ctrl_c_keeps_the_lemmas_found_so_far(write, monkeypatch):
+    monkeypatch.setattr("spectrace.proving.lemmas.find.Finder._prove", interrupt)
+    monkeypatch.setattr("spectrace.proving.lemmas.find.INTERRUPTED_SECONDS", 100)
+    proof = spectrace.prove(write("pair", PAIR), find_lemmas=True, jobs=1)
+    assert proof.exit == 130 and proof.lemma_search.lemmas
+
+
+def test_ctrl_c_is_not_taken_for_a_time_out_of_the_solver():
+    import z3
+
+    from spectrace.engines.smt import interrupts, timeouts
+
+    solver = z3.SimpleSolver()
+    x, y = z3.BitVecs("x y", 128)
+    solver.add(x * y == (2**61 - 1) * (2**59 - 55), x > 1, y > 1, x < 2**63, y < 2**63)
+    with (
+        handle_signal(signal.SIGINT, signal.default_int_handler),
+        pytest.raises(KeyboardInterrupt),
+        interrupts.interrupting_solvers(),
+    ):
+        threading.Timer(0.05, os.kill, [os.getpid(), signal.SIGINT]).start()
+        timeouts.check(solver, 60)
+
+
+def test_a_crash_in_the_audit_of_tla(tmp_path, monkeypatch):
+    module = tmp_path / "Flip.tla"
+    module.write_text(
+        "---- MODULE Flip ----\nVARIABLE x\nLive == []<>x\n"
+        "Spec == x = TRUE /\\ [][x' = ~x]_x /\\ WF_x(x' = ~x)\n====\n"
+    )
+    module.with_suffix(".cfg").write_text("SPECIFICATION Spec\nPROPERTY Live\n")
+    monkeypatch.setattr("spectrace.checking.tla.temporal.confirm_temporal", crash)
+    for engine in ("python", "compiled"):
+        result = spectrace.check(module, engine=engine)
+        assert (result.verdict, result.exit) == ("holds", 70) and "not audited" in str(result)
+    run = spectrace.tlc([str(module)])
+    assert run.exit == 70 and "not audited" in str(run) and "2 distinct states" in str(run)

@@ -18,12 +18,13 @@ from spectrace.base.deadline import (
     cap_timeout,
     enforce_deadline,
     enforce_limits,
-    interruptible,
     memory_limit,
 )
 from spectrace.base.errors import AuditError, BindError, UnsupportedError
+from spectrace.base.stops import recording_bugs
 from spectrace.checking.auditing.budget import Budget, parse_budget
 from spectrace.engines.results import Limits, Progress, Result, Verdict
+from spectrace.engines.smt.interrupts import interrupting_solvers
 from spectrace.engines.smt.lock import using_z3
 from spectrace.models.loading.api import bind, load_for_proof, model_of
 from spectrace.models.loading.instances import with_faults
@@ -122,12 +123,16 @@ def prove(
         warnings=warnings,
     )
     options = validate_options(options)
-    with interruptible(), using_z3(options.end):
+    with interrupting_solvers(), using_z3(options.end):
         with _limit_memory(options.max_memory):
             requested = instance_of(options)
             result = _run_method(options, requested, progress)
         if budget and isinstance(result, Inductive | Bounded):
-            result.audit = _audit(result, requested, budget, faults)
+            try:
+                with recording_bugs(result.audit_errors, "audit"):
+                    result.audit = _audit(result, requested, budget, faults)
+            except KeyboardInterrupt:
+                result.mark_interrupted()
     if isinstance(result, Inductive):
         result.proof.encoding = None  # the result must not keep the solver's terms alive
     result.total = time.perf_counter() - options.started
@@ -357,7 +362,7 @@ def _claim_of_bmc(bounded: Bounded, requested: Instance) -> Claim | None:
 def _claim_of_proof(result: Inductive, requested: Instance) -> Claim | None:
     from spectrace.proving.audit import Claim
 
-    if result.verdict is not Verdict.HOLDS:
+    if result.verdict is not Verdict.HOLDS or result.proof.interrupted:
         return None
     queries = len(result.proof.answered)
     if result.lemma_search:

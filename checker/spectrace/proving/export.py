@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 import time
+from contextlib import suppress
 from dataclasses import replace
+from functools import partial
 
 from spectrace.engines.smt import plan as p
 from spectrace.engines.smt.induction import Induction
@@ -12,6 +14,7 @@ from spectrace.proving.api import instance_of, reporting_refusals, settings_of
 from spectrace.proving.induction import ask_all, encoding_in_time, run_stage
 from spectrace.proving.options import ProveArguments
 from spectrace.proving.proof import Proof, Settings
+from spectrace.report.document import InterruptedFiles
 from spectrace.report.smt2 import Case, build_files
 from spectrace.sizing.trial import with_trial_capacities
 from spectrace.spec.typed.instance import Instance
@@ -44,7 +47,8 @@ def _export_instance(instance: Instance, settings: Settings, seconds: float) -> 
         return [([induction.condition(query)], answers[query])]
 
     title = f"{instance.model.name}, instance {instance.name}"
-    return build_files(title, _list_needed(proof), actions, cases_of, induction.background)
+    files = build_files(title, _list_needed(proof), actions, cases_of, induction.background)
+    return InterruptedFiles(files) if proof.interrupted else files
 
 
 def _export_any_size(instance: Instance, settings: Settings, seconds: float) -> dict[str, str]:
@@ -54,7 +58,12 @@ def _export_any_size(instance: Instance, settings: Settings, seconds: float) -> 
     encoded.end = proof.settings.end
     run_stage(proof, "solve", lambda: ask_all(proof, encoded.ask, attempts=ATTEMPTS))
     title = f"{instance.model.name}, any sizes"
-    return build_files(title, _list_needed(proof), proof.actions, encoded.export_cases)
+    build = partial(build_files, title, _list_needed(proof), proof.actions, encoded.export_cases)
+    if not proof.interrupted:
+        with suppress(KeyboardInterrupt):
+            return build()
+    encoded.end = time.perf_counter()  # so that nothing more is solved
+    return InterruptedFiles(build())
 
 
 def _with_time_limit(settings: Settings, seconds: float) -> Settings:

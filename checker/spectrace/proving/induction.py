@@ -170,7 +170,8 @@ def capacities_suffice(proof: Proof) -> bool:
             return Induction(proof.instance, settings.k, False).excludes_overflow(
                 cap_timeout(settings.end, settings.timeout)
             )
-    except TimeLimitExceeded:
+    except (TimeLimitExceeded, KeyboardInterrupt) as stop:
+        proof.interrupted |= isinstance(stop, KeyboardInterrupt)
         return False
 
 
@@ -196,8 +197,13 @@ def run_stage(proof: Proof, name: str, work: Callable[[], None]) -> None:
     """Runs and times a stage of a proof. At a limit, unanswered queries become unknown."""
     started = time.perf_counter()
     try:
+        if proof.interrupted:  # like a time limit, it ends the later stages too
+            raise KeyboardInterrupt
         with enforce_deadline(proof.settings.end):
             work()
+    except KeyboardInterrupt:
+        proof.interrupted = True
+        proof.cut_short()
     except MemoryLimitExceeded:
         proof.cut_short()
     except TimeLimitExceeded:
@@ -288,6 +294,8 @@ def _find_counterexample(proof: Proof, induction: Induction) -> None:
     settings = proof.settings
     if settings.k > 1:
         instance, base = _check_base_case(proof.instance, settings)
+        if base.stopped_by == "interrupt":
+            raise KeyboardInterrupt
         if base.trace is not None:
             proof.counterexample = SpecReport(instance, base, settings.deadlock).explain()
             return

@@ -93,6 +93,8 @@ class Proof:
     """Inferred capacities that are only assumed to suffice."""
     encoding: Any = field(default=None, repr=False, compare=False)
     """The formulas of a proof for any size (`Encoding`), until they have been audited."""
+    interrupted: bool = False
+    """Whether Ctrl-C ended the proof, the search for lemmas, or the audit."""
 
     # Former names.
     found = property(attrgetter("counterexample"))

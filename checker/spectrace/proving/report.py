@@ -123,6 +123,8 @@ def _list_scope(proof: Proof, verbose: bool) -> Iterator[str]:
     if proof.verdict is Verdict.HOLDS:
         line = _format_proved(proof, by_name=True)
         yield line if verbose or _fits(line) else _format_proved(proof, by_name=False)
+    if proof.interrupted:
+        yield "stopped by Ctrl-C"
     if proof.assumed:
         yield "a lemma can limit them, and --unbounded needs none"
     if lemma_file := _lemma_file(proof):
@@ -136,7 +138,7 @@ def _list_scope(proof: Proof, verbose: bool) -> Iterator[str]:
         if proof.switches:
             yield _format_switches(proof, verbose)
         yield from proof.scope
-        if proof.verdict is Verdict.UNKNOWN and not proof.vacuous:
+        if proof.verdict is Verdict.UNKNOWN and not (proof.vacuous or proof.interrupted):
             yield "the undecided queries may be an artefact of the encoding"
             if largest := proof.largest_proved:
                 yield f"no counterexample at sizes up to {_format_sizes(proof, largest)}"
@@ -330,6 +332,8 @@ def to_json(proof: Proof, total: float, warnings: Sequence[str] = ()) -> dict[st
         "within_bound": proof.instance.bound is not None and proof.scope is None,
         "unbounded": proof.scope is not None,
         "assumed": proof.assumed,
+        "scope": list(_list_scope(proof, verbose=True)),
+        "interrupted": proof.interrupted,
         "lemmas": list(proof.plan.lemmas),
         "lemma_file": _lemma_file(proof),
         "implied": sorted(proof.implied),

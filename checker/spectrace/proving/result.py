@@ -3,10 +3,13 @@
 from __future__ import annotations
 
 from dataclasses import asdict, dataclass
+from functools import cached_property
 from operator import attrgetter
 from typing import TYPE_CHECKING, Any
 
 from spectrace.base.command_result import CommandResult, to_lines
+from spectrace.base.exits import VERDICTS, Exit
+from spectrace.base.stops import format_bugs
 from spectrace.engines.results import Trace, Verdict
 from spectrace.proving import bmc_report
 from spectrace.proving.options import ProveArguments
@@ -33,7 +36,23 @@ class ProofResult(CommandResult):
 
     @property
     def trace(self) -> Trace | None:
+        """The counterexample, or the counterexample to induction, which need not be reachable."""
+        report = self._shown
+        return TraceNamer(report.instance).trace(report.result.trace) if report else None
+
+    @property
+    def _shown(self) -> SpecReport | None:
+        """The report that has the trace."""
         raise NotImplementedError
+
+    @cached_property
+    def audit_errors(self) -> dict[str, str]:
+        return {}
+
+    @property
+    def internal_errors(self) -> dict[str, str]:
+        """As in the result of `check`."""
+        return self.audit_errors | (self._shown.result.internal_errors if self._shown else {})
 
     def pictured(self) -> bool:
         return self.trace is not None
@@ -51,12 +70,13 @@ class ProofResult(CommandResult):
         """`55 queries, 151 states audited, 0.9 s`, and what could not be audited."""
         audit = self.audit
         total = format_seconds(self.total)
+        bugs = format_bugs(self.internal_errors)
         if verbose:
             phases = f"encoded in {format_seconds(encoding)}, solved in {format_seconds(solving)}"
-            return [f"{work}, {total}: {phases}", *(audit.lines() if audit else [])]
+            return [f"{work}, {total}: {phases}", *(audit.lines() if audit else []), *bugs]
         if audit and audit.states:
             work += f", {format_count(audit.states, 'state')} audited"
-        return [*(audit.list_gaps() if audit else []), f"{work}, {total}"]
+        return [*(audit.list_gaps() if audit else []), f"{work}, {total}", *bugs]
 
     def _common_data(self, instance: Instance) -> dict[str, Any]:
         """The instance, the method and the audit, as JSON."""
@@ -68,6 +88,7 @@ class ProofResult(CommandResult):
             "sizes": {name: encoder.value(value) for name, value in instance.sizes.items()},
             "method": self.options.method,
             "audit": asdict(self.audit) if self.audit else None,
+            "internal_errors": self.internal_errors,
         }
         if not self.options.unbounded:
             data["faults"] = format_faults(instance)
@@ -91,9 +112,13 @@ class Bounded(ProofResult):
         return self.report.result.verdict
 
     @property
-    def trace(self) -> Trace | None:
-        """The counterexample."""
-        return TraceNamer(self.report.instance).trace(self.report.result.trace)
+    def _shown(self) -> SpecReport:
+        return self.report
+
+    def mark_interrupted(self) -> None:
+        self.report.result = self.report.result.with_(
+            verdict=Verdict.UNKNOWN, stopped_by="interrupt", exhaustive=False
+        )
 
     @property
     def exhaustive(self) -> bool:
@@ -102,7 +127,7 @@ class Bounded(ProofResult):
 
     @property
     def exit(self) -> int:
-        return self.report.exit
+        return Exit.BUG if self.internal_errors else self.report.exit
 
     def draw(self, form: str = "html") -> str:
         return _draw(self, self.report, form)
@@ -144,10 +169,18 @@ class Inductive(ProofResult):
         return self.proof.verdict
 
     @property
-    def trace(self) -> Trace | None:
-        """The counterexample, or the counterexample to induction, which need not be reachable."""
-        report = self.proof.counterexample or self.proof.cti_report
-        return TraceNamer(report.instance).trace(report.result.trace) if report else None
+    def _shown(self) -> SpecReport | None:
+        return self.proof.counterexample or self.proof.cti_report
+
+    @property
+    def exit(self) -> int:
+        if self.internal_errors:
+            return Exit.BUG
+        is_cut_short = self.proof.interrupted and not self.proof.counterexample
+        return Exit.INTERRUPTED if is_cut_short else VERDICTS[self.verdict]
+
+    def mark_interrupted(self) -> None:
+        self.proof.interrupted = True
 
     def draw(self, form: str = "html") -> str:
         if self.proof.counterexample:

@@ -31,6 +31,10 @@ class TextDocument(CommandResult):
         return {"verdict": self.verdict, **self.details}
 
 
+class InterruptedFiles(dict[str, str]):
+    """Texts by file name, which are as a time limit would have left them: Ctrl-C was pressed."""
+
+
 def document_from_lines(lines: Sequence[str], details: dict[str, Any]) -> TextDocument:
     """Makes a document for people: its lines keep their colours, and a terminal wraps them."""
     return TextDocument("".join(f"{line}\n" for line in lines), details, lines)

@@ -52,6 +52,8 @@ def explore_with(
         with reporting_unsupported():
             if grows:
                 _, result = widening.explore_with_widening(instance, limits, explore)
+                if result.stopped_by == "interrupt":  # it is meant for the caller's whole work
+                    raise KeyboardInterrupt
             else:
                 result = explore(instance, limits)
         yield latest[0], result

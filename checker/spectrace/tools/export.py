@@ -13,16 +13,18 @@ import msgspec
 from spectrace.base import arguments, spec_files
 from spectrace.base.arguments import suggest_name
 from spectrace.base.errors import UsageError
+from spectrace.base.exits import Exit
 from spectrace.checking.api import check, explore
 from spectrace.checking.interface import make_report
 from spectrace.checking.loading import PlusCalChoice, choose_loader
 from spectrace.engines.results import Limits, Result
+from spectrace.engines.smt.interrupts import interrupting_solvers
 from spectrace.engines.smt.lock import using_z3
 from spectrace.models.graph import StateGraph
 from spectrace.models.loading.api import bind, load_for_proof
 from spectrace.models.loading.tla_options import find_tla_options
 from spectrace.proving.options import ProveArguments
-from spectrace.report.document import TextDocument, file_of
+from spectrace.report.document import InterruptedFiles, TextDocument, file_of
 from spectrace.sizing.exploring import explore_with
 from spectrace.spec.language.settings import Size
 from spectrace.spec.typed.instance import Instance
@@ -108,7 +110,7 @@ def export_queries(request: ProveArguments) -> Files:
 
     Each records the answer that Z3 gave within the limits. Raises the same errors as `prove`.
     """
-    with using_z3(request.end):
+    with interrupting_solvers(), using_z3(request.end):
         from spectrace.proving.export import build_query_files  # importing it makes Z3 terms
 
         return build_query_files(request, ANSWER_SECONDS)
@@ -153,6 +155,10 @@ class Exported(TextDocument):
     """The paths that were written."""
     warnings: list[str]
     """The reasons why TLC may fail on the module."""
+
+    @property
+    def exit(self) -> int:
+        return Exit.INTERRUPTED if isinstance(self.files, InterruptedFiles) else Exit.OK
 
 
 @arguments.validate_arguments
@@ -230,7 +236,7 @@ def export(
         files = export_tla(bind(spec, instance, sizes), warnings)
     written = spec_files.write_all(files, file) if file else []
     text = ("(reset)\n" if to == "smt2" else "\n").join(files.values())
-    details = {"format": to, "written": written, "files": {} if file else files}
+    details = {"format": to, "written": written, "files": {} if file else dict(files)}
     return Exported(
         text, details, [] if file else None, files=files, written=written, warnings=warnings
     )

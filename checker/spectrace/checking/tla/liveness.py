@@ -14,6 +14,7 @@ from spectrace.base.deadline import (
 )
 from spectrace.base.errors import Disagreement
 from spectrace.base.meter import Meter, WorkLimitExceeded
+from spectrace.base.stops import recording_bugs
 from spectrace.checking.auditing.budget import FINISHING_FACTOR, deadline
 from spectrace.checking.auditing.disagreement import report_bug
 from spectrace.checking.auditing.interface import Refuted
@@ -84,6 +85,18 @@ def audit_liveness(
         return
     if not Inspector(evaluator.model, evaluator).is_repeatable():
         return
+    with recording_bugs(conclusion.result.internal_errors, "audit"):
+        _audit_cycles(evaluator, searched, conclusion, options, end)
+
+
+def _audit_cycles(
+    evaluator: Evaluator,
+    searched: TlaSearchResult,
+    conclusion: TlaConclusion,
+    options: SearchOptions,
+    end: float | None,
+) -> None:
+    assert options.audit
     units = FINISHING_FACTOR * options.audit.units()
     try:
         with (

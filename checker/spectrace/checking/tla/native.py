@@ -6,8 +6,9 @@ from collections import Counter
 from collections.abc import Callable
 from dataclasses import replace
 
-from spectrace.base.deadline import MemoryLimitExceeded, TimeLimitExceeded, seconds_left
+from spectrace.base.deadline import seconds_left
 from spectrace.base.errors import Disagreement
+from spectrace.base.stops import STOPS, name_stop, recording_bugs
 from spectrace.checking.options import SearchOptions
 from spectrace.checking.tla.audit import audit_model
 from spectrace.checking.tla.conclusion import TlaConclusion
@@ -60,10 +61,11 @@ class NativeModelSearch:
             if options.profile:
                 from spectrace.engines.native.tla.profiling import measure_profile
 
-                with rehearse(self.evaluator):
+                errors = conclusion.result.internal_errors
+                with recording_bugs(errors, "profile"), rehearse(self.evaluator):
                     conclusion.result.profile = measure_profile(exploration, conclusion.result)
-        except (TimeLimitExceeded, MemoryLimitExceeded) as limit:  # while compiling
-            conclusion.stop(limit.kind)
+        except STOPS as stop:  # while compiling
+            conclusion.stop(name_stop(stop))
         except EvaluationError as error:  # in the SYMMETRY
             conclusion.failure = Failure("error", error=error)
             conclusion.result.stopped_by = "event"
@@ -118,12 +120,14 @@ class NativeModelSearch:
             with conclusion.catch_limits():  # no limit hides what has been found
                 conclusion.failure = self._replay(outcome)
         if conclusion.holds and may_follow_log(self.model):
-            conclusion.deepest = exploration.list_deepest(MAX_DEEPEST)
+            with recording_bugs(conclusion.result.internal_errors, "hint"):
+                conclusion.deepest = exploration.list_deepest(MAX_DEEPEST)
         if conclusion.holds:
             check_liveness(self.evaluator, exploration, conclusion, self.options, self.end)
         budget = self.options.audit
         if conclusion.holds and budget and self.inspector.is_repeatable():
-            with conclusion.catch_limits():
+            errors = conclusion.result.internal_errors
+            with conclusion.catch_limits(), recording_bugs(errors, "audit"):
                 conclusion.result = audit_model(
                     self.inspector, exploration, conclusion.result, budget, self.options.limits
                 )

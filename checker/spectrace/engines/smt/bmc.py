@@ -13,12 +13,12 @@ from collections.abc import Callable
 import z3
 
 from spectrace.base.deadline import (
-    MemoryLimitExceeded,
     TimeLimitExceeded,
     cap_timeout,
     enforce_deadline,
 )
 from spectrace.base.fast_dataclass import dataclass
+from spectrace.base.stops import STOPS, name_stop
 from spectrace.engines.replay import (
     Disagreement,
     evaluate_property,
@@ -98,10 +98,8 @@ class Bmc:
                     checked_depth = n
                     if progress:
                         progress(Progress(0, 0, 0, n, time.perf_counter() - self.started, 0))
-        except (TimeLimitExceeded, MemoryLimitExceeded) as limit:
-            stopped_by = limit.kind
-        except KeyboardInterrupt:
-            stopped_by = "interrupt"
+        except STOPS as stop:
+            stopped_by = name_stop(stop)
         return self._build_result(checked_depth, stopped_by, finding)
 
     # one level
@@ -280,9 +278,9 @@ def check(
     try:
         with enforce_deadline(None if time_limit is None else started + time_limit):
             search = Bmc(instance, deadlock, time_limit)
-    except (TimeLimitExceeded, MemoryLimitExceeded) as limit:
+    except STOPS as stop:
         spent = time.perf_counter() - started
         seconds = {"compile": spent, "explore": 0.0, "total": spent}
-        result = Result(Verdict.UNKNOWN, engine="smt", depth=-1, stopped_by=limit.kind)
+        result = Result(Verdict.UNKNOWN, engine="smt", depth=-1, stopped_by=name_stop(stop))
         return result.with_(exhaustive=False, seconds=seconds)
     return search.run(depth, progress)

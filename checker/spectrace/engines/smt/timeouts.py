@@ -12,6 +12,7 @@ from typing import Any
 import z3
 
 from spectrace.base.deadline import MemoryLimitExceeded, TimeLimitExceeded, cap_timeout
+from spectrace.engines.smt.interrupts import run_solver
 
 # a query that got less than this share of its time-out as processor time is repeated
 MIN_SHARE = 0.7
@@ -55,9 +56,9 @@ def _check_once(
     solver: z3.Solver, seconds: float | None, assumed: tuple[Any, ...]
 ) -> tuple[z3.CheckSatResult, float]:
     """The answer, and the processor time that it took."""
-    solver.set("timeout", NO_TIMEOUT if seconds is None else max(1, int(1000 * seconds)))
+    milliseconds = NO_TIMEOUT if seconds is None else max(1, int(1000 * seconds))
     started = time.process_time()
-    answer = solver.check(*assumed)
+    answer = run_solver(solver, milliseconds, lambda: solver.check(*assumed))
     spent = time.process_time() - started
     if answer == z3.unknown:
         why = solver.reason_unknown()

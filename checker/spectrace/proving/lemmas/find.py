@@ -17,6 +17,7 @@ from itertools import chain, count
 from operator import attrgetter
 
 from spectrace.base.deadline import MemoryLimitExceeded, TimeLimitExceeded, enforce_deadline
+from spectrace.base.stops import STOPS, recording_bugs
 from spectrace.engines.results import Verdict
 from spectrace.engines.smt import plan as p
 from spectrace.engines.smt.induction import CAPACITY_ERRORS, Induction
@@ -52,6 +53,8 @@ SALVAGE_SHARE = 0.05  # of the time, kept for sorting out the lemmas after a fai
 PATIENT_SHARE = 0.5  # of the remaining time, for a proof with long time-outs
 MAX_EXACT_SIZE = 8  # for the proof of an instance with larger sizes, smaller ones are searched
 MAX_EXPLORED = 10_000  # states in a search for a violation, if numbers or collections can grow
+INTERRUPTED_SECONDS = 5.0  # after Ctrl-C, for sorting out the lemmas, and again for their proof
+INTERRUPTED = "interrupted"
 OUT_OF_TIME = "time limit reached"
 VIOLATED = "a property is violated"
 INEXPRESSIBLE = "there is a counterexample to induction that no such lemma excludes"
@@ -81,6 +84,8 @@ class FoundLemmas:
     """A counterexample from an initial state, in one of the small instances."""
     written_to: str | None = None
     """The file to which the lemmas were added."""
+    are_assumed: bool = True
+    """False if no time was left to repeat the failed proof with the lemmas."""
 
     @property
     def is_out_of_time(self) -> bool:
@@ -119,6 +124,8 @@ def prove_with_search(
             return first.proof, None
         if first.proof.verdict is Verdict.HOLDS:
             return first.proof, FoundLemmas(proof=first.proof)
+        if first.proof.interrupted:
+            return first.finish(end), FoundLemmas(failure=INTERRUPTED)
 
     remaining = end - time.perf_counter()
     finder = Finder(instance, settings, unbounded, remaining - min(EXPLAIN_SECONDS, remaining / 3))
@@ -126,10 +133,17 @@ def prove_with_search(
     if search.proof is not None:
         return search.proof, search
 
+    if search.failure == INTERRUPTED:
+        end = min(end, time.perf_counter() + INTERRUPTED_SECONDS)
     proof = finder.explain_failure(end)
     if proof is None:
-        search.lemmas = []
+        search.are_assumed = False
+        if search.failure == INTERRUPTED and first.is_encoded:
+            first.proof.interrupted = True
         proof = first.finish(end)
+        if proof.verdict is Verdict.HOLDS:
+            search.lemmas = []
+    proof.interrupted |= search.failure == INTERRUPTED
     if proof.verdict is Verdict.HOLDS:
         search.proof = proof
         search.failure = ""
@@ -137,8 +151,9 @@ def prove_with_search(
         search.lemmas = []
     else:
         search.open = [_describe_obligation(proof, x.query) for x in proof.status("refuted")]
-        if proof.cti is not None:
-            with suppress(TimeLimitExceeded, MemoryLimitExceeded), enforce_deadline(end):
+        if proof.cti is not None and proof.cti_report:
+            errors = proof.cti_report.result.internal_errors
+            with recording_bugs(errors, "hint"), suppress(*STOPS), enforce_deadline(end):
                 search.suspects = find_suspects(proof.cti_instance, proof.cti.trace.initial, end)
         search.gaps = describe_gaps(instance.model, search.suspects, unbounded)
         if search.failure == INEXPRESSIBLE and not search.gaps:
@@ -212,8 +227,14 @@ class Finder:
             self.result.failure = OUT_OF_TIME
         except MemoryLimitExceeded:
             self.result.failure = "memory limit reached"
+        except KeyboardInterrupt:
+            self.result.failure = INTERRUPTED
+            self.last_end = min(self.last_end, time.perf_counter() + INTERRUPTED_SECONDS)
         if self.result.proof is None:
-            self._salvage()
+            try:
+                self._salvage()
+            except KeyboardInterrupt:
+                self.result.failure = INTERRUPTED
         self.result.seconds = time.perf_counter() - self.started
         return self.result
 
@@ -344,6 +365,8 @@ class Finder:
         attempt = _attempt(self._instance_with_lemmas(), settings, self.unbounded)
         if not _ask_until_unproved(attempt):
             raise TimeLimitExceeded
+        if attempt.proof.interrupted:
+            raise KeyboardInterrupt
         if attempt.proof.verdict is Verdict.HOLDS:
             self.result.proof = attempt.proof
         return attempt.proof
@@ -354,10 +377,13 @@ class Finder:
         try:
             with enforce_deadline(halfway):
                 instance = self._instance_with_lemmas()
+            attempt = _attempt(instance, replace(self.settings, end=halfway), self.unbounded)
+            if not attempt.ask():
+                return None
         except TimeLimitExceeded:
             return None
-        attempt = _attempt(instance, replace(self.settings, end=halfway), self.unbounded)
-        if not attempt.ask():
+        except KeyboardInterrupt:
+            self.result.failure = INTERRUPTED
             return None
         if attempt.proof.status("refuted"):
             attempt.proof.stopped = False  # the rest of the time is for the counterexample

@@ -13,6 +13,7 @@ from spectrace.base.deadline import seconds_left
 from spectrace.engines.smt import plan as p
 from spectrace.engines.smt.bits import all_of, negation
 from spectrace.engines.smt.direct import CONTEXT, TRUE_ADDRESS, variable
+from spectrace.engines.smt.interrupts import run_solver
 from spectrace.engines.smt.plan import Query
 from spectrace.engines.smt.timeouts import NO_TIMEOUT, why_stopped
 from spectrace.proving.lemmas.circuit import Flags
@@ -148,9 +149,10 @@ class InstanceQueries:
 
     def _check(self, solver: z3.Solver, assumed: Sequence[z3.BoolRef]) -> bool:
         """Is there a model? Uses the C interface, as z3py's checks take longer than a query."""
-        solver.set("timeout", min(1 + int(1000 * seconds_left(self.small.end)), NO_TIMEOUT))
+        milliseconds = min(1 + int(1000 * seconds_left(self.small.end)), NO_TIMEOUT)
         terms = (z3.Ast * len(assumed))(*(term.ast for term in assumed))
-        answer = z3core.Z3_solver_check_assumptions(CONTEXT.ref(), solver.solver, len(terms), terms)
+        call = CONTEXT.ref(), solver.solver, len(terms), terms
+        answer = run_solver(solver, milliseconds, lambda: z3core.Z3_solver_check_assumptions(*call))
         if answer == z3.Z3_L_UNDEF:
             raise TooHard(self) if "conflicts" in solver.reason_unknown() else why_stopped(solver)
         return bool(answer == z3.Z3_L_TRUE)

@@ -51,7 +51,9 @@ def format_report(search: FoundLemmas, verbose: bool) -> Lines:
     elif search.open:
         lines.append(Text(f"  {NEXT_STEP}"))
     if search.lemmas:
-        heading = f"{count} found so far, which the result above assumes"
+        heading = f"{count} found so far"
+        if search.are_assumed:
+            heading += ", which the result above assumes"
         lines += [Text(""), *_format_lemmas(search, heading)]
     return lines
 

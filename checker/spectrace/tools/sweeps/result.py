@@ -11,6 +11,7 @@ import msgspec
 
 from spectrace.base.command_result import CommandResult
 from spectrace.base.errors import UsageError
+from spectrace.base.exits import Exit
 from spectrace.base.files import is_dir
 from spectrace.base.spec_files import write
 from spectrace.report.text import format_count
@@ -67,6 +68,10 @@ class Sweep(CommandResult):
                 lines.append(f"  … and {rest:,} more lines; -o FILE.csv writes all")
         for row in find_distinct_failures(row for row in self.rows if row["verdict"] in FAILED):
             lines += ["", f"{row['verdict']}: {row['message']}", f"  {row['repeated_by']}"]
+        for row in self.rows:
+            if row["verdict"] not in FAILED and row.get("exit") == Exit.BUG:
+                problem = "a bug in spectrace has left this result without its audit or a hint"
+                lines += ["", f"{row['verdict']}: {problem}", f"  {row['repeated_by']}"]
         return [*lines, "", self._format_totals()]
 
     def _format_totals(self) -> str:

@@ -12,6 +12,8 @@ from typing import cast
 from spectrace.base.cores import choose_threads
 from spectrace.base.deadline import enforce_deadline
 from spectrace.base.errors import AssumptionFails, UsageError
+from spectrace.base.exits import Exit
+from spectrace.base.stops import format_bugs
 from spectrace.checking.auditing.budget import Budget
 from spectrace.checking.interface import make_report
 from spectrace.checking.options import SearchOptions, loading_within
@@ -25,7 +27,7 @@ from spectrace.tla.semantics.evaluator import Evaluator, Step
 from spectrace.tla.semantics.model import Formula
 from spectrace.tools.tlc.coverage import Coverage
 from spectrace.tools.tlc.dump import create_dump, write_dump
-from spectrace.tools.tlc.failures import Status, is_initial
+from spectrace.tools.tlc.failures import Status, is_initial, make_error
 from spectrace.tools.tlc.messages import Code, format_duration, format_now
 from spectrace.tools.tlc.session import Session
 
@@ -236,7 +238,11 @@ class Search:
             duration = format_duration(seconds)  # all but compiling and searching
             text = f"Finished checking temporal properties in {duration} at {format_now()}"
             writer.write(Code.TEMPORAL_CHECKED, text)
-        if result.verdict is Verdict.HOLDS and self._has_continued:
+        if bugs := format_bugs(result.internal_errors):
+            text = f"The result is `{result.verdict}`, but: {'; '.join(bugs)}"
+            writer.write(*make_error(Code.GENERAL, text))
+            status = Exit.BUG
+        elif result.verdict is Verdict.HOLDS and self._has_continued:
             writer.write(Code.GENERAL, CONTINUED)
         elif result.verdict is Verdict.HOLDS:
             self.session.verdict = "holds"

@@ -396,7 +396,7 @@ class Encoding:
         """What may have any size, and how numbers are encoded."""
         lines = []
         if self.model.sorts:
-            lines.append(f"any size of {', '.join(self.model.sorts)}")
+            lines.append(f"any size of {', '.join(self.model.sorts)} (at least 1)")
         free_params = [name for name in self.model.params if name not in self.theory.params]
         if free_params:
             lines.append(f"any {', '.join(free_params)}")
@@ -406,12 +406,17 @@ class Encoding:
             )
         if self.numbers:
             lines.append("numbers taken as integers, since the spec has arithmetic or a sequence")
-        if any(step.kind == "crash" for step in self.steps):
-            lines.append("any number of crashes")
+        if crashing := {str(step.process) for step in self.steps if step.kind == "crash"}:
+            lines.append(f"any number of crashes of {', '.join(sorted(crashing))}")
+            for word, changed in ("durable", self.decl.durable), ("volatile", self.decl.volatile):
+                if changed:
+                    lines.append(f"with {', '.join(sorted(changed))} {word}, as in the instance")
         for step in self.steps:
             if step.messages:
                 effect = "lost" if step.kind == "loss" else "duplicated"
-                lines.append(f"any number of messages {effect}")
+                is_all = len(step.messages) == len(self.model.messages)
+                which = "" if is_all else f", but only {', '.join(step.messages)}"
+                lines.append(f"any number of messages {effect}{which}")
         if self.keeps_order:
             lines.append("any number of messages in each channel, in the order of sending")
         elif self.model.network.kind != "set" and self.model.messages:

@@ -16,6 +16,7 @@ from spectrace.base.deadline import cap_timeout, seconds_left
 from spectrace.base.errors import BindError
 from spectrace.engines.smt import plan as p
 from spectrace.engines.smt.induction import CAPACITY_ERRORS, Induction
+from spectrace.engines.smt.interrupts import run_solver
 from spectrace.engines.smt.plan import Query
 from spectrace.engines.smt.terms import TooLarge
 from spectrace.engines.smt.unbounded.paths import SymbolicStep
@@ -78,10 +79,11 @@ class Small:
         hypotheses = query.given or (*self.induction.plan.lemmas, *self.induction.plan.invariants)
         solver = self.induction.make_solver()
         use = {n: z3.Bool(f"use {n}") for n in hypotheses}
-        solver.set("timeout", 1 + int(1000 * min(SECONDS, seconds_left(self.end))))
+        milliseconds = 1 + int(1000 * min(SECONDS, seconds_left(self.end)))
         solver.add(self.induction.bare_condition(small))
         solver.add([z3.Implies(use[n], self.induction.holds(n)) for n in hypotheses])
-        return _minimal_core(solver, use, sorted(hypotheses, key=lambda n: -self.weight[n]))
+        ordered = sorted(hypotheses, key=lambda n: -self.weight[n])
+        return run_solver(solver, milliseconds, lambda: _minimal_core(solver, use, ordered))
 
 
 def translate_query(query: Query, steps: list[SymbolicStep], instance: Instance) -> Query | None:

@@ -35,7 +35,7 @@ def member(enum: str, name: str, n: int) -> str:
 
 def ordered(t: Int, taken: Container[str]) -> str:
     """A unique name for an ordered type."""
-    plain = ORDERED + (t.name or f"{_bound(t.lo)}..{_bound(t.hi)}")
+    plain = ORDERED + (t.name or f"{shown_bound(t.lo)}..{shown_bound(t.hi)}")
     name = plain
     n = 1
     while name in taken:
@@ -111,7 +111,7 @@ def message(name: str, pattern: tuple[str, ...]) -> str:
     return f"sent {name}({','.join(pattern)})"
 
 
-def _bound(b: object) -> str:
+def shown_bound(b: object) -> str:
     """A bound as text, if that is short."""
     match b:
         case int():
@@ -123,7 +123,11 @@ def _bound(b: object) -> str:
         case Size(_, name):
             return f"len({name})"
         case Apply(_, op, (x, y)) if op in SIGNS:
-            return f"{_bound(x)} {SIGNS[op]} {_bound(y)}"
+            left, right = (
+                f"({shown_bound(z)})" if isinstance(z, Apply) and z.op in SIGNS else shown_bound(z)
+                for z in (x, y)
+            )
+            return f"{left} {SIGNS[op]} {right}"
         case Apply(_, op, args):
-            return f"{op.removesuffix('2')}({', '.join(map(_bound, args))})"
+            return f"{op.removesuffix('2')}({', '.join(map(shown_bound, args))})"
     return "?"

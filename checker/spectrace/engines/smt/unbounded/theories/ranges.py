@@ -3,7 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from typing import Any
 
+from spectrace.engines.smt.unbounded.terms.names import shown_bound
+from spectrace.engines.smt.unbounded.theories.parameters import Parameters
 from spectrace.spec.typed import ir, types
 from spectrace.spec.typed.model import Model
 
@@ -31,6 +34,38 @@ def is_always_valid(model: Model, t: types.Type) -> bool:
         pair in known or None in pair or not any(isinstance(bound, ir.Expr) for bound in pair)
         for pair in _pairs_in(t)
     )
+
+
+def list_implicit_assumptions(theory: Parameters) -> Iterator[str]:
+    """What binding enforces, and so a proof assumes, though it follows from no `assume`."""
+    model = theory.model
+
+    def is_implied(low: types.Bound, high: types.Bound) -> bool:
+        return theory.arithmetic.proves(in_range, theory.at_most(low, high).pos)
+
+    for sort in model.sorts:
+        fixed = [v.name for v in model.vars.values() if v.constant and types.show(v.type) == sort]
+        if len(fixed) > 1:
+            yield f"{', '.join(fixed)} are distinct"
+    in_range: list[Any] = []
+    for name, param in model.params.items():
+        match param.type:
+            case types.Int(int(low), int(high)):
+                yield f"{name} in {low}..{high}"
+                value = ir.Param(param.type, name)
+                in_range += [theory.at_most(low, value).pos, theory.at_most(value, high).pos]
+    declared = [*_declared_types(model), *(t for t, _ in theory.ordered.values())]
+    for t in dict.fromkeys(part for whole in declared for part in _parts_of(whole)):
+        if isinstance(t, types.Int) and not is_implied(t.lo, t.hi):
+            yield f"{shown_bound(t.lo)}..{shown_bound(t.hi)} is not empty"
+        if isinstance(t, types.Seq | types.Set | types.BagOf) and not is_implied(0, t.cap):
+            yield f"the capacity {shown_bound(t.cap)} is not negative"
+
+
+def _parts_of(t: types.Type) -> Iterator[types.Type]:
+    yield t
+    for part in types.children(t):
+        yield from _parts_of(part)
 
 
 def _declared_types(model: Model) -> Iterator[types.Type]:

@@ -38,6 +38,7 @@ from spectrace.engines.smt.unbounded.theories.byzantine import ByzantineSets
 from spectrace.engines.smt.unbounded.theories.counting import Counting
 from spectrace.engines.smt.unbounded.theories.parameters import Parameters
 from spectrace.engines.smt.unbounded.theories.quorums import Quorums
+from spectrace.engines.smt.unbounded.theories.ranges import list_implicit_assumptions
 from spectrace.engines.smt.unbounded.theories.sums import Sums
 from spectrace.spec.typed import types
 from spectrace.spec.typed.model import InstanceDecl, Model
@@ -98,6 +99,7 @@ class Theory(Parameters):
         return [
             *self.byzantine.assumptions(),
             *(f"assuming {assumption.text}" for assumption in self.model.assumes),
+            *(f"assuming {text}" for text in dict.fromkeys(list_implicit_assumptions(self))),
             *self.quorums.assumptions(),
         ]
 
