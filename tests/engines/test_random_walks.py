@@ -17,10 +17,10 @@ from tiers import long
 
 import spectrace
 from spectrace.base.errors import BindError
-from spectrace.checking.spec import reference_walks
 from spectrace.engines.native.jit import compiled
 from spectrace.engines.python.explore import ReferenceSearch, state_key
 from spectrace.engines.results import Limits, Verdict
+from spectrace.models import presenter
 from spectrace.report.named_values import strip_names
 from spectrace.spec.semantics.interpreter import successors
 from spectrace.spec.typed.ir import ErrorKind
@@ -255,8 +255,8 @@ def test_an_evaluation_error_has_its_kind(engine: str) -> None:
 
 def test_a_reference_walk_is_not_copied_at_each_step(monkeypatch: pytest.MonkeyPatch) -> None:
     instance = instance_of("var x: 0..5 = 0\naction Turn\n    x := (x + 1) % 6\ninstance main:\n")
-    make_trace = Mock(wraps=reference_walks.Trace)
-    monkeypatch.setattr(reference_walks, "Trace", make_trace)
+    make_trace = Mock(wraps=presenter.Trace)
+    monkeypatch.setattr(presenter, "Trace", make_trace)
     walks = spectrace.simulate(instance, traces=1, depth=100, engine="python")
     assert [state["x"] for state in walks.traces[0].states] == [n % 6 for n in range(101)]
     assert make_trace.call_count == 1

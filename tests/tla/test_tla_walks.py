@@ -14,10 +14,13 @@ from tla_text import evaluator_for, file_name, module_text
 
 import spectrace
 from spectrace.checking.tla import native_walks
+from spectrace.checking.tla.sampling import StepSampler
 from spectrace.engines.native.kernels.heap import heap_fields
 from spectrace.engines.native.swarm import hunt
 from spectrace.engines.native.swarm.walker import Walker
 from spectrace.engines.python.tla import TlaSearchOptions, search
+from spectrace.models import search as paths
+from spectrace.models.tla import TlaMachine
 
 
 @pytest.fixture(autouse=True)
@@ -145,3 +148,59 @@ def test_chance_needs_the_reference_evaluator(tmp_path: Path, swarm: bool) -> No
     path = write(tmp_path, module, "INIT Init NEXT Next INVARIANT Small")
     walks = spectrace.simulate(path, swarm=swarm, seed=1)
     assert (walks.result.engine, walks.result.property) == ("python", "Small")
+
+
+def run_tlc(folder: Path, step: str, invariant: str, flag: str) -> int:
+    body = f"VARIABLE x\nASSUME TLCSet(1, 0)\nInit == x = 0\nNext == {step}\nInv == {invariant}"
+    path = write(folder, module_text(body), "INIT Init NEXT Next INVARIANT Inv")
+    return spectrace.tlc([flag, "num=1", "-depth", "200", "-seed", "1", path]).exit
+
+
+@pytest.mark.parametrize("flag", ["-simulate", "-generate"])
+@pytest.mark.parametrize(
+    ("step", "invariant", "status"),
+    [
+        ("x' = x + RandomElement(0..5) \\div 5", "x < 9", 12),
+        ("x' = TLCGet(1) \\div 7 /\\ TLCSet(1, TLCGet(1) + 1)", "x < 9", 12),
+        ('x\' = TLCGet("level") \\div 7', "x < 9", 12),
+        ("\\E n \\in 1..4 : x' = x + n /\\ TLCSet(1, TLCGet(1) + n)", "x = TLCGet(1)", 0),
+        ("\\E n \\in 1..9 : n = x + 1 /\\ x' = n /\\ TLCSet(1, n)", "x < 9", 12),
+        ("\\E n \\in 1..9 : n = x + 1 /\\ x' = n /\\ TLCSet(1, n)", "x < 10", 11),
+    ],
+)
+def test_steps_that_depend_on_more_than_the_state(
+    tmp_path: Path, step: str, invariant: str, status: int, flag: str
+) -> None:
+    assert run_tlc(tmp_path, step, invariant, flag) == status
+
+
+def test_generate_lists_no_large_set(tmp_path: Path) -> None:
+    step = "\\E n \\in 1..10^9, s \\in SUBSET (1..40), f \\in [1..30 -> 1..9] : x' = <<n, s, f>>"
+    assert run_tlc(tmp_path, step, "TRUE", "-generate") == 0
+
+
+@pytest.mark.slow
+def test_successors_that_fill_the_memory_are_drawn(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(native_walks, "HEAP_BYTES", 16 << 20)
+    body = "VARIABLE x\nInit == x = <<0>>\nNext == \\E a, b \\in 1..200 : x' = <<x[1] + 1, a, b>>"
+    path = write(tmp_path, module_text(body), "INIT Init NEXT Next")
+    walks = spectrace.simulate(path, traces=2, seed=1)
+    assert (walks.result.engine, walks.steps) == ("python", 100)
+
+
+@pytest.mark.parametrize("draws_values", [False, True])
+def test_sampling_can_give_every_step_and_no_other(draws_values: bool) -> None:
+    compared = 0
+    for seed in range(12):
+        machine = TlaMachine(evaluator_for(*RandomTla(random.Random(seed)).spec()))
+        sampler = StepSampler(machine, "weighted", draws_values)
+        for row in search(machine.evaluator, TlaSearchOptions(max_states=5)).states:
+            state = machine.make_state(row)
+            expected = {step.origin for step in machine.steps(state)}
+            if None not in expected:  # an error ends the list
+                groups = sampler(paths.Path(state), {})
+                assert {step.origin for steps in groups for step in steps} == expected
+                compared += len(expected)
+    assert compared > 30

@@ -42,6 +42,10 @@ class WalkOptions:
     """For TLA+: check each of `traces` walks for lassos, and fail on an error in a property."""
     progress: Callable[[int, int], None] | None = None
     """Gets the numbers of walks and of steps, now and then."""
+    mode: str = "weighted"
+    """For TLA+: or "simulate" or "generate", to choose steps as TLC does with that flag."""
+    keeps_walks: bool = True
+    """Will all walks be read? Those of the reference interpreter take memory."""
 
     def make_hunt(self, pace: Pace) -> Hunt:
         """Prepares the walks by machine code."""

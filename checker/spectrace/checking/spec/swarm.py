@@ -12,7 +12,7 @@ from spectrace.base.deadline import (
     memory_limit,
 )
 from spectrace.base.stops import STOPS, name_stop
-from spectrace.checking.spec.reference_walks import sample_initial
+from spectrace.checking.spec.initial_states import sample_initial
 from spectrace.checking.walk_options import NO_START, WalkOptions
 from spectrace.engines.native.kernels.walks import swarm_fields as f
 from spectrace.engines.native.random_walks import NativeWalker, WalkingExploration

@@ -9,11 +9,13 @@ from functools import partial
 from spectrace.base.deadline import enforce_limits, memory_limit
 from spectrace.base.errors import UnsupportedError
 from spectrace.checking.options import shorten_limits
+from spectrace.checking.reference_walks import RandomWalks, WalkFailure, remove_cycles
 from spectrace.checking.simulation_result import Walks
-from spectrace.checking.spec.conclusion import SpecConclusion, copy_failure
-from spectrace.checking.spec.reference_walks import SpecWalker, sample_initial
+from spectrace.checking.spec.conclusion import SpecConclusion
+from spectrace.checking.spec.initial_states import draw_initial, sample_initial
 from spectrace.checking.walk_options import NO_START, WalkOptions
-from spectrace.engines.results import Limits, Result, Trace
+from spectrace.engines.results import Limits, Result, Trace, Verdict
+from spectrace.models.spec import SpecMachine
 from spectrace.report.names import TraceNamer
 from spectrace.sizing.exploring import reporting_unsupported
 from spectrace.sizing.widening import explore_with_widening, has_overflowed
@@ -90,9 +92,31 @@ def _attempt_natively(
 def _attempt_with_reference(
     instance: Instance, options: WalkOptions, end: float | None
 ) -> tuple[Result, Sequence[Trace]]:
-    walker = SpecWalker(instance, options)
-    conclusion = SpecConclusion(walker.result, instance)
+    from spectrace.models.spec_presenter import SpecPresenter
+
+    machine = SpecMachine(instance)
+    machine.conditions = [*machine.bounds, *machine.conditions]  # a bound must have a value, too
+    make_trace = SpecPresenter(machine).make_trace
+    walker = RandomWalks(machine, options)
+    result = walker.result
+    conclusion = SpecConclusion(result, instance)
     with conclusion.catch_limits(), enforce_limits(end, memory_limit(options.limits.max_memory)):
-        if failure := walker.run():
-            conclusion.result = copy_failure(walker.result, failure)
-    return conclusion.result, Walks(len(walker.walks), lambda n: walker.walks[n].to_trace())
+        try:
+            walker.run(draw_initial(machine, walker.random))
+        except WalkFailure as failure:
+            trace = make_trace(remove_cycles(machine, failure.path))
+            conclusion.result = _add_failure(result.with_(trace=trace), failure)
+    return conclusion.result, Walks(len(walker.walks), lambda n: make_trace(walker.walks[n]))
+
+
+def _add_failure(result: Result, failure: WalkFailure) -> Result:
+    name = failure.property.name if failure.property else None
+    error = failure.error
+    if error is None:
+        return result.with_(verdict=Verdict.VIOLATED if name else Verdict.DEADLOCK, property=name)
+    return result.with_(
+        verdict=Verdict.SPEC_FAULT,
+        message=f"{name}: {error.message}" if name else error.message,
+        place=error.where,
+        error_kind=error.cause.kind,
+    )

@@ -52,7 +52,7 @@ class ModelWalks:
         self._liveness = liveness
         self._taken = 0  # walks, for that
         self._remark = ""
-        self._memory = options.limits.max_memory or min(
+        self.memory = options.limits.max_memory or min(
             HEAP_BYTES * pace.threads, available_memory() // 2
         )
         self._sample: list[State] = []
@@ -105,7 +105,7 @@ class ModelWalks:
         with rehearse(self.evaluator):
             if self._is_crowded():
                 self._space = TlaSpace(
-                    self.model, self.evaluator, self._memory, self.hunt.pace.threads
+                    self.model, self.evaluator, self.memory, self.hunt.pace.threads
                 )
             self._space.release()
             walker = Walker(self._space, self.hunt.settings, self.hunt.pace.halt.cell)
@@ -118,10 +118,10 @@ class ModelWalks:
 
     def _compile(self) -> None:
         with enforce_deadline(self.hunt.pace.end):
-            self._space = TlaSpace(self.model, self.evaluator, self._memory, self.hunt.pace.threads)
+            self._space = TlaSpace(self.model, self.evaluator, self.memory, self.hunt.pace.threads)
 
     def _is_crowded(self) -> bool:
-        return self._space.is_full or self._space.machine.used_bytes > self._memory // 2
+        return self._space.is_full or self._space.machine.used_bytes > self.memory // 2
 
     def _search(self) -> FailingPath | None:
         hunt = self.hunt
@@ -175,12 +175,12 @@ class ModelWalks:
             return space.decode(best.rows)
 
         if self._is_crowded():
-            self._space = TlaSpace(self.model, self.evaluator, self._memory, self.hunt.pace.threads)
+            self._space = TlaSpace(self.model, self.evaluator, self.memory, self.hunt.pace.threads)
         shortest = minimise_in(self._space)
         if self._space.is_full and not self.hunt.stopped_by:
             # How far it got depends on what other threads and earlier walks had put there.
             self.hunt.pace = replace(self.hunt.pace, threads=1)
-            self._space = TlaSpace(self.model, self.evaluator, self._memory, 1)
+            self._space = TlaSpace(self.model, self.evaluator, self.memory, 1)
             repeated = minimise_in(self._space)
             return min(repeated, shortest, key=len) if self.hunt.stopped_by else repeated
         return shortest

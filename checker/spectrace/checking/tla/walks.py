@@ -3,27 +3,37 @@
 from __future__ import annotations
 
 from collections import deque
-from collections.abc import Callable, Sequence
-from functools import cached_property
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from spectrace.base.deadline import (
     MemoryLimitExceeded,
-    TimeLimitExceeded,
     enforce_limits,
     memory_limit,
 )
 from spectrace.base.errors import Disagreement
-from spectrace.checking.reference_walks import Move, ReferenceWalker
+from spectrace.base.stops import STOPS, name_stop
+from spectrace.checking.reference_walks import RandomWalks, WalkFailure, remove_cycles
 from spectrace.checking.simulation_result import Walks
 from spectrace.checking.tla.conclusion import TlaConclusion
 from spectrace.checking.tla.periodic import PeriodicCheck
+from spectrace.checking.tla.sampling import StepSampler
 from spectrace.checking.walk_options import WalkOptions
 from spectrace.engines.results import Trace
+from spectrace.models.search import Path
+from spectrace.models.tla import TlaMachine
 from spectrace.report.tla.traces import ShownBehaviour
-from spectrace.tla.replay import Behaviour, Failure, Inspector, ReplayError, rehearse
+from spectrace.tla.replay import (
+    Behaviour,
+    Failure,
+    FailureKind,
+    Inspector,
+    ReplayError,
+    is_level,
+    rehearse,
+)
 from spectrace.tla.semantics.errors import EvaluationError
-from spectrace.tla.semantics.evaluator import Step
 from spectrace.tla.semantics.terms import Kind
 from spectrace.tla.semantics.values import State
 
@@ -32,14 +42,24 @@ if TYPE_CHECKING:
 
 HARMLESS_EFFECTS = ("!Print", "!PrintT", "!AssertEq", "!TLCGet")
 MAX_UNCHECKED = 1_000  # walks of the reference evaluator that wait for the check of liveness
+TOO_WIDE = "the successors of the states did not fit into the memory, so only one of each was drawn"
+FAILURE_KINDS: dict[str, FailureKind] = {
+    "invariant": "invariant",
+    "initial": "initial_property",
+    "step": "action_property",
+}
 
 Walked = tuple[TlaConclusion, Sequence[Trace]]
 
 
 def walk_natively(inspector: Inspector, options: WalkOptions, end: float | None) -> Walked | None:
     """None if the model needs the reference evaluator. Raises AuditError."""
-    if inspector.model.periodic or not _can_compile(inspector):
+    model = inspector.model
+    if options.mode == "generate" or model.periodic or not _can_compile(inspector):
         return None
+    unbounded = Inspector(replace(model, constraints=(), view=None), inspector.evaluator)
+    if not options.swarm and any(map(is_level, unbounded.walk_terms())):
+        return None  # machine code takes no step that changes only the level
     from spectrace.checking.tla.native_walks import ModelWalks, NotCompilable
     from spectrace.engines.native.swarm.crew import Pace
 
@@ -50,9 +70,14 @@ def walk_natively(inspector: Inspector, options: WalkOptions, end: float | None)
         states = walks.run()
     except NotCompilable:
         return None
-    except (TimeLimitExceeded, MemoryLimitExceeded) as limit:
+    except MemoryLimitExceeded:
+        options = replace(options, limits=replace(options.limits, max_memory=walks.memory))
+        conclusion, traces = walk_with_reference(inspector, options, end, draws_values=True)
+        conclusion.result.warnings.append(TOO_WIDE)
+        return conclusion, traces
+    except STOPS as stop:
         states = None
-        walks.result.stopped_by = limit.kind
+        walks.result.stopped_by = name_stop(stop)
     conclusion = TlaConclusion(walks.result)
     if states is not None:
         try:
@@ -86,69 +111,73 @@ def _can_compile(inspector: Inspector) -> bool:
     return inspector.is_repeatable() and all(name.endswith(HARMLESS_EFFECTS) for name in effects)
 
 
-def walk_with_reference(inspector: Inspector, options: WalkOptions, end: float | None) -> Walked:
+def walk_with_reference(
+    inspector: Inspector, options: WalkOptions, end: float | None, draws_values: bool = False
+) -> Walked:
+    evaluator = inspector.evaluator
+    machine = TlaMachine(evaluator)
+    walker = RandomWalks(machine, options)
+    walker.random = evaluator.context.random  # two generators with one seed would be correlated
+    draws_values |= options.mode == "generate"
+    if draws_values or not _can_compile(inspector):
+        walker.sampler = StepSampler(machine, options.mode, draws_values)
     liveness = _prepare_liveness(inspector, options, end)
-    walker = TlaWalker(inspector, options, liveness)
+    periodic = PeriodicCheck(evaluator)
+    unchecked: deque[Behaviour] = deque()
+
+    def take_unchecked() -> Behaviour | None:
+        return unchecked.popleft() if unchecked else None
+
+    def should_end(path: Path) -> bool:
+        if liveness:
+            if liveness.checks_all or len(unchecked) < MAX_UNCHECKED:
+                unchecked.append(_make_behaviour(machine, path))
+            if liveness.is_due() and liveness.pause(take_unchecked):
+                return True
+        periodic.evaluate_if_due()
+        return evaluator.context.exit_requested or periodic.is_exit_requested
+
     conclusion = TlaConclusion(walker.result)
     memory = memory_limit(options.limits.max_memory)
-    with conclusion.catch_limits(), enforce_limits(end, memory), inspector.evaluator.session():
+    with conclusion.catch_limits(), enforce_limits(end, memory), evaluator.session():
         try:
-            conclusion.failure = walker.run()
-        except EvaluationError as error:  # in the initial predicate
+            walker.run(map(machine.make_state, _draw_initial(inspector)), should_end)
+        except WalkFailure as failure:
+            if _can_compile(inspector) and not machine.reads_level:
+                failure.path = remove_cycles(machine, failure.path)
+            conclusion.failure = _convert_failure(machine, failure)
+        except EvaluationError as error:  # before the first step
             conclusion.failure = Failure("error", error=error)
     if liveness:
-        liveness.conclude(conclusion, walker.take_unchecked)
-    return conclusion, _show(inspector, len(walker.walks), walker.walks.__getitem__)
+        liveness.conclude(conclusion, take_unchecked)
+    paths = walker.walks
+    return conclusion, _show(inspector, len(paths), lambda n: _make_behaviour(machine, paths[n]))
+
+
+def _draw_initial(inspector: Inspector) -> Iterator[State]:
+    context = inspector.evaluator.context
+    states = [state for state in inspector.list_initial() if inspector.allows_state(state, 1)]
+    context.statistics.distinct_initial = len(states)
+    while states:
+        context.statistics.traces += 1
+        context.action = None
+        yield context.random.choice(states)
+
+
+def _make_behaviour(machine: TlaMachine, path: Path) -> Behaviour:
+    first, steps = path.unwind()
+    return Behaviour(machine.key(first), tuple(step.origin for step in steps))
+
+
+def _convert_failure(machine: TlaMachine, failure: WalkFailure) -> Failure:
+    behaviour = _make_behaviour(machine, failure.path)
+    failed = failure.property
+    formula = failed.origin if failed else None
+    if failure.error:
+        return Failure("error", behaviour, formula, failure.error.cause)
+    return Failure(FAILURE_KINDS[failed.kind] if failed else "deadlock", behaviour, formula)
 
 
 def _show(inspector: Inspector, count: int, get_walk: Callable[[int], Behaviour]) -> Walks:
     model = inspector.model
     return Walks(count, lambda n: ShownBehaviour(model, inspector.evaluator, get_walk(n)).trace())
-
-
-class TlaWalker(ReferenceWalker[Behaviour, Failure]):
-    def __init__(
-        self, inspector: Inspector, options: WalkOptions, liveness: WalkLiveness | None = None
-    ) -> None:
-        super().__init__((action.name for action in inspector.model.actions), options)
-        self.inspector = inspector
-        self._periodic = PeriodicCheck(inspector.evaluator)
-        self._liveness = liveness
-        self._unchecked: deque[Behaviour] = deque()
-
-    def take_unchecked(self) -> Behaviour | None:
-        return self._unchecked.popleft() if self._unchecked else None
-
-    @cached_property
-    def _initial(self) -> list[State]:
-        inspector = self.inspector
-        if inspector.model.init is None:
-            return []
-        return [state for state in inspector.list_initial() if inspector.allows_state(state, 1)]
-
-    def draw_start(self) -> Behaviour | None:
-        if not self._initial:
-            return None
-        self.inspector.evaluator.statistics.traces += 1
-        self.inspector.evaluator.statistics.distinct_initial = len(self._initial)
-        return Behaviour(self.random.choice(self._initial))
-
-    def extend(self, walk: Behaviour, step: Step) -> Behaviour:
-        return walk.then(step)
-
-    def check_end(self, walk: Behaviour) -> Failure | None:
-        return self.inspector.check_state(walk)
-
-    def expand(self, walk: Behaviour) -> tuple[Sequence[Move], Failure | None]:
-        expansion = self.inspector.expand(walk)
-        moves = [Move(str(step.action), step, step.state == walk.last) for step in expansion.steps]
-        return moves, expansion.failure
-
-    def should_end(self) -> bool:
-        if liveness := self._liveness:
-            if liveness.checks_all or len(self._unchecked) < MAX_UNCHECKED:
-                self._unchecked.append(self.walks[-1])
-            if liveness.is_due() and liveness.pause(self.take_unchecked):
-                return True
-        self._periodic.evaluate_if_due()
-        return self.inspector.evaluator.context.exit_requested or self._periodic.is_exit_requested

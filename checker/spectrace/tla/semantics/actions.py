@@ -140,17 +140,21 @@ class Actions:
     def _elements(self, term: Term, collection: Term) -> Callable[[Environment], Iterable[Value]]:
         code = self._expressions.value(collection)
         is_powerset = term.kind is Kind.SUBSETEQ
+        order = self._context.elements if term.kind is Kind.FORALL else self._order_choices
 
         def elements(env: Environment) -> Iterable[Value]:
             try:
                 value = code(env)
-                return self._context.elements(sets.PowerSet(value) if is_powerset else value)
+                return order(sets.PowerSet(value) if is_powerset else value)
             except FAILURES as error:
                 raise locate(error, term) from None
 
         return elements
 
     # Formulas that branch
+
+    def _order_choices(self, collection: Value) -> Iterable[Value]:
+        return self._context.elements(collection)
 
     def _unless_complete(self, term: Term, solver: Solver) -> Solver:
         test = None

@@ -11,6 +11,7 @@ from spectrace.base.spec_files import write
 from spectrace.checking.options import loading_within
 from spectrace.checking.simulation import walk_model
 from spectrace.checking.simulation_result import Simulation
+from spectrace.checking.tla.walks import TOO_WIDE
 from spectrace.checking.walk_options import NO_START, SWARM_DEPTH, WalkOptions
 from spectrace.report.tla.check import TlaReport
 from spectrace.report.tla.traces import ShownBehaviour
@@ -39,6 +40,8 @@ class Walks:
             swarm=False,
             full_liveness=True,
             progress=self._report_progress,
+            mode=settings.mode,
+            keeps_walks=traces is not None and settings.trace_prefix is not None,
         )
 
     def run(self) -> int:
@@ -103,6 +106,8 @@ class Walks:
         self._write_initial()
         if report.has_liveness and not failure:
             self._warn_of_unchecked(report)
+        if TOO_WIDE in result.warnings:
+            self.writer.write_warning(TOO_WIDE)
         for caveat in report.caveats:
             self.writer.write(Code.GENERAL, caveat)
         statistics = session.evaluator.statistics
