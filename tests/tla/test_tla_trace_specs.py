@@ -291,3 +291,29 @@ Inv == Sum >= OptionGetOrElse(last, 0) /\ OptionToSet(last) \subseteq seen
     path = write(tmp_path, module, "INIT Init NEXT Next INVARIANT Inv")
     result = spectrace.check(path, engine=engine)
     assert (result.verdict, result.distinct_states) == ("holds", 1 + 4 * 2**3)
+
+
+@pytest.mark.mostly_slow(every=4)
+@pytest.mark.parametrize(
+    "config",
+    [
+        "NEXT Next CONSTRAINT Stop INVARIANT Small",
+        "NEXT Next INVARIANT Stop Small",
+        "NEXT Next CONSTRAINT Stop INVARIANT Smaller",
+        "NEXT Stuck",
+    ],
+)
+def test_machine_code_ends_where_the_spec_asks(tmp_path: Path, config: str) -> None:
+    body = r"""VARIABLE n
+Init == n = 0
+Next == n' = n + 1
+Stop == TLCSet("exit", n = 20)
+Stuck == Stop /\ n < 20 /\ Next
+Small == n <= 20
+Smaller == n < 20
+Deep == TLCGet("stats").diameter = 21"""
+    path = write(tmp_path, module_text(body), f"INIT Init {config} POSTCONDITION Deep")
+    expected, found = (spectrace.check(path, engine=name) for name in ("python", "compiled"))
+    for field in ("verdict", "stopped_by", "distinct_states", "generated_states"):
+        assert getattr(found, field) == getattr(expected, field)
+    assert (found.engine == "native") == config.endswith("Small")

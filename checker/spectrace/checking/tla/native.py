@@ -116,6 +116,9 @@ class NativeModelSearch:
         self, exploration: TlaExploration, outcome: TlaOutcome, conclusion: TlaConclusion
     ) -> None:
         """Replays a counterexample; or else checks the temporal properties, and audits `holds`."""
+        has_exited = self.evaluator.context.exit_requested
+        if outcome.kind and has_exited and self.inspector.is_repeatable():
+            raise NotCompilable('its counterexample may come after `TLCSet("exit", TRUE)`')
         if outcome.kind:
             with conclusion.catch_limits():  # no limit hides what has been found
                 conclusion.failure = self._replay(outcome)

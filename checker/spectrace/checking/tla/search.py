@@ -118,6 +118,7 @@ class ModelSearch:
         if self._is_saved:
             raise UsageError(f"this search cannot be saved: {obstacle}")
         context.registers = registers
+        context.exit_requested = False
         conclusion = self._search_with_reference(self.end)
         conclusion.result.advice = f"explored without machine code, which is slower: {obstacle}"
         return conclusion
@@ -165,6 +166,7 @@ class ModelSearch:
         has_time = self.end is None or time.perf_counter() < self.end
         if conclusion.result.stopped_by in ("work", "time") and has_time:
             context.registers = registers
+            context.exit_requested = False
             return None
         for line in lines:
             self.opened.print_line(line)

@@ -124,6 +124,9 @@ class Machine:
         self._roots = self._rewrite_model(for_init)
         self.has_level = self._rewriter.uses_level
         self.sets_registers = self._rewriter.sets_registers or for_init.sets_registers
+        self.may_exit = self._rewriter.may_exit or for_init.may_exit
+        if self.may_exit and model.temporal_properties:
+            raise NotCompilable('"exit" with a temporal property needs the reference search')
         self.has_effects = any(term.has_effects for term in self._roots.values())
         self.canonicalizer = Canonicalizer(evaluator)
         self._group = self.canonicalizer.permutations

@@ -32,7 +32,7 @@ SET = "TLC!TLCSet"
 LEVEL = string("level")
 _STEADY_REGISTERS = frozenset({"config", "revision"})
 _SEARCH_REGISTERS = frozenset(
-    {"action", "all", "diameter", "distinct", "exit", "generated", "pause", "queue", "stats"}
+    {"action", "all", "diameter", "distinct", "generated", "pause", "queue", "stats"}
 )
 _SEARCH_OPERATORS = frozenset(
     {"TLCExt!Trace", "TLCExt!CounterExample", "Toolbox!_TETrace", "Toolbox!_TEPosition"}
@@ -55,6 +55,7 @@ class Rewriter:
         self._functions: dict[Function, Function] = {}
         self.uses_level = False
         self.sets_registers = False
+        self.may_exit = False
 
     def rewrite(self, term: Term) -> Term:
         result = self._done.get(term)
@@ -132,6 +133,7 @@ class Rewriter:
         if term.data not in (GET, SET) or term.operands[0].kind is Kind.NUMBER:
             return term
         register = term.operands[0]
+        self.may_exit |= register is string("exit")
         if register.kind is not Kind.STRING:
             self.uses_level = True  # it might be that
             return term

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import time
 from bisect import bisect_left
 from typing import Any
 
@@ -16,6 +17,8 @@ from spectrace.engines.native.searching.worker import Rows
 from spectrace.engines.native.tla.machine import Machine
 from spectrace.engines.profiles import ActionCounts
 
+EXIT_SECONDS = 1.0  # for finishing the level in which the spec evaluates `TLCSet("exit", TRUE)`
+
 
 class TlaMemorySearch(MemorySearch):
     """Also halts when the heap is full. The `settings` are those of `MemorySearch`."""
@@ -23,11 +26,28 @@ class TlaMemorySearch(MemorySearch):
     def __init__(self, machine: Machine, *settings: Any) -> None:
         super().__init__(*settings)
         self._machine = machine
+        self._context = machine.fallback.evaluator.context
+        self._exit_time: float | None = None
+
+    @property
+    def _last_level(self) -> int:
+        """If the spec may end the search, the kernel returns after each level."""
+        return self.partition.depth if self._machine.may_exit else super()._last_level
+
+    def _end_level(self, level: int) -> str | None:
+        stopped = super()._end_level(level)
+        if self._context.exit_requested and level >= 0 and stopped in (None, "done", "depth"):
+            return "exit"
+        return stopped
 
     def _halt_reason(self) -> str | None:
         machine = self._machine
         if machine.fallback.error:
             return "interrupt"
+        if self._context.exit_requested:
+            self._exit_time = self._exit_time or time.perf_counter() + EXIT_SECONDS
+            if time.perf_counter() > self._exit_time:
+                return "exit"
         machine.heap.make_room()
         if machine.heap.words[h.FULL] or self.used_bytes + machine.used_bytes > self.memory:
             return super()._halt_reason() or "memory"
