@@ -56,6 +56,7 @@ def test_a_search_is_resumed_only_with_the_same_data(monkeypatch: pytest.MonkeyP
         assert_refused(f"the file {name}")
         Path(name).unlink()
     write("part1.json", "0")
+    assert "-inv = n > 0" in str(spectrace.tlc(["-recover", "saved", "-inv", "n > 0", "Test"]))
     monkeypatch.delenv("UNRELATED")
     assert spectrace.check("Test.tla", resume="saved").verdict is Verdict.HOLDS
 

@@ -1,7 +1,6 @@
 """Checks single states and steps of a TLA+ model with the reference evaluator.
 
-Replay, the audit, random walks and the explorer all judge by these rules, which are TLC's. A
-`level` is what `TLCGet("level")` gives: 1 for an initial state.
+The rules are TLC's. A `level` is what `TLCGet("level")` gives: 1 for an initial state.
 """
 
 from __future__ import annotations
@@ -71,17 +70,6 @@ class Failure:
     error: EvaluationError | None = None
     bad_prefix: Behaviour | None = None
     """The start of a lasso, if every behaviour with it is fair and violates the property."""
-
-
-@dataclass(frozen=True)
-class Expansion:
-    """The steps from one state."""
-
-    steps: Sequence[Step] = ()
-    """Those that the constraints allow, with duplicates."""
-    cut: Sequence[Step] = ()
-    """The others."""
-    failure: Failure | None = None
 
 
 class ReplayError(Exception):
@@ -176,32 +164,32 @@ class Inspector:
         constraints = self.model.action_constraints
         return all(self.evaluator.holds(each.term, before, after) for each in constraints)
 
-    def check_state(self, behaviour: Behaviour, level: int | None = None) -> Failure | None:
-        """Checks the last state. `level` is its level, if the behaviour is not a whole one."""
-        level = level or behaviour.level
-        self.evaluator.level = level
+    def _check_state(self, behaviour: Behaviour) -> Failure | None:
+        """Checks the last state."""
+        self.evaluator.level = level = behaviour.level
         failure = self._check("invariant", self.model.invariants, behaviour.last)
         if failure is None and level == 1:
             failure = self._check("initial_property", self.model.initial_properties, behaviour.last)
         return failure and replace(failure, behaviour=behaviour)
 
-    def expand(self, behaviour: Behaviour, level: int | None = None) -> Expansion:
+    def _check_steps(self, behaviour: Behaviour) -> Failure | None:
         """Checks the steps from the last state, and the invariants in states that are cut."""
-        level = level or behaviour.level
+        level = behaviour.level
         state = behaviour.last
         allowed: list[Step] = []
-        cut: list[Step] = []
+        is_deadlock = self.model.check_deadlock
         try:
             for step in self.iterate_steps(state, level):
-                is_allowed = self.allows_step(state, step.state, level)
-                (allowed if is_allowed else cut).append(step)
+                is_deadlock = False
+                if is_allowed := self.allows_step(state, step.state, level):
+                    allowed.append(step)
                 if failure := self._check_step(state, step.state, level, is_allowed):
-                    return Expansion(failure=replace(failure, behaviour=behaviour.then(step)))
+                    return replace(failure, behaviour=behaviour.then(step))
         except EvaluationError as error:
-            return Expansion(failure=Failure("error", behaviour, error=error))
-        if self.model.check_deadlock and not allowed and not cut:
-            return Expansion(failure=Failure("deadlock", behaviour))
-        return Expansion(allowed, cut)
+            return Failure("error", behaviour, error=error)
+        if is_deadlock:
+            return Failure("deadlock", behaviour)
+        return self._check_views(map(behaviour.then, allowed))
 
     def iterate_steps(self, state: State, level: int) -> Iterator[Step]:
         """The steps before an error come first, since a search checks them before it gets there."""
@@ -282,11 +270,10 @@ class Inspector:
         if cut is not None and cut < len(states) - 1:
             raise ReplayError(f"a constraint excludes its state {cut + 1}")
         # A state outside the constraints must satisfy the invariants, but it has no steps.
-        failure = self.check_state(behaviour)
+        failure = self._check_state(behaviour)
         if failure or cut is not None:
             return failure
-        expansion = self.expand(behaviour)
-        return expansion.failure or self._check_views(map(behaviour.then, expansion.steps))
+        return self._check_steps(behaviour)
 
     def _check_views(self, behaviours: Iterable[Behaviour]) -> Failure | None:
         """The first error in the VIEW of a last state. Only a search evaluates the VIEW."""
@@ -315,7 +302,7 @@ class Inspector:
             for state in self.evaluator.initial_states():
                 start = Behaviour(state)
                 stored = [start] if self.allows_state(state, 1) else []
-                if failure := self._check_views(stored) or self.check_state(start):
+                if failure := self._check_views(stored) or self._check_state(start):
                     return failure
         except EvaluationError as error:
             return Failure("error", error=error)

@@ -29,6 +29,10 @@ if TYPE_CHECKING:
 
 EXPECT_LINE = re.compile(r"^\s*\\\*\s*expect\s+(holds|deadlock|fault|violates\s+\S+)\s*$", re.M)
 SLOW_LINE = re.compile(r"^\s*\\\*\s*slow\s*$", re.M)
+UNRECORDED_DATA = (
+    "the saved search does not record the data files and environment variables that the spec has "
+    "read: the verdict is valid only if they have not changed"
+)
 
 
 class TlaLoader(ModelLoader):
@@ -96,11 +100,7 @@ def _adapt_to_released(opened: OpenModel, folder: Path) -> None:
         return
     for text in texts:
         opened.evaluator.order.rank(text)
-    warning = (
-        f"{folder} does not record the data files and environment variables that the spec has "
-        "read: the verdict is valid only if they have not changed"
-    )
-    opened.model = replace(opened.model, warnings=(*opened.model.warnings, warning))
+    opened.model = replace(opened.model, warnings=(*opened.model.warnings, UNRECORDED_DATA))
 
 
 def _read_config(config: Path) -> str:

@@ -1,6 +1,6 @@
 """Finds a random step of a TLA+ model without evaluating the others, as TLC's simulation does.
 
-`\\E p \\in 1..2 : A(p) \\/ B` has four *instances* of actions. They are tried in random order until
+`\\E p \\in 1..2 : A(p) \\/ B(p)` has four *instances*. They are tried in random order until
 one has a step, so registers count, and `RandomElement` draws, only for those. With `-generate`,
 each disjunction and `\\E` inside the action is tried in random order too, up to the first step.
 """

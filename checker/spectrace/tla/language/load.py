@@ -66,7 +66,7 @@ def load(
     path = Path(path)
     source = read_source(path) if text is None else make_source(str(path), text)
     for folder in library:
-        if not is_dir(folder):
+        if not is_dir(Path(folder)):
             raise UsageError(f"the library {folder} is not a folder")
     loader = ModuleLoader(source, [path.parent, *map(Path, library)], read)
     with _limit_nesting(source):

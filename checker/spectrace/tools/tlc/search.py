@@ -18,6 +18,7 @@ from spectrace.checking.auditing.budget import Budget
 from spectrace.checking.interface import make_report
 from spectrace.checking.options import SearchOptions, loading_within
 from spectrace.checking.search import check_model
+from spectrace.checking.tla.loader import UNRECORDED_DATA
 from spectrace.checking.tla.model import TlaModel
 from spectrace.engines.python import tla as reference
 from spectrace.engines.results import Progress, Result, Verdict
@@ -80,6 +81,8 @@ class Search:
         with loading_within(session.limits, session.end):
             model = session.load_for_search(self.options)
         model.opened.check_constant_conditions()
+        if UNRECORDED_DATA in model.opened.model.warnings:
+            self.writer.write_warning(UNRECORDED_DATA, is_urgent=True)
         if self.settings.recover:
             text = f"Starting recovery from checkpoint {self.settings.recover}"
             self.writer.write(Code.RECOVERY_START, text)
