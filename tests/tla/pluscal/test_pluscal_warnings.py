@@ -19,6 +19,7 @@ MAIN = " { m: call P(2) }"
 TWO = "process (A = 1) variable t = 0; { a: call P() } process (B = 2) variable t = 1; { b: skip }"
 DEFINE = "define { Big == LET y == x IN y > 1 } "
 CASES = [
+    "macro M(l) { »goto l } { a: M(b); l: x := 1; b: z := 1 }",
     "macro M(k) { with (k \\in {k, 7}) { »x := k } } { a: M(1) }",
     "macro M(k) { with (j \\in {k, 7}) { x := j } } { a: M(1) }",
     "macro M(k) { with (k \\in {7}) { x := k } } { a: M(k) }",
@@ -56,7 +57,7 @@ def test_the_place_of_a_warning(body: str) -> None:
 
 def test_every_command_shows_it(tmp_path: Path) -> None:
     path = tmp_path / "Test.tla"
-    path.write_text(make_module(CASES[0].replace("»", "")))
+    path.write_text(make_module(CASES[1].replace("»", "")))
     (warning,) = spectrace.check(path).data()["warnings"]
     lines: list[str] = []
     run_translator([str(path)], lines.append)

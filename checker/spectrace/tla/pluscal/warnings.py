@@ -43,6 +43,12 @@ def _find_writes(statement: Statement) -> set[str]:
     return set()
 
 
+def _find_target(statement: Statement) -> str | None:
+    if isinstance(statement, syntax.Goto):
+        return statement.target
+    return statement.name if isinstance(statement, Call) else None
+
+
 # ── before macros are expanded ──
 
 
@@ -61,6 +67,9 @@ def list_captures(algorithm: Algorithm) -> list[str]:
         for statement in block:
             used = _find_reads(statement) | _find_writes(statement)
             names |= dict.fromkeys(used - parameters, statement.token)
+            if (target := _find_target(statement)) in parameters:
+                problem = f"the macro's argument does not replace the target `{target}`"
+                warnings.append(_warn(statement.token, problem, "jump outside the macro"))
             bound = {statement.name} if isinstance(statement, syntax.With) else set()
             for inner in statement.blocks:
                 names |= scan(inner, parameters - bound)
