@@ -4,6 +4,7 @@ import fcntl
 import gc
 import os
 import sys
+import threading
 import zlib
 from collections import Counter
 from collections.abc import Generator
@@ -97,3 +98,11 @@ def pytest_make_collect_report(collector: pytest.Collector) -> Generator[None, o
         with suppress(OSError):  # a file system without locks
             fcntl.flock(file, fcntl.LOCK_EX)
         return (yield)
+
+
+@pytest.fixture
+def may_fork(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Hides the threads that earlier tests have left, beside which spectrace would not fork."""
+    list_threads = threading.enumerate
+    older = set(list_threads())
+    monkeypatch.setattr(threading, "enumerate", lambda: list(set(list_threads()) - older))

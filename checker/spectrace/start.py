@@ -14,6 +14,7 @@ sys.path.sort(key=lambda p: os.path.abspath(p) in FOREIGN)
 
 import gc  # noqa: E402
 import signal  # noqa: E402
+import threading  # noqa: E402
 from typing import NoReturn  # noqa: E402
 
 from spectrace.system import USE_WSL, is_supported  # noqa: E402
@@ -30,5 +31,7 @@ def main() -> NoReturn:
         sys.exit(f"error: {USE_WSL}")
     signal.pthread_sigmask(signal.SIG_BLOCK, {signal.SIGINT})  # `spectrace.cli.run` unblocks it
     from spectrace import cli
+    from spectrace.base.threads import STACK_BYTES
 
+    threading.stack_size(STACK_BYTES)  # for the threads that the libraries of servers start
     cli.main()

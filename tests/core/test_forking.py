@@ -2,18 +2,35 @@
 
 import os
 import signal
+import threading
 import time
 
 import pytest
 
 from spectrace.base import forking
 from spectrace.base.forking import run_forked
+from spectrace.base.threads import start_thread
+
+pytestmark = pytest.mark.usefixtures("may_fork")
 
 
-def test_tasks_are_dealt_to_the_processes_in_turn():
-    first, second, third, *rest = run_forked([os.getpid] * 5, 3, None)
-    assert first == os.getpid() and len({first, second, third}) == 3
-    assert rest == [first, second]
+def test_the_workers_share_the_tasks():
+    numbers, workers = zip(*run_forked([lambda i=i: (i, os.getpid()) for i in range(5)], 3, None))
+    assert numbers == (0, 1, 2, 3, 4) and len(set(workers) - {os.getpid()}) == 3
+
+
+@pytest.mark.filterwarnings("error")
+def test_only_threads_of_the_program_prevent_a_fork():
+    done = threading.Event()
+    own = start_thread(done.wait)
+    other = threading.Thread(target=done.wait, daemon=True)
+    beside_own = run_forked([os.getpid], 2, None)
+    other.start()
+    beside_other = run_forked([os.getpid], 2, None)
+    done.set()
+    own.join()
+    other.join()
+    assert beside_own != beside_other == [os.getpid()]
 
 
 @pytest.mark.parametrize(
@@ -23,7 +40,7 @@ def test_the_parent_repeats_the_task_of_a_child_that_fails(fail, monkeypatch):
     monkeypatch.setattr(forking, "GRACE_SECONDS", 0)
     parent = os.getpid()
     tasks = [lambda: "done" if os.getpid() == parent else fail()] * 2
-    assert run_forked(tasks, 2, time.perf_counter()) == ["done", "done"]
+    assert run_forked(tasks, 2, time.perf_counter() + 0.3) == ["done", "done"]
 
 
 def test_the_parent_does_all_if_it_cannot_fork(monkeypatch):
@@ -35,18 +52,9 @@ def test_the_parent_does_all_if_it_cannot_fork(monkeypatch):
 
 
 def test_ctrl_c_ends_the_children():
-    reader, writer = os.pipe()
-
-    def interrupt():
-        raise KeyboardInterrupt(int(os.read(reader, 20)))
-
-    def hang():
-        os.write(writer, str(os.getpid()).encode())
-        time.sleep(600)
-
-    with pytest.raises(KeyboardInterrupt) as raised:
-        run_forked([interrupt, hang], 2, None)
+    results = forking.run_in_workers(lambda _: os.getpid(), range(2), 1)
+    _, child = next(results)
+    with pytest.raises(KeyboardInterrupt):
+        results.throw(KeyboardInterrupt)
     with pytest.raises(ProcessLookupError):
-        os.kill(raised.value.args[0], 0)
-    os.close(reader)
-    os.close(writer)
+        os.kill(child, 0)

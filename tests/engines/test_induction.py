@@ -235,6 +235,7 @@ def test_the_smallest_counterexample() -> None:
 
 
 @pytest.mark.parametrize("jobs", [1, 2])
+@pytest.mark.usefixtures("may_fork")
 def test_processes_answer_everything_once(jobs: int) -> None:
     induction = Induction(spectrace.bind("two_phase_commit", "three"))
     queries = induction.plan.rest(frozenset())
@@ -251,6 +252,7 @@ def test_terms_made_without_z3py_are_its_terms_and_are_released() -> None:
     assert kept.eq(z3.Bool("größe 1"))
 
 
+@pytest.mark.usefixtures("may_fork")
 def test_a_child_that_fails_is_an_error() -> None:
     def ask(_: Query) -> Any:
         raise ValueError("out of cheese")
@@ -259,6 +261,7 @@ def test_a_child_that_fails_is_an_error() -> None:
         list(answer_all([Query(p.FAULT, None, i) for i in range(8)], ask, 2, 60))
 
 
+@pytest.mark.usefixtures("may_fork")
 def test_a_child_that_uses_too_much_memory_is_killed() -> None:
     def ask(q: Query) -> Answered:
         taken = bytearray(10**8) if q.action == 3 else b""

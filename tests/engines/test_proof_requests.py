@@ -144,6 +144,7 @@ def test_a_proof_whose_encoding_was_cut_short_asks_its_queries_later(
     assert attempt.finish(None).verdict == "violated"
 
 
+@pytest.mark.usefixtures("may_fork")
 def test_an_error_during_precompilation_prints_no_traceback(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capfd: pytest.CaptureFixture[str]
 ) -> None:

@@ -1,17 +1,23 @@
 """Closed folders, many open files, and other installers."""
 
 import errno
+import mmap
 import os
 import resource
 import shlex
+import subprocess
 import sys
+import threading
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack
 
 import pytest
 
 import spectrace
-from spectrace.base import cache, installing
+from spectrace.base import cache, installing, threads
+from spectrace.base.python_process import python_command
 from spectrace.conformance.logs.tail import Pipe
+from spectrace.engines.native.searching import memory
 from spectrace.testing.process.child import Child
 
 
@@ -86,3 +92,52 @@ def test_hints_install_into_the_running_environment(tmp_path, monkeypatch):
     assert suggest(False) == ["uv", "pip", "install", "--python", sys.executable, "a>=2"]
     (tmp_path / "pipx_metadata.json").touch()
     assert suggest(True) == ["pipx", "inject", tmp_path.name, "a>=2"]
+
+
+DEEP = """---- MODULE Deep ----
+EXTENDS Naturals
+VARIABLES x, y
+RECURSIVE Up(_)
+Up(n) == IF n = 0 THEN 0 ELSE Up(n + 1) + 1
+Init == x = 0 /\\ y = 0
+Next == x' \\in {2 * x, 2 * x + 1} /\\ y' = IF x < 30000 THEN 0 ELSE Up(1 + y)
+====
+"""
+IN_SMALL_THREAD = """
+import spectrace, sys, threading
+threading.stack_size(1 << 20)
+threading.Thread(target=lambda: print(spectrace.check(sys.argv[1], threads=2))).start()
+"""
+
+
+@pytest.mark.slow
+def test_endless_recursion_in_a_thread_with_a_small_stack(tmp_path):
+    (tmp_path / "Deep.tla").write_text(DEEP)
+    (tmp_path / "Deep.cfg").write_text("INIT Init NEXT Next")
+    command = python_command(IN_SMALL_THREAD, str(tmp_path / "Deep.tla"))
+    assert "the recursion is too deep" in subprocess.check_output(command, text=True)
+
+
+def test_own_threads_have_large_stacks():
+    before = threading.stack_size(1 << 18)
+    try:
+        with threads.start_pool(1) as pool, ThreadPoolExecutor(1) as plain:
+            own, other = (x.submit(threads.measure_stack).result() for x in (pool, plain))
+    finally:
+        threading.stack_size(before)
+    assert other < threads.STACK_BYTES <= own
+
+
+def test_pages_are_freed_where_advice_is_ignored(monkeypatch):
+    monkeypatch.setattr(mmap, "MADV_DONTNEED", mmap.MADV_NORMAL)
+    page = mmap.PAGESIZE
+    region = memory.Region(3 * page, 3 * page)
+    data = region.view("u1", 3 * page)
+    data[:] = 1
+    region.release(page, 2 * page + 5)
+    assert data.reshape(3, -1).sum(axis=1).tolist() == [page, 0, page]
+
+
+@pytest.mark.parametrize("megabytes", [200, 500, 1000, 64_000])
+def test_the_default_memory_leaves_room_for_the_program(megabytes):
+    assert megabytes / 4 < memory.choose_budget(megabytes << 20) >> 20 < megabytes - 128

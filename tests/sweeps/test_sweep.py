@@ -174,8 +174,8 @@ def measure_run(model, run):
         time.sleep(1000)
     return {"verdict": "holds", "exit": 0, "sizes": {}, "seconds": 0.0, "started": ""}
 worker.measure_run = measure_run
-main()"""
-    monkeypatch.setattr(pool, "WORKER", pool.WORKER.replace("\nmain()", broken))
+"""
+    monkeypatch.setattr(pool, "WORKER", pool.WORKER + broken)
     monkeypatch.setattr(pool, "GRACE", 0.1)
     sweep = {"run": {**PYTHON_RUN, "repeat": 3, "time_limit": 3}}
     result = spectrace.sweep(sweep, store=tmp_path / "runs.sqlite", jobs=1)

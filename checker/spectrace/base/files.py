@@ -25,7 +25,7 @@ IN_PLACE = {errno.EACCES, errno.EPERM, errno.EROFS, errno.EBUSY, errno.EXDEV}
 MISSING = {errno.ENOENT, errno.ENOTDIR, errno.ELOOP}
 
 
-def exists(path: str | Path) -> bool:
+def exists(path: str | os.PathLike[str]) -> bool:
     """Raises SystemCallError if that is unknown, as in a folder without permission.
 
     `os.path` answers False then, and so does pathlib from Python 3.14 on.
@@ -33,17 +33,17 @@ def exists(path: str | Path) -> bool:
     return _read_mode(path) != 0
 
 
-def is_file(path: str | Path) -> bool:
+def is_file(path: str | os.PathLike[str]) -> bool:
     """Raises as `exists` does."""
     return stat.S_ISREG(_read_mode(path))
 
 
-def is_dir(path: str | Path) -> bool:
+def is_dir(path: str | os.PathLike[str]) -> bool:
     """Raises as `exists` does."""
     return stat.S_ISDIR(_read_mode(path))
 
 
-def _read_mode(path: str | Path) -> int:
+def _read_mode(path: str | os.PathLike[str]) -> int:
     try:
         return os.stat(path).st_mode
     except ValueError:  # no file has such a name

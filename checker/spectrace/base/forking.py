@@ -1,88 +1,211 @@
-"""Runs Python code on several cores, in forked copies of this process."""
+"""Runs a function on many items in worker processes, and replaces workers that hang or die.
+
+A worker is usually a fork, which inherits the function and all that it refers to. Items and results
+are pickled. A worker sends None when it is ready, and then one result for each item that it gets.
+"""
 
 from __future__ import annotations
 
+import math
 import os
 import signal
+import subprocess
+import sys
 import threading
 import time
 import warnings
-from collections.abc import Callable, Iterator, Sequence
-from contextlib import ExitStack, contextmanager, suppress
-from multiprocessing.connection import Connection, Pipe
-from typing import TypeVar
+from collections import deque
+from collections.abc import Callable, Generator, Iterable, Sequence
+from contextlib import suppress
+from multiprocessing.connection import Connection, Pipe, wait
+from typing import Any, NamedTuple, NoReturn, TypeVar
 
 from spectrace.base.deadline import memory_in_use, memory_limit
+from spectrace.base.exits import UsageError
+from spectrace.base.python_process import python_command
+from spectrace.base.threads import OwnThread, start_thread
 
 POLL_SECONDS = 0.1
-GRACE_SECONDS = 1.0  # for a child to answer after the time limit
+GRACE_SECONDS = 1.0  # for a worker to answer after the time limit
+SERVE = """
+from spectrace.base.forking import Connection, serve
+serve(work, Connection(int(sys.argv[1])), int(sys.argv[2]))
+"""
 
 T = TypeVar("T")
+R = TypeVar("R")
+
+
+class NoResult(NamedTuple):
+    """Stands for the result of an item whose worker has raised, has died or was too late."""
+
+    seconds: float = 0.0
+    exception: str | None = None
+    death: str | None = None
+
+    @property
+    def is_late(self) -> bool:
+        return not (self.exception or self.death)
 
 
 def can_fork() -> bool:
-    """Not while another thread works: the child could inherit a lock that is never released."""
+    """Not beside the program's threads: the child could inherit a lock that is never released."""
     others = set(threading.enumerate()) - {threading.current_thread()}
-    return hasattr(os, "fork") and all(thread.daemon for thread in others)
+    return all(isinstance(thread, OwnThread) and thread.daemon for thread in others)
 
 
-def run_forked(tasks: Sequence[Callable[[], T]], processes: int, end: float | None) -> list[T]:
-    """The results of the tasks, which this process shares with `processes - 1` children.
+def run_forked(tasks: Sequence[Callable[[], R]], processes: int, end: float | None) -> list[R]:
+    """The results in order. A task whose worker raises, dies or outlasts `end` runs again here."""
+    if processes < 2:
+        return [task() for task in tasks]
+    results = dict(run_in_workers(lambda i: tasks[i](), range(len(tasks)), processes, end=end))
+    ordered = sorted(results.items())
+    return [tasks[i]() if isinstance(result, NoResult) else result for i, result in ordered]
 
-    The tasks of a child that cannot start, raises, dies or outlasts `end` run again here.
+
+def run_in_workers(
+    work: Callable[[T], R] | str,
+    items: Iterable[T],
+    jobs: int,
+    *,
+    timeout: Callable[[T], float] = lambda _: math.inf,
+    end: float | None = None,
+    memory: int | None = None,
+) -> Generator[tuple[T, R | NoResult]]:
+    """Yields each item with its result, as they arrive. Where no fork is possible, it works here.
+
+    work: the function; or a program that defines `work`, which then runs in new interpreters.
+    timeout: the seconds after which the worker of an item is killed.
+    end: the time of `time.perf_counter` after which no item begins.
+    memory: the bytes by which each fork may grow.
     """
-    results: dict[int, T] = {}
-    own, *shares = (range(i, len(tasks), processes) for i in range(min(processes, len(tasks))))
-    with ExitStack() as children:
-        pipes = []
-        with suppress(OSError):
-            for share in shares:
-                pipes.append(children.enter_context(_start_child(tasks, share)))
-        results.update({i: tasks[i]() for i in own})
-        for pipe in pipes:
-            with suppress(EOFError, OSError):
-                if _wait_for_answer(pipe, end):
-                    results.update(pipe.recv())
-    return [results[i] if i in results else task() for i, task in enumerate(tasks)]
-
-
-def _wait_for_answer(pipe: Connection, end: float | None) -> bool:
-    while not pipe.poll(POLL_SECONDS):
-        if end is not None and time.perf_counter() > end + GRACE_SECONDS:
-            return False
-    return True
-
-
-@contextmanager
-def _start_child(tasks: Sequence[Callable[[], T]], share: range) -> Iterator[Connection]:
-    parent = os.getpid()
-    ours, theirs = Pipe(duplex=False)
-    child = 0
+    end = math.inf if end is None else end
+    waiting = deque(items)
+    workers: list[_Worker] = []
     try:
-        # Python warns of any other thread, also of one that sleeps.
-        with warnings.catch_warnings(action="ignore", category=DeprecationWarning):
-            child = os.fork()
-        if child:
-            theirs.close()
-            yield ours
-        else:
-            exit_with_parent(parent)
-            theirs.send({i: tasks[i]() for i in share})
+        while waiting or any(worker.is_busy for worker in workers):
+            idle = [worker for worker in workers if not worker.is_busy]
+            if waiting and time.perf_counter() > end:
+                yield waiting.popleft(), NoResult()
+            elif waiting and idle:
+                item = waiting.popleft()
+                idle[0].send(item, timeout(item))
+            elif waiting and len(workers) < jobs:
+                try:
+                    workers.append(_Worker(work, memory))
+                except OSError:
+                    if isinstance(work, str):
+                        raise
+                    item = waiting.popleft()
+                    yield item, work(item)
+            else:
+                busy = [worker for worker in workers if worker.is_busy]
+                wait([worker.pipe for worker in busy], POLL_SECONDS)
+                for worker in busy:
+                    yield from worker.receive(end + GRACE_SECONDS)
+                workers = [worker for worker in workers if not worker.pipe.closed]
     finally:
-        if os.getpid() != parent:
-            os._exit(0)
-        ours.close()
-        if child:
-            with suppress(OSError):  # the program may collect its children itself
-                os.kill(child, signal.SIGKILL)
-                os.waitpid(child, 0)
+        for worker in workers:
+            worker.kill()
 
 
-def exit_with_parent(parent: int, memory: int | None = None) -> None:
-    """Makes this process exit when its parent does, or when it has grown by `memory` bytes.
+class _Worker:
+    """Starts a process. Raises OSError."""
 
-    A parent that is killed cannot stop its children.
-    """
+    def __init__(self, work: Callable[[Any], object] | str, memory: int | None) -> None:
+        self.is_busy = self._is_ready = False
+        self._interpreter = None
+        self.pipe, theirs = Pipe()
+        with theirs:
+            if isinstance(work, str):
+                self._interpreter = _spawn(work, theirs)
+            else:
+                self._pid = _fork(work, theirs, memory)
+
+    def send(self, item: Any, timeout: float) -> None:
+        self.is_busy = True
+        self._item = item
+        self._timeout = timeout
+        self._since = time.perf_counter()
+        with suppress(OSError):  # `receive` finds out that it has died
+            self.pipe.send(item)
+
+    def receive(self, end: float) -> list[tuple[Any, Any]]:
+        """The item with its result, or nothing if the worker still has time."""
+        now = time.perf_counter()
+        seconds = now - self._since
+        try:
+            if self.pipe.poll():
+                result = self.pipe.recv()
+                if not self._is_ready:
+                    self._is_ready = True
+                    self._since = now
+                    return []
+            elif now > end or (self._is_ready and seconds > self._timeout):
+                self.kill()
+                result = NoResult(seconds)
+            else:
+                return []
+        except (EOFError, OSError):
+            result = NoResult(seconds, death=_describe_exit(self.kill()))
+            if self._interpreter and not self._is_ready:
+                text = f"a worker process cannot start: {result.death}"
+                raise UsageError(text, "SPECTRACE_DEBUG=1 shows why") from None
+        self.is_busy = False
+        return [(self._item, result)]
+
+    def kill(self) -> int:
+        """Returns the exit code."""
+        if self.pipe.closed:
+            return 0
+        self.pipe.close()
+        if self._interpreter:
+            with suppress(OSError):
+                os.killpg(self._interpreter.pid, signal.SIGKILL)  # with its own children
+            return self._interpreter.wait()
+        with suppress(OSError):  # the program may collect its children itself
+            os.kill(self._pid, signal.SIGKILL)
+            return os.waitstatus_to_exitcode(os.waitpid(self._pid, 0)[1])
+        return 0
+
+
+def _describe_exit(code: int) -> str:
+    if code == -signal.SIGKILL:
+        return "killed, perhaps because it ran out of memory"
+    return signal.Signals(-code).name if code < 0 else f"exit code {code}"
+
+
+def _spawn(program: str, pipe: Connection) -> subprocess.Popen[bytes]:
+    return subprocess.Popen(
+        python_command(program + SERVE, str(pipe.fileno()), str(os.getpid())),
+        stdin=subprocess.DEVNULL,
+        stdout=subprocess.DEVNULL,
+        stderr=None if os.environ.get("SPECTRACE_DEBUG") else subprocess.DEVNULL,
+        pass_fds=[pipe.fileno()],
+        start_new_session=True,
+    )
+
+
+def _fork(work: Callable[[Any], object], pipe: Connection, memory: int | None) -> int:
+    if not can_fork():
+        raise OSError("the program has other threads")
+    parent = os.getpid()
+    try:
+        # Python also warns of our own threads, and of those of C libraries.
+        with warnings.catch_warnings(action="ignore", category=DeprecationWarning):
+            if child := os.fork():
+                return child
+        sys.stderr = open(os.devnull, "w")  # noqa: SIM115  the parent gives the warnings
+        serve(work, pipe, parent, memory)
+    finally:
+        if os.getpid() != parent:  # it must never return into the parent's code
+            os._exit(1)
+
+
+def serve(
+    work: Callable[[Any], object], pipe: Connection, parent: int, memory: int | None = None
+) -> NoReturn:
+    """The loop of a worker. It watches its parent, which cannot stop it after being killed."""
     limit = memory_limit(memory)
 
     def watch() -> None:
@@ -90,4 +213,11 @@ def exit_with_parent(parent: int, memory: int | None = None) -> None:
             time.sleep(POLL_SECONDS)
         os._exit(1)
 
-    threading.Thread(target=watch, daemon=True).start()
+    start_thread(watch)
+    pipe.send(None)
+    while True:
+        item = pipe.recv()
+        try:
+            pipe.send(work(item))
+        except Exception as error:
+            pipe.send(NoResult(exception=f"{type(error).__name__}: {error}"))

@@ -21,6 +21,7 @@ from spectrace.base.cores import count_cores
 from spectrace.base.fast_dataclass import dataclass
 from spectrace.base.limits import Limits, Progress
 from spectrace.base.signals import handle_signal
+from spectrace.base.threads import start_thread
 from spectrace.checking.interface import CheckedModel, Discovery
 from spectrace.checking.options import SearchOptions
 from spectrace.checking.reach import MIN_LEVELS, estimate_seconds_to_depth, estimate_seconds_to_end
@@ -45,6 +46,7 @@ HOPELESS_SECONDS = 300.0  # a depth that takes longer is out of reach
 # After a limit other than time, the walks still get this much CPU time in all.
 LEAST_SECONDS = 4.0
 WAIT_SECONDS = 20.0  # for that, at most
+PROCESS_BYTES = 192 << 20  # that the walks need to start
 LIMITS = ("states", "depth", "memory", "disk", "size")
 
 ALLOWANCE = struct.Struct("d")  # the message to the process: the CPU time that it may have used
@@ -103,8 +105,7 @@ class BackgroundWalks:
 
     def __exit__(self, *_: object) -> None:
         if process := self._process:
-            with suppress(OSError):
-                os.killpg(process.pid, signal.SIGKILL)  # with a compiler that it may have started
+            self._kill()
             process.wait()
             self._listener.join()
             for pipe in filter(None, (process.stdin, process.stdout)):
@@ -117,6 +118,8 @@ class BackgroundWalks:
         """Raises SearchAbandoned if the search cannot reach the depth of a counterexample."""
         if not self._has_ended:
             self._grant_share(progress)
+            if self._process and _measure_spare_memory(progress) < 0:
+                self._kill()
         while not self._messages.empty():
             self._receive(self._messages.get())
         if self.options.progress:
@@ -142,6 +145,8 @@ class BackgroundWalks:
             return
         remaining = estimate_seconds_to_end(progress)
         if seconds + remaining < NEAR_END_SECONDS:
+            return
+        if self._process is None and _measure_spare_memory(progress) < PROCESS_BYTES:
             return
         work = seconds * min(self.options.threads, count_cores())
         if remaining < ENDLESS_SECONDS:
@@ -209,8 +214,12 @@ class BackgroundWalks:
             self._has_ended = True
             return
         job = pickle.dumps((load, walks))
-        self._listener = threading.Thread(target=self._listen, args=[job], daemon=True)
-        self._listener.start()
+        self._listener = start_thread(self._listen, job)
+
+    def _kill(self) -> None:
+        assert self._process
+        with suppress(OSError):
+            os.killpg(self._process.pid, signal.SIGKILL)  # with a compiler that it may have started
 
     def _listen(self, job: bytes) -> None:
         process = self._process
@@ -258,3 +267,10 @@ class BackgroundWalks:
             self._allow(max(self._allowance, LEAST_SECONDS))
             while not self._has_ended and (self.discovery or self._used_up < self._allowance):
                 self._receive(self._messages.get(timeout=max(0.0, end - time.perf_counter())))
+
+
+def _measure_spare_memory(progress: Progress) -> int:
+    """The free bytes that the search will not need soon. Its limit leaves none for the walks."""
+    from spectrace.engines.native.searching.memory import UNCOUNTED_BYTES, available_memory
+
+    return available_memory() - max(UNCOUNTED_BYTES, progress.memory // 8)

@@ -15,6 +15,7 @@ import threading
 from typing import Any
 
 from spectrace.base.thread_stack import with_deep_stack
+from spectrace.base.threads import start_thread
 from spectrace.checking.background_walks import ALLOWANCE, Message
 from spectrace.checking.interface import CheckedModel
 from spectrace.engines.native.swarm.crew import Pace
@@ -58,7 +59,7 @@ class Connection:
 def main() -> None:
     connection = Connection()
     load, options = pickle.load(sys.stdin.buffer)
-    threading.Thread(target=connection.listen, daemon=True).start()
+    start_thread(connection.listen)
     pace = Pace(options.threads, pause=connection.pause)
     try:
         model: CheckedModel[Any] = load()

@@ -2,14 +2,11 @@
 
 from __future__ import annotations
 
-import os
 import time
-from contextlib import suppress
-from multiprocessing import get_context
 
-from spectrace.base.deadline import TimeLimitExceeded, cap_timeout, suspend_limits
+from spectrace.base.deadline import cap_timeout, seconds_left, suspend_limits
 from spectrace.base.errors import UnsupportedError
-from spectrace.base.forking import can_fork, exit_with_parent
+from spectrace.base.forking import can_fork, run_in_workers
 from spectrace.engines.replay import evaluate_property
 from spectrace.engines.results import Limits, LocatedError, Result, Trace, Verdict
 from spectrace.engines.smt import plan as p
@@ -77,27 +74,15 @@ def precompile(instance: Instance, settings: Settings) -> None:
         return
     import spectrace.engines.native.run  # noqa: F401  imported once, not in every child
 
-    child = get_context("fork").Process(
-        target=_compile, args=(instance, settings.deadlock, os.getpid()), daemon=True
-    )
+    def compile_search(_: None) -> None:
+        with explore_with(instance, Limits(max_states=1), settings.deadlock):
+            pass
+
+    left = seconds_left(settings.end)
     with suspend_limits():
-        child.start()
-        child.join(max(0.0, settings.end - time.perf_counter()))
-        late = child.is_alive()
-        child.kill()
-        child.join()
-    if late:
-        raise TimeLimitExceeded
-
-
-def _compile(instance: Instance, deadlock: bool, parent: int) -> None:
-    exit_with_parent(parent)
-    # The parent repeats the work, and reports any error properly.
-    with (
-        suppress(Exception, KeyboardInterrupt),
-        explore_with(instance, Limits(max_states=1), deadlock),
-    ):
-        pass
+        # The parent repeats the work, and reports any error properly.
+        list(run_in_workers(compile_search, [None], 1, timeout=lambda _: left))
+    seconds_left(settings.end)
 
 
 def search_counterexample(instance: Instance, settings: Settings) -> SpecReport | None:

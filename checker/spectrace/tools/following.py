@@ -24,6 +24,7 @@ from spectrace.base import spec_files
 from spectrace.base.errors import UsageError
 from spectrace.base.exits import Exit
 from spectrace.base.signals import handle_signal
+from spectrace.base.threads import start_thread
 from spectrace.report import output
 from spectrace.spec.typed.cache_keys import code_version
 
@@ -218,7 +219,7 @@ def _cancel_at_close(connection: Connection) -> Iterator[None]:
             os.killpg(0, signal.SIGKILL)
 
     try:
-        threading.Thread(target=wait, daemon=True).start()
+        start_thread(wait)
         yield
     finally:
         if not decision.acquire(blocking=False):

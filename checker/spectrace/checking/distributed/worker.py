@@ -23,13 +23,12 @@ from spectrace.checking.distributed.share import Packet, Send, Share, reopen_lev
 from spectrace.engines.native.run import Exploration
 from spectrace.engines.native.searching.checkpoint import CheckpointError, SearchFolder
 from spectrace.engines.native.searching.levels import DiskLevels
-from spectrace.engines.native.searching.memory import available_memory
+from spectrace.engines.native.searching.memory import available_memory, choose_budget
 from spectrace.engines.native.searching.temporary import make_temporary_folder
 from spectrace.engines.native.searching.worker import Rows
 from spectrace.spec.typed.instance import Instance
 
 # the fraction of a machine's available memory that its workers use, if no limit is given
-MEMORY_SHARE = 0.85
 MIN_MEMORY = 256 << 20
 MAX_IN_FLIGHT = 8  # most packets that a worker may have in flight
 POLL_SECONDS = 0.2  # between polls of a running step
@@ -128,7 +127,7 @@ class ShareWorker:
         self.exploration = ShareExploration(instance, task.symmetry, task.deadlock)
         self.threads = place.threads
         free = available_memory() - place.store
-        self.memory = task.max_memory or max(MIN_MEMORY, int(free * MEMORY_SHARE / place.sharing))
+        self.memory = task.max_memory or max(MIN_MEMORY, choose_budget(free // place.sharing))
         self.share: Share | None = None
         self.folder: SearchFolder | None = None
         self.copy: ShareCopy | None = None

@@ -18,14 +18,14 @@ The first two are equivalent to the original; the third counts against the score
 
 from __future__ import annotations
 
-import multiprocessing
-import threading
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, field, replace
+from functools import partial
 from typing import Any
 
 from spectrace.base.errors import UsageError
+from spectrace.base.forking import can_fork, run_forked
 from spectrace.conformance.events.event import LogEvent
 from spectrace.conformance.logs.lines import LogLine
 from spectrace.conformance.mutation.differences import Difference, DifferenceFinder
@@ -311,22 +311,9 @@ def _decode(validator: Validator, events: list[LogEvent]) -> list[Any]:
     return [content for content in map(validator.content, events) if content is not None]
 
 
-_shared_mutation: Mutation  # inherited by the forked processes
-
-
-def run_mutants(mutation: Mutation, mutants: list[Mutant], jobs: int) -> Iterator[MutantOutcome]:
+def run_mutants(mutation: Mutation, mutants: list[Mutant], jobs: int) -> list[MutantOutcome]:
     """All results, computed in several processes if that pays off."""
-    # A forked process would wait forever for the locks that other threads hold now.
-    can_fork = "fork" in multiprocessing.get_all_start_methods() and threading.active_count() == 1
-    if jobs < 2 or len(mutants) < 2 * jobs or not can_fork:
-        yield from mutation.outcomes(mutants)
-        return
-    global _shared_mutation
-    _shared_mutation = mutation
-    with multiprocessing.get_context("fork").Pool(jobs) as pool:
-        for batch in pool.imap_unordered(_outcomes_of, [mutants[i::jobs] for i in range(jobs)]):
-            yield from batch
-
-
-def _outcomes_of(mutants: list[Mutant]) -> list[MutantOutcome]:
-    return _shared_mutation.outcomes(mutants)
+    if len(mutants) < 2 * jobs or not can_fork():
+        jobs = 1
+    tasks = [partial(mutation.outcomes, mutants[i::jobs]) for i in range(jobs)]
+    return [outcome for batch in run_forked(tasks, jobs, None) for outcome in batch]

@@ -10,11 +10,11 @@ from spectrace.base.thread_stack import with_deep_stack
 from spectrace.checking.distributed.calls import CallFailure, CallPool, RemoteCall
 from spectrace.checking.distributed.cluster import RayCluster
 from spectrace.checking.distributed.serialization import deserialize, serialize
-from spectrace.engines.native.searching.memory import available_memory
+from spectrace.engines.native.searching.memory import available_memory, choose_budget
 from spectrace.spec.typed.model import Model
 from spectrace.tools.sweeps.kind import Row, SweepRun
 from spectrace.tools.sweeps.modules import SweptSpec
-from spectrace.tools.sweeps.pool import MEMORY_SHARE, Task, make_failure_row
+from spectrace.tools.sweeps.pool import Task, make_failure_row
 from spectrace.tools.sweeps.store import describe_machine
 from spectrace.tools.sweeps.worker import measure_run
 
@@ -50,7 +50,7 @@ class RemotePool:
 
 @with_deep_stack
 def _measure_remotely(model: bytes, run: SweepRun) -> Row:
-    memory = run.max_memory or int(available_memory() * MEMORY_SHARE / (os.cpu_count() or 1))
+    memory = run.max_memory or choose_budget(available_memory() // (os.cpu_count() or 1))
     return {
         **measure_run(deserialize(model), replace(run, max_memory=memory)),
         "machine": describe_machine(),

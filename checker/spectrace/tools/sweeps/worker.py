@@ -1,20 +1,15 @@
-"""A worker process that executes runs one after another, so that it starts up only once.
-
-It writes an empty line when it is ready. Then it reads requests and writes replies, one JSON
-object per line. It exits when its input is closed, even in the middle of a run.
-"""
+"""A worker process that executes runs one after another, so that it starts up only once."""
 
 from __future__ import annotations
 
 import contextlib
 import gc
-import os
-import queue
 import signal
-import sys
-import threading
 import time
+from dataclasses import replace
+from functools import cache
 from pathlib import Path
+from typing import NamedTuple
 
 import msgspec
 
@@ -31,38 +26,32 @@ from spectrace.tools.sweeps.kind import DATA, Row, SweepRun
 from spectrace.tools.sweeps.registry import kind_of
 
 
-def main() -> None:
-    """Serves the process that started this one."""
+class Request(NamedTuple):
+    key: str
+    run: SweepRun
+    spec_name: str
+    spec_text: str
+    memory: int
+
+
+def prepare_process() -> None:
     signal.signal(signal.SIGINT, signal.SIG_IGN)
     gc.set_threshold(100_000, 5, 100)  # most objects are long-lived, so collect rarely
-    replies = os.dup(1)
-    devnull = os.open(os.devnull, os.O_WRONLY)
-    os.dup2(devnull, 1)  # keep the output of libraries out of the reply stream
     # let the OOM killer pick this process, not the parent that holds the results
     with contextlib.suppress(OSError):
         Path("/proc/self/oom_score_adj").write_text("500", encoding="ascii")
-    requests: queue.SimpleQueue[bytes] = queue.SimpleQueue()
-    threading.Thread(target=_listen, args=(requests,), daemon=True).start()
-    models: dict[str, Model | Path] = {}
-    os.write(replies, b"\n")  # ready
-    while True:
-        request = msgspec.json.decode(requests.get())
-        if "text" in request:
-            name = request["name"]
-            spec = Path(name) if is_tla(name) else model_of(Source(name, request["text"]))
-            models[request["source"]] = spec
-            continue
-        run = msgspec.convert(request, SweepRun)
-        row = with_deep_stack(measure_run)(models[run.source], run)
-        reply = msgspec.json.encode(row) + b"\n"
-        while reply:
-            reply = reply[os.write(replies, reply) :]
 
 
-def _listen(requests: queue.SimpleQueue[bytes]) -> None:
-    for line in sys.stdin.buffer:
-        requests.put(line)
-    os._exit(0)
+@with_deep_stack
+def work(request: Request) -> bytes:
+    """The row as JSON, the form in which it is stored."""
+    model = _load(request.spec_name, request.spec_text)
+    return msgspec.json.encode(measure_run(model, replace(request.run, max_memory=request.memory)))
+
+
+@cache
+def _load(name: str, text: str) -> Model | Path:
+    return Path(name) if is_tla(name) else model_of(Source(name, text))
 
 
 def measure_run(model: Model | Path, run: SweepRun) -> Row:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import ctypes
 from collections.abc import Callable, Mapping
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import numpy as np
 from numpy.typing import NDArray
@@ -13,19 +13,10 @@ from spectrace.engines.native.kernels.event_fields import EVENT_WORDS
 from spectrace.engines.native.searching.memory import address_of, allocate_private
 from spectrace.engines.native.searching.worker import Rows, first_cap
 
-if TYPE_CHECKING:
-    from concurrent.futures import ThreadPoolExecutor
-
 
 def wrap_function(address: int, arity: int) -> Callable[..., int]:
     """The function at an address. Other threads may run while it does."""
     return ctypes.CFUNCTYPE(ctypes.c_int64, *[ctypes.c_int64] * arity)(address)
-
-
-def start_pool(threads: int) -> ThreadPoolExecutor:
-    from concurrent.futures import ThreadPoolExecutor  # slow to import, and most searches are small
-
-    return ThreadPoolExecutor(threads)
 
 
 class KernelArguments:

@@ -33,7 +33,7 @@ from numpy.typing import NDArray
 
 from spectrace.base.exits import system_error
 from spectrace.base.files import exists, flush, replace
-from spectrace.engines.native.searching.calls import start_pool
+from spectrace.base.threads import start_pool
 from spectrace.engines.native.searching.checksums import CheckpointError as CheckpointError
 from spectrace.engines.native.searching.checksums import checksum_of_json, damage_error, verify_file
 from spectrace.engines.native.searching.findings import SearchCounters

@@ -13,7 +13,7 @@ from __future__ import annotations
 
 import threading
 from collections.abc import Callable, Iterable, Iterator
-from concurrent.futures import ThreadPoolExecutor, wait
+from concurrent.futures import wait
 from contextlib import suppress
 from dataclasses import dataclass
 from functools import partial
@@ -24,6 +24,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from spectrace.base.limits import Limits, Progress
+from spectrace.base.threads import start_pool
 from spectrace.engines.native.kernels import fields as k
 from spectrace.engines.native.kernels.event_fields import EVENT_WORDS
 from spectrace.engines.native.searching.blockfile import (
@@ -207,7 +208,7 @@ class DiskSearch(SpilledSearch):
         # the least state for each event in this level
         self._event_rows: dict[int, tuple[int, ...]] = {}
         self._lock = threading.Lock()
-        self._pool = ThreadPoolExecutor(threads)
+        self._pool = start_pool(threads)
         self._chunks: Iterator[Index] = iter(())
         self._unexpanded = 0  # states of this level that are still to be expanded
         self._merged = 0  # new states found in this level

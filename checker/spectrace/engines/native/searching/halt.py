@@ -16,6 +16,7 @@ import threading
 import time
 from typing import Self
 
+from spectrace.base.threads import start_thread
 from spectrace.engines.native.searching.memory import allocate_private
 
 MAX_WAIT_SECONDS = 3600  # at once; `poll` refuses very long times
@@ -51,8 +52,7 @@ class HaltFlag:
         self._read, self._write = os.pipe()
         os.set_blocking(self._write, False)
         self._listen()
-        self._watcher = threading.Thread(target=self._watch, daemon=True)
-        self._watcher.start()
+        self._watcher = start_thread(self._watch)
         self._open_blocks = 1
         return self
 

@@ -5,6 +5,7 @@ Invariant: bytes of a region that were never written are zero, and growing keeps
 
 from __future__ import annotations
 
+import ctypes
 import mmap
 import os
 import resource
@@ -20,13 +21,20 @@ from numpy.typing import NDArray
 
 from spectrace.base.cores import list_cgroups
 
+LIBC = ctypes.CDLL(None)
+MMAP = ctypes.CFUNCTYPE(*[ctypes.c_int64] * 7)(("mmap", LIBC))
+
 HUGE_PAGE = 2 << 20  # size from which a randomly accessed region uses huge pages
 CACHE_LINE = 64
 # lets a reservation exceed the memory; Python has it from 3.13 on
 MAP_NORESERVE = getattr(mmap, "MAP_NORESERVE", 0x4000 if sys.platform == "linux" else 0)
+MAP_FIXED = 0x10
+ANONYMOUS = mmap.MAP_PRIVATE | mmap.MAP_ANONYMOUS | MAP_NORESERVE
 UNLIMITED = 1 << 62  # cgroup v1 reports "no limit" as a number above this
 UNPAGED_SHARE = 1 / 16  # of the memory, for the beginning of each region that continues in files
 HOT_FACTOR = 8
+MEMORY_SHARE = 0.85  # fraction of the available memory that is used if no limit is given
+UNCOUNTED_BYTES = 192 << 20  # for what a search does not count: compilers, the audit, freed blocks
 
 
 class Backing(Protocol):
@@ -62,7 +70,9 @@ class Region:
     ) -> None:
         self.reserved = max(mmap.PAGESIZE, reserve)
         self.size = 0
-        self._map = _reserve(self.reserved, huge_pages=scattered)
+        self._map = _reserve(self.reserved)
+        self._is_scattered = scattered
+        self._advise_huge_pages()
         self._bytes = (
             _allocate_aligned(0) if self._map is None else np.frombuffer(self._map, np.uint8)
         )
@@ -99,15 +109,27 @@ class Region:
     def release(self, start: int, end: int) -> None:
         """Frees the pages from that of `start` on, up to the last whole one before `end`."""
         start -= start % mmap.PAGESIZE
+        end = min(end, self.reserved)
         end -= end % mmap.PAGESIZE
-        if self._map is not None and start < end:
+        if self._map is None or start >= end:
+            return
+        if self._pager:  # they must stay in their files
             self._map.madvise(mmap.MADV_DONTNEED, start, end - start)
+        elif map_over(self.address + start, end - start, ANONYMOUS):  # macOS ignores that advice
+            self._advise_huge_pages()
+        else:
+            raise MemoryError
+
+    def _advise_huge_pages(self) -> None:
+        if self._map and self._is_scattered and self.reserved > HUGE_PAGE:
+            with suppress(AttributeError, OSError):  # the system has none; small ones will do
+                self._map.madvise(mmap.MADV_HUGEPAGE, HUGE_PAGE)
 
     def clear(self, start: int, end: int) -> None:
         """Zeroes a range, and gives its pages back to the system if that zeroes them."""
         first = start + -start % mmap.PAGESIZE
         last = end - end % mmap.PAGESIZE
-        if self.fixed and not self._pager and sys.platform == "linux" and first < last:
+        if self.fixed and not self._pager and first < last:
             self.release(first, last)
             self._bytes[start:first] = 0
             start = last
@@ -131,21 +153,18 @@ def _allocate_aligned(size: int) -> NDArray[np.uint8]:
     return padded[start : start + size]
 
 
-def _reserve(size: int, huge_pages: bool) -> mmap.mmap | None:
-    """Reserves address space without committing it, or returns None. With `huge_pages`, the part
-    beyond HUGE_PAGE uses them if the system can.
-    """
-    flags = getattr(mmap, "MAP_PRIVATE", 0) | getattr(mmap, "MAP_ANONYMOUS", 0)
-    if not flags:
-        return None
+def _reserve(size: int) -> mmap.mmap | None:
+    """Reserves address space without committing it, or returns None."""
     try:
-        area = mmap.mmap(-1, size, flags=flags | MAP_NORESERVE)
+        return mmap.mmap(-1, size, flags=ANONYMOUS)
     except (OSError, ValueError, OverflowError):
         return None
-    if huge_pages and size > HUGE_PAGE and hasattr(mmap, "MADV_HUGEPAGE"):
-        with suppress(OSError):  # the kernel has no huge pages; small ones will do
-            area.madvise(mmap.MADV_HUGEPAGE, HUGE_PAGE)
-    return area
+
+
+def map_over(address: int, size: int, flags: int, file: int = -1) -> bool:
+    """Replaces pages by those of a file, or by zeroed ones. Returns whether that has worked."""
+    access = mmap.PROT_READ | mmap.PROT_WRITE
+    return bool(MMAP(address, size, access, flags | MAP_FIXED, file, 0) == address)
 
 
 # what the machine can spare
@@ -154,6 +173,11 @@ def _reserve(size: int, huge_pages: bool) -> mmap.mmap | None:
 def available_memory() -> int:
     """The bytes that this process may still allocate, on this machine and in its cgroups."""
     return max(0, min([_machine_memory(), *_group_memory()]))
+
+
+def choose_budget(available: int) -> int:
+    """The limit for a search whose process can have so many more bytes."""
+    return min(int(available * MEMORY_SHARE), max(available - UNCOUNTED_BYTES, available // 3))
 
 
 def address_space_left() -> int:

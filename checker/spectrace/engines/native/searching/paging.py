@@ -20,17 +20,22 @@ from contextlib import ExitStack, contextmanager
 from pathlib import Path
 
 from spectrace.base.deadline import IGNORES_FILE_PAGES, measure_resident
+from spectrace.base.threads import start_thread
 from spectrace.engines.native.kernels import paging_fields as f
 from spectrace.engines.native.kernels.kernel_code import get_kernels
-from spectrace.engines.native.searching.memory import PAGER, UNLIMITED, address_space_left
+from spectrace.engines.native.searching.memory import (
+    LIBC,
+    PAGER,
+    UNLIMITED,
+    address_space_left,
+    map_over,
+)
 
 KERNELS = get_kernels("paging")
-LIBC = ctypes.CDLL(None)
 
 MIN_BYTES = 1 << 21  # of an array in the file
 TRIM_SECONDS = 0.01
 MIN_MAPPED_BYTES = 1 << 25  # of the files, which may stay resident however small the limit is
-MAP_FIXED = 0x10
 SET_HANDLER = 304  # the index of PyDataMem_SetHandler in NumPy's C API
 CAPSULE_NAME = b"mem_handler"
 
@@ -79,14 +84,12 @@ class Pager:
         """Replaces pages that were never written by those of a new file. Raises MemoryError."""
         size = end - start
         address = _address_of(area) + start
-        map_file = ctypes.CFUNCTYPE(*[ctypes.c_int64] * 7)(("mmap", LIBC))
-        settings = mmap.PROT_READ | mmap.PROT_WRITE, mmap.MAP_SHARED | MAP_FIXED
         try:
             if size > self._words[f.ROOM]:
                 raise OSError
             with tempfile.TemporaryFile(dir=self._folder) as file:
                 os.posix_fallocate(file.fileno(), 0, size)
-                if map_file(address, size, *settings, file.fileno(), 0) != address:
+                if not map_over(address, size, mmap.MAP_SHARED, file.fileno()):
                     raise OSError
         except OSError:
             self._words[f.IS_FULL] = 1
@@ -102,13 +105,12 @@ class Pager:
     def serving(self) -> Iterator[None]:
         """Serves the allocations of this thread, for one block. They stay valid after it."""
         has_ended = threading.Event()
-        trimmer = threading.Thread(target=self._trim, args=(has_ended,), daemon=True)
         with ExitStack() as cleanup:
             cleanup.callback(self._close)
             cleanup.callback(_set_allocator, _set_allocator(self._make_allocator()))
             cleanup.callback(PAGER.reset, PAGER.set(self))
             cleanup.callback(IGNORES_FILE_PAGES.reset, IGNORES_FILE_PAGES.set(True))
-            trimmer.start()
+            trimmer = start_thread(self._trim, has_ended)
             cleanup.callback(trimmer.join)
             cleanup.callback(has_ended.set)
             yield

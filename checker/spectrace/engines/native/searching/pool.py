@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import ctypes
-import threading
 import weakref
 from collections.abc import Callable, Iterable, Sequence
 from contextlib import suppress
@@ -13,6 +12,7 @@ from typing import Any, TypeVar
 
 import numpy as np
 
+from spectrace.base.threads import start_thread
 from spectrace.engines.native.kernels.kernel_code import get_kernels, to_words
 from spectrace.engines.native.kernels.search import pool_fields as d
 from spectrace.engines.native.searching.memory import address_of
@@ -113,7 +113,7 @@ class Team:
         """Describes the next work. It starts threads as far as they are wanted and allowed."""
         with suppress(RuntimeError):  # the system allows no more
             while self._size < min(threads, self._capacity):
-                threading.Thread(target=self._serve, args=(self._size,), daemon=True).start()
+                start_thread(self._serve, self._size)
                 self._size += 1
         self.tasks = np.zeros((len(calls), d.TASK_WORDS), np.int64)
         for task, arguments in zip(self.tasks, map(to_words, calls), strict=True):

@@ -29,7 +29,12 @@ from spectrace.engines.native.kernels.event_fields import CUT, ERROR_SITE
 from spectrace.engines.native.searching.checkpoint import Checkpoint, Ids, SavedLevels
 from spectrace.engines.native.searching.findings import SearchEvent
 from spectrace.engines.native.searching.finished import CarriedLevels, CarryFailed
-from spectrace.engines.native.searching.memory import PAGER, address_of, available_memory
+from spectrace.engines.native.searching.memory import (
+    PAGER,
+    address_of,
+    available_memory,
+    choose_budget,
+)
 from spectrace.engines.native.searching.memory_levels import LIMITS, MemoryLevels
 from spectrace.engines.native.searching.parallel import Rounds, count_workers
 from spectrace.engines.native.searching.partition import KERNELS, NO_LIMIT, TABLE_KERNELS
@@ -41,7 +46,6 @@ __all__ = ["Kernel", "Limits", "MemorySearch", "Progress", "SearchEvent", "Searc
 
 PARALLEL_LEVEL = 1 << 14  # least states of a level for which several threads are faster
 SERIAL_LEVELS = 16  # a search that is limited to so many such levels keeps to one thread
-MEMORY_SHARE = 0.85  # fraction of the available memory that is used if no limit is given
 SLICE_SECONDS = 0.04  # about how long a kernel runs before it returns
 ROUND_SECONDS = 0.15  # the same for a round, at most
 FIRST_SLICE = 1 << 14  # transitions
@@ -56,13 +60,13 @@ READ_COST = 0.3  # of a compressed row, relative to compressing it
 PENDING_FACTOR = 6  # a guess of the states still to come, for each that waits to be expanded
 
 
-def memory_budget(limits: Limits) -> int:
-    """How many bytes a search may use."""
+def memory_budget(limits: Limits, freed: int = 0) -> int:
+    """How many bytes a search may use, if `freed` bytes are about to become available."""
     if pager := PAGER.get():  # more than there is: the pager notices when the disk is full
         return 4 * (pager.memory + pager.room)
     if limits.max_memory is not None:
         return limits.max_memory
-    return int(available_memory() * MEMORY_SHARE)
+    return choose_budget(available_memory() + freed)
 
 
 def narrow_levels(sizes: list[int]) -> int:
@@ -128,9 +132,7 @@ class MemorySearch(MemoryLevels):
     ) -> None:
         if threads < 1:
             raise ValueError("a search needs a thread")
-        memory = memory_budget(limits)
-        if carried and limits.max_memory is None:  # their memory will be freed
-            memory += int(carried.levels.used_bytes * MEMORY_SHARE)
+        memory = memory_budget(limits, carried.levels.used_bytes if carried else 0)
         self._carried = carried if carried and carried.fits(kernel.words, memory) else None
         if carried and not self._carried:
             carried.levels.close()

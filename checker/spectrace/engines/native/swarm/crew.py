@@ -10,11 +10,12 @@ import threading
 import time
 from collections import deque
 from collections.abc import Callable, Generator, Iterable
-from concurrent.futures import Future, ThreadPoolExecutor, wait
+from concurrent.futures import Future, wait
 from dataclasses import dataclass, field
 from itertools import islice
 from typing import TypeVar
 
+from spectrace.base.threads import start_pool
 from spectrace.engines.native.searching.halt import HaltFlag
 from spectrace.engines.native.swarm.space import StateSpace
 from spectrace.engines.native.swarm.walker import Walker, WalkSettings
@@ -73,7 +74,7 @@ class Crew:
         remaining = iter(tasks)
         pending: deque[Future[R]] = deque()
         window = 1 if self._threads == 1 else self._threads * TASKS_PER_THREAD
-        pool = ThreadPoolExecutor(self._threads)
+        pool = start_pool(self._threads)
         self._cancelled.clear()
         try:
             while True:

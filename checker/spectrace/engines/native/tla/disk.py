@@ -17,7 +17,7 @@ import threading
 import time
 from bisect import bisect_right
 from collections.abc import Callable, Generator, Iterator
-from concurrent.futures import Future, ThreadPoolExecutor, wait
+from concurrent.futures import Future, wait
 from contextlib import closing, suppress
 from dataclasses import dataclass, field
 from functools import partial
@@ -29,6 +29,7 @@ from numpy.typing import NDArray
 
 from spectrace.base.deadline import MemoryLimitExceeded
 from spectrace.base.limits import Limits, Progress
+from spectrace.base.threads import start_pool
 from spectrace.engines.native.kernels import fields as k
 from spectrace.engines.native.kernels.heap import heap_fields as h
 from spectrace.engines.native.searching.checkpoint import Ids
@@ -145,9 +146,7 @@ class TlaDiskSearch(SpilledSearch):
         # A partition drops the successors that it has seen, so it must get its chunks in order.
         self._own = own = threading.local()
         unowned = list(self._parts)
-        self._pool = ThreadPoolExecutor(
-            threads, initializer=lambda: setattr(own, "part", unowned.pop())
-        )
+        self._pool = start_pool(threads, initializer=lambda: setattr(own, "part", unowned.pop()))
 
     # -- running
 

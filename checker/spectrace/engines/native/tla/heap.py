@@ -14,6 +14,7 @@ from numpy.typing import NDArray
 
 from spectrace.base.deadline import MemoryLimitExceeded
 from spectrace.base.exits import Error, Exit
+from spectrace.base.threads import measure_stack
 from spectrace.engines.native.kernels.heap import heap_fields as h
 from spectrace.engines.native.kernels.kernel_code import get_kernels
 from spectrace.engines.native.searching.memory import PAGER, Region, address_of, allocate_private
@@ -40,6 +41,7 @@ MAX_RANK = (1 << 32 - h.RANK_SHIFT) - 1
 STACK_BYTES = 1 << 26  # from here on no unit starts; a running one may need several times as much
 STACK_SLACK_BYTES = 32 * h.MAX_ITEMS
 CONTEXT_BYTES = h.MEMOS + STACK_BYTES + STACK_SLACK_BYTES  # its address space without memos
+MAX_FRAME_BYTES = 1 << 21
 THRIFTY_MEMO_BYTES = 1 << 19
 MAX_CONVERTED = 1 << 17  # entries in each cache of conversions
 
@@ -185,7 +187,9 @@ class Heap:
         self.words[h.LOCK] = _find_c_function("pthread_mutex_lock")
         self.words[h.UNLOCK] = _find_c_function("pthread_mutex_unlock")
         self.words[h.RELEASE] = _find_c_function("madvise")
-        self.words[h.RELEASE_ADVICE] = mmap.MADV_DONTNEED
+        # On macOS, MADV_DONTNEED frees nothing. No kernel needs the pages to be zeroed.
+        self.words[h.RELEASE_ADVICE] = getattr(mmap, "MADV_FREE_REUSABLE", mmap.MADV_DONTNEED)
+        self.words[h.FRAME_BYTES] = min(MAX_FRAME_BYTES, measure_stack() // 4)
         self.words[h.CLOCK] = _find_c_function("clock_gettime")
         self.words[h.CLOCK_ID] = time.CLOCK_MONOTONIC
         self.words[h.BIG_NUMBERS] = self._big_numbers.address

@@ -13,6 +13,7 @@ import llvmlite.binding as llvm
 import numpy as np
 from numpy.typing import NDArray
 
+from spectrace.base.threads import start_thread
 from spectrace.engines.native.jit.machine import create_engine, create_target_machine
 from spectrace.engines.native.kernels.heap import heap_fields as h
 from spectrace.engines.native.tla import bags, expressions, library, membership, steps
@@ -92,9 +93,8 @@ class Linker:
             self._install(_compile(module, optimise=True), busy)
 
         if self._in_background:
-            self._optimising = threading.Thread(target=install)
             with suppress(RuntimeError):  # the system allows no more threads
-                self._optimising.start()
+                self._optimising = start_thread(install, daemon=False)
                 return
         install()
 

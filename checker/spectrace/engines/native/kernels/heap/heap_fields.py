@@ -56,6 +56,7 @@ LIMIT = next(_shared)  # the bytes that objects and their table may take
 FULL = next(_shared)  # was that limit reached?
 RELEASE = next(_shared)  # the address of madvise
 RELEASE_ADVICE = next(_shared)
+FRAME_BYTES = next(_shared)  # of the processor's stack; deeper recursion is left to the reference
 CLOCK = next(_shared)  # the address of clock_gettime
 CLOCK_ID = next(_shared)
 BIG_NUMBERS = next(_shared)  # the address of their values

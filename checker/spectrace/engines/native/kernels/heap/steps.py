@@ -27,7 +27,6 @@ from .memos import (
 )
 from .values import from_number, hash_four_words, hash_words, memo_entry, unit_record
 
-FRAME_BYTES = 1 << 21  # of the processor's stack; deeper recursion is left to the reference
 MIN_PAGE_BYTES = 1 << 12
 CACHE_LINE = 64
 
@@ -146,7 +145,7 @@ def begin(c):
     """Prepares a context for a call from outside."""
     store(c, h.STATUS, 0)
     store(c, h.STACK, load(c, h.STACK_START))
-    store(c, h.FRAME_LIMIT, frame_address() - FRAME_BYTES)
+    store(c, h.FRAME_LIMIT, frame_address() - load(load(c, h.HEAP), h.FRAME_BYTES))
 
 
 # steps

@@ -1,4 +1,4 @@
-; made from 5fc6e856c04560b0fbce39d9acc695e86489d25f5c99345a569565b6298d7a37
+; made from 21550a93d00a63b52f669074a866240788bb667367fc5815b50e79229c0b1787
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @truth(i64 %0, i64 %1) nounwind {
   %3 = and i64 %1, -257
@@ -1663,7 +1663,7 @@ define noundef i64 @enter(i64 %0, i64 %1) nounwind {
   %14 = add i64 %0, 32
   %15 = inttoptr i64 %14 to ptr
   %16 = load i64, ptr %15, align 8
-  %17 = add i64 %16, 192
+  %17 = add i64 %16, 200
   %18 = inttoptr i64 %17 to ptr
   %19 = load i64, ptr %18, align 8
   %20 = shl i64 %1, 3

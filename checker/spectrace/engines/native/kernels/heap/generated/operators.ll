@@ -1,4 +1,4 @@
-; made from 412338f3155eba4978cb9ff5d39dfce8b0885049f5a2c9b27f5c4664268ed776
+; made from f75554d1ca23cc175d364904bb4c570779258a542a67d065c2fc02d80c6aabf9
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
@@ -224,7 +224,7 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br label %249
 69:
   %70 = load i64, ptr %10, align 8
-  %71 = add i64 %70, 184
+  %71 = add i64 %70, 192
   %72 = inttoptr i64 %71 to ptr
   %73 = load i64, ptr %72, align 8
   %74 = ashr i64 %12, 5
@@ -469,7 +469,7 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br label %264
 254:
   %255 = load i64, ptr %10, align 8
-  %256 = add i64 %255, 184
+  %256 = add i64 %255, 192
   %257 = inttoptr i64 %256 to ptr
   %258 = load i64, ptr %257, align 8
   %259 = ashr i64 %13, 5
@@ -768,7 +768,7 @@ define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %101 = add nsw i64 %100, 7
   %102 = and i64 %101, -8
   %103 = add nsw i64 %102, 8
-  %104 = add i64 %99, 384
+  %104 = add i64 %99, 392
   %105 = inttoptr i64 %104 to ptr
   %106 = load i64, ptr %105, align 8
   %107 = icmp eq i64 %106, 0
@@ -2364,19 +2364,19 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %23 = add i64 %0, 32
   %24 = inttoptr i64 %23 to ptr
   %25 = load i64, ptr %24, align 8
-  %26 = add i64 %25, 336
+  %26 = add i64 %25, 344
   %27 = inttoptr i64 %26 to ptr
   %28 = load i64, ptr %27, align 8
   %29 = add i64 %0, 48
   %30 = inttoptr i64 %29 to ptr
   %31 = load i64, ptr %30, align 8
-  %32 = add i64 %25, 360
+  %32 = add i64 %25, 368
   %33 = inttoptr i64 %32 to ptr
   %34 = load i64, ptr %33, align 8
   %35 = icmp slt i64 %34, 1
   br i1 %35, label %586, label %36
 36:
-  %37 = add i64 %25, 352
+  %37 = add i64 %25, 360
   %38 = inttoptr i64 %37 to ptr
   %39 = icmp eq i64 %3, 0
   %40 = add nsw i64 %0, 36471296
@@ -2424,7 +2424,7 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %75 = load i32, ptr %74, align 4
   %76 = zext i32 %75 to i64
   store i64 0, ptr %22, align 8
-  %77 = add i64 %1131, 344
+  %77 = add i64 %1131, 352
   %78 = inttoptr i64 %77 to ptr
   %79 = load i64, ptr %78, align 8
   %80 = icmp eq i64 %79, %76
@@ -2610,7 +2610,7 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %226 = load i32, ptr %225, align 4
   %227 = zext i32 %226 to i64
   store i64 0, ptr %19, align 8
-  %228 = add i64 %221, 344
+  %228 = add i64 %221, 352
   %229 = inttoptr i64 %228 to ptr
   %230 = load i64, ptr %229, align 8
   %231 = icmp eq i64 %230, %227
@@ -2870,7 +2870,7 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %423 = load i32, ptr %422, align 4
   %424 = zext i32 %423 to i64
   store i64 0, ptr %15, align 8
-  %425 = add i64 %418, 344
+  %425 = add i64 %418, 352
   %426 = inttoptr i64 %425 to ptr
   %427 = load i64, ptr %426, align 8
   %428 = icmp eq i64 %427, %424
@@ -3088,7 +3088,7 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %604 = load i32, ptr %603, align 4
   %605 = zext i32 %604 to i64
   store i64 0, ptr %13, align 8
-  %606 = add i64 %1159, 344
+  %606 = add i64 %1159, 352
   %607 = inttoptr i64 %606 to ptr
   %608 = load i64, ptr %607, align 8
   %609 = icmp eq i64 %608, %605
@@ -3275,7 +3275,7 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %757 = load i32, ptr %756, align 4
   %758 = zext i32 %757 to i64
   store i64 0, ptr %10, align 8
-  %759 = add i64 %752, 344
+  %759 = add i64 %752, 352
   %760 = inttoptr i64 %759 to ptr
   %761 = load i64, ptr %760, align 8
   %762 = icmp eq i64 %761, %758
@@ -3534,7 +3534,7 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %954 = load i32, ptr %953, align 4
   %955 = zext i32 %954 to i64
   store i64 0, ptr %6, align 8
-  %956 = add i64 %949, 344
+  %956 = add i64 %949, 352
   %957 = inttoptr i64 %956 to ptr
   %958 = load i64, ptr %957, align 8
   %959 = icmp eq i64 %958, %955

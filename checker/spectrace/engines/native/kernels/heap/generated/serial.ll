@@ -1,4 +1,4 @@
-; made from c1cdaaf0825dfb9701a9f643a4b30ad93f3b4eb7bda69e0df205f80a7c044627
+; made from 91b2a0de4a3218cf2fbc79006a32f64cc057b7e160088a3c7e4b9ec60e38377d
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define noundef i64 @index_entries(i64 %0, i64 %1) nounwind {
   %3 = add i64 %0, 64
@@ -788,42 +788,48 @@ define i64 @write_rows(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6, p
   store i64 %15, ptr %17, align 8
   %18 = tail call ptr @llvm.frameaddress.p0(i32 0)
   %19 = ptrtoint ptr %18 to i64
-  %20 = add nsw i64 %19, -2097152
-  %21 = add i64 %0, 128
-  %22 = inttoptr i64 %21 to ptr
-  store i64 %20, ptr %22, align 8
-  %23 = add nsw i64 %8, -1
-  %24 = icmp slt i64 %8, 2
-  %25 = select i1 %24, i64 0, i64 %23
-  %26 = icmp sgt i64 %25, 0
-  br i1 %26, label %27, label %41
-27:
-  %28 = add nsw i64 %6, %5
-  br label %29
-29:
-  %30 = phi i64 [ 0, %27 ], [ %31, %29 ]
-  %31 = add nuw nsw i64 %30, 1
-  %32 = mul nsw i64 %30, %4
-  %33 = add nsw i64 %32, %2
-  %34 = getelementptr i64, ptr %7, i64 %30
-  %35 = load i64, ptr %34, align 8
-  %36 = add nsw i64 %35, %5
+  %20 = add i64 %0, 32
+  %21 = inttoptr i64 %20 to ptr
+  %22 = load i64, ptr %21, align 8
+  %23 = add i64 %22, 168
+  %24 = inttoptr i64 %23 to ptr
+  %25 = load i64, ptr %24, align 8
+  %26 = sub nsw i64 %19, %25
+  %27 = add i64 %0, 128
+  %28 = inttoptr i64 %27 to ptr
+  store i64 %26, ptr %28, align 8
+  %29 = add nsw i64 %8, -1
+  %30 = icmp slt i64 %8, 2
+  %31 = select i1 %30, i64 0, i64 %29
+  %32 = icmp sgt i64 %31, 0
+  br i1 %32, label %33, label %47
+33:
+  %34 = add nsw i64 %6, %5
+  br label %35
+35:
+  %36 = phi i64 [ 0, %33 ], [ %37, %35 ]
+  %37 = add nuw nsw i64 %36, 1
+  %38 = mul nsw i64 %36, %4
+  %39 = add nsw i64 %38, %2
+  %40 = getelementptr i64, ptr %7, i64 %36
+  %41 = load i64, ptr %40, align 8
+  %42 = add nsw i64 %41, %5
   store i64 0, ptr %10, align 8
-  call fastcc void @0(ptr %10, i64 %0, i64 %1, i64 %33, i64 %3, i64 %36, i64 %28)
-  %37 = load i64, ptr %10, align 8
-  %38 = sub nsw i64 %37, %5
-  %39 = getelementptr i8, ptr %34, i64 8
-  store i64 %38, ptr %39, align 8
-  %40 = icmp eq i64 %31, %25
-  br i1 %40, label %41, label %29
-41:
-  %42 = tail call i64 @llvm.smin.i64(i64 %8, i64 0)
-  %43 = getelementptr i64, ptr %7, i64 %23
-  %44 = getelementptr i64, ptr %43, i64 %42
-  %45 = load i64, ptr %44, align 8
-  %46 = icmp slt i64 %45, %6
-  %47 = zext i1 %46 to i64
-  ret i64 %47
+  call fastcc void @0(ptr %10, i64 %0, i64 %1, i64 %39, i64 %3, i64 %42, i64 %34)
+  %43 = load i64, ptr %10, align 8
+  %44 = sub nsw i64 %43, %5
+  %45 = getelementptr i8, ptr %40, i64 8
+  store i64 %44, ptr %45, align 8
+  %46 = icmp eq i64 %37, %31
+  br i1 %46, label %47, label %35
+47:
+  %48 = tail call i64 @llvm.smin.i64(i64 %8, i64 0)
+  %49 = getelementptr i64, ptr %7, i64 %29
+  %50 = getelementptr i64, ptr %49, i64 %48
+  %51 = load i64, ptr %50, align 8
+  %52 = icmp slt i64 %51, %6
+  %53 = zext i1 %52 to i64
+  ret i64 %53
 }
 define internal fastcc void @1(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %6 = alloca i64, align 8
@@ -1017,7 +1023,7 @@ define internal fastcc void @1(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %170 = add nsw i64 %169, 7
   %171 = and i64 %170, -8
   %172 = add nsw i64 %171, 8
-  %173 = add i64 %168, 384
+  %173 = add i64 %168, 392
   %174 = inttoptr i64 %173 to ptr
   %175 = load i64, ptr %174, align 8
   %176 = icmp eq i64 %175, 0
@@ -1760,158 +1766,162 @@ define i64 @read_rows(i64 %0, i64 %1, i64 %2, ptr %3, i64 %4, i64 %5, i64 %6) no
   store i64 %13, ptr %15, align 8
   %16 = tail call ptr @llvm.frameaddress.p0(i32 0)
   %17 = ptrtoint ptr %16 to i64
-  %18 = add nsw i64 %17, -2097152
-  %19 = add i64 %0, 128
-  %20 = inttoptr i64 %19 to ptr
-  store i64 %18, ptr %20, align 8
-  %21 = add i64 %0, 32
+  %18 = add i64 %0, 32
+  %19 = inttoptr i64 %18 to ptr
+  %20 = load i64, ptr %19, align 8
+  %21 = add i64 %20, 168
   %22 = inttoptr i64 %21 to ptr
   %23 = load i64, ptr %22, align 8
-  %24 = add i64 %23, 304
-  %25 = inttoptr i64 %24 to ptr
-  %26 = load i64, ptr %25, align 8
-  %27 = sub nsw i64 %5, %26
-  %28 = shl nsw i64 %27, 1
-  %29 = load i64, ptr %15, align 8
-  %30 = icmp slt i64 %4, 1
-  br i1 %30, label %141, label %31
-31:
-  %32 = ptrtoint ptr %3 to i64
-  %33 = shl nsw i64 %5, 3
-  %34 = shl nsw i64 %26, 3
-  %35 = icmp slt i64 %27, 1
-  %36 = icmp ne i64 %6, 0
-  %37 = icmp ne i64 %26, 0
-  %38 = select i1 %36, i1 %37, i1 false
-  %39 = add i64 %0, 192
-  %40 = inttoptr i64 %39 to ptr
-  %41 = add i64 %0, 184
-  %42 = inttoptr i64 %41 to ptr
-  %43 = add i64 %0, 56
+  %24 = sub nsw i64 %17, %23
+  %25 = add i64 %0, 128
+  %26 = inttoptr i64 %25 to ptr
+  store i64 %24, ptr %26, align 8
+  %27 = load i64, ptr %19, align 8
+  %28 = add i64 %27, 312
+  %29 = inttoptr i64 %28 to ptr
+  %30 = load i64, ptr %29, align 8
+  %31 = sub nsw i64 %5, %30
+  %32 = shl nsw i64 %31, 1
+  %33 = load i64, ptr %15, align 8
+  %34 = icmp slt i64 %4, 1
+  br i1 %34, label %145, label %35
+35:
+  %36 = ptrtoint ptr %3 to i64
+  %37 = shl nsw i64 %5, 3
+  %38 = shl nsw i64 %30, 3
+  %39 = icmp slt i64 %31, 1
+  %40 = icmp ne i64 %6, 0
+  %41 = icmp ne i64 %30, 0
+  %42 = select i1 %40, i1 %41, i1 false
+  %43 = add i64 %0, 192
   %44 = inttoptr i64 %43 to ptr
-  %45 = add i64 %0, 64
+  %45 = add i64 %0, 184
   %46 = inttoptr i64 %45 to ptr
-  %47 = add i64 %0, 88
+  %47 = add i64 %0, 56
   %48 = inttoptr i64 %47 to ptr
-  br label %131
-49:
-  %50 = add nsw i64 %136, %34
-  br i1 %35, label %140, label %51
-51:
-  %52 = phi i64 [ %55, %51 ], [ 0, %49 ]
-  %53 = phi i64 [ %54, %51 ], [ %27, %49 ]
-  %54 = add nsw i64 %53, -1
-  %55 = add i64 %52, 8
-  %56 = add nsw i64 %52, %50
-  %57 = add nsw i64 %52, %29
-  %58 = inttoptr i64 %57 to ptr
-  %59 = load i64, ptr %58, align 1
-  %60 = inttoptr i64 %56 to ptr
-  store i64 %59, ptr %60, align 1
-  %61 = icmp samesign ugt i64 %53, 1
-  br i1 %61, label %51, label %140
-62:
-  %63 = load i64, ptr %22, align 8
-  %64 = add i64 %63, 288
-  %65 = inttoptr i64 %64 to ptr
-  %66 = load i64, ptr %65, align 8
-  %67 = add i64 %63, 280
-  %68 = inttoptr i64 %67 to ptr
-  %69 = load i64, ptr %68, align 8
-  %70 = add i64 %63, 336
-  %71 = inttoptr i64 %70 to ptr
-  %72 = load i64, ptr %71, align 8
-  %73 = icmp eq i64 %72, 0
-  br i1 %73, label %91, label %74
-74:
-  %75 = load i64, ptr %40, align 8
-  %76 = shl i64 %66, 2
-  %77 = add i64 %76, %50
-  %78 = inttoptr i64 %77 to ptr
-  %79 = load i32, ptr %78, align 4
-  %80 = add i64 %75, %76
-  %81 = inttoptr i64 %80 to ptr
-  store i32 %79, ptr %81, align 4
-  %82 = add i64 %63, 320
-  %83 = inttoptr i64 %82 to ptr
-  %84 = load i64, ptr %83, align 8
-  %85 = add i64 %63, 328
-  %86 = inttoptr i64 %85 to ptr
-  %87 = load i64, ptr %86, align 8
-  %88 = or i64 %87, %69
-  %89 = inttoptr i64 %84 to ptr
-  %90 = tail call i64 %89(i64 %0, i64 %50, i64 %75, i64 %88)
-  br label %91
-91:
-  %92 = phi i64 [ %75, %74 ], [ %50, %62 ]
-  %93 = icmp eq i64 %69, 0
-  br i1 %93, label %108, label %94
-94:
-  %95 = load i64, ptr %42, align 8
-  store i64 %92, ptr %44, align 8
-  store i64 %95, ptr %46, align 8
-  %96 = load i64, ptr %15, align 8
-  %97 = load i64, ptr %48, align 8
-  %98 = inttoptr i64 %97 to ptr
-  %99 = tail call i64 %98(i64 %0, i64 %69)
-  %100 = load i64, ptr %10, align 8
-  %101 = icmp eq i64 %100, 0
-  br i1 %101, label %102, label %106
-102:
-  %103 = load i64, ptr %15, align 8
-  %104 = sub nsw i64 %103, %96
-  %105 = ashr i64 %104, 2
-  br label %106
+  %49 = add i64 %0, 64
+  %50 = inttoptr i64 %49 to ptr
+  %51 = add i64 %0, 88
+  %52 = inttoptr i64 %51 to ptr
+  br label %135
+53:
+  %54 = add nsw i64 %140, %38
+  br i1 %39, label %144, label %55
+55:
+  %56 = phi i64 [ %59, %55 ], [ 0, %53 ]
+  %57 = phi i64 [ %58, %55 ], [ %31, %53 ]
+  %58 = add nsw i64 %57, -1
+  %59 = add i64 %56, 8
+  %60 = add nsw i64 %56, %54
+  %61 = add nsw i64 %56, %33
+  %62 = inttoptr i64 %61 to ptr
+  %63 = load i64, ptr %62, align 1
+  %64 = inttoptr i64 %60 to ptr
+  store i64 %63, ptr %64, align 1
+  %65 = icmp samesign ugt i64 %57, 1
+  br i1 %65, label %55, label %144
+66:
+  %67 = load i64, ptr %19, align 8
+  %68 = add i64 %67, 296
+  %69 = inttoptr i64 %68 to ptr
+  %70 = load i64, ptr %69, align 8
+  %71 = add i64 %67, 288
+  %72 = inttoptr i64 %71 to ptr
+  %73 = load i64, ptr %72, align 8
+  %74 = add i64 %67, 344
+  %75 = inttoptr i64 %74 to ptr
+  %76 = load i64, ptr %75, align 8
+  %77 = icmp eq i64 %76, 0
+  br i1 %77, label %95, label %78
+78:
+  %79 = load i64, ptr %44, align 8
+  %80 = shl i64 %70, 2
+  %81 = add i64 %80, %54
+  %82 = inttoptr i64 %81 to ptr
+  %83 = load i32, ptr %82, align 4
+  %84 = add i64 %79, %80
+  %85 = inttoptr i64 %84 to ptr
+  store i32 %83, ptr %85, align 4
+  %86 = add i64 %67, 328
+  %87 = inttoptr i64 %86 to ptr
+  %88 = load i64, ptr %87, align 8
+  %89 = add i64 %67, 336
+  %90 = inttoptr i64 %89 to ptr
+  %91 = load i64, ptr %90, align 8
+  %92 = or i64 %91, %73
+  %93 = inttoptr i64 %88 to ptr
+  %94 = tail call i64 %93(i64 %0, i64 %54, i64 %79, i64 %92)
+  br label %95
+95:
+  %96 = phi i64 [ %79, %78 ], [ %54, %66 ]
+  %97 = icmp eq i64 %73, 0
+  br i1 %97, label %112, label %98
+98:
+  %99 = load i64, ptr %46, align 8
+  store i64 %96, ptr %48, align 8
+  store i64 %99, ptr %50, align 8
+  %100 = load i64, ptr %15, align 8
+  %101 = load i64, ptr %52, align 8
+  %102 = inttoptr i64 %101 to ptr
+  %103 = tail call i64 %102(i64 %0, i64 %73)
+  %104 = load i64, ptr %10, align 8
+  %105 = icmp eq i64 %104, 0
+  br i1 %105, label %106, label %110
 106:
-  %107 = phi i64 [ %105, %102 ], [ 0, %94 ]
-  store i64 %96, ptr %15, align 8
-  br label %108
-108:
-  %109 = phi i64 [ %96, %106 ], [ %92, %91 ]
-  %110 = phi i64 [ %107, %106 ], [ %66, %91 ]
-  %111 = add i64 %63, 304
-  %112 = inttoptr i64 %111 to ptr
-  %113 = load i64, ptr %112, align 8
-  %114 = shl i64 %113, 3
-  %115 = add i64 %136, -8
-  %116 = add i64 %115, %114
-  %117 = inttoptr i64 %116 to ptr
-  store i64 0, ptr %117, align 8
-  %118 = icmp slt i64 %110, 1
-  br i1 %118, label %129, label %119
-119:
-  %120 = phi i64 [ %121, %119 ], [ 0, %108 ]
-  %121 = add nuw nsw i64 %120, 1
-  %122 = shl i64 %120, 2
-  %123 = add i64 %122, %109
-  %124 = inttoptr i64 %123 to ptr
-  %125 = load i32, ptr %124, align 4
-  %126 = add i64 %122, %136
-  %127 = inttoptr i64 %126 to ptr
-  store i32 %125, ptr %127, align 4
-  %128 = icmp eq i64 %110, %121
-  br i1 %128, label %129, label %119
-129:
-  %130 = icmp eq i64 %134, %4
-  br i1 %130, label %141, label %131
-131:
-  %132 = phi i64 [ %2, %31 ], [ %137, %129 ]
-  %133 = phi i64 [ 0, %31 ], [ %134, %129 ]
-  %134 = add nuw nsw i64 %133, 1
-  %135 = mul nsw i64 %33, %133
-  %136 = add nsw i64 %135, %32
+  %107 = load i64, ptr %15, align 8
+  %108 = sub nsw i64 %107, %100
+  %109 = ashr i64 %108, 2
+  br label %110
+110:
+  %111 = phi i64 [ %109, %106 ], [ 0, %98 ]
+  store i64 %100, ptr %15, align 8
+  br label %112
+112:
+  %113 = phi i64 [ %100, %110 ], [ %96, %95 ]
+  %114 = phi i64 [ %111, %110 ], [ %70, %95 ]
+  %115 = add i64 %67, 312
+  %116 = inttoptr i64 %115 to ptr
+  %117 = load i64, ptr %116, align 8
+  %118 = shl i64 %117, 3
+  %119 = add i64 %140, -8
+  %120 = add i64 %119, %118
+  %121 = inttoptr i64 %120 to ptr
+  store i64 0, ptr %121, align 8
+  %122 = icmp slt i64 %114, 1
+  br i1 %122, label %133, label %123
+123:
+  %124 = phi i64 [ %125, %123 ], [ 0, %112 ]
+  %125 = add nuw nsw i64 %124, 1
+  %126 = shl i64 %124, 2
+  %127 = add i64 %126, %113
+  %128 = inttoptr i64 %127 to ptr
+  %129 = load i32, ptr %128, align 4
+  %130 = add i64 %126, %140
+  %131 = inttoptr i64 %130 to ptr
+  store i32 %129, ptr %131, align 4
+  %132 = icmp eq i64 %114, %125
+  br i1 %132, label %133, label %123
+133:
+  %134 = icmp eq i64 %138, %4
+  br i1 %134, label %145, label %135
+135:
+  %136 = phi i64 [ %2, %35 ], [ %141, %133 ]
+  %137 = phi i64 [ 0, %35 ], [ %138, %133 ]
+  %138 = add nuw nsw i64 %137, 1
+  %139 = mul nsw i64 %37, %137
+  %140 = add nsw i64 %139, %36
   store i64 0, ptr %8, align 8
-  call fastcc void @1(ptr %8, i64 %0, i64 %1, i64 %132, i64 %28)
-  %137 = load i64, ptr %8, align 8
-  store i64 %29, ptr %15, align 8
-  %138 = load i64, ptr %10, align 8
-  %139 = icmp eq i64 %138, 0
-  br i1 %139, label %49, label %141
-140:
-  br i1 %38, label %62, label %129
-141:
+  call fastcc void @1(ptr %8, i64 %0, i64 %1, i64 %136, i64 %32)
+  %141 = load i64, ptr %8, align 8
+  store i64 %33, ptr %15, align 8
   %142 = load i64, ptr %10, align 8
-  ret i64 %142
+  %143 = icmp eq i64 %142, 0
+  br i1 %143, label %53, label %145
+144:
+  br i1 %42, label %66, label %133
+145:
+  %146 = load i64, ptr %10, align 8
+  ret i64 %146
 }
 define i64 @find_violation(i64 %0, ptr %1, i64 %2, i64 %3) nounwind {
   %5 = add i64 %0, 40
@@ -1925,65 +1935,69 @@ define i64 @find_violation(i64 %0, ptr %1, i64 %2, i64 %3) nounwind {
   store i64 %9, ptr %11, align 8
   %12 = tail call ptr @llvm.frameaddress.p0(i32 0)
   %13 = ptrtoint ptr %12 to i64
-  %14 = add nsw i64 %13, -2097152
-  %15 = add i64 %0, 128
-  %16 = inttoptr i64 %15 to ptr
-  store i64 %14, ptr %16, align 8
-  %17 = add i64 %0, 32
+  %14 = add i64 %0, 32
+  %15 = inttoptr i64 %14 to ptr
+  %16 = load i64, ptr %15, align 8
+  %17 = add i64 %16, 168
   %18 = inttoptr i64 %17 to ptr
   %19 = load i64, ptr %18, align 8
-  %20 = ptrtoint ptr %1 to i64
-  %21 = add i64 %19, 304
+  %20 = sub nsw i64 %13, %19
+  %21 = add i64 %0, 128
   %22 = inttoptr i64 %21 to ptr
-  %23 = load i64, ptr %22, align 8
-  %24 = tail call i64 @llvm.smax.i64(i64 %2, i64 0)
-  %25 = add i64 %0, 184
+  store i64 %20, ptr %22, align 8
+  %23 = load i64, ptr %15, align 8
+  %24 = ptrtoint ptr %1 to i64
+  %25 = add i64 %23, 312
   %26 = inttoptr i64 %25 to ptr
-  %27 = add i64 %0, 56
-  %28 = inttoptr i64 %27 to ptr
-  %29 = add i64 %0, 64
+  %27 = load i64, ptr %26, align 8
+  %28 = tail call i64 @llvm.smax.i64(i64 %2, i64 0)
+  %29 = add i64 %0, 184
   %30 = inttoptr i64 %29 to ptr
-  %31 = add i64 %19, 240
+  %31 = add i64 %0, 56
   %32 = inttoptr i64 %31 to ptr
-  %33 = add i64 %0, 88
+  %33 = add i64 %0, 64
   %34 = inttoptr i64 %33 to ptr
-  br label %35
-35:
-  %36 = phi i64 [ 0, %4 ], [ %39, %47 ]
-  %37 = icmp eq i64 %36, %24
-  br i1 %37, label %59, label %38
-38:
-  %39 = add nuw i64 %36, 1
-  %40 = mul i64 %36, %3
-  %41 = add i64 %40, %23
-  %42 = shl i64 %41, 3
-  %43 = add i64 %42, %20
-  %44 = load i64, ptr %26, align 8
-  store i64 %43, ptr %28, align 8
-  store i64 %44, ptr %30, align 8
-  %45 = load i64, ptr %32, align 8
-  %46 = icmp eq i64 %45, 0
-  br i1 %46, label %47, label %50
-47:
-  %48 = load i64, ptr %6, align 8
-  %49 = icmp eq i64 %48, 0
-  br i1 %49, label %35, label %59
-50:
-  %51 = load i64, ptr %34, align 8
-  %52 = inttoptr i64 %51 to ptr
-  %53 = tail call i64 %52(i64 %0, i64 %45)
-  %54 = and i64 %53, -257
-  %55 = icmp eq i64 %54, 2
-  br i1 %55, label %57, label %56
-56:
+  %35 = add i64 %23, 248
+  %36 = inttoptr i64 %35 to ptr
+  %37 = add i64 %0, 88
+  %38 = inttoptr i64 %37 to ptr
+  br label %39
+39:
+  %40 = phi i64 [ 0, %4 ], [ %43, %51 ]
+  %41 = icmp eq i64 %40, %28
+  br i1 %41, label %63, label %42
+42:
+  %43 = add nuw i64 %40, 1
+  %44 = mul i64 %40, %3
+  %45 = add i64 %44, %27
+  %46 = shl i64 %45, 3
+  %47 = add i64 %46, %24
+  %48 = load i64, ptr %30, align 8
+  store i64 %47, ptr %32, align 8
+  store i64 %48, ptr %34, align 8
+  %49 = load i64, ptr %36, align 8
+  %50 = icmp eq i64 %49, 0
+  br i1 %50, label %51, label %54
+51:
+  %52 = load i64, ptr %6, align 8
+  %53 = icmp eq i64 %52, 0
+  br i1 %53, label %39, label %63
+54:
+  %55 = load i64, ptr %38, align 8
+  %56 = inttoptr i64 %55 to ptr
+  %57 = tail call i64 %56(i64 %0, i64 %49)
+  %58 = and i64 %57, -257
+  %59 = icmp eq i64 %58, 2
+  br i1 %59, label %61, label %60
+60:
   store i64 2, ptr %6, align 8
-  br label %57
-57:
-  %58 = icmp eq i64 %53, 258
-  br i1 %58, label %47, label %59
-59:
-  %60 = phi i64 [ %36, %47 ], [ %36, %57 ], [ -1, %35 ]
-  ret i64 %60
+  br label %61
+61:
+  %62 = icmp eq i64 %57, 258
+  br i1 %62, label %51, label %63
+63:
+  %64 = phi i64 [ %40, %51 ], [ %40, %61 ], [ -1, %39 ]
+  ret i64 %64
 }
 declare i64 @llvm.smin.i64(i64, i64)
 declare i8 @llvm.cttz.i8(i8, i1 immarg)

@@ -1,4 +1,4 @@
-; made from 0f7c32ffebc174d13455a378134b3b5966cc17aafcd4fdd7e38829b6f12fae78
+; made from 31e32faeb3470a10f7995a6d731f40ecccbe63b3fa5616081395b53c6bb60dc7
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 declare ptr @llvm.frameaddress.p0(i32 immarg)
 define i64 @run(i64 %0, i64 %1) nounwind {
@@ -27,7 +27,7 @@ define i64 @run(i64 %0, i64 %1) nounwind {
   %21 = load i64, ptr %20, align 8
   %22 = add nsw i64 %21, 1
   store i64 %22, ptr %20, align 8
-  %23 = add i64 %10, 192
+  %23 = add i64 %10, 200
   %24 = inttoptr i64 %23 to ptr
   %25 = load i64, ptr %24, align 8
   %26 = shl i64 %1, 3
@@ -64,7 +64,7 @@ define i64 @run(i64 %0, i64 %1) nounwind {
   br label %52
 52:
   store i64 2, ptr %4, align 8
-  %53 = add i64 %10, 208
+  %53 = add i64 %10, 216
   %54 = inttoptr i64 %53 to ptr
   %55 = load i64, ptr %54, align 8
   %56 = inttoptr i64 %55 to ptr
@@ -81,7 +81,7 @@ define i64 @remember(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nou
   %10 = add i64 %0, 32
   %11 = inttoptr i64 %10 to ptr
   %12 = load i64, ptr %11, align 8
-  %13 = add i64 %12, 200
+  %13 = add i64 %12, 208
   %14 = inttoptr i64 %13 to ptr
   %15 = load i64, ptr %14, align 8
   %16 = shl i64 %1, 3
@@ -128,10 +128,10 @@ define i64 @remember(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nou
   %50 = add i64 %0, 32
   %51 = inttoptr i64 %50 to ptr
   %52 = load i64, ptr %51, align 8
-  %53 = add i64 %52, 168
+  %53 = add i64 %52, 176
   %54 = inttoptr i64 %53 to ptr
   %55 = load i64, ptr %54, align 8
-  %56 = add i64 %52, 176
+  %56 = add i64 %52, 184
   %57 = inttoptr i64 %56 to ptr
   %58 = load i64, ptr %57, align 8
   %59 = add i64 %0, 160
@@ -143,10 +143,10 @@ define i64 @remember(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nou
   %65 = inttoptr i64 %64 to ptr
   %66 = load i64, ptr %65, align 8
   %67 = load i64, ptr %51, align 8
-  %68 = add i64 %67, 168
+  %68 = add i64 %67, 176
   %69 = inttoptr i64 %68 to ptr
   %70 = load i64, ptr %69, align 8
-  %71 = add i64 %67, 176
+  %71 = add i64 %67, 184
   %72 = inttoptr i64 %71 to ptr
   %73 = load i64, ptr %72, align 8
   %74 = inttoptr i64 %70 to ptr
@@ -265,7 +265,7 @@ define i64 @remember(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nou
   %174 = load i64, ptr %173, align 8
   %175 = add nsw i64 %174, 1
   store i64 %175, ptr %173, align 8
-  %176 = add i64 %165, 192
+  %176 = add i64 %165, 200
   %177 = inttoptr i64 %176 to ptr
   %178 = load i64, ptr %177, align 8
   %179 = shl i64 %1, 3
@@ -302,7 +302,7 @@ define i64 @remember(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nou
   br label %205
 205:
   store i64 2, ptr %159, align 8
-  %206 = add i64 %165, 208
+  %206 = add i64 %165, 216
   %207 = inttoptr i64 %206 to ptr
   %208 = load i64, ptr %207, align 8
   %209 = inttoptr i64 %208 to ptr
@@ -331,10 +331,10 @@ define i64 @remember(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nou
   %228 = add i64 %0, 32
   %229 = inttoptr i64 %228 to ptr
   %230 = load i64, ptr %229, align 8
-  %231 = add i64 %230, 168
+  %231 = add i64 %230, 176
   %232 = inttoptr i64 %231 to ptr
   %233 = load i64, ptr %232, align 8
-  %234 = add i64 %230, 176
+  %234 = add i64 %230, 184
   %235 = inttoptr i64 %234 to ptr
   %236 = load i64, ptr %235, align 8
   %237 = add i64 %0, 160
@@ -799,13 +799,13 @@ define noundef i64 @emit(i64 %0) nounwind {
   %37 = icmp eq i64 %12, 0
   br i1 %37, label %172, label %38
 38:
-  %39 = add i64 %9, 376
+  %39 = add i64 %9, 384
   %40 = inttoptr i64 %39 to ptr
   %41 = load i64, ptr %40, align 8
   %42 = icmp eq i64 %41, 0
   br i1 %42, label %172, label %43
 43:
-  %44 = add i64 %9, 296
+  %44 = add i64 %9, 304
   %45 = inttoptr i64 %44 to ptr
   %46 = load i64, ptr %45, align 8
   %47 = icmp sgt i64 %46, 3
@@ -930,7 +930,7 @@ define noundef i64 @emit(i64 %0) nounwind {
   br i1 %157, label %158, label %439
 158:
   store i64 1, ptr %147, align 8
-  %159 = add i64 %9, 256
+  %159 = add i64 %9, 264
   %160 = inttoptr i64 %159 to ptr
   %161 = load i64, ptr %160, align 8
   %162 = icmp eq i64 %161, 0
@@ -954,7 +954,7 @@ define noundef i64 @emit(i64 %0) nounwind {
   %175 = add i64 %0, 64
   %176 = inttoptr i64 %175 to ptr
   store i64 %18, ptr %176, align 8
-  %177 = add i64 %9, 264
+  %177 = add i64 %9, 272
   %178 = inttoptr i64 %177 to ptr
   %179 = load i64, ptr %178, align 8
   %180 = icmp eq i64 %179, 0
@@ -962,7 +962,7 @@ define noundef i64 @emit(i64 %0) nounwind {
 181:
   store i64 %12, ptr %174, align 8
   store i64 %15, ptr %176, align 8
-  %182 = add i64 %9, 272
+  %182 = add i64 %9, 280
   %183 = inttoptr i64 %182 to ptr
   %184 = load i64, ptr %183, align 8
   %185 = icmp eq i64 %184, 0
@@ -984,10 +984,10 @@ define noundef i64 @emit(i64 %0) nounwind {
   %198 = icmp slt i64 %193, %197
   br i1 %198, label %199, label %339
 199:
-  %200 = add i64 %190, 304
+  %200 = add i64 %190, 312
   %201 = inttoptr i64 %200 to ptr
   %202 = load i64, ptr %201, align 8
-  %203 = add i64 %190, 296
+  %203 = add i64 %190, 304
   %204 = inttoptr i64 %203 to ptr
   %205 = load i64, ptr %204, align 8
   %206 = add i64 %0, 208
@@ -1060,13 +1060,13 @@ define noundef i64 @emit(i64 %0) nounwind {
   br i1 %260, label %339, label %261
 261:
   %262 = load i64, ptr %8, align 8
-  %263 = add i64 %262, 288
+  %263 = add i64 %262, 296
   %264 = inttoptr i64 %263 to ptr
   %265 = load i64, ptr %264, align 8
-  %266 = add i64 %262, 280
+  %266 = add i64 %262, 288
   %267 = inttoptr i64 %266 to ptr
   %268 = load i64, ptr %267, align 8
-  %269 = add i64 %262, 336
+  %269 = add i64 %262, 344
   %270 = inttoptr i64 %269 to ptr
   %271 = load i64, ptr %270, align 8
   %272 = icmp eq i64 %271, 0
@@ -1082,10 +1082,10 @@ define noundef i64 @emit(i64 %0) nounwind {
   %281 = add i64 %276, %277
   %282 = inttoptr i64 %281 to ptr
   store i32 %280, ptr %282, align 4
-  %283 = add i64 %262, 320
+  %283 = add i64 %262, 328
   %284 = inttoptr i64 %283 to ptr
   %285 = load i64, ptr %284, align 8
-  %286 = add i64 %262, 328
+  %286 = add i64 %262, 336
   %287 = inttoptr i64 %286 to ptr
   %288 = load i64, ptr %287, align 8
   %289 = or i64 %288, %268
@@ -1123,7 +1123,7 @@ define noundef i64 @emit(i64 %0) nounwind {
 313:
   %314 = phi i64 [ %312, %311 ], [ %265, %292 ]
   %315 = phi i64 [ %299, %311 ], [ %293, %292 ]
-  %316 = add i64 %262, 304
+  %316 = add i64 %262, 312
   %317 = inttoptr i64 %316 to ptr
   %318 = load i64, ptr %317, align 8
   %319 = shl i64 %318, 3
@@ -1170,7 +1170,7 @@ define noundef i64 @emit(i64 %0) nounwind {
   store i64 %18, ptr %176, align 8
   br i1 %340, label %367, label %351
 351:
-  %352 = add i64 %9, 240
+  %352 = add i64 %9, 248
   %353 = inttoptr i64 %352 to ptr
   %354 = load i64, ptr %353, align 8
   %355 = icmp eq i64 %354, 0
@@ -1200,7 +1200,7 @@ define noundef i64 @emit(i64 %0) nounwind {
 370:
   br i1 %368, label %371, label %388
 371:
-  %372 = select i1 %37, i64 248, i64 256
+  %372 = select i1 %37, i64 256, i64 264
   %373 = add i64 %372, %9
   %374 = inttoptr i64 %373 to ptr
   %375 = load i64, ptr %374, align 8
@@ -1306,7 +1306,7 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %9 = icmp eq i64 %2, 0
   br i1 %9, label %16, label %10
 10:
-  %11 = add i64 %8, 304
+  %11 = add i64 %8, 312
   %12 = inttoptr i64 %11 to ptr
   %13 = load i64, ptr %12, align 8
   %14 = shl nsw i64 %13, 3
@@ -1334,233 +1334,242 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   store i64 %28, ptr %30, align 8
   %31 = tail call ptr @llvm.frameaddress.p0(i32 0)
   %32 = ptrtoint ptr %31 to i64
-  %33 = add nsw i64 %32, -2097152
-  %34 = add i64 %1, 128
+  %33 = load i64, ptr %7, align 8
+  %34 = add i64 %33, 168
   %35 = inttoptr i64 %34 to ptr
-  store i64 %33, ptr %35, align 8
-  %36 = load i64, ptr %7, align 8
-  %37 = load i64, ptr %19, align 8
-  %38 = add i64 %1, 176
+  %36 = load i64, ptr %35, align 8
+  %37 = sub nsw i64 %32, %36
+  %38 = add i64 %1, 128
   %39 = inttoptr i64 %38 to ptr
-  %40 = load i64, ptr %39, align 8
-  %41 = icmp eq i64 %37, 0
-  br i1 %41, label %42, label %54
-42:
-  %43 = add i64 %1, 184
-  %44 = inttoptr i64 %43 to ptr
-  %45 = load i64, ptr %44, align 8
-  %46 = add i64 %1, 56
-  %47 = inttoptr i64 %46 to ptr
-  store i64 %40, ptr %47, align 8
-  %48 = add i64 %1, 64
-  %49 = inttoptr i64 %48 to ptr
-  store i64 %45, ptr %49, align 8
-  %50 = add i64 %36, 312
+  store i64 %37, ptr %39, align 8
+  %40 = load i64, ptr %7, align 8
+  %41 = load i64, ptr %19, align 8
+  %42 = add i64 %1, 176
+  %43 = inttoptr i64 %42 to ptr
+  %44 = load i64, ptr %43, align 8
+  %45 = icmp eq i64 %41, 0
+  br i1 %45, label %46, label %58
+46:
+  %47 = add i64 %1, 184
+  %48 = inttoptr i64 %47 to ptr
+  %49 = load i64, ptr %48, align 8
+  %50 = add i64 %1, 56
   %51 = inttoptr i64 %50 to ptr
-  %52 = load i64, ptr %51, align 8
-  %53 = icmp eq i64 %52, 0
-  br i1 %53, label %82, label %63
-54:
-  %55 = add i64 %1, 56
-  %56 = inttoptr i64 %55 to ptr
-  store i64 %37, ptr %56, align 8
-  %57 = add i64 %1, 64
-  %58 = inttoptr i64 %57 to ptr
-  store i64 %40, ptr %58, align 8
-  %59 = add i64 %36, 312
+  store i64 %44, ptr %51, align 8
+  %52 = add i64 %1, 64
+  %53 = inttoptr i64 %52 to ptr
+  store i64 %49, ptr %53, align 8
+  %54 = add i64 %40, 320
+  %55 = inttoptr i64 %54 to ptr
+  %56 = load i64, ptr %55, align 8
+  %57 = icmp eq i64 %56, 0
+  br i1 %57, label %86, label %67
+58:
+  %59 = add i64 %1, 56
   %60 = inttoptr i64 %59 to ptr
-  %61 = load i64, ptr %60, align 8
-  %62 = icmp eq i64 %61, 0
-  br i1 %62, label %82, label %68
-63:
-  %64 = add i64 %36, 288
-  %65 = inttoptr i64 %64 to ptr
-  %66 = load i64, ptr %65, align 8
-  %67 = shl i64 %66, 2
-  br label %77
-68:
-  %69 = add i64 %36, 288
-  %70 = inttoptr i64 %69 to ptr
-  %71 = load i64, ptr %70, align 8
-  %72 = shl i64 %71, 2
-  %73 = add i64 %72, %37
+  store i64 %41, ptr %60, align 8
+  %61 = add i64 %1, 64
+  %62 = inttoptr i64 %61 to ptr
+  store i64 %44, ptr %62, align 8
+  %63 = add i64 %40, 320
+  %64 = inttoptr i64 %63 to ptr
+  %65 = load i64, ptr %64, align 8
+  %66 = icmp eq i64 %65, 0
+  br i1 %66, label %86, label %72
+67:
+  %68 = add i64 %40, 296
+  %69 = inttoptr i64 %68 to ptr
+  %70 = load i64, ptr %69, align 8
+  %71 = shl i64 %70, 2
+  br label %81
+72:
+  %73 = add i64 %40, 296
   %74 = inttoptr i64 %73 to ptr
-  %75 = load i32, ptr %74, align 4
-  %76 = add i32 %75, 2
-  br label %77
-77:
-  %78 = phi i64 [ %67, %63 ], [ %72, %68 ]
-  %79 = phi i32 [ 3, %63 ], [ %76, %68 ]
-  %80 = add i64 %78, %40
-  %81 = inttoptr i64 %80 to ptr
-  store i32 %79, ptr %81, align 4
-  br label %82
-82:
-  %83 = add i64 %1, 72
-  %84 = inttoptr i64 %83 to ptr
-  store i64 1, ptr %84, align 8
-  %85 = add i64 %1, 80
-  %86 = inttoptr i64 %85 to ptr
-  store i64 0, ptr %86, align 8
-  %87 = add i64 %1, 232
+  %75 = load i64, ptr %74, align 8
+  %76 = shl i64 %75, 2
+  %77 = add i64 %76, %41
+  %78 = inttoptr i64 %77 to ptr
+  %79 = load i32, ptr %78, align 4
+  %80 = add i32 %79, 2
+  br label %81
+81:
+  %82 = phi i64 [ %71, %67 ], [ %76, %72 ]
+  %83 = phi i32 [ 3, %67 ], [ %80, %72 ]
+  %84 = add i64 %82, %44
+  %85 = inttoptr i64 %84 to ptr
+  store i32 %83, ptr %85, align 4
+  br label %86
+86:
+  %87 = add i64 %1, 72
   %88 = inttoptr i64 %87 to ptr
-  store i64 0, ptr %88, align 8
-  %89 = add i64 %1, 240
+  store i64 1, ptr %88, align 8
+  %89 = add i64 %1, 80
   %90 = inttoptr i64 %89 to ptr
   store i64 0, ptr %90, align 8
-  %91 = add i64 %1, 248
+  %91 = add i64 %1, 232
   %92 = inttoptr i64 %91 to ptr
   store i64 0, ptr %92, align 8
-  %93 = add i64 %1, 256
+  %93 = add i64 %1, 240
   %94 = inttoptr i64 %93 to ptr
   store i64 0, ptr %94, align 8
-  %95 = add i64 %1, 264
+  %95 = add i64 %1, 248
   %96 = inttoptr i64 %95 to ptr
   store i64 0, ptr %96, align 8
-  %97 = add i64 %36, 368
+  %97 = add i64 %1, 256
   %98 = inttoptr i64 %97 to ptr
-  %99 = load i64, ptr %98, align 8
-  %100 = icmp slt i64 %99, 1
-  br i1 %100, label %181, label %101
-101:
-  %102 = add i64 %1, 272
-  %103 = inttoptr i64 %102 to ptr
-  br label %104
-104:
-  %105 = phi i64 [ 0, %101 ], [ %106, %104 ]
-  %106 = add nuw nsw i64 %105, 1
-  %107 = shl i64 %105, 3
-  %108 = load i64, ptr %103, align 8
-  %109 = add i64 %108, %107
-  %110 = inttoptr i64 %109 to ptr
-  store i64 0, ptr %110, align 8
-  %111 = icmp eq i64 %106, %99
-  br i1 %111, label %181, label %104
-112:
-  %113 = phi i8 [ %205, %196 ], [ 1, %181 ], [ 0, %114 ]
-  store i8 %113, ptr %0, align 1
+  store i64 0, ptr %98, align 8
+  %99 = add i64 %1, 264
+  %100 = inttoptr i64 %99 to ptr
+  store i64 0, ptr %100, align 8
+  %101 = add i64 %40, 376
+  %102 = inttoptr i64 %101 to ptr
+  %103 = load i64, ptr %102, align 8
+  %104 = icmp slt i64 %103, 1
+  br i1 %104, label %190, label %105
+105:
+  %106 = add i64 %1, 272
+  %107 = inttoptr i64 %106 to ptr
+  br label %108
+108:
+  %109 = phi i64 [ 0, %105 ], [ %110, %108 ]
+  %110 = add nuw nsw i64 %109, 1
+  %111 = shl i64 %109, 3
+  %112 = load i64, ptr %107, align 8
+  %113 = add i64 %112, %111
+  %114 = inttoptr i64 %113 to ptr
+  store i64 0, ptr %114, align 8
+  %115 = icmp eq i64 %110, %103
+  br i1 %115, label %190, label %108
+116:
+  %117 = phi i8 [ %214, %205 ], [ 1, %190 ], [ 0, %118 ]
+  store i8 %117, ptr %0, align 1
   ret void
-114:
-  %115 = add i64 %8, 64
-  %116 = inttoptr i64 %115 to ptr
-  %117 = load i64, ptr %116, align 8
-  %118 = icmp eq i64 %117, 0
-  br i1 %118, label %119, label %112
-119:
+118:
+  %119 = add i64 %8, 64
+  %120 = inttoptr i64 %119 to ptr
+  %121 = load i64, ptr %120, align 8
+  %122 = icmp eq i64 %121, 0
+  br i1 %122, label %123, label %116
+123:
   store i64 0, ptr %25, align 8
-  %120 = load i64, ptr %27, align 8
-  store i64 %120, ptr %30, align 8
-  store i64 %33, ptr %35, align 8
-  %121 = load i64, ptr %7, align 8
-  %122 = load i64, ptr %19, align 8
-  %123 = load i64, ptr %39, align 8
-  %124 = icmp eq i64 %122, 0
-  br i1 %124, label %125, label %137
-125:
-  %126 = add i64 %1, 184
+  %124 = load i64, ptr %27, align 8
+  store i64 %124, ptr %30, align 8
+  %125 = load i64, ptr %7, align 8
+  %126 = add i64 %125, 168
   %127 = inttoptr i64 %126 to ptr
   %128 = load i64, ptr %127, align 8
-  %129 = add i64 %1, 56
-  %130 = inttoptr i64 %129 to ptr
-  store i64 %123, ptr %130, align 8
-  %131 = add i64 %1, 64
-  %132 = inttoptr i64 %131 to ptr
-  store i64 %128, ptr %132, align 8
-  %133 = add i64 %121, 312
-  %134 = inttoptr i64 %133 to ptr
-  %135 = load i64, ptr %134, align 8
-  %136 = icmp eq i64 %135, 0
-  br i1 %136, label %165, label %146
-137:
+  %129 = sub nsw i64 %32, %128
+  store i64 %129, ptr %39, align 8
+  %130 = load i64, ptr %7, align 8
+  %131 = load i64, ptr %19, align 8
+  %132 = load i64, ptr %43, align 8
+  %133 = icmp eq i64 %131, 0
+  br i1 %133, label %134, label %146
+134:
+  %135 = add i64 %1, 184
+  %136 = inttoptr i64 %135 to ptr
+  %137 = load i64, ptr %136, align 8
   %138 = add i64 %1, 56
   %139 = inttoptr i64 %138 to ptr
-  store i64 %122, ptr %139, align 8
+  store i64 %132, ptr %139, align 8
   %140 = add i64 %1, 64
   %141 = inttoptr i64 %140 to ptr
-  store i64 %123, ptr %141, align 8
-  %142 = add i64 %121, 312
+  store i64 %137, ptr %141, align 8
+  %142 = add i64 %130, 320
   %143 = inttoptr i64 %142 to ptr
   %144 = load i64, ptr %143, align 8
   %145 = icmp eq i64 %144, 0
-  br i1 %145, label %165, label %151
+  br i1 %145, label %174, label %155
 146:
-  %147 = add i64 %121, 288
+  %147 = add i64 %1, 56
   %148 = inttoptr i64 %147 to ptr
-  %149 = load i64, ptr %148, align 8
-  %150 = shl i64 %149, 2
-  br label %160
-151:
-  %152 = add i64 %121, 288
-  %153 = inttoptr i64 %152 to ptr
-  %154 = load i64, ptr %153, align 8
-  %155 = shl i64 %154, 2
-  %156 = add i64 %155, %122
+  store i64 %131, ptr %148, align 8
+  %149 = add i64 %1, 64
+  %150 = inttoptr i64 %149 to ptr
+  store i64 %132, ptr %150, align 8
+  %151 = add i64 %130, 320
+  %152 = inttoptr i64 %151 to ptr
+  %153 = load i64, ptr %152, align 8
+  %154 = icmp eq i64 %153, 0
+  br i1 %154, label %174, label %160
+155:
+  %156 = add i64 %130, 296
   %157 = inttoptr i64 %156 to ptr
-  %158 = load i32, ptr %157, align 4
-  %159 = add i32 %158, 2
-  br label %160
+  %158 = load i64, ptr %157, align 8
+  %159 = shl i64 %158, 2
+  br label %169
 160:
-  %161 = phi i64 [ %150, %146 ], [ %155, %151 ]
-  %162 = phi i32 [ 3, %146 ], [ %159, %151 ]
-  %163 = add i64 %161, %123
-  %164 = inttoptr i64 %163 to ptr
-  store i32 %162, ptr %164, align 4
-  br label %165
-165:
-  store i64 1, ptr %84, align 8
-  store i64 0, ptr %86, align 8
-  store i64 0, ptr %88, align 8
+  %161 = add i64 %130, 296
+  %162 = inttoptr i64 %161 to ptr
+  %163 = load i64, ptr %162, align 8
+  %164 = shl i64 %163, 2
+  %165 = add i64 %164, %131
+  %166 = inttoptr i64 %165 to ptr
+  %167 = load i32, ptr %166, align 4
+  %168 = add i32 %167, 2
+  br label %169
+169:
+  %170 = phi i64 [ %159, %155 ], [ %164, %160 ]
+  %171 = phi i32 [ 3, %155 ], [ %168, %160 ]
+  %172 = add i64 %170, %132
+  %173 = inttoptr i64 %172 to ptr
+  store i32 %171, ptr %173, align 4
+  br label %174
+174:
+  store i64 1, ptr %88, align 8
   store i64 0, ptr %90, align 8
   store i64 0, ptr %92, align 8
   store i64 0, ptr %94, align 8
   store i64 0, ptr %96, align 8
-  %166 = add i64 %121, 368
-  %167 = inttoptr i64 %166 to ptr
-  %168 = load i64, ptr %167, align 8
-  %169 = icmp slt i64 %168, 1
-  br i1 %169, label %196, label %170
-170:
-  %171 = add i64 %1, 272
-  %172 = inttoptr i64 %171 to ptr
-  br label %173
-173:
-  %174 = phi i64 [ 0, %170 ], [ %175, %173 ]
-  %175 = add nuw nsw i64 %174, 1
-  %176 = shl i64 %174, 3
-  %177 = load i64, ptr %172, align 8
-  %178 = add i64 %177, %176
-  %179 = inttoptr i64 %178 to ptr
-  store i64 0, ptr %179, align 8
-  %180 = icmp eq i64 %175, %168
-  br i1 %180, label %196, label %173
-181:
-  %182 = select i1 %9, i64 224, i64 232
-  %183 = add i64 %8, %182
-  %184 = inttoptr i64 %183 to ptr
-  %185 = load i64, ptr %184, align 8
-  %186 = add i64 %1, 88
-  %187 = inttoptr i64 %186 to ptr
-  %188 = load i64, ptr %187, align 8
-  %189 = inttoptr i64 %188 to ptr
-  %190 = tail call i64 %189(i64 %1, i64 %185)
-  %191 = load i64, ptr %25, align 8
-  %192 = icmp ne i64 %191, 0
-  %193 = and i64 %191, 4
-  %194 = icmp eq i64 %193, 0
-  %195 = and i1 %192, %194
-  br i1 %195, label %114, label %112
-196:
-  store i64 2, ptr %25, align 8
-  %197 = add i64 %8, 216
+  store i64 0, ptr %98, align 8
+  store i64 0, ptr %100, align 8
+  %175 = add i64 %130, 376
+  %176 = inttoptr i64 %175 to ptr
+  %177 = load i64, ptr %176, align 8
+  %178 = icmp slt i64 %177, 1
+  br i1 %178, label %205, label %179
+179:
+  %180 = add i64 %1, 272
+  %181 = inttoptr i64 %180 to ptr
+  br label %182
+182:
+  %183 = phi i64 [ 0, %179 ], [ %184, %182 ]
+  %184 = add nuw nsw i64 %183, 1
+  %185 = shl i64 %183, 3
+  %186 = load i64, ptr %181, align 8
+  %187 = add i64 %186, %185
+  %188 = inttoptr i64 %187 to ptr
+  store i64 0, ptr %188, align 8
+  %189 = icmp eq i64 %184, %177
+  br i1 %189, label %205, label %182
+190:
+  %191 = select i1 %9, i64 232, i64 240
+  %192 = add i64 %8, %191
+  %193 = inttoptr i64 %192 to ptr
+  %194 = load i64, ptr %193, align 8
+  %195 = add i64 %1, 88
+  %196 = inttoptr i64 %195 to ptr
+  %197 = load i64, ptr %196, align 8
   %198 = inttoptr i64 %197 to ptr
-  %199 = load i64, ptr %198, align 8
-  %200 = inttoptr i64 %199 to ptr
-  %201 = tail call i64 %200(i64 %1)
-  %202 = load i64, ptr %25, align 8
-  %203 = and i64 %202, 3
-  %204 = icmp eq i64 %203, 0
-  %205 = zext i1 %204 to i8
-  br label %112
+  %199 = tail call i64 %198(i64 %1, i64 %194)
+  %200 = load i64, ptr %25, align 8
+  %201 = icmp ne i64 %200, 0
+  %202 = and i64 %200, 4
+  %203 = icmp eq i64 %202, 0
+  %204 = and i1 %201, %203
+  br i1 %204, label %118, label %116
+205:
+  store i64 2, ptr %25, align 8
+  %206 = add i64 %8, 224
+  %207 = inttoptr i64 %206 to ptr
+  %208 = load i64, ptr %207, align 8
+  %209 = inttoptr i64 %208 to ptr
+  %210 = tail call i64 %209(i64 %1)
+  %211 = load i64, ptr %25, align 8
+  %212 = and i64 %211, 3
+  %213 = icmp eq i64 %212, 0
+  %214 = zext i1 %213 to i8
+  br label %116
 }
 define i64 @list_steps(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i8, align 1
@@ -1589,11 +1598,11 @@ define i64 @successors(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind 
   %12 = add i64 %10, 32
   %13 = inttoptr i64 %12 to ptr
   %14 = load i64, ptr %13, align 8
-  %15 = add i64 %14, 296
+  %15 = add i64 %14, 304
   %16 = inttoptr i64 %15 to ptr
   %17 = load i64, ptr %16, align 8
   %18 = shl nsw i64 %17, 3
-  %19 = add i64 %14, 304
+  %19 = add i64 %14, 312
   %20 = inttoptr i64 %19 to ptr
   %21 = load i64, ptr %20, align 8
   %22 = shl nsw i64 %21, 4
@@ -1604,7 +1613,7 @@ define i64 @successors(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind 
   %27 = icmp slt i64 %26, 4096
   br i1 %27, label %28, label %114
 28:
-  %29 = add i64 %14, 288
+  %29 = add i64 %14, 296
   %30 = inttoptr i64 %29 to ptr
   %31 = load i64, ptr %30, align 8
   %32 = icmp slt i64 %31, 1
@@ -1676,7 +1685,7 @@ define i64 @successors(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind 
   %84 = add nsw i64 %83, %82
   store i64 %84, ptr %81, align 8
   %85 = load i64, ptr %13, align 8
-  %86 = add i64 %85, 368
+  %86 = add i64 %85, 376
   %87 = inttoptr i64 %86 to ptr
   %88 = load i64, ptr %87, align 8
   %89 = icmp slt i64 %88, 1
@@ -1749,7 +1758,7 @@ define i64 @screen(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %10 = load i64, ptr %9, align 8
   %11 = and i64 %10, 1
   %12 = icmp eq i64 %11, 0
-  br i1 %12, label %13, label %64
+  br i1 %12, label %13, label %68
 13:
   %14 = add i64 %7, 32
   %15 = inttoptr i64 %14 to ptr
@@ -1765,58 +1774,62 @@ define i64 @screen(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   store i64 %21, ptr %23, align 8
   %24 = tail call ptr @llvm.frameaddress.p0(i32 0)
   %25 = ptrtoint ptr %24 to i64
-  %26 = add nsw i64 %25, -2097152
-  %27 = add i64 %7, 128
+  %26 = load i64, ptr %15, align 8
+  %27 = add i64 %26, 168
   %28 = inttoptr i64 %27 to ptr
-  store i64 %26, ptr %28, align 8
-  %29 = add i64 %16, 304
-  %30 = inttoptr i64 %29 to ptr
-  %31 = load i64, ptr %30, align 8
-  %32 = shl nsw i64 %31, 3
-  %33 = add nsw i64 %32, %0
-  %34 = add i64 %7, 184
-  %35 = inttoptr i64 %34 to ptr
-  %36 = load i64, ptr %35, align 8
-  %37 = add i64 %7, 56
-  %38 = inttoptr i64 %37 to ptr
-  store i64 %33, ptr %38, align 8
-  %39 = add i64 %7, 64
-  %40 = inttoptr i64 %39 to ptr
-  store i64 %36, ptr %40, align 8
-  %41 = add i64 %16, 240
+  %29 = load i64, ptr %28, align 8
+  %30 = sub nsw i64 %25, %29
+  %31 = add i64 %7, 128
+  %32 = inttoptr i64 %31 to ptr
+  store i64 %30, ptr %32, align 8
+  %33 = add i64 %16, 312
+  %34 = inttoptr i64 %33 to ptr
+  %35 = load i64, ptr %34, align 8
+  %36 = shl nsw i64 %35, 3
+  %37 = add nsw i64 %36, %0
+  %38 = add i64 %7, 184
+  %39 = inttoptr i64 %38 to ptr
+  %40 = load i64, ptr %39, align 8
+  %41 = add i64 %7, 56
   %42 = inttoptr i64 %41 to ptr
-  %43 = load i64, ptr %42, align 8
-  %44 = icmp eq i64 %43, 0
-  br i1 %44, label %45, label %53
-45:
-  %46 = load i64, ptr %18, align 8
-  %47 = icmp eq i64 %46, 0
-  br i1 %47, label %64, label %48
-48:
-  %49 = load i64, ptr %9, align 8
-  %50 = or i64 %49, 1
-  store i64 %50, ptr %9, align 8
-  %51 = and i64 %49, 1
-  %52 = xor i64 %51, 1
-  br label %64
-53:
-  %54 = add i64 %7, 88
-  %55 = inttoptr i64 %54 to ptr
-  %56 = load i64, ptr %55, align 8
-  %57 = inttoptr i64 %56 to ptr
-  %58 = tail call i64 %57(i64 %7, i64 %43)
-  %59 = and i64 %58, -257
-  %60 = icmp eq i64 %59, 2
-  br i1 %60, label %62, label %61
-61:
+  store i64 %37, ptr %42, align 8
+  %43 = add i64 %7, 64
+  %44 = inttoptr i64 %43 to ptr
+  store i64 %40, ptr %44, align 8
+  %45 = add i64 %16, 248
+  %46 = inttoptr i64 %45 to ptr
+  %47 = load i64, ptr %46, align 8
+  %48 = icmp eq i64 %47, 0
+  br i1 %48, label %49, label %57
+49:
+  %50 = load i64, ptr %18, align 8
+  %51 = icmp eq i64 %50, 0
+  br i1 %51, label %68, label %52
+52:
+  %53 = load i64, ptr %9, align 8
+  %54 = or i64 %53, 1
+  store i64 %54, ptr %9, align 8
+  %55 = and i64 %53, 1
+  %56 = xor i64 %55, 1
+  br label %68
+57:
+  %58 = add i64 %7, 88
+  %59 = inttoptr i64 %58 to ptr
+  %60 = load i64, ptr %59, align 8
+  %61 = inttoptr i64 %60 to ptr
+  %62 = tail call i64 %61(i64 %7, i64 %47)
+  %63 = and i64 %62, -257
+  %64 = icmp eq i64 %63, 2
+  br i1 %64, label %66, label %65
+65:
   store i64 2, ptr %18, align 8
-  br label %62
-62:
-  %63 = icmp eq i64 %58, 258
-  br i1 %63, label %45, label %48
-64:
-  %65 = phi i64 [ %52, %48 ], [ 0, %4 ], [ 0, %45 ]
-  ret i64 %65
+  br label %66
+66:
+  %67 = icmp eq i64 %62, 258
+  br i1 %67, label %49, label %52
+68:
+  %69 = phi i64 [ %56, %52 ], [ 0, %4 ], [ 0, %49 ]
+  ret i64 %69
 }
 define i64 @complete_row(i64 %0, i64 %1) nounwind {
   %3 = add i64 %0, 40
@@ -1830,111 +1843,115 @@ define i64 @complete_row(i64 %0, i64 %1) nounwind {
   store i64 %7, ptr %9, align 8
   %10 = tail call ptr @llvm.frameaddress.p0(i32 0)
   %11 = ptrtoint ptr %10 to i64
-  %12 = add nsw i64 %11, -2097152
-  %13 = add i64 %0, 128
-  %14 = inttoptr i64 %13 to ptr
-  store i64 %12, ptr %14, align 8
-  %15 = add i64 %0, 32
+  %12 = add i64 %0, 32
+  %13 = inttoptr i64 %12 to ptr
+  %14 = load i64, ptr %13, align 8
+  %15 = add i64 %14, 168
   %16 = inttoptr i64 %15 to ptr
   %17 = load i64, ptr %16, align 8
-  %18 = add i64 %17, 304
-  %19 = inttoptr i64 %18 to ptr
-  %20 = load i64, ptr %19, align 8
-  %21 = icmp eq i64 %20, 0
-  br i1 %21, label %98, label %22
-22:
-  %23 = shl nsw i64 %20, 3
-  %24 = add nsw i64 %23, %1
-  %25 = add i64 %17, 288
-  %26 = inttoptr i64 %25 to ptr
-  %27 = load i64, ptr %26, align 8
-  %28 = add i64 %17, 280
-  %29 = inttoptr i64 %28 to ptr
-  %30 = load i64, ptr %29, align 8
-  %31 = add i64 %17, 336
-  %32 = inttoptr i64 %31 to ptr
-  %33 = load i64, ptr %32, align 8
-  %34 = icmp eq i64 %33, 0
-  br i1 %34, label %54, label %35
-35:
-  %36 = add i64 %0, 192
-  %37 = inttoptr i64 %36 to ptr
-  %38 = load i64, ptr %37, align 8
-  %39 = shl i64 %27, 2
-  %40 = add i64 %39, %24
+  %18 = sub nsw i64 %11, %17
+  %19 = add i64 %0, 128
+  %20 = inttoptr i64 %19 to ptr
+  store i64 %18, ptr %20, align 8
+  %21 = load i64, ptr %13, align 8
+  %22 = add i64 %21, 312
+  %23 = inttoptr i64 %22 to ptr
+  %24 = load i64, ptr %23, align 8
+  %25 = icmp eq i64 %24, 0
+  br i1 %25, label %102, label %26
+26:
+  %27 = shl nsw i64 %24, 3
+  %28 = add nsw i64 %27, %1
+  %29 = add i64 %21, 296
+  %30 = inttoptr i64 %29 to ptr
+  %31 = load i64, ptr %30, align 8
+  %32 = add i64 %21, 288
+  %33 = inttoptr i64 %32 to ptr
+  %34 = load i64, ptr %33, align 8
+  %35 = add i64 %21, 344
+  %36 = inttoptr i64 %35 to ptr
+  %37 = load i64, ptr %36, align 8
+  %38 = icmp eq i64 %37, 0
+  br i1 %38, label %58, label %39
+39:
+  %40 = add i64 %0, 192
   %41 = inttoptr i64 %40 to ptr
-  %42 = load i32, ptr %41, align 4
-  %43 = add i64 %38, %39
-  %44 = inttoptr i64 %43 to ptr
-  store i32 %42, ptr %44, align 4
-  %45 = add i64 %17, 320
-  %46 = inttoptr i64 %45 to ptr
-  %47 = load i64, ptr %46, align 8
-  %48 = add i64 %17, 328
-  %49 = inttoptr i64 %48 to ptr
-  %50 = load i64, ptr %49, align 8
-  %51 = or i64 %50, %30
-  %52 = inttoptr i64 %47 to ptr
-  %53 = tail call i64 %52(i64 %0, i64 %24, i64 %38, i64 %51)
-  br label %54
-54:
-  %55 = phi i64 [ %38, %35 ], [ %24, %22 ]
-  %56 = icmp eq i64 %30, 0
-  br i1 %56, label %79, label %57
-57:
-  %58 = add i64 %0, 184
-  %59 = inttoptr i64 %58 to ptr
-  %60 = load i64, ptr %59, align 8
-  %61 = add i64 %0, 56
-  %62 = inttoptr i64 %61 to ptr
-  store i64 %55, ptr %62, align 8
-  %63 = add i64 %0, 64
-  %64 = inttoptr i64 %63 to ptr
-  store i64 %60, ptr %64, align 8
-  %65 = load i64, ptr %9, align 8
-  %66 = add i64 %0, 88
-  %67 = inttoptr i64 %66 to ptr
-  %68 = load i64, ptr %67, align 8
-  %69 = inttoptr i64 %68 to ptr
-  %70 = tail call i64 %69(i64 %0, i64 %30)
-  %71 = load i64, ptr %4, align 8
-  %72 = icmp eq i64 %71, 0
-  br i1 %72, label %73, label %77
-73:
-  %74 = load i64, ptr %9, align 8
-  %75 = sub nsw i64 %74, %65
-  %76 = ashr i64 %75, 2
-  br label %77
+  %42 = load i64, ptr %41, align 8
+  %43 = shl i64 %31, 2
+  %44 = add i64 %43, %28
+  %45 = inttoptr i64 %44 to ptr
+  %46 = load i32, ptr %45, align 4
+  %47 = add i64 %42, %43
+  %48 = inttoptr i64 %47 to ptr
+  store i32 %46, ptr %48, align 4
+  %49 = add i64 %21, 328
+  %50 = inttoptr i64 %49 to ptr
+  %51 = load i64, ptr %50, align 8
+  %52 = add i64 %21, 336
+  %53 = inttoptr i64 %52 to ptr
+  %54 = load i64, ptr %53, align 8
+  %55 = or i64 %54, %34
+  %56 = inttoptr i64 %51 to ptr
+  %57 = tail call i64 %56(i64 %0, i64 %28, i64 %42, i64 %55)
+  br label %58
+58:
+  %59 = phi i64 [ %42, %39 ], [ %28, %26 ]
+  %60 = icmp eq i64 %34, 0
+  br i1 %60, label %83, label %61
+61:
+  %62 = add i64 %0, 184
+  %63 = inttoptr i64 %62 to ptr
+  %64 = load i64, ptr %63, align 8
+  %65 = add i64 %0, 56
+  %66 = inttoptr i64 %65 to ptr
+  store i64 %59, ptr %66, align 8
+  %67 = add i64 %0, 64
+  %68 = inttoptr i64 %67 to ptr
+  store i64 %64, ptr %68, align 8
+  %69 = load i64, ptr %9, align 8
+  %70 = add i64 %0, 88
+  %71 = inttoptr i64 %70 to ptr
+  %72 = load i64, ptr %71, align 8
+  %73 = inttoptr i64 %72 to ptr
+  %74 = tail call i64 %73(i64 %0, i64 %34)
+  %75 = load i64, ptr %4, align 8
+  %76 = icmp eq i64 %75, 0
+  br i1 %76, label %77, label %81
 77:
-  %78 = phi i64 [ %76, %73 ], [ 0, %57 ]
-  store i64 %65, ptr %9, align 8
-  br label %79
-79:
-  %80 = phi i64 [ %65, %77 ], [ %55, %54 ]
-  %81 = phi i64 [ %78, %77 ], [ %27, %54 ]
-  %82 = load i64, ptr %19, align 8
-  %83 = shl i64 %82, 3
-  %84 = add i64 %1, -8
-  %85 = add i64 %84, %83
-  %86 = inttoptr i64 %85 to ptr
-  store i64 0, ptr %86, align 8
-  %87 = icmp slt i64 %81, 1
-  br i1 %87, label %98, label %88
-88:
-  %89 = phi i64 [ %90, %88 ], [ 0, %79 ]
-  %90 = add nuw nsw i64 %89, 1
-  %91 = shl i64 %89, 2
-  %92 = add i64 %91, %80
-  %93 = inttoptr i64 %92 to ptr
-  %94 = load i32, ptr %93, align 4
-  %95 = add i64 %91, %1
-  %96 = inttoptr i64 %95 to ptr
-  store i32 %94, ptr %96, align 4
-  %97 = icmp eq i64 %81, %90
-  br i1 %97, label %98, label %88
-98:
-  %99 = load i64, ptr %4, align 8
-  ret i64 %99
+  %78 = load i64, ptr %9, align 8
+  %79 = sub nsw i64 %78, %69
+  %80 = ashr i64 %79, 2
+  br label %81
+81:
+  %82 = phi i64 [ %80, %77 ], [ 0, %61 ]
+  store i64 %69, ptr %9, align 8
+  br label %83
+83:
+  %84 = phi i64 [ %69, %81 ], [ %59, %58 ]
+  %85 = phi i64 [ %82, %81 ], [ %31, %58 ]
+  %86 = load i64, ptr %23, align 8
+  %87 = shl i64 %86, 3
+  %88 = add i64 %1, -8
+  %89 = add i64 %88, %87
+  %90 = inttoptr i64 %89 to ptr
+  store i64 0, ptr %90, align 8
+  %91 = icmp slt i64 %85, 1
+  br i1 %91, label %102, label %92
+92:
+  %93 = phi i64 [ %94, %92 ], [ 0, %83 ]
+  %94 = add nuw nsw i64 %93, 1
+  %95 = shl i64 %93, 2
+  %96 = add i64 %95, %84
+  %97 = inttoptr i64 %96 to ptr
+  %98 = load i32, ptr %97, align 4
+  %99 = add i64 %95, %1
+  %100 = inttoptr i64 %99 to ptr
+  store i32 %98, ptr %100, align 4
+  %101 = icmp eq i64 %85, %94
+  br i1 %101, label %102, label %92
+102:
+  %103 = load i64, ptr %4, align 8
+  ret i64 %103
 }
 declare i64 @llvm.cttz.i64(i64, i1 immarg)
 define i64 @collect_edges(i64 %0, ptr readonly %1, i64 %2, ptr %3, i64 %4, i64 %5, i64 %6, ptr %7, i64 %8, ptr writeonly %9, i64 %10, i64 %11) nounwind {
@@ -1942,11 +1959,11 @@ define i64 @collect_edges(i64 %0, ptr readonly %1, i64 %2, ptr %3, i64 %4, i64 %
   %14 = add i64 %0, 32
   %15 = inttoptr i64 %14 to ptr
   %16 = load i64, ptr %15, align 8
-  %17 = add i64 %16, 304
+  %17 = add i64 %16, 312
   %18 = inttoptr i64 %17 to ptr
   %19 = load i64, ptr %18, align 8
   %20 = shl nsw i64 %19, 3
-  %21 = add i64 %16, 296
+  %21 = add i64 %16, 304
   %22 = inttoptr i64 %21 to ptr
   %23 = load i64, ptr %22, align 8
   %24 = ptrtoint ptr %3 to i64
@@ -2024,11 +2041,11 @@ define i64 @collect_edges(i64 %0, ptr readonly %1, i64 %2, ptr %3, i64 %4, i64 %
   %94 = mul nsw i64 %92, %34
   %95 = add nsw i64 %94, %93
   %96 = load i64, ptr %15, align 8
-  %97 = add i64 %96, 296
+  %97 = add i64 %96, 304
   %98 = inttoptr i64 %97 to ptr
   %99 = load i64, ptr %98, align 8
   %100 = shl nsw i64 %99, 3
-  %101 = add i64 %96, 304
+  %101 = add i64 %96, 312
   %102 = inttoptr i64 %101 to ptr
   %103 = load i64, ptr %102, align 8
   %104 = shl nsw i64 %103, 4
@@ -2039,7 +2056,7 @@ define i64 @collect_edges(i64 %0, ptr readonly %1, i64 %2, ptr %3, i64 %4, i64 %
   %109 = icmp slt i64 %108, 4096
   br i1 %109, label %110, label %310
 110:
-  %111 = add i64 %96, 288
+  %111 = add i64 %96, 296
   %112 = inttoptr i64 %111 to ptr
   %113 = load i64, ptr %112, align 8
   %114 = icmp slt i64 %113, 1
@@ -2579,7 +2596,7 @@ define i64 @evaluate_formula(i64 %0, i64 %1, ptr %2, i64 %3, i64 %4, ptr readonl
   %13 = inttoptr i64 %12 to ptr
   %14 = load i64, ptr %13, align 8
   %15 = ptrtoint ptr %2 to i64
-  %16 = add i64 %14, 304
+  %16 = add i64 %14, 312
   %17 = inttoptr i64 %16 to ptr
   %18 = load i64, ptr %17, align 8
   %19 = add i64 %0, 184
@@ -2596,112 +2613,116 @@ define i64 @evaluate_formula(i64 %0, i64 %1, ptr %2, i64 %3, i64 %4, ptr readonl
   store i64 %26, ptr %28, align 8
   %29 = tail call ptr @llvm.frameaddress.p0(i32 0)
   %30 = ptrtoint ptr %29 to i64
-  %31 = add nsw i64 %30, -2097152
-  %32 = add i64 %0, 128
+  %31 = load i64, ptr %13, align 8
+  %32 = add i64 %31, 168
   %33 = inttoptr i64 %32 to ptr
-  store i64 %31, ptr %33, align 8
-  %34 = tail call i64 @llvm.smax.i64(i64 %6, i64 0)
-  %35 = add i64 %0, 56
-  %36 = inttoptr i64 %35 to ptr
-  %37 = add i64 %0, 64
-  %38 = inttoptr i64 %37 to ptr
-  %39 = icmp eq i64 %8, 0
-  %40 = add i64 %14, 296
-  %41 = inttoptr i64 %40 to ptr
-  %42 = icmp eq i64 %1, 0
-  %43 = add i64 %0, 88
-  %44 = inttoptr i64 %43 to ptr
-  br label %45
-45:
-  %46 = phi i64 [ 0, %11 ], [ %49, %107 ]
-  %47 = icmp eq i64 %46, %34
-  br i1 %47, label %112, label %48
-48:
-  %49 = add nuw i64 %46, 1
-  %50 = getelementptr i32, ptr %5, i64 %46
-  %51 = load i32, ptr %50, align 4
-  %52 = sext i32 %51 to i64
-  %53 = mul i64 %4, %52
-  %54 = add i64 %53, %18
-  %55 = shl i64 %54, 3
-  %56 = add i64 %55, %15
-  store i64 %56, ptr %36, align 8
-  store i64 %21, ptr %38, align 8
-  br i1 %39, label %96, label %57
-57:
-  %58 = getelementptr i64, ptr %7, i64 %46
-  %59 = load i64, ptr %58, align 8
-  %60 = load i64, ptr %41, align 8
-  %61 = icmp sgt i64 %60, 3
-  br i1 %61, label %62, label %73
-62:
-  %63 = phi i64 [ %70, %62 ], [ 0, %57 ]
-  %64 = shl nsw i64 %63, 3
-  %65 = add nsw i64 %64, %59
-  %66 = add nsw i64 %64, %21
-  %67 = inttoptr i64 %65 to ptr
-  %68 = load <4 x i64>, ptr %67, align 8
-  %69 = inttoptr i64 %66 to ptr
-  store <4 x i64> %68, ptr %69, align 8
-  %70 = add nuw nsw i64 %63, 4
-  %71 = add nuw nsw i64 %63, 8
-  %72 = icmp sgt i64 %71, %60
-  br i1 %72, label %73, label %62
-73:
-  %74 = phi i64 [ 0, %57 ], [ %70, %62 ]
-  %75 = and i64 %60, 2
-  %76 = icmp eq i64 %75, 0
-  br i1 %76, label %85, label %77
+  %34 = load i64, ptr %33, align 8
+  %35 = sub nsw i64 %30, %34
+  %36 = add i64 %0, 128
+  %37 = inttoptr i64 %36 to ptr
+  store i64 %35, ptr %37, align 8
+  %38 = tail call i64 @llvm.smax.i64(i64 %6, i64 0)
+  %39 = add i64 %0, 56
+  %40 = inttoptr i64 %39 to ptr
+  %41 = add i64 %0, 64
+  %42 = inttoptr i64 %41 to ptr
+  %43 = icmp eq i64 %8, 0
+  %44 = add i64 %14, 304
+  %45 = inttoptr i64 %44 to ptr
+  %46 = icmp eq i64 %1, 0
+  %47 = add i64 %0, 88
+  %48 = inttoptr i64 %47 to ptr
+  br label %49
+49:
+  %50 = phi i64 [ 0, %11 ], [ %53, %111 ]
+  %51 = icmp eq i64 %50, %38
+  br i1 %51, label %116, label %52
+52:
+  %53 = add nuw i64 %50, 1
+  %54 = getelementptr i32, ptr %5, i64 %50
+  %55 = load i32, ptr %54, align 4
+  %56 = sext i32 %55 to i64
+  %57 = mul i64 %4, %56
+  %58 = add i64 %57, %18
+  %59 = shl i64 %58, 3
+  %60 = add i64 %59, %15
+  store i64 %60, ptr %40, align 8
+  store i64 %21, ptr %42, align 8
+  br i1 %43, label %100, label %61
+61:
+  %62 = getelementptr i64, ptr %7, i64 %50
+  %63 = load i64, ptr %62, align 8
+  %64 = load i64, ptr %45, align 8
+  %65 = icmp sgt i64 %64, 3
+  br i1 %65, label %66, label %77
+66:
+  %67 = phi i64 [ %74, %66 ], [ 0, %61 ]
+  %68 = shl nsw i64 %67, 3
+  %69 = add nsw i64 %68, %63
+  %70 = add nsw i64 %68, %21
+  %71 = inttoptr i64 %69 to ptr
+  %72 = load <4 x i64>, ptr %71, align 8
+  %73 = inttoptr i64 %70 to ptr
+  store <4 x i64> %72, ptr %73, align 8
+  %74 = add nuw nsw i64 %67, 4
+  %75 = add nuw nsw i64 %67, 8
+  %76 = icmp sgt i64 %75, %64
+  br i1 %76, label %77, label %66
 77:
-  %78 = shl nsw i64 %74, 3
-  %79 = add nsw i64 %78, %59
-  %80 = add nsw i64 %78, %21
-  %81 = inttoptr i64 %79 to ptr
-  %82 = load <2 x i64>, ptr %81, align 8
-  %83 = inttoptr i64 %80 to ptr
-  store <2 x i64> %82, ptr %83, align 8
-  %84 = add nsw i64 %74, 2
-  br label %85
-85:
-  %86 = phi i64 [ %84, %77 ], [ %74, %73 ]
-  %87 = and i64 %60, 1
-  %88 = icmp eq i64 %87, 0
-  br i1 %88, label %96, label %89
+  %78 = phi i64 [ 0, %61 ], [ %74, %66 ]
+  %79 = and i64 %64, 2
+  %80 = icmp eq i64 %79, 0
+  br i1 %80, label %89, label %81
+81:
+  %82 = shl nsw i64 %78, 3
+  %83 = add nsw i64 %82, %63
+  %84 = add nsw i64 %82, %21
+  %85 = inttoptr i64 %83 to ptr
+  %86 = load <2 x i64>, ptr %85, align 8
+  %87 = inttoptr i64 %84 to ptr
+  store <2 x i64> %86, ptr %87, align 8
+  %88 = add nsw i64 %78, 2
+  br label %89
 89:
-  %90 = shl i64 %86, 3
-  %91 = add i64 %90, %59
-  %92 = inttoptr i64 %91 to ptr
-  %93 = load i64, ptr %92, align 8
-  %94 = add i64 %90, %21
-  %95 = inttoptr i64 %94 to ptr
-  store i64 %93, ptr %95, align 8
-  br label %96
-96:
-  br i1 %42, label %107, label %97
-97:
-  %98 = load i64, ptr %44, align 8
+  %90 = phi i64 [ %88, %81 ], [ %78, %77 ]
+  %91 = and i64 %64, 1
+  %92 = icmp eq i64 %91, 0
+  br i1 %92, label %100, label %93
+93:
+  %94 = shl i64 %90, 3
+  %95 = add i64 %94, %63
+  %96 = inttoptr i64 %95 to ptr
+  %97 = load i64, ptr %96, align 8
+  %98 = add i64 %94, %21
   %99 = inttoptr i64 %98 to ptr
-  %100 = tail call i64 %99(i64 %0, i64 %1)
-  %101 = and i64 %100, -257
-  %102 = icmp eq i64 %101, 2
-  br i1 %102, label %104, label %103
-103:
-  store i64 2, ptr %23, align 8
-  br label %104
-104:
-  %105 = icmp eq i64 %100, 258
-  %106 = zext i1 %105 to i8
-  br label %107
+  store i64 %97, ptr %99, align 8
+  br label %100
+100:
+  br i1 %46, label %111, label %101
+101:
+  %102 = load i64, ptr %48, align 8
+  %103 = inttoptr i64 %102 to ptr
+  %104 = tail call i64 %103(i64 %0, i64 %1)
+  %105 = and i64 %104, -257
+  %106 = icmp eq i64 %105, 2
+  br i1 %106, label %108, label %107
 107:
-  %108 = phi i8 [ %106, %104 ], [ 1, %96 ]
-  %109 = getelementptr i8, ptr %9, i64 %46
-  store i8 %108, ptr %109, align 1
-  %110 = load i64, ptr %23, align 8
-  %111 = icmp eq i64 %110, 0
-  br i1 %111, label %45, label %112
-112:
-  %113 = phi i64 [ %46, %107 ], [ %6, %45 ]
-  ret i64 %113
+  store i64 2, ptr %23, align 8
+  br label %108
+108:
+  %109 = icmp eq i64 %104, 258
+  %110 = zext i1 %109 to i8
+  br label %111
+111:
+  %112 = phi i8 [ %110, %108 ], [ 1, %100 ]
+  %113 = getelementptr i8, ptr %9, i64 %50
+  store i8 %112, ptr %113, align 1
+  %114 = load i64, ptr %23, align 8
+  %115 = icmp eq i64 %114, 0
+  br i1 %115, label %49, label %116
+116:
+  %117 = phi i64 [ %50, %111 ], [ %6, %49 ]
+  ret i64 %117
 }
 declare i64 @llvm.smax.i64(i64, i64)
 declare i64 @llvm.smin.i64(i64, i64)

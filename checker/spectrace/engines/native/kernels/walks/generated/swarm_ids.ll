@@ -1,4 +1,4 @@
-; made from 7df672a67a674a1f7247a1ce388a8060f7909bc08d44dcf54b1f3721bc95d803
+; made from 03c5a2355c931d1531c7cb9f335bf9789cab9d356bcd1db36914bf14073dd5bf
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @expand_ids(ptr %0, i64 %1, i64 %2) nounwind {
   %4 = getelementptr i8, ptr %0, i64 192
@@ -73,7 +73,7 @@ define i64 @expand_ids(ptr %0, i64 %1, i64 %2) nounwind {
   %60 = load i64, ptr %10, align 8
   %61 = getelementptr i8, ptr %0, i64 320
   %62 = load i64, ptr %61, align 8
-  %63 = add i64 %59, 304
+  %63 = add i64 %59, 312
   %64 = inttoptr i64 %63 to ptr
   %65 = load i64, ptr %64, align 8
   %66 = shl nsw i64 %65, 3
@@ -85,7 +85,7 @@ define i64 @expand_ids(ptr %0, i64 %1, i64 %2) nounwind {
   %71 = icmp eq i64 %21, 0
   br i1 %71, label %211, label %72
 72:
-  %73 = add i64 %59, 376
+  %73 = add i64 %59, 384
   %74 = inttoptr i64 %73 to ptr
   %75 = getelementptr i8, ptr %0, i64 32
   %76 = add nsw i64 %66, %2
@@ -98,7 +98,7 @@ define i64 @expand_ids(ptr %0, i64 %1, i64 %2) nounwind {
   %82 = add i64 %79, %66
   %83 = add i64 %82, %81
   %84 = load i64, ptr %58, align 8
-  %85 = add i64 %84, 288
+  %85 = add i64 %84, 296
   %86 = inttoptr i64 %85 to ptr
   %87 = load i64, ptr %86, align 8
   %88 = shl i64 %87, 2
@@ -345,13 +345,13 @@ define i64 @judge_ids(ptr initializes((376, 384)) %0, i64 %1, i64 %2, i64 %3) no
   %9 = load i64, ptr %8, align 8
   %10 = getelementptr i8, ptr %0, i64 376
   store i64 0, ptr %10, align 8
-  %11 = add i64 %9, 288
+  %11 = add i64 %9, 296
   %12 = inttoptr i64 %11 to ptr
   %13 = load i64, ptr %12, align 8
   %14 = icmp slt i64 %13, 1
   br i1 %14, label %163, label %15
 15:
-  %16 = add i64 %9, 304
+  %16 = add i64 %9, 312
   %17 = inttoptr i64 %16 to ptr
   %18 = getelementptr i8, ptr %0, i64 232
   %19 = getelementptr i8, ptr %0, i64 240
@@ -1077,7 +1077,7 @@ define i64 @describe_ids(ptr readonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %9 = add i64 %8, 32
   %10 = inttoptr i64 %9 to ptr
   %11 = load i64, ptr %10, align 8
-  %12 = add i64 %11, 304
+  %12 = add i64 %11, 312
   %13 = inttoptr i64 %12 to ptr
   %14 = load i64, ptr %13, align 8
   %15 = shl nsw i64 %14, 3
@@ -1299,7 +1299,7 @@ define i64 @compare_ids(ptr initializes((336, 344)) %0, i64 %1, i64 %2, i64 %3) 
   %7 = add i64 %6, 32
   %8 = inttoptr i64 %7 to ptr
   %9 = load i64, ptr %8, align 8
-  %10 = add i64 %9, 304
+  %10 = add i64 %9, 312
   %11 = inttoptr i64 %10 to ptr
   %12 = load i64, ptr %11, align 8
   %13 = getelementptr i8, ptr %0, i64 336
