@@ -12,6 +12,7 @@ import pytest
 
 import spectrace
 from spectrace.base.errors import UsageError
+from spectrace.cli import run
 from spectrace.conformance.events.expressions import MISSING, FieldCompiler
 
 SPEC = """protocol shop
@@ -171,3 +172,70 @@ def test_a_map_from_zero_as_pairs_or_values(kind: str, value: str, plain: Any) -
     log = write([{"m": [[1, plain], [0, plain]]}, {"m": [plain, plain]}])
     result = validate(log, "event = [{ after = { m = 'm' } }]", spec + "action A\n    m := m\n")
     assert result.verdict == "accept"
+
+
+STEPS = "protocol p\nvar n: 0..9 = 0\naction Up(by: 1..2)\n    n += by\n"
+UP = """[[event]]
+when = "ev == 'up'"
+do = "Up"
+args = { by = "amount" }
+after = { n = "new_total" }
+"""
+ONE, OTHER = "1.000000000000000001", "1.000000000000000002"
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        '{"op": "put", "value": A, "start": 1, "end": 2}\n'
+        '{"op": "get", "result": B, "start": 3, "end": 4}',
+        "0 :invoke :put A\n0 :ok :put A\n0 :invoke :get nil\n0 :ok :get B",
+        "op,value,start,end\nput,[A],1,2\nget,[B],3,4",
+        "op,value,start,end\nput,{'x': -A},1,2\nget,{'x': -B},3,4",
+    ],
+)
+def test_a_history_keeps_all_digits(text: str) -> None:
+    for read, verdict in [(ONE, "accept"), (OTHER, "reject"), ("1", "reject")]:
+        Path("history").write_text(text.replace("A", ONE).replace("B", read))
+        result = spectrace.linearizable("history")
+        assert json.loads(json.dumps(result.data()))["verdict"] == verdict
+
+
+def test_a_log_keeps_all_digits() -> None:
+    Path("log").write_text(f'{{"ev": "up", "ts": 1, "new_total": {ONE}}}\n')
+    with pytest.raises(UsageError, match=f"{ONE} is not of type"):
+        validate("log", UP, STEPS)
+    Path("rules.toml").write_text("[[event]]\ngive = { n = '[new_total]' }")
+    assert ONE in spectrace.extract("rules.toml", "log").text
+
+
+@pytest.mark.parametrize(
+    "time", ["1700000000.00000000N", '"170000000000000000N"', '"2026-03-04T10:00:01.00000000NZ"']
+)
+def test_nanoseconds_order_events(time: str) -> None:
+    for times, verdict in [("12", "accept"), ("21", "reject")]:
+        for n, digit in enumerate(times, 1):
+            ts = time.replace("N", digit)
+            fields = f'"ev": "up", "node": {n}, "new_total": {n}, "ts": {ts}, "end": {ts}'
+            Path(str(n)).write_text(f"{{{fields}}}\n")
+        order = "[order]\nby = 'time'\nuntil = 'end'"
+        assert validate(["1", "2"], UP + order, STEPS).verdict == verdict
+    assert (
+        run(["validate", "s.spec", "1", "2", "--binding=b.toml", "--json", "--html=x.html"]) == 14
+    )
+
+
+@pytest.mark.parametrize("per_line", ["up ,1,{}", "\tup,1 , {}"])
+def test_a_table_with_capitals_and_padding(per_line: str) -> None:
+    for total, verdict in [(3, "reject"), (2, "accept")]:
+        Path("log").write_text(
+            "\n".join(["EV,Amount,New Total", *map(per_line.format, [1, total])])
+        )
+        result = validate("log", UP, STEPS).data()
+        assert (result["verdict"], result["warnings"]) == (verdict, [])
+    assert "new_total" in str(spectrace.mutate("s.spec", "log", "b.toml", jobs=1).data())
+
+
+def test_a_misspelt_argument_gets_a_warning() -> None:
+    result = validate(write([{"ev": "up", "amuont": 2, "new_total": 1}]), UP, STEPS).data()
+    assert result["warnings"] == ["`amuont` in the log is not read; the binding has `amount`"]

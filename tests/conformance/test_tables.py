@@ -65,7 +65,7 @@ def test_errors(read: Any, text: str, message: str) -> None:
         (["0.250", "0.500"], [0.25, 0.5]),
         (["2.500e+02", "1.000e-01"], [250, 0.1]),
         (["1.80001E+18", "1.80002E+18"], ["1.80001E+18", "1.80002E+18"]),
-        (["a\x0cb", "c "], ["a\x0cb", "c "]),
+        (["a\x0cb", '"c "', "d "], ["a\x0cb", "c ", "d"]),
     ],
 )
 def test_cells(read: Any, cells: list[str], values: list[Any]) -> None:

@@ -14,6 +14,7 @@ from spectrace.conformance.api.history_result import MAX_STATES
 from spectrace.conformance.api.linearizable import linearizable
 from spectrace.conformance.events.expressions import MISSING
 from spectrace.conformance.objects.json_values import canonical
+from spectrace.models.plain.floats import JSON_DECODER
 from spectrace.report.output import is_stdout
 from spectrace.spec.language.settings import parse_duration
 
@@ -34,7 +35,7 @@ def parse_initial_values(texts: Iterable[str]) -> dict[object, object]:
 
 def _decode_json(text: str) -> Any:
     try:
-        return canonical(msgspec.json.decode(text))
+        return canonical(JSON_DECODER.decode(text))
     except msgspec.DecodeError:
         return MISSING
 

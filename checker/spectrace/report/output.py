@@ -115,7 +115,7 @@ def print_json(data: dict[str, Any]) -> None:
     import msgspec
 
     try:
-        text = msgspec.json.encode(data).decode()
+        text = msgspec.json.encode(data, enc_hook=float).decode()  # logs have subclasses of float
     except UnicodeEncodeError:  # file names need not be valid text
         text = _to_ascii_json(data)
     if (sys.stdout.encoding or "utf-8").lower().replace("-", "") != "utf8":

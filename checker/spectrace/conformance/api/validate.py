@@ -27,6 +27,7 @@ from spectrace.conformance.api.validation_results import (
 )
 from spectrace.conformance.diagnosis.diagnose import diagnose
 from spectrace.conformance.events.binding import Binding, OrderSection, load_binding
+from spectrace.conformance.events.expression_errors import warn_of_misspelt_fields
 from spectrace.conformance.events.regex import limit_search_time
 from spectrace.conformance.logs import otlp
 from spectrace.conformance.logs.following import FollowedLog, is_stdin_ndjson
@@ -200,6 +201,8 @@ def _validate_logs(
             report = _validate_whole(model, binding, logs, options)
     report.result.interrupted = any(log.interrupted for log in logs)
     report.result.warnings += _reading_warnings(logs)
+    if report.verdict == "accept":
+        report.result.warnings += warn_of_misspelt_fields(logs[0], report.result.fields)
     for sort, names in report.result.instance.names.items():
         report.result.warnings += warn_of_look_alikes(sort, dict.fromkeys(names))
     return report

@@ -6,13 +6,17 @@ pays for carrying a location, the line is searched for when a message needs it.
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from contextlib import suppress
+from difflib import get_close_matches
 from functools import cached_property
 from typing import Any
 
 from spectrace.base.errors import UsageError
 from spectrace.conformance.logs.lines import Log, LogLine
+from spectrace.conformance.logs.tables import fold_name
+
+SIMILARITY = 0.8  # of a misspelt name, such as `cuont` for `count`
 
 
 class ExpressionError(UsageError):
@@ -35,6 +39,19 @@ class ExpressionError(UsageError):
 
     def __reduce__(self) -> tuple[Any, ...]:
         return UsageError, (self.text, self.hint)
+
+
+def warn_of_misspelt_fields(log: Log, paths: Iterable[str]) -> Iterator[str]:
+    """A warning for each checked field that is absent, while a similar one is not read.
+
+    `paths`: the fields of the lines, such as `post.term`.
+    """
+    present = {path.rpartition(".")[2] for path in paths}
+    unread = {fold_name(name): name for name in sorted(present - log.used_fields)}
+    for name in sorted(log.checked_fields):
+        similarity = 1.0 if name in present else SIMILARITY
+        for other in get_close_matches(fold_name(name), unread, 1, similarity):
+            yield f"`{unread[other]}` in the log is not read; the binding has `{name}`"
 
 
 def with_line(message: str, fields: dict[str, Any], logs: Sequence[Log]) -> str:

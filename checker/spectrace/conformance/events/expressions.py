@@ -12,8 +12,9 @@ is not compared, so it would hide a bug.
 from __future__ import annotations
 
 import ast
+from collections import Counter
 from collections.abc import Callable, Iterator, Sequence
-from functools import cached_property, lru_cache, reduce
+from functools import cached_property, lru_cache
 from types import CodeType
 from typing import Any
 
@@ -23,9 +24,11 @@ from spectrace.conformance.events.compiler import (
     GET,
     MISSING_NAME,
     NAMED,
+    WORDS,
     FieldDefinitions,
     Formula,
     Keys,
+    free_names,
     is_word,
     keys_of,
     parse_expression,
@@ -214,6 +217,9 @@ class FieldCompiler:
         """The field of this name, even if it is a keyword of Python."""
         if name in self.names.trees:
             return self.read(name)
+        for log in self.logs:
+            log.used_fields.add(name)
+            log.checked_fields.add(name)
         return lambda fields: fields.get(name, MISSING)
 
     def read(self, text: Any, near: Any = None) -> Getter:
@@ -225,6 +231,8 @@ class FieldCompiler:
         if not isinstance(text, str):
             return lambda _: text
         code, is_costly = self.codes.get(text) or self._code(self._parse(text, near), text, near)
+        for log in self.logs:
+            log.used_fields |= self._list_fields(text)
         if shortcut := self._shortcut(text):
             return shortcut
         value = self._guard(code, text, near)
@@ -251,6 +259,8 @@ class FieldCompiler:
         value = self.read(text, near)
         if not isinstance(text, str):
             return value
+        for log in self.logs:
+            log.checked_fields |= self._list_fields(text)
         keys = keys_of(_parse_cached(text), self.names, {})
         if text == "missing" or (keys is not None and len(keys) < 2):
             return value
@@ -290,6 +300,14 @@ class FieldCompiler:
         """Adds a warning about a line to the result, once for each `what`."""
         if self.logs and what not in self.logs[0].warnings:
             self.logs[0].warnings[what] = with_line(f"{what}: {why}", fields, self.logs)
+
+    def _list_fields(self, text: str) -> set[str]:
+        """The names of the fields and their parts that an expression reads."""
+        direct = _list_names(text)
+        named = direct & self.defined.keys()
+        named = named.union(*(self.names.uses[name] for name in named)) & self.defined.keys()
+        every = direct.union(*(_list_names(self.defined[name]) for name in named))
+        return every - named - {"_", "missing", *WORDS}
 
     def _get_and_note(self, base: Any, key: Any) -> Any:
         if type(base) is dict and type(key) is str:
@@ -345,7 +363,7 @@ class FieldCompiler:
     def _describe_inputs(self, e: ast.AST, fields: Fields) -> Iterator[str]:
         """The fields that an expression reads, with their values."""
         keys = keys_of(e, self.names, {}) if isinstance(e, ast.expr) else None
-        if keys and (value := reduce(get, keys, fields)) is not MISSING:
+        if keys and (value := _make_selector(keys, get)(fields)) is not MISSING:
             yield f"`{ast.unparse(e)}` is {_show(value)}"
         else:
             for part in e.args if isinstance(e, ast.Call) else ast.iter_child_nodes(e):
@@ -387,6 +405,19 @@ class FieldCompiler:
 
 
 _parse_cached = lru_cache(maxsize=1024)(parse_expression)
+
+
+@lru_cache(maxsize=1024)
+def _list_names(text: str) -> set[str]:
+    tree = _parse_cached(text)
+    names = Counter(free_names(tree))
+    for node in ast.walk(tree):
+        match node:
+            case ast.Attribute(attr=name) | ast.Subscript(slice=ast.Constant(str(name))):
+                names[name] += 1
+            case ast.Call(ast.Name(name)):
+                names[name] -= 1
+    return set(+names)
 
 
 @lru_cache(maxsize=16)

@@ -37,8 +37,9 @@ from spectrace.conformance.events.line_groups import (
 from spectrace.conformance.events.mismatch import NoLineMatches
 from spectrace.conformance.events.regex import WATCHDOG, TooCostly, limit_search_time
 from spectrace.conformance.logs.encodings import DAMAGED, describe_damage, open_text
-from spectrace.conformance.logs.lines import Log
+from spectrace.conformance.logs.lines import Log, json_text
 from spectrace.conformance.logs.times import tiebreak
+from spectrace.models.plain.floats import WrittenFloat
 
 ROTATED = re.compile(
     r"(?P<log>.+?)(?:\.(?P<n>\d{1,4})|[-.](?P<date>\d{4}-?\d\d-?\d\d[\d_T-]*))(?:\.(?:gz|bz2|xz|zst))?"
@@ -372,5 +373,17 @@ def _merge(logs: list[list[ExtractedEvent]]) -> Iterator[ExtractedEvent]:
 
 def encode_events(events: list[dict[str, Any]], name: str) -> bytes:
     """The events as the content of a file: NDJSON, gzipped if the name ends in .gz."""
-    text = "".join(json.dumps(event, separators=(",", ":")) + "\n" for event in events).encode()
+    text = "".join(_encode(event) + "\n" for event in events).encode()
     return gzip.compress(text, mtime=0) if name.endswith(".gz") else text
+
+
+def _encode(event: dict[str, Any]) -> str:
+    if _has_long_decimal(event):  # `json` would round it
+        return json_text(event)
+    return json.dumps(event, separators=(",", ":"))
+
+
+def _has_long_decimal(x: Any) -> bool:
+    if isinstance(x, dict | list):
+        return any(map(_has_long_decimal, x.values() if isinstance(x, dict) else x))
+    return type(x) is WrittenFloat and x != float(x)

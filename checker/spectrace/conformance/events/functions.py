@@ -21,6 +21,7 @@ from typing import Any, NoReturn
 
 from spectrace.base.errors import UsageError
 from spectrace.conformance.events.regex import TooCostly, compile_pattern, search
+from spectrace.models.plain.floats import parse_float
 from spectrace.models.plain.scalars import DECIMAL, normalize
 
 MAX_ITEMS = 20_000_000  # items visited or built by one expression on one line
@@ -101,7 +102,7 @@ class ExpressionBudget:
             "all": all,
             "sorted": self.with_charge(partial(_by_order, sorted)),
             "int": _int,
-            "float": lambda x: float(present(x)),
+            "float": _float,
             "str": self.text,
             "abs": abs,
             "reversed": self.with_charge(lambda x: list(reversed(x))),
@@ -273,6 +274,12 @@ def _int(x: Any, *base: Any) -> int:
     return int(present(x), *map(present, base))
 
 
+def _float(x: Any) -> float:
+    if _is_quoted_number(x):
+        return parse_float(x.strip())
+    return x if isinstance(x, float) else float(present(x))
+
+
 def _text(x: Any) -> str:
     if not isinstance(present(x), str):
         raise TypeError("it needs a text")
@@ -284,7 +291,7 @@ def _split(text: Any, by: Any) -> list[str]:
 
 
 def _json(text: Any) -> Any:
-    return json.loads(_text(text))
+    return json.loads(_text(text), parse_float=parse_float)
 
 
 @lru_cache(1000)

@@ -17,7 +17,7 @@ import msgspec
 from spectrace.conformance.events.expressions import MISSING, Fields, get
 from spectrace.conformance.events.extract_rules import ExtractionRules, spans_lines
 from spectrace.conformance.events.regex import WATCHDOG
-from spectrace.conformance.logs.lines import decode_line
+from spectrace.conformance.logs.lines import decode_line, json_text
 
 PAIR = re.compile(r'([\w.@/-]+)=("(?:[^"\\]|\\.)*"|[^\s"]*)')
 COLOUR = re.compile(r"\x1b\[[0-9;]*m")
@@ -101,7 +101,7 @@ def as_text(x: Any) -> str:
         return x
     if x is None or x is MISSING:
         return ""
-    return msgspec.json.encode(x).decode()
+    return json_text(x)
 
 
 def _object(x: Any) -> Fields | None:

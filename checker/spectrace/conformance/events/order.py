@@ -22,6 +22,7 @@ from spectrace.conformance.events.event import Grouping, LogEvent, name_or_none
 from spectrace.conformance.events.expressions import MISSING, FieldCompiler, Fields, Getter, key_of
 from spectrace.conformance.logs.lines import Log, LogLine
 from spectrace.conformance.logs.times import TimeReader
+from spectrace.models.plain.floats import parse_float, to_decimal
 from spectrace.models.plain.scalars import is_same
 
 DECIMAL = re.compile(r"-?\d+(\.\d+)?", re.ASCII)
@@ -50,6 +51,7 @@ class Ordering:
         self.grouping = Grouping(binding, reader)
         self.agreement = Agreement(binding, reader)
         self.times = TimeReader()
+        self.tables: set[int] = set()  # the numbers of the logs that are tables
         self.by_time = False  # timestamps order the events that clocks leave concurrent
         self.ignore = [reader.read(x) for x in binding.ignore]
         merges = binding.order.merge and (
@@ -174,9 +176,9 @@ class Ordering:
         end = self.until(event.data)
         if end is MISSING or end is None or self.is_ignored(event):
             return event.time
-        if isinstance(end, str):
-            end = float(end) if DECIMAL.fullmatch(end) else self.times.read(end)
-        if not isinstance(end, int | float) or end != end:
+        is_start_a_text = isinstance(self.time(event.data), str)
+        end = self._seconds(end, keeps_unit=event.source in self.tables or not is_start_a_text)
+        if end is None:
             raise UsageError(
                 f"{event.place}: `{self.binding.order.until}` is neither a number nor a date"
             )
@@ -203,10 +205,12 @@ class Ordering:
         An event of no node, such as a header, may have none: then it has that of its
         predecessor.
         """
-        t = self._seconds(event, is_table=isinstance(log, Log) and bool(log.columns))
-        if t is None and (
-            self.by_time or (event.node is None and self.time(event.data) is MISSING)
-        ):
+        if isinstance(log, Log) and log.columns:
+            self.tables.add(event.source)
+        written = self.time(event.data)
+        t = self._seconds(written, keeps_unit=event.source in self.tables)
+        is_absent = written is MISSING or (self.by_time and written is None)
+        if is_absent and (self.by_time or event.node is None):
             return last
         if t is None:
             raise UsageError(
@@ -215,14 +219,15 @@ class Ordering:
             )
         return t
 
-    def _seconds(self, event: LogEvent, is_table: bool) -> float | None:
-        """The time of an event, if it has one: a number as it is, a date in seconds."""
-        t = self.time(event.data)
-        if is_table and isinstance(t, str) and DECIMAL.fullmatch(t):  # `1.50` beside `1.5`
-            return float(t)
+    def _seconds(self, t: Any, keeps_unit: bool) -> float | None:
+        """A time: a number as it is, a text in seconds. None for anything else.
+
+        `keeps_unit`: a number in a text stands beside plain ones, as `1.50` and `1.5` in a table.
+        """
         if isinstance(t, str):
-            return self.times.read(t)
-        return t if isinstance(t, int | float) and t == t else None
+            is_number = keeps_unit and DECIMAL.fullmatch(t)
+            return parse_float(t) if is_number else self.times.read_exactly(t)
+        return t if isinstance(t, int | float) and type(t) is not bool and t == t else None
 
     def _merge(self, streams: list[Iterator[LogEvent]], timed: bool) -> Iterator[LogEvent]:
         """Merges the queues of files or nodes, yielding each event as soon as it is ready."""
@@ -280,8 +285,12 @@ def _add_uncertainty(time: float, uncertainty: float) -> float:
     """The sum, rounded up, so that 1.002 is within 0.002 of 1.0.  Whole numbers stay exact."""
     if type(time) is int and float(uncertainty).is_integer():
         return time + int(uncertainty)
+    if not uncertainty:
+        return time
+    if type(time) is not float:  # it has more digits than a float
+        return parse_float(str(to_decimal(time) + to_decimal(uncertainty)))
     latest = time + uncertainty
-    return latest + ulp(latest) if uncertainty and time != -inf else latest
+    return latest + ulp(latest) if time != -inf else latest
 
 
 Statements = dict[tuple[int, Any], tuple[Any, str]]  # (rule, key) → field and place

@@ -11,10 +11,9 @@ import json
 import math
 import re
 from collections.abc import Iterator
-from decimal import Decimal
 from typing import Any
 
-from spectrace.conformance.logs.times import parse_float
+from spectrace.models.plain.floats import parse_float
 
 TOKEN = re.compile(
     r"""(?P<space>[\s,]+|;[^\n]*) | (?P<discard>\#_) | (?P<open>\#\{|[\[({]) """
@@ -137,7 +136,7 @@ def _form(line: int, kind: str, text: str, tokens: Iterator[tuple[int, str, str]
             return text[2:]
     items = list(_items(tokens, {"{": "}", "#{": "}", "[": "]", "(": ")"}[text]))
     if text == "#{":
-        items.sort(key=lambda item: json.dumps(to_json(item[1]), sort_keys=True))
+        items.sort(key=lambda item: _sort_key(to_json(item[1])))
     if text != "{":
         return _List(items)
     if len(items) % 2:
@@ -148,6 +147,10 @@ def _form(line: int, kind: str, text: str, tokens: Iterator[tuple[int, str, str]
     return pairs
 
 
+def _sort_key(member: Any) -> tuple[str, str]:
+    return json.dumps(member, sort_keys=True), repr(member)  # JSON rounds long decimals
+
+
 def _atom(text: str) -> Any:
     if text in WORDS:
         return WORDS[text]
@@ -156,8 +159,6 @@ def _atom(text: str) -> Any:
         if re.fullmatch(r"[-+]?\d+", digits):
             return int(digits)
         if "/" in digits or not math.isfinite(float(digits)):
-            return digits
-        if text.endswith("M") and Decimal(repr(float(digits))) != Decimal(digits):
             return digits
         return parse_float(digits)
     return text.lstrip(":")

@@ -12,8 +12,13 @@ from typing import Any
 
 import msgspec
 
+from spectrace.models.plain.floats import JSON_DECODER, parse_float
+
 Row = tuple[int, Any]  # line number and content
 MAX_LITERAL = 10_000  # longest Python literal in a cell, in characters
+TEXT_OR_DECIMAL = re.compile(
+    r"""'(?:\\.|[^'\\])*'|"(?:\\.|[^"\\])*"|(-?\b\d+\.\d+(?:[eE][+-]?\d+)?)"""
+)
 FRAME = re.compile(
     rb'\s*\{\s*"(?:(?:columns|index)"\s*:\s*\[|schema"\s*:\s*\{\s*"fields"|[^"]*"\s*:\s*\{\s*"0"\s*:)'
 )
@@ -24,15 +29,22 @@ def parse_literal(x: str) -> Any:
     if len(x) > MAX_LITERAL:
         return x
     try:
-        return msgspec.json.decode(msgspec.json.encode(ast.literal_eval(x)))
+        value = ast.literal_eval(TEXT_OR_DECIMAL.sub(_quote_long_decimal, x))
+        return msgspec.json.decode(msgspec.json.encode(value))
     except (ValueError, SyntaxError, TypeError, MemoryError, RecursionError):
         return x
+
+
+def _quote_long_decimal(token: re.Match[str]) -> str:
+    """A text keeps the digits that a float would lose."""
+    is_long = token[1] and parse_float(token[1]) != float(token[1])
+    return repr(token[1]) if is_long else token[0]
 
 
 def pandas_rows(data: bytes) -> Iterator[Row] | None:
     """The rows of a table that pandas wrote as one JSON object, in any `orient`; else None."""
     try:
-        whole = msgspec.json.decode(data)
+        whole = JSON_DECODER.decode(data)
     except (msgspec.DecodeError, RecursionError):
         return None
     names = whole.get("columns")
@@ -48,11 +60,11 @@ def pandas_rows(data: bytes) -> Iterator[Row] | None:
     columns = list(whole.values())
     if not all(isinstance(c, dict) and c.keys() == columns[0].keys() for c in columns):
         return None
-    records = zip(*(column.values() for column in columns), strict=True)
+    records = ([column[index] for column in columns] for index in next(iter(columns), ()))
     return enumerate((dict(zip(whole, record, strict=True)) for record in records), 1)
 
 
-def array_items(data: bytes, decoder: msgspec.json.Decoder[Any]) -> Iterator[Row]:
+def array_items(data: bytes) -> Iterator[Row]:
     """The items of a JSON array. Raises DecodeError."""
     at = 0
     line = 1
@@ -61,6 +73,6 @@ def array_items(data: bytes, decoder: msgspec.json.Decoder[Any]) -> Iterator[Row
         start = data.index(item, at)
         line += data.count(b"\n", at, start)
         at = start
-        yield line, decoder.decode(item)
+        yield line, JSON_DECODER.decode(item)
         line += data.count(b"\n", at, start + len(item))
         at = start + len(item)

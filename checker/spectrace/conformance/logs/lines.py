@@ -33,13 +33,19 @@ from spectrace.conformance.logs.encodings import (
     open_decompressed,
 )
 from spectrace.conformance.logs.layouts import FRAME, array_items, pandas_rows, parse_literal
-from spectrace.conformance.logs.tables import CsvTable, log_rows, read_table
+from spectrace.conformance.logs.tables import (
+    CsvTable,
+    log_rows,
+    match_columns,
+    read_table,
+    rename_fields,
+)
+from spectrace.models.plain.floats import JSON_DECODER, WrittenFloat, parse_float, to_decimal
 from spectrace.report.units import truncate
 
 Raw = bytes
 BOM = b"\xef\xbb\xbf"  # UTF-8 byte order mark
 WORKBOOKS = (b"PK\x03\x04", b"\xd0\xcf\x11\xe0")  # the first bytes of .xlsx, .ods and .xls
-DECODER = msgspec.json.Decoder()
 START_BYTES = 4096  # that tell the layout of a file
 
 
@@ -84,7 +90,9 @@ class Log(metaclass=_LogType):
         self.at = 0
         self.columns: list[str] = []  # of a table, once it is read
         self.table_rows: list[tuple[int, Any]] | None = None  # kept for the next pass
-        self.decoder: msgspec.json.Decoder[Any] = DECODER
+        # the fields that a binding reads, and of those the ones that it checks
+        self.used_fields: set[str] = set()
+        self.checked_fields: set[str] = set()
         self.truncated_line = 0  # number of a truncated last line: the writer was killed
         self.gaps = Counter[str]()  # what the spans and log records of OTLP lack
         self.warnings: dict[str, str] = {}  # about what was not compared: cause → its first report
@@ -205,7 +213,7 @@ class Log(metaclass=_LogType):
             before = self.at
             self.at = number
             try:
-                data = decode_line(raw, self.decoder)
+                data = decode_line(raw)
             except UnicodeError:
                 self.at = number - 1
                 raise
@@ -228,7 +236,7 @@ class Log(metaclass=_LogType):
             requests = self.decode_rows(enumerate(rows, 1))
         else:  # one request has the whole file
             try:
-                requests = [self._line(1, self.decoder.decode(content))]
+                requests = [self._line(1, JSON_DECODER.decode(content))]
             except msgspec.DecodeError as why:
                 raise UsageError(f"{self.name}: not JSON: {why}") from None
         self.gaps.clear()
@@ -244,7 +252,7 @@ class Log(metaclass=_LogType):
         if start.startswith("["):
             data = self.bytes()
             try:
-                return iter(list(array_items(data, self.decoder)))
+                return iter(list(array_items(data)))
             except msgspec.DecodeError:
                 return None
         if self.table_rows is None:
@@ -252,11 +260,13 @@ class Log(metaclass=_LogType):
                 return None
             self.columns = table.columns
             self.table_rows = list(log_rows(table))
-        return ((number, dict(row)) for number, row in self.table_rows)
+            self.warnings |= table.warnings
+        names = match_columns(self.columns, self.used_fields)
+        return ((number, rename_fields(row, names)) for number, row in self.table_rows)
 
     def _line(self, number: int, data: Any) -> LogLine:
         if type(data) is not dict:
-            raise self._not_an_object_error(number, msgspec.json.encode(data))
+            raise self._not_an_object_error(number, json_text(data).encode())
         self.at = number
         return LogLine(self.name, number, data)
 
@@ -288,6 +298,9 @@ class MemoryLog(Log):
         self.lines = lines
 
     def __iter__(self) -> Iterator[LogLine]:
+        if names := match_columns(self.columns, self.used_fields):  # read before the binding was
+            for line in self.lines:
+                line.data = rename_fields(line.data, names)
         return iter(self.lines)
 
 
@@ -316,14 +329,14 @@ def _as_utf8(f: BinaryIO, encoding: str) -> Iterator[Raw]:
         yield line.encode()
 
 
-def decode_line(raw: Raw, decoder: msgspec.json.Decoder[Any] = DECODER) -> Any:
+def decode_line(raw: Raw) -> Any:
     """Decodes a line.
 
     Also accepts NaN, Infinity and printed Python dicts, which some programs write instead of
     JSON.
     """
     try:
-        return decoder.decode(raw)
+        return JSON_DECODER.decode(raw)
     except msgspec.DecodeError:
         if raw.startswith(b"{'"):
             literal = parse_literal(raw.decode(errors="replace").strip())
@@ -332,7 +345,7 @@ def decode_line(raw: Raw, decoder: msgspec.json.Decoder[Any] = DECODER) -> Any:
         if b"NaN" not in raw and b"Infinity" not in raw:
             raise
         try:
-            return json.loads(raw)
+            return json.loads(raw, parse_float=parse_float)
         except ValueError:
             pass
         raise
@@ -340,7 +353,12 @@ def decode_line(raw: Raw, decoder: msgspec.json.Decoder[Any] = DECODER) -> Any:
 
 def json_text(x: Any) -> str:
     """A value of a line as JSON."""
-    return msgspec.json.encode(x, enc_hook=repr).decode()  # a part may be MISSING
+    return msgspec.json.encode(x, enc_hook=_encode_other).decode()
+
+
+def _encode_other(x: Any) -> Any:
+    is_number = isinstance(x, WrittenFloat)
+    return msgspec.Raw(str(to_decimal(x))) if is_number else repr(x)  # a part may be MISSING
 
 
 def no_lines_error(logs: Iterable[Log]) -> UsageError:

@@ -12,6 +12,8 @@ from collections.abc import Iterator
 from functools import cache
 from typing import Any
 
+from spectrace.models.plain.scalars import read_whole_number
+
 Fields = dict[str, Any]
 
 START = "startTimeUnixNano"
@@ -69,15 +71,22 @@ def _line(item: Fields, resource: Fields, is_span: bool) -> Fields:
     attributes = _attributes(item.get("attributes"))
     own = {name: value for name in TEXT_FIELDS if (value := _get(item, name))}
     if is_span:
-        own[START] = int(_get(item, START) or 0)
-        own[END] = int(_get(item, END) or own[START])
+        own[START] = _integer(_get(item, START) or 0)
+        own[END] = _integer(_get(item, END) or own[START])
         own["statusCode"] = STATUS_CODES.get((item.get("status") or {}).get("code", 0), "unset")
     else:
-        time = int(_get(item, "timeUnixNano") or 0) or int(_get(item, "observedTimeUnixNano") or 0)
+        time = _integer(_get(item, "timeUnixNano") or 0)
+        time = time or _integer(_get(item, "observedTimeUnixNano") or 0)
         own |= {"timeUnixNano": time, START: time, END: time, "body": _value(item.get("body"))}
     body = own.get("body")
     fields = _nest({**body, **attributes} if isinstance(body, dict) else attributes)
     return {**own, **fields, **own, "attributes": attributes, "resource": _nest(resource)}
+
+
+def _integer(given: Any) -> int:
+    if (number := read_whole_number(given)) is None:
+        raise ValueError(f"{given!r:.60} is not an integer")
+    return number
 
 
 def _get(message: Fields, name: str) -> Any:
@@ -104,7 +113,7 @@ def _value(value: Fields | None) -> Any:
         if (scalar := _get(value, name)) is not None:
             return scalar
     if (number := _get(value, "intValue")) is not None:
-        return int(number)
+        return _integer(number)
     if (array := _get(value, "arrayValue")) is not None:
         return [_value(item) for item in array.get("values") or ()]
     return _attributes(_get(value, "kvlistValue").get("values"))

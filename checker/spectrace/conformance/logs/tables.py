@@ -9,9 +9,9 @@ from __future__ import annotations
 import math
 import re
 from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from itertools import islice
 from typing import Any
 
@@ -19,12 +19,14 @@ import msgspec
 
 from spectrace.base.errors import UsageError
 from spectrace.conformance.logs.layouts import Row, parse_literal
+from spectrace.models.plain.floats import JSON_DECODER, parse_float
 from spectrace.models.plain.scalars import ROUNDED
 
 SEPARATORS = ",;\t"
 SEPARATOR_LINE = re.compile(r'"?sep=([^\r\n"])"?[,;\t]*(?=[\r\n])')  # a first line for Excel
 LINE = re.compile(r"([^\r\n]*)(?:\r\n|\r|\n|\Z)")
 LINE_END = re.compile(r"\r\n|\r|\n")
+SPACE = re.compile(r"\s")
 NAME = re.compile(r'"[^"]+"|(?:[^\W\d]|[@#%])[^,;\t{}"=]*')
 INTEGER = re.compile(r"0|-?[1-9]\d{0,300}", re.ASCII)
 NUMBER = re.compile(r"-?(?:0|[1-9]\d{0,300})(?:\.(\d+))?(?:[eE]([+-]?)\d{1,3})?", re.ASCII)
@@ -46,6 +48,21 @@ class CsvTable:
     separator: str
     columns: list[str]
     rows: list[tuple[int, dict[str, str]]]  # with their line numbers
+    padded: set[tuple[int, str]]  # line and column of the cells with spaces, and without quotes
+    warnings: dict[str, str] = field(default_factory=dict)
+
+    def strip_padding(self, kept: Collection[str] = ()) -> None:
+        """Strips the cells that are not quoted or `kept`. Warns if that makes two texts equal."""
+        spellings: dict[str, str] = {}
+        for line, row in self.rows if self.padded else ():
+            for column, cell in row.items():
+                if (line, column) in self.padded and cell not in kept:
+                    row[column] = cell.strip()
+                other = spellings.setdefault(row[column], cell)
+                if other != cell and row[column] and not NUMBER.fullmatch(row[column]):
+                    what = f"{other!r:.40} and {cell!r:.40} are taken for one value"
+                    warning = f"{self.name}:{line}: {what}; spaces count only inside quotes"
+                    self.warnings.setdefault("padding", warning)
 
 
 @dataclass
@@ -70,6 +87,7 @@ def read_table(text: str, name: str) -> CsvTable | None:
             raise UsageError(f"{name}:{header.line}: {count} columns are called `{column}`")
     is_padded = any(cell != cell.strip() for cell in header.cells)
     rows = []
+    padded = set[tuple[int, str]]()
     for line, cells in _split_rows(text, header.separator, name):
         if line <= header.line or cells == header.cells:  # joined files repeat the header
             continue
@@ -79,12 +97,16 @@ def read_table(text: str, name: str) -> CsvTable | None:
         if is_padded or (" " in joined and _has_space_after_separators(cells)):
             cells = [cell.strip() for cell in cells]
         texts = [_unquote(cell) for cell in cells] if '"' in joined else cells
+        if SPACE.search(joined):
+            for column, cell, unquoted in zip(columns, cells, texts):
+                if cell == unquoted and cell != cell.strip():
+                    padded.add((line, column))
         if len(texts) == len(columns) and all(columns) and texts[0].strip():  # the usual row
             rows.append((line, dict(zip(columns, texts, strict=True))))
         elif _width(texts):
             _check_named(texts, columns, f"{name}:{line}", header.line)
             rows.append((line, {c: x for c, x in zip(columns, texts, strict=False) if c}))
-    return CsvTable(name, header.separator, [c for c in columns if c], rows)
+    return CsvTable(name, header.separator, [c for c in columns if c], rows, padded)
 
 
 def _check_named(texts: list[str], columns: list[str], place: str, header_line: int) -> None:
@@ -147,7 +169,7 @@ def _width(texts: Sequence[str]) -> int:
 
 
 def _has_space_after_separators(cells: list[str]) -> bool:
-    """Is the row typed as `a, b, c`? Otherwise spaces belong to the cells."""
+    """Is the row typed as `a, b, c`?"""
     return all(cell.startswith(" ") for cell in cells[1:] if cell)
 
 
@@ -188,6 +210,27 @@ def _has_names(cells: list[str]) -> bool:
     return len(names) > 1 and all(map(NAME.fullmatch, names))
 
 
+def match_columns(columns: Collection[str], fields: Collection[str]) -> dict[str, str]:
+    """The columns that are these fields in another spelling: `ORDER ID` → `order_id`."""
+    unmatched = {fold_name(name): name for name in sorted(fields) if name not in columns}
+    counts = Counter(map(fold_name, columns))
+    return {
+        column: unmatched[folded]
+        for column in columns
+        if (folded := fold_name(column)) in unmatched
+        and counts[folded] == 1
+        and column not in fields
+    }
+
+
+def fold_name(name: str) -> str:
+    return re.sub(r"(?<=\w)[ _-]", "", name).casefold()
+
+
+def rename_fields(row: dict[str, Any], names: dict[str, str]) -> dict[str, Any]:
+    return {names.get(column, column): x for column, x in row.items()} if names else dict(row)
+
+
 # ── values ──
 
 
@@ -200,7 +243,7 @@ def cell_value(text: str) -> Any:
         return float(word) if repr(float(word)) == word else text
     if word[:1] in ("[", "{", "("):
         try:
-            return msgspec.json.decode(word)
+            return JSON_DECODER.decode(word)
         except (msgspec.DecodeError, RecursionError):
             value = parse_literal(word)
             return value if isinstance(value, list | dict) else text
@@ -209,6 +252,7 @@ def cell_value(text: str) -> Any:
 
 def log_rows(table: CsvTable) -> Iterator[Row]:
     """The rows as lines of a log. An empty cell is a missing field."""
+    table.strip_padding()
     columns = [{row.get(column, "") for _, row in table.rows} for column in table.columns]
     numbers = _formatted_numbers([set(map(str.strip, texts)) - {""} for texts in columns])
     values: dict[str, Any] = {}
@@ -232,7 +276,7 @@ def _formatted_numbers(columns: list[set[str]]) -> dict[str, float]:
     numbers: dict[str, float] = {}
     for texts in formatted:
         if all(spellings[float(text)] == 1 and math.isfinite(float(text)) for text in texts):
-            numbers |= {text: float(text) for text in texts}
+            numbers |= {text: parse_float(text) for text in texts}
     return numbers
 
 

@@ -13,6 +13,7 @@ from decimal import Decimal
 from typing import Any
 
 from spectrace.base.errors import UsageError
+from spectrace.models.plain.floats import parse_float, to_decimal
 
 UNITS = {"s": 0, "ms": 3, "us": 6, "µs": 6, "ns": 9}
 NUMBER = re.compile(r"[+-]?\d+(\.\d+)?(e[+-]?\d\d?)?", re.ASCII)
@@ -34,22 +35,6 @@ UTC_ENDS = re.compile(
     r"(?: ?(?:UTC|GMT)| ([+-]\d\d:?(?:\d\d)?)(?: [A-Z]{3,4})?)(?: m=[+-][\d.]+)?$"
 )
 BELOW_MICROSECONDS = re.compile(r":\d\d[.,]\d{6}(\d{1,12})")
-FLOAT_LENGTH = 16  # a float keeps all digits of a number with at most this many characters
-
-
-class WrittenFloat(float):
-    """A float with its text, which may have more digits."""
-
-    text: str
-
-
-def parse_float(text: str) -> float:
-    """A number that may be a time, and then needs all its digits."""
-    if len(text) <= FLOAT_LENGTH and "e" not in text.lower():
-        return float(text)
-    number = WrittenFloat(text)
-    number.text = text
-    return number
 
 
 def below_microseconds(text: str) -> Decimal:
@@ -108,6 +93,16 @@ class TimeReader:
             if self.format == "iso" or not NUMBER.fullmatch(x):
                 return None if self.format in UNITS else self._date(x)
         return self._number(x)
+
+    def read_exactly(self, text: str) -> float | None:
+        """Like `read`, but with the digits below microseconds."""
+        seconds = self.read(text)
+        if seconds is None:
+            return None
+        if NUMBER.fullmatch(text.strip()):
+            return parse_float(f"{Decimal(text).scaleb(-(self.places or 0)):f}")
+        rest = below_microseconds(text)
+        return parse_float(f"{to_decimal(seconds) + rest:f}") if rest else seconds
 
     def after(self, x: Any, last: float) -> float | None:
         """The time of a log's next line.

@@ -10,7 +10,7 @@ the bare cell may be either, so the table is refused.
 from __future__ import annotations
 
 import re
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Collection, Iterator
 from typing import Any
 
@@ -32,9 +32,21 @@ DECIMAL_COMMA = re.compile(r" *-?\d+,\d+(?:[eE][+-]?\d+)? *", re.ASCII)
 def table_lines(table: CsvTable) -> list[LogLine]:
     """The rows of a table. An empty cell is null. Raises UsageError."""
     names = {column: fields.field_name(column) for column in table.columns}
+    if table.padded:
+        table.strip_padding(_cells_with_own_spaces(table, names))
     lines = list(_decode_rows(table, names))
     _check_unambiguous(table, names, lines)
     return lines
+
+
+def _cells_with_own_spaces(table: CsvTable, names: dict[str, str]) -> set[str]:
+    """The cells whose spaces are no padding: parts of texts, or the only difference."""
+    rows = [{names[column]: cell for column, cell in row.items()} for _, row in table.rows]
+    if _appends_texts(table, names):
+        return {cell for cells in rows for name, cell in cells.items() if name in VALUES}
+    written = {cells.get(name, "") for cells in rows for name in _written_columns(cells)} | {""}
+    spellings = Counter(cell.strip() for cell in written)
+    return {cell for cell in written if spellings[cell.strip()] > 1}
 
 
 def _decode_rows(table: CsvTable, names: dict[str, str]) -> Iterator[LogLine]:
@@ -104,7 +116,9 @@ def _possible_actions(cells: dict[str, str]) -> Collection[str]:
 def _appends_texts(table: CsvTable, names: dict[str, str]) -> bool:
     """Does the history append to texts? Then `1.0` and `true` are pieces of one."""
     operations = [column for column in table.columns if names[column] in fields.NAMES]
-    if not any(row.get(c, "").lower() == "append" for _, row in table.rows for c in operations):
+    if not any(
+        row.get(c, "").strip().lower() == "append" for _, row in table.rows for c in operations
+    ):
         return False
     return not any(cell.startswith("[") for _, row in table.rows for cell in row.values())
 

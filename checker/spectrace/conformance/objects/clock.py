@@ -15,7 +15,7 @@ from typing import Any
 from spectrace.base.errors import UsageError
 from spectrace.conformance.logs.lines import LogLine
 from spectrace.conformance.logs.tables import ROUNDED_HINT
-from spectrace.conformance.logs.times import WrittenFloat, below_microseconds, parse_date
+from spectrace.conformance.logs.times import below_microseconds, parse_date
 from spectrace.conformance.objects.fields import (
     FIRST,
     LAST,
@@ -25,6 +25,7 @@ from spectrace.conformance.objects.fields import (
     UNITS,
     is_blank,
 )
+from spectrace.models.plain.floats import to_decimal
 
 NUMBER = re.compile(r"-?\d{1,30}(\.\d{1,30})?(e[+-]?\d\d?)?", re.ASCII | re.IGNORECASE)
 DURATION = re.compile(r"([0-9]+(?:\.[0-9]+)?) ?([a-zµ]+)")
@@ -141,7 +142,7 @@ class HistoryClock:
 def check_not_rounded(line: LogLine, name: str) -> None:
     """Raises UsageError for a time such as 1.79801E+18, whose last digits are lost."""
     x = line.data.get(name)
-    text = x.text if isinstance(x, WrittenFloat) else str(x)
+    text = str(x)
     if "e" not in text.lower() or not isinstance(number := _number(x), Decimal):
         return
     has_few_digits = len(number.as_tuple().digits) < ROUNDED_DIGITS
@@ -195,7 +196,7 @@ def _number(x: Any) -> int | Decimal | None:
     if isinstance(x, int):
         return None if isinstance(x, bool) else x
     if isinstance(x, float) and math.isfinite(x):
-        return Decimal(x.text if isinstance(x, WrittenFloat) else repr(x))
+        return to_decimal(x)
     if isinstance(x, str) and NUMBER.fullmatch(x := x.strip()):
         return int(x) if x.lstrip("-").isdigit() else Decimal(x)
     return None

@@ -95,6 +95,7 @@ def _read(logs: Sequence[Log], whole: bool, uncertainty: float, initial: Sequenc
         file_lines = list(read_lines(log))
         if not file_lines:
             raise UsageError(f"{log.name}: there are no lines to read", HINT)
+        history.warnings += log.warnings.values()
         if log.truncated_line:
             history.warnings.append(f"{log.name}:{log.truncated_line} is cut off, and was left out")
         for key in dict.fromkeys(k for x in file_lines for k in x.data):

@@ -12,11 +12,10 @@ from spectrace.base.errors import UsageError
 from spectrace.conformance.logs.edn import NotEdn, parse_columns, parse_forms, to_json
 from spectrace.conformance.logs.layouts import FRAME
 from spectrace.conformance.logs.lines import Log, LogLine
-from spectrace.conformance.logs.times import parse_float
 from spectrace.conformance.objects.cells import table_lines
 from spectrace.conformance.objects.fields import CLIENTS
+from spectrace.models.plain.floats import JSON_DECODER
 
-EXACT_TIMES = msgspec.json.Decoder(float_hook=parse_float)
 EDN_START = re.compile(rb"(?:\s|;[^\n]*\n)*+(?:[{\[(]|#[_\w.:/-]*\s*[{\[(#])")
 HINT = "`spectrace docs linearizable` explains histories"
 
@@ -25,7 +24,6 @@ def read_lines(log: Log) -> Iterator[LogLine]:
     """The objects in a file, with their places. Raises UsageError, RecursionError."""
     data = log.bytes()
     first = data.lstrip()[:1]
-    log.decoder = EXACT_TIMES
     if first in (b"{", b"[") and not _is_json(data) and not data.lstrip().startswith(b"{'"):
         yield from _edn(log, data)
     elif first == b"[":
@@ -40,6 +38,7 @@ def read_lines(log: Log) -> Iterator[LogLine]:
             yield from lines
     elif not EDN_START.match(data) and (table := log.table()):
         yield from table_lines(table)
+        log.warnings |= table.warnings
     elif first == b"`":
         raise UsageError(f"{log.name}: it begins with a code fence", "remove the lines with ```")
     else:
@@ -51,7 +50,7 @@ def _indented_object(log: Log, data: bytes) -> list[LogLine]:
     if not re.match(rb"\s*\{[ \t]*[\r\n]", data) or FRAME.match(data):
         return []
     try:
-        whole = EXACT_TIMES.decode(data)
+        whole = JSON_DECODER.decode(data)
     except msgspec.DecodeError:
         return []
     return [LogLine(log.name, 1, whole)] if any(map(_is_object_list, whole.values())) else []
@@ -68,7 +67,7 @@ def _is_json(data: bytes) -> bool:
 
 def _array(log: Log, data: bytes) -> Iterator[LogLine]:
     try:
-        items = EXACT_TIMES.decode(data)
+        items = JSON_DECODER.decode(data)
     except msgspec.DecodeError as why:
         raise UsageError(f"{log.name}: not JSON: {why}") from None
 

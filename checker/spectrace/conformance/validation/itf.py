@@ -110,8 +110,7 @@ class ItfStates(Log):
     """The states of an ITF file as lines numbered from 0, then that to which a loop returns."""
 
     def __init__(self, log: Log) -> None:
-        self.name = log.name
-        self.path = log.path
+        vars(self).update(vars(log))
         self.data = read_itf(log.bytes(), log.name)
         self.back: int | None = None  # the number of the state to which the loop returns
 

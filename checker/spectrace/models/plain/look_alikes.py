@@ -14,7 +14,7 @@ USUAL = re.compile(r"[1-9]\d*|[A-Za-z_][!-~]*", re.ASCII)  # most names, which n
 
 
 def find_look_alikes(names: Collection[str]) -> tuple[str, str] | None:
-    """Two names that differ only in spaces, in the encoding of accents, or in their notation."""
+    """Two names that differ only in spaces, accents' encoding, notation, or a float's rounding."""
     spellings: dict[str, str] = {}
     for name in names:
         if USUAL.fullmatch(name):
@@ -23,7 +23,7 @@ def find_look_alikes(names: Collection[str]) -> tuple[str, str] | None:
         if GROUPED_DIGITS.fullmatch(text):
             text = re.sub("[, ']", "", text)
         if DECIMAL.fullmatch(text):
-            text = name_of(Decimal(text))
+            text = name_of(float(text) if "." in text else Decimal(text))
         if text != name:
             other = text if text in names else spellings.setdefault(text, name)
             if other != name:

@@ -17,6 +17,8 @@ from functools import lru_cache
 from numbers import Number
 from typing import Any
 
+from spectrace.models.plain.floats import without_rounding
+
 MAX_DIGITS = 400
 MAX_WHOLE = 1 << 64  # a larger float is no integer that a program has stored
 MAX_SHOWN = 200  # characters of a value in a message
@@ -74,6 +76,7 @@ def read_integer(given: Any) -> int | None:
 
 def read_whole_number(given: Any) -> int | None:
     """An integer in any notation: 7, 7.0, Decimal(7), "007", "0.7e1"; None for anything else."""
+    given = without_rounding(given)
     if isinstance(given, bytes):
         given = _decode(given)
     if isinstance(given, str):
@@ -170,7 +173,7 @@ def normalize(given: Any) -> Any:
     if is_bool(given):
         return bool(given)
     if isinstance(given, Number):
-        return _normalize_number(given)
+        return _normalize_number(without_rounding(given))
     if isinstance(given, bytes | bytearray):
         return _normalize_text(_decode(given))
     if isinstance(given, list | tuple):

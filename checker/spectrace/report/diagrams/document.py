@@ -79,7 +79,7 @@ def html_document(
 
 def embed_json(data: dict[str, Any]) -> str:
     """Encodes JSON so that it is safe inside a <script> element."""
-    text = msgspec.json.encode(data).decode()
+    text = msgspec.json.encode(data, enc_hook=float).decode()  # logs have subclasses of float
     return text.replace("<", "\\u003c").replace(">", "\\u003e").replace("&", "\\u0026")
 
 
