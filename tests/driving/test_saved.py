@@ -5,10 +5,12 @@ import json
 import os
 import threading
 from concurrent.futures import ThreadPoolExecutor
+from contextvars import copy_context
 
 import pytest
 
 from spectrace.base import files
+from spectrace.base.stops import REPORTS_INTERRUPT
 from spectrace.testing import saved
 
 
@@ -130,3 +132,14 @@ def test_a_file_that_is_not_understood_is_left_alone(drive, content, text):
     assert drive(2).found_by == "saved" and drive(None).warnings == result.warnings
     file.unlink()
     assert drive(2).found_by == "saved"
+
+
+def test_the_command_reports_an_interruption(drive):
+    def interrupt():
+        raise KeyboardInterrupt
+
+    context = copy_context()
+    context.run(REPORTS_INTERRUPT.set, True)
+    result = context.run(drive, 3, interrupt)
+    assert (result.verdict, result.exit) == ("inconclusive", 130)
+    assert "stopped by Ctrl-C" in str(result)

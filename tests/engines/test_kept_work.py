@@ -103,6 +103,13 @@ def test_no_reduction_hides_a_full_network_from_a_test(write, monkeypatch):
     assert spectrace.test(write("letters", LETTERS)).cases[0].found == "fault"
 
 
+@pytest.mark.slow
+def test_a_reduced_counterexample_that_overflows_the_network(write):
+    spec = write("letters", LETTERS + "invariant Few: written < 5\n")
+    result = spectrace.check(spec, reduce=True)
+    assert result.verdict == "spec_fault" and "without --reduce" in result.warnings[0]
+
+
 def test_walks_do_not_refute_a_reduced_search_by_a_full_network(write):
     from spectrace.checking.options import SearchOptions
     from spectrace.checking.spec.model import SpecModel

@@ -5,11 +5,14 @@ from __future__ import annotations
 import os
 from collections.abc import Iterator
 from contextlib import contextmanager
+from contextvars import ContextVar
 
 from spectrace.base.deadline import MemoryLimitExceeded, TimeLimitExceeded
 from spectrace.base.exits import Error
 
 STOPS = (TimeLimitExceeded, MemoryLimitExceeded, KeyboardInterrupt)
+# `spectrace drive` sets it. Within a test suite, Ctrl-C has to end the whole suite.
+REPORTS_INTERRUPT = ContextVar("reports_interrupt", default=False)
 
 
 def name_stop(stop: TimeLimitExceeded | MemoryLimitExceeded | KeyboardInterrupt) -> str:

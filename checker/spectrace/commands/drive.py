@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 import sys
-from contextlib import redirect_stdout
+from contextlib import ExitStack, redirect_stdout
 from pathlib import Path
 from typing import Annotated
 
 from typer import Argument, Option
 
+from spectrace.base.stops import REPORTS_INTERRUPT
 from spectrace.commands import options
 from spectrace.report.output import is_stdout
 from spectrace.spec.language.settings import parse_definitions, parse_duration
@@ -85,7 +86,8 @@ def command(
     is_stdout(html, json)
     _, seconds = options.parse_limits(None, time_limit)
     # What the code prints must not get into the result.
-    with redirect_stdout(sys.stderr):
+    with redirect_stdout(sys.stderr), ExitStack() as cleanup:
+        cleanup.callback(REPORTS_INTERRUPT.reset, REPORTS_INTERRUPT.set(True))
         result = drive(
             driver,
             instance,

@@ -17,7 +17,7 @@ from spectrace.base.errors import UsageError
 from spectrace.base.exits import VERDICTS, Exit
 from spectrace.engines.results import Trace
 from spectrace.models.presenter import Coverage, ShownTrace
-from spectrace.report.text import BAD, DOUBT, GOOD, Lines, format_warnings
+from spectrace.report.text import BAD, DOUBT, GOOD, STOPS, Lines, format_warnings
 from spectrace.report.units import format_count, format_seconds
 from spectrace.testing.errors import Mismatch, describe_exception
 
@@ -117,7 +117,7 @@ class DriveResult(CommandResult):
     exhaustive: bool = False
     """Did the tour try every step of the test, in every state that the code has reached?"""
     stopped_by: str | None = None
-    """"time" if the time limit has ended the run."""
+    """"time" or "interrupt" if the time limit or Ctrl-C has ended the run."""
     compared: list[str] = field(default_factory=list)
     """The variables of which `observe` has returned a value after a step."""
     not_compared: list[str] = field(default_factory=list)
@@ -164,6 +164,8 @@ class DriveResult(CommandResult):
 
     @property
     def exit(self) -> int:
+        if self.stopped_by == "interrupt" and self.verdict == "inconclusive":
+            return Exit.INTERRUPTED
         return self.violation_exit if self.verdict == "violated" else VERDICTS[self.verdict]
 
     @cached_property
@@ -263,7 +265,7 @@ class DriveResult(CommandResult):
             text = f"{self.transitions_taken:,} of {self.transitions:,} transitions taken"
             if self.exhaustive:
                 text += "; the driver and the code lead to no others"
-        return f"{text}; stopped by the time limit" if self.stopped_by else text
+        return f"{text}; stopped by {STOPS[self.stopped_by]}" if self.stopped_by else text
 
     def lines(self) -> list[str]:
         return self._format(verbose=False)

@@ -5,8 +5,10 @@ from __future__ import annotations
 import math
 import time
 from collections.abc import Iterator
+from contextlib import contextmanager
 from dataclasses import dataclass
 
+from spectrace.base.stops import REPORTS_INTERRUPT
 from spectrace.testing.errors import DriverError, describe_exception
 from spectrace.testing.graph import Plan
 from spectrace.testing.judging import Judge, add_evidence
@@ -35,6 +37,20 @@ class DriveOptions:
     time_limit: float | None
     """For the search, in seconds. Shrinking takes at most as long again."""
     shrink: bool
+
+
+@contextmanager
+def stopping_at_interrupt(result: DriveResult) -> Iterator[None]:
+    """In the command, Ctrl-C ends only the block. The behaviour that it cuts short is dropped."""
+    try:
+        yield
+    except KeyboardInterrupt:
+        if not REPORTS_INTERRUPT.get():
+            raise
+        result.stopped_by = "interrupt"
+        if not result.found_by:
+            result.verdict = "inconclusive"
+            result.reason = "was interrupted before it found a failure"
 
 
 class Stopwatch:
@@ -69,11 +85,13 @@ class Runner:
 
     def search(self, store: FailureStore | None) -> DriveResult:
         result = self.result
-        failure = self._find_failure(store)
+        failure = None
+        with stopping_at_interrupt(result):
+            failure = self._find_failure(store)
         self._add_counts()
         if failure:
             self._report(self._shrink(failure, store))
-        else:
+        elif result.stopped_by != "interrupt":
             self._probe_timers()
             Judge(result, self.player).judge_search()
         if store:
@@ -177,7 +195,8 @@ class Runner:
         shrinker = Shrinker(player, failure, seconds)
         try:
             if shrinker.is_repeatable():
-                shrinker.shrink()
+                with stopping_at_interrupt(self.result):
+                    shrinker.shrink()
             else:
                 self.result.warnings.append(
                     "the same steps did not fail again: the code depends on something that `setup` "

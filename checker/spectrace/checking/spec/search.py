@@ -13,7 +13,7 @@ from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from spectrace.base.errors import UsageError
+from spectrace.base.errors import Disagreement, UsageError
 from spectrace.base.stops import STOPS, name_stop, recording_bugs
 from spectrace.checking.options import SearchOptions, shorten_limits
 from spectrace.checking.paging import repeat_with_paging
@@ -66,7 +66,17 @@ def run_search(instance: Instance, options: SearchOptions, end: float | None) ->
         spilled = spilled or folder
         return conclusion
 
-    conclusion = repeat_with_paging(search(options), search, options, needs_all_states=True)
+    try:
+        conclusion = repeat_with_paging(search(options), search, options, needs_all_states=True)
+    except Disagreement:
+        # A trace keeps the messages that the reduction removes, so they may overflow a capacity.
+        if not (options.reduce and instance.model.limited):
+            raise
+        conclusion = run_search(instance, replace(options, reduce=False), end)
+        result = conclusion.result
+        if result.verdict not in (Verdict.SPEC_FAULT, Verdict.UNKNOWN):
+            raise
+        result.warnings.append("searched without --reduce, whose trace does not fit the network")
     stopped_by = conclusion.result.stopped_by
     if spilled and spilled.temporary and stopped_by not in RESUMABLE_STOPS:
         spilled.remove()

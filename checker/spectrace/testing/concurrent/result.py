@@ -10,6 +10,7 @@ from dataclasses import asdict, dataclass, field
 from itertools import groupby
 from typing import Any
 
+from spectrace.report.text import STOPS
 from spectrace.report.units import format_count, format_seconds
 from spectrace.testing.concurrent.scheduler import FIRST_BACKGROUND
 from spectrace.testing.concurrent.schedules import Event
@@ -143,7 +144,7 @@ class ConcurrentResult(DriveResult):
         if self.seed or verbose:
             cost.append(f"seed {self.seed}")
         if self.stopped_by:
-            cost.append("stopped by the time limit")
+            cost.append(f"stopped by {STOPS[self.stopped_by]}")
         yield ", ".join([*cost, format_seconds(sum(self.seconds.values()))])
 
     def _format_failure(self, failure: Any) -> list[str]:

@@ -20,7 +20,7 @@ from spectrace.testing.graph import Plan
 from spectrace.testing.judging import add_evidence
 from spectrace.testing.player import Player, as_failure
 from spectrace.testing.result import DriveResult, describe_failure
-from spectrace.testing.runner import SHRINK_SECONDS, DriveOptions, Stopwatch
+from spectrace.testing.runner import SHRINK_SECONDS, DriveOptions, Stopwatch, stopping_at_interrupt
 from spectrace.testing.saved import FailureStore, SavedSchedule
 
 DEFAULT_SCHEDULES = 2_000
@@ -61,7 +61,9 @@ class ConcurrentRunner:
     def search(self, store: FailureStore | None) -> DriveResult:
         result = self.result
         with self.searcher.patching():
-            failure = self._find_failure(store) or self._find_late_failure()
+            failure = None
+            with stopping_at_interrupt(result):
+                failure = self._find_failure(store) or self._find_late_failure()
             self._stopwatch.end_phase("search")
             add_evidence(result, self.player)
             result.unfinished_calls = dict(self._waiting)
@@ -69,7 +71,7 @@ class ConcurrentRunner:
             result.transitions_taken = self.graph.taken
             if failure:
                 self._report(self._shrink(failure, store))
-            else:
+            elif result.stopped_by != "interrupt":
                 self._judge_extent()
         if store:
             result.saved_in = store.file
@@ -174,7 +176,8 @@ class ConcurrentRunner:
         shrinker = ScheduleShrinker(self.searcher, failure, seconds)
         try:
             if shrinker.is_repeatable():
-                shrinker.shrink()
+                with stopping_at_interrupt(self.result):
+                    shrinker.shrink()
             else:
                 self.result.warnings.append(
                     "the same schedule did not fail again: the code depends on something that "
