@@ -34,7 +34,7 @@ MOVED = {
     "spectrace.checking.weights": "spectrace.checking.walk_options",
     "spectrace.conformance.monitor": "spectrace.models.compiled",
     "spectrace.conformance.records": "spectrace.conformance.spec.records",
-    "spectrace.conformance.validation.history": "spectrace.conformance.diagnosis.message_history",
+    "spectrace.conformance.validation.history": "spectrace.conformance.spec.message_history",
     "spectrace.core": "spectrace.spec",
     "spectrace.core.semantics.meter": "spectrace.base.meter",
     "spectrace.core.temporal": "spectrace.base.temporal",
@@ -62,7 +62,10 @@ MOVED = {
 # A module that is missing from one of these packages is looked for in those that were split off.
 SPLIT = {
     "checking": ["checking.spec"],
-    "conformance.validation": ["conformance.diagnosis", "conformance.guessing"],
+    "conformance.api": ["conformance.spec"],
+    "conformance.diagnosis": ["conformance.spec"],
+    "conformance.guessing": ["conformance.spec"],
+    "conformance.validation": ["conformance.diagnosis", "conformance.guessing", "conformance.spec"],
     "engines.native.codegen": [
         "engines.native.codegen.canonical",
         "engines.native.codegen.llvm",

@@ -20,7 +20,7 @@ import pytest
 
 from spectrace.conformance.api.validate import validate
 from spectrace.conformance.events.binding import parse_binding
-from spectrace.conformance.validation.direct import DirectSteps
+from spectrace.conformance.spec.direct import DirectSteps
 from spectrace.spec.semantics.interpreter import (
     EvaluationScope,
     deliverable_messages,

@@ -14,7 +14,7 @@ from shipped import load
 
 from spectrace.models.compiled.clauses import common_prefix_length, is_cheap, split_into_clauses
 from spectrace.models.compiled.properties import PropertyChecker
-from spectrace.models.compiled.steps import Valuations
+from spectrace.models.compiled.valuations import Valuations
 from spectrace.spec.instantiate.bind import bind
 from spectrace.spec.semantics.initial import initial_states
 from spectrace.spec.semantics.interpreter import EvaluationError, EvaluationScope, State, evaluate

@@ -18,7 +18,7 @@ from spectrace.conformance.api.validate import validate
 from spectrace.conformance.events import order
 from spectrace.conformance.events.binding import parse_binding
 from spectrace.conformance.logs import lines as log_lines
-from spectrace.conformance.validation.validate import Validation
+from spectrace.conformance.spec.validation import SpecValidation
 from spectrace.spec.language.load import load_model
 
 SPEC = """protocol desks
@@ -240,7 +240,7 @@ def test_mutate_agrees_with_validate_where_only_the_complete_search_accepts(tmp_
 @pytest.mark.parametrize(("line", "last"), [(None, 3), (3, 3), (1, 1)])
 def test_a_prefix_is_searched_completely(tmp_path: Path, line: int | None, last: int) -> None:
     log = log_lines.Log(write(tmp_path / "log", lines_in_a_misleading_order()))
-    result = Validation(MODEL, parse_binding(STOCK), [log]).run_until(line)
+    result = SpecValidation(MODEL, parse_binding(STOCK), [log]).run_until(line)
     assert result.verdict == "accept"
     assert result.last_explained and result.last_explained.lines[0].number == last
     assert {config.state["stock"] for config in result.search.frontier} == {1}

@@ -12,7 +12,7 @@ import pytest
 import spectrace
 from spectrace.conformance.events.binding import parse_binding
 from spectrace.conformance.events.causality import CausalOrder
-from spectrace.conformance.validation.direct import DirectSteps
+from spectrace.conformance.spec.direct import DirectSteps
 
 BENCHMARKS = Path(__file__).parents[2] / "benchmarks"
 VALUES = [

@@ -634,7 +634,7 @@ def test_a_crash_or_a_loss_is_guessed(run: Any) -> None:
 
 
 def test_in_flight_behaves_like_a_dict() -> None:
-    from spectrace.conformance.validation.in_flight import MessagesInFlight
+    from spectrace.conformance.spec.in_flight import MessagesInFlight
     from spectrace.spec.typed.values import Rec
 
     pairs = MessagesInFlight()

@@ -10,7 +10,7 @@ import pytest
 import spectrace
 from spectrace.base.source import Source
 from spectrace.conformance.logs.lines import Log
-from spectrace.conformance.validation.itf import ItfValidation
+from spectrace.conformance.spec.itf import ItfValidation
 from spectrace.spec.instantiate.bind import bind
 from spectrace.spec.language.load import load_model
 

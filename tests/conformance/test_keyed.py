@@ -8,7 +8,7 @@ import pytest
 import spectrace
 from spectrace.models.compiled import clauses, keyed
 from spectrace.models.compiled.properties import PropertyChecker
-from spectrace.models.compiled.steps import Valuations
+from spectrace.models.compiled.valuations import Valuations
 from spectrace.spec.semantics.initial import initial_states
 from spectrace.spec.semantics.interpreter import (
     EvaluationError,

@@ -15,8 +15,8 @@ from tiers import long
 from spectrace.base.source import Source
 from spectrace.conformance.events.binding import parse_binding
 from spectrace.conformance.logs.lines import Log
+from spectrace.conformance.spec.validation import SpecValidation
 from spectrace.conformance.validation.search import LogSearch
-from spectrace.conformance.validation.validate import Validation
 from spectrace.spec.language.load import load_model
 
 SPEC = """protocol steps
@@ -57,7 +57,7 @@ def test_equivalent_orders_are_tried_once(tmp_path: Path, monkeypatch: pytest.Mo
 
     explain = LogSearch.explain
     monkeypatch.setattr(LogSearch, "explain", counted)
-    result = Validation(
+    result = SpecValidation(
         load_model(Source("steps.spec", SPEC)), parse_binding(BINDING), [Log(str(tmp_path / "log"))]
     ).run()
     assert result.verdict == "reject"
@@ -75,7 +75,7 @@ UNLOGGED = '[unlogged]\nwhen = "ev == \'restart\'"\ndo = "Up"\n'
 def run_validate(tmp_path: Path, binding: str, *events: tuple[float, str, str, int]) -> Any:
     lines = [dict(zip(("ts", "node", "ev", "value"), e, strict=True)) for e in events]
     (tmp_path / "log").write_text("\n".join(map(json.dumps, lines)))
-    return Validation(
+    return SpecValidation(
         load_model(Source("steps.spec", HIDDEN)),
         parse_binding(binding),
         [Log(str(tmp_path / "log"))],

@@ -13,7 +13,7 @@ from tried import tried
 import spectrace
 from spectrace.conformance.events.binding import parse_binding
 from spectrace.conformance.logs.lines import Log
-from spectrace.conformance.validation.validate import Validation
+from spectrace.conformance.spec.validation import SpecValidation
 from spectrace.report.trace import JsonEncoder
 from spectrace.spec.semantics.initial import initial_states
 from spectrace.spec.semantics.interpreter import successors
@@ -162,7 +162,7 @@ def test_the_same_states_explain_a_log(log: tuple[str, Lines]) -> None:
         return
     with tempfile.TemporaryDirectory() as folder:
         file = write(Path(folder) / "log.ndjson", lines)
-        validation = Validation(spectrace.load(spec), parse_binding(binding(case)), [Log(file)])
+        validation = SpecValidation(spectrace.load(spec), parse_binding(binding(case)), [Log(file)])
         explained, states = naive(case, validation.instance, lines)
         result = validation.run()
         thorough = validation._search(True)
@@ -180,7 +180,7 @@ def test_unchanged_walks_are_accepted(case: str, tmp_path: Path) -> None:
     for seed in range(5):
         file = write(tmp_path / "log.ndjson", walk(spectrace.bind(spec, name, sizes), 30, seed))
         assert (
-            Validation(spectrace.load(spec), parse_binding(binding(case)), [Log(file)])
+            SpecValidation(spectrace.load(spec), parse_binding(binding(case)), [Log(file)])
             .run()
             .verdict
             == "accept"

@@ -32,7 +32,7 @@ import spectrace
 from spectrace.base.source import Source
 from spectrace.base.spec_files import shipped_specs
 from spectrace.conformance.logs.lines import Log
-from spectrace.conformance.validation.itf import ItfValidation
+from spectrace.conformance.spec.itf import ItfValidation
 from spectrace.engines.native.run import Exploration
 from spectrace.engines.results import Limits, Result, Verdict
 from spectrace.report.export import Exporter, export

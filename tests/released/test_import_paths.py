@@ -21,7 +21,7 @@ def test_an_old_name_gives_the_present_module(old):
     ("old", "present"),
     [
         ("checking.unused", "checking.spec.unused"),
-        ("conformance.validation.template", "conformance.guessing.template"),
+        ("conformance.validation.template", "conformance.spec.template"),
         ("engines.native.codegen.emit", "engines.native.codegen.llvm.emit"),
         ("engines.smt.unbounded.quorums", "engines.smt.unbounded.theories.quorums"),
         ("language.parse", "spec.language.parsing.parse"),

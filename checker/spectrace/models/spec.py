@@ -105,7 +105,7 @@ class SpecMachine(StateMachine):
         binder = Binder(self.instance.model, self.instance.sizes)
         binder.vars = dict(self.variables)
         binder.messages = self.instance.messages
-        phrase = self._phrases.read(text, "property", names=dict(names))
+        phrase = self.phrases.read(text, "property", names=dict(names))
         e = binder.expr(phrase, {name: binder.type(t) for name, t in names.items()})
         return Expression(partial(self._evaluate, e), e.type, free_names(e) & frozenset(names), e)
 
@@ -113,7 +113,7 @@ class SpecMachine(StateMachine):
         return self._reader.read(type, plain)
 
     @cached_property
-    def _phrases(self) -> Phrases:
+    def phrases(self) -> Phrases:
         from spectrace.spec.language.load import Phrases  # an audit does not need the parser
 
         return Phrases(self.instance.model)

@@ -81,7 +81,9 @@ class Tracker(Generic[C]):
         return len(rivals) - count
 
     def _list_within_limit(self, kept: dict[Hashable, list[C]]) -> list[C]:
-        candidates = [candidate for rivals in kept.values() for candidate in rivals]
+        return self.truncate([candidate for rivals in kept.values() for candidate in rivals])
+
+    def truncate(self, candidates: list[C]) -> list[C]:
         self.most = max(self.most, len(candidates))
         if len(candidates) > self.limit:
             self.on_limit()

@@ -16,10 +16,12 @@ from spectrace.conformance.events.event import LogEvent
 from spectrace.conformance.logs.lines import Log, LogLine, no_lines_error
 from spectrace.conformance.mutation.mutants import KINDS, Sampler
 from spectrace.conformance.mutation.mutate import MutantOutcome, Mutation, run_mutants
-from spectrace.conformance.mutation.validators import LogValidator, RecordValidator, Validator
+from spectrace.conformance.mutation.validators import LogValidator, Validator
+from spectrace.conformance.spec.itf import is_itf
+from spectrace.conformance.spec.records.mutation import RecordValidator
 from spectrace.conformance.spec.records.record import first_line, is_record, order_lines
 from spectrace.conformance.spec.records.replay import Replay, is_header
-from spectrace.conformance.validation.itf import is_itf
+from spectrace.conformance.spec.validation import SpecValidation
 from spectrace.conformance.validation.validate import Validation, find_binding
 from spectrace.models.loading.api import model_of
 from spectrace.models.loading.instances import locating_errors
@@ -80,7 +82,7 @@ def mutate(
             raise UsageError(f"{names[0]}: mutants are made of logs of events, not of states (ITF)")
         else:
             loaded = load_binding(binding or find_binding(name_of(spec), names))
-            validation = Validation(model, loaded, logs, instance).with_lines(files)
+            validation = SpecValidation(model, loaded, logs, instance).with_lines(files)
             mutation = _prepare_log(validation, files, horizon)
 
     def describes_run(line: LogLine) -> bool:

@@ -11,10 +11,10 @@ from spectrace.base.deadline import TimeLimitExceeded, enforce_limits
 from spectrace.base.errors import Error
 from spectrace.conformance.diagnosis.diagnose import diagnose
 from spectrace.conformance.events.binding import parse_binding
-from spectrace.conformance.guessing.template import make_template
 from spectrace.conformance.logs.lines import Log, MemoryLog
+from spectrace.conformance.spec.template import make_template
+from spectrace.conformance.spec.validation import SpecValidation
 from spectrace.conformance.validation.coverage import Coverage
-from spectrace.conformance.validation.validate import Validation
 from spectrace.report.units import format_count
 from spectrace.spec.typed.model import Model
 
@@ -63,7 +63,7 @@ def _try_binding(text: str, output: str, log: Log, model: Model) -> tuple[str, s
         with enforce_limits(time.perf_counter() + TRIAL_SECONDS, None):
             binding = parse_binding(text, output)
             logs: list[Log] = [MemoryLog(log, lines[:TRIAL_LINES])]
-            result = Validation(model, binding, logs).run()
+            result = SpecValidation(model, binding, logs).run()
             diagnosis = diagnose(result, logs) if result.verdict == "reject" else None
     except TimeLimitExceeded:
         hint = "give the parameters of the steps in [names], so that fewer states match a line"

@@ -109,7 +109,7 @@ def _summarise(keyed: KeyedSearch) -> LogResult:
     search.frontier = [replace(start, used=tuple(silent), covered=reduce(or_, edges, 0))]
     return LogResult(
         "accept",
-        search.instance,
+        keyed.validation,
         keyed.binding,
         keyed.rules,
         search,
@@ -130,13 +130,14 @@ def _diagnose(
     known = {name: list(bound.names.get(name, ())) or size for name, size in bound.sorts.items()}
     found = {name: known.get(name, bound.sizes.get(name)) for name in keyed.binding.sizes}
     binding = replace(keyed.binding, sizes={n: v for n, v in found.items() if v is not None})
-    search = validation_of_one_key(model, binding, [], instance, stop.key).search(thorough=True)
+    validation = validation_of_one_key(model, binding, [], instance, stop.key)
+    search = validation.search(thorough=True)
     search.rules.decoder.readable_fields |= keyed.rules.decoder.readable_fields
     search.reorders = False
     position = next(n for n, kind in enumerate(keyed.rules.kinds) if kind is stop.kind)
     kind = search.rules.kinds[position]
     configs = list(stop.state.node.candidates)
-    result.instance = search.instance
+    result.validation = validation
     result.stopped = StopPoint(stop.event, kind, configs, [], [], [], search)
     diagnosis = diagnose(result, [])
     diagnosis.before = [f"{file}:{number}  {rule.title}" for file, number, rule in stop.state.past]

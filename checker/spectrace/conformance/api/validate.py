@@ -32,17 +32,19 @@ from spectrace.conformance.events.regex import limit_search_time
 from spectrace.conformance.logs import otlp
 from spectrace.conformance.logs.following import FollowedLog, is_stdin_ndjson
 from spectrace.conformance.logs.lines import Log
+from spectrace.conformance.spec.itf import ItfValidation, is_itf
 from spectrace.conformance.spec.records.record import is_record, validate_record
-from spectrace.conformance.validation.itf import ItfValidation, is_itf
+from spectrace.conformance.spec.validation import SpecValidation
 from spectrace.conformance.validation.validate import LogResult, Validation, find_binding
 from spectrace.conformance.watching.independence import check_sort
 from spectrace.conformance.watching.keyed_binding import validation_of_one_key
 from spectrace.conformance.watching.keyed_search import KeyedSearch
 from spectrace.models.loading.api import model_of
 from spectrace.models.loading.instances import locating_errors
-from spectrace.models.plain.look_alikes import warn_of_look_alikes
 from spectrace.report.units import format_count
 from spectrace.spec.typed.model import Model
+
+INTERRUPTED = "it was interrupted"
 
 
 def _validate_record(model: Model, traces: list[str], logs: list[Log]) -> RecordAnswer:
@@ -105,12 +107,16 @@ def validate(
             result = _validate(ValidateOptions(spec, names, binding, instance, follow, per))
             result.total = time.perf_counter() - started
             return result
+    except KeyboardInterrupt:
+        why = INTERRUPTED
     except TimeLimitExceeded:
         why = f"the time limit of {seconds:g} s was reached"
     except MemoryLimitExceeded:
         why = f"the memory limit of {(max_memory or 0) / 2**20:,.0f} MiB was reached"
     line = f"{Log.latest.name}:{Log.latest.at}" if Log.latest and Log.latest.at else ""
-    return Unfinished(name_of(spec), names, why, line, time.perf_counter() - started)
+    return Unfinished(
+        name_of(spec), names, why, line, time.perf_counter() - started, why == INTERRUPTED
+    )
 
 
 def name_of(spec: str | Path | Model) -> str:
@@ -203,8 +209,7 @@ def _validate_logs(
     report.result.warnings += _reading_warnings(logs)
     if report.verdict == "accept":
         report.result.warnings += warn_of_misspelt_fields(logs[0], report.result.fields)
-    for sort, names in report.result.instance.names.items():
-        report.result.warnings += warn_of_look_alikes(sort, dict.fromkeys(names))
+    report.result.warnings += report.result.validation.list_name_warnings()
     return report
 
 
@@ -220,7 +225,7 @@ def _validate_whole(
     model: Model, binding: Binding, logs: list[Log], options: ValidateOptions
 ) -> LogReport:
     def make() -> Validation:
-        return Validation(model, binding, logs, options.instance)
+        return SpecValidation(model, binding, logs, options.instance)
 
     def run(validation: Validation) -> LogReport:
         return _report(options.traces, logs, validation.run(_is_open(logs[0])))
@@ -244,6 +249,7 @@ def _validate_per_key(
         return validation_of_one_key(model, binding, logs, options.instance)
 
     def run(validation: Validation) -> LogReport:
+        assert isinstance(validation, SpecValidation)
         search = KeyedSearch(validation, binding, has_spans)
         if search.is_order_open and isinstance(log, FollowedLog):
             raise binding.error(
@@ -280,7 +286,7 @@ def _run_with_growing_sizes(
     validation = make()
     failed_at = None
     while True:
-        before = validation.instance
+        before = validation.sizes
         failed_before_at = failed_at
         outcome: LogReport | UsageError
         try:
@@ -294,7 +300,7 @@ def _run_with_growing_sizes(
         if failed_at is None or failed_at != failed_before_at or log.source.has_ended:
             log.follow = False
             validation = make()
-        if (before.sizes, before.names) == (validation.instance.sizes, validation.instance.names):
+        if before == validation.sizes:
             if isinstance(outcome, UsageError):
                 raise outcome
             return outcome

@@ -97,7 +97,8 @@ class LogReport(Validated):
 
     @property
     def spec_coverage(self) -> SpecCoverage:
-        return self.coverage.of_spec
+        coverage: SpecCoverage = self.coverage.of_spec
+        return coverage
 
     @property
     def verdict(self) -> str:  # type: ignore[override]
@@ -117,8 +118,6 @@ class LogReport(Validated):
         return self.diagnosis is not None
 
     def picture(self) -> Diagram:
-        from spectrace.conformance.diagnosis.diagrams import RejectionDiagram
-
         if self.result.stopped is None or self.diagnosis is None:
             return super().picture()
         claim = f"{self.verdict}: {self.result.stopped.event.place}: {self._claim()}"
@@ -129,8 +128,8 @@ class LogReport(Validated):
                 "the values shown are from one of them"
             )
         why = _explain(self.diagnosis)[1:]
-        return RejectionDiagram(self.result).draw(
-            title=self._title(), claim=claim, facts=facts, why=why
+        return self.result.validation.draw(
+            self.result, title=self._title(), claim=claim, facts=facts, why=why
         )
 
     # ── JSON ──
@@ -138,7 +137,7 @@ class LogReport(Validated):
     def data(self) -> dict[str, Any]:
         result = self.result
         return {
-            "spec": result.instance.model.name,
+            "spec": result.validation.name,
             "traces": self.traces,
             "binding": result.binding.file,
             "verdict": result.verdict,
@@ -148,10 +147,10 @@ class LogReport(Validated):
             "events": result.events,
             "explained": result.explained,
             "explanations": result.explanations,
-            "most_explanations": result.search.statistics.most,
+            "most_explanations": result.search.tracker.most,
             "thorough": result.thorough,
             "ignored": dict(result.rules.ignored),
-            "unknown_messages": dict(result.rules.messages.unknown),
+            "unknown_messages": dict(result.rules.unknown_messages),
             "silent": dict(self._count_silent_steps()),
             "seconds": round(result.seconds, 3),
             "lines_per_second": round(result.lines / result.seconds) if result.seconds else None,
@@ -182,7 +181,7 @@ class LogReport(Validated):
         if d := self.diagnosis:
             rows = [f"--> {d.place}", json_text(d.line), f"reads as {d.reads_as}"]
             body = section("the event:", rows) + _explain(d)
-        spec = self.result.instance.model.name
+        spec = self.result.validation.name
         details = self._list_details(verbose)
         files = ", ".join(self.traces)
         return Report(
@@ -195,7 +194,7 @@ class LogReport(Validated):
     def _claim(self) -> str:
         result = self.result
         if result.verdict == "reject":
-            return f"{result.instance.model.name} does not allow event {result.explained + 1:,}"
+            return f"{result.validation.name} does not allow event {result.explained + 1:,}"
         if result.verdict != "accept":
             return f"{result.why}, after {format_count(result.explained, 'event')}"
         explained = f"{all_of(result.events, 'event')} explained"
@@ -205,7 +204,7 @@ class LogReport(Validated):
         result = self.result
         counted = {
             "ignored": [(f"by `{text}`", n) for text, n in result.rules.ignored.items()],
-            "messages that are not in the spec": list(result.rules.messages.unknown.items()),
+            "messages that are not in the spec": list(result.rules.unknown_messages.items()),
             "silent steps": self._count_silent_steps(),
         }
         details = [
@@ -217,11 +216,15 @@ class LogReport(Validated):
         rate = ""
         if verbose:
             details.insert(0, f"binding: {result.binding.file}")
-            states += f" (at most {result.search.statistics.most:,})"
+            states += f" (at most {result.search.tracker.most:,})"
             if result.seconds > 0.01:
                 rate = f", {result.lines / result.seconds:,.0f} lines/s"
         lines = format_count(result.lines, "line")
-        return [*details, f"{lines}, {states}, {format_seconds(result.seconds)}{rate}"]
+        return [
+            *result.validation.list_scope(),
+            *details,
+            f"{lines}, {states}, {format_seconds(result.seconds)}{rate}",
+        ]
 
 
 def _explain(diagnosis: Diagnosis) -> list[str]:
@@ -358,6 +361,11 @@ class Unfinished(Validated):
     why: str
     line: str  # file:line of the last one that was read, if any
     seconds: float
+    interrupted: bool = False
+
+    @property
+    def exit(self) -> int:
+        return Exit.INTERRUPTED if self.interrupted else super().exit
 
     def data(self) -> dict[str, Any]:
         return {
@@ -365,7 +373,7 @@ class Unfinished(Validated):
             "traces": self.traces,
             "verdict": self.verdict,
             "why": self.why,
-            "interrupted": False,
+            "interrupted": self.interrupted,
             "last_line": self.line or None,
             "seconds": round(self.seconds, 3),
             "diagnosis": None,

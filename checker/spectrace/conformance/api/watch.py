@@ -10,7 +10,7 @@ from pathlib import Path
 from spectrace.base import arguments
 from spectrace.base.arguments import InvalidArgumentError, suggest_name
 from spectrace.base.pytest_session import offer_fixture
-from spectrace.conformance.validation.instance import without_capacity
+from spectrace.conformance.spec.instance import without_capacity
 from spectrace.conformance.watching import independence, options
 from spectrace.conformance.watching.watcher import Watcher
 from spectrace.models.loading.api import bind, model_of

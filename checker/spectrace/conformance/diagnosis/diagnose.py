@@ -14,8 +14,6 @@ from itertools import chain, islice
 from typing import Any
 
 from spectrace.base.errors import UsageError
-from spectrace.conformance.diagnosis.message_history import message_history
-from spectrace.conformance.diagnosis.reasons import Reasons
 from spectrace.conformance.events.event import LogEvent
 from spectrace.conformance.logs.lines import Log
 from spectrace.conformance.validation.configs import Config, RejectionNote
@@ -23,7 +21,7 @@ from spectrace.conformance.validation.rules import DecodedEvent, EventRule, call
 from spectrace.conformance.validation.search import LogSearch
 from spectrace.conformance.validation.validate import LogResult
 
-MAX_STATES = 4  # configurations that a diagnosis starts from
+MAX_STATES = 4  # configurations in which remedies are tried
 MAX_CANDIDATES = 6
 LATER_EVENTS = 12  # a remedy counts if it also explains this many later events
 
@@ -56,9 +54,8 @@ class Diagnoser:
         assert result.stopped
         self.result = result
         self.stopped = result.stopped
-        self.logs = logs
         self.search: LogSearch = result.stopped.search
-        self.reasons = Reasons(self.search)
+        self.reasons = result.validation.make_reasons(self.stopped, logs)
         self.decoded: dict[int, DecodedEvent] = {}  # by position, for the sake of their caches
         self.configs = self.stopped.before[:MAX_STATES]
 
@@ -70,9 +67,7 @@ class Diagnoser:
         reads_as = self.reasons.reads_as(s.event, s.kind)
         notes, broken = self._reasons()
         remedies = list(self._remedies())
-        history = message_history(self.search, self.logs, s)
-        self.reasons.history = history
-        is_early = history.is_sent_later and any(n.kind == "received" for n in notes)
+        is_early = self.reasons.is_early(notes)
         if broken:
             about = "property"
         elif (
@@ -81,21 +76,18 @@ class Diagnoser:
             about = "order"
         else:
             about = "behaviour"
-        reasons, different = self.reasons.describe(notes, s, MAX_CANDIDATES)
-        if broken:
-            reasons, _ = self.reasons.describe(broken, s, MAX_CANDIDATES)
         return Diagnosis(
             s.event.place,
             dict(s.event.lines[0].data),
             reads_as,
             about,
-            reasons,
-            different,
+            self.reasons.describe(broken or notes, MAX_CANDIDATES),
+            self.reasons.list_differences(notes, MAX_CANDIDATES),
             self.reasons.enabled(self.configs[0], s.event),
             self._last_events(),
-            history.lines(),
+            self.reasons.list_related(),
             [r[0] for r in remedies],
-            next((n.what.property.name for n in broken), None),
+            next((n.what[0].property.name for n in broken), None),
         )
 
     def _reasons(self) -> tuple[list[RejectionNote], list[RejectionNote]]:
@@ -121,8 +113,9 @@ class Diagnoser:
         notes: list[RejectionNote] = []
         self.search.notes = notes
         self.search.replay_left = {e.seq for e, _ in self.stopped.ahead}
+        configs = self.stopped.before[: self.reasons.max_states]
         try:
-            return notes, self._happen(self.configs, [(self.stopped.event, self.stopped.kind)])
+            return notes, self._happen(configs, [(self.stopped.event, self.stopped.kind)])
         finally:
             self.search.notes = None
 
@@ -221,9 +214,10 @@ class Diagnoser:
         """Tries a step that left no line."""
         start = self.configs[0]
         for label, config in chain(
-            self.reasons.steps(start, event[0]), self.reasons.faults(start, event[0])
+            self.reasons.steps(start, event[0], self.search.machine.actions),
+            self.reasons.faults(start, event[0]),
         ):
-            broken = self.stopped.search.properties.breach(start.state, config.state)
+            broken = self.search.machine.find_violation(start.state, config.state)
             if broken is None and self._explains([config], [event], after):
                 yield f"a step before it that left no line: {label}", False
 

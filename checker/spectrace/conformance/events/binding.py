@@ -29,7 +29,9 @@ class EventSection:
     require: list[str] = field(default_factory=list)
     require_before: list[str] = field(default_factory=list)
     set: Texts = field(default_factory=dict)  # the initial values that it gives
-    observe: bool = True  # also apply the binding's top-level [before] and [after]
+    where: str = ""  # a condition on the arguments of each step
+    # also apply the binding's top-level [before] and [after]; "before": both before the steps
+    observe: bool | str = True
     sends: bool = True  # also compare the sent messages, as [send] describes them
     at: int = 0  # the line of this table in the binding; 0 if unknown
 
@@ -41,6 +43,7 @@ class SilentSteps:
     do: str = ""
     when: str = "true"  # they may happen before events that match this
     args: Texts = field(default_factory=dict)
+    where: str = ""
     limit: int = 1_000_000  # in total
     run: int = 1  # in a row
     at: int = 0  # the line of this table in the binding; 0 if unknown
@@ -140,6 +143,7 @@ class Binding(TomlFile):
     volatile: list[str] = field(default_factory=list)
     durable: list[str] = field(default_factory=list)
     fields: dict[str, str] = field(default_factory=dict)
+    definitions: str = ""  # of TLA+, for the expressions of the binding
     names: dict[str, str] = field(default_factory=dict)
     values: dict[str, dict[str, str]] = field(default_factory=dict)
     ignore: list[str] = field(default_factory=list)
@@ -185,6 +189,7 @@ TOML_TYPES: dict[str, tuple[type, ...]] = {  # by the annotation of an attribute
     "dict": (dict,),
     "Texts": (dict,),
     "bool": (bool,),
+    "bool | str": (bool, str),
     "int": (int,),
     "float": (int, float),
 }
@@ -215,6 +220,8 @@ def _fill(binding: Binding, target: Any, data: dict[str, Any], where: str) -> No
 
 
 def _check_items(binding: Binding, value: Any, key: str, where: str) -> None:
+    if key == "observe" and value not in (True, False, "before"):
+        raise binding.error(f'`observe` of {where} should be true or false, or "before"', key)
     if isinstance(value, list) and not all(isinstance(x, str) for x in value):
         raise binding.error(f"`{key}` of {where} should be a list of strings", key)
     for inner in value.values() if isinstance(value, dict) else ():

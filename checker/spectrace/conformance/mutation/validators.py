@@ -2,7 +2,6 @@
 
 The original log and a mutant share a validation up to the first difference.
 
-`LogValidator` uses a binding, `RecordValidator` a record of `spectrace run`.
 Invariant: copies do not affect each other.
 """
 
@@ -16,8 +15,6 @@ from typing import Any, Protocol
 from spectrace.base.errors import UsageError
 from spectrace.conformance.events.event import LogEvent
 from spectrace.conformance.events.order import Ordering
-from spectrace.conformance.spec.records.checks import LineRejected
-from spectrace.conformance.spec.records.replay import Replay
 from spectrace.conformance.validation.configs import Config
 from spectrace.conformance.validation.failures import EventFailures
 from spectrace.conformance.validation.rules import BindingRules, DecodedEvent
@@ -84,7 +81,7 @@ class LogValidator:
     def copy(self) -> LogValidator:
         self.search.statistics.cut = ""
         self.search.failures = EventFailures()
-        self.search.delivery.needs_network = False
+        self.search.statistics.is_void = False
         return LogValidator(self.search, self.frontier, self.acted)
 
     def take(self, event: LogEvent) -> bool:
@@ -98,9 +95,9 @@ class LogValidator:
             self.is_refuted = True
             return False
         self.is_refuted = self.search.refuted
-        if self.search.delivery.needs_network:  # only a new search can continue from here
+        if self.search.statistics.is_void:  # only a new search can continue from here
             return False
-        if not kind.sets:
+        if not kind.is_initial:
             self.acted |= {event.node}
         return bool(self.frontier)
 
@@ -117,7 +114,7 @@ class LogValidator:
         if self.is_refuted:
             return True
         search = self.search
-        if search.statistics.cut or search.delivery.needs_network:
+        if search.statistics.cut or search.statistics.is_void:
             return False
         if search.reorders or has_restart:  # the complete search needs to look ahead
             return False
@@ -172,49 +169,3 @@ def _contents(rules: BindingRules, decoded: DecodedEvent) -> Any:
     after = [(id(comparison), value) for comparison, value in decoded.after]
     assigned = [(id(target), value) for target, value in decoded.sets]
     return decoded.env, before, after, decoded.received, decoded.sent, assigned, steps
-
-
-class RecordValidator:
-    """Validates a record."""
-
-    cheap_copies = False
-
-    def __init__(self, replay: Replay, order: Ordering) -> None:
-        self.replay = replay
-        self.order = order
-
-    def copy(self) -> RecordValidator:
-        return RecordValidator(self.replay.copy(), self.order)
-
-    def take(self, event: LogEvent) -> bool:
-        try:
-            self.replay.line(event)
-        except (LineRejected, UsageError):
-            return False
-        return True
-
-    def end(self) -> bool:
-        try:
-            self.replay.finish()
-        except LineRejected:
-            return False
-        return True
-
-    def has_restart(self, events: list[LogEvent]) -> bool:
-        return False  # a record has a line for every step
-
-    def is_rejection_final(self, has_restart: bool) -> bool:
-        return True
-
-    def same(self, other: RecordValidator) -> bool:
-        return bool(self.replay.position() == other.replay.position())
-
-    def content(self, event: LogEvent) -> Any:
-        """The replay's state after the event, which determines everything else in the line."""
-        after = self.copy()
-        return (
-            (after.replay.position(), after.title(event)) if after.take(event) else next(UNREADABLE)
-        )
-
-    def title(self, event: LogEvent) -> str:
-        return str(event.data.get("action") or event.data.get("event"))

@@ -29,7 +29,7 @@ from spectrace.conformance.objects.json_values import (
 from spectrace.conformance.objects.operations import ClientOperation
 from spectrace.conformance.objects.single_value import Call
 from spectrace.engines.python.compiled import CompiledInstance
-from spectrace.models.compiled.steps import TooManyOpenValues
+from spectrace.models.compiled.steps import too_many_ways
 from spectrace.models.plain.reader import Converter, UnreadableValue
 from spectrace.models.plain.scalars import ConversionError
 from spectrace.spec.instantiate.bind import bind
@@ -218,7 +218,7 @@ class CallReader:
             and self._is_parameter(action)
         ):
             raise UsageError(
-                f"{operation.at.place}: {TooManyOpenValues(action, 'result', card(result))}",
+                f"{operation.at.place}: {too_many_ways(action, 'result', card(result))}",
                 "let it be chosen: `choose result in {…}`",
             )
         operation.parameters = tuple(values)

@@ -29,7 +29,7 @@ from spectrace.conformance.objects.single_value import (
 from spectrace.conformance.objects.spec_calls import CallReader, is_text
 from spectrace.models.compiled.clauses import reads_at
 from spectrace.models.compiled.start import start_states
-from spectrace.models.compiled.steps import fault_text, is_overflow
+from spectrace.models.compiled.valuations import fault_text, is_overflow
 from spectrace.models.plain.reader import UnreadableValue
 from spectrace.report.trace import JsonEncoder
 from spectrace.spec.semantics.interpreter import EvaluationError, State

@@ -8,12 +8,9 @@ from typing import Any
 
 from spectrace.base.fast_dataclass import dataclass
 from spectrace.conformance.validation.footprints import Footprint
-from spectrace.conformance.validation.in_flight import MessagesInFlight
-from spectrace.conformance.validation.messages import ReceivedLine
 from spectrace.conformance.validation.plans import ActionCall
 from spectrace.conformance.validation.rules import DecodedEvent
-from spectrace.spec.semantics.interpreter import State
-from spectrace.spec.typed.values import Rec
+from spectrace.models.machine import State, Value
 
 
 @dataclass(eq=False, slots=True)
@@ -37,7 +34,7 @@ class KilledProcess:
 
     node: Any
     state: State
-    in_flight: MessagesInFlight
+    in_flight: Any
     used: tuple[int, ...]
     restart: DecodedEvent  # the event with which it restarts
     after: State | None = None  # the state after that event; None if it has not restarted
@@ -46,7 +43,7 @@ class KilledProcess:
     # the state after its last step, unless the restart came directly after that
     stepped: State | None = None
     # in place of the states: the messages of its last step that have no id yet
-    sent: tuple[Rec, ...] | None = None
+    sent: tuple[Value, ...] | None = None
 
     @staticmethod
     def at(config: Config, restart: DecodedEvent, **fields: Any) -> KilledProcess:
@@ -67,12 +64,12 @@ class Config:
     """A state of the spec that the log so far can lead to, with its messages and budgets."""
 
     state: State
-    in_flight: MessagesInFlight
+    in_flight: Any  # `MessagesInFlight`; None in a language without messages
     used: tuple[int, ...]  # for each [[silent]] rule, how many steps were taken by it
     waiting: Waiting = ()  # events that were postponed
     killed: tuple[KilledProcess, ...] = ()  # processes whose last step may have left no line
-    consumed: tuple[Rec, ...] = ()  # messages that such steps took from a bag, under whichever id
-    covered: int = 0  # the actions and branches on the way here; see `CompiledMachine.action_bits`
+    consumed: tuple[Value, ...] = ()  # messages that such steps took from a bag, under whichever id
+    covered: int = 0  # the actions and branches on the way here; see `Step.covered`
 
 
 @dataclass(slots=True)
@@ -84,7 +81,7 @@ class Attempt:
     is_hidden: bool = False  # the steps left no line, so they need not match the event's messages
 
     @property
-    def received(self) -> ReceivedLine | None:
+    def received(self) -> Any:
         """The message that one of the steps has to receive."""
         return None if self.is_hidden else self.decoded.received
 
@@ -94,10 +91,10 @@ class EventProgress:
     """The result of some steps of an event."""
 
     state: State
-    sent: dict[Rec, int] = field(default_factory=dict)  # message → how often it was sent
+    sent: dict[Value, int] = field(default_factory=dict)  # message → how often it was sent
     taken: bool = False  # one of the steps has received a message
-    discarded: tuple[Rec, ...] = ()
-    received: tuple[Rec, ...] = ()
+    discarded: tuple[Value, ...] = ()
+    received: tuple[Value, ...] = ()
     covered: int = 0  # as in `Config`
 
 
@@ -118,6 +115,15 @@ class SearchStatistics:
     """Statistics of a search, for the report."""
 
     actions: dict[str, int] = field(default_factory=dict)
-    most: int = 1  # the largest number of configurations at one time
+    # The search has made an assumption that turned out false, and another one must replace it.
+    is_void: bool = False
     # the limit that left out configurations, if any; a rejection is then inconclusive
     cut: str = ""
+
+
+def last_step_before(config: Config, restart: DecodedEvent) -> KilledProcess | None:
+    """The record of the last step before a restart that is still to come, if it was taken."""
+    for process in config.killed:
+        if process.after is None and process.restart.event.seq == restart.event.seq:
+            return process
+    return None

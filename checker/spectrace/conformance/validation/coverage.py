@@ -2,15 +2,11 @@
 
 from __future__ import annotations
 
-import re
 from functools import cached_property
 from typing import Any
 
-from spectrace.conformance.validation.plans import ActionCall
 from spectrace.conformance.validation.rules import StateComparison
 from spectrace.conformance.validation.validate import LogResult
-from spectrace.report.coverage import SpecCoverage
-from spectrace.spec.typed.ir import Require, base_name
 
 
 class Coverage:
@@ -26,59 +22,28 @@ class Coverage:
         self.comparisons = comparisons
 
     @cached_property
-    def of_spec(self) -> SpecCoverage:
+    def of_spec(self) -> Any:
         """The actions and branches in the runs of the spec that match the log."""
         search = self.result.search
         covered = 0
         for config in search.frontier:
             covered |= config.covered
-        coverage = SpecCoverage(search.instance)
-        for action in search.instance.actions:
-            if covered & search.machine.action_bits[id(action)]:
-                coverage.add(action, covered, search.statistics.actions.get(action.name, 1))
-        return coverage
+        return self.result.validation.measure_coverage(search, covered)
 
     def actions(self) -> dict[str, int]:
         """How often each action was taken. The handlers of one message count together."""
         taken = self.result.search.statistics.actions
         out = dict[str, int]()
-        for name in dict.fromkeys(a.name for a in self.result.instance.actions):
-            out[base_name(name)] = out.get(base_name(name), 0) + taken.get(name, 0)
+        for name in dict.fromkeys(a.name for a in self.rules.machine.actions):
+            written = name.partition("#")[0]
+            out[written] = out.get(written, 0) + taken.get(name, 0)
         return out
 
     def guards(self) -> dict[str, tuple[int | None, int]]:
-        """For each `require`, by location: the number of steps in which it held (None: unknown, as
-        it is inside a branch), and the number of attempts that it blocked.
-        """
-        machine = self.result.search.machine
-        taken = self.result.search.statistics.actions
-        out = dict[str, tuple[int | None, int]]()
-        steps = {id(s): taken.get(a.name, 0) for a in self.result.instance.actions for s in a.body}
-        for i, node in enumerate(machine.compiled.module.sites):
-            if isinstance(node, Require) and node.span:
-                text = machine.text(node)
-                _, refused = out.get(text, (0, 0))
-                out[text] = steps.get(id(node)), refused + machine.refusals[i]
-        return out
-
-    def unread(self) -> list[str]:
-        """Fields of the log that the binding never mentions."""
-        b = self.result.binding
-        code = re.sub(r"(?m)#.*$", "", b.text)
-        words = set(re.findall(r"[A-Za-z_]\w*", f"{b.receive.message} {b.send.message} {code}"))
-        words |= {f for m in self.result.instance.messages.values() for f, _ in m.payload.fields}
-        words.add(b.order.node)
-        if b.order.by == "clock":
-            words.add(b.order.clock)
-        elif b.order.by == "time":
-            words.add(b.order.time)
-        return sorted(
-            p
-            for p in self.result.fields
-            if p.split(".")[-1] not in words and p.split(".")[0] != b.order.clock
-        )
+        return self.result.validation.count_guards(self.result.search)
 
     def data(self) -> dict[str, Any]:
+        properties = [p.name for p in self.rules.machine.properties if p.kind != "reachable"]
         return {
             "actions": self.actions(),
             "spec": self.of_spec.data(),
@@ -87,12 +52,9 @@ class Coverage:
             "guards": {
                 text: {"held": held, "refused": n} for text, (held, n) in self.guards().items()
             },
-            "unread": self.unread(),
-            "properties": {
-                p.name: p.name not in self.result.binding.skip
-                for p in self.result.instance.properties
-                if p.kind != "reachable"
-            },
+            "unread": self.rules.list_unread(self.result.fields),
+            "properties": dict.fromkeys(properties, True)
+            | dict.fromkeys(self.result.binding.skip, False),
         }
 
     def _events_by_rule(self) -> dict[str, int]:
@@ -115,21 +77,7 @@ class Coverage:
                 "nothing was checked against the spec: no event of the binding has steps to `do`, "
                 "and nothing is compared"
             ]
-        calls = {c for k in used for plan in k.plans for item in plan for c in item.calls}
-        named = bool(self.result.binding.text)  # logs of states need not name the process of a step
-        without_process = sorted(
-            {base_name(c.action.name) for c in calls if named and _lacks_self(c)}
-        )
-        place = self.result.instance.model.place
-        overflowed = self.result.search.properties.overflowed
-        warnings = [
-            f"{name} was not checked in every state: {fault.text} ({place(fault.node)})"
-            for name, fault in overflowed.items()
-        ]
-        if names := ", ".join(without_process):
-            warnings.append(
-                f"which process takes {names} is not read from the log: give `self` in [names]"
-            )
+        warnings = self.result.validation.list_warnings(self.result.search)
         unseen = [text for text, comparison in self.comparisons.items() if not comparison.seen]
         return warnings + [
             f"`{text}` was never compared: the field was never there" for text in unseen
@@ -148,10 +96,6 @@ class Coverage:
         out += [f"fields that nothing reads: {', '.join(d['unread'])}"] if d["unread"] else []
         skipped = [n for n, on in d["properties"].items() if not on]
         return out + ([f"properties not checked: {', '.join(skipped)}"] if skipped else [])
-
-
-def _lacks_self(call: ActionCall) -> bool:
-    return "self" in dict(call.action.params) and "self" not in (*call.args, *call.named)
 
 
 def _guards(guards: dict[str, tuple[int | None, int]]) -> list[str]:

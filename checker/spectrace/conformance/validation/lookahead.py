@@ -29,7 +29,6 @@ from spectrace.conformance.validation.footprints import (
     Footprints,
     Mode,
     depends_on,
-    variables_in,
 )
 from spectrace.conformance.validation.rules import BindingRules, DecodedEvent
 
@@ -57,23 +56,19 @@ class Lookahead:
     property has refused a step. Otherwise orders are kept apart for the properties, from the
     first event at or after this position that changes what they read."""
 
-    def __init__(self, rules: BindingRules, order: Ordering, checked_from: int | None) -> None:
+    def __init__(
+        self, rules: BindingRules, order: Ordering, footprints: Footprints, checked_from: int | None
+    ) -> None:
         self.rules = rules
         self.order = order
         self.checked_from = checked_from
-        self.footprints = Footprints(rules, exact=checked_from is not None)
+        self.footprints = footprints
         self.conflicts = CONFLICTS
         self.index: dict[tuple[Hashable, Mode], dict[Any, Chains]] = defaultdict(dict)
         self.restarts: dict[Any, list[RestartEvent]] = defaultdict(list)
         self.last: LogEvent | None = None
         self.sends: Counter[Any] = Counter()  # by id, only with [unlogged]
         self.receipts: Counter[Any] = Counter()
-        skipped = rules.binding.skip
-        properties = [
-            p for p in rules.instance.properties if p.kind != "reachable" and p.name not in skipped
-        ]
-        self.observed = variables_in(rules.instance, (p.expr for p in properties))
-        self.observes_steps = any(p.kind == "step" for p in properties)
 
     def read(self, logs: list[Log]) -> None:
         """Reads the logs up to their end or their first error, which the search reports if it
@@ -91,30 +86,18 @@ class Lookahead:
                         footprint = self.footprints.of_last_step(decoded)
                         restart = RestartEvent(decoded, previous.get(e.node, -1), footprint)
                         self.restarts[e.node].append(restart)
-                    if self.rules.unlogged and self.rules.messages.paired:
+                    if self.rules.unlogged and self.rules.has_message_ids:
                         self._count_ids(e)
                     if self.order.reorders:
                         self._add(e, self.footprint(self.rules.decode(e, kind)))
                 previous[e.node] = e.seq
-        networks = {message.var for message in self.rules.instance.messages.values()}
-        if any(
-            mode is Mode.RECEIVE or (mode is Mode.WRITE and target in networks)
-            for target, mode in self.index
-        ):
-            # The copy that was sent under an id may be gone, and an equal message take its place.
-            self.conflicts = {**CONFLICTS, Mode.RECEIVE_BY_ID: (Mode.SEND,)}
+        self.conflicts = self.footprints.find_conflicts(self.index)
 
     def _count_ids(self, e: LogEvent) -> None:
         sent_ids, received_id = self.order.message_ids
         self.sends.update(sent_ids(e.data))
         if (message_id := received_id(e.data)) is not MISSING:
             self.receipts[message_id] += 1
-
-    def has_unsent_ids(self) -> bool:
-        """Is an id received more often than the lines that send it account for?"""
-        if self.rules.instance.network == "set":
-            return not self.receipts.keys() <= self.sends.keys()
-        return not self.receipts <= self.sends
 
     def _add(self, e: LogEvent, footprint: Footprint) -> None:
         light = replace(e, lines=[], data={})
@@ -127,12 +110,7 @@ class Lookahead:
 
     def footprint(self, decoded: DecodedEvent) -> Footprint:
         footprint = self.footprints.of_event(decoded)
-        if self.checked_from is None:
-            return footprint
-        changes = (
-            access.target for access in footprint if access.mode in (Mode.WRITE, Mode.TRAFFIC)
-        )
-        if self.observes_steps or not self.observed.isdisjoint(changes):
+        if self.checked_from is not None and self.footprints.is_visible(footprint):
             return footprint | {VISIBLE}
         return footprint
 

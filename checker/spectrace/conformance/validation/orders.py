@@ -21,6 +21,7 @@ from spectrace.conformance.validation.failures import EventFailures
 from spectrace.conformance.validation.footprints import ENABLING, Footprints, depends_on
 from spectrace.conformance.validation.lookahead import VISIBLE, Lookahead
 from spectrace.conformance.validation.rules import BindingRules, DecodedEvent
+from spectrace.models.tracker import Tracker
 
 MAX_WAITING = 256  # events that wait at the same time
 MAX_GREEDY_WAIT = 4096  # events that may overtake one event in the greedy order
@@ -39,14 +40,13 @@ class EventStepper(Protocol):
     order: Ordering
     statistics: SearchStatistics
     failures: EventFailures
+    tracker: Tracker[Config]
     position: int
     checks_properties: bool
 
     def happen(self, configs: list[Config], decoded: DecodedEvent) -> list[Config]: ...
 
-    def distinct(self, configs: list[Config]) -> list[Config]: ...
-
-    def within_limit(self, configs: list[Config]) -> list[Config]: ...
+    def make_footprints(self, exact: bool) -> Footprints: ...
 
 
 class Orders:
@@ -110,7 +110,7 @@ class GreedyOrder(Orders):
         if decoded.event.deadline != inf:
             return decoded.event.deadline != -inf
         if self.footprints is None:
-            self.footprints = Footprints(self.steps.rules, exact=False)
+            self.footprints = self.steps.make_footprints(exact=False)
         own = self.footprints.of_event(decoded)
         return depends_on(own, self.footprints.of_other_processes(), ENABLING)
 
@@ -221,7 +221,7 @@ class AllOrders(Orders):
             longest = max(map(len, reached))
             level = {w: reached.pop(w) for w in list(reached) if len(w) == longest}
             for waiting, configs in self._fewest(level).items():
-                configs = self.steps.distinct(configs)
+                configs = self.steps.tracker.distinct(configs)
                 due = self._due(waiting)
                 if not due:
                     kept[waiting] = configs
@@ -252,7 +252,7 @@ class AllOrders(Orders):
             self.steps.statistics.cut = f"more than {MAX_WAITING} events would have to wait"
             groups = {w: configs for w, configs in groups.items() if len(w) <= MAX_WAITING}
         groups = self._fewest(groups)
-        return self.steps.within_limit(
+        return self.steps.tracker.truncate(
             [c for waiting in sorted(groups, key=len) for c in groups[waiting]]
         )
 

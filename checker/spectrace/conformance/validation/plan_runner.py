@@ -1,13 +1,12 @@
 """Runs the steps that an event stands for in one configuration, and keeps the runs that match it.
 
-A run matches if it receives and sends the messages of the event, agrees with the logged state
-before and after it, and violates no property. During a diagnosis, each mismatch leaves a note.
+A run matches if it agrees with the logged state before and after it, and violates no property.
+During a diagnosis, each mismatch leaves a note.
 """
 
 from __future__ import annotations
 
-from collections import Counter
-from collections.abc import Hashable, Iterator
+from collections.abc import Hashable, Iterable, Iterator
 from typing import Any
 
 from spectrace.base.errors import UsageError
@@ -21,23 +20,15 @@ from spectrace.conformance.validation.configs import (
     RejectionNote,
     SearchStatistics,
 )
-from spectrace.conformance.validation.delivery import Delivery
 from spectrace.conformance.validation.lookahead import Lookahead
-from spectrace.conformance.validation.messages import WantedMessage, fits_any
 from spectrace.conformance.validation.plans import ActionCall, PlanItem
-from spectrace.conformance.validation.rules import BindingRules, DecodedEvent, calls_in
-from spectrace.conformance.validation.state_expressions import put
-from spectrace.models.compiled.properties import PropertyChecker
-from spectrace.models.compiled.steps import (
-    CompiledMachine,
-    StepOutcome,
-    TooManyOpenValues,
-    fault_text,
-    is_overflow,
+from spectrace.conformance.validation.rules import (
+    BindingRules,
+    DecodedEvent,
+    StateComparison,
+    calls_in,
 )
-from spectrace.spec.semantics.interpreter import Env, EvaluationError, State
-from spectrace.spec.typed.instance import Transition
-from spectrace.spec.typed.values import Rec
+from spectrace.models.machine import ModelError, State, Step, TooManyOpenValues, Value
 
 MAX_KEPT = 16  # candidates kept for a diagnosis when none explains the event
 
@@ -49,15 +40,12 @@ class TooManyInstances(UsageError):
 class PlanRunner:
     """Runs the plans of a binding. `LogSearch` adds hidden steps and the order of events."""
 
-    def __init__(self, rules: BindingRules, machine: CompiledMachine) -> None:
+    def __init__(self, rules: BindingRules) -> None:
         self.rules = rules
-        self.machine = machine
-        self.properties = PropertyChecker(machine, rules.binding.skip)
-        self.instance = machine.instance
+        self.machine = rules.machine
         self.binding = rules.binding
         self.statistics = SearchStatistics()
         self.notes: list[RejectionNote] | None = None
-        self.delivery = Delivery(rules, machine, self._note)
         self.position = -1  # of the event that was read last
         self.checks_properties = True
         # All initial states violate a property, and no line has set another one yet.
@@ -68,22 +56,22 @@ class PlanRunner:
 
     def run_event(self, config: Config, decoded: DecodedEvent) -> Iterator[Config]:
         """The configurations that the steps of an event lead to."""
-        if decoded.sets:
+        if decoded.kind.is_initial:
             yield from self._set_initial(config, decoded)
             return
         if not self._agrees(config, decoded, config.state, "before"):
             return
-        if decoded.received and not self.delivery.fits(config, decoded):
+        if decoded.received and not self._can_receive(config, decoded):
             return
         attempt = Attempt(config, decoded)
         for plan in decoded.kind.plans:
             for progress in self.run_plan(attempt, EventProgress(config.state), plan):
                 if not self._agrees(config, decoded, progress.state, "after"):
                     continue
-                for in_flight in self.delivery.after(config, decoded, progress):
+                for in_flight in self._list_in_flight(config, decoded, progress):
                     yield Config(
                         progress.state,
-                        self.delivery.with_traffic(in_flight, progress),
+                        in_flight,
                         config.used,
                         config.waiting,
                         config.killed,
@@ -95,31 +83,52 @@ class PlanRunner:
         if decoded.late:
             self._note("late", config)
             return
-        state = config.state
-        for setting, value in decoded.sets:
-            state = put(self.machine, state, setting.path, decoded.env, value)
+        state = self.assign(config.state, decoded)
         if self._agrees(config, decoded, state, "after") and not self._violates(
             config, None, state
         ):
             self.start_violates = False
             yield replace(config, state=state)
 
+    def assign(self, state: State, decoded: DecodedEvent) -> State:
+        """The state with the initial values that an event sets."""
+        env = decoded.env
+        for setting, value in decoded.sets:
+            if setting.value:
+                value = setting.value.evaluate(state, None, env)
+            state = setting.assign(state, env, value)
+        return state
+
     def _agrees(self, config: Config, decoded: DecodedEvent, state: State, when: str) -> bool:
         """Has the state the values that the event gives for "before" or "after" it?"""
-        evaluate = self.machine.value
+        env = decoded.env
         for comparison, want in decoded.before if when == "before" else decoded.after:
-            expr = comparison.expr
+            evaluate = comparison.expr.evaluate
             try:
-                got = evaluate(expr, decoded.env, state)
-                expected = evaluate(expr, decoded.env, config.state) if want is MISSING else want
-            except EvaluationError as fault:
-                self._note(when, config, (comparison, want, fault), state)
+                if comparison.reads_next:
+                    got = evaluate(config.state, state, env)
+                else:
+                    got = evaluate(state, None, env)
+                expected = evaluate(config.state, config.state, env) if want is MISSING else want
+            except ModelError as error:
+                self._note(when, config, (comparison, want, error), state)
+                if error.is_limit:
+                    self._note_error(error)
                 return False
-            if got != expected:
+            if not (expected == got or self._agrees_otherwise(comparison, want, state, env)):
                 self._note(when, config, (comparison, want, got), state)
                 return False
             comparison.seen += 1
         return True
+
+    def _agrees_otherwise(
+        self, comparison: StateComparison, want: Value, state: State, env: dict[str, Value]
+    ) -> bool:
+        other = comparison.otherwise
+        try:
+            return other is not None and want == other.expr.evaluate(state, None, env)
+        except ModelError:
+            return False
 
     # ── plans ──
 
@@ -129,7 +138,7 @@ class PlanRunner:
         """All runs of a plan from its item `at` on."""
         if at == len(plan):
             is_left = attempt.received is not None and not progress.taken
-            if not (is_left and any(call.action.receive for call in calls_in([plan]))):
+            if not (is_left and any(call.action.kind == "handler" for call in calls_in([plan]))):
                 yield progress
             return
         item = plan[at]
@@ -180,25 +189,7 @@ class PlanRunner:
 
     def _identify(self, attempt: Attempt, run: EventProgress) -> Hashable:
         """A key that is equal for partial runs of an event that continue alike."""
-        has_copies = not self.delivery.set_network
-        counts_matter = has_copies and not attempt.is_hidden and attempt.decoded.sent is not None
-        sent = frozenset(run.sent.items() if counts_matter else run.sent)
-        received = frozenset(Counter(run.received).items()) if run.received and has_copies else None
-        return tuple(run.state.values()), sent, run.taken, frozenset(run.discarded), received
-
-    def _without_unreported(
-        self, attempt: Attempt, runs: list[EventProgress]
-    ) -> list[EventProgress]:
-        """Drops the runs that sent more messages than the log reports."""
-        lines = attempt.decoded.sent
-        if attempt.is_hidden or lines is None or not self.binding.send.complete:
-            return runs
-        counts = attempt.decoded.line_counts
-        for m in {m for run in runs for m in run.sent} - counts.keys():
-            counts[m] = sum(fits_any(line.patterns, m) for line in lines)
-        if self.delivery.set_network:
-            return [run for run in runs if all(counts[m] for m in run.sent)]
-        return [run for run in runs if all(n <= counts[m] for m, n in run.sent.items())]
+        return self.machine.key(run.state)
 
     # ── single steps ──
 
@@ -208,19 +199,16 @@ class PlanRunner:
         """The runs with one more step, which is any call of an item, in its round i."""
         decoded = attempt.decoded
         for call in item.calls:
-            if call.only_received and not decoded.receives(call.action):
+            if call.only_received and not self._handles(call, decoded):
                 continue
             try:
                 args = self._read_arguments(decoded, call, i)
             except ForeignValue as error:  # another step may not need this field
                 self._note("foreign", attempt.config, error)
                 continue
-            if call.action.receive is None:
-                yield from self._step(attempt.config, progress, call, args, None)
-            elif wanted := self.delivery.wanted_by(call, args.get("self"), attempt.received):
-                yield from self._run_handler(attempt, progress, call, args, wanted)
+            yield from self._run_call(attempt, progress, call, args)
 
-    def _read_arguments(self, decoded: DecodedEvent, call: ActionCall, i: int) -> Env:
+    def _read_arguments(self, decoded: DecodedEvent, call: ActionCall, i: int) -> dict[str, Value]:
         known = decoded.args.setdefault(call, [])
         if not call.indexed:
             i = 0
@@ -228,77 +216,57 @@ class PlanRunner:
             known.append(self.rules.arguments(decoded, call, len(known)))
         return known[i]
 
-    def _run_handler(
-        self,
-        attempt: Attempt,
-        progress: EventProgress,
-        call: ActionCall,
-        args: Env,
-        wanted: WantedMessage,
+    def _run_call(
+        self, attempt: Attempt, progress: EventProgress, call: ActionCall, args: dict[str, Value]
     ) -> Iterator[EventProgress]:
-        """The runs in which a handler receives a message, or has discarded that of the event."""
-        delivery = self.delivery
-        config = attempt.config
-        line = attempt.received
-        is_handled = False
-        if line is None or not progress.taken:
-            for message, state in delivery.receivable(attempt, progress, call, wanted):
-                before = progress if state is progress.state else replace(progress, state=state)
-                given = delivery.with_receiver(args, message)
-                for after in self._step(config, before, call, given, message):
-                    is_handled = True
-                    yield after
-        may_be_gone = self.lookahead and self.machine.discarding
-        if may_be_gone and delivery.wants_discarded(attempt, progress.state, call, args, wanted):
-            self._note_order_sensitivity()
-        if line is None or progress.taken or (is_handled and line.id is not MISSING):
-            return
-        if delivery.discarded_message(config, progress.state, call, args, line) is not None:
-            yield replace(progress, taken=True)
+        steps = self.machine.steps(progress.state, call.action, args)
+        return self._take(attempt.config, progress, call, steps, (args, None))
 
-    def _step(
-        self, config: Config, run: EventProgress, call: ActionCall, args: Env, message: Rec | None
+    def _take(
+        self,
+        config: Config,
+        run: EventProgress,
+        call: ActionCall,
+        steps: Iterator[Step],
+        given: tuple[Any, Any],
     ) -> Iterator[EventProgress]:
+        """The runs with one of the steps. `given`: its arguments, and what else selected them."""
         is_blocked = True
         try:
-            for outcome in self.machine.outcomes(call.action, args, message, run.state):
+            for step in steps:
                 is_blocked = False
-                if outcome.state is None:
-                    self._note("fault", config, (args, outcome.fault), run.state, call)
+                if step.state is None:
+                    assert step.error
+                    self._note("fault", config, (given[0], step.error), run.state, call)
                     self._note_order_sensitivity()
-                    if outcome.fault and is_overflow(outcome.fault):
-                        self.statistics.cut = fault_text(self.instance, outcome.fault)
-                elif not self._violates(config, run.state, outcome.state, call):
-                    yield self._extend(run, call.action, outcome)
+                    self._note_error(step.error)
+                elif not self._violates(config, run.state, step.state, call):
+                    name = step.action.name
+                    self.statistics.actions[name] = self.statistics.actions.get(name, 0) + 1
+                    yield self._extend(run, step, step.state)
         except TooManyOpenValues as error:
             hint = f"give it: `args = {{ {error.name} = … }}`"
             raise TooManyInstances(f"{self.binding.file}: {error}", hint) from None
         if is_blocked:
-            self._note("blocked", config, (args, message), run.state, call)
+            self._note("blocked", config, given, run.state, call)
 
-    def _extend(self, run: EventProgress, action: Transition, step: StepOutcome) -> EventProgress:
-        """A run after one more step, which is counted."""
-        assert step.state is not None
-        self.statistics.actions[action.name] = self.statistics.actions.get(action.name, 0) + 1
-        sent = dict(run.sent) if step.sent else run.sent
-        for m in step.sent:
-            sent[m] = sent.get(m, 0) + 1
-        discarded = run.discarded
-        if self.machine.discarding:
-            discarded += tuple(self.machine.discarded(run.state, step.state, step.sent))
-        received = run.received if step.received is None else (*run.received, step.received)
-        taken = run.taken or step.received is not None
-        covered = run.covered | self.machine.action_bits[id(action)] | step.branches
-        return EventProgress(step.state, sent, taken, discarded, received, covered)
+    def _extend(self, run: EventProgress, step: Step, after: State) -> EventProgress:
+        return EventProgress(after, covered=run.covered | step.covered)
 
     def _violates(
         self, config: Config, before: State | None, after: State, call: ActionCall | None = None
     ) -> bool:
-        breach = self.properties.breach(before, after) if self.checks_properties else None
-        if breach:
+        violation = self.machine.find_violation(before, after) if self.checks_properties else None
+        if violation:
             self._note_order_sensitivity()
-            self._note("property", config, breach, after, call)
-        return breach is not None
+            self._note("property", config, (violation, before), after, call)
+            if violation.error:
+                self._note_error(violation.error)
+        return violation is not None
+
+    def _note_error(self, error: ModelError) -> None:
+        if error.is_limit:
+            self.statistics.cut = describe_error(error)
 
     def _note_order_sensitivity(self) -> None:
         if self.first_order_sensitive is None:
@@ -307,3 +275,31 @@ class PlanRunner:
     def _note(self, kind: str, config: Config, *details: Any) -> None:
         if self.notes is not None:
             self.notes.append(RejectionNote(kind, config, *details))
+
+    # ── messages, in a language that has them ──
+
+    def _can_receive(self, config: Config, decoded: DecodedEvent) -> bool:
+        return True
+
+    def _handles(self, call: ActionCall, decoded: DecodedEvent) -> bool:
+        """Is this a handler of the message that the event received?"""
+        return True
+
+    def _list_in_flight(
+        self, config: Config, decoded: DecodedEvent, progress: EventProgress
+    ) -> Iterable[Any]:
+        """The messages in flight after an event, for each way to match those that it sent."""
+        return (None,)
+
+    def _without_unreported(
+        self, attempt: Attempt, runs: list[EventProgress]
+    ) -> list[EventProgress]:
+        """Drops the runs that sent more messages than the log reports."""
+        return runs
+
+
+def describe_error(error: ModelError) -> str:
+    what = (
+        "a value is too large for this program" if error.is_limit else "the spec has a fault here"
+    )
+    return f"{what}: {error.message}" + (f" ({error.where})" if error.where else "")

@@ -1,15 +1,15 @@
 """Parses the steps that a line may stand for, such as `Propose(v = value)` or `receive; Apply*`.
 
 `;` is a sequence, `|` a choice, `?` optional, `*` any number of times, `{n}` as often as the field
-n says (`i` then counts from 0 in the arguments). A step is `Action`, `Process.Action`,
-`on Message`, `crash Process`, `stop Process`, `loss`, `duplication`, or `receive`: any handler of
-the received message.
+n says (`i` then counts from 0 in the arguments).
 """
 
 from __future__ import annotations
 
 import ast
 import re
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from typing import Any
 
 from spectrace.base.arguments import suggest_name
@@ -18,12 +18,8 @@ from spectrace.base.fast_dataclass import dataclass
 from spectrace.conformance.events.binding import Binding, Texts
 from spectrace.conformance.events.compiler import parse_expression
 from spectrace.conformance.events.expressions import FieldCompiler, Getter
-from spectrace.conformance.validation.messages import MessageReader
-from spectrace.conformance.validation.state_expressions import StateExpressionReader, overlap
-from spectrace.spec.typed.instance import Instance, Transition
-from spectrace.spec.typed.ir import Choose, base_name
-from spectrace.spec.typed.traversal import statements
-from spectrace.spec.typed.types import Type
+from spectrace.conformance.validation.state_expressions import StateExpressionReader
+from spectrace.models.machine import Action, Expression, StateMachine, Type
 
 
 @dataclass(frozen=True, eq=False)
@@ -33,13 +29,17 @@ class ActionCall:
     `named`: parameters that take their value from [names].
     `indexed`: an argument uses the number of the round, `i`.
     `only_received`: only for the message that the event received.
+    `repeats`: it may have several rounds.
+    `where`: a condition on its arguments and the state before it.
     """
 
-    action: Transition
+    action: Action
     args: dict[str, tuple[Type, Getter, str]]
     named: tuple[str, ...]
     indexed: bool = False
     only_received: bool = False
+    repeats: bool = False
+    where: Expression | None = None
 
 
 @dataclass(frozen=True, eq=False)
@@ -60,18 +60,16 @@ class PlanParser:
     def __init__(
         self,
         binding: Binding,
-        instance: Instance,
+        machine: StateMachine,
         reader: FieldCompiler,
         phrase_reader: StateExpressionReader,
-        messages: MessageReader,
     ) -> None:
         self.binding = binding
-        self.instance = instance
+        self.machine = machine
         self.reader = reader
         self.phrase_reader = phrase_reader
-        self.messages = messages
 
-    def plan(self, text: str, args: Texts, near: Any) -> list[PlanItem]:
+    def plan(self, text: str, args: Texts, near: Any, where: str = "") -> list[PlanItem]:
         """The items of a plan. Raises UsageError."""
         used: set[str] = set()
         items = [
@@ -79,14 +77,21 @@ class PlanParser:
         ]
         unknown = [a for a in args if a not in used]
         if unknown:
-            have = sorted({n for i in items for c in i.calls for n in _parameters(c.action)})
+            have = sorted(
+                {n for i in items for c in i.calls for n in self._list_parameters(c.action)}
+            )
             hint = suggest_name(unknown[0], have) or (
                 f"there are {', '.join(have)}" if have else None
             )
             raise self.binding.error(
                 f"no step of `{text}` has a parameter or choice `{unknown[0]}`", near, hint
             )
-        return items
+        return [self._with_condition(item, where) for item in items] if where else items
+
+    def _with_condition(self, item: PlanItem, where: str) -> PlanItem:
+        read = self.phrase_reader.condition
+        calls = [replace(call, where=read(where, call.action.parameters)) for call in item.calls]
+        return replace(item, calls=tuple(calls))
 
     def _item(self, text: str, args: Texts, used: set[str], near: Any) -> PlanItem:
         kind = ""
@@ -102,7 +107,9 @@ class PlanParser:
         if text.startswith("(") and text.endswith(")"):
             text = text[1:-1]
         calls = [
-            c for part in _split(text, "|") for c in self._calls(part.strip(), args, used, near)
+            replace(c, repeats=kind in ("n", "*"))
+            for part in _split(text, "|")
+            for c in self._calls(part.strip(), args, used, near)
         ]
         return PlanItem(tuple(calls), kind, count)
 
@@ -126,41 +133,27 @@ class PlanParser:
             raise self.binding.error(f"`{text}`: arguments are written `name = field`", near)
         return {str(k.arg): ast.unparse(k.value) for k in call.keywords}
 
-    def _actions(self, name: str, near: Any) -> list[Transition]:
-        actions = self.instance.actions
-        if name == "receive":
-            if self.binding.receive.when == "false":
-                raise self.binding.error(
-                    "`receive` needs a [receive] that says when a message is received", near
-                )
-            return [a for a in actions if a.receive]
-        process, dot, rest = name.partition(".")
-        candidates = [
-            a
-            for a in actions
-            if (a.name.split("#")[0] == name and (a.kind != "action" or a.name == name))
-            or (dot and a.process == process.strip() and a.name.split("#")[0] == rest.strip())
-        ]
-        if not candidates:
-            known = sorted({a.name.split("#")[0] for a in actions})
+    def _actions(self, name: str, near: Any) -> Sequence[Action]:
+        known = self.machine.named_actions
+        if name not in known:
             hint = suggest_name(name, known) or f"there are {', '.join(known)}"
-            if name.split(" ")[0] in ("crash", "stop", "loss", "duplication"):
-                words = name.split(" ")
-                target = f"({name.split()[1]})" if len(words) > 1 else ""
-                hint = f'declare it: `faults = ["{words[0]}{target}"]`'
-            raise self.binding.error(f"{self.instance.model.name} has no step `{name}`", near, hint)
-        return candidates
+            raise self.binding.error(f"{self.machine.name} has no step `{name}`", near, hint)
+        return known[name]
+
+    def _list_parameters(self, action: Action) -> Mapping[str, Type]:
+        """What an event may specify of a step: its parameters and choices."""
+        return action.types
 
     def _call(
         self,
-        action: Transition,
+        action: Action,
         args: Texts,
         own: set[str],
         used: set[str],
         near: Any,
         only_received: bool,
     ) -> ActionCall:
-        parameters = _parameters(action)
+        parameters = self._list_parameters(action)
         given = {n: x for n, x in args.items() if n in parameters}
         unknown = own - set(given)
         if unknown:
@@ -173,22 +166,10 @@ class PlanParser:
             n: (parameters[n], self.reader.read_value(x, near), str(x)) for n, x in given.items()
         }
         indexed = any(isinstance(x, str) and re.search(r"\bi\b", x) for x in given.values())
-        names = self.phrase_reader.names
         named = tuple(
-            n
-            for n, t in parameters.items()
-            if n not in given and n in names and overlap(t, names[n].type)
+            n for n, t in parameters.items() if n not in given and self.phrase_reader.applies(n, t)
         )
         return ActionCall(action, read, named, indexed, only_received)
-
-
-def _parameters(action: Transition) -> dict[str, Type]:
-    """What an event may specify of a step: its parameters and choices."""
-    out = {base_name(n): t for n, t in action.params}
-    for s in statements(action.body):
-        if isinstance(s, Choose):
-            out.setdefault(base_name(s.name), s.type)
-    return out
 
 
 def _split(text: str, at: str) -> list[str]:

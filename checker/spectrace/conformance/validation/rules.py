@@ -6,6 +6,7 @@ checked here, before the first line is read.
 
 from __future__ import annotations
 
+import re
 from collections import Counter
 from collections.abc import Iterable, Iterator
 from dataclasses import field, replace
@@ -15,27 +16,19 @@ from typing import Any
 from spectrace.base.errors import UsageError
 from spectrace.base.fast_dataclass import dataclass
 from spectrace.conformance.events.binding import (
-    Binding,
     EventSection,
     SilentSteps,
     Texts,
     UnloggedSteps,
 )
 from spectrace.conformance.events.event import LogEvent
-from spectrace.conformance.events.expressions import MISSING, FieldCompiler, Getter, Round
+from spectrace.conformance.events.expressions import MISSING, Getter, Round
 from spectrace.conformance.events.values import FieldReader
 from spectrace.conformance.logs.lines import json_text
-from spectrace.conformance.validation.messages import MessageReader, ReceivedLine, SentLine
 from spectrace.conformance.validation.plans import ActionCall, PlanItem, PlanParser
-from spectrace.conformance.validation.state_expressions import StateExpressionReader, StatePath
-from spectrace.models.compiled.steps import Valuation
+from spectrace.conformance.validation.state_expressions import Setter
+from spectrace.models.machine import Action, Expression, State, Type, Value
 from spectrace.report.units import truncate
-from spectrace.spec.language.load import Phrases
-from spectrace.spec.semantics.interpreter import State
-from spectrace.spec.typed.instance import Instance, Transition
-from spectrace.spec.typed.ir import Expr
-from spectrace.spec.typed.types import Type
-from spectrace.spec.typed.values import Rec, Value
 
 
 @dataclass
@@ -45,14 +38,13 @@ class StateComparison:
     """
 
     text: str
-    expr: Expr
-    type: Type
-    names: frozenset[str]
+    expr: Expression
     field: str = ""
     want: Getter | None = None  # reads the field from an event
     as_before: bool = False  # a missing field means that the value did not change
     read: FieldReader | None = None  # converts the field to a value of the spec
-    compiled: Valuation | None = None  # `expr`, once it is compiled
+    reads_next: bool = False  # it has primes, which stand for the state after the event
+    otherwise: StateComparison | None = None  # what the field may stand for instead
     seen: int = 0  # how often it was compared
 
 
@@ -60,9 +52,11 @@ class StateComparison:
 class InitialSetting:
     """A part of the initial state, and the field that gives it."""
 
-    path: StatePath
+    path: Expression
+    assign: Setter
     field: str
     want: Getter
+    value: Expression | None = None  # gives the value in place of a field
 
 
 @dataclass
@@ -75,6 +69,7 @@ class EventRule:
     before: list[StateComparison]
     after: list[StateComparison]
     sets: list[InitialSetting]
+    is_initial: bool = False  # it describes the initial state
     seen: int = 0  # how many events it has explained
 
     @property
@@ -120,22 +115,16 @@ class DecodedEvent:
     env: dict[str, Value]
     before: list[tuple[StateComparison, Value]]
     after: list[tuple[StateComparison, Value]]
-    received: ReceivedLine | None
-    sent: list[SentLine] | None
+    received: Any  # `ReceivedLine`, or None
+    sent: Any  # a list of `SentLine`, or None if the event does not say
     sets: list[tuple[InitialSetting, Value]]
     # a cache: call → its arguments in each round
     args: dict[Any, list[dict[str, Value]]] = field(default_factory=dict)
     # message → how many lines may report it
-    line_counts: dict[Rec, int] = field(default_factory=dict)
+    line_counts: dict[Value, int] = field(default_factory=dict)
     # a cache: what killed processes can have sent
-    last_messages: dict[Any, dict[Rec, State]] = field(default_factory=dict)
+    last_messages: dict[Any, dict[Value, State]] = field(default_factory=dict)
     late: bool = False  # it sets the initial state of a node that has already taken a step
-
-    def receives(self, action: Transition) -> bool:
-        """Is this a handler of the message that the event received?"""
-        if self.received is None or action.receive is None:
-            return False
-        return any(p.message.name == action.receive.message for p in self.received.patterns)
 
 
 def calls_in(plans: Iterable[list[PlanItem]]) -> Iterator[ActionCall]:
@@ -157,16 +146,16 @@ def without_names(plan: list[PlanItem], names: Iterable[str]) -> list[PlanItem]:
 class BindingRules:
     """All rules of a binding, for one instance."""
 
-    def __init__(
-        self, binding: Binding, instance: Instance, reader: FieldCompiler, phrases: Phrases
-    ) -> None:
-        self.binding = binding
-        self.instance = instance
-        self.reader = reader
-        self.phrase_reader = StateExpressionReader(instance, binding, reader, phrases)
+    has_message_ids = False  # they link each receipt to its send
+
+    def __init__(self, planner: PlanParser) -> None:
+        self.planner = planner
+        self.binding = binding = planner.binding
+        self.machine = planner.machine
+        self.reader = planner.reader
+        self.phrase_reader = planner.phrase_reader
         self.decoder = self.phrase_reader.decoder
-        self.messages = MessageReader(binding, instance, reader, self.decoder)
-        self.planner = PlanParser(binding, instance, reader, self.phrase_reader, self.messages)
+        self.unknown_messages: Counter[str] = Counter()
         self.ignored: Counter[str] = Counter()
         self.ignore = [(text, self.reader.read(text)) for text in binding.ignore]
         self.general = self._comparisons(binding.before), self._comparisons(binding.after)
@@ -178,37 +167,35 @@ class BindingRules:
         logged = [p for k in self.kinds for p in k.plans] + [q.plan for q in self.silent_rules]
         self.unlogged_only = {call.action.name for call in self.calls()}
         self.unlogged_only -= {call.action.name for call in calls_in(logged)}
-        if not self.kinds:
-            raise UsageError(
-                f"{binding.file}: it has no [[event]], so it describes no line",
-                "see `spectrace docs validate`",
-            )
 
     # ── compile the binding ──
 
     def _kind(self, r: EventSection) -> EventRule:
-        own_before = self._comparisons(r.before)
-        own_after = self._comparisons(r.after)
-        before = [
-            *(self.general[0] if r.observe else []),
-            *own_before,
-            *self._conditions(r.require_before),
-        ]
-        after = [*(self.general[1] if r.observe else []), *own_after, *self._conditions(r.require)]
-        plans = [self.planner.plan(text, r.args, r.at) for text in _as_list(r.do)]
-        sets = [
-            InitialSetting(self.phrase_reader.path(lhs), str(rhs), self.reader.read(rhs))
-            for lhs, rhs in r.set.items()
-        ]
-        return EventRule(r, self.reader.read(r.when), plans, before, after, sets)
+        before, after = self.general if r.observe else ([], [])
+        if r.observe == "before":
+            before, after = before + after, []
+        before = [*before, *self._comparisons(r.before), *self._conditions(r.require_before)]
+        after = [*after, *self._comparisons(r.after), *self._conditions(r.require)]
+        for comparison in before:
+            if comparison.reads_next:
+                what = f"`{comparison.text}` has primes, but is compared before the step"
+                raise self.binding.error(what, comparison.text)
+        plans = [self.planner.plan(text, r.args, r.at, r.where) for text in _as_list(r.do)]
+        sets = [self._setting(lhs, rhs) for lhs, rhs in r.set.items()]
+        return EventRule(r, self.reader.read(r.when), plans, before, after, sets, bool(sets))
+
+    def _setting(self, lhs: str, rhs: Any) -> InitialSetting:
+        path = self.phrase_reader.expr(lhs)
+        assign = self.phrase_reader.setter(path, lhs)
+        return InitialSetting(path, assign, str(rhs), self.reader.read(rhs))
 
     def _silent_rule(self, s: SilentSteps) -> SilentRule:
         if not s.do:
             raise self.binding.error("[[silent]] needs `do`: the steps that leave no line", s.at)
-        own_plan = self.planner.plan(s.do, s.args, s.at)
+        own_plan = self.planner.plan(s.do, s.args, s.at, s.where)
         return SilentRule(s, self.reader.read(s.when), without_names(own_plan, ["self"]), own_plan)
 
-    def add_silent_rule(self, actions: list[Transition]) -> None:
+    def add_silent_rule(self, actions: list[Action]) -> None:
         """Lets one of these actions happen silently before each event."""
         plan = [PlanItem(tuple(ActionCall(action, {}, ()) for action in actions))]
         steps = SilentSteps(" | ".join(dict.fromkeys(action.name for action in actions)))
@@ -219,6 +206,20 @@ class BindingRules:
         yield from calls_in(plan for kind in self.kinds for plan in kind.plans)
         yield from calls_in(rule.plan for rule in self.silent_rules)
         yield from calls_in(self.unlogged.plans if self.unlogged else ())
+
+    def list_unread(self, fields: Iterable[str]) -> list[str]:
+        """Fields of the log that the binding never mentions."""
+        b = self.binding
+        code = re.sub(r"(?m)#.*$", "", b.text)
+        words = set(re.findall(r"[A-Za-z_]\w*", f"{b.receive.message} {b.send.message} {code}"))
+        words.add(b.order.node)
+        if b.order.by == "clock":
+            words.add(b.order.clock)
+        elif b.order.by == "time":
+            words.add(b.order.time)
+        return sorted(
+            p for p in fields if p.split(".")[-1] not in words and p.split(".")[0] != b.order.clock
+        )
 
     def is_restart(self, e: LogEvent) -> bool:
         """May a last step that left no line have come before this event?"""
@@ -235,17 +236,18 @@ class BindingRules:
             if as_before and set(rhs) != {"update"}:
                 raise self.binding.error(f"`{lhs}` is a field, or {{ update = FIELD }}", lhs)
             text = rhs["update"] if as_before else rhs
-            e, names = self.phrase_reader.expr(lhs)
+            e = self.phrase_reader.expr(lhs)
             want = self.reader.read_value(text)
             read = self.decoder.field_reader(e.type, str(text))
-            out.append(StateComparison(lhs, e, e.type, names, str(text), want, as_before, read))
+            reads_next = self.phrase_reader.reads_next(e)
+            out.append(StateComparison(lhs, e, str(text), want, as_before, read, reads_next))
         return out
 
     def _conditions(self, texts: Iterable[str]) -> list[StateComparison]:
         out = []
         for text in texts:
-            e, names = self.phrase_reader.condition(text)
-            out.append(StateComparison(text, e, e.type, names))
+            e = self.phrase_reader.condition(text)
+            out.append(StateComparison(text, e, reads_next=self.phrase_reader.reads_next(e)))
         return out
 
     # ── decode an event ──
@@ -259,6 +261,9 @@ class BindingRules:
         for k in self.kinds:
             if k.when(e.data):
                 return k
+        return self._find_other_rule(e)
+
+    def _find_other_rule(self, e: LogEvent) -> EventRule:
         fields = {k: v for k, v in e.data.items() if k not in ("lines", "first", "last")}
         raise UsageError(
             f"{e.place}: no [[event]] of {self.binding.file} matches this line, "
@@ -269,25 +274,38 @@ class BindingRules:
     def decode(self, e: LogEvent, kind: EventRule) -> DecodedEvent:
         """Decodes an event. Raises UsageError if a field is not of the expected type."""
         env = self.phrase_reader.env(e)
-        received = self.messages.received(e)
-        sent = self.messages.sent(e) if kind.rule.sends else None
+        received, sent = self._read_messages(e, kind)
         sets = []
         for setting in kind.sets:
-            raw = setting.want(e.data)
-            sets.append((setting, self.read(e, setting.path.type, raw, setting.field)))
+            self.require_names(e, setting.path.names, env)
+            if setting.value:
+                self.require_names(e, setting.value.names, env)
+                sets.append((setting, None))
+            else:
+                raw = setting.want(e.data)
+                sets.append((setting, self.read(e, setting.path.type, raw, setting.field)))
         before = self._wanted_values(e, kind.before, env) if kind.before else []
         after = self._wanted_values(e, kind.after, env)
         return DecodedEvent(e, kind, env, before, after, received, sent, sets)
+
+    def _read_messages(self, e: LogEvent, kind: EventRule) -> tuple[Any, Any]:
+        """What the event has received and sent."""
+        return None, None
+
+    def require_names(self, e: LogEvent, names: frozenset[str], env: dict[str, Value]) -> None:
+        """Raises UsageError if the field of one of the names is missing."""
+        for name in sorted(names - env.keys()):
+            self.read(e, None, MISSING, self.phrase_reader.names[name].text)
 
     def _wanted_values(
         self, e: LogEvent, comparisons: list[StateComparison], env: dict[str, Value]
     ) -> list[tuple[StateComparison, Value]]:
         out: list[tuple[StateComparison, Value]] = []
         for comparison in comparisons:
-            if comparison.names and not comparison.names <= env.keys():
+            if not comparison.expr.names <= env.keys():
                 continue
             if comparison.want is None or comparison.read is None:
-                out.append((comparison, True))
+                out.append((comparison, self.phrase_reader.true))
                 continue
             raw = comparison.want(e.data)
             if raw is not MISSING:
@@ -299,7 +317,9 @@ class BindingRules:
     def arguments(self, o: DecodedEvent, call: ActionCall, i: int) -> dict[str, Value]:
         """The arguments of one step, without those that the event does not give."""
         out: dict[str, Value] = {}
-        data = o.event.data if not call.indexed else Round(o.event.data, i)
+        data = o.event.data
+        if call.indexed and (call.repeats or "i" not in data):
+            data = Round(data, i)
         for name, (t, getter, text) in call.args.items():
             raw = getter(data)
             if raw is not MISSING:

@@ -10,12 +10,13 @@ is accepted. Only a thorough search with a `Lookahead` is complete.
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Hashable, Iterator
+from functools import partial
+from operator import le
 from typing import Any
 
 from spectrace.base.fast_dataclass import replace
 from spectrace.conformance.events.event import LogEvent
-from spectrace.conformance.events.expressions import MISSING
 from spectrace.conformance.events.order import Ordering
 from spectrace.conformance.events.values import ForeignValue
 from spectrace.conformance.validation.configs import (
@@ -23,11 +24,10 @@ from spectrace.conformance.validation.configs import (
     Config,
     EventProgress,
     KilledProcess,
+    last_step_before,
 )
-from spectrace.conformance.validation.direct import DirectSteps
 from spectrace.conformance.validation.failures import EventFailures
-from spectrace.conformance.validation.footprints import depends_on
-from spectrace.conformance.validation.in_flight import MessagesInFlight
+from spectrace.conformance.validation.footprints import Footprints, depends_on
 from spectrace.conformance.validation.lookahead import Lookahead
 from spectrace.conformance.validation.orders import MAX_WAITING, AllOrders, GreedyOrder
 from spectrace.conformance.validation.plan_runner import PlanRunner, TooManyInstances
@@ -37,16 +37,8 @@ from spectrace.conformance.validation.rules import (
     DecodedEvent,
     EventRule,
 )
-from spectrace.conformance.validation.unlogged import (
-    after_unlogged_send,
-    last_step_before,
-    with_restart,
-)
-from spectrace.models.compiled.steps import (
-    CompiledMachine,
-)
-from spectrace.spec.typed.types import card
-from spectrace.spec.typed.values import Rec
+from spectrace.models.machine import State
+from spectrace.models.tracker import Tracker
 
 SilentPlans = list[tuple[int, list[PlanItem]]]  # the number of a [[silent]] rule, and its steps
 Counts = tuple[int, ...]
@@ -55,16 +47,19 @@ Counts = tuple[int, ...]
 class LogSearch(PlanRunner):
     """Explains events by the steps of one instance."""
 
-    def __init__(
-        self, rules: BindingRules, machine: CompiledMachine, order: Ordering, thorough: bool
-    ) -> None:
-        super().__init__(rules, machine)
+    def __init__(self, rules: BindingRules, order: Ordering, thorough: bool) -> None:
+        super().__init__(rules)
         self.order = order
         self.thorough = thorough
         # node → position of its first step; its initial state must be set before
         self.acted: dict[Any, int] = {}
         self.frontier: list[Config] = []  # the configurations where the search ended
-        self.direct = DirectSteps(self.delivery, self.properties, self.statistics)
+        limit = self.binding.states
+        cut = partial(self._cut, f"more than {limit:,} states explain a prefix")
+        self.tracker = Tracker(self._key, limit, cut, _uses_at_most)
+        # Its candidates also count the steps of each [[silent]] since the last event.
+        cut = partial(self._cut, f"silent steps lead to more than {limit:,} states")
+        self._hidden_tracker = Tracker(lambda pair: self._key(pair[0]), limit, cut, _runs_at_most)
         self.reorders = order.reorders
         self.replay_end = -1  # a diagnosis replays the events up to here, in other orders
         self.replay_left: set[int] = set()  # the positions of those that it has not read yet
@@ -72,8 +67,6 @@ class LogSearch(PlanRunner):
         self.refuted = False  # the event that was read last is wrong in every order and state
         self.checks_hidden_steps = False  # their properties, even without `checks_properties`
         self.can_start_again = False  # if this search fails, a complete one follows
-        # a receipt may need the last step of a killed process
-        self.expects_unsent_ids = rules.messages.paired
         self.greedy_order = GreedyOrder(self)
         self.all_orders: AllOrders | None = None
         if thorough and order.kind == "time" and not rules.binding.order.lazy:
@@ -86,7 +79,6 @@ class LogSearch(PlanRunner):
         wait for them.
         """
         self.lookahead = lookahead
-        self.expects_unsent_ids &= growing or lookahead.has_unsent_ids()
         last = lookahead.last
 
         def stays_open(decoded: DecodedEvent) -> bool:
@@ -99,6 +91,10 @@ class LogSearch(PlanRunner):
 
         if self.reorders:
             self.all_orders = AllOrders(self, lookahead, stays_open)
+
+    def make_footprints(self, exact: bool) -> Footprints:
+        """Unless `exact`, they may leave out what only properties and faults notice."""
+        return Footprints()
 
     def is_past_lookahead(self) -> bool:
         """Was the last event written after the search had looked ahead?"""
@@ -124,14 +120,7 @@ class LogSearch(PlanRunner):
 
     def _take_directly(self, config: Config, decoded: DecodedEvent) -> list[Config] | None:
         """The configuration after an ordinary event; None if the general search has to decide."""
-        if self.thorough or self.start_violates or self.notes is not None or config.waiting:
-            return None
-        after = self.direct.take(config, decoded)
-        if after is None:
-            return None
-        if self.reorders:
-            self.failures.note_success((), self.position)
-        return [after]
+        return None
 
     def decode(self, frontier: list[Config], e: LogEvent, kind: EventRule) -> DecodedEvent | None:
         """Reads the next event. None if it contradicts other lines or the types of the spec."""
@@ -145,7 +134,7 @@ class LogSearch(PlanRunner):
         if e.clock_error or e.conflict:
             self._note("early", frontier[0])
             return None
-        if decoded.sets:
+        if kind.is_initial:
             first_steps = self.acted.values() if e.node is None else [self.acted.get(e.node, e.seq)]
             decoded.late = any(position < e.seq for position in first_steps)
         return decoded
@@ -163,9 +152,8 @@ class LogSearch(PlanRunner):
             return []
 
         for start in self._starts(configs, decoded):
-            successors = [d for config in start for d in self.explain(config, decoded)]
-            if successors:
-                return self.distinct(successors)
+            if successors := self.tracker.advance(start, lambda c: self.explain(c, decoded)):
+                return successors
         return []
 
     def explain(self, config: Config, decoded: DecodedEvent) -> Iterator[Config]:
@@ -173,33 +161,22 @@ class LogSearch(PlanRunner):
         successors = self.run_event(config, decoded)
         if not self.rules.is_restart(decoded.event):
             return successors
-        if self._keeps_last_states():
-            return (replace(d, killed=with_restart(config, decoded, d.state)) for d in successors)
-        # The record of the process stays while it has messages without an id.
-        killed = tuple(
-            k for k in config.killed if k.sent or k.restart.event.seq != decoded.event.seq
+        return (
+            replace(d, killed=self._after_restart(config, decoded, d.state)) for d in successors
         )
-        return (replace(d, killed=killed) for d in successors)
 
-    def distinct(self, configs: list[Config]) -> list[Config]:
-        """Removes duplicates.
+    def _after_restart(
+        self, config: Config, decoded: DecodedEvent, after: State
+    ) -> tuple[KilledProcess, ...]:
+        """The record of the process stays while it has messages without an id."""
+        return tuple(k for k in config.killed if k.sent or k.restart.event.seq != decoded.event.seq)
 
-        Of configurations that differ only in the budget used, keeps those that used the least.
-        """
-        if len(configs) < 2:
-            return configs
-        best = MinimalConfigs()
-        for config in configs:
-            best.add(config, config.used)
-        return self.within_limit(best.configs())
+    def _key(self, config: Config) -> Hashable:
+        killed = tuple(process.key for process in config.killed)
+        return self.machine.key(config.state), config.in_flight, config.waiting, killed
 
-    def within_limit(self, configs: list[Config]) -> list[Config]:
-        self.statistics.most = max(self.statistics.most, len(configs))
-        if len(configs) > self.binding.states:
-            limit = f"more than {self.binding.states:,} states"
-            self.statistics.cut = f"{limit} explain a prefix (`states` in the binding)"
-            return configs[: self.binding.states]
-        return configs
+    def _cut(self, why: str) -> None:
+        self.statistics.cut = f"{why} (`states` in the binding)"
 
     # ── steps that left no line ──
 
@@ -240,28 +217,15 @@ class LogSearch(PlanRunner):
         self.notes = None if notes is None else []
         checks_properties = self.checks_properties
         self.checks_properties |= self.checks_hidden_steps
-        seen = MinimalConfigs()
-        level = [(config, (0,) * len(config.used)) for config in configs]
-        while level and seen.size <= self.binding.states:
-            steps = [
-                step
-                for config, runs in level
-                for step in self._hidden_steps(config, runs, decoded, plans, restarts)
-            ]
-            if steps and not seen.size:
-                for config, runs in level:
-                    seen.add(config, config.used + runs)
-            level = [
-                (config, runs) for config, runs in steps if seen.add(config, config.used + runs)
-            ]
+        reached = self._hidden_tracker.close(
+            [(config, (0,) * len(config.used)) for config in configs],
+            lambda pair: self._hidden_steps(*pair, decoded, plans, restarts),
+        )
         self.checks_properties = checks_properties
         if notes is not None:  # of such steps, a diagnosis only needs the violations
             notes += [note for note in self.notes or () if note.kind == "property"]
         self.notes = notes
-        if level:
-            limit = f"more than {self.binding.states:,} states"
-            self.statistics.cut = f"silent steps lead to {limit} (`states` in the binding)"
-        return self.distinct(seen.configs()) if seen.size else configs
+        return self.tracker.distinct([config for config, _ in reached])
 
     def _hidden_steps(
         self,
@@ -285,43 +249,21 @@ class LogSearch(PlanRunner):
                 yield from ((d, runs) for d in self._last_steps(config, restart))
 
     def _after_hidden_step(self, config: Config, progress: EventProgress) -> Config:
-        in_flight = self.delivery.with_traffic(config.in_flight, progress)
-        covered = config.covered | progress.covered
-        return replace(config, state=progress.state, in_flight=in_flight, covered=covered)
+        return replace(config, state=progress.state, covered=config.covered | progress.covered)
 
     def _last_steps(self, config: Config, restart: DecodedEvent) -> Iterator[Config]:
         """The configurations after each step that a process can have taken before it was killed."""
         assert self.rules.unlogged
         for plan in self.rules.unlogged.plans:
             for progress in self._run_hidden(config, plan, restart):
-                if self._keeps_last_states():
-                    killed = KilledProcess.at(config, restart, stepped=progress.state)
-                else:  # only its messages, as the states would keep more configurations apart
-                    sent = self._with_all_ids(progress.sent) if self.expects_unsent_ids else ()
-                    killed = KilledProcess(
-                        restart.event.node, {}, MessagesInFlight(), (), restart, sent=sent
-                    )
-                after = self._after_hidden_step(config, progress)
-                after.killed += (killed,)
-                if self.machine.network_outside and not self.delivery.set_network:
-                    after.consumed += progress.received
-                yield after
+                yield self._after_last_step(config, restart, progress)
 
-    def _keeps_last_states(self) -> bool:
-        if not self.expects_unsent_ids or self.rules.unlogged is None:
-            return False
-        return self.rules.unlogged.reads_fields or not self.can_start_again
-
-    def _with_all_ids(self, sent: dict[Rec, int]) -> tuple[Rec, ...]:
-        """Each message as often as it can have an id.
-
-        In a set network, a broadcast may have one for each receiver.
-        """
-        copies = Counter(sent)
-        for m in sent if self.delivery.set_network else ():
-            if not self.instance.messages[m.name].to:
-                copies[m] *= sum(map(card, self.rules.messages.receiver_types[m.name])) or 1
-        return tuple(copies.elements())
+    def _after_last_step(
+        self, config: Config, restart: DecodedEvent, progress: EventProgress
+    ) -> Config:
+        after = self._after_hidden_step(config, progress)
+        after.killed += (KilledProcess(restart.event.node, {}, None, (), restart),)
+        return after
 
     def _restarts(self, configs: list[Config], decoded: DecodedEvent) -> list[DecodedEvent]:
         """The restarts whose last steps must be tried before an event.
@@ -338,30 +280,21 @@ class LogSearch(PlanRunner):
         others = [restart for restart in coming if restart.decoded.event.node != decoded.event.node]
         if not others:
             return own
-        message_id = decoded.received.id if decoded.received else MISSING
-        may_be_unsent = self.expects_unsent_ids and message_id is not MISSING
-        lacks_message = may_be_unsent and any(
-            config.in_flight.get(message_id) is None for config in configs
-        )
         footprint = self.lookahead.footprints.of_event(decoded)
-        matters = lacks_message or any(
+        matters = self._lacks_message(configs, decoded) or any(
             depends_on(footprint, restart.footprint) for restart in others
         )
         if matters or self.lookahead.checked_from is not None:
             return own + [restart.decoded for restart in others]
         return own
 
+    def _lacks_message(self, configs: list[Config], decoded: DecodedEvent) -> bool:
+        """May the event need a message of a step that left no line?"""
+        return False
+
     def _after_unlogged_sends(self, configs: list[Config], decoded: DecodedEvent) -> list[Config]:
         """The configurations in which a killed process has sent the id that an event receives."""
-        if self.rules.unlogged is None or decoded.received is None or not self.expects_unsent_ids:
-            return []
-        notes = self.notes
-        self.notes = None
-        successors = [
-            d for c in configs for d in after_unlogged_send(self, self._run_hidden, c, decoded)
-        ]
-        self.notes = notes
-        return successors
+        return []
 
     def _run_hidden(
         self, config: Config, plan: list[PlanItem], decoded: DecodedEvent
@@ -375,34 +308,15 @@ class LogSearch(PlanRunner):
             self.statistics.cut = error.text
 
 
-class MinimalConfigs:
-    """A set of configurations that drops those that only differ by a larger use of budgets."""
-
-    def __init__(self) -> None:
-        self.by_key: dict[Any, list[tuple[Config, Counts]]] = {}
-        self.size = 0
-
-    def add(self, config: Config, used: Counts) -> bool:
-        """False if the configuration is not needed."""
-        killed = tuple(process.key for process in config.killed)
-        key = (tuple(config.state.values()), config.in_flight, config.waiting, killed)
-        equal = self.by_key.setdefault(key, [])
-        if any(_uses_at_most(other, (config, used)) for other in equal):
-            return False
-        self.size -= len(equal)
-        equal[:] = [other for other in equal if not _uses_at_most((config, used), other)]
-        equal.append((config, used))
-        self.size += len(equal)
-        return True
-
-    def configs(self) -> list[Config]:
-        return [config for equal in self.by_key.values() for config, _ in equal]
-
-
-def _uses_at_most(a: tuple[Config, Counts], b: tuple[Config, Counts]) -> bool:
-    if a[0].consumed and not Counter(a[0].consumed) <= Counter(b[0].consumed):
+def _uses_at_most(a: Config, b: Config) -> bool:
+    """Of two configurations that differ only in the budgets used, is the second needless?"""
+    if a.consumed and not Counter(a.consumed) <= Counter(b.consumed):
         return False
-    return all(x <= y for x, y in zip(a[1], b[1], strict=True))
+    return all(map(le, a.used, b.used))
+
+
+def _runs_at_most(a: tuple[Config, Counts], b: tuple[Config, Counts]) -> bool:
+    return _uses_at_most(a[0], b[0]) and all(map(le, a[1], b[1]))
 
 
 def _plus_one(counts: Counts, i: int) -> Counts:

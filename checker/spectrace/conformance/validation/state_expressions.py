@@ -6,48 +6,19 @@ type: `self = "Server = node"`.
 
 from __future__ import annotations
 
+from abc import ABC, abstractmethod
+from collections.abc import Callable, Iterable
 from functools import cached_property
-from typing import Any
 
-from spectrace.base.arguments import suggest_name
 from spectrace.base.errors import SpecErrors, UsageError
 from spectrace.base.fast_dataclass import dataclass
 from spectrace.conformance.events.binding import Binding
 from spectrace.conformance.events.event import LogEvent
 from spectrace.conformance.events.expressions import MISSING, FieldCompiler, Getter
-from spectrace.conformance.events.values import Decoder, FieldReader, ForeignValue
-from spectrace.models.compiled.steps import Valuations
-from spectrace.spec.instantiate.binder import Binder
-from spectrace.spec.language.load import Phrases
-from spectrace.spec.semantics.interpreter import Env, State
-from spectrace.spec.typed.instance import Instance
-from spectrace.spec.typed.ir import Apply, Expr, Fit, Read
-from spectrace.spec.typed.subtyping import TypeMismatch
-from spectrace.spec.typed.traversal import free_names
-from spectrace.spec.typed.types import (
-    BOOL,
-    INT,
-    Enum,
-    Int,
-    Option,
-    Record,
-    Seq,
-    Set,
-    Sort,
-    Type,
-    is_member,
-    show,
-)
-from spectrace.spec.typed.values import Map, Rec, Value
+from spectrace.conformance.events.values import Decoder, FieldReader
+from spectrace.models.machine import Expression, State, Type, Value
 
-
-@dataclass(frozen=True)
-class StatePath:
-    """A place in the state."""
-
-    var: str
-    steps: tuple[Expr | str, ...]  # an expression for an index, a text for a field
-    type: Type
+Setter = Callable[[State, dict[str, Value], Value], State]  # takes the names and the new value
 
 
 @dataclass
@@ -61,110 +32,56 @@ class BoundName:
     want: Getter
     text: str
 
-    def __post_init__(self) -> None:
-        self.needs_range_check = isinstance(
-            self.type.elem if isinstance(self.type, Option) else self.type, Int | Record
-        )
+    is_optional: bool = False  # null is a value, and not a missing one
 
 
-class StateExpressionReader:
-    """Reads the binding's expressions over the state.
+class StateExpressionReader(ABC):
+    """Reads the binding's expressions over the state."""
 
-    `phrases`: the parser for the model, which is slow to create.
-    """
+    true: Value = True  # the value of a condition that holds
 
-    def __init__(
-        self, instance: Instance, binding: Binding, reader: FieldCompiler, phrases: Phrases
-    ) -> None:
-        self.instance = instance
+    def __init__(self, binding: Binding, reader: FieldCompiler, decoder: Decoder) -> None:
         self.binding = binding
-        self.phrases = phrases
-        self.binder = Binder(instance.model, instance.sizes)
-        self.binder.vars = {v.name: v.type for v in instance.vars.values()}
-        self.binder.messages = instance.messages
-        self.decoder = Decoder(instance, binding.values)
-        self.decoder.check_notations(binding)
-        self.model_types: dict[str, Type] = {}
+        self.decoder = decoder
         self.names = {n: self._name(n, text, reader) for n, text in binding.names.items()}
 
-    def _name(self, name: str, text: str, reader: FieldCompiler) -> BoundName:
-        kind, equals, want = (part.strip() for part in text.partition("="))
-        if not equals or want.startswith("="):
-            raise self.binding.error(f"`{name}` of [names] is `TYPE = FIELD`, not `{text}`", text)
-        t = self.type(kind, text)
-        self.model_types[name] = t
-        return BoundName(self.binder.type(t), reader.read_value(want, text, only_warns=True), want)
+    @abstractmethod
+    def _name(self, name: str, text: str, reader: FieldCompiler) -> BoundName: ...
 
-    def type(self, text: str, near: str) -> Type:
-        """A type by its name; also `T?`, `set[T]` and `seq[T]`."""
-        if text.endswith("?"):
-            return Option(self.type(text[:-1].strip(), near))
-        for word, make in (("set[", Set), ("seq[", Seq)):
-            if text.startswith(word) and text.endswith("]"):
-                return make(self.type(text[4:-1].strip(), near))
-        types = {**self.instance.model.types, "bool": BOOL, "int": INT}
-        if text not in types:
-            raise self.binding.error(
-                f"{self.instance.model.name} has no type `{text}`", near, suggest_name(text, types)
-            )
-        return types[text]
+    @abstractmethod
+    def _compile(self, text: str, parameters: Iterable[str]) -> Expression: ...
 
-    def expr(self, text: str) -> tuple[Expr, frozenset[str]]:
-        """An expression over the state, and the names of the binding that it uses.
+    @abstractmethod
+    def setter(self, path: Expression, text: str) -> Setter:
+        """The function that assigns a place in the state. Raises UsageError."""
 
-        Raises UsageError.
-        """
+    def applies(self, name: str, parameter: Type) -> bool:
+        """Does [names] give the parameter with this name and type?"""
+        return name in self.names
+
+    def reads_next(self, expression: Expression) -> bool:
+        """Has it primed variables?"""
+        return False
+
+    def expr(self, text: str, parameters: Iterable[str] = ()) -> Expression:
+        """An expression over the state, the names and some parameters. Raises UsageError."""
         try:
-            phrase = self.phrases.read(text, "property", self.binding.file, self.model_types)
-            env = {n: x.type for n, x in self.names.items()}
-            e = self.binder.expr(phrase, env)
+            return self._compile(text, parameters)
         except SpecErrors as why:
             d = why.diagnostics[0]
             hint = d.hint or (f"expected {d.expected}" if d.expected else None)
             raise self.binding.error(f"`{text}`: {d.message}", text, hint) from None
-        except TypeMismatch as why:
-            raise self.binding.error(f"`{text}`: {why}", text) from None
-        return e, free_names(e) & frozenset(self.names)
 
-    def condition(self, text: str) -> tuple[Expr, frozenset[str]]:
-        e, names = self.expr(text)
-        if e.type != BOOL:
-            raise self.binding.error(
-                f"`{text}` is a {show(e.type)}, and should be a condition", text
-            )
-        return e, names
-
-    def path(self, text: str) -> StatePath:
-        """A place in the state. Raises UsageError."""
-        e, _ = self.expr(text)
-        steps: list[Expr | str] = []
-        inner = e
-        while not isinstance(inner, Read):
-            match inner:
-                case Apply(op="index"):
-                    steps.append(inner.args[1])
-                    inner = inner.args[0]
-                case Apply(op="field"):
-                    steps.append(str(inner.attr))
-                    inner = inner.args[0]
-                case Fit():
-                    inner = inner.value
-                case _:
-                    raise self.binding.error(f"`{text}` is not a variable or part of one", text)
-        return StatePath(inner.var, tuple(reversed(steps)), e.type)
+    def condition(self, text: str, parameters: Iterable[str] = ()) -> Expression:
+        return self.expr(text, parameters)
 
     def env(self, e: LogEvent) -> dict[str, Value]:
         """The values of the names for one event, without those whose field is missing."""
         env = {}
         for name, bound, read in self._name_readers:
             raw = bound.want(e.data)
-            if raw is MISSING or (raw is None and not isinstance(bound.type, Option)):
-                continue
-            value = env[name] = read(e, raw)
-            if bound.needs_range_check and not is_member(value, bound.type):
-                raise ForeignValue(
-                    f"{e.place}: `{bound.text}`: {value} is not of type {show(bound.type)}"
-                )
+            if raw is not MISSING and (raw is not None or bound.is_optional):
+                env[name] = read(e, raw)
         return env
 
     def readable_env(self, e: LogEvent) -> dict[str, Value]:
@@ -176,35 +93,7 @@ class StateExpressionReader:
 
     @cached_property
     def _name_readers(self) -> list[tuple[str, BoundName, FieldReader]]:
-        return [
-            (name, bound, self.decoder.field_reader(bound.type, bound.text))
-            for name, bound in self.names.items()
-        ]
+        return [(name, bound, self._make_reader(bound)) for name, bound in self.names.items()]
 
-
-def overlap(a: Type, b: Type) -> bool:
-    """Can one value belong to both types?
-
-    If not, a name such as `self = "Node = node"` does not apply to a parameter.
-    """
-    a, b = (t.elem if isinstance(t, Option) else t for t in (a, b))
-    return type(a) is type(b) and (not isinstance(a, Sort | Enum | Record) or a.name == b.name)  # type: ignore[attr-defined]
-
-
-def put(machine: Valuations, state: State, path: StatePath, env: Env, value: Value) -> State:
-    """A copy of the state with `value` at `path`."""
-
-    def inside(old: Value, steps: tuple[Any, ...]) -> Value:
-        if not steps:
-            return value
-        key: Any = steps[0] if isinstance(steps[0], str) else machine.value(steps[0], env, state)
-        if isinstance(old, Rec):
-            fields = list(old.values)
-            at = machine.instance.records[old.name].index(key)
-            fields[at] = inside(fields[at], steps[1:])
-            return Rec(old.name, tuple(fields))
-        if isinstance(old, Map):
-            return old.set(key, inside(old[key], steps[1:]))
-        return (*old[:key], inside(old[key], steps[1:]), *old[key + 1 :])
-
-    return {**state, path.var: inside(state[path.var], path.steps)}
+    def _make_reader(self, name: BoundName) -> FieldReader:
+        return self.decoder.field_reader(name.type, name.text)

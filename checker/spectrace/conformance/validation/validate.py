@@ -7,16 +7,18 @@ complete search reads the log again. The verdict is reject only if that search r
 from __future__ import annotations
 
 import time
+from abc import ABC, abstractmethod
 from collections import defaultdict, deque
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from contextlib import suppress
 from copy import copy
 from dataclasses import dataclass, field, replace
 from itertools import islice
 from math import inf
 from pathlib import Path
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
+from spectrace.base.arguments import suggest_name
 from spectrace.base.errors import UsageError
 from spectrace.base.spec_files import shipped_binding
 from spectrace.conformance.events.binding import Binding
@@ -25,22 +27,14 @@ from spectrace.conformance.events.expressions import FieldCompiler
 from spectrace.conformance.events.order import Ordering
 from spectrace.conformance.events.toml_file import TomlFile, read_toml
 from spectrace.conformance.logs.lines import Log, LogLine, MemoryLog, no_lines_error
-from spectrace.conformance.validation import footprints
 from spectrace.conformance.validation.configs import Config
-from spectrace.conformance.validation.duplicates import Duplicates
-from spectrace.conformance.validation.in_flight import MessagesInFlight
-from spectrace.conformance.validation.instance import instance_for
 from spectrace.conformance.validation.lookahead import Lookahead
+from spectrace.conformance.validation.reasons import Reasons
 from spectrace.conformance.validation.rules import BindingRules, EventRule
 from spectrace.conformance.validation.search import LogSearch
-from spectrace.models.compiled.layered import layer_large_maps
-from spectrace.models.compiled.properties import reads_network
-from spectrace.models.compiled.start import start_states
-from spectrace.models.compiled.steps import CompiledMachine
-from spectrace.spec.language.load import Phrases
-from spectrace.spec.typed.instance import Instance
-from spectrace.spec.typed.model import Model
-from spectrace.spec.typed.symmetry import with_free_parameters
+
+if TYPE_CHECKING:
+    from spectrace.report.diagrams.diagram import Diagram
 
 DIAGNOSIS_EVENTS = 48  # events kept for a diagnosis
 READ_AHEAD = 24  # events read ahead for a diagnosis
@@ -73,7 +67,7 @@ class LogResult:
     """The result of a validation."""
 
     verdict: str  # "accept", "reject" or "inconclusive"
-    instance: Instance
+    validation: Validation
     binding: Binding
     rules: BindingRules
     search: LogSearch
@@ -90,15 +84,19 @@ class LogResult:
     warnings: list[str] = field(default_factory=list)
     fields: set[str] = field(default_factory=set)  # fields of the lines: `post`, `post.term`
 
+    @property
+    def instance(self) -> Any:
+        return self.validation.instance
 
-class Validation:
-    """One spec, one binding, some logs."""
 
-    compares_states = False  # the logs hold whole states, including the network's variables
+class Validation(ABC):
+    """One spec, one binding, some logs. Each language has a subclass."""
 
-    def __init__(
-        self, model: Model, binding: Binding, logs: list[Log], instance: str | None = None
-    ) -> None:
+    name: str  # of the spec
+    instance: Any  # the spec with its sizes, as the language has it
+    sizes: Any  # equal for two validations if the logs give them the same sizes
+
+    def __init__(self, binding: Binding, logs: list[Log]) -> None:
         self.reader = FieldCompiler(binding.fields, binding, logs)
         self.binding = binding
         self.logs = logs
@@ -108,13 +106,50 @@ class Validation:
         self.unexplained: set[int] = set()
         self.last_line: int | None = None  # the search stops after the line with this number
         self.outside = True  # may messages be kept outside of the states?
-        self.instance = instance_for(
-            model, binding, logs, self.reader, instance, self.compares_states
-        )
-        self.phrases = Phrases(self.instance.model)
-        for name in binding.skip:
-            if name not in {p.name for p in self.instance.properties}:
-                raise binding.error(f"{model.name} has no property `{name}`", name)
+
+    @abstractmethod
+    def _make_search(self, order: Ordering, thorough: bool) -> LogSearch: ...
+
+    @abstractmethod
+    def _list_initial(self, search: Any) -> list[Config]:
+        """The initial states, without budgets. Raises UsageError if there are too many."""
+
+    @abstractmethod
+    def make_reasons(self, stopped: StopPoint, logs: list[Log]) -> Reasons: ...
+
+    @abstractmethod
+    def measure_coverage(self, search: Any, covered: int) -> Any:
+        """The coverage of the spec by the actions and branches with these bits."""
+
+    @abstractmethod
+    def list_warnings(self, search: Any) -> list[str]:
+        """What was not checked of an accepted log."""
+
+    def count_guards(self, search: Any) -> dict[str, tuple[int | None, int]]:
+        """For each guard, by location: the number of steps in which it held (None: unknown, as it
+        is inside a branch), and the number of attempts that it blocked.
+        """
+        return {}
+
+    def list_scope(self) -> list[str]:
+        """What a report must say about the model that was used."""
+        return []
+
+    def list_name_warnings(self) -> list[str]:
+        """Warnings about names in the log that look alike."""
+        return []
+
+    def draw(self, result: LogResult, **fields: Any) -> Diagram:
+        """The diagram of a rejection."""
+        from spectrace.report.diagrams.diagram import Diagram
+
+        return Diagram(wrong=True, **fields)
+
+    def _check_skipped(self, names: Collection[str]) -> None:
+        for name in self.binding.skip:
+            if name not in names:
+                what = f"{self.name} has no property `{name}`"
+                raise self.binding.error(what, name, suggest_name(name, names))
 
     def with_lines(self, files: list[list[LogLine]]) -> Validation:
         """A validation of other lines, one list for each log, in the same instance."""
@@ -191,7 +226,8 @@ class Validation:
         self.follow(False)
         search = self.search(True)
         search.order.max_read_ahead = inf
-        lookahead = Lookahead(search.rules, search.order, checked_from)
+        footprints = search.make_footprints(exact=checked_from is not None)
+        lookahead = Lookahead(search.rules, search.order, footprints, checked_from)
         lookahead.read(self.logs)
         # they were not known when their first sends were read
         if search.order.shared_ids != self.shared_ids:
@@ -201,25 +237,9 @@ class Validation:
 
     def search(self, thorough: bool) -> LogSearch:
         """A search from the beginning."""
-        rules = BindingRules(self.binding, self.instance, self.reader, self.phrases)
-        called = {call.action.kind for call in rules.calls()}
-        duplications = [a for a in self.instance.actions if a.kind == "duplication"]
-        outside = self.outside and rules.messages.paired and self.instance.network != "fifo"
-        network_is_read = bool(outside or duplications) and (
-            reads_network(self.instance, self.binding.skip) or footprints.reads_network(rules)
-        )
-        infers_duplicates = bool(duplications) and "duplication" not in called
-        if infers_duplicates and network_is_read:  # then it matters when the copy is made
-            rules.add_silent_rule(duplications)
-        machine = CompiledMachine(
-            self.instance, outside and not (network_is_read or duplications or "loss" in called)
-        )
         order = Ordering(self.binding, self.reader, len(self.logs))
         order.shared_ids = set(self.shared_ids)
-        search = LogSearch(rules, machine, order, thorough)
-        if infers_duplicates and not network_is_read:
-            search.delivery.inferred = Duplicates(machine, duplications)
-        return search
+        return self._make_search(order, thorough)
 
     def _search(self, thorough: bool, lookahead: Lookahead | None = None) -> LogResult:
         search = self.search(thorough)
@@ -230,7 +250,7 @@ class Validation:
                 search.order.max_read_ahead = inf
         self.follow(self.following)
         result = self._explain_events(search)
-        if search.delivery.needs_network:
+        if search.statistics.is_void:
             self.outside = False
             return self._search(thorough, lookahead)
         self.unexplained = set(search.failures.by_position)
@@ -238,7 +258,7 @@ class Validation:
 
     def _explain_events(self, search: LogSearch) -> LogResult:
         """Explains all events in turn."""
-        result = LogResult("accept", self.instance, self.binding, search.rules, search)
+        result = LogResult("accept", self, self.binding, search.rules, search)
         result.thorough = search.thorough
         frontier = self.start(search)
         past = deque[PastEvent]()
@@ -248,7 +268,7 @@ class Validation:
                 search.frontier = [c for c in frontier if c.waiting == frontier[0].waiting]
                 return result
             successors = search.advance(frontier, e, kind)
-            if search.delivery.needs_network:
+            if search.statistics.is_void:
                 return result
             past.append(PastEvent(e, kind, frontier))
             if not successors:
@@ -257,7 +277,7 @@ class Validation:
             first_open = search.failures.first_open if search.reorders else e.seq
             while len(past) > DIAGNOSIS_EVENTS and past[DIAGNOSIS_EVENTS].event.seq <= first_open:
                 past.popleft()
-            if not kind.sets:
+            if not kind.is_initial:
                 search.acted.setdefault(e.node, e.seq)
             kind.seen += 1
             result.explained += 1
@@ -309,20 +329,10 @@ class Validation:
         return result
 
     def start(self, search: LogSearch) -> list[Config]:
-        """The configurations before the first event. An identity parameter may be any identity."""
+        """The configurations before the first event."""
         used = (0,) * len(search.rules.silent_rules)
-        limit = self.binding.states
-        states = list(islice(start_states(with_free_parameters(self.instance)), limit + 1))
-        if len(states) > limit:
-            text = f"{self.instance.model.name} has more than {limit:,} initial states here"
-            states = list(islice(start_states(self.instance), limit + 1))
-            if len(states) > limit:
-                raise UsageError(text)
-            search.statistics.cut = (
-                f"{text}, so its parameters were taken to be the first identities"
-            )
-        initial = [Config(layer_large_maps(s), MessagesInFlight(), used) for s in states]
-        valid = [c for c in initial if search.properties.breach(None, c.state) is None]
+        initial = [replace(config, used=used) for config in self._list_initial(search)]
+        valid = [c for c in initial if search.machine.find_violation(None, c.state) is None]
         search.start_violates = not valid
         return valid or initial
 
@@ -369,23 +379,28 @@ def _readable(events: Iterator[tuple[LogEvent, EventRule]]) -> Iterator[tuple[Lo
 
 
 def find_binding(spec: str, traces: list[str]) -> str:
-    """Finds the binding for a trace. Raises UsageError.
+    """The binding near a trace, or else the one shipped for the spec. Raises UsageError."""
+    if nearby := find_nearby_binding(spec, traces):
+        return nearby
+    if known := shipped_binding(Path(spec).stem):
+        return str((_matching_binding(known, traces[0]) if traces else None) or known)
+    hint = "give it with --binding; `spectrace docs validate` explains bindings"
+    raise UsageError("there is no binding.toml beside the trace", hint)
 
-    It is `binding.toml`, or one named after the spec, in the trace's folder or the two above;
-    otherwise the one shipped for the spec. Another binding in the same folder wins if its `lines`
-    match the trace.
+
+def find_nearby_binding(spec: str, traces: list[str]) -> str | None:
+    """`binding.toml`, or one named after the spec, in the trace's folder or the two above.
+
+    Another binding in the same folder wins if its `lines` match the trace.
     """
-    name = Path(spec).stem.split("/")[-1]
+    name = Path(spec).stem
     for trace in traces:
         folder = Path(trace).resolve().parent if trace != "-" else Path.cwd()
         for place in (folder, *list(folder.parents)[:2]):
             for file in (place / "binding.toml", place / f"{name}.toml"):
                 if file.is_file():
                     return str(_matching_binding(file, trace) or file)
-    if known := shipped_binding(name):
-        return str((_matching_binding(known, traces[0]) if traces else None) or known)
-    hint = "give it with --binding; `spectrace docs validate` explains bindings"
-    raise UsageError("there is no binding.toml beside the trace", hint)
+    return None
 
 
 def _matching_binding(file: Path, trace: str) -> Path | None:

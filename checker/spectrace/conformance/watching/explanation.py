@@ -14,7 +14,8 @@ from spectrace.conformance.watching.keys import KeyRecord
 from spectrace.conformance.watching.rejection import Rejection, UnreadableReport
 from spectrace.conformance.watching.reports import Observation, Step
 from spectrace.conformance.watching.stepper import ANY_STEPS, LimitReached, Stepper, look_up
-from spectrace.models.compiled.steps import TooManyOpenValues, fault_text
+from spectrace.models.compiled.valuations import fault_text
+from spectrace.models.machine import TooManyOpenValues
 from spectrace.report.display import Display
 from spectrace.report.explanations.explain import Explainer
 from spectrace.report.explanations.stuck import obstacle, run
@@ -154,7 +155,7 @@ class Explanation:
                 return [f"`{name}` is {self.display.value(given[name])}, outside {types.show(t)}"]
         runner = self.stepper.runner
         explainer = Explainer(self.instance)
-        attempts = runner.compiled.run_all(runner.steps[id(action)], state, given, None)
+        attempts = runner.compiled.run_all(runner.code[id(action)], state, given, None)
         obstacles = []
         is_tried = False
         for choices, message, _ in islice(attempts, MAX_ATTEMPTS):

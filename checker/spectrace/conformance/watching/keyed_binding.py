@@ -13,9 +13,10 @@ from spectrace.conformance.events.event import LogEvent
 from spectrace.conformance.events.expressions import MISSING, Fields, Getter
 from spectrace.conformance.events.values import ForeignValue
 from spectrace.conformance.logs.lines import Log
-from spectrace.conformance.validation.instance import UNLIMITED
-from spectrace.conformance.validation.rules import BindingRules, DecodedEvent, EventRule, calls_in
-from spectrace.conformance.validation.validate import Validation
+from spectrace.conformance.spec.instance import UNLIMITED
+from spectrace.conformance.spec.rules import SpecRules
+from spectrace.conformance.spec.validation import SpecValidation
+from spectrace.conformance.validation.rules import DecodedEvent, EventRule, calls_in
 from spectrace.conformance.watching import independence, key_types
 from spectrace.conformance.watching.dependence import (
     OWN,
@@ -34,7 +35,7 @@ MAX_READINGS = 20_000  # that are remembered
 
 def validation_of_one_key(
     model: Model, binding: Binding, logs: list[Log], instance: str | None, key: str = PLACEHOLDER
-) -> Validation:
+) -> SpecValidation:
     """The validation in an instance with one key. Raises UsageError if keys share anything."""
     sort = binding.per
     assert sort is not None
@@ -46,7 +47,7 @@ def validation_of_one_key(
     _check_sections(binding, sort)
     one_key = replace(binding, sizes={**binding.sizes, sort: [key]})
     model = independence.without_assumed_size(model, sort)
-    validation = Validation(model, one_key, logs, instance)
+    validation = SpecValidation(model, one_key, logs, instance)
     validation.outside = False
     bound = validation.instance
     analysis = independence.IndependenceAnalysis(carried, sort)
@@ -76,13 +77,15 @@ def _check_sections(binding: Binding, sort: str) -> None:
             raise _refusal(binding, "`set` comes before the steps of all keys", event.at, hint)
 
 
-def check_comparisons(rules: BindingRules, sort: str) -> None:
+def check_comparisons(rules: SpecRules, sort: str) -> None:
     """Raises SharedStateError if the binding compares something that several keys determine."""
     reader = rules.phrase_reader
     classifier = Classifier(rules.instance.model, sort)
     scope = Scope(dict.fromkeys(reader.names, OWN), has_key=True)
     for text in dict.fromkeys(x.text for kind in rules.kinds for x in (*kind.before, *kind.after)):
-        phrase = reader.phrases.read(text, "property", rules.binding.file, reader.model_types)
+        phrase = rules.machine.phrases.read(
+            text, "property", rules.binding.file, reader.model_types
+        )
         try:
             classifier.plain(phrase, scope)
         except CouplingError as error:
@@ -108,7 +111,7 @@ class RuleFields:
 class KeyedReader:
     """Reads the key of each line, and the rest of it as a `Reading`."""
 
-    def __init__(self, rules: BindingRules, binding: Binding) -> None:
+    def __init__(self, rules: SpecRules, binding: Binding) -> None:
         assert binding.per is not None
         self.rules = rules
         self.sort = binding.per
@@ -127,7 +130,7 @@ class KeyedReader:
             yield name.type, name.want, name.text
         for comparison in (*kind.before, *kind.after):
             if comparison.want is not None:
-                yield comparison.type, comparison.want, comparison.field
+                yield comparison.expr.type, comparison.want, comparison.field
         for call in calls_in([*kind.plans, *(rule.plan for rule in self.rules.silent_rules)]):
             yield from call.args.values()
 

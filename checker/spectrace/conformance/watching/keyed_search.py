@@ -19,9 +19,9 @@ from spectrace.conformance.events.event import LogEvent
 from spectrace.conformance.logs import otlp
 from spectrace.conformance.logs.following import FollowedLog
 from spectrace.conformance.logs.lines import LogLine
+from spectrace.conformance.spec.validation import SpecValidation
 from spectrace.conformance.validation.configs import Config
 from spectrace.conformance.validation.rules import EventRule
-from spectrace.conformance.validation.validate import Validation
 from spectrace.conformance.watching.automaton import Automaton, Edge, Node
 from spectrace.conformance.watching.keyed_binding import KeyedReader, Reading, check_comparisons
 from spectrace.conformance.watching.stuttering import StutterCheck, identify
@@ -70,7 +70,7 @@ class KeyedSearch:
         has_spans: Lines are spans, in the default order of OTLP.
     """
 
-    def __init__(self, validation: Validation, binding: Binding, has_spans: bool) -> None:
+    def __init__(self, validation: SpecValidation, binding: Binding, has_spans: bool) -> None:
         assert binding.per is not None
         self.validation = validation
         self.binding = binding

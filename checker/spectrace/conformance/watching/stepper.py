@@ -21,13 +21,9 @@ from spectrace.conformance.watching.stuttering import (
 )
 from spectrace.models.compiled.properties import PropertyChecker
 from spectrace.models.compiled.start import start_states
-from spectrace.models.compiled.steps import (
-    CompiledMachine,
-    StepOutcome,
-    TooManyOpenValues,
-    fault_text,
-    is_overflow,
-)
+from spectrace.models.compiled.steps import CompiledMachine, StepOutcome
+from spectrace.models.compiled.valuations import fault_text, is_overflow
+from spectrace.models.machine import TooManyOpenValues
 from spectrace.spec.semantics.interpreter import ActionOutcome, EvaluationError, State
 from spectrace.spec.typed.instance import Instance, Transition
 from spectrace.spec.typed.operators.table import TRUE
@@ -53,7 +49,7 @@ class Stepper:
         self.reader = reader
         self.max_states = options.max_states
         self.runner = CompiledMachine(instance, network_outside=False)
-        self.properties = PropertyChecker(self.runner, options.skip)
+        self.properties = PropertyChecker(self.runner.valuations, options.skip)
         self.silent = [a for name in options.silent for a in reader.signature(name).actions]
         self.automaton = Automaton(self._compute)
         self.initial = self._initial_node()
@@ -110,7 +106,7 @@ class Stepper:
     def _is_at_end(self, state: State) -> bool:
         terminal = self.instance.terminal
         try:
-            if terminal != TRUE and self.runner.value(terminal, {}, state):
+            if terminal != TRUE and self.runner.valuations.value(terminal, {}, state):
                 return True
         except EvaluationError:
             return False

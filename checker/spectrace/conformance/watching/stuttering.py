@@ -9,7 +9,9 @@ from __future__ import annotations
 from collections.abc import Collection, Hashable, Iterable, Iterator
 
 from spectrace.conformance.watching.independence import WHOLE_HINT, shared_state_error
-from spectrace.models.compiled.steps import CompiledMachine, TooManyOpenValues, is_overflow
+from spectrace.models.compiled.steps import CompiledMachine
+from spectrace.models.compiled.valuations import is_overflow
+from spectrace.models.machine import TooManyOpenValues
 from spectrace.spec.semantics.interpreter import EvaluationError, State
 
 MAX_STATES = 1_000  # that are explored
@@ -74,7 +76,7 @@ class StutterCheck:
         """Raises SharedStateError if the step of another key would violate a property."""
         for prop in self.properties:
             try:
-                holds = self.runner.value(prop.expr, {}, state, state)
+                holds = self.runner.valuations.value(prop.expr, {}, state, state)
             except EvaluationError as fault:
                 holds = is_overflow(fault)
             if not holds:

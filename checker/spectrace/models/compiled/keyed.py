@@ -11,7 +11,7 @@ from collections.abc import Collection, Iterator
 from itertools import product
 
 from spectrace.models.compiled.clauses import Cells, PropertyClause, find_cells
-from spectrace.models.compiled.steps import Valuations
+from spectrace.models.compiled.valuations import Valuations
 from spectrace.spec.semantics.interpreter import EvaluationError, State
 from spectrace.spec.typed import ir
 from spectrace.spec.typed.traversal import conjuncts, free_names

@@ -18,7 +18,7 @@ from spectrace.models.compiled.clauses import (
     split_into_clauses,
 )
 from spectrace.models.compiled.keyed import KeyedClause
-from spectrace.models.compiled.steps import Valuation, Valuations, is_overflow
+from spectrace.models.compiled.valuations import Valuation, Valuations, is_overflow
 from spectrace.spec.semantics.interpreter import EvaluationError, State
 from spectrace.spec.typed.instance import Instance
 from spectrace.spec.typed.ir import Expr, base_name

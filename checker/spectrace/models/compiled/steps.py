@@ -1,37 +1,41 @@
-"""Runs actions with the parameters, choices and received message that an event gives.
+"""A `.spec` instance as a `StateMachine` that runs generated Python (engines/python).
 
-`CompiledMachine` compiles the instance (engines/python) and expressions over it. Parameters that an
-event does not give are enumerated if they have few values.
+It runs an action with the parameters, choices and received message that an event gives. Other
+parameters are enumerated if they have few values.
 """
 
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Callable, Iterable, Iterator
-from contextlib import contextmanager
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import replace
-from functools import lru_cache
+from functools import cached_property, lru_cache
 from math import prod
 
-from spectrace.base.errors import UsageError
 from spectrace.base.fast_dataclass import Same, dataclass
 from spectrace.base.source import line_name
-from spectrace.engines.python.compiled import CompiledInstance
-from spectrace.engines.python.module import INDENT, DomainTooLarge, GeneratedModule
-from spectrace.engines.python.source import StatementWriter
+from spectrace.engines.python.branches import number_branches
+from spectrace.engines.python.compiled import CompiledAction, CompiledInstance
 from spectrace.models.compiled.layered import MIN_LAYERED_KEYS, layer_large_maps
+from spectrace.models.compiled.properties import PropertyChecker
+from spectrace.models.compiled.valuations import Valuations, is_overflow, refusing_large_domains
+from spectrace.models.machine import (
+    EMPTY,
+    Action,
+    Expression,
+    ModelError,
+    Step,
+    TooManyOpenValues,
+    Violation,
+)
+from spectrace.models.spec import SpecMachine
 from spectrace.spec.semantics.interpreter import ActionOutcome, Env, EvaluationError, State
-from spectrace.spec.typed.capacities import with_capacities_of
 from spectrace.spec.typed.instance import Instance, MessageType, Transition
-from spectrace.spec.typed.ir import Expr, Fit, Require, base_name
-from spectrace.spec.typed.subtyping import is_subtype
-from spectrace.spec.typed.traversal import free_names
-from spectrace.spec.typed.types import MapOf, card, values
+from spectrace.spec.typed.ir import Require, base_name
+from spectrace.spec.typed.types import MapOf, Type, card, values
 from spectrace.spec.typed.values import Rec, Value
 
 MAX_VALUES = 4096  # the most values to try for parameters that an event does not give
-
-Valuation = Callable[[State, State | None, Env], Value]
 
 
 @dataclass(frozen=True)
@@ -42,84 +46,6 @@ class StepOutcome(ActionOutcome):
     """As in engines/python/branches.py."""
 
 
-class TooManyOpenValues(Exception):
-    """The parameters that an event does not give have too many combinations of values."""
-
-    def __init__(self, action: Transition, name: str, n: int) -> None:
-        super().__init__(
-            f"`{action.name}` can be taken in {n:,} ways, as the event does not give its "
-            f"parameter `{base_name(name)}`"
-        )
-        self.name = base_name(name)
-
-
-def is_overflow(fault: EvaluationError) -> bool:
-    """Is the fault an overflow of a capacity, and not an error in the spec?
-
-    Compiled code does not set `fault.needs`, so for its faults the types of the `Fit` are compared.
-    """
-    e = fault.node
-    return bool(fault.needs) or (
-        isinstance(e, Fit) and is_subtype(e.value.type, with_capacities_of(e.type, e.value.type))
-    )
-
-
-def fault_text(instance: Instance, fault: EvaluationError) -> str:
-    """A fault with its location, for a diagnosis."""
-    what = "the spec has a fault here"
-    if is_overflow(fault):
-        what = "a value is too large for this program"
-    return f"{what}: {fault.text} ({instance.model.place(fault.node)})"
-
-
-@contextmanager
-def refusing_large_domains(instance: Instance) -> Iterator[None]:
-    """Raises UsageError if the block compiles a loop over a huge type."""
-    try:
-        yield
-    except DomainTooLarge as why:
-        hint = "make it smaller in [sizes]: `{ max = FIELD }` gives the smallest size for a log"
-        raise UsageError(f"{instance.model.place(why.node)}: {why}", hint) from None
-
-
-class Valuations:
-    """Expressions over the states of an instance, each compiled once."""
-
-    def __init__(self, instance: Instance) -> None:
-        self.instance = instance
-        self.valuations: dict[int, tuple[Expr, Valuation]] = {}
-
-    def value(self, e: Expr, env: Env, state: State, after: State | None = None) -> Value:
-        """The value of an expression. Raises EvaluationError."""
-        return self.function(e)(state, after, env)
-
-    def function(self, e: Expr) -> Valuation:
-        """The compiled expression. Raises UsageError."""
-        cached = self.valuations.get(id(e))
-        if cached is None:
-            with refusing_large_domains(self.instance):
-                cached = self.valuations[id(e)] = e, self.valuation(e)
-        return cached[1]
-
-    def valuation(self, e: Expr) -> Valuation:
-        """Compiles an expression to a function of the state, the next state and the locals."""
-        module = GeneratedModule(self.instance)
-        writer = StatementWriter(module)
-        names = sorted(free_names(e) - {""})
-        for n in names:
-            writer.env[n] = writer.name(n)
-        text = writer.expr(e)
-        lines = ["def value(S, AFTER, ENV):"]
-        lines += [f"{INDENT}{writer.env[n]} = ENV[{n!r}]" for n in names]
-        for key, local in writer.vars.items():
-            state = "AFTER" if key.endswith("'") else "S"
-            variable = key.rstrip("'")
-            lines.append(f"{INDENT}{local} = {state}[{variable!r}]")
-        module.add([*lines, *(INDENT + line for line in writer.out), f"{INDENT}return {text}"])
-        function: Valuation = module.execute()["value"]
-        return function
-
-
 @lru_cache(maxsize=16)
 def _compile_actions(instance: Same[Instance], network_outside: bool) -> CompiledInstance:
     """The compiled actions, for all searches in an instance."""
@@ -128,18 +54,21 @@ def _compile_actions(instance: Same[Instance], network_outside: bool) -> Compile
     )
 
 
-class CompiledMachine(Valuations):
+class CompiledMachine(SpecMachine):
     """An instance that can be run.
 
-    `network_outside`: messages are kept outside of the state, whose network stays empty.
+    `network_outside`: messages are kept outside of the state, whose network stays empty. It may be
+    set until the first step.
+    `skip`: the properties that are not checked.
     """
 
-    def __init__(self, instance: Instance, network_outside: bool) -> None:
+    def __init__(
+        self, instance: Instance, network_outside: bool = False, skip: Iterable[str] = ()
+    ) -> None:
         super().__init__(instance)
         self.network_outside = network_outside
-        with refusing_large_domains(instance):
-            self.compiled = _compile_actions(Same(instance), network_outside)
-        self.steps = {id(s.action): s for s in self.compiled.steps}
+        self.valuations = Valuations(instance)
+        self._skip = skip
         # action → its parameters with their numbers of values, if there are too many in all
         self.large_params: dict[int, list[tuple[str, int]]] = {}
         for action in instance.actions:
@@ -150,22 +79,93 @@ class CompiledMachine(Valuations):
             for action in instance.actions
             if action.receive and action.receive.discard is not None
         }
-        nets = {
-            instance.messages[action.receive.message].var
-            for action in instance.actions
-            if action.receive and id(action) in self.discard_guards
-        }
-        # the network variables from which messages are discarded
-        self.discarding = () if network_outside else tuple(nets)
         self.has_large_maps = any(
             isinstance(var.type, MapOf) and card(var.type.key) >= MIN_LAYERED_KEYS
             for var in instance.vars.values()
         )
         # In the coverage of a run, the bits of the actions follow those of the branches.
-        first_bit = 2 * len(self.compiled.module.branch_bits or ())
+        first_bit = 2 * len(number_branches(instance))
         self.action_bits = {id(a): 1 << i for i, a in enumerate(instance.actions, first_bit)}
         # `require` or `choose` → how often it refused a step
         self.refusals: Counter[int] = Counter()
+
+    @cached_property
+    def compiled(self) -> CompiledInstance:
+        with refusing_large_domains(self.instance):
+            return _compile_actions(Same(self.instance), self.network_outside)
+
+    @cached_property
+    def code(self) -> dict[int, CompiledAction]:
+        """The compiled actions, by the id of their `Transition`."""
+        return {id(step.action): step for step in self.compiled.steps}
+
+    @cached_property
+    def checker(self) -> PropertyChecker:
+        return PropertyChecker(self.valuations, self._skip)
+
+    @cached_property
+    def discarding(self) -> tuple[str, ...]:
+        """The network variables from which messages are discarded."""
+        networks = {
+            self.instance.messages[action.receive.message].var
+            for action in self.instance.actions
+            if action.receive and id(action) in self.discard_guards
+        }
+        return () if self.network_outside else tuple(networks)
+
+    def steps(
+        self,
+        state: State,
+        action: Action | None = None,
+        arguments: Mapping[str, Value] = EMPTY,
+        level: int = 1,
+        message: Rec | None = None,
+    ) -> Iterator[Step]:
+        """`message`: the one that a handler receives; by default any in the network."""
+        for each in [action] if action else self.actions:
+            transition = each.origin
+            self.check_open_parameters(transition, arguments)
+            code = self.code[id(transition)]
+            for choices, received, result in self.compiled.run_all(code, state, arguments, message):
+                if isinstance(result, EvaluationError):
+                    yield Step(each, choices, None, self.convert_error(result), received)
+                elif isinstance(result, int):
+                    self.refusals[result] += 1
+                else:
+                    after, sent, branches = result
+                    if self.has_large_maps:
+                        after = layer_large_maps(after)
+                    covered = self.action_bits[id(transition)] | branches
+                    yield Step(each, choices, after, None, received, tuple(sent), covered)
+
+    def find_violation(
+        self, before: State | None, state: State, level: int = 1
+    ) -> Violation | None:
+        breach = self.checker.breach(before, state)
+        if breach is None:
+            return None
+        error = self.convert_error(breach.fault) if breach.fault else None
+        return Violation(self._make_property(breach.property), error, breach.env)
+
+    def convert_error(self, error: EvaluationError) -> ModelError:
+        converted = super().convert_error(error)
+        converted.is_limit = is_overflow(error)
+        return converted
+
+    def compile(self, text: str, names: Mapping[str, Type] = EMPTY) -> Expression:
+        """Its code is generated at its first use."""
+        expression = super().compile(text, names)
+        function = None
+
+        def evaluate(state: State, after: State | None, env: Mapping[str, Value]) -> Value:
+            nonlocal function
+            function = function or self.valuations.function(expression.origin)
+            try:
+                return function(state, after, env)
+            except EvaluationError as error:
+                raise self.convert_error(error) from None
+
+        return expression._replace(evaluate=evaluate)
 
     def outcomes(
         self, action: Transition, given: Env, message: Rec | None, state: State
@@ -175,7 +175,7 @@ class CompiledMachine(Valuations):
         `given`: parameters and choices, by their names in the spec.
         """
         self.check_open_parameters(action, given)
-        step = self.steps[id(action)]
+        step = self.code[id(action)]
         for choices, _, result in self.compiled.run_all(step, state, given, message):
             if isinstance(result, EvaluationError):
                 yield StepOutcome(None, choices, message, (), result)
@@ -211,7 +211,7 @@ class CompiledMachine(Valuations):
         guard = self.discard_guards[id(action)]
         if not self.network_outside and message not in state[net]:
             state = {**state, net: state[net] | {message}}
-        outcomes = self.compiled.run_all(self.steps[id(action)], state, given, message)
+        outcomes = self.compiled.run_all(self.code[id(action)], state, given, message)
         return any(
             isinstance(result, int) and self.compiled.place(result) == guard
             for _, _, result in outcomes
@@ -238,15 +238,21 @@ class CompiledMachine(Valuations):
         span = node.span
         return f"line {line_name(span.line)}: {source.line(span.line).strip()}" if span else ""
 
-    def check_open_parameters(self, action: Transition, given: Env) -> None:
+    def check_open_parameters(self, action: Transition, given: Mapping[str, Value]) -> None:
         """Raises TooManyOpenValues if the parameters that are not given cannot be enumerated."""
         open_parameters = [
             (n, name) for name, n in self.large_params[id(action)] if base_name(name) not in given
         ]
         if open_parameters and (ways := prod(n for n, _ in open_parameters)) > MAX_VALUES:
-            raise TooManyOpenValues(action, max(open_parameters)[1], ways)
+            raise too_many_ways(action, max(open_parameters)[1], ways)
 
 
 def _guard(action: Transition) -> Require:
     """The guard of a discarding handler: its first `require` that is not implicit."""
     return next(s for s in action.body if isinstance(s, Require) and s.span is not None)
+
+
+def too_many_ways(action: Transition, parameter: str, ways: int) -> TooManyOpenValues:
+    name = base_name(parameter)
+    text = f"`{action.name}` can be taken in {ways:,} ways"
+    return TooManyOpenValues(f"{text}, as the event does not give its parameter `{name}`", name)

@@ -72,14 +72,14 @@ def explorer(
     if isinstance(start, Trace):
         return _follow_trace(Explorer(presenter), presenter.read_trace(start), step)
     from spectrace.conformance.logs.lines import Log
-    from spectrace.conformance.validation.itf import is_itf
+    from spectrace.conformance.spec.itf import is_itf
 
     if not isinstance(presenter, SpecPresenter) or (binding is None and is_itf(Log(str(start)))):
         data = read_itf(load_bytes(Path(start)), str(start))
         if step is not None:
             data["states"] = data["states"][: step + 1]
         return Explorer(presenter).replay(data)
-    from spectrace.conformance.api.resuming import resume_log
+    from spectrace.conformance.spec.resuming import resume_log
 
     model = presenter.bound.model
     with locating_errors(model, given=True):

@@ -30,7 +30,7 @@ from spectrace.models.compiled.clauses import is_cheap, split_into_clauses
 from spectrace.models.compiled.properties import PropertyChecker
 from spectrace.models.compiled.shared import new_root
 from spectrace.models.compiled.start import start_states
-from spectrace.models.compiled.steps import Valuations
+from spectrace.models.compiled.valuations import Valuations
 from spectrace.spec.instantiate.local import IN_FLIGHT
 from spectrace.spec.semantics.interpreter import EvaluationError, State
 from spectrace.spec.typed.instance import Instance

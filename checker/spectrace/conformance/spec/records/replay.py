@@ -36,7 +36,7 @@ from spectrace.conformance.spec.records.sent_messages import SentMessage, SentMe
 from spectrace.conformance.spec.records.values import PlainReader
 from spectrace.engines.python.compiled import CompiledAction
 from spectrace.engines.python.module import DomainTooLarge
-from spectrace.models.compiled.steps import fault_text
+from spectrace.models.compiled.valuations import fault_text
 from spectrace.report.display import Display
 from spectrace.report.explanations.explain import Explainer
 from spectrace.report.explanations.stuck import obstacle, run

@@ -17,8 +17,13 @@ from collections.abc import Callable, Iterator
 from dataclasses import replace
 
 from spectrace.conformance.events.expressions import MISSING
-from spectrace.conformance.validation.configs import Config, EventProgress, KilledProcess
-from spectrace.conformance.validation.messages import fits_any
+from spectrace.conformance.spec.messages import fits_any
+from spectrace.conformance.validation.configs import (
+    Config,
+    EventProgress,
+    KilledProcess,
+    last_step_before,
+)
 from spectrace.conformance.validation.plan_runner import PlanRunner
 from spectrace.conformance.validation.plans import PlanItem
 from spectrace.conformance.validation.rules import DecodedEvent
@@ -26,14 +31,6 @@ from spectrace.spec.semantics.interpreter import State
 from spectrace.spec.typed.values import Rec
 
 RunHidden = Callable[[Config, list[PlanItem], DecodedEvent], Iterator[EventProgress]]
-
-
-def last_step_before(config: Config, restart: DecodedEvent) -> KilledProcess | None:
-    """The record of the last step before a restart that is still to come, if it was taken."""
-    for process in config.killed:
-        if process.after is None and process.restart.event.seq == restart.event.seq:
-            return process
-    return None
 
 
 def with_restart(config: Config, decoded: DecodedEvent, after: State) -> tuple[KilledProcess, ...]:
@@ -55,7 +52,11 @@ def with_restart(config: Config, decoded: DecodedEvent, after: State) -> tuple[K
 
 
 def after_unlogged_send(
-    runner: PlanRunner, run_hidden: RunHidden, config: Config, decoded: DecodedEvent
+    runner: PlanRunner,
+    run_hidden: RunHidden,
+    config: Config,
+    decoded: DecodedEvent,
+    network_outside: bool,
 ) -> Iterator[Config]:
     """The configurations in which the received message was sent by a step that left no line."""
     line = decoded.received
@@ -79,7 +80,7 @@ def after_unlogged_send(
                 decoded.last_messages[sender.key] = found
             updated = replace(sender, sent_ids=sender.sent_ids | {line.id})
             # If the network is part of the state, the step has to put the message there.
-            takes_step = i >= len(config.killed) and not runner.machine.network_outside
+            takes_step = i >= len(config.killed) and not network_outside
             for m, stepped in decoded.last_messages[sender.key].items():
                 yield send(m, stepped if takes_step else config.state, i, updated)
 

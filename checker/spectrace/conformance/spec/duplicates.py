@@ -10,9 +10,9 @@ from collections.abc import Iterable
 from typing import Any
 
 from spectrace.conformance.events.expressions import MISSING
+from spectrace.conformance.spec.in_flight import Delivered, MessagesById
+from spectrace.conformance.spec.messages import WantedMessage
 from spectrace.conformance.validation.configs import Config, EventProgress
-from spectrace.conformance.validation.in_flight import Delivered, MessagesById
-from spectrace.conformance.validation.messages import WantedMessage
 from spectrace.models.compiled.steps import CompiledMachine
 from spectrace.spec.semantics.interpreter import State, sort_elements
 from spectrace.spec.typed.instance import Transition

@@ -7,16 +7,15 @@ from typing import Any
 
 from spectrace.base.errors import UsageError
 from spectrace.conformance.events.expressions import MISSING
-from spectrace.conformance.validation.configs import Attempt, Config, EventProgress
-from spectrace.conformance.validation.duplicates import Duplicates
-from spectrace.conformance.validation.in_flight import (
+from spectrace.conformance.spec.duplicates import Duplicates
+from spectrace.conformance.spec.in_flight import (
     Delivered,
     DiscardedId,
     ExtraCopy,
     MessagesById,
     MessagesInFlight,
 )
-from spectrace.conformance.validation.messages import (
+from spectrace.conformance.spec.messages import (
     AddressedMessage,
     Identities,
     MessagePattern,
@@ -26,9 +25,15 @@ from spectrace.conformance.validation.messages import (
     find_matchings,
     fits_any,
 )
+from spectrace.conformance.spec.rules import SpecRules
+from spectrace.conformance.validation.configs import (
+    Attempt,
+    Config,
+    EventProgress,
+    SearchStatistics,
+)
 from spectrace.conformance.validation.plans import ActionCall
-from spectrace.conformance.validation.rules import BindingRules, DecodedEvent, calls_in
-from spectrace.models.compiled.steps import CompiledMachine
+from spectrace.conformance.validation.rules import DecodedEvent, calls_in
 from spectrace.spec.semantics.interpreter import Env, State, sort_elements
 from spectrace.spec.typed.values import Rec, Value
 
@@ -40,18 +45,17 @@ class Delivery:
     """
 
     def __init__(
-        self, rules: BindingRules, machine: CompiledMachine, note: Callable[..., None]
+        self, rules: SpecRules, statistics: SearchStatistics, note: Callable[..., None]
     ) -> None:
         self.rules = rules
-        self.machine = machine
+        self.machine = rules.machine
+        self.statistics = statistics
         self.note = note
-        self.instance = machine.instance
+        self.instance = rules.instance
         self.set_network = self.instance.network == "set"
         # A rule of the binding duplicates messages, so only the state tracks the copies.
         self.duplicates = any(call.action.kind == "duplication" for call in rules.calls())
         self.inferred: Duplicates | None = None  # duplicates that no rule of the binding makes
-        # A step has received without an id, which needs the network in the state.
-        self.needs_network = False
         self.unlogged_calls = frozenset(calls_in(rules.unlogged.plans if rules.unlogged else ()))
 
     def fits(self, config: Config, decoded: DecodedEvent) -> bool:
@@ -86,9 +90,9 @@ class Delivery:
         self, call: ActionCall, receiver: Value, line: ReceivedLine | None
     ) -> WantedMessage | None:
         """The message for a call; None if it is no handler, or not one of the line's message."""
-        if call.action.receive is None:
+        if call.action.origin.receive is None:
             return None
-        kind = self.instance.messages[call.action.receive.message]
+        kind = self.instance.messages[call.action.origin.receive.message]
         patterns = [x for x in line.patterns if x.message is kind] if line else []
         return None if line and not patterns else WantedMessage(kind, receiver, patterns)
 
@@ -105,7 +109,8 @@ class Delivery:
             yield from ((m, self.machine.with_message(state, m)) for m in candidates)
         else:
             if message_id is MISSING and self.machine.network_outside:
-                self.needs_network |= call not in self.unlogged_calls
+                # To receive without an id, the network must be in the state.
+                self.statistics.is_void |= call not in self.unlogged_calls
             candidates = _select(config, wanted, self.in_flight(config, state, wanted, message_id))
             yield from ((m, state) for m in candidates)
             if self.inferred:
@@ -133,7 +138,7 @@ class Delivery:
 
         In another order of the events it might have stayed.
         """
-        if id(call.action) not in self.machine.discard_guards:
+        if id(call.action.origin) not in self.machine.discard_guards:
             return False
         in_flight = attempt.config.in_flight
         exact = in_flight.get(attempt.received.id) if attempt.received else None
@@ -143,7 +148,7 @@ class Delivery:
         return any(
             in_flight.get(DiscardedId(m)) is not None
             and wanted.matches(m)
-            and not self.machine.discards(call.action, self.with_receiver(args, m), m, state)
+            and not self.machine.discards(call.action.origin, self.with_receiver(args, m), m, state)
             for m in candidates
         )
 
@@ -189,13 +194,14 @@ class Delivery:
 
         The network may have dropped it already, or may keep it for other receivers.
         """
-        if line.open or id(call.action) not in self.machine.discard_guards:
+        if line.open or id(call.action.origin) not in self.machine.discard_guards:
             return None
         wanted = self.wanted_by(call, args.get("self"), line)
         if wanted is None:
             return None
         network = () if self.machine.network_outside else state[wanted.kind.var]
         whole = wanted.whole()
+        candidates: list[Rec]
         if line.id is not MISSING and self.rules.messages.paired:
             known = config.in_flight.get(line.id)
             candidates = [] if known is None else [known]
@@ -205,7 +211,7 @@ class Delivery:
         else:  # it may still be in the network, for other receivers
             candidates = [*(m for _, m in config.in_flight.items()), *network]
         for m in filter(wanted.matches, candidates):
-            if self.machine.discards(call.action, self.with_receiver(args, m), m, state):
+            if self.machine.discards(call.action.origin, self.with_receiver(args, m), m, state):
                 return m
         return None
 
@@ -218,7 +224,7 @@ class Delivery:
 
     def _with_id(self, config: Config, message_id: Any) -> Rec | None:
         """The message in flight with this id."""
-        m = config.in_flight.get(message_id)
+        m: Rec | None = config.in_flight.get(message_id)
         if m is None or not self.duplicates:
             return m
         decl = self.instance.messages[m.name]

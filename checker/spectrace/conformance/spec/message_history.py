@@ -10,7 +10,7 @@ from spectrace.base.errors import UsageError
 from spectrace.conformance.events.expressions import MISSING
 from spectrace.conformance.events.order import Ordering
 from spectrace.conformance.logs.lines import Log
-from spectrace.conformance.validation.search import LogSearch
+from spectrace.conformance.spec.search import SpecSearch
 from spectrace.conformance.validation.validate import StopPoint
 
 
@@ -34,7 +34,7 @@ class MessageHistory:
         return [f"{text}, after it is received here" if self.is_sent_later else text]
 
 
-def message_history(search: LogSearch, logs: list[Log], stopped: StopPoint) -> MessageHistory:
+def message_history(search: SpecSearch, logs: list[Log], stopped: StopPoint) -> MessageHistory:
     """Reads the logs again, up to the rejected event or the first later one that sends its id."""
     messages = search.rules.messages
     history = MessageHistory()

@@ -11,8 +11,9 @@ from typing import Any
 from spectrace.base.errors import UsageError
 from spectrace.conformance.events.event import LogEvent
 from spectrace.conformance.events.expressions import MISSING
+from spectrace.conformance.spec.messages import MessagePattern
+from spectrace.conformance.spec.rules import SpecRules
 from spectrace.conformance.validation.configs import Config
-from spectrace.conformance.validation.messages import MessagePattern
 from spectrace.conformance.validation.rules import EventRule
 from spectrace.conformance.validation.validate import LogResult
 from spectrace.report.diagrams.diagram import Diagram, DrawnStep
@@ -27,11 +28,11 @@ class RejectionDiagram:
 
     If several traces match the log, the values are those of one of them."""
 
-    def __init__(self, result: LogResult) -> None:
+    def __init__(self, result: LogResult, rules: SpecRules) -> None:
         assert result.stopped
         self.result = result
         self.stopped = result.stopped
-        self.rules = result.rules
+        self.rules = rules
         self.display = Display(result.instance)
         self.processes = self.display.processes()
         self.sent: dict[Any, int] = {}  # id of a message, or the message → the event that sent it

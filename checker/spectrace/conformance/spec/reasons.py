@@ -1,4 +1,4 @@
-"""Describes a rejection: false guards, values that differ, and the steps that were enabled."""
+"""Describes a rejection by a `.spec` file: false guards, messages, and faults that would help."""
 
 from __future__ import annotations
 
@@ -6,25 +6,28 @@ from collections import Counter
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from dataclasses import replace
-from functools import lru_cache
+from functools import cached_property, lru_cache
 from itertools import product
 from typing import Any
 
 from spectrace.base.errors import BindError, UsageError
 from spectrace.base.fast_dataclass import Same
 from spectrace.base.source import line_name
-from spectrace.conformance.diagnosis.message_history import MessageHistory
 from spectrace.conformance.events.event import LogEvent
 from spectrace.conformance.events.expressions import MISSING
+from spectrace.conformance.logs.lines import Log
+from spectrace.conformance.spec.message_history import MessageHistory, message_history
+from spectrace.conformance.spec.messages import WantedMessage, fits_any
+from spectrace.conformance.spec.search import SpecSearch
+from spectrace.conformance.spec.state_expressions import overlap
 from spectrace.conformance.validation.configs import Config, RejectionNote
-from spectrace.conformance.validation.messages import WantedMessage, fits_any
 from spectrace.conformance.validation.plans import ActionCall
-from spectrace.conformance.validation.rules import EventRule, StateComparison
-from spectrace.conformance.validation.search import LogSearch
-from spectrace.conformance.validation.state_expressions import overlap
+from spectrace.conformance.validation.reasons import Reasons
+from spectrace.conformance.validation.rules import StateComparison
 from spectrace.conformance.validation.validate import StopPoint
 from spectrace.engines.results import Step
-from spectrace.models.compiled.steps import CompiledMachine, TooManyOpenValues, fault_text
+from spectrace.models.compiled.steps import CompiledMachine
+from spectrace.models.machine import Action, TooManyOpenValues
 from spectrace.report.display import Display
 from spectrace.report.explanations.explain import Explainer
 from spectrace.report.explanations.stuck import obstacle, run
@@ -43,10 +46,6 @@ from spectrace.spec.typed.instance import Instance, Transition
 from spectrace.spec.typed.ir import Const, base_name
 from spectrace.spec.typed.types import INT, Type, is_member, values
 from spectrace.spec.typed.values import Rec, Value
-
-# The kinds of notes, in the order in which their reasons are shown.
-RANK: tuple[str, ...] = ("foreign", "property", "after", "sent", "twice", "fault", "blocked")
-RANK += ("astray", "received", "before", "late", "early")
 
 
 @lru_cache(maxsize=8)
@@ -68,46 +67,42 @@ def _with_other_faults(of: Same[Instance]) -> Instance:
     return bind(replace(model, instances={name: declared}), name, dict(instance.sizes))
 
 
-class Reasons:
+class SpecReasons(Reasons):
     """Describes the notes of one search."""
 
-    def __init__(self, search: LogSearch, instance: Instance | None = None) -> None:
-        self.search = search
-        self.instance = instance or search.instance
-        self.machine = search.machine
+    search: SpecSearch
+
+    def __init__(
+        self,
+        search: SpecSearch,
+        stopped: StopPoint,
+        logs: list[Log],
+        machine: CompiledMachine | None = None,
+    ) -> None:
+        super().__init__(search, stopped.event)
+        self.stopped = stopped
+        self.logs = logs
+        self.machine = machine or search.machine
+        self.instance = self.machine.instance
         self.display = Display(self.instance)
         self.explainer = Explainer(self.instance)
         self.source = self.instance.model.source
-        self.history = MessageHistory()
-        self._event: LogEvent | None = None  # the rejected event; set by `reads_as`
 
-    def describe(
-        self, notes: list[RejectionNote], s: StopPoint, limit: int
-    ) -> tuple[list[str], list[dict[str, Any]]]:
-        """At most `limit` distinct reasons, best first; and the values that differ, as data."""
-        rows: dict[str, int] = {}
-        different: list[dict[str, Any]] = []
-        for n in notes:
-            try:
-                lines = list(self._describe_note(n, s, different))
-            except (EvaluationError, UsageError, TooManyOpenValues):
-                lines = []
-            for line in lines:
-                rows.setdefault(line, RANK.index(n.kind))
-        best = sorted(rows, key=rows.__getitem__)
-        unique = {(d["expression"], d["when"], str(d["spec"])): d for d in different}
-        return best[:limit], list(unique.values())[:limit]
+    @cached_property
+    def history(self) -> MessageHistory:
+        return message_history(self.search, self.logs, self.stopped)
 
-    def _describe_note(
-        self, n: RejectionNote, s: StopPoint, different: list[dict[str, Any]]
-    ) -> Iterator[str]:
+    def list_related(self) -> list[str]:
+        return self.history.lines()
+
+    def is_early(self, notes: list[RejectionNote]) -> bool:
+        return self.history.is_sent_later and any(n.kind == "received" for n in notes)
+
+    def _describe_note(self, n: RejectionNote) -> Iterator[str]:
         match n.kind:
-            case "after" | "before":
-                yield self._describe_difference(n, different)
             case "blocked" if n.call and n.state:
-                yield from self._describe_blocked(n.call, n.what[0], n.what[1], n.state)
-            case "fault" if n.call:
-                yield f"{self._label(n.call, n.what[0])}: {fault_text(self.instance, n.what[1])}"
+                with suppress(EvaluationError):
+                    yield from self._describe_blocked(n.call, n.what[0], n.what[1], n.state)
             case "received":
                 yield from self._describe_missing_message(n)
             case "astray":
@@ -121,43 +116,24 @@ class Reasons:
                     f"the id {mid} belongs to {one}, which is in flight, "
                     f"so it cannot also belong to {other}"
                 )
-            case "property":
-                yield self._describe_violation(n)
-            case "early":
-                yield s.event.clock_error or s.event.conflict
-            case "foreign":
-                what = n.what.text.removeprefix(f"{s.event.place}: ")
-                hint = f" ({n.what.hint})" if n.what.hint else ""
-                yield f"{what}, though other lines have valid values{hint}"
-            case "late":
-                yield "it gives the initial state, but steps have been taken already"
+            case _:
+                yield from super()._describe_note(n)
 
     # ── one method for each kind of note ──
 
-    def _describe_difference(self, n: RejectionNote, different: list[dict[str, Any]]) -> str:
-        comparison, want, got = n.what
-        when = "after the step" if n.kind == "after" else "before the step"
-        if isinstance(got, EvaluationError):
-            return f"{when} `{comparison.text}` has no value: {got.text}"
-        spec = self.value(got, comparison.type)
-        if comparison.want is None:
-            return f"{when} `{comparison.text}` is false{self._operands(comparison, n)}"
-        if want is MISSING:
-            return f"{when} `{comparison.text}` is {spec}, but the log says that it did not change"
-        log = self.value(want, comparison.type)
-        if isinstance(comparison.expr, Const):
-            return f"`{comparison.field}` is {log}, and has to be {spec}"
-        difference = {"expression": comparison.text, "when": n.kind, "spec": spec, "log": log}
-        different.append({**difference, "field": comparison.field})
-        return (
-            f"{when} `{comparison.text}` is {spec} in the spec, "
-            f"but {log} in the log (`{comparison.field}`)"
-        )
+    def _contrast(self, comparison: StateComparison, n: RejectionNote) -> str:
+        if not isinstance(comparison.expr.origin, Const):
+            return super()._contrast(comparison, n)
+        log, spec = (self.value(x, comparison.expr.type) for x in n.what[1:])
+        return f"`{comparison.field}` is {log}, and has to be {spec}"
+
+    def _record_difference(self, n: RejectionNote) -> dict[str, Any] | None:
+        return None if isinstance(n.what[0].expr.origin, Const) else super()._record_difference(n)
 
     def _operands(self, comparison: StateComparison, n: RejectionNote) -> str:
-        env = self.search.rules.phrase_reader.env(self._event) if self._event else {}
+        env = self.search.rules.phrase_reader.env(self.event)
         pairs = self.explainer.values(
-            comparison.expr, env, EvaluationScope(self.instance, n.state or {})
+            comparison.expr.origin, env, EvaluationScope(self.instance, n.state or {})
         )
         return ": " + ", ".join(f"{a} = {b}" for a, b in pairs) if pairs else ""
 
@@ -166,16 +142,16 @@ class Reasons:
     ) -> Iterator[str]:
         label = self._label(call, args)
         seen = False
-        for env in _assign_parameters(call.action, args):
+        for env in _assign_parameters(call.action.origin, args):
             world = EvaluationScope(self.instance, state)
-            if message is not None and call.action.receive:
-                env.update(zip(call.action.receive.fields, message.values, strict=False))
-                if call.action.receive.sender:
-                    env[call.action.receive.sender] = message.values[-1]
+            if message is not None and call.action.origin.receive:
+                env.update(zip(call.action.origin.receive.fields, message.values, strict=False))
+                if call.action.origin.receive.sender:
+                    env[call.action.origin.receive.sender] = message.values[-1]
                 if not self.search.machine.network_outside:
                     rest = consume_message(world, self.instance.messages[message.name], message)
                     world = EvaluationScope(self.instance, rest)
-            for stop in run(call.action.body, env, world):
+            for stop in run(call.action.origin.body, env, world):
                 if stop.kind == "blocked":
                     seen = True
                     yield f"{label}: {obstacle(self.explainer, stop)}"
@@ -192,7 +168,7 @@ class Reasons:
         if line is not None and wanted and n.call and n.state:
             useless = delivery.discarded_message(n.config, n.state, n.call, {}, line)
             if useless is not None and wanted.matches(useless):
-                guard = self.machine.discard_guards[id(n.call.action)].span
+                guard = self.machine.discard_guards[id(n.call.action.origin)].span
                 assert guard is not None
                 why = f"`{self.source.line(guard.line).strip()}` (line {line_name(guard.line)})"
                 yield f"{who}{self.display.message(useless)} was discarded by its receiver: {why}"
@@ -267,17 +243,6 @@ class Reasons:
         ]
         return f"{p.message.name}({', '.join(inside)})"
 
-    def _describe_violation(self, n: RejectionNote) -> str:
-        breach = n.what
-        p = breach.property
-        assignment = ", ".join(f"{k} = {self.value(v)}" for k, v in breach.env)
-        at = f" ({self.instance.model.place(p)})"
-        who = f"{self._label(n.call, {})}: " if n.call else ""
-        case = f" for {assignment}" if assignment else ""
-        if breach.fault:
-            return f"{who}{p.name}{case}: {fault_text(self.instance, breach.fault)}"
-        return f"{who}the {p.kind} {p.name}{at} is false after it{case}"
-
     # ── values and locations ──
 
     def value(self, v: Value, t: Type | None = None) -> str:
@@ -289,50 +254,27 @@ class Reasons:
         process = f"{call.action.process}." if call.action.process and not is_fault else ""
         return process + base_name(call.action.name) + (f"({inside})" if inside else "")
 
-    def reads_as(self, e: LogEvent, kind: EventRule) -> str:
-        """How the binding reads a line."""
-        self._event = e
-        names = self.search.rules.phrase_reader.readable_env(e)
-        assignment = ", ".join(f"{n} = {self.value(v)}" for n, v in names.items())
-        at = f", {self.search.binding.file}:{kind.rule.at}" if kind.rule.at else ""
-        return f"{kind.title}{at}" + (f", with {assignment}" if assignment else "")
-
     # ── alternatives ──
 
-    def enabled(self, config: Config, e: LogEvent) -> list[str]:
-        """The steps that the process of the event (or any, if unknown) could take.
-
-        At most two for each action, and one for steps that differ only in a choice.
-        """
-        by_action: dict[str, dict[str, str]] = {}
-        logged_actions = [
-            a for a in self.instance.actions if a.name not in self.search.rules.unlogged_only
-        ]
-        for label, _ in self.steps(config, e, logged_actions):
-            name = label.split(", choosing")[0]
-            by_action.setdefault(name.split("(")[0], {}).setdefault(name, label)
-        shown = [label for labels in by_action.values() for label in list(labels.values())[:2]]
-        return sorted(shown, key=lambda x: " receives " not in x)[:8]
-
     def steps(
-        self, config: Config, e: LogEvent, actions: Iterable[Transition] | None = None
+        self, config: Config, e: LogEvent, actions: Iterable[Action]
     ) -> Iterator[tuple[str, Config]]:
-        """The enabled steps of the event's process, as (label, configuration after it)."""
         env = self.search.rules.phrase_reader.readable_env(e)
         names = self.search.rules.phrase_reader.names
-        for action in self.instance.actions if actions is None else actions:
-            mine = dict(action.params).get("self")
+        for action in actions:
+            mine = dict(action.origin.params).get("self")
             is_own = "self" in env and mine and overlap(mine, names["self"].type)
             own = {"self": env["self"]} if is_own else {}
-            for message in self._messages(action, config, own.get("self")):
+            for message in self._messages(action.origin, config, own.get("self")):
                 yield from self._steps(action, config, own, message)
 
     def faults(self, config: Config, e: LogEvent) -> Iterator[tuple[str, Config]]:
         """The enabled crashes and losses of the kinds that the binding does not declare."""
         try:
             other = _with_other_faults(Same(self.instance))
-            with_faults = Reasons(self.search, other)
-            with_faults.machine = CompiledMachine(other, self.search.machine.network_outside)
+            machine = CompiledMachine(other, self.machine.network_outside)
+            with_faults = SpecReasons(self.search, self.stopped, [], machine)
+            _ = machine.compiled  # it may be refused
         except (BindError, UsageError):
             return
         extra = {
@@ -342,7 +284,7 @@ class Reasons:
         }
         inside = replace(config, state={**config.state, **extra})
         for label, d in with_faults.steps(
-            inside, e, [a for a in other.actions if a.kind in ("crash", "loss")]
+            inside, e, [a for a in machine.actions if a.kind in ("crash", "loss")]
         ):
             yield label, replace(d, state={k: v for k, v in d.state.items() if k in config.state})
 
@@ -354,21 +296,23 @@ class Reasons:
         return list(sort_elements(list(set(filter(wanted.matches, there)))))[:4]
 
     def _steps(
-        self, action: Transition, config: Config, own: dict[str, Value], message: Rec | None
+        self, action: Action, config: Config, own: dict[str, Value], message: Rec | None
     ) -> Iterator[tuple[str, Config]]:
         in_flight = config.in_flight
         if self.machine.network_outside and not self.search.delivery.set_network:
             received_id = next((k for k, m in in_flight.items() if m == message), None)
             in_flight = in_flight.changed({}, received_id)
         with suppress(TooManyOpenValues):
-            for count, out in enumerate(self.machine.outcomes(action, own, message, config.state)):
+            for count, out in enumerate(
+                self.machine.steps(config.state, action, own, message=message)
+            ):
                 if out.state is None or (out.state == config.state and not out.sent):
                     continue
                 step = Step(
                     action.name,
                     action.kind,
                     action.process,
-                    out.choices,
+                    out.arguments,
                     message,
                     out.sent,
                     out.state,

@@ -18,7 +18,7 @@ from spectrace.conformance.events.binding import Binding
 from spectrace.conformance.events.event import LogEvent
 from spectrace.conformance.events.expressions import MISSING, FieldCompiler, Fields, Getter, key_of
 from spectrace.conformance.events.values import Decoder, FieldReader
-from spectrace.conformance.validation.in_flight import MessagesById
+from spectrace.conformance.spec.in_flight import MessagesById
 from spectrace.models.plain.reader import UnreadableValue
 from spectrace.spec.typed.instance import Instance, MessageType
 from spectrace.spec.typed.types import Type

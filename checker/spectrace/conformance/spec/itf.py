@@ -20,16 +20,18 @@ from spectrace.conformance.events.expressions import FieldCompiler
 from spectrace.conformance.events.order import Ordering
 from spectrace.conformance.logs.encodings import DAMAGED
 from spectrace.conformance.logs.lines import Log, LogLine
+from spectrace.conformance.spec.rules import SpecRules
+from spectrace.conformance.spec.search import SpecSearch
+from spectrace.conformance.spec.validation import SpecValidation
 from spectrace.conformance.validation.plans import ActionCall, PlanItem
 from spectrace.conformance.validation.rules import (
-    BindingRules,
     DecodedEvent,
     EventRule,
     StateComparison,
 )
-from spectrace.conformance.validation.search import LogSearch
-from spectrace.conformance.validation.validate import LogResult, Validation
+from spectrace.conformance.validation.validate import LogResult
 from spectrace.models.compiled.steps import CompiledMachine
+from spectrace.models.machine import Expression
 from spectrace.report.trace import (
     begins_log,
     is_trace,
@@ -54,12 +56,12 @@ def is_itf(log: Log) -> bool:
     return name.endswith((".itf.json", ".itf")) or is_trace(log.bytes(), name.endswith(".json"))
 
 
-class ItfRules(BindingRules):
+class ItfRules(SpecRules):
     """Rules for states instead of lines."""
 
     def __init__(self, file: ItfValidation) -> None:
         instance = file.instance
-        super().__init__(file.binding, instance, FieldCompiler(), file.phrases)
+        super().__init__(CompiledMachine(instance), file.binding, FieldCompiler())
         self.states = states = file.states
         self.loop = file.loop
         name_in_file = {v: n for n, v in file.names.items()}
@@ -71,19 +73,20 @@ class ItfRules(BindingRules):
         self.first = EventRule(
             EventSection("the initial state"), lambda _: True, [[]], [], after, []
         )
-        self.any = self._step("a step", list(instance.actions), after)
+        self.any = self._step("a step", list(self.machine.actions), after)
         self.step_or_stutter = replace(self.any, plans=[*self.any.plans, []])
-        actions = dict.fromkeys(a.name for a in instance.actions)
+        actions = dict.fromkeys(a.name for a in self.machine.actions)
         self.named = {
-            n: self._step(base_name(n), [a for a in instance.actions if a.name == n], after)
+            n: self._step(base_name(n), [a for a in self.machine.actions if a.name == n], after)
             for n in actions
         }
         self.kinds = [self.first, self.any]
 
     def _comparison(self, v: Var, name: str) -> StateComparison:
-        return StateComparison(
-            v.name, Read(v.type, v.name), v.type, frozenset(), name, itemgetter(name)
+        read = Expression(
+            lambda state, *_: state[v.name], v.type, frozenset(), Read(v.type, v.name)
         )
+        return StateComparison(v.name, read, name, itemgetter(name))
 
     def _step(self, name: str, actions: list[Any], after: list[StateComparison]) -> EventRule:
         item = PlanItem(tuple(ActionCall(a, {}, ()) for a in actions))
@@ -141,7 +144,7 @@ def _with_variables_of_file(model: Model, data: dict[str, Any]) -> Model:
     return replace(model, messages=messages)
 
 
-class ItfValidation(Validation):
+class ItfValidation(SpecValidation):
     """Validates one ITF file against one spec."""
 
     compares_states = True
@@ -183,7 +186,5 @@ class ItfValidation(Validation):
         result.fields.clear()  # all of them are read
         return result
 
-    def search(self, thorough: bool) -> LogSearch:
-        machine = CompiledMachine(self.instance, network_outside=False)
-        order = Ordering(self.binding, self.reader)
-        return LogSearch(ItfRules(self), machine, order, thorough)
+    def _make_search(self, order: Ordering, thorough: bool) -> SpecSearch:
+        return SpecSearch(ItfRules(self), order, thorough)

@@ -13,14 +13,15 @@ from typing import Any
 from spectrace.base.fast_dataclass import dataclass
 from spectrace.conformance.events.expressions import MISSING
 from spectrace.conformance.events.values import ForeignValue
+from spectrace.conformance.spec.delivery import Delivery
+from spectrace.conformance.spec.in_flight import MessagesById, MessagesInFlight
+from spectrace.conformance.spec.messages import AddressedMessage, SentLine, fits_any
 from spectrace.conformance.validation.configs import Config, EventProgress, SearchStatistics
-from spectrace.conformance.validation.delivery import Delivery
-from spectrace.conformance.validation.in_flight import MessagesById, MessagesInFlight
-from spectrace.conformance.validation.messages import AddressedMessage, SentLine, fits_any
 from spectrace.conformance.validation.plans import ActionCall
 from spectrace.conformance.validation.rules import DecodedEvent, EventRule, StateComparison
 from spectrace.models.compiled.layered import layer_large_maps
 from spectrace.models.compiled.properties import PropertyChecker
+from spectrace.models.machine import ModelError
 from spectrace.spec.semantics.interpreter import EvaluationError, State
 from spectrace.spec.typed.ir import base_name
 from spectrace.spec.typed.types import Type, is_member
@@ -62,13 +63,13 @@ class DirectSteps:
         if rule.sets or self.machine.discarding or len(rule.plans) != 1 or len(rule.plans[0]) != 1:
             return {}
         (item,) = rule.plans[0]
-        messages = [c.action.receive.message if c.action.receive else None for c in item.calls]
+        messages = [x.message if (x := c.action.origin.receive) else None for c in item.calls]
         if item.kind or (None in messages and len(messages) > 1):
             return {}
         calls = {}
         for message, call in zip(messages, item.calls, strict=True):
-            action = call.action
-            step = self.machine.steps[id(action)]
+            action = call.action.origin
+            step = self.machine.code[id(action)]
             if step.chooses or messages.count(message) > 1:
                 continue
             receiver_at = None
@@ -97,7 +98,7 @@ class DirectSteps:
             return None
         try:
             return self._step(config, decoded, direct, message)
-        except (EvaluationError, ForeignValue):
+        except (EvaluationError, ModelError, ForeignValue):
             return None
 
     def _find_message(self, config: Config, decoded: DecodedEvent) -> Rec | None:
@@ -115,7 +116,7 @@ class DirectSteps:
         if params is None:
             return None
         before = config.state
-        action = direct.call.action
+        action = direct.call.action.origin
         if message is None or action.receive is None:
             result = direct.run(before, params, (), None, None)
         else:
@@ -165,9 +166,7 @@ class DirectSteps:
         state: State,
     ) -> bool:
         for comparison, want in wanted:
-            evaluate = comparison.compiled
-            if evaluate is None:
-                evaluate = comparison.compiled = self.machine.function(comparison.expr)
+            evaluate = comparison.expr.evaluate
             expected = evaluate(before, None, decoded.env) if want is MISSING else want
             if evaluate(state, None, decoded.env) != expected:
                 return False
@@ -185,7 +184,8 @@ class DirectSteps:
         delivery = self.delivery
         lines = decoded.sent
         if not sent and not lines and message is None:
-            return config.in_flight
+            unchanged: MessagesInFlight = config.in_flight
+            return unchanged
         gone = delivery.gone(decoded, message is not None)
         if lines is None or not (sent or lines):
             return delivery.update(config.in_flight, {}, gone)

@@ -10,12 +10,13 @@ from typing import NamedTuple
 from spectrace.base.errors import BindError, UsageError
 from spectrace.conformance.events.binding import Binding, load_binding
 from spectrace.conformance.logs.lines import Log
+from spectrace.conformance.spec.instance import without_capacity
 from spectrace.conformance.spec.records.checks import LineRejected
 from spectrace.conformance.spec.records.record import is_record, read_in_order
 from spectrace.conformance.spec.records.replay import Replay
 from spectrace.conformance.spec.records.versions import sizes_from_json
-from spectrace.conformance.validation.instance import without_capacity
-from spectrace.conformance.validation.validate import Validation, find_binding
+from spectrace.conformance.spec.validation import SpecValidation
+from spectrace.conformance.validation.validate import find_binding
 from spectrace.engines.results import State
 from spectrace.models.spec_presenter import SpecPresenter, present_instance
 from spectrace.spec.instantiate.bind import bind
@@ -50,7 +51,7 @@ def resume_log(
         return _resume_record(model, log, line)
     if not isinstance(binding, Binding):
         binding = load_binding(binding or find_binding(model.source.name, [file]))
-    validation = Validation(model, binding, [log], instance)
+    validation = SpecValidation(model, binding, [log], instance)
     result = validation.run_until(line)
     last_line = result.last_explained.lines[-1].number if result.last_explained else 0
     if result.stopped and line is not None:
