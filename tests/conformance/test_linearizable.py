@@ -27,7 +27,7 @@ from spectrace.conformance.logs.lines import LogLine
 from spectrace.conformance.objects.initial_values import InitialValues
 from spectrace.conformance.objects.linearize import LinearizationResult, Subhistory, steps
 from spectrace.conformance.objects.operations import NEVER, ClientOperation
-from spectrace.conformance.objects.spec_object import SpecObject
+from spectrace.conformance.spec.objects import TypedObject
 
 TRACES = Path(__file__).parents[2] / "traces" / "register"
 REGISTER = load("register")
@@ -133,7 +133,7 @@ def histories(draw: Any) -> list[ClientOperation]:
 
 @tried(150, 1500, histories())
 def test_the_search_finds_an_order_if_there_is_one(ops: list[ClientOperation]) -> None:
-    result = Subhistory(SpecObject(REGISTER, ops), ops).search(10**6)
+    result = Subhistory(TypedObject(REGISTER, ops), ops).search(10**6)
     assert result.verdict == ("accept" if by_definition(ops) else "reject")
 
 
@@ -213,7 +213,7 @@ def texts(draw: Any) -> list[ClientOperation]:
 
 @tried(60, 600, texts())
 def test_merging_unread_texts_keeps_the_verdict(ops: list[ClientOperation]) -> None:
-    obj = SpecObject(TEXT, ops)
+    obj = TypedObject(TEXT, ops)
     assert obj.single_value is not None and obj.single_value.text
     assert Subhistory(obj, ops).search(10**6).verdict == (
         "accept" if by_definition(ops, text_effect, "") else "reject"
@@ -235,7 +235,7 @@ def test_states_are_not_merged_if_the_length_is_read(write: Any, tmp_path: Path)
 @settings(max_examples=30, deadline=None)
 @given(st.lists(histories(), min_size=2, max_size=3))
 def test_a_short_first_search_changes_no_verdict(parts: list[list[ClientOperation]]) -> None:
-    every = {str(i): Subhistory(SpecObject(REGISTER, ops), ops) for i, ops in enumerate(parts)}
+    every = {str(i): Subhistory(TypedObject(REGISTER, ops), ops) for i, ops in enumerate(parts)}
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(api, "FIRST_SEARCH_STATES", 1)
         result = {k: LinearizationResult("inconclusive", 0) for k in every}
@@ -290,13 +290,13 @@ def dense(n: int, clients: int, values: int, unknown: float) -> list[ClientOpera
 @pytest.mark.parametrize(("clients", "values"), [(20, 5), (50, 5), (5, 10_000)])
 def test_many_concurrent_operations_need_few_configurations(clients: int, values: int) -> None:
     ops = dense(500, clients, values, 0.05)
-    result = Subhistory(SpecObject(REGISTER, ops), ops).search(10_000)
+    result = Subhistory(TypedObject(REGISTER, ops), ops).search(10_000)
     assert result.verdict == "accept"
 
 
 @tried(50, 500, histories())
 def test_leaving_out_an_operation_agrees_with_brute_force(ops: list[ClientOperation]) -> None:
-    part = Subhistory(SpecObject(REGISTER, ops), ops)
+    part = Subhistory(TypedObject(REGISTER, ops), ops)
     result = part.search(10**6)
     if result.verdict == "reject":
         for x in part.levels[: result.level + 1]:

@@ -104,6 +104,8 @@ def command(
             help="Check transactions for serializable, snapshot-isolation or read-committed.",
         ),
     ] = None,
+    config: options.Config = None,
+    library: options.Library = None,
 ) -> int:
     """Is a history of clients linearizable?
 
@@ -123,5 +125,7 @@ def command(
         uncertainty=uncertainty,
         time_limit=seconds,
         isolation=isolation,
+        config=config,
+        library=library or (),
     )
     return options.print_result(answer, json, html=html, brief=brief, verbose=verbose)

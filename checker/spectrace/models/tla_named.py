@@ -90,7 +90,7 @@ class NamedTlaMachine(TlaMachine):
         if not expected or init is None:
             return super().initial_states(random)
         evaluator = self.evaluator
-        solver = RouteSolver(evaluator, self.reader, Route(init, {}, ()), (), None, Kind.VARIABLE)
+        solver = RouteSolver(evaluator, self.reader, Route(init, {}, {}), (), None, Kind.VARIABLE)
         query = Query({}, lambda: self._locate_all(expected, {}, evaluator.unprimed))
         env = {TARGETS: frozenset(evaluator.unprimed), QUERY: query}
         rows = self._run(

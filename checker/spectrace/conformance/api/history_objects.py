@@ -18,12 +18,14 @@ from spectrace.conformance.objects.linearize import (
 from spectrace.conformance.objects.operations import ClientOperation, History
 from spectrace.conformance.objects.queue import Queue, Stack, without_unobserved
 from spectrace.conformance.objects.replies import resolve_outer_keys
-from spectrace.conformance.objects.spec_calls import OBJECTS, has_operation
 from spectrace.conformance.objects.spec_object import SpecObject
 from spectrace.conformance.objects.store import NAME, StoreObject, components
 from spectrace.conformance.objects.transactions import kind
+from spectrace.conformance.spec.history_instance import OBJECTS, has_operation
+from spectrace.conformance.spec.objects import TypedObject
 from spectrace.models.loading.api import load, model_of
 from spectrace.models.loading.instances import locating_errors
+from spectrace.models.loading.tla_options import TlaOptions
 from spectrace.models.plain.scalars import normalize
 from spectrace.spec.typed.model import Model
 
@@ -77,6 +79,7 @@ def choose_objects(
     instance: str | None,
     whole: bool,
     initial: InitialValues,
+    tla: TlaOptions | None = None,
 ) -> list[tuple[SpecObject | StoreObject, dict[str, list[ClientOperation]]]]:
     """The objects, each with its operations by key, or by group of connected keys."""
     operations = history.operations
@@ -97,6 +100,11 @@ def choose_objects(
         groups.setdefault("" if whole else identity_name(operation.key), []).append(operation)
     if not whole:  # by the first spelling of each key
         groups = {format_value(group[0].key): group for group in groups.values()}
+    if tla:
+        from spectrace.conformance.tla.objects import TlaObject
+
+        obj = TlaObject(tla, operations, initial.values)
+        return [(obj, {"": operations} if obj.has_keys else groups)]
     if spec is not None or not operations:
         return [(_load_object(spec or OBJECTS[0], operations, instance, initial), groups)]
     # each key is an object of its own, perhaps of another kind
@@ -121,7 +129,7 @@ def _load_object(
 ) -> SpecObject:
     model = model_of(spec)
     with locating_errors(model, given=True):
-        obj = SpecObject(model, operations, instance, initial.values)
+        obj = TypedObject(model, operations, instance, initial.values)
     for name, container in CONTAINERS.items():
         if (
             instance is None

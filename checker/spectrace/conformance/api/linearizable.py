@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from contextlib import contextmanager, suppress
 from pathlib import Path
 
@@ -18,6 +18,7 @@ from spectrace.conformance.objects.clock import length_of
 from spectrace.conformance.objects.histories import read_history
 from spectrace.conformance.objects.initial_values import InitialValues, Json
 from spectrace.conformance.objects.linearize import LinearizationResult, Subhistory
+from spectrace.models.loading.tla_options import find_tla_options
 from spectrace.spec.typed.model import Model
 
 # configurations in the first search of each key, and the factor for each retry
@@ -38,6 +39,8 @@ def linearizable(
     uncertainty: float | str = 0.0,
     time_limit: float | None = None,
     isolation: str | None = None,
+    config: str | Path | None = None,
+    library: str | Path | Sequence[str | Path] = (),
 ) -> HistoryResult | IsolationResult:
     """Is a history of clients linearizable?
 
@@ -56,6 +59,7 @@ def linearizable(
         time_limit: in seconds.
         isolation: check transactions for "serializable", "snapshot-isolation" or "read-committed"
             instead of strict serializability.
+        config, library: for an object in TLA+, as for `check`.
 
     Raises UsageError for a history that cannot be read, whatever `bind` raises, and NoReplyError
     if the time limit is reached before the search starts.
@@ -66,6 +70,7 @@ def linearizable(
     first_values = InitialValues.of_json(initial, any_initial)
     skew = _parse_uncertainty(uncertainty)
     level = parse_level(isolation)
+    tla = find_tla_options(object, instance, config=config, library=library)
     if level and (object or instance):
         raise UsageError("--isolation takes neither --object nor --instance")
 
@@ -78,7 +83,7 @@ def linearizable(
 
     parts: dict[str, Subhistory] = {}
     with _before_search(deadline):
-        objects = choose_objects(recorded, object, instance, whole, first_values)
+        objects = choose_objects(recorded, object, instance, whole, first_values, tla)
         for obj, groups in objects:
             parts |= make_subhistories(obj, groups, first_values)
     results = {key: LinearizationResult("inconclusive", 0) for key in parts}

@@ -12,7 +12,7 @@ from collections.abc import Iterable, Sequence
 from spectrace.conformance.events.expressions import MISSING
 from spectrace.conformance.objects.json_values import identity_name
 from spectrace.conformance.objects.operations import ClientOperation
-from spectrace.spec.typed.values import Value
+from spectrace.models.machine import Value
 
 NEVER = 1 << 60  # a level that is not reached
 Items = tuple[Value, ...]

@@ -26,8 +26,8 @@ class Route(NamedTuple):
     formula: Term
     arguments: dict[str, Term]
     """Those of the definition, by the names of its parameters."""
-    binders: tuple[Term, ...]
-    """The BOUND terms of the `\\E` around the definition and inside it."""
+    binders: dict[Term, Term]
+    """The BOUND terms of the `\\E` around the definition and inside it, with their sets."""
 
     def list_choices(self) -> Iterator[tuple[str, Term, Term]]:
         """The bound names that are no arguments, each with its BOUND term and its value."""
@@ -79,9 +79,9 @@ class Routes:
             names |= self._names_within(part)
         return names
 
-    def _collect_binders(self, term: Term) -> dict[Term, None]:
+    def _collect_binders(self, term: Term) -> dict[Term, Term]:
         is_choice = term.kind is Kind.EXISTS and term.level is Level.ACTION
-        binders = {term.data: None} if is_choice else {}
+        binders = {term.data: term.operands[0]} if is_choice else {}
         for _, part in list_subactions(term):
             binders |= self._binders_within(part)
         return binders
@@ -90,11 +90,11 @@ class Routes:
         if name in self._list_names(term):
             yield self._make_target(term)
             return
-        own = (term.data,) if term.kind is Kind.EXISTS else ()
+        own = {term.data: term.operands[0]} if term.kind is Kind.EXISTS else {}
         for position, part in list_subactions(term):
             if name in self._names_within(part):
                 for formula, arguments, binders in self._restrict(part, name):
-                    yield Route(_require(term, position, formula), arguments, own + binders)
+                    yield Route(_require(term, position, formula), arguments, own | binders)
 
     def _make_target(self, term: Term) -> Route:
         arguments = dict(zip(term.data.parameters, term.operands[1:], strict=True))
@@ -103,7 +103,7 @@ class Routes:
             arguments = _find_process(term)
         data = term.data._replace(is_target=True)
         target = make(Kind.ACTION, *term.operands, data=data, location=term.location)
-        return Route(target, arguments, tuple(self._binders_within(term)))
+        return Route(target, arguments, self._binders_within(term))
 
 
 def _require(term: Term, position: int, part: Term) -> Term:

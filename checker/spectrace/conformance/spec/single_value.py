@@ -16,13 +16,13 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
+from spectrace.conformance.objects.spec_calls import Call
 from spectrace.spec.typed import ir
 from spectrace.spec.typed.instance import Instance, Transition
 from spectrace.spec.typed.types import Seq, Sort
 from spectrace.spec.typed.values import Value
 
 OTHER = object()  # any value that no operation names
-Call = tuple[Transition, dict[str, Value]]  # the action of an operation, and the known parameters
 
 
 @dataclass
