@@ -53,6 +53,7 @@ nav:
           - how-to/drive-async.md
           - how-to/drive-threads.md
           - how-to/validate.md
+          - how-to/validate-tla.md
           - how-to/watch.md
           - how-to/extract.md
           - how-to/linearizable.md

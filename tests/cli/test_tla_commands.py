@@ -370,7 +370,7 @@ def test_a_false_counterexample_is_not_shown(cli: Command, monkeypatch: pytest.M
         "weaken Lock.tla",
         "scenario Lock.tla Take --faults loss",
         "export Lock.tla --to smt2",
-        "validate Lock.tla Lock.cfg",
+        "validate Lock.tla Lock.cfg --per Node",
         "run Lock.tla --simulate",
     ],
 )

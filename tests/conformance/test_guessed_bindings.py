@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-import spectrace
+from spectrace.conformance.api.languages import choose_spec
 from spectrace.conformance.api.new_binding import guess_binding
 
 TICKETS = """\
@@ -45,9 +45,7 @@ process Client
 def guess(tmp_path, spec, rows):
     (tmp_path / "my.spec").write_text(spec)
     (tmp_path / "log.ndjson").write_text("".join(json.dumps(row) + "\n" for row in rows))
-    return guess_binding(
-        str(tmp_path / "log.ndjson"), spectrace.load(tmp_path / "my.spec"), "b.toml"
-    )
+    return guess_binding(str(tmp_path / "log.ndjson"), choose_spec(tmp_path / "my.spec"), "b.toml")
 
 
 @pytest.mark.parametrize("key", ["t", "ticket", "ticket_id", "ticketId"])

@@ -8,16 +8,21 @@ from typer import Argument, Option
 
 from spectrace.commands import options
 from spectrace.conformance.api.mutate import mutate
+from spectrace.spec.language.settings import parse_definitions
 
 
 def command(
-    spec: options.Spec,
+    spec: options.SpecOrModule,
     traces: Annotated[
         list[str],
         Argument(metavar="TRACE...", help="Logs that are accepted (NDJSON, .gz too), or `-`."),
     ],
     binding: options.Binding = None,
     instance: options.Instance = None,
+    define: options.Defines = None,
+    config: options.Config = None,
+    library: options.Library = None,
+    pluscal: options.PlusCal = None,
     kinds: Annotated[
         str, Option("--kinds", metavar="LIST", help="Kinds of mutants.")
     ] = "field,drop,duplicate,swap",
@@ -54,6 +59,10 @@ def command(
         traces,
         binding,
         instance,
+        sizes=parse_definitions(define or ()),
+        config=config,
+        library=library or (),
+        pluscal=pluscal,
         kinds=wanted,
         limit=limit,
         seed=seed,

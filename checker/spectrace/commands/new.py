@@ -45,6 +45,8 @@ def command(
             help="Where to write the binding or driver (default, or `-`: stdout).",
         ),
     ] = None,
+    config: options.Config = None,
+    library: options.Library = None,
     json: options.Json = False,
 ) -> int:
     """Write a starter spec, or a starter binding for a log.
@@ -59,6 +61,8 @@ def command(
         output=output,
         driver=driver,
         instance=instance,
+        config=config,
+        library=library or (),
     )
     code = print_document(result, json)
     path = result.file

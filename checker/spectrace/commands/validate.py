@@ -13,15 +13,20 @@ from spectrace.base.files import exists
 from spectrace.commands import linearizable, options
 from spectrace.conformance.api.validate import validate
 from spectrace.report.output import is_stdout, write_output
+from spectrace.spec.language.settings import parse_definitions
 
 
 def command(
-    spec: options.Spec,
+    spec: options.SpecOrModule,
     traces: Annotated[
         list[str], Argument(metavar="TRACE...", help="Logs (NDJSON, OTLP), an ITF file, or `-`.")
     ],
     binding: options.Binding = None,
     instance: options.Instance = None,
+    define: options.Defines = None,
+    config: options.Config = None,
+    library: options.Library = None,
+    pluscal: options.PlusCal = None,
     per: Annotated[
         str | None,
         Option(metavar="SORT", help="Check each identity of this sort in an instance of its own."),
@@ -84,6 +89,10 @@ def command(
         traces,
         binding,
         instance,
+        sizes=parse_definitions(define or ()),
+        config=config,
+        library=library or (),
+        pluscal=pluscal,
         per=per,
         follow=follow,
         max_memory=max_bytes,

@@ -5,6 +5,7 @@ from __future__ import annotations
 import os
 import re
 import subprocess
+from collections.abc import Sequence
 from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -93,6 +94,8 @@ def new(
     output: str | Path | None = None,
     driver: str | Path | None = None,
     instance: str | None = None,
+    config: str | Path | None = None,
+    library: str | Path | Sequence[str | Path] = (),
 ) -> Created:
     """A small working spec to start from, a commented binding for a log, or a driver's outline.
 
@@ -104,12 +107,15 @@ def new(
         file must not exist.
     binding: create a binding for this log instead of a spec.
     spec: the spec of that binding.
+    config, library: if that spec is TLA+, as for `check`.
     output: the file to write that binding or the driver to.
     driver: create the outline of a driver for this spec instead.
     instance: the instance of that driver; by default the first.
 
     Raises UsageError.
     """
+    if (config or library) and not (binding and spec):
+        raise UsageError("--config and --library go with --binding and --spec")
     if driver:
         if name or binding or spec or write:
             raise UsageError("--driver goes only with -i and -o", "-o says where the driver goes")
@@ -121,7 +127,7 @@ def new(
             raise UsageError("NAME is for a spec; a binding goes where -o says", f"-o {name}")
         if write:
             raise UsageError("write=True is for a spec; a binding goes where `output` says")
-        return _create_binding(str(binding), spec, file_of(output))
+        return _create_binding(str(binding), spec, file_of(output), config, library)
     if not name:
         raise UsageError("missing argument 'NAME'")
     if spec or output:
@@ -149,12 +155,22 @@ def _create_spec(name: str, write: bool) -> Created:
     )
 
 
-def _create_binding(log: str, spec: str | Path | Model | None, file: Path | None) -> Created:
+def _create_binding(
+    log: str,
+    spec: str | Path | Model | None,
+    file: Path | None,
+    config: str | Path | None,
+    library: str | Path | Sequence[str | Path],
+) -> Created:
+    from spectrace.conformance.api.languages import choose_spec
     from spectrace.conformance.api.new_binding import guess_binding
-    from spectrace.models.loading.api import model_of
     from spectrace.report.diagrams.text import escape_invisible
 
-    guess = guess_binding(log, model_of(spec) if spec else None, str(file or "binding.toml"))
+    guess = guess_binding(
+        log,
+        choose_spec(spec, config=config, library=library) if spec else None,
+        str(file or "binding.toml"),
+    )
     text = guess.text + "\n" + "".join(f"# {escape_invisible(line)}\n" for line in guess.lines())
     trial = {"verdict": guess.verdict, "summary": guess.summary, "to_edit": guess.to_edit}
     data = {"file": str(file) if file else None, "text": text, "trial": trial}

@@ -9,9 +9,8 @@ from pathlib import Path
 from spectrace.base import arguments
 from spectrace.base.arguments import suggest_name
 from spectrace.base.errors import UsageError
+from spectrace.conformance.api.languages import Model, Sizes, choose_spec
 from spectrace.conformance.api.mutation_scores import Scores
-from spectrace.conformance.api.validate import name_of
-from spectrace.conformance.events.binding import load_binding
 from spectrace.conformance.events.event import LogEvent
 from spectrace.conformance.logs.lines import Log, LogLine, no_lines_error
 from spectrace.conformance.mutation.mutants import KINDS, Sampler
@@ -21,11 +20,8 @@ from spectrace.conformance.spec.itf import is_itf
 from spectrace.conformance.spec.records.mutation import RecordValidator
 from spectrace.conformance.spec.records.record import first_line, is_record, order_lines
 from spectrace.conformance.spec.records.replay import Replay, is_header
-from spectrace.conformance.spec.validation import SpecValidation
-from spectrace.conformance.validation.validate import Validation, find_binding
-from spectrace.models.loading.api import model_of
-from spectrace.models.loading.instances import locating_errors
-from spectrace.spec.typed.model import Model
+from spectrace.conformance.validation.validate import Validation
+from spectrace.models.loading.tla_options import PlusCalChoice
 
 
 @arguments.validate_arguments
@@ -35,6 +31,10 @@ def mutate(
     binding: str | Path | None = None,
     instance: str | None = None,
     *,
+    sizes: Sizes | None = None,
+    config: str | Path | None = None,
+    library: str | Path | Sequence[str | Path] = (),
+    pluscal: PlusCalChoice | None = None,
     kinds: Iterable[str] = KINDS,
     limit: int = 400,
     seed: int | None = 0,
@@ -46,7 +46,7 @@ def mutate(
         scores = spectrace.mutate("two_phase_commit", "run.ndjson", "binding.toml", kinds=["field"])
         print(scores.data()["all"]["rejected"])
 
-    The first four arguments are those of `validate`.
+    The arguments up to `pluscal` are those of `validate`.
 
     Args:
         kinds: any of "field" (another value), "drop", "duplicate" and "swap".
@@ -69,20 +69,23 @@ def mutate(
     seed = arguments.choose_seed(seed)
 
     started = time.perf_counter()
-    model = model_of(spec)
+    chosen = choose_spec(spec, instance, sizes, config=config, library=library, pluscal=pluscal)
     logs = [Log(name) for name in names]
     files = [list(log) for log in logs]
     if not any(files):
         raise no_lines_error(logs)
     is_recorded_run = not binding and all(map(is_record, logs))
-    with locating_errors(model, given=True):
+    with chosen.locating_errors():
         if is_recorded_run:
+            model = chosen.require_model("a record of `spectrace run`")
+            if sizes:
+                raise UsageError("-D takes a log of events, not a record")
             mutation = _prepare_record(model, files, horizon)
         elif not binding and len(logs) == 1 and is_itf(logs[0]):
             raise UsageError(f"{names[0]}: mutants are made of logs of events, not of states (ITF)")
         else:
-            loaded = load_binding(binding or find_binding(name_of(spec), names))
-            validation = SpecValidation(model, loaded, logs, instance).with_lines(files)
+            loaded = chosen.load_binding(binding, names)
+            validation = chosen.make_validation(loaded, logs).with_lines(files)
             mutation = _prepare_log(validation, files, horizon)
 
     def describes_run(line: LogLine) -> bool:
@@ -94,7 +97,8 @@ def mutate(
     binding_file = mutation.validation.binding.file if mutation.validation else None
     line_count = sum(map(len, files))
     seconds = time.perf_counter() - started
-    return Scores(model.name, names, binding_file, seed, line_count, seconds, outcomes)
+    name = mutation.validation.name if mutation.validation else model.name
+    return Scores(name, names, binding_file or None, seed, line_count, seconds, outcomes)
 
 
 def _report_order(outcome: MutantOutcome) -> tuple[int, int, int, str]:

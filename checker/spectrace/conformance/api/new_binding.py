@@ -9,14 +9,13 @@ from itertools import islice
 
 from spectrace.base.deadline import TimeLimitExceeded, enforce_limits
 from spectrace.base.errors import Error
+from spectrace.conformance.api.languages import ChosenSpec
 from spectrace.conformance.diagnosis.diagnose import diagnose
 from spectrace.conformance.events.binding import parse_binding
 from spectrace.conformance.logs.lines import Log, MemoryLog
 from spectrace.conformance.spec.template import make_template
-from spectrace.conformance.spec.validation import SpecValidation
 from spectrace.conformance.validation.coverage import Coverage
 from spectrace.report.units import format_count
-from spectrace.spec.typed.model import Model
 
 TRIAL_LINES = 10_000
 TRIAL_SECONDS = 10.0
@@ -43,17 +42,17 @@ class GuessedBinding:
         return [self.summary, "left to edit:", *(f"  {item}" for item in self.to_edit)]
 
 
-def guess_binding(file: str, model: Model | None, output: str) -> GuessedBinding:
+def guess_binding(file: str, spec: ChosenSpec | None, output: str) -> GuessedBinding:
     """Guesses a binding that will be called `output`. Raises UsageError for an unreadable log."""
     log = Log(file)
-    text = make_template(file, model, log)
-    if model is None:
+    text = spec.draft_binding(log, file) if spec else make_template(file, None, log)
+    if spec is None:
         return GuessedBinding(text, None, "not tried: give --spec to match it to a spec", [])
-    verdict, summary, problems = _try_binding(text, output, log, model)
+    verdict, summary, problems = _try_binding(text, output, log, spec)
     return GuessedBinding(text, verdict, summary, problems + _find_placeholders(text, output))
 
 
-def _try_binding(text: str, output: str, log: Log, model: Model) -> tuple[str, str, list[str]]:
+def _try_binding(text: str, output: str, log: Log, spec: ChosenSpec) -> tuple[str, str, list[str]]:
     """The verdict on the first lines of the log, a summary, and the reasons for a failure."""
     lines = list(islice(log, TRIAL_LINES + 1))
     tried = f"tried on {log.name}"
@@ -63,7 +62,7 @@ def _try_binding(text: str, output: str, log: Log, model: Model) -> tuple[str, s
         with enforce_limits(time.perf_counter() + TRIAL_SECONDS, None):
             binding = parse_binding(text, output)
             logs: list[Log] = [MemoryLog(log, lines[:TRIAL_LINES])]
-            result = SpecValidation(model, binding, logs).run()
+            result = spec.make_validation(binding, logs).run()
             diagnosis = diagnose(result, logs) if result.verdict == "reject" else None
     except TimeLimitExceeded:
         hint = "give the parameters of the steps in [names], so that fewer states match a line"
@@ -96,7 +95,7 @@ def _find_placeholders(text: str, output: str) -> list[str]:
         elif match := PLACEHOLDER.fullmatch(line):
             name = match[1].strip('"')
             if section == "[[event]]":
-                condition = lines[number - 2].removeprefix("when = ").strip('"')
+                condition = lines[number - 2].removeprefix("when = ")[1:-1]
                 items.append(f"{place}: lines with {condition} take no step yet")
             else:
                 items.append(f"{place}: no field was found for `{name}` (optional)")

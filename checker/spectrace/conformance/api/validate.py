@@ -18,6 +18,7 @@ from spectrace.base.deadline import (
 )
 from spectrace.base.errors import UsageError
 from spectrace.base.signals import handle_signal
+from spectrace.conformance.api.languages import ChosenSpec, Model, Sizes, choose_spec, name_of
 from spectrace.conformance.api.per_key import run_per_key, whole_binding
 from spectrace.conformance.api.validation_results import (
     LogReport,
@@ -26,7 +27,7 @@ from spectrace.conformance.api.validation_results import (
     Validated,
 )
 from spectrace.conformance.diagnosis.diagnose import diagnose
-from spectrace.conformance.events.binding import Binding, OrderSection, load_binding
+from spectrace.conformance.events.binding import Binding, OrderSection
 from spectrace.conformance.events.expression_errors import warn_of_misspelt_fields
 from spectrace.conformance.events.regex import limit_search_time
 from spectrace.conformance.logs import otlp
@@ -35,14 +36,13 @@ from spectrace.conformance.logs.lines import Log
 from spectrace.conformance.spec.itf import ItfValidation, is_itf
 from spectrace.conformance.spec.records.record import is_record, validate_record
 from spectrace.conformance.spec.validation import SpecValidation
-from spectrace.conformance.validation.validate import LogResult, Validation, find_binding
+from spectrace.conformance.validation.validate import LogResult, Validation
 from spectrace.conformance.watching.independence import check_sort
 from spectrace.conformance.watching.keyed_binding import validation_of_one_key
 from spectrace.conformance.watching.keyed_search import KeyedSearch
-from spectrace.models.loading.api import model_of
 from spectrace.models.loading.instances import locating_errors
+from spectrace.models.loading.tla_options import PlusCalChoice
 from spectrace.report.units import format_count
-from spectrace.spec.typed.model import Model
 
 INTERRUPTED = "it was interrupted"
 
@@ -58,10 +58,9 @@ def _validate_record(model: Model, traces: list[str], logs: list[Log]) -> Record
 class ValidateOptions:
     """What `validate` is asked to check."""
 
-    spec: str | Path | Model
+    spec: ChosenSpec
     traces: list[str]  # file names; "-" is standard input
     binding: str | Path | Binding | None  # None: a record, an ITF file, or the default binding
-    instance: str | None  # the name of an instance of the spec
     follow: bool  # wait for more lines
     per: str | None  # the sort of the keys; None: as the binding says
 
@@ -73,6 +72,10 @@ def validate(
     binding: str | Path | Binding | None = None,
     instance: str | None = None,
     *,
+    sizes: Sizes | None = None,
+    config: str | Path | None = None,
+    library: str | Path | Sequence[str | Path] = (),
+    pluscal: PlusCalChoice | None = None,
     per: str | None = None,
     follow: bool = False,
     max_memory: int | None = None,
@@ -84,11 +87,14 @@ def validate(
         print(found.verdict, found.place)
 
     Args:
-        spec: a file, the name of a shipped spec, or a loaded model.
+        spec: a `.spec` or `.tla` file, the name of a shipped spec, or a loaded model.
         traces: the NDJSON files (also .gz) or OTLP JSON of one run, an ITF file, or a record of
             `spectrace run`.
-        binding: maps lines to steps (default: binding.toml beside the trace).
+        binding: maps lines to steps (default: binding.toml beside the trace). TLA+ needs none
+            if each line names an action in `ev`.
         instance: the name of an instance of the spec.
+        sizes: sizes or constants that replace those of the binding and the instance.
+        config, library, pluscal: for TLA+, as for `check`.
         per: a sort. Each of its identities is checked in a small instance of its own.
         follow: wait for more lines, until Ctrl-C, a rejection, or the end of a pipe.
         max_memory: in bytes.
@@ -104,7 +110,10 @@ def validate(
     Log.latest = None
     try:
         with enforce_limits(deadline, memory_limit(max_memory)), limit_search_time():
-            result = _validate(ValidateOptions(spec, names, binding, instance, follow, per))
+            chosen = choose_spec(
+                spec, instance, sizes, config=config, library=library, pluscal=pluscal
+            )
+            result = _validate(ValidateOptions(chosen, names, binding, follow, per))
             result.total = time.perf_counter() - started
             return result
     except KeyboardInterrupt:
@@ -119,46 +128,46 @@ def validate(
     )
 
 
-def name_of(spec: str | Path | Model) -> str:
-    """The name of a spec in messages."""
-    return spec.name if isinstance(spec, Model) else str(spec)
-
-
 def _validate(options: ValidateOptions) -> Validated:
-    model = model_of(options.spec)
+    if options.per:
+        options.spec.require_model("--per")
     traces = options.traces
     if options.follow:
         if len(traces) > 1:
             raise UsageError("--follow takes one file, or `-`")
-        return _follow(model, _load_binding(options), options)
+        return _follow(_load_binding(options), options)
     if options.binding is None:
         logs = [Log(name) for name in traces]
         itf = next(filter(is_itf, logs), None)
         has_records = all(map(is_record, logs))
         if options.per and (itf or has_records):
             raise UsageError("--per takes a log with a binding, not a record or a trace of states")
+        if options.spec.sizes and (itf or has_records):
+            raise UsageError("-D takes a log of events, not a record or a trace of states")
         if has_records:
+            model = options.spec.require_model("a record of `spectrace run`")
             return _validate_record(model, traces, logs)
         if itf:
+            model = options.spec.require_model("a trace of states")
             if len(logs) > 1:
                 raise UsageError(
                     f"{itf.name} is an ITF file, of a whole behaviour; "
                     "such files are validated one by one"
                 )
             with locating_errors(model, given=True):
-                return _report(traces, [itf], ItfValidation(model, itf, options.instance).run())
-        return _validate_logs(model, _load_binding(options), logs, options)
+                return _report(
+                    traces, [itf], ItfValidation(model, itf, options.spec.instance).run()
+                )
+        return _validate_logs(_load_binding(options), logs, options)
     binding = _load_binding(options)
     if traces == ["-"] and _is_decided_early(binding) and is_stdin_ndjson():
         with closing(FollowedLog("-", has_peeked=True)) as log:
-            return _validate_logs(model, binding, [log], options)
-    return _validate_logs(model, binding, [Log(name) for name in traces], options)
+            return _validate_logs(binding, [log], options)
+    return _validate_logs(binding, [Log(name) for name in traces], options)
 
 
 def _load_binding(options: ValidateOptions) -> Binding:
-    binding = options.binding
-    if not isinstance(binding, Binding):
-        binding = load_binding(binding or find_binding(name_of(options.spec), options.traces))
+    binding = options.spec.load_binding(options.binding, options.traces)
     return replace(binding, per=options.per) if options.per else binding
 
 
@@ -172,22 +181,20 @@ def _is_decided_early(binding: Binding) -> bool:
     return binding.order.by == "file" and not (_has_growing_sizes(binding) or binding.unlogged.do)
 
 
-def _follow(model: Model, binding: Binding, options: ValidateOptions) -> LogReport:
+def _follow(binding: Binding, options: ValidateOptions) -> LogReport:
     """Reads a growing log until Ctrl-C, until a line is rejected, or until a pipe ends."""
     if binding.per:  # before the wait for a first line
-        check_sort(model, binding.per)
+        check_sort(options.spec.require_model("`per`"), binding.per)
     with closing(FollowedLog(options.traces[0])) as log:
 
         def end(*_: object) -> None:
             log.interrupted = True
 
         with handle_signal(signal.SIGINT, end):
-            return _validate_logs(model, binding, [log], options)
+            return _validate_logs(binding, [log], options)
 
 
-def _validate_logs(
-    model: Model, binding: Binding, logs: list[Log], options: ValidateOptions
-) -> LogReport:
+def _validate_logs(binding: Binding, logs: list[Log], options: ValidateOptions) -> LogReport:
     for log in logs:  # a binding may read the requests themselves
         log.flattens_otlp = "resourceSpans" not in binding.text
     has_spans = all(log.is_otlp() for log in logs) and any(log.has_spans() for log in logs)
@@ -195,16 +202,16 @@ def _validate_logs(
     if order is not None:
         binding = replace(binding, order=order)
     followed = logs[0] if isinstance(logs[0], FollowedLog) else None
-    with locating_errors(model, given=True):
+    with options.spec.locating_errors():
         if binding.per:
-            report = _validate_per_key(model, binding, logs, options, has_spans=order is not None)
+            report = _validate_per_key(binding, logs, options, has_spans=order is not None)
         elif followed and order is not None:
             raise UsageError(
                 "spans arrive late and out of order, so --follow needs --per for them",
                 "for example `--per Order`",
             )
         else:
-            report = _validate_whole(model, binding, logs, options)
+            report = _validate_whole(binding, logs, options)
     report.result.interrupted = any(log.interrupted for log in logs)
     report.result.warnings += _reading_warnings(logs)
     if report.verdict == "accept":
@@ -221,11 +228,9 @@ def _span_order(given: OrderSection) -> OrderSection | None:
     return replace(given, by="time", time=otlp.START, until=otlp.END, node=otlp.REFERENCE)
 
 
-def _validate_whole(
-    model: Model, binding: Binding, logs: list[Log], options: ValidateOptions
-) -> LogReport:
+def _validate_whole(binding: Binding, logs: list[Log], options: ValidateOptions) -> LogReport:
     def make() -> Validation:
-        return SpecValidation(model, binding, logs, options.instance)
+        return options.spec.make_validation(binding, logs)
 
     def run(validation: Validation) -> LogReport:
         return _report(options.traces, logs, validation.run(_is_open(logs[0])))
@@ -241,12 +246,13 @@ def _validate_whole(
 
 
 def _validate_per_key(
-    model: Model, binding: Binding, logs: list[Log], options: ValidateOptions, has_spans: bool
+    binding: Binding, logs: list[Log], options: ValidateOptions, has_spans: bool
 ) -> LogReport:
     log = logs[0]
+    model = options.spec.require_model("`per`")
 
     def make() -> Validation:
-        return validation_of_one_key(model, binding, logs, options.instance)
+        return validation_of_one_key(model, binding, logs, options.spec.instance)
 
     def run(validation: Validation) -> LogReport:
         assert isinstance(validation, SpecValidation)
@@ -258,11 +264,11 @@ def _validate_per_key(
                 "the orders that nodes allow link the keys; leave out [order], or --per",
             )
         log.follow = _is_open(log)
-        report = run_per_key(model, search, options.traces, options.instance)
+        report = run_per_key(model, search, options.traces, options.spec.instance)
         order = search.search.order
         if search.is_order_open and (report.verdict != "accept" or order.misordered):
             # The order of each node links the keys, so other orders are searched for all together.
-            return _validate_whole(model, whole_binding(search), logs, options)
+            return _validate_whole(whole_binding(search), logs, options)
         return report
 
     if not isinstance(log, FollowedLog):

@@ -139,7 +139,7 @@ class LogReport(Validated):
         return {
             "spec": result.validation.name,
             "traces": self.traces,
-            "binding": result.binding.file,
+            "binding": result.binding.file or None,
             "verdict": result.verdict,
             "why": result.why or None,
             "interrupted": result.interrupted,
@@ -154,6 +154,7 @@ class LogReport(Validated):
             "silent": dict(self._count_silent_steps()),
             "seconds": round(result.seconds, 3),
             "lines_per_second": round(result.lines / result.seconds) if result.seconds else None,
+            "scope": result.validation.list_scope(result),
             "warnings": self.warnings(),
             "coverage": self.coverage.data(),
             "diagnosis": asdict(self.diagnosis) if self.diagnosis else None,
@@ -215,14 +216,13 @@ class LogReport(Validated):
         states = format_count(result.explanations, "candidate state")
         rate = ""
         if verbose:
-            details.insert(0, f"binding: {result.binding.file}")
+            details[:0] = [f"binding: {result.binding.file}"] if result.binding.file else []
             states += f" (at most {result.search.tracker.most:,})"
             if result.seconds > 0.01:
                 rate = f", {result.lines / result.seconds:,.0f} lines/s"
         lines = format_count(result.lines, "line")
         return [
-            *result.validation.list_scope(),
-            *details,
+            *dict.fromkeys([*result.validation.list_scope(result), *details]),
             f"{lines}, {states}, {format_seconds(result.seconds)}{rate}",
         ]
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from abc import ABC, abstractmethod
 from collections.abc import Callable, Mapping
 from typing import Any
 
@@ -29,18 +30,51 @@ class ForeignValue(UsageError):
     """
 
 
-class Decoder(PlainReader):
+class FieldDecoder(ABC):
+    """Reads the fields of events, and tells a wrong binding from a wrong value."""
+
+    def __init__(self) -> None:
+        # the fields that were readable at least once, each with the name of the type
+        self.readable_fields: set[tuple[str, str | None]] = set()
+
+    @abstractmethod
+    def read(self, t: Any, given: Any) -> Value:
+        """Raises UnreadableValue."""
+
+    def _name_type(self, t: Any) -> str | None:
+        return None
+
+    def field(self, event: Any, t: Any, encoded: Any, text: str) -> Value:
+        """The value of a field of an event.
+
+        `text`: the field as the binding writes it. If the value is not of type t, raises
+        ForeignValue, or UsageError if the field was never readable.
+        """
+        key = (text, self._name_type(t))
+        try:
+            value = self.read(t, encoded)
+        except UnreadableValue as why:
+            kind = ForeignValue if key in self.readable_fields else UsageError
+            raise kind(f"{event.place}: `{text}`: {why}", why.hint) from None
+        self.readable_fields.add(key)
+        return value
+
+    def field_reader(self, t: Any, text: str) -> FieldReader:
+        """`field` for one field, as a function of the event and the JSON value."""
+        return lambda event, encoded: self.field(event, t, encoded, text)
+
+
+class Decoder(PlainReader, FieldDecoder):
     """Reads JSON as values of one instance.
 
     `written`: type → notation in the log → notation in the spec.
     """
 
     def __init__(self, instance: Instance, written: dict[str, dict[str, str]]) -> None:
-        super().__init__(Display(instance))
+        PlainReader.__init__(self, Display(instance))
         self.instance = instance
         self.written = written
-        # the fields that were readable at least once, each with the name of the type
-        self.readable_fields: set[tuple[str, str | None]] = set()
+        FieldDecoder.__init__(self)
         self.key_sort: str | None = None
         self.keys_read: set[str] = set()
 
@@ -109,20 +143,8 @@ class Decoder(PlainReader):
             return text == "true"
         return super().of(t)(text)
 
-    def field(self, event: Any, t: types.Type, encoded: Any, text: str) -> Value:
-        """The value of a field of an event.
-
-        `text`: the field as the binding writes it. If the value is not of type t, raises
-        ForeignValue, or UsageError if the field was never readable.
-        """
-        key = (text, _type_name(t))
-        try:
-            value = self.read(t, encoded)
-        except UnreadableValue as why:
-            kind = ForeignValue if key in self.readable_fields else UsageError
-            raise kind(f"{event.place}: `{text}`: {why}", why.hint) from None
-        self.readable_fields.add(key)
-        return value
+    def _name_type(self, t: types.Type) -> str | None:
+        return _type_name(t)
 
     def field_reader(self, t: types.Type, text: str) -> FieldReader:
         """`field` for one field, as a faster function of the event and the JSON value."""

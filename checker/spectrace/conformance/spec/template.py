@@ -14,9 +14,7 @@ from typing import Any
 
 from spectrace.conformance.guessing.field_statistics import (
     CLOCKS,
-    HEADER,
     KINDS,
-    MAX_LISTED,
     MESSAGES,
     RECEIVE_EVENT,
     SENDERS,
@@ -28,6 +26,7 @@ from spectrace.conformance.guessing.field_statistics import (
     similar_field,
     value_at,
 )
+from spectrace.conformance.guessing.sections import quote, write_fields, write_head, write_order
 from spectrace.conformance.logs.lines import Log, json_text
 from spectrace.spec.typed import types
 from spectrace.spec.typed.ir import base_name
@@ -44,9 +43,9 @@ def make_template(file: str, model: Model | None, log: Log) -> str:
     stats = FieldStatistics(log, actions)
     parts = [
         _head(stats, file, model),
-        _fields(stats),
+        write_fields(stats),
         _sizes(stats, model),
-        [] if log.has_spans() else _order(stats),  # spans are ordered by their intervals
+        [] if log.has_spans() else write_order(stats),  # spans are ordered by their intervals
         _after_section(stats, model),
         _messages(stats, model),
         _events(stats, model),
@@ -55,14 +54,9 @@ def make_template(file: str, model: Model | None, log: Log) -> str:
 
 
 def _head(stats: FieldStatistics, file: str, model: Model | None) -> list[str]:
-    top = [
-        f"# Made from {stats.n:,} lines of {file}. Lines with ? are guesses; "
-        "`spectrace docs validate` explains the format."
-    ]
     crashing = [f'"crash({p}) <= 10"' for p in _crashing(stats, model)] if model else []
     faults = [f"faults = [{', '.join(crashing)}]  # ?"] if crashing else []
-    ignored = [f"""ignore = ["ev == '{HEADER}'"]"""] if stats.header else []
-    return [*top, f'spec = "{model.name}"' if model else '# spec = "NAME"', *faults, *ignored, ""]
+    return write_head(stats, file, model.name if model else None, faults)
 
 
 def _crashing(stats: FieldStatistics, model: Model) -> list[str]:
@@ -71,17 +65,6 @@ def _crashing(stats: FieldStatistics, model: Model) -> list[str]:
     other = [n for n, p in model.processes.items() if p.ident is not None]
     nodes = {node for node, event in stats.node_events if RESTART_EVENT.match(event)}
     return sorted({p for n in nodes for p in ([singles[n]] if n in singles else other)})
-
-
-def _fields(stats: FieldStatistics) -> list[str]:
-    out = [f"# {'field':30} {'lines':>8}  values"]
-    for p, n in sorted(stats.count.items()):
-        seen = stats.values[p]
-        shown = ", ".join(seen if len(seen) <= MAX_LISTED else [*list(seen)[:3], "…"])
-        out.append(
-            f"# {p:30} {n:>8,}  {' or '.join(stats.kinds[p])}{': ' + shown[:90] if shown else ''}"
-        )
-    return [*out, ""]
 
 
 def _sizes(stats: FieldStatistics, model: Model | None) -> list[str]:
@@ -218,15 +201,6 @@ def _single_processes(stats: FieldStatistics, model: Model | None) -> dict[str, 
 
 def _format_list(words: Collection[str]) -> str:
     return "[" + ", ".join(f"'{w}'" for w in words) + "]"
-
-
-def _order(stats: FieldStatistics) -> list[str]:
-    by = (
-        ['by = "clock"', f'clock = "{stats.clock}"']
-        if stats.clock
-        else ['by = "file"  # or "clock", "pairs", "time"']
-    )
-    return ["[order]", *by, *([f'node = "{stats.node}"'] if stats.node else []), ""]
 
 
 def _after_section(stats: FieldStatistics, model: Model | None) -> list[str]:
@@ -391,7 +365,7 @@ def _message_sections(
     """A section for each kind of message, with fields of similar names."""
     out = []
     for word, name in hits.items():
-        out += ["", f"[message.{name}]", f"when = {_quote(f'{kind} == {json_text(word)}')}"]
+        out += ["", f"[message.{name}]", f"when = {quote(f'{kind} == {json_text(word)}')}"]
         have = dict.fromkeys(k for m in messages if m.get(str(kind)) == word for k in m)
         for n, _ in model.messages[name].payload.fields:
             close = next((k for k in have if normalize(k) == normalize(n)), None)
@@ -402,12 +376,6 @@ def _message_sections(
 
 def _field_guess(name: str, field: str | None) -> str:
     return f'{name} = "{field}"  # ?' if field else f'# {name} = "…"'
-
-
-def _quote(text: str) -> str:
-    if '"' not in text:
-        return f'"{text}"'
-    return f"'{text}'" if "'" not in text else json_text(text)
 
 
 def _receive_section(stats: FieldStatistics, model: Model) -> list[str]:

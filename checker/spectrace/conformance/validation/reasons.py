@@ -20,6 +20,7 @@ from spectrace.models.machine import Action, ModelError, TooManyOpenValues, Type
 # The kinds of notes, in the order in which their reasons are shown.
 RANK: tuple[str, ...] = ("foreign", "property", "after", "sent", "twice", "fault", "blocked")
 RANK += ("astray", "received", "before", "late", "early")
+MAX_LINES = 14
 
 
 class Reasons(ABC):
@@ -37,9 +38,9 @@ class Reasons(ABC):
     @abstractmethod
     def _label(self, call: ActionCall, args: dict[str, Value]) -> str: ...
 
-    @abstractmethod
     def _operands(self, comparison: StateComparison, n: RejectionNote) -> str:
         """What follows "is false" for a condition."""
+        return ""
 
     @abstractmethod
     def steps(
@@ -60,14 +61,14 @@ class Reasons(ABC):
         return False
 
     def describe(self, notes: list[RejectionNote], limit: int) -> list[str]:
-        """At most `limit` distinct reasons, best first."""
+        """At most `limit` distinct reasons, best first. Some have several lines."""
         reasons: dict[str, None] = {}
         for n in sorted(notes, key=lambda n: RANK.index(n.kind)):
             with suppress(UsageError, TooManyOpenValues):
                 reasons |= dict.fromkeys(self._describe_note(n))
             if len(reasons) >= limit:
                 break
-        return list(reasons)[:limit]
+        return [line for reason in list(reasons)[:limit] for line in reason.split("\n")][:MAX_LINES]
 
     def list_differences(self, notes: list[RejectionNote], limit: int) -> list[dict[str, Any]]:
         """The values in which spec and log differ, as data."""
@@ -99,6 +100,8 @@ class Reasons(ABC):
                 yield f"{what}, though other lines have valid values{hint}"
             case "late":
                 yield "it gives the initial state, but steps have been taken already"
+                if self.event.node is None:
+                    yield "if it is that of one node, name the field as `node` in [order]"
 
     def _describe_difference(self, n: RejectionNote) -> str:
         comparison, want, got = n.what

@@ -72,6 +72,11 @@ class EventRule:
     is_initial: bool = False  # it describes the initial state
     seen: int = 0  # how many events it has explained
 
+    @cached_property
+    def last_calls(self) -> set[ActionCall]:
+        """Those after which no further step of the event can come."""
+        return {call for call in calls_in(plan[-1:] for plan in self.plans) if not call.repeats}
+
     @property
     def title(self) -> str:
         return self.rule.name or " or ".join(_as_list(self.rule.do)) or self.rule.when
@@ -162,6 +167,7 @@ class BindingRules:
         self.kinds = [self._kind(r) for r in binding.event]
         if binding.receive.when != "false":
             self.kinds.append(self._kind(EventSection("receive", binding.receive.when, "receive")))
+        self._declared = tuple(self.kinds)
         self.silent_rules = [self._silent_rule(s) for s in binding.silent]
         self.unlogged = self._compile_unlogged(binding.unlogged) if binding.unlogged.do else None
         logged = [p for k in self.kinds for p in k.plans] + [q.plan for q in self.silent_rules]
@@ -258,7 +264,7 @@ class BindingRules:
             if when(e.data):
                 self.ignored[text] += len(e.lines)
                 return None
-        for k in self.kinds:
+        for k in self._declared:
             if k.when(e.data):
                 return k
         return self._find_other_rule(e)
@@ -303,6 +309,7 @@ class BindingRules:
         out: list[tuple[StateComparison, Value]] = []
         for comparison in comparisons:
             if not comparison.expr.names <= env.keys():
+                self._warn_of_null(e, comparison.expr.names, comparison.text)
                 continue
             if comparison.want is None or comparison.read is None:
                 out.append((comparison, self.phrase_reader.true))
@@ -313,6 +320,13 @@ class BindingRules:
             elif comparison.as_before:
                 out.append((comparison, MISSING))
         return out
+
+    def _warn_of_null(self, e: LogEvent, names: Iterable[str], skipped: str) -> None:
+        """A name whose field is null is missing. For `self`, that stands for a single process."""
+        for name in names:
+            bound = self.phrase_reader.names[name]
+            if name != "self" and not bound.is_optional and bound.want(e.data) is None:
+                self.reader.warn(e.data, f"`{skipped}` is not compared", f"`{bound.text}` is null")
 
     def arguments(self, o: DecodedEvent, call: ActionCall, i: int) -> dict[str, Value]:
         """The arguments of one step, without those that the event does not give."""
@@ -327,6 +341,8 @@ class BindingRules:
         for name in call.named:
             if name in o.env and name not in out:
                 out[name] = o.env[name]
+            elif name not in out:
+                self._warn_of_null(o.event, [name], name)
         return out
 
     def read(self, e: LogEvent, t: Type, raw: Any, text: str) -> Value:

@@ -134,10 +134,13 @@ class LogSearch(PlanRunner):
         if e.clock_error or e.conflict:
             self._note("early", frontier[0])
             return None
-        if kind.is_initial:
-            first_steps = self.acted.values() if e.node is None else [self.acted.get(e.node, e.seq)]
-            decoded.late = any(position < e.seq for position in first_steps)
+        decoded.late = kind.is_initial and self.is_late(e)
         return decoded
+
+    def is_late(self, e: LogEvent) -> bool:
+        """Has the node of the event, or any if it names none, taken a step before it?"""
+        first_steps = self.acted.values() if e.node is None else [self.acted.get(e.node, e.seq)]
+        return any(position < e.seq for position in first_steps)
 
     def finish(self, frontier: list[Config]) -> list[Config]:
         """The configurations in which all events have happened."""

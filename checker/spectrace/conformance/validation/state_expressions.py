@@ -15,7 +15,7 @@ from spectrace.base.fast_dataclass import dataclass
 from spectrace.conformance.events.binding import Binding
 from spectrace.conformance.events.event import LogEvent
 from spectrace.conformance.events.expressions import MISSING, FieldCompiler, Getter
-from spectrace.conformance.events.values import Decoder, FieldReader
+from spectrace.conformance.events.values import FieldDecoder, FieldReader
 from spectrace.models.machine import Expression, State, Type, Value
 
 Setter = Callable[[State, dict[str, Value], Value], State]  # takes the names and the new value
@@ -31,7 +31,6 @@ class BoundName:
     type: Type
     want: Getter
     text: str
-
     is_optional: bool = False  # null is a value, and not a missing one
 
 
@@ -40,7 +39,7 @@ class StateExpressionReader(ABC):
 
     true: Value = True  # the value of a condition that holds
 
-    def __init__(self, binding: Binding, reader: FieldCompiler, decoder: Decoder) -> None:
+    def __init__(self, binding: Binding, reader: FieldCompiler, decoder: FieldDecoder) -> None:
         self.binding = binding
         self.decoder = decoder
         self.names = {n: self._name(n, text, reader) for n, text in binding.names.items()}

@@ -131,7 +131,7 @@ class Validation(ABC):
         """
         return {}
 
-    def list_scope(self) -> list[str]:
+    def list_scope(self, result: LogResult) -> list[str]:
         """What a report must say about the model that was used."""
         return []
 

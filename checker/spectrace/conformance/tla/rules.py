@@ -1,0 +1,192 @@
+"""Compiles a binding for TLA+, or reads lines in the default format if it has no [[event]].
+
+In that format, `{"ev": "Pay", "node": "a", "amount": 3, "balance": 7}` is a step `Pay(a, 3)` of
+`Pay(n, amount)`, after which `balance`, or else `balance[a]`, is 7.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Hashable, Iterable
+from itertools import chain
+from typing import Any
+
+from spectrace.base.arguments import suggest_name
+from spectrace.base.errors import UsageError
+from spectrace.conformance.events.binding import Binding, EventSection
+from spectrace.conformance.events.event import LogEvent
+from spectrace.conformance.events.expressions import MISSING, FieldCompiler
+from spectrace.conformance.events.values import FieldDecoder
+from spectrace.conformance.validation.plans import ActionCall, PlanItem, PlanParser
+from spectrace.conformance.validation.rules import (
+    BindingRules,
+    DecodedEvent,
+    EventRule,
+    InitialSetting,
+    StateComparison,
+)
+from spectrace.conformance.validation.state_expressions import (
+    BoundName,
+    Setter,
+    StateExpressionReader,
+)
+from spectrace.models.machine import Action, Expression, Type, Value
+from spectrace.models.tla_named import NamedTlaMachine
+from spectrace.report.units import truncate
+from spectrace.tla.semantics.values import TRUE
+
+NODE = "node"
+INITIAL = "Init"  # the `ev` of a line that describes the initial state
+TYPED_NAME = re.compile(r"([^'\"]+?)(?<![=!<>])=(?!=)(.+)", re.S)  # `SET = FIELD`
+
+
+class TlaDecoder(FieldDecoder):
+    def __init__(self, machine: NamedTlaMachine) -> None:
+        super().__init__()
+        self.machine = machine
+
+    def read(self, t: Type, given: Any) -> Value:
+        return self.machine.read(t, _omit_missing(given))
+
+
+def _omit_missing(given: Any) -> Any:
+    """A binding may build an object or a list from fields that a line lacks."""
+    if type(given) is dict:
+        return {key: _omit_missing(x) for key, x in given.items() if x is not MISSING}
+    if type(given) in (list, tuple):
+        return [... if x is MISSING else _omit_missing(x) for x in given]
+    return given
+
+
+class TlaExpressionReader(StateExpressionReader):
+    true = TRUE
+
+    def __init__(self, machine: NamedTlaMachine, binding: Binding, reader: FieldCompiler) -> None:
+        self.machine = machine
+        self._compiled: dict[tuple[str, ...], Expression] = {}
+        super().__init__(binding, reader, TlaDecoder(machine))
+
+    def _name(self, name: str, text: str, reader: FieldCompiler) -> BoundName:
+        if name in self.machine.variables:
+            raise self.binding.error(
+                f"`{name}` of [names] would hide the variable", name, "rename it"
+            )
+        typed = TYPED_NAME.fullmatch(text)
+        domain = self.expr(typed[1].strip()) if typed else None
+        field = typed[2].strip() if typed else text
+        is_optional = bool(self.machine.reader.list_meanings(None))
+        return BoundName(
+            domain, reader.read_value(field, text, only_warns=True), field, is_optional
+        )
+
+    def _compile(self, text: str, parameters: Iterable[str]) -> Expression:
+        key = text, *parameters
+        if key not in self._compiled:
+            names = dict.fromkeys([*self.binding.names, *parameters])
+            self._compiled[key] = self.machine.compile(text, names, self.binding.definitions)
+        return self._compiled[key]
+
+    def reads_next(self, expression: Expression) -> bool:
+        return self.machine.reads_next(expression)
+
+    def setter(self, path: Expression, text: str) -> Setter:
+        return lambda state, env, value: self.machine.assign(state, path, env, value)
+
+
+class TlaRules(BindingRules):
+    def _setting(self, lhs: str, rhs: Any) -> InitialSetting:
+        setting = super()._setting(lhs, rhs)
+        if isinstance(rhs, dict):
+            if list(rhs) != ["spec"] or not isinstance(rhs["spec"], str):
+                raise self.binding.error(f'`{lhs}` is a field, or {{ spec = "EXPR" }}', lhs)
+            setting.value = self.phrase_reader.expr(rhs["spec"])
+        return setting
+
+
+class DefaultRules(BindingRules):
+    """Makes a rule for each action and set of fields that occurs."""
+
+    def __init__(self, planner: PlanParser) -> None:
+        super().__init__(planner)
+        self._get_name = self.reader.field("ev")
+        self._get_node = self.reader.field(NODE)
+        actions = chain.from_iterable(self.machine.named_actions.values())
+        self._meaningful = frozenset(self.machine.variables).union(*(a.types for a in actions))
+        self._rules: dict[Hashable, tuple[EventRule, set[str], set[str]]] = {}
+        self._variables: dict[tuple[str, bool], StateComparison] = {}
+        self.unlogged_only = set()
+
+    def _find_other_rule(self, e: LogEvent) -> EventRule:
+        name = self._get_name(e.data)
+        if not isinstance(name, str):
+            raise UsageError(
+                f"{e.place}: this line has no `ev` with the name of an action",
+                "other lines need a binding; `spectrace new --binding LOG --spec SPEC` drafts one",
+            )
+        has_node = (
+            self._get_node(e.data) not in (None, MISSING) and NODE not in self.machine.variables
+        )
+        fields = self._meaningful.intersection(e.data)
+        key = name, has_node, fields
+        if key not in self._rules:
+            self._rules[key] = *self._make_rule(e, name, has_node), set()
+        rule, _, seen = self._rules[key]
+        seen.update(e.data)
+        return rule
+
+    def _make_rule(self, e: LogEvent, name: str, has_node: bool) -> tuple[EventRule, set[str]]:
+        """The rule for lines like this one, and the fields that it reads."""
+        known = self.machine.named_actions
+        if name not in known and name != INITIAL:
+            hint = suggest_name(name, known) or truncate(f"it has {', '.join(known)}", 400)
+            raise UsageError(
+                f"{e.place}: {self.machine.name} has no action `{truncate(name, 60)}`", hint
+            )
+        fields = {*e.data, *self.binding.fields} - {"ev"}
+        calls = tuple(self._make_call(action, fields, has_node) for action in known.get(name, ()))
+        variables = [variable for variable in self.machine.variables if variable in fields]
+        rule = self._kind(EventSection(name))
+        rule.after += [self._compare_variable(variable, has_node) for variable in variables]
+        rule.plans = [[PlanItem(calls)] if calls else []]
+        rule.is_initial = not calls
+        self.kinds.append(rule)
+        read = {"ev", *variables, *(text for call in calls for _, _, text in call.args.values())}
+        return rule, read | {NODE} if variables else read
+
+    def _make_call(self, action: Action, fields: set[str], has_node: bool) -> ActionCall:
+        given = {name: name for name in action.types if name in fields}
+        if has_node and action.parameters and NODE not in given:
+            given.setdefault(action.parameters[0], NODE)
+        args = {name: (None, self.reader.field(field), field) for name, field in given.items()}
+        return ActionCall(
+            action, args, tuple(name for name in action.types if name in self.binding.names)
+        )
+
+    def _compare_variable(self, name: str, has_node: bool) -> StateComparison:
+        def compare(text: str) -> StateComparison:
+            expression = self.phrase_reader.expr(text, [NODE])
+            read = self.decoder.field_reader(None, name)
+            return StateComparison(text, expression, name, self.reader.field(name), read=read)
+
+        if (name, has_node) not in self._variables:
+            whole = self._variables[name, has_node] = compare(name)
+            whole.otherwise = compare(f"{name}[{NODE}]") if has_node else None
+        return self._variables[name, has_node]
+
+    def decode(self, e: LogEvent, kind: EventRule) -> DecodedEvent:
+        decoded = super().decode(e, kind)
+        if kind.after and (node := self._get_node(e.data)) not in (None, MISSING):
+            decoded.env.setdefault(NODE, self.read(e, None, node, NODE))
+        return decoded
+
+    def list_unread(self, fields: Iterable[str]) -> list[str]:
+        """A field that only some actions read is named with the others."""
+        unread: dict[str, dict[str, None]] = {}
+        for rule, read, seen in self._rules.values():
+            for field in [*super().list_unread(seen - read), *(seen - read) & {NODE}]:
+                unread.setdefault(field, {})[rule.title] = None
+        read = set().union(*(read for _, read, _ in self._rules.values()))
+        return [
+            f"{field} of {'/'.join(unread[field])}" if field in read else field
+            for field in sorted(unread)
+        ]

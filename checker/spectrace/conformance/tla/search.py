@@ -1,0 +1,192 @@
+"""The search in a TLA+ module, and its reasons for a rejection."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from contextlib import suppress
+from dataclasses import replace
+from functools import cached_property
+from itertools import islice
+from typing import Any
+
+from spectrace.base.errors import UsageError
+from spectrace.conformance.events.event import LogEvent
+from spectrace.conformance.events.expressions import MISSING, Fields
+from spectrace.conformance.events.order import Ordering
+from spectrace.conformance.validation.configs import Attempt, Config, EventProgress, RejectionNote
+from spectrace.conformance.validation.plan_runner import TooManyInstances, describe_error
+from spectrace.conformance.validation.plans import ActionCall
+from spectrace.conformance.validation.reasons import Reasons
+from spectrace.conformance.validation.rules import BindingRules, DecodedEvent, StateComparison
+from spectrace.conformance.validation.search import LogSearch
+from spectrace.models.machine import (
+    Action,
+    Expression,
+    ModelError,
+    State,
+    TooManyOpenValues,
+    Type,
+    Value,
+    Violation,
+)
+from spectrace.models.plain.reader import UnreadableValue
+from spectrace.models.tla_named import NamedTlaMachine
+from spectrace.models.tla_plain import Pattern
+from spectrace.models.tla_presenter import TlaPresenter
+from spectrace.report.units import truncate
+from spectrace.tla.semantics.operands import as_mapping
+from spectrace.tla.semantics.values import Function
+
+MAX_ENABLED = 3  # steps of each action that a diagnosis tries
+
+Expected = list[tuple[Expression, dict[str, Value], Value]]
+
+
+class TlaSearch(LogSearch):
+    machine: NamedTlaMachine
+
+    def __init__(self, rules: BindingRules, order: Ordering, thorough: bool) -> None:
+        super().__init__(rules, order, thorough)
+        # the lines, by place, whose `set` is already part of the initial states
+        self.applied: dict[str, Fields] = {}
+        self.error = ""  # the first evaluation error
+
+    def assign(self, state: State, decoded: DecodedEvent) -> State:
+        event = decoded.event
+        try:
+            return (
+                state
+                if self.applied.get(event.place) == event.data
+                else super().assign(state, decoded)
+            )
+        except ModelError as error:
+            raise UsageError(f"{event.place}: `set` fails: {error.message}") from None
+        except UnreadableValue as error:
+            raise UsageError(f"{event.place}: `set` fails: {error}") from None
+
+    def _run_call(
+        self, attempt: Attempt, progress: EventProgress, call: ActionCall, args: dict[str, Value]
+    ) -> Iterator[EventProgress]:
+        decoded = attempt.decoded
+        selection: dict[str, Any] = {}
+        if call.where:
+            names = call.where.names.difference(call.action.parameters)
+            self.rules.require_names(decoded.event, names, decoded.env)
+            selection["where"] = call.where, {name: decoded.env[name] for name in names}
+        if decoded.after and call in decoded.kind.last_calls:
+            selection["expected"] = self.list_expected(progress.state, decoded, decoded.after)
+        try:
+            steps = self.machine.steps(progress.state, call.action, args, **selection)
+        except TooManyOpenValues as error:
+            hint = f"log it as `{error.name}`, or give it in the binding"
+            raise TooManyInstances(f"{decoded.event.place}: {error}", hint) from None
+        return self._take(attempt.config, progress, call, steps, (args, selection))
+
+    def list_expected(
+        self, state: State, decoded: DecodedEvent, wanted: list[tuple[StateComparison, Value]]
+    ) -> Expected:
+        """Logged values that can resolve a wide choice, such as `x' \\in Nat`."""
+        expected = []
+        for comparison, want in wanted:
+            if comparison.want and want is not MISSING and not comparison.reads_next:
+                meant = find_meant(comparison, want, state.get(comparison.text))
+                if meant:
+                    expected.append((meant.expr, decoded.env, want))
+        return expected
+
+    def _note_error(self, error: ModelError) -> None:
+        """An error may have hidden further steps of the action, so no rejection is certain."""
+        self.statistics.cut = describe_error(error)
+        self.error = self.error or self.statistics.cut
+
+    def _note_order_sensitivity(self) -> None:
+        """All orders are tried anyway."""
+
+
+def find_meant(comparison: StateComparison, want: Pattern, value: Value) -> StateComparison | None:
+    """Is a field of the default format the variable with this value, or the node's entry of it?
+
+    None if the shapes of the values do not tell.
+    """
+    if comparison.otherwise is None or not isinstance(value, Function | tuple):
+        return comparison
+    return None if isinstance(want.plain, list | dict) else comparison.otherwise
+
+
+class TlaReasons(Reasons):
+    max_states = 200
+
+    def __init__(self, search: LogSearch, event: LogEvent, presenter: TlaPresenter) -> None:
+        super().__init__(search, event)
+        self.presenter = presenter
+
+    @cached_property
+    def _env(self) -> dict[str, Value]:
+        rules = self.search.rules
+        kind = rules.kind(self.event)
+        assert kind
+        return rules.decode(self.event, kind).env
+
+    def value(self, v: Value, t: Type = None) -> str:
+        return truncate(self.presenter.format_value(v), 160)
+
+    def _label(self, call: ActionCall, args: dict[str, Value]) -> str:
+        inside = ", ".join(f"{name} = {self.value(value)}" for name, value in args.items())
+        return call.action.name + (f"({inside})" if inside else "")
+
+    def _describe_note(self, n: RejectionNote) -> Iterator[str]:
+        if lines := [*super()._describe_note(n), *self._explain(n)]:
+            yield "\n".join(lines)
+
+    def _explain(self, n: RejectionNote) -> Iterator[str]:
+        explain_false = self.presenter.explain_false
+        match n.kind, n.what:
+            case "blocked", (args, selection) if n.call and n.state:
+                yield from self.presenter.explain_disabled(
+                    n.state, n.call.action, args, **selection
+                )
+            case "property", (Violation(prop, None), before) if n.state:
+                is_step = prop.kind == "step"
+                yield from explain_false(prop, before if is_step else n.state, n.state)
+            case "before" | "after", (StateComparison(want=None) as condition, _, _) if n.state:
+                state = n.config.state if condition.reads_next else n.state
+                yield from explain_false(condition.expr, state, n.state, self._env)
+
+    def _resolve(self, n: RejectionNote) -> RejectionNote:
+        """The note about the node's entry of a variable, if the field seems to be that."""
+        comparison, want, got = n.what
+        entry = comparison.otherwise
+        if entry and n.state:
+            with suppress(ModelError):
+                value = entry.expr.evaluate(n.state, None, self._env)
+                is_whole = want.reader.align(want.plain, as_mapping(got)) and isinstance(
+                    want.plain, dict
+                )
+                has_parts = isinstance(value, Function | tuple | frozenset)
+                if find_meant(comparison, want, got) is entry or (has_parts and not is_whole):
+                    return replace(n, what=(entry, want, value))
+        return n
+
+    def _record_difference(self, n: RejectionNote) -> dict[str, Any] | None:
+        return super()._record_difference(self._resolve(n))
+
+    def _contrast(self, comparison: StateComparison, n: RejectionNote) -> str:
+        comparison, want, got = self._resolve(n).what
+        difference = self.presenter.explain_difference(comparison.text, want, got)
+        return f"{n.kind} the step {difference} (`{comparison.field}`)"
+
+    def steps(
+        self, config: Config, e: LogEvent, actions: Iterable[Action]
+    ) -> Iterator[tuple[str, Config]]:
+        """Those whose first argument is the event's node come first."""
+        machine = self.search.machine
+        own = [a for a in actions if a.parameters and e.node is not None]
+        tries = [(action, {action.parameters[0]: machine.read(None, e.node)}) for action in own]
+        labels = set()
+        for action, arguments in [*tries, *((action, {}) for action in actions)]:
+            with suppress(TooManyOpenValues):
+                for step in islice(machine.steps(config.state, action, arguments), MAX_ENABLED):
+                    label = self.presenter.label(config.state, step)
+                    if step.state and step.state != config.state and label not in labels:
+                        labels.add(label)
+                        yield label, replace(config, state=step.state)

@@ -1,0 +1,294 @@
+"""`validate`, `mutate` and `new --binding` for TLA+ and PlusCal."""
+
+import json
+import random
+from itertools import permutations
+from pathlib import Path
+
+import pytest
+
+import spectrace
+from spectrace.base.errors import UsageError
+from spectrace.cli import run
+
+BANK = r"""---- MODULE Bank ----
+EXTENDS Integers
+CONSTANTS Node, Nil
+VARIABLES cash, wires, last
+Init == cash = [n \in Node |-> 2] /\ wires = {} /\ last = Nil
+Send(i, to, k) ==
+  /\ cash[i] >= k
+  /\ cash' = [cash EXCEPT ![i] = @ - k]
+  /\ wires' = wires \cup {[to |-> to, k |-> k]}
+  /\ last' = i
+Take(w) == cash' = [cash EXCEPT ![w.to] = @ + w.k] /\ wires' = wires \ {w} /\ last' = Nil
+Earn(i) == cash' = [cash EXCEPT ![i] = @ + 1] /\ UNCHANGED <<wires, last>>
+Work(i) == Earn(i) \/ \E to \in Node, k \in 1..2 : Send(i, to, k)
+Next == (\E i \in Node : Work(i)) \/ \E w \in wires : Take(w)
+Modest == \A n \in Node : cash[n] < 5
+Bound == wires = {}
+====
+"""
+CONFIG = "CONSTANTS Node = {a, b} Nil = Nil INIT Init NEXT Next INVARIANT Modest CONSTRAINT Bound"
+EARN = {"ev": "Earn", "node": "a"}
+SEND = {"ev": "Send", "node": "a", "to": "b", "k": 2}
+
+
+@pytest.fixture(autouse=True)
+def bank(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    Path("Bank.tla").write_text(BANK)
+    Path("Bank.cfg").write_text(CONFIG)
+
+
+def write(lines, name="log.ndjson"):
+    Path(name).write_text("".join(json.dumps(line) + "\n" for line in lines))
+    return name
+
+
+def validate(lines, binding="", spec="Bank.tla", **options):
+    Path("b.toml").write_text(binding)
+    return spectrace.validate(spec, write(lines), "b.toml" if binding else None, **options)
+
+
+def module(body, config="INIT Init NEXT Next"):
+    Path("M.tla").write_text(f"---- MODULE M ----\nEXTENDS Integers, TLC\n{body}\n====\n")
+    Path("M.cfg").write_text(config)
+    return "M.tla"
+
+
+def text_of(result):
+    return "\n".join(result.lines())
+
+
+# The same bank in Python: a state is the cash of a and b, and the wires.
+
+START = (2, 2), frozenset()
+
+
+def list_steps(state):
+    """Each step as a full line, with the state after it."""
+    cash, wires = state
+    for n, node in enumerate("ab"):
+        steps = [({"ev": "Earn"}, 1, wires)]
+        for to, k in [(to, k) for to in "ab" for k in (1, 2) if k <= cash[n]]:
+            steps.append(({"ev": "Send", "to": to, "k": k}, -k, wires | {(to, k)}))
+        for to, k in sorted(wire for wire in wires if wire[0] == node):
+            steps.append(({"ev": "Take", "w": {"to": to, "k": k}}, k, wires - {(to, k)}))
+        for line, gain, left in steps:
+            after = tuple(x + gain * (i == n) for i, x in enumerate(cash))
+            if max(after) < 5:
+                own = {} if "w" in line else {"node": node}
+                yield line | own | {"cash": dict(zip("ab", after, strict=True))}, (after, left)
+
+
+def is_behaviour(lines, has_silent_takes):
+    states = {START}
+    for line in lines:
+        if has_silent_takes:
+            states |= {t for s in states for full, t in list_steps(s) if "w" in full}
+        states = {t for s in states for full, t in list_steps(s) if line.items() <= full.items()}
+    return bool(states)
+
+
+@pytest.mark.parametrize("has_silent_takes", [False, True])
+@pytest.mark.parametrize("has_clocks", [False, True])
+def test_random_logs_agree_with_a_model_in_python(has_silent_takes, has_clocks):
+    binding = '[[silent]]\ndo = "Take"\n' * has_silent_takes
+    binding += '[order]\nby = "clock"\nnode = "thread"\n' * has_clocks
+    verdicts = set()
+    for seed in range(15):
+        rng = random.Random(seed)
+        state, lines = START, []
+        for _ in range(6):
+            line, state = rng.choice(list(list_steps(state)))
+            lines.append({k: v for k, v in line.items() if k == "ev" or rng.random() < 0.7})
+        del lines[rng.randrange(6)]
+        lines.insert(rng.randrange(5), lines.pop(rng.randrange(5)))
+        threads = [rng.choice("pq") if has_clocks else "p" for _ in lines]
+        by_thread = sorted(range(5), key=threads.__getitem__)
+        orders = [
+            o for o in permutations(range(5)) if sorted(o, key=threads.__getitem__) == by_thread
+        ]
+        is_valid = any(
+            is_behaviour([lines[i] for i in order], has_silent_takes) for order in orders
+        )
+        for i, thread in enumerate(threads):
+            lines[i] |= {"thread": thread, "vc": {thread: threads[: i + 1].count(thread)}}
+        result = validate(lines, binding)
+        assert result.verdict == ("accept" if is_valid else "reject"), seed
+        assert is_valid or (result.diagnosis.reasons and len(result.lines()) < 40), seed
+        verdicts.add(is_valid)
+    assert verdicts == {True, False}
+
+
+def test_an_acceptance_states_its_scope():
+    result = validate([SEND | {"csh": 0}, EARN | {"k": 1}, {"ev": "Work"}, {"ev": "Next"}])
+    assert result.verdict == "accept"
+    assert result.data()["scope"] == [
+        "properties checked: Modest",
+        "bounds of the configuration are ignored: Bound",
+        "fields that nothing reads: csh, k of Earn",
+    ]
+    assert validate([SEND]).never_taken == ["Earn", "Take"]
+
+
+@pytest.mark.parametrize(
+    ("lines", "shown"),
+    [
+        ([SEND, SEND], ["Bank.tla:7", "cash[i] >= k"]),
+        ([EARN | {"cash": 4}], ["`cash[node]` is 3 in the spec, but 4 in the log"]),
+        ([EARN | {"cash": {"a": 3, "b": 1}}], ["`cash[b]` is 2 in the spec, but 1 in the log"]),
+        ([EARN] * 3, ["Modest", "cash[n] = 5"]),
+        ([SEND | {"k": 0}], ["1..2"]),
+        ([SEND, {"ev": "Take", "w": {"k": 1}}], ["wires"]),
+        ([SEND | {"last": None}], ["`last` is a"]),
+        ([{"ev": "Init", "last": "a"}], ["`last` is Nil"]),
+        ([EARN, {"ev": "Init"}], ["steps have been taken"]),
+    ],
+)
+def test_a_rejection_says_why(lines, shown):
+    result = validate(lines)
+    assert result.place == f"log.ndjson:{len(lines)}"
+    assert [text for text in shown if text not in "\n".join(result.diagnosis.reasons)] == []
+    assert result.place in result.draw()
+
+
+RULES = """
+definitions = "Gain == cash'[i] - cash[i]"
+order.node = "who"
+sizes.Node = { from = "who" }
+names = { i = "who", got = "got", half = "half" }
+values.all.nobody = "Nil"
+after = { "cash[i]" = { update = "has" }, last = "last" }
+[[event]]
+when = "has(half)"
+set = { "cash[i]" = { spec = "2 * half" } }
+[[event]]
+when = "has(to)"
+do = "Earn*; Send(to = to, k = k)"
+[[event]]
+when = "has(got)"
+do = "Take; Take?"
+where = "w.to = i"
+require = ["Gain = got"]
+observe = "before"
+[[event]]
+do = "Take"
+args = { w = "{'to': who, 'k': k}" }
+"""
+RUN = [
+    {"who": "x", "to": "y", "k": 1},
+    {"who": "x", "to": "y", "k": 2, "has": 0, "last": "x"},
+    {"who": "y", "half": 0, "has": 0},
+    {"who": "y", "got": 3, "has": 0},
+    {"who": "y", "to": "x", "has": 1, "k": 2},
+    {"who": "x", "has": 2, "last": "nobody"},
+]
+
+
+@pytest.mark.parametrize(
+    ("at", "change"),
+    [
+        (1, {"last": None}),
+        (2, {"who": "x"}),
+        (3, {"got": 4}),
+        (3, {"has": 3}),
+        (3, {"who": "x", "got": 0}),
+        (5, {"k": 1}),
+    ],
+)
+def test_each_part_of_a_binding_is_checked(at, change):
+    assert validate(RUN, RULES).verdict == "accept"
+    changed = [*RUN[:at], RUN[at] | change, *RUN[at + 1 :]]
+    assert validate(changed, RULES).place == f"log.ndjson:{at + 1}"
+
+
+def test_a_killed_process_may_not_log_its_last_step():
+    binding = '[names]\ni = "node"\n[unlogged]\nwhen = "has(up)"\ndo = "Earn"'
+    verdicts = [validate([SEND | {"up": 1, "cash": n}], binding).verdict for n in range(3)]
+    assert verdicts == ["accept", "accept", "reject"]
+
+
+def test_a_field_may_be_called_i():
+    assert validate([{"i": "b"}], '[[event]]\ndo = "Earn(i = i)"').verdict == "accept"
+
+
+def test_names_from_the_log_stay_model_values():
+    body = r"CONSTANTS S, Boss VARIABLE x Init == x = 0 Next == \E s \in S : s = Boss /\ x' = s"
+    spec = module(body, "CONSTANT Boss = n1 INIT Init NEXT Next")
+    assert validate([{"ev": "Next", "x": "n1"}], 'sizes.S.from = "x"', spec).verdict == "accept"
+
+
+def test_the_logs_of_several_nodes_are_ordered_by_their_clocks():
+    take = {"ev": "Take", "node": "b", "w": {"to": "b"}, "vc": {"a": 1, "b": 1}}
+    logs = [write([take], "b.ndjson"), write([SEND | {"vc": {"a": 1}}], "a.ndjson")]
+    assert spectrace.validate("Bank.tla", logs).verdict == "accept"
+    with pytest.raises(UsageError, match="order of the logs is unknown"):
+        spectrace.validate("Bank.tla", [logs[0], write([SEND])])
+
+
+def test_logged_values_resolve_infinite_choices():
+    spec = module(r"VARIABLE x Init == x \in Nat Next == \E v \in Nat : v > x /\ x' = v")
+    lines = [{"ev": "Init", "x": 70}, {"ev": "Next", "x": 90}, {"ev": "Next", "v": 91}]
+    assert validate(lines, spec=spec).verdict == "accept"
+    assert validate([*lines, lines[1]], spec=spec).verdict == "reject"
+    with pytest.raises(UsageError, match="ndjson:4"):
+        validate([*lines, {"ev": "Next"}], spec=spec)
+    with pytest.raises(UsageError, match="initial state"):
+        validate(lines[1:], spec=spec)
+
+
+@pytest.mark.parametrize(
+    ("step", "invariant"), [("<<1>>[x]", "x < 9"), ("1", r"1 \div (1 - x) > 0")]
+)
+def test_an_evaluation_error_is_no_verdict(step, invariant):
+    body = f"VARIABLE x Init == x = 0 Next == x' = {step} Inv == {invariant}"
+    result = validate([{"ev": "Next"}], spec=module(body, "INIT Init NEXT Next INVARIANT Inv"))
+    assert result.verdict == "inconclusive" and "M.tla:3" in text_of(result)
+
+
+def test_labels_of_pluscal_are_events():
+    body = r"""(* --algorithm M { variable lock = 0; process (P \in 1..2) {
+        enter: await lock = 0; lock := self;
+        leave: lock := 0; goto enter } } *)"""
+    spec = module(body, "SPECIFICATION Spec")
+    lines = [{"ev": "enter", "node": 2, "pc": "leave"}, {"ev": "P"}, {"ev": "enter", "lock": 1}]
+    assert validate(lines, spec=spec).verdict == "accept"
+    assert "M.tla:4" in validate([*lines, lines[0]], spec=spec).diagnosis.reasons[0]
+
+
+@pytest.mark.parametrize(
+    ("line", "binding", "error"),
+    [
+        ({"ev": "Ern"}, "", "ndjson:1: Bank has no action `Ern`"),
+        ({"ev": ["Earn"]}, "", "no `ev`"),
+        (EARN, 'per = "Node"', "`per` does not work for TLA"),
+        (EARN, '\n[send]\neach = "sent"', "b.toml:2: `send` does not work for TLA"),
+        (EARN, '[values.Node]\nx = "a"', "no types"),
+        (EARN, 'skip = ["Modst"]', "no property `Modst`"),
+        (EARN, "sizes.Node = 1.5", "whole numbers"),
+        (EARN, 'after.csh = "x"', "b.toml:1: `csh`"),
+        (EARN, 'names.cash = "x"', "would hide"),
+        (EARN, '[before]\n"last\'" = "x"', "has primes"),
+        (EARN, '[[event]]\ndo = "Earn(j = node)"', "no parameter or choice `j`"),
+        (EARN, 'names.p = "peer"\n[[event]]\ndo = "Earn"\nwhere = "i = p"', "has no `peer`"),
+        (EARN, '[[event]]\nset."1 + 1" = "node"', "variable"),
+    ],
+)
+def test_mistakes_are_named(line, binding, error):
+    with pytest.raises(UsageError, match=error):
+        validate([line], binding)
+
+
+def test_the_commands(capsys):
+    log = write([EARN | {"cash": 3}, SEND | {"cash": 1}, EARN | {"cash": 2}])
+    assert run(["validate", "Bank.tla", log, "--coverage"]) == 0
+    assert "never taken" in capsys.readouterr().out
+    assert run(["validate", "Bank.tla", log, "--config", "Bank", "-D", "Node={a}", "--json"]) == 14
+    assert json.loads(capsys.readouterr().out)["diagnosis"]["place"] == f"{log}:2"
+    scores = spectrace.mutate("Bank.tla", log, kinds=["duplicate", "swap"], jobs=1)
+    assert scores.data()["all"]["rejected"] == 5
+    draft = spectrace.new(binding=log, spec="Bank.tla")
+    assert draft.data()["trial"]["verdict"] == "accept"
+    assert validate([EARN | {"cash": 2}], draft.text).verdict == "reject"
