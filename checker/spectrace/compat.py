@@ -66,6 +66,7 @@ SPLIT = {
     "conformance.diagnosis": ["conformance.spec"],
     "conformance.guessing": ["conformance.spec"],
     "conformance.validation": ["conformance.diagnosis", "conformance.guessing", "conformance.spec"],
+    "conformance.watching": ["conformance.spec.keys"],
     "engines.native.codegen": [
         "engines.native.codegen.canonical",
         "engines.native.codegen.llvm",

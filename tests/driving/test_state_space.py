@@ -39,3 +39,30 @@ def test_wrong_states_and_limits():
             space.successors(state)
     with pytest.raises(spectrace.UsageError, match="more than 10 states"):
         space.graph(max_states=10)
+
+
+def test_a_tla_module_has_the_states_that_a_check_counts(tmp_path):
+    module = tmp_path / "Flags.tla"
+    module.write_text(r"""---- MODULE Flags ----
+EXTENDS Naturals
+CONSTANT P
+VARIABLES up, n
+Init == up = [p \in P |-> FALSE] /\ (n = 0 \/ n = 0)
+Raise(p) == ~up[p] /\ up' = [up EXCEPT ![p] = TRUE]
+Lower(p) == up[p] /\ up' = [up EXCEPT ![p] = FALSE]
+Next == (\E p \in P : Raise(p) \/ Lower(p)) /\ n' = n + 1
+Small == n < 4
+====""")
+    module.with_suffix(".cfg").write_text(
+        "CONSTANT P = {a, b} INIT Init NEXT Next CONSTRAINT Small"
+    )
+    space = spectrace.state_space(module)
+    graph = space.graph()
+    assert len(graph.states) == spectrace.check(module).distinct_states == 7
+    assert spectrace.graph(module).edges == graph.edges and len(graph.edges) == 10
+    assert space.initial == [{"up": {"a": False, "b": False}, "n": 0}]
+    steps = space.successors({"up": {"a": True, "b": False}, "n": 1})
+    assert [(s.action, s.chosen) for s in steps] == [("Lower", {"p": "a"}), ("Raise", {"p": "b"})]
+    assert len(space.successors(steps[1].state)) == 2
+    with pytest.raises(spectrace.UsageError, match="does not fit"):
+        space.successors({"up": None, "n": 0})

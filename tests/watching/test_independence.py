@@ -11,7 +11,7 @@ from typing import Any
 import pytest
 
 import spectrace
-from spectrace.conformance.watching.dependence import SharedStateError
+from spectrace.conformance.spec.keys.dependence import SharedStateError
 from spectrace.spec.semantics.initial import initial_states
 from spectrace.spec.semantics.interpreter import (
     EvaluationError,

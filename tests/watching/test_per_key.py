@@ -13,7 +13,7 @@ import pytest
 import spectrace
 from spectrace.cli import run
 from spectrace.conformance.events.binding import parse_binding
-from spectrace.conformance.watching.dependence import SharedStateError
+from spectrace.conformance.spec.keys.dependence import SharedStateError
 from spectrace.spec.semantics.initial import initial_states
 from spectrace.spec.semantics.interpreter import ActionOutcome, successors
 from spectrace.spec.typed.values import Id

@@ -7,12 +7,12 @@ events      lines as events in one order, as a binding or a file of rules descri
 objects     histories of clients against a sequential object: linearizability
 isolation   histories of transactions against an isolation level
 validation  logs against a spec, by a binding
+watching    steps of running code, as they happen
 diagnosis   why a log is rejected
 guessing    a first binding for a log
 mutation    small changes of a log: how many are rejected
 spec        what only `.spec` offers: types, messages, footprints, records of `spectrace run`
 tla         what TLA+ needs: constants from the log, and lines without a binding
-watching    steps of running code, and logs, in one small instance for each key
 api         the library functions and their results
 """
 

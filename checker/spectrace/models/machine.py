@@ -52,6 +52,13 @@ class ModelError(UsageError):
         self.cause = cause
         self.is_limit = is_limit
 
+    def describe(self) -> str:
+        """The error as the reason why a step of the code is rejected or not checked."""
+        what = "the spec has a fault here"
+        if self.is_limit:
+            what = "a value is too large for this program"
+        return f"{what}: {self.message}" + (f" ({self.where})" if self.where else "")
+
 
 class TooManyOpenValues(Exception):
     """The parameter `name` is not given, and has too many values to try them all."""
@@ -147,6 +154,7 @@ class StateMachine(ABC):
     properties: Sequence[Property]
     """Of the kinds "invariant", "lemma", "reachable", "initial" and "step"."""
     reads_level = False
+    """Do its steps or properties depend on the level?"""
 
     # Only searches have these. A real run exceeds the bounds, and may stop anywhere.
     bounds: Sequence[Property] = ()

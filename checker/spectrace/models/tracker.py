@@ -33,15 +33,14 @@ class Tracker(Generic[C]):
     most: int = 1
     """The largest number of candidates so far."""
 
-    def advance(
-        self,
-        candidates: Sequence[C],
-        step: Callable[[C], Iterable[C]],
-        silent: Callable[[C], Iterable[C]] | None = None,
-    ) -> list[C]:
+    def advance(self, candidates: Iterable[C], step: Callable[[C], Iterable[C]]) -> list[C]:
         """The candidates after a reported step. `step` gives the outcomes that fit the report."""
-        starts = self.close(candidates, silent) if silent else candidates
-        return self.distinct([after for start in starts for after in step(start)])
+        found: list[C] = []
+        for candidate in candidates:
+            found += step(candidate)
+            if len(found) > 4 * self.limit:  # all outcomes together may not fit into memory
+                found = self.distinct(found)
+        return self.distinct(found)
 
     def distinct(self, candidates: list[C]) -> list[C]:
         if len(candidates) < 2:  # the key of a large state is costly

@@ -82,7 +82,7 @@ def is_level(term: Term) -> bool:
     return is_get and term.operands[0] is string("level")
 
 
-def _reads_history(effect: Term) -> bool:
+def reads_history(effect: Term) -> bool:
     """May its value depend on more than the state and its level?"""
     name = effect.data.partition("!")[2]
     return not (is_level(effect) or name in OUTPUT_OPERATORS or _writes_file(effect))
@@ -137,7 +137,7 @@ class Inspector:
     def is_repeatable(self) -> bool:
         """Do a state and its level decide everything, and neither chance nor registers?"""
         effects = (term for term in self.walk_terms() if term.kind is Kind.EFFECT)
-        return not any(map(_reads_history, effects))
+        return not any(map(reads_history, effects))
 
     def writes_files(self) -> bool:
         return any(_writes_file(term) for term in self.walk_terms() if term.kind is Kind.EFFECT)

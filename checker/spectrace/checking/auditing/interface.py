@@ -34,6 +34,8 @@ class AuditedModel(NamedTuple):
     """Does the verdict allow this error of a step?"""
     has_lower_limits: bool = False
     """May a value be too large for the interpreter, but not for the engine?"""
+    lists_all_steps: bool = False
+    """Do the steps of one action cost as much as those of all?"""
     check_temporal: Callable[[], bool] | None = None
     """Checks the properties of the whole graph. Returns whether any were decided."""
 

@@ -7,7 +7,8 @@ but the breadth-first search cannot continue.
 from __future__ import annotations
 
 from collections import deque
-from collections.abc import Hashable, Iterator, Sequence
+from collections.abc import Hashable, Iterable, Iterator, Sequence
+from itertools import chain
 from random import Random
 
 from spectrace.base.errors import BindError
@@ -165,13 +166,22 @@ class ReferenceSearch:
 
         That is cheaper than trying all.
         """
-        actions = self.machine.actions
-        for steps in self._list_steps(path, random.sample(actions, len(actions))):
+        for steps in self._shuffle_actions(path, random):
             if changes := [step for step in steps if step.state != path.state]:
                 following = random.choice(changes)
                 if self.check_step(following) and self.check_state(following):
                     return following
         return None
+
+    def _shuffle_actions(self, path: Path, random: Random) -> Iterable[list[Path]]:
+        actions = self.machine.actions
+        if not self.model.lists_all_steps:
+            return self._list_steps(path, random.sample(actions, len(actions)))
+        by_action: dict[Action, list[Path]] = {}
+        for longer in chain(*self._list_steps(path, [None])):
+            assert longer.step
+            by_action.setdefault(longer.step.action, []).append(longer)
+        return random.sample(list(by_action.values()), len(by_action))
 
 
 def _name_end(path: Path) -> str:

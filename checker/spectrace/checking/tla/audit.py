@@ -47,7 +47,13 @@ def audit_model(
     meter = Meter(budget.units(result.transitions * SECONDS_PER_TRANSITION))
     reference = TlaMachine(inspector.evaluator)
     check_temporal = partial(confirm_liveness, inspector.evaluator)
-    model = AuditedModel(reference, True, has_lower_limits=True, check_temporal=check_temporal)
+    model = AuditedModel(
+        reference,
+        inspector.model.check_deadlock,
+        has_lower_limits=True,
+        lists_all_steps=True,
+        check_temporal=check_temporal,
+    )
     engine = TlaEngine(exploration, inspector, reference, meter)
     with rehearse(reference.evaluator):
         return make_audit(model, engine, result, meter).run(exploration.end, limits.max_memory)

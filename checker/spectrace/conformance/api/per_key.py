@@ -12,11 +12,10 @@ from spectrace.conformance.api.validation_results import LogReport
 from spectrace.conformance.diagnosis.diagnose import Diagnosis, diagnose
 from spectrace.conformance.events.binding import Binding
 from spectrace.conformance.logs.lines import no_lines_error
+from spectrace.conformance.spec.keys.keyed_binding import validation_of_one_key
+from spectrace.conformance.spec.keys.keyed_search import KeyedSearch, Stop
 from spectrace.conformance.validation.coverage import Coverage
 from spectrace.conformance.validation.validate import LogResult, StopPoint
-from spectrace.conformance.watching.automaton import count_actions
-from spectrace.conformance.watching.keyed_binding import validation_of_one_key
-from spectrace.conformance.watching.keyed_search import KeyedSearch, Stop
 from spectrace.models.plain.look_alikes import warn_of_look_alikes
 from spectrace.report.units import format_count
 from spectrace.spec.typed.model import Model
@@ -103,8 +102,10 @@ def _summarise(keyed: KeyedSearch) -> LogResult:
             comparison.seen = compared.get(id(comparison), 0)
     actions = search.statistics.actions
     actions.clear()
-    for action, steps in count_actions(search.machine, edges):
-        actions[action.name] = actions.get(action.name, 0) + steps
+    for action in search.machine.actions:
+        bit = search.machine.action_bits[id(action.origin)]
+        if steps := sum(count for covered, count in edges.items() if covered & bit):
+            actions[action.name] = actions.get(action.name, 0) + steps
     start = keyed.initial.candidates[0]
     search.frontier = [replace(start, used=tuple(silent), covered=reduce(or_, edges, 0))]
     return LogResult(

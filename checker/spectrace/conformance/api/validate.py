@@ -34,12 +34,12 @@ from spectrace.conformance.logs import otlp
 from spectrace.conformance.logs.following import FollowedLog, is_stdin_ndjson
 from spectrace.conformance.logs.lines import Log
 from spectrace.conformance.spec.itf import ItfValidation, is_itf
+from spectrace.conformance.spec.keys.independence import check_sort
+from spectrace.conformance.spec.keys.keyed_binding import validation_of_one_key
+from spectrace.conformance.spec.keys.keyed_search import KeyedSearch
 from spectrace.conformance.spec.records.record import is_record, validate_record
 from spectrace.conformance.spec.validation import SpecValidation
 from spectrace.conformance.validation.validate import LogResult, Validation
-from spectrace.conformance.watching.independence import check_sort
-from spectrace.conformance.watching.keyed_binding import validation_of_one_key
-from spectrace.conformance.watching.keyed_search import KeyedSearch
 from spectrace.models.loading.instances import locating_errors
 from spectrace.models.loading.tla_options import PlusCalChoice
 from spectrace.report.units import format_count

@@ -4,20 +4,18 @@ from __future__ import annotations
 
 import inspect
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import replace
 from pathlib import Path
 
 from spectrace.base import arguments
-from spectrace.base.arguments import InvalidArgumentError, suggest_name
+from spectrace.base.arguments import InvalidArgumentError
 from spectrace.base.pytest_session import offer_fixture
-from spectrace.conformance.spec.instance import without_capacity
-from spectrace.conformance.watching import independence, options
+from spectrace.conformance.spec.watched import WatchedSpec, bind_for_watching
+from spectrace.conformance.watching import options
+from spectrace.conformance.watching.model import WatchedModel
 from spectrace.conformance.watching.watcher import Watcher
-from spectrace.models.loading.api import bind, model_of
+from spectrace.models.loading.api import model_of
+from spectrace.models.loading.tla_options import PlusCalChoice, find_tla_options
 from spectrace.models.plain.reader import UnreadableValue
-from spectrace.spec.instantiate.sizes import find_declaration
-from spectrace.spec.language.settings import validate_instance_name
-from spectrace.spec.typed.instance import Instance
 from spectrace.spec.typed.model import Model
 
 
@@ -35,6 +33,9 @@ def watch(
     max_finished: int = options.MAX_FINISHED,
     max_states: int = options.MAX_STATES,
     history: int = options.HISTORY,
+    config: str | Path | None = None,
+    library: str | Path | Sequence[str | Path] = (),
+    pluscal: PlusCalChoice | None = None,
 ) -> Watcher:
     """Makes a watcher, to which running code reports its steps.
 
@@ -54,6 +55,9 @@ def watch(
         max_finished: the most of these that are at their start or their end.
         max_states: the most candidate states of one key.
         history: the number of steps of each key that a rejection shows.
+        config: for TLA+, the configuration; by default the `.cfg` with the name of the module.
+        library: for TLA+, folders with further modules.
+        pluscal: for TLA+, as for `check`.
 
     Raises UsageError if the keys share state, and whatever `bind` raises.
     """
@@ -72,32 +76,21 @@ def watch(
         per, on_reject, tuple(silent), tuple(skip), max_keys, max_finished, max_states, history
     )
     offer_fixture()
-    bound = _bind(model_of(spec), instance, dict(sizes or {}), settings)
+    model: WatchedModel
+    tla = find_tla_options(spec, instance, sizes, config=config, library=library, pluscal=pluscal)
+    if tla and per is not None:
+        raise InvalidArgumentError(
+            "`per` does not work for TLA+, where keys cannot be shown to be independent",
+            "list the keys in a constant, or make a watcher for each",
+        )
+    if tla:
+        from spectrace.conformance.tla.watched import WatchedTla  # slow to import
+
+        model = WatchedTla(tla, settings)
+    else:
+        bound = bind_for_watching(model_of(spec), instance, dict(sizes or {}), settings)
+        model = WatchedSpec(bound, settings)
     try:
-        return Watcher(bound, settings)
+        return Watcher(model, settings)
     except UnreadableValue as error:
         raise InvalidArgumentError(f"`silent`: {error}", error.hint) from None
-
-
-def _bind(
-    model: Model,
-    name: str | None,
-    sizes: dict[str, int | bool | str],
-    settings: options.WatchOptions,
-) -> Instance:
-    """The instance without capacities and bounds, and with one key."""
-    properties = [prop.name for prop in model.properties]
-    for skipped in set(settings.skip) - set(properties):
-        text = f"`skip`: {model.name} has no property `{skipped}`"
-        raise InvalidArgumentError(text, suggest_name(skipped, properties))
-    declared = find_declaration(model, validate_instance_name(model, name))
-    model = model.carried(declared)
-    faults = declared.faults if name else ()
-    declared = replace(declared, faults=faults, bound=None, steps=None, view=(), hidden=())
-    if sort := settings.per:
-        independence.check_independence(model, sort, settings.skip, faults)
-        independence.check_sizes(model, sort, declared, sizes)
-        model = independence.without_assumed_size(model, sort)
-        sizes[sort] = 1
-    model = replace(without_capacity(model), temporal=(), refinements=())
-    return bind(replace(model, instances={declared.name: declared}), declared.name, sizes)

@@ -1,1 +1,1 @@
-"""Checks events as they happen, in one small instance of the spec for each key."""
+"""Checks the steps of running code as they happen, against a model of either language."""

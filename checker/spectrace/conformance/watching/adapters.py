@@ -9,11 +9,9 @@ from collections.abc import Callable, Collection, Mapping, Sequence
 from typing import Any
 
 from spectrace.base.arguments import InvalidArgumentError, suggest_name
-from spectrace.conformance.watching.key_types import is_key
 from spectrace.conformance.watching.monitor import Monitor
 from spectrace.conformance.watching.timeline import Interval
 from spectrace.models.plain.reader import UnreadableValue
-from spectrace.spec.typed import types
 
 # Fields that the libraries write themselves, so that they are no variables of the same name.
 LOGGING_FIELDS = frozenset((*vars(logging.makeLogRecord({})), "message", "asctime"))
@@ -67,10 +65,10 @@ class Translator:
 
     def _default_spellings(self) -> dict[str, str]:
         """`Pay` may be `pay`, `order.pay` or `orders.pay`, after the sort or the protocol."""
-        instance = self.reader.instance
-        prefixes = ["", instance.model.name, *instance.model.sorts]
+        model = self.reader.model
+        prefixes = ["", model.machine.name, *model.sorts]
         spellings: dict[str, str] = {}
-        for name in self.reader.step_names():
+        for name in model.machine.named_actions:
             try:
                 self.reader.signature(name)
             except UnreadableValue:  # it needs the name of its process
@@ -84,20 +82,17 @@ class Translator:
         self, step: str, fields: Mapping[str, str | None], reserved: Collection[str]
     ) -> list[tuple[str, str, bool]]:
         """The names in the spec, each with a field that gives it and whether it can be none."""
-        sort = self.reader.sort
-        wanted = {name: variable.type for name, variable in self.reader.variables.items()}
-        wanted |= self.reader.signature(step).arguments
+        model = self.reader.model
+        wanted = {**model.variables, **self.reader.signature(step).arguments}
         prefix, dot, _ = (self.key or "").rpartition(".")
         sources = []
         for name, t in wanted.items():
-            if sort and is_key(t, sort):
+            if model.is_key(t):
                 continue
-            while isinstance(t, types.MapOf):
-                t = t.val
             defaults = [f for f in (name, prefix + dot + name) if f not in (*reserved, self.key)]
             for field in dict.fromkeys([fields[name]] if name in fields else defaults):
                 if field is not None:
-                    sources.append((name, field, isinstance(t, types.Option)))
+                    sources.append((name, field, model.allows_none(t)))
         return sources
 
     def find_step(self, event: object) -> str | None:

@@ -6,13 +6,10 @@ lookup, and the spec runs only for a pair of node and event that is new.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Hashable, Iterator, Mapping
+from collections.abc import Callable, Hashable, Mapping
 from dataclasses import dataclass
 from typing import Any
 from weakref import WeakValueDictionary
-
-from spectrace.models.compiled.steps import CompiledMachine
-from spectrace.spec.typed.instance import Transition
 
 MAX_CACHED_STATES = 50_000  # in the edges that are remembered
 
@@ -32,7 +29,7 @@ class Edge:
 
     event: Any
     target: Node | None  # None: no candidate explains the event
-    covered: int = 0  # the actions and branches that can explain it
+    covered: int = 0  # the actions and branches that can explain it, as in `Step`
 
 
 class Automaton:
@@ -68,13 +65,3 @@ class Automaton:
             self._cached_states = 0
         self.edges[node, event] = edge
         self._cached_states += 1 + len(edge.target.candidates if edge.target else ())
-
-
-def count_actions(
-    runner: CompiledMachine, edges: Mapping[int, int]
-) -> Iterator[tuple[Transition, int]]:
-    """How often each action was taken, given the number of edges with each value of `covered`."""
-    for action in runner.instance.actions:
-        bit = runner.action_bits[id(action)]
-        if steps := sum(count for covered, count in edges.items() if covered & bit):
-            yield action, steps

@@ -4,30 +4,15 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
-from dataclasses import replace
 from itertools import islice
 
 from spectrace.base.thread_stack import with_deep_stack
 from spectrace.conformance.watching.automaton import Node
-from spectrace.conformance.watching.key_types import is_key
 from spectrace.conformance.watching.keys import KeyRecord
+from spectrace.conformance.watching.model import LimitReached, ReportedStep
 from spectrace.conformance.watching.rejection import Rejection, UnreadableReport
-from spectrace.conformance.watching.reports import Observation, Step
-from spectrace.conformance.watching.stepper import ANY_STEPS, LimitReached, Stepper, look_up
-from spectrace.models.compiled.valuations import fault_text
-from spectrace.models.machine import TooManyOpenValues
-from spectrace.report.display import Display
-from spectrace.report.explanations.explain import Explainer
-from spectrace.report.explanations.stuck import obstacle, run
-from spectrace.spec.semantics.interpreter import (
-    ActionOutcome,
-    EvaluationScope,
-    State,
-    consume_message,
-)
-from spectrace.spec.typed import ir, types
-from spectrace.spec.typed.instance import Transition
-from spectrace.spec.typed.values import Value
+from spectrace.conformance.watching.stepper import ANY_STEPS, Stepper
+from spectrace.models.machine import State, Step, TooManyOpenValues
 
 MAX_CANDIDATES = 4  # states that are explained
 MAX_ATTEMPTS = 50  # combinations of arguments that are tried in each
@@ -42,16 +27,13 @@ class Explanation:
         self.sort = stepper.reader.sort
         self.key = key
         self.record = record
-        names: dict[str, tuple[str, ...]] = {self.sort: (key,)} if self.sort else {}
-        for sort, name in record.names:
-            names[sort] = (*names.get(sort, ()), name)
-        self.instance = replace(stepper.instance, names=names)
-        self.display = Display(self.instance)
+        self.model = stepper.model
+        self.presenter = stepper.model.present(key, record.names)
         self.violated: str | None = None
 
     @with_deep_stack
     def reject(
-        self, step: Step, nodes: Sequence[Node], overlapping: Sequence[Step] = ()
+        self, step: ReportedStep, nodes: Sequence[Node], overlapping: Sequence[ReportedStep] = ()
     ) -> Rejection:
         """The rejection of a step that no candidate of these nodes explains."""
         states = [state for node in nodes for state in node.candidates]
@@ -79,7 +61,7 @@ class Explanation:
         return UnreadableReport(text, self.key if self.sort else None, name, [reason], history)
 
     def _subject(self) -> str:
-        name = self.instance.model.name
+        name = self.model.machine.name
         return f"{self.sort} {self.key}: {name}" if self.sort else name
 
     def _history_lines(self, history: list[str], last: str) -> list[str]:
@@ -90,7 +72,7 @@ class Explanation:
         lines += [f"  {n}. {label}" for n, label in enumerate(history, omitted + 1)]
         return [*lines, f"  {self.record.steps + 1}. {last}  <- rejected"]
 
-    def label(self, step: Step) -> str:
+    def label(self, step: ReportedStep) -> str:
         """`Pay(a): status[a] = paid`"""
         if step is ANY_STEPS:
             return "(a step that could not be read)"
@@ -98,79 +80,38 @@ class Explanation:
         given = dict(step.arguments)
         shown = []
         for name, t in signature.arguments.items():
-            text = self.display.value(given[name], t) if name in given else "_"
+            text = self.presenter.format_value(given[name], t) if name in given else "_"
             if name in signature.positional:
-                shown.append(self.key if self.sort and is_key(t, self.sort) else text)
+                shown.append(self.key if self.model.is_key(t) else text)
             elif name in given:
                 shown.append(f"{name} = {text}")
         label = f"{step.name}({', '.join(shown)})" if shown else step.name
-        observed = [f"{self._place(o)} = {self._value(o, o.value)}" for o in step.observed]
+        observed = [observation.describe(self.presenter) for observation in step.observed]
         return f"{label}: {', '.join(observed)}" if observed else label
 
-    def _place(self, observation: Observation) -> str:
-        indices = "".join(f"[{self.display.value(index)}]" for index in observation.path)
-        return observation.variable + indices
+    def _reasons(self, reported: ReportedStep, state: State) -> Iterator[str]:
+        steps = list(islice(self.stepper.steps(state, reported), MAX_ATTEMPTS))
+        for step in steps:
+            yield from self._objections(reported, state, step)
+        if not steps:
+            for action in self.stepper.reader.signature(reported.name).actions:
+                yield from self.model.explain_disabled(self.presenter, state, action, reported)
 
-    def _value(self, observation: Observation, value: Value) -> str:
-        t = self.instance.vars[observation.variable].type
-        for _ in observation.path:
-            t = t.val if isinstance(t, types.MapOf) else types.BOOL
-        return self.display.value(value, t)
-
-    def _reasons(self, step: Step, state: State) -> Iterator[str]:
-        outcomes = list(islice(self.stepper.outcomes(step, state), MAX_ATTEMPTS))
-        for _, outcome in outcomes:
-            yield from self._objections(step, state, outcome)
-        if not outcomes:
-            for action in self.stepper.reader.signature(step.name).actions:
-                yield from self._obstacles(action, dict(step.arguments), state)
-
-    def _objections(self, step: Step, before: State, outcome: ActionOutcome) -> Iterator[str]:
+    def _objections(self, reported: ReportedStep, before: State, step: Step) -> Iterator[str]:
         """Why an enabled step does not explain the report."""
-        if outcome.state is None:
-            assert outcome.fault is not None
-            yield fault_text(self.instance, outcome.fault)
+        if step.error:
+            yield step.error.describe()
             return
-        different = [o for o in step.observed if look_up(outcome.state, o) != o.value]
-        for o in different:
-            expected = self._value(o, look_up(outcome.state, o))
-            yield (
-                f"after the step `{self._place(o)}` is {expected} in the spec, "
-                f"but {self._value(o, o.value)} in the code"
-            )
-        if not different and (breach := self.stepper.properties.breach(before, outcome.state)):
-            prop = breach.property
+        after = step.require_state()
+        different = [observed for observed in reported.observed if not observed.fits(after)]
+        for observed in different:
+            place, expected, actual = observed.contrast(self.presenter, after)
+            yield f"after the step `{place}` is {expected} in the spec, but {actual} in the code"
+        if not different and (violation := self.model.machine.find_violation(before, after)):
+            prop = violation.property
             self.violated = self.violated or prop.name
-            if breach.fault:
-                yield f"{prop.name}: {fault_text(self.instance, breach.fault)}"
+            if violation.error:
+                yield f"{prop.name}: {violation.error.describe()}"
             else:
                 kind = "step property" if prop.kind == "step" else prop.kind
-                yield f"it violates the {kind} {prop.name} ({self.instance.model.place(prop)})"
-
-    def _obstacles(self, action: Transition, given: dict[str, Value], state: State) -> list[str]:
-        """Why an action is not enabled with these arguments."""
-        for name, t in action.params:
-            name = ir.base_name(name)
-            if name in given and not types.is_member(given[name], t):
-                return [f"`{name}` is {self.display.value(given[name])}, outside {types.show(t)}"]
-        runner = self.stepper.runner
-        explainer = Explainer(self.instance)
-        attempts = runner.compiled.run_all(runner.code[id(action)], state, given, None)
-        obstacles = []
-        is_tried = False
-        for choices, message, _ in islice(attempts, MAX_ATTEMPTS):
-            is_tried = True
-            env = dict(choices)
-            scope = EvaluationScope(self.instance, state)
-            if action.receive and message is not None:
-                env.update(zip(action.receive.fields, message.values, strict=False))
-                env[action.receive.sender or ""] = message.values[-1] if message.values else None
-                rest = consume_message(scope, self.instance.messages[message.name], message)
-                scope = EvaluationScope(self.instance, rest)
-            for end in islice(run(action.body, env, scope), MAX_ATTEMPTS):
-                agrees = all(given.get(ir.base_name(n), v) == v for n, v in end.env.items())
-                if end.kind == "blocked" and agrees:
-                    obstacles.append(obstacle(explainer, end))
-        if action.receive and not is_tried:
-            return [f"no such message {action.receive.message} can be received"]
-        return obstacles or [f"{action.name} cannot choose these values"]
+                yield f"it violates the {kind} {prop.name} ({prop.place})"

@@ -11,8 +11,9 @@ from collections import OrderedDict
 from dataclasses import dataclass
 
 from spectrace.conformance.watching.automaton import Node
+from spectrace.conformance.watching.model import Names, ReportedStep
 from spectrace.conformance.watching.options import WatchOptions
-from spectrace.conformance.watching.reports import NO_NAMES, Names, Step
+from spectrace.conformance.watching.reports import NO_NAMES
 from spectrace.conformance.watching.stepper import Stepper
 from spectrace.conformance.watching.timeline import Timeline
 
@@ -27,7 +28,7 @@ class KeyRecord:
     node: Node
     names: Names
     may_be_forgotten: bool = False  # steps before the first one here may be missing
-    history: tuple[Step, ...] = ()  # its last steps
+    history: tuple[ReportedStep, ...] = ()  # its last steps
     steps: int = 0
     timeline: Timeline | None = None  # takes the place of `node` once there are spans
 

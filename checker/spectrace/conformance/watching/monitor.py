@@ -11,15 +11,15 @@ from spectrace.base.errors import Error, UnsupportedError
 from spectrace.conformance.watching.automaton import Edge, Node
 from spectrace.conformance.watching.explanation import Explanation
 from spectrace.conformance.watching.keys import KeyRecord, KeyTable
+from spectrace.conformance.watching.model import ReportedStep, WatchedModel
 from spectrace.conformance.watching.options import WatchOptions
 from spectrace.conformance.watching.rejection import Rejection, UnreadableReport
-from spectrace.conformance.watching.reports import Form, ReportReader, Step
+from spectrace.conformance.watching.reports import Form, ReportReader
 from spectrace.conformance.watching.stepper import ANY_STEPS, Stepper
 from spectrace.conformance.watching.tally import Seen
 from spectrace.conformance.watching.timeline import UNDO, Interval, Timeline, TooManyOrders
 from spectrace.models.plain.reader import UnreadableValue
 from spectrace.models.plain.scalars import ConversionError
-from spectrace.spec.typed.instance import Instance
 
 MAX_WAITING = 100_000  # spans that wait for others, in all keys
 MAX_NAME = 80  # characters of the name of an ignored event
@@ -48,11 +48,12 @@ class SpanSource(Protocol):
 class Monitor:
     """The keys of an instance, and what has been found."""
 
-    def __init__(self, instance: Instance, options: WatchOptions) -> None:
+    def __init__(self, model: WatchedModel, options: WatchOptions) -> None:
+        self.model = model
         self.options = options
         self.lock = threading.RLock()
-        self.reader = ReportReader(instance, options.per)
-        self.stepper = Stepper(instance, self.reader, options)
+        self.reader = ReportReader(model, options.per)
+        self.stepper = Stepper(self.reader, options)
         self.keys = KeyTable(self.stepper, options)
         self.tallies = [self.new_tally()]  # the total, then one for each open `watching` block
         self.findings: list[Finding] = []
@@ -63,7 +64,7 @@ class Monitor:
         self._last_moment = 0
 
     def new_tally(self) -> Seen:
-        return Seen(self.stepper.runner)
+        return Seen(self.model)
 
     @property
     def raises(self) -> bool:
@@ -113,7 +114,7 @@ class Monitor:
         """Reports what cannot be read. The code has done something, so the key can be anywhere."""
         reason = describe_error(error)
         if key is None:
-            text = f"{self.stepper.instance.model.name} cannot read the step {name}\n  {reason}"
+            text = f"{self.model.machine.name} cannot read the step {name}\n  {reason}"
             self._reject(UnreadableReport(text, None, name, [reason]))
             return
         record = self.waiting.get(key) or self.keys.find(key)
@@ -135,7 +136,7 @@ class Monitor:
     def _is_finished(self, node: Node) -> bool:
         return self.options.per is not None and self.stepper.is_finished(node)
 
-    def _append(self, record: KeyRecord, step: Step) -> None:
+    def _append(self, record: KeyRecord, step: ReportedStep) -> None:
         record.steps += 1
         history = (*record.history, step)
         record.history = history[1:] if len(history) > self.options.history else history
@@ -149,8 +150,8 @@ class Monitor:
             self.note_unchecked(edge.target.limit)
         elif record.may_be_forgotten:
             self.note_unchecked(MAY_BE_FORGOTTEN)
-        elif self.stepper.properties.overflowed:
-            names = ", ".join(self.stepper.properties.overflowed)
+        elif self.model.overflowed:
+            names = ", ".join(self.model.overflowed)
             self.note_unchecked(f"{names} needs a value that is too large")
 
     def _reject(self, rejection: Rejection) -> None:
@@ -162,7 +163,7 @@ class Monitor:
     def note_unchecked(self, why: str, steps: int = 1, tallies: Sequence[Seen] = ()) -> None:
         is_new = [tally.add_unchecked(why, steps) for tally in tallies or self.tallies]
         if is_new[0]:
-            self.findings.append(f"{self.stepper.instance.model.name}: not checked: {why}")
+            self.findings.append(f"{self.model.machine.name}: not checked: {why}")
 
     def note_ignored(self, name: object) -> None:
         """Counts an event that has a key but is no step. This takes the lock itself."""
@@ -172,7 +173,9 @@ class Monitor:
 
     # Spans. Once there are any, every step is an interval.
 
-    def _add_interval(self, key: str, record: KeyRecord, step: Step, span: Interval | None) -> None:
+    def _add_interval(
+        self, key: str, record: KeyRecord, step: ReportedStep, span: Interval | None
+    ) -> None:
         if span is None:
             self._last_moment = max(time.time_ns(), self._last_moment + 1)
             span = Interval(self._last_moment, self._last_moment, step)
@@ -226,7 +229,7 @@ class Monitor:
     def _settle_first(self, key: str, record: KeyRecord, first: Interval, is_blocked: bool) -> str:
         """Returns why the key cannot be checked any longer, or ""."""
         timeline = record.timeline
-        assert timeline is not None and isinstance(first.event, Step)
+        assert timeline is not None and isinstance(first.event, ReportedStep)
         try:
             orders = timeline.explain(first, self.stepper.automaton.advance)
         except TooManyOrders as limit:
@@ -248,7 +251,7 @@ class Monitor:
     def _reject_interval(self, key: str, record: KeyRecord, first: Interval) -> None:
         timeline = record.timeline
         step = first.event
-        assert timeline is not None and isinstance(step, Step)
+        assert timeline is not None and isinstance(step, ReportedStep)
         if not first.is_reported:
             first.is_reported = True
             others: list[Any] = [

@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 
+from spectrace.base.arguments import InvalidArgumentError, suggest_name
 from spectrace.conformance.watching.rejection import Rejection
 
 MAX_KEYS = 1_000_000
@@ -25,3 +26,8 @@ class WatchOptions:
     max_finished: int  # of these, keys that are at their start or their end
     max_states: int  # candidate states of one key
     history: int  # steps of each key that are kept for a report
+
+    def check_skip(self, model: str, properties: Sequence[str]) -> None:
+        for skipped in set(self.skip) - set(properties):
+            text = f"`skip`: {model} has no property `{skipped}`"
+            raise InvalidArgumentError(text, suggest_name(skipped, properties))

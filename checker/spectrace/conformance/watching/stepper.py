@@ -2,40 +2,27 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from functools import cached_property
 from itertools import islice
 
 from spectrace.base.errors import UsageError
 from spectrace.base.thread_stack import with_deep_stack
 from spectrace.conformance.watching.automaton import Automaton, Edge, Node
-from spectrace.conformance.watching.dependence import SharedStateError
+from spectrace.conformance.watching.model import LimitReached, ReportedStep
 from spectrace.conformance.watching.options import WatchOptions
-from spectrace.conformance.watching.reports import Observation, ReportReader, Step
-from spectrace.conformance.watching.stuttering import (
-    States,
-    StutterCheck,
-    all_successors,
-    explore,
-    identify,
-)
-from spectrace.models.compiled.properties import PropertyChecker
-from spectrace.models.compiled.start import start_states
-from spectrace.models.compiled.steps import CompiledMachine, StepOutcome
-from spectrace.models.compiled.valuations import fault_text, is_overflow
-from spectrace.models.machine import TooManyOpenValues
-from spectrace.spec.semantics.interpreter import ActionOutcome, EvaluationError, State
-from spectrace.spec.typed.instance import Instance, Transition
-from spectrace.spec.typed.operators.table import TRUE
-from spectrace.spec.typed.symmetry import with_free_parameters
-from spectrace.spec.typed.values import Value
+from spectrace.conformance.watching.reports import ReportReader
+from spectrace.models.machine import State, StateMachine, Step, TooManyOpenValues
+from spectrace.models.search import search_breadth_first
+from spectrace.models.tracker import Tracker
 
-ANY_STEPS = Step("")  # stands for an event that could not be read
+MAX_EXPLORED_STATES = 1_000
+MAX_EXPLORED_STEPS = 10_000
+
+Candidate = tuple[State, int]  # with what the silent steps to it cover
+
+ANY_STEPS = ReportedStep("")  # stands for an event that could not be read
 LOST_TRACK = "the state of a key is unknown, as it was forgotten or a step of it was rejected"
-
-
-class LimitReached(Exception):
-    """The candidate states cannot be computed."""
 
 
 class Stepper:
@@ -44,34 +31,35 @@ class Stepper:
     A node with a `limit` has no candidates and allows everything: its key is no longer checked.
     """
 
-    def __init__(self, instance: Instance, reader: ReportReader, options: WatchOptions) -> None:
-        self.instance = instance
+    def __init__(self, reader: ReportReader, options: WatchOptions) -> None:
         self.reader = reader
+        self.model = reader.model
+        self.machine = machine = reader.model.machine
         self.max_states = options.max_states
-        self.runner = CompiledMachine(instance, network_outside=False)
-        self.properties = PropertyChecker(self.runner.valuations, options.skip)
         self.silent = [a for name in options.silent for a in reader.signature(name).actions]
+        self.tracker = Tracker[Candidate](
+            lambda candidate: machine.key(candidate[0]), options.max_states, self._give_up
+        )
         self.automaton = Automaton(self._compute)
-        self.initial = self._initial_node()
-        self.stuttering = None
-        if options.per:
-            self.stuttering = StutterCheck(self.runner, options.per, options.skip)
-            self.stuttering.check_first_states(self.initial.candidates)
+        self.initial = self._make_node(self._list_initial())
+        self.model.check_start(self.initial.candidates)
 
-    def _initial_node(self) -> Node:
-        model = self.instance.model
-        initial = start_states(with_free_parameters(self.instance))
-        states = list(islice(initial, self.max_states + 1))
+    def _list_initial(self) -> list[State]:
+        name = self.machine.name
+        states = list(islice(self.model.initial_states(), self.max_states + 1))
+        if not states:
+            raise UsageError(f"{name} has no initial state")
         if len(states) > self.max_states:
-            text = f"{model.name} has more than {self.max_states:,} initial states"
+            text = f"{name} has more than {self.max_states:,} initial states"
             raise UsageError(text, "raise `max_states`")
-        valid = [state for state in states if not self.properties.breach(None, state)]
-        if not valid:
-            breach = self.properties.breach(None, states[0])
-            assert breach is not None
-            name = breach.property.name
-            raise UsageError(f"{model.place(breach.property)}: {name} is false from the start")
-        return self.automaton.node({identify(state): state for state in valid})
+        violations = [self.machine.find_violation(None, state) for state in states]
+        if violations[0] and all(violations):
+            prop, error, _ = violations[0]
+            raise error or UsageError(f"{prop.place}: {prop.name} is false from the start")
+        return [state for state, violation in zip(states, violations) if not violation]
+
+    def _make_node(self, states: Iterable[State]) -> Node:
+        return self.automaton.node({self.machine.key(state): state for state in states})
 
     def unchecked(self, why: str) -> Node:
         return self.automaton.node({}, why)
@@ -79,18 +67,20 @@ class Stepper:
     @cached_property
     def anywhere(self) -> Node:
         """The node of a key of which nothing is known."""
-        states, is_complete = with_deep_stack(explore)(self.runner, self.initial.candidates)
-        return self.automaton.node(states) if is_complete else self.unchecked(LOST_TRACK)
+        states, is_complete = with_deep_stack(explore)(
+            self.machine, self.initial.candidates, self.model.errors_hide_steps
+        )
+        return self._make_node(states) if is_complete else self.unchecked(LOST_TRACK)
 
     def union(self, first: Node, second: Node) -> Node:
         if first is second or first.limit:
             return first
         if second.limit:
             return second
-        states = {identify(state): state for state in (*first.candidates, *second.candidates)}
-        return self.automaton.node(states) if len(states) <= self.max_states else self.anywhere
+        node = self._make_node((*first.candidates, *second.candidates))
+        return node if len(node.candidates) <= self.max_states else self.anywhere
 
-    def recover(self, node: Node, step: Step) -> Node:
+    def recover(self, node: Node, step: ReportedStep) -> Node:
         """The node after a rejected step: it had no effect, or one that it has in some state."""
         effect = self.automaton.advance(self.anywhere, step).target
         return self.union(node, effect or self.anywhere)
@@ -104,82 +94,93 @@ class Stepper:
 
     @with_deep_stack
     def _is_at_end(self, state: State) -> bool:
-        terminal = self.instance.terminal
-        try:
-            if terminal != TRUE and self.runner.valuations.value(terminal, {}, state):
-                return True
-        except EvaluationError:
-            return False
-        return all(successor == state for successor in all_successors(self.runner, state))
+        targets = _iterate_targets(self.machine, state, self.model.errors_hide_steps)
+        return self.model.is_terminal(state) or all(target == state for target in targets)
 
     @with_deep_stack
-    def _compute(self, node: Node, step: Step) -> Edge:
+    def _compute(self, node: Node, step: ReportedStep) -> Edge:
         if node.limit:
             return Edge(step, node)
         if step is ANY_STEPS:
             return Edge(step, self.anywhere)
         try:
-            return self._take(node, step)
+            with self.machine.session():
+                return self._take(node, step)
         except (LimitReached, TooManyOpenValues) as limit:
             return Edge(step, self.unchecked(str(limit)))
-        except SharedStateError as error:
-            return Edge(step, self.unchecked(error.text))
 
-    def _take(self, node: Node, step: Step) -> Edge:
-        successors: States = {}
+    def _take(self, node: Node, reported: ReportedStep) -> Edge:
         covered = 0
-        for state, covered_silently in self.after_silent_steps(node.candidates):
-            for action, outcome in self.outcomes(step, state):
-                after = self._allowed_state(state, outcome)
-                if after is None or any(look_up(after, o) != o.value for o in step.observed):
-                    continue
-                successors[identify(after)] = after
-                self._check_size(successors)
-                covered |= covered_silently | self._covered_by(action, outcome)
-        return Edge(step, self.automaton.node(successors) if successors else None, covered)
 
-    def _covered_by(self, action: Transition, outcome: StepOutcome) -> int:
-        return self.runner.action_bits[id(action)] | outcome.branches
+        def take(candidate: Candidate) -> Iterator[Candidate]:
+            nonlocal covered
+            for after, bits in self._follow(candidate, self.steps(candidate[0], reported)):
+                if all(observation.fits(after) for observation in reported.observed):
+                    covered |= bits
+                    yield after, 0
 
-    def outcomes(self, step: Step, state: State) -> Iterator[tuple[Transition, StepOutcome]]:
-        for action in self.reader.signature(step.name).actions:
-            for outcome in self.runner.outcomes(action, dict(step.arguments), None, state):
-                yield action, outcome
+        found = self.tracker.advance(self.after_silent_steps(node.candidates), take)
+        target = self._make_node([state for state, _ in found]) if found else None
+        return Edge(reported, target, covered)
 
-    def after_silent_steps(self, states: Sequence[State]) -> list[tuple[State, int]]:
-        """The states after any number of silent steps, each with what a shortest way covers."""
-        reached = [(state, 0) for state in states]
-        if not self.silent:
-            return reached
-        seen = {identify(state): state for state in states}
-        for state, covered in reached:
-            for action in self.silent:
-                for outcome in self.runner.outcomes(action, {}, None, state):
-                    after = self._allowed_state(state, outcome)
-                    if after is not None and identify(after) not in seen:
-                        seen[identify(after)] = after
-                        self._check_size(seen)
-                        reached.append((after, covered | self._covered_by(action, outcome)))
-        return reached
+    def steps(self, state: State, reported: ReportedStep) -> Iterator[Step]:
+        for action in self.reader.signature(reported.name).actions:
+            yield from self.model.steps(state, action, reported)
 
-    def _allowed_state(self, before: State, outcome: ActionOutcome) -> State | None:
-        """The state after a step, unless the step fails or violates a property."""
-        if outcome.fault and is_overflow(outcome.fault):
-            raise LimitReached(fault_text(self.instance, outcome.fault))
-        if outcome.state is None or self.properties.breach(before, outcome.state):
-            return None
-        if self.stuttering:
-            self.stuttering.check(outcome.state)
-        return outcome.state
+    def after_silent_steps(self, states: Sequence[State]) -> list[Candidate]:
+        candidates = [(state, 0) for state in states]
+        return self.tracker.close(candidates, self._take_silently) if self.silent else candidates
 
-    def _check_size(self, states: States) -> None:
-        if len(states) > self.max_states:
-            raise LimitReached(f"a key has more than {self.max_states:,} candidate states")
+    def _take_silently(self, candidate: Candidate) -> Iterator[Candidate]:
+        for action in self.silent:
+            yield from self._follow(candidate, self.machine.steps(candidate[0], action))
+
+    def _follow(self, candidate: Candidate, steps: Iterable[Step]) -> Iterator[Candidate]:
+        """The candidates after those steps that neither fail nor violate a property."""
+        before, covered = candidate
+        for step in steps:
+            after = step.state
+            failure = step if after is None else self.machine.find_violation(before, after)
+            if failure and failure.error and failure.error.is_limit:
+                raise LimitReached(failure.error.describe())
+            if after is not None and not failure:
+                self.model.check_state(after)
+                yield after, covered | step.covered
+
+    def _give_up(self) -> None:
+        raise LimitReached(f"a key has more than {self.max_states:,} candidate states")
 
 
-def look_up(state: State, observation: Observation) -> Value:
-    """What a state has where an observation was made."""
-    value = state[observation.variable]
-    for index in observation.path:
-        value = index in value if isinstance(value, frozenset) else value[index]
-    return value
+def explore(
+    machine: StateMachine, initial: Iterable[State], errors_hide_steps: bool = False
+) -> tuple[list[State], bool]:
+    """The states nearest to the initial ones, and whether there are no others."""
+    steps = 0
+    is_complete = True
+
+    def expand(state: State) -> Iterator[State]:
+        nonlocal steps, is_complete
+        targets = _iterate_targets(machine, state, errors_hide_steps)
+        for target in islice(targets, MAX_EXPLORED_STEPS + 1 - steps):
+            steps += 1
+            if target is None or steps > MAX_EXPLORED_STEPS:
+                is_complete = False
+            else:
+                yield target
+
+    found = search_breadth_first(initial, expand, machine.key)
+    states = list(islice(found, MAX_EXPLORED_STATES + 1))
+    return states, is_complete and len(states) <= MAX_EXPLORED_STATES
+
+
+def _iterate_targets(
+    machine: StateMachine, state: State, errors_hide_steps: bool
+) -> Iterator[State | None]:
+    """The states after each step; None stands for those that cannot be computed."""
+    for action in machine.actions:
+        try:
+            for step in machine.steps(state, action):
+                if step.error is None or step.error.is_limit or errors_hide_steps:
+                    yield step.state
+        except TooManyOpenValues:
+            yield None

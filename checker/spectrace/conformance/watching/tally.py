@@ -3,15 +3,12 @@
 from __future__ import annotations
 
 from collections import Counter
-from functools import reduce
-from operator import or_
 from typing import Any
 
 from spectrace.base.command_result import CommandResult
-from spectrace.conformance.watching.automaton import count_actions
+from spectrace.conformance.watching.model import WatchedModel
 from spectrace.conformance.watching.rejection import Rejection
-from spectrace.models.compiled.steps import CompiledMachine
-from spectrace.report.coverage import SpecCoverage
+from spectrace.models.presenter import Coverage
 from spectrace.report.units import format_count
 
 MAX_REJECTIONS = 100  # that are kept
@@ -23,15 +20,15 @@ OTHERS = "other reasons"
 class Seen(CommandResult):
     """Counts of the reported steps, and the coverage of the spec. They grow as steps arrive."""
 
-    def __init__(self, runner: CompiledMachine) -> None:
-        self.spec = runner.instance.model.name
+    def __init__(self, model: WatchedModel) -> None:
+        self.spec = model.machine.name
         self.steps = 0  # that were checked or given up on
         self.rejected = 0
         self.rejections: list[Rejection] = []  # the first ones
         self.unchecked = Counter[str]()  # steps that may be wrong although they passed, by reason
         self.ignored = Counter[str]()  # events that have a key but are no step, by name
         self.edges = Counter[int]()  # by what they cover
-        self._runner = runner
+        self._model = model
         self._reasons: set[str] = set()
 
     def add_rejection(self, rejection: Rejection) -> None:
@@ -60,12 +57,9 @@ class Seen(CommandResult):
         return "inconclusive" if self.unchecked else "accept"
 
     @property
-    def coverage(self) -> SpecCoverage:
+    def coverage(self) -> Coverage:
         edges = dict(self.edges)  # another thread may report meanwhile
-        coverage = SpecCoverage(self._runner.instance)
-        for action, steps in count_actions(self._runner, edges):
-            coverage.add(action, reduce(or_, edges), steps)
-        return coverage
+        return self._model.present("", {}).make_coverage(edges)
 
     @property
     def never_taken(self) -> list[str]:

@@ -14,13 +14,13 @@ from typing import Any
 
 from spectrace.base.arguments import validate_arguments, validate_seconds
 from spectrace.conformance.watching import adapters
+from spectrace.conformance.watching.model import WatchedModel
 from spectrace.conformance.watching.monitor import SWEEP_SECONDS, Finding, Monitor, describe_value
 from spectrace.conformance.watching.options import WatchOptions
 from spectrace.conformance.watching.rejection import Rejection
 from spectrace.conformance.watching.tally import Seen
 from spectrace.conformance.watching.timeline import Interval
 from spectrace.models.plain.scalars import name_of
-from spectrace.spec.typed.instance import Instance
 
 LOGGER = standard_logging.getLogger("spectrace.watch")
 LATENESS = 5.0  # seconds that a span with given times waits for others
@@ -35,8 +35,8 @@ class Watcher:
     report raises.
     """
 
-    def __init__(self, instance: Instance, options: WatchOptions) -> None:
-        self._monitor = Monitor(instance, options)
+    def __init__(self, model: WatchedModel, options: WatchOptions) -> None:
+        self._monitor = Monitor(model, options)
         self._delivering = threading.local()
         self._sweeper: threading.Thread | None = None
         self._raised_in_span: Rejection | None = None  # OpenTelemetry only logs it

@@ -12,7 +12,7 @@ from dataclasses import replace
 from functools import cached_property, lru_cache
 from math import prod
 
-from spectrace.base.fast_dataclass import Same, dataclass
+from spectrace.base.fast_dataclass import Same
 from spectrace.base.source import line_name
 from spectrace.engines.python.branches import number_branches
 from spectrace.engines.python.compiled import CompiledAction, CompiledInstance
@@ -29,21 +29,13 @@ from spectrace.models.machine import (
     Violation,
 )
 from spectrace.models.spec import SpecMachine
-from spectrace.spec.semantics.interpreter import ActionOutcome, Env, EvaluationError, State
+from spectrace.spec.semantics.interpreter import Env, EvaluationError, State
 from spectrace.spec.typed.instance import Instance, MessageType, Transition
 from spectrace.spec.typed.ir import Require, base_name
 from spectrace.spec.typed.types import MapOf, Type, card, values
 from spectrace.spec.typed.values import Rec, Value
 
 MAX_VALUES = 4096  # the most values to try for parameters that an event does not give
-
-
-@dataclass(frozen=True)
-class StepOutcome(ActionOutcome):
-    """An outcome with the branches that led to it."""
-
-    branches: int = 0
-    """As in engines/python/branches.py."""
 
 
 @lru_cache(maxsize=16)
@@ -166,26 +158,6 @@ class CompiledMachine(SpecMachine):
                 raise self.convert_error(error) from None
 
         return expression._replace(evaluate=evaluate)
-
-    def outcomes(
-        self, action: Transition, given: Env, message: Rec | None, state: State
-    ) -> Iterator[StepOutcome]:
-        """All outcomes of an action in a state. An outcome that faults has no state.
-
-        `given`: parameters and choices, by their names in the spec.
-        """
-        self.check_open_parameters(action, given)
-        step = self.code[id(action)]
-        for choices, _, result in self.compiled.run_all(step, state, given, message):
-            if isinstance(result, EvaluationError):
-                yield StepOutcome(None, choices, message, (), result)
-            elif isinstance(result, int):
-                self.refusals[result] += 1
-            else:
-                successor, sent, branches = result
-                if self.has_large_maps:
-                    successor = layer_large_maps(successor)
-                yield StepOutcome(successor, choices, message, tuple(sent), None, branches)
 
     def deliverable(self, state: State, m: MessageType, receiver: Value) -> Iterable[Rec]:
         """The messages of a kind that a receiver (None: any) can take now, in any order."""

@@ -14,8 +14,7 @@ from dataclasses import replace
 
 from spectrace.base.arguments import suggest_name
 from spectrace.base.errors import UsageError
-from spectrace.conformance.watching import key_types
-from spectrace.conformance.watching.dependence import (
+from spectrace.conformance.spec.keys.dependence import (
     EVERY,
     FREE,
     OWN,
@@ -27,6 +26,7 @@ from spectrace.conformance.watching.dependence import (
     Scope,
     SharedStateError,
 )
+from spectrace.conformance.watching import key_types
 from spectrace.spec.typed import ir, types
 from spectrace.spec.typed.model import (
     Action,

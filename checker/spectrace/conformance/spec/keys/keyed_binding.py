@@ -14,17 +14,17 @@ from spectrace.conformance.events.expressions import MISSING, Fields, Getter
 from spectrace.conformance.events.values import ForeignValue
 from spectrace.conformance.logs.lines import Log
 from spectrace.conformance.spec.instance import UNLIMITED
-from spectrace.conformance.spec.rules import SpecRules
-from spectrace.conformance.spec.validation import SpecValidation
-from spectrace.conformance.validation.rules import DecodedEvent, EventRule, calls_in
-from spectrace.conformance.watching import independence, key_types
-from spectrace.conformance.watching.dependence import (
+from spectrace.conformance.spec.keys import independence, key_types
+from spectrace.conformance.spec.keys.dependence import (
     OWN,
     Classifier,
     CouplingError,
     Scope,
     SharedStateError,
 )
+from spectrace.conformance.spec.rules import SpecRules
+from spectrace.conformance.spec.validation import SpecValidation
+from spectrace.conformance.validation.rules import DecodedEvent, EventRule, calls_in
 from spectrace.models.plain.scalars import name_of
 from spectrace.spec.typed import ir, types
 from spectrace.spec.typed.model import Model

@@ -19,12 +19,12 @@ from spectrace.conformance.events.event import LogEvent
 from spectrace.conformance.logs import otlp
 from spectrace.conformance.logs.following import FollowedLog
 from spectrace.conformance.logs.lines import LogLine
+from spectrace.conformance.spec.keys.keyed_binding import KeyedReader, Reading, check_comparisons
+from spectrace.conformance.spec.keys.stuttering import StutterCheck
 from spectrace.conformance.spec.validation import SpecValidation
 from spectrace.conformance.validation.configs import Config
 from spectrace.conformance.validation.rules import EventRule
 from spectrace.conformance.watching.automaton import Automaton, Edge, Node
-from spectrace.conformance.watching.keyed_binding import KeyedReader, Reading, check_comparisons
-from spectrace.conformance.watching.stuttering import StutterCheck, identify
 from spectrace.conformance.watching.timeline import UNDO, Interval, Timeline, TooManyOrders
 
 HISTORY = 5  # events of a key that a rejection shows
@@ -307,4 +307,4 @@ def _identify(config: Config) -> Hashable:
         (message_id, message, getattr(message, "to", None), getattr(message, "sender", None))
         for message_id, message in config.in_flight.items()
     )
-    return identify(config.state), in_flight
+    return tuple(config.state.values()), in_flight
