@@ -165,6 +165,11 @@ def test_no_argument_is_dropped(check: Any, calls: list[Any], verdict: str, warn
     assert warning in result.warnings[0] if warning else not result.warnings
 
 
+def test_an_initial_value_for_a_misspelt_key(check: Any) -> None:
+    result = check(events((0, "get", ["stock", None])), initial={"stok": 1})
+    assert result.warnings == ['--initial: no operation has the key "stok"']
+
+
 def test_a_lost_append_is_shown_with_its_read(check: Any) -> None:
     steps = [["append", 0, "x"], ["append", 0, "y"], ["r", 0, ["y"]]]
     result = check(events(*((0, "txn", [step]) for step in steps)))

@@ -103,6 +103,7 @@ class HistoryResult(ReportedResult):
         keys += obj.spellings if isinstance(obj, StoreObject) else []
         self.warnings = [
             *caveats.reading_warnings(history, self.verdict, keys),
+            *self.initial.warn_of_unused(keys),
             *caveats.warnings(history, self.verdict),
         ]
 

@@ -270,7 +270,8 @@ def check_isolation(
         result.verdict = "reject"
     elif result.reason:
         result.verdict = "inconclusive"
-    keys = (access.key for t in transactions for access in t.accesses)
+    keys = [access.key for t in transactions for access in t.accesses]
+    result.warnings += initial.warn_of_unused(keys)
     result.warnings += reading_warnings(history, result.verdict, keys)
     result.seconds = time.perf_counter() - started
     return result

@@ -78,6 +78,8 @@ def _find_deletes(operations: list[ClientOperation]) -> list[ClientOperation]:
     deletes = []
     for operation in candidates:
         key = identity_name(operation.key)
+        if key in written and type(operation.given) is bool and operation.has_result_as_argument:
+            operation.given = None
         if operation.has_argument and key in written:
             raise UsageError(
                 f"{operation.at.place}: `{operation.f}` has the argument "
@@ -111,7 +113,7 @@ def read_lock_names(history: History) -> None:
         return
     names = [_find_lock_field(op) for op in operations]
     if None in names:
-        names = [op.given for op in operations]
+        names = [op.given if op.has_argument else _find_name_field(op) for op in operations]
         names = [x[0] if isinstance(x, list) and len(x) == 1 else x for x in names]
         if not all(type(name) in (str, int) and not fields.is_blank(name) for name in names):
             return
@@ -138,6 +140,11 @@ def _find_lock_field(operation: ClientOperation) -> Any:
     return fields.first(
         outer, LOCK_FIELDS, fields.first(inner, (*LOCK_FIELDS, *fields.KEYS, "name"))
     )
+
+
+def _find_name_field(operation: ClientOperation) -> Any:
+    name = operation.at.data.get("name")
+    return None if name == operation.f else name
 
 
 def read_decrements(history: History) -> None:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from functools import cached_property
 from typing import Any
@@ -50,8 +50,18 @@ class InitialValues:
     def _by_name(self) -> dict[str, Any]:
         return {identity_name(key): value for key, value in reversed(self.keys)}
 
+    def warn_of_unused(self, keys: Iterable[Any]) -> list[str]:
+        """A warning if a value is given for none of these keys, perhaps by a misspelling."""
+        used = {name for key in keys for name in _list_spellings(key)} if self.keys else set()
+        unused = ", ".join(name for name in self._by_name if name not in used)
+        return [f"--initial: no operation has the key {unused}"] if unused else []
+
     def of(self, key: Any) -> Any:
         """The value under a key. On the command line, a key that is a list is given as its text."""
-        spellings = (key, str(key), key[-1]) if isinstance(key, NestedKey) else (key, str(key))
-        names = map(identity_name, spellings if self.keys else ())
+        names = _list_spellings(key) if self.keys else ()
         return next((self._by_name[n] for n in names if n in self._by_name), self.everywhere)
+
+
+def _list_spellings(key: Any) -> Iterable[str]:
+    spellings = (key, str(key), key[-1]) if isinstance(key, NestedKey) else (key, str(key))
+    return map(identity_name, spellings)

@@ -90,7 +90,7 @@ def doubtful_result(operation: ClientOperation) -> UsageError:
     """The error for an operation that is logged as done, with a reply that says otherwise."""
     reply = operation.answer if operation.envelope is None else operation.envelope
     shown = value_text(False if parse_bool(operation.changed) is False else reply)
-    what = f"the result of `{operation.f}` is {shown:.60}: did it take effect?"
+    what = f"the result of `{operation.title}` is {shown:.60}: did it take effect?"
     return UsageError(f"{place_of(operation)}: {what}", OUTCOME_HINT)
 
 

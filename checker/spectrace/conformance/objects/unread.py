@@ -58,7 +58,7 @@ def _suggest_place(name: str, operation: ClientOperation) -> str:
     if name in fields.KEYS:
         return "a key belongs in the call"
     if _is_answer(name, operation) or name in fields.CHANGED:
-        return f"this `{operation.f}` counts as done unless `status` is `fail` or `unknown`"
+        return f"this `{operation.title}` counts as done unless `status` is `fail` or `unknown`"
     return "a reply belongs in `result`, an outcome in `status`"
 
 
