@@ -48,7 +48,7 @@ def measure_serial_share(case: list[str]) -> None:
     The audit has fewer parts than there are cores, so its longest one counts as serial.
     """
     from spectrace import cli
-    from spectrace.base import forking
+    from spectrace.base import workers
     from spectrace.engines.native.searching.pool import POOL_KERNELS, Pool
 
     run_tasks = Pool.map
@@ -86,7 +86,7 @@ def measure_serial_share(case: list[str]) -> None:
 
     Pool.map = time_tasks
     Pool.call = time_kernels
-    forking.run_forked = time_parts
+    workers.run_forked = time_parts
     cli.run(["check", *case, "--no-swarm", "--threads", str(PREDICTED_CORES)])
     total = time.process_time()
     serial = 1 - sum(sum(tasks) for tasks in phases if len(tasks) > 1) / total

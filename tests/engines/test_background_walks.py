@@ -218,3 +218,17 @@ def test_estimates_of_the_time_to_a_depth() -> None:
     assert estimate_seconds_to_end(at_level([1000] * 20)) == math.inf
     assert estimate_seconds_to_end(at_level([8000, 9000, 9000, 8000, 6000, 4000])) < 1
     assert estimate_seconds_to_depth(at_level([1, 10]), 9) is None
+
+
+def test_they_give_way_when_memory_is_short(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(background_walks, "CHILD_SCRIPT", "sys.stdin.buffer.read()")
+    available = Mock()
+    monkeypatch.setattr("spectrace.engines.native.searching.memory.available_memory", available)
+    exits = []
+    with background_walks.BackgroundWalks(Mock(pack=int), SearchOptions(), None) as walks:
+        for megabytes in (300, 1000, 300, 100):
+            available.return_value = megabytes << 20
+            exits.append(walks._process.poll() if walks._process else "absent")
+            walks.watch(Progress(1, 1, 1, 1, 1.0, 0, (1,)))
+        assert exits == ["absent", "absent", None, None]
+        assert walks._process.wait() == -signal.SIGKILL

@@ -158,7 +158,7 @@ def test_a_view_gives_the_result_of_ample_memory(tmp_path: Path, bound: int) -> 
 def test_the_audit_of_a_paged_search_does_not_fork(tmp_path: Path) -> None:
     with (
         lowered(DIVIDED_AUDIT),
-        patch("spectrace.base.forking.can_fork", return_value=True),
+        patch("spectrace.base.workers.can_fork", return_value=True),
         patch("os.fork", side_effect=OSError) as fork,
     ):
         with memory_full_after(1):

@@ -6,7 +6,7 @@ import time
 
 from spectrace.base.deadline import cap_timeout, seconds_left, suspend_limits
 from spectrace.base.errors import UnsupportedError
-from spectrace.base.forking import can_fork, run_in_workers
+from spectrace.base.workers import can_fork, run_in_workers
 from spectrace.engines.replay import evaluate_property
 from spectrace.engines.results import Limits, LocatedError, Result, Trace, Verdict
 from spectrace.engines.smt import plan as p

@@ -52,7 +52,7 @@ class Coverage(NamedTuple):
 
 class DividedAudit(SearchAudit):
     def _check_within(self, end: float | None, max_memory: int | None) -> None:
-        from spectrace.base.forking import can_fork, run_forked
+        from spectrace.base.workers import can_fork, run_forked
 
         try:
             with enforce_deadline(end):

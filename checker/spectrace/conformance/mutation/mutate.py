@@ -25,7 +25,7 @@ from functools import partial
 from typing import Any
 
 from spectrace.base.errors import UsageError
-from spectrace.base.forking import can_fork, run_forked
+from spectrace.base.workers import can_fork, run_forked
 from spectrace.conformance.events.event import LogEvent
 from spectrace.conformance.logs.lines import LogLine
 from spectrace.conformance.mutation.differences import Difference, DifferenceFinder

@@ -16,6 +16,7 @@ from contextvars import ContextVar
 from typing import Any, TypeVar
 
 from spectrace.base.deadline import DEFERRED_INTERRUPTS, interruptible
+from spectrace.base.threads import start_thread
 
 T = TypeVar("T")
 
@@ -33,8 +34,7 @@ def interrupting_solvers() -> Iterator[None]:
             stack.callback(os.close, reader)
             stack.callback(os.close, writer)
             os.set_blocking(writer, False)
-            watcher = threading.Thread(target=_watch, args=[reader], daemon=True)
-            watcher.start()
+            watcher = start_thread(_watch, reader)
             stack.callback(watcher.join)
             stack.callback(os.write, writer, b"\0")  # no signal has this number
             before = signal.set_wakeup_fd(writer, warn_on_full_buffer=False)

@@ -14,8 +14,8 @@ from contextlib import closing, contextmanager
 import z3
 
 from spectrace.base.deadline import memory_in_use, memory_limit, suspend_limits
-from spectrace.base.forking import NoResult, can_fork, run_in_workers
 from spectrace.base.threads import start_thread
+from spectrace.base.workers import NoResult, can_fork, run_in_workers
 from spectrace.engines.smt.plan import Answered, Query
 
 Ask = Callable[[Query], Answered]

@@ -9,7 +9,7 @@ from contextlib import closing
 import msgspec
 
 from spectrace.base.exits import Exit
-from spectrace.base.forking import NoResult, run_in_workers
+from spectrace.base.workers import NoResult, run_in_workers
 from spectrace.engines.native.searching.memory import available_memory, choose_budget
 from spectrace.tools.sweeps.kind import Row, SweepRun
 from spectrace.tools.sweeps.modules import SweptSpec

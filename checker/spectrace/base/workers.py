@@ -28,7 +28,7 @@ from spectrace.base.threads import OwnThread, start_thread
 POLL_SECONDS = 0.1
 GRACE_SECONDS = 1.0  # for a worker to answer after the time limit
 SERVE = """
-from spectrace.base.forking import Connection, serve
+from spectrace.base.workers import Connection, serve
 serve(work, Connection(int(sys.argv[1])), int(sys.argv[2]))
 """
 

@@ -4,19 +4,21 @@ import os
 import signal
 import threading
 import time
+from unittest.mock import patch
 
 import pytest
 
-from spectrace.base import forking
-from spectrace.base.forking import run_forked
+import spectrace
+from spectrace.base import workers
 from spectrace.base.threads import start_thread
+from spectrace.base.workers import run_forked
 
 pytestmark = pytest.mark.usefixtures("may_fork")
 
 
 def test_the_workers_share_the_tasks():
-    numbers, workers = zip(*run_forked([lambda i=i: (i, os.getpid()) for i in range(5)], 3, None))
-    assert numbers == (0, 1, 2, 3, 4) and len(set(workers) - {os.getpid()}) == 3
+    numbers, pids = zip(*run_forked([lambda i=i: (i, os.getpid()) for i in range(5)], 3, None))
+    assert numbers == (0, 1, 2, 3, 4) and len(set(pids) - {os.getpid()}) == 3
 
 
 @pytest.mark.filterwarnings("error")
@@ -37,7 +39,7 @@ def test_only_threads_of_the_program_prevent_a_fork():
     "fail", [lambda: 1 / 0, lambda: signal.raise_signal(signal.SIGKILL), lambda: time.sleep(600)]
 )
 def test_the_parent_repeats_the_task_of_a_child_that_fails(fail, monkeypatch):
-    monkeypatch.setattr(forking, "GRACE_SECONDS", 0)
+    monkeypatch.setattr(workers, "GRACE_SECONDS", 0)
     parent = os.getpid()
     tasks = [lambda: "done" if os.getpid() == parent else fail()] * 2
     assert run_forked(tasks, 2, time.perf_counter() + 0.3) == ["done", "done"]
@@ -52,9 +54,15 @@ def test_the_parent_does_all_if_it_cannot_fork(monkeypatch):
 
 
 def test_ctrl_c_ends_the_children():
-    results = forking.run_in_workers(lambda _: os.getpid(), range(2), 1)
+    results = workers.run_in_workers(lambda _: os.getpid(), range(2), 1)
     _, child = next(results)
     with pytest.raises(KeyboardInterrupt):
         results.throw(KeyboardInterrupt)
     with pytest.raises(ProcessLookupError):
         os.kill(child, 0)
+
+
+def test_no_thread_of_a_proof_prevents_its_workers():
+    with patch("os.fork", wraps=os.fork) as fork:
+        assert spectrace.prove("two_phase_commit", jobs=2, max_memory=1 << 32).verdict == "holds"
+    assert fork.called
