@@ -44,6 +44,7 @@ def confirm_with_ghosts(
     )
     toggled = with_toggle(conclusion.instance.model, written.keys())
     _, optimistic = _check_fair_behaviours(instance, toggled, options, None, end)
+    result.internal_errors |= optimistic.internal_errors
     if optimistic.verdict is Verdict.HOLDS:
         return conclusion
 
@@ -53,6 +54,7 @@ def confirm_with_ghosts(
     )
     shown = _with_ghosts(whole, instance.name, with_dependencies(whole, ghosts))
     full, exact = _check_fair_behaviours(instance, shown, options, max_states, end)
+    exact.internal_errors = result.internal_errors = result.internal_errors | exact.internal_errors
     if exact.verdict is Verdict.HOLDS:
         return conclusion
     if exact.verdict is Verdict.UNKNOWN:
