@@ -104,7 +104,7 @@ class Workspace:
         """Calls a function of the library.  Raises Finding if it crashes, or if its audit fails."""
         self.record(command.__name__, rendered, options)
         if has_audit(command):
-            options.setdefault("audit", False)  # only some trials pay for it
+            options.setdefault("audit", False)  # references and laws do without
         if rendered.faults:
             options["faults"] = rendered.faults
         try:

@@ -48,7 +48,7 @@ MODES = {
     "profile": Mode(4, flags=("--profile",)),
     "edited files": Mode(40),
     "optimised code": Mode(4),
-    "audit": Mode(25, ("check", *PROOFS), ("--audit",)),
+    "audit": Mode(80, ("check", *PROOFS), ("--audit",)),
     "growing capacities": Mode(30, ("check", *PROOFS, "weaken")),
     "low thresholds": Mode(40, ("check", *PROOFS, "weaken")),
     "swarm": Mode(8),

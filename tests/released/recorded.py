@@ -23,6 +23,7 @@ import re
 import runpy
 import shlex
 import shutil
+import subprocess
 import sys
 import tempfile
 from collections.abc import Callable, Iterator
@@ -68,10 +69,10 @@ def run_line(line: str, folder: str | Path) -> list[dict[str, Any]]:
     for spec in (HERE / "specs").iterdir():
         shutil.copy(spec, folder)
     with contextlib.chdir(folder):
-        return [_run_command(command) for command in line.split(" && ")]
+        return [run_command(command) for command in line.split(" && ")]
 
 
-def _run_command(command: str) -> dict[str, Any]:
+def run_command(command: str) -> dict[str, Any]:
     from spectrace.cli import run
 
     out = io.TextIOWrapper(io.BytesIO(), encoding="utf-8")
@@ -232,6 +233,22 @@ def serve() -> None:
     for request in sys.stdin:
         name, *arguments = json.loads(request)
         print(json.dumps(globals()[name](*arguments)), file=out, flush=True)
+
+
+@contextlib.contextmanager
+def serving(python: str | Path, folder: Path, environment: dict[str, str]) -> Iterator[Ask]:
+    """Runs `serve` in another process."""
+    pipe = subprocess.PIPE
+    with subprocess.Popen(
+        [python, __file__], stdin=pipe, stdout=pipe, text=True, cwd=folder, env=environment
+    ) as server:
+
+        def ask(*arguments: str | Path) -> Any:
+            assert server.stdin and server.stdout
+            print(json.dumps(list(map(str, arguments))), file=server.stdin, flush=True)
+            return json.loads(server.stdout.readline())
+
+        yield ask
 
 
 if __name__ == "__main__":

@@ -1,0 +1,71 @@
+"""The public functions, with their default options, on every type nested in every other.
+
+Nothing is patched here. registers.py has the models, and computes their answers.
+"""
+
+import json
+
+import pytest
+from tiers import chunks
+
+import spectrace
+from fuzz.registers import COVERING_SEEDS, draw_model
+
+
+@pytest.fixture(autouse=True)
+def default_environment(monkeypatch, tmp_path):
+    monkeypatch.delenv("SPECTRACE_SWARM")
+    monkeypatch.delenv("COLUMNS")
+    monkeypatch.chdir(tmp_path)
+
+
+def assert_reports(result, word):
+    for report in (result, result.brief(), result.verbose(), json.dumps(result.data())):
+        assert word in str(report)
+
+
+@pytest.mark.mostly_slow(every=7)
+@pytest.mark.parametrize("seed", chunks(100, always=COVERING_SEEDS))
+@pytest.mark.parametrize("language", ["spec", "tla"])
+def test_a_model_has_the_computed_states(language, seed, tmp_path):
+    model = draw_model(seed, language)
+    states = model.explore()
+    result = spectrace.check(model.write(tmp_path))
+    assert (result.verdict, result.distinct_states) == ("holds", len(states)), str(result)
+    assert result.depth == states[-1].level - 1
+    assert_reports(result, "holds")
+    if result.engine == "native":  # a fast machine finishes some modules without compiling
+        assert result.audit.sampled or result.audit.stopped_by, "the model is too small"
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("seed", chunks(40, always=3))
+@pytest.mark.parametrize("language", ["spec", "tla"])
+def test_every_command_sees_a_violation(language, seed, tmp_path):
+    model = draw_model(seed, language)
+    model.settings = []
+    model.period = 100
+    file = model.write(tmp_path, alarm=15)  # the trace to it has all samples
+
+    result = spectrace.check(file)
+    assert [step.action for step in result.trace] == ["Put1", "Put2", "Put0"]
+    assert_reports(result, "Quiet")
+    assert "Quiet" in result.html()
+    assert_reports(spectrace.simulate(file, seed=seed), "Quiet")
+    assert_reports(spectrace.scenario(file, ["Put1", "Put2", "Put0"]), "Quiet")
+    space = spectrace.state_space(file)
+    assert len(space.successors(space.initial[0])) == 9
+    spectrace.export(file, to="itf", output="trace.itf.json")
+    assert "Put2" in spectrace.show("trace.itf.json").text
+    if language == "spec":
+        assert_reports(spectrace.validate(file, "trace.itf.json"), "Quiet")
+        module, _ = spectrace.export(file, to="tla", output="exported").written
+        assert len(spectrace.check(module).trace) == 3
+    else:
+        assert "Invariant Quiet is violated" in str(spectrace.tlc([file]))
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("seed", chunks(40))
+def test_an_inductive_invariant_is_proved(seed, tmp_path):
+    assert spectrace.prove(draw_model(seed, "spec").write(tmp_path)).verdict == "holds"
