@@ -1,5 +1,6 @@
 """Driving code: verdicts, shrinking, saved failures, choices, outputs, faults and replays."""
 
+import asyncio
 import json
 import random
 
@@ -524,3 +525,43 @@ def test_missing_methods(specs):
         drive("pipe.spec", "skip = ['Start', 'Item']", "faulty")
     with pytest.raises(DriverError, match="nothing was checked"):
         drive("counter.spec", "def perform(self, step): ...")
+
+
+def test_an_exception_that_is_named_like_one_of_pytest_is_a_failure(tmp_path):
+    (tmp_path / "counter.spec").write_text(COUNTER)
+
+    class Exit(Exception):
+        pass
+
+    class Leaving(Driver, spec=tmp_path / "counter.spec"):
+        def perform(self, step):
+            raise Exit(0)
+
+    assert spectrace.drive(Leaving, **QUICK).verdict == "reject"
+
+
+def test_a_replay_reports_a_property_without_a_value(tmp_path):
+    (tmp_path / "counter.spec").write_text(COUNTER + "invariant Share: 6 // (2 - total) != 0\n")
+
+    class Idle(Driver, spec=tmp_path / "counter.spec"):
+        checks_itself = True
+
+        def perform(self, step):
+            pass
+
+    result = spectrace.drive(Idle, replay=["Add(2)"])
+    assert (result.violation, result.exit) == ("Share", 75)
+
+
+def test_a_forbidden_output_of_a_late_timer_is_a_warning(tmp_path):
+    (tmp_path / "jobs.spec").write_text(JOBS)
+
+    class Late(Driver, spec=tmp_path / "jobs.spec"):
+        outputs = ("Finish",)
+
+        @action
+        async def Submit(self, j):
+            asyncio.get_running_loop().call_later(1, self.did, "Finish", "Job1")
+
+    result = spectrace.drive(Late, replay=["Submit(Job2)"])
+    assert any("while timers fire" in warning for warning in result.warnings)

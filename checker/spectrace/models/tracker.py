@@ -45,10 +45,17 @@ class Tracker(Generic[C]):
     def distinct(self, candidates: list[C]) -> list[C]:
         if len(candidates) < 2:  # the key of a large state is costly
             return candidates
-        kept: dict[Hashable, list[C]] = {}
+        if self.subsumes:
+            kept: dict[Hashable, list[C]] = {}
+            for candidate in candidates:
+                self._add(kept, candidate)
+            return self._list_within_limit(kept)
+        firsts: dict[Hashable, C] = {}
         for candidate in candidates:
-            self._add(kept, candidate)
-        return self._list_within_limit(kept)
+            first = firsts.setdefault(self.key(candidate), candidate)
+            if first is not candidate and self.on_merge:
+                self.on_merge(candidate, first)
+        return self.truncate(list(firsts.values()))
 
     def close(self, candidates: Sequence[C], silent: Callable[[C], Iterable[C]]) -> list[C]:
         """The candidates after any number of silent steps, nearest first."""

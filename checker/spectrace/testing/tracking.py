@@ -5,6 +5,7 @@ Each output, message and observed variable rules out the candidates that do not 
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from operator import attrgetter
@@ -12,7 +13,6 @@ from typing import Any, TypeVar
 
 from spectrace.models.driving.machine import Label, Message, Path
 from spectrace.models.plain.scalars import ConversionError, show_plain
-from spectrace.models.search import search_breadth_first
 from spectrace.models.tracker import Tracker
 from spectrace.testing.driver import Session
 from spectrace.testing.errors import Mismatch
@@ -69,12 +69,24 @@ class Candidates:
         self.links = [Link(start)]
         self.is_first = True
         """Has the test taken no step yet?"""
-        self._limit = MAX_CANDIDATES
-        self._merged: dict[Link, list[Link]] = {}  # the links that were dropped for each
+        merged: dict[Link, list[Link]] = defaultdict(list)  # the links that were dropped for each
+        self._merged = merged
+
+        def give_up() -> None:
+            evidence.was_uncertain = True
+            raise CannotFollow
+
+        def merge(dropped: Link, kept: Link) -> None:
+            merged[kept].append(dropped)
+
+        self._by_state = Tracker(attrgetter("node"), MAX_CANDIDATES, give_up, on_merge=merge)
+        self._by_output = Tracker(
+            attrgetter("node", "sent"), MAX_CANDIDATES, give_up, on_merge=merge
+        )
 
     def begin(self, starts: Sequence[Node]) -> None:
         self.links = [Link(node) for node in starts]
-        self._limit = max(MAX_CANDIDATES, len(starts))
+        self._by_state.limit = self._by_output.limit = max(MAX_CANDIDATES, len(starts))
 
     def take(self, stimulus: Stimulus) -> None:
         """Replaces each candidate by the outcomes of a step of the test."""
@@ -127,7 +139,7 @@ class Candidates:
         if len(self.links) == 1:
             node = self.links[0].node
             return node.situation or _call_spec(graph.situation, (node,))
-        self.links = self._track_by("node").distinct(self.links)
+        self.links = self._by_state.distinct(self.links)
         situation = _call_spec(graph.situation, tuple(link.node for link in self.links))
         self.evidence.was_uncertain |= situation.is_restricted
         return situation
@@ -152,7 +164,7 @@ class Candidates:
                 if reported.allows(label):
                     yield Link(graph.node(target), label, link, link.sent + label.sent)
 
-        followed = self._track_by("node", "sent").advance(self.links, take)
+        followed = self._by_output.advance(self.links, take)
         if not followed:
             raise self._describe_forbidden(reported)
         self.links = followed
@@ -194,16 +206,6 @@ class Candidates:
         if not kept:
             raise _combine(list(filter(None, results)))
         self.links = kept
-
-    def _track_by(self, *fields: str) -> Tracker[Link]:
-        return Tracker(attrgetter(*fields), self._limit, self._give_up, on_merge=self._note_merge)
-
-    def _note_merge(self, dropped: Link, kept: Link) -> None:
-        self._merged.setdefault(kept, []).append(dropped)
-
-    def _give_up(self) -> None:
-        self.evidence.was_uncertain = True
-        raise CannotFollow
 
     # fair outputs
 
@@ -248,9 +250,16 @@ class Candidates:
                 yield last
                 last = last.previous
             return
-        yield from search_breadth_first(
-            self.links, lambda link: filter(None, (link.previous, *self._merged.get(link, ())))
-        )
+        seen = set()
+        todo = list(self.links)
+        while todo:
+            link = todo.pop()
+            if link not in seen:
+                seen.add(link)
+                yield link
+                todo += self._merged.get(link, ())
+                if link.previous:
+                    todo.append(link.previous)
 
 
 def has_result(label: Label, returned: Any) -> bool:

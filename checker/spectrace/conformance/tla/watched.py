@@ -88,12 +88,12 @@ class WatchedTla(WatchedModel):
     def _expect(self, before: State, reported: ReportedStep) -> Expected:
         """The observations that can resolve a choice such as `x' \\in Nat`.
 
-        These are the scalars that replace a scalar, whose meaning is known before the step.
+        Before the step, their meaning is known only where they replace a scalar or a set.
         """
         for observed in reported.observed:
             assert isinstance(observed, ObservedVariable)
             for path, plain, value in observed.compare(before):
-                if type(value) in SCALARS and not is_bool(plain):
+                if type(value) not in (tuple, Function) and not is_bool(plain):
                     for key in reversed(path):
                         plain = Entries({key: plain})
                     yield self._compile(observed.name), {}, self.machine.read(None, plain)

@@ -35,7 +35,7 @@ class ReportedStep(NamedTuple):
     name: str
     arguments: tuple[tuple[str, Value], ...] = ()  # parameters, choices and message fields
     observed: tuple[Observation, ...] = ()
-    token: object = None  # makes it differ from all others
+    token: object = None  # if it is a new object, the outcome is not memoised
 
 
 class WatchedModel(ABC):

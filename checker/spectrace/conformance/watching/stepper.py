@@ -104,8 +104,7 @@ class Stepper:
         if step is ANY_STEPS:
             return Edge(step, self.anywhere)
         try:
-            with self.machine.session():
-                return self._take(node, step)
+            return self._take(node, step)
         except (LimitReached, TooManyOpenValues) as limit:
             return Edge(step, self.unchecked(str(limit)))
 
@@ -115,7 +114,10 @@ class Stepper:
         def take(candidate: Candidate) -> Iterator[Candidate]:
             nonlocal covered
             for after, bits in self._follow(candidate, self.steps(candidate[0], reported)):
-                if all(observation.fits(after) for observation in reported.observed):
+                for observation in reported.observed:
+                    if not observation.fits(after):
+                        break
+                else:
                     covered |= bits
                     yield after, 0
 
