@@ -210,6 +210,20 @@ def test_a_killed_process_may_not_log_its_last_step():
     assert verdicts == ["accept", "accept", "reject"]
 
 
+def test_each_unread_field_is_named():
+    lines = [EARN | {"cash": 3, "msg": 1}, {"ev": "Next", "node": "a", "last": "b"}]
+    assert validate(lines).data()["coverage"]["unread"] == ["msg", "node of Next"]
+    line = {"do": 1, "all": {"a": 3, "b": 2}, "by": {"id": "a", "role": 1}}
+    result = validate([line], 'after.cash = "all"\n[[event]]\ndo = "Earn(i = by.id)"')
+    assert result.data()["coverage"]["unread"] == ["by.role", "do"]
+
+
+def test_a_name_that_is_null_gives_a_warning():
+    spec = module(r"VARIABLE x Init == x = 0 Next == \E v \in 1..2 : x' = v")
+    (warning,) = validate([{"ev": "Next", "n": None}], 'names.v = "n"', spec).warnings()
+    assert "`v` is not compared" in warning
+
+
 def test_a_field_may_be_called_i():
     assert validate([{"i": "b"}], '[[event]]\ndo = "Earn(i = i)"').verdict == "accept"
 
@@ -267,6 +281,10 @@ def test_labels_of_pluscal_are_events():
         (EARN, '\n[send]\neach = "sent"', "b.toml:2: `send` does not work for TLA"),
         (EARN, '[values.Node]\nx = "a"', "no types"),
         (EARN, 'skip = ["Modst"]', "no property `Modst`"),
+        (EARN, 'definitions = "F == +"', "b.toml:1: in `definitions`"),
+        (EARN, 'names.n = "wires = node"', "must be constant"),
+        (EARN, '[[event]]\nwhere = "FALSE"', "needs steps"),
+        (EARN, '[[event]]\ndo = "Earn"\nset.last = "node"', "has no steps"),
         (EARN, "sizes.Node = 1.5", "whole numbers"),
         (EARN, 'after.csh = "x"', "b.toml:1: `csh`"),
         (EARN, 'names.cash = "x"', "would hide"),

@@ -22,7 +22,7 @@ if TYPE_CHECKING:
     from spectrace.report.diagrams.diagram import Diagram
 
 
-MAX_LINES = 40  # of the report of a rejection, unless it is verbose
+MAX_LINES = 39  # of the report of a rejection, unless it is verbose
 
 
 class Validated(ReportedResult):

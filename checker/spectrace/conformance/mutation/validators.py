@@ -97,7 +97,7 @@ class LogValidator:
         self.is_refuted = self.search.refuted
         if self.search.statistics.is_void:  # only a new search can continue from here
             return False
-        if not kind.is_initial:
+        if kind.acts:
             self.acted |= {event.node}
         return bool(self.frontier)
 

@@ -12,7 +12,6 @@ from typing import Any
 from spectrace.base.arguments import suggest_name
 from spectrace.base.errors import UsageError
 from spectrace.conformance.events.expressions import MISSING
-from spectrace.conformance.events.values import Decoder
 from spectrace.conformance.objects.fields import action_key, possible_actions
 from spectrace.conformance.objects.json_values import (
     canonical,
@@ -21,6 +20,7 @@ from spectrace.conformance.objects.json_values import (
     value_text,
 )
 from spectrace.conformance.objects.operations import ClientOperation
+from spectrace.conformance.spec.values import Decoder
 from spectrace.models.plain.reader import Converter
 from spectrace.models.plain.scalars import ConversionError
 from spectrace.spec.instantiate.bind import bind

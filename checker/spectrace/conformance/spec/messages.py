@@ -17,12 +17,15 @@ from spectrace.base.arguments import suggest_name
 from spectrace.conformance.events.binding import Binding
 from spectrace.conformance.events.event import LogEvent
 from spectrace.conformance.events.expressions import MISSING, FieldCompiler, Fields, Getter, key_of
-from spectrace.conformance.events.values import Decoder, FieldReader
+from spectrace.conformance.events.values import FieldReader
 from spectrace.conformance.spec.in_flight import MessagesById
+from spectrace.conformance.spec.values import Decoder
 from spectrace.models.plain.reader import UnreadableValue
 from spectrace.spec.typed.instance import Instance, MessageType
 from spectrace.spec.typed.types import Type
 from spectrace.spec.typed.values import Rec, Value
+
+KIND_FIELDS = ("type", "message", "name", "kind")
 
 
 @dataclass(slots=True)
@@ -184,7 +187,7 @@ class MessageReader:
         self, name: str, m: MessageType
     ) -> tuple[Getter, list[tuple[int, Getter, FieldReader]]]:
         given = dict(self.binding.message.get(name, {}))
-        when = given.pop("when", f'"{name}" in [type, message, name, kind]')
+        when = given.pop("when", None)
         names = [n for n, _ in m.payload.fields]
         unknown = [k for k in given if k not in names]
         if unknown:
@@ -201,7 +204,10 @@ class MessageReader:
             )
             text = f"{given.get(field, field)} of {name}"
             fields.append((i, getter, self.decoder.field_reader(t, text)))
-        return self.reader.read(when), fields
+        if when is None and self.binding.fields.keys().isdisjoint(KIND_FIELDS):
+            return lambda data: name in map(data.get, KIND_FIELDS), fields
+        default = f'"{name}" in [{", ".join(KIND_FIELDS)}]'
+        return self.reader.read(default if when is None else when), fields
 
     # ── reading ──
 
@@ -222,6 +228,8 @@ class MessageReader:
         if not patterns:
             return None
         message_id = key_of(self.id(e.data)) if self.id else MISSING
+        if message_id is MISSING and self.id:
+            self._warn(e, self.id(e.data), str(self.binding.receive.id), "an id")
         return ReceivedLine(patterns, message_id, self.binding.receive.open, sender)
 
     def _read_origin(self, e: LogEvent, raw_sender: Any) -> tuple[list[MessagePattern], Identities]:
@@ -244,6 +252,7 @@ class MessageReader:
             return None
         items = self.each(e.data)
         if not isinstance(items, list):
+            self._warn(e, items, self.binding.send.each, "a list")
             return None
         lines = []
         for item in items:
@@ -292,10 +301,16 @@ class MessageReader:
             self._cached_identities[key] = frozenset(identities) or None
         return self._cached_identities[key]
 
+    def _warn(self, e: LogEvent, raw: Any, text: str, expected: str) -> None:
+        """Warns of a field that is there, but cannot be read. A binding may itself give null."""
+        if raw is not MISSING and not (raw is None and "null" in text):
+            self.reader.warn(e.data, f"`{text}` is not compared", f"it is not {expected}")
+
     def _patterns(self, e: LogEvent, data: Any, text: str) -> list[MessagePattern]:
         if text == "missing":  # only the id identifies the message
             return [MessagePattern(m, {}) for m in self.instance.messages.values()]
         if not isinstance(data, dict):
+            self._warn(e, data, text, "an object")
             return []
         patterns = []
         for name, (when, fields) in self.kinds.items():
@@ -312,7 +327,7 @@ class MessageReader:
 
 
 def _title(data: Fields) -> str:
-    return str(next((data[k] for k in ("type", "message", "name", "kind") if k in data), "?"))
+    return str(next((data[k] for k in KIND_FIELDS if k in data), "?"))
 
 
 def find_matchings(

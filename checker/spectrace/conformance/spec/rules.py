@@ -10,9 +10,9 @@ from spectrace.base.errors import UsageError
 from spectrace.conformance.events.binding import Binding
 from spectrace.conformance.events.event import LogEvent
 from spectrace.conformance.events.expressions import FieldCompiler
-from spectrace.conformance.events.values import Decoder
 from spectrace.conformance.spec.messages import MessageReader
 from spectrace.conformance.spec.state_expressions import SpecExpressionReader
+from spectrace.conformance.spec.values import Decoder
 from spectrace.conformance.validation.plans import PlanParser
 from spectrace.conformance.validation.rules import BindingRules, EventRule
 from spectrace.models.compiled.steps import CompiledMachine

@@ -11,7 +11,8 @@ from spectrace.base.arguments import suggest_name
 from spectrace.conformance.events.binding import Binding
 from spectrace.conformance.events.event import LogEvent
 from spectrace.conformance.events.expressions import FieldCompiler
-from spectrace.conformance.events.values import Decoder, FieldReader, ForeignValue
+from spectrace.conformance.events.values import FieldReader, ForeignValue
+from spectrace.conformance.spec.values import Decoder
 from spectrace.conformance.validation.state_expressions import (
     BoundName,
     Setter,

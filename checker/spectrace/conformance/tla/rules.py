@@ -7,12 +7,12 @@ In that format, `{"ev": "Pay", "node": "a", "amount": 3, "balance": 7}` is a ste
 from __future__ import annotations
 
 import re
-from collections.abc import Hashable, Iterable
+from collections.abc import Hashable, Iterable, Iterator
 from itertools import chain
 from typing import Any
 
 from spectrace.base.arguments import suggest_name
-from spectrace.base.errors import UsageError
+from spectrace.base.errors import SpecErrors, UsageError
 from spectrace.conformance.events.binding import Binding, EventSection
 from spectrace.conformance.events.event import LogEvent
 from spectrace.conformance.events.expressions import MISSING, FieldCompiler
@@ -37,6 +37,7 @@ from spectrace.tla.semantics.values import TRUE
 
 NODE = "node"
 INITIAL = "Init"  # the `ev` of a line that describes the initial state
+WITHOUT_FIELDS = ("definitions", "where", "require", "require_before", "spec")  # keys
 TYPED_NAME = re.compile(r"([^'\"]+?)(?<![=!<>])=(?!=)(.+)", re.S)  # `SET = FIELD`
 
 
@@ -64,6 +65,13 @@ class TlaExpressionReader(StateExpressionReader):
     def __init__(self, machine: NamedTlaMachine, binding: Binding, reader: FieldCompiler) -> None:
         self.machine = machine
         self._compiled: dict[tuple[str, ...], Expression] = {}
+        try:
+            machine.compile("TRUE", dict.fromkeys(binding.names), binding.definitions)
+        except SpecErrors as errors:
+            first = errors.diagnostics[0]
+            what = f"in `definitions`: {first.message}"
+            near = first.source.line(first.span.line).strip()
+            raise binding.error(what, near, first.hint) from None
         super().__init__(binding, reader, TlaDecoder(machine))
 
     def _name(self, name: str, text: str, reader: FieldCompiler) -> BoundName:
@@ -73,6 +81,8 @@ class TlaExpressionReader(StateExpressionReader):
             )
         typed = TYPED_NAME.fullmatch(text)
         domain = self.expr(typed[1].strip()) if typed else None
+        if domain and domain.origin.term.free:
+            raise self.binding.error(f"the set of `{name}` in [names] must be constant", text)
         field = typed[2].strip() if typed else text
         is_optional = bool(self.machine.reader.list_meanings(None))
         return BoundName(
@@ -94,6 +104,33 @@ class TlaExpressionReader(StateExpressionReader):
 
 
 class TlaRules(BindingRules):
+    machine: NamedTlaMachine
+
+    def list_unread(self, fields: Iterable[str]) -> list[str]:
+        """An object that is read as a whole, as a record, has no unread parts."""
+        order = self.binding.order
+        texts = [*_list_strings(self.binding.data())]
+        texts += [order.clock] * (order.by == "clock") + [order.time] * (
+            order.by == "time" or order.merge
+        )
+        code = re.sub(r"""\[["'](\w+)["']\]""", r".\1", " ".join(texts))
+        paths = set(re.findall(r"\w+(?:\.\w+)*", code))
+        return sorted(
+            field
+            for field in fields
+            if field.partition(".")[0] not in paths
+            and not any(f".{field}." in f".{path}." for path in paths)
+        )
+
+    def _kind(self, r: EventSection) -> EventRule:
+        if r.set and (r.do or r.before or r.require_before):
+            raise self.binding.error(
+                "an event with `set` has no steps, and no state before it", r.at
+            )
+        rule = super()._kind(r)
+        rule.acts = any(rule.plans)
+        return rule
+
     def _setting(self, lhs: str, rhs: Any) -> InitialSetting:
         setting = super()._setting(lhs, rhs)
         if isinstance(rhs, dict):
@@ -103,7 +140,17 @@ class TlaRules(BindingRules):
         return setting
 
 
-class DefaultRules(BindingRules):
+def _list_strings(toml: Any) -> Iterator[str]:
+    """The values in a binding that may be expressions over fields."""
+    if isinstance(toml, dict):
+        toml = [value for key, value in toml.items() if key not in WITHOUT_FIELDS]
+    if isinstance(toml, list):
+        yield from chain.from_iterable(map(_list_strings, toml))
+    elif isinstance(toml, str):
+        yield toml
+
+
+class DefaultRules(TlaRules):
     """Makes a rule for each action and set of fields that occurs."""
 
     def __init__(self, planner: PlanParser) -> None:
@@ -149,9 +196,10 @@ class DefaultRules(BindingRules):
         rule.after += [self._compare_variable(variable, has_node) for variable in variables]
         rule.plans = [[PlanItem(calls)] if calls else []]
         rule.is_initial = not calls
+        rule.acts = bool(calls)
         self.kinds.append(rule)
         read = {"ev", *variables, *(text for call in calls for _, _, text in call.args.values())}
-        return rule, read | {NODE} if variables else read
+        return rule, read
 
     def _make_call(self, action: Action, fields: set[str], has_node: bool) -> ActionCall:
         given = {name: name for name in action.types if name in fields}
@@ -170,6 +218,7 @@ class DefaultRules(BindingRules):
 
         if (name, has_node) not in self._variables:
             whole = self._variables[name, has_node] = compare(name)
+            whole.expr = whole.expr._replace(evaluate=lambda state, *_: state[name])  # faster
             whole.otherwise = compare(f"{name}[{NODE}]") if has_node else None
         return self._variables[name, has_node]
 
@@ -183,6 +232,8 @@ class DefaultRules(BindingRules):
         """A field that only some actions read is named with the others."""
         unread: dict[str, dict[str, None]] = {}
         for rule, read, seen in self._rules.values():
+            if any(x.otherwise and x.otherwise.seen for x in rule.after):
+                read.add(NODE)
             for field in [*super().list_unread(seen - read), *(seen - read) & {NODE}]:
                 unread.setdefault(field, {})[rule.title] = None
         read = set().union(*(read for _, read, _ in self._rules.values()))

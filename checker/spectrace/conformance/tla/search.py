@@ -14,10 +14,15 @@ from spectrace.conformance.events.event import LogEvent
 from spectrace.conformance.events.expressions import MISSING, Fields
 from spectrace.conformance.events.order import Ordering
 from spectrace.conformance.validation.configs import Attempt, Config, EventProgress, RejectionNote
-from spectrace.conformance.validation.plan_runner import TooManyInstances, describe_error
+from spectrace.conformance.validation.plan_runner import TooManyInstances
 from spectrace.conformance.validation.plans import ActionCall
 from spectrace.conformance.validation.reasons import Reasons
-from spectrace.conformance.validation.rules import BindingRules, DecodedEvent, StateComparison
+from spectrace.conformance.validation.rules import (
+    BindingRules,
+    DecodedEvent,
+    EventRule,
+    StateComparison,
+)
 from spectrace.conformance.validation.search import LogSearch
 from spectrace.models.machine import (
     Action,
@@ -96,7 +101,7 @@ class TlaSearch(LogSearch):
 
     def _note_error(self, error: ModelError) -> None:
         """An error may have hidden further steps of the action, so no rejection is certain."""
-        self.statistics.cut = describe_error(error)
+        self.statistics.cut = error.describe()
         self.error = self.error or self.statistics.cut
 
     def _note_order_sensitivity(self) -> None:
@@ -134,6 +139,16 @@ class TlaReasons(Reasons):
         inside = ", ".join(f"{name} = {self.value(value)}" for name, value in args.items())
         return call.action.name + (f"({inside})" if inside else "")
 
+    def reads_as(self, e: LogEvent, kind: EventRule) -> str:
+        if self.search.binding.event:
+            return super().reads_as(e, kind)
+        args = [
+            f"{name} = {field}"
+            for call in kind.last_calls
+            for name, (_, _, field) in call.args.items()
+        ]
+        return f"{kind.title}({', '.join(args)})".removesuffix("()")
+
     def _describe_note(self, n: RejectionNote) -> Iterator[str]:
         if lines := [*super()._describe_note(n), *self._explain(n)]:
             yield "\n".join(lines)
@@ -159,8 +174,11 @@ class TlaReasons(Reasons):
         if entry and n.state:
             with suppress(ModelError):
                 value = entry.expr.evaluate(n.state, None, self._env)
-                is_whole = want.reader.align(want.plain, as_mapping(got)) and isinstance(
-                    want.plain, dict
+                function = as_mapping(got)
+                parts = want.reader.align(want.plain, function) or {}
+                is_whole = any(
+                    type(want.plain) is dict or want.reader.matches(part, function[key])
+                    for key, part in parts.items()
                 )
                 has_parts = isinstance(value, Function | tuple | frozenset)
                 if find_meant(comparison, want, got) is entry or (has_parts and not is_whole):

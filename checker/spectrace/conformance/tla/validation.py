@@ -16,7 +16,6 @@ from spectrace.conformance.logs.lines import Log
 from spectrace.conformance.tla.rules import DefaultRules, TlaExpressionReader, TlaRules
 from spectrace.conformance.tla.search import Expected, TlaReasons, TlaSearch
 from spectrace.conformance.validation.configs import Config
-from spectrace.conformance.validation.plan_runner import describe_error
 from spectrace.conformance.validation.plans import PlanParser
 from spectrace.conformance.validation.rules import DecodedEvent
 from spectrace.conformance.validation.sizes import find_sizes
@@ -31,7 +30,7 @@ from spectrace.models.tla_presenter import TlaPresenter
 from spectrace.tla.replay import is_level
 from spectrace.tla.semantics.terms import walk
 
-IDENTIFIER = re.compile(r'"(?!TRUE"|FALSE")([A-Za-z]\w*)"', re.ASCII)  # in quotes
+IDENTIFIER = re.compile(r'(?<!\\)"([A-Za-z]\w*)"', re.ASCII)  # in quotes
 MESSAGES = "messages are values of variables; select them with `args`, `where` or `require`"
 FAULTS = "write the faults as actions of the module"
 NOT_FOR_TLA = {  # a key of bindings, and what to do instead
@@ -81,18 +80,20 @@ class TlaValidation(Validation):
         opened = OpenModel(replace(options, constants={**texts, **options.constants}))
         model = opened.model
         config = model.sources[:2][-1].text
-        unquoted = {}
+        known = set(model.model_values)
+
+        def unquote(name: re.Match[str]) -> str:
+            may_be_keyword = re.fullmatch("[A-Z_]{4,}", name[1]) and name[1] not in known
+            return name[0] if may_be_keyword else name[1]
+
+        constants = dict(opened.options.constants)
         for name, text in texts.items():
-            configured = re.findall(rf"\b{name}\s*=[\s{{]*(\w+)", config)
-            if set(model.model_values) & {*configured, *IDENTIFIER.findall(text)} and isinstance(
-                sizes[name], list
-            ):
-                unquoted[name] = IDENTIFIER.sub(r"\1", text)
-        return (
-            OpenModel(replace(options, constants={**texts, **unquoted, **options.constants}))
-            if unquoted
-            else opened
-        )
+            words = re.findall(rf"\b{name}\s*=[\s{{]*(\w+)", config) + IDENTIFIER.findall(text)
+            if isinstance(sizes[name], list) and known.intersection(words):
+                constants[name] = IDENTIFIER.sub(unquote, text)
+        if constants == opened.options.constants:
+            return opened
+        return OpenModel(replace(options, constants=constants))
 
     def run(self, follow: bool = False) -> LogResult:
         with self.machine.session():
@@ -123,7 +124,7 @@ class TlaValidation(Validation):
                 return states
             problem = problem if states else "there is none"
         except ModelError as error:
-            problem = describe_error(error)
+            problem = error.describe()
         with suppress(TooManyOpenValues):
             if logged := self._list_logged(search):
                 states = list(self.machine.initial_states(expected=logged))
@@ -150,9 +151,9 @@ class TlaValidation(Validation):
         with suppress(UsageError):
             for e in search.order.events(self.logs):
                 kind = search.rules.kind(e)
-                if kind and not kind.is_initial:
+                if kind and kind.acts:
                     search.acted.setdefault(e.node, e.seq)
-                elif kind and not search.is_late(e):
+                elif kind and kind.is_initial and not search.is_late(e):
                     events.append(search.rules.decode(e, kind))
         self.follow(any(following))
         return events

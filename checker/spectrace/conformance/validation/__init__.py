@@ -2,7 +2,7 @@
 
 1. The binding is read, and the sizes of the instance are taken from it or from the log. Networks
    are unbounded, so a capacity never causes a rejection.
-2. Every expression of the binding is type-checked before the first line is read.
+2. Every expression of the binding is compiled before the first line is read.
 3. Lines are converted to events, in one linear extension of their known partial order.
 4. The search keeps every configuration (a state of the spec and the messages in transit) that
    matches the events so far. For each event, it runs the candidate steps with the event's

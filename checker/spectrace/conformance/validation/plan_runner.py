@@ -126,9 +126,12 @@ class PlanRunner:
     ) -> bool:
         other = comparison.otherwise
         try:
-            return other is not None and want == other.expr.evaluate(state, None, env)
+            if other is None or want != other.expr.evaluate(state, None, env):
+                return False
         except ModelError:
             return False
+        other.seen += 1
+        return True
 
     # ── plans ──
 
@@ -266,7 +269,7 @@ class PlanRunner:
 
     def _note_error(self, error: ModelError) -> None:
         if error.is_limit:
-            self.statistics.cut = describe_error(error)
+            self.statistics.cut = error.describe()
 
     def _note_order_sensitivity(self) -> None:
         if self.first_order_sensitive is None:
@@ -296,10 +299,3 @@ class PlanRunner:
     ) -> list[EventProgress]:
         """Drops the runs that sent more messages than the log reports."""
         return runs
-
-
-def describe_error(error: ModelError) -> str:
-    what = (
-        "a value is too large for this program" if error.is_limit else "the spec has a fault here"
-    )
-    return f"{what}: {error.message}" + (f" ({error.where})" if error.where else "")

@@ -91,6 +91,8 @@ class PlanParser:
     def _with_condition(self, item: PlanItem, where: str) -> PlanItem:
         read = self.phrase_reader.condition
         calls = [replace(call, where=read(where, call.action.parameters)) for call in item.calls]
+        if any(call.where and self.phrase_reader.reads_next(call.where) for call in calls):
+            raise self.binding.error("`where` cannot have primes", where, "`require` can")
         return replace(item, calls=tuple(calls))
 
     def _item(self, text: str, args: Texts, used: set[str], near: Any) -> PlanItem:

@@ -11,11 +11,11 @@ from spectrace.base.errors import UsageError
 from spectrace.conformance.events.event import LogEvent
 from spectrace.conformance.events.expressions import MISSING
 from spectrace.conformance.validation.configs import Config, RejectionNote
-from spectrace.conformance.validation.plan_runner import describe_error
 from spectrace.conformance.validation.plans import ActionCall
 from spectrace.conformance.validation.rules import EventRule, StateComparison
 from spectrace.conformance.validation.search import LogSearch
 from spectrace.models.machine import Action, ModelError, TooManyOpenValues, Type, Value
+from spectrace.report.units import truncate
 
 # The kinds of notes, in the order in which their reasons are shown.
 RANK: tuple[str, ...] = ("foreign", "property", "after", "sent", "twice", "fault", "blocked")
@@ -89,7 +89,7 @@ class Reasons(ABC):
             case "after" | "before":
                 yield self._describe_difference(n)
             case "fault" if n.call:
-                yield f"{self._label(n.call, n.what[0])}: {describe_error(n.what[1])}"
+                yield f"{self._label(n.call, n.what[0])}: {n.what[1].describe()}"
             case "property":
                 yield self._describe_violation(n)
             case "early":
@@ -105,7 +105,7 @@ class Reasons(ABC):
 
     def _describe_difference(self, n: RejectionNote) -> str:
         comparison, want, got = n.what
-        subject = f"{n.kind} the step `{comparison.text}`"
+        subject = f"{n.kind} the step `{truncate(' '.join(comparison.text.split()), 120)}`"
         if isinstance(got, ModelError):
             return f"{subject} has no value: {got.message}"
         if comparison.want is None:
@@ -128,7 +128,7 @@ class Reasons(ABC):
         who = f"{self._label(n.call, {})}: " if n.call else ""
         case = f" for {assignment}" if assignment else ""
         if error:
-            return f"{who}{p.name}{case}: {describe_error(error)}"
+            return f"{who}{p.name}{case}: {error.describe()}"
         when = "initially" if before is None else "after it"
         return f"{who}the {p.kind} {p.name} ({p.place}) is false {when}{case}"
 
@@ -137,7 +137,7 @@ class Reasons(ABC):
         names = self.search.rules.phrase_reader.readable_env(e)
         assignment = ", ".join(f"{n} = {self.value(v)}" for n, v in names.items())
         at = f", {self.search.binding.file}:{kind.rule.at}" if kind.rule.at else ""
-        return f"{kind.title}{at}" + (f", with {assignment}" if assignment else "")
+        return f"{kind.short_title}{at}" + (f", with {assignment}" if assignment else "")
 
     def enabled(self, config: Config, e: LogEvent) -> list[str]:
         """The steps that the process of the event (or any, if unknown) could take.

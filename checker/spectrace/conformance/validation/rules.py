@@ -70,6 +70,7 @@ class EventRule:
     after: list[StateComparison]
     sets: list[InitialSetting]
     is_initial: bool = False  # it describes the initial state
+    acts: bool = True  # after it, the initial state of its node can no longer be given
     seen: int = 0  # how many events it has explained
 
     @cached_property
@@ -80,6 +81,10 @@ class EventRule:
     @property
     def title(self) -> str:
         return self.rule.name or " or ".join(_as_list(self.rule.do)) or self.rule.when
+
+    @property
+    def short_title(self) -> str:
+        return truncate(" ".join(self.title.split()), 80)
 
 
 @dataclass
@@ -186,9 +191,13 @@ class BindingRules:
             if comparison.reads_next:
                 what = f"`{comparison.text}` has primes, but is compared before the step"
                 raise self.binding.error(what, comparison.text)
+        if r.where and not r.do:
+            raise self.binding.error("`where` needs steps to `do`", r.where, "or write `require`")
         plans = [self.planner.plan(text, r.args, r.at, r.where) for text in _as_list(r.do)]
         sets = [self._setting(lhs, rhs) for lhs, rhs in r.set.items()]
-        return EventRule(r, self.reader.read(r.when), plans, before, after, sets, bool(sets))
+        return EventRule(
+            r, self.reader.read(r.when), plans, before, after, sets, bool(sets), not sets
+        )
 
     def _setting(self, lhs: str, rhs: Any) -> InitialSetting:
         path = self.phrase_reader.expr(lhs)
@@ -308,8 +317,9 @@ class BindingRules:
     ) -> list[tuple[StateComparison, Value]]:
         out: list[tuple[StateComparison, Value]] = []
         for comparison in comparisons:
-            if not comparison.expr.names <= env.keys():
-                self._warn_of_null(e, comparison.expr.names, comparison.text)
+            names = comparison.expr.names
+            if names and not names <= env.keys():
+                self._warn_of_null(e, names, comparison.text)
                 continue
             if comparison.want is None or comparison.read is None:
                 out.append((comparison, self.phrase_reader.true))
@@ -325,7 +335,8 @@ class BindingRules:
         """A name whose field is null is missing. For `self`, that stands for a single process."""
         for name in names:
             bound = self.phrase_reader.names[name]
-            if name != "self" and not bound.is_optional and bound.want(e.data) is None:
+            is_intended = name == "self" or "null" in bound.text
+            if not (is_intended or bound.is_optional) and bound.want(e.data) is None:
                 self.reader.warn(e.data, f"`{skipped}` is not compared", f"`{bound.text}` is null")
 
     def arguments(self, o: DecodedEvent, call: ActionCall, i: int) -> dict[str, Value]:

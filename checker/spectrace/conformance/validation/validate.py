@@ -277,7 +277,7 @@ class Validation(ABC):
             first_open = search.failures.first_open if search.reorders else e.seq
             while len(past) > DIAGNOSIS_EVENTS and past[DIAGNOSIS_EVENTS].event.seq <= first_open:
                 past.popleft()
-            if not kind.is_initial:
+            if kind.acts:
                 search.acted.setdefault(e.node, e.seq)
             kind.seen += 1
             result.explained += 1
