@@ -1,9 +1,10 @@
-"""The time that `spectrace validate` takes for logs with a binding, start-up included.
+"""The time that `spectrace validate` takes for long logs, start-up included.
 
     python benchmarks/logs.py [LINES] [--against PATH/TO/spectrace] [--repeat N]
 
 `handoff` is a random run with message ids and vector clocks. `orders` has a new id on every second
-line, and a `forall` over the ids. With `--against`, another installation reads the same files.
+line, and a `forall` over the ids. `tickets` is a TLA+ module without a binding, whose states never
+repeat. With `--against`, another installation reads the same files.
 """
 
 from __future__ import annotations
@@ -19,7 +20,7 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
-from measuring import measure
+from measuring import Measurement, measure
 
 import spectrace
 from spectrace.engines.python.compiled import CompiledInstance
@@ -58,6 +59,23 @@ names = { o = "Order = order" }
 after = { "status[o]" = "status" }
 event = [{ when = "ev == 'hold'", do = "Hold" }, { when = "ev == 'pay'", do = "Pay" }]
 """
+TICKETS = r"""---- MODULE Tickets ----
+EXTENDS Naturals
+VARIABLES phase, ticket, next, served
+Node == {"a", "b", "c"}
+Init == /\ phase = [n \in Node |-> "idle"] /\ ticket = [n \in Node |-> 0]
+        /\ next = 0 /\ served = 0
+Move(n, from, to) == phase[n] = from /\ phase' = [phase EXCEPT ![n] = to]
+Draw(n) == /\ Move(n, "idle", "waiting") /\ ticket' = [ticket EXCEPT ![n] = next]
+           /\ next' = next + 1 /\ UNCHANGED served
+Enter(n) == ticket[n] = served /\ Move(n, "waiting", "in") /\ UNCHANGED <<ticket, next, served>>
+Leave(n) == Move(n, "in", "idle") /\ served' = served + 1 /\ UNCHANGED <<ticket, next>>
+Next == \E n \in Node : Draw(n) \/ Enter(n) \/ Leave(n)
+TypeOK == phase \in [Node -> {"idle", "waiting", "in"}] /\ ticket \in [Node -> Nat]
+Exclusive == \A m, n \in Node : phase[m] = "in" /\ phase[n] = "in" => m = n
+====
+"""
+TICKETS_CONFIG = "INIT Init NEXT Next INVARIANTS TypeOK Exclusive"
 TIMEOUT = 120
 
 
@@ -107,37 +125,50 @@ def order_lines(count: int) -> Iterator[dict[str, Any]]:
         yield {"ev": "pay", "order": f"o{number}", "status": "paid"}
 
 
+def ticket_lines(count: int) -> Iterator[dict[str, Any]]:
+    for number in range(count):
+        ticket, turn = divmod(number, 3)
+        action, phase = [("Draw", "waiting"), ("Enter", "in"), ("Leave", "idle")][turn]
+        yield {"ev": action, "node": "abc"[ticket % 3], "phase": phase, "ticket": ticket}
+
+
 def main() -> None:
     parser = argparse.ArgumentParser()
     parser.add_argument("lines", nargs="?", type=int, default=100_000)
     parser.add_argument("--against", help="another spectrace command")
     parser.add_argument("--repeat", type=int, default=3)
-    parser.add_argument("--only", choices=["handoff", "orders"])
+    parser.add_argument("--only", choices=["handoff", "orders", "tickets"])
     args = parser.parse_args()
     tools = {"this": [sys.executable, "-m", "spectrace"]}
     if args.against:
         tools["other"] = [args.against]
     cases = {
-        "handoff": (HANDOFF.read_text(), HANDOFF_BINDING, handoff_lines),
-        "orders": (ORDERS, ORDERS_BINDING, order_lines),
+        "handoff": (
+            {"my.spec": HANDOFF.read_text(), "binding.toml": HANDOFF_BINDING},
+            handoff_lines,
+        ),
+        "orders": ({"my.spec": ORDERS, "binding.toml": ORDERS_BINDING}, order_lines),
+        "tickets": ({"Tickets.tla": TICKETS, "Tickets.cfg": TICKETS_CONFIG}, ticket_lines),
     }
     for name in [args.only] if args.only else cases:
-        spec, binding, make_lines = cases[name]
+        files, make_lines = cases[name]
+        spec = next(iter(files))
         with tempfile.TemporaryDirectory() as temporary:
             folder = Path(temporary)
-            (folder / "my.spec").write_text(spec)
-            (folder / "binding.toml").write_text(binding)
+            for file, text in files.items():
+                (folder / file).write_text(text)
             with (folder / "log.ndjson").open("w") as log:
                 log.writelines(json.dumps(line) + "\n" for line in make_lines(args.lines))
-            seconds: dict[str, list[float]] = defaultdict(list)
+            runs: dict[str, list[Measurement]] = defaultdict(list)
             for tool, command in list(tools.items()) * args.repeat:
-                run = measure([*command, "validate", "my.spec", "log.ndjson"], folder, TIMEOUT)
+                run = measure([*command, "validate", spec, "log.ndjson"], folder, TIMEOUT)
                 if run.exit_code:
                     sys.exit(f"{tool} did not accept {name}:\n{run.stdout}{run.stderr}")
-                seconds[tool].append(run.cpu)
-        for tool, samples in seconds.items():
-            median = statistics.median(samples)
-            print(f"{name}, {tool}: {median:.2f} CPU s, {args.lines / median:,.0f} lines/s")
+                runs[tool].append(run)
+        for tool, samples in runs.items():
+            median = statistics.median(run.cpu for run in samples)
+            speed = f"{median:.2f} CPU s, {args.lines / median:,.0f} lines/s"
+            print(f"{name}, {tool}: {speed}, {max(run.peak_mib for run in samples):.0f} MiB")
 
 
 if __name__ == "__main__":

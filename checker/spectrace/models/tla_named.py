@@ -4,8 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import suppress
-from functools import cache, cached_property, partial
-from itertools import count
+from functools import cache, cached_property, lru_cache, partial
+from itertools import chain, count
+from operator import itemgetter, length_hint
 from typing import TYPE_CHECKING, Any, NamedTuple, TypeVar
 
 from spectrace.base.errors import SpecErrors
@@ -24,18 +25,25 @@ from spectrace.models.machine import (
 from spectrace.models.plain.reader import UnreadableValue
 from spectrace.models.plain.scalars import show_plain
 from spectrace.models.tla import TlaMachine, convert_error
-from spectrace.models.tla_plain import Entries, Exactly, OpenPattern, Pattern, PlainReader
+from spectrace.models.tla_plain import (
+    JSON_SCALARS,
+    Entries,
+    Exactly,
+    OpenPattern,
+    Pattern,
+    PlainReader,
+)
 from spectrace.models.tla_solver import ARGUMENTS, QUERY, Query, RouteSolver
 from spectrace.tla.language.constants import is_draw
 from spectrace.tla.semantics.actions import TARGETS
 from spectrace.tla.semantics.closures import Environment
 from spectrace.tla.semantics.errors import EvaluationError
 from spectrace.tla.semantics.evaluator import read_state
-from spectrace.tla.semantics.incremental import test_incrementally
+from spectrace.tla.semantics.incremental import make_incremental
 from spectrace.tla.semantics.misses import NearestMisses
 from spectrace.tla.semantics.operands import as_mapping
 from spectrace.tla.semantics.routes import Route, Routes
-from spectrace.tla.semantics.terms import Kind, Level, Term, new_bound, walk
+from spectrace.tla.semantics.terms import Kind, Level, Term, conjuncts, new_bound, walk
 from spectrace.tla.semantics.values import Function, make_function
 
 if TYPE_CHECKING:
@@ -44,9 +52,13 @@ if TYPE_CHECKING:
 T = TypeVar("T")
 Names = Mapping[str, Value]
 Condition = tuple[Expression, Names]
-Expected = Iterable[tuple[Expression, Names, Value]]
+Expectations = Iterable[tuple[Expression, Names, Value]]
+Expected = Expectations | Callable[[], Expectations]
 
-STEPS_BETWEEN_FORGETTING = 2_000
+# Caches keep old states alive. They are emptied when the sizes of these add up to a limit.
+MAX_CACHED_SIZE = 500_000
+MIN_STATE_SIZE = 100
+STEPS_PER_MEASUREMENT = 32
 
 
 class Compiled(NamedTuple):
@@ -70,9 +82,11 @@ class NamedTlaMachine(TlaMachine):
         self.reader = PlainReader(self.evaluator)
         del self.named_actions  # these are only the leaves of `Next`
         self._find_solvers = cache(self._make_solvers)
-        self._find_test = cache(partial(test_incrementally, self.evaluator.expressions))
+        self._find_test = cache(self._make_test)
         self._targets = frozenset(self.evaluator.primed)
         self._calls = count(1)
+        self._cached_size = 0
+        self._read_scalar = lru_cache(4096, typed=True)(partial(Pattern, reader=self.reader))
 
     @cached_property
     def named_actions(self) -> dict[str, list[Action]]:  # type: ignore[override]
@@ -120,8 +134,8 @@ class NamedTlaMachine(TlaMachine):
             return super().steps(state, level=level)
         evaluator = self.evaluator
         evaluator.level = level
-        if next(self._calls) % STEPS_BETWEEN_FORGETTING == 0:
-            evaluator.forget()
+        if next(self._calls) % STEPS_PER_MEASUREMENT == 0:
+            self._limit_caches(state)
         env = self._enter(state)
         env[TARGETS] = self._targets
         env[QUERY] = Query(
@@ -135,9 +149,11 @@ class NamedTlaMachine(TlaMachine):
             find = partial(self._make_solvers, nearest=nearest) if nearest else self._find_solvers
             for solver in find(action.name, tuple(arguments)):
                 for solved in solver.solve(env):
-                    step = self.make_step(evaluator.read_step(solved))
-                    step.arguments = tuple(solved[ARGUMENTS].items())
-                    steps.append(step)
+                    origin = evaluator.read_step(solved)
+                    leaf, bit = self._leaves[str(origin.action)]
+                    values = tuple(solved[ARGUMENTS].items())
+                    after = self.make_state(origin.state)
+                    steps.append(Step(leaf, values, after, None, None, (), bit, origin))
 
         try:
             self._run(None, solve)
@@ -146,6 +162,18 @@ class NamedTlaMachine(TlaMachine):
         finally:
             del env[QUERY]  # it refers to `env`, and cycles are slow to free
         return iter(steps)
+
+    def _limit_caches(self, state: State) -> None:
+        functions = (
+            x.values() if type(x) is Function else x
+            for x in state.values()
+            if type(x) in (tuple, Function)
+        )
+        size = sum(map(length_hint, chain(state.values(), *functions)))
+        self._cached_size += STEPS_PER_MEASUREMENT * max(size, MIN_STATE_SIZE)
+        if self._cached_size > MAX_CACHED_SIZE:
+            self._cached_size = 0
+            self.evaluator.forget()
 
     def _make_solvers(
         self, name: str, given: tuple[str, ...], nearest: NearestMisses | None = None
@@ -167,7 +195,7 @@ class NamedTlaMachine(TlaMachine):
         self, expected: Expected, env: Environment, variables: list[Term]
     ) -> Iterator[tuple[Term, Any]]:
         """What the values of paths such as `log[self]` say about their variables."""
-        for expression, names, value in expected:
+        for expression, names, value in expected() if callable(expected) else expected:
             root, keys = _split_path(expression.origin.term)
             bound = self._bind(expression.origin, names, env)
             path = [self.evaluator.read_argument(key, bound) for key in keys]
@@ -180,22 +208,40 @@ class NamedTlaMachine(TlaMachine):
     def find_violation(
         self, before: State | None, state: State, level: int = 1
     ) -> Violation | None:
-        env = self._enter(state)
-
-        def all_hold() -> bool:
+        try:
+            self.evaluator.level = level
             for prop in self.properties:
-                self.evaluator.level = level
-                if prop.kind == "invariant":
-                    if not self._find_test(prop.origin.term)(env):
+                if prop.kind != "invariant":
+                    if prop.is_required(before is None) and not prop.holds(before, state, level):
+                        return Violation(prop)
+                elif not self._find_test(prop.origin.term)(state):
+                    break
+            else:
+                return None
+        except ModelError:
+            pass
+        return super().find_violation(before, state, level)
+
+    def _make_test(self, invariant: Term) -> Callable[[State], bool]:
+        """Each conjunct remembers the values of its variables with which it was true."""
+        expressions = self.evaluator.expressions
+        parts = []
+        for term in conjuncts(invariant):
+            read = itemgetter(*[variable.data.name for variable in term.free] or self.variables)
+            test = self._run(term, partial(make_incremental, expressions, term))
+            parts.append((term, read, test, expressions.make_memo()))
+
+        def holds(state: State) -> bool:
+            for term, read, test, passed in parts:
+                values = read(state)
+                if passed.get(None) != values and values not in passed:
+                    if not self._run(term, partial(test, self._enter(state))):
                         return False
-                elif prop.is_required(before is None) and not prop.holds(before, state, level):
-                    return False
+                    if not term.has_effects:
+                        passed[values] = passed[None] = values  # the last are found without hashing
             return True
 
-        with suppress(ModelError):
-            if self._run(None, all_hold):
-                return None
-        return super().find_violation(before, state, level)
+        return holds
 
     # ── expressions ──
 
@@ -214,7 +260,28 @@ class NamedTlaMachine(TlaMachine):
         def evaluate(state: State, after: State | None, values: Names) -> Value:
             return self._run(term, lambda: code(self.make_scope(compiled, state, after, values)))
 
-        return Expression(evaluate, None, frozenset(used), compiled)
+        return Expression(self._speed_up(term, evaluate), None, frozenset(used), compiled)
+
+    def _speed_up(self, term: Term, evaluate: Callable[..., Value]) -> Callable[..., Value]:
+        """Most expressions are a variable, or its entry for a name."""
+        root, keys = _split_path(term)
+        if root.kind is not Kind.VARIABLE or [key.kind for key in keys] not in ([], [Kind.BOUND]):
+            return evaluate
+        variable = root.data.name
+        if not keys:
+            return lambda state, _after, _names: state[variable]
+        name = keys[0].data.text
+
+        def look_up(state: State, after: State | None, names: Names) -> Value:
+            function = state[variable]
+            for key in getattr(names.get(name), "meanings", None) or ():
+                if type(function) is Function and key in function:
+                    return function[key]
+                if type(function) is tuple and type(key) is int and 0 < key <= len(function):
+                    return function[key - 1]
+            return evaluate(state, after, names)
+
+        return look_up
 
     def reads_next(self, expression: Expression) -> bool:
         return expression.origin.term.level is Level.ACTION
@@ -235,7 +302,7 @@ class NamedTlaMachine(TlaMachine):
             value = names.get(name)
             if type(value) is Pattern:
                 key = None
-                if term in compiled.functions and self.reader.list_meanings(value.plain)[1:]:
+                if term in compiled.functions and value.meanings and value.meanings[1:]:
                     function = self.evaluator.read_argument(compiled.functions[term], env | bound)
                     key = self._find_key(function, value)
                 value = value.convert() if key is None else key
@@ -273,7 +340,8 @@ class NamedTlaMachine(TlaMachine):
     def read(self, type: Type, plain: Any) -> Value:
         """A pattern; or if the type is an expression for a constant set, its element."""
         if type is None:
-            return Pattern(plain, self.reader)
+            is_scalar = plain.__class__ in JSON_SCALARS
+            return self._read_scalar(plain) if is_scalar else Pattern(plain, self.reader)
         term = type.origin.term
         with suppress(OpenPattern):
             found = self._run(
@@ -286,6 +354,7 @@ class NamedTlaMachine(TlaMachine):
 
     def translate(self, meanings: Mapping[str, str]) -> None:
         """Lets scalars of the log stand for constant expressions, or else for other names."""
+        self._read_scalar.cache_clear()
         for written, text in meanings.items():
             try:
                 is_name = text in self.model.model_values

@@ -66,11 +66,12 @@ class Entries(dict[Value, Any]):
 class Pattern:
     """A plain value that equals the values of the spec for which it stands."""
 
-    __slots__ = ("_converted", "plain", "reader")
+    __slots__ = ("_converted", "meanings", "plain", "reader")
 
     def __init__(self, plain: Any, reader: PlainReader) -> None:
         self.plain = plain
         self.reader = reader
+        self.meanings = reader.list_meanings(plain) if type(plain) in JSON_SCALARS else None
         self._converted = None
 
     def convert(self, like: Value = None) -> Value:
@@ -87,10 +88,12 @@ class Pattern:
     def __eq__(self, other: object) -> bool:
         if type(other) is Pattern:
             return repr(self) == repr(other)
+        if self.meanings is not None:
+            return other in self.meanings
         return self.reader.matches(self.plain, other)
 
     def __hash__(self) -> int:
-        return hash(repr(self))
+        return hash(self.meanings or repr(self.plain))
 
     def __repr__(self) -> str:
         return repr(self.plain)

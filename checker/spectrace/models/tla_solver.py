@@ -17,7 +17,14 @@ from typing import Any, NamedTuple, TypeVar
 
 from spectrace.models.machine import TooManyOpenValues
 from spectrace.models.plain.reader import is_collection, is_sequence
-from spectrace.models.tla_plain import MAX_OPEN_VALUES, Entries, Exactly, OpenPattern, PlainReader
+from spectrace.models.tla_plain import (
+    JSON_SCALARS,
+    MAX_OPEN_VALUES,
+    Entries,
+    Exactly,
+    OpenPattern,
+    PlainReader,
+)
 from spectrace.tla.semantics import sets
 from spectrace.tla.semantics.actions import Solver
 from spectrace.tla.semantics.closures import FAILURES, Environment, Test, locate
@@ -71,9 +78,43 @@ class RouteSolver(TracedActions):
             if name in given:
                 self._choices.setdefault(binder, {})[name] = value
         self._has_checks = cache(self._find_checks)
+        self._entry = None if nearest else self._find_entry(given)
 
-    def solve(self, env: Environment) -> Iterator[Environment]:
+    def _find_entry(self, given: Collection[str]) -> tuple[Environment, Solver] | None:
+        """For `\\E a \\in A, b \\in B : Action(a, b)`: the sets by parameter, and the body."""
+        parameters = {argument: name for name, argument in self._route.arguments.items()}
+        collections: Environment = {}
+        term = self._route.formula
+        while not (is_definition(term) and term.data.is_target):
+            if term.kind is Kind.EXISTS and term.data in parameters:
+                collections[parameters[term.data]] = self._evaluator.read_argument(
+                    term.operands[0], {}
+                )
+            elif not is_definition(term):
+                return None
+            term = list_subactions(term)[0][1]
+        is_simple = collections.keys() == set(given) == self._route.arguments.keys()
+        if is_simple and None not in collections.values():
+            return collections, self.solver(term.operands[0])
+        return None
+
+    def solve(self, env: Environment) -> Iterable[Environment]:
         """The solutions. `env` has the state, the targets and the query."""
+        given, _, condition = env[QUERY]
+        if self._entry is None or condition:
+            return self._search(env)
+        collections, body = self._entry
+        inner = env | {ARGUMENTS: {}}
+        for name, collection in collections.items():
+            is_scalar = type(given[name]) in JSON_SCALARS
+            match is_scalar and self._reader.select(given[name], collection):
+                case [value]:
+                    inner[self._route.arguments[name]] = inner[ARGUMENTS][name] = value
+                case _:
+                    return self._search(env)
+        return _limit(body(inner), self._route.formula, "the step")
+
+    def _search(self, env: Environment) -> Iterator[Environment]:
         given = env[QUERY].arguments
         formula = self._route.formula
         for solved in _limit(self.solver(formula)(env | {ARGUMENTS: {}}), formula, "the step"):

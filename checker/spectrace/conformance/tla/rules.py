@@ -49,6 +49,11 @@ class TlaDecoder(FieldDecoder):
     def read(self, t: Type, given: Any) -> Value:
         return self.machine.read(t, _omit_missing(given))
 
+    def field(self, event: Any, t: Type, encoded: Any, text: str) -> Value:
+        if t is None and type(encoded) in (str, int):  # the usual case, which cannot fail
+            return self.machine.read(None, encoded)
+        return super().field(event, t, encoded, text)
+
 
 def _omit_missing(given: Any) -> Any:
     """A binding may build an object or a list from fields that a line lacks."""

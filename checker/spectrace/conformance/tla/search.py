@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from dataclasses import replace
-from functools import cached_property
+from functools import cached_property, partial
 from itertools import islice
 from typing import Any
 
@@ -13,6 +13,7 @@ from spectrace.base.errors import UsageError
 from spectrace.conformance.events.event import LogEvent
 from spectrace.conformance.events.expressions import MISSING, Fields
 from spectrace.conformance.events.order import Ordering
+from spectrace.conformance.tla.direct import DirectSteps
 from spectrace.conformance.validation.configs import Attempt, Config, EventProgress, RejectionNote
 from spectrace.conformance.validation.plan_runner import TooManyInstances
 from spectrace.conformance.validation.plans import ActionCall
@@ -52,9 +53,27 @@ class TlaSearch(LogSearch):
 
     def __init__(self, rules: BindingRules, order: Ordering, thorough: bool) -> None:
         super().__init__(rules, order, thorough)
+        self._direct = DirectSteps(rules, self.machine)
         # the lines, by place, whose `set` is already part of the initial states
         self.applied: dict[str, Fields] = {}
         self.error = ""  # the first evaluation error
+
+    def _take_directly(self, config: Config, decoded: DecodedEvent) -> list[Config] | None:
+        if self.thorough or self.start_violates or self.notes is not None or config.waiting:
+            return None
+        if decoded.before or decoded.kind.is_initial or self.rules.unlogged:
+            return None
+        expected = partial(self.list_expected, config.state, decoded, decoded.after)
+        step = self._direct.take(config.state, decoded, expected)
+        if step is None or step.state is None:
+            return None
+        for comparison, _ in decoded.after:
+            comparison.seen += 1
+        counts = self.statistics.actions
+        counts[step.action.name] = counts.get(step.action.name, 0) + 1
+        if self.reorders:
+            self.failures.note_success((), self.position)
+        return [Config(step.state, None, config.used, covered=config.covered | step.covered)]
 
     def assign(self, state: State, decoded: DecodedEvent) -> State:
         event = decoded.event

@@ -352,7 +352,9 @@ class TlaExplainer:
         words = re.findall(r"\w+", reason.text) if with_names else []
         for name in sort_terms(term.free):
             if name.kind is Kind.BOUND and repr(name) in words and name in miss.env:
-                values.setdefault(repr(name), self._show(miss.env[name]))
+                shown = self._show(miss.env[name])
+                if len(shown) <= MAX_CALL:
+                    values.setdefault(repr(name), shown)
         return replace(reason, parts=[], bindings=[], values=tuple(values.items()))
 
     def _locate_miss(self, miss: Miss) -> tuple[str, str]:

@@ -89,6 +89,11 @@ def has_no_fields(function: Value) -> bool:
     return str not in map(type, function)
 
 
+def forget_sets() -> None:
+    _require_sortable.cache_clear()
+    _one_of_each_kind.cache_clear()
+
+
 @lru_cache(maxsize=1024)
 def _require_sortable(collection: frozenset[Value], order: Order) -> None:
     for smaller, greater in pairwise(order.sort(collection)):
@@ -97,6 +102,9 @@ def _require_sortable(collection: frozenset[Value], order: Order) -> None:
 
 @lru_cache(maxsize=256)
 def _one_of_each_kind(collection: frozenset[Value]) -> Iterable[Value]:
+    kinds = set(map(type, collection))
+    if len(kinds) == 1 and ModelValue not in kinds:
+        return list(collection)[-1:]
     return {_kind_of(element): element for element in collection}.values()
 
 

@@ -13,6 +13,7 @@ from spectrace.base.meter import active_meter
 from spectrace.base.thread_stack import limit_call_depth
 from spectrace.tla.semantics.actions import ACTION, TARGETS, Actions, incomplete_state
 from spectrace.tla.semantics.closures import FAILURES, Environment, locate
+from spectrace.tla.semantics.comparison import forget_sets
 from spectrace.tla.semantics.context import Context, EvaluatorOptions, Statistics
 from spectrace.tla.semantics.errors import EvaluationError
 from spectrace.tla.semantics.expressions import Expressions
@@ -100,6 +101,7 @@ class Evaluator:
     def forget(self) -> None:
         """Empties the caches, which along one long behaviour fill with values that never return."""
         self.order.forget()
+        forget_sets()
         for memo in self.expressions.memos:
             memo.clear()
 
@@ -201,6 +203,9 @@ class Evaluator:
         return Step(state, term.data, arguments, term)
 
     def read_argument(self, argument: Term, env: Environment) -> Value:
+        """The value of a term, or None if it has none."""
+        if argument in env:
+            return settle(env[argument])
         if argument.has_effects:
             return None
         try:
@@ -229,6 +234,6 @@ class Evaluator:
 
 def read_state(names: list[Term], env: dict[Any, Value]) -> State:
     try:
-        return tuple([env[name] for name in names])
+        return tuple(map(env.__getitem__, names))
     except KeyError:
         raise incomplete_state(names, env) from None

@@ -185,11 +185,12 @@ class Expressions:
             self._costs[term] = cost
             return code
         self._costs[term] = 3
-        return self._memoize(term, code)
+        return memoize(term.free, code, self.make_memo())
 
-    def _memoize(self, term: Term, code: Code, is_required: bool = False) -> Code:
+    def make_memo(self) -> dict[Any, Any]:
+        """A dict that `Evaluator.forget` empties."""
         self.memos.append({})
-        return memoize(term.free, code, self.memos[-1], is_required)
+        return self.memos[-1]
 
     # Logic
 
@@ -522,7 +523,7 @@ class Expressions:
         if (body, is_applied) not in self._bodies:
             code = self.applied(body) if is_applied else self.value(body)
             if body.free and not body.has_effects:
-                code = self._memoize(body, code, is_required=True)
+                code = memoize(body.free, code, self.make_memo(), is_required=True)
             self._bodies[body, is_applied] = code
         return self._bodies[body, is_applied]
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from bisect import bisect
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import contextmanager
 from contextvars import ContextVar
@@ -108,6 +109,14 @@ class Order:
                 self._sorted.clear()
             ordered = self._sorted[elements] = tuple(sorted(elements, key=self.key))
         return ordered
+
+    def insert(self, new: Value, elements: frozenset[Value]) -> frozenset[Value]:
+        """The set with one more element. It inherits the sorted order of the old one."""
+        larger = elements | {new}
+        if len(self._sorted) <= _CACHE_SIZE and (ordered := self._sorted.get(elements)):
+            position = bisect(ordered, self.key(new), key=self.key)
+            self._sorted[larger] = (*ordered[:position], new, *ordered[position:])
+        return larger
 
     def items(self, function: tuple[Value, ...] | Function) -> Sequence[tuple[Value, Value]]:
         """The keys and values of a function, least key first."""

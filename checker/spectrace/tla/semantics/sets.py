@@ -29,6 +29,7 @@ Show = Callable[[Value], str]
 
 _LONGEST_LISTED_INTERVAL = 1024
 _LARGEST_LISTED_AT_ONCE = 20_000
+_LARGEST_SORTED_AGAIN = 64
 _LARGEST_KEPT = 200_000
 _LARGEST_FACTOR = 1 << 22  # its elements are in memory while their combinations are listed
 _LARGEST_EXPONENT = 256
@@ -107,6 +108,8 @@ def cup(left: Value, right: Value) -> Value:
         return make_set(left | right)
     for element in right - left:
         require_insertable(element, left)
+        if len(left) > _LARGEST_SORTED_AGAIN:
+            return active_order().insert(element, left)
     return left | right
 
 
