@@ -34,7 +34,7 @@ MEMORY_INTERVAL = 0.05  # seconds between checks of the memory
 # Python ignores exceptions in these functions (`cb`: in importlib), or wraps them in another.
 SWALLOWING = ("__del__", "cb", "__set_name__")
 # these do reference counting of C objects
-REFCOUNTING = ("z3", "llvmlite", "spectrace.engines.smt.direct")
+REFCOUNTING = ("z3", "llvmlite")
 # Never raise inside these packages. Python also ignores exceptions in the callbacks of weak
 # references.
 # A module whose import has failed may be impossible to import again.

@@ -11,7 +11,7 @@ from typing import TypeAlias
 import z3
 
 from spectrace.engines.smt import direct
-from spectrace.engines.smt.direct import CONTEXT_ADDRESS, boolean, connect
+from spectrace.engines.smt.direct import boolean, connect
 
 Bit: TypeAlias = "bool | z3.BoolRef"
 
@@ -37,7 +37,7 @@ def all_of(bits: Iterable[Bit]) -> Bit:
             terms[b.ast.value] = b
     if len(terms) <= 1:
         return next(iter(terms.values()), True)
-    return connect(direct.make_and, terms)
+    return connect(z3.Z3_mk_and, terms.values())
 
 
 def any_of(bits: Iterable[Bit]) -> Bit:
@@ -51,16 +51,15 @@ def any_of(bits: Iterable[Bit]) -> Bit:
             terms[b.ast.value] = b
     if len(terms) <= 1:
         return next(iter(terms.values()), False)
-    return connect(direct.make_or, terms)
+    return connect(z3.Z3_mk_or, terms.values())
 
 
 def negation(a: Bit) -> Bit:
     if isinstance(a, bool):
         return not a
-    address = a.ast.value
-    if direct.operator(address) == z3.Z3_OP_NOT:
-        return boolean(direct.argument(CONTEXT_ADDRESS, address, 0))
-    return boolean(direct.make_not(CONTEXT_ADDRESS, address))
+    if direct.operator(a.ast) == z3.Z3_OP_NOT:
+        return boolean(z3.Z3_get_app_arg, a.ast, 0)
+    return boolean(z3.Z3_mk_not, a.ast)
 
 
 def both(a: Bit, b: Bit) -> Bit:
@@ -81,9 +80,7 @@ def same(a: Bit, b: Bit) -> Bit:
         return b if a else negation(b)
     if isinstance(b, bool):
         return a if b else negation(a)
-    x = a.ast.value
-    y = b.ast.value
-    return True if x == y else boolean(direct.make_equal(CONTEXT_ADDRESS, x, y))
+    return True if a.ast.value == b.ast.value else boolean(z3.Z3_mk_eq, a.ast, b.ast)
 
 
 def if_then_else(c: Bit, a: Bit, b: Bit) -> Bit:
@@ -94,9 +91,7 @@ def if_then_else(c: Bit, a: Bit, b: Bit) -> Bit:
         return either(c, b) if a else both(negation(c), b)
     if isinstance(b, bool):
         return either(negation(c), a) if b else both(c, a)
-    x = a.ast.value
-    y = b.ast.value
-    return a if x == y else boolean(direct.make_if(CONTEXT_ADDRESS, c.ast.value, x, y))
+    return a if a.ast.value == b.ast.value else boolean(z3.Z3_mk_ite, c.ast, a.ast, b.ast)
 
 
 def exactly_one(bits: list[Bit]) -> Bit:

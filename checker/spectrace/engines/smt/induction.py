@@ -146,7 +146,7 @@ class Induction:
         """Every path consists of states and steps between them."""
         t = self.template
         relation = [term(b) for b in t.relation]
-        steps = direct.connect(direct.make_and, [b.ast.value for b in relation])
+        steps = direct.connect(z3.Z3_mk_and, relation)
         return [t.at(t.is_state, 0), *(t.at(steps, i) for i in range(self.k))]
 
     def faults(self, q: Query) -> list[FaultRule]:

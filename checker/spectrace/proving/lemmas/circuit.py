@@ -15,7 +15,6 @@ from numpy.typing import NDArray
 from spectrace.engines.native.kernels.kernel_code import get_kernels
 from spectrace.engines.smt import direct
 from spectrace.engines.smt.bits import Bit
-from spectrace.engines.smt.direct import CONTEXT_ADDRESS
 
 KERNELS = get_kernels("lemmas/circuits")
 BLOCK_WORDS = 16  # evaluated at once, so that the values of all gates stay small
@@ -68,19 +67,18 @@ class Circuit:
         if isinstance(bit, bool):
             return int(bit)
         operands = self._operands
-        stack: list[tuple[int, list[int] | None]] = [(bit.ast.value, None)]
+        stack: list[tuple[z3.Ast, list[z3.Ast] | None]] = [(bit.ast, None)]
         while stack:
             term, arguments = stack.pop()
-            if term in operands:
+            if term.value in operands:
                 continue
             if arguments is None:
-                count = direct.arity(CONTEXT_ADDRESS, term)
-                arguments = [direct.argument(CONTEXT_ADDRESS, term, i) for i in range(count)]
+                arguments = direct.arguments(term)
                 stack.append((term, arguments))
-                stack += [(argument, None) for argument in arguments if argument not in operands]
+                stack += [(part, None) for part in arguments if part.value not in operands]
             else:
-                inputs = [operands[argument] for argument in arguments]
-                operands[term] = self._apply(direct.operator(term), inputs)
+                inputs = [operands[argument.value] for argument in arguments]
+                operands[term.value] = self._apply(direct.operator(term), inputs)
         return operands[bit.ast.value]
 
     def _apply(self, operator: int, inputs: list[int]) -> int:

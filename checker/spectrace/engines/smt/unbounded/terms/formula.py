@@ -16,7 +16,7 @@ import z3
 
 from spectrace.base.fast_dataclass import dataclass
 from spectrace.engines.smt import direct
-from spectrace.engines.smt.direct import CONTEXT_ADDRESS
+from spectrace.engines.smt.direct import C_CONTEXT, CONTEXT
 
 
 @dataclass(frozen=True, eq=False)
@@ -55,33 +55,27 @@ def is_false(f: Formula) -> bool:
 
 
 def _and(*fs: Any) -> Any:
-    return direct.connect(direct.make_and, [f.ast.value for f in fs])
+    return direct.connect(z3.Z3_mk_and, fs)
 
 
 def _or(*fs: Any) -> Any:
-    return direct.connect(direct.make_or, [f.ast.value for f in fs])
+    return direct.connect(z3.Z3_mk_or, fs)
 
 
 def _not(f: Any) -> Any:
-    return direct.boolean(direct.make_not(CONTEXT_ADDRESS, f.ast.value))
+    return direct.boolean(z3.Z3_mk_not, f.ast)
 
 
 def kind_of(f: Any) -> int | None:
     """The operator of a term; None for a quantifier or a bound variable."""
-    address = f.ast.value
-    if direct.node_kind(CONTEXT_ADDRESS, address) in (z3.Z3_APP_AST, z3.Z3_NUMERAL_AST):
-        return direct.operator(address)
+    if z3.Z3_get_ast_kind(C_CONTEXT, f.ast) in (z3.Z3_APP_AST, z3.Z3_NUMERAL_AST):
+        return direct.operator(f.ast)
     return None
 
 
 def operands(f: Any) -> list[Any]:
     """The parts of a conjunction or disjunction."""
-    address = f.ast.value
-    parts = (
-        direct.argument(CONTEXT_ADDRESS, address, i)
-        for i in range(direct.arity(CONTEXT_ADDRESS, address))
-    )
-    return [direct.formula(part) for part in parts]
+    return [direct.formula(part) for part in direct.arguments(f.ast)]
 
 
 JUNCTORS: dict[int | None, Callable[..., Any]] = {z3.Z3_OP_AND: _and, z3.Z3_OP_OR: _or}
@@ -243,44 +237,42 @@ def is_closed(term: Any) -> bool:
     return bool(z3.is_app(term)) and all(map(is_closed, term.children()))
 
 
-def _walk_applications(fs: Iterable[Any]) -> Iterator[tuple[int, int]]:
-    """Yields the address and the arity of each distinct application in the formulas."""
+def _walk_applications(fs: Iterable[Any]) -> Iterator[tuple[z3.Ast, int]]:
+    """Yields each distinct application in the formulas, with its arity."""
     seen: set[int] = set()
     kept = list(fs)  # the formulas keep their parts alive
-    todo = [f.ast.value for f in kept]
+    todo = [f.ast for f in kept]
     while todo:
-        address = todo.pop()
-        if address in seen:
+        ast = todo.pop()
+        if ast.value in seen:
             continue
-        seen.add(address)
-        if (kind := direct.node_kind(CONTEXT_ADDRESS, address)) == z3.Z3_QUANTIFIER_AST:
-            todo.append(direct.body(CONTEXT_ADDRESS, address))
+        seen.add(ast.value)
+        if (kind := z3.Z3_get_ast_kind(C_CONTEXT, ast)) == z3.Z3_QUANTIFIER_AST:
+            todo.append(z3.Z3_get_quantifier_body(C_CONTEXT, ast))
         elif kind == z3.Z3_APP_AST:
-            n = direct.arity(CONTEXT_ADDRESS, address)
-            todo += [direct.argument(CONTEXT_ADDRESS, address, i) for i in range(n)]
-            yield address, n
+            arguments = direct.arguments(ast)
+            todo += arguments
+            yield ast, len(arguments)
 
 
 def applications(fs: Iterable[Any], functions: bool = True) -> list[Any]:
     """The applications of uninterpreted symbols; only constants unless `functions` is true."""
-    addresses = (address for address, n in _walk_applications(fs) if functions or not n)
     return [
-        direct.wrap(z3.ExprRef, address)
-        for address in addresses
-        if direct.operator(address) == z3.Z3_OP_UNINTERPRETED
+        z3.ExprRef(ast, CONTEXT)
+        for ast, arity in _walk_applications(fs)
+        if (functions or not arity) and direct.operator(ast) == z3.Z3_OP_UNINTERPRETED
     ]
 
 
 def symbols(fs: Iterable[Any]) -> list[Any]:
     """The uninterpreted symbols in formulas."""
-    examples: dict[int, int] = {}  # an application of each symbol
     kept = list(fs)
-    for address, _ in _walk_applications(kept):
-        examples.setdefault(direct.declaration(address), address)
+    used = (z3.Z3_get_app_decl(C_CONTEXT, ast) for ast, _ in _walk_applications(kept))
+    distinct = {symbol.value: symbol for symbol in used}
     return [
-        direct.wrap(z3.FuncDeclRef, symbol)
-        for symbol, address in examples.items()
-        if direct.operator(address) == z3.Z3_OP_UNINTERPRETED
+        z3.FuncDeclRef(symbol, CONTEXT)
+        for symbol in distinct.values()
+        if z3.Z3_get_decl_kind(C_CONTEXT, symbol) == z3.Z3_OP_UNINTERPRETED
     ]
 
 
