@@ -345,7 +345,7 @@ class NamedTlaMachine(TlaMachine):
         term = type.origin.term
         with suppress(OpenPattern):
             found = self._run(
-                term, lambda: self.reader.select(plain, self.evaluator.evaluate(term))
+                term, lambda: self.reader.select(plain, self.evaluator.expressions.value(term)({}))
             )
             for value in found:
                 if self.reader.matches(plain, value):

@@ -42,6 +42,7 @@ Patterns = list[Any] | None
 QUERY = "query"
 ARGUMENTS = "arguments"  # the key of those that a solution has met, by name
 SMALL_SET = 32  # it is listed even if the result is logged, so that a report has both values
+MAX_FAILURES = 20
 TARGET_PROGRESS = 1000  # a miss inside the definition is nearer than any before it
 
 
@@ -216,14 +217,18 @@ class RouteSolver(TracedActions):
         given = self._list_given(term)
         code = self._expressions.value(collection)
         label = next((key for key, argument in given if argument is name), repr(name))
+        failures = 0  # to infer the value, in a row
 
         def narrow(env: Environment) -> Iterable[Value]:
+            nonlocal failures
             whole = sets.PowerSet(code(env)) if term.kind is Kind.SUBSETEQ else code(env)
             patterns = self._read_given(given, name, env) if given else None
-            if patterns is None and not _is_wide(whole):
+            is_futile = failures > MAX_FAILURES and type(whole) is frozenset
+            if patterns is None and (is_futile or not _is_wide(whole)):
                 return list_all(env)
             if patterns is None and term.kind is Kind.EXISTS:
                 patterns = self._infer(term, name, env)
+                failures = failures + 1 if patterns is None else 0
             elif patterns is None:
                 patterns = self._invert_all(env[QUERY].list_expected(), name, env)
             if patterns is None:

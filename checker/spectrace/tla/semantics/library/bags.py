@@ -63,7 +63,9 @@ def is_bag(bag: Value) -> Value:
 
 @define("Bags!(-)")
 def subtract(left: Value, right: Value) -> Value:
-    _counts(right)  # all must be numbers
+    removed = _counts(right)
+    if removed.keys() <= _counts(left).keys():  # so the elements are comparable
+        return _positive((key, n - removed.get(key, 0)) for key, n in as_mapping(left).items())
     return _positive((key, count - _count(right, key)) for key, count in _counts(left).items())
 
 
