@@ -260,15 +260,15 @@ class TlaExplainer:
                     try:
                         self.evaluator.solve(action.term, state, scope.bound)
                     except EvaluationError:
-                        return self._label(action, scope)
+                        return self._label(action.name, action.arguments, scope)
         return None
 
-    def _label(self, action: Action, scope: Scope) -> str:
-        values: list[Value] = [None] * len(action.arguments)
-        for index, argument in enumerate(action.arguments):
+    def _label(self, name: str, arguments: Sequence[Term], scope: Scope) -> str:
+        values: list[Value] = [None] * len(arguments)
+        for index, argument in enumerate(arguments):
             with suppress(EvaluationError):  # it may be primed
                 values[index] = self._evaluate(argument, scope)
-        return truncate(action.name + self.display.arguments(values), MAX_VALUE_LENGTH)
+        return truncate(name + self.display.arguments(values), MAX_VALUE_LENGTH)
 
     def list_blocked(self, state: State) -> list[BlockedAction]:
         """For each instance of an action that is disabled, the first conjunct that is false."""
@@ -287,7 +287,7 @@ class TlaExplainer:
         for inner in scopes:
             if not self._is_enabled(action.term.operands[0], inner):
                 guard = self._find_guard(action.term.operands[0], inner)
-                label = self._label(action, inner)
+                label = self._label(action.name, action.arguments, inner)
                 instances.setdefault((guard.text, guard.line), []).append((label, guard))
         for group in instances.values():
             labels = [label for label, _ in group[:MAX_NAMED_INSTANCES]]
@@ -350,11 +350,13 @@ class TlaExplainer:
             self._fill(reason, term, scope)
         values = dict(reason.leaf_values())
         words = re.findall(r"\w+", reason.text) if with_names else []
-        for name in sort_terms(term.free):
-            if name.kind is Kind.BOUND and repr(name) in words and name in miss.env:
-                shown = self._show(miss.env[name])
-                if len(shown) <= MAX_CALL:
-                    values.setdefault(repr(name), shown)
+        names = {repr(x): x for x in sort_terms(term.free) if x.kind is Kind.BOUND}
+        names |= {x.name: x.term for x in self.model.constants if not x.term.has_effects}
+        for name in filter(words.__contains__, names):
+            with suppress(EvaluationError):
+                shown = self._show(self._evaluate(names[name], scope))
+                if shown != name and (len(shown) <= MAX_CALL or names[name] in term.operands):
+                    values.setdefault(name, shown)
         return replace(reason, parts=[], bindings=[], values=tuple(values.items()))
 
     def _locate_miss(self, miss: Miss) -> tuple[str, str]:
@@ -363,8 +365,10 @@ class TlaExplainer:
         call = ""
         for definition in miss.env.get(DEFINITIONS, ())[-1:]:
             location = location or definition.location
-            values = [self.evaluator.read_argument(x, miss.env) for x in definition.operands[1:]]
-            call = truncate(definition.data.names[0] + self.display.arguments(values), MAX_CALL)
+            call = self._label(
+                definition.data.names[0], definition.operands[1:], Scope(bound=miss.env)
+            )
+            call = truncate(call, MAX_CALL)
         if location is None or location.source.name.startswith("<"):
             return call, ""
         return call, f"{PurePath(location.source.name).name}:{self._find_line(location)}"
