@@ -154,6 +154,15 @@ def test_a_rejection_says_why(lines, shown):
     assert result.place in result.draw()
 
 
+def test_a_long_rejection_fits_a_small_terminal(capsys, monkeypatch):
+    monkeypatch.setenv("COLUMNS", "80")
+    spec = module(r"VARIABLE x Init == x = {} Next == \E n \in 1..9 : x' = [i \in 1..40 |-> n]")
+    log = write([{"ev": "Next"}] * 3 + [{"ev": "Next", "x": "a long text " * 20}])
+    assert run(["validate", spec, log]) == 14
+    printed = capsys.readouterr().out
+    assert len(printed.splitlines()) < 40 and "after the step `x` is" in printed
+
+
 RULES = """
 definitions = "Gain == cash'[i] - cash[i]"
 order.node = "who"
@@ -168,7 +177,8 @@ set = { "cash[i]" = { spec = "2 * half" } }
 when = "has(to)"
 do = "Earn*; Send(to = to, k = k)"
 [[event]]
-when = "has(got)"
+when = '''has(got)
+    and has(who)'''
 do = "Take; Take?"
 where = "w.to = i"
 require = ["Gain = got"]
@@ -202,6 +212,13 @@ def test_each_part_of_a_binding_is_checked(at, change):
     assert validate(RUN, RULES).verdict == "accept"
     changed = [*RUN[:at], RUN[at] | change, *RUN[at + 1 :]]
     assert validate(changed, RULES).place == f"log.ndjson:{at + 1}"
+
+
+def test_mutate_notices_a_missing_initial_state():
+    validate(RUN, RULES)
+    scores = spectrace.mutate("Bank.tla", "log.ndjson", "b.toml", kinds=["drop"], jobs=1)
+    without_one = [validate([*RUN[:n], *RUN[n + 1 :]], RULES).verdict for n in range(len(RUN))]
+    assert scores.data()["all"]["rejected"] == without_one.count("reject") == 4
 
 
 def test_a_killed_process_may_not_log_its_last_step():

@@ -64,8 +64,9 @@ def command(
     if coverage_html and is_stdout(coverage_html):
         raise UsageError("--coverage-html needs a file")
     if history:
-        if per:
-            raise UsageError("--history does not take --per")
+        for flag, given in {"--per": per, "-D": define, "--pluscal": pluscal}.items():
+            if given:
+                raise UsageError(f"--history does not take {flag}")
         if binding or follow or coverage or coverage_html or max_memory:
             raise UsageError(
                 "--history takes neither --binding, --follow, --coverage nor --max-memory"
@@ -80,6 +81,8 @@ def command(
             brief=brief,
             verbose=verbose,
             json=json,
+            config=config,
+            library=library,
         )
     if follow and not exists(traces[0]) and traces != ["-"]:
         sys.stderr.write(f"waiting for {traces[0]}\n")

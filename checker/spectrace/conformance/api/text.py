@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import dataclass, field
+from textwrap import wrap
 
 from rich.text import Text
 
@@ -12,6 +13,8 @@ from spectrace.report import text
 from spectrace.report.units import truncate
 
 MAX_WIDTH = 200  # characters of a line
+COLUMNS = 80  # of the terminal on which a shortened report fits
+MIN_BODY = 10  # lines that it keeps in any case: the event, and its first reasons
 COLOURS = {"accept": text.GOOD, "reject": text.BAD, "inconclusive": text.DOUBT}
 
 
@@ -48,6 +51,23 @@ class Report:
         if self.place:
             lines += ["", Text(f"{self.place}: ") + self.headline]
         return to_lines(lines)
+
+    def shorten(self, rows: int, expendable: list[str]) -> None:
+        """Removes the sections with these titles, and then the end, until the text fits."""
+        body = self.body
+        while len(body) > MIN_BODY and sum(map(_count_rows, self.lines())) > rows:
+            title = next((title for title in expendable if title in body), None)
+            if title:
+                start = body.index(title)
+                del body[start - 1 : [*body, ""].index("", start)]
+                continue
+            body.pop()
+            while body and not body[-1].startswith(" "):  # a title without rows
+                body.pop()
+
+
+def _count_rows(line: str) -> int:
+    return len(wrap(line, COLUMNS, subsequent_indent=" " * 8, break_on_hyphens=False)) or 1
 
 
 class ReportedResult(CommandResult):

@@ -9,20 +9,20 @@ from typing import TYPE_CHECKING, Any
 
 from spectrace.base.errors import UsageError
 from spectrace.base.exits import Exit
-from spectrace.conformance.api.text import Report, ReportedResult, all_of, section
+from spectrace.conformance.api.text import COLUMNS, Report, ReportedResult, all_of, section
 from spectrace.conformance.diagnosis.diagnose import Diagnosis
 from spectrace.conformance.logs.lines import Log, json_text
 from spectrace.conformance.spec.records import record
 from spectrace.conformance.validation.coverage import Coverage
 from spectrace.conformance.validation.validate import LogResult
-from spectrace.report.units import format_count, format_seconds
+from spectrace.report.units import format_count, format_seconds, truncate
 
 if TYPE_CHECKING:
     from spectrace.report.coverage import SpecCoverage
     from spectrace.report.diagrams.diagram import Diagram
 
 
-MAX_LINES = 39  # of the report of a rejection, unless it is verbose
+MAX_LINES = 40  # of the report of a rejection, unless it is verbose
 
 
 class Validated(ReportedResult):
@@ -185,9 +185,12 @@ class LogReport(Validated):
         spec = self.result.validation.name
         details = self._list_details(verbose)
         files = ", ".join(self.traces)
-        return Report(
+        report = Report(
             spec, files, self.verdict, self._claim(), details, self.warnings(), body, self.place
         )
+        if not verbose and self.result.validation.list_scope(self.result):  # the scope takes room
+            report.shorten(MAX_LINES - 1, ["possible instead:", "before it:"])
+        return report
 
     def _list_coverage(self) -> list[str]:
         return self.coverage.lines()
@@ -213,6 +216,9 @@ class LogReport(Validated):
             for title, counts in counted.items()
             if counts
         ]
+        scope = result.validation.list_scope(result)
+        if result.stopped and not verbose:
+            scope = [truncate(line, COLUMNS - 2) for line in scope]
         states = format_count(result.explanations, "candidate state")
         rate = ""
         if verbose:
@@ -222,7 +228,7 @@ class LogReport(Validated):
                 rate = f", {result.lines / result.seconds:,.0f} lines/s"
         lines = format_count(result.lines, "line")
         return [
-            *dict.fromkeys([*result.validation.list_scope(result), *details]),
+            *dict.fromkeys([*scope, *details]),
             f"{lines}, {states}, {format_seconds(result.seconds)}{rate}",
         ]
 

@@ -67,7 +67,9 @@ def parse_expression(text: str) -> ast.expr:
         )
     try:
         with without_syntax_warnings():
-            tree = ast.parse(_escape(text.strip()), mode="eval").body
+            code = text.strip()
+            code = f"({code}\n)" if "\n" in code else code  # so that lines may break anywhere
+            tree = ast.parse(_escape(code), mode="eval").body
     except (SyntaxError, ValueError, RecursionError, MemoryError) as why:
         reason = getattr(why, "msg", None) or str(why) or "it is nested too deeply"
         raise UsageError(

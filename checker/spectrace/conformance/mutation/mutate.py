@@ -210,6 +210,9 @@ class Mutation:
         return MutantOutcome(mutant, line.place, self.reader.title(event), status)
 
     def _validate(self, difference: Difference, baselines: list[Baseline]) -> MutantOutcome:
+        changed = self.events[difference.at : difference.at + difference.removed]
+        if self.validation and any(e.place in self.validation.initial_places for e in changed):
+            return self._validate_whole_log(difference, None)
         rejection = None
         for baseline in baselines:
             rejection = self._resume(baseline, difference)

@@ -156,6 +156,7 @@ class TlaValidation(Validation):
                 elif kind and kind.is_initial and not search.is_late(e):
                     events.append(search.rules.decode(e, kind))
         self.follow(any(following))
+        self.initial_places = {decoded.event.place for decoded in events}
         return events
 
     def make_reasons(self, stopped: StopPoint, logs: list[Log]) -> TlaReasons:

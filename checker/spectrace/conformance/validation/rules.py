@@ -84,7 +84,8 @@ class EventRule:
 
     @property
     def short_title(self) -> str:
-        return truncate(" ".join(self.title.split()), 80)
+        is_condition = self.title == self.rule.when
+        return truncate(" ".join(self.title.split()), 80) if is_condition else self.title
 
 
 @dataclass

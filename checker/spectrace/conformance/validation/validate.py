@@ -95,6 +95,7 @@ class Validation(ABC):
     name: str  # of the spec
     instance: Any  # the spec with its sizes, as the language has it
     sizes: Any  # equal for two validations if the logs give them the same sizes
+    initial_places: Collection[str] = ()  # of the events from which `start` has taken values
 
     def __init__(self, binding: Binding, logs: list[Log]) -> None:
         self.reader = FieldCompiler(binding.fields, binding, logs)

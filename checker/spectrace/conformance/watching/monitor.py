@@ -112,7 +112,7 @@ class Monitor:
 
     def refuse(self, key: str | None, name: str, error: Exception, span: Interval | None) -> None:
         """Reports what cannot be read. The code has done something, so the key can be anywhere."""
-        reason = error.describe()
+        reason = describe_error(error)
         if key is None:
             text = f"{self.model.machine.name} cannot read the step {name}\n  {reason}"
             self._reject(UnreadableReport(text, None, name, [reason]))

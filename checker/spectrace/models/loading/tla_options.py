@@ -20,7 +20,7 @@ NOT_FOR_TLA = {  # a keyword of the library: its flag, and what to do instead
     "witnesses": ("--witness", "check the negation of the condition as an INVARIANT"),
     "crosscheck": ("--crosscheck", "--audit compares the search with the reference evaluator"),
     "ray": ("--ray", "--threads uses several cores of one machine"),
-    "binding": ("--binding", "check a log with a trace spec that reads it"),
+    "binding": ("--binding", "`spectrace validate` checks a log"),
 }
 
 
