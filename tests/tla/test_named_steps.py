@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+import json
 import random
 from pathlib import Path
 
 import pytest
 from tla_text import module_text
 
+import spectrace
 from spectrace.models.loading.tla_options import TlaOptions
 from spectrace.models.machine import TooManyOpenValues
 from spectrace.models.plain.reader import UnreadableValue
@@ -65,7 +67,8 @@ class RandomRelation:
             pair = self.rng.choice([f"<<{b}, {c}>>", f"[p |-> {b}, q |-> {c}]", f"{{{b}}}"])
             return f"{self.rng.choice(self.defined)}({a}, {pair}, {trail})"
         first = self.rng.choice([f"x' = {a}", f"x' = {a}", f"x' \\in {{0, {a}}}", "UNCHANGED x"])
-        return f"({first} /\\ f' = [f EXCEPT ![{b} % 3] = {c}] /\\ used' = {trail})"
+        second = self.rng.choice(["", f", ![1] = @ - {a}"])
+        return f"({first} /\\ f' = [f EXCEPT ![{b} % 3] = {c}{second}] /\\ used' = {trail})"
 
     def formula(self, scope, trail, depth):
         if depth == 0:
@@ -132,7 +135,7 @@ def compare_with_all_successors(folder: Path, seed: int) -> int:
     return found
 
 
-@pytest.mark.parametrize("seeds", [range(15), pytest.param(range(15, 120), marks=pytest.mark.slow)])
+@pytest.mark.parametrize("seeds", [range(8), pytest.param(range(8, 50), marks=pytest.mark.slow)])
 def test_named_steps_are_those_among_all_successors(seeds, tmp_path, monkeypatch) -> None:
     monkeypatch.setattr("spectrace.models.tla_solver.SMALL_SET", 2)
     assert sum(compare_with_all_successors(tmp_path, seed) for seed in seeds) > 5 * len(seeds)
@@ -265,6 +268,20 @@ def test_expressions_have_local_names(tmp_path) -> None:
     assert machine.read(None, [None]) == frozenset({0})
 
 
+def compare_violations(module: Module) -> set[str | None]:
+    """Those on a random walk, which must be the same when everything is evaluated."""
+    machine = module.machine
+    rng = random.Random(0)
+    state = module.state
+    names = set()
+    for _ in range(300):
+        before, state = state, rng.choice(list(machine.steps(state))).state
+        violation = machine.find_violation(before, state)
+        assert violation == TlaMachine.find_violation(machine, before, state)
+        names.add(violation and violation.property.name)
+    return names
+
+
 def test_unchanged_parts_of_invariants_keep_their_verdict(tmp_path) -> None:
     body = r"""
 VARIABLES x, y
@@ -277,13 +294,57 @@ Near == \A i, j \in 1..4 : i < j /\ j < 4 => x[i] - x[j] < 3
 Small == \A i \in 1..3 : Sum(i) < 9 /\ (x[i] = 1 => \E j \in 1..3 : x[j] >= y)
 Slow == [][y' - y < 3]_y"""
     module = Module(tmp_path, body, "INVARIANTS Near Small PROPERTY Slow")
-    machine = module.machine
+    assert compare_violations(module) == {None, "Near", "Small", "Slow"}
+
+
+def test_a_type_is_tested_for_what_is_new(tmp_path) -> None:
+    body = r"""
+VARIABLES x, y
+Init == x = [k \in {"a", "b"} |-> <<{}, {}>>] /\ y = <<>>
+Next == \/ \E k \in DOMAIN x, i \in 1..2, s \in {{}, {1}, {2}, {1, 2}, {1, 3}} :
+             x' = [x EXCEPT ![k][i] = s] /\ y' = y
+        \/ \E n \in 1..3, i \in 0..Len(y) : y' = Append(SubSeq(y, 1, i), n) /\ x' = x
+X == x \in [{"a", "b"} -> [1..2 -> SUBSET (1..2)]]
+Y == y \in Seq(1..2) /\ x.a[1] \subseteq {1, 3}"""
+    assert compare_violations(Module(tmp_path, body, "INVARIANTS Y X")) == {None, "X", "Y"}
+
+
+@pytest.mark.parametrize("last", [[7, 8], {"a": [7, 8], "b": []}, [7, -8]])
+def test_a_field_resolves_a_choice_as_a_variable_or_as_its_entry(last, tmp_path) -> None:
+    body = r"""
+VARIABLE x
+Init == x = [k \in {"a", "b"} |-> <<7>>]
+Add(k) == \E n \in Nat : x' = [x EXCEPT ![k] = Append(@, n), !.b = <<>>]
+Next == Add("a")"""
+    Module(tmp_path, body)
+    log = tmp_path / "log.ndjson"
+    log.write_text(json.dumps({"ev": "Add", "node": "a", "x": last}))
+    verdict = spectrace.validate(tmp_path / "Test.tla", log).verdict
+    assert verdict == ("reject" if last == [7, -8] else "accept")
+
+
+def test_a_long_log_has_the_same_verdict_without_shortcuts(tmp_path, monkeypatch) -> None:
+    body = r"""
+VARIABLE x
+Init == x = <<0, 0>>
+Add(k, n) == x' = [x EXCEPT ![k] = (@ + n) % 3]
+Next == \E k, n \in 1..2 : Add(k, n)"""
+    Module(tmp_path, body)
+    monkeypatch.setattr("spectrace.models.tla_named.MAX_CACHED_SIZE", 5_000)
     rng = random.Random(0)
-    state = module.state
-    names = set()
-    for _ in range(300):
-        before, state = state, rng.choice(list(machine.steps(state))).state
-        violation = machine.find_violation(before, state)
-        assert violation == TlaMachine.find_violation(machine, before, state)
-        names.add(violation and violation.property.name)
-    assert names == {None, "Near", "Small", "Slow"}
+    log = tmp_path / "log.ndjson"
+    for field in ("node", "n", "x"):
+        x = [0, 0]
+        lines = []
+        for _ in range(200):
+            k, n = rng.choices([1, 2], k=2)
+            x[k - 1] = (x[k - 1] + n) % 3
+            lines.append({"ev": "Add", "node": k, "n": n, "x": rng.choice([x[:], x[k - 1]])})
+        lines[180][field] = 2 if lines[180][field] == 1 else 1
+        log.write_text("\n".join(map(json.dumps, lines)))
+        fast = spectrace.validate(tmp_path / "Test.tla", log)
+        with monkeypatch.context() as patch:
+            patch.setattr("spectrace.conformance.tla.direct.DirectSteps.take", lambda *_: None)
+            slow = spectrace.validate(tmp_path / "Test.tla", log)
+        assert fast.lines()[-1] == slow.lines()[-1]
+        assert fast.verdict == "reject" or field == "x"

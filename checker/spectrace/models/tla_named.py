@@ -25,6 +25,7 @@ from spectrace.models.machine import (
 from spectrace.models.plain.reader import UnreadableValue
 from spectrace.models.plain.scalars import show_plain
 from spectrace.models.tla import TlaMachine, convert_error
+from spectrace.models.tla_inversion import Alternatives
 from spectrace.models.tla_plain import (
     JSON_SCALARS,
     Entries,
@@ -317,6 +318,12 @@ class NamedTlaMachine(TlaMachine):
 
     def has_entry(self, state: State, variable: str, key: Value) -> bool:
         return self._find_key(state[variable], key) is not None
+
+    def as_whole_or_entry(self, function: Value, key: Pattern, logged: Pattern) -> Pattern:
+        """For `expected`: the logged value is the next one of a function, or of one entry."""
+        found = self._find_key(function, key)
+        entry = Entries({key.convert() if found is None else found: logged.plain})
+        return Pattern(Alternatives([logged.plain, entry]), self.reader)
 
     def assign(self, state: State, path: Expression, names: Names, value: Value) -> State:
         """A state with another value at a path such as `log[self].term`. Raises UnreadableValue."""

@@ -286,12 +286,20 @@ class PlainReader:
             collection = list(islice(self._build(given, collection), MAX_OPEN_VALUES))
             if len(collection) == MAX_OPEN_VALUES:
                 raise OpenPattern
+        for field, item in given.items() if type(given) is dict else ():
+            if type(item) in JSON_SCALARS and self.list_meanings(field) == (field,):
+                allowed = (None, *self.list_meanings(item))  # much faster than matching each
+                collection = [
+                    x for x in collection if type(x) is not Function or x.get(field) in allowed
+                ]
         found = [x for x in collection if self.matches(given, x, True)]
         return self._evaluator.elements(frozenset(found)) if found[1:] else found
 
     def _build(self, given: Any, collection: LazySet) -> Iterable[Value]:
         """Some elements, among which are all that a pattern stands for."""
         match collection:
+            case sets.SequenceSet() if type(given) is Entries and int not in map(type, given):
+                return []
             case _ if given is ... or (type(given), type(collection)) == (
                 Entries,
                 sets.SequenceSet,

@@ -16,11 +16,10 @@ from functools import cache, partial
 from typing import Any, NamedTuple, TypeVar
 
 from spectrace.models.machine import TooManyOpenValues
-from spectrace.models.plain.reader import is_collection, is_sequence
+from spectrace.models.tla_inversion import Alternatives, Inverter, Patterns, unite
 from spectrace.models.tla_plain import (
     JSON_SCALARS,
     MAX_OPEN_VALUES,
-    Entries,
     Exactly,
     OpenPattern,
     PlainReader,
@@ -30,14 +29,11 @@ from spectrace.tla.semantics.actions import Solver
 from spectrace.tla.semantics.closures import FAILURES, Environment, Test, locate
 from spectrace.tla.semantics.evaluator import Evaluator
 from spectrace.tla.semantics.misses import PROGRESS, Mismatch, Miss, NearestMisses, TracedActions
-from spectrace.tla.semantics.operands import as_mapping
 from spectrace.tla.semantics.routes import Route, is_definition, list_subactions
 from spectrace.tla.semantics.terms import Kind, Term, with_operands
 from spectrace.tla.semantics.values import FALSE, Value
 
 T = TypeVar("T")
-Patterns = list[Any] | None
-"""A value matches one of them; None if nothing is known."""
 
 QUERY = "query"
 ARGUMENTS = "arguments"  # the key of those that a solution has met, by name
@@ -72,6 +68,7 @@ class RouteSolver(TracedActions):
         super().__init__(evaluator, nearest, assigned)
         self._evaluator = evaluator
         self._reader = reader
+        self._inverter = Inverter(evaluator, reader)
         self._route = route
         self._arguments = {name: x for name, x in route.arguments.items() if name in given}
         self._choices: dict[Term, dict[str, Term]] = {}
@@ -230,7 +227,7 @@ class RouteSolver(TracedActions):
                 patterns = self._infer(term, name, env)
                 failures = failures + 1 if patterns is None else 0
             elif patterns is None:
-                patterns = self._invert_all(env[QUERY].list_expected(), name, env)
+                patterns = self._inverter.invert_all(env[QUERY].list_expected(), name, env)
             if patterns is None:
                 if not sets.is_finite(whole):
                     raise _refuse(term, label)
@@ -257,7 +254,7 @@ class RouteSolver(TracedActions):
             return [known[0][1]]
         # An earlier conjunct may have left values for names that are bound again further in.
         state = {key: value for key, value in env.items() if key not in self._route.binders}
-        return self._invert_all(known, name, state)
+        return self._inverter.invert_all(known, name, state)
 
     def _infer(self, formula: Term, name: Term, env: Environment) -> Patterns:
         """The values of a name that the equations of a formula allow."""
@@ -276,80 +273,22 @@ class RouteSolver(TracedActions):
             case Kind.IF if (truth := self._evaluator.read_argument(operands[0], env)) is not None:
                 return infer(parts[0 if truth else 1])
             case Kind.OR | Kind.IF:
-                return _unite(list(map(infer, parts)))
+                return unite(list(map(infer, parts)))
             case Kind.AND | Kind.EXISTS | Kind.ACTION:
                 found = list(map(infer, parts))
                 return next(filter(None, found), [] if [] in found else None)
             case Kind.EQUAL:
                 other, own = operands if name in operands[1].free else operands[::-1]
                 if (value := self._evaluator.read_argument(other, env)) is not None:
-                    return self._invert(own, Exactly(value), name, env)
-                expected = self._invert_all(env[QUERY].list_expected(), other, env)
-                if other.kind is self._assigned and expected and len(expected) == 1:
-                    return self._invert(own, expected[0], name, env)
+                    return self._inverter.invert(own, Exactly(value), name, env)
+                expected = self._inverter.invert_all(env[QUERY].list_expected(), other, env)
+                if other.kind is self._assigned and expected:
+                    return self._inverter.invert(own, Alternatives(expected), name, env)
             case Kind.IN if operands[0] is name:
                 value = self._evaluator.read_argument(operands[1], env)
                 if type(value) is frozenset:
                     return list(map(Exactly, self._context.elements(value)))
         return None
-
-    def _invert_all(
-        self, known: Iterable[tuple[Term, Any]], name: Term, env: Environment
-    ) -> Patterns:
-        entries = Entries()
-        for term, pattern in known:
-            match self._invert(term, pattern, name, env):
-                case [Entries() as more]:
-                    entries.update(more)
-                case [*patterns]:
-                    return patterns
-        return [entries] if entries else None
-
-    def _invert(self, term: Term, pattern: Any, name: Term, env: Environment) -> Patterns:
-        """The values of a name with which a term may match a pattern."""
-        if pattern is ... or name not in term.free:
-            return None
-        if term is name:
-            return [pattern]
-        reader = self._reader
-        operands = term.operands
-        values: list[Value] = [
-            None if name in x.free else self._evaluator.read_argument(x, env) for x in operands
-        ]
-        known: list[tuple[Term, Any]] = []
-        match term.data if term.kind is Kind.BUILTIN else term.kind, values:
-            case Kind.TUPLE | Kind.RECORD, _:
-                keys = term.data or range(1, len(operands) + 1)
-                known = [(x, reader.find_entry(pattern, key)) for key, x in zip(keys, operands)]
-            case Kind.APPLY, [None, key] if key is not None:
-                known = [(operands[0], Entries({key: pattern}))]
-            case Kind.EXCEPT, [tuple() | dict() as old, key, None] if key in as_mapping(old):
-                if type(old) is not tuple and is_sequence(pattern):
-                    is_flat = not any(map(is_sequence, pattern))  # and so no list of pairs
-                    pattern = Entries((is_flat and reader.align(pattern, old)) or {})
-                known = [(operands[2], reader.find_entry(pattern, key))]
-            case "Sequences!Append", [tuple() as old, None]:
-                known = [(operands[1], reader.find_entry(pattern, len(old) + 1))]
-            case "TLC!:>", [key, None] if key is not None and not is_sequence(pattern):
-                known = [(operands[1], reader.find_entry(pattern, key))]
-            case "TLC!@@", [None, _] if operands[0].data == "TLC!:>":
-                known = [(operands[0], pattern)]
-            case "Naturals!+" | "Naturals!-", [int(), None] | [None, int()]:
-                sign = 1 if term.data == "Naturals!+" else -1
-                left, right = values
-                for total in reader.list_meanings(pattern):
-                    if type(total) is int:
-                        value = total - sign * right if left is None else sign * (total - left)
-                        known = [(operands[values.index(None)], Exactly(value))]
-            case Kind.CUP, _ if is_collection(pattern):
-                added = [x for part in operands if part.kind is Kind.SET for x in part.operands]
-                if added:
-                    return _unite([self._invert(added[0], item, name, env) for item in pattern])
-        return self._invert_all(known, name, env)
-
-
-def _unite(alternatives: list[Patterns]) -> Patterns:
-    return None if None in alternatives else [x for each in alternatives for x in each or ()]
 
 
 def _is_wide(collection: Value) -> bool:

@@ -14,6 +14,7 @@ from spectrace.conformance.events.event import LogEvent
 from spectrace.conformance.events.expressions import MISSING, Fields
 from spectrace.conformance.events.order import Ordering
 from spectrace.conformance.tla.direct import DirectSteps
+from spectrace.conformance.tla.rules import NODE
 from spectrace.conformance.validation.configs import Attempt, Config, EventProgress, RejectionNote
 from spectrace.conformance.validation.plan_runner import TooManyInstances
 from spectrace.conformance.validation.plans import ActionCall
@@ -114,8 +115,10 @@ class TlaSearch(LogSearch):
         for comparison, want in wanted:
             if comparison.want and want is not MISSING and not comparison.reads_next:
                 meant = find_meant(comparison, want, state.get(comparison.text))
-                if meant:
-                    expected.append((meant.expr, decoded.env, want))
+                if meant is None:
+                    function = state[comparison.text]
+                    want = self.machine.as_whole_or_entry(function, decoded.env[NODE], want)
+                expected.append(((meant or comparison).expr, decoded.env, want))
         return expected
 
     def _note_error(self, error: ModelError) -> None:
