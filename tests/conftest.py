@@ -12,6 +12,7 @@ from contextlib import suppress
 from pathlib import Path
 
 import pytest
+import skips
 from hypothesis import core
 from hypothesis.internal.conjecture import providers
 
@@ -41,6 +42,7 @@ def wide_reports(monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 def pytest_configure(config: pytest.Config) -> None:
+    config.pluginmanager.register(skips)
     if config.option.collectonly:  # then no snapshot is used
         config.option.disable_unused_snapshots = True
 

@@ -9,8 +9,6 @@ from typing import Any
 import pytest
 from called import REPO, environment
 
-pytest.importorskip("mcp")
-
 SPEC = """protocol counter
 var n: 0..3 = 0
 action Up
@@ -19,6 +17,11 @@ action Up
 terminal: n == 3
 invariant Small: n < 2
 """
+
+
+@pytest.fixture(autouse=True)
+def needs_mcp() -> None:
+    pytest.importorskip("mcp")
 
 
 @pytest.mark.slow
