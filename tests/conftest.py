@@ -49,22 +49,23 @@ def pytest_configure(config: pytest.Config) -> None:
 
 @pytest.hookimpl(tryfirst=True)  # before `-m` selects
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
-    mark_mostly_slow(items)
+    mark_most(items, pytest.mark.slow(drafts=True))  # see engines/conftest.py
+    mark_most([x for x in items if x.get_closest_marker("slow")], pytest.mark.long)
     if "long" not in config.option.markexpr:
         config.hook.pytest_deselected(items=[x for x in items if x.get_closest_marker("long")])
         items[:] = [x for x in items if not x.get_closest_marker("long")]
 
 
-def mark_mostly_slow(items: list[pytest.Item]) -> None:
-    """Marks the cases of `mostly_slow` tests as slow, except for a regular sample."""
+def mark_most(items: list[pytest.Item], tier: pytest.MarkDecorator) -> None:
+    """Moves the cases of tests marked `mostly_TIER` to that tier, except for a regular sample."""
     cases: Counter[str] = Counter()
     for item in items:
-        marker = item.get_closest_marker("mostly_slow")
-        if marker is None or item.get_closest_marker("slow"):
+        marker = item.get_closest_marker(f"mostly_{tier.name}")
+        if marker is None or item.get_closest_marker(tier.name):
             continue
         test = item.nodeid.partition("[")[0]
         if cases[test] % marker.kwargs["every"]:
-            item.add_marker(pytest.mark.slow(drafts=True))  # see engines/conftest.py
+            item.add_marker(tier)
         cases[test] += 1
 
 

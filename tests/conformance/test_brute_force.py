@@ -283,7 +283,7 @@ def test_the_shortcut_for_ordinary_events_changes_no_result(
     assert any(taken)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_validate_agrees_with_brute_force_on_more_specs(tmp_path: Path) -> None:
     for seed in range(10, 22):
         compare(seed, tmp_path, Counter())

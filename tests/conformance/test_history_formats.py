@@ -13,6 +13,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from tiers import long
 
 import spectrace
 from spectrace.base.errors import UsageError
@@ -242,7 +243,7 @@ FORMATS: dict[str, Callable[[list[Call]], str]] = {
 
 
 @pytest.mark.mostly_slow(every=3)
-@pytest.mark.parametrize("count", [8, pytest.param(80, marks=pytest.mark.slow)])
+@pytest.mark.parametrize("count", [8, pytest.param(16, marks=pytest.mark.slow), long(80)])
 @pytest.mark.parametrize("domain", DOMAINS)
 def test_every_format_agrees_with_brute_force(tmp_path: Path, domain: str, count: int) -> None:
     rng = random.Random(f"{domain} {count}")

@@ -6,6 +6,7 @@ from collections import Counter
 from itertools import product
 
 import pytest
+from tiers import long
 
 import spectrace
 from spectrace.conformance.isolation.anomalies import LEVELS
@@ -212,7 +213,7 @@ def draw_serial_calls(rng):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("rounds", [60, pytest.param(600, marks=pytest.mark.slow)])
+@pytest.mark.parametrize("rounds", [60, pytest.param(150, marks=pytest.mark.slow), long(600)])
 def test_no_level_rejects_what_the_strict_check_accepts(rounds, tmp_path):
     seen = Counter()
     for seed in range(rounds):

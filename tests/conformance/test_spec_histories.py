@@ -8,6 +8,7 @@ from itertools import permutations
 import pytest
 from called import REPO
 from code_blocks import read_blocks
+from tiers import long
 
 import spectrace
 
@@ -53,7 +54,7 @@ def walk(spec, count, **sizes):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("count", [30, pytest.param(300, marks=pytest.mark.slow)])
+@pytest.mark.parametrize("count", [30, pytest.param(80, marks=pytest.mark.slow), long(300)])
 def test_snapshot_isolation_is_rejected_just_if_no_serial_order_exists(check, count):
     verdicts = set()
     for trace in walk("snapshot_isolation", count, allows_read_only_anomaly=True):

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 from hypothesis import given, settings
+from tiers import long
 from worlds import formulas, lower_formula, states
 
 from spectrace.spec.semantics.interpreter import EvaluationScope, evaluate
@@ -15,7 +16,7 @@ from spectrace.spec.typed.traversal import parts
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("examples", [50, pytest.param(500, marks=pytest.mark.slow)])
+@pytest.mark.parametrize("examples", [50, pytest.param(150, marks=pytest.mark.slow), long(500)])
 def test_the_value_is_unchanged(examples: int) -> None:
     settings(deadline=None, database=None, max_examples=examples, derandomize=True)(
         given(formulas())(compare)

@@ -9,6 +9,7 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
+from tiers import long
 
 import spectrace
 from spectrace.base.source import Source
@@ -133,7 +134,9 @@ instance i: Node = {rng.choice([2, 3])}
 
 
 @pytest.mark.parametrize(
-    "seeds", [range(1), pytest.param(range(1, 9), marks=pytest.mark.slow)], ids=["few", "many"]
+    "seeds",
+    [range(1), pytest.param(range(1, 4), marks=pytest.mark.slow), long(range(4, 9))],
+    ids=["few", "many", "more"],
 )
 def test_random_specs(carried: list[int], seeds: range) -> None:
     for seed in seeds:

@@ -63,6 +63,7 @@ def read(name: str) -> str:
 
 @pytest.mark.slow(drafts=True)
 @pytest.mark.parametrize("name", with_tiers(name for name in BUGS if name not in NEED_ANY_INT))
+@pytest.mark.mostly_long(every=3)
 def test_the_written_lemmas_prove_the_protocol(name: str, tmp_path: Path) -> None:
     path, result = search(tmp_path, read(name), write=True)
     assert result.verdict == "holds" and result.data()["found_lemmas"], result.lines()

@@ -237,8 +237,8 @@ def wrong_proof(seed: int) -> bool:
     "seeds",
     [
         range(2),
-        pytest.param(range(2, 22), marks=pytest.mark.slow),
-        long(range(22, 50)),
+        pytest.param(range(2, 9), marks=pytest.mark.slow),
+        long(range(9, 50)),
     ],
     ids=["few", "many", "more"],
 )

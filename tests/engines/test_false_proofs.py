@@ -195,9 +195,9 @@ def test_each_injected_encoding_bug_is_found(monkeypatch: pytest.MonkeyPatch, pr
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("chunk", chunks(10))
+@pytest.mark.parametrize("chunk", chunks(25))
 def test_many_false_specs(chunk: int) -> None:
-    seeds = range(40 * chunk + 100, 40 * chunk + 140)
+    seeds = range(16 * chunk + 100, 16 * chunk + 116)
     assert [x for seed in seeds for x in (excluded_event(seed), false_proof(seed)) if x] == []
 
 
@@ -207,8 +207,8 @@ def test_many_false_specs(chunk: int) -> None:
     "seeds",
     [
         range(3),
-        pytest.param(range(3, 15), marks=pytest.mark.slow),
-        long(range(15, 40)),
+        pytest.param(range(3, 7), marks=pytest.mark.slow),
+        long(range(7, 40)),
     ],
     ids=["few", "many", "more"],
 )

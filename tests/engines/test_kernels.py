@@ -68,6 +68,7 @@ def test_kernels_outside_the_package_depend_on_the_files_that_they_import(tmp_pa
 
 @pytest.mark.slow
 @pytest.mark.parametrize("source", SOURCES, ids=lambda source: source.stem)
+@pytest.mark.mostly_long(every=13)
 def test_generated_kernels_match_a_fresh_build(source: Path) -> None:
     pytest.importorskip("numba")
     text = generated_file(source).read_text()

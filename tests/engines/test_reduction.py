@@ -141,6 +141,7 @@ def test_thousands_of_small_protocols(chunk: int) -> None:
         pytest.param("pbft", "four", 6_700, marks=pytest.mark.slow),
     ],
 )
+@pytest.mark.mostly_long(every=2)
 def test_reduced_state_counts(name: str, instance: str, most: int) -> None:
     result = spectrace.check(load(name), instance, reduce=True)
     assert result.verdict == "holds" and result.exhaustive and result.reduced
@@ -210,6 +211,7 @@ SAMPLE = [name for name in sorted(NAMES) if len(load(name).source.text) <= 10_00
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", [name if name in SAMPLE else long(name) for name in sorted(NAMES)])
+@pytest.mark.mostly_long(every=4)
 def test_shipped_specs(name: str) -> None:
     """Three instances: the first, which holds, and then preferably failing ones.
 

@@ -11,6 +11,7 @@ from pathlib import Path
 import pytest
 from endless import is_fair
 from shipped import load as shipped
+from tiers import long
 
 from spectrace import Verdict, explore
 from spectrace.base.source import Source
@@ -159,8 +160,9 @@ def test_random_pairs(tmp_path: Path) -> None:
 @pytest.mark.slow
 @pytest.mark.parametrize("fair", [False, True])
 @pytest.mark.parametrize("symmetry", [True, False])
-def test_many_random_pairs(tmp_path: Path, symmetry: bool, fair: bool) -> None:
-    compare(tmp_path, range(1000, 1080), fair, symmetry=symmetry)
+@pytest.mark.parametrize("count", [16, long(80)])
+def test_many_random_pairs(tmp_path: Path, count: int, symmetry: bool, fair: bool) -> None:
+    compare(tmp_path, range(1000, 1000 + count), fair, symmetry=symmetry)
 
 
 STEPS = """

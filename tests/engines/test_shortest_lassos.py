@@ -8,6 +8,7 @@ from itertools import pairwise
 import pytest
 from endless import is_counterexample, is_false
 from test_liveness import circling_text, passing_text, small
+from tiers import long
 
 import spectrace
 from spectrace.base.source import Source
@@ -94,8 +95,9 @@ instance i:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("make", [circling_text, passing_text])
-def test_lassos_are_as_short_with_symmetry(make):
-    for seed in range(20):
+@pytest.mark.parametrize("count", [8, long(20)])
+def test_lassos_are_as_short_with_symmetry(make, count):
+    for seed in range(count):
         instance = bind(load_model(Source("random", make(seed))))
         if small(instance):
             native, python = (

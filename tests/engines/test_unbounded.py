@@ -12,6 +12,7 @@ import z3
 from agreement import instance_of
 from hypothesis import HealthCheck, Phase, event, given, seed, settings
 from models import specs
+from tiers import long
 
 import spectrace
 from spectrace.base.errors import BindError
@@ -43,6 +44,7 @@ SLOW = ["lease_lock", "lamport_paxos", "flexible_paxos", "paxos_log"]
 @pytest.mark.parametrize(
     "spec", [*PROVED, *(pytest.param(s, marks=pytest.mark.slow) for s in SLOW)]
 )
+@pytest.mark.mostly_long(every=4)
 def test_shipped_specs_are_proved_for_any_size(spec: str) -> None:
     proof = prove_any(spectrace.bind(spec), Settings(timeout=60))
     assert (proof.verdict, proof.impossible) == (Verdict.HOLDS, [])
@@ -61,6 +63,7 @@ BROKEN = [
 
 @pytest.mark.mostly_slow(every=3)
 @pytest.mark.parametrize(("spec", "name", "broken", "size"), BROKEN)
+@pytest.mark.mostly_long(every=2)
 def test_a_broken_variant_is_shown_at_a_small_size(
     spec: str, name: str, broken: str, size: int
 ) -> None:
@@ -82,6 +85,7 @@ def test_a_broken_variant_is_shown_at_a_small_size(
     ("spec", "name", "broken"),
     [("raft_election", "forgetful", "OneLeader"), ("flexible_paxos", "mixed_up", "Agreement")],
 )
+@pytest.mark.mostly_long(every=2)
 def test_a_broken_variant_gives_a_counterexample_in_its_instance(
     spec: str, name: str, broken: str
 ) -> None:
@@ -389,10 +393,14 @@ COMMON = settings(deadline=None, database=None, suppress_health_check=list(Healt
 
 
 @pytest.mark.slow(drafts=True)
-@settings(COMMON, max_examples=25, derandomize=True, phases=[Phase.generate])
-@given(specs())
-def test_random_specs(text: str) -> None:
-    compare(text)
+@pytest.mark.parametrize("examples", [8, long(25)])
+def test_random_specs(examples: int) -> None:
+    @settings(COMMON, max_examples=examples, derandomize=True, phases=[Phase.generate])
+    @given(specs())
+    def run(text: str) -> None:
+        compare(text)
+
+    run()
 
 
 @pytest.mark.long

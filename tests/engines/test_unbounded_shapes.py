@@ -73,9 +73,9 @@ def instance(seed):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("chunk", chunks(2))
+@pytest.mark.parametrize("chunk", chunks(4))
 def test_nothing_false_is_proved(chunk):
-    seeds = range(chunk, int(os.environ.get("SPECTRACE_SPECS", 30)), 2)
+    seeds = range(chunk, int(os.environ.get("SPECTRACE_SPECS", 30)), 4)
     assert [i.model.source.text for i in map(instance, seeds) if disagreements(i)] == []
 
 

@@ -73,13 +73,13 @@ def compare(text: str, symmetry: bool, folder: Path) -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("chunk", chunks(4))
+@pytest.mark.parametrize("chunk", chunks(8))
 def test_tlc_agrees_on_random_specs(chunk: int, tmp_path: Path) -> None:
     jar()
 
     @seed(SEED * 1000 + chunk)
     @settings(
-        max_examples=20,
+        max_examples=10,
         deadline=None,
         database=None,
         suppress_health_check=list(HealthCheck),

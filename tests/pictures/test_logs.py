@@ -47,6 +47,7 @@ def test_an_accepted_log() -> None:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("log", REJECTED, ids=lambda p: f"{p.parts[-3]}/{p.name}")
+@pytest.mark.mostly_long(every=6)
 def test_every_rejected_log(log: Path) -> None:
     result = spectrace.validate(log.parts[-3], log)
     assert result.verdict == "reject"

@@ -66,6 +66,7 @@ def test_every_shipped_lemma_file_is_in_the_record():
 
 
 @pytest.mark.parametrize("proof", with_tiers(PROOFS, max_seconds=10))
+@pytest.mark.mostly_long(every=3)
 def test_the_proof_goes_through(proof):
     result = spectrace.prove(
         proof.spec,

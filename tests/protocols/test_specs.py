@@ -1,7 +1,7 @@
 """Every shipped instance gives its declared result, and every spec follows the conventions.
 
-States and transitions are counted without symmetry, orbits with it. Slow instances run with
-`-m slow`.
+States and transitions are counted without symmetry, orbits with it. Most instances run with
+`-m slow`, and the large ones with `-m long`.
 """
 
 from __future__ import annotations
@@ -14,6 +14,7 @@ from typing import Any, NamedTuple
 
 import pytest
 from shipped import load as model
+from tiers import long
 
 import spectrace
 from spectrace import Result, Verdict
@@ -37,20 +38,33 @@ VERDICT = {
     "fault": Verdict.SPEC_FAULT,
 }
 LONG_SPEC = 5_000  # characters
+HUGE_SPEC = 8_000  # each of its instances takes seconds to compile and explore
+MAX_COUNT_IN_CI = 100_000  # states or orbits
 # instances with at most this many transitions are also explored by the reference engine
 MAX_REFERENCE_TRANSITIONS = 2_000
 
 
 def instances() -> Iterator[object]:
-    """(spec, instance) of every shipped instance.  Those that `quick_instances` leaves out are slow."""
+    """(spec, instance) of every shipped instance."""
     for name in NAMES:
         for declaration in model(name).instances.values():
             yield pytest.param(
                 name,
                 declaration.name,
                 id=f"{name}-{declaration.name}",
-                marks=[] if declaration.name in quick_instances(name) else [pytest.mark.slow],
+                marks=choose_tier(name, declaration),
             )
+
+
+def choose_tier(name: str, declaration: Any) -> list[pytest.MarkDecorator]:
+    """CI has the first instance of every spec, all known bugs, and the other cheap instances."""
+    if declaration.name in quick_instances(name):
+        return []
+    counts = declaration.expect.counts
+    size = max((counts[key].number for key in ("states", "orbits") if key in counts), default=0)
+    is_costly = declaration.slow or size > MAX_COUNT_IN_CI or has_huge_text(name)
+    is_long = is_costly and declaration.expect.verdict == "holds"
+    return [pytest.mark.long if is_long else pytest.mark.slow]
 
 
 @cache
@@ -73,6 +87,10 @@ def quick_instances(name: str) -> set[str]:
 
 def has_long_text(name: str) -> bool:
     return len(model(name).source.text) > LONG_SPEC
+
+
+def has_huge_text(name: str) -> bool:
+    return len(model(name).source.text) > HUGE_SPEC
 
 
 class NativeResults(NamedTuple):
@@ -262,7 +280,9 @@ def count_firings(name: str) -> Iterator[dict[str, int]]:
 @pytest.mark.parametrize(
     "name",
     [
-        pytest.param(n, marks=[pytest.mark.slow] if mostly_slow(n) or has_long_text(n) else [])
+        long(n)
+        if has_huge_text(n)
+        else pytest.param(n, marks=[pytest.mark.slow] if mostly_slow(n) or has_long_text(n) else [])
         for n in NAMES
     ],
 )

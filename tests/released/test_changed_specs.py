@@ -96,6 +96,7 @@ def find_steps(instance, state):
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", range(8))
 @pytest.mark.parametrize("name", REWRITTEN)
+@pytest.mark.mostly_long(every=2)
 def test_a_rewritten_spec_has_the_released_steps(name, seed):
     rng = random.Random(seed)
     instance, choices = REWRITTEN[name]

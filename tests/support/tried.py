@@ -8,17 +8,20 @@ from typing import Any
 
 import pytest
 from hypothesis import HealthCheck, given, settings
+from tiers import long
 
 Test = Callable[..., None]
 
 
 def tried(few: int, many: int, *strategies: Any) -> Callable[[Test], Test]:
-    """A decorator that runs a test with `few` examples, and with `many` as a slow test."""
+    """Runs a test with `few` examples, with more as a slow test, and with `many` as a long one."""
     return partial(_test, few, many, strategies)
 
 
 def _test(few: int, many: int, strategies: tuple[Any, ...], function: Test) -> Test:
-    @pytest.mark.parametrize("examples", [few, pytest.param(many, marks=pytest.mark.slow)])
+    more = pytest.param(few + many // 5, marks=pytest.mark.slow)
+
+    @pytest.mark.parametrize("examples", [few, more, long(many)])
     def test(examples: int) -> None:
         configured = settings(
             max_examples=examples, deadline=None, suppress_health_check=list(HealthCheck)

@@ -7,6 +7,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from tiers import long
 
 import spectrace
 
@@ -27,8 +28,13 @@ def test_quorums_of_dynamo(tmp_path: Path) -> None:
 
 
 @pytest.mark.slow
-def test_the_cost_of_a_commit(tmp_path: Path) -> None:
-    results = spectrace.sweep(EXPERIMENTS / "commit.toml", store=tmp_path / "runs.sqlite")
+@pytest.mark.parametrize("is_whole", [False, long(True)])
+def test_the_cost_of_a_commit(tmp_path: Path, is_whole: bool) -> None:
+    text = (EXPERIMENTS / "commit.toml").read_text()
+    if not is_whole:
+        text = text.replace('RM = "1..2"', "RM = 1").replace('RM = "1..4"', 'RM = "1..2"')
+    (tmp_path / "commit.toml").write_text(text)
+    results = spectrace.sweep(tmp_path / "commit.toml", store=tmp_path / "runs.sqlite")
     for row in results:
         n = row["RM"]
         f = row.get("Acceptor", 1) // 2

@@ -78,9 +78,9 @@ def test_both_syntaxes_give_the_same_states(chunk: int) -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("chunk", chunks(10))
+@pytest.mark.parametrize("chunk", chunks(20))
 def test_the_official_translation_has_the_same_states(chunk: int, tmp_path: Path) -> None:
-    seeds = range(1000 + 80 * chunk, 1000 + 80 * (chunk + 1))
+    seeds = range(1000 + 40 * chunk, 1000 + 40 * (chunk + 1))
     texts = [draw_module(seed).p if seed % 2 else draw_module(seed).c for seed in seeds]
     translated = translate_officially(tlc.jar(), texts, tmp_path)
     compared = 0

@@ -174,12 +174,12 @@ def test_a_random_configuration(tmp_path: Path) -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("chunk", chunks(2))
+@pytest.mark.parametrize("chunk", chunks(4))
 def test_random_configurations_and_specs(chunk: int, tmp_path: Path) -> None:
-    for seed in range(6 * chunk + 1, 6 * chunk + 7):
+    for seed in range(3 * chunk + 1, 3 * chunk + 4):
         compare_messages(seed, tmp_path)
     compared = 0
-    for seed in range(12 * chunk, 12 * chunk + 12):
+    for seed in range(6 * chunk, 6 * chunk + 6):
         rng = random.Random(seed)
         module, config = RandomTla(rng).spec()
         compared += compare(module, config + "CHECK_DEADLOCK FALSE", rng, tmp_path / str(seed))

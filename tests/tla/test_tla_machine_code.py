@@ -9,7 +9,7 @@ from contextlib import contextmanager
 
 import pytest
 from random_tla import RandomTla
-from tiers import chunks
+from tiers import chunks, long
 from tla_actions import CASES
 from tla_text import evaluator_for, module_text
 
@@ -163,7 +163,7 @@ EXPRESSIONS = r"""
 
 
 @pytest.mark.parametrize(
-    "pairs", [12, pytest.param(150, marks=pytest.mark.slow)], ids=["sampled", "optimised"]
+    "pairs", [12, pytest.param(50, marks=pytest.mark.slow), long(150)], ids=["sampled", "optimised"]
 )
 def test_operators_on_values_of_all_kinds(pairs: int) -> None:
     """Each has the reference's value, or fails as it does."""
