@@ -142,6 +142,8 @@ class PlainReader:
     def _read_scalar(self, given: Any) -> tuple[Value, ...]:
         if type(given) is Exactly:
             return (given.value,)
+        if type(given) is int and not (self._is_strict or self._translations):  # often a new one
+            return (given, *self._name(str(given)))
         if isinstance(given, enum.Enum):
             name = _find_string(given, self._strings)
             others = [x for x in self.list_meanings(given.value) if type(x) in (int, Boolean)]
@@ -280,6 +282,8 @@ class PlainReader:
         A lazy set is listed only as far as the pattern leaves it open. Raises OpenPattern and
         EvaluationError.
         """
+        if type(given) in JSON_SCALARS and type(collection) is frozenset:
+            return list(filter(collection.__contains__, self._read_cached(given)))
         if type(given) in JSON_SCALARS or type(given) is Exactly:
             return [x for x in self.list_meanings(given) if _is_member(x, collection)]
         if isinstance(as_set(collection), LazySet):

@@ -102,7 +102,7 @@ class RouteSolver(TracedActions):
         if self._entry is None or condition:
             return self._search(env)
         collections, body = self._entry
-        inner = env | {ARGUMENTS: {}}
+        inner: Environment = env | {ARGUMENTS: {}}
         for name, collection in collections.items():
             is_scalar = type(given[name]) in JSON_SCALARS
             match is_scalar and self._reader.select(given[name], collection):
@@ -110,7 +110,9 @@ class RouteSolver(TracedActions):
                     inner[self._route.arguments[name]] = inner[ARGUMENTS][name] = value
                 case _:
                     return self._search(env)
-        return _limit(body(inner), self._route.formula, "the step")
+        solutions = body(inner)
+        is_listed = type(solutions) is tuple
+        return solutions if is_listed else _limit(solutions, self._route.formula, "the step")
 
     def _search(self, env: Environment) -> Iterator[Environment]:
         given = env[QUERY].arguments

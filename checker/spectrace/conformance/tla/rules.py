@@ -176,7 +176,9 @@ class DefaultRules(TlaRules):
                 "other lines need a binding; `spectrace new --binding LOG --spec SPEC` drafts one",
             )
         has_node = (
-            self._get_node(e.data) not in (None, MISSING) and NODE not in self.machine.variables
+            (node := self._get_node(e.data)) is not None
+            and node is not MISSING
+            and NODE not in self.machine.variables
         )
         fields = self._meaningful.intersection(e.data)
         key = name, has_node, fields
@@ -229,7 +231,7 @@ class DefaultRules(TlaRules):
 
     def decode(self, e: LogEvent, kind: EventRule) -> DecodedEvent:
         decoded = super().decode(e, kind)
-        if kind.after and (node := self._get_node(e.data)) not in (None, MISSING):
+        if kind.after and (node := self._get_node(e.data)) is not None and node is not MISSING:
             decoded.env.setdefault(NODE, self.read(e, None, node, NODE))
         return decoded
 
