@@ -87,7 +87,7 @@ class NamedTlaMachine(TlaMachine):
         self._targets = frozenset(self.evaluator.primed)
         self._calls = count(1)
         self._cached_size = 0
-        self._read_scalar = lru_cache(4096, typed=True)(partial(Pattern, reader=self.reader))
+        self.read_scalar = lru_cache(4096, typed=True)(partial(Pattern, reader=self.reader))
 
     @cached_property
     def named_actions(self) -> dict[str, list[Action]]:  # type: ignore[override]
@@ -348,7 +348,7 @@ class NamedTlaMachine(TlaMachine):
         """A pattern; or if the type is an expression for a constant set, its element."""
         if type is None:
             is_scalar = plain.__class__ in JSON_SCALARS
-            return self._read_scalar(plain) if is_scalar else Pattern(plain, self.reader)
+            return self.read_scalar(plain) if is_scalar else Pattern(plain, self.reader)
         term = type.origin.term
         with suppress(OpenPattern):
             found = self._run(
@@ -361,7 +361,7 @@ class NamedTlaMachine(TlaMachine):
 
     def translate(self, meanings: Mapping[str, str]) -> None:
         """Lets scalars of the log stand for constant expressions, or else for other names."""
-        self._read_scalar.cache_clear()
+        self.read_scalar.cache_clear()
         for written, text in meanings.items():
             try:
                 is_name = text in self.model.model_values

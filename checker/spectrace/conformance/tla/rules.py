@@ -51,7 +51,7 @@ class TlaDecoder(FieldDecoder):
 
     def field(self, event: Any, t: Type, encoded: Any, text: str) -> Value:
         if t is None and type(encoded) in (str, int):  # the usual case, which cannot fail
-            return self.machine.read(None, encoded)
+            return self.machine.read_scalar(encoded)
         return super().field(event, t, encoded, text)
 
 
@@ -232,7 +232,7 @@ class DefaultRules(TlaRules):
     def decode(self, e: LogEvent, kind: EventRule) -> DecodedEvent:
         decoded = super().decode(e, kind)
         if kind.after and (node := self._get_node(e.data)) is not None and node is not MISSING:
-            decoded.env.setdefault(NODE, self.read(e, None, node, NODE))
+            decoded.env.setdefault(NODE, self.decoder.field(e, None, node, NODE))
         return decoded
 
     def list_unread(self, fields: Iterable[str]) -> list[str]:

@@ -20,7 +20,7 @@ from spectrace.models.machine import Action, State, Step, Value
 from spectrace.models.plain.reader import is_collection
 from spectrace.models.plain.scalars import is_bool
 from spectrace.models.presenter import Presenter
-from spectrace.models.tla_named import Expected, NamedTlaMachine
+from spectrace.models.tla_named import Expectations, NamedTlaMachine
 from spectrace.models.tla_plain import JSON_SCALARS, SCALARS, Entries, Pattern
 from spectrace.models.tla_presenter import present_module
 from spectrace.tla.replay import is_level, reads_history
@@ -85,7 +85,7 @@ class WatchedTla(WatchedModel):
     def allows_none(self, t: None) -> bool:
         return bool(self.machine.reader.list_meanings(None))
 
-    def _expect(self, before: State, reported: ReportedStep) -> Expected:
+    def _expect(self, before: State, reported: ReportedStep) -> Expectations:
         """The observations that can resolve a choice such as `x' \\in Nat`.
 
         Before the step, their meaning is known only where they replace a scalar or a set.

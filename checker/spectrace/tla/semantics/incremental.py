@@ -32,12 +32,13 @@ def make_incremental(expressions: Expressions, term: Term) -> Test:
 def _test_new_parts(expressions: Expressions, term: Term) -> Test:
     """For a type such as `f \\in [S -> T]`, tests what differs from the last value that had it."""
     get_value, get_type = map(expressions.value, term.operands)
+    is_subset = term.kind is Kind.SUBSETEQ
     last = None
 
     def test(env: Environment) -> bool:
         nonlocal last
         value = get_value(env)
-        collection = get_type(env) if term.kind is Kind.IN else sets.PowerSet(get_type(env))
+        collection = sets.PowerSet(get_type(env)) if is_subset else get_type(env)
         if not _is_member(value, collection, last):
             return False
         last = value
