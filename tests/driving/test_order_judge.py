@@ -9,7 +9,7 @@ import pytest
 from spectrace.models.driving.opening import open_driven
 from spectrace.testing import Driver, Mismatch
 from spectrace.testing.concurrent.judge import Call, OrderJudge
-from spectrace.testing.graph import StimulusGraph
+from spectrace.testing.graph import InputGraph
 from spectrace.testing.methods import DriverMethods
 from spectrace.testing.observing import Observer
 
@@ -56,13 +56,13 @@ def list_outcomes(items, text):
 
 
 def is_right(calls, final):
-    waiting = [call.stimulus.text for call in calls if call.end is None]
+    waiting = [call.input.text for call in calls if call.end is None]
     for order in permutations(c for c in calls if c.end is not None and not c.is_aborted):
         if any(b.end < a.start for i, a in enumerate(order) for b in order[i + 1 :]):
             continue
         states = {frozenset()}
         for call in order:
-            outcomes = [x for items in states for x in list_outcomes(items, call.stimulus.text)]
+            outcomes = [x for items in states for x in list_outcomes(items, call.input.text)]
             states = {items for result, items in outcomes if result == call.result}
         for items in states:
             if final in (None, items) and not any(list_outcomes(items, x) for x in waiting):
@@ -70,15 +70,15 @@ def is_right(calls, final):
     return False
 
 
-def draw_history(rng, stimuli):
+def draw_history(rng, inputs):
     """A run of the box, whose times and results are then disturbed."""
     items = frozenset()
     calls = []
     for moment in range(rng.randint(1, 5)):
-        stimulus = rng.choice(stimuli)
+        input = rng.choice(inputs)
         at = rng.uniform(0, 5) if rng.random() < 0.2 else moment
-        call = Call(0, stimulus, at - rng.uniform(0, 2), at + rng.uniform(0, 2))
-        outcomes = list_outcomes(items, stimulus.text)
+        call = Call(0, input, at - rng.uniform(0, 2), at + rng.uniform(0, 2))
+        outcomes = list_outcomes(items, input.text)
         if not outcomes or rng.random() < 0.05:
             call.end = None
         elif rng.random() < 0.1:
@@ -96,15 +96,15 @@ def test_the_judge_agrees_with_brute_force(tmp_path, name):
     (tmp_path / name).write_text(TLA if name.endswith(".tla") else SPEC)
     (tmp_path / "Box.cfg").write_text("INIT Init\nNEXT Next\n")
     spec = open_driven(tmp_path / name, None, {}, [])
-    graph = StimulusGraph(DriverMethods(Box, spec, is_concurrent=True))
+    graph = InputGraph(DriverMethods(Box, spec, is_concurrent=True))
     start = graph.node(graph.starts[0])
-    put = next(x for stimulus, x in graph.expand(start).items() if stimulus.name == "Put")
-    stimuli = list(graph.expand(graph.node(put[0][1])))
-    assert len(stimuli) == 6
+    put = next(x for input, x in graph.expand(start).items() if input.name == "Put")
+    inputs = list(graph.expand(graph.node(put[0][1])))
+    assert len(inputs) == 6
     rng = random.Random(0)
     verdicts = Counter()
     for _ in range(1500):
-        calls, final = draw_history(rng, stimuli)
+        calls, final = draw_history(rng, inputs)
         observation = {} if final is None else {"items": set(final)}
         try:
             OrderJudge(graph, [start], calls).explain(Observer(spec), observation)

@@ -20,7 +20,7 @@ from spectrace.models.driving.shapes import SCALARS
 from spectrace.testing.aio.runtime import Runtime
 from spectrace.testing.driver import Driver
 from spectrace.testing.errors import DriverError
-from spectrace.testing.graph import StimulusGraph
+from spectrace.testing.graph import InputGraph
 from spectrace.testing.methods import VARIADIC, DriverMethods, read_signature
 from spectrace.testing.player import Player
 from spectrace.testing.process.opening import open_driver
@@ -106,7 +106,7 @@ def drive(
     with open_driver(driver, warnings, command, step_timeout, echo) as driver:
         _check_driver(driver)
         spec = _load_spec(driver, instance, sizes, faults, replay)
-        graph = StimulusGraph(DriverMethods(driver, spec, is_concurrent=bool(threads)))
+        graph = InputGraph(DriverMethods(driver, spec, is_concurrent=bool(threads)))
         script = None if replay is None else read_script(spec, replay)
         fixtures = _select_fixtures(driver, fixtures or {})
         store = None

@@ -14,7 +14,7 @@ from typing import Any
 
 from spectrace.report.units import format_count
 from spectrace.testing.aio.loop import Incarnation
-from spectrace.testing.graph import Situation, Stimulus
+from spectrace.testing.graph import AbstractInput, Situation
 
 MIN_CALLS = 10  # fewer may all be waiting by chance
 UNTESTED = "so the code after the `await` was not tested"
@@ -24,7 +24,7 @@ TIMEOUT_HINT = "let a step call `self.advance()` if it waits for a timeout (`asy
 @dataclass(slots=True)
 class WaitingCall:
     task: asyncio.Future[Any]
-    stimulus: Stimulus
+    input: AbstractInput
     before: Situation
     incarnation: Incarnation | None
     is_untracked: bool = False
@@ -35,11 +35,11 @@ class Calls:
     """How the calls of a run have ended. A call that a later step cancels has ended, too."""
 
     def __init__(self) -> None:
-        self.ended: Counter[Stimulus] = Counter()
+        self.ended: Counter[AbstractInput] = Counter()
         self.cancelled_at_once: set[str] = set()
         """The steps of which a call was cancelled before the step was over."""
-        self._unfinished: Counter[Stimulus] = Counter()
-        self._held: set[Stimulus] = set()  # they may have waited for a gate
+        self._unfinished: Counter[AbstractInput] = Counter()
+        self._held: set[AbstractInput] = set()  # they may have waited for a gate
         self._with_timers: set[str] = set()  # they may have waited for a timeout
         self._lost: Counter[str] = Counter()  # untracked, and never ended
         self._may_end_late: set[str] = set()  # an untracked call has ended
@@ -49,9 +49,9 @@ class Calls:
         waiting = []
         for call in calls:
             if call.task.done():
-                self.ended[call.stimulus] += 1
+                self.ended[call.input] += 1
                 if call.is_untracked:
-                    self._may_end_late.add(call.stimulus.name)
+                    self._may_end_late.add(call.input.name)
             elif not (call.incarnation and call.incarnation.killed):
                 call.is_untracked |= situation is call.before
                 waiting.append(call)
@@ -60,29 +60,29 @@ class Calls:
     def abandon(self, calls: list[WaitingCall], is_held: bool, has_timers: bool) -> None:
         """Takes the calls that wait at the end of a behaviour."""
         for call in self.follow(calls, None):
-            self._unfinished[call.stimulus] += 1
-            self._lost[call.stimulus.name] += call.is_untracked
+            self._unfinished[call.input] += 1
+            self._lost[call.input.name] += call.is_untracked
             if is_held:
-                self._held.add(call.stimulus)
+                self._held.add(call.input)
             if has_timers:
-                self._with_timers.add(call.stimulus.name)
+                self._with_timers.add(call.input.name)
 
     def count_unfinished(self) -> dict[str, int]:
         counts: dict[str, int] = defaultdict(int)
-        for stimulus, count in self._unfinished.items():
-            counts[stimulus.name] += count
+        for input, count in self._unfinished.items():
+            counts[input.name] += count
         return dict(counts)
 
     def list_endless(self) -> list[str]:
         """The steps whose calls never end, although the spec does not leave them waiting."""
-        ending = {stimulus.name for stimulus in self.ended}
+        ending = {input.name for input in self.ended}
         lost = [name for name, count in self._lost.items() if count]
         return [name for name in (*lost, *sorted(self.cancelled_at_once)) if name not in ending]
 
     def list_warnings(self) -> Iterator[str]:
-        ending = {stimulus.name for stimulus in self.ended}
+        ending = {input.name for input in self.ended}
         for name, count in self.count_unfinished().items():
-            own = [stimulus for stimulus in self._unfinished if stimulus.name == name]
+            own = [input for input in self._unfinished if input.name == name]
             never = [s for s in own if s not in self.ended and s not in self._held]
             frequent = [s for s in never if self._unfinished[s] >= MIN_CALLS]
             if name not in ending and (never or count >= MIN_CALLS or self._lost[name]):

@@ -1,6 +1,6 @@
 """The state graph of a spec as a driver meets it. It is built as far as the behaviours go.
 
-The test chooses a *stimulus*, such as a call of `Take(w1)`. That stands for several steps if the
+The test chooses an *input*, such as a call of `Take(w1)`. That stands for several steps if the
 code decides the rest, such as which job it takes. So the test may know only a set of states in
 which the code can be, which is a *situation*.
 """
@@ -24,8 +24,11 @@ Edge = tuple[Label, Key]
 
 
 @dataclass(eq=False, slots=True)
-class Stimulus:
-    """The steps that differ only in what the code decides."""
+class AbstractInput:
+    """The steps that differ only in what the code decides.
+
+    Each time that it is taken, the driver gets an `Input` with values of its own.
+    """
 
     label: Label | None
     """One of its outcomes; None for a turn of the event loop."""
@@ -41,7 +44,7 @@ class Stimulus:
         return self.signature.name if self.signature else self.text
 
 
-TURN = Stimulus(None, (), "a turn of the event loop")
+TURN = AbstractInput(None, (), "a turn of the event loop")
 
 
 @dataclass(eq=False, slots=True)
@@ -49,13 +52,13 @@ class Node:
     """A state of the spec that the code may have reached."""
 
     key: Key
-    inputs: dict[Stimulus, tuple[Edge, ...]] | None = None
-    """The outcomes of each stimulus; None until the state is expanded."""
+    inputs: dict[AbstractInput, tuple[Edge, ...]] | None = None
+    """The outcomes of each input; None until the state is expanded."""
     outputs: Sequence[Edge] = ()
     due: Sequence[Label] = ()
     """The fair outputs."""
-    offered: tuple[Stimulus, ...] = ()
-    """The stimuli that can stay within the bound."""
+    offered: tuple[AbstractInput, ...] = ()
+    """The inputs that can stay within the bound."""
     situation: Situation | None = None
     """That of this state alone."""
     taken: tuple[Label, ...] = ()
@@ -69,7 +72,7 @@ class Plan:
     """The position of the initial state."""
     seed: int
     """For the module `random`, which the code may use."""
-    stimuli: Sequence[Stimulus] = ()
+    inputs: Sequence[AbstractInput] = ()
 
 
 @dataclass(eq=False, slots=True)
@@ -77,29 +80,29 @@ class Situation:
     """The states in which the code may be between two steps."""
 
     nodes: tuple[Node, ...]
-    stimuli: tuple[Stimulus, ...]
+    inputs: tuple[AbstractInput, ...]
     """Those that are possible in all of the states."""
     is_restricted: bool
     """Are there others, which only some of the states allow?"""
-    results: dict[Stimulus, Situation | None]
-    """What each stimulus that was tried has led to last; None if it ended the behaviour."""
-    groups: list[list[Stimulus]] | None = None
-    """The stimuli by their signatures, once a walk has needed them."""
+    results: dict[AbstractInput, Situation | None]
+    """What each input that was tried has led to last; None if it ended the behaviour."""
+    groups: list[list[AbstractInput]] | None = None
+    """The inputs by their signatures, once a walk has needed them."""
     origin: tuple[Plan, int] | None = None
-    """The behaviour that reached it first, and after how many stimuli."""
+    """The behaviour that reached it first, and after how many inputs."""
 
-    def offers(self, stimulus: Stimulus, is_busy: bool) -> bool:
+    def offers(self, input: AbstractInput, is_busy: bool) -> bool:
         """is_busy: does the event loop have work for a turn?"""
-        return is_busy if stimulus is TURN else stimulus in self.stimuli
+        return is_busy if input is TURN else input in self.inputs
 
     @property
-    def untried(self) -> list[Stimulus]:
-        if len(self.results) == len(self.stimuli):
+    def untried(self) -> list[AbstractInput]:
+        if len(self.results) == len(self.inputs):
             return []
-        return [stimulus for stimulus in self.stimuli if stimulus not in self.results]
+        return [input for input in self.inputs if input not in self.results]
 
 
-class StimulusGraph:
+class InputGraph:
     """The nodes and situations so far."""
 
     def __init__(self, methods: DriverMethods) -> None:
@@ -118,8 +121,8 @@ class StimulusGraph:
         """Is there a label so far that leads outside the bound?"""
         self.taken = 0
         """The number of different transitions that the code has taken."""
-        self._roles: dict[int, tuple[Label, Stimulus | None]] = {}
-        self._stimuli: dict[Hashable, Stimulus] = {}
+        self._roles: dict[int, tuple[Label, AbstractInput | None]] = {}
+        self._inputs: dict[Hashable, AbstractInput] = {}
 
     def node(self, key: Key) -> Node:
         node = self.nodes.get(key)
@@ -127,15 +130,15 @@ class StimulusGraph:
             node = self.nodes[key] = Node(key)
         return node
 
-    def classify(self, number: int) -> tuple[Label, Stimulus | None]:
-        """The label with a number, and its stimulus unless it is an output or skipped."""
+    def classify(self, number: int) -> tuple[Label, AbstractInput | None]:
+        """The label with a number, and its input unless it is an output or skipped."""
         if number not in self._roles:
             label = self.spec.make_label(number)
             self.has_bound |= label.is_beyond
-            self._roles[number] = (label, self._find_stimulus(label))
+            self._roles[number] = (label, self._find_input(label))
         return self._roles[number]
 
-    def _find_stimulus(self, label: Label) -> Stimulus | None:
+    def _find_input(self, label: Label) -> AbstractInput | None:
         signature = label.signature
         is_skipped = signature in self.methods.skipped
         is_skipped |= label.is_forged and "byzantine" in self.methods.driver.skip
@@ -146,36 +149,36 @@ class StimulusGraph:
         given = [name for name in names if name in label.values]
         values = tuple((name, label.values[name].value) for name in given)
         key = (signature, label.actor, values, label.message, label.sender, label.is_forged)
-        if key not in self._stimuli:
+        if key not in self._inputs:
             if signature in self.methods.returning:
                 text = _describe_call(label, given)
             else:
                 text = self.spec.describe(label, choices)
-            self._stimuli[key] = Stimulus(label, choices, text, signature)
-        return self._stimuli[key]
+            self._inputs[key] = AbstractInput(label, choices, text, signature)
+        return self._inputs[key]
 
-    def expand(self, node: Node) -> dict[Stimulus, tuple[Edge, ...]]:
+    def expand(self, node: Node) -> dict[AbstractInput, tuple[Edge, ...]]:
         """Lists the steps of a node, if that is not done yet, and returns its inputs."""
         if node.inputs is not None:
             return node.inputs
-        inputs: dict[Stimulus, tuple[Edge, ...]] = {}
+        inputs: dict[AbstractInput, tuple[Edge, ...]] = {}
         outputs = []
         roles = self._roles
         edges = self.spec.table.expand(node.key)
         for number, target in edges:
-            label, stimulus = roles.get(number) or self.classify(number)
-            if stimulus is None:
+            label, input = roles.get(number) or self.classify(number)
+            if input is None:
                 if label.signature in self.methods.outputs:
                     outputs.append((label, target))
-            elif stimulus in inputs:
-                inputs[stimulus] += ((label, target),)
+            elif input in inputs:
+                inputs[input] += ((label, target),)
             else:
-                inputs[stimulus] = ((label, target),)
+                inputs[input] = ((label, target),)
         self.stored_edges += len(edges)
         node.inputs = inputs
         node.offered = tuple(inputs)
         if self.has_bound:
-            node.offered = tuple(s for s in inputs if not all(m.is_beyond for m, _ in inputs[s]))
+            node.offered = tuple(i for i in inputs if not all(e[0].is_beyond for e in inputs[i]))
         if outputs:
             node.outputs = outputs
             node.due = [label for label, _ in outputs if label.is_fair and not label.is_beyond]
@@ -194,9 +197,9 @@ class StimulusGraph:
             for node in nodes:
                 self.expand(node)
             common = set(nodes[0].offered).intersection(*(node.offered for node in nodes[1:]))
-            stimuli = tuple(stimulus for stimulus in nodes[0].offered if stimulus in common)
-            is_restricted = any(len(node.offered) > len(stimuli) for node in nodes)
-            situation = self.situations[key] = Situation(nodes, stimuli, is_restricted, {})
+            inputs = tuple(input for input in nodes[0].offered if input in common)
+            is_restricted = any(len(node.offered) > len(inputs) for node in nodes)
+            situation = self.situations[key] = Situation(nodes, inputs, is_restricted, {})
         return situation
 
     def mark(self, source: Node, label: Label) -> None:
@@ -206,7 +209,7 @@ class StimulusGraph:
         self.spec.record(source.key, label.number)
 
     def has_untried(self) -> bool:
-        """Is there an initial state, or a stimulus in a known situation, that was never tried?"""
+        """Is there an initial state, or an input in a known situation, that was never tried?"""
         if any(key not in self.nodes or self.nodes[key].inputs is None for key in self.starts):
             return True
         certain = (node.situation for node in self.nodes.values() if node.situation)

@@ -24,7 +24,7 @@ from spectrace.testing.calls import Calls, WaitingCall
 from spectrace.testing.driver import Driver, Input, Session
 from spectrace.testing.errors import DriverError
 from spectrace.testing.evidence import Evidence
-from spectrace.testing.graph import TURN, Node, Plan, Situation, Stimulus, StimulusGraph
+from spectrace.testing.graph import TURN, AbstractInput, InputGraph, Node, Plan, Situation
 from spectrace.testing.methods import DriverMethods
 from spectrace.testing.network import Mailbox
 from spectrace.testing.observing import Observer
@@ -34,7 +34,7 @@ MAX_TIMERS = 1_000  # that may fire before a due output counts as lost
 PROBED_TIMERS = 100  # that fire after the last step, to see whether one raises an exception
 
 # Gets the situation and whether the event loop has work, and returns the next step or None.
-Chooser = Callable[[Situation, bool], Stimulus | None]
+Chooser = Callable[[Situation, bool], AbstractInput | None]
 
 
 @dataclass(eq=False)
@@ -43,14 +43,14 @@ class Behaviour:
 
     plan: Plan
     situations: list[Situation] = field(default_factory=list)
-    """Those after `setup` and after each stimulus, as far as they were right."""
+    """Those after `setup` and after each input, as far as they were right."""
     starts: Sequence[Node] = ()
     """The initial states between which the driver has not decided."""
     links: Sequence[Link] = ()
     """The explanations. After a failure, the first one ends in what the spec expected."""
     error: BaseException | None = None
     waits: list[tuple[int, Situation]] = field(default_factory=list)
-    """After how many stimuli a fair output was due, and only a timer could still bring it."""
+    """After how many inputs a fair output was due, and only a timer could still bring it."""
     phase: str = ""
     """The part of the search that has played it."""
     failed_in_background: bool = False
@@ -67,7 +67,9 @@ def as_failure(error: BaseException) -> BaseException:
     return error
 
 
-def make_input(methods: DriverMethods, session: Session, stimulus: Stimulus, label: Label) -> Input:
+def make_input(
+    methods: DriverMethods, session: Session, input: AbstractInput, label: Label
+) -> Input:
     signature = label.signature
     arguments = {}
     message = None
@@ -76,7 +78,7 @@ def make_input(methods: DriverMethods, session: Session, stimulus: Stimulus, lab
         message = session.mailbox.take(label)
         name = label.message.name
     if signature.kind not in ("loss", "duplication"):
-        for given in methods.list_given(signature) + stimulus.choices:
+        for given in methods.list_given(signature) + input.choices:
             if argument := label.values.get(given):
                 arguments[given] = argument.shape.to_plain(argument.value)
     return Input(
@@ -87,14 +89,14 @@ def make_input(methods: DriverMethods, session: Session, stimulus: Stimulus, lab
         arguments,
         message,
         label.sender,
-        stimulus.text,
+        input.text,
     )
 
 
 class Player:
     """Plays the behaviours of one driver, and counts them."""
 
-    def __init__(self, graph: StimulusGraph, runtime: Runtime, fixtures: Mapping[str, Any]) -> None:
+    def __init__(self, graph: InputGraph, runtime: Runtime, fixtures: Mapping[str, Any]) -> None:
         self.graph = graph
         self.runtime = runtime
         self.fixtures = fixtures
@@ -122,8 +124,8 @@ class Player:
         try:
             run.play(choose)
         except DriverError as error:
-            if stimuli := run.behaviour.plan.stimuli:
-                error.text += f" (in step {len(stimuli)}, `{stimuli[-1].text}`)"
+            if inputs := run.behaviour.plan.inputs:
+                error.text += f" (in step {len(inputs)}, `{inputs[-1].text}`)"
             raise
         except SpecSideError as carrier:
             assert carrier.__cause__
@@ -169,8 +171,8 @@ class _Run:
         self.fires_timers = fires_timers
         self.graph = graph = player.graph
         self.runtime = player.runtime
-        self.stimuli: list[Stimulus] = []
-        self.behaviour = Behaviour(Plan(plan.start, plan.seed, self.stimuli))
+        self.inputs: list[AbstractInput] = []
+        self.behaviour = Behaviour(Plan(plan.start, plan.seed, self.inputs))
         self.start = graph.starts[plan.start]
         self.candidates = Candidates(
             graph, player.observer, player.evidence, graph.node(self.start)
@@ -253,19 +255,19 @@ class _Run:
         self.candidates.is_first = False
         self.player.observer.begin(self.candidates.links[0].node.key)
         began = runtime.now
-        while stimulus := choose(situation, not (driver.settle or runtime.at_rest)):
-            self.stimuli.append(stimulus)
+        while input := choose(situation, not (driver.settle or runtime.at_rest)):
+            self.inputs.append(input)
             self.player.steps += 1
-            if stimulus is TURN:
+            if input is TURN:
                 self.candidates.forget_sent()
                 runtime.turn()
                 situation = self._compare()
             else:
                 results = situation.results
-                if stimulus not in results:
-                    results[stimulus] = None
-                self._perform(stimulus, situation)
-                situation = results[stimulus] = self._compare()
+                if input not in results:
+                    results[input] = None
+                self._perform(input, situation)
+                situation = results[input] = self._compare()
             situations.append(situation)
             if self.waiting:
                 at_rest = situation if runtime.at_rest else None
@@ -277,7 +279,7 @@ class _Run:
 
     def _leave_timers(self) -> None:
         longest = self.player.with_timers
-        if longest is None or len(longest.stimuli) < len(self.stimuli):
+        if longest is None or len(longest.inputs) < len(self.inputs):
             self.player.with_timers = self.behaviour.plan
         for _ in range(PROBED_TIMERS if self.fires_timers else 0):
             if not self.runtime.idle:
@@ -292,32 +294,32 @@ class _Run:
         self.behaviour.starts = starts
         self.candidates.begin(starts)
 
-    def _perform(self, stimulus: Stimulus, before: Situation) -> None:
-        self.candidates.take(stimulus)
-        label = stimulus.label
+    def _perform(self, input: AbstractInput, before: Situation) -> None:
+        self.candidates.take(input)
+        label = input.label
         assert label is not None
         if label.signature.kind == "byzantine":
             return
         self.runtime.act_as(label.actor if label.signature.process else None)
         self.runtime.scope.step = label.signature.name
-        if stimulus.call:
-            method, args = stimulus.call
+        if input.call:
+            method, args = input.call
             task = self.runtime.step(getattr(self.driver, method), *args)
         elif label.signature in self.graph.methods.returning:
-            step = make_input(self.graph.methods, self.session, stimulus, label)
+            step = make_input(self.graph.methods, self.session, input, label)
             task = self.runtime.step(self._perform_with_result, step)
         else:
-            step = make_input(self.graph.methods, self.session, stimulus, label)
-            stimulus.call = self.graph.methods.find_constant_call(step)
+            step = make_input(self.graph.methods, self.session, input, label)
+            input.call = self.graph.methods.find_constant_call(step)
             task = self.runtime.step(self.driver.perform, step)
         if task is None:
             return
         if self.runtime.is_being_cancelled(task):
-            self.player.calls.cancelled_at_once.add(stimulus.name)
+            self.player.calls.cancelled_at_once.add(input.name)
         elif task.done():
-            self.player.calls.ended[stimulus] += 1
+            self.player.calls.ended[input] += 1
         else:
-            self.waiting.append(WaitingCall(task, stimulus, before, INCARNATION.get()))
+            self.waiting.append(WaitingCall(task, input, before, INCARNATION.get()))
 
     def _perform_with_result(self, step: Input) -> None:
         returned = self.driver.perform(step)
@@ -329,7 +331,7 @@ class _Run:
         self.player.evidence.results += 1
 
     def _compare(self) -> Situation:
-        """Checks all that the code has done since the last stimulus."""
+        """Checks all that the code has done since the last input."""
         runtime = self.runtime
         if self.observes:
             # `observe` may run the loop, so it comes before the reports and messages are collected.
@@ -339,8 +341,8 @@ class _Run:
             self.candidates.compare(self.session, observation)
             observer = self.player.observer
             has_news = observer.converted or not observation
-            if has_news and self.stimuli and observer.learn() == len(observation):
-                self.blind_steps.add(len(self.stimuli))
+            if has_news and self.inputs and observer.learn() == len(observation):
+                self.blind_steps.add(len(self.inputs))
         else:
             self.candidates.compare(self.session, None)
         situation = self.candidates.find_situation()
@@ -349,7 +351,7 @@ class _Run:
             if situation.nodes[0].due and runtime.at_rest and self.candidates.is_output_due():
                 if runtime.idle:
                     raise self.candidates.describe_lost_wake_up("the code is idle")
-                self.behaviour.waits.append((len(self.stimuli), situation))
+                self.behaviour.waits.append((len(self.inputs), situation))
         return situation
 
     def _finish(self) -> None:

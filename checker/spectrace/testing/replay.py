@@ -16,7 +16,7 @@ from spectrace.models.driving.machine import DrivenModel, Path
 from spectrace.models.outcomes import list_violations
 from spectrace.models.step_table import Key
 from spectrace.report.trace import read_itf
-from spectrace.testing.graph import TURN, Plan, Situation, Stimulus
+from spectrace.testing.graph import TURN, AbstractInput, Plan, Situation
 from spectrace.testing.player import Behaviour, Player
 
 MAX_TURNS = 10_000  # of the event loop, in one replay
@@ -122,21 +122,21 @@ def play_script(player: Player, script: Script) -> tuple[Behaviour, bool]:
     """Plays the steps that are the test's. Also returns whether the code has reached the end."""
     graph = player.graph
     first, edges = script.path
-    stimuli = []
+    inputs = []
     for number, _ in edges:
-        label, stimulus = graph.classify(number)
-        if stimulus:
-            stimuli.append(stimulus)
+        label, input = graph.classify(number)
+        if input:
+            inputs.append(input)
         elif label.signature not in graph.methods.outputs:
             step = graph.spec.describe(label, ())
             raise UsageError(f"the trace has the step `{step}`, which the driver skips")
-    remaining = stimuli[::-1]
+    remaining = inputs[::-1]
     turns = iter(range(MAX_TURNS))
 
-    def choose(situation: Situation, is_busy: bool) -> Stimulus | None:
+    def choose(situation: Situation, is_busy: bool) -> AbstractInput | None:
         if is_busy and next(turns, None) is not None:
             return TURN
-        return remaining.pop() if remaining and remaining[-1] in situation.stimuli else None
+        return remaining.pop() if remaining and remaining[-1] in situation.inputs else None
 
     behaviour = player.play(Plan(graph.starts.index(first), 0), choose)
     last = _list_keys(script.path)[-1]

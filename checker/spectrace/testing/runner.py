@@ -150,10 +150,10 @@ class Runner:
             yield behaviour
             plan = behaviour.plan
             for length, situation in behaviour.waits:
-                place = (situation, *plan.stimuli[max(length - 1, 0) : length])
-                if length < len(plan.stimuli) and place not in probed:
+                place = (situation, *plan.inputs[max(length - 1, 0) : length])
+                if length < len(plan.inputs) and place not in probed:
                     probed.add(place)
-                    yield repeat(self.player, Plan(plan.start, plan.seed, plan.stimuli[:length]))
+                    yield repeat(self.player, Plan(plan.start, plan.seed, plan.inputs[:length]))
 
     def _list_phases(self, store: FailureStore | None) -> Iterator[tuple[str, Iterator[Behaviour]]]:
         options = self.options
@@ -184,7 +184,7 @@ class Runner:
         """Saves the failure first, since shrinking may be interrupted."""
         player = self.player
         self.result.found_by = failure.phase
-        self.result.found_with = len(failure.plan.stimuli)
+        self.result.found_with = len(failure.plan.inputs)
         if store:
             store.save(failure.plan)
         if not self.options.shrink:
@@ -210,14 +210,14 @@ class Runner:
 
     def _report(self, behaviour: Behaviour) -> None:
         result = self.result
-        result.inputs = [stimulus.text for stimulus in behaviour.plan.stimuli]
+        result.inputs = [input.text for input in behaviour.plan.inputs]
         spec = self.graph.spec
         trace = spec.make_trace(behaviour.links[0].path())
         result.report = spec.presenter.show(trace)
         result.scenario = spec.format_scenario(trace)
         if behaviour.error is not None:
             result.verdict = "reject"
-            steps = [stimulus.signature for stimulus in behaviour.plan.stimuli if stimulus.label]
+            steps = [input.signature for input in behaviour.plan.inputs if input.label]
             method = self.graph.methods.locate(steps[-1] if steps else None)
             result.failure = describe_failure(behaviour.error, method)
 

@@ -20,7 +20,7 @@ import msgspec
 
 from spectrace.base import files
 from spectrace.models.driving.machine import DrivenModel
-from spectrace.testing.graph import TURN, Plan, Situation, Stimulus
+from spectrace.testing.graph import TURN, AbstractInput, Plan, Situation
 from spectrace.testing.player import Behaviour, Player
 
 DEFAULT_FOLDER = ".spectrace"
@@ -90,7 +90,7 @@ class FailureStore:
 
     def save(self, plan: Plan, schedule: SavedSchedule | None = None) -> None:
         """Adds a failure. It replaces the one that this run has added before, which is longer."""
-        steps = [stimulus.text for stimulus in plan.stimuli]
+        steps = [input.text for input in plan.inputs]
         new = SavedFailure(
             version=VERSION, steps=steps, start=plan.start, seed=plan.seed, test=self._test
         )
@@ -186,9 +186,9 @@ def _locking(folder: Path) -> Iterator[None]:
         os.close(descriptor)
 
 
-def _choose(steps: Iterator[str], situation: Situation, is_busy: bool) -> Stimulus | None:
+def _choose(steps: Iterator[str], situation: Situation, is_busy: bool) -> AbstractInput | None:
     """The next of the saved steps that is possible."""
-    possible = {stimulus.text: stimulus for stimulus in situation.stimuli}
+    possible = {input.text: input for input in situation.inputs}
     if is_busy:
         possible[TURN.text] = TURN
     return next((possible[text] for text in steps if text in possible), None)

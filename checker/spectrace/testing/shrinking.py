@@ -12,7 +12,7 @@ from collections.abc import Iterator, Sequence
 from itertools import combinations
 
 from spectrace.testing.errors import DriverError
-from spectrace.testing.graph import Plan, Situation, Stimulus
+from spectrace.testing.graph import AbstractInput, Plan, Situation
 from spectrace.testing.player import Behaviour, Chooser, Player
 from spectrace.testing.strategies import MIN_COST, Walker
 
@@ -39,8 +39,8 @@ class Shrinker:
         self._tried: set[tuple[object, ...]] = set()
 
     @property
-    def _stimuli(self) -> Sequence[Stimulus]:
-        return self.best.plan.stimuli
+    def _inputs(self) -> Sequence[AbstractInput]:
+        return self.best.plan.inputs
 
     def is_repeatable(self) -> bool:
         try:
@@ -58,13 +58,13 @@ class Shrinker:
         except _OutOfTime:
             pass
 
-    def _try(self, stimuli: Sequence[Stimulus], is_lenient: bool = False) -> bool:
+    def _try(self, inputs: Sequence[AbstractInput], is_lenient: bool = False) -> bool:
         """Plays these steps, and says whether that is a shorter failure."""
-        key = (self.best.plan.start, self.best.plan.seed, is_lenient, *stimuli)
+        key = (self.best.plan.start, self.best.plan.seed, is_lenient, *inputs)
         if key in self._tried:
             return False
         self._tried.add(key)
-        return self._is_better(self._play(self.best.plan, _follow(stimuli, is_lenient)))
+        return self._is_better(self._play(self.best.plan, _follow(inputs, is_lenient)))
 
     def _play(self, plan: Plan, choose: Chooser) -> Behaviour | None:
         if time.perf_counter() > self._end:
@@ -77,7 +77,7 @@ class Shrinker:
     def _is_better(self, behaviour: Behaviour | None) -> bool:
         if behaviour is None or behaviour.error is None:
             return False
-        if len(behaviour.plan.stimuli) >= len(self._stimuli):
+        if len(behaviour.plan.inputs) >= len(self._inputs):
             return False
         self.best = behaviour
         return True
@@ -94,27 +94,27 @@ class Shrinker:
                     return
                 is_improved |= self._try(candidate) or self._try(candidate, is_lenient=True)
 
-    def _list_deletions(self) -> Iterator[list[Stimulus]]:
+    def _list_deletions(self) -> Iterator[list[AbstractInput]]:
         """Each candidate is made from the failure that is the best at that moment."""
         yield from self._without_cycles()
-        labels = [stimulus.label for stimulus in self._stimuli if stimulus.label]
+        labels = [input.label for input in self._inputs if input.label]
         for actor in dict.fromkeys(label.actor for label in labels):
-            yield [s for s in self._stimuli if not s.label or s.label.actor != actor]
-        for signature in dict.fromkeys(stimulus.signature for stimulus in self._stimuli):
-            yield [s for s in self._stimuli if s.signature is not signature]
-        size = len(self._stimuli) // 2
+            yield [x for x in self._inputs if not x.label or x.label.actor != actor]
+        for signature in dict.fromkeys(input.signature for input in self._inputs):
+            yield [x for x in self._inputs if x.signature is not signature]
+        size = len(self._inputs) // 2
         while size > 0:
-            start = len(self._stimuli) - size
+            start = len(self._inputs) - size
             while start >= 0:
-                yield [*self._stimuli[:start], *self._stimuli[start + size :]]
-                start = min(start - (size if size > 4 else 1), len(self._stimuli) - size)
+                yield [*self._inputs[:start], *self._inputs[start + size :]]
+                start = min(start - (size if size > 4 else 1), len(self._inputs) - size)
             size = size // 2 if size > 4 else size - 1
-        if len(self._stimuli) <= MAX_LENGTH_FOR_PAIRS:
-            for pair in combinations(range(len(self._stimuli)), 2):
-                if pair[1] < len(self._stimuli):
-                    yield [s for i, s in enumerate(self._stimuli) if i not in pair]
+        if len(self._inputs) <= MAX_LENGTH_FOR_PAIRS:
+            for pair in combinations(range(len(self._inputs)), 2):
+                if pair[1] < len(self._inputs):
+                    yield [x for i, x in enumerate(self._inputs) if i not in pair]
 
-    def _without_cycles(self) -> Iterator[list[Stimulus]]:
+    def _without_cycles(self) -> Iterator[list[AbstractInput]]:
         """Leaves out the steps between two visits of one situation, the longest stretch first."""
         position = 0
         while position < len(self.best.situations):
@@ -122,7 +122,7 @@ class Shrinker:
             situations = before.situations
             later = range(len(situations) - 1, position, -1)
             for end in [i for i in later if situations[i] is situations[position]][:3]:
-                yield [*self._stimuli[:position], *self._stimuli[end:]]
+                yield [*self._inputs[:position], *self._inputs[end:]]
                 if self.best is not before:
                     break
             position += 1
@@ -131,39 +131,39 @@ class Shrinker:
 
     def _search_nearest(self) -> bool:
         """Tries the failing kind of step in the nearest situations, each by a shortest way."""
-        if not self.best.situations or not self._stimuli:
+        if not self.best.situations or not self._inputs:
             return False
         limit = self.player.steps + NEAREST_STEPS
-        failing = self._stimuli[-1].signature
-        suffixes = {s: self._stimuli[i:] for i, s in enumerate(self.best.situations)}
-        ways: dict[Situation, list[Stimulus]] = {self.best.situations[0]: []}
+        failing = self._inputs[-1].signature
+        suffixes = {s: self._inputs[i:] for i, s in enumerate(self.best.situations)}
+        ways: dict[Situation, list[AbstractInput]] = {self.best.situations[0]: []}
         queue = list(ways)
         is_improved = False
         for situation in queue:
             way = ways[situation]
             is_spent = self.player.steps > limit or len(queue) > MAX_SITUATIONS
-            if is_spent or len(way) + 1 >= len(self._stimuli):
+            if is_spent or len(way) + 1 >= len(self._inputs):
                 break
             suffix = suffixes.get(situation)
-            if suffix and len(way) + len(suffix) < len(self._stimuli):
+            if suffix and len(way) + len(suffix) < len(self._inputs):
                 is_improved |= self._try([*way, *suffix])
-            for stimulus in situation.stimuli:
-                target = self._predict(situation, stimulus)
-                if target is None or stimulus.signature is failing:
-                    is_improved |= self._try([*way, stimulus])
-                    target = target or situation.results.get(stimulus)
+            for input in situation.inputs:
+                target = self._predict(situation, input)
+                if target is None or input.signature is failing:
+                    is_improved |= self._try([*way, input])
+                    target = target or situation.results.get(input)
                 if target is not None and target not in ways:
-                    ways[target] = [*way, stimulus]
+                    ways[target] = [*way, input]
                     queue.append(target)
         return is_improved
 
-    def _predict(self, situation: Situation, stimulus: Stimulus) -> Situation | None:
+    def _predict(self, situation: Situation, input: AbstractInput) -> Situation | None:
         """The next situation, if it is known without running the code."""
-        if known := situation.results.get(stimulus):
+        if known := situation.results.get(input):
             return known
         if self.graph.methods.outputs or len(situation.nodes) > 1:
             return None
-        edges = self.graph.expand(situation.nodes[0])[stimulus]
+        edges = self.graph.expand(situation.nodes[0])[input]
         if len(edges) > 1:
             return None
         return self.graph.situation((self.graph.node(edges[0][1]),))
@@ -172,9 +172,9 @@ class Shrinker:
         """Shorter walks, which begin like the failure and prefer its kinds of steps."""
         rng = random.Random(self.player.steps)
         steps = WALK_STEPS
-        while steps > 0 and len(self._stimuli) > 1:
-            steps -= max(MIN_COST, len(self._stimuli))
-            walker = _SimilarWalker(rng, self._stimuli)
+        while steps > 0 and len(self._inputs) > 1:
+            steps -= max(MIN_COST, len(self._inputs))
+            walker = _SimilarWalker(rng, self._inputs)
             other = Plan(rng.randrange(len(self.graph.starts)), rng.getrandbits(32))
             if self._is_better(self._play(rng.choice([self.best.plan, other]), walker)):
                 return True
@@ -182,43 +182,43 @@ class Shrinker:
 
 
 class _SimilarWalker(Walker):
-    def __init__(self, rng: random.Random, failure: Sequence[Stimulus]) -> None:
+    def __init__(self, rng: random.Random, failure: Sequence[AbstractInput]) -> None:
         super().__init__(rng, len(failure) - 1)
         self.prefix = list(reversed(failure[: rng.choice([0, rng.randrange(len(failure))])]))
-        self.known = {stimulus.signature for stimulus in failure}
+        self.known = {input.signature for input in failure}
 
-    def pick(self, situation: Situation) -> Stimulus:
+    def pick(self, situation: Situation) -> AbstractInput:
         while self.prefix:
-            stimulus = self.prefix.pop()
-            if stimulus in situation.stimuli:
-                return stimulus
+            input = self.prefix.pop()
+            if input in situation.inputs:
+                return input
         for _ in range(4):
-            stimulus = super().pick(situation)
-            if stimulus.signature in self.known:
+            input = super().pick(situation)
+            if input.signature in self.known:
                 break
-        return stimulus
+        return input
 
 
-def _follow(stimuli: Sequence[Stimulus], is_lenient: bool) -> Chooser:
+def _follow(inputs: Sequence[AbstractInput], is_lenient: bool) -> Chooser:
     """Takes the steps that are possible.
 
     is_lenient: replace another step by one of the same action and process, if there is one.
     """
-    remaining = iter(stimuli)
+    remaining = iter(inputs)
 
-    def choose(situation: Situation, is_busy: bool) -> Stimulus | None:
+    def choose(situation: Situation, is_busy: bool) -> AbstractInput | None:
         for wanted in remaining:
             if situation.offers(wanted, is_busy):
                 return wanted
-            if is_lenient and (similar := _find_similar(wanted, situation.stimuli)):
+            if is_lenient and (similar := _find_similar(wanted, situation.inputs)):
                 return similar
         return None
 
     return choose
 
 
-def _find_similar(wanted: Stimulus, stimuli: Sequence[Stimulus]) -> Stimulus | None:
-    same_kind = [other for other in stimuli if other.signature is wanted.signature]
+def _find_similar(wanted: AbstractInput, inputs: Sequence[AbstractInput]) -> AbstractInput | None:
+    same_kind = [other for other in inputs if other.signature is wanted.signature]
     for other in same_kind:
         if wanted.label and other.label and other.label.actor == wanted.label.actor:
             return other
@@ -226,4 +226,4 @@ def _find_similar(wanted: Stimulus, stimuli: Sequence[Stimulus]) -> Stimulus | N
 
 
 def repeat(player: Player, plan: Plan, fires_timers: bool = False) -> Behaviour:
-    return player.play(plan, _follow(plan.stimuli, is_lenient=False), fires_timers)
+    return player.play(plan, _follow(plan.inputs, is_lenient=False), fires_timers)

@@ -17,7 +17,7 @@ from typing import Any
 
 from spectrace.models.driving.machine import Label, Signature
 from spectrace.models.driving.shapes import Value
-from spectrace.testing.graph import TURN, Plan, Situation, Stimulus
+from spectrace.testing.graph import TURN, AbstractInput, Plan, Situation
 from spectrace.testing.player import Behaviour, Player
 
 MIN_COST = 10  # a shorter behaviour counts as this many steps, for its setup
@@ -27,7 +27,7 @@ TURN_CHANCES = (0.2, 0.5, 0.8)
 MAX_NEARBY = 40  # situations in which the tour looks for a new step, before it starts over
 MAX_STORED_EDGES = 600_000  # in a graph that is too large for the tour
 RESUME_CHANCE = 0.8  # that a guided walk begins like one that has found something new
-NEW_MOVE = -1  # in place of the number of a variable with a new value
+NEW_LABEL = -1  # in place of the number of a variable with a new value
 RARE_CHANCE = 0.25  # that a guided walk takes the rarest step, if none is new
 
 
@@ -45,22 +45,22 @@ class Walker:
         self.turn_chance = rng.choice(TURN_CHANCES)
         self._weights: dict[Signature | None, float] = {}
 
-    def __call__(self, situation: Situation, is_busy: bool) -> Stimulus | None:
+    def __call__(self, situation: Situation, is_busy: bool) -> AbstractInput | None:
         if self.left <= 0:
             return None
         self.left -= 1
-        if is_busy and (not situation.stimuli or self.rng.random() < self.turn_chance):
+        if is_busy and (not situation.inputs or self.rng.random() < self.turn_chance):
             return TURN
-        return self.pick(situation) if situation.stimuli else None
+        return self.pick(situation) if situation.inputs else None
 
-    def pick(self, situation: Situation) -> Stimulus:
+    def pick(self, situation: Situation) -> AbstractInput:
         group = self.pick_group(situation)
         return group[int(self.rng.random() * len(group))]
 
-    def pick_group(self, situation: Situation) -> list[Stimulus]:
+    def pick_group(self, situation: Situation) -> list[AbstractInput]:
         groups = situation.groups
         if groups is None:
-            groups = situation.groups = _group_by_signature(situation.stimuli)
+            groups = situation.groups = _group_by_signature(situation.inputs)
         draw = self.rng.random
         if not self.is_biased:
             return groups[int(draw() * len(groups))]
@@ -79,11 +79,11 @@ class Walker:
         return self._weights[signature]
 
 
-@lru_cache(maxsize=4096)  # many states offer the same stimuli
-def _group_by_signature(stimuli: tuple[Stimulus, ...]) -> list[list[Stimulus]]:
-    groups: dict[Signature | None, list[Stimulus]] = {}
-    for stimulus in stimuli:
-        groups.setdefault(stimulus.signature, []).append(stimulus)
+@lru_cache(maxsize=4096)  # many states offer the same inputs
+def _group_by_signature(inputs: tuple[AbstractInput, ...]) -> list[list[AbstractInput]]:
+    groups: dict[Signature | None, list[AbstractInput]] = {}
+    for input in inputs:
+        groups.setdefault(input.signature, []).append(input)
     return list(groups.values())
 
 
@@ -121,15 +121,15 @@ class Strategies:
         while steps > 0:
             walker = Walker(self.rng, min(steps, self._draw_length()))
             behaviour = self.player.play(self._draw_start(), walker)
-            steps -= max(MIN_COST, len(behaviour.plan.stimuli))
+            steps -= max(MIN_COST, len(behaviour.plan.inputs))
             yield self._note_origins(behaviour)
             self._limit_memory()
 
     # the tour
 
     def play_tour(self) -> Iterator[Behaviour]:
-        """Tries every stimulus in every situation that the code reaches, the nearest first."""
-        parents: dict[Situation, tuple[Situation, Stimulus] | int] = {}
+        """Tries every input in every situation that the code reaches, the nearest first."""
+        parents: dict[Situation, tuple[Situation, AbstractInput] | int] = {}
         queue: deque[Situation] = deque()
         decided: set[Hashable] = set()
         for start, key in enumerate(self.graph.starts):
@@ -148,22 +148,22 @@ class Strategies:
                 yield self._extend(self._plan_shortest_way(situation, parents))
                 if len(situation.results) == tried:
                     break  # the code has gone another way
-            for stimulus, target in situation.results.items():
+            for input, target in situation.results.items():
                 if target is not None and target not in parents:
-                    parents[target] = (situation, stimulus)
+                    parents[target] = (situation, input)
                     queue.append(target)
         yield from self._revisit()
         self.is_tour_complete = not any(situation.untried for situation in self._reached)
 
     def _plan_shortest_way(
-        self, situation: Situation, parents: dict[Situation, tuple[Situation, Stimulus] | int]
+        self, situation: Situation, parents: dict[Situation, tuple[Situation, AbstractInput] | int]
     ) -> Plan:
-        stimuli = []
+        inputs = []
         parent = parents[situation]
         while not isinstance(parent, int):
-            stimuli.append(parent[1])
+            inputs.append(parent[1])
             parent = parents[parent[0]]
-        return Plan(parent, self.rng.getrandbits(32), stimuli[::-1])
+        return Plan(parent, self.rng.getrandbits(32), inputs[::-1])
 
     def _revisit(self) -> Iterator[Behaviour]:
         """Repeats the very behaviours that led to what is left.
@@ -177,23 +177,23 @@ class Strategies:
                 plan, length = situation.origin
                 while situation.untried and situation not in abandoned:
                     tried = len(situation.results)
-                    yield self._extend(Plan(plan.start, plan.seed, plan.stimuli[:length]))
+                    yield self._extend(Plan(plan.start, plan.seed, plan.inputs[:length]))
                     if len(situation.results) == tried:
                         abandoned.add(situation)
 
     def _extend(self, plan: Plan) -> Behaviour:
         """Plays a plan, and goes on as long as untried steps are near."""
-        route = deque(plan.stimuli)
+        route = deque(plan.inputs)
         left = 2 * len(route) + self.depth
         rng = self.rng
 
-        def choose(situation: Situation, is_busy: bool) -> Stimulus | None:
+        def choose(situation: Situation, is_busy: bool) -> AbstractInput | None:
             nonlocal left
             left -= 1
             if route:
-                stimulus = route.popleft()
-                if situation.offers(stimulus, is_busy):
-                    return stimulus
+                input = route.popleft()
+                if situation.offers(input, is_busy):
+                    return input
                 route.clear()
             if left < 0:
                 return None
@@ -220,27 +220,27 @@ class Strategies:
             if corpus and rng.random() < RESUME_CHANCE:
                 entries = rng.choice(list(corpus.values()))
                 earlier, end = entries[-1 - int(len(entries) * rng.random() ** 4)]  # a recent one
-                plan = Plan(earlier.start, earlier.seed, earlier.stimuli[:end])
+                plan = Plan(earlier.start, earlier.seed, earlier.inputs[:end])
                 length = min(length, 2 * MIN_COST)
-            walker = _GuidedWalker(rng, length, seen, plan.stimuli)
+            walker = _GuidedWalker(rng, length, seen, plan.inputs)
             behaviour = self.player.play(plan, walker)
             for source, end in walker.discoveries.items():
                 corpus.setdefault(source, []).append((behaviour.plan, end))
-            steps -= max(MIN_COST, len(behaviour.plan.stimuli))
+            steps -= max(MIN_COST, len(behaviour.plan.inputs))
             yield behaviour
             self._limit_memory()
 
 
-def _find_nearby(start: Situation) -> list[Stimulus]:
-    """A short way to a situation with an untried stimulus; empty if none is near."""
-    ways: dict[Situation, list[Stimulus]] = {start: []}
+def _find_nearby(start: Situation) -> list[AbstractInput]:
+    """A short way to a situation with an untried input; empty if none is near."""
+    ways: dict[Situation, list[AbstractInput]] = {start: []}
     queue = [start]
     for situation in queue:
-        for stimulus, target in situation.results.items():
+        for input, target in situation.results.items():
             if target is None or target in ways:
                 continue
-            ways[target] = [*ways[situation], stimulus]
-            if len(target.results) < len(target.stimuli):
+            ways[target] = [*ways[situation], input]
+            if len(target.results) < len(target.inputs):
                 return ways[target]
             queue.append(target)
         if len(queue) > MAX_NEARBY:
@@ -275,7 +275,7 @@ class _GuidedWalker(Walker):
     """Prefers a new way through an action, then a new label, then a new transition."""
 
     def __init__(
-        self, rng: random.Random, length: int, seen: _Seen, prefix: Sequence[Stimulus]
+        self, rng: random.Random, length: int, seen: _Seen, prefix: Sequence[AbstractInput]
     ) -> None:
         super().__init__(rng, length)
         self.seen = seen
@@ -285,37 +285,37 @@ class _GuidedWalker(Walker):
         self.discoveries: dict[int, int] = {}
         """The length of the walk at the last new label, and each variable's last new value."""
 
-    def __call__(self, situation: Situation, is_busy: bool) -> Stimulus | None:
+    def __call__(self, situation: Situation, is_busy: bool) -> AbstractInput | None:
         if not situation.results:
             for number in self.seen.add_values(situation.nodes[0].key):
                 self.discoveries[number] = self.taken
         self.taken += 1
         if self.prefix:
-            stimulus = self.prefix.popleft()
-            if situation.offers(stimulus, is_busy):
-                return stimulus
+            input = self.prefix.popleft()
+            if situation.offers(input, is_busy):
+                return input
             self.prefix.clear()
         return super().__call__(situation, is_busy)
 
-    def pick(self, situation: Situation) -> Stimulus:
+    def pick(self, situation: Situation) -> AbstractInput:
         inputs = situation.nodes[0].inputs
         assert inputs is not None
         counts = self.counts
         rng = self.rng
-        labels = [(inputs[stimulus][0][0], stimulus) for stimulus in situation.stimuli]
+        labels = [(inputs[input][0][0], input) for input in situation.inputs]
         new = [pair for pair in labels if pair[0] not in counts]
         if new or rng.random() < RARE_CHANCE:
             candidates = new or labels
             rng.shuffle(candidates)
-            _, stimulus = min(candidates, key=lambda pair: counts.get(pair[0].effect, 0))
+            _, input = min(candidates, key=lambda pair: counts.get(pair[0].effect, 0))
         else:
             group = self.pick_group(situation)
-            stimulus = rng.choice([s for s in group if s not in situation.results] or group)
-        self._count(inputs[stimulus][0][0])
-        return stimulus
+            input = rng.choice([x for x in group if x not in situation.results] or group)
+        self._count(inputs[input][0][0])
+        return input
 
     def _count(self, label: Label) -> None:
         if label not in self.counts:
             self.counts[label] = 1
-            self.discoveries[NEW_MOVE] = self.taken
+            self.discoveries[NEW_LABEL] = self.taken
         self.counts[label.effect] = self.counts.get(label.effect, 0) + 1

@@ -17,7 +17,7 @@ from spectrace.models.tracker import Tracker
 from spectrace.testing.driver import Session
 from spectrace.testing.errors import Mismatch
 from spectrace.testing.evidence import Evidence
-from spectrace.testing.graph import Node, Situation, Stimulus, StimulusGraph
+from spectrace.testing.graph import AbstractInput, InputGraph, Node, Situation
 from spectrace.testing.methods import RESULT
 from spectrace.testing.network import Mailbox
 from spectrace.testing.observing import Observer
@@ -46,7 +46,7 @@ class Link:
     label: Label | None = None
     previous: Link | None = None
     sent: tuple[Message, ...] = ()
-    """What the spec has sent in this step of the code: for a stimulus and the outputs so far."""
+    """What the spec has sent in this step of the code: for an input and the outputs so far."""
 
     def path(self) -> Path:
         edges = []
@@ -61,7 +61,7 @@ class Candidates:
     """The candidates of one behaviour. Its methods raise Mismatch and CannotFollow."""
 
     def __init__(
-        self, graph: StimulusGraph, observer: Observer, evidence: Evidence, start: Node
+        self, graph: InputGraph, observer: Observer, evidence: Evidence, start: Node
     ) -> None:
         self.graph = graph
         self.observer = observer
@@ -88,12 +88,12 @@ class Candidates:
         self.links = [Link(node) for node in starts]
         self._by_state.limit = self._by_output.limit = max(MAX_CANDIDATES, len(starts))
 
-    def take(self, stimulus: Stimulus) -> None:
+    def take(self, input: AbstractInput) -> None:
         """Replaces each candidate by the outcomes of a step of the test."""
         graph = self.graph
         links = []
         for link in self.links:
-            for outcome, target in (link.node.inputs or graph.expand(link.node))[stimulus]:
+            for outcome, target in (link.node.inputs or graph.expand(link.node))[input]:
                 node = graph.nodes.get(target) or graph.node(target)
                 links.append(Link(node, outcome, link, outcome.sent))
         self.links = links
@@ -116,7 +116,7 @@ class Candidates:
     # the comparison
 
     def compare(self, session: Session, observation: Mapping[str, Any] | None) -> None:
-        """Checks all that the code has done since the last stimulus."""
+        """Checks all that the code has done since the last input."""
         if session.mailbox.error is not None:
             raise session.mailbox.error
         if session.reports:

@@ -14,7 +14,7 @@ from spectrace.models.driving.machine import Label
 from spectrace.models.plain.scalars import show_plain
 from spectrace.testing.concurrent.scenarios import MAX_CONFIGURATIONS, list_next
 from spectrace.testing.errors import Mismatch
-from spectrace.testing.graph import Node, Stimulus, StimulusGraph
+from spectrace.testing.graph import AbstractInput, InputGraph, Node
 from spectrace.testing.observing import Observer
 from spectrace.testing.tracking import MAX_SHOWN, Link, has_result, show_result
 
@@ -24,7 +24,7 @@ class Call:
     """One call of the code. Its times are those of a counter."""
 
     thread: int
-    stimulus: Stimulus
+    input: AbstractInput
     start: int
     end: int | None = None
     """None while it waits."""
@@ -43,7 +43,7 @@ class MissingWait(Mismatch):
 class OrderJudge:
     """Judges one history."""
 
-    def __init__(self, graph: StimulusGraph, starts: Sequence[Node], calls: Sequence[Call]) -> None:
+    def __init__(self, graph: InputGraph, starts: Sequence[Node], calls: Sequence[Call]) -> None:
         self._graph = graph
         self._starts = starts
         self._waiting = [call for call in calls if call.end is None]
@@ -63,13 +63,13 @@ class OrderJudge:
                 observer.converted.clear()
                 differences.append(difference)
             enabled = self._graph.expand(link.node) if self._waiting else {}
-            due = next((call for call in self._waiting if call.stimulus in enabled), None)
+            due = next((call for call in self._waiting if call.input in enabled), None)
             if not (difference or due):
                 return link
             if due and not difference:
                 stalled = due
         if stalled:
-            text = f"`{stalled.stimulus.text}` stays waiting, although the spec enables it"
+            text = f"`{stalled.input.text}` stays waiting, although the spec enables it"
             raise Stall(text)
         if differences:
             raise self._describe_state(differences)
@@ -78,7 +78,7 @@ class OrderJudge:
     def _list_steps(self, done: int, node: Node) -> Iterator[tuple[int, Label, Node]]:
         inputs = self._graph.expand(node)
         for i in list_next(done, self._predecessors):
-            for label, target in inputs.get(self._calls[i].stimulus, ()):
+            for label, target in inputs.get(self._calls[i].input, ()):
                 if self._graph.spec.is_known(target):
                     yield i, label, self._graph.node(target)
 
@@ -104,12 +104,12 @@ class OrderJudge:
         allowed = [d.expected or "" for d in differences if d.text == first.text]
         text = f"no order of the calls gives this final state: {first.text}"
         if self._waiting:
-            text += f", and `{self._waiting[0].stimulus.text}` stays waiting"
+            text += f", and `{self._waiting[0].input.text}` stays waiting"
         return Mismatch(text, _join_choices(allowed), first.actual)
 
     def _describe_results(self) -> Mismatch:
         returning = self._graph.methods.returning
-        shown = [i for i, call in enumerate(self._calls) if call.stimulus.signature in returning]
+        shown = [i for i, call in enumerate(self._calls) if call.input.signature in returning]
         queue = [(0, node, ("",) * len(self._calls)) for node in self._starts]
         seen = set(queue)
         for done, node, results in queue:
@@ -121,7 +121,7 @@ class OrderJudge:
                     queue.append(following)
 
         def describe(results: Sequence[str]) -> str:
-            return ", ".join(f"{self._calls[i].stimulus.text} → {results[i]}" for i in shown)
+            return ", ".join(f"{self._calls[i].input.text} → {results[i]}" for i in shown)
 
         allowed = [describe(results) for done, _, results in queue if done == self._all]
         if allowed or len(seen) >= MAX_CONFIGURATIONS:
@@ -131,7 +131,7 @@ class OrderJudge:
         furthest = max((done for done, _, _ in queue), key=int.bit_count)
         call = self._calls[next(list_next(furthest, self._predecessors))]
         text = "no order of the calls is possible: the spec disables one that has returned"
-        return MissingWait(text, f"{call.stimulus.text} waits", "it returns")
+        return MissingWait(text, f"{call.input.text} waits", "it returns")
 
 
 def _join_choices(texts: Sequence[str]) -> str:

@@ -129,13 +129,13 @@ class Run(ABC):
         return self._ended >= min(position, self.scenario.prefix)
 
     def _begin(self, position: int) -> Input:
-        thread, stimulus = self.scenario.calls[position]
+        thread, input = self.scenario.calls[position]
         self.has_overlap |= len(self.calls) > self._ended
         self._clock += 1
-        self.calls[position] = Call(thread, stimulus, self._clock)
-        self.schedule.events.append(Event(thread, "call", stimulus.text))
-        assert stimulus.label
-        return make_input(self.graph.methods, self.driver._session, stimulus, stimulus.label)
+        self.calls[position] = Call(thread, input, self._clock)
+        self.schedule.events.append(Event(thread, "call", input.text))
+        assert input.label
+        return make_input(self.graph.methods, self.driver._session, input, input.label)
 
     def _end(self, position: int, result: Any = None, error: BaseException | None = None) -> bool:
         """False if the error is a failure."""
@@ -148,7 +148,7 @@ class Run(ABC):
             call.is_aborted = _is_caused_by(error, self.driver.aborts)
             self.has_raised |= not call.is_aborted
             text = f"{'aborts with' if call.is_aborted else 'raises'} {describe_exception(error)}"
-        elif call.stimulus.signature in self.graph.methods.returning:
+        elif call.input.signature in self.graph.methods.returning:
             call.result = snapshot(result)
             text = f"returns {show_plain(call.result)}"
         self.schedule.events.append(Event(call.thread, "end", text))

@@ -110,11 +110,11 @@ class ConcurrentRunner:
         scenarios = self.searcher.scenarios
         for saved in store.list_failures() if store else ():
             start = saved.start % len(self.graph.starts)
-            stimuli = scenarios.find_stimuli(start, saved.steps)
+            inputs = scenarios.find_inputs(start, saved.steps)
             schedule = saved.schedule or SavedSchedule([1] * len(saved.steps), 0, [])
-            if stimuli is None or not all(0 < n < FIRST_BACKGROUND for n in schedule.threads):
+            if inputs is None or not all(0 < n < FIRST_BACKGROUND for n in schedule.threads):
                 continue
-            calls = tuple(zip(schedule.threads, stimuli))
+            calls = tuple(zip(schedule.threads, inputs))
             scenario = Scenario(start, saved.seed, calls, schedule.prefix)
             if scenarios.explore(scenario, [self.graph.node(self.graph.starts[start])]).is_valid:
                 yield self.searcher.repeat(scenario, dict(schedule.switches))
@@ -151,13 +151,13 @@ class ConcurrentRunner:
         evidence.steps += len(run.calls)
         evidence.observed_steps += run.was_observed
         for call in run.calls.values():
-            self._begun.add(call.stimulus.name)
+            self._begun.add(call.input.name)
             result.aborted_calls += call.is_aborted
             if call.end is None:
-                self._waiting[call.stimulus.name] += 1
+                self._waiting[call.input.name] += 1
             elif not call.is_aborted:
-                self._returned.add(call.stimulus.name)
-                evidence.results += call.stimulus.signature in self.graph.methods.returning
+                self._returned.add(call.input.name)
+                evidence.results += call.input.signature in self.graph.methods.returning
         link = run.order
         while link and link.previous and link.label:
             if link.label not in link.previous.node.taken:
@@ -193,11 +193,11 @@ class ConcurrentRunner:
         result = self.result
         calls = list(run.calls.values())
         result.verdict = "reject"
-        result.inputs = [call.stimulus.text for call in calls]
+        result.inputs = [call.input.text for call in calls]
         result.lanes = describe_events(run.schedule.events)
         result.failure_switches = run.schedule.switches
         result.warnings += [text for text in run.warnings if text not in result.warnings]
-        method = self.graph.methods.locate(calls[-1].stimulus.signature if calls else None)
+        method = self.graph.methods.locate(calls[-1].input.signature if calls else None)
         result.failure = describe_failure(run.error, method)
 
     # no failure
@@ -264,6 +264,6 @@ class ConcurrentRunner:
 def _save(run: Run, store: FailureStore | None) -> None:
     if store:
         scenario = run.scenario
-        plan = Plan(scenario.start, scenario.seed, [stimulus for _, stimulus in scenario.calls])
+        plan = Plan(scenario.start, scenario.seed, [input for _, input in scenario.calls])
         threads = [thread for thread, _ in scenario.calls]
         store.save(plan, SavedSchedule(threads, scenario.prefix, [*run.schedule.taken.items()]))

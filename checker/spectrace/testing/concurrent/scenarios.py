@@ -8,7 +8,7 @@ from dataclasses import dataclass, field, replace
 from typing import Any
 
 from spectrace.models.driving.machine import Signature
-from spectrace.testing.graph import Node, Stimulus, StimulusGraph
+from spectrace.testing.graph import AbstractInput, InputGraph, Node
 
 PREFIX_LENGTHS = (0, 0, 0, 1, 1, 2, 2, 3, 4, 6, 10, 20)
 MAX_OVERLAPPING = 8  # calls, unless there are more threads
@@ -23,7 +23,7 @@ class Scenario:
     """The position of the initial state."""
     seed: int
     """For the module `random`, which the code may use."""
-    calls: tuple[tuple[int, Stimulus], ...]
+    calls: tuple[tuple[int, AbstractInput], ...]
     """Each with its thread, from 1."""
     prefix: int
 
@@ -57,7 +57,7 @@ class Scenarios:
 
     def __init__(
         self,
-        graph: StimulusGraph,
+        graph: InputGraph,
         threads: int,
         preconditions: set[Signature],
         callers: Sequence[Any],
@@ -66,7 +66,7 @@ class Scenarios:
         self._threads = threads
         self._preconditions = preconditions
         self._callers = callers
-        self._arguments: dict[Stimulus, list[Any]] = {}
+        self._arguments: dict[AbstractInput, list[Any]] = {}
 
     def draw(self, rng: random.Random, depth: int) -> Scenario | None:
         """A walk in the spec, dealt out to the threads. None if no calls of it can overlap."""
@@ -78,7 +78,7 @@ class Scenarios:
         # Uneven weights reach states that need one action many times.
         weights = {signature: rng.choice((1, 1, 5)) for signature in graph.spec.actions}
         actors: dict[Any, int] = {}
-        calls: list[tuple[int, Stimulus]] = []
+        calls: list[tuple[int, AbstractInput]] = []
         fork = node
         for position in range(prefix + rng.randint(2, most)):
             if position <= prefix:
@@ -90,8 +90,8 @@ class Scenarios:
                 offered = self._list_offered(fork, actors, active)
             if not offered:
                 break
-            stimulus = self._pick(rng, offered, weights, calls)
-            if (actor := self._find_actor(stimulus)) is not None:
+            input = self._pick(rng, offered, weights, calls)
+            if (actor := self._find_actor(input)) is not None:
                 thread = actors.setdefault(actor, len(actors) + 1)
             elif 0 < position < prefix and rng.random() < 0.7:  # a switch takes time
                 thread = calls[-1][0]
@@ -99,8 +99,8 @@ class Scenarios:
                 thread = rng.choice(active)
             else:  # the second call that may overlap gets another thread than the first
                 thread = rng.choice([n for n in range(1, self._threads + 1) if [n] != active])
-            calls.append((thread, stimulus))
-            if edges := [e for e in graph.expand(node).get(stimulus, ()) if not e[0].is_beyond]:
+            calls.append((thread, input))
+            if edges := [e for e in graph.expand(node).get(input, ()) if not e[0].is_beyond]:
                 node = graph.node(rng.choice(edges)[1])
         if len(calls) < prefix + 2:  # the walk has reached an end
             prefix = rng.randrange(max(len(calls) - 1, 1))
@@ -113,42 +113,42 @@ class Scenarios:
 
     def _list_offered(
         self, node: Node, actors: dict[Any, int], active: Sequence[int]
-    ) -> Sequence[Stimulus]:
+    ) -> Sequence[AbstractInput]:
         """active: the threads whose calls may overlap so far."""
         self._graph.expand(node)
         if len(active) < self._threads:
             return node.offered
         allowed = [None, *(actor for actor, thread in actors.items() if thread in active)]
-        return [stimulus for stimulus in node.offered if self._find_actor(stimulus) in allowed]
+        return [input for input in node.offered if self._find_actor(input) in allowed]
 
     def _pick(
         self,
         rng: random.Random,
-        offered: Sequence[Stimulus],
+        offered: Sequence[AbstractInput],
         weights: dict[Any, int],
-        calls: Sequence[tuple[int, Stimulus]],
-    ) -> Stimulus:
-        signatures = list(dict.fromkeys(stimulus.signature for stimulus in offered))
+        calls: Sequence[tuple[int, AbstractInput]],
+    ) -> AbstractInput:
+        signatures = list(dict.fromkeys(input.signature for input in offered))
         (signature,) = rng.choices(signatures, [weights[s] for s in signatures])
-        own = [stimulus for stimulus in offered if stimulus.signature is signature]
+        own = [input for input in offered if input.signature is signature]
         if calls and rng.random() < 0.6:  # races need calls about the same thing
             earlier = self._list_arguments(rng.choice(calls[-3:])[1])
             own = [s for s in own if any(x in earlier for x in self._list_arguments(s))] or own
         return rng.choice(own)
 
-    def _list_arguments(self, stimulus: Stimulus) -> list[Any]:
-        if stimulus not in self._arguments:
-            assert stimulus.label
-            names = self._graph.methods.list_given(stimulus.label.signature)
-            given = [stimulus.label.values[name] for name in names if name in stimulus.label.values]
-            self._arguments[stimulus] = [shape.to_plain(value) for value, shape in given]
-        return self._arguments[stimulus]
+    def _list_arguments(self, input: AbstractInput) -> list[Any]:
+        if input not in self._arguments:
+            assert input.label
+            names = self._graph.methods.list_given(input.label.signature)
+            given = [input.label.values[name] for name in names if name in input.label.values]
+            self._arguments[input] = [shape.to_plain(value) for value, shape in given]
+        return self._arguments[input]
 
-    def _find_actor(self, stimulus: Stimulus) -> Any:
-        assert stimulus.label
-        if stimulus.label.signature.has_identity:
-            return stimulus.label.signature.process, stimulus.label.actor
-        return next((x for x in self._list_arguments(stimulus) if x in self._callers), None)
+    def _find_actor(self, input: AbstractInput) -> Any:
+        assert input.label
+        if input.label.signature.has_identity:
+            return input.label.signature.process, input.label.actor
+        return next((x for x in self._list_arguments(input) if x in self._callers), None)
 
     def explore(self, scenario: Scenario, starts: Sequence[Node]) -> Orders:
         """Takes the calls in every order that their threads allow."""
@@ -156,17 +156,17 @@ class Scenarios:
         predecessors = scenario.list_predecessors()
         orders = Orders()
         enabled = set()
-        ways: dict[tuple[int, Node], tuple[tuple[int, Stimulus], ...]]
+        ways: dict[tuple[int, Node], tuple[tuple[int, AbstractInput], ...]]
         ways = {(0, node): () for node in starts}
         queue = list(ways)
         for done, node in queue:
             for i in list_next(done, predecessors):
                 way = (*ways[done, node], scenario.calls[i])
-                stimulus = scenario.calls[i][1]
-                edges = graph.expand(node).get(stimulus, ())
+                input = scenario.calls[i][1]
+                edges = graph.expand(node).get(input, ())
                 if edges:
                     enabled.add(i)
-                elif stimulus.signature in self._preconditions:
+                elif input.signature in self._preconditions:
                     return Orders(is_excluded=True)
                 else:
                     orders.disabled.append(replace(scenario, calls=way, prefix=len(way)))
@@ -182,14 +182,14 @@ class Scenarios:
         orders.is_valid = len(enabled) == len(scenario.calls)
         return orders
 
-    def find_stimuli(self, start: int, texts: Sequence[str]) -> list[Stimulus] | None:
+    def find_inputs(self, start: int, texts: Sequence[str]) -> list[AbstractInput] | None:
         """The calls of a saved failure; None if the spec no longer has one of them."""
         graph = self._graph
-        found: dict[str, Stimulus] = {}
+        found: dict[str, AbstractInput] = {}
         nodes = {graph.node(graph.starts[start])}
         for _ in texts:
             steps = [x for node in nodes for x in graph.expand(node).items() if x[0].text in texts]
-            found |= {stimulus.text: stimulus for stimulus, _ in steps}
+            found |= {input.text: input for input, _ in steps}
             if found.keys() == set(texts):
                 return [found[text] for text in texts]
             nodes = {graph.node(key) for _, edges in steps for m, key in edges if not m.is_beyond}

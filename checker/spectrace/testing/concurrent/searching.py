@@ -158,7 +158,7 @@ class Searcher:
             last = probe.calls.get(len(sequence.calls) - 1)
             returns = isinstance(probe.error, MissingWait)
             if last and (returns or (probe.has_raised and run.has_raised)):
-                self.not_waiting.add(last.stimulus.name)
+                self.not_waiting.add(last.input.name)
                 return True
         return False
 
