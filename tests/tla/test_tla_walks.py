@@ -174,6 +174,31 @@ def test_steps_that_depend_on_more_than_the_state(
     assert run_tlc(tmp_path, step, invariant, flag) == status
 
 
+def test_a_swarm_takes_steps_that_change_only_the_level(tmp_path: Path) -> None:
+    body = 'VARIABLE x\nInit == x = 0\nNext == x\' = TLCGet("level") \\div 7\nSmall == x < 2'
+    path = write(tmp_path, module_text(body), "INIT Init NEXT Next INVARIANT Small")
+    walks = spectrace.simulate(path, swarm=True, seed=1)
+    assert (walks.result.engine, len(walks.trace)) == ("native", 14)
+
+
+@pytest.mark.parametrize(
+    ("flag", "step", "engine"),
+    [
+        ("-generate", "\\E n \\in 1..3 : x' = n", "native"),
+        ("-generate", "\\E n \\in 1..3 : x' = n /\\ PrintT(n)", "python"),
+        ("-generate", "\\E n \\in 1..9000 : n = x + 1 /\\ x' = n", "native"),
+        ("-simulate", "\\E a, b \\in 1..(IF x < 3 THEN 1 ELSE 400) : x' = x + a + b", "python"),
+    ],
+)
+def test_values_are_drawn_only_where_that_pays(
+    tmp_path: Path, flag: str, step: str, engine: str
+) -> None:
+    body = f"VARIABLE x\nInit == x = 0\nNext == {step}"
+    path = write(tmp_path, module_text(body), "INIT Init NEXT Next")
+    result = spectrace.tlc([flag, "num=1", "-seed", "1", path]).result
+    assert (result.engine, result.transitions) == (engine, 100)
+
+
 def test_generate_lists_no_large_set(tmp_path: Path) -> None:
     step = "\\E n \\in 1..10^9, s \\in SUBSET (1..40), f \\in [1..30 -> 1..9] : x' = <<n, s, f>>"
     assert run_tlc(tmp_path, step, "TRUE", "-generate") == 0

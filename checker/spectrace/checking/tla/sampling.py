@@ -8,14 +8,17 @@ each disjunction and `\\E` inside the action is tried in random order too, up to
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from functools import cached_property
+from contextlib import suppress
+from functools import cached_property, partial
 from itertools import chain
 from random import Random
 from typing import TypeVar
 
+from spectrace.base.meter import Meter, WorkLimitExceeded
 from spectrace.models.machine import Step
 from spectrace.models.search import Path
 from spectrace.models.tla import NEXT, TlaMachine, convert_error
+from spectrace.tla.replay import Inspector, rehearse
 from spectrace.tla.semantics import sets
 from spectrace.tla.semantics.actions import TARGETS, Actions, Solver
 from spectrace.tla.semantics.closures import Environment
@@ -23,13 +26,15 @@ from spectrace.tla.semantics.errors import EvaluationError
 from spectrace.tla.semantics.library.tlc import random_element
 from spectrace.tla.semantics.model import Action
 from spectrace.tla.semantics.terms import Kind, Level, Term, make
-from spectrace.tla.semantics.values import Value
+from spectrace.tla.semantics.values import State, Value
 
 T = TypeVar("T")
 Instance = tuple[Term, dict[Term, Value]]  # an action, and values for the quantifiers around it
 
 MAX_INSTANCES = 100_000  # of an action; further quantifiers remain a part of it
 MAX_SHUFFLED = 1_000  # from a larger set of subsets or functions, this many are drawn first
+TRIAL_STEPS = 50
+TRIAL_UNITS = 20_000  # of work
 
 
 def shuffle_lazily(items: Sequence[T], random: Random) -> Iterator[T]:
@@ -63,6 +68,56 @@ class RandomActions(Actions):
                 yield from solver(env.copy())
 
         return self._unless_complete(term, solve)
+
+
+class _CountingActions(RandomActions):
+    drawn = 0
+    combinations = 1  # of the nested choices that are being tried
+    most_combinations = 1
+
+    def _order_choices(self, collection: Value) -> Iterator[Value]:
+        outer = self.combinations
+        values = super()._order_choices(collection)
+        size = sets.max_size(collection)
+        self.most_combinations = max(self.most_combinations, outer * size)
+        for value in values:
+            self._context.spend(1)
+            self.drawn += 1
+            self.combinations = outer * size
+            yield value
+        self.combinations = outer
+
+
+def estimate_waste(inspector: Inspector, depth: int) -> int:
+    """How many times more choices it takes to list all steps than to draw one, on a short walk.
+
+    `\\E a, b \\in 1..100` has 10,000 combinations. Drawing takes two values if all are enabled, but
+    thousands if only one is.
+    """
+    evaluator = inspector.evaluator
+    term = evaluator.model.next
+    actions = _CountingActions(evaluator.expressions, Kind.NEXT)
+
+    def take_step(term: Term, state: State) -> State | None:
+        actions.combinations = actions.most_combinations = 1
+        env = evaluator.make_environment(state, None, {})
+        env[TARGETS] = frozenset(evaluator.primed)
+        return next((evaluator.read_step(each).state for each in actions.solver(term)(env)), None)
+
+    combinations = 0
+    meter = Meter(TRIAL_UNITS)
+    with rehearse(evaluator), meter.running(), suppress(EvaluationError, WorkLimitExceeded):
+        state = next(evaluator.initial_states(), None)
+        for level in range(1, min(depth, TRIAL_STEPS) + 1):
+            if term is None or state is None:
+                break
+            evaluator.level = level
+            after = evaluator.run(term, partial(take_step, term, state))
+            combinations += actions.most_combinations
+            if after is None or inspector.allows_step(state, after, level):
+                state = after
+    evaluator.context.meter = None
+    return combinations // max(1, actions.drawn)
 
 
 class StepSampler:

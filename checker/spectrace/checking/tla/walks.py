@@ -18,7 +18,7 @@ from spectrace.checking.reference_walks import RandomWalks, WalkFailure, remove_
 from spectrace.checking.simulation_result import Walks
 from spectrace.checking.tla.conclusion import TlaConclusion
 from spectrace.checking.tla.periodic import PeriodicCheck
-from spectrace.checking.tla.sampling import StepSampler
+from spectrace.checking.tla.sampling import StepSampler, estimate_waste
 from spectrace.checking.walk_options import WalkOptions
 from spectrace.engines.results import Trace
 from spectrace.models.search import Path
@@ -34,7 +34,7 @@ from spectrace.tla.replay import (
     rehearse,
 )
 from spectrace.tla.semantics.errors import EvaluationError
-from spectrace.tla.semantics.terms import Kind
+from spectrace.tla.semantics.terms import Kind, walk
 from spectrace.tla.semantics.values import State
 
 if TYPE_CHECKING:
@@ -42,7 +42,10 @@ if TYPE_CHECKING:
 
 HARMLESS_EFFECTS = ("!Print", "!PrintT", "!AssertEq", "!TLCGet")
 MAX_UNCHECKED = 1_000  # walks of the reference evaluator that wait for the check of liveness
-TOO_WIDE = "the successors of the states did not fit into the memory, so only one of each was drawn"
+# Machine code tries a few hundred choices while Python draws one. Since it also checks the steps
+# that a walk does not take, `-simulate` keeps to it for longer.
+MAX_WASTE = {"generate": 300, "simulate": 3_000}
+TOO_WIDE = "the states have too many successors to evaluate all, so only one of each was drawn"
 FAILURE_KINDS: dict[str, FailureKind] = {
     "invariant": "invariant",
     "initial": "initial_property",
@@ -54,12 +57,10 @@ Walked = tuple[TlaConclusion, Sequence[Trace]]
 
 def walk_natively(inspector: Inspector, options: WalkOptions, end: float | None) -> Walked | None:
     """None if the model needs the reference evaluator. Raises AuditError."""
-    model = inspector.model
-    if options.mode == "generate" or model.periodic or not _can_compile(inspector):
+    if inspector.model.periodic or not _can_compile(inspector):
         return None
-    unbounded = Inspector(replace(model, constraints=(), view=None), inspector.evaluator)
-    if not options.swarm and any(map(is_level, unbounded.walk_terms())):
-        return None  # machine code takes no step that changes only the level
+    if _should_draw_values(inspector, options):
+        return _walk_by_drawing(inspector, options, end)
     from spectrace.checking.tla.native_walks import ModelWalks, NotCompilable
     from spectrace.engines.native.swarm.crew import Pace
 
@@ -72,9 +73,7 @@ def walk_natively(inspector: Inspector, options: WalkOptions, end: float | None)
         return None
     except MemoryLimitExceeded:
         options = replace(options, limits=replace(options.limits, max_memory=walks.memory))
-        conclusion, traces = walk_with_reference(inspector, options, end, draws_values=True)
-        conclusion.result.warnings.append(TOO_WIDE)
-        return conclusion, traces
+        return _walk_by_drawing(inspector, options, end)
     except STOPS as stop:
         states = None
         walks.result.stopped_by = name_stop(stop)
@@ -109,6 +108,23 @@ def _can_compile(inspector: Inspector) -> bool:
     """Machine code repeats walks to show them, so they must not depend on chance or registers."""
     effects = [term.data for term in inspector.walk_terms() if term.kind is Kind.EFFECT]
     return inspector.is_repeatable() and all(name.endswith(HARMLESS_EFFECTS) for name in effects)
+
+
+def _should_draw_values(inspector: Inspector, options: WalkOptions) -> bool:
+    """Would it be slower to evaluate all steps, or print more than `-generate` does?"""
+    if options.mode not in MAX_WASTE:
+        return False
+    terms = walk(action.term for action in inspector.model.actions)
+    if options.mode == "generate" and any(t.kind is Kind.EFFECT and not is_level(t) for t in terms):
+        return True
+    return estimate_waste(inspector, options.depth) > MAX_WASTE[options.mode]
+
+
+def _walk_by_drawing(inspector: Inspector, options: WalkOptions, end: float | None) -> Walked:
+    conclusion, traces = walk_with_reference(inspector, options, end, draws_values=True)
+    if options.mode != "generate":
+        conclusion.result.warnings.append(TOO_WIDE)
+    return conclusion, traces
 
 
 def walk_with_reference(

@@ -29,14 +29,14 @@ def sort_by_action(q, row, n):
     labels = q[f.LABELS]
     counts = q[f.COUNTS]
     key_bytes = 8 * load(heap, h.KEY_WORDS)
+    # If the model reads the level, every step changes something.
+    may_stutter = not (load(heap, h.SKIPS_STUTTERING) or load(heap, h.HAS_LEVEL))
     for action in range(q[f.ACTIONS]):
         store(counts, action, 0)
     for index in range(n):
         successor = q[f.OUT] + 8 * q[f.WORDS] * index
         action = load(labels, index) - 1
-        if not load(heap, h.SKIPS_STUTTERING) and is_same(
-            c, row + key_bytes, successor + key_bytes
-        ):
+        if may_stutter and is_same(c, row + key_bytes, successor + key_bytes):
             action = -1
         store(labels, index, action)
         if action >= 0:

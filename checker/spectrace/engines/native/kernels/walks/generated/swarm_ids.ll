@@ -1,4 +1,4 @@
-; made from 03c5a2355c931d1531c7cb9f335bf9789cab9d356bcd1db36914bf14073dd5bf
+; made from 24b0c16744d7b546bf1d65504a16059a258b4985f6dd1bb0c96f52773f0021c1
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @expand_ids(ptr %0, i64 %1, i64 %2) nounwind {
   %4 = getelementptr i8, ptr %0, i64 192
@@ -30,16 +30,16 @@ define i64 @expand_ids(ptr %0, i64 %1, i64 %2) nounwind {
   %26 = inttoptr i64 %25 to ptr
   %27 = load i64, ptr %26, align 8
   %28 = icmp eq i64 %27, 0
-  br i1 %28, label %29, label %285
+  br i1 %28, label %29, label %292
 29:
   %30 = add i64 %24, 144
   %31 = inttoptr i64 %30 to ptr
   %32 = load i64, ptr %31, align 8
   %33 = icmp eq i64 %32, 0
-  br i1 %33, label %34, label %285
+  br i1 %33, label %34, label %292
 34:
   %35 = icmp slt i64 %21, 0
-  br i1 %35, label %285, label %36
+  br i1 %35, label %292, label %36
 36:
   %37 = load i64, ptr %18, align 8
   %38 = icmp sgt i64 %21, %37
@@ -47,13 +47,13 @@ define i64 @expand_ids(ptr %0, i64 %1, i64 %2) nounwind {
 39:
   %40 = getelementptr i8, ptr %0, i64 312
   store i64 %21, ptr %40, align 8
-  br label %285
+  br label %292
 41:
   %42 = add i64 %5, 256
   %43 = inttoptr i64 %42 to ptr
   %44 = load i64, ptr %43, align 8
   %45 = icmp eq i64 %44, 0
-  br i1 %45, label %46, label %285
+  br i1 %45, label %46, label %292
 46:
   %47 = add i64 %5, 240
   %48 = inttoptr i64 %47 to ptr
@@ -64,7 +64,7 @@ define i64 @expand_ids(ptr %0, i64 %1, i64 %2) nounwind {
   %52 = getelementptr i8, ptr %0, i64 48
   %53 = load i64, ptr %52, align 8
   %54 = icmp eq i64 %53, 0
-  br i1 %54, label %55, label %285
+  br i1 %54, label %55, label %292
 55:
   %56 = load i64, ptr %4, align 8
   %57 = add i64 %56, 32
@@ -77,265 +77,274 @@ define i64 @expand_ids(ptr %0, i64 %1, i64 %2) nounwind {
   %64 = inttoptr i64 %63 to ptr
   %65 = load i64, ptr %64, align 8
   %66 = shl nsw i64 %65, 3
-  %67 = getelementptr i8, ptr %0, i64 40
-  %68 = load i64, ptr %67, align 8
-  %69 = icmp slt i64 %68, 1
-  br i1 %69, label %70, label %247
-70:
-  %71 = icmp eq i64 %21, 0
-  br i1 %71, label %211, label %72
-72:
-  %73 = add i64 %59, 384
-  %74 = inttoptr i64 %73 to ptr
-  %75 = getelementptr i8, ptr %0, i64 32
-  %76 = add nsw i64 %66, %2
-  %77 = inttoptr i64 %76 to ptr
-  br label %254
-78:
-  %79 = load i64, ptr %16, align 8
-  %80 = load i64, ptr %75, align 8
-  %81 = mul i64 %80, %257
-  %82 = add i64 %79, %66
-  %83 = add i64 %82, %81
-  %84 = load i64, ptr %58, align 8
-  %85 = add i64 %84, 296
+  %67 = add i64 %59, 384
+  %68 = inttoptr i64 %67 to ptr
+  %69 = load i64, ptr %68, align 8
+  %70 = icmp eq i64 %69, 0
+  br i1 %70, label %71, label %76
+71:
+  %72 = add i64 %59, 320
+  %73 = inttoptr i64 %72 to ptr
+  %74 = load i64, ptr %73, align 8
+  %75 = icmp eq i64 %74, 0
+  br label %76
+76:
+  %77 = phi i1 [ false, %55 ], [ %75, %71 ]
+  %78 = getelementptr i8, ptr %0, i64 40
+  %79 = load i64, ptr %78, align 8
+  %80 = icmp slt i64 %79, 1
+  br i1 %80, label %81, label %256
+81:
+  %82 = icmp eq i64 %21, 0
+  br i1 %82, label %220, label %83
+83:
+  %84 = getelementptr i8, ptr %0, i64 32
+  %85 = add nsw i64 %66, %2
   %86 = inttoptr i64 %85 to ptr
-  %87 = load i64, ptr %86, align 8
-  %88 = shl i64 %87, 2
-  %89 = add i64 %88, -4
-  %90 = add i64 %89, %76
-  %91 = inttoptr i64 %90 to ptr
-  %92 = load i32, ptr %91, align 4
-  %93 = add i64 %89, %83
-  %94 = inttoptr i64 %93 to ptr
-  %95 = load i32, ptr %94, align 4
-  %96 = icmp eq i32 %92, %95
-  br i1 %96, label %97, label %201
-97:
-  %98 = ashr i64 %87, 1
-  %99 = icmp sgt i64 %98, 3
-  br i1 %99, label %100, label %171
-100:
-  %101 = tail call i64 @llvm.usub.sat.i64(i64 %98, i64 12)
-  %102 = icmp samesign ult i64 %98, 13
-  br i1 %102, label %136, label %103
-103:
-  %104 = phi i64 [ %134, %103 ], [ 0, %100 ]
-  %105 = phi i64 [ %133, %103 ], [ 0, %100 ]
-  %106 = shl nsw i64 %104, 3
-  %107 = add nsw i64 %106, %76
-  %108 = add nsw i64 %106, %83
-  %109 = inttoptr i64 %107 to ptr
-  %110 = load <4 x i64>, ptr %109, align 8
-  %111 = add i64 %107, 32
-  %112 = inttoptr i64 %111 to ptr
-  %113 = load <4 x i64>, ptr %112, align 8
-  %114 = add i64 %107, 64
-  %115 = inttoptr i64 %114 to ptr
-  %116 = load <4 x i64>, ptr %115, align 8
-  %117 = inttoptr i64 %108 to ptr
-  %118 = load <4 x i64>, ptr %117, align 8
-  %119 = add i64 %108, 32
-  %120 = inttoptr i64 %119 to ptr
-  %121 = load <4 x i64>, ptr %120, align 8
-  %122 = add i64 %108, 64
-  %123 = inttoptr i64 %122 to ptr
-  %124 = load <4 x i64>, ptr %123, align 8
-  %125 = icmp ne <4 x i64> %110, %118
-  %126 = icmp ne <4 x i64> %113, %121
-  %127 = or <4 x i1> %125, %126
-  %128 = icmp ne <4 x i64> %116, %124
-  %129 = or <4 x i1> %127, %128
-  %130 = bitcast <4 x i1> %129 to i4
-  %131 = icmp ne i4 %130, 0
-  %132 = zext i1 %131 to i64
-  %133 = or i64 %105, %132
-  %134 = add nuw nsw i64 %104, 12
-  %135 = icmp slt i64 %134, %101
-  br i1 %135, label %103, label %136
-136:
-  %137 = phi i64 [ 0, %100 ], [ %133, %103 ]
-  %138 = shl nsw i64 %101, 3
-  %139 = add nsw i64 %138, %76
-  %140 = add nsw i64 %138, %83
-  %141 = sub nsw i64 %98, %101
-  %142 = add nsw i64 %141, -4
-  %143 = inttoptr i64 %139 to ptr
-  %144 = load <4 x i64>, ptr %143, align 8
-  %145 = shl i64 %142, 2
-  %146 = and i64 %145, -8
-  %147 = add i64 %146, %139
-  %148 = inttoptr i64 %147 to ptr
-  %149 = load <4 x i64>, ptr %148, align 8
-  %150 = shl i64 %142, 3
-  %151 = add i64 %150, %139
-  %152 = inttoptr i64 %151 to ptr
+  br label %263
+87:
+  %88 = load i64, ptr %16, align 8
+  %89 = load i64, ptr %84, align 8
+  %90 = mul i64 %89, %266
+  %91 = add i64 %88, %66
+  %92 = add i64 %91, %90
+  %93 = load i64, ptr %58, align 8
+  %94 = add i64 %93, 296
+  %95 = inttoptr i64 %94 to ptr
+  %96 = load i64, ptr %95, align 8
+  %97 = shl i64 %96, 2
+  %98 = add i64 %97, -4
+  %99 = add i64 %98, %85
+  %100 = inttoptr i64 %99 to ptr
+  %101 = load i32, ptr %100, align 4
+  %102 = add i64 %98, %92
+  %103 = inttoptr i64 %102 to ptr
+  %104 = load i32, ptr %103, align 4
+  %105 = icmp eq i32 %101, %104
+  br i1 %105, label %106, label %210
+106:
+  %107 = ashr i64 %96, 1
+  %108 = icmp sgt i64 %107, 3
+  br i1 %108, label %109, label %180
+109:
+  %110 = tail call i64 @llvm.usub.sat.i64(i64 %107, i64 12)
+  %111 = icmp samesign ult i64 %107, 13
+  br i1 %111, label %145, label %112
+112:
+  %113 = phi i64 [ %143, %112 ], [ 0, %109 ]
+  %114 = phi i64 [ %142, %112 ], [ 0, %109 ]
+  %115 = shl nsw i64 %113, 3
+  %116 = add nsw i64 %115, %85
+  %117 = add nsw i64 %115, %92
+  %118 = inttoptr i64 %116 to ptr
+  %119 = load <4 x i64>, ptr %118, align 8
+  %120 = add i64 %116, 32
+  %121 = inttoptr i64 %120 to ptr
+  %122 = load <4 x i64>, ptr %121, align 8
+  %123 = add i64 %116, 64
+  %124 = inttoptr i64 %123 to ptr
+  %125 = load <4 x i64>, ptr %124, align 8
+  %126 = inttoptr i64 %117 to ptr
+  %127 = load <4 x i64>, ptr %126, align 8
+  %128 = add i64 %117, 32
+  %129 = inttoptr i64 %128 to ptr
+  %130 = load <4 x i64>, ptr %129, align 8
+  %131 = add i64 %117, 64
+  %132 = inttoptr i64 %131 to ptr
+  %133 = load <4 x i64>, ptr %132, align 8
+  %134 = icmp ne <4 x i64> %119, %127
+  %135 = icmp ne <4 x i64> %122, %130
+  %136 = or <4 x i1> %134, %135
+  %137 = icmp ne <4 x i64> %125, %133
+  %138 = or <4 x i1> %136, %137
+  %139 = bitcast <4 x i1> %138 to i4
+  %140 = icmp ne i4 %139, 0
+  %141 = zext i1 %140 to i64
+  %142 = or i64 %114, %141
+  %143 = add nuw nsw i64 %113, 12
+  %144 = icmp slt i64 %143, %110
+  br i1 %144, label %112, label %145
+145:
+  %146 = phi i64 [ 0, %109 ], [ %142, %112 ]
+  %147 = shl nsw i64 %110, 3
+  %148 = add nsw i64 %147, %85
+  %149 = add nsw i64 %147, %92
+  %150 = sub nsw i64 %107, %110
+  %151 = add nsw i64 %150, -4
+  %152 = inttoptr i64 %148 to ptr
   %153 = load <4 x i64>, ptr %152, align 8
-  %154 = inttoptr i64 %140 to ptr
-  %155 = load <4 x i64>, ptr %154, align 8
-  %156 = add i64 %146, %140
+  %154 = shl i64 %151, 2
+  %155 = and i64 %154, -8
+  %156 = add i64 %155, %148
   %157 = inttoptr i64 %156 to ptr
   %158 = load <4 x i64>, ptr %157, align 8
-  %159 = add i64 %150, %140
-  %160 = inttoptr i64 %159 to ptr
-  %161 = load <4 x i64>, ptr %160, align 8
-  %162 = icmp ne <4 x i64> %144, %155
-  %163 = icmp ne <4 x i64> %149, %158
-  %164 = or <4 x i1> %162, %163
-  %165 = icmp ne <4 x i64> %153, %161
-  %166 = or <4 x i1> %164, %165
-  %167 = bitcast <4 x i1> %166 to i4
-  %168 = icmp ne i4 %167, 0
-  %169 = zext i1 %168 to i64
-  %170 = or i64 %137, %169
-  br label %196
-171:
-  %172 = and i64 %87, 4
-  %173 = icmp eq i64 %172, 0
-  br i1 %173, label %181, label %174
-174:
-  %175 = load <2 x i64>, ptr %77, align 8
-  %176 = inttoptr i64 %83 to ptr
-  %177 = load <2 x i64>, ptr %176, align 8
-  %178 = icmp ne <2 x i64> %175, %177
-  %179 = bitcast <2 x i1> %178 to i2
-  %180 = zext i2 %179 to i64
-  br label %181
-181:
-  %182 = phi i64 [ 16, %174 ], [ 0, %171 ]
-  %183 = phi i64 [ %180, %174 ], [ 0, %171 ]
-  %184 = and i64 %87, 2
-  %185 = icmp eq i64 %184, 0
-  br i1 %185, label %196, label %186
-186:
-  %187 = add i64 %182, %76
-  %188 = inttoptr i64 %187 to ptr
-  %189 = load i64, ptr %188, align 8
-  %190 = add i64 %182, %83
-  %191 = inttoptr i64 %190 to ptr
-  %192 = load i64, ptr %191, align 8
-  %193 = icmp ne i64 %189, %192
-  %194 = zext i1 %193 to i64
-  %195 = or i64 %183, %194
-  br label %196
-196:
-  %197 = phi i64 [ %170, %136 ], [ %195, %186 ], [ %183, %181 ]
-  %198 = freeze i64 %197
-  %199 = icmp eq i64 %198, 0
-  br i1 %199, label %200, label %201
-200:
-  store i64 -1, ptr %259, align 8
-  br label %209
-201:
-  store i64 %261, ptr %259, align 8
-  %202 = icmp sgt i64 %260, 0
-  br i1 %202, label %203, label %209
-203:
-  %204 = shl i64 %261, 3
-  %205 = add i64 %204, %62
-  %206 = inttoptr i64 %205 to ptr
-  %207 = load i64, ptr %206, align 8
-  %208 = add nsw i64 %207, 1
-  store i64 %208, ptr %206, align 8
-  br label %209
+  %159 = shl i64 %151, 3
+  %160 = add i64 %159, %148
+  %161 = inttoptr i64 %160 to ptr
+  %162 = load <4 x i64>, ptr %161, align 8
+  %163 = inttoptr i64 %149 to ptr
+  %164 = load <4 x i64>, ptr %163, align 8
+  %165 = add i64 %155, %149
+  %166 = inttoptr i64 %165 to ptr
+  %167 = load <4 x i64>, ptr %166, align 8
+  %168 = add i64 %159, %149
+  %169 = inttoptr i64 %168 to ptr
+  %170 = load <4 x i64>, ptr %169, align 8
+  %171 = icmp ne <4 x i64> %153, %164
+  %172 = icmp ne <4 x i64> %158, %167
+  %173 = or <4 x i1> %171, %172
+  %174 = icmp ne <4 x i64> %162, %170
+  %175 = or <4 x i1> %173, %174
+  %176 = bitcast <4 x i1> %175 to i4
+  %177 = icmp ne i4 %176, 0
+  %178 = zext i1 %177 to i64
+  %179 = or i64 %146, %178
+  br label %205
+180:
+  %181 = and i64 %96, 4
+  %182 = icmp eq i64 %181, 0
+  br i1 %182, label %190, label %183
+183:
+  %184 = load <2 x i64>, ptr %86, align 8
+  %185 = inttoptr i64 %92 to ptr
+  %186 = load <2 x i64>, ptr %185, align 8
+  %187 = icmp ne <2 x i64> %184, %186
+  %188 = bitcast <2 x i1> %187 to i2
+  %189 = zext i2 %188 to i64
+  br label %190
+190:
+  %191 = phi i64 [ 16, %183 ], [ 0, %180 ]
+  %192 = phi i64 [ %189, %183 ], [ 0, %180 ]
+  %193 = and i64 %96, 2
+  %194 = icmp eq i64 %193, 0
+  br i1 %194, label %205, label %195
+195:
+  %196 = add i64 %191, %85
+  %197 = inttoptr i64 %196 to ptr
+  %198 = load i64, ptr %197, align 8
+  %199 = add i64 %191, %92
+  %200 = inttoptr i64 %199 to ptr
+  %201 = load i64, ptr %200, align 8
+  %202 = icmp ne i64 %198, %201
+  %203 = zext i1 %202 to i64
+  %204 = or i64 %192, %203
+  br label %205
+205:
+  %206 = phi i64 [ %179, %145 ], [ %204, %195 ], [ %192, %190 ]
+  %207 = freeze i64 %206
+  %208 = icmp eq i64 %207, 0
+  br i1 %208, label %209, label %210
 209:
-  %210 = icmp eq i64 %256, %21
-  br i1 %210, label %211, label %254
-211:
-  %212 = add i64 %56, 272
-  %213 = inttoptr i64 %212 to ptr
-  %214 = load i64, ptr %213, align 8
-  %215 = add nsw i64 %214, 8
-  %216 = load i64, ptr %67, align 8
-  %217 = icmp slt i64 %216, 1
-  br i1 %217, label %220, label %218
+  store i64 -1, ptr %268, align 8
+  br label %218
+210:
+  store i64 %270, ptr %268, align 8
+  %211 = icmp sgt i64 %269, 0
+  br i1 %211, label %212, label %218
+212:
+  %213 = shl i64 %270, 3
+  %214 = add i64 %213, %62
+  %215 = inttoptr i64 %214 to ptr
+  %216 = load i64, ptr %215, align 8
+  %217 = add nsw i64 %216, 1
+  store i64 %217, ptr %215, align 8
+  br label %218
 218:
-  %219 = getelementptr i8, ptr %0, i64 520
-  br label %264
+  %219 = icmp eq i64 %265, %21
+  br i1 %219, label %220, label %263
 220:
-  br i1 %71, label %285, label %221
-221:
-  %222 = getelementptr i8, ptr %0, i64 328
-  br label %275
-223:
-  %224 = load i64, ptr %274, align 8
-  %225 = icmp eq i64 %224, 0
-  br i1 %225, label %226, label %230
-226:
-  %227 = load i64, ptr %219, align 8
-  %228 = add i64 %227, %268
-  %229 = inttoptr i64 %228 to ptr
-  store i64 1, ptr %229, align 8
-  br label %230
+  %221 = add i64 %56, 272
+  %222 = inttoptr i64 %221 to ptr
+  %223 = load i64, ptr %222, align 8
+  %224 = add nsw i64 %223, 8
+  %225 = load i64, ptr %78, align 8
+  %226 = icmp slt i64 %225, 1
+  br i1 %226, label %229, label %227
+227:
+  %228 = getelementptr i8, ptr %0, i64 520
+  br label %271
+229:
+  br i1 %82, label %292, label %230
 230:
-  store i64 %265, ptr %270, align 8
-  %231 = load i64, ptr %274, align 8
-  %232 = add nsw i64 %231, %265
-  %233 = icmp eq i64 %267, %216
-  br i1 %233, label %220, label %264
-234:
-  %235 = load i64, ptr %222, align 8
-  %236 = shl i64 %283, 3
-  %237 = add i64 %236, %215
+  %231 = getelementptr i8, ptr %0, i64 328
+  br label %282
+232:
+  %233 = load i64, ptr %281, align 8
+  %234 = icmp eq i64 %233, 0
+  br i1 %234, label %235, label %239
+235:
+  %236 = load i64, ptr %228, align 8
+  %237 = add i64 %236, %275
   %238 = inttoptr i64 %237 to ptr
-  %239 = load i64, ptr %238, align 8
-  %240 = shl i64 %239, 3
-  %241 = add i64 %240, %235
-  %242 = inttoptr i64 %241 to ptr
-  store i64 %277, ptr %242, align 8
-  %243 = load i64, ptr %238, align 8
-  %244 = add nsw i64 %243, 1
-  store i64 %244, ptr %238, align 8
-  br label %245
-245:
-  %246 = icmp sgt i64 %276, 1
-  br i1 %246, label %275, label %285
-247:
-  %248 = phi i64 [ %249, %247 ], [ 0, %55 ]
-  %249 = add nuw nsw i64 %248, 1
-  %250 = shl i64 %248, 3
-  %251 = add i64 %250, %62
-  %252 = inttoptr i64 %251 to ptr
-  store i64 0, ptr %252, align 8
-  %253 = icmp eq i64 %68, %249
-  br i1 %253, label %70, label %247
+  store i64 1, ptr %238, align 8
+  br label %239
+239:
+  store i64 %272, ptr %277, align 8
+  %240 = load i64, ptr %281, align 8
+  %241 = add nsw i64 %240, %272
+  %242 = icmp eq i64 %274, %225
+  br i1 %242, label %229, label %271
+243:
+  %244 = load i64, ptr %231, align 8
+  %245 = shl i64 %290, 3
+  %246 = add i64 %245, %224
+  %247 = inttoptr i64 %246 to ptr
+  %248 = load i64, ptr %247, align 8
+  %249 = shl i64 %248, 3
+  %250 = add i64 %249, %244
+  %251 = inttoptr i64 %250 to ptr
+  store i64 %284, ptr %251, align 8
+  %252 = load i64, ptr %247, align 8
+  %253 = add nsw i64 %252, 1
+  store i64 %253, ptr %247, align 8
+  br label %254
 254:
-  %255 = phi i64 [ 0, %72 ], [ %256, %209 ]
-  %256 = add nuw i64 %255, 1
-  %257 = shl i64 %255, 3
-  %258 = add i64 %257, %60
-  %259 = inttoptr i64 %258 to ptr
-  %260 = load i64, ptr %259, align 8
-  %261 = add nsw i64 %260, -1
-  %262 = load i64, ptr %74, align 8
-  %263 = icmp eq i64 %262, 0
-  br i1 %263, label %78, label %201
-264:
-  %265 = phi i64 [ 0, %218 ], [ %232, %230 ]
-  %266 = phi i64 [ 0, %218 ], [ %267, %230 ]
-  %267 = add nuw nsw i64 %266, 1
-  %268 = shl i64 %266, 3
-  %269 = add i64 %268, %215
-  %270 = inttoptr i64 %269 to ptr
-  %271 = load i64, ptr %270, align 8
-  %272 = icmp eq i64 %271, 0
-  %273 = add i64 %268, %62
-  %274 = inttoptr i64 %273 to ptr
-  br i1 %272, label %230, label %223
-275:
-  %276 = phi i64 [ %21, %221 ], [ %278, %245 ]
-  %277 = phi i64 [ 0, %221 ], [ %279, %245 ]
-  %278 = add nsw i64 %276, -1
-  %279 = add nuw nsw i64 %277, 1
-  %280 = shl i64 %277, 3
-  %281 = add i64 %280, %60
-  %282 = inttoptr i64 %281 to ptr
-  %283 = load i64, ptr %282, align 8
-  %284 = icmp sgt i64 %283, -1
-  br i1 %284, label %234, label %245
-285:
-  %286 = phi i64 [ 8, %51 ], [ 7, %41 ], [ 6, %34 ], [ 2, %39 ], [ 1, %29 ], [ 1, %3 ], [ 0, %220 ], [ 0, %245 ]
-  ret i64 %286
+  %255 = icmp sgt i64 %283, 1
+  br i1 %255, label %282, label %292
+256:
+  %257 = phi i64 [ %258, %256 ], [ 0, %76 ]
+  %258 = add nuw nsw i64 %257, 1
+  %259 = shl i64 %257, 3
+  %260 = add i64 %259, %62
+  %261 = inttoptr i64 %260 to ptr
+  store i64 0, ptr %261, align 8
+  %262 = icmp eq i64 %79, %258
+  br i1 %262, label %81, label %256
+263:
+  %264 = phi i64 [ 0, %83 ], [ %265, %218 ]
+  %265 = add nuw i64 %264, 1
+  %266 = shl i64 %264, 3
+  %267 = add i64 %266, %60
+  %268 = inttoptr i64 %267 to ptr
+  %269 = load i64, ptr %268, align 8
+  %270 = add nsw i64 %269, -1
+  br i1 %77, label %87, label %210
+271:
+  %272 = phi i64 [ 0, %227 ], [ %241, %239 ]
+  %273 = phi i64 [ 0, %227 ], [ %274, %239 ]
+  %274 = add nuw nsw i64 %273, 1
+  %275 = shl i64 %273, 3
+  %276 = add i64 %275, %224
+  %277 = inttoptr i64 %276 to ptr
+  %278 = load i64, ptr %277, align 8
+  %279 = icmp eq i64 %278, 0
+  %280 = add i64 %275, %62
+  %281 = inttoptr i64 %280 to ptr
+  br i1 %279, label %239, label %232
+282:
+  %283 = phi i64 [ %21, %230 ], [ %285, %254 ]
+  %284 = phi i64 [ 0, %230 ], [ %286, %254 ]
+  %285 = add nsw i64 %283, -1
+  %286 = add nuw nsw i64 %284, 1
+  %287 = shl i64 %284, 3
+  %288 = add i64 %287, %60
+  %289 = inttoptr i64 %288 to ptr
+  %290 = load i64, ptr %289, align 8
+  %291 = icmp sgt i64 %290, -1
+  br i1 %291, label %243, label %254
+292:
+  %293 = phi i64 [ 8, %51 ], [ 7, %41 ], [ 6, %34 ], [ 2, %39 ], [ 1, %29 ], [ 1, %3 ], [ 0, %229 ], [ 0, %254 ]
+  ret i64 %293
 }
 define i64 @judge_ids(ptr initializes((376, 384)) %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = getelementptr i8, ptr %0, i64 192
