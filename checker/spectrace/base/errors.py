@@ -116,6 +116,7 @@ CODES: dict[str, str] = {
     "W604": "never sent",
     "W605": "neither received nor read",
     "W606": "means something else in Python",
+    "W607": "keeps its default",
 }
 
 

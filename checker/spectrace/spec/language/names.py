@@ -91,6 +91,11 @@ class Report:
             text = f"{what} {'is' if len(names) == 1 else 'are'} not set"
             self.error(code, text, at, ", ".join(f"`{name} = …`" for name in names))
 
+    def keeps_default(self, name: str, at: Span, of: str) -> None:
+        """Warns of a parameter that looks as if a declaration of the same name had set it."""
+        text = f"`{name}` of {of} keeps its default: the `{name}` here is not a global constant"
+        self.warning("W607", text, at, f"set it with a line `{name} = …`")
+
     def method_call(self, name: s.Ident) -> None:
         hint = no_method(name.name.rpartition(".")[2])
         self.error("E103", "collections have no methods", name.span, None, hint)

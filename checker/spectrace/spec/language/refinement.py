@@ -199,6 +199,13 @@ class Mapping:
             self.params[name] = value_of(infer, e, f"`{name}`", p.type)
         elif p.default is None:
             self.unmapped.append(name)
+        elif self._has_namesake(name, p.type):
+            self.report.keeps_default(name, self.d.spec.span, self.d.name.name)
+
+    def _has_namesake(self, name: str, t: Type) -> bool:
+        """Is there a definition of this name, or a variable of this name and kind of type?"""
+        kinds = {type(v.cell) for v in self.names.all_vars() if v.name == name}
+        return type(t) in kinds or any(d.name == name for d in self.names.all_defs())
 
     # ── variables ──
 

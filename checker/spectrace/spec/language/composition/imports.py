@@ -164,6 +164,11 @@ class Imports:
                 self.report.error("E703", text, d.spec.span, expected)
                 return None
         shared = find_shared_names(d, inner, tree)
+        ignored = set(declared_names(with_members(tree.decls)))
+        ignored -= {*shared, *(line.name.name for line in d.items)}
+        for x in inner.decls:
+            if isinstance(x, s.ParamDecl) and x.default is not None and x.name.name in ignored:
+                self.report.keeps_default(x.name.name, d.spec.span, d.written)
         if len(above) == 1:
             self.shared.append((d, shared))
         return instantiate_module(d, inner, shared, self.report)
