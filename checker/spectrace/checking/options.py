@@ -82,7 +82,7 @@ class SearchOptions:
     on_actions: Callable[[ActionCounts], None] | None = None
     """Only for TLA+ in machine code: called with each `progress`, and at the end of the search.
 
-    States then take up to twice the memory, and cannot be moved to disk.
+    States then take up to twice the memory.
     """
 
     def flags(self) -> list[str]:

@@ -17,7 +17,6 @@ from spectrace.tools.tlc.translate import run_translator
 LEAF = "procedure Q() { q: return } "
 MAIN = " { m: call P(2) }"
 TWO = "process (A = 1) variable t = 0; { a: call P() } process (B = 2) variable t = 1; { b: skip }"
-DEFINE = "define { Big == LET y == x IN y > 1 } "
 CASES = [
     "macro M(l) { »goto l } { a: M(b); l: x := 1; b: z := 1 }",
     "macro M(k) { with (k \\in {k, 7}) { »x := k } } { a: M(1) }",
@@ -39,8 +38,7 @@ CASES = [
     "procedure P() variable t = 5; { p: x := t; return } " + TWO,
     'process (A = 1) { »cs: skip } process (B = 2) { cs: await pc[1] # "cs" }',
     "process (A = 1) { cs: skip } process (B = 2) { cs: skip }",
-    DEFINE + "{ a: if (z = 0) { x := 2 }; »await Big }",
-    DEFINE + "{ a: either { x := 2 } or { z := 1; await Big }; b: x := Big }",
+    "define { Big == x > 1 } { a: x := 2; await Big }",
 ]
 
 

@@ -111,11 +111,8 @@ def list_mistranslations(algorithm: Algorithm, options: Options) -> Iterator[str
         yield from _check_renamed_labels(process)
         if process.is_set:
             yield from _check_initial_sets(process)
-    readers = _find_readers(algorithm)
     for routine in algorithm.routines:
         yield from _check_renamed_variables(algorithm, routine)
-        if readers:
-            yield from _check_definitions(routine.body, readers, set())
 
 
 def _list_calls(routine: Routine) -> list[Call]:
@@ -207,36 +204,3 @@ def _check_renamed_labels(routine: Routine) -> Iterator[str]:
                 "which the module tests"
             )
             yield _warn(label.token, problem, "give the label a name of its own")
-
-
-def _find_readers(algorithm: Algorithm) -> dict[str, set[str]]:
-    """For each operator of the `define` section, the names that it reads, also through others."""
-    readers: dict[str, set[str]] = {}
-    names: set[str] = set()
-    depth = 0  # of LET
-    for line in algorithm.definitions:
-        if not depth and (head := re.match(r"\s*(\w+)\s*(\(.*?\)|\[.*?\])?\s*(==|≜)", line.text)):
-            names = readers[head[1]] = set()
-        words = split_tokens((line,))
-        depth += words.count("LET") - words.count("IN")
-        for name in find_names((line,)):
-            names.update(readers.get(name, [name]))
-    return readers
-
-
-def _check_definitions(
-    block: Block, readers: dict[str, set[str]], assigned: set[str]
-) -> Iterator[str]:
-    """After `x := 1`, the step reads `x'`, but an operator still reads `x`. Updates `assigned`."""
-    for statement in block:
-        if statement.label:
-            assigned.clear()
-        for name in sorted(_find_reads(statement) & readers.keys()) if assigned else ():
-            if old := readers[name] & assigned:
-                problem = f"`{name}` reads the value that `{min(old)}` had before this step"
-                yield _warn(statement.token, problem, "pass the variable as an argument")
-        branches = [set(assigned) for _ in statement.blocks]
-        for inner, branch in zip(statement.blocks, branches, strict=True):
-            yield from _check_definitions(inner, readers, branch)
-        if not isinstance(statement, syntax.While):
-            assigned.update(_find_writes(statement), *branches)
