@@ -2,6 +2,8 @@
 
 import json
 import random
+import signal
+import time
 from itertools import permutations
 from pathlib import Path
 
@@ -233,6 +235,9 @@ def test_each_unread_field_is_named():
     line = {"do": 1, "all": {"a": 3, "b": 2}, "by": {"id": "a", "role": 1}}
     result = validate([line], 'after.cash = "all"\n[[event]]\ndo = "Earn(i = by.id)"')
     assert result.data()["coverage"]["unread"] == ["by.role", "do"]
+    line = {"e": {"all": {"a": 3, "b": 2}, "by": {"who": {"id": "a", "role": 1}, "at": 1}}}
+    result = validate([line], 'after.cash = "e.all"\n[[event]]\ndo = "Earn(i = e.by.who.id)"')
+    assert result.data()["coverage"]["unread"] == ["e.by.at", "e.by.who.role"]
 
 
 def test_a_name_that_is_null_gives_a_warning():
@@ -277,6 +282,68 @@ def test_an_evaluation_error_is_no_verdict(step, invariant):
     body = f"VARIABLE x Init == x = 0 Next == x' = {step} Inv == {invariant}"
     result = validate([{"ev": "Next"}], spec=module(body, "INIT Init NEXT Next INVARIANT Inv"))
     assert result.verdict == "inconclusive" and "M.tla:3" in text_of(result)
+
+
+@pytest.mark.parametrize(
+    ("start", "step", "right", "wrong"),
+    [
+        ("0", r"(x' \in 1..50) \cdot (x' = x + 1)", 7, 1),
+        ("0", r"x' \in [BOOLEAN -> Nat]", {"true": 1, "false": 2}, {"true": 1, "0": 2}),
+        ("0", r"x' \in Seq(SUBSET Nat)", {"1": [4]}, {"2": [4]}),
+        ("[n |-> 0]", r"x' \in Nat", 3, -3),
+        ("0", r"\E v \in Nat : x' = [n |-> v]", 3, -3),
+        ("<<>>", r"""\E v \in Nat : x' = ("n" :> v) @@ x""", 3, -3),
+        ("{}", r"\E v \in Nat : x' = x \cup {v}", [3], [-3]),
+    ],
+)
+def test_inference_drops_no_step(start, step, right, wrong):
+    spec = module(f"INSTANCE Sequences VARIABLE x Init == x = {start} Next == {step}")
+    for value, verdict in [(right, "accept"), (wrong, "reject")]:
+        assert validate([{"ev": "Next", "node": "n", "x": value}], spec=spec).verdict == verdict
+
+
+@pytest.mark.parametrize(
+    ("statement", "verdicts"),
+    [
+        (r"with (v \in 1..2) { x := v; assert v > 1 }", ["reject", "accept"]),
+        ("either { x := 1; assert FALSE } or x := 2", ["reject", "accept"]),
+        ("x := 1; if (x = 1) assert FALSE", ["reject", "reject"]),
+        ("x := 1; either assert FALSE or skip", ["inconclusive", "inconclusive"]),
+    ],
+)
+def test_a_failed_assertion_rules_out_its_own_step(statement, verdicts):
+    spec = module(f"(* --algorithm M {{ variable x = 0; {{ a: {statement} }} }} *)")
+    results = [validate([{"ev": "a", "x": x}], spec=spec) for x in (1, 2)]
+    assert [result.verdict for result in results] == verdicts
+    assert "assertion failed" in text_of(results[0])
+
+
+@pytest.mark.parametrize(
+    ("lines", "binding", "place"),
+    [
+        ([EARN, SEND], "", None),
+        ([EARN, SEND, SEND, EARN], "", "log.ndjson:3"),
+        ([SEND, EARN | {"node": "b", "cash": 3}, SEND], '[[silent]]\ndo = "Take"', "log.ndjson:3"),
+        ([EARN, EARN | {"node": "c", "cash": 3}], 'sizes.Node.from = "node"', None),
+        (RUN, RULES.replace('{ from = "who" }', '["x", "y"]'), None),
+    ],
+    ids=["right", "wrong", "silent", "new node", "set"],
+)
+def test_a_growing_log_is_followed(lines, binding, place, monkeypatch):
+    pending = [json.dumps(line) + "\n" for line in lines[1:]]
+
+    def append(_seconds):
+        if not pending:
+            assert place is None, "the rejection must not wait for Ctrl-C"
+            signal.raise_signal(signal.SIGINT)
+            return
+        with open("log.ndjson", "a") as log:
+            log.write(pending.pop(0))
+
+    monkeypatch.setattr(time, "sleep", append)
+    result = validate(lines[:1], binding, follow=True)
+    assert (result.verdict, result.place or None) == ("reject" if place else "accept", place)
+    assert place or result.result.explained == len(lines)
 
 
 def test_labels_of_pluscal_are_events():

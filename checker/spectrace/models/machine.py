@@ -40,7 +40,10 @@ class ModelError(UsageError):
     where: the file and the line.
     cause: the error of the language's interpreter.
     is_limit: a value is too large for this program, so the spec is not at fault.
+    is_violation: an assertion of TLA+ is false, which rules out a step as an invariant does.
     """
+
+    is_violation = False
 
     def __init__(
         self, message: str, where: str | None, cause: Any = None, is_limit: bool = False
@@ -57,7 +60,8 @@ class ModelError(UsageError):
         what = "the spec has a fault here"
         if self.is_limit:
             what = "a value is too large for this program"
-        return f"{what}: {self.message}" + (f" ({self.where})" if self.where else "")
+        text = self.message if self.is_violation else f"{what}: {self.message}"
+        return text + (f" ({self.where})" if self.where else "")
 
 
 class TooManyOpenValues(Exception):

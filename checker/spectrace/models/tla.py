@@ -19,7 +19,7 @@ from spectrace.models.machine import (
     Value,
 )
 from spectrace.tla.replay import Inspector, is_level
-from spectrace.tla.semantics.errors import EvaluationError, SetTooLarge
+from spectrace.tla.semantics.errors import AssertionFailed, EvaluationError, SetTooLarge
 from spectrace.tla.semantics.evaluator import Evaluator
 from spectrace.tla.semantics.evaluator import Step as Solution
 from spectrace.tla.semantics.model import Formula
@@ -147,4 +147,6 @@ class TlaMachine(StateMachine):
 
 
 def convert_error(error: EvaluationError) -> ModelError:
-    return ModelError(error.text, error.place, error, is_limit=isinstance(error, SetTooLarge))
+    converted = ModelError(error.text, error.place, error, is_limit=isinstance(error, SetTooLarge))
+    converted.is_violation = isinstance(error, AssertionFailed)
+    return converted

@@ -9,11 +9,7 @@ from collections.abc import Iterable, Mapping
 from typing import Any
 
 from spectrace.models.plain.reader import is_collection, is_sequence
-from spectrace.models.tla_plain import (
-    Entries,
-    Exactly,
-    PlainReader,
-)
+from spectrace.models.tla_plain import SCALARS, Entries, Exactly, PlainReader
 from spectrace.tla.semantics.closures import Environment
 from spectrace.tla.semantics.evaluator import Evaluator
 from spectrace.tla.semantics.operands import as_mapping
@@ -58,6 +54,8 @@ class Inverter:
         values: list[Value] = [self._evaluate(x, name, env) for x in operands]
         known: list[tuple[Term, Any]] = []
         match term.data if term.kind is Kind.BUILTIN else term.kind, values:
+            case Kind.TUPLE | Kind.RECORD | "TLC!:>", _ if self._is_scalar(pattern):
+                return []
             case Kind.TUPLE | Kind.RECORD, _:
                 keys = term.data or range(1, len(operands) + 1)
                 known = [(x, reader.find_entry(pattern, key)) for key, x in zip(keys, operands)]
@@ -85,6 +83,8 @@ class Inverter:
                     if type(total) is int:
                         value = total - sign * right if left is None else sign * (total - left)
                         known = [(operands[values.index(None)], Exactly(value))]
+            case Kind.CUP, _ if type(pattern) is Entries:
+                return []
             case Kind.CUP, _ if is_collection(pattern):
                 added = [x for part in operands if part.kind is Kind.SET for x in part.operands]
                 if added:
@@ -109,6 +109,10 @@ class Inverter:
         return self.invert_all(
             [(x, entries.get(key, ...)) for key, x in updates.items()], name, env
         )
+
+    def _is_scalar(self, pattern: Any) -> bool:
+        meanings = self._reader.list_meanings(pattern)
+        return bool(meanings) and SCALARS.issuperset(map(type, meanings))
 
     def _evaluate(self, term: Term, name: Term, env: Environment) -> Value:
         return None if name in term.free else self._evaluator.read_argument(term, env)

@@ -139,10 +139,12 @@ class NamedTlaMachine(TlaMachine):
             self._limit_caches(state)
         env = self._enter(state)
         env[TARGETS] = self._targets
+        failed: list[EvaluationError] = []
         env[QUERY] = Query(
             {name: make_pattern(value) for name, value in arguments.items()},
             lambda: self._locate_all(expected, env, evaluator.primed),
             where and partial(self._bind_condition, where, env),
+            failed.append,
         )
         steps = []
 
@@ -159,9 +161,12 @@ class NamedTlaMachine(TlaMachine):
         try:
             self._run(None, solve)
         except ModelError as error:
+            error.is_violation = False  # it has ended the search for further steps
             steps.append(Step(action, (), None, error))
         finally:
             del env[QUERY]  # it refers to `env`, and cycles are slow to free
+        if failed:
+            steps.append(Step(action, (), None, convert_error(failed[0])))
         return iter(steps)
 
     def _limit_caches(self, state: State) -> None:

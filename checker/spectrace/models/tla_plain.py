@@ -236,6 +236,8 @@ class PlainReader:
         for key in self.list_meanings(given):
             if key in keys:
                 return key
+        if type(given) is str and given in ("true", "false"):  # as JSON writes such keys
+            return self.find_key(given == "true", keys)
         order = self._evaluator.order
         for key in keys:  # in JSON, a key that is no string is written as in TLA+
             if self.matches(given, key) or (type(key) is not str and given == show(key, order)):
@@ -320,6 +322,8 @@ class PlainReader:
                 return map(frozenset, rows) if type(collection) is sets.PowerSet else rows
             case sets.RecordSet():
                 factors: dict[Value, Value] = collection.fields
+            case sets.SequenceSet() if isinstance(given, Mapping):
+                factors = dict.fromkeys(range(1, len(given) + 1), collection.base)
             case sets.Product():
                 factors = dict(enumerate(collection.factors, 1))
             case sets.FunctionSet():

@@ -27,10 +27,11 @@ from spectrace.models.tla_plain import (
 from spectrace.tla.semantics import sets
 from spectrace.tla.semantics.actions import Solver
 from spectrace.tla.semantics.closures import FAILURES, Environment, Test, locate
+from spectrace.tla.semantics.errors import AssertionFailed
 from spectrace.tla.semantics.evaluator import Evaluator
 from spectrace.tla.semantics.misses import PROGRESS, Mismatch, Miss, NearestMisses, TracedActions
 from spectrace.tla.semantics.routes import Route, is_definition, list_subactions
-from spectrace.tla.semantics.terms import Kind, Term, with_operands
+from spectrace.tla.semantics.terms import Kind, Term, walk, with_operands
 from spectrace.tla.semantics.values import FALSE, Value
 
 T = TypeVar("T")
@@ -51,6 +52,8 @@ class Query(NamedTuple):
     """Gives terms over the assigned variables, each with a pattern for its value."""
     condition: Callable[[Mapping[str, Value]], tuple[Term, Environment]] | None = None
     """Gives for the arguments a formula that must hold, and the values of its names."""
+    on_assertion: Callable[[AssertionFailed], None] | None = None
+    """If given, a failed `Assert` in a conjunct ends only the attempt that reaches it."""
 
 
 class RouteSolver(TracedActions):
@@ -98,7 +101,7 @@ class RouteSolver(TracedActions):
 
     def solve(self, env: Environment) -> Iterable[Environment]:
         """The solutions. `env` has the state, the targets and the query."""
-        given, _, condition = env[QUERY]
+        given, _, condition, _ = env[QUERY]
         if self._entry is None or condition:
             return self._search(env)
         collections, body = self._entry
@@ -133,7 +136,11 @@ class RouteSolver(TracedActions):
         return is_chosen or any(self._has_checks(part) for _, part in list_subactions(term))
 
     def _translate_step(self, term: Term) -> Test | None:
-        return None if self._has_checks(term) else super()._translate_step(term)
+        step = None if self._has_checks(term) else super()._translate_step(term)
+        return step and _catch_assertions(term, step)
+
+    def _condition(self, term: Term) -> Test:
+        return _catch_assertions(term, super()._condition(term))
 
     def _unless_complete(self, term: Term, solver: Solver) -> Solver:
         return solver if self._has_checks(term) else super()._unless_complete(term, solver)
@@ -197,6 +204,17 @@ class RouteSolver(TracedActions):
         for each in reversed(ordered):
             body = with_operands(each, [each.operands[0], body])
         return super()._solve_exists(body)
+
+    def _solve_compose(self, term: Term) -> Solver:
+        """The logged values say nothing about the state in the middle."""
+        both = super()._solve_compose(term)
+
+        def solve(env: Environment) -> Iterator[Environment]:
+            query = env[QUERY]
+            for solved in both(env | {QUERY: query._replace(list_expected=tuple)}):
+                yield solved | {QUERY: query}
+
+        return solve
 
     def _is_open(self, quantifier: Term) -> bool:
         collection = self._evaluator.read_argument(quantifier.operands[0], {})
@@ -291,6 +309,31 @@ class RouteSolver(TracedActions):
                 if type(value) is frozenset:
                     return list(map(Exactly, self._context.elements(value)))
         return None
+
+
+def _catch_assertions(term: Term, test: Test) -> Test:
+    """Makes a test false where an `Assert` fails, unless that may skip another alternative."""
+    if not _has_assertion([term]):
+        return test
+    for part in walk([term]):
+        alternatives = part.operands[:-1] if part.kind is Kind.OR else part.operands
+        if part.kind in (Kind.OR, Kind.EXISTS) and _has_assertion(alternatives):
+            return test
+
+    def guarded(env: Environment) -> bool:
+        try:
+            return test(env)
+        except AssertionFailed as error:
+            if env[QUERY].on_assertion is None:
+                raise
+            env[QUERY].on_assertion(error)
+            return False
+
+    return guarded
+
+
+def _has_assertion(terms: Iterable[Term]) -> bool:
+    return any(x.kind is Kind.BUILTIN and x.data == "TLC!Assert" for x in walk(terms))
 
 
 def _is_wide(collection: Value) -> bool:

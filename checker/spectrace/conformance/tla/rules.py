@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Hashable, Iterable, Iterator
-from itertools import chain
+from itertools import accumulate, chain
 from typing import Any
 
 from spectrace.base.arguments import suggest_name
@@ -111,19 +111,25 @@ class TlaExpressionReader(StateExpressionReader):
 class TlaRules(BindingRules):
     machine: NamedTlaMachine
 
-    def list_unread(self, fields: Iterable[str]) -> list[str]:
-        """An object that is read as a whole, as a record, has no unread parts."""
+    def _list_read_paths(self) -> set[str]:
         order = self.binding.order
         texts = [*_list_strings(self.binding.data())]
         texts += [order.clock] * (order.by == "clock") + [order.time] * (
             order.by == "time" or order.merge
         )
         code = re.sub(r"""\[["'](\w+)["']\]""", r".\1", " ".join(texts))
-        paths = set(re.findall(r"\w+(?:\.\w+)*", code))
+        return set(re.findall(r"\w+(?:\.\w+)*", code))
+
+    def list_inner_objects(self) -> set[str]:
+        return {x for path in self._list_read_paths() for x in _list_prefixes(path)[1:-1]}
+
+    def list_unread(self, fields: Iterable[str]) -> list[str]:
+        """An object that is read as a whole, as a record, has no unread parts."""
+        paths = self._list_read_paths()
         return sorted(
             field
             for field in fields
-            if field.partition(".")[0] not in paths
+            if paths.isdisjoint(_list_prefixes(field))
             and not any(f".{field}." in f".{path}." for path in paths)
         )
 
@@ -143,6 +149,10 @@ class TlaRules(BindingRules):
                 raise self.binding.error(f'`{lhs}` is a field, or {{ spec = "EXPR" }}', lhs)
             setting.value = self.phrase_reader.expr(rhs["spec"])
         return setting
+
+
+def _list_prefixes(path: str) -> list[str]:
+    return list(accumulate(path.split("."), "{}.{}".format))
 
 
 def _list_strings(toml: Any) -> Iterator[str]:

@@ -114,17 +114,17 @@ class TlaSearch(LogSearch):
         expected = []
         for comparison, want in wanted:
             if comparison.want and want is not MISSING and not comparison.reads_next:
-                meant = find_meant(comparison, want, state.get(comparison.text))
-                if meant is None:
+                if comparison.otherwise and state:
                     function = state[comparison.text]
                     want = self.machine.as_whole_or_entry(function, decoded.env[NODE], want)
-                expected.append(((meant or comparison).expr, decoded.env, want))
+                expected.append((comparison.expr, decoded.env, want))
         return expected
 
     def _note_error(self, error: ModelError) -> None:
         """An error may have hidden further steps of the action, so no rejection is certain."""
-        self.statistics.cut = error.describe()
-        self.error = self.error or self.statistics.cut
+        if not error.is_violation:
+            self.statistics.cut = error.describe()
+            self.error = self.error or self.statistics.cut
 
     def _note_order_sensitivity(self) -> None:
         """All orders are tried anyway."""

@@ -223,6 +223,10 @@ class BindingRules:
         yield from calls_in(rule.plan for rule in self.silent_rules)
         yield from calls_in(self.unlogged.plans if self.unlogged else ())
 
+    def list_inner_objects(self) -> set[str]:
+        """Objects within objects, such as `event.msg`, whose fields `list_unread` gets too."""
+        return set()
+
     def list_unread(self, fields: Iterable[str]) -> list[str]:
         """Fields of the log that the binding never mentions."""
         b = self.binding

@@ -340,6 +340,7 @@ class Validation(ABC):
     def events(self, search: LogSearch, result: LogResult) -> Iterator[tuple[LogEvent, EventRule]]:
         """The events that are not ignored."""
         nested: dict[str, set[str]] = defaultdict(set)
+        inner = search.rules.list_inner_objects()
         for e in search.order.events(self.logs):
             result.lines += len(e.lines)
             kind = search.rules.kind(e)
@@ -347,6 +348,10 @@ class Validation(ABC):
                 result.events += 1
                 for line in e.lines:
                     _collect_fields(line.data, result.fields, nested)
+                    if inner:
+                        objects = {path: _look_up(line.data, path) for path in inner}
+                        found = {path: x for path, x in objects.items() if x}
+                        _collect_fields(found, result.fields, nested)
                 yield e, kind
         if not result.lines:
             raise no_lines_error(self.logs)
@@ -368,6 +373,12 @@ def _collect_fields(data: dict[str, Any], paths: set[str], nested: dict[str, set
         if type(value) is dict and not nested[key].issuperset(value):
             nested[key].update(value)
             paths.update(f"{key}.{part}" for part in value)
+
+
+def _look_up(data: Any, path: str) -> Any:
+    for key in path.split("."):
+        data = data.get(key) if type(data) is dict else None
+    return data
 
 
 def _readable(events: Iterator[tuple[LogEvent, EventRule]]) -> Iterator[tuple[LogEvent, EventRule]]:

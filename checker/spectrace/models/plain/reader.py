@@ -342,6 +342,8 @@ class _MapConverter:
                 return REST
             if self.reader.is_strict and (number := read_whole_number(key)) is not None:
                 key = number
+        elif type(key) is str and isinstance(self.type.key, types.Bool):
+            key = {"true": True, "false": False}.get(key, key)
         return _convert_part(self.convert_key, key, ".keys()")
 
     def _add_defaults(self, given: Any, entries: dict[Value, Value]) -> None:
