@@ -2,7 +2,7 @@
 
 python benchmarks/optimisations.py raft paxos --without all lanes
 
-Times are the CPU seconds of the search alone, with one thread and fully optimised code. The searches
+Times are CPU seconds of the search alone, with one thread and fully optimised code. The searches
 take short turns, so that changes in the speed of the machine affect all alike. `--without nothing`
 shows the noise that remains.
 """
@@ -14,7 +14,6 @@ import multiprocessing
 import os
 import signal
 import time
-from contextlib import nullcontext
 from typing import Any
 from unittest.mock import patch
 
@@ -47,21 +46,16 @@ CASES: dict[str, dict[str, Any]] = {
 # what to replace in codegen/, in order to switch an optimisation off
 SWITCHES: dict[str, dict[str, object]] = {
     "nothing": {},
-    "filter_memos": {"filter_memos.reserve_tables": lambda *_: None},
     "filter_tables": {"filters.tabulate": lambda *_: None},
-    "receivers": {"receivers.UNDIVIDED_BITS": 1 << 30},
     "lanes": {
         "expressions.ExpressionEmitter._try_branch_free_quantifier": lambda *_: None,
         "filters.tabulate": lambda *_: None,
     },
-    "role_memos": {"canonical.role_memos.RoleMemo.around": lambda *_: nullcontext()},
-    "sorting": {"canonical.sorting.MAX_VECTOR_BITS": 0},
     "moves": {
         "canonical.moves.is_movable": lambda _: False,
         "canonical.symmetry.is_movable": lambda _: False,
     },
 }
-SWITCHES["filters"] = SWITCHES["filter_memos"] | SWITCHES["filter_tables"]
 SWITCHES["all"] = {name: value for switch in SWITCHES.values() for name, value in switch.items()}
 
 

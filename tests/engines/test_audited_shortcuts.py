@@ -6,7 +6,7 @@ import spectrace
 from spectrace.engines.native import compilation
 from spectrace.engines.native.codegen import compile as compiler
 from spectrace.engines.native.codegen import counting, expressions, repeats
-from spectrace.engines.native.codegen.canonical import moves, sorting
+from spectrace.engines.native.codegen.canonical import moves
 
 SPEC = """
 sort Node
@@ -40,10 +40,6 @@ def lose_moved_bits(monkeypatch):
     monkeypatch.setattr(moves.Moves, "emit", lambda *_: 0)
 
 
-def lose_sorted_slots(monkeypatch):
-    monkeypatch.setattr(sorting.SortedSlots, "write", lambda *_: None)
-
-
 def skip_every_property(monkeypatch):
     monkeypatch.setattr(compiler, "emit_touched", lambda fn, *_: fn.ret_default())
 
@@ -57,7 +53,6 @@ def skip_every_property(monkeypatch):
         ),
         (find_too_few, "forall q in subsets(up). len(q) > 2 implies exists a in q. a not in up"),
         (lose_moved_bits, "len(up) <= 3"),
-        (lose_sorted_slots, "len(up) <= 3"),
         (skip_every_property, "len(up) < 3"),
     ],
 )

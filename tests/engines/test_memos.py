@@ -5,7 +5,6 @@ Results stay the same, even with tiny memo tables.
 
 import random
 from contextlib import suppress
-from itertools import product
 
 import pytest
 import shipped
@@ -18,14 +17,7 @@ from test_filters import COMMON, discards, in_a_row, specs
 from tiers import chunks, long
 
 from spectrace.base.errors import BindError
-from spectrace.engines.native.codegen import (
-    actions,
-    compile,
-    filter_memos,
-    filter_tables,
-    memos,
-    receivers,
-)
+from spectrace.engines.native.codegen import actions, compile, memos
 from spectrace.engines.native.jit import objects
 from spectrace.engines.native.jit.machine import Effort
 from spectrace.engines.native.run import Exploration
@@ -61,8 +53,6 @@ def small_tables(tmp_path, monkeypatch):
     monkeypatch.setenv("SPECTRACE_CACHE_DIR", str(tmp_path))
     for name, value in EAGER.items():
         monkeypatch.setattr(memos, name, value)
-    monkeypatch.setattr(filter_tables, "MIN_LINES", 0)
-    monkeypatch.setattr(receivers, "UNDIVIDED_BITS", 0)
 
 
 @pytest.fixture
@@ -184,7 +174,7 @@ BITS = {
     "filling": "0",
     "capacity": " capacity 30",
 }
-SHAPES = {  # the kinds of sets in filter_memos.py; a long one has two messages in a word
+SHAPES = {  # the kinds of sets in filters.py; a long one has two messages in a word
     "bits": {**BITS, "most": 2},
     "words of bits": {**BITS, "most": 9},
     "fields": {**BY_FIELDS, "pad": "0..1000"},
@@ -192,15 +182,12 @@ SHAPES = {  # the kinds of sets in filter_memos.py; a long one has two messages 
     "elements": {**BY_ELEMENTS, "pad": "0..1000"},
     "elements, long": {**BY_ELEMENTS, "pad": "0..1000000"},
 }
-QUICK = {
-    ("words of bits", True, True),
-    ("fields, long", False, True),
-    ("elements, long", True, True),
-}
 
 
-def assert_like_unoptimised(shape, addressed):
-    """Asserts that optimised code gives the results of unoptimised code, which has no memo."""
+@pytest.mark.slow(drafts=True)
+@pytest.mark.parametrize("shape", SHAPES)
+@pytest.mark.parametrize("addressed", [True, False])
+def test_optimised_filters_give_the_results_of_unoptimised_ones(small_tables, shape, addressed):
     instance = instance_of(
         MESSAGES.format(**SHAPES[shape], to=" to a" * addressed)
         + "reachable Last: forall a: A. m[a] == 3"
@@ -220,51 +207,6 @@ def assert_like_unoptimised(shape, addressed):
         exploration.close()
         if not exploration.compiled.addresses["successors"]:
             exploration.compiled.optimise()
-
-
-@pytest.mark.slow(drafts=True)
-@pytest.mark.parametrize(
-    ("shape", "addressed", "extracts"),
-    [
-        pytest.param(*case, marks=() if case in QUICK else pytest.mark.slow)
-        for case in product(SHAPES, *[(True, False)] * 2)
-    ],
-    indirect=["extracts"],
-)
-def test_each_receiver_has_its_own_table(small_tables, shape, addressed, extracts, monkeypatch):
-    built = []
-    reserved = filter_memos.reserve_tables
-    monkeypatch.setattr(
-        filter_memos, "reserve_tables", lambda *args: built.append(reserved(*args)) or built[-1]
-    )
-    assert_like_unoptimised(shape, addressed)
-    (tables,) = built
-    by_elements = shape.startswith("elements")
-    assert (tables.log_entry_bytes > 6, len(tables.starts)) == (
-        by_elements,
-        1 if by_elements and not addressed else 3,
-    )
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize("shape", SHAPES)
-@pytest.mark.parametrize("addressed", [True, False])
-def test_a_table_for_too_few_bits_is_noticed(small_tables, shape, addressed, monkeypatch):
-    footprint = receivers.footprint
-    monkeypatch.setattr(
-        receivers,
-        "footprint",
-        lambda *a: tuple(mask & 0x5555555555555555 for mask in footprint(*a)),
-    )
-    with pytest.raises(AssertionError):
-        assert_like_unoptimised(shape, addressed)
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize("shape", SHAPES)
-def test_filters_whose_tables_do_not_fit(small_tables, shape, monkeypatch):
-    monkeypatch.setattr(filter_memos, "MAX_TABLE_BYTES", 0)
-    assert_like_unoptimised(shape, True)
 
 
 @pytest.mark.slow(drafts=True)

@@ -92,20 +92,14 @@ GROUPS: list[Values] = [
     {f"{CODE}.costs.{name}_BUDGET": 0 for name in ("EXPR", "QUORUM", "PREDICATE", "ACTION")},
     {f"{CODE}.canonical.signatures.MAX_UNROLLED": 1, f"{CODE}.canonical.signatures.MAX_PAIRS": 0},
     {f"{CODE}.canonical.signatures.MAX_TABLED_BITS": 1},
-    {
-        f"{CODE}.canonical.role_memos.MIN_BITS": 0,
-        f"{CODE}.canonical.role_memos.ROLE_TABLE_WORDS": 64,
-    },
     {f"{CODE}.counting.MIN_SUBSETS": 0},
     {f"{CODE}.canonical.moves.MAX_MOVED": 1},
-    {f"{CODE}.canonical.sorting.MAX_VECTOR_BITS": 0},
     {f"{CODE}.repeats.{name}": 0 for name in ("MIN_ITERATIONS", "MIN_WORK")}
     | {f"{CODE}.repeats.MIN_REUSE": 1, f"{CODE}.expressions.LOOK_UP_LINES": -1},
     {"engines.native.jit.background.FULL_FACTOR": -1},  # with OPTIMISED, light effort comes first
     {f"{CODE}.llvm.emit.UNROLLED_WORDS": 0},
     {f"{CODE}.domains.MAX_BUILT_SET": 1},
     {f"{CODE}.filters.STRAIGHT_LINES": 0, f"{CODE}.filters.MAX_SCALAR_SLOTS": 0},
-    {f"{CODE}.filter_tables.MIN_LINES": 0, f"{CODE}.receivers.UNDIVIDED_BITS": 0},
     {
         f"{CODE}.memos.MIN_COST": 0,
         f"{CODE}.memos.SCREEN_LINES": 0,

@@ -26,7 +26,7 @@ SYMMETRY = {
         f"{SPEC}.canonical.symmetry", "to_rank(gen, rename(from_rank(gen, i, t.key)))", "i"
     ),
     "a list of messages is not renamed": Bug(
-        f"{SPEC}.canonical.symmetry", "encode(gen, rename(element))", "encode(gen, element)"
+        f"{SPEC}.canonical.symmetry", "result, rename(element))", "result, element)"
     ),
     "all sorts are renamed like the first": Bug(
         f"{SPEC}.canonical.symmetry", "identities.offsets[sort.name] + index", "index"
@@ -58,11 +58,6 @@ SYMMETRY = {
     ),
     "masks with the same stride replace each other": Bug(
         f"{SPEC}.canonical.moves", "self.masks.get((sort, stride), 0) | mask", "mask"
-    ),
-    "roles are remembered by the first word": Bug(
-        f"{SPEC}.canonical.role_memos",
-        "i) for i in range(shape.words)]",
-        "0) for i in range(shape.words)]",
     ),
 }
 

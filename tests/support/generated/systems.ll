@@ -1,4 +1,4 @@
-; made from 33c3988e33a62a196556c0dfbc4468ce90ed08e6e0cd6b24f7ddd1efbd114057
+; made from 9c93e6864bff63e860d7b94efe1ce613675ed46c06fd16d7ec04037189b419a4
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 @memory = common global [32 x i64] zeroinitializer
 define i64 @two_phase_expand(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {

@@ -285,7 +285,7 @@ class ActionEmitter:
         """Calls the function of a filter, unless it cannot remove anything."""
         gen = self.gen
         fn = self.fn
-        name = get_filter_function(gen, s, self.options.has_memo)
+        name = get_filter_function(gen, s, is_optimised=self.options.has_memo)
         after = fn.fresh("after")
         # If the action writes the set itself, comparing it would cost as much as filtering it.
         if s in self.options.redundant_filters and s.var not in self._get_other_writes(s):
@@ -294,8 +294,7 @@ class ActionEmitter:
         if self.options.has_memo:  # many sets are empty
             length = gen.value(apply("len", ir.Read(s.value.type, s.var)), {})
             fn.continue_if(fn.is_nonzero(as_word(gen, length)), after)
-        memo = "%memo" if self.options.has_memo else "null"
-        fn.emit_void(f"call void @{name}(ptr {gen.row}, ptr {memo})")
+        fn.emit_void(f"call void @{name}(ptr {gen.row})")
         fn.label(after)
 
     def _get_other_writes(self, filter_: ir.Assign) -> set[str]:

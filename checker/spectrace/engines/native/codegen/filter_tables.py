@@ -7,23 +7,12 @@ from __future__ import annotations
 
 from spectrace.base.fast_dataclass import dataclass
 from spectrace.engines.native.codegen.expressions import ExpressionEmitter
-from spectrace.engines.native.codegen.filter_memos import memoise_union
-from spectrace.engines.native.codegen.gather import make_mask
 from spectrace.engines.native.codegen.lanes import LANES, LaneBindings, NotInLanes
 from spectrace.engines.native.codegen.llvm.emit import FunctionBuilder, Num, ones
-from spectrace.engines.native.codegen.receivers import (
-    Receivers,
-    find_divisions,
-    find_receiver_quantifier,
-    get_field_name,
-)
-from spectrace.engines.native.codegen.values.operands import element_type
 from spectrace.spec.lower.layout import WORD, Array, layout
 from spectrace.spec.lower.packing import pack
 from spectrace.spec.typed import ir, types
 from spectrace.spec.typed.traversal import binds, free_names, rewrite
-
-MIN_LINES = 30  # the least lines of code for a truth table that are worth a look-up in the memo
 
 
 @dataclass(frozen=True)
@@ -48,15 +37,16 @@ def _name_field(e: ir.SetOf, field_name: str) -> str:
     return f"{e.name} {field_name}"
 
 
-def tabulate(gen: ExpressionEmitter, e: ir.SetOf, has_memo: bool) -> TruthTable | None:
+def tabulate(gen: ExpressionEmitter, e: ir.SetOf) -> TruthTable | None:
     """The truth table of a filter; None if it would have too many rows or too much code."""
     t = e.body.type
     if not isinstance(t, types.Record) or binds(e.where, e.name):
         return None
 
     def replace_field(x: ir.Expr) -> ir.Expr:
-        field_name = get_field_name(e, x)
-        return ir.Local(x.type, _name_field(e, field_name)) if field_name else x
+        if isinstance(x, ir.Apply) and x.op == "field" and x.args[0] == e.body:
+            return ir.Local(x.type, _name_field(e, x.attr))
+        return x
 
     cond = rewrite(e.where, replace_field)
     fields: dict[str, KeyField] = {}
@@ -76,56 +66,13 @@ def tabulate(gen: ExpressionEmitter, e: ir.SetOf, has_memo: bool) -> TruthTable 
         # Other bit patterns never occur, so any value will do for them.
         bindings[name] = [by_bits.get(pattern, by_bits[0]) for pattern in patterns]
         shift += key.bits
-    mask = _compute_mask(gen, e, cond, bindings, has_memo)
-    return None if mask is None else TruthTable(list(fields.values()), mask)
-
-
-def _compute_mask(
-    gen: ExpressionEmitter, e: ir.SetOf, cond: ir.Expr, bindings: LaneBindings, has_memo: bool
-) -> Num | None:
-    """The lanes in which `cond` is true; None if it cannot be evaluated in lanes.
-
-    `cond` is the condition of `e`, with a variable of `bindings` for each field of the element.
-    """
     mark = gen.fn.mark()
     try:
         mask = gen.make_lanes(bindings).mask(cond, bindings)
     except NotInLanes:
         gen.fn.roll_back(mark)
         return None
-    if not has_memo or gen.fn.lines_since(mark) < MIN_LINES:
-        return mask
-    receivers = find_divisions(gen.state, e)[0]
-
-    def compute_masks(helper: ExpressionEmitter) -> list[Num]:
-        return _compute_receiver_masks(helper, e, cond, bindings, receivers)
-
-    memoised = memoise_union(gen, receivers, compute_masks)
-    return mask if memoised is None else memoised  # LLVM removes the code of an unused `mask`
-
-
-def _compute_receiver_masks(
-    gen: ExpressionEmitter, e: ir.SetOf, cond: ir.Expr, bindings: LaneBindings, receivers: Receivers
-) -> list[Num]:
-    """For each receiver, the lanes that it keeps."""
-    lanes = gen.make_lanes(bindings)
-    masks = []
-    if receivers.broadcast:
-        forall = find_receiver_quantifier(cond)
-        assert forall
-        for receiver in types.values(element_type(forall.domain.type)):
-            drops = lanes.mask(forall.body, lanes.bind_uniformly(bindings, forall.name, receiver))
-            masks.append(lanes.negate(drops))
-        return masks
-    kept = lanes.mask(cond, bindings)
-    if receivers.field is None:
-        return [kept]
-    assert isinstance(e.body.type, types.Record)
-    addressees = bindings[_name_field(e, receivers.field)]
-    for receiver in types.values(dict(e.body.type.fields)[receivers.field]):
-        own_lanes = make_mask(lane for lane, to in enumerate(addressees) if to == receiver)
-        masks.append(gen.fn.and_(kept, own_lanes))
-    return masks
+    return TruthTable(list(fields.values()), mask)
 
 
 def look_up_word(fn: FunctionBuilder, truth: TruthTable, slots: Num, array: Array) -> Num:

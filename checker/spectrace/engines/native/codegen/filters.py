@@ -3,8 +3,7 @@
 Actions of specs that discard messages end with such filters, so they run in nearly every
 transition. A filter runs only if the step changed a variable that it reads, and then handles a word
 of slots at a time. If its condition reads only a few fields of an element, it is evaluated for all
-their values at once (filter_tables.py); otherwise for each element. Optimised code memoises the
-results (filter_memos.py).
+their values at once (filter_tables.py); otherwise for each element.
 
 Invariant: the slots stay sorted, and those beyond the length are zero.
 """
@@ -16,13 +15,6 @@ from typing import TypeGuard
 
 from spectrace.base.fast_dataclass import dataclass
 from spectrace.engines.native.codegen.expressions import Env, ExpressionEmitter
-from spectrace.engines.native.codegen.filter_memos import (
-    FILTER_PARAMETERS,
-    ElementMemo,
-    create_helper,
-    memoise_by_element,
-    try_memoised_mask_filter,
-)
 from spectrace.engines.native.codegen.filter_tables import (
     TruthTable,
     look_up_element,
@@ -52,6 +44,7 @@ from spectrace.spec.lower.program import Program
 from spectrace.spec.typed import ir
 from spectrace.spec.typed.traversal import assigned_variables, free_names, reads
 
+FILTER_PARAMETERS = [("ptr noalias", "row")]
 STRAIGHT_LINES = 80  # the most code for a condition that is evaluated without branches
 MAX_SCALAR_SLOTS = 2  # up to this many slots per word, vector code does not pay off
 
@@ -101,8 +94,8 @@ def _stays_redundant(filter_: ir.Assign, body: tuple[ir.Stmt, ...]) -> bool:
 # code
 
 
-def get_filter_function(caller: ExpressionEmitter, s: ir.Assign, has_memo: bool) -> str:
-    """The name of the function `filter(row, memo)` for an assignment. All actions share it."""
+def get_filter_function(caller: ExpressionEmitter, s: ir.Assign, is_optimised: bool) -> str:
+    """The name of the function `filter(row)` for an assignment. All actions share it."""
     module = caller.module
     if s in module.linked_filters:
         return module.linked_filters[s]
@@ -110,24 +103,22 @@ def get_filter_function(caller: ExpressionEmitter, s: ir.Assign, has_memo: bool)
         name = f"filter{len(module.filters)}"
         fn = FunctionBuilder(name, FILTER_PARAMETERS, "void", "nounwind", "internal")
         module.filters[s] = fn
-        emit_filter(ExpressionEmitter(fn, module, caller.state, caller.costs), s, has_memo)
+        emit_filter(ExpressionEmitter(fn, module, caller.state, caller.costs), s, is_optimised)
     return module.filters[s].name
 
 
-def emit_filter(gen: ExpressionEmitter, s: ir.Assign, has_memo: bool) -> None:
+def emit_filter(gen: ExpressionEmitter, s: ir.Assign, is_optimised: bool) -> None:
     gen.row = "%row"
     assert isinstance(s.value, ir.SetOf)
     target = Val(s.value.type, mem=locate_variable(gen.state, s.var, "%row").mem)
     if is_mask(s.value.type):
-        _filter_mask(gen, s.value, target, has_memo)
+        _filter_mask(gen, s.value, target)
     else:
-        _filter_slots(gen, s.value, target, has_memo)
+        _filter_slots(gen, s.value, target, is_optimised)
     gen.fn.ret("void")
 
 
-def _filter_mask(gen: ExpressionEmitter, e: ir.SetOf, target: Val, has_memo: bool) -> None:
-    if has_memo and try_memoised_mask_filter(gen, e, target):
-        return
+def _filter_mask(gen: ExpressionEmitter, e: ir.SetOf, target: Val) -> None:
     if not layout(e.type).wide:
         store(gen, target.location, gen.value(e, {}))
         return
@@ -139,18 +130,17 @@ def _filter_mask(gen: ExpressionEmitter, e: ir.SetOf, target: Val, has_memo: boo
         set_bit(gen, target, i, on=False)
 
 
-def _filter_slots(gen: ExpressionEmitter, e: ir.SetOf, target: Val, has_memo: bool) -> None:
+def _filter_slots(gen: ExpressionEmitter, e: ir.SetOf, target: Val, is_optimised: bool) -> None:
     shape = layout(e.type)
     array = shape.array
     assert array
     if not (array.per and array.bits):
         _filter_slot_by_slot(gen, e, target)
         return
-    truth = tabulate(gen, e, has_memo)
-    memo = memoise_by_element(gen, e, array) if has_memo and not truth else None
-    has_fast_look_up = memo is not None or (truth is not None and array.per > MAX_SCALAR_SLOTS)
-    is_loop_free = has_memo and gen.module.use_bmi2 and has_fast_look_up
-    word_filter = _WordFilter(e, array, truth, memo, is_loop_free)
+    truth = tabulate(gen, e)
+    has_fast_look_up = truth is not None and array.per > MAX_SCALAR_SLOTS
+    is_loop_free = is_optimised and gen.module.use_bmi2 and has_fast_look_up
+    word_filter = _WordFilter(e, array, truth, is_loop_free)
     if not shape.wide:
         slots = gen.fn.lshr(as_word(gen, target), array.slot.shift)
         slots, length = word_filter.apply(gen, slots, get_length(gen, target))
@@ -164,31 +154,25 @@ def _filter_slots(gen: ExpressionEmitter, e: ir.SetOf, target: Val, has_memo: bo
 
 @dataclass(frozen=True)
 class _WordFilter:
-    """Filters a word of slots: by a truth table, by memoised verdicts, or by its condition."""
+    """Filters a word of slots: by a truth table, or by its condition."""
 
     e: ir.SetOf
     array: Array
     truth: TruthTable | None
-    memo: ElementMemo | None
     is_loop_free: bool  # all slots are handled at once, by BMI2
 
     def apply(self, gen: ExpressionEmitter, slots: Num, count: Num) -> tuple[Num, Num]:
         """Filters the first `count` slots. Returns those that stay, compacted, and their number."""
         fn = gen.fn
-        kept = self.memo.find_kept(gen, slots, count) if self.memo else None
         if not self.is_loop_free:
-            return self._apply_in_loop(gen, slots, count, kept)
-        if kept is None:
-            assert self.truth
-            verdicts = look_up_word(fn, self.truth, slots, self.array)
-            verdicts = fn.and_(verdicts, fn.lshr(-1, fn.sub(WORD, count)))
-            kept = fn.pdep(verdicts, lowest_bits(self.array))
+            return self._apply_in_loop(gen, slots, count)
+        assert self.truth
+        verdicts = look_up_word(fn, self.truth, slots, self.array)
+        verdicts = fn.and_(verdicts, fn.lshr(-1, fn.sub(WORD, count)))
+        kept = fn.pdep(verdicts, lowest_bits(self.array))
         return fn.pext(slots, fn.mul(kept, ones(self.array.bits))), fn.popcount(kept)
 
-    def _apply_in_loop(
-        self, gen: ExpressionEmitter, slots: Num, count: Num, kept: Num | None
-    ) -> tuple[Num, Num]:
-        """`apply` with a loop. `kept` has the lowest bit of each slot that stays, if known."""
+    def _apply_in_loop(self, gen: ExpressionEmitter, slots: Num, count: Num) -> tuple[Num, Num]:
         fn = gen.fn
         bits = self.array.bits
         result = fn.variable(0)
@@ -197,9 +181,7 @@ class _WordFilter:
             shift = fn.mul(i, bits)
             raw = fn.bit_field(slots, shift, bits)
             env = {self.e.name: decode(gen, raw, self.array.elem)}
-            if kept is not None:
-                stays = fn.bit_field(kept, shift, 1)
-            elif self.truth:
+            if self.truth:
                 stays = look_up_element(fn, self.truth, raw)
             else:
                 stays = self._evaluate_or_skip(gen, env, more)
@@ -229,7 +211,11 @@ def _filter_first_word_inline(
     length = get_length(gen, target)
     truth = word_filter.truth
 
-    helper = create_helper(gen, "long", "void", "mask")
+    params = [*FILTER_PARAMETERS, ("i64", "mask")]
+    long = FunctionBuilder(f"{fn.name}_long", params, "void", "nounwind noinline", "internal")
+    gen.module.helpers["long", fn.name] = long
+    helper = ExpressionEmitter(long, gen.module, gen.state, gen.costs)
+    helper.row = "%row"
     truth_in_helper = replace(truth, mask="%mask") if truth else None
     _filter_word_by_word(helper, target, replace(word_filter, truth=truth_in_helper))
     helper.fn.ret("void")
@@ -242,7 +228,7 @@ def _filter_first_word_inline(
     fn.jump(done)
     fn.label(several)
     mask = format_num(truth.mask if truth else 0)
-    fn.emit_void(f"call void @{helper.fn.name}(ptr %row, ptr %memo, i64 {mask})")
+    fn.emit_void(f"call void @{helper.fn.name}(ptr %row, i64 {mask})")
     fn.label(done)
 
 

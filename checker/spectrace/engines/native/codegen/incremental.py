@@ -21,8 +21,7 @@ from spectrace.engines.native.codegen.compile import ACTION, CHECK, CHECK_STEP, 
 from spectrace.engines.native.codegen.costs import PREDICATE_BUDGET, CostModel
 from spectrace.engines.native.codegen.events import SiteNumbers
 from spectrace.engines.native.codegen.expressions import ExpressionEmitter
-from spectrace.engines.native.codegen.filter_memos import FILTER_PARAMETERS
-from spectrace.engines.native.codegen.filters import emit_filter, is_filter
+from spectrace.engines.native.codegen.filters import FILTER_PARAMETERS, emit_filter, is_filter
 from spectrace.engines.native.codegen.llvm.emit import FunctionBuilder
 from spectrace.engines.native.codegen.llvm.module import ModuleBuilder
 from spectrace.engines.native.codegen.llvm.shortcuts import Shortcuts
@@ -157,7 +156,7 @@ class IncrementalCompiler(ProgramCompiler):
 
     def _provide_filter(self, statement: ir.Assign) -> None:
         if id(statement) not in self._filters:
-            emit = partial(emit_filter, s=statement, has_memo=False)
+            emit = partial(emit_filter, s=statement, is_optimised=False)
             name = self._provide(("filter", statement), FILTER_PARAMETERS, "void", emit)
             self._filters[id(statement)] = self._new_module.linked_filters[statement] = name
 

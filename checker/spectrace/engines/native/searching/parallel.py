@@ -51,7 +51,7 @@ class Rounds:
     def take_workers(self, kernel: Kernel, threads: int) -> list[Worker]:
         """So many workers, which are made if need be."""
         while len(self.workers) < threads:
-            worker = Worker(kernel, self.store.halt, self.store)
+            worker = Worker(kernel, self.store.halt)
             worker.recent[:] = self.store.recent  # stored rows only
             self.workers.append(worker)
         return self.workers[:threads]

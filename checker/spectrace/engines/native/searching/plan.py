@@ -41,12 +41,11 @@ class CanonicalPlan:
         sizes |= dict.fromkeys((f.CHOSEN, f.FIRST, f.LAST, f.NEXT), depths)
         sizes |= {
             f.OFFSETS: len(sorts) + 1,
-            f.SIGNATURES: n + 1,
+            f.SIGNATURES: n,
             f.IMAGE: words,
             f.LEAF_IMAGE: f.LEAVES * words,
             f.LEAF_PERM: f.LEAVES * n,
             f.REDUCED: 2 * words + LIST_MASK_WORDS,
-            f.ROLE_MEMO: f.ROLE_TABLES * f.ROLE_TABLE_WORDS,
         }
         ends = np.cumsum([f.FIELDS, *sizes.values()])
         # memory that is never touched costs nothing

@@ -23,7 +23,6 @@ FIRST_BYTES = 1 << 20  # upper limit on the initial size of that buffer
 BATCH_BYTES = 1 << 14  # upper limit on a batch, which should stay in the L1 cache
 # upper limit on the cache of recent successors, which should stay in the CPU cache
 RECENT_BYTES = 1 << 17
-MEMO_FILTERS = 2  # the word of a memo that has the address of the tables for filters
 INDICES = {name.lower(): index for index, name in enumerate(k.FIELDS)}
 
 
@@ -90,13 +89,9 @@ def recent_rows(words: int) -> int:
 
 
 class Worker:
-    """What one thread needs to expand states. `p`: the fields that describe it to the kernels.
+    """What one thread needs to expand states. `p`: the fields that describe it to the kernels."""
 
-    first: the worker whose tables for filters this one shares. It must get new functions first.
-    """
-
-    def __init__(self, kernel: Kernel, halt: Cells | None, first: Worker | None = None) -> None:
-        self._first = first
+    def __init__(self, kernel: Kernel, halt: Cells | None) -> None:
         self.words = kernel.words
         self.p = allocate_private(len(k.FIELDS))
         self.stats = allocate_private(max(1, kernel.actions))
@@ -157,10 +152,7 @@ class Worker:
         self._reset_memo()
 
     def _reset_memo(self) -> None:
-        size = k.FILTER_MEMO_BYTES
-        self._filters: Region = self._first._filters if self._first else Region(size, size)
         self.memo = Region(8 * k.MEMO_WORDS, 8 * k.MEMO_WORDS)
-        self.memo.view(np.int64, k.MEMO_WORDS)[MEMO_FILTERS] = self._filters.address
         self.put(MEMO=self.memo.address)
         if self._prepare_memo:
             self._prepare_memo(self)

@@ -16,7 +16,6 @@ from itertools import combinations
 from math import comb
 
 from spectrace.engines.native.codegen.canonical.moves import has_identities
-from spectrace.engines.native.codegen.canonical.role_memos import RoleMemo
 from spectrace.engines.native.codegen.canonical.symmetry import Identities, mask_of_parts
 from spectrace.engines.native.codegen.llvm.emit import Bit, FunctionBuilder, Num, ones
 from spectrace.engines.native.codegen.llvm.module import Emitter
@@ -54,7 +53,6 @@ MAX_PAIRS = 32  # the most pairs of identities for which the early return is wor
 def emit_refine(gen: Emitter, state: StateLayout, identities: Identities) -> None:
     """Emits the body of `refine(src, colours, sig)`."""
     hasher = _RoleHasher(gen, identities)
-    memo = RoleMemo(gen, identities)
     variables = [locate_variable(state, name, "%src") for name in state.types]
     variables = [variable for variable in variables if has_identities(variable.type)]
     variables.sort(key=lambda variable: layout(variable.type).bits)
@@ -64,8 +62,7 @@ def emit_refine(gen: Emitter, state: StateLayout, identities: Identities) -> Non
     for i, variable in enumerate(variables):
         if returns_early and (i == 0 or layout(variable.type).bits > 2 * MAX_UNROLLED):
             _return_if_all_differ(gen.fn, identities)
-        with memo.around(variable):
-            hasher.add_roles(variable, _derive_salt(0, i), True, _derive_salt(1, i))
+        hasher.add_roles(variable, _derive_salt(0, i), True, _derive_salt(1, i))
 
 
 def _return_if_all_differ(fn: FunctionBuilder, identities: Identities) -> None:

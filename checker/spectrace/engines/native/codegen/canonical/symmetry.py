@@ -14,7 +14,6 @@ from itertools import accumulate
 from math import prod
 
 from spectrace.engines.native.codegen.canonical.moves import Moves, has_identities, is_movable
-from spectrace.engines.native.codegen.canonical.sorting import SortedSlots, fits_vector
 from spectrace.engines.native.codegen.llvm.emit import Num, ones
 from spectrace.engines.native.codegen.llvm.module import Emitter
 from spectrace.engines.native.codegen.values.comparisons import select_value
@@ -115,13 +114,6 @@ def _rename(gen: Emitter, identities: Identities, value: Val) -> Val:
             with fn.loop(length) as (i, _, _):
                 set_element(gen, result, i, rename(get_element(gen, value, i)))
             set_length(gen, result, length)
-        case _ if fits_vector(t):
-            length = get_length(gen, value)
-            with fn.only_if(fn.is_nonzero(length)):
-                slots = SortedSlots(gen, t)
-                with each_element(gen, value) as (element, _):
-                    slots.insert(encode(gen, rename(element)))
-                slots.write(result, length)
         case _:
             with each_element(gen, value) as (element, _):
                 insert_element(gen, result, rename(element))

@@ -38,7 +38,6 @@ class ModuleBuilder:
     iterations: IterationBounds = field(default_factory=IterationBounds)
     polls_halt: bool = False  # some loop reads the global flag `halt`
     memo_tables: int = 0  # tables for guards that are allocated in the memo
-    filter_bytes: int = 0  # bytes of the memo that are allocated to filters
 
     def add_constant(self, words: list[int]) -> str:
         """Returns the address of a global array with these words."""

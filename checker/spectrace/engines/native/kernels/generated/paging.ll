@@ -1,4 +1,4 @@
-; made from 66b86b2819ff514df219ea9319f99d4e1eb0f7c52a27364aecb46cb26bb338ff
+; made from d8c20e1018a799bd91e244ac4536030b5bb47cc574d3243273725136d65356e1
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2) nounwind {
   %4 = and i64 %2, -65536

@@ -312,9 +312,7 @@ def colour_root(plan, row):
         colour = mix_bits(np.uint64(s + 1))
         for e in range(load(load(plan, f.OFFSETS), s), load(load(plan, f.OFFSETS), s + 1)):
             put(colours, e, colour)
-    store(load(plan, f.SIGNATURES), load(plan, f.ELEMENTS), load(plan, f.ROLE_MEMO))
     recolour(plan, row, colours)
-    store(load(plan, f.SIGNATURES), load(plan, f.ELEMENTS), 0)
 
 
 @njit(**INLINED)

@@ -16,8 +16,7 @@ TABLES = next(_index)  # the address of the tables for FORGET
 
 # From here on, each field is the address of an array.
 OFFSETS = next(_index)  # the number of each sort's first element, and finally ELEMENTS
-# The output of REFINE, which adds to it; 0 between its calls. One more word follows: ROLE_MEMO in
-# the first round, whose colours are the same for all states, and 0 in the others.
+# The output of REFINE, which adds to it; 0 between its calls.
 SIGNATURES = next(_index)
 PERM = next(_index)  # a permutation: the new number of each element within its sort
 INVERSE = next(_index)  # scratch for the inverse of a permutation
@@ -38,9 +37,6 @@ LAST = next(_index)  # its end
 NEXT = next(_index)  # the position in it to try next
 
 REDUCED = next(_index)  # the output of FORGET
-ROLE_MEMO = next(_index)  # the tables of ../../codegen/canonical/role_memos.py
 FIELDS = next(_index)  # the number of fields
 
-ROLE_TABLES = 32
-ROLE_TABLE_WORDS = 1 << 13
 LEAVES = 2  # stored leaves of the search tree: the first, to find automorphisms, and the least

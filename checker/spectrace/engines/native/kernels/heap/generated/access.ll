@@ -1,4 +1,4 @@
-; made from 21550a93d00a63b52f669074a866240788bb667367fc5815b50e79229c0b1787
+; made from 3fa0aeb8df96e08502d77ba8f7dc1f52b6340bbc4b2ab0541cac33879c79f1f4
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @truth(i64 %0, i64 %1) nounwind {
   %3 = and i64 %1, -257

@@ -1,4 +1,4 @@
-; made from f75554d1ca23cc175d364904bb4c570779258a542a67d065c2fc02d80c6aabf9
+; made from 8223badf2d97e4752ba0165daf0f00315509780791f25a0c68caecd186877d8c
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8

@@ -1,4 +1,4 @@
-; made from 91b2a0de4a3218cf2fbc79006a32f64cc057b7e160088a3c7e4b9ec60e38377d
+; made from e2060b8dbc084a3979b9f13fd6e91f0d4539d4088e78a2acf8bad9444358b658
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define noundef i64 @index_entries(i64 %0, i64 %1) nounwind {
   %3 = add i64 %0, 64

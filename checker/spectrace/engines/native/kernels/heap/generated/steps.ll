@@ -1,4 +1,4 @@
-; made from 31e32faeb3470a10f7995a6d731f40ecccbe63b3fa5616081395b53c6bb60dc7
+; made from 27de1cb48cea81243f71a7cc7f3ba9f0dc11fb4baaacae3cd29fb5bc0405d45e
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 declare ptr @llvm.frameaddress.p0(i32 immarg)
 define i64 @run(i64 %0, i64 %1) nounwind {

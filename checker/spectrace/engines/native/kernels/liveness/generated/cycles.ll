@@ -1,4 +1,4 @@
-; made from c2a7b103770816d3d2190baf60f962171c20bd980f1bafec0d744d22c4ca4e39
+; made from 060dab54f44bf541988d98e72f39377a32914b847698770842c2c47fd3533837
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr %0) nounwind {
   %2 = icmp eq ptr %0, null

@@ -1,4 +1,4 @@
-; made from 3eb44db02579cfd2e97a1aff8a6f31d417680b3b41d9d50288d39aa5c15b2b8d
+; made from c99fc9768f778a7ee586f7308fa4333b2edeac79ce08a00364d6f43aa13852dc
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = add i64 %1, 8
@@ -897,7 +897,7 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2) nounwind {
   br i1 %39, label %40, label %52
 40:
   %41 = icmp slt i64 %16, 1
-  br i1 %41, label %781, label %42
+  br i1 %41, label %768, label %42
 42:
   %43 = phi i64 [ %44, %42 ], [ 0, %40 ]
   %44 = add nuw nsw i64 %43, 1
@@ -909,7 +909,7 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2) nounwind {
   %50 = inttoptr i64 %49 to ptr
   store i64 %48, ptr %50, align 8
   %51 = icmp eq i64 %16, %44
-  br i1 %51, label %781, label %42
+  br i1 %51, label %768, label %42
 52:
   %53 = add i64 %2, 16
   %54 = inttoptr i64 %53 to ptr
@@ -923,7 +923,7 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2) nounwind {
   %61 = icmp slt i64 %55, 1
   %62 = add i64 %2, 136
   %63 = inttoptr i64 %62 to ptr
-  br i1 %61, label %66, label %681
+  br i1 %61, label %66, label %660
 64:
   %65 = load i64, ptr %57, align 8
   br label %66
@@ -938,7 +938,7 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2) nounwind {
   %74 = load i64, ptr %63, align 8
   store i64 0, ptr %14, align 8
   call fastcc void @0(ptr %14, i64 %2, i64 %73, i64 %74)
-  br label %608
+  br label %587
 75:
   %76 = add i64 %2, 128
   %77 = inttoptr i64 %76 to ptr
@@ -949,10 +949,10 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2) nounwind {
 81:
   %82 = add i64 %2, 64
   %83 = inttoptr i64 %82 to ptr
-  br label %128
+  br label %120
 84:
-  %85 = icmp eq i64 %38, %130
-  br i1 %85, label %86, label %128
+  %85 = icmp eq i64 %38, %122
+  br i1 %85, label %86, label %120
 86:
   %87 = load i64, ptr %54, align 8
   br label %88
@@ -961,838 +961,823 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2) nounwind {
   %90 = add i64 %2, 72
   %91 = inttoptr i64 %90 to ptr
   %92 = load i64, ptr %91, align 8
-  %93 = add i64 %2, 192
+  %93 = add i64 %2, 24
   %94 = inttoptr i64 %93 to ptr
   %95 = load i64, ptr %94, align 8
-  %96 = shl i64 %89, 3
-  %97 = add i64 %96, %92
-  %98 = inttoptr i64 %97 to ptr
-  store i64 %95, ptr %98, align 8
-  %99 = load i64, ptr %54, align 8
-  %100 = load i64, ptr %91, align 8
-  %101 = add i64 %2, 24
-  %102 = inttoptr i64 %101 to ptr
-  %103 = load i64, ptr %102, align 8
+  %96 = inttoptr i64 %95 to ptr
+  %97 = tail call i64 %96(i64 %35, i64 %78, i64 %92)
+  %98 = icmp slt i64 %89, 1
+  br i1 %98, label %668, label %99
+99:
+  %100 = phi i64 [ %101, %99 ], [ 0, %88 ]
+  %101 = add nuw nsw i64 %100, 1
+  %102 = shl i64 %100, 3
+  %103 = add i64 %102, %78
   %104 = inttoptr i64 %103 to ptr
-  %105 = tail call i64 %104(i64 %35, i64 %78, i64 %100)
-  %106 = icmp slt i64 %99, 1
-  br i1 %106, label %159, label %107
-107:
-  %108 = phi i64 [ %109, %107 ], [ 0, %88 ]
-  %109 = add nuw nsw i64 %108, 1
-  %110 = shl i64 %108, 3
-  %111 = add i64 %110, %78
-  %112 = inttoptr i64 %111 to ptr
-  %113 = load i64, ptr %112, align 8
-  %114 = mul i64 %113, -7046029254386353131
-  %115 = add i64 %110, %100
-  %116 = inttoptr i64 %115 to ptr
-  %117 = load i64, ptr %116, align 8
-  %118 = add i64 %114, %117
-  %119 = lshr i64 %118, 32
-  %120 = xor i64 %119, %118
-  %121 = mul i64 %120, -2960836687051489901
-  %122 = lshr i64 %121, 32
-  %123 = xor i64 %122, %121
-  %124 = mul i64 %123, -2960836687051489901
-  %125 = lshr i64 %124, 32
-  %126 = xor i64 %125, %124
-  store i64 %126, ptr %112, align 8
-  store i64 0, ptr %116, align 8
-  %127 = icmp eq i64 %99, %109
-  br i1 %127, label %159, label %107
-128:
-  %129 = phi i64 [ 0, %81 ], [ %130, %84 ]
-  %130 = add nuw nsw i64 %129, 1
-  %131 = lshr i64 %130, 32
-  %132 = xor i64 %131, %130
-  %133 = mul i64 %132, -2960836687051489901
-  %134 = lshr i64 %133, 32
-  %135 = xor i64 %134, %133
-  %136 = mul i64 %135, -2960836687051489901
-  %137 = lshr i64 %136, 32
-  %138 = xor i64 %137, %136
-  %139 = load i64, ptr %83, align 8
-  %140 = shl i64 %129, 3
-  %141 = add i64 %139, %140
-  %142 = inttoptr i64 %141 to ptr
-  %143 = load i64, ptr %142, align 8
-  %144 = shl i64 %130, 3
-  %145 = add i64 %144, %139
-  %146 = inttoptr i64 %145 to ptr
-  %147 = load i64, ptr %146, align 8
-  %148 = sub i64 %147, %143
-  %149 = icmp slt i64 %148, 1
-  br i1 %149, label %84, label %150
-150:
-  %151 = phi i64 [ %153, %150 ], [ %148, %128 ]
-  %152 = phi i64 [ %154, %150 ], [ %143, %128 ]
-  %153 = add nsw i64 %151, -1
-  %154 = add i64 %152, 1
-  %155 = shl i64 %152, 3
-  %156 = add i64 %155, %78
-  %157 = inttoptr i64 %156 to ptr
-  store i64 %138, ptr %157, align 8
-  %158 = icmp samesign ugt i64 %151, 1
-  br i1 %158, label %150, label %84
-159:
-  %160 = load i64, ptr %91, align 8
-  %161 = load i64, ptr %54, align 8
-  %162 = shl i64 %161, 3
-  %163 = add i64 %162, %160
-  %164 = inttoptr i64 %163 to ptr
-  store i64 0, ptr %164, align 8
-  %165 = load i64, ptr %54, align 8
-  %166 = icmp sgt i64 %165, 12
-  %167 = load i64, ptr %77, align 8
-  br i1 %166, label %168, label %689
-168:
-  %169 = add i64 %2, 136
-  %170 = inttoptr i64 %169 to ptr
-  %171 = load i64, ptr %170, align 8
-  br label %179
-172:
-  %173 = load i64, ptr %77, align 8
-  %174 = load i64, ptr %54, align 8
-  %175 = add i64 %2, 136
-  %176 = inttoptr i64 %175 to ptr
-  %177 = load i64, ptr %176, align 8
-  %178 = icmp slt i64 %174, 1
-  br i1 %178, label %184, label %179
-179:
-  %180 = phi i64 [ %171, %168 ], [ %177, %172 ]
-  %181 = phi ptr [ %170, %168 ], [ %176, %172 ]
-  %182 = phi i64 [ %167, %168 ], [ %173, %172 ]
-  %183 = phi i64 [ %165, %168 ], [ %174, %172 ]
-  br label %227
-184:
-  %185 = phi i64 [ %177, %172 ], [ %180, %227 ]
-  %186 = phi ptr [ %176, %172 ], [ %181, %227 ]
-  %187 = phi i64 [ %173, %172 ], [ %182, %227 ]
+  %105 = load i64, ptr %104, align 8
+  %106 = mul i64 %105, -7046029254386353131
+  %107 = add i64 %102, %92
+  %108 = inttoptr i64 %107 to ptr
+  %109 = load i64, ptr %108, align 8
+  %110 = add i64 %106, %109
+  %111 = lshr i64 %110, 32
+  %112 = xor i64 %111, %110
+  %113 = mul i64 %112, -2960836687051489901
+  %114 = lshr i64 %113, 32
+  %115 = xor i64 %114, %113
+  %116 = mul i64 %115, -2960836687051489901
+  %117 = lshr i64 %116, 32
+  %118 = xor i64 %117, %116
+  store i64 %118, ptr %104, align 8
+  store i64 0, ptr %108, align 8
+  %119 = icmp eq i64 %89, %101
+  br i1 %119, label %668, label %99
+120:
+  %121 = phi i64 [ 0, %81 ], [ %122, %84 ]
+  %122 = add nuw nsw i64 %121, 1
+  %123 = lshr i64 %122, 32
+  %124 = xor i64 %123, %122
+  %125 = mul i64 %124, -2960836687051489901
+  %126 = lshr i64 %125, 32
+  %127 = xor i64 %126, %125
+  %128 = mul i64 %127, -2960836687051489901
+  %129 = lshr i64 %128, 32
+  %130 = xor i64 %129, %128
+  %131 = load i64, ptr %83, align 8
+  %132 = shl i64 %121, 3
+  %133 = add i64 %131, %132
+  %134 = inttoptr i64 %133 to ptr
+  %135 = load i64, ptr %134, align 8
+  %136 = shl i64 %122, 3
+  %137 = add i64 %136, %131
+  %138 = inttoptr i64 %137 to ptr
+  %139 = load i64, ptr %138, align 8
+  %140 = sub i64 %139, %135
+  %141 = icmp slt i64 %140, 1
+  br i1 %141, label %84, label %142
+142:
+  %143 = phi i64 [ %145, %142 ], [ %140, %120 ]
+  %144 = phi i64 [ %146, %142 ], [ %135, %120 ]
+  %145 = add nsw i64 %143, -1
+  %146 = add i64 %144, 1
+  %147 = shl i64 %144, 3
+  %148 = add i64 %147, %78
+  %149 = inttoptr i64 %148 to ptr
+  store i64 %130, ptr %149, align 8
+  %150 = icmp samesign ugt i64 %143, 1
+  br i1 %150, label %142, label %84
+151:
+  %152 = load i64, ptr %77, align 8
+  %153 = load i64, ptr %54, align 8
+  %154 = add i64 %2, 136
+  %155 = inttoptr i64 %154 to ptr
+  %156 = load i64, ptr %155, align 8
+  %157 = icmp slt i64 %153, 1
+  br i1 %157, label %163, label %158
+158:
+  %159 = phi i64 [ %675, %672 ], [ %156, %151 ]
+  %160 = phi ptr [ %674, %672 ], [ %155, %151 ]
+  %161 = phi i64 [ %671, %672 ], [ %152, %151 ]
+  %162 = phi i64 [ %669, %672 ], [ %153, %151 ]
+  br label %206
+163:
+  %164 = phi i64 [ %156, %151 ], [ %159, %206 ]
+  %165 = phi ptr [ %155, %151 ], [ %160, %206 ]
+  %166 = phi i64 [ %152, %151 ], [ %161, %206 ]
   store i64 0, ptr %13, align 8
-  call fastcc void @0(ptr %13, i64 %2, i64 %187, i64 %185)
-  %188 = load i64, ptr %13, align 8
-  %189 = load i64, ptr %54, align 8
-  %190 = icmp slt i64 %188, %189
-  br i1 %190, label %193, label %234
-191:
-  %192 = load i64, ptr %54, align 8
-  br label %193
-193:
-  %194 = phi i64 [ %192, %191 ], [ %189, %184 ]
-  %195 = phi i64 [ %225, %191 ], [ %188, %184 ]
-  %196 = load i64, ptr %91, align 8
-  %197 = load i64, ptr %102, align 8
-  %198 = inttoptr i64 %197 to ptr
-  %199 = tail call i64 %198(i64 %35, i64 %187, i64 %196)
-  %200 = icmp slt i64 %194, 1
-  br i1 %200, label %224, label %201
+  call fastcc void @0(ptr %13, i64 %2, i64 %166, i64 %164)
+  %167 = load i64, ptr %13, align 8
+  %168 = load i64, ptr %54, align 8
+  %169 = icmp slt i64 %167, %168
+  br i1 %169, label %172, label %213
+170:
+  %171 = load i64, ptr %54, align 8
+  br label %172
+172:
+  %173 = phi i64 [ %171, %170 ], [ %168, %163 ]
+  %174 = phi i64 [ %204, %170 ], [ %167, %163 ]
+  %175 = load i64, ptr %91, align 8
+  %176 = load i64, ptr %94, align 8
+  %177 = inttoptr i64 %176 to ptr
+  %178 = tail call i64 %177(i64 %35, i64 %166, i64 %175)
+  %179 = icmp slt i64 %173, 1
+  br i1 %179, label %203, label %180
+180:
+  %181 = phi i64 [ %182, %180 ], [ 0, %172 ]
+  %182 = add nuw nsw i64 %181, 1
+  %183 = shl i64 %181, 3
+  %184 = add i64 %183, %166
+  %185 = inttoptr i64 %184 to ptr
+  %186 = load i64, ptr %185, align 8
+  %187 = mul i64 %186, -7046029254386353131
+  %188 = add i64 %183, %175
+  %189 = inttoptr i64 %188 to ptr
+  %190 = load i64, ptr %189, align 8
+  %191 = add i64 %187, %190
+  %192 = lshr i64 %191, 32
+  %193 = xor i64 %192, %191
+  %194 = mul i64 %193, -2960836687051489901
+  %195 = lshr i64 %194, 32
+  %196 = xor i64 %195, %194
+  %197 = mul i64 %196, -2960836687051489901
+  %198 = lshr i64 %197, 32
+  %199 = xor i64 %198, %197
+  store i64 %199, ptr %185, align 8
+  store i64 0, ptr %189, align 8
+  %200 = icmp eq i64 %173, %182
+  br i1 %200, label %203, label %180
 201:
-  %202 = phi i64 [ %203, %201 ], [ 0, %193 ]
-  %203 = add nuw nsw i64 %202, 1
-  %204 = shl i64 %202, 3
-  %205 = add i64 %204, %187
-  %206 = inttoptr i64 %205 to ptr
-  %207 = load i64, ptr %206, align 8
-  %208 = mul i64 %207, -7046029254386353131
-  %209 = add i64 %204, %196
-  %210 = inttoptr i64 %209 to ptr
-  %211 = load i64, ptr %210, align 8
-  %212 = add i64 %208, %211
-  %213 = lshr i64 %212, 32
-  %214 = xor i64 %213, %212
-  %215 = mul i64 %214, -2960836687051489901
-  %216 = lshr i64 %215, 32
-  %217 = xor i64 %216, %215
-  %218 = mul i64 %217, -2960836687051489901
-  %219 = lshr i64 %218, 32
-  %220 = xor i64 %219, %218
-  store i64 %220, ptr %206, align 8
-  store i64 0, ptr %210, align 8
-  %221 = icmp eq i64 %194, %203
-  br i1 %221, label %224, label %201
-222:
-  %223 = icmp slt i64 %225, %189
-  br i1 %223, label %191, label %234
-224:
+  %202 = icmp slt i64 %204, %168
+  br i1 %202, label %170, label %213
+203:
   store i64 0, ptr %12, align 8
-  call fastcc void @0(ptr %12, i64 %2, i64 %187, i64 %185)
-  %225 = load i64, ptr %12, align 8
-  %226 = icmp sgt i64 %225, %195
-  br i1 %226, label %222, label %234
-227:
-  %228 = phi i64 [ %229, %227 ], [ 0, %179 ]
-  %229 = add nuw nsw i64 %228, 1
-  %230 = shl i64 %228, 3
-  %231 = add i64 %230, %180
-  %232 = inttoptr i64 %231 to ptr
-  store i64 %228, ptr %232, align 8
-  %233 = icmp eq i64 %183, %229
-  br i1 %233, label %184, label %227
-234:
-  %235 = phi i64 [ %188, %184 ], [ %225, %222 ], [ %195, %224 ]
-  %236 = icmp slt i64 %235, %55
-  br i1 %236, label %237, label %608
-237:
+  call fastcc void @0(ptr %12, i64 %2, i64 %166, i64 %164)
+  %204 = load i64, ptr %12, align 8
+  %205 = icmp sgt i64 %204, %174
+  br i1 %205, label %201, label %213
+206:
+  %207 = phi i64 [ %208, %206 ], [ 0, %158 ]
+  %208 = add nuw nsw i64 %207, 1
+  %209 = shl i64 %207, 3
+  %210 = add i64 %209, %159
+  %211 = inttoptr i64 %210 to ptr
+  store i64 %207, ptr %211, align 8
+  %212 = icmp eq i64 %162, %208
+  br i1 %212, label %163, label %206
+213:
+  %214 = phi i64 [ %167, %163 ], [ %204, %201 ], [ %174, %203 ]
+  %215 = icmp slt i64 %214, %55
+  br i1 %215, label %216, label %587
+216:
   store i64 0, ptr %9, align 8
   store i8 0, ptr %10, align 1
   store i64 0, ptr %11, align 8
-  %238 = add i64 %2, 104
-  %239 = inttoptr i64 %238 to ptr
-  %240 = load i64, ptr %239, align 8
-  %241 = load i64, ptr %186, align 8
-  %242 = load i64, ptr %37, align 8
-  %243 = icmp slt i64 %242, 1
-  br i1 %243, label %411, label %244
-244:
-  %245 = add i64 %2, 64
+  %217 = add i64 %2, 104
+  %218 = inttoptr i64 %217 to ptr
+  %219 = load i64, ptr %218, align 8
+  %220 = load i64, ptr %165, align 8
+  %221 = load i64, ptr %37, align 8
+  %222 = icmp slt i64 %221, 1
+  br i1 %222, label %390, label %223
+223:
+  %224 = add i64 %2, 64
+  %225 = inttoptr i64 %224 to ptr
+  %226 = add i64 %2, 80
+  %227 = inttoptr i64 %226 to ptr
+  br label %314
+228:
+  %229 = icmp eq i64 %316, %221
+  br i1 %229, label %230, label %314
+230:
+  %231 = load i64, ptr %37, align 8
+  %232 = icmp slt i64 %231, 1
+  br i1 %232, label %390, label %233
+233:
+  %234 = add i64 %2, 32
+  %235 = inttoptr i64 %234 to ptr
+  br label %342
+236:
+  %237 = phi i64 [ %357, %310 ], [ %349, %354 ]
+  %238 = load i64, ptr %77, align 8
+  %239 = load i64, ptr %165, align 8
+  %240 = shl i64 %237, 3
+  %241 = add i64 %239, %240
+  %242 = inttoptr i64 %241 to ptr
+  %243 = load i64, ptr %242, align 8
+  %244 = shl i64 %243, 3
+  %245 = add i64 %244, %238
   %246 = inttoptr i64 %245 to ptr
-  %247 = add i64 %2, 80
-  %248 = inttoptr i64 %247 to ptr
-  br label %335
-249:
-  %250 = icmp eq i64 %337, %242
-  br i1 %250, label %251, label %335
-251:
-  %252 = load i64, ptr %37, align 8
-  %253 = icmp slt i64 %252, 1
-  br i1 %253, label %411, label %254
-254:
-  %255 = add i64 %2, 32
-  %256 = inttoptr i64 %255 to ptr
-  br label %363
-257:
-  %258 = phi i64 [ %378, %331 ], [ %370, %375 ]
-  %259 = load i64, ptr %77, align 8
-  %260 = load i64, ptr %186, align 8
-  %261 = shl i64 %258, 3
-  %262 = add i64 %260, %261
-  %263 = inttoptr i64 %262 to ptr
-  %264 = load i64, ptr %263, align 8
+  %247 = load i64, ptr %246, align 8
+  %248 = add nsw i64 %237, 1
+  %249 = icmp slt i64 %248, %352
+  br i1 %249, label %250, label %356
+250:
+  %251 = shl i64 %248, 3
+  %252 = add i64 %239, %251
+  %253 = inttoptr i64 %252 to ptr
+  %254 = load i64, ptr %253, align 8
+  %255 = shl i64 %254, 3
+  %256 = add i64 %255, %238
+  %257 = inttoptr i64 %256 to ptr
+  %258 = load i64, ptr %257, align 8
+  %259 = icmp eq i64 %258, %247
+  br i1 %259, label %260, label %356
+260:
+  %261 = phi i64 [ %264, %263 ], [ %248, %250 ]
+  %262 = icmp eq i64 %261, %355
+  br i1 %262, label %356, label %263
+263:
+  %264 = add nsw i64 %261, 1
   %265 = shl i64 %264, 3
-  %266 = add i64 %265, %259
+  %266 = add i64 %265, %239
   %267 = inttoptr i64 %266 to ptr
   %268 = load i64, ptr %267, align 8
-  %269 = add nsw i64 %258, 1
-  %270 = icmp slt i64 %269, %373
-  br i1 %270, label %271, label %377
-271:
-  %272 = shl i64 %269, 3
-  %273 = add i64 %260, %272
-  %274 = inttoptr i64 %273 to ptr
-  %275 = load i64, ptr %274, align 8
-  %276 = shl i64 %275, 3
-  %277 = add i64 %276, %259
-  %278 = inttoptr i64 %277 to ptr
-  %279 = load i64, ptr %278, align 8
-  %280 = icmp eq i64 %279, %268
-  br i1 %280, label %281, label %377
-281:
-  %282 = phi i64 [ %285, %284 ], [ %269, %271 ]
-  %283 = icmp eq i64 %282, %376
-  br i1 %283, label %377, label %284
-284:
-  %285 = add nsw i64 %282, 1
-  %286 = shl i64 %285, 3
-  %287 = add i64 %286, %260
-  %288 = inttoptr i64 %287 to ptr
-  %289 = load i64, ptr %288, align 8
-  %290 = shl i64 %289, 3
-  %291 = add i64 %290, %259
-  %292 = inttoptr i64 %291 to ptr
-  %293 = load i64, ptr %292, align 8
-  %294 = icmp eq i64 %293, %268
-  br i1 %294, label %281, label %377
-295:
-  %296 = load i64, ptr %248, align 8
-  %297 = add i64 %296, %406
-  %298 = inttoptr i64 %297 to ptr
-  store i64 %396, ptr %298, align 8
-  %299 = sub nsw i64 %405, %370
-  %300 = add i64 %296, %390
-  %301 = inttoptr i64 %300 to ptr
-  store i64 %299, ptr %301, align 8
-  %302 = load i64, ptr %256, align 8
-  %303 = load i64, ptr %18, align 8
-  %304 = inttoptr i64 %302 to ptr
-  %305 = tail call i64 %304(i64 %35, i64 %296, i64 %303)
-  store i64 %299, ptr %298, align 8
-  store i64 %396, ptr %301, align 8
-  %306 = load i64, ptr %18, align 8
-  %307 = load i64, ptr %15, align 8
-  %308 = tail call i64 @llvm.smax.i64(i64 %307, i64 0)
-  br label %309
-309:
-  %310 = phi i64 [ 0, %295 ], [ %315, %313 ]
-  %311 = phi i64 [ %308, %295 ], [ %314, %313 ]
-  %312 = icmp eq i64 %310, %308
-  br i1 %312, label %326, label %313
-313:
-  %314 = add nsw i64 %311, -1
-  %315 = add nuw i64 %310, 1
-  %316 = shl i64 %310, 3
-  %317 = add i64 %316, %35
-  %318 = inttoptr i64 %317 to ptr
-  %319 = load i64, ptr %318, align 8
-  %320 = add i64 %316, %306
-  %321 = inttoptr i64 %320 to ptr
-  %322 = load i64, ptr %321, align 8
-  %323 = icmp eq i64 %319, %322
-  br i1 %323, label %309, label %324
-324:
-  %325 = icmp sgt i64 %311, 0
-  br i1 %325, label %327, label %326
-326:
-  store i64 %405, ptr %392, align 8
-  br label %329
+  %269 = shl i64 %268, 3
+  %270 = add i64 %269, %238
+  %271 = inttoptr i64 %270 to ptr
+  %272 = load i64, ptr %271, align 8
+  %273 = icmp eq i64 %272, %247
+  br i1 %273, label %260, label %356
+274:
+  %275 = load i64, ptr %227, align 8
+  %276 = add i64 %275, %385
+  %277 = inttoptr i64 %276 to ptr
+  store i64 %375, ptr %277, align 8
+  %278 = sub nsw i64 %384, %349
+  %279 = add i64 %275, %369
+  %280 = inttoptr i64 %279 to ptr
+  store i64 %278, ptr %280, align 8
+  %281 = load i64, ptr %235, align 8
+  %282 = load i64, ptr %18, align 8
+  %283 = inttoptr i64 %281 to ptr
+  %284 = tail call i64 %283(i64 %35, i64 %275, i64 %282)
+  store i64 %278, ptr %277, align 8
+  store i64 %375, ptr %280, align 8
+  %285 = load i64, ptr %18, align 8
+  %286 = load i64, ptr %15, align 8
+  %287 = tail call i64 @llvm.smax.i64(i64 %286, i64 0)
+  br label %288
+288:
+  %289 = phi i64 [ 0, %274 ], [ %294, %292 ]
+  %290 = phi i64 [ %287, %274 ], [ %293, %292 ]
+  %291 = icmp eq i64 %289, %287
+  br i1 %291, label %305, label %292
+292:
+  %293 = add nsw i64 %290, -1
+  %294 = add nuw i64 %289, 1
+  %295 = shl i64 %289, 3
+  %296 = add i64 %295, %35
+  %297 = inttoptr i64 %296 to ptr
+  %298 = load i64, ptr %297, align 8
+  %299 = add i64 %295, %285
+  %300 = inttoptr i64 %299 to ptr
+  %301 = load i64, ptr %300, align 8
+  %302 = icmp eq i64 %298, %301
+  br i1 %302, label %288, label %303
+303:
+  %304 = icmp sgt i64 %290, 0
+  br i1 %304, label %306, label %305
+305:
+  store i64 %384, ptr %371, align 8
+  br label %308
+306:
+  %307 = icmp sgt i64 %377, 1
+  br i1 %307, label %376, label %308
+308:
+  %309 = icmp sgt i64 %361, 1
+  br i1 %309, label %360, label %310
+310:
+  %311 = icmp slt i64 %357, %352
+  br i1 %311, label %236, label %312
+312:
+  %313 = icmp eq i64 %344, %231
+  br i1 %313, label %390, label %342
+314:
+  %315 = phi i64 [ 0, %223 ], [ %316, %228 ]
+  %316 = add nuw nsw i64 %315, 1
+  %317 = shl i64 %315, 3
+  %318 = load i64, ptr %225, align 8
+  %319 = add i64 %318, %317
+  %320 = inttoptr i64 %319 to ptr
+  %321 = load i64, ptr %320, align 8
+  %322 = add i64 %319, 8
+  %323 = inttoptr i64 %322 to ptr
+  %324 = load i64, ptr %323, align 8
+  %325 = sub i64 %324, %321
+  %326 = icmp slt i64 %325, 1
+  br i1 %326, label %228, label %327
 327:
-  %328 = icmp sgt i64 %398, 1
-  br i1 %328, label %397, label %329
-329:
-  %330 = icmp sgt i64 %382, 1
-  br i1 %330, label %381, label %331
-331:
-  %332 = icmp slt i64 %378, %373
-  br i1 %332, label %257, label %333
-333:
-  %334 = icmp eq i64 %365, %252
-  br i1 %334, label %411, label %363
-335:
-  %336 = phi i64 [ 0, %244 ], [ %337, %249 ]
-  %337 = add nuw nsw i64 %336, 1
-  %338 = shl i64 %336, 3
-  %339 = load i64, ptr %246, align 8
-  %340 = add i64 %339, %338
-  %341 = inttoptr i64 %340 to ptr
-  %342 = load i64, ptr %341, align 8
-  %343 = add i64 %340, 8
-  %344 = inttoptr i64 %343 to ptr
-  %345 = load i64, ptr %344, align 8
-  %346 = sub i64 %345, %342
-  %347 = icmp slt i64 %346, 1
-  br i1 %347, label %249, label %348
-348:
-  %349 = phi i64 [ %351, %348 ], [ %346, %335 ]
-  %350 = phi i64 [ %352, %348 ], [ %342, %335 ]
-  %351 = add nsw i64 %349, -1
-  %352 = add i64 %350, 1
-  %353 = load i64, ptr %248, align 8
-  %354 = load i64, ptr %246, align 8
-  %355 = add i64 %354, %338
-  %356 = inttoptr i64 %355 to ptr
-  %357 = load i64, ptr %356, align 8
-  %358 = sub nsw i64 %350, %357
-  %359 = shl i64 %350, 3
-  %360 = add i64 %353, %359
-  %361 = inttoptr i64 %360 to ptr
-  store i64 %358, ptr %361, align 8
-  %362 = icmp samesign ugt i64 %349, 1
-  br i1 %362, label %348, label %249
-363:
-  %364 = phi i64 [ 0, %254 ], [ %365, %333 ]
-  %365 = add nuw nsw i64 %364, 1
-  %366 = shl i64 %364, 3
-  %367 = load i64, ptr %246, align 8
-  %368 = add i64 %367, %366
-  %369 = inttoptr i64 %368 to ptr
-  %370 = load i64, ptr %369, align 8
-  %371 = add i64 %368, 8
-  %372 = inttoptr i64 %371 to ptr
-  %373 = load i64, ptr %372, align 8
-  %374 = icmp slt i64 %370, %373
-  br i1 %374, label %375, label %333
-375:
-  %376 = add nsw i64 %373, -1
-  br label %257
-377:
-  %378 = phi i64 [ %269, %271 ], [ %269, %257 ], [ %285, %284 ], [ %373, %281 ]
-  %379 = sub i64 %378, %258
-  %380 = icmp slt i64 %379, 1
-  br i1 %380, label %331, label %381
-381:
-  %382 = phi i64 [ %384, %329 ], [ %379, %377 ]
-  %383 = phi i64 [ %385, %329 ], [ %258, %377 ]
-  %384 = add nsw i64 %382, -1
-  %385 = add i64 %383, 1
-  %386 = shl i64 %383, 3
-  %387 = add i64 %386, %241
-  %388 = inttoptr i64 %387 to ptr
-  %389 = load i64, ptr %388, align 8
-  %390 = shl i64 %389, 3
-  %391 = add i64 %390, %240
-  %392 = inttoptr i64 %391 to ptr
-  store i64 %389, ptr %392, align 8
-  %393 = sub i64 %383, %258
-  %394 = icmp eq i64 %393, 0
-  br i1 %394, label %329, label %395
-395:
-  %396 = sub nsw i64 %389, %370
-  br label %397
+  %328 = phi i64 [ %330, %327 ], [ %325, %314 ]
+  %329 = phi i64 [ %331, %327 ], [ %321, %314 ]
+  %330 = add nsw i64 %328, -1
+  %331 = add i64 %329, 1
+  %332 = load i64, ptr %227, align 8
+  %333 = load i64, ptr %225, align 8
+  %334 = add i64 %333, %317
+  %335 = inttoptr i64 %334 to ptr
+  %336 = load i64, ptr %335, align 8
+  %337 = sub nsw i64 %329, %336
+  %338 = shl i64 %329, 3
+  %339 = add i64 %332, %338
+  %340 = inttoptr i64 %339 to ptr
+  store i64 %337, ptr %340, align 8
+  %341 = icmp samesign ugt i64 %328, 1
+  br i1 %341, label %327, label %228
+342:
+  %343 = phi i64 [ 0, %233 ], [ %344, %312 ]
+  %344 = add nuw nsw i64 %343, 1
+  %345 = shl i64 %343, 3
+  %346 = load i64, ptr %225, align 8
+  %347 = add i64 %346, %345
+  %348 = inttoptr i64 %347 to ptr
+  %349 = load i64, ptr %348, align 8
+  %350 = add i64 %347, 8
+  %351 = inttoptr i64 %350 to ptr
+  %352 = load i64, ptr %351, align 8
+  %353 = icmp slt i64 %349, %352
+  br i1 %353, label %354, label %312
+354:
+  %355 = add nsw i64 %352, -1
+  br label %236
+356:
+  %357 = phi i64 [ %248, %250 ], [ %248, %236 ], [ %264, %263 ], [ %352, %260 ]
+  %358 = sub i64 %357, %237
+  %359 = icmp slt i64 %358, 1
+  br i1 %359, label %310, label %360
+360:
+  %361 = phi i64 [ %363, %308 ], [ %358, %356 ]
+  %362 = phi i64 [ %364, %308 ], [ %237, %356 ]
+  %363 = add nsw i64 %361, -1
+  %364 = add i64 %362, 1
+  %365 = shl i64 %362, 3
+  %366 = add i64 %365, %220
+  %367 = inttoptr i64 %366 to ptr
+  %368 = load i64, ptr %367, align 8
+  %369 = shl i64 %368, 3
+  %370 = add i64 %369, %219
+  %371 = inttoptr i64 %370 to ptr
+  store i64 %368, ptr %371, align 8
+  %372 = sub i64 %362, %237
+  %373 = icmp eq i64 %372, 0
+  br i1 %373, label %308, label %374
+374:
+  %375 = sub nsw i64 %368, %349
+  br label %376
+376:
+  %377 = phi i64 [ %372, %374 ], [ %379, %306 ]
+  %378 = phi i64 [ %237, %374 ], [ %380, %306 ]
+  %379 = add nsw i64 %377, -1
+  %380 = add i64 %378, 1
+  %381 = shl i64 %378, 3
+  %382 = add i64 %381, %220
+  %383 = inttoptr i64 %382 to ptr
+  %384 = load i64, ptr %383, align 8
+  %385 = shl i64 %384, 3
+  %386 = add i64 %385, %219
+  %387 = inttoptr i64 %386 to ptr
+  %388 = load i64, ptr %387, align 8
+  %389 = icmp eq i64 %388, %384
+  br i1 %389, label %274, label %306
+390:
+  %391 = load i64, ptr %218, align 8
+  %392 = add i64 %2, 144
+  %393 = inttoptr i64 %392 to ptr
+  %394 = load i64, ptr %393, align 8
+  %395 = load i64, ptr %54, align 8
+  %396 = icmp slt i64 %395, 1
+  br i1 %396, label %567, label %557
 397:
-  %398 = phi i64 [ %393, %395 ], [ %400, %327 ]
-  %399 = phi i64 [ %258, %395 ], [ %401, %327 ]
-  %400 = add nsw i64 %398, -1
-  %401 = add i64 %399, 1
-  %402 = shl i64 %399, 3
-  %403 = add i64 %402, %241
-  %404 = inttoptr i64 %403 to ptr
-  %405 = load i64, ptr %404, align 8
-  %406 = shl i64 %405, 3
-  %407 = add i64 %406, %240
-  %408 = inttoptr i64 %407 to ptr
-  %409 = load i64, ptr %408, align 8
-  %410 = icmp eq i64 %409, %405
-  br i1 %410, label %295, label %327
-411:
-  %412 = load i64, ptr %239, align 8
-  %413 = add i64 %2, 144
-  %414 = inttoptr i64 %413 to ptr
-  %415 = load i64, ptr %414, align 8
-  %416 = load i64, ptr %54, align 8
-  %417 = icmp slt i64 %416, 1
-  br i1 %417, label %588, label %578
-418:
   call fastcc void @1(ptr %9, i64 %2, i64 %35, i64 0, i64 0)
-  br label %598
-419:
-  %420 = phi i64 [ %576, %574 ], [ 0, %591 ]
-  %421 = phi i64 [ %575, %574 ], [ 0, %591 ]
-  %422 = load i64, ptr %54, align 8
-  %423 = load i64, ptr %593, align 8
-  %424 = shl i64 %420, 3
-  %425 = add i64 %423, %424
-  %426 = inttoptr i64 %425 to ptr
-  %427 = load i64, ptr %426, align 8
-  %428 = load i64, ptr %595, align 8
-  %429 = add i64 %428, %424
-  %430 = inttoptr i64 %429 to ptr
-  %431 = load i64, ptr %430, align 8
-  %432 = icmp slt i64 %427, %431
-  br i1 %432, label %433, label %445
-433:
+  br label %577
+398:
+  %399 = phi i64 [ %555, %553 ], [ 0, %570 ]
+  %400 = phi i64 [ %554, %553 ], [ 0, %570 ]
+  %401 = load i64, ptr %54, align 8
+  %402 = load i64, ptr %572, align 8
+  %403 = shl i64 %399, 3
+  %404 = add i64 %402, %403
+  %405 = inttoptr i64 %404 to ptr
+  %406 = load i64, ptr %405, align 8
+  %407 = load i64, ptr %574, align 8
+  %408 = add i64 %407, %403
+  %409 = inttoptr i64 %408 to ptr
+  %410 = load i64, ptr %409, align 8
+  %411 = icmp slt i64 %406, %410
+  br i1 %411, label %412, label %424
+412:
   store i8 0, ptr %5, align 1
-  call fastcc void @3(ptr %5, i64 %2, i64 %420, i64 %427)
-  %434 = load i8, ptr %5, align 1
-  %435 = icmp eq i8 %434, 0
-  br i1 %435, label %445, label %436
-436:
-  %437 = add nsw i64 %431, -1
-  br label %438
-438:
-  %439 = phi i64 [ %442, %441 ], [ %427, %436 ]
-  %440 = icmp eq i64 %439, %437
-  br i1 %440, label %445, label %441
-441:
-  %442 = add nsw i64 %439, 1
+  call fastcc void @3(ptr %5, i64 %2, i64 %399, i64 %406)
+  %413 = load i8, ptr %5, align 1
+  %414 = icmp eq i8 %413, 0
+  br i1 %414, label %424, label %415
+415:
+  %416 = add nsw i64 %410, -1
+  br label %417
+417:
+  %418 = phi i64 [ %421, %420 ], [ %406, %415 ]
+  %419 = icmp eq i64 %418, %416
+  br i1 %419, label %424, label %420
+420:
+  %421 = add nsw i64 %418, 1
   store i8 0, ptr %6, align 1
-  call fastcc void @3(ptr %6, i64 %2, i64 %420, i64 %442)
-  %443 = load i8, ptr %6, align 1
-  %444 = icmp eq i8 %443, 0
-  br i1 %444, label %445, label %438
-445:
-  %446 = phi i64 [ %427, %433 ], [ %427, %419 ], [ %431, %438 ], [ %442, %441 ]
-  %447 = add nsw i64 %446, 1
-  store i64 %447, ptr %426, align 8
-  %448 = load i64, ptr %595, align 8
-  %449 = add i64 %448, %424
-  %450 = inttoptr i64 %449 to ptr
-  %451 = load i64, ptr %450, align 8
-  %452 = icmp slt i64 %446, %451
-  br i1 %452, label %453, label %565
+  call fastcc void @3(ptr %6, i64 %2, i64 %399, i64 %421)
+  %422 = load i8, ptr %6, align 1
+  %423 = icmp eq i8 %422, 0
+  br i1 %423, label %424, label %417
+424:
+  %425 = phi i64 [ %406, %412 ], [ %406, %398 ], [ %410, %417 ], [ %421, %420 ]
+  %426 = add nsw i64 %425, 1
+  store i64 %426, ptr %405, align 8
+  %427 = load i64, ptr %574, align 8
+  %428 = add i64 %427, %403
+  %429 = inttoptr i64 %428 to ptr
+  %430 = load i64, ptr %429, align 8
+  %431 = icmp slt i64 %425, %430
+  br i1 %431, label %432, label %544
+432:
+  %433 = load i64, ptr %77, align 8
+  %434 = shl nsw i64 %401, 3
+  %435 = mul nsw i64 %434, %399
+  %436 = add nsw i64 %433, %435
+  %437 = load i64, ptr %165, align 8
+  %438 = add nsw i64 %437, %435
+  %439 = add nsw i64 %436, %434
+  %440 = icmp slt i64 %401, 1
+  br i1 %440, label %441, label %443
+441:
+  %442 = add nsw i64 %438, %434
+  br label %481
+443:
+  %444 = phi i64 [ %445, %443 ], [ 0, %432 ]
+  %445 = add nuw nsw i64 %444, 1
+  %446 = shl i64 %444, 3
+  %447 = add i64 %446, %436
+  %448 = inttoptr i64 %447 to ptr
+  %449 = load i64, ptr %448, align 8
+  %450 = add i64 %446, %439
+  %451 = inttoptr i64 %450 to ptr
+  store i64 %449, ptr %451, align 8
+  %452 = icmp eq i64 %401, %445
+  br i1 %452, label %453, label %443
 453:
-  %454 = load i64, ptr %77, align 8
-  %455 = shl nsw i64 %422, 3
-  %456 = mul nsw i64 %455, %420
-  %457 = add nsw i64 %454, %456
-  %458 = load i64, ptr %186, align 8
-  %459 = add nsw i64 %458, %456
-  %460 = add nsw i64 %457, %455
-  %461 = icmp slt i64 %422, 1
-  br i1 %461, label %462, label %464
-462:
-  %463 = add nsw i64 %459, %455
-  br label %502
-464:
-  %465 = phi i64 [ %466, %464 ], [ 0, %453 ]
-  %466 = add nuw nsw i64 %465, 1
-  %467 = shl i64 %465, 3
-  %468 = add i64 %467, %457
-  %469 = inttoptr i64 %468 to ptr
-  %470 = load i64, ptr %469, align 8
-  %471 = add i64 %467, %460
-  %472 = inttoptr i64 %471 to ptr
-  store i64 %470, ptr %472, align 8
-  %473 = icmp eq i64 %422, %466
-  br i1 %473, label %474, label %464
-474:
-  %475 = add nsw i64 %459, %455
-  br label %476
-476:
-  %477 = phi i64 [ %478, %476 ], [ 0, %474 ]
-  %478 = add nuw nsw i64 %477, 1
-  %479 = shl i64 %477, 3
-  %480 = add i64 %479, %459
-  %481 = inttoptr i64 %480 to ptr
-  %482 = load i64, ptr %481, align 8
-  %483 = add i64 %479, %475
-  %484 = inttoptr i64 %483 to ptr
-  store i64 %482, ptr %484, align 8
-  %485 = icmp eq i64 %422, %478
-  br i1 %485, label %486, label %476
-486:
-  %487 = load i64, ptr %239, align 8
-  %488 = load i64, ptr %414, align 8
-  %489 = add nuw nsw i64 %420, 1
-  %490 = mul nuw nsw i64 %455, %489
-  %491 = add nsw i64 %488, %490
-  br label %492
-492:
-  %493 = phi i64 [ %494, %492 ], [ 0, %486 ]
-  %494 = add nuw nsw i64 %493, 1
-  %495 = shl i64 %493, 3
-  %496 = add i64 %495, %487
-  %497 = inttoptr i64 %496 to ptr
-  %498 = load i64, ptr %497, align 8
-  %499 = add i64 %491, %495
-  %500 = inttoptr i64 %499 to ptr
-  store i64 %498, ptr %500, align 8
-  %501 = icmp eq i64 %422, %494
-  br i1 %501, label %502, label %492
-502:
-  %503 = phi i64 [ %463, %462 ], [ %475, %492 ]
-  %504 = shl i64 %446, 3
-  %505 = add i64 %459, %504
-  %506 = inttoptr i64 %505 to ptr
-  %507 = load i64, ptr %506, align 8
-  %508 = load i64, ptr %597, align 8
-  %509 = add i64 %508, %424
-  %510 = inttoptr i64 %509 to ptr
-  store i64 %507, ptr %510, align 8
-  %511 = shl i64 %507, 3
-  %512 = add i64 %511, %457
-  %513 = inttoptr i64 %512 to ptr
-  %514 = load i64, ptr %513, align 8
-  %515 = xor i64 %514, -7046029254386353131
-  %516 = lshr i64 %515, 32
-  %517 = xor i64 %516, %515
-  %518 = mul i64 %517, -2960836687051489901
-  %519 = lshr i64 %518, 32
-  %520 = xor i64 %519, %518
-  %521 = mul i64 %520, -2960836687051489901
-  %522 = lshr i64 %521, 32
-  %523 = xor i64 %522, %521
-  %524 = add i64 %511, %460
-  %525 = inttoptr i64 %524 to ptr
-  store i64 %523, ptr %525, align 8
+  %454 = add nsw i64 %438, %434
+  br label %455
+455:
+  %456 = phi i64 [ %457, %455 ], [ 0, %453 ]
+  %457 = add nuw nsw i64 %456, 1
+  %458 = shl i64 %456, 3
+  %459 = add i64 %458, %438
+  %460 = inttoptr i64 %459 to ptr
+  %461 = load i64, ptr %460, align 8
+  %462 = add i64 %458, %454
+  %463 = inttoptr i64 %462 to ptr
+  store i64 %461, ptr %463, align 8
+  %464 = icmp eq i64 %401, %457
+  br i1 %464, label %465, label %455
+465:
+  %466 = load i64, ptr %218, align 8
+  %467 = load i64, ptr %393, align 8
+  %468 = add nuw nsw i64 %399, 1
+  %469 = mul nuw nsw i64 %434, %468
+  %470 = add nsw i64 %467, %469
+  br label %471
+471:
+  %472 = phi i64 [ %473, %471 ], [ 0, %465 ]
+  %473 = add nuw nsw i64 %472, 1
+  %474 = shl i64 %472, 3
+  %475 = add i64 %474, %466
+  %476 = inttoptr i64 %475 to ptr
+  %477 = load i64, ptr %476, align 8
+  %478 = add i64 %470, %474
+  %479 = inttoptr i64 %478 to ptr
+  store i64 %477, ptr %479, align 8
+  %480 = icmp eq i64 %401, %473
+  br i1 %480, label %481, label %471
+481:
+  %482 = phi i64 [ %442, %441 ], [ %454, %471 ]
+  %483 = shl i64 %425, 3
+  %484 = add i64 %438, %483
+  %485 = inttoptr i64 %484 to ptr
+  %486 = load i64, ptr %485, align 8
+  %487 = load i64, ptr %576, align 8
+  %488 = add i64 %487, %403
+  %489 = inttoptr i64 %488 to ptr
+  store i64 %486, ptr %489, align 8
+  %490 = shl i64 %486, 3
+  %491 = add i64 %490, %436
+  %492 = inttoptr i64 %491 to ptr
+  %493 = load i64, ptr %492, align 8
+  %494 = xor i64 %493, -7046029254386353131
+  %495 = lshr i64 %494, 32
+  %496 = xor i64 %495, %494
+  %497 = mul i64 %496, -2960836687051489901
+  %498 = lshr i64 %497, 32
+  %499 = xor i64 %498, %497
+  %500 = mul i64 %499, -2960836687051489901
+  %501 = lshr i64 %500, 32
+  %502 = xor i64 %501, %500
+  %503 = add i64 %490, %439
+  %504 = inttoptr i64 %503 to ptr
+  store i64 %502, ptr %504, align 8
   store i64 0, ptr %7, align 8
-  call fastcc void @0(ptr %7, i64 %2, i64 %460, i64 %503)
-  %526 = load i64, ptr %7, align 8
-  %527 = load i64, ptr %54, align 8
-  %528 = icmp slt i64 %526, %527
-  br i1 %528, label %531, label %567
-529:
-  %530 = load i64, ptr %54, align 8
-  br label %531
-531:
-  %532 = phi i64 [ %530, %529 ], [ %527, %502 ]
-  %533 = phi i64 [ %561, %529 ], [ %526, %502 ]
-  %534 = load i64, ptr %91, align 8
-  %535 = load i64, ptr %102, align 8
-  %536 = inttoptr i64 %535 to ptr
-  %537 = tail call i64 %536(i64 %35, i64 %460, i64 %534)
-  %538 = icmp slt i64 %532, 1
-  br i1 %538, label %560, label %539
+  call fastcc void @0(ptr %7, i64 %2, i64 %439, i64 %482)
+  %505 = load i64, ptr %7, align 8
+  %506 = load i64, ptr %54, align 8
+  %507 = icmp slt i64 %505, %506
+  br i1 %507, label %510, label %546
+508:
+  %509 = load i64, ptr %54, align 8
+  br label %510
+510:
+  %511 = phi i64 [ %509, %508 ], [ %506, %481 ]
+  %512 = phi i64 [ %540, %508 ], [ %505, %481 ]
+  %513 = load i64, ptr %91, align 8
+  %514 = load i64, ptr %94, align 8
+  %515 = inttoptr i64 %514 to ptr
+  %516 = tail call i64 %515(i64 %35, i64 %439, i64 %513)
+  %517 = icmp slt i64 %511, 1
+  br i1 %517, label %539, label %518
+518:
+  %519 = phi i64 [ %520, %518 ], [ 0, %510 ]
+  %520 = add nuw nsw i64 %519, 1
+  %521 = shl i64 %519, 3
+  %522 = add i64 %521, %439
+  %523 = inttoptr i64 %522 to ptr
+  %524 = load i64, ptr %523, align 8
+  %525 = mul i64 %524, -7046029254386353131
+  %526 = add i64 %521, %513
+  %527 = inttoptr i64 %526 to ptr
+  %528 = load i64, ptr %527, align 8
+  %529 = add i64 %525, %528
+  %530 = lshr i64 %529, 32
+  %531 = xor i64 %530, %529
+  %532 = mul i64 %531, -2960836687051489901
+  %533 = lshr i64 %532, 32
+  %534 = xor i64 %533, %532
+  %535 = mul i64 %534, -2960836687051489901
+  %536 = lshr i64 %535, 32
+  %537 = xor i64 %536, %535
+  store i64 %537, ptr %523, align 8
+  store i64 0, ptr %527, align 8
+  %538 = icmp eq i64 %511, %520
+  br i1 %538, label %539, label %518
 539:
-  %540 = phi i64 [ %541, %539 ], [ 0, %531 ]
-  %541 = add nuw nsw i64 %540, 1
-  %542 = shl i64 %540, 3
-  %543 = add i64 %542, %460
-  %544 = inttoptr i64 %543 to ptr
-  %545 = load i64, ptr %544, align 8
-  %546 = mul i64 %545, -7046029254386353131
-  %547 = add i64 %542, %534
-  %548 = inttoptr i64 %547 to ptr
-  %549 = load i64, ptr %548, align 8
-  %550 = add i64 %546, %549
-  %551 = lshr i64 %550, 32
-  %552 = xor i64 %551, %550
-  %553 = mul i64 %552, -2960836687051489901
-  %554 = lshr i64 %553, 32
-  %555 = xor i64 %554, %553
-  %556 = mul i64 %555, -2960836687051489901
-  %557 = lshr i64 %556, 32
-  %558 = xor i64 %557, %556
-  store i64 %558, ptr %544, align 8
-  store i64 0, ptr %548, align 8
-  %559 = icmp eq i64 %532, %541
-  br i1 %559, label %560, label %539
-560:
   store i64 0, ptr %4, align 8
-  call fastcc void @0(ptr %4, i64 %2, i64 %460, i64 %503)
-  %561 = load i64, ptr %4, align 8
-  %562 = icmp sgt i64 %561, %533
-  %563 = icmp slt i64 %561, %527
-  %564 = and i1 %562, %563
-  br i1 %564, label %529, label %567
-565:
-  %566 = add nsw i64 %420, -1
-  br label %574
-567:
-  %568 = add nuw nsw i64 %420, 1
+  call fastcc void @0(ptr %4, i64 %2, i64 %439, i64 %482)
+  %540 = load i64, ptr %4, align 8
+  %541 = icmp sgt i64 %540, %512
+  %542 = icmp slt i64 %540, %506
+  %543 = and i1 %541, %542
+  br i1 %543, label %508, label %546
+544:
+  %545 = add nsw i64 %399, -1
+  br label %553
+546:
+  %547 = add nuw nsw i64 %399, 1
   store i8 0, ptr %10, align 1
-  call fastcc void @2(ptr %10, i64 %2, i64 %568)
-  %569 = load i8, ptr %10, align 1
-  %570 = icmp eq i8 %569, 0
-  br i1 %570, label %571, label %574
-571:
+  call fastcc void @2(ptr %10, i64 %2, i64 %547)
+  %548 = load i8, ptr %10, align 1
+  %549 = icmp eq i8 %548, 0
+  br i1 %549, label %550, label %553
+550:
   store i64 0, ptr %11, align 8
-  call fastcc void @1(ptr %11, i64 %2, i64 %35, i64 %568, i64 %421)
-  %572 = load i64, ptr %11, align 8
-  %573 = add nsw i64 %421, 1
-  br label %574
-574:
-  %575 = phi i64 [ %421, %565 ], [ %573, %571 ], [ %421, %567 ]
-  %576 = phi i64 [ %566, %565 ], [ %572, %571 ], [ %568, %567 ]
-  %577 = icmp sgt i64 %576, -1
-  br i1 %577, label %419, label %598
-578:
-  %579 = phi i64 [ %580, %578 ], [ 0, %411 ]
-  %580 = add nuw nsw i64 %579, 1
-  %581 = shl i64 %579, 3
-  %582 = add i64 %581, %412
-  %583 = inttoptr i64 %582 to ptr
-  %584 = load i64, ptr %583, align 8
-  %585 = add i64 %581, %415
-  %586 = inttoptr i64 %585 to ptr
-  store i64 %584, ptr %586, align 8
-  %587 = icmp eq i64 %416, %580
-  br i1 %587, label %588, label %578
-588:
+  call fastcc void @1(ptr %11, i64 %2, i64 %35, i64 %547, i64 %400)
+  %551 = load i64, ptr %11, align 8
+  %552 = add nsw i64 %400, 1
+  br label %553
+553:
+  %554 = phi i64 [ %400, %544 ], [ %552, %550 ], [ %400, %546 ]
+  %555 = phi i64 [ %545, %544 ], [ %551, %550 ], [ %547, %546 ]
+  %556 = icmp sgt i64 %555, -1
+  br i1 %556, label %398, label %577
+557:
+  %558 = phi i64 [ %559, %557 ], [ 0, %390 ]
+  %559 = add nuw nsw i64 %558, 1
+  %560 = shl i64 %558, 3
+  %561 = add i64 %560, %391
+  %562 = inttoptr i64 %561 to ptr
+  %563 = load i64, ptr %562, align 8
+  %564 = add i64 %560, %394
+  %565 = inttoptr i64 %564 to ptr
+  store i64 %563, ptr %565, align 8
+  %566 = icmp eq i64 %395, %559
+  br i1 %566, label %567, label %557
+567:
   store i8 0, ptr %8, align 1
   call fastcc void @2(ptr %8, i64 %2, i64 0)
-  %589 = load i8, ptr %8, align 1
-  %590 = icmp eq i8 %589, 0
-  br i1 %590, label %418, label %591
-591:
-  %592 = add i64 %2, 176
-  %593 = inttoptr i64 %592 to ptr
-  %594 = add i64 %2, 168
-  %595 = inttoptr i64 %594 to ptr
-  %596 = add i64 %2, 152
-  %597 = inttoptr i64 %596 to ptr
-  br label %419
-598:
-  %599 = add i64 %2, 120
-  %600 = inttoptr i64 %599 to ptr
-  %601 = load i64, ptr %600, align 8
-  %602 = shl nsw i64 %55, 3
-  %603 = add nsw i64 %601, %602
-  %604 = add i64 %2, 80
-  %605 = inttoptr i64 %604 to ptr
-  %606 = load i64, ptr %605, align 8
-  %607 = icmp slt i64 %55, 1
-  br i1 %607, label %764, label %754
-608:
-  %609 = phi ptr [ %63, %66 ], [ %186, %234 ]
-  %610 = load i64, ptr %609, align 8
-  %611 = load i64, ptr %37, align 8
-  %612 = icmp slt i64 %611, 1
-  br i1 %612, label %666, label %613
-613:
-  %614 = add i64 %2, 64
-  %615 = inttoptr i64 %614 to ptr
-  %616 = add i64 %2, 80
-  %617 = inttoptr i64 %616 to ptr
-  br label %621
-618:
-  %619 = phi i64 [ %622, %621 ], [ %652, %635 ]
-  %620 = icmp eq i64 %624, %611
-  br i1 %620, label %654, label %621
-621:
-  %622 = phi i64 [ 0, %613 ], [ %619, %618 ]
-  %623 = phi i64 [ 0, %613 ], [ %624, %618 ]
-  %624 = add nuw nsw i64 %623, 1
-  %625 = shl i64 %623, 3
-  %626 = load i64, ptr %615, align 8
-  %627 = add i64 %626, %625
+  %568 = load i8, ptr %8, align 1
+  %569 = icmp eq i8 %568, 0
+  br i1 %569, label %397, label %570
+570:
+  %571 = add i64 %2, 176
+  %572 = inttoptr i64 %571 to ptr
+  %573 = add i64 %2, 168
+  %574 = inttoptr i64 %573 to ptr
+  %575 = add i64 %2, 152
+  %576 = inttoptr i64 %575 to ptr
+  br label %398
+577:
+  %578 = add i64 %2, 120
+  %579 = inttoptr i64 %578 to ptr
+  %580 = load i64, ptr %579, align 8
+  %581 = shl nsw i64 %55, 3
+  %582 = add nsw i64 %580, %581
+  %583 = add i64 %2, 80
+  %584 = inttoptr i64 %583 to ptr
+  %585 = load i64, ptr %584, align 8
+  %586 = icmp slt i64 %55, 1
+  br i1 %586, label %751, label %741
+587:
+  %588 = phi ptr [ %63, %66 ], [ %165, %213 ]
+  %589 = load i64, ptr %588, align 8
+  %590 = load i64, ptr %37, align 8
+  %591 = icmp slt i64 %590, 1
+  br i1 %591, label %645, label %592
+592:
+  %593 = add i64 %2, 64
+  %594 = inttoptr i64 %593 to ptr
+  %595 = add i64 %2, 80
+  %596 = inttoptr i64 %595 to ptr
+  br label %600
+597:
+  %598 = phi i64 [ %601, %600 ], [ %631, %614 ]
+  %599 = icmp eq i64 %603, %590
+  br i1 %599, label %633, label %600
+600:
+  %601 = phi i64 [ 0, %592 ], [ %598, %597 ]
+  %602 = phi i64 [ 0, %592 ], [ %603, %597 ]
+  %603 = add nuw nsw i64 %602, 1
+  %604 = shl i64 %602, 3
+  %605 = load i64, ptr %594, align 8
+  %606 = add i64 %605, %604
+  %607 = inttoptr i64 %606 to ptr
+  %608 = load i64, ptr %607, align 8
+  %609 = add i64 %606, 8
+  %610 = inttoptr i64 %609 to ptr
+  %611 = load i64, ptr %610, align 8
+  %612 = sub i64 %611, %608
+  %613 = icmp slt i64 %612, 1
+  br i1 %613, label %597, label %614
+614:
+  %615 = phi i64 [ %631, %614 ], [ %601, %600 ]
+  %616 = phi i64 [ %618, %614 ], [ %612, %600 ]
+  %617 = phi i64 [ %619, %614 ], [ %608, %600 ]
+  %618 = add nsw i64 %616, -1
+  %619 = add i64 %617, 1
+  %620 = load i64, ptr %596, align 8
+  %621 = shl i64 %617, 3
+  %622 = add i64 %621, %589
+  %623 = inttoptr i64 %622 to ptr
+  %624 = load i64, ptr %623, align 8
+  %625 = sub nsw i64 %617, %608
+  %626 = shl i64 %624, 3
+  %627 = add i64 %626, %620
   %628 = inttoptr i64 %627 to ptr
-  %629 = load i64, ptr %628, align 8
-  %630 = add i64 %627, 8
-  %631 = inttoptr i64 %630 to ptr
-  %632 = load i64, ptr %631, align 8
-  %633 = sub i64 %632, %629
-  %634 = icmp slt i64 %633, 1
-  br i1 %634, label %618, label %635
-635:
-  %636 = phi i64 [ %652, %635 ], [ %622, %621 ]
-  %637 = phi i64 [ %639, %635 ], [ %633, %621 ]
-  %638 = phi i64 [ %640, %635 ], [ %629, %621 ]
-  %639 = add nsw i64 %637, -1
-  %640 = add i64 %638, 1
-  %641 = load i64, ptr %617, align 8
-  %642 = shl i64 %638, 3
-  %643 = add i64 %642, %610
-  %644 = inttoptr i64 %643 to ptr
-  %645 = load i64, ptr %644, align 8
-  %646 = sub nsw i64 %638, %629
-  %647 = shl i64 %645, 3
-  %648 = add i64 %647, %641
-  %649 = inttoptr i64 %648 to ptr
-  store i64 %646, ptr %649, align 8
-  %650 = load i64, ptr %644, align 8
-  %651 = xor i64 %650, %638
-  %652 = or i64 %651, %636
-  %653 = icmp samesign ugt i64 %637, 1
-  br i1 %653, label %635, label %618
-654:
-  %655 = phi i64 [ %700, %713 ], [ %619, %618 ]
-  %656 = icmp eq i64 %655, 0
-  br i1 %656, label %666, label %657
-657:
-  %658 = add i64 %2, 32
-  %659 = inttoptr i64 %658 to ptr
-  %660 = load i64, ptr %659, align 8
-  %661 = add i64 %2, 80
-  %662 = inttoptr i64 %661 to ptr
-  %663 = load i64, ptr %662, align 8
-  %664 = inttoptr i64 %660 to ptr
-  %665 = tail call i64 %664(i64 %35, i64 %663, i64 %19)
-  br label %666
-666:
-  %667 = phi i64 [ %19, %657 ], [ %35, %654 ], [ %35, %608 ], [ %35, %689 ]
-  %668 = icmp ne i64 %667, %1
-  %669 = icmp sgt i64 %16, 0
-  %670 = select i1 %668, i1 %669, i1 false
-  br i1 %670, label %671, label %781
-671:
-  %672 = phi i64 [ %673, %671 ], [ 0, %666 ]
-  %673 = add nuw nsw i64 %672, 1
-  %674 = shl i64 %672, 3
-  %675 = add i64 %674, %667
-  %676 = inttoptr i64 %675 to ptr
-  %677 = load i64, ptr %676, align 8
-  %678 = add i64 %674, %1
-  %679 = inttoptr i64 %678 to ptr
-  store i64 %677, ptr %679, align 8
-  %680 = icmp eq i64 %16, %673
-  br i1 %680, label %781, label %671
-681:
-  %682 = phi i64 [ %683, %681 ], [ 0, %60 ]
-  %683 = add nuw nsw i64 %682, 1
-  %684 = load i64, ptr %63, align 8
-  %685 = shl i64 %682, 3
-  %686 = add i64 %684, %685
-  %687 = inttoptr i64 %686 to ptr
-  store i64 %682, ptr %687, align 8
-  %688 = icmp eq i64 %683, %55
-  br i1 %688, label %64, label %681
+  store i64 %625, ptr %628, align 8
+  %629 = load i64, ptr %623, align 8
+  %630 = xor i64 %629, %617
+  %631 = or i64 %630, %615
+  %632 = icmp samesign ugt i64 %616, 1
+  br i1 %632, label %614, label %597
+633:
+  %634 = phi i64 [ %687, %700 ], [ %598, %597 ]
+  %635 = icmp eq i64 %634, 0
+  br i1 %635, label %645, label %636
+636:
+  %637 = add i64 %2, 32
+  %638 = inttoptr i64 %637 to ptr
+  %639 = load i64, ptr %638, align 8
+  %640 = add i64 %2, 80
+  %641 = inttoptr i64 %640 to ptr
+  %642 = load i64, ptr %641, align 8
+  %643 = inttoptr i64 %639 to ptr
+  %644 = tail call i64 %643(i64 %35, i64 %642, i64 %19)
+  br label %645
+645:
+  %646 = phi i64 [ %19, %636 ], [ %35, %633 ], [ %35, %587 ], [ %35, %676 ]
+  %647 = icmp ne i64 %646, %1
+  %648 = icmp sgt i64 %16, 0
+  %649 = select i1 %647, i1 %648, i1 false
+  br i1 %649, label %650, label %768
+650:
+  %651 = phi i64 [ %652, %650 ], [ 0, %645 ]
+  %652 = add nuw nsw i64 %651, 1
+  %653 = shl i64 %651, 3
+  %654 = add i64 %653, %646
+  %655 = inttoptr i64 %654 to ptr
+  %656 = load i64, ptr %655, align 8
+  %657 = add i64 %653, %1
+  %658 = inttoptr i64 %657 to ptr
+  store i64 %656, ptr %658, align 8
+  %659 = icmp eq i64 %16, %652
+  br i1 %659, label %768, label %650
+660:
+  %661 = phi i64 [ %662, %660 ], [ 0, %60 ]
+  %662 = add nuw nsw i64 %661, 1
+  %663 = load i64, ptr %63, align 8
+  %664 = shl i64 %661, 3
+  %665 = add i64 %663, %664
+  %666 = inttoptr i64 %665 to ptr
+  store i64 %661, ptr %666, align 8
+  %667 = icmp eq i64 %662, %55
+  br i1 %667, label %64, label %660
+668:
+  %669 = load i64, ptr %54, align 8
+  %670 = icmp sgt i64 %669, 12
+  %671 = load i64, ptr %77, align 8
+  br i1 %670, label %672, label %676
+672:
+  %673 = add i64 %2, 136
+  %674 = inttoptr i64 %673 to ptr
+  %675 = load i64, ptr %674, align 8
+  br label %158
+676:
+  %677 = add i64 %2, 80
+  %678 = inttoptr i64 %677 to ptr
+  %679 = load i64, ptr %678, align 8
+  %680 = load i64, ptr %37, align 8
+  %681 = icmp slt i64 %680, 1
+  br i1 %681, label %645, label %682
+682:
+  %683 = add i64 %2, 64
+  %684 = inttoptr i64 %683 to ptr
+  br label %702
+685:
+  %686 = phi i64 [ %704, %702 ], [ %698, %689 ]
+  %687 = phi i64 [ %703, %702 ], [ %696, %689 ]
+  %688 = icmp eq i64 %706, %680
+  br i1 %688, label %700, label %702
 689:
-  %690 = add i64 %2, 80
-  %691 = inttoptr i64 %690 to ptr
-  %692 = load i64, ptr %691, align 8
-  %693 = load i64, ptr %37, align 8
-  %694 = icmp slt i64 %693, 1
-  br i1 %694, label %666, label %695
-695:
-  %696 = add i64 %2, 64
-  %697 = inttoptr i64 %696 to ptr
-  br label %715
-698:
-  %699 = phi i64 [ %717, %715 ], [ %711, %702 ]
-  %700 = phi i64 [ %716, %715 ], [ %709, %702 ]
-  %701 = icmp eq i64 %719, %693
-  br i1 %701, label %713, label %715
+  %690 = add nsw i64 %722, -1
+  %691 = add i64 %721, 1
+  %692 = add i64 %723, %679
+  %693 = inttoptr i64 %692 to ptr
+  store i64 %739, ptr %693, align 8
+  %694 = sub nsw i64 %721, %711
+  %695 = xor i64 %739, %694
+  %696 = or i64 %695, %719
+  %697 = add i64 %694, %720
+  %698 = sub i64 %697, %739
+  %699 = icmp sgt i64 %722, 1
+  br i1 %699, label %718, label %685
+700:
+  %701 = icmp eq i64 %686, 0
+  br i1 %701, label %633, label %151
 702:
-  %703 = add nsw i64 %735, -1
-  %704 = add i64 %734, 1
-  %705 = add i64 %736, %692
-  %706 = inttoptr i64 %705 to ptr
-  store i64 %752, ptr %706, align 8
-  %707 = sub nsw i64 %734, %724
-  %708 = xor i64 %752, %707
-  %709 = or i64 %708, %732
-  %710 = add i64 %707, %733
-  %711 = sub i64 %710, %752
-  %712 = icmp sgt i64 %735, 1
-  br i1 %712, label %731, label %698
-713:
-  %714 = icmp eq i64 %699, 0
-  br i1 %714, label %654, label %172
-715:
-  %716 = phi i64 [ 0, %695 ], [ %700, %698 ]
-  %717 = phi i64 [ 0, %695 ], [ %699, %698 ]
-  %718 = phi i64 [ 0, %695 ], [ %719, %698 ]
-  %719 = add nuw nsw i64 %718, 1
-  %720 = shl i64 %718, 3
-  %721 = load i64, ptr %697, align 8
-  %722 = add i64 %721, %720
-  %723 = inttoptr i64 %722 to ptr
-  %724 = load i64, ptr %723, align 8
-  %725 = add i64 %722, 8
-  %726 = inttoptr i64 %725 to ptr
-  %727 = load i64, ptr %726, align 8
-  %728 = sub i64 %727, %724
-  %729 = tail call i64 @llvm.smax.i64(i64 %728, i64 0)
-  %730 = icmp slt i64 %728, 1
-  br i1 %730, label %698, label %731
-731:
-  %732 = phi i64 [ %709, %702 ], [ %716, %715 ]
-  %733 = phi i64 [ %711, %702 ], [ %717, %715 ]
-  %734 = phi i64 [ %704, %702 ], [ %724, %715 ]
-  %735 = phi i64 [ %703, %702 ], [ %729, %715 ]
-  %736 = shl i64 %734, 3
-  %737 = add i64 %736, %167
-  %738 = inttoptr i64 %737 to ptr
-  %739 = load i64, ptr %738, align 8
-  br label %740
-740:
-  %741 = phi i64 [ 0, %731 ], [ %752, %740 ]
-  %742 = phi i64 [ %729, %731 ], [ %744, %740 ]
-  %743 = phi i64 [ %724, %731 ], [ %745, %740 ]
-  %744 = add nsw i64 %742, -1
-  %745 = add i64 %743, 1
-  %746 = shl i64 %743, 3
-  %747 = add i64 %746, %167
-  %748 = inttoptr i64 %747 to ptr
-  %749 = load i64, ptr %748, align 8
-  %750 = icmp ult i64 %749, %739
-  %751 = zext i1 %750 to i64
-  %752 = add nuw nsw i64 %741, %751
-  %753 = icmp sgt i64 %742, 1
-  br i1 %753, label %740, label %702
-754:
-  %755 = phi i64 [ %756, %754 ], [ 0, %598 ]
-  %756 = add nuw nsw i64 %755, 1
-  %757 = shl i64 %755, 3
-  %758 = add i64 %603, %757
-  %759 = inttoptr i64 %758 to ptr
-  %760 = load i64, ptr %759, align 8
-  %761 = add i64 %757, %606
-  %762 = inttoptr i64 %761 to ptr
-  store i64 %760, ptr %762, align 8
-  %763 = icmp eq i64 %55, %756
-  br i1 %763, label %764, label %754
-764:
-  %765 = add i64 %2, 112
+  %703 = phi i64 [ 0, %682 ], [ %687, %685 ]
+  %704 = phi i64 [ 0, %682 ], [ %686, %685 ]
+  %705 = phi i64 [ 0, %682 ], [ %706, %685 ]
+  %706 = add nuw nsw i64 %705, 1
+  %707 = shl i64 %705, 3
+  %708 = load i64, ptr %684, align 8
+  %709 = add i64 %708, %707
+  %710 = inttoptr i64 %709 to ptr
+  %711 = load i64, ptr %710, align 8
+  %712 = add i64 %709, 8
+  %713 = inttoptr i64 %712 to ptr
+  %714 = load i64, ptr %713, align 8
+  %715 = sub i64 %714, %711
+  %716 = tail call i64 @llvm.smax.i64(i64 %715, i64 0)
+  %717 = icmp slt i64 %715, 1
+  br i1 %717, label %685, label %718
+718:
+  %719 = phi i64 [ %696, %689 ], [ %703, %702 ]
+  %720 = phi i64 [ %698, %689 ], [ %704, %702 ]
+  %721 = phi i64 [ %691, %689 ], [ %711, %702 ]
+  %722 = phi i64 [ %690, %689 ], [ %716, %702 ]
+  %723 = shl i64 %721, 3
+  %724 = add i64 %723, %671
+  %725 = inttoptr i64 %724 to ptr
+  %726 = load i64, ptr %725, align 8
+  br label %727
+727:
+  %728 = phi i64 [ 0, %718 ], [ %739, %727 ]
+  %729 = phi i64 [ %716, %718 ], [ %731, %727 ]
+  %730 = phi i64 [ %711, %718 ], [ %732, %727 ]
+  %731 = add nsw i64 %729, -1
+  %732 = add i64 %730, 1
+  %733 = shl i64 %730, 3
+  %734 = add i64 %733, %671
+  %735 = inttoptr i64 %734 to ptr
+  %736 = load i64, ptr %735, align 8
+  %737 = icmp ult i64 %736, %726
+  %738 = zext i1 %737 to i64
+  %739 = add nuw nsw i64 %728, %738
+  %740 = icmp sgt i64 %729, 1
+  br i1 %740, label %727, label %689
+741:
+  %742 = phi i64 [ %743, %741 ], [ 0, %577 ]
+  %743 = add nuw nsw i64 %742, 1
+  %744 = shl i64 %742, 3
+  %745 = add i64 %582, %744
+  %746 = inttoptr i64 %745 to ptr
+  %747 = load i64, ptr %746, align 8
+  %748 = add i64 %744, %585
+  %749 = inttoptr i64 %748 to ptr
+  store i64 %747, ptr %749, align 8
+  %750 = icmp eq i64 %55, %743
+  br i1 %750, label %751, label %741
+751:
+  %752 = add i64 %2, 112
+  %753 = inttoptr i64 %752 to ptr
+  %754 = load i64, ptr %753, align 8
+  %755 = shl nsw i64 %16, 3
+  %756 = add nsw i64 %754, %755
+  %757 = icmp slt i64 %16, 1
+  br i1 %757, label %768, label %758
+758:
+  %759 = phi i64 [ %760, %758 ], [ 0, %751 ]
+  %760 = add nuw nsw i64 %759, 1
+  %761 = shl i64 %759, 3
+  %762 = add i64 %756, %761
+  %763 = inttoptr i64 %762 to ptr
+  %764 = load i64, ptr %763, align 8
+  %765 = add i64 %761, %1
   %766 = inttoptr i64 %765 to ptr
-  %767 = load i64, ptr %766, align 8
-  %768 = shl nsw i64 %16, 3
-  %769 = add nsw i64 %767, %768
-  %770 = icmp slt i64 %16, 1
-  br i1 %770, label %781, label %771
-771:
-  %772 = phi i64 [ %773, %771 ], [ 0, %764 ]
-  %773 = add nuw nsw i64 %772, 1
-  %774 = shl i64 %772, 3
-  %775 = add i64 %769, %774
-  %776 = inttoptr i64 %775 to ptr
-  %777 = load i64, ptr %776, align 8
-  %778 = add i64 %774, %1
-  %779 = inttoptr i64 %778 to ptr
-  store i64 %777, ptr %779, align 8
-  %780 = icmp eq i64 %16, %773
-  br i1 %780, label %781, label %771
-781:
+  store i64 %764, ptr %766, align 8
+  %767 = icmp eq i64 %16, %760
+  br i1 %767, label %768, label %758
+768:
   ret i64 0
 }
 declare i64 @llvm.smax.i64(i64, i64)

@@ -1,4 +1,4 @@
-; made from e681585ed5f03a97bf190bafe783bd3f216f2375ce176614ff9dfb660ac3cbce
+; made from 917f5b784f8892387d1cfe72118d009a1970128f070925a749b32cbf7572159b
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define noundef i64 @forget(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = inttoptr i64 %2 to ptr

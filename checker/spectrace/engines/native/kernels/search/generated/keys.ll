@@ -1,4 +1,4 @@
-; made from ec68523f5611956b6b9c14fe7241679484a5dcc71176d23a9401e27796f9b217
+; made from c3048fa723b1ecac9564843f86ee0300606f8e23796885e6bd183a0d4dcbdd82
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define noundef i64 @hash_records(i64 %0, ptr readonly %1, i64 %2, ptr writeonly %3, i64 %4) nounwind {
   %6 = icmp slt i64 %4, 1

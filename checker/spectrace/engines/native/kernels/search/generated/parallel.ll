@@ -1,4 +1,4 @@
-; made from 2b159262181fe871e58eb0f8b17f7c865a6f92c10593e43cb2c857e369ac0a78
+; made from 6393c9217d68aab228aa0d9188adfe03a0581b878fd4f2e240e15023a1ab7ab8
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2) nounwind {
   %4 = inttoptr i64 %2 to ptr

@@ -1,4 +1,4 @@
-; made from 6db2d7246355ab4a3b5029556ab0f41e9b7380e88e11cb037a90bf03f38244a4
+; made from d0307f4304f04809e4bf98becd90d1f43f4c928655d3940f2f6e09d82ebd058e
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define noundef i64 @serve(i64 %0, i64 %1) nounwind {
   %3 = inttoptr i64 %0 to ptr

@@ -1,4 +1,4 @@
-; made from cd9245138587b436712bf24adeb727d1be46f2144745aa35b9704e9851b6c1a3
+; made from a53cc2435f2cf5347f4d3790d8c4a7d93c69a2852c3522ec350e4b2592ae514f
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 declare i64 @llvm.cttz.i64(i64, i1 immarg)
 define i64 @expand_bits(ptr %0, i64 %1, i64 %2) nounwind {

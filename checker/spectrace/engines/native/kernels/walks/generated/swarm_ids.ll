@@ -1,4 +1,4 @@
-; made from 24b0c16744d7b546bf1d65504a16059a258b4985f6dd1bb0c96f52773f0021c1
+; made from 01c4a4c0c2ba54ba7b8fe20d9ff8c434e09c8ffac8d8996e4b29c3dc948985f5
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @expand_ids(ptr %0, i64 %1, i64 %2) nounwind {
   %4 = getelementptr i8, ptr %0, i64 192

@@ -1,4 +1,4 @@
-; made from 4fc62430c7a5a5a849c2ed3abac1196d43df9e5a1975a9c5efd28e81de31e965
+; made from 2ef8badc2a360b3f1835fa5e22326272bfc73d9b8395c59933f6eeabc9511eff
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 @0 = private constant [8 x i64] [i64 1, i64 1024, i64 1024, i64 1024, i64 1024, i64 1024, i64 1024, i64 4611686018427387904], align 8
 define internal fastcc void @1(ptr noalias nonnull writeonly %0, ptr %1, i64 %2, i64 %3, i64 %4) nounwind {

@@ -1,4 +1,4 @@
-; made from 80fc897503a1086d5b249e0120bea82e21c9f4701751d24abd23cdf3dcd36b5f
+; made from 137fe508f632ecdf4145e8f5fd7651dc96e34e48cf07e8636993efd4cf74cdf7
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define noundef i64 @begin_run(ptr initializes((352, 360), (432, 440), (448, 456), (504, 512)) %0, i64 %1, i64 %2) nounwind {
   %4 = getelementptr i8, ptr %0, i64 352
