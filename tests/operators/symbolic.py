@@ -209,7 +209,7 @@ class Columns:
     def _bit(self, term: Bit, on: list[bool]) -> None:
         if isinstance(term, bool):
             assert all(x == term for x in on)
-        elif direct.operator(term.ast.value) == z3.Z3_OP_NOT:
+        elif direct.operator(term.ast) == z3.Z3_OP_NOT:
             self._bit(term.arg(0), [not x for x in on])
         else:
             self.alive.append(term)
@@ -222,7 +222,7 @@ class Columns:
         bits = self.columns.get(term.ast.value)  # most terms are asked for many times
         if bits is None:
             self.alive.append(term)
-            self.learn(in_order(term.ast.value, self.columns))
+            self.learn(in_order(term.ast, self.columns))
             bits = self.columns[term.ast.value]
         return bits
 
@@ -252,19 +252,16 @@ class Columns:
         return plain(lambda bit: bool(self.column(bit) >> row & 1), v)
 
 
-def in_order(ast: int, known: Container[int] = ()) -> list[Node]:
+def in_order(ast: z3.Ast, known: Container[int] = ()) -> list[Node]:
     """The nodes of a term that are not known, parts first.  Without recursion: terms are deep."""
     nodes: dict[int, Node] = {}
-    stack: list[tuple[int, list[int] | None]] = [(ast, None)]
+    stack: list[tuple[z3.Ast, list[z3.Ast] | None]] = [(ast, None)]
     while stack:
         node, parts = stack.pop()
         if parts is not None:
-            nodes[node] = node, direct.operator(node), parts
-        elif node not in nodes:
-            parts = [
-                direct.argument(direct.CONTEXT_ADDRESS, node, i)
-                for i in range(direct.arity(direct.CONTEXT_ADDRESS, node))
-            ]
+            nodes[node.value] = node.value, direct.operator(node), [p.value for p in parts]
+        elif node.value not in nodes:
+            parts = direct.arguments(node)
             stack.append((node, parts))
-            stack += [(p, None) for p in parts if p not in known and p not in nodes]
+            stack += [(p, None) for p in parts if p.value not in known and p.value not in nodes]
     return list(nodes.values())

@@ -140,7 +140,7 @@ def evaluate_with_z3(
 def declare_once(t: Type, name: str) -> tuple[Any, Any, list[Node]]:
     """A symbolic value, its type constraint, and the constraint's nodes. Cases share them."""
     value, constraint = declare(t, name)
-    return value, constraint, [] if isinstance(constraint, bool) else in_order(constraint.ast.value)
+    return value, constraint, [] if isinstance(constraint, bool) else in_order(constraint.ast)
 
 
 def evaluate_with_constants(case: Case, defined: Expr, value: Expr, row: dict[str, Any]) -> Any:
