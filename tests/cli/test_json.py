@@ -82,6 +82,7 @@ class Check(msgspec.Struct, forbid_unknown_fields=True):
     witness: list[dict[str, Any]] | None
     reason: dict[str, Any] | None
     audit: Audit | None
+    internal_errors: dict[str, str]
     crosscheck: dict[str, Any] | None
     profile: dict[str, Any] | None
 

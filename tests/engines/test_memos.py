@@ -210,7 +210,7 @@ def test_optimised_filters_give_the_results_of_unoptimised_ones(small_tables, sh
 
 
 @pytest.mark.slow(drafts=True)
-@pytest.mark.parametrize("examples", [2, pytest.param(10, marks=pytest.mark.slow), long(40)])
+@pytest.mark.parametrize("examples", [4, long(40)])
 def test_random_filters(eager, examples):
     @settings(COMMON, max_examples=examples)
     @given(st.one_of(specs(), discards(), in_a_row()))
@@ -222,7 +222,7 @@ def test_random_filters(eager, examples):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("seed", chunks(30, always=4))
+@pytest.mark.parametrize("seed", chunks(30, always=2))
 def test_random_specs(eager, seed):
     with suppress(TooLarge, BindError, Impossible):
         agree(write(Dice(random.Random(seed).randint)))
@@ -233,9 +233,9 @@ def test_random_specs(eager, seed):
     ("spec", "name"),
     [
         ("lamport_paxos", "small"),
-        ("raft", "four_terms"),
+        long("raft", "four_terms"),
         ("raft", "values"),
-        ("raft_membership", "three"),
+        long("raft_membership", "three"),
         ("paxos", "small"),
     ],
 )

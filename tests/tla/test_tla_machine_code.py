@@ -163,7 +163,9 @@ EXPRESSIONS = r"""
 
 
 @pytest.mark.parametrize(
-    "pairs", [12, pytest.param(50, marks=pytest.mark.slow), long(150)], ids=["sampled", "optimised"]
+    "pairs",
+    [12, pytest.param(50, marks=pytest.mark.slow), long(150)],
+    ids=["sampled", "optimised", "many"],
 )
 def test_operators_on_values_of_all_kinds(pairs: int) -> None:
     """Each has the reference's value, or fails as it does."""
@@ -179,7 +181,7 @@ def test_operators_on_values_of_all_kinds(pairs: int) -> None:
     rng = random.Random(0)
     wrong = []
     with explore(module, config, Tuning(busy_runs=0), Limits(max_depth=0)) as (exploration, _):
-        if pairs > 100:
+        if pairs >= 50:
             exploration.machine.optimise()
         evaluator = exploration.evaluator
         ((values, _, _),) = exploration.states()

@@ -106,6 +106,7 @@ ASSUME CausalOrder(<<Received, Sent>>, LAMBDA e : e.clock, LAMBDA e : e.at, LAMB
 ASSUME ToJson([k |-> <<1, TRUE, {m1}>>]) = "{\"k\":[1,true,[\"m1\"]]}"
 ASSUME ToJsonArray({2, 1}) = "[1,2]" /\ ToJsonObject(<<5>>) = "{\"0\":5}"
 ASSUME atoi("-12") = -12 /\ "PATH" \in DOMAIN IOEnv
+ASSUME \E name \in DOMAIN IOEnv : name = "PATH"
 ASSUME Line(1, 2, 3, 4, <<>>).attrs.y2 = "4" /\ Circle(1, 2, 3, [r |-> "9"]).attrs.r = "3"
 ASSUME Rect(1, 2, 3, 4, <<>>).name = "rect" /\ Text(1, 2, "t", <<>>).innerText = "t"
 ASSUME Svg(<<>>, <<>>).name = "svg" /\ NodeOfRingNetwork(0, 0, 10, 0, 4) = [x |-> 10, y |-> 0]
