@@ -167,9 +167,9 @@ class LabelSearch:
     def _pass_conditions(self, path: Path, done: int) -> Iterator[Node]:
         """Yields a node, and again for each condition that it then satisfies."""
         yield Node(path, done)
-        condition = self.lines[done].condition
-        if condition and condition.holds(None, path.state, path.level):
-            yield from self._pass_conditions(path, done + 1)
+        while (goal := self.lines[done].condition) and goal.holds(None, path.state, path.level):
+            done += 1
+            yield Node(path, done)
 
     def _explain(self, line: Line, path: Path) -> str:
         presenter = self.presenter

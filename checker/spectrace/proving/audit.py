@@ -181,7 +181,6 @@ class ClaimSearch(ReferenceSearch):
         model = make_audited(instance, claim.deadlock, claim.any_size)
         super().__init__(model, meter, claim.max_depth)
         self.instance = instance
-        self.claim = claim
         self.walks = 0
 
     def run(self) -> None:

@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from collections import deque
 from collections.abc import Iterator
 from itertools import islice
 
 from spectrace.base.errors import BindError
+from spectrace.models.search import search_breadth_first
 from spectrace.spec.instantiate.bind import bind
 from spectrace.spec.instantiate.binder import Binder
 from spectrace.spec.instantiate.sizes import used_sizes
@@ -125,15 +125,12 @@ def _satisfies(given: Instance, name: str, value: int, assumptions: list[ir.Expr
 
 def _nearest_first(level: int, counts: list[int]) -> Iterator[Ranks]:
     """All combinations of ranks below `counts`, by their distance from (level, level, …)."""
-    start = tuple(min(level, count - 1) for count in counts)
-    seen = {start}
-    queue = deque([start])
-    while queue:
-        ranks = queue.popleft()
-        yield ranks
+
+    def list_neighbours(ranks: Ranks) -> Iterator[Ranks]:
         for position, count in enumerate(counts):
             for rank in (ranks[position] + 1, ranks[position] - 1):
-                neighbour = (*ranks[:position], rank, *ranks[position + 1 :])
-                if 0 <= rank < count and neighbour not in seen:
-                    seen.add(neighbour)
-                    queue.append(neighbour)
+                if 0 <= rank < count:
+                    yield (*ranks[:position], rank, *ranks[position + 1 :])
+
+    start = tuple(min(level, count - 1) for count in counts)
+    return search_breadth_first([start], list_neighbours)

@@ -5,14 +5,14 @@ from __future__ import annotations
 import os
 from collections.abc import Sequence
 from dataclasses import dataclass
-from pathlib import Path as FilePath
+from pathlib import Path
 from typing import Any
 
 from spectrace.base.errors import UsageError
 from spectrace.base.exits import Exit
 from spectrace.base.spec_files import load_bytes
 from spectrace.engines.results import Limits, Result, State, Step, Trace
-from spectrace.models.driving.machine import DrivenModel, Path
+from spectrace.models.driving.machine import DrivenModel, KeyPath
 from spectrace.models.outcomes import list_violations
 from spectrace.models.step_table import Key
 from spectrace.report.trace import read_itf
@@ -26,7 +26,7 @@ MAX_TURNS = 10_000  # of the event loop, in one replay
 class Script:
     """A path to take, and what is wrong with it."""
 
-    path: Path
+    path: KeyPath
     violation: str | None
     """The property that it violates, or "deadlock"."""
     exit: int
@@ -36,7 +36,7 @@ class Script:
 def read_script(spec: DrivenModel, source: Any) -> Script:
     """The path of a result, a trace, a file or the lines of a scenario. Raises UsageError."""
     if _names_file(source):
-        states = spec.presenter.read_states(read_itf(load_bytes(FilePath(source)), str(source)))
+        states = spec.presenter.read_states(read_itf(load_bytes(Path(source)), str(source)))
         if not states:
             raise UsageError(f"{source} has no states")
         path = _find_path(spec, states, [None] * (len(states) - 1))
@@ -54,7 +54,7 @@ def read_script(spec: DrivenModel, source: Any) -> Script:
 def _names_file(source: object) -> bool:
     if isinstance(source, str):
         return source.endswith(".json") or os.path.isfile(source)
-    return isinstance(source, FilePath)
+    return isinstance(source, Path)
 
 
 def _find_trace(spec: DrivenModel, source: Any) -> Trace:
@@ -83,7 +83,7 @@ def _follow_scenario(spec: DrivenModel, steps: str | Sequence[str]) -> Trace:
     return spec.presenter.show(outcome.trace).trace()
 
 
-def _find_path(spec: DrivenModel, states: Sequence[State], steps: Sequence[Step | None]) -> Path:
+def _find_path(spec: DrivenModel, states: Sequence[State], steps: Sequence[Step | None]) -> KeyPath:
     """The path through these states, by these steps if possible."""
     hint = "is it from another spec or instance?"
     first = next((key for key in spec.table.initial() if spec.has_values(key, states[0])), None)
@@ -102,7 +102,7 @@ def _find_path(spec: DrivenModel, states: Sequence[State], steps: Sequence[Step 
     return first, edges
 
 
-def _is_step(spec: DrivenModel, path: Path, step: Step) -> bool:
+def _is_step(spec: DrivenModel, path: KeyPath, step: Step) -> bool:
     """Is this the one step of the path?"""
     (own,) = spec.presenter.show(spec.make_trace(path)).trace().steps
     return _identify(own) == _identify(step)
@@ -113,7 +113,7 @@ def _identify(step: Step) -> tuple[object, ...]:
     return action, step.process, step.choices, step.received
 
 
-def _list_keys(path: Path) -> list[Key]:
+def _list_keys(path: KeyPath) -> list[Key]:
     first, edges = path
     return [first, *(key for _, key in edges)]
 

@@ -11,8 +11,9 @@ from dataclasses import dataclass
 from operator import attrgetter
 from typing import Any, TypeVar
 
-from spectrace.models.driving.machine import Label, Message, Path
+from spectrace.models.driving.machine import KeyPath, Label, Message
 from spectrace.models.plain.scalars import ConversionError, show_plain
+from spectrace.models.search import search_breadth_first
 from spectrace.models.tracker import Tracker
 from spectrace.testing.driver import Session
 from spectrace.testing.errors import Mismatch
@@ -48,7 +49,7 @@ class Link:
     sent: tuple[Message, ...] = ()
     """What the spec has sent in this step of the code: for an input and the outputs so far."""
 
-    def path(self) -> Path:
+    def path(self) -> KeyPath:
         edges = []
         link = self
         while link.previous and link.label:
@@ -250,16 +251,10 @@ class Candidates:
                 yield last
                 last = last.previous
             return
-        seen = set()
-        todo = list(self.links)
-        while todo:
-            link = todo.pop()
-            if link not in seen:
-                seen.add(link)
-                yield link
-                todo += self._merged.get(link, ())
-                if link.previous:
-                    todo.append(link.previous)
+        yield from search_breadth_first(self.links, self._list_earlier)
+
+    def _list_earlier(self, link: Link) -> Iterator[Link]:
+        return filter(None, (link.previous, *self._merged.get(link, ())))
 
 
 def has_result(label: Label, returned: Any) -> bool:

@@ -242,13 +242,6 @@ class Inspector:
                 raise ReplayError(f"no action takes its step {level}")
         return Behaviour(states[0], tuple(steps))
 
-    def replay_lasso(self, states: Sequence[State], loop: int) -> Behaviour:
-        """The behaviour in which `states[loop]` follows the last state. Raises as `replay` does."""
-        stem = self.replay(states[: loop + 1])
-        if all(state == stem.last for state in states[loop:]):
-            return replace(stem, loop=len(stem.steps))
-        return replace(self.replay([*states, states[loop]]), loop=len(stem.steps))
-
     def find_failure(self, states: Sequence[State]) -> Failure:
         """What is wrong at the end of these states; without any, in the initial predicate.
 

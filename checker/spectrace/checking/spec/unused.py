@@ -22,6 +22,7 @@ from spectrace.engines.reduction.build import analyse
 from spectrace.engines.reduction.residue import subexpressions
 from spectrace.models.loading.api import model_of
 from spectrace.models.loading.instances import locating_errors
+from spectrace.models.search import search_breadth_first
 from spectrace.sizing.exploring import explore_with
 from spectrace.spec.instantiate.bind import bind
 from spectrace.spec.instantiate.switches import find_disabled_actions
@@ -257,13 +258,7 @@ def _find_needed(instance: Instance) -> set[Node]:
             else:
                 roots |= needed
     roots |= {(v.name,) for v in instance.vars.values() if v.hidden}
-    pending = list(roots)
-    while pending:
-        for n in needs.get(pending.pop(), ()):
-            if n not in roots:
-                roots.add(n)
-                pending.append(n)
-    return roots
+    return set(search_breadth_first(roots, lambda node: needs.get(node, ())))
 
 
 def _reads(instance: Instance, e: ir.Expr, fields: dict[str, Node]) -> set[Node]:

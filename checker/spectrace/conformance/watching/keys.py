@@ -66,7 +66,6 @@ class KeyTable:
         self.max_finished = options.max_finished
         self.live = OrderedDict[str, KeyRecord]()
         self.finished = OrderedDict[str, KeyRecord]()
-        self.forgotten = 0
         self._marks: BloomFilter | None = None
         self._after_forgetting = stepper.initial  # the node of a key that may have been forgotten
         self._last_merged = stepper.initial
@@ -101,7 +100,6 @@ class KeyTable:
             self.store(key, KeyRecord(self.stepper.initial, NO_NAMES), is_finished=True)
 
     def _forget(self, key: str, record: KeyRecord) -> None:
-        self.forgotten += 1
         node = record.node
         if record.timeline is None and node is self.stepper.initial and not record.names:
             return

@@ -12,14 +12,14 @@ from dataclasses import dataclass
 from typing import Any, NamedTuple
 
 from spectrace.engines.results import State, Trace
-from spectrace.models import search
 from spectrace.models.driving.shapes import Shape, Value
 from spectrace.models.plain.reader import UnreadableValue
 from spectrace.models.presenter import Coverage, Presenter
+from spectrace.models.search import Path
 from spectrace.models.step_table import Key, StepTable
 from spectrace.spec.typed.values import Rec
 
-Path = tuple[Key, Sequence[tuple[int, Key]]]  # a first state, then numbers of labels and targets
+KeyPath = tuple[Key, Sequence[tuple[int, Key]]]  # the start, then numbers of labels and targets
 Message = Rec  # its values are the fields, then the receiver and the sender if the spec has them
 
 
@@ -133,10 +133,10 @@ class DrivenModel(ABC):
         """Does a state agree with one from `read_states` or `read_trace`?"""
         return values.items() <= self.presenter.export_state(self.table.state(key)).items()
 
-    def make_trace(self, path: Path) -> Trace:
+    def make_trace(self, path: KeyPath) -> Trace:
         first, edges = path
         table = self.table
-        end = search.Path(table.state(first))
+        end = Path(table.state(first))
         for number, key in edges:
             end = end.then(table.confirm_step(end.state, number, table.state(key)))
         return self.presenter.make_trace(end)

@@ -6,9 +6,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from spectrace.models.driving.shapes import Record
-from spectrace.models.plain.scalars import (
-    show_plain,
-)
+from spectrace.models.plain.scalars import show_plain
 from spectrace.models.tla_plain import PlainReader
 from spectrace.report.tla.display import TlaDisplay
 from spectrace.report.tla.values import expand, to_python

@@ -130,9 +130,9 @@ def svg_document(
     return "\n".join(lines) + "\n"
 
 
-def svg_text(x: float, y: float, lines: list[Line], css_class: str = "told") -> Iterator[str]:
+def svg_text(x: float, y: float, lines: list[Line]) -> Iterator[str]:
     """Draws lines of text below each other."""
     for i, line in enumerate(lines):
         if line:
             position = f'x="{x:g}" y="{y + LINE_HEIGHT * i:g}"'
-            yield f'<text class="{css_class}" {position}>{render_line(line, "tspan")}</text>'
+            yield f'<text class="told" {position}>{render_line(line, "tspan")}</text>'

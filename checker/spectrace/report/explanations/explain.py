@@ -16,6 +16,7 @@ from spectrace.base.fast_dataclass import dataclass, replace
 from spectrace.base.source import Source, Span
 from spectrace.engines.results import Trace
 from spectrace.report.display import Display
+from spectrace.report.units import truncate
 from spectrace.spec.semantics.bounds import describes_cut
 from spectrace.spec.semantics.interpreter import Env, EvaluationError, EvaluationScope, evaluate
 from spectrace.spec.typed import ir
@@ -87,7 +88,7 @@ def snippet(source: Source, span: Span | None) -> str:
         return ""
     lines = cut_lines(source, span)
     text = " ".join(word for line in lines for word in line.partition("#")[0].split())
-    return text if len(text) <= MAX_SNIPPET_LENGTH else text[: MAX_SNIPPET_LENGTH - 2] + " …"
+    return truncate(text, MAX_SNIPPET_LENGTH)
 
 
 @dataclass(frozen=True)

@@ -7,6 +7,7 @@ from typing import Any
 
 from spectrace.report.export.names import Naming, identifier
 from spectrace.report.export.numbers import MAX_INT, ExportError, NumberChecker
+from spectrace.spec.semantics.liveness import reachable_from
 from spectrace.spec.typed import ir, types
 from spectrace.spec.typed.instance import Instance
 from spectrace.spec.typed.traversal import parts
@@ -230,17 +231,12 @@ class ValueTranslator:
 
 def _find_union_records(instance: Instance) -> frozenset[str]:
     """The names of the records that occur in some union type, except messages."""
-    stack = [var.type for var in instance.vars.values()]
+    used = [var.type for var in instance.vars.values()]
     for action in instance.actions:
-        stack += _types_in(action.body)
+        used += _types_in(action.body)
     for prop in instance.properties:
-        stack += _types_in(prop.expr)
-    seen: set[types.Type] = set()
-    while stack:
-        t = stack.pop()
-        if t not in seen:
-            seen.add(t)
-            stack += types.children(t)
+        used += _types_in(prop.expr)
+    seen = reachable_from(used, types.children)
     names = {variant.name for t in seen if isinstance(t, types.Union) for variant in t.variants}
     return frozenset(names - instance.messages.keys())
 

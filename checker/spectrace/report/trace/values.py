@@ -16,7 +16,7 @@ import msgspec
 from spectrace.base.errors import UsageError
 from spectrace.report.display import Display
 from spectrace.report.trace.tla import parse_tla_value
-from spectrace.report.units import format_count
+from spectrace.report.units import format_count, truncate
 from spectrace.spec.typed import types
 from spectrace.spec.typed.instance import Instance
 from spectrace.spec.typed.values import Bag, Id, Map, Rec, Sparse, Value
@@ -299,7 +299,7 @@ def _quote(data: Any) -> str:
         text = msgspec.json.encode(data).decode(errors="replace")
     except RecursionError:
         return "…"
-    return text if len(text) <= 80 else text[:78] + " …"
+    return truncate(text, 80)
 
 
 def is_unit(data: Any) -> bool:

@@ -53,10 +53,6 @@ class OperatorRow:
     """The types to convert the arguments to, if they need a common type."""
 
     @property
-    def primitive(self) -> bool:
-        return self.expand is None
-
-    @property
     def reference(self) -> str:
         """Its syntax and documentation."""
         return f"`{self.call}`: {self.doc}" if self.call else self.doc
