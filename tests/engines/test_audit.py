@@ -494,3 +494,28 @@ def test_optional_sets_and_maps_are_spliced(write):
     result = spectrace.check(spec)
     assert result.verdict == "holds"
     assert result.audit.spliced > 3
+
+
+@pytest.mark.parametrize("view", ["", "view (queue, size, ticks)"])
+def test_a_bound_that_only_larger_capacities_could_overflow(write, view):
+    """The interpreter then has a hidden variable for the cut, which the stored states lack."""
+    spec = write(f"""
+        protocol measured_queue
+        sort Key
+        var queue: seq[Key] = []
+        var size: 0..100 = 0
+        var ticks: 0..400 = 0
+        action Add(k: Key)
+            require len(queue) < 2
+            queue := queue + [k]
+        action Measure
+            size := len(queue)
+            ticks := (ticks + 1) % 401
+        invariant Short: size <= len(queue)
+        instance two: Key = 2
+            bound size <= 50
+            {view}
+        """)
+    result = spectrace.check(spec)
+    assert result.verdict == "holds"
+    assert result.audit.spliced > 0

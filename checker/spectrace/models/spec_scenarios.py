@@ -36,8 +36,8 @@ from spectrace.spec.instantiate.scenario import (
     bind_lines,
     build_scenario_instance,
 )
-from spectrace.spec.semantics.bounds import describes_cut
-from spectrace.spec.semantics.interpreter import EvaluationError, evaluate
+from spectrace.spec.semantics.bounds import make_uncut_values
+from spectrace.spec.semantics.interpreter import EvaluationError
 from spectrace.spec.typed.capacities import UNLIMITED_CAPACITIES
 from spectrace.spec.typed.instance import Instance
 from spectrace.spec.typed.model import Scenario
@@ -243,8 +243,7 @@ def _with_trace(instance: Instance, outcome: ScenarioOutcome, of_product: Trace)
 
 
 def find_violations(instance: Instance, trace: Trace) -> tuple[Violation, ...]:
-    # A search with smaller capacities may have done without these variables.
-    uncut = {name: evaluate(v.init, {}) for name, v in instance.vars.items() if describes_cut(name)}
+    uncut = make_uncut_values(instance)
     return list_violations(SpecMachine(instance), [uncut | state for state in trace.states])
 
 

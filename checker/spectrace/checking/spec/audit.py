@@ -24,6 +24,7 @@ from spectrace.engines.replay import evaluate_property
 from spectrace.engines.results import Limits, Result, Verdict
 from spectrace.models.search import Path
 from spectrace.sizing import widening
+from spectrace.spec.semantics.bounds import make_uncut_values
 from spectrace.spec.semantics.interpreter import EvaluationError, State
 from spectrace.spec.typed.capacities import has_capacities
 from spectrace.spec.typed.ir import ErrorKind
@@ -57,19 +58,20 @@ def audit_instance(
         plain = replace(plain, temporal=(), refinements=())
     # The reduction drops useless messages, so they do not count against a declared capacity.
     model = make_audited(plain, exploration.deadlock, result.reduced)
-    audit = make_audit(model, SpecEngine(exploration, meter), result, meter)
+    audit = make_audit(model, SpecEngine(exploration, plain, meter), result, meter)
     return audit.run(exploration.end, limits.max_memory)
 
 
 class SpecEngine:
-    """An `Engine` of the audit."""
+    """An `Engine` of the audit. plain: the instance that the interpreter runs."""
 
-    def __init__(self, exploration: Exploration, meter: Meter) -> None:
+    def __init__(self, exploration: Exploration, plain: Instance, meter: Meter) -> None:
         assert exploration.search and exploration.outcome
         self.search = exploration.search
         self._meter = meter
         self._instance = instance = exploration.instance
         self._layout = exploration.compiled.layout
+        self._uncut = make_uncut_values(plain)
         self._reduction = exploration.forgetting
         self._is_symmetric = exploration.symmetry
         self._guessed = {name: t for name, t in self._layout.types.items() if has_capacities(t)}
@@ -100,7 +102,7 @@ class SpecEngine:
         return self.search.canonical(np.array(self._layout.pack(state), np.uint64))
 
     def decode(self, row: Rows) -> Path:
-        return Path(self._layout.unpack(row.tolist()), from_start=False)
+        return Path(self._uncut | self._layout.unpack(row.tolist()), from_start=False)
 
     def expand(self, row: Rows) -> Rows | None:
         kernel = self.search.kernel
@@ -148,7 +150,7 @@ class SpecEngine:
     def is_equivalent(self, path: Path, stored: Path) -> bool:
         state = self._reduce(path.state)
         if self.keeps_first:  # the view is compared only by its consequences
-            return self._layout.unpack(self._layout.pack(state)) == state
+            return self._uncut | self._layout.unpack(self._layout.pack(state)) == state
         if not self._is_symmetric:
             return bool(state == stored.state)
         return self._list_roles(state) == self._list_roles(stored.state)

@@ -8,8 +8,7 @@ from spectrace.base.arguments import suggest_name
 from spectrace.base.errors import UsageError
 from spectrace.engines.results import State
 from spectrace.report.trace.values import ItfCodec
-from spectrace.spec.semantics.bounds import BEYOND, describes_cut
-from spectrace.spec.semantics.interpreter import evaluate
+from spectrace.spec.semantics.bounds import BEYOND, make_uncut_values
 from spectrace.spec.typed.instance import Instance, Var
 from spectrace.spec.typed.types import Set, Sort
 
@@ -30,9 +29,7 @@ def states_from_itf(instance: Instance, data: dict[str, Any]) -> list[State]:
     variable_of = names_in(instance, data)
     unchanging = {name: value for name, value in constants.items() if name in instance.vars}
     # Traces omit the variables that say whether a state is within the bound.
-    within_bound = {
-        name: evaluate(var.init, {}) for name, var in instance.vars.items() if describes_cut(name)
-    }
+    within_bound = make_uncut_values(instance)
     states = []
     for index, state in enumerate(data["states"]):
         encoded = unchanging | {variable_of[k]: v for k, v in state.items() if k in variable_of}

@@ -30,6 +30,11 @@ def describes_cut(variable: str) -> bool:
     return variable.startswith(BEYOND)
 
 
+def make_uncut_values(instance: Instance) -> State:
+    """Those variables within the bound. An instance with smaller capacities may lack them."""
+    return {name: evaluate(v.init, {}) for name, v in instance.vars.items() if describes_cut(name)}
+
+
 def describes_overflow(variable: str) -> bool:
     """Is it a variable that only step properties read? Its bits are 0 within the bound."""
     return describes_cut(variable) and variable != BEYOND
