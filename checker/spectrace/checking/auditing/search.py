@@ -265,11 +265,18 @@ class SearchAudit(ReferenceSearch):
         meter.spend(planned)
         for rows in _split_growing(self.store.thin_out(stride)):
             if self._evaluate_natively(rows, wanted):
-                row = next(row for row in rows if self._evaluate_natively(row[None], wanted))
+                row = self._find_flagged(rows, wanted)
                 self._refute_stored(row, "the machine code now reports a property in this state")
             self._rechecked += len(rows)
             if meter.spent > until + 1:
                 return
+
+    def _find_flagged(self, rows: Rows, wanted: int) -> Rows:
+        """The first row with a flag, by bisection: trying each could outlast the time limit."""
+        while half := len(rows) // 2:
+            rows = rows[:half] if self._evaluate_natively(rows[:half], wanted) else rows[half:]
+        row: Rows = rows[0]
+        return row
 
     def _compare_spliced(self, until: float) -> None:
         """Compares the flags in states that are made of stored ones.
