@@ -17,7 +17,7 @@ from hypothesis import strategies as st
 from shipped import load
 
 from spectrace import bind
-from spectrace.conformance.spec.records.values import NotAValue, PlainReader
+from spectrace.conformance.spec.records.values import JsonDecoder, NotAValue
 from spectrace.engines.python.compiled import CompiledInstance
 from spectrace.report.display import Display
 from spectrace.report.trace import ItfCodec, JsonEncoder
@@ -72,7 +72,7 @@ def test_encodings_round_trip(pairs: dict[int, Any], rest: Any) -> None:
     v = Sparse(rest, pairs)
     (instance, write) = instance_and_encoder()
     assert unpack(pack(v, SPARSE), SPARSE) == v
-    assert PlainReader(instance).read(SPARSE, JsonEncoder(instance).value(v)) == v
+    assert JsonDecoder(instance).read(SPARSE, JsonEncoder(instance).value(v)) == v
     assert ItfCodec(instance).decode(SPARSE, ItfCodec(instance).encode(SPARSE, v)) == v
     assert msgspec.json.decode(write(v)) == JsonEncoder(instance).value(v)
     assert (
@@ -92,7 +92,7 @@ def test_encodings_round_trip(pairs: dict[int, Any], rest: Any) -> None:
 )
 def test_a_malformed_encoding_is_refused(wrong: Any) -> None:
     with pytest.raises(NotAValue):
-        PlainReader(bind(load("paxos"), "small")).read(SPARSE, wrong)
+        JsonDecoder(bind(load("paxos"), "small")).read(SPARSE, wrong)
 
 
 def test_a_map_that_depends_on_its_keys_is_dense(monkeypatch: Any) -> None:

@@ -9,7 +9,7 @@ import json
 import msgspec
 
 from spectrace.base.source import Source
-from spectrace.conformance.spec.records.values import PlainReader
+from spectrace.conformance.spec.records.values import JsonDecoder
 from spectrace.report.trace import JsonEncoder
 from spectrace.spec.instantiate.bind import bind
 from spectrace.spec.language.load import load_model
@@ -37,7 +37,7 @@ instance main: Node = 2
 def test_what_is_written_can_be_read() -> None:
     instance = bind(load_model(Source("t.spec", SPEC)))
     encoders = Encoders(JsonEncoder(instance))
-    reader = PlainReader(instance)
+    reader = JsonDecoder(instance)
     for v in instance.vars.values():
         assert card(v.type) < 500
         encode = encoders.value(v.type)

@@ -27,22 +27,16 @@ from spectrace.tla.semantics.model import Formula
 if TYPE_CHECKING:
     from random import Random
 
-    from spectrace.models.loading.tla import OpenModel
-
 NEXT = Action("Next", (), {})  # has the errors that belong to no single action
 
 
 class TlaMachine(StateMachine):
-    """The key of a state is the state as the evaluator has it.
-
-    opened: the module, which only `compile` needs.
-    """
+    """The key of a state is the state as the evaluator has it."""
 
     checks_beyond_bound = True  # as in TLC
 
-    def __init__(self, evaluator: Evaluator, opened: OpenModel | None = None) -> None:
+    def __init__(self, evaluator: Evaluator) -> None:
         self.evaluator = evaluator
-        self.opened = opened
         self.model = model = evaluator.model
         self.name = model.name
         self.variables = dict.fromkeys(variable.name for variable in model.variables)
@@ -108,17 +102,7 @@ class TlaMachine(StateMachine):
         )
 
     def compile(self, text: str, names: Mapping[str, Type] = EMPTY) -> Expression:
-        assert self.opened
-        term = self.opened.parse(text)
-
-        def evaluate(state: State, after: State | None, _env: Mapping[str, Value]) -> Value:
-            next_row = None if after is None else self.key(after)
-            try:
-                return self.evaluator.evaluate(term, self.key(state), next_row)
-            except EvaluationError as error:
-                raise convert_error(error) from None
-
-        return Expression(evaluate, None, frozenset(), term)
+        raise NotImplementedError("only a NamedTlaMachine has the module's parser")
 
     def read(self, type: Type, plain: Any) -> Value:
         return plain

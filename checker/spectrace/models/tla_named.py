@@ -76,10 +76,9 @@ class Compiled(NamedTuple):
 class NamedTlaMachine(TlaMachine):
     """Every definition on the way from `Next` is a named action, and so is a PlusCal label."""
 
-    opened: OpenModel
-
     def __init__(self, opened: OpenModel) -> None:
-        super().__init__(opened.evaluator, opened)
+        super().__init__(opened.evaluator)
+        self.opened = opened
         self.reader = PlainReader(self.evaluator)
         del self.named_actions  # these are only the leaves of `Next`
         self._find_solvers = cache(self._make_solvers)

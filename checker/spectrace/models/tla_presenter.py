@@ -184,7 +184,6 @@ class TlaPresenter(Presenter):
         return names
 
     def _parse_condition(self, text: str) -> Property:
-        assert self.machine.opened
         term = self.machine.opened.parse(text)
         assert term.location
         return self.machine.make_property("reachable", Formula(text, term, term.location))

@@ -16,7 +16,7 @@ from spectrace.conformance.spec.records.follower import Follower
 from spectrace.conformance.spec.records.merge import number_of
 from spectrace.conformance.spec.records.partial import EarlierMessages
 from spectrace.conformance.spec.records.sent_messages import SentMessage, SentMessages
-from spectrace.conformance.spec.records.values import READ_ERRORS, NotAValue, PlainReader
+from spectrace.conformance.spec.records.values import READ_ERRORS, JsonDecoder, NotAValue
 from spectrace.engines.python.compiled import CompiledAction
 from spectrace.models.compiled.clauses import common_prefix_length
 from spectrace.report.display import Display
@@ -73,7 +73,7 @@ class LineChecks:
 
     instance: Instance
     follower: Follower
-    plain_reader: PlainReader
+    plain_reader: JsonDecoder
     display: Display
     nodes: dict[str, RecordedNode]
     contents: dict[str, list[tuple[str, Any]]]  # message → its fields with their readers

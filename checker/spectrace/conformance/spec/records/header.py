@@ -16,7 +16,7 @@ from spectrace.base.fast_dataclass import Same
 from spectrace.conformance.logs.lines import LogLine
 from spectrace.conformance.spec.records.checks import RecordedNode
 from spectrace.conformance.spec.records.clients import Clients
-from spectrace.conformance.spec.records.values import NotAValue, PlainReader
+from spectrace.conformance.spec.records.values import JsonDecoder, NotAValue
 from spectrace.conformance.spec.records.versions import (
     check_format,
     model_as_recorded,
@@ -70,7 +70,7 @@ def _bind_cached(model: Same[Model], name: str | None, sizes: str) -> Instance:
     return bind_local(model.value, name, json.loads(sizes))
 
 
-def nodes_of(header: LogLine, reader: PlainReader) -> dict[str, RecordedNode]:
+def nodes_of(header: LogLine, reader: JsonDecoder) -> dict[str, RecordedNode]:
     """The nodes of the run, by name. Raises UsageError."""
     identity_types = {a.process: dict(a.params).get("self") for a in reader.instance.actions}
     nodes = {}
@@ -84,7 +84,7 @@ def nodes_of(header: LogLine, reader: PlainReader) -> dict[str, RecordedNode]:
     return nodes
 
 
-def clients_of(header: LogLine, reader: PlainReader) -> Clients:
+def clients_of(header: LogLine, reader: JsonDecoder) -> Clients:
     """The clients of the run.
 
     Raises UsageError if `service` does not name a sequence of commands.

@@ -33,7 +33,7 @@ from spectrace.conformance.spec.records.follower import Follower, NotEnabled, Pr
 from spectrace.conformance.spec.records.header import clients_of, instance_of, nodes_of
 from spectrace.conformance.spec.records.partial import EarlierMessages, without_history
 from spectrace.conformance.spec.records.sent_messages import SentMessage, SentMessages
-from spectrace.conformance.spec.records.values import PlainReader
+from spectrace.conformance.spec.records.values import JsonDecoder
 from spectrace.engines.python.compiled import CompiledAction
 from spectrace.engines.python.module import DomainTooLarge
 from spectrace.models.compiled.valuations import fault_text
@@ -79,7 +79,7 @@ class Replay(LineChecks):
             self.follower = Follower(self.instance, len(data["nodes"]))
         except DomainTooLarge as why:
             raise UsageError(f"{self.instance.model.place(why.node)}: {why}") from None
-        self.plain_reader = PlainReader(self.instance)
+        self.plain_reader = JsonDecoder(self.instance)
         self.display = Display(self.instance)
         self.nodes = nodes_of(header, self.plain_reader)
         self.steps: dict[tuple[str | None, str], list[CompiledAction]] = {}

@@ -50,7 +50,7 @@ class NumberRange(dict[str, Value]):
             return default
 
 
-class PlainReader:
+class JsonDecoder:
     """Reads values of one instance."""
 
     def __init__(self, instance: Instance) -> None:
