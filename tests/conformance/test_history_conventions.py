@@ -44,6 +44,7 @@ def locks(state: Row, call: Row) -> tuple[Row, Any]:
 
 
 OBJECTS = [store, answering_store, stack, locks]
+CHOICES: dict[Semantics, str] = {stack: "lifo_stack", locks: "named_locks"}
 
 
 def draw_call(rng: random.Random, semantics: Semantics) -> Row:
@@ -100,7 +101,9 @@ def test_agrees_with_brute_force(check: Any, semantics: Semantics, count: int) -
                 is_flag = isinstance(call["result"], bool)
                 call["result"] = rng.choice([True, False] if is_flag else [None, 1, 2, 3])
         expected = "accept" if has_order(semantics, {}, calls) else "reject"
-        assert check(calls).verdict == expected, calls
+        assert check(calls, object=CHOICES.get(semantics)).verdict == expected, calls
+        if semantics in CHOICES:
+            assert check(calls).verdict in (expected, "inconclusive"), calls
         verdicts.add(expected)
     assert len(verdicts) == 2
 
@@ -120,7 +123,7 @@ def test_a_changed_result_is_noticed(check: Any, semantics: Semantics, count: in
             result = check(calls)
         except UsageError:
             continue
-        assert result.verdict == "reject" or result.warnings != before or call not in calls, call
+        assert result.verdict != "accept" or result.warnings != before or call not in calls, call
 
 
 def events(*calls: tuple[Any, ...]) -> list[Row]:
@@ -150,13 +153,13 @@ def test_a_delete_in_a_transaction(check: Any, value: Any, verdict: str) -> None
     ("calls", "verdict", "warning"),
     [
         ([(0, "lock", 0), (1, "lock", 1)], "reject", ""),
-        ([(0, "lock", "x"), (1, "lock", "y")], "accept", "no two clients"),
+        ([(0, "lock", "x"), (0, "unlock", "x"), (1, "lock", "y")], "accept", ""),
         ([(0, "lock", "x"), (0, "unlock", None)], "accept", '"x" of `lock` is not read'),
         ([(0, "lock", {"name": "x"}), (0, "unlock", {"name": "y"})], "reject", ""),
         ([(0, "enqueue", 1), (0, "dequeue", "q", 1)], "accept", '"q" of `dequeue` is not read'),
         ([(0, "get", None), (0, "get", None, "")], "accept", "both"),
         ([(0, "decr", 5), (0, "read", None, -5)], "accept", ""),
-        ([(0, "push", 1), (0, "push", 2), (0, "pop", None, 1)], "reject", "fifo_queue"),
+        ([(0, "push", 1), (0, "push", 2), (0, "pop", None, 3)], "reject", ""),
     ],
 )
 def test_no_argument_is_dropped(check: Any, calls: list[Any], verdict: str, warning: str) -> None:
@@ -168,6 +171,61 @@ def test_no_argument_is_dropped(check: Any, calls: list[Any], verdict: str, warn
 def test_an_initial_value_for_a_misspelt_key(check: Any) -> None:
     result = check(events((0, "get", ["stock", None])), initial={"stok": 1})
     assert result.warnings == ['--initial: no operation has the key "stok"']
+
+
+PUSHES = [(0, "push", 1), (0, "push", 2)]
+PUTS = [(0, "put", 5), (0, "put", 6)]
+HOSTS = [(2, "lock", "x"), (2, "unlock", "x")]
+
+
+@pytest.mark.parametrize(
+    ("calls", "accepting", "rejecting"),
+    [
+        ([(0, "lock", "x"), (1, "lock", "y")], "named_locks", None),
+        ([*HOSTS, (0, "lock", "x"), (1, "lock", "y")], "named_locks", None),
+        ([(0, "lock", {"lock_id": 7}), (1, "lock", {"lock_id": 8})], "named_locks", None),
+        ([*PUSHES, (0, "pop", None, 1)], "fifo_queue", "lifo_stack"),
+        ([*PUSHES, (0, "pop", None, 2)], "lifo_stack", "fifo_queue"),
+        ([*PUTS, *[(0, "del", None, True)] * 2], "register", "deletable_register"),
+        ([*PUTS, (0, "del", None, 0)], "register", "deletable_register"),
+        ([*PUTS, (0, "del", None, 5)], "register", "deletable_register"),
+    ],
+)
+def test_the_user_chooses_between_readings(
+    check: Any, calls: list[Any], accepting: str, rejecting: str | None
+) -> None:
+    history = events(*calls)
+    result = check(history)
+    assert (result.verdict, result.exit) == ("inconclusive", 20)
+    assert accepting in result.reason
+    assert check(history, object=accepting).verdict == "accept"
+    assert check(history, object=rejecting, whole=not rejecting).verdict == "reject"
+
+
+@pytest.mark.parametrize(
+    ("replies", "verdict"),
+    [
+        ([6, None], "accept"),
+        ([None, 6], "inconclusive"),
+        (["DELETED", "NOT_FOUND"], "accept"),
+        (["not_found"], "reject"),
+        (["gone"], "inconclusive"),
+    ],
+)
+def test_results_of_deletes(check: Any, replies: list[Any], verdict: str) -> None:
+    result = check(events(*PUTS, *((0, "del", None, reply) for reply in replies)))
+    assert (result.verdict, result.warnings) == (verdict, [])
+
+
+@pytest.mark.parametrize("layout", ["%s", "[%s]", '{\n"history": [%s]}'])
+@pytest.mark.parametrize(
+    ("field", "warns"),
+    [('"result": 5', True), ('"Result": 5', True), ('"result": null', False)],
+)
+def test_a_field_with_two_values(tmp_path: Path, layout: str, field: str, warns: bool) -> None:
+    path = tmp_path / "history"
+    path.write_text(layout % f'{{"op": "get", {field}, "result": null, "start": 1, "end": 2}}')
+    assert any("two values" in text for text in spectrace.linearizable(path).warnings) == warns
 
 
 def test_a_lost_append_is_shown_with_its_read(check: Any) -> None:

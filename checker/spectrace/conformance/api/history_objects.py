@@ -33,7 +33,7 @@ READ_TYPES = {"counter": int, "element_set": list}  # the type that a read of th
 STACK = "lifo_stack"
 CONTAINERS = {"fifo_queue": Queue, STACK: Stack}
 STACK_OPERATIONS = {"push", "pop", "peek", "top"}
-STACK_WARNING = "`push` and `pop` are checked as a stack; --object takes lifo_stack or fifo_queue"
+NAMED_LOCKS = "named_locks"  # a `mutex` for each argument
 
 
 def _list_objects_with(names: Collection[str]) -> Iterator[str]:
@@ -47,8 +47,8 @@ def _apply_conventions(history: History, spec: str | Path | Model | None, whole:
     """Translates the operations for a shipped object. Raises UsageError."""
     if spec in (None, "deletable_register", "register", "append_register", NAME):
         conventions.read_deletes(history, None if spec is None else spec == "deletable_register")
-    if spec in (None, "mutex") and not whole:
-        conventions.read_lock_names(history)
+    if spec in (None, "mutex", NAMED_LOCKS) and not whole:
+        conventions.read_lock_names(history, spec == NAMED_LOCKS)
     if spec in (None, "counter"):
         conventions.read_decrements(history)
 
@@ -73,6 +73,18 @@ def _find_matching_object(operations: list[ClientOperation]) -> str | None:
     return next(iter(candidates), None)
 
 
+def _choose_container(history: History, operations: list[ClientOperation]) -> str:
+    """Some libraries call the operations of a queue `push` and `pop`, too."""
+    if any("peek" in possible_actions(operation.f) for operation in operations):
+        history.warnings.append("`push`, `pop` and `peek` are checked as a stack")
+        return STACK
+    history.questions.append(
+        "`push` and `pop` may be those of a stack (--object lifo_stack) "
+        "or of a queue (--object fifo_queue)"
+    )
+    return "fifo_queue" if history.is_second_reading else STACK
+
+
 def choose_objects(
     history: History,
     spec: str | Path | Model | None,
@@ -87,8 +99,10 @@ def choose_objects(
         for operation in operations:
             operation.f = operation.f if kind(operation.f) == "txn" else "txn"
     _apply_conventions(history, spec, whole)
+    if spec == NAMED_LOCKS:
+        spec = "mutex"
     if spec is None and (spec := _find_matching_object(operations)) == STACK:
-        history.warnings.append(STACK_WARNING)
+        spec = _choose_container(history, operations)
     if spec == NAME:
         history.warnings += resolve_outer_keys(operations, whole)
         store = StoreObject(operations, initial)
@@ -112,11 +126,11 @@ def choose_objects(
     for k, group in groups.items():
         name = _find_matching_object(group) or _find_object_by_names(group)
         by_object.setdefault(name, {})[k] = group
-    if STACK in by_object:
-        history.warnings.append(STACK_WARNING)
     objects: list[tuple[SpecObject | StoreObject, dict[str, list[ClientOperation]]]] = []
     for name, own_groups in by_object.items():
         own_operations = [operation for group in own_groups.values() for operation in group]
+        if name == STACK:
+            name = _choose_container(history, own_operations)
         objects.append((_load_object(name, own_operations, instance, initial), own_groups))
     return objects
 

@@ -18,6 +18,7 @@ from spectrace.conformance.objects.clock import length_of
 from spectrace.conformance.objects.histories import read_history
 from spectrace.conformance.objects.initial_values import InitialValues, Json
 from spectrace.conformance.objects.linearize import LinearizationResult, Subhistory
+from spectrace.conformance.objects.operations import History
 from spectrace.models.loading.tla_options import find_tla_options
 from spectrace.spec.typed.model import Model
 
@@ -77,29 +78,59 @@ def linearizable(
     started = time.perf_counter()
     deadline = None if seconds is None else started + seconds
     with _before_search(deadline):
-        recorded = read_history([Log(name) for name in names], whole, skew, first_values.values)
+        logs = [Log(name) for name in names]
+        recorded = read_history(logs, whole, skew, first_values.values)
     if level:
         return check_isolation(recorded, level, whole, first_values, started, deadline)
 
-    parts: dict[str, Subhistory] = {}
-    with _before_search(deadline):
-        objects = choose_objects(recorded, object, instance, whole, first_values, tla)
-        for obj, groups in objects:
-            parts |= make_subhistories(obj, groups, first_values)
-    results = {key: LinearizationResult("inconclusive", 0) for key in parts}
-    interrupted = False
-    try:
-        with suppress(TimeLimitExceeded), enforce_deadline(deadline):
-            _search(parts, max_states or arguments.MAX_COUNT, results)
-    except KeyboardInterrupt:
-        interrupted = True
+    def check(reading: History) -> HistoryResult:
+        parts: dict[str, Subhistory] = {}
+        with _before_search(deadline):
+            objects = choose_objects(reading, object, instance, whole, first_values, tla)
+            for obj, groups in objects:
+                parts |= make_subhistories(obj, groups, first_values)
+        results = {key: LinearizationResult("inconclusive", 0) for key in parts}
+        interrupted = False
+        try:
+            with suppress(TimeLimitExceeded), enforce_deadline(deadline):
+                _search(parts, max_states or arguments.MAX_COUNT, results)
+        except KeyboardInterrupt:
+            interrupted = True
 
-    now = time.perf_counter()
-    limit = None if deadline is not None and now >= deadline else max_states
-    first_object, _ = objects[0]
-    return HistoryResult(
-        recorded, first_object, parts, results, now - started, limit, first_values, interrupted
-    )
+        now = time.perf_counter()
+        limit = None if deadline is not None and now >= deadline else max_states
+        first_object, _ = objects[0]
+        return HistoryResult(
+            reading, first_object, parts, results, now - started, limit, first_values, interrupted
+        )
+
+    result = check(recorded)
+    if not recorded.questions or result.verdict == "inconclusive":
+        return result
+    second = None
+    with suppress(UsageError, NoReplyError):  # without a second verdict, nothing is accepted
+        with _before_search(deadline):
+            again = read_history(logs, whole, skew, first_values.values)
+        again.is_second_reading = True
+        second = check(again)
+    return _reconcile(result, second)
+
+
+def _reconcile(first: HistoryResult, second: HistoryResult | None) -> HistoryResult:
+    """The result for two readings of a history. It is accepted only if both are."""
+    if second is not None and second.reason == "interrupted":
+        return second
+    questions = first.history.questions
+    accepted = [x for x in (first, second) if x is not None and x.verdict == "accept"]
+    result = accepted[0] if accepted else first
+    if len(accepted) == 1:
+        result.verdict = "inconclusive"
+        result.reason = f"the history is ambiguous: {'; '.join(questions)}"
+    elif second is not None and second.verdict == "inconclusive":
+        result.warnings += questions
+    if second is not None:
+        result.seconds = second.seconds
+    return result
 
 
 @contextmanager

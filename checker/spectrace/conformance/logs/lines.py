@@ -46,6 +46,7 @@ from spectrace.report.units import truncate
 Raw = bytes
 BOM = b"\xef\xbb\xbf"  # UTF-8 byte order mark
 WORKBOOKS = (b"PK\x03\x04", b"\xd0\xcf\x11\xe0")  # the first bytes of .xlsx, .ods and .xls
+ROUNDING_ENCODER = msgspec.json.Encoder(enc_hook=float)
 START_BYTES = 4096  # that tell the layout of a file
 
 
@@ -226,7 +227,27 @@ class Log(metaclass=_LogType):
                 return
             if type(data) is not dict:
                 raise self._not_an_object_error(number, raw)
+            if raw.count(b":") != len(data):
+                self.warn_of_repeated_fields(raw, data, number)
             yield LogLine(self.name, number, data)
+
+    def warn_of_repeated_fields(self, raw: Raw, decoded: Any, number: int = 0) -> None:
+        """The decoder keeps the last value of a field. If it has dropped one, a colon is gone."""
+
+        def check_object(pairs: list[tuple[str, Any]]) -> dict[str, Any]:
+            fields = dict(pairs)
+            for name, value in pairs:
+                if value is not fields[name] and repr(value) != repr(fields[name]):
+                    what = f"`{truncate(name, 40)}` has two values, and only the last is read"
+                    place = f"{self.name}:{number}" if number else self.name
+                    self.warnings.setdefault(what, f"{place}: {what}")
+            return fields
+
+        try:
+            if raw.count(b":") != ROUNDING_ENCODER.encode(decoded).count(b":"):
+                json.loads(raw, object_pairs_hook=check_object)
+        except ValueError:  # a printed dict of Python, which has each key once
+            return
 
     def _otlp_lines(self, rows: Iterable[Raw]) -> Iterator[LogLine]:
         """The spans and log records, in the order of their starts."""
@@ -252,9 +273,11 @@ class Log(metaclass=_LogType):
         if start.startswith("["):
             data = self.bytes()
             try:
-                return iter(list(array_items(data)))
+                rows = list(array_items(data))
             except msgspec.DecodeError:
                 return None
+            self.warn_of_repeated_fields(data, rows)
+            return iter(rows)
         if self.table_rows is None:
             if (table := self.table()) is None:
                 return None

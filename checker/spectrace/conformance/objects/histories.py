@@ -101,8 +101,7 @@ def _read(logs: Sequence[Log], whole: bool, uncertainty: float, initial: Sequenc
         for key in dict.fromkeys(k for x in file_lines for k in x.data):
             units[log.name] |= unit_of(key)
         lines += file_lines
-    for line in lines:
-        line.data = normalize_fields(line.data)
+    history.warnings += _normalize_lines(lines)
     clock = HistoryClock(units, uncertainty)
     names = find_interval_fields(lines)
     if names:
@@ -124,6 +123,23 @@ def _read(logs: Sequence[Log], whole: bool, uncertainty: float, initial: Sequenc
     if all(operation.key is None for operation in history.operations):
         history.unread = tuple(find_unread_keys([x.data for x in lines]))
     return history
+
+
+def _normalize_lines(lines: list[LogLine]) -> list[str]:
+    """Gives the fields their usual names. Returns a warning for each that hides another."""
+    warnings: dict[str, str] = {}
+    for line in lines:
+        written = line.data
+        line.data = normalize_fields(written)
+        if len(line.data) == len(written):
+            continue
+        last = {field_name(key): key for key in written}
+        for key, value in written.items():
+            other = last[field_name(key)]
+            if key != other and not is_blank(value) and not is_same(value, written[other]):
+                what = f"`{key}` and `{other}` are one field with two values"
+                warnings.setdefault(key, f"{line.place}: {what}, and only the last is read")
+    return list(warnings.values())
 
 
 # ── events ──

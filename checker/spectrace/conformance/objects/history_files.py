@@ -53,6 +53,7 @@ def _indented_object(log: Log, data: bytes) -> list[LogLine]:
         whole = JSON_DECODER.decode(data)
     except msgspec.DecodeError:
         return []
+    log.warn_of_repeated_fields(data, whole)
     return [LogLine(log.name, 1, whole)] if any(map(_is_object_list, whole.values())) else []
 
 
@@ -71,6 +72,7 @@ def _array(log: Log, data: bytes) -> Iterator[LogLine]:
     except msgspec.DecodeError as why:
         raise UsageError(f"{log.name}: not JSON: {why}") from None
 
+    log.warn_of_repeated_fields(data, items)
     for n, x in enumerate(items, 1):
         if not isinstance(x, dict):
             raise UsageError(f"{log.name}: element {n} is not an object", HINT)

@@ -77,6 +77,9 @@ class History:
     order_lost: bool = False  # only the uncertainty of the clocks makes all operations overlap
     warnings: list[str] = field(default_factory=list)
     aborted: list[ClientOperation] = field(default_factory=list)  # those that `failed` counts
+    # An ambiguous history is checked twice; if the verdicts differ, the user is asked.
+    questions: list[str] = field(default_factory=list)
+    is_second_reading: bool = False
 
     @property
     def unknown(self) -> int:

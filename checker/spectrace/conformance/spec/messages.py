@@ -154,12 +154,12 @@ class MessageReader:
         s = binding.send
         r = binding.receive
         self.each = self.reader.read_value(s.each)
-        self.sent_message = self.reader.read(s.message)
+        self.sent_message = self.reader.read_value(s.message, only_warns=True)
         self.lost = self.reader.read(s.lost)
         self.sent_id = self._optional(s.id)
         self.sent_to = self._optional(s.to)
         self.when = self.reader.read(r.when)
-        self.message = self.reader.read(r.message)
+        self.message = self.reader.read_value(r.message, only_warns=True)
         self.id = self._optional(r.id)
         self.sender = self._optional(r.sender)
         self._receiver_readers = {
@@ -244,14 +244,19 @@ class MessageReader:
                 last = len(pattern.message.full.fields) - 1
                 pattern.known[last] = self.decoder.field(e, t, raw_sender, text)
                 has_sender = True
-        return patterns, None if has_sender else self._identities(None, raw_sender)
+        if has_sender or not patterns:
+            return patterns, None
+        senders = self._identities(None, raw_sender)
+        if senders is None and self.process_types and not self.binding.receive.open:
+            self._warn(e, raw_sender, str(self.binding.receive.sender), "a process of the spec")
+        return patterns, senders
 
     def sent(self, e: LogEvent) -> list[SentLine] | None:
         """What an event says about the messages it sent; None if it says nothing."""
         if not self.sends:
             return None
         items = self.each(e.data)
-        if not isinstance(items, list):
+        if not isinstance(items, (list, tuple)):
             self._warn(e, items, self.binding.send.each, "a list")
             return None
         lines = []
@@ -262,6 +267,8 @@ class MessageReader:
                 continue
             to = self._read_receiver(e, patterns, self.sent_to(data)) if self.sent_to else None
             message_id = key_of(self.sent_id(data)) if self.sent_id else MISSING
+            if message_id is MISSING and self.sent_id:
+                self._warn(e, self.sent_id(data), str(self.binding.send.id), "an id")
             lines.append(SentLine(patterns, message_id, bool(self.lost(data)), to))
         return lines
 
@@ -274,9 +281,13 @@ class MessageReader:
             if read := self._receiver_readers.get(pattern.message.name):
                 pattern.known[len(pattern.message.payload.fields)] = read(e, raw)
                 has_receiver = True
-        if has_receiver or not self.paired:
+        if has_receiver:
             return None
-        return self._identities(tuple([pattern.message.name for pattern in patterns]), raw)
+        names = tuple([pattern.message.name for pattern in patterns])
+        receivers = self._identities(names, raw)
+        if receivers is None and any(self.receiver_types[name] for name in names):
+            self._warn(e, raw, str(self.binding.send.to), "a receiver of the message")
+        return receivers if self.paired else None
 
     def _receiver_types(self, message: str | None) -> set[Type]:
         """The types of the processes that receive a message (None: of all processes)."""
@@ -303,7 +314,7 @@ class MessageReader:
 
     def _warn(self, e: LogEvent, raw: Any, text: str, expected: str) -> None:
         """Warns of a field that is there, but cannot be read. A binding may itself give null."""
-        if raw is not MISSING and not (raw is None and "null" in text):
+        if raw is not MISSING and not (raw is None and text.endswith("else null")):
             self.reader.warn(e.data, f"`{text}` is not compared", f"it is not {expected}")
 
     def _patterns(self, e: LogEvent, data: Any, text: str) -> list[MessagePattern]:
