@@ -239,3 +239,33 @@ def test_a_table_with_capitals_and_padding(per_line: str) -> None:
 def test_a_misspelt_argument_gets_a_warning() -> None:
     result = validate(write([{"ev": "up", "amuont": 2, "new_total": 1}]), UP, STEPS).data()
     assert result["warnings"] == ["`amuont` in the log is not read; the binding has `amount`"]
+
+
+@pytest.mark.parametrize("value", [None, [], {"x": 1}, "nobody"])
+@pytest.mark.parametrize("field", ["send", "msg", "id", "to", "got", "got_id", "source"])
+def test_a_changed_part_of_a_message_is_noticed(tmp_path: Path, field: str, value: Any) -> None:
+    binding = tmp_path / "binding.toml"
+    binding.write_text("""
+        sizes = { Acceptor = ["a", "b", "c"], Value = 1, proposers = 1 }
+        send = { each = "send", as = "m", message = "m.msg", id = "m.id", to = "m.to" }
+        receive = { when = "has(got)", message = "got", id = "got_id", from = "source" }
+        event = [
+            { when = "has(got)", do = "receive(self = 'a')" },
+            { when = "true", do = "Begin" },
+        ]
+    """)
+    message = {"type": "Prepare", "bal": 0}
+    sent = {"msg": message, "id": 1, "to": "a"}
+    lines: list[Any] = [{"send": [sent]}, {"got": message, "got_id": 1, "source": 0}]
+
+    def is_silently_accepted() -> bool:
+        log = tmp_path / "log.ndjson"
+        log.write_text("\n".join(map(json.dumps, lines)))
+        result = spectrace.validate("paxos", log, binding).data()
+        return result["verdict"] == "accept" and not any(
+            "is not compared" in warning for warning in result["warnings"]
+        )
+
+    assert is_silently_accepted()
+    next(part for part in (sent, *lines) if field in part)[field] = value
+    assert not is_silently_accepted()

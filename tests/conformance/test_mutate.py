@@ -11,6 +11,7 @@ from typing import Any
 
 import pytest
 
+import spectrace
 from spectrace.base.errors import UsageError
 from spectrace.cli import run
 from spectrace.conformance.api.mutate import mutate
@@ -18,6 +19,7 @@ from spectrace.conformance.api.mutation_scores import Scores
 from spectrace.conformance.api.validate import validate
 from spectrace.conformance.logs.lines import Log, LogLine
 from spectrace.conformance.mutation.mutants import Sampler, format_path, mutable_fields
+from spectrace.conformance.mutation.mutate import Mutation
 
 TRACES = Path(__file__).parents[2] / "traces"
 LOGS = {
@@ -185,3 +187,20 @@ def test_the_command(capfd: pytest.CaptureFixture[str]) -> None:
     assert "that are not equivalent are rejected" in capfd.readouterr().out
     assert run(["mutate", "two_phase_commit", log, "--kinds", "fields"]) == 1
     assert "did you mean `field`" in capfd.readouterr().err
+
+
+def test_ctrl_c_keeps_the_finished_mutants(monkeypatch: pytest.MonkeyPatch) -> None:
+    run_batch = Mutation.outcomes
+    finished: list[Any] = []
+
+    def run_once(mutation: Mutation, mutants: list[Any]) -> list[Any]:
+        if finished:
+            raise KeyboardInterrupt
+        finished.extend(run_batch(mutation, mutants))
+        return finished
+
+    monkeypatch.setattr(Mutation, "outcomes", run_once)
+    folder = Path(__file__).parents[2] / "traces/paxos"
+    log = folder / "accepted/two_proposers.ndjson"
+    scores = spectrace.mutate("paxos", log, folder / "binding.toml", limit=2, jobs=1)
+    assert (scores.verdict, scores.exit, scores.outcomes) == ("inconclusive", 130, finished)

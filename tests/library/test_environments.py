@@ -52,6 +52,19 @@ def test_a_file_in_a_closed_folder_is_not_missing(closed, name):
         CALLS[name](closed)
 
 
+def test_a_subfolder_that_cannot_be_listed_is_no_pass(closed, monkeypatch):
+    iterdir = type(closed).iterdir
+
+    def refuse(folder):
+        if folder == closed:
+            raise OSError(errno.EACCES, os.strerror(errno.EACCES), str(folder))
+        return iterdir(folder)
+
+    monkeypatch.setattr(type(closed), "iterdir", refuse)
+    with pytest.raises(spectrace.UsageError, match=r"cannot read .*closed"):
+        spectrace.test(closed.parent)
+
+
 @pytest.mark.parametrize("variable", ["HOME", "XDG_CACHE_HOME"])
 def test_the_cache_avoids_a_closed_folder(closed, variable, monkeypatch):
     monkeypatch.delenv("SPECTRACE_CACHE_DIR", raising=False)

@@ -274,8 +274,8 @@ def _find_specs_below(folder: Path) -> Iterator[Path]:
     try:
         inside = sorted(folder.iterdir())
     except OSError as error:  # often the volume of a container, but it may have specs
-        print(f"warning: {folder} is left out: {describe_error(error)}", file=sys.stderr)
-        return
+        hint = "it may have specs; make it readable, or name the folders to test"
+        raise UsageError(f"cannot read {folder}: {describe_error(error)}", hint) from error
     for path in inside:
         if path.name.startswith(".") or path.name in SKIPPED_FOLDERS:
             continue

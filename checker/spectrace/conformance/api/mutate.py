@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import time
 from collections.abc import Iterable, Sequence
+from contextlib import suppress
 from pathlib import Path
 
 from spectrace.base import arguments
@@ -93,12 +94,16 @@ def mutate(
 
     sampler = Sampler(files, seed, describes_run)
     mutants = [mutant for kind in kinds for mutant in sampler.draw(kind, limit)]
-    outcomes = sorted(run_mutants(mutation, mutants, jobs), key=_report_order)
+    outcomes: list[MutantOutcome] = []
+    with suppress(KeyboardInterrupt):  # the finished ones stay in the list
+        outcomes.extend(run_mutants(mutation, mutants, jobs))
+    outcomes.sort(key=_report_order)
+    untried = len(mutants) - len(outcomes)
     binding_file = mutation.validation.binding.file if mutation.validation else None
     line_count = sum(map(len, files))
     seconds = time.perf_counter() - started
     name = mutation.validation.name if mutation.validation else model.name
-    return Scores(name, names, binding_file or None, seed, line_count, seconds, outcomes)
+    return Scores(name, names, binding_file or None, seed, line_count, seconds, outcomes, untried)
 
 
 def _report_order(outcome: MutantOutcome) -> tuple[int, int, int, str]:

@@ -6,6 +6,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from typing import Any
 
+from spectrace.base.exits import Exit
 from spectrace.conformance.api.text import Report, ReportedResult, section
 from spectrace.conformance.logs.lines import json_text
 from spectrace.conformance.mutation.mutate import (
@@ -38,6 +39,15 @@ class Scores(ReportedResult):
     count: int  # of lines
     seconds: float
     outcomes: list[MutantOutcome]
+    untried: int = 0  # mutants that were left after Ctrl-C
+
+    def __post_init__(self) -> None:
+        if self.untried:
+            self.verdict = "inconclusive"
+
+    @property
+    def exit(self) -> int:
+        return Exit.INTERRUPTED if self.untried else super().exit
 
     def _fields(self) -> dict[tuple[str, str], Score]:
         changed = (outcome for outcome in self.outcomes if outcome.mutant.kind == "field")
@@ -79,6 +89,8 @@ class Scores(ReportedResult):
         whole = _total(self.outcomes)
         share = f"{_percent(whole.rejected, whole.different)} of {whole.different:,}"
         claim = f"{share} mutants that are not equivalent are rejected"
+        if self.untried:
+            claim = f"interrupted with {self.untried:,} mutants of later lines left; so far {claim}"
         counts = f"{whole.rejected:,} of {whole.all:,} in all; {self.count:,} lines"
         cost = f"{counts}, seed {self.seed}, {format_seconds(self.seconds)}"
         if verbose and self.seconds > 0.01:

@@ -20,12 +20,12 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator
+from contextlib import closing
 from dataclasses import dataclass, field, replace
-from functools import partial
 from typing import Any
 
 from spectrace.base.errors import UsageError
-from spectrace.base.workers import can_fork, run_forked
+from spectrace.base.workers import NoResult, can_fork, run_in_workers
 from spectrace.conformance.events.event import LogEvent
 from spectrace.conformance.logs.lines import LogLine
 from spectrace.conformance.mutation.differences import Difference, DifferenceFinder
@@ -34,6 +34,7 @@ from spectrace.conformance.mutation.validators import Validator
 from spectrace.conformance.validation.validate import Validation
 
 UNUSED_VALUE = "\0"  # a value that no field has
+BATCHES_PER_JOB = 16  # Ctrl-C loses only the batches that are under way
 NEAR_EVENTS = 3  # a rejection within this many events of the change is near
 
 
@@ -156,6 +157,9 @@ class Mutation:
         self.has_restart = self.reader.has_restart(self.events)
         # For each validator with cheap copies: one before each event, and one at the end.
         self.checkpoints: list[list[Validator]] = []
+        # Otherwise, validators that have taken `_position` events.
+        self._running: list[Validator] = []
+        self._position = len(self.events) + 1
 
     def run_original(self) -> LogEvent | None:
         """Makes the checkpoints. Returns the event that the last validator rejects, if any."""
@@ -184,18 +188,26 @@ class Mutation:
             else:
                 outcome = self._make_outcome(mutant, "rejected")
                 outcomes.append(replace(outcome, at=outcome.place))
-        running = [] if self.checkpoints else self.make_validators()
-        position = 0
         for difference in sorted(differences, key=lambda difference: difference.at):
-            for event in self.events[position : difference.at]:
-                running = [validator for validator in running if validator.take(event)]
             position = difference.at
-            baselines = [Baseline(validator, []) for validator in running]
+            baselines = [Baseline(validator, []) for validator in self._advance_to(position)]
             for checkpoints in self.checkpoints:
                 if position < len(checkpoints):  # an incomplete search may have failed earlier
                     baselines.append(Baseline(checkpoints[position], checkpoints))
             outcomes.append(self._validate(difference, baselines))
         return outcomes
+
+    def _advance_to(self, position: int) -> list[Validator]:
+        """The validators before this event, unless there are checkpoints."""
+        if self.checkpoints:
+            return []
+        if position < self._position:
+            self._running = self.make_validators()
+            self._position = 0
+        for event in self.events[self._position : position]:
+            self._running = [validator for validator in self._running if validator.take(event)]
+        self._position = position
+        return self._running
 
     def _find_difference(self, mutant: Mutant) -> Difference | None:
         """None if the changed log cannot even be ordered."""
@@ -314,9 +326,20 @@ def _decode(validator: Validator, events: list[LogEvent]) -> list[Any]:
     return [content for content in map(validator.content, events) if content is not None]
 
 
-def run_mutants(mutation: Mutation, mutants: list[Mutant], jobs: int) -> list[MutantOutcome]:
-    """All results, computed in several processes if that pays off."""
-    if len(mutants) < 2 * jobs or not can_fork():
-        jobs = 1
-    tasks = [partial(mutation.outcomes, mutants[i::jobs]) for i in range(jobs)]
-    return [outcome for batch in run_forked(tasks, jobs, None) for outcome in batch]
+def run_mutants(mutation: Mutation, mutants: list[Mutant], jobs: int) -> Iterator[MutantOutcome]:
+    """The results from the start of the log on, computed in several processes if that pays off."""
+    positions = mutation.differences.position
+    ordered = sorted(mutants, key=lambda m: positions[id(mutation.files[m.file][m.at])])
+    size = len(mutants) // (BATCHES_PER_JOB * jobs) + 1
+    starts = range(0, len(mutants), size)
+
+    def run_batch(start: int) -> list[MutantOutcome]:
+        return mutation.outcomes(ordered[start : start + size])
+
+    if jobs < 2 or len(mutants) < 2 * jobs or not can_fork():
+        for start in starts:
+            yield from run_batch(start)
+        return
+    with closing(run_in_workers(run_batch, starts, jobs)) as batches:
+        for start, batch in batches:
+            yield from run_batch(start) if isinstance(batch, NoResult) else batch

@@ -168,6 +168,8 @@ class SpecObject(CallReader):
         _, values = self.calls[c]
         given = [self.value(v) for n, v in values.items() if n != "result"]
         answer = f" → {self.value(values['result'])}" if "result" in values else ""
+        if operation.written_as and operation.f == "cas":  # a delete that returns the value
+            answer = f" → {given[0]}"
         return f"{operation.title}({'' if operation.written_as else ', '.join(given)}){answer}"
 
     def state(self, s: int) -> str:
