@@ -60,6 +60,7 @@ def draw_history(rng: random.Random, semantics: Semantics, overlap: int) -> list
     calls = [draw_call(rng, semantics) for _ in range(8)]
     if semantics is answering_store:  # replies that are all true would be acknowledgements
         calls[0] = {"op": "delete", "key": "unused"}
+        calls[-1] = {"op": "delete", "key": "a"}  # a sole delete may rightly have an empty reply
     state: Row = {}
     for moment, call in enumerate(calls, 10):
         state, call["result"] = semantics(state, call)
