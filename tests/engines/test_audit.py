@@ -11,6 +11,7 @@ import pytest
 from fuzz import thresholds
 
 import spectrace
+from spectrace.base.deadline import TimeLimitExceeded
 from spectrace.checking.auditing.budget import Budget, parse_budget
 from spectrace.checking.auditing.search import SearchAudit
 from spectrace.checking.spec import audit as spec_audit
@@ -295,6 +296,13 @@ def test_a_property_that_the_search_skips_in_one_state(write, monkeypatch):
     monkeypatch.setattr(compiler, "emit_touched", lambda fn, *_: fn.ret_default())
     monkeypatch.setattr(compilation.program_cache, "get_cache_key", lambda _: None)
     assert_stopped(write(LINE.format(more="invariant Lucky: x != 31313")), "Lucky is false")
+
+    def run_out_of_time(*_):
+        raise TimeLimitExceeded
+
+    monkeypatch.setattr(SearchAudit, "_expand_stored", run_out_of_time)
+    with pytest.raises(spectrace.AuditError, match="now reports a property"):
+        spectrace.check(write(LINE.format(more="invariant Lucky: x != 31313")))
 
 
 def test_states_that_the_search_has_lost(write, monkeypatch):

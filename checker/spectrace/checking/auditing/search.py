@@ -405,10 +405,12 @@ class SearchAudit(ReferenceSearch):
     def _refute_stored(self, row: Rows, finding: str) -> NoReturn:
         """Raises what the reference finds in a state in which the search was wrong."""
         self.meter.limit = self.meter.spent + FINISHING_FACTOR * self.units
-        with suppress(WorkLimitExceeded):
-            self._expand_stored(row)
-        self._require_stored()
-        raise Refuted(finding, self.engine.decode(row))
+        path = self.engine.decode(row)
+        with suppress(TimeLimitExceeded, MemoryLimitExceeded):  # the finding stands without details
+            with suppress(WorkLimitExceeded):
+                self._expand_stored(row)
+            self._require_stored()
+        raise Refuted(finding, path)
 
     def _find_missing(self, wanted: dict[bytes, tuple[Rows, T]]) -> T | None:
         """What goes with the first of these different rows that is not stored.
