@@ -265,7 +265,8 @@ def _action_name(proof: Proof, answer: Answered) -> str | None:
 
 def _format_cti(proof: Proof, advice: str) -> text.Lines:
     if proof.cti_report is None or proof.cti is None or proof.reachability is None:
-        return paragraph([Text("no counterexample was constructed in time: increase --timeout")])
+        reason = "before Ctrl-C" if proof.interrupted else "in time: increase --timeout"
+        return paragraph([Text(f"no counterexample was constructed {reason}")])
     trace = proof.cti_report.result.trace
     assert trace is not None
     article = "the smallest" if proof.cti.minimal else "a"
