@@ -246,4 +246,7 @@ def _on_other_nodes(e: LogEvent, others: list[LogEvent]) -> bool:
 
 def diagnose(result: LogResult, logs: list[Log]) -> Diagnosis:
     """Explains why a log is rejected."""
-    return Diagnoser(result, logs).diagnose()
+    taken = result.search.statistics.actions.copy()
+    diagnosis = Diagnoser(result, logs).diagnose()
+    result.search.statistics.actions = taken  # the steps that were only tried are no coverage
+    return diagnosis

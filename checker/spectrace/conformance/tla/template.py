@@ -64,7 +64,9 @@ def _compare_variables(stats: FieldStatistics, machine: NamedTlaMachine) -> Iter
 def _guess_step(stats: FieldStatistics, machine: NamedTlaMachine, event: str) -> Iterator[str]:
     steps = {normalize(name): name for name in machine.named_actions}
     close = [steps[name] for name in get_close_matches(normalize(event), steps, 1, 0.7)]
-    name = named_step(event, machine.named_actions) or next(iter(close), None)
+    ending = named_step(event, machine.named_actions)
+    # `recv_vote` is rather `ReceiveVote` than `Vote`.
+    name = close[0] if close and close[0].endswith(ending or "") else ending
     if name is None:
         yield '# do = "…"'
         return

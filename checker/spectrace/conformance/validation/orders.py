@@ -164,7 +164,26 @@ class AllOrders(Orders):
                 reached[waiting] = after
             if due and waiting and waiting[0].number in due:
                 self.steps.failures.note_due(waiting[0].decoded)
-        return self._limit(kept | self._close(reached))
+        return self._limit(self._drop_overdue(kept | self._close(reached), decoded.event.seq))
+
+    def _drop_overdue(self, groups: Groups, position: int) -> Groups:
+        """Drops the groups with a waiting event that no unread event may overtake.
+
+        By the invariant, other groups stand for them. If all events conflict, `_due` would keep
+        them for as long as each event is concurrent with a later one.
+        """
+        if self.lookahead is None or type(self.lookahead.footprints) is not Footprints:
+            return groups
+        overdue = {waiting: {w for w in waiting if w.horizon <= position} for waiting in groups}
+        kept = {
+            waiting: configs
+            for waiting, configs in groups.items()
+            if not overdue[waiting] or any(w.horizon == inf for w in waiting)
+        }
+        if groups and not kept:
+            for w in min(overdue.values(), key=len):
+                self.steps.failures.note_due(w.decoded)
+        return kept
 
     def _link(self, decoded: DecodedEvent, waiting: set[PendingEvent]) -> PendingEvent:
         """The new event, related to all that wait in some configuration."""
