@@ -4,7 +4,7 @@ import json
 import random
 import signal
 import time
-from itertools import permutations
+from itertools import accumulate, permutations
 from pathlib import Path
 
 import pytest
@@ -344,6 +344,73 @@ def test_a_growing_log_is_followed(lines, binding, place, monkeypatch):
     result = validate(lines[:1], binding, follow=True)
     assert (result.verdict, result.place or None) == ("reject" if place else "accept", place)
     assert place or result.result.explained == len(lines)
+
+
+@pytest.mark.parametrize(("a", "b"), [("a", "b"), (1, 2)])
+def test_the_node_is_the_argument_that_can_be_one(a, b):
+    body = r"""CONSTANT N VARIABLES up, x
+Init == up = {} /\ x = [n \in N |-> 0]
+Start == \E n \in N : up' = up \cup {n} /\ x' = [x EXCEPT ![n] = 1]
+Stop == \E n \in up : up' = up \ {n} /\ x' = [x EXCEPT ![n] = 0]
+Fill == \E v \in 1..3 : x' = [n \in N |-> v] /\ up' = up
+Next == Start \/ Stop \/ Fill"""
+    spec = module(body, f"CONSTANT N = {{{a}, {b}}} INIT Init NEXT Next")
+    for line, verdict in [
+        ({"ev": "Stop", "node": a}, "accept"),
+        ({"ev": "Stop", "node": b}, "reject"),
+        ({"ev": "Start", "node": b, "x": 0}, "reject"),
+        ({"ev": "Start", "n": b, "x": 1}, "accept"),
+        ({"ev": "Stop", "n": a, "x": 1}, "reject"),
+        ({"ev": "Fill", "node": b, "x": 3}, "accept"),
+    ]:
+        assert validate([{"ev": "Start", "node": a}, line], spec=spec).verdict == verdict, line
+
+
+def test_the_node_is_no_message():
+    assert validate([SEND, {"ev": "Take", "node": "b", "cash": 4}]).verdict == "accept"
+    assert validate([EARN | {"node": "z"}]).verdict == "reject"
+
+
+def test_a_logged_choice_excludes_the_branches_without_it():
+    body = r"VARIABLE x Init == x = 0 Next == x' \in Nat \/ \E v \in Nat : v > x /\ x' = v"
+    assert validate([{"ev": "Next", "v": 5}] * 2, spec=module(body)).place == "log.ndjson:2"
+
+
+def test_a_diagnosis_adds_no_coverage_and_offers_no_violation():
+    result = validate([EARN] * 3)
+    assert result.data()["coverage"]["actions"]["Earn"] == 2
+    assert "Earn(a)" not in result.diagnosis.enabled
+
+
+def add_clocks(lines):
+    """Two threads take turns, and each line is concurrent with its neighbours."""
+    return [
+        line | {"by": "pq"[n % 2], "vc": {"pq"[n % 2]: n // 2 + 1, "qp"[n % 2]: max(0, n - 1) // 2}}
+        for n, line in enumerate(lines)
+    ]
+
+
+def test_a_chain_of_concurrent_events_is_decided():
+    spec = module(r"VARIABLE x Init == x = 0 Next == \E v \in 0..1 : x' = (2 * x + v) % 8")
+    binding = '[order]\nby = "clock"\nnode = "by"'
+    lines = [{"ev": "Next", "v": 0, "x": int(n == 280)} for n in range(600)]
+    result = validate(add_clocks(lines), binding, spec)
+    assert (result.verdict, result.place) == ("reject", "log.ndjson:281")
+
+    def has_order(x, lines):
+        for first in (lines[:1], lines[1::-1]) if lines else ():
+            xs = list(accumulate(first, lambda x, line: (2 * x + line["v"]) % 8, initial=x))[1:]
+            fits = all(line.get("x", x) == x for line, x in zip(first, xs, strict=True))
+            if fits and has_order(xs[-1], lines[len(first) :]):
+                return True
+        return not lines
+
+    for rng in map(random.Random, range(25)):
+        lines = [{"ev": "Next", "v": rng.randrange(2)} for _ in range(10)]
+        for line in rng.sample(lines[2:], 2):
+            line["x"] = 2 * rng.randrange(4) + line["v"]
+        verdict = "accept" if has_order(0, lines) else "reject"
+        assert validate(add_clocks(lines), binding, spec).verdict == verdict, lines
 
 
 def test_labels_of_pluscal_are_events():

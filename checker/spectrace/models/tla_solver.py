@@ -72,7 +72,7 @@ class RouteSolver(TracedActions):
         self._evaluator = evaluator
         self._reader = reader
         self._inverter = Inverter(evaluator, reader)
-        self._route = route
+        self._route = route.require_choices(given)
         self._arguments = {name: x for name, x in route.arguments.items() if name in given}
         self._choices: dict[Term, dict[str, Term]] = {}
         for name, binder, value in route.list_choices():

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Hashable, Iterable, Iterator
+from functools import lru_cache
 from itertools import accumulate, chain
 from typing import Any
 
@@ -17,6 +18,7 @@ from spectrace.conformance.events.binding import Binding, EventSection
 from spectrace.conformance.events.event import LogEvent
 from spectrace.conformance.events.expressions import MISSING, FieldCompiler
 from spectrace.conformance.events.values import FieldDecoder
+from spectrace.conformance.tla.nodes import find_node_argument, is_key, is_record
 from spectrace.conformance.validation.plans import ActionCall, PlanItem, PlanParser
 from spectrace.conformance.validation.rules import (
     BindingRules,
@@ -176,6 +178,8 @@ class DefaultRules(TlaRules):
         self._meaningful = frozenset(self.machine.variables).union(*(a.types for a in actions))
         self._rules: dict[Hashable, tuple[EventRule, set[str], set[str]]] = {}
         self._variables: dict[tuple[str, bool], StateComparison] = {}
+        self._find_argument = lru_cache(4096)(self._find_node_argument)
+        self._keys: dict[str, str] = {}  # by action, the parameter that replaces a missing `node`
         self.unlogged_only = set()
 
     def _find_other_rule(self, e: LogEvent) -> EventRule:
@@ -191,14 +195,27 @@ class DefaultRules(TlaRules):
             and NODE not in self.machine.variables
         )
         fields = self._meaningful.intersection(e.data)
-        key = name, has_node, fields
+        argument = has_node and self._find_argument(
+            name, node if type(node) in (str, int) else None
+        )
+        key = name, has_node, argument, fields
         if key not in self._rules:
-            self._rules[key] = *self._make_rule(e, name, has_node), set()
+            self._rules[key] = *self._make_rule(e, name, has_node, argument or None), set()
         rule, _, seen = self._rules[key]
         seen.update(e.data)
         return rule
 
-    def _make_rule(self, e: LogEvent, name: str, has_node: bool) -> tuple[EventRule, set[str]]:
+    def _find_node_argument(self, name: str, node: str | int | None) -> str | None:
+        """`node` is None if it is compound."""
+        for action in self.machine.named_actions.get(name, ()):
+            if node is None:
+                return next(iter(action.parameters), None)
+            return find_node_argument(self.machine, action, node)
+        return None
+
+    def _make_rule(
+        self, e: LogEvent, name: str, has_node: bool, argument: str | None
+    ) -> tuple[EventRule, set[str]]:
         """The rule for lines like this one, and the fields that it reads."""
         known = self.machine.named_actions
         if name not in known and name != INITIAL:
@@ -207,7 +224,13 @@ class DefaultRules(TlaRules):
                 f"{e.place}: {self.machine.name} has no action `{truncate(name, 60)}`", hint
             )
         fields = {*e.data, *self.binding.fields} - {"ev"}
-        calls = tuple(self._make_call(action, fields, has_node) for action in known.get(name, ()))
+        calls = tuple(self._make_call(action, fields, argument) for action in known.get(name, ()))
+        if calls and not has_node and NODE not in self.machine.variables:
+            action = calls[0].action
+            first = next(iter(action.types), "")
+            has_node = first in e.data and is_key(action, first) and not is_record(action, first)
+            if has_node:
+                self._keys[name] = first
         variables = [variable for variable in self.machine.variables if variable in fields]
         rule = self._kind(EventSection(name))
         rule.after += [self._compare_variable(variable, has_node) for variable in variables]
@@ -218,10 +241,10 @@ class DefaultRules(TlaRules):
         read = {"ev", *variables, *(text for call in calls for _, _, text in call.args.values())}
         return rule, read
 
-    def _make_call(self, action: Action, fields: set[str], has_node: bool) -> ActionCall:
+    def _make_call(self, action: Action, fields: set[str], node: str | None) -> ActionCall:
         given = {name: name for name in action.types if name in fields}
-        if has_node and action.parameters and NODE not in given:
-            given.setdefault(action.parameters[0], NODE)
+        if node and NODE not in given:
+            given.setdefault(node, NODE)
         args = {name: (None, self.reader.field(field), field) for name, field in given.items()}
         return ActionCall(
             action, args, tuple(name for name in action.types if name in self.binding.names)
@@ -243,6 +266,8 @@ class DefaultRules(TlaRules):
         decoded = super().decode(e, kind)
         if kind.after and (node := self._get_node(e.data)) is not None and node is not MISSING:
             decoded.env.setdefault(NODE, self.decoder.field(e, None, node, NODE))
+        elif self._keys and (key := self._keys.get(kind.title, "")) in e.data:
+            decoded.env.setdefault(NODE, self.decoder.field(e, None, e.data[key], key))
         return decoded
 
     def list_unread(self, fields: Iterable[str]) -> list[str]:

@@ -229,4 +229,5 @@ class TlaReasons(Reasons):
                     label = self.presenter.label(config.state, step)
                     if step.state and step.state != config.state and label not in labels:
                         labels.add(label)
-                        yield label, replace(config, state=step.state)
+                        if not machine.find_violation(config.state, step.state):
+                            yield label, replace(config, state=step.state)

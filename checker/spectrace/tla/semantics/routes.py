@@ -14,7 +14,7 @@ Each route implies `Next`. Solving only the body of `Send` would lose `Node` and
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from functools import cache
 from typing import NamedTuple
 
@@ -37,6 +37,29 @@ class Route(NamedTuple):
                 value = binder if name == text else make(Kind.APPLY, binder, number(position))
                 if name not in self.arguments and value not in self.arguments.values():
                     yield name, binder, value
+
+    def require_choices(self, names: Collection[str]) -> Route:
+        """The route without disjuncts that do not bind these names, and may be infinite."""
+        formula = self.formula
+        for name in names:
+            if binders := {binder for each, binder, _ in self.list_choices() if each == name}:
+                formula = _keep_binders(formula, binders) or formula
+        return self._replace(formula=formula)
+
+
+def _keep_binders(term: Term, binders: set[Term]) -> Term | None:
+    """None if no step of the formula binds one of them."""
+    if term.kind is Kind.EXISTS and term.data in binders:
+        return term
+    kept = {n: x for n, part in list_subactions(term) if (x := _keep_binders(part, binders))}
+    if not kept:
+        return None
+    if term.kind is Kind.OR:
+        first, *others = kept.values()
+        return with_operands(term, [first, *others]) if others else first
+    if term.kind is Kind.AND and len(kept) > 1:  # any of them may do it
+        return term
+    return with_operands(term, [kept.get(n, part) for n, part in enumerate(term.operands)])
 
 
 def list_subactions(term: Term) -> list[tuple[int, Term]]:
