@@ -371,6 +371,21 @@ def test_the_node_is_no_message():
     assert validate([EARN | {"node": "z"}]).verdict == "reject"
 
 
+def test_actions_are_found_inside_a_conjunction():
+    body = r"""VARIABLES net, old Init == net = {} /\ old = {}
+Put(n) == net' = net \cup {[to |-> n]}
+Drop(m) == net' = net \ {m}
+Get(m) == m.to = 0 /\ net' = {}
+Wake == net' = {[to |-> 0]}
+Lose == \E m \in net \cup old : Drop(m)
+Handle == \E m \in net \cup old : Get(m)
+Next == ((\E n \in 1..9 : Put(n)) \/ Wake \/ Lose \/ Handle) /\ old' = net"""
+    lines = [{"ev": name, "node": 1} for name in ("Put", "Drop", "Get")]
+    result = validate(lines, spec=module(body))
+    assert result.place == "log.ndjson:3"
+    assert "a step before it that left no line: Wake" in result.diagnosis.remedies
+
+
 def test_a_logged_choice_excludes_the_branches_without_it():
     body = r"VARIABLE x Init == x = 0 Next == x' \in Nat \/ \E v \in Nat : v > x /\ x' = v"
     assert validate([{"ev": "Next", "v": 5}] * 2, spec=module(body)).place == "log.ndjson:2"
@@ -428,6 +443,8 @@ def test_labels_of_pluscal_are_events():
     [
         ({"ev": "Ern"}, "", "ndjson:1: Bank has no action `Ern`"),
         ({"ev": ["Earn"]}, "", "no `ev`"),
+        ({"ev": "Earn", "node": float("nan"), "cash": [1]}, "", "ndjson:1: nan"),
+        ({"ev": "Earn", "i": "a", "node": float("nan"), "cash": 3}, "", "ndjson:1: nan"),
         (EARN, 'per = "Node"', "`per` does not work for TLA"),
         (EARN, '\n[send]\neach = "sent"', "b.toml:2: `send` does not work for TLA"),
         (EARN, '[values.Node]\nx = "a"', "no types"),

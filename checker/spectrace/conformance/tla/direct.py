@@ -12,6 +12,7 @@ from spectrace.conformance.events.expressions import MISSING
 from spectrace.conformance.events.values import ForeignValue
 from spectrace.conformance.validation.rules import BindingRules, DecodedEvent
 from spectrace.models.machine import ModelError, State, Step, TooManyOpenValues
+from spectrace.models.plain.reader import UnreadableValue
 from spectrace.models.tla_named import Expected, NamedTlaMachine
 
 MAX_MISSES = 3_000  # in a row; then the states of the log are taken not to repeat
@@ -44,7 +45,7 @@ class DirectSteps:
                 self._misses += 1
             found = machine.steps(state, call.action, arguments, expected=expected)
             steps = [x for x in found if x.state is None or _agrees(decoded, state, x.state)]
-        except (ModelError, ForeignValue, TooManyOpenValues):
+        except (ModelError, ForeignValue, TooManyOpenValues, UnreadableValue):
             return None
         after = steps[0].state if len(steps) == 1 else None
         if after is None or machine.find_violation(state, after):

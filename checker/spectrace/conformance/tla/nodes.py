@@ -15,10 +15,13 @@ from spectrace.tla.semantics.terms import Kind, Term, walk
 
 
 def find_node_argument(machine: NamedTlaMachine, action: Action, node: str | int) -> str | None:
+    actions = list(chain.from_iterable(machine.named_actions.values()))
     if action.parameters:
         first = action.parameters[0]
-        return None if is_record(action, first) else first
-    actions = list(chain.from_iterable(machine.named_actions.values()))
+        # `Drop(m)` reads no field, but `Receive(m)` takes its argument from the same set.
+        own = _find_ranges(action, first)
+        alike = [action, *(x for x in actions if own and _find_ranges(x, first) == own)]
+        return None if any(is_record(x, first) for x in alike) else first
     for name in action.types:
         if not all(_always_binds(route.formula, name) for route in action.origin):
             continue
@@ -51,6 +54,11 @@ def is_record(action: Action, name: str) -> bool:
         )
         for route in action.origin
     )
+
+
+def _find_ranges(action: Action, parameter: str) -> set[str]:
+    ranges = (route.binders.get(route.arguments.get(parameter)) for route in action.origin)
+    return {repr(term) for term in ranges if term}
 
 
 def _is_named(route: Route, term: Term, name: str) -> bool:

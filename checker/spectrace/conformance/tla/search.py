@@ -76,6 +76,12 @@ class TlaSearch(LogSearch):
             self.failures.note_success((), self.position)
         return [Config(step.state, None, config.used, covered=config.covered | step.covered)]
 
+    def happen(self, configs: list[Config], decoded: DecodedEvent) -> list[Config]:
+        try:
+            return super().happen(configs, decoded)
+        except UnreadableValue as error:  # a name is converted only where it is needed
+            raise UsageError(f"{decoded.event.place}: {error}") from None
+
     def assign(self, state: State, decoded: DecodedEvent) -> State:
         event = decoded.event
         try:
@@ -220,6 +226,8 @@ class TlaReasons(Reasons):
     ) -> Iterator[tuple[str, Config]]:
         """Those whose first argument is the event's node come first."""
         machine = self.search.machine
+        if len(machine.actions) == 1:  # as in `Next == (A \/ B) /\ history' = ...`
+            actions = [action for (action,) in machine.named_actions.values()]
         own = [a for a in actions if a.parameters and e.node is not None]
         tries = [(action, {action.parameters[0]: machine.read(None, e.node)}) for action in own]
         labels = set()
