@@ -17,7 +17,7 @@ import traceback
 import warnings
 from collections.abc import Callable, Iterable, Iterator
 from concurrent.futures import Future, wait
-from contextlib import contextmanager
+from contextlib import AbstractContextManager, contextmanager, nullcontext
 from functools import partial
 from multiprocessing.pool import ApplyResult
 from time import monotonic
@@ -376,6 +376,21 @@ def _handle_loop_error(
         handle(loop, context)
 
 
+def _log_shielded(log: Callable[[Any], None], future: Any) -> None:
+    if _find_scope() is None:
+        log(future)
+
+
+def _leave_shielded_errors() -> AbstractContextManager[object]:
+    """Python 3.14 logs the exception behind a cancelled `shield`, even if another waiter gets it.
+
+    Without that, it is a failure only if nothing retrieves it, as in the other versions.
+    """
+    if hasattr(asyncio.tasks, "_log_on_exception"):
+        return wrapping(asyncio.tasks, "_log_on_exception", _log_shielded)
+    return nullcontext()
+
+
 def _handle_unraisable(hook: Callable[[Any], object], unraisable: Any) -> None:
     scope = _find_scope()
     error = unraisable.exc_value
@@ -464,6 +479,7 @@ def _install_hooks() -> Iterator[None]:
     with (
         _without_older_garbage(),
         _raising_never_awaited(),
+        _leave_shielded_errors(),
         wrapping(threading.Thread, "start", _start_thread),
         wrapping(_thread, "start_new_thread", _start_raw_thread),
         wrapping(ApplyResult, "__init__", _create_pool_result),
