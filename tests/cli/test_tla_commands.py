@@ -23,7 +23,7 @@ from spectrace.engines.native.tla.search import TlaMemorySearch
 from spectrace.models.loading.tla import OpenModel
 from spectrace.models.loading.tla_options import TlaOptions
 from spectrace.models.plain.scalars import ConversionError
-from spectrace.models.tla_plain import PlainReader
+from spectrace.models.tla.plain import PlainReader
 from spectrace.testing import Driver, action
 
 ENGINES = ["python", "compiled"]

@@ -14,7 +14,7 @@ from tiers import chunks
 
 import spectrace
 from spectrace.models.opening import make_table
-from spectrace.models.spec_presenter import present_instance
+from spectrace.models.spec.presenter import present_instance
 from spectrace.spec.semantics.initial import NoInitialValue
 from spectrace.spec.semantics.interpreter import EvaluationError
 from spectrace.testing import DriverError

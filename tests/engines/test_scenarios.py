@@ -14,7 +14,7 @@ from spectrace.base.source import Source
 from spectrace.engines.python.explore import state_key
 from spectrace.engines.replay import as_step, outcomes
 from spectrace.engines.results import State
-from spectrace.models import spec_scenarios as scenarios
+from spectrace.models.spec import scenarios
 from spectrace.report.display import Display
 from spectrace.spec.language.load import load_model
 from spectrace.spec.semantics.initial import initial_states

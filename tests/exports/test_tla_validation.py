@@ -25,7 +25,7 @@ import spectrace
 from spectrace.base.errors import BindError
 from spectrace.base.source import Source
 from spectrace.models.machine import Action, State, Value
-from spectrace.models.spec import SpecMachine
+from spectrace.models.spec.machine import SpecMachine
 from spectrace.report.export import Exporter, ExportError
 from spectrace.report.export.names import module_name
 from spectrace.spec.language.load import load_model

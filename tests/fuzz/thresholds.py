@@ -82,7 +82,7 @@ GROUPS: list[Values] = [
     {"sizing.widening.TRIAL": Limits(max_states=5, max_memory=1 << 28)},
     {"sizing.trial.SIZING_LIMITS": Limits(max_states=3)},
     {"sizing.usage.CHUNK": 4},
-    {"models.spec_scenarios.COMPILED_FROM": 0},
+    {"models.spec.scenarios.COMPILED_FROM": 0},
     {"spec.typed.capacities.MAX_UNSIZED_SET": 2, "spec.instantiate.network.MAX_UNSIZED_SET": 2},
     {"spec.instantiate.folding.FOLD_LIMIT": 0},
     {"spec.instantiate.bind.MAX_BUILD_COST": 0},

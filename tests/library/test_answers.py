@@ -148,7 +148,7 @@ def test_proofs_have_diagrams(copy_spec: Path) -> None:
 
 @pytest.mark.parametrize("limit", [TimeLimitExceeded, MemoryLimitExceeded])
 @pytest.mark.parametrize(
-    "where", ["engines.reduction.explore.build_reduction", "models.spec_scenarios.check_scenarios"]
+    "where", ["engines.reduction.explore.build_reduction", "models.spec.scenarios.check_scenarios"]
 )
 def test_a_limit_outside_the_search_does_not_raise(
     where: str, limit: Any, copy_spec: Path, monkeypatch: pytest.MonkeyPatch

@@ -18,7 +18,7 @@ from pictured import HOSTILE_TEXTS, Page
 
 import spectrace
 from spectrace.models.graph import ExploredGraph
-from spectrace.models.spec_presenter import present_instance
+from spectrace.models.spec.presenter import present_instance
 from spectrace.report.diagrams import state_graph
 from spectrace.report.diagrams.graph_layout import GraphLayout, Point, Route
 from spectrace.report.diagrams.layout import SMALL_LINE_HEIGHT

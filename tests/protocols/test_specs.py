@@ -25,7 +25,7 @@ from spectrace.engines.native.run import Exploration
 from spectrace.engines.python import graph_checks
 from spectrace.engines.python.explore import ReferenceSearch, state_key
 from spectrace.engines.results import Limits
-from spectrace.models.spec_scenarios import follow_scenario
+from spectrace.models.spec.scenarios import follow_scenario
 from spectrace.sizing.exploring import explore_with
 
 SPECS = Path(__file__).resolve().parents[2] / "specs"

@@ -8,7 +8,7 @@ import pytest
 import spectrace
 from spectrace.models.compiled.steps import CompiledMachine
 from spectrace.models.search import search_breadth_first
-from spectrace.models.spec import SpecMachine
+from spectrace.models.spec.machine import SpecMachine
 from spectrace.models.tracker import Tracker
 from spectrace.spec.typed import types
 

@@ -20,7 +20,7 @@ from spectrace.engines.native.swarm import hunt
 from spectrace.engines.native.swarm.walker import Walker
 from spectrace.engines.python.tla import TlaSearchOptions, search
 from spectrace.models import search as paths
-from spectrace.models.tla import TlaMachine
+from spectrace.models.tla.machine import TlaMachine
 
 
 @pytest.fixture(autouse=True)

@@ -1,7 +1,7 @@
 """Follows a scenario whose steps are the labels of a `StateMachine`, by a breadth-first search.
 
 A line is a label, the name of an action (with any arguments), `expect CONDITION`, or `...` for any
-steps. `.spec` files have a richer syntax, which spec_scenarios.py compiles for the native search.
+steps. `.spec` files have a richer syntax, which spec/scenarios.py compiles for the native search.
 """
 
 from __future__ import annotations

@@ -6,23 +6,23 @@ from typing import cast
 
 from spectrace.models.machine import StateMachine
 from spectrace.models.presenter import Presenter
-from spectrace.models.spec import SpecMachine
-from spectrace.models.spec_presenter import SpecPresenter
+from spectrace.models.spec.machine import SpecMachine
+from spectrace.models.spec.presenter import SpecPresenter
 from spectrace.models.step_table import StepTable
 
 
 def make_presenter(machine: StateMachine) -> Presenter:
     if isinstance(machine, SpecMachine):
         return SpecPresenter(machine)
-    from spectrace.models.tla_named import NamedTlaMachine  # slow to import
-    from spectrace.models.tla_presenter import TlaPresenter
+    from spectrace.models.tla.named import NamedTlaMachine  # slow to import
+    from spectrace.models.tla.presenter import TlaPresenter
 
     return TlaPresenter(cast(NamedTlaMachine, machine))
 
 
 def make_table(presenter: Presenter) -> StepTable:
     if isinstance(presenter, SpecPresenter):
-        from spectrace.models.native_table import NativeStepTable
+        from spectrace.models.spec.native_table import NativeStepTable
 
         return NativeStepTable(presenter.machine, presenter.bound)
     from spectrace.tla.semantics.errors import EvaluationError

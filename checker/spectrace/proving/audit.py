@@ -28,7 +28,7 @@ from spectrace.engines.results import AuditSummary
 from spectrace.engines.smt.plan import STEP_BOUND
 from spectrace.engines.smt.unbounded.consistency import Excluded
 from spectrace.engines.smt.unbounded.theories.defaults import assume_default_thresholds
-from spectrace.models.spec import SpecMachine
+from spectrace.models.spec.machine import SpecMachine
 from spectrace.proving.encoding_audit import EncodingAudit, EncodingAuditor
 from spectrace.proving.proof import Proof
 from spectrace.proving.sizes import LEVELS, Sizes, open_sizes, small_instances

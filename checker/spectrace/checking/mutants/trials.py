@@ -11,7 +11,7 @@ from spectrace.checking.api import explore
 from spectrace.checking.mutants.changes import SpecMutant
 from spectrace.engines.native.variants import Variant, VariantFindings, Variants
 from spectrace.engines.results import Limits, Result, Verdict
-from spectrace.models.spec_scenarios import follow_scenario
+from spectrace.models.spec.scenarios import follow_scenario
 from spectrace.report.display import Display
 from spectrace.sizing.exploring import explore_with
 from spectrace.spec.instantiate.bind import bind

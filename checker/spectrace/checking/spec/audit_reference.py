@@ -8,7 +8,7 @@ from functools import partial
 from spectrace.base.deadline import raise_if_stopped
 from spectrace.checking.auditing.interface import AuditedModel, Refuted
 from spectrace.engines.results import Result, Verdict
-from spectrace.models.spec import SpecMachine
+from spectrace.models.spec.machine import SpecMachine
 from spectrace.spec.typed.instance import Instance
 from spectrace.spec.typed.ir import ErrorKind
 

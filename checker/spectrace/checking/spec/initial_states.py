@@ -8,7 +8,7 @@ from itertools import islice
 from random import Random
 
 from spectrace.models.machine import State
-from spectrace.models.spec import SpecMachine
+from spectrace.models.spec.machine import SpecMachine
 from spectrace.spec.typed.instance import Instance
 
 MAX_LISTED = 10_000  # with more initial states, each is built from random choices

@@ -80,7 +80,7 @@ class SpecLoader(ModelLoader):
         return SpecModel(self._bind())
 
     def open_presenter(self, compiled: bool = False) -> Presenter:
-        from spectrace.models.spec_presenter import present_instance
+        from spectrace.models.spec.presenter import present_instance
 
         return present_instance(self._bind(), compiled)
 
@@ -100,8 +100,8 @@ class SpecLoader(ModelLoader):
 
     def follow_declared(self, name: str, limits: Limits) -> list[tuple[Presenter, ScenarioOutcome]]:
         from spectrace.models.loading.instances import locating_errors
-        from spectrace.models.spec_presenter import present_instance
-        from spectrace.models.spec_scenarios import follow_scenario
+        from spectrace.models.spec.presenter import present_instance
+        from spectrace.models.spec.scenarios import follow_scenario
 
         model = self._load()
         results: list[tuple[Presenter, ScenarioOutcome]] = []

@@ -79,7 +79,7 @@ class SpecModel(CheckedModel[SpecConclusion]):
         conclusion = confirm_with_ghosts(self.instance, conclusion, options)
         result = conclusion.result
         if conclusion.instance.scenarios and nothing_failed(result):
-            from spectrace.models.spec_scenarios import check_scenarios
+            from spectrace.models.spec.scenarios import check_scenarios
 
             limits = shorten_limits(options.limits, end)
             try:

@@ -15,7 +15,7 @@ from spectrace.checking.spec.conclusion import SpecConclusion
 from spectrace.checking.spec.initial_states import draw_initial, sample_initial
 from spectrace.checking.walk_options import NO_START, WalkOptions
 from spectrace.engines.results import Limits, Result, Trace, Verdict
-from spectrace.models.spec import SpecMachine
+from spectrace.models.spec.machine import SpecMachine
 from spectrace.report.names import TraceNamer
 from spectrace.sizing.exploring import reporting_unsupported
 from spectrace.sizing.widening import explore_with_widening, has_overflowed
@@ -92,7 +92,7 @@ def _attempt_natively(
 def _attempt_with_reference(
     instance: Instance, options: WalkOptions, end: float | None
 ) -> tuple[Result, Sequence[Trace]]:
-    from spectrace.models.spec_presenter import SpecPresenter
+    from spectrace.models.spec.presenter import SpecPresenter
 
     machine = SpecMachine(instance)
     machine.conditions = [*machine.bounds, *machine.conditions]  # a bound must have a value, too

@@ -21,7 +21,7 @@ from spectrace.engines.native.tla.heap import STEPS
 from spectrace.engines.results import Limits, Result
 from spectrace.models.machine import ModelError, State
 from spectrace.models.search import Path
-from spectrace.models.tla import TlaMachine
+from spectrace.models.tla.machine import TlaMachine
 from spectrace.tla.replay import Inspector, rehearse
 from spectrace.tla.semantics.symmetry import permute
 from spectrace.tla.semantics.terms import Kind

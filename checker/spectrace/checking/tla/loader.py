@@ -25,7 +25,7 @@ from spectrace.spec.typed.model import Expect
 from spectrace.tla.replay import silence
 
 if TYPE_CHECKING:
-    from spectrace.models.tla_presenter import TlaPresenter
+    from spectrace.models.tla.presenter import TlaPresenter
 
 EXPECT_LINE = re.compile(r"^\s*\\\*\s*expect\s+(holds|deadlock|fault|violates\s+\S+)\s*$", re.M)
 SLOW_LINE = re.compile(r"^\s*\\\*\s*slow\s*$", re.M)
@@ -61,7 +61,7 @@ class TlaLoader(ModelLoader):
         return TlaModel(opened, {})
 
     def open_presenter(self, compiled: bool = False) -> TlaPresenter:
-        from spectrace.models.tla_presenter import present_module  # a check does not need it
+        from spectrace.models.tla.presenter import present_module  # a check does not need it
 
         return present_module(self.options)
 

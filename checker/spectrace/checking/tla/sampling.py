@@ -17,7 +17,7 @@ from typing import TypeVar
 from spectrace.base.meter import Meter, WorkLimitExceeded
 from spectrace.models.machine import Step
 from spectrace.models.search import Path
-from spectrace.models.tla import NEXT, TlaMachine, convert_error
+from spectrace.models.tla.machine import NEXT, TlaMachine, convert_error
 from spectrace.tla.replay import Inspector, rehearse
 from spectrace.tla.semantics import sets
 from spectrace.tla.semantics.actions import TARGETS, Actions, Solver

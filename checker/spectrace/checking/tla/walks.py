@@ -22,7 +22,7 @@ from spectrace.checking.tla.sampling import StepSampler, estimate_waste
 from spectrace.checking.walk_options import WalkOptions
 from spectrace.engines.results import Trace
 from spectrace.models.search import Path
-from spectrace.models.tla import TlaMachine
+from spectrace.models.tla.machine import TlaMachine
 from spectrace.report.tla.traces import ShownBehaviour
 from spectrace.tla.replay import (
     Behaviour,

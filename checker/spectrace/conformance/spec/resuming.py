@@ -18,7 +18,7 @@ from spectrace.conformance.spec.records.versions import sizes_from_json
 from spectrace.conformance.spec.validation import SpecValidation
 from spectrace.conformance.validation.validate import find_binding
 from spectrace.engines.results import State
-from spectrace.models.spec_presenter import SpecPresenter, present_instance
+from spectrace.models.spec.presenter import SpecPresenter, present_instance
 from spectrace.spec.instantiate.bind import bind
 from spectrace.spec.semantics.initial import initial_states
 from spectrace.spec.typed import types

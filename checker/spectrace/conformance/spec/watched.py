@@ -27,7 +27,7 @@ from spectrace.models.machine import State
 from spectrace.models.plain.reader import PlainReader, UnreadableValue
 from spectrace.models.plain.scalars import is_bool, name_of
 from spectrace.models.presenter import Presenter
-from spectrace.models.spec_presenter import SpecPresenter
+from spectrace.models.spec.presenter import SpecPresenter
 from spectrace.report.display import Display
 from spectrace.spec.instantiate.sizes import find_declaration
 from spectrace.spec.language.settings import validate_instance_name

@@ -13,7 +13,7 @@ from spectrace.conformance.events.values import ForeignValue
 from spectrace.conformance.validation.rules import BindingRules, DecodedEvent
 from spectrace.models.machine import ModelError, State, Step, TooManyOpenValues
 from spectrace.models.plain.reader import UnreadableValue
-from spectrace.models.tla_named import Expected, NamedTlaMachine
+from spectrace.models.tla.named import Expected, NamedTlaMachine
 
 MAX_MISSES = 3_000  # in a row; then the states of the log are taken not to repeat
 

@@ -9,7 +9,7 @@ from __future__ import annotations
 from itertools import chain
 
 from spectrace.models.machine import Action
-from spectrace.models.tla_named import NamedTlaMachine
+from spectrace.models.tla.named import NamedTlaMachine
 from spectrace.tla.semantics.routes import Route, list_subactions
 from spectrace.tla.semantics.terms import Kind, Term, walk
 

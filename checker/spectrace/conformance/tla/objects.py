@@ -24,8 +24,8 @@ from spectrace.conformance.objects.spec_object import SpecObject
 from spectrace.models.loading.tla_options import TlaOptions
 from spectrace.models.machine import Action, State, Step, TooManyOpenValues, Type, Value
 from spectrace.models.plain.reader import UnreadableValue
-from spectrace.models.tla_plain import NULL_NAMES, OpenPattern
-from spectrace.models.tla_presenter import present_module
+from spectrace.models.tla.plain import NULL_NAMES, OpenPattern
+from spectrace.models.tla.presenter import present_module
 from spectrace.tla.semantics.terms import Kind, Term, walk
 from spectrace.tla.semantics.values import Boolean
 

@@ -33,7 +33,7 @@ from spectrace.conformance.validation.state_expressions import (
     StateExpressionReader,
 )
 from spectrace.models.machine import Action, Expression, Type, Value
-from spectrace.models.tla_named import NamedTlaMachine
+from spectrace.models.tla.named import NamedTlaMachine
 from spectrace.report.units import truncate
 from spectrace.tla.semantics.values import TRUE
 

@@ -37,9 +37,9 @@ from spectrace.models.machine import (
     Violation,
 )
 from spectrace.models.plain.reader import UnreadableValue
-from spectrace.models.tla_named import NamedTlaMachine
-from spectrace.models.tla_plain import Pattern
-from spectrace.models.tla_presenter import TlaPresenter
+from spectrace.models.tla.named import NamedTlaMachine
+from spectrace.models.tla.plain import Pattern
+from spectrace.models.tla.presenter import TlaPresenter
 from spectrace.report.units import truncate
 from spectrace.tla.semantics.operands import as_mapping
 from spectrace.tla.semantics.values import Function

@@ -20,8 +20,8 @@ from spectrace.conformance.guessing.sections import quote, write_fields, write_h
 from spectrace.conformance.logs.lines import Log, json_text
 from spectrace.models.loading.tla_options import TlaOptions
 from spectrace.models.machine import ModelError, TooManyOpenValues
-from spectrace.models.tla_named import NamedTlaMachine
-from spectrace.models.tla_presenter import present_module
+from spectrace.models.tla.named import NamedTlaMachine
+from spectrace.models.tla.presenter import present_module
 
 
 def make_tla_template(file: str, options: TlaOptions, log: Log) -> str:

@@ -24,9 +24,9 @@ from spectrace.models.loading.tla import OpenModel
 from spectrace.models.loading.tla_options import TlaOptions
 from spectrace.models.machine import ModelError, State, TooManyOpenValues
 from spectrace.models.presenter import Coverage
-from spectrace.models.tla_named import NamedTlaMachine
-from spectrace.models.tla_plain import format_constant
-from spectrace.models.tla_presenter import TlaPresenter
+from spectrace.models.tla.named import NamedTlaMachine
+from spectrace.models.tla.plain import format_constant
+from spectrace.models.tla.presenter import TlaPresenter
 from spectrace.tla.replay import is_level
 from spectrace.tla.semantics.terms import walk
 

@@ -20,9 +20,9 @@ from spectrace.models.machine import Action, State, Step, Value
 from spectrace.models.plain.reader import is_collection
 from spectrace.models.plain.scalars import is_bool
 from spectrace.models.presenter import Presenter
-from spectrace.models.tla_named import Expectations, NamedTlaMachine
-from spectrace.models.tla_plain import JSON_SCALARS, SCALARS, Entries, Pattern
-from spectrace.models.tla_presenter import present_module
+from spectrace.models.tla.named import Expectations, NamedTlaMachine
+from spectrace.models.tla.plain import JSON_SCALARS, SCALARS, Entries, Pattern
+from spectrace.models.tla.presenter import present_module
 from spectrace.tla.replay import is_level, reads_history
 from spectrace.tla.semantics.operands import as_mapping
 from spectrace.tla.semantics.terms import Kind, walk

@@ -28,7 +28,7 @@ from spectrace.models.machine import (
     TooManyOpenValues,
     Violation,
 )
-from spectrace.models.spec import SpecMachine
+from spectrace.models.spec.machine import SpecMachine
 from spectrace.spec.semantics.interpreter import Env, EvaluationError, State
 from spectrace.spec.typed.instance import Instance, MessageType, Transition
 from spectrace.spec.typed.ir import Require, base_name

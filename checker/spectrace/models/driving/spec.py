@@ -20,10 +20,10 @@ from spectrace.models.driving.machine import (
 )
 from spectrace.models.driving.shapes import Shape
 from spectrace.models.driving.spec_shapes import SingleProcessShape, TypedShape
-from spectrace.models.native_table import SpecFaultError
 from spectrace.models.opening import make_table
-from spectrace.models.spec import MESSAGE_FAULTS
-from spectrace.models.spec_presenter import present_instance
+from spectrace.models.spec.machine import MESSAGE_FAULTS
+from spectrace.models.spec.native_table import SpecFaultError
+from spectrace.models.spec.presenter import present_instance
 from spectrace.models.step_table import Key, StepTable
 from spectrace.spec.instantiate.switches import find_disabled_actions
 from spectrace.spec.semantics.bounds import BEYOND, describes_cut

@@ -9,7 +9,7 @@ from spectrace.models.driving.tla_shapes import TlaShape
 from spectrace.models.loading.tla_options import TlaOptions
 from spectrace.models.opening import make_table
 from spectrace.models.step_table import Key
-from spectrace.models.tla_presenter import present_module
+from spectrace.models.tla.presenter import present_module
 from spectrace.report.tla.coverage import ActionCoverage
 from spectrace.report.tla.values import to_python
 

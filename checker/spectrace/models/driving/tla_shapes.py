@@ -7,7 +7,7 @@ from typing import Any
 
 from spectrace.models.driving.shapes import Record
 from spectrace.models.plain.scalars import show_plain
-from spectrace.models.tla_plain import PlainReader
+from spectrace.models.tla.plain import PlainReader
 from spectrace.report.tla.display import TlaDisplay
 from spectrace.report.tla.values import expand, to_python
 from spectrace.tla.semantics.evaluator import Evaluator

@@ -12,7 +12,7 @@ from spectrace.base.spec_files import load_bytes
 from spectrace.checking.loading import AnySpec, PlusCalChoice, choose_loader
 from spectrace.engines.results import Trace
 from spectrace.models.loading.instances import locating_errors
-from spectrace.models.spec_presenter import SpecPresenter
+from spectrace.models.spec.presenter import SpecPresenter
 from spectrace.report.trace import read_itf
 from spectrace.tools.explorer.session import Explorer
 

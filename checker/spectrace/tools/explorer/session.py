@@ -27,7 +27,7 @@ from spectrace.engines import results
 from spectrace.engines.results import Limits, State, Trace
 from spectrace.models.machine import ModelError, Property, Step
 from spectrace.models.presenter import Presenter, ShownTrace
-from spectrace.models.spec import SpecMachine
+from spectrace.models.spec.machine import SpecMachine
 from spectrace.report.display import StateChange
 from spectrace.report.explanations.stuck import BlockedAction
 from spectrace.report.text import format_count, format_reason

@@ -16,9 +16,9 @@ from spectrace.models.loading.tla_options import TlaOptions
 from spectrace.models.machine import EMPTY, Action, Expression, Property, State, Step, Type, Value
 from spectrace.models.outcomes import ScenarioOutcome
 from spectrace.models.presenter import Presenter
-from spectrace.models.tla_mismatches import MismatchWriter
-from spectrace.models.tla_named import NamedTlaMachine, make_pattern
-from spectrace.models.tla_plain import Pattern
+from spectrace.models.tla.mismatches import MismatchWriter
+from spectrace.models.tla.named import NamedTlaMachine, make_pattern
+from spectrace.models.tla.plain import Pattern
 from spectrace.report.display import StateChange
 from spectrace.report.explanations.explain import Reason
 from spectrace.report.explanations.stuck import BlockedAction

@@ -16,7 +16,7 @@ from spectrace.models.loading.instances import locating_errors
 from spectrace.models.machine import Action, Property, State, Step, Type, Value
 from spectrace.models.outcomes import ScenarioOutcome
 from spectrace.models.presenter import Coverage, Presenter
-from spectrace.models.spec import MESSAGE_FAULTS, SpecMachine
+from spectrace.models.spec.machine import MESSAGE_FAULTS, SpecMachine
 from spectrace.report import text
 from spectrace.report.display import Display, StateChange
 from spectrace.report.explanations.explain import Explainer, Reason
@@ -163,7 +163,7 @@ class SpecPresenter(Presenter):
         self, text: str, limits: Limits, start: State | None = None, level: int = 1
     ) -> ScenarioOutcome:
         # Slow to import, and drivers rarely need them.
-        from spectrace.models.spec_scenarios import follow_scenario
+        from spectrace.models.spec.scenarios import follow_scenario
         from spectrace.spec.language.load import parse_steps
 
         bound = self.bound

@@ -17,7 +17,7 @@ from spectrace.base.deadline import TimeLimitExceeded, enforce_deadline
 from spectrace.engines.python.explore import ReferenceSearch
 from spectrace.engines.results import Limits, Result, State, Step, Trace, Verdict
 from spectrace.models.outcomes import ScenarioOutcome, Violation, list_violations
-from spectrace.models.spec import SpecMachine
+from spectrace.models.spec.machine import SpecMachine
 from spectrace.report.explanations.explain import snippet
 from spectrace.report.explanations.scenario_diagnosis import ScenarioDiagnosis, StepObstacle
 from spectrace.report.units import format_count

@@ -9,7 +9,7 @@ from collections.abc import Iterable, Mapping
 from typing import Any
 
 from spectrace.models.plain.reader import is_collection, is_sequence
-from spectrace.models.tla_plain import SCALARS, Entries, Exactly, PlainReader
+from spectrace.models.tla.plain import SCALARS, Entries, Exactly, PlainReader
 from spectrace.tla.semantics.closures import Environment
 from spectrace.tla.semantics.evaluator import Evaluator
 from spectrace.tla.semantics.operands import as_mapping

@@ -16,7 +16,7 @@ from spectrace.base.exits import Exit
 from spectrace.engines.labels import StepLabel
 from spectrace.engines.replay import Disagreement, format_state
 from spectrace.models.machine import State, Step
-from spectrace.models.spec import MESSAGE_FAULTS, SpecMachine
+from spectrace.models.spec.machine import MESSAGE_FAULTS, SpecMachine
 from spectrace.models.step_table import Key, StepTable
 from spectrace.sizing.widening import with_finite_capacities
 from spectrace.spec.lower.layout import TooWide

@@ -16,8 +16,8 @@ from functools import cache, partial
 from typing import Any, NamedTuple, TypeVar
 
 from spectrace.models.machine import TooManyOpenValues
-from spectrace.models.tla_inversion import Alternatives, Inverter, Patterns, unite
-from spectrace.models.tla_plain import (
+from spectrace.models.tla.inversion import Alternatives, Inverter, Patterns, unite
+from spectrace.models.tla.plain import (
     JSON_SCALARS,
     MAX_OPEN_VALUES,
     Exactly,

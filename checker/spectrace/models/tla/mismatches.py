@@ -7,7 +7,7 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 from spectrace.models.plain.reader import is_collection, is_sequence
-from spectrace.models.tla_plain import Entries, Exactly, PlainReader
+from spectrace.models.tla.plain import Entries, Exactly, PlainReader
 from spectrace.report.tla.display import TlaDisplay
 from spectrace.report.tla.explain import MAX_VALUE_LENGTH, quote
 from spectrace.report.units import truncate

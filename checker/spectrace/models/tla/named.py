@@ -24,9 +24,9 @@ from spectrace.models.machine import (
 )
 from spectrace.models.plain.reader import UnreadableValue
 from spectrace.models.plain.scalars import show_plain
-from spectrace.models.tla import TlaMachine, convert_error
-from spectrace.models.tla_inversion import Alternatives
-from spectrace.models.tla_plain import (
+from spectrace.models.tla.inversion import Alternatives
+from spectrace.models.tla.machine import TlaMachine, convert_error
+from spectrace.models.tla.plain import (
     JSON_SCALARS,
     Entries,
     Exactly,
@@ -34,7 +34,7 @@ from spectrace.models.tla_plain import (
     Pattern,
     PlainReader,
 )
-from spectrace.models.tla_solver import ARGUMENTS, QUERY, Query, RouteSolver
+from spectrace.models.tla.solver import ARGUMENTS, QUERY, Query, RouteSolver
 from spectrace.tla.language.constants import is_draw
 from spectrace.tla.semantics.actions import TARGETS
 from spectrace.tla.semantics.closures import Environment

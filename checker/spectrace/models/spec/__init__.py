@@ -1,0 +1,1 @@
+"""A `.spec` instance as a state machine, with its display and its scenarios."""
