@@ -2,17 +2,15 @@
 
 from __future__ import annotations
 
-from functools import partial, reduce
-
 from spectrace.base.errors import BindError
 from spectrace.base.temporal import formulas
 from spectrace.base.temporal.formulas import Always, And, Atom, Eventually, Fair, Formula, Not, Or
+from spectrace.tla.language.constants import quote_value
 from spectrace.tla.semantics import terms
 from spectrace.tla.semantics.evaluator import Evaluator
-from spectrace.tla.semantics.operands import expand
 from spectrace.tla.semantics.printing import show
 from spectrace.tla.semantics.terms import Kind, Level, Location, Term, make
-from spectrace.tla.semantics.values import TRUE, Boolean, Function, ModelValue, Value
+from spectrace.tla.semantics.values import Value
 
 ACTION_HINT = "write `[][A]_v` or `<><<A>>_v`"
 
@@ -117,7 +115,7 @@ class Translator:
             )
         parts = []
         for value in self.evaluator.elements(self.evaluator.evaluate(domain)):
-            case = terms.substitute(body, {term.data: self._quote(value, location)})
+            case = terms.substitute(body, {term.data: quote_value(value, self.evaluator, location)})
             parts.append(self.translate(case, location, (*bindings, (term.data.data.text, value))))
         return And(tuple(parts)) if term.kind is Kind.FORALL else Or(tuple(parts))
 
@@ -133,32 +131,6 @@ class Translator:
         description = f"{location.text} for {values}" if values else location.text
         self.descriptions.setdefault(fair, description)
         return fair
-
-    def _quote(self, value: Value, location: Location) -> Term:
-        """A term with this value."""
-
-        def quote(part: Value) -> Term:
-            return self._quote(part, location)
-
-        match expand(value):
-            case Boolean() as truth:
-                return terms.TRUE if truth is TRUE else terms.FALSE
-            case int() as number:
-                return terms.number(number)
-            case str() as text:
-                return terms.string(text)
-            case ModelValue(name=name):
-                return make(Kind.MODEL_VALUE, data=name)
-            case tuple() as items:
-                return make(Kind.TUPLE, *map(quote, items), location=location)
-            case Function() as function:
-                points = [
-                    make(Kind.BUILTIN, quote(key), quote(item), data="TLC!:>", location=location)
-                    for key, item in function.items()
-                ]
-                merge = partial(make, Kind.BUILTIN, data="TLC!@@", location=location)
-                return reduce(merge, points)
-        return make(Kind.SET, *map(quote, self.evaluator.elements(value)), location=location)
 
 
 def _if(test: Formula, then: Formula, otherwise: Formula) -> Formula:

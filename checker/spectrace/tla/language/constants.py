@@ -51,12 +51,12 @@ class ConstantFolder:
         self._evaluator = self._evaluator or Evaluator(self._declarations)
         try:
             value = self._evaluator.evaluate(self._finish(body))
-            return _write_value(value, self._evaluator, body.location)
+            return quote_value(value, self._evaluator, body.location)
         except EvaluationError:
             return body  # it is an error only where it is used
 
 
-def _write_value(value: values.Value, evaluator: Evaluator, location: Location | None) -> Term:
+def quote_value(value: values.Value, evaluator: Evaluator, location: Location | None) -> Term:
     """A term that has this value."""
 
     def write(part: values.Value) -> Term:
