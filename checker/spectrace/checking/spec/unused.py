@@ -42,8 +42,8 @@ from spectrace.spec.typed.types import (
     Tuple,
     Type,
     Union,
-    children,
     show,
+    walk_type,
 )
 from spectrace.spec.typed.values import Value
 
@@ -174,7 +174,7 @@ class _Unseen:
         layout = exploration.compiled.layout
         seen = set[tuple[Type, Value]]()
         for name, t in layout.types.items():
-            if not exploration.search or not any(e in _enums(t) for e, _ in self.members - seen):
+            if not exploration.search or not any(e in walk_type(t) for e, _ in self.members - seen):
                 continue
             mask = np.array(layout.mask([name]), np.uint64)
             for block in exploration.search.states():
@@ -279,11 +279,6 @@ def _reads(instance: Instance, e: ir.Expr, fields: dict[str, Node]) -> set[Node]
 
 
 # values
-
-
-def _enums(t: Type) -> set[Type]:
-    """The enums in a type."""
-    return {t} if isinstance(t, Enum) else {e for part in children(t) for e in _enums(part)}
 
 
 def _collect_members(v: Value, t: Type, seen: set[tuple[Type, Value]]) -> None:

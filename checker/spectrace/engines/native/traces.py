@@ -28,7 +28,7 @@ from spectrace.spec.semantics.interpreter import State
 from spectrace.spec.typed.instance import Instance
 from spectrace.spec.typed.renaming import rename_identities
 from spectrace.spec.typed.symmetry import display_names
-from spectrace.spec.typed.types import MapOf, Type, children, is_sparse
+from spectrace.spec.typed.types import has_sparse_map
 
 Pack = Callable[[State], bytes]  # returns the row under which the search stores a state
 
@@ -65,7 +65,7 @@ def _find_initial_state(instance: Instance, layout: StateLayout, row: bytes, pac
     If enumerating the initial states would take too long, the row is unpacked instead.
     """
     candidates = initial_states(instance)
-    if not any(map(_has_sparse_map, layout.types.values())):
+    if not any(map(has_sparse_map, layout.types.values())):
         candidates = islice(candidates, MAX_INITIAL if can_list_initial_values(instance) else 0)
     for state in candidates:
         if pack(state) == row:
@@ -74,7 +74,3 @@ def _find_initial_state(instance: Instance, layout: StateLayout, row: bytes, pac
     # The canonical form may have renamed the identity parameters.
     names = display_names(instance, state)
     return {name: rename_identities(value, names) for name, value in state.items()}
-
-
-def _has_sparse_map(t: Type) -> bool:
-    return (isinstance(t, MapOf) and is_sparse(t)) or any(map(_has_sparse_map, children(t)))

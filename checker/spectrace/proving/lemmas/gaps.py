@@ -13,7 +13,7 @@ from spectrace.engines.smt.induction import Induction
 from spectrace.proving.lemmas.instances import SmallInstance
 from spectrace.proving.lemmas.queries import InstanceQueries
 from spectrace.proving.lemmas.search import LANGUAGES, MAX_STATES
-from spectrace.proving.lemmas.vocabulary import Vocabulary, walk_type
+from spectrace.proving.lemmas.vocabulary import Vocabulary
 from spectrace.spec.typed import ir, types
 from spectrace.spec.typed.instance import Instance
 from spectrace.spec.typed.model import Model
@@ -65,7 +65,7 @@ def _of_types(model: Model) -> Iterator[tuple[str, str]]:
     """Yields the variables and messages whose contents no atom can name, each with a text."""
     vocabulary = Vocabulary(model)
     for name, var in model.vars.items():
-        for t in walk_type(var.type):
+        for t in types.walk_type(var.type):
             inner = t.key if isinstance(t, types.MapOf) else t
             if isinstance(t, types.Set | types.BagOf | types.Option):
                 inner = t.elem

@@ -22,7 +22,7 @@ from spectrace.engines.smt.terms import Sym, TooLarge, constant_value
 from spectrace.proving.lemmas.atoms import Atom, Expression, Family, Literal, Quantified
 from spectrace.proving.lemmas.circuit import Circuit, Flags, Sliced, slice_states, unslice_states
 from spectrace.proving.lemmas.clauses import Clause
-from spectrace.proving.lemmas.vocabulary import ANY_INT, walk_type
+from spectrace.proving.lemmas.vocabulary import ANY_INT
 from spectrace.proving.lemmas.walks import Numbers, Walker
 from spectrace.spec.instantiate.bind import bind_expression
 from spectrace.spec.instantiate.binder import Binder
@@ -250,11 +250,11 @@ class SmallInstance:
 def find_int_range(instance: Instance) -> types.Int:
     """The values of a slot of type `int`: positions, and unbounded numbers inside other values."""
     ends = [0]
-    for part in (part for var in instance.vars.values() for part in walk_type(var.type)):
+    for part in (part for var in instance.vars.values() for part in types.walk_type(var.type)):
         if isinstance(part, types.Seq) and isinstance(part.cap, int):
             ends.append(part.cap)
         if isinstance(part, types.Set | types.Seq | types.BagOf | types.Option):
-            for inner in walk_type(part.elem):
+            for inner in types.walk_type(part.elem):
                 if isinstance(inner, types.Int) and has_capacities(inner):
                     ends += [end for end in (inner.lo, inner.hi) if isinstance(end, int)]
     return types.Int(int(min(ends)), int(max(ends)))

@@ -133,7 +133,7 @@ class Vocabulary:
         self.model = model
         self.byzantine = byzantine
         stored = [var.type for var in model.vars.values()]
-        parts = [part for t in stored for part in walk_type(t)]
+        parts = [part for t in stored for part in types.walk_type(t)]
         self._sent = [t for x in model.messages.values() for t in _scalar_types(x.payload)]
         has_sequences = any(isinstance(t, types.Seq) for t in parts)
         has_int_sets = any(isinstance(t, types.Set) and is_unbounded(t.elem) for t in parts)
@@ -409,16 +409,9 @@ def _scalar_types(t: types.Type) -> Iterator[types.Type]:
             yield from _scalar_types(part)
 
 
-def walk_type(t: types.Type) -> Iterator[types.Type]:
-    """Yields a type and all its parts."""
-    yield t
-    for part in types.children(t):
-        yield from walk_type(part)
-
-
 def _element_types(t: types.Type) -> Iterator[types.Type]:
     """The scalar types in the keys of maps, in the elements of collections, and in options."""
-    for part in walk_type(t):
+    for part in types.walk_type(t):
         if isinstance(part, types.MapOf):
             yield from _scalar_types(part.key)
         elif isinstance(part, types.Set | types.Seq | types.BagOf | types.Option):
@@ -429,7 +422,7 @@ def _hides_integers(t: types.Type) -> bool:
     """Has it an `int` in an option, or inside the elements of a collection?"""
     return any(
         is_unbounded(inner) and (inner is not part.elem or isinstance(part, types.Option))
-        for part in walk_type(t)
+        for part in types.walk_type(t)
         if isinstance(part, types.Set | types.Seq | types.BagOf | types.Option)
         for inner in _scalar_types(part.elem)
     )

@@ -27,7 +27,7 @@ from spectrace.spec.typed import view
 from spectrace.spec.typed.instance import BoundRefinement, Instance
 from spectrace.spec.typed.ir import Const, Expr, Read, Sent
 from spectrace.spec.typed.traversal import parts
-from spectrace.spec.typed.types import MapOf, Type, children, is_sparse
+from spectrace.spec.typed.types import has_sparse_map
 
 MAX_PERMUTATIONS = 5_040  # 7!
 
@@ -76,7 +76,7 @@ class Exporter:
 
     def _reject_large_maps(self) -> None:
         for var in self.instance.vars.values():
-            if _has_large_map(var.type):
+            if has_sparse_map(var.type):  # it has too many keys for TLC
                 self.numbers.span = var.span
                 problem = f"`{var.name}` is a map of more keys than TLC can hold (a million)"
                 raise ExportError(self.numbers.place + problem)
@@ -244,11 +244,6 @@ class Exporter:
 
 def _define_conjunction(name: str, conjuncts: list[str]) -> str:
     return "\n    /\\ ".join([f"{name} ==", *conjuncts])
-
-
-def _has_large_map(t: Type) -> bool:
-    """Whether a type contains a map with too many keys for TLC."""
-    return (isinstance(t, MapOf) and is_sparse(t)) or any(map(_has_large_map, children(t)))
 
 
 def _reads_state(e: Expr) -> bool:

@@ -8,7 +8,6 @@ any name.
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
 from typing import Any
 
 import msgspec
@@ -119,7 +118,8 @@ class ItfCodec:
 
     def _list_members(self, t: types.Type) -> str | None:
         """A hint that lists the members of each sort and enum in a type; None if it has neither."""
-        named = dict.fromkeys(x for x in _walk_type(t) if isinstance(x, types.Sort | types.Enum))
+        parts = dict.fromkeys(types.walk_type(t))
+        named = [x for x in parts if isinstance(x, types.Sort | types.Enum)]
         return "; ".join(f"{types.show(x)} is {', '.join(self._members(x))}" for x in named) or None
 
     def _members(self, t: types.Sort | types.Enum) -> list[str]:
@@ -279,13 +279,6 @@ class ItfCodec:
         if len(entries) != len(pairs):
             raise TypeMismatchError("a key occurs twice")
         return entries
-
-
-def _walk_type(t: types.Type) -> Iterator[types.Type]:
-    """Yields a type and all types within it."""
-    yield t
-    for x in types.children(t):
-        yield from _walk_type(x)
 
 
 def _expect(data: Any, kind: type) -> Any:

@@ -144,10 +144,7 @@ def _need_conversion(a: Type, b: Type) -> bool:
 
 
 def _declarations(t: Type) -> Iterator[types.Enum | types.Record]:
-    if isinstance(t, types.Enum | types.Record):
-        yield t
-    for part in types.children(t):
-        yield from _declarations(part)
+    return (part for part in types.walk_type(t) if isinstance(part, types.Enum | types.Record))
 
 
 def find_clash(t: Type, declared: dict[str, Type]) -> str | None:

@@ -6,7 +6,7 @@ leaves enough headroom.
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Mapping
 
 from spectrace.base.fast_dataclass import replace
 from spectrace.spec.lower.layout import TooWide, layout
@@ -28,20 +28,13 @@ def round_capacities(
     lists = {
         t.cap.name: t
         for variable in variables
-        for t in _lists(variable)
-        if isinstance(t.cap, Capacity)
+        for t in types.walk_type(variable)
+        if isinstance(t, Listed) and isinstance(t.cap, Capacity)
     }
     return {
         name: _round_capacity(lists[name], n, needs[name]) if name in needs and name in lists else n
         for name, n in capacities.items()
     }
-
-
-def _lists(t: types.Type) -> Iterator[Listed]:
-    if isinstance(t, Listed):
-        yield t
-    for part in types.children(t):
-        yield from _lists(part)
 
 
 def _round_capacity(t: Listed, capacity: int, need: int) -> int:

@@ -176,6 +176,17 @@ def children(t: Type) -> tuple[Type, ...]:
     return ()
 
 
+def walk_type(t: Type) -> Iterator[Type]:
+    """Yields a type and all types within it, each before its parts."""
+    yield t
+    for part in children(t):
+        yield from walk_type(part)
+
+
+def has_sparse_map(t: Type) -> bool:
+    return any(isinstance(part, MapOf) and is_sparse(part) for part in walk_type(t))
+
+
 def sorts_in(t: Type) -> set[Sort]:
     """Every sort that occurs in a type."""
     if isinstance(t, Sort):

@@ -55,17 +55,11 @@ def list_implicit_assumptions(theory: Parameters) -> Iterator[str]:
                 value = ir.Param(param.type, name)
                 in_range += [theory.at_most(low, value).pos, theory.at_most(value, high).pos]
     declared = [*_declared_types(model), *(t for t, _ in theory.ordered.values())]
-    for t in dict.fromkeys(part for whole in declared for part in _parts_of(whole)):
+    for t in dict.fromkeys(part for whole in declared for part in types.walk_type(whole)):
         if isinstance(t, types.Int) and not is_implied(t.lo, t.hi):
             yield f"{shown_bound(t.lo)}..{shown_bound(t.hi)} is not empty"
         if isinstance(t, types.Seq | types.Set | types.BagOf) and not is_implied(0, t.cap):
             yield f"the capacity {shown_bound(t.cap)} is not negative"
-
-
-def _parts_of(t: types.Type) -> Iterator[types.Type]:
-    yield t
-    for part in types.children(t):
-        yield from _parts_of(part)
 
 
 def _declared_types(model: Model) -> Iterator[types.Type]:
