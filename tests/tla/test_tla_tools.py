@@ -86,6 +86,25 @@ def test_a_scenario_says_what_blocks_it_and_stops_at_limits():
     assert "Halve" in caught.value.hint
 
 
+def test_a_scenario_reports_an_invariant_without_a_value():
+    Path("Dial.tla").write_text(MODULE.replace("x # 5", "<<TRUE, TRUE>>[x + 1]"))
+    with pytest.raises(spectrace.UsageError, match=r"Dial\.tla:10"):
+        spectrace.scenario("Dial.tla", "Add(2)", "DialFive")
+
+
+def test_a_scenario_can_name_model_values():
+    body = r"CONSTANT C VARIABLE s Init == s = {} Next == \E c \in C : s' = {c}"
+    Path("M.tla").write_text(f"---- MODULE M ----\n{body}\n====\n")
+    Path("M.cfg").write_text("INIT Init NEXT Next CONSTANT C = {c1, c2, s}")
+    for condition, verdict in [
+        ("s = {c2}", "possible"),
+        ("s = {c1, c2}", "impossible"),
+        (r"\E c1 \in s : c1 = c2", "possible"),
+        ("FALSE", "impossible"),
+    ]:
+        assert spectrace.scenario("M.tla", ["Next", f"expect {condition}"]).verdict == verdict
+
+
 def test_the_graph_has_every_step_and_marks_the_violation():
     dot = spectrace.export("Dial.tla", "dot", config="DialFive.cfg").text
     steps = {(x, y) for x in range(TOP + 1) for _, y in list_steps(x)}

@@ -188,5 +188,6 @@ class LabelSearch:
     def _with_trace(self, outcome: ScenarioOutcome, last: Node) -> ScenarioOutcome:
         trace = self.presenter.make_trace(last.path)
         states = list(map(self.presenter.import_state, trace.states))
-        violations = list_violations(self.machine, states, last.path.level - len(trace))
+        level = last.path.level - len(trace)
+        violations = list_violations(self.machine, states, level, raises_errors=True)
         return replace(outcome, trace=trace, violations=violations)

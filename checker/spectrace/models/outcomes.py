@@ -73,7 +73,7 @@ class ScenarioOutcome:
 
 
 def list_violations(
-    machine: StateMachine, states: Sequence[State], level: int = 1
+    machine: StateMachine, states: Sequence[State], level: int = 1, raises_errors: bool = False
 ) -> tuple[Violation, ...]:
     """The properties that fail along a trace from this level, each once, the earliest first."""
     properties = sorted(machine.properties, key=lambda prop: prop.kind == "step")
@@ -86,6 +86,8 @@ def list_violations(
                 if prop.name not in first and not prop.holds(before, state, level + step):
                     first[prop.name] = Violation(prop.name, step, _describe(prop, step, None))
             except ModelError as error:
+                if raises_errors:
+                    raise
                 first[prop.name] = Violation(prop.name, step, _describe(prop, step, error), True)
     return tuple(first.values())
 

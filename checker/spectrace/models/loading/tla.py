@@ -63,6 +63,10 @@ class OpenModel:
         """An expression in the scope of the root module. Raises SpecErrors."""
         return self._module.expression(expression, names, definitions)
 
+    def parse_condition(self, text: str) -> Formula:
+        """As `parse`, but it may name the model values of the configuration."""
+        return self._module.condition(text)
+
     def check_assumptions(self) -> None:
         """Raises AssumptionFails."""
         for assumption in self.model.assumptions:

@@ -33,7 +33,6 @@ from spectrace.tla.replay import Behaviour, rehearse
 from spectrace.tla.semantics import evaluator, values
 from spectrace.tla.semantics.errors import EvaluationError
 from spectrace.tla.semantics.misses import NearestMisses
-from spectrace.tla.semantics.model import Formula
 from spectrace.tla.semantics.terms import Level, Variable, walk
 
 MAX_REASON_LINES = 10
@@ -184,9 +183,7 @@ class TlaPresenter(Presenter):
         return names
 
     def _parse_condition(self, text: str) -> Property:
-        term = self.machine.opened.parse(text)
-        assert term.location
-        return self.machine.make_property("reachable", Formula(text, term, term.location))
+        return self.machine.make_property("reachable", self.machine.opened.parse_condition(text))
 
     def read_states(self, itf: dict[str, Any]) -> list[State]:
         return states_from_itf(itf)

@@ -190,13 +190,21 @@ class LoadedSpec:
                 let = parse_expression(make_source("<definitions>", f"LET\n{definitions}\nIN 0"))
                 assert isinstance(let, syntax.Let)
                 expression = replace(let, body=expression)
-            symbols = [syntax.Parameter(x.data.text, expression.location, ()) for x in names]
+            texts = [x.data if x.kind is Kind.MODEL_VALUE else x.data.text for x in names]
+            symbols = [syntax.Parameter(name, expression.location, ()) for name in texts]
             _ShadowingResolver(self._root, self._loader.find, []).resolve_within(
                 symbols, expression
             )
             self._loader.levels.estimate(expression)
             term = self._expander.expand_root(expression, dict(zip(symbols, names, strict=True)))
             return self._finish(term)
+
+    def condition(self, text: str) -> Formula:
+        """An expression that may name model values, as traces do. Raises SpecErrors."""
+        names = [name for name in self.model.model_values if name not in self._root.symbols]
+        term = self.expression(text, [make(Kind.MODEL_VALUE, data=name) for name in names])
+        whole = locate_offset(make_source("<expression>", text), 0, len(text))
+        return Formula(text, term, term.location or whole)
 
     def predicate(self, text: str) -> Formula:
         """A state predicate that is named by its text. Raises SpecErrors."""
