@@ -124,6 +124,37 @@ def test_random_logs_agree_with_a_model_in_python(has_silent_takes, has_clocks):
     assert verdicts == {True, False}
 
 
+@pytest.mark.parametrize(
+    ("value", "right", "wrong"),
+    [
+        ("{[a |-> 1]}", [{"a": 1}], [{"a": 1, "b": None}]),
+        ("{2 :> 5}", [{"2": 5}], [{"2": 6, "02": 5}]),
+        ("<<5, 6>>", [[2, 6], [1, 5]], [[2, 5], [1, 6]]),
+        ("<<5, 5>>", [["1", 5], ["2", 5]], [[1, 5], [1, 5]]),
+    ],
+)
+def test_each_part_of_a_value_is_compared(value, right, wrong):
+    spec = module(f"VARIABLE x Init == x = {value} Next == x' = x")
+    assert validate([{"ev": "Next", "x": right}], spec=spec).verdict == "accept"
+    assert validate([{"ev": "Next", "x": wrong}], spec=spec).verdict == "reject"
+
+
+def test_a_choice_is_inferred_from_pairs():
+    spec = module(
+        r"VARIABLE x Init == x = <<0, 0>> Next == \E k \in Nat : x' = [x EXCEPT ![2] = @ + k]"
+    )
+    assert validate([{"ev": "Next", "x": [[2, 70], [1, 0]]}], spec=spec).verdict == "accept"
+    assert validate([{"ev": "Next", "x": [[1, 70], [2, 0]]}], spec=spec).verdict == "reject"
+
+
+def test_a_node_that_selects_nothing_is_unread():
+    take = {"ev": "Take", "node": "b"}
+    for cash, is_unread in [({"a": 0, "b": 4}, True), (4, False)]:
+        result = validate([SEND | {"cash": 0}, take | {"cash": cash}])
+        assert result.verdict == "accept"
+        assert ("node of Take" in text_of(result)) == is_unread
+
+
 def test_an_acceptance_states_its_scope():
     result = validate([SEND | {"csh": 0}, EARN | {"k": 1}, {"ev": "Work"}, {"ev": "Next"}])
     assert result.verdict == "accept"

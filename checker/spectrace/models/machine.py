@@ -220,10 +220,6 @@ class StateMachine(ABC):
         return all(bound.holds(before, state, level) for bound in self.bounds)
 
     @abstractmethod
-    def compile(self, text: str, names: Mapping[str, Type] = EMPTY) -> Expression:
-        """An expression over the variables and some additional names. Raises SpecErrors."""
-
-    @abstractmethod
     def read(self, type: Type, plain: Any) -> Value:
         """The value that a plain one from a log stands for. Raises UnreadableValue.
 

@@ -137,7 +137,7 @@ class Ordering:
 
         def sent_ids(data: Fields) -> list[Any]:
             items = get_items(data)
-            if not items or not isinstance(items, list):
+            if not items or not isinstance(items, (list, tuple)):
                 return []
             ids = []
             for item in items:

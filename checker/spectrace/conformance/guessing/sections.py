@@ -26,11 +26,12 @@ def write_fields(stats: FieldStatistics) -> list[str]:
     return [*out, ""]
 
 
-def write_order(stats: FieldStatistics) -> list[str]:
+def write_order(stats: FieldStatistics, has_pairs: bool = True) -> list[str]:
+    others = '"clock", "pairs", "time"' if has_pairs else '"clock", "time"'
     by = (
         ['by = "clock"', f'clock = "{stats.clock}"']
         if stats.clock
-        else ['by = "file"  # or "clock", "pairs", "time"']
+        else [f'by = "file"  # or {others}']
     )
     return ["[order]", *by, *([f'node = "{stats.node}"'] if stats.node else []), ""]
 

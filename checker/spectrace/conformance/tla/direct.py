@@ -65,5 +65,5 @@ def _agrees(decoded: DecodedEvent, before: State, after: State) -> bool:
         entry = comparison.otherwise
         if entry is None or want != entry.expr.evaluate(after, None, env):
             return False
-        entry.seen += 1
+        decoded.kind.has_read_entry = True
     return True

@@ -274,7 +274,7 @@ class DefaultRules(TlaRules):
         """A field that only some actions read is named with the others."""
         unread: dict[str, dict[str, None]] = {}
         for rule, read, seen in self._rules.values():
-            if any(x.otherwise and x.otherwise.seen for x in rule.after):
+            if rule.has_read_entry:
                 read.add(NODE)
             for field in [*super().list_unread(seen - read), *(seen - read) & {NODE}]:
                 unread.setdefault(field, {})[rule.title] = None

@@ -33,7 +33,7 @@ def make_tla_template(file: str, options: TlaOptions, log: Log) -> str:
     lines += [f'# NAME = {{ from = "{stats.node or "FIELD"}" }} takes a set from the log', ""]
     if stats.node:
         lines += ["[names]", f'self = "{stats.node}"', ""]
-    lines += [*([] if log.has_spans() else write_order(stats)), "[after]"]
+    lines += [*([] if log.has_spans() else write_order(stats, has_pairs=False)), "[after]"]
     lines += [*_compare_variables(stats, machine), ""]
     for event, count in stats.events().most_common():
         lines += ["[[event]]", f"# {count:,} lines", f"when = {quote(f'{stats.event} == {event}')}"]

@@ -115,22 +115,22 @@ class PlanRunner:
                 if error.is_limit:
                     self._note_error(error)
                 return False
-            if not (expected == got or self._agrees_otherwise(comparison, want, state, env)):
+            if not (expected == got or self._agrees_otherwise(comparison, want, state, decoded)):
                 self._note(when, config, (comparison, want, got), state)
                 return False
             comparison.seen += 1
         return True
 
     def _agrees_otherwise(
-        self, comparison: StateComparison, want: Value, state: State, env: dict[str, Value]
+        self, comparison: StateComparison, want: Value, state: State, decoded: DecodedEvent
     ) -> bool:
         other = comparison.otherwise
         try:
-            if other is None or want != other.expr.evaluate(state, None, env):
+            if other is None or want != other.expr.evaluate(state, None, decoded.env):
                 return False
         except ModelError:
             return False
-        other.seen += 1
+        decoded.kind.has_read_entry = True
         return True
 
     # ── plans ──

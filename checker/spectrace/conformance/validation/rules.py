@@ -72,6 +72,7 @@ class EventRule:
     is_initial: bool = False  # it describes the initial state
     acts: bool = True  # after it, the initial state of its node can no longer be given
     seen: int = 0  # how many events it has explained
+    has_read_entry: bool = False  # a field has matched the `otherwise` of its comparison
 
     @cached_property
     def last_calls(self) -> set[ActionCall]:

@@ -100,6 +100,7 @@ class SpecMachine(StateMachine):
         return is_within_bound(self.instance, state)
 
     def compile(self, text: str, names: Mapping[str, Type] = EMPTY) -> Expression:
+        """An expression over the variables and some additional names. Raises SpecErrors."""
         from spectrace.spec.instantiate.binder import Binder
 
         binder = Binder(self.instance.model, self.instance.sizes)

@@ -106,9 +106,12 @@ class Inverter:
             return None  # it may be a list of pairs
         elif (entries := self._reader.align(pattern, keys)) is None:
             return []
-        return self.invert_all(
-            [(x, entries.get(key, ...)) for key, x in updates.items()], name, env
-        )
+        readings = [entries]
+        pairs = dict(enumerate(self._reader.read_numbered(pattern), 1))
+        if pairs and all(self._reader.matches(pairs[k], keys[k]) for k in keys if k not in updates):
+            readings.append(pairs)
+        known = [[(x, each.get(key, ...)) for key, x in updates.items()] for each in readings]
+        return unite([self.invert_all(each, name, env) for each in known])
 
     def _is_scalar(self, pattern: Any) -> bool:
         meanings = self._reader.list_meanings(pattern)

@@ -9,7 +9,6 @@ from typing import TYPE_CHECKING, Any
 from spectrace.models.machine import (
     EMPTY,
     Action,
-    Expression,
     ModelError,
     Property,
     State,
@@ -100,9 +99,6 @@ class TlaMachine(StateMachine):
         return Step(
             action, arguments, self.make_state(solution.state), None, None, (), bit, solution
         )
-
-    def compile(self, text: str, names: Mapping[str, Type] = EMPTY) -> Expression:
-        raise NotImplementedError("only a NamedTlaMachine has the module's parser")
 
     def read(self, type: Type, plain: Any) -> Value:
         return plain

@@ -253,7 +253,7 @@ class NamedTlaMachine(TlaMachine):
     def compile(
         self, text: str, names: Mapping[str, Type] = EMPTY, definitions: str = ""
     ) -> Expression:
-        """`definitions`: TLA+ that the expression may use, and that may use the names."""
+        """An expression over the variables, these names and definitions. Raises SpecErrors."""
         bound = {name: new_bound(name) for name in names}
         term = self.opened.parse(text, list(bound.values()), definitions)
         used = {name: each for name, each in bound.items() if each in term.free}

@@ -196,7 +196,12 @@ class PlainReader:
         if type(value) is frozenset:
             return is_collection(given) and self._matches_set(given, value, fits)
         if type(value) is tuple and is_sequence(given):
-            return len(given) == len(value) and all(map(fits, given, value))
+            if len(given) != len(value):
+                return False
+            if all(map(fits, given, value)):
+                return True
+            items = self.read_numbered(given)
+            return bool(items) and all(map(fits, items, value))
         if type(value) not in (tuple, Function):
             return False
         function = as_mapping(value)
@@ -213,9 +218,23 @@ class PlainReader:
         if len(given) != len(value):
             return False
         with suppress(ConversionError):  # pairing takes quadratic time
-            if self.convert(given, value) == value:
+            sample = next(iter(value), None)
+            elements = [self.convert(element, sample) for element in given]
+            # Converting drops fields that are null, and merges keys such as "1" and "01".
+            if frozenset(elements) == value and all(map(fits, given, elements)):
                 return True
         return _can_pair(given, value, fits)
+
+    def read_numbered(self, given: Any) -> list[Any]:
+        """The values of a function over 1..n that is logged as pairs; empty if it is none."""
+        entries = {}
+        for pair in given if is_sequence(given) and not self._is_strict else ():
+            if not is_sequence(pair) or len(pair) != 2 or pair[1] is ...:
+                return []
+            numbers = (x for x in self.list_meanings(pair[0]) if type(x) is int)
+            entries[next(numbers, None)] = pair[1]
+        keys = range(1, len(given) + 1) if entries else ()
+        return [entries[key] for key in keys] if all(key in entries for key in keys) else []
 
     def align(self, given: Any, keys: Collection[Value]) -> dict[Value, Any] | None:
         """The entries of a pattern by the keys of a function; None if it has other keys."""
