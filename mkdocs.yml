@@ -35,25 +35,26 @@ nav:
   - Home: index.md
   - Tutorial: tutorial.md
   - How-to:
-      - Check a spec:
+      - I have a design:
           - how-to/counterexamples.md
           - how-to/explore.md
           - how-to/scenario.md
           - how-to/liveness.md
-          - how-to/tla.md
-          - how-to/tlc.md
           - how-to/refine.md
           - how-to/prove.md
           - how-to/lemma-files.md
           - how-to/weaken.md
           - how-to/long-runs.md
           - how-to/deep-bugs.md
-      - Check an implementation:
+      - I have TLA+:
+          - how-to/tla.md
+          - how-to/tlc.md
+          - how-to/validate-tla.md
+      - I have code or logs:
           - how-to/drive.md
           - how-to/drive-async.md
           - how-to/drive-threads.md
           - how-to/validate.md
-          - how-to/validate-tla.md
           - how-to/watch.md
           - how-to/extract.md
           - how-to/linearizable.md
@@ -77,6 +78,7 @@ nav:
           - how-to/cookbook/saga.md
           - how-to/cookbook/time.md
   - Reference:
+      - reference/glossary.md
       - reference/language.md
       - reference/expressions.md
       - reference/semantics.md
