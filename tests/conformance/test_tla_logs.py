@@ -155,6 +155,11 @@ def test_a_node_that_selects_nothing_is_unread():
         assert ("node of Take" in text_of(result)) == is_unread
 
 
+def test_a_clock_without_a_node_gets_a_warning():
+    logs = [write([{"ev": "Earn", "vc": {node: 1}}], f"{node}.ndjson") for node in "ab"]
+    assert "the order by `vc` is not checked" in text_of(spectrace.validate("Bank.tla", logs))
+
+
 def test_an_acceptance_states_its_scope():
     result = validate([SEND | {"csh": 0}, EARN | {"k": 1}, {"ev": "Work"}, {"ev": "Next"}])
     assert result.verdict == "accept"

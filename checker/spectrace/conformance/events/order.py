@@ -111,7 +111,7 @@ class Ordering:
             e.source = source
             try:
                 if self.kind == "clock":
-                    e.clock = self._clock_of(e)
+                    e.clock = self._clock_of(e, merged)
                 # The time of an ignored line must not hold back the lines after it in a merge.
                 if (timed or self.by_time) and not (merged and self.is_ignored(e)):
                     last = self._time_of(e, last, log)
@@ -184,8 +184,12 @@ class Ordering:
             )
         return max(end, event.time)
 
-    def _clock_of(self, event: LogEvent) -> dict[str, int]:
+    def _clock_of(self, event: LogEvent, merged: bool) -> dict[str, int]:
         clock = self.clock(event.lines[-1].data)
+        if merged and clock and event.node is None and not self.is_ignored(event):
+            order = self.binding.order
+            what = f"the order by `{order.clock}` is not checked"
+            self.reader.warn(event.lines[-1].data, what, f"the line has no `{order.node}`")
         if clock is MISSING or event.node is None:
             return {}
         if not isinstance(clock, dict) or not INTEGERS.issuperset(map(type, clock.values())):
