@@ -3,6 +3,7 @@
 import fcntl
 import gc
 import os
+import signal
 import sys
 import threading
 import zlib
@@ -24,6 +25,10 @@ if sys.dont_write_bytecode:  # each of the many processes would compile all modu
     sys.pycache_prefix = str(ROOT / ".pytest_cache" / "bytecode")
     os.environ["PYTHONPYCACHEPREFIX"] = sys.pycache_prefix
     os.environ.pop("PYTHONDONTWRITEBYTECODE", None)
+
+# A background job of a shell ignores SIGINT, and its child processes inherit that.
+if signal.getsignal(signal.SIGINT) is signal.SIG_IGN:
+    signal.signal(signal.SIGINT, signal.default_int_handler)
 
 gc.set_threshold(1_000_000, 20, 100)  # garbage is collected before each test
 os.environ.setdefault("OPENBLAS_NUM_THREADS", "1")

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import signal
 from typing import Any
 
 import pytest
@@ -13,11 +12,6 @@ from spectrace_impl.runtime.records.record import Recorder
 from spectrace_impl.runtime.simulation.faults import parse_faults
 from spectrace_impl.runtime.simulation.shadow import Shadow
 from spectrace_impl.runtime.simulation.simulator import Simulator
-
-# A background job of a shell ignores SIGINT, and its child processes inherit that.  The nodes of
-# these tests need SIGINT.
-if signal.getsignal(signal.SIGINT) is signal.SIG_IGN:
-    signal.signal(signal.SIGINT, signal.default_int_handler)
 
 ALL_FAULTS = "crash=1,partition=2,loss,duplicate,drift,delay"
 
