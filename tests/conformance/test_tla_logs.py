@@ -155,9 +155,10 @@ def test_a_node_that_selects_nothing_is_unread():
         assert ("node of Take" in text_of(result)) == is_unread
 
 
-def test_a_clock_without_a_node_gets_a_warning():
+def test_a_clock_without_a_node_is_refused():
     logs = [write([{"ev": "Earn", "vc": {node: 1}}], f"{node}.ndjson") for node in "ab"]
-    assert "the order by `vc` is not checked" in text_of(spectrace.validate("Bank.tla", logs))
+    with pytest.raises(spectrace.UsageError, match="ndjson:1: the line has `vc`, but no `node`"):
+        spectrace.validate("Bank.tla", logs)
 
 
 def test_an_acceptance_states_its_scope():

@@ -186,10 +186,12 @@ class Ordering:
 
     def _clock_of(self, event: LogEvent, merged: bool) -> dict[str, int]:
         clock = self.clock(event.lines[-1].data)
-        if merged and clock and event.node is None and not self.is_ignored(event):
+        if merged and clock and event.node is None:
             order = self.binding.order
-            what = f"the order by `{order.clock}` is not checked"
-            self.reader.warn(event.lines[-1].data, what, f"the line has no `{order.node}`")
+            raise UsageError(
+                f"{event.place}: the line has `{order.clock}`, but no `{order.node}`",
+                "to order several logs, a line with a vector clock must name its node",
+            )
         if clock is MISSING or event.node is None:
             return {}
         if not isinstance(clock, dict) or not INTEGERS.issuperset(map(type, clock.values())):

@@ -247,7 +247,8 @@ class MessageReader:
         if has_sender or not patterns:
             return patterns, None
         senders = self._identities(None, raw_sender)
-        if senders is None and self.process_types and not self.binding.receive.open:
+        is_unknown = senders is None and not self._is_single_process(raw_sender)
+        if is_unknown and self.process_types and not self.binding.receive.open:
             self._warn(e, raw_sender, str(self.binding.receive.sender), "a process of the spec")
         return patterns, senders
 
@@ -311,6 +312,14 @@ class MessageReader:
                     identities.add(self.decoder.read(t, raw))
             self._cached_identities[key] = frozenset(identities) or None
         return self._cached_identities[key]
+
+    def _is_single_process(self, raw: Any) -> bool:
+        """Does a field name a `single process`, which has no identity?"""
+        return any(
+            str(raw).lower() == name.lower() or str(raw) in self.decoder.written.get(name, ())
+            for name, process in self.instance.model.processes.items()
+            if process.ident is None
+        )
 
     def _warn(self, e: LogEvent, raw: Any, text: str, expected: str) -> None:
         """Warns of a field that is there, but cannot be read. A binding may itself give null."""

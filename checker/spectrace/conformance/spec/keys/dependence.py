@@ -13,7 +13,7 @@ from dataclasses import dataclass, field, replace
 from enum import Enum, auto
 
 from spectrace.base.errors import UsageError
-from spectrace.conformance.watching import key_types
+from spectrace.conformance.spec.keys import key_types
 from spectrace.spec.typed import ir, types
 from spectrace.spec.typed.build import is_partial
 from spectrace.spec.typed.model import Model

@@ -14,6 +14,7 @@ from dataclasses import replace
 
 from spectrace.base.arguments import suggest_name
 from spectrace.base.errors import UsageError
+from spectrace.conformance.spec.keys import key_types
 from spectrace.conformance.spec.keys.dependence import (
     EVERY,
     FREE,
@@ -26,7 +27,6 @@ from spectrace.conformance.spec.keys.dependence import (
     Scope,
     SharedStateError,
 )
-from spectrace.conformance.watching import key_types
 from spectrace.spec.typed import ir, types
 from spectrace.spec.typed.model import (
     Action,
