@@ -15,6 +15,7 @@ from agreement import instance_of
 from hypothesis import HealthCheck, Phase, given, settings
 from hypothesis import strategies as st
 from machine import compile_search
+from tiers import long
 
 from spectrace.engines.native.codegen import expressions
 from spectrace.engines.native.evaluator import NativeEvaluator
@@ -289,5 +290,6 @@ def test_lanes_agree_with_the_interpreter(extracts: None, lane_results: list[obj
 
 
 @pytest.mark.slow
-def test_many_lanes_agree_with_the_interpreter(extracts: None) -> None:
-    compare_many(40)
+@pytest.mark.parametrize("count", [15, long(40)])
+def test_many_lanes_agree_with_the_interpreter(extracts: None, count: int) -> None:
+    compare_many(count)

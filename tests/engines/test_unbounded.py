@@ -12,7 +12,6 @@ import z3
 from agreement import instance_of
 from hypothesis import HealthCheck, Phase, event, given, seed, settings
 from models import specs
-from tiers import long
 
 import spectrace
 from spectrace.base.errors import BindError
@@ -393,14 +392,10 @@ COMMON = settings(deadline=None, database=None, suppress_health_check=list(Healt
 
 
 @pytest.mark.slow(drafts=True)
-@pytest.mark.parametrize("examples", [8, long(25)])
-def test_random_specs(examples: int) -> None:
-    @settings(COMMON, max_examples=examples, derandomize=True, phases=[Phase.generate])
-    @given(specs())
-    def run(text: str) -> None:
-        compare(text)
-
-    run()
+@settings(COMMON, max_examples=25, derandomize=True, phases=[Phase.generate])
+@given(specs())
+def test_random_specs(text: str) -> None:
+    compare(text)
 
 
 @pytest.mark.long

@@ -262,7 +262,8 @@ def slow_or_long(spec: str, name: str) -> object:
     sizes = expected_counts(spec)
     is_chosen = spec in ALWAYS_COMPARED or name == min(sizes, key=sizes.__getitem__)
     is_short = len(load(spec).source.text) <= MAX_CHARACTERS_IN_CI or spec in ("raft", "zab")
-    is_small = sizes.get(name, 0) <= MAX_COUNT_IN_CI
+    # With symmetry, TLC tries all 5,040 permutations of `seven` in each state.
+    is_small = sizes.get(name, 0) <= MAX_COUNT_IN_CI and name != "seven"
     return (spec, name) if is_chosen and is_short and is_small else long(spec, name)
 
 

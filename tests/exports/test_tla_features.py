@@ -33,6 +33,8 @@ TEXTS = {
     p.stem: p.read_text(encoding="utf-8")
     for p in sorted((Path(__file__).parent / "features").glob("*.spec"))
 } | SPECS
+LARGE = "Byzantine processes on a set network"  # over a million states with three processes
+TEXTS[LARGE] = TEXTS[LARGE].replace("P = 3", "P = 2")
 INSTANCES = [
     (name, i) for name, text in TEXTS.items() for i in load_model(Source(name, text)).instances
 ]

@@ -18,6 +18,7 @@ from spectrace.conformance.logs.lines import Log
 from spectrace.conformance.spec.records.record import validate_record
 from spectrace.conformance.spec.records.versions import load_stored_model, texts_of_format_0
 from spectrace_impl.runtime.cluster import ClusterOptions, run_cluster
+from spectrace_impl.runtime.folder import find_free_ports
 from spectrace_impl.runtime.plan import make_plan
 
 # their instances have no crashes, so what a restart forgets may violate a property
@@ -40,6 +41,11 @@ def assert_restarts(name: str, parent: Path) -> None:
     folder = unpack("folders", name, parent)
     spec = name.removeprefix("killed_").removeprefix("v1_")
     metadata = json.loads((folder / "cluster.json").read_bytes())
+    # Another test may have been given one of the stored ports.
+    endpoints = metadata["endpoints"].values()
+    for endpoint, port in zip(endpoints, find_free_ports(len(endpoints))):
+        endpoint[1] = port
+    (folder / "cluster.json").write_text(json.dumps(metadata))
     plan = make_plan(load(spec), metadata["instance"], metadata["nodes"])
     messages: list[str] = []
     record = parent / "record.ndjson"
