@@ -168,7 +168,7 @@ MEMOS = {
     "an entry is the key for its neighbours": Bug(
         f"{TLA}.analysis",
         "merged.add(common[-1][0])",
-        "merged.add(in_order(chain[-1] for chain in group)[0])",
+        "merged.add(sort_terms(chain[-1] for chain in group)[0])",
     ),
 }
 
