@@ -79,6 +79,7 @@ class RouteSolver(TracedActions):
             if name in given:
                 self._choices.setdefault(binder, {})[name] = value
         self._has_checks = cache(self._find_checks)
+        self._translate_where = cache(self._condition)  # it is tested for every argument
         self._entry = None if nearest else self._find_entry(given)
 
     def _find_entry(self, given: Collection[str]) -> tuple[Environment, Solver] | None:
@@ -155,7 +156,7 @@ class RouteSolver(TracedActions):
                 return ()
             if condition := env[QUERY].condition:
                 formula, names = condition(env[ARGUMENTS])
-                if not self._condition(formula)(env | names):
+                if not self._translate_where(formula)(env | names):
                     return ()
             env[PROGRESS] = TARGET_PROGRESS
             return body(env)
