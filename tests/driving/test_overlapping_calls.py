@@ -144,6 +144,67 @@ def test_results_are_compared_without_threads(drive):
     assert (len(result.inputs), result.failure.text) == (4, "the result differs")
 
 
+async def sell_async(self, result):
+    return Tickets.Buy(self) or True
+
+
+@pytest.mark.parametrize(
+    "buy",
+    [
+        lambda self, result: Tickets.Buy(self) or True,
+        lambda self, count=1: Tickets.Buy(self) or True,
+        lambda self, **named: Tickets.Buy(self) or True,
+        sell_async,
+    ],
+)
+def test_a_wrong_value_that_is_not_compared_is_a_warning(drive, buy):
+    options = {"threads": None, "schedules": None, "steps": 30}
+    [warning] = drive(Tickets, {"Buy": buy}, **options).warnings
+    assert "`Buy` has returned True where its `result` is false" in warning
+    assert not drive(Tickets, {"Buy": lambda self, result: Tickets.Buy(self)}, **options).warnings
+
+
+def test_a_value_of_an_action_without_a_result_is_a_warning(drive):
+    members = {"Give": lambda self, c: Pool.Give(self, c) or "given"}
+    members["wake"] = lambda self: EARLY_CONDITION.notify_all()
+    assert "what `Give` returns is not compared" in drive(Pool, members, schedules=20).warnings[0]
+
+
+def test_settings_for_threads_are_a_warning_without_threads(drive):
+    result = drive(Tickets, {"switch_in": [__name__]}, threads=None, schedules=None, steps=30)
+    assert "`switch_in` needs `threads`" in result.warnings[0]
+
+
+class LazyLock(Tickets):
+    lock = None
+
+    def guard(self):
+        if self.lock is None:
+            switch("no lock yet")
+            self.lock = threading.Lock()
+        return self.lock
+
+    def observe(self):
+        with self.guard():
+            return super().observe()
+
+
+def test_the_first_observe_hides_no_race(drive, tmp_path):
+    first = drive(LazyLock, saved=tmp_path, schedules=500)
+    assert first.inputs == ["Buy", "Buy"] and "`observe` does not run before" in str(first)
+    second = drive(LazyLock, saved=tmp_path)
+    assert (second.found_by, second.schedules) == ("saved", 1)
+
+
+def test_a_driver_may_rely_on_the_first_observe(drive):
+    def observe(self):
+        return {"sold": vars(self).setdefault("sold", 0)}
+
+    members = {"setup": Driver.setup, "observe": observe, "guard": lambda self: EARLY_LOCK}
+    result = drive(Tickets, members, schedules=20)
+    assert result.verdict == "accept" and "first use were not tested" in result.warnings[0]
+
+
 def test_lines_switch_only_in_named_modules(drive):
     def buy(self):
         self.sold += self.sold < 3
@@ -473,6 +534,17 @@ def test_sqlite_commits_each_row_of_a_batch_in_autocommit_mode(drive, tmp_path, 
 
     result = drive(Batch, fixtures={"file": tmp_path / "db"}, schedules=20, shrink=False)
     assert result.verdict == verdict and "AssertionError" not in str(result)
+
+
+def test_a_transaction_that_setup_leaves_open_is_no_fault_of_the_code(drive, tmp_path):
+    def setup(self, file):
+        db.rollback()
+        Database.setup(self, file)
+        db.execute("update t set sold = 0")
+
+    place = f"test_overlapping_calls.py:{setup.__code__.co_firstlineno + 3} in a transaction"
+    with closing(sqlite3.connect(tmp_path / "db")) as db, pytest.raises(DriverError, match=place):
+        drive(Database, {"setup": setup}, fixtures={"file": tmp_path / "db"})
 
 
 class AsyncTickets(Tickets):

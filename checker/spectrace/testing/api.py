@@ -124,6 +124,7 @@ def drive(
                     store
                 )
             else:
+                warnings += _warn_of_missing_threads(driver) if script is None else []
                 with runtime:
                     runner = Runner(player, options, started)
                     result = runner.replay(script) if script else runner.search(store)
@@ -138,6 +139,13 @@ def _check_threads(threads: object, schedules: object, command: object, replay: 
         raise UsageError("`threads` needs a Python driver, not a command")
     if threads and replay is not None:
         raise UsageError("`threads` cannot be combined with `replay`")
+
+
+def _warn_of_missing_threads(driver: type[Driver]) -> list[str]:
+    for name in ("switch_in", "clients", "aborts", "blocking", "preconditions"):
+        if isinstance(value := getattr(driver, name), list | tuple) and value:
+            return [f"`{name}` needs `threads`: no calls have overlapped, so no race could show"]
+    return []
 
 
 def _check_driver(driver: object) -> None:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 
 
 @dataclass
@@ -15,6 +15,8 @@ class Evidence:
     """Those after which `observe` has returned a value."""
     results: int = 0
     """The values that calls have returned."""
+    ignored_results: dict[str, tuple[str, str]] = field(default_factory=dict)
+    """For a method that gets its `result`: a different value that it returned, and the spec's."""
     compares_messages: bool = False
     messages: int = 0
     outputs: int = 0

@@ -104,6 +104,12 @@ class Judge:
         self.result.warnings += player.runtime.background.warnings.values()
         if self.result.verdict != "inconclusive":
             self._judge_comparisons()
+        for name, (actual, expected) in player.evidence.ignored_results.items():
+            self.warn(
+                f"`{name}` has returned {actual} where its `result` is {expected}, but that is "
+                "not compared, since the driver gets `result` as an argument; write an `@action` "
+                "method without a parameter for it, or assert it"
+            )
         if mismatch := player.evidence.late_mismatch:
             self.warn(f"while timers fire after the last step, {mismatch}; this was not judged")
         if player.evidence.was_uncertain:

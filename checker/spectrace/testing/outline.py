@@ -5,12 +5,13 @@ from __future__ import annotations
 import json
 import os
 from collections.abc import Iterator
+from dataclasses import replace
 from pathlib import Path
 
 from spectrace.models.driving.machine import DrivenModel, Signature
 from spectrace.models.driving.opening import open_driven
 from spectrace.testing.driver import Driver
-from spectrace.testing.methods import format_definition, python_name
+from spectrace.testing.methods import RESULT, format_definition, python_name
 
 UNWRITTEN = "    raise NotImplementedError"
 
@@ -69,7 +70,10 @@ def _write_action(signature: Signature) -> list[str]:
     if hasattr(Driver, method):
         method += "_"
     decorator = "@action" if method == signature.name else f"@action({_quote(signature.name)})"
-    lines = [decorator, f"{format_definition(signature, method)}:"]
+    given = tuple(name for name in signature.parameters if name != RESULT)
+    lines = [decorator, f"{format_definition(replace(signature, parameters=given), method)}:"]
+    if RESULT in signature.parameters:
+        lines.append("    # Return the code's answer. It is compared with `result`.")
     if signature.choices:
         names = ", ".join(signature.choices)
         lines.append(f"    # The code chooses {names}. Add a parameter to let the test choose it.")

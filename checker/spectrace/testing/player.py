@@ -5,6 +5,7 @@ The `Runtime` calls the code, `Candidates` follows it in the spec, and a `Choose
 
 from __future__ import annotations
 
+import asyncio
 import inspect
 import random
 import sys
@@ -25,10 +26,17 @@ from spectrace.testing.driver import Driver, Input, Session
 from spectrace.testing.errors import DriverError
 from spectrace.testing.evidence import Evidence
 from spectrace.testing.graph import TURN, AbstractInput, InputGraph, Node, Plan, Situation
-from spectrace.testing.methods import DriverMethods
+from spectrace.testing.methods import RESULT, DriverMethods
 from spectrace.testing.network import Mailbox
 from spectrace.testing.observing import Observer
-from spectrace.testing.tracking import Candidates, CannotFollow, Link, SpecSideError
+from spectrace.testing.tracking import (
+    Candidates,
+    CannotFollow,
+    Link,
+    SpecSideError,
+    has_result,
+    show_result,
+)
 
 MAX_TIMERS = 1_000  # that may fire before a due output counts as lost
 PROBED_TIMERS = 100  # that fire after the last step, to see whether one raises an exception
@@ -178,6 +186,7 @@ class _Run:
             graph, player.observer, player.evidence, graph.node(self.start)
         )
         self.waiting: list[WaitingCall] = []
+        self.given_results: dict[asyncio.Future[Any], Label] = {}
         self.observes = graph.methods.driver.observe is not Driver.observe
         self.blind_steps: set[int] = set()  # by their numbers: `observe` has returned no value
 
@@ -274,6 +283,9 @@ class _Run:
                 self.waiting = self.player.calls.follow(self.waiting, at_rest)
         self.player.has_time_passed |= runtime.now != began
         self._finish()
+        for task, label in self.given_results.items():
+            if task.done() and not task.cancelled() and not task.exception():
+                self._note_ignored(label, task.result())
         if not runtime.idle:
             self._leave_timers()
 
@@ -308,6 +320,11 @@ class _Run:
         elif label.signature in self.graph.methods.returning:
             step = make_input(self.graph.methods, self.session, input, label)
             task = self.runtime.step(self._perform_with_result, step)
+        elif RESULT in label.signature.parameters and label.signature.kind == "action":
+            step = make_input(self.graph.methods, self.session, input, label)
+            task = self.runtime.step(self._perform_given_result, step, label)
+            if task:
+                self.given_results[task] = label
         else:
             step = make_input(self.graph.methods, self.session, input, label)
             input.call = self.graph.methods.find_constant_call(step)
@@ -329,6 +346,19 @@ class _Run:
             raise DriverError(text, "pass `threads=2`, or let the method take `result`")
         self.candidates.select_by_result(returned)
         self.player.evidence.results += 1
+
+    def _perform_given_result(self, step: Input, label: Label) -> Any:
+        returned = self.driver.perform(step)
+        if not inspect.isawaitable(returned):
+            self._note_ignored(label, returned)
+        return returned
+
+    def _note_ignored(self, label: Label, returned: Any) -> None:
+        """A method that gets `result` may return anything, so a difference is only a warning."""
+        name = label.signature.name
+        ignored = self.player.evidence.ignored_results
+        if returned is not None and name not in ignored and not has_result(label, returned):
+            ignored[name] = (show_plain(returned), show_result(label))
 
     def _compare(self) -> Situation:
         """Checks all that the code has done since the last input."""

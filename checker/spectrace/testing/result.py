@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import os
 import traceback
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from dataclasses import dataclass, field
 from functools import cached_property
 from pathlib import Path
@@ -56,39 +56,41 @@ class Failure:
         return lines
 
 
-def describe_failure(error: BaseException, method: str | None) -> Failure:
-    """method: where the driver takes the last step."""
+def describe_failure(
+    error: BaseException, method: str | None, is_shown: Callable[[str], bool] = bool
+) -> Failure:
+    """method: where the driver takes the last step. is_shown: selects frames by their files."""
     cause = (error.__cause__ or error) if isinstance(error, Mismatch) else error
-    place = _locate(cause) or method
+    place = _locate(cause, is_shown) or method
     if place and place.startswith(OWN_FOLDER):  # the driver of a program
         place = None
-    shown = _format_traceback(cause)
+    shown = _format_traceback(cause, is_shown)
     if isinstance(error, Mismatch):
         return Failure(error.text, error.expected, error.actual, shown, error, place)
     return Failure(f"the code raises {describe_exception(error)}", None, None, shown, error, place)
 
 
-def _locate(error: BaseException) -> str | None:
+def _locate(error: BaseException, is_shown: Callable[[str], bool]) -> str | None:
     """The innermost frame outside spectrace's runner and the standard library."""
     for frame in reversed(traceback.extract_tb(error.__traceback__)):
         file = frame.filename
         is_standard = file.startswith(STANDARD_FOLDER) and "site-packages" not in file
-        if not (is_standard or file.startswith((OWN_FOLDER, "<"))):
+        if is_shown(file) and not (is_standard or file.startswith((OWN_FOLDER, "<"))):
             return f"{file}:{frame.lineno}"
     return None
 
 
-def _shorten(path: str | Path) -> str:
+def shorten_path(path: str | Path) -> str:
     return str(path).removeprefix(os.getcwd() + os.sep)
 
 
-def _format_traceback(error: BaseException) -> str | None:
+def _format_traceback(error: BaseException, is_shown: Callable[[str], bool]) -> str | None:
     """The traceback without the frames of the runner and the event loop; None if none is left."""
     report = traceback.TracebackException.from_exception(error)
     part: traceback.TracebackException | None = report
     while part is not None:
         frames = [f for f in part.stack if not f.filename.startswith((OWN_FOLDER, ASYNCIO_FOLDER))]
-        part.stack = traceback.StackSummary.from_list(frames)
+        part.stack = traceback.StackSummary.from_list([f for f in frames if is_shown(f.filename)])
         part = part.__cause__ or part.__context__
     return "".join(report.format()).rstrip() if report.stack else None
 
@@ -228,7 +230,7 @@ class DriveResult(CommandResult):
             text += f" and shrunk from {self.found_with} steps"
         yield text
         if self.saved_in:
-            yield f"the next run tries it first: {_shorten(self.saved_in)}"
+            yield f"the next run tries it first: {shorten_path(self.saved_in)}"
 
     def _list_compared(self) -> list[str]:
         compared = [f"{x} (never changes)" if x in self.unchanged else x for x in self.compared]
@@ -283,7 +285,7 @@ class DriveResult(CommandResult):
             lines += ["", *to_lines(self.report.lines())]
         if self.failure:
             lines += self._format_failure(self.failure)
-            place = f"{_shorten(self.failure.place)}: " if self.failure.place else ""
+            place = f"{shorten_path(self.failure.place)}: " if self.failure.place else ""
             lines += ["", *to_lines([Text(place) + verdict])]
         return lines
 

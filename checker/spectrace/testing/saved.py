@@ -34,13 +34,14 @@ class Versioned(msgspec.Struct):
     """The first files had none."""
 
 
-class SavedSchedule(msgspec.Struct):
+class SavedSchedule(msgspec.Struct, omit_defaults=True):
     """How the steps of a failure overlap."""
 
     threads: list[int]
     """The thread of each step."""
     prefix: int
     switches: list[tuple[tuple[int, int, int], int]]
+    observes_start: bool = True
 
 
 class SavedFailure(Versioned, kw_only=True, dict=True):

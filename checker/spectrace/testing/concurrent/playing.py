@@ -10,9 +10,11 @@ from functools import partial
 from typing import Any
 
 from spectrace.models.plain.scalars import show_plain
+from spectrace.testing.concurrent.events import CALL
 from spectrace.testing.concurrent.judge import Call, OrderJudge
 from spectrace.testing.concurrent.scenarios import Scenario
 from spectrace.testing.concurrent.schedules import Event, Schedule
+from spectrace.testing.concurrent.transactions import HINT, TRANSACTIONS, OpenTransactions
 from spectrace.testing.driver import Driver, Input, Session
 from spectrace.testing.errors import DriverError, describe_exception
 from spectrace.testing.graph import Node
@@ -48,6 +50,7 @@ class Run(ABC):
         self.was_helped = False
         """Has a thread outside the scheduler ended a wait?"""
         self.warnings: list[str] = []
+        self.transactions = OpenTransactions()
         self._clock = 0
         self._ended = 0
 
@@ -57,13 +60,17 @@ class Run(ABC):
         self.driver = driver = methods.driver.__new__(methods.driver)
         mailbox = Mailbox(self.graph.spec, driver.translate, methods.ignored_messages)
         driver._session = Session(self.graph.spec, self.starts[0].key, mailbox, methods.dispatch)
+        token = TRANSACTIONS.set(self.transactions)
         try:
             self._play()
         except SpecSideError as carrier:
             assert carrier.__cause__
             raise carrier.__cause__ from None
         finally:
+            TRANSACTIONS.reset(token)
             del self.driver
+        if problem := self.transactions.describe():
+            self.warnings.append(f"{problem}; {HINT}")
 
     @abstractmethod
     def _play(self) -> None: ...
@@ -86,9 +93,10 @@ class Run(ABC):
         player = self.player
         self._evaluate(driver.__init__)  # type: ignore[misc]
         self._evaluate(partial(driver.setup, **player.fixtures))
+        self.transactions.end_setup()
         self._refuse_network()
         starts = player.list_starts(self.starts[0].key, driver._session.dictated)
-        observation = self._observe()
+        observation = self._observe() if self.scenario.observes_start else {}
         differences = [player.observer.compare(observation, node.key, True) for node in starts]
         self.starts = [node for node, difference in zip(starts, differences) if not difference]
         if not self.starts and differences[0]:
@@ -130,6 +138,8 @@ class Run(ABC):
 
     def _begin(self, position: int) -> Input:
         thread, input = self.scenario.calls[position]
+        CALL.set((self.schedule.events, thread))
+        TRANSACTIONS.set(self.transactions)
         self.has_overlap |= len(self.calls) > self._ended
         self._clock += 1
         self.calls[position] = Call(thread, input, self._clock)
@@ -151,6 +161,11 @@ class Run(ABC):
         elif call.input.signature in self.graph.methods.returning:
             call.result = snapshot(result)
             text = f"returns {show_plain(call.result)}"
+        elif result is not None and not self.driver.checks_itself:
+            self.warnings.append(
+                f"what `{call.input.name}` returns is not compared; give the action a parameter "
+                "`result`, or return nothing"
+            )
         self.schedule.events.append(Event(call.thread, "end", text))
         return error is None or call.is_aborted
 

@@ -4,22 +4,26 @@ from __future__ import annotations
 
 import linecache
 import os
+import re
 import textwrap
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import asdict, dataclass, field
 from itertools import groupby
 from typing import Any
 
 from spectrace.report.text import STOPS
 from spectrace.report.units import format_count, format_seconds
+from spectrace.testing.concurrent.events import HIDDEN, classify_file
 from spectrace.testing.concurrent.scheduler import FIRST_BACKGROUND
-from spectrace.testing.concurrent.schedules import Event
+from spectrace.testing.concurrent.schedules import Event, Origin
 from spectrace.testing.result import DriveResult
 
-TEXT_WIDTH = 100
+TEXT_WIDTH = 104
 MIN_LANE_WIDTH = 30
 MAX_STRETCH = 16  # lines of one thread in a row; of more, the middle is left out
-MAX_LINES = 200
+MAX_LINES = 400
+COLUMNS = re.compile(r'(?<=SELECT )(?:[\w".]+(?: AS [\w"]+)?, )+[\w".]+(?: AS [\w"]+)?(?= FROM )')
+MAX_COLUMNS_WIDTH = 40  # an ORM lists every column of a table
 
 
 @dataclass(frozen=True)
@@ -28,25 +32,56 @@ class LaneEntry:
     kind: str
     """"call", "step", "wait" or "end"."""
     text: str
+    source: str | None = None
+    """For a statement, the lines of the application that have sent it."""
 
 
 def describe_events(events: Sequence[Event]) -> list[LaneEntry]:
     entries = []
-    events = [event for event in events if not _is_around_statement(event)]
-    for number, stretch in groupby(events, key=lambda event: event.thread):
+    events = [event for event in events if event.thread != HIDDEN]
+    for number, stretch in groupby(_fold_libraries(events), key=lambda event: event.thread):
         is_caller = number < FIRST_BACKGROUND
         thread = f"thread {number}" if is_caller else f"background {number - FIRST_BACKGROUND + 1}"
-        own = [LaneEntry(thread, event.kind, _describe(event)) for event in _merge(list(stretch))]
-        for is_step, group in groupby(own, key=lambda entry: entry.kind in ("step", "wait")):
-            entries += _abridge(list(group), MAX_STRETCH if is_step else MAX_LINES)
+        for series, group in groupby(_merge(list(stretch)), key=_find_series):
+            own = [_make_entry(thread, event) for event in group]
+            entries += _abridge(own, MAX_STRETCH) if series else own
     return _abridge(entries, MAX_LINES)
 
 
-def _is_around_statement(event: Event) -> bool:
-    """psycopg locks its connection for each statement, which would bury the statements."""
-    if event.kind != "step" or event.text not in ("acquire", "release") or event.place is None:
-        return False
-    return os.path.basename(os.path.dirname(event.place[0])) == "psycopg"
+def choose_frames(events: Sequence[Event]) -> Callable[[str], bool]:
+    """Which files does a traceback show? That of a request is mostly the framework's."""
+    has_requests = any(event.kind == "request" for event in events)
+    return lambda file: not has_requests or classify_file(file) != "framework"
+
+
+def _is_statement(event: Event) -> bool:
+    return event.kind in ("step", "request") and event.place is None
+
+
+def _fold_libraries(events: Sequence[Event]) -> Iterator[Event]:
+    """Replaces what happens inside libraries by the line of the application that has called them.
+
+    If there is no request and no statement, a library is itself under test, and nothing is folded.
+    """
+    explained = {event.origin for event in events if _is_statement(event)}
+    traced = {event.place[0] for event in events if event.place and not event.text}
+    latest: dict[int, Origin] = {}
+    for event in events:
+        file = event.place[0] if event.place else None
+        if not (explained and file) or file in traced or classify_file(file) == "project":
+            yield event
+        elif event.origin in ((), latest.get(event.thread)) or event.origin in explained:
+            continue
+        else:
+            yield Event(event.thread, "step", "", event.origin[-1][:2])
+        latest[event.thread] = event.origin
+
+
+def _find_series(event: Event) -> object:
+    """Steps in a row with the same value may be abridged: locks, or the reads of one line."""
+    if event.place:
+        return "locks and lines"
+    return event.origin if event.text.upper().startswith("SELECT") else None
 
 
 def _merge(events: list[Event]) -> Iterator[Event]:
@@ -65,13 +100,32 @@ def _abridge(entries: list[LaneEntry], most: int) -> list[LaneEntry]:
     return [*entries[:half], gap, *entries[-half:]]
 
 
-def _describe(event: Event) -> str:
+def _make_entry(thread: str, event: Event) -> LaneEntry:
+    if event.kind == "request":
+        return LaneEntry(thread, "step", event.text)
     text = f"waits: {event.text}" if event.kind == "wait" else event.text
     if event.place is None:
-        return text
+        frames = [f"{os.path.basename(file)}:{line} in {name}" for file, line, name in event.origin]
+        if len(frames) > 4:
+            frames[2:-1] = ["…"]
+        return LaneEntry(thread, event.kind, text, " → ".join(frames) or None)
     file, line = event.place
     source = f"{os.path.basename(file)}:{line}  {linecache.getline(file, line).strip()}"
-    return f"{source}  ({text})" if text else source
+    return LaneEntry(thread, event.kind, f"{source}  ({text})" if text else source)
+
+
+def _list_rows(entries: Sequence[LaneEntry]) -> Iterator[tuple[str, str, str]]:
+    """The lane, indentation and text of each row. Statements stand below their line."""
+    previous = None
+    for entry in entries:
+        text = COLUMNS.sub(lambda x: "…" if len(x[0]) > MAX_COLUMNS_WIDTH else x[0], entry.text)
+        if entry.source is None:
+            yield entry.thread, "" if entry.kind == "call" else "  ", text
+        else:
+            if previous != (entry.thread, entry.source):
+                yield entry.thread, "  ", entry.source
+            yield entry.thread, "    ", text
+        previous = (entry.thread, entry.source)
 
 
 def format_lanes(entries: Sequence[LaneEntry]) -> list[str]:
@@ -79,11 +133,9 @@ def format_lanes(entries: Sequence[LaneEntry]) -> list[str]:
     lanes = _list_lanes(entries)
     width = max(MIN_LANE_WIDTH, TEXT_WIDTH // max(len(lanes), 1))
     rows = [lanes]
-    for entry in entries:
-        indent = "" if entry.kind == "call" else "  "
-        wrapper = textwrap.TextWrapper(width - 3, indent, f"{indent}  ")
-        for line in wrapper.wrap(entry.text):
-            rows.append([line if lane == entry.thread else "" for lane in lanes])
+    for thread, indent, text in _list_rows(entries):
+        for line in textwrap.TextWrapper(width - 3, indent, f"{indent}  ").wrap(text):
+            rows.append([line if lane == thread else "" for lane in lanes])
     return [" │ ".join(cell.ljust(width - 3) for cell in row).rstrip() for row in rows]
 
 
@@ -109,6 +161,8 @@ class ConcurrentResult(DriveResult):
     lanes: list[LaneEntry] = field(default_factory=list)
     """What the threads do in the failure, in this order."""
     failure_switches: int = 0
+    observes_start: bool = True
+    """Has `observe` run before the first call of the failure?"""
 
     def _format_claim(self) -> str:
         if self.verdict == "accept":
@@ -125,6 +179,8 @@ class ConcurrentResult(DriveResult):
     def _list_details(self, verbose: bool) -> Iterator[str]:
         if self.failure:
             yield from self._describe_discovery()
+            if not self.observes_start:
+                yield "in this schedule, `observe` does not run before the first call"
         else:
             yield f"calls overlapped in {self.overlapping:,} of them; they are a random sample"
             yield f"compared: {', '.join(self._list_compared()) or 'no variable and no result'}"
@@ -167,8 +223,8 @@ class ConcurrentResult(DriveResult):
         if self.failure is None:
             return super().draw(form)
         steps = [
-            DrawnStep(f"{x.thread}: {x.text}", TraceEvent(x.thread, "action", x.text))
-            for x in self.lanes
+            DrawnStep(f"{thread}: {text}", TraceEvent(thread, "action", text))
+            for thread, _, text in _list_rows(self.lanes)
         ]
         diagram = Diagram(
             self.title,

@@ -9,8 +9,9 @@ from collections import Counter
 from collections.abc import Iterator
 
 from spectrace.testing.assertions import has_assertions
+from spectrace.testing.concurrent.harness import confirm_failure
 from spectrace.testing.concurrent.playing import Run
-from spectrace.testing.concurrent.result import ConcurrentResult, describe_events
+from spectrace.testing.concurrent.result import ConcurrentResult, choose_frames, describe_events
 from spectrace.testing.concurrent.scenarios import Scenario
 from spectrace.testing.concurrent.scheduler import FIRST_BACKGROUND
 from spectrace.testing.concurrent.searching import Searcher
@@ -82,6 +83,8 @@ class ConcurrentRunner:
         result = self.result
         for phase, runs in (("saved", self._play_saved(store)), ("schedules", self._play_random())):
             for run in runs:
+                if run.error is not None:
+                    run = confirm_failure(self.searcher, run)
                 self._count(run)
                 result.phases[phase] = result.phases.get(phase, 0) + len(run.calls)
                 if run.error is not None:
@@ -115,7 +118,7 @@ class ConcurrentRunner:
             if inputs is None or not all(0 < n < FIRST_BACKGROUND for n in schedule.threads):
                 continue
             calls = tuple(zip(schedule.threads, inputs))
-            scenario = Scenario(start, saved.seed, calls, schedule.prefix)
+            scenario = Scenario(start, saved.seed, calls, schedule.prefix, schedule.observes_start)
             if scenarios.explore(scenario, [self.graph.node(self.graph.starts[start])]).is_valid:
                 yield self.searcher.repeat(scenario, dict(schedule.switches))
                 # An edit of the code moves the points at which threads switch.
@@ -139,7 +142,7 @@ class ConcurrentRunner:
     def _count(self, run: Run) -> None:
         result = self.result
         result.behaviours += 1
-        result.warnings = result.warnings or list(run.warnings)
+        result.warnings = list(dict.fromkeys([*result.warnings, *run.warnings]))
         if run.order is None and run.error is None:
             return
         result.schedules += 1
@@ -195,10 +198,11 @@ class ConcurrentRunner:
         result.verdict = "reject"
         result.inputs = [call.input.text for call in calls]
         result.lanes = describe_events(run.schedule.events)
+        result.observes_start = run.scenario.observes_start
         result.failure_switches = run.schedule.switches
         result.warnings += [text for text in run.warnings if text not in result.warnings]
         method = self.graph.methods.locate(calls[-1].input.signature if calls else None)
-        result.failure = describe_failure(run.error, method)
+        result.failure = describe_failure(run.error, method, choose_frames(run.schedule.events))
 
     # no failure
 
@@ -266,4 +270,5 @@ def _save(run: Run, store: FailureStore | None) -> None:
         scenario = run.scenario
         plan = Plan(scenario.start, scenario.seed, [input for _, input in scenario.calls])
         threads = [thread for thread, _ in scenario.calls]
-        store.save(plan, SavedSchedule(threads, scenario.prefix, [*run.schedule.taken.items()]))
+        switches = list(run.schedule.taken.items())
+        store.save(plan, SavedSchedule(threads, scenario.prefix, switches, scenario.observes_start))

@@ -5,9 +5,11 @@ from __future__ import annotations
 import random
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
+from itertools import cycle
 from typing import Any
 
 from spectrace.models.driving.machine import Signature
+from spectrace.testing.driver import Driver
 from spectrace.testing.graph import AbstractInput, InputGraph, Node
 
 PREFIX_LENGTHS = (0, 0, 0, 1, 1, 2, 2, 3, 4, 6, 10, 20)
@@ -26,6 +28,8 @@ class Scenario:
     calls: tuple[tuple[int, AbstractInput], ...]
     """Each with its thread, from 1."""
     prefix: int
+    observes_start: bool = True
+    """An `observe` after `setup` hides the races of whatever the code creates on first use."""
 
     def without(self, *positions: int) -> Scenario:
         calls = tuple(call for i, call in enumerate(self.calls) if i not in positions)
@@ -67,6 +71,8 @@ class Scenarios:
         self._preconditions = preconditions
         self._callers = callers
         self._arguments: dict[AbstractInput, list[Any]] = {}
+        self.may_skip_observe = graph.methods.driver.observe is not Driver.observe
+        self._observes_start = cycle((True, False, False))
 
     def draw(self, rng: random.Random, depth: int) -> Scenario | None:
         """A walk in the spec, dealt out to the threads. None if no calls of it can overlap."""
@@ -107,7 +113,8 @@ class Scenarios:
         scenario = Scenario(start, rng.getrandbits(32), tuple(calls), prefix)
         while 1 < len({thread for thread, _ in scenario.calls[prefix:]}) <= self._threads:
             if self.explore(scenario, [first]).is_valid:
-                return scenario
+                observes = next(self._observes_start) or not self.may_skip_observe
+                return replace(scenario, observes_start=observes)
             scenario = scenario.without(len(scenario.calls) - 1)
         return None
 

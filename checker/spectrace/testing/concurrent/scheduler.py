@@ -24,8 +24,9 @@ from typing import Any
 from spectrace.testing.aio.background import Scope
 from spectrace.testing.aio.patches import wrapping
 from spectrace.testing.aio.watchdog import POLL_SECONDS, Watchdog
+from spectrace.testing.concurrent.events import make_event
 from spectrace.testing.concurrent.round_trips import find_round_trips
-from spectrace.testing.concurrent.schedules import MAX_POINTS, NO_CALL, Event, Schedule
+from spectrace.testing.concurrent.schedules import MAX_POINTS, NO_CALL, Schedule
 
 MAIN = 0  # the thread that calls `drive`; it runs `setup`, `observe` and `teardown`
 FIRST_BACKGROUND = 1_000  # the number of the first thread that the code starts
@@ -109,7 +110,7 @@ class Task:
 
     def note(self, kind: str, text: str, place: Place = None) -> None:
         if self.number != MAIN and not self.is_stopped:
-            self.scheduler.schedule.events.append(Event(self.number, kind, text, place))
+            self.scheduler.schedule.events.append(make_event(self.number, kind, text, place))
 
     def wait(self, ready: Callable[[], object], timeout: float | None = None) -> bool:
         """Lets others run, at least if they are chosen. False if the timeout has passed."""

@@ -7,6 +7,7 @@ from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 
 Point = tuple[int, int, int]  # a thread, its call, and how often it could be switched in that call
+Origin = tuple[tuple[str, int, str], ...]  # files, lines and functions, the outermost first
 NO_CALL = -1
 MAX_POINTS = 20_000  # without a call beginning or ending; then the calls count as waiting
 MAX_STREAK = 100  # points after which a thread lets the next one run, since it may be spinning
@@ -17,10 +18,12 @@ class Event(NamedTuple):
 
     thread: int
     kind: str
-    """"call", "step", "wait" or "end"."""
+    """"call", "request", "step", "wait" or "end"."""
     text: str
     place: tuple[str, int] | None = None
-    """A file and a line."""
+    """The file and line of a lock or the like; None for a statement."""
+    origin: Origin = ()
+    """The lines of the application that have led there."""
 
 
 class Schedule:

@@ -17,6 +17,7 @@ from spectrace.testing.aio.patches import SharedContext
 from spectrace.testing.concurrent.primitives import replacing_builtin, wrapping_builtin
 from spectrace.testing.concurrent.scheduler import Task, local, uncontrolled
 from spectrace.testing.concurrent.statements import describe, switch_at_rows
+from spectrace.testing.concurrent.transactions import note_statement
 
 ENDS_TRANSACTION = re.compile(r"\s*(commit|end|release)\b", re.IGNORECASE)
 LEGACY = -1  # sqlite3.LEGACY_TRANSACTION_CONTROL
@@ -39,6 +40,7 @@ def read_timeout(connection: sqlite3.Connection) -> int:
 def _run(
     task: Task, connection: sqlite3.Connection, text: str, statement: Callable[[], Any]
 ) -> Any:
+    note_statement(connection, text)
     return task.switch_around(partial(_retry, task, connection, text, statement), text)
 
 

@@ -16,6 +16,7 @@ from typing import Any
 
 from spectrace.testing.aio.patches import wrapping
 from spectrace.testing.aio.runtime import CLEANUP_TURNS, refuse_generator
+from spectrace.testing.concurrent.events import make_event
 from spectrace.testing.concurrent.playing import Run
 from spectrace.testing.concurrent.round_trips import get_round_trips
 from spectrace.testing.concurrent.scheduler import FIRST_BACKGROUND, MAX_SLEEPS
@@ -76,7 +77,7 @@ class TaskRun(Run):
 
     def _note(self, kind: str, text: str) -> None:
         if self._is_calling:
-            self.schedule.events.append(Event(CALLER.get(FIRST_BACKGROUND), kind, text))
+            self.schedule.events.append(make_event(CALLER.get(FIRST_BACKGROUND), kind, text))
 
     def _evaluate(self, function: Callable[[], Any]) -> Any:
         return self.player.runtime.evaluate(function)

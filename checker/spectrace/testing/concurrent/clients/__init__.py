@@ -17,6 +17,7 @@ from typing import Any
 
 from spectrace.testing.aio.patches import SharedContext, wrapping
 
+WEB = ("httpx", "httpx2", "werkzeug.test", "django.test.client", "asgiref.sync")
 # For each module of a library, the module here whose `patch` takes it.
 MODULES = {
     "psycopg": "psycopg3_library",
@@ -24,12 +25,14 @@ MODULES = {
     "redis.connection": "redis_server",
     "sqlalchemy": "sqlalchemy_orm",
     "django.db.backends.base.base": "django_orm",
+    **dict.fromkeys(WEB, "web_requests"),
 }
 ASYNC_MODULES = {
     "aiosqlite": "sqlite_async",
     "asyncpg": "postgresql_async",
     "psycopg": "postgresql_async",
     "redis.asyncio.connection": "redis_async",
+    **dict.fromkeys(WEB, "web_requests"),
 }
 
 

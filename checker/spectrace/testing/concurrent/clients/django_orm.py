@@ -2,14 +2,20 @@
 
 from __future__ import annotations
 
+import sys
+import threading
+import traceback
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from functools import partial
 from typing import Any
 
 from spectrace.testing.aio.patches import wrapping
+from spectrace.testing.concurrent.events import CALL, HIDDEN
 from spectrace.testing.concurrent.scheduler import MAIN, local, on_exit
 from spectrace.testing.concurrent.statements import switch_unless_patched
+from spectrace.testing.errors import DriverError
+from spectrace.testing.result import shorten_path
 
 
 @contextmanager
@@ -28,7 +34,13 @@ def patch(base: Any) -> Iterator[None]:
 def _connect(original: Callable[..., Any], connection: Any) -> Any:
     if local.task and local.task.number != MAIN:  # Django closes it only at the end of a request
         on_exit(("django", id(connection)), connection.close)
-    return original(connection)
+    if not CALL.get(None):
+        return original(connection)
+    token = CALL.set(([], HIDDEN))  # Django configures each connection with a few statements
+    try:
+        return original(connection)
+    finally:
+        CALL.reset(token)
 
 
 def _end(statement: str, original: Callable[..., Any], connection: Any) -> Any:
@@ -37,5 +49,17 @@ def _end(statement: str, original: Callable[..., Any], connection: Any) -> Any:
 
 
 def _execute(original: Callable[..., Any], cursor: Any, sql: str, values: Any, *rest: Any) -> Any:
+    if any(getattr(block, "_from_testcase", False) for block in cursor.db.atomic_blocks):
+        raise DriverError(
+            f"{_locate_test()}Django runs this test in one transaction, which callers cannot share",
+            "mark it `@pytest.mark.django_db(transaction=True)`, or use `TransactionTestCase`",
+        )
     switch_unless_patched(cursor.db.Database.__name__, sql, values)
     return original(cursor, sql, values, *rest)
+
+
+def _locate_test() -> str:
+    for frame, _ in traceback.walk_stack(sys._current_frames()[threading.main_thread().ident or 0]):
+        if frame.f_code.co_name.startswith("test"):
+            return f"{shorten_path(frame.f_code.co_filename)}:{frame.f_code.co_firstlineno}: "
+    return ""

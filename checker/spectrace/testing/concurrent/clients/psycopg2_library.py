@@ -18,6 +18,7 @@ from spectrace.testing.concurrent.clients.postgresql import (
 from spectrace.testing.concurrent.primitives import wrapping_builtin
 from spectrace.testing.concurrent.scheduler import Task, is_controlled, switch, uncontrolled
 from spectrace.testing.concurrent.statements import describe, switch_at_rows
+from spectrace.testing.concurrent.transactions import note_statement
 
 
 @contextmanager
@@ -102,6 +103,7 @@ class _Psycopg2(Library):
     ) -> Any:
         self.note_user(connection, task)
         if text is not None:
+            note_statement(connection, text)
             switch(text)
         try:
             result = statement()

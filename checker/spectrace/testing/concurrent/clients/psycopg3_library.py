@@ -16,6 +16,7 @@ from spectrace.testing.concurrent.clients.postgresql import (
 )
 from spectrace.testing.concurrent.scheduler import local, switch, uncontrolled
 from spectrace.testing.concurrent.statements import describe, switch_at_rows
+from spectrace.testing.concurrent.transactions import note_statement
 
 READ = 1  # what a generator of psycopg yields when it waits for an answer
 
@@ -67,6 +68,7 @@ class Psycopg(Library):
             return original(connection, steps, *args, **kwargs)
         self.note_user(connection, task)
         if text := describe_steps(connection, steps):
+            note_statement(connection, text)
             switch(text)
         try:
             return original(connection, self._supervise(connection, steps), *args, **kwargs)
