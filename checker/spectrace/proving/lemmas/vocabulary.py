@@ -302,6 +302,8 @@ class Vocabulary:
                 yield from (Pattern(m, (), 0) for m in ms)
             case types.Record(name, fs):
                 yield from _product(name + "(", [list(self._values(f)) for _, f in fs])
+            case types.Union(variants=records):
+                yield from chain.from_iterable(map(self._values, records))
             case types.Tuple(es):
                 yield from _product("(", [list(self._values(e)) for e in es])
             case types.Option(e):
@@ -404,7 +406,7 @@ def _scalar_types(t: types.Type) -> Iterator[types.Type]:
     """The scalar types that occur in a type, as keys or values."""
     if isinstance(t, types.Sort | types.Int | types.Enum):
         yield t
-    elif not isinstance(t, types.Union):
+    else:
         for part in types.children(t):
             yield from _scalar_types(part)
 

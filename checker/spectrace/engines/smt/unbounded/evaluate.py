@@ -291,6 +291,8 @@ class Evaluator(UnboundedOperators):
 
     def membership(self, collection: ir.Expr, env: Env) -> Callable[[Value], Formula]:
         """The predicate that a value is an element of a set or sequence."""
+        if family := self.quorum_family(collection):
+            return partial(self.theory.quorums.contains, family)
         if isinstance(collection, ir.Apply) and collection.op == "all":
             return partial(self.theory.has_type, collection.attr)
         value = self.value(collection, env)
@@ -502,8 +504,6 @@ class Evaluator(UnboundedOperators):
 
     def _is_member(self, x: Value, collection: ir.Expr, env: Env) -> Formula:
         theory = self.theory
-        if family := self.quorum_family(collection):
-            return theory.quorums.contains(family, x)
         if isinstance(collection, ir.Apply) and collection.op == "set":
             return any_of(theory.equal(x, self.value(arg, env)) for arg in collection.args)
         return self.membership(collection, env)(x)
