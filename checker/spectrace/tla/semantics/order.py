@@ -7,7 +7,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from contextlib import contextmanager
 from contextvars import ContextVar
 from functools import lru_cache
-from typing import Any
+from typing import Any, Protocol
 
 from spectrace.tla.semantics.values import (
     Boolean,
@@ -30,6 +30,14 @@ def _position_keys(length: int) -> list[tuple[int, int]]:
     return [(_NUMBER, position) for position in range(1, length + 1)]
 
 
+class TextTable(Protocol):
+    """Numbers texts in the order in which it gets them, also from machine code."""
+
+    def rank(self, text: str) -> int: ...
+
+    def list_texts(self) -> list[str]: ...
+
+
 class Order:
     """The order of the values of one model.
 
@@ -43,6 +51,8 @@ class Order:
         self._keys: dict[Value, Any] = {}
         self._sorted: dict[frozenset[Value], tuple[Value, ...]] = {}
         self._is_closed = False
+        self.table: TextTable | None = None
+        """Once it is set, it has all known texts, and ranks the new ones."""
         for name in names:
             self.rank(name)
 
@@ -57,9 +67,13 @@ class Order:
 
     def rank(self, text: str) -> int:
         """The position of a string. One that has not been seen comes after all others."""
-        if self._is_closed and text not in self._ranks:
+        if text in self._ranks:
+            return self._ranks[text]
+        if self._is_closed:
             return len(self._ranks) + int.from_bytes(b"\1" + text.encode(errors="surrogatepass"))
-        return self._ranks.setdefault(text, len(self._ranks))
+        return self._ranks.setdefault(
+            text, self.table.rank(text) if self.table else len(self._ranks)
+        )
 
     def forget(self) -> None:
         """Empties the caches. After very many strings, new ones are ordered by their text."""
@@ -69,7 +83,7 @@ class Order:
 
     def list_texts(self) -> list[str]:
         """The strings and names that have been seen, in their order."""
-        return list(self._ranks)
+        return self.table.list_texts() if self.table else list(self._ranks)
 
     def key(self, value: Value) -> Any:
         """What to sort by."""

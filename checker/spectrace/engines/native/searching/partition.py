@@ -216,6 +216,6 @@ class Partition(Worker):
 
     def take_ends(self) -> list[int]:
         """Ends of the levels that the kernel finished by itself since the last call."""
-        ends = [int(end) for end in self.ends[: self.ended]]
+        ends: list[int] = self.ends[: self.ended].tolist()
         self.put(ENDED=0)
         return ends

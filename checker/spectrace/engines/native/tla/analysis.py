@@ -37,6 +37,7 @@ _COSTS: dict[Kind | str, int] = {
     **dict.fromkeys((Kind.SET, Kind.TUPLE, Kind.RECORD, Kind.SUBSETEQ), 10),
     **dict.fromkeys((f"Naturals!{name}" for name in ("+", "-", "*", "<", "<=", "%", r"\div")), 1),
     **dict.fromkeys(("Naturals!^", "Integers!-.", "Sequences!Len", "FiniteSets!Cardinality"), 1),
+    **dict.fromkeys(("Bitwise!&", "Bitwise!|", "Bitwise!^^", "Bitwise!shiftR"), 1),
     **dict.fromkeys(("FiniteSets!IsFiniteSet", "Bags!BagToSet"), 1),
     **dict.fromkeys(("Bags!BagIn", "Bags!CopiesIn"), 4),
     **dict.fromkeys(("Sequences!Head", "SequencesExt!Last"), 2),

@@ -95,7 +95,7 @@ def _fold(code: Emitter, term: Term) -> Operand:
 
     def visit(index: str) -> None:
         element = code.call("item", keys, index)
-        copies = code.call("item", bag, index)
+        copies = code.call("add", code.call("item", bag, index), ZERO)
 
         def combine(_: str) -> None:
             code.store(result, apply_operator(code, operator, code.load(result), element))

@@ -77,7 +77,7 @@ class Emitter(Writer):
         if known in (h.FALSE, h.TRUE):
             return int(known == h.TRUE)
         rule = self._rules.tests.get(operator_of(term))
-        if rule and term not in self.known and not self._is_separate(term):
+        if rule and term not in self.known and not self.is_separate(term):
             self.written.add(term)
             return rule(self, term)
         if rule:
@@ -100,14 +100,14 @@ class Emitter(Writer):
         """The value of a term that needs no code in this unit."""
         if is_constant(term) and (known := self.units.encode_constant(term)):
             return known
-        if not self._is_separate(term):
+        if not self.is_separate(term):
             return None
         operator = operator_of(term)
         if operator not in self._rules.values and operator not in self._rules.tests:
             return self._ask_reference(term)
         return self.recall(self.units.get(Mode.VALUE, term))
 
-    def _is_separate(self, term: Term) -> bool:
+    def is_separate(self, term: Term) -> bool:
         return is_constant(term) or term.kind is Kind.ENABLED or self.deserves_unit(term)
 
     def deserves_unit(self, term: Term) -> bool:

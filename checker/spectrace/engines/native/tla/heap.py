@@ -17,7 +17,13 @@ from spectrace.base.exits import Error, Exit
 from spectrace.base.threads import measure_stack
 from spectrace.engines.native.kernels.heap import heap_fields as h
 from spectrace.engines.native.kernels.kernel_code import get_kernels
-from spectrace.engines.native.searching.memory import PAGER, Region, address_of, allocate_private
+from spectrace.engines.native.searching.memory import (
+    PAGER,
+    Region,
+    address_of,
+    address_space_left,
+    allocate_private,
+)
 from spectrace.tla.semantics.order import Order
 from spectrace.tla.semantics.values import (
     FALSE,
@@ -32,12 +38,14 @@ from spectrace.tla.semantics.values import (
 
 ACCESS = get_kernels("heap/access")
 OPERATORS = get_kernels("heap/operators")
+SCALARS = get_kernels("heap/scalars")
 STEPS = get_kernels("heap/steps")
 
 MIN_HEAP_BYTES = 1 << 20
 PAGED_HEADROOM = 1 / 64  # of the disk: the least that a paged heap can grow within a kernel
 SLACK_BYTES = 1 << 20  # kernels read a little beyond the last object
-MAX_RANK = (1 << 32 - h.RANK_SHIFT) - 1
+ATOM_BYTES = 128  # of address space for each atom, on average
+ATOM_ADDRESS_SHARE = 64  # under `ulimit -v`, a table of atoms gets one part in this many
 STACK_BYTES = 1 << 26  # from here on no unit starts; a running one may need several times as much
 STACK_SLACK_BYTES = 32 * h.MAX_ITEMS
 CONTEXT_BYTES = h.MEMOS + STACK_BYTES + STACK_SLACK_BYTES  # its address space without memos
@@ -84,6 +92,60 @@ def _make_locks() -> NDArray[np.int64]:
     return region.view(np.int64, size // 8).reshape(h.SHARDS, -1)
 
 
+def decode_text(words: bytes) -> str:
+    return words.decode("utf-32-le", "surrogatepass")
+
+
+class AtomTable:
+    """Ranks texts or numbers, for Python and for machine code (../kernels/heap/atoms.py)."""
+
+    def __init__(self) -> None:
+        capacity = min(h.MAX_RANK + 1, address_space_left() // (ATOM_ADDRESS_SHARE * ATOM_BYTES))
+        self._memory = reserve(capacity * ATOM_BYTES + SLACK_BYTES, huge_pages=False)
+        self.address = self._memory.address + 8 * capacity
+        words = self._memory.view(np.int64, capacity + h.ATOM_ROOTS)
+        self._entries = words[:capacity][::-1]
+        self._fields = words[capacity:].data
+        self._fields[h.ATOM_TOP] = self.address + 8 * (h.ATOM_ROOTS + (1 << h.ROOT_BITS))
+        self._fields[h.ATOM_END] = self._memory.address + capacity * ATOM_BYTES
+        self._fields[h.ATOM_CAPACITY] = capacity
+        signature = ctypes.PYFUNCTYPE(*[ctypes.c_int64] * 2, ctypes.c_char_p, ctypes.c_int64)
+        self._find_rank = signature(SCALARS.address("rank_atom"))
+        self._surplus: dict[bytes, int] = {}
+
+    @property
+    def count(self) -> int:
+        return self._fields[h.ATOM_COUNT]
+
+    def add(self, words: bytes) -> int:
+        """Its rank. In a full table that is too great for an id, but still orders it."""
+        rank: int = self._find_rank(self.address, words + bytes(32), len(words) // 4)
+        if rank < 0:
+            return self._surplus.setdefault(words, h.MAX_RANK + 1 + len(self._surplus))
+        return rank
+
+    def read(self, rank: int) -> bytes:
+        entry = int(self._entries[rank])
+        length = ctypes.c_uint32.from_address(entry + 4 * h.ATOM_LENGTH).value
+        return ctypes.string_at(entry + 4 * h.ATOM_CONTENT, 4 * length)
+
+    def rank(self, text: str) -> int:
+        return self.add(text.encode("utf-32-le", "surrogatepass"))
+
+    def list_texts(self) -> list[str]:
+        return [decode_text(self.read(rank)) for rank in range(self.count)]
+
+
+def _share_texts(order: Order) -> AtomTable:
+    """The table of an order, which all its heaps use."""
+    if not isinstance(order.table, AtomTable):
+        table = AtomTable()
+        if any(table.rank(text) > h.MAX_RANK for text in order.list_texts()):
+            raise NotCompilable("the model has too many strings")
+        order.table = table
+    return order.table
+
+
 class Context:
     """What one thread needs to run machine code: its stack, memos and buffers.
 
@@ -120,6 +182,7 @@ class Context:
             h.CHECK_PAIR: OPERATORS.address("check_pair"),
             h.CHECK_ABSENT: OPERATORS.address("check_absent"),
             h.LOOK_UP: ACCESS.address("look_up"),
+            h.CALCULATE: SCALARS.address("calculate_any"),
             h.MEMO_BUDGET: THRIFTY_MEMO_BYTES if is_thrifty else end,
             h.MEMO_TOP: h.MEMOS,
             h.MEMO_END: end,
@@ -170,7 +233,8 @@ class Heap:
             self._tables = Region(2 * limit + SLACK_BYTES, scattered=True)
         self._objects = reserve(limit + SLACK_BYTES)
         self._objects.grow(h.FIRST_OBJECT)
-        self._big_numbers = reserve(8 * (MAX_RANK + 1))
+        self._big_numbers = AtomTable()
+        self._texts = _share_texts(order)
         self.address = self._objects.address
         self.bytes = self._objects.view(np.uint8, limit)
         self.words = self._objects.view(np.int64, h.FIRST_OBJECT // 8).data
@@ -193,14 +257,13 @@ class Heap:
         self.words[h.CLOCK] = _find_c_function("clock_gettime")
         self.words[h.CLOCK_ID] = time.CLOCK_MONOTONIC
         self.words[h.BIG_NUMBERS] = self._big_numbers.address
+        self.words[h.TEXTS] = self._texts.address
         self.words[h.TOP] = h.FIRST_OBJECT
         self.words[h.LIMIT] = limit
         self.make_room()
-        self.atoms: dict[int, Value] = {h.FALSE: FALSE, h.TRUE: TRUE}
-        """The value of each atom, in the order in which they were first seen."""
+        self._atoms: dict[int, Value] = {h.FALSE: FALSE, h.TRUE: TRUE}  # that were encoded
         self._atom_ids: dict[Value, int] = {FALSE: h.FALSE, TRUE: h.TRUE}
         self._classes = {"": h.MODEL_VALUE}  # of each type of model values
-        self._big_count = 0
         self._encoded: dict[Value, int] = {}
         self._decoded: dict[int, Value] = {}
 
@@ -284,22 +347,29 @@ class Heap:
             unused_class = h.MODEL_VALUE + 4 * len(self._classes)
             atom_class = self._classes.setdefault(value.type, unused_class)
         else:
-            rank = self._big_count
+            rank = self._big_numbers.add(value.to_bytes(4, "little", signed=True))
             atom_class = h.BIG_NUMBER
-        if rank > MAX_RANK or atom_class >= h.MIXED:
+        if rank > h.MAX_RANK or atom_class >= h.MIXED:
             raise NotCompilable("the model has too many strings, model values or big numbers")
-        if atom_class == h.BIG_NUMBER:
-            self._big_numbers.view(np.int64, rank + 1)[rank] = value
-            self._big_count += 1
         atom = self._atom_ids[value] = rank << h.RANK_SHIFT | atom_class
-        self.atoms[atom] = value
+        self._atoms[atom] = value
         return atom
+
+    def list_atoms(self) -> list[int]:
+        """The ids that the heap may hold. Encoded in this order, their values get them again."""
+        ranks = {
+            h.BIG_NUMBER: range(self._big_numbers.count),
+            h.STRING: range(self._texts.count if self.words[h.HAS_MADE_STRINGS] else 0),
+        }
+        made = [rank << h.RANK_SHIFT | kind for kind in ranks for rank in ranks[kind]]
+        encoded = [atom for atom in self._atoms.copy() if atom & h.CLASS_MASK != h.BIG_NUMBER]
+        return list(dict.fromkeys(made + encoded))
 
     def decode(self, value: int) -> Value:
         if value & 1:
             return ((value ^ 1 << 31) - (1 << 31)) >> 1
-        if value & 2:
-            return self.atoms[value]
+        if value in self._atoms:
+            return self._atoms[value]
         decoded = self._decoded.get(value)
         if decoded is None:
             if len(self._decoded) > MAX_CONVERTED:
@@ -309,6 +379,11 @@ class Heap:
 
     def _decode_object(self, value: int) -> Value:
         assert value, "the id 0 is no value"
+        rank = value >> h.RANK_SHIFT
+        if value & h.CLASS_MASK == h.STRING:
+            return decode_text(self._texts.read(rank))
+        if value & h.CLASS_MASK == h.BIG_NUMBER:
+            return int.from_bytes(self._big_numbers.read(rank), "little", signed=True)
         items = [self.decode(item) for item in self.items(value)]
         if not value & h.FUNCTION:
             return frozenset(items)

@@ -5,6 +5,8 @@ from __future__ import annotations
 from collections.abc import Callable
 from functools import partial
 
+from spectrace.engines.native.kernels.heap import heap_fields as h
+from spectrace.engines.native.tla.analysis import operator_of
 from spectrace.engines.native.tla.emitter import Emitter, Rule
 from spectrace.engines.native.tla.expressions import list_set, push_matches, strict, strict_test
 from spectrace.engines.native.tla.heap import encode_number
@@ -14,6 +16,20 @@ from spectrace.tla.semantics.terms import Kind, Term, make
 ZERO = encode_number(0)
 ONE = encode_number(1)
 TWO = encode_number(2)
+
+_OPERATIONS: dict[Kind | str, int] = {
+    "Naturals!+": h.ADD,
+    "Naturals!-": h.SUBTRACT,
+    "Integers!-.": h.SUBTRACT,
+    "Naturals!*": h.MULTIPLY,
+    "Naturals!\\div": h.DIVIDE,
+    "Naturals!%": h.MODULO,
+    "Naturals!^": h.POWER,
+    "Bitwise!&": h.AND,
+    "Bitwise!|": h.OR,
+    "Bitwise!^^": h.XOR,
+    "Bitwise!shiftR": h.SHIFT_RIGHT,
+}
 
 Combine = Callable[[Operand, Operand], Operand]
 """Gives the next result of a fold, from an item and the result so far."""
@@ -32,8 +48,17 @@ def list_values(code: Emitter, term: Term) -> tuple[Operand, Operand]:
 # numbers and sets
 
 
-def _negate(code: Emitter, term: Term) -> Operand:
-    return code.call("subtract", ZERO, code.value(term.operands[0]))
+def _calculate(code: Emitter, term: Term, flags: int = 0) -> Operand:
+    """The product in `(a * b) % c` is intermediate: however big it is, it takes no memory."""
+
+    def evaluate(part: Term) -> Operand:
+        is_own = code.units.uses[part] == 1 and not code.is_separate(part)
+        if operator_of(part) in _OPERATIONS and is_own:
+            return _calculate(code, part, h.INTERMEDIATE)
+        return code.value(part)
+
+    operands = [ZERO, *map(evaluate, term.operands)][-2:]  # a negation subtracts from 0
+    return code.call("calculate", _OPERATIONS[term.data] | flags, *operands)
 
 
 def _cardinality(code: Emitter, term: Term) -> Operand:
@@ -100,10 +125,6 @@ def _bounded_sequences(code: Emitter, term: Term) -> Operand:
     return _fold(code, lengths, code.call("count_elements", lengths), nothing, add)
 
 
-def _length(code: Emitter, term: Term) -> Operand:
-    return code.to_id(_list_sequence(code, term.operands[0])[1])
-
-
 def _head(code: Emitter, term: Term) -> Operand:
     return code.call("apply", _list_sequence(code, term.operands[0])[0], ONE)
 
@@ -114,14 +135,16 @@ def _last(code: Emitter, term: Term) -> Operand:
 
 
 def _tail(code: Emitter, term: Term) -> Operand:
-    sequence, length = _list_sequence(code, term.operands[0])
-    tail = partial(code.call, "subsequence", sequence, TWO, code.to_id(length))
-    return code.choose(code.compare("ne", length, 0), tail, partial(code.call, "doubt"))
+    sequence = code.value(term.operands[0])
+    length = code.call("length", sequence)
+    tail = partial(code.call, "subsequence", sequence, TWO, length)
+    return code.choose(code.compare("ne", length, ZERO), tail, partial(code.call, "doubt"))
 
 
 def _front(code: Emitter, term: Term) -> Operand:
-    sequence, length = _list_sequence(code, term.operands[0])
-    return code.call("subsequence", sequence, ONE, code.call("subtract", code.to_id(length), ONE))
+    sequence = code.value(term.operands[0])
+    last = code.call("subtract", code.call("length", sequence), ONE)
+    return code.call("subsequence", sequence, ONE, last)
 
 
 def _remove_at(code: Emitter, term: Term) -> Operand:
@@ -448,16 +471,10 @@ TESTS: dict[Kind | str, Rule] = {
 }
 
 VALUES: dict[Kind | str, Rule] = {
-    "Naturals!+": strict("add"),
-    "Naturals!-": strict("subtract"),
-    "Naturals!*": strict("multiply"),
-    "Naturals!%": strict("modulo"),
-    "Naturals!\\div": strict("divide"),
-    "Naturals!^": strict("power"),
+    **dict.fromkeys(_OPERATIONS, _calculate),
     "Naturals!..": strict("interval"),
-    "Integers!-.": _negate,
     "FiniteSets!Cardinality": _cardinality,
-    "Sequences!Len": _length,
+    "Sequences!Len": strict("length"),
     "Sequences!Head": _head,
     "Sequences!Tail": _tail,
     "Sequences!Append": strict("append"),

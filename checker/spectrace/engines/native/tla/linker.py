@@ -19,7 +19,7 @@ from spectrace.engines.native.kernels.heap import heap_fields as h
 from spectrace.engines.native.tla import bags, expressions, library, membership, steps
 from spectrace.engines.native.tla.analysis import is_constant
 from spectrace.engines.native.tla.emitter import Emitter, Rules
-from spectrace.engines.native.tla.heap import ACCESS, OPERATORS, STEPS
+from spectrace.engines.native.tla.heap import ACCESS, OPERATORS, SCALARS, STEPS
 from spectrace.engines.native.tla.rewriting import count_uses
 from spectrace.engines.native.tla.units import Mode, Unit, Units
 from spectrace.engines.native.tla.writer import Operand
@@ -170,7 +170,9 @@ def _address_kernel(kernel: str) -> str:
 
     A call by symbol would take three times as long to compile, which is more than a cache saves.
     """
-    module = next(module for module in (ACCESS, OPERATORS, STEPS) if module.defines(kernel))
+    module = next(
+        module for module in (ACCESS, OPERATORS, SCALARS, STEPS) if module.defines(kernel)
+    )
     return f"inttoptr (i64 {module.address(kernel)} to ptr)"
 
 

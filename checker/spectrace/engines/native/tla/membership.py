@@ -9,7 +9,6 @@ from spectrace.engines.native.kernels.heap import heap_fields as h
 from spectrace.engines.native.tla.analysis import INTERVAL, is_constant, operator_of
 from spectrace.engines.native.tla.emitter import Emitter, Rule
 from spectrace.engines.native.tla.expressions import keys_of, list_set
-from spectrace.engines.native.tla.heap import encode_number
 from spectrace.engines.native.tla.writer import Code, Operand
 from spectrace.tla.semantics.terms import Kind, Term, make
 
@@ -91,8 +90,7 @@ def _test_listed(code: Emitter, value: Operand, elements: Term) -> Operand:
 
 
 def _in_naturals(code: Emitter, element: Term, _: Term) -> Operand:
-    bounds = encode_number(0), encode_number(h.MAX_NUMBER)
-    return code.check("is_between", code.value(element), *bounds)
+    return code.check("is_natural", code.value(element))
 
 
 def _in_class(wanted: int) -> Form:

@@ -68,8 +68,8 @@ class HeapFile:
     def list_atoms(self) -> list[list[Any]]:
         return [
             [atom, value.name if type(value) is ModelValue else value]
-            for atom, value in self.machine.heap.atoms.copy().items()
-            if type(value) is not Boolean
+            for atom in self.machine.heap.list_atoms()
+            if type(value := self.machine.heap.decode(atom)) is not Boolean
         ]
 
     def load_atoms(self, folder: SearchFolder, atoms: list[list[Any]], texts: list[str]) -> None:

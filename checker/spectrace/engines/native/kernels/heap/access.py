@@ -17,6 +17,7 @@ from .values import (
     address_of,
     are_comparable,
     class_of,
+    content_of,
     domain_of,
     element_class,
     from_number,
@@ -25,9 +26,11 @@ from .values import (
     is_function,
     is_sequence,
     is_set,
+    is_string,
     items_of,
     length_of,
     memo_entry,
+    operate,
     push_id,
     raise_doubt,
     scan,
@@ -126,6 +129,20 @@ def count_common_fields(c, value, fields):
 # numbers
 
 
+@kernel("int64(int64, int64, int64, int64)")
+def calculate(context, operation, left, right):
+    """The arithmetic of specs. `add`, `subtract` and `multiply` count, and doubt a big number."""
+    result = operate(operation & ~h.INTERMEDIATE, to_number(left), to_number(right))
+    if left & right & 1 and h.MIN_NUMBER <= result <= h.MAX_NUMBER:
+        return from_number(result)
+    return call_at(load(context, h.CALCULATE), context, operation, left, right)
+
+
+@njit(**INLINED)
+def compare_numbers(context, left, right):
+    return call_at(load(context, h.CALCULATE), context, h.COMPARE, left, right)
+
+
 @njit(**INLINED)
 def checked_number(c, operands, number):
     """The id of a result. `operands` is the bitwise and of the ids that it was computed from."""
@@ -150,50 +167,36 @@ def multiply(c, left, right):
 
 
 @kernel(BINARY)
-def divide(c, left, right):
-    if to_number(right) <= 0:
-        return raise_doubt(c)
-    return checked_number(c, left & right, to_number(left) // to_number(right))
-
-
-@kernel(BINARY)
-def modulo(c, left, right):
-    if to_number(right) <= 0:
-        return raise_doubt(c)
-    return checked_number(c, left & right, to_number(left) % to_number(right))
-
-
-@kernel(BINARY)
-def power(c, base, exponent):
-    if to_number(exponent) < 0 or to_number(exponent) > 30 or base == exponent == from_number(0):
-        return raise_doubt(c)
-    result = np.int64(1)
-    for _ in range(to_number(exponent)):
-        result *= to_number(base)
-        if abs(result) > h.MAX_NUMBER:
-            return raise_doubt(c)
-    return checked_number(c, base & exponent, result)
-
-
-@kernel(BINARY)
 def less(c, left, right):
     if left & right & 1 == 0:
-        return raise_doubt(c)
+        return np.int64(compare_numbers(c, left, right) < 0)
     return np.int64(np.int32(left) < np.int32(right))
 
 
 @kernel(BINARY)
 def at_most(c, left, right):
     if left & right & 1 == 0:
-        return raise_doubt(c)
+        return np.int64(compare_numbers(c, left, right) <= 0)
     return np.int64(np.int32(left) <= np.int32(right))
 
 
 @kernel("int64(int64, int64, int64, int64)")
 def is_between(c, value, low, high):
-    if value & low & high & 1 == 0:
-        return 0 if low & high & 1 and value & h.CLASS_MASK == h.MODEL_VALUE else raise_doubt(c)
-    return np.int64(np.int32(low) <= np.int32(value) <= np.int32(high))
+    if value & low & high & 1:
+        return np.int64(np.int32(low) <= np.int32(value) <= np.int32(high))
+    if value & h.CLASS_MASK == h.MODEL_VALUE:
+        compare_numbers(c, low, high)  # they must be numbers
+        return 0
+    return np.int64(max(compare_numbers(c, low, value), compare_numbers(c, value, high)) <= 0)
+
+
+@kernel(UNARY)
+def is_natural(context, value):
+    if value & 1:
+        return np.int64(np.int32(value) >= 0)
+    if value & h.CLASS_MASK == h.MODEL_VALUE:
+        return 0
+    return np.int64(compare_numbers(context, value, from_number(0)) >= 0)
 
 
 # sets and functions
@@ -305,7 +308,7 @@ def extreme(c, numbers, is_greatest):
     if not is_set(numbers) or element_class(c, numbers) != h.NUMBER:
         return raise_doubt(c)
     least = get32(items_of(c, numbers), 0)
-    if least & 1 == 0:  # a model value
+    if class_of(least) == h.MODEL_VALUE:
         return raise_doubt(c)
     return get32(items_of(c, numbers), length_of(c, numbers) - 1) if is_greatest else least
 
@@ -338,6 +341,16 @@ def count_values(c, function):
 @kernel(UNARY)
 def count_entries(c, sequence):
     return length_of(c, sequence) if is_sequence(c, sequence) else raise_doubt(c)
+
+
+@kernel(UNARY)
+def length(context, value):
+    """The id of the length of a sequence or a string."""
+    if is_sequence(context, value):
+        return from_number(length_of(context, value))
+    if is_string(value):
+        return from_number(content_of(context, h.TEXTS, value)[1])
+    return raise_doubt(context)
 
 
 @kernel(BINARY)

@@ -22,7 +22,7 @@ SET = 0
 FUNCTION = 4
 BOOLEAN = 2
 STRING = 6
-BIG_NUMBER = 10  # a number that needs all 32 bits; its rank is its index in BIG_NUMBERS
+BIG_NUMBER = 10  # a number that needs all 32 bits; only its id differs from the class NUMBER
 MODEL_VALUE = 14  # the classes of typed model values follow, 4 apart
 MIXED = 255  # the class of elements that have several
 CLASS_MASK = 255
@@ -33,6 +33,18 @@ TRUE = BOOLEAN | 1 << RANK_SHIFT
 MIN_NUMBER = -(1 << 30)
 MAX_NUMBER = (1 << 30) - 1
 ID_MASK = (1 << 32) - 1
+MAX_RANK = ID_MASK >> RANK_SHIFT
+
+# The operations of the kernel `calculate`.
+ADD, SUBTRACT, MULTIPLY, DIVIDE, MODULO, AND, OR, XOR, SHIFT_RIGHT, POWER, COMPARE = range(11)
+INTERMEDIATE = 16  # a flag: only `calculate` gets the result, so a big one need not be interned
+
+# The words of a table of atoms (atoms.py). Below them is the address of the entry for each rank.
+ATOM_COUNT, ATOM_TOP, ATOM_END, ATOM_CAPACITY, ATOM_LOCK = range(5)
+ATOM_ROOTS = 8  # the first of the links to its trees
+ROOT_BITS = 16
+# An entry has four links, and then these words of 32 bits.
+ATOM_RANK, ATOM_LENGTH, ATOM_CONTENT = range(8, 11)
 
 # the header of an object
 SEQUENCE = 1  # the set, or the domain of the function, is 1..n
@@ -59,7 +71,10 @@ RELEASE_ADVICE = next(_shared)
 FRAME_BYTES = next(_shared)  # of the processor's stack; deeper recursion is left to the reference
 CLOCK = next(_shared)  # the address of clock_gettime
 CLOCK_ID = next(_shared)
-BIG_NUMBERS = next(_shared)  # the address of their values
+HAS_MADE_STRINGS = next(_shared)  # may the heap hold strings that Python has never converted?
+BIG_NUMBERS = next(_shared)  # the address of their table of atoms
+TEXTS = next(_shared)  # of that for the strings and the names of model values
+PRINT = next(_shared)  # of the function (characters, end) that prints a line
 FUNCTIONS = next(_shared)  # of the machine code of each unit; 0 if it has none
 CONSTANTS = next(_shared)  # of the value of each constant unit; 0 until it is known
 EVALUATE = next(_shared)  # of the reference evaluator's function (context, unit)
@@ -145,6 +160,7 @@ REPORTED = next(_context)  # the events that were reported: each kind only once,
 CHECK_PAIR = next(_context)
 CHECK_ABSENT = next(_context)
 LOOK_UP = next(_context)  # and for the rare cases of a function application
+CALCULATE = next(_context)  # and of arithmetic
 
 # the memo that threads share (memos.py)
 SHARED_MEMO = next(_context)  # its address

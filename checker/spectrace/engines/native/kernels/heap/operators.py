@@ -10,6 +10,7 @@ from ..instructions import acquire, call_at, get32, load, put32, store
 from ..kernel_code import kernel
 from ..table import CALLED, INLINED
 from . import heap_fields as h
+from .atoms import cut_string, intern_number, join_strings
 from .builders import NO_DOMAIN, enumerate_functions, push_extended, push_merged, push_subsets
 from .store import (
     cache_entry,
@@ -32,6 +33,7 @@ from .store import (
 )
 from .symmetry import canonicalise
 from .values import (
+    any_number,
     are_comparable,
     class_of,
     domain_of,
@@ -39,6 +41,7 @@ from .values import (
     is_function,
     is_sequence,
     is_set,
+    is_string,
     items_of,
     length_of,
     push_id,
@@ -155,11 +158,13 @@ def make_interval(c, low, high):
     result = read_cache(entry, low, high, INTERVAL)
     if result:
         return result
-    if low & high & 1 == 0 or to_number(high) - to_number(low) > h.MAX_ITEMS:
+    if class_of(low) != h.NUMBER or class_of(high) != h.NUMBER:
+        return raise_doubt(c)
+    if any_number(c, high) - any_number(c, low) > h.MAX_ITEMS:
         return raise_doubt(c)
     first = load(c, h.STACK)
-    for number in range(to_number(low), to_number(high) + 1):
-        push_id(c, from_number(number))
+    for number in range(any_number(c, low), any_number(c, high) + 1):
+        push_id(c, intern_number(c, number))
     return write_cache(c, entry, low, high, INTERVAL, intern(c, first, NO_DOMAIN))
 
 
@@ -551,6 +556,8 @@ def concatenate(c, left, right):
     result = read_cache(entry, left, right, CONCATENATE)
     if result:
         return result
+    if is_string(left) and is_string(right):
+        return write_cache(c, entry, left, right, CONCATENATE, join_strings(c, left, right))
     if not is_sequence(c, left) or not is_sequence(c, right):
         return raise_doubt(c)
     if length_of(c, left) + length_of(c, right) > h.MAX_ITEMS:
@@ -563,6 +570,8 @@ def concatenate(c, left, right):
 
 @kernel(TERNARY)
 def subsequence(c, sequence, low, high):
+    if low & high & 1 and is_string(sequence):
+        return cut_string(c, sequence, to_number(low), to_number(high))
     if low & high & 1 == 0 or not is_function(sequence):
         return raise_doubt(c)
     entry = quick_entry(c, sequence, low, high)

@@ -29,6 +29,7 @@ from . import heap_fields as h
 from .intrinsics import SCAN_IDS, copy_ids, differ_ids, get_pair, release
 from .values import (
     OTHER_SEED,
+    any_number,
     are_comparable,
     class_of,
     domain_of,
@@ -337,7 +338,7 @@ def write_cache(c, entry, left, right, tag, result):
 
 @njit(**INLINED)
 def kind_rank(own_class):
-    if own_class == h.NUMBER or own_class == h.BIG_NUMBER:
+    if own_class == h.NUMBER:
         return NUMBERS
     if own_class == h.STRING:
         return STRINGS
@@ -348,13 +349,6 @@ def kind_rank(own_class):
     return SETS if own_class == h.SET else MODEL_VALUES
 
 
-@njit(**INLINED)
-def any_number(c, value):
-    if value & 1:
-        return to_number(value)
-    return load(load(load(c, h.HEAP), h.BIG_NUMBERS), value >> h.RANK_SHIFT)
-
-
 @njit(**CALLED)
 def compare(c, left, right):
     """Negative, 0 or positive. The order is total, but raises a doubt where TLC has none."""
@@ -363,7 +357,7 @@ def compare(c, left, right):
             return to_number(left) - to_number(right)
         left_class = class_of(left)
         right_class = class_of(right)
-        if left_class != right_class or left_class == h.BIG_NUMBER:
+        if left_class != right_class or left_class == h.NUMBER:
             if not are_comparable(left_class, right_class):
                 raise_doubt(c)
             if kind_rank(left_class) != kind_rank(right_class):

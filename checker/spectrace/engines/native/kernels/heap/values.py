@@ -29,8 +29,13 @@ def is_function(value):
 
 
 @njit(**INLINED)
+def is_string(value):
+    return value & h.CLASS_MASK == h.STRING
+
+
+@njit(**INLINED)
 def class_of(value):
-    if value & 1:
+    if (value & 1 != 0) | (value & h.CLASS_MASK == h.BIG_NUMBER):
         return np.int64(h.NUMBER)
     return value & (h.CLASS_MASK if value & 2 else h.FUNCTION)
 
@@ -52,6 +57,47 @@ def to_number(value):
 @njit(**INLINED)
 def from_number(number):
     return (number << 1 | 1) & h.ID_MASK
+
+
+@njit(**INLINED)
+def content_of(context, table_field, atom):
+    """The address and the number of the words that a table of atoms has for an id."""
+    entry = load(load(load(context, h.HEAP), table_field), -1 - (atom >> h.RANK_SHIFT))
+    return entry + 4 * h.ATOM_CONTENT, get32(entry, h.ATOM_LENGTH)
+
+
+@njit(**INLINED)
+def any_number(context, value):
+    """The number that an id stands for, be it small, big, or an intermediate result."""
+    if value & 1:
+        return to_number(value)
+    if value >> 32:
+        return value >> 32
+    return np.int64(np.int32(get32(content_of(context, h.BIG_NUMBERS, value)[0], 0)))
+
+
+@njit(**INLINED)
+def operate(operation, left, right):
+    """The result for two plain numbers. It has more than 32 bits if this is no usual case."""
+    if operation == h.ADD:
+        return left + right
+    if operation == h.SUBTRACT:
+        return left - right
+    if operation == h.MULTIPLY:
+        return left * right
+    if operation == h.DIVIDE and right > 0:
+        return left // right
+    if operation == h.MODULO and right > 0:
+        return left % right
+    if operation == h.AND:
+        return left & right
+    if operation == h.OR:
+        return left | right
+    if operation == h.XOR:
+        return left ^ right
+    if operation == h.SHIFT_RIGHT:
+        return np.int64(np.int32((left & h.ID_MASK) >> (right & 31)))
+    return np.int64(1 << 32)
 
 
 @njit(**INLINED)

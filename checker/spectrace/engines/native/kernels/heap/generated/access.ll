@@ -1,4 +1,4 @@
-; made from 3fa0aeb8df96e08502d77ba8f7dc1f52b6340bbc4b2ab0541cac33879c79f1f4
+; made from bc31e140ddf777d1cff32e1e82d00cd34d60d684803e73ad439f551125065713
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @truth(i64 %0, i64 %1) nounwind {
   %3 = and i64 %1, -257
@@ -20,7 +20,7 @@ define i64 @truth(i64 %0, i64 %1) nounwind {
 }
 define i64 @equal(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = icmp eq i64 %1, %2
-  br i1 %4, label %40, label %5
+  br i1 %4, label %46, label %5
 5:
   %6 = or i64 %2, %1
   %7 = and i64 %6, 3
@@ -32,38 +32,44 @@ define i64 @equal(i64 %0, i64 %1, i64 %2) nounwind {
   %12 = load i64, ptr %11, align 8
   %13 = inttoptr i64 %12 to ptr
   %14 = tail call i64 %13(i64 %0, i64 %1, i64 %2)
-  br label %40
+  br label %46
 15:
   %16 = and i64 %1, 1
-  %17 = icmp eq i64 %16, 0
-  %18 = and i64 %1, 2
-  %19 = icmp eq i64 %18, 0
-  %20 = select i1 %19, i64 4, i64 255
-  %21 = and i64 %20, %1
-  %22 = select i1 %17, i64 %21, i64 1
-  %23 = and i64 %2, 1
-  %24 = icmp eq i64 %23, 0
-  %25 = and i64 %2, 2
-  %26 = icmp eq i64 %25, 0
-  %27 = select i1 %26, i64 4, i64 255
-  %28 = and i64 %27, %2
-  %29 = select i1 %24, i64 %28, i64 1
-  %30 = icmp eq i64 %22, %29
-  %31 = icmp eq i64 %22, 14
-  %32 = or i1 %31, %30
-  %33 = icmp eq i64 %29, 14
-  %34 = or i1 %33, %32
-  br i1 %34, label %40, label %35
-35:
-  %36 = add i64 %0, 40
-  %37 = inttoptr i64 %36 to ptr
-  %38 = load i64, ptr %37, align 8
-  %39 = or i64 %38, 1
-  store i64 %39, ptr %37, align 8
-  br label %40
-40:
-  %41 = phi i64 [ 1, %3 ], [ %14, %9 ], [ 0, %15 ], [ 0, %35 ]
-  ret i64 %41
+  %17 = icmp ne i64 %16, 0
+  %18 = and i64 %1, 255
+  %19 = icmp eq i64 %18, 10
+  %20 = or i1 %17, %19
+  %21 = and i64 %1, 2
+  %22 = icmp eq i64 %21, 0
+  %23 = select i1 %22, i64 4, i64 255
+  %24 = and i64 %23, %1
+  %25 = select i1 %20, i64 1, i64 %24
+  %26 = and i64 %2, 1
+  %27 = icmp ne i64 %26, 0
+  %28 = and i64 %2, 255
+  %29 = icmp eq i64 %28, 10
+  %30 = or i1 %27, %29
+  %31 = and i64 %2, 2
+  %32 = icmp eq i64 %31, 0
+  %33 = select i1 %32, i64 4, i64 255
+  %34 = and i64 %33, %2
+  %35 = select i1 %30, i64 1, i64 %34
+  %36 = icmp eq i64 %25, %35
+  %37 = icmp eq i64 %25, 14
+  %38 = or i1 %37, %36
+  %39 = icmp eq i64 %35, 14
+  %40 = or i1 %39, %38
+  br i1 %40, label %46, label %41
+41:
+  %42 = add i64 %0, 40
+  %43 = inttoptr i64 %42 to ptr
+  %44 = load i64, ptr %43, align 8
+  %45 = or i64 %44, 1
+  store i64 %45, ptr %43, align 8
+  br label %46
+46:
+  %47 = phi i64 [ 1, %3 ], [ %14, %9 ], [ 0, %15 ], [ 0, %41 ]
+  ret i64 %47
 }
 define i64 @equal_empty(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = xor i64 %2, %1
@@ -117,28 +123,30 @@ define i64 @equal_atom(i64 %0, i64 %1, i64 %2) nounwind {
 }
 define i64 @has_class(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = and i64 %1, 1
-  %5 = icmp eq i64 %4, 0
-  %6 = and i64 %1, 2
-  %7 = icmp eq i64 %6, 0
-  %8 = select i1 %7, i64 4, i64 255
-  %9 = and i64 %8, %1
-  %10 = select i1 %5, i64 %9, i64 1
-  %11 = icmp eq i64 %10, %2
-  br i1 %11, label %20, label %12
-12:
-  %13 = and i64 %1, 255
-  %14 = icmp eq i64 %13, 14
-  br i1 %14, label %20, label %15
+  %5 = icmp ne i64 %4, 0
+  %6 = and i64 %1, 255
+  %7 = icmp eq i64 %6, 10
+  %8 = or i1 %5, %7
+  %9 = and i64 %1, 2
+  %10 = icmp eq i64 %9, 0
+  %11 = select i1 %10, i64 4, i64 255
+  %12 = and i64 %11, %1
+  %13 = select i1 %8, i64 1, i64 %12
+  %14 = icmp eq i64 %13, %2
+  br i1 %14, label %22, label %15
 15:
-  %16 = add i64 %0, 40
-  %17 = inttoptr i64 %16 to ptr
-  %18 = load i64, ptr %17, align 8
-  %19 = or i64 %18, 1
-  store i64 %19, ptr %17, align 8
-  br label %20
-20:
-  %21 = phi i64 [ 1, %3 ], [ 0, %12 ], [ 0, %15 ]
-  ret i64 %21
+  %16 = icmp eq i64 %6, 14
+  br i1 %16, label %22, label %17
+17:
+  %18 = add i64 %0, 40
+  %19 = inttoptr i64 %18 to ptr
+  %20 = load i64, ptr %19, align 8
+  %21 = or i64 %20, 1
+  store i64 %21, ptr %19, align 8
+  br label %22
+22:
+  %23 = phi i64 [ 1, %3 ], [ 0, %15 ], [ 0, %17 ]
+  ret i64 %23
 }
 define i64 @is_any_sequence(i64 %0, i64 %1) nounwind {
   %3 = and i64 %1, 7
@@ -307,6 +315,103 @@ define i64 @count_common_fields(i64 %0, i64 %1, i64 %2) nounwind {
   %73 = phi i64 [ 0, %38 ], [ 0, %33 ], [ %29, %14 ], [ 0, %9 ], [ 0, %6 ], [ %68, %65 ], [ %70, %69 ]
   ret i64 %73
 }
+define i64 @calculate(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
+  %5 = and i64 %1, -17
+  %6 = shl i64 %2, 32
+  %7 = ashr i64 %6, 33
+  %8 = shl i64 %3, 32
+  %9 = ashr i64 %8, 33
+  switch i64 %5, label %22 [
+    i64 0, label %16
+    i64 1, label %18
+    i64 2, label %20
+  ]
+10:
+  %11 = add i64 %0, 320
+  %12 = inttoptr i64 %11 to ptr
+  %13 = load i64, ptr %12, align 8
+  %14 = inttoptr i64 %13 to ptr
+  %15 = tail call i64 %14(i64 %0, i64 %1, i64 %2, i64 %3)
+  br label %72
+16:
+  %17 = add nsw i64 %9, %7
+  br label %60
+18:
+  %19 = sub nsw i64 %7, %9
+  br label %60
+20:
+  %21 = mul nsw i64 %9, %7
+  br label %60
+22:
+  %23 = icmp eq i64 %5, 3
+  %24 = icmp sgt i64 %9, 0
+  %25 = select i1 %23, i1 %24, i1 false
+  br i1 %25, label %42, label %26
+26:
+  %27 = icmp eq i64 %5, 4
+  %28 = select i1 %27, i1 %24, i1 false
+  br i1 %28, label %51, label %29
+29:
+  switch i64 %5, label %10 [
+    i64 5, label %30
+    i64 6, label %32
+    i64 7, label %34
+    i64 8, label %36
+  ]
+30:
+  %31 = and i64 %9, %7
+  br label %60
+32:
+  %33 = or i64 %9, %7
+  br label %60
+34:
+  %35 = xor i64 %9, %7
+  br label %60
+36:
+  %37 = and i64 %7, 4294967295
+  %38 = and i64 %9, 31
+  %39 = lshr i64 %37, %38
+  %40 = shl nuw i64 %39, 32
+  %41 = ashr exact i64 %40, 32
+  br label %60
+42:
+  %43 = trunc nsw i64 %7 to i32
+  %44 = trunc nuw nsw i64 %9 to i32
+  %45 = sdiv i32 %43, %44
+  %46 = sext i32 %45 to i64
+  %47 = srem i32 %43, %44
+  %48 = ashr i32 %47, 31
+  %49 = sext i32 %48 to i64
+  %50 = add nsw i64 %49, %46
+  br label %60
+51:
+  %52 = trunc nsw i64 %7 to i32
+  %53 = trunc nuw nsw i64 %9 to i32
+  %54 = srem i32 %52, %53
+  %55 = sext i32 %54 to i64
+  %56 = xor i64 %9, %55
+  %57 = icmp slt i64 %56, 0
+  %58 = select i1 %57, i64 %9, i64 0
+  %59 = add nsw i64 %58, %55
+  br label %60
+60:
+  %61 = phi i64 [ %17, %16 ], [ %19, %18 ], [ %21, %20 ], [ %50, %42 ], [ %59, %51 ], [ %31, %30 ], [ %33, %32 ], [ %35, %34 ], [ %41, %36 ]
+  %62 = and i64 %2, 1
+  %63 = and i64 %62, %3
+  %64 = icmp ne i64 %63, 0
+  %65 = add i64 %61, 1073741824
+  %66 = icmp ult i64 %65, 2147483648
+  %67 = select i1 %64, i1 %66, i1 false
+  br i1 %67, label %68, label %10
+68:
+  %69 = shl nsw i64 %61, 1
+  %70 = and i64 %69, 4294967294
+  %71 = or disjoint i64 %70, 1
+  br label %72
+72:
+  %73 = phi i64 [ %15, %10 ], [ %71, %68 ]
+  ret i64 %73
+}
 define i64 @add(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = shl i64 %1, 32
   %5 = ashr i64 %4, 33
@@ -394,234 +499,115 @@ define i64 @multiply(i64 %0, i64 %1, i64 %2) nounwind {
   %25 = phi i64 [ 0, %15 ], [ %23, %20 ]
   ret i64 %25
 }
-define i64 @divide(i64 %0, i64 %1, i64 %2) nounwind {
-  %4 = shl i64 %2, 32
-  %5 = ashr i64 %4, 33
-  %6 = icmp slt i64 %5, 1
-  br i1 %6, label %7, label %12
-7:
-  %8 = add i64 %0, 40
-  %9 = inttoptr i64 %8 to ptr
-  %10 = load i64, ptr %9, align 8
-  %11 = or i64 %10, 1
-  store i64 %11, ptr %9, align 8
-  br label %37
-12:
-  %13 = shl i64 %1, 32
-  %14 = ashr i64 %13, 33
-  %15 = trunc nsw i64 %14 to i32
-  %16 = trunc nuw nsw i64 %5 to i32
-  %17 = sdiv i32 %15, %16
-  %18 = sext i32 %17 to i64
-  %19 = srem i32 %15, %16
-  %20 = ashr i32 %19, 31
-  %21 = sext i32 %20 to i64
-  %22 = add nsw i64 %21, %18
-  %23 = and i64 %1, 1
-  %24 = and i64 %23, %2
-  %25 = icmp eq i64 %24, 0
-  %26 = icmp slt i64 %22, -1073741824
-  %27 = select i1 %25, i1 true, i1 %26
-  br i1 %27, label %28, label %33
-28:
-  %29 = add i64 %0, 40
-  %30 = inttoptr i64 %29 to ptr
-  %31 = load i64, ptr %30, align 8
-  %32 = or i64 %31, 1
-  store i64 %32, ptr %30, align 8
-  br label %37
-33:
-  %34 = shl nsw i64 %22, 1
-  %35 = and i64 %34, 4294967294
-  %36 = or disjoint i64 %35, 1
-  br label %37
-37:
-  %38 = phi i64 [ 0, %7 ], [ 0, %28 ], [ %36, %33 ]
-  ret i64 %38
-}
-define i64 @modulo(i64 %0, i64 %1, i64 %2) nounwind {
-  %4 = shl i64 %2, 32
-  %5 = ashr i64 %4, 33
-  %6 = icmp slt i64 %5, 1
-  br i1 %6, label %7, label %12
-7:
-  %8 = add i64 %0, 40
-  %9 = inttoptr i64 %8 to ptr
-  %10 = load i64, ptr %9, align 8
-  %11 = or i64 %10, 1
-  store i64 %11, ptr %9, align 8
-  br label %37
-12:
-  %13 = shl i64 %1, 32
-  %14 = ashr i64 %13, 33
-  %15 = trunc nsw i64 %14 to i32
-  %16 = trunc nuw nsw i64 %5 to i32
-  %17 = srem i32 %15, %16
-  %18 = sext i32 %17 to i64
-  %19 = xor i64 %5, %18
-  %20 = icmp slt i64 %19, 0
-  %21 = select i1 %20, i64 %5, i64 0
-  %22 = add nsw i64 %21, %18
-  %23 = and i64 %1, 1
-  %24 = and i64 %23, %2
-  %25 = icmp eq i64 %24, 0
-  %26 = icmp sgt i64 %22, 1073741823
-  %27 = select i1 %25, i1 true, i1 %26
-  br i1 %27, label %28, label %33
-28:
-  %29 = add i64 %0, 40
-  %30 = inttoptr i64 %29 to ptr
-  %31 = load i64, ptr %30, align 8
-  %32 = or i64 %31, 1
-  store i64 %32, ptr %30, align 8
-  br label %37
-33:
-  %34 = shl nsw i64 %22, 1
-  %35 = and i64 %34, 4294967294
-  %36 = or disjoint i64 %35, 1
-  br label %37
-37:
-  %38 = phi i64 [ 0, %7 ], [ 0, %28 ], [ %36, %33 ]
-  ret i64 %38
-}
-define i64 @power(i64 %0, i64 %1, i64 %2) nounwind {
-  %4 = shl i64 %2, 32
-  %5 = ashr i64 %4, 33
-  %6 = icmp ugt i64 %5, 30
-  br i1 %6, label %14, label %7
-7:
-  %8 = icmp eq i64 %2, 1
-  %9 = icmp eq i64 %1, 1
-  %10 = and i1 %9, %8
-  br i1 %10, label %14, label %11
-11:
-  %12 = shl i64 %1, 32
-  %13 = ashr i64 %12, 33
-  br label %19
-14:
-  %15 = add i64 %0, 40
-  %16 = inttoptr i64 %15 to ptr
-  %17 = load i64, ptr %16, align 8
-  %18 = or i64 %17, 1
-  store i64 %18, ptr %16, align 8
-  br label %49
-19:
-  %20 = phi i64 [ %45, %44 ], [ %5, %11 ]
-  %21 = phi i64 [ %46, %44 ], [ 1, %11 ]
-  %22 = icmp sgt i64 %20, 0
-  br i1 %22, label %44, label %28
-23:
-  %24 = add i64 %0, 40
-  %25 = inttoptr i64 %24 to ptr
-  %26 = load i64, ptr %25, align 8
-  %27 = or i64 %26, 1
-  store i64 %27, ptr %25, align 8
-  br label %49
-28:
-  %29 = and i64 %1, 1
-  %30 = and i64 %29, %2
-  %31 = icmp eq i64 %30, 0
-  %32 = add i64 %21, -1073741824
-  %33 = icmp ult i64 %32, -2147483648
-  %34 = or i1 %31, %33
-  br i1 %34, label %35, label %40
-35:
-  %36 = add i64 %0, 40
-  %37 = inttoptr i64 %36 to ptr
-  %38 = load i64, ptr %37, align 8
-  %39 = or i64 %38, 1
-  store i64 %39, ptr %37, align 8
-  br label %49
-40:
-  %41 = shl nsw i64 %21, 1
-  %42 = and i64 %41, 4294967294
-  %43 = or disjoint i64 %42, 1
-  br label %49
-44:
-  %45 = add nsw i64 %20, -1
-  %46 = mul nsw i64 %21, %13
-  %47 = tail call i64 @llvm.abs.i64(i64 %46, i1 false)
-  %48 = icmp sgt i64 %47, 1073741823
-  br i1 %48, label %23, label %19
-49:
-  %50 = phi i64 [ 0, %14 ], [ 0, %23 ], [ 0, %35 ], [ %43, %40 ]
-  ret i64 %50
-}
 define i64 @less(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = and i64 %1, 1
   %5 = and i64 %4, %2
   %6 = icmp eq i64 %5, 0
-  br i1 %6, label %7, label %12
+  br i1 %6, label %7, label %14
 7:
-  %8 = add i64 %0, 40
+  %8 = add i64 %0, 320
   %9 = inttoptr i64 %8 to ptr
   %10 = load i64, ptr %9, align 8
-  %11 = or i64 %10, 1
-  store i64 %11, ptr %9, align 8
-  br label %17
-12:
-  %13 = trunc i64 %1 to i32
-  %14 = trunc i64 %2 to i32
-  %15 = icmp slt i32 %13, %14
-  %16 = zext i1 %15 to i64
-  br label %17
-17:
-  %18 = phi i64 [ %16, %12 ], [ 0, %7 ]
-  ret i64 %18
+  %11 = inttoptr i64 %10 to ptr
+  %12 = tail call i64 %11(i64 %0, i64 10, i64 %1, i64 %2)
+  %13 = lshr i64 %12, 63
+  br label %19
+14:
+  %15 = trunc i64 %1 to i32
+  %16 = trunc i64 %2 to i32
+  %17 = icmp slt i32 %15, %16
+  %18 = zext i1 %17 to i64
+  br label %19
+19:
+  %20 = phi i64 [ %18, %14 ], [ %13, %7 ]
+  ret i64 %20
 }
 define i64 @at_most(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = and i64 %1, 1
   %5 = and i64 %4, %2
   %6 = icmp eq i64 %5, 0
-  br i1 %6, label %7, label %12
+  br i1 %6, label %7, label %14
 7:
-  %8 = add i64 %0, 40
+  %8 = add i64 %0, 320
   %9 = inttoptr i64 %8 to ptr
   %10 = load i64, ptr %9, align 8
-  %11 = or i64 %10, 1
-  store i64 %11, ptr %9, align 8
-  br label %17
-12:
-  %13 = trunc i64 %1 to i32
-  %14 = trunc i64 %2 to i32
-  %15 = icmp sle i32 %13, %14
-  %16 = zext i1 %15 to i64
-  br label %17
-17:
-  %18 = phi i64 [ %16, %12 ], [ 0, %7 ]
-  ret i64 %18
+  %11 = inttoptr i64 %10 to ptr
+  %12 = tail call i64 %11(i64 %0, i64 10, i64 %1, i64 %2)
+  %13 = icmp slt i64 %12, 1
+  br label %18
+14:
+  %15 = trunc i64 %1 to i32
+  %16 = trunc i64 %2 to i32
+  %17 = icmp sle i32 %15, %16
+  br label %18
+18:
+  %19 = phi i1 [ %17, %14 ], [ %13, %7 ]
+  %20 = zext i1 %19 to i64
+  ret i64 %20
 }
 define i64 @is_between(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
-  %5 = and i64 %2, 1
-  %6 = and i64 %3, %5
-  %7 = and i64 %6, %1
+  %5 = and i64 %1, 1
+  %6 = and i64 %5, %2
+  %7 = and i64 %6, %3
   %8 = icmp eq i64 %7, 0
-  br i1 %8, label %9, label %19
+  br i1 %8, label %16, label %9
 9:
-  %10 = icmp ne i64 %6, 0
-  %11 = and i64 %1, 255
-  %12 = icmp eq i64 %11, 14
-  %13 = and i1 %12, %10
-  br i1 %13, label %27, label %14
-14:
-  %15 = add i64 %0, 40
+  %10 = trunc i64 %2 to i32
+  %11 = trunc i64 %1 to i32
+  %12 = icmp sle i32 %10, %11
+  %13 = trunc i64 %3 to i32
+  %14 = icmp sle i32 %11, %13
+  %15 = and i1 %12, %14
+  br label %32
+16:
+  %17 = and i64 %1, 255
+  %18 = icmp eq i64 %17, 14
+  %19 = add i64 %0, 320
+  %20 = inttoptr i64 %19 to ptr
+  %21 = load i64, ptr %20, align 8
+  %22 = inttoptr i64 %21 to ptr
+  br i1 %18, label %23, label %25
+23:
+  %24 = tail call i64 %22(i64 %0, i64 10, i64 %2, i64 %3)
+  br label %32
+25:
+  %26 = tail call i64 %22(i64 %0, i64 10, i64 %2, i64 %1)
+  %27 = load i64, ptr %20, align 8
+  %28 = inttoptr i64 %27 to ptr
+  %29 = tail call i64 %28(i64 %0, i64 10, i64 %1, i64 %3)
+  %30 = tail call i64 @llvm.smax.i64(i64 %29, i64 %26)
+  %31 = icmp slt i64 %30, 1
+  br label %32
+32:
+  %33 = phi i1 [ %31, %25 ], [ false, %23 ], [ %15, %9 ]
+  %34 = zext i1 %33 to i64
+  ret i64 %34
+}
+define i64 @is_natural(i64 %0, i64 %1) nounwind {
+  %3 = and i64 %1, 1
+  %4 = icmp eq i64 %3, 0
+  br i1 %4, label %9, label %5
+5:
+  %6 = lshr i64 %1, 31
+  %7 = and i64 %6, 1
+  %8 = xor i64 %7, 1
+  br label %20
+9:
+  %10 = and i64 %1, 254
+  %11 = icmp eq i64 %10, 14
+  br i1 %11, label %20, label %12
+12:
+  %13 = add i64 %0, 320
+  %14 = inttoptr i64 %13 to ptr
+  %15 = load i64, ptr %14, align 8
   %16 = inttoptr i64 %15 to ptr
-  %17 = load i64, ptr %16, align 8
-  %18 = or i64 %17, 1
-  store i64 %18, ptr %16, align 8
-  br label %27
-19:
-  %20 = trunc i64 %2 to i32
-  %21 = trunc i64 %1 to i32
-  %22 = icmp sle i32 %20, %21
-  %23 = trunc i64 %3 to i32
-  %24 = icmp sle i32 %21, %23
-  %25 = and i1 %22, %24
-  %26 = zext i1 %25 to i64
-  br label %27
-27:
-  %28 = phi i64 [ %26, %19 ], [ 0, %9 ], [ 0, %14 ]
-  ret i64 %28
+  %17 = tail call i64 %16(i64 %0, i64 10, i64 %1, i64 1)
+  %18 = icmp sgt i64 %17, -1
+  %19 = zext i1 %18 to i64
+  br label %20
+20:
+  %21 = phi i64 [ %19, %12 ], [ %8, %5 ], [ 0, %9 ]
+  ret i64 %21
 }
 define i64 @look_up(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = and i64 %1, 7
@@ -913,10 +899,10 @@ define i64 @locate(i64 %0, i64 %1, i64 %2) nounwind {
   br i1 %5, label %6, label %19
 6:
   %7 = and i64 %2, 1
-  %8 = icmp eq i64 %7, 0
+  %8 = icmp ne i64 %7, 0
   %9 = add i64 %0, 32
   %10 = inttoptr i64 %9 to ptr
-  br i1 %8, label %11, label %24
+  br i1 %8, label %24, label %11
 11:
   %12 = load i64, ptr %10, align 8
   %13 = shl nsw i64 %1, 1
@@ -932,7 +918,7 @@ define i64 @locate(i64 %0, i64 %1, i64 %2) nounwind {
   %22 = load i64, ptr %21, align 8
   %23 = or i64 %22, 1
   store i64 %23, ptr %21, align 8
-  br label %164
+  br label %172
 24:
   %25 = shl nsw i64 %1, 1
   %26 = load i64, ptr %10, align 8
@@ -948,12 +934,12 @@ define i64 @locate(i64 %0, i64 %1, i64 %2) nounwind {
   %35 = lshr i64 %30, 1
   %36 = icmp sgt i64 %34, %35
   %37 = add nsw i64 %34, -1
-  br i1 %36, label %72, label %158
+  br i1 %36, label %72, label %165
 38:
-  %39 = phi i64 [ %27, %24 ], [ %14, %11 ]
+  %39 = phi i64 [ %25, %24 ], [ %13, %11 ]
   %40 = phi i64 [ %26, %24 ], [ %12, %11 ]
-  %41 = phi i64 [ %25, %24 ], [ %13, %11 ]
-  %42 = add i64 %39, 4
+  %41 = phi i64 [ %27, %24 ], [ %14, %11 ]
+  %42 = add i64 %41, 4
   %43 = inttoptr i64 %42 to ptr
   %44 = load i32, ptr %43, align 4
   %45 = zext i32 %44 to i64
@@ -969,7 +955,7 @@ define i64 @locate(i64 %0, i64 %1, i64 %2) nounwind {
   %54 = load i64, ptr %53, align 8
   %55 = inttoptr i64 %54 to ptr
   %56 = tail call i64 %55(i64 %0, i64 %45, i64 %2)
-  br label %158
+  br label %165
 57:
   %58 = lshr i32 %49, 1
   %59 = zext nneg i32 %58 to i64
@@ -985,116 +971,124 @@ define i64 @locate(i64 %0, i64 %1, i64 %2) nounwind {
   %69 = or disjoint i64 %68, 256
   %70 = tail call i64 @llvm.cttz.i64(i64 %69, i1 true)
   %71 = icmp samesign ult i64 %70, %59
-  br i1 %71, label %164, label %72
+  br i1 %71, label %172, label %72
 72:
-  %73 = phi i64 [ %159, %162 ], [ %41, %57 ], [ %25, %33 ]
-  %74 = phi i64 [ %163, %162 ], [ %40, %57 ], [ %26, %33 ]
-  %75 = phi i64 [ %160, %162 ], [ -1, %57 ], [ -1, %33 ]
-  %76 = add nuw nsw i64 %73, 4
-  %77 = add i64 %76, %74
-  %78 = inttoptr i64 %77 to ptr
-  %79 = load i32, ptr %78, align 4
-  %80 = zext i32 %79 to i64
-  %81 = shl nuw nsw i64 %80, 1
-  %82 = add nuw nsw i64 %81, 4
-  %83 = add i64 %82, %74
-  %84 = inttoptr i64 %83 to ptr
-  %85 = load i32, ptr %84, align 4
-  %86 = icmp eq i32 %85, 6
-  br i1 %86, label %87, label %100
-87:
-  br i1 %8, label %88, label %94
+  %73 = phi i1 [ %166, %170 ], [ %8, %57 ], [ true, %33 ]
+  %74 = phi i64 [ %167, %170 ], [ %39, %57 ], [ %25, %33 ]
+  %75 = phi i64 [ %171, %170 ], [ %40, %57 ], [ %26, %33 ]
+  %76 = phi i64 [ %168, %170 ], [ -1, %57 ], [ -1, %33 ]
+  %77 = add nuw nsw i64 %74, 4
+  %78 = add i64 %77, %75
+  %79 = inttoptr i64 %78 to ptr
+  %80 = load i32, ptr %79, align 4
+  %81 = zext i32 %80 to i64
+  %82 = shl nuw nsw i64 %81, 1
+  %83 = add nuw nsw i64 %82, 4
+  %84 = add i64 %83, %75
+  %85 = inttoptr i64 %84 to ptr
+  %86 = load i32, ptr %85, align 4
+  %87 = icmp eq i32 %86, 6
+  br i1 %87, label %88, label %104
 88:
-  %89 = and i64 %2, 2
-  %90 = icmp eq i64 %89, 0
-  %91 = select i1 %90, i64 4, i64 254
-  %92 = and i64 %91, %2
-  %93 = icmp eq i64 %92, 6
-  br i1 %93, label %100, label %94
-94:
-  %95 = add i64 %0, 40
-  %96 = inttoptr i64 %95 to ptr
-  %97 = load i64, ptr %96, align 8
-  %98 = or i64 %97, 1
-  store i64 %98, ptr %96, align 8
-  %99 = load i64, ptr %10, align 8
-  br label %100
-100:
-  %101 = phi i64 [ %99, %94 ], [ %74, %88 ], [ %74, %72 ]
-  %102 = and i64 %2, 3
-  %103 = icmp eq i64 %102, 0
-  br i1 %103, label %104, label %138
+  %89 = and i64 %2, 255
+  %90 = icmp eq i64 %89, 10
+  %91 = or i1 %73, %90
+  br i1 %91, label %98, label %92
+92:
+  %93 = and i64 %2, 2
+  %94 = icmp eq i64 %93, 0
+  %95 = select i1 %94, i64 4, i64 254
+  %96 = and i64 %95, %2
+  %97 = icmp eq i64 %96, 6
+  br i1 %97, label %104, label %98
+98:
+  %99 = add i64 %0, 40
+  %100 = inttoptr i64 %99 to ptr
+  %101 = load i64, ptr %100, align 8
+  %102 = or i64 %101, 1
+  store i64 %102, ptr %100, align 8
+  %103 = load i64, ptr %10, align 8
+  br label %104
 104:
-  %105 = add nsw i64 %101, %81
-  %106 = inttoptr i64 %105 to ptr
-  %107 = load i32, ptr %106, align 4
-  %108 = icmp ult i32 %107, 2
-  br i1 %108, label %138, label %109
-109:
-  %110 = add nsw i64 %0, 35914240
-  %111 = shl i64 %2, 32
-  %112 = or disjoint i64 %111, %80
-  %113 = xor i64 %112, -7046029254386353131
-  %114 = zext i64 %113 to i128
-  %115 = mul nuw i128 %114, 15485907386658061781
-  %116 = lshr i128 %115, 64
-  %117 = xor i128 %116, %115
-  %118 = trunc i128 %117 to i64
-  %119 = and i64 %118, 32752
-  %120 = add nsw i64 %110, %119
-  %121 = add i64 %120, 8
-  %122 = inttoptr i64 %121 to ptr
-  %123 = load i64, ptr %122, align 8
-  %124 = inttoptr i64 %120 to ptr
-  %125 = load i64, ptr %124, align 8
-  %126 = and i64 %123, 4294967295
-  %127 = icmp ne i64 %125, %112
-  %128 = icmp ne i64 %126, 70
-  %129 = or i1 %127, %128
-  %130 = icmp ult i64 %123, 4294967296
-  %131 = or i1 %130, %129
-  br i1 %131, label %132, label %164
-132:
-  %133 = add i64 %0, 304
-  %134 = inttoptr i64 %133 to ptr
-  %135 = load i64, ptr %134, align 8
-  %136 = inttoptr i64 %135 to ptr
-  %137 = tail call i64 %136(i64 %0, i64 %80, i64 %2)
-  br label %164
-138:
-  %139 = add i64 %82, %101
+  %105 = phi i64 [ %103, %98 ], [ %75, %92 ], [ %75, %72 ]
+  %106 = and i64 %2, 3
+  %107 = icmp eq i64 %106, 0
+  br i1 %107, label %108, label %142
+108:
+  %109 = add nsw i64 %105, %82
+  %110 = inttoptr i64 %109 to ptr
+  %111 = load i32, ptr %110, align 4
+  %112 = icmp ult i32 %111, 2
+  br i1 %112, label %142, label %113
+113:
+  %114 = add nsw i64 %0, 35914240
+  %115 = shl i64 %2, 32
+  %116 = or disjoint i64 %115, %81
+  %117 = xor i64 %116, -7046029254386353131
+  %118 = zext i64 %117 to i128
+  %119 = mul nuw i128 %118, 15485907386658061781
+  %120 = lshr i128 %119, 64
+  %121 = xor i128 %120, %119
+  %122 = trunc i128 %121 to i64
+  %123 = and i64 %122, 32752
+  %124 = add nsw i64 %114, %123
+  %125 = add i64 %124, 8
+  %126 = inttoptr i64 %125 to ptr
+  %127 = load i64, ptr %126, align 8
+  %128 = inttoptr i64 %124 to ptr
+  %129 = load i64, ptr %128, align 8
+  %130 = and i64 %127, 4294967295
+  %131 = icmp ne i64 %129, %116
+  %132 = icmp ne i64 %130, 70
+  %133 = or i1 %131, %132
+  %134 = icmp ult i64 %127, 4294967296
+  %135 = or i1 %134, %133
+  br i1 %135, label %136, label %172
+136:
+  %137 = add i64 %0, 304
+  %138 = inttoptr i64 %137 to ptr
+  %139 = load i64, ptr %138, align 8
   %140 = inttoptr i64 %139 to ptr
-  %141 = load i32, ptr %140, align 4
-  %142 = zext i32 %141 to i64
-  %143 = and i64 %2, 2
-  %144 = icmp eq i64 %143, 0
-  %145 = select i1 %144, i64 4, i64 255
-  %146 = and i64 %145, %2
-  %147 = select i1 %8, i64 %146, i64 1
-  %148 = icmp eq i64 %147, %142
-  %149 = icmp eq i32 %141, 14
-  %150 = or i1 %149, %148
-  %151 = icmp eq i64 %147, 14
-  %152 = or i1 %151, %150
-  br i1 %152, label %164, label %153
-153:
-  %154 = add i64 %0, 40
-  %155 = inttoptr i64 %154 to ptr
-  %156 = load i64, ptr %155, align 8
-  %157 = or i64 %156, 1
-  store i64 %157, ptr %155, align 8
-  br label %164
-158:
-  %159 = phi i64 [ %25, %33 ], [ %41, %51 ]
-  %160 = phi i64 [ %37, %33 ], [ %56, %51 ]
-  %161 = icmp slt i64 %160, 0
-  br i1 %161, label %162, label %164
-162:
-  %163 = load i64, ptr %10, align 8
+  %141 = tail call i64 %140(i64 %0, i64 %81, i64 %2)
+  br label %172
+142:
+  %143 = add i64 %83, %105
+  %144 = inttoptr i64 %143 to ptr
+  %145 = load i32, ptr %144, align 4
+  %146 = zext i32 %145 to i64
+  %147 = and i64 %2, 255
+  %148 = icmp eq i64 %147, 10
+  %149 = or i1 %73, %148
+  %150 = and i64 %2, 2
+  %151 = icmp eq i64 %150, 0
+  %152 = select i1 %151, i64 4, i64 255
+  %153 = and i64 %152, %2
+  %154 = select i1 %149, i64 1, i64 %153
+  %155 = icmp eq i64 %154, %146
+  %156 = icmp eq i32 %145, 14
+  %157 = or i1 %156, %155
+  %158 = icmp eq i64 %154, 14
+  %159 = or i1 %158, %157
+  br i1 %159, label %172, label %160
+160:
+  %161 = add i64 %0, 40
+  %162 = inttoptr i64 %161 to ptr
+  %163 = load i64, ptr %162, align 8
+  %164 = or i64 %163, 1
+  store i64 %164, ptr %162, align 8
+  br label %172
+165:
+  %166 = phi i1 [ true, %33 ], [ %8, %51 ]
+  %167 = phi i64 [ %25, %33 ], [ %39, %51 ]
+  %168 = phi i64 [ %37, %33 ], [ %56, %51 ]
+  %169 = icmp slt i64 %168, 0
+  br i1 %169, label %170, label %172
+170:
+  %171 = load i64, ptr %10, align 8
   br label %72
-164:
-  %165 = phi i64 [ -1, %19 ], [ %160, %158 ], [ %75, %132 ], [ %75, %109 ], [ %75, %138 ], [ %75, %153 ], [ %70, %57 ]
-  ret i64 %165
+172:
+  %173 = phi i64 [ -1, %19 ], [ %168, %165 ], [ %76, %136 ], [ %76, %113 ], [ %76, %142 ], [ %76, %160 ], [ %70, %57 ]
+  ret i64 %173
 }
 define i64 @count_copies(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = and i64 %1, 7
@@ -1106,7 +1100,7 @@ define i64 @count_copies(i64 %0, i64 %1, i64 %2) nounwind {
   %9 = load i64, ptr %8, align 8
   %10 = or i64 %9, 1
   store i64 %10, ptr %8, align 8
-  br label %140
+  br label %143
 11:
   %12 = add i64 %0, 32
   %13 = inttoptr i64 %12 to ptr
@@ -1117,11 +1111,11 @@ define i64 @count_copies(i64 %0, i64 %1, i64 %2) nounwind {
   %18 = load i32, ptr %17, align 4
   %19 = zext i32 %18 to i64
   %20 = and i64 %2, 1
-  %21 = icmp eq i64 %20, 0
+  %21 = icmp ne i64 %20, 0
   %22 = and i64 %19, 1
-  %23 = icmp eq i64 %22, 0
-  %24 = select i1 %21, i1 true, i1 %23
-  br i1 %24, label %30, label %25
+  %23 = icmp ne i64 %22, 0
+  %24 = select i1 %21, i1 %23, i1 false
+  br i1 %24, label %25, label %30
 25:
   %26 = ashr i64 %2, 1
   %27 = lshr i64 %19, 1
@@ -1164,7 +1158,7 @@ define i64 @count_copies(i64 %0, i64 %1, i64 %2) nounwind {
   %61 = icmp samesign ult i64 %60, %49
   br i1 %61, label %77, label %62
 62:
-  %63 = phi i64 [ %14, %47 ], [ %14, %25 ], [ %74, %73 ]
+  %63 = phi i64 [ %14, %25 ], [ %14, %47 ], [ %74, %73 ]
   %64 = or disjoint i64 %15, 4
   %65 = add i64 %64, %63
   %66 = inttoptr i64 %65 to ptr
@@ -1181,8 +1175,8 @@ define i64 @count_copies(i64 %0, i64 %1, i64 %2) nounwind {
   %76 = icmp sgt i64 %75, -1
   br i1 %76, label %77, label %62
 77:
-  %78 = phi i64 [ %74, %73 ], [ %14, %47 ]
-  %79 = phi i64 [ %75, %73 ], [ %60, %47 ]
+  %78 = phi i64 [ %14, %47 ], [ %74, %73 ]
+  %79 = phi i64 [ %60, %47 ], [ %75, %73 ]
   %80 = shl i64 %79, 2
   %81 = add i64 %15, 8
   %82 = add i64 %81, %78
@@ -1190,7 +1184,7 @@ define i64 @count_copies(i64 %0, i64 %1, i64 %2) nounwind {
   %84 = inttoptr i64 %83 to ptr
   %85 = load i32, ptr %84, align 4
   %86 = zext i32 %85 to i64
-  br label %140
+  br label %143
 87:
   %88 = inttoptr i64 %72 to ptr
   %89 = load i32, ptr %88, align 4
@@ -1219,40 +1213,43 @@ define i64 @count_copies(i64 %0, i64 %1, i64 %2) nounwind {
   %111 = or i1 %109, %110
   %112 = icmp ult i64 %105, 4294967296
   %113 = or i1 %112, %111
-  br i1 %113, label %114, label %140
+  br i1 %113, label %114, label %143
 114:
   %115 = add i64 %0, 304
   %116 = inttoptr i64 %115 to ptr
   %117 = load i64, ptr %116, align 8
   %118 = inttoptr i64 %117 to ptr
   %119 = tail call i64 %118(i64 %0, i64 %68, i64 %2)
-  br label %140
+  br label %143
 120:
   %121 = add i64 %72, 4
   %122 = inttoptr i64 %121 to ptr
   %123 = load i32, ptr %122, align 4
   %124 = zext i32 %123 to i64
-  %125 = and i64 %2, 2
-  %126 = icmp eq i64 %125, 0
-  %127 = select i1 %126, i64 4, i64 255
-  %128 = and i64 %127, %2
-  %129 = select i1 %21, i64 %128, i64 1
-  %130 = icmp eq i64 %129, %124
-  %131 = icmp eq i32 %123, 14
-  %132 = or i1 %131, %130
-  %133 = icmp eq i64 %129, 14
-  %134 = or i1 %133, %132
-  br i1 %134, label %140, label %135
-135:
-  %136 = add i64 %0, 40
-  %137 = inttoptr i64 %136 to ptr
-  %138 = load i64, ptr %137, align 8
-  %139 = or i64 %138, 1
-  store i64 %139, ptr %137, align 8
-  br label %140
-140:
-  %141 = phi i64 [ 0, %6 ], [ %86, %77 ], [ 1, %91 ], [ 1, %135 ], [ 1, %120 ], [ 1, %114 ]
-  ret i64 %141
+  %125 = and i64 %2, 255
+  %126 = icmp eq i64 %125, 10
+  %127 = or i1 %21, %126
+  %128 = and i64 %2, 2
+  %129 = icmp eq i64 %128, 0
+  %130 = select i1 %129, i64 4, i64 255
+  %131 = and i64 %130, %2
+  %132 = select i1 %127, i64 1, i64 %131
+  %133 = icmp eq i64 %132, %124
+  %134 = icmp eq i32 %123, 14
+  %135 = or i1 %134, %133
+  %136 = icmp eq i64 %132, 14
+  %137 = or i1 %136, %135
+  br i1 %137, label %143, label %138
+138:
+  %139 = add i64 %0, 40
+  %140 = inttoptr i64 %139 to ptr
+  %141 = load i64, ptr %140, align 8
+  %142 = or i64 %141, 1
+  store i64 %142, ptr %140, align 8
+  br label %143
+143:
+  %144 = phi i64 [ 0, %6 ], [ %86, %77 ], [ 1, %91 ], [ 1, %138 ], [ 1, %120 ], [ 1, %114 ]
+  ret i64 %144
 }
 define i64 @extreme(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = and i64 %1, 7
@@ -1275,17 +1272,17 @@ define i64 @extreme(i64 %0, i64 %1, i64 %2) nounwind {
   %19 = load i64, ptr %18, align 8
   %20 = or i64 %19, 1
   store i64 %20, ptr %18, align 8
-  br label %45
+  br label %54
 21:
   %22 = add i64 %0, 40
   %23 = inttoptr i64 %22 to ptr
   %24 = load i64, ptr %23, align 8
   %25 = or i64 %24, 1
   store i64 %25, ptr %23, align 8
-  br label %45
+  br label %54
 26:
   %27 = icmp eq i64 %2, 0
-  br i1 %27, label %45, label %28
+  br i1 %27, label %54, label %28
 28:
   %29 = inttoptr i64 %11 to ptr
   %30 = load i32, ptr %29, align 4
@@ -1296,18 +1293,28 @@ define i64 @extreme(i64 %0, i64 %1, i64 %2) nounwind {
   %35 = inttoptr i64 %34 to ptr
   %36 = load i32, ptr %35, align 4
   %37 = zext i32 %36 to i64
-  br label %45
+  br label %54
 38:
   %39 = add nsw i64 %11, 8
   %40 = inttoptr i64 %39 to ptr
   %41 = load i32, ptr %40, align 4
   %42 = zext i32 %41 to i64
   %43 = and i64 %42, 1
-  %44 = icmp eq i64 %43, 0
-  br i1 %44, label %21, label %26
-45:
-  %46 = phi i64 [ 0, %21 ], [ 0, %16 ], [ %37, %28 ], [ %42, %26 ]
-  ret i64 %46
+  %44 = icmp ne i64 %43, 0
+  %45 = and i64 %42, 255
+  %46 = icmp eq i64 %45, 10
+  %47 = or i1 %44, %46
+  br i1 %47, label %26, label %48
+48:
+  %49 = and i64 %42, 2
+  %50 = icmp eq i64 %49, 0
+  %51 = select i1 %50, i64 4, i64 254
+  %52 = and i64 %51, %42
+  %53 = icmp eq i64 %52, 14
+  br i1 %53, label %21, label %26
+54:
+  %55 = phi i64 [ 0, %21 ], [ 0, %16 ], [ %37, %28 ], [ %42, %26 ]
+  ret i64 %55
 }
 define i64 @contains(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = and i64 %1, 7
@@ -1319,7 +1326,7 @@ define i64 @contains(i64 %0, i64 %1, i64 %2) nounwind {
   %9 = load i64, ptr %8, align 8
   %10 = or i64 %9, 1
   store i64 %10, ptr %8, align 8
-  br label %105
+  br label %108
 11:
   %12 = add i64 %0, 32
   %13 = inttoptr i64 %12 to ptr
@@ -1329,7 +1336,7 @@ define i64 @contains(i64 %0, i64 %1, i64 %2) nounwind {
   %17 = inttoptr i64 %16 to ptr
   %18 = load i32, ptr %17, align 4
   %19 = icmp ugt i32 %18, 17
-  br i1 %19, label %96, label %20
+  br i1 %19, label %99, label %20
 20:
   %21 = lshr i32 %18, 1
   %22 = zext nneg i32 %21 to i64
@@ -1345,9 +1352,9 @@ define i64 @contains(i64 %0, i64 %1, i64 %2) nounwind {
   %32 = or disjoint i64 %31, 256
   %33 = tail call i64 @llvm.cttz.i64(i64 %32, i1 true)
   %34 = icmp samesign ult i64 %33, %22
-  br i1 %34, label %105, label %35
+  br i1 %34, label %108, label %35
 35:
-  %36 = phi i64 [ %104, %103 ], [ %14, %20 ]
+  %36 = phi i64 [ %107, %106 ], [ %14, %20 ]
   %37 = and i64 %2, 3
   %38 = icmp eq i64 %37, 0
   br i1 %38, label %39, label %73
@@ -1380,14 +1387,14 @@ define i64 @contains(i64 %0, i64 %1, i64 %2) nounwind {
   %64 = or i1 %62, %63
   %65 = icmp ult i64 %58, 4294967296
   %66 = or i1 %65, %64
-  br i1 %66, label %67, label %105
+  br i1 %66, label %67, label %108
 67:
   %68 = add i64 %0, 304
   %69 = inttoptr i64 %68 to ptr
   %70 = load i64, ptr %69, align 8
   %71 = inttoptr i64 %70 to ptr
   %72 = tail call i64 %71(i64 %0, i64 %1, i64 %2)
-  br label %105
+  br label %108
 73:
   %74 = or disjoint i64 %15, 4
   %75 = add i64 %74, %36
@@ -1395,39 +1402,42 @@ define i64 @contains(i64 %0, i64 %1, i64 %2) nounwind {
   %77 = load i32, ptr %76, align 4
   %78 = zext i32 %77 to i64
   %79 = and i64 %2, 1
-  %80 = icmp eq i64 %79, 0
-  %81 = and i64 %2, 2
-  %82 = icmp eq i64 %81, 0
-  %83 = select i1 %82, i64 4, i64 255
-  %84 = and i64 %83, %2
-  %85 = select i1 %80, i64 %84, i64 1
-  %86 = icmp eq i64 %85, %78
-  %87 = icmp eq i32 %77, 14
-  %88 = or i1 %87, %86
-  %89 = icmp eq i64 %85, 14
-  %90 = or i1 %89, %88
-  br i1 %90, label %105, label %91
-91:
-  %92 = add i64 %0, 40
-  %93 = inttoptr i64 %92 to ptr
-  %94 = load i64, ptr %93, align 8
-  %95 = or i64 %94, 1
-  store i64 %95, ptr %93, align 8
-  br label %105
-96:
-  %97 = add i64 %0, 104
-  %98 = inttoptr i64 %97 to ptr
-  %99 = load i64, ptr %98, align 8
-  %100 = inttoptr i64 %99 to ptr
-  %101 = tail call i64 %100(i64 %0, i64 %1, i64 %2)
-  %102 = icmp sgt i64 %101, -1
-  br i1 %102, label %105, label %103
-103:
-  %104 = load i64, ptr %13, align 8
+  %80 = icmp ne i64 %79, 0
+  %81 = and i64 %2, 255
+  %82 = icmp eq i64 %81, 10
+  %83 = or i1 %80, %82
+  %84 = and i64 %2, 2
+  %85 = icmp eq i64 %84, 0
+  %86 = select i1 %85, i64 4, i64 255
+  %87 = and i64 %86, %2
+  %88 = select i1 %83, i64 1, i64 %87
+  %89 = icmp eq i64 %88, %78
+  %90 = icmp eq i32 %77, 14
+  %91 = or i1 %90, %89
+  %92 = icmp eq i64 %88, 14
+  %93 = or i1 %92, %91
+  br i1 %93, label %108, label %94
+94:
+  %95 = add i64 %0, 40
+  %96 = inttoptr i64 %95 to ptr
+  %97 = load i64, ptr %96, align 8
+  %98 = or i64 %97, 1
+  store i64 %98, ptr %96, align 8
+  br label %108
+99:
+  %100 = add i64 %0, 104
+  %101 = inttoptr i64 %100 to ptr
+  %102 = load i64, ptr %101, align 8
+  %103 = inttoptr i64 %102 to ptr
+  %104 = tail call i64 %103(i64 %0, i64 %1, i64 %2)
+  %105 = icmp sgt i64 %104, -1
+  br i1 %105, label %108, label %106
+106:
+  %107 = load i64, ptr %13, align 8
   br label %35
-105:
-  %106 = phi i64 [ 1, %96 ], [ 0, %6 ], [ 1, %20 ], [ 0, %44 ], [ %72, %67 ], [ 0, %73 ], [ 0, %91 ]
-  ret i64 %106
+108:
+  %109 = phi i64 [ 1, %99 ], [ 0, %6 ], [ 1, %20 ], [ 0, %44 ], [ %72, %67 ], [ 0, %73 ], [ 0, %94 ]
+  ret i64 %109
 }
 define i64 @domain(i64 %0, i64 %1) nounwind {
   %3 = and i64 %1, 7
@@ -1536,6 +1546,60 @@ define i64 @count_entries(i64 %0, i64 %1) nounwind {
 23:
   %24 = phi i64 [ %22, %20 ], [ 0, %15 ]
   ret i64 %24
+}
+define i64 @length(i64 %0, i64 %1) nounwind {
+  %3 = and i64 %1, 7
+  %4 = icmp eq i64 %3, 4
+  br i1 %4, label %5, label %15
+5:
+  %6 = add i64 %0, 32
+  %7 = inttoptr i64 %6 to ptr
+  %8 = load i64, ptr %7, align 8
+  %9 = shl nsw i64 %1, 1
+  %10 = add nsw i64 %8, %9
+  %11 = inttoptr i64 %10 to ptr
+  %12 = load i32, ptr %11, align 4
+  %13 = and i32 %12, 1
+  %14 = icmp eq i32 %13, 0
+  br i1 %14, label %15, label %23
+15:
+  %16 = and i64 %1, 255
+  %17 = icmp eq i64 %16, 6
+  br i1 %17, label %25, label %18
+18:
+  %19 = add i64 %0, 40
+  %20 = inttoptr i64 %19 to ptr
+  %21 = load i64, ptr %20, align 8
+  %22 = or i64 %21, 1
+  store i64 %22, ptr %20, align 8
+  br label %45
+23:
+  %24 = zext i32 %12 to i64
+  br label %45
+25:
+  %26 = add i64 %0, 32
+  %27 = inttoptr i64 %26 to ptr
+  %28 = load i64, ptr %27, align 8
+  %29 = add i64 %28, 208
+  %30 = inttoptr i64 %29 to ptr
+  %31 = load i64, ptr %30, align 8
+  %32 = ashr i64 %1, 8
+  %33 = xor i64 %32, -1
+  %34 = shl nsw i64 %33, 3
+  %35 = add i64 %31, %34
+  %36 = inttoptr i64 %35 to ptr
+  %37 = load i64, ptr %36, align 8
+  %38 = add i64 %37, 36
+  %39 = inttoptr i64 %38 to ptr
+  %40 = load i32, ptr %39, align 4
+  %41 = zext i32 %40 to i64
+  %42 = shl nuw nsw i64 %41, 1
+  %43 = and i64 %42, 4294967294
+  %44 = or disjoint i64 %43, 1
+  br label %45
+45:
+  %46 = phi i64 [ 0, %18 ], [ %44, %25 ], [ %24, %23 ]
+  ret i64 %46
 }
 define i64 @item(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = add i64 %0, 32
@@ -1663,7 +1727,7 @@ define noundef i64 @enter(i64 %0, i64 %1) nounwind {
   %14 = add i64 %0, 32
   %15 = inttoptr i64 %14 to ptr
   %16 = load i64, ptr %15, align 8
-  %17 = add i64 %16, 200
+  %17 = add i64 %16, 224
   %18 = inttoptr i64 %17 to ptr
   %19 = load i64, ptr %18, align 8
   %20 = shl i64 %1, 3
@@ -1870,4 +1934,4 @@ define i64 @recall7(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6, i64 
   ret i64 %76
 }
 declare i8 @llvm.cttz.i8(i8, i1 immarg)
-declare i64 @llvm.abs.i64(i64, i1 immarg)
+declare i64 @llvm.smax.i64(i64, i64)

@@ -1,6 +1,8 @@
-; made from 8223badf2d97e4752ba0165daf0f00315509780791f25a0c68caecd186877d8c
+; made from 1beb944f991d8fdc5e934288269cf36ee37a37f732feee8eaf3689044759aa43
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
-define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
+@0 = private constant [7 x i64] [i64 5, i64 0, i64 1, i64 0, i64 4, i64 0, i64 3], align 8
+@1 = private constant [7 x i64] [i64 -5, i64 0, i64 -1, i64 0, i64 -4, i64 0, i64 -3], align 8
+define internal fastcc void @2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
   %6 = add i64 %1, 32
   %7 = inttoptr i64 %6 to ptr
@@ -59,7 +61,7 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %52 = load i32, ptr %51, align 4
   %53 = zext i32 %52 to i64
   store i64 0, ptr %5, align 8
-  call fastcc void @2(ptr %5, i64 %1, i64 %53, i64 %3)
+  call fastcc void @4(ptr %5, i64 %1, i64 %53, i64 %3)
   %54 = load i64, ptr %5, align 8
   %55 = icmp slt i64 %54, 0
   %56 = add nsw i64 %48, 1
@@ -89,7 +91,7 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br label %37
 }
 declare i64 @llvm.cttz.i64(i64, i1 immarg)
-define internal fastcc void @1(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
+define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %6 = alloca i64, align 8
   %7 = icmp eq i64 %3, 0
   br i1 %7, label %24, label %8
@@ -104,7 +106,7 @@ define internal fastcc void @1(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %16 = load i32, ptr %15, align 4
   %17 = zext i32 %16 to i64
   store i64 0, ptr %6, align 8
-  call fastcc void @2(ptr %6, i64 %1, i64 %17, i64 %4)
+  call fastcc void @4(ptr %6, i64 %1, i64 %17, i64 %4)
   %18 = load i64, ptr %6, align 8
   %19 = icmp slt i64 %18, 0
   %20 = add nsw i64 %12, 1
@@ -117,9 +119,9 @@ define internal fastcc void @1(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   store i64 %25, ptr %0, align 8
   ret void
 }
-define internal fastcc void @2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
+define internal fastcc void @4(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = icmp eq i64 %2, %3
-  br i1 %5, label %80, label %6
+  br i1 %5, label %85, label %6
 6:
   %7 = add i64 %1, 40
   %8 = inttoptr i64 %7 to ptr
@@ -127,8 +129,8 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %10 = inttoptr i64 %9 to ptr
   br label %11
 11:
-  %12 = phi i64 [ %2, %6 ], [ %305, %301 ]
-  %13 = phi i64 [ %3, %6 ], [ %304, %301 ]
+  %12 = phi i64 [ %2, %6 ], [ %328, %324 ]
+  %13 = phi i64 [ %3, %6 ], [ %327, %324 ]
   %14 = and i64 %12, 1
   %15 = and i64 %14, %13
   %16 = icmp eq i64 %15, 0
@@ -139,406 +141,388 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %20 = shl i64 %13, 32
   %21 = ashr i64 %20, 33
   %22 = sub nsw i64 %19, %21
-  br label %80
+  br label %85
 23:
-  %24 = icmp eq i64 %14, 0
-  %25 = and i64 %12, 2
-  %26 = icmp eq i64 %25, 0
-  %27 = select i1 %26, i64 4, i64 255
-  %28 = and i64 %27, %12
-  %29 = select i1 %24, i64 %28, i64 1
-  %30 = and i64 %13, 1
-  %31 = icmp eq i64 %30, 0
-  %32 = and i64 %13, 2
-  %33 = icmp eq i64 %32, 0
-  %34 = select i1 %33, i64 4, i64 255
-  %35 = and i64 %34, %13
-  %36 = select i1 %31, i64 %35, i64 1
-  %37 = icmp ne i64 %29, %36
-  %38 = icmp eq i64 %29, 10
-  %39 = or i1 %38, %37
-  br i1 %39, label %40, label %79
-40:
-  %41 = icmp eq i64 %29, %36
-  %42 = icmp eq i64 %29, 14
-  %43 = or i1 %42, %41
-  %44 = icmp eq i64 %36, 14
+  %24 = icmp ne i64 %14, 0
+  %25 = and i64 %12, 255
+  %26 = icmp eq i64 %25, 10
+  %27 = or i1 %24, %26
+  %28 = and i64 %12, 2
+  %29 = icmp eq i64 %28, 0
+  %30 = select i1 %29, i64 4, i64 255
+  %31 = and i64 %30, %12
+  %32 = select i1 %27, i64 1, i64 %31
+  %33 = and i64 %13, 1
+  %34 = icmp ne i64 %33, 0
+  %35 = and i64 %13, 255
+  %36 = icmp eq i64 %35, 10
+  %37 = or i1 %34, %36
+  %38 = and i64 %13, 2
+  %39 = icmp eq i64 %38, 0
+  %40 = select i1 %39, i64 4, i64 255
+  %41 = and i64 %40, %13
+  %42 = select i1 %37, i64 1, i64 %41
+  %43 = icmp ne i64 %32, %42
+  %44 = icmp eq i64 %32, 1
   %45 = or i1 %44, %43
-  br i1 %45, label %49, label %46
+  br i1 %45, label %46, label %84
 46:
-  %47 = load i64, ptr %8, align 8
-  %48 = or i64 %47, 1
-  store i64 %48, ptr %8, align 8
-  br label %49
-49:
-  %50 = trunc nuw i64 %29 to i8
-  switch i8 %50, label %54 [
-    i8 10, label %226
-    i8 1, label %226
-    i8 6, label %51
-    i8 2, label %52
-    i8 4, label %53
-    i8 0, label %55
-  ]
-51:
-  br label %226
+  %47 = icmp eq i64 %32, %42
+  %48 = icmp eq i64 %32, 14
+  %49 = or i1 %48, %47
+  %50 = icmp eq i64 %42, 14
+  %51 = or i1 %50, %49
+  br i1 %51, label %55, label %52
 52:
-  br label %226
-53:
-  br label %226
-54:
+  %53 = load i64, ptr %8, align 8
+  %54 = or i64 %53, 1
+  store i64 %54, ptr %8, align 8
   br label %55
 55:
-  %56 = phi i64 [ 0, %54 ], [ 5, %49 ]
-  br label %226
-57:
-  switch i8 %50, label %61 [
-    i8 10, label %238
-    i8 1, label %238
-    i8 6, label %58
-    i8 2, label %59
-    i8 4, label %60
-    i8 0, label %62
-  ]
+  br i1 %44, label %240, label %56
+56:
+  %57 = icmp samesign ult i64 %32, 7
+  br i1 %57, label %237, label %240
 58:
-  br label %238
+  br i1 %44, label %254, label %59
 59:
-  br label %238
-60:
-  br label %238
+  %60 = icmp samesign ult i64 %32, 7
+  br i1 %60, label %251, label %254
 61:
-  br label %62
+  br i1 %44, label %62, label %84
 62:
-  %63 = phi i64 [ 0, %61 ], [ 5, %57 ]
-  br label %238
-64:
-  switch i8 %50, label %79 [
-    i8 10, label %65
-    i8 1, label %65
-  ]
-65:
-  br i1 %24, label %69, label %66
+  br i1 %24, label %63, label %66
+63:
+  %64 = shl i64 %12, 32
+  %65 = ashr i64 %64, 33
+  br label %264
 66:
-  %67 = shl i64 %12, 32
-  %68 = ashr i64 %67, 33
-  br label %249
+  %67 = ashr i64 %12, 32
+  %68 = icmp eq i64 %67, 0
+  br i1 %68, label %69, label %264
 69:
   %70 = load i64, ptr %10, align 8
-  %71 = add i64 %70, 192
+  %71 = add i64 %70, 200
   %72 = inttoptr i64 %71 to ptr
   %73 = load i64, ptr %72, align 8
-  %74 = ashr i64 %12, 5
-  %75 = and i64 %74, -8
-  %76 = add i64 %73, %75
-  %77 = inttoptr i64 %76 to ptr
-  %78 = load i64, ptr %77, align 8
-  br label %249
-79:
-  br i1 %26, label %84, label %82
-80:
-  %81 = phi i64 [ %269, %267 ], [ %266, %264 ], [ %248, %246 ], [ %22, %17 ], [ %83, %82 ], [ %225, %224 ], [ 0, %4 ], [ 0, %292 ], [ 0, %213 ]
-  store i64 %81, ptr %0, align 8
-  ret void
-82:
-  %83 = sub nsw i64 %12, %13
-  br label %80
+  %74 = lshr i64 %12, 8
+  %75 = xor i64 %74, -1
+  %76 = shl nsw i64 %75, 3
+  %77 = add i64 %73, %76
+  %78 = inttoptr i64 %77 to ptr
+  %79 = load i64, ptr %78, align 8
+  %80 = add nsw i64 %79, 40
+  %81 = inttoptr i64 %80 to ptr
+  %82 = load i32, ptr %81, align 4
+  %83 = sext i32 %82 to i64
+  br label %264
 84:
-  %85 = icmp eq i64 %29, 4
-  %86 = load i64, ptr %10, align 8
-  %87 = shl nsw i64 %12, 1
-  br i1 %85, label %90, label %88
-88:
-  %89 = shl nsw i64 %13, 1
-  br label %198
-90:
-  %91 = add i64 %86, 4
-  %92 = add i64 %91, %87
-  %93 = inttoptr i64 %92 to ptr
-  %94 = load i32, ptr %93, align 4
-  %95 = shl nsw i64 %13, 1
-  %96 = add i64 %91, %95
-  %97 = inttoptr i64 %96 to ptr
-  %98 = load i32, ptr %97, align 4
-  %99 = icmp eq i32 %94, %98
-  br i1 %99, label %198, label %100
-100:
-  %101 = add nsw i64 %86, %87
-  %102 = add i64 %101, 4
-  %103 = inttoptr i64 %102 to ptr
-  %104 = load i32, ptr %103, align 4
-  %105 = zext i32 %104 to i64
-  %106 = shl nuw nsw i64 %105, 1
-  %107 = add nsw i64 %106, %86
-  %108 = add i64 %107, 4
-  %109 = inttoptr i64 %108 to ptr
-  %110 = load i32, ptr %109, align 4
-  %111 = add nsw i64 %86, %95
-  %112 = add i64 %111, 4
-  %113 = inttoptr i64 %112 to ptr
-  %114 = load i32, ptr %113, align 4
-  %115 = zext i32 %114 to i64
-  %116 = shl nuw nsw i64 %115, 1
-  %117 = add nsw i64 %116, %86
-  %118 = add i64 %117, 4
-  %119 = inttoptr i64 %118 to ptr
-  %120 = load i32, ptr %119, align 4
-  %121 = icmp eq i32 %120, 6
-  %122 = icmp eq i32 %110, 6
-  %123 = and i1 %122, %121
-  br i1 %123, label %198, label %124
-124:
-  %125 = inttoptr i64 %117 to ptr
-  %126 = load i32, ptr %125, align 4
-  %127 = icmp ult i32 %126, 2
-  br i1 %127, label %159, label %128
-128:
-  %129 = and i64 %12, 5
-  %130 = icmp eq i64 %129, 4
-  br i1 %130, label %131, label %145
-131:
-  %132 = inttoptr i64 %101 to ptr
-  %133 = load i32, ptr %132, align 4
-  %134 = and i32 %133, 1
-  %135 = icmp eq i32 %134, 0
-  br i1 %135, label %145, label %136
+  br i1 %29, label %89, label %87
+85:
+  %86 = phi i64 [ %292, %290 ], [ %289, %287 ], [ %263, %261 ], [ %22, %17 ], [ %88, %87 ], [ %236, %235 ], [ 0, %4 ], [ 0, %315 ], [ 0, %224 ]
+  store i64 %86, ptr %0, align 8
+  ret void
+87:
+  %88 = sub nsw i64 %12, %13
+  br label %85
+89:
+  %90 = icmp eq i64 %32, 4
+  %91 = load i64, ptr %10, align 8
+  %92 = shl nsw i64 %12, 1
+  br i1 %90, label %95, label %93
+93:
+  %94 = shl nsw i64 %13, 1
+  br label %209
+95:
+  %96 = add i64 %91, 4
+  %97 = add i64 %96, %92
+  %98 = inttoptr i64 %97 to ptr
+  %99 = load i32, ptr %98, align 4
+  %100 = shl nsw i64 %13, 1
+  %101 = add i64 %96, %100
+  %102 = inttoptr i64 %101 to ptr
+  %103 = load i32, ptr %102, align 4
+  %104 = icmp eq i32 %99, %103
+  br i1 %104, label %209, label %105
+105:
+  %106 = add nsw i64 %91, %92
+  %107 = add i64 %106, 4
+  %108 = inttoptr i64 %107 to ptr
+  %109 = load i32, ptr %108, align 4
+  %110 = zext i32 %109 to i64
+  %111 = shl nuw nsw i64 %110, 1
+  %112 = add nsw i64 %111, %91
+  %113 = add i64 %112, 4
+  %114 = inttoptr i64 %113 to ptr
+  %115 = load i32, ptr %114, align 4
+  %116 = add nsw i64 %91, %100
+  %117 = add i64 %116, 4
+  %118 = inttoptr i64 %117 to ptr
+  %119 = load i32, ptr %118, align 4
+  %120 = zext i32 %119 to i64
+  %121 = shl nuw nsw i64 %120, 1
+  %122 = add nsw i64 %121, %91
+  %123 = add i64 %122, 4
+  %124 = inttoptr i64 %123 to ptr
+  %125 = load i32, ptr %124, align 4
+  %126 = icmp eq i32 %125, 6
+  %127 = icmp eq i32 %115, 6
+  %128 = and i1 %127, %126
+  br i1 %128, label %209, label %129
+129:
+  %130 = inttoptr i64 %122 to ptr
+  %131 = load i32, ptr %130, align 4
+  %132 = icmp ult i32 %131, 2
+  br i1 %132, label %167, label %133
+133:
+  %134 = and i64 %12, 5
+  %135 = icmp eq i64 %134, 4
+  br i1 %135, label %136, label %150
 136:
-  %137 = xor i32 %133, %126
-  %138 = icmp ult i32 %137, 2
-  br i1 %138, label %139, label %159
-139:
-  %140 = add nsw i64 %117, 8
-  %141 = inttoptr i64 %140 to ptr
-  %142 = load i32, ptr %141, align 4
-  %143 = and i32 %142, 1
-  %144 = icmp eq i32 %143, 0
-  br i1 %144, label %194, label %159
-145:
-  %146 = add nsw i64 %107, 8
-  %147 = inttoptr i64 %146 to ptr
-  %148 = load i32, ptr %147, align 4
-  %149 = zext i32 %148 to i64
-  %150 = and i64 %149, 1
-  %151 = icmp eq i64 %150, 0
-  br i1 %151, label %152, label %159
-152:
-  %153 = and i64 %149, 2
-  %154 = icmp eq i64 %153, 0
-  %155 = select i1 %154, i64 4, i64 254
-  %156 = and i64 %155, %149
-  %157 = icmp ne i64 %156, 6
-  %158 = or i1 %157, %121
-  br i1 %158, label %159, label %194
-159:
-  %160 = inttoptr i64 %107 to ptr
-  %161 = load i32, ptr %160, align 4
-  %162 = icmp ult i32 %161, 2
-  br i1 %162, label %198, label %163
-163:
-  %164 = and i64 %13, 7
-  %165 = icmp eq i64 %164, 4
-  br i1 %165, label %166, label %180
-166:
-  %167 = inttoptr i64 %111 to ptr
-  %168 = load i32, ptr %167, align 4
-  %169 = and i32 %168, 1
-  %170 = icmp eq i32 %169, 0
-  br i1 %170, label %180, label %171
+  %137 = inttoptr i64 %106 to ptr
+  %138 = load i32, ptr %137, align 4
+  %139 = and i32 %138, 1
+  %140 = icmp eq i32 %139, 0
+  br i1 %140, label %150, label %141
+141:
+  %142 = xor i32 %138, %131
+  %143 = icmp ult i32 %142, 2
+  br i1 %143, label %144, label %167
+144:
+  %145 = add nsw i64 %122, 8
+  %146 = inttoptr i64 %145 to ptr
+  %147 = load i32, ptr %146, align 4
+  %148 = and i32 %147, 1
+  %149 = icmp eq i32 %148, 0
+  br i1 %149, label %205, label %167
+150:
+  %151 = add nsw i64 %112, 8
+  %152 = inttoptr i64 %151 to ptr
+  %153 = load i32, ptr %152, align 4
+  %154 = zext i32 %153 to i64
+  %155 = and i64 %154, 1
+  %156 = icmp ne i64 %155, 0
+  %157 = and i64 %154, 255
+  %158 = icmp eq i64 %157, 10
+  %159 = or i1 %156, %158
+  br i1 %159, label %167, label %160
+160:
+  %161 = and i64 %154, 2
+  %162 = icmp eq i64 %161, 0
+  %163 = select i1 %162, i64 4, i64 254
+  %164 = and i64 %163, %154
+  %165 = icmp ne i64 %164, 6
+  %166 = or i1 %165, %126
+  br i1 %166, label %167, label %205
+167:
+  %168 = inttoptr i64 %112 to ptr
+  %169 = load i32, ptr %168, align 4
+  %170 = icmp ult i32 %169, 2
+  br i1 %170, label %209, label %171
 171:
-  %172 = xor i32 %168, %161
-  %173 = icmp ult i32 %172, 2
-  br i1 %173, label %174, label %198
+  %172 = and i64 %13, 7
+  %173 = icmp eq i64 %172, 4
+  br i1 %173, label %174, label %188
 174:
-  %175 = add nsw i64 %107, 8
-  %176 = inttoptr i64 %175 to ptr
-  %177 = load i32, ptr %176, align 4
-  %178 = and i32 %177, 1
-  %179 = icmp eq i32 %178, 0
-  br i1 %179, label %194, label %198
-180:
-  %181 = add nsw i64 %117, 8
-  %182 = inttoptr i64 %181 to ptr
-  %183 = load i32, ptr %182, align 4
-  %184 = zext i32 %183 to i64
-  %185 = and i64 %184, 1
-  %186 = icmp eq i64 %185, 0
-  br i1 %186, label %187, label %198
-187:
-  %188 = and i64 %184, 2
-  %189 = icmp eq i64 %188, 0
-  %190 = select i1 %189, i64 4, i64 254
-  %191 = and i64 %190, %184
-  %192 = icmp ne i64 %191, 6
-  %193 = or i1 %192, %122
-  br i1 %193, label %198, label %194
-194:
-  %195 = load i64, ptr %8, align 8
-  %196 = or i64 %195, 1
-  store i64 %196, ptr %8, align 8
-  %197 = load i64, ptr %10, align 8
-  br label %198
+  %175 = inttoptr i64 %116 to ptr
+  %176 = load i32, ptr %175, align 4
+  %177 = and i32 %176, 1
+  %178 = icmp eq i32 %177, 0
+  br i1 %178, label %188, label %179
+179:
+  %180 = xor i32 %176, %169
+  %181 = icmp ult i32 %180, 2
+  br i1 %181, label %182, label %209
+182:
+  %183 = add nsw i64 %112, 8
+  %184 = inttoptr i64 %183 to ptr
+  %185 = load i32, ptr %184, align 4
+  %186 = and i32 %185, 1
+  %187 = icmp eq i32 %186, 0
+  br i1 %187, label %205, label %209
+188:
+  %189 = add nsw i64 %122, 8
+  %190 = inttoptr i64 %189 to ptr
+  %191 = load i32, ptr %190, align 4
+  %192 = zext i32 %191 to i64
+  %193 = and i64 %192, 1
+  %194 = icmp ne i64 %193, 0
+  %195 = and i64 %192, 255
+  %196 = icmp eq i64 %195, 10
+  %197 = or i1 %194, %196
+  br i1 %197, label %209, label %198
 198:
-  %199 = phi i64 [ %89, %88 ], [ %95, %180 ], [ %95, %187 ], [ %95, %159 ], [ %95, %171 ], [ %95, %100 ], [ %95, %194 ], [ %95, %174 ], [ %95, %90 ]
-  %200 = phi i64 [ %86, %88 ], [ %86, %180 ], [ %86, %187 ], [ %86, %159 ], [ %86, %171 ], [ %86, %100 ], [ %197, %194 ], [ %86, %174 ], [ %86, %90 ]
-  %201 = phi i1 [ false, %88 ], [ true, %180 ], [ true, %187 ], [ true, %159 ], [ true, %171 ], [ true, %100 ], [ true, %194 ], [ true, %174 ], [ false, %90 ]
-  %202 = add nsw i64 %200, %87
-  %203 = inttoptr i64 %202 to ptr
-  %204 = load i32, ptr %203, align 4
-  %205 = lshr i32 %204, 1
-  %206 = zext nneg i32 %205 to i64
-  %207 = add nsw i64 %200, %199
-  %208 = inttoptr i64 %207 to ptr
-  %209 = load i32, ptr %208, align 4
-  %210 = lshr i32 %209, 1
-  %211 = icmp eq i32 %205, %210
-  br i1 %211, label %212, label %267
-212:
-  br i1 %201, label %213, label %221
-213:
-  %214 = add i64 %202, 4
-  %215 = inttoptr i64 %214 to ptr
-  %216 = load i32, ptr %215, align 4
-  %217 = add i64 %207, 4
-  %218 = inttoptr i64 %217 to ptr
-  %219 = load i32, ptr %218, align 4
-  %220 = icmp eq i32 %216, %219
-  br i1 %220, label %80, label %301
-221:
-  %222 = add nsw i64 %202, 8
-  %223 = add nsw i64 %207, 8
-  br label %270
+  %199 = and i64 %192, 2
+  %200 = icmp eq i64 %199, 0
+  %201 = select i1 %200, i64 4, i64 254
+  %202 = and i64 %201, %192
+  %203 = icmp ne i64 %202, 6
+  %204 = or i1 %203, %127
+  br i1 %204, label %209, label %205
+205:
+  %206 = load i64, ptr %8, align 8
+  %207 = or i64 %206, 1
+  store i64 %207, ptr %8, align 8
+  %208 = load i64, ptr %10, align 8
+  br label %209
+209:
+  %210 = phi i64 [ %94, %93 ], [ %100, %188 ], [ %100, %198 ], [ %100, %167 ], [ %100, %179 ], [ %100, %105 ], [ %100, %205 ], [ %100, %182 ], [ %100, %95 ]
+  %211 = phi i64 [ %91, %93 ], [ %91, %188 ], [ %91, %198 ], [ %91, %167 ], [ %91, %179 ], [ %91, %105 ], [ %208, %205 ], [ %91, %182 ], [ %91, %95 ]
+  %212 = phi i1 [ false, %93 ], [ true, %188 ], [ true, %198 ], [ true, %167 ], [ true, %179 ], [ true, %105 ], [ true, %205 ], [ true, %182 ], [ false, %95 ]
+  %213 = add nsw i64 %211, %92
+  %214 = inttoptr i64 %213 to ptr
+  %215 = load i32, ptr %214, align 4
+  %216 = lshr i32 %215, 1
+  %217 = zext nneg i32 %216 to i64
+  %218 = add nsw i64 %211, %210
+  %219 = inttoptr i64 %218 to ptr
+  %220 = load i32, ptr %219, align 4
+  %221 = lshr i32 %220, 1
+  %222 = icmp eq i32 %216, %221
+  br i1 %222, label %223, label %290
+223:
+  br i1 %212, label %224, label %232
 224:
-  %225 = sub nsw i64 %12, %13
-  br label %80
-226:
-  %227 = phi i64 [ %56, %55 ], [ 3, %51 ], [ 1, %52 ], [ 4, %53 ], [ 2, %49 ], [ 2, %49 ]
-  %228 = trunc nuw i64 %36 to i8
-  switch i8 %228, label %232 [
-    i8 10, label %235
-    i8 1, label %235
-    i8 6, label %229
-    i8 2, label %230
-    i8 4, label %231
-    i8 0, label %233
-  ]
-229:
-  br label %235
-230:
-  br label %235
-231:
-  br label %235
+  %225 = add i64 %213, 4
+  %226 = inttoptr i64 %225 to ptr
+  %227 = load i32, ptr %226, align 4
+  %228 = add i64 %218, 4
+  %229 = inttoptr i64 %228 to ptr
+  %230 = load i32, ptr %229, align 4
+  %231 = icmp eq i32 %227, %230
+  br i1 %231, label %85, label %324
 232:
-  br label %233
-233:
-  %234 = phi i64 [ 0, %232 ], [ 5, %226 ]
-  br label %235
+  %233 = add nsw i64 %213, 8
+  %234 = add nsw i64 %218, 8
+  br label %293
 235:
-  %236 = phi i64 [ %234, %233 ], [ 3, %229 ], [ 1, %230 ], [ 4, %231 ], [ 2, %226 ], [ 2, %226 ]
-  %237 = icmp eq i64 %227, %236
-  br i1 %237, label %64, label %57
-238:
-  %239 = phi i64 [ %63, %62 ], [ 3, %58 ], [ 1, %59 ], [ 4, %60 ], [ 2, %57 ], [ 2, %57 ]
-  switch i8 %228, label %243 [
-    i8 10, label %246
-    i8 1, label %246
-    i8 6, label %240
-    i8 2, label %241
-    i8 4, label %242
-    i8 0, label %244
-  ]
+  %236 = sub nsw i64 %12, %13
+  br label %85
+237:
+  %238 = getelementptr inbounds nuw i64, ptr @0, i64 %32
+  %239 = load i64, ptr %238, align 8
+  br label %240
 240:
-  br label %246
-241:
-  br label %246
-242:
-  br label %246
+  %241 = phi i64 [ %239, %237 ], [ 2, %55 ], [ 0, %56 ]
+  %242 = icmp eq i64 %42, 1
+  br i1 %242, label %248, label %243
 243:
-  br label %244
-244:
-  %245 = phi i64 [ 0, %243 ], [ -5, %238 ]
-  br label %246
-246:
-  %247 = phi i64 [ %245, %244 ], [ -3, %240 ], [ -1, %241 ], [ -4, %242 ], [ -2, %238 ], [ -2, %238 ]
-  %248 = add nsw i64 %247, %239
-  br label %80
-249:
-  %250 = phi i64 [ %68, %66 ], [ %78, %69 ]
-  br i1 %31, label %254, label %251
+  %244 = icmp samesign ult i64 %42, 7
+  br i1 %244, label %245, label %248
+245:
+  %246 = getelementptr inbounds nuw i64, ptr @0, i64 %42
+  %247 = load i64, ptr %246, align 8
+  br label %248
+248:
+  %249 = phi i64 [ %247, %245 ], [ 2, %240 ], [ 0, %243 ]
+  %250 = icmp eq i64 %241, %249
+  br i1 %250, label %61, label %58
 251:
-  %252 = shl i64 %13, 32
-  %253 = ashr i64 %252, 33
-  br label %264
+  %252 = getelementptr inbounds nuw i64, ptr @0, i64 %32
+  %253 = load i64, ptr %252, align 8
+  br label %254
 254:
-  %255 = load i64, ptr %10, align 8
-  %256 = add i64 %255, 192
-  %257 = inttoptr i64 %256 to ptr
-  %258 = load i64, ptr %257, align 8
-  %259 = ashr i64 %13, 5
-  %260 = and i64 %259, -8
-  %261 = add i64 %258, %260
-  %262 = inttoptr i64 %261 to ptr
-  %263 = load i64, ptr %262, align 8
-  br label %264
+  %255 = phi i64 [ %253, %251 ], [ 2, %58 ], [ 0, %59 ]
+  br i1 %242, label %261, label %256
+256:
+  %257 = icmp samesign ult i64 %42, 7
+  br i1 %257, label %258, label %261
+258:
+  %259 = getelementptr inbounds nuw i64, ptr @1, i64 %42
+  %260 = load i64, ptr %259, align 8
+  br label %261
+261:
+  %262 = phi i64 [ %260, %258 ], [ -2, %254 ], [ 0, %256 ]
+  %263 = add nsw i64 %262, %255
+  br label %85
 264:
-  %265 = phi i64 [ %253, %251 ], [ %263, %254 ]
-  %266 = sub nsw i64 %250, %265
-  br label %80
-267:
-  %268 = zext nneg i32 %210 to i64
-  %269 = sub nsw i64 %206, %268
-  br label %80
-270:
-  %271 = phi i64 [ 0, %221 ], [ %287, %286 ]
-  %272 = shl nsw i64 %271, 2
-  %273 = add nsw i64 %272, %222
-  %274 = add nsw i64 %272, %223
-  %275 = inttoptr i64 %273 to ptr
-  %276 = load <8 x i32>, ptr %275, align 4
-  %277 = inttoptr i64 %274 to ptr
-  %278 = load <8 x i32>, ptr %277, align 4
-  %279 = icmp ne <8 x i32> %276, %278
-  %280 = bitcast <8 x i1> %279 to i8
-  %281 = icmp eq i8 %280, 0
-  br i1 %281, label %286, label %282
-282:
-  %283 = tail call i8 @llvm.cttz.i8(i8 %280, i1 true)
-  %284 = zext nneg i8 %283 to i64
-  %285 = or disjoint i64 %271, %284
-  br label %289
-286:
-  %287 = add nuw nsw i64 %271, 8
-  %288 = icmp samesign ult i64 %287, %206
-  br i1 %288, label %270, label %289
-289:
-  %290 = phi i64 [ %285, %282 ], [ %287, %286 ]
-  %291 = icmp slt i64 %290, %206
-  br i1 %291, label %292, label %224
-292:
-  %293 = shl i64 %290, 2
-  %294 = add i64 %293, %222
-  %295 = inttoptr i64 %294 to ptr
-  %296 = load i32, ptr %295, align 4
-  %297 = add i64 %293, %223
-  %298 = inttoptr i64 %297 to ptr
-  %299 = load i32, ptr %298, align 4
-  %300 = icmp eq i32 %296, %299
-  br i1 %300, label %80, label %301
-301:
-  %302 = phi i32 [ %296, %292 ], [ %216, %213 ]
-  %303 = phi i32 [ %299, %292 ], [ %219, %213 ]
-  %304 = zext i32 %303 to i64
-  %305 = zext i32 %302 to i64
+  %265 = phi i64 [ %65, %63 ], [ %83, %69 ], [ %67, %66 ]
+  br i1 %34, label %266, label %269
+266:
+  %267 = shl i64 %13, 32
+  %268 = ashr i64 %267, 33
+  br label %287
+269:
+  %270 = ashr i64 %13, 32
+  %271 = icmp eq i64 %270, 0
+  br i1 %271, label %272, label %287
+272:
+  %273 = load i64, ptr %10, align 8
+  %274 = add i64 %273, 200
+  %275 = inttoptr i64 %274 to ptr
+  %276 = load i64, ptr %275, align 8
+  %277 = lshr i64 %13, 8
+  %278 = xor i64 %277, -1
+  %279 = shl nsw i64 %278, 3
+  %280 = add i64 %276, %279
+  %281 = inttoptr i64 %280 to ptr
+  %282 = load i64, ptr %281, align 8
+  %283 = add nsw i64 %282, 40
+  %284 = inttoptr i64 %283 to ptr
+  %285 = load i32, ptr %284, align 4
+  %286 = sext i32 %285 to i64
+  br label %287
+287:
+  %288 = phi i64 [ %268, %266 ], [ %286, %272 ], [ %270, %269 ]
+  %289 = sub nsw i64 %265, %288
+  br label %85
+290:
+  %291 = zext nneg i32 %221 to i64
+  %292 = sub nsw i64 %217, %291
+  br label %85
+293:
+  %294 = phi i64 [ 0, %232 ], [ %310, %309 ]
+  %295 = shl nsw i64 %294, 2
+  %296 = add nsw i64 %295, %233
+  %297 = add nsw i64 %295, %234
+  %298 = inttoptr i64 %296 to ptr
+  %299 = load <8 x i32>, ptr %298, align 4
+  %300 = inttoptr i64 %297 to ptr
+  %301 = load <8 x i32>, ptr %300, align 4
+  %302 = icmp ne <8 x i32> %299, %301
+  %303 = bitcast <8 x i1> %302 to i8
+  %304 = icmp eq i8 %303, 0
+  br i1 %304, label %309, label %305
+305:
+  %306 = tail call i8 @llvm.cttz.i8(i8 %303, i1 true)
+  %307 = zext nneg i8 %306 to i64
+  %308 = or disjoint i64 %294, %307
+  br label %312
+309:
+  %310 = add nuw nsw i64 %294, 8
+  %311 = icmp samesign ult i64 %310, %217
+  br i1 %311, label %293, label %312
+312:
+  %313 = phi i64 [ %308, %305 ], [ %310, %309 ]
+  %314 = icmp slt i64 %313, %217
+  br i1 %314, label %315, label %235
+315:
+  %316 = shl i64 %313, 2
+  %317 = add i64 %316, %233
+  %318 = inttoptr i64 %317 to ptr
+  %319 = load i32, ptr %318, align 4
+  %320 = add i64 %316, %234
+  %321 = inttoptr i64 %320 to ptr
+  %322 = load i32, ptr %321, align 4
+  %323 = icmp eq i32 %319, %322
+  br i1 %323, label %85, label %324
+324:
+  %325 = phi i32 [ %319, %315 ], [ %227, %224 ]
+  %326 = phi i32 [ %322, %315 ], [ %230, %224 ]
+  %327 = zext i32 %326 to i64
+  %328 = zext i32 %325 to i64
   br label %11
 }
 define i64 @search(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = alloca i64, align 8
   store i64 0, ptr %4, align 8
-  call fastcc void @0(ptr %4, i64 %0, i64 %1, i64 %2)
+  call fastcc void @2(ptr %4, i64 %0, i64 %1, i64 %2)
   %5 = load i64, ptr %4, align 8
   ret i64 %5
 }
 define noundef i64 @check_pair(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = alloca i64, align 8
-  call fastcc void @2(ptr %4, i64 %0, i64 %1, i64 %2)
+  call fastcc void @4(ptr %4, i64 %0, i64 %1, i64 %2)
   ret i64 0
 }
 define noundef i64 @check_absent(i64 %0, i64 %1, i64 %2) nounwind {
@@ -570,95 +554,98 @@ define noundef i64 @check_absent(i64 %0, i64 %1, i64 %2) nounwind {
   %28 = icmp samesign ult i32 %22, %27
   br i1 %28, label %29, label %30
 29:
-  call fastcc void @2(ptr %5, i64 %0, i64 %14, i64 %2)
-  br label %79
+  call fastcc void @4(ptr %5, i64 %0, i64 %14, i64 %2)
+  br label %82
 30:
   %31 = add i64 %10, 4
   %32 = inttoptr i64 %31 to ptr
   %33 = load i32, ptr %32, align 4
   %34 = zext i32 %33 to i64
   %35 = and i64 %2, 1
-  %36 = icmp eq i64 %35, 0
-  %37 = and i64 %2, 2
-  %38 = icmp eq i64 %37, 0
-  %39 = select i1 %38, i64 4, i64 255
-  %40 = and i64 %39, %2
-  %41 = select i1 %36, i64 %40, i64 1
-  %42 = icmp eq i64 %41, %34
-  %43 = icmp eq i32 %33, 14
-  %44 = or i1 %43, %42
-  %45 = icmp eq i64 %41, 14
-  %46 = or i1 %45, %44
-  br i1 %46, label %52, label %47
-47:
-  %48 = add i64 %0, 40
-  %49 = inttoptr i64 %48 to ptr
-  %50 = load i64, ptr %49, align 8
-  %51 = or i64 %50, 1
-  store i64 %51, ptr %49, align 8
-  br label %79
-52:
-  %53 = and i64 %2, 3
-  %54 = icmp eq i64 %53, 0
-  br i1 %54, label %55, label %79
+  %36 = icmp ne i64 %35, 0
+  %37 = and i64 %2, 255
+  %38 = icmp eq i64 %37, 10
+  %39 = or i1 %36, %38
+  %40 = and i64 %2, 2
+  %41 = icmp eq i64 %40, 0
+  %42 = select i1 %41, i64 4, i64 255
+  %43 = and i64 %42, %2
+  %44 = select i1 %39, i64 1, i64 %43
+  %45 = icmp eq i64 %44, %34
+  %46 = icmp eq i32 %33, 14
+  %47 = or i1 %46, %45
+  %48 = icmp eq i64 %44, 14
+  %49 = or i1 %48, %47
+  br i1 %49, label %55, label %50
+50:
+  %51 = add i64 %0, 40
+  %52 = inttoptr i64 %51 to ptr
+  %53 = load i64, ptr %52, align 8
+  %54 = or i64 %53, 1
+  store i64 %54, ptr %52, align 8
+  br label %82
 55:
-  %56 = inttoptr i64 %10 to ptr
-  %57 = load i32, ptr %56, align 4
-  %58 = lshr i32 %57, 1
-  %59 = icmp eq i32 %58, 0
-  br i1 %59, label %78, label %60
-60:
-  %61 = zext nneg i32 %58 to i64
-  br label %62
-62:
-  %63 = phi i64 [ %76, %62 ], [ 0, %60 ]
-  %64 = phi i64 [ %75, %62 ], [ %61, %60 ]
-  %65 = add nsw i64 %64, %63
-  %66 = ashr i64 %65, 1
-  %67 = shl i64 %66, 2
-  %68 = add i64 %67, %11
-  %69 = inttoptr i64 %68 to ptr
-  %70 = load i32, ptr %69, align 4
-  %71 = zext i32 %70 to i64
+  %56 = and i64 %2, 3
+  %57 = icmp eq i64 %56, 0
+  br i1 %57, label %58, label %82
+58:
+  %59 = inttoptr i64 %10 to ptr
+  %60 = load i32, ptr %59, align 4
+  %61 = lshr i32 %60, 1
+  %62 = icmp eq i32 %61, 0
+  br i1 %62, label %81, label %63
+63:
+  %64 = zext nneg i32 %61 to i64
+  br label %65
+65:
+  %66 = phi i64 [ %79, %65 ], [ 0, %63 ]
+  %67 = phi i64 [ %78, %65 ], [ %64, %63 ]
+  %68 = add nsw i64 %67, %66
+  %69 = ashr i64 %68, 1
+  %70 = shl i64 %69, 2
+  %71 = add i64 %70, %11
+  %72 = inttoptr i64 %71 to ptr
+  %73 = load i32, ptr %72, align 4
+  %74 = zext i32 %73 to i64
   store i64 0, ptr %4, align 8
-  call fastcc void @2(ptr %4, i64 %0, i64 %71, i64 %2)
-  %72 = load i64, ptr %4, align 8
-  %73 = icmp slt i64 %72, 0
-  %74 = add nsw i64 %66, 1
-  %75 = select i1 %73, i64 %64, i64 %66
-  %76 = select i1 %73, i64 %74, i64 %63
-  %77 = icmp slt i64 %76, %75
-  br i1 %77, label %62, label %78
-78:
-  br label %79
-79:
-  %80 = add i64 %0, 40
-  %81 = inttoptr i64 %80 to ptr
-  %82 = load i64, ptr %81, align 8
-  %83 = icmp eq i64 %82, 0
-  br i1 %83, label %84, label %99
-84:
-  %85 = add nsw i64 %0, 35914240
-  %86 = shl i64 %2, 32
-  %87 = or i64 %86, %1
-  %88 = xor i64 %87, -7046029254386353131
-  %89 = zext i64 %88 to i128
-  %90 = mul nuw i128 %89, 15485907386658061781
-  %91 = lshr i128 %90, 64
-  %92 = xor i128 %91, %90
-  %93 = trunc i128 %92 to i64
-  %94 = and i64 %93, 32752
-  %95 = add nsw i64 %85, %94
-  %96 = inttoptr i64 %95 to ptr
-  store i64 %87, ptr %96, align 8
-  %97 = add i64 %95, 8
-  %98 = inttoptr i64 %97 to ptr
-  store i64 1108101562438, ptr %98, align 8
-  br label %99
-99:
+  call fastcc void @4(ptr %4, i64 %0, i64 %74, i64 %2)
+  %75 = load i64, ptr %4, align 8
+  %76 = icmp slt i64 %75, 0
+  %77 = add nsw i64 %69, 1
+  %78 = select i1 %76, i64 %67, i64 %69
+  %79 = select i1 %76, i64 %77, i64 %66
+  %80 = icmp slt i64 %79, %78
+  br i1 %80, label %65, label %81
+81:
+  br label %82
+82:
+  %83 = add i64 %0, 40
+  %84 = inttoptr i64 %83 to ptr
+  %85 = load i64, ptr %84, align 8
+  %86 = icmp eq i64 %85, 0
+  br i1 %86, label %87, label %102
+87:
+  %88 = add nsw i64 %0, 35914240
+  %89 = shl i64 %2, 32
+  %90 = or i64 %89, %1
+  %91 = xor i64 %90, -7046029254386353131
+  %92 = zext i64 %91 to i128
+  %93 = mul nuw i128 %92, 15485907386658061781
+  %94 = lshr i128 %93, 64
+  %95 = xor i128 %94, %93
+  %96 = trunc i128 %95 to i64
+  %97 = and i64 %96, 32752
+  %98 = add nsw i64 %88, %97
+  %99 = inttoptr i64 %98 to ptr
+  store i64 %90, ptr %99, align 8
+  %100 = add i64 %98, 8
+  %101 = inttoptr i64 %100 to ptr
+  store i64 1108101562438, ptr %101, align 8
+  br label %102
+102:
   ret i64 0
 }
-define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
+define internal fastcc void @5(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
   %6 = alloca i64, align 8
   %7 = add i64 %1, 32
@@ -768,7 +755,7 @@ define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %101 = add nsw i64 %100, 7
   %102 = and i64 %101, -8
   %103 = add nsw i64 %102, 8
-  %104 = add i64 %99, 392
+  %104 = add i64 %99, 416
   %105 = inttoptr i64 %104 to ptr
   %106 = load i64, ptr %105, align 8
   %107 = icmp eq i64 %106, 0
@@ -812,7 +799,7 @@ define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br i1 %142, label %143, label %240
 143:
   %144 = phi i64 [ %3, %140 ], [ %252, %240 ]
-  %145 = add i64 %1, 344
+  %145 = add i64 %1, 352
   %146 = inttoptr i64 %145 to ptr
   %147 = load i64, ptr %146, align 8
   %148 = icmp eq i64 %3, 0
@@ -821,13 +808,13 @@ define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %151 = xor i64 %150, %149
   %152 = add nsw i64 %151, %147
   %153 = add nsw i64 %152, %103
-  %154 = add i64 %1, 352
+  %154 = add i64 %1, 360
   %155 = inttoptr i64 %154 to ptr
   %156 = load i64, ptr %155, align 8
   %157 = icmp sgt i64 %153, %156
   br i1 %157, label %166, label %158
 158:
-  %159 = add i64 %1, 360
+  %159 = add i64 %1, 368
   %160 = inttoptr i64 %159 to ptr
   %161 = load i64, ptr %160, align 8
   %162 = add i64 %141, 128
@@ -912,7 +899,7 @@ define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %231 = add i64 %141, 128
   %232 = inttoptr i64 %231 to ptr
   %233 = load i64, ptr %232, align 8
-  %234 = add i64 %1, 360
+  %234 = add i64 %1, 368
   %235 = inttoptr i64 %234 to ptr
   store i64 %233, ptr %235, align 8
   %236 = add nsw i64 %230, %103
@@ -943,7 +930,7 @@ define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br i1 %256, label %259, label %257
 257:
   store i64 0, ptr %5, align 8
-  call fastcc void @8(ptr %5, i64 %99, i64 %255, i64 %2, i64 %14, i64 %3, i64 %69)
+  call fastcc void @10(ptr %5, i64 %99, i64 %255, i64 %2, i64 %14, i64 %3, i64 %69)
   %258 = load i64, ptr %5, align 8
   br label %259
 259:
@@ -976,7 +963,7 @@ define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br i1 %284, label %290, label %285
 285:
   store i64 0, ptr %6, align 8
-  call fastcc void @8(ptr %6, i64 %99, i64 %274, i64 %2, i64 %14, i64 %3, i64 %69)
+  call fastcc void @10(ptr %6, i64 %99, i64 %274, i64 %2, i64 %14, i64 %3, i64 %69)
   %286 = load i64, ptr %6, align 8
   store atomic i64 %275, ptr %268 release, align 8
   br label %287
@@ -1142,7 +1129,7 @@ define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %416 = icmp eq i64 %366, 0
   br i1 %416, label %93, label %358
 }
-define internal fastcc void @4(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
+define internal fastcc void @6(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
   %6 = alloca i64, align 8
   %7 = alloca i64, align 8
@@ -1262,7 +1249,7 @@ define internal fastcc void @4(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br i1 %106, label %64, label %294
 107:
   store i64 0, ptr %5, align 8
-  call fastcc void @4(ptr %5, i64 %1, i64 %291, i64 %3)
+  call fastcc void @6(ptr %5, i64 %1, i64 %291, i64 %3)
   %108 = load i64, ptr %5, align 8
   %109 = load i64, ptr %20, align 8
   br label %110
@@ -1303,7 +1290,7 @@ define internal fastcc void @4(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br i1 %137, label %118, label %279
 138:
   store i64 0, ptr %6, align 8
-  call fastcc void @5(ptr %6, i64 %1, i64 %21, i64 1)
+  call fastcc void @7(ptr %6, i64 %1, i64 %21, i64 1)
   %139 = load i64, ptr %6, align 8
   br label %279
 140:
@@ -1316,7 +1303,7 @@ define internal fastcc void @4(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br i1 %146, label %326, label %297
 147:
   store i64 0, ptr %7, align 8
-  call fastcc void @4(ptr %7, i64 %1, i64 %144, i64 %3)
+  call fastcc void @6(ptr %7, i64 %1, i64 %144, i64 %3)
   %148 = load i64, ptr %7, align 8
   br label %149
 149:
@@ -1339,13 +1326,13 @@ define internal fastcc void @4(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br label %369
 164:
   store i64 0, ptr %8, align 8
-  call fastcc void @4(ptr %8, i64 %1, i64 %378, i64 %3)
+  call fastcc void @6(ptr %8, i64 %1, i64 %378, i64 %3)
   %165 = load i64, ptr %8, align 8
   %166 = load i64, ptr %23, align 8
   br label %448
 167:
   store i64 0, ptr %9, align 8
-  call fastcc void @0(ptr %9, i64 %1, i64 %150, i64 %450)
+  call fastcc void @2(ptr %9, i64 %1, i64 %150, i64 %450)
   %168 = load i64, ptr %9, align 8
   %169 = tail call i64 @llvm.smax.i64(i64 %168, i64 0)
   br label %170
@@ -1434,7 +1421,7 @@ define internal fastcc void @4(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br i1 %242, label %200, label %457
 243:
   store i64 0, ptr %10, align 8
-  call fastcc void @4(ptr %10, i64 %1, i64 %175, i64 %3)
+  call fastcc void @6(ptr %10, i64 %1, i64 %175, i64 %3)
   %244 = load i64, ptr %10, align 8
   br label %245
 245:
@@ -1478,7 +1465,7 @@ define internal fastcc void @4(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br i1 %276, label %277, label %279
 277:
   store i64 0, ptr %11, align 8
-  call fastcc void @3(ptr %11, i64 %1, i64 %21, i64 %150)
+  call fastcc void @5(ptr %11, i64 %1, i64 %21, i64 %150)
   %278 = load i64, ptr %11, align 8
   br label %279
 279:
@@ -1710,7 +1697,7 @@ define internal fastcc void @4(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   store i64 %280, ptr %476, align 8
   br label %16
 }
-define internal fastcc void @5(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
+define internal fastcc void @7(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
   %6 = alloca i64, align 8
   %7 = alloca i64, align 8
@@ -1735,7 +1722,7 @@ define internal fastcc void @5(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %24 = load i32, ptr %23, align 4
   %25 = zext i32 %24 to i64
   store i64 0, ptr %7, align 8
-  call fastcc void @2(ptr %7, i64 %1, i64 %25, i64 %74)
+  call fastcc void @4(ptr %7, i64 %1, i64 %25, i64 %74)
   %26 = load i64, ptr %7, align 8
   %27 = icmp sgt i64 %26, 0
   br i1 %27, label %28, label %46
@@ -1758,7 +1745,7 @@ define internal fastcc void @5(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %42 = load i32, ptr %41, align 4
   %43 = zext i32 %42 to i64
   store i64 0, ptr %8, align 8
-  call fastcc void @2(ptr %8, i64 %1, i64 %43, i64 %74)
+  call fastcc void @4(ptr %8, i64 %1, i64 %43, i64 %74)
   %44 = load i64, ptr %8, align 8
   %45 = icmp sgt i64 %44, 0
   br i1 %45, label %28, label %46
@@ -1845,7 +1832,7 @@ define internal fastcc void @5(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %113 = load i32, ptr %112, align 4
   %114 = zext i32 %113 to i64
   store i64 0, ptr %6, align 8
-  call fastcc void @2(ptr %6, i64 %1, i64 %111, i64 %114)
+  call fastcc void @4(ptr %6, i64 %1, i64 %111, i64 %114)
   %115 = load i64, ptr %6, align 8
   %116 = icmp slt i64 %115, 1
   br i1 %116, label %117, label %122
@@ -1922,12 +1909,12 @@ define internal fastcc void @5(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %170 = add nsw i64 %169, %2
   store i64 %170, ptr %10, align 8
   store i64 0, ptr %5, align 8
-  call fastcc void @3(ptr %5, i64 %1, i64 %2, i64 0)
+  call fastcc void @5(ptr %5, i64 %1, i64 %2, i64 0)
   %171 = load i64, ptr %5, align 8
   store i64 %171, ptr %0, align 8
   ret void
 }
-define internal fastcc void @6(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
+define internal fastcc void @8(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %6 = alloca i64, align 8
   %7 = icmp slt i64 %4, 1
   br i1 %7, label %26, label %8
@@ -1962,7 +1949,7 @@ define internal fastcc void @6(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %30 = inttoptr i64 %29 to ptr
   store i64 %28, ptr %30, align 8
   store i64 0, ptr %6, align 8
-  call fastcc void @3(ptr %6, i64 %1, i64 %2, i64 0)
+  call fastcc void @5(ptr %6, i64 %1, i64 %2, i64 0)
   %31 = load i64, ptr %6, align 8
   store i64 %31, ptr %0, align 8
   ret void
@@ -1977,7 +1964,7 @@ define internal fastcc void @6(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %40 = icmp eq i64 %33, 0
   br i1 %40, label %16, label %10
 }
-define internal fastcc void @7(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nounwind {
+define internal fastcc void @9(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nounwind {
   %8 = alloca i64, align 8
   %9 = icmp slt i64 %2, %3
   %10 = icmp slt i64 %4, %5
@@ -2006,7 +1993,7 @@ define internal fastcc void @7(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %28 = load i32, ptr %27, align 4
   %29 = zext i32 %28 to i64
   store i64 0, ptr %8, align 8
-  call fastcc void @2(ptr %8, i64 %1, i64 %26, i64 %29)
+  call fastcc void @4(ptr %8, i64 %1, i64 %26, i64 %29)
   %30 = load i64, ptr %8, align 8
   %31 = icmp slt i64 %30, 1
   br i1 %31, label %32, label %37
@@ -2037,7 +2024,7 @@ define internal fastcc void @7(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   store i64 %50, ptr %0, align 8
   ret void
 }
-define internal fastcc void @8(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nounwind {
+define internal fastcc void @10(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nounwind {
   %8 = add nsw i64 %2, %1
   %9 = icmp eq i64 %5, 0
   br i1 %9, label %17, label %10
@@ -2048,7 +2035,7 @@ define internal fastcc void @8(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %14 = load i32, ptr %13, align 4
   %15 = and i32 %14, 1
   %16 = zext nneg i32 %15 to i64
-  br label %69
+  br label %72
 17:
   %18 = icmp slt i64 %4, 1
   br i1 %18, label %19, label %46
@@ -2061,9 +2048,9 @@ define internal fastcc void @8(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %23 = add i64 %8, 4
   %24 = inttoptr i64 %23 to ptr
   store i32 14, ptr %24, align 4
-  br label %82
+  br label %85
 25:
-  %26 = phi i64 [ 14, %19 ], [ %67, %46 ]
+  %26 = phi i64 [ 14, %19 ], [ %70, %46 ]
   %27 = inttoptr i64 %3 to ptr
   %28 = load i32, ptr %27, align 4
   %29 = icmp eq i32 %28, 3
@@ -2085,9 +2072,9 @@ define internal fastcc void @8(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %43 = icmp eq i64 %26, 1
   %44 = select i1 %42, i1 %43, i1 false
   %45 = zext i1 %44 to i64
-  br label %69
+  br label %72
 46:
-  %47 = phi i64 [ %67, %46 ], [ 14, %17 ]
+  %47 = phi i64 [ %70, %46 ], [ 14, %17 ]
   %48 = phi i64 [ %49, %46 ], [ 0, %17 ]
   %49 = add nuw nsw i64 %48, 1
   %50 = shl i64 %48, 2
@@ -2096,250 +2083,253 @@ define internal fastcc void @8(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %53 = load i32, ptr %52, align 4
   %54 = zext i32 %53 to i64
   %55 = and i64 %54, 1
-  %56 = icmp eq i64 %55, 0
-  %57 = and i64 %54, 2
-  %58 = icmp eq i64 %57, 0
-  %59 = select i1 %58, i64 4, i64 255
-  %60 = and i64 %59, %54
-  %61 = select i1 %56, i64 %60, i64 1
-  %62 = icmp eq i64 %61, %47
-  %63 = icmp eq i64 %61, 14
-  %64 = or i1 %62, %63
-  %65 = icmp eq i64 %47, 14
-  %66 = select i1 %65, i64 %61, i64 255
-  %67 = select i1 %64, i64 %47, i64 %66
-  %68 = icmp eq i64 %4, %49
-  br i1 %68, label %25, label %46
-69:
-  %70 = phi i64 [ %16, %10 ], [ %45, %41 ]
-  %71 = phi i64 [ %5, %10 ], [ %26, %41 ]
-  %72 = shl nsw i64 %4, 1
-  %73 = or i64 %70, %72
-  %74 = trunc i64 %73 to i32
-  %75 = inttoptr i64 %8 to ptr
-  store i32 %74, ptr %75, align 4
-  %76 = trunc i64 %71 to i32
-  %77 = add i64 %8, 4
-  %78 = inttoptr i64 %77 to ptr
-  store i32 %76, ptr %78, align 4
-  %79 = icmp slt i64 %4, 1
-  br i1 %79, label %82, label %80
-80:
-  %81 = add nsw i64 %8, 8
-  br label %241
-82:
-  %83 = add nsw i64 %8, 256
-  %84 = inttoptr i64 %83 to ptr
-  tail call void @llvm.prefetch.p0(ptr %84, i32 0, i32 3, i32 1)
-  %85 = ashr i64 %2, 1
-  %86 = lshr i64 %6, 24
-  %87 = add i64 %1, 120
-  %88 = inttoptr i64 %87 to ptr
-  %89 = load i64, ptr %88, align 8
-  %90 = shl nuw nsw i64 %86, 3
-  %91 = add i64 %89, %90
-  %92 = inttoptr i64 %91 to ptr
-  %93 = load i64, ptr %92, align 8
-  %94 = add i64 %1, 96
+  %56 = icmp ne i64 %55, 0
+  %57 = and i64 %54, 255
+  %58 = icmp eq i64 %57, 10
+  %59 = or i1 %56, %58
+  %60 = and i64 %54, 2
+  %61 = icmp eq i64 %60, 0
+  %62 = select i1 %61, i64 4, i64 255
+  %63 = and i64 %62, %54
+  %64 = select i1 %59, i64 1, i64 %63
+  %65 = icmp eq i64 %64, %47
+  %66 = icmp eq i64 %64, 14
+  %67 = or i1 %65, %66
+  %68 = icmp eq i64 %47, 14
+  %69 = select i1 %68, i64 %64, i64 255
+  %70 = select i1 %67, i64 %47, i64 %69
+  %71 = icmp eq i64 %4, %49
+  br i1 %71, label %25, label %46
+72:
+  %73 = phi i64 [ %16, %10 ], [ %45, %41 ]
+  %74 = phi i64 [ %5, %10 ], [ %26, %41 ]
+  %75 = shl nsw i64 %4, 1
+  %76 = or i64 %73, %75
+  %77 = trunc i64 %76 to i32
+  %78 = inttoptr i64 %8 to ptr
+  store i32 %77, ptr %78, align 4
+  %79 = trunc i64 %74 to i32
+  %80 = add i64 %8, 4
+  %81 = inttoptr i64 %80 to ptr
+  store i32 %79, ptr %81, align 4
+  %82 = icmp slt i64 %4, 1
+  br i1 %82, label %85, label %83
+83:
+  %84 = add nsw i64 %8, 8
+  br label %244
+85:
+  %86 = add nsw i64 %8, 256
+  %87 = inttoptr i64 %86 to ptr
+  tail call void @llvm.prefetch.p0(ptr %87, i32 0, i32 3, i32 1)
+  %88 = ashr i64 %2, 1
+  %89 = lshr i64 %6, 24
+  %90 = add i64 %1, 120
+  %91 = inttoptr i64 %90 to ptr
+  %92 = load i64, ptr %91, align 8
+  %93 = shl nuw nsw i64 %89, 3
+  %94 = add i64 %92, %93
   %95 = inttoptr i64 %94 to ptr
   %96 = load i64, ptr %95, align 8
-  %97 = shl nuw nsw i64 %86, 7
-  %98 = add nsw i64 %96, %97
-  %99 = inttoptr i64 %98 to ptr
-  %100 = load i64, ptr %99, align 8
-  %101 = add nsw i64 %100, 1
-  %102 = shl nsw i64 %101, 1
-  %103 = add nsw i64 %93, -8
-  %104 = shl nuw i64 1, %103
-  %105 = icmp sgt i64 %102, %104
-  br i1 %105, label %110, label %106
-106:
-  %107 = add i64 %1, 80
-  %108 = inttoptr i64 %107 to ptr
-  %109 = or disjoint i64 %90, 2048
-  br label %206
-110:
-  %111 = shl i64 16, %93
-  %112 = add i64 %1, 136
-  %113 = inttoptr i64 %112 to ptr
-  %114 = load i64, ptr %113, align 8
-  %115 = icmp sgt i64 %111, %114
-  br i1 %115, label %251, label %116
-116:
-  %117 = add i64 %1, 80
-  %118 = inttoptr i64 %117 to ptr
-  %119 = load i64, ptr %118, align 8
-  %120 = or disjoint i64 %90, 2048
-  %121 = shl i64 %120, %103
-  %122 = add nsw i64 %119, %121
-  %123 = icmp eq i64 %103, 63
-  %124 = select i1 %123, i64 0, i64 %104
-  %125 = icmp sgt i64 %124, 0
-  br i1 %125, label %126, label %147
-126:
-  %127 = add nsw i64 %93, -7
-  %128 = shl i64 %120, %127
-  %129 = shl nsw i64 -1, %127
-  %130 = xor i64 %129, -1
-  br label %170
-131:
-  %132 = load i64, ptr %118, align 8
-  %133 = add nsw i64 %132, %128
-  %134 = lshr i64 %176, 32
-  %135 = and i64 %134, %130
-  %136 = shl nuw nsw i64 %135, 3
-  %137 = add i64 %133, %136
-  %138 = inttoptr i64 %137 to ptr
-  %139 = load i64, ptr %138, align 8
-  %140 = icmp eq i64 %139, 0
-  br i1 %140, label %187, label %178
-141:
-  %142 = icmp eq i64 %172, %124
-  br i1 %142, label %143, label %170
-143:
-  %144 = load i64, ptr %88, align 8
-  %145 = add i64 %144, %90
-  %146 = inttoptr i64 %145 to ptr
-  br label %147
-147:
-  %148 = phi ptr [ %146, %143 ], [ %92, %116 ]
-  %149 = atomicrmw add ptr %148, i64 1 acq_rel, align 8
-  %150 = add nsw i64 %93, 1
-  br label %189
-151:
-  %152 = add i64 %1, 88
-  %153 = inttoptr i64 %152 to ptr
-  store atomic i64 %204, ptr %153 release, align 8
-  %154 = icmp sgt i64 %199, %93
-  %155 = icmp sgt i64 %93, 12
-  %156 = and i1 %155, %154
-  br i1 %156, label %157, label %206
-157:
-  %158 = load i64, ptr %118, align 8
-  %159 = shl i64 2048, %103
-  %160 = add nsw i64 %158, %159
-  %161 = add i64 %1, 152
-  %162 = inttoptr i64 %161 to ptr
-  %163 = load i64, ptr %162, align 8
-  %164 = shl i64 8, %93
-  %165 = add i64 %1, 160
-  %166 = inttoptr i64 %165 to ptr
-  %167 = load i64, ptr %166, align 8
-  %168 = inttoptr i64 %163 to ptr
-  %169 = tail call i64 %168(i64 %160, i64 %164, i64 %167)
-  br label %206
-170:
-  %171 = phi i64 [ 0, %126 ], [ %172, %141 ]
-  %172 = add nuw nsw i64 %171, 1
-  %173 = shl i64 %171, 3
-  %174 = add i64 %122, %173
-  %175 = inttoptr i64 %174 to ptr
-  %176 = load i64, ptr %175, align 8
-  %177 = icmp eq i64 %176, 0
-  br i1 %177, label %141, label %131
-178:
-  %179 = phi i64 [ %181, %178 ], [ %135, %131 ]
-  %180 = add nuw nsw i64 %179, 1
-  %181 = and i64 %180, %130
-  %182 = shl i64 %181, 3
-  %183 = add i64 %182, %133
-  %184 = inttoptr i64 %183 to ptr
-  %185 = load i64, ptr %184, align 8
-  %186 = icmp eq i64 %185, 0
-  br i1 %186, label %187, label %178
-187:
-  %188 = phi ptr [ %138, %131 ], [ %184, %178 ]
-  store atomic i64 %176, ptr %188 release, align 8
-  br label %141
-189:
-  %190 = phi i64 [ %150, %147 ], [ %204, %189 ]
-  %191 = phi i64 [ %150, %147 ], [ %199, %189 ]
-  %192 = phi i64 [ 0, %147 ], [ %193, %189 ]
-  %193 = add nuw nsw i64 %192, 1
-  %194 = shl i64 %192, 3
-  %195 = load i64, ptr %88, align 8
-  %196 = add i64 %195, %194
-  %197 = inttoptr i64 %196 to ptr
-  %198 = load atomic i64, ptr %197 acquire, align 8
-  %199 = tail call i64 @llvm.smin.i64(i64 %198, i64 %191)
-  %200 = load i64, ptr %88, align 8
-  %201 = add i64 %200, %194
-  %202 = inttoptr i64 %201 to ptr
-  %203 = load atomic i64, ptr %202 acquire, align 8
-  %204 = tail call i64 @llvm.smax.i64(i64 %203, i64 %190)
-  %205 = icmp eq i64 %193, 256
-  br i1 %205, label %151, label %189
-206:
-  %207 = phi i64 [ %109, %106 ], [ %120, %151 ], [ %120, %157 ]
-  %208 = phi ptr [ %108, %106 ], [ %118, %151 ], [ %118, %157 ]
-  %209 = phi i64 [ %93, %106 ], [ %150, %151 ], [ %150, %157 ]
-  %210 = load i64, ptr %95, align 8
-  %211 = add nsw i64 %210, %97
-  %212 = inttoptr i64 %211 to ptr
-  store i64 %101, ptr %212, align 8
-  %213 = load i64, ptr %208, align 8
-  %214 = add nsw i64 %209, -8
-  %215 = shl i64 %207, %214
-  %216 = add nsw i64 %213, %215
-  %217 = shl nuw i64 %6, 32
-  %218 = or i64 %217, %85
-  %219 = shl nsw i64 -1, %214
-  %220 = xor i64 %219, -1
-  %221 = lshr i64 %218, 32
-  %222 = and i64 %221, %220
-  %223 = shl nuw nsw i64 %222, 3
-  %224 = add i64 %216, %223
-  %225 = inttoptr i64 %224 to ptr
-  %226 = load i64, ptr %225, align 8
-  %227 = icmp eq i64 %226, 0
-  br i1 %227, label %237, label %228
-228:
-  %229 = phi i64 [ %231, %228 ], [ %222, %206 ]
-  %230 = add nuw nsw i64 %229, 1
-  %231 = and i64 %230, %220
-  %232 = shl i64 %231, 3
-  %233 = add i64 %232, %216
-  %234 = inttoptr i64 %233 to ptr
-  %235 = load i64, ptr %234, align 8
-  %236 = icmp eq i64 %235, 0
-  br i1 %236, label %237, label %228
-237:
-  %238 = phi ptr [ %225, %206 ], [ %234, %228 ]
-  store atomic i64 %218, ptr %238 release, align 8
-  br label %239
-239:
-  %240 = phi i64 [ %85, %237 ], [ 0, %251 ], [ 0, %255 ]
-  store i64 %240, ptr %0, align 8
+  %97 = add i64 %1, 96
+  %98 = inttoptr i64 %97 to ptr
+  %99 = load i64, ptr %98, align 8
+  %100 = shl nuw nsw i64 %89, 7
+  %101 = add nsw i64 %99, %100
+  %102 = inttoptr i64 %101 to ptr
+  %103 = load i64, ptr %102, align 8
+  %104 = add nsw i64 %103, 1
+  %105 = shl nsw i64 %104, 1
+  %106 = add nsw i64 %96, -8
+  %107 = shl nuw i64 1, %106
+  %108 = icmp sgt i64 %105, %107
+  br i1 %108, label %113, label %109
+109:
+  %110 = add i64 %1, 80
+  %111 = inttoptr i64 %110 to ptr
+  %112 = or disjoint i64 %93, 2048
+  br label %209
+113:
+  %114 = shl i64 16, %96
+  %115 = add i64 %1, 136
+  %116 = inttoptr i64 %115 to ptr
+  %117 = load i64, ptr %116, align 8
+  %118 = icmp sgt i64 %114, %117
+  br i1 %118, label %254, label %119
+119:
+  %120 = add i64 %1, 80
+  %121 = inttoptr i64 %120 to ptr
+  %122 = load i64, ptr %121, align 8
+  %123 = or disjoint i64 %93, 2048
+  %124 = shl i64 %123, %106
+  %125 = add nsw i64 %122, %124
+  %126 = icmp eq i64 %106, 63
+  %127 = select i1 %126, i64 0, i64 %107
+  %128 = icmp sgt i64 %127, 0
+  br i1 %128, label %129, label %150
+129:
+  %130 = add nsw i64 %96, -7
+  %131 = shl i64 %123, %130
+  %132 = shl nsw i64 -1, %130
+  %133 = xor i64 %132, -1
+  br label %173
+134:
+  %135 = load i64, ptr %121, align 8
+  %136 = add nsw i64 %135, %131
+  %137 = lshr i64 %179, 32
+  %138 = and i64 %137, %133
+  %139 = shl nuw nsw i64 %138, 3
+  %140 = add i64 %136, %139
+  %141 = inttoptr i64 %140 to ptr
+  %142 = load i64, ptr %141, align 8
+  %143 = icmp eq i64 %142, 0
+  br i1 %143, label %190, label %181
+144:
+  %145 = icmp eq i64 %175, %127
+  br i1 %145, label %146, label %173
+146:
+  %147 = load i64, ptr %91, align 8
+  %148 = add i64 %147, %93
+  %149 = inttoptr i64 %148 to ptr
+  br label %150
+150:
+  %151 = phi ptr [ %149, %146 ], [ %95, %119 ]
+  %152 = atomicrmw add ptr %151, i64 1 acq_rel, align 8
+  %153 = add nsw i64 %96, 1
+  br label %192
+154:
+  %155 = add i64 %1, 88
+  %156 = inttoptr i64 %155 to ptr
+  store atomic i64 %207, ptr %156 release, align 8
+  %157 = icmp sgt i64 %202, %96
+  %158 = icmp sgt i64 %96, 12
+  %159 = and i1 %158, %157
+  br i1 %159, label %160, label %209
+160:
+  %161 = load i64, ptr %121, align 8
+  %162 = shl i64 2048, %106
+  %163 = add nsw i64 %161, %162
+  %164 = add i64 %1, 152
+  %165 = inttoptr i64 %164 to ptr
+  %166 = load i64, ptr %165, align 8
+  %167 = shl i64 8, %96
+  %168 = add i64 %1, 160
+  %169 = inttoptr i64 %168 to ptr
+  %170 = load i64, ptr %169, align 8
+  %171 = inttoptr i64 %166 to ptr
+  %172 = tail call i64 %171(i64 %163, i64 %167, i64 %170)
+  br label %209
+173:
+  %174 = phi i64 [ 0, %129 ], [ %175, %144 ]
+  %175 = add nuw nsw i64 %174, 1
+  %176 = shl i64 %174, 3
+  %177 = add i64 %125, %176
+  %178 = inttoptr i64 %177 to ptr
+  %179 = load i64, ptr %178, align 8
+  %180 = icmp eq i64 %179, 0
+  br i1 %180, label %144, label %134
+181:
+  %182 = phi i64 [ %184, %181 ], [ %138, %134 ]
+  %183 = add nuw nsw i64 %182, 1
+  %184 = and i64 %183, %133
+  %185 = shl i64 %184, 3
+  %186 = add i64 %185, %136
+  %187 = inttoptr i64 %186 to ptr
+  %188 = load i64, ptr %187, align 8
+  %189 = icmp eq i64 %188, 0
+  br i1 %189, label %190, label %181
+190:
+  %191 = phi ptr [ %141, %134 ], [ %187, %181 ]
+  store atomic i64 %179, ptr %191 release, align 8
+  br label %144
+192:
+  %193 = phi i64 [ %153, %150 ], [ %207, %192 ]
+  %194 = phi i64 [ %153, %150 ], [ %202, %192 ]
+  %195 = phi i64 [ 0, %150 ], [ %196, %192 ]
+  %196 = add nuw nsw i64 %195, 1
+  %197 = shl i64 %195, 3
+  %198 = load i64, ptr %91, align 8
+  %199 = add i64 %198, %197
+  %200 = inttoptr i64 %199 to ptr
+  %201 = load atomic i64, ptr %200 acquire, align 8
+  %202 = tail call i64 @llvm.smin.i64(i64 %201, i64 %194)
+  %203 = load i64, ptr %91, align 8
+  %204 = add i64 %203, %197
+  %205 = inttoptr i64 %204 to ptr
+  %206 = load atomic i64, ptr %205 acquire, align 8
+  %207 = tail call i64 @llvm.smax.i64(i64 %206, i64 %193)
+  %208 = icmp eq i64 %196, 256
+  br i1 %208, label %154, label %192
+209:
+  %210 = phi i64 [ %112, %109 ], [ %123, %154 ], [ %123, %160 ]
+  %211 = phi ptr [ %111, %109 ], [ %121, %154 ], [ %121, %160 ]
+  %212 = phi i64 [ %96, %109 ], [ %153, %154 ], [ %153, %160 ]
+  %213 = load i64, ptr %98, align 8
+  %214 = add nsw i64 %213, %100
+  %215 = inttoptr i64 %214 to ptr
+  store i64 %104, ptr %215, align 8
+  %216 = load i64, ptr %211, align 8
+  %217 = add nsw i64 %212, -8
+  %218 = shl i64 %210, %217
+  %219 = add nsw i64 %216, %218
+  %220 = shl nuw i64 %6, 32
+  %221 = or i64 %220, %88
+  %222 = shl nsw i64 -1, %217
+  %223 = xor i64 %222, -1
+  %224 = lshr i64 %221, 32
+  %225 = and i64 %224, %223
+  %226 = shl nuw nsw i64 %225, 3
+  %227 = add i64 %219, %226
+  %228 = inttoptr i64 %227 to ptr
+  %229 = load i64, ptr %228, align 8
+  %230 = icmp eq i64 %229, 0
+  br i1 %230, label %240, label %231
+231:
+  %232 = phi i64 [ %234, %231 ], [ %225, %209 ]
+  %233 = add nuw nsw i64 %232, 1
+  %234 = and i64 %233, %223
+  %235 = shl i64 %234, 3
+  %236 = add i64 %235, %219
+  %237 = inttoptr i64 %236 to ptr
+  %238 = load i64, ptr %237, align 8
+  %239 = icmp eq i64 %238, 0
+  br i1 %239, label %240, label %231
+240:
+  %241 = phi ptr [ %228, %209 ], [ %237, %231 ]
+  store atomic i64 %221, ptr %241 release, align 8
+  br label %242
+242:
+  %243 = phi i64 [ %88, %240 ], [ 0, %254 ], [ 0, %258 ]
+  store i64 %243, ptr %0, align 8
   ret void
-241:
-  %242 = phi i64 [ 0, %80 ], [ %243, %241 ]
-  %243 = add nuw nsw i64 %242, 1
-  %244 = shl i64 %242, 2
-  %245 = add i64 %244, %3
-  %246 = inttoptr i64 %245 to ptr
-  %247 = load i32, ptr %246, align 4
-  %248 = add i64 %81, %244
+244:
+  %245 = phi i64 [ 0, %83 ], [ %246, %244 ]
+  %246 = add nuw nsw i64 %245, 1
+  %247 = shl i64 %245, 2
+  %248 = add i64 %247, %3
   %249 = inttoptr i64 %248 to ptr
-  store i32 %247, ptr %249, align 4
-  %250 = icmp eq i64 %243, %4
-  br i1 %250, label %82, label %241
-251:
-  %252 = icmp sgt i64 %4, -2
-  br i1 %252, label %253, label %239
-253:
-  %254 = add nsw i64 %4, 2
-  br label %255
-255:
-  %256 = phi i64 [ %258, %255 ], [ %254, %253 ]
-  %257 = phi i64 [ %259, %255 ], [ 0, %253 ]
-  %258 = add nsw i64 %256, -1
-  %259 = add nuw nsw i64 %257, 1
-  %260 = shl i64 %257, 2
-  %261 = add i64 %260, %8
-  %262 = inttoptr i64 %261 to ptr
-  store i32 0, ptr %262, align 4
-  %263 = icmp samesign ugt i64 %256, 1
-  br i1 %263, label %255, label %239
+  %250 = load i32, ptr %249, align 4
+  %251 = add i64 %84, %247
+  %252 = inttoptr i64 %251 to ptr
+  store i32 %250, ptr %252, align 4
+  %253 = icmp eq i64 %246, %4
+  br i1 %253, label %85, label %244
+254:
+  %255 = icmp sgt i64 %4, -2
+  br i1 %255, label %256, label %242
+256:
+  %257 = add nsw i64 %4, 2
+  br label %258
+258:
+  %259 = phi i64 [ %261, %258 ], [ %257, %256 ]
+  %260 = phi i64 [ %262, %258 ], [ 0, %256 ]
+  %261 = add nsw i64 %259, -1
+  %262 = add nuw nsw i64 %260, 1
+  %263 = shl i64 %260, 2
+  %264 = add i64 %263, %8
+  %265 = inttoptr i64 %264 to ptr
+  store i32 0, ptr %265, align 4
+  %266 = icmp samesign ugt i64 %259, 1
+  br i1 %266, label %258, label %242
 }
 declare void @llvm.prefetch.p0(ptr readonly, i32 immarg, i32 immarg, i32 immarg)
 define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
@@ -2364,19 +2354,19 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %23 = add i64 %0, 32
   %24 = inttoptr i64 %23 to ptr
   %25 = load i64, ptr %24, align 8
-  %26 = add i64 %25, 344
+  %26 = add i64 %25, 368
   %27 = inttoptr i64 %26 to ptr
   %28 = load i64, ptr %27, align 8
   %29 = add i64 %0, 48
   %30 = inttoptr i64 %29 to ptr
   %31 = load i64, ptr %30, align 8
-  %32 = add i64 %25, 368
+  %32 = add i64 %25, 392
   %33 = inttoptr i64 %32 to ptr
   %34 = load i64, ptr %33, align 8
   %35 = icmp slt i64 %34, 1
   br i1 %35, label %586, label %36
 36:
-  %37 = add i64 %25, 360
+  %37 = add i64 %25, 384
   %38 = inttoptr i64 %37 to ptr
   %39 = icmp eq i64 %3, 0
   %40 = add nsw i64 %0, 36471296
@@ -2424,7 +2414,7 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %75 = load i32, ptr %74, align 4
   %76 = zext i32 %75 to i64
   store i64 0, ptr %22, align 8
-  %77 = add i64 %1131, 352
+  %77 = add i64 %1131, 376
   %78 = inttoptr i64 %77 to ptr
   %79 = load i64, ptr %78, align 8
   %80 = icmp eq i64 %79, %76
@@ -2550,7 +2540,7 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   br i1 %183, label %188, label %189
 184:
   %185 = load i64, ptr %43, align 8
-  call fastcc void @2(ptr %18, i64 %0, i64 %298, i64 %218)
+  call fastcc void @4(ptr %18, i64 %0, i64 %298, i64 %218)
   %186 = load i64, ptr %18, align 8
   store i64 %185, ptr %43, align 8
   %187 = icmp sgt i64 %186, -1
@@ -2594,7 +2584,7 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   br label %300
 214:
   store i64 0, ptr %20, align 8
-  call fastcc void @3(ptr %20, i64 %0, i64 %164, i64 0)
+  call fastcc void @5(ptr %20, i64 %0, i64 %164, i64 0)
   %215 = load i64, ptr %20, align 8
   %216 = shl i64 %215, 32
   br label %300
@@ -2610,7 +2600,7 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %226 = load i32, ptr %225, align 4
   %227 = zext i32 %226 to i64
   store i64 0, ptr %19, align 8
-  %228 = add i64 %221, 352
+  %228 = add i64 %221, 376
   %229 = inttoptr i64 %228 to ptr
   %230 = load i64, ptr %229, align 8
   %231 = icmp eq i64 %230, %227
@@ -2690,7 +2680,7 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %294 = icmp eq i64 %293, 0
   br i1 %294, label %295, label %297
 295:
-  call fastcc void @4(ptr %19, i64 %0, i64 %147, i64 %227)
+  call fastcc void @6(ptr %19, i64 %0, i64 %147, i64 %227)
   %296 = load i64, ptr %19, align 8
   br label %297
 297:
@@ -2716,7 +2706,7 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   br i1 %311, label %316, label %317
 312:
   %313 = load i64, ptr %43, align 8
-  call fastcc void @2(ptr %17, i64 %0, i64 %307, i64 %138)
+  call fastcc void @4(ptr %17, i64 %0, i64 %307, i64 %138)
   %314 = load i64, ptr %17, align 8
   store i64 %313, ptr %43, align 8
   %315 = icmp sgt i64 %314, -1
@@ -2752,7 +2742,7 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   br i1 %338, label %339, label %137
 339:
   store i64 0, ptr %21, align 8
-  call fastcc void @5(ptr %21, i64 %0, i64 %127, i64 1)
+  call fastcc void @7(ptr %21, i64 %0, i64 %127, i64 1)
   %340 = load i64, ptr %21, align 8
   %341 = load i64, ptr %24, align 8
   %342 = shl nsw i64 %340, 1
@@ -2811,7 +2801,7 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   br i1 %381, label %386, label %387
 382:
   %383 = load i64, ptr %43, align 8
-  call fastcc void @2(ptr %14, i64 %0, i64 %495, i64 %415)
+  call fastcc void @4(ptr %14, i64 %0, i64 %495, i64 %415)
   %384 = load i64, ptr %14, align 8
   store i64 %383, ptr %43, align 8
   %385 = icmp sgt i64 %384, -1
@@ -2855,7 +2845,7 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   br label %497
 412:
   store i64 0, ptr %16, align 8
-  call fastcc void @3(ptr %16, i64 %0, i64 %366, i64 0)
+  call fastcc void @5(ptr %16, i64 %0, i64 %366, i64 0)
   %413 = load i64, ptr %16, align 8
   br label %497
 414:
@@ -2870,7 +2860,7 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %423 = load i32, ptr %422, align 4
   %424 = zext i32 %423 to i64
   store i64 0, ptr %15, align 8
-  %425 = add i64 %418, 352
+  %425 = add i64 %418, 376
   %426 = inttoptr i64 %425 to ptr
   %427 = load i64, ptr %426, align 8
   %428 = icmp eq i64 %427, %424
@@ -2950,7 +2940,7 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %491 = icmp eq i64 %490, 0
   br i1 %491, label %492, label %494
 492:
-  call fastcc void @4(ptr %15, i64 %0, i64 %50, i64 %424)
+  call fastcc void @6(ptr %15, i64 %0, i64 %50, i64 %424)
   %493 = load i64, ptr %15, align 8
   br label %494
 494:
@@ -3048,7 +3038,7 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %574 = icmp eq i64 %573, 0
   br i1 %574, label %575, label %577
 575:
-  call fastcc void @4(ptr %22, i64 %0, i64 %50, i64 %76)
+  call fastcc void @6(ptr %22, i64 %0, i64 %50, i64 %76)
   %576 = load i64, ptr %22, align 8
   br label %577
 577:
@@ -3088,7 +3078,7 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %604 = load i32, ptr %603, align 4
   %605 = zext i32 %604 to i64
   store i64 0, ptr %13, align 8
-  %606 = add i64 %1159, 352
+  %606 = add i64 %1159, 376
   %607 = inttoptr i64 %606 to ptr
   %608 = load i64, ptr %607, align 8
   %609 = icmp eq i64 %608, %605
@@ -3215,7 +3205,7 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   br i1 %714, label %719, label %720
 715:
   %716 = load i64, ptr %600, align 8
-  call fastcc void @2(ptr %9, i64 %0, i64 %829, i64 %749)
+  call fastcc void @4(ptr %9, i64 %0, i64 %829, i64 %749)
   %717 = load i64, ptr %9, align 8
   store i64 %716, ptr %600, align 8
   %718 = icmp sgt i64 %717, -1
@@ -3259,7 +3249,7 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   br label %831
 745:
   store i64 0, ptr %11, align 8
-  call fastcc void @3(ptr %11, i64 %0, i64 %695, i64 0)
+  call fastcc void @5(ptr %11, i64 %0, i64 %695, i64 0)
   %746 = load i64, ptr %11, align 8
   %747 = shl i64 %746, 32
   br label %831
@@ -3275,7 +3265,7 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %757 = load i32, ptr %756, align 4
   %758 = zext i32 %757 to i64
   store i64 0, ptr %10, align 8
-  %759 = add i64 %752, 352
+  %759 = add i64 %752, 376
   %760 = inttoptr i64 %759 to ptr
   %761 = load i64, ptr %760, align 8
   %762 = icmp eq i64 %761, %758
@@ -3355,7 +3345,7 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %825 = icmp eq i64 %824, 0
   br i1 %825, label %826, label %828
 826:
-  call fastcc void @4(ptr %10, i64 %0, i64 %678, i64 %758)
+  call fastcc void @6(ptr %10, i64 %0, i64 %678, i64 %758)
   %827 = load i64, ptr %10, align 8
   br label %828
 828:
@@ -3381,7 +3371,7 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   br i1 %842, label %847, label %848
 843:
   %844 = load i64, ptr %600, align 8
-  call fastcc void @2(ptr %8, i64 %0, i64 %838, i64 %669)
+  call fastcc void @4(ptr %8, i64 %0, i64 %838, i64 %669)
   %845 = load i64, ptr %8, align 8
   store i64 %844, ptr %600, align 8
   %846 = icmp sgt i64 %845, -1
@@ -3417,7 +3407,7 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   br i1 %869, label %870, label %668
 870:
   store i64 0, ptr %12, align 8
-  call fastcc void @5(ptr %12, i64 %0, i64 %658, i64 1)
+  call fastcc void @7(ptr %12, i64 %0, i64 %658, i64 1)
   %871 = load i64, ptr %12, align 8
   %872 = load i64, ptr %24, align 8
   %873 = shl nsw i64 %871, 1
@@ -3475,7 +3465,7 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   br i1 %912, label %917, label %918
 913:
   %914 = load i64, ptr %600, align 8
-  call fastcc void @2(ptr %5, i64 %0, i64 %1026, i64 %946)
+  call fastcc void @4(ptr %5, i64 %0, i64 %1026, i64 %946)
   %915 = load i64, ptr %5, align 8
   store i64 %914, ptr %600, align 8
   %916 = icmp sgt i64 %915, -1
@@ -3519,7 +3509,7 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   br label %1028
 943:
   store i64 0, ptr %7, align 8
-  call fastcc void @3(ptr %7, i64 %0, i64 %897, i64 0)
+  call fastcc void @5(ptr %7, i64 %0, i64 %897, i64 0)
   %944 = load i64, ptr %7, align 8
   br label %1028
 945:
@@ -3534,7 +3524,7 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %954 = load i32, ptr %953, align 4
   %955 = zext i32 %954 to i64
   store i64 0, ptr %6, align 8
-  %956 = add i64 %949, 352
+  %956 = add i64 %949, 376
   %957 = inttoptr i64 %956 to ptr
   %958 = load i64, ptr %957, align 8
   %959 = icmp eq i64 %958, %955
@@ -3614,7 +3604,7 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %1022 = icmp eq i64 %1021, 0
   br i1 %1022, label %1023, label %1025
 1023:
-  call fastcc void @4(ptr %6, i64 %0, i64 %1158, i64 %955)
+  call fastcc void @6(ptr %6, i64 %0, i64 %1158, i64 %955)
   %1024 = load i64, ptr %6, align 8
   br label %1025
 1025:
@@ -3714,7 +3704,7 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %1107 = icmp eq i64 %1106, 0
   br i1 %1107, label %1108, label %1110
 1108:
-  call fastcc void @4(ptr %13, i64 %0, i64 %1158, i64 %605)
+  call fastcc void @6(ptr %13, i64 %0, i64 %1158, i64 %605)
   %1109 = load i64, ptr %13, align 8
   br label %1110
 1110:
@@ -4177,7 +4167,7 @@ define i64 @close_blocks(i64 %0) nounwind {
 define i64 @make_set(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = alloca i64, align 8
   store i64 0, ptr %4, align 8
-  call fastcc void @5(ptr %4, i64 %0, i64 %1, i64 %2)
+  call fastcc void @7(ptr %4, i64 %0, i64 %1, i64 %2)
   %5 = load i64, ptr %4, align 8
   ret i64 %5
 }
@@ -4208,15 +4198,16 @@ define i64 @make_subset(i64 %0, i64 %1, i64 %2) nounwind {
   br label %26
 24:
   store i64 0, ptr %4, align 8
-  call fastcc void @3(ptr %4, i64 %0, i64 %1, i64 0)
+  call fastcc void @5(ptr %4, i64 %0, i64 %1, i64 0)
   %25 = load i64, ptr %4, align 8
   br label %26
 26:
   %27 = phi i64 [ %25, %24 ], [ %2, %23 ]
   ret i64 %27
 }
-define internal fastcc void @9(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
+define internal fastcc void @11(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
+  store i64 0, ptr %5, align 8
   %6 = shl i64 %3, 32
   %7 = or i64 %6, %2
   %8 = add nsw i64 %1, 35914240
@@ -4242,76 +4233,346 @@ define internal fastcc void @9(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %28 = or i1 %27, %25
   br i1 %28, label %31, label %29
 29:
-  %30 = phi i64 [ %26, %4 ], [ 0, %41 ], [ %54, %53 ], [ %54, %71 ]
+  %30 = phi i64 [ %26, %4 ], [ 0, %71 ], [ 0, %43 ], [ %205, %203 ], [ %205, %295 ]
   store i64 %30, ptr %0, align 8
   ret void
 31:
   %32 = and i64 %2, 1
-  %33 = and i64 %32, %3
-  %34 = icmp eq i64 %33, 0
-  br i1 %34, label %41, label %35
-35:
-  %36 = ashr i64 %6, 33
-  %37 = shl i64 %2, 32
-  %38 = ashr i64 %37, 33
-  %39 = sub nsw i64 %36, %38
-  %40 = icmp sgt i64 %39, 16777216
-  br i1 %40, label %41, label %46
-41:
-  %42 = add i64 %1, 40
-  %43 = inttoptr i64 %42 to ptr
-  %44 = load i64, ptr %43, align 8
-  %45 = or i64 %44, 1
-  store i64 %45, ptr %43, align 8
+  %33 = icmp ne i64 %32, 0
+  %34 = and i64 %2, 255
+  %35 = icmp eq i64 %34, 10
+  %36 = or i1 %33, %35
+  br i1 %36, label %37, label %43
+37:
+  %38 = and i64 %3, 1
+  %39 = icmp ne i64 %38, 0
+  %40 = and i64 %3, 255
+  %41 = icmp eq i64 %40, 10
+  %42 = or i1 %39, %41
+  br i1 %42, label %48, label %43
+43:
+  %44 = add i64 %1, 40
+  %45 = inttoptr i64 %44 to ptr
+  %46 = load i64, ptr %45, align 8
+  %47 = or i64 %46, 1
+  store i64 %47, ptr %45, align 8
   br label %29
-46:
-  %47 = add i64 %1, 48
-  %48 = inttoptr i64 %47 to ptr
-  %49 = load i64, ptr %48, align 8
-  %50 = icmp sgt i64 %39, -1
-  br i1 %50, label %51, label %53
+48:
+  br i1 %39, label %49, label %51
+49:
+  %50 = ashr i64 %6, 33
+  br label %208
 51:
-  %52 = add nuw nsw i64 %39, 1
-  br label %59
-53:
-  store i64 0, ptr %5, align 8
-  call fastcc void @3(ptr %5, i64 %1, i64 %49, i64 0)
-  %54 = load i64, ptr %5, align 8
-  %55 = add i64 %1, 40
+  %52 = ashr i64 %3, 32
+  %53 = icmp eq i64 %52, 0
+  br i1 %53, label %54, label %208
+54:
+  %55 = add i64 %1, 32
   %56 = inttoptr i64 %55 to ptr
   %57 = load i64, ptr %56, align 8
-  %58 = icmp eq i64 %57, 0
-  br i1 %58, label %71, label %29
-59:
-  %60 = phi i64 [ %69, %59 ], [ %49, %51 ]
-  %61 = phi i64 [ %63, %59 ], [ %52, %51 ]
-  %62 = phi i64 [ %64, %59 ], [ %38, %51 ]
-  %63 = add nsw i64 %61, -1
-  %64 = add nsw i64 %62, 1
-  %65 = trunc i64 %62 to i32
-  %66 = shl i32 %65, 1
-  %67 = or disjoint i32 %66, 1
-  %68 = inttoptr i64 %60 to ptr
-  store i32 %67, ptr %68, align 4
-  %69 = add nsw i64 %60, 4
-  store i64 %69, ptr %48, align 8
-  %70 = icmp samesign ugt i64 %61, 1
-  br i1 %70, label %59, label %53
+  %58 = add i64 %57, 200
+  %59 = inttoptr i64 %58 to ptr
+  %60 = load i64, ptr %59, align 8
+  %61 = lshr i64 %3, 8
+  %62 = xor i64 %61, -1
+  %63 = shl nsw i64 %62, 3
+  %64 = add i64 %60, %63
+  %65 = inttoptr i64 %64 to ptr
+  %66 = load i64, ptr %65, align 8
+  %67 = add nsw i64 %66, 40
+  %68 = inttoptr i64 %67 to ptr
+  %69 = load i32, ptr %68, align 4
+  %70 = sext i32 %69 to i64
+  br label %208
 71:
+  %72 = add i64 %1, 40
+  %73 = inttoptr i64 %72 to ptr
+  %74 = load i64, ptr %73, align 8
+  %75 = or i64 %74, 1
+  store i64 %75, ptr %73, align 8
+  br label %29
+76:
+  %77 = add i64 %1, 32
+  %78 = inttoptr i64 %77 to ptr
+  %79 = load i64, ptr %78, align 8
+  %80 = add i64 %79, 200
+  %81 = inttoptr i64 %80 to ptr
+  %82 = load i64, ptr %81, align 8
+  %83 = lshr i64 %2, 8
+  %84 = xor i64 %83, -1
+  %85 = shl nsw i64 %84, 3
+  %86 = add i64 %82, %85
+  %87 = inttoptr i64 %86 to ptr
+  %88 = load i64, ptr %87, align 8
+  %89 = add nsw i64 %88, 40
+  %90 = inttoptr i64 %89 to ptr
+  %91 = load i32, ptr %90, align 4
+  %92 = sext i32 %91 to i64
+  br label %240
+93:
+  %94 = shl nsw i64 %283, 1
+  %95 = or disjoint i64 %94, 1
+  br label %288
+96:
+  %97 = trunc i64 %283 to i32
+  %98 = inttoptr i64 %281 to ptr
+  store i32 %97, ptr %98, align 4
+  store i64 %281, ptr %243, align 8
+  %99 = load i64, ptr %277, align 8
+  %100 = icmp eq i64 %99, 0
+  br i1 %100, label %101, label %288
+101:
+  %102 = load i64, ptr %279, align 8
+  %103 = add i64 %102, 200
+  %104 = inttoptr i64 %103 to ptr
+  %105 = load i64, ptr %104, align 8
+  %106 = load i32, ptr %98, align 4
+  %107 = zext i32 %106 to i64
+  %108 = xor i64 %107, -7046029258681320427
+  %109 = zext i64 %108 to i128
+  %110 = mul nuw i128 %109, 15485907386658061715
+  %111 = lshr i128 %110, 64
+  %112 = and i128 %110, 18446744073709551615
+  %113 = xor i128 %111, %112
+  %114 = mul nuw i128 %113, 15485907386658061715
+  %115 = lshr i128 %114, 64
+  %116 = xor i128 %115, %114
+  %117 = trunc i128 %116 to i64
+  %118 = and i64 %117, 4294967295
+  %119 = lshr i64 %117, 13
+  %120 = and i64 %119, 524280
+  %121 = add i64 %105, 64
+  %122 = add i64 %121, %120
+  %123 = add i64 %105, 32
+  %124 = inttoptr i64 %123 to ptr
+  %125 = add i64 %105, 8
+  %126 = inttoptr i64 %125 to ptr
+  %127 = inttoptr i64 %105 to ptr
+  %128 = add i64 %105, 16
+  %129 = inttoptr i64 %128 to ptr
+  %130 = add i64 %105, 24
+  %131 = inttoptr i64 %130 to ptr
+  br label %132
+132:
+  %133 = phi i64 [ %118, %101 ], [ %192, %188 ]
+  %134 = phi i64 [ %122, %101 ], [ %191, %188 ]
+  %135 = inttoptr i64 %134 to ptr
+  %136 = load atomic i64, ptr %135 acquire, align 8
+  %137 = icmp eq i64 %136, 0
+  br i1 %137, label %138, label %171
+138:
+  %139 = cmpxchg ptr %124, i64 0, i64 1 acq_rel acquire, align 8
+  %140 = extractvalue { i64, i1 } %139, 1
+  br i1 %140, label %144, label %141
+141:
+  %142 = cmpxchg ptr %124, i64 0, i64 1 acq_rel acquire, align 8
+  %143 = extractvalue { i64, i1 } %142, 1
+  br i1 %143, label %144, label %141
+144:
+  %145 = load i64, ptr %126, align 8
+  %146 = load i64, ptr %127, align 8
+  %147 = add nsw i64 %145, 48
+  %148 = load i64, ptr %129, align 8
+  %149 = icmp sgt i64 %147, %148
+  br i1 %149, label %170, label %150
+150:
+  %151 = load i64, ptr %131, align 8
+  %152 = icmp slt i64 %146, %151
+  br i1 %152, label %153, label %170
+153:
+  %154 = load i64, ptr %135, align 8
+  %155 = icmp eq i64 %154, 0
+  br i1 %155, label %156, label %170
+156:
+  %157 = trunc i64 %146 to i32
+  %158 = add i64 %145, 32
+  %159 = inttoptr i64 %158 to ptr
+  store i32 %157, ptr %159, align 4
+  %160 = add i64 %145, 36
+  %161 = inttoptr i64 %160 to ptr
+  store i32 1, ptr %161, align 4
+  %162 = add i64 %145, 40
+  %163 = load i32, ptr %98, align 4
+  %164 = inttoptr i64 %162 to ptr
+  store i32 %163, ptr %164, align 4
+  %165 = xor i64 %146, -1
+  %166 = shl i64 %165, 3
+  %167 = add i64 %166, %105
+  %168 = inttoptr i64 %167 to ptr
+  store i64 %145, ptr %168, align 8
+  store i64 %147, ptr %126, align 8
+  %169 = add nsw i64 %146, 1
+  store atomic i64 %169, ptr %127 release, align 8
+  store atomic i64 %145, ptr %135 release, align 8
+  br label %170
+170:
+  store atomic i64 0, ptr %124 release, align 8
+  br label %171
+171:
+  %172 = load atomic i64, ptr %135 acquire, align 8
+  %173 = icmp eq i64 %172, 0
+  br i1 %173, label %200, label %174
+174:
+  %175 = add i64 %172, 36
+  %176 = inttoptr i64 %175 to ptr
+  %177 = load i32, ptr %176, align 4
+  %178 = icmp eq i32 %177, 1
+  br i1 %178, label %179, label %188
+179:
+  %180 = add nsw i64 %172, 40
+  %181 = inttoptr i64 %180 to ptr
+  %182 = load <8 x i32>, ptr %181, align 4
+  %183 = load <8 x i32>, ptr %98, align 4
+  %184 = icmp ne <8 x i32> %182, %183
+  %185 = bitcast <8 x i1> %184 to i8
+  %186 = and i8 %185, 1
+  %187 = icmp eq i8 %186, 0
+  br i1 %187, label %193, label %188
+188:
+  %189 = shl nuw nsw i64 %133, 3
+  %190 = and i64 %189, 24
+  %191 = add nsw i64 %172, %190
+  %192 = lshr i64 %133, 2
+  br label %132
+193:
+  %194 = add i64 %172, 32
+  %195 = inttoptr i64 %194 to ptr
+  %196 = load i32, ptr %195, align 4
+  %197 = zext i32 %196 to i64
+  %198 = shl nuw nsw i64 %197, 8
+  %199 = or disjoint i64 %198, 10
+  br label %288
+200:
+  %201 = load i64, ptr %277, align 8
+  %202 = or i64 %201, 1
+  store i64 %202, ptr %277, align 8
+  br label %288
+203:
+  %204 = phi ptr [ %273, %271 ], [ %277, %288 ]
+  store i64 0, ptr %5, align 8
+  call fastcc void @5(ptr %5, i64 %1, i64 %244, i64 0)
+  %205 = load i64, ptr %5, align 8
+  %206 = load i64, ptr %204, align 8
+  %207 = icmp eq i64 %206, 0
+  br i1 %207, label %295, label %29
+208:
+  %209 = phi i64 [ %50, %49 ], [ %70, %54 ], [ %52, %51 ]
+  br i1 %33, label %235, label %210
+210:
+  %211 = ashr i64 %2, 32
+  %212 = icmp eq i64 %211, 0
+  br i1 %212, label %213, label %232
+213:
+  %214 = add i64 %1, 32
+  %215 = inttoptr i64 %214 to ptr
+  %216 = load i64, ptr %215, align 8
+  %217 = add i64 %216, 200
+  %218 = inttoptr i64 %217 to ptr
+  %219 = load i64, ptr %218, align 8
+  %220 = lshr i64 %2, 8
+  %221 = xor i64 %220, -1
+  %222 = shl nsw i64 %221, 3
+  %223 = add i64 %219, %222
+  %224 = inttoptr i64 %223 to ptr
+  %225 = load i64, ptr %224, align 8
+  %226 = add nsw i64 %225, 40
+  %227 = inttoptr i64 %226 to ptr
+  %228 = load i32, ptr %227, align 4
+  %229 = sext i32 %228 to i64
+  %230 = sub nsw i64 %209, %229
+  %231 = icmp sgt i64 %230, 16777216
+  br i1 %231, label %71, label %76
+232:
+  %233 = sub nsw i64 %209, %211
+  %234 = icmp sgt i64 %233, 16777216
+  br i1 %234, label %71, label %240
+235:
+  %236 = shl i64 %2, 32
+  %237 = ashr i64 %236, 33
+  %238 = sub nsw i64 %209, %237
+  %239 = icmp sgt i64 %238, 16777216
+  br i1 %239, label %71, label %240
+240:
+  %241 = phi i64 [ %211, %232 ], [ %92, %76 ], [ %237, %235 ]
+  %242 = add i64 %1, 48
+  %243 = inttoptr i64 %242 to ptr
+  %244 = load i64, ptr %243, align 8
+  br i1 %39, label %245, label %247
+245:
+  %246 = ashr i64 %6, 33
+  br label %267
+247:
+  %248 = ashr i64 %3, 32
+  %249 = icmp eq i64 %248, 0
+  br i1 %249, label %250, label %267
+250:
+  %251 = add i64 %1, 32
+  %252 = inttoptr i64 %251 to ptr
+  %253 = load i64, ptr %252, align 8
+  %254 = add i64 %253, 200
+  %255 = inttoptr i64 %254 to ptr
+  %256 = load i64, ptr %255, align 8
+  %257 = lshr i64 %3, 8
+  %258 = xor i64 %257, -1
+  %259 = shl nsw i64 %258, 3
+  %260 = add i64 %256, %259
+  %261 = inttoptr i64 %260 to ptr
+  %262 = load i64, ptr %261, align 8
+  %263 = add nsw i64 %262, 40
+  %264 = inttoptr i64 %263 to ptr
+  %265 = load i32, ptr %264, align 4
+  %266 = sext i32 %265 to i64
+  br label %267
+267:
+  %268 = phi i64 [ %246, %245 ], [ %266, %250 ], [ %248, %247 ]
+  %269 = sub nsw i64 %268, %241
+  %270 = icmp sgt i64 %269, -1
+  br i1 %270, label %274, label %271
+271:
+  %272 = add i64 %1, 40
+  %273 = inttoptr i64 %272 to ptr
+  br label %203
+274:
+  %275 = add nuw nsw i64 %269, 1
+  %276 = add i64 %1, 40
+  %277 = inttoptr i64 %276 to ptr
+  %278 = add i64 %1, 32
+  %279 = inttoptr i64 %278 to ptr
+  br label %280
+280:
+  %281 = phi i64 [ %244, %274 ], [ %293, %288 ]
+  %282 = phi i64 [ %275, %274 ], [ %284, %288 ]
+  %283 = phi i64 [ %241, %274 ], [ %285, %288 ]
+  %284 = add nsw i64 %282, -1
+  %285 = add nsw i64 %283, 1
+  %286 = add nsw i64 %283, 1073741824
+  %287 = icmp ult i64 %286, 2147483648
+  br i1 %287, label %93, label %96
+288:
+  %289 = phi i64 [ %95, %93 ], [ 0, %96 ], [ %199, %193 ], [ 0, %200 ]
+  %290 = load i64, ptr %243, align 8
+  %291 = trunc i64 %289 to i32
+  %292 = inttoptr i64 %290 to ptr
+  store i32 %291, ptr %292, align 4
+  %293 = add nsw i64 %290, 4
+  store i64 %293, ptr %243, align 8
+  %294 = icmp sgt i64 %282, 1
+  br i1 %294, label %280, label %203
+295:
   store i64 %7, ptr %20, align 8
-  %72 = shl i64 %54, 32
-  %73 = or disjoint i64 %72, 18
-  store i64 %73, ptr %18, align 8
+  %296 = shl i64 %205, 32
+  %297 = or disjoint i64 %296, 18
+  store i64 %297, ptr %18, align 8
   br label %29
 }
 define i64 @interval(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = alloca i64, align 8
   store i64 0, ptr %4, align 8
-  call fastcc void @9(ptr %4, i64 %0, i64 %1, i64 %2)
+  call fastcc void @11(ptr %4, i64 %0, i64 %1, i64 %2)
   %5 = load i64, ptr %4, align 8
   ret i64 %5
 }
-define internal fastcc void @10(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
+define internal fastcc void @12(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
   %6 = alloca i64, align 8
   %7 = alloca i64, align 8
@@ -4328,7 +4589,7 @@ define internal fastcc void @10(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
   br label %18
 15:
   store i64 0, ptr %6, align 8
-  call fastcc void @0(ptr %6, i64 %1, i64 %2, i64 %3)
+  call fastcc void @2(ptr %6, i64 %1, i64 %2, i64 %3)
   %16 = load i64, ptr %6, align 8
   %17 = icmp sgt i64 %16, -1
   br i1 %17, label %18, label %20
@@ -4387,7 +4648,7 @@ define internal fastcc void @10(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
   %65 = load i32, ptr %64, align 4
   %66 = zext i32 %65 to i64
   store i64 0, ptr %5, align 8
-  call fastcc void @2(ptr %5, i64 %1, i64 %66, i64 %3)
+  call fastcc void @4(ptr %5, i64 %1, i64 %66, i64 %3)
   %67 = load i64, ptr %5, align 8
   %68 = icmp slt i64 %67, 0
   %69 = add nsw i64 %61, 1
@@ -4451,7 +4712,7 @@ define internal fastcc void @10(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
   %118 = add nsw i64 %96, %117
   store i64 %118, ptr %90, align 8
   store i64 0, ptr %7, align 8
-  call fastcc void @3(ptr %7, i64 %1, i64 %89, i64 0)
+  call fastcc void @5(ptr %7, i64 %1, i64 %89, i64 0)
   %119 = load i64, ptr %7, align 8
   %120 = add i64 %1, 40
   %121 = inttoptr i64 %120 to ptr
@@ -4482,7 +4743,7 @@ define internal fastcc void @10(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
 define i64 @insert(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = alloca i64, align 8
   store i64 0, ptr %4, align 8
-  call fastcc void @10(ptr %4, i64 %0, i64 %1, i64 %2)
+  call fastcc void @12(ptr %4, i64 %0, i64 %1, i64 %2)
   %5 = load i64, ptr %4, align 8
   ret i64 %5
 }
@@ -4513,7 +4774,7 @@ define i64 @remove(i64 %0, i64 %1, i64 %2) nounwind {
   %27 = lshr i64 %20, 32
   %28 = icmp eq i64 %27, 0
   %29 = or i1 %28, %26
-  br i1 %29, label %30, label %147
+  br i1 %29, label %30, label %150
 30:
   %31 = and i64 %1, 7
   %32 = icmp eq i64 %31, 0
@@ -4524,17 +4785,17 @@ define i64 @remove(i64 %0, i64 %1, i64 %2) nounwind {
   %36 = load i64, ptr %35, align 8
   %37 = or i64 %36, 1
   store i64 %37, ptr %35, align 8
-  br label %147
+  br label %150
 38:
   store i64 0, ptr %5, align 8
-  call fastcc void @0(ptr %5, i64 %0, i64 %1, i64 %2)
+  call fastcc void @2(ptr %5, i64 %0, i64 %1, i64 %2)
   %39 = load i64, ptr %5, align 8
   %40 = icmp slt i64 %39, 0
   %41 = add i64 %0, 32
   %42 = inttoptr i64 %41 to ptr
   %43 = load i64, ptr %42, align 8
   %44 = shl nsw i64 %1, 1
-  br i1 %40, label %45, label %77
+  br i1 %40, label %45, label %80
 45:
   %46 = add nsw i64 %43, %44
   %47 = add i64 %46, 4
@@ -4542,130 +4803,133 @@ define i64 @remove(i64 %0, i64 %1, i64 %2) nounwind {
   %49 = load i32, ptr %48, align 4
   %50 = zext i32 %49 to i64
   %51 = and i64 %2, 1
-  %52 = icmp eq i64 %51, 0
-  %53 = and i64 %2, 2
-  %54 = icmp eq i64 %53, 0
-  %55 = select i1 %54, i64 4, i64 255
-  %56 = and i64 %55, %2
-  %57 = select i1 %52, i64 %56, i64 1
-  %58 = icmp eq i64 %57, %50
-  %59 = icmp eq i32 %49, 14
-  %60 = or i1 %59, %58
-  %61 = icmp eq i64 %57, 14
-  %62 = or i1 %61, %60
-  br i1 %62, label %68, label %63
-63:
-  %64 = add i64 %0, 40
-  %65 = inttoptr i64 %64 to ptr
-  %66 = load i64, ptr %65, align 8
-  %67 = or i64 %66, 1
-  store i64 %67, ptr %65, align 8
-  br label %86
-68:
-  %69 = and i64 %2, 3
-  %70 = icmp eq i64 %69, 0
-  br i1 %70, label %71, label %86
+  %52 = icmp ne i64 %51, 0
+  %53 = and i64 %2, 255
+  %54 = icmp eq i64 %53, 10
+  %55 = or i1 %52, %54
+  %56 = and i64 %2, 2
+  %57 = icmp eq i64 %56, 0
+  %58 = select i1 %57, i64 4, i64 255
+  %59 = and i64 %58, %2
+  %60 = select i1 %55, i64 1, i64 %59
+  %61 = icmp eq i64 %60, %50
+  %62 = icmp eq i32 %49, 14
+  %63 = or i1 %62, %61
+  %64 = icmp eq i64 %60, 14
+  %65 = or i1 %64, %63
+  br i1 %65, label %71, label %66
+66:
+  %67 = add i64 %0, 40
+  %68 = inttoptr i64 %67 to ptr
+  %69 = load i64, ptr %68, align 8
+  %70 = or i64 %69, 1
+  store i64 %70, ptr %68, align 8
+  br label %89
 71:
-  %72 = add nsw i64 %46, 8
-  %73 = inttoptr i64 %46 to ptr
-  %74 = load i32, ptr %73, align 4
-  %75 = lshr i32 %74, 1
-  %76 = zext nneg i32 %75 to i64
-  call fastcc void @1(ptr %4, i64 %0, i64 %72, i64 %76, i64 %2)
-  br label %86
-77:
-  %78 = or disjoint i64 %44, 8
-  %79 = add i64 %43, %78
-  %80 = add i64 %0, 48
-  %81 = inttoptr i64 %80 to ptr
-  %82 = load i64, ptr %81, align 8
-  %83 = add nuw i64 %39, 7
-  %84 = lshr i64 %83, 3
-  %85 = icmp eq i64 %84, 0
-  br i1 %85, label %94, label %112
-86:
-  %87 = add i64 %0, 40
-  %88 = inttoptr i64 %87 to ptr
-  %89 = load i64, ptr %88, align 8
-  %90 = icmp eq i64 %89, 0
-  br i1 %90, label %91, label %147
-91:
-  store i64 %8, ptr %21, align 8
-  %92 = shl i64 %1, 32
-  %93 = or disjoint i64 %92, 26
-  store i64 %93, ptr %19, align 8
-  br label %147
+  %72 = and i64 %2, 3
+  %73 = icmp eq i64 %72, 0
+  br i1 %73, label %74, label %89
+74:
+  %75 = add nsw i64 %46, 8
+  %76 = inttoptr i64 %46 to ptr
+  %77 = load i32, ptr %76, align 4
+  %78 = lshr i32 %77, 1
+  %79 = zext nneg i32 %78 to i64
+  call fastcc void @3(ptr %4, i64 %0, i64 %75, i64 %79, i64 %2)
+  br label %89
+80:
+  %81 = or disjoint i64 %44, 8
+  %82 = add i64 %43, %81
+  %83 = add i64 %0, 48
+  %84 = inttoptr i64 %83 to ptr
+  %85 = load i64, ptr %84, align 8
+  %86 = add nuw i64 %39, 7
+  %87 = lshr i64 %86, 3
+  %88 = icmp eq i64 %87, 0
+  br i1 %88, label %97, label %115
+89:
+  %90 = add i64 %0, 40
+  %91 = inttoptr i64 %90 to ptr
+  %92 = load i64, ptr %91, align 8
+  %93 = icmp eq i64 %92, 0
+  br i1 %93, label %94, label %150
 94:
-  %95 = shl i64 %39, 2
-  %96 = add nsw i64 %82, %95
-  store i64 %96, ptr %81, align 8
-  %97 = add i64 %95, 4
-  %98 = add nsw i64 %97, %79
-  %99 = load i64, ptr %42, align 8
-  %100 = add nsw i64 %99, %44
-  %101 = inttoptr i64 %100 to ptr
-  %102 = load i32, ptr %101, align 4
-  %103 = lshr i32 %102, 1
-  %104 = zext nneg i32 %103 to i64
-  %105 = xor i64 %39, -1
-  %106 = add nsw i64 %104, %105
-  %107 = add nuw nsw i64 %106, 7
-  %108 = lshr i64 %107, 3
-  %109 = icmp slt i64 %106, 1
-  %110 = icmp eq i64 %108, 0
-  %111 = select i1 %109, i1 true, i1 %110
-  br i1 %111, label %124, label %132
-112:
-  %113 = phi i64 [ %115, %112 ], [ %84, %77 ]
-  %114 = phi i64 [ %116, %112 ], [ 0, %77 ]
-  %115 = add nsw i64 %113, -1
-  %116 = add nuw i64 %114, 8
-  %117 = shl nsw i64 %114, 2
-  %118 = add nsw i64 %117, %79
-  %119 = add nsw i64 %117, %82
-  %120 = inttoptr i64 %118 to ptr
-  %121 = load <8 x i32>, ptr %120, align 4
-  %122 = inttoptr i64 %119 to ptr
-  store <8 x i32> %121, ptr %122, align 4
-  %123 = icmp samesign ugt i64 %113, 1
-  br i1 %123, label %112, label %94
-124:
-  %125 = shl nsw i64 %106, 2
-  %126 = add nsw i64 %125, %96
-  store i64 %126, ptr %81, align 8
-  store i64 0, ptr %6, align 8
-  call fastcc void @3(ptr %6, i64 %0, i64 %82, i64 0)
-  %127 = load i64, ptr %6, align 8
-  %128 = add i64 %0, 40
-  %129 = inttoptr i64 %128 to ptr
-  %130 = load i64, ptr %129, align 8
-  %131 = icmp eq i64 %130, 0
-  br i1 %131, label %144, label %147
-132:
-  %133 = phi i64 [ %135, %132 ], [ %108, %94 ]
-  %134 = phi i64 [ %136, %132 ], [ 0, %94 ]
-  %135 = add nsw i64 %133, -1
-  %136 = add nuw i64 %134, 8
-  %137 = shl nsw i64 %134, 2
-  %138 = add nsw i64 %98, %137
-  %139 = add nsw i64 %137, %96
-  %140 = inttoptr i64 %138 to ptr
-  %141 = load <8 x i32>, ptr %140, align 4
-  %142 = inttoptr i64 %139 to ptr
-  store <8 x i32> %141, ptr %142, align 4
-  %143 = icmp samesign ugt i64 %133, 1
-  br i1 %143, label %132, label %124
-144:
   store i64 %8, ptr %21, align 8
-  %145 = shl i64 %127, 32
-  %146 = or disjoint i64 %145, 26
-  store i64 %146, ptr %19, align 8
-  br label %147
+  %95 = shl i64 %1, 32
+  %96 = or disjoint i64 %95, 26
+  store i64 %96, ptr %19, align 8
+  br label %150
+97:
+  %98 = shl i64 %39, 2
+  %99 = add nsw i64 %85, %98
+  store i64 %99, ptr %84, align 8
+  %100 = add i64 %98, 4
+  %101 = add nsw i64 %100, %82
+  %102 = load i64, ptr %42, align 8
+  %103 = add nsw i64 %102, %44
+  %104 = inttoptr i64 %103 to ptr
+  %105 = load i32, ptr %104, align 4
+  %106 = lshr i32 %105, 1
+  %107 = zext nneg i32 %106 to i64
+  %108 = xor i64 %39, -1
+  %109 = add nsw i64 %107, %108
+  %110 = add nuw nsw i64 %109, 7
+  %111 = lshr i64 %110, 3
+  %112 = icmp slt i64 %109, 1
+  %113 = icmp eq i64 %111, 0
+  %114 = select i1 %112, i1 true, i1 %113
+  br i1 %114, label %127, label %135
+115:
+  %116 = phi i64 [ %118, %115 ], [ %87, %80 ]
+  %117 = phi i64 [ %119, %115 ], [ 0, %80 ]
+  %118 = add nsw i64 %116, -1
+  %119 = add nuw i64 %117, 8
+  %120 = shl nsw i64 %117, 2
+  %121 = add nsw i64 %120, %82
+  %122 = add nsw i64 %120, %85
+  %123 = inttoptr i64 %121 to ptr
+  %124 = load <8 x i32>, ptr %123, align 4
+  %125 = inttoptr i64 %122 to ptr
+  store <8 x i32> %124, ptr %125, align 4
+  %126 = icmp samesign ugt i64 %116, 1
+  br i1 %126, label %115, label %97
+127:
+  %128 = shl nsw i64 %109, 2
+  %129 = add nsw i64 %128, %99
+  store i64 %129, ptr %84, align 8
+  store i64 0, ptr %6, align 8
+  call fastcc void @5(ptr %6, i64 %0, i64 %85, i64 0)
+  %130 = load i64, ptr %6, align 8
+  %131 = add i64 %0, 40
+  %132 = inttoptr i64 %131 to ptr
+  %133 = load i64, ptr %132, align 8
+  %134 = icmp eq i64 %133, 0
+  br i1 %134, label %147, label %150
+135:
+  %136 = phi i64 [ %138, %135 ], [ %111, %97 ]
+  %137 = phi i64 [ %139, %135 ], [ 0, %97 ]
+  %138 = add nsw i64 %136, -1
+  %139 = add nuw i64 %137, 8
+  %140 = shl nsw i64 %137, 2
+  %141 = add nsw i64 %101, %140
+  %142 = add nsw i64 %140, %99
+  %143 = inttoptr i64 %141 to ptr
+  %144 = load <8 x i32>, ptr %143, align 4
+  %145 = inttoptr i64 %142 to ptr
+  store <8 x i32> %144, ptr %145, align 4
+  %146 = icmp samesign ugt i64 %136, 1
+  br i1 %146, label %135, label %127
 147:
-  %148 = phi i64 [ %1, %91 ], [ %27, %3 ], [ 0, %33 ], [ %1, %86 ], [ %127, %124 ], [ %127, %144 ]
-  ret i64 %148
+  store i64 %8, ptr %21, align 8
+  %148 = shl i64 %130, 32
+  %149 = or disjoint i64 %148, 26
+  store i64 %149, ptr %19, align 8
+  br label %150
+150:
+  %151 = phi i64 [ %1, %94 ], [ %27, %3 ], [ 0, %33 ], [ %1, %89 ], [ %130, %127 ], [ %130, %147 ]
+  ret i64 %151
 }
-define internal fastcc void @11(ptr noalias nonnull writeonly initializes((0, 8)) %0, i64 %1, i64 %2, i64 %3) nounwind {
+define internal fastcc void @13(ptr noalias nonnull writeonly initializes((0, 8)) %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
   %6 = alloca i64, align 8
   %7 = alloca i64, align 8
@@ -4764,12 +5028,12 @@ define internal fastcc void @11(ptr noalias nonnull writeonly initializes((0, 8)
   %89 = shl nuw nsw i64 %88, 2
   %90 = add nsw i64 %89, %86
   store i64 0, ptr %6, align 8
-  call fastcc void @7(ptr %6, i64 %1, i64 %81, i64 %85, i64 %86, i64 %90, i64 %80)
+  call fastcc void @9(ptr %6, i64 %1, i64 %81, i64 %85, i64 %86, i64 %90, i64 %80)
   %91 = load i64, ptr %6, align 8
   %92 = sub nsw i64 %91, %80
   %93 = ashr i64 %92, 2
   store i64 0, ptr %7, align 8
-  call fastcc void @6(ptr %7, i64 %1, i64 %80, i64 %80, i64 %93)
+  call fastcc void @8(ptr %7, i64 %1, i64 %80, i64 %80, i64 %93)
   %94 = load i64, ptr %7, align 8
   %95 = add i64 %1, 40
   %96 = inttoptr i64 %95 to ptr
@@ -4785,7 +5049,7 @@ define internal fastcc void @11(ptr noalias nonnull writeonly initializes((0, 8)
   %104 = load i32, ptr %103, align 4
   %105 = zext i32 %104 to i64
   store i64 0, ptr %5, align 8
-  call fastcc void @10(ptr %5, i64 %1, i64 %32, i64 %105)
+  call fastcc void @12(ptr %5, i64 %1, i64 %32, i64 %105)
   %106 = load i64, ptr %5, align 8
   br label %40
 107:
@@ -4797,11 +5061,11 @@ define internal fastcc void @11(ptr noalias nonnull writeonly initializes((0, 8)
 }
 define i64 @union(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = alloca i64, align 8
-  call fastcc void @11(ptr %4, i64 %0, i64 %1, i64 %2)
+  call fastcc void @13(ptr %4, i64 %0, i64 %1, i64 %2)
   %5 = load i64, ptr %4, align 8
   ret i64 %5
 }
-define internal fastcc void @12(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
+define internal fastcc void @14(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %6 = alloca i64, align 8
   %7 = alloca i64, align 8
   %8 = alloca i64, align 8
@@ -4832,7 +5096,7 @@ define internal fastcc void @12(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
   %33 = or i1 %32, %30
   br i1 %33, label %36, label %34
 34:
-  %35 = phi i64 [ %31, %5 ], [ 0, %40 ], [ %128, %126 ], [ %128, %143 ]
+  %35 = phi i64 [ %31, %5 ], [ 0, %40 ], [ %131, %129 ], [ %131, %146 ]
   store i64 %35, ptr %0, align 8
   ret void
 36:
@@ -4864,7 +5128,7 @@ define internal fastcc void @12(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
 58:
   %59 = add i64 %1, 40
   %60 = inttoptr i64 %59 to ptr
-  br label %126
+  br label %129
 61:
   %62 = zext nneg i32 %56 to i64
   %63 = add i64 %51, 8
@@ -4872,7 +5136,7 @@ define internal fastcc void @12(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
   %65 = add i64 %1, 40
   %66 = inttoptr i64 %65 to ptr
   %67 = icmp ne i64 %4, 34
-  br label %131
+  br label %134
 68:
   %69 = load i64, ptr %50, align 8
   %70 = add nsw i64 %69, %64
@@ -4880,113 +5144,116 @@ define internal fastcc void @12(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
   %72 = inttoptr i64 %71 to ptr
   %73 = load i32, ptr %72, align 4
   %74 = zext i32 %73 to i64
-  %75 = and i64 %140, 1
-  %76 = icmp eq i64 %75, 0
-  %77 = and i64 %140, 2
-  %78 = icmp eq i64 %77, 0
-  %79 = select i1 %78, i64 4, i64 255
-  %80 = and i64 %79, %140
-  %81 = select i1 %76, i64 %80, i64 1
-  %82 = icmp eq i64 %81, %74
-  %83 = icmp eq i32 %73, 14
-  %84 = or i1 %83, %82
-  %85 = icmp eq i64 %81, 14
-  %86 = or i1 %85, %84
-  br i1 %86, label %90, label %87
-87:
-  %88 = load i64, ptr %66, align 8
-  %89 = or i64 %88, 1
-  store i64 %89, ptr %66, align 8
-  br label %118
+  %75 = and i64 %143, 1
+  %76 = icmp ne i64 %75, 0
+  %77 = and i64 %143, 255
+  %78 = icmp eq i64 %77, 10
+  %79 = or i1 %76, %78
+  %80 = and i64 %143, 2
+  %81 = icmp eq i64 %80, 0
+  %82 = select i1 %81, i64 4, i64 255
+  %83 = and i64 %82, %143
+  %84 = select i1 %79, i64 1, i64 %83
+  %85 = icmp eq i64 %84, %74
+  %86 = icmp eq i32 %73, 14
+  %87 = or i1 %86, %85
+  %88 = icmp eq i64 %84, 14
+  %89 = or i1 %88, %87
+  br i1 %89, label %93, label %90
 90:
-  %91 = and i64 %140, 3
-  %92 = icmp eq i64 %91, 0
-  br i1 %92, label %93, label %118
+  %91 = load i64, ptr %66, align 8
+  %92 = or i64 %91, 1
+  store i64 %92, ptr %66, align 8
+  br label %121
 93:
-  %94 = add nsw i64 %70, 8
-  %95 = inttoptr i64 %70 to ptr
-  %96 = load i32, ptr %95, align 4
-  %97 = lshr i32 %96, 1
-  %98 = icmp eq i32 %97, 0
-  br i1 %98, label %117, label %99
-99:
-  %100 = zext nneg i32 %97 to i64
-  br label %101
-101:
-  %102 = phi i64 [ %115, %101 ], [ 0, %99 ]
-  %103 = phi i64 [ %114, %101 ], [ %100, %99 ]
-  %104 = add nsw i64 %103, %102
-  %105 = ashr i64 %104, 1
-  %106 = shl i64 %105, 2
-  %107 = add i64 %94, %106
-  %108 = inttoptr i64 %107 to ptr
-  %109 = load i32, ptr %108, align 4
-  %110 = zext i32 %109 to i64
+  %94 = and i64 %143, 3
+  %95 = icmp eq i64 %94, 0
+  br i1 %95, label %96, label %121
+96:
+  %97 = add nsw i64 %70, 8
+  %98 = inttoptr i64 %70 to ptr
+  %99 = load i32, ptr %98, align 4
+  %100 = lshr i32 %99, 1
+  %101 = icmp eq i32 %100, 0
+  br i1 %101, label %120, label %102
+102:
+  %103 = zext nneg i32 %100 to i64
+  br label %104
+104:
+  %105 = phi i64 [ %118, %104 ], [ 0, %102 ]
+  %106 = phi i64 [ %117, %104 ], [ %103, %102 ]
+  %107 = add nsw i64 %106, %105
+  %108 = ashr i64 %107, 1
+  %109 = shl i64 %108, 2
+  %110 = add i64 %97, %109
+  %111 = inttoptr i64 %110 to ptr
+  %112 = load i32, ptr %111, align 4
+  %113 = zext i32 %112 to i64
   store i64 0, ptr %6, align 8
-  call fastcc void @2(ptr %6, i64 %1, i64 %110, i64 %140)
-  %111 = load i64, ptr %6, align 8
-  %112 = icmp slt i64 %111, 0
-  %113 = add nsw i64 %105, 1
-  %114 = select i1 %112, i64 %103, i64 %105
-  %115 = select i1 %112, i64 %113, i64 %102
-  %116 = icmp slt i64 %115, %114
-  br i1 %116, label %101, label %117
-117:
-  br label %118
-118:
-  %119 = xor i1 %67, %142
-  br i1 %119, label %120, label %124
+  call fastcc void @4(ptr %6, i64 %1, i64 %113, i64 %143)
+  %114 = load i64, ptr %6, align 8
+  %115 = icmp slt i64 %114, 0
+  %116 = add nsw i64 %108, 1
+  %117 = select i1 %115, i64 %106, i64 %108
+  %118 = select i1 %115, i64 %116, i64 %105
+  %119 = icmp slt i64 %118, %117
+  br i1 %119, label %104, label %120
 120:
-  %121 = load i64, ptr %47, align 8
-  %122 = inttoptr i64 %121 to ptr
-  store i32 %139, ptr %122, align 4
-  %123 = add nsw i64 %121, 4
-  store i64 %123, ptr %47, align 8
-  br label %124
-124:
-  %125 = icmp eq i64 %133, %62
-  br i1 %125, label %126, label %131
-126:
-  %127 = phi ptr [ %60, %58 ], [ %66, %124 ]
+  br label %121
+121:
+  %122 = xor i1 %67, %145
+  br i1 %122, label %123, label %127
+123:
+  %124 = load i64, ptr %47, align 8
+  %125 = inttoptr i64 %124 to ptr
+  store i32 %142, ptr %125, align 4
+  %126 = add nsw i64 %124, 4
+  store i64 %126, ptr %47, align 8
+  br label %127
+127:
+  %128 = icmp eq i64 %136, %62
+  br i1 %128, label %129, label %134
+129:
+  %130 = phi ptr [ %60, %58 ], [ %66, %127 ]
   store i64 0, ptr %8, align 8
-  call fastcc void @3(ptr %8, i64 %1, i64 %48, i64 0)
-  %128 = load i64, ptr %8, align 8
-  %129 = load i64, ptr %127, align 8
-  %130 = icmp eq i64 %129, 0
-  br i1 %130, label %143, label %34
-131:
-  %132 = phi i64 [ 0, %61 ], [ %133, %124 ]
-  %133 = add nuw nsw i64 %132, 1
-  %134 = shl i64 %132, 2
-  %135 = load i64, ptr %50, align 8
-  %136 = add i64 %63, %134
-  %137 = add i64 %136, %135
-  %138 = inttoptr i64 %137 to ptr
-  %139 = load i32, ptr %138, align 4
-  %140 = zext i32 %139 to i64
+  call fastcc void @5(ptr %8, i64 %1, i64 %48, i64 0)
+  %131 = load i64, ptr %8, align 8
+  %132 = load i64, ptr %130, align 8
+  %133 = icmp eq i64 %132, 0
+  br i1 %133, label %146, label %34
+134:
+  %135 = phi i64 [ 0, %61 ], [ %136, %127 ]
+  %136 = add nuw nsw i64 %135, 1
+  %137 = shl i64 %135, 2
+  %138 = load i64, ptr %50, align 8
+  %139 = add i64 %63, %137
+  %140 = add i64 %139, %138
+  %141 = inttoptr i64 %140 to ptr
+  %142 = load i32, ptr %141, align 4
+  %143 = zext i32 %142 to i64
   store i64 0, ptr %7, align 8
-  call fastcc void @0(ptr %7, i64 %1, i64 %3, i64 %140)
-  %141 = load i64, ptr %7, align 8
-  %142 = icmp sgt i64 %141, -1
-  br i1 %142, label %118, label %68
-143:
+  call fastcc void @2(ptr %7, i64 %1, i64 %3, i64 %143)
+  %144 = load i64, ptr %7, align 8
+  %145 = icmp sgt i64 %144, -1
+  br i1 %145, label %121, label %68
+146:
   store i64 %10, ptr %25, align 8
-  %144 = shl i64 %128, 32
-  %145 = or disjoint i64 %144, %4
-  store i64 %145, ptr %23, align 8
+  %147 = shl i64 %131, 32
+  %148 = or disjoint i64 %147, %4
+  store i64 %148, ptr %23, align 8
   br label %34
 }
 define i64 @intersection(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = alloca i64, align 8
   store i64 0, ptr %4, align 8
-  call fastcc void @12(ptr %4, i64 %0, i64 %1, i64 %2, i64 34)
+  call fastcc void @14(ptr %4, i64 %0, i64 %1, i64 %2, i64 34)
   %5 = load i64, ptr %4, align 8
   ret i64 %5
 }
 define i64 @difference(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = alloca i64, align 8
   store i64 0, ptr %4, align 8
-  call fastcc void @12(ptr %4, i64 %0, i64 %1, i64 %2, i64 38)
+  call fastcc void @14(ptr %4, i64 %0, i64 %1, i64 %2, i64 38)
   %5 = load i64, ptr %4, align 8
   ret i64 %5
 }
@@ -5003,7 +5270,7 @@ define i64 @is_subset(i64 %0, i64 %1, i64 %2) nounwind {
   %12 = load i64, ptr %11, align 8
   %13 = or i64 %12, 1
   store i64 %13, ptr %11, align 8
-  br label %92
+  br label %95
 14:
   %15 = add i64 %0, 32
   %16 = inttoptr i64 %15 to ptr
@@ -5017,9 +5284,9 @@ define i64 @is_subset(i64 %0, i64 %1, i64 %2) nounwind {
   %24 = add i64 %17, 8
   br label %25
 25:
-  %26 = phi i64 [ 0, %14 ], [ %82, %81 ]
+  %26 = phi i64 [ 0, %14 ], [ %85, %84 ]
   %27 = icmp eq i64 %26, %23
-  br i1 %27, label %92, label %81
+  br i1 %27, label %95, label %84
 28:
   %29 = load i64, ptr %16, align 8
   %30 = shl nsw i64 %2, 1
@@ -5028,78 +5295,81 @@ define i64 @is_subset(i64 %0, i64 %1, i64 %2) nounwind {
   %33 = inttoptr i64 %32 to ptr
   %34 = load i32, ptr %33, align 4
   %35 = zext i32 %34 to i64
-  %36 = and i64 %89, 1
-  %37 = icmp eq i64 %36, 0
-  %38 = and i64 %89, 2
-  %39 = icmp eq i64 %38, 0
-  %40 = select i1 %39, i64 4, i64 255
-  %41 = and i64 %40, %89
-  %42 = select i1 %37, i64 %41, i64 1
-  %43 = icmp eq i64 %42, %35
-  %44 = icmp eq i32 %34, 14
-  %45 = or i1 %44, %43
-  %46 = icmp eq i64 %42, 14
-  %47 = or i1 %46, %45
-  br i1 %47, label %53, label %48
-48:
-  %49 = add i64 %0, 40
-  %50 = inttoptr i64 %49 to ptr
-  %51 = load i64, ptr %50, align 8
-  %52 = or i64 %51, 1
-  store i64 %52, ptr %50, align 8
-  br label %92
-53:
-  %54 = and i64 %89, 3
-  %55 = icmp eq i64 %54, 0
-  br i1 %55, label %56, label %92
+  %36 = and i64 %92, 1
+  %37 = icmp ne i64 %36, 0
+  %38 = and i64 %92, 255
+  %39 = icmp eq i64 %38, 10
+  %40 = or i1 %37, %39
+  %41 = and i64 %92, 2
+  %42 = icmp eq i64 %41, 0
+  %43 = select i1 %42, i64 4, i64 255
+  %44 = and i64 %43, %92
+  %45 = select i1 %40, i64 1, i64 %44
+  %46 = icmp eq i64 %45, %35
+  %47 = icmp eq i32 %34, 14
+  %48 = or i1 %47, %46
+  %49 = icmp eq i64 %45, 14
+  %50 = or i1 %49, %48
+  br i1 %50, label %56, label %51
+51:
+  %52 = add i64 %0, 40
+  %53 = inttoptr i64 %52 to ptr
+  %54 = load i64, ptr %53, align 8
+  %55 = or i64 %54, 1
+  store i64 %55, ptr %53, align 8
+  br label %95
 56:
-  %57 = add nsw i64 %31, 8
-  %58 = inttoptr i64 %31 to ptr
-  %59 = load i32, ptr %58, align 4
-  %60 = lshr i32 %59, 1
-  %61 = icmp eq i32 %60, 0
-  br i1 %61, label %80, label %62
-62:
-  %63 = zext nneg i32 %60 to i64
-  br label %64
-64:
-  %65 = phi i64 [ %78, %64 ], [ 0, %62 ]
-  %66 = phi i64 [ %77, %64 ], [ %63, %62 ]
-  %67 = add nsw i64 %66, %65
-  %68 = ashr i64 %67, 1
-  %69 = shl i64 %68, 2
-  %70 = add i64 %57, %69
-  %71 = inttoptr i64 %70 to ptr
-  %72 = load i32, ptr %71, align 4
-  %73 = zext i32 %72 to i64
+  %57 = and i64 %92, 3
+  %58 = icmp eq i64 %57, 0
+  br i1 %58, label %59, label %95
+59:
+  %60 = add nsw i64 %31, 8
+  %61 = inttoptr i64 %31 to ptr
+  %62 = load i32, ptr %61, align 4
+  %63 = lshr i32 %62, 1
+  %64 = icmp eq i32 %63, 0
+  br i1 %64, label %83, label %65
+65:
+  %66 = zext nneg i32 %63 to i64
+  br label %67
+67:
+  %68 = phi i64 [ %81, %67 ], [ 0, %65 ]
+  %69 = phi i64 [ %80, %67 ], [ %66, %65 ]
+  %70 = add nsw i64 %69, %68
+  %71 = ashr i64 %70, 1
+  %72 = shl i64 %71, 2
+  %73 = add i64 %60, %72
+  %74 = inttoptr i64 %73 to ptr
+  %75 = load i32, ptr %74, align 4
+  %76 = zext i32 %75 to i64
   store i64 0, ptr %4, align 8
-  call fastcc void @2(ptr %4, i64 %0, i64 %73, i64 %89)
-  %74 = load i64, ptr %4, align 8
-  %75 = icmp slt i64 %74, 0
-  %76 = add nsw i64 %68, 1
-  %77 = select i1 %75, i64 %66, i64 %68
-  %78 = select i1 %75, i64 %76, i64 %65
-  %79 = icmp slt i64 %78, %77
-  br i1 %79, label %64, label %80
-80:
-  br label %92
-81:
-  %82 = add nuw nsw i64 %26, 1
-  %83 = shl i64 %26, 2
-  %84 = load i64, ptr %16, align 8
-  %85 = add i64 %24, %83
-  %86 = add i64 %85, %84
-  %87 = inttoptr i64 %86 to ptr
-  %88 = load i32, ptr %87, align 4
-  %89 = zext i32 %88 to i64
+  call fastcc void @4(ptr %4, i64 %0, i64 %76, i64 %92)
+  %77 = load i64, ptr %4, align 8
+  %78 = icmp slt i64 %77, 0
+  %79 = add nsw i64 %71, 1
+  %80 = select i1 %78, i64 %69, i64 %71
+  %81 = select i1 %78, i64 %79, i64 %68
+  %82 = icmp slt i64 %81, %80
+  br i1 %82, label %67, label %83
+83:
+  br label %95
+84:
+  %85 = add nuw nsw i64 %26, 1
+  %86 = shl i64 %26, 2
+  %87 = load i64, ptr %16, align 8
+  %88 = add i64 %24, %86
+  %89 = add i64 %88, %87
+  %90 = inttoptr i64 %89 to ptr
+  %91 = load i32, ptr %90, align 4
+  %92 = zext i32 %91 to i64
   store i64 0, ptr %5, align 8
-  call fastcc void @0(ptr %5, i64 %0, i64 %2, i64 %89)
-  %90 = load i64, ptr %5, align 8
-  %91 = icmp slt i64 %90, 0
-  br i1 %91, label %28, label %25
-92:
-  %93 = phi i64 [ 0, %53 ], [ 0, %9 ], [ 0, %48 ], [ 0, %80 ], [ 1, %25 ]
-  ret i64 %93
+  call fastcc void @2(ptr %5, i64 %0, i64 %2, i64 %92)
+  %93 = load i64, ptr %5, align 8
+  %94 = icmp slt i64 %93, 0
+  br i1 %94, label %28, label %25
+95:
+  %96 = phi i64 [ 0, %56 ], [ 0, %9 ], [ 0, %51 ], [ 0, %83 ], [ 1, %25 ]
+  ret i64 %96
 }
 define i64 @select(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %6 = alloca i64, align 8
@@ -5114,7 +5384,7 @@ define i64 @select(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %14 = icmp eq i64 %4, 0
   %15 = select i1 %13, i1 true, i1 %14
   %16 = select i1 %15, i64 0, i64 %1
-  br label %188
+  br label %194
 17:
   %18 = add i64 %0, 32
   %19 = inttoptr i64 %18 to ptr
@@ -5124,7 +5394,7 @@ define i64 @select(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %23 = inttoptr i64 %22 to ptr
   %24 = load i32, ptr %23, align 4
   %25 = icmp ult i32 %24, 2
-  br i1 %25, label %188, label %26
+  br i1 %25, label %194, label %26
 26:
   %27 = shl i64 %3, 32
   %28 = or i64 %27, %1
@@ -5151,181 +5421,187 @@ define i64 @select(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %49 = lshr i64 %42, 32
   %50 = icmp eq i64 %49, 0
   %51 = or i1 %50, %48
-  br i1 %51, label %52, label %188
+  br i1 %51, label %52, label %194
 52:
   %53 = add i64 %0, 48
   %54 = inttoptr i64 %53 to ptr
   %55 = load i64, ptr %54, align 8
   %56 = and i64 %3, 1
-  %57 = icmp eq i64 %56, 0
-  %58 = and i64 %3, 2
-  %59 = icmp eq i64 %58, 0
-  %60 = select i1 %59, i64 4, i64 255
-  %61 = and i64 %60, %3
-  %62 = select i1 %57, i64 %61, i64 1
-  %63 = add nsw i64 %22, 8
-  %64 = lshr i32 %24, 1
-  %65 = zext nneg i32 %64 to i64
-  %66 = trunc i64 %2 to i32
-  %67 = insertelement <8 x i32> poison, i32 %66, i64 0
-  %68 = shufflevector <8 x i32> %67, <8 x i32> poison, <8 x i32> zeroinitializer
-  %69 = icmp eq i64 %3, 0
-  %70 = icmp eq i64 %62, 14
-  %71 = and i64 %3, 3
-  %72 = icmp eq i64 %71, 0
-  %73 = add i64 %0, 40
-  %74 = inttoptr i64 %73 to ptr
-  br label %170
-75:
-  %76 = add i64 %182, 4
+  %57 = icmp ne i64 %56, 0
+  %58 = and i64 %3, 255
+  %59 = icmp eq i64 %58, 10
+  %60 = or i1 %57, %59
+  %61 = and i64 %3, 2
+  %62 = icmp eq i64 %61, 0
+  %63 = select i1 %62, i64 4, i64 255
+  %64 = and i64 %63, %3
+  %65 = select i1 %60, i64 1, i64 %64
+  %66 = add nsw i64 %22, 8
+  %67 = lshr i32 %24, 1
+  %68 = zext nneg i32 %67 to i64
+  %69 = trunc i64 %2 to i32
+  %70 = insertelement <8 x i32> poison, i32 %69, i64 0
+  %71 = shufflevector <8 x i32> %70, <8 x i32> poison, <8 x i32> zeroinitializer
+  %72 = icmp eq i64 %3, 0
+  %73 = icmp eq i64 %65, 14
+  %74 = and i64 %3, 3
+  %75 = icmp eq i64 %74, 0
+  %76 = add i64 %0, 40
   %77 = inttoptr i64 %76 to ptr
-  %78 = load i32, ptr %77, align 4
-  %79 = zext i32 %78 to i64
-  %80 = icmp eq i64 %173, %79
-  br i1 %80, label %109, label %81
-81:
-  %82 = load i64, ptr %19, align 8
-  %83 = shl nuw nsw i64 %79, 1
-  %84 = add nsw i64 %82, %83
-  %85 = add nsw i64 %84, 8
-  %86 = inttoptr i64 %84 to ptr
-  %87 = load i32, ptr %86, align 4
-  %88 = lshr i32 %87, 1
-  %89 = zext nneg i32 %88 to i64
-  br label %90
-90:
-  %91 = phi i64 [ 0, %81 ], [ %104, %103 ]
-  %92 = shl nsw i64 %91, 2
-  %93 = add nsw i64 %85, %92
-  %94 = inttoptr i64 %93 to ptr
-  %95 = load <8 x i32>, ptr %94, align 4
-  %96 = icmp eq <8 x i32> %95, %68
-  %97 = bitcast <8 x i1> %96 to i8
-  %98 = icmp eq i8 %97, 0
-  br i1 %98, label %103, label %99
-99:
-  %100 = tail call i8 @llvm.cttz.i8(i8 %97, i1 true)
-  %101 = zext nneg i8 %100 to i64
-  %102 = or disjoint i64 %91, %101
-  br label %106
-103:
-  %104 = add nuw nsw i64 %91, 8
-  %105 = icmp samesign ult i64 %104, %89
-  br i1 %105, label %90, label %106
+  br label %176
+78:
+  %79 = add i64 %188, 4
+  %80 = inttoptr i64 %79 to ptr
+  %81 = load i32, ptr %80, align 4
+  %82 = zext i32 %81 to i64
+  %83 = icmp eq i64 %179, %82
+  br i1 %83, label %112, label %84
+84:
+  %85 = load i64, ptr %19, align 8
+  %86 = shl nuw nsw i64 %82, 1
+  %87 = add nsw i64 %85, %86
+  %88 = add nsw i64 %87, 8
+  %89 = inttoptr i64 %87 to ptr
+  %90 = load i32, ptr %89, align 4
+  %91 = lshr i32 %90, 1
+  %92 = zext nneg i32 %91 to i64
+  br label %93
+93:
+  %94 = phi i64 [ 0, %84 ], [ %107, %106 ]
+  %95 = shl nsw i64 %94, 2
+  %96 = add nsw i64 %88, %95
+  %97 = inttoptr i64 %96 to ptr
+  %98 = load <8 x i32>, ptr %97, align 4
+  %99 = icmp eq <8 x i32> %98, %71
+  %100 = bitcast <8 x i1> %99 to i8
+  %101 = icmp eq i8 %100, 0
+  br i1 %101, label %106, label %102
+102:
+  %103 = tail call i8 @llvm.cttz.i8(i8 %100, i1 true)
+  %104 = zext nneg i8 %103 to i64
+  %105 = or disjoint i64 %94, %104
+  br label %109
 106:
-  %107 = phi i64 [ %102, %99 ], [ %104, %103 ]
-  %108 = icmp slt i64 %107, %89
-  br i1 %108, label %109, label %139
+  %107 = add nuw nsw i64 %94, 8
+  %108 = icmp samesign ult i64 %107, %92
+  br i1 %108, label %93, label %109
 109:
-  %110 = phi i64 [ %173, %75 ], [ %79, %106 ]
-  %111 = phi i64 [ %172, %75 ], [ %107, %106 ]
-  %112 = icmp sgt i64 %111, -1
-  br i1 %112, label %113, label %139
-113:
-  %114 = add nsw i64 %182, 8
-  %115 = shl i64 %111, 2
-  %116 = add i64 %114, %115
-  %117 = inttoptr i64 %116 to ptr
-  %118 = load i32, ptr %117, align 4
-  %119 = zext i32 %118 to i64
-  %120 = icmp eq i32 %118, 0
-  %121 = select i1 %120, i1 true, i1 %69
-  br i1 %121, label %139, label %122
-122:
-  %123 = and i64 %119, 1
-  %124 = icmp eq i64 %123, 0
-  %125 = and i64 %119, 2
-  %126 = icmp eq i64 %125, 0
-  %127 = select i1 %126, i64 4, i64 255
-  %128 = and i64 %127, %119
-  %129 = select i1 %124, i64 %128, i64 1
-  %130 = icmp eq i64 %129, %62
-  %131 = icmp eq i64 %129, 14
-  %132 = or i1 %130, %131
-  %133 = or i1 %70, %132
-  br i1 %133, label %134, label %139
-134:
-  br i1 %72, label %135, label %148
-135:
-  %136 = load i64, ptr %74, align 8
-  store i64 0, ptr %74, align 8
-  call fastcc void @2(ptr %6, i64 %0, i64 %119, i64 %3)
-  %137 = load i64, ptr %74, align 8
-  %138 = icmp eq i64 %137, 0
-  store i64 %136, ptr %74, align 8
-  br i1 %138, label %148, label %141
-139:
-  %140 = load i64, ptr %74, align 8
-  br label %141
+  %110 = phi i64 [ %105, %102 ], [ %107, %106 ]
+  %111 = icmp slt i64 %110, %92
+  br i1 %111, label %112, label %145
+112:
+  %113 = phi i64 [ %179, %78 ], [ %82, %109 ]
+  %114 = phi i64 [ %178, %78 ], [ %110, %109 ]
+  %115 = icmp sgt i64 %114, -1
+  br i1 %115, label %116, label %145
+116:
+  %117 = add nsw i64 %188, 8
+  %118 = shl i64 %114, 2
+  %119 = add i64 %117, %118
+  %120 = inttoptr i64 %119 to ptr
+  %121 = load i32, ptr %120, align 4
+  %122 = zext i32 %121 to i64
+  %123 = icmp eq i32 %121, 0
+  %124 = select i1 %123, i1 true, i1 %72
+  br i1 %124, label %145, label %125
+125:
+  %126 = and i64 %122, 1
+  %127 = icmp ne i64 %126, 0
+  %128 = and i64 %122, 255
+  %129 = icmp eq i64 %128, 10
+  %130 = or i1 %127, %129
+  %131 = and i64 %122, 2
+  %132 = icmp eq i64 %131, 0
+  %133 = select i1 %132, i64 4, i64 255
+  %134 = and i64 %133, %122
+  %135 = select i1 %130, i64 1, i64 %134
+  %136 = icmp eq i64 %135, %65
+  %137 = icmp eq i64 %135, 14
+  %138 = or i1 %136, %137
+  %139 = or i1 %73, %138
+  br i1 %139, label %140, label %145
+140:
+  br i1 %75, label %141, label %154
 141:
-  %142 = phi i64 [ %140, %139 ], [ %136, %135 ]
-  %143 = or disjoint i64 %1, 1
-  %144 = icmp eq i64 %142, 0
-  br i1 %144, label %145, label %188
+  %142 = load i64, ptr %77, align 8
+  store i64 0, ptr %77, align 8
+  call fastcc void @4(ptr %6, i64 %0, i64 %122, i64 %3)
+  %143 = load i64, ptr %77, align 8
+  %144 = icmp eq i64 %143, 0
+  store i64 %142, ptr %77, align 8
+  br i1 %144, label %154, label %147
 145:
+  %146 = load i64, ptr %77, align 8
+  br label %147
+147:
+  %148 = phi i64 [ %146, %145 ], [ %142, %141 ]
+  %149 = or disjoint i64 %1, 1
+  %150 = icmp eq i64 %148, 0
+  br i1 %150, label %151, label %194
+151:
   store i64 %28, ptr %43, align 8
-  %146 = shl i64 %143, 32
-  %147 = or i64 %146, %2
-  store i64 %147, ptr %41, align 8
-  br label %188
-148:
-  %149 = shl i64 %171, 2
-  %150 = add i64 %149, %55
-  %151 = inttoptr i64 %150 to ptr
-  store i32 %179, ptr %151, align 4
-  %152 = icmp eq i64 %3, %119
-  %153 = zext i1 %152 to i64
-  %154 = add nuw nsw i64 %171, %153
-  %155 = icmp eq i64 %175, %65
-  br i1 %155, label %156, label %170
-156:
-  %157 = icmp eq i64 %154, %65
-  br i1 %157, label %158, label %164
-158:
-  %159 = load i64, ptr %74, align 8
-  %160 = icmp eq i64 %159, 0
-  br i1 %160, label %161, label %188
-161:
-  store i64 %28, ptr %43, align 8
-  %162 = shl i64 %1, 32
-  %163 = or i64 %2, %162
-  store i64 %163, ptr %41, align 8
-  br label %188
+  %152 = shl i64 %149, 32
+  %153 = or i64 %152, %2
+  store i64 %153, ptr %41, align 8
+  br label %194
+154:
+  %155 = shl i64 %177, 2
+  %156 = add i64 %155, %55
+  %157 = inttoptr i64 %156 to ptr
+  store i32 %185, ptr %157, align 4
+  %158 = icmp eq i64 %3, %122
+  %159 = zext i1 %158 to i64
+  %160 = add nuw nsw i64 %177, %159
+  %161 = icmp eq i64 %181, %68
+  br i1 %161, label %162, label %176
+162:
+  %163 = icmp eq i64 %160, %68
+  br i1 %163, label %164, label %170
 164:
-  %165 = shl nsw i64 %154, 2
-  %166 = add nsw i64 %165, %55
-  store i64 %166, ptr %54, align 8
-  store i64 0, ptr %7, align 8
-  call fastcc void @3(ptr %7, i64 %0, i64 %55, i64 0)
-  %167 = load i64, ptr %7, align 8
-  %168 = load i64, ptr %74, align 8
-  %169 = icmp eq i64 %168, 0
-  br i1 %169, label %185, label %188
-170:
-  %171 = phi i64 [ 0, %52 ], [ %154, %148 ]
-  %172 = phi i64 [ -1, %52 ], [ %111, %148 ]
-  %173 = phi i64 [ 0, %52 ], [ %110, %148 ]
-  %174 = phi i64 [ 0, %52 ], [ %175, %148 ]
-  %175 = add nuw nsw i64 %174, 1
-  %176 = shl i64 %174, 2
-  %177 = add i64 %63, %176
-  %178 = inttoptr i64 %177 to ptr
-  %179 = load i32, ptr %178, align 4
-  %180 = zext i32 %179 to i64
-  %181 = shl nuw nsw i64 %180, 1
-  %182 = add nsw i64 %181, %21
-  %183 = and i64 %180, 7
-  %184 = icmp eq i64 %183, 4
-  br i1 %184, label %75, label %139
-185:
+  %165 = load i64, ptr %77, align 8
+  %166 = icmp eq i64 %165, 0
+  br i1 %166, label %167, label %194
+167:
   store i64 %28, ptr %43, align 8
-  %186 = shl i64 %167, 32
-  %187 = or i64 %186, %2
-  store i64 %187, ptr %41, align 8
-  br label %188
-188:
-  %189 = phi i64 [ %1, %161 ], [ %143, %145 ], [ %49, %26 ], [ %1, %17 ], [ %16, %12 ], [ %143, %141 ], [ %1, %158 ], [ %167, %164 ], [ %167, %185 ]
-  ret i64 %189
+  %168 = shl i64 %1, 32
+  %169 = or i64 %2, %168
+  store i64 %169, ptr %41, align 8
+  br label %194
+170:
+  %171 = shl nsw i64 %160, 2
+  %172 = add nsw i64 %171, %55
+  store i64 %172, ptr %54, align 8
+  store i64 0, ptr %7, align 8
+  call fastcc void @5(ptr %7, i64 %0, i64 %55, i64 0)
+  %173 = load i64, ptr %7, align 8
+  %174 = load i64, ptr %77, align 8
+  %175 = icmp eq i64 %174, 0
+  br i1 %175, label %191, label %194
+176:
+  %177 = phi i64 [ 0, %52 ], [ %160, %154 ]
+  %178 = phi i64 [ -1, %52 ], [ %114, %154 ]
+  %179 = phi i64 [ 0, %52 ], [ %113, %154 ]
+  %180 = phi i64 [ 0, %52 ], [ %181, %154 ]
+  %181 = add nuw nsw i64 %180, 1
+  %182 = shl i64 %180, 2
+  %183 = add i64 %66, %182
+  %184 = inttoptr i64 %183 to ptr
+  %185 = load i32, ptr %184, align 4
+  %186 = zext i32 %185 to i64
+  %187 = shl nuw nsw i64 %186, 1
+  %188 = add nsw i64 %187, %21
+  %189 = and i64 %186, 7
+  %190 = icmp eq i64 %189, 4
+  br i1 %190, label %78, label %145
+191:
+  store i64 %28, ptr %43, align 8
+  %192 = shl i64 %173, 32
+  %193 = or i64 %192, %2
+  store i64 %193, ptr %41, align 8
+  br label %194
+194:
+  %195 = phi i64 [ %1, %167 ], [ %149, %151 ], [ %49, %26 ], [ %1, %17 ], [ %16, %12 ], [ %149, %147 ], [ %1, %164 ], [ %173, %170 ], [ %173, %191 ]
+  ret i64 %195
 }
 define i64 @flatten(i64 %0, i64 %1) nounwind {
   %3 = alloca i64, align 8
@@ -5379,7 +5655,7 @@ define i64 @flatten(i64 %0, i64 %1) nounwind {
   br i1 %42, label %61, label %65
 43:
   store i64 0, ptr %3, align 8
-  call fastcc void @5(ptr %3, i64 %0, i64 %14, i64 0)
+  call fastcc void @7(ptr %3, i64 %0, i64 %14, i64 0)
   %44 = load i64, ptr %3, align 8
   br label %77
 45:
@@ -5423,7 +5699,7 @@ define i64 @flatten(i64 %0, i64 %1) nounwind {
   %78 = phi i64 [ %44, %43 ], [ 0, %27 ], [ 0, %6 ]
   ret i64 %78
 }
-define internal fastcc void @13(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
+define internal fastcc void @15(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
   %6 = add i64 %1, 32
   %7 = inttoptr i64 %6 to ptr
@@ -5457,7 +5733,7 @@ define internal fastcc void @13(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
   br i1 %31, label %32, label %45
 32:
   store i64 0, ptr %5, align 8
-  call fastcc void @3(ptr %5, i64 %1, i64 %27, i64 0)
+  call fastcc void @5(ptr %5, i64 %1, i64 %27, i64 0)
   %33 = load i64, ptr %5, align 8
   %34 = load i64, ptr %22, align 8
   %35 = trunc i64 %33 to i32
@@ -5573,7 +5849,7 @@ define i64 @powerset(i64 %0, i64 %1) nounwind {
   br label %61
 55:
   store i64 0, ptr %4, align 8
-  call fastcc void @3(ptr %4, i64 %0, i64 %52, i64 0)
+  call fastcc void @5(ptr %4, i64 %0, i64 %52, i64 0)
   %56 = load i64, ptr %4, align 8
   %57 = add i64 %0, 40
   %58 = inttoptr i64 %57 to ptr
@@ -5583,7 +5859,7 @@ define i64 @powerset(i64 %0, i64 %1) nounwind {
 61:
   %62 = phi i64 [ 0, %48 ], [ %63, %61 ]
   %63 = add nuw nsw i64 %62, 1
-  call fastcc void @13(ptr %3, i64 %0, i64 %1, i64 %62)
+  call fastcc void @15(ptr %3, i64 %0, i64 %1, i64 %62)
   %64 = icmp eq i64 %63, %54
   br i1 %64, label %55, label %61
 65:
@@ -5649,7 +5925,7 @@ define i64 @subsets_of_size(i64 %0, i64 %1, i64 %2) nounwind {
   br label %62
 46:
   store i64 0, ptr %5, align 8
-  call fastcc void @3(ptr %5, i64 %0, i64 %30, i64 0)
+  call fastcc void @5(ptr %5, i64 %0, i64 %30, i64 0)
   %47 = load i64, ptr %5, align 8
   br label %62
 48:
@@ -5668,13 +5944,13 @@ define i64 @subsets_of_size(i64 %0, i64 %1, i64 %2) nounwind {
   %60 = icmp sgt i64 %59, 16777216
   br i1 %60, label %41, label %36
 61:
-  call fastcc void @13(ptr %4, i64 %0, i64 %2, i64 %32)
+  call fastcc void @15(ptr %4, i64 %0, i64 %2, i64 %32)
   br label %46
 62:
   %63 = phi i64 [ %47, %46 ], [ 0, %41 ], [ 0, %20 ]
   ret i64 %63
 }
-define internal fastcc void @14(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
+define internal fastcc void @16(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
   %6 = alloca i64, align 8
   %7 = add i64 %1, 48
@@ -5737,7 +6013,7 @@ define internal fastcc void @14(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
   %51 = add nsw i64 %86, %49
   store i64 %51, ptr %8, align 8
   store i64 0, ptr %5, align 8
-  call fastcc void @3(ptr %5, i64 %1, i64 %86, i64 %3)
+  call fastcc void @5(ptr %5, i64 %1, i64 %86, i64 %3)
   %52 = load i64, ptr %5, align 8
   %53 = load i64, ptr %8, align 8
   %54 = trunc i64 %52 to i32
@@ -5750,7 +6026,7 @@ define internal fastcc void @14(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
 58:
   %59 = phi i64 [ %41, %40 ], [ %44, %50 ]
   store i64 0, ptr %6, align 8
-  call fastcc void @3(ptr %6, i64 %1, i64 %59, i64 0)
+  call fastcc void @5(ptr %6, i64 %1, i64 %59, i64 0)
   %60 = load i64, ptr %6, align 8
   store i64 %2, ptr %8, align 8
   br label %61
@@ -5836,7 +6112,7 @@ define internal fastcc void @14(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
 define i64 @product(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = alloca i64, align 8
   store i64 0, ptr %4, align 8
-  call fastcc void @14(ptr %4, i64 %0, i64 %1, i64 %2)
+  call fastcc void @16(ptr %4, i64 %0, i64 %1, i64 %2)
   %5 = load i64, ptr %4, align 8
   ret i64 %5
 }
@@ -5898,7 +6174,7 @@ define i64 @function_set(i64 %0, i64 %1, i64 %2) nounwind {
   br label %59
 53:
   store i64 0, ptr %4, align 8
-  call fastcc void @14(ptr %4, i64 %0, i64 %40, i64 %1)
+  call fastcc void @16(ptr %4, i64 %0, i64 %40, i64 %1)
   %54 = load i64, ptr %4, align 8
   %55 = add i64 %0, 40
   %56 = inttoptr i64 %55 to ptr
@@ -5939,12 +6215,43 @@ define i64 @make_function(i64 %0, i64 %1, i64 %2) nounwind {
   br label %14
 12:
   store i64 0, ptr %4, align 8
-  call fastcc void @3(ptr %4, i64 %0, i64 %1, i64 %2)
+  call fastcc void @5(ptr %4, i64 %0, i64 %1, i64 %2)
   %13 = load i64, ptr %4, align 8
   br label %14
 14:
   %15 = phi i64 [ 0, %9 ], [ %13, %12 ]
   ret i64 %15
+}
+define internal fastcc void @17(ptr noalias nonnull writeonly initializes((0, 8)) %0, i64 %1, i64 %2) nounwind {
+  %4 = alloca i64, align 8
+  %5 = alloca i64, align 8
+  %6 = add i64 %1, 48
+  %7 = inttoptr i64 %6 to ptr
+  %8 = load i64, ptr %7, align 8
+  %9 = sub nsw i64 %8, %2
+  %10 = lshr i64 %9, 1
+  %11 = and i64 %10, 4294967294
+  %12 = or disjoint i64 %11, 1
+  store i64 0, ptr %5, align 8
+  call fastcc void @11(ptr %5, i64 %1, i64 3, i64 %12)
+  %13 = add i64 %1, 40
+  %14 = inttoptr i64 %13 to ptr
+  %15 = load i64, ptr %14, align 8
+  %16 = icmp eq i64 %15, 0
+  br i1 %16, label %18, label %17
+17:
+  store i64 %2, ptr %7, align 8
+  br label %21
+18:
+  %19 = load i64, ptr %5, align 8
+  store i64 0, ptr %4, align 8
+  call fastcc void @5(ptr %4, i64 %1, i64 %2, i64 %19)
+  %20 = load i64, ptr %4, align 8
+  br label %21
+21:
+  %22 = phi i64 [ 0, %17 ], [ %20, %18 ]
+  store i64 %22, ptr %0, align 8
+  ret void
 }
 define i64 @make_sequence(i64 %0, i64 %1) nounwind {
   %3 = alloca i64, align 8
@@ -5957,7 +6264,7 @@ define i64 @make_sequence(i64 %0, i64 %1) nounwind {
   %10 = and i64 %9, 4294967294
   %11 = or disjoint i64 %10, 1
   store i64 0, ptr %4, align 8
-  call fastcc void @9(ptr %4, i64 %0, i64 3, i64 %11)
+  call fastcc void @11(ptr %4, i64 %0, i64 3, i64 %11)
   %12 = add i64 %0, 40
   %13 = inttoptr i64 %12 to ptr
   %14 = load i64, ptr %13, align 8
@@ -5969,7 +6276,7 @@ define i64 @make_sequence(i64 %0, i64 %1) nounwind {
 17:
   %18 = load i64, ptr %4, align 8
   store i64 0, ptr %3, align 8
-  call fastcc void @3(ptr %3, i64 %0, i64 %1, i64 %18)
+  call fastcc void @5(ptr %3, i64 %0, i64 %1, i64 %18)
   %19 = load i64, ptr %3, align 8
   br label %20
 20:
@@ -6002,7 +6309,7 @@ define i64 @pair(i64 %0, i64 %1, i64 %2) nounwind {
   %26 = lshr i64 %19, 32
   %27 = icmp eq i64 %26, 0
   %28 = or i1 %27, %25
-  br i1 %28, label %29, label %93
+  br i1 %28, label %29, label %54
 29:
   %30 = add i64 %0, 48
   %31 = inttoptr i64 %30 to ptr
@@ -6016,85 +6323,36 @@ define i64 @pair(i64 %0, i64 %1, i64 %2) nounwind {
   store i32 %36, ptr %37, align 4
   %38 = add nsw i64 %32, 8
   store i64 %38, ptr %31, align 8
-  %39 = add nsw i64 %0, 35920480
-  %40 = add i64 %0, 35920488
-  %41 = inttoptr i64 %40 to ptr
-  %42 = load i64, ptr %41, align 8
-  %43 = inttoptr i64 %39 to ptr
-  %44 = load i64, ptr %43, align 8
-  %45 = and i64 %42, 4294967295
-  %46 = icmp ne i64 %44, 21474836483
-  %47 = icmp ne i64 %45, 18
-  %48 = or i1 %46, %47
-  %49 = lshr i64 %42, 32
-  %50 = icmp eq i64 %49, 0
-  %51 = or i1 %50, %48
-  br i1 %51, label %61, label %52
-52:
-  %53 = add i64 %0, 40
-  %54 = inttoptr i64 %53 to ptr
-  br label %76
-55:
-  store i64 0, ptr %4, align 8
-  call fastcc void @3(ptr %4, i64 %0, i64 %38, i64 0)
-  %56 = add i64 %0, 40
-  %57 = inttoptr i64 %56 to ptr
-  %58 = load i64, ptr %57, align 8
-  %59 = icmp eq i64 %58, 0
-  br i1 %59, label %72, label %60
-60:
-  br label %81
-61:
-  %62 = phi i64 [ %70, %61 ], [ %38, %29 ]
-  %63 = phi i64 [ %65, %61 ], [ 2, %29 ]
-  %64 = phi i32 [ %66, %61 ], [ 1, %29 ]
-  %65 = add nsw i64 %63, -1
-  %66 = add nuw nsw i32 %64, 1
-  %67 = shl nuw i32 %64, 1
-  %68 = or disjoint i32 %67, 1
-  %69 = inttoptr i64 %62 to ptr
-  store i32 %68, ptr %69, align 4
-  %70 = add nsw i64 %62, 4
-  store i64 %70, ptr %31, align 8
-  %71 = icmp samesign ugt i64 %63, 1
-  br i1 %71, label %61, label %55
-72:
-  %73 = load i64, ptr %4, align 8
-  store i64 21474836483, ptr %43, align 8
-  %74 = shl i64 %73, 32
-  %75 = or disjoint i64 %74, 18
-  store i64 %75, ptr %41, align 8
-  br label %76
-76:
-  %77 = phi ptr [ %57, %72 ], [ %54, %52 ]
-  %78 = phi i64 [ %73, %72 ], [ %49, %52 ]
-  %79 = load i64, ptr %77, align 8
-  %80 = icmp eq i64 %79, 0
-  br i1 %80, label %83, label %81
-81:
-  %82 = phi ptr [ %57, %60 ], [ %77, %76 ]
-  store i64 %32, ptr %31, align 8
-  br label %85
-83:
   store i64 0, ptr %5, align 8
-  call fastcc void @3(ptr %5, i64 %0, i64 %32, i64 %78)
-  %84 = load i64, ptr %5, align 8
-  br label %85
-85:
-  %86 = phi ptr [ %82, %81 ], [ %77, %83 ]
-  %87 = phi i64 [ 0, %81 ], [ %84, %83 ]
-  %88 = load i64, ptr %86, align 8
-  %89 = icmp eq i64 %88, 0
-  br i1 %89, label %90, label %93
-90:
+  call fastcc void @11(ptr %5, i64 %0, i64 3, i64 5)
+  %39 = add i64 %0, 40
+  %40 = inttoptr i64 %39 to ptr
+  %41 = load i64, ptr %40, align 8
+  %42 = icmp eq i64 %41, 0
+  br i1 %42, label %44, label %43
+43:
+  store i64 %32, ptr %31, align 8
+  br label %47
+44:
+  %45 = load i64, ptr %5, align 8
+  store i64 0, ptr %4, align 8
+  call fastcc void @5(ptr %4, i64 %0, i64 %32, i64 %45)
+  %46 = load i64, ptr %4, align 8
+  br label %47
+47:
+  %48 = phi i64 [ 0, %43 ], [ %46, %44 ]
+  %49 = load i64, ptr %40, align 8
+  %50 = icmp eq i64 %49, 0
+  br i1 %50, label %51, label %54
+51:
   store i64 %7, ptr %20, align 8
-  %91 = shl i64 %87, 32
-  %92 = or disjoint i64 %91, 66
-  store i64 %92, ptr %18, align 8
-  br label %93
-93:
-  %94 = phi i64 [ %26, %3 ], [ %87, %85 ], [ %87, %90 ]
-  ret i64 %94
+  %52 = shl i64 %48, 32
+  %53 = or disjoint i64 %52, 66
+  store i64 %53, ptr %18, align 8
+  br label %54
+54:
+  %55 = phi i64 [ %26, %3 ], [ %48, %47 ], [ %48, %51 ]
+  ret i64 %55
 }
 define i64 @replace(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
@@ -6188,7 +6446,7 @@ define i64 @replace(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %83 = load i32, ptr %82, align 4
   %84 = zext i32 %83 to i64
   store i64 0, ptr %5, align 8
-  call fastcc void @3(ptr %5, i64 %0, i64 %47, i64 %84)
+  call fastcc void @5(ptr %5, i64 %0, i64 %47, i64 %84)
   %85 = load i64, ptr %5, align 8
   br label %86
 86:
@@ -6294,7 +6552,7 @@ define i64 @singleton(i64 %0, i64 %1, i64 %2) nounwind {
   %35 = add nsw i64 %32, 4
   store i64 %35, ptr %31, align 8
   store i64 0, ptr %5, align 8
-  call fastcc void @3(ptr %5, i64 %0, i64 %32, i64 0)
+  call fastcc void @5(ptr %5, i64 %0, i64 %32, i64 0)
   %36 = load i64, ptr %5, align 8
   %37 = load i64, ptr %31, align 8
   %38 = trunc i64 %2 to i32
@@ -6312,7 +6570,7 @@ define i64 @singleton(i64 %0, i64 %1, i64 %2) nounwind {
   br label %48
 46:
   store i64 0, ptr %4, align 8
-  call fastcc void @3(ptr %4, i64 %0, i64 %32, i64 %36)
+  call fastcc void @5(ptr %4, i64 %0, i64 %32, i64 %36)
   %47 = load i64, ptr %4, align 8
   br label %48
 48:
@@ -6389,7 +6647,7 @@ define i64 @override(i64 %0, i64 %1, i64 %2) nounwind {
   %55 = inttoptr i64 %54 to ptr
   %56 = load i32, ptr %55, align 4
   %57 = zext i32 %56 to i64
-  call fastcc void @11(ptr %6, i64 %0, i64 %51, i64 %57)
+  call fastcc void @13(ptr %6, i64 %0, i64 %51, i64 %57)
   %58 = load i64, ptr %6, align 8
   %59 = add i64 %0, 40
   %60 = inttoptr i64 %59 to ptr
@@ -6419,7 +6677,7 @@ define i64 @override(i64 %0, i64 %1, i64 %2) nounwind {
   %82 = load i32, ptr %81, align 4
   %83 = zext i32 %82 to i64
   store i64 0, ptr %5, align 8
-  call fastcc void @0(ptr %5, i64 %0, i64 %58, i64 %83)
+  call fastcc void @2(ptr %5, i64 %0, i64 %58, i64 %83)
   %84 = load i64, ptr %5, align 8
   %85 = load i64, ptr %65, align 8
   %86 = add nuw i64 %84, 7
@@ -6503,7 +6761,7 @@ define i64 @override(i64 %0, i64 %1, i64 %2) nounwind {
   %153 = load i32, ptr %152, align 4
   %154 = zext i32 %153 to i64
   store i64 0, ptr %4, align 8
-  call fastcc void @0(ptr %4, i64 %0, i64 %58, i64 %154)
+  call fastcc void @2(ptr %4, i64 %0, i64 %58, i64 %154)
   %155 = load i64, ptr %4, align 8
   %156 = load i64, ptr %65, align 8
   %157 = add nuw i64 %155, 7
@@ -6674,7 +6932,7 @@ define i64 @override(i64 %0, i64 %1, i64 %2) nounwind {
   br label %299
 299:
   store i64 0, ptr %7, align 8
-  call fastcc void @3(ptr %7, i64 %0, i64 %66, i64 %58)
+  call fastcc void @5(ptr %7, i64 %0, i64 %66, i64 %58)
   %300 = load i64, ptr %7, align 8
   %301 = load i64, ptr %60, align 8
   %302 = icmp eq i64 %301, 0
@@ -6745,7 +7003,7 @@ define i64 @image(i64 %0, i64 %1) nounwind {
   %30 = add nsw i64 %29, %14
   store i64 %30, ptr %13, align 8
   store i64 0, ptr %3, align 8
-  call fastcc void @5(ptr %3, i64 %0, i64 %14, i64 0)
+  call fastcc void @7(ptr %3, i64 %0, i64 %14, i64 0)
   %31 = load i64, ptr %3, align 8
   br label %44
 32:
@@ -6839,7 +7097,7 @@ define i64 @append(i64 %0, i64 %1, i64 %2) nounwind {
   %65 = and i64 %64, 4294967294
   %66 = or disjoint i64 %65, 1
   store i64 0, ptr %5, align 8
-  call fastcc void @9(ptr %5, i64 %0, i64 3, i64 %66)
+  call fastcc void @11(ptr %5, i64 %0, i64 3, i64 %66)
   %67 = add i64 %0, 40
   %68 = inttoptr i64 %67 to ptr
   %69 = load i64, ptr %68, align 8
@@ -6851,7 +7109,7 @@ define i64 @append(i64 %0, i64 %1, i64 %2) nounwind {
 72:
   %73 = load i64, ptr %5, align 8
   store i64 0, ptr %4, align 8
-  call fastcc void @3(ptr %4, i64 %0, i64 %50, i64 %73)
+  call fastcc void @5(ptr %4, i64 %0, i64 %50, i64 %73)
   %74 = load i64, ptr %4, align 8
   br label %75
 75:
@@ -6885,318 +7143,907 @@ define i64 @append(i64 %0, i64 %1, i64 %2) nounwind {
 }
 define i64 @concatenate(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = alloca i64, align 8
-  %5 = alloca i64, align 8
-  %6 = shl i64 %2, 32
-  %7 = or i64 %6, %1
-  %8 = add nsw i64 %0, 35652096
-  %9 = xor i64 %7, -7046029254386353131
-  %10 = zext i64 %9 to i128
-  %11 = mul nuw i128 %10, 15485907386658061757
-  %12 = lshr i128 %11, 64
-  %13 = xor i128 %12, %11
-  %14 = trunc i128 %13 to i64
-  %15 = and i64 %14, 262128
-  %16 = add nsw i64 %8, %15
-  %17 = add i64 %16, 8
-  %18 = inttoptr i64 %17 to ptr
-  %19 = load i64, ptr %18, align 8
-  %20 = inttoptr i64 %16 to ptr
-  %21 = load i64, ptr %20, align 8
-  %22 = and i64 %19, 4294967295
-  %23 = icmp ne i64 %21, %7
-  %24 = icmp ne i64 %22, 46
-  %25 = or i1 %23, %24
-  %26 = lshr i64 %19, 32
-  %27 = icmp eq i64 %26, 0
-  %28 = or i1 %27, %25
-  br i1 %28, label %29, label %135
-29:
-  %30 = and i64 %1, 7
-  %31 = icmp eq i64 %30, 4
-  br i1 %31, label %32, label %52
-32:
-  %33 = add i64 %0, 32
-  %34 = inttoptr i64 %33 to ptr
-  %35 = load i64, ptr %34, align 8
-  %36 = shl nsw i64 %1, 1
-  %37 = add nsw i64 %35, %36
-  %38 = inttoptr i64 %37 to ptr
-  %39 = load i32, ptr %38, align 4
-  %40 = and i32 %39, 1
-  %41 = icmp ne i32 %40, 0
-  %42 = and i64 %2, 7
-  %43 = icmp eq i64 %42, 4
-  %44 = and i1 %43, %41
-  br i1 %44, label %45, label %52
-45:
-  %46 = shl nsw i64 %2, 1
-  %47 = add nsw i64 %35, %46
-  %48 = inttoptr i64 %47 to ptr
-  %49 = load i32, ptr %48, align 4
-  %50 = and i32 %49, 1
-  %51 = icmp eq i32 %50, 0
-  br i1 %51, label %52, label %57
-52:
-  %53 = add i64 %0, 40
-  %54 = inttoptr i64 %53 to ptr
-  %55 = load i64, ptr %54, align 8
-  %56 = or i64 %55, 1
-  store i64 %56, ptr %54, align 8
-  br label %135
-57:
-  %58 = lshr i32 %39, 1
-  %59 = lshr i32 %49, 1
-  %60 = add nuw i32 %59, %58
-  %61 = icmp ugt i32 %60, 16777216
-  br i1 %61, label %62, label %67
-62:
-  %63 = add i64 %0, 40
-  %64 = inttoptr i64 %63 to ptr
-  %65 = load i64, ptr %64, align 8
-  %66 = or i64 %65, 1
-  store i64 %66, ptr %64, align 8
-  br label %135
-67:
-  %68 = add i64 %0, 48
-  %69 = inttoptr i64 %68 to ptr
-  %70 = load i64, ptr %69, align 8
-  %71 = add nsw i64 %37, 8
-  %72 = zext nneg i32 %58 to i64
-  %73 = add nuw nsw i64 %72, 7
-  %74 = lshr i64 %73, 3
-  %75 = icmp eq i64 %74, 0
-  br i1 %75, label %76, label %89
-76:
-  %77 = shl nuw nsw i64 %72, 2
-  %78 = add nsw i64 %70, %77
-  store i64 %78, ptr %69, align 8
-  %79 = load i64, ptr %34, align 8
-  %80 = add nsw i64 %79, %46
-  %81 = add nsw i64 %80, 8
-  %82 = inttoptr i64 %80 to ptr
-  %83 = load i32, ptr %82, align 4
-  %84 = lshr i32 %83, 1
-  %85 = zext nneg i32 %84 to i64
-  %86 = add nuw nsw i64 %85, 7
-  %87 = lshr i64 %86, 3
-  %88 = icmp eq i64 %87, 0
-  br i1 %88, label %101, label %120
-89:
-  %90 = phi i64 [ %92, %89 ], [ %74, %67 ]
-  %91 = phi i64 [ %93, %89 ], [ 0, %67 ]
-  %92 = add nsw i64 %90, -1
-  %93 = add nuw nsw i64 %91, 8
-  %94 = shl nsw i64 %91, 2
-  %95 = add nsw i64 %71, %94
-  %96 = add nsw i64 %94, %70
-  %97 = inttoptr i64 %95 to ptr
-  %98 = load <8 x i32>, ptr %97, align 4
-  %99 = inttoptr i64 %96 to ptr
-  store <8 x i32> %98, ptr %99, align 4
-  %100 = icmp samesign ugt i64 %90, 1
-  br i1 %100, label %89, label %76
-101:
-  %102 = add nuw nsw i64 %85, %72
-  %103 = shl nuw nsw i64 %102, 2
-  %104 = add i64 %103, %70
-  store i64 %104, ptr %69, align 8
-  %105 = shl nuw nsw i64 %102, 1
-  %106 = and i64 %105, 4294967294
-  %107 = or disjoint i64 %106, 1
-  store i64 0, ptr %5, align 8
-  call fastcc void @9(ptr %5, i64 %0, i64 3, i64 %107)
-  %108 = add i64 %0, 40
-  %109 = inttoptr i64 %108 to ptr
-  %110 = load i64, ptr %109, align 8
-  %111 = icmp eq i64 %110, 0
-  br i1 %111, label %113, label %112
-112:
-  store i64 %70, ptr %69, align 8
-  br label %116
-113:
-  %114 = load i64, ptr %5, align 8
   store i64 0, ptr %4, align 8
-  call fastcc void @3(ptr %4, i64 %0, i64 %70, i64 %114)
-  %115 = load i64, ptr %4, align 8
-  br label %116
-116:
-  %117 = phi i64 [ 0, %112 ], [ %115, %113 ]
-  %118 = load i64, ptr %109, align 8
-  %119 = icmp eq i64 %118, 0
-  br i1 %119, label %132, label %135
-120:
-  %121 = phi i64 [ %124, %120 ], [ 0, %76 ]
-  %122 = phi i64 [ %123, %120 ], [ %87, %76 ]
-  %123 = add nsw i64 %122, -1
-  %124 = add nuw nsw i64 %121, 8
-  %125 = shl nsw i64 %121, 2
-  %126 = add nsw i64 %81, %125
-  %127 = add nsw i64 %125, %78
-  %128 = inttoptr i64 %126 to ptr
-  %129 = load <8 x i32>, ptr %128, align 4
-  %130 = inttoptr i64 %127 to ptr
-  store <8 x i32> %129, ptr %130, align 4
-  %131 = icmp samesign ugt i64 %122, 1
-  br i1 %131, label %120, label %101
-132:
-  store i64 %7, ptr %20, align 8
-  %133 = shl i64 %117, 32
-  %134 = or disjoint i64 %133, 46
-  store i64 %134, ptr %18, align 8
-  br label %135
-135:
-  %136 = phi i64 [ %26, %3 ], [ 0, %62 ], [ 0, %52 ], [ %117, %116 ], [ %117, %132 ]
-  ret i64 %136
+  %5 = shl i64 %2, 32
+  %6 = or i64 %5, %1
+  %7 = add nsw i64 %0, 35652096
+  %8 = xor i64 %6, -7046029254386353131
+  %9 = zext i64 %8 to i128
+  %10 = mul nuw i128 %9, 15485907386658061757
+  %11 = lshr i128 %10, 64
+  %12 = xor i128 %11, %10
+  %13 = trunc i128 %12 to i64
+  %14 = and i64 %13, 262128
+  %15 = add nsw i64 %7, %14
+  %16 = add i64 %15, 8
+  %17 = inttoptr i64 %16 to ptr
+  %18 = load i64, ptr %17, align 8
+  %19 = inttoptr i64 %15 to ptr
+  %20 = load i64, ptr %19, align 8
+  %21 = and i64 %18, 4294967295
+  %22 = icmp ne i64 %20, %6
+  %23 = icmp ne i64 %21, 46
+  %24 = or i1 %22, %23
+  %25 = lshr i64 %18, 32
+  %26 = icmp eq i64 %25, 0
+  %27 = or i1 %26, %24
+  br i1 %27, label %28, label %371
+28:
+  %29 = and i64 %1, 255
+  %30 = icmp eq i64 %29, 6
+  %31 = and i64 %2, 255
+  %32 = icmp eq i64 %31, 6
+  %33 = and i1 %30, %32
+  br i1 %33, label %34, label %263
+34:
+  %35 = add i64 %0, 48
+  %36 = inttoptr i64 %35 to ptr
+  %37 = load i64, ptr %36, align 8
+  %38 = add i64 %0, 32
+  %39 = inttoptr i64 %38 to ptr
+  %40 = add i64 %0, 40
+  %41 = inttoptr i64 %40 to ptr
+  br label %244
+42:
+  %43 = load i64, ptr %41, align 8
+  %44 = or i64 %43, 1
+  store i64 %44, ptr %41, align 8
+  br label %243
+45:
+  %46 = load i64, ptr %36, align 8
+  %47 = add nuw nsw i64 %261, 7
+  %48 = lshr i64 %47, 3
+  %49 = icmp eq i64 %48, 0
+  br i1 %49, label %50, label %53
+50:
+  %51 = shl nuw nsw i64 %261, 2
+  %52 = add nsw i64 %46, %51
+  store i64 %52, ptr %36, align 8
+  br label %243
+53:
+  %54 = phi i64 [ %56, %53 ], [ %48, %45 ]
+  %55 = phi i64 [ %57, %53 ], [ 0, %45 ]
+  %56 = add nsw i64 %54, -1
+  %57 = add nuw nsw i64 %55, 8
+  %58 = shl nsw i64 %55, 2
+  %59 = add nsw i64 %257, %58
+  %60 = add nsw i64 %58, %46
+  %61 = inttoptr i64 %59 to ptr
+  %62 = load <8 x i32>, ptr %61, align 4
+  %63 = inttoptr i64 %60 to ptr
+  store <8 x i32> %62, ptr %63, align 4
+  %64 = icmp samesign ugt i64 %54, 1
+  br i1 %64, label %53, label %50
+65:
+  %66 = load i64, ptr %39, align 8
+  %67 = add i64 %66, 192
+  %68 = inttoptr i64 %67 to ptr
+  %69 = load i64, ptr %68, align 8
+  %70 = icmp eq i64 %69, 0
+  br i1 %70, label %71, label %72
+71:
+  store i64 1, ptr %68, align 8
+  br label %72
+72:
+  %73 = load i64, ptr %36, align 8
+  %74 = sub nsw i64 %73, %37
+  %75 = ashr i64 %74, 2
+  store i64 %37, ptr %36, align 8
+  %76 = load i64, ptr %41, align 8
+  %77 = icmp eq i64 %76, 0
+  br i1 %77, label %78, label %371
+78:
+  %79 = load i64, ptr %39, align 8
+  %80 = add i64 %79, 208
+  %81 = inttoptr i64 %80 to ptr
+  %82 = load i64, ptr %81, align 8
+  %83 = shl i64 %75, 32
+  %84 = xor i64 %83, -7046029254386353131
+  %85 = icmp sgt i64 %75, 3
+  br i1 %85, label %86, label %109
+86:
+  %87 = add i64 %37, 8
+  %88 = add nsw i64 %75, -8
+  br label %89
+89:
+  %90 = phi i64 [ %106, %89 ], [ %84, %86 ]
+  %91 = phi i64 [ %107, %89 ], [ 0, %86 ]
+  %92 = shl i64 %91, 2
+  %93 = add i64 %92, %37
+  %94 = inttoptr i64 %93 to ptr
+  %95 = load i64, ptr %94, align 4
+  %96 = xor i64 %95, -6884282663029611473
+  %97 = add i64 %87, %92
+  %98 = inttoptr i64 %97 to ptr
+  %99 = load i64, ptr %98, align 4
+  %100 = xor i64 %99, %90
+  %101 = zext i64 %96 to i128
+  %102 = zext i64 %100 to i128
+  %103 = mul nuw i128 %102, %101
+  %104 = lshr i128 %103, 64
+  %105 = xor i128 %104, %103
+  %106 = trunc i128 %105 to i64
+  %107 = add nuw nsw i64 %91, 4
+  %108 = icmp sgt i64 %91, %88
+  br i1 %108, label %109, label %89
+109:
+  %110 = phi i64 [ %84, %78 ], [ %106, %89 ]
+  %111 = phi i64 [ 0, %78 ], [ %107, %89 ]
+  %112 = icmp slt i64 %111, %75
+  br i1 %112, label %113, label %129
+113:
+  %114 = phi i64 [ %126, %113 ], [ %110, %109 ]
+  %115 = phi i64 [ %127, %113 ], [ %111, %109 ]
+  %116 = shl i64 %115, 2
+  %117 = add i64 %116, %37
+  %118 = inttoptr i64 %117 to ptr
+  %119 = load i32, ptr %118, align 4
+  %120 = zext i32 %119 to i64
+  %121 = xor i64 %114, %120
+  %122 = zext i64 %121 to i128
+  %123 = mul nuw i128 %122, 15485907386658061715
+  %124 = lshr i128 %123, 64
+  %125 = xor i128 %124, %123
+  %126 = trunc i128 %125 to i64
+  %127 = add nuw nsw i64 %115, 1
+  %128 = icmp eq i64 %127, %75
+  br i1 %128, label %129, label %113
+129:
+  %130 = phi i64 [ %110, %109 ], [ %126, %113 ]
+  %131 = zext i64 %130 to i128
+  %132 = mul nuw i128 %131, 15485907386658061715
+  %133 = lshr i128 %132, 64
+  %134 = xor i128 %133, %132
+  %135 = trunc i128 %134 to i64
+  %136 = and i64 %135, 4294967295
+  %137 = lshr i64 %135, 13
+  %138 = and i64 %137, 524280
+  %139 = add i64 %82, 64
+  %140 = add i64 %139, %138
+  %141 = add i64 %82, 32
+  %142 = inttoptr i64 %141 to ptr
+  %143 = add i64 %82, 8
+  %144 = inttoptr i64 %143 to ptr
+  %145 = inttoptr i64 %82 to ptr
+  %146 = and i64 %74, -4
+  %147 = add i64 %146, 47
+  %148 = and i64 %147, -8
+  %149 = add i64 %82, 16
+  %150 = inttoptr i64 %149 to ptr
+  %151 = add i64 %82, 24
+  %152 = inttoptr i64 %151 to ptr
+  %153 = trunc i64 %75 to i32
+  %154 = icmp slt i64 %75, 1
+  br label %155
+155:
+  %156 = phi i64 [ %136, %129 ], [ %239, %235 ]
+  %157 = phi i64 [ %140, %129 ], [ %238, %235 ]
+  %158 = inttoptr i64 %157 to ptr
+  %159 = load atomic i64, ptr %158 acquire, align 8
+  %160 = icmp eq i64 %159, 0
+  br i1 %160, label %161, label %204
+161:
+  %162 = cmpxchg ptr %142, i64 0, i64 1 acq_rel acquire, align 8
+  %163 = extractvalue { i64, i1 } %162, 1
+  br i1 %163, label %167, label %164
+164:
+  %165 = cmpxchg ptr %142, i64 0, i64 1 acq_rel acquire, align 8
+  %166 = extractvalue { i64, i1 } %165, 1
+  br i1 %166, label %167, label %164
+167:
+  %168 = load i64, ptr %144, align 8
+  %169 = load i64, ptr %145, align 8
+  %170 = add nsw i64 %168, %148
+  %171 = load i64, ptr %150, align 8
+  %172 = icmp sgt i64 %170, %171
+  br i1 %172, label %193, label %173
+173:
+  %174 = load i64, ptr %152, align 8
+  %175 = icmp slt i64 %169, %174
+  br i1 %175, label %176, label %193
+176:
+  %177 = load i64, ptr %158, align 8
+  %178 = icmp eq i64 %177, 0
+  br i1 %178, label %179, label %193
+179:
+  %180 = trunc i64 %169 to i32
+  %181 = add i64 %168, 32
+  %182 = inttoptr i64 %181 to ptr
+  store i32 %180, ptr %182, align 4
+  %183 = add i64 %168, 36
+  %184 = inttoptr i64 %183 to ptr
+  store i32 %153, ptr %184, align 4
+  br i1 %154, label %187, label %185
+185:
+  %186 = add i64 %168, 40
+  br label %194
+187:
+  %188 = xor i64 %169, -1
+  %189 = shl i64 %188, 3
+  %190 = add i64 %189, %82
+  %191 = inttoptr i64 %190 to ptr
+  store i64 %168, ptr %191, align 8
+  store i64 %170, ptr %144, align 8
+  %192 = add nsw i64 %169, 1
+  store atomic i64 %192, ptr %145 release, align 8
+  store atomic i64 %168, ptr %158 release, align 8
+  br label %193
+193:
+  store atomic i64 0, ptr %142 release, align 8
+  br label %204
+194:
+  %195 = phi i64 [ 0, %185 ], [ %196, %194 ]
+  %196 = add nuw nsw i64 %195, 1
+  %197 = shl i64 %195, 2
+  %198 = add i64 %197, %37
+  %199 = inttoptr i64 %198 to ptr
+  %200 = load i32, ptr %199, align 4
+  %201 = add i64 %186, %197
+  %202 = inttoptr i64 %201 to ptr
+  store i32 %200, ptr %202, align 4
+  %203 = icmp eq i64 %75, %196
+  br i1 %203, label %187, label %194
+204:
+  %205 = load atomic i64, ptr %158 acquire, align 8
+  %206 = icmp eq i64 %205, 0
+  br i1 %206, label %240, label %207
+207:
+  %208 = add i64 %205, 36
+  %209 = inttoptr i64 %208 to ptr
+  %210 = load i32, ptr %209, align 4
+  %211 = zext i32 %210 to i64
+  %212 = icmp eq i64 %75, %211
+  br i1 %212, label %213, label %235
+213:
+  %214 = add nsw i64 %205, 40
+  br label %215
+215:
+  %216 = phi i64 [ 0, %213 ], [ %233, %232 ]
+  %217 = shl nsw i64 %216, 2
+  %218 = add nsw i64 %214, %217
+  %219 = add nsw i64 %217, %37
+  %220 = inttoptr i64 %218 to ptr
+  %221 = load <8 x i32>, ptr %220, align 4
+  %222 = inttoptr i64 %219 to ptr
+  %223 = load <8 x i32>, ptr %222, align 4
+  %224 = icmp ne <8 x i32> %221, %223
+  %225 = bitcast <8 x i1> %224 to i8
+  %226 = icmp eq i8 %225, 0
+  br i1 %226, label %232, label %227
+227:
+  %228 = tail call i8 @llvm.cttz.i8(i8 %225, i1 true)
+  %229 = zext nneg i8 %228 to i64
+  %230 = or disjoint i64 %216, %229
+  %231 = icmp slt i64 %230, %75
+  br i1 %231, label %235, label %310
+232:
+  %233 = add nuw nsw i64 %216, 8
+  %234 = icmp slt i64 %233, %75
+  br i1 %234, label %215, label %310
+235:
+  %236 = shl nuw nsw i64 %156, 3
+  %237 = and i64 %236, 24
+  %238 = add nsw i64 %205, %237
+  %239 = lshr i64 %156, 2
+  br label %155
+240:
+  %241 = load i64, ptr %41, align 8
+  %242 = or i64 %241, 1
+  store i64 %242, ptr %41, align 8
+  br label %371
+243:
+  br i1 %245, label %244, label %65
+244:
+  %245 = phi i1 [ true, %34 ], [ false, %243 ]
+  %246 = phi i64 [ %1, %34 ], [ %2, %243 ]
+  %247 = ashr i64 %246, 8
+  %248 = xor i64 %247, -1
+  %249 = shl nsw i64 %248, 3
+  %250 = load i64, ptr %39, align 8
+  %251 = add i64 %250, 208
+  %252 = inttoptr i64 %251 to ptr
+  %253 = load i64, ptr %252, align 8
+  %254 = add i64 %253, %249
+  %255 = inttoptr i64 %254 to ptr
+  %256 = load i64, ptr %255, align 8
+  %257 = add nsw i64 %256, 40
+  %258 = add i64 %256, 36
+  %259 = inttoptr i64 %258 to ptr
+  %260 = load i32, ptr %259, align 4
+  %261 = zext i32 %260 to i64
+  %262 = icmp ugt i32 %260, 16777216
+  br i1 %262, label %42, label %45
+263:
+  %264 = and i64 %1, 7
+  %265 = icmp eq i64 %264, 4
+  br i1 %265, label %266, label %286
+266:
+  %267 = add i64 %0, 32
+  %268 = inttoptr i64 %267 to ptr
+  %269 = load i64, ptr %268, align 8
+  %270 = shl nsw i64 %1, 1
+  %271 = add nsw i64 %269, %270
+  %272 = inttoptr i64 %271 to ptr
+  %273 = load i32, ptr %272, align 4
+  %274 = and i32 %273, 1
+  %275 = icmp ne i32 %274, 0
+  %276 = and i64 %2, 7
+  %277 = icmp eq i64 %276, 4
+  %278 = and i1 %277, %275
+  br i1 %278, label %279, label %286
+279:
+  %280 = shl nsw i64 %2, 1
+  %281 = add nsw i64 %269, %280
+  %282 = inttoptr i64 %281 to ptr
+  %283 = load i32, ptr %282, align 4
+  %284 = and i32 %283, 1
+  %285 = icmp eq i32 %284, 0
+  br i1 %285, label %286, label %291
+286:
+  %287 = add i64 %0, 40
+  %288 = inttoptr i64 %287 to ptr
+  %289 = load i64, ptr %288, align 8
+  %290 = or i64 %289, 1
+  store i64 %290, ptr %288, align 8
+  br label %371
+291:
+  %292 = lshr i32 %273, 1
+  %293 = lshr i32 %283, 1
+  %294 = add nuw i32 %293, %292
+  %295 = icmp ugt i32 %294, 16777216
+  br i1 %295, label %296, label %301
+296:
+  %297 = add i64 %0, 40
+  %298 = inttoptr i64 %297 to ptr
+  %299 = load i64, ptr %298, align 8
+  %300 = or i64 %299, 1
+  store i64 %300, ptr %298, align 8
+  br label %371
+301:
+  %302 = add i64 %0, 48
+  %303 = inttoptr i64 %302 to ptr
+  %304 = load i64, ptr %303, align 8
+  %305 = add nsw i64 %271, 8
+  %306 = zext nneg i32 %292 to i64
+  %307 = add nuw nsw i64 %306, 7
+  %308 = lshr i64 %307, 3
+  %309 = icmp eq i64 %308, 0
+  br i1 %309, label %322, label %335
+310:
+  %311 = add i64 %205, 32
+  %312 = inttoptr i64 %311 to ptr
+  %313 = load i32, ptr %312, align 4
+  %314 = zext i32 %313 to i64
+  %315 = shl nuw nsw i64 %314, 8
+  %316 = or disjoint i64 %315, 6
+  %317 = load i64, ptr %41, align 8
+  %318 = icmp eq i64 %317, 0
+  br i1 %318, label %319, label %371
+319:
+  store i64 %6, ptr %19, align 8
+  %320 = shl i64 %316, 32
+  %321 = or disjoint i64 %320, 46
+  store i64 %321, ptr %17, align 8
+  br label %371
+322:
+  %323 = shl nuw nsw i64 %306, 2
+  %324 = add nsw i64 %304, %323
+  store i64 %324, ptr %303, align 8
+  %325 = load i64, ptr %268, align 8
+  %326 = add nsw i64 %325, %280
+  %327 = add nsw i64 %326, 8
+  %328 = inttoptr i64 %326 to ptr
+  %329 = load i32, ptr %328, align 4
+  %330 = lshr i32 %329, 1
+  %331 = zext nneg i32 %330 to i64
+  %332 = add nuw nsw i64 %331, 7
+  %333 = lshr i64 %332, 3
+  %334 = icmp eq i64 %333, 0
+  br i1 %334, label %347, label %356
+335:
+  %336 = phi i64 [ %338, %335 ], [ %308, %301 ]
+  %337 = phi i64 [ %339, %335 ], [ 0, %301 ]
+  %338 = add nsw i64 %336, -1
+  %339 = add nuw nsw i64 %337, 8
+  %340 = shl nsw i64 %337, 2
+  %341 = add nsw i64 %305, %340
+  %342 = add nsw i64 %340, %304
+  %343 = inttoptr i64 %341 to ptr
+  %344 = load <8 x i32>, ptr %343, align 4
+  %345 = inttoptr i64 %342 to ptr
+  store <8 x i32> %344, ptr %345, align 4
+  %346 = icmp samesign ugt i64 %336, 1
+  br i1 %346, label %335, label %322
+347:
+  %348 = add nuw nsw i64 %331, %306
+  %349 = shl nuw nsw i64 %348, 2
+  %350 = add i64 %349, %304
+  store i64 %350, ptr %303, align 8
+  call fastcc void @17(ptr %4, i64 %0, i64 %304)
+  %351 = load i64, ptr %4, align 8
+  %352 = add i64 %0, 40
+  %353 = inttoptr i64 %352 to ptr
+  %354 = load i64, ptr %353, align 8
+  %355 = icmp eq i64 %354, 0
+  br i1 %355, label %368, label %371
+356:
+  %357 = phi i64 [ %360, %356 ], [ 0, %322 ]
+  %358 = phi i64 [ %359, %356 ], [ %333, %322 ]
+  %359 = add nsw i64 %358, -1
+  %360 = add nuw nsw i64 %357, 8
+  %361 = shl nsw i64 %357, 2
+  %362 = add nsw i64 %327, %361
+  %363 = add nsw i64 %361, %324
+  %364 = inttoptr i64 %362 to ptr
+  %365 = load <8 x i32>, ptr %364, align 4
+  %366 = inttoptr i64 %363 to ptr
+  store <8 x i32> %365, ptr %366, align 4
+  %367 = icmp samesign ugt i64 %358, 1
+  br i1 %367, label %356, label %347
+368:
+  store i64 %6, ptr %19, align 8
+  %369 = shl i64 %351, 32
+  %370 = or disjoint i64 %369, 46
+  store i64 %370, ptr %17, align 8
+  br label %371
+371:
+  %372 = phi i64 [ 0, %72 ], [ 0, %296 ], [ 0, %286 ], [ %25, %3 ], [ %316, %319 ], [ %316, %310 ], [ 0, %240 ], [ %351, %347 ], [ %351, %368 ]
+  ret i64 %372
 }
 define i64 @subsequence(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
   %6 = alloca i64, align 8
   %7 = and i64 %2, 1
   %8 = and i64 %7, %3
-  %9 = icmp ne i64 %8, 0
-  %10 = and i64 %1, 7
-  %11 = icmp eq i64 %10, 4
-  %12 = select i1 %9, i1 %11, i1 false
-  br i1 %12, label %18, label %13
+  %9 = icmp eq i64 %8, 0
+  br i1 %9, label %266, label %10
+10:
+  %11 = and i64 %1, 255
+  %12 = icmp eq i64 %11, 6
+  br i1 %12, label %13, label %263
 13:
-  %14 = add i64 %0, 40
-  %15 = inttoptr i64 %14 to ptr
-  %16 = load i64, ptr %15, align 8
-  %17 = or i64 %16, 1
-  store i64 %17, ptr %15, align 8
-  br label %122
-18:
-  %19 = shl i64 %2, 32
-  %20 = or i64 %19, %1
-  %21 = add nsw i64 %0, 35914240
-  %22 = xor i64 %20, -7046029254386353131
-  %23 = zext i64 %22 to i128
-  %24 = xor i64 %3, -2960836687051489901
-  %25 = zext i64 %24 to i128
-  %26 = mul nuw i128 %23, %25
-  %27 = lshr i128 %26, 64
-  %28 = xor i128 %27, %26
-  %29 = trunc i128 %28 to i64
-  %30 = and i64 %29, 32752
-  %31 = add nsw i64 %21, %30
-  %32 = add i64 %31, 8
-  %33 = inttoptr i64 %32 to ptr
-  %34 = load i64, ptr %33, align 8
-  %35 = inttoptr i64 %31 to ptr
-  %36 = load i64, ptr %35, align 8
-  %37 = and i64 %34, 4294967295
-  %38 = icmp ne i64 %36, %20
-  %39 = icmp ne i64 %37, %3
-  %40 = or i1 %38, %39
-  %41 = lshr i64 %34, 32
-  %42 = icmp eq i64 %41, 0
-  %43 = or i1 %42, %40
-  br i1 %43, label %44, label %122
-44:
-  %45 = add i64 %0, 32
-  %46 = inttoptr i64 %45 to ptr
-  %47 = load i64, ptr %46, align 8
-  %48 = shl nsw i64 %1, 1
-  %49 = add nsw i64 %47, %48
-  %50 = inttoptr i64 %49 to ptr
-  %51 = load i32, ptr %50, align 4
-  %52 = and i32 %51, 1
-  %53 = icmp eq i32 %52, 0
-  br i1 %53, label %54, label %59
-54:
-  %55 = add i64 %0, 40
-  %56 = inttoptr i64 %55 to ptr
-  %57 = load i64, ptr %56, align 8
-  %58 = or i64 %57, 1
-  store i64 %58, ptr %56, align 8
-  br label %122
-59:
-  %60 = add i64 %0, 48
-  %61 = inttoptr i64 %60 to ptr
-  %62 = load i64, ptr %61, align 8
-  %63 = shl i64 %3, 32
-  %64 = ashr i64 %63, 33
-  %65 = ashr i64 %19, 33
-  %66 = sub nsw i64 %64, %65
-  %67 = icmp sgt i64 %66, -1
-  br i1 %67, label %97, label %79
-68:
-  %69 = add i64 %0, 40
-  %70 = inttoptr i64 %69 to ptr
-  %71 = load i64, ptr %70, align 8
-  %72 = or i64 %71, 1
-  store i64 %72, ptr %70, align 8
-  br label %122
-73:
-  %74 = add nuw nsw i64 %66, 8
-  %75 = lshr i64 %74, 3
-  %76 = shl nuw nsw i64 %65, 2
-  %77 = add nuw nsw i64 %76, 4
-  %78 = add i64 %77, %49
-  br label %107
-79:
-  %80 = phi i64 [ %106, %103 ], [ %62, %59 ]
-  %81 = sub nsw i64 %80, %62
-  %82 = lshr i64 %81, 1
-  %83 = and i64 %82, 4294967294
-  %84 = or disjoint i64 %83, 1
-  store i64 0, ptr %6, align 8
-  call fastcc void @9(ptr %6, i64 %0, i64 3, i64 %84)
-  %85 = add i64 %0, 40
-  %86 = inttoptr i64 %85 to ptr
-  %87 = load i64, ptr %86, align 8
-  %88 = icmp eq i64 %87, 0
-  br i1 %88, label %90, label %89
-89:
-  store i64 %62, ptr %61, align 8
-  br label %93
-90:
-  %91 = load i64, ptr %6, align 8
-  store i64 0, ptr %5, align 8
-  call fastcc void @3(ptr %5, i64 %0, i64 %62, i64 %91)
-  %92 = load i64, ptr %5, align 8
-  br label %93
-93:
-  %94 = phi i64 [ 0, %89 ], [ %92, %90 ]
-  %95 = load i64, ptr %86, align 8
-  %96 = icmp eq i64 %95, 0
-  br i1 %96, label %119, label %122
-97:
-  %98 = icmp slt i64 %65, 1
-  %99 = lshr i32 %51, 1
-  %100 = zext nneg i32 %99 to i64
-  %101 = icmp sgt i64 %64, %100
-  %102 = select i1 %98, i1 true, i1 %101
-  br i1 %102, label %68, label %73
-103:
-  %104 = shl nuw nsw i64 %66, 2
-  %105 = add nuw nsw i64 %104, 4
-  %106 = add nsw i64 %105, %62
-  store i64 %106, ptr %61, align 8
-  br label %79
-107:
-  %108 = phi i64 [ 0, %73 ], [ %111, %107 ]
-  %109 = phi i64 [ %75, %73 ], [ %110, %107 ]
-  %110 = add nsw i64 %109, -1
-  %111 = add nuw i64 %108, 8
-  %112 = shl nsw i64 %108, 2
-  %113 = add nsw i64 %78, %112
-  %114 = add nsw i64 %112, %62
-  %115 = inttoptr i64 %113 to ptr
-  %116 = load <8 x i32>, ptr %115, align 4
-  %117 = inttoptr i64 %114 to ptr
-  store <8 x i32> %116, ptr %117, align 4
-  %118 = icmp samesign ugt i64 %109, 1
-  br i1 %118, label %107, label %103
-119:
-  store i64 %20, ptr %35, align 8
-  %120 = shl i64 %94, 32
-  %121 = or i64 %120, %3
-  store i64 %121, ptr %33, align 8
-  br label %122
+  %14 = shl i64 %2, 32
+  %15 = ashr i64 %14, 33
+  %16 = shl i64 %3, 32
+  %17 = ashr i64 %16, 33
+  %18 = add i64 %0, 32
+  %19 = inttoptr i64 %18 to ptr
+  %20 = load i64, ptr %19, align 8
+  %21 = add i64 %20, 208
+  %22 = inttoptr i64 %21 to ptr
+  %23 = load i64, ptr %22, align 8
+  %24 = ashr i64 %1, 8
+  %25 = xor i64 %24, -1
+  %26 = shl nsw i64 %25, 3
+  %27 = add i64 %23, %26
+  %28 = inttoptr i64 %27 to ptr
+  %29 = load i64, ptr %28, align 8
+  %30 = add i64 %0, 48
+  %31 = inttoptr i64 %30 to ptr
+  %32 = load i64, ptr %31, align 8
+  %33 = icmp sgt i64 %15, %17
+  br i1 %33, label %74, label %34
+34:
+  %35 = add i64 %29, 36
+  %36 = inttoptr i64 %35 to ptr
+  %37 = load i32, ptr %36, align 4
+  %38 = icmp slt i64 %15, 1
+  %39 = tail call i32 @llvm.umin.i32(i32 %37, i32 16777216)
+  %40 = zext nneg i32 %39 to i64
+  %41 = icmp sgt i64 %17, %40
+  %42 = select i1 %38, i1 true, i1 %41
+  br i1 %42, label %43, label %48
+43:
+  %44 = add i64 %0, 40
+  %45 = inttoptr i64 %44 to ptr
+  %46 = load i64, ptr %45, align 8
+  %47 = or i64 %46, 1
+  store i64 %47, ptr %45, align 8
+  br label %375
+48:
+  %49 = sub nsw i64 %17, %15
+  %50 = add nuw nsw i64 %49, 8
+  %51 = lshr i64 %50, 3
+  %52 = icmp eq i64 %51, 0
+  br i1 %52, label %57, label %53
+53:
+  %54 = shl nuw nsw i64 %15, 2
+  %55 = add nuw nsw i64 %54, 36
+  %56 = add i64 %55, %29
+  br label %62
+57:
+  %58 = shl nsw i64 %49, 2
+  %59 = add nsw i64 %58, 4
+  %60 = add nsw i64 %59, %32
+  store i64 %60, ptr %31, align 8
+  %61 = load i64, ptr %19, align 8
+  br label %74
+62:
+  %63 = phi i64 [ %51, %53 ], [ %65, %62 ]
+  %64 = phi i64 [ 0, %53 ], [ %66, %62 ]
+  %65 = add nsw i64 %63, -1
+  %66 = add nuw i64 %64, 8
+  %67 = shl nsw i64 %64, 2
+  %68 = add nsw i64 %56, %67
+  %69 = add nsw i64 %67, %32
+  %70 = inttoptr i64 %68 to ptr
+  %71 = load <8 x i32>, ptr %70, align 4
+  %72 = inttoptr i64 %69 to ptr
+  store <8 x i32> %71, ptr %72, align 4
+  %73 = icmp samesign ugt i64 %63, 1
+  br i1 %73, label %62, label %57
+74:
+  %75 = phi i64 [ %60, %57 ], [ %32, %13 ]
+  %76 = phi i64 [ %61, %57 ], [ %20, %13 ]
+  %77 = add i64 %76, 192
+  %78 = inttoptr i64 %77 to ptr
+  %79 = load i64, ptr %78, align 8
+  %80 = icmp eq i64 %79, 0
+  br i1 %80, label %81, label %83
+81:
+  store i64 1, ptr %78, align 8
+  %82 = load i64, ptr %31, align 8
+  br label %83
+83:
+  %84 = phi i64 [ %82, %81 ], [ %75, %74 ]
+  %85 = sub nsw i64 %84, %32
+  %86 = ashr i64 %85, 2
+  store i64 %32, ptr %31, align 8
+  %87 = add i64 %0, 40
+  %88 = inttoptr i64 %87 to ptr
+  %89 = load i64, ptr %88, align 8
+  %90 = icmp eq i64 %89, 0
+  br i1 %90, label %91, label %375
+91:
+  %92 = load i64, ptr %19, align 8
+  %93 = add i64 %92, 208
+  %94 = inttoptr i64 %93 to ptr
+  %95 = load i64, ptr %94, align 8
+  %96 = shl i64 %86, 32
+  %97 = xor i64 %96, -7046029254386353131
+  %98 = icmp sgt i64 %86, 3
+  br i1 %98, label %99, label %122
+99:
+  %100 = add i64 %32, 8
+  %101 = add nsw i64 %86, -8
+  br label %102
+102:
+  %103 = phi i64 [ %119, %102 ], [ %97, %99 ]
+  %104 = phi i64 [ %120, %102 ], [ 0, %99 ]
+  %105 = shl i64 %104, 2
+  %106 = add i64 %105, %32
+  %107 = inttoptr i64 %106 to ptr
+  %108 = load i64, ptr %107, align 4
+  %109 = xor i64 %108, -6884282663029611473
+  %110 = add i64 %100, %105
+  %111 = inttoptr i64 %110 to ptr
+  %112 = load i64, ptr %111, align 4
+  %113 = xor i64 %112, %103
+  %114 = zext i64 %109 to i128
+  %115 = zext i64 %113 to i128
+  %116 = mul nuw i128 %115, %114
+  %117 = lshr i128 %116, 64
+  %118 = xor i128 %117, %116
+  %119 = trunc i128 %118 to i64
+  %120 = add nuw nsw i64 %104, 4
+  %121 = icmp sgt i64 %104, %101
+  br i1 %121, label %122, label %102
 122:
-  %123 = phi i64 [ %41, %18 ], [ 0, %68 ], [ 0, %54 ], [ 0, %13 ], [ %94, %93 ], [ %94, %119 ]
-  ret i64 %123
+  %123 = phi i64 [ %97, %91 ], [ %119, %102 ]
+  %124 = phi i64 [ 0, %91 ], [ %120, %102 ]
+  %125 = icmp slt i64 %124, %86
+  br i1 %125, label %126, label %142
+126:
+  %127 = phi i64 [ %139, %126 ], [ %123, %122 ]
+  %128 = phi i64 [ %140, %126 ], [ %124, %122 ]
+  %129 = shl i64 %128, 2
+  %130 = add i64 %129, %32
+  %131 = inttoptr i64 %130 to ptr
+  %132 = load i32, ptr %131, align 4
+  %133 = zext i32 %132 to i64
+  %134 = xor i64 %127, %133
+  %135 = zext i64 %134 to i128
+  %136 = mul nuw i128 %135, 15485907386658061715
+  %137 = lshr i128 %136, 64
+  %138 = xor i128 %137, %136
+  %139 = trunc i128 %138 to i64
+  %140 = add nuw nsw i64 %128, 1
+  %141 = icmp eq i64 %140, %86
+  br i1 %141, label %142, label %126
+142:
+  %143 = phi i64 [ %123, %122 ], [ %139, %126 ]
+  %144 = zext i64 %143 to i128
+  %145 = mul nuw i128 %144, 15485907386658061715
+  %146 = lshr i128 %145, 64
+  %147 = xor i128 %146, %145
+  %148 = trunc i128 %147 to i64
+  %149 = and i64 %148, 4294967295
+  %150 = lshr i64 %148, 13
+  %151 = and i64 %150, 524280
+  %152 = add i64 %95, 64
+  %153 = add i64 %152, %151
+  %154 = add i64 %95, 32
+  %155 = inttoptr i64 %154 to ptr
+  %156 = add i64 %95, 8
+  %157 = inttoptr i64 %156 to ptr
+  %158 = inttoptr i64 %95 to ptr
+  %159 = and i64 %85, -4
+  %160 = add i64 %159, 47
+  %161 = and i64 %160, -8
+  %162 = add i64 %95, 16
+  %163 = inttoptr i64 %162 to ptr
+  %164 = add i64 %95, 24
+  %165 = inttoptr i64 %164 to ptr
+  %166 = trunc i64 %86 to i32
+  %167 = icmp slt i64 %86, 1
+  br label %168
+168:
+  %169 = phi i64 [ %149, %142 ], [ %252, %248 ]
+  %170 = phi i64 [ %153, %142 ], [ %251, %248 ]
+  %171 = inttoptr i64 %170 to ptr
+  %172 = load atomic i64, ptr %171 acquire, align 8
+  %173 = icmp eq i64 %172, 0
+  br i1 %173, label %174, label %217
+174:
+  %175 = cmpxchg ptr %155, i64 0, i64 1 acq_rel acquire, align 8
+  %176 = extractvalue { i64, i1 } %175, 1
+  br i1 %176, label %180, label %177
+177:
+  %178 = cmpxchg ptr %155, i64 0, i64 1 acq_rel acquire, align 8
+  %179 = extractvalue { i64, i1 } %178, 1
+  br i1 %179, label %180, label %177
+180:
+  %181 = load i64, ptr %157, align 8
+  %182 = load i64, ptr %158, align 8
+  %183 = add nsw i64 %181, %161
+  %184 = load i64, ptr %163, align 8
+  %185 = icmp sgt i64 %183, %184
+  br i1 %185, label %206, label %186
+186:
+  %187 = load i64, ptr %165, align 8
+  %188 = icmp slt i64 %182, %187
+  br i1 %188, label %189, label %206
+189:
+  %190 = load i64, ptr %171, align 8
+  %191 = icmp eq i64 %190, 0
+  br i1 %191, label %192, label %206
+192:
+  %193 = trunc i64 %182 to i32
+  %194 = add i64 %181, 32
+  %195 = inttoptr i64 %194 to ptr
+  store i32 %193, ptr %195, align 4
+  %196 = add i64 %181, 36
+  %197 = inttoptr i64 %196 to ptr
+  store i32 %166, ptr %197, align 4
+  br i1 %167, label %200, label %198
+198:
+  %199 = add i64 %181, 40
+  br label %207
+200:
+  %201 = xor i64 %182, -1
+  %202 = shl i64 %201, 3
+  %203 = add i64 %202, %95
+  %204 = inttoptr i64 %203 to ptr
+  store i64 %181, ptr %204, align 8
+  store i64 %183, ptr %157, align 8
+  %205 = add nsw i64 %182, 1
+  store atomic i64 %205, ptr %158 release, align 8
+  store atomic i64 %181, ptr %171 release, align 8
+  br label %206
+206:
+  store atomic i64 0, ptr %155 release, align 8
+  br label %217
+207:
+  %208 = phi i64 [ 0, %198 ], [ %209, %207 ]
+  %209 = add nuw nsw i64 %208, 1
+  %210 = shl i64 %208, 2
+  %211 = add i64 %210, %32
+  %212 = inttoptr i64 %211 to ptr
+  %213 = load i32, ptr %212, align 4
+  %214 = add i64 %199, %210
+  %215 = inttoptr i64 %214 to ptr
+  store i32 %213, ptr %215, align 4
+  %216 = icmp eq i64 %86, %209
+  br i1 %216, label %200, label %207
+217:
+  %218 = load atomic i64, ptr %171 acquire, align 8
+  %219 = icmp eq i64 %218, 0
+  br i1 %219, label %260, label %220
+220:
+  %221 = add i64 %218, 36
+  %222 = inttoptr i64 %221 to ptr
+  %223 = load i32, ptr %222, align 4
+  %224 = zext i32 %223 to i64
+  %225 = icmp eq i64 %86, %224
+  br i1 %225, label %226, label %248
+226:
+  %227 = add nsw i64 %218, 40
+  br label %228
+228:
+  %229 = phi i64 [ 0, %226 ], [ %246, %245 ]
+  %230 = shl nsw i64 %229, 2
+  %231 = add nsw i64 %227, %230
+  %232 = add nsw i64 %230, %32
+  %233 = inttoptr i64 %231 to ptr
+  %234 = load <8 x i32>, ptr %233, align 4
+  %235 = inttoptr i64 %232 to ptr
+  %236 = load <8 x i32>, ptr %235, align 4
+  %237 = icmp ne <8 x i32> %234, %236
+  %238 = bitcast <8 x i1> %237 to i8
+  %239 = icmp eq i8 %238, 0
+  br i1 %239, label %245, label %240
+240:
+  %241 = tail call i8 @llvm.cttz.i8(i8 %238, i1 true)
+  %242 = zext nneg i8 %241 to i64
+  %243 = or disjoint i64 %229, %242
+  %244 = icmp slt i64 %243, %86
+  br i1 %244, label %248, label %253
+245:
+  %246 = add nuw nsw i64 %229, 8
+  %247 = icmp slt i64 %246, %86
+  br i1 %247, label %228, label %253
+248:
+  %249 = shl nuw nsw i64 %169, 3
+  %250 = and i64 %249, 24
+  %251 = add nsw i64 %218, %250
+  %252 = lshr i64 %169, 2
+  br label %168
+253:
+  %254 = add i64 %218, 32
+  %255 = inttoptr i64 %254 to ptr
+  %256 = load i32, ptr %255, align 4
+  %257 = zext i32 %256 to i64
+  %258 = shl nuw nsw i64 %257, 8
+  %259 = or disjoint i64 %258, 6
+  br label %375
+260:
+  %261 = load i64, ptr %88, align 8
+  %262 = or i64 %261, 1
+  store i64 %262, ptr %88, align 8
+  br label %375
+263:
+  %264 = and i64 %1, 7
+  %265 = icmp eq i64 %264, 4
+  br i1 %265, label %271, label %266
+266:
+  %267 = add i64 %0, 40
+  %268 = inttoptr i64 %267 to ptr
+  %269 = load i64, ptr %268, align 8
+  %270 = or i64 %269, 1
+  store i64 %270, ptr %268, align 8
+  br label %375
+271:
+  %272 = shl i64 %2, 32
+  %273 = or i64 %272, %1
+  %274 = add nsw i64 %0, 35914240
+  %275 = xor i64 %273, -7046029254386353131
+  %276 = zext i64 %275 to i128
+  %277 = xor i64 %3, -2960836687051489901
+  %278 = zext i64 %277 to i128
+  %279 = mul nuw i128 %276, %278
+  %280 = lshr i128 %279, 64
+  %281 = xor i128 %280, %279
+  %282 = trunc i128 %281 to i64
+  %283 = and i64 %282, 32752
+  %284 = add nsw i64 %274, %283
+  %285 = add i64 %284, 8
+  %286 = inttoptr i64 %285 to ptr
+  %287 = load i64, ptr %286, align 8
+  %288 = inttoptr i64 %284 to ptr
+  %289 = load i64, ptr %288, align 8
+  %290 = and i64 %287, 4294967295
+  %291 = icmp ne i64 %289, %273
+  %292 = icmp ne i64 %290, %3
+  %293 = or i1 %291, %292
+  %294 = lshr i64 %287, 32
+  %295 = icmp eq i64 %294, 0
+  %296 = or i1 %295, %293
+  br i1 %296, label %297, label %375
+297:
+  %298 = add i64 %0, 32
+  %299 = inttoptr i64 %298 to ptr
+  %300 = load i64, ptr %299, align 8
+  %301 = shl nsw i64 %1, 1
+  %302 = add nsw i64 %300, %301
+  %303 = inttoptr i64 %302 to ptr
+  %304 = load i32, ptr %303, align 4
+  %305 = and i32 %304, 1
+  %306 = icmp eq i32 %305, 0
+  br i1 %306, label %307, label %312
+307:
+  %308 = add i64 %0, 40
+  %309 = inttoptr i64 %308 to ptr
+  %310 = load i64, ptr %309, align 8
+  %311 = or i64 %310, 1
+  store i64 %311, ptr %309, align 8
+  br label %375
+312:
+  %313 = add i64 %0, 48
+  %314 = inttoptr i64 %313 to ptr
+  %315 = load i64, ptr %314, align 8
+  %316 = shl i64 %3, 32
+  %317 = ashr i64 %316, 33
+  %318 = ashr i64 %272, 33
+  %319 = sub nsw i64 %317, %318
+  %320 = icmp sgt i64 %319, -1
+  br i1 %320, label %350, label %332
+321:
+  %322 = add i64 %0, 40
+  %323 = inttoptr i64 %322 to ptr
+  %324 = load i64, ptr %323, align 8
+  %325 = or i64 %324, 1
+  store i64 %325, ptr %323, align 8
+  br label %375
+326:
+  %327 = add nuw nsw i64 %319, 8
+  %328 = lshr i64 %327, 3
+  %329 = shl nuw nsw i64 %318, 2
+  %330 = add nuw nsw i64 %329, 4
+  %331 = add i64 %330, %302
+  br label %360
+332:
+  %333 = phi i64 [ %359, %356 ], [ %315, %312 ]
+  %334 = sub nsw i64 %333, %315
+  %335 = lshr i64 %334, 1
+  %336 = and i64 %335, 4294967294
+  %337 = or disjoint i64 %336, 1
+  store i64 0, ptr %6, align 8
+  call fastcc void @11(ptr %6, i64 %0, i64 3, i64 %337)
+  %338 = add i64 %0, 40
+  %339 = inttoptr i64 %338 to ptr
+  %340 = load i64, ptr %339, align 8
+  %341 = icmp eq i64 %340, 0
+  br i1 %341, label %343, label %342
+342:
+  store i64 %315, ptr %314, align 8
+  br label %346
+343:
+  %344 = load i64, ptr %6, align 8
+  store i64 0, ptr %5, align 8
+  call fastcc void @5(ptr %5, i64 %0, i64 %315, i64 %344)
+  %345 = load i64, ptr %5, align 8
+  br label %346
+346:
+  %347 = phi i64 [ 0, %342 ], [ %345, %343 ]
+  %348 = load i64, ptr %339, align 8
+  %349 = icmp eq i64 %348, 0
+  br i1 %349, label %372, label %375
+350:
+  %351 = icmp slt i64 %318, 1
+  %352 = lshr i32 %304, 1
+  %353 = zext nneg i32 %352 to i64
+  %354 = icmp sgt i64 %317, %353
+  %355 = select i1 %351, i1 true, i1 %354
+  br i1 %355, label %321, label %326
+356:
+  %357 = shl nuw nsw i64 %319, 2
+  %358 = add nuw nsw i64 %357, 4
+  %359 = add nsw i64 %358, %315
+  store i64 %359, ptr %314, align 8
+  br label %332
+360:
+  %361 = phi i64 [ 0, %326 ], [ %364, %360 ]
+  %362 = phi i64 [ %328, %326 ], [ %363, %360 ]
+  %363 = add nsw i64 %362, -1
+  %364 = add nuw i64 %361, 8
+  %365 = shl nsw i64 %361, 2
+  %366 = add nsw i64 %331, %365
+  %367 = add nsw i64 %365, %315
+  %368 = inttoptr i64 %366 to ptr
+  %369 = load <8 x i32>, ptr %368, align 4
+  %370 = inttoptr i64 %367 to ptr
+  store <8 x i32> %369, ptr %370, align 4
+  %371 = icmp samesign ugt i64 %362, 1
+  br i1 %371, label %360, label %356
+372:
+  store i64 %273, ptr %288, align 8
+  %373 = shl i64 %347, 32
+  %374 = or i64 %373, %3
+  store i64 %374, ptr %286, align 8
+  br label %375
+375:
+  %376 = phi i64 [ %294, %271 ], [ 0, %321 ], [ 0, %307 ], [ 0, %266 ], [ %347, %372 ], [ %347, %346 ], [ 0, %43 ], [ 0, %83 ], [ %259, %253 ], [ 0, %260 ]
+  ret i64 %376
 }
 define i64 @is_prefix(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = alloca i64, align 8
@@ -7278,7 +8125,7 @@ define i64 @is_prefix(i64 %0, i64 %1, i64 %2) nounwind {
   %69 = inttoptr i64 %68 to ptr
   %70 = load i32, ptr %69, align 4
   %71 = zext i32 %70 to i64
-  call fastcc void @2(ptr %4, i64 %0, i64 %67, i64 %71)
+  call fastcc void @4(ptr %4, i64 %0, i64 %67, i64 %71)
   br label %72
 72:
   %73 = phi i64 [ 0, %62 ], [ 0, %27 ], [ 0, %32 ], [ 1, %59 ]
@@ -7287,3 +8134,4 @@ define i64 @is_prefix(i64 %0, i64 %1, i64 %2) nounwind {
 declare i8 @llvm.cttz.i8(i8, i1 immarg)
 declare i64 @llvm.smin.i64(i64, i64)
 declare i64 @llvm.smax.i64(i64, i64)
+declare i32 @llvm.umin.i32(i32, i32)

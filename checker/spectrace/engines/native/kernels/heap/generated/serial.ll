@@ -1,4 +1,4 @@
-; made from e2060b8dbc084a3979b9f13fd6e91f0d4539d4088e78a2acf8bad9444358b658
+; made from add7434c28880c475985ae04530c53d76b8e73864c68e479b1718720d26db104
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define noundef i64 @index_entries(i64 %0, i64 %1) nounwind {
   %3 = add i64 %0, 64
@@ -199,7 +199,7 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %14 = icmp sgt i64 %13, %10
   br i1 %14, label %15, label %17
 15:
-  %16 = phi i64 [ %6, %7 ], [ %5, %17 ], [ %461, %460 ], [ %458, %457 ]
+  %16 = phi i64 [ %6, %7 ], [ %5, %17 ], [ %464, %463 ], [ %461, %460 ]
   store i64 %16, ptr %0, align 8
   ret void
 17:
@@ -223,9 +223,9 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %34 = inttoptr i64 %2 to ptr
   %35 = add i64 %2, 8
   %36 = inttoptr i64 %35 to ptr
-  br label %460
+  br label %463
 37:
-  %38 = shl i64 %462, 2
+  %38 = shl i64 %465, 2
   %39 = add i64 %38, %3
   %40 = inttoptr i64 %39 to ptr
   %41 = load i32, ptr %40, align 4
@@ -237,10 +237,10 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br i1 %46, label %47, label %58
 47:
   %48 = icmp ugt i32 %41, 127
-  br i1 %48, label %49, label %451
+  br i1 %48, label %49, label %454
 49:
   %50 = phi i64 [ %56, %49 ], [ %42, %47 ]
-  %51 = phi i64 [ %55, %49 ], [ %461, %47 ]
+  %51 = phi i64 [ %55, %49 ], [ %464, %47 ]
   %52 = trunc i64 %50 to i8
   %53 = or i8 %52, -128
   %54 = inttoptr i64 %51 to ptr
@@ -248,7 +248,7 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %55 = add nsw i64 %51, 1
   %56 = lshr i64 %50, 7
   %57 = icmp samesign ugt i64 %50, 16383
-  br i1 %57, label %49, label %451
+  br i1 %57, label %49, label %454
 58:
   %59 = lshr i64 %42, 3
   %60 = load i64, ptr %21, align 8
@@ -261,7 +261,7 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %67 = load atomic i64, ptr %66 acquire, align 8
   %68 = trunc i64 %67 to i32
   %69 = icmp eq i32 %41, %68
-  br i1 %69, label %465, label %70
+  br i1 %69, label %468, label %70
 70:
   %71 = load i64, ptr %25, align 8
   %72 = shl nuw nsw i64 %42, 1
@@ -279,11 +279,11 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %84 = or disjoint i64 %82, %83
   %85 = or disjoint i64 %84, 4
   %86 = icmp ugt i32 %75, 15
-  br i1 %86, label %477, label %486
+  br i1 %86, label %480, label %489
 87:
-  %88 = sub nsw i64 %498, %461
+  %88 = sub nsw i64 %501, %464
   %89 = icmp slt i64 %88, 256
-  br i1 %89, label %90, label %457
+  br i1 %89, label %90, label %460
 90:
   %91 = load i64, ptr %25, align 8
   %92 = add nsw i64 %91, %72
@@ -307,473 +307,476 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
 108:
   %109 = phi i64 [ %107, %97 ], [ -1, %90 ]
   %110 = icmp eq i32 %95, 0
-  br i1 %110, label %123, label %111
+  br i1 %110, label %126, label %111
 111:
   %112 = add nsw i64 %92, 8
   %113 = inttoptr i64 %112 to ptr
   %114 = load i32, ptr %113, align 4
   %115 = zext i32 %114 to i64
   %116 = and i64 %115, 1
-  %117 = icmp eq i64 %116, 0
-  %118 = and i64 %115, 2
-  %119 = icmp eq i64 %118, 0
-  %120 = select i1 %119, i64 4, i64 255
-  %121 = and i64 %120, %115
-  %122 = select i1 %117, i64 %121, i64 1
-  br label %123
-123:
-  %124 = phi i64 [ %122, %111 ], [ -1, %108 ]
-  %125 = icmp eq i64 %109, 6
-  %126 = select i1 %125, i64 %96, i64 %124
-  %127 = xor i64 %109, -7046029254386353131
-  %128 = zext i64 %127 to i128
-  %129 = xor i64 %126, -2960836687051489901
-  %130 = zext i64 %129 to i128
-  %131 = mul nuw i128 %130, %128
-  %132 = lshr i128 %131, 64
-  %133 = xor i128 %132, %131
-  %134 = trunc i128 %133 to i64
-  %135 = load i64, ptr %23, align 8
-  %136 = load i64, ptr %27, align 8
-  %137 = shl i64 %134, 3
-  %138 = and i64 %137, 32760
-  %139 = add i64 %138, %136
-  %140 = inttoptr i64 %139 to ptr
-  %141 = load atomic i64, ptr %140 acquire, align 8
-  %142 = shl nsw i64 %141, 4
-  %143 = icmp slt i64 %142, %135
-  br i1 %143, label %144, label %152
-144:
-  %145 = load atomic i64, ptr %29 acquire, align 8
-  %146 = icmp slt i64 %145, %135
-  br i1 %146, label %147, label %152
+  %117 = icmp ne i64 %116, 0
+  %118 = and i64 %115, 255
+  %119 = icmp eq i64 %118, 10
+  %120 = or i1 %117, %119
+  %121 = and i64 %115, 2
+  %122 = icmp eq i64 %121, 0
+  %123 = select i1 %122, i64 4, i64 255
+  %124 = and i64 %123, %115
+  %125 = select i1 %120, i64 1, i64 %124
+  br label %126
+126:
+  %127 = phi i64 [ %125, %111 ], [ -1, %108 ]
+  %128 = icmp eq i64 %109, 6
+  %129 = select i1 %128, i64 %96, i64 %127
+  %130 = xor i64 %109, -7046029254386353131
+  %131 = zext i64 %130 to i128
+  %132 = xor i64 %129, -2960836687051489901
+  %133 = zext i64 %132 to i128
+  %134 = mul nuw i128 %133, %131
+  %135 = lshr i128 %134, 64
+  %136 = xor i128 %135, %134
+  %137 = trunc i128 %136 to i64
+  %138 = load i64, ptr %23, align 8
+  %139 = load i64, ptr %27, align 8
+  %140 = shl i64 %137, 3
+  %141 = and i64 %140, 32760
+  %142 = add i64 %141, %139
+  %143 = inttoptr i64 %142 to ptr
+  %144 = load atomic i64, ptr %143 acquire, align 8
+  %145 = shl nsw i64 %144, 4
+  %146 = icmp slt i64 %145, %138
+  br i1 %146, label %147, label %155
 147:
-  %148 = load atomic i64, ptr %31 acquire, align 8
-  %149 = add nsw i64 %148, %88
-  %150 = mul nsw i64 %135, 24
-  %151 = icmp sge i64 %149, %150
-  br label %152
-152:
-  %153 = phi i1 [ %151, %147 ], [ true, %144 ], [ true, %123 ]
-  %154 = xor i64 %88, -7046029254386353131
-  %155 = zext i64 %154 to i128
-  %156 = mul nuw i128 %155, 15485907386658061715
-  %157 = lshr i128 %156, 64
-  %158 = xor i128 %157, %156
-  %159 = trunc i128 %158 to i64
-  %160 = and i64 %88, -8
-  %161 = add nsw i64 %160, %461
-  %162 = tail call i64 @llvm.smax.i64(i64 %88, i64 7)
-  %163 = lshr i64 %162, 3
-  %164 = icmp eq i64 %163, 0
-  br i1 %164, label %323, label %362
-165:
-  %166 = load i64, ptr %25, align 8
-  %167 = add i64 %166, 96
-  %168 = inttoptr i64 %167 to ptr
-  %169 = load i64, ptr %168, align 8
-  %170 = add nsw i64 %169, 8
-  %171 = add i64 %166, 104
-  %172 = inttoptr i64 %171 to ptr
-  %173 = load i64, ptr %172, align 8
-  %174 = inttoptr i64 %173 to ptr
-  %175 = tail call i64 %174(i64 %170)
-  br i1 %164, label %176, label %210
-176:
-  %177 = phi i64 [ %159, %165 ], [ %223, %210 ]
-  %178 = load i64, ptr %325, align 1
-  %179 = and i64 %178, %330
-  %180 = xor i64 %179, %177
-  %181 = zext i64 %180 to i128
-  %182 = mul nuw i128 %181, 15485907386658061715
-  %183 = lshr i128 %182, 64
-  %184 = and i128 %182, 18446744073709551615
-  %185 = xor i128 %183, %184
-  %186 = mul nuw i128 %185, 15485907386658061715
-  %187 = lshr i128 %186, 64
-  %188 = xor i128 %187, %186
-  %189 = trunc i128 %188 to i64
-  %190 = lshr i64 %189, 2
-  %191 = load i64, ptr %33, align 8
-  %192 = load i64, ptr %23, align 8
-  %193 = shl nsw i64 %192, 1
-  %194 = add i64 %193, 4611686018427387903
-  %195 = and i64 %190, %194
-  %196 = shl nsw i64 %195, 3
-  %197 = add nsw i64 %196, %191
-  %198 = inttoptr i64 %197 to ptr
-  %199 = load atomic i64, ptr %198 acquire, align 8
-  %200 = icmp eq i64 %199, 0
-  br i1 %200, label %277, label %201
-201:
-  %202 = load i64, ptr %34, align 8
-  %203 = load i64, ptr %36, align 8
-  %204 = shl i64 %199, 2
-  %205 = add i64 %203, %204
-  %206 = inttoptr i64 %205 to ptr
-  %207 = load i32, ptr %206, align 4
-  %208 = zext i32 %207 to i64
-  %209 = add nsw i64 %202, %208
-  br label %225
-210:
-  %211 = phi i64 [ %223, %210 ], [ %159, %165 ]
-  %212 = phi i64 [ %214, %210 ], [ %163, %165 ]
-  %213 = phi i64 [ %215, %210 ], [ %461, %165 ]
-  %214 = add nsw i64 %212, -1
-  %215 = add i64 %213, 8
-  %216 = inttoptr i64 %213 to ptr
-  %217 = load i64, ptr %216, align 1
-  %218 = xor i64 %217, %211
-  %219 = zext i64 %218 to i128
-  %220 = mul nuw i128 %219, 15485907386658061715
-  %221 = lshr i128 %220, 64
-  %222 = xor i128 %221, %220
-  %223 = trunc i128 %222 to i64
-  %224 = icmp sgt i64 %212, 1
-  br i1 %224, label %210, label %176
-225:
-  %226 = phi i64 [ %275, %257 ], [ %209, %201 ]
-  %227 = phi i64 [ %267, %257 ], [ %199, %201 ]
-  %228 = phi i64 [ %258, %257 ], [ %190, %201 ]
-  %229 = inttoptr i64 %226 to ptr
-  %230 = load i8, ptr %229, align 1
-  %231 = zext i8 %230 to i64
-  %232 = icmp eq i64 %88, %231
-  br i1 %232, label %233, label %257
-233:
-  %234 = add nsw i64 %226, 1
-  br label %235
-235:
-  %236 = phi i64 [ 0, %233 ], [ %249, %247 ]
-  %237 = phi i64 [ %163, %233 ], [ %248, %247 ]
-  %238 = icmp sgt i64 %237, 0
-  br i1 %238, label %247, label %239
-239:
-  %240 = add nsw i64 %234, %160
-  %241 = inttoptr i64 %240 to ptr
-  %242 = load i64, ptr %241, align 1
-  %243 = load i64, ptr %325, align 1
-  %244 = xor i64 %243, %242
-  %245 = and i64 %244, %330
-  %246 = icmp eq i64 %245, 0
-  br i1 %246, label %316, label %257
-247:
-  %248 = add nsw i64 %237, -1
-  %249 = add nuw nsw i64 %236, 8
-  %250 = add nsw i64 %236, %234
-  %251 = inttoptr i64 %250 to ptr
-  %252 = load i64, ptr %251, align 1
-  %253 = add nsw i64 %236, %461
+  %148 = load atomic i64, ptr %29 acquire, align 8
+  %149 = icmp slt i64 %148, %138
+  br i1 %149, label %150, label %155
+150:
+  %151 = load atomic i64, ptr %31 acquire, align 8
+  %152 = add nsw i64 %151, %88
+  %153 = mul nsw i64 %138, 24
+  %154 = icmp sge i64 %152, %153
+  br label %155
+155:
+  %156 = phi i1 [ %154, %150 ], [ true, %147 ], [ true, %126 ]
+  %157 = xor i64 %88, -7046029254386353131
+  %158 = zext i64 %157 to i128
+  %159 = mul nuw i128 %158, 15485907386658061715
+  %160 = lshr i128 %159, 64
+  %161 = xor i128 %160, %159
+  %162 = trunc i128 %161 to i64
+  %163 = and i64 %88, -8
+  %164 = add nsw i64 %163, %464
+  %165 = tail call i64 @llvm.smax.i64(i64 %88, i64 7)
+  %166 = lshr i64 %165, 3
+  %167 = icmp eq i64 %166, 0
+  br i1 %167, label %326, label %365
+168:
+  %169 = load i64, ptr %25, align 8
+  %170 = add i64 %169, 96
+  %171 = inttoptr i64 %170 to ptr
+  %172 = load i64, ptr %171, align 8
+  %173 = add nsw i64 %172, 8
+  %174 = add i64 %169, 104
+  %175 = inttoptr i64 %174 to ptr
+  %176 = load i64, ptr %175, align 8
+  %177 = inttoptr i64 %176 to ptr
+  %178 = tail call i64 %177(i64 %173)
+  br i1 %167, label %179, label %213
+179:
+  %180 = phi i64 [ %162, %168 ], [ %226, %213 ]
+  %181 = load i64, ptr %328, align 1
+  %182 = and i64 %181, %333
+  %183 = xor i64 %182, %180
+  %184 = zext i64 %183 to i128
+  %185 = mul nuw i128 %184, 15485907386658061715
+  %186 = lshr i128 %185, 64
+  %187 = and i128 %185, 18446744073709551615
+  %188 = xor i128 %186, %187
+  %189 = mul nuw i128 %188, 15485907386658061715
+  %190 = lshr i128 %189, 64
+  %191 = xor i128 %190, %189
+  %192 = trunc i128 %191 to i64
+  %193 = lshr i64 %192, 2
+  %194 = load i64, ptr %33, align 8
+  %195 = load i64, ptr %23, align 8
+  %196 = shl nsw i64 %195, 1
+  %197 = add i64 %196, 4611686018427387903
+  %198 = and i64 %193, %197
+  %199 = shl nsw i64 %198, 3
+  %200 = add nsw i64 %199, %194
+  %201 = inttoptr i64 %200 to ptr
+  %202 = load atomic i64, ptr %201 acquire, align 8
+  %203 = icmp eq i64 %202, 0
+  br i1 %203, label %280, label %204
+204:
+  %205 = load i64, ptr %34, align 8
+  %206 = load i64, ptr %36, align 8
+  %207 = shl i64 %202, 2
+  %208 = add i64 %206, %207
+  %209 = inttoptr i64 %208 to ptr
+  %210 = load i32, ptr %209, align 4
+  %211 = zext i32 %210 to i64
+  %212 = add nsw i64 %205, %211
+  br label %228
+213:
+  %214 = phi i64 [ %226, %213 ], [ %162, %168 ]
+  %215 = phi i64 [ %217, %213 ], [ %166, %168 ]
+  %216 = phi i64 [ %218, %213 ], [ %464, %168 ]
+  %217 = add nsw i64 %215, -1
+  %218 = add i64 %216, 8
+  %219 = inttoptr i64 %216 to ptr
+  %220 = load i64, ptr %219, align 1
+  %221 = xor i64 %220, %214
+  %222 = zext i64 %221 to i128
+  %223 = mul nuw i128 %222, 15485907386658061715
+  %224 = lshr i128 %223, 64
+  %225 = xor i128 %224, %223
+  %226 = trunc i128 %225 to i64
+  %227 = icmp sgt i64 %215, 1
+  br i1 %227, label %213, label %179
+228:
+  %229 = phi i64 [ %278, %260 ], [ %212, %204 ]
+  %230 = phi i64 [ %270, %260 ], [ %202, %204 ]
+  %231 = phi i64 [ %261, %260 ], [ %193, %204 ]
+  %232 = inttoptr i64 %229 to ptr
+  %233 = load i8, ptr %232, align 1
+  %234 = zext i8 %233 to i64
+  %235 = icmp eq i64 %88, %234
+  br i1 %235, label %236, label %260
+236:
+  %237 = add nsw i64 %229, 1
+  br label %238
+238:
+  %239 = phi i64 [ 0, %236 ], [ %252, %250 ]
+  %240 = phi i64 [ %166, %236 ], [ %251, %250 ]
+  %241 = icmp sgt i64 %240, 0
+  br i1 %241, label %250, label %242
+242:
+  %243 = add nsw i64 %237, %163
+  %244 = inttoptr i64 %243 to ptr
+  %245 = load i64, ptr %244, align 1
+  %246 = load i64, ptr %328, align 1
+  %247 = xor i64 %246, %245
+  %248 = and i64 %247, %333
+  %249 = icmp eq i64 %248, 0
+  br i1 %249, label %319, label %260
+250:
+  %251 = add nsw i64 %240, -1
+  %252 = add nuw nsw i64 %239, 8
+  %253 = add nsw i64 %239, %237
   %254 = inttoptr i64 %253 to ptr
   %255 = load i64, ptr %254, align 1
-  %256 = icmp eq i64 %252, %255
-  br i1 %256, label %235, label %257
-257:
-  %258 = add nuw nsw i64 %228, 1
-  %259 = load i64, ptr %33, align 8
-  %260 = load i64, ptr %23, align 8
-  %261 = shl nsw i64 %260, 1
-  %262 = add i64 %261, 9223372036854775807
-  %263 = and i64 %262, %258
-  %264 = shl nsw i64 %263, 3
-  %265 = add nsw i64 %264, %259
-  %266 = inttoptr i64 %265 to ptr
-  %267 = load atomic i64, ptr %266 acquire, align 8
-  %268 = load i64, ptr %34, align 8
-  %269 = load i64, ptr %36, align 8
-  %270 = shl i64 %267, 2
-  %271 = add i64 %269, %270
-  %272 = inttoptr i64 %271 to ptr
-  %273 = load i32, ptr %272, align 4
-  %274 = zext i32 %273 to i64
-  %275 = add nsw i64 %268, %274
-  %276 = icmp eq i64 %267, 0
-  br i1 %276, label %277, label %225
-277:
-  %278 = phi ptr [ %198, %176 ], [ %266, %257 ]
-  %279 = load i64, ptr %23, align 8
-  %280 = load i64, ptr %27, align 8
-  %281 = add i64 %280, %138
-  %282 = inttoptr i64 %281 to ptr
-  %283 = load atomic i64, ptr %282 acquire, align 8
-  %284 = shl nsw i64 %283, 4
-  %285 = icmp slt i64 %284, %279
-  br i1 %285, label %286, label %316
-286:
-  %287 = load atomic i64, ptr %29 acquire, align 8
-  %288 = icmp slt i64 %287, %279
-  br i1 %288, label %289, label %316
+  %256 = add nsw i64 %239, %464
+  %257 = inttoptr i64 %256 to ptr
+  %258 = load i64, ptr %257, align 1
+  %259 = icmp eq i64 %255, %258
+  br i1 %259, label %238, label %260
+260:
+  %261 = add nuw nsw i64 %231, 1
+  %262 = load i64, ptr %33, align 8
+  %263 = load i64, ptr %23, align 8
+  %264 = shl nsw i64 %263, 1
+  %265 = add i64 %264, 9223372036854775807
+  %266 = and i64 %265, %261
+  %267 = shl nsw i64 %266, 3
+  %268 = add nsw i64 %267, %262
+  %269 = inttoptr i64 %268 to ptr
+  %270 = load atomic i64, ptr %269 acquire, align 8
+  %271 = load i64, ptr %34, align 8
+  %272 = load i64, ptr %36, align 8
+  %273 = shl i64 %270, 2
+  %274 = add i64 %272, %273
+  %275 = inttoptr i64 %274 to ptr
+  %276 = load i32, ptr %275, align 4
+  %277 = zext i32 %276 to i64
+  %278 = add nsw i64 %271, %277
+  %279 = icmp eq i64 %270, 0
+  br i1 %279, label %280, label %228
+280:
+  %281 = phi ptr [ %201, %179 ], [ %269, %260 ]
+  %282 = load i64, ptr %23, align 8
+  %283 = load i64, ptr %27, align 8
+  %284 = add i64 %283, %141
+  %285 = inttoptr i64 %284 to ptr
+  %286 = load atomic i64, ptr %285 acquire, align 8
+  %287 = shl nsw i64 %286, 4
+  %288 = icmp slt i64 %287, %282
+  br i1 %288, label %289, label %319
 289:
-  %290 = load atomic i64, ptr %31 acquire, align 8
-  %291 = add nsw i64 %290, %88
-  %292 = mul nsw i64 %279, 24
-  %293 = icmp slt i64 %291, %292
-  br i1 %293, label %294, label %316
-294:
-  %295 = load i64, ptr %34, align 8
-  %296 = add nsw i64 %295, %290
-  %297 = trunc i64 %88 to i8
-  %298 = inttoptr i64 %296 to ptr
-  store i8 %297, ptr %298, align 1
-  %299 = add nsw i64 %296, 1
-  %300 = add nuw nsw i64 %88, 7
-  %301 = lshr i64 %300, 3
-  %302 = icmp slt i64 %88, 1
-  %303 = icmp eq i64 %301, 0
-  %304 = select i1 %302, i1 true, i1 %303
-  br i1 %304, label %430, label %305
-305:
-  %306 = phi i64 [ %308, %305 ], [ %301, %294 ]
-  %307 = phi i64 [ %309, %305 ], [ 0, %294 ]
-  %308 = add nsw i64 %306, -1
-  %309 = add nuw i64 %307, 8
-  %310 = add nsw i64 %299, %307
-  %311 = add nsw i64 %307, %461
-  %312 = inttoptr i64 %311 to ptr
-  %313 = load i64, ptr %312, align 1
-  %314 = inttoptr i64 %310 to ptr
-  store i64 %313, ptr %314, align 1
-  %315 = icmp samesign ugt i64 %306, 1
-  br i1 %315, label %305, label %430
-316:
-  %317 = phi i64 [ %431, %430 ], [ 0, %289 ], [ 0, %286 ], [ 0, %277 ], [ %227, %239 ]
-  %318 = add i64 %166, 112
-  %319 = inttoptr i64 %318 to ptr
-  %320 = load i64, ptr %319, align 8
-  %321 = inttoptr i64 %320 to ptr
-  %322 = tail call i64 %321(i64 %170)
-  br label %447
-323:
-  %324 = phi i64 [ %159, %152 ], [ %375, %362 ]
-  %325 = inttoptr i64 %161 to ptr
-  %326 = load i64, ptr %325, align 1
-  %327 = shl i64 %88, 3
-  %328 = and i64 %327, 56
-  %329 = shl nsw i64 -1, %328
-  %330 = xor i64 %329, -1
-  %331 = and i64 %326, %330
-  %332 = xor i64 %331, %324
-  %333 = zext i64 %332 to i128
-  %334 = mul nuw i128 %333, 15485907386658061715
-  %335 = lshr i128 %334, 64
-  %336 = and i128 %334, 18446744073709551615
-  %337 = xor i128 %335, %336
-  %338 = mul nuw i128 %337, 15485907386658061715
-  %339 = lshr i128 %338, 64
-  %340 = xor i128 %339, %338
-  %341 = trunc i128 %340 to i64
-  %342 = lshr i64 %341, 2
-  %343 = load i64, ptr %33, align 8
-  %344 = load i64, ptr %23, align 8
-  %345 = shl nsw i64 %344, 1
-  %346 = add i64 %345, 4611686018427387903
-  %347 = and i64 %342, %346
-  %348 = shl nsw i64 %347, 3
-  %349 = add nsw i64 %348, %343
-  %350 = inttoptr i64 %349 to ptr
-  %351 = load atomic i64, ptr %350 acquire, align 8
-  %352 = icmp eq i64 %351, 0
-  br i1 %352, label %429, label %353
-353:
-  %354 = load i64, ptr %34, align 8
-  %355 = load i64, ptr %36, align 8
-  %356 = shl i64 %351, 2
-  %357 = add i64 %355, %356
-  %358 = inttoptr i64 %357 to ptr
-  %359 = load i32, ptr %358, align 4
-  %360 = zext i32 %359 to i64
-  %361 = add nsw i64 %354, %360
-  br label %377
-362:
-  %363 = phi i64 [ %375, %362 ], [ %159, %152 ]
-  %364 = phi i64 [ %366, %362 ], [ %163, %152 ]
-  %365 = phi i64 [ %367, %362 ], [ %461, %152 ]
-  %366 = add nsw i64 %364, -1
-  %367 = add i64 %365, 8
-  %368 = inttoptr i64 %365 to ptr
-  %369 = load i64, ptr %368, align 1
-  %370 = xor i64 %369, %363
-  %371 = zext i64 %370 to i128
-  %372 = mul nuw i128 %371, 15485907386658061715
-  %373 = lshr i128 %372, 64
-  %374 = xor i128 %373, %372
-  %375 = trunc i128 %374 to i64
-  %376 = icmp samesign ugt i64 %364, 1
-  br i1 %376, label %362, label %323
-377:
-  %378 = phi i64 [ %427, %409 ], [ %361, %353 ]
-  %379 = phi i64 [ %419, %409 ], [ %351, %353 ]
-  %380 = phi i64 [ %410, %409 ], [ %342, %353 ]
-  %381 = inttoptr i64 %378 to ptr
-  %382 = load i8, ptr %381, align 1
-  %383 = zext i8 %382 to i64
-  %384 = icmp eq i64 %88, %383
-  br i1 %384, label %385, label %409
-385:
-  %386 = add nsw i64 %378, 1
-  br label %387
-387:
-  %388 = phi i64 [ 0, %385 ], [ %401, %399 ]
-  %389 = phi i64 [ %163, %385 ], [ %400, %399 ]
-  %390 = icmp sgt i64 %389, 0
-  br i1 %390, label %399, label %391
-391:
-  %392 = add nsw i64 %386, %160
-  %393 = inttoptr i64 %392 to ptr
-  %394 = load i64, ptr %393, align 1
-  %395 = load i64, ptr %325, align 1
-  %396 = xor i64 %395, %394
-  %397 = and i64 %396, %330
-  %398 = icmp eq i64 %397, 0
-  br i1 %398, label %447, label %409
-399:
-  %400 = add nsw i64 %389, -1
-  %401 = add nuw nsw i64 %388, 8
-  %402 = add nsw i64 %388, %386
-  %403 = inttoptr i64 %402 to ptr
-  %404 = load i64, ptr %403, align 1
-  %405 = add nsw i64 %388, %461
+  %290 = load atomic i64, ptr %29 acquire, align 8
+  %291 = icmp slt i64 %290, %282
+  br i1 %291, label %292, label %319
+292:
+  %293 = load atomic i64, ptr %31 acquire, align 8
+  %294 = add nsw i64 %293, %88
+  %295 = mul nsw i64 %282, 24
+  %296 = icmp slt i64 %294, %295
+  br i1 %296, label %297, label %319
+297:
+  %298 = load i64, ptr %34, align 8
+  %299 = add nsw i64 %298, %293
+  %300 = trunc i64 %88 to i8
+  %301 = inttoptr i64 %299 to ptr
+  store i8 %300, ptr %301, align 1
+  %302 = add nsw i64 %299, 1
+  %303 = add nuw nsw i64 %88, 7
+  %304 = lshr i64 %303, 3
+  %305 = icmp slt i64 %88, 1
+  %306 = icmp eq i64 %304, 0
+  %307 = select i1 %305, i1 true, i1 %306
+  br i1 %307, label %433, label %308
+308:
+  %309 = phi i64 [ %311, %308 ], [ %304, %297 ]
+  %310 = phi i64 [ %312, %308 ], [ 0, %297 ]
+  %311 = add nsw i64 %309, -1
+  %312 = add nuw i64 %310, 8
+  %313 = add nsw i64 %302, %310
+  %314 = add nsw i64 %310, %464
+  %315 = inttoptr i64 %314 to ptr
+  %316 = load i64, ptr %315, align 1
+  %317 = inttoptr i64 %313 to ptr
+  store i64 %316, ptr %317, align 1
+  %318 = icmp samesign ugt i64 %309, 1
+  br i1 %318, label %308, label %433
+319:
+  %320 = phi i64 [ %434, %433 ], [ 0, %292 ], [ 0, %289 ], [ 0, %280 ], [ %230, %242 ]
+  %321 = add i64 %169, 112
+  %322 = inttoptr i64 %321 to ptr
+  %323 = load i64, ptr %322, align 8
+  %324 = inttoptr i64 %323 to ptr
+  %325 = tail call i64 %324(i64 %173)
+  br label %450
+326:
+  %327 = phi i64 [ %162, %155 ], [ %378, %365 ]
+  %328 = inttoptr i64 %164 to ptr
+  %329 = load i64, ptr %328, align 1
+  %330 = shl i64 %88, 3
+  %331 = and i64 %330, 56
+  %332 = shl nsw i64 -1, %331
+  %333 = xor i64 %332, -1
+  %334 = and i64 %329, %333
+  %335 = xor i64 %334, %327
+  %336 = zext i64 %335 to i128
+  %337 = mul nuw i128 %336, 15485907386658061715
+  %338 = lshr i128 %337, 64
+  %339 = and i128 %337, 18446744073709551615
+  %340 = xor i128 %338, %339
+  %341 = mul nuw i128 %340, 15485907386658061715
+  %342 = lshr i128 %341, 64
+  %343 = xor i128 %342, %341
+  %344 = trunc i128 %343 to i64
+  %345 = lshr i64 %344, 2
+  %346 = load i64, ptr %33, align 8
+  %347 = load i64, ptr %23, align 8
+  %348 = shl nsw i64 %347, 1
+  %349 = add i64 %348, 4611686018427387903
+  %350 = and i64 %345, %349
+  %351 = shl nsw i64 %350, 3
+  %352 = add nsw i64 %351, %346
+  %353 = inttoptr i64 %352 to ptr
+  %354 = load atomic i64, ptr %353 acquire, align 8
+  %355 = icmp eq i64 %354, 0
+  br i1 %355, label %432, label %356
+356:
+  %357 = load i64, ptr %34, align 8
+  %358 = load i64, ptr %36, align 8
+  %359 = shl i64 %354, 2
+  %360 = add i64 %358, %359
+  %361 = inttoptr i64 %360 to ptr
+  %362 = load i32, ptr %361, align 4
+  %363 = zext i32 %362 to i64
+  %364 = add nsw i64 %357, %363
+  br label %380
+365:
+  %366 = phi i64 [ %378, %365 ], [ %162, %155 ]
+  %367 = phi i64 [ %369, %365 ], [ %166, %155 ]
+  %368 = phi i64 [ %370, %365 ], [ %464, %155 ]
+  %369 = add nsw i64 %367, -1
+  %370 = add i64 %368, 8
+  %371 = inttoptr i64 %368 to ptr
+  %372 = load i64, ptr %371, align 1
+  %373 = xor i64 %372, %366
+  %374 = zext i64 %373 to i128
+  %375 = mul nuw i128 %374, 15485907386658061715
+  %376 = lshr i128 %375, 64
+  %377 = xor i128 %376, %375
+  %378 = trunc i128 %377 to i64
+  %379 = icmp samesign ugt i64 %367, 1
+  br i1 %379, label %365, label %326
+380:
+  %381 = phi i64 [ %430, %412 ], [ %364, %356 ]
+  %382 = phi i64 [ %422, %412 ], [ %354, %356 ]
+  %383 = phi i64 [ %413, %412 ], [ %345, %356 ]
+  %384 = inttoptr i64 %381 to ptr
+  %385 = load i8, ptr %384, align 1
+  %386 = zext i8 %385 to i64
+  %387 = icmp eq i64 %88, %386
+  br i1 %387, label %388, label %412
+388:
+  %389 = add nsw i64 %381, 1
+  br label %390
+390:
+  %391 = phi i64 [ 0, %388 ], [ %404, %402 ]
+  %392 = phi i64 [ %166, %388 ], [ %403, %402 ]
+  %393 = icmp sgt i64 %392, 0
+  br i1 %393, label %402, label %394
+394:
+  %395 = add nsw i64 %389, %163
+  %396 = inttoptr i64 %395 to ptr
+  %397 = load i64, ptr %396, align 1
+  %398 = load i64, ptr %328, align 1
+  %399 = xor i64 %398, %397
+  %400 = and i64 %399, %333
+  %401 = icmp eq i64 %400, 0
+  br i1 %401, label %450, label %412
+402:
+  %403 = add nsw i64 %392, -1
+  %404 = add nuw nsw i64 %391, 8
+  %405 = add nsw i64 %391, %389
   %406 = inttoptr i64 %405 to ptr
   %407 = load i64, ptr %406, align 1
-  %408 = icmp eq i64 %404, %407
-  br i1 %408, label %387, label %409
-409:
-  %410 = add nuw nsw i64 %380, 1
-  %411 = load i64, ptr %33, align 8
-  %412 = load i64, ptr %23, align 8
-  %413 = shl nsw i64 %412, 1
-  %414 = add i64 %413, 9223372036854775807
-  %415 = and i64 %414, %410
-  %416 = shl nsw i64 %415, 3
-  %417 = add nsw i64 %416, %411
-  %418 = inttoptr i64 %417 to ptr
-  %419 = load atomic i64, ptr %418 acquire, align 8
-  %420 = load i64, ptr %34, align 8
-  %421 = load i64, ptr %36, align 8
-  %422 = shl i64 %419, 2
-  %423 = add i64 %421, %422
-  %424 = inttoptr i64 %423 to ptr
-  %425 = load i32, ptr %424, align 4
-  %426 = zext i32 %425 to i64
-  %427 = add nsw i64 %420, %426
-  %428 = icmp eq i64 %419, 0
-  br i1 %428, label %429, label %377
-429:
-  br i1 %153, label %457, label %165
-430:
-  %431 = load i64, ptr %29, align 8
-  %432 = load i64, ptr %36, align 8
-  %433 = load i64, ptr %31, align 8
-  %434 = trunc i64 %433 to i32
-  %435 = shl i64 %431, 2
-  %436 = add i64 %432, %435
-  %437 = inttoptr i64 %436 to ptr
-  store i32 %434, ptr %437, align 4
-  store atomic i64 %431, ptr %278 release, align 8
-  %438 = load i64, ptr %31, align 8
-  %439 = add nsw i64 %88, 1
-  %440 = add i64 %439, %438
-  store atomic i64 %440, ptr %31 release, align 8
-  %441 = add nsw i64 %431, 1
-  store atomic i64 %441, ptr %29 release, align 8
-  %442 = load i64, ptr %27, align 8
-  %443 = add i64 %442, %138
-  %444 = inttoptr i64 %443 to ptr
-  %445 = load i64, ptr %444, align 8
-  %446 = add nsw i64 %445, 1
-  store atomic i64 %446, ptr %444 release, align 8
-  br label %316
-447:
-  %448 = phi i64 [ %317, %316 ], [ %379, %391 ]
-  %449 = shl i64 %448, 3
-  %450 = icmp eq i64 %449, 0
-  br i1 %450, label %457, label %500
-451:
-  %452 = phi i64 [ %475, %468 ], [ %56, %49 ], [ %466, %465 ], [ %449, %500 ], [ %42, %47 ], [ %518, %511 ]
-  %453 = phi i64 [ %474, %468 ], [ %55, %49 ], [ %461, %465 ], [ %461, %500 ], [ %461, %47 ], [ %517, %511 ]
-  %454 = trunc i64 %452 to i8
-  %455 = inttoptr i64 %453 to ptr
-  store i8 %454, ptr %455, align 1
-  %456 = add nsw i64 %453, 1
-  br label %457
-457:
-  %458 = phi i64 [ %498, %87 ], [ %498, %486 ], [ %498, %429 ], [ %498, %447 ], [ %456, %451 ]
-  %459 = icmp eq i64 %463, %4
-  br i1 %459, label %15, label %460
+  %408 = add nsw i64 %391, %464
+  %409 = inttoptr i64 %408 to ptr
+  %410 = load i64, ptr %409, align 1
+  %411 = icmp eq i64 %407, %410
+  br i1 %411, label %390, label %412
+412:
+  %413 = add nuw nsw i64 %383, 1
+  %414 = load i64, ptr %33, align 8
+  %415 = load i64, ptr %23, align 8
+  %416 = shl nsw i64 %415, 1
+  %417 = add i64 %416, 9223372036854775807
+  %418 = and i64 %417, %413
+  %419 = shl nsw i64 %418, 3
+  %420 = add nsw i64 %419, %414
+  %421 = inttoptr i64 %420 to ptr
+  %422 = load atomic i64, ptr %421 acquire, align 8
+  %423 = load i64, ptr %34, align 8
+  %424 = load i64, ptr %36, align 8
+  %425 = shl i64 %422, 2
+  %426 = add i64 %424, %425
+  %427 = inttoptr i64 %426 to ptr
+  %428 = load i32, ptr %427, align 4
+  %429 = zext i32 %428 to i64
+  %430 = add nsw i64 %423, %429
+  %431 = icmp eq i64 %422, 0
+  br i1 %431, label %432, label %380
+432:
+  br i1 %156, label %460, label %168
+433:
+  %434 = load i64, ptr %29, align 8
+  %435 = load i64, ptr %36, align 8
+  %436 = load i64, ptr %31, align 8
+  %437 = trunc i64 %436 to i32
+  %438 = shl i64 %434, 2
+  %439 = add i64 %435, %438
+  %440 = inttoptr i64 %439 to ptr
+  store i32 %437, ptr %440, align 4
+  store atomic i64 %434, ptr %281 release, align 8
+  %441 = load i64, ptr %31, align 8
+  %442 = add nsw i64 %88, 1
+  %443 = add i64 %442, %441
+  store atomic i64 %443, ptr %31 release, align 8
+  %444 = add nsw i64 %434, 1
+  store atomic i64 %444, ptr %29 release, align 8
+  %445 = load i64, ptr %27, align 8
+  %446 = add i64 %445, %141
+  %447 = inttoptr i64 %446 to ptr
+  %448 = load i64, ptr %447, align 8
+  %449 = add nsw i64 %448, 1
+  store atomic i64 %449, ptr %447 release, align 8
+  br label %319
+450:
+  %451 = phi i64 [ %320, %319 ], [ %382, %394 ]
+  %452 = shl i64 %451, 3
+  %453 = icmp eq i64 %452, 0
+  br i1 %453, label %460, label %503
+454:
+  %455 = phi i64 [ %478, %471 ], [ %56, %49 ], [ %469, %468 ], [ %452, %503 ], [ %42, %47 ], [ %521, %514 ]
+  %456 = phi i64 [ %477, %471 ], [ %55, %49 ], [ %464, %468 ], [ %464, %503 ], [ %464, %47 ], [ %520, %514 ]
+  %457 = trunc i64 %455 to i8
+  %458 = inttoptr i64 %456 to ptr
+  store i8 %457, ptr %458, align 1
+  %459 = add nsw i64 %456, 1
+  br label %460
 460:
-  %461 = phi i64 [ %5, %19 ], [ %458, %457 ]
-  %462 = phi i64 [ 0, %19 ], [ %463, %457 ]
-  %463 = add nuw nsw i64 %462, 1
-  %464 = icmp slt i64 %461, %6
-  br i1 %464, label %37, label %15
-465:
-  %466 = lshr i64 %67, 32
-  %467 = icmp ugt i64 %67, 549755813887
-  br i1 %467, label %468, label %451
+  %461 = phi i64 [ %501, %87 ], [ %501, %489 ], [ %501, %432 ], [ %501, %450 ], [ %459, %454 ]
+  %462 = icmp eq i64 %466, %4
+  br i1 %462, label %15, label %463
+463:
+  %464 = phi i64 [ %5, %19 ], [ %461, %460 ]
+  %465 = phi i64 [ 0, %19 ], [ %466, %460 ]
+  %466 = add nuw nsw i64 %465, 1
+  %467 = icmp slt i64 %464, %6
+  br i1 %467, label %37, label %15
 468:
-  %469 = phi i64 [ %475, %468 ], [ %466, %465 ]
-  %470 = phi i64 [ %474, %468 ], [ %461, %465 ]
-  %471 = trunc i64 %469 to i8
-  %472 = or i8 %471, -128
-  %473 = inttoptr i64 %470 to ptr
-  store i8 %472, ptr %473, align 1
-  %474 = add nsw i64 %470, 1
-  %475 = lshr i64 %469, 7
-  %476 = icmp samesign ugt i64 %469, 16383
-  br i1 %476, label %468, label %451
-477:
-  %478 = phi i64 [ %484, %477 ], [ %85, %70 ]
-  %479 = phi i64 [ %483, %477 ], [ %461, %70 ]
-  %480 = trunc i64 %478 to i8
-  %481 = or i8 %480, -128
-  %482 = inttoptr i64 %479 to ptr
-  store i8 %481, ptr %482, align 1
-  %483 = add nsw i64 %479, 1
-  %484 = lshr i64 %478, 7
-  %485 = icmp samesign ugt i64 %478, 16383
-  br i1 %485, label %477, label %486
-486:
-  %487 = phi i64 [ %85, %70 ], [ %484, %477 ]
-  %488 = phi i64 [ %461, %70 ], [ %483, %477 ]
-  %489 = trunc nuw nsw i64 %487 to i8
-  %490 = inttoptr i64 %488 to ptr
-  store i8 %489, ptr %490, align 1
-  %491 = add nsw i64 %488, 1
-  %492 = load i64, ptr %25, align 8
-  %493 = add nuw nsw i64 %72, 8
-  %494 = shl nuw nsw i64 %81, 2
-  %495 = sub nuw nsw i64 %493, %494
-  %496 = add i64 %495, %492
-  %497 = add nuw nsw i64 %77, %81
+  %469 = lshr i64 %67, 32
+  %470 = icmp ugt i64 %67, 549755813887
+  br i1 %470, label %471, label %454
+471:
+  %472 = phi i64 [ %478, %471 ], [ %469, %468 ]
+  %473 = phi i64 [ %477, %471 ], [ %464, %468 ]
+  %474 = trunc i64 %472 to i8
+  %475 = or i8 %474, -128
+  %476 = inttoptr i64 %473 to ptr
+  store i8 %475, ptr %476, align 1
+  %477 = add nsw i64 %473, 1
+  %478 = lshr i64 %472, 7
+  %479 = icmp samesign ugt i64 %472, 16383
+  br i1 %479, label %471, label %454
+480:
+  %481 = phi i64 [ %487, %480 ], [ %85, %70 ]
+  %482 = phi i64 [ %486, %480 ], [ %464, %70 ]
+  %483 = trunc i64 %481 to i8
+  %484 = or i8 %483, -128
+  %485 = inttoptr i64 %482 to ptr
+  store i8 %484, ptr %485, align 1
+  %486 = add nsw i64 %482, 1
+  %487 = lshr i64 %481, 7
+  %488 = icmp samesign ugt i64 %481, 16383
+  br i1 %488, label %480, label %489
+489:
+  %490 = phi i64 [ %85, %70 ], [ %487, %480 ]
+  %491 = phi i64 [ %464, %70 ], [ %486, %480 ]
+  %492 = trunc nuw nsw i64 %490 to i8
+  %493 = inttoptr i64 %491 to ptr
+  store i8 %492, ptr %493, align 1
+  %494 = add nsw i64 %491, 1
+  %495 = load i64, ptr %25, align 8
+  %496 = add nuw nsw i64 %72, 8
+  %497 = shl nuw nsw i64 %81, 2
+  %498 = sub nuw nsw i64 %496, %497
+  %499 = add i64 %498, %495
+  %500 = add nuw nsw i64 %77, %81
   store i64 0, ptr %8, align 8
-  call fastcc void @0(ptr %8, i64 %1, i64 %2, i64 %496, i64 %497, i64 %491, i64 %6)
-  %498 = load i64, ptr %8, align 8
-  %499 = icmp slt i64 %498, %6
-  br i1 %499, label %87, label %457
-500:
-  %501 = load i64, ptr %21, align 8
-  %502 = load i64, ptr %23, align 8
-  %503 = add i64 %502, 536870911
-  %504 = and i64 %503, %59
-  %505 = shl nuw nsw i64 %504, 3
-  %506 = add nsw i64 %505, %501
-  %507 = shl i64 %448, 35
-  %508 = or disjoint i64 %507, %42
-  %509 = inttoptr i64 %506 to ptr
-  store atomic i64 %508, ptr %509 release, align 8
-  %510 = icmp sgt i64 %449, 127
-  br i1 %510, label %511, label %451
-511:
-  %512 = phi i64 [ %518, %511 ], [ %449, %500 ]
-  %513 = phi i64 [ %517, %511 ], [ %461, %500 ]
-  %514 = trunc i64 %512 to i8
-  %515 = or i8 %514, -128
-  %516 = inttoptr i64 %513 to ptr
-  store i8 %515, ptr %516, align 1
-  %517 = add nsw i64 %513, 1
-  %518 = lshr i64 %512, 7
-  %519 = icmp samesign ugt i64 %512, 16383
-  br i1 %519, label %511, label %451
+  call fastcc void @0(ptr %8, i64 %1, i64 %2, i64 %499, i64 %500, i64 %494, i64 %6)
+  %501 = load i64, ptr %8, align 8
+  %502 = icmp slt i64 %501, %6
+  br i1 %502, label %87, label %460
+503:
+  %504 = load i64, ptr %21, align 8
+  %505 = load i64, ptr %23, align 8
+  %506 = add i64 %505, 536870911
+  %507 = and i64 %506, %59
+  %508 = shl nuw nsw i64 %507, 3
+  %509 = add nsw i64 %508, %504
+  %510 = shl i64 %451, 35
+  %511 = or disjoint i64 %510, %42
+  %512 = inttoptr i64 %509 to ptr
+  store atomic i64 %511, ptr %512 release, align 8
+  %513 = icmp sgt i64 %452, 127
+  br i1 %513, label %514, label %454
+514:
+  %515 = phi i64 [ %521, %514 ], [ %452, %503 ]
+  %516 = phi i64 [ %520, %514 ], [ %464, %503 ]
+  %517 = trunc i64 %515 to i8
+  %518 = or i8 %517, -128
+  %519 = inttoptr i64 %516 to ptr
+  store i8 %518, ptr %519, align 1
+  %520 = add nsw i64 %516, 1
+  %521 = lshr i64 %515, 7
+  %522 = icmp samesign ugt i64 %515, 16383
+  br i1 %522, label %514, label %454
 }
 define i64 @write_rows(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6, ptr %7, i64 %8) nounwind {
   %10 = alloca i64, align 8
@@ -847,11 +850,11 @@ define internal fastcc void @1(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %15 = inttoptr i64 %14 to ptr
   %16 = add i64 %1, 32
   %17 = inttoptr i64 %16 to ptr
-  %18 = add i64 %1, 344
+  %18 = add i64 %1, 352
   %19 = inttoptr i64 %18 to ptr
-  %20 = add i64 %1, 352
+  %20 = add i64 %1, 360
   %21 = inttoptr i64 %20 to ptr
-  %22 = add i64 %1, 360
+  %22 = add i64 %1, 368
   %23 = inttoptr i64 %22 to ptr
   %24 = add i64 %2, 24
   %25 = inttoptr i64 %24 to ptr
@@ -1023,7 +1026,7 @@ define internal fastcc void @1(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %170 = add nsw i64 %169, 7
   %171 = and i64 %170, -8
   %172 = add nsw i64 %171, 8
-  %173 = add i64 %168, 392
+  %173 = add i64 %168, 416
   %174 = inttoptr i64 %173 to ptr
   %175 = load i64, ptr %174, align 8
   %176 = icmp eq i64 %175, 0
@@ -1459,7 +1462,7 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %14 = load i32, ptr %13, align 4
   %15 = and i32 %14, 1
   %16 = zext nneg i32 %15 to i64
-  br label %69
+  br label %72
 17:
   %18 = icmp slt i64 %4, 1
   br i1 %18, label %19, label %46
@@ -1472,9 +1475,9 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %23 = add i64 %8, 4
   %24 = inttoptr i64 %23 to ptr
   store i32 14, ptr %24, align 4
-  br label %82
+  br label %85
 25:
-  %26 = phi i64 [ 14, %19 ], [ %67, %46 ]
+  %26 = phi i64 [ 14, %19 ], [ %70, %46 ]
   %27 = inttoptr i64 %3 to ptr
   %28 = load i32, ptr %27, align 4
   %29 = icmp eq i32 %28, 3
@@ -1496,9 +1499,9 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %43 = icmp eq i64 %26, 1
   %44 = select i1 %42, i1 %43, i1 false
   %45 = zext i1 %44 to i64
-  br label %69
+  br label %72
 46:
-  %47 = phi i64 [ %67, %46 ], [ 14, %17 ]
+  %47 = phi i64 [ %70, %46 ], [ 14, %17 ]
   %48 = phi i64 [ %49, %46 ], [ 0, %17 ]
   %49 = add nuw nsw i64 %48, 1
   %50 = shl i64 %48, 2
@@ -1507,250 +1510,253 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %53 = load i32, ptr %52, align 4
   %54 = zext i32 %53 to i64
   %55 = and i64 %54, 1
-  %56 = icmp eq i64 %55, 0
-  %57 = and i64 %54, 2
-  %58 = icmp eq i64 %57, 0
-  %59 = select i1 %58, i64 4, i64 255
-  %60 = and i64 %59, %54
-  %61 = select i1 %56, i64 %60, i64 1
-  %62 = icmp eq i64 %61, %47
-  %63 = icmp eq i64 %61, 14
-  %64 = or i1 %62, %63
-  %65 = icmp eq i64 %47, 14
-  %66 = select i1 %65, i64 %61, i64 255
-  %67 = select i1 %64, i64 %47, i64 %66
-  %68 = icmp eq i64 %4, %49
-  br i1 %68, label %25, label %46
-69:
-  %70 = phi i64 [ %16, %10 ], [ %45, %41 ]
-  %71 = phi i64 [ %5, %10 ], [ %26, %41 ]
-  %72 = shl nsw i64 %4, 1
-  %73 = or i64 %70, %72
-  %74 = trunc i64 %73 to i32
-  %75 = inttoptr i64 %8 to ptr
-  store i32 %74, ptr %75, align 4
-  %76 = trunc nuw i64 %71 to i32
-  %77 = add i64 %8, 4
-  %78 = inttoptr i64 %77 to ptr
-  store i32 %76, ptr %78, align 4
-  %79 = icmp slt i64 %4, 1
-  br i1 %79, label %82, label %80
-80:
-  %81 = add nsw i64 %8, 8
-  br label %241
-82:
-  %83 = add nsw i64 %8, 256
-  %84 = inttoptr i64 %83 to ptr
-  tail call void @llvm.prefetch.p0(ptr %84, i32 0, i32 3, i32 1)
-  %85 = ashr i64 %2, 1
-  %86 = lshr i64 %6, 24
-  %87 = add i64 %1, 120
-  %88 = inttoptr i64 %87 to ptr
-  %89 = load i64, ptr %88, align 8
-  %90 = shl nuw nsw i64 %86, 3
-  %91 = add i64 %89, %90
-  %92 = inttoptr i64 %91 to ptr
-  %93 = load i64, ptr %92, align 8
-  %94 = add i64 %1, 96
+  %56 = icmp ne i64 %55, 0
+  %57 = and i64 %54, 255
+  %58 = icmp eq i64 %57, 10
+  %59 = or i1 %56, %58
+  %60 = and i64 %54, 2
+  %61 = icmp eq i64 %60, 0
+  %62 = select i1 %61, i64 4, i64 255
+  %63 = and i64 %62, %54
+  %64 = select i1 %59, i64 1, i64 %63
+  %65 = icmp eq i64 %64, %47
+  %66 = icmp eq i64 %64, 14
+  %67 = or i1 %65, %66
+  %68 = icmp eq i64 %47, 14
+  %69 = select i1 %68, i64 %64, i64 255
+  %70 = select i1 %67, i64 %47, i64 %69
+  %71 = icmp eq i64 %4, %49
+  br i1 %71, label %25, label %46
+72:
+  %73 = phi i64 [ %16, %10 ], [ %45, %41 ]
+  %74 = phi i64 [ %5, %10 ], [ %26, %41 ]
+  %75 = shl nsw i64 %4, 1
+  %76 = or i64 %73, %75
+  %77 = trunc i64 %76 to i32
+  %78 = inttoptr i64 %8 to ptr
+  store i32 %77, ptr %78, align 4
+  %79 = trunc nuw i64 %74 to i32
+  %80 = add i64 %8, 4
+  %81 = inttoptr i64 %80 to ptr
+  store i32 %79, ptr %81, align 4
+  %82 = icmp slt i64 %4, 1
+  br i1 %82, label %85, label %83
+83:
+  %84 = add nsw i64 %8, 8
+  br label %244
+85:
+  %86 = add nsw i64 %8, 256
+  %87 = inttoptr i64 %86 to ptr
+  tail call void @llvm.prefetch.p0(ptr %87, i32 0, i32 3, i32 1)
+  %88 = ashr i64 %2, 1
+  %89 = lshr i64 %6, 24
+  %90 = add i64 %1, 120
+  %91 = inttoptr i64 %90 to ptr
+  %92 = load i64, ptr %91, align 8
+  %93 = shl nuw nsw i64 %89, 3
+  %94 = add i64 %92, %93
   %95 = inttoptr i64 %94 to ptr
   %96 = load i64, ptr %95, align 8
-  %97 = shl nuw nsw i64 %86, 7
-  %98 = add nsw i64 %96, %97
-  %99 = inttoptr i64 %98 to ptr
-  %100 = load i64, ptr %99, align 8
-  %101 = add nsw i64 %100, 1
-  %102 = shl nsw i64 %101, 1
-  %103 = add nsw i64 %93, -8
-  %104 = shl nuw i64 1, %103
-  %105 = icmp sgt i64 %102, %104
-  br i1 %105, label %110, label %106
-106:
-  %107 = add i64 %1, 80
-  %108 = inttoptr i64 %107 to ptr
-  %109 = or disjoint i64 %90, 2048
-  br label %206
-110:
-  %111 = shl i64 16, %93
-  %112 = add i64 %1, 136
-  %113 = inttoptr i64 %112 to ptr
-  %114 = load i64, ptr %113, align 8
-  %115 = icmp sgt i64 %111, %114
-  br i1 %115, label %251, label %116
-116:
-  %117 = add i64 %1, 80
-  %118 = inttoptr i64 %117 to ptr
-  %119 = load i64, ptr %118, align 8
-  %120 = or disjoint i64 %90, 2048
-  %121 = shl i64 %120, %103
-  %122 = add nsw i64 %119, %121
-  %123 = icmp eq i64 %103, 63
-  %124 = select i1 %123, i64 0, i64 %104
-  %125 = icmp sgt i64 %124, 0
-  br i1 %125, label %126, label %147
-126:
-  %127 = add nsw i64 %93, -7
-  %128 = shl i64 %120, %127
-  %129 = shl nsw i64 -1, %127
-  %130 = xor i64 %129, -1
-  br label %170
-131:
-  %132 = load i64, ptr %118, align 8
-  %133 = add nsw i64 %132, %128
-  %134 = lshr i64 %176, 32
-  %135 = and i64 %134, %130
-  %136 = shl nuw nsw i64 %135, 3
-  %137 = add i64 %133, %136
-  %138 = inttoptr i64 %137 to ptr
-  %139 = load i64, ptr %138, align 8
-  %140 = icmp eq i64 %139, 0
-  br i1 %140, label %187, label %178
-141:
-  %142 = icmp eq i64 %172, %124
-  br i1 %142, label %143, label %170
-143:
-  %144 = load i64, ptr %88, align 8
-  %145 = add i64 %144, %90
-  %146 = inttoptr i64 %145 to ptr
-  br label %147
-147:
-  %148 = phi ptr [ %146, %143 ], [ %92, %116 ]
-  %149 = atomicrmw add ptr %148, i64 1 acq_rel, align 8
-  %150 = add nsw i64 %93, 1
-  br label %189
-151:
-  %152 = add i64 %1, 88
-  %153 = inttoptr i64 %152 to ptr
-  store atomic i64 %204, ptr %153 release, align 8
-  %154 = icmp sgt i64 %199, %93
-  %155 = icmp sgt i64 %93, 12
-  %156 = and i1 %155, %154
-  br i1 %156, label %157, label %206
-157:
-  %158 = load i64, ptr %118, align 8
-  %159 = shl i64 2048, %103
-  %160 = add nsw i64 %158, %159
-  %161 = add i64 %1, 152
-  %162 = inttoptr i64 %161 to ptr
-  %163 = load i64, ptr %162, align 8
-  %164 = shl i64 8, %93
-  %165 = add i64 %1, 160
-  %166 = inttoptr i64 %165 to ptr
-  %167 = load i64, ptr %166, align 8
-  %168 = inttoptr i64 %163 to ptr
-  %169 = tail call i64 %168(i64 %160, i64 %164, i64 %167)
-  br label %206
-170:
-  %171 = phi i64 [ 0, %126 ], [ %172, %141 ]
-  %172 = add nuw nsw i64 %171, 1
-  %173 = shl i64 %171, 3
-  %174 = add i64 %122, %173
-  %175 = inttoptr i64 %174 to ptr
-  %176 = load i64, ptr %175, align 8
-  %177 = icmp eq i64 %176, 0
-  br i1 %177, label %141, label %131
-178:
-  %179 = phi i64 [ %181, %178 ], [ %135, %131 ]
-  %180 = add nuw nsw i64 %179, 1
-  %181 = and i64 %180, %130
-  %182 = shl i64 %181, 3
-  %183 = add i64 %182, %133
-  %184 = inttoptr i64 %183 to ptr
-  %185 = load i64, ptr %184, align 8
-  %186 = icmp eq i64 %185, 0
-  br i1 %186, label %187, label %178
-187:
-  %188 = phi ptr [ %138, %131 ], [ %184, %178 ]
-  store atomic i64 %176, ptr %188 release, align 8
-  br label %141
-189:
-  %190 = phi i64 [ %150, %147 ], [ %204, %189 ]
-  %191 = phi i64 [ %150, %147 ], [ %199, %189 ]
-  %192 = phi i64 [ 0, %147 ], [ %193, %189 ]
-  %193 = add nuw nsw i64 %192, 1
-  %194 = shl i64 %192, 3
-  %195 = load i64, ptr %88, align 8
-  %196 = add i64 %195, %194
-  %197 = inttoptr i64 %196 to ptr
-  %198 = load atomic i64, ptr %197 acquire, align 8
-  %199 = tail call i64 @llvm.smin.i64(i64 %198, i64 %191)
-  %200 = load i64, ptr %88, align 8
-  %201 = add i64 %200, %194
-  %202 = inttoptr i64 %201 to ptr
-  %203 = load atomic i64, ptr %202 acquire, align 8
-  %204 = tail call i64 @llvm.smax.i64(i64 %203, i64 %190)
-  %205 = icmp eq i64 %193, 256
-  br i1 %205, label %151, label %189
-206:
-  %207 = phi i64 [ %109, %106 ], [ %120, %151 ], [ %120, %157 ]
-  %208 = phi ptr [ %108, %106 ], [ %118, %151 ], [ %118, %157 ]
-  %209 = phi i64 [ %93, %106 ], [ %150, %151 ], [ %150, %157 ]
-  %210 = load i64, ptr %95, align 8
-  %211 = add nsw i64 %210, %97
-  %212 = inttoptr i64 %211 to ptr
-  store i64 %101, ptr %212, align 8
-  %213 = load i64, ptr %208, align 8
-  %214 = add nsw i64 %209, -8
-  %215 = shl i64 %207, %214
-  %216 = add nsw i64 %213, %215
-  %217 = shl nuw i64 %6, 32
-  %218 = or i64 %217, %85
-  %219 = shl nsw i64 -1, %214
-  %220 = xor i64 %219, -1
-  %221 = lshr i64 %218, 32
-  %222 = and i64 %221, %220
-  %223 = shl nuw nsw i64 %222, 3
-  %224 = add i64 %216, %223
-  %225 = inttoptr i64 %224 to ptr
-  %226 = load i64, ptr %225, align 8
-  %227 = icmp eq i64 %226, 0
-  br i1 %227, label %237, label %228
-228:
-  %229 = phi i64 [ %231, %228 ], [ %222, %206 ]
-  %230 = add nuw nsw i64 %229, 1
-  %231 = and i64 %230, %220
-  %232 = shl i64 %231, 3
-  %233 = add i64 %232, %216
-  %234 = inttoptr i64 %233 to ptr
-  %235 = load i64, ptr %234, align 8
-  %236 = icmp eq i64 %235, 0
-  br i1 %236, label %237, label %228
-237:
-  %238 = phi ptr [ %225, %206 ], [ %234, %228 ]
-  store atomic i64 %218, ptr %238 release, align 8
-  br label %239
-239:
-  %240 = phi i64 [ %85, %237 ], [ 0, %251 ], [ 0, %255 ]
-  store i64 %240, ptr %0, align 8
+  %97 = add i64 %1, 96
+  %98 = inttoptr i64 %97 to ptr
+  %99 = load i64, ptr %98, align 8
+  %100 = shl nuw nsw i64 %89, 7
+  %101 = add nsw i64 %99, %100
+  %102 = inttoptr i64 %101 to ptr
+  %103 = load i64, ptr %102, align 8
+  %104 = add nsw i64 %103, 1
+  %105 = shl nsw i64 %104, 1
+  %106 = add nsw i64 %96, -8
+  %107 = shl nuw i64 1, %106
+  %108 = icmp sgt i64 %105, %107
+  br i1 %108, label %113, label %109
+109:
+  %110 = add i64 %1, 80
+  %111 = inttoptr i64 %110 to ptr
+  %112 = or disjoint i64 %93, 2048
+  br label %209
+113:
+  %114 = shl i64 16, %96
+  %115 = add i64 %1, 136
+  %116 = inttoptr i64 %115 to ptr
+  %117 = load i64, ptr %116, align 8
+  %118 = icmp sgt i64 %114, %117
+  br i1 %118, label %254, label %119
+119:
+  %120 = add i64 %1, 80
+  %121 = inttoptr i64 %120 to ptr
+  %122 = load i64, ptr %121, align 8
+  %123 = or disjoint i64 %93, 2048
+  %124 = shl i64 %123, %106
+  %125 = add nsw i64 %122, %124
+  %126 = icmp eq i64 %106, 63
+  %127 = select i1 %126, i64 0, i64 %107
+  %128 = icmp sgt i64 %127, 0
+  br i1 %128, label %129, label %150
+129:
+  %130 = add nsw i64 %96, -7
+  %131 = shl i64 %123, %130
+  %132 = shl nsw i64 -1, %130
+  %133 = xor i64 %132, -1
+  br label %173
+134:
+  %135 = load i64, ptr %121, align 8
+  %136 = add nsw i64 %135, %131
+  %137 = lshr i64 %179, 32
+  %138 = and i64 %137, %133
+  %139 = shl nuw nsw i64 %138, 3
+  %140 = add i64 %136, %139
+  %141 = inttoptr i64 %140 to ptr
+  %142 = load i64, ptr %141, align 8
+  %143 = icmp eq i64 %142, 0
+  br i1 %143, label %190, label %181
+144:
+  %145 = icmp eq i64 %175, %127
+  br i1 %145, label %146, label %173
+146:
+  %147 = load i64, ptr %91, align 8
+  %148 = add i64 %147, %93
+  %149 = inttoptr i64 %148 to ptr
+  br label %150
+150:
+  %151 = phi ptr [ %149, %146 ], [ %95, %119 ]
+  %152 = atomicrmw add ptr %151, i64 1 acq_rel, align 8
+  %153 = add nsw i64 %96, 1
+  br label %192
+154:
+  %155 = add i64 %1, 88
+  %156 = inttoptr i64 %155 to ptr
+  store atomic i64 %207, ptr %156 release, align 8
+  %157 = icmp sgt i64 %202, %96
+  %158 = icmp sgt i64 %96, 12
+  %159 = and i1 %158, %157
+  br i1 %159, label %160, label %209
+160:
+  %161 = load i64, ptr %121, align 8
+  %162 = shl i64 2048, %106
+  %163 = add nsw i64 %161, %162
+  %164 = add i64 %1, 152
+  %165 = inttoptr i64 %164 to ptr
+  %166 = load i64, ptr %165, align 8
+  %167 = shl i64 8, %96
+  %168 = add i64 %1, 160
+  %169 = inttoptr i64 %168 to ptr
+  %170 = load i64, ptr %169, align 8
+  %171 = inttoptr i64 %166 to ptr
+  %172 = tail call i64 %171(i64 %163, i64 %167, i64 %170)
+  br label %209
+173:
+  %174 = phi i64 [ 0, %129 ], [ %175, %144 ]
+  %175 = add nuw nsw i64 %174, 1
+  %176 = shl i64 %174, 3
+  %177 = add i64 %125, %176
+  %178 = inttoptr i64 %177 to ptr
+  %179 = load i64, ptr %178, align 8
+  %180 = icmp eq i64 %179, 0
+  br i1 %180, label %144, label %134
+181:
+  %182 = phi i64 [ %184, %181 ], [ %138, %134 ]
+  %183 = add nuw nsw i64 %182, 1
+  %184 = and i64 %183, %133
+  %185 = shl i64 %184, 3
+  %186 = add i64 %185, %136
+  %187 = inttoptr i64 %186 to ptr
+  %188 = load i64, ptr %187, align 8
+  %189 = icmp eq i64 %188, 0
+  br i1 %189, label %190, label %181
+190:
+  %191 = phi ptr [ %141, %134 ], [ %187, %181 ]
+  store atomic i64 %179, ptr %191 release, align 8
+  br label %144
+192:
+  %193 = phi i64 [ %153, %150 ], [ %207, %192 ]
+  %194 = phi i64 [ %153, %150 ], [ %202, %192 ]
+  %195 = phi i64 [ 0, %150 ], [ %196, %192 ]
+  %196 = add nuw nsw i64 %195, 1
+  %197 = shl i64 %195, 3
+  %198 = load i64, ptr %91, align 8
+  %199 = add i64 %198, %197
+  %200 = inttoptr i64 %199 to ptr
+  %201 = load atomic i64, ptr %200 acquire, align 8
+  %202 = tail call i64 @llvm.smin.i64(i64 %201, i64 %194)
+  %203 = load i64, ptr %91, align 8
+  %204 = add i64 %203, %197
+  %205 = inttoptr i64 %204 to ptr
+  %206 = load atomic i64, ptr %205 acquire, align 8
+  %207 = tail call i64 @llvm.smax.i64(i64 %206, i64 %193)
+  %208 = icmp eq i64 %196, 256
+  br i1 %208, label %154, label %192
+209:
+  %210 = phi i64 [ %112, %109 ], [ %123, %154 ], [ %123, %160 ]
+  %211 = phi ptr [ %111, %109 ], [ %121, %154 ], [ %121, %160 ]
+  %212 = phi i64 [ %96, %109 ], [ %153, %154 ], [ %153, %160 ]
+  %213 = load i64, ptr %98, align 8
+  %214 = add nsw i64 %213, %100
+  %215 = inttoptr i64 %214 to ptr
+  store i64 %104, ptr %215, align 8
+  %216 = load i64, ptr %211, align 8
+  %217 = add nsw i64 %212, -8
+  %218 = shl i64 %210, %217
+  %219 = add nsw i64 %216, %218
+  %220 = shl nuw i64 %6, 32
+  %221 = or i64 %220, %88
+  %222 = shl nsw i64 -1, %217
+  %223 = xor i64 %222, -1
+  %224 = lshr i64 %221, 32
+  %225 = and i64 %224, %223
+  %226 = shl nuw nsw i64 %225, 3
+  %227 = add i64 %219, %226
+  %228 = inttoptr i64 %227 to ptr
+  %229 = load i64, ptr %228, align 8
+  %230 = icmp eq i64 %229, 0
+  br i1 %230, label %240, label %231
+231:
+  %232 = phi i64 [ %234, %231 ], [ %225, %209 ]
+  %233 = add nuw nsw i64 %232, 1
+  %234 = and i64 %233, %223
+  %235 = shl i64 %234, 3
+  %236 = add i64 %235, %219
+  %237 = inttoptr i64 %236 to ptr
+  %238 = load i64, ptr %237, align 8
+  %239 = icmp eq i64 %238, 0
+  br i1 %239, label %240, label %231
+240:
+  %241 = phi ptr [ %228, %209 ], [ %237, %231 ]
+  store atomic i64 %221, ptr %241 release, align 8
+  br label %242
+242:
+  %243 = phi i64 [ %88, %240 ], [ 0, %254 ], [ 0, %258 ]
+  store i64 %243, ptr %0, align 8
   ret void
-241:
-  %242 = phi i64 [ 0, %80 ], [ %243, %241 ]
-  %243 = add nuw nsw i64 %242, 1
-  %244 = shl i64 %242, 2
-  %245 = add i64 %244, %3
-  %246 = inttoptr i64 %245 to ptr
-  %247 = load i32, ptr %246, align 4
-  %248 = add i64 %81, %244
+244:
+  %245 = phi i64 [ 0, %83 ], [ %246, %244 ]
+  %246 = add nuw nsw i64 %245, 1
+  %247 = shl i64 %245, 2
+  %248 = add i64 %247, %3
   %249 = inttoptr i64 %248 to ptr
-  store i32 %247, ptr %249, align 4
-  %250 = icmp eq i64 %243, %4
-  br i1 %250, label %82, label %241
-251:
-  %252 = icmp sgt i64 %4, -2
-  br i1 %252, label %253, label %239
-253:
-  %254 = add nsw i64 %4, 2
-  br label %255
-255:
-  %256 = phi i64 [ %258, %255 ], [ %254, %253 ]
-  %257 = phi i64 [ %259, %255 ], [ 0, %253 ]
-  %258 = add nsw i64 %256, -1
-  %259 = add nuw nsw i64 %257, 1
-  %260 = shl i64 %257, 2
-  %261 = add i64 %260, %8
-  %262 = inttoptr i64 %261 to ptr
-  store i32 0, ptr %262, align 4
-  %263 = icmp samesign ugt i64 %256, 1
-  br i1 %263, label %255, label %239
+  %250 = load i32, ptr %249, align 4
+  %251 = add i64 %84, %247
+  %252 = inttoptr i64 %251 to ptr
+  store i32 %250, ptr %252, align 4
+  %253 = icmp eq i64 %246, %4
+  br i1 %253, label %85, label %244
+254:
+  %255 = icmp sgt i64 %4, -2
+  br i1 %255, label %256, label %242
+256:
+  %257 = add nsw i64 %4, 2
+  br label %258
+258:
+  %259 = phi i64 [ %261, %258 ], [ %257, %256 ]
+  %260 = phi i64 [ %262, %258 ], [ 0, %256 ]
+  %261 = add nsw i64 %259, -1
+  %262 = add nuw nsw i64 %260, 1
+  %263 = shl i64 %260, 2
+  %264 = add i64 %263, %8
+  %265 = inttoptr i64 %264 to ptr
+  store i32 0, ptr %265, align 4
+  %266 = icmp samesign ugt i64 %259, 1
+  br i1 %266, label %258, label %242
 }
 declare void @llvm.prefetch.p0(ptr readonly, i32 immarg, i32 immarg, i32 immarg)
 define i64 @read_rows(i64 %0, i64 %1, i64 %2, ptr %3, i64 %4, i64 %5, i64 %6) nounwind {
@@ -1777,7 +1783,7 @@ define i64 @read_rows(i64 %0, i64 %1, i64 %2, ptr %3, i64 %4, i64 %5, i64 %6) no
   %26 = inttoptr i64 %25 to ptr
   store i64 %24, ptr %26, align 8
   %27 = load i64, ptr %19, align 8
-  %28 = add i64 %27, 312
+  %28 = add i64 %27, 336
   %29 = inttoptr i64 %28 to ptr
   %30 = load i64, ptr %29, align 8
   %31 = sub nsw i64 %5, %30
@@ -1822,13 +1828,13 @@ define i64 @read_rows(i64 %0, i64 %1, i64 %2, ptr %3, i64 %4, i64 %5, i64 %6) no
   br i1 %65, label %55, label %144
 66:
   %67 = load i64, ptr %19, align 8
-  %68 = add i64 %67, 296
+  %68 = add i64 %67, 320
   %69 = inttoptr i64 %68 to ptr
   %70 = load i64, ptr %69, align 8
-  %71 = add i64 %67, 288
+  %71 = add i64 %67, 312
   %72 = inttoptr i64 %71 to ptr
   %73 = load i64, ptr %72, align 8
-  %74 = add i64 %67, 344
+  %74 = add i64 %67, 368
   %75 = inttoptr i64 %74 to ptr
   %76 = load i64, ptr %75, align 8
   %77 = icmp eq i64 %76, 0
@@ -1842,10 +1848,10 @@ define i64 @read_rows(i64 %0, i64 %1, i64 %2, ptr %3, i64 %4, i64 %5, i64 %6) no
   %84 = add i64 %79, %80
   %85 = inttoptr i64 %84 to ptr
   store i32 %83, ptr %85, align 4
-  %86 = add i64 %67, 328
+  %86 = add i64 %67, 352
   %87 = inttoptr i64 %86 to ptr
   %88 = load i64, ptr %87, align 8
-  %89 = add i64 %67, 336
+  %89 = add i64 %67, 360
   %90 = inttoptr i64 %89 to ptr
   %91 = load i64, ptr %90, align 8
   %92 = or i64 %91, %73
@@ -1879,7 +1885,7 @@ define i64 @read_rows(i64 %0, i64 %1, i64 %2, ptr %3, i64 %4, i64 %5, i64 %6) no
 112:
   %113 = phi i64 [ %100, %110 ], [ %96, %95 ]
   %114 = phi i64 [ %111, %110 ], [ %70, %95 ]
-  %115 = add i64 %67, 312
+  %115 = add i64 %67, 336
   %116 = inttoptr i64 %115 to ptr
   %117 = load i64, ptr %116, align 8
   %118 = shl i64 %117, 3
@@ -1947,7 +1953,7 @@ define i64 @find_violation(i64 %0, ptr %1, i64 %2, i64 %3) nounwind {
   store i64 %20, ptr %22, align 8
   %23 = load i64, ptr %15, align 8
   %24 = ptrtoint ptr %1 to i64
-  %25 = add i64 %23, 312
+  %25 = add i64 %23, 336
   %26 = inttoptr i64 %25 to ptr
   %27 = load i64, ptr %26, align 8
   %28 = tail call i64 @llvm.smax.i64(i64 %2, i64 0)
@@ -1957,7 +1963,7 @@ define i64 @find_violation(i64 %0, ptr %1, i64 %2, i64 %3) nounwind {
   %32 = inttoptr i64 %31 to ptr
   %33 = add i64 %0, 64
   %34 = inttoptr i64 %33 to ptr
-  %35 = add i64 %23, 248
+  %35 = add i64 %23, 272
   %36 = inttoptr i64 %35 to ptr
   %37 = add i64 %0, 88
   %38 = inttoptr i64 %37 to ptr

@@ -1,4 +1,4 @@
-; made from 27de1cb48cea81243f71a7cc7f3ba9f0dc11fb4baaacae3cd29fb5bc0405d45e
+; made from 5b55aca37f0a565c9acede68cb9ba419ab37dcc7cfb48de0efd5578a084521a3
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 declare ptr @llvm.frameaddress.p0(i32 immarg)
 define i64 @run(i64 %0, i64 %1) nounwind {
@@ -27,7 +27,7 @@ define i64 @run(i64 %0, i64 %1) nounwind {
   %21 = load i64, ptr %20, align 8
   %22 = add nsw i64 %21, 1
   store i64 %22, ptr %20, align 8
-  %23 = add i64 %10, 200
+  %23 = add i64 %10, 224
   %24 = inttoptr i64 %23 to ptr
   %25 = load i64, ptr %24, align 8
   %26 = shl i64 %1, 3
@@ -64,7 +64,7 @@ define i64 @run(i64 %0, i64 %1) nounwind {
   br label %52
 52:
   store i64 2, ptr %4, align 8
-  %53 = add i64 %10, 216
+  %53 = add i64 %10, 240
   %54 = inttoptr i64 %53 to ptr
   %55 = load i64, ptr %54, align 8
   %56 = inttoptr i64 %55 to ptr
@@ -81,7 +81,7 @@ define i64 @remember(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nou
   %10 = add i64 %0, 32
   %11 = inttoptr i64 %10 to ptr
   %12 = load i64, ptr %11, align 8
-  %13 = add i64 %12, 208
+  %13 = add i64 %12, 232
   %14 = inttoptr i64 %13 to ptr
   %15 = load i64, ptr %14, align 8
   %16 = shl i64 %1, 3
@@ -171,7 +171,7 @@ define i64 @remember(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nou
   br i1 %86, label %533, label %544
 92:
   %93 = phi i64 [ %547, %544 ], [ %543, %533 ]
-  %94 = add i64 %0, 328
+  %94 = add i64 %0, 336
   %95 = inttoptr i64 %94 to ptr
   %96 = load i64, ptr %95, align 8
   %97 = icmp eq i64 %96, 0
@@ -265,7 +265,7 @@ define i64 @remember(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nou
   %174 = load i64, ptr %173, align 8
   %175 = add nsw i64 %174, 1
   store i64 %175, ptr %173, align 8
-  %176 = add i64 %165, 200
+  %176 = add i64 %165, 224
   %177 = inttoptr i64 %176 to ptr
   %178 = load i64, ptr %177, align 8
   %179 = shl i64 %1, 3
@@ -302,7 +302,7 @@ define i64 @remember(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nou
   br label %205
 205:
   store i64 2, ptr %159, align 8
-  %206 = add i64 %165, 216
+  %206 = add i64 %165, 240
   %207 = inttoptr i64 %206 to ptr
   %208 = load i64, ptr %207, align 8
   %209 = inttoptr i64 %208 to ptr
@@ -409,7 +409,7 @@ define i64 @remember(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nou
   %293 = add i64 %0, 152
   %294 = inttoptr i64 %293 to ptr
   %295 = load i64, ptr %294, align 8
-  %296 = add i64 %0, 336
+  %296 = add i64 %0, 344
   %297 = inttoptr i64 %296 to ptr
   %298 = load i64, ptr %297, align 8
   %299 = icmp slt i64 %295, %298
@@ -609,7 +609,7 @@ define i64 @remember(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nou
   %453 = add i64 %0, 152
   %454 = inttoptr i64 %453 to ptr
   %455 = load i64, ptr %454, align 8
-  %456 = add i64 %0, 336
+  %456 = add i64 %0, 344
   %457 = inttoptr i64 %456 to ptr
   %458 = load i64, ptr %457, align 8
   %459 = icmp slt i64 %455, %458
@@ -735,7 +735,7 @@ define i64 @remember(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nou
   %557 = and i64 %556, 4294967295
   %558 = mul nsw i64 %557, %96
   %559 = ashr i64 %558, 32
-  %560 = add i64 %0, 320
+  %560 = add i64 %0, 328
   %561 = inttoptr i64 %560 to ptr
   %562 = load i64, ptr %561, align 8
   %563 = mul nsw i64 %559, 40
@@ -799,13 +799,13 @@ define noundef i64 @emit(i64 %0) nounwind {
   %37 = icmp eq i64 %12, 0
   br i1 %37, label %172, label %38
 38:
-  %39 = add i64 %9, 384
+  %39 = add i64 %9, 408
   %40 = inttoptr i64 %39 to ptr
   %41 = load i64, ptr %40, align 8
   %42 = icmp eq i64 %41, 0
   br i1 %42, label %172, label %43
 43:
-  %44 = add i64 %9, 304
+  %44 = add i64 %9, 328
   %45 = inttoptr i64 %44 to ptr
   %46 = load i64, ptr %45, align 8
   %47 = icmp sgt i64 %46, 3
@@ -930,7 +930,7 @@ define noundef i64 @emit(i64 %0) nounwind {
   br i1 %157, label %158, label %439
 158:
   store i64 1, ptr %147, align 8
-  %159 = add i64 %9, 264
+  %159 = add i64 %9, 288
   %160 = inttoptr i64 %159 to ptr
   %161 = load i64, ptr %160, align 8
   %162 = icmp eq i64 %161, 0
@@ -954,7 +954,7 @@ define noundef i64 @emit(i64 %0) nounwind {
   %175 = add i64 %0, 64
   %176 = inttoptr i64 %175 to ptr
   store i64 %18, ptr %176, align 8
-  %177 = add i64 %9, 272
+  %177 = add i64 %9, 296
   %178 = inttoptr i64 %177 to ptr
   %179 = load i64, ptr %178, align 8
   %180 = icmp eq i64 %179, 0
@@ -962,7 +962,7 @@ define noundef i64 @emit(i64 %0) nounwind {
 181:
   store i64 %12, ptr %174, align 8
   store i64 %15, ptr %176, align 8
-  %182 = add i64 %9, 280
+  %182 = add i64 %9, 304
   %183 = inttoptr i64 %182 to ptr
   %184 = load i64, ptr %183, align 8
   %185 = icmp eq i64 %184, 0
@@ -984,10 +984,10 @@ define noundef i64 @emit(i64 %0) nounwind {
   %198 = icmp slt i64 %193, %197
   br i1 %198, label %199, label %339
 199:
-  %200 = add i64 %190, 312
+  %200 = add i64 %190, 336
   %201 = inttoptr i64 %200 to ptr
   %202 = load i64, ptr %201, align 8
-  %203 = add i64 %190, 304
+  %203 = add i64 %190, 328
   %204 = inttoptr i64 %203 to ptr
   %205 = load i64, ptr %204, align 8
   %206 = add i64 %0, 208
@@ -1060,13 +1060,13 @@ define noundef i64 @emit(i64 %0) nounwind {
   br i1 %260, label %339, label %261
 261:
   %262 = load i64, ptr %8, align 8
-  %263 = add i64 %262, 296
+  %263 = add i64 %262, 320
   %264 = inttoptr i64 %263 to ptr
   %265 = load i64, ptr %264, align 8
-  %266 = add i64 %262, 288
+  %266 = add i64 %262, 312
   %267 = inttoptr i64 %266 to ptr
   %268 = load i64, ptr %267, align 8
-  %269 = add i64 %262, 344
+  %269 = add i64 %262, 368
   %270 = inttoptr i64 %269 to ptr
   %271 = load i64, ptr %270, align 8
   %272 = icmp eq i64 %271, 0
@@ -1082,10 +1082,10 @@ define noundef i64 @emit(i64 %0) nounwind {
   %281 = add i64 %276, %277
   %282 = inttoptr i64 %281 to ptr
   store i32 %280, ptr %282, align 4
-  %283 = add i64 %262, 328
+  %283 = add i64 %262, 352
   %284 = inttoptr i64 %283 to ptr
   %285 = load i64, ptr %284, align 8
-  %286 = add i64 %262, 336
+  %286 = add i64 %262, 360
   %287 = inttoptr i64 %286 to ptr
   %288 = load i64, ptr %287, align 8
   %289 = or i64 %288, %268
@@ -1123,7 +1123,7 @@ define noundef i64 @emit(i64 %0) nounwind {
 313:
   %314 = phi i64 [ %312, %311 ], [ %265, %292 ]
   %315 = phi i64 [ %299, %311 ], [ %293, %292 ]
-  %316 = add i64 %262, 312
+  %316 = add i64 %262, 336
   %317 = inttoptr i64 %316 to ptr
   %318 = load i64, ptr %317, align 8
   %319 = shl i64 %318, 3
@@ -1170,7 +1170,7 @@ define noundef i64 @emit(i64 %0) nounwind {
   store i64 %18, ptr %176, align 8
   br i1 %340, label %367, label %351
 351:
-  %352 = add i64 %9, 248
+  %352 = add i64 %9, 272
   %353 = inttoptr i64 %352 to ptr
   %354 = load i64, ptr %353, align 8
   %355 = icmp eq i64 %354, 0
@@ -1200,7 +1200,7 @@ define noundef i64 @emit(i64 %0) nounwind {
 370:
   br i1 %368, label %371, label %388
 371:
-  %372 = select i1 %37, i64 256, i64 264
+  %372 = select i1 %37, i64 280, i64 288
   %373 = add i64 %372, %9
   %374 = inttoptr i64 %373 to ptr
   %375 = load i64, ptr %374, align 8
@@ -1306,7 +1306,7 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %9 = icmp eq i64 %2, 0
   br i1 %9, label %16, label %10
 10:
-  %11 = add i64 %8, 312
+  %11 = add i64 %8, 336
   %12 = inttoptr i64 %11 to ptr
   %13 = load i64, ptr %12, align 8
   %14 = shl nsw i64 %13, 3
@@ -1359,7 +1359,7 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %52 = add i64 %1, 64
   %53 = inttoptr i64 %52 to ptr
   store i64 %49, ptr %53, align 8
-  %54 = add i64 %40, 320
+  %54 = add i64 %40, 344
   %55 = inttoptr i64 %54 to ptr
   %56 = load i64, ptr %55, align 8
   %57 = icmp eq i64 %56, 0
@@ -1371,19 +1371,19 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %61 = add i64 %1, 64
   %62 = inttoptr i64 %61 to ptr
   store i64 %44, ptr %62, align 8
-  %63 = add i64 %40, 320
+  %63 = add i64 %40, 344
   %64 = inttoptr i64 %63 to ptr
   %65 = load i64, ptr %64, align 8
   %66 = icmp eq i64 %65, 0
   br i1 %66, label %86, label %72
 67:
-  %68 = add i64 %40, 296
+  %68 = add i64 %40, 320
   %69 = inttoptr i64 %68 to ptr
   %70 = load i64, ptr %69, align 8
   %71 = shl i64 %70, 2
   br label %81
 72:
-  %73 = add i64 %40, 296
+  %73 = add i64 %40, 320
   %74 = inttoptr i64 %73 to ptr
   %75 = load i64, ptr %74, align 8
   %76 = shl i64 %75, 2
@@ -1421,7 +1421,7 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %99 = add i64 %1, 264
   %100 = inttoptr i64 %99 to ptr
   store i64 0, ptr %100, align 8
-  %101 = add i64 %40, 376
+  %101 = add i64 %40, 400
   %102 = inttoptr i64 %101 to ptr
   %103 = load i64, ptr %102, align 8
   %104 = icmp slt i64 %103, 1
@@ -1475,7 +1475,7 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %140 = add i64 %1, 64
   %141 = inttoptr i64 %140 to ptr
   store i64 %137, ptr %141, align 8
-  %142 = add i64 %130, 320
+  %142 = add i64 %130, 344
   %143 = inttoptr i64 %142 to ptr
   %144 = load i64, ptr %143, align 8
   %145 = icmp eq i64 %144, 0
@@ -1487,19 +1487,19 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %149 = add i64 %1, 64
   %150 = inttoptr i64 %149 to ptr
   store i64 %132, ptr %150, align 8
-  %151 = add i64 %130, 320
+  %151 = add i64 %130, 344
   %152 = inttoptr i64 %151 to ptr
   %153 = load i64, ptr %152, align 8
   %154 = icmp eq i64 %153, 0
   br i1 %154, label %174, label %160
 155:
-  %156 = add i64 %130, 296
+  %156 = add i64 %130, 320
   %157 = inttoptr i64 %156 to ptr
   %158 = load i64, ptr %157, align 8
   %159 = shl i64 %158, 2
   br label %169
 160:
-  %161 = add i64 %130, 296
+  %161 = add i64 %130, 320
   %162 = inttoptr i64 %161 to ptr
   %163 = load i64, ptr %162, align 8
   %164 = shl i64 %163, 2
@@ -1523,7 +1523,7 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   store i64 0, ptr %96, align 8
   store i64 0, ptr %98, align 8
   store i64 0, ptr %100, align 8
-  %175 = add i64 %130, 376
+  %175 = add i64 %130, 400
   %176 = inttoptr i64 %175 to ptr
   %177 = load i64, ptr %176, align 8
   %178 = icmp slt i64 %177, 1
@@ -1543,7 +1543,7 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %189 = icmp eq i64 %184, %177
   br i1 %189, label %205, label %182
 190:
-  %191 = select i1 %9, i64 232, i64 240
+  %191 = select i1 %9, i64 256, i64 264
   %192 = add i64 %8, %191
   %193 = inttoptr i64 %192 to ptr
   %194 = load i64, ptr %193, align 8
@@ -1560,7 +1560,7 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br i1 %204, label %118, label %116
 205:
   store i64 2, ptr %25, align 8
-  %206 = add i64 %8, 224
+  %206 = add i64 %8, 248
   %207 = inttoptr i64 %206 to ptr
   %208 = load i64, ptr %207, align 8
   %209 = inttoptr i64 %208 to ptr
@@ -1598,11 +1598,11 @@ define i64 @successors(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind 
   %12 = add i64 %10, 32
   %13 = inttoptr i64 %12 to ptr
   %14 = load i64, ptr %13, align 8
-  %15 = add i64 %14, 304
+  %15 = add i64 %14, 328
   %16 = inttoptr i64 %15 to ptr
   %17 = load i64, ptr %16, align 8
   %18 = shl nsw i64 %17, 3
-  %19 = add i64 %14, 312
+  %19 = add i64 %14, 336
   %20 = inttoptr i64 %19 to ptr
   %21 = load i64, ptr %20, align 8
   %22 = shl nsw i64 %21, 4
@@ -1613,7 +1613,7 @@ define i64 @successors(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind 
   %27 = icmp slt i64 %26, 4096
   br i1 %27, label %28, label %114
 28:
-  %29 = add i64 %14, 296
+  %29 = add i64 %14, 320
   %30 = inttoptr i64 %29 to ptr
   %31 = load i64, ptr %30, align 8
   %32 = icmp slt i64 %31, 1
@@ -1685,7 +1685,7 @@ define i64 @successors(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind 
   %84 = add nsw i64 %83, %82
   store i64 %84, ptr %81, align 8
   %85 = load i64, ptr %13, align 8
-  %86 = add i64 %85, 376
+  %86 = add i64 %85, 400
   %87 = inttoptr i64 %86 to ptr
   %88 = load i64, ptr %87, align 8
   %89 = icmp slt i64 %88, 1
@@ -1782,7 +1782,7 @@ define i64 @screen(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %31 = add i64 %7, 128
   %32 = inttoptr i64 %31 to ptr
   store i64 %30, ptr %32, align 8
-  %33 = add i64 %16, 312
+  %33 = add i64 %16, 336
   %34 = inttoptr i64 %33 to ptr
   %35 = load i64, ptr %34, align 8
   %36 = shl nsw i64 %35, 3
@@ -1796,7 +1796,7 @@ define i64 @screen(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %43 = add i64 %7, 64
   %44 = inttoptr i64 %43 to ptr
   store i64 %40, ptr %44, align 8
-  %45 = add i64 %16, 248
+  %45 = add i64 %16, 272
   %46 = inttoptr i64 %45 to ptr
   %47 = load i64, ptr %46, align 8
   %48 = icmp eq i64 %47, 0
@@ -1854,7 +1854,7 @@ define i64 @complete_row(i64 %0, i64 %1) nounwind {
   %20 = inttoptr i64 %19 to ptr
   store i64 %18, ptr %20, align 8
   %21 = load i64, ptr %13, align 8
-  %22 = add i64 %21, 312
+  %22 = add i64 %21, 336
   %23 = inttoptr i64 %22 to ptr
   %24 = load i64, ptr %23, align 8
   %25 = icmp eq i64 %24, 0
@@ -1862,13 +1862,13 @@ define i64 @complete_row(i64 %0, i64 %1) nounwind {
 26:
   %27 = shl nsw i64 %24, 3
   %28 = add nsw i64 %27, %1
-  %29 = add i64 %21, 296
+  %29 = add i64 %21, 320
   %30 = inttoptr i64 %29 to ptr
   %31 = load i64, ptr %30, align 8
-  %32 = add i64 %21, 288
+  %32 = add i64 %21, 312
   %33 = inttoptr i64 %32 to ptr
   %34 = load i64, ptr %33, align 8
-  %35 = add i64 %21, 344
+  %35 = add i64 %21, 368
   %36 = inttoptr i64 %35 to ptr
   %37 = load i64, ptr %36, align 8
   %38 = icmp eq i64 %37, 0
@@ -1884,10 +1884,10 @@ define i64 @complete_row(i64 %0, i64 %1) nounwind {
   %47 = add i64 %42, %43
   %48 = inttoptr i64 %47 to ptr
   store i32 %46, ptr %48, align 4
-  %49 = add i64 %21, 328
+  %49 = add i64 %21, 352
   %50 = inttoptr i64 %49 to ptr
   %51 = load i64, ptr %50, align 8
-  %52 = add i64 %21, 336
+  %52 = add i64 %21, 360
   %53 = inttoptr i64 %52 to ptr
   %54 = load i64, ptr %53, align 8
   %55 = or i64 %54, %34
@@ -1959,11 +1959,11 @@ define i64 @collect_edges(i64 %0, ptr readonly %1, i64 %2, ptr %3, i64 %4, i64 %
   %14 = add i64 %0, 32
   %15 = inttoptr i64 %14 to ptr
   %16 = load i64, ptr %15, align 8
-  %17 = add i64 %16, 312
+  %17 = add i64 %16, 336
   %18 = inttoptr i64 %17 to ptr
   %19 = load i64, ptr %18, align 8
   %20 = shl nsw i64 %19, 3
-  %21 = add i64 %16, 304
+  %21 = add i64 %16, 328
   %22 = inttoptr i64 %21 to ptr
   %23 = load i64, ptr %22, align 8
   %24 = ptrtoint ptr %3 to i64
@@ -2041,11 +2041,11 @@ define i64 @collect_edges(i64 %0, ptr readonly %1, i64 %2, ptr %3, i64 %4, i64 %
   %94 = mul nsw i64 %92, %34
   %95 = add nsw i64 %94, %93
   %96 = load i64, ptr %15, align 8
-  %97 = add i64 %96, 304
+  %97 = add i64 %96, 328
   %98 = inttoptr i64 %97 to ptr
   %99 = load i64, ptr %98, align 8
   %100 = shl nsw i64 %99, 3
-  %101 = add i64 %96, 312
+  %101 = add i64 %96, 336
   %102 = inttoptr i64 %101 to ptr
   %103 = load i64, ptr %102, align 8
   %104 = shl nsw i64 %103, 4
@@ -2056,7 +2056,7 @@ define i64 @collect_edges(i64 %0, ptr readonly %1, i64 %2, ptr %3, i64 %4, i64 %
   %109 = icmp slt i64 %108, 4096
   br i1 %109, label %110, label %310
 110:
-  %111 = add i64 %96, 296
+  %111 = add i64 %96, 320
   %112 = inttoptr i64 %111 to ptr
   %113 = load i64, ptr %112, align 8
   %114 = icmp slt i64 %113, 1
@@ -2596,7 +2596,7 @@ define i64 @evaluate_formula(i64 %0, i64 %1, ptr %2, i64 %3, i64 %4, ptr readonl
   %13 = inttoptr i64 %12 to ptr
   %14 = load i64, ptr %13, align 8
   %15 = ptrtoint ptr %2 to i64
-  %16 = add i64 %14, 312
+  %16 = add i64 %14, 336
   %17 = inttoptr i64 %16 to ptr
   %18 = load i64, ptr %17, align 8
   %19 = add i64 %0, 184
@@ -2627,7 +2627,7 @@ define i64 @evaluate_formula(i64 %0, i64 %1, ptr %2, i64 %3, i64 %4, ptr readonl
   %41 = add i64 %0, 64
   %42 = inttoptr i64 %41 to ptr
   %43 = icmp eq i64 %8, 0
-  %44 = add i64 %14, 304
+  %44 = add i64 %14, 328
   %45 = inttoptr i64 %44 to ptr
   %46 = icmp eq i64 %1, 0
   %47 = add i64 %0, 88

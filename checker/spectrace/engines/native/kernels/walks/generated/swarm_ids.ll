@@ -1,4 +1,4 @@
-; made from 01c4a4c0c2ba54ba7b8fe20d9ff8c434e09c8ffac8d8996e4b29c3dc948985f5
+; made from 8c33944553342843e3a5a53a4e246da98d92f869a60aa762c45f7825e181cb13
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @expand_ids(ptr %0, i64 %1, i64 %2) nounwind {
   %4 = getelementptr i8, ptr %0, i64 192
@@ -73,17 +73,17 @@ define i64 @expand_ids(ptr %0, i64 %1, i64 %2) nounwind {
   %60 = load i64, ptr %10, align 8
   %61 = getelementptr i8, ptr %0, i64 320
   %62 = load i64, ptr %61, align 8
-  %63 = add i64 %59, 312
+  %63 = add i64 %59, 336
   %64 = inttoptr i64 %63 to ptr
   %65 = load i64, ptr %64, align 8
   %66 = shl nsw i64 %65, 3
-  %67 = add i64 %59, 384
+  %67 = add i64 %59, 408
   %68 = inttoptr i64 %67 to ptr
   %69 = load i64, ptr %68, align 8
   %70 = icmp eq i64 %69, 0
   br i1 %70, label %71, label %76
 71:
-  %72 = add i64 %59, 320
+  %72 = add i64 %59, 344
   %73 = inttoptr i64 %72 to ptr
   %74 = load i64, ptr %73, align 8
   %75 = icmp eq i64 %74, 0
@@ -109,7 +109,7 @@ define i64 @expand_ids(ptr %0, i64 %1, i64 %2) nounwind {
   %91 = add i64 %88, %66
   %92 = add i64 %91, %90
   %93 = load i64, ptr %58, align 8
-  %94 = add i64 %93, 296
+  %94 = add i64 %93, 320
   %95 = inttoptr i64 %94 to ptr
   %96 = load i64, ptr %95, align 8
   %97 = shl i64 %96, 2
@@ -354,13 +354,13 @@ define i64 @judge_ids(ptr initializes((376, 384)) %0, i64 %1, i64 %2, i64 %3) no
   %9 = load i64, ptr %8, align 8
   %10 = getelementptr i8, ptr %0, i64 376
   store i64 0, ptr %10, align 8
-  %11 = add i64 %9, 296
+  %11 = add i64 %9, 320
   %12 = inttoptr i64 %11 to ptr
   %13 = load i64, ptr %12, align 8
   %14 = icmp slt i64 %13, 1
   br i1 %14, label %163, label %15
 15:
-  %16 = add i64 %9, 312
+  %16 = add i64 %9, 336
   %17 = inttoptr i64 %16 to ptr
   %18 = getelementptr i8, ptr %0, i64 232
   %19 = getelementptr i8, ptr %0, i64 240
@@ -1086,7 +1086,7 @@ define i64 @describe_ids(ptr readonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %9 = add i64 %8, 32
   %10 = inttoptr i64 %9 to ptr
   %11 = load i64, ptr %10, align 8
-  %12 = add i64 %11, 312
+  %12 = add i64 %11, 336
   %13 = inttoptr i64 %12 to ptr
   %14 = load i64, ptr %13, align 8
   %15 = shl nsw i64 %14, 3
@@ -1308,7 +1308,7 @@ define i64 @compare_ids(ptr initializes((336, 344)) %0, i64 %1, i64 %2, i64 %3) 
   %7 = add i64 %6, 32
   %8 = inttoptr i64 %7 to ptr
   %9 = load i64, ptr %8, align 8
-  %10 = add i64 %9, 312
+  %10 = add i64 %9, 336
   %11 = inttoptr i64 %10 to ptr
   %12 = load i64, ptr %11, align 8
   %13 = getelementptr i8, ptr %0, i64 336

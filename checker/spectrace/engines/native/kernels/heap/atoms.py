@@ -1,0 +1,108 @@
+"""Interns strings and big numbers. The *rank* of each counts the atoms that came before it.
+
+A table of atoms holds lists of 32-bit words: the code points of a string, or one number. It is a
+hash trie. Some bits of the hash choose a tree, and two more choose a link of each entry on the way.
+So entries never move, and only a thread that adds one takes the lock. Atoms outlive the objects of
+the heap, since the states on disk name them by their ids.
+"""
+
+import numpy as np
+from numba import njit
+
+from ..instructions import acquire, compare_and_swap, get32, load, put32, store
+from ..table import CALLED, INLINED
+from . import heap_fields as fields
+from .intrinsics import release
+from .store import first_difference, hash_items, push_items
+from .values import content_of, from_number, push_id, raise_doubt
+
+
+@njit(**INLINED)
+def add_atom(table, link, words, count):
+    """Fills a link, unless another thread has been faster or the table is full."""
+    while compare_and_swap(table, fields.ATOM_LOCK, 0, 1):
+        pass
+    entry = load(table, fields.ATOM_TOP)
+    rank = load(table, fields.ATOM_COUNT)
+    end = entry + (4 * (fields.ATOM_CONTENT + count) + 7 & -8)
+    has_room = end <= load(table, fields.ATOM_END) and rank < load(table, fields.ATOM_CAPACITY)
+    if has_room and load(link, 0) == 0:
+        put32(entry, fields.ATOM_RANK, rank)
+        put32(entry, fields.ATOM_LENGTH, count)
+        for position in range(count):
+            put32(entry, fields.ATOM_CONTENT + position, get32(words, position))
+        store(table, -1 - rank, entry)
+        store(table, fields.ATOM_TOP, end)
+        release(table, fields.ATOM_COUNT, rank + 1)
+        release(link, 0, entry)
+    release(table, fields.ATOM_LOCK, 0)
+
+
+@njit(**CALLED)
+def find_rank(table, words, count):
+    """The rank of some words, which are added if they are new; -1 if the table is full."""
+    hashed = hash_items(words, count, np.int64(0))
+    link = table + 8 * (fields.ATOM_ROOTS + (hashed >> 32 - fields.ROOT_BITS))
+    while True:
+        if acquire(link, 0) == 0:
+            add_atom(table, link, words, count)
+        entry = acquire(link, 0)
+        if entry == 0:
+            return np.int64(-1)
+        is_as_long = get32(entry, fields.ATOM_LENGTH) == count
+        if is_as_long and first_difference(entry + 4 * fields.ATOM_CONTENT, words, count) >= count:
+            return get32(entry, fields.ATOM_RANK)
+        link = entry + 8 * (hashed & 3)
+        hashed >>= 2
+
+
+@njit(**INLINED)
+def intern_atom(context, first, table_field, atom_class):
+    """The id of the words on the stack, which it pops."""
+    count = (load(context, fields.STACK) - first) >> 2
+    store(context, fields.STACK, first)
+    if load(context, fields.STATUS):
+        return np.int64(0)
+    rank = find_rank(load(load(context, fields.HEAP), table_field), first, count)
+    return rank << fields.RANK_SHIFT | atom_class if rank >= 0 else raise_doubt(context)
+
+
+@njit(**INLINED)
+def intern_number(context, number):
+    if fields.MIN_NUMBER <= number <= fields.MAX_NUMBER:
+        return from_number(number)
+    first = load(context, fields.STACK)
+    push_id(context, number)
+    return intern_atom(context, first, fields.BIG_NUMBERS, fields.BIG_NUMBER)
+
+
+@njit(**INLINED)
+def intern_string(context, first):
+    heap = load(context, fields.HEAP)
+    if not load(heap, fields.HAS_MADE_STRINGS):  # a write would take the line from other cores
+        store(heap, fields.HAS_MADE_STRINGS, 1)
+    return intern_atom(context, first, fields.TEXTS, fields.STRING)
+
+
+@njit(**CALLED)
+def join_strings(context, left, right):
+    first = load(context, fields.STACK)
+    for string in (left, right):
+        characters, count = content_of(context, fields.TEXTS, string)
+        if count > fields.MAX_ITEMS:
+            raise_doubt(context)
+        else:
+            push_items(context, characters, count)
+    return intern_string(context, first)
+
+
+@njit(**CALLED)
+def cut_string(context, string, low, high):
+    """`SubSeq`, with plain numbers."""
+    characters, count = content_of(context, fields.TEXTS, string)
+    first = load(context, fields.STACK)
+    if low <= high:
+        if low < 1 or high > min(count, fields.MAX_ITEMS):
+            return raise_doubt(context)
+        push_items(context, characters + 4 * (low - 1), high - low + 1)
+    return intern_string(context, first)

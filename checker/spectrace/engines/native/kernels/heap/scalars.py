@@ -1,0 +1,187 @@
+"""Arithmetic with big numbers, and values as text. The conventions are those of access.py.
+
+Text is built on the stack, with one word for each character. It is that of `printing.show`.
+"""
+
+import numpy as np
+from numba import njit
+
+from ..instructions import call_at, get32, load, store
+from ..kernel_code import kernel
+from ..table import CALLED, INLINED
+from . import heap_fields as fields
+from .atoms import find_rank, intern_number, intern_string
+from .intrinsics import frame_address
+from .values import (
+    any_number,
+    class_of,
+    content_of,
+    domain_of,
+    is_function,
+    is_sequence,
+    is_string,
+    items_of,
+    length_of,
+    operate,
+    push_id,
+    raise_doubt,
+)
+
+
+def pack(*texts):
+    """Short ASCII texts as numbers, whose lowest byte is the first character."""
+    return tuple(np.int64(int.from_bytes(text.encode(), "little")) for text in texts)
+
+
+# what opens a value, separates its items, follows a key, and closes it
+SET = pack("{", ", ", "", "}")
+SEQUENCE = pack("<<", ", ", "", ">>")
+RECORD = pack("[", ", ", " |-> ", "]")
+FUNCTION = pack("(", " @@ ", " :> ", ")")
+FALSE, TRUE, GAP, WEAK_FAIRNESS, STRONG_FAIRNESS = pack("FALSE", "TRUE", "  ", "WF_", "SF_")
+QUOTE, BACKSLASH, MINUS, UNDERSCORE, ZERO, NINE, LOWER_A, LOWER_Z = pack(*'"\\-_09az')
+ESCAPED = pack(*'"\\\n\t\r\f')
+ESCAPES = pack(*'"\\ntrf')
+
+
+@kernel("int64(int64, int64, int64)")
+def rank_atom(table, words, count):
+    return find_rank(table, words, count)
+
+
+@kernel("int64(int64, int64, int64, int64)")
+def calculate_any(context, flagged, left_id, right_id):
+    """The rare cases of `calculate`. COMPARE gives the difference as a plain number."""
+    if class_of(left_id) != fields.NUMBER or class_of(right_id) != fields.NUMBER:
+        return raise_doubt(context)
+    left = any_number(context, left_id)
+    right = any_number(context, right_id)
+    operation = flagged & ~fields.INTERMEDIATE
+    if operation == fields.COMPARE:
+        return left - right
+    result = operate(operation, left, right)
+    if operation == fields.DIVIDE and right < 0:
+        result = left // right
+    elif operation == fields.POWER and right >= 0 and left | right:
+        result = np.int64(1)
+        for _ in range(min(right, 32 + (right & 1))):  # only -1, 0 and 1 have higher powers
+            if abs(result) <= 1 << 31:
+                result *= left
+    if result != np.int32(result):
+        return raise_doubt(context)
+    if flagged & fields.INTERMEDIATE and abs(result) > fields.MAX_NUMBER:
+        return result << 32 | fields.BIG_NUMBER
+    return intern_number(context, result)
+
+
+@njit(**INLINED)
+def push_packed(context, text):
+    while text:
+        push_id(context, text & 255)
+        text >>= 8
+
+
+@njit(**INLINED)
+def push_digits(context, number):
+    if number < 0:
+        push_id(context, MINUS)
+    unit = np.int64(1)
+    while 10 * unit <= abs(number):
+        unit *= 10
+    while unit:
+        push_id(context, ZERO + abs(number) // unit % 10)
+        unit //= 10
+
+
+@njit(**CALLED)
+def push_name(context, atom, quote):
+    """quote: the character around it, or 0."""
+    characters, count = content_of(context, fields.TEXTS, atom)
+    push_packed(context, quote)
+    for position in range(count if count <= fields.MAX_ITEMS else raise_doubt(context)):
+        character = get32(characters, position)
+        for index in range(len(ESCAPED) if quote else 0):
+            if character == ESCAPED[index]:
+                push_id(context, BACKSLASH)
+                character = ESCAPES[index]
+        push_id(context, character)
+    push_packed(context, quote)
+
+
+@njit(**INLINED)
+def is_identifier(context, string):
+    characters, count = content_of(context, fields.TEXTS, string)
+    has_letter = False
+    start = np.int64(0)
+    for position in range(count):
+        character = get32(characters, position)
+        if LOWER_A <= character | 32 <= LOWER_Z:
+            has_letter = True
+        elif not (ZERO <= character <= NINE or character == UNDERSCORE):
+            return False
+        if position < 3:
+            start |= character << 8 * position
+    return has_letter and start != WEAK_FAIRNESS and start != STRONG_FAIRNESS
+
+
+@njit(**INLINED)
+def choose_notation(context, value):
+    if not is_function(value):
+        return SET
+    if is_sequence(context, value):
+        return SEQUENCE
+    for position in range(length_of(context, value)):
+        key = get32(items_of(context, domain_of(context, value)), position)
+        if not (is_string(key) and is_identifier(context, key)):
+            return FUNCTION
+    return RECORD
+
+
+@njit("void(int64, int64)", **CALLED)
+def push_text(context, value):
+    is_deep = frame_address() < load(context, fields.FRAME_LIMIT)
+    if is_deep or load(context, fields.STACK) > load(context, fields.STACK_END):
+        raise_doubt(context)
+    elif class_of(value) == fields.NUMBER:
+        push_digits(context, any_number(context, value))
+    elif class_of(value) == fields.BOOLEAN:
+        push_packed(context, TRUE if value == fields.TRUE else FALSE)
+    elif value & 2:
+        push_name(context, value, QUOTE * is_string(value))
+    else:
+        opening, separator, arrow, closing = choose_notation(context, value)
+        push_packed(context, opening)
+        for position in range(length_of(context, value)):
+            if load(context, fields.STATUS):
+                break
+            push_packed(context, separator if position else 0)
+            if arrow:
+                key = get32(items_of(context, domain_of(context, value)), position)
+                if opening == RECORD[0]:
+                    push_name(context, key, np.int64(0))
+                else:
+                    push_text(context, key)
+                push_packed(context, arrow)
+            push_text(context, get32(items_of(context, value), position))
+        push_packed(context, closing)
+
+
+@kernel("int64(int64, int64)")
+def to_string(context, value):
+    first = load(context, fields.STACK)
+    push_text(context, value)
+    return intern_string(context, first)
+
+
+@kernel("int64(int64, int64, int64)")
+def print_line(context, output, result):
+    """`Print`, or `PrintT` if the result is 0."""
+    first = load(context, fields.STACK)
+    push_text(context, output)
+    if result:
+        push_packed(context, GAP)
+        push_text(context, result)
+    if load(context, fields.STATUS) == 0:
+        call_at(load(load(context, fields.HEAP), fields.PRINT), first, load(context, fields.STACK))
+    store(context, fields.STACK, first)
+    return result or fields.TRUE
