@@ -18,7 +18,7 @@ from pathlib import Path
 
 import pytest
 from called import REPO, Command
-from code_blocks import read_blocks
+from code_blocks import apply_diff, read_blocks
 
 DOCS = REPO / "docs"
 PAGES = [
@@ -26,19 +26,6 @@ PAGES = [
     for page in [REPO / "README.md", *sorted(DOCS.rglob("*.md"))]
     if read_blocks(page, "console")
 ]
-
-
-def apply_diff(text: str, diff: str) -> str:
-    """Applies the hunks of a diff, which are separated by `…`. Comments in `text` are ignored."""
-    lines = text.splitlines()
-    for hunk in diff.split(" …\n"):
-        old = [line[1:] for line in hunk.splitlines() if not line.startswith("+")]
-        new = [line[1:] for line in hunk.splitlines() if not line.startswith("-")]
-        code = [line.partition("#")[0].rstrip() for line in lines]
-        starts = [i for i in range(len(code)) if code[i : i + len(old)] == old]
-        assert len(starts) == 1, f"this hunk applies in {len(starts)} places:\n{hunk}"
-        lines[starts[0] : starts[0] + len(old)] = new
-    return "\n".join(lines) + "\n"
 
 
 def run_command(command: str, cli: Command) -> str:

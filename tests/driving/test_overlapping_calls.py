@@ -18,6 +18,7 @@ import pytest
 import spectrace
 from spectrace.testing import Driver, DriverError, action
 from spectrace.testing.concurrent import switch, switch_at
+from spectrace.testing.concurrent.statements import describe
 
 SPECS = {
     "tickets.spec": """protocol tickets
@@ -534,6 +535,21 @@ def test_sqlite_commits_each_row_of_a_batch_in_autocommit_mode(drive, tmp_path, 
 
     result = drive(Batch, fixtures={"file": tmp_path / "db"}, schedules=20, shrink=False)
     assert result.verdict == verdict and "AssertionError" not in str(result)
+
+
+@pytest.mark.parametrize(
+    ("statement", "values", "shown"),
+    [
+        ("set a = ?, b = '?', c = ?", [1, "x"], "set a = 1, b = '?', c = 'x'"),
+        ("set a = $2::INTEGER, b = $1", (None, 2), "set a = 2, b = None"),
+        ("set a = %(n)s, b = %(n)s", {"n": 1}, "set a = 1, b = 1"),
+        ("set a = :n", {"n": 1}, "set a = :n  {'n': 1}"),
+        ("where a ? %s", ["x"], "where a ? %s  ['x']"),
+        ("values (?, ?)", [(1, 2), (3, 4)], "values (?, ?)  [(1, 2), (3, 4)]"),
+    ],
+)
+def test_a_statement_is_shown_with_its_values(statement, values, shown):
+    assert describe(statement, values) == shown
 
 
 def test_a_transaction_that_setup_leaves_open_is_no_fault_of_the_code(drive, tmp_path):

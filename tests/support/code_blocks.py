@@ -39,3 +39,16 @@ def read_blocks(page: Path, language: str | None = None) -> list[Block]:
 def read_prose(page: Path) -> str:
     """Returns the text of a page without its code blocks."""
     return FENCE.sub("", page.read_text(encoding="utf-8"))
+
+
+def apply_diff(text: str, diff: str) -> str:
+    """Applies the hunks of a diff, which are separated by `…`. Comments in `text` are ignored."""
+    lines = text.splitlines()
+    for hunk in diff.split(" …\n"):
+        old = [line[1:] for line in hunk.splitlines() if not line.startswith("+")]
+        new = [line[1:] for line in hunk.splitlines() if not line.startswith("-")]
+        code = [line.partition("#")[0].rstrip() for line in lines]
+        starts = [i for i in range(len(code)) if code[i : i + len(old)] == old]
+        assert len(starts) == 1, f"this hunk applies in {len(starts)} places:\n{hunk}"
+        lines[starts[0] : starts[0] + len(old)] = new
+    return "\n".join(lines) + "\n"

@@ -11,7 +11,9 @@ from __future__ import annotations
 import os
 import sys
 from collections.abc import Iterator
+from contextlib import ExitStack
 from contextvars import ContextVar
+from dataclasses import dataclass, field
 from functools import cache
 from types import FrameType
 
@@ -20,8 +22,22 @@ from spectrace.testing.result import STANDARD_FOLDER
 
 Place = tuple[str, int] | None
 
-CALL: ContextVar[tuple[list[Event], int]] = ContextVar("call")
-"""The events of a schedule, and the number of one of its callers."""
+
+@dataclass(eq=False)
+class CallContext:
+    """What the threads and tasks that work for one call have in common."""
+
+    events: list[Event]
+    """Those of the whole schedule."""
+    thread: int
+    has_request: bool = False
+    attributes: dict[tuple[object, str], object] = field(default_factory=dict)
+    """Its own values for the attributes of test clients."""
+    opened: ExitStack = field(default_factory=ExitStack)
+    """What is closed when it ends."""
+
+
+CALL: ContextVar[CallContext] = ContextVar("call")
 AWAITED_AT: ContextVar[Origin] = ContextVar("awaited_at", default=())
 """The line of async code for which a thread works."""
 HIDDEN = -1  # in place of a caller, for events that no report shows
@@ -38,8 +54,8 @@ OWN_PACKAGE = os.path.join(sys.modules["spectrace"].__path__[0], "")
 
 def make_event(thread: int, kind: str, text: str, place: Place = None) -> Event:
     """Must be called by the thread or task that acts."""
-    _, caller = CALL.get((None, thread))
-    return Event(caller, kind, text, place, find_origin(sys._getframe(1)))
+    call = CALL.get(None)
+    return Event(call.thread if call else thread, kind, text, place, find_origin(sys._getframe(1)))
 
 
 def find_origin(innermost: FrameType | None) -> Origin:

@@ -7,7 +7,6 @@ from dataclasses import replace
 from spectrace.testing.concurrent.playing import Run
 from spectrace.testing.concurrent.scenarios import Scenario
 from spectrace.testing.concurrent.searching import Searcher
-from spectrace.testing.concurrent.transactions import HINT
 from spectrace.testing.errors import DriverError
 
 
@@ -20,7 +19,7 @@ def confirm_failure(searcher: Searcher, run: Run) -> Run:
 
     problem = run.transactions.describe() if run.calls else None
     if problem and (run.transactions.is_shared or run.is_hanging or fails(sequence)):
-        raise DriverError(f"{searcher.methods.driver.__name__}: {problem}", HINT)
+        raise DriverError(f"{searcher.methods.driver.__name__}: {problem[0]}", problem[1])
     if run.scenario.observes_start or run.is_hanging:
         return run
     observed = searcher.repeat(replace(run.scenario, observes_start=True), run.schedule.taken)

@@ -10,11 +10,11 @@ from functools import partial
 from typing import Any
 
 from spectrace.models.plain.scalars import show_plain
-from spectrace.testing.concurrent.events import CALL
+from spectrace.testing.concurrent.events import CALL, CallContext
 from spectrace.testing.concurrent.judge import Call, OrderJudge
 from spectrace.testing.concurrent.scenarios import Scenario
 from spectrace.testing.concurrent.schedules import Event, Schedule
-from spectrace.testing.concurrent.transactions import HINT, TRANSACTIONS, OpenTransactions
+from spectrace.testing.concurrent.transactions import TRANSACTIONS, OpenTransactions
 from spectrace.testing.driver import Driver, Input, Session
 from spectrace.testing.errors import DriverError, describe_exception
 from spectrace.testing.graph import Node
@@ -70,7 +70,7 @@ class Run(ABC):
             TRANSACTIONS.reset(token)
             del self.driver
         if problem := self.transactions.describe():
-            self.warnings.append(f"{problem}; {HINT}")
+            self.warnings.append("; ".join(problem))
 
     @abstractmethod
     def _play(self) -> None: ...
@@ -138,7 +138,7 @@ class Run(ABC):
 
     def _begin(self, position: int) -> Input:
         thread, input = self.scenario.calls[position]
-        CALL.set((self.schedule.events, thread))
+        CALL.set(CallContext(self.schedule.events, thread))
         TRANSACTIONS.set(self.transactions)
         self.has_overlap |= len(self.calls) > self._ended
         self._clock += 1
@@ -149,6 +149,7 @@ class Run(ABC):
 
     def _end(self, position: int, result: Any = None, error: BaseException | None = None) -> bool:
         """False if the error is a failure."""
+        CALL.get().opened.close()
         call = self.calls[position]
         self._clock += 1
         self._ended += 1

@@ -18,7 +18,7 @@ from spectrace.testing.concurrent.scheduler import FIRST_BACKGROUND
 from spectrace.testing.concurrent.schedules import Event, Origin
 from spectrace.testing.result import DriveResult
 
-TEXT_WIDTH = 104
+TEXT_WIDTH = 100
 MIN_LANE_WIDTH = 30
 MAX_STRETCH = 16  # lines of one thread in a row; of more, the middle is left out
 MAX_LINES = 400

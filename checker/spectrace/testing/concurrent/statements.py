@@ -2,12 +2,18 @@
 
 from __future__ import annotations
 
+import re
 import reprlib
 from collections.abc import Iterable, Iterator
+from typing import Any
 
 from spectrace.testing.concurrent.scheduler import is_controlled, switch, uncontrolled
 
 PATCHED = ("psycopg", "psycopg2", "sqlite3")
+PLACEHOLDER = re.compile(
+    r"(?P<quoted>'[^']*')|(%s|\?(?!\d)|%\((?P<name>\w+)\)s|\$(?P<number>\d+))"
+    r"(::(INTEGER|VARCHAR)\b)?"
+)
 
 
 @uncontrolled()
@@ -17,7 +23,28 @@ def describe(statement: object, values: object = None, connection: object = None
     elif hasattr(statement, "as_string"):  # composed with `psycopg.sql`
         statement = statement.as_string(connection)
     text = " ".join(str(statement).split())
-    return f"{text}  {reprlib.repr(values)}" if values else text
+    if not values:
+        return text
+    try:
+        return _insert_values(text, values)
+    except (LookupError, TypeError):  # several rows, or placeholders of another style
+        return f"{text}  {reprlib.repr(values)}"
+
+
+def _insert_values(text: str, values: Any) -> str:
+    used: list[object] = []
+
+    def show(match: re.Match[str]) -> str:
+        if match["quoted"]:
+            return match[0]
+        used.append(match["name"] or (int(match["number"]) - 1 if match["number"] else len(used)))
+        value = values[used[-1]]
+        return str(value) if isinstance(value, int) else reprlib.repr(value)
+
+    text = PLACEHOLDER.sub(show, text)
+    if len(set(used)) != len(values) or any(isinstance(x, tuple | dict) for x in values):
+        raise LookupError
+    return text
 
 
 def switch_at_rows(

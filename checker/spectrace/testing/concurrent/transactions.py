@@ -14,12 +14,11 @@ from contextvars import ContextVar
 from dataclasses import dataclass, field
 from typing import Any
 
-from spectrace.testing.concurrent.events import CALL, find_origin
+from spectrace.testing.concurrent.events import CALL, CallContext, find_origin
 from spectrace.testing.result import shorten_path
 
 WRITES = re.compile(r"(?<!for )(?<!key )\b(insert|update|delete|truncate|create|copy|merge) ", re.I)
 ENDS = re.compile(r"(commit|end|rollback(?!.* to ))\b", re.I)
-HINT = "commit there, and use no fixture that wraps the test in one transaction"
 
 
 @dataclass
@@ -31,16 +30,22 @@ class OpenTransactions:
     is_shared: bool = False
     """Has a call used one of these connections?"""
     is_setting_up: bool = True
+    users: dict[object, CallContext] = field(default_factory=dict)
+    """The running call that has last used each session of SQLAlchemy."""
+    problem: tuple[str, str] | None = None
+    """What the adapter of an ORM has noticed, and the remedy."""
 
     def end_setup(self) -> None:
         self.is_setting_up = False
         self.places = {each: place for each, place in self.places.items() if _is_open(each)}
 
-    def describe(self) -> str | None:
+    def describe(self) -> tuple[str, str] | None:
+        """The problem and its remedy."""
         for place in self.places.values():
             effect = "the callers share it" if self.is_shared else "the callers cannot see the rows"
-            return f"`setup` writes{place} in a transaction that stays open, so {effect}"
-        return None
+            text = f"`setup` writes{place} in a transaction that stays open, so {effect}"
+            return text, "commit there, and use no fixture that wraps the test in one transaction"
+        return self.problem
 
 
 TRANSACTIONS: ContextVar[OpenTransactions] = ContextVar("transactions")
@@ -64,6 +69,13 @@ def note_statement(connection: Any, text: str) -> None:
             del places[connection]
         else:
             transactions.is_shared = True
+
+
+def note_sharing(text: str, hint: str) -> None:
+    """The calls share what they would not share in production."""
+    if transactions := TRANSACTIONS.get(None):
+        transactions.is_shared = True
+        transactions.problem = (text, hint)
 
 
 def _is_open(connection: Any) -> bool:

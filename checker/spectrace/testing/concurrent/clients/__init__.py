@@ -17,7 +17,7 @@ from typing import Any
 
 from spectrace.testing.aio.patches import SharedContext, wrapping
 
-WEB = ("httpx", "httpx2", "werkzeug.test", "django.test.client", "asgiref.sync")
+WEB = ("httpx", "httpx2", "flask.testing", "django.test.client", "asgiref.sync")
 # For each module of a library, the module here whose `patch` takes it.
 MODULES = {
     "psycopg": "psycopg3_library",

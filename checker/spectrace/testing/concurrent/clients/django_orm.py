@@ -11,9 +11,10 @@ from functools import partial
 from typing import Any
 
 from spectrace.testing.aio.patches import wrapping
-from spectrace.testing.concurrent.events import CALL, HIDDEN
+from spectrace.testing.concurrent.events import CALL, HIDDEN, CallContext
 from spectrace.testing.concurrent.scheduler import MAIN, local, on_exit
 from spectrace.testing.concurrent.statements import switch_unless_patched
+from spectrace.testing.concurrent.transactions import note_sharing
 from spectrace.testing.errors import DriverError
 from spectrace.testing.result import shorten_path
 
@@ -36,7 +37,7 @@ def _connect(original: Callable[..., Any], connection: Any) -> Any:
         on_exit(("django", id(connection)), connection.close)
     if not CALL.get(None):
         return original(connection)
-    token = CALL.set(([], HIDDEN))  # Django configures each connection with a few statements
+    token = CALL.set(CallContext([], HIDDEN))  # the statements that configure a connection
     try:
         return original(connection)
     finally:
@@ -55,7 +56,13 @@ def _execute(original: Callable[..., Any], cursor: Any, sql: str, values: Any, *
             "mark it `@pytest.mark.django_db(transaction=True)`, or use `TransactionTestCase`",
         )
     switch_unless_patched(cursor.db.Database.__name__, sql, values)
-    return original(cursor, sql, values, *rest)
+    try:
+        return original(cursor, sql, values, *rest)
+    except Exception as error:
+        if getattr(error.__cause__, "sqlite_errorname", "") == "SQLITE_LOCKED_SHAREDCACHE":
+            text = "Django's test database is in memory, where SQLite cannot wait for a lock"
+            note_sharing(text, 'add `"TEST": {"NAME": "test.db"}` to the setting `DATABASES`')
+        raise
 
 
 def _locate_test() -> str:

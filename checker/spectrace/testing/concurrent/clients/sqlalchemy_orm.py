@@ -1,14 +1,17 @@
-"""SQLAlchemy: switches above any database library."""
+"""SQLAlchemy: switches above any database library, and notices what requests share."""
 
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack, contextmanager
 from functools import partial
+from importlib import import_module
 from typing import Any
 
 from spectrace.testing.aio.patches import wrapping
+from spectrace.testing.concurrent.events import CALL
 from spectrace.testing.concurrent.statements import switch_unless_patched
+from spectrace.testing.concurrent.transactions import TRANSACTIONS, note_sharing
 
 
 @contextmanager
@@ -22,7 +25,23 @@ def patch(sqlalchemy: Any) -> Iterator[None]:
     with ExitStack() as stack:
         for name, wrapper in wrappers.items():
             stack.enter_context(wrapping(sqlalchemy.engine.Connection, name, wrapper))
+        session = import_module("sqlalchemy.orm").Session
+        stack.enter_context(wrapping(session, "_connection_for_bind", _use_session))
         yield
+
+
+def _use_session(original: Any, session: Any, bind: Any, *args: Any, **kwargs: Any) -> Any:
+    call, transactions = CALL.get(None), TRANSACTIONS.get(None)
+    if call and call.has_request and transactions:
+        if type(bind.engine.pool).__name__ == "StaticPool":
+            text = "the requests share the one connection of a `StaticPool`"
+            note_sharing(text, "give the engine a file or a server, and no `poolclass`")
+        if transactions.users.get(session, call) is not call and session.in_transaction():
+            text = "overlapping requests share one `Session` of SQLAlchemy"
+            note_sharing(text, "open one for each request, also in `dependency_overrides`")
+        transactions.users[session] = call
+        call.opened.callback(transactions.users.pop, session, None)
+    return original(session, bind, *args, **kwargs)
 
 
 def _execute(original: Callable[..., Any], connection: Any, /, *args: Any, **kwargs: Any) -> Any:

@@ -1,74 +1,131 @@
-"""Shows the requests of HTTP clients and test clients in a failure. This adds no switches."""
+"""Lets calls share the test client of a web framework, and shows their requests in a failure.
+
+Test clients are written for one request at a time. Flask's keeps the context of the last request,
+and Django's takes the exception of any request for its own. Here each call gets its own such state.
+"""
 
 from __future__ import annotations
 
 import sys
 from collections.abc import Callable, Iterator
-from contextlib import ExitStack, contextmanager
-from functools import partial
+from contextlib import AbstractContextManager, ExitStack, contextmanager, nullcontext
 from typing import Any
 
 from spectrace.testing.aio.patches import wrapping
 from spectrace.testing.concurrent.events import AWAITED_AT, CALL, find_origin
+from spectrace.testing.concurrent.scheduler import uncontrolled
 from spectrace.testing.concurrent.schedules import Event
 
 
 @contextmanager
 def patch(module: Any) -> Iterator[None]:
-    wrappers: list[tuple[type, str, Callable[..., Any]]]
-    if module.__name__ == "asgiref.sync":
-        wrappers = [(module.SyncToAsync, "__call__", _run_in_thread)]
-    elif module.__name__ == "werkzeug.test":
-        wrappers = [(module.Client, "run_wsgi_app", partial(_send, _describe_wsgi))]
-    elif module.__name__ == "django.test.client":
-        wrappers = [
-            (module.ClientHandler, "__call__", partial(_send, _describe_wsgi)),
-            (module.AsyncClientHandler, "__call__", partial(_send_async, _describe_asgi)),
-        ]
-    else:
-        wrappers = [
-            (module.Client, "send", partial(_send, _describe_httpx)),
-            (module.AsyncClient, "send", partial(_send_async, _describe_httpx)),
-        ]
     with ExitStack() as stack:
-        for wrapper in wrappers:
-            stack.enter_context(wrapping(*wrapper))
+        for each in _list_patches(module):
+            stack.enter_context(each)
         yield
 
 
-def _describe_wsgi(environ: Any, *_: Any, **__: Any) -> str:
-    return f"{environ['REQUEST_METHOD']} {environ['PATH_INFO']}?{environ.get('QUERY_STRING', '')}"
+def _list_patches(module: Any) -> Iterator[AbstractContextManager[None]]:
+    if module.__name__ == "asgiref.sync":
+        yield wrapping(module.SyncToAsync, "__call__", _run_in_thread)
+    elif module.__name__ == "flask.testing":
+        yield wrapping(module.Client, "run_wsgi_app", _send_wsgi)
+        yield _keeping_per_call(module.FlaskClient, "preserve_context")
+        yield _keeping_per_call(module.FlaskClient, "_new_contexts", lambda call: [])
+        yield _keeping_per_call(module.FlaskClient, "_context_stack", lambda call: call.opened)
+    elif module.__name__ == "django.test.client":
+        yield wrapping(module.ClientHandler, "__call__", _send_wsgi)
+        yield wrapping(module.AsyncClientHandler, "__call__", _send_asgi)
+        for name in ("exc_info", "extra", "headers"):
+            yield _keeping_per_call(module.ClientMixin, name)
+        signal = type(module.request_started)
+        yield wrapping(signal, "connect", _connect_receiver)
+        for name in ("connect", "disconnect", "_live_receivers"):
+            yield wrapping(signal, name, _run_without_switch)
+    else:
+        yield wrapping(module.Client, "send", _send_httpx)
+        yield wrapping(module.AsyncClient, "send", _send_httpx_async)
 
 
-def _describe_asgi(scope: Any) -> str:
-    return f"{scope['method']} {scope['path']}?{scope.get('query_string', '')}"
+@contextmanager
+def _keeping_per_call(
+    kind: type, name: str, make: Callable[[Any], object] | None = None
+) -> Iterator[None]:
+    """Gives each call its own value of an attribute: at first `make(call)`, or the shared one."""
+
+    def read(client: object) -> Any:
+        shared = vars(client).get(name)
+        if call := CALL.get(None):
+            return call.attributes.setdefault((client, name), make(call) if make else shared)
+        return shared
+
+    def write(client: object, value: object) -> None:
+        if (call := CALL.get(None)) and name in vars(client):
+            call.attributes[client, name] = value
+        else:
+            vars(client)[name] = value
+
+    setattr(kind, name, property(read, write))
+    try:
+        yield
+    finally:
+        delattr(kind, name)
 
 
-def _describe_httpx(request: Any, **_: Any) -> str:
-    return f"{request.method} {request.url.raw_path.decode()}"
-
-
-def _send(describe: Any, original: Any, client: Any, /, *args: Any, **kwargs: Any) -> Any:
-    _note_request(describe(*args, **kwargs))
-    return original(client, *args, **kwargs)
-
-
-async def _send_async(
-    describe: Any, original: Any, client: Any, /, *args: Any, **kwargs: Any
-) -> Any:
-    _note_request(describe(*args, **kwargs))
-    return await original(client, *args, **kwargs)
-
-
-def _note_request(text: str) -> None:
+def _note_request(method: str, path: str, query: object = None) -> None:
     if call := CALL.get(None):
-        events, caller = call
-        origin = find_origin(sys._getframe(2))
-        events.append(Event(caller, "request", text.removesuffix("?"), origin=origin))
+        text = f"{method} {path}?{query}" if query else f"{method} {path}"
+        call.has_request = True
+        call.events.append(Event(call.thread, "request", text, None, find_origin(sys._getframe(2))))
+
+
+def _send_wsgi(original: Any, client: Any, environ: Any, *args: Any, **kwargs: Any) -> Any:
+    _note_request(environ["REQUEST_METHOD"], environ["PATH_INFO"], environ.get("QUERY_STRING"))
+    return original(client, environ, *args, **kwargs)
+
+
+def _send_httpx(original: Any, client: Any, request: Any, **kwargs: Any) -> Any:
+    _note_request(request.method, request.url.raw_path.decode())
+    return original(client, request, **kwargs)
+
+
+async def _send_httpx_async(original: Any, client: Any, request: Any, **kwargs: Any) -> Any:
+    _note_request(request.method, request.url.raw_path.decode())
+    return await original(client, request, **kwargs)
+
+
+# Django
+
+
+async def _send_asgi(original: Any, handler: Any, scope: Any) -> Any:
+    """A server has a thread for each request. The test client's single one would hide races."""
+    _note_request(scope["method"], scope["path"], scope.get("query_string"))
+    own_thread = sys.modules["asgiref.sync"].ThreadSensitiveContext
+    async with own_thread() if CALL.get(None) else nullcontext():
+        return await original(handler, scope)
+
+
+def _connect_receiver(original: Any, signal: Any, receiver: Any, *args: Any, **kwargs: Any) -> Any:
+    """The test client listens to signals, which the requests of other calls send, too."""
+    call = CALL.get(None)
+
+    def receive(**arguments: Any) -> None:
+        if CALL.get(None) is call:
+            receiver(**arguments)
+
+    if str(kwargs.get("dispatch_uid")).startswith(("template-render-", "request-exception-")):
+        return original(signal, receive, weak=False, **kwargs)
+    return original(signal, receiver, *args, **kwargs)
+
+
+def _run_without_switch(original: Any, /, *args: Any, **kwargs: Any) -> Any:
+    """The lock of a signal guards only its list of receivers."""
+    with uncontrolled():
+        return original(*args, **kwargs)
 
 
 async def _run_in_thread(original: Any, /, *args: Any, **kwargs: Any) -> Any:
-    """Django runs the query of an async view in a thread whose stack lacks the view."""
+    """The query of an async view runs in a thread whose stack lacks the view."""
     outer = AWAITED_AT.get()
     AWAITED_AT.set(find_origin(sys._getframe(1)))
     try:
