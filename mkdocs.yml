@@ -84,7 +84,9 @@ nav:
       - reference/semantics.md
       - reference/tla-evaluation.md
       - reference/commands.md
+      - reference/flags.md
       - reference/library.md
+      - reference/functions.md
       - reference/drivers.md
       - reference/drive-protocol.md
       - reference/bindings.md

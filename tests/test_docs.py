@@ -32,7 +32,11 @@ PAGES = [
 ]
 
 
-@pytest.mark.parametrize("page", ["reference/expressions.md", "protocols.md", "how-to/tlc.md"])
+GENERATED = ["protocols.md", "how-to/tlc.md"]
+GENERATED += [f"reference/{name}.md" for name in ("expressions", "flags", "functions")]
+
+
+@pytest.mark.parametrize("page", GENERATED)
 def test_generated_parts_are_up_to_date(page: str) -> None:
     generate = runpy.run_path(str(ROOT / "tests" / "generate_docs.py"))
     assert (DOCS / page).read_text(encoding="utf-8") == generate["generated"](page), (

@@ -23,6 +23,8 @@ State = dict[str, Value]
 
 
 class Verdict(enum.StrEnum):
+    """The outcome of a check. Each member equals its string, such as "holds"."""
+
     HOLDS = "holds"
     VIOLATED = "violated"
     DEADLOCK = "deadlock"
