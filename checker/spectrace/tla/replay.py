@@ -82,6 +82,14 @@ def is_level(term: Term) -> bool:
     return is_get and term.operands[0] is string("level")
 
 
+def uses_register(effect: Term) -> bool:
+    """May it read or write a register, and not only a fact such as `TLCGet("duration")`?"""
+    if effect.data in ("TLC!TLCGet", "TLC!TLCSet"):
+        key = effect.operands[0]
+        return key.kind is not Kind.STRING or key.data.startswith(("s:", "-D", "all"))
+    return bool(effect.data.startswith(("TLCExt!TLCGet", "_Possible!")))
+
+
 def reads_history(effect: Term) -> bool:
     """May its value depend on more than the state and its level?"""
     name = effect.data.partition("!")[2]

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import random
 import time
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator, MutableMapping
 from dataclasses import field
 from pathlib import Path
 
@@ -47,6 +47,9 @@ class Statistics:
     """"bfs" or "simulate"."""
     traces: int = 0
     """The behaviours that a simulation has begun."""
+    count_actions: Callable[[], dict[str, int]] = dict
+    """Gives the steps of each action in the last of these."""
+    worker: int = 0
     configuration: dict[str, Value] = field(default_factory=dict)
     """The fields of `TLCGet("config")` that a command line has set."""
     started: float = field(default_factory=time.monotonic)
@@ -61,8 +64,10 @@ class Context:
         self.order = order
         self.random = random.Random(options.seed)
         self.statistics = Statistics()
-        self.registers: dict[Value, Value] = {}
+        self.registers: MutableMapping[Value, Value] = {}
         """The values of `TLCSet`."""
+        self.other_registers: list[dict[Value, Value]] = []
+        """After a simulation, those of each further worker."""
         self.level = 0
         """The number of states in the behaviour up to the current one."""
         self.action: str | None = None

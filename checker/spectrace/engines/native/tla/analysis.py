@@ -42,6 +42,7 @@ _COSTS: dict[Kind | str, int] = {
     **dict.fromkeys(("Bags!BagIn", "Bags!CopiesIn"), 4),
     **dict.fromkeys(("Sequences!Head", "SequencesExt!Last"), 2),
     **dict.fromkeys(("Naturals!..", "Sequences!Append", "Sequences!Tail", "TLC!:>"), 6),
+    **dict.fromkeys(("TLC!TLCGet", "TLC!TLCSet", "TLC!RandomElement"), 2),
 }
 
 _LAZY_FORMS = frozenset(
@@ -68,7 +69,7 @@ has to look at. That part changes more rarely than the set, so it is the better 
 
 def operator_of(term: Term) -> Kind | str:
     """The kind of a term, or the name of its built-in operator."""
-    return term.data if term.kind is Kind.BUILTIN else term.kind
+    return term.data if term.kind in (Kind.BUILTIN, Kind.EFFECT) else term.kind
 
 
 def is_constant(term: Term) -> bool:

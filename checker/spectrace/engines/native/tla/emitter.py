@@ -24,6 +24,7 @@ _PEEKS: dict[Kind | str, str] = {
     Kind.DOMAIN: "peek_domain",
     SELECTION: "select",
 }
+_DELAYING = ("TLCExt!AssertError", "TLCExt!TLCCache")  # they do not simply evaluate their operands
 
 Rule = Callable[["Emitter", Term], Operand]
 
@@ -90,11 +91,27 @@ class Emitter(Writer):
         self.written.add(term)
         if term.kind in NAMES:
             return self._read(term)
+        if term.has_effects and (values := self._evaluate_effects(term)):
+            names = {position: self.units.name_for((term, position)) for position in values}
+            operands = [names.get(*pair) for pair in enumerate(term.operands)]
+            with self.bind(dict(zip(names.values(), values.values(), strict=True))):
+                return self.value(make(term.kind, *operands, data=term.data))
         if operator in self._rules.tests:
             return self.select(self._rules.tests[operator](self, term), h.TRUE, h.FALSE)
         if operator in self._rules.values:
             return self._rules.values[operator](self, term)
         return self._ask_reference(term)
+
+    def _evaluate_effects(self, term: Term) -> dict[int, Operand]:
+        """The operands with effects, by position. A rule might repeat them, or change the order."""
+        is_strict = term.kind in (Kind.BUILTIN, Kind.CUP) and term.data not in _DELAYING
+        return {
+            position: self.value(operand)
+            for position, operand in enumerate(term.operands if is_strict else ())
+            if operand.has_effects
+            and operand.kind is not Kind.LAMBDA
+            and not self.analysis.is_lazy(operand)
+        }
 
     def _look_up(self, term: Term) -> Operand | None:
         """The value of a term that needs no code in this unit."""
@@ -104,7 +121,7 @@ class Emitter(Writer):
             return None
         operator = operator_of(term)
         if operator not in self._rules.values and operator not in self._rules.tests:
-            return self._ask_reference(term)
+            return None if term.has_effects else self._ask_reference(term)
         return self.recall(self.units.get(Mode.VALUE, term))
 
     def is_separate(self, term: Term) -> bool:

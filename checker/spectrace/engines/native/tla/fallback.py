@@ -5,7 +5,7 @@ from __future__ import annotations
 import ctypes
 import threading
 from collections.abc import Callable
-from contextlib import nullcontext, suppress
+from contextlib import AbstractContextManager, nullcontext, suppress
 from functools import partial
 
 from spectrace.base.meter import Meter, WorkLimitExceeded
@@ -57,6 +57,9 @@ class Fallback:
         """The units that the reference evaluator has evaluated."""
         self.expansions = 0
         """The states that it has expanded."""
+        self.prepare: Callable[[Context], AbstractContextManager[object]] = nullcontext
+        """Gives a block in which the evaluator has the registers of a context."""
+        self.emit_steps: Callable[[Context], int] = self._emit_steps
         self._heap = heap
         self._units = units
         self._level = level
@@ -82,7 +85,7 @@ class Fallback:
 
     def _expand(self, address: int) -> int:
         context = self.contexts[address]
-        return self._serve(context, partial(self._emit_steps, context))
+        return self._serve(context, partial(self.emit_steps, context))
 
     def _serve(self, context: Context, work: Callable[[], int]) -> int:
         # Only the first thread is in a session, which allows deep recursion.
@@ -91,6 +94,7 @@ class Fallback:
             with (
                 self.lock,
                 self._meter.running(),
+                self.prepare(context),
                 nullcontext() if is_first else self.evaluator.session(),
             ):
                 return work()

@@ -16,7 +16,16 @@ from numpy.typing import NDArray
 from spectrace.base.threads import start_thread
 from spectrace.engines.native.jit.machine import create_engine, create_target_machine
 from spectrace.engines.native.kernels.heap import heap_fields as h
-from spectrace.engines.native.tla import bags, expressions, library, membership, steps
+from spectrace.engines.native.kernels.kernel_code import get_kernels
+from spectrace.engines.native.tla import (
+    bags,
+    chance,
+    expressions,
+    library,
+    membership,
+    registers,
+    steps,
+)
 from spectrace.engines.native.tla.analysis import is_constant
 from spectrace.engines.native.tla.emitter import Emitter, Rules
 from spectrace.engines.native.tla.heap import ACCESS, OPERATORS, SCALARS, STEPS
@@ -29,6 +38,9 @@ RULES = Rules(
     values={**expressions.VALUES, **library.VALUES, **bags.VALUES, **steps.VALUES},
     tests={**expressions.TESTS, **library.TESTS, **bags.TESTS, **membership.TESTS},
 )
+STATEFUL_RULES = Rules({**RULES.values, **registers.VALUES, **chance.VALUES}, RULES.tests)
+"""For contexts that have a bank of registers."""
+WALKS = get_kernels("walks/tla_walks")
 
 # Optimising a unit takes about as long as it saves in this many runs, whatever its length.
 BUSY_RUNS = 200_000
@@ -116,7 +128,9 @@ class Linker:
         functions = []
         for unit in units:
             code = Emitter(self._units, unit, self._rules, name_kernel)
-            functions.append(code.finish(f"unit{unit.number}", _write_body(code, unit)))
+            with registers.savepoint(code):
+                result = _write_body(code, unit)
+            functions.append(code.finish(f"unit{unit.number}", result))
             unit.has_loop = code.has_loop
         return "\n".join([*functions, *inlined.values(), *declarations])
 
@@ -170,9 +184,8 @@ def _address_kernel(kernel: str) -> str:
 
     A call by symbol would take three times as long to compile, which is more than a cache saves.
     """
-    module = next(
-        module for module in (ACCESS, OPERATORS, SCALARS, STEPS) if module.defines(kernel)
-    )
+    modules = ACCESS, OPERATORS, SCALARS, STEPS, registers.REGISTERS, WALKS
+    module = next(module for module in modules if module.defines(kernel))
     return f"inttoptr (i64 {module.address(kernel)} to ptr)"
 
 

@@ -6,7 +6,7 @@ import ctypes
 import hashlib
 import weakref
 from collections.abc import Callable, Iterable, Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, nullcontext
 from dataclasses import dataclass
 from typing import Any
 
@@ -15,6 +15,7 @@ import numpy as np
 from spectrace.base.cores import count_cores
 from spectrace.base.deadline import MemoryLimitExceeded
 from spectrace.engines.native.kernels.heap import heap_fields as h
+from spectrace.engines.native.kernels.heap.register_fields import BANK, RANDOM
 from spectrace.engines.native.searching.memory import (
     PAGER,
     UNLIMITED,
@@ -35,7 +36,8 @@ from spectrace.engines.native.tla.heap import (
     reserve,
 )
 from spectrace.engines.native.tla.layout import plan_layout, plan_layout_with_action
-from spectrace.engines.native.tla.linker import BUSY_RUNS, RULES, Linker
+from spectrace.engines.native.tla.linker import BUSY_RUNS, RULES, STATEFUL_RULES, Linker
+from spectrace.engines.native.tla.registers import Bank
 from spectrace.engines.native.tla.rewriting import Rewriter
 from spectrace.engines.native.tla.units import ACTION_NUMBER, Goal, Mode, Units
 from spectrace.tla.semantics.errors import EvaluationError
@@ -92,6 +94,8 @@ class Machine:
     names_actions: each row also has the number of the action that has reached its state.
     """
 
+    rewriter_class = Rewriter
+
     def __init__(
         self,
         model: Model,
@@ -119,8 +123,8 @@ class Machine:
         """An initial state that violates a property, though a constraint may exclude it."""
         analysis = Analysis(evaluator.order.rank)
         level = make(Kind.VARIABLE, data=Variable("level", len(model.variables)))
-        self._rewriter = Rewriter(analysis, level)
-        for_init = Rewriter(analysis, number(0))
+        self._rewriter = self.rewriter_class(analysis, level)
+        for_init = self.rewriter_class(analysis, number(0))
         self._roots = self._rewrite_model(for_init)
         self.has_level = self._rewriter.uses_level
         self.sets_registers = self._rewriter.sets_registers or for_init.sets_registers
@@ -150,7 +154,14 @@ class Machine:
         )
         # With more threads than cores, one more would hardly get to run.
         in_background = 1 < threads <= count_cores()
-        self._linker = Linker(self.units, RULES.without(tuning.interpreted), in_background)
+        self.units.is_stateful = self._rewriter.is_stateful or for_init.is_stateful
+        self._first_registers = dict(evaluator.context.registers)
+        self._bank = bank = Bank(self.heap) if self.units.is_stateful else None
+        if bank is not None:
+            bank.words[RANDOM] = evaluator.context.options.seed % 2**64
+            self.fallback.prepare = lambda _: bank.lend(evaluator)
+        rules = STATEFUL_RULES if self.units.is_stateful else RULES
+        self._linker = Linker(self.units, rules.without(tuning.interpreted), in_background)
         # the states in the middle of compositions, and then the steps of each action
         self._counters = 1 + len(model.actions)
         self._constants = np.zeros(h.MAX_UNITS, np.int64)
@@ -246,6 +257,8 @@ class Machine:
         shared[h.VARIABLE_ORDER] = address_of(self._variable_order)
         shared[h.ACTIONS] = self._counters
         shared[h.SKIPS_STUTTERING] = int(self._can_skip_stuttering())
+        if self._bank is not None:
+            self._bank.restore(self._first_registers)
         self._linker.compile_pending()
 
     def stop_naming_actions(self) -> None:
@@ -345,6 +358,7 @@ class Machine:
         memo_bytes = self._memo_bytes * has_memos
         context = Context(self.heap, self.state_words, self._counters, memo_bytes, is_thrifty)
         self.fallback.contexts[context.address] = context
+        context.words[BANK] = 0 if self._bank is None else self._bank.address
         return context
 
     @contextmanager
@@ -375,6 +389,7 @@ class Machine:
     def forget_values(self, kept_bytes: int = 0) -> None:
         """Empties the heap beyond its first bytes and the constants. No thread may be running."""
         heap = self.heap
+        registers = dict(self._bank or {})
         in_code = [heap.words[h.GROUP], *self._known_constants.values()]
         units = np.flatnonzero(self._constants[: len(self.units.by_number) + 1])
         ends = np.array([heap.end_of(value) for value in self._constants[units].tolist()], np.int64)
@@ -388,6 +403,16 @@ class Machine:
             context.records[units, h.TABLE] = 0
         with self.borrow() as context:
             heap.truncate(end, context)
+        if self._bank is not None:
+            self._bank.restore(registers)
+
+    @contextmanager
+    def share_registers(self) -> Iterator[None]:
+        """A block in and after which the evaluator sees what the code sets with `TLCSet`."""
+        evaluator = self.fallback.evaluator
+        with nullcontext() if self._bank is None else self._bank.lend(evaluator):
+            yield
+        evaluator.context.registers.update(self._bank or {})
 
     def release_contexts(self) -> None:
         """Lets other work use the warm memos of a search that has ended."""

@@ -13,6 +13,7 @@ from itertools import count
 
 from spectrace.engines.native.tla.analysis import Analysis, list_updates, operator_of
 from spectrace.engines.native.tla.heap import NotCompilable
+from spectrace.tla.replay import uses_register
 from spectrace.tla.semantics.terms import (
     BINDERS,
     FALSE,
@@ -56,6 +57,8 @@ class Rewriter:
         self.uses_level = False
         self.sets_registers = False
         self.may_exit = False
+        self.is_stateful = False
+        """Has it seen registers or chance?"""
 
     def rewrite(self, term: Term) -> Term:
         result = self._done.get(term)
@@ -95,9 +98,13 @@ class Rewriter:
         if kind is Kind.EXCEPT and not term.has_effects:
             return _merge_updates(term)
         if kind is Kind.EFFECT:
+            self.is_stateful |= uses_register(term) or "!Random" in term.data
             return self._simplify_effect(term)
         if kind is not Kind.BUILTIN:
             return term
+        if term.data in _MIRRORED and term.has_effects:  # which must keep their order
+            opposite = "Naturals!<=" if term.data == "Naturals!>" else "Naturals!<"
+            return make(Kind.NOT, make(kind, *operands, data=opposite))
         if term.data in _MIRRORED:
             return make(kind, operands[1], operands[0], data=_MIRRORED[term.data])
         if term.data in _IDENTITIES and not operands[0].has_effects:

@@ -149,9 +149,10 @@ class TlaExploration(SearchRunner):
 
         try:
             with self.evaluator.session():
-                searched = self._run_search(
-                    limits, threads, report, saved, find_disk if disk else None, None
-                )
+                with machine.share_registers():
+                    searched = self._run_search(
+                        limits, threads, report, saved, find_disk if disk else None, None
+                    )
                 if self.on_actions:
                     on_disk = self._serialised
                     counts = on_disk.count_actions() if on_disk else tally.finish(self.search)

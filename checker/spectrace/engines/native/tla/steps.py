@@ -1,7 +1,8 @@
 """The code that finds the ways to satisfy an action or an initial predicate, in TLC's order.
 
 Which variables have a value is known at each point of the code. A guard that TLC passes in several
-ways is passed once, and its ways multiply the weight of the step.
+ways is passed once, and its ways multiply the weight of the step, unless registers or chance would
+show the difference.
 """
 
 from __future__ import annotations
@@ -11,13 +12,24 @@ from functools import partial
 
 from spectrace.engines.native.kernels.heap import heap_fields as h
 from spectrace.engines.native.tla.analysis import is_constant, is_tail_recursive
+from spectrace.engines.native.tla.chance import shuffle_elements, shuffle_positions
 from spectrace.engines.native.tla.composition import BEGIN, END
 from spectrace.engines.native.tla.emitter import MEMO_COST, Emitter, Rule
 from spectrace.engines.native.tla.expressions import evaluate_call, list_set
 from spectrace.engines.native.tla.heap import encode_number
 from spectrace.engines.native.tla.units import Goal, Mode
 from spectrace.engines.native.tla.writer import Operand
-from spectrace.tla.semantics.terms import Kind, Level, Term, conjuncts, make, sort_terms, substitute
+from spectrace.tla.semantics.sampling import is_guard
+from spectrace.tla.semantics.terms import (
+    Kind,
+    Level,
+    Term,
+    conjuncts,
+    make,
+    sort_terms,
+    substitute,
+    walk,
+)
 
 NO_WAY = encode_number(0)
 ONE_WAY = encode_number(1)
@@ -50,8 +62,10 @@ def solve(code: Emitter, todo: Conjuncts, goal: Goal, guards: int = 0) -> None:
         _solve_composition(code, term, rest, goal)
     elif _is_cold(code, todo, goal, guards):
         _solve_elsewhere(code, todo, goal)
-    elif term.free.isdisjoint(goal.missing):
+    elif not goal.missing or is_guard(term, goal.missing):
         _solve_guard(code, term, rest, goal, guards)
+    elif term.kind is Kind.OR and goal.draws_values:
+        _draw_disjunct(code, term, _share(code, rest), goal, guards)
     elif term.kind is Kind.OR:
         rest = _share(code, rest)
         for disjunct in term.operands:
@@ -71,6 +85,15 @@ def solve(code: Emitter, todo: Conjuncts, goal: Goal, guards: int = 0) -> None:
         code.call("doubt")
 
 
+def _draw_disjunct(code: Emitter, term: Term, rest: Conjuncts, goal: Goal, guards: int) -> None:
+    def visit(drawn: Operand) -> None:
+        for position, disjunct in enumerate(term.operands):
+            with code.when(code.compare("eq", drawn, position)):
+                solve(code, (disjunct, *rest), goal, guards)
+
+    shuffle_positions(code, len(term.operands), visit)
+
+
 def _solve_disjunct(code: Emitter, todo: Conjuncts, goal: Goal, guards: int) -> None:
     """What its first guard reads, such as `pc[self]`, stays available to the next disjunct."""
     with code.scope():
@@ -85,7 +108,7 @@ def _finish(code: Emitter, goal: Goal) -> None:
     if goal.is_test:
         code.call("stop")
     else:
-        code.call("doubt" if goal.missing else "emit")
+        code.call("doubt" if goal.missing else goal.kernel)
 
 
 def _assigns(term: Term, goal: Goal) -> bool:
@@ -136,6 +159,14 @@ def _solve_guard(code: Emitter, guard: Term, rest: Conjuncts, goal: Goal, guards
                 count_ways(code, guard)
         return
     ways = count_ways(code, guard)
+
+    def repeat(_: str) -> Operand:
+        solve(code, rest, goal, guards + 1)
+        return code.check("has_stopped")
+
+    if code.units.is_stateful:
+        code.loop(code.compute(f"lshr i64 {ways}, 1"), repeat)
+        return
     with code.when(code.compare("ugt", ways, NO_WAY)):
         weight = code.load(code.word(h.WEIGHT))
         factor = code.compute(f"lshr i64 {ways}, 1")
@@ -157,18 +188,22 @@ def _solve_in(code: Emitter, term: Term, rest: Conjuncts, goal: Goal) -> None:
     name, collection = term.operands
     if term.kind is Kind.SUBSETEQ:
         collection = make(Kind.POWERSET, collection)
-    elements, size = list_set(code, collection)
 
-    def visit(index: str) -> Operand:
-        code.assign(name, code.call("item", elements, index))
+    def visit(element: Operand) -> Operand:
+        code.assign(name, element)
         solve(code, rest, _without(goal, name))
         return code.check("has_stopped")
 
-    code.loop(size, visit)
+    if goal.draws_values:
+        shuffle_elements(code, collection, visit)
+    else:
+        elements, size = list_set(code, collection)
+        code.loop(size, lambda index: visit(code.call("item", elements, index)))
 
 
 def _solve_exists(code: Emitter, term: Term, rest: Conjuncts, goal: Goal, guards: int) -> None:
-    if not goal.is_test:  # which stops at the first way, so a filter might fail where it does not
+    # These two stop at the first way, so a filter might fail where they do not.
+    if not (goal.is_test or goal.draws_values):
         term = code.analysis.filter_by_guards(term, goal.missing)
     name = term.data
     body = term.operands[1]
@@ -176,11 +211,18 @@ def _solve_exists(code: Emitter, term: Term, rest: Conjuncts, goal: Goal, guards
         name = code.units.name_for(term)
         body = substitute(body, {term.data: name})
 
-    def visit(_: str) -> Operand:
+    def visit(_: Operand) -> Operand:
         solve(code, (body, *rest), goal, guards)
         return code.check("has_stopped")
 
-    code.each(name, *code.list_candidates(term, goal.missing), visit)
+    def bind_and_visit(element: Operand) -> Operand:
+        with code.bind({name: element}):
+            return visit(element)
+
+    if goal.draws_values:
+        shuffle_elements(code, term.operands[0], bind_and_visit)
+    else:
+        code.each(name, *code.list_candidates(term, goal.missing), visit)
 
 
 def _can_enter(call: Term, rest: Conjuncts, goal: Goal) -> bool:
@@ -190,7 +232,8 @@ def _can_enter(call: Term, rest: Conjuncts, goal: Goal) -> bool:
             return False
         if argument is not parameter and any(parameter in later.free for later in rest):
             return False
-    return is_tail_recursive(call.data, goal.missing)
+    is_recursive = any(term.data is call.data for term in walk([call.data.body]))
+    return not is_recursive or is_tail_recursive(call.data, goal.missing)
 
 
 def _solve_call(code: Emitter, call: Term, rest: Conjuncts, goal: Goal) -> None:
@@ -220,7 +263,7 @@ def _solve_composition(code: Emitter, term: Term, rest: Conjuncts, goal: Goal) -
         if not goal.is_test:
             _count_intermediate_state(code)
         solve(code, rest, goal.outer)
-    elif parts := code.units.expand_composition(term):
+    elif not goal.draws_values and (parts := code.units.expand_composition(term)):
         solve(code, (*parts, *rest), goal)
     else:
         code.call("doubt")

@@ -39,6 +39,10 @@ class Goal:
     """Is this an ENABLED, for which the first way suffices?"""
     outer: Goal | None = None
     """Within the first action of a composition, the goal of the whole."""
+    kernel: str = "emit"
+    """The one that gets each step."""
+    draws_values: bool = False
+    """Are the ways tried in random order?"""
 
 
 @dataclass(eq=False)
@@ -77,6 +81,8 @@ class Units:
         self.analysis = analysis
         self.encode_constant = encode_constant
         self._memos = memos
+        self.is_stateful = False
+        """Does the code use registers or chance? Then it matters how often a term is evaluated."""
         self.uses: Counter[Term] = Counter()
         """How often each term is an operand."""
         self.homes: dict[Term, Unit] = {}

@@ -153,11 +153,12 @@ def _statistics(context: Context) -> Function:
         queue=statistics.queue,
         diameter=statistics.diameter,
         duration=int(time.monotonic() - statistics.started),
-        worker=0,
+        worker=statistics.worker,
     )
     if statistics.mode != "bfs":
         record["traces"] = statistics.traces
-        record["behavior"] = Function(id=statistics.traces, actions=())
+        actions = make_function(statistics.count_actions())
+        record["behavior"] = Function(id=statistics.traces, actions=actions)
     return record
 
 
@@ -178,9 +179,10 @@ def _configuration(context: Context) -> Function:
 
 
 def _all_registers(context: Context, kind: type) -> Value:
-    """One value for each worker, of which there is one."""
+    """One value for each worker that has the register."""
     keys = [key for key in context.registers if type(key) is kind and _is_register(key)]
-    return make_function({key: (context.registers[key],) for key in keys})
+    workers = [context.registers, *context.other_registers]
+    return make_function({key: tuple(own[key] for own in workers if key in own) for key in keys})
 
 
 _FACTS: dict[str, Callable[[Context], Value]] = {

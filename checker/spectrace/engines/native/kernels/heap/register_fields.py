@@ -1,0 +1,14 @@
+"""The words of a bank of registers (../../tla/registers.py)."""
+
+from .heap_fields import BOUND_NAMES
+
+BANK = BOUND_NAMES  # the word of a context with the address of its bank; no name gets this one
+
+RANDOM = 0  # the state of the random generator
+LOG_LENGTH = 1  # in words
+WALKER = 2  # in a simulation, the address of the fields of ../walks/tla_fields.py
+NO_REGISTER = 3  # stays 0; it stands for the keys that have no word
+FIRST_REGISTER = 8  # numbers have the odd words from here on, and strings the even ones
+LOG = 1 << 21  # the undo log: pairs of a word's index and its earlier value
+MAX_LOG_LENGTH = 1 << 22
+BANK_WORDS = LOG + MAX_LOG_LENGTH + (1 << 20)  # with room for the savepoints of deep recursion

@@ -1,0 +1,123 @@
+"""Registers, their undo log, and the random numbers of tla/semantics/sampling.py."""
+
+import numpy as np
+from numba import njit
+
+from ..instructions import get32, load, put32, store
+from ..kernel_code import kernel
+from ..table import INLINED, SEED, mix_bits
+from . import register_fields as fields
+from .heap_fields import CAP, MAX_NUMBER, RANK_SHIFT, ROWS, STACK, STATUS, STOPPED, STRING, TRUE
+from .values import class_of, raise_doubt, to_number
+
+
+@njit(**INLINED)
+def find_word(key):
+    word = fields.FIRST_REGISTER + (key if key & 1 else 2 * (key >> RANK_SHIFT))
+    is_key = key & 1 != 0 or class_of(key) == STRING
+    return word if is_key and word < fields.LOG else fields.NO_REGISTER
+
+
+@njit(**INLINED)
+def append_to_log(bank, word):
+    length = load(bank, fields.LOG_LENGTH)
+    store(bank, fields.LOG + length, word)
+    store(bank, fields.LOG + length + 1, load(bank, word))
+    store(bank, fields.LOG_LENGTH, length + 2)
+    return length
+
+
+@kernel("int64(int64)")
+def locate_register(key):
+    return find_word(key)
+
+
+@kernel("int64(int64, int64)")
+def get_register(context, key):
+    """0 if it has no value."""
+    return load(load(context, fields.BANK), find_word(key))
+
+
+@kernel("int64(int64, int64, int64)")
+def set_register(context, key, value):
+    """The key must have a word."""
+    bank = load(context, fields.BANK)
+    if load(context, STATUS) or load(bank, fields.LOG_LENGTH) >= fields.MAX_LOG_LENGTH:
+        return raise_doubt(context)
+    if load(bank, fields.LOG_LENGTH):
+        append_to_log(bank, find_word(key))
+    store(bank, find_word(key), value)
+    return TRUE
+
+
+@kernel("int64(int64)")
+def open_savepoint(context):
+    return append_to_log(load(context, fields.BANK), fields.RANDOM)
+
+
+@kernel("int64(int64, int64, int64)")
+def close_savepoint(context, savepoint, emits_rows):
+    """Undoes everything since then if it will be repeated: by the reference, or with more room."""
+    bank = load(context, fields.BANK)
+    length = load(bank, fields.LOG_LENGTH)
+    is_repeated = load(context, STATUS) != 0 and load(context, STATUS) & STOPPED == 0
+    is_repeated |= savepoint == 0 and emits_rows != 0 and load(context, ROWS) > load(context, CAP)
+    if is_repeated:
+        for entry in range(fields.LOG + length - 2, fields.LOG + savepoint - 2, -2):
+            store(bank, load(bank, entry), load(bank, entry + 1))
+    if is_repeated or savepoint == 0 or length == savepoint + 2:
+        store(bank, fields.LOG_LENGTH, savepoint)
+    return 0
+
+
+@njit(**INLINED)
+def draw_fraction(address, word):
+    """The next number in [0, 1) of the generator whose state is in this word."""
+    store(address, word, load(address, word) + np.int64(SEED))
+    return np.int64(mix_bits(np.uint64(load(address, word))) >> np.uint64(11)) * 2.0**-53
+
+
+@njit(**INLINED)
+def draw_index(context, size):
+    if size <= 0 or load(context, STATUS):
+        return raise_doubt(context)
+    return np.int64(draw_fraction(load(context, fields.BANK), fields.RANDOM) * size)
+
+
+@kernel("int64(int64, int64)")
+def draw_position(context, size):
+    return draw_index(context, size)
+
+
+@kernel("int64(int64, int64)")
+def begin_shuffle(context, size):
+    """Pushes the positions below `size`, and returns the address of the first."""
+    first = load(context, STACK)
+    for position in range(size):
+        put32(first, position, position)
+    store(context, STACK, first + 4 * size)
+    return first
+
+
+@kernel("int64(int64, int64, int64)")
+def continue_shuffle(context, first, remaining):
+    """Removes a random one of these positions."""
+    index = draw_index(context, remaining)
+    position = get32(first, index)
+    put32(first, index, get32(first, remaining - 1))
+    return position
+
+
+@kernel("int64(int64, int64, int64)")
+def count_interval(context, low, high):
+    if low & high & 1 == 0:
+        return raise_doubt(context)
+    return max(0, to_number(high) - to_number(low) + 1)
+
+
+@kernel("int64(int64, int64, int64, int64)")
+def scale_size(_context, size, base, exponent):
+    """`size * base**exponent`, but at most MAX_NUMBER."""
+    for _ in range(min(exponent, 32)):
+        size = min(size * base, MAX_NUMBER)
+    return size

@@ -1,0 +1,275 @@
+"""The hot loop of a TLA+ simulation (../../tla/walker.py).
+
+A step tries the instances of the actions in random order, until one has a successor. The code of an
+instance calls `offer` with each successor, which checks it and keeps a random one.
+"""
+
+import numpy as np
+from numba import njit
+
+from ..heap import heap_fields, register_fields
+from ..heap.registers import draw_fraction
+from ..heap.steps import begin, call_unit, holds, use_states
+from ..heap.values import from_number
+from ..instructions import acquire, call_at, load, put32, store
+from ..kernel_code import kernel
+from ..table import CALLED, INLINED, SEED, copy, differ, mix_bits
+from . import tla_fields as fields
+
+
+@njit(**INLINED)
+def add(address, word, amount):
+    store(address, word, load(address, word) + amount)
+
+
+@njit(**INLINED)
+def draw_below(walker, bound):
+    return np.int64(draw_fraction(walker, fields.RANDOM) * bound)
+
+
+@njit(**INLINED)
+def read_shared(walker, field):
+    return acquire(load(load(walker, fields.CONTEXT), heap_fields.HEAP), field)
+
+
+@njit(**INLINED)
+def publish(walker, register, count):
+    store(load(walker, register), 0, from_number(min(count, heap_fields.MAX_NUMBER)))
+
+
+@njit(**INLINED)
+def note_action(walker):
+    """Makes the statistics describe the state that the current instance has reached."""
+    instance = load(walker, fields.INSTANCE)
+    store(load(walker, fields.ACTION_REGISTER), 0, load(instance, fields.ACTION_NAME))
+    add(load(walker, fields.TAKEN_IN_WALK), load(instance, fields.ACTION), 1)
+
+
+@njit(**INLINED)
+def check_successor(walker, state_formula, step_formula):
+    """Evaluates two formulas, which are given as fields of the heap."""
+    context = load(walker, fields.CONTEXT)
+    source = load(context, heap_fields.SOURCE)
+    state = load(context, heap_fields.SUCCESSOR)
+    last_action = load(load(walker, fields.ACTION_REGISTER), 0)
+    note_action(walker)
+    use_states(context, state, load(context, heap_fields.SPARE))
+    is_true = holds(context, read_shared(walker, state_formula))
+    store(load(walker, fields.ACTION_REGISTER), 0, last_action)
+    add(load(walker, fields.TAKEN_IN_WALK), load(load(walker, fields.INSTANCE), fields.ACTION), -1)
+    if source:
+        use_states(context, source, state)
+    return is_true and (step_formula == 0 or holds(context, read_shared(walker, step_formula)))
+
+
+@njit(**INLINED)
+def stop(walker, outcome):
+    store(walker, fields.OUTCOME, outcome)
+    store(load(walker, fields.CONTEXT), heap_fields.STATUS, heap_fields.STOPPED)
+    return 0
+
+
+@kernel("int64(int64)")
+def offer(context):
+    """Checks the state in SUCCESSOR, in TLC's order, and keeps it by reservoir sampling."""
+    if load(context, heap_fields.STATUS):
+        return 0
+    walker = load(load(context, register_fields.BANK), register_fields.WALKER)
+    source = load(context, heap_fields.SOURCE)
+    state = load(context, heap_fields.SUCCESSOR)
+    words = read_shared(walker, heap_fields.STATE_WORDS)
+    add(walker, fields.OFFERED, 1)
+    offered = load(walker, fields.OFFERED)
+    if offered > load(walker, fields.MAX_WIDTH):
+        return stop(walker, fields.TOO_WIDE)
+    if source:
+        publish(walker, fields.GENERATED_REGISTER, load(walker, fields.GENERATED) + offered)
+    other_property = heap_fields.STEP_PROPERTY if source else heap_fields.INITIAL_PROPERTY
+    if not check_successor(walker, heap_fields.INVARIANT, other_property):
+        return stop(walker, fields.WRONG)
+    other_constraint = heap_fields.STEP_CONSTRAINT if source else 0
+    if not check_successor(walker, heap_fields.CONSTRAINT, other_constraint):
+        return stop(walker, fields.WRONG) if load(context, heap_fields.STATUS) else 0
+    if source and load(walker, fields.SKIPS_STUTTERING) and not differ(source, state, words):
+        return 0
+    allowed = load(walker, fields.ALLOWED)
+    if load(walker, fields.IS_LISTING):
+        copy(state, load(walker, fields.INITIAL) + 8 * words * allowed, words)
+        add(walker, fields.ALLOWED, 1)
+        return 0
+    weight = max(1, min(load(context, heap_fields.WEIGHT), heap_fields.MAX_NUMBER))
+    add(walker, fields.ALLOWED, weight)
+    if allowed == 0 or draw_below(walker, allowed + weight) < weight:
+        copy(state, load(walker, fields.CHOSEN), words)
+    return stop(walker, fields.ENDED) if load(walker, fields.DRAWS_VALUES) or not source else 0
+
+
+@njit(**INLINED)
+def forget_offers(walker):
+    context = load(walker, fields.CONTEXT)
+    begin(context)
+    store(context, heap_fields.WEIGHT, 1)
+    store(walker, fields.OFFERED, 0)
+    store(walker, fields.ALLOWED, 0)
+    store(walker, fields.OUTCOME, fields.ENDED)
+    publish(walker, fields.GENERATED_REGISTER, load(walker, fields.GENERATED))
+
+
+@njit(**CALLED)
+def attempt(walker, number):
+    """Runs an instance. The outcome is ENDED if it has no state that a walk may take."""
+    context = load(walker, fields.CONTEXT)
+    instance = load(walker, fields.INSTANCES) + 8 * load(walker, fields.INSTANCE_WORDS) * number
+    store(walker, fields.INSTANCE, instance)
+    entry = load(walker, fields.ATTEMPTS) + 16 * load(walker, fields.ATTEMPT_COUNT)
+    store(entry, 0, number)
+    store(entry, 1, load(load(context, register_fields.BANK), register_fields.RANDOM))
+    add(walker, fields.ATTEMPT_COUNT, 1)
+    for index in range(load(instance, fields.BINDING_COUNT)):
+        binding = fields.BINDINGS + 2 * index
+        store(context, load(instance, binding), load(instance, binding + 1))
+    random = load(walker, fields.RANDOM)
+    forget_offers(walker)
+    call_unit(context, load(instance, fields.UNIT))
+    status = load(context, heap_fields.STATUS)
+    if status and not status & heap_fields.STOPPED and not read_shared(walker, heap_fields.HALT):
+        store(walker, fields.RANDOM, random)
+        forget_offers(walker)
+        call_at(read_shared(walker, heap_fields.EXPAND), context)
+        if load(context, heap_fields.STATUS) == heap_fields.FAILED:
+            stop(walker, fields.WRONG)
+    if read_shared(walker, heap_fields.HALT) or read_shared(walker, heap_fields.FULL):
+        return fields.HALTED
+    if load(walker, fields.OFFERED):
+        add(walker, fields.GENERATED, load(walker, fields.OFFERED))
+        store(load(walker, fields.ENABLED), load(instance, fields.ACTION), 1)
+    outcome = load(walker, fields.OUTCOME)
+    return fields.MOVED if outcome == fields.ENDED and load(walker, fields.ALLOWED) else outcome
+
+
+@njit(**INLINED)
+def draw_stride(walker, size):
+    """A random number without a common divisor with `size`."""
+    while True:
+        stride = 1 + draw_below(walker, size - 1)
+        divisor, rest = np.uint32(size), np.uint32(stride)
+        while rest:
+            divisor, rest = rest, np.uint32(divisor % rest)
+        if divisor == 1:
+            return stride
+
+
+@njit(**CALLED)
+def attempt_group(walker, group):
+    """Tries its instances as TLC does: from a random one, with a random stride."""
+    first = load(load(walker, fields.GROUP_STARTS), group)
+    size = load(load(walker, fields.GROUP_STARTS), group + 1) - first
+    index = draw_below(walker, size)
+    stride = 0
+    for tried in range(size):
+        if tried == 1:
+            stride = draw_stride(walker, size)
+        index += stride - (size if index + stride >= size else 0)
+        outcome = attempt(walker, first + index)
+        if outcome != fields.ENDED:
+            return outcome
+    return fields.ENDED
+
+
+@njit(**INLINED)
+def choose_step(walker):
+    groups = load(walker, fields.GROUPS)
+    untried = load(walker, fields.UNTRIED)
+    generated = load(walker, fields.GENERATED)
+    total = 0
+    for group in range(groups):
+        store(untried, group, load(load(walker, fields.WEIGHTS), group))
+        total += load(untried, group)
+    while total:
+        point = draw_below(walker, total)
+        group = np.int64(0)
+        while point >= load(untried, group):
+            point -= load(untried, group)
+            group += 1
+        total -= load(untried, group)
+        store(untried, group, 0)
+        outcome = attempt_group(walker, group)
+        if outcome != fields.ENDED:
+            return outcome
+    if load(walker, fields.GENERATED) > generated or not load(walker, fields.CHECKS_DEADLOCK):
+        return fields.ENDED
+    for group in range(groups):  # one without weight is never taken, but it prevents a deadlock
+        if load(load(walker, fields.WEIGHTS), group) == 0:
+            outcome = attempt_group(walker, group)
+            if outcome > fields.ENDED:
+                return outcome
+    return fields.ENDED if load(walker, fields.GENERATED) > generated else fields.WRONG
+
+
+@njit(**INLINED)
+def prepare_step(walker):
+    context = load(walker, fields.CONTEXT)
+    state = load(context, heap_fields.SUCCESSOR)
+    level = load(walker, fields.LEVEL)
+    store(context, heap_fields.SOURCE, load(walker, fields.STATE) if level else 0)
+    if level:
+        use_states(context, load(walker, fields.STATE), state)
+    else:
+        use_states(context, state, load(context, heap_fields.SPARE))
+    if read_shared(walker, heap_fields.HAS_LEVEL):
+        put32(state, read_shared(walker, heap_fields.VARIABLES), from_number(level + 1))
+    store(walker, fields.ATTEMPT_COUNT, 0)
+
+
+@njit(**INLINED)
+def choose_start(walker):
+    """Begins a walk, whose random numbers depend only on the seed and on its number."""
+    number = load(walker, fields.WALK)
+    seed = mix_bits(mix_bits(np.uint64(load(walker, fields.SEED)) + SEED) + np.uint64(number))
+    bank = load(load(walker, fields.CONTEXT), register_fields.BANK)
+    store(walker, fields.RANDOM, np.int64(seed))
+    store(bank, register_fields.RANDOM, np.int64(mix_bits(~seed)))
+    publish(walker, fields.TRACES_REGISTER, number + 1)
+    publish(walker, fields.DIAMETER_REGISTER, number // load(walker, fields.STRIDE) + 1)
+    for action in range(read_shared(walker, heap_fields.ACTIONS)):
+        store(load(walker, fields.TAKEN_IN_WALK), action, 0)
+    if load(walker, fields.INITIAL_COUNT) == 0:
+        return attempt(walker, np.int64(0))
+    words = read_shared(walker, heap_fields.STATE_WORDS)
+    index = draw_below(walker, load(walker, fields.INITIAL_COUNT))
+    copy(load(walker, fields.INITIAL) + 8 * words * index, load(walker, fields.CHOSEN), words)
+    store(walker, fields.INSTANCE, load(walker, fields.INSTANCES))
+    return fields.MOVED
+
+
+@kernel("int64(int64)")
+def list_initial(walker):
+    prepare_step(walker)
+    return attempt(walker, np.int64(0))
+
+
+@kernel("int64(int64)")
+def advance(walker):
+    """Goes on with the walks. The outcome is ENDED when all are done."""
+    while load(walker, fields.WALK) < acquire(walker, fields.END):
+        level = load(walker, fields.LEVEL)
+        prepare_step(walker)
+        outcome = fields.ENDED
+        if level <= load(walker, fields.MAX_DEPTH):
+            outcome = choose_step(walker) if level else choose_start(walker)
+        if outcome == fields.ENDED:
+            add(walker, fields.WALK, load(walker, fields.STRIDE))
+            store(walker, fields.LEVEL, 0)
+            continue
+        if outcome != fields.MOVED:
+            return outcome
+        chosen = load(walker, fields.CHOSEN)
+        store(walker, fields.CHOSEN, load(walker, fields.STATE))
+        store(walker, fields.STATE, chosen)
+        store(walker, fields.LEVEL, level + 1)
+        note_action(walker)
+        add(load(walker, fields.TAKEN), load(load(walker, fields.INSTANCE), fields.ACTION), 1)
+        store(walker, fields.LONGEST, max(level, load(walker, fields.LONGEST)))
+        if read_shared(walker, heap_fields.TOP) > load(walker, fields.MAX_HEAP):
+            return fields.PAUSED
+    return fields.ENDED

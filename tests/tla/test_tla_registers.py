@@ -1,0 +1,32 @@
+"""Machine code sets the same registers and draws the same values as the reference evaluator."""
+
+from __future__ import annotations
+
+import random
+
+import pytest
+from random_effects import draw_model
+from tiers import chunks
+from tla_text import evaluator_for
+
+from spectrace.engines.native.tla.run import TlaExploration
+from spectrace.engines.python.tla import TlaSearchOptions, search
+from spectrace.tla.semantics.sampling import SplitMix
+
+
+@pytest.mark.parametrize("chunk", chunks(20))
+def test_searches_agree(chunk: int) -> None:
+    for seed in range(8 * chunk, 8 * chunk + 8):
+        texts = draw_model(random.Random(seed))
+        reference, compiled = evaluators = [evaluator_for(*texts) for _ in range(2)]
+        for evaluator in evaluators:
+            evaluator.holds(evaluator.model.assumptions[0].term)
+        reference.context.random = SplitMix([0])
+        expected = search(reference, TlaSearchOptions())
+        exploration = TlaExploration(compiled.model, compiled, deadlock=False)
+        outcome = exploration.run()
+        assert (expected.outcome, outcome.kind) == ("complete", None), texts[0]
+        assert list(exploration.states()) == expected.states, texts[0]
+        assert outcome.generated == expected.generated, texts[0]
+        assert compiled.context.registers == reference.context.registers, texts[0]
+        exploration.close()
