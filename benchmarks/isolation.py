@@ -1,9 +1,10 @@
 """The speed of `spectrace linearizable --isolation` on a long list-append history.
 
-    python benchmarks/isolation.py [TRANSACTIONS] [--repeat N]
+    python benchmarks/isolation.py [TRANSACTIONS] [--repeat N] [--registers]
 
 The history comes from a simulated store with snapshot isolation and ten clients, so it has write
-skew. Each run is a process of its own, and its start-up is included.
+skew. With `--registers`, the store is strictly serializable, and most writes are blind. Each run is
+a process of its own, and its start-up is included.
 """
 
 from __future__ import annotations
@@ -24,10 +25,10 @@ STORE = Path(__file__).resolve().parents[1] / "tests" / "conformance" / "isolati
 EXPECTED = {"read-committed": "ACCEPT", "snapshot-isolation": "ACCEPT", "serializable": "REJECT"}
 
 
-def write_history(path: Path, transactions: int) -> None:
-    simulate_snapshots = runpy.run_path(str(STORE))["simulate_snapshots"]
+def write_history(path: Path, transactions: int, simulator: str) -> None:
+    simulate = runpy.run_path(str(STORE))[simulator]
     with path.open("w") as file:
-        for event in simulate_snapshots(Random(1), transactions):
+        for event in simulate(Random(1), transactions):
             file.write(json.dumps(event) + "\n")
 
 
@@ -35,11 +36,14 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("transactions", nargs="?", type=int, default=100_000)
     parser.add_argument("--repeat", type=int, default=3)
+    parser.add_argument("--registers", action="store_true")
     options = parser.parse_args()
+    simulator = "simulate_registers" if options.registers else "simulate_snapshots"
+    expected = dict.fromkeys(EXPECTED, "ACCEPT") if options.registers else EXPECTED
     with tempfile.TemporaryDirectory() as folder:
         history = Path(folder) / "history.ndjson"
-        write_history(history, options.transactions)
-        for level, verdict in EXPECTED.items():
+        write_history(history, options.transactions, simulator)
+        for level, verdict in expected.items():
             command = [*spectrace_command(), "linearizable", str(history), "--isolation", level]
             runs = [measure(command) for _ in range(options.repeat)]
             for run in runs:

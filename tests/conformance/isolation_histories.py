@@ -151,3 +151,23 @@ def simulate_snapshots(rng, count, write_kind="append", clients=10):
                     writes[len(writes)] = 0
             running[process] = asked, {key: store.get(key) for _, key, _ in asked}
             yield {"process": process, "type": "invoke", "f": "txn", "value": asked}
+
+
+def simulate_registers(rng, count, values=None, stale=0.0):
+    """The events of a store that runs each transaction at once, with many blind writes.
+
+    `values`: how many there are, if they repeat. `stale`: the share of reads of the value before.
+    """
+    versions = [[None, None] for _ in range(8)]
+    events = []
+    for moment in range(count):
+        steps = []
+        for key in rng.sample(range(8), rng.randint(1, 3)):
+            if rng.random() < 0.5:
+                steps.append(["r", key, versions[key][-2 if rng.random() < stale else -1]])
+            else:
+                versions[key].append(rng.randrange(values) if values else moment)
+                steps.append(["w", key, versions[key][-1]])
+        times = {"start": moment - rng.randrange(6), "end": moment + rng.randrange(6)}
+        events.append({"process": moment, "f": "txn", "value": steps, "result": steps, **times})
+    return sorted(events, key=lambda event: event["start"])

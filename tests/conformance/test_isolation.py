@@ -9,10 +9,16 @@ import pytest
 
 import spectrace
 from spectrace.cli import run
-from spectrace.conformance.isolation import orders
+from spectrace.conformance.isolation import check, orders, runs
 from spectrace.conformance.isolation.anomalies import LEVELS
 
-from .isolation_histories import draw_history, satisfies, simulate_snapshots, write_history
+from .isolation_histories import (
+    draw_history,
+    satisfies,
+    simulate_registers,
+    simulate_snapshots,
+    write_history,
+)
 
 
 def parse(text):
@@ -67,6 +73,11 @@ def test_an_anomaly_is_named_from_its_level_on(text, name, description, weakest,
             assert description in result.lines()[1] and description in result.html()
 
 
+def skip_searches_by_real_time(monkeypatch):
+    monkeypatch.setattr(runs, "MAX_ROUNDS", 0)
+    monkeypatch.setattr(check, "MAX_CONFIGURATIONS", 0)
+
+
 def compare_with_brute_force(seeds, size, path):
     seen = Counter()
     for seed in seeds:
@@ -101,14 +112,22 @@ def test_it_agrees_with_brute_force(tmp_path):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("prunes", [True, False])
-def test_it_agrees_with_brute_force_on_larger_histories(prunes, tmp_path, monkeypatch):
-    if not prunes:  # so that Z3 decides
+@pytest.mark.parametrize("method", ["default", "conflict", "strict", "pruning", "solver"])
+def test_it_agrees_with_brute_force_on_larger_histories(method, tmp_path, monkeypatch):
+    if method == "conflict":
+        monkeypatch.setattr(orders, "SMALL_PART", 0)
+    elif method == "strict":
+        monkeypatch.setattr(runs, "MAX_ROUNDS", 0)
+        monkeypatch.setattr(check, "FEW_TRANSACTIONS", -1)
+    elif method != "default":
+        skip_searches_by_real_time(monkeypatch)
+    if method == "solver":
         monkeypatch.setattr(orders._Part, "_rule_out", lambda self, pairs, order: pairs)
     assert len(compare_with_brute_force(range(1000, 1300), 6, tmp_path / "h.ndjson")) >= 6
 
 
 def test_the_solver_decides_what_no_single_order_of_two_writes_does(tmp_path, monkeypatch):
+    skip_searches_by_real_time(monkeypatch)
     answers = []
     has_solution = orders._Part._has_solution
     monkeypatch.setattr(orders._Part, "_rule_out", lambda self, pairs, order: pairs)
@@ -136,6 +155,37 @@ def test_a_store_with_snapshots_has_snapshot_isolation_and_is_not_serializable(k
     )
     assert spectrace.linearizable(path, isolation="snapshot isolation").verdict == "accept"
     assert spectrace.linearizable(path, isolation="serializable").anomaly.name == "G2-item"
+
+
+def write_events(path, events):
+    path.write_text("".join(json.dumps(event) + "\n" for event in events))
+    return path
+
+
+@pytest.mark.parametrize("values", [None, 4])
+@pytest.mark.parametrize("level", LEVELS[1:])
+def test_a_strictly_serializable_store_has_each_level(level, values, tmp_path, monkeypatch):
+    monkeypatch.setattr(orders, "MAX_NODES", 0)  # as for a much longer history
+    events = simulate_registers(random.Random(2), 400, values)
+    path = write_events(tmp_path / "h.ndjson", events)
+    assert spectrace.linearizable(path, isolation=level).verdict == "accept"
+
+
+@pytest.mark.slow
+def test_real_time_changes_no_verdict_on_stale_reads(tmp_path, monkeypatch):
+    monkeypatch.setattr(orders, "SMALL_PART", 0)
+    paths = [
+        write_events(tmp_path / f"{n}.ndjson", simulate_registers(random.Random(n), 50, stale=0.15))
+        for n in range(40)
+    ]
+
+    def list_verdicts():
+        return [spectrace.linearizable(p, isolation=x).verdict for p in paths for x in LEVELS[1:]]
+
+    verdicts = list_verdicts()
+    assert set(verdicts) == {"accept", "reject"}
+    skip_searches_by_real_time(monkeypatch)
+    assert verdicts == list_verdicts()
 
 
 def test_real_time_does_not_count(tmp_path):

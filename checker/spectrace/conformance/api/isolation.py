@@ -22,7 +22,7 @@ from spectrace.conformance.isolation.anomalies import (
 )
 from spectrace.conformance.isolation.any_initial import find_anomaly_from_any_start
 from spectrace.conformance.isolation.check import find_anomaly
-from spectrace.conformance.isolation.orders import TooManyOrders
+from spectrace.conformance.isolation.runs import TooManyOrders
 from spectrace.conformance.isolation.transactions import Transaction, key_text, read_transactions
 from spectrace.conformance.objects.caveats import reading_warnings
 from spectrace.conformance.objects.initial_values import InitialValues

@@ -17,7 +17,7 @@ from typing import Any, NamedTuple
 from spectrace.conformance.events.expressions import MISSING
 from spectrace.conformance.isolation.anomalies import Anomaly
 from spectrace.conformance.isolation.check import MAX_TRIED_TRANSACTIONS, find_anomaly
-from spectrace.conformance.isolation.orders import TooManyOrders
+from spectrace.conformance.isolation.runs import TooManyOrders
 from spectrace.conformance.isolation.transactions import (
     Access,
     Transaction,

@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
+from functools import cache
 from itertools import pairwise, product
 
 from spectrace.conformance.isolation.anomalies import (
@@ -15,13 +16,18 @@ from spectrace.conformance.isolation.anomalies import (
     name_cycle,
 )
 from spectrace.conformance.isolation.graph import DependencyGraph
-from spectrace.conformance.isolation.orders import Run, TooManyOrders, order_runs
+from spectrace.conformance.isolation.orders import order_runs
+from spectrace.conformance.isolation.runs import Run, TooManyOrders
 from spectrace.conformance.isolation.transactions import Transaction, key_text
 from spectrace.conformance.isolation.versions import KeyVersions, Writer, find_versions
 from spectrace.conformance.objects.initial_values import InitialValues
+from spectrace.conformance.objects.linearize import Subhistory
+from spectrace.conformance.objects.store import StoreObject, components
 
 # If values are written more than once: the most transactions, over all choices of who read whom.
 MAX_TRIED_TRANSACTIONS = 500_000
+FEW_TRANSACTIONS = 8  # with more, real time is asked first who read whom
+MAX_CONFIGURATIONS = 2_000_000  # of the search for a strict serialization, as by default
 
 Readers = dict[Writer, list[Transaction]]
 
@@ -34,20 +40,34 @@ def find_anomaly(
         keys = find_versions(transactions, initial)
     except Anomaly as direct:
         return direct
+    is_strict = cache(lambda: _is_strictly_serializable(transactions, initial))
     mildest: list[tuple[_History, Anomaly]] = []
+    is_ambiguous = any(len(read.sources) > 1 for key in keys for read in key.reads)
+    if is_ambiguous and len(transactions) > FEW_TRANSACTIONS and is_strict():
+        return None
     for readers in _choose_sources(keys, len(transactions)):
-        history = _History(transactions, keys, readers, deadline)
+        history = _History(transactions, keys, readers, deadline, is_strict)
         anomaly = history.check(level)
         if anomaly is None:
             return None
         mildest.append((history, anomaly))
         mildest = [max(mildest, key=lambda pair: LEVELS.index(pair[1].level))]
     history, anomaly = mildest[0]
-    if any(len(read.sources) > 1 for key in keys for read in key.reads):
+    if is_ambiguous:
         return anomaly
     # An anomaly that a weaker level forbids as well says more.
     weaker = (history.check(other, solve=False) for other in LEVELS[: LEVELS.index(anomaly.level)])
     return next(filter(None, weaker), anomaly)
+
+
+def _is_strictly_serializable(transactions: list[Transaction], initial: InitialValues) -> bool:
+    """That implies every level. False also stands for unknown."""
+    if initial.anything:
+        return False
+    operations = [t.operation for t in transactions if t.status != "fail"]
+    store = StoreObject(operations, initial)
+    groups = components(store, list(filter(store.matters, operations)))
+    return all(Subhistory(store, g).search(MAX_CONFIGURATIONS).verdict == "accept" for g in groups)
 
 
 def _choose_sources(keys: list[KeyVersions], transaction_count: int) -> Iterator[list[Readers]]:
@@ -73,10 +93,12 @@ class _History:
         keys: list[KeyVersions],
         readers: list[Readers],
         deadline: float | None,
+        is_strict: Callable[[], bool],
     ) -> None:
         self.transactions = transactions
         self.keys = list(zip(keys, readers, strict=True))
         self.deadline = deadline
+        self.is_strict = is_strict
         # A transaction with an unknown outcome is taken to have committed only if it was seen.
         self.committed = {t for t in transactions if t.status == "ok"}
         for key, by_source in self.keys:
@@ -100,7 +122,7 @@ class _History:
             return anomaly
         if not solve or level == READ_COMMITTED:  # any topological order of the writes will do
             return None
-        return order_runs(graph, groups, self.transactions, self.deadline)
+        return order_runs(graph, groups, self.transactions, self.deadline, self.is_strict)
 
     def _add_key(self, graph: DependencyGraph, key: KeyVersions, readers: Readers) -> list[Run]:
         """Adds the known dependencies of a key, and returns the runs whose order is open."""

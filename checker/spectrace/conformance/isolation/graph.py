@@ -8,7 +8,7 @@ without two anti-dependencies in a row remain (Cerone and Gotsman, *Analysing sn
 
 from __future__ import annotations
 
-from collections import defaultdict
+from collections import defaultdict, deque
 from collections.abc import Callable, Collection, Iterable, Iterator
 from heapq import heapify, heappop, heappush
 
@@ -63,6 +63,26 @@ class DependencyGraph:
         for node in nodes:
             graph.edges[node] = {n: e for n, e in self.edges[node].items() if n in nodes}
         return graph
+
+    def copy(self) -> DependencyGraph:
+        graph = DependencyGraph(self.level)
+        graph.edges.update((node, targets.copy()) for node, targets in self.edges.items())
+        return graph
+
+    def find_path(self, first: int, last: int, nodes: Collection[int]) -> list[int]:
+        """A shortest path within a strongly connected component."""
+        previous = {first: first}
+        queue = deque([first])
+        while last not in previous:
+            node = queue.popleft()
+            for target in self.edges[node]:
+                if target in nodes and target not in previous:
+                    previous[target] = node
+                    queue.append(target)
+        path = [last]
+        while path[-1] != first:
+            path.append(previous[path[-1]])
+        return path[::-1]
 
     def sort(self, priority: Callable[[int], int] = int) -> list[int] | None:
         """The nodes in topological order, by priority where it is free; None for a cycle."""

@@ -1,53 +1,28 @@
 """Searches for an order of the writes that no read has ordered, such that no cycle arises.
 
 The problem is NP-complete (Papadimitriou, 1979), but real histories are easy. The graph is split
-into the parts that the open orders can connect. In each part the order of real time is tried first.
-Then orders that would close a cycle are ruled out, as in Cobra (Tan and others, 2020). Z3 decides
-what is left.
+into the parts that the open orders can connect. In each part, a search that follows real time comes
+first; see `runs`. If it finds no order, those that would close a cycle are ruled out, as in Cobra
+(Tan and others, 2020). Z3 decides what is left.
 """
 
 from __future__ import annotations
 
 import time
 from collections import defaultdict
-from collections.abc import Iterator
+from collections.abc import Callable
 from dataclasses import dataclass
 from itertools import chain, combinations, pairwise
-from typing import Any
 
-from spectrace.conformance.isolation.anomalies import Anomaly, Dependency
+from spectrace.conformance.isolation.anomalies import Anomaly
 from spectrace.conformance.isolation.graph import DependencyGraph, find_components
+from spectrace.conformance.isolation.runs import Edge, OpenOrders, Run, TooManyOrders
 from spectrace.conformance.isolation.transactions import Transaction
 
 MAX_NODES = 50_000  # of a part, as its reachability takes the square of that in bits
+SMALL_PART = 1_000  # nodes; of a larger one, only the conflict is searched for the anomaly
 MAX_PAIRS = 2_000_000  # of runs in a part
 SOLVER_RESOURCES = 200_000_000  # Z3's `rlimit`, which is about a minute
-
-Edge = tuple[int, int]
-
-
-class TooManyOrders(Exception):
-    """The search for an order of the writes reached a limit."""
-
-
-@dataclass(eq=False)
-class Run:
-    """Versions of a key that directly follow each other."""
-
-    key: Any
-    first: Transaction | None
-    """The writer of the first version; None for the initial one."""
-    last: Transaction | None
-    readers: list[Transaction]
-    """Those who read the last version."""
-
-    def precede(self, other: Run, is_inferred: bool = True) -> Iterator[Dependency]:
-        """The dependencies if this run comes before another."""
-        assert other.first is not None
-        if self.last is not None:
-            yield Dependency("ww", self.last, other.first, self.key, is_inferred)
-        for reader in self.readers:
-            yield Dependency("rw", reader, other.first, self.key, is_inferred)
 
 
 def order_runs(
@@ -55,8 +30,12 @@ def order_runs(
     groups: list[list[Run]],
     transactions: list[Transaction],
     deadline: float | None,
+    is_strict: Callable[[], bool],
 ) -> Anomaly | None:
-    """An anomaly if every order of the runs in each group gives a cycle. Raises TooManyOrders."""
+    """An anomaly if every order of the runs in each group gives a cycle. Raises TooManyOrders.
+
+    `is_strict` tries to show strict serializability, which implies that there is an order.
+    """
     possible: dict[int, list[int]] = defaultdict(list)  # enough edges to connect what orders can
     for group in groups:
         for a, b in pairwise([*group, group[0]]):
@@ -70,26 +49,29 @@ def order_runs(
         groups_by_part[part_of[graph.start(group[0].first)]].append(group)
     for index, part_groups in groups_by_part.items():
         part = _Part(graph.restrict(parts[index]), part_groups, transactions, deadline)
-        if anomaly := part.solve():
+        try:
+            conflict = part.find_conflict()
+        except TooManyOrders:
+            if is_strict():
+                return None
+            conflict = part
+        if conflict is None:
+            continue
+        if anomaly := (part if len(parts[index]) <= SMALL_PART else conflict).solve():
             return anomaly
     return None
 
 
 @dataclass
-class _Part:
+class _Part(OpenOrders):
     """A part of the graph. No cycle can leave it, whatever the orders are."""
 
-    graph: DependencyGraph
-    groups: list[list[Run]]
-    transactions: list[Transaction]
     deadline: float | None
 
     def solve(self) -> Anomaly | None:
-        if self._guess().sort() is not None:
-            return None
         pair_count = sum(len(group) * (len(group) - 1) // 2 for group in self.groups)
         if len(self.graph.edges) > MAX_NODES or pair_count > MAX_PAIRS:
-            raise TooManyOrders("too many writes have no known order")
+            raise TooManyOrders
         pairs = [pair for group in self.groups for pair in combinations(group, 2)]
         while (order := self.graph.sort()) is not None:
             still_open = self._rule_out(pairs, order)
@@ -101,12 +83,6 @@ class _Part:
             pairs = still_open
         return self.graph.find_anomaly()
 
-    def _dependencies(self, a: Run, b: Run) -> list[Dependency]:
-        return [edge for edge in a.precede(b) if self.graph.ends(edge)[0] in self.graph.edges]
-
-    def _edges(self, a: Run, b: Run) -> list[Edge]:
-        return [self.graph.ends(edge) for edge in self._dependencies(a, b)]
-
     def _time(self, node: int) -> int:
         operation = self.transactions[node // 2].operation
         is_commit = node == self.graph.commit(self.transactions[node // 2])
@@ -115,16 +91,10 @@ class _Part:
     def _guess(self) -> DependencyGraph:
         """The graph with the runs in the order of real time, as far as the dependencies allow."""
         position = {node: i for i, node in enumerate(self.graph.sort(self._time) or ())}
-        graph = self.graph.restrict(self.graph.edges)
-
-        def committed_at(run: Run) -> int:
-            assert run.first is not None
-            return position[graph.commit(run.first)]
-
-        for group in self.groups:
-            for a, b in pairwise(sorted(group, key=committed_at)):
-                for edge in self._dependencies(a, b):
-                    graph.add(edge)
+        graph = self.graph.copy()
+        for a, b in self.list_neighbors(position):
+            for edge in self.dependencies(a, b):
+                graph.add(edge)
         return graph
 
     def _rule_out(self, pairs: list[tuple[Run, Run]], order: list[int]) -> list[tuple[Run, Run]]:
@@ -138,14 +108,14 @@ class _Part:
             reachable[node] = bits
 
         def closes_cycle(a: Run, b: Run) -> bool:
-            return any(reachable[to] >> position[source] & 1 for source, to in self._edges(a, b))
+            return any(reachable[to] >> position[source] & 1 for source, to in self.edges(a, b))
 
         still_open = []
         for a, b in pairs:
             if closes_cycle(a, b):
-                forced = self._dependencies(b, a)
+                forced = self.dependencies(b, a)
             elif closes_cycle(b, a):
-                forced = self._dependencies(a, b)
+                forced = self.dependencies(a, b)
             else:
                 still_open.append((a, b))
                 continue
@@ -166,9 +136,7 @@ class _Part:
         for node, targets in self.graph.edges.items():
             lines.append(f"(assert {forwards([(node, target) for target in targets])})")
         for a, b in pairs:
-            lines.append(
-                f"(assert (or {forwards(self._edges(a, b))} {forwards(self._edges(b, a))}))"
-            )
+            lines.append(f"(assert (or {forwards(self.edges(a, b))} {forwards(self.edges(b, a))}))")
         solver = z3.SolverFor("QF_IDL", ctx=z3.Context())
         solver.set(rlimit=SOLVER_RESOURCES)
         if self.deadline is not None:
@@ -176,5 +144,5 @@ class _Part:
         solver.from_string("\n".join(lines))
         answer = solver.check()
         if answer == z3.unknown:
-            raise TooManyOrders("too many writes have no known order")
+            raise TooManyOrders
         return bool(answer == z3.sat)
