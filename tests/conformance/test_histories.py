@@ -11,7 +11,7 @@ import pytest
 from spectrace.base.errors import UsageError
 from spectrace.cli import run
 from spectrace.conformance.api.linearizable import linearizable
-from spectrace.conformance.logs.edn import NotEdn, parse_forms, to_json
+from spectrace.conformance.logs.edn import NotEdn, parse_forms
 from spectrace.conformance.logs.lines import Log
 from spectrace.conformance.objects.histories import read_history
 
@@ -70,7 +70,7 @@ def test_forms_are_read_as_json() -> None:
     text = (
         '{:a 1, "b" [2.5 -3N nil true], :c #{x}, :d (), :e #inst "2020-01-01", :f \\a, :g 1/2} :z'
     )
-    first, last = [to_json(x) for _, x in parse_forms(text)]
+    first, last = [x for _, x in parse_forms(text)]
     assert first == {
         "a": 1, "b": [2.5, -3, None, True], "c": ["x"], "d": [], "e": "2020-01-01", "f": "a", "g": "1/2"
     }  # fmt: skip

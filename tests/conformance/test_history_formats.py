@@ -17,6 +17,7 @@ from tiers import long
 
 import spectrace
 from spectrace.base.errors import UsageError
+from spectrace.conformance.objects import quick_search
 
 DOMAINS: dict[str, list[Any]] = {
     "numbers": [0, 1, -1, 2.5, 10**20, 10**20 + 1],
@@ -245,11 +246,14 @@ FORMATS: dict[str, Callable[[list[Call]], str]] = {
 @pytest.mark.mostly_slow(every=3)
 @pytest.mark.parametrize("count", [8, pytest.param(16, marks=pytest.mark.slow), long(80)])
 @pytest.mark.parametrize("domain", DOMAINS)
-def test_every_format_agrees_with_brute_force(tmp_path: Path, domain: str, count: int) -> None:
+def test_every_format_agrees_with_brute_force(
+    tmp_path: Path, domain: str, count: int, monkeypatch: Any
+) -> None:
     rng = random.Random(f"{domain} {count}")
     file = tmp_path / "history"
     verdicts = set()
-    for _ in range(count):
+    for number in range(count):
+        monkeypatch.setattr(quick_search, "MIN_OPERATIONS", 1000 * (number % 2))
         calls = random_history(rng, DOMAINS[domain])
         expected = "accept" if has_linearization(calls, {}) else "reject"
         if not any(c.status == "ok" for c in calls):

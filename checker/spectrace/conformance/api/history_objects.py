@@ -2,20 +2,24 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Collection, Iterator
+from itertools import chain
 from pathlib import Path
 
 from spectrace.base.errors import UsageError
 from spectrace.conformance.events.expressions import MISSING
-from spectrace.conformance.objects import conventions
-from spectrace.conformance.objects.fields import action_key, possible_actions
+from spectrace.conformance.objects import conventions, quick_search
+from spectrace.conformance.objects.columns import have_types
+from spectrace.conformance.objects.fields import action_key, is_read, possible_actions
 from spectrace.conformance.objects.history_values import are_transactions
 from spectrace.conformance.objects.initial_values import InitialValues
 from spectrace.conformance.objects.json_values import format_key, format_value, identity_name
 from spectrace.conformance.objects.linearize import (
     Subhistory,
 )
-from spectrace.conformance.objects.operations import ClientOperation, History
+from spectrace.conformance.objects.operations import ClientOperation, History, select_named
+from spectrace.conformance.objects.plain_register import ACTIONS, AcceptedKey, PlainRegister
 from spectrace.conformance.objects.queue import Queue, Stack, without_unobserved
 from spectrace.conformance.objects.replies import resolve_outer_keys
 from spectrace.conformance.objects.spec_object import SpecObject
@@ -59,16 +63,15 @@ def _find_matching_object(operations: list[ClientOperation]) -> str | None:
     if any(kind(f) == "txn" for f in names):
         return NAME
     candidates = list(_list_objects_with(names))
-    reads = [op for op in operations if op.known and "read" in possible_actions(op.f)]
-    read = [normalize(op.answer) for op in reads if op.answer not in (None, MISSING)]
     # Without writes, only the type of the values read identifies the object.
     if not {"write", "cas"} & {n for f in names for n in possible_actions(f)}:
+        reads = [op for op in select_named(operations, is_read) if op.known]
+        read = [normalize(op.answer) for op in reads if op.answer not in (None, MISSING)]
         candidates = [
             n for n in candidates if all(isinstance(x, READ_TYPES.get(n, object)) for x in read)
         ]
-    reads_empty = any(operation.answer == "" for operation in operations)
-    writes_empty = any(operation.given == "" for operation in operations)
-    if reads_empty and not writes_empty and "append_register" in candidates:
+    reads_empty = "" in [operation.answer for operation in operations]
+    if reads_empty and all(op.given != "" for op in operations) and "append_register" in candidates:
         return "append_register"
     return next(iter(candidates), None)
 
@@ -91,9 +94,14 @@ def choose_objects(
     instance: str | None,
     whole: bool,
     initial: InitialValues,
-    tla: TlaOptions | None = None,
+    tla: TlaOptions | None,
+    max_states: int,
+    accepted: dict[str, AcceptedKey],
 ) -> list[tuple[SpecObject | StoreObject, dict[str, list[ClientOperation]]]]:
-    """The objects, each with its operations by key, or by group of connected keys."""
+    """The objects, each with its operations by key, or by group of connected keys.
+
+    The keys of a long history that are linearized without a spec go into `accepted` instead.
+    """
     operations = history.operations
     if spec in (None, NAME) and are_transactions(operations):
         for operation in operations:
@@ -109,16 +117,21 @@ def choose_objects(
         operations = list(filter(store.matters, operations))
         connected = [operations] if whole else components(store, operations)
         return [(store, {store.names(g): g for g in connected})]
-    groups: dict[str, list[ClientOperation]] = {}
-    for operation in operations:
-        groups.setdefault("" if whole else identity_name(operation.key), []).append(operation)
-    if not whole:  # by the first spelling of each key
-        groups = {format_value(group[0].key): group for group in groups.values()}
+    groups = {"": operations} if whole and operations else _group_by_key(operations)
     if tla:
         from spectrace.conformance.tla.objects import TlaObject
 
         obj = TlaObject(tla, operations, initial.values)
         return [(obj, {"": operations} if obj.has_keys else groups)]
+    is_long = len(operations) >= quick_search.MIN_OPERATIONS
+    if is_long and spec in tuple(ACTIONS) and not instance:
+        register = PlainRegister(str(spec), initial)
+        for k, group in groups.items():
+            if configurations := register.search(group, max_states):
+                accepted[k] = AcceptedKey(group, configurations)
+        groups = {k: group for k, group in groups.items() if k not in accepted}
+        remaining = set(map(id, chain.from_iterable(groups.values())))
+        operations = [op for op in operations if id(op) in remaining] if remaining else []
     if spec is not None or not operations:
         return [(_load_object(spec or OBJECTS[0], operations, instance, initial), groups)]
     # each key is an object of its own, perhaps of another kind
@@ -133,6 +146,17 @@ def choose_objects(
             name = _choose_container(history, own_operations)
         objects.append((_load_object(name, own_operations, instance, initial), own_groups))
     return objects
+
+
+def _group_by_key(operations: list[ClientOperation]) -> dict[str, list[ClientOperation]]:
+    """The operations by the first spelling of each key."""
+    keys = [operation.key for operation in operations]
+    if not (have_types(keys, str) or have_types(keys, int)):
+        keys = list(map(identity_name, keys))
+    groups = defaultdict(list)
+    for key, operation in zip(keys, operations, strict=True):
+        groups[key].append(operation)
+    return {format_value(group[0].key): group for group in groups.values()}
 
 
 def _load_object(

@@ -19,6 +19,7 @@ from spectrace.conformance.objects.linearize import (
     steps,
 )
 from spectrace.conformance.objects.operations import History
+from spectrace.conformance.objects.plain_register import AcceptedKey
 from spectrace.conformance.objects.spec_object import (
     SpecObject,
 )
@@ -80,10 +81,17 @@ class HistoryResult(ReportedResult):
         max_states: int | None = MAX_STATES,
         initial: InitialValues | None = None,
         interrupted: bool = False,
+        accepted: dict[str, AcceptedKey] | None = None,
     ) -> None:
         self.history = history
         self.parts = parts
         self.found = result
+        self._all_parts: dict[str, Subhistory | AcceptedKey] = {**parts}
+        if accepted:
+            both = {**self._all_parts, **accepted}.items()
+            self._all_parts = dict(sorted(both, key=lambda item: _locate_first(item[1])))
+            for key, part in accepted.items():
+                self.found[key] = LinearizationResult("accept", part.configurations)
         self.seconds = seconds
         self.max_states = max_states
         self.initial = initial or InitialValues()
@@ -159,7 +167,7 @@ class HistoryResult(ReportedResult):
         ]
         return None if value in written else format_value(value)
 
-    def _key(self, part: Subhistory) -> Any:
+    def _key(self, part: Subhistory | AcceptedKey) -> Any:
         """The key of a part, or its keys."""
         if isinstance(self.object, StoreObject):
             return self.object.key_values(part.operations)
@@ -283,7 +291,7 @@ class HistoryResult(ReportedResult):
                     "verdict": self.found[k].verdict,
                     "configurations": self.found[k].configurations,
                 }
-                for k, part in self.parts.items()
+                for k, part in self._all_parts.items()
             ],
             "reason": self.reason,
             "warnings": self.warnings,
@@ -295,7 +303,7 @@ class HistoryResult(ReportedResult):
 
     def report(self, verbose: bool = False) -> Report:
         history = self.history
-        keys = f" on {len(self.parts):,} keys" if len(self.parts) > 1 else ""
+        keys = f" on {len(self.found):,} keys" if len(self.found) > 1 else ""
         details = [f"outcomes: {history.unknown:,} unknown, {history.failed:,} failed"]
         if history.ignored:
             details.append(f"{format_count(history.ignored, 'other line')} ignored")
@@ -358,6 +366,10 @@ class HistoryResult(ReportedResult):
             hint = f"if {names} tells which one, name that field `key`"
             lines += ["", f"all operations are on one object; {hint}"]
         return lines
+
+
+def _locate_first(part: Subhistory | AcceptedKey) -> tuple[int, int]:
+    return part.operations[0].call, part.operations[0].at.number
 
 
 def _rank_ends(part: Subhistory, result: LinearizationResult) -> list[tuple[int, list[OrderLink]]]:

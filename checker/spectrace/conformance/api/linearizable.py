@@ -19,12 +19,14 @@ from spectrace.conformance.objects.histories import read_history
 from spectrace.conformance.objects.initial_values import InitialValues, Json
 from spectrace.conformance.objects.linearize import LinearizationResult, Subhistory
 from spectrace.conformance.objects.operations import History
+from spectrace.conformance.objects.plain_register import AcceptedKey
 from spectrace.models.loading.tla_options import find_tla_options
 from spectrace.spec.typed.model import Model
 
 # configurations in the first search of each key, and the factor for each retry
 FIRST_SEARCH_STATES = 5_000
 RETRY_FACTOR = 10
+STATES_PER_OPERATION = 4  # in addition, as even an easy history needs about two
 
 
 @arguments.validate_arguments
@@ -85,15 +87,19 @@ def linearizable(
 
     def check(reading: History) -> HistoryResult:
         parts: dict[str, Subhistory] = {}
+        accepted: dict[str, AcceptedKey] = {}
+        bound = max_states or arguments.MAX_COUNT
         with _before_search(deadline):
-            objects = choose_objects(reading, object, instance, whole, first_values, tla)
+            objects = choose_objects(
+                reading, object, instance, whole, first_values, tla, bound, accepted
+            )
             for obj, groups in objects:
                 parts |= make_subhistories(obj, groups, first_values)
         results = {key: LinearizationResult("inconclusive", 0) for key in parts}
         interrupted = False
         try:
             with suppress(TimeLimitExceeded), enforce_deadline(deadline):
-                _search(parts, max_states or arguments.MAX_COUNT, results)
+                _search(parts, bound, results)
         except KeyboardInterrupt:
             interrupted = True
 
@@ -101,7 +107,15 @@ def linearizable(
         limit = None if deadline is not None and now >= deadline else max_states
         first_object, _ = objects[0]
         return HistoryResult(
-            reading, first_object, parts, results, now - started, limit, first_values, interrupted
+            reading,
+            first_object,
+            parts,
+            results,
+            now - started,
+            limit,
+            first_values,
+            interrupted,
+            accepted,
         )
 
     result = check(recorded)
@@ -155,8 +169,9 @@ def _search(
     bound = FIRST_SEARCH_STATES
     while undecided:
         for key in undecided:
+            linear = STATES_PER_OPERATION * len(parts[key].operations)
             # On timeout, the previous result stays.
-            results[key] = parts[key].search(min(bound, max_states))
+            results[key] = parts[key].search(min(bound + linear, max_states))
             if results[key].verdict == "reject":
                 return
             results[key].seen.clear()

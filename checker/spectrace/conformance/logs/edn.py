@@ -16,12 +16,14 @@ from typing import Any
 from spectrace.models.plain.floats import parse_float
 
 TOKEN = re.compile(
-    r"""(?P<space>[\s,]+|;[^\n]*) | (?P<discard>\#_) | (?P<open>\#\{|[\[({]) """
-    r"""| (?P<close>[\])}]) | (?P<text>"(?:[^"\\]|\\.)*") """
-    r"""| (?P<special>\#\#-?\w+) | (?P<tag>\#[^\s"(\[{}\])]*) """
-    r"""| (?P<char>\\\S\w*) | (?P<atom>[^\s,;"()\[\]{}\\]+)""",
+    r"""[ ,]*+ ( [^\s,;"()\[\]{}\\\#] [^\s,;"()\[\]{}\\]*  # an atom
+    | "(?:[^"\\]|\\.)*" | ;[^\n]* | \\\S\w*                # a string, a comment, a character
+    | \#[_{] | \#\#-?\w+ | \#[^\s"(\[{}\])]*               # `#_`, a set, ##NaN, a tag
+    | . | \n )""",
     re.VERBOSE,
 )
+SPECIAL = re.compile(r"##-?\w")
+CLOSING = {"{": "}", "#{": "}", "[": "]", "(": ")"}
 NUMBER = re.compile(r"[-+]?\d+[NM]?$|[-+]?\d+/\d+$|[-+]?\d*\.?\d+(?:[eE][-+]?\d+)?M?$")
 WORDS = {"nil": None, "true": True, "false": False}
 COLUMNS = re.compile(r"(?:^|.*?\s)(\S+)\s+:(invoke|ok|fail|info)\s+:(\S+)(?:\s+(.*))?$")
@@ -45,11 +47,10 @@ def parse_forms(text: str) -> Iterator[tuple[int, Any]]:
 
     Raises NotEdn.
     """
-    top_level = list(_items(_tokens(text), None))
-    if len(top_level) == 1 and isinstance(top_level[0][1], _List):
-        yield from top_level[0][1].items
-    else:
-        yield from top_level
+    forms, lines, inner_lines = _parse(text)
+    if len(forms) == 1 and isinstance(forms[0], list):
+        return zip(inner_lines, forms[0], strict=True)
+    return zip(lines, forms, strict=True)
 
 
 def parse_columns(text: str) -> Iterator[tuple[int, Any]]:
@@ -58,90 +59,85 @@ def parse_columns(text: str) -> Iterator[tuple[int, Any]]:
         matched = COLUMNS.match(line) or OTHER_TYPE.match(line)
         if matched:
             try:
-                rest = [x for _, x in _items(_tokens(matched[4] or ""), None)]
+                rest, _, _ = _parse(matched[4] or "")
             except NotEdn as why:
                 raise NotEdn(n, str(why)) from None
-            value = to_json(rest[0]) if rest else None
+            value = rest[0] if rest else None
             yield (
                 n,
                 {"process": _atom(matched[1]), "type": matched[2], "f": matched[3], "value": value},
             )
 
 
-class _List:
-    """A list whose items still have their line numbers."""
-
-    def __init__(self, items: list[tuple[int, Any]]) -> None:
-        self.items = items
-
-
-def to_json(x: Any) -> Any:
-    """A form as JSON."""
-    if isinstance(x, _List):
-        return [to_json(y) for _, y in x.items]
-    if isinstance(x, dict):
-        return {k: to_json(v) for k, v in x.items()}
-    return x
-
-
-def _tokens(text: str) -> Iterator[tuple[int, str, str]]:
-    at = 0
+def _parse(text: str) -> tuple[list[Any], list[int], list[int]]:
+    """The forms of a text, their lines, and the lines of the items of the last one."""
     line = 1
-    while at < len(text):
-        matched = TOKEN.match(text, at)
-        if matched is None:
-            raise NotEdn(line, f"`{text[at : at + 20]}`")
-        kind = str(matched.lastgroup)
-        if kind not in ("space", "tag"):
-            yield line, kind, matched[0]
-        line += matched[0].count("\n")
-        at = matched.end()
-
-
-def _items(tokens: Iterator[tuple[int, str, str]], close: str | None) -> Iterator[tuple[int, Any]]:
-    """The forms up to a closing bracket or the end, without those that `#_` discards."""
-    line = 1
-    to_discard = 0
-    for line, kind, text in tokens:
-        if kind == "discard":
-            to_discard += 1
+    items: list[Any] = []
+    lines: list[int] = []
+    inner_lines: list[int] = []
+    to_discard = 0  # forms, after as many `#_`
+    outer: list[tuple[str, int, list[Any], list[int], int]] = []  # for each open bracket
+    keywords: dict[str, Any] = dict(WORDS)
+    for match in TOKEN.finditer(text):
+        token = match[1]
+        start = line
+        if token in keywords:
+            form = keywords[token]
+        elif token.isdecimal() and len(token) < MAX_DIGITS:
+            form = int(token)
+        elif token in CLOSING:
+            outer.append((token, line, items, lines, to_discard))
+            items, lines, to_discard = [], [], 0
             continue
-        if kind == "close":
-            if text != close:
-                raise NotEdn(line, f"unmatched `{text}`")
+        elif token in ")]}":
+            if not outer or token != CLOSING[outer[-1][0]]:
+                raise NotEdn(line, f"unmatched `{token}`")
             if to_discard:
                 raise NotEdn(line, "`#_` is not followed by a form")
-            return
-        form = _form(line, kind, text, tokens)
+            parts, part_lines = items, lines
+            bracket, start, items, lines, to_discard = outer.pop()
+            form = _make_collection(bracket, parts, start)
+            if not (outer or to_discard):
+                inner_lines = part_lines
+        elif token.isspace() or (token[0] in ";#" and not SPECIAL.match(token)):
+            line += token == "\n"
+            to_discard += token == "#_"
+            continue
+        elif token in ('"', "\\"):
+            raise NotEdn(line, f"`{text[match.start(1) : match.start(1) + 20]}`")
+        else:
+            form = _read_scalar(token)
+            line += token.count("\n")
+            if token[0] == ":":
+                keywords[token] = form
         if to_discard:
             to_discard -= 1
         else:
-            yield line, form
-    if close:
-        raise NotEdn(line, f"`{close}` is missing")
+            items.append(form)
+            lines.append(start)
+    if outer:
+        bracket, start, *_ = outer[-1]
+        raise NotEdn(max([start, *lines]), f"`{CLOSING[bracket]}` is missing")
+    return items, lines, inner_lines
 
 
-def _form(line: int, kind: str, text: str, tokens: Iterator[tuple[int, str, str]]) -> Any:
-    match kind:
-        case "text":
-            try:
-                return json.loads(text, strict=False)
-            except ValueError:
-                return text[1:-1]
-        case "char":
-            return text[1:]
-        case "atom":
-            return _atom(text)
-        case "special":  # ##NaN, ##Inf
-            return text[2:]
-    items = list(_items(tokens, {"{": "}", "#{": "}", "[": "]", "(": ")"}[text]))
-    if text == "#{":
-        items.sort(key=lambda item: _sort_key(to_json(item[1])))
-    if text != "{":
-        return _List(items)
+def _read_scalar(token: str) -> Any:
+    if token[0] == '"':
+        try:
+            return json.loads(token, strict=False) if "\\" in token else token[1:-1]
+        except ValueError:
+            return token[1:-1]
+    if token[0] == "\\":
+        return token[1:]
+    return token[2:] if token[0] == "#" else _atom(token)
+
+
+def _make_collection(bracket: str, items: list[Any], line: int) -> Any:
+    if bracket != "{":
+        return sorted(items, key=_sort_key) if bracket == "#{" else items
     if len(items) % 2:
         raise NotEdn(line, "a map has a key without a value")
-    pairs = {str(to_json(k)): v for (_, k), (_, v) in zip(items[::2], items[1::2], strict=True)}
+    pairs = dict(zip(map(str, items[::2]), items[1::2], strict=True))
     if 2 * len(pairs) < len(items):
         raise NotEdn(line, "two keys of a map have the same name")
     return pairs

@@ -5,11 +5,13 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from typing import Any
 
-from spectrace.conformance.objects.fields import possible_actions
+from spectrace.conformance.objects.fields import is_read, possible_actions
 from spectrace.conformance.objects.json_values import objects_in, value_text
-from spectrace.conformance.objects.operations import ClientOperation, History
+from spectrace.conformance.objects.operations import ClientOperation, History, select_named
 from spectrace.conformance.objects.unread import list_unread_fields
 from spectrace.models.plain.look_alikes import find_look_alikes
+
+KEY_TYPES = {str, int, float}
 
 
 def why_vacuous(history: History) -> str | None:
@@ -17,7 +19,7 @@ def why_vacuous(history: History) -> str | None:
     operations = history.operations
     if not operations:
         return "every operation failed, so there is nothing to check"
-    if history.unknown == len(operations):
+    if not any(operation.known for operation in operations):
         return "no operation has a known outcome, so any results would be linearizable"
     if _all_overlap(operations):
         if history.order_lost:
@@ -32,7 +34,7 @@ def reading_warnings(history: History, verdict: str, keys: Iterable[Any]) -> Ite
     yield from history.warnings
     yield from list_unread_fields(history, verdict)
 
-    keys = dict.fromkeys(key for key in keys if type(key) in (str, int, float))
+    keys = dict.fromkeys([key for key in keys if type(key) in KEY_TYPES])
     if pair := _find_look_alikes(keys):
         yield f"{pair} are different keys"
     for key in [key for key in keys if type(key) is not str and str(key) in keys][:1]:
@@ -45,7 +47,7 @@ def warnings(history: History, verdict: str) -> Iterator[str]:
     if verdict == "accept":
         if _all_overlap(operations):
             yield "all operations overlap in time, so their order was not checked"
-        reads = [operation for operation in operations if "read" in possible_actions(operation.f)]
+        reads = select_named(operations, is_read)
         if reads and not any(operation.known for operation in reads):
             yield "no read has a known outcome, so no value was checked"
         answers = [operation.answer for operation in reads if operation.known]
@@ -76,7 +78,7 @@ def _all_overlap(operations: list[ClientOperation]) -> bool:
     """Are there several operations, of which none returns before another is called?"""
     if len(operations) < 2:
         return False
-    return min(operation.ret for operation in operations) > operations[-1].call
+    return all(operation.ret > operations[-1].call for operation in operations)
 
 
 def _find_look_alikes(values: Iterable[Any]) -> str | None:

@@ -16,6 +16,7 @@ from spectrace.base.errors import UsageError
 from spectrace.conformance.logs.lines import LogLine
 from spectrace.conformance.logs.tables import ROUNDED_HINT
 from spectrace.conformance.logs.times import below_microseconds, parse_date
+from spectrace.conformance.objects.columns import Columns, have_types
 from spectrace.conformance.objects.fields import (
     FIRST,
     LAST,
@@ -83,6 +84,22 @@ class HistoryClock:
             "or a date as in ISO 8601"
         )
 
+    def read_all(self, columns: Columns, name: str) -> list[int | None]:
+        """The time in a field of each line; None for no name. Raises UsageError."""
+        values = columns.first([name] if name else [])
+        numbers = [x for x in values if x is not None]
+        if not numbers:
+            return values
+        if have_types(numbers, int) and len({x.get(name) for x in self.units.values()}) == 1:
+            line = columns.lines[values.index(numbers[0])]
+            self.read(line, name)  # the first time decides the unit
+            places = self.units[line.file].get(name, self.places or 0)
+            seconds = (x // 10**places for x in (min(numbers), max(numbers)))
+            if not self.dated or all(x in UNIX_SECONDS for x in seconds):
+                scale = _scale(1, places)
+                return [None if x is None else x * scale for x in values]
+        return [self.read(line, name) for line in columns.lines]
+
     def _check_notation(self, line: LogLine, name: str, notation: str) -> None:
         """Raises UsageError if a time cannot be compared with the first one."""
         self.notation = self.notation or notation
@@ -139,16 +156,16 @@ class HistoryClock:
             )
 
 
-def check_not_rounded(line: LogLine, name: str) -> None:
+def check_not_rounded(columns: Columns, name: str) -> None:
     """Raises UsageError for a time such as 1.79801E+18, whose last digits are lost."""
-    x = line.data.get(name)
-    text = str(x)
-    if "e" not in text.lower() or not isinstance(number := _number(x), Decimal):
-        return
-    has_few_digits = len(number.as_tuple().digits) < ROUNDED_DIGITS
-    if has_few_digits and number >= ROUNDED_FROM:
-        what = f"`{name}` is {text}: a spreadsheet has rounded the times, and their order is lost"
-        raise UsageError(f"{line.place}: {what}", ROUNDED_HINT)
+    values = columns.first([name])
+    for line, x in () if have_types(values, int) else zip(columns.lines, values, strict=True):
+        if "e" not in str(x).lower() or not isinstance(number := _number(x), Decimal):
+            continue
+        has_few_digits = len(number.as_tuple().digits) < ROUNDED_DIGITS
+        if has_few_digits and number >= ROUNDED_FROM:
+            what = f"`{name}` is {x}: a spreadsheet has rounded the times, and their order is lost"
+            raise UsageError(f"{line.place}: {what}", ROUNDED_HINT)
 
 
 def _parse_date(text: str) -> tuple[datetime, str] | None:
@@ -209,22 +226,21 @@ def _scale(x: int | Decimal, places: int) -> int:
 
 
 def is_time(x: Any) -> bool:
-    if _number(x) is not None:
+    if type(x) is int or _number(x) is not None:
         return True
     return isinstance(x, str) and _parse_date(x.strip()) is not None
 
 
-def find_interval_fields(lines: list[LogLine]) -> tuple[str, str, str] | None:
+def find_interval_fields(columns: Columns) -> tuple[str, str, str] | None:
     """The names of the start, end and duration fields, one of which is empty.
 
     None if calls and responses have separate lines. Raises UsageError.
     """
-    present = set().union(*(line.data for line in lines))
     for names in (TIMES, [(a, b) for a in (*FIRST, *LAST, *STAMPS) for b in LENGTHS]):
         for a, b in names:
-            if a not in present or b not in present:
+            if not {a, b} <= columns.names:
                 continue
-            both = next((x for x in lines if a in x.data and b in x.data), None)
+            both = next((x for x in columns.lines if a in x.data and b in x.data), None)
             if both is None or any(isinstance(both.data[x], dict | list) for x in (a, b)):
                 continue
             if a in STAMPS:

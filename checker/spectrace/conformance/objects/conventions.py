@@ -11,7 +11,7 @@ from spectrace.base.errors import UsageError
 from spectrace.conformance.events.expressions import MISSING
 from spectrace.conformance.objects import fields, results
 from spectrace.conformance.objects.json_values import canonical, identity_name, value_text
-from spectrace.conformance.objects.operations import ClientOperation, History
+from spectrace.conformance.objects.operations import ClientOperation, History, select_named
 from spectrace.conformance.objects.transactions import is_delete, kind
 from spectrace.models.plain.scalars import normalize
 
@@ -21,8 +21,8 @@ DELETE_WORDS = {"deleted": True, "notfound": False}
 IGNORE_DELETES = "--object register (or append_register, transactions) ignores them"
 
 
-def _means(operation: ClientOperation, *actions: str) -> bool:
-    return any(action in actions for action in fields.possible_actions(operation.f))
+def _select_actions(operations: list[ClientOperation], *actions: str) -> list[ClientOperation]:
+    return select_named(operations, lambda f: set(actions) & set(fields.possible_actions(f)))
 
 
 def read_deletes(history: History, check_results: bool | None) -> None:
@@ -90,10 +90,10 @@ def _rewrite_delete(operation: ClientOperation, reply: Any, is_flag: bool) -> No
 
 def _find_deletes(operations: list[ClientOperation]) -> list[ClientOperation]:
     """The operations that delete a key, and not an element of a set. Raises UsageError."""
-    candidates = [op for op in operations if is_delete(op.f)]
+    candidates = select_named(operations, is_delete)
     if not candidates:
         return []
-    sets = {identity_name(op.key) for op in operations if _means(op, "add", "contains")}
+    sets = {identity_name(op.key) for op in _select_actions(operations, "add", "contains")}
     written = {identity_name(op.key) for op in operations if kind(op.f) in ("w", "cas", "append")}
     deletes = []
     for operation in candidates:
@@ -134,7 +134,7 @@ def read_lock_names(history: History, are_named: bool) -> None:
 
     `are_named`: the user has said that the arguments are names, and not owners or tokens.
     """
-    operations = [op for op in history.operations if _means(op, "acquire", "release")]
+    operations = _select_actions(history.operations, "acquire", "release")
     if any(op.key is not None for op in operations):
         return
     names = [_find_lock_field(op, LOCK_FIELDS) for op in operations]
@@ -184,8 +184,8 @@ def _find_possible_name(operation: ClientOperation) -> Any:
 
 def read_decrements(history: History) -> None:
     """Turns a decrement by an amount into the addition of its negative."""
-    for operation in history.operations:
-        if not _means(operation, "decrement") or operation.has_result_as_argument:
+    for operation in _select_actions(history.operations, "decrement"):
+        if operation.has_result_as_argument:
             continue
         amount = normalize(operation.given)
         if type(amount) is int and amount >= 0:

@@ -139,6 +139,10 @@ def possible_actions(f: str) -> tuple[str, ...]:
     return tuple(dict.fromkeys([name, *(n for names in SYNONYMS if name in names for n in names)]))
 
 
+def is_read(f: str) -> bool:
+    return "read" in possible_actions(f)
+
+
 def is_operation(f: Any) -> bool:
     """Is this the name of an operation of a shipped object?"""
     return isinstance(f, str) and (
@@ -190,7 +194,7 @@ def first(data: dict[str, Any], names: tuple[str, ...], default: Any = None) -> 
 
 
 def first_name(data: dict[str, Any], names: tuple[str, ...]) -> str | None:
-    return next((n for n in names if n in data), None)
+    return next(filter(data.__contains__, names), None)
 
 
 def find_answer(data: dict[str, Any]) -> str | None:

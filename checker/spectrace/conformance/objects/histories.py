@@ -19,32 +19,34 @@ from __future__ import annotations
 
 from collections import Counter, defaultdict
 from collections.abc import Sequence
+from itertools import chain, compress, repeat
+from operator import attrgetter
 from typing import Any
 
 from spectrace.base.arguments import suggest_name
 from spectrace.base.errors import UsageError
 from spectrace.conformance.events.expressions import MISSING, key_of
 from spectrace.conformance.logs.lines import Log, LogLine
+from spectrace.conformance.objects.calls import read_calls, read_responses, split_call
 from spectrace.conformance.objects.clock import (
     HistoryClock,
     check_not_rounded,
     find_interval_fields,
     is_time,
 )
-from spectrace.conformance.objects.envelopes import (
-    SoleField,
-)
+from spectrace.conformance.objects.columns import Columns, have_types
 from spectrace.conformance.objects.fields import (
-    ARGUMENTS,
     BEGIN,
     CALL_IDS,
     CLIENTS,
     END,
+    ERRORS,
     KEYS,
+    KEYWORDS,
     KINDS,
     NAMES,
+    OUTCOMES,
     STAMPS,
-    arguments,
     field_name,
     find_unread_keys,
     first,
@@ -53,18 +55,21 @@ from spectrace.conformance.objects.fields import (
     is_operation,
     normalize_fields,
     outcome_of,
-    parse_outcome,
     possible_actions,
     unit_of,
 )
 from spectrace.conformance.objects.history_files import HINT, read_lines
 from spectrace.conformance.objects.history_values import read_values, split_keys
 from spectrace.conformance.objects.json_values import value_text
-from spectrace.conformance.objects.operations import NEVER, ClientOperation, History, TimedOperation
-from spectrace.conformance.objects.transactions import from_micro_operations, kind
+from spectrace.conformance.objects.operations import (
+    ClientOperation,
+    History,
+    TimedOperation,
+)
 from spectrace.models.plain.scalars import is_same
 
-CODES = ("get", "put", "append")  # the numbers of operations in Porcupine's key-value store
+PROCESSES = (*CLIENTS, "node")
+STATUS_FIELDS = (*OUTCOMES, "ok", *ERRORS)  # that `outcome_of` reads
 
 
 def read_history(
@@ -91,6 +96,7 @@ def _read(logs: Sequence[Log], whole: bool, uncertainty: float, initial: Sequenc
     history = History(name, [], several=len(logs) > 1)
     units: dict[str, dict[str, int]] = defaultdict(dict)
     lines = list[LogLine]()
+    written_names = set[str]()
     for log in logs:
         file_lines = list(read_lines(log))
         if not file_lines:
@@ -98,17 +104,21 @@ def _read(logs: Sequence[Log], whole: bool, uncertainty: float, initial: Sequenc
         history.warnings += log.warnings.values()
         if log.truncated_line:
             history.warnings.append(f"{log.name}:{log.truncated_line} is cut off, and was left out")
-        for key in dict.fromkeys(k for x in file_lines for k in x.data):
+        for key in dict.fromkeys(chain.from_iterable([line.data for line in file_lines])):
+            written_names.add(key)
             units[log.name] |= unit_of(key)
         lines += file_lines
-    history.warnings += _normalize_lines(lines)
+    columns = Columns(lines, written_names)
+    if not _is_normalized(columns):
+        history.warnings += _normalize_lines(lines)
+        columns = Columns(lines)
     clock = HistoryClock(units, uncertainty)
-    names = find_interval_fields(lines)
+    names = find_interval_fields(columns)
     if names:
         history.time_fields = names
-        spans = _read_complete(history, lines, names, clock)
+        spans = _read_complete(history, columns, names, clock)
     else:
-        spans = _read_events(history, lines, clock)
+        spans = _read_events(history, columns, clock)
     read_values(spans, initial)
     _rank_times(history, spans, clock.margin)
     if not history.operations and not history.failed:
@@ -121,8 +131,16 @@ def _read(logs: Sequence[Log], whole: bool, uncertainty: float, initial: Sequenc
     if not whole:
         split_keys(history.operations, history.aborted)
     if all(operation.key is None for operation in history.operations):
-        history.unread = tuple(find_unread_keys([x.data for x in lines]))
+        history.unread = tuple(find_unread_keys(columns.rows))
     return history
+
+
+def _is_normalized(columns: Columns) -> bool:
+    if any(field_name(name) != name for name in columns.names):
+        return False
+    values = chain.from_iterable(columns.first([name]) for name in columns.names & KEYWORDS)
+    words = {value for value in values if type(value) is str}
+    return all(word == word.strip().removeprefix(":") for word in words)
 
 
 def _normalize_lines(lines: list[LogLine]) -> list[str]:
@@ -152,76 +170,72 @@ def _event_kind(data: dict[str, Any]) -> str | None:
     return kind.lower() if isinstance(kind, str) else None
 
 
-def _real_time_positions(history: History, lines: list[LogLine], clock: HistoryClock) -> list[int]:
-    """The position of each line in real time.
+def _real_time_positions(history: History, columns: Columns, clock: HistoryClock) -> list[int]:
+    """The position of each event in real time.
 
     That is its timestamp with several files, with clock skew, or if the timestamps are out of order
     and no `index` orders the lines. Otherwise it is the position in the file.
     """
-    kinds = {*BEGIN, *END}
-    events = [x for x in lines if _event_kind(x.data) in kinds]
-    stamp = next((s for s in STAMPS if all(is_time(x.data.get(s)) for x in events)), "")
+    events = columns.lines
+    stamp = next((s for s in STAMPS if all(map(is_time, columns.first([s])))), "")
     if events and not stamp and (history.several or clock.uncertainty):
         what = "with several files or clocks, each call and response needs a `time`"
         raise UsageError(f"{events[0].place}: {what}", HINT)
     is_numbered = any("index" in x.data or "number" in x.data for x in events)
     if not is_numbered:
-        for line in events:
-            check_not_rounded(line, stamp)
+        check_not_rounded(columns, stamp)
         if not stamp and (partial := next((s for s in STAMPS for x in events if s in x.data), "")):
             line = next(x for x in events if not is_time(x.data.get(partial)))
             history.warnings.append(
                 f"{line.place}: `{partial}` is not a time, so the order of the lines was used"
             )
-    times = {id(x): clock.read(x, stamp) or 0 for x in events} if stamp else {}
+    times = [time or 0 for time in clock.read_all(columns, stamp)]
     if clock.uncertainty and events:
         clock.check_unit(events[0], stamp)
-    elif not history.several and (is_numbered or list(times.values()) == sorted(times.values())):
-        return list(range(len(lines)))
-    return [times.get(id(x), 0) for x in lines]
+    elif not history.several and (is_numbered or times == sorted(times)):
+        return list(range(len(events)))
+    return times
 
 
-def _call_id_field(lines: list[LogLine]) -> str:
-    """The field that says which response belongs to which call; empty if there is none."""
-    events = [x.data for x in lines if _event_kind(x.data) in BEGIN or _event_kind(x.data) in END]
-    for name in CALL_IDS:
-        calls = Counter(data[name] for data in events if isinstance(data.get(name), str | int))
-        if events and calls.total() == len(events) and max(calls.values()) == 2:
-            return name
-    return ""
-
-
-def _read_events(
-    history: History, lines: list[LogLine], clock: HistoryClock
-) -> list[TimedOperation]:
-    pending: dict[Any, TimedOperation] = {}
-    spans: list[TimedOperation] = []
-    id_field = _call_id_field(lines)
-    called = {key_of(first(x.data, NAMES)) for x in lines if _event_kind(x.data) in BEGIN}
-    called.discard(MISSING)
-    for position, line in zip(_real_time_positions(history, lines, clock), lines, strict=True):
-        data = line.data
-        kind = _event_kind(data)
-        process = first(data, (*CLIENTS, "node"))
-        is_step_of_node = {"action", "clock"} <= data.keys()  # in a record of `spectrace run`
-        if process == "nemesis" or is_step_of_node or (kind not in BEGIN and kind not in END):
-            _check_not_an_operation(line, process, called)
-            history.ignored += 1
-            continue
-        assert kind is not None
-        if id_field:
-            call_id = data[id_field]
-        elif "id" in data and "type" not in data:
-            call_id = data["id"]
+def _list_call_ids(events: Columns) -> list[Any]:
+    """What says which response belongs to which call."""
+    for name in filter(events.names.__contains__, CALL_IDS):
+        ids = events.first([name])
+        calls = Counter(x for x in ids if isinstance(x, str | int))
+        if ids and calls.total() == len(ids) and max(calls.values()) == 2:
+            return ids
+    ids = events.first(PROCESSES)
+    for index, data in enumerate(events.rows if events.has_any(("id", "number")) else ()):
+        if "id" in data and "type" not in data:
+            ids[index] = data["id"]
         elif "number" in data:
-            call_id = (str(process), str(data["number"]))
-        else:
-            call_id = process
-        call_id = key_of(call_id)
-        call_id = (line.file, call_id) if history.several else call_id
+            ids[index] = (str(ids[index]), str(data["number"]))
+    return ids
+
+
+def _read_events(history: History, columns: Columns, clock: HistoryClock) -> list[TimedOperation]:
+    kinds = columns.derive((*KINDS, "id"), lambda line: _event_kind(line.data) or "")
+    has_kind = [kind in BEGIN or kind in END for kind in kinds]
+    is_of_client = _find_client_events(history, columns, kinds, has_kind)
+    events = columns.select(has_kind)
+    positions = _real_time_positions(history, events, clock)
+    ids = _list_call_ids(events)
+    if not have_types(ids, int):
+        ids = list(map(key_of, ids))
+    if history.several:
+        ids = [(line.file, x) for line, x in zip(events.lines, ids, strict=True)]
+    calls = columns.select([x and kind in BEGIN for x, kind in zip(is_of_client, kinds)])
+    spans = list(map(TimedOperation, read_calls(calls, PROCESSES), repeat(0)))
+
+    uncalled = iter(spans)
+    pending: dict[Any, TimedOperation] = {}
+    answered = []
+    responses = []
+    rows = zip(events.lines, compress(kinds, has_kind), positions, ids, strict=True)
+    for line, kind, position, call_id in compress(rows, compress(is_of_client, has_kind)):
         if kind in BEGIN:
-            pending[call_id] = span = TimedOperation(_operation(data, line, process), position)
-            spans.append(span)
+            pending[call_id] = span = next(uncalled)
+            span.begin = position
         elif call_id in pending:
             span = pending.pop(call_id)
             if position < span.begin:
@@ -229,16 +243,51 @@ def _read_events(
                     f"{line.place}: this response comes before its call, "
                     f"at {span.operation.at.place}"
                 )
-            _check_same_operation(span.operation, line)
-            status = outcome_of(data, line) if END[kind] == "ok" else END[kind]
-            span.complete(data, line, status, position)
+            span.end = position
+            answered.append(span)
+            responses.append(line)
         elif END[kind] == "info":  # Jepsen reports other things as `info`, too
             history.ignored += 1
         else:
             raise UsageError(
                 f"{line.place}: process {call_id} gets a response without a call", HINT
             )
+    _read_event_responses(answered, Columns(responses, columns.names))
     return spans
+
+
+def _find_client_events(
+    history: History, columns: Columns, kinds: list[str], has_kind: list[bool]
+) -> list[bool]:
+    """Which lines are calls or responses of clients. Raises UsageError."""
+    processes = columns.first(PROCESSES)
+    # With `action` and `clock`, it is the step of a node in a record of `spectrace run`.
+    is_of_client = [
+        is_event and process != "nemesis" and not ("action" in data and "clock" in data)
+        for is_event, process, data in zip(has_kind, processes, columns.rows, strict=True)
+    ]
+    if others := [index for index, is_event in enumerate(is_of_client) if not is_event]:
+        called = {key_of(f) for f, kind in zip(columns.first(NAMES), kinds) if kind in BEGIN}
+        called.discard(MISSING)
+        for index in others:
+            _check_not_an_operation(columns.lines[index], processes[index], called)
+    history.ignored += len(others)
+    return is_of_client
+
+
+def _read_event_responses(spans: list[TimedOperation], responses: Columns) -> None:
+    def read_status(line: LogLine) -> str:
+        status = END[_event_kind(line.data) or ""]
+        return outcome_of(line.data, line) if status == "ok" else status
+
+    calls = Columns([span.operation.at for span in spans], responses.names)
+    for name in sorted(responses.names.intersection((*NAMES, *KEYS))):
+        for span, line, a, b in zip(
+            spans, responses.lines, calls.first([name]), responses.first([name])
+        ):
+            if b is not None and (type(b) is not str or a != b) and not is_same(a, b):
+                _check_same_operation(span.operation, line)
+    read_responses(spans, responses, responses.derive((*KINDS, *STATUS_FIELDS), read_status))
 
 
 def _check_not_an_operation(line: LogLine, process: Any, called: set[Any]) -> None:
@@ -281,117 +330,48 @@ def _check_same_operation(operation: ClientOperation, response: LogLine) -> None
         )
 
 
-def _operation(data: dict[str, Any], line: LogLine, process: Any) -> ClientOperation:
-    f, key, given = _name_key_and_argument(data)
-    if type(f) is int and 0 <= f < len(CODES):
-        f = CODES[f]
-    # some histories leave it out if all operations are transactions
-    if f is None and from_micro_operations(given):
-        f = "txn"
-    if not isinstance(f, str):
-        fields = ", ".join(f"`{k}`" for k in data)
-        if name := first_name(data, NAMES):
-            hint = "each line is a call; a table has no rows of units, totals or notes"
-            raise UsageError(
-                f"{line.place}: `{name}` is {value_text(f):.60}, which is not an operation", hint
-            )
-        raise UsageError(
-            f"{line.place}: this call does not name its operation (`f`)",
-            f"name the field `op`, `operation` or `method`; the line has {fields}",
-        )
-    return ClientOperation(f, key, given, process, 0, line)
-
-
-def _name_key_and_argument(data: dict[str, Any]) -> tuple[Any, Any, Any]:
-    """The operation that is called, its key and its argument."""
-    f = first(data, NAMES)
-    key = first(data, KEYS)
-    is_named = f is not None
-    reported = data.get("type")
-    if (
-        f is None
-        and isinstance(reported, str)
-        and reported.lower() not in BEGIN
-        and parse_outcome(reported) is None
-    ):
-        f = reported
-        is_named = is_operation(f)
-    given = data.get("input", MISSING)
-    if given is MISSING and isinstance(value := data.get("value"), dict):
-        inner = first(normalize_fields(value), NAMES)
-        if inner is not None and (not is_named or (is_operation(inner) and not is_operation(f))):
-            given = value
-    if isinstance(given, dict):
-        return _unpack_input(given, f, key, is_named)
-    is_of_record = "number" in data and isinstance(data.get("args"), list)  # of `spectrace run`
-    if is_of_record and data["args"] and kind(f) != "txn":
-        key, *more = data["args"]
-        return f, key, more[0] if len(more) == 1 else more or None
-    return f, key, arguments(data, kind(f) == "cas")
-
-
-def _unpack_input(given: dict[str, Any], f: Any, key: Any, is_named: bool) -> tuple[Any, Any, Any]:
-    """The operation, key and argument of an input object. `f`, `key`: what the line itself says.
-
-    A field such as `name` or `path` belongs to the argument if the line has that information.
-    """
-    parts = normalize_fields(given)
-    taken = set[str]()
-    name = first_name(parts, (*NAMES, "type", "kind"))
-    if name and (
-        not is_named or parts[name] == f or (is_operation(parts[name]) and not is_operation(f))
-    ):
-        f = parts[name]
-        taken.add(name)
-    name = first_name(parts, KEYS)
-    if name and (taken or key is None or parts[name] == key):
-        key = parts[name]
-        taken.add(name)
-    rest = {k: v for k, v in given.items() if field_name(k) not in taken}
-    if len(rest) != 1:
-        return f, key, rest if rest or not taken else None
-    ((name, value),) = rest.items()
-    return f, key, value if field_name(name) in ARGUMENTS else SoleField(rest)
-
-
 # ── operations with two times ──
 
 
 def _read_complete(
-    history: History, lines: list[LogLine], names: tuple[str, str, str], clock: HistoryClock
+    history: History, columns: Columns, names: tuple[str, str, str], clock: HistoryClock
 ) -> list[TimedOperation]:
     start_field, end_field, duration_field = names
-    spans: list[TimedOperation] = []
-    for line in lines:
-        is_call = (start_field or end_field) in line.data or _looks_like_a_call(line.data, names)
-        if not is_call or first(line.data, CLIENTS) == "nemesis":
-            history.ignored += 1
-            continue
-        check_not_rounded(line, start_field or end_field)
-        begin = clock.read(line, start_field) if start_field else None
-        end = clock.read(line, end_field) if end_field else None
-        clock.check_unit(line, start_field or end_field)
+    time_field = start_field or end_field
+    is_call = [
+        (time_field in data or _looks_like_a_call(data, names)) and client != "nemesis"
+        for data, client in zip(columns.rows, columns.first(CLIENTS), strict=True)
+    ]
+    history.ignored += is_call.count(False)
+    columns = columns.select(is_call)
+    check_not_rounded(columns, time_field)
+    begins = clock.read_all(columns, start_field)
+    ends = clock.read_all(columns, end_field)
+    for index, line in enumerate(columns.lines if duration_field or clock.uncertainty else ()):
+        clock.check_unit(line, time_field)
         duration = clock.length(line, duration_field) if duration_field else None
-        if duration is not None:
-            if begin is None and end is not None:
-                begin = end - duration
-            elif begin is not None and end is None:
-                end = begin + duration
-        data = {k: v for k, v in line.data.items() if k not in names}
-        span = TimedOperation(_operation(data, line, first(data, CLIENTS)), begin or 0)
-        span.complete(data, line, outcome_of(data, line), end)
-        if begin is None and not span.operation.failed:
+        if duration is not None and (end := ends[index]) is not None:
+            begins[index] = end - duration
+        elif duration is not None and (begin := begins[index]) is not None:
+            ends[index] = begin + duration
+
+    columns.names -= set(names)  # `response` may be a time, and is no result then
+    operations = read_calls(columns, CLIENTS)
+    spans = list(map(TimedOperation, operations, [begin or 0 for begin in begins], ends))
+    statuses = columns.derive(STATUS_FIELDS, lambda line: outcome_of(line.data, line))
+    read_responses(spans, columns, statuses)
+    for operation, begin, end in zip(operations, begins, ends, strict=True):
+        if begin is None and not operation.failed:
             what = f"the time of the call (`{start_field or duration_field}`) is missing"
-            raise UsageError(f"{line.place}: {what}", HINT)
-        if end is not None and end < span.begin:
-            raise UsageError(f"{line.place}: it returns before it is called")
-        spans.append(span)
+            raise UsageError(f"{operation.at.place}: {what}", HINT)
+        if end is not None and end < (begin or 0):
+            raise UsageError(f"{operation.at.place}: it returns before it is called")
     return spans
 
 
 def _looks_like_a_call(data: dict[str, Any], times: tuple[str, ...]) -> bool:
     """Is a line an operation, though it lacks the time of its call?"""
-    f, _, _ = _name_key_and_argument(data)
+    f, _, _ = split_call(data)
     return is_operation(f) or (f is not None and any(name in data for name in times))
 
 
@@ -402,16 +382,22 @@ def _rank_times(history: History, spans: list[TimedOperation], margin: int) -> N
     """
     history.aborted = [span.operation for span in spans if span.operation.failed]
     history.failed = len(history.aborted)
-    spans = [span for span in spans if not span.operation.failed]
-    ends = [span.end for span in spans if span.end is not None]
-    history.order_lost = (
-        bool(ends) and 0 < max(span.begin for span in spans) - min(ends) <= 2 * margin
-    )
-    times = sorted({span.begin - margin for span in spans} | {end + margin for end in ends})
-    rank = {t: 2 * i for i, t in enumerate(times)}
-    for span in spans:
-        span.operation.call = rank[span.begin - margin]
-        span.operation.ret = NEVER if span.end is None else rank[span.end + margin] + 1
-    history.operations = sorted(
-        (span.operation for span in spans), key=lambda operation: operation.call
-    )
+    if history.failed:
+        spans = [span for span in spans if not span.operation.failed]
+    spans = sorted(spans, key=attrgetter("begin"))
+    answered = [span for span in spans if span.end is not None]
+    begins = [span.begin for span in spans]
+    ends = [span.end + 2 * margin for span in spans if span.end is not None]
+    history.order_lost = bool(ends) and 0 <= min(ends) - begins[-1] < 2 * margin
+    times = begins + ends
+    rank = -2
+    latest = None
+    for index in sorted(range(len(times)), key=times.__getitem__):
+        if times[index] != latest:
+            latest = times[index]
+            rank += 2
+        if index < len(spans):
+            spans[index].operation.call = rank
+        else:
+            answered[index - len(spans)].operation.ret = rank + 1
+    history.operations = [span.operation for span in spans]

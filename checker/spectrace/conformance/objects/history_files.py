@@ -9,7 +9,7 @@ from typing import Any
 import msgspec
 
 from spectrace.base.errors import UsageError
-from spectrace.conformance.logs.edn import NotEdn, parse_columns, parse_forms, to_json
+from spectrace.conformance.logs.edn import NotEdn, parse_columns, parse_forms
 from spectrace.conformance.logs.layouts import FRAME
 from spectrace.conformance.logs.lines import Log, LogLine
 from spectrace.conformance.objects.cells import table_lines
@@ -83,7 +83,7 @@ def _edn(log: Log, data: bytes) -> Iterator[LogLine]:
     try:
         text = re.sub(r"\r\n?", "\n", data.decode())
         if data.lstrip()[:1] in (b"{", b"[", b"(", b"#", b";"):
-            forms = [(n, to_json(form)) for n, form in parse_forms(text)]
+            forms = list(parse_forms(text))
         else:
             forms = list(parse_columns(text))
     except UnicodeDecodeError:

@@ -4,14 +4,21 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Sequence
+from itertools import chain
 from typing import Any
 
 from spectrace.base.errors import UsageError
 from spectrace.conformance.events.expressions import MISSING
+from spectrace.conformance.objects.columns import have_types
 from spectrace.conformance.objects.envelopes import WrittenObjects, content, resolve_sole_fields
-from spectrace.conformance.objects.fields import parse_bool, parse_outcome, possible_actions
+from spectrace.conformance.objects.fields import (
+    is_read,
+    parse_bool,
+    parse_outcome,
+    possible_actions,
+)
 from spectrace.conformance.objects.json_values import canonical, is_nan, value_text
-from spectrace.conformance.objects.operations import ClientOperation, TimedOperation
+from spectrace.conformance.objects.operations import ClientOperation, TimedOperation, select_named
 from spectrace.conformance.objects.results import is_echo
 from spectrace.conformance.objects.transactions import (
     from_micro_operations,
@@ -30,19 +37,46 @@ def read_values(spans: list[TimedOperation], initial: Sequence[Any]) -> None:
     Raises UsageError.
     """
     operations = [span.operation for span in spans]
-    given = resolve_sole_fields(
-        [operation.given for operation in operations],
-        [operation.answer for operation in operations],
-    )
-    for operation, argument in zip(operations, given, strict=True):
-        operation.key = canonical(operation.key)
-        operation.given = canonical(argument)
-        operation.answer = canonical(operation.answer)
-    written = [op.given for op in operations if "read" not in possible_actions(op.f)]
+    given = [operation.given for operation in operations]
+    answers = [operation.answer for operation in operations]
+    is_plain = _are_plain([*given, *answers, *[operation.key for operation in operations]])
+    if not is_plain:
+        for operation, argument in zip(
+            operations, resolve_sole_fields(given, answers), strict=True
+        ):
+            operation.key = canonical(operation.key)
+            operation.given = canonical(argument)
+            operation.answer = canonical(operation.answer)
+    written = [op.given for op in select_named(operations, lambda f: not is_read(f))]
     written += initial
     answered = [span for span in spans if span.status == "ok"]
-    _read_outcome_words(answered, written)
+    if any(map(_parse_word, {answer for answer in answers if type(answer) is str})):
+        _read_outcome_words(answered, written)
+        is_plain = False  # a result may now come from another field
     _read_success_flags(answered)
+    if not is_plain:
+        _open_envelopes(answered, written)
+    for operation in [s.operation for s in answered if s.end is None and s.status == "ok"]:
+        is_query = operation.given in (None, MISSING) or is_read(operation.f)
+        if operation.answer and (operation.explicit or is_query):
+            hint = "give the time, or say with `status` that the outcome is unknown"
+            what = f"`{operation.f}` has a result, but no time at which it returned"
+            raise UsageError(f"{operation.at.place}: {what}", hint)
+
+
+def _are_plain(values: list[Any]) -> bool:
+    """Are there neither objects nor floats, at any depth?"""
+    if have_types(values, int, str, bool):
+        return True
+    parts = chain.from_iterable([value for value in values if type(value) is list])
+    return have_types(values, int, str, bool, list) and _are_plain(list(parts))
+
+
+def _parse_word(result: str) -> str | None:
+    return parse_outcome(result.strip().removeprefix(":"))
+
+
+def _open_envelopes(answered: list[TimedOperation], written: list[Any]) -> None:
     objects = WrittenObjects(written)
     writes_nan = any(map(is_nan, written))
     by_name: dict[tuple[str, str], list[ClientOperation]] = defaultdict(list)
@@ -61,14 +95,6 @@ def read_values(spans: list[TimedOperation], initial: Sequence[Any]) -> None:
                 operation.answer = (
                     None if operation.envelope is None else content(operation.envelope)
                 )
-    for span in answered:
-        operation = span.operation
-        is_read = operation.given in (None, MISSING) or "read" in possible_actions(operation.f)
-        has_result = operation.answer and (operation.explicit or is_read)
-        if span.status == "ok" and span.end is None and has_result:
-            hint = "give the time, or say with `status` that the outcome is unknown"
-            what = f"`{operation.f}` has a result, but no time at which it returned"
-            raise UsageError(f"{operation.at.place}: {what}", hint)
 
 
 def _read_outcome_words(spans: list[TimedOperation], written: list[Any]) -> None:
@@ -80,7 +106,7 @@ def _read_outcome_words(spans: list[TimedOperation], written: list[Any]) -> None
         word = operation.answer
         if not operation.explicit or not isinstance(word, str) or word in texts:
             return None
-        return parse_outcome(word.strip().removeprefix(":"))
+        return _parse_word(word)
 
     # If all reads have such a result, and a `value` beside it, that is what they have read.
     reads = [s.operation for s in spans if "read" in possible_actions(s.operation.f)]
@@ -118,10 +144,12 @@ def _is_unconditional_write(operation: ClientOperation) -> bool:
 
 def split_keys(operations: list[ClientOperation], aborted: list[ClientOperation]) -> None:
     """Splits [key, value] if all arguments are such pairs (Jepsen's independent keys)."""
+    if any(op.key is not None for op in operations):
+        return
     if any(map(_is_transaction, operations)) or are_transactions(operations):
         return
     _pair_bare_keys([*operations, *aborted])
-    if not all(op.key is None and _is_pair(op.given) for op in operations):
+    if not all(_is_pair(op.given) for op in operations):
         return
     has_only_cas = all(kind(op.f) == "cas" for op in operations)
     if has_only_cas and not all(
@@ -146,9 +174,7 @@ def split_keys(operations: list[ClientOperation], aborted: list[ClientOperation]
 
 def _pair_bare_keys(operations: list[ClientOperation]) -> None:
     """Beside `put [key, value]`, reads `delete key` and `get [key]` as [key, null]."""
-    if not any(is_delete(op.f) for op in operations) or any(
-        op.key is not None for op in operations
-    ):
+    if not select_named(operations, is_delete) or any(op.key is not None for op in operations):
         return
     bare = [op for op in operations if not _is_pair(op.given)]
     if not any(kind(op.f) == "w" for op in operations):

@@ -4,6 +4,12 @@ The algorithm is the search of Wing and Gong (Testing and verifying concurrent o
 just-in-time linearization (Lowe, Testing for linearizability, 2017): an operation takes effect only
 when the next response needs it.
 
+For example, A writes 1 and B writes 2, and while both are pending, a read returns 2. That response
+needs B's write, which takes effect then. A's write may have come just before it, or may still come.
+One configuration stands for both orders, until a later read tells them apart.
+
+Invariant: in each configuration, every operation that has returned has taken effect or is free.
+
 A *level* is the number of responses processed so far. An *unanswered* operation never gets a
 response. A configuration is (level, pending operations that took effect, unanswered operations
 that took effect, state). It is skipped if a visited one has the same level and state, used no other
@@ -373,28 +379,40 @@ class Subhistory:
 
     def order(self, links: list[OrderLink]) -> list[OrderLink]:
         """The operations from `steps`, with unobservable ones moved to a valid position."""
-        ordered: list[OrderLink] = []
-        for link in links:
-            if link.early:
-                ordered.insert(*self._find_position(ordered, link))
+        first = [link for link in links if not link.early][:1]
+        for initial in self.initial:  # the links do not say from which one they start
+            if any(
+                x.state not in self.object.after(initial, self.classes[x.number]) for x in first
+            ):
+                continue
+            ordered: list[OrderLink] = []
+            for link in links:
+                if not link.early:
+                    ordered.append(link)
+                elif position := self._find_position(ordered, link, initial):
+                    ordered.insert(*position)
+                else:
+                    break
             else:
-                ordered.append(link)
-        return ordered
+                return ordered
+        raise AssertionError("an operation has no linearization point")
 
-    def _find_position(self, ordered: list[OrderLink], link: OrderLink) -> tuple[int, OrderLink]:
+    def _find_position(
+        self, ordered: list[OrderLink], link: OrderLink, initial: int
+    ) -> tuple[int, OrderLink] | None:
         """The last valid index for an unobservable operation, and its link with the state there."""
         c = self.classes[link.number]
         for j in range(len(ordered), -1, -1):
             if self.since[link.number] > (ordered[j].open if j < len(ordered) else link.open):
                 break
-            for state in [ordered[j - 1].state] if j else self.initial:
-                after = self.object.after(state, c)
-                if state in after:
-                    return j, replace(link, state=state)
-                following = self.classes[ordered[j].number] if j < len(ordered) else None
-                if after and following is not None and self.object.hides(following, c):
-                    return j, replace(link, state=after[0])
-        raise AssertionError("the operation has no linearization point")
+            state = ordered[j - 1].state if j else initial
+            after = self.object.after(state, c)
+            if state in after:
+                return j, replace(link, state=state)
+            following = self.classes[ordered[j].number] if j < len(ordered) else None
+            if after and following is not None and self.object.hides(following, c):
+                return j, replace(link, state=after[0])
+        return None
 
     def _unanswered_effects(self, state: int, before: int) -> list[tuple[int, list[int]]]:
         """For each class of unanswered operations: their bits, and the states they lead to."""

@@ -2,18 +2,19 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from dataclasses import dataclass, field
 from typing import Any
 
 from spectrace.conformance.events.expressions import MISSING
 from spectrace.conformance.logs.lines import LogLine
-from spectrace.conformance.objects.fields import CHANGED, find_answer, is_blank
+from spectrace.conformance.objects.fields import is_blank
 from spectrace.models.plain.scalars import is_same
 
 NEVER = 1 << 62
 
 
-@dataclass
+@dataclass(slots=True)
 class ClientOperation:
     """One operation of a client."""
 
@@ -63,6 +64,14 @@ class ClientOperation:
         self.f = f
 
 
+def select_named(
+    operations: list[ClientOperation], is_wanted: Callable[[str], Any]
+) -> list[ClientOperation]:
+    """The operations whose names pass a test."""
+    names = set(filter(is_wanted, {operation.f for operation in operations}))
+    return [operation for operation in operations if operation.f in names] if names else []
+
+
 @dataclass
 class History:
     """All operations that may have taken effect, in the order of their calls."""
@@ -83,10 +92,10 @@ class History:
 
     @property
     def unknown(self) -> int:
-        return sum(not operation.known for operation in self.operations)
+        return [operation.ret for operation in self.operations].count(NEVER)
 
 
-@dataclass
+@dataclass(slots=True)
 class TimedOperation:
     """An operation and its times; `end` is None if it is unknown whether it took effect."""
 
@@ -94,18 +103,6 @@ class TimedOperation:
     begin: int
     end: int | None = None
     status: str = "info"  # "ok", "fail", or "info" for an unknown outcome
-
-    def complete(self, data: dict[str, Any], line: LogLine, status: str, end: int | None) -> None:
-        operation = self.operation
-        operation.done = line
-        name = find_answer(data)
-        operation.answer = data.get(name or "value", None if "number" in data else MISSING)
-        operation.explicit = name is not None
-        operation.changed = next(
-            (data[name] for name in CHANGED if name in data and not is_blank(data[name])), MISSING
-        )
-        self.end = end
-        self.set_status(status)
 
     def set_status(self, status: str) -> None:
         self.status = status

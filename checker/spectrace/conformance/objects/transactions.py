@@ -75,7 +75,9 @@ class Txn:
 
 def kind(op: Any) -> str | None:
     """The kind of an operation: "r", "w", "append", "cas", "txn", or None."""
-    return KINDS.get(op.lstrip(":").lower().replace("_", "")) if isinstance(op, str) else None
+    if not isinstance(op, str):
+        return None
+    return KINDS.get(op) or KINDS.get(op.lstrip(":").lower().replace("_", ""))
 
 
 def is_delete(op: Any) -> bool:

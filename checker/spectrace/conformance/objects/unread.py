@@ -8,8 +8,9 @@ from typing import Any
 
 from spectrace.conformance.events.expressions import MISSING
 from spectrace.conformance.objects import fields, results
+from spectrace.conformance.objects.columns import Columns
 from spectrace.conformance.objects.json_values import identity_name, value_text
-from spectrace.conformance.objects.operations import ClientOperation, History
+from spectrace.conformance.objects.operations import NEVER, ClientOperation, History, select_named
 from spectrace.conformance.objects.transactions import from_micro_operations, kind, transaction
 from spectrace.models.plain.scalars import is_same
 
@@ -27,25 +28,43 @@ WITHOUT_KEY = {*fields.KNOWN, *fields.OTHER_FIELDS, *PLACES, "ok", "index", "num
 def list_unread_fields(history: History, verdict: str) -> Iterator[str]:
     """A warning for each such field."""
     operations = history.operations
-    answered = [(op, op.done) for op in operations if op.known and op.done]
-    names = set[str]().union(*(line.data for _, line in answered))
-    has_values = any(kind(op.f) == "r" and op.answer is not None for op, _ in answered)
-    for name in sorted(names - WITHOUT_REPLY - set(history.time_fields)):
-        for operation, line in answered:
-            if line.data.get(name) is not None and _is_unread(operation, name, has_values):
-                what = f"`{name}` is {value_text(line.data[name]):.40} and is not read"
-                yield f"{line.place}: {what}; {_suggest_place(name, operation)}"
+    answered = [op for op in operations if op.ret != NEVER and op.done]
+    replies = Columns([op.done for op in answered if op.done])
+    has_values = any(kind(op.f) == "r" and op.answer is not None for op in answered)
+    for name in sorted(replies.names - WITHOUT_REPLY - set(history.time_fields)):
+        for operation, value in _list_unused(answered, replies, name):
+            if _is_unread(operation, name, has_values):
+                what = f"`{name}` is {value_text(value):.40} and is not read"
+                yield f"{results.place_of(operation)}: {what}; {_suggest_place(name, operation)}"
                 break
-    if unread := next(filter(_has_unread_argument, operations), None):
+    others = select_named(operations, lambda f: not kind(f))  # reads have a warning of their own
+    if unread := next(filter(_has_unread_argument, others), None):
         what = f"the argument {value_text(unread.given):.40} of `{unread.f}` is not read"
         yield f"{unread.at.place}: {what}; if it tells objects apart, name it `key`"
     if verdict == "accept":  # a rejection shows the keys, and names the likely fields itself
         yield from _list_unread_keys(operations)
 
 
+def _list_unused(
+    operations: list[ClientOperation], replies: Columns, name: str
+) -> list[tuple[ClientOperation, Any]]:
+    """The values of a field, without those that are plainly the key, the argument or the result."""
+    pairs = zip(operations, replies.first([name]), strict=True)
+    if name in fields.KEYS:
+        return [(op, x) for op, x in pairs if op.key is None and x is not None]
+    if name != "value" and name not in fields.ANSWERS:
+        return [(op, x) for op, x in pairs if x is not None]
+    return [
+        (op, x)
+        for op, x in pairs
+        if x is not None
+        and not (x is op.answer and ("result" in op.parameters or is_same(x, op.given)))
+    ]
+
+
 def _has_unread_argument(operation: ClientOperation) -> bool:
-    """Has it an argument, although its action takes none? Reads have a warning of their own."""
-    if kind(operation.f) or not set(operation.parameters) <= {"process", "result"}:
+    """Has it an argument, although its action takes none?"""
+    if not set(operation.parameters) <= {"process", "result"}:
         return False
     if not (operation.known and operation.has_argument):
         return False
@@ -145,7 +164,7 @@ def _list_unread_keys(operations: list[ClientOperation]) -> Iterator[str]:
     has_keys = any(op.key is not None for op in operations)
     if keyless and has_keys:
         yield f"{keyless[0].at.place}: the operations without a key are on an object of their own"
-    names = set[str]().union(*(op.at.data for op in operations))
+    names = set[str]().union(*[op.at.data for op in operations])
     for synonyms in (fields.KEYS, fields.NAMES):  # only the first is read
         names.discard(next((name for name in synonyms if name in names), ""))
     likely = names.intersection((*fields.KEYS, *SCOPES, *(() if has_keys else ["name"])))
@@ -153,8 +172,9 @@ def _list_unread_keys(operations: list[ClientOperation]) -> Iterator[str]:
         values = [(op.key, op.at.data.get(name)) for op in operations if name not in op.parameters]
         if _divides_keys(values, must_recur=name not in likely):
             yield f"`{name}` is not read; if it tells objects apart, make it a part of `key`"
-    reads = [op for op in operations if kind(op.f) == "r" and set(op.parameters) <= {"result"}]
-    reads = [op for op in reads if op.known and op.given is not MISSING]
+    reads = select_named(operations, lambda f: kind(f) == "r")
+    reads = [op for op in reads if op.given is not MISSING and op.given is not None]
+    reads = [op for op in reads if op.known and set(op.parameters) <= {"result"}]
     arguments = [(op.key, op.given) for op in reads if not is_same(op.given, op.answer)]
     if _divides_keys(arguments, must_recur=False):
         yield "the arguments of reads are not read; if they tell objects apart, name them `key`"
