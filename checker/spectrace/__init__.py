@@ -12,6 +12,8 @@ Each command but `lsp`, `mcp` and `completion` has a function of its name; that 
 `explorer`, and that of `list` is `shipped`.  Results have `verdict`, `exit`, `lines()` and
 `data()`.  Errors that the caller can correct are instances of `Error`.
 `print(spectrace.docs("library"))` says more.
+
+PYTEST_DONT_REWRITE: else pytest warns if a program has imported this package before it starts.
 """
 
 import os

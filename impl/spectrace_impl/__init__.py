@@ -2,6 +2,8 @@
 what its spec leaves open.
 
 `spectrace_impl` imports `spectrace`, never the other way round.
+
+PYTEST_DONT_REWRITE: else pytest warns if a program has imported this package before it starts.
 """
 
 import spectrace  # noqa: F401  first, as it guards against a foreign `types.py`

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import os
 import shutil
-from importlib.metadata import entry_points
 from pathlib import Path
 
 import pytest
@@ -110,12 +109,26 @@ def test_rejected(spectrace, tmp_path):
 
 
 def test_projects_that_do_not_enable_it(project: pytest.Pytester) -> None:
-    """The plugin has no entry point, because pytest would load that in every project."""
-    assert not [e for e in entry_points(group="pytest11") if e.value.startswith("spectrace")]
-    text = (Path(__file__).parents[2] / "pyproject.toml").read_text()
-    assert "pytest11" not in text
     project.makeini("[pytest]\n")
     assert project.runpytest("specs").ret == pytest.ExitCode.NO_TESTS_COLLECTED
+
+
+@pytest.mark.mostly_slow(every=2)
+@pytest.mark.parametrize("flags", [[], ["-p", "spectrace.tools.pytest_fixture"]])
+def test_the_fixture_needs_no_setting_and_costs_little(project: pytest.Pytester, flags) -> None:
+    project.makeini("[pytest]\n")
+    project.makepyfile("""
+import sys
+
+def test_little_is_imported():
+    assert len([name for name in sys.modules if name.startswith("spectrace")]) <= 6
+    assert not {"z3", "llvmlite", "lark"} & set(sys.modules)
+
+def test_modules_are_not_compiled_anew(spectrace):
+    from spectrace.base import errors
+    assert type(errors.__loader__).__name__ == "SourceFileLoader"
+""")
+    project.runpytest_subprocess(*flags).assert_outcomes(passed=2, warnings=0)
 
 
 def test_each_configuration_of_a_tla_module_is_a_test(project: pytest.Pytester) -> None:

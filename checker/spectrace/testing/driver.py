@@ -11,7 +11,6 @@ from typing import TYPE_CHECKING, Any, ClassVar, TypeVar, overload
 
 from spectrace.base.arguments import suggest_name
 from spectrace.base.files import is_file
-from spectrace.base.pytest_session import offer_fixture
 from spectrace.testing.aio.controls import AsyncControls
 from spectrace.testing.errors import DriverError, suggest
 from spectrace.testing.values import snapshot
@@ -193,7 +192,6 @@ class Driver(AsyncControls):
             hint = suggest_name(name, ["spec", "instance", "sizes", "faults", "config"])
             raise DriverError(f"{cls.__name__}: a driver has no keyword `{name}`", hint)
         super().__init_subclass__()
-        offer_fixture()
         if isinstance(spec, str | Path):
             spec = _find_beside(cls, spec)
         if config is not None:  # the configuration of a TLA+ module is its instance

@@ -1,16 +1,21 @@
-"""The pytest fixture `spectrace`: functions of the library that fail the test."""
+"""The pytest fixture `spectrace`: functions of the library that fail the test.
+
+pytest loads this module in every project of an environment, so it imports almost nothing.
+"""
 
 from __future__ import annotations
 
+import sys
 import warnings
 from collections.abc import Iterator, Sequence
 from contextlib import AbstractContextManager
+from importlib.machinery import ModuleSpec, PathFinder
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 import pytest
 
-from spectrace.base.files import is_file
+from spectrace import compat
 
 if TYPE_CHECKING:
     from spectrace.base.command_result import CommandResult
@@ -21,6 +26,18 @@ if TYPE_CHECKING:
     from spectrace.testing.result import DriveResult
 
 WATCHED: list[Watcher] = []  # watchers that forget their keys after the current test
+
+
+class _PlainFinder:
+    """Keeps pytest from compiling the whole package anew, to rewrite the assertions of a plugin."""
+
+    @staticmethod
+    def find_spec(name: str, path: Sequence[str] | None, target: Any = None) -> ModuleSpec | None:
+        is_ours = name.startswith(("spectrace.", "spectrace_impl.")) and not compat.translate(name)
+        return PathFinder.find_spec(name, path) if is_ours else None
+
+
+sys.meta_path.insert(0, _PlainFinder)
 
 
 class Checker:
@@ -148,18 +165,18 @@ class Checker:
         return watcher.watching()
 
     def _find(self, file: str | Path) -> str | Path:
+        from spectrace.base.files import is_file
+
         beside = self.folder / file
         return beside if is_file(beside) else file
 
 
-@pytest.hookimpl(wrapper=True)
+@pytest.hookimpl(hookwrapper=True)  # older versions of pytest do not know `wrapper`
 def pytest_runtest_teardown() -> Iterator[None]:
     """Resets watchers after all fixtures of a test, which may still report steps as they end."""
-    try:
-        yield
-    finally:
-        while WATCHED:
-            WATCHED.pop().reset()
+    yield
+    while WATCHED:
+        WATCHED.pop().reset()
 
 
 @pytest.fixture

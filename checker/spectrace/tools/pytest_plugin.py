@@ -1,9 +1,7 @@
 """The plugin for pytest: each instance of a spec is a test.
 
-A project switches it on by `addopts = "-p spectrace.tools.pytest_plugin"`. There is no entry
-point: with one, pytest would load the plugin in every project of an environment, and rewrite the
-assertions of the whole package. The fixture `spectrace` is also a plugin of its own, which a
-driver switches on (pytest_fixture.py).
+A project switches it on by `addopts = "-p spectrace.tools.pytest_plugin"`. It is no entry
+point, as it would make tests of the specs in every project. The fixture `spectrace` is one.
 """
 
 from __future__ import annotations

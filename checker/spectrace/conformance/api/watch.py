@@ -8,7 +8,6 @@ from pathlib import Path
 
 from spectrace.base import arguments
 from spectrace.base.arguments import InvalidArgumentError
-from spectrace.base.pytest_session import offer_fixture
 from spectrace.conformance.spec.watched import WatchedSpec, bind_for_watching
 from spectrace.conformance.watching import options
 from spectrace.conformance.watching.model import WatchedModel
@@ -75,7 +74,6 @@ def watch(
     settings = options.WatchOptions(
         per, on_reject, tuple(silent), tuple(skip), max_keys, max_finished, max_states, history
     )
-    offer_fixture()
     model: WatchedModel
     tla = find_tla_options(spec, instance, sizes, config=config, library=library, pluscal=pluscal)
     if tla and per is not None:
