@@ -17,12 +17,14 @@ from spectrace.engines.native.searching.checkpoint import SearchFolder
 from spectrace.engines.native.searching.memory import UNLIMITED, address_space_left
 from spectrace.engines.native.tla.run import NotCompilable as NotCompilable
 from spectrace.engines.native.tla.run import TlaExploration, TlaOutcome
+from spectrace.engines.native.tla.slowness import describe_slowness
 from spectrace.engines.results import Result, Verdict
 from spectrace.report.tla.trace_specs import MAX_DEEPEST, may_follow_log
 from spectrace.tla.replay import Failure, Inspector, ReplayError, rehearse
 from spectrace.tla.semantics.errors import EvaluationError
 
 ORDER_WARNING = "one thread was used: with output or registers, the order of evaluation matters"
+AFTER_EXIT = 'its counterexample may come after `TLCSet("exit", TRUE)`'
 ADDRESS_WARNING = "fewer threads were used: each needs 600 MB of what `ulimit -v` allows"
 
 
@@ -53,6 +55,9 @@ class NativeModelSearch:
                 limits = replace(limits, time_limit=seconds_left(self.end))
             outcome = exploration.run(limits, options.threads, options.progress, checkpoints, spill)
             conclusion = self._record(outcome, exploration.disk_obstacle)
+            conclusion.result.advice = describe_slowness(
+                exploration.machine, outcome.search.cpu_seconds
+            )
             is_full = conclusion.result.stopped_by == "memory"
             self.needs_paging = is_full or exploration.disk_obstacle is not None
             if is_full and outcome.resumable:
@@ -118,7 +123,7 @@ class NativeModelSearch:
         """Replays a counterexample; or else checks the temporal properties, and audits `holds`."""
         has_exited = self.evaluator.context.exit_requested
         if outcome.kind and has_exited and self.inspector.is_repeatable():
-            raise NotCompilable('its counterexample may come after `TLCSet("exit", TRUE)`')
+            raise NotCompilable(AFTER_EXIT)
         if outcome.kind:
             with conclusion.catch_limits():  # no limit hides what has been found
                 conclusion.failure = self._replay(outcome)
@@ -127,6 +132,8 @@ class NativeModelSearch:
                 conclusion.deepest = exploration.list_deepest(MAX_DEEPEST)
         if conclusion.holds:
             check_liveness(self.evaluator, exploration, conclusion, self.options, self.end)
+        elif conclusion.result.stopped_by == "exit" and self.model.temporal_properties:
+            self._check_liveness_at_exit(exploration, conclusion)
         budget = self.options.audit
         if conclusion.holds and budget and self.inspector.is_repeatable():
             errors = conclusion.result.internal_errors
@@ -134,6 +141,17 @@ class NativeModelSearch:
                 conclusion.result = audit_model(
                     self.inspector, exploration, conclusion.result, budget, self.options.limits
                 )
+
+    def _check_liveness_at_exit(
+        self, exploration: TlaExploration, conclusion: TlaConclusion
+    ) -> None:
+        """A trace spec that stops itself may still reject its log by a temporal property."""
+        if not self.model.symmetry:
+            check_liveness(self.evaluator, exploration, conclusion, self.options, self.end)
+        if conclusion.failure and self.inspector.is_repeatable():
+            raise NotCompilable(AFTER_EXIT)
+        if conclusion.failure:
+            conclusion.result.stopped_by = "event"
 
     def _replay(self, outcome: TlaOutcome) -> Failure:
         try:

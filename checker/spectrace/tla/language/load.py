@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import re
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import replace
@@ -35,7 +36,17 @@ from spectrace.tla.language.resolve import Resolver
 from spectrace.tla.language.text import locate_offset, make_source, read_source
 from spectrace.tla.language.tlc_order import order_strings, order_variables
 from spectrace.tla.semantics.model import Action, Formula, Model
-from spectrace.tla.semantics.terms import FALSE, Kind, Level, Location, Term, Variable, make, walk
+from spectrace.tla.semantics.terms import (
+    FALSE,
+    Kind,
+    Level,
+    Location,
+    Term,
+    Variable,
+    make,
+    new_bound,
+    walk,
+)
 
 PathName = str | os.PathLike[str]
 _DEFAULT_VALUE = "defaultInitValue"  # of a PlusCal variable without an initial value
@@ -90,6 +101,32 @@ def load(
         if is_own:
             _add_implied(root, parsed)
         return LoadedSpec(root, parsed, loader)
+
+
+@cache
+def find_definition(key: str, arities: tuple[int, ...]) -> Term | None:
+    """`Model.find_definition`, from Library.tla."""
+    name = re.sub(r"\W+", "_", key)
+    if f"\n{name}(" not in _read_library().text:
+        return None
+    parameters = tuple(new_bound(f"p{position}") for position in range(len(arities)))
+    arguments = []
+    for position, arity in enumerate(arities):
+        names = ", ".join("abc"[:arity])
+        arguments.append(f"LAMBDA {names} : p{position}[<<{names}>>]" if arity else f"p{position}")
+    body = _load_library().expression(f"{name}({', '.join(arguments)})", parameters)
+    return make(Kind.LAMBDA, body, data=parameters)
+
+
+@cache
+def _read_library() -> Source:
+    return make_source("Library.tla", Path(__file__).with_name("Library.tla").read_text("utf-8"))
+
+
+@cache
+def _load_library() -> LoadedSpec:
+    loader = ModuleLoader(_read_library(), [], read_module)
+    return LoadedSpec(loader.load_root(), parse_config(make_source("Library.cfg", "")), loader)
 
 
 def _has_config(spec: Path, source: Source) -> bool:
@@ -392,6 +429,7 @@ class LoadedSpec:
             next=relation,
             actions=tuple(actions),
             mark_definitions=cache(self._mark_definitions),
+            find_definition=find_definition,
             fairness=self._finish_all(spec.fairness),
             invariants=invariants + self._finish_all(properties.invariants),
             initial_properties=initial_properties,

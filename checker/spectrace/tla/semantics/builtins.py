@@ -182,6 +182,12 @@ SUBSETS_IN_ORDER = "FiniteSetsExt!kSubset in order"
 """The elements of a `kSubset` as a sequence, in TLC's order. No spec can name this operator."""
 ENVIRONMENT_ENTRY = "IOUtils!IOEnv entry"
 """Likewise, `IOEnv` without the variables other than its argument."""
+APPLY_OPERATOR = "Folds!apply operator"
+"""Likewise, a LAMBDA and its arguments."""
+GET_RECENT = "TLC!TLCGet recent"
+"""Likewise, `TLCGet` where a value from a moment ago will do."""
+FACTORIAL_AT = "Combinatorics!factorial at"
+"""Likewise, `factorial[n]`."""
 
 
 @cache

@@ -139,6 +139,9 @@ class Model:
     mark_definitions: Callable[[], Term] = lambda: FALSE
     """Gives `next` with an ACTION term for every `Definition`. In place of each leaf of `next`, it
     has an ACTION term whose data is that leaf."""
+    find_definition: Callable[[str, tuple[int, ...]], Term | None] = lambda _key, _arities: None
+    """Gives a LAMBDA for a built-in operator, if that has a definition to compile. Its body applies
+    a parameter that is an operator to the tuple of the arguments."""
 
     def find_label(self, location: Location | None) -> ActionLabel | None:
         """The PlusCal label whose action contains a location."""

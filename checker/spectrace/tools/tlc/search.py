@@ -40,7 +40,9 @@ Model checking completed. No error has been found.
   calculated (optimistic):  val = 0.0"""
 CONTINUED = "Model checking completed. It has found the violations above."
 NOT_ALL_SHOWN = "Further states may violate the same properties. They are not shown."
-LISTED_STATES = 100_000  # -continue shows each violation among these, with the reference evaluator
+DEPTH_FIRST = "explored without machine code, which is slower: the queue is a StateDeque"
+MIN_ADVISED_SECONDS = 0.5  # of a search whose speed is worth a warning
+LISTED_STATES = 100_000  # -continue shows each violation among these
 
 
 class Search:
@@ -235,6 +237,9 @@ class Search:
             writer.write(Code.CHECKING_TEMPORAL, text)
         for caveat in report.caveats:
             writer.write_warning(caveat)
+        advice = DEPTH_FIRST if result.depth_first else result.advice
+        if advice and result.cpu_seconds > MIN_ADVISED_SECONDS:
+            writer.write_warning(advice)
         status = self._write_findings(result, failure)
         if has_temporal:
             seconds = max(0, time.monotonic() - self._started - sum(result.seconds.values()))

@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterable, Iterator
 from contextlib import AbstractContextManager, contextmanager
 from functools import partial, reduce
 from itertools import pairwise
-from operator import or_
+from operator import or_, sub
 from typing import TypeVar
 
 import numpy as np
@@ -46,7 +46,15 @@ class StateStore:
         ends = [0, *self._ends]
         if self._distinct > ends[-1]:
             ends.append(self._distinct)
-        return [b - a for a, b in pairwise(ends)]
+        return list(map(sub, ends[1:], ends))
+
+    def count_to_level(self, level: int) -> int:
+        """The number of states in a level and before it."""
+        return (
+            self._ends[level]
+            if 0 <= level < len(self._ends)
+            else sum(self.level_sizes[: level + 1])
+        )
 
     def path(self, state_id: int) -> Rows:
         """The rows of a shortest path from an initial state to this one, both included.

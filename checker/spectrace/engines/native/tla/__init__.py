@@ -9,9 +9,10 @@ compile, and whatever looks like an error, it leaves to the reference evaluator.
 - rewriting.py, analysis.py: simpler terms; what a term costs and reads.
 - units.py: the terms that have code and a memo of their own.
 - writer.py, emitter.py: LLVM IR for one unit, by the rules in expressions.py, membership.py,
-  library.py, bags.py, steps.py and composition.py.
+  library.py, bags.py, effects.py, steps.py and composition.py.
+- definitions.py: the built-in operators that have a definition in TLA+ in place of a rule.
 - linker.py: compiles units quickly at first, and the busy ones again with optimisation.
-- fallback.py: the calls from machine code to the reference evaluator.
+- fallback.py: the calls from machine code to the reference evaluator. slowness.py: their cost.
 - machine.py: all of these for one model.
 - search.py, saving.py, run.py: the search. graph.py: its graph, for temporal properties.
 - disk.py, levels.py, serialiser.py: the search from disk in which values leave memory too.

@@ -6,6 +6,7 @@ from collections.abc import Callable
 from functools import cache
 from itertools import dropwhile, takewhile
 
+from spectrace.tla.semantics.builtins import APPLY_OPERATOR
 from spectrace.tla.semantics.terms import (
     BINDERS,
     LITERALS,
@@ -32,6 +33,7 @@ MAX_COST = 1000
 _COSTS: dict[Kind | str, int] = {
     **dict.fromkeys((Kind.NOT, Kind.AND, Kind.OR, Kind.IF, Kind.ACTION, Kind.FAIL), 0),
     **dict.fromkeys((Kind.EQUAL, Kind.EQUIVALENT, Kind.DOMAIN), 1),
+    **dict.fromkeys((Kind.LAMBDA, APPLY_OPERATOR), 0),
     **dict.fromkeys((Kind.APPLY, Kind.IN), 2),
     **dict.fromkeys((Kind.EXCEPT, Kind.CUP, Kind.CAP, Kind.DIFFERENCE), 6),
     **dict.fromkeys((Kind.SET, Kind.TUPLE, Kind.RECORD, Kind.SUBSETEQ), 10),
@@ -45,6 +47,11 @@ _COSTS: dict[Kind | str, int] = {
     **dict.fromkeys(("TLC!TLCGet", "TLC!TLCSet", "TLC!RandomElement"), 2),
 }
 
+DEFINED_SETS = (
+    *("Functions!Injection", "Functions!Surjection", "Functions!Bijection", "SequencesExt!TupleOf"),
+    *("Graphs!Graphs", "Graphs!Path", "UndirectedGraphs!UndirectedGraphs", "UndirectedGraphs!Path"),
+)
+"""The operators whose definitions are lazy sets."""
 _LAZY_FORMS = frozenset(
     {
         *(Kind.POWERSET, Kind.FUNCTION_SET, Kind.RECORD_SET, Kind.PRODUCT, Kind.STRING_SET),
@@ -104,6 +111,8 @@ class Analysis:
             return any(map(self.is_lazy, term.operands[0].operands))
         if kind is Kind.UNION and term.operands[0].kind is Kind.MAP:
             return self.is_lazy(term.operands[0].operands[1])
+        if operator_of(term) in DEFINED_SETS:
+            return not term.has_effects  # or the definition is not used
         return operator_of(term) in _LAZY_FORMS
 
     def _cost(self, term: Term) -> int:

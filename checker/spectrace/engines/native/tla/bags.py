@@ -9,7 +9,6 @@ from spectrace.engines.native.tla.expressions import strict
 from spectrace.engines.native.tla.library import (
     ONE,
     ZERO,
-    apply_operator,
     build_function,
     filter_keys,
     list_values,
@@ -60,55 +59,6 @@ def _subtract(code: Emitter, term: Term) -> Operand:
     return build_function(code, keys, remaining)
 
 
-def _add_one(code: Emitter, term: Term) -> Operand:
-    bag = _read_bag(code, term.operands[0])
-    element = code.value(term.operands[1])
-    copies = code.call("add", _count(code, bag, element), ONE)
-    return code.call("override", code.call("singleton", element, copies), bag)
-
-
-def _remove_one(code: Emitter, term: Term) -> Operand:
-    bag = _read_bag(code, term.operands[0])
-    element = code.value(term.operands[1])
-    copies = code.call("peek", bag, element)
-
-    def drop() -> Operand:
-        _count(code, bag, element)  # it may be incomparable
-        keys = filter_keys(code, bag, partial(code.compare, "ne", element))
-        return build_function(code, keys, partial(code.call, "apply", bag))
-
-    def decrease() -> Operand:
-        fewer = code.call("singleton", element, code.call("subtract", copies, ONE))
-        return code.call("override", fewer, bag)
-
-    is_last = code.compute(
-        f"or i1 {code.compare('eq', copies, ONE)}, {code.compare('eq', copies, 0)}"
-    )
-    return code.choose(is_last, drop, decrease)
-
-
-def _fold(code: Emitter, term: Term) -> Operand:
-    operator, base, collection = term.operands
-    bag, size = list_values(code, collection)
-    keys = code.call("domain", bag)
-    result = code.cell(code.value(base))
-
-    def visit(index: str) -> None:
-        element = code.call("item", keys, index)
-        copies = code.call("add", code.call("item", bag, index), ZERO)
-
-        def combine(_: str) -> None:
-            code.store(result, apply_operator(code, operator, code.load(result), element))
-
-        def repeat() -> Operand:
-            return code.loop(code.compute(f"lshr i64 {copies}, 1"), combine)
-
-        code.choose(code.check("less", ZERO, copies), repeat, partial(code.call, "doubt"))
-
-    code.loop(size, visit)
-    return code.load(result)
-
-
 TESTS: dict[Kind | str, Rule] = {"Bags!BagIn": _test_in}
 
 VALUES: dict[Kind | str, Rule] = {
@@ -117,7 +67,4 @@ VALUES: dict[Kind | str, Rule] = {
     "Bags!CopiesIn": _copies_in,
     "Bags!(+)": _add,
     "Bags!(-)": _subtract,
-    "BagsExt!BagAdd": _add_one,
-    "BagsExt!BagRemove": _remove_one,
-    "BagsExt!FoldBag": _fold,
 }

@@ -12,10 +12,11 @@ from dataclasses import dataclass
 from functools import partial
 
 from spectrace.engines.native.kernels.heap import heap_fields as h
-from spectrace.engines.native.tla.analysis import SELECTION, is_constant, operator_of
-from spectrace.engines.native.tla.units import Mode, Unit, Units, is_in_state
+from spectrace.engines.native.tla.analysis import INTERVAL, SELECTION, is_constant, operator_of
+from spectrace.engines.native.tla.rewriting import count_uses
+from spectrace.engines.native.tla.units import CULPRIT, Mode, Unit, Units, is_in_state
 from spectrace.engines.native.tla.writer import Operand, Writer
-from spectrace.tla.semantics.terms import NAMES, Kind, Term, make
+from spectrace.tla.semantics.terms import NAMES, Kind, Term, make, walk
 
 MEMO_COST = 12  # from this cost on, looking a term up is likely to be faster than evaluating it
 KEY_COUNTS = (0, 1, 3, 7)  # there is a kernel for each
@@ -100,6 +101,8 @@ class Emitter(Writer):
             return self.select(self._rules.tests[operator](self, term), h.TRUE, h.FALSE)
         if operator in self._rules.values:
             return self._rules.values[operator](self, term)
+        if self.units.expand_builtin(term):
+            return self.value(self.expand(term))
         return self._ask_reference(term)
 
     def _evaluate_effects(self, term: Term) -> dict[int, Operand]:
@@ -113,6 +116,19 @@ class Emitter(Writer):
             and not self.analysis.is_lazy(operand)
         }
 
+    def expand(self, call: Term) -> Term:
+        """The definition of a built-in operator. Its operands are evaluated, since any may fail."""
+        definition = self.units.expand_builtin(call)
+        assert definition
+        if definition not in self.units.uses:
+            count_uses(self.units.uses, definition)
+            self.units.origins.update(dict.fromkeys({*walk([definition])} - {*walk([call])}, call))
+        for operand in call.operands:
+            is_lazy = self.analysis.is_lazy(operand) or operator_of(operand) == INTERVAL
+            if operand.kind is not Kind.LAMBDA and not (is_lazy and self.analysis.is_lazy(call)):
+                self.value(operand)
+        return definition
+
     def _look_up(self, term: Term) -> Operand | None:
         """The value of a term that needs no code in this unit."""
         if is_constant(term) and (known := self.units.encode_constant(term)):
@@ -120,7 +136,8 @@ class Emitter(Writer):
         if not self.is_separate(term):
             return None
         operator = operator_of(term)
-        if operator not in self._rules.values and operator not in self._rules.tests:
+        has_rule = operator in self._rules.values or operator in self._rules.tests
+        if not has_rule and not self.units.expand_builtin(term):
             return None if term.has_effects else self._ask_reference(term)
         return self.recall(self.units.get(Mode.VALUE, term))
 
@@ -152,8 +169,15 @@ class Emitter(Writer):
                 operands[position] = self.units.name_for((term.data, position))
                 values[operands[position]] = self.value(operand)
         call = make(term.kind, *operands, data=term.data)
+        self.units.origins.setdefault(call, term)
         with self.bind(values):
             return self.recall(self.units.get(Mode.REFERENCE, call))
+
+    def give_up(self, action: Term) -> None:
+        """Leaves all steps of the state to the reference evaluator, and notes the reason."""
+        unit = self.units.get(Mode.REFERENCE, action)
+        self.store(self.word(self.units.word_of(CULPRIT)), unit.number)
+        self.call("doubt")
 
     def recall(self, unit: Unit) -> str:
         """The value of a unit."""

@@ -4,14 +4,23 @@ from __future__ import annotations
 
 import ctypes
 import threading
+import time
+from collections import defaultdict
 from collections.abc import Callable
 from contextlib import AbstractContextManager, nullcontext, suppress
 from functools import partial
 
 from spectrace.base.meter import Meter, WorkLimitExceeded
 from spectrace.engines.native.kernels.heap import heap_fields as h
-from spectrace.engines.native.tla.heap import STEPS, Context, Heap, NotCompilable, Unrepresentable
-from spectrace.engines.native.tla.units import Mode, Unit, Units, is_in_state
+from spectrace.engines.native.tla.heap import (
+    STEPS,
+    Context,
+    Heap,
+    NotCompilable,
+    Unrepresentable,
+    decode_text,
+)
+from spectrace.engines.native.tla.units import CULPRIT, Mode, Unit, Units, is_in_state
 from spectrace.tla.semantics.errors import EvaluationError
 from spectrace.tla.semantics.evaluator import Evaluator, Step
 from spectrace.tla.semantics.terms import Kind, Term
@@ -60,6 +69,11 @@ class Fallback:
         self.prepare: Callable[[Context], AbstractContextManager[object]] = nullcontext
         """Gives a block in which the evaluator has the registers of a context."""
         self.emit_steps: Callable[[Context], int] = self._emit_steps
+        self.seconds: defaultdict[int, float] = defaultdict(float)
+        """The CPU time in Python, by the number of the unit that has caused it; 0 for output."""
+        self.synchronise: Callable[[], None] = lambda: None
+        """Is called before and after each evaluation, to exchange facts with the search."""
+        self._culprit = units.word_of(CULPRIT)
         self._heap = heap
         self._units = units
         self._level = level
@@ -70,13 +84,14 @@ class Fallback:
         model = evaluator.model
         self._layout = units.layout
         self._actions = {action.term: index for index, action in enumerate(model.actions, 1)}
-        self._callbacks = _EVALUATE(self._evaluate), _EXPAND(self._expand)
-        for field, callback in zip((h.EVALUATE, h.EXPAND), self._callbacks, strict=True):
+        self._callbacks = _EVALUATE(self._evaluate), _EXPAND(self._expand), _EVALUATE(self._print)
+        for field, callback in zip((h.EVALUATE, h.EXPAND, h.PRINT), self._callbacks, strict=True):
             heap.words[field] = ctypes.cast(callback, ctypes.c_void_p).value or 0
 
     def _evaluate(self, address: int, number: int) -> int:
         context = self.contexts[address]
         unit = self._units.by_number[number]
+        context.words[self._culprit] = context.words[self._culprit] or number
         is_term = unit.mode in (Mode.VALUE, Mode.REFERENCE)
         if unit.mode is not Mode.FORMULA and not (is_term and context.failures < MAX_FAILURES):
             context.words[h.STATUS] = h.DOUBT
@@ -87,7 +102,30 @@ class Fallback:
         context = self.contexts[address]
         return self._serve(context, partial(self.emit_steps, context))
 
+    def _print(self, first: int, end: int) -> int:
+        try:
+            with self.lock:
+                started = time.thread_time()
+                options = self.evaluator.context.options
+                if options.print and not options.quiet:
+                    options.print(decode_text(ctypes.string_at(first, end - first)))
+                self.seconds[0] += time.thread_time() - started
+        except BaseException as error:
+            self.halt(error)
+        return 0
+
+    def _measure(self, context: Context, work: Callable[[], int], started: float) -> int:
+        culprit = context.words[self._culprit] or self._heap.words[h.STEPS]
+        self.synchronise()
+        result = work()
+        self.synchronise()
+        if context.words[h.STATUS] != h.DOUBT:
+            context.words[self._culprit] = 0
+        self.seconds[culprit] += time.thread_time() - started
+        return result
+
     def _serve(self, context: Context, work: Callable[[], int]) -> int:
+        started = time.thread_time()
         # Only the first thread is in a session, which allows deep recursion.
         is_first = threading.get_ident() == self._first_thread
         try:
@@ -97,7 +135,7 @@ class Fallback:
                 self.prepare(context),
                 nullcontext() if is_first else self.evaluator.session(),
             ):
-                return work()
+                return self._measure(context, work, started)
         except WorkLimitExceeded:  # the search is halted
             pass
         except Unrepresentable:

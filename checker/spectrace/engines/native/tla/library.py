@@ -1,4 +1,4 @@
-"""The code for the built-in operators that are used most. The reference evaluator has the rest."""
+"""The code for the built-in operators that the definitions of the others are made of."""
 
 from __future__ import annotations
 
@@ -11,6 +11,7 @@ from spectrace.engines.native.tla.emitter import Emitter, Rule
 from spectrace.engines.native.tla.expressions import list_set, push_matches, strict, strict_test
 from spectrace.engines.native.tla.heap import encode_number
 from spectrace.engines.native.tla.writer import Operand
+from spectrace.tla.semantics.builtins import APPLY_OPERATOR
 from spectrace.tla.semantics.terms import Kind, Term, make
 
 ZERO = encode_number(0)
@@ -94,35 +95,7 @@ def _extreme(is_greatest: bool) -> Rule:
     return lambda code, term: code.call("extreme", code.value(term.operands[0]), int(is_greatest))
 
 
-def _symmetric_difference(code: Emitter, term: Term) -> Operand:
-    left, right = map(code.value, term.operands)
-    halves = code.call("difference", left, right), code.call("difference", right, left)
-    return code.call("union", *halves)
-
-
-def _choose_unique(code: Emitter, term: Term) -> Operand:
-    collection, test = term.operands
-    elements, size = list_set(code, collection)
-    first = push_matches(code, test.data[0], elements, size, test.operands[0])
-    matches = code.call("make_subset", first, elements)
-    is_unique = code.compare("eq", code.call("count_elements", matches), 1)
-    only = partial(code.call, "item", matches, 0)
-    return code.choose(is_unique, only, partial(code.call, "doubt"))
-
-
 # sequences
-
-
-def _bounded_sequences(code: Emitter, term: Term) -> Operand:
-    elements = list_set(code, term.operands[0])[0]
-    lengths = code.call("interval", ZERO, code.value(term.operands[1]))
-
-    def add(length: Operand, shorter: Operand) -> Operand:
-        positions = code.call("interval", ONE, length)
-        return code.call("union", shorter, code.call("function_set", positions, elements))
-
-    nothing = code.value(make(Kind.SET))
-    return _fold(code, lengths, code.call("count_elements", lengths), nothing, add)
 
 
 def _head(code: Emitter, term: Term) -> Operand:
@@ -139,52 +112,6 @@ def _tail(code: Emitter, term: Term) -> Operand:
     length = code.call("length", sequence)
     tail = partial(code.call, "subsequence", sequence, TWO, length)
     return code.choose(code.compare("ne", length, ZERO), tail, partial(code.call, "doubt"))
-
-
-def _front(code: Emitter, term: Term) -> Operand:
-    sequence = code.value(term.operands[0])
-    last = code.call("subtract", code.call("length", sequence), ONE)
-    return code.call("subsequence", sequence, ONE, last)
-
-
-def _remove_at(code: Emitter, term: Term) -> Operand:
-    return _remove_item(code, *_list_sequence(code, term.operands[0]), code.value(term.operands[1]))
-
-
-def _remove_first_match(code: Emitter, term: Term) -> Operand:
-    if term.operands[0].has_effects:  # it would be evaluated twice
-        return code.call("doubt")
-    sequence, length = _list_sequence(code, term.operands[0])
-    index = _select_in_sequence(code, term)
-    remove = partial(_remove_item, code, sequence, length, index)
-    return code.choose(code.compare("ne", index, ZERO), remove, lambda: sequence)
-
-
-def _remove_item(code: Emitter, sequence: Operand, length: Operand, index: Operand) -> Operand:
-    code.call("apply", sequence, index)
-    before = code.call("subsequence", sequence, ONE, code.call("subtract", index, ONE))
-    after = code.call("subsequence", sequence, code.call("add", index, ONE), code.to_id(length))
-    return code.call("concatenate", before, after)
-
-
-def _insert_at(code: Emitter, term: Term) -> Operand:
-    sequence, length = _list_sequence(code, term.operands[0])
-    index, item = map(code.value, term.operands[1:])
-    before = code.call("subsequence", sequence, ONE, code.call("subtract", index, ONE))
-    after = code.call("subsequence", sequence, index, code.to_id(length))
-    return code.call("concatenate", code.call("append", before, item), after)
-
-
-def _replace_at(code: Emitter, term: Term) -> Operand:
-    sequence, index, item = map(code.value, term.operands)
-    position = code.call("locate", sequence, index)
-    replace = partial(code.call, "replace", sequence, position, item)
-    return code.choose(code.compare("sge", position, 0), replace, lambda: sequence)
-
-
-def _cons(code: Emitter, term: Term) -> Operand:
-    item, sequence = map(code.value, term.operands)
-    return code.call("concatenate", code.call("make_sequence", code.push_all([item])), sequence)
 
 
 def _flatten(code: Emitter, term: Term) -> Operand:
@@ -236,47 +163,20 @@ def _set_to_sequence(code: Emitter, term: Term) -> Operand:
     return code.call("make_sequence", code.push_each(*list_set(code, term.operands[0])))
 
 
-def _test_contains(code: Emitter, term: Term) -> Operand:
-    sequence, length = _list_sequence(code, term.operands[0])
-    value = code.value(term.operands[1])
-    index = code.loop(
-        length, lambda at: code.check("equal", code.call("item", sequence, at), value)
-    )
-    return code.compare("slt", index, length)
-
-
 def _select_in_sequence(code: Emitter, term: Term) -> Operand:
     """The position of the first or the last match, or 0."""
     sequence, length = _list_sequence(code, term.operands[0])
-    low: Operand = ONE
-    high: Operand = code.to_id(length)
-    if len(term.operands) > 2:
-        low, high = map(code.value, term.operands[1:3])
-        length = code.choose(
-            code.check("at_most", low, high),
-            partial(_count_positions, code, sequence, low, high),
-            lambda: 0,
-        )
 
     def position(index: str) -> str:
-        if "Last" in term.data:
-            return code.call("subtract", high, code.to_id(index))
-        return code.call("add", low, code.to_id(index))
+        step = f"sub i64 {length}," if "Last" in term.data else "add i64 1,"
+        return code.to_id(code.compute(f"{step} {index}"))
 
     def matches(index: str) -> Operand:
         item = code.call("apply", sequence, position(index))
-        return code.check("truth", apply_operator(code, term.operands[-1], item))
+        return code.check("truth", apply_operator(code, term.operands[1], item))
 
     found = code.loop(length, matches)
     return code.choose(code.compare("slt", found, length), partial(position, found), lambda: ZERO)
-
-
-def _count_positions(code: Emitter, sequence: Operand, low: Operand, high: Operand) -> Operand:
-    """How many lie between two positions, both of which the sequence must have."""
-    ends = [code.call("apply", sequence, position) for position in (low, high)]
-    count = code.compute(f"lshr i64 {code.call('add', code.call('subtract', high, low), ONE)}, 1")
-    are_inside = code.all_of([partial(code.compare, "ne", end, 0) for end in ends])
-    return code.select(are_inside, count, 0)
 
 
 def _reverse_items(code: Emitter, sequence: Operand, length: Operand) -> Operand:
@@ -294,22 +194,6 @@ def _reverse(code: Emitter, term: Term) -> Operand:
     return _reverse_items(code, *_list_sequence(code, term.operands[0]))
 
 
-def _remove(code: Emitter, term: Term) -> Operand:
-    sequence, length = _list_sequence(code, term.operands[0])
-    unwanted = code.value(term.operands[1])
-
-    def differs(item: Operand) -> Operand:
-        return code.negate(code.check("equal", item, unwanted))
-
-    return code.call("make_sequence", code.push_each(sequence, length, test=differs))
-
-
-def _test_strict_prefix(code: Emitter, term: Term) -> Operand:
-    left, right = map(code.value, term.operands)
-    is_prefix = code.check("is_prefix", left, right)
-    return code.compute(f"and i1 {is_prefix}, {code.compare('ne', left, right)}")
-
-
 # functions
 
 
@@ -322,38 +206,6 @@ def filter_keys(code: Emitter, function: Operand, test: Callable[[Operand], Oper
     keys = code.call("domain", function)
     first = code.push_each(keys, code.call("count_elements", keys), test=test)
     return code.call("make_subset", first, keys)
-
-
-def _restrict(code: Emitter, term: Term) -> Operand:
-    function, keys = map(code.value, term.operands)
-    return build_function(code, keys, partial(code.call, "apply", function))
-
-
-def _filter_function(code: Emitter, term: Term) -> Operand:
-    """Keeps the entries whose key, or whose value, passes a test."""
-    function = code.value(term.operands[0])
-    look_up = partial(code.call, "apply", function)
-
-    def passes(key: Operand) -> Operand:
-        tested = key if term.data == "Functions!RestrictDomain" else look_up(key)
-        return code.check("truth", apply_operator(code, term.operands[1], tested))
-
-    return build_function(code, filter_keys(code, function, passes), look_up)
-
-
-def _pointwise(code: Emitter, term: Term) -> Operand:
-    left, right = map(code.value, term.operands[:2])
-
-    def combine(key: Operand) -> Operand:
-        values = code.call("apply", left, key), code.call("apply", right, key)
-        return apply_operator(code, term.operands[2], *values)
-
-    return build_function(code, code.call("domain", left), combine)
-
-
-def _test_injective(code: Emitter, term: Term) -> Operand:
-    function, size = list_values(code, term.operands[0])
-    return code.compare("eq", code.call("count_elements", code.call("image", function)), size)
 
 
 # folds
@@ -376,31 +228,20 @@ def apply_operator(code: Emitter, operator: Term, *arguments: Operand) -> Operan
         return code.value(operator.operands[0])
 
 
+def _apply(code: Emitter, term: Term) -> Operand:
+    return apply_operator(code, term.operands[0], *map(code.value, term.operands[1:]))
+
+
 def _fold_set(code: Emitter, term: Term) -> Operand:
     operator, base, elements = term.operands
     combine = partial(apply_operator, code, operator)
     return _fold(code, *list_set(code, elements), code.value(base), combine)
 
 
-def _reduce_set(code: Emitter, term: Term) -> Operand:
-    operator, elements, base = term.operands
-    return _fold_set(code, make(Kind.BUILTIN, operator, base, elements, data=term.data))
-
-
 def _fold_function(code: Emitter, term: Term) -> Operand:
     operator, base, function = term.operands
     combine = partial(apply_operator, code, operator)
     return _fold(code, *list_values(code, function), code.value(base), combine)
-
-
-def _fold_function_on_set(code: Emitter, term: Term) -> Operand:
-    operator, base, function, keys = term.operands
-    values = list_values(code, function)[0]
-
-    def combine(key: Operand, result: Operand) -> Operand:
-        return apply_operator(code, operator, code.call("apply", values, key), result)
-
-    return _fold(code, *list_set(code, keys), code.value(base), combine)
 
 
 def _fold_left(code: Emitter, term: Term) -> Operand:
@@ -410,13 +251,6 @@ def _fold_left(code: Emitter, term: Term) -> Operand:
         return apply_operator(code, operator, result, item)
 
     return _fold(code, *_list_sequence(code, sequence), code.value(base), combine)
-
-
-def _fold_right(code: Emitter, term: Term) -> Operand:
-    operator, sequence, base = term.operands
-    items = _reverse_items(code, *_list_sequence(code, sequence))
-    combine = partial(apply_operator, code, operator)
-    return _fold(code, items, code.call("count_values", items), code.value(base), combine)
 
 
 def _map_then_fold(code: Emitter, term: Term) -> Operand:
@@ -443,31 +277,11 @@ def _map_then_fold(code: Emitter, term: Term) -> Operand:
     return _fold(code, items, code.call("count_values", items), code.value(base), combine)
 
 
-def _sum_set(code: Emitter, term: Term) -> Operand:
-    return _fold(code, *list_set(code, term.operands[0]), ZERO, partial(code.call, "add"))
-
-
-def _sum_images(code: Emitter, term: Term) -> Operand:
-    image, elements = term.operands
-
-    def add(element: Operand, total: Operand) -> Operand:
-        return code.call("add", apply_operator(code, image, element), total)
-
-    return _fold(code, *list_set(code, elements), ZERO, add)
-
-
-def _sum_function(code: Emitter, term: Term) -> Operand:
-    return _fold(code, *list_values(code, term.operands[0]), ZERO, partial(code.call, "add"))
-
-
 TESTS: dict[Kind | str, Rule] = {
     "Naturals!<": strict_test("less"),
     "Naturals!<=": strict_test("at_most"),
     "SequencesExt!IsPrefix": strict_test("is_prefix"),
     "FiniteSets!IsFiniteSet": _test_finite,
-    "Functions!IsInjective": _test_injective,
-    "SequencesExt!IsStrictPrefix": _test_strict_prefix,
-    "SequencesExt!Contains": _test_contains,
 }
 
 VALUES: dict[Kind | str, Rule] = {
@@ -483,48 +297,25 @@ VALUES: dict[Kind | str, Rule] = {
     "Sequences!SelectSeq": _select_sequence,
     "TLC!:>": strict("singleton"),
     "TLC!@@": strict("override"),
+    APPLY_OPERATOR: _apply,
     "Folds!MapThenFoldSet": _map_then_fold,
-    "Functions!Restrict": _restrict,
-    "Functions!RestrictDomain": _filter_function,
-    "Functions!RestrictValues": _filter_function,
-    "Functions!Pointwise": _pointwise,
     "Functions!Range": strict("image"),
     "Functions!FoldFunction": _fold_function,
-    "Functions!FoldFunctionOnSet": _fold_function_on_set,
-    "Functions!SumFunction": _sum_function,
-    "Bags!BagCardinality": _sum_function,
     "FiniteSetsExt!FoldSet": _fold_set,
-    "FiniteSetsExt!ReduceSet": _reduce_set,
-    "FiniteSetsExt!SumSet": _sum_set,
     "FiniteSetsExt!Quantify": _quantify,
     "FiniteSetsExt!FlattenSet": strict("flatten"),
     "FiniteSetsExt!Max": _extreme(is_greatest=True),
     "FiniteSetsExt!Min": _extreme(is_greatest=False),
-    "FiniteSetsExt!MapThenSumSet": _sum_images,
-    "FiniteSetsExt!SymDiff": _symmetric_difference,
     "FiniteSetsExt!kSubset": strict("subsets_of_size"),
-    "FiniteSetsExt!ChooseUnique": _choose_unique,
     "TLC!SortSeq": _sort,
-    "SequencesExt!SeqOf": _bounded_sequences,
-    "SequencesExt!BoundedSeq": _bounded_sequences,
-    "SequencesExt!RemoveFirstMatch": _remove_first_match,
     "SequencesExt!SetToSortSeq": _sort,
-    "SequencesExt!Cons": _cons,
-    "SequencesExt!InsertAt": _insert_at,
-    "SequencesExt!ReplaceAt": _replace_at,
     "SequencesExt!FlattenSeq": _flatten,
-    "SequencesExt!SelectInSubSeq": _select_in_sequence,
-    "SequencesExt!SelectLastInSubSeq": _select_in_sequence,
     "SequencesExt!ToSet": strict("image"),
     "SequencesExt!SetToSeq": _set_to_sequence,
     "SequencesExt!Last": _last,
-    "SequencesExt!Front": _front,
-    "SequencesExt!RemoveAt": _remove_at,
-    "SequencesExt!Remove": _remove,
     "SequencesExt!Reverse": _reverse,
     "SequencesExt!SelectInSeq": _select_in_sequence,
     "SequencesExt!SelectLastInSeq": _select_in_sequence,
-    "SequencesExt!FoldRight": _fold_right,
     "SequencesExt!FoldSeq": _fold_function,
     "SequencesExt!FoldLeft": _fold_left,
 }

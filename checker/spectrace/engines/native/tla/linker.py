@@ -20,6 +20,7 @@ from spectrace.engines.native.kernels.kernel_code import get_kernels
 from spectrace.engines.native.tla import (
     bags,
     chance,
+    effects,
     expressions,
     library,
     membership,
@@ -35,7 +36,13 @@ from spectrace.engines.native.tla.writer import Operand
 from spectrace.tla.semantics.terms import Kind, Term
 
 RULES = Rules(
-    values={**expressions.VALUES, **library.VALUES, **bags.VALUES, **steps.VALUES},
+    values={
+        **expressions.VALUES,
+        **library.VALUES,
+        **bags.VALUES,
+        **effects.VALUES,
+        **steps.VALUES,
+    },
     tests={**expressions.TESTS, **library.TESTS, **bags.TESTS, **membership.TESTS},
 )
 STATEFUL_RULES = Rules({**RULES.values, **registers.VALUES, **chance.VALUES}, RULES.tests)

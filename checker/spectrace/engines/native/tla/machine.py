@@ -8,6 +8,7 @@ import weakref
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager, nullcontext
 from dataclasses import dataclass
+from functools import partial
 from typing import Any
 
 import numpy as np
@@ -24,6 +25,7 @@ from spectrace.engines.native.searching.memory import (
 )
 from spectrace.engines.native.searching.worker import Kernel, Rows, Worker
 from spectrace.engines.native.tla.analysis import Analysis, operator_of
+from spectrace.engines.native.tla.definitions import expand_builtin
 from spectrace.engines.native.tla.fallback import Fallback
 from spectrace.engines.native.tla.heap import (
     CONTEXT_BYTES,
@@ -129,8 +131,7 @@ class Machine:
         self.has_level = self._rewriter.uses_level
         self.sets_registers = self._rewriter.sets_registers or for_init.sets_registers
         self.may_exit = self._rewriter.may_exit or for_init.may_exit
-        if self.may_exit and model.temporal_properties:
-            raise NotCompilable('"exit" with a temporal property needs the reference search')
+        self._rewriters = for_init, self._rewriter
         self.has_effects = any(term.has_effects for term in self._roots.values())
         self.canonicalizer = Canonicalizer(evaluator)
         self._group = self.canonicalizer.permutations
@@ -146,8 +147,9 @@ class Machine:
         self.words = self.key_words + self.state_words
         if not self.key_words:
             self._roots.pop(h.VIEW, None)
+        expand = partial(expand_builtin, model, Rewriter(analysis, level))
         self.units = Units(
-            analysis, self._encode_constant, tuning.memos, model.variables, self.layout
+            analysis, self._encode_constant, expand, tuning.memos, model.variables, self.layout
         )
         self.fallback = Fallback(
             evaluator, self.heap, self.units, level if self.has_level else None
@@ -205,6 +207,10 @@ class Machine:
         if model.view:
             roots[h.VIEW] = make(Kind.TUPLE, *_flatten(self._rewriter.rewrite(model.view.term)))
         return roots
+
+    def find_originals(self) -> dict[Term, Term]:
+        """For each rewritten term, one as it was written."""
+        return self._rewriters[0].find_originals() | self._rewriters[1].find_originals()
 
     def _fill_view(self) -> Term:
         """A view that fills whole words. Without one in the model, it lists the variables."""

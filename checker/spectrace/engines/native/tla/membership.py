@@ -6,7 +6,7 @@ from collections.abc import Callable
 from functools import partial
 
 from spectrace.engines.native.kernels.heap import heap_fields as h
-from spectrace.engines.native.tla.analysis import INTERVAL, is_constant, operator_of
+from spectrace.engines.native.tla.analysis import DEFINED_SETS, INTERVAL, is_constant, operator_of
 from spectrace.engines.native.tla.emitter import Emitter, Rule
 from spectrace.engines.native.tla.expressions import keys_of, list_set
 from spectrace.engines.native.tla.writer import Code, Operand
@@ -54,6 +54,8 @@ def _evaluate_parts(code: Emitter, elements: Term) -> None:
             code.value(part)
     elif not code.analysis.is_lazy(elements):
         list_set(code, elements)
+    elif operator in DEFINED_SETS:
+        _evaluate_parts(code, code.expand(elements))
     elif operator is Kind.IF:
         with code.when(code.test(parts[0])):
             _evaluate_parts(code, parts[1])
@@ -177,7 +179,12 @@ def _in_if(code: Emitter, element: Term, elements: Term) -> Operand:
     return code.choose(code.test(condition), *branches, kind="i1")
 
 
+def _in_definition(code: Emitter, element: Term, elements: Term) -> Operand:
+    return code.test(make(Kind.IN, element, code.expand(elements)))
+
+
 _FORMS: dict[Kind | str, Form] = {
+    **dict.fromkeys(DEFINED_SETS, _in_definition),
     "Naturals!Nat": _in_naturals,
     "Integers!Int": _in_class(h.NUMBER),
     "Sequences!Seq": _in_sequences,

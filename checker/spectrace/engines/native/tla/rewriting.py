@@ -14,6 +14,7 @@ from itertools import count
 from spectrace.engines.native.tla.analysis import Analysis, list_updates, operator_of
 from spectrace.engines.native.tla.heap import NotCompilable
 from spectrace.tla.replay import uses_register
+from spectrace.tla.semantics.builtins import FACTORIAL_AT, GET_RECENT
 from spectrace.tla.semantics.terms import (
     BINDERS,
     FALSE,
@@ -31,6 +32,7 @@ from spectrace.tla.semantics.terms import (
 GET = "TLC!TLCGet"
 SET = "TLC!TLCSet"
 LEVEL = string("level")
+EXIT = string("exit")
 _STEADY_REGISTERS = frozenset({"config", "revision"})
 _SEARCH_REGISTERS = frozenset(
     {"action", "all", "diameter", "distinct", "generated", "pause", "queue", "stats"}
@@ -41,6 +43,7 @@ _SEARCH_OPERATORS = frozenset(
 _IDENTITIES = frozenset({"TLC!TLCEval", "TLCExt!TLCNoOp", "TLCExt!TLCCache"})
 _ACTION_FORMS = frozenset({Kind.AND, Kind.OR, Kind.EXISTS, Kind.FORALL, Kind.EQUAL, Kind.IN})
 _MIRRORED = {"Naturals!>": "Naturals!<", "Naturals!>=": "Naturals!<="}
+_BOOLEAN_FORMS = frozenset({*_ACTION_FORMS, *_MIRRORED.values(), Kind.NOT, Kind.SUBSETEQ})
 
 
 class Rewriter:
@@ -48,6 +51,9 @@ class Rewriter:
 
     level: what replaces `TLCGet("level")`. Other such facts raise NotCompilable.
     """
+
+    estimated = frozenset({"diameter", "distinct", "duration", "generated", "queue"})
+    """The statistics that need not be exact where they decide only when the search exits."""
 
     def __init__(self, analysis: Analysis, level: Term) -> None:
         self._analysis = analysis
@@ -65,9 +71,30 @@ class Rewriter:
         if result is None:
             data = self._rewrite_function(term.data) if term.kind is Kind.CALL else term.data
             operands = term.operands[:1] if term.kind is Kind.ACTION else term.operands
-            result = self._simplify(make(term.kind, *map(self.rewrite, operands), data=data))
-            self._done[term] = result
+            if (position := _find_exit_condition(term)) is not None:
+                condition = self._estimate_statistics(operands[position])
+                operands = (*operands[:position], condition, *operands[position + 1 :])
+            plain = make(term.kind, *map(self.rewrite, operands), data=data)
+            try:
+                result = self._done[term] = self._simplify(plain)
+            except NotCompilable as error:
+                place = f"{term.location.place}: " if term.location else ""
+                raise NotCompilable(f"{place}{error}") from None
         return result
+
+    def find_originals(self) -> dict[Term, Term]:
+        """For each result, the first term with a location that has led to it."""
+        return {new: old for old, new in reversed(self._done.items()) if old.location}
+
+    def _estimate_statistics(self, term: Term) -> Term:
+        key = term.operands[-1] if term.operands else TRUE
+        is_field = term.kind is Kind.APPLY and _has_register(term.operands[0], GET, string("stats"))
+        is_read = key.kind is Kind.STRING and (is_field or _has_register(term, GET, key))
+        if is_read and key.data in self.estimated:
+            return make(Kind.EFFECT, key, data=GET_RECENT, location=term.location)
+        if term.kind is Kind.EFFECT or not term.has_effects:
+            return term
+        return with_operands(term, map(self._estimate_statistics, term.operands))
 
     def number_actions(self, term: Term, numbers: Iterator[int] | None = None) -> Term:
         """Rewrites a next-state relation. The data of each ACTION becomes its position."""
@@ -100,6 +127,8 @@ class Rewriter:
         if kind is Kind.EFFECT:
             self.is_stateful |= uses_register(term) or "!Random" in term.data
             return self._simplify_effect(term)
+        if kind is Kind.APPLY and operator_of(operands[0]) == "Combinatorics!factorial":
+            return make(Kind.BUILTIN, operands[1], data=FACTORIAL_AT)
         if kind is not Kind.BUILTIN:
             return term
         if term.data in _MIRRORED and term.has_effects:  # which must keep their order
@@ -140,7 +169,11 @@ class Rewriter:
         if term.data not in (GET, SET) or term.operands[0].kind is Kind.NUMBER:
             return term
         register = term.operands[0]
-        self.may_exit |= register is string("exit")
+        self.may_exit |= register is EXIT
+        if _has_register(term, SET, EXIT) and operator_of(term.operands[1]) in _BOOLEAN_FORMS:
+            return make(Kind.IF, term.operands[1], with_operands(term, (EXIT, TRUE)), TRUE)
+        if _has_register(term, GET, string("duration")):
+            return make(Kind.EFFECT, register, data=GET_RECENT)
         if register.kind is not Kind.STRING:
             self.uses_level = True  # it might be that
             return term
@@ -152,6 +185,18 @@ class Rewriter:
         if term.data == GET and register.data in _STEADY_REGISTERS:
             return make(Kind.BUILTIN, register, data=GET)
         return term
+
+
+def _has_register(term: Term, operator: str, register: Term) -> bool:
+    return term.kind is Kind.EFFECT and term.data == operator and term.operands[0] is register
+
+
+def _find_exit_condition(term: Term) -> int | None:
+    """The position of an operand that decides nothing but whether the search exits."""
+    if term.kind not in (Kind.IMPLIES, Kind.IF, Kind.OR) or len(term.operands) < 2:
+        return 1 if _has_register(term, SET, EXIT) else None
+    others = [operand for operand in term.operands[1:] if operand is not TRUE]
+    return 0 if others and all(_has_register(other, SET, EXIT) for other in others) else None
 
 
 def _as_formula(term: Term) -> Term:

@@ -164,11 +164,11 @@ class TlaExploration(SearchRunner):
             raise
 
     def _update_statistics(self, progress: Progress) -> None:
-        sizes = self.search.level_sizes if self.search else []
+        count = self.search.count_to_level if self.search else lambda _: 0
         statistics = self.evaluator.statistics
         statistics.initial = self.machine.initial_generated or 0
-        statistics.distinct_initial = sum(sizes[:1])
-        statistics.queue = progress.frontier + progress.distinct - sum(sizes[: progress.depth + 1])
+        statistics.distinct_initial = count(0)
+        statistics.queue = progress.frontier + progress.distinct - count(progress.depth)
 
     def close(self) -> None:
         super().close()

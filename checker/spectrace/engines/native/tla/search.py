@@ -11,7 +11,7 @@ import numpy as np
 from spectrace.engines.native.kernels import fields as k
 from spectrace.engines.native.kernels.event_fields import CUT
 from spectrace.engines.native.kernels.heap import heap_fields as h
-from spectrace.engines.native.searching.search import MemorySearch
+from spectrace.engines.native.searching.search import MemorySearch, SearchOutcome
 from spectrace.engines.native.searching.states import StateStore
 from spectrace.engines.native.searching.worker import Rows
 from spectrace.engines.native.tla.machine import Machine
@@ -29,10 +29,30 @@ class TlaMemorySearch(MemorySearch):
         self._context = machine.fallback.evaluator.context
         self._exit_time: float | None = None
 
+    def run(self) -> SearchOutcome:
+        fallback = self._machine.fallback
+        outer = fallback.synchronise
+        if self._machine.may_exit:
+            fallback.synchronise = self._synchronise
+        try:
+            return super().run()
+        finally:
+            fallback.synchronise = outer
+
+    def _synchronise(self) -> None:
+        """Tells the spec how far the running kernel is, and the kernel whether to exit."""
+        part = self.partition
+        statistics = self._context.statistics
+        statistics.distinct = part.count
+        statistics.generated = (self._machine.initial_generated or 0) + int(part.p[k.TRANSITIONS])
+        statistics.queue = part.count - part.source
+        statistics.diameter = part.depth + bool(part.count)
+        if self._context.exit_requested:
+            part.put(LAST=part.depth)
+
     @property
     def _last_level(self) -> int:
-        """If the spec may end the search, the kernel returns after each level."""
-        return self.partition.depth if self._machine.may_exit else super()._last_level
+        return self.partition.depth if self._context.exit_requested else super()._last_level
 
     def _end_level(self, level: int) -> str | None:
         stopped = super()._end_level(level)

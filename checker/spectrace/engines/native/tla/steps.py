@@ -82,7 +82,7 @@ def solve(code: Emitter, todo: Conjuncts, goal: Goal, guards: int = 0) -> None:
     elif term.kind is Kind.CALL and _can_enter(term, rest, goal):
         _solve_call(code, term, rest, goal)
     else:
-        code.call("doubt")
+        code.give_up(term)
 
 
 def _draw_disjunct(code: Emitter, term: Term, rest: Conjuncts, goal: Goal, guards: int) -> None:

@@ -16,6 +16,7 @@ from spectrace.engines.native.tla.layout import Layout
 from spectrace.tla.semantics.terms import Kind, Term, Variable, new_bound
 
 ACTION_NUMBER = new_bound("action")  # reads the number of the current action, which is not an id
+CULPRIT = new_bound("culprit")  # the unit because of which the enclosing ones go to Python, or 0
 
 
 class Mode(Enum):
@@ -64,6 +65,7 @@ class Units:
     """Numbers units and bound names as they are needed.
 
     encode_constant: gives the id of a constant term's value, or 0 if it is not at hand.
+    expand_builtin: gives the definition of a term's operator, or None.
     variables: those of the model.
     memos: give units memos. Constants always have one.
     """
@@ -72,6 +74,7 @@ class Units:
         self,
         analysis: Analysis,
         encode_constant: Callable[[Term], int],
+        expand_builtin: Callable[[Term], Term | None],
         memos: bool,
         variables: tuple[Variable, ...],
         layout: Layout,
@@ -80,6 +83,7 @@ class Units:
         self.expand_composition = cache(partial(expand_composition, variables=variables))
         self.analysis = analysis
         self.encode_constant = encode_constant
+        self.expand_builtin = cache(expand_builtin)
         self._memos = memos
         self.is_stateful = False
         """Does the code use registers or chance? Then it matters how often a term is evaluated."""
@@ -87,6 +91,8 @@ class Units:
         """How often each term is an operand."""
         self.homes: dict[Term, Unit] = {}
         """For each costly term without a memo, the unit whose code includes it."""
+        self.origins: dict[Term, Term] = {}
+        """For some terms that were made for the code, the term that they are a part of."""
         self.by_number: dict[int, Unit] = {}
         self.pending: list[Unit] = []
         """The units that have no code yet."""

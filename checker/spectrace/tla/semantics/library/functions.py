@@ -5,7 +5,7 @@ from __future__ import annotations
 import itertools
 
 from spectrace.tla.semantics import sets
-from spectrace.tla.semantics.builtins import SUBSETS_IN_ORDER
+from spectrace.tla.semantics.builtins import APPLY_OPERATOR, SUBSETS_IN_ORDER
 from spectrace.tla.semantics.comparison import equal, make_set
 from spectrace.tla.semantics.context import Context
 from spectrace.tla.semantics.errors import EvaluationError
@@ -20,6 +20,8 @@ from spectrace.tla.semantics.operands import (
 )
 from spectrace.tla.semantics.operators import apply, domain
 from spectrace.tla.semantics.values import LazySet, Value, boolean, make_function
+
+define(APPLY_OPERATOR)(lambda operator, *arguments: operator(*arguments))
 
 
 @define("Folds!MapThenFoldSet")

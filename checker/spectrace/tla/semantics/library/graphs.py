@@ -12,7 +12,7 @@ from collections.abc import Callable, Iterable
 from spectrace.tla.semantics import sets
 from spectrace.tla.semantics.context import Context
 from spectrace.tla.semantics.library.registry import Operator, define
-from spectrace.tla.semantics.operands import as_finite_set, as_mapping, as_truth
+from spectrace.tla.semantics.operands import as_finite_set, as_mapping, as_sequence, as_truth
 from spectrace.tla.semantics.operators import apply
 from spectrace.tla.semantics.values import Function, LazySet, Value, boolean, make_function
 
@@ -221,7 +221,7 @@ def is_symmetric(graph: Value) -> Value:
 
 @define("Graphs!UndirectedSubgraph")
 def symmetric_subgraphs(graph: Value) -> Value:
-    return frozenset(filter(is_symmetric, _subgraphs(graph, tuple)))
+    return frozenset(filter(is_symmetric, _subgraphs(graph, as_sequence)))
 
 
 @define("Graphs!IsTreeWithRoot")
@@ -262,7 +262,7 @@ def directed_graphs(context: Context, nodes: Value) -> Value:
 
 
 define("Graphs!EmptyGraph")(lambda: _graph(frozenset(), ()))
-define("Graphs!DirectedSubgraph")(lambda graph: _subgraphs(graph, tuple))
+define("Graphs!DirectedSubgraph")(lambda graph: _subgraphs(graph, as_sequence))
 define("Graphs!IsStronglyConnected")(lambda graph: _is_connected(_nodes(graph), _forwards(graph)))
 define("Graphs!ConnectionsIn")(lambda graph: _closure(_nodes(graph), _forwards(graph), True))
 define("Graphs!GraphUnion")(lambda g, h: _graph(_nodes(g) | _nodes(h), _edges(g) | _edges(h)))

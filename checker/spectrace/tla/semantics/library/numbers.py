@@ -5,6 +5,7 @@ from __future__ import annotations
 import math
 
 from spectrace.tla.semantics import sets
+from spectrace.tla.semantics.builtins import FACTORIAL_AT
 from spectrace.tla.semantics.context import Context
 from spectrace.tla.semantics.library.registry import define, refuse
 from spectrace.tla.semantics.operands import as_number, overflow, within_range, wrong_operand
@@ -43,6 +44,7 @@ def _factorial(number: int) -> int:
 
 
 define("Combinatorics!factorial")(lambda: LazyFunction(sets.NAT, _factorial))
+define(FACTORIAL_AT)(lambda number: apply(LazyFunction(sets.NAT, _factorial), number))
 
 
 @define("Combinatorics!choose")

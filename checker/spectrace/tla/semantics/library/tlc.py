@@ -9,6 +9,7 @@ import zlib
 from collections.abc import Callable
 
 from spectrace.tla.semantics import sets
+from spectrace.tla.semantics.builtins import GET_RECENT
 from spectrace.tla.semantics.comparison import equal, make_set
 from spectrace.tla.semantics.context import Context
 from spectrace.tla.semantics.errors import AssertionFailed, EvaluationError, UnsupportedOperator
@@ -119,6 +120,7 @@ def set_register(context: Context, key: Value, value: Value) -> Value:
     return TRUE
 
 
+@define(GET_RECENT)
 @define("TLC!TLCGet")
 def get_register(context: Context, key: Value) -> Value:
     if key in context.registers:

@@ -1,0 +1,70 @@
+"""The code for text and output, and for reading the clock and the progress of the search."""
+
+from __future__ import annotations
+
+from functools import partial
+
+from spectrace.engines.native.kernels.heap import heap_fields as h
+from spectrace.engines.native.tla.analysis import INTERVAL, operator_of
+from spectrace.engines.native.tla.emitter import Emitter, Rule
+from spectrace.engines.native.tla.units import Mode
+from spectrace.engines.native.tla.writer import Operand
+from spectrace.tla.semantics.builtins import GET_RECENT
+from spectrace.tla.semantics.terms import Kind, Term
+
+READS_PER_UPDATE = 1024  # of a clock or a statistic, after it has been read this many times
+
+
+def _ask_reference(code: Emitter, term: Term) -> Operand:
+    return code.recall(code.units.get(Mode.REFERENCE, term))
+
+
+def _shows_form(code: Emitter, term: Term) -> bool:
+    """May its text have a set that is not listed, such as `1..100`? An id does not tell."""
+    if term.kind in (Kind.TUPLE, Kind.RECORD):
+        return any(_shows_form(code, part) for part in term.operands)
+    return code.analysis.is_lazy(term) or operator_of(term) == INTERVAL
+
+
+def _show(code: Emitter, term: Term) -> Operand:
+    if any(_shows_form(code, operand) for operand in term.operands):
+        return _ask_reference(code, term)
+    if term.kind is Kind.BUILTIN:
+        return code.call("to_string", code.value(term.operands[0]))
+    if term is not code.unit.term:  # or a doubt about the operand would repeat earlier output
+        return code.recall(code.units.get(Mode.VALUE, term))
+    output, result, *_ = *map(code.value, term.operands), 0
+    return code.call("print_line", output, result)
+
+
+def _assert_equal(code: Emitter, term: Term) -> Operand:
+    if any(operand.has_effects or _shows_form(code, operand) for operand in term.operands):
+        return _ask_reference(code, term)
+    is_equal = code.compare("eq", *map(code.value, term.operands))
+    return code.choose(is_equal, lambda: h.TRUE, partial(_ask_reference, code, term))
+
+
+def _read_recent(code: Emitter, term: Term) -> Operand:
+    """The value is a number, so its id stays valid when the heap is emptied."""
+    counter, last = (
+        code.word(code.units.word_of(code.units.name_for((term, purpose))))
+        for purpose in ("reads", "value")
+    )
+    reads = code.load(counter)
+    code.store(counter, code.compute(f"add i64 {reads}, 1"))
+    reasons = [
+        partial(code.compare, "ult", reads, READS_PER_UPDATE),
+        partial(code.compare, "eq", code.compute(f"urem i64 {reads}, {READS_PER_UPDATE}"), 0),
+        partial(code.compare, "eq", code.load(last), 0),  # it was updated after a doubt
+    ]
+    with code.when(code.any_of(reasons)):
+        code.store(last, _ask_reference(code, term))
+    return code.load(last)
+
+
+VALUES: dict[Kind | str, Rule] = {
+    **dict.fromkeys(("TLC!ToString", "TLC!Print", "TLC!PrintT"), _show),
+    **dict.fromkeys((GET_RECENT, "TLC!JavaTime"), _read_recent),
+    "TLCExt!AssertEq": _assert_equal,
+    "TLCExt!TLCDefer": lambda _code, _term: h.TRUE,
+}
