@@ -49,6 +49,8 @@ def _list_objects_with(names: Collection[str]) -> Iterator[str]:
 
 def _apply_conventions(history: History, spec: str | Path | Model | None, whole: bool) -> None:
     """Translates the operations for a shipped object. Raises UsageError."""
+    if all(map(kind, {operation.f for operation in history.operations + history.aborted})):
+        return  # reads, writes and transactions need no translation
     if spec in (None, "deletable_register", "register", "append_register", NAME):
         conventions.read_deletes(history, None if spec is None else spec == "deletable_register")
     if spec in (None, "mutex", NAMED_LOCKS) and not whole:

@@ -112,6 +112,7 @@ def _read(logs: Sequence[Log], whole: bool, uncertainty: float, initial: Sequenc
     if not _is_normalized(columns):
         history.warnings += _normalize_lines(lines)
         columns = Columns(lines)
+    history.fields = set(columns.names)
     clock = HistoryClock(units, uncertainty)
     names = find_interval_fields(columns)
     if names:

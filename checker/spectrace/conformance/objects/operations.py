@@ -82,6 +82,7 @@ class History:
     ignored: int = 0  # lines that belong to no operation
     several: bool = False  # it was read from several files
     unread: tuple[str, ...] = ()  # fields that could be keys, if no operation has one
+    fields: set[str] = field(default_factory=set)  # of all lines
     time_fields: tuple[str, ...] = ()  # of operations with two times
     order_lost: bool = False  # only the uncertainty of the clocks makes all operations overlap
     warnings: list[str] = field(default_factory=list)

@@ -29,7 +29,7 @@ def list_unread_fields(history: History, verdict: str) -> Iterator[str]:
     """A warning for each such field."""
     operations = history.operations
     answered = [op for op in operations if op.ret != NEVER and op.done]
-    replies = Columns([op.done for op in answered if op.done])
+    replies = Columns([op.done for op in answered if op.done], history.fields)
     has_values = any(kind(op.f) == "r" and op.answer is not None for op in answered)
     for name in sorted(replies.names - WITHOUT_REPLY - set(history.time_fields)):
         for operation, value in _list_unused(answered, replies, name):
