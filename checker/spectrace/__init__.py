@@ -157,11 +157,12 @@ if not TYPE_CHECKING:  # a type checker that sees `__getattr__` accepts every na
             raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
         import importlib
 
-        from spectrace.system import USE_WSL, is_supported
+        from spectrace.system import IS_WINDOWS, POSIX_COMMANDS
 
-        # Classes work on every system, so that a program there can write an EventLog.
-        if name.islower() and not is_supported():
-            raise __getattr__("UsageError")(USE_WSL)
+        if IS_WINDOWS and name in POSIX_COMMANDS:  # only the call fails, so `import *` works
+            from spectrace.base.exits import require_posix
+
+            return lambda *_, **__: require_posix(f"spectrace.{name}")
         value = getattr(importlib.import_module(_HOME[name]), _RENAMED.get(name, name))
         globals()[name] = value
         return value

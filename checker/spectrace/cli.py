@@ -9,7 +9,6 @@ from __future__ import annotations
 
 import gc
 import os
-import signal
 import sys
 from collections.abc import Callable
 from functools import cache
@@ -20,7 +19,7 @@ import typer
 from typer.core import TyperGroup
 
 from spectrace.base.errors import UsageError
-from spectrace.base.exits import Exit
+from spectrace.base.exits import Exit, require_posix
 from spectrace.base.thread_stack import with_deep_stack
 from spectrace.base.version import __version__
 from spectrace.commands.help import GroupedCommand
@@ -30,6 +29,8 @@ from spectrace.report.output import (
     run_and_flush,
     write_stdout,
 )
+from spectrace.system import POSIX_COMMANDS
+from spectrace.system.signals import release_interrupts
 
 GROUPS = {  # what a user wants: the commands for it, each with a summary
     "Write a spec": {
@@ -196,7 +197,7 @@ def main() -> NoReturn:
 def run(argv: list[str]) -> int:
     """Runs one command, and returns its exit code."""
     try:
-        signal.pthread_sigmask(signal.SIG_UNBLOCK, {signal.SIGINT})  # start.py has blocked it
+        release_interrupts()  # start.py has held them
         return _complete(argv) if "_SPECTRACE_COMPLETE" in os.environ else _dispatch(argv)
     except (StdoutError, SystemExit):
         raise
@@ -239,6 +240,8 @@ def _check_repeated_flags(argv: list[str]) -> None:
 
 
 def _dispatch(argv: list[str]) -> int:
+    if argv and argv[0] in POSIX_COMMANDS:
+        require_posix(f"spectrace {argv[0]}")
     _check_repeated_flags(argv)
     try:
         command = _top()

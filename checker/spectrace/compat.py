@@ -28,6 +28,8 @@ MOVED = {
     "spectrace.checker.verdict": "spectrace.engines.results",
     "spectrace.auditing": "spectrace.checking.auditing",
     "spectrace.auditing.crosscheck": "spectrace.checking.spec.crosscheck",
+    "spectrace.base.cores": "spectrace.system.cores",
+    "spectrace.base.signals": "spectrace.system.signals",
     "spectrace.checking.scenarios": "spectrace.models.spec.scenarios",
     "spectrace.checking.violations": "spectrace.models.spec.scenarios",
     "spectrace.checking.spec.state_space": "spectrace.checking.state_space",

@@ -13,11 +13,10 @@ FOREIGN = {os.path.abspath(folder) for folder in PYTHONPATH} - {SOURCE_ROOT}
 sys.path.sort(key=lambda p: os.path.abspath(p) in FOREIGN)
 
 import gc  # noqa: E402
-import signal  # noqa: E402
 import threading  # noqa: E402
 from typing import NoReturn  # noqa: E402
 
-from spectrace.system import USE_WSL, is_supported  # noqa: E402
+from spectrace.system.signals import hold_interrupts  # noqa: E402
 
 # NumPy starts threads for linear algebra, which nothing here uses
 os.environ.setdefault("OPENBLAS_NUM_THREADS", "1")
@@ -27,9 +26,7 @@ gc.set_threshold(400_000, 5, 100)
 
 def main() -> NoReturn:
     """Runs the command line and exits."""
-    if not is_supported():
-        sys.exit(f"error: {USE_WSL}")
-    signal.pthread_sigmask(signal.SIG_BLOCK, {signal.SIGINT})  # `spectrace.cli.run` unblocks it
+    hold_interrupts()  # until `spectrace.cli.run`
     from spectrace import cli
     from spectrace.base.threads import STACK_BYTES
 

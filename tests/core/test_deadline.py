@@ -21,10 +21,10 @@ from spectrace.base.deadline import (
     cap_timeout,
     enforce_deadline,
     enforce_limits,
-    memory_in_use,
     suspend_limits,
 )
 from spectrace.spec.typed.types import Int, values
+from spectrace.system.memory import memory_in_use
 
 
 def expire_in(seconds: float) -> None:
@@ -116,7 +116,7 @@ def test_an_alarm_while_the_block_ends(monkeypatch: pytest.MonkeyPatch) -> None:
 
     def with_alarm(*given: float) -> None:
         set_timer(*given)  # type: ignore[arg-type]
-        if sys._getframe(2).f_code.co_name != "_on_alarm":
+        if sys._getframe(3).f_code.co_name != "_on_alarm":
             signal.raise_signal(signal.SIGALRM)
 
     monkeypatch.setattr(signal, "setitimer", with_alarm)

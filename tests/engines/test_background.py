@@ -6,12 +6,12 @@ import pytest
 from agreement import numbers
 
 import spectrace
-from spectrace.base import cores
 from spectrace.engines.native.jit import background, child_process
 from spectrace.engines.native.jit.background import BackgroundOptimiser
 from spectrace.engines.native.jit.machine import Effort, compile_with
 from spectrace.engines.native.run import Exploration
 from spectrace.engines.native.searching import search
+from spectrace.system import cores
 
 LONG = 1e6  # seconds
 NEVER_ENDS = "import time; time.sleep(600)"

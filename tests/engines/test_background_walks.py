@@ -223,7 +223,7 @@ def test_estimates_of_the_time_to_a_depth() -> None:
 def test_they_give_way_when_memory_is_short(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(background_walks, "CHILD_SCRIPT", "sys.stdin.buffer.read()")
     available = Mock()
-    monkeypatch.setattr("spectrace.engines.native.searching.memory.available_memory", available)
+    monkeypatch.setattr("spectrace.system.memory.available_memory", available)
     exits = []
     with background_walks.BackgroundWalks(Mock(pack=int), SearchOptions(), None) as walks:
         for megabytes in (300, 1000, 300, 100):

@@ -9,12 +9,12 @@ from pathlib import Path
 import pytest
 
 import spectrace
-from spectrace.base.signals import handle_signal
 from spectrace.checking import testing
 from spectrace.engines.native.searching.temporary import (
     make_temporary_folder,
     removing_at_termination,
 )
+from spectrace.system.signals import handle_signal
 
 COUNTER = """
 param top: int = 3

@@ -73,7 +73,7 @@ LITTLE_MEMORY = 12 << 20
 
 @pytest.fixture(autouse=True)
 def page_everything(monkeypatch: pytest.MonkeyPatch) -> Iterator[None]:
-    monkeypatch.setattr(paging, "_is_in_memory", lambda _: False)
+    monkeypatch.setattr(paging.pages, "is_in_memory", lambda _: False)
     monkeypatch.setattr(paging.shutil, "disk_usage", lambda _: Mock(free=1 << 31))
     with lowered(PAGED):
         yield

@@ -194,7 +194,7 @@ def test_tables_grow_from_almost_nothing(monkeypatch: pytest.MonkeyPatch, thread
 def test_without_reserved_memory_arrays_are_copied(
     monkeypatch: pytest.MonkeyPatch, threads: int
 ) -> None:
-    monkeypatch.setattr("spectrace.engines.native.searching.memory._reserve", lambda size: None)
+    monkeypatch.setattr("spectrace.system.pages.reserve", lambda size: None)
     search = MemorySearch(two_phase_kernel(6), Limits(), threads)
     assert search.run().distinct == 50816
     assert search.find(np.zeros(1, np.uint64)) is not None

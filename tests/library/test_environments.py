@@ -18,6 +18,7 @@ from spectrace.base import cache, installing, threads
 from spectrace.base.python_process import python_command
 from spectrace.conformance.logs.tail import Pipe
 from spectrace.engines.native.searching import memory
+from spectrace.system.native import measure_stack
 from spectrace.testing.process.child import Child
 
 
@@ -135,7 +136,7 @@ def test_own_threads_have_large_stacks():
     before = threading.stack_size(1 << 18)
     try:
         with threads.start_pool(1) as pool, ThreadPoolExecutor(1) as plain:
-            own, other = (x.submit(threads.measure_stack).result() for x in (pool, plain))
+            own, other = (x.submit(measure_stack).result() for x in (pool, plain))
     finally:
         threading.stack_size(before)
     assert other < threads.STACK_BYTES <= own

@@ -4,43 +4,34 @@ from __future__ import annotations
 
 import shutil
 import subprocess
-import sys
 from pathlib import Path
 
 import pytest
-from called import REPO, environment
+from called import REPO
 
+import spectrace
+from spectrace import cli, system
+from spectrace.base import exits
 from spectrace.engines.native.kernels import kernel_code
 
-WITHOUT_POSIX = """
-import signal, sys
-sys.modules["fcntl"] = sys.modules["resource"] = None
-del signal.pthread_sigmask, signal.setitimer
-"""
+
+@pytest.mark.parametrize(
+    "command",
+    [*system.POSIX_COMMANDS, "check paxos --follow", "check paxos --ray local", "tlc --java-home"],
+)
+def test_what_windows_lacks_is_refused_in_one_line(command, monkeypatch, capsys) -> None:
+    monkeypatch.setattr(exits, "IS_WINDOWS", True)
+    assert cli.run(command.split()) == 1
+    [line] = capsys.readouterr().err.splitlines()
+    assert "use WSL" in line
 
 
-def run_without_posix(program: str, *arguments: str) -> subprocess.CompletedProcess[str]:
-    command = [sys.executable, "-c", WITHOUT_POSIX + program, *arguments]
-    return subprocess.run(command, capture_output=True, text=True, env=environment())
-
-
-def test_a_command_on_windows() -> None:
-    process = run_without_posix("from spectrace.start import main; main()", "check", "paxos")
-    assert (
-        process.returncode == 1 and "use WSL" in process.stderr and process.stderr.count("\n") == 1
-    )
-
-
-def test_the_library_on_windows() -> None:
-    program = """
-import spectrace
-spectrace.EventLog
-try:
-    spectrace.check("paxos")
-except spectrace.Mistake as error:
-    print(error)
-"""
-    assert "use WSL" in run_without_posix(program).stdout
+def test_the_library_refuses_only_the_call(monkeypatch) -> None:
+    monkeypatch.setattr(system, "IS_WINDOWS", True)
+    monkeypatch.setattr(exits, "IS_WINDOWS", True)
+    run = spectrace.__getattr__("run")
+    with pytest.raises(spectrace.UsageError, match="use WSL"):
+        run("paxos")
 
 
 def test_kernels_with_crlf_need_no_numba(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:

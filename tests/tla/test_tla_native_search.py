@@ -11,7 +11,6 @@ import pytest
 from tla_text import evaluator_for, module_text
 
 import spectrace
-from spectrace.base import cores
 from spectrace.base.deadline import TimeLimitExceeded
 from spectrace.base.errors import UsageError
 from spectrace.base.limits import Limits
@@ -23,6 +22,7 @@ from spectrace.engines.native.searching.checkpoint import CheckpointError, Searc
 from spectrace.engines.native.searching.external import DiskSearch
 from spectrace.engines.native.tla.run import TlaExploration, TlaOutcome
 from spectrace.engines.python.tla import TlaSearchOptions, search
+from spectrace.system import cores
 from spectrace.tla.language.load import load
 from spectrace.tla.semantics.errors import EvaluationError
 from spectrace.tla.semantics.evaluator import Evaluator

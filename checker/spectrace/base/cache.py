@@ -4,26 +4,30 @@ An attacker who can write here could run code as the user. So a file is only rea
 root owns it, nobody else can write to it or to the folders above it, and its checksum, which covers
 its name, is right. Without a usable cache everything works, but slower, and a warning says so.
 
-The cache is in SPECTRACE_CACHE_DIR, else XDG_CACHE_HOME, else ~/.cache. If that folder is not
-writable, it is in the temporary folder.
+The cache is in SPECTRACE_CACHE_DIR, else XDG_CACHE_HOME, else ~/.cache or %LOCALAPPDATA%. If that
+folder is not writable, it is in the temporary folder.
 """
 
 from __future__ import annotations
 
 import contextlib
-import fcntl
 import hashlib
 import os
-import stat
 import sys
 from collections.abc import Iterator
 from pathlib import Path
 
 from spectrace.base.exits import describe_error
 from spectrace.base.files import exists
+from spectrace.system.files import lock_file, move
+from spectrace.system.folders import (
+    check_private,
+    find_temporary_cache,
+    find_user_cache,
+    read_trusted,
+)
 
 MAX_FILES = 4096  # per folder; above this, the least recently used eighth is deleted
-WRITABLE_BY_OTHERS = stat.S_IWGRP | stat.S_IWOTH
 DIGEST_BYTES = 32  # each file begins with a SHA-256 checksum
 _warned: list[str] = []
 _written: list[str] = []
@@ -33,7 +37,7 @@ def read(name: str) -> bytes | None:
     """The data of this name; None if there is none that can be trusted."""
     for folder in _folders():
         with contextlib.suppress(OSError):
-            data = _read_trusted(folder / _file_name(name))
+            data = read_trusted(folder / _file_name(name))
             if data[:DIGEST_BYTES] == _digest(name, data[DIGEST_BYTES:]):
                 return data[DIGEST_BYTES:]
     return None
@@ -62,8 +66,8 @@ def lock_entry(name: str) -> Iterator[None]:
         for folder in _folders():
             with contextlib.suppress(OSError):
                 _make_folder(folder)
-                file = stack.enter_context(open(folder / f"{_file_name(name)}.lock", "w"))
-                fcntl.flock(file, fcntl.LOCK_EX)  # released even if the process dies
+                file = stack.enter_context(open(folder / f"{_file_name(name)}.lock", "ab"))
+                lock_file(file.fileno(), wait=True)
                 break
         yield
 
@@ -104,67 +108,15 @@ def _folders() -> Iterator[Path]:
     """The folders, in the order in which they are tried."""
     if folder := user_folder():
         yield folder / "spectrace" / "compiled"
-    temporary = Path(os.environ.get("TMPDIR") or "/tmp")
-    if os.path.isdir(temporary):
-        yield temporary / f"spectrace-{os.getuid()}"
+    if folder := find_temporary_cache():
+        yield folder
 
 
 def user_folder() -> Path | None:
     """The user's cache folder; None without a home folder."""
     if configured := os.environ.get("SPECTRACE_CACHE_DIR") or os.environ.get("XDG_CACHE_HOME"):
         return Path(configured).absolute()
-    try:
-        home = Path.home()
-    except RuntimeError:  # in containers the user may not be in /etc/passwd
-        return None
-    return home / ".cache" if os.path.isdir(home) else None
-
-
-def _read_trusted(path: Path) -> bytes:
-    """The content of a file. Raises PermissionError if another user could have written it."""
-    _check_folder(path.parent)
-    descriptor = os.open(path, os.O_RDONLY | os.O_NOFOLLOW | os.O_NONBLOCK)
-    with os.fdopen(descriptor, "rb") as file:
-        status = os.fstat(descriptor)
-        is_private = _has_trusted_owner(status) and not status.st_mode & WRITABLE_BY_OTHERS
-        if not (stat.S_ISREG(status.st_mode) and is_private):
-            raise PermissionError(f"others can write {path}")
-        with contextlib.suppress(OSError):  # another owner, or a read-only file system
-            os.utime(descriptor)
-        return file.read()
-
-
-def _check_folder(folder: Path) -> None:
-    """Raises PermissionError if another user could write to a folder or replace it."""
-    path = os.path.realpath(folder)
-    while path != os.path.dirname(path):  # not pathlib: this runs for every file that is read
-        status = os.stat(path)
-        others = status.st_mode & WRITABLE_BY_OTHERS
-        if status.st_mode & stat.S_ISVTX:  # in a sticky folder users can only replace their files
-            others = 0
-        if others == stat.S_IWGRP and _is_private_group(status.st_gid):
-            others = 0
-        if others or not _has_trusted_owner(status):
-            raise PermissionError(f"others can write {path}")
-        path = os.path.dirname(path)
-
-
-def _has_trusted_owner(status: os.stat_result) -> bool:
-    return status.st_uid in (0, os.geteuid())
-
-
-def _is_private_group(group_id: int) -> bool:
-    """Is this the private group of the user, without other members?"""
-    import grp
-    import pwd
-
-    try:
-        user = pwd.getpwuid(os.geteuid())
-        group = grp.getgrgid(group_id)
-    except KeyError:
-        return False
-    is_own = group.gr_gid == user.pw_gid and group.gr_name == user.pw_name
-    return is_own and set(group.gr_mem) <= {user.pw_name}
+    return find_user_cache()
 
 
 def _make_folder(folder: Path) -> None:
@@ -172,7 +124,7 @@ def _make_folder(folder: Path) -> None:
     missing = []
     if not exists(folder):
         missing = [path for path in (folder, *folder.parents) if not path.exists()]
-    _check_folder(missing[-1].parent if missing else folder)
+    check_private(missing[-1].parent if missing else folder)
     for path in reversed(missing):
         path.mkdir(mode=0o700, exist_ok=True)
 
@@ -186,7 +138,7 @@ def _write(path: Path, data: bytes) -> None:
     try:
         with os.fdopen(descriptor, "wb") as file:
             file.write(data)
-        os.replace(temporary, path)
+        move(Path(temporary), path)
     except BaseException:
         with contextlib.suppress(OSError):
             os.unlink(temporary)

@@ -11,21 +11,17 @@ the end of the block raises what is still deferred.
 from __future__ import annotations
 
 import gc
-import os
-import signal
-import sys
-import threading
 import time
 from collections.abc import Iterator
-from contextlib import AbstractContextManager, ExitStack, contextmanager, suppress
-from contextvars import ContextVar
+from contextlib import AbstractContextManager, ExitStack, contextmanager
 from inspect import CO_GENERATOR, currentframe
 from itertools import islice
-from pathlib import Path
 from types import FrameType
 
 from spectrace.base.exits import Error, Exit
 from spectrace.base.fast_dataclass import dataclass
+from spectrace.system import signals
+from spectrace.system.memory import memory_in_use
 
 RETRY_SECONDS = 0.02  # until the next alarm, if the block continues after its limit
 DEFER_SECONDS = 0.0005  # until the next alarm, if this one could not raise its exception
@@ -87,7 +83,6 @@ class BlockLimits:
 
 ACTIVE_LIMITS: list[BlockLimits] = []  # the limits that hold now, the outermost first
 DEFERRED_INTERRUPTS: list[KeyboardInterrupt] = []
-IGNORES_FILE_PAGES = ContextVar("ignores_file_pages", default=False)  # while a search is paged
 
 
 def seconds_left(end: float | None) -> float:
@@ -120,7 +115,7 @@ def enforce_limits(end: float | None, memory: int | None) -> Iterator[None]:
     Raises TimeLimitExceeded, MemoryLimitExceeded.
     """
     seconds_left(end)
-    if (end is None and memory is None) or not _can_set_alarms():
+    if (end is None and memory is None) or not signals.is_main_thread():
         yield
         return
     limits = BlockLimits(end, memory, _owner_of_block())
@@ -149,26 +144,18 @@ def _owner_of_block() -> FrameType | None:
 
 @contextmanager
 def _handling_alarms() -> Iterator[None]:
-    """Borrows the alarm signal and its timer from the calling program."""
-    started = time.perf_counter()
-    borrowed = signal.getsignal(signal.SIGALRM) is _on_alarm
-    delay, interval = (0.0, 0.0) if borrowed else signal.getitimer(signal.ITIMER_REAL)
-    before = signal.signal(signal.SIGALRM, _on_alarm)
-    try:
-        yield
-    finally:
-        # first cancel the timer if no limit is left: the previous handler might kill the process
-        _set_timer()
-        signal.signal(signal.SIGALRM, before)
-        if delay:
-            rest = delay - (time.perf_counter() - started)
-            signal.setitimer(signal.ITIMER_REAL, max(rest, 0.001), interval)
+    with signals.borrowing_alarm(_on_alarm):
+        try:
+            yield
+        finally:
+            # first cancel the timer if no limit is left: the old handler might kill the process
+            _set_timer()
 
 
 @contextmanager
 def suspend_limits() -> Iterator[None]:
     """Suspends all limits, for a block that starts processes or threads."""
-    if not _can_set_alarms():
+    if not signals.is_main_thread():
         yield
         return
     suspended = ACTIVE_LIMITS[:]
@@ -181,32 +168,9 @@ def suspend_limits() -> Iterator[None]:
         _set_timer()
 
 
-def measure_resident() -> tuple[int, int]:
-    """The resident bytes of the process, and those of them that belong to files. Only on Linux."""
-    pages = Path("/proc/self/statm").read_text(encoding="ascii").split()
-    page = os.sysconf("SC_PAGE_SIZE")
-    return int(pages[1]) * page, int(pages[2]) * page
-
-
-def memory_in_use() -> int:
-    """The bytes that the process uses; on systems without /proc, its peak."""
-    with suppress(OSError, ValueError, IndexError):
-        total, mapped = measure_resident()
-        return total - mapped if IGNORES_FILE_PAGES.get() else total
-    import resource
-
-    unit = 1 if sys.platform == "darwin" else 1024
-    return resource.getrusage(resource.RUSAGE_SELF).ru_maxrss * unit
-
-
 def memory_limit(memory: int | None) -> int | None:
     """The limit for the process if it may use `memory` bytes more than now."""
     return None if memory is None else memory + memory_in_use()
-
-
-def _can_set_alarms() -> bool:
-    """Is this the main thread of a system with timers?"""
-    return threading.current_thread() is threading.main_thread() and hasattr(signal, "setitimer")
 
 
 def _set_timer() -> None:
@@ -220,31 +184,29 @@ def _set_timer() -> None:
             waits.append(MEMORY_INTERVAL)
     if DEFERRED_INTERRUPTS or any(limits.deferred for limits in ACTIVE_LIMITS):
         waits.append(DEFER_SECONDS)
-    signal.setitimer(signal.ITIMER_REAL, min(waits, default=0), RETRY_SECONDS)
+    signals.set_timer(signals.ALARM, min(waits, default=0), RETRY_SECONDS)
 
 
 @contextmanager
 def interruptible() -> Iterator[None]:
     """Lets Ctrl-C end the block even inside functions that swallow exceptions."""
-    main = threading.current_thread() is threading.main_thread()
-    if not main or signal.getsignal(signal.SIGINT) is not signal.default_int_handler:
+    if not signals.raises_at_interrupt():
         yield
         return
 
     def interrupt(_: int, frame: FrameType | None) -> None:
         if not _is_protected(frame, REFCOUNTING):
             raise KeyboardInterrupt
-        if signal.getsignal(signal.SIGALRM) is not _on_alarm:
+        if signals.getsignal(signals.ALARM) is not _on_alarm:
             alarms.enter_context(_handling_alarms())
         DEFERRED_INTERRUPTS.append(KeyboardInterrupt())
         _set_timer()
 
     with ExitStack() as alarms:
-        signal.signal(signal.SIGINT, interrupt)
         try:
-            yield
+            with signals.handle_signal(signals.SIGINT, interrupt):
+                yield
         finally:
-            signal.signal(signal.SIGINT, signal.default_int_handler)
             _raise_deferred_interrupt()
 
 

@@ -7,6 +7,8 @@ import os
 from enum import IntEnum
 from functools import cache
 
+from spectrace.system import IS_WINDOWS
+
 
 class Exit(IntEnum):
     """The exit codes of all commands."""
@@ -112,3 +114,9 @@ def not_a_file(path: str) -> OSError:
 @cache
 def _system_class(builtin: type) -> type[SystemCallError]:
     return type(builtin.__name__, (SystemCallError, builtin), {})
+
+
+def require_posix(feature: str) -> None:
+    """Raises UsageError on Windows."""
+    if IS_WINDOWS:
+        raise UsageError(f"`{feature}` needs Linux or macOS; on Windows, use WSL (`wsl --install`)")

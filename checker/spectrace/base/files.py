@@ -18,11 +18,19 @@ from pathlib import Path
 from typing import IO, BinaryIO, cast
 
 from spectrace.base.exits import system_error
+from spectrace.system.files import (
+    allocate,
+    copy_permissions,
+    flush,
+    move,
+    open_descriptor,
+    sync_folder,
+)
 
 # With these errors a file can only be written in place: its folder is read-only, or the file is a
 # mount point.
 IN_PLACE = {errno.EACCES, errno.EPERM, errno.EROFS, errno.EBUSY, errno.EXDEV}
-MISSING = {errno.ENOENT, errno.ENOTDIR, errno.ELOOP}
+MISSING = {errno.ENOENT, errno.ENOTDIR, errno.ELOOP, errno.EINVAL}  # the last: `a?b` on Windows
 
 
 def exists(path: str | os.PathLike[str]) -> bool:
@@ -95,11 +103,11 @@ def open_replacement(path: Path, *, sync: bool = True) -> Iterator[BinaryIO]:
             yield file
             file.flush()
             if old is not None:
-                _copy_permissions(old, file.fileno())
+                copy_permissions(old, file.fileno())
             if sync:
                 flush(file.fileno())
         try:
-            os.replace(temporary, target)
+            move(temporary, target)
         except OSError as error:
             if old is None or error.errno not in IN_PLACE:
                 raise
@@ -114,42 +122,12 @@ def open_replacement(path: Path, *, sync: bool = True) -> Iterator[BinaryIO]:
         sync_folder(target.parent)
 
 
-def _copy_permissions(old: os.stat_result, descriptor: int) -> None:
-    """Gives a new file the mode of the old one, and its owner if that is allowed."""
-    os.fchmod(descriptor, stat.S_IMODE(old.st_mode))
-    if (old.st_uid, old.st_gid) != (os.geteuid(), os.getegid()):
-        with contextlib.suppress(OSError):
-            os.fchown(descriptor, old.st_uid, old.st_gid)
-
-
-def flush(descriptor: int) -> None:
-    """Writes a file through to the disk. On macOS, fsync stops at the cache of the disk."""
-    if sys.platform == "darwin":
-        import fcntl
-
-        with contextlib.suppress(OSError):  # some file systems do not support it
-            fcntl.fcntl(descriptor, fcntl.F_FULLFSYNC)
-            return
-    os.fsync(descriptor)
-
-
-def sync_folder(folder: Path) -> None:
-    """Syncs a folder, so that a file that was moved there survives a power cut."""
-    with contextlib.suppress(OSError):  # some file systems cannot sync folders
-        descriptor = os.open(folder, os.O_RDONLY)
-        try:
-            os.fsync(descriptor)
-        finally:
-            os.close(descriptor)
-
-
 def _overwrite(target: Path, source: IO[bytes]) -> None:
     """Writes a file in place, after reserving the space."""
     size = source.seek(0, os.SEEK_END)
     source.seek(0)
     with target.open("r+b") as file:
-        if size and hasattr(os, "posix_fallocate"):
-            os.posix_fallocate(file.fileno(), 0, size)
+        allocate(file.fileno(), size)
         file.write(source.read())
         file.truncate()
         file.flush()
@@ -170,4 +148,4 @@ def _create_beside(target: Path, mode: int) -> tuple[int, Path]:
     threads.
     """
     path = target.with_name(f".{target.name[:100]}.{os.urandom(8).hex()}")
-    return os.open(path, os.O_RDWR | os.O_CREAT | os.O_EXCL | os.O_CLOEXEC, mode), path
+    return open_descriptor(path, os.O_RDWR | os.O_CREAT | os.O_EXCL, mode), path

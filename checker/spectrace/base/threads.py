@@ -2,19 +2,18 @@
 
 from __future__ import annotations
 
-import ctypes
-import sys
 import threading
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from typing import TYPE_CHECKING, Any
 
+from spectrace.system import IS_MACOS
+
 if TYPE_CHECKING:
     from concurrent.futures import Future, ThreadPoolExecutor
 
 # The usual sizes. Under `ulimit -s unlimited`, glibc would give a thread only 2 MB.
-STACK_BYTES = (16 if sys.platform == "darwin" else 8) << 20
-ATTRIBUTE_WORDS = 16  # more than any pthread_attr_t has
+STACK_BYTES = (16 if IS_MACOS else 8) << 20
 
 _stack_size_lock = threading.RLock()
 
@@ -50,18 +49,3 @@ def _using_large_stacks() -> Iterator[None]:
             yield
         finally:
             threading.stack_size(before)
-
-
-def measure_stack() -> int:
-    """The bytes of this thread's stack, which the calling program may have chosen."""
-    libc = ctypes.CDLL(None)
-    thread = ctypes.c_void_p(threading.get_ident())
-    if sys.platform == "darwin":
-        libc.pthread_get_stacksize_np.restype = ctypes.c_size_t
-        return int(libc.pthread_get_stacksize_np(thread))
-    size = ctypes.c_size_t(STACK_BYTES)
-    attributes = (ctypes.c_int64 * ATTRIBUTE_WORDS)()
-    if hasattr(libc, "pthread_getattr_np") and libc.pthread_getattr_np(thread, attributes) == 0:
-        libc.pthread_attr_getstacksize(attributes, ctypes.byref(size))
-        libc.pthread_attr_destroy(attributes)
-    return size.value

@@ -8,22 +8,24 @@ from __future__ import annotations
 
 import math
 import os
-import signal
 import subprocess
 import sys
 import threading
 import time
-import warnings
 from collections import deque
 from collections.abc import Callable, Generator, Iterable, Sequence
 from contextlib import suppress
 from multiprocessing.connection import Connection, Pipe, wait
 from typing import Any, NamedTuple, NoReturn, TypeVar
 
-from spectrace.base.deadline import memory_in_use, memory_limit
+from spectrace.base.deadline import memory_limit
 from spectrace.base.exits import UsageError
 from spectrace.base.python_process import python_command
 from spectrace.base.threads import OwnThread, start_thread
+from spectrace.system import IS_WINDOWS
+from spectrace.system.forks import kill_fork, start_fork
+from spectrace.system.memory import memory_in_use
+from spectrace.system.processes import ProcessTree, name_cause_of_death
 
 POLL_SECONDS = 0.1
 GRACE_SECONDS = 1.0  # for a worker to answer after the time limit
@@ -51,7 +53,9 @@ class NoResult(NamedTuple):
 def can_fork() -> bool:
     """Not beside the program's threads: the child could inherit a lock that is never released."""
     others = set(threading.enumerate()) - {threading.current_thread()}
-    return all(isinstance(thread, OwnThread) and thread.daemon for thread in others)
+    return not IS_WINDOWS and all(
+        isinstance(thread, OwnThread) and thread.daemon for thread in others
+    )
 
 
 def run_forked(tasks: Sequence[Callable[[], R]], processes: int, end: float | None) -> list[R]:
@@ -147,7 +151,7 @@ class _Worker:
             else:
                 return []
         except (EOFError, OSError):
-            result = NoResult(seconds, death=_describe_exit(self.kill()))
+            result = NoResult(seconds, death=name_cause_of_death(self.kill()))
             if self._interpreter and not self._is_ready:
                 text = f"a worker process cannot start: {result.death}"
                 raise UsageError(text, "SPECTRACE_DEBUG=1 shows why") from None
@@ -159,30 +163,16 @@ class _Worker:
         if self.pipe.closed:
             return 0
         self.pipe.close()
-        if self._interpreter:
-            with suppress(OSError):
-                os.killpg(self._interpreter.pid, signal.SIGKILL)  # with its own children
-            return self._interpreter.wait()
-        with suppress(OSError):  # the program may collect its children itself
-            os.kill(self._pid, signal.SIGKILL)
-            return os.waitstatus_to_exitcode(os.waitpid(self._pid, 0)[1])
-        return 0
+        return self._interpreter.stop() if self._interpreter else kill_fork(self._pid)
 
 
-def _describe_exit(code: int) -> str:
-    if code == -signal.SIGKILL:
-        return "killed, perhaps because it ran out of memory"
-    return signal.Signals(-code).name if code < 0 else f"exit code {code}"
-
-
-def _spawn(program: str, pipe: Connection) -> subprocess.Popen[bytes]:
-    return subprocess.Popen(
+def _spawn(program: str, pipe: Connection) -> ProcessTree:
+    return ProcessTree(
         python_command(program + SERVE, str(pipe.fileno()), str(os.getpid())),
         stdin=subprocess.DEVNULL,
         stdout=subprocess.DEVNULL,
         stderr=None if os.environ.get("SPECTRACE_DEBUG") else subprocess.DEVNULL,
         pass_fds=[pipe.fileno()],
-        start_new_session=True,
     )
 
 
@@ -190,16 +180,12 @@ def _fork(work: Callable[[Any], object], pipe: Connection, memory: int | None) -
     if not can_fork():
         raise OSError("the program has other threads")
     parent = os.getpid()
-    try:
-        # Python also warns of our own threads, and of those of C libraries.
-        with warnings.catch_warnings(action="ignore", category=DeprecationWarning):
-            if child := os.fork():
-                return child
+
+    def run() -> None:
         sys.stderr = open(os.devnull, "w")  # noqa: SIM115  the parent gives the warnings
         serve(work, pipe, parent, memory)
-    finally:
-        if os.getpid() != parent:  # it must never return into the parent's code
-            os._exit(1)
+
+    return start_fork(run)
 
 
 def serve(

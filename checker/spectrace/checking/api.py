@@ -12,7 +12,6 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Literal
 
 from spectrace.base import arguments
-from spectrace.base.cores import choose_threads
 from spectrace.base.deadline import MemoryLimitExceeded, TimeLimitExceeded
 from spectrace.base.errors import AuditError, UsageError
 from spectrace.base.limits import Limits
@@ -20,6 +19,7 @@ from spectrace.base.spec_files import is_tla
 from spectrace.checking.auditing.budget import parse_budget
 from spectrace.checking.loading import PlusCalChoice, choose_loader
 from spectrace.checking.options import SearchOptions, find_end, loading_within
+from spectrace.system.cores import choose_threads
 
 if TYPE_CHECKING:
     from spectrace.base.command_result import CommandResult

@@ -8,7 +8,6 @@ from __future__ import annotations
 
 import os
 import pickle
-import signal
 import struct
 import threading
 import time
@@ -17,18 +16,18 @@ from dataclasses import replace
 from queue import Empty, SimpleQueue
 from typing import TYPE_CHECKING, Any, Self
 
-from spectrace.base.cores import count_cores
 from spectrace.base.fast_dataclass import dataclass
 from spectrace.base.limits import Limits, Progress
-from spectrace.base.signals import handle_signal
 from spectrace.base.threads import start_thread
 from spectrace.checking.interface import CheckedModel, Discovery
 from spectrace.checking.options import SearchOptions
 from spectrace.checking.reach import MIN_LEVELS, estimate_seconds_to_depth, estimate_seconds_to_end
 from spectrace.engines.results import Result, SwarmSummary
+from spectrace.system.cores import count_cores
+from spectrace.system.signals import SIGINT, default_int_handler, handle_signal
 
 if TYPE_CHECKING:
-    import subprocess
+    from spectrace.system.processes import ProcessTree
 
 SWITCH_VARIABLE = "SPECTRACE_SWARM"  # "off" acts like --no-swarm
 START_SECONDS = 2.0  # of both CPU time and real time
@@ -80,7 +79,7 @@ class BackgroundWalks:
         self.end = end
         self.discovery: Discovery | None = None
         self._summary: SwarmSummary | None = None
-        self._process: subprocess.Popen[bytes] | None = None
+        self._process: ProcessTree | None = None
         self._messages: SimpleQueue[Message] = SimpleQueue()
         self._has_job = threading.Event()
         self._has_ended = False
@@ -105,8 +104,7 @@ class BackgroundWalks:
 
     def __exit__(self, *_: object) -> None:
         if process := self._process:
-            self._kill()
-            process.wait()
+            process.stop()
             self._listener.join()
             for pipe in filter(None, (process.stdin, process.stdout)):
                 with suppress(OSError):
@@ -119,7 +117,7 @@ class BackgroundWalks:
         if not self._has_ended:
             self._grant_share(progress)
             if self._process and _measure_spare_memory(progress) < 0:
-                self._kill()
+                self._process.stop()
         while not self._messages.empty():
             self._receive(self._messages.get())
         if self.options.progress:
@@ -132,7 +130,7 @@ class BackgroundWalks:
 
     def _wait_for_minimisation(self) -> None:
         """Leaves the cores to it. The search only notes a Ctrl-C, which would not end the wait."""
-        with handle_signal(signal.SIGINT, signal.default_int_handler), suppress(Empty):
+        with handle_signal(SIGINT, default_int_handler), suppress(Empty):
             while not self._has_ended:
                 timeout = None if self.end is None else max(0.0, self.end - time.perf_counter())
                 self._receive(self._messages.get(timeout=timeout))
@@ -192,6 +190,7 @@ class BackgroundWalks:
 
         from spectrace.base.python_process import python_command
         from spectrace.checking.walk_options import WalkOptions
+        from spectrace.system.processes import ProcessTree
 
         load = self.model.pack()
         options = self.options
@@ -203,23 +202,17 @@ class BackgroundWalks:
         )
         if load is not None:
             with suppress(OSError):  # the search needs no walks
-                self._process = subprocess.Popen(
+                self._process = ProcessTree(
                     python_command(CHILD_SCRIPT),
                     stdin=subprocess.PIPE,
                     stdout=subprocess.PIPE,
                     stderr=subprocess.DEVNULL,
-                    process_group=0,  # Ctrl-C is for the search
                 )
         if self._process is None:
             self._has_ended = True
             return
         job = pickle.dumps((load, walks))
         self._listener = start_thread(self._listen, job)
-
-    def _kill(self) -> None:
-        assert self._process
-        with suppress(OSError):
-            os.killpg(self._process.pid, signal.SIGKILL)  # with a compiler that it may have started
 
     def _listen(self, job: bytes) -> None:
         process = self._process
@@ -271,6 +264,7 @@ class BackgroundWalks:
 
 def _measure_spare_memory(progress: Progress) -> int:
     """The free bytes that the search will not need soon. Its limit leaves none for the walks."""
-    from spectrace.engines.native.searching.memory import UNCOUNTED_BYTES, available_memory
+    from spectrace.engines.native.searching.memory import UNCOUNTED_BYTES
+    from spectrace.system.memory import available_memory
 
     return available_memory() - max(UNCOUNTED_BYTES, progress.memory // 8)

@@ -7,7 +7,6 @@ clock decides when a check runs, but not which states it has.
 
 from __future__ import annotations
 
-import signal
 import time
 from collections.abc import Iterator
 from contextlib import contextmanager, nullcontext, suppress
@@ -16,11 +15,11 @@ from typing import Generic
 
 from spectrace.base.deadline import MemoryLimitExceeded, TimeLimitExceeded
 from spectrace.base.limits import Limits, Progress
-from spectrace.base.signals import handle_signal
 from spectrace.checking.background_walks import LIMITS, SearchAbandoned
 from spectrace.checking.interface import C, CheckedModel
 from spectrace.checking.options import SearchOptions
 from spectrace.checking.reach import estimate_seconds_to_end
+from spectrace.system.signals import SIGINT, default_int_handler, getsignal, handle_signal
 
 SHARE = 0.15  # of the time of a search, or of walks
 START_SECONDS = 5.0
@@ -99,10 +98,8 @@ class EarlyLiveness(Generic[C]):
                 return
         end = shorten_end(self.end, OVERRUN * self._share.available)
         # The search only notes a Ctrl-C, which would not end the check.
-        is_heeded = callable(signal.getsignal(signal.SIGINT))
-        with (
-            handle_signal(signal.SIGINT, signal.default_int_handler) if is_heeded else nullcontext()
-        ):
+        is_heeded = callable(getsignal(SIGINT))
+        with handle_signal(SIGINT, default_int_handler) if is_heeded else nullcontext():
             self._check(self._next_states, memory, self.options.engine == "python", end)
         if self.found:
             raise SearchAbandoned

@@ -10,6 +10,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Literal
 
 from spectrace.base.deadline import enforce_limits, memory_limit, seconds_left
+from spectrace.base.exits import require_posix
 from spectrace.base.fast_dataclass import dataclass
 from spectrace.base.limits import Limits, Progress
 from spectrace.checking.auditing.budget import Budget
@@ -84,6 +85,10 @@ class SearchOptions:
 
     States then take up to twice the memory.
     """
+
+    def __post_init__(self) -> None:
+        if self.ray:
+            require_posix("check --ray")
 
     def flags(self) -> list[str]:
         """The flags of `spectrace check` that repeat this search."""

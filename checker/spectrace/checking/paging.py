@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import gc
-import sys
 from collections.abc import Callable
 from contextlib import suppress
 from dataclasses import replace
@@ -13,6 +12,7 @@ from typing import TYPE_CHECKING
 from spectrace.base.limits import Progress
 from spectrace.checking.interface import C
 from spectrace.checking.options import SearchOptions
+from spectrace.system import IS_LINUX
 
 if TYPE_CHECKING:
     from spectrace.engines.native.searching.paging import Pager
@@ -23,7 +23,7 @@ MIN_MEMORY = 1 << 20  # less does not even hold the buffers
 def may_page(options: SearchOptions) -> bool:
     memory = options.limits.max_memory
     return (
-        sys.platform == "linux"
+        IS_LINUX
         and options.disk is not False
         and options.engine != "python"
         and options.ray is None

@@ -10,7 +10,6 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Literal
 
 from spectrace.base import arguments
-from spectrace.base.cores import count_cores
 from spectrace.base.errors import UsageError
 from spectrace.checking.interface import C, CheckedModel, make_report
 from spectrace.checking.loading import PlusCalChoice, choose_loader
@@ -25,6 +24,7 @@ from spectrace.checking.walk_options import (
     validate_weights,
 )
 from spectrace.engines.results import Limits
+from spectrace.system.cores import count_cores
 
 if TYPE_CHECKING:
     from spectrace.spec.typed.instance import Instance

@@ -9,8 +9,6 @@ from __future__ import annotations
 import math
 import os
 import pickle
-import signal
-import sys
 import threading
 from typing import Any
 
@@ -19,21 +17,22 @@ from spectrace.base.threads import start_thread
 from spectrace.checking.background_walks import ALLOWANCE, Message
 from spectrace.checking.interface import CheckedModel
 from spectrace.engines.native.swarm.crew import Pace
+from spectrace.system.files import take_standard_streams
+from spectrace.system.processes import kill_own_tree
 
 
 class Connection:
     """The pipes to the search."""
 
     def __init__(self) -> None:
-        self._output = os.fdopen(os.dup(sys.stdout.fileno()), "wb")
-        os.dup2(sys.stderr.fileno(), sys.stdout.fileno())  # nothing else may write there
+        self.input, self._output = take_standard_streams()
         self._allowance = 0.0
         self._changed = threading.Condition()
 
     def listen(self) -> None:
-        while len(data := sys.stdin.buffer.read(ALLOWANCE.size)) == ALLOWANCE.size:
+        while len(data := self.input.read(ALLOWANCE.size)) == ALLOWANCE.size:
             self._allow(ALLOWANCE.unpack(data)[0])
-        os.killpg(0, signal.SIGKILL)  # this process leads its own group
+        kill_own_tree()
 
     def _allow(self, seconds: float) -> None:
         with self._changed:
@@ -58,7 +57,7 @@ class Connection:
 @with_deep_stack
 def main() -> None:
     connection = Connection()
-    load, options = pickle.load(sys.stdin.buffer)
+    load, options = pickle.load(connection.input)
     start_thread(connection.listen)
     pace = Pace(options.threads, pause=connection.pause)
     try:

@@ -8,6 +8,7 @@ import shlex
 import sys
 import webbrowser
 from collections.abc import Sequence
+from contextlib import suppress
 from pathlib import Path
 from typing import Annotated, Any
 
@@ -18,6 +19,7 @@ from spectrace.commands import options
 from spectrace.engines.results import Result, Trace
 from spectrace.report.output import print_json, print_lines
 from spectrace.spec.language.settings import parse_definitions
+from spectrace.system import IS_MACOS, IS_WINDOWS
 from spectrace.tools.explorer.api import explorer
 
 
@@ -32,7 +34,8 @@ def _get_counterexample(result: Result) -> Trace:
 def _has_browser() -> bool:
     """Whether there is a browser that the user would see."""
     has_display = (
-        sys.platform == "darwin"
+        IS_MACOS
+        or IS_WINDOWS
         or os.environ.get("DISPLAY")
         or os.environ.get("WAYLAND_DISPLAY")
         or os.environ.get("BROWSER")
@@ -172,5 +175,6 @@ def command(
 def _read_line(prompt: str) -> str:
     """A line that the user types."""
     if sys.stdin.isatty():
-        import readline  # noqa: F401  # enables line editing in `input`
+        with suppress(ImportError):  # the console of Windows edits lines itself
+            import readline  # noqa: F401  # enables line editing in `input`
     return input(prompt if sys.stdin.isatty() else "")

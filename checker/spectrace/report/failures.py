@@ -13,6 +13,7 @@ from spectrace.base.errors import BindError, Diagnostic, Error, SpecErrors
 from spectrace.base.exits import Exit, system_error
 from spectrace.base.stops import describe_bug
 from spectrace.report.output import print_json
+from spectrace.system.files import is_terminal
 
 MAX_BRIEF_DIAGNOSTICS = 10  # in the JSON of `--brief`
 LIMIT_KINDS = ("time", "memory")  # these failures have the verdict `unknown`
@@ -160,7 +161,7 @@ def print_failure(error: BaseException, json: bool, brief: bool) -> int:
         print_json(failure.data(brief=brief))
         return failure.exit
     text = "".join(f"{line}\n" for line in failure.brief()) if brief else failure.text()
-    if sys.stderr.isatty():
+    if is_terminal(sys.stderr):
         columns = os.get_terminal_size(sys.stderr.fileno()).columns or 80
         text = wrap_for_terminal(text, columns)
     sys.stderr.write(text)

@@ -16,6 +16,8 @@ from pathlib import Path
 from typing import Any
 
 from spectrace.base.exits import Exit, describe_error
+from spectrace.system.cores import measure_process_age
+from spectrace.system.files import is_broken_pipe
 
 STARTED = time.time()
 ASCII_FORMS = str.maketrans(
@@ -37,13 +39,7 @@ ASCII_FORMS = str.maketrans(
 
 def process_seconds() -> float:
     """The seconds since this process started, or on systems without /proc since this import."""
-    try:
-        with open("/proc/self/stat") as file:
-            fields_after_name = file.read().rsplit(")", 1)[1].split()
-        start_time = int(fields_after_name[19]) / os.sysconf("SC_CLK_TCK")
-        return time.clock_gettime(time.CLOCK_BOOTTIME) - start_time
-    except (OSError, ValueError, IndexError, AttributeError):
-        return time.time() - STARTED
+    return measure_process_age() or time.time() - STARTED
 
 
 # ── the streams ──
@@ -79,7 +75,7 @@ class StdoutError(Exception):
 
     def __init__(self, error: OSError) -> None:
         super().__init__(describe_error(error))
-        self.closed = isinstance(error, BrokenPipeError)
+        self.closed = is_broken_pipe(error)
 
 
 def run_and_flush(command: Callable[[], int]) -> int:

@@ -13,6 +13,7 @@ from typing import Any
 from spectrace.base import arguments
 from spectrace.base.command_result import CommandResult
 from spectrace.base.errors import UsageError
+from spectrace.base.exits import require_posix
 from spectrace.engines.results import Trace
 from spectrace.models.driving.machine import DrivenModel
 from spectrace.models.driving.opening import open_driven, open_origin
@@ -118,6 +119,7 @@ def drive(
         player = Player(graph, runtime, fixtures)
         with _keeping_random_state():
             if threads:
+                require_posix("drive --threads")
                 from spectrace.testing.concurrent.runner import ConcurrentRunner
 
                 result = ConcurrentRunner(player, options, started, threads, schedules).search(

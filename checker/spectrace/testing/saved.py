@@ -7,12 +7,10 @@ failures go to the next free one of NAME.1.json, NAME.2.json and so on.
 
 from __future__ import annotations
 
-import fcntl
 import hashlib
 import os
 import re
 from collections.abc import Iterator
-from contextlib import contextmanager, suppress
 from functools import partial
 from pathlib import Path
 
@@ -20,6 +18,7 @@ import msgspec
 
 from spectrace.base import files
 from spectrace.models.driving.machine import DrivenModel
+from spectrace.system.files import locking_folder
 from spectrace.testing.graph import TURN, AbstractInput, Plan, Situation
 from spectrace.testing.player import Behaviour, Player
 
@@ -98,7 +97,7 @@ class FailureStore:
         new.schedule = schedule
         try:
             self._make_folder()
-            with _locking(self._folder):
+            with locking_folder(self._folder):
                 file, older = self._find_writable()
                 is_known = any(failure.is_like(new) for failure in older)
                 files.replace(file, _encode(self._merge(new, older)))
@@ -173,18 +172,6 @@ def _encode(failures: list[SavedFailure]) -> bytes:
         if entry["schedule"] is None:
             del entry["schedule"]
     return msgspec.json.format(msgspec.json.encode(entries), indent=1) + b"\n"
-
-
-@contextmanager
-def _locking(folder: Path) -> Iterator[None]:
-    """Excludes other processes and threads. The lock ends with its process."""
-    descriptor = os.open(folder, os.O_RDONLY)
-    try:
-        with suppress(OSError):  # some network file systems cannot lock a folder
-            fcntl.flock(descriptor, fcntl.LOCK_EX)
-        yield
-    finally:
-        os.close(descriptor)
 
 
 def _choose(steps: Iterator[str], situation: Situation, is_busy: bool) -> AbstractInput | None:

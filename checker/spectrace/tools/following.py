@@ -8,7 +8,6 @@ files that it reads through a socket, and gives up when that is closed.
 from __future__ import annotations
 
 import os
-import signal
 import sys
 import threading
 import time
@@ -22,11 +21,13 @@ from typing import NamedTuple, NoReturn
 
 from spectrace.base import spec_files
 from spectrace.base.errors import UsageError
-from spectrace.base.exits import Exit
-from spectrace.base.signals import handle_signal
+from spectrace.base.exits import Exit, require_posix
 from spectrace.base.threads import start_thread
 from spectrace.report import output
 from spectrace.spec.typed.cache_keys import code_version
+from spectrace.system import forks
+from spectrace.system.processes import kill_own_tree
+from spectrace.system.signals import SIGINT, handle_signal
 
 POLL_SECONDS = 0.02
 SETTLE_SECONDS = 0.01  # a save is complete when nothing has changed for this long,
@@ -57,6 +58,7 @@ class Version(NamedTuple):
 
 def follow(spec: str, check: Check, print_error: Callable[[BaseException], object]) -> int:
     """Checks after every save, until Ctrl-C or until stdout is closed. Returns the exit code."""
+    require_posix("check --follow")
     if spec == "-" or not spec_files.find(spec).is_file():
         raise UsageError("--follow needs a spec in a regular file")
     if not spec_files.is_tla(spec):
@@ -66,15 +68,12 @@ def follow(spec: str, check: Check, print_error: Callable[[BaseException], objec
         load_tables()
     code_version()
     interrupts: list[int] = []
-    fork = None
     with (
-        handle_signal(signal.SIGINT, lambda number, _: interrupts.append(number)),
-        handle_signal(signal.SIGTSTP, lambda *_: _suspend(fork)),
+        handle_signal(SIGINT, lambda number, _: interrupts.append(number)),
+        forks.suspending_jobs(),
     ):
         while not interrupts:
-            signal.pthread_sigmask(signal.SIG_BLOCK, {signal.SIGTSTP})  # until the fork is known
             fork = _Fork(check, print_error, spec)
-            signal.pthread_sigmask(signal.SIG_UNBLOCK, {signal.SIGTSTP})
             saved = None
             while not (saved or interrupts):
                 fork.receive()
@@ -104,13 +103,13 @@ class _Fork:
         self._versions = {Path(spec): _read_version(Path(spec))}
         self._outputs: set[str] = set()
         self._connection, theirs = Pipe()
-        self._pid = os.fork()
-        if not self._pid:
+
+        def run() -> None:
             self._connection.close()
             _run_in_fork(check, print_error, theirs)
+
+        self._pid = forks.start_job(run)
         theirs.close()
-        with suppress(OSError):  # the fork does so too, but perhaps too late for `signal_group`
-            os.setpgid(self._pid, self._pid)
 
     def receive(self) -> None:
         """Waits for a moment, or handles the next message."""
@@ -138,16 +137,10 @@ class _Fork:
             self.receive()  # it may say that the check has written one of them
         return next((path for path in changed if os.path.realpath(path) not in self._outputs), None)
 
-    def signal_group(self, number: int) -> None:
-        """Signals the check and the processes that it has started."""
-        if self.is_running:
-            with suppress(OSError):  # it has just ended
-                os.killpg(self._pid, number)
-
     def forward(self, signals: list[int]) -> None:
         """Sends those of the signals that are new."""
-        for number in signals[self._forwarded :]:
-            os.kill(self._pid, number)
+        for _ in signals[self._forwarded :]:
+            forks.interrupt(self._pid)
             self._forwarded += 1
 
     def cancel(self) -> int:
@@ -156,18 +149,7 @@ class _Fork:
             return 0
         self.is_running = False
         self._connection.close()
-        return os.waitstatus_to_exitcode(os.waitpid(self._pid, 0)[1])
-
-
-def _suspend(fork: _Fork | None) -> None:
-    """Handles Ctrl-Z, which the terminal does not send to the check. Returns after `fg`."""
-    if fork:
-        fork.signal_group(signal.SIGSTOP)
-    handler = signal.signal(signal.SIGTSTP, signal.SIG_DFL)
-    signal.raise_signal(signal.SIGTSTP)
-    signal.signal(signal.SIGTSTP, handler)
-    if fork:
-        fork.signal_group(signal.SIGCONT)
+        return forks.wait_for_fork(self._pid)
 
 
 def _run_in_fork(
@@ -191,9 +173,6 @@ def _run_in_fork(
 
     code = 0
     try:
-        os.setpgid(0, 0)  # or it would get Ctrl-C twice: from the terminal, and forwarded
-        signal.signal(signal.SIGTTOU, signal.SIG_IGN)  # it still writes to the terminal
-        signal.signal(signal.SIGINT, signal.default_int_handler)
         output.STARTED = time.time()
         # Each file is reported once, though a model may use it in every state.
         spec_files.INPUT_OBSERVERS.append(cache(lambda path: send((path, _read_version(path)))))
@@ -211,12 +190,12 @@ def _cancel_at_close(connection: Connection) -> Iterator[None]:
     decision = threading.Lock()  # taken once: to cancel, or to print the result
 
     def wait() -> None:
-        signal.pthread_sigmask(signal.SIG_BLOCK, signal.valid_signals())
+        forks.block_signals()
         connection.poll(None)
         if decision.acquire(blocking=False):
-            os.kill(os.getpid(), signal.SIGINT)
+            forks.interrupt(os.getpid())
             time.sleep(CLEANUP_SECONDS)
-            os.killpg(0, signal.SIGKILL)
+            kill_own_tree()
 
     try:
         start_thread(wait)

@@ -23,7 +23,7 @@ from spectrace.base.errors import UsageError
 from spectrace.base.exits import Exit
 from spectrace.base.files import open_replacement
 from spectrace.base.python_process import python_command
-from spectrace.base.signals import handle_signal
+from spectrace.system.signals import handle_signal
 from spectrace_impl.runtime.folder import (
     ClusterConfig,
     load_cluster_model,

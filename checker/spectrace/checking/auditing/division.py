@@ -6,12 +6,10 @@ the budget of an undivided audit.
 
 from __future__ import annotations
 
-import sys
 from functools import partial
 from random import Random
 from typing import NamedTuple
 
-from spectrace.base.cores import count_cores
 from spectrace.base.deadline import TimeLimitExceeded, enforce_deadline
 from spectrace.base.errors import AuditError
 from spectrace.base.meter import Meter
@@ -27,6 +25,8 @@ from spectrace.checking.auditing.search import (
 from spectrace.engines.native.searching.memory import is_paging
 from spectrace.engines.native.searching.search import MemorySearch
 from spectrace.engines.results import AuditSummary, Result
+from spectrace.system import IS_LINUX
+from spectrace.system.cores import count_cores
 
 MIN_UNITS = 100_000  # of an audit that is divided
 PROCESS_BYTES = 1 << 28  # of unused memory, for each further process
@@ -74,7 +74,7 @@ class DividedAudit(SearchAudit):
     def _count_processes(self) -> int:
         search = self.store
         assert isinstance(search, MemorySearch)
-        if sys.platform != "linux":  # the system libraries of macOS do not survive a fork
+        if not IS_LINUX:  # the system libraries of macOS do not survive a fork
             return 1
         if is_paging():  # a child would write to the same files
             return 1

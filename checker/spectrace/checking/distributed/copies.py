@@ -14,11 +14,12 @@ from collections.abc import Iterator
 from contextlib import suppress
 from pathlib import Path
 
-from spectrace.base.files import flush, replace
+from spectrace.base.files import replace
 from spectrace.checking.distributed.share import reopen_levels, split_by_owner
 from spectrace.engines.native.searching.checkpoint import SearchFolder
 from spectrace.engines.native.searching.levels import DiskLevels
 from spectrace.engines.native.searching.worker import Rows
+from spectrace.system.files import flush
 
 APPEND_ONLY = ("sorted", "index")
 MANIFEST = "checkpoint.json"  # records how much of the append-only files is valid

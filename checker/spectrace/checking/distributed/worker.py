@@ -23,10 +23,11 @@ from spectrace.checking.distributed.share import Packet, Send, Share, reopen_lev
 from spectrace.engines.native.run import Exploration
 from spectrace.engines.native.searching.checkpoint import CheckpointError, SearchFolder
 from spectrace.engines.native.searching.levels import DiskLevels
-from spectrace.engines.native.searching.memory import available_memory, choose_budget
+from spectrace.engines.native.searching.memory import choose_budget
 from spectrace.engines.native.searching.temporary import make_temporary_folder
 from spectrace.engines.native.searching.worker import Rows
 from spectrace.spec.typed.instance import Instance
+from spectrace.system.memory import available_memory
 
 # the fraction of a machine's available memory that its workers use, if no limit is given
 MIN_MEMORY = 256 << 20

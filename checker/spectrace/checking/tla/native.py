@@ -14,12 +14,12 @@ from spectrace.checking.tla.audit import audit_model
 from spectrace.checking.tla.conclusion import TlaConclusion
 from spectrace.checking.tla.liveness import check_liveness
 from spectrace.engines.native.searching.checkpoint import SearchFolder
-from spectrace.engines.native.searching.memory import UNLIMITED, address_space_left
 from spectrace.engines.native.tla.run import NotCompilable as NotCompilable
 from spectrace.engines.native.tla.run import TlaExploration, TlaOutcome
 from spectrace.engines.native.tla.slowness import describe_slowness
 from spectrace.engines.results import Result, Verdict
 from spectrace.report.tla.trace_specs import MAX_DEEPEST, may_follow_log
+from spectrace.system.memory import UNLIMITED, address_space_left
 from spectrace.tla.replay import Failure, Inspector, ReplayError, rehearse
 from spectrace.tla.semantics.errors import EvaluationError
 

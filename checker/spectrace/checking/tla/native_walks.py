@@ -9,13 +9,13 @@ from typing import TYPE_CHECKING
 from spectrace.base.deadline import MemoryLimitExceeded, enforce_deadline
 from spectrace.base.thread_stack import with_deep_stack
 from spectrace.checking.walk_options import NO_START, WalkOptions
-from spectrace.engines.native.searching.memory import available_memory
 from spectrace.engines.native.swarm.crew import Pace
 from spectrace.engines.native.swarm.shortening import FailingPath
 from spectrace.engines.native.swarm.tla import TlaSpace
 from spectrace.engines.native.swarm.walker import Walker
 from spectrace.engines.native.tla.heap import NotCompilable as NotCompilable
 from spectrace.engines.results import Result, Verdict
+from spectrace.system.memory import available_memory
 from spectrace.tla.replay import Behaviour, rehearse
 from spectrace.tla.semantics.evaluator import Evaluator, Step
 from spectrace.tla.semantics.model import Model

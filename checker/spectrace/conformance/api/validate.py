@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import signal
 import time
 from collections.abc import Callable, Sequence
 from contextlib import closing
@@ -17,7 +16,6 @@ from spectrace.base.deadline import (
     memory_limit,
 )
 from spectrace.base.errors import UsageError
-from spectrace.base.signals import handle_signal
 from spectrace.conformance.api.languages import ChosenSpec, Model, Sizes, choose_spec, name_of
 from spectrace.conformance.api.per_key import run_per_key, whole_binding
 from spectrace.conformance.api.validation_results import (
@@ -43,6 +41,7 @@ from spectrace.conformance.validation.validate import LogResult, Validation
 from spectrace.models.loading.instances import locating_errors
 from spectrace.models.loading.tla_options import PlusCalChoice
 from spectrace.report.units import format_count
+from spectrace.system.signals import SIGINT, handle_signal
 
 INTERRUPTED = "it was interrupted"
 
@@ -190,7 +189,7 @@ def _follow(binding: Binding, options: ValidateOptions) -> LogReport:
         def end(*_: object) -> None:
             log.interrupted = True
 
-        with handle_signal(signal.SIGINT, end):
+        with handle_signal(SIGINT, end):
             return _validate_logs(binding, [log], options)
 
 

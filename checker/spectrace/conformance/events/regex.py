@@ -1,14 +1,12 @@
 """Regular expressions from users' files, with a time limit on searches.
 
 `(a+)+b` needs exponential time on some lines. Inside `limit_search_time`, a timer of CPU time
-stops a search after SEARCH_SECONDS. That needs the main thread and a system with such timers;
-elsewhere there is no limit.
+stops a search after SEARCH_SECONDS. That needs the main thread; in others there is no limit.
 """
 
 from __future__ import annotations
 
 import re
-import signal
 import threading
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -16,6 +14,7 @@ from typing import Any
 
 from spectrace.base.errors import UsageError
 from spectrace.report.units import truncate
+from spectrace.system.signals import CPU_ALARM, handle_signal, is_main_thread, set_timer
 
 SEARCH_SECONDS = 5.0  # of CPU time, for one search
 TIMER_SECONDS = 0.25
@@ -57,21 +56,17 @@ WATCHDOG = Watchdog()
 @contextmanager
 def limit_search_time() -> Iterator[None]:
     """Stops searches in the block that take too long."""
-    has_timer = threading.current_thread() is threading.main_thread() and hasattr(
-        signal, "setitimer"
-    )
-    if not has_timer or WATCHDOG.on:
+    if not is_main_thread() or WATCHDOG.on:
         yield
         return
-    before = signal.signal(signal.SIGVTALRM, WATCHDOG.tick)
-    WATCHDOG.on = True
-    try:
-        signal.setitimer(signal.ITIMER_VIRTUAL, TIMER_SECONDS, TIMER_SECONDS)
-        yield
-    finally:
-        signal.setitimer(signal.ITIMER_VIRTUAL, 0)
-        signal.signal(signal.SIGVTALRM, before)
-        WATCHDOG.on = False
+    with handle_signal(CPU_ALARM, WATCHDOG.tick):
+        WATCHDOG.on = True
+        try:
+            set_timer(CPU_ALARM, TIMER_SECONDS, TIMER_SECONDS)
+            yield
+        finally:
+            set_timer(CPU_ALARM, 0)
+            WATCHDOG.on = False
 
 
 def search(pattern: re.Pattern[str], text: str, anchored: bool = False) -> re.Match[str] | None:

@@ -8,7 +8,6 @@ from __future__ import annotations
 
 import codecs
 import sys
-import tempfile
 import time
 from collections import deque
 from collections.abc import Callable, Iterable, Iterator
@@ -30,6 +29,7 @@ from spectrace.conformance.logs.lines import (
     is_whole_line,
 )
 from spectrace.conformance.logs.tail import POLL_SECONDS, Pipe, RotatingFile
+from spectrace.system.files import open_named_temporary
 
 NEXT_FILE = b"\0\n"  # stands between the lines of two files; no line starts with a zero byte
 CATCH_UP_SECONDS = 0.25  # a pass that does not follow reads a pipe for at most so long
@@ -56,7 +56,7 @@ class FollowedLog(Log):
     def __init__(self, name: str, has_peeked: bool = False) -> None:
         """Waits until the log exists and has a line. Raises UsageError."""
         self._resources = ExitStack()
-        self._copy = self._resources.enter_context(tempfile.NamedTemporaryFile(prefix="spectrace-"))  # noqa: SIM115  # until `close`
+        self._copy = self._resources.enter_context(open_named_temporary())
         super().__init__(name)
         self.keeps_lines = True  # False: the next pass is the last one
         self.on_idle: Callable[[], bool] | None = None  # returns whether to end the pass

@@ -10,7 +10,6 @@ import io
 import json
 import shutil
 import sys
-import tempfile
 from collections import Counter
 from collections.abc import Iterable, Iterator
 from contextvars import ContextVar
@@ -42,6 +41,7 @@ from spectrace.conformance.logs.tables import (
 )
 from spectrace.models.plain.floats import JSON_DECODER, WrittenFloat, parse_float, to_decimal
 from spectrace.report.units import truncate
+from spectrace.system.files import open_named_temporary
 
 Raw = bytes
 BOM = b"\xef\xbb\xbf"  # UTF-8 byte order mark
@@ -116,7 +116,7 @@ class Log(metaclass=_LogType):
         return Path(name)
 
     def _spool_input(self, pipe: BinaryIO) -> Path:
-        self.spool = tempfile.NamedTemporaryFile(prefix="spectrace-")  # noqa: SIM115  # lives as long as this object
+        self.spool = open_named_temporary()
         shutil.copyfileobj(pipe, self.spool)
         self.spool.flush()
         return Path(self.spool.name)

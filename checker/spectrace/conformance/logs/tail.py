@@ -10,13 +10,13 @@ from __future__ import annotations
 import io
 import os
 import re
-import select
 import time
 from contextlib import ExitStack
 from pathlib import Path
 from typing import BinaryIO, NamedTuple
 
 from spectrace.conformance.logs.encodings import is_compressed
+from spectrace.system.files import open_descriptor, read_at, wait_for_pipes
 
 POLL_SECONDS = 0.1  # between two reads of a log that has nothing new
 CHUNK_BYTES = 1 << 18
@@ -42,12 +42,11 @@ class Pipe:
         self._has_buffered_data = has_buffered_data
 
     def _is_ready(self, seconds: float) -> bool:
-        pipe = select.poll()  # `select` fails in a process with more than 1024 open files
         try:
-            pipe.register(self._stream, select.POLLIN)
+            pipe = self._stream.fileno()
         except io.UnsupportedOperation:  # a stream in memory
             return True
-        return self._has_buffered_data or bool(pipe.poll(1000 * seconds))
+        return self._has_buffered_data or bool(wait_for_pipes([pipe], seconds))
 
     def wait(self) -> None:
         self._is_ready(POLL_SECONDS)
@@ -82,7 +81,7 @@ class RotatingFile:
         self.path = path
         self.rotations = 0
         self.warnings: list[str] = []
-        self._file: BinaryIO = path.open("rb", buffering=0)
+        self._file: BinaryIO = _open_log(path)
         self._offset = 0
         self._last_bytes = b""  # those before the offset
         self._starts_file = False
@@ -122,7 +121,7 @@ class RotatingFile:
     def _read_on(self, file: BinaryIO) -> bytes | None:
         """The next bytes of a file; None if it does not have those that were read last."""
         known = self._last_bytes
-        data = os.pread(file.fileno(), len(known) + CHUNK_BYTES, self._offset - len(known))
+        data = read_at(file.fileno(), len(known) + CHUNK_BYTES, self._offset - len(known))
         return data[len(known) :] if data.startswith(known) else None
 
     def _start(self, file: BinaryIO) -> None:
@@ -138,7 +137,7 @@ class RotatingFile:
         """Goes on in the copy, if there is one, and else at the start of the file."""
         for rotated in reversed(self._list_rotated()):
             try:
-                copy = rotated.path.open("rb", buffering=0)
+                copy = _open_log(rotated.path)
             except FileNotFoundError:
                 continue
             if self._read_on(copy) is not None:
@@ -173,7 +172,7 @@ class RotatingFile:
             with ExitStack() as stack:
                 try:
                     path = later[0].path if later else self.path
-                    file = stack.enter_context(path.open("rb", buffering=0))
+                    file = stack.enter_context(_open_log(path))
                 except FileNotFoundError:
                     return None
                 if self._list_rotated() != rotated:  # it is being rotated again
@@ -202,3 +201,7 @@ class RotatingFile:
             rank = (-int(stamp), "") if stamp.isdigit() and len(stamp) < 6 else (0, stamp)
             rotated.append(Rotated(status.st_mtime_ns, rank, status.st_ino, path))
         return sorted(rotated)
+
+
+def _open_log(path: Path) -> BinaryIO:
+    return open(path, "rb", buffering=0, opener=open_descriptor)  # which does not hinder rotation

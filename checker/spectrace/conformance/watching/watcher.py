@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import logging as standard_logging
-import os
 import threading
 import time
 import weakref
@@ -21,6 +20,7 @@ from spectrace.conformance.watching.rejection import Rejection
 from spectrace.conformance.watching.tally import Seen
 from spectrace.conformance.watching.timeline import Interval
 from spectrace.models.plain.scalars import name_of
+from spectrace.system.forks import call_after_fork
 
 LOGGER = standard_logging.getLogger("spectrace.watch")
 LATENESS = 5.0  # seconds that a span with given times waits for others
@@ -367,4 +367,4 @@ def _after_fork() -> None:
         watcher._after_fork()
 
 
-os.register_at_fork(after_in_child=_after_fork)
+call_after_fork(_after_fork)

@@ -8,10 +8,11 @@ from collections.abc import Callable, Hashable, Iterable
 from dataclasses import field, replace
 from heapq import nlargest
 
-from spectrace.base.deadline import MemoryLimitExceeded, TimeLimitExceeded, memory_in_use
+from spectrace.base.deadline import MemoryLimitExceeded, TimeLimitExceeded
 from spectrace.base.fast_dataclass import dataclass
 from spectrace.base.limits import Progress
 from spectrace.base.meter import WorkLimitExceeded
+from spectrace.system.memory import memory_in_use
 from spectrace.tla.semantics.errors import EvaluationError
 from spectrace.tla.semantics.evaluator import Evaluator, Step
 from spectrace.tla.semantics.model import Formula

@@ -8,7 +8,6 @@ writes to a pipe, which wakes a thread that interrupts the solver.
 from __future__ import annotations
 
 import os
-import signal
 import threading
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack, contextmanager
@@ -17,6 +16,8 @@ from typing import Any, TypeVar
 
 from spectrace.base.deadline import DEFERRED_INTERRUPTS, interruptible
 from spectrace.base.threads import start_thread
+from spectrace.system.files import make_pipe
+from spectrace.system.signals import SIGINT, reporting_signals
 
 T = TypeVar("T")
 
@@ -30,22 +31,20 @@ def interrupting_solvers() -> Iterator[None]:
     """Like `interruptible`, and Ctrl-C also ends `run_solver`."""
     with interruptible(), ExitStack() as stack:
         if threading.current_thread() is threading.main_thread():
-            reader, writer = os.pipe()
+            reader, writer = make_pipe()
             stack.callback(os.close, reader)
             stack.callback(os.close, writer)
-            os.set_blocking(writer, False)
             watcher = start_thread(_watch, reader)
             stack.callback(watcher.join)
             stack.callback(os.write, writer, b"\0")  # no signal has this number
-            before = signal.set_wakeup_fd(writer, warn_on_full_buffer=False)
-            stack.callback(signal.set_wakeup_fd, before)
+            stack.enter_context(reporting_signals(writer))
             stack.callback(_IS_WATCHED.reset, _IS_WATCHED.set(True))
         yield
 
 
 def _watch(reader: int) -> None:
     while b"\0" not in (signals := os.read(reader, 64)):
-        if signal.SIGINT in signals or DEFERRED_INTERRUPTS:
+        if SIGINT in signals or DEFERRED_INTERRUPTS:
             with _LOCK:
                 if _RUNNING:
                     _RUNNING[0].interrupt()

@@ -13,10 +13,11 @@ from contextlib import closing, contextmanager
 
 import z3
 
-from spectrace.base.deadline import memory_in_use, memory_limit, suspend_limits
+from spectrace.base.deadline import memory_limit, suspend_limits
 from spectrace.base.threads import start_thread
 from spectrace.base.workers import NoResult, can_fork, run_in_workers
 from spectrace.engines.smt.plan import Answered, Query
+from spectrace.system.memory import memory_in_use
 
 Ask = Callable[[Query], Answered]
 POLL_SECONDS = 0.1  # seconds between two checks of the memory

@@ -16,6 +16,7 @@ from spectrace.engines.results import Progress
 from spectrace.report.forecast import forecast
 from spectrace.report.text.styles import COLUMNS
 from spectrace.report.units import format_bytes, format_count, format_large_number, format_seconds
+from spectrace.system.files import is_terminal
 
 if TYPE_CHECKING:
     from rich.console import Console
@@ -84,7 +85,7 @@ class ProgressLine:
     """Shows the progress of a search on stderr, if that is a terminal."""
 
     def __init__(self) -> None:
-        self.active = sys.stderr.isatty()
+        self.active = is_terminal(sys.stderr)
         self.shown = False
         self.found = ""
 

@@ -3,19 +3,17 @@
 from __future__ import annotations
 
 import ctypes
-import signal
 import sys
 import threading
 import traceback
+from contextlib import ExitStack
 from time import monotonic
 from types import FrameType
-from typing import Any
 
+from spectrace.system.signals import WAKE_UP, handle_signal, wake_main_thread
 from spectrace.testing.aio.background import OWN_MARK
 
 POLL_SECONDS = 0.05
-# Its default action is to be ignored, so a late one is harmless. SIGALRM belongs to time limits.
-INTERRUPT = signal.SIGURG
 DEBUGGERS = ("bdb", "pdb", "_pydevd_bundle")
 
 
@@ -40,14 +38,13 @@ class Watchdog:
         self._slowest = 0.0
         self._stopped = threading.Event()
         self._thread: threading.Thread | None = None
-        self._previous_handler: Any = None
+        self._handling = ExitStack()
 
     def __enter__(self) -> Watchdog:
         if self.seconds is None:
             return self
         watched = threading.current_thread()
-        if watched is threading.main_thread():
-            self._previous_handler = signal.signal(INTERRUPT, self._on_signal) or signal.SIG_DFL
+        self._handling.enter_context(handle_signal(WAKE_UP, self._on_signal))
         self._stopped.clear()
         self._thread = threading.Thread(target=self._watch, args=[watched], daemon=True)
         setattr(self._thread, OWN_MARK, True)
@@ -58,8 +55,7 @@ class Watchdog:
         self._stopped.set()
         if self._thread is not None:
             self._thread.join()
-        if self._previous_handler is not None:
-            signal.signal(INTERRUPT, self._previous_handler)
+        self._handling.close()
 
     def _watch(self, watched: threading.Thread) -> None:
         assert self.seconds is not None
@@ -83,7 +79,7 @@ class Watchdog:
             return
         self.late_call = call
         if watched is threading.main_thread():
-            signal.pthread_kill(watched.ident, INTERRUPT)
+            wake_main_thread()
         else:
             ctypes.pythonapi.PyThreadState_SetAsyncExc(
                 ctypes.c_ulong(watched.ident), ctypes.py_object(Interrupted)

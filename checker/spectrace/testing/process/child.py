@@ -3,15 +3,14 @@
 from __future__ import annotations
 
 import os
-import select
 import shlex
-import signal
 import subprocess
-import sys
 from collections.abc import Callable, Sequence
 from contextlib import suppress
 from time import monotonic
 
+from spectrace.system.files import make_pipe, wait_for_pipes
+from spectrace.system.processes import ProcessTree, describe_exit
 from spectrace.testing.errors import DriverError
 
 MAX_LINE_BYTES = 16 << 20
@@ -19,9 +18,6 @@ STDERR_BYTES = 4096  # how much of the end of stderr is kept
 STDERR_LINES = 20
 POLL_SECONDS = 0.1
 EXIT_SECONDS = 1.0  # how long a program may take to end after its stdin is closed
-
-# Leads the process group, and kills it when our end of its stdin closes, however we end.
-GUARDIAN = "import os; os.read(0, 1); os.killpg(0, 9)"
 
 
 class NoAnswer(Exception):
@@ -43,33 +39,27 @@ class Child:
         self._output = bytearray()
         self._errors = b""
         self.is_stopped = False
-        self._guardian = subprocess.Popen(
-            [sys.executable, "-I", "-S", "-c", GUARDIAN],
-            stdin=subprocess.PIPE,
-            stdout=subprocess.DEVNULL,
-            stderr=subprocess.DEVNULL,
-            process_group=0,
-        )
+        theirs, self._stdin = make_pipe()
         try:
-            self._process = subprocess.Popen(
+            self._process = ProcessTree(
                 command,
-                stdin=subprocess.PIPE,
+                is_guarded=True,
+                stdin=theirs,
                 stdout=subprocess.PIPE,
                 stderr=subprocess.PIPE,
-                process_group=self._guardian.pid,
             )
         except (OSError, ValueError) as error:
-            self._guardian.communicate()
+            os.close(self._stdin)
             reason = getattr(error, "strerror", None) or error
             raise DriverError(
                 f"cannot start `{shlex.join(command)}`: {reason}",
                 "name the program and its arguments as separate words: `-- node driver.js`",
             ) from None
-        assert self._process.stdin and self._process.stdout and self._process.stderr
-        self._pipes = (self._process.stdin, self._process.stdout, self._process.stderr)
-        self._stdin, self._stdout, self._stderr = (pipe.fileno() for pipe in self._pipes)
-        for pipe in self._pipes:
-            os.set_blocking(pipe.fileno(), False)
+        finally:
+            os.close(theirs)
+        assert self._process.stdout and self._process.stderr
+        self._pipes = (self._process.stdout, self._process.stderr)
+        self._stdout, self._stderr = (pipe.fileno() for pipe in self._pipes)
         self._open = [self._stdout, self._stderr]
 
     def exchange(self, request: bytes, seconds: float | None) -> bytes:
@@ -83,7 +73,7 @@ class Child:
                 raise self._ended()
             if monotonic() > deadline:
                 raise self._late()
-            readable = self._wait(is_writing=bool(unwritten))
+            readable = wait_for_pipes(self._open, POLL_SECONDS, [self._stdin] if unwritten else [])
             if unwritten:
                 unwritten = self._write(unwritten)
             for pipe in readable:
@@ -98,32 +88,20 @@ class Child:
     def forget_stderr(self) -> None:
         self._errors = b""
 
-    def _wait(self, is_writing: bool) -> list[int]:
-        """Waits briefly until a pipe is ready, and returns those that can be read."""
-        pipes = select.poll()  # `select` fails in a process with more than 1024 open files
-        for pipe in self._open:
-            pipes.register(pipe, select.POLLIN)
-        if is_writing:
-            pipes.register(self._stdin, select.POLLOUT)
-        return [pipe for pipe, _ in pipes.poll(1000 * POLL_SECONDS) if pipe != self._stdin]
-
     def _write(self, data: bytes) -> bytes:
         """Writes as much as the pipe takes, and returns the rest."""
         try:
             return data[os.write(self._stdin, data) :]
         except BlockingIOError:
             return data
-        except BrokenPipeError:
+        except OSError:
             return b""  # reading finds out why
 
     def _read(self, pipe: int) -> bool:
         """Reads what has arrived. Was there anything?"""
-        if pipe not in self._open:
+        if pipe not in self._open or not wait_for_pipes([pipe], 0):
             return False
-        try:
-            data = os.read(pipe, 1 << 16)
-        except BlockingIOError:
-            return False
+        data = os.read(pipe, 1 << 16)
         if not data:
             self._open.remove(pipe)
         elif pipe == self._stdout:
@@ -136,7 +114,7 @@ class Child:
 
     def _ended(self) -> NoAnswer:
         try:
-            text = _describe_exit(self._process.wait(EXIT_SECONDS))
+            text = describe_exit(self._process.wait(EXIT_SECONDS))
         except subprocess.TimeoutExpired:
             text = "closes its stdout"
         return self._give_up(text, is_late=False)
@@ -167,23 +145,13 @@ class Child:
         self.is_stopped = True
         code = 0
         try:
-            self._pipes[0].close()
+            os.close(self._stdin)
             if not at_once:
                 with suppress(subprocess.TimeoutExpired):
                     code = self._process.wait(EXIT_SECONDS)
                 self._read(self._stderr)
         finally:
-            with suppress(ProcessLookupError, PermissionError):
-                os.killpg(self._guardian.pid, signal.SIGKILL)
-            self._process.kill()  # it may have left the group
-            self._process.wait()
-            self._guardian.communicate()
+            self._process.stop()
             for pipe in self._pipes:
                 pipe.close()
-        return _describe_exit(code) if code else None
-
-
-def _describe_exit(code: int) -> str:
-    if code >= 0:
-        return f"exits with code {code}"
-    return f"is killed by signal {-code} ({signal.strsignal(-code)})"
+        return describe_exit(code) if code else None

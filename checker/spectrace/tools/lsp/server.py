@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import asyncio
 import logging
-import os
 import sys
 import tempfile
 from collections.abc import Iterator
@@ -21,6 +20,7 @@ from spectrace.base.errors import UsageError
 from spectrace.base.source import Span
 from spectrace.base.version import __version__
 from spectrace.spec.language import syntax as s
+from spectrace.system.files import take_standard_streams
 from spectrace.tools.lsp import completion, hover, renaming
 from spectrace.tools.lsp.conversions import (
     find_format_edits,
@@ -163,9 +163,7 @@ def serve(seconds: float) -> int:
     server = SpecServer(seconds)
     register_handlers(server)
     logging.getLogger("pygls.protocol.json_rpc").addFilter(is_worth_logging)
-    responses = os.fdopen(os.dup(1), "wb")
-    os.dup2(2, 1)  # keeps stray prints out of the protocol stream
-    server.start_io(stdout=responses)
+    server.start_io(*take_standard_streams())
     return server.exit_code
 
 

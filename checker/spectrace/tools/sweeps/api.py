@@ -10,8 +10,8 @@ from dataclasses import replace
 from pathlib import Path
 
 from spectrace.base import arguments
-from spectrace.base.cores import count_cores
 from spectrace.models.loading.released import RELEASES
+from spectrace.system.cores import count_cores
 from spectrace.tools.sweeps.kind import Row, SweepRun, format_value
 from spectrace.tools.sweeps.plan import SweepPlan, hash_spec, key_of, read_plan
 from spectrace.tools.sweeps.registry import kind_of

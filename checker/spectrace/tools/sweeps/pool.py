@@ -10,7 +10,8 @@ import msgspec
 
 from spectrace.base.exits import Exit
 from spectrace.base.workers import NoResult, run_in_workers
-from spectrace.engines.native.searching.memory import available_memory, choose_budget
+from spectrace.engines.native.searching.memory import choose_budget
+from spectrace.system.memory import available_memory
 from spectrace.tools.sweeps.kind import Row, SweepRun
 from spectrace.tools.sweeps.modules import SweptSpec
 from spectrace.tools.sweeps.worker import Request

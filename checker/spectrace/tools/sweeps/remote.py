@@ -10,8 +10,9 @@ from spectrace.base.thread_stack import with_deep_stack
 from spectrace.checking.distributed.calls import CallFailure, CallPool, RemoteCall
 from spectrace.checking.distributed.cluster import RayCluster
 from spectrace.checking.distributed.serialization import deserialize, serialize
-from spectrace.engines.native.searching.memory import available_memory, choose_budget
+from spectrace.engines.native.searching.memory import choose_budget
 from spectrace.spec.typed.model import Model
+from spectrace.system.memory import available_memory
 from spectrace.tools.sweeps.kind import Row, SweepRun
 from spectrace.tools.sweeps.modules import SweptSpec
 from spectrace.tools.sweeps.pool import Task, make_failure_row

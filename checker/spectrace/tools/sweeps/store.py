@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import contextlib
-import fcntl
 import json
 import os
 import platform
@@ -18,6 +17,8 @@ from spectrace.base.data_inputs import find_changed_data
 from spectrace.base.errors import UsageError
 from spectrace.base.exits import Exit
 from spectrace.base.version import __version__
+from spectrace.system.cores import name_processor
+from spectrace.system.files import lock_file
 from spectrace.tools.sweeps.kind import DATA, FAILED, Row, SweepRun
 
 FORMAT = 1
@@ -230,7 +231,7 @@ def _try_lock(lock: Path, cleanup: contextlib.ExitStack) -> bool:
     descriptor = os.open(lock, os.O_RDWR | os.O_CREAT | os.O_NOFOLLOW, 0o666)
     cleanup.callback(os.close, descriptor)
     try:
-        fcntl.flock(descriptor, fcntl.LOCK_EX | fcntl.LOCK_NB)
+        lock_file(descriptor, wait=False)
     except BlockingIOError:
         raise sqlite3.OperationalError("another sweep is writing to it") from None
     return lock.exists() and os.path.samestat(os.fstat(descriptor), lock.stat())
@@ -247,10 +248,5 @@ def get_versions() -> str:
 
 def describe_machine() -> str:
     """Processor, cores and system."""
-    processor = platform.processor() or platform.machine()
-    with contextlib.suppress(OSError, StopIteration):
-        lines = Path("/proc/cpuinfo").read_text(encoding="utf-8", errors="replace").splitlines()
-        processor = next(
-            line.split(":", 1)[1].strip() for line in lines if line.startswith("model name")
-        )
+    processor = name_processor() or platform.processor() or platform.machine()
     return f"{os.cpu_count()} × {processor}, {platform.system()} {platform.release()}"

@@ -2,9 +2,7 @@
 
 from __future__ import annotations
 
-import contextlib
 import gc
-import signal
 import time
 from dataclasses import replace
 from functools import cache
@@ -22,6 +20,8 @@ from spectrace.base.thread_stack import with_deep_stack
 from spectrace.report.failures import failure_from
 from spectrace.spec.language.model_cache import model_of
 from spectrace.spec.typed.model import Model
+from spectrace.system.memory import volunteer_for_oom_kill
+from spectrace.system.signals import ignore_interrupts
 from spectrace.tools.sweeps.kind import DATA, Row, SweepRun
 from spectrace.tools.sweeps.registry import kind_of
 
@@ -35,11 +35,9 @@ class Request(NamedTuple):
 
 
 def prepare_process() -> None:
-    signal.signal(signal.SIGINT, signal.SIG_IGN)
+    ignore_interrupts()
     gc.set_threshold(100_000, 5, 100)  # most objects are long-lived, so collect rarely
-    # let the OOM killer pick this process, not the parent that holds the results
-    with contextlib.suppress(OSError):
-        Path("/proc/self/oom_score_adj").write_text("500", encoding="ascii")
+    volunteer_for_oom_kill()  # the parent holds the results
 
 
 @with_deep_stack

@@ -7,7 +7,6 @@ import json
 import os
 import re
 import shlex
-import signal
 import sys
 import zlib
 from collections.abc import Callable, Sequence
@@ -17,10 +16,11 @@ from tempfile import TemporaryDirectory
 from typing import NoReturn
 
 from spectrace.base.errors import UsageError
-from spectrace.base.exits import describe_error
+from spectrace.base.exits import describe_error, require_posix
 from spectrace.base.spec_files import load_bytes, write
 from spectrace.base.version import __version__
 from spectrace.report.output import write_stdout
+from spectrace.system.processes import replace_process
 from spectrace.tools.tlc.api import tlc
 from spectrace.tools.tlc.class_path import list_module_folders, read_manifest
 
@@ -46,6 +46,7 @@ OPTIONS_WITH_VALUE = re.compile(
 
 def make_java_home(arguments: Sequence[str]) -> int:
     """Makes the folder, and prints its path and the editor's setting. Raises UsageError."""
+    require_posix("tlc --java-home")
     if len(arguments) > 1 or any(not word or word.startswith("-") for word in arguments):
         raise UsageError("--java-home takes one folder at most, and no flags")
     home = Path(os.path.abspath(arguments[0] if arguments else _choose_home()))
@@ -155,6 +156,7 @@ def _split(options: str, origin: str) -> list[str]:
 
 def _hand_over(words: Sequence[str], command: _Command) -> NoReturn:
     """Replaces this process by a real Java. Raises UsageError if there is none."""
+    require_posix("tlc --as-java")
     environment = dict(os.environ)
     folders = os.get_exec_path()
     if home := environment.get("JAVA_HOME"):
@@ -166,12 +168,11 @@ def _hand_over(words: Sequence[str], command: _Command) -> NoReturn:
     last_task, *tried = environment.get(TRIED_VARIABLE, "").split(os.pathsep)
     if last_task != task:
         tried = []
-    signal.signal(signal.SIGPIPE, signal.SIG_DFL)  # Python ignores it, which Java would inherit
     for java in (os.path.abspath(os.path.join(folder, "java")) for folder in folders):
         if java not in tried and not _is_ours(Path(java)):
             environment[TRIED_VARIABLE] = os.pathsep.join([task, *tried, java])
             with contextlib.suppress(OSError):
-                os.execve(java, [java, *words], environment)
+                replace_process([java, *words], environment)
     wanted = "the debugger" if command.main == TLC else command.main or "this command"
     raise UsageError(
         f"{wanted} needs Java, and there is none in JAVA_HOME or on the PATH",

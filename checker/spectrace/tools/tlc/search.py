@@ -9,7 +9,6 @@ from dataclasses import replace
 from pathlib import Path
 from typing import cast
 
-from spectrace.base.cores import choose_threads
 from spectrace.base.deadline import enforce_deadline
 from spectrace.base.errors import AssumptionFails, UsageError
 from spectrace.base.exits import Exit
@@ -23,6 +22,7 @@ from spectrace.checking.tla.model import TlaModel
 from spectrace.engines.python import tla as reference
 from spectrace.engines.results import Progress, Result, Verdict
 from spectrace.report.tla.check import TlaReport
+from spectrace.system.cores import choose_threads
 from spectrace.tla.replay import Behaviour, Failure, FailureKind
 from spectrace.tla.semantics.evaluator import Evaluator, Step
 from spectrace.tla.semantics.model import Formula

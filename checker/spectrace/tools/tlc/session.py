@@ -224,6 +224,6 @@ def _limit_memory(settings: Settings) -> int | None:
     """A JVM takes a limit that is more than the machine has."""
     if settings.max_memory is None:
         return None
-    from spectrace.engines.native.searching.memory import available_memory
+    from spectrace.system.memory import available_memory
 
     return settings.max_memory if settings.max_memory < available_memory() else None

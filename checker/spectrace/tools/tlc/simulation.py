@@ -6,7 +6,6 @@ from pathlib import Path
 from typing import Any, cast
 
 from spectrace.base.arguments import MAX_COUNT
-from spectrace.base.cores import count_cores
 from spectrace.base.spec_files import write
 from spectrace.checking.options import loading_within
 from spectrace.checking.simulation import walk_model
@@ -15,6 +14,7 @@ from spectrace.checking.tla.walks import TOO_WIDE
 from spectrace.checking.walk_options import NO_START, SWARM_DEPTH, WalkOptions
 from spectrace.report.tla.check import TlaReport
 from spectrace.report.tla.traces import ShownBehaviour
+from spectrace.system.cores import count_cores
 from spectrace.tla.replay import Inspector, rehearse
 from spectrace.tools.tlc.failures import Status, is_initial
 from spectrace.tools.tlc.messages import Code, format_now

@@ -25,12 +25,12 @@ from contextlib import suppress
 from functools import cached_property
 
 from spectrace.base import cache
-from spectrace.base.cores import count_cores
 from spectrace.base.deadline import suspend_limits
 from spectrace.engines.native.jit.child_process import Compilation
 from spectrace.engines.native.jit.compiled import MachineCode, estimate_seconds
 from spectrace.engines.native.jit.machine import Effort
 from spectrace.engines.native.jit.objects import build_module, make_key, store_module
+from spectrace.system.cores import count_cores
 
 START_SECONDS = 0.1  # to start a subprocess
 IN_PLACE_SECONDS = 0.02  # shorter work is done without one

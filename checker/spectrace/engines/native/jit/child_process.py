@@ -5,13 +5,13 @@ A process can be killed at a time limit, but a call into LLVM cannot.
 
 from __future__ import annotations
 
-import signal
 import subprocess
 import sys
 from contextlib import ExitStack, suppress
 
 from spectrace.base.python_process import python_command
 from spectrace.engines.native.jit.machine import Effort, compile_with
+from spectrace.system import signals
 
 SUBPROCESS_LINES = 15_000  # lines of IR from which a module is optimised in a subprocess
 UNOPTIMISED_FACTOR = 10  # the threshold is this many times higher for unoptimised code
@@ -30,7 +30,7 @@ def compile_in_subprocess(ir: str, effort: Effort) -> bytes:
     try:
         done = subprocess.run(command, input=ir.encode(), capture_output=True, check=True)
     except subprocess.CalledProcessError as failure:
-        if failure.returncode == -signal.SIGINT:  # Ctrl-C reaches both processes
+        if failure.returncode == signals.INTERRUPTED_CODE:  # Ctrl-C reaches both processes
             raise KeyboardInterrupt from None
         return compile_with(ir, effort)
     except OSError:  # no process can be started
@@ -81,6 +81,6 @@ class Compilation:
 
 def work(effort: int) -> None:
     """Compiles the module on stdin; writes object code to stdout."""
-    signal.signal(signal.SIGINT, signal.SIG_DFL)
+    signals.restore_default(signals.SIGINT)
     sys.stdout.buffer.write(compile_with(sys.stdin.buffer.read().decode(), Effort(effort)))
     sys.stdout.buffer.flush()  # a full disk must change the exit code

@@ -9,6 +9,9 @@ from typing import Any
 import llvmlite
 import llvmlite.binding as llvm
 
+from spectrace.system import IS_WINDOWS
+from spectrace.system.native import synchronise_code
+
 # LLVM's names of processors on which these instructions take up to 300 cycles
 SLOW_BMI2 = ("bdver4", "znver1", "znver2")
 
@@ -30,7 +33,10 @@ class Effort(IntEnum):
 @cache
 def _processor() -> tuple[str, str]:
     """The processor's name and features. Cached because the query is slow in a virtual machine."""
-    return llvm.get_host_cpu_name(), llvm.get_host_cpu_features().flatten()
+    features = llvm.get_host_cpu_features().flatten()
+    if IS_WINDOWS:  # Wine loses these registers at a page fault (system/pages.py)
+        features += ",-avx512f"
+    return llvm.get_host_cpu_name(), features
 
 
 @cache
@@ -100,6 +106,7 @@ def create_engine(*objects: bytes) -> Any:
         engine.finalize_object()
     except RuntimeError:
         return None
+    synchronise_code()  # before any thread can learn an address
     return engine
 
 

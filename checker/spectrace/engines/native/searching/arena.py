@@ -15,13 +15,9 @@ from numpy.typing import NDArray
 from spectrace.engines.native.kernels.fields import NARROW_WORDS
 from spectrace.engines.native.kernels.kernel_code import get_kernels
 from spectrace.engines.native.kernels.search import packed_fields as b
-from spectrace.engines.native.searching.memory import (
-    UNLIMITED,
-    Region,
-    address_of,
-    address_space_left,
-)
+from spectrace.engines.native.searching.memory import Region, address_of
 from spectrace.engines.native.searching.pool import Pool
+from spectrace.system.memory import UNLIMITED, address_space_left
 
 PACKING_KERNELS = get_kernels("search/packing")
 

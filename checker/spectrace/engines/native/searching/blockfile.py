@@ -22,6 +22,7 @@ from spectrace.engines.native.kernels.search import block_fields as b
 from spectrace.engines.native.searching.checksums import damage_error
 from spectrace.engines.native.searching.memory import address_of
 from spectrace.engines.native.searching.worker import Rows
+from spectrace.system.files import open_descriptor, read_at, write_at
 
 BLOCK_KERNELS = get_kernels("search/blocks")
 
@@ -78,14 +79,14 @@ def open_file(path: Path) -> int:
 
     Returns its descriptor. Raises OSError.
     """
-    return os.open(path, os.O_RDWR | os.O_CREAT, 0o666)
+    return open_descriptor(path, os.O_RDWR | os.O_CREAT)
 
 
 def write(file: int, data: NDArray[Any], at: int) -> None:
     """Writes all of an array at an offset. Raises OSError."""
     rest = memoryview(data.reshape(-1).view(np.uint8).data)
     while rest:
-        written = os.pwrite(file, rest, at)
+        written = write_at(file, rest, at)
         rest = rest[written:]
         at += written
 
@@ -140,9 +141,9 @@ class AppendFile:
         return at
 
     def read_bytes(self, start: int, end: int) -> NDArray[np.uint8]:
-        data = os.pread(self.descriptor, end - start, start)
+        data = read_at(self.descriptor, end - start, start)
         while start + len(data) < end:
-            more = os.pread(self.descriptor, end - start - len(data), start + len(data))
+            more = read_at(self.descriptor, end - start - len(data), start + len(data))
             if not more:
                 raise damage_error(self.path, "it is shorter than it was")
             data += more

@@ -13,7 +13,6 @@ move up when the search ends or, after a crash, when the folder is next used.
 from __future__ import annotations
 
 import errno
-import fcntl
 import json
 import os
 import shutil
@@ -32,13 +31,14 @@ import numpy as np
 from numpy.typing import NDArray
 
 from spectrace.base.exits import system_error
-from spectrace.base.files import exists, flush, replace
+from spectrace.base.files import exists, replace
 from spectrace.base.threads import start_pool
 from spectrace.engines.native.searching.checksums import CheckpointError as CheckpointError
 from spectrace.engines.native.searching.checksums import checksum_of_json, damage_error, verify_file
 from spectrace.engines.native.searching.findings import SearchCounters
 from spectrace.engines.native.searching.partition import Partition
 from spectrace.engines.native.searching.worker import Rows
+from spectrace.system.files import flush, lock_file, move, open_descriptor
 
 if TYPE_CHECKING:
     from concurrent.futures import Future
@@ -212,10 +212,9 @@ class SearchFolder:
             raise system_error(missing, f"there is no folder {self.path}")
         self.path.mkdir(parents=True, exist_ok=True)
         self._mark()
-        file = os.open(self.path / "lock", os.O_RDWR | os.O_CREAT, 0o666)
+        file = open_descriptor(self.path / "lock", os.O_RDWR | os.O_CREAT)
         try:
-            # the lock is released when the process ends
-            fcntl.flock(file, fcntl.LOCK_EX | fcntl.LOCK_NB)
+            lock_file(file, wait=False)
         except BlockingIOError:
             os.close(file)
             raise CheckpointError(f"another search uses {self.path}") from None
@@ -226,7 +225,13 @@ class SearchFolder:
         except OSError:
             os.close(file)
             raise
-        return partial(os.close, file)
+        return partial(self._release, file)
+
+    def _release(self, lock: int) -> None:
+        os.close(lock)
+        if self.owns_folder:  # if it is empty: Windows may keep a removed lock while it is open
+            with suppress(OSError):
+                self.path.rmdir()
 
     def _mark(self) -> None:
         """Marks the folder as belonging to a search.
@@ -298,7 +303,7 @@ def _settle_replacement(path: Path) -> None:
                 shutil.rmtree(path / entry.name, ignore_errors=True)
             elif entry.name not in FILES:
                 continue
-            entry.replace(path / entry.name)
+            move(entry, path / entry.name)
     shutil.rmtree(replacement, ignore_errors=True)
 
 
@@ -372,7 +377,8 @@ class Checkpoint:
                 name: verify_file(folder.path / name, size, saved.checksums.get(name))
                 for name, size in sizes.items()
             }
-        self._files = [open(name, "r+b" if saved else "wb") for name in names]  # noqa: SIM115
+        mode = "r+b" if saved else "wb"
+        self._files = [open(name, mode, opener=open_descriptor) for name in names]  # noqa: SIM115
         for file, size in zip(self._files, sizes.values(), strict=True):
             file.seek(size)
         self._writer = start_pool(1)

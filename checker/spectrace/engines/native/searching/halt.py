@@ -10,14 +10,15 @@ from __future__ import annotations
 import ctypes
 import math
 import os
-import select
-import signal
 import threading
 import time
+from contextlib import ExitStack
 from typing import Self
 
 from spectrace.base.threads import start_thread
 from spectrace.engines.native.searching.memory import allocate_private
+from spectrace.system.files import make_pipe, wait_for_pipes
+from spectrace.system.signals import SIGINT, handle_signal, raises_at_interrupt, reporting_signals
 
 MAX_WAIT_SECONDS = 3600  # at once; `poll` refuses very long times
 
@@ -34,8 +35,7 @@ class HaltFlag:
         self.others: set[int] = set()  # addresses of cells in the machine code of specs
         self.handled = False  # has Python's signal handler run?
         self.signalled = False  # has the watching thread seen an interrupt?
-        self._previous: object = None
-        self._wakeup = -1
+        self._listening = ExitStack()
         self._open_blocks = 0  # a block within another one is watched already
         self._watcher: threading.Thread | None = None
 
@@ -49,8 +49,7 @@ class HaltFlag:
             return self
         self._set(0)
         self.handled = self.signalled = False
-        self._read, self._write = os.pipe()
-        os.set_blocking(self._write, False)
+        self._read, self._write = make_pipe()
         self._listen()
         self._watcher = start_thread(self._watch)
         self._open_blocks = 1
@@ -60,10 +59,7 @@ class HaltFlag:
         self._open_blocks -= 1
         if self._open_blocks:
             return
-        if self._previous is not None:
-            signal.signal(signal.SIGINT, self._previous)  # type: ignore[arg-type]
-            signal.set_wakeup_fd(self._wakeup)
-            self._previous = None
+        self._listening.close()
         os.write(self._write, b"\0")  # not a signal number: end of the block
         assert self._watcher
         self._watcher.join()
@@ -85,12 +81,9 @@ class HaltFlag:
         The signal also writes a byte to a pipe, which wakes the watching thread while this one
         runs machine code.
         """
-        if (
-            threading.current_thread() is threading.main_thread()
-            and signal.getsignal(signal.SIGINT) is signal.default_int_handler
-        ):
-            self._previous = signal.signal(signal.SIGINT, self._handle)
-            self._wakeup = signal.set_wakeup_fd(self._write, warn_on_full_buffer=False)
+        if raises_at_interrupt():
+            self._listening.enter_context(handle_signal(SIGINT, self._handle))
+            self._listening.enter_context(reporting_signals(self._write))
 
     def _handle(self, *_: object) -> None:
         if self.handled:  # pressed twice
@@ -99,16 +92,14 @@ class HaltFlag:
         self._set(1)  # in case the watching thread was not ready yet
 
     def _watch(self) -> None:
-        pipe = select.poll()  # `select` fails in a process with more than 1024 open files
-        pipe.register(self._read, select.POLLIN)
         while True:
             end = math.inf if self._end is None else self._end
             seconds = min(max(0.0, end - time.perf_counter()), MAX_WAIT_SECONDS)
-            signals = os.read(self._read, 64) if pipe.poll(1000 * seconds) else b""
+            signals = os.read(self._read, 64) if wait_for_pipes([self._read], seconds) else b""
             if b"\0" in signals:
                 return
-            if signal.SIGINT in signals or time.perf_counter() >= end:
-                self.signalled = signal.SIGINT in signals
+            if SIGINT in signals or time.perf_counter() >= end:
+                self.signalled = SIGINT in signals
                 self._set(1)
                 self._end = None
 

@@ -9,7 +9,6 @@ index can lose a state.
 
 from __future__ import annotations
 
-import ctypes
 import errno
 import os
 from collections.abc import Callable, Iterator
@@ -28,6 +27,7 @@ from spectrace.engines.native.searching.checkpoint import SearchFolder
 from spectrace.engines.native.searching.memory import Region, address_of
 from spectrace.engines.native.searching.records import KEY_KERNELS, Records
 from spectrace.engines.native.searching.worker import Cells, Rows
+from spectrace.system.native import find_c_function
 
 MERGE_LOAD = 0.7
 MAX_LOAD = 0.9
@@ -52,7 +52,7 @@ class KeySet:
             for name in ("keys", "hashes", "hashes.new")
         ]
         self._q = np.zeros(f.FIELDS, np.int64)
-        self._q[f.READ] = ctypes.cast(ctypes.CDLL(None).pread, ctypes.c_void_p).value or 0
+        self._q[f.READ] = find_c_function("pread")
         self._q[f.KEY_FILE] = self._keys.descriptor
         self._refused = 0  # the number of keys for which the table had no room
         self._use_index(_allocate_pairs((1 << MIN_BUCKET_BITS) + 1))

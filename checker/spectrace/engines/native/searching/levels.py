@@ -14,7 +14,6 @@ from typing import Any
 
 import numpy as np
 
-from spectrace.base.files import flush
 from spectrace.engines.native.kernels.search import block_fields as b
 from spectrace.engines.native.searching.blockfile import (
     BlockFile,
@@ -26,6 +25,7 @@ from spectrace.engines.native.searching.blockfile import (
 )
 from spectrace.engines.native.searching.checkpoint import SORTED, SearchFolder
 from spectrace.engines.native.searching.checksums import checksum_of_file, damage_error, verify_file
+from spectrace.system.files import flush
 
 SYNC_SHARE = 0.05  # fraction of the time that may be spent on syncing to disk
 FIRST_BLOCKS = 1 << 10  # initial capacity of the index

@@ -7,7 +7,6 @@ never sends SIGBUS.
 from __future__ import annotations
 
 import ctypes
-import mmap
 import os
 import shutil
 import struct
@@ -19,17 +18,18 @@ from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager
 from pathlib import Path
 
-from spectrace.base.deadline import IGNORES_FILE_PAGES, measure_resident
 from spectrace.base.threads import start_thread
 from spectrace.engines.native.kernels import paging_fields as f
 from spectrace.engines.native.kernels.kernel_code import get_kernels
-from spectrace.engines.native.searching.memory import (
-    LIBC,
-    PAGER,
+from spectrace.engines.native.searching.memory import PAGER
+from spectrace.system import pages
+from spectrace.system.memory import (
+    IGNORES_FILE_PAGES,
     UNLIMITED,
     address_space_left,
-    map_over,
+    measure_resident,
 )
+from spectrace.system.native import find_c_function
 
 KERNELS = get_kernels("paging")
 
@@ -47,7 +47,7 @@ class Pager:
     """
 
     def __init__(self, folder: Path, memory: int, spare: float) -> None:
-        if _is_in_memory(folder):
+        if pages.is_in_memory(folder):
             raise OSError(f"{folder} is not on a disk")
         self.memory = memory
         self.room = int(shutil.disk_usage(folder).free * (1 - spare))
@@ -55,18 +55,15 @@ class Pager:
         size = f.ALIGNMENT + min(2 * self.room, address_space_left() // 4, 1 << 43)
         with ExitStack() as cleanup:
             self._file = cleanup.enter_context(tempfile.TemporaryFile(dir=folder))
-            self._file.truncate(size)
-            self._arrays = mmap.mmap(self._file.fileno(), size)
-            self._arrays.madvise(f.MADV_REMOVE)  # not every file system can make holes
-            self._arrays.madvise(mmap.MADV_RANDOM)  # reading ahead would push out what is needed
+            self._arrays = pages.map_sparse_file(self._file.fileno(), size)
             cleanup.pop_all()
         self._ranges = [(weakref.ref(self._arrays), 0, size)]
         self._words = words = (ctypes.c_int64 * f.WORDS)()
         for field, name in enumerate(f.FUNCTIONS):
-            words[field] = ctypes.cast(getattr(LIBC, name), ctypes.c_void_p).value or 0
+            words[field] = find_c_function(name)
         words[f.PROCESS] = os.getpid()
         words[f.FILE] = self._file.fileno()
-        words[f.START] = _address_of(self._arrays)
+        words[f.START] = pages.address_of(self._arrays)
         words[f.END] = words[f.START] + size
         words[f.MIN_BYTES] = MIN_BYTES
         words[f.ROOM] = self.room
@@ -80,17 +77,14 @@ class Pager:
     def used_bytes(self) -> int:
         return self.room - int(self._words[f.ROOM])
 
-    def back(self, area: mmap.mmap, start: int, end: int) -> None:
+    def back(self, area: pages.Area, start: int, end: int) -> None:
         """Replaces pages that were never written by those of a new file. Raises MemoryError."""
         size = end - start
-        address = _address_of(area) + start
         try:
             if size > self._words[f.ROOM]:
                 raise OSError
             with tempfile.TemporaryFile(dir=self._folder) as file:
-                os.posix_fallocate(file.fileno(), 0, size)
-                if not map_over(address, size, mmap.MAP_SHARED, file.fileno()):
-                    raise OSError
+                pages.back_with_file(area, start, size, file.fileno())
         except OSError:
             self._words[f.IS_FULL] = 1
             raise MemoryError from None
@@ -139,7 +133,7 @@ class Pager:
             if total - first_total > self.memory and mapped - first_mapped > MIN_MAPPED_BYTES:
                 for reference, start, size in self._ranges:
                     if area := reference():
-                        area.madvise(mmap.MADV_DONTNEED, start, size)
+                        pages.evict(area, start, size)
                     del area
 
 
@@ -150,14 +144,3 @@ def _set_allocator(capsule: object) -> object:
     unwrap = ctypes.PYFUNCTYPE(ctypes.POINTER(ctypes.c_void_p), ctypes.py_object, ctypes.c_void_p)
     functions = unwrap(("PyCapsule_GetPointer", ctypes.pythonapi))(api, None)
     return ctypes.PYFUNCTYPE(ctypes.py_object, ctypes.py_object)(functions[SET_HANDLER])(capsule)
-
-
-def _address_of(area: mmap.mmap) -> int:
-    return ctypes.addressof(ctypes.c_char.from_buffer(area))
-
-
-def _is_in_memory(folder: Path) -> bool:
-    device = folder.stat().st_dev
-    number = f"{os.major(device)}:{os.minor(device)}".encode()
-    mounts = Path("/proc/self/mountinfo").read_bytes().splitlines()
-    return any(line.split()[2] == number and b" - tmpfs " in line for line in mounts)

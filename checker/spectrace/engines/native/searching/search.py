@@ -29,18 +29,14 @@ from spectrace.engines.native.kernels.event_fields import CUT, ERROR_SITE
 from spectrace.engines.native.searching.checkpoint import Checkpoint, Ids, SavedLevels
 from spectrace.engines.native.searching.findings import SearchEvent
 from spectrace.engines.native.searching.finished import CarriedLevels, CarryFailed
-from spectrace.engines.native.searching.memory import (
-    PAGER,
-    address_of,
-    available_memory,
-    choose_budget,
-)
+from spectrace.engines.native.searching.memory import PAGER, address_of, choose_budget
 from spectrace.engines.native.searching.memory_levels import LIMITS, MemoryLevels
 from spectrace.engines.native.searching.parallel import Rounds, count_workers
 from spectrace.engines.native.searching.partition import KERNELS, NO_LIMIT, TABLE_KERNELS
 from spectrace.engines.native.searching.running import REPORTED_LEVELS, SearchOutcome, Upgrade
 from spectrace.engines.native.searching.states import T
 from spectrace.engines.native.searching.worker import Kernel, Rows, Worker
+from spectrace.system.memory import available_memory
 
 __all__ = ["Kernel", "Limits", "MemorySearch", "Progress", "SearchEvent", "SearchOutcome"]
 

@@ -4,16 +4,15 @@ from __future__ import annotations
 
 import os
 import shutil
-import signal
 import tempfile
-from collections.abc import Iterator
-from contextlib import ExitStack, contextmanager, suppress
+from contextlib import AbstractContextManager, nullcontext, suppress
 from pathlib import Path
 from typing import Any
 
 from spectrace.base import cache
-from spectrace.base.signals import handle_signal
 from spectrace.engines.native.searching.checkpoint import CheckpointError, SearchFolder
+from spectrace.system.processes import is_alive
+from spectrace.system.signals import before_termination
 
 SPARE_DISK = 0.5  # fraction of the free disk space that a search in the cache folder leaves free
 
@@ -50,23 +49,10 @@ def is_temporary(path: Path) -> bool:
     return path.resolve().match("spectrace/searches/*-[0-9]*-????????")
 
 
-@contextmanager
-def removing_at_termination(folder: SearchFolder) -> Iterator[None]:
+def removing_at_termination(folder: SearchFolder) -> AbstractContextManager[None]:
     """Removes a new temporary folder at SIGTERM or SIGHUP, since no report would give its name."""
-    owner = os.getpid()
-
-    def terminate(number: int, _: object) -> None:
-        if os.getpid() == owner:
-            folder.remove()
-        signal.signal(number, signal.SIG_DFL)
-        signal.raise_signal(number)
-
     is_unnamed = folder.temporary and not folder.resumes and is_temporary(folder.path)
-    with ExitStack() as handlers:
-        for number in (signal.SIGTERM, signal.SIGHUP):
-            if is_unnamed and signal.getsignal(number) is signal.SIG_DFL:
-                handlers.enter_context(handle_signal(number, terminate))
-        yield
+    return before_termination(folder.remove) if is_unnamed else nullcontext()
 
 
 def _is_orphan(path: Path) -> bool:
@@ -75,12 +61,9 @@ def _is_orphan(path: Path) -> bool:
     A new folder is not locked yet, so the lock does not show this.
     """
     try:
-        os.kill(int(path.name.split("-")[-2]), 0)
-    except PermissionError:  # the process belongs to another user
-        return False
-    except (OSError, ValueError, IndexError, OverflowError):
+        return not is_alive(int(path.name.split("-")[-2]))
+    except (ValueError, IndexError, OverflowError):
         return True
-    return False
 
 
 def _first_writable(folders: list[Path]) -> Path:

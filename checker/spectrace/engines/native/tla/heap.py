@@ -3,8 +3,6 @@
 from __future__ import annotations
 
 import ctypes
-import mmap
-import time
 from array import array
 from collections.abc import Callable, Sequence
 from functools import cache
@@ -14,16 +12,17 @@ from numpy.typing import NDArray
 
 from spectrace.base.deadline import MemoryLimitExceeded
 from spectrace.base.exits import Error, Exit
-from spectrace.base.threads import measure_stack
 from spectrace.engines.native.kernels.heap import heap_fields as h
 from spectrace.engines.native.kernels.kernel_code import get_kernels
-from spectrace.engines.native.searching.memory import (
-    PAGER,
-    Region,
-    address_of,
-    address_space_left,
-    allocate_private,
+from spectrace.engines.native.searching.memory import PAGER, Region, address_of, allocate_private
+from spectrace.system.memory import address_space_left
+from spectrace.system.native import (
+    MONOTONIC_CLOCK,
+    find_c_function,
+    initialise_mutexes,
+    measure_stack,
 )
+from spectrace.system.pages import RELEASE_ADVICE
 from spectrace.tla.semantics.order import Order
 from spectrace.tla.semantics.values import (
     FALSE,
@@ -70,10 +69,6 @@ def _operator(name: str) -> Callable[..., int]:
     return ctypes.PYFUNCTYPE(*[ctypes.c_int64] * 4)(OPERATORS.address(name))
 
 
-def _find_c_function(name: str) -> int:
-    return ctypes.cast(getattr(ctypes.CDLL(None), name), ctypes.c_void_p).value or 0
-
-
 def reserve(size: int, huge_pages: bool = True) -> Region:
     """Zeroed memory that never moves, and costs nothing until it is used."""
     region = Region(size, scattered=huge_pages)
@@ -86,9 +81,7 @@ def _make_locks() -> NDArray[np.int64]:
     """The record of each shard of the heap's table."""
     size = h.SHARDS * h.LOCK_BYTES
     region = reserve(size)
-    initialise = ctypes.CDLL(None).pthread_mutex_init
-    for address in range(region.address, region.address + size, h.LOCK_BYTES):
-        initialise(ctypes.c_void_p(address + h.MUTEX), None)
+    initialise_mutexes(range(region.address + h.MUTEX, region.address + size, h.LOCK_BYTES))
     return region.view(np.int64, size // 8).reshape(h.SHARDS, -1)
 
 
@@ -248,14 +241,13 @@ class Heap:
         self._locks = _make_locks()
         self.words[h.SHARD_BITS] = address_of(self._shard_bits)
         self.words[h.LOCKS] = address_of(self._locks)
-        self.words[h.LOCK] = _find_c_function("pthread_mutex_lock")
-        self.words[h.UNLOCK] = _find_c_function("pthread_mutex_unlock")
-        self.words[h.RELEASE] = _find_c_function("madvise")
-        # On macOS, MADV_DONTNEED frees nothing. No kernel needs the pages to be zeroed.
-        self.words[h.RELEASE_ADVICE] = getattr(mmap, "MADV_FREE_REUSABLE", mmap.MADV_DONTNEED)
+        self.words[h.LOCK] = find_c_function("pthread_mutex_lock")
+        self.words[h.UNLOCK] = find_c_function("pthread_mutex_unlock")
+        self.words[h.RELEASE] = find_c_function("madvise")
+        self.words[h.RELEASE_ADVICE] = RELEASE_ADVICE
         self.words[h.FRAME_BYTES] = min(MAX_FRAME_BYTES, measure_stack() // 4)
-        self.words[h.CLOCK] = _find_c_function("clock_gettime")
-        self.words[h.CLOCK_ID] = time.CLOCK_MONOTONIC
+        self.words[h.CLOCK] = find_c_function("clock_gettime")
+        self.words[h.CLOCK_ID] = MONOTONIC_CLOCK
         self.words[h.BIG_NUMBERS] = self._big_numbers.address
         self.words[h.TEXTS] = self._texts.address
         self.words[h.TOP] = h.FIRST_OBJECT

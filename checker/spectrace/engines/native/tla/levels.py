@@ -11,13 +11,13 @@ import zlib
 from collections import Counter
 from typing import Any
 
-from spectrace.base.files import flush
 from spectrace.engines.native.searching.blockfile import AppendFile
 from spectrace.engines.native.searching.checkpoint import SERIALISED, SearchFolder
 from spectrace.engines.native.searching.checksums import verify_file
 from spectrace.engines.native.searching.levels import SYNC_SHARE
 from spectrace.engines.native.searching.records import RecordFile
 from spectrace.engines.native.tla.serialiser import Serialiser
+from spectrace.system.files import flush
 
 _EMPTY: dict[str, Any] = {
     "ends": [],

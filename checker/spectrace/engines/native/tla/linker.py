@@ -33,6 +33,7 @@ from spectrace.engines.native.tla.heap import ACCESS, OPERATORS, SCALARS, STEPS
 from spectrace.engines.native.tla.rewriting import count_uses
 from spectrace.engines.native.tla.units import Mode, Unit, Units
 from spectrace.engines.native.tla.writer import Operand
+from spectrace.system.native import synchronise_code
 from spectrace.tla.semantics.terms import Kind, Term
 
 RULES = Rules(
@@ -99,6 +100,8 @@ class Linker:
 
         if all(weigh(unit) < 2 * busy_runs for unit in self._unoptimised):
             return  # wait for more to come together
+        if not synchronise_code():
+            return  # running threads could not safely switch to new code
         for number, unit in self._units.by_number.items():
             is_missed = runs[number] > MIN_LOOKUPS_PER_HIT * hits[number] + busy_runs // 4
             is_cheap = unit.mode is not Mode.REFERENCE and not unit.has_loop

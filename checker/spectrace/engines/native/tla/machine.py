@@ -13,16 +13,10 @@ from typing import Any
 
 import numpy as np
 
-from spectrace.base.cores import count_cores
 from spectrace.base.deadline import MemoryLimitExceeded
 from spectrace.engines.native.kernels.heap import heap_fields as h
 from spectrace.engines.native.kernels.heap.register_fields import BANK, RANDOM
-from spectrace.engines.native.searching.memory import (
-    PAGER,
-    UNLIMITED,
-    address_of,
-    address_space_left,
-)
+from spectrace.engines.native.searching.memory import PAGER, address_of
 from spectrace.engines.native.searching.worker import Kernel, Rows, Worker
 from spectrace.engines.native.tla.analysis import Analysis, operator_of
 from spectrace.engines.native.tla.definitions import expand_builtin
@@ -42,6 +36,8 @@ from spectrace.engines.native.tla.linker import BUSY_RUNS, RULES, STATEFUL_RULES
 from spectrace.engines.native.tla.registers import Bank
 from spectrace.engines.native.tla.rewriting import Rewriter
 from spectrace.engines.native.tla.units import ACTION_NUMBER, Goal, Mode, Units
+from spectrace.system.cores import count_cores
+from spectrace.system.memory import UNLIMITED, address_space_left
 from spectrace.tla.semantics.errors import EvaluationError
 from spectrace.tla.semantics.evaluator import Evaluator
 from spectrace.tla.semantics.expressions import literal_value

@@ -15,12 +15,12 @@ from typing import Any
 
 from spectrace.base.data_inputs import find_changed_data
 from spectrace.base.deadline import MemoryLimitExceeded
-from spectrace.base.files import flush
 from spectrace.engines.native.kernels.heap import heap_fields as h
 from spectrace.engines.native.searching.checkpoint import SERIALISED, SearchFolder
 from spectrace.engines.native.searching.checksums import CheckpointError, damage_error, verify_file
 from spectrace.engines.native.tla.heap import OPERATORS
 from spectrace.engines.native.tla.machine import Machine
+from spectrace.system.files import flush
 from spectrace.tla.semantics.values import Boolean, ModelValue, Value
 
 FILE = "values"
@@ -57,6 +57,7 @@ class HeapFile:
         heap.make_room(2 * end)  # with its table
         if end > heap.words[h.LIMIT]:
             raise MemoryLimitExceeded
+        heap.bytes[h.FIRST_OBJECT : end] = 0  # Windows reads only into pages that were touched
         with path.open("rb") as file:
             file.readinto(heap.bytes[h.FIRST_OBJECT : end].data)
         with self.machine.borrow() as context:

@@ -1,13 +1,16 @@
-"""How many cores this process may use."""
+"""How many cores this process may use, and for how long it has run."""
 
 from __future__ import annotations
 
 import math
 import os
+import time
 from collections.abc import Iterator
 from contextlib import suppress
 from itertools import product
 from pathlib import Path
+
+from spectrace.system import IS_LINUX
 
 CGROUPS = Path("/sys/fs/cgroup")
 OWN_CGROUPS = Path("/proc/self/cgroup")
@@ -18,6 +21,8 @@ BYTES_PER_THREAD = 32 << 20  # the memory limit that leaves enough beside a thre
 
 def list_cgroups(controller: str) -> Iterator[Path]:
     """The folders of the groups that may limit this process. Some may not exist."""
+    if not IS_LINUX:
+        return
     with suppress(OSError, ValueError):
         for line in OWN_CGROUPS.read_text(encoding="utf-8").splitlines():
             _, controllers, path = line.split(":", 2)
@@ -44,3 +49,21 @@ def choose_threads(max_memory: int | None) -> int:
     """The threads of a search for which the user has named no number."""
     cores = count_cores()
     return cores if max_memory is None else max(1, min(cores, max_memory // BYTES_PER_THREAD))
+
+
+def name_processor() -> str | None:
+    """The model of the processor, if Linux knows it."""
+    with suppress(OSError):
+        for line in Path("/proc/cpuinfo").read_text("utf-8", errors="replace").splitlines():
+            if line.startswith("model name"):
+                return line.partition(":")[2].strip()
+    return None
+
+
+def measure_process_age() -> float | None:
+    """The seconds since this process started, if Linux knows them."""
+    with suppress(OSError, ValueError, IndexError, AttributeError):
+        fields_after_name = Path("/proc/self/stat").read_bytes().rsplit(b")", 1)[1].split()
+        start_time = int(fields_after_name[19]) / os.sysconf("SC_CLK_TCK")
+        return time.clock_gettime(time.CLOCK_BOOTTIME) - start_time
+    return None
