@@ -52,3 +52,15 @@ def apply_diff(text: str, diff: str) -> str:
         assert len(starts) == 1, f"this hunk applies in {len(starts)} places:\n{hunk}"
         lines[starts[0] : starts[0] + len(old)] = new
     return "\n".join(lines) + "\n"
+
+
+def write_files(page: Path, folder: Path, applies_diffs: bool) -> None:
+    """Saves the specs of a page, and its blocks that have a title."""
+    for block in read_blocks(page):
+        file = folder / (block.title or f"{block.spec_name}.spec")
+        if block.language == "diff":
+            if applies_diffs:
+                file.write_text(apply_diff(file.read_text("utf-8"), block.text), "utf-8")
+        elif block.title or block.spec_name:
+            file.parent.mkdir(exist_ok=True)
+            file.write_text(block.text, "utf-8")

@@ -23,7 +23,8 @@ MIN_LANE_WIDTH = 30
 MAX_STRETCH = 16  # lines of one thread in a row; of more, the middle is left out
 MAX_LINES = 400
 COLUMNS = re.compile(r'(?<=SELECT )(?:[\w".]+(?: AS [\w"]+)?, )+[\w".]+(?: AS [\w"]+)?(?= FROM )')
-MAX_COLUMNS_WIDTH = 40  # an ORM lists every column of a table
+MAX_COLUMNS_WIDTH = 40
+TABLE_PREFIX = re.compile(r'"\w+"\.(?=")')
 
 
 @dataclass(frozen=True)
@@ -114,11 +115,18 @@ def _make_entry(thread: str, event: Event) -> LaneEntry:
     return LaneEntry(thread, event.kind, f"{source}  ({text})" if text else source)
 
 
+def _shorten_sql(text: str) -> str:
+    """An ORM lists every column, and Django names the table with each."""
+    if len(set(TABLE_PREFIX.findall(text))) == 1:
+        text = TABLE_PREFIX.sub("", text)
+    return COLUMNS.sub(lambda x: "…" if len(x[0]) > MAX_COLUMNS_WIDTH else x[0], text)
+
+
 def _list_rows(entries: Sequence[LaneEntry]) -> Iterator[tuple[str, str, str]]:
     """The lane, indentation and text of each row. Statements stand below their line."""
     previous = None
     for entry in entries:
-        text = COLUMNS.sub(lambda x: "…" if len(x[0]) > MAX_COLUMNS_WIDTH else x[0], entry.text)
+        text = _shorten_sql(entry.text)
         if entry.source is None:
             yield entry.thread, "" if entry.kind == "call" else "  ", text
         else:

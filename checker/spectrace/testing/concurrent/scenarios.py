@@ -75,7 +75,7 @@ class Scenarios:
         self._observes_start = cycle((True, False, False))
 
     def draw(self, rng: random.Random, depth: int) -> Scenario | None:
-        """A walk in the spec, dealt out to the threads. None if no calls of it can overlap."""
+        """A walk in the spec, dealt out to the threads. None if it is not worth playing."""
         graph = self._graph
         start = rng.randrange(len(graph.starts))
         node = first = graph.node(graph.starts[start])
@@ -86,6 +86,7 @@ class Scenarios:
         actors: dict[Any, int] = {}
         calls: list[tuple[int, AbstractInput]] = []
         fork = node
+        last_change = -1
         for position in range(prefix + rng.randint(2, most)):
             if position <= prefix:
                 fork = node
@@ -107,10 +108,13 @@ class Scenarios:
                 thread = rng.choice([n for n in range(1, self._threads + 1) if [n] != active])
             calls.append((thread, input))
             if edges := [e for e in graph.expand(node).get(input, ()) if not e[0].is_beyond]:
-                node = graph.node(rng.choice(edges)[1])
+                before, node = node, graph.node(rng.choice(edges)[1])
+                last_change = last_change if node is before else position
         if len(calls) < prefix + 2:  # the walk has reached an end
             prefix = rng.randrange(max(len(calls) - 1, 1))
         scenario = Scenario(start, rng.getrandbits(32), tuple(calls), prefix)
+        if 0 <= last_change < prefix and scenario.seed % 8:
+            return None  # once the last seat is sold, few races are left
         while 1 < len({thread for thread, _ in scenario.calls[prefix:]}) <= self._threads:
             if self.explore(scenario, [first]).is_valid:
                 observes = next(self._observes_start) or not self.may_skip_observe

@@ -5,7 +5,10 @@ from __future__ import annotations
 import re
 import reprlib
 from collections.abc import Iterable, Iterator
+from datetime import date
+from numbers import Number
 from typing import Any
+from uuid import UUID
 
 from spectrace.testing.concurrent.scheduler import is_controlled, switch, uncontrolled
 
@@ -39,7 +42,7 @@ def _insert_values(text: str, values: Any) -> str:
             return match[0]
         used.append(match["name"] or (int(match["number"]) - 1 if match["number"] else len(used)))
         value = values[used[-1]]
-        return str(value) if isinstance(value, int) else reprlib.repr(value)
+        return str(value) if isinstance(value, Number | date | UUID) else reprlib.repr(value)
 
     text = PLACEHOLDER.sub(show, text)
     if len(set(used)) != len(values) or any(isinstance(x, tuple | dict) for x in values):
