@@ -64,7 +64,7 @@ def note_statement(connection: Any, text: str) -> None:
         for file, line, _ in find_origin(sys._getframe())[:1]:
             place = f" at {shorten_path(file)}:{line}"
         places.setdefault(connection, place)
-    elif connection in places and CALL.get(None):
+    elif connection in places and CALL.get(None) is not None:
         if hasattr(connection, "in_transaction"):  # programs do share a connection of SQLite
             del places[connection]
         else:
