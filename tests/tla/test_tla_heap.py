@@ -47,3 +47,13 @@ def test_threads_agree_on_ids_while_the_heap_is_saved() -> None:
     assert OPERATORS.index_objects(context.address, len(saved))
     assert [intern_subsets(loaded, low) for low in lows] == ids
     assert loaded.words[h.TOP] == len(saved)
+
+
+def test_threads_agree_on_the_ids_of_big_numbers() -> None:
+    heap = make_heap(1 << 26)
+    numbers = range(2**30, 2**30 + 100_000)
+    bounds = heap.encode_atom(numbers[0]), heap.encode_atom(numbers[-1])
+    contexts = [Context(heap, 1, 1, 0) for _ in range(4)]
+    with ThreadPoolExecutor(len(contexts)) as pool:
+        (interval,) = set(pool.map(lambda own: OPERATORS.interval(own.address, *bounds), contexts))
+    assert list(map(heap.decode, heap.items(interval)[::99])) == list(numbers[::99])

@@ -175,9 +175,9 @@ class Inspector:
     def _check_state(self, behaviour: Behaviour) -> Failure | None:
         """Checks the last state."""
         self.evaluator.level = level = behaviour.level
-        failure = self._check("invariant", self.model.invariants, behaviour.last)
+        failure = self.check("invariant", self.model.invariants, behaviour.last)
         if failure is None and level == 1:
-            failure = self._check("initial_property", self.model.initial_properties, behaviour.last)
+            failure = self.check("initial_property", self.model.initial_properties, behaviour.last)
         return failure and replace(failure, behaviour=behaviour)
 
     def _check_steps(self, behaviour: Behaviour) -> Failure | None:
@@ -215,12 +215,12 @@ class Inspector:
     ) -> Failure | None:
         if not is_allowed:
             self.evaluator.level = level + 1
-            if failure := self._check("invariant", self.model.invariants, after):
+            if failure := self.check("invariant", self.model.invariants, after):
                 return failure
         self.evaluator.level = level
-        return self._check("action_property", self.model.action_properties, before, after)
+        return self.check("action_property", self.model.action_properties, before, after)
 
-    def _check(
+    def check(
         self,
         kind: FailureKind,
         formulas: Iterable[Formula],

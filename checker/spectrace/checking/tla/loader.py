@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import re
 from dataclasses import replace
+from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -16,6 +17,7 @@ from spectrace.base.source import decode_text
 from spectrace.base.spec_files import find_configs, load_bytes
 from spectrace.checking.interface import ModelLoader, ModelTest
 from spectrace.checking.options import SearchOptions
+from spectrace.checking.tla.assumptions import confirm_assumption
 from spectrace.checking.tla.model import TlaModel
 from spectrace.checking.walk_options import WalkOptions
 from spectrace.models.loading.tla import OpenModel
@@ -49,7 +51,10 @@ class TlaLoader(ModelLoader):
         watched = {text: opened.parse(text) for text in options.watch}
         if options.resume is not None and opened.model.may_read_data:
             _adapt_to_released(opened, Path(options.resume))
-        opened.check_assumptions()
+        if options.engine == "python":
+            opened.check_assumptions()
+        else:
+            opened.check_assumptions(partial(confirm_assumption, opened.evaluator, options.limits))
         return TlaModel(opened, watched)
 
     def load_for_walks(self, options: WalkOptions) -> TlaModel:

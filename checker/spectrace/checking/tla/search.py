@@ -34,6 +34,7 @@ if TYPE_CHECKING:
     from spectrace.engines.native.searching.checkpoint import SearchFolder
 
 TRIAL_SECONDS = 0.25  # of CPU time for the reference search: about what compiling costs at least
+TRIAL_TERMS = 8_000  # a model with more terms takes longer to compile, and gets a longer trial
 TRIAL_STATES = 5  # with fewer expanded states, its speed is not extrapolated
 TRIAL_OVERRUN = 2  # the clock ends it after this many times as long
 
@@ -156,10 +157,11 @@ class ModelSearch:
         registers = dict(context.registers)
         lines: list[str] = []
         context.options = replace(settings, print=lines.append)
+        seconds = TRIAL_SECONDS * max(1, len(list(self.inspector.walk_terms())) / TRIAL_TERMS)
         # One operator may take long without counting any work.
-        end = min(time.perf_counter() + TRIAL_OVERRUN * TRIAL_SECONDS, self.end or math.inf)
+        end = min(time.perf_counter() + TRIAL_OVERRUN * seconds, self.end or math.inf)
         try:
-            meter = CpuMeter(TRIAL_SECONDS, context.statistics)
+            meter = CpuMeter(seconds, context.statistics)
             conclusion = self._search_with_reference(end, meter)
         finally:
             context.options = settings

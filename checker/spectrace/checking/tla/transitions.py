@@ -18,6 +18,7 @@ from spectrace.tla.replay import Inspector
 from spectrace.tla.semantics.errors import EvaluationError
 from spectrace.tla.semantics.evaluator import Step
 from spectrace.tla.semantics.model import Formula
+from spectrace.tla.semantics.printing import show
 from spectrace.tla.semantics.symmetry import Canonicalizer
 from spectrace.tla.semantics.terms import Kind
 from spectrace.tla.semantics.values import State, Value
@@ -170,6 +171,9 @@ class Repetition:
     def read_value(self, token: Hashable) -> Value:
         return token
 
+    def show_value(self, token: Hashable) -> str:
+        return show(self.read_value(token), self.evaluator.order)
+
     def read_state(self, node: Node) -> State:
         return tuple(map(self.read_value, self.read_tokens(node)))
 
@@ -229,6 +233,9 @@ class NativeRepetition(Repetition):
 
     def read_value(self, token: Any) -> Value:
         return self._machine.decode(token)
+
+    def show_value(self, token: Any) -> str:
+        return self._machine.show(token) or super().show_value(token)
 
     def read_label(self, token: Any) -> Label:
         if isinstance(token, bytes):

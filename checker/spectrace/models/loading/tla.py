@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import replace
 from functools import partial
 
@@ -67,10 +67,11 @@ class OpenModel:
         """As `parse`, but it may name the model values of the configuration."""
         return self._module.condition(text)
 
-    def check_assumptions(self) -> None:
-        """Raises AssumptionFails."""
+    def check_assumptions(self, confirm: Callable[[Formula], bool] = lambda _: False) -> None:
+        """Raises AssumptionFails. `confirm` may find in a faster way that one of them is true."""
         for assumption in self.model.assumptions:
-            _check_assumption(self.model, self.evaluator, assumption)
+            if not confirm(assumption):
+                _check_assumption(self.model, self.evaluator, assumption)
 
     def check_constant_conditions(self) -> None:
         """Raises BindError for a false one, with which a search finds no violation or no state."""

@@ -6,6 +6,7 @@ grouping, the order of variables, and the positions in the messages of assertion
 
 from __future__ import annotations
 
+import re
 from collections.abc import Hashable, Iterator
 from dataclasses import replace
 from itertools import product
@@ -26,6 +27,7 @@ _ENDINGS = ((), ("-noDoneDisjunct",))
 _OPTIONAL = ("Terminating", "Termination")  # older translators do not always define them
 _JUNCTIONS = {"/\\": Kind.AND, "\\/": Kind.OR}
 _MOST_NAMES = 3
+_ACTION_HEAD = re.compile(r"(\w+)(\(self\))? == /\\ pc\b")
 
 
 def compare_translation(source: Source, location: Location, module: Module) -> Algorithm:
@@ -94,7 +96,9 @@ class _Forms:
 
     def list_differences(self, translation: Translation) -> list[str]:
         """The names that the translation defines and the module does not, or in another way."""
-        text = f"---- MODULE Translation ----\n{translation.text}\n===="
+        paragraphs = translation.text.split("\n\n")
+        changed = "\n\n".join(each for each in paragraphs if not self._has_verbatim(each))
+        text = f"---- MODULE Translation ----\n{changed}\n===="
         fresh = _Forms(read_module(Source("<translation>", text), 0))
         return [
             name
@@ -102,6 +106,15 @@ class _Forms:
             if (name in self.symbols or name not in _OPTIONAL)
             and self.describe(self.symbols.get(name)) != fresh.describe(symbol)
         ]
+
+    def _has_verbatim(self, paragraph: str) -> bool:
+        """Is it the whole text of a label's action? That is usual, and saves parsing it again."""
+        head = _ACTION_HEAD.match(paragraph)
+        symbol = self.symbols.get(head[1]) if head and "Terminating" not in paragraph else None
+        if not (isinstance(symbol, Definition) and symbol.location):
+            return False
+        rows = slice(symbol.location.span.line - 1, symbol.body.location.span.end_line)
+        return "\n".join(symbol.location.source.lines[rows]).rstrip() == paragraph.rstrip()
 
     def describe(self, node: object) -> Hashable:
         match node:

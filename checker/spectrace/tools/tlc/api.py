@@ -157,5 +157,6 @@ def _run(
         raise
     except (Error, OSError, MemoryError) as error:
         run.status = session.write_outcome(session.describe_exception(error))
+    session.flush_output()
     run.verdict = session.verdict
     run.result = session.result

@@ -25,6 +25,7 @@ from spectrace.tla.replay import Inspector
 from spectrace.tla.semantics.terms import Level, Location
 from spectrace.tla.semantics.values import State
 from spectrace.tools.tlc.flags import Dump, Settings
+from spectrace.tools.tlc.layout import wrap_values
 from spectrace.tools.tlc.messages import MessageWriter
 from spectrace.tools.tlc.traces import TracePrinter, Values, format_location
 
@@ -125,8 +126,8 @@ class _StateText:
         ]
 
     def _format_line(self, start: str, token: Hashable) -> str:
-        value = self._repetition.read_value(token)
-        return self._escape(f"{start} = {self._printer.format_value(value)}")
+        text = wrap_values(self._repetition.show_value(token), self._printer.settings.width)
+        return self._escape(f"{start} = {text}")
 
     def format_node(self, node: Node) -> str:
         tokens = self._repetition.read_tokens(node)

@@ -3,21 +3,18 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
-from typing import NamedTuple
+from functools import cache, lru_cache
 
-TOKEN = re.compile(r'"(?:[^"\\]|\\.)*"|<<|>>|\|->|:>|@@|[\w.-]+|\S')
 CLOSING = {"{": "}", "<<": ">>", "[": "]", "(": ")"}
 ARROWS = {"[": "|->", "(": ":>"}
-ATOM = re.compile(r'"(?:[^"\\]|\\[^"])*"|-?[A-Za-z0-9]+|[0-9]+\.\.[0-9]+')
+OPEN = r"(?:<<|[{\[(])"
+CLOSE = r"(?:>>|[}\])])"
+ATOM = r'"(?:[^"\\]|\\[^"])*"|[0-9]+\.\.[0-9]+|-?[A-Za-z0-9]++'
+SEPARATOR = r", | @@ | :> | \|-> "
+# a line without operators
+PLAIN = re.compile(rf"(?>{OPEN}*(?:{ATOM})?{CLOSE}*(?:{SEPARATOR}|  |$))*")
+MAX_DEPTH = 40  # a value that is nested more deeply stays on one line
 VALUE_INDENT = 4  # of a value below its key
-
-
-class Node(NamedTuple):
-    text: str
-    bracket: str = ""
-    items: tuple[Node, ...] = ()
-    """In a function or a record, keys and values in turn."""
 
 
 def wrap_values(line: str, width: int) -> str:
@@ -25,58 +22,52 @@ def wrap_values(line: str, width: int) -> str:
 
     As in TLC, it stays on one line if it has a name with `_` or a string with a quotation mark.
     """
-    if len(line) <= width:
+    if len(line) <= width or not PLAIN.fullmatch(line):
         return line
-    tokens = TOKEN.finditer(line)
-    try:
-        nodes = [_parse(first, tokens) for first in tokens]
-    except (ValueError, StopIteration):
+    values = _compile_value().findall(line)
+    if "  ".join(values) != line:
         return line
-    if "  ".join(node.text for node in nodes) != line:  # it has an operator
-        return line
-    return "  ".join("\n".join(_lay_out(node, width, 0)) for node in nodes)
+    return "  ".join("\n".join(_lay_out(value, width, 0)) for value in values)
 
 
-def _parse(first: re.Match[str], tokens: Iterator[re.Match[str]]) -> Node:
-    bracket = first[0]
-    if bracket not in CLOSING:
-        if not ATOM.fullmatch(first[0]):
-            raise ValueError(first[0])
-        return Node(first[0])
-    items = []
-    while (token := next(tokens))[0] != CLOSING[bracket]:
-        if token[0] not in (",", "@@", ARROWS.get(bracket)):
-            items.append(_parse(token, tokens))
-    if bracket in ARROWS and len(items) % 2:
-        raise ValueError(bracket)
-    return Node(first.string[first.start() : token.end()], bracket, tuple(items))
+@cache
+def _compile_value() -> re.Pattern[str]:
+    """A pattern for one value. It skips the parts that fit far faster than a parser would."""
+    value = ATOM
+    for _ in range(MAX_DEPTH):
+        value = rf"{OPEN}(?>[\w ,.@-]++|:>|\|->|{value})*{CLOSE}|{ATOM}"
+    return re.compile(value)
 
 
-def _lay_out(node: Node, width: int, following: int) -> list[str]:
+@lru_cache(1 << 12)  # the same parts recur in many states
+def _lay_out(text: str, width: int, following: int) -> list[str]:
     """following: the number of characters that come after it on its last line."""
-    if not node.items or len(node.text) + following <= width:
-        return [node.text]
-    opening = f"{node.bracket} "
-    closing = f" {CLOSING[node.bracket]}"
-    separator = " @@" if node.bracket == "(" else ","
-    arrow = ARROWS.get(node.bracket)
+    bracket = "<<" if text.startswith("<<") else text[0]
+    fits = bracket not in CLOSING or len(text) + following <= width
+    items = [] if fits else _compile_value().findall(text, len(bracket))  # with keys, if any
+    if not items:
+        return [text]
+    opening = f"{bracket} "
+    closing = f" {CLOSING[bracket]}"
+    separator = " @@" if bracket == "(" else ","
+    arrow = ARROWS.get(bracket)
     width -= len(opening)
     lines: list[str] = []
-    values = range(1, len(node.items), 2) if arrow else range(len(node.items))
+    values = range(1, len(items), 2) if arrow else range(len(items))
     for index in values:
-        value = node.items[index]
+        value = items[index]
         is_last = index == values[-1]
         room = following + len(closing) if is_last else len(separator)
         if arrow is None:
             lines += _lay_out(value, width, room)
         else:
-            key = node.items[index - 1]
-            head = f"{key.text} {arrow}"
-            if len(head) + 1 + len(value.text) + room <= width:
-                lines.append(f"{head} {value.text}")
+            key = items[index - 1]
+            head = f"{key} {arrow}"
+            if len(head) + 1 + len(value) + room <= width:
+                lines.append(f"{head} {value}")
             else:
                 after_key = following + len(closing) + len(arrow) + 1
-                lines += [key.text] if len(head) <= width else _lay_out(key, width, after_key)
+                lines += [key] if len(head) <= width else _lay_out(key, width, after_key)
                 lines[-1] += f" {arrow}"
                 below = _lay_out(value, width - VALUE_INDENT, room)
                 lines += [" " * VALUE_INDENT + line for line in below]

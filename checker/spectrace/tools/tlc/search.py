@@ -15,15 +15,16 @@ from spectrace.base.exits import Exit
 from spectrace.base.stops import format_bugs
 from spectrace.checking.auditing.budget import Budget
 from spectrace.checking.interface import make_report
-from spectrace.checking.options import SearchOptions, loading_within
+from spectrace.checking.options import SearchOptions, loading_within, shorten_limits
 from spectrace.checking.search import check_model
 from spectrace.checking.tla.loader import UNRECORDED_DATA
 from spectrace.checking.tla.model import TlaModel
+from spectrace.checking.tla.search import TRIAL_SECONDS, CpuMeter
 from spectrace.engines.python import tla as reference
 from spectrace.engines.results import Progress, Result, Verdict
 from spectrace.report.tla.check import TlaReport
 from spectrace.system.cores import choose_threads
-from spectrace.tla.replay import Behaviour, Failure, FailureKind
+from spectrace.tla.replay import Behaviour, Failure, FailureKind, Inspector
 from spectrace.tla.semantics.evaluator import Evaluator, Step
 from spectrace.tla.semantics.model import Formula
 from spectrace.tools.tlc.coverage import Coverage
@@ -150,24 +151,42 @@ class Search:
 
     def _show_violations(self, evaluator: Evaluator, shown: set[str]) -> bool:
         """Shows those in the first states, and notes their names. Were these all states?"""
-        session = self.session
+        failures, stopped_by = self._list_violations(evaluator)
+        for failure in failures:
+            assert failure.formula
+            shown.add(failure.formula.name)
+            self.session.write_failure(failure)
+        if stopped_by == "interrupt":
+            raise KeyboardInterrupt
+        return stopped_by in (None, "exit")
+
+    def _list_violations(self, evaluator: Evaluator) -> tuple[list[Failure], str | None]:
+        """Also returns the limit that has stopped that search."""
+        terms = Inspector(evaluator.model, evaluator).walk_terms()
+        if not (self.options.depth_first or any(term.has_effects for term in terms)):
+            with CpuMeter(TRIAL_SECONDS, evaluator.statistics).running():
+                failures, stopped_by = self._list_with_reference(evaluator)
+            if stopped_by != "work":
+                return failures, stopped_by
+            from spectrace.checking.tla.violations import NotCompilable, list_violations
+
+            limits = shorten_limits(self.session.limits, self.session.end)
+            with suppress(NotCompilable):
+                return list_violations(evaluator, replace(limits, max_states=LISTED_STATES))
+        return self._list_with_reference(evaluator)
+
+    def _list_with_reference(self, evaluator: Evaluator) -> tuple[list[Failure], str | None]:
         failures: list[Failure] = []
 
         def add(kind: str, formula: Formula, trace: list[Step]) -> None:
             behaviour = Behaviour(trace[0].state, tuple(trace[1:]))
             failures.append(Failure(cast(FailureKind, kind), behaviour, formula))
-            shown.add(formula.name)
 
         options = reference.TlaSearchOptions(
             max_states=LISTED_STATES, depth_first=self.options.depth_first, on_violation=add
         )
-        with enforce_deadline(session.end):
-            stopped_by = reference.search(evaluator, options).stopped_by
-        for failure in failures:
-            session.write_failure(failure)
-        if stopped_by == "interrupt":
-            raise KeyboardInterrupt
-        return stopped_by in (None, "exit")
+        with enforce_deadline(self.session.end):
+            return failures, reference.search(evaluator, options).stopped_by
 
     # ── checkpoints ──
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import threading
 import time
 from collections.abc import Callable
 from dataclasses import replace
@@ -35,6 +36,7 @@ from spectrace.tools.tlc.traces import TracePrinter
 INTERRUPTED = 130
 PLANNED_STOPS = ("time", "exit")  # TLC ends with 0 after these
 FIRST_PROGRESS_SECONDS = 3
+BATCH_LINES = 1000  # of the spec's output. The first so many are written one by one.
 
 
 class Session(TlaLoader):
@@ -60,6 +62,11 @@ class Session(TlaLoader):
         self.held: list[str] | None = None
         """The output of the spec that waits for the message on the initial states."""
         self._print_line = print_line
+        self._printed = 0  # lines
+        self._batch: list[str] = []
+        self._flushing = threading.Lock()
+        self._emit = writer.emit
+        writer.emit = self._emit_message
         self._next_progress = time.monotonic() + FIRST_PROGRESS_SECONDS
         folders = [Path(), *settings.library]
         paths = (folder / settings.module for folder in folders)
@@ -141,10 +148,20 @@ class Session(TlaLoader):
 
     def _print(self, line: str) -> None:
         line = wrap_values(line, self.settings.width)
-        if self.held is None:
-            self._print_line(line)
-        else:
-            self.held.append(line)
+        self._printed += 1
+        (self._batch if self.held is None else self.held).append(line)
+        if self._printed < BATCH_LINES or len(self._batch) >= BATCH_LINES:
+            self.flush_output()
+
+    def flush_output(self) -> None:
+        with self._flushing:  # other threads may be adding lines
+            if lines := self._batch[:]:
+                del self._batch[: len(lines)]
+                self._print_line("\n".join(lines))
+
+    def _emit_message(self, text: str) -> None:
+        self.flush_output()
+        self._emit(text)
 
     def set_quiet(self, quiet: bool) -> None:
         """Switches the spec's output and its writing of files."""
@@ -152,10 +169,9 @@ class Session(TlaLoader):
         context.options = replace(context.options, quiet=quiet)
 
     def release_output(self) -> None:
-        held = self.held or []
+        self._batch += self.held or []
         self.held = None
-        for line in held:
-            self._print_line(line)
+        self.flush_output()
 
     def write_initial(self, generated: int, distinct: int) -> None:
         plural = "" if generated == 1 else "s"
@@ -167,6 +183,7 @@ class Session(TlaLoader):
         self.writer.write(code, f"Finished computing initial states: {counts} at {format_now()}.")
 
     def is_progress_due(self) -> bool:
+        self.flush_output()
         now = time.monotonic()
         if now < self._next_progress:
             return False

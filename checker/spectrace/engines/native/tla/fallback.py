@@ -29,6 +29,7 @@ from spectrace.tla.semantics.values import State, Value
 # An error need not be final: the reference evaluator is lazy, and may not need that part of the
 # enclosing unit. But in deep recursion it would be slow to try every one of these.
 MAX_FAILURES = 8
+LINES_PER_TIMING = 17  # of output, since reading the clock takes as long as printing
 
 _EVALUATE = ctypes.CFUNCTYPE(ctypes.c_int64, ctypes.c_int64, ctypes.c_int64)
 _EXPAND = ctypes.CFUNCTYPE(ctypes.c_int64, ctypes.c_int64)
@@ -73,6 +74,7 @@ class Fallback:
         """The CPU time in Python, by the number of the unit that has caused it; 0 for output."""
         self.synchronise: Callable[[], None] = lambda: None
         """Is called before and after each evaluation, to exchange facts with the search."""
+        self._lines = 0
         self._culprit = units.word_of(CULPRIT)
         self._heap = heap
         self._units = units
@@ -105,11 +107,13 @@ class Fallback:
     def _print(self, first: int, end: int) -> int:
         try:
             with self.lock:
-                started = time.thread_time()
+                self._lines += 1
+                started = 0 if self._lines % LINES_PER_TIMING else time.thread_time()
                 options = self.evaluator.context.options
                 if options.print and not options.quiet:
                     options.print(decode_text(ctypes.string_at(first, end - first)))
-                self.seconds[0] += time.thread_time() - started
+                if started:
+                    self.seconds[0] += LINES_PER_TIMING * (time.thread_time() - started)
         except BaseException as error:
             self.halt(error)
         return 0

@@ -19,7 +19,7 @@ from spectrace.base.limits import Limits
 from spectrace.engines.native.kernels.heap import heap_fields as h
 from spectrace.engines.native.searching.memory import address_of
 from spectrace.engines.native.searching.search import memory_budget
-from spectrace.engines.native.tla.heap import STEPS
+from spectrace.engines.native.tla.heap import SCALARS, STEPS, decode_text
 from spectrace.engines.native.tla.machine import Machine, Tuning
 from spectrace.engines.native.tla.search import TlaMemorySearch
 from spectrace.tla.semantics.errors import EvaluationError
@@ -90,6 +90,7 @@ class LabelledMachine:
         self._select = itemgetter(*places, label)
         # It is called for each state, and STEPS converts arguments slowly.
         self._list_steps = ctypes.PYFUNCTYPE(*[ctypes.c_int64] * 5)(STEPS.address("list_steps"))
+        self._write_text = ctypes.PYFUNCTYPE(*[ctypes.c_int64] * 3)(SCALARS.address("write_text"))
         self._source = np.zeros(self._row_bytes, np.uint8).data
         self._source_address = address_of(np.asarray(self._source))
         self._make_room(FIRST_ROOM)
@@ -161,6 +162,11 @@ class LabelledMachine:
         if row is None:
             raise EvaluationError("the VIEW has no value")
         return row.tobytes()[: self._key_bytes], row.tobytes()
+
+    def show(self, value: int) -> str:
+        """The text of an id on one line; "" if it is too long or too deep."""
+        size = self._write_text(self._context.address, value)
+        return decode_text(ctypes.string_at(self._context.words[h.STACK], size))
 
     def read_ids(self, row: bytes) -> Sequence[int]:
         """The id of each variable's value."""

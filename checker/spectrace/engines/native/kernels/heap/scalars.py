@@ -12,6 +12,7 @@ from ..table import CALLED, INLINED
 from . import heap_fields as fields
 from .atoms import find_rank, intern_number, intern_string
 from .intrinsics import frame_address
+from .steps import begin
 from .values import (
     any_number,
     class_of,
@@ -171,6 +172,17 @@ def to_string(context, value):
     first = load(context, fields.STACK)
     push_text(context, value)
     return intern_string(context, first)
+
+
+@kernel("int64(int64, int64)")
+def write_text(context, value):
+    """Leaves the text on the stack of an idle context. Returns its bytes; 0 after a doubt."""
+    begin(context)
+    first = load(context, fields.STACK)
+    push_text(context, value)
+    size = load(context, fields.STACK) - first
+    store(context, fields.STACK, first)
+    return 0 if load(context, fields.STATUS) else size
 
 
 @kernel("int64(int64, int64, int64)")

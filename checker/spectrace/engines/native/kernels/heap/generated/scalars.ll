@@ -1,4 +1,4 @@
-; made from d45fd57581117ed32515637ff48f86d81ef7a9115421c3c1e7d2bc60aaa452d1
+; made from 1eb30efb8a21c87e362d4ffe12076d3934e41d820ce241483d2b569cb4feb60e
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 @0 = private constant [6 x i64] [i64 34, i64 92, i64 110, i64 116, i64 114, i64 102], align 8
 @1 = private constant [6 x i64] [i64 34, i64 92, i64 10, i64 9, i64 13, i64 12], align 8
@@ -1093,6 +1093,46 @@ define i64 @to_string(i64 %0, i64 %1) nounwind {
 41:
   %42 = phi i64 [ undef, %2 ], [ 0, %20 ], [ %37, %35 ], [ 0, %38 ]
   ret i64 %42
+}
+define i64 @write_text(i64 %0, i64 %1) nounwind {
+  %3 = alloca ptr, align 8
+  %4 = alloca ptr, align 8
+  %5 = add i64 %0, 40
+  %6 = inttoptr i64 %5 to ptr
+  store i64 0, ptr %6, align 8
+  %7 = add i64 %0, 112
+  %8 = inttoptr i64 %7 to ptr
+  %9 = load i64, ptr %8, align 8
+  %10 = add i64 %0, 48
+  %11 = inttoptr i64 %10 to ptr
+  store i64 %9, ptr %11, align 8
+  %12 = tail call ptr @llvm.frameaddress.p0(i32 0)
+  %13 = ptrtoint ptr %12 to i64
+  %14 = add i64 %0, 32
+  %15 = inttoptr i64 %14 to ptr
+  %16 = load i64, ptr %15, align 8
+  %17 = add i64 %16, 168
+  %18 = inttoptr i64 %17 to ptr
+  %19 = load i64, ptr %18, align 8
+  %20 = sub nsw i64 %13, %19
+  %21 = add i64 %0, 128
+  %22 = inttoptr i64 %21 to ptr
+  store i64 %20, ptr %22, align 8
+  %23 = load i64, ptr %11, align 8
+  %24 = call fastcc i32 @3(ptr %3, ptr %4, i64 %0, i64 %1)
+  %25 = icmp eq i32 %24, 0
+  br i1 %25, label %26, label %32
+26:
+  %27 = load i64, ptr %11, align 8
+  store i64 %23, ptr %11, align 8
+  %28 = load i64, ptr %6, align 8
+  %29 = icmp eq i64 %28, 0
+  %30 = sub nsw i64 %27, %23
+  %31 = select i1 %29, i64 %30, i64 0
+  br label %32
+32:
+  %33 = phi i64 [ %31, %26 ], [ undef, %2 ]
+  ret i64 %33
 }
 define i64 @print_line(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = alloca ptr, align 8

@@ -1,0 +1,153 @@
+"""What once left machine code gives the reference's answers there, and the rest is reported."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from random import Random
+
+import pytest
+from random_tla import RandomTla
+from tiers import long
+from tla_text import STANDARD, evaluator_for, module_text
+
+import spectrace
+from spectrace.base.errors import AssumptionFails, UndefinedAssumption
+from spectrace.base.limits import Limits
+from spectrace.checking.tla import assumptions
+from spectrace.checking.tla.violations import NotCompilable, list_violations
+from spectrace.engines.native.tla import slowness
+from spectrace.engines.python.tla import TlaSearchOptions, search
+from spectrace.tools.tlc import search as tlc_search
+from spectrace.tools.tlc import session
+
+
+@pytest.fixture
+def write(tmp_path: Path, monkeypatch: pytest.MonkeyPatch):
+    monkeypatch.chdir(tmp_path)
+
+    def write_model(body: str, config: str = "", start: str = "0") -> Path:
+        """The body begins in line 5."""
+        path = Path("Test.tla")
+        text = f"VARIABLE x\nInit == x = {start}\n{body}"
+        path.write_text(module_text(text, f"{STANDARD}, Json, SequencesExt"), encoding="utf-8")
+        path.with_suffix(".cfg").write_text(f"INIT Init NEXT Next CHECK_DEADLOCK FALSE {config}")
+        return path
+
+    return write_model
+
+
+@pytest.fixture
+def always_advises(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(slowness, "MIN_SECONDS", -1)
+    monkeypatch.setattr(slowness, "MIN_SHARE", -1)
+    monkeypatch.setattr(tlc_search, "MIN_ADVISED_SECONDS", -1)
+    monkeypatch.setattr("spectrace.checking.tla.search.TRIAL_SECONDS", 0)
+
+
+SLOW_STEPS = {
+    "x' = x + Len(ToJson(<<x>>))": "`ToJson` at Test.tla:7",
+    'x\' = x + IndexFirstSubSeq("", ToString(x))': "`IndexFirstSubSeq` at Test.tla:7",
+    "x' = x + 1 /\\ PrintT(x)": "`PrintT` at Test.tla:7",
+    "\\A n \\in {1} : x' = x + n": "`\\A n \\in {1} : x' = x + n` at Test.tla:7",
+    'x\' = x + TLCGet("distinct")': 'Test.tla:7: the register "distinct"',
+}
+
+
+@pytest.mark.usefixtures("always_advises")
+@pytest.mark.parametrize("step", SLOW_STEPS)
+def test_what_runs_in_python_is_named(step: str, write) -> None:
+    path = write(f"Next ==\n  /\\ x < 40\n  /\\ {step}")
+    assert SLOW_STEPS[step] in " ".join(str(spectrace.check(path)).split())
+    assert SLOW_STEPS[step] in str(spectrace.tlc([path]))
+
+
+def test_output_is_that_of_the_reference(write, monkeypatch: pytest.MonkeyPatch) -> None:
+    shown = r'<<[a |-> {x, -2147483647}], ("a b" :> "é\"\n") @@ (ToString(x) :> (x = 1))>>'
+    path = write(rf"Next == x < 9 /\ x' = Print({shown}, x + 1) /\ PrintT(<<x, Nat, x..9999>>)")
+    expected = spectrace.check(path, engine="python").printed
+    assert len(expected) == 18
+    assert spectrace.check(path, engine="compiled").printed == expected
+    monkeypatch.setattr(session, "BATCH_LINES", 4)
+    lines = spectrace.tlc([path]).lines()
+    assert lines[lines.index(expected[0]) :][:18] == expected
+
+
+def test_new_strings_and_big_numbers_are_resumed(write, tmp_path: Path) -> None:
+    step = r"x' = <<x[1] \o ToString(n), x[2] + n * Len(x[1]), x[3] \cup {x[2]}>>"
+    path = write(rf"Next == \E n \in 1..2 : Len(x[1]) < 6 /\ {step}", start='<<"", 2^30 - 2, {}>>')
+    assert spectrace.check(path, save=tmp_path / "saved", max_depth=4).distinct_states == 31
+    resumed = spectrace.check(path, resume=tmp_path / "saved")
+    assert (resumed.verdict, resumed.distinct_states) == ("holds", 127)
+
+
+@pytest.mark.parametrize(
+    "stop",
+    [
+        'TLCSet("exit", TLCGet("diameter") > 3000 \\/ TLCGet("duration") > 9999)',
+        'TLCGet("stats").distinct > 3000 => TLCSet("exit", TRUE)',
+        'IF TLCGet("generated") < 3000 THEN TRUE ELSE TLCSet("exit", TRUE)',
+    ],
+)
+def test_statistics_end_a_compiled_search(stop: str, write) -> None:
+    path = write(f"Next == x' = x + 1\nStop == {stop}", "CONSTRAINT Stop")
+    result = spectrace.check(path, engine="compiled", max_states=9999)
+    assert (result.engine, result.verdict, result.stopped_by) == ("native", "unknown", "exit")
+    assert 3000 <= result.distinct_states < 4100
+
+
+@pytest.mark.parametrize("last", [5, 99])
+@pytest.mark.parametrize("claim", ["[](x = 3 => [](x >= 3))", "<>(x = 20)"])
+def test_an_exit_beside_a_temporal_property(claim: str, last: int, write) -> None:
+    body = f'Next == x < 9 /\\ x\' = x + 1\nStop == TLCSet("exit", x = {last})\nClaim == {claim}'
+    path = write(body, "CONSTRAINT Stop PROPERTY Claim")
+    expected, actual = (spectrace.check(path, engine=name) for name in ("python", "compiled"))
+    assert (actual.verdict, actual.stopped_by) == (expected.verdict, expected.stopped_by)
+    assert actual.engine == "native" or actual.verdict == "violated"
+
+
+def test_compiled_assumptions(write, monkeypatch: pytest.MonkeyPatch) -> None:
+    def check(claim: str):
+        assumption = rf"ASSUME PrintT(1) /\ \A a, b \in 1..9 : {claim}"
+        return spectrace.check(write(f"Next == x' = x\n{assumption}"))
+
+    monkeypatch.setattr(assumptions, "TRIAL_WORK", 20)
+    with pytest.raises(AssumptionFails, match="is false"):
+        check("a * b # 72")
+    with pytest.raises(UndefinedAssumption, match="division by zero"):
+        check(r"1 \div (a * b - 72) < 2")
+    monkeypatch.delattr("spectrace.models.loading.tla._check_assumption")
+    assert check("a * b # 71").printed == ["1"]
+
+
+@pytest.mark.parametrize("seeds", [pytest.param(32, marks=pytest.mark.slow), long(400)])
+def test_all_violations_of_random_specs(seeds: int) -> None:
+    compared = 0
+    expected = []
+
+    def add(kind, formula, trace) -> None:
+        expected.append((kind, formula, trace[0].state, tuple(trace[1:])))
+
+    for seed in range(seeds):
+        module, config = RandomTla(Random(seed)).spec()
+        config += "INVARIANT Inv PROPERTY Steps" + " CHECK_DEADLOCK FALSE" * (seed % 3 > 0)
+        evaluator = evaluator_for(module, config)
+        expected.clear()
+        outcome = search(evaluator, TlaSearchOptions(on_violation=add)).outcome
+        try:
+            failures, _ = list_violations(evaluator, Limits())
+        except NotCompilable:
+            assert outcome == "error", module + config
+            continue
+        actual = [(f.kind, f.formula, f.behaviour.initial, f.behaviour.steps) for f in failures]
+        assert actual == expected, module + config
+        compared += len(expected) > 1
+    assert compared >= seeds // 8
+
+
+def test_an_action_that_goes_on_after_its_translation_is_stale(tmp_path: Path) -> None:
+    path = tmp_path / "Test.tla"
+    path.write_text(module_text("(* --algorithm A { variable x = 0; { a: x := 1; b: x := 2 } } *)"))
+    spectrace.tlc([path], translate=True)
+    assert not spectrace.check(path).warnings
+    path.write_text(path.read_text().replace("\nb ==", "\n     /\\ x = 0\n\nb =="))
+    assert "they differ in a" in spectrace.check(path).warnings[0]
