@@ -17,6 +17,7 @@ GRAMMAR = {
         'TLCGetAndSet("s:sum", LAMBDA a, b : (a + b) % 7, #N, 0)',
         "(#N - #N)",
         "RandomElement(#S)",
+        "(RandomElement(-5..2000000000) % 3)",
         "RandomElement([1..2 -> #S])[2]",
         "RandomElement([q : #S, p : 0..3]).p",
         r"RandomElement(#S \X #S)[1]",

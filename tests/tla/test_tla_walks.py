@@ -14,7 +14,9 @@ from tla_text import evaluator_for, file_name, module_text
 
 import spectrace
 from spectrace.checking.tla import native_walks
+from spectrace.checking.tla import swarm as tla_swarm
 from spectrace.checking.tla.sampling import StepSampler
+from spectrace.checking.walk_options import TOO_WIDE, UNLISTED_START
 from spectrace.engines.native.kernels.heap import heap_fields
 from spectrace.engines.native.swarm import hunt
 from spectrace.engines.native.swarm.walker import Walker
@@ -85,18 +87,15 @@ def test_plain_walks_are_compiled_and_can_be_shown(tmp_path: Path) -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("swarm", [False, True])
-def test_a_full_heap_changes_nothing(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, swarm: bool
-) -> None:
+def test_a_full_heap_changes_nothing(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(hunt, "RUN_WALKS", 40)
     lock = write_lock(tmp_path, "tla")
-    options = {"swarm": swarm, "traces": 1500, "depth": 12, "seed": 1}
+    options = {"swarm": True, "traces": 1500, "depth": 12, "seed": 1}
     expected = spectrace.simulate(lock, **options)
     heaps = []
-    space = native_walks.TlaSpace
-    monkeypatch.setattr(native_walks, "TlaSpace", lambda *given: heaps.append(1) or space(*given))
-    monkeypatch.setattr(native_walks, "HEAP_BYTES", 8 << 20)
+    space = tla_swarm.TlaSpace
+    monkeypatch.setattr(tla_swarm, "TlaSpace", lambda *given: heaps.append(1) or space(*given))
+    monkeypatch.setattr(tla_swarm, "HEAP_BYTES", 8 << 20)
     walks = spectrace.simulate(lock, **options)
     assert len(heaps) > 1
     assert walks.lines() == expected.lines()
@@ -141,13 +140,16 @@ def test_the_moment_at_which_the_heap_fills_changes_nothing(
 
 
 @pytest.mark.parametrize("swarm", [False, True])
-def test_chance_needs_the_reference_evaluator(tmp_path: Path, swarm: bool) -> None:
+def test_only_a_swarm_needs_the_reference_for_chance(tmp_path: Path, swarm: bool) -> None:
     module = module_text(
         "VARIABLE x\nInit == x = 0\nNext == x' = x + RandomElement(1..2)\nSmall == x < 9"
     )
     path = write(tmp_path, module, "INIT Init NEXT Next INVARIANT Small")
     walks = spectrace.simulate(path, swarm=swarm, seed=1)
-    assert (walks.result.engine, walks.result.property) == ("python", "Small")
+    assert (walks.result.engine, walks.result.property) == (
+        "python" if swarm else "native",
+        "Small",
+    )
 
 
 def run_tlc(folder: Path, step: str, invariant: str, flag: str) -> int:
@@ -181,38 +183,29 @@ def test_a_swarm_takes_steps_that_change_only_the_level(tmp_path: Path) -> None:
     assert (walks.result.engine, len(walks.trace)) == ("native", 14)
 
 
-@pytest.mark.parametrize(
-    ("flag", "step", "engine"),
-    [
-        ("-generate", "\\E n \\in 1..3 : x' = n", "native"),
-        ("-generate", "\\E n \\in 1..3 : x' = n /\\ PrintT(n)", "python"),
-        ("-generate", "\\E n \\in 1..9000 : n = x + 1 /\\ x' = n", "native"),
-        ("-simulate", "\\E a, b \\in 1..(IF x < 3 THEN 1 ELSE 400) : x' = x + a + b", "python"),
-    ],
-)
-def test_values_are_drawn_only_where_that_pays(
-    tmp_path: Path, flag: str, step: str, engine: str
-) -> None:
-    body = f"VARIABLE x\nInit == x = 0\nNext == {step}"
-    path = write(tmp_path, module_text(body), "INIT Init NEXT Next")
-    result = spectrace.tlc([flag, "num=1", "-seed", "1", path]).result
-    assert (result.engine, result.transitions) == (engine, 100)
-
-
 def test_generate_lists_no_large_set(tmp_path: Path) -> None:
     step = "\\E n \\in 1..10^9, s \\in SUBSET (1..40), f \\in [1..30 -> 1..9] : x' = <<n, s, f>>"
     assert run_tlc(tmp_path, step, "TRUE", "-generate") == 0
 
 
 @pytest.mark.slow
-def test_successors_that_fill_the_memory_are_drawn(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+@pytest.mark.parametrize(
+    ("init", "step", "warning"),
+    [
+        ("x = <<0>>", "\\E a, b \\in 1..200 : x' = <<x[1] + 1, a, b>>", TOO_WIDE),
+        ("x = <<0>>", "\\E a \\in 1..999 : x' = <<x[1] + 1, [n \\in 1..2000 |-> a]>>", TOO_WIDE),
+        ("x \\in [1..30 -> 0..3]", "x' = [x EXCEPT ![1] = @ + 1]", UNLISTED_START),
+        ("\\E a, b \\in 1..2000 : x = <<0, a, b>>", "x' = <<x[1] + 1>>", UNLISTED_START),
+    ],
+)
+def test_too_many_states_are_drawn(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, init: str, step: str, warning: str
 ) -> None:
-    monkeypatch.setattr(native_walks, "HEAP_BYTES", 16 << 20)
-    body = "VARIABLE x\nInit == x = <<0>>\nNext == \\E a, b \\in 1..200 : x' = <<x[1] + 1, a, b>>"
-    path = write(tmp_path, module_text(body), "INIT Init NEXT Next")
-    walks = spectrace.simulate(path, traces=2, seed=1)
-    assert (walks.result.engine, walks.steps) == ("python", 100)
+    monkeypatch.setattr(native_walks, "HEAP_BYTES", 4 << 20)
+    body = f"VARIABLE x\nInit == {init}\nNext == {step}\nSmall == x[1] < 5"
+    path = write(tmp_path, module_text(body), "INIT Init NEXT Next INVARIANT Small")
+    result = spectrace.simulate(path, traces=2, seed=1, threads=1).result
+    assert (result.engine, result.property, result.warnings) == ("native", "Small", [warning])
 
 
 @pytest.mark.parametrize("draws_values", [False, True])

@@ -172,6 +172,9 @@ class ModelTest:
 class ModelLoader(ABC):
     """The model that a user has selected. Its methods raise what `spectrace.bind` does."""
 
+    has_parallel_walks = False
+    """Can plain walks use several threads?"""
+
     @abstractmethod
     def load_for_search(self, options: SearchOptions) -> CheckedModel[Any]: ...
 

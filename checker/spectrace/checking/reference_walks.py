@@ -11,6 +11,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from itertools import count, islice
 from random import Random
+from typing import Protocol
 
 from spectrace.checking.walk_options import NO_START, WalkOptions
 from spectrace.engines.results import Result, Verdict
@@ -20,8 +21,13 @@ from spectrace.models.search import Path
 SWARM_FACTORS = (0, 1, 1, 16, 16, 16, 16, 256, 256)  # of which each walk draws one for each action
 SWARM_LENGTHS = (50, 50, 100, 200, 1000)
 
-Sampler = Callable[[Path, Mapping[str, float]], Iterable[Iterable[Step]]]
-"""Takes the weights, and lazily gives the steps from the last state, in groups in random order."""
+
+class Sampler(Protocol):
+    def __call__(self, path: Path, weights: Mapping[str, float]) -> Iterable[Iterable[Step]]:
+        """Lazily gives the steps from the last state, in groups in random order."""
+
+    def enter(self, path: Path) -> None:
+        """Is called before a formula is evaluated in the last state, or on a step from it."""
 
 
 @dataclass(eq=False)
@@ -84,7 +90,7 @@ class RandomWalks:
     def _walk(self) -> None:
         """Extends the last walk."""
         path = self.walks[-1]
-        self._check(path, self._on_states)
+        self.check_state(path)
         while path.depth < self._depth and (step := self._choose_step(path)):
             self.walks[-1] = path = path.then(step)
             name = step.action.name
@@ -93,7 +99,7 @@ class RandomWalks:
             self.result.transitions += 1
             self.result.depth = max(self.result.depth, path.depth)
             if not self.sampler:
-                self._check(path, self._on_states)
+                self.check_state(path)
 
     def _choose_step(self, path: Path) -> Step | None:
         machine = self.machine
@@ -107,7 +113,7 @@ class RandomWalks:
             by_action: dict[str, list[Step]] = {}
             for step in steps:
                 is_stuck = False
-                if self._check_step(path, step) and weights.get(step.action.name, 1.0):
+                if self.check_step(path, step) and weights.get(step.action.name, 1.0):
                     by_action.setdefault(step.action.name, []).append(step)
             if by_action:
                 shares = [weights.get(name, 1.0) for name in by_action]
@@ -117,22 +123,33 @@ class RandomWalks:
             raise WalkFailure(path)
         return None
 
-    def _check_step(self, source: Path, step: Step) -> bool:
+    def check_state(self, path: Path) -> None:
+        self._check(path, self._on_states)
+
+    def check_step(self, source: Path, step: Step) -> bool:
         """Returns whether a walk may take it."""
         machine = self.machine
         try:
             path = source.then(step)
+            if self.sampler:  # in TLC's order, which matters for effects
+                self._check(path, self._on_states + self._on_steps)
+                return all(self._holds(bound, path) for bound in machine.bounds)
             is_within = machine.is_within_bound(source.state, path.state, path.level)
         except ModelError as error:
             raise WalkFailure(source, error=error) from None
-        if self.sampler or (machine.checks_beyond_bound and not is_within):
-            self._check(path, self._on_states)
+        if machine.checks_beyond_bound and not is_within:
+            self.check_state(path)
         self._check(path, self._on_steps)
-        if is_within and not (self.sampler or machine.reads_level) and path.state == source.state:
+        if is_within and not machine.reads_level and path.state == source.state:
             fired = self.result.fired
             fired[step.action.name] = fired[step.action.name] or 1
             return False
         return is_within
+
+    def _holds(self, formula: Property, path: Path) -> bool:
+        if self.sampler:
+            self.sampler.enter(path.previous if path.previous and formula.kind == "step" else path)
+        return formula.holds(path.before, path.state, path.level)
 
     def _check(self, path: Path, properties: list[Property]) -> None:
         """It also records the witnesses of `reachable` properties."""
@@ -141,7 +158,7 @@ class RandomWalks:
             if each.kind == "initial" and path.depth:
                 continue
             try:
-                holds = each.holds(path.before, path.state, path.level)
+                holds = self._holds(each, path)
             except ModelError as error:
                 raise WalkFailure(path, each, error) from None
             if holds and each.kind == "reachable":

@@ -75,7 +75,7 @@ def simulate(
     - swarm: Let the walks vary their weights, leave out actions, and restart from states with new
       coverage, which `result.swarm` describes. Without `traces` and a time limit, they end after
       30 s, or when they find no new states.
-    - threads: For a swarm; by default all cores. The result does not depend on it.
+    - threads: For a swarm and for TLA+; by default all cores. The result does not depend on it.
     - config, library, allow_writes, on_print, pluscal: For TLA+, as for `check`.
 
     Raises what `bind` does, and TimeLimitExceeded or MemoryLimitExceeded if a limit is hit before
@@ -107,7 +107,7 @@ def simulate(
         limits=limits,
         weights=weights or {},
         swarm=swarm,
-        threads=_choose_threads(threads, swarm),
+        threads=_choose_threads(threads, swarm or loader.has_parallel_walks),
         until_saturated=swarm and traces is None and limits.time_limit is None,
     )
     if swarm and engine == "python":
@@ -136,10 +136,10 @@ def walk_model(
     return simulation(result.with_(reporter=simulation))
 
 
-def _choose_threads(threads: int | None, swarm: bool) -> int:
+def _choose_threads(threads: int | None, is_parallel: bool) -> int:
     if threads is None:
-        return min(count_cores(), arguments.MAX_THREADS) if swarm else 1
+        return min(count_cores(), arguments.MAX_THREADS) if is_parallel else 1
     arguments.check_numbers(1, arguments.MAX_THREADS, threads=threads)
-    if threads > 1 and not swarm:
-        raise UsageError("--threads is only for --swarm", "plain walks use one thread")
+    if threads > 1 and not is_parallel:
+        raise UsageError("--threads is only for --swarm and for TLA+", "other walks use one thread")
     return threads

@@ -21,6 +21,8 @@ PLAIN_DEPTH = 50
 SWARM_DEPTH = 10_000
 SWARM_SECONDS = 30.0  # if neither the walks nor the time are limited
 NO_START = "there is no initial state to begin a walk in"
+TOO_WIDE = "the states have too many successors to evaluate all, so only one of each was drawn"
+UNLISTED_START = "there are too many initial states to check all, so each walk has drawn its own"
 
 
 @dataclass(frozen=True)
@@ -48,11 +50,11 @@ class WalkOptions:
     """Will all walks be read? Those of the reference interpreter take memory."""
 
     def make_hunt(self, pace: Pace) -> Hunt:
-        """Prepares the walks by machine code."""
+        """Prepares a swarm by machine code."""
         from spectrace.engines.native.swarm.hunt import Hunt
         from spectrace.engines.native.swarm.walker import WalkSettings
 
-        settings = WalkSettings(self.seed, self.depth, self.weights, self.swarm)
+        settings = WalkSettings(self.seed, self.depth, self.weights)
         return Hunt(settings, pace, self.traces, self.until_saturated, self.progress)
 
 

@@ -54,7 +54,7 @@ def command(
         Option(
             "--threads",
             metavar="N",
-            help="Number of threads for --swarm (default: all cores).",
+            help="Number of threads for --swarm and for TLA+ (default: all cores).",
             min=1,
             max=MAX_THREADS,
         ),

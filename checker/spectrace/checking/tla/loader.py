@@ -38,6 +38,8 @@ UNRECORDED_DATA = (
 
 
 class TlaLoader(ModelLoader):
+    has_parallel_walks = True
+
     def __init__(self, options: TlaOptions) -> None:
         self.options = options
 

@@ -169,9 +169,9 @@ class TlaModel(CheckedModel[TlaConclusion]):
     def run_swarm(
         self, options: WalkOptions, pace: Pace, on_draft: Callable[[SwarmFailure], None]
     ) -> SwarmFailure | None:
-        from spectrace.checking.tla.native_walks import ModelWalks
+        from spectrace.checking.tla.swarm import ModelSwarm
 
-        walks = ModelWalks(self.opened.model, silence(self.opened.evaluator), options, pace)
+        walks = ModelSwarm(self.opened.model, silence(self.opened.evaluator), options, pace)
         states = walks.run(lambda draft: on_draft(SwarmFailure(walks.result.swarm, draft)))
         return SwarmFailure(walks.result.swarm, states) if states else None
 

@@ -1,186 +1,241 @@
-"""Random walks through a TLA+ model by machine code, plain or as a swarm."""
+"""Plain random walks through a TLA+ model by machine code, as TLC's simulation takes them."""
 
 from __future__ import annotations
 
-from collections.abc import Callable
+import time
+from contextlib import suppress
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from spectrace.base.deadline import MemoryLimitExceeded, enforce_deadline
+from spectrace.base.stops import STOPS, name_stop
 from spectrace.base.thread_stack import with_deep_stack
-from spectrace.checking.walk_options import NO_START, WalkOptions
-from spectrace.engines.native.swarm.crew import Pace
-from spectrace.engines.native.swarm.shortening import FailingPath
-from spectrace.engines.native.swarm.tla import TlaSpace
-from spectrace.engines.native.swarm.walker import Walker
-from spectrace.engines.native.tla.heap import NotCompilable as NotCompilable
+from spectrace.checking.tla.periodic import PeriodicCheck
+from spectrace.checking.tla.sampling import Replay
+from spectrace.checking.walk_options import NO_START, TOO_WIDE, UNLISTED_START, WalkOptions
+from spectrace.engines.native.kernels.walks import tla_fields as fields
+from spectrace.engines.native.swarm.walker import scale_weights
+from spectrace.engines.native.tla.heap import NotCompilable, Unrepresentable
+from spectrace.engines.native.tla.machine import limit_threads
+from spectrace.engines.native.tla.simulator import MAX_INITIAL, Simulator, TooWide
+from spectrace.engines.native.tla.slowness import describe_slowness
+from spectrace.engines.native.tla.walker import STATISTIC, WalkMachine
 from spectrace.engines.results import Result, Verdict
+from spectrace.models.search import Path
+from spectrace.models.tla.machine import TlaMachine
 from spectrace.system.memory import available_memory
-from spectrace.tla.replay import Behaviour, rehearse
-from spectrace.tla.semantics.evaluator import Evaluator, Step
-from spectrace.tla.semantics.model import Model
-from spectrace.tla.semantics.values import State
+from spectrace.tla.replay import (
+    Behaviour,
+    Inspector,
+    ReplayError,
+    is_level,
+    rehearse,
+    uses_register,
+)
+from spectrace.tla.semantics import sets
+from spectrace.tla.semantics.errors import EvaluationError
+from spectrace.tla.semantics.evaluator import Step
+from spectrace.tla.semantics.sampling import Instance, group_instances
+from spectrace.tla.semantics.terms import Kind, Level, conjuncts
 
 if TYPE_CHECKING:
     from spectrace.checking.tla.early_liveness import WalkLiveness
 
-HEAP_BYTES = 1 << 29  # for each thread; when the values fill them, the walks go on with new ones
-CUT_REMARK = "some walks were left out because their values did not fit into the memory"
+HEAP_BYTES = 1 << 30  # for each thread; only the initial states and single steps need so much
+UNLIMITED = 1 << 62
+# With more successors of one instance, the walks begin again and draw values.
+MAX_WIDTH = {"weighted": 1 << 12, "simulate": 1 << 18}
 
 
-class ModelWalks:
-    """Call `run` once. Nothing here is confirmed by the reference evaluator.
-
-    evaluator: it must have no SYMMETRY.
-    liveness: the walks are paused for it when it is due.
-    """
+class PlainWalks:
+    """Call `run` once. The walks are paused for `liveness` when it is due."""
 
     def __init__(
         self,
-        model: Model,
-        evaluator: Evaluator,
+        inspector: Inspector,
         options: WalkOptions,
-        pace: Pace,
-        liveness: WalkLiveness | None = None,
+        end: float | None,
+        liveness: WalkLiveness | None,
     ) -> None:
-        self.model = model
-        self.evaluator = evaluator
-        self.options = options
-        self.hunt = options.make_hunt(pace)
         self.result = Result(Verdict.UNKNOWN, exhaustive=False)
-        """The statistics."""
+        self.count = 0
+        """The walks that were begun."""
+        self._inspector = inspector
+        self._evaluator = inspector.evaluator
+        self._options = options
+        self._end = end
         self._liveness = liveness
         self._taken = 0  # walks, for that
-        self._remark = ""
-        self.memory = options.limits.max_memory or min(
-            HEAP_BYTES * pace.threads, available_memory() // 2
-        )
-        self._sample: list[State] = []
-        self._space: TlaSpace  # `run` makes it
+        self._machine = TlaMachine(self._evaluator.copy(quiet=True))
+        self._replay = Replay(self._machine, options)
+        self._first_registers = dict(self._evaluator.context.registers)
+        self._is_repeatable = inspector.is_repeatable()
+        self._effects = [term for term in inspector.walk_terms() if term.kind is Kind.EFFECT]
+        self._simulator: Simulator | None = None
 
     @with_deep_stack
-    def run(self, on_draft: Callable[[list[State]], None] | None = None) -> list[State] | None:
-        """The states up to a failure, as for `Inspector.find_failure`; None if there is none.
+    def run(self) -> None:
+        """Raises NotCompilable; and what `Replay` does, if a walk fails."""
+        started = time.process_time()
+        with self._evaluator.session():
+            try:
+                is_start_correct = self._simulate()
+            except STOPS as stop:
+                is_start_correct = True
+                self.result.stopped_by = name_stop(stop)
+            if simulator := self._simulator:
+                self._record(simulator)
+                seconds = time.process_time() - started
+                self.result.advice = describe_slowness(simulator.machine, seconds)
+                if not is_start_correct:
+                    self._replay.follow(None, simulator.listing)
+                if simulator.failure:
+                    self.result.stopped_by = None
+                    self.count = simulator.failure.walk + 1
+                    self.replay(simulator.failure.walk, confirms=True)
+                    raise ReplayError("it cannot be repeated")
 
-        on_draft: gets them before they are fully minimised.
+    def _simulate(self) -> bool:
+        draws_start = self._has_huge_start()
+        draws_values = self._options.mode == "generate"
+        while True:
+            with enforce_deadline(self._end):
+                simulator = self._simulator = self._compile(draws_start, draws_values)
+            is_prepared = False
+            try:
+                if is_prepared := simulator.prepare():
+                    self._walk(simulator, draws_start)
+                return is_prepared
+            except (TooWide, MemoryLimitExceeded):
+                if draws_values if is_prepared else draws_start:
+                    raise
+                draws_start |= not is_prepared
+                draws_values |= is_prepared
 
-        Raises NotCompilable, TimeLimitExceeded, MemoryLimitExceeded.
-        """
-        with self.evaluator.session():
-            self._compile()
-            if self._space.has_initial_failure:
-                return []
-            if not len(self._space.initial):
-                self.result.message = NO_START
-                return None
-            self.evaluator.statistics.distinct_initial = len(self._space.initial)
-            path = self._search()
-            if path is None:
-                self.result.stopped_by = self.hunt.stopped_by
-                return None
-            if self.result.swarm:
-                self.result.swarm = replace(self.result.swarm, found_steps=path.steps)
-            with rehearse(self.evaluator):
-                return self._minimise(path, on_draft or (lambda _: None))
+    def _has_huge_start(self) -> bool:
+        """Do the conjuncts `x \\in S` give too many states, and does none filter them?"""
+        size = 1
+        assigned = set()
+        for term in conjuncts(self._machine.model.init) if self._machine.model.init else ():
+            if term.kind not in (Kind.IN, Kind.EQUAL) or term.operands[0] in assigned:
+                return False
+            name, domain = term.operands
+            if name.kind is not Kind.VARIABLE:
+                return False
+            assigned.add(name)
+            if term.kind is Kind.IN and domain.level is Level.CONSTANT:
+                with suppress(EvaluationError):
+                    size *= sets.cardinality(self._evaluator.evaluate(domain))
+        return size > MAX_INITIAL
 
-    def count_traces(self) -> int:
-        """The number of walks that `list_states` has."""
-        return int(bool(self._sample)) if self.options.swarm else self.hunt.tally.walks
+    def _compile(self, draws_start: bool, draws_values: bool) -> Simulator:
+        options = self._options
+        init = self._machine.model.init
+        if init is None:
+            raise NotCompilable("the model has no states")
+        is_weighted = options.mode == "weighted"
+        ordered = [x for x in self._effects if not is_level(x) and "!Random" not in x.data]
+        # Only TLC's command line promises a worker for each thread, whatever that changes.
+        threads = 1 if is_weighted and ordered else limit_threads(options.threads)
+        memory = options.limits.max_memory or min(HEAP_BYTES * threads, available_memory() // 2)
+        self._evaluator.context.registers = dict(self._first_registers)
+        try:
+            groups = group_instances(self._evaluator, is_weighted, draws_values)
+            start = Instance("Init", init, {}, draws_start)
+            machine = WalkMachine(self._evaluator, start, groups, memory, threads)
+        except (EvaluationError, Unrepresentable):
+            raise NotCompilable("the actions cannot be listed") from None
+        may_restart = not (draws_values or self._inspector.writes_files())
+        settings = {
+            fields.SEED: (options.seed + 2**63) % 2**64 - 2**63,
+            fields.WEIGHTS: scale_weights([options.weights.get(name, 1.0) for name in groups]),
+            fields.MAX_DEPTH: min(options.depth, UNLIMITED),
+            fields.MAX_WIDTH: MAX_WIDTH[options.mode] if may_restart else UNLIMITED,
+            fields.DRAWS_VALUES: draws_values,
+            fields.SKIPS_STUTTERING: is_weighted and self._is_repeatable,
+        }
+        is_too_wide = draws_values and options.mode != "generate"
+        self.result.warnings = [UNLISTED_START] * draws_start + [TOO_WIDE] * is_too_wide
+        self._taken = 0
+        inherits = any(uses_register(term) or term.data == "TLC!TLCGet" for term in ordered)
+        return Simulator(machine, settings, threads, inherits, self._end)
 
-    def list_states(self, number: int) -> list[State]:
-        """The states of a plain walk; for a swarm, those of a long one among its walks."""
-        return self._sample if self.options.swarm else self._repeat_walk(number)
+    def _walk(self, simulator: Simulator, draws_start: bool) -> None:
+        options = self._options
+        liveness = self._liveness
+        periodic = PeriodicCheck(self._evaluator)
+        self._evaluator.statistics.distinct_initial = simulator.initial_count
+        has_start = draws_start or simulator.initial_count > 0
+        while has_start and simulator.finished != options.traces and not simulator.has_exited:
+            simulator.run_round(options.traces)
+            if simulator.failure:
+                return
+            self._record(simulator)
+            has_start = self.count > 0
+            if options.progress:
+                options.progress(self.count, self.result.transitions)
+            if liveness and liveness.is_due() and liveness.pause(self.take_unchecked):
+                return
+            with simulator.walkers[0].bank.lend(self._evaluator):
+                periodic.evaluate_if_due()
+            if periodic.is_exit_requested:
+                return
+        if not has_start:
+            self.result.message = NO_START
 
+    def _record(self, simulator: Simulator) -> None:
+        result = self.result
+        context = self._evaluator.context
+        self.count, *taken = simulator.add_up(fields.TAKEN)
+        counts = zip(simulator.machine.actions, taken, simulator.add_up(fields.ENABLED)[1:])
+        result.fired = {name: times or min(enabled, 1) for name, times, enabled in counts}
+        result.transitions = sum(taken)
+        result.depth = max(int(walker.q[fields.LONGEST]) for walker in simulator.walkers)
+        context.statistics.traces = self.count
+        context.statistics.generated = simulator.count_generated()
+        context.exit_requested |= simulator.has_exited
+        context.registers, *context.other_registers = (dict(x.bank) for x in simulator.walkers)
+
+    @with_deep_stack
+    def replay(self, number: int, confirms: bool = False) -> Path:
+        """A walk with the steps of the reference. `confirms` includes a listed start."""
+        simulator = self._simulator
+        assert simulator
+        with rehearse(self._evaluator):
+            start, moves = simulator.repeat(number)
+        context = self._machine.evaluator.context
+        with self._machine.session():
+            path = None
+            if simulator.initial_count:
+                state = moves.pop(0).state
+                assert state
+                path = Path(self._machine.make_state(state))
+                if confirms:
+                    context.registers = dict(self._first_registers)
+                    self._replay.confirm_listed(replace(simulator.listing, state=state))
+            context.registers = dict(start.registers)
+            statistics = context.statistics
+            statistics.traces = number + 1
+            statistics.diameter, statistics.worker = divmod(number, len(simulator.walkers))
+            statistics.diameter += 1
+            statistics.generated = start.generated
+            for move in moves:
+                statistics.started = time.monotonic() - start.registers[STATISTIC + "duration"]
+                path = self._replay.follow(path, move)
+        assert path
+        return path
+
+    @with_deep_stack
     def take_unchecked(self) -> Behaviour | None:
-        """The next walk whose liveness was not checked, if there is one. It names no actions."""
-        if self._taken >= self.hunt.tally.walks:
+        """The next walk whose liveness was not checked. The check replays it, if it can."""
+        simulator = self._simulator
+        if not simulator or self._taken >= min(
+            self.count, simulator.finished + simulator.has_exited
+        ):
             return None
         self._taken += 1
-        initial, *others = self._repeat_walk(self._taken - 1)
-        return Behaviour(initial, tuple(map(Step, others)))
-
-    @with_deep_stack
-    def _repeat_walk(self, number: int) -> list[State]:
-        """The states of a walk. In a swarm it may be another, since this one cannot restart."""
-        with rehearse(self.evaluator):
-            if self._is_crowded():
-                self._space = TlaSpace(
-                    self.model, self.evaluator, self.memory, self.hunt.pace.threads
-                )
-            self._space.release()
-            walker = Walker(self._space, self.hunt.settings, self.hunt.pace.halt.cell)
-            walker.begin_run(number)
-            walker.continue_run(number + 1)
-            rows = walker.retrace()
-            self._space.machine.raise_error()
-            assert rows is not None
-            return self._space.decode(rows)
-
-    def _compile(self) -> None:
-        with enforce_deadline(self.hunt.pace.end):
-            self._space = TlaSpace(self.model, self.evaluator, self.memory, self.hunt.pace.threads)
-
-    def _is_crowded(self) -> bool:
-        return self._space.is_full or self._space.machine.used_bytes > self.memory // 2
-
-    def _search(self) -> FailingPath | None:
-        hunt = self.hunt
-        liveness = self._liveness
-        while True:
-            first = hunt.finished_runs
-            path = hunt.search(self._space, liveness.is_due if liveness else None)
-            self._record()
-            if liveness and hunt.is_paused and not hunt.stopped_by:
-                if liveness.pause(self.take_unchecked):
-                    return None
-                if self._is_crowded():
-                    self._compile()
-                continue
-            if path or hunt.stopped_by or not hunt.is_halted:
-                return path
-            try:
-                self._space.machine.raise_error()
-            except MemoryLimitExceeded:
-                is_stuck = hunt.finished_runs == first
-                if is_stuck and hunt.pace.threads == 1:
-                    if not self.options.swarm:
-                        raise
-                    hunt.skip_cut_run()
-                    self._remark = CUT_REMARK
-                if is_stuck:  # several runs at once were too large
-                    hunt.pace = replace(hunt.pace, threads=max(1, hunt.pace.threads // 2))
-            self._compile()
-
-    def _record(self) -> None:
-        hunt = self.hunt
-        self.result = hunt.tally.describe(self.result, self._space.actions, self.options.seed)
-        if not self.options.swarm:
-            self.result.swarm = None
-            return
-        assert self.result.swarm
-        self.result.swarm = replace(self.result.swarm, remark=self._remark)
-        if hunt.deepest is not None and len(hunt.deepest) > len(self._sample):
-            self._sample = self._space.decode(hunt.deepest)
-
-    def _minimise(self, path: FailingPath, on_draft: Callable[[list[State]], None]) -> list[State]:
-        states = self._space.decode(path.rows)
-        if self.hunt.stopped_by:
-            return states
-
-        def minimise_in(space: TlaSpace) -> list[State]:
-            encoded = replace(path, rows=space.encode(states))
-            best = self.hunt.minimise(
-                space, encoded, lambda draft: on_draft(space.decode(draft.rows))
-            )
-            return space.decode(best.rows)
-
-        if self._is_crowded():
-            self._space = TlaSpace(self.model, self.evaluator, self.memory, self.hunt.pace.threads)
-        shortest = minimise_in(self._space)
-        if self._space.is_full and not self.hunt.stopped_by:
-            # How far it got depends on what other threads and earlier walks had put there.
-            self.hunt.pace = replace(self.hunt.pace, threads=1)
-            self._space = TlaSpace(self.model, self.evaluator, self.memory, 1)
-            repeated = minimise_in(self._space)
-            return min(repeated, shortest, key=len) if self.hunt.stopped_by else repeated
-        return shortest
+        if not self._is_repeatable:
+            return self._machine.make_behaviour(self.replay(self._taken - 1))
+        with rehearse(self._evaluator):
+            first, *others = (move.state or () for move in simulator.repeat(self._taken - 1)[1])
+        return Behaviour(first, tuple(map(Step, others)))

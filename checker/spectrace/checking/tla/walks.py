@@ -2,23 +2,22 @@
 
 from __future__ import annotations
 
+import math
+import time
 from collections import deque
 from collections.abc import Callable, Iterator, Sequence
-from dataclasses import replace
+from contextlib import contextmanager, suppress
 from typing import TYPE_CHECKING
 
-from spectrace.base.deadline import (
-    MemoryLimitExceeded,
-    enforce_limits,
-    memory_limit,
-)
+from spectrace.base.deadline import enforce_deadline, enforce_limits, memory_limit
 from spectrace.base.errors import Disagreement
+from spectrace.base.meter import Meter, WorkLimitExceeded
 from spectrace.base.stops import STOPS, name_stop
 from spectrace.checking.reference_walks import RandomWalks, WalkFailure, remove_cycles
 from spectrace.checking.simulation_result import Walks
 from spectrace.checking.tla.conclusion import TlaConclusion
 from spectrace.checking.tla.periodic import PeriodicCheck
-from spectrace.checking.tla.sampling import StepSampler, estimate_waste
+from spectrace.checking.tla.sampling import StepSampler
 from spectrace.checking.walk_options import WalkOptions
 from spectrace.engines.results import Trace
 from spectrace.models.search import Path
@@ -30,11 +29,10 @@ from spectrace.tla.replay import (
     FailureKind,
     Inspector,
     ReplayError,
-    is_level,
     rehearse,
 )
 from spectrace.tla.semantics.errors import EvaluationError
-from spectrace.tla.semantics.terms import Kind, walk
+from spectrace.tla.semantics.terms import Kind
 from spectrace.tla.semantics.values import State
 
 if TYPE_CHECKING:
@@ -42,10 +40,10 @@ if TYPE_CHECKING:
 
 HARMLESS_EFFECTS = ("!Print", "!PrintT", "!AssertEq", "!TLCGet")
 MAX_UNCHECKED = 1_000  # walks of the reference evaluator that wait for the check of liveness
-# Machine code tries a few hundred choices while Python draws one. Since it also checks the steps
-# that a walk does not take, `-simulate` keeps to it for longer.
-MAX_WASTE = {"generate": 300, "simulate": 3_000}
-TOO_WIDE = "the states have too many successors to evaluate all, so only one of each was drawn"
+# Their values may have changed when a walk is repeated to confirm it.
+VOLATILE_EFFECTS = ("!JavaTime", "!CSVRead", "!CSVRecords", "Deserialize")
+MAX_WORK = 100_000  # for the steps of one state; with more, a counterexample is not minimised
+SHORTENING_SECONDS = 30.0
 FAILURE_KINDS: dict[str, FailureKind] = {
     "invariant": "invariant",
     "initial": "initial_property",
@@ -57,41 +55,99 @@ Walked = tuple[TlaConclusion, Sequence[Trace]]
 
 def walk_natively(inspector: Inspector, options: WalkOptions, end: float | None) -> Walked | None:
     """None if the model needs the reference evaluator. Raises AuditError."""
-    if inspector.model.periodic or not _can_compile(inspector):
+    from spectrace.engines.native.tla.heap import NotCompilable
+
+    context = inspector.evaluator.context
+    registers = dict(context.registers)
+    try:
+        return (_walk_as_swarm if options.swarm else _walk_plainly)(inspector, options, end)
+    except NotCompilable:
+        context.registers, context.other_registers = registers, []
+        context.statistics.traces = context.statistics.generated = 0
         return None
-    if _should_draw_values(inspector, options):
-        return _walk_by_drawing(inspector, options, end)
-    from spectrace.checking.tla.native_walks import ModelWalks, NotCompilable
+    except ReplayError as error:
+        raise Disagreement(f"a random walk has found a counterexample, but {error}") from None
+
+
+def _walk_plainly(inspector: Inspector, options: WalkOptions, end: float | None) -> Walked | None:
+    from spectrace.checking.tla.native_walks import PlainWalks
+
+    volatile = VOLATILE_EFFECTS if inspector.writes_files() else VOLATILE_EFFECTS[:1]
+    if any(x.kind is Kind.EFFECT and x.data.endswith(volatile) for x in inspector.walk_terms()):
+        return None
+    machine = TlaMachine(inspector.evaluator)
+    liveness = _prepare_liveness(inspector, options, end)
+    walks = PlainWalks(inspector, options, end, liveness)
+    conclusion = TlaConclusion(walks.result)
+    with conclusion.catch_limits(), _catch_failure(machine, conclusion):
+        walks.run()
+    if conclusion.failure and _is_pure(inspector) and not walks.result.warnings:
+        conclusion.failure = _shorten(inspector, conclusion.failure, options, end)
+    if liveness:
+        liveness.conclude(conclusion, walks.take_unchecked)
+
+    def replay(number: int) -> Behaviour:
+        try:
+            return machine.make_behaviour(walks.replay(number))
+        except WalkFailure as failure:
+            return machine.make_behaviour(failure.path)
+
+    return conclusion, _show(inspector, walks.count, replay)
+
+
+def _shorten(
+    inspector: Inspector, failure: Failure, options: WalkOptions, end: float | None
+) -> Failure:
+    """That evaluates all steps of many states, so it is left out where these are too many."""
+    from spectrace.checking.tla.swarm import ModelSwarm
+    from spectrace.engines.native.swarm.crew import Pace
+    from spectrace.engines.native.tla.heap import NotCompilable
+
+    behaviour = failure.behaviour
+    if behaviour is None or not behaviour.steps:
+        return failure
+    states = behaviour.states
+    end = min(end or math.inf, time.perf_counter() + SHORTENING_SECONDS)
+    swarm = ModelSwarm(inspector.model, inspector.evaluator, options, Pace(options.threads, end))
+    with suppress(*STOPS, WorkLimitExceeded, NotCompilable), rehearse(inspector.evaluator):
+        in_step = failure.formula in inspector.model.action_properties
+        with suppress(EvaluationError), Meter(MAX_WORK).running():
+            in_step |= not inspector.allows_step(states[-2], states[-1], len(states) - 1)
+            inspector.list_steps(states[0], 1)
+            inspector.list_steps(states[-2], len(states) - 1)
+        shortest = swarm.shorten(states, in_step)
+        # A step that the walk has not tried may fail, and then the replay does.
+        with suppress(ReplayError), enforce_deadline(time.perf_counter() + SHORTENING_SECONDS):
+            return inspector.find_failure(shortest)
+    return failure
+
+
+def _walk_as_swarm(inspector: Inspector, options: WalkOptions, end: float | None) -> Walked | None:
+    if inspector.model.periodic or not _is_pure(inspector):
+        return None
+    from spectrace.checking.tla.swarm import ModelSwarm
     from spectrace.engines.native.swarm.crew import Pace
 
     evaluator = inspector.evaluator
     liveness = _prepare_liveness(inspector, options, end)
-    walks = ModelWalks(inspector.model, evaluator, options, Pace(options.threads, end), liveness)
+    walks = ModelSwarm(inspector.model, evaluator, options, Pace(options.threads, end), liveness)
     try:
         states = walks.run()
-    except NotCompilable:
-        return None
-    except MemoryLimitExceeded:
-        options = replace(options, limits=replace(options.limits, max_memory=walks.memory))
-        return _walk_by_drawing(inspector, options, end)
     except STOPS as stop:
         states = None
         walks.result.stopped_by = name_stop(stop)
     conclusion = TlaConclusion(walks.result)
     if states is not None:
-        try:
-            with rehearse(evaluator):
-                conclusion.failure = inspector.find_failure(states)
-        except ReplayError as error:
-            raise Disagreement(f"a random walk has found a counterexample, but {error}") from None
+        with rehearse(evaluator):
+            conclusion.failure = inspector.find_failure(states)
     if liveness:
         liveness.conclude(conclusion, walks.take_unchecked)
 
-    def replay(number: int) -> Behaviour:
+    def replay(_: int) -> Behaviour:
         with rehearse(evaluator):
-            return inspector.replay(walks.list_states(number))
+            return inspector.replay(walks.sample)
 
-    return conclusion, _show(inspector, walks.count_traces(), replay)
+    return conclusion, _show(inspector, int(bool(walks.sample)), replay)
 
 
 def _prepare_liveness(
@@ -104,39 +160,19 @@ def _prepare_liveness(
     return WalkLiveness(inspector.evaluator, options, end)
 
 
-def _can_compile(inspector: Inspector) -> bool:
-    """Machine code repeats walks to show them, so they must not depend on chance or registers."""
+def _is_pure(inspector: Inspector) -> bool:
+    """May its steps be repeated and rearranged?"""
     effects = [term.data for term in inspector.walk_terms() if term.kind is Kind.EFFECT]
     return inspector.is_repeatable() and all(name.endswith(HARMLESS_EFFECTS) for name in effects)
 
 
-def _should_draw_values(inspector: Inspector, options: WalkOptions) -> bool:
-    """Would it be slower to evaluate all steps, or print more than `-generate` does?"""
-    if options.mode not in MAX_WASTE:
-        return False
-    terms = walk(action.term for action in inspector.model.actions)
-    if options.mode == "generate" and any(t.kind is Kind.EFFECT and not is_level(t) for t in terms):
-        return True
-    return estimate_waste(inspector, options.depth) > MAX_WASTE[options.mode]
-
-
-def _walk_by_drawing(inspector: Inspector, options: WalkOptions, end: float | None) -> Walked:
-    conclusion, traces = walk_with_reference(inspector, options, end, draws_values=True)
-    if options.mode != "generate":
-        conclusion.result.warnings.append(TOO_WIDE)
-    return conclusion, traces
-
-
-def walk_with_reference(
-    inspector: Inspector, options: WalkOptions, end: float | None, draws_values: bool = False
-) -> Walked:
+def walk_with_reference(inspector: Inspector, options: WalkOptions, end: float | None) -> Walked:
     evaluator = inspector.evaluator
     machine = TlaMachine(evaluator)
     walker = RandomWalks(machine, options)
     walker.random = evaluator.context.random  # two generators with one seed would be correlated
-    draws_values |= options.mode == "generate"
-    if draws_values or not _can_compile(inspector):
-        walker.sampler = StepSampler(machine, options.mode, draws_values)
+    if options.mode != "weighted" or not _is_pure(inspector):
+        walker.sampler = StepSampler(machine, options.mode, options.mode == "generate")
     liveness = _prepare_liveness(inspector, options, end)
     periodic = PeriodicCheck(evaluator)
     unchecked: deque[Behaviour] = deque()
@@ -147,7 +183,7 @@ def walk_with_reference(
     def should_end(path: Path) -> bool:
         if liveness:
             if liveness.checks_all or len(unchecked) < MAX_UNCHECKED:
-                unchecked.append(_make_behaviour(machine, path))
+                unchecked.append(machine.make_behaviour(path))
             if liveness.is_due() and liveness.pause(take_unchecked):
                 return True
         periodic.evaluate_if_due()
@@ -155,38 +191,43 @@ def walk_with_reference(
 
     conclusion = TlaConclusion(walker.result)
     memory = memory_limit(options.limits.max_memory)
-    with conclusion.catch_limits(), enforce_limits(end, memory), evaluator.session():
-        try:
-            walker.run(map(machine.make_state, _draw_initial(inspector)), should_end)
-        except WalkFailure as failure:
-            if _can_compile(inspector) and not machine.reads_level:
-                failure.path = remove_cycles(machine, failure.path)
-            conclusion.failure = _convert_failure(machine, failure)
-        except EvaluationError as error:  # before the first step
-            conclusion.failure = Failure("error", error=error)
+    with (
+        conclusion.catch_limits(),
+        enforce_limits(end, memory),
+        evaluator.session(),
+        _catch_failure(machine, conclusion),
+    ):
+        walker.run(map(machine.make_state, _draw_initial(inspector)), should_end)
     if liveness:
         liveness.conclude(conclusion, take_unchecked)
     paths = walker.walks
-    return conclusion, _show(inspector, len(paths), lambda n: _make_behaviour(machine, paths[n]))
+    return conclusion, _show(inspector, len(paths), lambda n: machine.make_behaviour(paths[n]))
 
 
 def _draw_initial(inspector: Inspector) -> Iterator[State]:
     context = inspector.evaluator.context
     states = [state for state in inspector.list_initial() if inspector.allows_state(state, 1)]
-    context.statistics.distinct_initial = len(states)
+    context.statistics.distinct_initial = context.statistics.generated = len(states)
     while states:
         context.statistics.traces += 1
-        context.action = None
+        context.statistics.diameter = context.statistics.traces
         yield context.random.choice(states)
 
 
-def _make_behaviour(machine: TlaMachine, path: Path) -> Behaviour:
-    first, steps = path.unwind()
-    return Behaviour(machine.key(first), tuple(step.origin for step in steps))
+@contextmanager
+def _catch_failure(machine: TlaMachine, conclusion: TlaConclusion) -> Iterator[None]:
+    try:
+        yield
+    except WalkFailure as failure:
+        if _is_pure(Inspector(machine.model, machine.evaluator)) and not machine.reads_level:
+            failure.path = remove_cycles(machine, failure.path)
+        conclusion.failure = _convert_failure(machine, failure)
+    except EvaluationError as error:  # before the first step
+        conclusion.failure = Failure("error", error=error)
 
 
 def _convert_failure(machine: TlaMachine, failure: WalkFailure) -> Failure:
-    behaviour = _make_behaviour(machine, failure.path)
+    behaviour = machine.make_behaviour(failure.path)
     failed = failure.property
     formula = failed.origin if failed else None
     if failure.error:

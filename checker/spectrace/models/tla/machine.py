@@ -17,7 +17,7 @@ from spectrace.models.machine import (
     Type,
     Value,
 )
-from spectrace.tla.replay import Inspector, is_level
+from spectrace.tla.replay import Behaviour, Inspector, is_level
 from spectrace.tla.semantics.errors import AssertionFailed, EvaluationError, SetTooLarge
 from spectrace.tla.semantics.evaluator import Evaluator
 from spectrace.tla.semantics.evaluator import Step as Solution
@@ -25,6 +25,8 @@ from spectrace.tla.semantics.model import Formula
 
 if TYPE_CHECKING:
     from random import Random
+
+    from spectrace.models.search import Path
 
 NEXT = Action("Next", (), {})  # has the errors that belong to no single action
 
@@ -99,6 +101,10 @@ class TlaMachine(StateMachine):
         return Step(
             action, arguments, self.make_state(solution.state), None, None, (), bit, solution
         )
+
+    def make_behaviour(self, path: Path) -> Behaviour:
+        first, steps = path.unwind()
+        return Behaviour(self.key(first), tuple(step.origin for step in steps))
 
     def read(self, type: Type, plain: Any) -> Value:
         return plain

@@ -165,7 +165,7 @@ class InstanceSolver:
         evaluator = self._evaluator
         targets = evaluator.primed if state else evaluator.unprimed
         actions = self._actions[Kind.NEXT if state else Kind.VARIABLE, instance.draws_values]
-        env = evaluator.make_environment(state, None, instance.bound)
+        env = evaluator.make_environment(state or None, None, instance.bound)
         env[TARGETS] = frozenset(targets)
 
         def list_steps() -> Iterator[Step]:

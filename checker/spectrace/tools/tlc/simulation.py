@@ -10,12 +10,18 @@ from spectrace.base.spec_files import write
 from spectrace.checking.options import loading_within
 from spectrace.checking.simulation import walk_model
 from spectrace.checking.simulation_result import Simulation
-from spectrace.checking.tla.walks import TOO_WIDE
-from spectrace.checking.walk_options import NO_START, SWARM_DEPTH, WalkOptions
+from spectrace.checking.walk_options import (
+    NO_START,
+    SWARM_DEPTH,
+    TOO_WIDE,
+    UNLISTED_START,
+    WalkOptions,
+)
 from spectrace.report.tla.check import TlaReport
 from spectrace.report.tla.traces import ShownBehaviour
+from spectrace.report.units import format_count
 from spectrace.system.cores import count_cores
-from spectrace.tla.replay import Inspector, rehearse
+from spectrace.tla.replay import Behaviour, Inspector, rehearse
 from spectrace.tools.tlc.failures import Status, is_initial
 from spectrace.tools.tlc.messages import Code, format_now
 from spectrace.tools.tlc.session import Session
@@ -38,6 +44,7 @@ class Walks:
             deadlock=settings.deadlock,
             limits=session.limits,
             swarm=False,
+            threads=self.workers,
             full_liveness=True,
             progress=self._report_progress,
             mode=settings.mode,
@@ -47,7 +54,8 @@ class Walks:
     def run(self) -> int:
         """Returns the exit code. Raises what `simulate` does."""
         session = self.session
-        text = f"Running Random Simulation with seed {self.seed} with 1 worker."
+        workers = format_count(self.workers, "worker")
+        text = f"Running Random Simulation with seed {self.seed} with {workers}."
         self.writer.write(Code.MODE_SIMULATION, text)
         if self.settings.dump or self.settings.coverage_minutes is not None:
             self.writer.write_warning("A simulation writes no -dump and no -coverage.")
@@ -68,6 +76,7 @@ class Walks:
         traces = self.options.traces
         return {
             "mode": self.settings.mode,
+            "worker": self.workers,
             "depth": min(self.settings.depth, 2**31 - 1),
             "traces": -1 if traces is None else min(traces, 2**31 - 1),
         }
@@ -84,7 +93,7 @@ class Walks:
             self._write_progress(walks, steps)
 
     def _write_progress(self, walks: int, steps: int) -> None:
-        states = self.session.evaluator.statistics.distinct_initial + steps
+        states = self.session.evaluator.statistics.generated
         text = f"Progress: {states} states checked, {walks} traces generated"
         text += f" (trace length: mean={round(steps / max(walks, 1))})"
         if self.writer.tool:
@@ -106,13 +115,15 @@ class Walks:
         self._write_initial()
         if report.has_liveness and not failure:
             self._warn_of_unchecked(report)
-        if TOO_WIDE in result.warnings:
-            self.writer.write_warning(TOO_WIDE)
+        for warning in (UNLISTED_START, TOO_WIDE):
+            if warning in result.warnings:
+                self.writer.write_warning(warning)
+        if result.advice:
+            self.writer.write_warning(result.advice)
         for caveat in report.caveats:
             self.writer.write(Code.GENERAL, caveat)
         statistics = session.evaluator.statistics
         walks = statistics.traces = max(statistics.traces, len(simulation.traces))
-        statistics.generated = statistics.distinct_initial + result.transitions
         session.verdict = "nothing_found"
         status: int = Status.SUCCESS
         if failure:
@@ -149,6 +160,9 @@ class Walks:
         for number, trace in enumerate(simulation.traces):
             name = f"{prefix}_{number % self.workers}_{number // self.workers}"
             behaviour = cast(ShownBehaviour, trace.drawer).behaviour
+            steps = zip(behaviour.states, behaviour.steps)
+            moves = tuple(step for before, step in steps if step.state != before)
+            behaviour = Behaviour(behaviour.initial, moves)
             with rehearse(evaluator):
                 labels = printer.list_labels(behaviour)
             text = f"---------------- MODULE {name} -----------------\n"

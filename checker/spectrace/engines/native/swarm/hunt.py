@@ -159,7 +159,7 @@ class Hunt:
         """
         if self.stopped_by:
             return path
-        settings = replace(self.settings, guided=True, skips_overflows=True)
+        settings = replace(self.settings, skips_overflows=True)
         with self._halting(space):
             (path,) = shorten(Crew(space, settings, self.pace, STAGE_SECONDS), [path])
             if len(path.rows) == 1:

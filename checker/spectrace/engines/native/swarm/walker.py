@@ -32,8 +32,6 @@ class WalkSettings:
     """The most steps from an initial state."""
     weights: Mapping[str, float] = field(default_factory=dict)
     """The relative weights of actions, by name; the default is 1."""
-    guided: bool = True
-    """False for plain walks, which neither vary the weights nor restart."""
     skips_overflows: bool = False
     """Does an overflow only end its walk?"""
 
@@ -114,8 +112,9 @@ class Walker(KernelArguments):
                 f.INITIALS: len(space.initial),
                 f.SEED: (settings.seed + (1 << 63)) % (1 << 64) - (1 << 63),
                 f.DEPTH: min(settings.depth, f.NEVER),
-                f.GIVEN_WEIGHTS: _scale([settings.weights.get(a, 1.0) for a in space.actions]),
-                f.GUIDED: int(settings.guided),
+                f.GIVEN_WEIGHTS: scale_weights(
+                    [settings.weights.get(a, 1.0) for a in space.actions]
+                ),
                 f.SKIPS_OVERFLOWS: int(settings.skips_overflows),
                 f.HALT: halt,
                 f.CHECKPOINT_CAP: checkpoints,
@@ -194,7 +193,7 @@ class Walker(KernelArguments):
         return rows if status == f.FINE else None
 
 
-def _scale(weights: list[float]) -> Cells:
+def scale_weights(weights: list[float]) -> Cells:
     """Whole numbers in about the same ratios. No positive weight becomes 0."""
     largest = max(weights, default=0.0) or 1.0
     return np.array([math.ceil(weight / largest * MAX_WEIGHT) for weight in weights], np.int64)

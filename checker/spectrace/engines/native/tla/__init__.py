@@ -13,6 +13,7 @@ compile, and whatever looks like an error, it leaves to the reference evaluator.
 - definitions.py: the built-in operators that have a definition in TLA+ in place of a rule.
 - linker.py: compiles units quickly at first, and the busy ones again with optimisation.
 - fallback.py: the calls from machine code to the reference evaluator. slowness.py: their cost.
+- registers.py, chance.py: `TLCSet` and random values. walker.py, simulator.py: random walks.
 - machine.py: all of these for one model.
 - search.py, saving.py, run.py: the search. graph.py: its graph, for temporal properties.
 - disk.py, levels.py, serialiser.py: the search from disk in which values leave memory too.

@@ -7,7 +7,7 @@ from functools import partial
 from typing import NamedTuple
 
 from spectrace.engines.native.kernels.heap import heap_fields
-from spectrace.engines.native.tla.analysis import INTERVAL, operator_of
+from spectrace.engines.native.tla.analysis import DEFINED_SETS, INTERVAL, operator_of
 from spectrace.engines.native.tla.emitter import Emitter, Rule
 from spectrace.engines.native.tla.expressions import keys_of, list_set
 from spectrace.engines.native.tla.heap import encode_number
@@ -29,7 +29,12 @@ def _evaluate_population(code: Emitter, term: Term) -> Population:
     parts = term.operands
     build: Code = partial(code.call, "doubt") if term.has_effects else partial(code.value, term)
     if operator == INTERVAL:
-        return _evaluate_interval(code, term)
+        low, high = map(code.value, parts)
+        size = code.call("count_interval", low, high)
+        draw = partial(code.call, "draw_number", low, size)
+        return Population(size, draw, partial(code.call, "interval", low, high))
+    if operator == "SequencesExt!TupleOf" and not term.has_effects:
+        return _evaluate_population(code, code.expand(term))
     if operator is Kind.POWERSET:
         base, count = list_set(code, parts[0])
         size = code.call("scale_size", 1, 2, count)
@@ -46,7 +51,7 @@ def _evaluate_population(code: Emitter, term: Term) -> Population:
     if operator in (Kind.PRODUCT, Kind.RECORD_SET):
         return _evaluate_product(code, term, build)
     listed = _from_elements(code, code.value(term))
-    if operator is Kind.IF and code.analysis.is_lazy(term):  # the reference sees the branch's form
+    if operator in (Kind.IF, *DEFINED_SETS) and code.analysis.is_lazy(term):  # its form is hidden
         return listed._replace(draw=partial(code.call, "doubt"))
     return listed
 
@@ -64,18 +69,6 @@ def _get_item(code: Emitter, elements: Operand, position: Operand) -> Operand:
     """After a doubt, the set may lack that position."""
     item = partial(code.call, "item", elements, position)
     return code.choose(code.check("has_stopped"), lambda: 0, item)
-
-
-def _evaluate_interval(code: Emitter, term: Term) -> Population:
-    low, high = map(code.value, term.operands)
-    size = code.call("count_interval", low, high)
-
-    def draw() -> Operand:
-        offset = code.compute(f"shl i64 {code.call('draw_position', size)}, 1")
-        total = code.compute(f"add i64 {low}, {offset}")
-        return code.compute(f"and i64 {total}, {heap_fields.ID_MASK}")
-
-    return Population(size, draw, partial(code.call, "interval", low, high))
 
 
 def _evaluate_product(code: Emitter, term: Term, build: Code) -> Population:

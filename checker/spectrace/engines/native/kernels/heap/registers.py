@@ -7,8 +7,20 @@ from ..instructions import get32, load, put32, store
 from ..kernel_code import kernel
 from ..table import INLINED, SEED, mix_bits
 from . import register_fields as fields
-from .heap_fields import CAP, MAX_NUMBER, RANK_SHIFT, ROWS, STACK, STATUS, STOPPED, STRING, TRUE
-from .values import class_of, raise_doubt, to_number
+from .atoms import intern_number
+from .heap_fields import (
+    CAP,
+    MAX_NUMBER,
+    NUMBER,
+    RANK_SHIFT,
+    ROWS,
+    STACK,
+    STATUS,
+    STOPPED,
+    STRING,
+    TRUE,
+)
+from .values import any_number, class_of, raise_doubt
 
 
 @njit(**INLINED)
@@ -110,9 +122,15 @@ def continue_shuffle(context, first, remaining):
 
 @kernel("int64(int64, int64, int64)")
 def count_interval(context, low, high):
-    if low & high & 1 == 0:
+    if class_of(low) != NUMBER or class_of(high) != NUMBER:
         return raise_doubt(context)
-    return max(0, to_number(high) - to_number(low) + 1)
+    return max(0, any_number(context, high) - any_number(context, low) + 1)
+
+
+@kernel("int64(int64, int64, int64)")
+def draw_number(context, low, size):
+    index = draw_index(context, size)
+    return 0 if load(context, STATUS) else intern_number(context, any_number(context, low) + index)
 
 
 @kernel("int64(int64, int64, int64, int64)")

@@ -50,7 +50,6 @@ STACK = next(_index)  # of the values that remain to be hashed
 SEED = next(_index)
 DEPTH = next(_index)  # the most steps from an initial state
 GIVEN_WEIGHTS = next(_index)  # the address of the user's weight for each action
-GUIDED = next(_index)  # 0 for plain walks, which keep these weights and never restart
 SKIPS_OVERFLOWS = next(_index)  # whether an overflow only ends its walk
 HALT = next(_index)  # the address of the halt flag
 

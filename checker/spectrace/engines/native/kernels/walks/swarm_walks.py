@@ -44,10 +44,7 @@ def draw_weights(q, seed):
     Some walks also slow down a few processes, as a partition would.
     """
     copy(q[f.GIVEN_WEIGHTS], q[f.WEIGHTS], q[f.ACTIONS])
-    q[f.BY_STEP] = 0
     q[f.SLOW_GROUPS] = 0
-    if not q[f.GUIDED]:
-        return
     q[f.RANDOM] = seed
     q[f.BY_STEP] = draw_below(q, f.RANDOM, 2)
     if draw_below(q, f.RANDOM, 3) == 0:
@@ -330,9 +327,7 @@ def count_state(q):
 def plan_walk(q):
     """Fills SPAN for the next walk."""
     span = q[f.SPAN]
-    if not q[f.GUIDED]:
-        q[f.PLANNING] = mix(mix(q[f.SEED]) + q[f.WALK])
-    parent = choose_checkpoint(q) if q[f.GUIDED] else -1
+    parent = choose_checkpoint(q)
     store(span, f.STEP_SEED, draw(q, f.PLANNING))
     store(span, f.WEIGHT_SEED, draw(q, f.PLANNING))
     if parent < 0:
@@ -350,7 +345,7 @@ def walk(q):
     plan_walk(q)
     begin_walk(q, q[f.SPAN])
     scale = lowest_bit(draw(q, f.PLANNING) | 1 << PATIENCE_SCALES)
-    patience = PATIENCE << scale if q[f.GUIDED] else f.NEVER
+    patience = PATIENCE << scale
     end = q[f.AT] + patience
     before = np.int64(0)
     while True:
@@ -364,7 +359,7 @@ def walk(q):
         status = expand(q, q[f.ROW])
         if status != f.FINE:
             return status
-        if q[f.GUIDED] and cover(q, before):
+        if cover(q, before):
             end = q[f.AT] + patience
         action = take_step(q)
         if action < 0:

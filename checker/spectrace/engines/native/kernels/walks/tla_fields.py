@@ -51,7 +51,7 @@ OUTCOME = next(_index)
 
 # totals
 TAKEN = next(_index)  # the address of the number of steps of each action; first, that of the walks
-ENABLED = next(_index)  # of a flag for each action that had a step
+ENABLED = next(_index)  # of a flag for each action that had steps, but none to take
 LONGEST = next(_index)  # the most steps of a walk
 GENERATED = next(_index)
 

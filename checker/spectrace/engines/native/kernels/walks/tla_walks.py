@@ -140,8 +140,8 @@ def attempt(walker, number):
             stop(walker, fields.WRONG)
     if read_shared(walker, heap_fields.HALT) or read_shared(walker, heap_fields.FULL):
         return fields.HALTED
-    if load(walker, fields.OFFERED):
-        add(walker, fields.GENERATED, load(walker, fields.OFFERED))
+    add(walker, fields.GENERATED, load(walker, fields.OFFERED))
+    if load(walker, fields.OFFERED) and not load(walker, fields.ALLOWED):
         store(load(walker, fields.ENABLED), load(instance, fields.ACTION), 1)
     outcome = load(walker, fields.OUTCOME)
     return fields.MOVED if outcome == fields.ENDED and load(walker, fields.ALLOWED) else outcome

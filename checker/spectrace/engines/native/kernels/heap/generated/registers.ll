@@ -1,4 +1,4 @@
-; made from 51beae3a6a00f8f55209a57e1ac20de598b7773c081cda1bb71ec84e7bfd7752
+; made from 9a993cf0b0567121a7c549d74e9abb02bb8c706a434dd5469b88cc1bc7a1f7cc
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @locate_register(i64 %0) nounwind {
   %2 = and i64 %0, 1
@@ -366,28 +366,312 @@ define i64 @continue_shuffle(i64 %0, i64 %1, i64 %2) nounwind {
 }
 define i64 @count_interval(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = and i64 %1, 1
-  %5 = and i64 %4, %2
-  %6 = icmp eq i64 %5, 0
-  br i1 %6, label %7, label %12
-7:
-  %8 = add i64 %0, 40
-  %9 = inttoptr i64 %8 to ptr
-  %10 = load i64, ptr %9, align 8
-  %11 = or i64 %10, 1
-  store i64 %11, ptr %9, align 8
-  br label %20
-12:
-  %13 = shl i64 %2, 32
-  %14 = ashr i64 %13, 33
-  %15 = shl i64 %1, 32
-  %16 = ashr i64 %15, 33
-  %17 = sub nsw i64 %14, %16
-  %18 = tail call i64 @llvm.smax.i64(i64 %17, i64 -1)
-  %19 = add nsw i64 %18, 1
-  br label %20
+  %5 = icmp ne i64 %4, 0
+  %6 = and i64 %1, 255
+  %7 = icmp eq i64 %6, 10
+  %8 = or i1 %5, %7
+  br i1 %8, label %9, label %15
+9:
+  %10 = and i64 %2, 1
+  %11 = icmp ne i64 %10, 0
+  %12 = and i64 %2, 255
+  %13 = icmp eq i64 %12, 10
+  %14 = or i1 %11, %13
+  br i1 %14, label %20, label %15
+15:
+  %16 = add i64 %0, 40
+  %17 = inttoptr i64 %16 to ptr
+  %18 = load i64, ptr %17, align 8
+  %19 = or i64 %18, 1
+  store i64 %19, ptr %17, align 8
+  br label %74
 20:
-  %21 = phi i64 [ %19, %12 ], [ 0, %7 ]
-  ret i64 %21
+  br i1 %11, label %21, label %24
+21:
+  %22 = shl i64 %2, 32
+  %23 = ashr i64 %22, 33
+  br label %44
+24:
+  %25 = ashr i64 %2, 32
+  %26 = icmp eq i64 %25, 0
+  br i1 %26, label %27, label %44
+27:
+  %28 = add i64 %0, 32
+  %29 = inttoptr i64 %28 to ptr
+  %30 = load i64, ptr %29, align 8
+  %31 = add i64 %30, 200
+  %32 = inttoptr i64 %31 to ptr
+  %33 = load i64, ptr %32, align 8
+  %34 = lshr i64 %2, 8
+  %35 = xor i64 %34, -1
+  %36 = shl nsw i64 %35, 3
+  %37 = add i64 %33, %36
+  %38 = inttoptr i64 %37 to ptr
+  %39 = load i64, ptr %38, align 8
+  %40 = add nsw i64 %39, 40
+  %41 = inttoptr i64 %40 to ptr
+  %42 = load i32, ptr %41, align 4
+  %43 = sext i32 %42 to i64
+  br label %44
+44:
+  %45 = phi i64 [ %23, %21 ], [ %43, %27 ], [ %25, %24 ]
+  br i1 %5, label %46, label %49
+46:
+  %47 = shl i64 %1, 32
+  %48 = ashr i64 %47, 33
+  br label %69
+49:
+  %50 = ashr i64 %1, 32
+  %51 = icmp eq i64 %50, 0
+  br i1 %51, label %52, label %69
+52:
+  %53 = add i64 %0, 32
+  %54 = inttoptr i64 %53 to ptr
+  %55 = load i64, ptr %54, align 8
+  %56 = add i64 %55, 200
+  %57 = inttoptr i64 %56 to ptr
+  %58 = load i64, ptr %57, align 8
+  %59 = lshr i64 %1, 8
+  %60 = xor i64 %59, -1
+  %61 = shl nsw i64 %60, 3
+  %62 = add i64 %58, %61
+  %63 = inttoptr i64 %62 to ptr
+  %64 = load i64, ptr %63, align 8
+  %65 = add nsw i64 %64, 40
+  %66 = inttoptr i64 %65 to ptr
+  %67 = load i32, ptr %66, align 4
+  %68 = sext i32 %67 to i64
+  br label %69
+69:
+  %70 = phi i64 [ %48, %46 ], [ %68, %52 ], [ %50, %49 ]
+  %71 = sub nsw i64 %45, %70
+  %72 = tail call i64 @llvm.smax.i64(i64 %71, i64 -1)
+  %73 = add nsw i64 %72, 1
+  br label %74
+74:
+  %75 = phi i64 [ %73, %69 ], [ 0, %15 ]
+  ret i64 %75
+}
+define i64 @draw_number(i64 %0, i64 %1, i64 %2) nounwind {
+  %4 = icmp sgt i64 %2, 0
+  %5 = add i64 %0, 40
+  %6 = inttoptr i64 %5 to ptr
+  %7 = load i64, ptr %6, align 8
+  %8 = icmp eq i64 %7, 0
+  %9 = select i1 %4, i1 %8, i1 false
+  br i1 %9, label %38, label %10
+10:
+  %11 = or i64 %7, 1
+  store i64 %11, ptr %6, align 8
+  br label %182
+12:
+  %13 = and i64 %1, 1
+  %14 = icmp eq i64 %13, 0
+  br i1 %14, label %18, label %15
+15:
+  %16 = shl i64 %1, 32
+  %17 = ashr i64 %16, 33
+  br label %61
+18:
+  %19 = ashr i64 %1, 32
+  %20 = icmp eq i64 %19, 0
+  br i1 %20, label %21, label %61
+21:
+  %22 = add i64 %0, 32
+  %23 = inttoptr i64 %22 to ptr
+  %24 = load i64, ptr %23, align 8
+  %25 = add i64 %24, 200
+  %26 = inttoptr i64 %25 to ptr
+  %27 = load i64, ptr %26, align 8
+  %28 = lshr i64 %1, 8
+  %29 = xor i64 %28, -1
+  %30 = shl nsw i64 %29, 3
+  %31 = add i64 %27, %30
+  %32 = inttoptr i64 %31 to ptr
+  %33 = load i64, ptr %32, align 8
+  %34 = add nsw i64 %33, 40
+  %35 = inttoptr i64 %34 to ptr
+  %36 = load i32, ptr %35, align 4
+  %37 = sext i32 %36 to i64
+  br label %61
+38:
+  %39 = add i64 %0, 512
+  %40 = inttoptr i64 %39 to ptr
+  %41 = load i64, ptr %40, align 8
+  %42 = inttoptr i64 %41 to ptr
+  %43 = load i64, ptr %42, align 8
+  %44 = add nsw i64 %43, -7046029254386353131
+  store i64 %44, ptr %42, align 8
+  %45 = lshr i64 %44, 32
+  %46 = xor i64 %45, %44
+  %47 = mul i64 %46, -2960836687051489901
+  %48 = lshr i64 %47, 32
+  %49 = xor i64 %48, %47
+  %50 = mul i64 %49, -2960836687051489901
+  %51 = lshr i64 %50, 43
+  %52 = lshr i64 %50, 11
+  %53 = xor i64 %51, %52
+  %54 = uitofp nneg i64 %53 to double
+  %55 = fmul double %54, 0x3CA0000000000000
+  %56 = uitofp nneg i64 %2 to double
+  %57 = fmul double %55, %56
+  %58 = fptosi double %57 to i64
+  %59 = load i64, ptr %6, align 8
+  %60 = icmp eq i64 %59, 0
+  br i1 %60, label %12, label %182
+61:
+  %62 = phi i64 [ %17, %15 ], [ %37, %21 ], [ %19, %18 ]
+  %63 = add nsw i64 %62, %58
+  %64 = add i64 %63, 1073741824
+  %65 = icmp ult i64 %64, 2147483648
+  br i1 %65, label %66, label %70
+66:
+  %67 = shl nsw i64 %63, 1
+  %68 = and i64 %67, 4294967294
+  %69 = or disjoint i64 %68, 1
+  br label %182
+70:
+  %71 = add i64 %0, 48
+  %72 = inttoptr i64 %71 to ptr
+  %73 = load i64, ptr %72, align 8
+  %74 = trunc i64 %63 to i32
+  %75 = inttoptr i64 %73 to ptr
+  store i32 %74, ptr %75, align 4
+  store i64 %73, ptr %72, align 8
+  %76 = load i64, ptr %6, align 8
+  %77 = icmp eq i64 %76, 0
+  br i1 %77, label %78, label %182
+78:
+  %79 = add i64 %0, 32
+  %80 = inttoptr i64 %79 to ptr
+  %81 = load i64, ptr %80, align 8
+  %82 = add i64 %81, 200
+  %83 = inttoptr i64 %82 to ptr
+  %84 = load i64, ptr %83, align 8
+  %85 = load i32, ptr %75, align 4
+  %86 = zext i32 %85 to i64
+  %87 = xor i64 %86, -7046029258681320427
+  %88 = zext i64 %87 to i128
+  %89 = mul nuw i128 %88, 15485907386658061715
+  %90 = lshr i128 %89, 64
+  %91 = and i128 %89, 18446744073709551615
+  %92 = xor i128 %90, %91
+  %93 = mul nuw i128 %92, 15485907386658061715
+  %94 = lshr i128 %93, 64
+  %95 = xor i128 %94, %93
+  %96 = trunc i128 %95 to i64
+  %97 = and i64 %96, 4294967295
+  %98 = lshr i64 %96, 13
+  %99 = and i64 %98, 524280
+  %100 = add i64 %84, 64
+  %101 = add i64 %100, %99
+  %102 = add i64 %84, 32
+  %103 = inttoptr i64 %102 to ptr
+  %104 = add i64 %84, 8
+  %105 = inttoptr i64 %104 to ptr
+  %106 = inttoptr i64 %84 to ptr
+  %107 = add i64 %84, 16
+  %108 = inttoptr i64 %107 to ptr
+  %109 = add i64 %84, 24
+  %110 = inttoptr i64 %109 to ptr
+  br label %111
+111:
+  %112 = phi i64 [ %97, %78 ], [ %171, %167 ]
+  %113 = phi i64 [ %101, %78 ], [ %170, %167 ]
+  %114 = inttoptr i64 %113 to ptr
+  %115 = load atomic i64, ptr %114 acquire, align 8
+  %116 = icmp eq i64 %115, 0
+  br i1 %116, label %117, label %150
+117:
+  %118 = cmpxchg ptr %103, i64 0, i64 1 acq_rel acquire, align 8
+  %119 = extractvalue { i64, i1 } %118, 1
+  br i1 %119, label %123, label %120
+120:
+  %121 = cmpxchg ptr %103, i64 0, i64 1 acq_rel acquire, align 8
+  %122 = extractvalue { i64, i1 } %121, 1
+  br i1 %122, label %123, label %120
+123:
+  %124 = load i64, ptr %105, align 8
+  %125 = load i64, ptr %106, align 8
+  %126 = add nsw i64 %124, 48
+  %127 = load i64, ptr %108, align 8
+  %128 = icmp sgt i64 %126, %127
+  br i1 %128, label %149, label %129
+129:
+  %130 = load i64, ptr %110, align 8
+  %131 = icmp slt i64 %125, %130
+  br i1 %131, label %132, label %149
+132:
+  %133 = load i64, ptr %114, align 8
+  %134 = icmp eq i64 %133, 0
+  br i1 %134, label %135, label %149
+135:
+  %136 = trunc i64 %125 to i32
+  %137 = add i64 %124, 32
+  %138 = inttoptr i64 %137 to ptr
+  store i32 %136, ptr %138, align 4
+  %139 = add i64 %124, 36
+  %140 = inttoptr i64 %139 to ptr
+  store i32 1, ptr %140, align 4
+  %141 = add i64 %124, 40
+  %142 = load i32, ptr %75, align 4
+  %143 = inttoptr i64 %141 to ptr
+  store i32 %142, ptr %143, align 4
+  %144 = xor i64 %125, -1
+  %145 = shl i64 %144, 3
+  %146 = add i64 %145, %84
+  %147 = inttoptr i64 %146 to ptr
+  store i64 %124, ptr %147, align 8
+  store i64 %126, ptr %105, align 8
+  %148 = add nsw i64 %125, 1
+  store atomic i64 %148, ptr %106 release, align 8
+  store atomic i64 %124, ptr %114 release, align 8
+  br label %149
+149:
+  store atomic i64 0, ptr %103 release, align 8
+  br label %150
+150:
+  %151 = load atomic i64, ptr %114 acquire, align 8
+  %152 = icmp eq i64 %151, 0
+  br i1 %152, label %179, label %153
+153:
+  %154 = add i64 %151, 36
+  %155 = inttoptr i64 %154 to ptr
+  %156 = load i32, ptr %155, align 4
+  %157 = icmp eq i32 %156, 1
+  br i1 %157, label %158, label %167
+158:
+  %159 = add nsw i64 %151, 40
+  %160 = inttoptr i64 %159 to ptr
+  %161 = load <8 x i32>, ptr %160, align 4
+  %162 = load <8 x i32>, ptr %75, align 4
+  %163 = icmp ne <8 x i32> %161, %162
+  %164 = bitcast <8 x i1> %163 to i8
+  %165 = and i8 %164, 1
+  %166 = icmp eq i8 %165, 0
+  br i1 %166, label %172, label %167
+167:
+  %168 = shl nuw nsw i64 %112, 3
+  %169 = and i64 %168, 24
+  %170 = add nsw i64 %151, %169
+  %171 = lshr i64 %112, 2
+  br label %111
+172:
+  %173 = add i64 %151, 32
+  %174 = inttoptr i64 %173 to ptr
+  %175 = load i32, ptr %174, align 4
+  %176 = zext i32 %175 to i64
+  %177 = shl nuw nsw i64 %176, 8
+  %178 = or disjoint i64 %177, 10
+  br label %182
+179:
+  %180 = load i64, ptr %6, align 8
+  %181 = or i64 %180, 1
+  store i64 %181, ptr %6, align 8
+  br label %182
+182:
+  %183 = phi i64 [ 0, %38 ], [ %69, %66 ], [ 0, %70 ], [ %178, %172 ], [ 0, %179 ], [ 0, %10 ]
+  ret i64 %183
 }
 define i64 @scale_size(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = icmp slt i64 %3, 1

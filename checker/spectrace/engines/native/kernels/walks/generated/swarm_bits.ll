@@ -1,18 +1,18 @@
-; made from a53cc2435f2cf5347f4d3790d8c4a7d93c69a2852c3522ec350e4b2592ae514f
+; made from 283cfd8378522d9ce9d8911b1d99693b07b4499f55942baff0cc21050655ed96
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 declare i64 @llvm.cttz.i64(i64, i1 immarg)
 define i64 @expand_bits(ptr %0, i64 %1, i64 %2) nounwind {
   %4 = getelementptr i8, ptr %0, i64 184
   %5 = load i64, ptr %4, align 8
-  %6 = getelementptr i8, ptr %0, i64 320
+  %6 = getelementptr i8, ptr %0, i64 312
   %7 = load i64, ptr %6, align 8
   br label %66
 8:
   %9 = getelementptr i8, ptr %0, i64 112
   %10 = load i64, ptr %9, align 8
-  %11 = getelementptr i8, ptr %0, i64 296
+  %11 = getelementptr i8, ptr %0, i64 288
   %12 = load i64, ptr %11, align 8
-  %13 = getelementptr i8, ptr %0, i64 304
+  %13 = getelementptr i8, ptr %0, i64 296
   %14 = load i64, ptr %13, align 8
   %15 = inttoptr i64 %10 to ptr
   %16 = tail call i64 %15(i64 %2, i64 %12, i64 %14, i64 %7, i64 %5)
@@ -20,7 +20,7 @@ define i64 @expand_bits(ptr %0, i64 %1, i64 %2) nounwind {
   %18 = icmp sgt i64 %16, %17
   br i1 %18, label %19, label %21
 19:
-  %20 = getelementptr i8, ptr %0, i64 312
+  %20 = getelementptr i8, ptr %0, i64 304
   store i64 %16, ptr %20, align 8
   br label %88
 21:
@@ -31,7 +31,7 @@ define i64 @expand_bits(ptr %0, i64 %1, i64 %2) nounwind {
   br i1 %25, label %37, label %26
 26:
   %27 = add nsw i64 %24, -1
-  %28 = getelementptr i8, ptr %0, i64 584
+  %28 = getelementptr i8, ptr %0, i64 576
   store i64 %27, ptr %28, align 8
   %29 = getelementptr i8, ptr %0, i64 160
   %30 = load i64, ptr %29, align 8
@@ -50,7 +50,7 @@ define i64 @expand_bits(ptr %0, i64 %1, i64 %2) nounwind {
   br i1 %41, label %45, label %42
 42:
   %43 = tail call i64 @llvm.cttz.i64(i64 %40, i1 true)
-  %44 = getelementptr i8, ptr %0, i64 584
+  %44 = getelementptr i8, ptr %0, i64 576
   store i64 %43, ptr %44, align 8
   br label %88
 45:
@@ -73,7 +73,7 @@ define i64 @expand_bits(ptr %0, i64 %1, i64 %2) nounwind {
   %59 = icmp eq i64 %58, 0
   br i1 %59, label %60, label %88
 60:
-  %61 = getelementptr i8, ptr %0, i64 520
+  %61 = getelementptr i8, ptr %0, i64 512
   %62 = load i64, ptr %61, align 8
   %63 = getelementptr i8, ptr %0, i64 40
   %64 = load i64, ptr %63, align 8
@@ -295,7 +295,7 @@ define i64 @judge_bits(ptr %0, i64 %1, i64 %2, i64 %3) nounwind {
   %172 = icmp eq i64 %171, 0
   br i1 %172, label %209, label %173
 173:
-  %174 = getelementptr i8, ptr %0, i64 528
+  %174 = getelementptr i8, ptr %0, i64 520
   %175 = load i64, ptr %174, align 8
   %176 = load i64, ptr %238, align 8
   %177 = xor i64 %171, -1
@@ -348,7 +348,7 @@ define i64 @judge_bits(ptr %0, i64 %1, i64 %2, i64 %3) nounwind {
   %215 = phi i64 [ %212, %209 ], [ %221, %219 ]
   %216 = phi i64 [ 4, %209 ], [ 5, %219 ]
   %217 = tail call i64 @llvm.cttz.i64(i64 %215, i1 true)
-  %218 = getelementptr i8, ptr %0, i64 584
+  %218 = getelementptr i8, ptr %0, i64 576
   store i64 %217, ptr %218, align 8
   br label %273
 219:
@@ -368,15 +368,15 @@ define i64 @judge_bits(ptr %0, i64 %1, i64 %2, i64 %3) nounwind {
   %232 = mul i64 %231, -2960836687051489901
   %233 = lshr i64 %232, 32
   %234 = xor i64 %233, %232
-  %235 = getelementptr i8, ptr %0, i64 376
+  %235 = getelementptr i8, ptr %0, i64 368
   store i64 %234, ptr %235, align 8
   %236 = getelementptr i8, ptr %0, i64 136
   %237 = load i64, ptr %236, align 8
-  %238 = getelementptr i8, ptr %0, i64 536
+  %238 = getelementptr i8, ptr %0, i64 528
   %239 = load i64, ptr %238, align 8
-  %240 = getelementptr i8, ptr %0, i64 384
+  %240 = getelementptr i8, ptr %0, i64 376
   %241 = load i64, ptr %240, align 8
-  %242 = getelementptr i8, ptr %0, i64 544
+  %242 = getelementptr i8, ptr %0, i64 536
   %243 = load i64, ptr %242, align 8
   %244 = icmp slt i64 %241, %243
   br i1 %244, label %245, label %269
@@ -388,7 +388,7 @@ define i64 @judge_bits(ptr %0, i64 %1, i64 %2, i64 %3) nounwind {
   %250 = icmp eq i64 %249, 0
   br i1 %250, label %269, label %251
 251:
-  %252 = getelementptr i8, ptr %0, i64 528
+  %252 = getelementptr i8, ptr %0, i64 520
   %253 = load i64, ptr %252, align 8
   br label %254
 254:
@@ -422,7 +422,7 @@ define i64 @describe_bits(ptr readonly %0, i64 %1, i64 %2, i64 %3) nounwind {
 6:
   %7 = getelementptr i8, ptr %0, i64 96
   %8 = getelementptr i8, ptr %0, i64 88
-  %9 = getelementptr i8, ptr %0, i64 344
+  %9 = getelementptr i8, ptr %0, i64 336
   br label %10
 10:
   %11 = phi i64 [ %15, %81 ], [ %3, %6 ]
@@ -676,7 +676,7 @@ define i64 @compare_bits(ptr %0, i64 %1, i64 %2, i64 %3) nounwind {
 68:
   %69 = phi i64 [ 0, %4 ], [ %28, %26 ]
   %70 = phi i64 [ 0, %4 ], [ %27, %26 ]
-  %71 = getelementptr i8, ptr %0, i64 336
+  %71 = getelementptr i8, ptr %0, i64 328
   store i64 %70, ptr %71, align 8
   ret i64 %69
 }

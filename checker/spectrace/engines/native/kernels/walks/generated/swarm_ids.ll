@@ -1,4 +1,4 @@
-; made from 8c33944553342843e3a5a53a4e246da98d92f869a60aa762c45f7825e181cb13
+; made from b72c9b0ba8863d4804bc762fa80b616870ecc2eba3c465c7ab23e9ad78c6c044
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @expand_ids(ptr %0, i64 %1, i64 %2) nounwind {
   %4 = getelementptr i8, ptr %0, i64 192
@@ -16,9 +16,9 @@ define i64 @expand_ids(ptr %0, i64 %1, i64 %2) nounwind {
   store i64 %11, ptr %13, align 8
   %14 = getelementptr i8, ptr %0, i64 200
   %15 = load i64, ptr %14, align 8
-  %16 = getelementptr i8, ptr %0, i64 296
+  %16 = getelementptr i8, ptr %0, i64 288
   %17 = load i64, ptr %16, align 8
-  %18 = getelementptr i8, ptr %0, i64 304
+  %18 = getelementptr i8, ptr %0, i64 296
   %19 = load i64, ptr %18, align 8
   %20 = inttoptr i64 %15 to ptr
   %21 = tail call i64 %20(i64 %5, i64 %2, i64 %17, i64 %19)
@@ -45,7 +45,7 @@ define i64 @expand_ids(ptr %0, i64 %1, i64 %2) nounwind {
   %38 = icmp sgt i64 %21, %37
   br i1 %38, label %39, label %41
 39:
-  %40 = getelementptr i8, ptr %0, i64 312
+  %40 = getelementptr i8, ptr %0, i64 304
   store i64 %21, ptr %40, align 8
   br label %292
 41:
@@ -71,7 +71,7 @@ define i64 @expand_ids(ptr %0, i64 %1, i64 %2) nounwind {
   %58 = inttoptr i64 %57 to ptr
   %59 = load i64, ptr %58, align 8
   %60 = load i64, ptr %10, align 8
-  %61 = getelementptr i8, ptr %0, i64 320
+  %61 = getelementptr i8, ptr %0, i64 312
   %62 = load i64, ptr %61, align 8
   %63 = add i64 %59, 336
   %64 = inttoptr i64 %63 to ptr
@@ -261,12 +261,12 @@ define i64 @expand_ids(ptr %0, i64 %1, i64 %2) nounwind {
   %226 = icmp slt i64 %225, 1
   br i1 %226, label %229, label %227
 227:
-  %228 = getelementptr i8, ptr %0, i64 520
+  %228 = getelementptr i8, ptr %0, i64 512
   br label %271
 229:
   br i1 %82, label %292, label %230
 230:
-  %231 = getelementptr i8, ptr %0, i64 328
+  %231 = getelementptr i8, ptr %0, i64 320
   br label %282
 232:
   %233 = load i64, ptr %281, align 8
@@ -346,13 +346,13 @@ define i64 @expand_ids(ptr %0, i64 %1, i64 %2) nounwind {
   %293 = phi i64 [ 8, %51 ], [ 7, %41 ], [ 6, %34 ], [ 2, %39 ], [ 1, %29 ], [ 1, %3 ], [ 0, %229 ], [ 0, %254 ]
   ret i64 %293
 }
-define i64 @judge_ids(ptr initializes((376, 384)) %0, i64 %1, i64 %2, i64 %3) nounwind {
+define i64 @judge_ids(ptr initializes((368, 376)) %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = getelementptr i8, ptr %0, i64 192
   %6 = load i64, ptr %5, align 8
   %7 = add i64 %6, 32
   %8 = inttoptr i64 %7 to ptr
   %9 = load i64, ptr %8, align 8
-  %10 = getelementptr i8, ptr %0, i64 376
+  %10 = getelementptr i8, ptr %0, i64 368
   store i64 0, ptr %10, align 8
   %11 = add i64 %9, 320
   %12 = inttoptr i64 %11 to ptr
@@ -635,7 +635,7 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr readonly %1
   %41 = getelementptr i8, ptr %1, i64 240
   %42 = add i64 %4, -7046029254386353131
   %43 = or disjoint i64 %29, 4
-  %44 = getelementptr i8, ptr %1, i64 344
+  %44 = getelementptr i8, ptr %1, i64 336
   br label %81
 45:
   %46 = phi i64 [ %421, %410 ], [ %249, %239 ]
@@ -669,7 +669,7 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr readonly %1
   %68 = mul i64 %67, -2960836687051489901
   %69 = lshr i64 %68, 32
   %70 = xor i64 %69, %68
-  %71 = getelementptr i8, ptr %1, i64 344
+  %71 = getelementptr i8, ptr %1, i64 336
   %72 = load i64, ptr %71, align 8
   %73 = shl i64 %2, 4
   %74 = add i64 %72, %73
@@ -1302,7 +1302,7 @@ define i64 @describe_ids(ptr readonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %199 = phi i64 [ 0, %4 ], [ %57, %56 ]
   ret i64 %199
 }
-define i64 @compare_ids(ptr initializes((336, 344)) %0, i64 %1, i64 %2, i64 %3) nounwind {
+define i64 @compare_ids(ptr initializes((328, 336)) %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = getelementptr i8, ptr %0, i64 192
   %6 = load i64, ptr %5, align 8
   %7 = add i64 %6, 32
@@ -1311,7 +1311,7 @@ define i64 @compare_ids(ptr initializes((336, 344)) %0, i64 %1, i64 %2, i64 %3) 
   %10 = add i64 %9, 336
   %11 = inttoptr i64 %10 to ptr
   %12 = load i64, ptr %11, align 8
-  %13 = getelementptr i8, ptr %0, i64 336
+  %13 = getelementptr i8, ptr %0, i64 328
   store i64 0, ptr %13, align 8
   %14 = getelementptr i8, ptr %0, i64 72
   %15 = load i64, ptr %14, align 8

@@ -1,8 +1,8 @@
-; made from 2ef8badc2a360b3f1835fa5e22326272bfc73d9b8395c59933f6eeabc9511eff
+; made from 2295cbc717b0102344a52c4f294d78258e6ba699439ec1742af510f1030d1dfa
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 @0 = private constant [8 x i64] [i64 1, i64 1024, i64 1024, i64 1024, i64 1024, i64 1024, i64 1024, i64 4611686018427387904], align 8
 define internal fastcc void @1(ptr noalias nonnull writeonly %0, ptr %1, i64 %2, i64 %3, i64 %4) nounwind {
-  %6 = getelementptr i8, ptr %1, i64 320
+  %6 = getelementptr i8, ptr %1, i64 312
   %7 = load i64, ptr %6, align 8
   %8 = inttoptr i64 %7 to ptr
   %9 = load i64, ptr %8, align 8
@@ -33,9 +33,9 @@ define internal fastcc void @1(ptr noalias nonnull writeonly %0, ptr %1, i64 %2,
   %30 = phi i64 [ 0, %5 ], [ %15, %14 ]
   %31 = inttoptr i64 %4 to ptr
   store i64 %30, ptr %31, align 8
-  %32 = getelementptr i8, ptr %1, i64 296
+  %32 = getelementptr i8, ptr %1, i64 288
   %33 = getelementptr i8, ptr %1, i64 32
-  %34 = getelementptr i8, ptr %1, i64 328
+  %34 = getelementptr i8, ptr %1, i64 320
   %35 = shl i64 %3, 3
   %36 = load i64, ptr %32, align 8
   %37 = load i64, ptr %33, align 8
@@ -64,7 +64,7 @@ define internal fastcc void @1(ptr noalias nonnull writeonly %0, ptr %1, i64 %2,
   %59 = icmp slt i64 %58, 1
   br i1 %59, label %94, label %60
 60:
-  %61 = getelementptr i8, ptr %1, i64 344
+  %61 = getelementptr i8, ptr %1, i64 336
   br label %69
 62:
   %63 = phi i64 [ %64, %62 ], [ 0, %29 ]
@@ -107,7 +107,7 @@ define internal fastcc void @1(ptr noalias nonnull writeonly %0, ptr %1, i64 %2,
   %96 = icmp slt i64 %95, 1
   br i1 %96, label %99, label %97
 97:
-  %98 = getelementptr i8, ptr %1, i64 624
+  %98 = getelementptr i8, ptr %1, i64 616
   br label %111
 99:
   %100 = load i64, ptr %32, align 8
@@ -185,24 +185,24 @@ define internal fastcc void @1(ptr noalias nonnull writeonly %0, ptr %1, i64 %2,
 }
 define i64 @label_path(ptr %0, i64 %1) nounwind {
   %3 = alloca ptr, align 8
-  %4 = getelementptr i8, ptr %0, i64 600
+  %4 = getelementptr i8, ptr %0, i64 592
   %5 = load i64, ptr %4, align 8
   %6 = icmp slt i64 %5, 1
   br i1 %6, label %234, label %7
 7:
-  %8 = getelementptr i8, ptr %0, i64 592
+  %8 = getelementptr i8, ptr %0, i64 584
   %9 = getelementptr i8, ptr %0, i64 32
   %10 = ptrtoint ptr %0 to i64
-  %11 = getelementptr i8, ptr %0, i64 288
-  %12 = getelementptr i8, ptr %0, i64 624
+  %11 = getelementptr i8, ptr %0, i64 280
+  %12 = getelementptr i8, ptr %0, i64 616
   %13 = getelementptr i8, ptr %0, i64 80
   %14 = getelementptr i8, ptr %0, i64 72
   %15 = getelementptr i8, ptr %0, i64 16
-  %16 = getelementptr i8, ptr %0, i64 344
+  %16 = getelementptr i8, ptr %0, i64 336
   %17 = getelementptr i8, ptr %0, i64 40
-  %18 = getelementptr i8, ptr %0, i64 320
-  %19 = getelementptr i8, ptr %0, i64 296
-  %20 = getelementptr i8, ptr %0, i64 328
+  %18 = getelementptr i8, ptr %0, i64 312
+  %19 = getelementptr i8, ptr %0, i64 288
+  %20 = getelementptr i8, ptr %0, i64 320
   br label %26
 21:
   %22 = phi i64 [ 0, %102 ], [ %116, %230 ]
@@ -449,36 +449,36 @@ define i64 @label_path(ptr %0, i64 %1) nounwind {
 declare i64 @llvm.ctpop.i64(i64)
 define i64 @shorten(ptr %0, i64 %1, i64 %2) nounwind {
   %4 = alloca ptr, align 8
-  %5 = getelementptr i8, ptr %0, i64 560
+  %5 = getelementptr i8, ptr %0, i64 552
   %6 = load i64, ptr %5, align 8
   %7 = add nsw i64 %6, %2
   %8 = icmp sgt i64 %2, 0
   br i1 %8, label %9, label %1240
 9:
-  %10 = getelementptr i8, ptr %0, i64 600
+  %10 = getelementptr i8, ptr %0, i64 592
   %11 = load i64, ptr %10, align 8
   %12 = icmp eq i64 %11, 0
   br i1 %12, label %1240, label %13
 13:
-  %14 = getelementptr i8, ptr %0, i64 616
-  %15 = getelementptr i8, ptr %0, i64 392
-  %16 = getelementptr i8, ptr %0, i64 592
+  %14 = getelementptr i8, ptr %0, i64 608
+  %15 = getelementptr i8, ptr %0, i64 384
+  %16 = getelementptr i8, ptr %0, i64 584
   %17 = getelementptr i8, ptr %0, i64 32
   %18 = getelementptr i8, ptr %0, i64 64
-  %19 = getelementptr i8, ptr %0, i64 608
+  %19 = getelementptr i8, ptr %0, i64 600
   %20 = getelementptr i8, ptr %0, i64 80
   %21 = getelementptr i8, ptr %0, i64 56
   %22 = getelementptr i8, ptr %0, i64 8
   %23 = ptrtoint ptr %0 to i64
-  %24 = getelementptr i8, ptr %0, i64 288
-  %25 = getelementptr i8, ptr %0, i64 624
+  %24 = getelementptr i8, ptr %0, i64 280
+  %25 = getelementptr i8, ptr %0, i64 616
   %26 = getelementptr i8, ptr %0, i64 72
   %27 = getelementptr i8, ptr %0, i64 16
-  %28 = getelementptr i8, ptr %0, i64 344
+  %28 = getelementptr i8, ptr %0, i64 336
   %29 = getelementptr i8, ptr %0, i64 40
-  %30 = getelementptr i8, ptr %0, i64 320
-  %31 = getelementptr i8, ptr %0, i64 296
-  %32 = getelementptr i8, ptr %0, i64 328
+  %30 = getelementptr i8, ptr %0, i64 312
+  %31 = getelementptr i8, ptr %0, i64 288
+  %32 = getelementptr i8, ptr %0, i64 320
   br label %33
 33:
   %34 = phi i64 [ %1238, %1237 ], [ %11, %13 ]
@@ -1933,7 +1933,7 @@ define i64 @examine(ptr %0, i64 %1, i64 %2) nounwind {
   %6 = ptrtoint ptr %0 to i64
   %7 = inttoptr i64 %5 to ptr
   %8 = tail call i64 %7(i64 %6, i64 %1, i64 %2, i64 0)
-  %9 = getelementptr i8, ptr %0, i64 288
+  %9 = getelementptr i8, ptr %0, i64 280
   %10 = load i64, ptr %9, align 8
   %11 = inttoptr i64 %10 to ptr
   %12 = load i64, ptr %11, align 8

@@ -1,4 +1,4 @@
-; made from 5eedcccf04eb3aba46124a098c44ce69fd590005486c7ab0c389fe9c327d2ec6
+; made from 2b8e49304dd4493d68c30cb714825dc7f09cc699fdf58c05df7a1563ed21fff8
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define noundef i64 @offer(i64 %0) nounwind {
   %2 = add i64 %0, 40
@@ -647,7 +647,7 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2)
 39:
   %40 = add i64 %14, 32
   %41 = add i64 %14, 40
-  br label %191
+  br label %195
 42:
   %43 = add i64 %1, 184
   %44 = inttoptr i64 %43 to ptr
@@ -799,54 +799,59 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2)
   %166 = icmp eq i64 %165, 0
   br i1 %166, label %169, label %167
 167:
-  %168 = phi i64 [ 3, %149 ], [ 3, %158 ], [ %185, %190 ], [ 0, %187 ]
+  %168 = phi i64 [ 3, %149 ], [ 3, %158 ], [ %189, %194 ], [ 0, %191 ]
   store i64 %168, ptr %0, align 8
   ret void
 169:
   %170 = load i64, ptr %68, align 8
-  %171 = icmp eq i64 %170, 0
-  br i1 %171, label %184, label %172
-172:
-  %173 = load i64, ptr %74, align 8
-  %174 = add nsw i64 %173, %170
-  store i64 %174, ptr %74, align 8
-  %175 = add i64 %1, 288
-  %176 = inttoptr i64 %175 to ptr
-  %177 = load i64, ptr %176, align 8
-  %178 = add i64 %14, 8
-  %179 = inttoptr i64 %178 to ptr
-  %180 = load i64, ptr %179, align 8
-  %181 = shl i64 %180, 3
-  %182 = add i64 %181, %177
+  %171 = load i64, ptr %74, align 8
+  %172 = add nsw i64 %171, %170
+  store i64 %172, ptr %74, align 8
+  %173 = load i64, ptr %68, align 8
+  %174 = icmp eq i64 %173, 0
+  br i1 %174, label %188, label %175
+175:
+  %176 = load i64, ptr %70, align 8
+  %177 = icmp eq i64 %176, 0
+  br i1 %177, label %178, label %188
+178:
+  %179 = add i64 %1, 288
+  %180 = inttoptr i64 %179 to ptr
+  %181 = load i64, ptr %180, align 8
+  %182 = add i64 %14, 8
   %183 = inttoptr i64 %182 to ptr
-  store i64 1, ptr %183, align 8
-  br label %184
-184:
-  %185 = load i64, ptr %72, align 8
-  %186 = icmp eq i64 %185, 1
-  br i1 %186, label %187, label %190
-187:
-  %188 = load i64, ptr %70, align 8
-  %189 = icmp eq i64 %188, 0
-  br i1 %189, label %190, label %167
-190:
-  br label %167
+  %184 = load i64, ptr %183, align 8
+  %185 = shl i64 %184, 3
+  %186 = add i64 %185, %181
+  %187 = inttoptr i64 %186 to ptr
+  store i64 1, ptr %187, align 8
+  br label %188
+188:
+  %189 = load i64, ptr %72, align 8
+  %190 = icmp eq i64 %189, 1
+  br i1 %190, label %191, label %194
 191:
-  %192 = phi i64 [ 0, %39 ], [ %193, %191 ]
-  %193 = add nuw nsw i64 %192, 1
-  %194 = shl i64 %192, 4
-  %195 = add i64 %40, %194
-  %196 = inttoptr i64 %195 to ptr
-  %197 = load i64, ptr %196, align 8
-  %198 = add i64 %41, %194
-  %199 = inttoptr i64 %198 to ptr
-  %200 = load i64, ptr %199, align 8
-  %201 = shl i64 %197, 3
-  %202 = add i64 %201, %5
+  %192 = load i64, ptr %70, align 8
+  %193 = icmp eq i64 %192, 0
+  br i1 %193, label %194, label %167
+194:
+  br label %167
+195:
+  %196 = phi i64 [ 0, %39 ], [ %197, %195 ]
+  %197 = add nuw nsw i64 %196, 1
+  %198 = shl i64 %196, 4
+  %199 = add i64 %40, %198
+  %200 = inttoptr i64 %199 to ptr
+  %201 = load i64, ptr %200, align 8
+  %202 = add i64 %41, %198
   %203 = inttoptr i64 %202 to ptr
-  store i64 %200, ptr %203, align 8
-  %204 = icmp eq i64 %193, %37
-  br i1 %204, label %42, label %191
+  %204 = load i64, ptr %203, align 8
+  %205 = shl i64 %201, 3
+  %206 = add i64 %205, %5
+  %207 = inttoptr i64 %206 to ptr
+  store i64 %204, ptr %207, align 8
+  %208 = icmp eq i64 %197, %37
+  br i1 %208, label %42, label %195
 }
 declare ptr @llvm.frameaddress.p0(i32 immarg)
 define i64 @list_initial(i64 %0) nounwind {
