@@ -255,7 +255,7 @@ def test_a_lock_of_another_program_is_reported_with_the_stack(
     with psycopg.connect(postgresql) as other:
         other.execute("SELECT pg_advisory_xact_lock(1)")
         result = drive(Blocked, step_timeout=1)
-    assert result.verdict == "reject" and "pg_advisory_xact_lock" in result.failure.text
+    assert result.verdict == "inconclusive" and "pg_advisory_xact_lock" in str(result)
 
 
 @pytest.mark.parametrize(
@@ -455,14 +455,17 @@ def test_async_callers_race_and_wait_in_postgresql(drive, async_counter) -> None
 
 
 @pytest.mark.parametrize("async_counter", ["asyncpg", "psycopg"], indirect=True)
-def test_an_async_wait_for_another_program_is_a_hang(drive, async_counter, admin) -> None:
+def test_an_async_wait_for_another_program_is_a_limit(
+    drive, async_counter, admin, psycopg, postgresql
+) -> None:
     class Blocked(async_counter):
         async def add(self, run, first):
             await run("SELECT pg_advisory_xact_lock(1)")
 
-    admin.execute("SELECT pg_advisory_lock(1)")
-    assert "the code hangs" in drive(Blocked, step_timeout=1).failure.text
-    assert not admin.execute("SELECT 1 FROM pg_locks WHERE NOT granted").fetchall()
+    with psycopg.connect(postgresql) as other:
+        other.execute("SELECT pg_advisory_xact_lock(1)")
+        assert "waits for another program" in drive(Blocked, step_timeout=1).reason
+        assert not admin.execute("SELECT 1 FROM pg_locks WHERE NOT granted").fetchall()
 
 
 def test_async_callers_deadlock_in_postgresql(drive, async_counter, psycopg) -> None:

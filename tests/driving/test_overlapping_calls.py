@@ -582,12 +582,12 @@ def test_async_callers_get_the_same_judge(drive, delay):
     assert drive(AsyncTickets, {"delay": delay, "guard": guard}).verdict == "accept"
 
 
-@pytest.mark.parametrize(("pool", "verdict"), [(None, "inconclusive"), (EARLY_POOL, "accept")])
-def test_async_calls_cannot_show_races_between_jobs(drive, pool, verdict):
+@pytest.mark.parametrize(("pool", "verdict"), [(None, "reject"), (EARLY_POOL, "accept")])
+def test_async_calls_show_races_between_jobs(drive, pool, verdict):
     async def buy(self):
         return await asyncio.get_running_loop().run_in_executor(pool, Tickets.Buy, self)
 
-    assert drive(AsyncTickets, {"Buy": buy}, schedules=20).verdict == verdict
+    assert drive(AsyncTickets, {"Buy": buy}, schedules=20, shrink=False).verdict == verdict
 
 
 @pytest.mark.parametrize(("seconds", "verdict"), [(0.1, "reject"), (Driver.patience, "accept")])
@@ -615,8 +615,6 @@ def test_an_async_client_of_the_user_may_use_sockets(drive):
 
     result = drive(Echo, {"clients": [lambda: switch_at(Echo, "echo")]})
     assert [x.text for x in result.lanes if x.kind == "step"] == ["echo(0)", "echo(0)"]
-    with pytest.raises(DriverError, match="uses a socket"):
-        drive(Echo)
 
 
 def test_an_async_call_that_never_ends_is_a_failure(drive):
@@ -653,14 +651,17 @@ def test_an_endless_loop_is_reported_with_its_stack(drive):
 @pytest.mark.slow
 def test_blocking_outside_the_scheduler_is_reported(drive):
     reader, writer = os.pipe()
-    members = {"pause": lambda self: os.read(reader, 1), "guard": lambda self: self.lock}
+    members = {
+        "pause": lambda self: os.readv(reader, [bytearray(1)]),
+        "guard": lambda self: self.lock,
+    }
     result = drive(Tickets, {**members, "lock": threading.Lock()}, step_timeout=0.2)
     os.close(writer)
     for thread in threading.enumerate():
         if thread.name.startswith("caller"):
             thread.join()
     os.close(reader)
-    assert "os.read(reader, 1)" in result.failure.text
+    assert result.verdict == "inconclusive" and "os.readv(reader" in str(result)
     assert "cannot be stopped" in result.warnings[0]
 
 
@@ -670,7 +671,7 @@ def test_a_thread_from_before_the_run_may_end_a_wait(drive):
         pool.submit(int).result()
         members = {"pause": lambda self: pool.submit(time.sleep, 0.002).result()}
         result = drive(Tickets, {**members, "guard": lambda self: EARLY_LOCK}, schedules=10)
-    assert result.verdict == "accept" and "not scheduled" in result.warnings[0]
+    assert (result.verdict, result.warnings) == ("accept", [])
 
 
 def test_a_class_may_keep_the_patched_clock(drive):

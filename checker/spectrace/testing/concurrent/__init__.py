@@ -12,12 +12,12 @@ its context ends.
 """
 
 from spectrace.testing.aio.patches import wrapping
-from spectrace.testing.concurrent.scheduler import (
+from spectrace.testing.concurrent.round_trips import switch_at
+from spectrace.testing.concurrent.tasks import (
     Stop,
     is_controlled,
     on_exit,
     switch,
-    switch_at,
     uncontrolled,
     wait_until,
 )

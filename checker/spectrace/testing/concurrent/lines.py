@@ -6,10 +6,12 @@ import dis
 import sys
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
+from functools import partial
 from types import CodeType, FrameType
 from typing import Any
 
-from spectrace.testing.concurrent.scheduler import local
+from spectrace.testing.concurrent.patching import describe_unknown_version
+from spectrace.testing.concurrent.tasks import local
 from spectrace.testing.errors import DriverError
 
 STORES = ("STORE_ATTR", "STORE_SUBSCR", "STORE_SLICE", "STORE_GLOBAL", "STORE_DEREF")
@@ -27,6 +29,9 @@ class LineTracer:
     """
 
     def __init__(self, modules: Sequence[str]) -> None:
+        sample = compile("with a:\n a.b += 1", "", "exec")
+        if not (_find_exits(sample) and "store" in _find_uses(sample).values()):
+            raise describe_unknown_version("`switch_in` does not know its opcodes")
         self._modules = modules
         self._points: dict[int, _Points | None] = {}  # by id, since the hash of code is slow
         self._codes: list[CodeType] = []  # so that no other one gets their ids
@@ -47,7 +52,7 @@ class LineTracer:
         points = self._points[id(frame.f_code)]
         task = local.task
         if points and task and task.scheduler.tracer is self and frame.f_lasti not in points.exits:
-            if event == "line" and task is not task.scheduler.main:
+            if event == "line" and task.can_switch():
                 self.unused.difference_update(points.modules)
                 task.switch("", (frame.f_code.co_filename, frame.f_lineno))
             elif event == "opcode" and (text := points.uses.get(frame.f_lasti)):
@@ -55,14 +60,27 @@ class LineTracer:
         return frame.f_trace
 
     def enter_thread(self) -> None:
-        if not MONITORING:
-            sys.settrace(self._trace_call)
+        other = sys.gettrace()
+        if not MONITORING and getattr(other, "func", None) != self._trace_call:
+            sys.settrace(partial(self._trace_call, other))
 
-    def _trace_call(self, frame: FrameType, event: str, argument: object) -> Any:
-        if points := self._find_points(frame):
-            frame.f_trace_opcodes = bool(points.uses)
-            return self._trace_step
-        return None
+    def _trace_call(self, other: Any, frame: FrameType, event: str, argument: object) -> Any:
+        """other: the thread's previous tracer, such as that of coverage.py."""
+        if other:
+            own = sys.gettrace()
+            other = other(frame, event, argument)
+            sys.settrace(own)  # the other one has installed itself
+        points = self._find_points(frame)
+        if points is None:
+            return other
+        frame.f_trace_opcodes = bool(points.uses)
+
+        def trace_both(frame: FrameType, event: str, argument: object) -> Any:
+            if event != "opcode":
+                other(frame, event, argument)
+            return self._trace_step(frame, event)
+
+        return trace_both if other else self._trace_step
 
     @contextmanager
     def monitoring(self) -> Iterator[None]:

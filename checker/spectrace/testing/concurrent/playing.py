@@ -1,4 +1,4 @@
-"""What a schedule does whether its callers are threads or tasks: it makes calls and is judged."""
+"""Records the calls of one schedule, and has them judged."""
 
 from __future__ import annotations
 
@@ -45,6 +45,8 @@ class Run(ABC):
         self.has_overlap = False
         self.has_parallel_jobs = False
         """Would threads of an event loop's executor have run at once?"""
+        self.limit: tuple[str, str] | None = None
+        """Why `error` may be due to the scheduler, and the remedy."""
         self.was_observed = False
         self.is_hanging = False
         self.was_helped = False

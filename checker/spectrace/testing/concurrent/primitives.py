@@ -1,4 +1,4 @@
-"""Puts `threading`, `queue` and `time` under the scheduler. Other threads get the originals.
+"""Puts `threading` and `queue` under the scheduler. Other threads get the originals.
 
 The methods of the lock types themselves are replaced, so it does not matter when a lock was made.
 Conditions, events, semaphores, barriers, queues and futures are built on them.
@@ -7,73 +7,47 @@ Conditions, events, semaphores, barriers, queues and futures are built on them.
 from __future__ import annotations
 
 import _thread
-import ctypes
-import gc
+import importlib
 import logging
 import queue
 import sys
 import threading
-import time
 from collections.abc import Callable, Iterator
 from concurrent.futures import Future, ThreadPoolExecutor
-from contextlib import AbstractContextManager, ExitStack, contextmanager
+from contextlib import ExitStack, contextmanager, suppress
 from functools import partial
 from types import FrameType
 from typing import Any
 
 from spectrace.testing.aio.patches import SharedContext, wrapping
-from spectrace.testing.concurrent.scheduler import Place, Stop, Task, local, uncontrolled
+from spectrace.testing.concurrent.adoption import adopt_waiter, list_other_threads
+from spectrace.testing.concurrent.events import Place
+from spectrace.testing.concurrent.patching import (
+    describe_unknown_version,
+    require_members,
+    wrapping_builtin,
+)
+from spectrace.testing.concurrent.tasks import Released, Stop, Task, local, uncontrolled
 
 RLock: Any = type(threading.RLock())
 LIBRARY = {"threading", "queue", "concurrent.futures._base", "concurrent.futures.thread"}
-INNER = {*LIBRARY, __name__, wrapping.__module__}
+INNER = {*LIBRARY, __name__, wrapping.__module__, wrapping_builtin.__module__}
 # A switch at their locks shows nothing, or would happen only in the first schedule.
-QUIET_MODULES = ("logging", "importlib._bootstrap", "_frozen_importlib")
+QUIET_MODULES = ("logging", "importlib._bootstrap", "_frozen_importlib", "functools", "tempfile")
 QUIET_FUNCTIONS = ("wait", "notify", "_is_owned", "_release_save", "_acquire_restore")
 LOCKED = ("locked",) if hasattr(RLock, "locked") else ()  # new in Python 3.14
 BOUND_BY_CONDITION = ("acquire", "release", *LOCKED, "_release_save", "_acquire_restore")
 JOB_READERS = ("result", "exception", "_get_snapshot")  # asyncio uses the last from Python 3.15 on
 
+# Their workers belong to a loop or a connection, which may outlive a schedule.
+LASTING_WORKERS = ("anyio._backends._asyncio", "aiosqlite.core")
+
 _ORIGINALS = {kind: dict(vars(kind)) for kind in (_thread.LockType, RLock)}
+_count_items = queue.SimpleQueue.qsize
 _locked = _thread.LockType.locked
 
 
-def wrapping_builtin(
-    kind: type, name: str, wrapper: Callable[..., Any]
-) -> AbstractContextManager[None]:
-    """As `wrapping`, for a class written in C. `wrapper` also gets the task, before the original.
-
-    It is called only in controlled threads.
-    """
-    original = vars(kind)[name]
-
-    def call(*args: Any, **kwargs: Any) -> Any:
-        if (task := local.task) is None:
-            return original(*args, **kwargs)
-        return wrapper(task, original, *args, **kwargs)
-
-    return replacing_builtin(kind, name, call)
-
-
-@contextmanager
-def replacing_builtin(kind: type, name: str, replacement: object) -> Iterator[None]:
-    members = gc.get_referents(vars(kind))[0]  # the dict behind the read-only view
-    original = members[name]
-
-    def install(member: object) -> None:
-        previous = members[name]  # the interpreter's caches point to it until they are cleared
-        members[name] = member
-        ctypes.pythonapi.PyType_Modified(ctypes.py_object(kind))
-        del previous
-
-    try:
-        install(replacement)
-        yield
-    finally:
-        install(original)
-
-
-def _find_site(operation: str) -> tuple[str, Place]:
+def find_site(operation: str) -> tuple[str, Place]:
     """What the code has called, and where."""
     frame: FrameType = sys._getframe(2)
     module = frame.f_globals.get("__name__")
@@ -81,7 +55,7 @@ def _find_site(operation: str) -> tuple[str, Place]:
         if module in LIBRARY:
             operation = frame.f_code.co_qualname
         module = outer.f_globals.get("__name__")
-        if module == Task.__module__:  # a pool's own thread
+        if module == f"{__package__}.scheduler":  # a pool's own thread
             break
         frame = outer
     return operation, (frame.f_code.co_filename, frame.f_lineno)
@@ -110,15 +84,15 @@ def _acquire(task: Task, _: object, lock: Any, blocking: bool = True, timeout: f
     if timeout != -1 and (timeout < 0 or not blocking):
         return bool(acquire(lock, blocking, timeout))  # raises ValueError
     if _may_switch():
-        task.switch(*_find_site("acquire"))
+        task.switch(*find_site("acquire"))
     while not acquire(lock, False):
         limit = None if timeout < 0 else timeout
         if blocking and timeout != 0:
-            text, place = _find_site("acquire")
+            text, place = find_site("acquire")
             if task.wait_until(partial(_is_free, lock), text, limit, place):
                 continue
         if _may_switch():  # the holder may be gone by the time the code relies on it
-            task.switch(None)
+            task.switch(None, find_site("acquire")[1])
         return False
     task.scheduler.held[lock] = task
     task.acquired_at = task.points
@@ -126,23 +100,23 @@ def _acquire(task: Task, _: object, lock: Any, blocking: bool = True, timeout: f
 
 
 def _release(task: Task, original: Callable[..., Any], lock: Any, *exception: object) -> None:
-    text, place = _find_site("release") if _may_switch() else ("", None)
+    text, place = find_site("release") if _may_switch() else ("", None)
     try:
         # Others must get to see it held, since they may only try it. Nobody tries that of a queue.
         if text == "release" and task.acquired_at == task.points:
-            task.switch(None)
+            task.switch(None, place)
     finally:
-        original(lock, *exception)
+        adopt_waiter(task, lock, partial(original, lock, *exception))
         if not (isinstance(lock, RLock) and lock._is_owned()):
             task.scheduler.held.pop(lock, None)
     if text:
         task.note("step", text, place)
-        task.switch(None)
+        task.switch(None, place)
 
 
 def _acquire_restore(task: Task, original: Callable[..., Any], lock: Any, state: object) -> None:
     if not _is_free(lock):
-        text, place = _find_site("acquire")
+        text, place = find_site("acquire")
         task.wait_until(partial(_is_free, lock), text, None, place)
     original(lock, state)
 
@@ -191,15 +165,21 @@ def _get(
 ) -> Any:
     if timeout is not None and timeout < 0:
         return original(items, block, timeout)  # raises ValueError
-    text, place = _find_site("SimpleQueue.get")
+    text, place = find_site("SimpleQueue.get")
     task.switch(text, place)
-    if block and timeout != 0 and items.empty():
-        task.wait_until(items.qsize, text, timeout, place)
-    return task.switch_after(partial(original, items, False))
+    while block and timeout != 0 and not _count_items(items):
+        if not task.wait_until(partial(_count_items, items), text, timeout, place):
+            break
+    return task.switch_after(partial(original, items, False), place)
+
+
+def _put(task: Task, original: Callable[..., Any], items: Any, *args: Any, **kwargs: Any) -> None:
+    put = partial(adopt_waiter, task, items, partial(original, items, *args, **kwargs))
+    task.switch_around(put, *find_site(original.__qualname__))
 
 
 def _use(task: Task, original: Callable[..., Any], /, *args: Any, **kwargs: Any) -> Any:
-    text, place = _find_site(original.__qualname__)
+    text, place = find_site(original.__qualname__)
     return task.switch_around(partial(original, *args, **kwargs), text, place)
 
 
@@ -217,14 +197,18 @@ def _start(original: Callable[..., Any], thread: threading.Thread) -> None:
     if task is None or thread.ident is not None or _find_task(thread):
         original(thread)
         return
-    task.scheduler.start(thread)
-    task.note("step", *_find_site("Thread.start"))
-    task.switch(None)
+    text, place = find_site("Thread.start")
+    started = task.scheduler.start(thread)
+    started.is_relaying = task.scheduler.findings.is_relay(place)
+    starter = sys._getframe(2).f_globals.get("__name__")
+    started.is_lasting = starter in LASTING_WORKERS
+    task.note("step", text, place)
+    task.switch(None, place)
 
 
 def _find_task(thread: threading.Thread) -> Task | None:
     tasks = local.task.scheduler.tasks.values() if local.task else ()
-    return next((task for task in tasks if task.thread is thread), None)
+    return next((task for task in tasks if task.thread is thread and not task.deliver), None)
 
 
 def _join(original: Callable[..., Any], thread: Any, timeout: float | None = None) -> None:
@@ -236,17 +220,19 @@ def _join(original: Callable[..., Any], thread: Any, timeout: float | None = Non
     def has_ended() -> bool:
         return other.is_done if other else not thread.is_alive()
 
-    text, place = _find_site("Thread.join")
+    text, place = find_site("Thread.join")
     with uncontrolled():
         is_over = has_ended()
-    if is_over or task.wait_until(has_ended, text, timeout, place):
-        with uncontrolled():
-            original(thread)
+    with suppress(Released):
+        if not (is_over or task.wait_until(has_ended, text, timeout, place)):
+            return
+    with uncontrolled():
+        original(thread)
 
 
 def _is_alive(original: Callable[..., Any], thread: threading.Thread) -> bool:
     if local.task and (other := _find_task(thread)):
-        text, place = _find_site("Thread.is_alive")
+        text, place = find_site("Thread.is_alive")
         return not local.task.switch_around(lambda: other.is_done, text, place)
     with uncontrolled():
         return bool(original(thread))
@@ -289,54 +275,34 @@ def _forget_workers(pool: Any) -> None:
     if not pool._threads:
         pool._idle_semaphore = threading.Semaphore(0)
         pool._work_queue = queue.SimpleQueue()
+    else:  # those from before the run
+        pool._idle_semaphore = threading.Semaphore(len(pool._threads))
+
+
+def _import(original: Callable[..., Any], /, *args: Any, **kwargs: Any) -> Any:
+    """It happens in one schedule only, and the threads that it starts have to outlive that."""
+    if (task := local.task) is None:
+        return original(*args, **kwargs)
+    with uncontrolled():
+        module = original(*args, **kwargs)
+        known = [*task.scheduler.tasks.values(), *task.scheduler.findings.parked]
+        task.scheduler.other_threads = list_other_threads(known)
+    return module
 
 
 def _is_worth_logging(record: logging.LogRecord) -> bool:
     return not (record.exc_info and record.exc_info[0] is Stop)
 
 
-# time
-
-
-def _sleep(original: Callable[..., Any], seconds: float) -> None:
-    if local.task is None or seconds < 0:
-        original(seconds)
-    else:
-        local.task.sleep(seconds, _find_site("sleep")[1])
-
-
-def _read_clock(unit: int, original: Callable[[], float]) -> float:
-    """The real time, and what was skipped."""
-    now = original()
-    return now + type(now)(local.task.scheduler.now * unit) if local.task else now
-
-
-@contextmanager
-def _wrapping_time() -> Iterator[None]:
-    wrappers: dict[str, Callable[..., Any]] = {"sleep": _sleep}
-    for name in ("time", "monotonic", "perf_counter"):
-        wrappers |= {name: partial(_read_clock, 1), f"{name}_ns": partial(_read_clock, 10**9)}
-    originals = [getattr(time, name) for name in wrappers]
-    # A class may keep one as an attribute, which must not become a method.
-    patched = [staticmethod(partial(f, x)) for f, x in zip(wrappers.values(), originals)]
-    aliases = {*wrappers, *(f"_{name}" for name in wrappers)}
-    try:
-        _replace_in_modules(aliases, dict(zip(map(id, originals), patched)))
-        yield
-    finally:
-        _replace_in_modules(aliases, dict(zip(map(id, patched), originals)))
-
-
-def _replace_in_modules(aliases: set[str], new_by_id: dict[int, Any]) -> None:
-    """Also reaches the names that modules have imported with `from time import`."""
-    for name, module in list(sys.modules.items()):
-        if type(module) is type(sys) and not name.startswith("spectrace."):
-            members = vars(module)
-            for alias in members.keys() & aliases:
-                members[alias] = new_by_id.get(id(members[alias]), members[alias])
-
-
 def _patch() -> ExitStack:
+    require_members(threading.RLock(), "_is_owned", "_release_save", "_acquire_restore")
+    require_members(threading.Condition(), "_lock")
+    require_members(threading.current_thread(), "_started", "_daemonic", "_delete")
+    require_members(ThreadPoolExecutor(), "_threads", "_idle_semaphore", "_work_queue")
+    require_members(Future(), "_exception")
+    require_members(vars(importlib)["_bootstrap"], "_find_and_load")
+    if not _is_free(threading.RLock()):
+        raise describe_unknown_version("the `repr` of `RLock` has changed")
     builtins: list[tuple[type, tuple[str, ...], Callable[..., Any]]] = [
         (_thread.LockType, ("acquire", "acquire_lock", "__enter__"), _acquire),
         (_thread.LockType, ("release", "release_lock", "__exit__"), _release),
@@ -344,7 +310,8 @@ def _patch() -> ExitStack:
         (RLock, ("release", "__exit__"), _release),
         (RLock, ("_acquire_restore",), _acquire_restore),
         (queue.SimpleQueue, ("get",), _get),
-        (queue.SimpleQueue, ("put", "put_nowait", "get_nowait", "empty", "qsize"), _use),
+        (queue.SimpleQueue, ("put", "put_nowait"), _put),
+        (queue.SimpleQueue, ("get_nowait", "empty", "qsize"), _use),
         (_thread.LockType, ("locked", "locked_lock"), _use),
         (RLock, LOCKED, _use),
     ]
@@ -356,6 +323,7 @@ def _patch() -> ExitStack:
         (ThreadPoolExecutor, "submit", _submit),
         *((Future, name, _read_job) for name in JOB_READERS if hasattr(Future, name)),
         (Future, "add_done_callback", _add_callback),
+        (vars(importlib)["_bootstrap"], "_find_and_load", _import),
     ]
     with ExitStack() as stack:
         for kind, names, wrapper in builtins:
@@ -363,7 +331,6 @@ def _patch() -> ExitStack:
                 stack.enter_context(wrapping_builtin(kind, name, wrapper))
         for owner, name, wrapper in functions:
             stack.enter_context(wrapping(owner, name, wrapper))
-        stack.enter_context(_wrapping_time())
         stack.enter_context(_rebinding_conditions())
         logger = logging.getLogger("concurrent.futures")
         logger.addFilter(_is_worth_logging)

@@ -14,8 +14,8 @@ from typing import Any
 from spectrace.report.text import STOPS
 from spectrace.report.units import format_count, format_seconds
 from spectrace.testing.concurrent.events import HIDDEN, classify_file
-from spectrace.testing.concurrent.scheduler import FIRST_BACKGROUND
 from spectrace.testing.concurrent.schedules import Event, Origin
+from spectrace.testing.concurrent.tasks import FIRST_BACKGROUND
 from spectrace.testing.result import DriveResult
 
 TEXT_WIDTH = 100
@@ -165,6 +165,10 @@ class ConcurrentResult(DriveResult):
     """How often another thread has run in the middle of a call."""
     lacks_lines: bool = False
     """Did threads run without `switch_in`?"""
+    switched_at: dict[str, list[str]] = field(default_factory=dict)
+    """For each kind of switch, such as "locks", the files and packages that have reached one."""
+    extensions: list[str] = field(default_factory=list)
+    """The native extensions that calls have used. No thread switches inside them."""
     aborted_calls: int = 0
     lanes: list[LaneEntry] = field(default_factory=list)
     """What the threads do in the failure, in this order."""
@@ -194,6 +198,10 @@ class ConcurrentResult(DriveResult):
             yield f"compared: {', '.join(self._list_compared()) or 'no variable and no result'}"
             if self.not_compared:
                 yield f"not compared: {', '.join(self.not_compared)}"
+            for kind, places in self.switched_at.items():
+                yield f"switches at {kind}: {', '.join(places)}"
+            if self.extensions:
+                yield f"no switches inside native extensions: {', '.join(self.extensions)}"
             if self.lacks_lines:
                 yield "no switches at lines: `switch_in` names the modules for that"
             if self.unfinished_calls:
@@ -217,7 +225,10 @@ class ConcurrentResult(DriveResult):
 
     def data(self) -> dict[str, Any]:
         names = ("threads", "schedules", "overlapping", "switches", "failure_switches")
-        own = {name: getattr(self, name) for name in (*names, "aborted_calls")}
+        own = {
+            name: getattr(self, name)
+            for name in (*names, "aborted_calls", "switched_at", "extensions")
+        }
         return {**super().data(), **own, "lanes": [asdict(entry) for entry in self.lanes]}
 
     def pictured(self) -> bool:

@@ -1,20 +1,23 @@
-"""Lets async callers use real sockets, through the client libraries that are patched.
+"""Makes the round trip of an async client one step, however fast its answer comes.
 
-The virtual event loop has no I/O. Each round trip runs on a real loop beside it, to its end or
-until the server says that it waits, so no schedule depends on how fast an answer comes.
+The number of turns that a loop needs for a round trip depends on timing. So the loop's callbacks
+and timers are set aside, and the round trip runs alone, to its end or until the server says that it
+waits. The schedule decides when the request leaves, and when the answer reaches the code.
 """
 
 from __future__ import annotations
 
 import asyncio
-import time
-from collections.abc import Awaitable, Callable, Collection, Hashable
-from contextlib import ExitStack, suppress
-from contextvars import ContextVar
+import inspect
+import reprlib
+from collections.abc import Awaitable, Callable, Collection, Iterator
+from contextlib import ExitStack, contextmanager, suppress
 from functools import partial
 from typing import Any
 
-from spectrace.testing.aio.loop import VirtualLoop, without_running_loop
+from spectrace.testing.aio.patches import wrapping
+from spectrace.testing.concurrent.loops import Aside
+from spectrace.testing.concurrent.tasks import local, uncontrolled
 
 POLL_SECONDS = 0.001  # how often a server is asked; no result depends on it
 CANCEL_SECONDS = 2.0
@@ -22,59 +25,36 @@ CANCEL_SECONDS = 2.0
 Job = asyncio.Future[Any]
 
 
-class _RealLoop(asyncio.SelectorEventLoop):
-    time = staticmethod(time.monotonic)  # a driver may patch the module
-
-
-class RoundTrips:
-    """Serves all schedules of a run, since connections may outlive one."""
-
-    def __init__(self) -> None:
-        self.loop = _RealLoop()
-        self.note: Callable[[str, str], None] = lambda kind, text: None
-        """Adds a line to the lane of the running caller."""
-        self.cleanups: dict[Hashable, Callable[[], object]] = {}
-        """For the end of the schedule, before `teardown`."""
-        self.opened = ExitStack()
-        """What is closed at the end of the run."""
-        self._waits: dict[Job, Callable[[], object]] = {}
-
-    def __enter__(self) -> None:
-        self._token = _current.set(self)
-
-    def __exit__(self, *exception: object) -> None:
-        _current.reset(self._token)
-        self.opened.close()
-        for job in asyncio.all_tasks(self.loop):
-            self.cancel(job)
-        self.finish(self.loop.shutdown_default_executor())
-        self.loop.close()
+class RoundTrips(Aside):
+    """Those of one loop. Any thread may run them, since the loop's own is paused then."""
 
     def start(self, operation: Awaitable[Any]) -> Job:
-        return asyncio.ensure_future(operation, loop=self.loop)
+        with self.running():
+            job = asyncio.ensure_future(operation, loop=self.loop)
+        self.jobs = [*(other for other in self.jobs if not other.done()), job]
+        return job
 
     def poll(self, jobs: Collection[Job], seconds: float | None) -> bool:
-        """Runs the real loop until one of the jobs is done. False if the time has passed first."""
-        if jobs and not any(job.done() for job in jobs):
-            with without_running_loop():
-                first = asyncio.wait(jobs, timeout=seconds, return_when=asyncio.FIRST_COMPLETED)
-                self.loop.run_until_complete(first)
-        return any(job.done() for job in jobs)
+        """Runs until one of the jobs is done. False if the time has passed first."""
+        return self.run_until(lambda: any(job.done() for job in jobs), seconds)
 
     def finish(self, operation: Awaitable[Any]) -> Any:
         """Its result. No caller runs meanwhile."""
-        with without_running_loop():
-            return self.loop.run_until_complete(operation)
+        job = self.start(operation)
+        self.poll([job], None)
+        return job.result()
 
     def cancel(self, job: Job) -> None:
-        job.cancel()
+        with self.running():
+            job.cancel()
         if self.poll([job], CANCEL_SECONDS) and not job.cancelled():
             job.exception()  # or asyncio would log it
 
     async def switch(self, text: str | None = None) -> None:
-        await asyncio.sleep(0)
+        if local.task and local.task.can_switch():
+            await self._pause(None)
         if text:
-            self.note("step", text)
+            _note("step", text)
 
     async def exchange(self, request: Callable[[], Awaitable[Any]], text: str) -> Any:
         """Switches before the request arrives, and before its answer does."""
@@ -98,36 +78,44 @@ class RoundTrips:
 
     async def wait_until(self, ready: Callable[[], object], text: str) -> None:
         if not ready():
-            self.note("wait", text)
-            future = asyncio.get_running_loop().create_future()
-            self._waits[future] = ready
-            try:
-                await future
-            finally:
-                del self._waits[future]
+            _note("wait", text)
+            await self._pause(ready)
 
-    def wake(self) -> None:
-        """Ends the waits that are over. It is called before each choice."""
-        for future, ready in self._waits.items():
-            if not future.done() and ready():
-                future.set_result(None)
-
-    def clean_up(self) -> None:
-        while self.cleanups:
-            with suppress(Exception):  # such as for a connection that is closed already
-                self.cleanups.popitem()[1]()
+    async def _pause(self, ready: Callable[[], object] | None) -> None:
+        task = local.task
+        if task is None or task.is_stopped:
+            raise asyncio.CancelledError
+        scheduler, future = task.scheduler, self.loop.create_future()
+        end = partial(self.loop.call_soon_threadsafe, _resolve, future)
+        event = scheduler.add_event(task, end, ready=ready, is_relaying=ready is None)
+        try:
+            await future
+        finally:
+            scheduler.remove_event(event)
 
 
-_current: ContextVar[RoundTrips] = ContextVar("round_trips")
+def _resolve(future: Job) -> None:
+    if not future.done():
+        future.set_result(None)
 
 
-def get_round_trips() -> RoundTrips:
-    return _current.get()
+def _note(kind: str, text: str) -> None:
+    if task := local.task:
+        task.scheduler.findings.note_statement(text)
+        if task.can_switch() and task.scheduler.is_settling:
+            task.record(kind, text)
 
 
 def find_round_trips() -> RoundTrips | None:
-    """None outside a run with async callers, and inside a round trip."""
-    return _current.get(None) if isinstance(asyncio._get_running_loop(), VirtualLoop) else None
+    """None outside a scheduled event loop, and inside a round trip."""
+    loop = asyncio._get_running_loop()
+    if local.task is None or not isinstance(loop, asyncio.BaseEventLoop):
+        return None
+    scheduler = local.task.scheduler
+    trips = scheduler.loops.asides.get(loop)
+    if not isinstance(trips, RoundTrips):
+        trips = scheduler.loops.asides[loop] = RoundTrips(loop, scheduler)
+    return trips
 
 
 async def run_at_once(original: Callable[..., Any], /, *args: Any, **kwargs: Any) -> Any:
@@ -135,3 +123,37 @@ async def run_at_once(original: Callable[..., Any], /, *args: Any, **kwargs: Any
     operation = original(*args, **kwargs)
     trips = find_round_trips()
     return trips.finish(operation) if trips else await operation
+
+
+def _run_as_client(function: Callable[[], Any]) -> Any:
+    if (task := local.task) is None or task.is_in_client:
+        return function()
+    task.is_in_client = True
+    try:
+        return function()
+    finally:
+        task.is_in_client = False
+
+
+@contextmanager
+def switch_at(owner: object, *names: str) -> Iterator[None]:
+    """Lets other threads run before and after each call of these functions of a class or module.
+
+    Each call counts as one step, whatever it does with sockets, files or child processes.
+    """
+
+    def call(name: str, original: Callable[..., Any], /, *args: Any, **kwargs: Any) -> Any:
+        is_async = inspect.iscoroutinefunction(original)
+        if (switcher := find_round_trips() if is_async else local.task) is None:
+            return original(*args, **kwargs)
+        is_method = isinstance(owner, type) and not isinstance(members[name], staticmethod)
+        with uncontrolled():
+            text = f"{name}({', '.join(map(reprlib.repr, args[is_method:]))})"
+        operation = partial(_run_as_client, partial(original, *args, **kwargs))
+        return switcher.switch_around(operation, text)
+
+    members = {name: inspect.getattr_static(owner, name, None) for name in names}
+    with ExitStack() as stack:
+        for name in names:
+            stack.enter_context(wrapping(owner, name, partial(call, name)))
+        yield

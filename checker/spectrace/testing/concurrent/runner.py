@@ -9,17 +9,18 @@ from collections import Counter
 from collections.abc import Iterator
 
 from spectrace.testing.assertions import has_assertions
+from spectrace.testing.concurrent.findings import list_sites
 from spectrace.testing.concurrent.harness import confirm_failure
 from spectrace.testing.concurrent.playing import Run
 from spectrace.testing.concurrent.result import ConcurrentResult, choose_frames, describe_events
 from spectrace.testing.concurrent.scenarios import Scenario
-from spectrace.testing.concurrent.scheduler import FIRST_BACKGROUND
 from spectrace.testing.concurrent.searching import Searcher
 from spectrace.testing.concurrent.shrinking import RANDOM_SCHEDULES, ScheduleShrinker
+from spectrace.testing.concurrent.tasks import FIRST_BACKGROUND
 from spectrace.testing.errors import DriverError
 from spectrace.testing.graph import Plan
 from spectrace.testing.judging import add_evidence
-from spectrace.testing.player import Player, as_failure
+from spectrace.testing.player import Player
 from spectrace.testing.result import DriveResult, describe_failure
 from spectrace.testing.runner import SHRINK_SECONDS, DriveOptions, Stopwatch, stopping_at_interrupt
 from spectrace.testing.saved import FailureStore, SavedSchedule
@@ -51,6 +52,7 @@ class ConcurrentRunner:
         self.result = ConcurrentResult("accept", spec.title, name, options.seed, spec.coverage)
         self.result.threads = threads
         self.result.lacks_lines = not (self.searcher.is_async or self.searcher.tracer)
+        self._sites: dict[tuple[str, str], bool] = {}
         self._schedules = schedules or DEFAULT_SCHEDULES
         self._rng = random.Random(options.seed)
         self._waiting: Counter[str] = Counter()
@@ -64,7 +66,7 @@ class ConcurrentRunner:
         with self.searcher.patching():
             failure = None
             with stopping_at_interrupt(result):
-                failure = self._find_failure(store) or self._find_late_failure()
+                failure = self._find_failure(store)
             self._stopwatch.end_phase("search")
             add_evidence(result, self.player)
             result.unfinished_calls = dict(self._waiting)
@@ -90,23 +92,11 @@ class ConcurrentRunner:
                 if run.error is not None:
                     result.found_by = phase
                     return run
+                if self.searcher.is_blocked:
+                    return None
                 if phase != "saved" and self._stopwatch.has_run_out():
                     result.stopped_by = "time"
                     return None
-        return None
-
-    def _find_late_failure(self) -> Run | None:
-        """A run of async calls whose thread, job or finalizer has failed after it was judged."""
-        if not self.searcher.is_async:
-            return None
-        background = self.player.runtime.background
-        background.wait()
-        for scope in background.failed:
-            run: Run = scope.behaviour
-            if scope.errors and run.order and not run.waiting:
-                run.error = as_failure(scope.errors[0])
-                self.result.found_by = "schedules"
-                return run
         return None
 
     def _play_saved(self, store: FailureStore | None) -> Iterator[Run]:
@@ -146,7 +136,9 @@ class ConcurrentRunner:
         if run.order is None and run.error is None:
             return
         result.schedules += 1
-        result.overlapping += run.has_overlap
+        if run.has_overlap and (sites := list_sites(run.schedule.events)):
+            result.overlapping += 1
+            self._sites |= sites
         self._has_parallel_jobs |= run.has_parallel_jobs
         result.switches += run.schedule.switches
         result.steps += len(run.calls)
@@ -211,6 +203,17 @@ class ConcurrentRunner:
         result = self.result
         searcher = self.searcher
         warn = result.warnings.append
+        findings = searcher.findings
+        result.warnings += findings.warnings
+        result.extensions = sorted(findings.extensions)
+        for kind, where in sorted(self._sites):
+            result.switched_at.setdefault(kind, []).append(where)
+        self._add_limits()
+        if findings.limits:
+            result.verdict = "inconclusive"
+            result.reason = next(iter(findings.limits.values()))
+            result.warnings += findings.limits
+            return
         if result.stopped_by and result.overlapping < FEW_SCHEDULES:
             result.verdict = "inconclusive"
             result.reason = "has run out of time with next to nothing covered"
@@ -222,10 +225,11 @@ class ConcurrentRunner:
         if not result.overlapping:
             raise self._describe_no_overlap()
         self._judge_comparisons()
-        if self._has_parallel_jobs:
-            result.verdict = "inconclusive"
-            result.reason = "hands jobs to several threads, which async calls cannot interleave"
-            warn("jobs of `to_thread` and `run_in_executor` are atomic; drive them without async")
+        if all(self._sites.values()):
+            warn(
+                "threads have switched only at the locks of libraries; if those are not what you "
+                "test, name your modules in `switch_in`"
+            )
         for name in sorted(self._begun - self._returned):
             result.verdict = "inconclusive"
             result.reason = f"never finishes a call of `{name}`"
@@ -240,8 +244,17 @@ class ConcurrentRunner:
         result.warnings += self.player.runtime.background.warnings.values()
         for name in unused:
             warn(f"`switch_in` has `{name}`, but no call has run a line of it")
-        if searcher.grace:
-            warn("the code waits for threads that `setup` has not started; they are not scheduled")
+
+    def _add_limits(self) -> None:
+        add = self.searcher.findings.add_limit
+        if self.searcher.grace:
+            add("waits for a thread that is not scheduled", "start that thread in `setup`")
+        is_seen = any(
+            kind != "awaits" and not unrelated for (kind, _), unrelated in self._sites.items()
+        )
+        if self._has_parallel_jobs and not is_seen:
+            reason = "hands jobs to several threads, but no job has reached a switch"
+            add(reason, "name the modules of the jobs in `switch_in`")
 
     def _describe_no_overlap(self) -> DriverError:
         hint = "name the code's modules in `switch_in`, or its client library in `clients`"

@@ -54,10 +54,16 @@ class Schedule:
         self.events: list[Event] = []
 
     def choose(
-        self, point: Point, ready: Sequence[int], sleeping: Sequence[int], is_inside: bool
+        self,
+        point: Point,
+        current: int,
+        ready: Sequence[int],
+        sleeping: Sequence[int],
+        is_inside: bool,
     ) -> int:
-        """is_inside: is the thread of `point` in the middle of its work?"""
-        current = point[0]
+        """current: the thread of `point`, or the one to which a framework has passed its work.
+        is_inside: is that work unfinished?
+        """
         can_go_on = current in ready
         usual = current if can_go_on else ready[0]
         possible = [*ready, *sleeping]

@@ -4,29 +4,36 @@ from __future__ import annotations
 
 import inspect
 import random
-import threading
+from collections import Counter
 from collections.abc import Iterator, Mapping
 from contextlib import ExitStack, contextmanager
+from dataclasses import replace
 from types import ModuleType
 
-from spectrace.testing.aio.background import OWN_MARK
-from spectrace.testing.concurrent.clients import ASYNC_CLIENTS, CLIENTS
+from spectrace.testing.concurrent.adoption import ADOPTION, list_other_threads, release_threads
+from spectrace.testing.concurrent.async_calls import AsyncRun
+from spectrace.testing.concurrent.clients import CLIENTS
+from spectrace.testing.concurrent.clocks import CLOCKS, SKIPPED
+from spectrace.testing.concurrent.files import FILES
+from spectrace.testing.concurrent.findings import REAL_SECONDS, Findings
 from spectrace.testing.concurrent.judge import MissingWait
 from spectrace.testing.concurrent.lines import LineTracer
+from spectrace.testing.concurrent.loops import LOOPS, shift_timers
 from spectrace.testing.concurrent.playing import Run
 from spectrace.testing.concurrent.primitives import PRIMITIVES
-from spectrace.testing.concurrent.round_trips import RoundTrips
 from spectrace.testing.concurrent.scenarios import Scenario, Scenarios
 from spectrace.testing.concurrent.schedules import Point, Schedule
+from spectrace.testing.concurrent.sockets import SOCKETS
 from spectrace.testing.concurrent.sqlite import SQLITE
-from spectrace.testing.concurrent.tasks import TaskRun
 from spectrace.testing.concurrent.threads import ThreadRun
 from spectrace.testing.driver import MARKS
 from spectrace.testing.errors import DriverError, describe_exception, suggest
 from spectrace.testing.methods import list_members
 from spectrace.testing.player import Player
+from spectrace.testing.runner import SHRINK_SECONDS
 
 GRACE_SECONDS = 0.5  # for threads that were running before, to end a wait
+PROFILED_CALLS = 8  # of each action, in which native extensions are looked for
 MAX_PROBES = 20  # sequences that are tried to see whether a failure breaks a precondition
 
 
@@ -49,8 +56,10 @@ class Searcher:
         self.tracer = LineTracer(modules) if modules else None
         steps = [n for n, x in list_members(driver) if n == "perform" or hasattr(x, MARKS)]
         self.is_async = any(inspect.iscoroutinefunction(getattr(driver, n)) for n in steps)
-        if self.is_async and modules:
-            raise self._error("async calls switch only at `await`: no `switch_in`")
+        self.findings = Findings(modules)
+        self.is_blocked = False
+        """Has a limit come up that would make every further schedule slow or wrong?"""
+        self._profiled: Counter[str] = Counter()
         self.grace = 0.0
         self._has_tried_grace = False
         self.not_waiting: set[str] = set()
@@ -85,10 +94,9 @@ class Searcher:
     @contextmanager
     def patching(self) -> Iterator[None]:
         runtime = self.player.runtime
-        runtime.background.follows_threads = self.is_async
+        runtime.background.follows_threads = False
         with runtime, ExitStack() as stack:
-            for_threads = (PRIMITIVES, SQLITE, CLIENTS)
-            for context in (ASYNC_CLIENTS, RoundTrips()) if self.is_async else for_threads:
+            for context in (PRIMITIVES, ADOPTION, CLOCKS, SOCKETS, LOOPS, FILES, SQLITE, CLIENTS):
                 stack.enter_context(context)
             if self.tracer:
                 stack.enter_context(self.tracer.monitoring())
@@ -99,25 +107,58 @@ class Searcher:
                     text = f"a function in `clients` fails with {describe_exception(error)}"
                     hint = "it takes no argument, and returns a context manager"
                     raise self._error(text, hint) from error
+            stack.callback(self._release)
             yield
 
+    def _release(self) -> None:
+        for loop in self.findings.loops:
+            shift_timers(loop, -SKIPPED.monotonic)
+        release_threads(self.findings.parked)
+
     def _play(self, scenario: Scenario, schedule: Schedule, grace: float) -> Run:
-        run: Run
-        if self.is_async:
-            run = TaskRun(self.player, scenario, schedule)
-        else:
-            run = ThreadRun(self.player, scenario, schedule, self.tracer, grace)
-        run.play()
+        kind = AsyncRun if self.is_async else ThreadRun
+        run = kind(self.player, scenario, schedule, self.tracer, self.findings, grace)
+        names = [input.name for _, input in scenario.calls]
+        self.findings.is_profiling = any(self._profiled[name] < PROFILED_CALLS for name in names)
+        self._profiled.update(names)
+        try:
+            run.play()
+        finally:
+            self.findings.is_profiling = False
+        return run
+
+    def _play_in_real_time(self, failure: Run) -> Run:
+        """A failure may be due to a server whose clock has fallen behind."""
+        self.findings.real_seconds, SKIPPED.wall = REAL_SECONDS, 0.0
+        run = self._play(failure.scenario, Schedule(failure.schedule.taken), self.grace)
+        if run.error is not None and SKIPPED.wall:
+            reason = f"sleeps too long for the server's clock in `{self.findings.server_clock}`"
+            run.limit = (reason, "shorten its sleeps and expiry times for the test")
+        self.findings.real_seconds = 0
         return run
 
     def play(self, scenario: Scenario, schedule: Schedule) -> Run:
-        """A run that has neither an `error` nor an `order` broke a precondition."""
+        """A run that has neither an `error` nor an `order` broke a precondition, or met a limit."""
+        findings = self.findings
         run = self._play(scenario, schedule, self.grace)
+        if findings.server_clock and SKIPPED.wall:
+            warning = "skipped time was not applied to the server's clock, which matters in"
+            findings.warnings[f"{warning} `{findings.server_clock}`"] = None
+            if run.error is not None and not run.is_hanging:
+                run = self._play_in_real_time(run)
+        if run.limit and run.limit[0].startswith("spins"):  # it may do so without any overlap
+            alone = self._play(replace(scenario, prefix=len(scenario.calls)), Schedule(), 0)
+            run = alone if alone.is_hanging else run
+        if run.limit:
+            findings.add_limit(*run.limit)
+            self.is_blocked |= run.is_hanging or run.limit[0].startswith(("waits", "sleeps"))
+            run.error = run.order = None
         if run.error is None or run.is_hanging:
             return run
+        findings.real_seconds = SHRINK_SECONDS
         if self._breaks_precondition(run):
             run.error = run.order = None
-        elif not (self.is_async or self._has_tried_grace) and _has_other_threads():
+        elif not self._has_tried_grace and list_other_threads(findings.parked):
             self._has_tried_grace = True
             if self._play(scenario, Schedule(schedule.taken), GRACE_SECONDS).was_helped:
                 self.grace = GRACE_SECONDS
@@ -171,8 +212,3 @@ class Searcher:
 
 def _is_list(value: object, kind: object) -> bool:
     return isinstance(value, list | tuple) and all(isinstance(x, kind) for x in value)  # type: ignore[arg-type]
-
-
-def _has_other_threads() -> bool:
-    own = (threading.current_thread(), threading.main_thread())
-    return any(x not in own and not hasattr(x, OWN_MARK) for x in threading.enumerate())

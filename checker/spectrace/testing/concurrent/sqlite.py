@@ -14,12 +14,13 @@ from functools import partial
 from typing import Any
 
 from spectrace.testing.aio.patches import SharedContext
-from spectrace.testing.concurrent.primitives import replacing_builtin, wrapping_builtin
-from spectrace.testing.concurrent.scheduler import Task, local, uncontrolled
+from spectrace.testing.concurrent.patching import replacing_builtin, wrapping_builtin
 from spectrace.testing.concurrent.statements import describe, switch_at_rows
+from spectrace.testing.concurrent.tasks import Task, local, uncontrolled
 from spectrace.testing.concurrent.transactions import note_statement
 
 ENDS_TRANSACTION = re.compile(r"\s*(commit|end|release)\b", re.IGNORECASE)
+RETURNS_ROWS = re.compile(r"(?!\s*select).*\breturning\b", re.IGNORECASE | re.DOTALL)
 LEGACY = -1  # sqlite3.LEGACY_TRANSACTION_CONTROL
 COMMITTING_VALUES = {"isolation_level": None, "autocommit": True}  # to assign them commits
 
@@ -33,7 +34,7 @@ def _ask(connection: sqlite3.Connection, sql: str) -> Any:
     return next(_execute(sqlite3.Cursor(connection), sql), None)
 
 
-def read_timeout(connection: sqlite3.Connection) -> int:
+def _read_timeout(connection: sqlite3.Connection) -> int:
     return int(_ask(connection, "pragma busy_timeout")[0])
 
 
@@ -48,15 +49,15 @@ def _retry(
     task: Task, connection: sqlite3.Connection, text: str, statement: Callable[[], Any]
 ) -> Any:
     scheduler = task.scheduler
-    milliseconds = read_timeout(connection)
+    milliseconds = _read_timeout(connection)
     deadline = scheduler.now + milliseconds / 1000
     is_first = True
     while True:
         try:
             with uncontrolled():
-                return run_without_waiting(connection, statement, milliseconds)
+                return _run_without_waiting(connection, statement, milliseconds)
         except sqlite3.OperationalError as error:
-            if scheduler.now >= deadline or not would_wait(connection, text, error):
+            if scheduler.now >= deadline or not _would_wait(connection, text, error):
                 raise
         finally:
             _track_transaction(task, connection)
@@ -64,14 +65,10 @@ def _retry(
             scheduler.moves += 1
             task.note("wait", "the database is locked")
             is_first = False
-        task.wait(partial(_has_moved, task, scheduler.moves), deadline - scheduler.now)
+        task.wait(partial(task.has_moved, scheduler.moves), deadline - scheduler.now)
 
 
-def _has_moved(task: Task, moves: int) -> bool:
-    return task.scheduler.moves != moves
-
-
-def run_without_waiting(
+def _run_without_waiting(
     connection: sqlite3.Connection, statement: Callable[[], Any], milliseconds: int
 ) -> Any:
     _ask(connection, "pragma busy_timeout = 0")
@@ -81,16 +78,16 @@ def run_without_waiting(
         _ask(connection, f"pragma busy_timeout = {milliseconds}")
 
 
-def would_wait(connection: sqlite3.Connection, text: str, error: sqlite3.Error) -> bool:
+def _would_wait(connection: sqlite3.Connection, text: str, error: sqlite3.Error) -> bool:
     """SQLite fails at once if a reader wants to write, since waiting could be a deadlock."""
     if getattr(error, "sqlite_errorcode", 0) & 0xFF != sqlite3.SQLITE_BUSY:
         return False
     if ENDS_TRANSACTION.match(text):
         return True
-    milliseconds = read_timeout(connection)
+    milliseconds = _read_timeout(connection)
     try:  # it is refused exactly if this connection holds a lock
         checkpoint = partial(_ask, connection, "pragma wal_checkpoint(passive)")
-        run_without_waiting(connection, checkpoint, milliseconds)
+        _run_without_waiting(connection, checkpoint, milliseconds)
     except sqlite3.OperationalError as refusal:
         return refusal.sqlite_errorcode & 0xFF != sqlite3.SQLITE_LOCKED
     return True
@@ -98,27 +95,27 @@ def would_wait(connection: sqlite3.Connection, text: str, error: sqlite3.Error) 
 
 def _track_transaction(task: Task, connection: sqlite3.Connection) -> None:
     """A transaction that a caller leaves open must not lock out the next schedule."""
-    if connection.in_transaction and task is not task.scheduler.main:
-        task.cleanups[id(connection)] = partial(abandon_transaction, connection)
+    if connection.in_transaction and task.scheduler.is_settling:
+        task.cleanups[id(connection)] = partial(_abandon_transaction, connection)
     else:
         task.cleanups.pop(id(connection), None)
 
 
-def abandon_transaction(connection: sqlite3.Connection) -> None:
+def _abandon_transaction(connection: sqlite3.Connection) -> None:
     if getattr(connection, "autocommit", LEGACY) is not True:
         _rollback(connection)
     elif connection.in_transaction:  # `rollback()` does nothing in this mode
         _ask(connection, "rollback")
 
 
-def is_legacy(connection: sqlite3.Connection) -> bool:
+def _is_legacy(connection: sqlite3.Connection) -> bool:
     """Does `isolation_level` control the transactions, as it always does before Python 3.12?"""
     return getattr(connection, "autocommit", LEGACY) == LEGACY
 
 
-def find_implicit_level(connection: sqlite3.Connection) -> Any:
+def _find_implicit_level(connection: sqlite3.Connection) -> Any:
     """The kind of transaction that a write begins by itself; None if it begins none."""
-    return connection.isolation_level if is_legacy(connection) else None
+    return connection.isolation_level if _is_legacy(connection) else None
 
 
 def _find_connection(owner: Any) -> sqlite3.Connection:
@@ -138,11 +135,30 @@ def _run_statement(
             return original(owner, sql, _list_rows(task, connection, text, rest[0]), *rest[1:])
         rest = (list(rest[0]), *rest[1:])  # an iterator cannot be tried again
     text = describe(text, *rest[:1])
-    return _run(task, connection, text, partial(original, owner, sql, *rest))
+    statement = partial(original, owner, sql, *rest)
+    if RETURNS_ROWS.match(str(sql)) and _commits_each_row(connection):
+        statement = partial(_run_exclusively, connection, statement)
+    return _run(task, connection, text, statement)
+
+
+def _run_exclusively(connection: sqlite3.Connection, statement: Callable[[], Any]) -> Any:
+    """RETURNING commits at its last row, which cannot be tried again. So it locks readers out now.
+
+    SQLite keeps the lock of the exclusive mode until the next statement has ended.
+    """
+    modes = [_ask(connection, f"pragma {name}_mode")[0] for name in ("journal", "locking")]
+    if modes[0] != "wal" and modes[1] == "normal":
+        for sql in ("begin exclusive", "pragma locking_mode = exclusive", "commit"):
+            _ask(connection, sql)
+        _ask(connection, "pragma locking_mode = normal")
+    try:
+        return statement()
+    finally:
+        _ask(connection, "pragma schema_version")  # ends the lock if the statement has not begun
 
 
 def _commits_each_row(connection: sqlite3.Connection) -> bool:
-    return find_implicit_level(connection) is None and not connection.in_transaction
+    return _find_implicit_level(connection) is None and not connection.in_transaction
 
 
 def _list_rows(task: Task, connection: sqlite3.Connection, text: str, rows: Any) -> Iterator[Any]:
@@ -169,15 +185,15 @@ def _finish(task: Task, original: Callable[..., Any], /, *args: Any, **kwargs: A
 
 def _run_script(task: Task, original: Callable[..., Any], owner: Any, script: str) -> Any:
     connection = _find_connection(owner)
-    if is_legacy(connection):
+    if _is_legacy(connection):
         _end_transaction(task, _commit, connection)
-    level = find_implicit_level(connection)
+    level = _find_implicit_level(connection)
     with uncontrolled():
         cursor = original(owner, "")
         if level is not None:
             connection.isolation_level = None  # a script begins no transaction by itself
     try:
-        for sql in split_script(script):
+        for sql in _split_script(script):
             _run_statement(task, _execute, sqlite3.Cursor(connection), sql).fetchall()
     finally:
         if level is not None:
@@ -185,7 +201,7 @@ def _run_script(task: Task, original: Callable[..., Any], owner: Any, script: st
     return cursor
 
 
-def split_script(script: str) -> Iterator[str]:
+def _split_script(script: str) -> Iterator[str]:
     start = 0
     for semicolon in re.finditer(";", script):
         if sqlite3.complete_statement(script[start : semicolon.end()]):

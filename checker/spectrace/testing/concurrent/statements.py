@@ -10,7 +10,7 @@ from numbers import Number
 from typing import Any
 from uuid import UUID
 
-from spectrace.testing.concurrent.scheduler import is_controlled, switch, uncontrolled
+from spectrace.testing.concurrent.tasks import is_controlled, switch, uncontrolled
 
 PATCHED = ("psycopg", "psycopg2", "sqlite3")
 PLACEHOLDER = re.compile(

@@ -1,180 +1,260 @@
-"""Plays a schedule whose callers are asyncio tasks, on the driver's virtual event loop.
-
-The callbacks of one caller keep their order. Those of different callers may overtake each other, as
-they do when each `await` takes some time.
-"""
+"""A thread under the scheduler, and the functions with which patched code switches and waits."""
 
 from __future__ import annotations
 
-import asyncio
-import inspect
-from collections import Counter
-from collections.abc import Callable
-from contextlib import suppress
-from contextvars import ContextVar, copy_context
+import _thread
+import sys
+import threading
+import traceback
+from collections.abc import Callable, Hashable, Iterator
+from contextlib import contextmanager, suppress
+from dataclasses import dataclass, field
+from time import sleep
 from typing import Any
 
-from spectrace.testing.aio.patches import wrapping
-from spectrace.testing.aio.runtime import CLEANUP_TURNS, refuse_generator
-from spectrace.testing.concurrent.events import make_event
-from spectrace.testing.concurrent.playing import Run
-from spectrace.testing.concurrent.round_trips import get_round_trips
-from spectrace.testing.concurrent.scheduler import FIRST_BACKGROUND, MAX_SLEEPS
-from spectrace.testing.concurrent.schedules import MAX_POINTS, NO_CALL, Event
-from spectrace.testing.driver import Input
-from spectrace.testing.errors import Malfunction
-from spectrace.testing.result import ASYNCIO_FOLDER, OWN_FOLDER
+from spectrace.testing.concurrent.events import CALL, Place, make_event
+from spectrace.testing.concurrent.schedules import NO_CALL
 
-CALLER: ContextVar[int] = ContextVar("caller")
-CLOCK = 0  # stands for letting time pass, where a caller would be chosen
+Scheduler = Any  # its module imports this one
+
+MAIN = 0  # the thread that calls `drive`; it runs `setup`, `observe`, `teardown` and async actions
+FIRST_BACKGROUND = 1_000  # the number of the first thread that the code starts
+MIN_DELAY = 0.001  # so that a loop around `sleep(0)` uses up the patience
+MAX_STOPS = 100  # that a thread may swallow before it is left asleep
+
+# The originals, since these are patched during a run.
+acquire = _thread.LockType.acquire
+release = _thread.LockType.release
 
 
-class TaskRun(Run):
-    def _play(self) -> None:
-        runtime = self.player.runtime
-        self._is_over = self._is_calling = False
-        self._jobs: list[asyncio.Future[Any]] = []
-        self._callers: list[asyncio.Future[Any]] = []
-        self._trips = get_round_trips()
-        self._trips.note = self._note
-        with runtime.behaviour(self.driver):
-            runtime.scope.behaviour = self
-            try:
-                with self._catching_failure():
-                    self._set_up()
-                    self._trips.cleanups.clear()  # the transactions of `setup` are its own
-                    self.driver.settle = False  # calls that spin would keep the loop busy
-                    with wrapping(self.driver._scheduler.loop, "run_in_executor", self._submit):
-                        self._watch_calls()
-                    self._is_calling = False
-                    self._judge(self._observe())
-            finally:
-                self._is_over, self._is_calling = True, False
-                for end in (self._stop_callers, self.driver.teardown):
-                    with self._catching_failure(), suppress(*[Exception] * bool(self.waiting)):
-                        self._evaluate(end)
+class Stop(BaseException):
+    """Unwinds a thread at the end of a schedule. `switch` and `wait_until` raise it."""
 
-    def _watch_calls(self) -> None:
-        runtime = self.player.runtime
-        late_call = runtime.watchdog.late_call
+
+class Stuck(BaseException):
+    """The main thread waits for something that no thread will do."""
+
+
+class Released(BaseException):
+    """The run is over, but the thread lives on. It has to repeat its wait without the scheduler."""
+
+
+class _Local(threading.local):
+    task: Task | None = None
+
+
+local = _Local()
+
+
+def _make_gate() -> _thread.LockType:
+    gate = _thread.allocate_lock()
+    acquire(gate)
+    return gate
+
+
+@dataclass(eq=False)
+class Task:
+    """What the scheduler can choose: a thread, or an event for the loop of a thread."""
+
+    scheduler: Scheduler
+    number: int
+    thread: threading.Thread
+    gate: _thread.LockType = field(default_factory=_make_gate)
+    deliver: Callable[[], Task] | None = None
+    """For an event, such as a timer: makes it happen, and returns the thread of its loop."""
+    ready: Callable[[], object] | None = None
+    """What it waits for."""
+    due: float | None = None
+    """When its wait times out."""
+    outside: str | None = None
+    """What may end its wait in real time, such as a server."""
+    is_sleeping: bool = False
+    is_impatient: bool = False
+    """May its wait time out while other threads can still run?"""
+    is_relaying: bool = False
+    """Does it wait where a framework passes work from one thread to another?"""
+    successor: int | None = None
+    """The last such thread that it has woken."""
+    serves_call: bool = False
+    is_inside: bool = True
+    """False for a caller between its calls."""
+    is_in_client: bool = False
+    """Is it in a function that the driver has declared as one step?"""
+    is_lasting: bool = False
+    """Does it outlive the schedule?"""
+    errand: Callable[[], object] | None = None
+    """What a lasting thread has to do in the middle of its wait."""
+    is_started: bool = True
+    is_stopped: bool = False
+    is_released: bool = False
+    is_done: bool = False
+    call: int = NO_CALL
+    points: int = 0
+    sleeps: int = 0
+    stops: int = 0
+    acquired_at: int = -1
+    """Its `points` when it last took a lock."""
+    cleanups: dict[Hashable, Callable[[], object]] = field(default_factory=dict)
+
+    def can_switch(self, place: Place = None) -> bool:
+        if self.is_stopped or self.is_released or self.scheduler.findings.is_relay(place):
+            return False
+        return self.number != MAIN or self.scheduler.is_settling
+
+    def switch(self, text: str | None, place: Place = None) -> None:
+        self.scheduler.moves += 1
+        if self.can_switch(place):
+            self.scheduler.hand_over(self)
+        if text is not None:
+            self.note("step", text, place)
+
+    def switch_around(self, operation: Callable[[], Any], text: str, place: Place = None) -> Any:
+        self.switch(text, place)
+        return self.switch_after(operation, place)
+
+    def switch_after(self, operation: Callable[[], Any], place: Place = None) -> Any:
+        """An answer or an error may be stale by the time the code uses it, as for a cache."""
         try:
-            runtime.step(self._make_calls)
-        except Exception as error:
-            self.is_hanging = runtime.watchdog.late_call != late_call
-            if self.is_hanging and not isinstance(error, Malfunction):  # a library's reaction
-                raise runtime.describe_hang() from error
+            result = operation()
+        except Exception:
+            self.switch(None, place)
             raise
+        self.switch(None, place)
+        return result
 
-    def _stop_callers(self) -> None:
-        """`teardown` may need the connections and locks that they hold."""
-        for task in self._callers:
-            task.cancel()
-        for _ in range(CLEANUP_TURNS):
-            if all(task.done() for task in self._callers):
-                break
-            self.driver._scheduler.loop.turn()
-        self._trips.clean_up()
+    def note(self, kind: str, text: str, place: Place = None) -> None:
+        scheduler = self.scheduler
+        if place is None:
+            scheduler.findings.note_statement(text)
+        if self.can_switch(place) and scheduler.is_settling:
+            if self.number == MAIN and place is None and not self.is_in_client:
+                scheduler.loops.note_blocking_step(text)
+            self.record(kind, text, place)
 
-    def _note(self, kind: str, text: str) -> None:
-        if self._is_calling:
-            self.schedule.events.append(make_event(CALLER.get(FIRST_BACKGROUND), kind, text))
+    def record(self, kind: str, text: str, place: Place = None) -> None:
+        event = make_event(self.number or FIRST_BACKGROUND, kind, text, place)
+        self.scheduler.schedule.events.append(event)
 
-    def _evaluate(self, function: Callable[[], Any]) -> Any:
-        return self.player.runtime.evaluate(function)
-
-    def _submit(self, original: Callable[..., Any], executor: Any, func: Any, *args: Any) -> Any:
-        """The loop runs each job in one piece, which is faithful only if no other one is due."""
-        future = original(executor, func, *args)
-        if getattr(executor, "_max_workers", None) != 1:
-            self._jobs = [*(other for other in self._jobs if not other.done()), future]
-            self.has_parallel_jobs |= len(self._jobs) > 1
-        return future
-
-    def _make_calls(self) -> None:
-        loop = self.driver._scheduler.loop
-        errors = self.player.runtime.scope.errors
-        remaining = self._list_positions()
-        positions: dict[int, int] = {}
-        points: Counter[int] = Counter()
-        current = CLOCK
-        clock = -1
-        self._is_calling = True
-        while not errors:
-            if clock != self._clock:  # a call has begun or ended
-                clock, limit = self._clock, loop.now + self.driver.patience
-                steps = sleeps = 0
-            steps += 1
-            if steps > MAX_POINTS:
-                return
-            self._trips.wake()
-            handles: dict[int, Any] = {}
-            for handle in loop.list_ready():
-                handles.setdefault(handle.context.get(CALLER, FIRST_BACKGROUND), handle)
-            busy = {call.thread for call in self.waiting}
-            idle = [n for n, todo in remaining.items() if todo and self._may_begin(todo[0])]
-            ready = sorted({*handles, *(number for number in idle if number not in busy)})
-            timer = min((timer for timer in loop.timers if not timer.cancelled()), default=None)
-            is_soon = bool(timer and busy and timer.when() <= limit)
-            is_sleep = bool(timer and timer.context.get(CALLER) in busy and _is_sleep(timer))
-            points[current] += 1
-            if ready:
-                point = (current, positions.get(current, NO_CALL), points[current])
-                is_short = timer and timer.when() < timer.created + self.driver.patience
-                early = [CLOCK] if is_soon and (is_sleep or is_short) else []
-                current = self.schedule.choose(point, ready, early, current in busy)
-            elif is_soon or (is_sleep and sleeps < MAX_SLEEPS):
-                current = CLOCK
-                sleeps += 1
-            else:
-                return
-            if current in handles:
-                self._note_resumption(current, handles[current])
-                loop.run_early(handles[current])
-            elif current != CLOCK:
-                positions[current] = remaining[current].pop(0)
-                points[current] = 0
-                copy_context().run(self._start_call, current, positions[current])
-            elif timer:
-                loop.now = max(loop.now, timer.when())
-
-    def _note_resumption(self, caller: int, handle: Any) -> None:
-        task = getattr(handle.function, "__self__", None)
-        awaited: Any = task.get_coro() if isinstance(task, asyncio.Task) else None
-        place = None
-        while inspect.iscoroutine(awaited) and (frame := awaited.cr_frame):
-            if not frame.f_code.co_filename.startswith((ASYNCIO_FOLDER, OWN_FOLDER)):
-                place = (frame.f_code.co_filename, frame.f_lineno)
-            elif frame.f_globals["__name__"] == get_round_trips.__module__:
-                return  # its statement says more than a line of the library
-            awaited = awaited.cr_await
-        if place:
-            self.schedule.events.append(Event(caller, "step", "after", place))
-
-    def _start_call(self, caller: int, position: int) -> None:
-        CALLER.set(caller)
-        step = self._begin(position)
-        scheduler = self.driver._scheduler
-        task = scheduler.loop.start_at_once(self._call(position, step))
-        self._callers.append(task)
-        actor = [step.actor] * bool(step.process)
-        scheduler.name_task(task, (step.action, *actor, *step.arguments.values()))
-
-    async def _call(self, position: int, step: Input) -> None:
+    def wait(
+        self,
+        ready: Callable[[], object],
+        timeout: float | None = None,
+        outside: str | None = None,
+        is_relaying: bool = False,
+    ) -> bool:
+        """Lets others run, at least if they are chosen. False if the timeout has passed."""
+        if self.is_stopped:
+            self.raise_stop()
+        self.ready, self.outside, self.is_relaying = ready, outside, is_relaying
+        self.serves_call = CALL.get(None) is not None
+        self.due = None if timeout is None else self.scheduler.now + max(timeout, MIN_DELAY)
+        is_short = timeout is not None and timeout < self.scheduler.patience
+        self.is_impatient = self.is_sleeping or (is_short and self.can_switch())
         try:
-            result = self.driver.perform(step)
-            if inspect.isawaitable(result):
-                result = await result
-            refuse_generator(result)
-        except BaseException as error:
-            if self._is_over or isinstance(error, KeyboardInterrupt | GeneratorExit):
-                raise
-            if not self._end(position, error=error):
-                self.player.runtime.scope.errors.append(error)
-        else:
-            if not self._is_over:
-                self._end(position, result)
+            self.scheduler.hand_over(self)
+            if self.is_released:
+                raise Released
+            with uncontrolled():
+                if ready():
+                    return True
+            if self.due is None or self.scheduler.is_at_rest:
+                if self.number == MAIN:  # only this one is chosen while it cannot go on
+                    raise Stuck
+                return True  # something outside has been faster, so the caller tries again
+            self.scheduler.advance(self.due)
+            return False
+        finally:
+            self.ready = self.due = self.outside = None
+            self.is_relaying = False
+
+    def wait_until(
+        self, ready: Callable[[], object], text: str, timeout: float | None, place: Place = None
+    ) -> bool:
+        self.scheduler.moves += 1
+        self.note("wait", text, place)
+        return self.wait(ready, timeout, is_relaying=self.scheduler.findings.is_relay(place))
+
+    def has_moved(self, moves: int) -> bool:
+        return bool(self.scheduler.moves != moves)
+
+    def sleep(self, seconds: float, place: Place) -> None:
+        self.is_sleeping = True
+        try:
+            with suppress(Released):
+                self.wait_until(bool, f"sleep({seconds:g})", seconds, place)
+        finally:
+            self.is_sleeping = False
+
+    def raise_stop(self) -> None:
+        self.stops += self.is_stopped
+        if self.stops > MAX_STOPS:  # it has a bare `except` in a loop
+            acquire(_make_gate())
+        raise Stop
+
+    def clean_up(self) -> None:
+        run_cleanups(self.cleanups)
+
+    def format_stack(self) -> traceback.StackSummary:
+        frame = sys._current_frames().get(self.thread.ident or 0)
+        return traceback.extract_stack(frame) if frame else traceback.StackSummary()
 
 
-def _is_sleep(timer: Any) -> bool:
-    """Does `asyncio.sleep` wait for it, rather than a timeout?"""
-    return getattr(timer.function, "__name__", "") == "_set_result_unless_cancelled"
+def run_cleanups(cleanups: dict[Hashable, Callable[[], object]]) -> None:
+    while cleanups:
+        with suppress(Exception):  # such as for a connection that is closed already
+            cleanups.popitem()[1]()
+
+
+# what clients use
+
+
+def is_controlled() -> bool:
+    """Does the scheduler run this thread? That includes `setup`, `observe` and `teardown`."""
+    return local.task is not None
+
+
+def switch(description: str) -> None:
+    """Lets other threads run before the operation that is described, such as an SQL statement.
+
+    It does nothing outside a schedule, and in `setup`, `observe` and `teardown`.
+    """
+    if task := local.task:
+        task.switch(description)
+
+
+def wait_until(ready: Callable[[], object], description: str, timeout: float | None = None) -> bool:
+    """Lets other threads run until `ready()` is true. False if `timeout` has passed first.
+
+    Any thread may call `ready`, before each choice, and nothing else runs meanwhile. Only a
+    controlled thread may wait. If the schedule ends first, this raises `Stop`.
+    """
+    task = local.task
+    if task is None:
+        raise RuntimeError("`wait_until` needs a controlled thread: ask `is_controlled()` first")
+    with uncontrolled():
+        if ready():
+            return True
+    with suppress(Released):
+        return task.wait_until(ready, description, timeout)
+    while not ready():
+        sleep(MIN_DELAY)
+    return True
+
+
+def on_exit(key: Hashable, cleanup: Callable[[], object]) -> None:
+    """Calls `cleanup` in this thread when it ends, once for each key. Its errors are ignored.
+
+    Callers end after `observe` and before `teardown`; the main thread counts as ending after that.
+    """
+    if task := local.task:
+        task.cleanups[key] = cleanup
+
+
+@contextmanager
+def uncontrolled() -> Iterator[None]:
+    """No switch happens in this block, and its locks, clocks and new threads are the real ones."""
+    task, local.task = local.task, None
+    try:
+        yield
+    finally:
+        local.task = task

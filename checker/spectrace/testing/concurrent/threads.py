@@ -5,27 +5,50 @@ from __future__ import annotations
 import gc
 import inspect
 import itertools
+import re
+import sys
 import threading
+import time
 import traceback
 from collections.abc import Callable, Mapping
 from contextlib import suppress
 from functools import partial
-from typing import Any, NoReturn, cast
+from typing import Any, NoReturn
 
+from spectrace.testing.aio.background import OWN_MARK
 from spectrace.testing.aio.runtime import refuse_generator
 from spectrace.testing.aio.watchdog import Interrupted
+from spectrace.testing.concurrent.findings import Findings
 from spectrace.testing.concurrent.judge import Stall
 from spectrace.testing.concurrent.lines import LineTracer
+from spectrace.testing.concurrent.loops import find_await
 from spectrace.testing.concurrent.playing import Run
 from spectrace.testing.concurrent.scenarios import Scenario
-from spectrace.testing.concurrent.scheduler import Scheduler, Stop, Stuck, Task, local
-from spectrace.testing.concurrent.schedules import MAX_POINTS, Schedule
-from spectrace.testing.errors import DriverError, Malfunction
+from spectrace.testing.concurrent.scheduler import Scheduler
+from spectrace.testing.concurrent.schedules import MAX_POINTS, Event, Schedule
+from spectrace.testing.concurrent.tasks import (
+    FIRST_BACKGROUND,
+    MAX_STOPS,
+    Stop,
+    Stuck,
+    Task,
+    local,
+    run_cleanups,
+    uncontrolled,
+)
+from spectrace.testing.driver import Input
+from spectrace.testing.errors import DriverError, Malfunction, Mismatch
 from spectrace.testing.player import Player
 from spectrace.testing.result import OWN_FOLDER
 
 _calls = itertools.count(1, 10**9)  # the watchdog must never see a number twice
 SHOWN_FRAMES = 8
+MIN_BUSY_SHARE = 0.05  # of `step_timeout`; a thread that has used less CPU time is blocked
+OTHER_LOOP = re.compile("attached to a different loop|Event loop is closed")
+WAIT_REMEDY = (
+    "if it is only slow, raise `step_timeout`; if it waits for another call, let a function in "
+    "`clients` replace the wait by `wait_until`, or name the module that polls in `switch_in`"
+)
 
 
 class _NoEventLoop:
@@ -45,19 +68,29 @@ class ThreadRun(Run):
         scenario: Scenario,
         schedule: Schedule,
         tracer: LineTracer | None,
+        findings: Findings,
         grace: float,
     ) -> None:
         super().__init__(player, scenario, schedule)
         self._watchdog = player.runtime.watchdog
         patience = player.graph.methods.driver.patience
         scope = player.runtime.background.begin(_list_allowed)
-        self._scheduler = Scheduler(schedule, self._watchdog, scope, patience, grace)
+        self._scheduler = Scheduler(schedule, self._watchdog, scope, findings, patience, grace)
         self._scheduler.tracer = tracer
         self._callers: list[Task] = []
+        self._awaiting: dict[int, Any] = {}  # for each caller, the asyncio task of its call
+        self._run_loop: Callable[[], object] | None = None
+        self._interruption: BaseException | None = None
+        self._is_judged = False
+        futures = self._scheduler.loops.futures
+        scope.has_cancelled = partial(_has_cancelled, futures)
+
+    def _make_controls(self) -> Any:
+        return _NoEventLoop()
 
     def _play(self) -> None:
         scheduler = self._scheduler
-        self.driver._scheduler = cast(Any, _NoEventLoop())
+        self.driver._scheduler = self._make_controls()
         scheduler.allowed_errors = tuple(self.driver.allowed_errors)
         collects = gc.isenabled()
         gc.disable()  # a finalizer would add switches at random
@@ -67,7 +100,7 @@ class ThreadRun(Run):
                     self._set_up()
                     self._make_calls()
             finally:
-                scheduler.stop(self._callers)
+                self._end_calls()
                 self._tear_down()
         finally:
             left = scheduler.close()
@@ -75,35 +108,92 @@ class ThreadRun(Run):
             if collects:
                 gc.enable()
         self.was_helped = scheduler.was_helped
-        self.is_hanging |= bool(left)
+        self.has_parallel_jobs = scheduler.loops.has_parallel_jobs
         for task in left:
-            self.warnings.append(f"the thread {task.thread.name} blocks, and cannot be stopped")
+            setattr(task.thread, OWN_MARK, True)
+            if task.stops > MAX_STOPS:
+                self.warnings.append(
+                    "a thread catches `BaseException` in a loop, so it is left asleep; "
+                    "end it in `teardown`"
+                )
+            else:
+                self.is_hanging = True
+                self.warnings.append(f"the thread {task.thread.name} blocks, and cannot be stopped")
+        if scheduler.loops.futures:
+            self.schedule.switches = _count_switches(self.schedule.events)
+            _list_unread(scheduler)  # or asyncio would log them
+        if self.error is not None:
+            self.limit = self._find_limit()
         error = self.error
         while error is not None and error.__traceback__:  # its frames may hold cursors and locks
             traceback.clear_frames(error.__traceback__)
             error = error.__cause__ if error.__cause__ is not self.error else None
 
+    def _find_limit(self) -> tuple[str, str] | None:
+        scheduler = self._scheduler
+        if scheduler.unanswered and isinstance(self.error, Mismatch):
+            calls = " and ".join(f"`{call.input.text}`" for call in self.waiting)
+            reason = f"waits for {scheduler.unanswered}, which is not scheduled"
+            where = self.error.text.partition("\n")[2]
+            return f"{reason}, in {calls or 'the driver'}", f"{WAIT_REMEDY}\n{where}".strip()
+        if scheduler.loops.shared and OTHER_LOOP.search(str(self.error)):
+            return "uses a connection or a future on another event loop than its own", (
+                "a test client has a loop for each request, unless it is entered once, as in "
+                "`with TestClient(app) as client`; with async actions, connect in `setup` or later"
+            )
+        return scheduler.excuse
+
     def _control(self, function: Callable[[], Any]) -> Any:
         scheduler = self._scheduler
+        tracer, began = sys.gettrace(), time.thread_time()
         try:
             try:
+                scheduler.late_call = self._watchdog.late_call
                 self._watchdog.call = next(_calls)
+                if self._run_loop:
+                    scheduler.enter(scheduler.main)
                 local.task = scheduler.main
                 return function()
             finally:
                 local.task = None
                 self._watchdog.call = 0
+                if sys.gettrace() is not tracer:
+                    sys.settrace(tracer)
         except Interrupted as interruption:
-            self.is_hanging = True
-            text = self.player.runtime.describe_hang().text
-            if scheduler.running is scheduler.main:
-                raise Malfunction(text) from interruption
-            stack = _format_stack(scheduler.running)
-            raise Malfunction(f"{text}; it is outside the scheduler, at\n{stack}") from None
+            cause = self._interruption or interruption
+            raise self._describe_hang(cause, time.thread_time() - began) from None
+
+    def _describe_hang(self, interruption: BaseException, cpu_seconds: float) -> Malfunction:
+        scheduler = self._scheduler
+        self.is_hanging = True
+        frames = scheduler.running.format_stack()
+        if scheduler.running is scheduler.main:
+            frames = traceback.extract_tb(interruption.__traceback__)
+            if cpu_seconds < MIN_BUSY_SHARE * (self._watchdog.seconds or 0):
+                scheduler.unanswered = "native code"
+        if any(frame.name in ("can_go_on", "run_until", "_await_child") for frame in frames):
+            scheduler.unanswered = "another program"
+        others = [task for task in scheduler.list_threads() if task is not scheduler.running]
+        if any(task.is_inside and (task.ready is None or task.due) for task in others):
+            scheduler.excuse = (
+                f"spins in `{frames[-1].name}` while a thread is paused",
+                WAIT_REMEDY,
+            )
+        text = self.player.runtime.describe_hang().text
+        return Malfunction(f"{text}; it is outside the scheduler, at\n{_format_stack(frames)}")
+
+    def _complete(self, function: Callable[[], Any]) -> Any:
+        return _refuse_awaitable(function())
+
+    def _perform(self, step: Input) -> Any:
+        return _refuse_awaitable(self.driver.perform(step))
+
+    def _settle(self) -> None:
+        self._control(partial(self._scheduler.settle, self._run_loop))
 
     def _evaluate(self, function: Callable[[], Any]) -> Any:
         try:
-            return _refuse_awaitable(self._control(function))
+            return self._control(partial(self._complete, function))
         except Stuck as stuck:
             self._raise_errors()
             name = getattr(function, "func", function).__name__
@@ -114,8 +204,9 @@ class ThreadRun(Run):
             raise self._scheduler.errors[0]
 
     def _raise_unread(self) -> None:
-        for job in () if self.waiting else self._scheduler.jobs:  # a call that waits may read it
-            error = job._exception  # its methods take a lock, which a thread may hold
+        for error in (
+            () if self.waiting else _list_unread(self._scheduler)
+        ):  # a call may yet read it
             if error is not None and not isinstance(error, self._scheduler.allowed_errors):
                 raise error
 
@@ -127,7 +218,17 @@ class ThreadRun(Run):
             task = scheduler.start(thread, number)
             task.ready = partial(self._may_begin, positions[0])
             self._callers.append(task)
-        self._control(scheduler.settle)
+        scheduler.main.points = 0
+        try:
+            self._settle_and_judge()
+        except Mismatch:
+            if not self.waiting or self.is_hanging or scheduler.errors or scheduler.is_spinning:
+                raise
+            scheduler.is_persistent = True
+            self._settle_and_judge()
+
+    def _settle_and_judge(self) -> None:
+        self._settle()
         self._raise_errors()
         observation: Mapping[str, Any] = {}
         try:
@@ -149,7 +250,11 @@ class ThreadRun(Run):
         for call in self.waiting:
             task = self._scheduler.tasks[call.thread]
             limit = "" if task.due is None else ", with a timeout beyond the driver's `patience`,"
-            text += f"\nthread {call.thread} waits{limit} at\n{_format_stack(task)}"
+            frames = task.format_stack()
+            if call.thread in self._awaiting and (place := find_await(self._awaiting[call.thread])):
+                frames = traceback.StackSummary.from_list([(*place, "a task", None)])
+            if stack := _format_stack(frames):
+                text += f"\nthread {call.thread} waits{limit} at\n{stack}"
         return text
 
     def _call_in_turn(self, positions: list[int]) -> None:
@@ -166,26 +271,74 @@ class ThreadRun(Run):
             except Stop:
                 return
 
+    def _may_begin(self, position: int) -> bool:
+        return not self._is_judged and super()._may_begin(position)
+
+    def _begin(self, position: int) -> Input:
+        self._scheduler.has_calls = True
+        self._scheduler.note_progress()
+        return super()._begin(position)
+
     def _call(self, task: Task, position: int) -> None:
-        scheduler = self._scheduler
         step = self._begin(position)
-        scheduler.has_calls = True
-        scheduler.note_progress()
         result = error = None
         try:
-            result = _refuse_awaitable(self.driver.perform(step))
+            result = self._perform(step)
         except BaseException as raised:
             error = raised
-        if task.is_stopped:
+        if task.is_stopped or self._is_judged:
             raise Stop
-        local.task = None
-        if not self._end(position, result, error) and error is not None:
-            raise error
-        if error is not None:
+        self._finish(position, result, error)
+
+    @uncontrolled()
+    def _finish(self, position: int, result: Any, error: BaseException | None) -> None:
+        scheduler = self._scheduler
+        is_right = self._end(position, result, error)
+        if error is not None and is_right:
             traceback.clear_frames(error.__traceback__)
-        local.task = task
+        elif error is not None:
+            scheduler.errors.append(error)
         scheduler.has_calls = len(self.calls) > self._ended
         scheduler.note_progress()
+
+    def _list_lasting(self) -> list[Task]:
+        return [task for task in self._scheduler.list_threads() if task.is_lasting]
+
+    def _end_calls(self) -> None:
+        """Leaves the loops and workers that outlive the schedule ready for the next one."""
+        scheduler = self._scheduler
+        loops = scheduler.loops
+        self._is_judged = True
+        scheduler.is_persistent = False
+        scheduler.schedule = Schedule()  # what follows is neither shown nor repeated
+        try:
+            if (self.waiting or scheduler.errors) and (loops.futures or self._list_lasting()):
+                self._drain()
+                for future, is_of_call in loops.futures.items():
+                    if is_of_call and not (future.done() or future.get_loop().is_closed()):
+                        future.get_loop().call_soon_threadsafe(future.cancel)
+                for task in scheduler.list_threads():
+                    if task.serves_call and not task.is_relaying:
+                        task.errand = task.raise_stop
+                self._drain()
+            if untidy := [task for task in self._list_lasting() if task.cleanups]:
+                for task in untidy:
+                    task.errand = task.clean_up
+                self._drain()
+        finally:
+            scheduler.has_calls = False
+            scheduler.stop(self._callers)
+            run_cleanups(loops.cleanups)
+
+    def _drain(self) -> None:
+        """Lets the threads come to rest. The spec has no step for that, so errors do not count."""
+        scheduler = self._scheduler
+        if scheduler.running is scheduler.main and not self.is_hanging:
+            count, scheduler.is_ending = len(scheduler.errors), True
+            with suppress(Exception):
+                self._settle()
+            scheduler.is_ending = False
+            del scheduler.errors[count:]
 
     def _tear_down(self) -> None:
         # A call that was stopped may have left the code in any state.
@@ -193,6 +346,23 @@ class ThreadRun(Run):
             self._evaluate(self.driver.teardown)
             self._raise_errors()
             self._raise_unread()
+
+
+def _list_unread(scheduler: Scheduler) -> list[BaseException | None]:
+    jobs = [
+        job._exception for job in scheduler.jobs
+    ]  # their methods take a lock, which may be held
+    return [*jobs, *(each.exception() for each in scheduler.loops.futures if each._log_traceback)]
+
+
+def _has_cancelled(futures: Mapping[Any, bool]) -> bool:
+    return any(each.cancelled() or getattr(each, "cancelling", int)() for each in futures)
+
+
+def _count_switches(events: list[Event]) -> int:
+    """With event loops, a call has several threads, and a thread has several calls."""
+    pairs = itertools.pairwise(event for event in events if 0 < event.thread < FIRST_BACKGROUND)
+    return sum(one.thread != other.thread and one.kind != "end" for one, other in pairs)
 
 
 def _list_allowed() -> tuple[type[BaseException], ...]:
@@ -212,7 +382,7 @@ def _refuse_awaitable(result: Any) -> Any:
     return result
 
 
-def _format_stack(task: Task) -> str:
-    frames = [frame for frame in task.format_stack() if not frame.filename.startswith(OWN_FOLDER)]
+def _format_stack(stack: traceback.StackSummary) -> str:
+    frames = [frame for frame in stack if not frame.filename.startswith(OWN_FOLDER)]
     own = itertools.dropwhile(lambda frame: frame.filename == threading.__file__, frames)
     return "".join(traceback.format_list(list(own)[-SHOWN_FRAMES:])).rstrip()

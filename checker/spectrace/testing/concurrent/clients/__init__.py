@@ -1,7 +1,7 @@
 """Switches at the round trips of client libraries. None is imported unless the code imports it.
 
-SQLAlchemy and Django switch in psycopg, psycopg2 or `sqlite3`. Above other libraries they switch,
-too, but a statement that waits for a lock is then reported as a hang.
+Any client that is written in Python switches at its socket. An adapter is for one that does its I/O
+in C, or whose server can be asked whether a request waits, which is exact and much faster.
 """
 
 from __future__ import annotations
@@ -16,6 +16,7 @@ from types import ModuleType
 from typing import Any
 
 from spectrace.testing.aio.patches import SharedContext, wrapping
+from spectrace.testing.concurrent.patching import describe_unknown_version
 
 WEB = ("httpx", "httpx2", "flask.testing", "django.test.client", "asgiref.sync")
 # For each module of a library, the module here whose `patch` takes it.
@@ -23,15 +24,11 @@ MODULES = {
     "psycopg": "psycopg3_library",
     "psycopg2": "psycopg2_library",
     "redis.connection": "redis_server",
+    "asyncpg": "postgresql_async",
+    "psycopg.connection_async": "postgresql_async",
+    "redis.asyncio.connection": "redis_async",
     "sqlalchemy": "sqlalchemy_orm",
     "django.db.backends.base.base": "django_orm",
-    **dict.fromkeys(WEB, "web_requests"),
-}
-ASYNC_MODULES = {
-    "aiosqlite": "sqlite_async",
-    "asyncpg": "postgresql_async",
-    "psycopg": "postgresql_async",
-    "redis.asyncio.connection": "redis_async",
     **dict.fromkeys(WEB, "web_requests"),
 }
 
@@ -58,7 +55,10 @@ class _PatchingFinder:
 
     def patch(self, module: ModuleType) -> None:
         client = import_module(f"{__name__}.{self._modules[module.__name__]}")
-        self._patches.enter_context(client.patch(module))
+        try:
+            self._patches.enter_context(client.patch(module))
+        except AttributeError as error:
+            raise describe_unknown_version(f"in {module.__name__}, {error}") from error
 
     def find_spec(
         self, name: str, path: Sequence[str] | None, target: ModuleType | None = None
@@ -79,4 +79,3 @@ class _PatchingFinder:
 
 
 CLIENTS = SharedContext(partial(_patch_clients, MODULES))
-ASYNC_CLIENTS = SharedContext(partial(_patch_clients, ASYNC_MODULES))

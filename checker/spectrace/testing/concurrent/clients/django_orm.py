@@ -12,8 +12,8 @@ from typing import Any
 
 from spectrace.testing.aio.patches import wrapping
 from spectrace.testing.concurrent.events import CALL, HIDDEN, CallContext
-from spectrace.testing.concurrent.scheduler import MAIN, local, on_exit
 from spectrace.testing.concurrent.statements import switch_unless_patched
+from spectrace.testing.concurrent.tasks import MAIN, local, on_exit
 from spectrace.testing.concurrent.transactions import note_sharing
 from spectrace.testing.errors import DriverError
 from spectrace.testing.result import shorten_path

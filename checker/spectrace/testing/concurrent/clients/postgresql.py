@@ -2,15 +2,19 @@
 
 If a statement has no answer yet, a second connection asks the server what it waits for. Other
 threads go on only if that is a connection of the code under test; any other wait ends by itself,
-or is reported as a hang. If one commit wakes several statements, their order is the server's.
+or makes the run inconclusive. If one commit wakes several statements, their order is the server's.
 
 The server looks for a deadlock only after `deadlock_timeout`, and its victim depends on timing. So
 the schedule chooses the victim: its statement is cancelled, which aborts the transaction in the
 same way, and the library raises `DeadlockDetected`.
+
+In autocommit mode, another statement can begin between a write and its commit. To switch there,
+the write is sent between BEGIN and COMMIT, which means the same to the server.
 """
 
 from __future__ import annotations
 
+import re
 import select
 from abc import ABC, abstractmethod
 from collections.abc import Callable, Iterable
@@ -19,10 +23,12 @@ from functools import partial
 from typing import Any
 from weakref import WeakKeyDictionary, WeakSet
 
-from spectrace.testing.concurrent.scheduler import (
+from spectrace.testing.concurrent.findings import Findings
+from spectrace.testing.concurrent.statements import describe
+from spectrace.testing.concurrent.tasks import (
     FIRST_BACKGROUND,
-    MAIN,
     Task,
+    local,
     switch,
     uncontrolled,
     wait_until,
@@ -43,7 +49,27 @@ ASK_WANTED_LOCKS = """
                  objid, objsubid)::text
     FROM pg_locks WHERE NOT granted AND pid = ANY('{%s}'::int[])"""
 
+ASK_TIMEOUTS = """
+    SELECT name FROM pg_settings
+    WHERE name IN ('lock_timeout', 'statement_timeout') AND setting <> '0'"""
+# A SELECT may write through a function, but is not taken to do so for each row of a table.
+WRITE = re.compile(
+    r"(?is)(\s|/\*.*?\*/|--[^\n]*\n)*(insert|update|delete|merge|with"
+    r"|select(?=\s+(\*\s+from\s+)?[\w.]+\((?!.*\bfrom\b)|.*\bfor\s+(no key )?update))\b"
+)
+ENDS_TRANSACTION = re.compile(r"(?i);\s*(begin|start|commit|end|rollback|abort)\b")
+IMPLICIT_COMMIT = "COMMIT (autocommit)"
+
 Waits = dict[int, set[int]]  # for each blocked backend, those that it waits for
+
+
+def delays_commit(statement: object, connection: object = None) -> bool:
+    """Should other calls run between this statement in autocommit mode and its commit?"""
+    task = local.task
+    if not (task and task.can_switch() and task.scheduler.has_calls):
+        return False
+    text = statement if isinstance(statement, str) else describe(statement, None, connection)
+    return bool(WRITE.match(text)) and not ENDS_TRANSACTION.search(text)
 
 
 class Library(ABC):
@@ -79,7 +105,9 @@ class Library(ABC):
     def note_user(self, connection: Any, task: Task) -> None:
         """The transactions that threads leave open are rolled back when the schedule ends."""
         self.victims.discard(connection)
-        if task.number == MAIN:
+        if not connection.closed:
+            task.scheduler.findings.backends.add(connection.info.backend_pid)
+        if not task.scheduler.is_settling:
             self._users.setdefault(connection, None)
             return
         # A thread of the code may end at any time, and its locks must outlive it.
@@ -94,9 +122,6 @@ class Library(ABC):
                 if connection.info.transaction_status in (IN_TRANSACTION, IN_ERROR):
                     self.roll_back(connection)
 
-    def list_backends(self) -> set[int]:
-        return {each.info.backend_pid for each in self._users if not each.closed}
-
     def wait_for_answer(self, connection: Any) -> None:
         """Lets other threads run while the server makes the statement wait for one of them."""
         if connection in self.victims or _has_answer([connection], POLL_MILLISECONDS):
@@ -104,7 +129,7 @@ class Library(ABC):
         info = connection.info
         server = self._servers.setdefault((info.host, info.port), _SyncServer(self))
         pid = info.backend_pid
-        server.pending[pid] = connection
+        server.add_pending(pid, connection)
         try:
             while True:
                 wait_until(partial(server.can_go_on, pid), "a lock in PostgreSQL")
@@ -131,6 +156,8 @@ def _has_answer(connections: Iterable[Any], milliseconds: int = 0) -> bool:
 class Server(ABC):
     """Finds out which statements wait for each other."""
 
+    _findings: Findings
+
     def __init__(self) -> None:
         self.pending: dict[int, Any] = {}
         """What waits for an answer, by the pid of its backend."""
@@ -141,9 +168,10 @@ class Server(ABC):
     def _open_monitor(self, opened: ExitStack) -> Callable[[str], Any]:
         """A further connection, as a function from a query to its rows."""
 
-    @abstractmethod
-    def _list_backends(self) -> set[int]:
-        """Those of the code under test."""
+    def add_pending(self, pid: int, statement: Any) -> None:
+        self.pending[pid] = statement
+        if local.task:
+            self._findings = local.task.scheduler.findings
 
     def _has_answer(self, pending: Iterable[Any], milliseconds: int = 0) -> bool:
         return _has_answer(pending, milliseconds)
@@ -178,7 +206,7 @@ class Server(ABC):
         answered = {pid for pid, each in self.pending.items() if self._has_answer([each])}
         if len(answered) == len(self.pending):
             return {}
-        ours = self._list_backends()
+        ours = self._findings.backends
         waits = {}
         for pid, (blockers, is_working) in self._ask(ASK_ACTIVITY).items():
             holders = ours.intersection(blockers)
@@ -207,6 +235,8 @@ class Server(ABC):
     def query(self, text: str) -> Any:
         with uncontrolled():
             monitor = self._monitor or self._open_monitor(self._opened)
+            for (name,) in () if self._monitor else monitor(ASK_TIMEOUTS):
+                self._findings.note_statement(name)
             self._monitor = None  # it is of no further use if the watchdog interrupts the query
             rows = monitor(text)
             self._monitor = monitor
@@ -223,9 +253,6 @@ class _SyncServer(Server):
     def _open_monitor(self, opened: ExitStack) -> Callable[[str], Any]:
         model = next(each for each in self.pending.values() if not each.closed)
         return self._library.open_monitor(model, opened)
-
-    def _list_backends(self) -> set[int]:
-        return self._library.list_backends()
 
 
 def _find_cycles(waits: Waits) -> set[int]:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import select
 from collections.abc import Callable, Iterator
-from contextlib import ExitStack, closing, contextmanager
+from contextlib import ExitStack, closing, contextmanager, suppress
 from functools import partial
 from typing import Any
 
@@ -13,11 +13,13 @@ from spectrace.testing.concurrent.clients.postgresql import (
     DEADLOCK_CODE,
     DEADLOCK_TEXT,
     IDLE,
+    IMPLICIT_COMMIT,
     Library,
+    delays_commit,
 )
-from spectrace.testing.concurrent.primitives import wrapping_builtin
-from spectrace.testing.concurrent.scheduler import Task, is_controlled, switch, uncontrolled
+from spectrace.testing.concurrent.patching import wrapping_builtin
 from spectrace.testing.concurrent.statements import describe, switch_at_rows
+from spectrace.testing.concurrent.tasks import Task, is_controlled, switch, uncontrolled, wait_until
 from spectrace.testing.concurrent.transactions import note_statement
 
 
@@ -45,6 +47,8 @@ class _Psycopg2(Library):
     def __init__(self, module: Any) -> None:
         super().__init__(module)
         self._interruptions: dict[Any, BaseException] = {}
+        self._execute = module.extensions.cursor.execute
+        self._busy: dict[Any, Task] = {}  # the connections that are in a statement
 
     def connect_beside(self, connection: Any) -> Any:
         monitor = self.module.connect(
@@ -63,7 +67,25 @@ class _Psycopg2(Library):
     ) -> Any:
         statement, values, *_ = *args, *kwargs.values(), None, None
         text = describe(statement, values, cursor.connection)
-        return self._run(task, cursor.connection, text, partial(original, cursor, *args, **kwargs))
+        connection, run = cursor.connection, partial(original, cursor, *args, **kwargs)
+        if connection.autocommit and not cursor.name and delays_commit(statement, connection):
+            run = partial(self._commit_later, connection, run)
+        return self._run(task, connection, text, run)
+
+    def _commit_later(self, connection: Any, statement: Callable[[], Any]) -> Any:
+        if connection.info.transaction_status != IDLE:
+            return statement()
+        send = partial(self._execute, self.module.extensions.cursor(connection))
+        send("BEGIN")
+        try:
+            result = statement()
+            switch(IMPLICIT_COMMIT)
+        except BaseException:
+            with uncontrolled(), suppress(self.module.Error):
+                send("ROLLBACK")
+            raise
+        send("COMMIT")
+        return result
 
     def execute_many(
         self, task: Task, original: Callable[..., Any], cursor: Any, query: Any, vars_list: Any
@@ -105,6 +127,9 @@ class _Psycopg2(Library):
         if text is not None:
             note_statement(connection, text)
             switch(text)
+        if self._busy.get(connection, task) is not task:  # psycopg2 has a native lock for this
+            wait_until(lambda: connection not in self._busy, "its connection")
+        self._busy[connection] = task
         try:
             result = statement()
         except self.module.errors.QueryCanceled:
@@ -114,6 +139,7 @@ class _Psycopg2(Library):
             error.__setstate__({"pgcode": DEADLOCK_CODE, "pgerror": DEADLOCK_TEXT})
             raise error from None
         finally:
+            self._busy.pop(connection, None)
             if connection in self._interruptions:
                 raise self._interruptions.pop(connection)
         task.switch(None)  # before the code uses the answer, such as for a cache in memory

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Generator, Iterator
 from contextlib import closing, contextmanager, nullcontext, suppress
+from functools import partial
 from typing import Any
 
 from spectrace.testing.aio.patches import wrapping
@@ -12,10 +13,13 @@ from spectrace.testing.concurrent.clients.postgresql import (
     DEADLOCK_CODE,
     DEADLOCK_TEXT,
     IDLE,
+    IMPLICIT_COMMIT,
     Library,
+    delays_commit,
 )
-from spectrace.testing.concurrent.scheduler import local, switch, uncontrolled
+from spectrace.testing.concurrent.patching import require_members
 from spectrace.testing.concurrent.statements import describe, switch_at_rows
+from spectrace.testing.concurrent.tasks import local, switch, uncontrolled
 from spectrace.testing.concurrent.transactions import note_statement
 
 READ = 1  # what a generator of psycopg yields when it waits for an answer
@@ -23,6 +27,8 @@ READ = 1  # what a generator of psycopg yields when it waits for an answer
 
 @contextmanager
 def patch(psycopg: Any) -> Iterator[None]:
+    require_members(psycopg.Connection, "_commit_gen", "_rollback_gen", "_exec_command")
+    require_members(psycopg.Cursor, "_execute_gen", "_executemany_gen_no_pipeline")
     with (
         closing(Psycopg(psycopg)) as library,
         wrapping(psycopg.Connection, "wait", library.wait),
@@ -67,9 +73,30 @@ class Psycopg(Library):
         if task is None or connection.closed:
             return original(connection, steps, *args, **kwargs)
         self.note_user(connection, task)
+        # Further switches inside the lock of the connection would only dilute the search.
+        has_switched, task.acquired_at = task.acquired_at == task.points, -1
         if text := describe_steps(connection, steps):
             note_statement(connection, text)
-            switch(text)
+            if not has_switched:
+                task.switch(None)
+            task.note("step", text)
+        run = partial(self._run, original, connection)
+        if not is_autocommit_write(connection, steps):
+            return run(steps, *args, **kwargs)
+        connection.pgconn.exec_(b"BEGIN")
+        try:
+            result = run(steps, *args, **kwargs)
+            switch(IMPLICIT_COMMIT)
+        except BaseException:
+            with suppress(self.module.Error):
+                self.roll_back(connection)
+            raise
+        run(connection._exec_command(b"COMMIT"))
+        return result
+
+    def _run(
+        self, original: Callable[..., Any], connection: Any, steps: Any, *args: Any, **kwargs: Any
+    ) -> Any:
         try:
             return original(connection, self._supervise(connection, steps), *args, **kwargs)
         except Exception as error:
@@ -92,6 +119,13 @@ class Psycopg(Library):
                 wanted = steps.send((yield wanted))
         except StopIteration as end:
             return end.value
+
+
+def is_autocommit_write(connection: Any, steps: Any) -> bool:
+    if not connection.autocommit or connection._pipeline or connection.pgconn.transaction_status:
+        return False
+    is_statement = getattr(steps, "__name__", "") == "_execute_gen"
+    return is_statement and delays_commit(steps.gi_frame.f_locals["query"], connection)
 
 
 def describe_steps(connection: Any, steps: Any) -> str | None:

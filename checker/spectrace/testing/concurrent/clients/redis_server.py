@@ -12,7 +12,7 @@ from contextlib import ExitStack, closing, contextmanager
 from typing import Any
 
 from spectrace.testing.aio.patches import wrapping
-from spectrace.testing.concurrent.scheduler import is_controlled, switch, uncontrolled, wait_until
+from spectrace.testing.concurrent.tasks import is_controlled, switch, uncontrolled, wait_until
 
 POLL_SECONDS = 0.001  # how often the server is asked; no result depends on it
 MAX_SHOWN = 40  # characters of an argument

@@ -13,8 +13,8 @@ from typing import Any
 
 from spectrace.testing.aio.patches import wrapping
 from spectrace.testing.concurrent.events import AWAITED_AT, CALL, find_origin
-from spectrace.testing.concurrent.scheduler import uncontrolled
 from spectrace.testing.concurrent.schedules import Event
+from spectrace.testing.concurrent.tasks import uncontrolled
 
 
 @contextmanager

@@ -1,0 +1,94 @@
+"""Patches functions for scheduled threads only, also the methods of classes written in C."""
+
+from __future__ import annotations
+
+import ctypes
+import gc
+import platform
+import sys
+from collections.abc import Callable, Iterator
+from contextlib import AbstractContextManager, ExitStack, contextmanager
+from typing import Any
+
+from spectrace.testing.concurrent.adoption import INVITED, accept_invitation
+from spectrace.testing.concurrent.tasks import Released, local
+from spectrace.testing.errors import DriverError
+
+
+def describe_unknown_version(change: str) -> DriverError:
+    python = f"{platform.python_implementation()} {platform.python_version()}"
+    text = f"`threads` does not work with this version of Python ({python}) or a library: {change}"
+    return DriverError(text, "update spectrace, or use an older version of the other")
+
+
+def require_members(owner: object, *names: str) -> None:
+    """Guards the use of a private interface."""
+    for name in names:
+        if not hasattr(owner, name):
+            kind = getattr(owner, "__name__", type(owner).__name__)
+            raise describe_unknown_version(f"`{kind}` has no `{name}`")
+
+
+def wrapping_builtin(
+    kind: Any, name: str, wrapper: Callable[..., Any]
+) -> AbstractContextManager[None]:
+    """As `wrapping`, for any class or module. `wrapper` also gets the task, before the original.
+
+    It is called only in controlled threads.
+    """
+    require_members(kind, name)
+    original = getattr(kind, name)
+
+    def call(*args: Any, **kwargs: Any) -> Any:
+        task = local.task
+        # The tracer of coverage.py takes a lock at any line, even at those of the scheduler.
+        if (task or INVITED) and sys._getframe(1).f_globals.get("__package__") != "coverage":
+            try:
+                if task := task or accept_invitation():
+                    return wrapper(task, original, *args, **kwargs)
+            except Released:
+                pass
+        return original(*args, **kwargs)
+
+    if isinstance(kind, type):
+        return replacing_builtin(kind, name, call)
+    return _replacing_function(kind, name, staticmethod(call))  # a class may keep it
+
+
+@contextmanager
+def _replacing_function(module: object, name: str, replacement: object) -> Iterator[None]:
+    original = getattr(module, name)
+    setattr(module, name, replacement)
+    try:
+        yield
+    finally:
+        setattr(module, name, original)
+
+
+@contextmanager
+def replacing_builtin(kind: type, name: str, replacement: object) -> Iterator[None]:
+    members = next(iter(gc.get_referents(vars(kind))), None)  # the dict behind the read-only view
+    if not isinstance(members, dict) or name not in members:
+        raise describe_unknown_version(f"`{kind.__name__}.{name}` cannot be replaced")
+    original = members[name]
+
+    def install(member: object) -> None:
+        previous = members[name]  # the interpreter's caches point to it until they are cleared
+        members[name] = member
+        ctypes.pythonapi.PyType_Modified(ctypes.py_object(kind))
+        del previous
+
+    try:
+        install(replacement)
+        yield
+    finally:
+        install(original)
+
+
+def wrapping_all(wrappers: list[tuple[Any, str, Callable[..., Any]]]) -> ExitStack:
+    """Each row has an owner, the names of its functions on any platform, and their wrapper."""
+    with ExitStack() as stack:
+        for owner, names, wrapper in wrappers:
+            for name in vars(owner).keys() & names.split():
+                stack.enter_context(wrapping_builtin(owner, name, wrapper))
+        return stack.pop_all()
