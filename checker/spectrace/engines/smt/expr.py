@@ -10,11 +10,13 @@ from __future__ import annotations
 from typing import Any
 
 from spectrace.engines.smt.bits import Bit, all_of, any_of, both, either, negation
-from spectrace.engines.smt.terms import FiniteMap, OneHot, Sym, arbitrary, constant_value
+from spectrace.engines.smt.terms import FiniteMap, Mask, OneHot, Sym, arbitrary, constant_value
 from spectrace.engines.smt.values import SymbolicOperations
 from spectrace.spec.typed import ir
 from spectrace.spec.typed.operators import TABLE
+from spectrace.spec.typed.traversal import free_names
 from spectrace.spec.typed.types import MapOf, Seq, Type, values
+from spectrace.spec.typed.values import Value
 
 Env = dict[str, Sym]
 
@@ -41,10 +43,8 @@ class FiniteExpressions(SymbolicOperations):
                 return smt(self, e, *(self.value(a, env) for a in e.args))
             case ir.If():
                 return self._if(e, env)
-            case ir.Quant():
-                return self._quant(e, env)
-            case ir.SetOf():
-                return self.set_of(e.type, self._guarded_bodies(e, env))
+            case ir.Quant() | ir.SetOf():
+                return self._binder(e, env)
             case ir.Fold():
                 return self._fold(e, env)
             case ir.Mapping():
@@ -65,7 +65,9 @@ class FiniteExpressions(SymbolicOperations):
             return self.value(e.then if c else e.orelse, env)
         return self.choose(c, self.value(e.then, env), self.value(e.orelse, env))
 
-    def _quant(self, e: ir.Quant, env: Env) -> Bit:
+    def _binder(self, e: ir.Quant | ir.SetOf, env: Env) -> Sym:
+        if isinstance(e, ir.SetOf):
+            return self.set_of(e.type, self._guarded_bodies(e, env))
         domain = self.each(e.domain.type, self.value(e.domain, env))
         bodies = (
             (guard, self.value(e.body, {**env, e.name: x}))
@@ -73,7 +75,7 @@ class FiniteExpressions(SymbolicOperations):
             if guard is not False
         )
         if e.kind == "forall":
-            return all_of(either(negation(guard), b) for guard, b in bodies)
+            return all_of(either(negation(guard), b) for guard, b in bodies if b is not True)
         return any_of(both(guard, b) for guard, b in bodies)
 
     def _guarded_bodies(self, e: ir.SetOf | ir.Fold, env: Env) -> list[tuple[Bit, Sym]]:
@@ -136,3 +138,36 @@ class FiniteExpressions(SymbolicOperations):
             best = self.choose(both(guard, either(negation(nonempty), better)), x, best)
             nonempty = either(nonempty, guard)
         return best
+
+
+class SharedQuantifiers(FiniteExpressions):
+    """Builds a quantifier or comprehension once for the same values of its free names."""
+
+    def __init__(self, state: dict[str, Sym]) -> None:
+        super().__init__(state)
+        # Keys contain ids, so each entry keeps its expression and the values alive.
+        self._terms: dict[tuple[Value, ...], tuple[Sym, ir.Expr, list[Sym]]] = {}
+        self._elements: dict[Type, dict[Value, Sym]] = {}
+
+    def each(self, t: Type, v: Any) -> list[tuple[Bit, Sym]]:
+        if not isinstance(v, Mask):
+            return super().each(t, v)
+        known = self._elements.setdefault(t, {})
+        if not known.keys() >= v.bits.keys():
+            known.update(zip(v.bits, (x for _, x in super().each(t, v)), strict=True))
+        return [(bit, known[element]) for element, bit in v.bits.items()]
+
+    def _binder(self, e: ir.Quant | ir.SetOf, env: Env) -> Sym:
+        free = [env[name] for name in free_names(e) if name]
+        key = (id(e), *map(_identify, free))
+        if key not in self._terms:
+            self._terms[key] = super()._binder(e, env), e, free
+        return self._terms[key][0]
+
+
+def _identify(v: Sym) -> tuple[bool, Value]:
+    """Whether it is a constant, and its plain value or else its id."""
+    try:
+        return True, constant_value(v)
+    except ValueError:
+        return False, id(v)

@@ -13,7 +13,7 @@ from dataclasses import field, replace
 from spectrace.base.fast_dataclass import dataclass
 from spectrace.engines.smt.bits import Bit, all_of, both, either, negation
 from spectrace.engines.smt.cells import declare_value
-from spectrace.engines.smt.expr import Env, FiniteExpressions
+from spectrace.engines.smt.expr import Env, FiniteExpressions, SharedQuantifiers
 from spectrace.engines.smt.terms import (
     Mask,
     Sym,
@@ -80,6 +80,7 @@ class RuleBuilder:
 
     vars: dict[str, Type]
     faults: list[tuple[Bit, ErrorSite]] = field(default_factory=list)
+    start: FiniteExpressions | None = None  # for what all paths evaluate before they write
 
     def run(self, body: tuple[Stmt, ...], path: ExecutionPath) -> Iterator[ExecutionPath]:
         """Every path through a block."""
@@ -92,7 +93,9 @@ class RuleBuilder:
             yield from self.run(body[1:], following)
 
     def _step(self, s: Stmt, path: ExecutionPath) -> Iterator[ExecutionPath]:
-        here = FiniteExpressions(path.state)
+        here = self.start
+        if here is None or here.state is not path.state:
+            here = FiniteExpressions(path.state)
         match s:
             case Require():
                 yield replace(path, guard=both(path.guard, here.value(s.cond, path.env)))
@@ -219,7 +222,7 @@ def build_rules(program: Program, state: dict[str, Sym]) -> tuple[list[Rule], li
     all_rules: list[Rule] = []
     faults: list[FaultRule] = []
     for i, action in enumerate(program.actions):
-        runner = RuleBuilder(program.vars)
+        runner = RuleBuilder(program.vars, start=SharedQuantifiers(state))
         for end in runner.run(action.body, ExecutionPath(True, state, {})):
             if len(all_rules) == MAX_RULES:
                 raise TooLarge(f"there are more than {MAX_RULES:,} paths through the actions")

@@ -53,7 +53,7 @@ from spectrace.engines.smt.unbounded.terms.shapes import (
     located_at,
 )
 from spectrace.engines.smt.unbounded.terms.state import Symbols
-from spectrace.engines.smt.unbounded.theories.ranges import ordered_pairs
+from spectrace.engines.smt.unbounded.theories.ranges import list_least_sizes, ordered_pairs
 from spectrace.engines.smt.unbounded.theories.theory import Theory
 from spectrace.spec.typed.ir import Assign, Expr, Let, Quant
 from spectrace.spec.typed.model import InstanceDecl, Model, Property, Temporal, VarDecl
@@ -112,6 +112,7 @@ class Encoding:
         }
         self.constant_conditions = self._unwritten_conditions()
         self.assumed = list(self._assumptions()) if self.numbers else []
+        self.assumed += list_least_sizes(self.theory)
 
         # Encode every query now, so that NotEncodable is not raised in the middle of the proof.
         implied = [self.plan.implied(name, frozenset()) for name in self.plan.maybe_implied]

@@ -128,6 +128,7 @@ class Members:
     elem: Type
     has: Callable[[Any], Formula]
     term: Any = None  # its box, if it has one
+    is_stored: bool = False  # in the state before the step, and so finite
 
 
 @dataclass(frozen=True, eq=False, kw_only=True)

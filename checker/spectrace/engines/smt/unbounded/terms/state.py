@@ -15,6 +15,7 @@ from typing import Any
 import z3
 
 from spectrace.base.fast_dataclass import dataclass
+from spectrace.engines.smt.unbounded.terms import names
 from spectrace.engines.smt.unbounded.terms.formula import (
     FALSE,
     Formula,
@@ -140,7 +141,8 @@ class Symbols:
                 elem, lambda x: implies(has(any_keys, x), theory.fits(elem, x))
             )
             self.axioms.append(every(any_keys, in_range).pos)
-        return lambda key_terms: Members(elem, partial(has, key_terms))
+        is_stored = self.prefix == names.VARIABLE
+        return lambda key_terms: Members(elem, partial(has, key_terms), is_stored=is_stored)
 
     def _bag(self, name: str, elem: types.Type, keys: tuple[Any, ...]) -> ValueAtKeys:
         """A map from the values to their numbers of copies."""

@@ -4,8 +4,9 @@ Each set that is counted is an element of a sort, and an axiom says which member
 axioms relate the sizes of any two such sets to their difference and their intersection, and the
 sizes of any three if a proof fails without that. They do not decide all questions about sizes.
 
-Invariant: the axioms are true if the sort consists of all subsets of the element type. If that type
-is infinite, "size" is the number of elements up to 2, and arbitrary above.
+Invariant: the axioms are true if the sort consists of all subsets of the element type. The "size"
+of an infinite one is 2. So if the type is infinite, two sets are only related if one is known to be
+finite, and the other has at most one element outside it.
 """
 
 from __future__ import annotations
@@ -96,6 +97,7 @@ class CountedSets:
         # the size of the first set without the second
         self.outside = z3.Function(f"{name} outside", self.sort, self.sort, z3.IntSort())
         self.is_finite = is_finite(theory, elem)
+        self.finite = z3.Function(f"{name} finite", self.sort, z3.BoolSort())
         self.total = number_of_values(theory, elem)
         self._axioms: list[Any] = []
 
@@ -119,6 +121,8 @@ class CountedSets:
             excess = family.function("excess", 0)()
             size += excess
             definitions.append(excess == 0)
+        if members.is_stored and not self.is_finite:
+            definitions.append(self.finite(counted))
         if family.is_new:
             fitting = []
             for (xs, value), condition in zip(bound, conditions, strict=True):
@@ -181,6 +185,10 @@ class CountedSets:
             of_two.append(self._is_size(in_neither, self._where([], [a, b]), 1))
         yield for_all_sets([a], [size(a)], *of_one)
         if not self.is_finite:
+            is_near = negation(self.theory.at_least(self._where([a], [b]), 2))
+            back = self._is_size(self.outside(b, a), self._where([b], [a]), 2)
+            facts = implies(both(lift(self.finite(b)), is_near), all_of([*of_two, back]))
+            yield for_all_sets([a, b], [size(a), size(b)], facts)
             return
         yield for_all_sets([a, b], [size(a), size(b)], *of_two)
         for faulty in self.byzantine.among(self.elem):

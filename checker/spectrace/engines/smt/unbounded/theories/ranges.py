@@ -3,12 +3,19 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from itertools import combinations
 from typing import Any
 
+import z3
+
+from spectrace.engines.smt.unbounded.terms.formula import fresh_const
 from spectrace.engines.smt.unbounded.terms.names import shown_bound
 from spectrace.engines.smt.unbounded.theories.parameters import Parameters
 from spectrace.spec.typed import ir, types
 from spectrace.spec.typed.model import Model
+from spectrace.spec.typed.traversal import conjuncts
+
+MAX_DISTINCT = 3  # each further identity slows down every query
 
 
 def ordered_pairs(model: Model) -> list[tuple[types.Bound, types.Bound]]:
@@ -34,6 +41,20 @@ def is_always_valid(model: Model, t: types.Type) -> bool:
         pair in known or None in pair or not any(isinstance(bound, ir.Expr) for bound in pair)
         for pair in _pairs_in(t)
     )
+
+
+def list_least_sizes(theory: Parameters) -> Iterator[Any]:
+    """For each assumption such as `len(Node) >= 2`, that the sort has so many identities."""
+    for condition in (x for assumed in theory.model.assumes for x in conjuncts(assumed.expr)):
+        match condition:
+            case (
+                ir.Apply(op="ge" | "gt" | "eq", args=(ir.Size(_, sort), ir.Const(_, int(n))))
+                | ir.Apply(op="le" | "lt" | "eq", args=(ir.Const(_, int(n)), ir.Size(_, sort)))
+            ):
+                least = min(n + (condition.op in ("gt", "lt")), MAX_DISTINCT)
+                xs = [fresh_const(theory.sort(types.Sort(sort))) for _ in range(least)]
+                if least > 1:
+                    yield z3.Exists(xs, z3.And([x != y for x, y in combinations(xs, 2)]))
 
 
 def list_implicit_assumptions(theory: Parameters) -> Iterator[str]:

@@ -16,7 +16,13 @@ from typing import Any
 import z3
 
 from spectrace.engines.smt.unbounded.terms import names
-from spectrace.engines.smt.unbounded.terms.formula import Formula, fresh_const, lift
+from spectrace.engines.smt.unbounded.terms.formula import (
+    Formula,
+    applications,
+    fresh_const,
+    is_closed,
+    lift,
+)
 from spectrace.engines.smt.unbounded.terms.sequences import position
 from spectrace.engines.smt.unbounded.terms.shapes import (
     NeedsIntegers,
@@ -83,6 +89,19 @@ class Summands:
         ]
 
 
+def _without_offset(summand: Any, x: Any) -> Any:
+    """The summand moved along the integers, so that it reads `s[x]` instead of `s[x + n]`.
+
+    This changes no sum, and those over `s` and `s[1:]` then differ in one place only.
+    """
+    for index in (part for term in applications([summand]) for part in term.children()):
+        if z3.is_add(index) and is_closed(index):
+            offset = z3.simplify(index - x)
+            if not any(x.eq(term) for term in applications([offset])):
+                return z3.simplify(z3.substitute(summand, (x, x - offset)))
+    return summand
+
+
 class Sums:
     """The sums of one encoding."""
 
@@ -124,6 +143,8 @@ class Sums:
         # One polarity only, so that the axiom is consistent where the condition is undefined.
         is_selected = selects(Term(x)).pos
         summand = z3.If(is_selected, amount.term, 0)
+        if is_bounded:
+            summand = _without_offset(summand, x)
         if domain.name() not in self._by_sort:
             self._by_sort[domain.name()] = Summands(domain, names.summands(len(self._by_sort)))
         summands = self._by_sort[domain.name()]
