@@ -139,16 +139,16 @@ STRIDES = """
 sort Job
 var seen: set[Job] = {}
 var runs: map Job -> int = {j: 0 for j in Job}
-var position: int = 0
+var position: 0..40 = 1
 action Run(j: Job)
     require j not in seen
     seen += {j}
     runs[j] += 1
 action Stride
-    position += 2
+    position := position * 4 % 41
 invariant Once: forall j in seen. runs[j] == 1
 invariant NotFive: position != 5
-instance two: Job = 2, bound position < 9
+instance two: Job = 2
 """
 
 
@@ -157,13 +157,11 @@ def test_a_failure_says_what_is_missing(tmp_path: Path) -> None:
     _, result = search(tmp_path, STRIDES)
     data = result.data()
     assert result.verdict == "not_inductive" and data["suspects"] == ["position"]
-    assert data["cannot_express"] == [
-        f"multiples of 2 in the value of `position` ({data['file']}:11)"
-    ]
-    assert result.trace.initial["position"] == 3
+    assert data["cannot_express"] == [f"products in the value of `position` ({data['file']}:11)"]
+    assert result.trace.initial["position"] == 32
     assert set(result.trace.initial["runs"].values()) == {0}
     text = "\n".join(result.lines())
-    assert "cannot express: multiples of 2" in text and "--find-lemmas" not in text
+    assert "cannot express: products" in text and "--find-lemmas" not in text
 
 
 @SLOW

@@ -215,18 +215,18 @@ def test_lemmas_of_shipped_instances_are_found(spec: str, instance: str) -> None
     assert prove(with_lemmas(source, search, bound_instance), Settings()).verdict is Verdict.HOLDS
 
 
-ODD = """
-protocol odd
-var a: 0..19 = 0
+POWERS = """
+protocol powers
+var a: 0..40 = 1
 action Up
-    a := (a + 2) % 20
-invariant Even: a != 11
+    a := a * 4 % 41
+invariant NoOtherPower: a != 11
 instance one:
 """
 
 
 def test_an_inexpressible_lemma_is_not_found() -> None:
-    _, search = find_lemmas(Source("odd.spec", ODD), None, False)
+    _, search = find_lemmas(Source("powers.spec", POWERS), None, False)
     assert search.proof is None and "no such lemma" in search.failure
     assert search.statistics.counterexamples > 0 and search.statistics.states == 10
 
@@ -241,13 +241,13 @@ def test_the_time_limit_ends_the_search() -> None:
     assert search.proof is None and search.failure == "time limit reached"
 
 
-# A token that needs a lemma, beside a counter whose lemma (it is even) cannot be expressed.
+# A token that needs a lemma, beside a counter whose lemma (it is a power) cannot be expressed.
 HALF = """protocol half
 sort Node
 var told: set[Node] = {}
 var done: set[Node] = {}
 var seen: set[Node] = {}
-var a: 0..7 = 0
+var a: 0..40 = 1
 action Tell(n: Node)
     told += {n}
 action Do(n: Node)
@@ -259,7 +259,7 @@ action See(n: Node)
 action Undo(n: Node)  # or "what is seen is done" would be a second lemma, which some runs find
     done -= {n}
 action Up
-    a := a + 2 if a < 6 else 0
+    a := a * 4 % 41
 invariant SeenAreTold: forall n in seen. n in told
 invariant NotSeven: a != 7
 instance two: Node = 2
@@ -275,10 +275,10 @@ def test_a_person_can_add_one_lemma_after_a_failure(tmp_path: Path) -> None:
     assert failed.verdict == "not_inductive" and data["open"] == ["Up preserves NotSeven"]
     lemma = "lemma Found1: forall n: Node. n in done implies n in told"
     assert data["found_lemmas"] == [] and data["partial_lemmas"] == [lemma]
-    assert lemma in failed.lines() and failed.trace.initial["a"] == 5
+    assert lemma in failed.lines() and failed.trace.initial["a"] == 12
     assert failed.pictured() and "Up" in failed.html()
 
-    path.write_text(path.read_text() + "lemma Even: a != 1 and a != 3 and a != 5\n")
+    path.write_text(path.read_text() + "lemma Power: a in {1, 4, 16, 23, 10, 40, 37, 25, 18, 31}\n")
     assert spectrace.prove(path, unbounded=True, jobs=1).verdict == "holds"
 
 

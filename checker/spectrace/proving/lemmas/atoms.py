@@ -7,15 +7,19 @@ from dataclasses import dataclass, replace
 
 from spectrace.base.errors import SpecErrors
 from spectrace.engines.native.kernels.lemmas.cover_fields import MAX_SLOTS
+from spectrace.proving.lemmas.patterns import (
+    Pattern,
+    with_stand_in,
+)
 from spectrace.proving.lemmas.phrases import NAME, find_phrases, relax_limits
-from spectrace.proving.lemmas.vocabulary import ANY_INT, Pattern, Vocabulary
+from spectrace.proving.lemmas.vocabulary import Vocabulary
 from spectrace.spec.language.load import load_model
 from spectrace.spec.typed.build import elem
 from spectrace.spec.typed.ir import Expr, Quant
 from spectrace.spec.typed.model import Model
 from spectrace.spec.typed.types import Type
 
-STAND_IN = "-999983..999983"  # is read in place of `int`, over which a spec cannot quantify
+MAX_PHRASES = 60
 
 # the index of an atom, the variables in its slots, and its polarity
 Literal = tuple[int, tuple[int, ...], bool]
@@ -84,7 +88,7 @@ class Atom:
 def read_atoms(vocabulary: Vocabulary) -> list[Atom]:
     """The atoms of the vocabulary and the phrases of a model, as far as they type check."""
     model = vocabulary.model
-    phrases = list(filter(vocabulary.can_quantify, find_phrases(model)))
+    phrases = list(filter(vocabulary.can_quantify, find_phrases(model)))[:MAX_PHRASES]
     generated = [*vocabulary.atoms(), *relax_limits(phrases)]
     if vocabulary.counts:
         # `2 * n > len(Node)` must not count as a repetition of `n > 1` because there are 3 nodes.
@@ -125,7 +129,7 @@ def load_with_lines(model: Model, lines: Sequence[str]) -> Model:
 
 def _quantify(pattern: Pattern) -> str:
     names = [f"slot_{i}" for i in range(len(pattern.slots))]
-    kinds = [STAND_IN if kind == ANY_INT else kind for kind in pattern.slots]
+    kinds = map(with_stand_in, pattern.slots)
     heads = ", ".join(f"{name}: {kind}" for name, kind in zip(names, kinds, strict=True))
     body = pattern.fill(names)
     return f"forall {heads}. {body}" if heads else body

@@ -15,7 +15,7 @@ import numpy as np
 from spectrace.proving.lemmas.atoms import Atom, Expression, Family, Literal, Quantified
 from spectrace.proving.lemmas.circuit import Sliced
 from spectrace.proving.lemmas.instances import SmallInstance, Table
-from spectrace.proving.lemmas.vocabulary import ANY_INT
+from spectrace.proving.lemmas.patterns import ANY_INT
 from spectrace.proving.lemmas.walks import Sample
 
 MAX_STEPS = 8192  # sampled steps in which stability is tested

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from spectrace.proving.lemmas.atoms import Expression, Family, type_check
+from spectrace.proving.lemmas.patterns import Pattern
 from spectrace.proving.lemmas.phrases import find_conditions, get_text
-from spectrace.proving.lemmas.vocabulary import Pattern
 from spectrace.spec.typed import ir, types
 from spectrace.spec.typed.model import Model
 from spectrace.spec.typed.traversal import free_names, parts, reads

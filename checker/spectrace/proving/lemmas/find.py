@@ -29,11 +29,16 @@ from spectrace.proving.lemmas.backward import Inexpressible, Statistics
 from spectrace.proving.lemmas.clauses import Clause
 from spectrace.proving.lemmas.gaps import GENERAL_GAP, describe_gaps, find_suspects
 from spectrace.proving.lemmas.instances import find_int_range
-from spectrace.proving.lemmas.integers import with_stand_in, without_stand_in
+from spectrace.proving.lemmas.integers import without_stand_in
+from spectrace.proving.lemmas.patterns import (
+    ANY_INT,
+    declared_names,
+    with_stand_in,
+)
 from spectrace.proving.lemmas.polarity import keep_encodable
 from spectrace.proving.lemmas.search import ClauseSearch, Violated
 from spectrace.proving.lemmas.sizes import SizeChooser
-from spectrace.proving.lemmas.vocabulary import ANY_INT, Vocabulary, declared_names
+from spectrace.proving.lemmas.vocabulary import Vocabulary
 from spectrace.proving.lemmas.writing import write_clause
 from spectrace.proving.proof import Proof, Settings
 from spectrace.proving.reachability import search_counterexample

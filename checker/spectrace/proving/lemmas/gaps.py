@@ -71,10 +71,6 @@ def _of_types(model: Model) -> Iterator[tuple[str, str]]:
                 inner = t.elem
             if (inner is not t or isinstance(t, types.Union)) and not vocabulary.has_values(inner):
                 yield name, f"the values of type {types.show(inner)} in `{name}`"
-            if isinstance(t, types.BagOf):
-                yield name, f"the number of copies of an element in `{name}`"
-            if isinstance(t, types.Seq):
-                yield name, f"how many items of `{name}` have some property"
     for name, message in model.messages.items():
         for field, t in message.payload.fields:
             if not vocabulary.has_values(t):
@@ -94,14 +90,10 @@ def _of_arithmetic(model: Model) -> Iterator[tuple[str, str]]:
 
 def _name_operation(node: ir.Node) -> str | None:
     match node:
-        case ir.Apply(op="mod"):
-            return "remainders"
         case ir.Apply(op="div"):
             return "quotients"
         case ir.Apply(op="mul"):
             return "products"
-        case ir.Apply(op="add" | "sub", args=(_, ir.Const(value=int(step)))) if step > 1:
-            return f"multiples of {step}"
         case ir.Fold(kind="sum"):
             return "sums of selected or computed numbers"
     return None

@@ -15,14 +15,15 @@ from spectrace.base.deadline import seconds_left
 from spectrace.base.errors import BindError
 from spectrace.engines.smt import plan as p
 from spectrace.engines.smt.bits import Bit, all_of, any_of, negation
-from spectrace.engines.smt.expr import Env, FiniteExpressions
+from spectrace.engines.smt.expr import SharedQuantifiers
 from spectrace.engines.smt.induction import Induction
 from spectrace.engines.smt.plan import Query
-from spectrace.engines.smt.terms import Sym, TooLarge, constant_value
+from spectrace.engines.smt.terms import Sym, TooLarge
 from spectrace.proving.lemmas.atoms import Atom, Expression, Family, Literal, Quantified
 from spectrace.proving.lemmas.circuit import Circuit, Flags, Sliced, slice_states, unslice_states
 from spectrace.proving.lemmas.clauses import Clause
-from spectrace.proving.lemmas.vocabulary import ANY_INT
+from spectrace.proving.lemmas.integers import open_type
+from spectrace.proving.lemmas.patterns import ANY_INT
 from spectrace.proving.lemmas.walks import Numbers, Walker
 from spectrace.spec.instantiate.bind import bind_expression
 from spectrace.spec.instantiate.binder import Binder
@@ -32,10 +33,10 @@ from spectrace.spec.typed import ir, types
 from spectrace.spec.typed.capacities import CapacityExceeded, has_capacities
 from spectrace.spec.typed.instance import Instance
 from spectrace.spec.typed.subtyping import TypeMismatch
-from spectrace.spec.typed.traversal import free_names
 from spectrace.spec.typed.values import Value
 
 MAX_ASSIGNMENTS = 4096  # of the slots of an atom, or the variables of a clause
+MAX_COLLECTIONS = 128  # values of one slot that is a set, map or sequence
 UNBINDABLE = (BindError, TypeMismatch, CapacityExceeded, types.Infinite)
 
 
@@ -51,24 +52,6 @@ class Table:
     """The number of values of each type, in the order of `SmallInstance.domains`."""
 
 
-class _SharedQuantifiers(FiniteExpressions):
-    """Builds the term of a quantifier once for the same constant values of its free names."""
-
-    def __init__(self, state: dict[str, Sym]) -> None:
-        super().__init__(state)
-        # by the id of the quantifier, which the entry keeps alive
-        self._terms: dict[tuple[Value, ...], tuple[ir.Quant, Bit]] = {}
-
-    def _quant(self, e: ir.Quant, env: Env) -> Bit:
-        try:
-            key = (id(e), *(constant_value(env[name]) for name in free_names(e) if name))
-        except ValueError:
-            return super()._quant(e, env)
-        if key not in self._terms:
-            self._terms[key] = e, super()._quant(e, env)
-        return self._terms[key][1]
-
-
 class SmallInstance:
     """One instance. Values of slots are given by their index in the domain of their type.
 
@@ -80,15 +63,11 @@ class SmallInstance:
         self.instance: Instance = induction.instance
         self.template = induction.template
         self.end = end
-        binder = Binder(self.instance.model, self.instance.sizes)
-        self._types = {
-            text: find_int_range(self.instance) if text == ANY_INT else binder.type(t)
-            for text, t in slot_types.items()
-        }
-        self.domains = {text: _list_values(t) for text, t in self._types.items()}
+        self._types = bind_types(self.instance, slot_types)
+        self.domains = {text: list_values(t) for text, t in self._types.items()}
         self.walker = Walker(self.template)
         self._lowering = Lowering(self.instance)
-        self._here = _SharedQuantifiers(self.template.pre.state)
+        self._here = SharedQuantifiers(self.template.pre.state)
         self._bits: list[dict[tuple[int, ...], Bit]] = []  # by atom, then by assignment
         self._circuit = Circuit(self.template.pre.bits, [])
         self._quorums: dict[Family, list[list[int]]] = {}
@@ -100,18 +79,21 @@ class SmallInstance:
     def count_assignments(self, kinds: Sequence[str]) -> int:
         return prod(len(self.domains[kind]) for kind in kinds)
 
-    def can_evaluate(self, atom: Atom) -> bool:
-        """Is the atom always defined, and has it neither too many assignments nor none?"""
+    def can_evaluate(self, atom: Atom, states: Sliced) -> bool:
+        """Is the atom defined in these states, and has it neither too many assignments nor none?"""
         if not 0 < self.count_assignments(atom.types) <= MAX_ASSIGNMENTS:
             return False
         assert isinstance(atom.meaning, Expression)
         try:
             expr = self._bind(atom)
-            if atom.is_phrase:
-                return not self._lowering.checks(expr)
-            return bool(atom.meaning.pattern.guard) or not self._lowering.uncertain(expr)
-        except UNBINDABLE:
+            checks = () if atom.meaning.pattern.guard else self._lowering.uncertain(expr)
+            for check in checks:
+                fails = any_of(map(negation, self._instantiate(atom, check.cond)))
+                if Circuit(self.template.pre.bits, [fails]).evaluate(states).any():
+                    return False
+        except (TooLarge, *UNBINDABLE):
             return False
+        return True
 
     # terms
 
@@ -125,7 +107,7 @@ class SmallInstance:
                 self._bits.append(self._encode_quantified(atom, atom.meaning))
             else:
                 try:
-                    self._bits.append(self._encode_expression(atom, atom.meaning))
+                    self._bits.append(self._encode_expression(atom))
                 except (TooLarge, *UNBINDABLE):  # a wrong value can only make the search fail
                     self._bits.append(dict.fromkeys(self.assignments(atom.types), False))
         self._build_circuit()
@@ -145,19 +127,20 @@ class SmallInstance:
         env = {name: self._types[kind] for (name, _), kind in slots}
         return bind_expression(self.instance, atom.meaning.expr, env)
 
-    def _encode_expression(self, atom: Atom, meaning: Expression) -> dict[tuple[int, ...], Sym]:
-        expr = self._lowering.total(self._bind(atom))
-        names = [name for name, _ in meaning.slots]
+    def _encode_expression(self, atom: Atom) -> dict[tuple[int, ...], Sym]:
+        terms = self._instantiate(atom, self._lowering.total(self._bind(atom)))
+        return dict(zip(self.assignments(atom.types), terms, strict=True))
+
+    def _instantiate(self, atom: Atom, expr: ir.Expr) -> Iterator[Sym]:
+        """Yields the term of an expression for each assignment of the atom's slots."""
+        assert isinstance(atom.meaning, Expression)
+        names = [name for name, _ in atom.meaning.slots]
         constants = [
             [self._here.constant(self._types[kind], value) for value in self.domains[kind]]
             for kind in atom.types
         ]
-        return {
-            values: self._here.value(expr, dict(zip(names, arguments, strict=True)))
-            for values, arguments in zip(
-                self.assignments(atom.types), product(*constants), strict=True
-            )
-        }
+        for arguments in product(*constants):
+            yield self._here.value(expr, dict(zip(names, arguments, strict=True)))
 
     def _encode_quantified(self, atom: Atom, meaning: Quantified) -> dict[tuple[int, ...], Bit]:
         join = all_of if meaning.conjunctive else any_of
@@ -225,7 +208,7 @@ class SmallInstance:
         values = np.zeros((self.count_assignments(atom.types), len(states)), np.int64)
         sliced = slice_states(states)
         with suppress(TooLarge, *UNBINDABLE):  # a wrong value can only make the search fail
-            terms = self._encode_expression(replace(atom, meaning=operand), operand)
+            terms = self._encode_expression(replace(atom, meaning=operand))
             for row, term in zip(values, terms.values(), strict=True):
                 truth = Circuit(self.template.pre.bits, list(term.cases.values())).evaluate(sliced)
                 row[:] = unslice_states(truth)[: len(states)] @ np.array(list(term.cases))
@@ -247,6 +230,14 @@ class SmallInstance:
         return Circuit(self.template.pre.bits, [any_of(conditions)])
 
 
+def bind_types(instance: Instance, slot_types: dict[str, types.Type]) -> dict[str, types.Type]:
+    binder = Binder(instance.model, instance.sizes)
+    return {
+        text: find_int_range(instance) if text == ANY_INT else binder.type(open_type(t))
+        for text, t in slot_types.items()
+    }
+
+
 def find_int_range(instance: Instance) -> types.Int:
     """The values of a slot of type `int`: positions, and unbounded numbers inside other values."""
     ends = [0]
@@ -260,9 +251,9 @@ def find_int_range(instance: Instance) -> types.Int:
     return types.Int(int(min(ends)), int(max(ends)))
 
 
-def _list_values(t: types.Type) -> list[Value]:
+def list_values(t: types.Type) -> list[Value]:
     """The values of a type; none if they are too many."""
     with suppress(types.Infinite):
-        if types.card(t) <= MAX_ASSIGNMENTS:
+        if types.card(t) <= (MAX_ASSIGNMENTS if types.is_scalar(t) else MAX_COLLECTIONS):
             return list(types.values(t))
     return []

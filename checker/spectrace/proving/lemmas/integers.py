@@ -11,9 +11,12 @@ import re
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
-from spectrace.proving.lemmas.atoms import STAND_IN, Atom, Expression, Literal
+from spectrace.proving.lemmas.atoms import Atom, Expression, Literal
 from spectrace.proving.lemmas.clauses import Clause
-from spectrace.proving.lemmas.vocabulary import ANY_INT
+from spectrace.proving.lemmas.patterns import (
+    ANY_INT,
+    STAND_IN,
+)
 from spectrace.spec.typed import ir, types
 from spectrace.spec.typed.capacities import LOWER_PREFIX, UPPER_PREFIX, ListedSize
 from spectrace.spec.typed.traversal import rewrite
@@ -24,12 +27,15 @@ TERM = r"(?P<term>[^ ]+)"
 PREMISES = (
     (rf"{SLOT} in {TERM}", True, "{}", True),
     (rf"\({SLOT} in {TERM} and .*", True, "{}", False),
+    (rf"\([^ ]+ in [^ ]+ and {SLOT} in {TERM} and .*", True, "{}", False),
     (rf"\({SLOT} - 1 in indices\({TERM}\) and .*", True, "1..len({})", False),
     (rf"\(\$\d in indices\({TERM}\) and (?P=term)\[\$\d\] == {SLOT}\)", True, "elems({})", False),
     (rf"{TERM} > {SLOT}", True, "range(0, {})", True),
     (rf"{TERM} < {SLOT}", False, "0..{}", True),
 )
-OVER_ANY_INT = re.compile(rf": {ANY_INT}\b")
+# The capacities up to which an instance lists sequences, and the numbers inside a collection.
+ANY_LENGTH = "any seq"
+INNER_INT = "inner int"
 
 
 def find_domains(clause: Clause, atoms: Sequence[Atom]) -> dict[int, tuple[str, Literal | None]]:
@@ -65,21 +71,23 @@ def can_be_written(clause: Clause, atoms: Sequence[Atom]) -> bool:
     return not count or count == len(find_domains(clause, atoms))
 
 
-def with_stand_in(lemma: str) -> str:
-    """The lemma with a range in place of `int`, so that it can be read."""
-    return OVER_ANY_INT.sub(f": {STAND_IN}", lemma)
+def open_type(t: types.Type, name: str = ANY_INT) -> types.Type:
+    """The type without the sizes that `with_stand_in` has added."""
+    if isinstance(t, types.Int) and t.hi == STAND_IN:
+        ends = (LOWER_PREFIX, UPPER_PREFIX)
+        least, most = (ListedSize(types.INT, end + name) for end in ends)
+        return types.Int(least if t.lo == -STAND_IN else t.lo, most)
+    if isinstance(t, types.Seq) and t.cap == STAND_IN:
+        t = replace(t, cap=ListedSize(types.INT, ANY_LENGTH))
+    return types.rebuild(t, lambda part: open_type(part, INNER_INT))
 
 
 def without_stand_in(expr: ir.Expr) -> ir.Expr:
-    """The formula with `int` in place of that range."""
-    least, most = (ListedSize(types.INT, end + ANY_INT) for end in (LOWER_PREFIX, UPPER_PREFIX))
-    any_int = types.Int(least, most)
+    """The formula with `open_type` applied to its variables."""
 
     def widen(e: ir.Expr) -> ir.Expr:
-        if isinstance(e, ir.Local) and types.show(e.type) == STAND_IN:
-            return replace(e, type=any_int)
-        if isinstance(e, ir.Apply) and e.op == "all" and types.show(e.attr) == STAND_IN:
-            return replace(e, type=types.Set(any_int), attr=any_int)
-        return e
+        if isinstance(e, ir.Apply) and e.op == "all":
+            return replace(e, type=types.Set(open_type(e.attr)), attr=open_type(e.attr))
+        return replace(e, type=open_type(e.type)) if isinstance(e, ir.Local) else e
 
     return rewrite(expr, widen)

@@ -10,12 +10,16 @@ import re
 from collections.abc import Iterator
 
 from spectrace.base.source import Span
-from spectrace.proving.lemmas.vocabulary import Pattern, type_text
+from spectrace.proving.lemmas.patterns import (
+    Pattern,
+    is_collection,
+    slot_text,
+    type_text,
+)
 from spectrace.spec.typed import ir, types
 from spectrace.spec.typed.model import Model
 from spectrace.spec.typed.traversal import parts, statements
 
-MAX_PHRASES = 60
 MAX_SLOTS = 4
 BINDERS = (ir.Quant, ir.SetOf, ir.Fold, ir.Mapping, ir.Let)
 STRICT_LIMIT = re.compile(r"^(len\(.*\)) *<(?!=) *")
@@ -26,7 +30,7 @@ def find_phrases(model: Model) -> list[Pattern]:
     """The conditions of a spec as patterns, the shortest first. Some will not type check."""
     patterns = (to_pattern(model, *found) for found in find_conditions(model))
     distinct = dict.fromkeys(pattern for pattern in patterns if pattern is not None)
-    return sorted(distinct, key=lambda pattern: len(pattern.text))[:MAX_PHRASES]
+    return sorted(distinct, key=lambda pattern: len(pattern.text))
 
 
 def relax_limits(phrases: list[Pattern]) -> Iterator[Pattern]:
@@ -50,7 +54,7 @@ def find_operands(model: Model) -> Iterator[tuple[ir.Expr, str | None]]:
 
 
 def _expressions(model: Model) -> Iterator[tuple[ir.Expr, str | None]]:
-    """Yields properties, definitions and guards, each with the process that it is in."""
+    """Yields properties, definitions and conditions, each with the process that it is in."""
     for prop in model.properties:
         expr = prop.expr
         while isinstance(expr, ir.Quant) and expr.kind == "forall":
@@ -64,6 +68,8 @@ def _expressions(model: Model) -> Iterator[tuple[ir.Expr, str | None]]:
                 yield statement.cond, action.process
             elif isinstance(statement, ir.Choose):
                 yield statement.where, action.process
+            elif isinstance(statement, ir.Assign | ir.LetStmt):
+                yield from ((test, action.process) for test in _conditions(statement.value))
 
 
 def _children(expr: ir.Expr) -> tuple[ir.Expr, ...]:
@@ -81,9 +87,7 @@ def _conditions(expr: ir.Expr) -> Iterator[ir.Expr]:
 
 def to_pattern(model: Model, condition: ir.Expr, process: str | None) -> Pattern | None:
     """A condition with slots for its free names; None if a lemma cannot quantify over them."""
-    free = {
-        ir.base_name(local.name): type_text(local.type) for local in _free(condition, frozenset())
-    }
+    free = {ir.base_name(local.name): _kind(local.type) for local in _free(condition, frozenset())}
     if condition.span is None or None in free.values() or len(free) > MAX_SLOTS:
         return None
     text = get_text(model, condition.span)
@@ -103,6 +107,10 @@ def to_pattern(model: Model, condition: ir.Expr, process: str | None) -> Pattern
     if isinstance(condition, ir.Quant) and not text.startswith("("):
         text = f"({text})"
     return Pattern(text, tuple(kind for kind in free.values() if kind), 2)
+
+
+def _kind(t: types.Type) -> str | None:
+    return slot_text(t) if is_collection(types.show(t)) else type_text(t)
 
 
 def _free(expr: ir.Expr, bound: frozenset[str]) -> Iterator[ir.Local]:

@@ -28,6 +28,9 @@ def keep_encodable(encoded: Encoding, atoms: list[Atom]) -> list[Atom]:
         except (NotEncodable, NeedsIntegers):
             continue
         universal = {slot.sort().name() for slot in slots} - alternating
+        assert isinstance(atom.meaning, Expression)
+        if atom.meaning.pattern.guard:  # a later position in a sequence, which ends somewhere
+            universal = set()
         negative = not universal.isdisjoint(_existential_sorts(formula.neg, False))
         positive = not universal.isdisjoint(_existential_sorts(formula.pos, True))
         kept.append(replace(atom, cyclic=(negative, positive)))

@@ -21,6 +21,7 @@ from spectrace.engines.native.kernels.lemmas import cover_fields as k
 from spectrace.proving.lemmas.atoms import Atom, Expression, Literal, Quantified
 from spectrace.proving.lemmas.clauses import Clause
 from spectrace.proving.lemmas.instances import MAX_ASSIGNMENTS, SmallInstance, Table
+from spectrace.proving.lemmas.patterns import ANY_INT, is_collection
 from spectrace.proving.lemmas.walks import Numbers
 
 KERNELS = get_kernels("lemmas/covers")
@@ -45,6 +46,8 @@ class Language:
     """Of the variables and literals together."""
     variables: int
     literals: int
+    wide: int = 4
+    """Of the variables with many values: integers and collections."""
     cyclic: bool = False
     """Whether a clause may have an `exists` inside a `forall` over the same sort."""
     cyclic_exists: bool = False
@@ -99,6 +102,7 @@ class ClausePool:
             for count in range(language.variables + 1)
             for kinds in combinations_with_replacement(sorted(self._type_numbers), count)
             if self._most_assignments(kinds) <= MAX_ASSIGNMENTS
+            and kinds.count(ANY_INT) + sum(map(is_collection, kinds)) <= language.wide
         ]
 
     def _most_assignments(self, kinds: Sequence[str]) -> int:

@@ -3,26 +3,29 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from enum import Enum, auto
+from itertools import product
 
-from spectrace.proving.lemmas.phrases import find_operands, to_pattern
-from spectrace.proving.lemmas.vocabulary import (
+from spectrace.proving.lemmas.patterns import (
     ANY_INT,
     Pattern,
     TermTemplate,
-    Vocabulary,
     declared_names,
     fresh_name,
+    is_collection,
     type_text,
 )
+from spectrace.proving.lemmas.phrases import NAME, find_operands, to_pattern
+from spectrace.proving.lemmas.vocabulary import Vocabulary
 from spectrace.spec.typed import ir, types
 from spectrace.spec.typed.model import Model
-from spectrace.spec.typed.traversal import free_names, statements
+from spectrace.spec.typed.traversal import free_names, reads, statements
 from spectrace.spec.typed.uses import walk_with_definitions
 
 MAX_SLOTS = 2
+MAX_DIVISOR = 11  # steps of 4 and of 6 keep a number even
 ENUM_COUNT = re.compile(r"(.*len\(\{\w+ for [^{]* if [^ ]+) == (\w+)\}\)")
 LINEAR = ("add", "sub", "mul")
 
@@ -38,7 +41,9 @@ class Role(Enum):
     SIZE = auto()
     """The size of a stored set."""
     AGGREGATE = auto()
-    """How many values have some property, or the sum of a map or sequence."""
+    """How many values have some property, or the sum of a map."""
+    TOTAL = auto()
+    """A sum over the items of a sequence."""
     SLOT = auto()
     COMPOUND = auto()
     """Arithmetic that the spec compares with something, such as `base + window`."""
@@ -57,7 +62,12 @@ def list_quantities(vocabulary: Vocabulary) -> list[Quantity]:
     model = vocabulary.model
     found = list(_of_parameters(model))
     for term in vocabulary.terms:
-        found += _of_item(term, model) if term.guard else _of_term(term, model)
+        if any(map(is_collection, term.slots)):
+            continue
+        if not term.guard:
+            found += [*_of_term(term, model), *_of_elements(term, vocabulary)]
+        elif isinstance(term.type, types.Int) and " - 1 in " not in term.guard:
+            found.append(Quantity(term, Role.STORED))
     for message in vocabulary.list_messages():
         if message.cost == 1 and len(message.slots) == 1:
             found += _count(message, model)
@@ -82,6 +92,31 @@ def list_literals(model: Model, stored: bool = False) -> set[int]:
         roots += [*model.actions, *model.properties]
     nodes = walk_with_definitions(model, *roots)
     return {abs(x.value) for x in nodes if isinstance(x, ir.Const) and type(x.value) is int}
+
+
+def list_moduli(model: Model) -> dict[int | str, bool]:
+    """The numbers and parameters by which a spec divides, multiplies or steps, other than 1.
+
+    True for those that come first: a proof knows little about the remainder by a parameter.
+    """
+    moduli: dict[int | str, bool] = {}
+    for node in walk_with_definitions(model, *model.actions, *model.properties):
+        operands: Sequence[ir.Node] = ()
+        if isinstance(node, ir.Apply) and node.op == "mod":
+            operands = node.args[1:]
+        elif isinstance(node, ir.Assign | ir.LetStmt | ir.Send):
+            inner = walk_with_definitions(model, node)
+            operands = [
+                x for e in inner if isinstance(e, ir.Apply) and e.op in LINEAR for x in e.args
+            ]
+        for operand in operands:
+            match operand:
+                case ir.Const(value=int(n)):
+                    moduli |= {d: True for d in (*range(2, MAX_DIVISOR), n) if n > 1 and n % d == 0}
+                case ir.Param() | ir.Size():
+                    text = operand.name if isinstance(operand, ir.Param) else f"len({operand.sort})"
+                    moduli[text] = moduli.get(text) or isinstance(node, ir.Apply)
+    return moduli
 
 
 def merge_counts(summands: list[str]) -> Iterator[str]:
@@ -153,17 +188,49 @@ def _of_term(term: TermTemplate, model: Model) -> Iterator[Quantity]:
                 yield from _count(about(f"{new_slot} in {term.text}", kind), model, 1)
 
 
-def _of_item(item: TermTemplate, model: Model) -> Iterator[Quantity]:
-    """The sum of the items of a sequence, or of a field of them."""
-    sequence, is_last, field = item.text.partition(f"[${len(item.slots) - 1}]")
-    if isinstance(item.type, types.Int) and is_last and item.guard.count(" and ") == 1:
-        name = fresh_name("x", declared_names(model))
-        text = f"sum({name}{field} for {name} in {sequence})"
-        yield Quantity(Pattern(text, item.slots[:-1]), Role.AGGREGATE)
+def _of_elements(term: TermTemplate, vocabulary: Vocabulary) -> Iterator[Quantity]:
+    """How many items of a sequence pass a test, and sums of their numbers; also from a cursor."""
+    if not isinstance(term.type, types.Seq):
+        return
+    name = fresh_name("x", declared_names(vocabulary.model))
+    parts = list(vocabulary.list_parts(TermTemplate(name, (), 0, type=term.type.elem)))
+    numbers = [x for x in parts if isinstance(x.type, types.Int) and not x.slots]
+    tests = [test for x in parts if x not in numbers for test in vocabulary.list_tests(x)]
+    tests = [test for test in tests if not test.text.endswith(")")]  # not whole records
+    cursors = _list_cursors(vocabulary)
+    for number, test in product([*numbers, Pattern("1")], [Pattern("", (), 0), *tests]):
+        shifted = test.shift_slots(len(term.slots))
+        condition = (number.guard + shifted.guard + shifted.text).removesuffix(" and ")
+        summand = f"({number.text} if {condition} else 0)" if condition else number.text
+        if summand == "1":
+            continue
+        slots = term.slots + test.slots
+        yield Quantity(Pattern(f"sum({summand} for {name} in {term.text})", slots), Role.TOTAL)
+        for cursor in cursors:
+            by_position = NAME.sub(
+                lambda x: f"{term.text}[{name}]" if x[0] == name else x[0], summand
+            )
+            is_unread = f"{name} >= {cursor.shift_slots(len(slots)).text}"
+            text = f"sum({by_position} for {name} in indices({term.text}) if {is_unread})"
+            yield Quantity(Pattern(text, slots + cursor.slots), Role.TOTAL)
+
+
+def _list_cursors(vocabulary: Vocabulary) -> list[TermTemplate]:
+    """The stored numbers that the actions use as positions in a sequence."""
+    used: set[str] = set()
+    for node in walk_with_definitions(vocabulary.model, *vocabulary.model.actions):
+        match node:
+            case ir.Apply(op="index", args=(ir.Expr(type=types.Seq()), position)):
+                used |= reads(position)
+    numbers = (t for t in vocabulary.terms if isinstance(t.type, types.Int) and not t.guard)
+    return [t for t in numbers if t.text.partition("[")[0] in used]
 
 
 def _count(condition: Pattern, model: Model, kept: int = 0) -> Iterator[Quantity]:
-    return _aggregate(condition, model, "len({{{name} for {name} in {kind} if {body}}})", kept)
+    """For how many values of a slot a condition holds; without slots, 1 or 0."""
+    if not condition.slots:
+        yield Quantity(Pattern(f"(1 if {condition.text} else 0)"), Role.AGGREGATE)
+    yield from _aggregate(condition, model, "len({{{name} for {name} in {kind} if {body}}})", kept)
 
 
 def _aggregate(body: Pattern, model: Model, form: str, kept: int = 0) -> Iterator[Quantity]:

@@ -1,4 +1,4 @@
-"""Atoms for the linear relations between quantities that the samples suggest.
+"""Atoms for the linear relations and congruences between quantities that the samples suggest.
 
 There are too many sums and offsets to try them all. So each quantity is measured in the sampled
 states, and a relation becomes an atom if it holds in all of them, or in all that satisfy one simple
@@ -8,7 +8,8 @@ condition. An example is `free + len(holders) == permits`. The search decides wh
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from itertools import combinations, permutations, product
+from dataclasses import replace
+from itertools import combinations, islice, permutations, product
 
 import numpy as np
 from numpy.typing import NDArray
@@ -17,9 +18,17 @@ from spectrace.base.deadline import seconds_left
 from spectrace.proving.lemmas.atoms import Atom, Expression
 from spectrace.proving.lemmas.circuit import Flags, unslice_states
 from spectrace.proving.lemmas.instances import SmallInstance
-from spectrace.proving.lemmas.quantities import MAX_SLOTS, Quantity, Role, merge_counts
-from spectrace.proving.lemmas.vocabulary import Pattern
+from spectrace.proving.lemmas.patterns import Pattern, is_collection, with_guard
+from spectrace.proving.lemmas.quantities import (
+    MAX_SLOTS,
+    Quantity,
+    Role,
+    list_literals,
+    list_moduli,
+    merge_counts,
+)
 from spectrace.proving.lemmas.walks import Numbers
+from spectrace.spec.typed.model import Model
 
 MAX_STATES = 1500  # of each instance
 MAX_MEASURED = 20_000  # combinations of its states with values for slots
@@ -29,7 +38,10 @@ MAX_RELATIONS = 120
 MAX_TERMS = 6  # in an equation
 MAX_SUMMANDS = 4  # in an inequality
 MAX_SUMS = 300  # with the same number of summands, for one limit
+MAX_CONGRUENT = 3  # terms in a congruence
+MAX_FORMS = 35  # choices of the same number of such terms
 TOLERANCE = 1e-6
+UNDEFINED = -199
 
 EQUATION_COST = 1
 INEQUALITY_COST = 2
@@ -37,27 +49,37 @@ INEQUALITY_COST = 2
 # replaces a plain lemma by a pigeonhole argument, which the proof for any size cannot follow.
 AGGREGATE_COST = 4
 
-SIZES = (Role.SORT, Role.SIZE, Role.AGGREGATE)
+SIZES = (Role.SORT, Role.SIZE, Role.AGGREGATE, Role.TOTAL)
 Mask = NDArray[np.bool_]
+
+
+def to_comparison(quantity: Pattern) -> Pattern:
+    """A condition whose left operand is the quantity, or UNDEFINED where its guard is false."""
+    text = quantity.text
+    if quantity.guard:
+        text = f"({text} if {quantity.guard}true else {UNDEFINED})"
+    return replace(quantity, text=f"{text} < 0")
 
 
 def find_relations(
     quantities: dict[Quantity, Atom],
     atoms: Sequence[Atom],
     samples: Sequence[tuple[SmallInstance, Flags]],
-    literals: set[int],
+    model: Model,
 ) -> list[Pattern]:
     """The relations, those without a condition first.
 
-    quantities: each with the atom that it is negative.
-    literals: the numbers that may be offsets and factors, besides 0 and 1.
+    quantities: each with the atom of `to_comparison`.
     """
+    literals = {0, 1, *list_literals(model)}  # these may be offsets and factors
+    moduli = list_moduli(model)
     conditions = {
         i: atom.types
         for i, atom in enumerate(atoms)
         if isinstance(atom.meaning, Expression)
         and atom.meaning.pattern.cost == 1
         and len(set(atom.types)) == len(atom.types) <= MAX_SLOTS
+        and not any(map(is_collection, atom.types))
     }
     random = np.random.default_rng(0)
     measured = [
@@ -67,17 +89,27 @@ def find_relations(
     slots = [(), *(x.pattern.slots for x in quantities), *conditions.values()]
     always: list[Pattern] = []
     sometimes: list[Pattern] = []
-    for scope in sorted({tuple(sorted(kinds)) for kinds in slots}, key=lambda x: (len(x), x)):
-        inside = [x for x in quantities if set(x.pattern.slots) <= set(scope)][:MAX_QUANTITIES]
+    total = [x for x in quantities if not x.pattern.guard]
+    # A table for each list of slot types, and one more for each quantity that has a guard.
+    tables: list[tuple[tuple[str, ...], list[Quantity]]] = [
+        (scope, [])
+        for scope in sorted({tuple(sorted(x)) for x in slots}, key=lambda x: (len(x), x))
+    ]
+    tables += [(x.pattern.slots, [x]) for x in quantities if x.pattern.guard]
+    for scope, guarded in tables:
+        inside = [x for x in total if set(x.pattern.slots) <= set(scope)][:MAX_QUANTITIES] + guarded
         tests = [i for i, kinds in conditions.items() if set(kinds) <= set(scope)]
         if not inside:
             continue
         values = np.vstack([each.tabulate(inside, scope) for each in measured])
         truth = np.vstack([each.tabulate(tests, scope) for each in measured]).astype(bool)
-        rows, row_of = _distinct_rows(values)
-        relations = _Relations(inside, scope, rows[:MAX_ROWS], {0, 1, *literals})
+        defined = values[:, -1] != UNDEFINED
+        if not defined.any():
+            continue
+        rows, row_of = _distinct_rows(values[defined])
+        relations = _Relations(inside, scope, rows[:MAX_ROWS], literals, moduli)
         always += relations.find_unconditional()
-        for mask in _distinct_masks(truth, row_of, len(rows)):
+        for mask in () if guarded else _distinct_masks(truth[defined], row_of, len(rows)):
             seconds_left(samples[0][0].end)
             sometimes += relations.find_conditional(mask)
     sometimes.sort(key=lambda pattern: pattern.cost)
@@ -143,12 +175,18 @@ class _Relations:
     """Finds relations between the columns of a table, which are quantities over the same slots."""
 
     def __init__(
-        self, quantities: list[Quantity], scope: tuple[str, ...], rows: Numbers, literals: set[int]
+        self,
+        quantities: list[Quantity],
+        scope: tuple[str, ...],
+        rows: Numbers,
+        literals: set[int],
+        moduli: dict[int | str, bool],
     ) -> None:
         self.quantities = quantities
         self.scope = scope
         self.rows = rows
         self.literals = literals
+        self.moduli = moduli
         self.roles = [quantity.role for quantity in quantities]
         self._linear = [i for i, role in enumerate(self.roles) if role is not Role.COMPOUND]
         self._gaps = _largest_differences(rows)
@@ -157,16 +195,21 @@ class _Relations:
     def find_unconditional(self) -> Iterator[Pattern]:
         yield from self._equations(self.rows, {})
         yield from self._bounds(self.rows, self._gaps, None)
-        yield from self._sums(self.rows)
+        yield from self._congruences(self.rows)
+        if not self.quantities[-1].pattern.guard:
+            yield from self._sums(self.rows)
         yield from self._windows(self.rows)
 
     def find_conditional(self, mask: Mask) -> Iterator[Pattern]:
         rows = self.rows[mask]
         yield from self._equations(rows, self._solved)
         yield from self._bounds(rows, _largest_differences(rows), self._gaps)
+        yield from self._congruences(rows)
 
     def _is_of_use(self, columns: Sequence[int]) -> bool:
         """Quantifiers are better at relating sets, and parameters need no lemma."""
+        if self.quantities[-1].pattern.guard and len(self.quantities) - 1 not in columns:
+            return False
         roles = {self.roles[i] for i in columns}
         return Role.STORED in roles or (Role.SLOT in roles and roles.isdisjoint(SIZES))
 
@@ -208,6 +251,32 @@ class _Relations:
                 right = {j: abs(factors[j]) for j in columns if j not in left}
                 yield self._write(left, "==", right, -sign * constant, EQUATION_COST)
 
+    def _congruences(self, rows: Numbers) -> Iterator[Pattern]:
+        """Yields the shortest sums and differences that vary, but whose remainder does not."""
+        texts = [quantity.pattern.text for quantity in self.quantities]
+        numbers = [i for i, role in enumerate(self.roles) if role in (Role.STORED, Role.SLOT)]
+        for modulus, comes_first in self.moduli.items():
+            cost = EQUATION_COST if comes_first else AGGREGATE_COST
+            if isinstance(modulus, int):
+                divisors = np.full(len(rows), modulus)
+            elif modulus in texts:
+                divisors = rows[:, texts.index(modulus)].clip(min=1)
+            else:
+                continue
+            settled: list[set[int]] = []
+            for added, subtracted in _list_forms(numbers):
+                columns = {*added, *subtracted}
+                if divisors.max() == 1 or any(known <= columns for known in settled):
+                    continue
+                values = rows[:, added].sum(axis=1) - rows[:, subtracted].sum(axis=1)
+                rest = int(values[divisors.argmax()] % divisors.max())
+                if ((values - rest) % divisors).any():
+                    continue
+                settled.append(columns)
+                if np.ptp(values[divisors == divisors.max()]) and self._is_of_use([*columns]):
+                    left, right = (dict.fromkeys(side, 1) for side in (added, subtracted))
+                    yield self._write(left, "==", right, rest, cost, modulus)
+
     # inequalities
 
     def _bounds(self, rows: Numbers, gaps: Numbers, known: Numbers | None) -> Iterator[Pattern]:
@@ -224,6 +293,7 @@ class _Relations:
             gap = int(gaps[i, j])
             is_new = gap < highs[i] - lows[j] and (known is None or gap < known[i, j])
             roles = {self.roles[i], self.roles[j]}
+            is_new &= known is None or Role.TOTAL not in roles
             if gap in (0, -1):
                 is_new &= not roles <= {Role.STORED, Role.SLOT}  # likewise
             else:
@@ -280,30 +350,60 @@ class _Relations:
     # text
 
     def _write(
-        self, left: dict[int, int], relation: str, right: dict[int, int], offset: int, cost: int
+        self,
+        left: dict[int, int],
+        relation: str,
+        right: dict[int, int],
+        offset: int,
+        cost: int,
+        modulus: int | str = "",
     ) -> Pattern:
         """A comparison of two sums, given as factors by column. The offset is on the right."""
         patterns = {i: self.quantities[i].pattern for i in (*left, *right)}
         slots = tuple(dict.fromkeys(kind for x in patterns.values() for kind in x.slots))
 
+        def fill(text: str, kinds: tuple[str, ...]) -> str:
+            return Pattern(text).fill(f"${slots.index(kind)}" for kind in kinds)
+
         def write_sum(factors: dict[int, int]) -> str:
             summands = []
             for i, factor in factors.items():
-                text = patterns[i].fill(f"${slots.index(kind)}" for kind in patterns[i].slots)
+                text = fill(patterns[i].text, patterns[i].slots)
                 summands.append(text if factor == 1 else f"{factor} * {text}")
             return " + ".join(merge_counts(summands))
 
-        if any(self.roles[i] in SIZES for i in patterns):
+        sizes = {self.roles[i] for i in patterns}.intersection(SIZES)
+        if sizes and (sizes, relation) != ({Role.TOTAL}, "=="):
             cost += AGGREGATE_COST
         limit = write_sum(right) or str(offset)
         if right and offset:
             limit += f" + {offset}" if offset > 0 else f" - {-offset}"
-        return Pattern(f"{write_sum(left)} {relation} {limit}", slots, cost)
+        sides = [write_sum(left), limit]
+        if modulus:
+            sides = [f"({x}) % {modulus}" if " " in x else f"{x} % {modulus}" for x in sides]
+            sides[1] = sides[1] if right else limit
+        guard = "".join(fill(x.guard, x.slots) for x in patterns.values())
+        if guard and relation == "==":  # a lemma denies that the guard holds and the equation fails
+            relation = "!="
+        return with_guard(Pattern(f" {relation} ".join(sides), slots, cost, guard))
+
+
+def _list_forms(columns: list[int]) -> Iterator[tuple[list[int], list[int]]]:
+    """Yields the ways to add some columns and to subtract at most one, the shortest first."""
+    for count in range(1, MAX_CONGRUENT + 1):
+        for chosen in islice(combinations(columns, count), MAX_FORMS):
+            for subtracted in chosen if count > 1 else ():
+                yield [i for i in chosen if i != subtracted], [subtracted]
+            yield list(chosen), []
 
 
 def _largest_differences(rows: Numbers) -> Numbers:
     """For any two columns, the most by which the first exceeds the second."""
     return np.array([(column[:, None] - rows).max(axis=0) for column in rows.T])
+
+
+def _complexity(equation: Numbers) -> tuple[int, int]:
+    return int(np.count_nonzero(equation)), int(np.abs(equation).sum() // np.gcd.reduce(equation))
 
 
 def _shorten(equation: Numbers, others: list[Numbers]) -> Numbers:
@@ -314,7 +414,7 @@ def _shorten(equation: Numbers, others: list[Numbers]) -> Numbers:
             for other in others
             for column in np.flatnonzero(equation[:-1] * other[:-1])
         )
-        best = min((equation, *(x for x in combined if x[:-1].any())), key=np.count_nonzero)
+        best = min((equation, *(x for x in combined if x[:-1].any())), key=_complexity)
         if best is equation:
             return equation
         equation = best // np.gcd.reduce(best)

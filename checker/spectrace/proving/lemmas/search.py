@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterable, Iterator
 from contextlib import suppress
-from dataclasses import replace
 
 import numpy as np
 
@@ -14,15 +13,22 @@ from spectrace.engines.smt.terms import TooLarge
 from spectrace.proving.lemmas import derived
 from spectrace.proving.lemmas.atoms import Atom, Expression, Family, read_atoms, type_check
 from spectrace.proving.lemmas.backward import Backward, Statistics
+from spectrace.proving.lemmas.circuit import slice_states
 from spectrace.proving.lemmas.clauses import Clause
 from spectrace.proving.lemmas.families import find_thresholds, list_declared
-from spectrace.proving.lemmas.instances import SmallInstance
+from spectrace.proving.lemmas.instances import SmallInstance, bind_types, list_values
 from spectrace.proving.lemmas.integers import can_be_written
+from spectrace.proving.lemmas.patterns import Pattern
 from spectrace.proving.lemmas.pool import ClausePool, Language, StateSets
-from spectrace.proving.lemmas.quantities import list_literals, list_quantities
+from spectrace.proving.lemmas.quantities import list_quantities
 from spectrace.proving.lemmas.queries import InstanceQueries, TooHard
-from spectrace.proving.lemmas.relations import AGGREGATE_COST, EQUATION_COST, find_relations
-from spectrace.proving.lemmas.vocabulary import Pattern, Vocabulary
+from spectrace.proving.lemmas.relations import (
+    AGGREGATE_COST,
+    EQUATION_COST,
+    find_relations,
+    to_comparison,
+)
+from spectrace.proving.lemmas.vocabulary import Vocabulary
 from spectrace.proving.lemmas.walks import Sample
 from spectrace.spec.typed.instance import Instance
 from spectrace.spec.typed.types import Sort, Type
@@ -35,8 +41,8 @@ SETUP_SHARE = 0.2  # of the remaining time, for encoding and sampling one
 
 # A small language comes first: it is quicker to search, and fewer of its clauses hold by accident.
 LANGUAGES = (
-    Language(cost=10, variables=4, literals=4),
-    Language(cost=14, variables=5, literals=5, cyclic_exists=True),
+    Language(cost=10, variables=4, literals=4, wide=2),
+    Language(cost=14, variables=5, literals=5, wide=3, cyclic_exists=True),
     Language(cost=17, variables=6, literals=6, cyclic=True, joins=True),
 )
 # From this language on, thresholds of `len` are quorums. Most specs that count keep the counted set
@@ -127,9 +133,10 @@ class ClauseSearch:
     def _prepare(self, instance: Instance) -> tuple[InstanceQueries, Sample] | None:
         """Encodes and samples an instance; None if it has no initial state, or a type is empty."""
         slot_types = {name: Sort(name) for name in instance.model.sorts} | self._slot_types
-        small = SmallInstance(self.encode(instance), slot_types, self.end)
-        if self.instances and not all(small.count_assignments(atom.types) for atom in self.atoms):
+        empty = {kind for kind, t in bind_types(instance, slot_types).items() if not list_values(t)}
+        if self.instances and any(empty.intersection(atom.types) for atom in self.atoms):
             return None
+        small = SmallInstance(self.encode(instance), slot_types, self.end)
         queries = InstanceQueries(small)
         initial = queries.sample_initial_states()
         if not len(initial):
@@ -144,7 +151,8 @@ class ClauseSearch:
 
     def _complete_atoms(self, small: SmallInstance, sample: Sample) -> None:
         """Adds the atoms with quantifiers, and drops those that are of no use."""
-        atoms = [atom for atom in self.atoms if small.can_evaluate(atom)]
+        states = slice_states(sample.states)
+        atoms = [atom for atom in self.atoms if small.can_evaluate(atom, states)]
         # Phrases come last, so that no index changes when some are dropped.
         phrases = [atom for atom in atoms if atom.is_phrase]
         atoms = [atom for atom in atoms if not atom.is_phrase]
@@ -170,10 +178,7 @@ class ClauseSearch:
     def _add_relations(self) -> None:
         """Adds the linear relations that hold in the samples of all instances so far."""
         model = self.vocabulary.model
-        quantities = {
-            replace(x.pattern, text=f"{x.pattern.text} < 0"): x
-            for x in list_quantities(self.vocabulary)
-        }
+        quantities = {to_comparison(x.pattern): x for x in list_quantities(self.vocabulary)}
         measurable = {
             quantities[atom.meaning.pattern]: atom
             for atom in self._read(list(quantities))
@@ -183,7 +188,7 @@ class ClauseSearch:
             (queries.small, sample.states)
             for queries, sample in zip(self.instances, self._samples, strict=True)
         ]
-        patterns = find_relations(measurable, self.atoms, samples, list_literals(model))
+        patterns = find_relations(measurable, self.atoms, samples, model)
         self.atoms += self._read([x for x in patterns if x.cost < AGGREGATE_COST])
         self._postponed = [x for x in patterns if x.cost >= AGGREGATE_COST]
         self._equations = [x for x in self._postponed if x.cost == AGGREGATE_COST + EQUATION_COST]
@@ -192,7 +197,8 @@ class ClauseSearch:
         small = self.instances[0].small
         known = [pattern for pattern in patterns if small.domains.keys() >= set(pattern.slots)]
         atoms = self.keep_usable(type_check(self.vocabulary.model, known))
-        return list(filter(small.can_evaluate, atoms))
+        states = slice_states(self._samples[0].states)
+        return [atom for atom in atoms if small.can_evaluate(atom, states)]
 
     def _is_allowed(self, clause: Clause) -> bool:
         if clause in self._banned:

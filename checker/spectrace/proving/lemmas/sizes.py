@@ -5,16 +5,20 @@ from __future__ import annotations
 from collections.abc import Iterator
 from contextlib import suppress
 from dataclasses import replace
-from itertools import combinations_with_replacement, islice
+from itertools import chain, combinations_with_replacement, islice
 
 from spectrace.base.errors import BindError
 from spectrace.proving.lemmas.families import find_thresholds, list_declared
+from spectrace.proving.lemmas.instances import list_values
+from spectrace.proving.lemmas.integers import ANY_LENGTH, INNER_INT
+from spectrace.proving.lemmas.patterns import ANY_INT
 from spectrace.proving.lemmas.quantities import list_literals
-from spectrace.proving.lemmas.vocabulary import ANY_INT, Vocabulary
+from spectrace.proving.lemmas.vocabulary import Vocabulary
 from spectrace.proving.sizes import Sizes, open_sizes
 from spectrace.spec.instantiate.bind import bind
+from spectrace.spec.instantiate.binder import Binder
 from spectrace.spec.typed import ir, types
-from spectrace.spec.typed.capacities import LOWER_PREFIX, UPPER_PREFIX, Capacity
+from spectrace.spec.typed.capacities import LOWER_PREFIX, UPPER_PREFIX, Capacity, OpenSize
 from spectrace.spec.typed.instance import Instance
 from spectrace.spec.typed.model import Model
 from spectrace.spec.typed.subtyping import TypeMismatch
@@ -46,8 +50,11 @@ class SizeChooser:
         self._most = _magnitude(list_literals(self.model))
         # Those in messages and collections are listed for each variable of a lemma.
         self._most_listed = _magnitude(list_literals(self.model, stored=True))
+        self._most_inner = max([ELEMENTS, *list_literals(self.model, stored=True)])
         # A few comparisons tell a few positions apart, so lemmas about them need more.
-        self._has_offsets = Vocabulary(self.model).has_positions
+        vocabulary = Vocabulary(self.model)
+        self._has_offsets = vocabulary.has_positions
+        self._collections = list(vocabulary.collections.values())
         self._extents = {*self.model.sorts, *_bounds_of_ranges(self.model)}
         families = [*list_declared(self.model), *find_thresholds(self.model)]
         self._quorum_sorts = dict.fromkeys(family.sort for family in families)
@@ -64,9 +71,17 @@ class SizeChooser:
         if self._has_offsets:
             ranges = self._extents.difference(self.model.sorts)
             sizes |= {name: MOST_SIZE for name in sizes if name in ranges}
+        if self._collections and not self._quorum_sorts:
+            fewer = {name: min(size, LEAST_SIZE) for name, size in sizes.items()}
+            yield from filter(self._can_list, chain(self._nearest(sizes), self._nearest(fewer)))
         for most in range(MOST_SIZE, 0, -1):
             yield from self._nearest({name: min(size, most) for name, size in sizes.items()})
         yield self.given
+
+    def _can_list(self, instance: Instance) -> bool:
+        """Can lemmas quantify over the collections inside its messages and sets?"""
+        binder = Binder(instance.model, instance.sizes)
+        return all(list_values(binder.type(t)) for t in self._collections)
 
     def neighbours(self, main: Instance) -> Iterator[Instance]:
         """Yields instances with one size changed, with large quorums, and with small sizes."""
@@ -118,7 +133,16 @@ class SizeChooser:
         capacities |= {
             LOWER_PREFIX + ANY_INT: LEAST_NUMBER,
             UPPER_PREFIX + ANY_INT: self._most_listed,
+            ANY_LENGTH: elements,
         }
+        # A lemma about a collection of numbers lists all such collections, so they get few numbers.
+        ends = [(LOWER_PREFIX + INNER_INT, UPPER_PREFIX + INNER_INT)]
+        for t in chain.from_iterable(map(types.walk_type, self._collections)):
+            match t:
+                case types.Int(OpenSize(name=lower), OpenSize(name=upper)):
+                    ends.append((lower, upper))
+        for lower, upper in ends:
+            capacities |= {lower: 0, upper: self._most_inner}
         return bind(replace(self.model, capacities=capacities), self.given.name, instance.sizes)
 
     def _adjustments(self, sizes: Sizes, fixed: str | None) -> Iterator[Sizes]:

@@ -1,129 +1,43 @@
-"""Candidate atoms for lemmas, as text with slots (`$0`, `$1`, …) for quantified names.
+"""Candidate atoms for lemmas: what can be said about each term, and about any two.
 
-Atoms are total: keys and arguments are slots or whole values, and an option is compared with a slot
-instead of using `the`. An atom about an item of a sequence also says that the item exists. Atoms
-that do not type check are discarded later (atoms.py).
+The terms are the parts of the variables, of what the spec computes (terms.py), and of a collection
+that a lemma quantifies over because it occurs inside a message or set.
+
+Atoms are total: one about a partial term, such as an item of a sequence, also says that the term is
+defined. Atoms that do not type check are discarded later (atoms.py).
 """
 
 from __future__ import annotations
 
-import re
-from collections.abc import Collection, Iterable, Iterator
-from dataclasses import dataclass, replace
-from itertools import chain, count, product
-from string import ascii_letters
+from collections.abc import Iterable, Iterator
+from dataclasses import replace
+from itertools import chain
 
-from spectrace.spec.language.syntax import RESERVED
+from spectrace.proving.lemmas.patterns import (
+    ANY_INT,
+    Pattern,
+    TermTemplate,
+    combine,
+    compose,
+    declared_names,
+    followed_by,
+    fresh_name,
+    is_collection,
+    is_unbounded,
+    join,
+    slot_text,
+    type_text,
+    with_guard,
+)
+from spectrace.proving.lemmas.terms import find_terms
 from spectrace.spec.typed import ir, types
-from spectrace.spec.typed.capacities import OpenSize
 from spectrace.spec.typed.model import Model
 from spectrace.spec.typed.traversal import expressions_of, free_names, statements
-from spectrace.spec.typed.tree import Tree
 from spectrace.spec.typed.uses import walk_with_definitions
 
-ANY_INT = "int"  # the type of a slot for positions and for numbers without bounds
 MAX_ATOMS = 400
 MAX_PATTERNS = 24  # `sent` atoms for one kind of message
-MAX_COMBINATIONS = 64  # of values for the fields of a record or message
 MAX_ENUM_KEYS = 4  # in a map over an enum with at most so many members, each is tried as a key
-
-
-@dataclass(frozen=True)
-class Pattern:
-    """An expression as text, with typed slots."""
-
-    text: str
-    slots: tuple[str, ...] = ()  # the type of each slot, as text
-    cost: int = 1  # a measure of its complexity; cheaper atoms are preferred
-    guard: str = ""  # the condition under which it is defined, followed by `and`
-
-    def shift_slots(self, n: int) -> Pattern:
-        """The pattern with its slots numbered from n."""
-        text, guard = (
-            re.sub(r"\$(\d+)", lambda m: f"${int(m[1]) + n}", x) for x in (self.text, self.guard)
-        )
-        return replace(self, text=text, guard=guard)
-
-    def fill(self, names: Iterable[str]) -> str:
-        """The text with names in its slots."""
-        given = list(names)
-        return re.sub(r"\$(\d+)", lambda m: given[int(m[1])], self.text)
-
-
-@dataclass(frozen=True)
-class TermTemplate(Pattern):
-    """A pattern with a value of some type."""
-
-    type: types.Type = types.Bool()
-
-
-def type_text(t: types.Type) -> str | None:
-    """A type as text, if it can be quantified over: a sort, a range, an enum."""
-    match t:
-        case types.Sort(name, _) | types.Enum(name, _):
-            return name
-        case types.Int(_, _, str(name)) if not is_unbounded(t):
-            return name
-        case types.Int() if is_unbounded(t):
-            return ANY_INT
-        case types.Int(lo, hi, None) if lo is not None and hi is not None:
-            low = _bound_text(lo)
-            high = _bound_text(hi)
-            return f"{low}..{high}" if low and high else None
-    return None
-
-
-def is_unbounded(t: types.Type) -> bool:
-    """Is it `int`?"""
-    return isinstance(t, types.Int) and (t.lo is None or isinstance(t.lo, OpenSize))
-
-
-def _is_int(t: types.Type) -> bool:
-    return isinstance(t, types.Int)
-
-
-def _bound_text(b: int | Tree) -> str | None:
-    """A bound, as text."""
-    match b:
-        case int() | ir.Const(value=int()):
-            return str(b if isinstance(b, int) else b.value)
-        case ir.Param(name=name):
-            return name
-        case ir.Size(sort=sort):
-            return f"len({sort})"
-        case ir.Apply(op=("add" | "sub") as op, args=(x, ir.Const() | ir.Param() | ir.Size() as y)):
-            left = _bound_text(x)
-            right = _bound_text(y)
-            if left and right:
-                return f"{left} {'+' if op == 'add' else '-'} {right}"
-    return None
-
-
-def declared_names(model: Model) -> set[str]:
-    """The names that a quantified variable must not have."""
-    enums = [t for t in model.types.values() if isinstance(t, types.Enum)]
-    return {
-        *RESERVED,
-        *model.vars,
-        *(name.rsplit(".", 1)[-1] for name in model.vars),
-        *model.params,
-        *model.types,
-        *model.messages,
-        *model.defs,
-        *model.quorums,
-        *model.processes,
-        *model.sorts,
-        *(member for enum in enums for member in enum.members),
-        *(prop.name for prop in model.properties),
-        *(action.name for action in model.actions),
-    }
-
-
-def fresh_name(type_name: str, taken: Collection[str]) -> str:
-    """A name for a variable: the initial of its type, with a number if that is taken."""
-    initial = type_name[0].lower() if type_name[0] in ascii_letters else "n"
-    names = chain([initial], (f"{initial}{number}" for number in count(2)))
-    return next(name for name in names if name not in taken)
 
 
 class Vocabulary:
@@ -134,6 +48,12 @@ class Vocabulary:
         self.byzantine = byzantine
         stored = [var.type for var in model.vars.values()]
         parts = [part for t in stored for part in types.walk_type(t)]
+        self._keys = {t.key for t in parts if isinstance(t, types.MapOf)}
+        # The collections inside messages, elements and options, by their text.
+        holders = [t.elem for t in parts if isinstance(t, types.Set | types.BagOf | types.Option)]
+        holders += [message.payload for message in model.messages.values()]
+        nested = {slot_text(t) or "": t for whole in holders for t in types.walk_type(whole)}
+        self.collections = {kind: t for kind, t in nested.items() if is_collection(kind)}
         self._sent = [t for x in model.messages.values() for t in _scalar_types(x.payload)]
         has_sequences = any(isinstance(t, types.Seq) for t in parts)
         has_int_sets = any(isinstance(t, types.Set) and is_unbounded(t.elem) for t in parts)
@@ -150,9 +70,14 @@ class Vocabulary:
         numbers = [*(t for whole in stored for t in _element_types(whole)), *self._sent]
         kinds = [*map(type_text, filter(_is_int, numbers)), *[ANY_INT] * self._has_int_slots]
         self.number_types = [kind for kind in dict.fromkeys(kinds) if kind and self.counts]
-        self.terms = list(self._terms())
+        distinct: dict[tuple[str, tuple[str, ...]], TermTemplate] = {}
+        for term in self._terms():
+            distinct.setdefault((term.text, term.slots), term)
+        self.terms = list(distinct.values())
 
     def can_quantify(self, pattern: Pattern) -> bool:
+        if not self.collections.keys() >= set(filter(is_collection, pattern.slots)):
+            return False
         return self._has_int_slots or ANY_INT not in pattern.slots
 
     def has_values(self, t: types.Type) -> bool:
@@ -165,47 +90,67 @@ class Vocabulary:
         patterns = dict.fromkeys(
             [
                 *self._of_slots(),
-                *(a for t in terms for a in self._of_term(t)),
+                *(a for t in terms for a in self.list_tests(t)),
                 *self.list_messages(),
                 *self._definitions(),
-                *self._pairs([t for t in terms if not t.guard]),
+                *self._pairs([t for t in terms if " - 1 in " not in t.guard]),
+                *(a for t in terms if isinstance(t.type, types.Seq) for a in self._of_suffixes(t)),
                 *self._of_numbers(),
             ]
         )
-        total = [_with_guard(pattern) for pattern in patterns if self.can_quantify(pattern)]
+        total = [with_guard(pattern) for pattern in patterns if self.can_quantify(pattern)]
         return sorted(total, key=lambda a: a.cost)[:MAX_ATOMS]
 
     # terms
 
     def _terms(self) -> Iterator[TermTemplate]:
         for v in self.model.vars.values():
-            yield from self._parts(TermTemplate(v.name, (), 0, type=v.type))
+            yield from self.list_parts(TermTemplate(v.name, (), 0, type=v.type))
         for p in self.byzantine:
             ident = self.model.processes[p].ident
             if ident is not None:
                 yield TermTemplate(f"byzantine({p})", (), 0, type=types.Set(ident))
+        for kind, t in self.collections.items():
+            yield from self.list_parts(TermTemplate("$0", (kind,), 0, type=t))
+        known = {*map(type_text, self._slot_types([])), *self.number_types}
+        for term in find_terms(self.model):
+            if known.issuperset(term.slots):
+                yield from self.list_parts(term)
 
-    def _parts(self, t: TermTemplate) -> Iterator[TermTemplate]:
+    def list_parts(self, t: TermTemplate) -> Iterator[TermTemplate]:
         """The components of a term: map cells, record fields, items and lengths, recursively."""
         match t.type:
-            case types.MapOf(types.Enum(_, ms), e) if len(ms) <= MAX_ENUM_KEYS:
-                for m in ms:
-                    yield from self._parts(replace(t, text=f"{t.text}[{m}]", type=e))
             case types.MapOf(k, e):
-                if key := type_text(k):
-                    cell = f"{t.text}[${len(t.slots)}]"
-                    yield from self._parts(replace(t, text=cell, slots=(*t.slots, key), type=e))
+                is_large = isinstance(k, types.Enum) and len(k.members) > MAX_ENUM_KEYS
+                for key in [Pattern("$0", (types.show(k),), 0)] if is_large else self._values(k):
+                    cell = join(t, "[", key, 0)
+                    yield from self.list_parts(
+                        replace(t, text=f"{cell.text}]", slots=cell.slots, type=e)
+                    )
+            case types.BagOf(e):
+                yield t
+                for element in self._values(e):
+                    both = join(t, ", ", element, 0)
+                    yield replace(t, text=f"count({both.text})", slots=both.slots, type=types.INT)
+            case types.Union(records):
+                yield t
+                common = [x for x in records[0].fields if all(x in r.fields for r in records)]
+                yield from self.list_parts(replace(t, type=types.Record("", tuple(common))))
+                for record in records:
+                    guard = f"{t.guard}{t.text} in {record.name} and "
+                    own = types.Record("", tuple(x for x in record.fields if x not in common))
+                    yield from self.list_parts(replace(t, guard=guard, type=own))
             case types.Seq(e):
                 yield t
                 yield replace(t, text=f"len({t.text})", type=types.INT)
                 for item in self._items(t, e):
-                    yield from self._parts(item)
+                    yield from self.list_parts(item)
             case types.Record(_, fs):
                 for f, e in fs:
-                    yield from self._parts(replace(t, text=f"{t.text}.{f}", type=e))
+                    yield from self.list_parts(replace(t, text=f"{t.text}.{f}", type=e))
             case types.Tuple(es):
                 for i, e in enumerate(es):
-                    yield from self._parts(replace(t, text=f"{t.text}[{i}]", type=e))
+                    yield from self.list_parts(replace(t, text=f"{t.text}[{i}]", type=e))
             case _:
                 yield t
 
@@ -228,21 +173,23 @@ class Vocabulary:
         slots = [TermTemplate("$0", (kind,), 0) for kind in self.number_types]
         numbers = [t for t in self.terms if isinstance(t.type, types.Int)]
         for t in numbers:
-            yield from (_followed_by(t, x) for x in ("< 0", "== 0", "> 0", "== 1", "> 1"))
+            yield from (followed_by(t, x) for x in ("< 0", "== 0", "> 0", "== 1", "> 1"))
         for slot in slots:
-            yield from (_followed_by(slot, x) for x in ("< 0", "== 0"))
+            yield from (followed_by(slot, x) for x in ("< 0", "== 0"))
             for t in (t for t in numbers if not t.guard):
-                yield from (_join(t, relation, slot, 1) for relation in (" == ", " < ", " > "))
+                yield from (join(t, relation, slot, 1) for relation in (" == ", " < ", " > "))
             for other in slots:
-                yield _join(slot, " + 1 == ", other, 2)
+                yield join(slot, " + 1 == ", other, 2)
                 if slot != other:
-                    yield _join(slot, " < ", other, 1)
+                    yield join(slot, " < ", other, 1)
                 if slot.slots < other.slots:
-                    yield _join(slot, " == ", other, 1)
+                    yield join(slot, " == ", other, 1)
 
     def _of_slots(self) -> Iterator[Pattern]:
         """Comparisons of quantified variables."""
-        seen = dict.fromkeys(t for t in self._slot_types() if not isinstance(t, types.Enum))
+        seen = dict.fromkeys(
+            t for t in self._slot_types(self.terms) if not isinstance(t, types.Enum)
+        )
         for t in seen:
             name = type_text(t)
             if name:
@@ -250,35 +197,43 @@ class Vocabulary:
                 if isinstance(t, types.Int):
                     yield Pattern("$0 < $1", (name, name), 0)
 
-    def _slot_types(self) -> Iterator[types.Type]:
-        for t in (*(x.type for x in self.terms), *(x.type for x in self.model.vars.values())):
+    def _slot_types(self, terms: list[TermTemplate]) -> Iterator[types.Type]:
+        for t in (
+            *(x.type for x in terms if not x.cost),
+            *(x.type for x in self.model.vars.values()),
+        ):
             yield from _scalar_types(t)
         yield from self._sent
         yield from map(types.Sort, self.model.sorts)
 
-    def _of_term(self, t: TermTemplate) -> Iterator[Pattern]:
+    def list_tests(self, t: TermTemplate) -> Iterator[Pattern]:
         """The atoms about one term."""
         match t.type:
             case types.Bool():
                 yield Pattern(t.text, t.slots, t.cost + 1, t.guard)
             case types.Option():
-                yield _followed_by(t, "== none")
+                yield followed_by(t, "== none")
                 yield from self._equal(t, t.type.elem)
             case types.Set(e) | types.Seq(e) | types.BagOf(e):
-                yield _followed_by(t, "== []" if isinstance(t.type, types.Seq) else "== {}")
+                yield followed_by(t, "== []" if isinstance(t.type, types.Seq) else "== {}")
                 for x in self._values(e):
-                    yield _join(x, " in ", t, 1)
+                    yield join(x, " in ", t, 1)
                 yield from self._whole(t, e)
+            case types.Union(records):
+                yield from (
+                    followed_by(t, f"in {record.name}") for record in records if record.fields
+                )
+                yield from self._equal(t, t.type)
             case _:
                 yield from self._equal(t, t.type)
 
     def _whole(self, t: TermTemplate, e: types.Type) -> Iterator[Pattern]:
         """The atoms that a set is its whole type, or is a quorum."""
         if isinstance(t.type, types.Set) and (name := type_text(e)) and name != ANY_INT:
-            yield _followed_by(t, f"== {name}")
+            yield followed_by(t, f"== {name}")
             for q in self.model.quorums.values():
                 if isinstance(e, types.Sort) and q.sort == e.name:
-                    yield _followed_by(t, f"in {q.name}")
+                    yield followed_by(t, f"in {q.name}")
 
     def _equal(self, t: TermTemplate, e: types.Type) -> Iterator[Pattern]:
         """Comparisons of a term of type e (or an option of e) with each candidate value."""
@@ -286,12 +241,12 @@ class Vocabulary:
         if isinstance(t.type, types.Enum) and len(values) == 2:
             del values[1]  # that atom would be the negation of the other
         for x in values:
-            yield _join(t, " == ", x, 1)
+            yield join(t, " == ", x, 1)
         if isinstance(e, types.Int) and (name := type_text(e)):
-            yield _join(t, " < ", Pattern("$0", (name,), 0), 1)
-            yield _join(t, " > ", Pattern("$0", (name,), 0), 1)
+            yield join(t, " < ", Pattern("$0", (name,), 0), 1)
+            yield join(t, " > ", Pattern("$0", (name,), 0), 1)
             if isinstance(e.lo, int) and not isinstance(t.type, types.Option):
-                yield _followed_by(t, f"== {e.lo}")
+                yield followed_by(t, f"== {e.lo}")
 
     def _values(self, t: types.Type) -> Iterator[Pattern]:
         """Values to compare with: enum members, a slot, or records and tuples of these."""
@@ -301,16 +256,17 @@ class Vocabulary:
             case types.Enum(_, ms):
                 yield from (Pattern(m, (), 0) for m in ms)
             case types.Record(name, fs):
-                yield from _product(name + "(", [list(self._values(f)) for _, f in fs])
+                yield from combine(name + "(", [list(self._values(f)) for _, f in fs])
             case types.Union(variants=records):
                 yield from chain.from_iterable(map(self._values, records))
             case types.Tuple(es):
-                yield from _product("(", [list(self._values(e)) for e in es])
+                yield from combine("(", [list(self._values(e)) for e in es])
             case types.Option(e):
                 yield Pattern("none", (), 0)
                 yield from self._values(e)
             case _:
-                if kind := type_text(t):
+                kind = slot_text(t)
+                if kind and (kind in self.collections or not is_collection(kind)):
                     yield Pattern("$0", (kind,), 0)
 
     def _pairs(self, terms: list[TermTemplate]) -> Iterator[Pattern]:
@@ -322,24 +278,59 @@ class Vocabulary:
                 trivial = a == b and not a.slots
                 if isinstance(t, types.Seq) and isinstance(u, types.Seq) and not trivial:
                     for whole, prefix in ((a, b), (b, a)):
-                        both = _join(whole, ", ", prefix, 2)
+                        both = join(whole, ", ", prefix, 2)
                         yield replace(both, text=f"starts_with({both.text})")
+                if isinstance(t, types.Set) and isinstance(u, types.Set) and _has_collection(b):
+                    yield from (join(a, " subset ", b, 1), join(b, " subset ", a, 1))
                 if trivial or not comparable:
                     continue
-                yield _join(a, " == ", b, 2)
+                if a.guard or b.guard:
+                    if a.text.startswith("len(") or b.text.startswith("len("):
+                        continue
+                    yield join(a, " != ", b, 2)  # with a guard, this is not the negation of `==`
+                yield join(a, " == ", b, 2)
                 if isinstance(t, types.Int):
-                    yield _join(a, " < ", b, 2)
+                    yield join(a, " < ", b, 2)
                     if a != b:
-                        yield _join(b, " < ", a, 2)
+                        yield join(b, " < ", a, 2)
+
+    def _of_suffixes(self, log: TermTemplate) -> Iterator[Pattern]:
+        """What a sequence has from a counter on: another sequence, or an entry for some key."""
+        assert isinstance(log.type, types.Seq)
+        plain = [t for t in self.terms if not (t.guard or t.cost or _has_collection(t))]
+        if log not in plain:
+            return
+        starts = [t for t in plain if _is_int(t.type) and t.text != f"len({log.text})"]
+        others = [t for t in plain if isinstance(t.type, types.Seq) and t != log]
+        for other in (t for t in others if types.show(t.type) == types.show(log.type)):
+            ends_with = "{0}[len({0}) - len({1}):] == {1}"
+            yield compose(ends_with, "len({1}) <= len({0}) and ", log, other)
+            for start in (t for t in starts if t.text != f"len({other.text})"):
+                form = "starts_with({0}[{1}:], {2})"
+                yield compose(form, "0 <= {1} and {1} <= len({0}) and ", log, start, other)
+
+        j = fresh_name("j", declared_names(self.model))
+        position = Pattern("$0", (ANY_INT,), 0)
+        for field in self.list_parts(TermTemplate("", (), 0, type=log.type.elem)):
+            if field.type not in self._keys or field.slots or not field.text or field.guard:
+                continue
+            has_key = f"{{0}}[{j}]{field.text} == {{1}}"
+            exists = f"exists {j} in indices({{0}}). {has_key}"
+            for key in self._values(field.type):
+                yield compose(f"({exists})", "", log, key)
+                for start in starts:
+                    yield compose(f"({exists} and {j} >= {{2}})", "", log, key, start)
+                is_last = f"{{0}}[{{2}}]{field.text} == {{1}} and not ({exists} and {j} > {{2}})"
+                yield compose(is_last, "{2} in indices({0}) and ", log, key, position)
 
     def list_messages(self) -> Iterator[Pattern]:
         """The cheapest `sent` atoms for each kind of message."""
-        terms = [t for t in self.terms if not t.guard]
+        terms = [t for t in self.terms if not (t.guard or t.cost or _has_collection(t))]
         for message in self.model.messages.values():
             wildcard = Pattern("_", (), 0)
             fields = [[*self._arguments(t, terms), wildcard] for _, t in message.payload.fields]
             if fields:
-                atoms = list(_product(f"sent {message.name}(", fields))
+                atoms = list(combine(f"sent {message.name}(", fields))
             else:
                 atoms = [Pattern(f"sent {message.name}", (), 0)]
             for keyword, address_type in (("to", message.to), ("from", message.sender)):
@@ -353,13 +344,11 @@ class Vocabulary:
         """Each atom with every possible `to` or `from` clause at no extra cost, and without one."""
         for atom in atoms:
             for address in self._values(t):
-                yield replace(_join(atom, f" {keyword} ", address, 0), cost=atom.cost)
+                yield replace(join(atom, f" {keyword} ", address, 0), cost=atom.cost)
             yield atom
 
     def _arguments(self, t: types.Type, terms: list[TermTemplate]) -> Iterator[Pattern]:
         """The candidate arguments for a field in `sent`."""
-        if isinstance(t, types.MapOf | types.Set | types.Seq | types.BagOf):
-            return
         yield from self._values(t)
         for x in terms:
             if isinstance(t, types.Sort | types.Int) and x.type == t:
@@ -444,28 +433,9 @@ def _does_arithmetic(model: Model) -> bool:
     return len(targets) > 1 or not targets <= ballots
 
 
-def _with_guard(pattern: Pattern) -> Pattern:
-    if not pattern.guard:
-        return pattern
-    return replace(pattern, text=f"({pattern.guard}{pattern.text})")
+def _has_collection(pattern: Pattern) -> bool:
+    return any(map(is_collection, pattern.slots))
 
 
-def _followed_by(t: Pattern, what: str) -> Pattern:
-    return Pattern(f"{t.text} {what}", t.slots, t.cost + 1, t.guard)
-
-
-def _join(a: Pattern, between: str, b: Pattern, cost: int) -> Pattern:
-    b = b.shift_slots(len(a.slots))
-    slots = (*a.slots, *b.slots)
-    return Pattern(a.text + between + b.text, slots, a.cost + b.cost + cost, a.guard + b.guard)
-
-
-def _product(head: str, fields: list[list[Pattern]]) -> Iterator[Pattern]:
-    """The cheapest combinations of values for the fields of a record, tuple or message."""
-    patterns = [Pattern(head, (), 0)]
-    for i, values in enumerate(fields):
-        pairs = list(product(patterns, values))
-        cheapest = sorted(range(len(pairs)), key=lambda n: sum(x.cost for x in pairs[n]))
-        kept = (pairs[n] for n in sorted(cheapest[:MAX_COMBINATIONS]))
-        patterns = [_join(start, ", " if i else "", value, 0) for start, value in kept]
-    return (replace(pattern, text=pattern.text + ")") for pattern in patterns)
+def _is_int(t: types.Type) -> bool:
+    return isinstance(t, types.Int)

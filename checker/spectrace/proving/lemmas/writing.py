@@ -8,8 +8,13 @@ from collections.abc import Sequence
 from spectrace.proving.lemmas.atoms import Atom, Expression, Literal, Quantified
 from spectrace.proving.lemmas.clauses import Clause
 from spectrace.proving.lemmas.integers import find_domains
+from spectrace.proving.lemmas.patterns import (
+    ANY_INT,
+    Pattern,
+    declared_names,
+    fresh_name,
+)
 from spectrace.proving.lemmas.phrases import NAME
-from spectrace.proving.lemmas.vocabulary import ANY_INT, Pattern, declared_names, fresh_name
 from spectrace.spec.typed.model import Model
 
 OPPOSITES = {"==": "!=", "!=": "==", "<": ">=", ">=": "<", ">": "<=", "<=": ">"}
@@ -30,6 +35,7 @@ class _Writer:
     def __init__(self, atoms: Sequence[Atom], taken: set[str]) -> None:
         self.atoms = atoms
         self.taken = taken
+        self.ranges: list[str] = []  # such as `i in indices(log)`, which no guard need repeat
 
     def clause(self, clause: Clause, integers: str) -> str:
         self._reserve_names(clause.literals)
@@ -42,6 +48,9 @@ class _Writer:
         by_number = [names[v] for v in range(len(clause.types))]
         domains = find_domains(clause, self.atoms)
         replaced = [literal for _, literal in domains.values()]
+        self.ranges = [
+            f"{names[v]} in {Pattern(text).fill(by_number)}" for v, (text, _) in domains.items()
+        ]
         body = self._disjunction([x for x in literals if x not in replaced] or literals, by_number)
         if not names:
             return body
@@ -49,11 +58,7 @@ class _Writer:
         typed = [v for v in order if v not in domains]
         kinds = [integers if clause.types[v] == ANY_INT else clause.types[v] for v in typed]
         heads = [_declare([names[v] for v in typed], kinds)] if typed else []
-        for variable, (text, _) in domains.items():
-            domain = Pattern(text).fill(by_number)
-            heads.append(f"{names[variable]} in {domain}")
-            body = body.replace(f"({heads[-1]} and ", "(")
-        return f"forall {', '.join(heads)}. {body}"
+        return f"forall {', '.join(heads + self.ranges)}. {body}"
 
     def _reserve_names(self, literals: Sequence[Literal]) -> None:
         """Keeps variables from being captured by the quantifiers inside atoms."""
@@ -107,6 +112,10 @@ class _Writer:
             text = self._quantified(meaning, arguments)
         else:
             text = meaning.pattern.fill(arguments)
+            if guard := Pattern(meaning.pattern.guard).fill(arguments):
+                needed = [x for x in dict.fromkeys(guard.split(" and ")) if x not in self.ranges]
+                text = " and ".join(needed) + text[1 + len(guard) : -1]
+                text = f"({text})" if " and " in text else text
         return text if sign else _negate(text)
 
     def _quantified(self, meaning: Quantified, arguments: list[str]) -> str:
