@@ -106,6 +106,35 @@ CASES = {
         "a not in s",
         "n < len(Node)",
     ),
+    "a counter of integers": Case(
+        "var s: set[int] = {0, 1, 2}\nvar n: int = len(s)\n"
+        "action Add(k: 0..3)\n    require k not in s\n    s += {k}\n    n += 1\n"
+        "action Drop\n    choose k in s\n    s -= {k}\n    n -= 1\n"
+        "invariant Counts: n == len(s)\n",
+        "k not in s",
+        "k not in s or n == 4",
+    ),
+    "the sum of a queue": Case(
+        "var q: seq[1..2] = [1, 2, 1]\nvar n: int = sum(q)\n"
+        "action Get\n    require q != []\n    n -= q[0]\n    q := q[1:]\n"
+        "invariant Total: n == sum(q)\n",
+        "q[0]",
+        "last(q)",
+    ),
+    "a least size": Case(
+        "assume len(Node) > 2\nvar a: Node in Node\naction Move(b: Node)\n    a := b\n"
+        "invariant Third: forall b: Node. exists c: Node. c != a and c != b\n",
+        "c != a and c != b",
+        "forall d: Node. exists e: Node. e not in {a, b, d}",
+        "Node = 3",
+    ),
+    "any quorum at first": Case(
+        "quorum Most of Node\nvar team: set[Node] in Most\naction Join(a: Node)\n    team += {a}\n"
+        "invariant Meets: forall q: Most. exists a in q. a in team\n",
+        "exists a in q",
+        "forall a in q",
+        "Node = 3",
+    ),
     "a capacity": Case(
         "param k: int\nassume k >= 0\nvar s: set[Node, k] = {}\n"
         "action Add(a: Node)\n    require len(s) < k\n    s += {a}\n"

@@ -98,7 +98,7 @@ class FoundLemmas:
 
     @property
     def can_be_written(self) -> bool:
-        """False if a lemma quantifies over `int`, which a spec cannot do."""
+        """False if a lemma quantifies over `int` or `seq[T]`, which a spec cannot do."""
         return all(lemma == with_stand_in(lemma) for lemma in self.lemmas)
 
     # Former names.

@@ -205,7 +205,8 @@ def _of_elements(term: TermTemplate, vocabulary: Vocabulary) -> Iterator[Quantit
         if summand == "1":
             continue
         slots = term.slots + test.slots
-        yield Quantity(Pattern(f"sum({summand} for {name} in {term.text})", slots), Role.TOTAL)
+        if not (cursors and condition):  # the fewer sums a lemma has, the sooner it is proved
+            yield Quantity(Pattern(f"sum({summand} for {name} in {term.text})", slots), Role.TOTAL)
         for cursor in cursors:
             by_position = NAME.sub(
                 lambda x: f"{term.text}[{name}]" if x[0] == name else x[0], summand

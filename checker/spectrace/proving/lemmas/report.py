@@ -17,8 +17,8 @@ MAX_GAPS = 4
 NEXT_STEP = "add a lemma or a `def` that excludes the first state above, and search again"
 MORE_TIME = "the search may succeed with more time, or with some of the lemmas written by hand"
 NOT_WRITTEN = (
-    "they cannot be added to the spec, which cannot quantify over `int`; "
-    "to keep them, give the numbers in messages and collections a range such as `0..n`"
+    "they cannot be added to the spec, which cannot quantify over `int` or `seq[T]`; "
+    "to keep them, give these a size in messages and collections, as in `0..n` or `seq[T, n]`"
 )
 
 

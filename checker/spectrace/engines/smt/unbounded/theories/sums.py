@@ -97,9 +97,19 @@ def _without_offset(summand: Any, x: Any) -> Any:
     for index in (part for term in applications([summand]) for part in term.children()):
         if z3.is_add(index) and is_closed(index):
             offset = z3.simplify(index - x)
-            if not any(x.eq(term) for term in applications([offset])):
+            if _is_free_of(offset, x):
                 return z3.simplify(z3.substitute(summand, (x, x - offset)))
     return summand
+
+
+def _list_places(condition: Any, x: Any) -> list[Any]:
+    """Position 0, and the numbers in a condition on the position x."""
+    numbers = (term for term in applications([condition]) if term.sort() == x.sort())
+    return [z3.IntVal(0), *(term for term in numbers if _is_free_of(term, x))]
+
+
+def _is_free_of(term: Any, x: Any) -> bool:
+    return is_closed(term) and not any(x.eq(part) for part in applications([term]))
 
 
 class Sums:
@@ -151,8 +161,11 @@ class Sums:
         family = theory.definitions.family(summands.name, summand, x)
         function = family.function("summands", 0, summands.sort)()
         fits = z3.ForAll([x], z3.Implies(summand != 0, theory.fits(elem, Term(x)).pos))
-        definition = z3.ForAll([x], summands.at(function, x) == summand)
-        family.axiom([], [] if is_bounded else [fits], definition, trigger=function)
+        equation = summands.at(function, x) == summand
+        # A sequence changes at its ends and cursors, where the solver would not look by itself.
+        places = _list_places(is_selected, x) if is_bounded else []
+        definitions = [z3.ForAll([x], equation), *(z3.substitute(equation, (x, p)) for p in places)]
+        family.axiom([], [] if is_bounded else [fits], *definitions, trigger=function)
         return Term(summands.sum(function))
 
     def axioms(self, mentioned: set[str], constants: list[Any]) -> list[Any]:
