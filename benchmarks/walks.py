@@ -62,7 +62,13 @@ PUBLIC = {
     ),
     "pbft": PublicModel("pbft-tlaplus/MCpbft", "-depth 30 -simulate", 20),
 }
-ENVIRONMENT = {"N": "7", "F": "{}", "Out": "out.csv"}  # of ewd998
+EDITS = {
+    "IOExec(": "LET Skip(words) == [exitValue |-> 0] IN Skip(",
+    # Otherwise ewd998 has 43 million initial states, and fails in a walk without messages.
+    "RandomSubset(1000,": "RandomSubset(20,",
+    ".behavior.actions": ".behavior.actions @@ [SendMsgOpts |-> 0, RecvMsg |-> 0]",
+}
+ENVIRONMENT = {"N": "43", "F": "{}", "Out": "out.csv"}  # of ewd998
 
 
 def measure_spectrace(spec: str, walks: int) -> float:
@@ -97,7 +103,9 @@ def measure_tlc(spec: str, walks: int) -> float:
 def copy_model(module: Path, folder: Path) -> None:
     """The copy writes its tables into its own folder, and skips `IOExec`."""
     for file in [*module.parent.glob("*.tla"), *module.parent.glob("*.cfg")]:
-        text = file.read_text().replace("IOExec(", "LET Skip(words) == [exitValue |-> 0] IN Skip(")
+        text = file.read_text()
+        for old, new in EDITS.items():
+            text = text.replace(old, new)
         (folder / file.name).write_text(re.sub(r'"[^"\s]*/(\w+\.csv)"', r'"\1"', text))
 
 

@@ -85,6 +85,9 @@ class PlainWalks:
                 self.result.stopped_by = name_stop(stop)
             if simulator := self._simulator:
                 self._record(simulator)
+                context = self._evaluator.context
+                banks = [dict(walker.bank) for walker in simulator.walkers]
+                context.registers, *context.other_registers = banks
                 seconds = time.process_time() - started
                 self.result.advice = describe_slowness(simulator.machine, seconds)
                 if not is_start_correct:
@@ -138,7 +141,6 @@ class PlainWalks:
         # Only TLC's command line promises a worker for each thread, whatever that changes.
         threads = 1 if is_weighted and ordered else limit_threads(options.threads)
         memory = options.limits.max_memory or min(HEAP_BYTES * threads, available_memory() // 2)
-        self._evaluator.context.registers = dict(self._first_registers)
         try:
             groups = group_instances(self._evaluator, is_weighted, draws_values)
             start = Instance("Init", init, {}, draws_start)
@@ -194,7 +196,6 @@ class PlainWalks:
         context.statistics.traces = self.count
         context.statistics.generated = simulator.count_generated()
         context.exit_requested |= simulator.has_exited
-        context.registers, *context.other_registers = (dict(x.bank) for x in simulator.walkers)
 
     @with_deep_stack
     def replay(self, number: int, confirms: bool = False) -> Path:
@@ -202,7 +203,7 @@ class PlainWalks:
         simulator = self._simulator
         assert simulator
         with rehearse(self._evaluator):
-            start, moves = simulator.repeat(number)
+            registers, moves = simulator.repeat(number)
         context = self._machine.evaluator.context
         with self._machine.session():
             path = None
@@ -213,14 +214,14 @@ class PlainWalks:
                 if confirms:
                     context.registers = dict(self._first_registers)
                     self._replay.confirm_listed(replace(simulator.listing, state=state))
-            context.registers = dict(start.registers)
+            context.registers = registers
             statistics = context.statistics
             statistics.traces = number + 1
             statistics.diameter, statistics.worker = divmod(number, len(simulator.walkers))
             statistics.diameter += 1
-            statistics.generated = start.generated
+            statistics.generated = registers[STATISTIC + "generated"]
             for move in moves:
-                statistics.started = time.monotonic() - start.registers[STATISTIC + "duration"]
+                statistics.started = time.monotonic() - registers[STATISTIC + "duration"]
                 path = self._replay.follow(path, move)
         assert path
         return path

@@ -10,13 +10,22 @@ from spectrace.engines.native.tla.emitter import Emitter, Rule
 from spectrace.engines.native.tla.units import Mode
 from spectrace.engines.native.tla.writer import Operand
 from spectrace.tla.semantics.builtins import GET_RECENT
-from spectrace.tla.semantics.terms import Kind, Term
+from spectrace.tla.semantics.terms import Kind, Term, with_operands
 
 READS_PER_UPDATE = 1024  # of a clock or a statistic, after it has been read this many times
 
 
 def _ask_reference(code: Emitter, term: Term) -> Operand:
     return code.recall(code.units.get(Mode.REFERENCE, term))
+
+
+def apply_by_reference(code: Emitter, term: Term, *operands: Operand) -> Operand:
+    """Leaves only the operator to the reference evaluator."""
+    names = [code.units.name_for((term, index)) for index in range(len(operands))]
+    call = with_operands(term, names)
+    code.units.origins[call] = term
+    with code.bind(dict(zip(names, operands, strict=True))):
+        return code.recall(code.units.get(Mode.REFERENCE, call))
 
 
 def _shows_form(code: Emitter, term: Term) -> bool:
@@ -35,6 +44,15 @@ def _show(code: Emitter, term: Term) -> Operand:
         return code.recall(code.units.get(Mode.VALUE, term))
     output, result, *_ = *map(code.value, term.operands), 0
     return code.call("print_line", output, result)
+
+
+def _write_row(code: Emitter, term: Term) -> Operand:
+    """Simulations write statistics that are costly to compute."""
+    if any(_shows_form(code, operand) for operand in term.operands):
+        return _ask_reference(code, term)
+    if term is not code.unit.term:  # as for printing
+        return code.recall(code.units.get(Mode.VALUE, term))
+    return apply_by_reference(code, term, *map(code.value, term.operands))
 
 
 def _assert_equal(code: Emitter, term: Term) -> Operand:
@@ -65,6 +83,7 @@ def _read_recent(code: Emitter, term: Term) -> Operand:
 VALUES: dict[Kind | str, Rule] = {
     **dict.fromkeys(("TLC!ToString", "TLC!Print", "TLC!PrintT"), _show),
     **dict.fromkeys((GET_RECENT, "TLC!JavaTime"), _read_recent),
+    "CSV!CSVWrite": _write_row,
     "TLCExt!AssertEq": _assert_equal,
     "TLCExt!TLCDefer": lambda _code, _term: h.TRUE,
 }

@@ -92,7 +92,7 @@ class Machine:
     names_actions: each row also has the number of the action that has reached its state.
     """
 
-    rewriter_class = Rewriter
+    make_rewriter: Callable[[Analysis, Term], Rewriter] = Rewriter
 
     def __init__(
         self,
@@ -121,8 +121,8 @@ class Machine:
         """An initial state that violates a property, though a constraint may exclude it."""
         analysis = Analysis(evaluator.order.rank)
         level = make(Kind.VARIABLE, data=Variable("level", len(model.variables)))
-        self._rewriter = self.rewriter_class(analysis, level)
-        for_init = self.rewriter_class(analysis, number(0))
+        self._rewriter = self.make_rewriter(analysis, level)
+        for_init = self.make_rewriter(analysis, number(0))
         self._roots = self._rewrite_model(for_init)
         self.has_level = self._rewriter.uses_level
         self.sets_registers = self._rewriter.sets_registers or for_init.sets_registers
@@ -260,7 +260,7 @@ class Machine:
         shared[h.ACTIONS] = self._counters
         shared[h.SKIPS_STUTTERING] = int(self._can_skip_stuttering())
         if self._bank is not None:
-            self._bank.restore(self._first_registers)
+            self._bank.update(self._first_registers)
         self._linker.compile_pending()
 
     def stop_naming_actions(self) -> None:
@@ -391,7 +391,7 @@ class Machine:
     def forget_values(self, kept_bytes: int = 0) -> None:
         """Empties the heap beyond its first bytes and the constants. No thread may be running."""
         heap = self.heap
-        registers = dict(self._bank or {})
+        registers = None if self._bank is None else self._bank.save()
         in_code = [heap.words[h.GROUP], *self._known_constants.values()]
         units = np.flatnonzero(self._constants[: len(self.units.by_number) + 1])
         ends = np.array([heap.end_of(value) for value in self._constants[units].tolist()], np.int64)
@@ -405,7 +405,7 @@ class Machine:
             context.records[units, h.TABLE] = 0
         with self.borrow() as context:
             heap.truncate(end, context)
-        if self._bank is not None:
+        if self._bank is not None and registers:
             self._bank.restore(registers)
 
     @contextmanager

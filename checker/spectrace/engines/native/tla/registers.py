@@ -8,23 +8,28 @@ the registers and the generator.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, MutableMapping
+from collections.abc import Iterator, MutableMapping
 from contextlib import contextmanager
 
 import numpy as np
+from numpy.typing import NDArray
 
 from spectrace.engines.native.kernels.heap import register_fields as fields
+from spectrace.engines.native.kernels.heap.heap_fields import RANK_SHIFT, STRING
 from spectrace.engines.native.kernels.kernel_code import get_kernels
+from spectrace.engines.native.tla.effects import apply_by_reference
 from spectrace.engines.native.tla.emitter import Emitter, Rule
 from spectrace.engines.native.tla.heap import Context, Heap, NotCompilable, Unrepresentable, reserve
 from spectrace.engines.native.tla.units import Mode
 from spectrace.engines.native.tla.writer import Operand
 from spectrace.tla.semantics.evaluator import Evaluator
 from spectrace.tla.semantics.sampling import SplitMix
-from spectrace.tla.semantics.terms import Kind, Term, with_operands
+from spectrace.tla.semantics.terms import Kind, Term
 from spectrace.tla.semantics.values import Value
 
 REGISTERS = get_kernels("heap/registers")
+
+SavedBank = tuple[NDArray[np.uint64], dict[int, Value]]
 
 
 class Bank(MutableMapping[Value, Value]):
@@ -34,42 +39,64 @@ class Bank(MutableMapping[Value, Value]):
         memory = self._memory = reserve(8 * fields.BANK_WORDS, huge_pages=False)
         self.address = memory.address
         self.words = memory.view(np.uint64, fields.BANK_WORDS).data
-        self.places: dict[Value, int] = {}
-        """The word of each key."""
         self._heap = heap
         self._random = SplitMix(self.words)
         self._context = Context(heap, 0, 0, 0, is_thrifty=True)  # for converting values
         self._context.words[fields.BANK] = self.address
 
+    def locate(self, key: Value) -> int:
+        """The word of a key, as `find_word` of the kernels has it."""
+        word = fields.LOG
+        if type(key) is str:
+            word = fields.FIRST_REGISTER + 2 * (self._encode(key) >> RANK_SHIFT)
+        elif type(key) is int and key >= 0:
+            word = fields.FIRST_REGISTER + 2 * key + 1
+        return word if word < fields.LOG else fields.NO_REGISTER
+
+    def _encode(self, value: Value) -> int:
+        try:
+            return self._heap.encode(value, self._context)
+        except Unrepresentable:
+            raise NotCompilable("a register holds a set that is too large to list") from None
+
     def __getitem__(self, key: Value) -> Value:
-        if value := self.words[self.places[key]]:
+        if value := self.words[self.locate(key)]:
             return self._heap.decode(value)
         raise KeyError(key)
 
     def __setitem__(self, key: Value, value: Value) -> None:
-        try:
-            ids = [self._heap.encode(part, self._context) for part in (key, value)]
-        except Unrepresentable:
-            raise NotCompilable("a register holds a set that is too large to list") from None
-        place = self.places[key] = REGISTERS.locate_register(ids[0])
-        if place == fields.NO_REGISTER or not REGISTERS.set_register(self._context.address, *ids):
-            raise NotCompilable("the model sets too many registers")
+        arguments = self._context.address, self._encode(key), self._encode(value)
+        if self.locate(key) == fields.NO_REGISTER or not REGISTERS.set_register(*arguments):
+            raise NotCompilable("the model has too many registers")
 
     def __delitem__(self, key: Value) -> None:
-        self.words[self.places.pop(key)] = 0
+        self.words[self.locate(key)] = 0
 
     def __iter__(self) -> Iterator[Value]:
-        return (key for key, place in self.places.items() if self.words[place])
+        for index in np.flatnonzero(self._view_ids()).tolist():
+            yield self._heap.decode(index if index % 2 else index // 2 << RANK_SHIFT | STRING)
 
     def __len__(self) -> int:
-        return sum(1 for _ in self)
+        return int(np.count_nonzero(self._view_ids()))
 
-    def restore(self, registers: dict[Value, Value]) -> None:
+    def _view_ids(self) -> NDArray[np.uint64]:
+        return np.asarray(self.words)[fields.FIRST_REGISTER : self.words[fields.LAST_USED] + 1]
+
+    def save(self) -> SavedBank:
+        """This is quick for thousands of counters, since only collections are converted."""
+        ids = self._view_ids().copy()
+        in_heap = np.flatnonzero((ids != 0) & (ids % 4 == 0)).tolist()
+        return ids, {index: self._heap.decode(int(ids[index])) for index in in_heap}
+
+    def restore(self, saved: SavedBank) -> None:
         """Replaces all values, also after the heap has been emptied."""
+        ids, collections = saved
         self._context.forget_ids()
-        for key in list(self):
-            del self[key]
-        self.update(registers)
+        self._view_ids()[:] = 0
+        self.words[fields.LAST_USED] = fields.FIRST_REGISTER + len(ids) - 1
+        self._view_ids()[:] = ids
+        for index, value in collections.items():
+            self.words[fields.FIRST_REGISTER + index] = self._encode(value)
 
     @contextmanager
     def lend(self, evaluator: Evaluator) -> Iterator[None]:
@@ -94,21 +121,20 @@ def savepoint(code: Emitter) -> Iterator[None]:
         code.call("close_savepoint", position, int(unit.mode is Mode.STEPS))
 
 
-def _if_set(code: Emitter, term: Term, use: Callable[..., Operand]) -> Operand:
-    """Calls `use` with a register's value and the operands. Others are left to the reference."""
-    operands = list(map(code.value, term.operands))
-    names = [code.units.name_for((term.data, index)) for index in range(len(operands))]
-
-    def ask_reference() -> Operand:
-        with code.bind(dict(zip(names, operands, strict=True))):
-            return code.recall(code.units.get(Mode.REFERENCE, with_operands(term, names)))
-
-    old = code.call("get_register", operands[0])
-    return code.choose(code.compare("ne", old, 0), lambda: use(old, *operands), ask_reference)
+def _get(code: Emitter, term: Term) -> Operand:
+    key = code.value(term.operands[0])
+    value = code.call("get_register", key)
+    is_set = code.compare("ne", value, 0)
+    return code.choose(is_set, lambda: value, lambda: apply_by_reference(code, term, key))
 
 
 def _set(code: Emitter, term: Term) -> Operand:
-    return _if_set(code, term, lambda _, key, value: code.call("set_register", key, value))
+    key, value = map(code.value, term.operands)
+    return code.choose(
+        code.check("may_set_register", key),
+        lambda: code.call("set_register", key, value),
+        lambda: apply_by_reference(code, term, key, value),
+    )
 
 
 def _get_or_default(code: Emitter, term: Term) -> Operand:
@@ -129,7 +155,7 @@ def _get_and_set(code: Emitter, term: Term) -> Operand:
 
 
 VALUES: dict[Kind | str, Rule] = {
-    "TLC!TLCGet": lambda code, term: _if_set(code, term, lambda value, _: value),
+    "TLC!TLCGet": _get,
     "TLC!TLCSet": _set,
     "TLCExt!TLCGetOrDefault": _get_or_default,
     "TLCExt!TLCGetAndSet": _get_and_set,

@@ -23,9 +23,9 @@ from spectrace.engines.native.kernels.walks import tla_fields as fields
 from spectrace.engines.native.searching.halt import HaltFlag
 from spectrace.engines.native.tla.linker import WALKS
 from spectrace.engines.native.tla.walker import STATISTIC, Checkpoint, Walker, WalkMachine
-from spectrace.tla.replay import rehearse
+from spectrace.tla.replay import ReplayError, rehearse
 from spectrace.tla.semantics.sampling import Instance
-from spectrace.tla.semantics.values import State
+from spectrace.tla.semantics.values import State, Value
 
 MAX_INITIAL = 1 << 20  # states that are listed
 GARBAGE_BYTES = 1 << 24  # for each thread, between two collections
@@ -68,8 +68,8 @@ class Simulator:
         self.initial_count = 0
         self.finished = 0
         """The walks below this number are."""
-        self.failure: Checkpoint | None = None
-        """The number of the walk that has failed, and its last registers."""
+        self.failure: Walker | None = None
+        """The one whose walk has failed."""
         self._evaluator = machine.fallback.evaluator
         self._inherits = inherits
         self._end = end
@@ -129,7 +129,7 @@ class Simulator:
         if ended and ended.q[fields.OUTCOME] != fields.WRONG:
             self._check(ended.q[fields.OUTCOME])
         elif ended:
-            self.failure = ended.save()
+            self.failure = ended
             # The totals must not show how far the other threads happened to get.
             others = [walker for walker in self.walkers if walker is not ended]
             for walker, checkpoint, total in zip(self.walkers, self._latest, totals, strict=True):
@@ -174,7 +174,7 @@ class Simulator:
             while is_running:
                 is_running = bool(wait(calls, POLL_SECONDS).not_done)
                 self.machine.optimise()
-                for walker in self.walkers:
+                for walker in walkers:
                     walker.set_duration(int(time.monotonic() - self._evaluator.statistics.started))
         is_halted = bool(halt.cell[0])
         halt.clear()
@@ -200,28 +200,29 @@ class Simulator:
         self.machine.collect_garbage(self._kept_bytes)
         self._plan_collection()
 
-    def repeat(self, number: int) -> tuple[Checkpoint, list[Move]]:
-        """What a walk has begun with, and its moves. Call it within `rehearse`."""
+    def repeat(self, number: int) -> tuple[dict[Value, Value], list[Move]]:
+        """The first registers of a walk, and its moves. Call it within `rehearse`."""
         walker = self._repeater
         thread = number % len(self.walkers)
         known = self._first[thread], self._latest[thread], self._repeated.get(thread)
         start = max((each for each in known if each and each.walk <= number), key=lambda x: x.walk)
         walker.restore(start if self._inherits else replace(start, walk=number))
-        while walker.walk < number and self._resume(number, self._max_heap) != fields.WRONG:
-            pass
+        while walker.walk < number:
+            if self._resume(number, self._max_heap) == fields.WRONG:
+                raise ReplayError("the walks before it cannot be repeated")
         if self.failure and number == self.failure.walk:
-            walker.set_duration(self.failure.registers[STATISTIC + "duration"])
-        start = walker.save()
+            walker.set_duration(self.failure.bank[STATISTIC + "duration"])
+        registers = {**walker.bank, STATISTIC + "generated": int(walker.q[fields.GENERATED])}
         moves = []
         while (outcome := self._resume(number + 1, 0)) == fields.PAUSED:
             moves.append(Move(walker.list_attempts(), walker.state))
             if walker.has_exited and not self.failure:
-                return start, moves
+                return registers, moves
         if outcome == fields.WRONG:
             moves.append(Move(walker.list_attempts(), None))
         else:
             self._repeated[thread] = walker.save()
-        return start, moves
+        return registers, moves
 
     def _resume(self, end: int, max_heap: int) -> int:
         words = self.machine.heap.words

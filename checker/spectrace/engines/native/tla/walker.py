@@ -7,6 +7,7 @@ import ctypes
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import dataclass, replace
+from functools import partial
 from itertools import accumulate, chain
 
 import numpy as np
@@ -15,17 +16,18 @@ from spectrace.engines.native.kernels.heap import heap_fields, register_fields
 from spectrace.engines.native.kernels.walks import tla_fields as fields
 from spectrace.engines.native.searching.calls import KernelArguments
 from spectrace.engines.native.searching.memory import address_of, allocate_private
+from spectrace.engines.native.tla.analysis import Analysis
 from spectrace.engines.native.tla.heap import Context, encode_number
 from spectrace.engines.native.tla.linker import WALKS
 from spectrace.engines.native.tla.machine import Machine, Tuning
-from spectrace.engines.native.tla.registers import Bank
+from spectrace.engines.native.tla.registers import Bank, SavedBank
 from spectrace.engines.native.tla.rewriting import GET, SET, Rewriter
 from spectrace.engines.native.tla.units import Goal, Mode
 from spectrace.tla.semantics.errors import EvaluationError
 from spectrace.tla.semantics.evaluator import Evaluator
 from spectrace.tla.semantics.sampling import Instance, InstanceSolver
-from spectrace.tla.semantics.terms import Kind, Term, make, string
-from spectrace.tla.semantics.values import State, Value
+from spectrace.tla.semantics.terms import Kind, Term, make, new_bound, number, string
+from spectrace.tla.semantics.values import State
 
 # The spec reads these statistics from registers with this prefix, which it cannot set.
 STATISTIC = "walk:"
@@ -37,6 +39,7 @@ _STATISTICS = {
 }
 _NUMBERS = ("duration", "diameter", "generated")
 _STATS = make(Kind.EFFECT, string("stats"), data=GET)
+_ACTIONS = make(Kind.APPLY, make(Kind.APPLY, _STATS, string("behavior")), string("actions"))
 
 
 class WalkRewriter(Rewriter):
@@ -44,7 +47,20 @@ class WalkRewriter(Rewriter):
 
     estimated = frozenset()
 
+    def __init__(self, actions: tuple[str, ...], analysis: Analysis, level: Term) -> None:
+        super().__init__(analysis, level)
+        self._actions = actions
+
     def _simplify(self, term: Term) -> Term:
+        if term is _ACTIONS:  # it has only those that were taken
+            counts = [self._read_statistic(f"steps of {name}") for name in self._actions]
+            name = new_bound("action")
+            count = make(Kind.APPLY, make(Kind.RECORD, *counts, data=self._actions), name)
+            is_taken = make(Kind.BUILTIN, number(0), count, data="Naturals!<")
+            names = make(Kind.SET, *map(string, self._actions))
+            return make(
+                Kind.FUNCTION, make(Kind.FILTER, names, is_taken, data=name), count, data=name
+            )
         if term.kind is Kind.APPLY and term.operands[0] is _STATS:
             field = term.operands[1]
             if field.kind is Kind.STRING and field.data in (*_NUMBERS, "traces"):
@@ -69,8 +85,6 @@ class WalkRewriter(Rewriter):
 class WalkMachine(Machine):
     """Has code for each instance, in place of that for all steps. Creating it compiles it."""
 
-    rewriter_class = WalkRewriter
-
     def __init__(
         self,
         evaluator: Evaluator,
@@ -79,10 +93,11 @@ class WalkMachine(Machine):
         memory: int,
         threads: int,
     ) -> None:
+        self.actions = tuple(dict.fromkeys(action.name for action in evaluator.model.actions))
+        self.make_rewriter = partial(WalkRewriter, self.actions)
         super().__init__(replace(evaluator.model, view=None), evaluator, memory, threads, Tuning())
         self.instances = [start, *chain(*groups.values())]
         self.group_starts = np.array([*accumulate(map(len, groups.values()), initial=1)], np.int64)
-        self.actions = list(dict.fromkeys(action.name for action in self.model.actions))
         self.solver = InstanceSolver(evaluator)
         self.walkers: dict[Context, Walker] = {}
         self.fallback.emit_steps = lambda context: self.walkers[context].offer_by_reference()
@@ -118,7 +133,7 @@ class WalkMachine(Machine):
 
     def collect_garbage(self, kept_bytes: int) -> None:
         """Empties the heap beyond its first bytes, except for what the paused walkers hold."""
-        held = [(walker, dict(walker.bank), walker.state) for walker in self.walkers.values()]
+        held = [(walker, walker.bank.save(), walker.state) for walker in self.walkers.values()]
         self.forget_values(kept_bytes)
         for walker, registers, state in held:
             walker.bank.restore(registers)
@@ -130,7 +145,7 @@ class Checkpoint:
     """All that a walk inherits from the earlier ones of its thread."""
 
     walk: int
-    registers: dict[Value, Value]
+    registers: SavedBank
     generated: int
 
 
@@ -147,14 +162,17 @@ class Walker(KernelArguments):
         self._context = context
         self._evaluator = machine.fallback.evaluator
         self.bank = bank = Bank(machine.heap)
-        bank.update({STATISTIC + name: 0 for name in (*_STATISTICS, "duration")})
-        bank.update({**self._evaluator.context.registers, STATISTIC + "action": "Init"})
+        bank.update(self._evaluator.context.registers)
         bank.words[register_fields.WALKER] = self.address
         context.words[register_fields.BANK] = bank.address
         for name, field in _STATISTICS.items():
-            self.q[field] = bank.address + 8 * bank.places[STATISTIC + name]
+            self.q[field] = self._add_statistic(name)
+        bank[STATISTIC + "action"] = "Init"
+        self._duration = ctypes.c_int64.from_address(self._add_statistic("duration"))
+        counters = [self._add_statistic(f"steps of {name}") for name in ("", *machine.actions)]
         self.set(
             {
+                fields.COUNTERS: np.array([*counters, 0], np.int64),
                 fields.CONTEXT: context.address,
                 fields.INSTANCES: machine.records,
                 fields.INSTANCE_WORDS: machine.records.shape[1],
@@ -163,10 +181,15 @@ class Walker(KernelArguments):
                 fields.CHECKS_DEADLOCK: machine.model.check_deadlock,
             }
         )
-        by_action = fields.TAKEN, fields.TAKEN_IN_WALK, fields.ENABLED, fields.UNTRIED
+        by_action = fields.TAKEN, fields.ENABLED, fields.UNTRIED
         self.allocate(dict.fromkeys(by_action, len(machine.model.actions)))
         self.allocate(dict.fromkeys((fields.STATE, fields.CHOSEN), machine.state_words))
         self.allocate({fields.ATTEMPTS: 2 * len(machine.instances)})
+
+    def _add_statistic(self, name: str) -> int:
+        """Returns the address of its register."""
+        self.bank[STATISTIC + name] = 0
+        return self.bank.address + 8 * self.bank.locate(STATISTIC + name)
 
     @property
     def walk(self) -> int:
@@ -189,7 +212,7 @@ class Walker(KernelArguments):
         return [(self.machine.instances[number], seed) for number, seed in pairs.tolist()]
 
     def save(self) -> Checkpoint:
-        return Checkpoint(self.walk, dict(self.bank), int(self.q[fields.GENERATED]))
+        return Checkpoint(self.walk, self.bank.save(), int(self.q[fields.GENERATED]))
 
     def restore(self, saved: Checkpoint) -> None:
         self.bank.restore(saved.registers)
@@ -197,7 +220,7 @@ class Walker(KernelArguments):
 
     def set_duration(self, seconds: int) -> None:
         """It may be running."""
-        self.bank.words[self.bank.places[STATISTIC + "duration"]] = encode_number(seconds)
+        self._duration.value = encode_number(seconds)
 
     # for the reference evaluator
 
@@ -224,8 +247,8 @@ class Walker(KernelArguments):
         context.exit_requested = had_exited
 
     def _count_actions(self) -> dict[str, int]:
-        counts = self.buffers[fields.TAKEN_IN_WALK][1:].tolist()
-        return {name: times for name, times in zip(self.machine.actions, counts) if times}
+        counts = {name: self.bank[f"{STATISTIC}steps of {name}"] for name in self.machine.actions}
+        return {name: times for name, times in counts.items() if times}
 
     def offer_by_reference(self) -> int:
         """Does the work of the current instance's code, which has given up."""

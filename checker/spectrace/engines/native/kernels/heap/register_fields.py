@@ -8,6 +8,7 @@ RANDOM = 0  # the state of the random generator
 LOG_LENGTH = 1  # in words
 WALKER = 2  # in a simulation, the address of the fields of ../walks/tla_fields.py
 NO_REGISTER = 3  # stays 0; it stands for the keys that have no word
+LAST_USED = 4  # no later word of a register has ever had a value
 FIRST_REGISTER = 8  # numbers have the odd words from here on, and strings the even ones
 LOG = 1 << 21  # the undo log: pairs of a word's index and its earlier value
 MAX_LOG_LENGTH = 1 << 22

@@ -39,9 +39,12 @@ def append_to_log(bank, word):
     return length
 
 
-@kernel("int64(int64)")
-def locate_register(key):
-    return find_word(key)
+@kernel("int64(int64, int64)")
+def may_set_register(context, key):
+    """The reference evaluator decides which strings are names of registers."""
+    word = find_word(key)
+    is_numbered = key & 1 != 0 and word != fields.NO_REGISTER
+    return 1 if is_numbered else load(load(context, fields.BANK), word)
 
 
 @kernel("int64(int64, int64)")
@@ -59,6 +62,7 @@ def set_register(context, key, value):
     if load(bank, fields.LOG_LENGTH):
         append_to_log(bank, find_word(key))
     store(bank, find_word(key), value)
+    store(bank, fields.LAST_USED, max(find_word(key), load(bank, fields.LAST_USED)))
     return TRUE
 
 

@@ -30,13 +30,13 @@ TRACES_REGISTER = next(_index)
 DIAMETER_REGISTER = next(_index)
 GENERATED_REGISTER = next(_index)
 ACTION_REGISTER = next(_index)
+COUNTERS = next(_index)  # of an array of those for the steps of each action in the walk; 0 ends it
 
 # the current walk
 WALK = next(_index)  # its number
 LEVEL = next(_index)  # the number of its states
 RANDOM = next(_index)  # the generator for instances and steps; the spec has its own
 STATE = next(_index)  # the address of its last state
-TAKEN_IN_WALK = next(_index)  # of its steps of each action
 
 # the current step
 UNTRIED = next(_index)  # the address of each group's weight; 0 once it has been tried

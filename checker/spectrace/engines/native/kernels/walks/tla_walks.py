@@ -38,11 +38,17 @@ def publish(walker, register, count):
 
 
 @njit(**INLINED)
+def count_action(walker, steps):
+    action = load(load(walker, fields.INSTANCE), fields.ACTION)
+    add(load(load(walker, fields.COUNTERS), action), 0, 2 * steps)  # it holds an id
+
+
+@njit(**INLINED)
 def note_action(walker):
     """Makes the statistics describe the state that the current instance has reached."""
     instance = load(walker, fields.INSTANCE)
     store(load(walker, fields.ACTION_REGISTER), 0, load(instance, fields.ACTION_NAME))
-    add(load(walker, fields.TAKEN_IN_WALK), load(instance, fields.ACTION), 1)
+    count_action(walker, 1)
 
 
 @njit(**INLINED)
@@ -56,7 +62,7 @@ def check_successor(walker, state_formula, step_formula):
     use_states(context, state, load(context, heap_fields.SPARE))
     is_true = holds(context, read_shared(walker, state_formula))
     store(load(walker, fields.ACTION_REGISTER), 0, last_action)
-    add(load(walker, fields.TAKEN_IN_WALK), load(load(walker, fields.INSTANCE), fields.ACTION), -1)
+    count_action(walker, -1)
     if source:
         use_states(context, source, state)
     return is_true and (step_formula == 0 or holds(context, read_shared(walker, step_formula)))
@@ -231,8 +237,10 @@ def choose_start(walker):
     store(bank, register_fields.RANDOM, np.int64(mix_bits(~seed)))
     publish(walker, fields.TRACES_REGISTER, number + 1)
     publish(walker, fields.DIAMETER_REGISTER, number // load(walker, fields.STRIDE) + 1)
-    for action in range(read_shared(walker, heap_fields.ACTIONS)):
-        store(load(walker, fields.TAKEN_IN_WALK), action, 0)
+    counter = load(walker, fields.COUNTERS)
+    while load(counter, 0):
+        store(load(counter, 0), 0, from_number(0))
+        counter += 8
     if load(walker, fields.INITIAL_COUNT) == 0:
         return attempt(walker, np.int64(0))
     words = read_shared(walker, heap_fields.STATE_WORDS)

@@ -1,30 +1,48 @@
-; made from 9a993cf0b0567121a7c549d74e9abb02bb8c706a434dd5469b88cc1bc7a1f7cc
+; made from 9b52a20a43c2d804da992cb71bf16d3fed43774e274222efec62c88bcae1fc7e
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
-define i64 @locate_register(i64 %0) nounwind {
-  %2 = and i64 %0, 1
-  %3 = icmp eq i64 %2, 0
-  %4 = ashr i64 %0, 7
-  %5 = and i64 %4, -2
-  br i1 %3, label %6, label %15
-6:
-  %7 = and i64 %0, 254
-  %8 = icmp eq i64 %7, 10
-  br i1 %8, label %15, label %9
+define i64 @may_set_register(i64 %0, i64 %1) nounwind {
+  %3 = and i64 %1, 1
+  %4 = icmp eq i64 %3, 0
+  %5 = ashr i64 %1, 7
+  %6 = and i64 %5, -2
+  %7 = select i1 %4, i64 %6, i64 %1
+  %8 = add nsw i64 %7, 8
+  br i1 %4, label %9, label %24
 9:
-  %10 = and i64 %0, 2
-  %11 = icmp eq i64 %10, 0
-  %12 = select i1 %11, i64 4, i64 254
-  %13 = and i64 %12, %0
-  %14 = icmp eq i64 %13, 6
-  br label %15
-15:
-  %16 = phi i64 [ %5, %9 ], [ %5, %6 ], [ %0, %1 ]
-  %17 = phi i1 [ %14, %9 ], [ false, %6 ], [ true, %1 ]
-  %18 = add nsw i64 %16, 8
-  %19 = icmp slt i64 %16, 2097144
-  %20 = and i1 %17, %19
-  %21 = select i1 %20, i64 %18, i64 3
-  ret i64 %21
+  %10 = and i64 %1, 254
+  %11 = icmp eq i64 %10, 10
+  br i1 %11, label %18, label %12
+12:
+  %13 = and i64 %1, 2
+  %14 = icmp eq i64 %13, 0
+  %15 = select i1 %14, i64 4, i64 254
+  %16 = and i64 %15, %1
+  %17 = icmp eq i64 %16, 6
+  br label %18
+18:
+  %19 = phi i1 [ false, %9 ], [ %17, %12 ]
+  %20 = icmp slt i64 %6, 2097144
+  %21 = and i1 %20, %19
+  %22 = shl i64 %8, 3
+  %23 = select i1 %21, i64 %22, i64 24
+  br label %28
+24:
+  %25 = icmp sgt i64 %1, 2097143
+  %26 = icmp eq i64 %8, 3
+  %27 = select i1 %25, i1 true, i1 %26
+  br i1 %27, label %28, label %36
+28:
+  %29 = phi i64 [ %23, %18 ], [ 24, %24 ]
+  %30 = add i64 %0, 512
+  %31 = inttoptr i64 %30 to ptr
+  %32 = load i64, ptr %31, align 8
+  %33 = add i64 %32, %29
+  %34 = inttoptr i64 %33 to ptr
+  %35 = load i64, ptr %34, align 8
+  br label %36
+36:
+  %37 = phi i64 [ %35, %28 ], [ 1, %24 ]
+  ret i64 %37
 }
 define i64 @get_register(i64 %0, i64 %1) nounwind {
   %3 = add i64 %0, 512
@@ -77,7 +95,7 @@ define i64 @set_register(i64 %0, i64 %1, i64 %2) nounwind {
 16:
   %17 = or i64 %9, 1
   store i64 %17, ptr %8, align 8
-  br label %78
+  br label %99
 18:
   %19 = icmp eq i64 %14, 0
   %20 = and i64 %1, 1
@@ -129,32 +147,59 @@ define i64 @set_register(i64 %0, i64 %1, i64 %2) nounwind {
   %57 = phi i64 [ %23, %21 ], [ %27, %39 ]
   %58 = icmp eq i64 %20, 0
   %59 = select i1 %58, i64 %57, i64 %1
-  br i1 %58, label %60, label %69
-60:
-  %61 = and i64 %1, 254
-  %62 = icmp eq i64 %61, 10
-  br i1 %62, label %69, label %63
-63:
-  %64 = and i64 %1, 2
-  %65 = icmp eq i64 %64, 0
-  %66 = select i1 %65, i64 4, i64 254
-  %67 = and i64 %66, %1
-  %68 = icmp eq i64 %67, 6
-  br label %69
-69:
-  %70 = phi i1 [ true, %56 ], [ %68, %63 ], [ false, %60 ]
-  %71 = icmp slt i64 %59, 2097144
-  %72 = select i1 %70, i1 %71, i1 false
-  %73 = shl i64 %59, 3
-  %74 = add i64 %73, 64
-  %75 = select i1 %72, i64 %74, i64 24
-  %76 = add i64 %75, %6
-  %77 = inttoptr i64 %76 to ptr
-  store i64 %2, ptr %77, align 8
-  br label %78
-78:
-  %79 = phi i64 [ 258, %69 ], [ 0, %16 ]
-  ret i64 %79
+  %60 = freeze i64 %59
+  br i1 %58, label %61, label %70
+61:
+  %62 = and i64 %1, 254
+  %63 = icmp eq i64 %62, 10
+  br i1 %63, label %70, label %64
+64:
+  %65 = and i64 %1, 2
+  %66 = icmp eq i64 %65, 0
+  %67 = select i1 %66, i64 4, i64 254
+  %68 = and i64 %67, %1
+  %69 = icmp eq i64 %68, 6
+  br label %70
+70:
+  %71 = phi i1 [ true, %56 ], [ %69, %64 ], [ false, %61 ]
+  %72 = icmp slt i64 %60, 2097144
+  %73 = and i1 %72, %71
+  %74 = shl i64 %60, 3
+  %75 = add i64 %74, 64
+  %76 = select i1 %73, i64 %75, i64 24
+  %77 = add i64 %76, %6
+  %78 = inttoptr i64 %77 to ptr
+  store i64 %2, ptr %78, align 8
+  %79 = add nsw i64 %60, 8
+  br i1 %58, label %80, label %91
+80:
+  %81 = and i64 %1, 254
+  %82 = icmp eq i64 %81, 10
+  br i1 %82, label %93, label %83
+83:
+  %84 = and i64 %1, 2
+  %85 = icmp eq i64 %84, 0
+  %86 = select i1 %85, i64 4, i64 254
+  %87 = and i64 %86, %1
+  %88 = freeze i64 %87
+  %89 = icmp eq i64 %88, 6
+  %90 = and i1 %89, %72
+  br i1 %90, label %92, label %93
+91:
+  br i1 %72, label %92, label %93
+92:
+  br label %93
+93:
+  %94 = phi i64 [ %79, %92 ], [ 3, %91 ], [ 3, %83 ], [ 3, %80 ]
+  %95 = add i64 %6, 32
+  %96 = inttoptr i64 %95 to ptr
+  %97 = load i64, ptr %96, align 8
+  %98 = tail call i64 @llvm.smax.i64(i64 %97, i64 %94)
+  store i64 %98, ptr %96, align 8
+  br label %99
+99:
+  %100 = phi i64 [ 258, %93 ], [ 0, %16 ]
+  ret i64 %100
 }
 define i64 @open_savepoint(i64 %0) nounwind {
   %2 = add i64 %0, 512

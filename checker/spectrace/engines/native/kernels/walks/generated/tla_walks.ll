@@ -1,11 +1,11 @@
-; made from 2b8e49304dd4493d68c30cb714825dc7f09cc699fdf58c05df7a1563ed21fff8
+; made from ee4790b9ce4cce362acca16b4ad7166a4078d2a2d8f6254b2514a1e2b7c0caae
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define noundef i64 @offer(i64 %0) nounwind {
   %2 = add i64 %0, 40
   %3 = inttoptr i64 %2 to ptr
   %4 = load i64, ptr %3, align 8
   %5 = icmp eq i64 %4, 0
-  br i1 %5, label %6, label %502
+  br i1 %5, label %6, label %512
 6:
   %7 = add i64 %0, 512
   %8 = inttoptr i64 %7 to ptr
@@ -45,7 +45,7 @@ define noundef i64 @offer(i64 %0) nounwind {
   %39 = add i64 %38, 40
   %40 = inttoptr i64 %39 to ptr
   store i64 4, ptr %40, align 8
-  br label %502
+  br label %512
 41:
   %42 = icmp eq i64 %15, 0
   br i1 %42, label %56, label %43
@@ -85,522 +85,532 @@ define noundef i64 @offer(i64 %0) nounwind {
   %74 = inttoptr i64 %73 to ptr
   %75 = load i64, ptr %74, align 8
   store i64 %75, ptr %68, align 8
-  %76 = add i64 %12, 200
-  %77 = inttoptr i64 %76 to ptr
-  %78 = load i64, ptr %77, align 8
-  %79 = add i64 %72, 8
-  %80 = inttoptr i64 %79 to ptr
-  %81 = load i64, ptr %80, align 8
-  %82 = shl i64 %81, 3
-  %83 = add i64 %82, %78
-  %84 = inttoptr i64 %83 to ptr
-  %85 = load i64, ptr %84, align 8
-  %86 = add nsw i64 %85, 1
-  store i64 %86, ptr %84, align 8
-  %87 = add i64 %58, 184
-  %88 = inttoptr i64 %87 to ptr
-  %89 = load i64, ptr %88, align 8
-  %90 = add i64 %58, 56
+  %76 = load i64, ptr %71, align 8
+  %77 = add i64 %76, 8
+  %78 = inttoptr i64 %77 to ptr
+  %79 = load i64, ptr %78, align 8
+  %80 = add i64 %12, 168
+  %81 = inttoptr i64 %80 to ptr
+  %82 = load i64, ptr %81, align 8
+  %83 = shl i64 %79, 3
+  %84 = add i64 %82, %83
+  %85 = inttoptr i64 %84 to ptr
+  %86 = load i64, ptr %85, align 8
+  %87 = inttoptr i64 %86 to ptr
+  %88 = load i64, ptr %87, align 8
+  %89 = add nsw i64 %88, 2
+  store i64 %89, ptr %87, align 8
+  %90 = add i64 %58, 184
   %91 = inttoptr i64 %90 to ptr
-  store i64 %64, ptr %91, align 8
-  %92 = add i64 %58, 64
-  %93 = inttoptr i64 %92 to ptr
-  store i64 %89, ptr %93, align 8
-  %94 = load i64, ptr %19, align 8
-  %95 = add i64 %94, 32
+  %92 = load i64, ptr %91, align 8
+  %93 = add i64 %58, 56
+  %94 = inttoptr i64 %93 to ptr
+  store i64 %64, ptr %94, align 8
+  %95 = add i64 %58, 64
   %96 = inttoptr i64 %95 to ptr
-  %97 = load i64, ptr %96, align 8
-  %98 = add i64 %97, 272
+  store i64 %92, ptr %96, align 8
+  %97 = load i64, ptr %19, align 8
+  %98 = add i64 %97, 32
   %99 = inttoptr i64 %98 to ptr
-  %100 = load atomic i64, ptr %99 acquire, align 8
-  %101 = icmp eq i64 %100, 0
-  br i1 %101, label %126, label %113
-102:
-  store i64 %61, ptr %91, align 8
-  store i64 %64, ptr %93, align 8
-  br label %103
-103:
-  br i1 %127, label %154, label %104
-104:
-  %105 = load i64, ptr %19, align 8
-  %106 = add i64 %105, 32
-  %107 = inttoptr i64 %106 to ptr
-  %108 = load i64, ptr %107, align 8
-  %109 = add i64 %108, %57
+  %100 = load i64, ptr %99, align 8
+  %101 = add i64 %100, 272
+  %102 = inttoptr i64 %101 to ptr
+  %103 = load atomic i64, ptr %102 acquire, align 8
+  %104 = icmp eq i64 %103, 0
+  br i1 %104, label %129, label %116
+105:
+  store i64 %61, ptr %94, align 8
+  store i64 %64, ptr %96, align 8
+  br label %106
+106:
+  br i1 %130, label %159, label %107
+107:
+  %108 = load i64, ptr %19, align 8
+  %109 = add i64 %108, 32
   %110 = inttoptr i64 %109 to ptr
-  %111 = load atomic i64, ptr %110 acquire, align 8
-  %112 = icmp eq i64 %111, 0
-  br i1 %112, label %160, label %141
-113:
-  %114 = add i64 %58, 88
-  %115 = inttoptr i64 %114 to ptr
-  %116 = load i64, ptr %115, align 8
-  %117 = inttoptr i64 %116 to ptr
-  %118 = tail call i64 %117(i64 %58, i64 %100)
-  %119 = and i64 %118, -257
-  %120 = icmp eq i64 %119, 2
-  br i1 %120, label %124, label %121
-121:
-  %122 = add i64 %58, 40
-  %123 = inttoptr i64 %122 to ptr
-  store i64 2, ptr %123, align 8
-  br label %124
+  %111 = load i64, ptr %110, align 8
+  %112 = add i64 %111, %57
+  %113 = inttoptr i64 %112 to ptr
+  %114 = load atomic i64, ptr %113 acquire, align 8
+  %115 = icmp eq i64 %114, 0
+  br i1 %115, label %165, label %146
+116:
+  %117 = add i64 %58, 88
+  %118 = inttoptr i64 %117 to ptr
+  %119 = load i64, ptr %118, align 8
+  %120 = inttoptr i64 %119 to ptr
+  %121 = tail call i64 %120(i64 %58, i64 %103)
+  %122 = and i64 %121, -257
+  %123 = icmp eq i64 %122, 2
+  br i1 %123, label %127, label %124
 124:
-  %125 = icmp ne i64 %118, 258
-  br label %126
-126:
-  %127 = phi i1 [ %125, %124 ], [ false, %56 ]
-  %128 = load i64, ptr %66, align 8
-  %129 = inttoptr i64 %128 to ptr
-  store i64 %69, ptr %129, align 8
-  %130 = load i64, ptr %77, align 8
-  %131 = load i64, ptr %71, align 8
-  %132 = add i64 %131, 8
-  %133 = inttoptr i64 %132 to ptr
-  %134 = load i64, ptr %133, align 8
-  %135 = shl i64 %134, 3
-  %136 = add i64 %135, %130
-  %137 = inttoptr i64 %136 to ptr
-  %138 = load i64, ptr %137, align 8
-  %139 = add nsw i64 %138, -1
-  store i64 %139, ptr %137, align 8
-  %140 = icmp eq i64 %61, 0
-  br i1 %140, label %103, label %102
-141:
-  %142 = add i64 %58, 88
-  %143 = inttoptr i64 %142 to ptr
-  %144 = load i64, ptr %143, align 8
-  %145 = inttoptr i64 %144 to ptr
-  %146 = tail call i64 %145(i64 %58, i64 %111)
-  %147 = and i64 %146, -257
-  %148 = icmp eq i64 %147, 2
-  br i1 %148, label %152, label %149
-149:
-  %150 = add i64 %58, 40
-  %151 = inttoptr i64 %150 to ptr
-  store i64 2, ptr %151, align 8
-  br label %152
-152:
-  %153 = icmp eq i64 %146, 258
-  br i1 %153, label %160, label %154
+  %125 = add i64 %58, 40
+  %126 = inttoptr i64 %125 to ptr
+  store i64 2, ptr %126, align 8
+  br label %127
+127:
+  %128 = icmp ne i64 %121, 258
+  br label %129
+129:
+  %130 = phi i1 [ %128, %127 ], [ false, %56 ]
+  %131 = load i64, ptr %66, align 8
+  %132 = inttoptr i64 %131 to ptr
+  store i64 %69, ptr %132, align 8
+  %133 = load i64, ptr %71, align 8
+  %134 = add i64 %133, 8
+  %135 = inttoptr i64 %134 to ptr
+  %136 = load i64, ptr %135, align 8
+  %137 = load i64, ptr %81, align 8
+  %138 = shl i64 %136, 3
+  %139 = add i64 %137, %138
+  %140 = inttoptr i64 %139 to ptr
+  %141 = load i64, ptr %140, align 8
+  %142 = inttoptr i64 %141 to ptr
+  %143 = load i64, ptr %142, align 8
+  %144 = add nsw i64 %143, -2
+  store i64 %144, ptr %142, align 8
+  %145 = icmp eq i64 %61, 0
+  br i1 %145, label %106, label %105
+146:
+  %147 = add i64 %58, 88
+  %148 = inttoptr i64 %147 to ptr
+  %149 = load i64, ptr %148, align 8
+  %150 = inttoptr i64 %149 to ptr
+  %151 = tail call i64 %150(i64 %58, i64 %114)
+  %152 = and i64 %151, -257
+  %153 = icmp eq i64 %152, 2
+  br i1 %153, label %157, label %154
 154:
-  %155 = add i64 %12, 272
+  %155 = add i64 %58, 40
   %156 = inttoptr i64 %155 to ptr
-  store i64 5, ptr %156, align 8
-  %157 = load i64, ptr %19, align 8
-  %158 = add i64 %157, 40
-  %159 = inttoptr i64 %158 to ptr
-  store i64 4, ptr %159, align 8
-  br label %502
-160:
-  %161 = load i64, ptr %19, align 8
-  %162 = add i64 %161, 200
-  %163 = inttoptr i64 %162 to ptr
-  %164 = load i64, ptr %163, align 8
-  %165 = add i64 %161, 176
-  %166 = inttoptr i64 %165 to ptr
-  %167 = load i64, ptr %166, align 8
-  %168 = load i64, ptr %66, align 8
-  %169 = inttoptr i64 %168 to ptr
-  %170 = load i64, ptr %169, align 8
-  %171 = load i64, ptr %71, align 8
-  %172 = add i64 %171, 16
-  %173 = inttoptr i64 %172 to ptr
-  %174 = load i64, ptr %173, align 8
-  store i64 %174, ptr %169, align 8
-  %175 = load i64, ptr %77, align 8
-  %176 = add i64 %171, 8
-  %177 = inttoptr i64 %176 to ptr
-  %178 = load i64, ptr %177, align 8
-  %179 = shl i64 %178, 3
-  %180 = add i64 %179, %175
-  %181 = inttoptr i64 %180 to ptr
-  %182 = load i64, ptr %181, align 8
-  %183 = add nsw i64 %182, 1
-  store i64 %183, ptr %181, align 8
-  %184 = add i64 %161, 184
-  %185 = inttoptr i64 %184 to ptr
-  %186 = load i64, ptr %185, align 8
-  %187 = add i64 %161, 56
-  %188 = inttoptr i64 %187 to ptr
-  store i64 %167, ptr %188, align 8
-  %189 = add i64 %161, 64
-  %190 = inttoptr i64 %189 to ptr
-  store i64 %186, ptr %190, align 8
-  %191 = load i64, ptr %19, align 8
-  %192 = add i64 %191, 32
+  store i64 2, ptr %156, align 8
+  br label %157
+157:
+  %158 = icmp eq i64 %151, 258
+  br i1 %158, label %165, label %159
+159:
+  %160 = add i64 %12, 272
+  %161 = inttoptr i64 %160 to ptr
+  store i64 5, ptr %161, align 8
+  %162 = load i64, ptr %19, align 8
+  %163 = add i64 %162, 40
+  %164 = inttoptr i64 %163 to ptr
+  store i64 4, ptr %164, align 8
+  br label %512
+165:
+  %166 = load i64, ptr %19, align 8
+  %167 = add i64 %166, 200
+  %168 = inttoptr i64 %167 to ptr
+  %169 = load i64, ptr %168, align 8
+  %170 = add i64 %166, 176
+  %171 = inttoptr i64 %170 to ptr
+  %172 = load i64, ptr %171, align 8
+  %173 = load i64, ptr %66, align 8
+  %174 = inttoptr i64 %173 to ptr
+  %175 = load i64, ptr %174, align 8
+  %176 = load i64, ptr %71, align 8
+  %177 = add i64 %176, 16
+  %178 = inttoptr i64 %177 to ptr
+  %179 = load i64, ptr %178, align 8
+  store i64 %179, ptr %174, align 8
+  %180 = load i64, ptr %71, align 8
+  %181 = add i64 %180, 8
+  %182 = inttoptr i64 %181 to ptr
+  %183 = load i64, ptr %182, align 8
+  %184 = load i64, ptr %81, align 8
+  %185 = shl i64 %183, 3
+  %186 = add i64 %184, %185
+  %187 = inttoptr i64 %186 to ptr
+  %188 = load i64, ptr %187, align 8
+  %189 = inttoptr i64 %188 to ptr
+  %190 = load i64, ptr %189, align 8
+  %191 = add nsw i64 %190, 2
+  store i64 %191, ptr %189, align 8
+  %192 = add i64 %166, 184
   %193 = inttoptr i64 %192 to ptr
   %194 = load i64, ptr %193, align 8
-  %195 = add i64 %194, 296
+  %195 = add i64 %166, 56
   %196 = inttoptr i64 %195 to ptr
-  %197 = load atomic i64, ptr %196 acquire, align 8
-  %198 = icmp eq i64 %197, 0
-  br i1 %198, label %224, label %211
-199:
-  store i64 %164, ptr %188, align 8
-  store i64 %167, ptr %190, align 8
-  br label %200
-200:
-  %201 = or i1 %42, %225
-  br i1 %201, label %252, label %202
-202:
-  %203 = load i64, ptr %19, align 8
-  %204 = add i64 %203, 32
-  %205 = inttoptr i64 %204 to ptr
-  %206 = load i64, ptr %205, align 8
-  %207 = add i64 %206, 304
-  %208 = inttoptr i64 %207 to ptr
-  %209 = load atomic i64, ptr %208 acquire, align 8
-  %210 = icmp eq i64 %209, 0
-  br i1 %210, label %263, label %239
-211:
-  %212 = add i64 %161, 88
+  store i64 %172, ptr %196, align 8
+  %197 = add i64 %166, 64
+  %198 = inttoptr i64 %197 to ptr
+  store i64 %194, ptr %198, align 8
+  %199 = load i64, ptr %19, align 8
+  %200 = add i64 %199, 32
+  %201 = inttoptr i64 %200 to ptr
+  %202 = load i64, ptr %201, align 8
+  %203 = add i64 %202, 296
+  %204 = inttoptr i64 %203 to ptr
+  %205 = load atomic i64, ptr %204 acquire, align 8
+  %206 = icmp eq i64 %205, 0
+  br i1 %206, label %232, label %219
+207:
+  store i64 %169, ptr %196, align 8
+  store i64 %172, ptr %198, align 8
+  br label %208
+208:
+  %209 = or i1 %42, %233
+  br i1 %209, label %262, label %210
+210:
+  %211 = load i64, ptr %19, align 8
+  %212 = add i64 %211, 32
   %213 = inttoptr i64 %212 to ptr
   %214 = load i64, ptr %213, align 8
-  %215 = inttoptr i64 %214 to ptr
-  %216 = tail call i64 %215(i64 %161, i64 %197)
-  %217 = and i64 %216, -257
-  %218 = icmp eq i64 %217, 2
-  br i1 %218, label %222, label %219
+  %215 = add i64 %214, 304
+  %216 = inttoptr i64 %215 to ptr
+  %217 = load atomic i64, ptr %216 acquire, align 8
+  %218 = icmp eq i64 %217, 0
+  br i1 %218, label %273, label %249
 219:
-  %220 = add i64 %161, 40
+  %220 = add i64 %166, 88
   %221 = inttoptr i64 %220 to ptr
-  store i64 2, ptr %221, align 8
-  br label %222
-222:
-  %223 = icmp ne i64 %216, 258
-  br label %224
-224:
-  %225 = phi i1 [ %223, %222 ], [ false, %160 ]
-  %226 = load i64, ptr %66, align 8
-  %227 = inttoptr i64 %226 to ptr
-  store i64 %170, ptr %227, align 8
-  %228 = load i64, ptr %77, align 8
-  %229 = load i64, ptr %71, align 8
-  %230 = add i64 %229, 8
-  %231 = inttoptr i64 %230 to ptr
-  %232 = load i64, ptr %231, align 8
-  %233 = shl i64 %232, 3
-  %234 = add i64 %233, %228
+  %222 = load i64, ptr %221, align 8
+  %223 = inttoptr i64 %222 to ptr
+  %224 = tail call i64 %223(i64 %166, i64 %205)
+  %225 = and i64 %224, -257
+  %226 = icmp eq i64 %225, 2
+  br i1 %226, label %230, label %227
+227:
+  %228 = add i64 %166, 40
+  %229 = inttoptr i64 %228 to ptr
+  store i64 2, ptr %229, align 8
+  br label %230
+230:
+  %231 = icmp ne i64 %224, 258
+  br label %232
+232:
+  %233 = phi i1 [ %231, %230 ], [ false, %165 ]
+  %234 = load i64, ptr %66, align 8
   %235 = inttoptr i64 %234 to ptr
-  %236 = load i64, ptr %235, align 8
-  %237 = add nsw i64 %236, -1
-  store i64 %237, ptr %235, align 8
-  %238 = icmp eq i64 %164, 0
-  br i1 %238, label %200, label %199
-239:
-  %240 = add i64 %161, 88
-  %241 = inttoptr i64 %240 to ptr
-  %242 = load i64, ptr %241, align 8
+  store i64 %175, ptr %235, align 8
+  %236 = load i64, ptr %71, align 8
+  %237 = add i64 %236, 8
+  %238 = inttoptr i64 %237 to ptr
+  %239 = load i64, ptr %238, align 8
+  %240 = load i64, ptr %81, align 8
+  %241 = shl i64 %239, 3
+  %242 = add i64 %240, %241
   %243 = inttoptr i64 %242 to ptr
-  %244 = tail call i64 %243(i64 %161, i64 %209)
-  %245 = and i64 %244, -257
-  %246 = icmp eq i64 %245, 2
-  br i1 %246, label %250, label %247
-247:
-  %248 = add i64 %161, 40
-  %249 = inttoptr i64 %248 to ptr
-  store i64 2, ptr %249, align 8
-  br label %250
-250:
-  %251 = icmp eq i64 %244, 258
-  br i1 %251, label %263, label %253
-252:
-  br i1 %225, label %253, label %262
-253:
-  %254 = load i64, ptr %3, align 8
-  %255 = icmp eq i64 %254, 0
-  br i1 %255, label %502, label %256
-256:
-  %257 = add i64 %12, 272
-  %258 = inttoptr i64 %257 to ptr
-  store i64 5, ptr %258, align 8
-  %259 = load i64, ptr %19, align 8
-  %260 = add i64 %259, 40
-  %261 = inttoptr i64 %260 to ptr
-  store i64 4, ptr %261, align 8
-  br label %502
+  %244 = load i64, ptr %243, align 8
+  %245 = inttoptr i64 %244 to ptr
+  %246 = load i64, ptr %245, align 8
+  %247 = add nsw i64 %246, -2
+  store i64 %247, ptr %245, align 8
+  %248 = icmp eq i64 %169, 0
+  br i1 %248, label %208, label %207
+249:
+  %250 = add i64 %166, 88
+  %251 = inttoptr i64 %250 to ptr
+  %252 = load i64, ptr %251, align 8
+  %253 = inttoptr i64 %252 to ptr
+  %254 = tail call i64 %253(i64 %166, i64 %217)
+  %255 = and i64 %254, -257
+  %256 = icmp eq i64 %255, 2
+  br i1 %256, label %260, label %257
+257:
+  %258 = add i64 %166, 40
+  %259 = inttoptr i64 %258 to ptr
+  store i64 2, ptr %259, align 8
+  br label %260
+260:
+  %261 = icmp eq i64 %254, 258
+  br i1 %261, label %273, label %263
 262:
-  br i1 %42, label %367, label %263
+  br i1 %233, label %263, label %272
 263:
-  %264 = add i64 %12, 96
-  %265 = inttoptr i64 %264 to ptr
-  %266 = load i64, ptr %265, align 8
-  %267 = icmp eq i64 %266, 0
-  br i1 %267, label %367, label %268
-268:
-  %269 = icmp sgt i64 %26, 3
-  br i1 %269, label %270, label %341
-270:
-  %271 = tail call i64 @llvm.usub.sat.i64(i64 %26, i64 12)
-  %272 = icmp samesign ult i64 %26, 13
-  br i1 %272, label %306, label %273
+  %264 = load i64, ptr %3, align 8
+  %265 = icmp eq i64 %264, 0
+  br i1 %265, label %512, label %266
+266:
+  %267 = add i64 %12, 272
+  %268 = inttoptr i64 %267 to ptr
+  store i64 5, ptr %268, align 8
+  %269 = load i64, ptr %19, align 8
+  %270 = add i64 %269, 40
+  %271 = inttoptr i64 %270 to ptr
+  store i64 4, ptr %271, align 8
+  br label %512
+272:
+  br i1 %42, label %377, label %273
 273:
-  %274 = phi i64 [ %304, %273 ], [ 0, %270 ]
-  %275 = phi i64 [ %303, %273 ], [ 0, %270 ]
-  %276 = shl nsw i64 %274, 3
-  %277 = add nsw i64 %276, %15
-  %278 = add nsw i64 %276, %18
-  %279 = inttoptr i64 %277 to ptr
-  %280 = load <4 x i64>, ptr %279, align 8
-  %281 = add i64 %277, 32
-  %282 = inttoptr i64 %281 to ptr
-  %283 = load <4 x i64>, ptr %282, align 8
-  %284 = add i64 %277, 64
-  %285 = inttoptr i64 %284 to ptr
-  %286 = load <4 x i64>, ptr %285, align 8
-  %287 = inttoptr i64 %278 to ptr
-  %288 = load <4 x i64>, ptr %287, align 8
-  %289 = add i64 %278, 32
-  %290 = inttoptr i64 %289 to ptr
-  %291 = load <4 x i64>, ptr %290, align 8
-  %292 = add i64 %278, 64
-  %293 = inttoptr i64 %292 to ptr
-  %294 = load <4 x i64>, ptr %293, align 8
-  %295 = icmp ne <4 x i64> %280, %288
-  %296 = icmp ne <4 x i64> %283, %291
-  %297 = or <4 x i1> %295, %296
-  %298 = icmp ne <4 x i64> %286, %294
-  %299 = or <4 x i1> %297, %298
-  %300 = bitcast <4 x i1> %299 to i4
-  %301 = icmp ne i4 %300, 0
-  %302 = zext i1 %301 to i64
-  %303 = or i64 %275, %302
-  %304 = add nuw nsw i64 %274, 12
-  %305 = icmp slt i64 %304, %271
-  br i1 %305, label %273, label %306
-306:
-  %307 = phi i64 [ 0, %270 ], [ %303, %273 ]
-  %308 = shl nsw i64 %271, 3
-  %309 = add nsw i64 %308, %15
-  %310 = add nsw i64 %308, %18
-  %311 = sub nsw i64 %26, %271
-  %312 = add nsw i64 %311, -4
-  %313 = inttoptr i64 %309 to ptr
-  %314 = load <4 x i64>, ptr %313, align 8
-  %315 = shl i64 %312, 2
-  %316 = and i64 %315, -8
-  %317 = add i64 %316, %309
-  %318 = inttoptr i64 %317 to ptr
-  %319 = load <4 x i64>, ptr %318, align 8
-  %320 = shl i64 %312, 3
-  %321 = add i64 %320, %309
-  %322 = inttoptr i64 %321 to ptr
-  %323 = load <4 x i64>, ptr %322, align 8
-  %324 = inttoptr i64 %310 to ptr
-  %325 = load <4 x i64>, ptr %324, align 8
-  %326 = add i64 %316, %310
-  %327 = inttoptr i64 %326 to ptr
-  %328 = load <4 x i64>, ptr %327, align 8
-  %329 = add i64 %320, %310
-  %330 = inttoptr i64 %329 to ptr
-  %331 = load <4 x i64>, ptr %330, align 8
-  %332 = icmp ne <4 x i64> %314, %325
-  %333 = icmp ne <4 x i64> %319, %328
-  %334 = or <4 x i1> %332, %333
-  %335 = icmp ne <4 x i64> %323, %331
-  %336 = or <4 x i1> %334, %335
-  %337 = bitcast <4 x i1> %336 to i4
-  %338 = icmp ne i4 %337, 0
-  %339 = zext i1 %338 to i64
-  %340 = or i64 %307, %339
-  br label %496
-341:
-  %342 = and i64 %26, 2
-  %343 = icmp eq i64 %342, 0
-  br i1 %343, label %352, label %344
-344:
-  %345 = inttoptr i64 %15 to ptr
-  %346 = load <2 x i64>, ptr %345, align 8
-  %347 = inttoptr i64 %18 to ptr
-  %348 = load <2 x i64>, ptr %347, align 8
-  %349 = icmp ne <2 x i64> %346, %348
-  %350 = bitcast <2 x i1> %349 to i2
-  %351 = zext i2 %350 to i64
-  br label %352
-352:
-  %353 = phi i64 [ 16, %344 ], [ 0, %341 ]
-  %354 = phi i64 [ %351, %344 ], [ 0, %341 ]
-  %355 = and i64 %26, 1
-  %356 = icmp eq i64 %355, 0
-  br i1 %356, label %496, label %357
-357:
-  %358 = add i64 %353, %15
-  %359 = inttoptr i64 %358 to ptr
-  %360 = load i64, ptr %359, align 8
-  %361 = add i64 %353, %18
-  %362 = inttoptr i64 %361 to ptr
-  %363 = load i64, ptr %362, align 8
-  %364 = icmp ne i64 %360, %363
-  %365 = zext i1 %364 to i64
-  %366 = or i64 %354, %365
-  br label %496
+  %274 = add i64 %12, 96
+  %275 = inttoptr i64 %274 to ptr
+  %276 = load i64, ptr %275, align 8
+  %277 = icmp eq i64 %276, 0
+  br i1 %277, label %377, label %278
+278:
+  %279 = icmp sgt i64 %26, 3
+  br i1 %279, label %280, label %351
+280:
+  %281 = tail call i64 @llvm.usub.sat.i64(i64 %26, i64 12)
+  %282 = icmp samesign ult i64 %26, 13
+  br i1 %282, label %316, label %283
+283:
+  %284 = phi i64 [ %314, %283 ], [ 0, %280 ]
+  %285 = phi i64 [ %313, %283 ], [ 0, %280 ]
+  %286 = shl nsw i64 %284, 3
+  %287 = add nsw i64 %286, %15
+  %288 = add nsw i64 %286, %18
+  %289 = inttoptr i64 %287 to ptr
+  %290 = load <4 x i64>, ptr %289, align 8
+  %291 = add i64 %287, 32
+  %292 = inttoptr i64 %291 to ptr
+  %293 = load <4 x i64>, ptr %292, align 8
+  %294 = add i64 %287, 64
+  %295 = inttoptr i64 %294 to ptr
+  %296 = load <4 x i64>, ptr %295, align 8
+  %297 = inttoptr i64 %288 to ptr
+  %298 = load <4 x i64>, ptr %297, align 8
+  %299 = add i64 %288, 32
+  %300 = inttoptr i64 %299 to ptr
+  %301 = load <4 x i64>, ptr %300, align 8
+  %302 = add i64 %288, 64
+  %303 = inttoptr i64 %302 to ptr
+  %304 = load <4 x i64>, ptr %303, align 8
+  %305 = icmp ne <4 x i64> %290, %298
+  %306 = icmp ne <4 x i64> %293, %301
+  %307 = or <4 x i1> %305, %306
+  %308 = icmp ne <4 x i64> %296, %304
+  %309 = or <4 x i1> %307, %308
+  %310 = bitcast <4 x i1> %309 to i4
+  %311 = icmp ne i4 %310, 0
+  %312 = zext i1 %311 to i64
+  %313 = or i64 %285, %312
+  %314 = add nuw nsw i64 %284, 12
+  %315 = icmp slt i64 %314, %281
+  br i1 %315, label %283, label %316
+316:
+  %317 = phi i64 [ 0, %280 ], [ %313, %283 ]
+  %318 = shl nsw i64 %281, 3
+  %319 = add nsw i64 %318, %15
+  %320 = add nsw i64 %318, %18
+  %321 = sub nsw i64 %26, %281
+  %322 = add nsw i64 %321, -4
+  %323 = inttoptr i64 %319 to ptr
+  %324 = load <4 x i64>, ptr %323, align 8
+  %325 = shl i64 %322, 2
+  %326 = and i64 %325, -8
+  %327 = add i64 %326, %319
+  %328 = inttoptr i64 %327 to ptr
+  %329 = load <4 x i64>, ptr %328, align 8
+  %330 = shl i64 %322, 3
+  %331 = add i64 %330, %319
+  %332 = inttoptr i64 %331 to ptr
+  %333 = load <4 x i64>, ptr %332, align 8
+  %334 = inttoptr i64 %320 to ptr
+  %335 = load <4 x i64>, ptr %334, align 8
+  %336 = add i64 %326, %320
+  %337 = inttoptr i64 %336 to ptr
+  %338 = load <4 x i64>, ptr %337, align 8
+  %339 = add i64 %330, %320
+  %340 = inttoptr i64 %339 to ptr
+  %341 = load <4 x i64>, ptr %340, align 8
+  %342 = icmp ne <4 x i64> %324, %335
+  %343 = icmp ne <4 x i64> %329, %338
+  %344 = or <4 x i1> %342, %343
+  %345 = icmp ne <4 x i64> %333, %341
+  %346 = or <4 x i1> %344, %345
+  %347 = bitcast <4 x i1> %346 to i4
+  %348 = icmp ne i4 %347, 0
+  %349 = zext i1 %348 to i64
+  %350 = or i64 %317, %349
+  br label %506
+351:
+  %352 = and i64 %26, 2
+  %353 = icmp eq i64 %352, 0
+  br i1 %353, label %362, label %354
+354:
+  %355 = inttoptr i64 %15 to ptr
+  %356 = load <2 x i64>, ptr %355, align 8
+  %357 = inttoptr i64 %18 to ptr
+  %358 = load <2 x i64>, ptr %357, align 8
+  %359 = icmp ne <2 x i64> %356, %358
+  %360 = bitcast <2 x i1> %359 to i2
+  %361 = zext i2 %360 to i64
+  br label %362
+362:
+  %363 = phi i64 [ 16, %354 ], [ 0, %351 ]
+  %364 = phi i64 [ %361, %354 ], [ 0, %351 ]
+  %365 = and i64 %26, 1
+  %366 = icmp eq i64 %365, 0
+  br i1 %366, label %506, label %367
 367:
-  %368 = add i64 %12, 264
+  %368 = add i64 %363, %15
   %369 = inttoptr i64 %368 to ptr
   %370 = load i64, ptr %369, align 8
-  %371 = add i64 %12, 240
+  %371 = add i64 %363, %18
   %372 = inttoptr i64 %371 to ptr
   %373 = load i64, ptr %372, align 8
-  %374 = icmp eq i64 %373, 0
-  br i1 %374, label %417, label %375
-375:
-  %376 = add i64 %12, 48
-  %377 = inttoptr i64 %376 to ptr
-  %378 = load i64, ptr %377, align 8
-  %379 = shl nsw i64 %26, 3
-  %380 = mul nsw i64 %379, %370
-  %381 = add nsw i64 %378, %380
-  %382 = icmp sgt i64 %26, 3
-  br i1 %382, label %383, label %394
-383:
-  %384 = phi i64 [ %391, %383 ], [ 0, %375 ]
-  %385 = shl nsw i64 %384, 3
-  %386 = add nsw i64 %385, %18
-  %387 = add nsw i64 %385, %381
-  %388 = inttoptr i64 %386 to ptr
-  %389 = load <4 x i64>, ptr %388, align 8
-  %390 = inttoptr i64 %387 to ptr
-  store <4 x i64> %389, ptr %390, align 8
-  %391 = add nuw nsw i64 %384, 4
-  %392 = add nuw nsw i64 %384, 8
-  %393 = icmp sgt i64 %392, %26
-  br i1 %393, label %394, label %383
-394:
-  %395 = phi i64 [ 0, %375 ], [ %391, %383 ]
-  %396 = and i64 %26, 2
-  %397 = icmp eq i64 %396, 0
-  br i1 %397, label %406, label %398
-398:
-  %399 = shl nsw i64 %395, 3
-  %400 = add nsw i64 %399, %18
-  %401 = add nsw i64 %399, %381
-  %402 = inttoptr i64 %400 to ptr
-  %403 = load <2 x i64>, ptr %402, align 8
-  %404 = inttoptr i64 %401 to ptr
-  store <2 x i64> %403, ptr %404, align 8
-  %405 = add nsw i64 %395, 2
-  br label %406
-406:
-  %407 = phi i64 [ %405, %398 ], [ %395, %394 ]
-  %408 = and i64 %26, 1
-  %409 = icmp eq i64 %408, 0
-  br i1 %409, label %499, label %410
-410:
-  %411 = shl i64 %407, 3
-  %412 = add i64 %411, %18
-  %413 = inttoptr i64 %412 to ptr
-  %414 = load i64, ptr %413, align 8
-  %415 = add i64 %411, %381
-  %416 = inttoptr i64 %415 to ptr
-  store i64 %414, ptr %416, align 8
-  br label %499
-417:
-  %418 = add i64 %0, 72
-  %419 = inttoptr i64 %418 to ptr
-  %420 = load i64, ptr %419, align 8
-  %421 = tail call i64 @llvm.smax.i64(i64 %420, i64 1)
-  %422 = tail call i64 @llvm.umin.i64(i64 %421, i64 1073741823)
-  %423 = add nsw i64 %422, %370
-  store i64 %423, ptr %369, align 8
-  %424 = icmp eq i64 %370, 0
-  br i1 %424, label %445, label %425
-425:
-  %426 = add i64 %12, 184
-  %427 = inttoptr i64 %426 to ptr
-  %428 = load i64, ptr %427, align 8
-  %429 = add nsw i64 %428, -7046029254386353131
-  store i64 %429, ptr %427, align 8
-  %430 = lshr i64 %429, 32
-  %431 = xor i64 %430, %429
-  %432 = mul i64 %431, -2960836687051489901
-  %433 = lshr i64 %432, 32
-  %434 = xor i64 %433, %432
-  %435 = mul i64 %434, -2960836687051489901
-  %436 = lshr i64 %435, 43
-  %437 = lshr i64 %435, 11
-  %438 = xor i64 %436, %437
-  %439 = uitofp nneg i64 %438 to double
-  %440 = fmul double %439, 0x3CA0000000000000
-  %441 = sitofp i64 %423 to double
-  %442 = fmul double %440, %441
-  %443 = fptosi double %442 to i64
-  %444 = icmp sgt i64 %422, %443
-  br i1 %444, label %445, label %484
-445:
-  %446 = add i64 %12, 248
-  %447 = inttoptr i64 %446 to ptr
-  %448 = load i64, ptr %447, align 8
-  %449 = icmp sgt i64 %26, 3
-  br i1 %449, label %450, label %461
-450:
-  %451 = phi i64 [ %458, %450 ], [ 0, %445 ]
-  %452 = shl nsw i64 %451, 3
-  %453 = add nsw i64 %452, %18
-  %454 = add nsw i64 %452, %448
-  %455 = inttoptr i64 %453 to ptr
-  %456 = load <4 x i64>, ptr %455, align 8
-  %457 = inttoptr i64 %454 to ptr
-  store <4 x i64> %456, ptr %457, align 8
-  %458 = add nuw nsw i64 %451, 4
-  %459 = add nuw nsw i64 %451, 8
-  %460 = icmp sgt i64 %459, %26
-  br i1 %460, label %461, label %450
-461:
-  %462 = phi i64 [ 0, %445 ], [ %458, %450 ]
-  %463 = and i64 %26, 2
-  %464 = icmp eq i64 %463, 0
-  br i1 %464, label %473, label %465
-465:
-  %466 = shl nsw i64 %462, 3
-  %467 = add nsw i64 %466, %18
-  %468 = add nsw i64 %466, %448
-  %469 = inttoptr i64 %467 to ptr
-  %470 = load <2 x i64>, ptr %469, align 8
-  %471 = inttoptr i64 %468 to ptr
-  store <2 x i64> %470, ptr %471, align 8
-  %472 = add nsw i64 %462, 2
-  br label %473
-473:
-  %474 = phi i64 [ %472, %465 ], [ %462, %461 ]
-  %475 = and i64 %26, 1
-  %476 = icmp eq i64 %475, 0
-  br i1 %476, label %484, label %477
-477:
-  %478 = shl i64 %474, 3
-  %479 = add i64 %478, %18
-  %480 = inttoptr i64 %479 to ptr
-  %481 = load i64, ptr %480, align 8
-  %482 = add i64 %478, %448
-  %483 = inttoptr i64 %482 to ptr
-  store i64 %481, ptr %483, align 8
-  br label %484
-484:
-  %485 = add i64 %12, 88
-  %486 = inttoptr i64 %485 to ptr
-  %487 = load i64, ptr %486, align 8
-  %488 = icmp ne i64 %487, 0
-  %489 = or i1 %42, %488
-  br i1 %489, label %490, label %502
-490:
-  %491 = add i64 %12, 272
-  %492 = inttoptr i64 %491 to ptr
-  store i64 1, ptr %492, align 8
-  %493 = load i64, ptr %19, align 8
-  %494 = add i64 %493, 40
-  %495 = inttoptr i64 %494 to ptr
-  store i64 4, ptr %495, align 8
-  br label %502
-496:
-  %497 = phi i64 [ %340, %306 ], [ %366, %357 ], [ %354, %352 ]
-  %498 = icmp eq i64 %497, 0
-  br i1 %498, label %502, label %367
-499:
-  %500 = load i64, ptr %369, align 8
-  %501 = add nsw i64 %500, 1
-  store i64 %501, ptr %369, align 8
-  br label %502
-502:
+  %374 = icmp ne i64 %370, %373
+  %375 = zext i1 %374 to i64
+  %376 = or i64 %364, %375
+  br label %506
+377:
+  %378 = add i64 %12, 264
+  %379 = inttoptr i64 %378 to ptr
+  %380 = load i64, ptr %379, align 8
+  %381 = add i64 %12, 240
+  %382 = inttoptr i64 %381 to ptr
+  %383 = load i64, ptr %382, align 8
+  %384 = icmp eq i64 %383, 0
+  br i1 %384, label %427, label %385
+385:
+  %386 = add i64 %12, 48
+  %387 = inttoptr i64 %386 to ptr
+  %388 = load i64, ptr %387, align 8
+  %389 = shl nsw i64 %26, 3
+  %390 = mul nsw i64 %389, %380
+  %391 = add nsw i64 %388, %390
+  %392 = icmp sgt i64 %26, 3
+  br i1 %392, label %393, label %404
+393:
+  %394 = phi i64 [ %401, %393 ], [ 0, %385 ]
+  %395 = shl nsw i64 %394, 3
+  %396 = add nsw i64 %395, %18
+  %397 = add nsw i64 %395, %391
+  %398 = inttoptr i64 %396 to ptr
+  %399 = load <4 x i64>, ptr %398, align 8
+  %400 = inttoptr i64 %397 to ptr
+  store <4 x i64> %399, ptr %400, align 8
+  %401 = add nuw nsw i64 %394, 4
+  %402 = add nuw nsw i64 %394, 8
+  %403 = icmp sgt i64 %402, %26
+  br i1 %403, label %404, label %393
+404:
+  %405 = phi i64 [ 0, %385 ], [ %401, %393 ]
+  %406 = and i64 %26, 2
+  %407 = icmp eq i64 %406, 0
+  br i1 %407, label %416, label %408
+408:
+  %409 = shl nsw i64 %405, 3
+  %410 = add nsw i64 %409, %18
+  %411 = add nsw i64 %409, %391
+  %412 = inttoptr i64 %410 to ptr
+  %413 = load <2 x i64>, ptr %412, align 8
+  %414 = inttoptr i64 %411 to ptr
+  store <2 x i64> %413, ptr %414, align 8
+  %415 = add nsw i64 %405, 2
+  br label %416
+416:
+  %417 = phi i64 [ %415, %408 ], [ %405, %404 ]
+  %418 = and i64 %26, 1
+  %419 = icmp eq i64 %418, 0
+  br i1 %419, label %509, label %420
+420:
+  %421 = shl i64 %417, 3
+  %422 = add i64 %421, %18
+  %423 = inttoptr i64 %422 to ptr
+  %424 = load i64, ptr %423, align 8
+  %425 = add i64 %421, %391
+  %426 = inttoptr i64 %425 to ptr
+  store i64 %424, ptr %426, align 8
+  br label %509
+427:
+  %428 = add i64 %0, 72
+  %429 = inttoptr i64 %428 to ptr
+  %430 = load i64, ptr %429, align 8
+  %431 = tail call i64 @llvm.smax.i64(i64 %430, i64 1)
+  %432 = tail call i64 @llvm.umin.i64(i64 %431, i64 1073741823)
+  %433 = add nsw i64 %432, %380
+  store i64 %433, ptr %379, align 8
+  %434 = icmp eq i64 %380, 0
+  br i1 %434, label %455, label %435
+435:
+  %436 = add i64 %12, 192
+  %437 = inttoptr i64 %436 to ptr
+  %438 = load i64, ptr %437, align 8
+  %439 = add nsw i64 %438, -7046029254386353131
+  store i64 %439, ptr %437, align 8
+  %440 = lshr i64 %439, 32
+  %441 = xor i64 %440, %439
+  %442 = mul i64 %441, -2960836687051489901
+  %443 = lshr i64 %442, 32
+  %444 = xor i64 %443, %442
+  %445 = mul i64 %444, -2960836687051489901
+  %446 = lshr i64 %445, 43
+  %447 = lshr i64 %445, 11
+  %448 = xor i64 %446, %447
+  %449 = uitofp nneg i64 %448 to double
+  %450 = fmul double %449, 0x3CA0000000000000
+  %451 = sitofp i64 %433 to double
+  %452 = fmul double %450, %451
+  %453 = fptosi double %452 to i64
+  %454 = icmp sgt i64 %432, %453
+  br i1 %454, label %455, label %494
+455:
+  %456 = add i64 %12, 248
+  %457 = inttoptr i64 %456 to ptr
+  %458 = load i64, ptr %457, align 8
+  %459 = icmp sgt i64 %26, 3
+  br i1 %459, label %460, label %471
+460:
+  %461 = phi i64 [ %468, %460 ], [ 0, %455 ]
+  %462 = shl nsw i64 %461, 3
+  %463 = add nsw i64 %462, %18
+  %464 = add nsw i64 %462, %458
+  %465 = inttoptr i64 %463 to ptr
+  %466 = load <4 x i64>, ptr %465, align 8
+  %467 = inttoptr i64 %464 to ptr
+  store <4 x i64> %466, ptr %467, align 8
+  %468 = add nuw nsw i64 %461, 4
+  %469 = add nuw nsw i64 %461, 8
+  %470 = icmp sgt i64 %469, %26
+  br i1 %470, label %471, label %460
+471:
+  %472 = phi i64 [ 0, %455 ], [ %468, %460 ]
+  %473 = and i64 %26, 2
+  %474 = icmp eq i64 %473, 0
+  br i1 %474, label %483, label %475
+475:
+  %476 = shl nsw i64 %472, 3
+  %477 = add nsw i64 %476, %18
+  %478 = add nsw i64 %476, %458
+  %479 = inttoptr i64 %477 to ptr
+  %480 = load <2 x i64>, ptr %479, align 8
+  %481 = inttoptr i64 %478 to ptr
+  store <2 x i64> %480, ptr %481, align 8
+  %482 = add nsw i64 %472, 2
+  br label %483
+483:
+  %484 = phi i64 [ %482, %475 ], [ %472, %471 ]
+  %485 = and i64 %26, 1
+  %486 = icmp eq i64 %485, 0
+  br i1 %486, label %494, label %487
+487:
+  %488 = shl i64 %484, 3
+  %489 = add i64 %488, %18
+  %490 = inttoptr i64 %489 to ptr
+  %491 = load i64, ptr %490, align 8
+  %492 = add i64 %488, %458
+  %493 = inttoptr i64 %492 to ptr
+  store i64 %491, ptr %493, align 8
+  br label %494
+494:
+  %495 = add i64 %12, 88
+  %496 = inttoptr i64 %495 to ptr
+  %497 = load i64, ptr %496, align 8
+  %498 = icmp ne i64 %497, 0
+  %499 = or i1 %42, %498
+  br i1 %499, label %500, label %512
+500:
+  %501 = add i64 %12, 272
+  %502 = inttoptr i64 %501 to ptr
+  store i64 1, ptr %502, align 8
+  %503 = load i64, ptr %19, align 8
+  %504 = add i64 %503, 40
+  %505 = inttoptr i64 %504 to ptr
+  store i64 4, ptr %505, align 8
+  br label %512
+506:
+  %507 = phi i64 [ %350, %316 ], [ %376, %367 ], [ %364, %362 ]
+  %508 = icmp eq i64 %507, 0
+  br i1 %508, label %512, label %377
+509:
+  %510 = load i64, ptr %379, align 8
+  %511 = add nsw i64 %510, 1
+  store i64 %511, ptr %379, align 8
+  br label %512
+512:
   ret i64 0
 }
 define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2) nounwind {
@@ -649,7 +659,7 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2)
   %41 = add i64 %14, 40
   br label %195
 42:
-  %43 = add i64 %1, 184
+  %43 = add i64 %1, 192
   %44 = inttoptr i64 %43 to ptr
   %45 = load i64, ptr %44, align 8
   %46 = load i64, ptr %4, align 8
@@ -862,7 +872,7 @@ define i64 @list_initial(i64 %0) nounwind {
   %5 = add i64 %4, 176
   %6 = inttoptr i64 %5 to ptr
   %7 = load i64, ptr %6, align 8
-  %8 = add i64 %0, 176
+  %8 = add i64 %0, 184
   %9 = inttoptr i64 %8 to ptr
   %10 = load i64, ptr %9, align 8
   %11 = icmp eq i64 %10, 0
@@ -872,7 +882,7 @@ define i64 @list_initial(i64 %0) nounwind {
   %15 = inttoptr i64 %14 to ptr
   br i1 %11, label %22, label %16
 16:
-  %17 = add i64 %0, 192
+  %17 = add i64 %0, 200
   %18 = inttoptr i64 %17 to ptr
   %19 = load i64, ptr %18, align 8
   %20 = add i64 %4, 200
@@ -930,23 +940,23 @@ define i64 @advance(i64 %0) nounwind {
   %2 = alloca i64, align 8
   %3 = alloca i64, align 8
   %4 = alloca i64, align 8
-  %5 = add i64 %0, 168
+  %5 = add i64 %0, 176
   %6 = inttoptr i64 %5 to ptr
   %7 = add i64 %0, 128
   %8 = inttoptr i64 %7 to ptr
   %9 = load i64, ptr %6, align 8
   %10 = load atomic i64, ptr %8 acquire, align 8
   %11 = icmp slt i64 %9, %10
-  br i1 %11, label %12, label %563
+  br i1 %11, label %12, label %562
 12:
-  %13 = add i64 %0, 176
+  %13 = add i64 %0, 184
   %14 = inttoptr i64 %13 to ptr
   %15 = inttoptr i64 %0 to ptr
   %16 = add i64 %0, 224
   %17 = inttoptr i64 %16 to ptr
   %18 = add i64 %0, 72
   %19 = inttoptr i64 %18 to ptr
-  %20 = add i64 %0, 192
+  %20 = add i64 %0, 200
   %21 = inttoptr i64 %20 to ptr
   %22 = add i64 %0, 32
   %23 = inttoptr i64 %22 to ptr
@@ -956,7 +966,7 @@ define i64 @advance(i64 %0) nounwind {
   %27 = inttoptr i64 %26 to ptr
   %28 = add i64 %0, 40
   %29 = inttoptr i64 %28 to ptr
-  %30 = add i64 %0, 184
+  %30 = add i64 %0, 192
   %31 = inttoptr i64 %30 to ptr
   %32 = add i64 %0, 24
   %33 = inttoptr i64 %32 to ptr
@@ -970,7 +980,7 @@ define i64 @advance(i64 %0) nounwind {
   %41 = inttoptr i64 %40 to ptr
   %42 = add i64 %0, 144
   %43 = inttoptr i64 %42 to ptr
-  %44 = add i64 %0, 200
+  %44 = add i64 %0, 168
   %45 = inttoptr i64 %44 to ptr
   %46 = add i64 %0, 56
   %47 = inttoptr i64 %46 to ptr
@@ -1051,7 +1061,7 @@ define i64 @advance(i64 %0) nounwind {
   store i64 0, ptr %17, align 8
   %111 = load i64, ptr %19, align 8
   %112 = icmp sgt i64 %65, %111
-  br i1 %112, label %511, label %113
+  br i1 %112, label %507, label %113
 113:
   br i1 %70, label %357, label %114
 114:
@@ -1192,7 +1202,7 @@ define i64 @advance(i64 %0) nounwind {
   call fastcc void @0(ptr %4, i64 %0, i64 %231)
   %232 = load i64, ptr %4, align 8
   %233 = icmp eq i64 %232, 1
-  br i1 %233, label %191, label %509
+  br i1 %233, label %191, label %505
 234:
   %235 = add nuw i64 %192, 1
   %236 = icmp eq i64 %192, 1
@@ -1206,11 +1216,11 @@ define i64 @advance(i64 %0) nounwind {
 241:
   %242 = load i64, ptr %27, align 8
   %243 = icmp sgt i64 %242, %117
-  br i1 %243, label %511, label %244
+  br i1 %243, label %507, label %244
 244:
   %245 = load i64, ptr %35, align 8
   %246 = icmp eq i64 %245, 0
-  br i1 %246, label %511, label %247
+  br i1 %246, label %507, label %247
 247:
   br i1 %118, label %330, label %346
 248:
@@ -1314,7 +1324,7 @@ define i64 @advance(i64 %0) nounwind {
 330:
   %331 = phi i64 [ %329, %328 ], [ %242, %247 ]
   %332 = icmp sgt i64 %331, %117
-  br i1 %332, label %511, label %563
+  br i1 %332, label %507, label %562
 333:
   %334 = phi i64 [ %344, %333 ], [ 0, %114 ]
   %335 = phi i64 [ %336, %333 ], [ 0, %114 ]
@@ -1342,7 +1352,7 @@ define i64 @advance(i64 %0) nounwind {
   br i1 %354, label %248, label %326
 355:
   %356 = icmp sgt i64 %319, 1
-  br i1 %356, label %509, label %326
+  br i1 %356, label %505, label %326
 357:
   store i64 0, ptr %2, align 8
   %358 = load i64, ptr %6, align 8
@@ -1390,212 +1400,211 @@ define i64 @advance(i64 %0) nounwind {
   store i64 %396, ptr %397, align 8
   %398 = load i64, ptr %41, align 8
   %399 = icmp eq i64 %398, 0
-  br i1 %399, label %440, label %436
+  br i1 %399, label %448, label %444
 400:
-  %401 = load i64, ptr %47, align 8
-  %402 = icmp eq i64 %401, 0
-  br i1 %402, label %403, label %405
-403:
+  %401 = phi i64 [ %406, %400 ], [ %454, %448 ]
+  %402 = phi i64 [ %404, %400 ], [ %452, %448 ]
+  %403 = inttoptr i64 %401 to ptr
+  store i64 1, ptr %403, align 8
+  %404 = add nsw i64 %402, 8
+  %405 = inttoptr i64 %404 to ptr
+  %406 = load i64, ptr %405, align 8
+  %407 = icmp eq i64 %406, 0
+  br i1 %407, label %408, label %400
+408:
+  %409 = load i64, ptr %47, align 8
+  %410 = icmp eq i64 %409, 0
+  br i1 %410, label %411, label %413
+411:
   store i64 0, ptr %2, align 8
   call fastcc void @0(ptr %2, i64 %0, i64 0)
-  %404 = load i64, ptr %2, align 8
-  br label %509
-405:
-  %406 = load i64, ptr %15, align 8
-  %407 = add i64 %406, 32
-  %408 = inttoptr i64 %407 to ptr
-  %409 = load i64, ptr %408, align 8
-  %410 = add i64 %409, 328
-  %411 = inttoptr i64 %410 to ptr
-  %412 = load atomic i64, ptr %411 acquire, align 8
-  %413 = load i64, ptr %47, align 8
-  %414 = load i64, ptr %31, align 8
-  %415 = add nsw i64 %414, -7046029254386353131
-  store i64 %415, ptr %31, align 8
-  %416 = lshr i64 %415, 32
-  %417 = xor i64 %416, %415
-  %418 = mul i64 %417, -2960836687051489901
-  %419 = lshr i64 %418, 32
-  %420 = xor i64 %419, %418
-  %421 = mul i64 %420, -2960836687051489901
-  %422 = lshr i64 %421, 43
-  %423 = lshr i64 %421, 11
-  %424 = xor i64 %422, %423
-  %425 = uitofp nneg i64 %424 to double
-  %426 = fmul double %425, 0x3CA0000000000000
-  %427 = sitofp i64 %413 to double
-  %428 = fmul double %426, %427
-  %429 = fptosi double %428 to i64
-  %430 = load i64, ptr %49, align 8
-  %431 = shl nsw i64 %412, 3
-  %432 = mul nsw i64 %431, %429
-  %433 = add nsw i64 %432, %430
-  %434 = load i64, ptr %51, align 8
-  %435 = icmp sgt i64 %412, 3
-  br i1 %435, label %473, label %484
-436:
-  %437 = icmp ne i64 %358, -9223372036854775808
-  %438 = icmp ne i64 %398, -1
-  %439 = or i1 %437, %438
-  br i1 %439, label %452, label %440
-440:
-  %441 = phi i64 [ 3, %357 ], [ 3, %436 ], [ %464, %452 ]
-  %442 = load i64, ptr %43, align 8
-  %443 = inttoptr i64 %442 to ptr
-  store i64 %441, ptr %443, align 8
-  %444 = load i64, ptr %15, align 8
-  %445 = add i64 %444, 32
-  %446 = inttoptr i64 %445 to ptr
-  %447 = load i64, ptr %446, align 8
-  %448 = add i64 %447, 400
-  %449 = inttoptr i64 %448 to ptr
-  %450 = load atomic i64, ptr %449 acquire, align 8
-  %451 = icmp slt i64 %450, 1
-  br i1 %451, label %400, label %465
-452:
-  %453 = sdiv i64 %358, %398
-  %454 = srem i64 %358, %398
-  %455 = xor i64 %454, %398
-  %456 = icmp sgt i64 %455, -1
-  %457 = icmp eq i64 %454, 0
-  %458 = or i1 %457, %456
-  %459 = zext i1 %458 to i64
-  %460 = add nsw i64 %453, %459
-  %461 = tail call i64 @llvm.smin.i64(i64 %460, i64 1073741823)
-  %462 = shl i64 %461, 1
-  %463 = and i64 %462, 4294967294
-  %464 = or disjoint i64 %463, 1
-  br label %440
-465:
-  %466 = phi i64 [ %467, %465 ], [ 0, %440 ]
-  %467 = add nuw nsw i64 %466, 1
-  %468 = shl i64 %466, 3
-  %469 = load i64, ptr %45, align 8
-  %470 = add i64 %469, %468
-  %471 = inttoptr i64 %470 to ptr
-  store i64 0, ptr %471, align 8
-  %472 = icmp eq i64 %450, %467
-  br i1 %472, label %400, label %465
-473:
-  %474 = phi i64 [ %481, %473 ], [ 0, %405 ]
-  %475 = shl nsw i64 %474, 3
-  %476 = add nsw i64 %475, %433
-  %477 = add nsw i64 %475, %434
-  %478 = inttoptr i64 %476 to ptr
-  %479 = load <4 x i64>, ptr %478, align 8
-  %480 = inttoptr i64 %477 to ptr
-  store <4 x i64> %479, ptr %480, align 8
-  %481 = add nuw nsw i64 %474, 4
-  %482 = add nuw nsw i64 %474, 8
-  %483 = icmp sgt i64 %482, %412
-  br i1 %483, label %484, label %473
+  %412 = load i64, ptr %2, align 8
+  br label %505
+413:
+  %414 = load i64, ptr %15, align 8
+  %415 = add i64 %414, 32
+  %416 = inttoptr i64 %415 to ptr
+  %417 = load i64, ptr %416, align 8
+  %418 = add i64 %417, 328
+  %419 = inttoptr i64 %418 to ptr
+  %420 = load atomic i64, ptr %419 acquire, align 8
+  %421 = load i64, ptr %47, align 8
+  %422 = load i64, ptr %31, align 8
+  %423 = add nsw i64 %422, -7046029254386353131
+  store i64 %423, ptr %31, align 8
+  %424 = lshr i64 %423, 32
+  %425 = xor i64 %424, %423
+  %426 = mul i64 %425, -2960836687051489901
+  %427 = lshr i64 %426, 32
+  %428 = xor i64 %427, %426
+  %429 = mul i64 %428, -2960836687051489901
+  %430 = lshr i64 %429, 43
+  %431 = lshr i64 %429, 11
+  %432 = xor i64 %430, %431
+  %433 = uitofp nneg i64 %432 to double
+  %434 = fmul double %433, 0x3CA0000000000000
+  %435 = sitofp i64 %421 to double
+  %436 = fmul double %434, %435
+  %437 = fptosi double %436 to i64
+  %438 = load i64, ptr %49, align 8
+  %439 = shl nsw i64 %420, 3
+  %440 = mul nsw i64 %439, %437
+  %441 = add nsw i64 %440, %438
+  %442 = load i64, ptr %51, align 8
+  %443 = icmp sgt i64 %420, 3
+  br i1 %443, label %469, label %480
+444:
+  %445 = icmp ne i64 %358, -9223372036854775808
+  %446 = icmp ne i64 %398, -1
+  %447 = or i1 %445, %446
+  br i1 %447, label %456, label %448
+448:
+  %449 = phi i64 [ 3, %357 ], [ 3, %444 ], [ %468, %456 ]
+  %450 = load i64, ptr %43, align 8
+  %451 = inttoptr i64 %450 to ptr
+  store i64 %449, ptr %451, align 8
+  %452 = load i64, ptr %45, align 8
+  %453 = inttoptr i64 %452 to ptr
+  %454 = load i64, ptr %453, align 8
+  %455 = icmp eq i64 %454, 0
+  br i1 %455, label %408, label %400
+456:
+  %457 = sdiv i64 %358, %398
+  %458 = srem i64 %358, %398
+  %459 = xor i64 %458, %398
+  %460 = icmp sgt i64 %459, -1
+  %461 = icmp eq i64 %458, 0
+  %462 = or i1 %461, %460
+  %463 = zext i1 %462 to i64
+  %464 = add nsw i64 %457, %463
+  %465 = tail call i64 @llvm.smin.i64(i64 %464, i64 1073741823)
+  %466 = shl i64 %465, 1
+  %467 = and i64 %466, 4294967294
+  %468 = or disjoint i64 %467, 1
+  br label %448
+469:
+  %470 = phi i64 [ %477, %469 ], [ 0, %413 ]
+  %471 = shl nsw i64 %470, 3
+  %472 = add nsw i64 %471, %441
+  %473 = add nsw i64 %471, %442
+  %474 = inttoptr i64 %472 to ptr
+  %475 = load <4 x i64>, ptr %474, align 8
+  %476 = inttoptr i64 %473 to ptr
+  store <4 x i64> %475, ptr %476, align 8
+  %477 = add nuw nsw i64 %470, 4
+  %478 = add nuw nsw i64 %470, 8
+  %479 = icmp sgt i64 %478, %420
+  br i1 %479, label %480, label %469
+480:
+  %481 = phi i64 [ 0, %413 ], [ %477, %469 ]
+  %482 = and i64 %420, 2
+  %483 = icmp eq i64 %482, 0
+  br i1 %483, label %492, label %484
 484:
-  %485 = phi i64 [ 0, %405 ], [ %481, %473 ]
-  %486 = and i64 %412, 2
-  %487 = icmp eq i64 %486, 0
-  br i1 %487, label %496, label %488
-488:
-  %489 = shl nsw i64 %485, 3
-  %490 = add nsw i64 %489, %433
-  %491 = add nsw i64 %489, %434
-  %492 = inttoptr i64 %490 to ptr
-  %493 = load <2 x i64>, ptr %492, align 8
-  %494 = inttoptr i64 %491 to ptr
-  store <2 x i64> %493, ptr %494, align 8
-  %495 = add nsw i64 %485, 2
-  br label %496
+  %485 = shl nsw i64 %481, 3
+  %486 = add nsw i64 %485, %441
+  %487 = add nsw i64 %485, %442
+  %488 = inttoptr i64 %486 to ptr
+  %489 = load <2 x i64>, ptr %488, align 8
+  %490 = inttoptr i64 %487 to ptr
+  store <2 x i64> %489, ptr %490, align 8
+  %491 = add nsw i64 %481, 2
+  br label %492
+492:
+  %493 = phi i64 [ %491, %484 ], [ %481, %480 ]
+  %494 = and i64 %420, 1
+  %495 = icmp eq i64 %494, 0
+  br i1 %495, label %503, label %496
 496:
-  %497 = phi i64 [ %495, %488 ], [ %485, %484 ]
-  %498 = and i64 %412, 1
-  %499 = icmp eq i64 %498, 0
-  br i1 %499, label %507, label %500
-500:
-  %501 = shl i64 %497, 3
-  %502 = add i64 %501, %433
-  %503 = inttoptr i64 %502 to ptr
-  %504 = load i64, ptr %503, align 8
-  %505 = add i64 %501, %434
-  %506 = inttoptr i64 %505 to ptr
-  store i64 %504, ptr %506, align 8
-  br label %507
-507:
-  %508 = load i64, ptr %53, align 8
-  store i64 %508, ptr %55, align 8
-  br label %518
-509:
-  %510 = phi i64 [ %404, %403 ], [ %232, %224 ], [ %319, %355 ]
-  switch i64 %510, label %563 [
-    i64 1, label %511
-    i64 0, label %518
+  %497 = shl i64 %493, 3
+  %498 = add i64 %497, %441
+  %499 = inttoptr i64 %498 to ptr
+  %500 = load i64, ptr %499, align 8
+  %501 = add i64 %497, %442
+  %502 = inttoptr i64 %501 to ptr
+  store i64 %500, ptr %502, align 8
+  br label %503
+503:
+  %504 = load i64, ptr %53, align 8
+  store i64 %504, ptr %55, align 8
+  br label %514
+505:
+  %506 = phi i64 [ %412, %411 ], [ %232, %224 ], [ %319, %355 ]
+  switch i64 %506, label %562 [
+    i64 1, label %507
+    i64 0, label %514
   ]
-511:
-  %512 = load i64, ptr %41, align 8
-  %513 = load i64, ptr %6, align 8
-  %514 = add nsw i64 %513, %512
-  store i64 %514, ptr %6, align 8
+507:
+  %508 = load i64, ptr %41, align 8
+  %509 = load i64, ptr %6, align 8
+  %510 = add nsw i64 %509, %508
+  store i64 %510, ptr %6, align 8
   store i64 0, ptr %14, align 8
-  %515 = load i64, ptr %6, align 8
-  %516 = load atomic i64, ptr %8 acquire, align 8
-  %517 = icmp slt i64 %515, %516
-  br i1 %517, label %562, label %563
-518:
-  %519 = load i64, ptr %51, align 8
-  %520 = load i64, ptr %21, align 8
-  store i64 %520, ptr %51, align 8
-  store i64 %519, ptr %21, align 8
-  %521 = add nsw i64 %65, 1
-  store i64 %521, ptr %14, align 8
-  %522 = load i64, ptr %55, align 8
-  %523 = load i64, ptr %57, align 8
-  %524 = add i64 %522, 16
-  %525 = inttoptr i64 %524 to ptr
-  %526 = load i64, ptr %525, align 8
-  %527 = inttoptr i64 %523 to ptr
-  store i64 %526, ptr %527, align 8
+  %511 = load i64, ptr %6, align 8
+  %512 = load atomic i64, ptr %8 acquire, align 8
+  %513 = icmp slt i64 %511, %512
+  br i1 %513, label %561, label %562
+514:
+  %515 = load i64, ptr %51, align 8
+  %516 = load i64, ptr %21, align 8
+  store i64 %516, ptr %51, align 8
+  store i64 %515, ptr %21, align 8
+  %517 = add nsw i64 %65, 1
+  store i64 %517, ptr %14, align 8
+  %518 = load i64, ptr %55, align 8
+  %519 = load i64, ptr %57, align 8
+  %520 = add i64 %518, 16
+  %521 = inttoptr i64 %520 to ptr
+  %522 = load i64, ptr %521, align 8
+  %523 = inttoptr i64 %519 to ptr
+  store i64 %522, ptr %523, align 8
+  %524 = load i64, ptr %55, align 8
+  %525 = add i64 %524, 8
+  %526 = inttoptr i64 %525 to ptr
+  %527 = load i64, ptr %526, align 8
   %528 = load i64, ptr %45, align 8
-  %529 = add i64 %522, 8
-  %530 = inttoptr i64 %529 to ptr
-  %531 = load i64, ptr %530, align 8
-  %532 = shl i64 %531, 3
-  %533 = add i64 %532, %528
-  %534 = inttoptr i64 %533 to ptr
-  %535 = load i64, ptr %534, align 8
-  %536 = add nsw i64 %535, 1
-  store i64 %536, ptr %534, align 8
-  %537 = load i64, ptr %59, align 8
-  %538 = load i64, ptr %55, align 8
-  %539 = add i64 %538, 8
-  %540 = inttoptr i64 %539 to ptr
-  %541 = load i64, ptr %540, align 8
-  %542 = shl i64 %541, 3
-  %543 = add i64 %542, %537
-  %544 = inttoptr i64 %543 to ptr
-  %545 = load i64, ptr %544, align 8
-  %546 = add nsw i64 %545, 1
-  store i64 %546, ptr %544, align 8
-  %547 = load i64, ptr %61, align 8
-  %548 = tail call i64 @llvm.smax.i64(i64 %547, i64 %65)
-  store i64 %548, ptr %61, align 8
-  %549 = load i64, ptr %15, align 8
-  %550 = add i64 %549, 32
-  %551 = inttoptr i64 %550 to ptr
-  %552 = load i64, ptr %551, align 8
-  %553 = add i64 %552, 512
-  %554 = inttoptr i64 %553 to ptr
-  %555 = load atomic i64, ptr %554 acquire, align 8
-  %556 = load i64, ptr %63, align 8
-  %557 = icmp sgt i64 %555, %556
-  br i1 %557, label %563, label %558
-558:
-  %559 = load i64, ptr %6, align 8
-  %560 = load atomic i64, ptr %8 acquire, align 8
-  %561 = icmp slt i64 %559, %560
-  br i1 %561, label %562, label %563
-562:
+  %529 = shl i64 %527, 3
+  %530 = add i64 %528, %529
+  %531 = inttoptr i64 %530 to ptr
+  %532 = load i64, ptr %531, align 8
+  %533 = inttoptr i64 %532 to ptr
+  %534 = load i64, ptr %533, align 8
+  %535 = add nsw i64 %534, 2
+  store i64 %535, ptr %533, align 8
+  %536 = load i64, ptr %59, align 8
+  %537 = load i64, ptr %55, align 8
+  %538 = add i64 %537, 8
+  %539 = inttoptr i64 %538 to ptr
+  %540 = load i64, ptr %539, align 8
+  %541 = shl i64 %540, 3
+  %542 = add i64 %541, %536
+  %543 = inttoptr i64 %542 to ptr
+  %544 = load i64, ptr %543, align 8
+  %545 = add nsw i64 %544, 1
+  store i64 %545, ptr %543, align 8
+  %546 = load i64, ptr %61, align 8
+  %547 = tail call i64 @llvm.smax.i64(i64 %546, i64 %65)
+  store i64 %547, ptr %61, align 8
+  %548 = load i64, ptr %15, align 8
+  %549 = add i64 %548, 32
+  %550 = inttoptr i64 %549 to ptr
+  %551 = load i64, ptr %550, align 8
+  %552 = add i64 %551, 512
+  %553 = inttoptr i64 %552 to ptr
+  %554 = load atomic i64, ptr %553 acquire, align 8
+  %555 = load i64, ptr %63, align 8
+  %556 = icmp sgt i64 %554, %555
+  br i1 %556, label %562, label %557
+557:
+  %558 = load i64, ptr %6, align 8
+  %559 = load atomic i64, ptr %8 acquire, align 8
+  %560 = icmp slt i64 %558, %559
+  br i1 %560, label %561, label %562
+561:
   br label %64
-563:
-  %564 = phi i64 [ 1, %1 ], [ 1, %511 ], [ 5, %330 ], [ 1, %558 ], [ %510, %509 ], [ 2, %518 ]
-  ret i64 %564
+562:
+  %563 = phi i64 [ 1, %1 ], [ 1, %507 ], [ 5, %330 ], [ 1, %557 ], [ %506, %505 ], [ 2, %514 ]
+  ret i64 %563
 }
 declare i64 @llvm.smin.i64(i64, i64)
 declare i64 @llvm.smax.i64(i64, i64)
