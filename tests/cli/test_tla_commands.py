@@ -360,7 +360,6 @@ def test_a_false_counterexample_is_not_shown(cli: Command, monkeypatch: pytest.M
         "check Lock.tla --crosscheck",
         "check Lock.tla --faults loss",
         "check Lock.tla --witness Few",
-        "check Lock.tla --ray local",
         "simulate Lock.tla --faults loss",
         "explore Lock.tla --binding Lock.cfg",
         "test Lock.tla --ray local",

@@ -19,10 +19,25 @@ from spectrace.engines.native.run import Exploration
 from spectrace.engines.results import Limits
 
 KILL_LEVEL = 5  # level in which a worker is killed
+COUNTERS = r"""---- MODULE Counters ----
+EXTENDS Naturals, TLC
+CONSTANT Nodes
+(* --algorithm Counters {
+    variables count = [n \in Nodes |-> 0], last = 0;
+    { while (TRUE) with (n \in Nodes) { last := count[n]; count[n] := (last + 1) % 8 } }
+} *)
+\* BEGIN TRANSLATION
+\* END TRANSLATION
+Swaps == Permutations(Nodes)
+View == <<count, last % 2>>
+Small == last < 8
+====
+"""
+CONFIG = "CONSTANT Nodes = {a, b, c, d} SPECIFICATION Spec SYMMETRY Swaps VIEW View INVARIANT Small"
 
 
 @pytest.mark.slow
-def test_one_process_and_several_agree(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_one_process_and_several_agree(monkeypatch: pytest.MonkeyPatch, tmp_path: Any) -> None:
     ray: Any = pytest.importorskip("ray")
     monkeypatch.setattr(exploration, "LOCAL_STATES", 300)
     monkeypatch.setattr("spectrace.engines.native.searching.search.PARALLEL_LEVEL", 6)
@@ -62,6 +77,13 @@ def test_one_process_and_several_agree(monkeypatch: pytest.MonkeyPatch) -> None:
             ):
                 assert getattr(result, name) == getattr(expected, name)
             assert result.trace == expected.trace
+        steps.clear()
+        module = tmp_path / "Counters.tla"
+        module.write_text(COUNTERS)
+        module.with_suffix(".cfg").write_text(CONFIG)
+        expected, result = (spectrace.check(module, ray=address) for address in (None, "local"))
+        assert steps.count("list_keys") == 2 and result.verdict == "holds"
+        assert (result.levels, result.fired) == (expected.levels, expected.fired)
         rows = spectrace.sweep(
             {"run": {"spec": "two_phase_commit", "sizes": {"RM": range(1, 4)}}}, ray="local"
         )

@@ -4,6 +4,7 @@ hang are handled.
 
 from __future__ import annotations
 
+import pickle
 import socket
 import sys
 import tempfile
@@ -22,7 +23,7 @@ from spectrace.checking.distributed.__main__ import main
 from spectrace.checking.distributed.calls import CallPool, RemoteCall
 from spectrace.checking.distributed.cluster import RayCluster, _short_folder
 from spectrace.checking.distributed.serialization import deserialize
-from spectrace.checking.distributed.worker import WorkerTask
+from spectrace.checking.distributed.worker import SpecWorker
 from spectrace.engines.native.run import Exploration
 
 
@@ -57,8 +58,8 @@ def test_incompatible_options(other: dict[str, Any]) -> None:
 
 def test_an_instance_can_be_sent() -> None:
     instance = spectrace.bind("two_phase_commit")
-    sent = WorkerTask.of(Exploration(instance), np.zeros((1, 1), np.uint64), 2, None)
-    assert deserialize(sent.instance) == instance
+    sent = SpecWorker.pack(Exploration(instance), np.zeros((1, 1), np.uint64))
+    assert deserialize(pickle.loads(sent)[0]) == instance
 
 
 class Ray:

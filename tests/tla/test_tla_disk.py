@@ -139,8 +139,7 @@ def compare(module: str, config: str, rng: random.Random, path: Path) -> bool:
     return True
 
 
-def compare_messages(seed: int, path: Path) -> None:
-    rng = random.Random(seed)
+def draw_config(rng: random.Random) -> str:
     lines = [
         f"CONSTANTS Nodes = {{a, b, c}} N = {rng.choice([2, 3])} K = {rng.randrange(5)}",
         "INIT Init NEXT Next",
@@ -150,7 +149,12 @@ def compare_messages(seed: int, path: Path) -> None:
         rng.choice(["", "INVARIANT Sent", "INVARIANT Inv", "INVARIANT Fails", "PROPERTY Steps"]),
         "CHECK_DEADLOCK FALSE" * (rng.random() < 0.8),
     ]
-    assert compare(MESSAGES, "\n".join(lines), rng, path / f"messages{seed}")
+    return "\n".join(lines)
+
+
+def compare_messages(seed: int, path: Path) -> None:
+    rng = random.Random(seed)
+    assert compare(MESSAGES, draw_config(rng), rng, path / f"messages{seed}")
 
 
 def test_compressed_rows_are_searched_audited_and_moved_to_disk(tmp_path: Path) -> None:

@@ -159,7 +159,6 @@ def check(
         reduce=reduce,
         witnesses=options.witnesses,
         crosscheck=crosscheck,
-        ray=ray,
     )
     end = find_end(options.limits)
     try:

@@ -138,7 +138,7 @@ def command(
     """Explore every reachable state of an instance.
 
     Random walks get a share of a long search's time, to find bugs that are too deep for it.
-    TLA+ takes all flags but --faults, --reduce, --witness, --crosscheck and --ray.
+    TLA+ takes all flags but --faults, --reduce, --witness and --crosscheck.
 
     Exit codes: 0 holds, 1 usage, 2 error in the spec, 10 assumption fails, 11 deadlock, 12
     violated, 13 liveness violated, 20 unknown or a limit was hit, 71 the audit or --crosscheck

@@ -7,6 +7,8 @@ Fast machines thus wait for slow ones, but the result does not depend on their n
 of a level is a consistent checkpoint. Successors are sorted and deduplicated before they are sent,
 so they compress well. Small levels stay on one machine, since latency would dominate.
 
+TLA+ has shares of its own (tla/), with the same coordinator and workers.
+
 Specs are sent as pickles. Ray itself uses pickle, so whoever has the cluster's ports and token can
 already run code there.
 """

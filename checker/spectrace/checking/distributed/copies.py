@@ -21,17 +21,21 @@ from spectrace.engines.native.searching.levels import DiskLevels
 from spectrace.engines.native.searching.worker import Rows
 from spectrace.system.files import flush
 
-APPEND_ONLY = ("sorted", "index")
 MANIFEST = "checkpoint.json"  # records how much of the append-only files is valid
+SORTED_FILES = ("sorted", "index", MANIFEST)
+RECORD_FILES = ("records", "links")  # of TLA+
 BLOCKS_PER_READ = 512  # blocks that are read at once
 
 
 class ShareCopy:
     """The copy of share `me` out of `owners`, in a subfolder of `folder`."""
 
-    def __init__(self, folder: Path, me: int, owners: int) -> None:
+    def __init__(
+        self, folder: Path, me: int, owners: int, names: tuple[str, ...] = SORTED_FILES
+    ) -> None:
+        self._names = names
         self.path = folder / f"{me}-of-{owners}"
-        self._copied = dict.fromkeys(APPEND_ONLY, 0)
+        self._copied = {name: 0 for name in names if name != MANIFEST}
 
     def update(self, source: Path) -> None:
         """Copies what was added since the last call. Raises OSError."""
@@ -45,7 +49,8 @@ class ShareCopy:
                 self._copied[name] = new.tell()
                 new.flush()
                 flush(new.fileno())
-        replace(self.path / MANIFEST, (source / MANIFEST).read_bytes())
+        if MANIFEST in self._names:
+            replace(self.path / MANIFEST, (source / MANIFEST).read_bytes())
 
     def verify(self, words: int, layout_hash: str, count: int) -> None:
         """Raises CheckpointError if the first `count` levels of the copy are damaged."""
@@ -53,7 +58,7 @@ class ShareCopy:
 
     def fetch(self, target: Path) -> None:
         """Copies all files to `target`. Raises OSError."""
-        for name in (*APPEND_ONLY, MANIFEST):
+        for name in self._names:
             shutil.copyfile(self.path / name, target / name)
 
 
@@ -93,6 +98,6 @@ def remove_stale_copies(folder: Path, owners: int | None = None) -> None:
     for path in folder.glob("*-of-*"):
         if (match := re.fullmatch(r"\d+-of-(\d+)", path.name)) and int(match[1]) != owners:
             with suppress(OSError):  # a folder that also holds the user's files stays
-                for name in (MANIFEST, *APPEND_ONLY):
+                for name in (*reversed(SORTED_FILES), *RECORD_FILES):
                     (path / name).unlink(missing_ok=True)
                 path.rmdir()

@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
 from dataclasses import replace
 from functools import partial, reduce
 from operator import or_
@@ -14,7 +15,7 @@ from spectrace.base.limits import Limits, Progress
 from spectrace.checking.distributed.cluster import RayCluster
 from spectrace.checking.distributed.copies import remove_stale_copies
 from spectrace.checking.distributed.search import DistributedSearch, ShareLost
-from spectrace.checking.distributed.worker import StatesLost, Workers, WorkerTask
+from spectrace.checking.distributed.worker import SpecWorker, StatesLost, Workers, WorkerTask
 from spectrace.engines.native.run import Exploration
 from spectrace.engines.native.searching.checkpoint import SHARED, SearchFolder
 from spectrace.engines.native.searching.external import SearchClock
@@ -25,6 +26,54 @@ from spectrace.spec.typed.instance import Instance
 from spectrace.spec.typed.ir import Expr
 
 LOCAL_STATES = 1 << 20  # states found locally before the workers take over
+
+
+def run_locally(
+    make_search: Callable[[Limits], MemorySearch], limits: Limits
+) -> tuple[MemorySearch, SearchOutcome, bool]:
+    """The search of the first levels, its outcome, and whether that is final."""
+    stays_local = limits.max_states is not None and limits.max_states <= LOCAL_STATES
+    local = make_search(limits if stays_local else replace(limits, max_states=LOCAL_STATES))
+    outcome = local.run()
+    if outcome.stopped_by == "memory" and local.has_levels and not outcome.events:
+        return local, outcome, False
+    if stays_local or outcome.stopped_by != "states":
+        return local, outcome, True
+    if local.has_levels:
+        return local, outcome, False
+    local = make_search(replace(limits, max_depth=0))  # the initial states exceed LOCAL_STATES
+    outcome = local.run()
+    return local, outcome, outcome.stopped_by != "depth"
+
+
+@contextmanager
+def reporting_losses() -> Iterator[None]:
+    try:
+        yield
+    except ShareLost as error:
+        reason = str(error) or "a worker ended before it had saved anything"
+        hint = "if their memory was full: --max-memory SIZE is for each worker"
+        raise StatesLost(reason, hint) from None
+
+
+def write_checkpoint(
+    cluster: RayCluster,
+    folder: SearchFolder,
+    layout_hash: str,
+    sizes: list[int],
+    counters: SearchCounters,
+    **more: Any,
+) -> None:
+    """Writes the checkpoint metadata needed to resume."""
+    owners = len(cluster.places)
+    for me, place in enumerate(cluster.places):
+        if not (folder.path / f"{me}-of-{owners}").exists():
+            raise UsageError(
+                f"{place.name} cannot access {folder.path.resolve()}",
+                "--save needs a folder that all machines share",
+            )
+    folder.write(SHARED, layout_hash, {"sizes": sizes, "owners": owners, **vars(counters), **more})
+    remove_stale_copies(folder.path, owners)
 
 
 class DistributedExploration(Exploration):
@@ -57,18 +106,10 @@ class DistributedExploration(Exploration):
             return self._run_on_cluster(limits, progress, folder, clock, initial, saved[1])
         if folder:
             remove_stale_copies(folder.path)
-        stays_local = limits.max_states is not None and limits.max_states <= LOCAL_STATES
-        local = self._make_local_search(
-            limits if stays_local else replace(limits, max_states=LOCAL_STATES), threads, progress
-        )
-        outcome = local.run()
-        if stays_local or outcome.stopped_by != "states":
+        make_search = partial(self._make_local_search, threads=threads, progress=progress)
+        local, outcome, is_over = run_locally(make_search, limits)
+        if is_over:
             return outcome
-        if not local.has_levels:  # the initial states alone exceed LOCAL_STATES
-            local = self._make_local_search(replace(limits, max_depth=0), threads, progress)
-            outcome = local.run()
-            if outcome.stopped_by != "depth":
-                return outcome
         return self._run_on_cluster(limits, progress, folder, clock, local)
 
     def _make_local_search(
@@ -95,45 +136,26 @@ class DistributedExploration(Exploration):
         counters = SearchCounters.from_saved(saved) if saved else local.counters()
         rows = local.initial_states() if saved else next(local.states())
         assert rows is not None
-        task = WorkerTask.of(
-            self,
-            rows[0].copy(),
+        task = WorkerTask(
+            SpecWorker.pack(self, rows[0].copy()),
             count,
+            self.instance.model.name,
             limits.max_memory,
             folder.path.resolve() if folder else None,
         )
-        record = partial(self._write_checkpoint, folder) if folder else None
-        try:
+        record = (
+            partial(write_checkpoint, self.cluster, folder, self._hash_layout()) if folder else None
+        )
+        with reporting_losses():
             self.workers = Workers(self.cluster, task, len(sizes), saved["owners"] if saved else 0)
             search = DistributedSearch(
                 local.kernel, limits, self.workers, counters, clock, progress, sizes, record
             )
             self.search = search
             outcome = search.run(() if saved else local.hand_over())
-        except ShareLost as error:
-            reason = str(error) or "a worker ended before it had saved anything"
-            raise StatesLost(
-                reason, "if their memory was full: --max-memory SIZE is for each worker"
-            ) from None
         if search.recorded and folder:
             self._resumable_folder = folder.path
         return outcome
-
-    def _write_checkpoint(
-        self, folder: SearchFolder, sizes: list[int], counters: SearchCounters
-    ) -> None:
-        """Writes the checkpoint metadata needed to resume."""
-        owners = len(self.cluster.places)
-        for me, place in enumerate(self.cluster.places):
-            if not (folder.path / f"{me}-of-{owners}").exists():
-                raise UsageError(
-                    f"{place.name} cannot access {folder.path.resolve()}",
-                    "--save needs a folder that all machines share",
-                )
-        folder.write(
-            SHARED, self._hash_layout(), {"sizes": sizes, "owners": owners, **vars(counters)}
-        )
-        remove_stale_copies(folder.path, owners)
 
     def _build_result(self, outcome: SearchOutcome) -> Result:
         result = super()._build_result(outcome)

@@ -176,9 +176,7 @@ class DistributedSearch(StateStore):
 
     def _explore_level(self) -> str | None:
         """Explores a level. Returns the reason to stop, or None."""
-        self._run_phase("expand", self._findings.want)
-        self._run_phase("exchange")
-        findings: list[LevelFindings] = self._run_phase("end_level")
+        findings = self._run_level()
         now = self._current
         level = len(self._current.sizes) - 1
         now.transitions += sum(one.transitions for one in findings)
@@ -193,6 +191,11 @@ class DistributedSearch(StateStore):
         if self._findings.events:
             return "event"
         return "done" if self._exhausted else None
+
+    def _run_level(self) -> list[LevelFindings]:
+        self._run_phase("expand", self._findings.want)
+        self._run_phase("exchange")
+        return self._run_phase("end_level")
 
     def _run_phase(self, step: str, *args: Any) -> list[Any]:
         """Calls a method of all shares, with the seconds left as its last argument.
@@ -256,6 +259,9 @@ class DistributedSearch(StateStore):
         self._findings = Findings(self.kernel.stop, self.kernel.watch)
         self._exhausted = False
         self._findings.restore(self._current.witnesses)
+        self._restore()
+
+    def _restore(self) -> None:
         self.shares.restore(len(self._current.sizes))
 
     # -- what was found
@@ -344,7 +350,7 @@ class DistributedSearch(StateStore):
             try:
                 return self.shares.all(method, *args)
             except ShareLost:
-                self.shares.restore(len(self._current.sizes))
+                self._restore()
 
     def find(self, row: Rows) -> int | None:
         wanted = self._canonical(np.array(row, np.uint64).reshape(1, -1))[0]

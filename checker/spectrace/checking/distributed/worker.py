@@ -6,17 +6,19 @@ them on separate threads.
 
 from __future__ import annotations
 
+import pickle
 from collections import deque
 from collections.abc import Callable
 from contextlib import ExitStack, suppress
 from dataclasses import dataclass, field
+from importlib import import_module
 from pathlib import Path
 from typing import Any
 
 from spectrace.base.errors import Error, UsageError
 from spectrace.base.thread_stack import with_deep_stack
 from spectrace.checking.distributed.cluster import READY_SECONDS, RayCluster, WorkerPlacement
-from spectrace.checking.distributed.copies import ShareCopy, repartition
+from spectrace.checking.distributed.copies import SORTED_FILES, ShareCopy, repartition
 from spectrace.checking.distributed.search import ShareLost
 from spectrace.checking.distributed.serialization import deserialize, serialize
 from spectrace.checking.distributed.share import Packet, Send, Share, reopen_levels
@@ -26,7 +28,6 @@ from spectrace.engines.native.searching.levels import DiskLevels
 from spectrace.engines.native.searching.memory import choose_budget
 from spectrace.engines.native.searching.temporary import make_temporary_folder
 from spectrace.engines.native.searching.worker import Rows
-from spectrace.spec.typed.instance import Instance
 from spectrace.system.memory import available_memory
 
 # the fraction of a machine's available memory that its workers use, if no limit is given
@@ -46,11 +47,7 @@ class WorkerTask:
     """The configuration of the workers."""
 
     instance: bytes
-    """The pickled instance."""
-    symmetry: bool
-    deadlock: bool
-    seed_row: Rows
-    """Any state that was found already; see `Share`."""
+    """What the worker needs to make its share, pickled."""
     owners: int
     """The number of shares."""
     name: str
@@ -58,27 +55,6 @@ class WorkerTask:
     max_memory: int | None
     copies: Path | None
     """The shared folder for copies of checkpoints."""
-
-    @staticmethod
-    def of(
-        exploration: Exploration,
-        seed_row: Rows,
-        owners: int,
-        max_memory: int | None = None,
-        copies: Path | None = None,
-    ) -> WorkerTask:
-        instance = serialize(exploration.instance)
-        name = exploration.instance.model.name
-        return WorkerTask(
-            instance,
-            exploration.symmetry,
-            exploration.deadlock,
-            seed_row,
-            owners,
-            name,
-            max_memory,
-            copies,
-        )
 
 
 class ShareExploration(Exploration):
@@ -89,7 +65,7 @@ class ShareExploration(Exploration):
         """A hash of the state layout."""
         return self._hash_layout()
 
-    def share(self, folder: SearchFolder, levels: int, worker: ShareWorker, send: Send) -> Share:
+    def share(self, folder: SearchFolder, levels: int, worker: SpecWorker, send: Send) -> Share:
         """Opens the share with the first `levels` levels in the folder.
 
         Raises CheckpointError, OSError.
@@ -107,7 +83,7 @@ class ShareExploration(Exploration):
             stored,
             worker.me,
             task.owners,
-            task.seed_row,
+            worker.seed_row,
             send,
             self._plan_upgrade(),
         )
@@ -117,15 +93,11 @@ class ShareExploration(Exploration):
 class ShareWorker:
     """An actor. `open` makes its share."""
 
-    @with_deep_stack
-    def __init__(self, task: WorkerTask, me: int, place: WorkerPlacement) -> None:
-        import ray
+    copied_files: tuple[str, ...] = SORTED_FILES
 
-        self.ray: Any = ray
+    def __init__(self, task: WorkerTask, me: int, place: WorkerPlacement) -> None:
         self.task = task
         self.me = me
-        instance: Instance = deserialize(task.instance)
-        self.exploration = ShareExploration(instance, task.symmetry, task.deadlock)
         self.threads = place.threads
         free = available_memory() - place.store
         self.memory = task.max_memory or max(MIN_MEMORY, choose_budget(free // place.sharing))
@@ -137,6 +109,10 @@ class ShareWorker:
         self.epoch = 0
         self.sent: deque[Any] = deque()
 
+    @property
+    def ray(self) -> Any:
+        return import_module("ray")
+
     @with_deep_stack
     def open(self, path: str | None, levels: int, old_owners: int) -> str:
         """Opens the share with its first `levels` levels, and returns the path of its folder.
@@ -144,40 +120,26 @@ class ShareWorker:
         If `path` is gone, the levels come from the copies that `old_owners` shares saved. Raises
         CheckpointError, OSError.
         """
-        if self.share:
-            self.share.close()
         task = self.task
         exists = path is not None and Path(path).exists()
-        self.copy = ShareCopy(task.copies, self.me, task.owners) if task.copies else None
+        self.copy = (
+            ShareCopy(task.copies, self.me, task.owners, self.copied_files) if task.copies else None
+        )
+        is_lost = self.folder is None and levels and not exists
+        if is_lost and not self.copy:
+            raise CheckpointError(f"there is no folder {path}")
         if self.folder is None:
             if path is not None and exists:
                 self.folder = SearchFolder(Path(path), False, {}, {}, "", owns_folder=True)
             else:
                 self.folder = make_temporary_folder(task.name, {}, {}, "")
             self.cleanup.callback(self.folder.hold())
-            if levels and not exists:
-                return self._fetch(self.folder, path, levels, old_owners)
-        self.share = self.exploration.share(self.folder, levels, self, self._send)
+        self.share = self._open_share(self.folder, levels, old_owners if is_lost else 0)
         return str(self.folder.path)
 
-    def _fetch(self, folder: SearchFolder, path: str | None, levels: int, old_owners: int) -> str:
-        """Takes the levels from the copies."""
-        if not self.copy or not self.task.copies:
-            raise CheckpointError(f"there is no folder {path}")
-        words = self.exploration.compiled.layout.words
-        layout_hash = self.exploration.layout_hash
-        if old_owners == self.task.owners:
-            self.copy.verify(words, layout_hash, levels)
-            self.copy.fetch(folder.path)
-            self.share = self.exploration.share(folder, levels, self, self._send)
-            return str(folder.path)
-        self.share = self.exploration.share(folder, 0, self, self._send)
-        owned = repartition(
-            self.task.copies, old_owners, words, layout_hash, levels, self.me, self.task.owners
-        )
-        if stopped := self.share.take(owned):
-            raise CheckpointError(f"the levels in {self.task.copies} could not be read: {stopped}")
-        return str(folder.path)
+    def _open_share(self, folder: SearchFolder, levels: int, old_owners: int) -> Any:
+        """`old_owners` is 0 if the levels are in the folder."""
+        raise NotImplementedError
 
     def set_peers(self, peers: list[Any], epoch: int) -> None:
         """Sets the peers and starts a new epoch. Packets from earlier epochs are dropped."""
@@ -222,11 +184,6 @@ class ShareWorker:
         if self.share:
             self.share.halt()
 
-    @with_deep_stack
-    def ask(self, method: str, *args: Any) -> Any:
-        """Calls a method of the exploration."""
-        return getattr(self.exploration, method)(*args)
-
     def end(self) -> None:
         """Closes the share and removes its folder."""
         if self.share:
@@ -234,6 +191,43 @@ class ShareWorker:
         if self.folder:
             self.folder.remove()
         self.cleanup.close()
+
+
+class SpecWorker(ShareWorker):
+    """The worker for a `.spec` file."""
+
+    @with_deep_stack
+    def __init__(self, task: WorkerTask, me: int, place: WorkerPlacement) -> None:
+        super().__init__(task, me, place)
+        instance, symmetry, deadlock, self.seed_row = pickle.loads(task.instance)
+        self.exploration = ShareExploration(deserialize(instance), symmetry, deadlock)
+
+    @staticmethod
+    def pack(exploration: Exploration, seed_row: Rows) -> bytes:
+        """seed_row: any state that was found already; see `Share`."""
+        instance = serialize(exploration.instance)
+        return pickle.dumps((instance, exploration.symmetry, exploration.deadlock, seed_row))
+
+    def _open_share(self, folder: SearchFolder, levels: int, old_owners: int) -> Share:
+        if self.share:
+            self.share.close()
+        task = self.task
+        layout = self.exploration.compiled.layout.words, self.exploration.layout_hash
+        if self.copy and old_owners == task.owners:
+            self.copy.verify(*layout, levels)
+            self.copy.fetch(folder.path)
+        elif task.copies and old_owners:
+            share = self.exploration.share(folder, 0, self, self._send)
+            owned = repartition(task.copies, old_owners, *layout, levels, self.me, task.owners)
+            if stopped := share.take(owned):
+                raise CheckpointError(f"the levels in {task.copies} could not be read: {stopped}")
+            return share
+        return self.exploration.share(folder, levels, self, self._send)
+
+    @with_deep_stack
+    def ask(self, method: str, *args: Any) -> Any:
+        """Calls a method of the exploration."""
+        return getattr(self.exploration, method)(*args)
 
 
 class StatesLost(Error):
@@ -248,6 +242,7 @@ class Workers:
     task: WorkerTask
     levels: int = 0  # levels to resume from, in copies saved by `old_owners` shares
     old_owners: int = 0
+    worker_class: type[ShareWorker] = SpecWorker
     actors: list[Any] = field(default_factory=list)
     paths: list[str] = field(default_factory=list)
     epochs: int = 0
@@ -271,7 +266,7 @@ class Workers:
         place = self.cluster.places[me]
         settings = {"num_cpus": cores, "max_restarts": 0, "concurrency_groups": {POST: 4, WATCH: 1}}
         make_remote = self.cluster.ray.remote(**settings, **self.cluster.at(place, soft=True))
-        actor_class = make_remote(ShareWorker)
+        actor_class = make_remote(self.worker_class)
         return actor_class.remote(self.task, me, place)
 
     def _check_started(self) -> None:

@@ -42,11 +42,13 @@ class NativeModelSearch:
         """The folder of a search on disk in which the steps of one state have filled the memory."""
 
     def run(
-        self, checkpoints: SearchFolder | None, spill: Callable[[], SearchFolder] | None
+        self,
+        exploration: TlaExploration,
+        checkpoints: SearchFolder | None,
+        spill: Callable[[], SearchFolder] | None,
     ) -> TlaConclusion:
         """Raises UsageError, AuditError, and NotCompilable if it needs the reference search."""
         options = self.options
-        exploration = TlaExploration(self.model, self.evaluator, self.model.check_deadlock)
         exploration.on_actions = options.on_actions
         conclusion = TlaConclusion(Result(Verdict.UNKNOWN, generated_states=0))
         try:
@@ -130,7 +132,11 @@ class NativeModelSearch:
         if conclusion.holds and may_follow_log(self.model):
             with recording_bugs(conclusion.result.internal_errors, "hint"):
                 conclusion.deepest = exploration.list_deepest(MAX_DEEPEST)
-        if conclusion.holds:
+        if conclusion.holds and self.model.temporal_properties and exploration.serialised_search:
+            name = self.model.temporal_properties[0].name
+            conclusion.stop("memory")
+            conclusion.result.message = f"{name} needs all states on one machine, without --ray"
+        elif conclusion.holds:
             check_liveness(self.evaluator, exploration, conclusion, self.options, self.end)
         elif conclusion.result.stopped_by == "exit" and self.model.temporal_properties:
             self._check_liveness_at_exit(exploration, conclusion)

@@ -9,7 +9,7 @@ from __future__ import annotations
 import math
 import time
 from collections.abc import Iterator
-from contextlib import nullcontext
+from contextlib import contextmanager, nullcontext
 from dataclasses import replace
 from typing import TYPE_CHECKING, cast
 
@@ -32,6 +32,7 @@ from spectrace.tla.semantics.evaluator import Evaluator
 
 if TYPE_CHECKING:
     from spectrace.engines.native.searching.checkpoint import SearchFolder
+    from spectrace.engines.native.tla.run import TlaExploration
 
 TRIAL_SECONDS = 0.25  # of CPU time for the reference search: about what compiling costs at least
 TRIAL_TERMS = 8_000  # a model with more terms takes longer to compile, and gets a longer trial
@@ -97,6 +98,10 @@ class ModelSearch:
         if self.model.init is None:
             return TlaConclusion(Result(Verdict.HOLDS, generated_states=0, engine="python"))
         options = self.options
+        if options.ray and (options.engine == "python" or not isinstance(options.disk, bool)):
+            raise UsageError(
+                "--ray cannot be combined with --depth-first, --disk or --engine python"
+            )
         if self._may_try_reference() and (conclusion := self._try_reference()):
             return conclusion
         text = "\n".join(self.model.texts)
@@ -109,7 +114,8 @@ class ModelSearch:
         registers = dict(context.registers)
         try:
             native = NativeModelSearch(self.inspector, options, self.end)
-            conclusion = native.run(*folders)
+            with self._open_exploration() as exploration:
+                conclusion = native.run(exploration, *folders)
             self._overflowed = native.overflowed
             self._needs_all_states = native.needs_paging
             return conclusion
@@ -123,6 +129,19 @@ class ModelSearch:
         conclusion = self._search_with_reference(self.end)
         conclusion.result.advice = f"explored without machine code, which is slower: {obstacle}"
         return conclusion
+
+    @contextmanager
+    def _open_exploration(self) -> Iterator[TlaExploration]:
+        from spectrace.engines.native.tla.run import TlaExploration
+
+        if self.options.ray is None:
+            yield TlaExploration(self.model, self.evaluator, self.model.check_deadlock)
+            return
+        from spectrace.checking.distributed.cluster import connect
+        from spectrace.checking.distributed.tla.exploration import DistributedTlaExploration
+
+        with connect(self.options.ray, self.options.threads) as cluster:
+            yield DistributedTlaExploration(self.opened, cluster)
 
     @property
     def _is_saved(self) -> bool:
@@ -147,7 +166,7 @@ class ModelSearch:
 
     def _may_try_reference(self) -> bool:
         has_folder = self._is_saved or not isinstance(self.options.disk, bool)
-        needs_code = has_folder or self.options.profile
+        needs_code = has_folder or self.options.profile or self.options.ray
         return self.options.engine == "native" and not needs_code and not self._may_write
 
     def _try_reference(self) -> TlaConclusion | None:

@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import dataclass
+from typing import Any
 
 import numpy as np
 from numpy.typing import NDArray
@@ -32,6 +34,25 @@ class Records:
         hashes = np.empty(len(bounds) - 1, np.int64)
         KEY_KERNELS.hash_records(address_of(data), bounds, hashes)
         return cls(data, bounds, hashes)
+
+    @classmethod
+    def unpack(cls, data: bytes, sizes: NDArray[Any]) -> Records:
+        bounds = np.zeros(len(sizes) + 1, np.int64)
+        np.cumsum(sizes, dtype=np.int64, out=bounds[1:])
+        return cls.of(np.frombuffer(bytearray(data + bytes(PADDING)), np.uint8), bounds)
+
+    @classmethod
+    def join(cls, lists: Sequence[Records]) -> Records:
+        if len(lists) == 1:
+            return lists[0]
+        data = b"".join(records.data[: records.size].data for records in lists)
+        return cls.unpack(data, np.concatenate([np.diff(records.bounds) for records in lists]))
+
+    def __reduce__(self) -> tuple[Any, ...]:
+        """A short pickle, without the hashes and the unused bytes."""
+        sizes = np.diff(self.bounds)
+        sizes = sizes.astype(np.min_scalar_type(sizes.max(initial=0)))
+        return Records.unpack, (self.data[: self.size].tobytes(), sizes)
 
     def __len__(self) -> int:
         return len(self.hashes)
@@ -64,6 +85,23 @@ class RecordFile:
     def __init__(self, folder: SearchFolder, count: int, size: int) -> None:
         self.data = AppendFile(folder.path / "records", size, folder.spare)
         self.links = AppendFile(folder.path / "links", LINK_BYTES * count)
+
+    @staticmethod
+    def reopen(folder: SearchFolder) -> RecordFile:
+        """With all that the folder has."""
+        paths = folder.path / "links", folder.path / "records"
+        links, size = (path.stat().st_size if path.exists() else 0 for path in paths)
+        return RecordFile(folder, links // LINK_BYTES, size)
+
+    def truncate(self, count: int) -> None:
+        """Keeps the first states. Raises CheckpointError if there are fewer."""
+        last = self.links.read_bytes(LINK_BYTES * max(count - 1, 0), LINK_BYTES * count)
+        self.data.truncate(int(last.view(np.int64)[:1].sum()))
+        self.links.truncate(LINK_BYTES * count)
+
+    def close(self) -> None:
+        self.data.close()
+        self.links.close()
 
     def __len__(self) -> int:
         return self.links.size // LINK_BYTES

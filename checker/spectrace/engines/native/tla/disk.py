@@ -69,7 +69,6 @@ MIN_CHUNK = 64  # states; fewer are not worth a thread
 MAX_CHUNK = 1 << 12
 CHUNKS_PER_THREAD = 8
 UNKNOWN_PARENT = -1  # sorted levels have no parents
-SAMPLE_RUNS = 1 << 12  # a larger sample consists of this many runs of adjacent states
 
 
 @dataclass
@@ -109,6 +108,8 @@ class SortedSearch(DiskSearch):
 
 class TlaDiskSearch(SpilledSearch):
     """The id of a state is its number. The arguments are those of `DiskSearch`."""
+
+    sample_runs = 1 << 12  # a larger sample consists of this many runs of adjacent states
 
     def __init__(
         self,
@@ -501,7 +502,7 @@ class TlaDiskSearch(SpilledSearch):
     def sample(self, count: int) -> Rows:
         """Fewer than `count` if they would fill a quarter of the heap."""
         heap = self._machine.heap
-        length = 1 + min(count, self._distinct) // SAMPLE_RUNS
+        length = 1 + min(count, self._distinct) // self.sample_runs
         starts = range(0, self._distinct, length)
         runs = []
         for first in Random(0).sample(starts, min(len(starts), count // length)):

@@ -16,7 +16,7 @@ from typing import Any
 from spectrace.base.data_inputs import find_changed_data
 from spectrace.base.deadline import MemoryLimitExceeded
 from spectrace.engines.native.kernels.heap import heap_fields as h
-from spectrace.engines.native.searching.checkpoint import SERIALISED, SearchFolder
+from spectrace.engines.native.searching.checkpoint import SERIALISED, SHARED, SearchFolder
 from spectrace.engines.native.searching.checksums import CheckpointError, damage_error, verify_file
 from spectrace.engines.native.tla.heap import OPERATORS
 from spectrace.engines.native.tla.machine import Machine
@@ -24,6 +24,9 @@ from spectrace.system.files import flush
 from spectrace.tla.semantics.values import Boolean, ModelValue, Value
 
 FILE = "values"
+WITHOUT_HEAP = (SERIALISED, SHARED)
+
+Atoms = tuple[list[list[Any]], list[str]]  # [id, value] for each, and all texts in their order
 
 
 class HeapFile:
@@ -66,23 +69,23 @@ class HeapFile:
                     raise MemoryLimitExceeded
                 raise damage_error(path, "it does not hold values")
 
-    def list_atoms(self) -> list[list[Any]]:
-        return [
-            [atom, value.name if type(value) is ModelValue else value]
-            for atom in self.machine.heap.list_atoms()
-            if type(value := self.machine.heap.decode(atom)) is not Boolean
-        ]
 
-    def load_atoms(self, folder: SearchFolder, atoms: list[list[Any]], texts: list[str]) -> None:
-        """Raises CheckpointError."""
-        for text in texts:  # the evaluator has also ranked strings that never got an id
-            self.machine.fallback.evaluator.order.rank(text)
-        for atom, written in atoms:
-            if self.machine.heap.encode_atom(_read_atom(atom, written)) != atom:
-                raise CheckpointError(
-                    f"the order of the model's strings has changed since {folder.path} was saved",
-                    "start the search again in a new folder",
-                )
+def list_atoms(machine: Machine) -> Atoms:
+    atoms = [
+        [atom, value.name if type(value) is ModelValue else value]
+        for atom in machine.heap.list_atoms()
+        if type(value := machine.heap.decode(atom)) is not Boolean
+    ]
+    return atoms, machine.fallback.evaluator.order.list_texts()
+
+
+def adopt_atoms(machine: Machine, listed: Atoms) -> bool:
+    """Gives ids to the atoms of another machine. Returns whether they are the same as there."""
+    atoms, texts = listed
+    for text in texts:  # the evaluator has also ranked strings that never got an id
+        machine.fallback.evaluator.order.rank(text)
+    ids = [machine.heap.encode_atom(_read_atom(atom, written)) for atom, written in atoms]
+    return ids == [atom for atom, _ in atoms]
 
 
 def read_released_texts(path: Path) -> list[str] | None:
@@ -120,16 +123,19 @@ class FolderWithHeap(SearchFolder):
                     "the spec has read it; restore it, or start the search again in a new folder",
                 )
             self.heap_file.machine.model.data_hashes.update(hashes)
-            self.heap_file.load_atoms(self, values["atoms"], values.get("texts", []))
+            if not adopt_atoms(self.heap_file.machine, (values["atoms"], values.get("texts", []))):
+                raise CheckpointError(
+                    f"the order of the model's strings has changed since {self.path} was saved",
+                    "start the search again in a new folder",
+                )
             self.heap_file.machine.initial_generated = values.get("initial")
-            if saved[0] != SERIALISED:
+            if saved[0] not in WITHOUT_HEAP:
                 self.heap_file.load(self, values)
         return saved
 
     def write(self, version: int, layout_hash: str, search: dict[str, Any]) -> None:
-        values = {} if version == SERIALISED else self.heap_file.save(self)
-        values["atoms"] = self.heap_file.list_atoms()
-        values["texts"] = self.heap_file.machine.fallback.evaluator.order.list_texts()
+        values = {} if version in WITHOUT_HEAP else self.heap_file.save(self)
+        values["atoms"], values["texts"] = list_atoms(self.heap_file.machine)
         values["initial"] = self.heap_file.machine.initial_generated
         values["data"] = self.heap_file.machine.model.data_hashes.copy()
         super().write(version, layout_hash, {**search, FILE: values})

@@ -5,6 +5,8 @@ kernels/heap/serial.py describes their bytes, and the dictionary that keeps them
 
 from __future__ import annotations
 
+from base64 import b64decode, b64encode
+
 import numpy as np
 from numpy.typing import NDArray
 
@@ -46,6 +48,19 @@ class Serialiser:
         self._address = address_of(fields.q)
         self.used_bytes = sum(buffer.nbytes for buffer in fields.buffers.values())
         SERIAL.index_entries(self._address, len(saved))
+
+    @staticmethod
+    def of_frozen(memory: int, dictionary: tuple[str, int]) -> Serialiser:
+        """One that writes the same bytes as the one whose `freeze` gave this dictionary."""
+        entries, count = dictionary
+        serialiser = Serialiser(memory, np.frombuffer(b64decode(entries), np.uint8), count)
+        serialiser.freeze()
+        return serialiser
+
+    def freeze(self) -> tuple[str, int]:
+        """Lets no more objects into the dictionary, and returns it in a form that JSON can hold."""
+        self._fields.buffers[f.SHAPE_COUNTS].fill(self._fields.q[f.CAPACITY])
+        return b64encode(self.entries.data).decode(), self.count
 
     @property
     def entries(self) -> NDArray[np.uint8]:
