@@ -42,9 +42,9 @@ PUBLIC = {
     "ewd998": PublicModel(
         f"{EXAMPLES}/ewd998/EWD998_opts",
         "-config EWD998_opts.tla -deadlock -depth -1 -generate",
-        2_000,
+        600,
     ),
-    "dualtor": PublicModel("dualtor-tla-verification/dualtor_stats", "-depth 10000 -generate", 50),
+    "dualtor": PublicModel("dualtor-tla-verification/dualtor_stats", "-depth 10000 -generate", 30),
     "rabbitmq": PublicModel(
         f"{TALK}/rabbitmq/RebalancingClientsWithStats",
         "-config ConfigConcurrentStart -deadlock -depth -1 -generate",
@@ -58,7 +58,7 @@ PUBLIC = {
     "swim": PublicModel(
         f"{TALK}/swim/swim_stats_single_config",
         "-config swim_stats_single_config_sim_dead -deadlock -depth 1000 -generate",
-        200,
+        100,
     ),
     "pbft": PublicModel("pbft-tlaplus/MCpbft", "-depth 30 -simulate", 20),
 }

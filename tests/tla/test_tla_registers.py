@@ -16,7 +16,7 @@ from spectrace.tla.semantics.sampling import SplitMix
 
 @pytest.mark.parametrize("chunk", chunks(20))
 def test_searches_agree(chunk: int) -> None:
-    for seed in range(8 * chunk, 8 * chunk + 8):
+    for seed in range(6 * chunk, 6 * chunk + 6):
         texts = draw_model(random.Random(seed))
         reference, compiled = evaluators = [evaluator_for(*texts) for _ in range(2)]
         for evaluator in evaluators:

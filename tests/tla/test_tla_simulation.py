@@ -178,3 +178,11 @@ Counted == TLCGet("all") = <<<<45, 45>>>>
     assert (run.exit, run.result.engine) == (0, "native"), run
     run = spectrace.tlc([*words, write(tmp_path, body, "INVARIANTS Known Few")])
     assert (run.result.property, len(run.result.trace)) == ("Few", 3)
+
+
+def test_only_tlc_skips_the_initial_predicate_of_a_property(tmp_path: Path) -> None:
+    body = "VARIABLE x\nInit == x = 5\nNext == x' = x + 1\nCounts == x = 0 /\\ [][x' > x]_x"
+    path = write(tmp_path, body, "PROPERTY Counts")
+    run = spectrace.tlc(["-simulate", "num=1", path])
+    assert run.exit == 0 and "does not check what Counts says of the first state" in str(run)
+    assert spectrace.simulate(path).result.property == "Counts"

@@ -110,6 +110,12 @@ class Session(TlaLoader):
         opened.evaluator.context.registers.update(self.settings.properties)
         opened.evaluator.statistics.configuration = self.configuration
         self._write_warnings(opened.model)
+        if self.settings.mode != "bfs" and opened.model.initial_properties:
+            # Smoke tests rely on this: they begin in random states, and check a refinement.
+            names = ", ".join(dict.fromkeys(each.name for each in opened.model.initial_properties))
+            text = f"As in TLC, a simulation does not check what {names} says of the first state."
+            writer.write_warning(text, is_urgent=True)
+            opened.model = opened.evaluator.model = replace(opened.model, initial_properties=())
         return opened
 
     def _write_warnings(self, model: Model) -> None:

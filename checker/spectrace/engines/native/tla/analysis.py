@@ -60,6 +60,8 @@ _LAZY_FORMS = frozenset(
     }
 )
 
+_DRAWS = ("TLC!RandomElement", "Randomization!RandomSubset", "Randomization!RandomSetOfSubsets")
+
 Paths = frozenset[Term]
 """A path is a name; the domain of a path; a path that is applied to a path or a literal, such as
 `log[i].term`; or a selection from a path."""
@@ -114,6 +116,22 @@ class Analysis:
         if operator_of(term) in DEFINED_SETS:
             return not term.has_effects  # or the definition is not used
         return operator_of(term) in _LAZY_FORMS
+
+    def hides_draws(self, term: Term) -> bool:
+        """Would its code draw other values than the reference evaluator, because of a lazy set?
+
+        A test of membership evaluates the parts of one repeatedly, and a call lists its arguments.
+        """
+        if not term.has_effects or term.kind not in (Kind.IN, Kind.SUBSETEQ, Kind.CALL):
+            return False
+        if term.kind is Kind.CALL:
+            has_form, drawing = any(map(self.is_lazy, term.operands)), term.data.body
+        else:
+            drawing = term.operands[1]
+            is_range = term.kind is Kind.SUBSETEQ and operator_of(drawing) == INTERVAL
+            has_form = is_range or self.is_lazy(drawing)
+        draws = _DRAWS[:2] if term.kind is Kind.CALL else _DRAWS  # the last ignores the form
+        return has_form and any(operator_of(part) in draws for part in walk([drawing]))
 
     def _cost(self, term: Term) -> int:
         """About how long it takes to evaluate a term without memos."""
@@ -276,7 +294,7 @@ def is_tail_recursive(action: Function, missing: frozenset[Term]) -> bool:
 
 def are_parallel_tuples(left: Term, right: Term) -> bool:
     """Can these be compared part by part, without building them?"""
-    is_tuple = left.kind is right.kind is Kind.TUPLE
+    is_tuple = left.kind is right.kind is Kind.TUPLE and not right.has_effects
     return is_tuple and len(left.operands) == len(right.operands)
 
 
@@ -291,7 +309,7 @@ def list_updates(term: Term) -> tuple[Term, list[tuple[Term, Term]]]:
 
 def find_written_part(term: Term) -> Term | None:
     """The operand that an application selects from a tuple or record that is written out."""
-    if term.kind is not Kind.APPLY:
+    if term.kind is not Kind.APPLY or term.has_effects:
         return None
     whole, key = term.operands
     if whole.kind is Kind.TUPLE and key.kind is Kind.NUMBER:

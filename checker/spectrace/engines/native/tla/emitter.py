@@ -25,7 +25,7 @@ _PEEKS: dict[Kind | str, str] = {
     Kind.DOMAIN: "peek_domain",
     SELECTION: "select",
 }
-_DELAYING = ("TLCExt!AssertError", "TLCExt!TLCCache")  # they do not simply evaluate their operands
+_DELAYING = ("TLCExt!AssertError", "TLCExt!TLCCache", "TLC!ToString")  # they need more than ids
 # Their definitions cannot search a string: each part that they compared would get a rank.
 _SEARCHING = tuple(
     f"SequencesExt!{name}"
@@ -84,7 +84,7 @@ class Emitter(Writer):
         if known in (h.FALSE, h.TRUE):
             return int(known == h.TRUE)
         rule = self._rules.tests.get(operator_of(term))
-        if rule and term not in self.known and not self.is_separate(term):
+        if rule and not (term in self.known or term.has_effects or self.is_separate(term)):
             self.written.add(term)
             return rule(self, term)
         if rule:
@@ -97,6 +97,8 @@ class Emitter(Writer):
         self.written.add(term)
         if term.kind in NAMES:
             return self._read(term)
+        if self.analysis.hides_draws(term):
+            return self.recall(self.units.get(Mode.REFERENCE, term))
         if term.has_effects and (values := self._evaluate_effects(term)):
             names = {position: self.units.name_for((term, position)) for position in values}
             operands = [names.get(*pair) for pair in enumerate(term.operands)]

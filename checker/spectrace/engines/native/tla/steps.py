@@ -79,7 +79,7 @@ def solve(code: Emitter, todo: Conjuncts, goal: Goal, guards: int = 0) -> None:
         _solve_exists(code, term, rest, goal, guards)
     elif term.kind is Kind.IF and term.operands[0].free.isdisjoint(goal.missing):
         _solve_if(code, term, _share(code, rest), goal, guards)
-    elif term.kind is Kind.CALL and _can_enter(term, rest, goal):
+    elif term.kind is Kind.CALL and _can_enter(code, term, rest, goal):
         _solve_call(code, term, rest, goal)
     else:
         code.give_up(term)
@@ -225,8 +225,10 @@ def _solve_exists(code: Emitter, term: Term, rest: Conjuncts, goal: Goal, guards
         code.each(name, *code.list_candidates(term, goal.missing), visit)
 
 
-def _can_enter(call: Term, rest: Conjuncts, goal: Goal) -> bool:
+def _can_enter(code: Emitter, call: Term, rest: Conjuncts, goal: Goal) -> bool:
     """Can the conjuncts after a recursive action run within its deepest call?"""
+    if code.analysis.hides_draws(call):
+        return False
     for parameter, argument in zip(call.data.parameters, call.operands, strict=True):
         if not argument.free.isdisjoint(goal.missing):
             return False
