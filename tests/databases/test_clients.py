@@ -6,6 +6,7 @@ import asyncio
 import subprocess
 import sys
 import threading
+import time
 from contextlib import closing, suppress
 from io import StringIO
 from itertools import product
@@ -644,6 +645,121 @@ def test_async_callers_wait_in_redis(drive, async_redis, key: str, timeout: floa
     result = drive(Tokens, TOKENS)
     assert result.verdict == ("accept" if key == "n" else "reject"), result
     assert key == "n" or "waits: data in Redis" in str(result)
+
+
+@pytest.mark.parametrize("library", ["psycopg", "psycopg2", "async psycopg", "asyncpg", "uncached"])
+def test_one_statement_in_autocommit_can_race(drive, counter, psycopg, postgresql, library) -> None:
+    asyncpg, psycopg2 = map(pytest.importorskip, ["asyncpg", "psycopg2"])
+    connect = {
+        "psycopg": lambda: psycopg.connect(postgresql, autocommit=True),
+        "psycopg2": lambda: psycopg2.connect(postgresql),
+        "async psycopg": lambda: psycopg.AsyncConnection.connect(postgresql, autocommit=True),
+        "asyncpg": lambda: asyncpg.connect(postgresql),
+        "uncached": lambda: asyncpg.connect(postgresql, statement_cache_size=0),
+    }[library]
+
+    class Plain(counter):
+        sql = "UPDATE counts SET n = (SELECT max(n) + 1 FROM counts) WHERE id = 0"
+
+        def Add(self, first):
+            with closing(connect()) as db:
+                db.autocommit = True
+                db.cursor().execute(self.sql)
+
+    class Async(Plain):
+        async def Add(self, first):
+            db = await connect()
+            await getattr(db, "fetch", db.execute)(self.sql)
+            await db.close()
+
+    driver = Plain if library.startswith("psycopg") else Async
+    result = drive(driver)
+    assert "`count` differs" in str(result) and "COMMIT (autocommit)" in str(result), result
+    driver.sql = "UPDATE counts SET n = n + 1 WHERE id = 0"
+    assert drive(driver, schedules=4).verdict == "accept"
+
+
+def test_a_client_without_adapter_switches_and_waits(drive, counter, admin) -> None:
+    native, info = pytest.importorskip("pg8000.native"), admin.info
+    address = {"host": info.host, "port": info.port, "password": info.password}
+    if info.host.startswith("/"):
+        address = {"unix_sock": f"{info.host}/.s.PGSQL.{info.port}"}
+    idle = [native.Connection(info.user, database=info.dbname, **address) for _ in range(2)]
+
+    class Pure(counter):
+        lock = " FOR UPDATE"
+
+        def Add(self, first):
+            db = idle.pop()
+            db.run("BEGIN")
+            [[n]] = db.run(f"SELECT n FROM counts WHERE id = 0{self.lock}")
+            db.run("UPDATE counts SET n = :n WHERE id = 0", n=n + 1)
+            db.run("COMMIT")
+            idle.append(db)
+
+    assert drive(Pure, threads=2, schedules=6).verdict == "accept"
+    Pure.lock = ""
+    result = drive(Pure, threads=2)
+    for db in idle:
+        db.close()
+    assert "`count` differs" in str(result) and "UPDATE counts SET" in str(result), result
+
+
+def test_a_lock_timeout_of_the_server_ends_a_wait(drive, counter, psycopg) -> None:
+    class Hasty(counter):
+        aborts = (psycopg.errors.LockNotAvailable,)
+
+        def add(self, db, first):
+            db.execute("SET LOCAL lock_timeout = 10")
+            add_one(db, " FOR UPDATE")
+            time.sleep(0.03)
+
+    result = drive(Hasty, schedules=6)
+    assert result.verdict == "accept" and result.aborted_calls, result
+
+
+def test_a_key_expires_while_a_call_sleeps(drive, client) -> None:
+    class Expiring(Driver):
+        checks_itself = True
+
+        @action
+        def Add(self, first):
+            key = f"lease {threading.get_ident()}"
+            client.set(key, 1, px=20)
+            time.sleep(0.03)
+            assert not client.exists(key)
+
+    result = drive(Expiring, schedules=4)
+    assert (result.verdict, result.warnings) == ("accept", []), result
+
+
+def test_a_connection_of_aiosqlite_outlives_schedules_and_runs(drive) -> None:
+    aiosqlite = pytest.importorskip("aiosqlite")
+
+    async def connect():
+        db = await aiosqlite.connect(":memory:", isolation_level=None)
+        await db.execute("create table t as select 0 as n")
+        return db
+
+    class Counter(Driver):
+        async def setup(self):
+            await db.execute("update t set n = 0")
+
+        @action
+        async def Add(self, first):
+            [(n,)] = await db.execute_fetchall("select n from t")
+            await db.execute(f"update t set n = {n if is_racy else 'n'} + 1")
+
+        async def observe(self):
+            return {"count": (await db.execute_fetchall("select n % 8 from t"))[0][0]}
+
+    db = asyncio.run(connect())
+    try:
+        for is_racy in (True, False):
+            result = drive(Counter, schedules=12)
+            assert ("`count` differs" if is_racy else "ACCEPT") in str(result), result
+    finally:
+        asyncio.run(db.close())
 
 
 PATCHING = """

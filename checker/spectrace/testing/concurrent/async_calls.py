@@ -24,6 +24,7 @@ from spectrace.testing.aio import controls
 from spectrace.testing.aio.loop import Incarnation, without_running_loop
 from spectrace.testing.aio.runtime import CANCEL_ROUNDS, CLEANUP_TURNS, refuse_generator
 from spectrace.testing.aio.watchdog import Interrupted
+from spectrace.testing.concurrent.findings import Limit
 from spectrace.testing.concurrent.loops import ACTION
 from spectrace.testing.concurrent.tasks import Stuck, Task, local
 from spectrace.testing.concurrent.threads import ThreadRun
@@ -175,7 +176,7 @@ class AsyncRun(ThreadRun):
 
     def _perform(self, step: Input) -> Any:
         """Outside the driver's loop."""
-        excuse = (
+        excuse = Limit(
             f"fails if the blocking statements of `{step.action}` overlap, as with several workers",
             "on one event loop they cannot overlap. To test several workers, make all actions "
             "plain methods that call `asyncio.run`; for a single one, put the statements into a "
@@ -198,6 +199,7 @@ class AsyncRun(ThreadRun):
         for _ in range(CANCEL_ROUNDS):
             futures = self._scheduler.loops.futures
             left = [x for x in futures if x.get_loop() is self._loop and x.cancel()]
+            self.stopped += [x.get_name() for x in left if isinstance(x, asyncio.Task)]
             if not (left or self._loop._ready or self._list_lasting()):
                 return
             self._drain()

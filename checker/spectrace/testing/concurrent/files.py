@@ -23,7 +23,7 @@ from typing import Any
 
 from spectrace.testing.aio.patches import SharedContext
 from spectrace.testing.concurrent.events import CALL
-from spectrace.testing.concurrent.findings import AS_ONE_STEP
+from spectrace.testing.concurrent.findings import AS_ONE_STEP, Limit
 from spectrace.testing.concurrent.patching import wrapping_all
 from spectrace.testing.concurrent.sockets import is_readable, is_unscheduled, wait_for_input
 from spectrace.testing.concurrent.tasks import Task, local, uncontrolled
@@ -73,7 +73,8 @@ def _use_file(
         name = file.name
     if isinstance(name, int):
         name = task.scheduler.findings.descriptors.get(_identify(name))
-    if _switch_at_paths(task, verb, [name], name and verb == "truncate"):
+    changes = verb in ("write", "truncate") and not str(name).startswith("<")  # as in <stdout>
+    if name and _switch_at_paths(task, verb, [name], changes):
         return task.switch_after(uncontrolled()(operation))
     return operation()
 
@@ -130,7 +131,9 @@ def _lock_file(task: Task, original: Callable[..., Any], file: Any, mode: int, *
     if mode & fcntl.LOCK_UN:
         return task.switch_around(partial(original, file, mode, *args), f"{name} (unlock)")
     if name == "lockf":  # it never excludes a thread of the same process
-        task.scheduler.excuse = ("uses `lockf`, which excludes only other processes", "use `flock`")
+        task.scheduler.excuse = Limit(
+            "uses `lockf`, which excludes only other processes", "use `flock`"
+        )
 
     def attempt() -> bool:
         with suppress(BlockingIOError):
@@ -217,7 +220,7 @@ def _install_hooks() -> None:
 def _patch() -> ExitStack:
     _install_hooks()
     locks = import_module("fcntl") if os.name == "posix" else object
-    files = (io.TextIOWrapper, io.BufferedReader, io.BufferedWriter, io.BufferedRandom)
+    files = (io.TextIOWrapper, io.BufferedReader, io.BufferedWriter, io.BufferedRandom, io.FileIO)
     semaphore = import_module("_multiprocessing").SemLock
     wrappers: list[tuple[Any, str, Callable[..., Any]]] = [
         *((kind, FILE_METHODS, _use_file) for kind in files),

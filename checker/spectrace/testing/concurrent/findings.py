@@ -9,7 +9,7 @@ from collections.abc import Iterable
 from functools import cache
 from importlib.machinery import EXTENSION_SUFFIXES
 from types import FrameType
-from typing import Any
+from typing import Any, NamedTuple
 
 from spectrace.testing.concurrent.events import CALL, Place, classify_file
 from spectrace.testing.concurrent.schedules import Event
@@ -26,16 +26,27 @@ NATIVE_CLIENTS = {
     *("apsw", "MySQLdb", "_mysql_connector", "mariadb", "pyodbc", "cx_Oracle", "_duckdb"),
     *("duckdb", "lmdb", "pycurl", "_pylibmc", "cimpl", "pysqlite3", "sqlcipher3", "_gdbm", "_dbm"),
 }
+# A profiler is not told of calls into Cython, but it sees the Python around them.
+CYTHON_CLIENTS = {"grpc", "zmq", "oracledb"}
 SERVER_TIMEOUT = re.compile(r"(lock|lock_wait|statement|transaction|session)_timeout", re.I)
+NOW = r"(now\(|(current|clock|statement)_timestamp|unixepoch\(|\w+\('now')"
+# An expiry in Redis, or SQL that computes with the time. To store it alone is harmless.
 SERVER_CLOCK = re.compile(
-    r"\b(P?EXPIRE|P?SETEX|[EP]X)(AT)? |(?i:[<>]=? *\(?NOW|NOW\S* *[-+<>])".replace(
-        "NOW", r"(now\(|(current|clock|statement)_timestamp|unixepoch\(|\w+\('now')"
-    )
+    rf"\b(P?EXPIRE|P?SETEX|[EP]X)(AT)? |(?i:[<>]=? *\(?{NOW}|{NOW}\S* *[-+<>])"
 )
 REAL_SECONDS = 10.0  # that a run really sleeps, for the sake of a server's clock
 AS_ONE_STEP = (
     "if each use is atomic, name the function that makes it in `clients`, with `switch_at`"
 )
+
+
+class Limit(NamedTuple):
+    """Why a failure may be due to the scheduler."""
+
+    reason: str
+    remedy: str
+    is_final: bool = False
+    """Would further schedules be slow or useless?"""
 
 
 class Findings:
@@ -98,13 +109,15 @@ class Findings:
     def _note_native_call(self, frame: FrameType, event: str, function: Any) -> None:
         if not self.is_profiling:
             sys.setprofile(None)
-        elif event == "c_call":
+        name = None
+        if event == "c_call":
             name = _find_extension(function.__module__ or type(function.__self__).__module__)
-            if name and local.task and not local.task.is_in_client and CALL.get(None):
-                self.extensions.add(name)
-                caller = find_package(frame.f_code.co_filename)
-                if name in NATIVE_CLIENTS and not (caller and _is_below_orm(frame)):
-                    self.add_limit(f"uses `{name}`, whose native I/O is no switch", AS_ONE_STEP)
+        elif event == "call" and find_package(frame.f_code.co_filename) in CYTHON_CLIENTS:
+            name = find_package(frame.f_code.co_filename)
+        if name and local.task and not local.task.is_in_client and CALL.get(None):
+            self.extensions.add(name)
+            if name in NATIVE_CLIENTS | CYTHON_CLIENTS and not _is_below_orm(frame):
+                self.add_limit(f"uses `{name}`, whose native I/O is no switch", AS_ONE_STEP)
 
 
 def _is_below_orm(frame: FrameType | None) -> bool:

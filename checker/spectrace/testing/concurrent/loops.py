@@ -36,6 +36,10 @@ from spectrace.testing.concurrent.tasks import MAIN, MAX_STOPS, Scheduler, Stuck
 TICK = 1e-7  # between two timers, so that equal delays end in the order in which they began
 BUSY_TURNS = 50  # after which a loop that never rests looks for answers
 SLEEP_CALLBACK = "_set_result_unless_cancelled"
+ONE_WORKER = (
+    "blocking statements cannot overlap on the event loop that the calls share, so races between "
+    "workers were not tested; give each call its own loop, as a `TestClient` without `with` does"
+)
 
 ACTION: ContextVar[str] = ContextVar("action")
 """The name of the action for which the driver's loop works."""
@@ -56,14 +60,20 @@ class Loops:
         self.shared: set[Any] = set()
         """The loops of the harness. In production they are one, so they may share locks."""
         self.has_parallel_jobs = False
-        self.blocking_steps = 0
-        """Those of the callback that the driver's loop runs."""
+        self.blocking_steps: dict[Task, int] = {}
+        """For each thread that runs a loop, those of its current callback."""
         self.blocking: set[str] = set()
 
-    def note_blocking_step(self, text: str) -> None:
-        self.blocking_steps += not text.lower().startswith(("begin", "commit", "rollback"))
-        if self.blocking_steps > 1 and (action := ACTION.get(None)):
-            self.blocking.add(action)
+    def note_blocking_step(self, task: Task, text: str) -> None:
+        if task not in self.blocking_steps or text in ("commit", "rollback"):  # of SQLite
+            return
+        self.blocking_steps[task] += 1
+        if self.blocking_steps[task] == 1 or not CALL.get(None):
+            return
+        if task.number == MAIN:
+            self.blocking.add(ACTION.get(""))
+        elif not task.is_of_call:
+            task.scheduler.findings.warnings[ONE_WORKER] = None
 
     def select(self, task: Task, loop: Any, poll: Callable[..., Any], timeout: float | None) -> Any:
         scheduler = task.scheduler
@@ -253,10 +263,9 @@ def find_await(owner: Any) -> Place:
 
 
 def _run_callback(task: Task, original: Callable[..., Any], handle: Any) -> None:
-    if task.number == MAIN:
-        task.scheduler.loops.blocking_steps = 0
-        if (incarnation := handle._context.get(INCARNATION)) and incarnation.killed:
-            return
+    task.scheduler.loops.blocking_steps[task] = 0
+    if (incarnation := handle._context.get(INCARNATION)) and incarnation.killed:
+        return
     if (owner := _get_owner(handle)) and (place := find_await(owner)):
         handle._context.run(task.note, "step", "after", place)
     original(handle)

@@ -41,8 +41,7 @@ def wrapping_builtin(
 
     def call(*args: Any, **kwargs: Any) -> Any:
         task = local.task
-        # The tracer of coverage.py takes a lock at any line, even at those of the scheduler.
-        if (task or INVITED) and sys._getframe(1).f_globals.get("__package__") != "coverage":
+        if (task or INVITED) and not ("coverage" in sys.modules and _is_for_coverage(args)):
             try:
                 if task := task or accept_invitation():
                     return wrapper(task, original, *args, **kwargs)
@@ -53,6 +52,15 @@ def wrapping_builtin(
     if isinstance(kind, type):
         return replacing_builtin(kind, name, call)
     return _replacing_function(kind, name, staticmethod(call))  # a class may keep it
+
+
+def _is_for_coverage(args: tuple[Any, ...]) -> bool:
+    """Its tracer takes a lock at any line, even at those of the scheduler, and may do so from C."""
+    if sys._getframe(2).f_globals.get("__package__") == "coverage":
+        return True
+    collector = getattr(sys.modules.get("coverage.collector"), "Collector", None)
+    locks = [getattr(each, "data_lock", None) for each in getattr(collector, "_collectors", ())]
+    return bool(args) and id(args[0]) in map(id, locks)
 
 
 @contextmanager

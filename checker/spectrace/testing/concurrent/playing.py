@@ -11,6 +11,7 @@ from typing import Any
 
 from spectrace.models.plain.scalars import show_plain
 from spectrace.testing.concurrent.events import CALL, CallContext
+from spectrace.testing.concurrent.findings import Limit
 from spectrace.testing.concurrent.judge import Call, OrderJudge
 from spectrace.testing.concurrent.scenarios import Scenario
 from spectrace.testing.concurrent.schedules import Event, Schedule
@@ -45,8 +46,9 @@ class Run(ABC):
         self.has_overlap = False
         self.has_parallel_jobs = False
         """Would threads of an event loop's executor have run at once?"""
-        self.limit: tuple[str, str] | None = None
-        """Why `error` may be due to the scheduler, and the remedy."""
+        self.limit: Limit | None = None
+        self.stopped: list[str] = []
+        """The names of the code's threads and tasks that were stopped at the end."""
         self.was_observed = False
         self.is_hanging = False
         self.was_helped = False
@@ -127,6 +129,9 @@ class Run(ABC):
     @property
     def waiting(self) -> list[Call]:
         return [call for call in self.calls.values() if call.end is None]
+
+    def describe_waiting(self) -> str:
+        return " and ".join({f"`{call.input.text}`": 0 for call in self.waiting}) or "the driver"
 
     def _list_positions(self) -> dict[int, list[int]]:
         """The calls of each thread."""

@@ -208,7 +208,7 @@ class ConcurrentRunner:
         result.extensions = sorted(findings.extensions)
         for kind, where in sorted(self._sites):
             result.switched_at.setdefault(kind, []).append(where)
-        self._add_limits()
+        self._judge_jobs()
         if findings.limits:
             result.verdict = "inconclusive"
             result.reason = next(iter(findings.limits.values()))
@@ -245,16 +245,13 @@ class ConcurrentRunner:
         for name in unused:
             warn(f"`switch_in` has `{name}`, but no call has run a line of it")
 
-    def _add_limits(self) -> None:
-        add = self.searcher.findings.add_limit
-        if self.searcher.grace:
-            add("waits for a thread that is not scheduled", "start that thread in `setup`")
+    def _judge_jobs(self) -> None:
         is_seen = any(
             kind != "awaits" and not unrelated for (kind, _), unrelated in self._sites.items()
         )
         if self._has_parallel_jobs and not is_seen:
             reason = "hands jobs to several threads, but no job has reached a switch"
-            add(reason, "name the modules of the jobs in `switch_in`")
+            self.searcher.findings.add_limit(reason, "name the modules of the jobs in `switch_in`")
 
     def _describe_no_overlap(self) -> DriverError:
         hint = "name the code's modules in `switch_in`, or its client library in `clients`"

@@ -34,7 +34,7 @@ from spectrace.testing.aio.background import Scope
 from spectrace.testing.aio.watchdog import POLL_SECONDS, Interrupted, Watchdog
 from spectrace.testing.concurrent.adoption import list_other_threads
 from spectrace.testing.concurrent.clocks import SKIPPED
-from spectrace.testing.concurrent.findings import Findings
+from spectrace.testing.concurrent.findings import Findings, Limit
 from spectrace.testing.concurrent.loops import Loops
 from spectrace.testing.concurrent.schedules import MAX_POINTS, Schedule
 from spectrace.testing.concurrent.sockets import Sockets
@@ -105,8 +105,8 @@ class Scheduler:
         self.starting_children: set[Task] = set()
         self.children: list[tuple[object, Any]] = []
         """The child processes of calls."""
-        self.excuse: tuple[str, str] | None = None
-        """Why a failure of this schedule need not be the code's, and the remedy."""
+        self.excuse: Limit | None = None
+        """It applies if the schedule fails."""
         self.tracer: Any = None
         """The `LineTracer`, if the driver names modules."""
         self.has_calls = False
@@ -178,6 +178,7 @@ class Scheduler:
     def start(self, thread: threading.Thread, number: int | None = None) -> Task:
         """Starts a thread, which waits until it is chosen. A caller really starts only then."""
         task = Task(self, number or MAIN, thread, is_stopped=self._is_over, is_started=not number)
+        task.is_of_call = bool(number) or self.has_calls
         vars(thread).update(run=partial(_run, task, thread.run), _daemonic=True)
         if number:
             self.tasks[number] = task

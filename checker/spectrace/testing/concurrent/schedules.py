@@ -30,7 +30,8 @@ class Schedule:
     """The running thread goes on until it waits, and then the first one that can.
 
     `forced` has the exceptions to this rule. With `rng`, they are drawn: with probability `chance`
-    inside a call, and freely elsewhere.
+    inside a call, and freely elsewhere. A thread that is preempted then stays paused for `pause`
+    choices, if others can run: some races need several whole calls inside one window.
     """
 
     def __init__(
@@ -38,10 +39,13 @@ class Schedule:
         forced: Mapping[Point, int] | None = None,
         rng: random.Random | None = None,
         chance: float = 0.0,
+        pause: int = 0,
     ) -> None:
         self._forced = forced or {}
         self._rng = rng
         self._chance = chance
+        self._pause = pause
+        self._paused: int | None = None
         self._streak = 0
         self.taken: dict[Point, int] = {}
         """The exceptions that were made, which are enough to repeat the schedule."""
@@ -81,6 +85,12 @@ class Schedule:
             chosen = self._rng.choice([thread for thread in possible if thread != current])
         else:
             chosen = usual
+        if self._pause and self._paused is not None:
+            self._pause -= 1
+            if chosen == self._paused:
+                chosen = next((x for x in (usual, *ready) if x != chosen), chosen)
+        elif can_go_on and is_inside and chosen != current:
+            self._paused = current
         if chosen != usual:
             self.taken[point] = chosen
         possible.remove(chosen)

@@ -15,7 +15,7 @@ from spectrace.testing.concurrent.async_calls import AsyncRun
 from spectrace.testing.concurrent.clients import CLIENTS
 from spectrace.testing.concurrent.clocks import CLOCKS, SKIPPED
 from spectrace.testing.concurrent.files import FILES
-from spectrace.testing.concurrent.findings import REAL_SECONDS, Findings
+from spectrace.testing.concurrent.findings import REAL_SECONDS, Findings, Limit
 from spectrace.testing.concurrent.judge import MissingWait
 from spectrace.testing.concurrent.lines import LineTracer
 from spectrace.testing.concurrent.loops import LOOPS, shift_timers
@@ -32,8 +32,9 @@ from spectrace.testing.methods import list_members
 from spectrace.testing.player import Player
 from spectrace.testing.runner import SHRINK_SECONDS
 
-GRACE_SECONDS = 0.5  # for threads that were running before, to end a wait
+GRACE_SECONDS = 2.0  # for threads that were running before, to end a wait
 PROFILED_CALLS = 8  # of each action, in which native extensions are looked for
+SHORT_PAUSES = 100  # schedules, after which every second one has a long pause
 MAX_PROBES = 20  # sequences that are tried to see whether a failure breaks a precondition
 
 
@@ -59,8 +60,9 @@ class Searcher:
         self.findings = Findings(modules)
         self.is_blocked = False
         """Has a limit come up that would make every further schedule slow or wrong?"""
+        self._stopping: Run | None = None  # the last run that has passed and stopped a thread
+        self._drawn = 0
         self._profiled: Counter[str] = Counter()
-        self.grace = 0.0
         self._has_tried_grace = False
         self.not_waiting: set[str] = set()
         """The actions whose guards may be preconditions, so that a failure proves nothing."""
@@ -115,7 +117,7 @@ class Searcher:
             shift_timers(loop, -SKIPPED.monotonic)
         release_threads(self.findings.parked)
 
-    def _play(self, scenario: Scenario, schedule: Schedule, grace: float) -> Run:
+    def _play(self, scenario: Scenario, schedule: Schedule, grace: float = 0.0) -> Run:
         kind = AsyncRun if self.is_async else ThreadRun
         run = kind(self.player, scenario, schedule, self.tracer, self.findings, grace)
         names = [input.name for _, input in scenario.calls]
@@ -130,40 +132,62 @@ class Searcher:
     def _play_in_real_time(self, failure: Run) -> Run:
         """A failure may be due to a server whose clock has fallen behind."""
         self.findings.real_seconds, SKIPPED.wall = REAL_SECONDS, 0.0
-        run = self._play(failure.scenario, Schedule(failure.schedule.taken), self.grace)
+        run = self._replay(failure)
         if run.error is not None and SKIPPED.wall:
             reason = f"sleeps too long for the server's clock in `{self.findings.server_clock}`"
-            run.limit = (reason, "shorten its sleeps and expiry times for the test")
+            run.limit = Limit(reason, "shorten its sleeps and expiry times for the test", True)
         self.findings.real_seconds = 0
         return run
 
     def play(self, scenario: Scenario, schedule: Schedule) -> Run:
         """A run that has neither an `error` nor an `order` broke a precondition, or met a limit."""
+        is_late = SKIPPED.wall > 0
+        run = self._play(scenario, schedule)
+        if is_late and run.error is not None and not run.is_hanging:
+            SKIPPED.wall = 0.0  # earlier schedules may have outlasted the token of a fixture
+            run = self._replay(run)
+            if run.error is None:
+                warning = "a failure has vanished when the clock was set back to the real date"
+                self.findings.warnings[f"{warning}; make whatever expires in `setup`"] = None
+        run = self._confirm(run)
+        if run.limit:
+            self.findings.add_limit(run.limit.reason, run.limit.remedy)
+            self.is_blocked |= run.is_hanging or run.limit.is_final
+            run.error = run.order = None
+        elif run.error is None:
+            self._stopping = run if run.stopped else self._stopping
+        elif not run.is_hanging and self._breaks_precondition(run):
+            run.error = run.order = None
+        else:
+            self.findings.real_seconds = SHRINK_SECONDS
+        return run
+
+    def _replay(self, run: Run, grace: float = 0.0) -> Run:
+        return self._play(run.scenario, Schedule(run.schedule.taken), grace)
+
+    def _confirm(self, run: Run) -> Run:
+        """The run that counts. It has a `limit` if its failure may be due to the scheduler."""
         findings = self.findings
-        run = self._play(scenario, schedule, self.grace)
         if findings.server_clock and SKIPPED.wall:
             warning = "skipped time was not applied to the server's clock, which matters in"
             findings.warnings[f"{warning} `{findings.server_clock}`"] = None
             if run.error is not None and not run.is_hanging:
                 run = self._play_in_real_time(run)
-        if run.limit and run.limit[0].startswith("spins"):  # it may do so without any overlap
-            alone = self._play(replace(scenario, prefix=len(scenario.calls)), Schedule(), 0)
-            run = alone if alone.is_hanging else run
-        if run.limit:
-            findings.add_limit(*run.limit)
-            self.is_blocked |= run.is_hanging or run.limit[0].startswith(("waits", "sleeps"))
-            run.error = run.order = None
-        if run.error is None or run.is_hanging:
+        if run.is_hanging and run.limit and not run.limit.is_final:  # it may also hang alone
+            alone = self._play(replace(run.scenario, prefix=len(run.scenario.calls)), Schedule())
+            return alone if alone.is_hanging else run
+        if run.error is None or run.is_hanging or run.limit:
             return run
-        findings.real_seconds = SHRINK_SECONDS
-        if self._breaks_precondition(run):
-            run.error = run.order = None
-        elif not self._has_tried_grace and list_other_threads(findings.parked):
+        earlier, self._stopping = self._stopping, None
+        again = earlier and self._replay(earlier)
+        if earlier and again and again.error and len(again.stopped) < len(earlier.stopped):
+            reason = f"needs `{earlier.stopped[0]}`, which was stopped after an earlier schedule"
+            run.limit = Limit(reason, "start it in each `setup`, or before the run", True)
+        if not self._has_tried_grace and list_other_threads(findings.parked):
             self._has_tried_grace = True
-            if self._play(scenario, Schedule(schedule.taken), GRACE_SECONDS).was_helped:
-                self.grace = GRACE_SECONDS
-                self._probes.clear()
-                return self.repeat(scenario, schedule.taken)
+            if self._replay(run, GRACE_SECONDS).was_helped:
+                reason = f"waits for a thread that is not scheduled, in {run.describe_waiting()}"
+                run.limit = Limit(reason, "start that thread in `setup`", True)
         return run
 
     def repeat(self, scenario: Scenario, forced: Mapping[Point, int]) -> Run:
@@ -174,7 +198,9 @@ class Searcher:
         for _ in range(count):
             # Long calls need few switches, at any of their points.
             chance = rng.choice((0.5, 0.2, min(0.5, 4 / points), min(0.2, 2 / points)))
-            run = self.play(scenario, Schedule(rng=rng, chance=chance))
+            self._drawn += 1
+            pause = 2 * points if self._drawn > SHORT_PAUSES and self._drawn % 2 else 0
+            run = self.play(scenario, Schedule(rng=rng, chance=chance, pause=pause))
             yield run
             points = len(run.schedule.options)
             if not points:
@@ -206,7 +232,7 @@ class Searcher:
     def _probe(self, sequence: Scenario) -> Run:
         key = (sequence.start, sequence.calls)
         if key not in self._probes:
-            self._probes[key] = self._play(sequence, Schedule(), self.grace)
+            self._probes[key] = self._play(sequence, Schedule())
         return self._probes[key]
 
 

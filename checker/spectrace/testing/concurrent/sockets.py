@@ -168,6 +168,8 @@ def _send(task: Task, original: Callable[..., Any], socket: Any, data: Any, *arg
         data = [b"".join(data)]
     if not (is_wake_up or task.is_in_client or is_unscheduled()):
         start = memoryview(data[0] if isinstance(data, list) else data)[:1000]
+        if socket.gettimeout() == 0:  # an event loop does not block here
+            task.scheduler.loops.blocking_steps.pop(task, None)
         _switch_at_request(task, task.scheduler.sockets.find_channel(socket), bytes(start))
     with uncontrolled():
         return original(socket, data, *args)

@@ -80,6 +80,8 @@ class Task:
     """False for a caller between its calls."""
     is_in_client: bool = False
     """Is it in a function that the driver has declared as one step?"""
+    is_of_call: bool = False
+    """Is it a caller, or started during a call?"""
     is_lasting: bool = False
     """Does it outlive the schedule?"""
     errand: Callable[[], object] | None = None
@@ -127,8 +129,8 @@ class Task:
         if place is None:
             scheduler.findings.note_statement(text)
         if self.can_switch(place) and scheduler.is_settling:
-            if self.number == MAIN and place is None and not self.is_in_client:
-                scheduler.loops.note_blocking_step(text)
+            if place is None and not self.is_in_client:
+                scheduler.loops.note_blocking_step(self, text)
             self.record(kind, text, place)
 
     def record(self, kind: str, text: str, place: Place = None) -> None:

@@ -18,7 +18,7 @@ from typing import Any, NoReturn
 from spectrace.testing.aio.background import OWN_MARK
 from spectrace.testing.aio.runtime import refuse_generator
 from spectrace.testing.aio.watchdog import Interrupted
-from spectrace.testing.concurrent.findings import Findings
+from spectrace.testing.concurrent.findings import Findings, Limit
 from spectrace.testing.concurrent.judge import Stall
 from spectrace.testing.concurrent.lines import LineTracer
 from spectrace.testing.concurrent.loops import find_await
@@ -103,6 +103,7 @@ class ThreadRun(Run):
                 self._end_calls()
                 self._tear_down()
         finally:
+            self.stopped += [x.thread.name for x in scheduler.list_threads() if not x.is_lasting]
             left = scheduler.close()
             scheduler.main.clean_up()
             if collects:
@@ -129,17 +130,18 @@ class ThreadRun(Run):
             traceback.clear_frames(error.__traceback__)
             error = error.__cause__ if error.__cause__ is not self.error else None
 
-    def _find_limit(self) -> tuple[str, str] | None:
+    def _find_limit(self) -> Limit | None:
         scheduler = self._scheduler
         if scheduler.unanswered and isinstance(self.error, Mismatch):
-            calls = " and ".join(f"`{call.input.text}`" for call in self.waiting)
             reason = f"waits for {scheduler.unanswered}, which is not scheduled"
             where = self.error.text.partition("\n")[2]
-            return f"{reason}, in {calls or 'the driver'}", f"{WAIT_REMEDY}\n{where}".strip()
+            remedy = f"{WAIT_REMEDY}\n{where}".strip()
+            return Limit(f"{reason}, in {self.describe_waiting()}", remedy, True)
         if scheduler.loops.shared and OTHER_LOOP.search(str(self.error)):
-            return "uses a connection or a future on another event loop than its own", (
+            return Limit(
+                "uses a connection or a future on another event loop than its own",
                 "a test client has a loop for each request, unless it is entered once, as in "
-                "`with TestClient(app) as client`; with async actions, connect in `setup` or later"
+                "`with TestClient(app) as client`; with async actions, connect in `setup` or later",
             )
         return scheduler.excuse
 
@@ -175,7 +177,7 @@ class ThreadRun(Run):
             scheduler.unanswered = "another program"
         others = [task for task in scheduler.list_threads() if task is not scheduler.running]
         if any(task.is_inside and (task.ready is None or task.due) for task in others):
-            scheduler.excuse = (
+            scheduler.excuse = Limit(
                 f"spins in `{frames[-1].name}` while a thread is paused",
                 WAIT_REMEDY,
             )

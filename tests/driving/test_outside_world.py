@@ -1,0 +1,459 @@
+"""Overlapping calls with event loops, older threads, sockets, files, processes and clocks."""
+
+import asyncio
+import fcntl
+import logging
+import multiprocessing
+import os
+import queue
+import socket
+import socketserver
+import sqlite3
+import subprocess
+import sys
+import threading
+import time
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import closing, contextmanager, nullcontext, suppress
+from datetime import UTC, datetime
+from http.client import HTTPConnection
+from http.server import BaseHTTPRequestHandler
+
+import pytest
+
+import spectrace
+from spectrace.testing import Driver, DriverError, action
+from spectrace.testing.concurrent import switch, switch_at
+
+SPEC = "protocol counter\nvar n: 0..7 = 0\naction Add\n    n := (n + 1) % 8\n"
+LOCK = threading.Lock()
+ASYNC_LOCK = asyncio.Lock()
+
+
+class Counter(Driver):
+    n = 0
+    guard = nullcontext
+
+    def add(self):
+        n = self.n
+        switch("add")
+        self.n = n + 1
+
+    def add_guarded(self):
+        with self.guard():
+            self.add()
+
+    @action
+    def Add(self):
+        self.add_guarded()
+
+    def observe(self):
+        return {"n": self.n % 8}
+
+
+def locked(self):
+    return LOCK
+
+
+@pytest.fixture(scope="module")
+def drive(tmp_path_factory):
+    file = tmp_path_factory.mktemp("outside") / "counter.spec"
+    file.write_text(SPEC)
+    spec = spectrace.bind(file)
+
+    def drive(schedules=8, step_timeout=30, **members):
+        driver = type("Counter", (Counter,), members, spec=spec)
+        options = {"threads": 2, "depth": 1, "saved": False, "shrink": False}
+        return spectrace.drive(driver, schedules=schedules, step_timeout=step_timeout, **options)
+
+    return drive
+
+
+@pytest.fixture
+def check_race(drive):
+    """The update is lost without the guard, and not with it."""
+
+    def check(guard=locked, **members):
+        racy = drive(100, **members)
+        assert "`n` differs" in str(racy), racy
+        fixed = drive(guard=guard, **members)
+        assert fixed.verdict == "accept", fixed
+        return racy
+
+    return check
+
+
+# event loops and threads
+
+
+def add_below_own_loop(self):
+    asyncio.run(asyncio.to_thread(self.add_guarded))
+
+
+async def add_in_thread(self):
+    await asyncio.to_thread(self.add_guarded)
+
+
+@pytest.mark.parametrize("add", [add_below_own_loop, add_in_thread])
+def test_loops_and_pools_mix(drive, check_race, add):
+    assert check_race(Add=add).lanes == drive(100, Add=add).lanes
+
+
+def test_a_loop_from_before_the_run_is_scheduled_and_released(check_race):
+    def run(coroutine):
+        return asyncio.run_coroutine_threadsafe(coroutine, loop).result(60)
+
+    async def add(self):
+        await asyncio.sleep(3)
+        await add_in_thread(self)
+
+    with closing(asyncio.new_event_loop()) as loop:
+        thread = threading.Thread(target=loop.run_forever, daemon=True)
+        thread.start()
+        run(asyncio.sleep(0))
+        check_race(Add=lambda self: run(add(self)))
+        assert run(asyncio.sleep(0.001, "awake")) == "awake"
+        loop.call_soon_threadsafe(loop.stop)
+        thread.join()
+
+
+def test_workers_from_before_the_run_are_scheduled_and_released(check_race):
+    with ThreadPoolExecutor(2) as pool:
+        list(pool.map(threading.Barrier(2).wait, [60, 60]))
+        check_race(Add=lambda self: pool.submit(self.add_guarded).result())
+        assert pool.submit(int).result(60) == 0
+
+
+def test_a_worker_that_starts_only_once_is_a_limit(drive):
+    jobs, started = queue.Queue(), []
+
+    def serve():
+        while True:
+            jobs.get()()
+
+    def add(self):
+        if not started:
+            started.append(threading.Thread(target=serve, name="mailer"))
+            started[0].start()
+        jobs.put(self.add)
+
+    assert "needs `mailer`" in drive(Add=add).reason
+
+
+def test_a_lock_of_a_module_serves_many_runs(check_race):
+    async def add(self):
+        async with self.guard():
+            n = self.n
+            await asyncio.sleep(0.1)
+            self.n = n + 1
+
+    for _ in range(2):
+        check_race(lambda self: ASYNC_LOCK, Add=add)
+
+
+def test_callbacks_and_equal_timers_keep_their_order(drive):
+    posted, run = [], []
+
+    async def add(self):
+        for delay in (0, 0.1):
+            posted.append(token := (delay, len(posted)))
+            await asyncio.sleep(delay)
+            run.append(token)
+        self.n += 1
+
+    assert drive(20, Add=add).verdict == "accept"
+    assert sorted(run, key=lambda token: token[0]) == sorted(posted)
+
+
+def test_the_controls_of_async_drivers_work(drive):
+    async def fail():
+        await asyncio.sleep(6)
+        raise AssertionError
+
+    def setup(self):
+        self.patch_time()
+        self.spawn(fail(), "cancelled")
+        with self.running_as("killed"):
+            self.spawn(fail())
+        self.advance(5)
+        self.cancel("cancelled")
+        self.kill("killed")
+
+    async def add(self):
+        await asyncio.sleep(2)
+        self.n += self.now() >= 7
+
+    result = drive(setup=setup, Add=add)
+    assert result.verdict == "accept", result
+
+
+def test_an_error_of_a_task_that_nobody_awaits_fails(drive):
+    async def add(self):
+        self.spawn(asyncio.sleep("long"))
+        self.n += 1
+
+    assert "TypeError" in drive(Add=add).failure.text
+
+
+@pytest.mark.parametrize(
+    ("begin", "verdict"), [("select 1", "inconclusive"), ("begin immediate", "accept")]
+)
+def test_blocking_statements_of_an_async_action_also_overlap(drive, tmp_path, begin, verdict):
+    async def add(self):
+        with closing(sqlite3.connect(tmp_path / "db")) as db:
+            db.execute(begin)
+            self.add()
+
+    assert drive(48, Add=add).verdict == verdict
+
+
+def test_returning_waits_for_a_reader(drive, tmp_path):
+    def run(sql):
+        with closing(sqlite3.connect(tmp_path / "db", isolation_level=None)) as db:
+            db.execute("pragma synchronous = off")
+            return db.execute(sql).fetchall()
+
+    def add(self):
+        run("select * from t")
+        rows = run("update t set x = x + 1 returning x")
+        self.n += len(rows)
+
+    run("create table t as select 0 as x")
+    assert drive(30, Add=add).verdict == "accept"
+
+
+# sockets
+
+
+@contextmanager
+def serving(handler):
+    with socketserver.ThreadingTCPServer(("127.0.0.1", 0), handler) as server:
+        thread = threading.Thread(target=server.serve_forever, args=[0.05])
+        thread.start()
+        try:
+            yield server
+        finally:
+            server.shutdown()
+            thread.join()
+
+
+class Echo(socketserver.StreamRequestHandler):
+    def handle(self):
+        self.wfile.write(self.rfile.readline()[5:])
+
+
+def add_through_socket(self):
+    with self.guard(), socket.create_connection(self.address, timeout=30) as connection:
+        connection.sendall(b"ECHO %d\n" % self.n)
+        self.n = int(connection.recv(10)) + 1
+
+
+async def add_through_stream(self):
+    async with self.guard():
+        reader, writer = await asyncio.open_connection(*self.address)
+        with closing(writer):
+            writer.write(b"ECHO %d\n" % self.n)
+            self.n = int(await asyncio.wait_for(reader.readline(), 30)) + 1
+
+
+@pytest.mark.parametrize(
+    ("add", "lock"), [(add_through_socket, LOCK), (add_through_stream, ASYNC_LOCK)]
+)
+def test_any_client_switches_at_its_round_trips(check_race, add, lock):
+    with serving(Echo) as server:
+        assert "ECHO" in str(check_race(lambda _: lock, Add=add, address=server.server_address))
+
+
+def test_a_server_that_never_answers_is_a_limit(drive):
+    with socket.create_server(("127.0.0.1", 0)) as server:
+        result = drive(Add=add_through_socket, address=server.getsockname(), step_timeout=0.5)
+    assert result.verdict == "inconclusive" and "in `Add`" in result.reason, result
+
+
+class Web(BaseHTTPRequestHandler):
+    def do_POST(self):
+        self.server.counter.add_guarded()
+        self.send_response_only(204)
+        self.end_headers()
+
+
+def post(self):
+    self.server.counter = self
+    with closing(HTTPConnection(*self.server.server_address)) as connection:
+        connection.request("POST", "/add", "body")
+        connection.getresponse()
+
+
+@pytest.mark.slow
+def test_a_web_server_has_to_be_started_in_setup(drive, check_race):
+    def setup(self):
+        self.serving = serving(Web)
+        self.server = self.serving.__enter__()
+
+    check_race(setup=setup, Add=post, teardown=lambda self: self.serving.__exit__(None, None, None))
+    with serving(Web) as server:
+        members = {"server": server, "Add": lambda self: post(self), "guard": locked}
+        assert "sends `POST /add`" in drive(**members).reason
+        clients = [lambda: switch_at(sys.modules[__name__], "post")]
+        assert drive(clients=clients, **members).verdict == "accept"
+
+
+# files and processes
+
+
+@contextmanager
+def flocked(self):
+    with open(self.file.with_suffix(".lock"), "w") as file:
+        fcntl.flock(file, fcntl.LOCK_EX)
+        yield
+
+
+@contextmanager
+def with_lock_file(self):
+    while True:
+        with suppress(FileExistsError):
+            os.close(os.open(self.file.with_suffix(".lock"), os.O_CREAT | os.O_EXCL))
+            break
+        time.sleep(0.01)
+    yield
+    self.file.with_suffix(".lock").unlink()
+
+
+@pytest.mark.parametrize(("guard", "buffering"), [(flocked, -1), (with_lock_file, 0)])
+def test_files_and_their_locks_switch(check_race, tmp_path, guard, buffering):
+    def add(self):
+        with open(self.file, "r+b", buffering) as file:
+            self.n = file.read()[0] + 1
+            file.seek(0)
+            file.write(bytes([self.n]))
+
+    check_race(guard, add=add, file=tmp_path / "n", setup=lambda self: self.file.write_text("\0"))
+
+
+def test_a_lock_of_multiprocessing_is_scheduled(check_race):
+    lock = multiprocessing.get_context("fork").Lock()
+    check_race(lambda self: lock)
+
+
+def test_logging_imports_and_resources_are_no_switch(drive, tmp_path, monkeypatch):
+    (tmp_path / "late.py").write_text("import threading\nwith threading.Lock(): pass")
+    monkeypatch.syspath_prepend(tmp_path)
+
+    def add(self):
+        del sys.modules[__import__("late").__name__]
+        handler.handle(logging.makeLogRecord({"msg": (tmp_path / "late.py").read_text()}))
+        self.n += 1
+
+    handler = logging.FileHandler(tmp_path / "log", delay=True)
+    with closing(handler), pytest.raises(DriverError, match="no calls could overlap"):
+        drive(add=add)
+
+
+def test_child_processes_that_may_overlap_are_a_limit(drive):
+    def add(self):
+        subprocess.run(["sleep", "0.01"], timeout=30, check=True)
+        self.n += 1
+
+    assert drive(4, add=add, guard=locked).verdict == "accept"
+    assert "runs `sleep 0.01` in a child process" in drive(4, add=add).reason
+
+
+def test_a_pass_names_its_switches_and_native_extensions(drive):
+    import numpy
+
+    result = drive(guard=lambda self: numpy.zeros(1).size and LOCK)
+    assert result.data()["extensions"] == ["numpy"]
+    assert "switches at locks: test_outside_world.py" in str(result)
+
+
+def test_an_unknown_version_is_refused(drive, monkeypatch):
+    monkeypatch.delattr(asyncio.BaseEventLoop, "_run_once")
+    with pytest.raises(DriverError, match="has no `_run_once`"):
+        drive()
+
+
+# time
+
+
+def test_all_clocks_agree_and_never_go_back(drive):
+    clocks = [lambda: time.monotonic_ns() / 1e9, lambda: time.mktime(time.localtime())]
+    clocks.append(lambda: datetime.now(UTC).timestamp())
+    readings = [[clock() for clock in clocks]]
+
+    def add(self):
+        time.sleep(1000)
+        readings.append([clock() for clock in clocks])
+        assert all(now > before + 998 for before, now in zip(*readings[-2:]))
+        self.n += 1
+
+    assert drive(add=add, guard=locked).verdict == "accept"
+
+
+def test_earlier_schedules_let_no_token_expire(drive):
+    def add(self):
+        time.sleep(1000)
+        self.n += time.time() < expiry
+
+    expiry = time.time() + 8000
+    assert drive(add=add).verdict == "accept"
+
+
+@pytest.mark.parametrize("sleeps", [[4], [0.1] * 40])
+def test_a_call_may_sleep_long_while_another_one_polls(drive, sleeps):
+    @contextmanager
+    def guard(self):
+        while not LOCK.acquire(blocking=False):
+            time.sleep(0.1)
+        for seconds in sleeps:
+            time.sleep(seconds)
+        yield
+        LOCK.release()
+
+    assert drive(4, guard=guard).verdict == "accept"
+
+
+PROGRAM = """
+import asyncio, queue, threading, spectrace
+from spectrace.testing import Driver, action
+
+def serve(jobs):
+    while True:
+        try:
+            jobs.get()
+        except BaseException:
+            pass
+
+class Counter(Driver, spec="counter.spec"):
+    n, lock, switch_in = 0, threading.Lock(), ["__main__"]
+
+    def setup(self):
+        threading.Thread(target=serve, args=[queue.Queue()]).start()
+
+    def add(self):
+        with self.lock:
+            self.n += 1
+
+    @action
+    async def Add(self):
+        await asyncio.to_thread(self.add)
+
+    def observe(self):
+        return {"n": self.n % 8}
+
+result = spectrace.drive(Counter, threads=2, schedules=8, saved=False)
+print(result.verdict, result.switches, result.switched_at, result.warnings)
+"""
+
+
+@pytest.mark.slow
+def test_coverage_changes_nothing_and_a_stubborn_thread_is_left_asleep(tmp_path):
+    def run(*words):
+        return subprocess.check_output([sys.executable, *words], cwd=tmp_path, text=True)
+
+    pytest.importorskip("coverage")
+    (tmp_path / "counter.spec").write_text(SPEC)
+    (tmp_path / "program.py").write_text(PROGRAM)
+    plain = run("program.py")
+    assert plain.startswith("accept") and "left asleep" in plain
+    assert run("-m", "coverage", "run", "--source=.", "program.py") == plain
+    assert run("-m", "coverage", "report", "--format=total") == "100\n"
