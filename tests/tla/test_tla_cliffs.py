@@ -92,7 +92,7 @@ def test_statistics_end_a_compiled_search(stop: str, write) -> None:
     path = write(f"Next == x' = x + 1\nStop == {stop}", "CONSTRAINT Stop")
     result = spectrace.check(path, engine="compiled", max_states=9999)
     assert (result.engine, result.verdict, result.stopped_by) == ("native", "unknown", "exit")
-    assert 3000 <= result.distinct_states < 4100
+    assert 3000 <= result.distinct_states < 3100
 
 
 @pytest.mark.parametrize("last", [5, 99])

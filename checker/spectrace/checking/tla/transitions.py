@@ -171,8 +171,8 @@ class Repetition:
     def read_value(self, token: Hashable) -> Value:
         return token
 
-    def show_value(self, token: Hashable) -> str:
-        return show(self.read_value(token), self.evaluator.order)
+    def show_values(self, tokens: Sequence[Hashable]) -> list[str]:
+        return [show(self.read_value(token), self.evaluator.order) for token in tokens]
 
     def read_state(self, node: Node) -> State:
         return tuple(map(self.read_value, self.read_tokens(node)))
@@ -234,8 +234,8 @@ class NativeRepetition(Repetition):
     def read_value(self, token: Any) -> Value:
         return self._machine.decode(token)
 
-    def show_value(self, token: Any) -> str:
-        return self._machine.show(token) or super().show_value(token)
+    def show_values(self, tokens: Sequence[Any]) -> list[str]:
+        return self._machine.show(tokens) or super().show_values(tokens)
 
     def read_label(self, token: Any) -> Label:
         if isinstance(token, bytes):

@@ -8,7 +8,7 @@ from __future__ import annotations
 import shutil
 import time
 from collections import defaultdict
-from collections.abc import Callable, Hashable, Iterator
+from collections.abc import Callable, Hashable, Iterator, Sequence
 from functools import cache, lru_cache, partial
 from itertools import islice
 from math import inf
@@ -30,6 +30,7 @@ from spectrace.tools.tlc.messages import MessageWriter
 from spectrace.tools.tlc.traces import TracePrinter, Values, format_location
 
 CACHED_VALUES = 1 << 16  # for each variable
+BATCH_STATES = 4096  # that are formatted together
 COLOUR_SCHEME = "paired12"
 FIRST_COLOUR = 2
 INTERRUPTED_SECONDS = 3.0  # for the dump after Ctrl-C
@@ -99,8 +100,12 @@ def _number_states(report: TlaReport, limit: _TimeLimit) -> dict[Hashable, int]:
 
 def _list_states(repetition: Repetition, printer: TracePrinter, limit: _TimeLimit) -> Iterator[str]:
     text = _StateText(repetition, printer, str)
-    for number, node in enumerate(limit.apply(repetition.list_states()), 1):
-        yield f"State {number}:\n{text.format_node(node)}\n\n"
+    nodes = limit.apply(repetition.list_states())
+    first = 1
+    while batch := list(islice(nodes, BATCH_STATES)):
+        numbered = enumerate(text.format_nodes(batch), first)
+        yield "".join([f"State {number}:\n{state}\n\n" for number, state in numbered])
+        first += len(batch)
 
 
 def _escape(text: str) -> str:
@@ -120,14 +125,28 @@ class _StateText:
         variables = repetition.model.variables
         self._order = repetition.model.comparison_order
         bullet = "/\\ " if len(variables) > 1 else ""
+        self._starts = [f"{bullet}{variables[index].name} = " for index in self._order]
         self._formatters = [
-            lru_cache(CACHED_VALUES)(partial(self._format_line, bullet + variables[index].name))
-            for index in self._order
+            lru_cache(CACHED_VALUES)(partial(self._format_line, start)) for start in self._starts
         ]
 
+    def _format_lines(self, start: str, tokens: Sequence[Hashable]) -> list[str]:
+        width = self._printer.settings.width
+        texts = self._repetition.show_values(tokens)
+        return [self._escape(start + wrap_values(text, width)) for text in texts]
+
     def _format_line(self, start: str, token: Hashable) -> str:
-        text = wrap_values(self._repetition.show_value(token), self._printer.settings.width)
-        return self._escape(f"{start} = {text}")
+        return self._format_lines(start, [token])[0]
+
+    def format_nodes(self, nodes: Sequence[Node]) -> Iterator[str]:
+        """`format_node` for many at once, which is faster if their values are new."""
+        tokens = list(zip(*map(self._repetition.read_tokens, nodes), strict=True))
+        columns = []
+        for index, start in zip(self._order, self._starts, strict=True):
+            distinct = list(dict.fromkeys(tokens[index]))
+            lines = dict(zip(distinct, self._format_lines(start, distinct), strict=True))
+            columns.append(map(lines.__getitem__, tokens[index]))
+        return map(self._newline.join, zip(*columns, strict=True))
 
     def format_node(self, node: Node) -> str:
         tokens = self._repetition.read_tokens(node)

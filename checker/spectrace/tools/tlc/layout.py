@@ -22,9 +22,12 @@ def wrap_values(line: str, width: int) -> str:
 
     As in TLC, it stays on one line if it has a name with `_` or a string with a quotation mark.
     """
-    if len(line) <= width or not PLAIN.fullmatch(line):
-        return line
-    values = _compile_value().findall(line)
+    return line if len(line) <= width else _wrap_long_line(line, width)
+
+
+@lru_cache(1 << 12)
+def _wrap_long_line(line: str, width: int) -> str:
+    values = _compile_value().findall(line) if PLAIN.fullmatch(line) else []
     if "  ".join(values) != line:
         return line
     return "  ".join("\n".join(_lay_out(value, width, 0)) for value in values)

@@ -12,7 +12,9 @@ from spectrace.engines.native.tla.writer import Operand
 from spectrace.tla.semantics.builtins import GET_RECENT
 from spectrace.tla.semantics.terms import Kind, Term, with_operands
 
-READS_PER_UPDATE = 1024  # of a clock or a statistic, after it has been read this many times
+# A clock or a statistic is updated when its reads have grown by this part, or by this many.
+UPDATE_SHARE = 64
+MAX_READS_PER_UPDATE = 1 << 14
 
 
 def _ask_reference(code: Emitter, term: Term) -> Operand:
@@ -64,19 +66,21 @@ def _assert_equal(code: Emitter, term: Term) -> Operand:
 
 def _read_recent(code: Emitter, term: Term) -> Operand:
     """The value is a number, so its id stays valid when the heap is emptied."""
-    counter, last = (
+    counter, due, last = (
         code.word(code.units.word_of(code.units.name_for((term, purpose))))
-        for purpose in ("reads", "value")
+        for purpose in ("reads", "due", "value")
     )
     reads = code.load(counter)
     code.store(counter, code.compute(f"add i64 {reads}, 1"))
     reasons = [
-        partial(code.compare, "ult", reads, READS_PER_UPDATE),
-        partial(code.compare, "eq", code.compute(f"urem i64 {reads}, {READS_PER_UPDATE}"), 0),
+        partial(code.compare, "uge", reads, code.load(due)),
         partial(code.compare, "eq", code.load(last), 0),  # it was updated after a doubt
     ]
     with code.when(code.any_of(reasons)):
         code.store(last, _ask_reference(code, term))
+        gap = code.compute(f"udiv i64 {reads}, {UPDATE_SHARE}")
+        gap = code.select(code.compare("ult", gap, MAX_READS_PER_UPDATE), gap, MAX_READS_PER_UPDATE)
+        code.store(due, code.compute(f"add i64 {reads}, {gap}"))
     return code.load(last)
 
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import codecs
 import ctypes
 from array import array
 from collections.abc import Callable, Sequence
@@ -86,7 +87,7 @@ def _make_locks() -> NDArray[np.int64]:
 
 
 def decode_text(words: bytes) -> str:
-    return words.decode("utf-32-le", "surrogatepass")
+    return codecs.utf_32_le_decode(words, "surrogatepass", True)[0]  # no search for the codec
 
 
 class AtomTable:

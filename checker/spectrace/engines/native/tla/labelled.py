@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import ctypes
 import struct
+from array import array
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from operator import itemgetter
@@ -90,7 +91,7 @@ class LabelledMachine:
         self._select = itemgetter(*places, label)
         # It is called for each state, and STEPS converts arguments slowly.
         self._list_steps = ctypes.PYFUNCTYPE(*[ctypes.c_int64] * 5)(STEPS.address("list_steps"))
-        self._write_text = ctypes.PYFUNCTYPE(*[ctypes.c_int64] * 3)(SCALARS.address("write_text"))
+        self._write_lines = ctypes.PYFUNCTYPE(*[ctypes.c_int64] * 4)(SCALARS.address("write_lines"))
         self._source = np.zeros(self._row_bytes, np.uint8).data
         self._source_address = address_of(np.asarray(self._source))
         self._make_room(FIRST_ROOM)
@@ -163,10 +164,12 @@ class LabelledMachine:
             raise EvaluationError("the VIEW has no value")
         return row.tobytes()[: self._key_bytes], row.tobytes()
 
-    def show(self, value: int) -> str:
-        """The text of an id on one line; "" if it is too long or too deep."""
-        size = self._write_text(self._context.address, value)
-        return decode_text(ctypes.string_at(self._context.words[h.STACK], size))
+    def show(self, values: Sequence[int]) -> list[str] | None:
+        """The text of each id on one line; None if they are too long or too deep."""
+        ids = array("I", values)
+        size = self._write_lines(self._context.address, *ids.buffer_info())
+        *lines, _ = decode_text(ctypes.string_at(self._context.words[h.STACK], size)).split("\n")
+        return lines if len(lines) == len(ids) else None
 
     def read_ids(self, row: bytes) -> Sequence[int]:
         """The id of each variable's value."""

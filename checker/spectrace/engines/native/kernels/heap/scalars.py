@@ -41,6 +41,7 @@ RECORD = pack("[", ", ", " |-> ", "]")
 FUNCTION = pack("(", " @@ ", " :> ", ")")
 FALSE, TRUE, GAP, WEAK_FAIRNESS, STRONG_FAIRNESS = pack("FALSE", "TRUE", "  ", "WF_", "SF_")
 QUOTE, BACKSLASH, MINUS, UNDERSCORE, ZERO, NINE, LOWER_A, LOWER_Z = pack(*'"\\-_09az')
+NEWLINE = ord("\n")
 ESCAPED = pack(*'"\\\n\t\r\f')
 ESCAPES = pack(*'"\\ntrf')
 
@@ -174,12 +175,14 @@ def to_string(context, value):
     return intern_string(context, first)
 
 
-@kernel("int64(int64, int64)")
-def write_text(context, value):
-    """Leaves the text on the stack of an idle context. Returns its bytes; 0 after a doubt."""
+@kernel("int64(int64, int64, int64)")
+def write_lines(context, ids, count):
+    """Leaves a line for each on the stack of an idle context. Returns the bytes, or 0."""
     begin(context)
     first = load(context, fields.STACK)
-    push_text(context, value)
+    for position in range(count):
+        push_text(context, get32(ids, position))
+        push_id(context, NEWLINE)
     size = load(context, fields.STACK) - first
     store(context, fields.STACK, first)
     return 0 if load(context, fields.STATUS) else size

@@ -1,4 +1,4 @@
-; made from 1eb30efb8a21c87e362d4ffe12076d3934e41d820ce241483d2b569cb4feb60e
+; made from e33169458b0c1ad40c161b89a07edacb7bda825171cd3633dcab0f8601e64f09
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 @0 = private constant [6 x i64] [i64 34, i64 92, i64 110, i64 116, i64 114, i64 102], align 8
 @1 = private constant [6 x i64] [i64 34, i64 92, i64 10, i64 9, i64 13, i64 12], align 8
@@ -1094,45 +1094,63 @@ define i64 @to_string(i64 %0, i64 %1) nounwind {
   %42 = phi i64 [ undef, %2 ], [ 0, %20 ], [ %37, %35 ], [ 0, %38 ]
   ret i64 %42
 }
-define i64 @write_text(i64 %0, i64 %1) nounwind {
-  %3 = alloca ptr, align 8
+define i64 @write_lines(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = alloca ptr, align 8
-  %5 = add i64 %0, 40
-  %6 = inttoptr i64 %5 to ptr
-  store i64 0, ptr %6, align 8
-  %7 = add i64 %0, 112
-  %8 = inttoptr i64 %7 to ptr
-  %9 = load i64, ptr %8, align 8
-  %10 = add i64 %0, 48
-  %11 = inttoptr i64 %10 to ptr
-  store i64 %9, ptr %11, align 8
-  %12 = tail call ptr @llvm.frameaddress.p0(i32 0)
-  %13 = ptrtoint ptr %12 to i64
-  %14 = add i64 %0, 32
-  %15 = inttoptr i64 %14 to ptr
-  %16 = load i64, ptr %15, align 8
-  %17 = add i64 %16, 168
-  %18 = inttoptr i64 %17 to ptr
-  %19 = load i64, ptr %18, align 8
-  %20 = sub nsw i64 %13, %19
-  %21 = add i64 %0, 128
-  %22 = inttoptr i64 %21 to ptr
-  store i64 %20, ptr %22, align 8
-  %23 = load i64, ptr %11, align 8
-  %24 = call fastcc i32 @3(ptr %3, ptr %4, i64 %0, i64 %1)
-  %25 = icmp eq i32 %24, 0
+  %5 = alloca ptr, align 8
+  %6 = add i64 %0, 40
+  %7 = inttoptr i64 %6 to ptr
+  store i64 0, ptr %7, align 8
+  %8 = add i64 %0, 112
+  %9 = inttoptr i64 %8 to ptr
+  %10 = load i64, ptr %9, align 8
+  %11 = add i64 %0, 48
+  %12 = inttoptr i64 %11 to ptr
+  store i64 %10, ptr %12, align 8
+  %13 = tail call ptr @llvm.frameaddress.p0(i32 0)
+  %14 = ptrtoint ptr %13 to i64
+  %15 = add i64 %0, 32
+  %16 = inttoptr i64 %15 to ptr
+  %17 = load i64, ptr %16, align 8
+  %18 = add i64 %17, 168
+  %19 = inttoptr i64 %18 to ptr
+  %20 = load i64, ptr %19, align 8
+  %21 = sub nsw i64 %14, %20
+  %22 = add i64 %0, 128
+  %23 = inttoptr i64 %22 to ptr
+  store i64 %21, ptr %23, align 8
+  %24 = load i64, ptr %12, align 8
+  %25 = icmp slt i64 %2, 1
   br i1 %25, label %26, label %32
 26:
-  %27 = load i64, ptr %11, align 8
-  store i64 %23, ptr %11, align 8
-  %28 = load i64, ptr %6, align 8
+  %27 = phi i64 [ %24, %3 ], [ %45, %41 ]
+  store i64 %24, ptr %12, align 8
+  %28 = load i64, ptr %7, align 8
   %29 = icmp eq i64 %28, 0
-  %30 = sub nsw i64 %27, %23
+  %30 = sub nsw i64 %27, %24
   %31 = select i1 %29, i64 %30, i64 0
-  br label %32
+  br label %47
 32:
-  %33 = phi i64 [ %31, %26 ], [ undef, %2 ]
-  ret i64 %33
+  %33 = phi i64 [ %42, %41 ], [ 0, %3 ]
+  %34 = shl i64 %33, 2
+  %35 = add i64 %34, %1
+  %36 = inttoptr i64 %35 to ptr
+  %37 = load i32, ptr %36, align 4
+  %38 = zext i32 %37 to i64
+  %39 = call fastcc i32 @3(ptr %4, ptr %5, i64 %0, i64 %38)
+  %40 = icmp eq i32 %39, 0
+  br i1 %40, label %41, label %47
+41:
+  %42 = add nuw nsw i64 %33, 1
+  %43 = load i64, ptr %12, align 8
+  %44 = inttoptr i64 %43 to ptr
+  store i32 10, ptr %44, align 4
+  %45 = add nsw i64 %43, 4
+  store i64 %45, ptr %12, align 8
+  %46 = icmp eq i64 %2, %42
+  br i1 %46, label %26, label %32
+47:
+  %48 = phi i64 [ %31, %26 ], [ undef, %32 ]
+  ret i64 %48
 }
 define i64 @print_line(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = alloca ptr, align 8
