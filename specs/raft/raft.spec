@@ -58,7 +58,7 @@ process Server
             cancel_pre_vote()
             # 2. Reject if the log has no entry of prevLogTerm at prevLogIndex.
             if not has(prevLogIndex, prevLogTerm)
-                send AppendEntriesReply(currentTerm, false, prevLogIndex - 1) to leaderId
+                send AppendEntriesReply(currentTerm, false, retry_index(prevLogIndex)) to leaderId
             else
                 # 3. and 4. Delete from the first conflicting entry on, and append the new entries.
                 if not has_all(prevLogIndex, entries) or not keep_matching
@@ -153,7 +153,8 @@ process Server
         if {self} in Majority                       # a cluster of one server
             commit(len(log))
         for p in Server - {self}
-            send_entries(p, progress[p].nextIndex)
+            if not far_behind(p)
+                send_entries(p, progress[p].nextIndex)
 
     # Send a follower the entries from its nextIndex on.
     def send_entries(p: Server, next: 1..max_log + 1)
@@ -209,6 +210,14 @@ process Server
             send RequestVoteReply(currentTerm, false) to candidateId
         else
             require newTerm
+
+    # ---- Extension `catch_up` (end of section 5.3): followers that are far behind
+
+    # After a rejection, the leader goes back by a whole message, and at least to the end of the log.
+    def retry_index(prev: Index) = min(len(log), max(0, prev - batch)) if catch_up else prev - 1
+
+    # A new entry would not fit into the next message, so that is not repeated for it.
+    def far_behind(p: Server) = catch_up and progress[p].nextIndex + batch <= len(log)
 
     # ---- Extension: Pre-Vote (thesis, section 9.6). A server first asks whether it would be elected.
 
@@ -321,6 +330,7 @@ param check_up_to_date: bool = true                 # false: a voter ignores the
 param keep_matching: bool = true                    # false: even a delayed message truncates the log where it ends
 
 # Extensions.
+param catch_up: bool = false
 param pre_votes: bool = false
 
 message PreVote(term: Started, lastLogIndex: Index, lastLogTerm: Term)
@@ -502,3 +512,7 @@ instance four_servers: Server = 4, Value = 1, max_term = 1, max_log = 1, pre_vot
 instance two_reads: Server = 2, Value = 1, max_term = 1, max_log = 1, max_reads = 2
     expect holds
     orbits 21 by "TLC with SYMMETRY"
+
+instance lagging: Server = 3, Value = 1, max_term = 2, max_log = 2, batch = 1, catch_up = true
+    expect holds
+    states 24315 by "TLC"

@@ -158,7 +158,7 @@ def test_a_node_marks_the_refusal_of_an_expired_session() -> None:
     plan = make_plan(load("raft"), None, 1)
     address = next(iter(plan.addresses.values()))
     core = Mock(plan=plan, process=plan.process(address))
-    handler = ClientHandler(core, None, Mock(), Mock())
+    handler = ClientHandler(core, None, Mock(), Mock(), Mock())
     handler.replica.machine.floor = 9
     writer = Mock(is_closing=lambda: False)
     handler.request(Command("s@0", 1, "get", ("k",)), writer)

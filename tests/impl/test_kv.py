@@ -32,8 +32,8 @@ from spectrace_impl.runtime.store.kv import (
     EXPIRED,
     Command,
     StateMachine,
-    decode_command,
-    encode_command,
+    decode_commands,
+    encode_commands,
     session_name,
 )
 from spectrace_impl.runtime.store.locks import Script
@@ -47,9 +47,9 @@ ORDERED = [
 
 def test_a_command_becomes_a_value_and_back() -> None:
     c = Command("s1", 7, "cas", ("k", None, "v"))
-    assert decode_command(encode_command(c, "Value")) == c
+    assert decode_commands(encode_commands([c], "Value")) == [c]
     with pytest.raises(ValueError, match="at most"):
-        encode_command(Command("s1", 8, "put", ("k", "v" * 2000)), "Value")
+        encode_commands([Command("s1", 8, "put", ("k", "v" * 2000))], "Value")
 
 
 def test_a_request_is_executed_once() -> None:

@@ -8,17 +8,26 @@ from random import Random
 from typing import Any
 
 from spectrace.conformance.spec.records.clients import Entries
-from spectrace.spec.typed.values import Id
 from spectrace_impl.runtime.protocol import COMMANDS, UNBOUNDED, Protocol, Service, Snapshot, Timer
 
 MAX_RESENT = 64  # open proposals that a leader repeats at once
 
 
-def pulse(state: dict[str, Any]) -> int | None:
-    """For a replica, the length of its log; for a proposer, the ballot that it leads."""
+def pulse(state: dict[str, Any]) -> Any:
+    """For a replica, the length of its log; for an acceptor, the ballot that it has promised.
+
+    For a proposer, its ballot (-1 if it is idle) and how many slots it knows to be executed.
+    """
     if "log" in state:
         return len(state["log"])
-    return state["ballot"] if state.get("phase") == "leading" else None
+    if "promised" in state:
+        return -1 if state["promised"] is None else state["promised"]
+    return [-1 if state["phase"] == "idle" else state["ballot"], state.get("known", 0)]
+
+
+def pulses_of(process: str, pulses: dict[Any, Any]) -> list[Any]:
+    """The pulses of one process. The identities of proposers are plain numbers."""
+    return [x for node, x in pulses.items() if getattr(node, "sort", "Proposer") == process]
 
 
 def open_slots(state: dict[str, Any]) -> Any:
@@ -35,7 +44,7 @@ def open_proposals(
 
 def longest_log(pulses: dict[Any, Any]) -> int | None:
     """The length of the longest log among the replicas' pulses; None if there are none."""
-    return max((n for node, n in pulses.items() if isinstance(node, Id)), default=None)
+    return max(pulses_of("Replica", pulses), default=None)
 
 
 def is_stuck(now: Snapshot, before: Snapshot | None) -> bool:
@@ -68,9 +77,9 @@ def is_progressing(now: Snapshot, me: Any, before: Snapshot | None) -> bool:
     return bool(open_slots(before.state)[:1] != slots[:1])
 
 
-def log_unchanged(now: Snapshot, me: Any, before: Snapshot | None) -> bool:
-    """Has this replica executed nothing for one interval?"""
-    return before is not None and len(before.state["log"]) == len(now.state["log"])
+def is_reported(now: Snapshot, me: Any, before: Snapshot | None) -> bool:
+    """Does every proposer know how far this replica is? One that restarts has forgotten it."""
+    return all(known >= len(now.state["log"]) for _, known in pulses_of("Proposer", now.pulses))
 
 
 def up_to_date(now: Snapshot, me: Any, before: Snapshot | None) -> bool:
@@ -80,11 +89,16 @@ def up_to_date(now: Snapshot, me: Any, before: Snapshot | None) -> bool:
 
 
 def is_superseded(now: Snapshot) -> bool:
-    """Is there a leader with a higher ballot?"""
+    """Does another proposer prepare or lead a higher ballot?"""
     ballot = -1 if now.state["ballot"] is None else now.state["ballot"]
-    return any(
-        b is not None and b > ballot for node, b in now.pulses.items() if not isinstance(node, Id)
-    )
+    return any(other > ballot for other, _ in pulses_of("Proposer", now.pulses))
+
+
+def outbid(now: Snapshot, me: Any, proposers: tuple[Any, ...]) -> list[dict[str, Any]]:
+    """Enough attempts of `Begin` to pass the acceptors' promises, as they ignore lower ballots."""
+    promised: int = max(pulses_of("Acceptor", now.pulses), default=-1)
+    ballot: int = me - len(proposers) if now.state["ballot"] is None else now.state["ballot"]
+    return [{}] * max(1, (promised - ballot) // len(proposers) + 1)
 
 
 def has_leader(now: Snapshot, me: Any, before: Snapshot | None) -> bool:
@@ -94,22 +108,24 @@ def has_leader(now: Snapshot, me: Any, before: Snapshot | None) -> bool:
 
 PROTOCOL = Protocol(
     timers={
-        "Begin": Timer(0.5, 1.5, resets=("Begin", "on Promise"), unless=has_leader),
+        "Begin": Timer(
+            0.3, 0.6, ("Begin", "on Promise"), unless=has_leader, choose=outbid, backoff=5
+        ),
         "Again": Timer(0.05, 0.1, given=open_proposals, unless=is_progressing),
         "Resign": Timer(0.05, 0.1, unless=lambda now, me, before: not is_superseded(now)),
-        "Report": Timer(0.05, 0.1, unless=log_unchanged),
+        "Report": Timer(0.05, 0.1, unless=is_reported),
         "Miss": Timer(0.05, 0.1, unless=up_to_date),
     },
     sizes={
         "ballots": UNBOUNDED,
         "slots": UNBOUNDED,
         "reported": UNBOUNDED,
-        "told": 64,
+        "told": 512,
         "repeats": True,
         "Command": COMMANDS,
     },
     pulse=pulse,
-    together=("Proposer", "Replica"),
+    together=("Proposer", "Acceptor", "Replica"),
     service=Service(
         "Propose",
         "c",

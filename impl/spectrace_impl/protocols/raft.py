@@ -10,7 +10,13 @@ from spectrace_impl.runtime.protocol import COMMANDS, UNBOUNDED, Protocol, Servi
 
 PROTOCOL = Protocol(
     timers={
-        "Timeout": Timer(0.15, 0.3, resets=("on AppendEntries", "on RequestVote", "Timeout")),
+        "Timeout": Timer(
+            0.15,
+            0.3,
+            resets=("on AppendEntries", "on RequestVote", "Timeout"),
+            # Refusing a candidate that lags behind must not put off a server's own candidacy.
+            resets_if=lambda name, state: name != "on RequestVote" or state["votedFor"] is not None,
+        ),
         "Heartbeat": Timer(0.03, 0.05, each=True),
     },
     sizes={
@@ -21,6 +27,7 @@ PROTOCOL = Protocol(
         "resend": True,
         "full_heartbeats": True,
         "refusals": True,
+        "catch_up": True,
     },
     service=Service(
         "ClientRequest",
@@ -30,4 +37,5 @@ PROTOCOL = Protocol(
         Entries("log", "commitIndex", 1),
     ),
     replaces_leader=("Timeout",),
+    cumulative=("AppendEntries",),
 )

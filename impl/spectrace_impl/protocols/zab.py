@@ -4,8 +4,7 @@ The spec leaves open leader election (phase 0), and which commands clients send.
 soon as it can. Epochs, transactions and elections are not bounded.
 """
 
-from random import Random
-from typing import Any
+from typing import Any, NamedTuple
 
 from spectrace.conformance.spec.records.clients import Entries
 from spectrace_impl.runtime.protocol import (
@@ -19,49 +18,61 @@ from spectrace_impl.runtime.protocol import (
 )
 
 
-def choose_leader(state: dict[str, Any], servers: tuple[Any, ...], rng: Random) -> dict[str, Any]:
-    """The parameter of `Elect`: the server to follow.
+class Status(NamedTuple):
+    """The pulse of a server. Servers are given by their indexes."""
 
-    It depends on the epoch, so servers of the same epoch agree. After a failed attempt it is
-    random.
-    """
-    preferred = servers[state["accepted_epoch"] % len(servers)]
-    failed = state["leader"] == preferred and state["phase"] != "broadcast"
-    return {"l": rng.choice(servers) if failed else preferred}
+    rank: list[int]  # its epoch, whether it leads that, and its last zxid
+    leader: int | None
+    accepted_epoch: int
+    followers: list[int]
 
 
-def pulse(state: dict[str, Any]) -> list[Any]:
-    """The leader that a server follows, and its epoch and phase."""
-    leader = state["leader"]
-    return [None if leader is None else leader.index, state["current_epoch"], state["phase"]]
+def pulse(state: dict[str, Any]) -> Status:
+    zxid = state["history"][-1].values[0].values if state["history"] else (0, 0)
+    return Status(
+        [state["current_epoch"], "active" in state["stage"].values(), *zxid],
+        None if state["leader"] is None else state["leader"].index,
+        state["accepted_epoch"],
+        [server.index for server, stage in state["stage"].items() if stage != "absent"],
+    )
+
+
+def find_best(now: Snapshot, me: Any) -> Any:
+    """The reachable server with the latest history, as in ZooKeeper's fast leader election."""
+    pulses = {**now.pulses, me: pulse(now.state)}
+    return max(pulses, key=lambda server: (Status(*pulses[server]).rank, -server.index))
 
 
 def has_leader(now: Snapshot, me: Any, before: Snapshot | None) -> bool:
-    """Is this server in the broadcast phase, and its leader too?
-
-    A leader needs a majority, counting itself.
-    """
-    state, pulses = now
+    """Is this server in a working epoch, or on its way there, however long that takes?"""
+    state = now.state
     leader = state["leader"]
-    own_pulse = pulse(state)
-    if state["phase"] != "broadcast":
+    peers = {server: Status(*status) for server, status in now.pulses.items()}
+    if state["phase"] == "discovery" and leader != find_best(now, me):
         return False
     if leader != me:
-        return bool(pulses.get(leader) == own_pulse)
-    followers = sum(p == own_pulse for p in pulses.values())
-    return bool(2 * (1 + followers) > len(state["stage"]))
+        return leader in peers and me.index in peers[leader].followers
+    stages = state["stage"]
+    if stages[me] == "joined":  # it waits for a majority
+        return True
+    followers = [server for server, status in peers.items() if status.leader == me.index]
+    if any(peers[server].accepted_epoch > state["accepted_epoch"] for server in followers):
+        return False  # that server can only join a later epoch
+    # A follower stays `known` if the leader lacks the promises to synchronize it.
+    return 2 * (1 + sum(stages[server] != "known" for server in followers)) > len(stages)
 
 
-# Messages that show that an election or a leader makes progress.
-PROGRESS = ("LEADERINFO", "NEWLEADER", "UPTODATE", "PROPOSAL", "COMMIT", "ACKEPOCH", "ACKLD", "ACK")
+# Messages of an election. After one of them, the pulses need time to show its effect.
+PROGRESS = ("FOLLOWERINFO", "LEADERINFO", "ACKEPOCH", "NEWLEADER", "ACKLD", "UPTODATE")
 
 PROTOCOL = Protocol(
     timers={
         "Elect": Timer(
+            0.2,
             0.4,
-            0.8,
-            ("Elect", "Request", "Commit", *(f"on {m}" for m in PROGRESS)),
-            given=choose_leader,
+            ("Elect", *(f"on {m}" for m in PROGRESS)),
+            resets_if=lambda name, state: name != "on FOLLOWERINFO" or bool(pulse(state).followers),
+            choose=lambda now, me, servers: [{"l": find_best(now, me)}],
             unless=has_leader,
         ),
         "Commit": EAGER,

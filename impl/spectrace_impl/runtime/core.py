@@ -105,6 +105,8 @@ class Core:
             if plan.protocol.timer(name).eager and not plan.protocol.needs_client(name)
         ]
         self.snapshots: dict[str, Snapshot] = {}  # action → when its timer last expired
+        # action → its attempts in a row, and the delays since the last (see `Timer.backoff`)
+        self.retries: dict[str, tuple[int, int]] = {}
 
     def boot(self, stored: State | None, boots: int, clock: dict[str, int] | None = None) -> Ready:
         """Starts with the initial values, or with the stored ones after a crash. `boots` counts
@@ -204,18 +206,23 @@ class Core:
                 return ready
         return None
 
-    def skips(self, name: str, pulses: Callable[[], dict[Any, Any]]) -> bool:
-        """Asks the failure detector of an action whose timer has expired, if it has one."""
-        unless = self.plan.protocol.timer(name).unless
-        if unless is None:
-            return False
-        before = self.snapshots.get(name)
-        now = self.snapshots[name] = Snapshot(self.state, pulses())
-        return unless(now, self.address.identity, before)
-
-    def list_attempts(self, name: str) -> list[dict[str, Value]]:
+    def list_attempts(
+        self, name: str, pulses: Callable[[], dict[Any, Any]]
+    ) -> list[dict[str, Value]]:
         """The parameters to pass to `attempt`, one dict for each call, when a timer expires."""
         timer = self.plan.protocol.timer(name)
+        if timer.unless:
+            before = self.snapshots.get(name)
+            now = self.snapshots[name] = Snapshot(self.state, pulses())
+            attempts, waited = self.retries.pop(name, (0, 0))
+            if timer.unless(now, self.address.identity, before):
+                return []
+            if waited < min(attempts, timer.backoff):
+                self.retries[name] = attempts, waited + 1
+                return []
+            self.retries[name] = attempts + 1, 0
+            if timer.choose:
+                return timer.choose(now, self.address.identity, self.process.identities)
         if timer.given:
             params = timer.given(self.state, self.process.identities, self.rng)
             return params if isinstance(params, list) else [params]

@@ -61,6 +61,8 @@ class ClusterConfig:
     # The size limit of each record in bytes.
     most: int = RECORD_BYTES
     run_file: str | None = None  # the text of NAME.run.toml
+    # The nodes that accept commands and those that execute them, if they differ.
+    roles: tuple[list[str], list[str]] | None = None
 
 
 def read_config(folder: Path) -> ClusterConfig | None:
@@ -114,6 +116,12 @@ def prepare_folder(plan: ClusterPlan, folder: Path, cluster: ClusterConfig) -> C
         cluster, format=FORMAT, text=model.source.packed, sizes=sizes_to_json(plan.nodes.instance)
     )
     cluster.run_file = read_run_file(model)
+    if (service := plan.protocol.service) and service.replica:
+        processes = {name: plan.process(a) for name, a in plan.addresses.items()}
+        cluster.roles = (
+            [name for name, p in processes.items() if service.accepts(p)],
+            [name for name, p in processes.items() if service.executes(p)],
+        )
     if old:
         if any(
             getattr(old, n) != getattr(cluster, n) for n in ("spec", "instance", "define", "nodes")

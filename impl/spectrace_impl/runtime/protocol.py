@@ -55,6 +55,12 @@ class Timer:
     # the identity of the node, and the snapshot of the previous attempt (None at first). Safety
     # must not depend on it.
     unless: Callable[[Snapshot, Any, Snapshot | None], bool] | None = None
+    # Like `given`, from the snapshot of `unless`, the node's identity and those of its process.
+    choose: Callable[[Snapshot, Any, tuple[Any, ...]], list[dict[str, Any]]] | None = None
+    # After n attempts in a row that `unless` allowed, wait for n more delays, up to this number.
+    backoff: int = 0
+    # Does a step named in `resets` count? It gets that name, and the variables after the step.
+    resets_if: Callable[[str, dict[str, Any]], bool] = lambda name, state: True
 
 
 EAGER = Timer(eager=True)
@@ -158,6 +164,9 @@ class Protocol:
     complete: Callable[[Protocol, CompiledProcesses], Protocol] | None = None
     # The shipped spec of the same protocol that serves clients. Comparisons use it instead.
     compared_as: str | None = None
+    # Messages that make their predecessor needless. In a network that may lose messages, a real
+    # node sends only the last of several in a row.
+    cumulative: tuple[str, ...] = ()
 
     def timer(self, action: str) -> Timer:
         return self.timers.get(action, self.default)

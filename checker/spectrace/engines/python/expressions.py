@@ -177,6 +177,8 @@ class ExpressionWriter(FunctionWriter):
     def _write_quantifier(self, e: ir.Quant) -> str:
         is_forall = e.kind == "forall"
         if not is_forall:
+            if self.local and (count := self.domains.try_count(e.name, e.domain, e.body)):
+                return f"({count} > 0)"
             where = e.body
         elif isinstance(e.body, ir.If) and e.body.orelse == TRUE:  # an implication
             where = e.body.cond
@@ -282,6 +284,13 @@ class ExpressionWriter(FunctionWriter):
             case ir.Apply(op="len", args=(ir.SetOf(body=ir.Local(name=name)) as s,)) if (
                 name == s.name
             ):
+                over_indices = isinstance(s.domain, ir.Apply) and s.domain.op == "indices"
+                if (
+                    self.local
+                    and over_indices
+                    and (text := self.domains.try_count(name, s.domain, s.where))
+                ):
+                    return text
                 one = ir.Const(types.Int(1, 1), 1)
                 count = ir.Fold(e.type, "sum", name, s.domain, s.where, one, span=e.span)
                 return self._write_fold(count)

@@ -9,11 +9,12 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
+from spectrace.engines.python.counting import SortedField, split_fields
 from spectrace.engines.python.hoisting import LoopNest
 from spectrace.engines.python.lines import FunctionWriter
 from spectrace.engines.python.message_fields import SourceField, Sources
 from spectrace.engines.python.module import DomainTooLarge
-from spectrace.engines.python.operators import format_type_test
+from spectrace.engines.python.operators import format_type_test, has_python_order
 from spectrace.spec.semantics.interpreter import sort_elements
 from spectrace.spec.typed import ir, types
 from spectrace.spec.typed.operators.table import FALSE, apply, number
@@ -162,6 +163,21 @@ class DomainWriter:
         positions = code.temp("()")
         code.add_block(f"if {items}:", [*lines, f"{positions} = {look_up}"])
         return positions
+
+    def try_count(self, name: str, domain: ir.Expr, where: ir.Expr) -> str | None:
+        """How many items of a sequence meet a comparison (see counting.py), or None."""
+        match domain, where:
+            case ir.Apply(op="indices" | "elems" as over, args=(items,)), ir.Apply(
+                op=op, args=(a, b)
+            ):
+                item, path = split_fields(a)
+                is_item = _is_local(item, name) if over == "elems" else _is_entry(item, items, name)
+                is_ordered = op in MIRRORED and all(has_python_order(x.type) for x in (a, b))
+                if is_item and is_ordered and name not in free_names(b):
+                    value = self.code.try_total(lambda: self.expr(b))
+                    field = self.module.add_global(SortedField(path), "K", ("count", items, path))
+                    return value and f"{field}.count({self.expr(items)}, {op!r}, {value})"
+        return None
 
     # values in messages
 

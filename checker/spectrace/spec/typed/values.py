@@ -221,7 +221,10 @@ class Sparse(Map):
     def new(self, old: Map) -> list[tuple[Value, Value]]:
         if (key := self._changed_key(old)) is not None:
             return [(key, self[key])] if self[key] is not old[key] else []
-        keys = (*self, *(k for k in old if k not in self))
+        if isinstance(old, Sparse) and old._lower is self._lower:
+            keys = tuple(self._upper | old._upper)
+        else:
+            keys = (*self, *(k for k in old if k not in self))
         return [(k, self[k]) for k in keys if self[k] is not old[k]]
 
     def image(self) -> frozenset[Value]:

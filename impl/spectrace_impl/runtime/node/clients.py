@@ -9,6 +9,10 @@ An answer is [number, done, result]:
     [n, null, "why"]    the command is refused because its session has expired
 
 Request number 0 asks how many commands this node has executed.
+
+Commands that arrive together share entries of the log, and one sync. The clients of one batch are
+answered together and tend to come back together, so a leader waits a moment for them before it
+submits the next. A client that is alone never waits.
 """
 
 from __future__ import annotations
@@ -16,6 +20,7 @@ from __future__ import annotations
 import asyncio
 import time
 from collections.abc import Callable
+from functools import partial
 from typing import Any
 
 from spectrace_impl.runtime.core import Core, Ready
@@ -23,11 +28,16 @@ from spectrace_impl.runtime.records.record import Recorder
 from spectrace_impl.runtime.store.kv import Command, Refusal, Replica
 from spectrace_impl.runtime.wire import encode_frame
 
+LINGER = 0.001  # seconds that a command waits for each other client
+MAX_LINGER = 0.005
+Call = tuple[Command, asyncio.StreamWriter]  # a command, and the connection for its answer
+
 
 class ClientHandler:
     """The clients of one node.
 
     `take`: called with a step that accepts a command; `tell`: with reports for the user.
+    `guard`: calls a function, and stops the node if that fails.
     """
 
     def __init__(
@@ -36,61 +46,89 @@ class ClientHandler:
         recorder: Recorder | None,
         take: Callable[[Ready], None],
         tell: Callable[[dict[str, Any]], None],
+        guard: Callable[..., None],
     ) -> None:
         self.core = core
         self.recorder = recorder
         self.take = take
         self.tell = tell
+        self.guard = guard
         service = core.plan.protocol.service
         self.replica = Replica(service, core.process) if service else None
         self.leads = False  # the node accepts commands now
         # which size limit keeps the node from accepting more commands
         self.exhausted: str | None = None
+        self.queue: list[Call] = []  # commands that are not submitted yet
+        self.awaited: set[str] = set()  # sessions of the last batch that are not in the queue
+        self.timer: asyncio.Handle | None = None  # submits the queue
+        self.answers: list[tuple[Call, Any]] = []  # to send when they are recorded
 
     def request(self, c: Command, writer: asyncio.StreamWriter) -> None:
         """Handles one request."""
-
-        def send(done: bool | None, result: Any) -> None:
-            if not writer.is_closing():
-                writer.write(encode_frame([c.number, done, result]))
-
-        def answer(result: Any) -> None:
-            if isinstance(result, Refusal):
-                send(None if result.expired else False, result.why)
-                return
-            if self.recorder:
-                self._record("return", c, result=result)
-                self.recorder.flush()
-            send(True, result)
-
+        call = c, writer
         replica = self.replica
         if replica is None:
-            send(False, f"{self.core.plan.nodes.instance.model.name} serves no clients")
+            _send(call, False, f"{self.core.plan.nodes.instance.model.name} serves no clients")
         elif c.number <= 0:
-            send(replica.executes, replica.machine.applied if replica.executes else None)
+            _send(call, replica.executes, replica.machine.applied if replica.executes else None)
         else:
-            self._execute(replica, c, send, answer)
+            if self.recorder:
+                self._record("invoke", c, op=c.op, args=c.args)
+            if replica.answer_again(c, partial(self._answer, call)):
+                self._send_answers()
+            elif replica.ready(self.core):
+                self._enqueue(replica, call)
+            else:
+                self._submit(replica, [call])
 
-    def _execute(
-        self,
-        replica: Replica,
-        c: Command,
-        send: Callable[[bool | None, Any], None],
-        answer: Callable[[Any], None],
-    ) -> None:
-        if self.recorder:
-            self._record("invoke", c, op=c.op, args=c.args)
+    def _enqueue(self, replica: Replica, call: Call) -> None:
+        self.queue.append(call)
+        self.awaited.discard(call[0].session)
+        if self.timer:
+            if self.awaited:
+                return
+            self.timer.cancel()
+        delay = min(MAX_LINGER, LINGER * len(self.awaited))
+        self.timer = asyncio.get_running_loop().call_later(delay, self.guard, self._flush, replica)
+
+    def _flush(self, replica: Replica) -> None:
+        """Submits the queue, in as few entries as possible."""
+        calls = self.queue
+        self.queue = []
+        self.timer = None
+        self.awaited = {c.session for c, _ in calls}
+        for batch in replica.split(self.core, [c for c, _ in calls]):
+            self._submit(replica, calls[batch])
+
+    def _submit(self, replica: Replica, calls: list[Call]) -> None:
+        batch = [(call[0], partial(self._answer, call)) for call in calls]
         try:
-            accepted = replica.request(self.core, c, answer)
-        except ValueError as why:
-            send(False, str(why))
+            accepted = replica.submit(self.core, batch)
+        except ValueError as why:  # too long, and so alone in its batch
+            _send(calls[0], False, str(why))
             return
         if isinstance(accepted, Ready):
             self.take(accepted)
-        if not accepted:
-            send(False, self._explain_refusal(replica))
-        elif not replica.executes:
-            send(False, True)
+        for call in calls:
+            if not accepted:
+                _send(call, False, self._explain_refusal(replica))
+            elif not replica.executes:
+                _send(call, False, True)
+
+    def _answer(self, call: Call, result: Any) -> None:
+        if isinstance(result, Refusal):
+            _send(call, None if result.expired else False, result.why)
+            return
+        if self.recorder:
+            self._record("return", call[0], result=result)
+        self.answers.append((call, result))
+
+    def _send_answers(self) -> None:
+        if self.recorder and self.answers:
+            self.recorder.flush()
+        for call, result in self.answers:
+            _send(call, True, result)
+        self.answers.clear()
 
     def _record(self, event: str, c: Command, **more: Any) -> None:
         assert self.recorder
@@ -117,7 +155,14 @@ class ClientHandler:
         if self.replica is None:
             return
         self.replica.advance(state)
+        self._send_answers()
         leads = self.replica.ready(self.core)
         if leads != self.leads:
             self.leads = leads
             self.tell({"leads": leads, "executed": self.replica.applied})
+
+
+def _send(call: Call, done: bool | None, result: Any) -> None:
+    command, writer = call
+    if not writer.is_closing():
+        writer.write(encode_frame([command.number, done, result]))

@@ -66,13 +66,13 @@ class Host:
         self.links: dict[str, PeerLink] = {
             name: ReliableLink(address.name, name, endpoint, self.commits)
             if plan.reliable
-            else LossyLink(address.name, name, endpoint)
+            else LossyLink(address.name, name, endpoint, self.codec)
             for name, endpoint in endpoints.items()
             if name != address.name
         }
         self.pulses = Pulses(self.core, self.links)
-        self.timers = Timers(self.core, self.pulses, partial(self._guard, self._fire))
-        self.clients = ClientHandler(self.core, recorder, self._accept, tell)
+        self.timers = Timers(self.core, partial(self._guard, self._fire))
+        self.clients = ClientHandler(self.core, recorder, self._accept, tell, self._guard)
         self.server = NodeServer(
             address.name,
             endpoints[address.name],
@@ -151,7 +151,7 @@ class Host:
 
     def _fire(self, name: str) -> None:
         """Tries an action whose timer has expired."""
-        for params in self.core.list_attempts(name):
+        for params in self.core.list_attempts(name, self.pulses.latest):
             ready = self.core.attempt(name, params)
             if ready is not None:
                 self._take(ready)
@@ -198,7 +198,7 @@ class Host:
             if e.target != self.address.name:
                 link = self.links[e.target]
                 if isinstance(link, LossyLink):
-                    link.queue(self.codec.encode(e))
+                    link.queue(e)
                 link.changed.set()
             elif not self.plan.reliable:
                 self._soon(self._on_arrival, e)

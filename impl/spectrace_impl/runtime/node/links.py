@@ -8,6 +8,7 @@ lost.
 from __future__ import annotations
 
 import asyncio
+import contextlib
 import random
 import sqlite3
 from collections import deque
@@ -16,6 +17,8 @@ import msgspec
 
 from spectrace_impl.runtime.folder import Endpoint
 from spectrace_impl.runtime.node.commits import GroupCommit
+from spectrace_impl.runtime.node.messages import Codec
+from spectrace_impl.runtime.plan import Envelope
 from spectrace_impl.runtime.wire import MAX_SHORT_FRAME, BadFrame, encode_frame, read_frame
 
 MAX_WAITING = 1000  # messages kept while a lossy link is down
@@ -35,6 +38,7 @@ class PeerLink:
         self.endpoint = endpoint
         self.changed = asyncio.Event()  # there is something to send, or the connection is broken
         self.writer: asyncio.StreamWriter | None = None  # None while the link is down
+        self.target_is_up = asyncio.Event()  # it has connected to this node, which ends a pause
 
     async def run(self) -> None:
         """Keeps the connection open. Ends when it is cancelled."""
@@ -49,7 +53,10 @@ class PeerLink:
                 await self._send(reader, writer)
             except (OSError, asyncio.IncompleteReadError, BadFrame):
                 pause = min(2 * pause, MAX_PAUSE)
-            await asyncio.sleep(pause * random.uniform(0.5, 1.0))
+            with contextlib.suppress(TimeoutError):
+                async with asyncio.timeout(pause * random.uniform(0.5, 1.0)):
+                    await self.target_is_up.wait()
+            self.target_is_up.clear()
 
     async def _send(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
         """Sends what is due until the connection breaks."""
@@ -92,18 +99,22 @@ class PeerLink:
 class LossyLink(PeerLink):
     """A link of a network that may lose messages."""
 
-    def __init__(self, me: str, target: str, endpoint: Endpoint) -> None:
+    def __init__(self, me: str, target: str, endpoint: Endpoint, codec: Codec) -> None:
         super().__init__(me, target, endpoint)
-        self.waiting: deque[bytes] = deque()
+        self.codec = codec
+        self.waiting: deque[Envelope] = deque()
 
-    def queue(self, body: bytes) -> None:
+    def queue(self, e: Envelope) -> None:
         """Queues a message. The oldest one is lost if there are too many."""
-        self.waiting.append(encode_frame([0, body]))
+        is_cumulative = e.message in self.codec.plan.protocol.cumulative
+        if is_cumulative and self.waiting and self.waiting[-1].message == e.message:
+            self.waiting.pop()
+        self.waiting.append(e)
         if len(self.waiting) > (MAX_UNSENT if self.writer else MAX_WAITING):
             self.waiting.popleft()
 
     def due(self) -> list[bytes]:
-        frames = list(self.waiting)
+        frames = [encode_frame([0, self.codec.encode(e)]) for e in self.waiting]
         self.waiting.clear()
         return frames
 

@@ -25,10 +25,16 @@ class Codec:
             m: msgspec.msgpack.Decoder(tuple[tuple(map(packed_type, ts))])  # type: ignore[misc]
             for m, ts in self.types.items()
         }
+        # The last message and its encoded fields, as one message often goes to several nodes.
+        self.last: Envelope | None = None
+        self.fields = msgspec.Raw()
 
     def encode(self, e: Envelope) -> bytes:
-        fields = [pack(v, t) for v, t in zip(e.fields, self.types[e.message], strict=True)]
-        return ENCODER.encode([e.id, e.message, fields, e.clock])
+        if not (self.last and self.last.fields is e.fields and self.last.message == e.message):
+            fields = [pack(v, t) for v, t in zip(e.fields, self.types[e.message], strict=True)]
+            self.fields = msgspec.Raw(ENCODER.encode(fields))
+            self.last = e
+        return ENCODER.encode([e.id, e.message, self.fields, e.clock])
 
     def decode(self, source: str, body: bytes) -> Envelope:
         """A message of the node `source`. Raises BadFrame."""

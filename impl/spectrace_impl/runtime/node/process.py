@@ -38,6 +38,8 @@ async def serve(cluster: ClusterConfig, folder: Path, name: str) -> Host:
     # modules and the plan stay: neither later collections nor the exit need to search them
     gc.freeze()
     gc.enable()
+    # Once it has freed a large block, glibc no longer maps new pages for each read of a socket.
+    bytes(1 << 23)
     address = plan.addresses[name]
     disk = Disk(folder / f"{name}.db", plan.process(address).vars)
     journal = Journal(folder / f"{name}.ndjson", cluster.most) if cluster.record else None

@@ -11,6 +11,7 @@ import time
 from dataclasses import replace
 from typing import Any
 
+from spectrace.conformance.spec.records.versions import FORMAT
 from spectrace.engines.python.node import State
 from spectrace_impl.runtime.core import Core, Ready
 from spectrace_impl.runtime.node.disk import Disk, WriteBatch
@@ -55,7 +56,7 @@ class Recording:
         """
         assert self.recorder
         piece = {"piece": self.journal.piece} if self.journal else {}
-        self.recorder.begin(time.time(), **piece, part=True if state is not None else None)
+        self.recorder.begin(time.time(), FORMAT, **piece, part=True if state is not None else None)
         if state is not None:
             self.recorder.resume(time.time(), self.core.address.name, state, clock, sent)
 

@@ -9,12 +9,13 @@ import asyncio
 import errno
 import os
 import time
-from collections.abc import Callable, Collection
+from collections.abc import Callable, Mapping
 from typing import Any
 
 import msgspec
 
 from spectrace_impl.runtime.folder import Endpoint
+from spectrace_impl.runtime.node.links import PeerLink
 from spectrace_impl.runtime.store.kv import Command
 from spectrace_impl.runtime.wire import CLIENT, MAX_SHORT_FRAME, BadFrame, read_frame
 
@@ -31,7 +32,7 @@ class NodeError(Exception):
 class NodeServer:
     """The listening socket of one node.
 
-    `nodes`: the names of the other nodes.
+    `nodes`: the links to the other nodes, by name.
     `receive`: called with the sender, the connection, and number and body of a message; raises
     BadFrame.
     `request`: called with the command of a client and the connection.
@@ -42,7 +43,7 @@ class NodeServer:
         self,
         name: str,
         endpoint: Endpoint,
-        nodes: Collection[str],
+        nodes: Mapping[str, PeerLink],
         receive: Callable[[str, asyncio.StreamWriter, int, bytes], None],
         request: Callable[[Command, asyncio.StreamWriter], None],
         tell: Callable[[dict[str, Any]], None],
@@ -90,6 +91,7 @@ class NodeServer:
                 await self._serve_client(reader, writer)
             if not isinstance(peer, str) or peer not in self.nodes:
                 raise BadFrame("it is neither a client nor another node")
+            self.nodes[peer].target_is_up.set()
             while True:
                 self.receive(peer, writer, *await read_frame(reader, decoder=MESSAGE))
         except (BadFrame, RecursionError) as why:

@@ -57,9 +57,8 @@ class Pulses:
 class Timers:
     """The timers of one node. `fire`: called with the name of an action that is due."""
 
-    def __init__(self, core: Core, pulses: Pulses, fire: Callable[[str], None]) -> None:
+    def __init__(self, core: Core, fire: Callable[[str], None]) -> None:
         self.core = core
-        self.pulses = pulses
         self.fire = fire
         self.protocol = core.plan.protocol
         self.handles: dict[str, asyncio.TimerHandle] = {}
@@ -75,7 +74,8 @@ class Timers:
     def reset(self, done: str) -> None:
         """Restarts the timers whose `resets` name the action or handler `done`."""
         for name in self.core.process.spontaneous:
-            if done in self.protocol.timer(name).resets:
+            timer = self.protocol.timer(name)
+            if done in timer.resets and timer.resets_if(done, self.core.state):
                 self._arm(name)
 
     def _arm(self, name: str) -> None:
@@ -89,5 +89,4 @@ class Timers:
 
     def _expire(self, name: str) -> None:
         self._arm(name)
-        if not self.core.skips(name, self.pulses.latest):
-            self.fire(name)
+        self.fire(name)

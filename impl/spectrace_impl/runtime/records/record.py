@@ -21,6 +21,7 @@ says where the committed commands are.
 | `at` | seconds on the clock of the run |
 | `clock` | the vector clock after the step |
 | `cause` | of an action without a message: `"timer"`, or the client's request, [session, number] |
+| | (the first request, if the action takes a batch) |
 | `choices` | [name, value] of each `choose`, in order |
 | `state` | the variables that changed, or all of them |
 
@@ -43,7 +44,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any, NamedTuple
 
-from spectrace.conformance.spec.records.versions import FORMAT, sizes_to_json
+from spectrace.conformance.spec.records.versions import sizes_to_json
 from spectrace.report.trace import JsonEncoder
 from spectrace.spec.typed.ir import base_name
 from spectrace.spec.typed.types import MapOf
@@ -98,8 +99,8 @@ class Recorder:
         # id of a message's fields → its name, its text, the fields
         self.contents: dict[int, tuple[str, str, Any]] = {}
 
-    def begin(self, at: float, **more: Any) -> None:
-        """Writes the line about the run."""
+    def begin(self, at: float, version: int = 1, **more: Any) -> None:
+        """Writes the line about the run. `version` is its format: batches need 2."""
         instance = self.plan.nodes.instance
         service = self.plan.protocol.service
         nodes = {
@@ -107,7 +108,7 @@ class Recorder:
             for a in self.plan.addresses.values()
         }
         about = {
-            "format": FORMAT,
+            "format": version,
             "spec": instance.model.name,
             "text": instance.model.source.packed,
             "instance": instance.name,

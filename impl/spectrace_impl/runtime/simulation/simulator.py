@@ -282,7 +282,8 @@ class Simulator:
             self.outcome.leaderless.append(self.now - self.leader_crashed_at)
         if node.core:
             for name in self.resets.get((node.address.process, ready.name), ()):
-                self._arm(node, name)
+                if self.plan.protocol.timer(name).resets_if(ready.name, ready.state):
+                    self._arm(node, name)
         if send:
             for envelope in ready.send:
                 self.send(envelope)
@@ -323,9 +324,7 @@ class Simulator:
         if node.core is None or node.timers.get(name) != number:
             return
         self._arm(node, name)
-        if node.core.skips(name, partial(self._pulses, node)):
-            return
-        attempts = node.core.list_attempts(name)
+        attempts = node.core.list_attempts(name, partial(self._pulses, node))
         if not node.writing:
             self._attempt(node, name, attempts)
 

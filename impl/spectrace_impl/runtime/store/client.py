@@ -53,6 +53,7 @@ class Session:
         self.limit = limit
         self.endpoints = list(cluster.endpoints.values())
         self.nodes: Iterator[tuple[str, int]] = cycle(self.endpoints)
+        self.roles = [cycle([cluster.endpoints[n] for n in names]) for names in cluster.roles or ()]
         self.executor: socket.socket | None = None  # the node that answered last
         # the node that accepted the last command, if another one executes it
         self.leader: socket.socket | None = None
@@ -180,8 +181,14 @@ class Session:
             finally:
                 if not self.leader:
                     leader.close()
+        nodes = self.nodes
+        if self.roles:
+            accepting, nodes = self.roles
+            if request[1] and not self.leader:  # waiting for its execution would be in vain
+                nodes = accepting
+                self._drop_executor()
         if self.executor is None:
-            self.executor = socket.create_connection(next(self.nodes), ANSWER_TIMEOUT)
+            self.executor = socket.create_connection(next(nodes), ANSWER_TIMEOUT)
             self.connected = True
             self.executor.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
             self.executor.sendall(encode_frame(CLIENT))

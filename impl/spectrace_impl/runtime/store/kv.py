@@ -14,23 +14,23 @@ commands had been executed when it began. `floor` is the position of the last co
 forgotten session. An unknown session with N < `floor` is refused.
 
 A command is a value of the protocol's sort: its index is the encoded command, read as one number.
+A batch of commands is one value too, so a protocol replicates it with the steps of a single one.
 """
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
 from typing import Any
 
-import msgspec
-
 from spectrace.base.fast_dataclass import dataclass
-from spectrace.conformance.spec.records.clients import began
+from spectrace.conformance.spec.records.clients import began, commands_in
 from spectrace.engines.python.node import CompiledProcess
+from spectrace.spec.typed.types import Sort
 from spectrace.spec.typed.values import Id, Value
 from spectrace_impl.runtime.core import Core, Ready
 from spectrace_impl.runtime.protocol import COMMAND_BYTES, SESSIONS, Service
-from spectrace_impl.runtime.wire import DECODER, ENCODER
+from spectrace_impl.runtime.wire import ENCODER
 
 
 @dataclass(frozen=True)
@@ -50,6 +50,13 @@ class Command:
     number: int
     op: str
     args: tuple[Any, ...]
+
+    def to_list(self) -> list[Any]:
+        return [self.session, self.number, self.op, *self.args]
+
+
+Request = tuple[Command, Callable[[Any], None]]  # a command, and what to call with its answer
+BATCH_HEADER = 4  # the most bytes before the first command of a batch
 
 
 @dataclass(frozen=True)
@@ -90,23 +97,20 @@ def _is_valid_operation(x: Any) -> bool:
     return False
 
 
-def encode_command(c: Command, sort: str) -> Id:
-    """A command as an identity of a sort. Raises ValueError if it is too long."""
-    data = b"\x01" + ENCODER.encode([c.session, c.number, c.op, *c.args])
+def encode_commands(commands: Sequence[Command], sort: str) -> Id:
+    """Commands as one identity of a sort. Raises ValueError if they are too long."""
+    if len(commands) == 1:
+        data = b"\x01" + ENCODER.encode(commands[0].to_list())
+    else:
+        data = b"\x02" + ENCODER.encode([c.to_list() for c in commands])
     if len(data) > COMMAND_BYTES:
         raise ValueError(f"a command of {len(data)} bytes; at most {COMMAND_BYTES} fit")
     return Id(sort, int.from_bytes(data, "big"))
 
 
-def decode_command(v: Value) -> Command | None:
-    """The command that an identity stands for; None if it stands for none."""
-    data = v.index.to_bytes((v.index.bit_length() + 7) // 8, "big")
-    try:
-        session, number, op, *args = DECODER.decode(data[1:])
-    except (msgspec.DecodeError, ValueError, TypeError):
-        return None
-    well_typed = isinstance(session, str) and isinstance(number, int) and isinstance(op, str)
-    return Command(session, number, op, tuple(args)) if well_typed else None
+def decode_commands(v: Value) -> list[Command]:
+    """The commands that a value stands for."""
+    return [Command(session, n, op, tuple(args)) for session, n, op, args in commands_in(v)]
 
 
 class StateMachine:
@@ -198,28 +202,50 @@ class Replica:
         Returns the step that puts it into the log; True if `answer` was or will be called; False if
         the client has to ask another node.
         """
+        return self.answer_again(c, answer) or self.submit(core, [(c, answer)])
+
+    def answer_again(self, c: Command, answer: Callable[[Any], None]) -> bool:
+        """Answers a command that was executed or has expired. Returns False for any other."""
         last, last_answer = self.machine.last(c.session)
-        if c.number <= last or last_answer is EXPIRED:
-            if c.number >= last:  # the client no longer waits for an older number
-                answer(last_answer)
-            return True
+        if c.number > last and last_answer is not EXPIRED:
+            return False
+        if c.number >= last:  # the client no longer waits for an older number
+            answer(last_answer)
+        return True
+
+    def split(self, core: Core, commands: Sequence[Command]) -> Iterator[slice]:
+        """Splits commands into batches that each fit into one value."""
+        sort = dict(core.process.spontaneous[self.service.action].params)[self.service.param]
+        values = sort.size if isinstance(sort, Sort) and isinstance(sort.size, int) else 0
+        capacity = min(COMMAND_BYTES, (values.bit_length() - 1) // 8) - BATCH_HEADER
+        start = used = 0
+        for i, c in enumerate(commands):
+            size = len(ENCODER.encode(c.to_list()))
+            if used and used + size > capacity:
+                yield slice(start, i)
+                start = i
+                used = 0
+            used += size
+        yield slice(start, None)
+
+    def submit(self, core: Core, batch: Sequence[Request]) -> Ready | bool:
+        """Like `request`, for new commands that share one entry of the log."""
         ready = None
         if self.ready(core):
-            ready = core.attempt(
-                self.service.action, {self.service.param: encode_command(c, self.service.sort)}
-            )
-            ready = ready and replace(ready, request=(c.session, c.number))
+            commands = [c for c, _ in batch]
+            value = encode_commands(commands, self.service.sort)
+            ready = core.attempt(self.service.action, {self.service.param: value})
+            ready = ready and replace(ready, request=(commands[0].session, commands[0].number))
         waits = self.executes and (ready is not None or not self.accepts)
         if waits:
-            self.waiting[c.session, c.number] = answer
+            self.waiting.update({(c.session, c.number): answer for c, answer in batch})
         return ready or waits
 
     def advance(self, state: dict[str, Value]) -> None:
         """Executes the newly committed commands and answers their clients."""
         for v in self.service.committed(state, self.applied) if self.executes else ():
             self.applied += 1
-            c = decode_command(v) if v is not None else None
-            if c is not None:
+            for c in decode_commands(v):
                 result = self.machine.apply(c)
                 answer = self.waiting.pop((c.session, c.number), None)
                 if answer:

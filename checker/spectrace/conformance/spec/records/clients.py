@@ -2,10 +2,10 @@
 
 The first line of a record says how the spec serves clients (`service`): the action and parameter
 that take a command, and where a node keeps the executed commands (`Entries`). A command is a
-number; its bytes are 1, then [client, number, operation, …arguments] in msgpack. The commands that
-any node executed are replayed here, in the same order, on a single store. Each must have been
-requested before, and each response must match this store's. So the order of execution is a
-linearization of the clients' history.
+number; its bytes are 1, then [client, number, operation, …arguments] in msgpack. Those of a batch
+are 2, then a list of commands. The commands that any node executed are replayed here, in the same
+order, on a single store. Each must have been requested before, and each response must match this
+store's. So the order of execution is a linearization of the clients' history.
 
 A store may remember only a limited number of `sessions` (given in the first line), and must not
 execute a command of a session that it may have evicted. The session NAME@N began when N commands
@@ -53,22 +53,22 @@ class Entries:
         return len(state[self.log]) if self.until is None else state[self.until]
 
 
-def command(v: Value) -> list[Any] | None:
-    """[client, number, operation, arguments]; None if the value is not a command."""
+def commands_in(v: Value) -> list[list[Any]]:
+    """[client, number, operation, arguments] of each command that a value stands for."""
     if not isinstance(v, Id):
-        return None
+        return []
     data = v.index.to_bytes((v.index.bit_length() + 7) // 8, "big")
     try:
-        client, number, op, *args = DECODER.decode(data[1:])
+        decoded = DECODER.decode(data[1:])
+        batch = {1: [decoded], 2: decoded}.get(data[0], ())
+        commands = [[client, number, op, args] for client, number, op, *args in batch]
     except (msgspec.DecodeError, ValueError, TypeError):
-        return None
-    is_valid = (
-        data[:1] == b"\x01"
-        and isinstance(client, str)
-        and type(number) is int
-        and isinstance(op, str)
+        return []
+    is_valid = all(
+        isinstance(client, str) and type(number) is int and isinstance(op, str)
+        for client, number, op, _ in commands
     )
-    return [client, number, op, args] if is_valid else None
+    return commands if is_valid else []
 
 
 @dataclass
@@ -204,8 +204,17 @@ class Clients:
     def check_command(self, node: str, client: Any, number: Any, value: Value) -> None:
         """Checks that the command `value`, which a node takes, is this request of the client.
 
-        Raises ClientMismatch.
+        A batch must begin with it, and its other commands must have been requested too. Raises
+        ClientMismatch.
         """
+        commands = commands_in(value)
+        self._check_requested(node, client, number, commands[0] if commands else None)
+        for other in commands[1:]:
+            self._check_requested(node, other[0], other[1], other)
+
+    def _check_requested(
+        self, node: str, client: Any, number: Any, decoded: list[Any] | None
+    ) -> None:
         senders = [(node, client), (client, None)] if isinstance(client, str) else []
         recorded = ChainMap(*(self.asked[key].requests for key in senders if key in self.asked))
         if type(number) is not int or number not in recorded:
@@ -215,7 +224,6 @@ class Clients:
         if self.process is None:
             return
         request = recorded[number]
-        decoded = command(value)
         if decoded is None:
             taken = "no command"
         elif repr(decoded) == repr([client, number, *request]):
@@ -232,8 +240,7 @@ class Clients:
             return
         for v in self.entries(state, self.executed):
             self.executed += 1
-            decoded = command(v) if v is not None else None
-            if decoded:
+            for decoded in commands_in(v):
                 self._execute(*decoded)
 
     def _execute(self, client: Any, number: int, op: Any, args: list[Any]) -> None:

@@ -20,7 +20,7 @@ from spectrace.spec.typed.model import Model
 from spectrace.spec.typed.types import Bool, Enum
 from spectrace.spec.typed.values import Value
 
-FORMAT = 1  # the version that is written
+FORMAT = 2  # the latest version, in which an entry of a log may have several commands
 ARCHIVE = Path(__file__).with_name("format0.tar.xz")
 
 

@@ -163,7 +163,9 @@ class SearchFolder:
             machines = "one machine" if self.shared else "several machines"
             hint = "resume it without --ray" if self.shared else "resume it with --ray"
             raise CheckpointError(f"{self.path} was saved by a search on {machines}", hint)
-        for name in dict.fromkeys([*settings, *self.settings]):
+        # A parameter that an edit has added is no setting that the user could restore.
+        is_edited = not self.input_hashes.items() <= saved_hashes.items()
+        for name in settings if is_edited else dict.fromkeys([*settings, *self.settings]):
             old = settings.get(name)
             new = self.settings.get(name)
             # Earlier releases stored no entries that are written like flags.
