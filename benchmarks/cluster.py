@@ -287,6 +287,7 @@ def compare_with_etcd(options: argparse.Namespace) -> None:
                 machines.find_leader()
                 for unit, figure in measure(machines, options).items():
                     figures.setdefault((name, unit), []).append(figure)
+                    print(f"  {name}: {figure:,.0f} {unit}", flush=True)
             finally:
                 for machine in list(machines.running):
                     machines.kill(machine)
