@@ -32,6 +32,7 @@ if signal.getsignal(signal.SIGINT) is signal.SIG_IGN:
 
 gc.set_threshold(1_000_000, 20, 100)  # garbage is collected before each test
 os.environ.setdefault("OPENBLAS_NUM_THREADS", "1")
+os.environ.setdefault("RAY_worker_niceness", "0")  # else other tests starve the workers of Ray
 os.environ.setdefault("SPECTRACE_SWARM", "off")  # no result may depend on the speed of the machine
 
 # Hypothesis would parse every loaded module for constants to try: slow, and the examples would
