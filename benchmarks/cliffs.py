@@ -26,6 +26,7 @@ from spectrace.engines.native.tla.run import TlaExploration
 from spectrace.tla.language.load import load
 from spectrace.tla.semantics.evaluator import Evaluator
 
+MAX_SECONDS = 600  # for one process
 COUNTS = re.compile(r"^\d+ states generated, \d+ distinct", re.M)
 SLOWNESS = re.compile(r"^Warning: (.*machine code.*)", re.M)
 COUNTERS = r"""
@@ -131,7 +132,7 @@ def compare(case: Case, class_path: str | None) -> bool:
         Path(scratch, "Case.tla").write_text(case.module)
         Path(scratch, "Case.cfg").write_text(case.config)
         words = ["-deadlock", "-workers", "1", *flags, "Case"]
-        runs = [measure([*command, *words], Path(scratch)) for command in commands]
+        runs = [measure([*command, *words], Path(scratch), MAX_SECONDS) for command in commands]
     counts = {tuple(COUNTS.findall(run.stdout)) for run in runs}
     agrees = len(counts) == 1 and not any(run.exit_code for run in runs)
     versus = f"{runs[1].cpu:8.1f} {runs[1].cpu / runs[0].cpu:6.1f}" if class_path else " " * 15

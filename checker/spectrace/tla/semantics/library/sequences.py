@@ -343,11 +343,12 @@ def interleave(left: Value, right: Value) -> Value:
 
 
 @define("VectorClocks!IsCausalOrder")
-def is_causal_order(log: Value, clock: Operator) -> Value:
+def is_causal_order(context: Context, log: Value, clock: Operator) -> Value:
     """No entry may have a clock that is at most that of an earlier entry."""
     clocks = [as_mapping(clock(entry)) for entry in as_sequence(log)]
     for earlier, later in itertools.combinations(clocks, 2):
-        if all(as_number(time) <= as_number(earlier.get(node, 0)) for node, time in later.items()):
+        nodes = context.elements(frozenset(later))  # their order decides which error is reached
+        if all(as_number(later[node]) <= as_number(earlier.get(node, 0)) for node in nodes):
             return boolean(False)
     return boolean(True)
 
