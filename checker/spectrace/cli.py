@@ -30,6 +30,7 @@ from spectrace.report.output import (
     write_stdout,
 )
 from spectrace.system import POSIX_COMMANDS
+from spectrace.system.shell import read_arguments
 from spectrace.system.signals import release_interrupts
 
 GROUPS = {  # what a user wants: the commands for it, each with a summary
@@ -189,7 +190,7 @@ def top(
 def main() -> NoReturn:
     """Runs the command line and exits."""
     prepare_streams()
-    code = run_and_flush(lambda: with_deep_stack(run)(sys.argv[1:]))
+    code = run_and_flush(lambda: with_deep_stack(run)(read_arguments()))
     gc.freeze()  # skips the garbage collection of all objects at exit
     sys.exit(code)
 

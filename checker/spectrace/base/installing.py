@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-import shlex
 import sys
 from importlib.util import find_spec
 from pathlib import Path
+
+from spectrace.system.shell import join_words
 
 
 def suggest_install(*requirements: str) -> str:
@@ -17,4 +18,4 @@ def suggest_install(*requirements: str) -> str:
         command = [sys.executable, "-m", "pip", "install"]
     else:  # uv makes its environments without pip, also those of `uv tool`
         command = ["uv", "pip", "install", "--python", sys.executable]
-    return shlex.join([*command, *requirements])
+    return join_words([*command, *requirements])

@@ -11,7 +11,6 @@ from __future__ import annotations
 
 import os
 import re
-import shlex
 import sys
 from collections.abc import Callable, Iterator
 from dataclasses import field
@@ -24,6 +23,7 @@ from spectrace.base.exits import describe_error, not_a_file, system_error
 from spectrace.base.fast_dataclass import dataclass
 from spectrace.base.files import exists, is_dir, is_file, replace
 from spectrace.base.source import LEMMAS_ENDING, Source, decode_text
+from spectrace.system.shell import join_words
 
 PACKAGE = Path(__file__).resolve().parent.parent
 # The folder with specs/, docs/ and traces/: the package, or the root of a checkout.
@@ -350,7 +350,7 @@ def as_argument(source: Source) -> str:
     shipped = shipped_specs().get(path.stem)
     if shipped and shipped.resolve() == path.resolve():
         return path.stem + LEMMAS_ENDING if source.lemmas else path.stem
-    return shlex.quote((source.lemmas or source).name)
+    return join_words([(source.lemmas or source).name])
 
 
 def _display_path(path: Path) -> str:

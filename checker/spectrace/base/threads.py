@@ -2,18 +2,24 @@
 
 from __future__ import annotations
 
+import math
 import threading
+import time
 from collections.abc import Callable, Iterator
-from contextlib import contextmanager
-from typing import TYPE_CHECKING, Any
+from contextlib import contextmanager, suppress
+from typing import TYPE_CHECKING, Any, TypeVar
 
 from spectrace.system import IS_MACOS
 
 if TYPE_CHECKING:
     from concurrent.futures import Future, ThreadPoolExecutor
+    from queue import Queue, SimpleQueue
+
+T = TypeVar("T")
 
 # The usual sizes. Under `ulimit -s unlimited`, glibc would give a thread only 2 MB.
 STACK_BYTES = (16 if IS_MACOS else 8) << 20
+WAKE_SECONDS = 0.2
 
 _stack_size_lock = threading.RLock()
 
@@ -49,3 +55,13 @@ def _using_large_stacks() -> Iterator[None]:
             yield
         finally:
             threading.stack_size(before)
+
+
+def wait_for_item(queue: Queue[T] | SimpleQueue[T], end: float | None = None) -> T:
+    """As `queue.get`, which on Windows would not notice Ctrl-C. Raises Empty at the time `end`."""
+    from queue import Empty
+
+    while (seconds := (end or math.inf) - time.perf_counter()) > WAKE_SECONDS:
+        with suppress(Empty):
+            return queue.get(timeout=WAKE_SECONDS)
+    return queue.get(timeout=max(0.0, seconds))

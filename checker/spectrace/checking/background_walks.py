@@ -18,7 +18,7 @@ from typing import TYPE_CHECKING, Any, Self
 
 from spectrace.base.fast_dataclass import dataclass
 from spectrace.base.limits import Limits, Progress
-from spectrace.base.threads import start_thread
+from spectrace.base.threads import start_thread, wait_for_item
 from spectrace.checking.interface import CheckedModel, Discovery
 from spectrace.checking.options import SearchOptions
 from spectrace.checking.reach import MIN_LEVELS, estimate_seconds_to_depth, estimate_seconds_to_end
@@ -132,8 +132,7 @@ class BackgroundWalks:
         """Leaves the cores to it. The search only notes a Ctrl-C, which would not end the wait."""
         with handle_signal(SIGINT, default_int_handler), suppress(Empty):
             while not self._has_ended:
-                timeout = None if self.end is None else max(0.0, self.end - time.perf_counter())
-                self._receive(self._messages.get(timeout=timeout))
+                self._receive(wait_for_item(self._messages, self.end))
 
     def _grant_share(self, progress: Progress) -> None:
         seconds = time.perf_counter() - self._started
@@ -259,7 +258,7 @@ class BackgroundWalks:
             self._has_job.wait(max(0.0, end - time.perf_counter()))
             self._allow(max(self._allowance, LEAST_SECONDS))
             while not self._has_ended and (self.discovery or self._used_up < self._allowance):
-                self._receive(self._messages.get(timeout=max(0.0, end - time.perf_counter())))
+                self._receive(wait_for_item(self._messages, end))
 
 
 def _measure_spare_memory(progress: Progress) -> int:

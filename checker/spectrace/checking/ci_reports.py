@@ -94,7 +94,7 @@ def relative(file: str) -> str:
     path = os.path.abspath(file)
     for root in (*(os.environ.get(name) for name in CHECKOUTS), os.getcwd()):
         if root and Path(path).is_relative_to(os.path.abspath(root)):
-            return os.path.relpath(path, root)
+            return Path(path).relative_to(os.path.abspath(root)).as_posix()
     return path
 
 
@@ -207,10 +207,10 @@ def _sarif_location(file: str, span: Span | None) -> dict[str, Any]:
             "endColumn": span.end_column,
         }
     path = relative(file)
-    uri = quote(os.fsencode(path))
+    uri = Path(path).as_uri() if os.path.isabs(path) else quote(os.fsencode(path))
     return {
         "physicalLocation": {
-            "artifactLocation": {"uri": f"file://{uri}" if os.path.isabs(path) else uri},
+            "artifactLocation": {"uri": uri},
             "region": region,
         }
     }

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import os
 import re
-import shlex
 import sys
 import webbrowser
 from collections.abc import Sequence
@@ -20,6 +19,7 @@ from spectrace.engines.results import Result, Trace
 from spectrace.report.output import print_json, print_lines
 from spectrace.spec.language.settings import parse_definitions
 from spectrace.system import IS_MACOS, IS_WINDOWS
+from spectrace.system.shell import join_words
 from spectrace.tools.explorer.api import explorer
 
 
@@ -64,7 +64,7 @@ def _format_command_line(spec: str, flags: Sequence[tuple[str, str | list[str] |
         values = [given] if isinstance(given, str) else given or []
         for value in filter(None, values):
             words += [flag, value]
-    return shlex.join(words)
+    return join_words(words)
 
 
 def command(

@@ -6,6 +6,7 @@
 - files.py, folders.py: descriptors, locks and pipes; the user's folders, and who can write there.
 - signals.py: Ctrl-C and timers.
 - processes.py, forks.py: child processes that end together with their own children.
+- shell.py: quotes and wildcards in command lines.
 - windows.py, windows.ll: the calls of the Windows API behind these.
 """
 

@@ -159,6 +159,13 @@ def take_standard_streams() -> tuple[BinaryIO, BinaryIO]:
     return streams
 
 
+def is_seekable(stream: IO[bytes]) -> bool:
+    with suppress(OSError):  # a stream in memory
+        if stat.S_ISFIFO(os.fstat(stream.fileno()).st_mode):  # Windows pretends to seek in a pipe
+            return False
+    return stream.seekable()
+
+
 def is_terminal(output: IO[str]) -> bool:
     """Does it understand escape sequences?"""
     return output.isatty() and (sys.platform != "win32" or windows.is_terminal(output.fileno()))

@@ -16,13 +16,20 @@ from spectrace.testing.methods import RESULT, format_definition, python_name
 UNWRITTEN = "    raise NotImplementedError"
 
 
+def _relate(file: str, folder: Path) -> str:
+    """A path that works on any system. There is no relative one to another drive."""
+    path = Path(file).absolute()
+    is_near = path.drive.lower() == folder.absolute().drive.lower()
+    return Path(os.path.relpath(path, folder) if is_near else path).as_posix()
+
+
 def write_outline(file: str | Path, instance: str | None, folder: Path) -> str:
     """The text of a test file in `folder`. Raises what `bind` does."""
     spec = open_driven(file, instance, native=False)
     keywords = []
     for keyword, value in {"spec": str(file), **spec.selection}.items():
         is_file = keyword != "instance" and os.path.isfile(value)
-        keywords.append(f"{keyword}={_quote(os.path.relpath(value, folder) if is_file else value)}")
+        keywords.append(f"{keyword}={_quote(_relate(value, folder) if is_file else value)}")
     signatures = [signature for signature in spec.actions if not signature.is_switched_off]
     methods = [
         _write_setup(spec),

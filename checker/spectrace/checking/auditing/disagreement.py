@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-import shlex
 from collections.abc import Iterable
 from typing import TYPE_CHECKING
 
 from spectrace.base.errors import AuditError
 from spectrace.base.version import __version__
+from spectrace.system.shell import join_words
 
 if TYPE_CHECKING:
     from spectrace.checking.auditing.interface import Refuted
@@ -47,5 +47,5 @@ def report_refutation(machine: StateMachine, refuted: Refuted, engine: str) -> A
 
 def add_reproducer(error: AuditError, words: Iterable[str]) -> None:
     """Names the command that shows the disagreement again."""
-    error.reproducer = shlex.join(["spectrace", *words])
+    error.reproducer = join_words(["spectrace", *words])
     error.hint = f"please report it with the spec and this command: {error.reproducer}"

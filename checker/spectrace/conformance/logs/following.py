@@ -29,7 +29,7 @@ from spectrace.conformance.logs.lines import (
     is_whole_line,
 )
 from spectrace.conformance.logs.tail import POLL_SECONDS, Pipe, RotatingFile
-from spectrace.system.files import open_named_temporary
+from spectrace.system.files import is_seekable, open_named_temporary
 
 NEXT_FILE = b"\0\n"  # stands between the lines of two files; no line starts with a zero byte
 CATCH_UP_SECONDS = 0.25  # a pass that does not follow reads a pipe for at most so long
@@ -39,7 +39,7 @@ RECENT_LINES = 256  # lines that a message can still be traced to
 def is_stdin_ndjson() -> bool:
     """Is standard input a pipe that starts with a line of NDJSON? Waits for its first bytes."""
     stream = sys.stdin.buffer
-    if stream.seekable() or not hasattr(stream, "peek"):
+    if is_seekable(stream) or not hasattr(stream, "peek"):
         return False
     start = stream.peek(START_BYTES)
     is_other = FRAME.match(start) or otlp.is_otlp(start.decode(errors="replace"))

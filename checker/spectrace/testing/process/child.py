@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import os
-import shlex
 import subprocess
 from collections.abc import Callable, Sequence
 from contextlib import suppress
@@ -11,6 +10,7 @@ from time import monotonic
 
 from spectrace.system.files import make_pipe, wait_for_pipes
 from spectrace.system.processes import ProcessTree, describe_exit
+from spectrace.system.shell import join_words
 from spectrace.testing.errors import DriverError
 
 MAX_LINE_BYTES = 16 << 20
@@ -52,7 +52,7 @@ class Child:
             os.close(self._stdin)
             reason = getattr(error, "strerror", None) or error
             raise DriverError(
-                f"cannot start `{shlex.join(command)}`: {reason}",
+                f"cannot start `{join_words(command)}`: {reason}",
                 "name the program and its arguments as separate words: `-- node driver.js`",
             ) from None
         finally:

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import codecs
 import json
-import shlex
 from collections.abc import Callable, Sequence
 from time import monotonic
 from typing import Any, ClassVar, TypeVar
@@ -12,6 +11,7 @@ from typing import Any, ClassVar, TypeVar
 import msgspec
 
 from spectrace.base.arguments import suggest_name
+from spectrace.system.shell import join_words
 from spectrace.testing.driver import Driver, Input
 from spectrace.testing.errors import DriverError, Malfunction
 from spectrace.testing.process.child import Child, NoAnswer
@@ -95,7 +95,7 @@ class Program:
 
     def start(self) -> Greeting:
         self._child = Child(self._command, self._echo)
-        name = f"`{shlex.join(self._command)}`"
+        name = f"`{join_words(self._command)}`"
         seconds = self._timeout and self._timeout * START_FACTOR
         try:
             greeting = self._ask({"op": "hello", "protocol": VERSION}, Greeting, seconds)

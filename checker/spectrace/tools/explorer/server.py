@@ -20,6 +20,8 @@ from urllib.parse import parse_qs, urlsplit
 import msgspec
 
 from spectrace.base.errors import Error, UsageError
+from spectrace.base.threads import wait_for_item
+from spectrace.system import IS_WINDOWS
 from spectrace.tools.explorer.page import render_page, render_view
 from spectrace.tools.explorer.session import Explorer, describe_error
 
@@ -60,6 +62,7 @@ class ExplorerServer(ThreadingHTTPServer):
     """
 
     daemon_threads = True
+    allow_reuse_address = not IS_WINDOWS  # there it would share a port that is in use
 
     def __init__(self, explorer: Explorer, command: str, port: int = 0) -> None:
         try:
@@ -88,7 +91,7 @@ class ExplorerServer(ThreadingHTTPServer):
         """Serves requests forever."""
         threading.Thread(target=self.serve_forever, daemon=True).start()
         while True:
-            job, future = self.jobs.get()
+            job, future = wait_for_item(self.jobs)
             try:
                 future.set_result(job())
             except Exception as error:
