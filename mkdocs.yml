@@ -84,6 +84,7 @@ nav:
       - reference/semantics.md
       - reference/tla-evaluation.md
       - reference/commands.md
+      - reference/systems.md
       - reference/flags.md
       - reference/library.md
       - reference/functions.md

@@ -114,7 +114,7 @@ def _with_fast_conversion(command: Any, function: Callable[..., Any]) -> Any:
     def get_params(ctx: Any) -> Any:
         params = params_of(ctx)
         for param in params:
-            if "process_value" not in vars(param):
+            if hasattr(param, "process_value") and "process_value" not in vars(param):
                 param.process_value = _make_converter(param, types.get(str(param.name)))
         return params
 

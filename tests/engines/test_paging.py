@@ -177,6 +177,13 @@ def test_a_full_disk_ends_the_check(tmp_path: Path, monkeypatch, free: int) -> N
     assert not is_paging()
 
 
+def test_an_unknown_numpy_is_left_alone(tmp_path: Path, monkeypatch) -> None:
+    monkeypatch.setattr(paging, "NUMPY_VERSIONS", ())
+    result = check_grid(tmp_path, "holds", max_memory=LITTLE_MEMORY, disk=tmp_path / "disk")
+    assert (result.verdict, result.stopped_by) == ("unknown", "memory")
+    assert any("NumPy" in warning for warning in result.warnings)
+
+
 def test_arrays_begin_as_zeros_and_keep_their_contents(tmp_path: Path) -> None:
     rng = random.Random(0)
     pager = Pager(tmp_path, 0, 0)

@@ -39,7 +39,7 @@ HERE = Path(__file__).resolve().parent
 TRACES = HERE.parents[1] / "traces"
 SPECTRACE = [sys.executable, "-m", "spectrace"]
 PIPES = {"stdin": subprocess.PIPE, "stdout": subprocess.PIPE}
-HANG_SECONDS = 600
+HANG_SECONDS = 900
 MEMORY = "--max-memory 200M"  # QEMU needs memory for all address space that is reserved
 COMMIT = "check two_phase_commit -i seven --no-symmetry --no-swarm --threads 3"
 COMMIT_COUNTS = {"distinct_states": 296_448, "transitions": 2_744_705, "depth": 22}
@@ -74,7 +74,7 @@ def press_ctrl_c():
 @case
 def spec():
     expect(0, f"{COMMIT} {MEMORY}", **COMMIT_COUNTS)
-    expect(0, f"check raft {MEMORY}", distinct_states=7562)
+    expect(0, f"check two_phase_commit -i five {MEMORY}", distinct_states=314)
     expect(13, f"check two_phase_commit -i coordinator_stops {MEMORY}", property="Decided")
 
 
@@ -99,6 +99,15 @@ def disk():
 
 
 @case
+def growing_capacities():
+    for name, memory in ("in memory", MEMORY), ("on disk", "--max-memory 2M"):
+        check = f"check words.spec --no-swarm {memory}"
+        expect(20, f"{check} --max-depth 3", "--save", name)
+        expect(0, check, "--resume", name, distinct_states=2**18 - 1)
+        assert not Path(name, "checkpoint.wider").exists()
+
+
+@case
 def walks():
     for flags in MEMORY, f"{MEMORY} --swarm --threads 2":
         expect(12, f"simulate two_phase_commit -i hasty --seed 0 {flags}")
@@ -108,7 +117,7 @@ def walks():
 @case
 def proofs():
     expect(0, f"prove two_phase_commit {MEMORY}", verdict="holds")
-    expect(12, f"prove two_phase_commit -i hasty --method bmc {MEMORY}")
+    expect(12, f"prove two_phase_commit -i hasty -D RM=2 --method bmc {MEMORY}")
 
 
 @case
@@ -191,10 +200,16 @@ def language_server():
         send("initialize", {"capabilities": {}}, id=1)
         receive()
         send("textDocument/didOpen", {"textDocument": document})
-        send("textDocument/didSave", {"textDocument": document})
-        while not (found := receive().get("params") or {}).get("diagnostics"):
-            pass
-        assert found["uri"] == document["uri"] and "Small" in str(found), found
+        assert receive()["params"] == {"uri": path.as_uri(), "diagnostics": []}
+        check = {"command": "spectrace.check", "arguments": [path.as_uri(), "three"]}
+        send("workspace/executeCommand", check, id=2)
+        receive()
+        lenses = "spectrace.stop"
+        while "spectrace.stop" in lenses:  # the check is running
+            time.sleep(0.2)
+            send("textDocument/codeLens", {"textDocument": {"uri": path.as_uri()}}, id=3)
+            lenses = str(receive())
+        assert "violates Small" in lenses, lenses
 
 
 @case

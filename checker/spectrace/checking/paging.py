@@ -54,6 +54,9 @@ def repeat_with_paging(
         gc.collect()  # frees the first search
         try:
             pager = _open_pager(options)
+        except NotImplementedError as error:
+            result.warnings.append(str(error))
+            return first
         except OSError:
             return first
         with pager.serving():

@@ -13,6 +13,7 @@ import time
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack, contextmanager
 from signal import SIGINT as SIGINT
+from signal import SIGTERM as SIGTERM
 from signal import default_int_handler as default_int_handler
 from signal import getsignal as getsignal
 
@@ -21,13 +22,13 @@ if sys.platform == "win32":
 
     ALARM = signal.SIGFPE
     CPU_ALARM = WAKE_UP = signal.SIGABRT
-    TERMINATIONS = (signal.SIGBREAK,)
+    HANG_UP = signal.SIGBREAK
     INTERRUPTED_CODE = 0xC000013A
 else:
     ALARM = signal.SIGALRM
     CPU_ALARM = signal.SIGVTALRM
     WAKE_UP = signal.SIGURG  # it is ignored by default, so a late one is harmless
-    TERMINATIONS = (signal.SIGTERM, signal.SIGHUP)
+    HANG_UP = signal.SIGHUP
     INTERRUPTED_CODE = -SIGINT  # of a child that Ctrl-C has ended
 
 _held_interrupts: list[int] = []
@@ -67,7 +68,7 @@ def before_termination(clean_up: Callable[[], None]) -> Iterator[None]:
         signal.raise_signal(number)
 
     with ExitStack() as handlers:
-        for number in TERMINATIONS:
+        for number in (SIGTERM, HANG_UP):
             if getsignal(number) is signal.SIG_DFL:
                 handlers.enter_context(handle_signal(number, terminate))
         yield

@@ -7,7 +7,6 @@ from __future__ import annotations
 
 import contextlib
 import queue
-import signal
 import subprocess
 import tempfile
 import threading
@@ -23,7 +22,7 @@ from spectrace.base.errors import UsageError
 from spectrace.base.exits import Exit
 from spectrace.base.files import open_replacement
 from spectrace.base.python_process import python_command
-from spectrace.system.signals import handle_signal
+from spectrace.system.signals import HANG_UP, SIGTERM, handle_signal
 from spectrace_impl.runtime.folder import (
     ClusterConfig,
     load_cluster_model,
@@ -70,8 +69,8 @@ def _end_on_signal() -> Iterator[None]:
         raise KeyboardInterrupt
 
     with (
-        handle_signal(signal.SIGTERM, end),
-        handle_signal(signal.SIGHUP, end),
+        handle_signal(SIGTERM, end),
+        handle_signal(HANG_UP, end),
         contextlib.suppress(KeyboardInterrupt),
     ):
         yield
@@ -191,7 +190,7 @@ class Supervisor:
         """Stops all nodes and returns the summary of each ({} if none)."""
         for process in self.running.values():
             with contextlib.suppress(ProcessLookupError):
-                process.send_signal(signal.SIGTERM)
+                process.terminate()
         end = time.monotonic() + STOP_TIMEOUT
         for process in self.running.values():
             try:

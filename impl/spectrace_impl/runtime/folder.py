@@ -10,7 +10,6 @@ Invariant: a start that fails leaves the folder as it was.
 from __future__ import annotations
 
 import contextlib
-import fcntl
 import socket
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
@@ -33,6 +32,7 @@ from spectrace.conformance.spec.records.versions import (
 from spectrace.models.loading.api import load
 from spectrace.spec.language.settings import parse_sizes
 from spectrace.spec.typed.model import Model
+from spectrace.system.files import lock_file
 from spectrace_impl.runtime.plan import ClusterPlan, make_plan, plan_for
 from spectrace_impl.runtime.records.journal import RECORD_BYTES
 from spectrace_impl.runtime.run_file import protocol_for, read_run_file
@@ -172,7 +172,7 @@ def lock_folder(folder: Path) -> Iterator[None]:
         ) from None
     with file:
         try:
-            fcntl.flock(file, fcntl.LOCK_EX | fcntl.LOCK_NB)
+            lock_file(file.fileno(), wait=False)
         except OSError:
             raise UsageError(
                 f"the cluster of {folder} is already running", "give another folder with --data"

@@ -35,6 +35,7 @@ PRESENT_NANOSECONDS = 20_000_000  # a time that is further in the past was given
 NOT_ENDED = "a span has started and not ended"
 DROPPED_ATTRIBUTES = "a span has lost attributes to OpenTelemetry's limit on their number"
 CUT_KEY = "the key of a span may be cut off by OpenTelemetry's limit on the length of attributes"
+UNKNOWN_SDK = "this version of OpenTelemetry does not show whether it has cut off a key"
 
 SpanId = tuple[int, int]
 
@@ -204,7 +205,12 @@ class StepSpanProcessor(SpanProcessor):
         ):
             self._monitor.note_unchecked(DROPPED_ATTRIBUTES)
         # The SDK does not say what it has cut, and has no public name for the limit.
-        longest = getattr(getattr(span, "_attributes", None), "max_value_len", None)
+        stored = getattr(span, "_attributes", span)
+        if type(stored).__module__.startswith("opentelemetry") and not hasattr(
+            stored, "max_value_len"
+        ):
+            self._monitor.note_unchecked(UNKNOWN_SDK)
+        longest = getattr(stored, "max_value_len", None)
         key = attributes.get(self._translator.key) if longest is not None else None
         if isinstance(key, str) and len(key) == longest:
             self._monitor.note_unchecked(CUT_KEY)

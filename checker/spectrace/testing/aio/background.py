@@ -19,13 +19,14 @@ from collections.abc import Callable, Iterable, Iterator
 from concurrent.futures import Future, wait
 from contextlib import AbstractContextManager, contextmanager, nullcontext
 from functools import partial
+from inspect import signature
 from multiprocessing.pool import ApplyResult
 from time import monotonic
 from types import CoroutineType
 from typing import Any
 
 from spectrace.testing.aio.patches import SharedContext, wrapping
-from spectrace.testing.errors import Malfunction, describe_exception
+from spectrace.testing.errors import DriverError, Malfunction, describe_exception
 
 GRACE_SECONDS = 1.0  # for the threads and jobs that steps have left running
 IDLE_SECONDS = 0.1  # for those of `setup`, which mostly wait for work
@@ -476,6 +477,10 @@ def _without_older_garbage() -> Iterator[None]:
 
 @contextmanager
 def _install_hooks() -> Iterator[None]:
+    if list(signature(ApplyResult).parameters) != ["pool", "callback", "error_callback"]:
+        raise DriverError(
+            f"drivers do not know the pools of Python {sys.version.split()[0]}", "upgrade spectrace"
+        )
     with (
         _without_older_garbage(),
         _raising_never_awaited(),

@@ -89,13 +89,16 @@ class ExplorerServer(ThreadingHTTPServer):
 
     def work(self) -> None:
         """Serves requests forever."""
-        threading.Thread(target=self.serve_forever, daemon=True).start()
-        while True:
-            job, future = wait_for_item(self.jobs)
-            try:
-                future.set_result(job())
-            except Exception as error:
-                future.set_exception(error)
+        threading.Thread(target=self.serve_forever, args=[0.1], daemon=True).start()
+        try:
+            while True:
+                job, future = wait_for_item(self.jobs)
+                try:
+                    future.set_result(job())
+                except Exception as error:
+                    future.set_exception(error)
+        finally:
+            self.shutdown()  # before the socket is closed under that thread
 
     def run_in_worker(self, job: Callable[[], Any]) -> Any:
         """Runs `job` in the thread that called `work`, and returns its result."""

@@ -9,7 +9,6 @@ from __future__ import annotations
 import asyncio
 import gc
 import os
-import signal
 import stat
 import sys
 from pathlib import Path
@@ -21,6 +20,7 @@ from spectrace.base.errors import UsageError
 from spectrace.base.exits import Exit
 from spectrace.base.thread_stack import with_deep_stack
 from spectrace.report.failures import failure_from
+from spectrace.system.signals import SIGINT, SIGTERM
 from spectrace_impl.runtime.folder import ClusterConfig, load_cluster_plan, read_config
 from spectrace_impl.runtime.node.disk import Disk, DiskError
 from spectrace_impl.runtime.node.host import Host
@@ -46,7 +46,7 @@ async def serve(cluster: ClusterConfig, folder: Path, name: str) -> Host:
     recorder = Recorder(plan, journal.write, cluster.whole) if journal else None
     host = Host(plan, address, cluster.endpoints, disk, recorder, notify_supervisor, journal)
     loop = asyncio.get_running_loop()
-    for sign in (signal.SIGTERM, signal.SIGINT):
+    for sign in (SIGTERM, SIGINT):
         loop.add_signal_handler(sign, host.finished.set)
     _end_with_parent(loop, host.finished)
     running = asyncio.create_task(host.run())

@@ -14,9 +14,11 @@ import sys
 import tempfile
 import threading
 import weakref
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import ExitStack, contextmanager
 from pathlib import Path
+
+import numpy as np
 
 from spectrace.base.threads import start_thread
 from spectrace.engines.native.kernels import paging_fields as f
@@ -37,16 +39,18 @@ MIN_BYTES = 1 << 21  # of an array in the file
 TRIM_SECONDS = 0.01
 MIN_MAPPED_BYTES = 1 << 25  # of the files, which may stay resident however small the limit is
 SET_HANDLER = 304  # the index of PyDataMem_SetHandler in NumPy's C API
+NUMPY_VERSIONS = ("1.", "2.")  # in which that index is known
 CAPSULE_NAME = b"mem_handler"
 
 
 class Pager:
     """memory: the bytes that should be resident. spare: the share of the free disk to leave free.
 
-    Raises OSError if the folder is of no use.
+    Raises OSError if the folder is of no use, and NotImplementedError for an unknown NumPy.
     """
 
     def __init__(self, folder: Path, memory: int, spare: float) -> None:
+        self._set_allocator = _find_allocator_setter()
         if pages.is_in_memory(folder):
             raise OSError(f"{folder} is not on a disk")
         self.memory = memory
@@ -101,7 +105,7 @@ class Pager:
         has_ended = threading.Event()
         with ExitStack() as cleanup:
             cleanup.callback(self._close)
-            cleanup.callback(_set_allocator, _set_allocator(self._make_allocator()))
+            cleanup.callback(self._set_allocator, self._set_allocator(self._make_allocator()))
             cleanup.callback(PAGER.reset, PAGER.set(self))
             cleanup.callback(IGNORES_FILE_PAGES.reset, IGNORES_FILE_PAGES.set(True))
             trimmer = start_thread(self._trim, has_ended)
@@ -137,10 +141,14 @@ class Pager:
                     del area
 
 
-def _set_allocator(capsule: object) -> object:
-    """Returns the previous one. NumPy offers this only to C."""
+def _find_allocator_setter() -> Callable[[object], object]:
+    """It returns the previous allocator. NumPy offers this only to C."""
     package = "numpy._core" if "numpy._core._multiarray_umath" in sys.modules else "numpy.core"
-    api = sys.modules[f"{package}._multiarray_umath"]._ARRAY_API
+    api = getattr(sys.modules.get(f"{package}._multiarray_umath"), "_ARRAY_API", None)
+    if api is None or not np.__version__.startswith(NUMPY_VERSIONS):
+        raise NotImplementedError(
+            f"the check could go on in files with NumPy 2, but not with {np.__version__}"
+        )
     unwrap = ctypes.PYFUNCTYPE(ctypes.POINTER(ctypes.c_void_p), ctypes.py_object, ctypes.c_void_p)
     functions = unwrap(("PyCapsule_GetPointer", ctypes.pythonapi))(api, None)
-    return ctypes.PYFUNCTYPE(ctypes.py_object, ctypes.py_object)(functions[SET_HANDLER])(capsule)
+    return ctypes.PYFUNCTYPE(ctypes.py_object, ctypes.py_object)(functions[SET_HANDLER])

@@ -1,8 +1,20 @@
 """Expands a range of states with several threads, with exactly the result of one thread.
 
-A *round* has two phases (../kernels/search/parallel.py). First the threads take chunks of the
+One thread numbers the states in the order in which it finds them. If several did so, the numbers,
+and with them the counterexamples, would depend on their timing. So threads only *stage* what they
+find, and the states get their numbers afterwards.
+
+A *round* has these two phases (../kernels/search/parallel.py). First the threads take chunks of the
 range, and stage the successors that are new. Then they move these to the arena in the order of
 their parents, and evaluate the predicates in them. A thread without work sleeps.
+
+Invariant: the hash table has one slot for each state. During a round, the slot of a new state names
+the record with the least parent so far. Between rounds no records exist, and the arena and the
+parents are those that one thread would have written.
+
+For example, state 0 has the successors A and B, and state 1 has C and B. The thread of state 1 is
+faster, and stages (1, C) and (1, B). The other thread stages (0, A), finds B in the table, and
+replaces its record by (0, B). In the order of their parents, A, B and C become states 2, 3 and 4.
 
 The sizes of rounds and chunks depend on measured times, but the order of the states does not.
 """
