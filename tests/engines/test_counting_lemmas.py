@@ -35,10 +35,20 @@ BUGS = {
     "stock_quantities": ("available >= n", "available > 0"),
     "bank_transfer": ("require t in withdrawn and ", "require "),
     "sliding_window": ("next < base + window", "next <= base + window"),
+    "seqlock": ("seen[r] % 2 == 0 and ", ""),
+    "ring_buffer": ("(head + 1)", "(head + 2)"),
+    "numbered_queue": ("[produced]", "[consumed]"),
+    "pending_ids": ("open -= {i}", "open -= {i + 1}"),
+    "gossip_barrier": ("Heard(known)", "Heard(known | {self})"),
+    "log_shipping": ("log[applied]", "last(log)"),
+    "log_with_deletes": ("log := log + [Delete(k)]", "pass"),
+    "mailbox_lock": (" and not locked", ""),
+    "compound_keys": ("has[a] := false", "has[a] := a == none"),
+    "timed_lease": ("until <= now", "until <= now + 1"),
 }
 QUICK = ("consumer_total", "reference_counts")
 ALWAYS = ("consumer_per_key", "outbox_ids", "commit_flags", "commit_bare_counter", "semaphore")
-NEED_ANY_INT = ("consumer_last_seen", "outbox_sequence", "sliding_window")
+NEED_ANY_INT = ("consumer_last_seen", "outbox_sequence", "sliding_window", "timed_lease")
 
 
 def with_tiers(names):
@@ -78,6 +88,23 @@ def test_lemmas_over_all_integers_are_proved_but_not_written(name: str, tmp_path
     assert any("forall i: int" in lemma for lemma in result.data()["found_lemmas"])
     assert path.read_text() == read(name) and result.data()["written_to"] is None
     assert "cannot be added to the spec" in "\n".join(result.lines())
+
+
+@SLOW
+@pytest.mark.parametrize(
+    ("name", "part"),
+    [
+        ("ring_buffer", "% size"),
+        ("numbered_queue", "queue[i]"),
+        ("gossip_barrier", ": set[Node]"),
+        ("selective_acks", ": set[int]"),
+        ("mailbox_lock", "Release"),
+        ("log_shipping", "exists j in indices(log)"),
+    ],
+)
+def test_each_kind_of_condition_is_found(name: str, part: str, tmp_path: Path) -> None:
+    _, result = search(tmp_path, read(name))
+    assert result.verdict == "holds" and part in " ".join(result.data()["found_lemmas"])
 
 
 @SLOW
@@ -139,13 +166,13 @@ STRIDES = """
 sort Job
 var seen: set[Job] = {}
 var runs: map Job -> int = {j: 0 for j in Job}
-var position: 0..40 = 1
+var position: 0..16 = 1
 action Run(j: Job)
     require j not in seen
     seen += {j}
     runs[j] += 1
 action Stride
-    position := position * 4 % 41
+    position := position * 2 % 17
 invariant Once: forall j in seen. runs[j] == 1
 invariant NotFive: position != 5
 instance two: Job = 2
@@ -154,11 +181,13 @@ instance two: Job = 2
 
 @SLOW
 def test_a_failure_says_what_is_missing(tmp_path: Path) -> None:
-    _, result = search(tmp_path, STRIDES)
+    news = []
+    _, result = search(tmp_path, STRIDES, progress=news.append)
+    assert "cannot express products" in news[0].note
     data = result.data()
     assert result.verdict == "not_inductive" and data["suspects"] == ["position"]
     assert data["cannot_express"] == [f"products in the value of `position` ({data['file']}:11)"]
-    assert result.trace.initial["position"] == 32
+    assert result.trace.initial["position"] == 11
     assert set(result.trace.initial["runs"].values()) == {0}
     text = "\n".join(result.lines())
     assert "cannot express: products" in text and "--find-lemmas" not in text

@@ -134,7 +134,15 @@ def test_the_text_of_a_clause_means_what_the_kernel_computes(seed):
 
 @pytest.mark.slow(drafts=True)
 @pytest.mark.parametrize(
-    "name", ["log_consumer_group", "outbox_counters", "outbox_ids", "semaphore"]
+    "name",
+    [
+        "log_consumer_group",
+        "outbox_counters",
+        "outbox_ids",
+        "semaphore",
+        "log_with_deletes",
+        "gossip_barrier",
+    ],
 )
 def test_the_text_of_a_clause_about_numbers_means_what_the_kernel_computes(name):
     model = load_model(read(str(Path(__file__).parent / "counting" / f"{name}.spec")))

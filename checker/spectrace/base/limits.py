@@ -62,3 +62,5 @@ class Progress:
     """Bytes on disk, once the states no longer fit into memory."""
     found: str = ""
     """What the random walks beside the search have found, such as "Safe is violated"."""
+    note: str = ""
+    """In place of counts, something that the user should know before a long wait."""

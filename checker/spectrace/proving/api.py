@@ -210,8 +210,8 @@ def _run_method(
         if options.method == "bmc":
             return _check_bounded(options, instance, progress)
         if options.unbounded:
-            return _prove_any_size(options, instance)
-        return _prove_instance(options, instance)
+            return _prove_any_size(options, instance, progress)
+        return _prove_instance(options, instance, progress)
 
 
 def _check_bounded(
@@ -234,7 +234,9 @@ def _check_bounded(
     return Bounded(options, SpecReport(instance, result, options.deadlock).explain())
 
 
-def _prove_instance(options: ProveArguments, instance: Instance) -> Inductive:
+def _prove_instance(
+    options: ProveArguments, instance: Instance, progress: Callable[[Progress], None] | None
+) -> Inductive:
     from spectrace.proving import induction
 
     settings = settings_of(options)
@@ -244,7 +246,7 @@ def _prove_instance(options: ProveArguments, instance: Instance) -> Inductive:
             timeout = cap_timeout(options.end, options.timeout)
             instance = induction.widen_for_initial_values(instance, timeout)
     if options.find_lemmas:
-        result = _prove_with_lemma_search(options, instance)
+        result = _prove_with_lemma_search(options, instance, progress)
     else:
         result = Inductive(options, induction.prove(instance, settings))
     if (
@@ -257,11 +259,13 @@ def _prove_instance(options: ProveArguments, instance: Instance) -> Inductive:
     return result
 
 
-def _prove_any_size(options: ProveArguments, instance: Instance) -> Inductive:
+def _prove_any_size(
+    options: ProveArguments, instance: Instance, progress: Callable[[Progress], None] | None
+) -> Inductive:
     from spectrace.proving.any_size import prove_any, search_unencoded
 
     if options.find_lemmas:
-        result = _prove_with_lemma_search(options, instance)
+        result = _prove_with_lemma_search(options, instance, progress)
     else:
         result = Inductive(options, prove_any(instance, settings_of(options)))
     if result.verdict is Verdict.HOLDS:
@@ -269,12 +273,14 @@ def _prove_any_size(options: ProveArguments, instance: Instance) -> Inductive:
     return result
 
 
-def _prove_with_lemma_search(options: ProveArguments, instance: Instance) -> Inductive:
+def _prove_with_lemma_search(
+    options: ProveArguments, instance: Instance, progress: Callable[[Progress], None] | None
+) -> Inductive:
     from spectrace.proving.lemmas import saving
     from spectrace.proving.lemmas.find import prove_with_search
 
     destination = saving.find_destination(instance.model.source) if options.write else None
-    proof, search = prove_with_search(instance, settings_of(options), options.unbounded)
+    proof, search = prove_with_search(instance, settings_of(options), options.unbounded, progress)
     if destination and search and search.lemmas and search.can_be_written:
         saving.append_lemmas(destination, search.lemmas)
         search.written_to = str(destination)

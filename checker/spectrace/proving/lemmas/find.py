@@ -10,13 +10,14 @@ the lemma that failed.
 from __future__ import annotations
 
 import time
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from itertools import chain, count
 from operator import attrgetter
 
 from spectrace.base.deadline import MemoryLimitExceeded, TimeLimitExceeded, enforce_deadline
+from spectrace.base.limits import Progress
 from spectrace.base.stops import STOPS, recording_bugs
 from spectrace.engines.results import Verdict
 from spectrace.engines.smt import plan as p
@@ -36,6 +37,7 @@ from spectrace.proving.lemmas.patterns import (
     with_stand_in,
 )
 from spectrace.proving.lemmas.polarity import keep_encodable
+from spectrace.proving.lemmas.report import MAX_GAPS
 from spectrace.proving.lemmas.search import ClauseSearch, Violated
 from spectrace.proving.lemmas.sizes import SizeChooser
 from spectrace.proving.lemmas.vocabulary import Vocabulary
@@ -111,7 +113,10 @@ class _Unproved(Exception):
 
 
 def prove_with_search(
-    instance: Instance, settings: Settings, unbounded: bool
+    instance: Instance,
+    settings: Settings,
+    unbounded: bool,
+    progress: Callable[[Progress], None] | None = None,
 ) -> tuple[Proof, FoundLemmas | None]:
     """Tries the proof as it is, and searches for lemmas if that fails.
 
@@ -132,6 +137,9 @@ def prove_with_search(
         if first.proof.interrupted:
             return first.finish(end), FoundLemmas(failure=INTERRUPTED)
 
+    if progress and (gaps := describe_gaps(instance.model, (), unbounded)):
+        note = f"searching for lemmas, which cannot express {'; '.join(gaps[:MAX_GAPS])}"
+        progress(Progress(0, 0, 0, 0, time.perf_counter() - now, 0, note=note))
     remaining = end - time.perf_counter()
     finder = Finder(instance, settings, unbounded, remaining - min(EXPLAIN_SECONDS, remaining / 3))
     search = finder.run()

@@ -90,6 +90,9 @@ class ProgressLine:
         self.found = ""
 
     def __call__(self, progress: Progress) -> None:
+        if progress.note:
+            _write_stderr(progress.note + "\n")
+            return
         if progress.found and progress.found != self.found:  # news, so also for a pipe
             self.found = progress.found
             self.done()
