@@ -64,6 +64,7 @@ PUBLIC = {
 }
 EDITS = {
     "IOExec(": "LET Skip(words) == [exitValue |-> 0] IN Skip(",
+    "POSTCONDITION \n    PostCondition": "",  # that of dualtor only starts a program
     # Otherwise ewd998 has 43 million initial states, and fails in a walk without messages.
     "RandomSubset(1000,": "RandomSubset(20,",
     ".behavior.actions": ".behavior.actions @@ [SendMsgOpts |-> 0, RecvMsg |-> 0]",

@@ -204,7 +204,7 @@ class Walker(KernelArguments):
 
     def write_state(self, address: int, state: State) -> None:
         ids = [self.machine.heap.encode(value, self._context) for value in state]
-        (ctypes.c_uint32 * len(ids)).from_address(int(address))[:] = ids
+        (ctypes.c_uint32 * len(ids)).from_address(int(address))[:] = [*ids]
 
     def list_attempts(self) -> list[tuple[Instance, int]]:
         """The instances that the last step has tried, each with the state of the generator."""
