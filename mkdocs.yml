@@ -42,6 +42,7 @@ nav:
           - how-to/liveness.md
           - how-to/refine.md
           - how-to/prove.md
+          - how-to/prove-tla.md
           - how-to/lemma-files.md
           - how-to/weaken.md
           - how-to/long-runs.md

@@ -79,6 +79,7 @@ OTHER_FLAGS = {  # those of `check` and `prove` that no mode stands for
     "--verbose": "it only adds lines to the report",
     "--show": "it prints a graph and gives no verdict",
     "--config": "only for TLA+",
+    "--invariant": "only for TLA+",
     "--library": "only for TLA+",
     "--allow-writes": "only for TLA+",
     "--pluscal": "only for TLA+",

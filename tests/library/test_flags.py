@@ -32,6 +32,7 @@ KEYWORDS = {
     "explore --from": "start",
     "fmt --check": "write",
     "linearizable more": "history",
+    "prove --invariant": "invariants",
     "show --as": "form",
     "simulate --weight": "weights",
 }

@@ -17,6 +17,17 @@ def command(
     instance: options.Instance = None,
     define: options.Defines = None,
     faults: options.Faults = None,
+    config: options.Config = None,
+    library: options.Library = None,
+    pluscal: options.PlusCal = None,
+    invariant: Annotated[
+        list[str] | None,
+        Option(
+            "--invariant",
+            metavar="NAME",
+            help="TLA+: also prove this definition, such as an inductive invariant.",
+        ),
+    ] = None,
     method: Annotated[
         str, Option("--method", metavar="METHOD", help="induction, k-induction, or bmc.")
     ] = "induction",
@@ -126,6 +137,10 @@ def command(
             faults=faults or "",
             progress=progress,
             audit=True if audit is None else audit,
+            invariants=invariant or (),
+            config=config,
+            library=library or (),
+            pluscal=pluscal,
         ),
         json,
         html,

@@ -9,6 +9,7 @@ import time
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
 from dataclasses import replace
+from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Literal
 
@@ -20,7 +21,7 @@ from spectrace.base.deadline import (
     enforce_limits,
     memory_limit,
 )
-from spectrace.base.errors import AuditError, BindError, UnsupportedError
+from spectrace.base.errors import AuditError, BindError, UnsupportedError, UsageError
 from spectrace.base.stops import recording_bugs
 from spectrace.checking.auditing.budget import Budget, parse_budget
 from spectrace.engines.results import Limits, Progress, Result, Verdict
@@ -28,6 +29,7 @@ from spectrace.engines.smt.interrupts import interrupting_solvers
 from spectrace.engines.smt.lock import using_z3
 from spectrace.models.loading.api import bind, load_for_proof, model_of
 from spectrace.models.loading.instances import with_faults
+from spectrace.models.loading.tla_options import PlusCalChoice, find_tla_options
 from spectrace.proving.options import (
     DEFAULT_DEPTH,
     DEFAULT_K,
@@ -47,6 +49,7 @@ from spectrace.spec.typed.types import Int
 if TYPE_CHECKING:
     from spectrace.proving.audit import Claim, ProofAudit
     from spectrace.proving.proof import Settings
+    from spectrace.proving.tla.result import TlaProof
     from spectrace.report.epr import EprReport
 
 # With --unbounded: tried in turn for sorts and parameters that have no value.
@@ -75,7 +78,11 @@ def prove(
     faults: str | Sequence[str] = "",
     progress: Callable[[Progress], None] | None = None,
     audit: bool | float | str = True,
-) -> Inductive | Bounded | EprReport:
+    invariants: str | Sequence[str] = (),
+    config: str | Path | None = None,
+    library: str | Path | Sequence[str | Path] = (),
+    pluscal: PlusCalChoice | None = None,
+) -> Inductive | Bounded | EprReport | TlaProof:
     """Proves an instance with an SMT solver, without exploring its states.
 
         assert spectrace.prove("two_phase_commit").verdict == "holds"
@@ -93,14 +100,22 @@ def prove(
     find_lemmas: search for the lemmas that the proof needs.
     write: with `find_lemmas`, append the lemmas to the spec's file, or to its lemma file.
     show: "epr", with `unbounded`, returns the quantifier alternation graph instead of a proof.
+    invariants: for TLA+, definitions to prove besides the invariants of the configuration, such as
+        an inductive invariant.
     max_memory, time_limit, deadlock, faults, progress, audit: as for `check`.
+    config, library, pluscal: likewise, for TLA+.
 
     Raises the errors of `bind`, UnsupportedError if the solver cannot represent the instance, and
     AuditError if the audit refutes the result.
     """
     budget = parse_budget(audit)
     warnings = ignored_option_warnings(method, depth, k)
-    if method != "bmc":
+    tla = find_tla_options(
+        spec, instance, sizes, config=config, library=library, pluscal=pluscal, faults=faults
+    )
+    if invariants and not tla:
+        raise UsageError("--invariant is only for TLA+ modules", "declare a `lemma` in the spec")
+    if method != "bmc" and not tla:
         spec, unused_lemmas = load_for_proof(spec, instance, sizes, unbounded)
         warnings += unused_lemmas
     options = ProveArguments(
@@ -123,19 +138,38 @@ def prove(
         warnings=warnings,
     )
     options = validate_options(options)
+    prover = partial(_prove_and_audit, budget=budget, faults=faults, progress=progress)
+    result: Inductive | Bounded | EprReport | TlaProof
     with interrupting_solvers(), using_z3(options.end):
-        with _limit_memory(options.max_memory):
-            requested = instance_of(options)
-            result = _run_method(options, requested, progress)
-        if budget and isinstance(result, Inductive | Bounded):
-            try:
-                with recording_bugs(result.audit_errors, "audit"):
-                    result.audit = _audit(result, requested, budget, faults)
-            except KeyboardInterrupt:
-                result.mark_interrupted()
+        if tla:
+            from spectrace.proving.tla.api import open_request, prove_module
+
+            names = [invariants] if isinstance(invariants, str) else invariants
+            request = open_request(tla, names, replace(options, instance=None, sizes={}))
+            result = prove_module(request, prover, budget)
+        else:
+            result = prover(options)
+    result.total = time.perf_counter() - options.started
+    return result
+
+
+def _prove_and_audit(
+    options: ProveArguments,
+    budget: Budget | None,
+    faults: str | Sequence[str],
+    progress: Callable[[Progress], None] | None,
+) -> Inductive | Bounded | EprReport:
+    with _limit_memory(options.max_memory):
+        requested = instance_of(options)
+        result = _run_method(options, requested, progress)
+    if budget and isinstance(result, Inductive | Bounded):
+        try:
+            with recording_bugs(result.audit_errors, "audit"):
+                result.audit = _audit(result, requested, budget, faults)
+        except KeyboardInterrupt:
+            result.mark_interrupted()
     if isinstance(result, Inductive):
         result.proof.encoding = None  # the result must not keep the solver's terms alive
-    result.total = time.perf_counter() - options.started
     return result
 
 

@@ -71,7 +71,7 @@ def _lemma_file(proof: Proof) -> str | None:
 
 def _format_heading(proof: Proof, verbose: bool) -> text.Lines:
     """The title and the verdict."""
-    headline = _with_verdict(proof, _format_claim(proof))
+    headline = _with_verdict(proof, format_claim(proof))
     if proof.scope is None:
         return SpecReport(proof.instance, Result(proof.verdict)).format_heading(headline, verbose)
     return [Text.assemble((proof.instance.model.name, text.BOLD), ", any sizes"), headline]
@@ -82,7 +82,7 @@ def _with_verdict(proof: Proof, claim: str) -> Text:
     return Text.assemble((f"{word}:", text.COLOURS.get(proof.verdict, text.BAD)), " ", claim)
 
 
-def _format_claim(proof: Proof) -> str:
+def format_claim(proof: Proof) -> str:
     """The text after the verdict."""
     if proof.counterexample:
         claim = proof.counterexample.format_claim()
@@ -92,7 +92,7 @@ def _format_claim(proof: Proof) -> str:
     if proof.verdict is Verdict.HOLDS:
         return _format_holds(proof)
     if refuted := proof.status("refuted"):
-        goals = ", ".join(dict.fromkeys(_name_goal(answer.query) for answer in refuted))
+        goals = ", ".join(dict.fromkeys(name_goal(answer.query) for answer in refuted))
         return f"{goals} ({len(refuted)} of {_count_queries(len(proof.obligations))} refuted)"
     if proof.assumed:
         return f"proved only as long as these sizes are enough: {', '.join(proof.assumed)}"
@@ -189,7 +189,7 @@ def _format_footer(proof: Proof) -> text.Lines:
         return []
     file, line = proof.cti_report.locate()
     location = Text(f"{file}:{line}: " if line else f"{file}: ")
-    return paragraph([location + _with_verdict(proof, _name_goal(proof.cti.query))])
+    return paragraph([location + _with_verdict(proof, name_goal(proof.cti.query))])
 
 
 def _count_queries(count: int) -> str:
@@ -210,7 +210,7 @@ def _list_warnings(proof: Proof) -> list[str]:
 # The table
 
 
-def _name_goal(query: Query) -> str:
+def name_goal(query: Query) -> str:
     """What the query helps to establish, which is the name of its row."""
     if query.kind == p.DEFINED:
         return f"no spec fault in {query.target}"
@@ -222,7 +222,7 @@ def _format_table(proof: Proof, verbose: bool) -> Iterator[Text]:
     rows: dict[str, list[Answered]] = {}
     implied = [x for x in proof.answered if x.query.kind == p.IMPLIED and x.status == "proved"]
     for answer in (*implied, *proof.obligations):
-        rows.setdefault(_name_goal(answer.query), []).append(answer)
+        rows.setdefault(name_goal(answer.query), []).append(answer)
     kinds = {prop.name: prop.kind for prop in proof.instance.properties}
     labels = {
         goal: f"{kinds[goal]} {goal}" if goal in kinds else goal
@@ -240,7 +240,7 @@ def _summarise(proof: Proof, answers: list[Answered]) -> Text:
     """`refuted: initially, Grant; unknown: Release`, or how the property was proved."""
     parts = []
     for status, colour in STATUS_COLOURS.items():
-        steps = [_name_step(proof, answer) for answer in answers if answer.status == status]
+        steps = [name_step(proof, answer) for answer in answers if answer.status == status]
         if steps:
             names = ", ".join(dict.fromkeys(filter(None, steps)))
             parts.append(Text.assemble((status, colour), f": {names}" if names else ""))
@@ -251,7 +251,7 @@ def _summarise(proof: Proof, answers: list[Answered]) -> Text:
     return Text.assemble(("proved", text.GOOD), f": {how}")
 
 
-def _name_step(proof: Proof, answer: Answered) -> str | None:
+def name_step(proof: Proof, answer: Answered) -> str | None:
     is_initial = answer.query.kind in (p.START, p.INITIALLY)
     return "initially" if is_initial else _action_name(proof, answer)
 
@@ -276,7 +276,7 @@ def _format_cti(proof: Proof, advice: str) -> text.Lines:
         lines.append(Text(f"at {_format_sizes(proof, proof.small_instance)}"))
     lines += text.format_trace(proof.cti_instance, trace, heading)
     lines += proof.cti_report.why()
-    lines += paragraph([Text(_format_reachability(proof.reachability), text.BOLD)])
+    lines += paragraph([Text(format_reachability(proof.reachability), text.BOLD)])
     if not proof.reachability.why_not:
         condition = "" if proof.reachability.reachable is False else "if it is unreachable, "
         lines.append(Text(f"hint: {condition}{advice}"))
@@ -297,7 +297,7 @@ def _has_duplicate_messages(instance: Instance, state: State) -> bool:
     return False
 
 
-def _format_reachability(reachability: Reachability) -> str:
+def format_reachability(reachability: Reachability) -> str:
     if reachability.why_not:
         return f"whether the first state is reachable was not checked: {reachability.why_not}"
     states = text.format_count(reachability.states, "state")

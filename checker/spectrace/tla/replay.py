@@ -172,6 +172,10 @@ class Inspector:
         constraints = self.model.action_constraints
         return all(self.evaluator.holds(each.term, before, after) for each in constraints)
 
+    def check_last(self, behaviour: Behaviour) -> Failure | None:
+        """Checks the last state, and the steps from it."""
+        return self._check_state(behaviour) or self._check_steps(behaviour)
+
     def _check_state(self, behaviour: Behaviour) -> Failure | None:
         """Checks the last state."""
         self.evaluator.level = level = behaviour.level

@@ -37,16 +37,16 @@ class OpenModel:
         load_files = partial(
             load, options.module, options.config, options.library, constants=options.constants
         )
-        self._module = load_with_algorithms(load_files, options.pluscal)
-        model = self._module.split_as_tlc() if options.tlc_actions else self._module.model
+        self.module = load_with_algorithms(load_files, options.pluscal)
+        model = self.module.split_as_tlc() if options.tlc_actions else self.module.model
         self.model = replace(
             model,
             symmetry=model.symmetry if symmetry else None,
             check_deadlock=model.check_deadlock and deadlock,
-            invariants=(*model.invariants, *map(self._module.predicate, options.invariants)),
+            invariants=(*model.invariants, *map(self.module.predicate, options.invariants)),
             postconditions=(
                 *model.postconditions,
-                *map(self._module.import_predicate, options.postconditions),
+                *map(self.module.import_predicate, options.postconditions),
             ),
         )
         self.printed: list[str] = []  # the first lines of output
@@ -61,11 +61,11 @@ class OpenModel:
 
     def parse(self, expression: str, names: Sequence[Term] = (), definitions: str = "") -> Term:
         """An expression in the scope of the root module. Raises SpecErrors."""
-        return self._module.expression(expression, names, definitions)
+        return self.module.expression(expression, names, definitions)
 
     def parse_condition(self, text: str) -> Formula:
         """As `parse`, but it may name the model values of the configuration."""
-        return self._module.condition(text)
+        return self.module.condition(text)
 
     def check_assumptions(self, confirm: Callable[[Formula], bool] = lambda _: False) -> None:
         """Raises AssumptionFails. `confirm` may find in a faster way that one of them is true."""

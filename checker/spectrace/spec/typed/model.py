@@ -161,6 +161,7 @@ class Quorum(Node):
     """Is it declared without a predicate, which means more than half?"""
     binder: str = ""
     predicate: Expr | None = None
+    """Without this and `majority`, a proof for any size takes the family as arbitrary."""
     meets: tuple[str, ...] = ()
     """The families whose members must intersect all of these. Every instance checks that."""
 

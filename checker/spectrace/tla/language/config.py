@@ -98,6 +98,29 @@ def override_constant(config: Config, name: str, value: str) -> None:
     config.assignments.append(assignment)
 
 
+def format_assignment(entry: Assignment) -> str:
+    arguments = f"({', '.join(map(_format_value, entry.arguments))})" if entry.arguments else ""
+    module = f"[{entry.module.text}]" if entry.module else ""
+    if isinstance(entry.value, Word):
+        return f"{entry.name.text} <-{module} {entry.value.text}"
+    return f"{entry.name.text}{arguments} ={module} {_format_value(entry.value)}"
+
+
+def _format_value(value: Term) -> str:
+    if value.kind is Kind.SET:
+        return f"{{{', '.join(map(_format_value, value.operands))}}}"
+    if value.kind is Kind.STRING:
+        return f'"{value.data}"'
+    return str(value.data).upper() if value.kind is Kind.BOOLEAN else str(value.data)
+
+
+def format_config(config: Config) -> str:
+    lines = [f"CONSTANT {format_assignment(entry)}" for entry in config.assignments]
+    for keyword, words in config.sections.items():
+        lines += [f"{keyword} {word.text}" for word in words]
+    return "\n".join(lines)
+
+
 class _Parser:
     def __init__(self, config: Config, source: Source, part: tuple[int, int] | None = None) -> None:
         self.config = config

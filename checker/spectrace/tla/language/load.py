@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import os
 import re
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import replace
 from functools import cache
@@ -18,9 +18,11 @@ from spectrace.base.spec_files import find_configs, note_inputs, probe_input
 from spectrace.base.thread_stack import with_deep_stack
 from spectrace.tla.language import errors, formulas, syntax
 from spectrace.tla.language.config import (
+    Assignment,
     Config,
     Word,
     find_embedded_config,
+    format_config,
     override_constant,
     parse_config,
 )
@@ -216,6 +218,46 @@ class LoadedSpec:
         self._view = StateView.of_step(self._variables)
         self._closer = FunctionCloser()
         self.model = self._build_model()
+
+    @property
+    def names(self) -> Collection[str]:
+        """Those that the root module defines, declares or imports."""
+        return self._root.symbols.keys()
+
+    @property
+    def assignments(self) -> list[Assignment]:
+        return self._config.assignments
+
+    @property
+    def config_text(self) -> str:
+        """The configuration in force, which may be embedded, implied or overridden."""
+        return format_config(self._config)
+
+    @with_deep_stack
+    def reconfigure(self, assignments: list[Assignment], extension: str = "") -> LoadedSpec:
+        """The same files with other constants. Raises SpecErrors and UsageError.
+
+        extension: a module that extends the root module, and takes its place."""
+        root = self._find_module(extension) if extension else self._root
+        is_same = all(root.symbols.get(x) is symbol for x, symbol in self._root.exports.items())
+        if extension and not (is_same and len(root.declarations) == len(self._root.declarations)):
+            name = self._root.name
+            raise UsageError(f"{extension} must extend {name}, and declare no constant or variable")
+        other = LoadedSpec(root, replace(self._config, assignments=assignments), self._loader)
+        other.model = replace(other.model, algorithms=self.model.algorithms)
+        return other
+
+    def _find_module(self, name: str) -> syntax.Module:
+        assert self._root.location
+        return self._loader.find(syntax.Reference(self._root.location, name, []))
+
+    def check_expression(self, text: str, modules: Sequence[str]) -> None:
+        """Raises SpecErrors unless it is valid if the root module also extends some modules."""
+        symbols = dict(self._root.symbols)
+        for name in modules:
+            symbols |= self._find_module(name).exports
+        resolver = Resolver(replace(self._root, symbols=symbols), self._loader.find, [])
+        resolver.resolve_within([], parse_expression(make_source("<expression>", text)))
 
     @with_deep_stack
     def expression(self, text: str, names: Sequence[Term] = (), definitions: str = "") -> Term:

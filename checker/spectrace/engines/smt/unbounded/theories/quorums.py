@@ -75,7 +75,7 @@ class Quorums:
                     return MEMBERS
             raise NotArithmetic
 
-        condition = total < 2 * MEMBERS
+        condition = total < 2 * MEMBERS if quorum.majority else None
         if quorum.predicate is not None and not quorum.majority:
             try:
                 condition = self.arithmetic.term(quorum.predicate, size_of_binder)

@@ -1,0 +1,293 @@
+"""Proves the TLA+ models of a checkout for any size, or broken variants of them.
+
+    python benchmarks/prove_tla.py FOLDER [--translate | --mutants N] [--classics] [--only TEXT]
+
+FOLDER is a checkout of will62794/endive or tlaplus/Examples, or has modules with their `.cfg`.
+`--classics` selects five protocols of tlaplus/Examples and will62794/scimitar, with only their
+safety properties. The work is done on a copy. "With ASSUME" means that `prove` asks for one.
+The exit code is 1 after a false proof or an internal error.
+"""
+
+from __future__ import annotations
+
+import argparse
+import json
+import re
+import resource
+import shutil
+import sys
+import tempfile
+import time
+from collections import Counter
+from collections.abc import Callable, Iterator
+from contextlib import suppress
+from dataclasses import dataclass
+from functools import partial
+from itertools import combinations
+from pathlib import Path
+from random import Random
+
+from tla import read_manifests
+
+import spectrace
+from spectrace.base.errors import AuditError, Error, UnsupportedError
+from spectrace.base.thread_stack import with_deep_stack
+from spectrace.base.workers import NoResult, run_in_workers
+from spectrace.checking.auditing.budget import Budget
+from spectrace.models.loading.tla_options import TlaOptions
+from spectrace.proving.options import ProveArguments
+from spectrace.proving.tla.api import Attempt, open_request, translate
+from spectrace.proving.tla.audit import audit_translation
+from spectrace.proving.tla.translation.forms import Untranslatable
+from spectrace.tla.semantics.terms import Kind, Level, walk
+
+Row = tuple[str, str]  # an outcome, and details
+BUGS = ("FALSE PROOF", "ERROR")
+WITHOUT_PROOF = ("Paxos", "firewall", "learning_switch", "peterson")  # not among endive's 26
+MAX_STATES = 3_000  # in each search that judges a variant
+CONSENSUS = """CONSTANTS Acceptor = {a1, a2, a3} Value = {v1, v2} Ballot = {0, 1, 2}
+Quorum = {{a1, a2}, {a1, a3}, {a2, a3}} None = None"""
+CLASSICS = {  # a module, with its constants and its safety property
+    "specifications/Paxos/Voting.tla": (CONSENSUS, r"\A v, w \in chosen : v = w"),
+    "specifications/Paxos/Paxos.tla": (
+        f"{CONSENSUS} Ballot = [Voting] {{0, 1, 2}}",
+        r"\A v, w \in V!chosen : v = w",
+    ),
+    "specifications/Bakery-Boulangerie/MCBakery.tla": (
+        "CONSTANTS N = 2 MaxNat = 2 Nat <- NatOverride",
+        "MutualExclusion",
+    ),
+    "specifications/ewd840/EWD840.tla": ("CONSTANT N = 3", "TerminationDetection"),
+    "benchmarks/GermanCache.tla": ("CONSTANTS NODE_NUM = 3 DATA_NUM = 2", r"CtrlProp /\ DataProp"),
+}
+EDITS = {
+    r"\\cup\b": "\\cap",
+    r"\\notin\b": "\\in",
+    r"\\A\b": "\\E",
+    r" \\ ": " \\cup ",
+    r"\bTRUE\b": "FALSE",
+    r"\bFALSE\b": "TRUE",
+    r" > ": " >= ",
+    r" < ": " <= ",
+    r" (#|/=) ": " = ",
+    r"~": " ",
+    r"\b0\b": "1",
+    r"\b1\b": "2",
+}
+
+
+@dataclass
+class Model:
+    module: Path
+    config: Path
+
+    def append(self, line: str) -> None:
+        text = self.module.read_text(encoding="utf-8")
+        self.module.write_text(text.replace("\n====", f"\n{line}\n====", 1), encoding="utf-8")
+
+    @with_deep_stack
+    def translate(self) -> Attempt:
+        options = ProveArguments(self.module, unbounded=True)
+        return translate(open_request(TlaOptions(self.module, self.config), (), options))
+
+    def prove(self, **options: bool) -> spectrace.Answer:
+        return spectrace.prove(
+            self.module, config=self.config, unbounded=True, jobs=1, time_limit=3600, **options
+        )
+
+
+def configure(module: Path, constants: str, safety: str) -> Model:
+    model = Model(module, module.with_suffix(".cfg"))
+    model.append(f"ToProve == {safety}")
+    model.config.write_text(f"INIT Init NEXT Next INVARIANT ToProve\n{constants}\n", "utf-8")
+    return model
+
+
+def list_models(folder: Path, classics: bool) -> Iterator[Model]:
+    if classics:
+        yield from (configure(folder / x, *CLASSICS[x]) for x in CLASSICS if (folder / x).exists())
+    elif listed := list(read_manifests(folder)):
+        for entry in listed:
+            if re.search(r"(?m)^\s*INVARIANT", (folder / entry.config).read_text("utf-8")):
+                yield Model(folder / entry.module, folder / entry.config)
+    elif settings := sorted(folder.glob("benchmarks/*.config.json")):
+        for path in settings:
+            name = path.name.partition(".")[0]
+            data = json.loads(path.read_text("utf-8"))
+            lines = [data["constants"]] if isinstance(data["constants"], str) else data["constants"]
+            if name == "learning_switch_i4":  # it pairs the nodes, so three have no initial state
+                lines = [line.replace("{n1,n2,n3}", "{n1,n2}") for line in lines]
+            if name not in WITHOUT_PROOF:
+                yield configure(path.with_name(f"{name}.tla"), "\n".join(lines), data["safety"])
+    else:
+        models = [Model(x.with_suffix(".tla"), x) for x in sorted(folder.rglob("*.cfg"))]
+        yield from (model for model in models if model.module.exists())
+
+
+def run_translation(model: Model, options: argparse.Namespace) -> Row:
+    attempt = model.translate()
+    if options.keep:
+        (options.keep / f"{model.config.stem}.spec").write_text(attempt.translation.text, "utf-8")
+    if not options.audit:
+        return "translated", ""
+    audit = with_deep_stack(audit_translation)(attempt.bridge, attempt.model, Budget(), None)
+    return "translated", f"{audit.states} states agree at {len(audit.sizes)} sizes"
+
+
+def run_proof(model: Model, options: argparse.Namespace) -> Row:
+    for old in model.module.parent.glob(f"{model.module.stem}_lemmas.*"):
+        old.unlink()
+    result = model.prove(find_lemmas=True, write=True)
+    data = result.data()
+    missing = data["missing_assumptions"]
+    if options.keep:
+        (options.keep / f"{model.config.stem}.txt").write_text(f"{result}\n", "utf-8")
+    if result.verdict != "holds" and not missing:
+        return str(result.verdict), result.lines()[1]
+    if options.reuse and (missing or data["found_lemmas"] or data["warnings"]):
+        model.append("\n".join(f"ASSUME {formula}" for formula in missing))
+        if (again := model.prove(audit=False)).verdict != "holds":
+            return "proved, but not again", again.lines()[1]
+    is_types = all("type" in name.lower() for name in data["theorem"]["properties"])
+    outcome = "proved" + " with ASSUME" * bool(missing) + ", only types" * is_types
+    arbitrary = ", ".join(data["theorem"]["arbitrary"]) or "nothing"
+    return outcome, f"{len(data['found_lemmas'])} lemmas; arbitrary: {arbitrary}"
+
+
+def list_edits(attempt: Attempt) -> list[tuple[Path, int, str]]:
+    """Each is a file, the number of a line of Init or Next, and its new text."""
+    model = attempt.request.module.model
+    edits = set()
+    for term in walk([model.init, model.next]):
+        if term.location is None or term.location.generated:
+            continue
+        source = term.location.source
+        line = source.line(term.location.span.line).partition("\\*")[0]
+        for pattern, new in EDITS.items():
+            for old in re.finditer(pattern, line):
+                text = line[: old.start()] + new + line[old.end() :]
+                edits.add((Path(source.name), term.location.span.line, text))
+        for operand, part in zip(term.operands, term.location.parts, strict=False):
+            span = part.span
+            if (
+                term.kind is Kind.AND
+                and operand.level < Level.ACTION
+                and span.line == span.end_line
+            ):
+                line = source.line(span.line)
+                text = f"{line[: span.column - 1]}TRUE{line[span.end_column - 1 :]}"
+                edits.add((Path(source.name), span.line, text))
+    return sorted(edit for edit in edits if edit[0].is_file())
+
+
+def list_sizes(attempt: Attempt) -> Iterator[tuple[str, dict[str, str]]]:
+    """The configured constants, and others that the theorem covers. Families are majorities."""
+    problem = attempt.translation.problem
+    yield "the configured size", {}
+    for size in () if problem.frozen else (1, 2, 4):
+        members = {sort: [f"{sort}{n}" for n in range(size)] for sort in problem.sorts}
+        for family, sort in problem.families.items():
+            majorities = combinations(members[sort], size // 2 + 1)
+            members[family] = [f"{{{', '.join(subset)}}}" for subset in majorities]
+        numbers = [x for x in problem.sizes if type(attempt.constants.values.get(x)) is int]
+        sets = {name: f"{{{', '.join(items)}}}" for name, items in members.items()}
+        yield f"size {size}", sets | dict.fromkeys(numbers, str(size))
+
+
+def run_mutant(model: Model, original: Attempt) -> Row:
+    """The proof has no audit, which could hide that it is false."""
+    for label, sizes in list_sizes(original):
+        with suppress(Error):
+            search = spectrace.check(
+                model.module,
+                sizes=sizes,
+                config=model.config,
+                engine="python",
+                max_states=MAX_STATES,
+                deadlock=False,
+                symmetry=False,
+                audit=False,
+            )
+            if search.verdict == "violated" and search.property in original.theorem.properties:
+                broken = f"broken at {label}"
+                break
+    else:
+        return "not broken", ""
+    print(f"{'':>6}  {broken}:", flush=True)
+    result = model.prove(find_lemmas=True, audit=False)
+    is_proved = result.verdict == "holds" or result.data()["missing_assumptions"]
+    return "FALSE PROOF" if is_proved else f"broken, {result.verdict}", broken
+
+
+def measure(name: str, work: Callable[[], Row], seconds: int) -> str:
+    """Does the work in a process with a limit on its CPU time, and prints a row."""
+
+    def run(_: None) -> tuple[str, str, float]:
+        resource.setrlimit(resource.RLIMIT_CPU, (seconds, seconds))
+        try:
+            row = work()
+        except Untranslatable as error:
+            row = "refused", f"{error.location and Path(error.location.place).name}: {error}"
+        except AuditError as error:
+            row = "ERROR", str(error)
+        except Error as error:
+            row = "refused" if isinstance(error, UnsupportedError) else "not loaded", str(error)
+        return *row, time.process_time()
+
+    ((_, result),) = run_in_workers(run, [None], 1)
+    if isinstance(result, NoResult):
+        result = "ERROR" if result.exception else "out of time", result.exception or "", seconds
+    outcome, details, cpu = result
+    print(f"{cpu:6.1f}  {outcome:<20} {name}  {' '.join(details.split())[-300:]}", flush=True)
+    return outcome
+
+
+def measure_mutants(model: Model, options: argparse.Namespace) -> Iterator[str]:
+    try:
+        original = model.translate()
+    except (Error, Untranslatable):
+        return
+    edits = list_edits(original)
+    for path, number, line in Random(options.seed).sample(edits, len(edits))[: options.mutants]:
+        text = path.read_text("utf-8")
+        lines = text.split("\n")
+        lines[number - 1] = line
+        path.write_text("\n".join(lines), "utf-8")
+        name = f"{path.name}:{number} `{line.strip()}`"
+        yield measure(name, partial(run_mutant, model, original), options.cpu_limit)
+        path.write_text(text, "utf-8")
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(description=__doc__.partition("\n")[0])
+    parser.add_argument("folder", type=Path)
+    parser.add_argument("--classics", action="store_true")
+    parser.add_argument("--only", default="", help="a pattern for the paths of configurations")
+    parser.add_argument("--translate", action="store_true", help="translate, and prove nothing")
+    parser.add_argument("--audit", action="store_true", help="with --translate: audit that")
+    parser.add_argument("--reuse", action="store_true", help="prove again with what was written")
+    parser.add_argument("--mutants", type=int, default=0, help="the variants of each model")
+    parser.add_argument("--seed", type=int, default=0)
+    parser.add_argument("--cpu-limit", type=int, default=60, help="seconds for each model")
+    parser.add_argument("--keep", type=Path, help="a folder for the translations or the reports")
+    options = parser.parse_args()
+    if not options.translate:  # the imports are not part of each row
+        spectrace.prove("two_phase_commit", find_lemmas=True, unbounded=True, jobs=1)
+    counts: Counter[str] = Counter()
+    with tempfile.TemporaryDirectory() as copy:
+        ignored = shutil.ignore_patterns(".*", "*.pdf", "*.jar")
+        shutil.copytree(options.folder, copy, ignore=ignored, dirs_exist_ok=True)
+        for model in list_models(Path(copy), options.classics):
+            if not re.search(options.only, model.config.as_posix()):
+                continue
+            if options.mutants:
+                counts.update(measure_mutants(model, options))
+            else:
+                work = partial(run_translation if options.translate else run_proof, model, options)
+                counts[measure(model.config.stem, work, options.cpu_limit)] += 1
+    print("; ".join(f"{outcome}: {count}" for outcome, count in counts.most_common()))
+    return int(any(counts[outcome] for outcome in BUGS))
+
+
+if __name__ == "__main__":
+    sys.exit(main())

@@ -1,0 +1,211 @@
+"""The TLA+ model that an instance of the translation stands for, run by the TLA+ evaluator."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, replace
+from itertools import chain, count, islice
+from typing import Any
+
+from spectrace.base.meter import Meter, WorkLimitExceeded
+from spectrace.proving.tla.constants import Constants
+from spectrace.proving.tla.translation import forms
+from spectrace.proving.tla.translation.bounds import TOP
+from spectrace.proving.tla.translation.infinite import limit_numbers
+from spectrace.proving.tla.translation.spec import Translation
+from spectrace.spec.instantiate.binder import Binder
+from spectrace.spec.typed import ir
+from spectrace.spec.typed.instance import Instance
+from spectrace.tla.language.constants import quote_value
+from spectrace.tla.replay import Behaviour, Failure, Inspector, silence
+from spectrace.tla.semantics.errors import EvaluationError, SetTooLarge, UnsupportedOperator
+from spectrace.tla.semantics.evaluator import Evaluator
+from spectrace.tla.semantics.model import Formula, Model
+from spectrace.tla.semantics.terms import Kind, Term, number
+from spectrace.tla.semantics.values import ModelValue, State, Value
+
+TypedState = Mapping[str, Any]
+UNITS_PER_STEP = 100  # the evaluator only counts the elements that it lists
+SEARCH_UNITS = 200_000  # of work, for a search that confirms what cannot be replayed
+
+
+@dataclass
+class Bridge:
+    """A module and its translation."""
+
+    constants: Constants
+    translation: Translation
+    deadlock: bool
+    """Is a deadlock a violation?"""
+
+
+class Decoder:
+    """Converts the values of one instance of the translation to TLA+."""
+
+    def __init__(self, bridge: Bridge, instance: Instance) -> None:
+        self.bridge = bridge
+        self.instance = instance
+        self.translation = translation = bridge.translation
+        self.sizes = {
+            x: instance.sizes[translation.declared.constant(x)] for x in translation.sizes
+        }
+        self.members = {sort: self._name_members(sort) for sort in translation.problem.sorts}
+
+    def _name_members(self, sort: str) -> list[Value]:
+        """The configured ones, and then new ones such as `Node4`."""
+        constants = self.bridge.constants
+        known = constants.sorts[sort]
+        model = constants.module.model
+        names = (f"{sort}{index}" for index in count(len(known) + 1))
+        new = (ModelValue(x) for x in names if x not in model.model_values)
+        return list(islice(chain(known, new), self.sizes[sort]))
+
+    def value(self, value: Any, term: Term) -> Value:
+        translation = self.translation
+        return translation.declared.decode(value, translation.types.type_of(term), self.members)
+
+    def variable(self, state: TypedState, variable: Term) -> Value:
+        return self.value(state[self.translation.declared.name(variable, variable)], variable)
+
+    def state(self, state: TypedState) -> State:
+        return tuple(self.variable(state, variable) for variable in self.translation.variables)
+
+    def read_symbols(self, state: TypedState | None) -> dict[str, Value]:
+        """The value of each symbol. Without a state, frozen constants are as configured."""
+        translation = self.translation
+        values = self.sizes | {sort: frozenset(members) for sort, members in self.members.items()}
+        model = self.instance.model
+        for family in translation.problem.families:
+            name = translation.declared.constant(family)
+            call = ir.Call(model.defs[name].body.type, name)
+            sets = Binder(model, self.instance.sizes).evaluate_constant(call)
+            values[family] = self.value(sets, forms.symbol(family))
+        for name in translation.problem.frozen:
+            variable = translation.frozen[forms.symbol(name)]
+            configured = self.bridge.constants.values[name]
+            values[name] = configured if state is None else self.variable(state, variable)
+        return values
+
+
+class TlaInstance:
+    """The module, loaded again with values for the symbols."""
+
+    def __init__(self, bridge: Bridge, symbols: Mapping[str, Value]) -> None:
+        constants = bridge.constants
+        self.symbols = symbols
+        quoting = Evaluator(constants.module.model)
+        self._terms = {forms.symbol(x): quote_value(v, quoting, None) for x, v in symbols.items()}
+        terms = {name: self.fill_in(term) for name, term in constants.terms.items()}
+        self.module = constants.load(
+            {x: v for x, v in terms.items() if not forms.find_symbols([v])}
+        )
+        self.model = self._restrict(constants.select_claims(self.module), bridge)
+        self.evaluator = silence(Evaluator(self.model))
+        self.inspector = Inspector(self.model, self.evaluator)
+
+    def fill_in(self, term: Term) -> Term:
+        return forms.rewrite(term, lambda part: self._terms.get(part, part))
+
+    def limit(self, term: Term, target: Kind | None = None) -> Term:
+        """The evaluator cannot list `Nat`."""
+        return (
+            limit_numbers(term, number(self.symbols[TOP]), target) if TOP in self.symbols else term
+        )
+
+    def _restrict(self, model: Model, bridge: Bridge) -> Model:
+        def limit_all(formulas: Sequence[Formula]) -> tuple[Formula, ...]:
+            return tuple(replace(formula, term=self.limit(formula.term)) for formula in formulas)
+
+        assert model.init
+        assert model.next
+        used = [formula.name for formula in bridge.translation.constraints]
+        return replace(
+            model,
+            init=self.limit(model.init, Kind.VARIABLE),
+            next=self.limit(model.next, Kind.NEXT),
+            actions=tuple(replace(x, term=self.limit(x.term, Kind.NEXT)) for x in model.actions),
+            invariants=limit_all(model.invariants),
+            action_properties=limit_all(model.action_properties),
+            constraints=tuple(x for x in model.constraints if x.name in used),
+            action_constraints=tuple(x for x in model.action_constraints if x.name in used),
+            check_deadlock=bridge.deadlock,
+        )
+
+    def satisfies_assumptions(self) -> bool:
+        """Also those that the proof has left out."""
+        with suppress(EvaluationError):
+            return all(self.evaluator.holds(self.limit(x.term)) for x in self.model.assumptions)
+        return False
+
+    def replay(self, states: Sequence[State], is_from_start: bool = True) -> Failure | None:
+        """The first failure along some states, as far as they are a behaviour."""
+        assert self.model.init
+        behaviour = Behaviour(states[0])
+        with suppress(EvaluationError):
+            if is_from_start and not self.evaluator.holds(self.model.init, states[0]):
+                return None
+            for state in states[1:]:
+                if failure := self._check(behaviour):
+                    return failure
+                steps = [x for x in self.evaluator.successors(behaviour.last) if x.state == state]
+                if not steps:
+                    return None
+                behaviour = behaviour.then(steps[0])
+            return self._check(behaviour)
+        return None
+
+    def _check(self, behaviour: Behaviour) -> Failure | None:
+        failure = self.inspector.check_last(behaviour)
+        is_limit = failure and isinstance(failure.error, SetTooLarge | UnsupportedOperator)
+        return None if is_limit else failure
+
+    def search(self) -> Failure | None:
+        """The first failure of a short breadth-first search."""
+        inspector = self.inspector
+        meter = Meter(SEARCH_UNITS)
+        with suppress(WorkLimitExceeded, EvaluationError), meter.running():
+            seen = dict.fromkeys(
+                islice(self.evaluator.initial_states(), SEARCH_UNITS // UNITS_PER_STEP)
+            )
+            queue = [Behaviour(state) for state in seen if inspector.allows_state(state, 1)]
+            for behaviour in queue:
+                if failure := self._check(behaviour):
+                    return failure
+                for step in inspector.list_steps(behaviour.last, behaviour.level):
+                    meter.spend(UNITS_PER_STEP)
+                    is_new = step.state not in seen
+                    if is_new and inspector.allows_step(
+                        behaviour.last, step.state, behaviour.level
+                    ):
+                        seen[step.state] = None
+                        queue.append(behaviour.then(step))
+        return None
+
+
+@dataclass
+class Counterexample:
+    """A failure that the TLA+ evaluator has confirmed."""
+
+    instance: TlaInstance
+    failure: Failure
+
+
+def confirm(
+    bridge: Bridge, instance: Instance, trace: Sequence[TypedState], is_from_start: bool
+) -> Counterexample | None:
+    """Replays a trace of the prover, with constants that must satisfy every ASSUME.
+
+    A trace from the start may depend on a CHOOSE that TLC makes otherwise, or end in an error that
+    TLA+ does not have. Then another one is searched for."""
+    decoder = Decoder(bridge, instance)
+    symbols = decoder.read_symbols(trace[0] if trace else None)
+    if TOP in symbols and is_from_start:  # it must not depend on where the numbers end
+        symbols[TOP] = 2 * symbols[TOP] + 2
+    tla = TlaInstance(bridge, symbols)
+    if not tla.satisfies_assumptions():
+        return None
+    failure = tla.replay(list(map(decoder.state, trace)), is_from_start) if trace else None
+    if failure is None and is_from_start:
+        failure = tla.search()
+    return Counterexample(tla, failure) if failure else None

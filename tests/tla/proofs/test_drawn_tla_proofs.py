@@ -1,0 +1,84 @@
+"""Compares the translations and proofs of random modules with the TLA+ evaluator."""
+
+from __future__ import annotations
+
+from contextlib import suppress
+from pathlib import Path
+
+import pytest
+from drawn_modules import Drawer
+
+import spectrace
+from spectrace.base.errors import UnsupportedError
+from spectrace.base.thread_stack import with_deep_stack
+from spectrace.checking.auditing.budget import Budget
+from spectrace.models.loading.tla import OpenModel
+from spectrace.models.loading.tla_options import TlaOptions
+from spectrace.proving.options import ProveArguments
+from spectrace.proving.tla.api import open_request, translate
+from spectrace.proving.tla.audit import RealFailure, audit_translation
+from spectrace.proving.tla.translation.forms import Untranslatable
+from spectrace.tla.semantics.errors import EvaluationError
+
+CLAIMS = tuple(f"P{index}" for index in range(6))
+MAX_STATES = 300
+OTHER_SIZES = [(1, 1), (1, 3), (3, 1), (3, 3), (2, 4)]
+CHUNKS = [
+    pytest.param(0, marks=pytest.mark.slow),
+    *(pytest.param(n, marks=[pytest.mark.slow, pytest.mark.long]) for n in range(1, 20)),
+]
+
+
+@with_deep_stack
+def compare_translation(path: Path, unbounded: bool) -> int:
+    with suppress(Untranslatable, RealFailure):
+        options = ProveArguments(path, unbounded=unbounded)
+        attempt = translate(open_request(TlaOptions(path), CLAIMS, options))
+        return audit_translation(attempt.bridge, attempt.model, Budget(0.005), None).states
+    return 0
+
+
+@pytest.mark.parametrize("chunk", CHUNKS)
+def test_translations_have_the_same_steps_and_invariants(tmp_path, chunk):
+    seeds = range(50 * chunk, 50 * chunk + 50)
+    compared = [
+        compare_translation(Drawer(x).write(tmp_path, len(CLAIMS)), x % 4 > 0) for x in seeds
+    ]
+    assert compared.count(0) <= 10
+
+
+def find_violated(path: Path, nodes: int, number: int) -> set[str]:
+    """By a search that is exhaustive for most modules."""
+    constants = {"S": f"{{{', '.join(f's{n}' for n in range(nodes))}}}", "N": str(number)}
+    opened = OpenModel(TlaOptions(path, constants=constants, invariants=CLAIMS))
+    states = list(dict.fromkeys(opened.evaluator.initial_states()))
+    violated = set()
+    for state in states:
+        for claim in opened.model.invariants:
+            with suppress(EvaluationError):
+                if not opened.evaluator.holds(claim.term, state):
+                    violated.add(claim.name)
+        with suppress(EvaluationError):
+            steps = opened.evaluator.successors(state) if len(states) < MAX_STATES else []
+            states += [x for x in dict.fromkeys(step.state for step in steps) if x not in states]
+    return violated
+
+
+@pytest.mark.parametrize("chunk", CHUNKS)
+def test_what_is_proved_holds_at_several_sizes(tmp_path, chunk):
+    """It tries claims that hold as configured, and prefers those that fail at another size."""
+    verdicts = []
+    for seed in range(12 * chunk, 12 * chunk + 12):
+        path = Drawer(seed).write(tmp_path, len(CLAIMS))
+        candidates = set(CLAIMS) - find_violated(path, 2, 2)
+        violated = set().union(*(find_violated(path, *sizes) for sizes in OTHER_SIZES))
+        for claim in sorted(candidates & violated or candidates)[:1]:
+            limits = {"jobs": 1, "timeout": 0.5, "max_states": MAX_STATES, "time_limit": 30}
+            with suppress(UnsupportedError):
+                result = spectrace.prove(
+                    path, invariants=claim, unbounded=True, audit=False, **limits
+                )
+                assert result.verdict != "holds" or claim not in violated, (seed, claim)
+                assert not result.data()["internal_errors"]
+                verdicts.append(result.verdict)
+    assert "holds" in verdicts

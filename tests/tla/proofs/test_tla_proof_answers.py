@@ -1,0 +1,113 @@
+"""The methods of `prove` for TLA+, and its answers in the words of the module."""
+
+from __future__ import annotations
+
+import json
+from pathlib import Path
+
+import pytest
+
+import spectrace
+from spectrace.base.errors import UnsupportedError, UsageError
+
+slow = pytest.mark.slow
+CLIENTS = "CONSTANTS Client = {a, b} Nil = Nil"
+LOCK = r"""
+    CONSTANTS Client, Nil VARIABLES lock_owner, inside
+    Init == lock_owner = Nil /\ inside = {}
+    Take(c) == lock_owner = Nil /\ lock_owner' = c /\ inside' = inside \cup {c}
+    Free(c) == lock_owner = c /\ lock_owner' = Nil /\ inside' = inside \ {c}
+    Next == \E c \in Client : Take(c) \/ Free(c)
+    Safe == \A c, d \in inside : c = d
+    Owns == \A c \in inside : lock_owner = c
+    """
+TICKETS = r"""
+    CONSTANTS Client, Nil VARIABLES next, wire, seen
+    Init == next = 0 /\ wire = {} /\ seen = <<>>
+    Issue(c) == /\ wire' = wire \cup {[type |-> "ticket", to |-> c, n |-> next]}
+                /\ next' = next + 1 /\ UNCHANGED seen
+    Read(m) == /\ m.type = "ticket" /\ seen' = (m.to :> m.n) @@ seen
+               /\ wire' = wire \cup {[type |-> "thanks"]} /\ UNCHANGED next
+    Next == (\E c \in Client : Issue(c)) \/ \E m \in wire : Read(m)
+    Safe == \A c \in DOMAIN seen : seen[c] < next
+    Small == next < 3
+    """
+ALGORITHM = r"""
+    CONSTANTS Client, Nil
+    (* --algorithm Gate { variables open = FALSE;
+    process (Keeper = "keeper") { unlock: open := TRUE }
+    process (Guest \in Client) { wait: await open; enter: assert open } } *)
+    \* BEGIN TRANSLATION
+    \* END TRANSLATION
+    Safe == \A c \in Client : pc[c] = "Done" => open
+    """
+
+
+@pytest.mark.parametrize("unbounded", [False, True])
+def test_a_definition_can_be_the_inductive_invariant(prove, unbounded):
+    data = json.loads(
+        json.dumps(prove(LOCK, CLIENTS, invariants="Owns", unbounded=unbounded).data())
+    )
+    assert (data["verdict"], data["deadlock_checked"]) == ("holds", not unbounded)
+    assert data["theorem"]["fixed"] == ({} if unbounded else {"Client": "{a, b}"})
+    assert [sizes["Client"] for sizes in data["translation_audit"]["sizes"]] == [2, 1, 3]
+
+
+@slow
+def test_a_counterexample_to_induction_has_the_names_and_lines_of_the_module(prove):
+    result = prove(LOCK, CLIENTS)
+    assert (result.exit, result.lines()[-1]) == (15, "M.tla:8: not inductive: Safe")
+    assert "lock_owner: Nil" in str(result)
+    assert [step.action for step in result.trace] == ["Take"]
+    assert result.data()["cti"]["reachable"] is False
+    assert "not inductive" in result.html()
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "verdict", "steps"),
+    [
+        ("Take(c) == lock_owner = Nil", "Take(c) == TRUE", "violated", 2),
+        (r"\/ Free(c)", "", "deadlock", 1),
+    ],
+)
+def test_bounded_model_checking(prove, old, new, verdict, steps):
+    result = prove(LOCK.replace(old, new), CLIENTS, method="bmc", unbounded=False)
+    assert (result.verdict, len(result.trace)) == (verdict, steps)
+
+
+def test_a_depth_is_no_proof_and_assignments_are_simultaneous(prove):
+    module = r"VARIABLES x, y Init == x = 0 /\ y = 1 Next == x' = y /\ y' = x Safe == x # y"
+    assert prove(module, method="bmc", depth=3, unbounded=False).verdict == "unknown"
+    assert prove(module, method="k-induction", unbounded=False).verdict == "holds"
+
+
+@slow
+@pytest.mark.parametrize(
+    ("module", "config"),
+    [(LOCK, ""), (TICKETS, "CONSTRAINT Small"), (ALGORITHM, "")],
+    ids=["lock", "tickets", "algorithm"],
+)
+def test_written_lemmas_can_be_checked_and_are_reused(prove, module, config):
+    found = prove(module, f"{CLIENTS} {config}", find_lemmas=True, write=True)
+    assert (found.verdict, found.written_to, found.warnings) == ("holds", "M_lemmas.tla", [])
+    assert "INVARIANT Lemma1" in Path("M_lemmas.cfg").read_text()
+    assert spectrace.check("M_lemmas.tla").verdict == "holds"
+    again = prove(module, CLIENTS)
+    assert (again.verdict, again.theorem.properties) == ("holds", ["Safe"])
+
+
+def test_written_lemmas_are_not_trusted(prove):
+    lemmas = Path("M_lemmas.tla")
+    lemmas.write_text("---- MODULE M_lemmas ----\nEXTENDS M\nLemma1 == lock_owner # Nil\n====")
+    assert prove(LOCK, CLIENTS).lines()[-1] == "M_lemmas.tla:3: violated: Lemma1"
+    lemmas.write_text("---- MODULE M_lemmas ----\nSafe == TRUE\n====")
+    with pytest.raises(UsageError, match="must extend M"):
+        prove(LOCK, CLIENTS)
+
+
+def test_a_refusal_has_its_line_and_says_what_works(prove):
+    module = "CONSTANT N VARIABLE x\nInit == x = 2^N\nNext == x' = x Safe == x > 0"
+    with pytest.raises(UnsupportedError, match=r"M\.tla:4: .*`2\^N`") as refusal:
+        prove(module, "CONSTANT N = 3")
+    assert "without --unbounded" in refusal.value.hint
+    assert prove(module, "CONSTANT N = 3", unbounded=False).verdict == "holds"

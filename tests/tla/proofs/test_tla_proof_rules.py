@@ -1,0 +1,209 @@
+"""One test or more for each rule in docs/internals/proofs.md that prevents a false proof of TLA+."""
+
+from __future__ import annotations
+
+import pytest
+
+from spectrace.base.errors import AssumptionFails, AuditError, UnsupportedError
+from spectrace.proving.tla.translation import formulas, statements, values
+
+slow = pytest.mark.slow  # a counterexample needs a compiled search
+NODES = "CONSTANT Node = {a, b, c}"
+COUNTER = r"""
+    VARIABLE x
+    Init == x = 0
+    Next == x' = x + 1
+    Small == x < 3
+    Zero == 0
+    """
+CREWS = r"""
+    CONSTANTS Node, Crew
+    VARIABLE duty
+    Init == duty = Node
+    Next == duty' \in Crew
+    ASSUME \A c \in Crew : c \subseteq Node
+    """
+PAIRS = f"{NODES} Crew = {{{{a, b}}, {{b, c}}}}"
+
+
+def state(formula: str, value: str = "0", constants: str = "") -> str:
+    return f"{constants} VARIABLE x\nInit == x = {value}\nNext == x' = x\nSafe == {formula}"
+
+
+@slow
+@pytest.mark.parametrize(("claim", "verdict"), [("x # 6", "violated"), ("x >= 0", "holds")])
+def test_a_type_invariant_is_not_assumed(prove, claim, verdict):
+    assert prove(COUNTER + rf"TypeOK == x \in 0..3 Safe == {claim}").verdict == verdict
+
+
+@slow
+def test_a_constraint_and_a_view_hide_nothing(prove):
+    module = COUNTER + "Safe == x < 6"
+    result = prove(module, "CONSTRAINT Small VIEW Zero")
+    assert (result.verdict, len(result.trace)) == ("violated", 6)
+    assert result.theorem.ignored == ["CONSTRAINT Small", "VIEW Zero"]
+    bounded = prove(module, "CONSTRAINT Small", unbounded=False)
+    assert bounded.lines()[1].startswith("holds: in all reachable states within the constraint")
+
+
+@slow
+def test_quorums_intersect_only_if_the_module_says_so(prove):
+    module = CREWS + r"Safe == \A c \in Crew : c \cap duty # {}"
+    result = prove(module, PAIRS)
+    assert (result.verdict, result.exit) == ("unknown", 20)
+    (missing,) = result.missing_assumptions
+    assert prove(f"{module} ASSUME {missing}", PAIRS).verdict == "holds"
+
+
+@slow
+@pytest.mark.parametrize("claim", ["2 * Cardinality(duty) > Cardinality(Node)", "Crew # {}"])
+def test_intersecting_sets_need_not_be_majorities(prove, claim):
+    module = CREWS + rf"ASSUME \A c, d \in Crew : \E n \in c : n \in d Safe == {claim}"
+    assert prove(module, PAIRS, timeout=0.3).verdict == "unknown"
+
+
+def test_a_number_is_natural_only_if_the_module_says_so(prove):
+    result = prove(state("x <= N", constants="CONSTANT N"), "CONSTANT N = 3")
+    assert (result.verdict, result.missing_assumptions) == ("unknown", [r"N \in Nat"])
+    assert prove(state("x <= N", "N", "CONSTANT N"), "CONSTANT N = 3").verdict == "holds"
+
+
+def test_a_range_may_be_empty(prove):
+    module = state(r"\E i \in DOMAIN x : x[i]", r"[i \in 3..N |-> TRUE]", "CONSTANT N ASSUME N > 1")
+    result = prove(module, "CONSTANT N = 4")
+    assert (result.verdict, result.data()["trace_sizes"]) == ("violated", {"N": 2})
+
+
+def test_implicit_conditions_are_stated(prove):
+    module = state(
+        r"x \notin Node /\ 1 \in 1..N", r"IF 1..N = {} THEN 0 ELSE Nil", "CONSTANTS Node, N, Nil"
+    )
+    result = prove(module, f"{NODES} N = 2 Nil = Nil")
+    theorem = result.data()["theorem"]
+    assert result.verdict == "holds"
+    assert theorem["arbitrary"] == {"Node": "any finite, non-empty set", "N": "any integer >= 1"}
+    assert [text.split()[1] for text in theorem["conditions"]] == ["Node", "Nil", "1..N"]
+
+
+@pytest.mark.parametrize(
+    "claim",
+    [
+        r"\E n \in Nat : \A m \in Nat : m <= n",
+        r"~\A n \in Nat \ {0} : \E m \in Nat : m > n + x",
+        r"\E n \in Nat : {m \in Nat : m > n} = {}",
+        r"\E n \in {k \in Nat : \A m \in Nat : m <= k} : TRUE",
+        r"IsFiniteSet(Nat \ {x})",
+        r"Cardinality({n \in Nat : n > x}) >= 0",
+    ],
+)
+def test_nat_has_no_greatest_element(prove, claim):
+    with pytest.raises(UnsupportedError, match=r"M\.tla:6: .*infinite") as refusal:
+        prove(state(claim) + " Few == 0..2", "CONSTANT Nat <- Few")
+    assert "spectrace check" in refusal.value.hint
+
+
+@slow
+def test_an_override_of_nat_is_dropped_and_others_are_stated(prove):
+    module = (
+        r"VARIABLE x Round == Nat Limit == 9 Init == x = 0 Next == x' \in Round Safe == x < Limit"
+    )
+    result = prove(module, "CONSTANT Round = {0, 1} Limit = 2")
+    assert result.verdict == "violated"
+    assert (result.theorem.overrides, result.theorem.ignored) == (["Limit = 2"], ["Round = {0, 1}"])
+
+
+def test_a_set_with_a_named_element_stays_fixed(prove):
+    module = state(r"x \notin Node", "Root", "CONSTANTS Node, Root")
+    result = prove(module, f"{NODES} Root = a")
+    assert (result.verdict, result.theorem.fixed) == (
+        "violated",
+        {"Node": "{a, b, c}", "Root": "a"},
+    )
+    result = prove(module.replace("notin", "in") + r" ASSUME Root \in Node", f"{NODES} Root = a")
+    assert (result.verdict, list(result.theorem.arbitrary)) == ("holds", ["Node", "Root"])
+
+
+@slow
+@pytest.mark.parametrize(
+    ("first", "then", "claim", "verdict"),
+    [
+        (r"CHOOSE n \in 1..2 : TRUE", "x", "x = 1", "unknown"),
+        ("1", r"CHOOSE n \in {x, 2} : TRUE", "x = 1", "unknown"),
+        ("1", "x", r"(CHOOSE n \in {x, 2} : TRUE) = 1", "unknown"),
+        ("1", r"CHOOSE n \in {x, 2} : TRUE", "x > 0", "holds"),
+        ("1", r"CHOOSE n \in {x} : n > 1", "x > 0", "spec_fault"),
+    ],
+)
+def test_choose_may_take_any_candidate(prove, first, then, claim, verdict):
+    assert prove(state(claim, first).replace("x' = x", f"x' = {then}")).verdict == verdict
+
+
+@pytest.mark.parametrize(
+    ("value", "claim"),
+    [
+        (r"[i \in 1..N |-> TRUE]", r"x[2] \in BOOLEAN"),
+        (r'IF N > 1 THEN [kind |-> "a"] ELSE [other |-> 1]', 'x.kind = "a"'),
+        ("N", "CASE x > 1 -> TRUE"),
+        ("N", r"5 % (2 * x - 3) \in Int"),
+        ("IF N > 1 THEN <<1>> ELSE <<>>", r"Tail(x) \in Seq(Nat)"),
+        ('IF N > 1 THEN 1 ELSE "none"', "x # 2"),
+    ],
+)
+def test_a_type_does_not_make_a_value_defined(prove, value, claim):
+    result = prove(state(claim, value, "CONSTANT N ASSUME N > 0"), "CONSTANT N = 2", audit=False)
+    assert (result.verdict, result.data()["trace_sizes"]) == ("spec_fault", {"N": 1})
+
+
+@pytest.mark.parametrize(
+    ("value", "other"),
+    [
+        ("<<7, 7>>", r"[i \in 1..2 |-> 7]"),
+        ("[a |-> 1]", r'[k \in {"a"} |-> 1]'),
+        ("<<>>", r"[n \in {m \in Node : FALSE} |-> 1]"),
+        ("{Append(<<1>>, 2)}", r"{1} \X {2}"),
+    ],
+)
+def test_functions_of_different_forms_can_be_equal(prove, value, other):
+    module = state(f"x # {other}", value, "CONSTANT Node")
+    assert prove(module, NODES, audit=False).verdict == "violated"
+
+
+def test_assumptions_cannot_make_a_proof_vacuous(prove):
+    with pytest.raises(AssumptionFails):
+        prove(state("FALSE", "N", r"CONSTANT N ASSUME N > 3 /\ N < 3"), "CONSTANT N = 2")
+    module = state("x > 2", r"N /\ N > 2", r"CONSTANT N ASSUME N \in Nat")
+    assert prove(module, "CONSTANT N = 2").verdict == "unknown"
+
+
+def test_a_counterexample_must_satisfy_an_unused_assumption(prove):
+    result = prove(state("x > 1", "N", "CONSTANT N ASSUME 2^N > 3"), "CONSTANT N = 2")
+    assert (result.verdict, result.theorem.unused_assumptions) == ("unknown", ["2^N > 3 (M.tla:3)"])
+
+
+def test_properties_are_proved_or_listed(prove):
+    module = COUNTER + r"Grows == [][x' > x]_x Ends == [](x >= 0) /\ <>(x < 0)"
+    result = prove(module, claim="PROPERTY Grows Ends")
+    assert result.verdict == "holds"
+    assert (result.theorem.properties, result.theorem.left_out) == (["Grows"], ["Ends"])
+    with pytest.raises(UnsupportedError, match="nothing to prove"):
+        prove(module, claim="PROPERTY Ends")
+
+
+def test_the_audit_finds_a_step_that_is_wrong_only_at_another_size(prove, monkeypatch):
+    module = "CONSTANT N VARIABLE x Init == x = 2 Next == x = 2 /\\ x' = x * N Safe == TRUE"
+    monkeypatch.setitem(values.ARITHMETIC, "*", "+")
+    with pytest.raises(AuditError, match="lacks a step"):
+        prove(module, "CONSTANT N = 2")
+
+
+def test_the_audit_finds_a_lost_initial_state(prove, monkeypatch):
+    monkeypatch.setattr(statements.Writer, "set_value", lambda *_: "{0}")
+    with pytest.raises(AuditError, match="lacks an initial state"):
+        prove(r"VARIABLE x Init == x \in {0, 2} Next == x' = x Safe == TRUE")
+
+
+def test_the_audit_finds_a_weakened_invariant_that_is_true(prove, monkeypatch):
+    module = r"VARIABLES x, y Init == x = 0 /\ y = 0 Next == x' = x + 1 /\ y' = x' Safe == x <= y"
+    monkeypatch.setattr(formulas.Writer, "compare", lambda *_: "true")
+    with pytest.raises(AuditError, match="Safe is TRUE"):
+        prove(module)
